@@ -384,6 +384,10 @@ search_by_client (QuoHistory            *history,
     {
       if (is_causal_too)
         refute_only (history, options, budget, finding);
+      else if (finding->kind == QUO_VERDICT_UNDECIDED
+               && !quo_search_weaker (guarantees, G_N_ELEMENTS (guarantees), history,
+                                      options, budget, finding))
+        quo_search_pram_objects (history, budget, finding);
       return;
     }
   if (quo_search_weaker (is_causal_too ? causal : guarantees,

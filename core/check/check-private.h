@@ -106,6 +106,13 @@ gboolean       quo_machine_step_slow (QuoMachine            *self,
                                       guint32                nth,
                                       guint32                state,
                                       guint32               *ret_state);
+void           quo_machine_observe   (QuoMachine            *self,
+                                      guint32                process);
+gboolean       quo_machine_can_reach (QuoMachine            *self,
+                                      guint32                state,
+                                      guint32                goal);
+gint64         quo_counter_amount    (QuoHistory            *history,
+                                      guint32                operation);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoMachine, quo_machine_free)
 
@@ -161,6 +168,15 @@ gboolean    quo_search_queue        (QuoHistory            *history,
                                      const guint32         *operations,
                                      guint32                n,
                                      QuoFinding            *finding);
+
+/* session-objects.c, sequential.c: for histories whose values do not name one writer. */
+void        quo_search_session_objects (QuoHistory         *history,
+                                        QuoModel            guarantee,
+                                        QuoBudget          *budget,
+                                        QuoFinding         *finding);
+void        quo_search_pram_objects    (QuoHistory         *history,
+                                        QuoBudget          *budget,
+                                        QuoFinding         *finding);
 
 /* Whether a history keeps a model. Each is a QuoSearch. */
 typedef void (*QuoSearch) (QuoHistory            *history,

@@ -208,39 +208,43 @@ take_edges (QuoVerdict *verdict,
     verdict->edges = (QuoEdge *) g_array_free (g_steal_pointer (&finding->edges), FALSE);
 }
 
-/* More would be spent on what is mostly not worth it. */
-#define N_STEPS_STRONGER 500000
+/* Another model's search gets this part of the budget: more is seldom worth it. */
+#define OTHER_MODEL_DIVISOR 40
 
-/* Where a model's own search says nothing, as of counters and queues, an order of all
- * operations may prove a stronger model, and this one with it. */
-static void
-prove_by_stronger (QuoHistory            *history,
-                   QuoModel               model,
-                   const QuoCheckOptions *options,
-                   QuoFinding            *finding)
+/* Where a model's own search says nothing, a stronger model may hold, or a weaker one
+ * may be violated. Returns: the search that has decided, or else the model's own. */
+static QuoSearch
+decide_by_others (QuoHistory            *history,
+                  QuoModel               model,
+                  const QuoCheckOptions *options,
+                  guint64                n_steps_max,
+                  QuoFinding            *finding)
 {
-  static const QuoModel stronger[] = { QUO_MODEL_SEQUENTIAL, QUO_MODEL_CAUSAL };
+  static const QuoModel others[] = {
+    QUO_MODEL_READ_YOUR_WRITES, QUO_MODEL_MONOTONIC_READS, QUO_MODEL_MONOTONIC_WRITES,
+    QUO_MODEL_WRITES_FOLLOW_READS, QUO_MODEL_CAUSAL, QUO_MODEL_SEQUENTIAL, QUO_MODEL_PRAM
+  };
 
-  if (finding->kind != QUO_VERDICT_UNDECIDED
-      || (finding->reason != QUO_REASON_NOT_DEFINED
-          && finding->reason != QUO_REASON_AMBIGUOUS))
-    return;
-
-  for (guint i = 0; i < G_N_ELEMENTS (stronger); i++)
+  for (guint i = 0; i < G_N_ELEMENTS (others); i++)
     {
-      QuoBudget budget = { N_STEPS_STRONGER, options->is_cancelled };
+      QuoBudget budget = { n_steps_max / OTHER_MODEL_DIVISOR, options->is_cancelled };
+      gboolean is_stronger = quo_model_implies (others[i], model);
       g_auto (QuoFinding) found = { 0 };
 
-      if (stronger[i] == model || !quo_model_implies (stronger[i], model))
+      if (is_stronger == quo_model_implies (model, others[i]))
         continue;
       quo_finding_init (&found);
-      searches[stronger[i]] (history, options, &budget, &found);
-      if (found.kind != QUO_VERDICT_HOLDS)
+      searches[others[i]] (history, options, &budget, &found);
+      if (found.kind != (is_stronger ? QUO_VERDICT_HOLDS : QUO_VERDICT_VIOLATED))
         continue;
-      finding->kind = QUO_VERDICT_HOLDS;
-      finding->reason = QUO_REASON_NONE;
-      return;
+      finding->kind = found.kind;
+      finding->reason = found.reason;
+      g_array_set_size (finding->core, 0);
+      g_array_append_vals (finding->core, found.core->data, found.core->len);
+      return searches[others[i]];
     }
+
+  return searches[model];
 }
 
 /* Without times the strictest level can be refuted and not proved. */
@@ -278,8 +282,9 @@ judge (QuoHistory            *history,
     search_level (history, levels[model], &budget, &finding);
   else
     search (history, options, &budget, &finding);
-  if (search != NULL)
-    prove_by_stronger (history, model, options, &finding);
+  if (search != NULL && finding.kind == QUO_VERDICT_UNDECIDED
+      && finding.reason != QUO_REASON_NEVER_QUIET)
+    search = decide_by_others (history, model, options, n_steps_max, &finding);
   if (search != NULL && finding.kind == QUO_VERDICT_VIOLATED && options->explains)
     quo_explain (history, search, options, &finding);
 
@@ -357,6 +362,51 @@ quo_check (QuoHistory            *history,
   return verdict;
 }
 
+/* Returns: whether the transactions of @verdict had read anything. */
+static gboolean
+forget_reads (QuoHistory       *history,
+              const QuoVerdict *verdict)
+{
+  const QuoOperations *o = quo_history_operations (history);
+  const QuoParts *parts = quo_history_parts (history);
+  gboolean has_read = FALSE;
+
+  for (guint32 i = 0; i < verdict->n_operations; i++)
+    for (guint32 k = 0; k < o->n_parts[verdict->operations[i]]; k++)
+      {
+        guint32 part = o->first_part[verdict->operations[i]] + k;
+
+        has_read |= parts->kind[part] == QUO_OPERATION_READ
+                    && parts->result[part] != QUO_VALUE_UNKNOWN;
+        quo_history_set_part_result (history, part, QUO_VALUE_UNKNOWN);
+      }
+
+  return has_read;
+}
+
+static void
+find_more_anomalies (QuoHistory            *history,
+                     const GArray          *all,
+                     const QuoVerdict      *last,
+                     const QuoCheckOptions *options,
+                     guint                  n_max,
+                     GPtrArray             *more)
+{
+  g_autoptr (QuoHistory) copy = quo_history_select (history, (const guint32 *) all->data,
+                                                    all->len);
+
+  while (more->len < n_max && forget_reads (copy, last))
+    {
+      g_autoptr (QuoVerdict) verdict = quo_check (copy, last->model, options);
+
+      /* A cycle of writes alone is still there without the reads. */
+      if (verdict->kind != QUO_VERDICT_VIOLATED || verdict->culprit == last->culprit)
+        return;
+      last = verdict;
+      g_ptr_array_add (more, g_steal_pointer (&verdict));
+    }
+}
+
 /**
  * quo_check_for_more:
  * @history: what clients did and got
@@ -365,8 +415,8 @@ quo_check (QuoHistory            *history,
  * @n_max: how many to look for at the most
  *
  * Takes the operation with the wrong answer out, with all that depend on it, and looks
- * again. Transactions depend on each other too closely for that: of them there is only
- * the first.
+ * again. A transaction stays, because others read its writes: only the results of its
+ * reads are forgotten.
  *
  * Returns: (transfer full) (element-type QuoVerdict): violations other than @first
  */
@@ -386,6 +436,8 @@ quo_check_for_more (QuoHistory            *history,
             ? first->culprit : QUO_NO_OPERATION;
   for (guint32 i = 0; i < quo_history_operations (history)->n; i++)
     g_array_append_val (left, i);
+  if (first->kind == QUO_VERDICT_VIOLATED && searches[first->model] == NULL)
+    find_more_anomalies (history, left, first, options, n_max, more);
   while (culprit != QUO_NO_OPERATION && more->len < n_max)
     {
       GArray *fewer = quo_explain_without (history, left, culprit);

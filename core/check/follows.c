@@ -239,7 +239,11 @@ quo_search_writes_follow_reads (QuoHistory            *history,
   Observer observer;
 
   if (!quo_reads_from_init (&from, history, finding))
-    return;
+    {
+      quo_search_session_objects (history, QUO_MODEL_WRITES_FOLLOW_READS, budget,
+                                  finding);
+      return;
+    }
 
   heard = gather_heard (&from);
   sessions = g_new0 (Seen, MAX (1, from.n_sessions));

@@ -22,6 +22,8 @@ struct _QuoMachine
   GArray        *scratch; /* guint32 */
   QuoStep       *steps;
   guint32        initial;
+  gboolean       only_grows;
+  guint32        observer; /* the process whose results count, + 1; 0: all count */
 };
 
 static int
@@ -58,17 +60,31 @@ state_of_list (QuoMachine *self,
   return quo_rows_intern (&self->rows, (guint32 *) self->scratch->data, n);
 }
 
-static guint32
-number_of (QuoMachine *self,
+static gint32
+number_of (QuoHistory *history,
            QuoValue    value,
            int         otherwise)
 {
-  const char *text = quo_names_get (quo_history_names (self->history), value);
+  const char *text = quo_names_get (quo_history_names (history), value);
 
   if (text == NULL || text[0] == 0)
-    return (guint32) otherwise;
+    return otherwise;
 
-  return (guint32) g_ascii_strtoll (text, NULL, 10);
+  return (gint32) g_ascii_strtoll (text, NULL, 10);
+}
+
+/* What a read of a counter returned, or what a change adds to it. */
+gint64
+quo_counter_amount (QuoHistory *history,
+                    guint32     operation)
+{
+  const QuoOperations *o = quo_history_operations (history);
+  gint64 sign = o->kind[operation] == QUO_OPERATION_DECREMENT ? -1 : 1;
+
+  if (o->kind[operation] == QUO_OPERATION_READ)
+    return number_of (history, o->result[operation], 0);
+
+  return sign * number_of (history, o->argument[operation], 1);
 }
 
 static const char *
@@ -96,7 +112,7 @@ compile_read (QuoMachine *self,
       step.a = state_of_list (self, value);
       break;
     case QUO_OBJECT_COUNTER:
-      step.a = number_of (self, value, 0);
+      step.a = (guint32) number_of (self->history, value, 0);
       break;
     case QUO_OBJECT_TEXT:
       step.a = quo_names_intern (self->texts, text_of (self, value));
@@ -145,11 +161,9 @@ compile (QuoMachine *self,
         return (QuoStep) { QUO_STEP_WRITE, QUO_VALUE_NONE, 0 };
       break;
     case QUO_OPERATION_INCREMENT:
-      return (QuoStep) { QUO_STEP_ADD,
-                         number_of (self, o->argument[operation], 1), 0 };
     case QUO_OPERATION_DECREMENT:
       return (QuoStep) { QUO_STEP_ADD,
-                         -number_of (self, o->argument[operation], 1), 0 };
+                         (guint32) quo_counter_amount (self->history, operation), 0 };
     case QUO_OPERATION_ACQUIRE:
       return (QuoStep) { QUO_STEP_CAS, 0, holder };
     case QUO_OPERATION_RELEASE:
@@ -226,6 +240,27 @@ init_initial (QuoMachine *self)
     }
 }
 
+static gboolean
+only_grows (QuoMachine *self)
+{
+  const QuoOperations *o = quo_history_operations (self->history);
+  guint64 sum = 0;
+
+  for (guint32 i = 0; i < self->n; i++)
+    {
+      QuoOperationKind kind = o->kind[self->operations[i]];
+
+      if (self->steps[i].code == QUO_STEP_ADD)
+        sum += self->steps[i].a;
+      else if (kind != QUO_OPERATION_READ && kind != QUO_OPERATION_ADD
+               && kind != QUO_OPERATION_APPEND)
+        return FALSE;
+    }
+
+  /* A negative amount is a very great one here. */
+  return sum <= G_MAXINT32;
+}
+
 /**
  * quo_machine_new:
  * @history: a history
@@ -268,6 +303,7 @@ quo_machine_new (QuoHistory    *history,
   init_initial (self);
   for (guint32 i = 0; i < n; i++)
     self->steps[i] = compile (self, operations[i]);
+  self->only_grows = only_grows (self);
 
   return self;
 }
@@ -299,6 +335,54 @@ const QuoStep *
 quo_machine_steps (QuoMachine *self)
 {
   return self->steps;
+}
+
+/* From now on only the results of @process must fit. The operations of all others have
+ * the effect that they had for their own process, in whatever state they come. */
+void
+quo_machine_observe (QuoMachine *self,
+                     guint32     process)
+{
+  const QuoOperations *o = quo_history_operations (self->history);
+
+  self->observer = process + 1;
+  for (guint32 i = 0; i < self->n; i++)
+    {
+      guint32 operation = self->operations[i];
+      QuoStep *step = &self->steps[i];
+
+      if (o->process[operation] == process && o->outcome[operation] == QUO_OUTCOME_OK)
+        continue;
+      if (step->code == QUO_STEP_CAS)
+        *step = (QuoStep) { QUO_STEP_WRITE, step->b, 0 };
+      else if (step->code == QUO_STEP_READ || step->code == QUO_STEP_DIFFERS)
+        step->code = QUO_STEP_NOTHING;
+    }
+}
+
+/* FALSE when the object only grows, and has grown past @goal. */
+gboolean
+quo_machine_can_reach (QuoMachine *self,
+                       guint32     state,
+                       guint32     goal)
+{
+  const guint32 *has, *wanted;
+  guint32 n_has, n_wanted, n_found = 0;
+
+  if (self->only_grows && self->object == QUO_OBJECT_COUNTER)
+    return state <= goal;
+  if (!self->only_grows
+      || (self->object != QUO_OBJECT_SET && self->object != QUO_OBJECT_LIST))
+    return TRUE;
+
+  has = quo_rows_get (&self->rows, state, &n_has);
+  wanted = quo_rows_get (&self->rows, goal, &n_wanted);
+  if (self->object == QUO_OBJECT_LIST)
+    n_wanted = MIN (n_wanted, n_has);
+  for (guint32 i = 0; i < n_wanted && n_found < n_has; i++)
+    n_found += wanted[i] == has[n_found];
+
+  return n_found == n_has;
 }
 
 /* One part of a transaction on registers, or a plain operation among such. */
@@ -370,9 +454,17 @@ step_row (QuoMachine *self,
   GArray *row = self->scratch;
   const guint32 *values = (const guint32 *) row->data;
   QuoValue argument = o->argument[operation];
+  QuoOperationKind kind = o->kind[operation];
   guint i = 0;
 
-  switch ((QuoOperationKind) o->kind[operation])
+  if (kind == QUO_OPERATION_DEQUEUE && o->outcome[operation] == QUO_OUTCOME_OK
+      && self->observer != 0 && self->observer != o->process[operation] + 1)
+    {
+      kind = QUO_OPERATION_REMOVE;
+      argument = o->result[operation];
+    }
+
+  switch (kind)
     {
     case QUO_OPERATION_ADD:
       while (i < row->len && values[i] < argument)

@@ -18,6 +18,7 @@ check_sources = files (
   'rows.c',
   'sentence.c',
   'sequential.c',
+  'session-objects.c',
   'sessions.c',
   'staleness.c',
   'transaction-graph.c',

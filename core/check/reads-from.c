@@ -113,6 +113,9 @@ find_writers (QuoHistory    *history,
                                 : value == quo_history_initial (history,
                                                               o->key[i])))
         continue;
+      /* A counter is 0 although nobody has written that. */
+      if (quo_history_object (history, o->key[i]) == QUO_OBJECT_COUNTER)
+        return refuse (finding, QUO_VERDICT_UNDECIDED, QUO_REASON_NOT_DEFINED);
       g_array_append_val (finding->core, i);
       return refuse (finding, QUO_VERDICT_VIOLATED, QUO_REASON_THIN_AIR);
     }

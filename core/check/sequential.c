@@ -4,11 +4,16 @@
  * Sequential consistency. To decide it is hard in general (Gibbons and Korach 1997),
  * so the quick ways come first: a linearizable history is sequential; one whose
  * results demand a cycle is not. What is left is searched, with a budget.
+ *
+ * The same search decides PRAM of any object, once for each process.
  */
 
 #include "check/happens-before.h"
 
 #include <string.h>
+
+/* How many operations of a session are searched for its next read of a key. */
+#define LOOK_AHEAD 16
 
 /* A configuration is how far each session has got, and the state of each key. */
 typedef struct
@@ -18,7 +23,7 @@ typedef struct
   QuoStep                *steps;    /* for each item */
   QuoMachine            **machines; /* for each key, or NULL */
   guint32                *nth;      /* of an item in its key's machine */
-  gboolean               *may_skip; /* sessions of unknown operations */
+  gboolean               *may_skip; /* sessions that need not come to their end */
   guint32                *reader_starts; /* items that read an item's value */
   guint32                *readers;
   guint32                 width;
@@ -138,6 +143,34 @@ take_reads (Search *self)
     }
 }
 
+/* Whether a key has grown past what some session must still read of it. */
+static gboolean
+is_dead_end (const Search *self,
+             guint32       key)
+{
+  const QuoReadsFrom *items = self->items;
+
+  for (guint32 s = 0; self->machines != NULL && s < items->n_sessions; s++)
+    {
+      guint32 first = items->starts[s] + self->now[s];
+      guint32 end = MIN (first + LOOK_AHEAD, items->starts[s + 1]);
+
+      for (guint32 i = first; i < end && !self->may_skip[s]; i++)
+        {
+          const QuoStep *step = step_of (self, items->items[i]);
+
+          if (items->key[items->items[i]] != key || step->code != QUO_STEP_READ)
+            continue;
+          if (!quo_machine_can_reach (self->machines[key],
+                                      self->now[items->n_sessions + key], step->a))
+            return TRUE;
+          break;
+        }
+    }
+
+  return FALSE;
+}
+
 static gboolean
 is_finished (const Search *self)
 {
@@ -217,7 +250,7 @@ search (Search    *self,
           continue;
         }
       frame->last = self->items->operation[choice] + 1;
-      if (!take (self, choice))
+      if (!take (self, choice) || is_dead_end (self, self->items->key[choice]))
         continue;
       take_reads (self);
       if (is_finished (self))
@@ -297,9 +330,11 @@ search_items (const QuoReadsFrom     *reads,
   run (&self, budget, finding);
 }
 
-/* Any objects, by what their operations do. */
+/* Any objects, by what their operations do.
+ * @observer: the process whose results must fit, or %QUO_ALL_SESSIONS */
 static void
 search_objects (QuoHistory *history,
+                guint32     observer,
                 QuoBudget  *budget,
                 QuoFinding *finding)
 {
@@ -318,7 +353,8 @@ search_objects (QuoHistory *history,
   nth = g_new (guint32, MAX (1, items.n));
   operations = g_new (guint32, MAX (1, items.n));
   for (guint32 i = 0; i < items.n; i++)
-    if (o->outcome[items.operation[i]] == QUO_OUTCOME_UNKNOWN)
+    if (o->outcome[items.operation[i]] == QUO_OUTCOME_UNKNOWN
+        || (observer != QUO_ALL_SESSIONS && items.session[i] != observer))
       may_skip[items.session[i]] = TRUE;
   for (guint32 key = 0; key < items.n_keys; key++)
     {
@@ -331,6 +367,8 @@ search_objects (QuoHistory *history,
             operations[n++] = items.operation[i];
           }
       machines[key] = quo_machine_new (history, operations + first, n - first);
+      if (observer != QUO_ALL_SESSIONS)
+        quo_machine_observe (machines[key], observer);
     }
 
   self = (Search) { .items = &items, .machines = machines, .nth = nth,
@@ -413,7 +451,7 @@ quo_search_sequential (QuoHistory            *history,
   if (!quo_reads_from_init (&reads, history, finding))
     {
       if (finding->kind == QUO_VERDICT_UNDECIDED)
-        search_objects (history, budget, finding);
+        search_objects (history, QUO_ALL_SESSIONS, budget, finding);
       return;
     }
   if (quo_search_weaker (causal, 1, history, options, budget, finding))
@@ -427,7 +465,35 @@ quo_search_sequential (QuoHistory            *history,
     return;
   /* What an unknown compare-and-set found is not among who read whose write. */
   if (has_kind (history, QUO_OPERATION_CAS, QUO_OUTCOME_UNKNOWN))
-    search_objects (history, budget, finding);
+    search_objects (history, QUO_ALL_SESSIONS, budget, finding);
   else
     search_items (&reads, &order, budget, finding);
+}
+
+/* PRAM by its definition (Lipton and Sandberg 1988). One order of writes leaves one
+ * value, so the model says nothing about reads of siblings. */
+void
+quo_search_pram_objects (QuoHistory *history,
+                         QuoBudget  *budget,
+                         QuoFinding *finding)
+{
+  const QuoOperations *o = quo_history_operations (history);
+
+  finding->reason = QUO_REASON_NOT_DEFINED;
+  for (guint32 i = 0; i < o->n; i++)
+    if (o->kind[i] == QUO_OPERATION_TRANSACTION
+        || (o->result[i] != QUO_VALUE_UNKNOWN && (o->result[i] & QUO_VALUE_LIST) != 0
+            && quo_history_object (history, o->key[i]) == QUO_OBJECT_REGISTER))
+      return;
+
+  for (guint32 i = 0; i < quo_history_n_processes (history); i++)
+    {
+      finding->kind = QUO_VERDICT_UNDECIDED;
+      finding->reason = QUO_REASON_BUDGET;
+      if (quo_budget_spend (budget, o->n))
+        search_objects (history, i, budget, finding);
+      g_array_set_size (finding->order, 0);
+      if (finding->kind != QUO_VERDICT_HOLDS)
+        return;
+    }
 }

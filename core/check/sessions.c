@@ -205,7 +205,9 @@ typedef gboolean (*Keeps) (Observer   *self,
 
 static void
 search_own (QuoHistory *history,
+            QuoModel    guarantee,
             Keeps       keeps,
+            QuoBudget  *budget,
             QuoFinding *finding)
 {
   g_auto (QuoReadsFrom) from;
@@ -215,7 +217,10 @@ search_own (QuoHistory *history,
   gboolean is_kept = TRUE;
 
   if (!quo_reads_from_init (&from, history, finding))
-    return;
+    {
+      quo_search_session_objects (history, guarantee, budget, finding);
+      return;
+    }
 
   observer.known = known = g_new0 (Known, MAX (1, from.n_rows));
   observer.own = own = g_new0 (Own, MAX (1, from.n_keys));
@@ -261,7 +266,8 @@ quo_search_read_your_writes (QuoHistory            *history,
                              QuoBudget             *budget,
                              QuoFinding            *finding)
 {
-  search_own (history, keeps_read_your_writes, finding);
+  search_own (history, QUO_MODEL_READ_YOUR_WRITES, keeps_read_your_writes, budget,
+              finding);
 }
 
 /**
@@ -278,7 +284,8 @@ quo_search_monotonic_reads (QuoHistory            *history,
                             QuoBudget             *budget,
                             QuoFinding            *finding)
 {
-  search_own (history, keeps_monotonic_reads, finding);
+  search_own (history, QUO_MODEL_MONOTONIC_READS, keeps_monotonic_reads, budget,
+              finding);
 }
 
 /* How far the observer has seen each session: places up to the latest of its writes
@@ -369,7 +376,10 @@ quo_search_monotonic_writes (QuoHistory            *history,
   g_autofree Seen *seen = NULL;
 
   if (!quo_reads_from_init (&from, history, finding))
-    return;
+    {
+      quo_search_session_objects (history, QUO_MODEL_MONOTONIC_WRITES, budget, finding);
+      return;
+    }
 
   seen = g_new (Seen, MAX (1, from.n_sessions));
   for (guint32 s = 0; s < from.n_sessions; s++)

@@ -7,6 +7,7 @@ check_tests = {
   'definitions': ['definitions.c'],
   'model': [],
   'objects': [],
+  'session-objects': [],
   'staleness': [],
   'transaction-corpus': [],
   'transactions': ['definitions.c'],

@@ -234,6 +234,14 @@ test_by_definition (gconstpointer data)
       verdict = quo_check (made.history, QUO_MODEL_CAUSAL, NULL);
       is_good = is_causal (&made, known, 0);
       n[verdict->kind]++;
+      for (QuoModel model = QUO_MODEL_READ_YOUR_WRITES;
+           is_good && model <= QUO_MODEL_WRITES_FOLLOW_READS; model++)
+        {
+          g_autoptr (QuoVerdict) implied = quo_check (made.history, model, NULL);
+
+          if (implied->kind == QUO_VERDICT_VIOLATED)
+            g_error ("seed %u is causal and not %s", seed, quo_model_spec (model)->id);
+        }
       if (verdict->kind == (is_good ? QUO_VERDICT_VIOLATED : QUO_VERDICT_HOLDS))
         {
           const QuoOperations *o = quo_history_operations (made.history);

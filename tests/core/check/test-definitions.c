@@ -120,6 +120,65 @@ has_equal_values (QuoHistory *history)
   return FALSE;
 }
 
+/* The same history, where each write has a value of its own.
+ * @writers: for each operation the one whose value it found, or -1 for no change */
+static QuoHistory *
+make_unique (QuoHistory *history,
+             const int  *writers)
+{
+  const QuoOperations *o = quo_history_operations (history);
+  QuoHistory *unique = quo_history_new_like (history);
+  QuoValue values[N_MAX];
+
+  for (guint32 i = 0; i < o->n; i++)
+    values[i] = quo_names_intern (quo_history_names (unique),
+                                  (char[]) { 'w', (char) ('a' + i), 0 });
+  for (guint32 i = 0; i < o->n; i++)
+    {
+      QuoCall call = { o->process[i], o->kind[i], o->key[i], values[i], o->expected[i],
+                       o->call[i], o->called_at[i], G_MAXUINT32 };
+      QuoReturn end = { o->outcome[i], o->result[i], o->end[i], o->returned_at[i],
+                        G_MAXUINT32 };
+
+      if (writers[i] >= 0 && o->kind[i] == QUO_OPERATION_READ)
+        end.result = values[writers[i]];
+      else if (writers[i] >= 0)
+        call.expected = values[writers[i]];
+      quo_history_return (unique, quo_history_call (unique, &call), &end);
+    }
+
+  return unique;
+}
+
+/* Equal values do not say who wrote them, so every choice of writers is tried. */
+static gboolean
+is_kept_by_some_writers (QuoHistory *history,
+                         QuoModel    model,
+                         int        *writers,
+                         guint32     i)
+{
+  const QuoOperations *o = quo_history_operations (history);
+
+  if (i == o->n)
+    {
+      g_autoptr (QuoHistory) unique = make_unique (history, writers);
+
+      return is_by_definition (unique, model);
+    }
+  for (int w = -1; w < (int) o->n; w++)
+    {
+      QuoValue found = o->kind[i] == QUO_OPERATION_READ ? o->result[i] : o->expected[i];
+
+      writers[i] = w;
+      if ((w < 0 || (o->kind[w] != QUO_OPERATION_READ && o->key[w] == o->key[i]
+                     && o->argument[w] == found))
+          && is_kept_by_some_writers (history, model, writers, i + 1))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 static void
 check_model (QuoModel model,
              gboolean is_real_time)
@@ -137,15 +196,13 @@ check_model (QuoModel model,
         gboolean is_right = verdict->kind == (is_good ? QUO_VERDICT_HOLDS
                                                       : QUO_VERDICT_VIOLATED);
 
-        /* Equal values do not say who wrote them: then an order of all operations is
-         * all that can prove anything. */
         if (model != QUO_MODEL_LINEARIZABLE && model != QUO_MODEL_SEQUENTIAL
             && has_equal_values (history))
           {
-            g_assert_cmpint (verdict->kind, !=, QUO_VERDICT_VIOLATED);
-            g_assert_true (verdict->kind == QUO_VERDICT_UNDECIDED
-                           || is_by_definition (history, QUO_MODEL_SEQUENTIAL));
-            continue;
+            is_good = is_kept_by_some_writers (history, model, (int[N_MAX]) { 0 }, 0);
+            if (verdict->kind != (is_good ? QUO_VERDICT_VIOLATED : QUO_VERDICT_HOLDS))
+              continue;
+            is_right = FALSE;
           }
         if (is_right && is_good && verdict->order != NULL)
           is_right = is_proven (history, verdict, is_real_time);

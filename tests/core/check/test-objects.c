@@ -32,6 +32,7 @@ typedef struct
   gboolean         is_known;
   guint            call;
   guint            end;
+  gboolean         is_hearsay; /* another's, for PRAM: only its effect counts */
 } Operation;
 
 static void
@@ -115,6 +116,23 @@ happen (Store     *store,
 }
 
 static gboolean
+hear_of (Store     *store,
+         Operation *operation)
+{
+  if (operation->kind == QUO_OPERATION_ACQUIRE
+      || operation->kind == QUO_OPERATION_RELEASE)
+    *store = (Store) { { operation->process }, operation->kind == QUO_OPERATION_ACQUIRE };
+  else if (operation->kind != QUO_OPERATION_DEQUEUE || !operation->is_known)
+    happen (store, operation, FALSE);
+  else
+    for (guint at = 0; at < store->n && operation->seen.n > 0; at++)
+      if (store->elements[at] == operation->seen.elements[0])
+        take (store, at);
+
+  return TRUE;
+}
+
+static gboolean
 has_order (Operation *operations,
            guint      done,
            Store      store,
@@ -137,7 +155,9 @@ has_order (Operation *operations,
                    || (is_real_time ? operations[j].end > operations[i].call
                                     : operations[j].process != operations[i].process
                                         || j >= i);
-      if (is_ready && happen (&next, &operations[i], FALSE)
+      if (is_ready
+          && (operations[i].is_hearsay ? hear_of (&next, &operations[i])
+                                       : happen (&next, &operations[i], FALSE))
           && has_order (operations, done | 1u << i, next, is_real_time))
         return TRUE;
     }
@@ -353,6 +373,55 @@ test_object (gconstpointer data)
   g_assert_cmpuint (n_violated, <, 2 * n_histories - n_histories / 10);
 }
 
+static gboolean
+is_pram (Operation *operations)
+{
+  for (int process = 0; process < N_CLIENTS; process++)
+    {
+      for (guint i = 0; i < N_OPERATIONS; i++)
+        operations[i].is_hearsay = operations[i].process != process
+                                   || !operations[i].is_known;
+      if (!has_order (operations, 0, (Store) { .n = 0 }, FALSE))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
+static void
+test_weaker_models (gconstpointer data)
+{
+  guint n_violated = 0;
+
+  for (guint seed = 0; seed < n_histories; seed++)
+    {
+      g_autoptr (GRand) rand = g_rand_new_with_seed (seed);
+      Operation operations[N_OPERATIONS];
+      g_autoptr (QuoHistory) history = NULL;
+      gboolean is_sequential, is_good;
+
+      draw_operations (rand, data, operations);
+      history = make_history (data, operations);
+      is_sequential = has_order (operations, 0, (Store) { .n = 0 }, FALSE);
+      is_good = is_pram (operations);
+      n_violated += !is_good;
+      for (QuoModel model = QUO_MODEL_PRAM; model <= QUO_MODEL_WRITES_FOLLOW_READS; model++)
+        {
+          g_autoptr (QuoVerdict) verdict = quo_check (history, model, NULL);
+          gboolean must_hold = is_sequential
+                               || (is_good && quo_model_implies (QUO_MODEL_PRAM, model));
+
+          if (must_hold ? verdict->kind != QUO_VERDICT_HOLDS
+                        : model == QUO_MODEL_PRAM && verdict->kind != QUO_VERDICT_VIOLATED)
+            g_error ("seed %u: %s is %s", seed, quo_model_spec (model)->id,
+                     quo_verdict_ids[verdict->kind]);
+        }
+    }
+  /* Whoever takes a lock and gives it back need not have heard of anybody. */
+  if (((const Kind *) data)->object != QUO_OBJECT_LOCK)
+    g_assert_cmpuint (n_violated, >, n_histories / 50);
+}
+
 int
 main (int    argc,
       char **argv)
@@ -366,8 +435,11 @@ main (int    argc,
     {
       g_autofree char *path = g_strdup_printf (
         "/core/check/objects/%s-is-judged-by-what-its-operations-do", kinds[i].name);
+      g_autofree char *weaker = g_strdup_printf (
+        "/core/check/objects/%s-is-pram-as-defined", kinds[i].name);
 
       g_test_add_data_func (path, &kinds[i], test_object);
+      g_test_add_data_func (weaker, &kinds[i], test_weaker_models);
     }
 
   g_test_add_func ("/core/check/objects/queue-is-judged-without-a-search-too",

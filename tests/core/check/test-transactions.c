@@ -736,6 +736,35 @@ test_single_operations (void)
   g_assert_cmpuint (n_violated, >, n_histories / 20);
 }
 
+/* Three lost updates on three keys, and a key that is updated in turn between them. */
+static void
+test_several_anomalies (void)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+  g_autoptr (QuoHistory) history = NULL;
+  g_autoptr (QuoVerdict) first = NULL;
+  g_autoptr (GPtrArray) more = NULL;
+  guint blamed = 0;
+
+  for (guint i = 0; i < 8; i++)
+    for (guint k = 0; k < 2; k++)
+      g_string_append_printf (
+        text, "{:process %u :type %s :f :txn :value [[:r %u %s] [:w %u %u]]}\n", i,
+        k == 0 ? ":invoke" : ":ok", i / 2, i == 3 && k == 1 ? "3" : "nil", i / 2, i + 1);
+  history = quo_history_read ("lost", text->str, text->len, NULL, NULL);
+  first = quo_check (history, QUO_MODEL_SNAPSHOT_ISOLATION, NULL);
+  more = quo_check_for_more (history, first, NULL, 10);
+  g_assert_cmpuint (more->len, ==, 2);
+  for (guint i = 0; i <= more->len; i++)
+    {
+      const QuoVerdict *verdict = i < more->len ? more->pdata[i] : first;
+
+      for (guint32 k = 0; k < verdict->n_operations; k++)
+        blamed |= 1u << verdict->operations[k];
+    }
+  g_assert_cmphex (blamed, ==, 0xf3);
+}
+
 int
 main (int    argc,
       char **argv)
@@ -754,6 +783,8 @@ main (int    argc,
 
   g_test_add_func ("/core/check/transactions/one-stale-read-among-many-is-found",
                    test_long_history);
+  g_test_add_func ("/core/check/transactions/each-of-several-anomalies-is-listed",
+                   test_several_anomalies);
 
   return g_test_run ();
 }
