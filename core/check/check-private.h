@@ -250,6 +250,12 @@ gboolean    quo_search_weaker           (const QuoSearch       *weaker,
                                          QuoBudget             *budget,
                                          QuoFinding            *finding);
 
+/* missed.c */
+gboolean    quo_missed_is_defined   (QuoHistory            *history);
+GArray     *quo_missed_changes      (QuoHistory            *history,
+                                     guint32                read,
+                                     QuoBudget             *budget);
+
 /* flatten.c */
 QuoHistory *quo_flatten             (QuoHistory            *history,
                                      GArray               **ret_origins);

@@ -12,6 +12,7 @@ check_sources = files (
   'just-in-time.c',
   'linearizable.c',
   'machine.c',
+  'missed.c',
   'model.c',
   'queue.c',
   'reads-from.c',

@@ -172,6 +172,36 @@ tell_of_read (QuoHistory *history,
   return TRUE;
 }
 
+/* Tells of a change that the culprit's set, list or counter lacks. */
+static gboolean
+tell_of_missed (QuoHistory *history,
+                QuoVerdict *verdict)
+{
+  g_autoptr (QuoHistory) part = quo_history_select (history, verdict->operations,
+                                                    verdict->n_operations);
+  QuoBudget budget = { G_MAXUINT64, NULL };
+  g_autoptr (GArray) missed = NULL;
+  g_autofree char *wrong = NULL;
+  g_autofree char *change = NULL;
+  guint32 read = 0;
+
+  if (verdict->n_operations == 0 || !quo_missed_is_defined (part))
+    return FALSE;
+  while (verdict->operations[read] != verdict->culprit)
+    read++;
+  missed = quo_missed_changes (part, read, &budget);
+  if (missed->len == 0)
+    return FALSE;
+
+  wrong = name_read (part, read);
+  change = quo_history_operation_text (part, g_array_index (missed, guint32, 0));
+  /* Translators: the first is as in “bob read x and got 1”, the second an operation. */
+  verdict->sentence = g_strdup_printf (_("%s, although “%s” had already returned"), wrong,
+                                       change);
+
+  return TRUE;
+}
+
 /**
  * quo_explain_in_words:
  * @history: what was judged
@@ -217,6 +247,8 @@ quo_explain_in_words (QuoHistory *history,
         _("“%s” is not what others see long after the last change"), last);
       return;
     }
+  if (tell_of_missed (history, verdict))
+    return;
   verdict->sentence = g_strdup_printf (
     g_dngettext (GETTEXT_PACKAGE,
                  "%u operation has a result that no order explains: “%s”",

@@ -160,12 +160,56 @@ has_only_values (QuoHistory *history,
   return TRUE;
 }
 
+static gboolean
+has_object (QuoHistory *history,
+            QuoObject   object)
+{
+  const QuoOperations *o = quo_history_operations (history);
+
+  for (guint32 i = 0; i < o->n; i++)
+    if (quo_history_object (history, o->key[i]) == object)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* No read may miss more than @n_max changes that are older than @age. */
+static void
+search_missed (QuoHistory *history,
+               guint       n_max,
+               QuoTime     age,
+               QuoBudget  *budget,
+               QuoFinding *finding)
+{
+  const QuoOperations *o = quo_history_operations (history);
+
+  for (guint32 read = 0; read < o->n && budget->n_left > 0; read++)
+    {
+      g_autoptr (GArray) missed = quo_missed_changes (history, read, budget);
+      guint n = 0;
+
+      for (guint i = 0; i < missed->len; i++)
+        n += o->called_at[read] - o->returned_at[g_array_index (missed, guint32, i)] > age;
+      if (n <= n_max)
+        continue;
+      violate (finding, QUO_REASON_STALE_READ);
+      for (guint32 i = 0; i < o->n; i++)
+        if (i == read || (o->key[i] == o->key[read] && o->kind[i] != QUO_OPERATION_READ))
+          g_array_append_val (finding->core, i);
+      return;
+    }
+  if (budget->n_left > 0)
+    finding->kind = QUO_VERDICT_HOLDS;
+  else
+    finding->reason = QUO_REASON_BUDGET;
+}
+
 /**
  * quo_search_bounded_time:
  *
  * The history must be linearizable when each read may have begun earlier by the bound
  * (delta-atomicity: Golab, Li and Shah, Analyzing consistency properties for fun and
- * profit, 2011).
+ * profit, 2011). A read of a set or a list must show each change older than the bound.
  */
 void
 quo_search_bounded_time (QuoHistory            *history,
@@ -177,6 +221,11 @@ quo_search_bounded_time (QuoHistory            *history,
     guint32, MAX (1, quo_history_operations (history)->n));
   g_autoptr (QuoHistory) stretched = NULL;
 
+  if (quo_missed_is_defined (history) && !has_object (history, QUO_OBJECT_COUNTER))
+    {
+      search_missed (history, 0, options->staleness, budget, finding);
+      return;
+    }
   if (!has_only_values (history, finding))
     return;
 
@@ -351,8 +400,17 @@ quo_search_bounded_versions (QuoHistory            *history,
   g_auto (QuoIndex) keys = { 0 };
   Writers writers;
 
-  if (!has_only_values (history, finding))
-    return;
+  if (quo_missed_is_defined (history))
+    {
+      search_missed (history, options->n_versions, G_MININT64, budget, finding);
+      return;
+    }
+  if (!has_only_values (history, finding) || has_object (history, QUO_OBJECT_COUNTER)
+      || has_object (history, QUO_OBJECT_TEXT))
+    {
+      finding->reason = QUO_REASON_NOT_DEFINED;
+      return;
+    }
 
   quo_index_init (&keys, 16);
   by_key = g_ptr_array_new_with_free_func ((GDestroyNotify) g_array_unref);

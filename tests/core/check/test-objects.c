@@ -389,6 +389,19 @@ is_pram (Operation *operations)
 }
 
 static void
+assert_is_fresh (QuoHistory *history)
+{
+  for (QuoModel m = QUO_MODEL_BOUNDED_TIME; m <= QUO_MODEL_EVENTUAL; m++)
+    {
+      g_autoptr (QuoVerdict) verdict = quo_check (history, m,
+                                                  &(QuoCheckOptions) { .quiet = 1 });
+
+      g_assert_cmpstr (verdict->kind == QUO_VERDICT_VIOLATED ? quo_model_spec (m)->id
+                                                             : NULL, ==, NULL);
+    }
+}
+
+static void
 test_weaker_models (gconstpointer data)
 {
   guint n_violated = 0;
@@ -403,6 +416,8 @@ test_weaker_models (gconstpointer data)
       draw_operations (rand, data, operations);
       history = make_history (data, operations);
       is_sequential = has_order (operations, 0, (Store) { .n = 0 }, FALSE);
+      if (has_order (operations, 0, (Store) { .n = 0 }, TRUE))
+        assert_is_fresh (history);
       is_good = is_pram (operations);
       n_violated += !is_good;
       for (QuoModel model = QUO_MODEL_PRAM; model <= QUO_MODEL_WRITES_FOLLOW_READS; model++)

@@ -9,20 +9,22 @@
 
 /* Writes of 1, 2 and 3 that end at 10, 20 and 30 ms, and a read from 100 ms on. */
 static QuoHistory *
-read_after (const char *value)
+read_after (const char *change,
+            const char *value)
 {
-  g_autofree char *text = g_strdup_printf (
-    "{:process 0 :type :invoke :f :write :value 1 :time 5000000}"
-    "{:process 0 :type :ok :f :write :value 1 :time 10000000}"
-    "{:process 0 :type :invoke :f :write :value 2 :time 15000000}"
-    "{:process 0 :type :ok :f :write :value 2 :time 20000000}"
-    "{:process 0 :type :invoke :f :write :value 3 :time 25000000}"
-    "{:process 0 :type :ok :f :write :value 3 :time 30000000}"
-    "{:process 1 :type :invoke :f :read :time 100000000}"
-    "{:process 1 :type :ok :f :read :value %s :time 110000000}", value);
+  g_autoptr (GString) text = g_string_new (NULL);
   g_autoptr (GError) error = NULL;
-  QuoHistory *history = quo_history_read ("test", text, strlen (text), NULL, &error);
+  QuoHistory *history;
 
+  for (int i = 1; i <= 6; i++)
+    g_string_append_printf (text, "{:process 0 :type :%s :f :%s :value %d :time %d}",
+                            i % 2 != 0 ? "invoke" : "ok", change, (i + 1) / 2,
+                            i * 5000000);
+  g_string_append_printf (text,
+                          "{:process 1 :type :invoke :f :read :time 100000000}"
+                          "{:process 1 :type :ok :f :read :value %s :time 110000000}",
+                          value);
+  history = quo_history_read ("test", text->str, text->len, NULL, &error);
   g_assert_no_error (error);
 
   return history;
@@ -34,7 +36,7 @@ judge (const char *value,
        QuoTime     staleness,
        guint       n_versions)
 {
-  g_autoptr (QuoHistory) history = read_after (value);
+  g_autoptr (QuoHistory) history = read_after ("write", value);
   g_autoptr (QuoVerdict) verdict = NULL;
   QuoCheckOptions options;
 
@@ -74,6 +76,40 @@ test_versions (void)
                    QUO_VERDICT_VIOLATED);
 }
 
+static void
+test_objects (void)
+{
+  static const struct
+  {
+    const char *change;
+    const char *value;
+    guint       n_missed;
+    int         age_ms;
+  } reads[] = {
+    { "increment", "6", 0, 0 }, { "increment", "3", 1, 70 }, { "increment", "1", 2, 80 },
+    { "decrement", "-1", 2, 80 }, { "add", "[1 2 3]", 0, 0 }, { "add", "[1 3]", 1, 80 },
+    { "add", "[3]", 2, 90 }, { "append", "[1]", 2, 80 },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (reads); i++)
+    for (guint less = 0; less <= MIN (1, reads[i].n_missed); less++)
+      for (QuoModel m = QUO_MODEL_BOUNDED_TIME; m <= QUO_MODEL_BOUNDED_VERSIONS; m++)
+        {
+          g_autoptr (QuoHistory) history = read_after (reads[i].change, reads[i].value);
+          g_autoptr (QuoVerdict) verdict = NULL;
+          QuoCheckOptions options;
+
+          quo_check_options_init (&options);
+          options.staleness = reads[i].age_ms * QUO_MILLISECOND - less;
+          options.n_versions = reads[i].n_missed - less;
+          verdict = quo_check (history, m, &options);
+          g_assert_cmpint (verdict->kind, ==,
+                           less > 0 ? QUO_VERDICT_VIOLATED : QUO_VERDICT_HOLDS);
+          if (less > 0)
+            g_assert_nonnull (strstr (verdict->sentence, "had already returned"));
+        }
+}
+
 int
 main (int    argc,
       char **argv)
@@ -82,6 +118,8 @@ main (int    argc,
 
   g_test_add_func ("/core/check/staleness/bound-in-time-is-exact", test_time);
   g_test_add_func ("/core/check/staleness/bound-in-versions-is-exact", test_versions);
+  g_test_add_func ("/core/check/staleness/bounds-of-sets-and-counters-are-exact",
+                   test_objects);
 
   return g_test_run ();
 }
