@@ -11,9 +11,14 @@ meson.override_find_program (
     },
   ),
 )
+# The declarations of the protocols need no line in POTFILES.
+declarations = []
+foreach name : protocol_names
+  declarations += 'core/protocol/@0@/@0@.c'.format (name)
+endforeach
 # The list is named here too, for quorate-update-po calls xgettext itself.
 i18n.gettext (
   'quorate',
   preset: 'glib',
-  args: [meson.current_build_dir () / 'data.pot'],
+  args: [meson.current_build_dir () / 'data.pot'] + declarations,
 )

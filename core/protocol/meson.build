@@ -1,23 +1,42 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-protocol_sources = files (
-  'registry.c',
-)
 
+# The registry: one line for each protocol, from strong to weak. The file
+# two-words/two-words.c defines the QuoProtocol quo_two_words. The tests and the
+# translations find a protocol by this list too.
+protocol_names = [
+  'raft',
+  'two-phase-commit',
+  'three-phase-commit',
+  'paxos-commit',
+  'primary-backup',
+  'chain-replication',
+  'causal-broadcast',
+  'causal-store',
+  'vector-clocks',
+  'quorum-store',
+  'replicated-register',
+  'gossip',
+  'best-effort',
+  'swim',
+]
+
+protocol_sources = files ('registry.c')
 subdir ('atomic-commit')
-subdir ('best-effort')
-subdir ('causal-broadcast')
-subdir ('causal-store')
-subdir ('chain-replication')
-subdir ('gossip')
-subdir ('paxos-commit')
-subdir ('primary-backup')
-subdir ('quorum-store')
-subdir ('raft')
-subdir ('replicated-register')
-subdir ('swim')
-subdir ('three-phase-commit')
-subdir ('two-phase-commit')
-subdir ('vector-clocks')
+
+symbols = []
+foreach name : protocol_names
+  symbols += 'quo_' + name.underscorify ()
+  subdir (name)
+endforeach
+
+protocol_sources += configure_file (
+  input: 'registry-list.c.in',
+  output: 'registry-list.c',
+  configuration: {
+    'SYMBOLS': ', '.join (symbols),
+    'ADDRESSES': '&' + ', &'.join (symbols),
+  },
+)
 
 protocol_lib = static_library (
   'quo-protocol',

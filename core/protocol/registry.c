@@ -4,25 +4,6 @@
 
 #include "protocol/registry-private.h"
 
-/* The order is the gallery's: from strong to weak. */
-static const QuoProtocol *protocols[QUO_PROTOCOLS_MAX + 1] = {
-  &quo_raft,
-  &quo_two_phase_commit,
-  &quo_three_phase_commit,
-  &quo_paxos_commit,
-  &quo_primary_backup,
-  &quo_chain_replication,
-  &quo_causal_broadcast,
-  &quo_causal_store,
-  &quo_vector_clocks,
-  &quo_quorum_store,
-  &quo_replicated_register,
-  &quo_gossip,
-  &quo_best_effort,
-  &quo_swim,
-  NULL,
-};
-
 /* Keeps out what no view could show; a mistake in a declaration is a bug of its
  * protocol, and must not take the window down when somebody selects a node. */
 static gboolean
@@ -47,10 +28,10 @@ check_once (void)
   if (!g_once_init_enter (&is_checked))
     return;
 
-  for (guint i = 0; protocols[i] != NULL; i++)
-    if (is_sound (protocols[i]))
-      protocols[n++] = protocols[i];
-  protocols[n] = NULL;
+  for (guint i = 0; quo_registry[i] != NULL; i++)
+    if (is_sound (quo_registry[i]))
+      quo_registry[n++] = quo_registry[i];
+  quo_registry[n] = NULL;
   g_once_init_leave (&is_checked, 1);
 }
 
@@ -64,7 +45,7 @@ quo_protocols (void)
 {
   check_once ();
 
-  return protocols;
+  return quo_registry;
 }
 
 /**
@@ -80,9 +61,9 @@ quo_protocol_find (const char *id)
   g_return_val_if_fail (id != NULL, NULL);
 
   check_once ();
-  for (guint i = 0; protocols[i] != NULL; i++)
-    if (g_str_equal (protocols[i]->declaration.id, id))
-      return protocols[i];
+  for (guint i = 0; quo_registry[i] != NULL; i++)
+    if (g_str_equal (quo_registry[i]->declaration.id, id))
+      return quo_registry[i];
 
   return NULL;
 }
@@ -105,9 +86,9 @@ quo_protocol_add (const QuoProtocol *protocol)
   if (!is_sound (protocol) || quo_protocol_find (protocol->declaration.id) != NULL)
     return;
 
-  while (protocols[n] != NULL)
+  while (quo_registry[n] != NULL)
     n++;
   g_return_if_fail (n < QUO_PROTOCOLS_MAX);
 
-  protocols[n] = protocol;
+  quo_registry[n] = protocol;
 }

@@ -36,6 +36,12 @@ def listed_files(root):
     return [line for line in lines if line and not line.startswith('#')]
 
 
+def declarations(root):
+    """The build adds these to the list by itself."""
+    return [f'core/protocol/{path.name}/{path.name}.c'
+            for path in (root / 'core' / 'protocol').iterdir()]
+
+
 def cut_off_texts(root, listed):
     return [name for name in listed
             if name.endswith('.c') and (root / name).is_file()
@@ -53,13 +59,14 @@ def main():
     listed = listed_files(root)
     print('1..4')
     report(1, 'has-every-file-with-marked-text',
-           sorted(marked_files(root) - set(listed)))
+           sorted(marked_files(root) - set(listed + declarations(root))))
     report(2, 'has-only-files-that-exist',
            [name for name in listed if not (root / name).is_file()])
     report(3, 'is-sorted',
            [name for name, next_name in zip(listed, sorted(listed))
             if name != next_name])
-    report(4, 'has-no-text-cut-off-at-a-format-macro', cut_off_texts(root, listed))
+    report(4, 'has-no-text-cut-off-at-a-format-macro',
+           cut_off_texts(root, listed + declarations(root)))
 
 
 if __name__ == '__main__':

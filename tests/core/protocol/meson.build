@@ -36,20 +36,11 @@ foreach name, deps : {
 endforeach
 
 subdir ('atomic-commit')
-subdir ('best-effort')
-subdir ('causal-broadcast')
-subdir ('causal-store')
-subdir ('chain-replication')
-subdir ('gossip')
-subdir ('paxos-commit')
-subdir ('primary-backup')
-subdir ('quorum-store')
-subdir ('raft')
-subdir ('replicated-register')
-subdir ('swim')
-subdir ('three-phase-commit')
-subdir ('two-phase-commit')
-subdir ('vector-clocks')
+foreach protocol : protocol_names
+  if fs.is_dir (protocol)
+    subdir (protocol)
+  endif
+endforeach
 
 # Random schedules of faults: some in the ordinary suite, and many on all processors
 # beside the benchmarks, as meson test --benchmark --suite schedules.
