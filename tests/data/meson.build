@@ -17,6 +17,15 @@ if msgfmt.found ()
       )
     endif
   endforeach
+
+  test (
+    'translation-coverage',
+    find_program ('test-coverage.py'),
+    args: [meson.project_source_root ()],
+    protocol: 'tap',
+    suite: 'data',
+    timeout: 0,
+  )
 endif
 
 test (

@@ -1,0 +1,116 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""po/coverage on small catalogs that were counted by hand, with the real gallery."""
+
+import shutil
+import subprocess
+import sys
+import tempfile
+import traceback
+from pathlib import Path
+
+GALLERY = 'ui/window/gallery-order.c'
+HEADER = r'''msgid ""
+msgstr "Content-Type: text/plain; charset=UTF-8\n"
+"Plural-Forms: nplurals=2; plural=(n != 1);\n"
+'''
+TEMPLATE = '''
+#: app/cli/run.c:10
+msgid "Usage"
+msgstr ""
+#: app/cli/run.c:11 ui/window/window.c:12
+msgid "leader"
+msgstr ""
+msgctxt "name"
+msgid "leader"
+msgstr ""
+#: core/sim/describe.c:13
+msgid "node"
+msgid_plural "nodes"
+msgstr[0] ""
+msgstr[1] ""
+#: data/scenarios/raft-election.quorate.json
+msgid "An election"
+msgstr ""
+#: data/scenarios/swim-1000.quorate.json
+msgid "A crowd"
+msgstr ""
+'''
+WINDOW = '''
+msgid "leader"
+msgstr "jefe"
+msgctxt "name"
+msgid "leader"
+msgstr "líder"
+msgid "node"
+msgid_plural "nodes"
+msgstr[0] "nodo"
+msgstr[1] "nodos"
+msgid "An "
+"election"
+msgstr ""
+"Una elección"
+'''
+
+
+def run(catalog, *arguments):
+    """Gives both languages the catalog. Returns the status, the output and es.po."""
+    with tempfile.TemporaryDirectory() as name:
+        root = Path(name)
+        for path in ('po/coverage', GALLERY):
+            (root / path).parent.mkdir(parents=True)
+            shutil.copy(Path(sys.argv[1]) / path, root / path)
+        for path, text in (('LINGUAS', '# A comment\nde\nes\n'), ('quorate.pot', HEADER + TEMPLATE),
+                           ('de.po', HEADER + catalog), ('es.po', HEADER + catalog)):
+            (root / 'po' / path).write_text(text, encoding='utf-8')
+        done = subprocess.run([sys.executable, root / 'po/coverage', *arguments],
+                              capture_output=True, encoding='utf-8', check=False)
+        return done.returncode, done.stdout, (root / 'po/es.po').read_text(encoding='utf-8')
+
+
+def only_german_needs_every_text():
+    assert run(WINDOW)[:2] == (0, 'de: 6 texts, 2 missing, 0 fuzzy\n'
+                                  'es: 4 texts, 0 missing, 0 fuzzy\n')
+    assert run(WINDOW, '--require')[0] == 1
+    assert run(WINDOW, '--require', 'es')[0] == 0
+
+
+def fuzzy_text_is_refused():
+    assert (run('#, fuzzy' + WINDOW, '--require', 'es')[:2]
+            == (1, 'es: 4 texts, 0 missing, 1 fuzzy\n'))
+
+
+def context_and_plural_must_match():
+    for old, new in (('"nodos"', '""'), ('"nodes"', '"hosts"'), ('"name"', '"message"')):
+        assert (run(WINDOW.replace(old, new), '--require', 'es')[:2]
+                == (1, 'es: 4 texts, 1 missing, 0 fuzzy\n'))
+
+
+def update_keeps_what_is_required_or_translated():
+    _, output, catalog = run('msgid "Usage"\nmsgstr "Uso"\nmsgid "A crowd"\nmsgstr ""\n'
+                             'msgid "An election!"\nmsgstr "Una elección"\n', '--update', 'es')
+    assert output == 'es: 4 texts, 3 missing, 1 fuzzy\n'
+    assert '#: app/cli/run.c\nmsgid "Usage"\nmsgstr "Uso"' in catalog
+    assert '"nodes"' in catalog and 'A crowd' not in catalog
+
+
+def broken_catalog_is_refused_and_left_alone():
+    assert run('msgid "open', '--update', 'es') == (2, '', HEADER + 'msgid "open')
+
+
+def main():
+    cases = (only_german_needs_every_text, fuzzy_text_is_refused, context_and_plural_must_match,
+             update_keeps_what_is_required_or_translated, broken_catalog_is_refused_and_left_alone)
+    print(f'1..{len(cases)}')
+    for number, case in enumerate(cases, 1):
+        verdict = 'ok'
+        try:
+            case()
+        except AssertionError:
+            traceback.print_exc()
+            verdict = 'not ok'
+        print(f'{verdict} {number} /po/coverage/{case.__name__.replace("_", "-")}')
+
+
+if __name__ == '__main__':
+    main()
