@@ -29,6 +29,8 @@ scenario_schema = custom_target (
   install_dir: data_dir / 'quorate',
 )
 
+subdir ('help')
+
 # What the programs read at run time. A program in its build folder reads the same
 # files here.
 install_subdir ('advise', install_dir: data_dir / 'quorate')

@@ -35,6 +35,7 @@ test_env.set ('XDG_DATA_HOME', test_home / 'data')
 test_env.set ('XDG_RUNTIME_DIR', test_home / 'runtime')
 test_env.set ('XDG_STATE_HOME', test_home / 'state')
 test_env.set ('QUORATE_DATA_DIR', meson.project_source_root () / 'data')
+test_env.set ('QUORATE_HELP_DIR', meson.project_build_root () / 'data' / 'help')
 test_env.set ('QUORATE_LOCALE_DIR', meson.project_build_root () / 'po')
 
 subdir ('core')

@@ -32,6 +32,7 @@ window_lib = static_library (
   'gallery-order.c',
   'gallery.c',
   'guide-page.c',
+  'help.c',
   'inspector-things.c',
   'inspector.c',
   'load-panel.c',

@@ -8,6 +8,7 @@
 #include "window/disk-banner.h"
 #include "window/window-private.h"
 
+#include "window/help.h"
 #include <glib/gi18n-lib.h>
 
 /* How long a run is played by default. */
@@ -378,6 +379,7 @@ quo_window_new (GtkApplication *application,
   quo_window_add_file_actions (self);
   quo_window_add_save_actions (self);
   quo_window_add_present_actions (self);
+  quo_window_add_help_action (self);
   quo_window_add_speech (self);
   quo_window_add_place_actions (self);
   for (guint i = 0; i < QUO_N_DRAFTS; i++)

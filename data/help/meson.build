@@ -1,0 +1,48 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# The contents, in order. What ends in a colon is a heading.
+help_contents = [
+  'index',
+
+  'Using Quorate:',
+  'first-steps',
+  'window',
+  'verdicts',
+  'choosing',
+  'strategy',
+  'pictures',
+  'command-line',
+
+  'Views:',
+  'view-network',
+  'view-sequence',
+  'view-space-time',
+  'view-states',
+  'view-logs',
+  'view-spread',
+  'view-history',
+  'view-models',
+  'view-monitor',
+
+  'Scenarios:',
+  'scenario',
+
+  'Going further:',
+  'writing-a-protocol',
+  'installing',
+]
+
+help_pages = []
+foreach entry : help_contents
+  if not entry.endswith (':')
+    help_pages += entry + '.html'
+  endif
+endforeach
+
+manual = custom_target (
+  'manual',
+  output: help_pages,
+  command: [find_program ('assemble.py'), '@OUTDIR@', help_contents],
+  depend_files: help_pages + ['manual.css'],
+  install: true,
+  install_dir: data_dir / 'quorate' / 'help',
+)
