@@ -111,6 +111,9 @@ void           quo_machine_observe   (QuoMachine            *self,
 gboolean       quo_machine_can_reach (QuoMachine            *self,
                                       guint32                state,
                                       guint32                goal);
+const QuoValue *quo_elements_read    (QuoHistory            *history,
+                                      guint32                read,
+                                      guint32               *ret_n);
 gint64         quo_counter_amount    (QuoHistory            *history,
                                       guint32                operation);
 
@@ -152,8 +155,8 @@ quo_machine_step (QuoMachine    *self,
     }
 }
 
-/* just-in-time.c, zones.c, queue.c: operations of one object; FALSE when the way is
- * not for them. */
+/* just-in-time.c, zones.c, growing.c, queue.c: operations of one object; FALSE when the
+ * way is not for them. */
 void        quo_search_just_in_time (QuoHistory            *history,
                                      const guint32         *operations,
                                      guint32                n,
@@ -163,7 +166,10 @@ gboolean    quo_search_zones        (QuoHistory            *history,
                                      const guint32         *operations,
                                      guint32                n,
                                      QuoFinding            *finding);
-
+gboolean    quo_search_growing      (QuoHistory            *history,
+                                     const guint32         *operations,
+                                     guint32                n,
+                                     QuoFinding            *finding);
 gboolean    quo_search_queue        (QuoHistory            *history,
                                      const guint32         *operations,
                                      guint32                n,

@@ -123,6 +123,8 @@ search_key (QuoHistory    *history,
       n = drop_unseen_writes (history, operations, n, left);
       operations = left;
     }
+  else if (quo_search_growing (history, operations, n, finding))
+    return;
 
   quo_search_just_in_time (history, operations, n, budget, finding);
   if (finding->kind == QUO_VERDICT_UNDECIDED && n > 0

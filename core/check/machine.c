@@ -73,6 +73,20 @@ number_of (QuoHistory *history,
   return (gint32) g_ascii_strtoll (text, NULL, 10);
 }
 
+/* What a read of a set or a list returned. Its result must be known. */
+const QuoValue *
+quo_elements_read (QuoHistory *history,
+                   guint32     read,
+                   guint32    *ret_n)
+{
+  const QuoValue *result = &quo_history_operations (history)->result[read];
+
+  *ret_n = *result != QUO_VALUE_NONE;
+
+  return (*result & QUO_VALUE_LIST) != 0 ? quo_history_list (history, *result, ret_n)
+                                         : result;
+}
+
 /* What a read of a counter returned, or what a change adds to it. */
 gint64
 quo_counter_amount (QuoHistory *history,

@@ -7,6 +7,7 @@ check_sources = files (
   'explain.c',
   'flatten.c',
   'follows.c',
+  'growing.c',
   'happens-before.c',
   'index.c',
   'just-in-time.c',

@@ -44,12 +44,10 @@ find_in_collection (QuoHistory *history,
                     GArray     *missed)
 {
   const QuoOperations *o = quo_history_operations (history);
-  const QuoValue *values = &o->result[read];
-  guint32 n = *values != QUO_VALUE_NONE;
+  guint32 n;
+  const QuoValue *values = quo_elements_read (history, read, &n);
   g_auto (QuoIndex) elements;
 
-  if ((*values & QUO_VALUE_LIST) != 0)
-    values = quo_history_list (history, *values, &n);
   quo_index_init (&elements, n);
   for (guint32 i = 0; i < n; i++)
     quo_index_add (&elements, values[i]);

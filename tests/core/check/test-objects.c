@@ -183,6 +183,8 @@ static const Kind kinds[] = {
                                  QUO_OPERATION_ENQUEUE, QUO_OPERATION_DEQUEUE } },
   { "lock", QUO_OBJECT_LOCK, { QUO_OPERATION_ACQUIRE, QUO_OPERATION_RELEASE,
                                QUO_OPERATION_ACQUIRE, QUO_OPERATION_RELEASE } },
+  { "growing-set", QUO_OBJECT_SET, { QUO_OPERATION_READ, QUO_OPERATION_ADD,
+                                     QUO_OPERATION_ADD, QUO_OPERATION_READ } },
 };
 
 /* Clients act on a true store; now and then what they are told is from before. A lock
@@ -226,7 +228,8 @@ draw_operations (GRand      *rand,
             .argument = g_rand_int_range (rand, 1, 4), .call = rank++,
           };
           /* What is queued or listed twice could not be told apart. */
-          if (kind->object == QUO_OBJECT_LIST || kind->object == QUO_OBJECT_QUEUE)
+          if (kind->object == QUO_OBJECT_LIST || kind->object == QUO_OBJECT_QUEUE
+              || kind->kinds[2] == QUO_OPERATION_ADD)
             operation->argument = (int) n + 1;
           if (kind->object == QUO_OBJECT_LOCK)
             {
@@ -300,9 +303,9 @@ make_history (const Kind      *kind,
   return history;
 }
 
-/* A queue that is too much for a search is judged by patterns. */
+/* What is too much for a search is judged by patterns. */
 static void
-test_queue_without_search (void)
+test_without_search (gconstpointer kind)
 {
   guint n_decided = 0;
 
@@ -318,8 +321,8 @@ test_queue_without_search (void)
       quo_check_options_init (&options);
       options.n_steps_max = 1;
       options.explains = FALSE;
-      draw_operations (rand, &kinds[3], operations);
-      history = make_history (&kinds[3], operations);
+      draw_operations (rand, kind, operations);
+      history = make_history (kind, operations);
       verdict = quo_check (history, QUO_MODEL_LINEARIZABLE, &options);
       is_good = has_order (operations, 0, (Store) { .n = 0 }, TRUE);
       if (verdict->kind == QUO_VERDICT_UNDECIDED)
@@ -457,8 +460,12 @@ main (int    argc,
       g_test_add_data_func (weaker, &kinds[i], test_weaker_models);
     }
 
-  g_test_add_func ("/core/check/objects/queue-is-judged-without-a-search-too",
-                   test_queue_without_search);
+  g_test_add_data_func ("/core/check/objects/list-is-judged-without-a-search-too",
+                        &kinds[2], test_without_search);
+  g_test_add_data_func ("/core/check/objects/queue-is-judged-without-a-search-too",
+                        &kinds[3], test_without_search);
+  g_test_add_data_func ("/core/check/objects/set-is-judged-without-a-search-too",
+                        &kinds[5], test_without_search);
 
   return g_test_run ();
 }
