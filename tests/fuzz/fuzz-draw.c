@@ -2,7 +2,8 @@
 
 /*
  * Pictures: every view of every run can be drawn, at any time and in any size, and
- * its SVG is well-formed XML with finite numbers.
+ * its SVG is well-formed XML with finite numbers. A picture that would be too large is
+ * refused before it is drawn.
  */
 
 #include "small-run.h"
@@ -65,10 +66,13 @@ check_view (QuoRun                *run,
 {
   const char *title = quo_scenario_title (quo_run_scenario (run));
   g_autoptr (QuoDiagram) diagram = quo_diagram_new (view, run, metrics);
-  g_autoptr (QuoScene) scene = NULL;
+  g_autoptr (GPtrArray) scenes = NULL;
+  g_autoptr (GError) error = NULL;
+  QuoScene *scene;
   QuoPicture picture = {
     .is_whole = hash & 1,
     .is_to_scale = (hash >> 1) & 1,
+    .is_folded = (hash & 6) == 4,
   };
 
   if (!picture.is_whole)
@@ -79,7 +83,13 @@ check_view (QuoRun                *run,
       picture.height = 1 + (hash >> 9) % 700;
     }
 
-  scene = quo_picture_draw (diagram, &picture, metrics);
+  scenes = quo_export_draw (diagram, &picture, FALSE, metrics, &error);
+  if (scenes == NULL)
+    {
+      PROMISE (error->code == QUO_EXPORT_ERROR_SIZE, "%s: %s", view->id, error->message);
+      return;
+    }
+  scene = g_ptr_array_index (scenes, 0);
   check_format (scene, QUO_EXPORT_SVG, view->id, title);
   if (quo_scene_get_width (scene) * quo_scene_get_height (scene) <= AREA_MAX)
     check_format (scene, (hash >> 11) & 1 ? QUO_EXPORT_PNG : QUO_EXPORT_PDF,
