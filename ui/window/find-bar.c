@@ -129,7 +129,7 @@ make_row (QuoFindBar *self)
   self->entry = GTK_SEARCH_ENTRY (gtk_search_entry_new ());
   g_object_set (self->entry, "placeholder-text",
                 _ ("Find: election, lost, kind:write, from:A, term:>3 …"), NULL);
-  gtk_widget_set_size_request (GTK_WIDGET (self->entry), 380, -1);
+  gtk_editable_set_max_width_chars (GTK_EDITABLE (self->entry), 42);
   quo_set_name (GTK_WIDGET (self->entry), _ ("What to look for in this run"));
   gtk_event_controller_set_propagation_phase (keys, GTK_PHASE_CAPTURE);
   g_signal_connect (keys, "key-pressed", G_CALLBACK (on_key), self);
@@ -140,6 +140,8 @@ make_row (QuoFindBar *self)
   g_signal_connect_swapped (self->entry, "previous-match", G_CALLBACK (on_previous), self);
 
   self->only = GTK_TOGGLE_BUTTON (gtk_toggle_button_new_with_mnemonic (_ ("Show _Only These")));
+  gtk_label_set_ellipsize (GTK_LABEL (gtk_button_get_child (GTK_BUTTON (self->only))),
+                           PANGO_ELLIPSIZE_END);
   g_signal_connect_swapped (self->only, "toggled", G_CALLBACK (on_only), self);
   self->note = GTK_LABEL (gtk_label_new (""));
   gtk_label_set_ellipsize (self->note, PANGO_ELLIPSIZE_END);

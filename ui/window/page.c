@@ -48,7 +48,7 @@ struct _QuoPage
   guint tick;
   int split_width; /* for which the split was placed */
   int sides_width; /* the same of the side panels */
-  int asked_width; /* at which a person chose the panels */
+  int asked_widths[2]; /* at which a person asked for the sidebar, and the inspector */
   double text_scale; /* for which the side panels were placed */
   gboolean is_placing;
   gboolean is_choosing; /* the views, for a file that was just opened */
@@ -98,14 +98,16 @@ on_sides (QuoPage *self)
 static void
 show_panels (QuoPage *self)
 {
-  int width = self->sides_width == self->asked_width ? G_MAXINT : self->sides_width;
+  int width = self->sides_width;
 
   gtk_widget_set_visible (GTK_WIDGET (self->sidebar),
                           self->shows_sidebar && !self->is_recorded
-                            && width >= SIDEBAR_ROOM * self->text_scale);
+                            && (width >= SIDEBAR_ROOM * self->text_scale
+                                || width == self->asked_widths[0]));
   gtk_widget_set_visible (GTK_WIDGET (self->inspector),
                           self->shows_inspector && !self->is_recorded
-                            && width >= INSPECTOR_ROOM * self->text_scale);
+                            && (width >= INSPECTOR_ROOM * self->text_scale
+                                || width == self->asked_widths[1]));
 }
 
 /* A window that grows or shrinks leaves the side panels as wide as they were, so
@@ -494,7 +496,34 @@ quo_page_set_panels (QuoPage *self,
 
   self->shows_sidebar = shows_sidebar;
   self->shows_inspector = shows_inspector;
-  self->asked_width = self->sides_width;
+  show_panels (self);
+}
+
+/**
+ * quo_page_panel:
+ * @side: 0: the scenario's column; 1: the inspector
+ *
+ * Returns: (transfer none): the panel; it is not visible where there is no room for it
+ */
+GtkWidget *
+quo_page_panel (QuoPage *self, guint side)
+{
+  g_return_val_if_fail (QUO_IS_PAGE (self), NULL);
+  return side == 0 ? GTK_WIDGET (self->sidebar) : GTK_WIDGET (self->inspector);
+}
+
+/**
+ * quo_page_make_room:
+ * @side: as for quo_page_panel()
+ *
+ * Shows that panel, if it is switched on, however narrow the page is.
+ */
+void
+quo_page_make_room (QuoPage *self, guint side)
+{
+  g_return_if_fail (QUO_IS_PAGE (self) && side < 2);
+
+  self->asked_widths[side] = self->sides_width;
   show_panels (self);
 }
 

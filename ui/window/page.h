@@ -26,6 +26,8 @@ void          quo_page_set_theme     (QuoPage      *self,
 void          quo_page_set_panels    (QuoPage      *self,
                                       gboolean      shows_sidebar,
                                       gboolean      shows_inspector);
+GtkWidget *quo_page_panel (QuoPage *self, guint side);
+void quo_page_make_room (QuoPage *self, guint side);
 QuoPane      *quo_page_pane          (QuoPage      *self,
                                       guint         nth);
 QuoPane      *quo_page_active_pane   (QuoPage      *self);

@@ -460,7 +460,7 @@ on_panel (GSimpleAction *action, GVariant *state, gpointer user_data)
   gboolean is_sidebar
     = g_str_equal (g_action_get_name (G_ACTION (action)), "sidebar");
 
-  g_simple_action_set_state (action, state);
+  quo_page_make_room (self->page, is_sidebar ? 0 : 1);
   quo_settings_set_boolean (self->settings,
                             is_sidebar ? "side-panel-visible"
                                        : "inspector-visible",
@@ -472,8 +472,8 @@ on_panels (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
   QuoWindow *self = user_data;
   gboolean shows
-    = !(quo_settings_get_boolean (self->settings, "side-panel-visible")
-        || quo_settings_get_boolean (self->settings, "inspector-visible"));
+    = !gtk_widget_get_visible (quo_page_panel (self->page, 0))
+      && !gtk_widget_get_visible (quo_page_panel (self->page, 1));
 
   g_action_group_change_action_state (G_ACTION_GROUP (self), "sidebar",
                                       g_variant_new_boolean (shows));
@@ -667,19 +667,27 @@ add_plain_keys (QuoWindow *self)
   gtk_widget_add_controller (GTK_WIDGET (self->page), controller);
 }
 
+/* The menu ticks what can be seen, not what a wider window would show. */
+static void
+tick_panel (GtkWidget *panel, GParamSpec *pspec, GSimpleAction *action)
+{
+  g_simple_action_set_state (action, g_variant_new_boolean (gtk_widget_get_visible (panel)));
+}
+
 void
 quo_window_add_actions (QuoWindow *self)
 {
   g_action_map_add_action_entries (G_ACTION_MAP (self), entries,
                                    G_N_ELEMENTS (entries), self);
-  g_action_group_change_action_state (
-    G_ACTION_GROUP (self), "sidebar",
-    g_variant_new_boolean (
-      quo_settings_get_boolean (self->settings, "side-panel-visible")));
-  g_action_group_change_action_state (
-    G_ACTION_GROUP (self), "inspector",
-    g_variant_new_boolean (
-      quo_settings_get_boolean (self->settings, "inspector-visible")));
+  for (guint side = 0; side < 2; side++)
+    {
+      GtkWidget *panel = quo_page_panel (self->page, side);
+      GAction *action = g_action_map_lookup_action (G_ACTION_MAP (self),
+                                                    side == 0 ? "sidebar" : "inspector");
+
+      g_signal_connect_object (panel, "notify::visible", G_CALLBACK (tick_panel), action, 0);
+      tick_panel (panel, NULL, G_SIMPLE_ACTION (action));
+    }
   add_plain_keys (self);
 }
 

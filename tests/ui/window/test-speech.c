@@ -144,6 +144,38 @@ window_fits_800_by_600 (Fixture *fixture, gconstpointer data)
   g_assert_cmpint (height, <=, 600);
 }
 
+static gboolean
+is_ticked (Fixture *fixture, const char *action)
+{
+  g_autoptr (GVariant) state
+    = g_action_group_get_action_state (G_ACTION_GROUP (fixture->window), action);
+
+  return g_variant_get_boolean (state);
+}
+
+static void
+large_text_fits_800_by_600 (Fixture *fixture, gconstpointer data)
+{
+  static const char *const places[] = { "win.find", "win.guide", "win.spectrum" };
+  QuoPage *page = quo_window_page (fixture->window);
+
+  g_object_set (gtk_settings_get_default (), "gtk-xft-dpi", 2 * 96 * 1024, NULL);
+  while (gtk_widget_get_visible (quo_page_panel (page, 1)))
+    g_main_context_iteration (NULL, TRUE);
+  /* The menu says that the panel has folded away, and one click brings it. */
+  g_assert_false (is_ticked (fixture, "inspector"));
+  do_action (fixture, "win.inspector");
+  g_assert_true (gtk_widget_get_visible (quo_page_panel (page, 1)));
+  g_assert_true (is_ticked (fixture, "inspector"));
+  for (guint i = 0; i < G_N_ELEMENTS (places); i++)
+    {
+      do_action (fixture, places[i]);
+      settle ();
+      window_fits_800_by_600 (fixture, data);
+    }
+  g_object_set (gtk_settings_get_default (), "gtk-xft-dpi", 96 * 1024, NULL);
+}
+
 static void
 diagrams_follow_the_size_of_text (Fixture *fixture, gconstpointer data)
 {
@@ -337,6 +369,7 @@ main (int argc, char **argv)
     { "node-moves-by-keyboard", node_moves_by_keyboard },
     { "every-view-is-walked-by-keyboard", every_view_is_walked_by_keyboard },
     { "drawing-is-walked-by-keyboard", drawing_is_walked_by_keyboard },
+    { "large-text-fits-800-by-600", large_text_fits_800_by_600 },
     { "window-fits-800-by-600", window_fits_800_by_600 },
   };
 
