@@ -114,6 +114,7 @@ void               quo_monitor_sample_divergences (QuoMonitor     *self,
                                              QuoSamples           *samples);
 
 /* staleness.c */
+QuoTime           *quo_monitor_read_ages  (QuoHistory             *history);
 void               quo_monitor_sample_reads (QuoHistory           *history,
                                              QuoSamples           *samples);
 

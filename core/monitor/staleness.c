@@ -109,24 +109,27 @@ lower_bound (const GArray *writes,
 }
 
 /**
- * quo_monitor_sample_reads:
+ * quo_monitor_read_ages:
  * @history: what clients saw
- * @samples: (inout): gets, for each answered read of a register, for how long a later
- *   write had been acknowledged when the read began, ns; 0: the answer was not old
  *
  * Complexity: O(n log n).
+ *
+ * Returns: (transfer full): for each operation, how long a later write had been
+ *   acknowledged when it began, ns; 0: the answer was not old; -1: the operation is not
+ *   an answered read of a register
  */
-void
-quo_monitor_sample_reads (QuoHistory *history,
-                          QuoSamples *samples)
+QuoTime *
+quo_monitor_read_ages (QuoHistory *history)
 {
   const QuoOperations *o;
   g_autoptr (GArray) writes = NULL;
   g_autoptr (GArray) values = NULL;
+  QuoTime *ages;
 
-  g_return_if_fail (history != NULL && samples != NULL);
+  g_return_val_if_fail (history != NULL, NULL);
 
   o = quo_history_operations (history);
+  ages = g_new (QuoTime, MAX (o->n, 1));
   writes = gather (o, FALSE);
   values = gather (o, TRUE);
   for (guint32 i = 0; i < o->n; i++)
@@ -136,6 +139,7 @@ quo_monitor_sample_reads (QuoHistory *history,
       const Write *seen = at < values->len ? &g_array_index (values, Write, at) : NULL;
       QuoTime age = 0;
 
+      ages[i] = -1;
       if (o->kind[i] != QUO_OPERATION_READ || o->outcome[i] != QUO_OUTCOME_OK
           || o->result[i] == QUO_VALUE_UNKNOWN || (o->result[i] & QUO_VALUE_LIST) != 0
           || quo_history_object (history, o->key[i]) != QUO_OBJECT_REGISTER)
@@ -148,6 +152,28 @@ quo_monitor_sample_reads (QuoHistory *history,
       at = lower_bound (writes, &read, compare_writes);
       if (at < writes->len && g_array_index (writes, Write, at).key == read.key)
         age = o->called_at[i] - g_array_index (writes, Write, at).replaced_at;
-      quo_samples_add (samples, (double) MAX (0, age));
+      ages[i] = MAX (0, age);
     }
+
+  return ages;
+}
+
+/**
+ * quo_monitor_sample_reads:
+ * @history: what clients saw
+ * @samples: (inout): gets the age of each answered read of a register, as
+ *   quo_monitor_read_ages() has it
+ */
+void
+quo_monitor_sample_reads (QuoHistory *history,
+                          QuoSamples *samples)
+{
+  g_autofree QuoTime *ages = NULL;
+
+  g_return_if_fail (history != NULL && samples != NULL);
+
+  ages = quo_monitor_read_ages (history);
+  for (guint32 i = 0; i < quo_history_operations (history)->n; i++)
+    if (ages[i] >= 0)
+      quo_samples_add (samples, (double) ages[i]);
 }
