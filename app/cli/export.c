@@ -318,7 +318,10 @@ say_what_is_left_out (QuoDiagram       *diagram,
   g_autofree char *tally = quo_picture_tally (diagram, picture);
   QuoScene *first = scenes->pdata[0];
 
-  if (tally != NULL)
+  if (quo_picture_is_overview (first))
+    g_printerr ("%s\n", _("The run is too large for one picture, so this is an overview; "
+                          "--from and --to choose a part"));
+  else if (tally != NULL)
     g_printerr (picture->only != NULL ? "%s\n" : _("%s; --all draws everything\n"), tally);
   if (picture->is_whole && quo_scene_get_scale (first) < 1)
     g_printerr (_("To fit on one page, everything is drawn at %.0f %% of its size; "
@@ -348,7 +351,7 @@ draw (QuoRun                *run,
     return QUO_EXIT_USAGE;
   picture->only = only;
 
-  if (klass->shows_verdicts)
+  if (klass->shows_verdicts || picture->model > 0)
     {
       g_autoptr (QuoVerdicts) verdicts = quo_verdicts_new (run, 0, NULL);
 

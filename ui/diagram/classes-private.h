@@ -8,6 +8,9 @@
 
 G_BEGIN_DECLS
 
+/* Lifelines that stand closer, px, show only the colours of their roles. */
+#define QUO_CROWD_SPACING 3
+
 extern const QuoDiagramClass quo_history_diagram;
 extern const QuoDiagramClass quo_logs_diagram;
 extern const QuoDiagramClass quo_models_diagram;

@@ -91,6 +91,7 @@ typedef struct
   gboolean is_still_only;   /* leave out what moves */
   gboolean is_lean;         /* sequence: where it is crowded, who does nothing has no lifeline */
   gboolean is_bare;         /* without the story, for a page with a text of its own */
+  gboolean is_overview;     /* all lifelines are in sight, however many they are */
   gboolean is_picture;      /* nobody can click on it */
   gboolean is_presented;    /* for the back row: names, values and answers only */
   gboolean has_buttons;     /* somebody can click on them: not in a picture */

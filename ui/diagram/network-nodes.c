@@ -413,8 +413,11 @@ describe_operation (QuoNetworkFrame *frame,
     ? quo_objections_answer (frame->view->objections, invoke) : NULL;
   if (objection != NULL)
     {
-      g_string_append_printf (out, " ✕ %s", objection->title);
-      return QUO_STYLE_BAD;
+      if (objection->style == QUO_STYLE_BAD)
+        g_string_append_printf (out, " ✕ %s", objection->title);
+      else
+        g_string_append_printf (out, " (%s)", objection->mark);
+      return objection->style;
     }
   return event.what == QUO_STATUS_OK ? QUO_STYLE_GOOD :
          event.what == QUO_STATUS_UNKNOWN ? QUO_STYLE_WARN : QUO_STYLE_BAD;

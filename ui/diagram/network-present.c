@@ -114,7 +114,9 @@ told_mark (QuoNetworkFrame *frame,
   *ret_style = QUO_STYLE_INFO;
   if (back == NULL)
     return g_strdup (_("… waits"));
-  *ret_style = QUO_STYLE_BAD;
+  *ret_style = objection != NULL ? objection->style : QUO_STYLE_BAD;
+  if (*ret_style == QUO_STYLE_WARN)
+    return g_strconcat ("! ", objection->mark, NULL);
   if (objection != NULL)
     return g_strdup (asked->what == QUO_OP_READ
                      && was_right_once (frame, asked, back->values[1]) ? _("✕ old")

@@ -1,12 +1,20 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "diagram/objections.h"
 
+#include "monitor/monitor.h"
 #include "sim/describe.h"
 
 #include <glib/gi18n-lib.h>
 
 /* Events that one step brings about at the most, as far as answers are looked for. */
 #define STEP_EVENTS_MAX 4096
+
+/* Answers are judged while a picture is made, so the work has limits: operations whose age
+ * is computed, operations that are searched, steps of a search, and searches. */
+#define AGED_MAX     50000
+#define SEARCHED_MAX 200
+#define STEPS_MAX    20000
+#define SEARCHES_MAX 12
 
 struct _QuoObjections
 {
@@ -22,6 +30,7 @@ objection_free (gpointer data)
   QuoObjection *self = data;
 
   g_free (self->title);
+  g_free (self->mark);
   g_free (self->text);
   g_free (self);
 }
@@ -179,12 +188,86 @@ add_verdict (QuoObjections *self,
                         blame->sentence);
 }
 
+/* Marks an answer that breaks no promise of the scenario, unless it has a mark already. */
+static void
+add_warning (QuoObjections       *self,
+             const QuoOperations *o,
+             guint32              operation,
+             const char          *title,
+             const char          *text,
+             const char          *mark)
+{
+  if (operation >= o->n || o->outcome[operation] != QUO_OUTCOME_OK ||
+      o->return_event[operation] >= quo_trace_length (self->trace) ||
+      quo_objections_answer (self, o->call_event[operation]) != NULL)
+    return;
+  quo_objections_add (self, o->return_event[operation], title, text);
+
+  QuoObjection *objection = self->all->pdata[self->all->len - 1];
+  objection->style = QUO_STYLE_WARN;
+  g_free (objection->mark);
+  objection->mark = g_strdup (mark);
+}
+
+static void
+add_old_answers (QuoObjections *self,
+                 QuoHistory    *history)
+{
+  const QuoOperations *o = quo_history_operations (history);
+  g_autofree QuoTime *ages = quo_monitor_read_ages (history);
+
+  for (guint32 i = 0; i < o->n; i++)
+    {
+      if (ages[i] <= 0)
+        continue;
+      g_autofree char *age = quo_time_format_short (ages[i], 3);
+      /* Translators: an answer, as in “old by 20 ms”. */
+      g_autofree char *mark = g_strdup_printf (_("old by %s"), age);
+      g_autofree char *text = g_strdup_printf (
+        _("A newer write was acknowledged %s before %s asked."), age,
+        quo_history_process_label (history, o->process[i]));
+      add_warning (self, o, i, _("Old answer"), text, mark);
+    }
+}
+
+/* Sets, counters and transactions have no age. The strongest model finds the answers that
+ * a single copy could not have given. */
+static void
+add_anomalies (QuoObjections *self,
+               QuoHistory    *history)
+{
+  QuoModel model = quo_history_has_writing_transactions (history)
+                     ? QUO_MODEL_STRICT_SERIALIZABLE : QUO_MODEL_LINEARIZABLE;
+  const char *title = model == QUO_MODEL_LINEARIZABLE ? _("Not linearizable")
+                                                      : _("Not strictly serializable");
+  QuoCheckOptions options;
+
+  quo_check_options_init (&options);
+  options.n_steps_max = STEPS_MAX;
+  g_autoptr(QuoVerdict) first = quo_check (history, model, &options);
+  if (first->kind != QUO_VERDICT_VIOLATED)
+    return;
+  g_autoptr(GPtrArray) all = quo_check_for_more (history, first, &options, SEARCHES_MAX);
+  g_ptr_array_insert (all, 0, g_steal_pointer (&first));
+  for (guint i = 0; i < all->len; i++)
+    {
+      const QuoVerdict *verdict = all->pdata[i];
+      /* Siblings, and what a protocol reports of itself, are not values that a client
+       * wrote, and are not meant to be. */
+      if (verdict->reason == QUO_REASON_THIN_AIR)
+        continue;
+      add_warning (self, quo_history_operations (history), verdict->culprit, title,
+                   verdict->sentence, title);
+    }
+}
+
 /**
  * quo_objections_new_for_model:
  * @run: a run
  * @model: whose verdict counts too, where the run has one; -1: none
  *
- * Returns: (transfer full): as quo_objections_new(), and what breaks @model
+ * Returns: (transfer full): as quo_objections_new(), and what breaks @model; then, as
+ *   warnings, the other answers that a single copy could not have given
  */
 QuoObjections *
 quo_objections_new_for_model (QuoRun *run,
@@ -192,8 +275,16 @@ quo_objections_new_for_model (QuoRun *run,
 {
   QuoObjections *self = quo_objections_new (run);
 
-  if (model >= 0 && !quo_run_is_recorded (run) && quo_run_verdicts (run) != NULL)
+  if (quo_run_is_recorded (run))
+    return self;
+  if (model >= 0 && quo_run_verdicts (run) != NULL)
     add_verdict (self, run, quo_run_verdicts (run), (QuoModel) model);
+
+  QuoHistory *history = quo_run_history (run);
+  if (quo_history_operations (history)->n <= AGED_MAX)
+    add_old_answers (self, history);
+  if (quo_history_operations (history)->n <= SEARCHED_MAX)
+    add_anomalies (self, history);
   return self;
 }
 
@@ -246,7 +337,9 @@ quo_objections_add (QuoObjections *self,
   QuoObjection *objection = g_new (QuoObjection, 1);
   *objection = (QuoObjection) { .event = event, .invoke = QUO_NO_EVENT,
                                 .reply = QUO_NO_EVENT, .title = g_strdup (title),
-                                .text = g_strdup (text) };
+                                .text = g_strdup (text), .style = QUO_STYLE_BAD };
+  /* Translators: a client's answer breaks a promise, which is named. */
+  objection->mark = g_strdup_printf (_("wrong answer: %s"), title);
   find_answer (self->trace, objection);
   g_ptr_array_add (self->all, objection);
   if (objection->invoke != QUO_NO_EVENT)

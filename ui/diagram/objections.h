@@ -9,6 +9,7 @@
 
 #include "scenario/run.h"
 #include "scenario/verdicts.h"
+#include "scene/scene.h"
 
 G_BEGIN_DECLS
 
@@ -19,6 +20,8 @@ typedef struct
   guint32 reply;  /* the message with that answer, or QUO_NO_EVENT */
   char   *title;  /* "read-latest violated" */
   char   *text;   /* the reason, as a sentence */
+  char   *mark;   /* stands beside the answer: "old by 20 ms" */
+  QuoStyle style; /* bad: a promise is broken; warn: the scenario made no such promise */
 } QuoObjection;
 
 typedef struct _QuoObjections QuoObjections;

@@ -10,6 +10,7 @@
 
 #include "diagram/picture-private.h"
 
+#include "diagram/palette.h"
 #include "diagram/wrap.h"
 
 #include <glib/gi18n-lib.h>
@@ -17,7 +18,7 @@
 
 #define MARGIN         20.0
 #define TITLE_SIZE     20.0
-#define SUBTITLE_LINES 2      /* on a slide; a sheet of paper is higher */
+#define SUBTITLE_LINES 4      /* on a slide; a sheet of paper is higher */
 #define FOOT_HEIGHT    26.0
 
 /* Rows may stand this much closer, or farther apart, to fill one page. */
@@ -26,6 +27,10 @@
 
 /* Steps in which a picture is made smaller until all is on it. */
 #define SHRINK_STEPS   12
+
+/* Nobody reads a page that is drawn smaller. It becomes an overview. */
+#define SCALE_MIN      0.4
+#define OVERVIEW_TEXT  N_("This is an overview: there is too much to show each message.")
 
 typedef struct
 {
@@ -120,6 +125,22 @@ fill_page (Pages *self)
   find_strip (self);
 }
 
+/* The whole stretch to scale on one page. Lifelines and rows move together, while titles,
+ * names and times keep their size. */
+static void
+lay_out_overview (Pages *self)
+{
+  lay_out (self, quo_picture_natural_scale (self->picture));
+  self->view.is_folded = self->view.is_lean = FALSE;
+  self->view.is_to_scale = self->view.is_overview = TRUE;
+  for (guint i = 0; i < SHRINK_STEPS; i++)
+    {
+      find_strip (self);
+      self->view.zoom *= 0.995 * self->room / MAX (self->strip.to - self->strip.from, 1);
+    }
+  find_strip (self);
+}
+
 static void
 draw_texts (Pages    *self,
             QuoScene *scene,
@@ -148,6 +169,32 @@ draw_texts (Pages    *self,
                           page + 1, n_pages);
 }
 
+/* An overview has no labels, so its foot says what the colours of the lifelines mean. */
+static void
+draw_roles (Pages    *self,
+            QuoScene *scene)
+{
+  QuoTrace *trace = quo_run_trace (quo_diagram_run (self->diagram));
+  double x = self->width - MARGIN, y = self->height - 10;
+  QuoPalette palette;
+
+  quo_palette_init (&palette, quo_trace_declaration (trace));
+  for (int role = palette.n_roles - 1; palette.epoch < 0 && role >= 0; role--)
+    {
+      const char *name = quo_palette_role_id (&palette, role);
+      guint tint = quo_palette_node_tint (&palette, role, 0);
+      if (name == NULL || tint == QUO_TINT_NEUTRAL)
+        continue;
+      x -= quo_metrics_get_width (self->metrics, QUO_FONT_SMALL, 0, name);
+      quo_scene_add_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL),
+                          x, y, name);
+      quo_scene_add_rectangle (scene, QUO_PEN (.style = QUO_STYLE_STRIP, .tint = tint,
+                                               .paint = QUO_PAINT_FILL),
+                               x - 14, y - 9, 10, 10, 2);
+      x -= 28;
+    }
+}
+
 static QuoScene *
 draw_page (Pages  *self,
            double  from,
@@ -170,9 +217,12 @@ draw_page (Pages  *self,
       view.height = MIN (to - from + self->strip.head, view.height);
     }
   quo_diagram_draw (self->diagram, &view, scene);
-  tally = quo_diagram_tally (self->diagram, &view);
+  tally = view.is_overview ? g_strdup (_(OVERVIEW_TEXT))
+                           : quo_diagram_tally (self->diagram, &view);
   quo_scene_shift (scene, MARGIN, self->head);
   draw_texts (self, scene, page, n_pages);
+  if (view.is_overview)
+    draw_roles (self, scene);
   if (tally != NULL)
     quo_scene_add_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED,
                                         .font = QUO_FONT_SMALL),
@@ -187,7 +237,8 @@ draw_page (Pages  *self,
  * @picture: with a size; its title and subtitle stand above the diagram
  *
  * Lays out all that is wanted for one page of that size. Where it does not fit with
- * text that can be read well, everything is drawn smaller.
+ * text that can be read well, everything is drawn smaller; where it could not be read at
+ * all, the page is an overview.
  *
  * Returns: (transfer full): the scene
  */
@@ -214,6 +265,8 @@ quo_picture_draw_page (QuoDiagram       *diagram,
       /* Half of it at the root: a smaller page is wider as well. */
       lay_out (&self, self.scale * CLAMP (self.room / length, 0.2, 0.97));
     }
+  if (self.scale < SCALE_MIN)
+    lay_out_overview (&self);
   QuoScene *scene = draw_page (&self, self.strip.from, self.strip.to, 0, 1);
   g_strfreev (self.lines);
   return scene;
@@ -294,6 +347,8 @@ quo_picture_draw_pages (QuoDiagram       *diagram,
     fill_page (&self);
   else
     quo_picture_fit (diagram, &self.view);
+  if (self.scale < SCALE_MIN)
+    lay_out_overview (&self);
 
   double length = self.strip.to - self.strip.from;
   *ret_n_pages = self.has_strip ? (guint) MAX (ceil (length / self.room), 1) : 1;
@@ -310,4 +365,19 @@ quo_picture_draw_pages (QuoDiagram       *diagram,
     }
   g_strfreev (self.lines);
   return g_steal_pointer (&pages);
+}
+
+/**
+ * quo_picture_is_overview:
+ * @page: a picture or a page
+ *
+ * Returns: whether its foot line says that it is an overview
+ */
+gboolean
+quo_picture_is_overview (QuoScene *page)
+{
+  guint n = quo_scene_get_n_items (page);
+
+  return n > 0 && quo_scene_get_primitive (page, n - 1) == QUO_PRIMITIVE_TEXT &&
+         g_str_equal (quo_scene_get_text (page, n - 1), _(OVERVIEW_TEXT));
 }

@@ -47,5 +47,6 @@ GPtrArray *quo_picture_draw_pages (QuoDiagram       *diagram,
                                    const QuoPicture *picture,
                                    QuoMetrics       *metrics,
                                    guint            *ret_n_pages);
+gboolean   quo_picture_is_overview (QuoScene        *page);
 
 G_END_DECLS

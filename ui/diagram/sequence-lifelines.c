@@ -67,7 +67,8 @@ draw_stretch (QuoFrame         *frame,
     }
   quo_scene_add_line (frame->scene,
                       QUO_PEN (.style = QUO_STYLE_LIFELINE,
-                               .opacity = frame->spacing < 30 ? 0.4f : 1,
+                               .opacity = frame->spacing < QUO_CROWD_SPACING ? 0.15f
+                                          : frame->spacing < 30 ? 0.4f : 1,
                                .width = frame->spacing < 30 ? 1 : 0),
                       stretch->x, top, stretch->x, bottom);
   double width = strip_width (palette, &stretch->span);
@@ -79,6 +80,7 @@ draw_stretch (QuoFrame         *frame,
   guint tint = quo_palette_node_tint (palette, stretch->span.role, stretch->span.epoch);
   if (width == 0 || (tint == QUO_TINT_NEUTRAL && width < 5))
     return;
+  width = MIN (width, frame->spacing);
   const char *role = quo_palette_role_id (palette, stretch->span.role);
   quo_scene_add_rectangle (frame->scene,
                            QUO_PEN (.style = QUO_STYLE_STRIP, .tint = tint,
@@ -295,6 +297,20 @@ describe_end (QuoFrame       *frame,
   return end->what == QUO_STATUS_UNKNOWN ? QUO_STYLE_WARN : QUO_STYLE_BAD;
 }
 
+/* The reason stands beside the answer unless a callout in sight gives it. */
+static const char *
+short_mark (QuoFrame           *frame,
+            const QuoObjection *objection)
+{
+  GArray *callouts = frame->self->callouts;
+
+  for (guint i = 0; objection->style == QUO_STYLE_BAD && i < callouts->len; i++)
+    if (g_array_index (callouts, QuoCallout, i).stop->event == objection->event)
+      /* Translators: a client's answer that breaks a promise. */
+      return _("wrong answer");
+  return objection->mark;
+}
+
 static void
 draw_operation (QuoFrame *frame,
                 guint32   invoke)
@@ -309,6 +325,7 @@ draw_operation (QuoFrame *frame,
   if (bottom < frame->head || top > frame->view->height)
     return;
 
+  const QuoObjection *objection = quo_objections_answer (frame->view->objections, invoke);
   QuoStyle style = QUO_STYLE_CLIENT;
   g_autoptr(GString) title = g_string_new (NULL);
   g_autoptr(GString) outcome = g_string_new (NULL);
@@ -319,20 +336,17 @@ draw_operation (QuoFrame *frame,
   if (end != QUO_NO_EVENT)
     {
       quo_trace_read (self->trace, end, &event);
-      const QuoObjection *objection = frame->view->objections != NULL
-        ? quo_objections_answer (frame->view->objections, invoke) : NULL;
       style = describe_end (frame, &event, outcome);
       if (objection != NULL)
         {
-          style = QUO_STYLE_BAD;
+          style = objection->style;
           /* From where it is and how old it may be is said all the same. */
           if (event.cause != QUO_NO_EVENT &&
               quo_trace_kind (self->trace, event.cause) == QUO_EVENT_FALLBACK)
             g_string_prepend (outcome, ": ");
           else
             g_string_truncate (outcome, 0);
-          /* Translators: a client's answer that breaks a promise. */
-          g_string_prepend (outcome, _("wrong answer"));
+          g_string_prepend (outcome, short_mark (frame, objection));
           g_string_append_printf (title, "; %s: %s", objection->title, objection->text);
         }
       g_string_append (title, "; ");
@@ -344,7 +358,8 @@ draw_operation (QuoFrame *frame,
       QuoLabel label = { .text = outcome->str, .style = style,
                          .font = QUO_FONT_SMALL_STRONG,
                          .id = quo_thing_id (QUO_THING_EVENT, invoke) };
-      quo_frame_label_beside (frame, 75, &label, x, bottom - 2, QUO_SEQUENCE_STRIP + 4);
+      quo_frame_label_beside (frame, objection != NULL ? 92 : 75, &label, x, bottom - 2,
+                              QUO_SEQUENCE_STRIP + 4);
     }
   quo_scene_add_rectangle (frame->scene,
                            QUO_PEN (.style = style, .title = title->str,

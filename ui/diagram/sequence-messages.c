@@ -393,10 +393,10 @@ draw_message (QuoFrame *frame,
   gboolean has_details = frame->has_labels &&
                          (frame->has_routine || !is_routine (self, &event));
   /* A wrong answer must not look like a right one. */
-  if (event.what == QUO_MESSAGE_REPLY && frame->view->objections != NULL &&
-      quo_objections_answer (frame->view->objections, send) != NULL)
+  const QuoObjection *objection = quo_objections_answer (frame->view->objections, send);
+  if (objection != NULL)
     {
-      arrow.style = QUO_STYLE_BAD;
+      arrow.style = objection->style;
       arrow.tint = QUO_TINT_NEUTRAL;
     }
   QuoPen *pen = &(QuoPen) { .style = arrow.style, .tint = arrow.tint, .head = arrow.head,

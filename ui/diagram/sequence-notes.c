@@ -1,17 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "diagram/sequence-private.h"
 
-#include "diagram/wrap.h"
-
+#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 
 #define ACTION_ROOM  24.0
-#define STORY_PAD    8.0
-#define STORY_GAP    8.0
-#define STORY_WIDTH  680.0
-#define STORY_LINES  12
-#define STORY_REACH  260.0 /* px that a box may be away from its moment */
 #define CHAIN_MAX    4096
 #define STOPS_MAX    2000
 
@@ -92,36 +86,6 @@ add_action (QuoSequence *self,
             self->gaps_row >= QUO_SEQUENCE_LABEL_ROW ? ACTION_ROOM : 0);
 }
 
-static double
-story_height (QuoSequence   *self,
-              const QuoStop *stop)
-{
-  return stop->n_lines * ceil (quo_metrics_get_height (self->metrics, QUO_FONT_BODY, 0))
-         + 2 * STORY_PAD;
-}
-
-static void
-add_story (QuoSequence *self,
-           guint        nth,
-           double       width)
-{
-  const QuoStoryStep *step = quo_scenario_story (quo_run_scenario (self->run), nth);
-  QuoStop *stop;
-
-  if (step == NULL || step->text == NULL || step->at > quo_trace_end (self->trace))
-    return;
-  stop = g_new0 (QuoStop, 1);
-  *stop = (QuoStop) { .is_story = TRUE, .nth = nth, .style = QUO_STYLE_NOTE };
-  g_autofree char *text = self->gaps_compact
-                            ? g_strdup_printf ("%u. %s", nth + 1, step->text)
-                            : g_strdup (step->text);
-  stop->lines = quo_wrap_text (self->metrics, QUO_FONT_BODY, text, width - 2 * STORY_PAD,
-                               self->gaps_compact ? 1 : STORY_LINES, &stop->n_lines);
-  /* In the margin it needs no room between the rows. */
-  quo_sequence_add_stop (self, stop, step->at, self->gaps_margin > 0
-                                    ? 0 : story_height (self, stop) + 12);
-}
-
 static int
 compare_gaps (gconstpointer a,
               gconstpointer b)
@@ -133,49 +97,10 @@ compare_gaps (gconstpointer a,
   return one->what < other->what ? -1 : one->what > other->what;
 }
 
-/* Among arrows only a narrow box finds room, and the margin is narrow. */
-static double
-story_width (const QuoView *view,
-             const QuoRows *rows,
-             double         margin)
-{
-  if (margin > 0)
-    return margin - 16;
-  if (rows->is_to_scale)
-    return CLAMP (view->width * 0.45, 150, 320);
-  return CLAMP (view->width - 80, 160, STORY_WIDTH);
-}
-
-/* The steps in the margin stand one below the other: where one is longer than what
- * happens until the next, the rows wait for it. */
-static void
-spread_story (QuoSequence *self,
-              QuoRows     *rows)
-{
-  double free_from = -G_MAXDOUBLE, before = 0;
-
-  for (guint i = 0; i < self->gaps->len; i++)
-    {
-      QuoGap *gap = &g_array_index (self->gaps, QuoGap, i);
-      const QuoStop *stop = g_ptr_array_index (self->stops, gap->what);
-      gap->before = before;
-      if (stop->is_story)
-        {
-          double y = quo_rows_gap_y (rows, gap);
-          gap->size = rows->is_to_scale ? 0 : MAX (free_from - y + STORY_GAP, 0);
-          free_from = MAX (y + gap->size - STORY_GAP, free_from)
-                      + story_height (self, stop) + STORY_GAP;
-        }
-      before += gap->size;
-    }
-  self->story_end = free_from;
-}
-
 static void
 make_stops (QuoSequence   *self,
             const QuoView *view,
-            const QuoRows *rows,
-            double         width)
+            const QuoRows *rows)
 {
   QuoScenario *scenario = quo_run_scenario (self->run);
   guint n;
@@ -185,11 +110,11 @@ make_stops (QuoSequence   *self,
   g_ptr_array_set_size (self->stops, 0);
   guint n_story = self->gaps_story ? quo_scenario_n_story (scenario) : 0;
   for (guint i = 0; i < n_story && i < STOPS_MAX; i++)
-    add_story (self, i, width);
+    quo_sequence_add_story (self, i);
   const guint32 *actions = quo_index_marks (self->index, QUO_EVENT_ACTION, &n);
   for (guint i = 0; i < n && i < STOPS_MAX; i++)
     add_action (self, actions[i]);
-  quo_sequence_add_callouts (self, view);
+  quo_sequence_add_callouts (self, view, rows);
   g_array_sort (self->gaps, compare_gaps);
   quo_rows_prepare (rows, (QuoGap *) self->gaps->data, self->gaps->len);
 }
@@ -207,13 +132,9 @@ quo_sequence_break_stops (QuoSequence   *self,
                           QuoRows       *rows)
 {
   double margin = quo_sequence_margin (self, view);
-  double width = story_width (view, rows, margin);
+  double width = MAX (view->width, 0);
   gboolean has_story = quo_sequence_has_story (self, view);
-  /* On the screen arrows matter more than the rest of a sentence, which the pointer and
-   * the story's strip show; a picture has to tell all of it. */
-  gboolean is_compact = margin <= 0 && !view->is_whole;
-  gboolean is_same = self->gaps_compact == is_compact &&
-                     self->gaps_width == width && self->gaps_margin == margin &&
+  gboolean is_same = self->gaps_width == width && self->gaps_margin == margin &&
                      self->gaps_row == rows->row_height &&
                      self->gaps_story == has_story &&
                      self->gaps_to_scale == rows->is_to_scale &&
@@ -227,17 +148,19 @@ quo_sequence_break_stops (QuoSequence   *self,
       self->gaps_margin = margin;
       self->gaps_row = rows->row_height;
       self->gaps_story = has_story;
-      self->gaps_compact = is_compact;
       self->gaps_to_scale = rows->is_to_scale;
       self->gaps_folded = rows->fold != NULL;
       self->gaps_openings = quo_fold_n_openings (rows->fold);
-      self->gaps_objections = view->objections;
-      make_stops (self, view, rows, width);
+      /* The stops point into them. */
+      g_autoptr(QuoObjections) before = g_steal_pointer (&self->gaps_objections);
+      if (view->objections != NULL)
+        self->gaps_objections = quo_objections_ref ((QuoObjections *) view->objections);
+      make_stops (self, view, rows);
     }
   rows->gaps = (const QuoGap *) self->gaps->data;
   rows->n_gaps = self->gaps->len;
   if (!is_same && margin > 0)
-    spread_story (self, rows);
+    quo_sequence_spread_margin (self, rows);
 }
 
 /* In its gap an action's text stands on its line, at the right. */
@@ -299,78 +222,6 @@ draw_action (QuoFrame      *frame,
   quo_frame_label (frame, 100, &label, spots, G_N_ELEMENTS (spots), 40);
 }
 
-/* The box that a step's lines need. */
-static void
-measure_story (QuoFrame      *frame,
-               const QuoStop *stop,
-               double        *ret_width,
-               double        *ret_height)
-{
-  QuoMetrics *metrics = frame->self->metrics;
-  double width = 0;
-
-  for (guint i = 0; i < stop->n_lines; i++)
-    width = MAX (width, quo_metrics_get_width (metrics, QUO_FONT_BODY, 0, stop->lines[i]));
-  *ret_width = ceil (width) + 2 * STORY_PAD;
-  *ret_height = story_height (frame->self, stop);
-}
-
-static void
-draw_story (QuoFrame      *frame,
-            const QuoStop *stop,
-            const QuoBox  *box)
-{
-  QuoSequence *self = frame->self;
-  double height = ceil (quo_metrics_get_height (self->metrics, QUO_FONT_BODY, 0));
-  double ascent = quo_metrics_get_ascent (self->metrics, QUO_FONT_BODY, 0);
-  const QuoStoryStep *step = quo_scenario_story (quo_run_scenario (self->run), stop->nth);
-  quo_scene_begin_group (frame->scene, QUO_STYLE_NOTE,
-                         quo_thing_id (QUO_THING_STEP, stop->nth), step->text);
-  quo_scene_add_rectangle (frame->scene,
-                           QUO_PEN (.style = QUO_STYLE_NOTE, .paint = QUO_PAINT_SOFT),
-                           box->x, box->y, box->width, box->height, 6);
-  for (guint i = 0; i < stop->n_lines; i++)
-    quo_scene_add_text (frame->scene, QUO_PEN (.style = QUO_STYLE_TEXT),
-                        box->x + STORY_PAD, box->y + STORY_PAD + ascent + i * height,
-                        stop->lines[i]);
-  quo_scene_end_group (frame->scene);
-}
-
-/* In its gap a step of the story stands at the left. */
-static QuoBox
-story_box (QuoFrame      *frame,
-           const QuoStop *stop,
-           double         y)
-{
-  double width, height;
-
-  measure_story (frame, stop, &width, &height);
-  return (QuoBox) { (float) frame->gutter - 6, (float) (y + 6), (float) width,
-                    (float) height };
-}
-
-/* To scale there is no room made for it: it stands as near as other boxes allow. */
-static QuoBox
-find_story_box (QuoFrame      *frame,
-                const QuoStop *stop,
-                double         y)
-{
-  QuoBox box = story_box (frame, stop, y);
-  double left = 10, right = frame->view->width - box.width - 8;
-
-  for (double shift = 5; shift < STORY_REACH; shift += 13)
-    for (guint side = 0; side < 2; side++)
-      for (guint at = 0; at < 3; at++)
-        {
-          box.x = (float) (right - (right - left) * at / 2);
-          box.y = (float) (side == 0 ? y + shift : y - shift - box.height);
-          if (quo_labeler_is_free (frame->self->labeler, &box))
-            return box;
-        }
-  box.width = 0;
-  return box;
-}
-
 /* Whether the stop is drawn between the rows, and where that begins. */
 static gboolean
 sees_stop (QuoFrame      *frame,
@@ -387,7 +238,7 @@ sees_stop (QuoFrame      *frame,
 /**
  * quo_frame_block_stops:
  *
- * Gives the story and the script's actions their places before anything else asks
+ * Gives the script's actions their places before anything else asks
  * for its own, and keeps everything off them.
  */
 void
@@ -397,109 +248,47 @@ quo_frame_block_stops (QuoFrame *frame)
   QuoBox margin = { (float) (frame->view->width - frame->margin), 0,
                     (float) frame->margin, (float) frame->view->height };
 
-  g_array_set_size (self->stories, 0);
   if (frame->margin > 0)
     quo_labeler_block (self->labeler, &margin);
   for (guint i = 0; i < frame->rows.n_gaps; i++)
     {
       const QuoGap *gap = &frame->rows.gaps[i];
       const QuoStop *stop = g_ptr_array_index (self->stops, gap->what);
-      QuoStory story = { .stop = stop };
       double y;
-      if (!sees_stop (frame, gap, stop, &y))
+      if (!sees_stop (frame, gap, stop, &y) || stop->is_story || frame->rows.is_to_scale ||
+          !frame->has_labels)
         continue;
-      if (!stop->is_story)
-        {
-          if (frame->rows.is_to_scale || !frame->has_labels)
-            continue;
-          story.box = action_box (frame, stop->lines[0], y);
-        }
-      else
-        {
-          if (frame->rows.is_to_scale && self->gaps_compact)
-            continue;
-          story.box = frame->rows.is_to_scale ? find_story_box (frame, stop, y)
-                                              : story_box (frame, stop, y);
-          if (story.box.width > 0)
-            g_array_append_val (self->stories, story);
-        }
-      quo_labeler_block (self->labeler, &story.box);
+      QuoBox box = action_box (frame, stop->lines[0], y);
+      quo_labeler_block (self->labeler, &box);
     }
 }
 
-/* Beside what it tells of, or below the step before. */
-static void
-draw_margin (QuoFrame *frame)
-{
-  const QuoView *view = frame->view;
-  double left = view->width - frame->margin, free_from = -G_MAXDOUBLE;
-
-  for (guint i = 0; i < frame->rows.n_gaps; i++)
-    {
-      const QuoGap *gap = &frame->rows.gaps[i];
-      const QuoStop *stop = g_ptr_array_index (frame->self->stops, gap->what);
-      double width, height;
-      if (!stop->is_story)
-        continue;
-      double y = quo_rows_gap_y (&frame->rows, gap) + gap->size - view->y;
-      measure_story (frame, stop, &width, &height);
-      double top = MAX (y - STORY_GAP, free_from);
-      free_from = top + height + STORY_GAP;
-      if (top > view->height || MAX (y, top + height) < frame->head)
-        continue;
-      QuoBox box = { (float) left + 8, (float) top, (float) frame->margin - 16,
-                     (float) height };
-      QuoPen *pen = &(QuoPen) { .style = QUO_STYLE_NOTE, .dash = QUO_DASH_DOTTED,
-                                .opacity = 0.7f };
-      quo_scene_add_line (frame->scene, pen, frame->gutter, y, left - 8, y);
-      quo_scene_add_line (frame->scene, pen, left - 8, y, box.x, top + 14);
-      draw_story (frame, stop, &box);
-      quo_labeler_block (frame->self->labeler, &box);
-    }
-}
-
-/* To scale and in a narrow pane: a line, and as much of the text as finds room. */
+/* Without a margin a box would cover arrows. A step is a line with its number then; the
+ * pointer and the story's strip have its text. */
 static void
 draw_story_line (QuoFrame      *frame,
                  const QuoStop *stop,
                  double         y)
 {
-  const QuoStoryStep *step;
-  double height = quo_frame_label_height (frame, QUO_FONT_SMALL);
-  char number[12];
+  g_autofree char *text = g_strdup_printf (_("Step %u"), stop->nth + 1);
+  QuoLabel label = { .text = text, .style = QUO_STYLE_NOTE, .font = QUO_FONT_SMALL_STRONG,
+                     .id = quo_thing_id (QUO_THING_STEP, stop->nth) };
 
-  step = quo_scenario_story (quo_run_scenario (frame->self->run), stop->nth);
-  g_snprintf (number, sizeof number, "%u.", stop->nth + 1);
-  guint64 id = quo_thing_id (QUO_THING_STEP, stop->nth);
   quo_scene_add_line (frame->scene,
                       QUO_PEN (.style = QUO_STYLE_NOTE, .dash = QUO_DASH_DOTTED,
-                               .title = step->text, .id = id),
-                      0, y, frame->view->width, y);
-  QuoLabel label = { .text = stop->lines[0], .style = QUO_STYLE_NOTE,
-                     .font = QUO_FONT_SMALL, .id = id };
-  for (guint i = 0; i < 2; i++)
-    {
-      const char *text = i == 0 ? stop->lines[0] : number;
-      double width = ceil (quo_metrics_get_width (frame->self->metrics, label.font, 0,
-                                                  text)) + 2;
-      float right = (float) (frame->view->width - width - 8);
-      float middle = (float) ((frame->view->width - width) / 2);
-      float above = (float) (y - height - 1), below = (float) (y + 2);
-      QuoLabelSpot spots[] = {
-        { right, below }, { right, above }, { (float) frame->gutter, below },
-        { (float) frame->gutter, above }, { middle, below }, { middle, above },
-      };
-      if (i == 0)
-        quo_frame_label (frame, 85, &label, spots, G_N_ELEMENTS (spots), 2 * height);
-      else
-        quo_frame_label_short (frame, number, spots, G_N_ELEMENTS (spots));
-    }
+                               .title = stop->text, .id = label.id),
+                      frame->gutter, y, frame->view->width, y);
+  double width = quo_metrics_get_width (frame->self->metrics, label.font, 0, text);
+  float top = (float) (y - quo_frame_label_height (frame, label.font) / 2);
+  /* No arrow comes to where the times stand. */
+  QuoLabelSpot spots[] = { { 7, top }, { (float) (frame->view->width - width - 8), top } };
+  quo_frame_label (frame, 85, &label, spots, G_N_ELEMENTS (spots), 30);
 }
 
 /**
  * quo_frame_draw_stops:
  *
- * Draws the script's actions as lines across and the story as notes.
+ * Draws the script's actions as lines across, and the story too where it has no margin.
  */
 void
 quo_frame_draw_stops (QuoFrame *frame)
@@ -513,16 +302,9 @@ quo_frame_draw_stops (QuoFrame *frame)
         continue;
       if (!stop->is_story)
         draw_action (frame, stop, y);
-      else if (frame->rows.is_to_scale && frame->self->gaps_compact)
-        draw_story_line (frame, stop, y);
+      else
+        draw_story_line (frame, stop, y + gap->size / 2);
     }
-  for (guint i = 0; i < frame->self->stories->len; i++)
-    {
-      const QuoStory *story = &g_array_index (frame->self->stories, QuoStory, i);
-      draw_story (frame, story->stop, &story->box);
-    }
-  if (frame->margin > 0 && !frame->is_dense)
-    draw_margin (frame);
 }
 
 static void

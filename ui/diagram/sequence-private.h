@@ -38,15 +38,14 @@ typedef struct
 
   /* Gaps for the script's actions and the story, for the width they were broken
    * into lines for; what counts for a gap is its entry in stops. */
-  double      gaps_width;
+  double      gaps_width;     /* < 0: they have to be made again */
   double      gaps_margin;
   double      gaps_row;       /* height of a row */
   gboolean    gaps_to_scale;
   gboolean    gaps_folded;
   guint       gaps_openings;
-  const QuoObjections *gaps_objections;
+  QuoObjections *gaps_objections;
   gboolean    gaps_story;
-  gboolean    gaps_compact;   /* a step of the story is one line */
   double      story_end;      /* of the last box in the margin, content px */
   GArray     *gaps;           /* of QuoGap */
   GPtrArray  *stops;          /* of QuoStop */
@@ -58,7 +57,6 @@ typedef struct
   GArray     *crossing;       /* of guint32 */
   GArray     *crowds;         /* of QuoCrowd */
   GArray     *callouts;       /* of QuoCallout */
-  GArray     *stories;        /* of QuoStory */
   GArray     *fan;            /* of QuoFanLabel */
   GStringChunk *texts;
 } QuoSequence;
@@ -70,36 +68,29 @@ typedef struct
   guint32 to;
 } QuoCrowd;
 
-/* A box that says what is wrong. */
-typedef struct
-{
-  guint32       event;
-  double        x;       /* of its event, view px */
-  double        y;
-  const char   *title;
-  char * const *lines;
-  guint         n_lines;
-  QuoBox        box;
-} QuoCallout;
-
 /* What a gap is for: an action of the script, a step of the story, or a callout. */
 typedef struct
 {
   gboolean  is_story;
   const char *title; /* of a callout, else NULL */
   guint     nth;    /* of the script or the story */
-  guint32   event;  /* of the action */
+  const char *text;  /* of a callout or a step, unbroken */
+  guint32   event;  /* of the action or the callout */
   QuoStyle  style;
   char    **lines;
   guint     n_lines;
+  guint     n_title_lines; /* the first of them */
+  double    top;    /* of its box in the margin, content px */
 } QuoStop;
 
-/* A step of the story between the rows. */
+/* A box with a step of the story, or with what is wrong. */
 typedef struct
 {
   const QuoStop *stop;
+  double         x;    /* what it points at, view px */
+  double         y;
   QuoBox         box;
-} QuoStory;
+} QuoCallout;
 
 /* A label whose place is still to be found. */
 typedef struct
@@ -124,7 +115,7 @@ typedef struct
   double         gutter;      /* left of the first column */
   double         spacing;     /* of columns */
   double         head;        /* height of the heads */
-  double         margin;      /* right of the last column, for the story */
+  double         margin;      /* right of the last column, for story and callouts */
   guint          column_from; /* in sight */
   guint          column_to;
   guint32        from;        /* events in sight */
@@ -216,7 +207,12 @@ void     quo_frame_place_callouts (QuoFrame *frame);
 void     quo_frame_draw_callouts  (QuoFrame *frame);
 void     quo_frame_draw_numbers   (QuoFrame *frame);
 void     quo_sequence_add_callouts (QuoSequence   *self,
-                                    const QuoView *view);
+                                    const QuoView *view,
+                                    const QuoRows *rows);
+void     quo_sequence_add_story    (QuoSequence   *self,
+                                    guint          nth);
+void     quo_sequence_spread_margin (QuoSequence  *self,
+                                     QuoRows      *rows);
 
 /* sequence-notes.c */
 void     quo_sequence_add_stop   (QuoSequence   *self,

@@ -15,6 +15,7 @@
 #define GUTTER          62.0
 #define MARGIN          224.0
 #define MARGIN_SPACING  84.0 /* of columns, to have a margin as well */
+#define TIGHT_SPACING   40.0 /* the same in a picture, which has to tell everything */
 #define SPACING         116.0
 #define SPACING_MAX     280.0
 #define ROW_HEIGHT      19.0
@@ -48,7 +49,6 @@ sequence_create (QuoRun     *run,
   self->spots = g_array_new (FALSE, FALSE, sizeof (QuoLabelSpot));
   self->crossing = g_array_new (FALSE, FALSE, sizeof (guint32));
   self->crowds = g_array_new (FALSE, FALSE, sizeof (QuoCrowd));
-  self->stories = g_array_new (FALSE, FALSE, sizeof (QuoStory));
   self->callouts = g_array_new (FALSE, FALSE, sizeof (QuoCallout));
   self->texts = g_string_chunk_new (4096);
   return self;
@@ -61,7 +61,7 @@ sequence_destroy (gpointer data)
 
   g_string_chunk_free (self->texts);
   g_array_unref (self->callouts);
-  g_array_unref (self->stories);
+  quo_objections_unref (self->gaps_objections);
   g_array_unref (self->crossing);
   g_array_unref (self->crowds);
   g_array_unref (self->spots);
@@ -103,19 +103,24 @@ quo_sequence_has_story (QuoSequence   *self,
 /**
  * quo_sequence_margin:
  *
- * Returns: room for the story beside the columns, px; 0 when there is no story, or
- *   no room but between the rows
+ * Returns: room for the story and the callouts beside the columns, px; 0 when there are
+ *   none, or the view is too narrow
  */
 double
 quo_sequence_margin (QuoSequence   *self,
                      const QuoView *view)
 {
-  if (!quo_sequence_has_story (self, view))
+  gboolean has_callouts = view->objections != NULL &&
+                          (view_zoom (view) >= 0.5 || view->is_overview) &&
+                          quo_objections_count (view->objections) > 0;
+
+  if (!has_callouts && !quo_sequence_has_story (self, view))
     return 0;
+  if (view->width <= 0 || (view->is_whole && view->is_bare))
+    return MARGIN;
   double room = view->width - GUTTER - RIGHT_ROOM - MARGIN;
-  if (view->width <= 0)
-    return self->n <= 12 ? MARGIN : 0;
-  return room >= self->n * MARGIN_SPACING ? MARGIN : 0;
+  double spacing = !view->is_whole ? MARGIN_SPACING : self->n <= 100 ? TIGHT_SPACING : 20;
+  return room >= self->n * spacing ? MARGIN : 0;
 }
 
 /* As wide as there is room for, but never so narrow that arrows cannot be told
@@ -131,7 +136,11 @@ column_spacing (QuoSequence   *self,
 
   double fair = (view->width - GUTTER - RIGHT_ROOM - quo_sequence_margin (self, view))
                 / self->n;
+  if (view->is_overview)
+    return MAX (fair, 1e-3);
   double least = self->n <= 16 ? 62 : self->n <= 100 ? 40 : 20;
+  if (view->is_whole && quo_sequence_margin (self, view) > 0)
+    least = MIN (least, TIGHT_SPACING);
   least *= MIN (view_zoom (view), 1);
   /* A page is to be filled, a window to be read. */
   return CLAMP (fair, least, MAX (view->is_bare ? fair : SPACING_MAX, least));
@@ -220,6 +229,8 @@ sequence_strip (gpointer       data,
 
   lay_out_rows (self, view, &rows);
   double half = 0.8 * rows.row_height, end = quo_rows_end_y (&rows) + BOTTOM_ROOM / 2;
+  if (quo_sequence_margin (self, view) > 0)
+    end = MAX (end, self->story_end);
   *ret_strip = (QuoStrip) { .from = HEAD_HEIGHT, .to = end, .head = HEAD_HEIGHT,
                             .axis = GUTTER };
   if (from > 0)
@@ -686,17 +697,17 @@ frame_init (QuoFrame      *frame,
     .view = view,
     .scene = scene,
     .gutter = GUTTER,
-    .spacing = column_spacing (self, view),
     .head = HEAD_HEIGHT,
-    .margin = quo_sequence_margin (self, view),
   };
   lay_out_rows (self, view, &frame->rows);
+  frame->spacing = column_spacing (self, view);
+  frame->margin = quo_sequence_margin (self, view);
   find_columns (frame);
   frame->from = quo_rows_event_at (&frame->rows, view->y);
   frame->to = quo_rows_event_at (&frame->rows, view->y + view->height + 1);
   find_crowds (frame);
   double row = (view->height - frame->head) / MAX (frame->to - frame->from, 1);
-  frame->has_labels = frame->rows.row_height >= QUO_SEQUENCE_LABEL_ROW;
+  frame->has_labels = frame->rows.row_height >= QUO_SEQUENCE_LABEL_ROW && !view->is_overview;
   frame->has_routine = frame->has_labels && (!frame->rows.is_to_scale || row > 1.6);
   /* Some two events a message, which goes a third of the way across as a rule. */
   double length = (frame->to - frame->from) * 0.45 * frame->spacing * (self->n + 1) / 3.0;
@@ -730,7 +741,7 @@ sequence_draw (gpointer       data,
   quo_frame_place_callouts (&frame);
   quo_frame_draw_lifelines (&frame);
   quo_frame_draw_quiet (&frame);
-  if (self->crowds->len > 0)
+  if (self->crowds->len > 0 && frame.spacing >= QUO_CROWD_SPACING)
     quo_frame_draw_density (&frame);
   if (!frame.is_dense)
     quo_frame_draw_numbers (&frame);

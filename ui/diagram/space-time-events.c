@@ -214,6 +214,26 @@ label_slope (QuoSpaceFrame  *frame,
   quo_space_label (frame, slope->is_lost ? 45 : 20, &label, spots, G_N_ELEMENTS (spots));
 }
 
+/* A wrong or old answer must not look like a right one. */
+static void
+mark_answer (QuoSpaceFrame      *frame,
+             const QuoObjection *objection,
+             const Slope        *slope,
+             QuoPen             *pen)
+{
+  QuoSpaceLabel label = { .text = objection->mark, .style = objection->style,
+                          .font = QUO_FONT_SMALL_STRONG, .id = pen->id };
+  float width = (float) quo_metrics_get_width (frame->self->metrics, label.font, 0,
+                                               label.text);
+  float x = (float) slope->x2, y = (float) slope->y2;
+  QuoLabelSpot spots[] = { { x - width / 2, y - 26 }, { x + 8, y + 6 },
+                           { x - width, y - 26 }, { x - width / 2, y - 38 } };
+
+  pen->style = objection->style;
+  pen->tint = QUO_TINT_NEUTRAL;
+  quo_space_label (frame, 85, &label, spots, G_N_ELEMENTS (spots));
+}
+
 static void
 draw_message (QuoSpaceFrame *frame,
               guint32        send,
@@ -249,6 +269,9 @@ draw_message (QuoSpaceFrame *frame,
       pen.head = QUO_HEAD_NONE;
       pen.dash = QUO_DASH_DOTTED;
     }
+  const QuoObjection *objection = quo_objections_answer (frame->view->objections, send);
+  if (objection != NULL)
+    mark_answer (frame, objection, &slope, &pen);
   light_message (frame, send, arrival, &pen);
   quo_scene_add_line (frame->scene, &pen, slope.x1, slope.y1, slope.x2, slope.y2);
   quo_labeler_block_line (self->labeler, slope.x1, slope.y1, slope.x2, slope.y2, 1);

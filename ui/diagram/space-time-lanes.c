@@ -46,12 +46,13 @@ draw_stretch (QuoSpaceFrame *frame,
                           from, y, to, y);
       return;
     }
-  QuoPen pen = { .style = QUO_STYLE_LIFELINE, .width = 1.2f };
+  QuoPen pen = { .style = QUO_STYLE_LIFELINE, .width = 1.2f,
+                 .opacity = frame->spacing < QUO_CROWD_SPACING ? 0.06f : 1 };
   if (span->life == QUO_LIFE_PAUSED)
     pen = (QuoPen) { .style = QUO_STYLE_NODE_PAUSED, .dash = QUO_DASH_DASHED,
                      .width = 1.6f };
   quo_scene_add_line (frame->scene, &pen, from, y, to, y);
-  double width = MIN (strip_width (frame->palette, span), frame->spacing * 0.45);
+  double width = MIN (strip_width (frame->palette, span), MAX (frame->spacing * 0.45, 1));
   guint tint = quo_palette_node_tint (frame->palette, span->role, span->epoch);
   if (span->life != QUO_LIFE_UP || width == 0 ||
       (tint == QUO_TINT_NEUTRAL && strip_width (frame->palette, span) < 4.5))
@@ -314,6 +315,8 @@ quo_space_draw_names (QuoSpaceFrame *frame)
   guint n_nodes = quo_trace_n_nodes (self->trace);
   /* A name is as high as its letters, which is less than a line. */
   double letters = 0.72 * quo_metrics_get_height (self->metrics, QUO_FONT_SMALL, 0);
+  if (frame->spacing < QUO_CROWD_SPACING)
+    letters *= 2.5;
   guint every = (guint) MAX (ceil (letters / frame->spacing), 1);
   QuoTime time = frame->view->is_whole ? QUO_TIME_MAX : frame->view->time;
   guint32 n_events = quo_trace_find (self->trace, time);

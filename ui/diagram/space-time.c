@@ -184,7 +184,8 @@ lane_spacing (QuoSpaceTime  *self,
   least *= MIN (view_zoom (view), 1);
   double room = view->height - HEAD_HEIGHT - TOP_ROOM - BOTTOM_ROOM
                 - quo_space_foot_height (self, view);
-  return CLAMP (room / MAX (self->n - 1.0, 1), MAX (least, 6), SPACING_MAX);
+  return CLAMP (room / MAX (self->n - 1.0, 1), view->is_overview ? 1e-3 : MAX (least, 6),
+                SPACING_MAX);
 }
 
 /* Few lanes stand in the middle of a high view. */
@@ -591,7 +592,9 @@ frame_init (QuoSpaceFrame *frame,
   frame->from = quo_rows_event_at (&frame->rows, view->x + self->gutter - 8);
   frame->to = quo_rows_event_at (&frame->rows, view->x + view->width + 8);
   frame->n_seen = quo_space_count (frame);
-  frame->is_dense = frame->n_seen > QUO_SPACE_EVENTS_MAX;
+  /* A picture of the whole may be as long as it likes. */
+  frame->is_dense = frame->n_seen > QUO_SPACE_EVENTS_MAX
+                                    + (view->is_whole ? view->width / 4 : 0);
   frame->right = MIN (quo_rows_end_y (&frame->rows) + 14 - view->x, view->width + 8);
   select_event (frame);
 
@@ -621,9 +624,9 @@ space_draw (gpointer       data,
   quo_space_draw_quiet (&frame);
   quo_space_draw_cones (&frame);
   quo_space_draw_marks (&frame);
-  if (frame.is_dense)
+  if (frame.is_dense && frame.spacing >= QUO_CROWD_SPACING)
     quo_space_draw_density (&frame);
-  else
+  if (!frame.is_dense)
     {
       quo_space_draw_messages (&frame);
       quo_space_draw_points (&frame);

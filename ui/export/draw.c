@@ -6,6 +6,24 @@
 
 #include <glib/gi18n-lib.h>
 
+/* A whole run that would have more px than this is fitted on a slide, unless a person has
+ * asked for all of it. So many are painted and compressed in about a second. */
+#define USUAL_AREA_MAX 3e7
+#define SLIDE_WIDTH    1600
+#define SLIDE_HEIGHT   900
+
+static gboolean
+needs_slide (QuoDiagram       *diagram,
+             const QuoPicture *picture)
+{
+  double width, height;
+
+  if (!picture->is_whole || !picture->is_folded || picture->width > 0 || picture->height > 0)
+    return FALSE;
+  quo_picture_extent (diagram, picture, &width, &height);
+  return width * height > USUAL_AREA_MAX;
+}
+
 static gboolean
 is_small_enough (QuoDiagram        *diagram,
                  const QuoPicture  *picture,
@@ -54,6 +72,12 @@ quo_export_draw (QuoDiagram        *diagram,
                         "of time"), n_pages, QUO_PICTURE_PAGES_MAX);
       return pages;
     }
+
+  QuoPicture slide = *picture;
+  slide.width = SLIDE_WIDTH;
+  slide.height = SLIDE_HEIGHT;
+  if (needs_slide (diagram, picture))
+    picture = &slide;
 
   gboolean has_size = picture->width > 0 && picture->height > 0;
   if (!has_size && !is_small_enough (diagram, picture, error))

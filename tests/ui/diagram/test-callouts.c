@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "diagram/objections.h"
+#include "diagram/picture.h"
 
 #include "fixture.h"
 
@@ -24,7 +25,7 @@ typedef struct
   double left, top, right, bottom;
 } Box;
 
-/* Boxes of callouts, from what the scene says of itself. */
+/* Boxes of callouts and of the story, from what the scene says of itself. */
 static guint
 find_boxes (const char *scene,
             Box        *ret_boxes,
@@ -36,8 +37,9 @@ find_boxes (const char *scene,
   for (guint i = 0; lines[i] != NULL && n < n_max; i++)
     {
       double x, y, width, height;
-      if (sscanf (g_strstrip (lines[i]), "rectangle bad %lf,%lf %lf,%lf", &x, &y, &width,
-                  &height) == 4 && width > 100)
+      char style[16];
+      if (sscanf (g_strstrip (lines[i]), "rectangle %15s %lf,%lf %lf,%lf", style, &x, &y,
+                  &width, &height) == 5 && width > 60 && strstr ("bad warn note", style))
         ret_boxes[n++] = (Box) { x, y, x + width, y + height };
     }
   return n;
@@ -51,6 +53,8 @@ crosses (const Box *box,
          double     x2,
          double     y2)
 {
+  if (MAX (x1, x2) < box->left || MAX (y1, y2) < box->top || MIN (y1, y2) > box->bottom)
+    return FALSE;
   for (guint i = 0; i <= 1000; i++)
     {
       double x = x1 + (x2 - x1) * i / 1000, y = y1 + (y2 - y1) * i / 1000;
@@ -58,6 +62,38 @@ crosses (const Box *box,
         return TRUE;
     }
   return FALSE;
+}
+
+/* Returns how many boxes there are. What is below @height is not in sight. */
+static guint
+check_boxes (const char *name,
+             const char *scene,
+             double      height)
+{
+  Box boxes[100];
+  guint n = find_boxes (scene, boxes, G_N_ELEMENTS (boxes));
+  g_auto(GStrv) lines = g_strsplit (scene, "\n", -1);
+
+  for (guint b = 0; b < n; b++)
+    {
+      boxes[b].top = MAX (boxes[b].top, 34);
+      boxes[b].bottom = MIN (boxes[b].bottom, height);
+    }
+  for (guint l = 0; lines[l] != NULL; l++)
+    {
+      double x1, y1, x2, y2;
+      const char *line = g_strstrip (lines[l]);
+      const char *points = strchr (line, ',');
+      if (!g_str_has_prefix (line, "line message") || points == NULL)
+        continue;
+      while (points[-1] != ' ')
+        points--;
+      g_assert_cmpint (sscanf (points, "%lf,%lf %lf,%lf", &x1, &y1, &x2, &y2), ==, 4);
+      for (guint b = 0; b < n; b++)
+        if (crosses (&boxes[b], x1, y1, x2, y2))
+          g_error ("%s: a box covers: %s", name, line);
+    }
+  return n;
 }
 
 static void
@@ -71,31 +107,11 @@ callout_covers_no_message (void)
     {
       QuoView view = { .width = 620, .height = 0, .zoom = 1, .is_whole = TRUE,
                        .is_folded = i == 1, .is_to_scale = i == 2 };
-      Box boxes[8];
-      guint n_messages = 0;
       double width;
       quo_diagram_extent (diagram, &view, &width, &view.height);
       g_autofree char *scene = fixture_draw_text (diagram, &view);
-      guint n = find_boxes (scene, boxes, G_N_ELEMENTS (boxes));
-      g_auto(GStrv) lines = g_strsplit (scene, "\n", -1);
-
-      g_assert_cmpuint (n, ==, 2);
-      for (guint l = 0; lines[l] != NULL; l++)
-        {
-          double x1, y1, x2, y2;
-          const char *line = g_strstrip (lines[l]);
-          const char *points = strchr (line, ',');
-          if (!g_str_has_prefix (line, "line message") || points == NULL)
-            continue;
-          while (points[-1] != ' ')
-            points--;
-          g_assert_cmpint (sscanf (points, "%lf,%lf %lf,%lf", &x1, &y1, &x2, &y2), ==, 4);
-          n_messages++;
-          for (guint b = 0; b < n; b++)
-            if (crosses (&boxes[b], x1, y1, x2, y2))
-              g_error ("way %u: a callout covers: %s", i, line);
-        }
-      g_assert_cmpuint (n_messages, >=, 8);
+      g_assert_cmpuint (check_boxes ("impatient", scene, view.height), ==, 2);
+      g_assert_cmpuint (fixture_count (scene, "line message"), >=, 8);
     }
 }
 
@@ -159,6 +175,133 @@ objection_from_elsewhere_is_called_out (void)
   g_assert_cmpuint (fixture_count (scene, "text bad .*\"wrong answer\""), ==, 1);
 }
 
+/* The texts of scenes without white space, so that line breaks make no difference. */
+static void
+add_letters (GString    *letters,
+             const char *text)
+{
+  for (; *text != '\0'; text++)
+    if (!g_ascii_isspace (*text))
+      g_string_append_c (letters, *text);
+}
+
+static void
+assert_told (const char *name,
+             QuoScene  **scenes,
+             guint       n,
+             const char *text)
+{
+  g_autoptr(GString) all = g_string_new (NULL);
+  g_autoptr(GString) wanted = g_string_new (NULL);
+
+  add_letters (wanted, text);
+  for (guint s = 0; s < n; s++)
+    for (guint i = 0; i < quo_scene_get_n_items (scenes[s]); i++)
+      if (quo_scene_get_primitive (scenes[s], i) == QUO_PRIMITIVE_TEXT)
+        add_letters (all, quo_scene_get_text (scenes[s], i));
+  if (strstr (all->str, wanted->str) == NULL)
+    g_error ("%s does not tell: %s", name, text);
+}
+
+/* A narrow and a wide pane, folded and to scale. A step's text is whole in a wide one. */
+static guint
+check_panes (const char *name,
+             QuoDiagram *diagram,
+             QuoTime     time,
+             const char *step)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < 3; i++)
+    {
+      QuoView view = { .width = i == 0 ? 1800 : 480, .height = 700, .zoom = 1, .time = time,
+                       .is_folded = i < 2, .is_to_scale = i == 2 };
+      quo_diagram_follow (diagram, &view);
+      g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
+      g_autofree char *text = quo_scene_to_text (scene);
+      n += check_boxes (name, text, view.height);
+      if (i == 0 && step != NULL && strstr (text, "rectangle note") != NULL)
+        assert_told (name, &scene, 1, step);
+    }
+  return n;
+}
+
+static guint
+check_shipped (const char  *name,
+               QuoScenario *scenario,
+               QuoMetrics  *metrics)
+{
+  g_autoptr(QuoRun) run = quo_run_new (scenario, QUO_TIME_NEVER, NULL, NULL, NULL);
+  g_autoptr(QuoObjections) objections = quo_objections_new_for_model (run, -1);
+  g_autoptr(QuoDiagram) diagram = quo_diagram_new (quo_diagram_class_find ("sequence"), run,
+                                                   metrics);
+  QuoPicture slide = { .width = 1600, .height = 900, .is_whole = TRUE, .is_folded = TRUE };
+  guint n = 0, n_pages;
+
+  if (quo_scenario_n_story (scenario) > 0)
+    n += check_panes (name, diagram, quo_scenario_story (scenario, 0)->at,
+                      quo_scenario_story (scenario, 0)->text);
+  if (quo_objections_count (objections) == 0)
+    return n;
+
+  const QuoObjection *first = quo_objections_nth (objections, 0);
+  g_autoptr(GPtrArray) pages = quo_picture_draw_pages (diagram, &slide, metrics, &n_pages);
+  g_test_message ("%s: %s: %s", name, first->title, first->text);
+  n += check_panes (name, diagram, quo_trace_time (quo_run_trace (run), first->event), NULL);
+  assert_told (name, (QuoScene **) pages->pdata, pages->len, first->text);
+  for (guint i = 0; i < pages->len; i++)
+    {
+      g_autofree char *text = quo_scene_to_text (pages->pdata[i]);
+      n += check_boxes (name, text, slide.height);
+    }
+  return n;
+}
+
+static void
+shipped_boxes_are_whole_and_cover_nothing (void)
+{
+  g_autofree char *folder = g_build_filename (g_getenv ("QUORATE_DATA_DIR"), "scenarios",
+                                              NULL);
+  g_autoptr(GDir) dir = g_dir_open (folder, 0, NULL);
+  g_autoptr(QuoMetrics) metrics = quo_metrics_new (NULL);
+  guint n = 0;
+
+  for (const char *name; (name = g_dir_read_name (dir)) != NULL;)
+    {
+      if (!g_str_has_suffix (name, QUO_SCENARIO_SUFFIX))
+        continue;
+      g_autofree char *path = g_build_filename (folder, name, NULL);
+      g_autoptr(QuoScenario) scenario = quo_scenario_new_from_file (path, NULL);
+      n += check_shipped (name, scenario, metrics);
+    }
+  g_assert_cmpuint (n, >, 500);
+}
+
+/* The write needs 300 ms to get to B. The first read there is old, the second is not. */
+static void
+old_answer_is_marked_without_an_expectation (void)
+{
+  static const char * const views[] = { "sequence", "space-time", "network" };
+  g_autoptr(QuoRun) run = fixture_run (
+    "{ \"quorate\": 1, \"protocol\": \"replicated-register\", \"until\": \"3s\","
+    "  \"nodes\": [{ \"id\": \"A\" }, { \"id\": \"B\" }],"
+    "  \"network\": { \"latency\": \"300ms\" },"
+    "  \"clients\": [{ \"id\": \"a\", \"at\": \"A\" }, { \"id\": \"b\", \"at\": \"B\" }],"
+    "  \"script\": ["
+    "    { \"at\": \"10ms\", \"do\": \"write\", \"client\": \"a\", \"value\": \"1\" },"
+    "    { \"at\": \"100ms\", \"do\": \"read\", \"client\": \"b\" },"
+    "    { \"at\": \"2s\", \"do\": \"read\", \"client\": \"b\" } ] }");
+
+  for (guint i = 0; i < G_N_ELEMENTS (views); i++)
+    {
+      g_autoptr(QuoDiagram) diagram = fixture_diagram (views[i], run);
+      QuoView view = { .width = 1600, .height = 1200, .zoom = 1, .is_folded = TRUE,
+                       .time = QUO_SECOND / 9 };
+      g_autofree char *scene = fixture_draw_text (diagram, &view);
+      g_assert_cmpuint (fixture_count (scene, "text warn .*old by 8[0-9.]+.ms"), ==, 1);
+    }
+}
+
 int
 main (int   argc,
       char *argv[])
@@ -170,5 +313,9 @@ main (int   argc,
                    wrong_answer_is_not_drawn_like_a_right_one);
   g_test_add_func ("/ui/diagram/callouts/objection-from-elsewhere-is-called-out",
                    objection_from_elsewhere_is_called_out);
+  g_test_add_func ("/ui/diagram/callouts/shipped-boxes-are-whole-and-cover-nothing",
+                   shipped_boxes_are_whole_and_cover_nothing);
+  g_test_add_func ("/ui/diagram/callouts/old-answer-is-marked-without-an-expectation",
+                   old_answer_is_marked_without_an_expectation);
   return g_test_run ();
 }

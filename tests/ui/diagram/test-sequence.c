@@ -338,7 +338,7 @@ fallback_says_how_old_it_is (void)
   g_assert_cmpuint (fixture_count (nodes, "text warn .*\"read x → 2\""), ==, 1);
 }
 
-/* All of it in a picture and beside the columns, its beginning in a narrow pane. */
+/* All of it in a picture and beside the columns, its number in a narrow pane. */
 static void
 story_is_told_in_any_width (void)
 {
@@ -354,8 +354,8 @@ story_is_told_in_any_width (void)
       quo_diagram_follow (diagram, &view);
       g_autoptr(QuoScene) drawn = fixture_draw (diagram, &view);
       g_autofree char *scene = quo_scene_to_text (drawn);
-      g_assert_cmpuint (fixture_count (scene, "text (text|note) .*\"(The network|1\\.)"), ==, 1);
-      gboolean has_room = view.width > 1000 || view.is_whole;
+      g_assert_cmpuint (fixture_count (scene, "text (text|note) .*\"(The network|Step 1)"), ==, 1);
+      gboolean has_room = view.width > 1000 || (view.is_whole && view.width > 600);
       g_assert_cmpuint (fixture_count (scene, "text text .*more\\.\""), ==, has_room);
       /* What is cut short is told by the pointer. */
       g_assert_cmpstr (quo_scene_get_id_label (drawn, quo_thing_id (QUO_THING_STEP, 0)), ==,

@@ -128,6 +128,36 @@ too_large_a_picture_is_refused_at_once (void)
   g_assert_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_SIZE);
 }
 
+/* With and without pages: one slide, with texts at their full size and all lifelines. */
+static void
+crowd_is_drawn_as_an_overview (void)
+{
+  g_autofree char *path = g_build_filename (g_getenv ("QUORATE_DATA_DIR"), "scenarios",
+                                            "gossip-1000" QUO_SCENARIO_SUFFIX, NULL);
+  g_autoptr (QuoScenario) scenario = quo_scenario_new_from_file (path, NULL);
+  g_autoptr (QuoRun) run = quo_run_new (scenario, QUO_TIME_NEVER, NULL, NULL, NULL);
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+
+  for (guint i = 0; i < 4; i++)
+    {
+      gboolean is_paged = i % 2;
+      QuoPicture picture = { .width = is_paged ? 1600 : 0, .height = is_paged ? 900 : 0,
+                             .is_whole = TRUE, .is_folded = TRUE };
+      g_autoptr (QuoDiagram) diagram = quo_diagram_new (
+        quo_diagram_class_find (i < 2 ? "sequence" : "space-time"), run, metrics);
+      g_autoptr (GPtrArray) scenes
+        = quo_export_draw (diagram, &picture, is_paged, metrics, NULL);
+      guint n_lifelines = 0;
+
+      g_assert_cmpuint (scenes->len, ==, 1);
+      g_assert_true (quo_picture_is_overview (scenes->pdata[0]));
+      check_page ("gossip-1000", &pages[0], scenes->pdata[0], TRUE);
+      for (guint k = 0; k < quo_scene_get_n_items (scenes->pdata[0]); k++)
+        n_lifelines += quo_scene_get_style (scenes->pdata[0], k) == QUO_STYLE_LIFELINE;
+      g_assert_cmpuint (n_lifelines, >=, 1000);
+    }
+}
+
 int
 main (int   argc,
       char *argv[])
@@ -136,5 +166,7 @@ main (int   argc,
   g_test_add_func ("/ui/export/shipped/every-run-fits-on-pages", every_run_fits_on_pages);
   g_test_add_func ("/ui/export/shipped/too-large-a-picture-is-refused-at-once",
                    too_large_a_picture_is_refused_at_once);
+  g_test_add_func ("/ui/export/shipped/crowd-is-drawn-as-an-overview",
+                   crowd_is_drawn_as_an_overview);
   return g_test_run ();
 }
