@@ -6,6 +6,7 @@ base_sources = files (
   'error.c',
   'exact.c',
   'file.c',
+  'map.c',
   'names.c',
   'quantile.c',
   'random.c',

@@ -5,6 +5,7 @@ foreach name : [
   'error',
   'exact',
   'file',
+  'map',
   'names',
   'quantile',
   'random',
