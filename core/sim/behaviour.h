@@ -10,6 +10,7 @@
  * cannot act.
  */
 
+#include "base/map.h"
 #include "sim/declaration.h"
 #include "sim/table.h"
 
@@ -23,9 +24,30 @@ typedef struct
   guint         kind;
   guint         from;
   guint         n_rows;
+  guint16       n_fields;
+  guint16       n_columns; /* of a row */
   gint64        fields[QUO_MAX_MESSAGE_FIELDS];
   const gint64 *rows; /* n_rows times the declared columns; for this call only */
 } QuoMessage;
+
+static inline gconstpointer
+quo_values_sized (const gint64 *values,
+                  guint         n_declared,
+                  gsize         size)
+{
+  g_assert (size == n_declared * sizeof (gint64));
+
+  return values;
+}
+
+/* These give the fields of a message as a struct, and its rows as an array of
+ * structs. The struct has a gint64 for each declared value, in the declared order. */
+#define quo_message_as(message, Type) \
+  ((const Type *) quo_values_sized ((message)->fields, (message)->n_fields, \
+                                    sizeof (Type)))
+#define quo_message_rows(message, Type) \
+  ((const Type *) quo_values_sized ((message)->rows, (message)->n_columns, \
+                                    sizeof (Type)))
 
 typedef struct
 {
@@ -47,6 +69,9 @@ typedef struct
   gsize state_size; /* of a node's memory: zeroed before start and restart */
   gsize ghost_size; /* of what invariants and measures remember */
   guint n_dice;     /* purposes of random draws; 0: all 8. Fewer make nodes smaller */
+  /* The volatile tables that are read back with quo_node_table (): 1 << field for
+   * each. The others are only shown, and take no memory in the node. */
+  guint32 kept_tables;
 
   /* The fields hold what the scenario's "initial" or the disk has. */
   void (*start)       (QuoNode *node, gpointer state);
@@ -54,7 +79,8 @@ typedef struct
   void (*receive)     (QuoNode *node, gpointer state, const QuoMessage *message);
   void (*timeout)     (QuoNode *node, gpointer state, guint timer, gint64 arg);
   void (*request)     (QuoNode *node, gpointer state, const QuoOp *op);
-  void (*synced)      (QuoNode *node, gpointer state, guint write, gint64 token);
+  void (*synced)      (QuoNode *node, gpointer state, guint write,
+                       gconstpointer item);
   void (*command)     (QuoNode *node, gpointer state, guint command,
                        const gint64 *args);
   /* Frees what the state owns; the memory itself is the engine's. */
@@ -82,7 +108,7 @@ quo_array_bytes (GArray *array)
 }
 
 static inline gsize
-quo_map_bytes (GHashTable *map)
+quo_pairs_bytes (GHashTable *map)
 {
   return map != NULL ? (gsize) g_hash_table_size (map) * 2 * sizeof (gpointer) : 0;
 }
@@ -145,14 +171,14 @@ double          quo_node_random_unit   (QuoNode       *self,
 void            quo_node_send_counted  (QuoNode       *self,
                                         guint          to,
                                         guint          message,
-                                        const gint64  *fields,
+                                        gconstpointer  fields,
                                         gsize          n_fields);
 void            quo_node_send_rows_counted (QuoNode   *self,
                                         guint          to,
                                         guint          message,
-                                        const gint64  *fields,
+                                        gconstpointer  fields,
                                         gsize          n_fields,
-                                        const gint64  *rows,
+                                        gconstpointer  rows,
                                         gsize          n_values,
                                         guint          n_rows);
 void            quo_node_reply         (QuoNode       *self,
@@ -181,7 +207,7 @@ gint64          quo_node_get           (const QuoNode *self,
 void            quo_node_set_row_counted (QuoNode     *self,
                                         guint          field,
                                         gint64         key,
-                                        const gint64  *columns,
+                                        gconstpointer  columns,
                                         gsize          n_columns);
 void            quo_node_remove_row    (QuoNode       *self,
                                         guint          field,
@@ -191,16 +217,27 @@ void            quo_node_truncate      (QuoNode       *self,
                                         gint64         key);
 void            quo_node_clear_rows    (QuoNode       *self,
                                         guint          field);
-/* Only of durable fields: NULL for the others. */
+/* These two read durable tables and those in QuoBehaviour.kept_tables. */
+gint64          quo_node_cell          (QuoNode       *self,
+                                        guint          field,
+                                        gint64         key,
+                                        guint          column);
 const QuoTable *quo_node_table         (QuoNode       *self,
                                         guint          field);
 void            quo_node_set_up        (QuoNode       *self);
 void            quo_node_sync          (QuoNode       *self,
                                         guint          write,
-                                        gint64         token);
+                                        gint64         id);
+void            quo_node_sync_item     (QuoNode       *self,
+                                        guint          write,
+                                        gconstpointer  item,
+                                        gsize          size);
+void            quo_node_tell_sized    (QuoNode       *self,
+                                        gconstpointer  fact,
+                                        gsize          size);
 void            quo_node_note_counted  (QuoNode       *self,
                                         guint          note,
-                                        const gint64  *fields,
+                                        gconstpointer  fields,
                                         gsize          n_fields);
 
 /*
@@ -218,16 +255,32 @@ void            quo_node_note_counted  (QuoNode       *self,
 #endif
 #define QUO_IS_A(type, ...) \
   __builtin_types_compatible_p (__typeof__ (__VA_ARGS__), type)
-#define QUO_N_VALUES(...) \
+#define QUO_N_IN_ARRAY(...) \
   ((QUO_IS_A (gint64 *, __VA_ARGS__) || QUO_IS_A (const gint64 *, __VA_ARGS__) \
     || QUO_IS_A (void *, __VA_ARGS__) \
     ? QUO_ROOM (__VA_ARGS__) : sizeof (__VA_ARGS__)) / sizeof (gint64))
 
+/* This bit marks a count as that of a struct's members. */
+#define QUO_IN_STRUCT (G_MAXSIZE / 2 + 1)
+#define QUO_N_IN_STRUCT(...) \
+  (QUO_IN_STRUCT \
+   | sizeof *_Generic ((__VA_ARGS__), void *: "", default: (__VA_ARGS__)) \
+     / (sizeof (gint64)))
+#define QUO_N_VALUES(...) \
+  _Generic ((__VA_ARGS__), \
+            gint64 *: QUO_N_IN_ARRAY (__VA_ARGS__), \
+            const gint64 *: QUO_N_IN_ARRAY (__VA_ARGS__), \
+            void *: QUO_N_IN_ARRAY (__VA_ARGS__), \
+            default: QUO_N_IN_STRUCT (__VA_ARGS__))
+
 /*
- * These four take an array of values in the order declared. Its length goes along,
- * and one that is shorter than the declaration is refused with a critical message:
- * what lies behind it in memory must not get into a run. The last argument may be a
- * compound literal.
+ * These four take the address of a struct with a gint64 for each declared value:
+ *
+ *   quo_node_send (node, to, MESSAGE_VOTE, &(Vote) { .term = term, .granted = TRUE });
+ *
+ * They also take an array of gint64, and NULL where nothing is declared. A struct of
+ * another size or too short an array is refused with a critical message, because
+ * what lies behind it in memory must not get into a run.
  */
 #define quo_node_send(self, to, message, ...) \
   quo_node_send_counted (self, to, message, __VA_ARGS__, \
@@ -241,7 +294,20 @@ void            quo_node_note_counted  (QuoNode       *self,
 #define quo_node_note(self, note, ...) \
   quo_node_note_counted (self, note, __VA_ARGS__, QUO_N_VALUES (__VA_ARGS__))
 
+/* A node tells check () what happened in this step: quo_node_tell (node, &fact).
+ * All facts of a protocol have one type. */
+#define quo_node_tell(self, ...) \
+  quo_node_tell_sized (self, __VA_ARGS__, sizeof *(__VA_ARGS__))
+#define quo_cluster_facts(self, Type, ret_n) \
+  ((const Type *) quo_cluster_facts_sized (self, sizeof (Type), ret_n))
+
 /* The whole cluster, to look at. */
+gconstpointer   quo_cluster_facts_sized (const QuoCluster *self,
+                                        gsize             size,
+                                        guint            *ret_n);
+const QuoTable *quo_cluster_table      (const QuoCluster *self,
+                                        guint             node,
+                                        guint             field);
 guint           quo_cluster_n_nodes    (const QuoCluster *self);
 QuoTime         quo_cluster_now        (const QuoCluster *self);
 gconstpointer   quo_cluster_options    (const QuoCluster *self);

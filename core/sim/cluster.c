@@ -123,6 +123,22 @@ quo_cluster_field (const QuoCluster *self,
 }
 
 /**
+ * quo_cluster_table:
+ * @self: a cluster
+ * @node: index of a node
+ * @field: index of a durable table, or of one in the behaviour's kept_tables
+ *
+ * Returns: (transfer none): the rows; of a node that is down what its disk has
+ */
+const QuoTable *
+quo_cluster_table (const QuoCluster *self,
+                   guint             node,
+                   guint             field)
+{
+  return quo_node_table (quo_sim_node (self->sim, node), field);
+}
+
+/**
  * quo_cluster_text:
  * @self: a cluster
  * @name: an interned text

@@ -74,6 +74,8 @@ quo_network_hand_over (QuoSim         *self,
       received.kind = message->what;
       received.from = message->node;
       received.n_rows = message->n_rows;
+      received.n_fields = message->n_values;
+      received.n_columns = self->trace->n_row_columns[message->what];
       received.rows = message->rows;
       for (guint i = 0; i < message->n_values; i++)
         received.fields[i] = message->values[i];

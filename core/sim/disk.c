@@ -62,7 +62,7 @@ note (QuoNode       *node,
 /**
  * quo_disk_count_rows:
  * @node: a node
- * @field: index of a durable table that has just changed
+ * @field: index of a kept table that has just changed
  * @n_before: how many rows it had before
  */
 void
@@ -71,7 +71,7 @@ quo_disk_count_rows (QuoNode *node,
                      guint    n_before)
 {
   QuoSim *sim = node->sim;
-  const QuoTable *table = sim->tables[(gsize) node->index * sim->n_disk_tables
+  const QuoTable *table = sim->tables[(gsize) node->index * sim->n_tables
                                       + sim->table_slot[field]];
   gsize row = (1 + sim->trace->fields[field].n_columns) * sizeof (gint64);
 
@@ -98,7 +98,7 @@ quo_disk_note_scalar (QuoNode *node,
 /**
  * quo_disk_note_row:
  * @node: a node
- * @field: index of a durable table
+ * @field: index of a table; nothing is noted of a volatile one
  * @key: of a row that is about to change
  * @old: (nullable): the row so far, %NULL when it is new
  */
@@ -110,26 +110,19 @@ quo_disk_note_row (QuoNode      *node,
 {
   QuoUndo undo = { (guint8) field, old != NULL, key, { 0 } };
 
+  if (!(node->sim->disk_fields >> field & 1))
+    return;
   if (old != NULL)
     memcpy (undo.old, old,
             node->sim->trace->fields[field].n_columns * sizeof (gint64));
   note (node, &undo);
 }
 
-/**
- * quo_node_sync:
- * @self: a node
- * @write: index of a declared kind of durable write
- * @token: passed to synced()
- *
- * Writes every durable change made so far to disk. When that is done, synced()
- * is called; with disks that cost nothing right after the present callback. A
- * crash before that takes the changes back, and synced() is not called.
- */
-void
-quo_node_sync (QuoNode *self,
-               guint    write,
-               gint64   token)
+static void
+begin_write (QuoNode  *self,
+             guint     write,
+             gint64    arg,
+             gboolean  has_item)
 {
   QuoSim *sim = self->sim;
   const QuoDiskConfig *disk = &sim->config->disk;
@@ -137,8 +130,8 @@ quo_node_sync (QuoNode *self,
   QuoJournal *journal = journal_of (self);
   QuoNodeRecord *record = quo_sim_record (sim, self->index);
   QuoPending sync = {
-    self->index, record->incarnation, write, sim->step, token,
-    journal->base + n_open (journal)
+    self->index, record->incarnation, write, sim->step, arg,
+    journal->base + n_open (journal), has_item
   };
   guint64 key;
   QuoTime delay;
@@ -158,6 +151,87 @@ quo_node_sync (QuoNode *self,
   delay = quo_distribution_sample (cost, quo_random_at (key, record->n_synced++));
   quo_queue_push (sim->queue, sim->now + delay, quo_pool_put (&sim->syncs, &sync),
                   QUO_DUE (QUO_DUE_SYNC, 0));
+}
+
+/**
+ * quo_node_sync:
+ * @self: a node
+ * @write: index of a declared kind of durable write
+ * @id: what the write is about; synced() gets its address as the item
+ *
+ * Writes every durable change made so far to disk. When this very write is done,
+ * synced() is called; with disks that cost nothing right after the present callback.
+ * A crash before that takes the changes back, and synced() is not called.
+ */
+void
+quo_node_sync (QuoNode *self,
+               guint    write,
+               gint64   id)
+{
+  begin_write (self, write, id, FALSE);
+}
+
+/**
+ * quo_node_sync_item:
+ * @self: a node
+ * @write: index of a declared kind of durable write
+ * @item: (nullable): what waits for the write; it is copied and must own nothing
+ * @size: of @item, in bytes
+ *
+ * Writes as quo_node_sync() does, and gives the item back to synced(). A finished
+ * write covers all earlier ones, so items come back in the order in which they were
+ * given, even if a later write ends first. A crash drops the items that wait.
+ */
+void
+quo_node_sync_item (QuoNode       *self,
+                    guint          write,
+                    gconstpointer  item,
+                    gsize          size)
+{
+  QuoJournal *journal = journal_of (self);
+  QuoHeld *held = g_malloc (sizeof *held + size);
+
+  *held = (QuoHeld) { { held }, ++journal->n_held, write, (guint) size };
+  if (size > 0)
+    memcpy (held->item, item, size);
+  g_queue_push_tail_link (&journal->held, &held->link);
+  self->sim->disk_bytes += size;
+  begin_write (self, write, held->number, TRUE);
+}
+
+/* Takes the oldest item, unless its number is above @last. */
+static QuoHeld *
+take_item (QuoSim     *sim,
+           QuoJournal *journal,
+           gint64      last)
+{
+  QuoHeld *held = journal->held.head != NULL ? journal->held.head->data : NULL;
+
+  if (held == NULL || held->number > last)
+    return NULL;
+  g_queue_pop_head_link (&journal->held);
+  sim->disk_bytes -= held->size;
+
+  return held;
+}
+
+void
+quo_disk_drop_items (QuoSim     *sim,
+                     QuoJournal *journal)
+{
+  while (journal->held.length > 0)
+    g_free (take_item (sim, journal, G_MAXINT64));
+}
+
+static void
+hand_over (QuoNode       *node,
+           guint          write,
+           gconstpointer  item)
+{
+  QuoSim *sim = node->sim;
+
+  if (sim->behaviour->synced != NULL)
+    sim->behaviour->synced (node, quo_sim_state (sim, node->index), write, item);
 }
 
 /**
@@ -186,6 +260,7 @@ quo_disk_synced (QuoSim           *sim,
 {
   QuoNode *node = quo_sim_node (sim, pending->node);
   QuoJournal *journal = journal_of (node);
+  QuoHeld *held;
   guint64 n_durable;
 
   /* Another write may have reached beyond this one's mark already. */
@@ -194,9 +269,16 @@ quo_disk_synced (QuoSim           *sim,
 
   sim->step = quo_sim_append (sim, QUO_EVENT_SYNC, pending->node, pending->cause);
   quo_trace_put (sim->trace, pending->what);
-  if (sim->behaviour->synced != NULL)
-    sim->behaviour->synced (node, quo_sim_state (sim, pending->node),
-                            pending->what, pending->arg);
+  if (!pending->has_item)
+    {
+      hand_over (node, pending->what, &pending->arg);
+      return;
+    }
+  while ((held = take_item (sim, journal, pending->arg)) != NULL)
+    {
+      hand_over (node, held->write, held->item);
+      g_free (held);
+    }
 }
 
 static void
@@ -216,7 +298,7 @@ undo (QuoNode       *node,
       return;
     }
 
-  table = sim->tables[(gsize) node->index * sim->n_disk_tables
+  table = sim->tables[(gsize) node->index * sim->n_tables
                       + sim->table_slot[entry->field]];
   n_rows = quo_table_n_rows (table);
   change.kind = entry->was_there ? QUO_CHANGE_ROW : QUO_CHANGE_REMOVE;
@@ -248,12 +330,18 @@ quo_disk_crash (QuoNode *node)
   QuoJournal *journal = sim->journals[node->index];
 
   for (guint i = 0; i < sim->n_fields; i++)
-    if (fields[i].shape == QUO_SHAPE_SCALAR
-        && fields[i].storage == QUO_STORAGE_VOLATILE)
-      *quo_node_scalar (node, i) = fields[i].initial;
+    {
+      if (fields[i].storage != QUO_STORAGE_VOLATILE)
+        continue;
+      if (fields[i].shape == QUO_SHAPE_SCALAR)
+        *quo_node_scalar (node, i) = fields[i].initial;
+      else
+        quo_node_forget_rows (node, i);
+    }
 
   if (journal == NULL)
     return;
+  quo_disk_drop_items (sim, journal);
   for (guint i = journal->entries->len; i > journal->n_dead; i--)
     undo (node, &g_array_index (journal->entries, QuoUndo, i - 1));
   settle (sim, journal, n_open (journal));

@@ -7,14 +7,6 @@
 #include <string.h>
 
 static void
-check (QuoSim *self,
-       guint   node)
-{
-  if (self->behaviour->check != NULL)
-    self->behaviour->check (&self->cluster, self->ghost, node);
-}
-
-static void
 set_life (QuoSim *self,
           guint   node,
           QuoLife life)
@@ -97,8 +89,7 @@ quo_life_crash (QuoSim  *self,
   if (self->behaviour->clear != NULL)
     self->behaviour->clear (quo_sim_state (self, node));
   memset (quo_sim_state (self, node), 0, self->behaviour->state_size);
-  quo_sim_note_step (self, node);
-  check (self, node);
+  quo_sim_check (self, node);
 
   /* What reached a process that stood still reaches nobody now. */
   quo_line_crash (self, node);

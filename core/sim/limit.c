@@ -123,7 +123,7 @@ nodes_bytes (const QuoSim *self)
 {
   return self->n_nodes
          * (self->node_size + sizeof (QuoNodeRecord) + sizeof (QuoJournal *)
-            + self->n_disk_tables * sizeof (QuoTable *)
+            + self->n_tables * sizeof (QuoTable *)
             + self->n_disk_scalars * sizeof (gint64));
 }
 

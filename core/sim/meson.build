@@ -12,6 +12,7 @@ sim_sources = files (
   'difference.c',
   'disk.c',
   'ending.c',
+  'facts.c',
   'fallback.c',
   'floor.c',
   'life.c',

@@ -406,12 +406,14 @@ is_whole (const QuoSim *sim,
           gsize         n_values,
           gsize         n_declared)
 {
-  if (G_LIKELY (n_declared == 0 || (values != NULL && n_values >= n_declared)))
+  gsize n_given = values != NULL ? n_values & ~QUO_IN_STRUCT : 0;
+
+  if (G_LIKELY (n_values & QUO_IN_STRUCT ? n_given == n_declared
+                                         : n_given >= n_declared))
     return TRUE;
 
   g_critical ("%s: %s takes %" G_GSIZE_FORMAT " values, but %" G_GSIZE_FORMAT
-              " were given", sim->declaration->id, id, n_declared,
-              values != NULL ? n_values : 0);
+              " were given", sim->declaration->id, id, n_declared, n_given);
 
   return FALSE;
 }
@@ -427,11 +429,11 @@ is_whole (const QuoSim *sim,
  * Protocols call quo_node_send(), which counts @fields.
  */
 void
-quo_node_send_counted (QuoNode      *self,
-                       guint         to,
-                       guint         message,
-                       const gint64 *fields,
-                       gsize         n_fields)
+quo_node_send_counted (QuoNode       *self,
+                       guint          to,
+                       guint          message,
+                       gconstpointer  fields,
+                       gsize          n_fields)
 {
   quo_node_send_rows_counted (self, to, message, fields, n_fields, NULL, 0, 0);
 }
@@ -451,21 +453,23 @@ quo_node_send_counted (QuoNode      *self,
  * lacks a value is not sent.
  */
 void
-quo_node_send_rows_counted (QuoNode      *self,
-                            guint         to,
-                            guint         message,
-                            const gint64 *fields,
-                            gsize         n_fields,
-                            const gint64 *rows,
-                            gsize         n_values,
-                            guint         n_rows)
+quo_node_send_rows_counted (QuoNode       *self,
+                            guint          to,
+                            guint          message,
+                            gconstpointer  fields,
+                            gsize          n_fields,
+                            gconstpointer  rows,
+                            gsize          n_values,
+                            guint          n_rows)
 {
   QuoSim *sim = self->sim;
   const char *id = sim->declaration->messages[message].id;
   gsize width = sim->trace->n_row_columns[message];
 
   if (is_whole (sim, id, fields, n_fields, sim->trace->n_message_fields[message])
-      && is_whole (sim, id, rows, n_values, n_rows * width))
+      && (n_rows == 0
+          || is_whole (sim, id, rows, n_values,
+                       n_values & QUO_IN_STRUCT ? width : n_rows * width)))
     send (sim, self->index, to, message, fields, rows, n_rows);
 }
 
@@ -573,18 +577,18 @@ quo_node_get (const QuoNode *self,
   return *quo_node_scalar (self, field);
 }
 
-/* The table of a durable field, made when it is needed; NULL for others. */
+/* The table of a field, made when it is needed; NULL if the field is only shown. */
 static QuoTable *
-disk_table (QuoNode *self,
+kept_table (QuoNode *self,
             guint    field)
 {
   QuoSim *sim = self->sim;
   QuoTable **table;
 
-  if (!is_durable (self, field))
+  if (!(sim->kept_tables >> field & 1))
     return NULL;
 
-  table = &sim->tables[(gsize) self->index * sim->n_disk_tables
+  table = &sim->tables[(gsize) self->index * sim->n_tables
                        + sim->table_slot[field]];
   if (*table == NULL)
     *table = quo_table_new (sim->trace->fields[field].n_columns);
@@ -595,7 +599,7 @@ disk_table (QuoNode *self,
 /**
  * quo_node_table:
  * @self: a node
- * @field: index of a durable field that is not a scalar
+ * @field: index of a durable table, or of one in the behaviour's kept_tables
  *
  * Returns: (transfer none): its rows
  */
@@ -603,7 +607,44 @@ const QuoTable *
 quo_node_table (QuoNode *self,
                 guint    field)
 {
-  return disk_table (self, field);
+  g_return_val_if_fail (self->sim->kept_tables >> field & 1, NULL);
+
+  return kept_table (self, field);
+}
+
+/**
+ * quo_node_cell:
+ * @self: a node
+ * @field: index of a durable table, or of one in the behaviour's kept_tables
+ * @key: of a row
+ * @column: index of a declared column
+ *
+ * Returns: the value in that cell, or 0 when there is no such row
+ */
+gint64
+quo_node_cell (QuoNode *self,
+               guint    field,
+               gint64   key,
+               guint    column)
+{
+  const gint64 *row = quo_table_get (quo_node_table (self, field), key);
+
+  return row != NULL ? row[column] : 0;
+}
+
+/* Empties a volatile table without a word in the trace. */
+void
+quo_node_forget_rows (QuoNode *self,
+                      guint    field)
+{
+  QuoTable *table = kept_table (self, field);
+  guint n_rows;
+
+  if (table == NULL)
+    return;
+  n_rows = quo_table_n_rows (table);
+  quo_table_clear (table);
+  quo_disk_count_rows (self, field, n_rows);
 }
 
 /**
@@ -618,13 +659,13 @@ quo_node_table (QuoNode *self,
  * is not set.
  */
 void
-quo_node_set_row_counted (QuoNode      *self,
-                          guint         field,
-                          gint64        key,
-                          const gint64 *columns,
-                          gsize         n_columns)
+quo_node_set_row_counted (QuoNode       *self,
+                          guint          field,
+                          gint64         key,
+                          gconstpointer  columns,
+                          gsize          n_columns)
 {
-  QuoTable *table = disk_table (self, field);
+  QuoTable *table = kept_table (self, field);
   QuoChange change = { QUO_CHANGE_ROW, field, key, 0, { 0 } };
   guint n = self->sim->trace->fields[field].n_columns;
 
@@ -633,12 +674,13 @@ quo_node_set_row_counted (QuoNode      *self,
     return;
 
   for (guint i = 0; i < n; i++)
-    change.columns[i] = columns[i];
+    change.columns[i] = ((const gint64 *) columns)[i];
   if (table != NULL)
     {
       guint n_rows = quo_table_n_rows (table);
 
-      quo_disk_note_row (self, field, key, quo_table_get (table, key));
+      if (is_durable (self, field))
+        quo_disk_note_row (self, field, key, quo_table_get (table, key));
       quo_table_set (table, key, columns);
       quo_disk_count_rows (self, field, n_rows);
     }
@@ -656,7 +698,7 @@ quo_node_remove_row (QuoNode *self,
                      guint    field,
                      gint64   key)
 {
-  QuoTable *table = disk_table (self, field);
+  QuoTable *table = kept_table (self, field);
   QuoChange change = { QUO_CHANGE_REMOVE, field, key, 0, { 0 } };
 
   if (table != NULL)
@@ -683,7 +725,7 @@ quo_node_truncate (QuoNode *self,
                    guint    field,
                    gint64   key)
 {
-  QuoTable *table = disk_table (self, field);
+  QuoTable *table = kept_table (self, field);
   QuoChange change = { QUO_CHANGE_TRUNCATE, field, key, 0, { 0 } };
 
   if (table != NULL)
@@ -723,6 +765,7 @@ quo_node_clear_rows (QuoNode *self,
       quo_node_truncate (self, field, G_MININT64);
       return;
     }
+  quo_node_forget_rows (self, field);
   quo_trace_put_change (self->sim->trace, &change);
 }
 
@@ -737,10 +780,10 @@ quo_node_clear_rows (QuoNode *self,
  * quo_node_note(), which counts @fields. A note that lacks a value is left out.
  */
 void
-quo_node_note_counted (QuoNode      *self,
-                       guint         note,
-                       const gint64 *fields,
-                       gsize         n_fields)
+quo_node_note_counted (QuoNode       *self,
+                       guint          note,
+                       gconstpointer  fields,
+                       gsize          n_fields)
 {
   QuoSim *sim = self->sim;
   guint n = sim->trace->n_note_fields[note];
@@ -751,5 +794,5 @@ quo_node_note_counted (QuoNode      *self,
   quo_sim_append (sim, QUO_EVENT_NOTE, self->index, sim->step);
   quo_trace_put (sim->trace, note);
   for (guint i = 0; i < n; i++)
-    quo_trace_put (sim->trace, fields[i]);
+    quo_trace_put (sim->trace, ((const gint64 *) fields)[i]);
 }

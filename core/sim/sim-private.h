@@ -69,6 +69,7 @@ typedef struct
   guint32 cause;
   gint64  arg;   /* argument or token */
   guint64 mark;  /* SYNC: how much of the journal it makes durable */
+  gboolean has_item; /* SYNC: arg is the number of a QuoHeld */
 } QuoPending;
 
 typedef struct
@@ -86,8 +87,20 @@ typedef struct
   gint64   old[QUO_MAX_COLUMNS];
 } QuoUndo;
 
+/* An item of quo_node_sync_item () that waits for the disk. */
 typedef struct
 {
+  GList  link;
+  gint64 number;
+  guint  write;
+  guint  size;
+  gint64 item[];
+} QuoHeld;
+
+typedef struct
+{
+  GQueue  held;    /* QuoHeld, the oldest first */
+  gint64  n_held;  /* since the run began */
   GArray *entries; /* QuoUndo */
   guint   n_dead;  /* of them, at the front, are durable */
   guint64 base;    /* entries that are durable, gone from the array or not */
@@ -308,7 +321,11 @@ struct _QuoSim
   guint                 n_disk_scalars;
   guint8                scalar_slot[QUO_MAX_FIELDS + 1];
   guint32               disk_fields; /* bit mask of the durable ones */
-  guint                 n_disk_tables;
+  GByteArray           *facts;      /* room for what a node tells in a step */
+  guint                 n_facts;
+  gsize                 fact_size;
+  guint32               kept_tables; /* a bit for each field that has a QuoTable */
+  guint                 n_tables;
   guint8                table_slot[QUO_MAX_FIELDS + 1];
   QuoTable            **tables;
   QuoJournal          **journals;
@@ -438,6 +455,12 @@ void     quo_pool_take          (QuoPool         *pool,
                                  guint32          slot,
                                  QuoPending      *ret_pending);
 /* limit.c */
+void     quo_node_forget_rows   (QuoNode         *self,
+                                 guint            field);
+void     quo_sim_check          (QuoSim          *self,
+                                 guint            node);
+void     quo_disk_drop_items    (QuoSim          *sim,
+                                 QuoJournal      *journal);
 void     quo_sim_note_step      (QuoSim          *self,
                                  guint            node);
 void     quo_sim_count_state    (QuoSim          *self);

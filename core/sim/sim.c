@@ -90,11 +90,14 @@ init_fields (QuoSim *self)
       if (fields[i].shape == QUO_SHAPE_SCALAR)
         self->scalar_slot[i] = is_durable ? self->n_disk_scalars++
                                           : self->n_scalars++;
-      else if (is_durable)
-        self->table_slot[i] = self->n_disk_tables++;
+      else if (is_durable || (self->behaviour->kept_tables >> i & 1))
+        {
+          self->kept_tables |= 1u << i;
+          self->table_slot[i] = self->n_tables++;
+        }
       self->has_disk |= is_durable;
     }
-  self->tables = g_new0 (QuoTable *, MAX (1, n * self->n_disk_tables));
+  self->tables = g_new0 (QuoTable *, MAX (1, n * self->n_tables));
   self->journals = g_new0 (QuoJournal *, n);
   self->records = g_new0 (QuoNodeRecord, n);
   self->disk_scalars = g_new0 (gint64, MAX (1, n * self->n_disk_scalars));
@@ -283,6 +286,7 @@ quo_sim_new (QuoSimConfig *config)
   self->stepped = g_array_new (FALSE, FALSE, sizeof (guint32));
   self->silences = g_array_new (FALSE, FALSE, sizeof (QuoSilence));
   self->instant = g_array_new (FALSE, FALSE, sizeof (QuoPending));
+  self->facts = g_byte_array_new ();
   self->traps = g_array_new (FALSE, FALSE, sizeof (QuoTrap));
   self->effects = g_array_new (FALSE, FALSE, sizeof (QuoEffect));
   self->violations = g_array_new (FALSE, FALSE, sizeof (QuoViolation));
@@ -310,12 +314,13 @@ free_state (QuoSim *self)
       if (self->journals[i] != NULL)
         {
           g_array_unref (self->journals[i]->entries);
+          quo_disk_drop_items (self, self->journals[i]);
           g_free (self->journals[i]);
         }
     }
   if (self->behaviour->clear_ghost != NULL)
     self->behaviour->clear_ghost (self->ghost);
-  for (gsize i = 0; i < (gsize) self->n_nodes * self->n_disk_tables; i++)
+  for (gsize i = 0; i < (gsize) self->n_nodes * self->n_tables; i++)
     quo_table_free (self->tables[i]);
   g_free (self->journals);
   g_free (self->tables);
@@ -354,6 +359,7 @@ quo_sim_free (QuoSim *self)
   g_clear_pointer (&self->used_keys, g_array_unref);
   g_clear_pointer (&self->known_keys, g_hash_table_unref);
   g_array_unref (self->instant);
+  g_byte_array_unref (self->facts);
   g_array_unref (self->traps);
   g_array_unref (self->effects);
   for (guint i = 0; self->measures[i] != NULL; i++)
@@ -365,6 +371,17 @@ quo_sim_free (QuoSim *self)
   quo_trace_unref (self->trace);
   quo_sim_config_unref (self->config);
   g_free (self);
+}
+
+/* Checks the invariants after a step of @node. Its facts are gone afterwards. */
+void
+quo_sim_check (QuoSim *self,
+               guint   node)
+{
+  quo_sim_note_step (self, node);
+  if (self->behaviour->check != NULL)
+    self->behaviour->check (&self->cluster, self->ghost, node);
+  self->n_facts = 0;
 }
 
 /**
@@ -379,18 +396,14 @@ void
 quo_sim_end_step (QuoSim *self,
                   guint   node)
 {
-  quo_sim_note_step (self, node);
-  if (self->behaviour->check != NULL)
-    self->behaviour->check (&self->cluster, self->ghost, node);
+  quo_sim_check (self, node);
 
   for (guint i = 0; i < self->instant->len; i++)
     {
       QuoPending sync = g_array_index (self->instant, QuoPending, i);
 
       quo_disk_synced (self, &sync);
-      quo_sim_note_step (self, sync.node);
-      if (self->behaviour->check != NULL)
-        self->behaviour->check (&self->cluster, self->ghost, sync.node);
+      quo_sim_check (self, sync.node);
     }
   g_array_set_size (self->instant, 0);
   quo_floor_end_step (self, node);

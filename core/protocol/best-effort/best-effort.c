@@ -316,10 +316,10 @@ size (gconstpointer state)
 {
   const QuoBest *self = state;
 
-  return quo_array_bytes (self->copies) + quo_map_bytes (self->places)
-         + 2 * quo_map_bytes (self->seen) + quo_map_bytes (self->answered)
+  return quo_array_bytes (self->copies) + quo_map_bytes (&self->places)
+         + 2 * quo_map_bytes (&self->seen) + quo_map_bytes (&self->answered)
          + quo_array_bytes (self->fetches) + quo_array_bytes (self->readers)
-         + quo_array_bytes (self->writes);
+         + quo_map_bytes (&self->waiting);
 }
 
 /* Caches have what they were asked for; without an origin all are told everything. */

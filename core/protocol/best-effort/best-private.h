@@ -66,6 +66,9 @@ enum
   MESSAGE_NOTHING
 };
 
+typedef struct { gint64 key, value, sequence, date; } Update;
+typedef struct { gint64 key, sequence; } Invalidate;
+
 enum
 {
   TIMER_FETCH,
@@ -227,13 +230,12 @@ typedef struct
   gint64      last_mark;
   gint64      last_fetch;
   GArray     *copies;    /* QuoBestCopy, in no order that means anything */
-  GHashTable *places;    /* key to place in copies, from 1 */
-  GHashTable *seen;      /* key and writer to the latest number; gint64 */
-  GHashTable *answered;  /* client to serial of its latest write that is done */
+  QuoMap      places;    /* key to place in copies, from 1 */
+  QuoMap      seen;      /* key and writer to the latest number; gint64 */
+  QuoMap      answered;  /* client to serial of its latest write that is done */
   GArray     *fetches;   /* QuoBestFetch */
   GArray     *readers;   /* QuoBestReader */
-  GArray     *writes;    /* QuoBestWrite */
-  GArray     *facts;     /* QuoBestFact, of this step */
+  QuoMap      waiting;   /* client and serial of each write that is not on disk */
 } QuoBest;
 
 typedef struct
@@ -246,20 +248,20 @@ typedef struct
 /* What a node was told, as seen from outside. */
 typedef struct
 {
-  GHashTable *since;       /* key to own clock from when on its copy ages */
-  GHashTable *newest;      /* key and writer to the newest number applied */
-  GHashTable *invalidated; /* key to the newest number of an invalidation */
-  GHashTable *arrived;     /* set of writer and number */
+  QuoMap      since;       /* key to own clock from when on its copy ages */
+  QuoMap      newest;      /* key and writer to the newest number applied */
+  QuoMap      invalidated; /* key to the newest number of an invalidation */
+  QuoMap      arrived;     /* set of writer and number */
 } QuoBestView;
 
 typedef struct
 {
   GArray      *records;  /* QuoBestRecord */
-  GHashTable  *by_id;    /* writer and number to record, from 1 */
-  GHashTable  *latest;   /* key to record, from 1 */
+  QuoMap       by_id;    /* writer and number to record, from 1 */
+  QuoMap       latest;   /* key to record, from 1 */
   GArray      *firsts;   /* guint: the first record of each key */
-  GHashTable  *first_of; /* key to record, from 1 */
-  GHashTable  *values;   /* set of key and value */
+  QuoMap       first_of; /* key to record, from 1 */
+  QuoMap       values;   /* set of key and value */
   QuoBestView *views;    /* of each node */
   guint        n_views;
   guint64      n_arrived;
@@ -274,10 +276,6 @@ typedef struct
 const QuoBestOptions *quo_best_options (const QuoNode *node);
 guint    quo_best_origin     (const QuoNode        *node);
 gboolean quo_best_is_cache   (const QuoBest        *self);
-void     quo_best_add_fact   (QuoBest              *self,
-                              QuoBestFactKind       kind,
-                              const QuoBestVersion *version,
-                              QuoTime               clock);
 void     quo_best_show       (QuoNode              *node,
                               QuoBest              *self);
 void     quo_best_answer     (QuoNode              *node,
@@ -300,10 +298,10 @@ void     quo_best_timeout    (QuoNode              *node,
 void     quo_best_request    (QuoNode              *node,
                               gpointer              state,
                               const QuoOp          *op);
-void     quo_best_synced     (QuoNode              *node,
-                              gpointer              state,
-                              guint                 write,
-                              gint64                token);
+void     quo_best_synced     (QuoNode       *node,
+                              gpointer       state,
+                              guint          write,
+                              gconstpointer  item);
 void     quo_best_clear      (gpointer              state);
 
 /* writer.c */
@@ -313,9 +311,6 @@ void     quo_best_load       (QuoNode              *node,
 void     quo_best_write      (QuoNode              *node,
                               QuoBest              *self,
                               const QuoOp          *op);
-void     quo_best_written    (QuoNode              *node,
-                              QuoBest              *self,
-                              gint64                sequence);
 void     quo_best_fetched    (QuoNode              *node,
                               QuoBest              *self,
                               const QuoMessage     *message);
@@ -370,21 +365,6 @@ void     quo_best_check      (QuoCluster           *cluster,
 void     quo_best_finish     (QuoCluster           *cluster,
                               gpointer              ghost);
 void     quo_best_clear_ghost (gpointer             ghost);
-
-/* Tables from gint64 to gint64; 0 when there is none. */
-GHashTable *quo_best_map_new (void);
-gint64   quo_best_map_get    (GHashTable           *map,
-                              gint64                key);
-void     quo_best_map_set    (GHashTable           *map,
-                              gint64                key,
-                              gint64                value);
-
-static inline gint64
-quo_best_pair (gint64 high,
-               gint64 low)
-{
-  return high << 32 | low;
-}
 
 /* Which of all writes it is; a number stays below 2^40 for 12 days. */
 static inline gint64

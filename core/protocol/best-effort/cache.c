@@ -18,7 +18,7 @@ QuoBestCopy *
 quo_best_find (const QuoBest *self,
                gint64         key)
 {
-  gint64 place = quo_best_map_get (self->places, key);
+  gint64 place = quo_map_get (&self->places, key);
 
   return place > 0 ? &g_array_index (self->copies, QuoBestCopy, place - 1) : NULL;
 }
@@ -79,15 +79,15 @@ quo_best_drop (QuoNode *node,
                QuoBest *self,
                gint64   key)
 {
-  gint64 place = quo_best_map_get (self->places, key);
+  gint64 place = quo_map_get (&self->places, key);
 
   if (place == 0)
     return;
 
   g_array_remove_index_fast (self->copies, (guint) place - 1);
-  g_hash_table_remove (self->places, &key);
+  quo_map_remove (&self->places, key);
   if (place <= (gint64) self->copies->len)
-    quo_best_map_set (self->places,
+    quo_map_set (&self->places,
                       g_array_index (self->copies, QuoBestCopy,
                                      place - 1).version.key, place);
   quo_node_remove_row (node, FIELD_STORE, key);
@@ -152,7 +152,7 @@ quo_best_put (QuoNode              *node,
 
       make_room (node, self);
       g_array_append_val (self->copies, added);
-      quo_best_map_set (self->places, version->key, self->copies->len);
+      quo_map_set (&self->places, version->key, self->copies->len);
       copy = &g_array_index (self->copies, QuoBestCopy, self->copies->len - 1);
     }
 
@@ -223,11 +223,11 @@ quo_best_is_new (QuoNode              *node,
                  const QuoBestVersion *version,
                  gboolean              is_fill)
 {
-  gint64 pair = quo_best_pair (version->key, version->writer);
-  gboolean is_known = g_hash_table_contains (self->seen, &pair);
-  gint64 newest = quo_best_map_get (self->seen, pair);
+  gint64 pair = quo_map_pair (version->key, version->writer);
+  gboolean is_known = quo_map_contains (&self->seen, pair);
+  gint64 newest = quo_map_get (&self->seen, pair);
 
-  if (!is_known && g_hash_table_size (self->seen) >= QUO_BEST_SEEN_MAX)
+  if (!is_known && self->seen.len >= QUO_BEST_SEEN_MAX)
     return FALSE;
   if (quo_best_options (node)->order == ORDER_NEWEST
       && !quo_node_has_fault (node, FAULT_APPLY_OUT_OF_ORDER)
@@ -235,7 +235,7 @@ quo_best_is_new (QuoNode              *node,
                               : version->sequence <= newest))
     return FALSE;
 
-  quo_best_map_set (self->seen, pair, MAX (newest, version->sequence));
+  quo_map_set (&self->seen, pair, MAX (newest, version->sequence));
 
   return TRUE;
 }
@@ -251,25 +251,25 @@ quo_best_updated (QuoNode          *node,
                   QuoBest          *self,
                   const QuoMessage *message)
 {
-  const gint64 *m = message->fields;
-  QuoBestVersion version = { m[0], m[1], message->from, m[2] };
-  gint64 newest = quo_best_map_get (self->seen,
-                                    quo_best_pair (m[0], message->from));
+  const Update *m = quo_message_as (message, Update);
+  QuoBestVersion version = { m->key, m->value, message->from, m->sequence };
+  gint64 newest = quo_map_get (&self->seen,
+                                    quo_map_pair (m->key, message->from));
   QuoTime now = quo_node_now (node);
 
-  quo_best_add_fact (self, FACT_ARRIVED, &version, now);
+  quo_node_tell (node, &(QuoBestFact) { FACT_ARRIVED, version, now });
   if (quo_best_is_new (node, self, &version, FALSE))
     {
       quo_best_put (node, self, &version,
-                    quo_node_has_fault (node, FAULT_WRITER_CLOCK) ? m[3] : now);
-      quo_best_add_fact (self, FACT_STORED, &version, now);
+                    quo_node_has_fault (node, FAULT_WRITER_CLOCK) ? m->date : now);
+      quo_node_tell (node, &(QuoBestFact) { FACT_STORED, version, now });
     }
   else if (version.sequence < newest)
     {
-      const gint64 note[] = { m[0], m[1], m[2], newest };
+      const gint64 note[] = { m->key, m->value, m->sequence, newest };
 
       quo_node_note (node, NOTE_IGNORED, note);
-      quo_best_add_fact (self, FACT_IGNORED, &version, now);
+      quo_node_tell (node, &(QuoBestFact) { FACT_IGNORED, version, now });
     }
 }
 
@@ -286,13 +286,13 @@ quo_best_invalidated (QuoNode          *node,
                       QuoBest          *self,
                       const QuoMessage *message)
 {
-  const gint64 *m = message->fields;
-  QuoBestVersion version = { m[0], 0, message->from, m[1] };
+  const Invalidate *m = quo_message_as (message, Invalidate);
+  QuoBestVersion version = { m->key, 0, message->from, m->sequence };
   QuoTime now = quo_node_now (node);
 
-  quo_best_add_fact (self, FACT_ARRIVED, &version, now);
-  quo_best_add_fact (self, FACT_INVALIDATED, &version, now);
-  quo_best_drop (node, self, m[0]);
+  quo_node_tell (node, &(QuoBestFact) { FACT_ARRIVED, version, now });
+  quo_node_tell (node, &(QuoBestFact) { FACT_INVALIDATED, version, now });
+  quo_best_drop (node, self, m->key);
   if (quo_best_options (node)->leases)
-    quo_best_void (node, self, m[0]);
+    quo_best_void (node, self, m->key);
 }

@@ -197,8 +197,9 @@ keep (QuoNode              *node,
   quo_best_put (node, self, version,
                 quo_node_has_fault (node, FAULT_WRITER_CLOCK) ? date
                                                               : fetch->sent_at);
-  quo_best_add_fact (self, FACT_STORED, version, fetch->sent_at);
-  g_array_index (self->facts, QuoBestFact, self->facts->len - 1).is_fill = TRUE;
+  quo_node_tell (node, &(QuoBestFact) {
+    FACT_STORED, *version, fetch->sent_at, .is_fill = TRUE
+  });
 }
 
 /**

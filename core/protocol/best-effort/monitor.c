@@ -5,21 +5,12 @@
 #include "protocol/best-effort/best-private.h"
 
 static void
-view_init (QuoBestView *self)
-{
-  self->since = quo_best_map_new ();
-  self->newest = quo_best_map_new ();
-  self->invalidated = quo_best_map_new ();
-  self->arrived = quo_best_map_new ();
-}
-
-static void
 view_clear (QuoBestView *self)
 {
-  g_clear_pointer (&self->since, g_hash_table_unref);
-  g_clear_pointer (&self->newest, g_hash_table_unref);
-  g_clear_pointer (&self->invalidated, g_hash_table_unref);
-  g_clear_pointer (&self->arrived, g_hash_table_unref);
+  quo_map_clear (&self->since);
+  quo_map_clear (&self->newest);
+  quo_map_clear (&self->invalidated);
+  quo_map_clear (&self->arrived);
 }
 
 static void
@@ -30,14 +21,8 @@ ghost_init (QuoCluster   *cluster,
 
   self->records = g_array_new (FALSE, FALSE, sizeof (QuoBestRecord));
   self->firsts = g_array_new (FALSE, FALSE, sizeof (guint));
-  self->by_id = quo_best_map_new ();
-  self->latest = quo_best_map_new ();
-  self->first_of = quo_best_map_new ();
-  self->values = quo_best_map_new ();
   self->n_views = n;
   self->views = g_new0 (QuoBestView, n);
-  for (guint i = 0; i < n; i++)
-    view_init (&self->views[i]);
 }
 
 static QuoBestRecord *
@@ -52,7 +37,7 @@ record_of (const QuoBestGhost   *self,
            const QuoBestVersion *version)
 {
   QuoBestRecord *record =
-    record_at (self, quo_best_map_get (self->by_id, quo_best_id (version)));
+    record_at (self, quo_map_get (&self->by_id, quo_best_id (version)));
 
   return record != NULL && record->version.key == version->key ? record : NULL;
 }
@@ -70,7 +55,7 @@ written (QuoCluster           *cluster,
   if (record_of (self, version) != NULL)
     return;
 
-  before = record_at (self, quo_best_map_get (self->latest, version->key));
+  before = record_at (self, quo_map_get (&self->latest, version->key));
   if (before != NULL)
     before->superseded = now;
   g_array_append_val (self->records, record);
@@ -79,11 +64,11 @@ written (QuoCluster           *cluster,
       guint first = self->records->len - 1;
 
       g_array_append_val (self->firsts, first);
-      quo_best_map_set (self->first_of, version->key, self->records->len);
+      quo_map_set (&self->first_of, version->key, self->records->len);
     }
-  quo_best_map_set (self->by_id, quo_best_id (version), self->records->len);
-  quo_best_map_set (self->latest, version->key, self->records->len);
-  quo_best_map_set (self->values, quo_best_pair (version->key, version->value), 1);
+  quo_map_set (&self->by_id, quo_best_id (version), self->records->len);
+  quo_map_set (&self->latest, version->key, self->records->len);
+  quo_map_set (&self->values, quo_map_pair (version->key, version->value), 1);
 }
 
 static void
@@ -94,9 +79,9 @@ arrived (QuoBestGhost         *self,
   gint64 id = quo_best_id (version);
 
   /* The network may double a message; it has arrived once. */
-  if (g_hash_table_contains (view->arrived, &id))
+  if (quo_map_contains (&view->arrived, id))
     return;
-  quo_best_map_set (view->arrived, id, 1);
+  quo_map_set (&view->arrived, id, 1);
   self->n_arrived++;
 }
 
@@ -108,9 +93,9 @@ stored (QuoCluster           *cluster,
 {
   const QuoBestOptions *options = quo_cluster_options (cluster);
   const QuoBestVersion *version = &fact->version;
-  gint64 pair = quo_best_pair (version->key, version->writer);
-  gint64 newest = quo_best_map_get (view->newest, pair);
-  gint64 invalidated = quo_best_map_get (view->invalidated, version->key);
+  gint64 pair = quo_map_pair (version->key, version->writer);
+  gint64 newest = quo_map_get (&view->newest, pair);
+  gint64 invalidated = quo_map_get (&view->invalidated, version->key);
 
   if (options->order == ORDER_NEWEST && version->sequence < newest)
     quo_cluster_violate (cluster, INVARIANT_NEWEST_WINS,
@@ -124,8 +109,8 @@ stored (QuoCluster           *cluster,
                          "that #%" G_GINT64_FORMAT " has replaced it",
                          quo_cluster_label (cluster, node), version->sequence,
                          quo_cluster_text (cluster, version->key), invalidated);
-  quo_best_map_set (view->newest, pair, MAX (newest, version->sequence));
-  quo_best_map_set (view->since, version->key, fact->clock);
+  quo_map_set (&view->newest, pair, MAX (newest, version->sequence));
+  quo_map_set (&view->since, version->key, fact->clock);
 }
 
 /* On the cache's own clock, from when it asked or was told. */
@@ -142,10 +127,10 @@ check_time (QuoCluster        *cluster,
                             : options->time_to_live;
   QuoTime age;
 
-  if (!g_hash_table_contains (view->since, &key) || fact->is_marked
+  if (!quo_map_contains (&view->since, key) || fact->is_marked
       || (life == 0 && !is_nothing))
     return;
-  age = fact->clock - quo_best_map_get (view->since, key);
+  age = fact->clock - quo_map_get (&view->since, key);
   if (age >= life)
     quo_cluster_violate (cluster, is_nothing ? INVARIANT_NEGATIVE_EXPIRES
                                              : INVARIANT_WITHIN_TTL,
@@ -168,7 +153,7 @@ staleness (QuoCluster           *cluster,
   if (record != NULL)
     return record->superseded == QUO_TIME_NEVER ? 0 : now - record->superseded;
   /* Nothing was there before the first write. */
-  record = record_at (self, quo_best_map_get (self->first_of, version->key));
+  record = record_at (self, quo_map_get (&self->first_of, version->key));
 
   return record != NULL ? now - record->at : 0;
 }
@@ -180,9 +165,9 @@ answered (QuoCluster        *cluster,
           const QuoBest     *state)
 {
   const QuoBestVersion *version = &fact->version;
-  gint64 value = quo_best_pair (version->key, version->value);
+  gint64 value = quo_map_pair (version->key, version->value);
 
-  if (version->value != 0 && !g_hash_table_contains (self->values, &value))
+  if (version->value != 0 && !quo_map_contains (&self->values, value))
     quo_cluster_violate (cluster, INVARIANT_NOTHING_INVENTED,
                          "%s answers %s = %s, which nobody wrote",
                          quo_cluster_label (cluster, state->index),
@@ -208,10 +193,12 @@ follow (QuoCluster    *cluster,
         const QuoBest *state)
 {
   QuoBestView *view = &self->views[state->index];
+  guint n_facts;
+  const QuoBestFact *facts = quo_cluster_facts (cluster, QuoBestFact, &n_facts);
 
-  for (guint i = 0; i < state->facts->len; i++)
+  for (guint i = 0; i < n_facts; i++)
     {
-      const QuoBestFact *fact = &g_array_index (state->facts, QuoBestFact, i);
+      const QuoBestFact *fact = &facts[i];
 
       switch (fact->kind)
         {
@@ -228,9 +215,9 @@ follow (QuoCluster    *cluster,
           stored (cluster, view, fact, state->index);
           break;
         case FACT_INVALIDATED:
-          quo_best_map_set (view->invalidated, fact->version.key,
+          quo_map_set (&view->invalidated, fact->version.key,
                             MAX (fact->version.sequence,
-                                 quo_best_map_get (view->invalidated,
+                                 quo_map_get (&view->invalidated,
                                                    fact->version.key)));
           break;
         case FACT_ANSWERED:
@@ -257,12 +244,12 @@ quo_best_check (QuoCluster *cluster,
 
   if (self->records == NULL)
     ghost_init (cluster, self);
-  if (state == NULL || state->facts == NULL)
+  if (state == NULL || state->copies == NULL)
     {
       /* It has forgotten what it was told. */
-      g_hash_table_remove_all (self->views[node].since);
-      g_hash_table_remove_all (self->views[node].newest);
-      g_hash_table_remove_all (self->views[node].invalidated);
+      quo_map_clear (&self->views[node].since);
+      quo_map_clear (&self->views[node].newest);
+      quo_map_clear (&self->views[node].invalidated);
       return;
     }
   follow (cluster, self, state);
@@ -282,7 +269,7 @@ differs (QuoCluster         *cluster,
                         g_array_index (self->firsts, guint, i));
       gint64 key = first->version.key;
       const QuoBestRecord *latest =
-        record_at (self, quo_best_map_get (self->latest, key));
+        record_at (self, quo_map_get (&self->latest, key));
       const QuoBestCopy *copy = quo_best_find (state, key);
 
       if (copy == NULL ? state->role == ROLE_PEER
@@ -346,10 +333,10 @@ quo_best_clear_ghost (gpointer ghost)
     return;
   g_clear_pointer (&self->records, g_array_unref);
   g_clear_pointer (&self->firsts, g_array_unref);
-  g_clear_pointer (&self->by_id, g_hash_table_unref);
-  g_clear_pointer (&self->latest, g_hash_table_unref);
-  g_clear_pointer (&self->first_of, g_hash_table_unref);
-  g_clear_pointer (&self->values, g_hash_table_unref);
+  quo_map_clear (&self->by_id);
+  quo_map_clear (&self->latest);
+  quo_map_clear (&self->first_of);
+  quo_map_clear (&self->values);
   for (guint i = 0; i < self->n_views; i++)
     view_clear (&self->views[i]);
   g_clear_pointer (&self->views, g_free);

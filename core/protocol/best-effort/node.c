@@ -43,71 +43,6 @@ quo_best_is_cache (const QuoBest *self)
   return self->role != ROLE_ORIGIN && self->role != ROLE_PEER;
 }
 
-/**
- * quo_best_map_new:
- *
- * Returns: (transfer full): a table from #gint64 to #gint64
- */
-GHashTable *
-quo_best_map_new (void)
-{
-  return g_hash_table_new_full (g_int64_hash, g_int64_equal, g_free, g_free);
-}
-
-/**
- * quo_best_map_get:
- * @map: of quo_best_map_new()
- * @key: any
- *
- * Returns: the value, 0 when there is none
- */
-gint64
-quo_best_map_get (GHashTable *map,
-                  gint64      key)
-{
-  const gint64 *value = g_hash_table_lookup (map, &key);
-
-  return value != NULL ? *value : 0;
-}
-
-/**
- * quo_best_map_set:
- * @map: of quo_best_map_new()
- * @key: any
- * @value: any
- */
-void
-quo_best_map_set (GHashTable *map,
-                  gint64      key,
-                  gint64      value)
-{
-  gint64 *known = g_hash_table_lookup (map, &key);
-
-  if (known != NULL)
-    *known = value;
-  else
-    g_hash_table_insert (map, g_memdup2 (&key, sizeof key),
-                         g_memdup2 (&value, sizeof value));
-}
-
-/**
- * quo_best_add_fact:
- * @self: a node's memory
- * @kind: what happened
- * @version: to which write
- * @clock: what the node's own clock says of it
- */
-void
-quo_best_add_fact (QuoBest              *self,
-                   QuoBestFactKind       kind,
-                   const QuoBestVersion *version,
-                   QuoTime               clock)
-{
-  QuoBestFact fact = { kind, *version, clock, 0, FALSE, FALSE, FALSE };
-
-  g_array_append_val (self->facts, fact);
-}
-
 static QuoBestRole
 cache_role (QuoNode *node,
             QuoBest *self)
@@ -173,14 +108,12 @@ quo_best_answer (QuoNode              *node,
                  gboolean              is_marked)
 {
   QuoTime now = quo_node_now (node);
-  QuoBestFact *fact;
 
-  quo_best_add_fact (self, FACT_ANSWERED, version, now);
-  fact = &g_array_index (self->facts, QuoBestFact, self->facts->len - 1);
-  fact->waited = MAX (0, now - reader->since);
-  fact->is_hit = is_hit;
   is_marked = is_marked && !quo_node_has_fault (node, FAULT_SILENT_STALE);
-  fact->is_marked = is_marked;
+  quo_node_tell (node, &(QuoBestFact) {
+    FACT_ANSWERED, *version, now, .waited = MAX (0, now - reader->since),
+    .is_hit = is_hit, .is_marked = is_marked
+  });
   if (is_marked)
     {
       const QuoBestCopy *copy = quo_best_find (self, version->key);
@@ -202,13 +135,8 @@ init (QuoNode  *node,
   self->index = quo_node_index (node);
   self->n_nodes = quo_node_n_nodes (node);
   self->copies = g_array_new (FALSE, FALSE, sizeof (QuoBestCopy));
-  self->places = quo_best_map_new ();
-  self->seen = quo_best_map_new ();
-  self->answered = quo_best_map_new ();
   self->fetches = g_array_new (FALSE, FALSE, sizeof (QuoBestFetch));
   self->readers = g_array_new (FALSE, FALSE, sizeof (QuoBestReader));
-  self->writes = g_array_new (FALSE, FALSE, sizeof (QuoBestWrite));
-  self->facts = g_array_new (FALSE, FALSE, sizeof (QuoBestFact));
 
   self->role = options->writers == WRITERS_ANY ? ROLE_PEER
                : quo_best_origin (node) == self->index ? ROLE_ORIGIN : ROLE_EMPTY;
@@ -259,7 +187,6 @@ quo_best_receive (QuoNode          *node,
 {
   QuoBest *self = state;
 
-  g_array_set_size (self->facts, 0);
   switch (message->kind)
     {
     case MESSAGE_UPDATE:
@@ -296,7 +223,6 @@ quo_best_timeout (QuoNode  *node,
 {
   QuoBest *self = state;
 
-  g_array_set_size (self->facts, 0);
   if (timer == TIMER_FETCH)
     quo_best_gave_up (node, self, arg);
   else
@@ -317,7 +243,6 @@ quo_best_request (QuoNode     *node,
 {
   QuoBest *self = state;
 
-  g_array_set_size (self->facts, 0);
   switch (op->kind)
     {
     case QUO_OP_READ:
@@ -343,25 +268,6 @@ quo_best_request (QuoNode     *node,
 }
 
 /**
- * quo_best_synced:
- * @node: the origin
- * @state: its memory
- * @write: a value is on disk
- * @token: the number of that write
- */
-void
-quo_best_synced (QuoNode  *node,
-                 gpointer  state,
-                 guint     write,
-                 gint64    token)
-{
-  QuoBest *self = state;
-
-  g_array_set_size (self->facts, 0);
-  quo_best_written (node, self, token);
-}
-
-/**
  * quo_best_clear:
  * @state: a #QuoBest
  */
@@ -371,11 +277,10 @@ quo_best_clear (gpointer state)
   QuoBest *self = state;
 
   g_clear_pointer (&self->copies, g_array_unref);
-  g_clear_pointer (&self->places, g_hash_table_unref);
-  g_clear_pointer (&self->seen, g_hash_table_unref);
-  g_clear_pointer (&self->answered, g_hash_table_unref);
+  quo_map_clear (&self->places);
+  quo_map_clear (&self->seen);
+  quo_map_clear (&self->answered);
   g_clear_pointer (&self->fetches, g_array_unref);
   g_clear_pointer (&self->readers, g_array_unref);
-  g_clear_pointer (&self->writes, g_array_unref);
-  g_clear_pointer (&self->facts, g_array_unref);
+  quo_map_clear (&self->waiting);
 }

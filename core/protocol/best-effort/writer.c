@@ -40,7 +40,7 @@ quo_best_load (QuoNode  *node,
       version.sequence = row[1];
       number = MAX (number, version.sequence);
       quo_best_put (node, self, &version, now);
-      quo_best_add_fact (self, FACT_WRITTEN, &version, now);
+      quo_node_tell (node, &(QuoBestFact) { FACT_WRITTEN, version, now });
     }
   self->base = number;
   if (number > 0)
@@ -52,20 +52,21 @@ spread (QuoNode              *node,
         QuoBest              *self,
         const QuoBestVersion *version)
 {
-  const gint64 update[] = {
-    version->key, version->value, version->sequence, quo_node_now (node)
+  const Update update = {
+    .key = version->key, .value = version->value, .sequence = version->sequence,
+    .date = quo_node_now (node)
   };
-  const gint64 invalidation[] = { version->key, version->sequence };
+  const Invalidate invalidate = { .key = version->key, .sequence = version->sequence };
   int propagation = quo_best_options (node)->propagation;
-
   gboolean is_update = propagation == PROPAGATE_UPDATE || self->role == ROLE_PEER;
 
   if (propagation == PROPAGATE_NOTHING)
     return;
   for (guint i = 0; i < self->n_nodes; i++)
-    if (i != self->index)
-      quo_node_send (node, i, is_update ? MESSAGE_UPDATE : MESSAGE_INVALIDATE,
-                     is_update ? update : invalidation);
+    if (i != self->index && is_update)
+      quo_node_send (node, i, MESSAGE_UPDATE, &update);
+    else if (i != self->index)
+      quo_node_send (node, i, MESSAGE_INVALIDATE, &invalidate);
 }
 
 /* Everybody who asks from now on gets it. */
@@ -77,8 +78,8 @@ publish (QuoNode              *node,
   QuoTime now = quo_node_now (node);
 
   quo_best_put (node, self, &write->version, now);
-  quo_best_add_fact (self, FACT_WRITTEN, &write->version, now);
-  quo_best_map_set (self->answered, write->client, write->serial);
+  quo_node_tell (node, &(QuoBestFact) { FACT_WRITTEN, write->version, now });
+  quo_map_set (&self->answered, write->client, write->serial);
   quo_node_reply (node, (guint) write->client, write->serial, QUO_STATUS_OK, 0);
   spread (node, self, &write->version);
 }
@@ -89,22 +90,13 @@ is_known (QuoNode     *node,
           QuoBest     *self,
           const QuoOp *op)
 {
-  gint64 answered = quo_best_map_get (self->answered, op->client);
+  gint64 answered = quo_map_get (&self->answered, op->client);
 
   if (answered == op->serial)
     quo_node_reply (node, op->client, op->serial, QUO_STATUS_OK, 0);
-  if (answered >= op->serial)
-    return TRUE;
 
-  for (guint i = 0; i < self->writes->len; i++)
-    {
-      const QuoBestWrite *write = &g_array_index (self->writes, QuoBestWrite, i);
-
-      if (write->client == op->client && write->serial == op->serial)
-        return TRUE;
-    }
-
-  return FALSE;
+  return answered >= op->serial
+         || quo_map_contains (&self->waiting, quo_map_pair (op->client, op->serial));
 }
 
 /**
@@ -130,7 +122,7 @@ quo_best_write (QuoNode     *node,
 
   if (is_known (node, self, op))
     return;
-  if (self->writes->len >= QUO_BEST_WAIT_MAX)
+  if (self->waiting.len >= QUO_BEST_WAIT_MAX)
     {
       quo_node_reply (node, op->client, op->serial, QUO_STATUS_BUSY, 0);
       return;
@@ -151,30 +143,21 @@ quo_best_write (QuoNode     *node,
       return;
     }
   quo_node_set_row (node, FIELD_DISK, op->key, row);
-  g_array_append_val (self->writes, write);
-  quo_node_sync (node, WRITE_VALUE, write.version.sequence);
+  quo_map_set (&self->waiting, quo_map_pair (op->client, op->serial), TRUE);
+  quo_node_sync_item (node, WRITE_VALUE, &write, sizeof write);
 }
 
-/**
- * quo_best_written:
- * @node: the origin
- * @self: its memory
- * @sequence: this write is on disk, and with it all before it
- */
 void
-quo_best_written (QuoNode *node,
-                  QuoBest *self,
-                  gint64   sequence)
+quo_best_synced (QuoNode       *node,
+                 gpointer       state,
+                 guint          write,
+                 gconstpointer  item)
 {
-  while (self->writes->len > 0)
-    {
-      QuoBestWrite write = g_array_index (self->writes, QuoBestWrite, 0);
+  QuoBest *self = state;
+  const QuoBestWrite *done = item;
 
-      if (write.version.sequence > sequence)
-        return;
-      g_array_remove_index (self->writes, 0);
-      publish (node, self, &write);
-    }
+  quo_map_remove (&self->waiting, quo_map_pair (done->client, done->serial));
+  publish (node, self, done);
 }
 
 /**

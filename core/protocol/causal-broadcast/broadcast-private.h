@@ -415,10 +415,10 @@ void      quo_cast_timeout      (QuoNode           *node,
 void      quo_cast_request      (QuoNode           *node,
                                  gpointer           state,
                                  const QuoOp       *op);
-void      quo_cast_synced       (QuoNode           *node,
-                                 gpointer           state,
-                                 guint              write,
-                                 gint64             token);
+void      quo_cast_synced       (QuoNode       *node,
+                                 gpointer       state,
+                                 guint          write,
+                                 gconstpointer  item);
 void      quo_cast_command      (QuoNode           *node,
                                  gpointer           state,
                                  guint              command,

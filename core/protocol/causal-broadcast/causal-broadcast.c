@@ -367,7 +367,7 @@ size (gconstpointer state)
          + quo_pointers_bytes (self->outbox, sizeof (QuoCastItem))
          + quo_pointers_bytes (self->held, sizeof (QuoCastItem) + stamp)
          + quo_array_bytes (self->numbers) + quo_array_bytes (self->pending)
-         + quo_map_bytes (self->requests) + quo_map_bytes (self->store);
+         + quo_pairs_bytes (self->requests) + quo_pairs_bytes (self->store);
 }
 
 const QuoProtocol quo_causal_broadcast = {

@@ -159,11 +159,12 @@ quo_cast_receive (QuoNode          *node,
  * @token: what was begun up to then is on disk
  */
 void
-quo_cast_synced (QuoNode  *node,
-                 gpointer  state,
-                 guint     write,
-                 gint64    token)
+quo_cast_synced (QuoNode       *node,
+                 gpointer       state,
+                 guint          write,
+                 gconstpointer  item)
 {
+  gint64 token = *(const gint64 *) item;
   QuoCast *self = state;
   guint n = 0;
 

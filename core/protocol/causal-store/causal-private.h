@@ -554,10 +554,10 @@ void     quo_causal_timeout      (QuoNode             *node,
 void     quo_causal_request      (QuoNode             *node,
                                   gpointer             state,
                                   const QuoOp         *op);
-void     quo_causal_synced       (QuoNode             *node,
-                                  gpointer             state,
-                                  guint                write,
-                                  gint64               token);
+void     quo_causal_synced       (QuoNode       *node,
+                                  gpointer       state,
+                                  guint          write,
+                                  gconstpointer  item);
 void     quo_causal_clear        (gpointer             state);
 
 /* record.c */

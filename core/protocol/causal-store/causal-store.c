@@ -447,8 +447,8 @@ size (gconstpointer state)
          + quo_pointers_bytes (self->records, sizeof (QuoCausalRecord))
          + quo_pointers_bytes (self->waiting, sizeof (QuoCausalRecord))
          + quo_pointers_bytes (self->sessions, sizeof (QuoCausalSession))
-         + quo_map_bytes (self->by_version) + quo_map_bytes (self->cells)
-         + quo_map_bytes (self->writers) + quo_array_bytes (self->askers)
+         + quo_pairs_bytes (self->by_version) + quo_pairs_bytes (self->cells)
+         + quo_pairs_bytes (self->writers) + quo_array_bytes (self->askers)
          + quo_array_bytes (self->readers) + quo_array_bytes (self->puts)
          + quo_array_bytes (self->outbox) + quo_array_bytes (self->ahead);
 }

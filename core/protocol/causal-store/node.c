@@ -449,11 +449,12 @@ quo_causal_request (QuoNode     *node,
  * @token: the version that was written; of a context the request that waits for it
  */
 void
-quo_causal_synced (QuoNode  *node,
-                   gpointer  state,
-                   guint     write,
-                   gint64    token)
+quo_causal_synced (QuoNode       *node,
+                   gpointer       state,
+                   guint          write,
+                   gconstpointer  item)
 {
+  gint64 token = *(const gint64 *) item;
   QuoCausal *self = state;
 
   begin_step (self);

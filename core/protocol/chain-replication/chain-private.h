@@ -278,10 +278,10 @@ void     quo_chain_timeout     (QuoNode              *node,
                                 gpointer              state,
                                 guint                 timer,
                                 gint64                arg);
-void     quo_chain_synced      (QuoNode              *node,
-                                gpointer              state,
-                                guint                 write,
-                                gint64                token);
+void     quo_chain_synced      (QuoNode       *node,
+                                gpointer       state,
+                                guint          write,
+                                gconstpointer  item);
 void     quo_chain_request     (QuoNode              *node,
                                 gpointer              state,
                                 const QuoOp          *op);

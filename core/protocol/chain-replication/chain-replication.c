@@ -319,9 +319,9 @@ size (gconstpointer state)
 {
   const QuoChain *self = state;
 
-  return quo_array_bytes (self->history) + quo_map_bytes (self->latest)
-         + quo_map_bytes (self->clean) + quo_map_bytes (self->sessions)
-         + quo_map_bytes (self->early) + quo_array_bytes (self->reads)
+  return quo_array_bytes (self->history) + quo_pairs_bytes (self->latest)
+         + quo_pairs_bytes (self->clean) + quo_pairs_bytes (self->sessions)
+         + quo_pairs_bytes (self->early) + quo_array_bytes (self->reads)
          + quo_array_bytes (self->chain);
 }
 

@@ -447,11 +447,12 @@ quo_chain_timeout (QuoNode  *node,
  * @token: of the master's chain its epoch, else see quo_chain_save()
  */
 void
-quo_chain_synced (QuoNode  *node,
-                  gpointer  state,
-                  guint     write,
-                  gint64    token)
+quo_chain_synced (QuoNode       *node,
+                  gpointer       state,
+                  guint          write,
+                  gconstpointer  item)
 {
+  gint64 token = *(const gint64 *) item;
   QuoChain *self = state;
   gint64 first = self->synced + 1;
 

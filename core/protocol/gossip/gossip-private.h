@@ -367,10 +367,10 @@ void            quo_gossip_write      (QuoNode           *node,
 void            quo_gossip_request    (QuoNode           *node,
                                        gpointer           state,
                                        const QuoOp       *op);
-void            quo_gossip_synced     (QuoNode           *node,
-                                       gpointer           state,
-                                       guint              write,
-                                       gint64             token);
+void            quo_gossip_synced     (QuoNode       *node,
+                                       gpointer       state,
+                                       guint          write,
+                                       gconstpointer  item);
 /* node.c */
 guint32         quo_gossip_cycle_at   (const QuoGossipOptions *options,
                                        QuoTime            time);

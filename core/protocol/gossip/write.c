@@ -97,11 +97,12 @@ has_another (const GArray *pending,
  * @token: how many of the node's updates have their number on disk
  */
 void
-quo_gossip_synced (QuoNode  *node,
-                   gpointer  state,
-                   guint     write,
-                   gint64    token)
+quo_gossip_synced (QuoNode       *node,
+                   gpointer       state,
+                   guint          write,
+                   gconstpointer  item)
 {
+  gint64 token = *(const gint64 *) item;
   QuoGossip *self = state;
 
   quo_gossip_begin (node, self);

@@ -459,11 +459,12 @@ request (QuoNode     *node,
 }
 
 static void
-synced (QuoNode  *node,
-        gpointer  state,
-        guint     write,
-        gint64    token)
+synced (QuoNode       *node,
+        gpointer       state,
+        guint          write,
+        gconstpointer  item)
 {
+  gint64 token = *(const gint64 *) item;
   quo_paxos_begin_step (state);
   switch ((QuoPaxosWrite) write)
     {

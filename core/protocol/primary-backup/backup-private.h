@@ -354,10 +354,10 @@ void     quo_backup_timeout     (QuoNode              *node,
                                  gpointer              state,
                                  guint                 timer,
                                  gint64                arg);
-void     quo_backup_synced      (QuoNode              *node,
-                                 gpointer              state,
-                                 guint                 write,
-                                 gint64                token);
+void     quo_backup_synced      (QuoNode       *node,
+                                 gpointer       state,
+                                 guint          write,
+                                 gconstpointer  item);
 void     quo_backup_request     (QuoNode              *node,
                                  gpointer              state,
                                  const QuoOp          *op);

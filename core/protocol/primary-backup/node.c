@@ -353,11 +353,12 @@ quo_backup_timeout (QuoNode  *node,
  *   WRITE_EPOCH who is told of the promise, plus 1; 0 for a node that takes over
  */
 void
-quo_backup_synced (QuoNode  *node,
-                   gpointer  state,
-                   guint     write,
-                   gint64    token)
+quo_backup_synced (QuoNode       *node,
+                   gpointer       state,
+                   guint          write,
+                   gconstpointer  item)
 {
+  gint64 token = *(const gint64 *) item;
   QuoBackup *self = state;
 
   quo_backup_begin_step (self);

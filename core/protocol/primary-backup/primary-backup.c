@@ -357,10 +357,10 @@ size (gconstpointer state)
 {
   const QuoBackup *self = state;
 
-  return quo_array_bytes (self->log) + quo_map_bytes (self->store)
-         + quo_map_bytes (self->latest) + quo_map_bytes (self->sessions)
+  return quo_array_bytes (self->log) + quo_pairs_bytes (self->store)
+         + quo_pairs_bytes (self->latest) + quo_pairs_bytes (self->sessions)
          + quo_array_bytes (self->pending) + quo_array_bytes (self->reads)
-         + quo_map_bytes (self->early) + self->n_nodes * sizeof (QuoBackupPeer);
+         + quo_pairs_bytes (self->early) + self->n_nodes * sizeof (QuoBackupPeer);
 }
 
 const QuoProtocol quo_primary_backup = {

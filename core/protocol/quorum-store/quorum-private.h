@@ -445,10 +445,10 @@ void          quo_quorum_serve         (QuoNode               *node,
                                         guint                  coordinator,
                                         gint64                 request,
                                         gint64                 key);
-void          quo_quorum_synced        (QuoNode               *node,
-                                        gpointer               state,
-                                        guint                  write,
-                                        gint64                 token);
+void          quo_quorum_synced        (QuoNode       *node,
+                                        gpointer       state,
+                                        guint          write,
+                                        gconstpointer  item);
 void          quo_quorum_keep_hint     (QuoNode               *node,
                                         QuoQuorum             *self,
                                         const QuoQuorumSync   *sync);

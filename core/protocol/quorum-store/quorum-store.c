@@ -532,8 +532,8 @@ size (gconstpointer state)
 {
   const QuoQuorum *self = state;
 
-  return quo_map_bytes (self->requests) + quo_map_bytes (self->syncs)
-         + quo_map_bytes (self->unsynced) + quo_map_bytes (self->hinted)
+  return quo_pairs_bytes (self->requests) + quo_pairs_bytes (self->syncs)
+         + quo_pairs_bytes (self->unsynced) + quo_pairs_bytes (self->hinted)
          + quo_array_bytes (self->suspected);
 }
 

@@ -314,11 +314,12 @@ quo_quorum_serve (QuoNode   *node,
  * @token: of the write; 0: nobody waits for it
  */
 void
-quo_quorum_synced (QuoNode  *node,
-                   gpointer  state,
-                   guint     write,
-                   gint64    token)
+quo_quorum_synced (QuoNode       *node,
+                   gpointer       state,
+                   guint          write,
+                   gconstpointer  item)
 {
+  gint64 token = *(const gint64 *) item;
   QuoQuorum *self = state;
   gpointer key = GSIZE_TO_POINTER ((gsize) token);
   QuoQuorumSync *found = g_hash_table_lookup (self->syncs, key);

@@ -313,11 +313,12 @@ quo_raft_asked (QuoNode     *node,
  * @token: as given with the write
  */
 void
-quo_raft_synced (QuoNode  *node,
-                 gpointer  state,
-                 guint     write,
-                 gint64    token)
+quo_raft_synced (QuoNode       *node,
+                 gpointer       state,
+                 guint          write,
+                 gconstpointer  item)
 {
+  gint64 token = *(const gint64 *) item;
   QuoRaft *self = state;
 
   begin_step (self);

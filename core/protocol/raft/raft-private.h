@@ -619,10 +619,10 @@ void     quo_raft_timeout          (QuoNode            *node,
 void     quo_raft_asked            (QuoNode            *node,
                                     gpointer            state,
                                     const QuoOp        *op);
-void     quo_raft_synced           (QuoNode            *node,
-                                    gpointer            state,
-                                    guint               write,
-                                    gint64              token);
+void     quo_raft_synced           (QuoNode       *node,
+                                    gpointer       state,
+                                    guint          write,
+                                    gconstpointer  item);
 void     quo_raft_commanded        (QuoNode            *node,
                                     gpointer            state,
                                     guint               what,

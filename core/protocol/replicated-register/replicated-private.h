@@ -321,10 +321,10 @@ void               quo_replicated_show_role   (QuoNode                 *node,
 void               quo_replicated_request     (QuoNode                 *node,
                                                gpointer                 state,
                                                const QuoOp             *op);
-void               quo_replicated_synced      (QuoNode                 *node,
-                                               gpointer                 state,
-                                               guint                    write,
-                                               gint64                   token);
+void               quo_replicated_synced      (QuoNode       *node,
+                                               gpointer       state,
+                                               guint          write,
+                                               gconstpointer  item);
 /* node.c */
 guint              quo_replicated_id          (QuoNode                 *node,
                                                const QuoReplicated     *self);

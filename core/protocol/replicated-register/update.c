@@ -354,11 +354,12 @@ quo_replicated_request (QuoNode     *node,
  * @token: the change up to which all is on disk
  */
 void
-quo_replicated_synced (QuoNode  *node,
-                       gpointer  state,
-                       guint     write,
-                       gint64    token)
+quo_replicated_synced (QuoNode       *node,
+                       gpointer       state,
+                       guint          write,
+                       gconstpointer  item)
 {
+  gint64 token = *(const gint64 *) item;
   QuoReplicated *self = state;
 
   quo_replicated_begin (self);

@@ -124,11 +124,12 @@ quo_swim_restart (QuoNode  *node,
  * @token: which one
  */
 void
-quo_swim_synced (QuoNode  *node,
-                 gpointer  state,
-                 guint     write,
-                 gint64    token)
+quo_swim_synced (QuoNode       *node,
+                 gpointer       state,
+                 guint          write,
+                 gconstpointer  item)
 {
+  gint64 token = *(const gint64 *) item;
   QuoSwim *self = state;
 
   g_array_set_size (self->facts, 0);

@@ -414,10 +414,10 @@ void          quo_swim_start           (QuoNode         *node,
                                         gpointer         state);
 void          quo_swim_restart         (QuoNode         *node,
                                         gpointer         state);
-void          quo_swim_synced          (QuoNode         *node,
-                                        gpointer         state,
-                                        guint            write,
-                                        gint64           token);
+void          quo_swim_synced          (QuoNode       *node,
+                                        gpointer       state,
+                                        guint          write,
+                                        gconstpointer  item);
 void          quo_swim_hear_of_itself  (QuoNode         *node,
                                         QuoSwim         *self,
                                         QuoSwimRecord    record);

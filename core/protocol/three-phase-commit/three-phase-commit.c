@@ -437,11 +437,12 @@ request (QuoNode     *node,
 }
 
 static void
-synced (QuoNode  *node,
-        gpointer  state,
-        guint     write,
-        gint64    token)
+synced (QuoNode       *node,
+        gpointer       state,
+        guint          write,
+        gconstpointer  item)
 {
+  gint64 token = *(const gint64 *) item;
   begin_step (state);
   if (quo_three_is_coordinator (node))
     quo_three_coordinator_synced (node, state, write, token);

@@ -446,11 +446,12 @@ request (QuoNode     *node,
 }
 
 static void
-synced (QuoNode  *node,
-        gpointer  state,
-        guint     write,
-        gint64    token)
+synced (QuoNode       *node,
+        gpointer       state,
+        guint          write,
+        gconstpointer  item)
 {
+  gint64 token = *(const gint64 *) item;
   quo_commit_begin_step (state);
   if (quo_commit_is_coordinator (node))
     quo_commit_coordinator_synced (node, state, write, token);
