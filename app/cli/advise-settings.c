@@ -247,13 +247,13 @@ print_kind (const QuoDataKind   *kind,
   const QuoEndSpec *end = quo_end_spec (kind->end);
 
   g_print ("\n");
-  quo_cli_line ("%s: %s", kind->name, _(end->title));
+  quo_cli_line ("%s: %s", quo_strategy_translate (kind->name), _(end->title));
   if (!kind->is_decided)
     quo_cli_wrap (_("! Nobody has said what this data needs. It gets the strongest "
                     "model until somebody does."), 2);
   if (kind->why != NULL)
     {
-      g_autofree char *why = quo_cli_plain (kind->why);
+      g_autofree char *why = quo_cli_plain (quo_strategy_translate (kind->why));
 
       quo_cli_wrap (why, 2);
     }

@@ -395,16 +395,30 @@ quo_strategy_save (QuoStrategy  *self,
   return quo_file_replace (path, text, strlen (text), error);
 }
 
+/**
+ * quo_strategy_translate:
+ * @text: (nullable): the name of a kind of data, or its reason
+ *
+ * A strategy that ships is translated where it is shown; its file stays as it is.
+ *
+ * Returns: (transfer none): what a person is shown for @text; "" for %NULL
+ */
+const char *
+quo_strategy_translate (const char *text)
+{
+  return text != NULL && *text != '\0' ? g_dpgettext2 (GETTEXT_PACKAGE, "strategy", text) : "";
+}
+
 const char *
 quo_strategy_title (QuoStrategy *self)
 {
-  return self->title;
+  return quo_strategy_translate (self->title);
 }
 
 const char *
 quo_strategy_summary (QuoStrategy *self)
 {
-  return self->summary;
+  return quo_strategy_translate (self->summary);
 }
 
 /**
@@ -471,7 +485,8 @@ quo_strategy_look_up (QuoStrategy *self,
   g_return_if_fail (self != NULL && name != NULL && ret_kind != NULL);
 
   for (guint i = 0; i < self->kinds->len; i++)
-    if (strcmp (quo_strategy_kind (self, i)->name, name) == 0)
+    if (strcmp (quo_strategy_translate (quo_strategy_kind (self, i)->name),
+                quo_strategy_translate (name)) == 0)
       {
         *ret_kind = *quo_strategy_kind (self, i);
         return;

@@ -43,6 +43,7 @@ gboolean           quo_strategy_save          (QuoStrategy        *self,
                                                const char         *path,
                                                GError            **error);
 
+const char        *quo_strategy_translate     (const char         *text);
 const char        *quo_strategy_title         (QuoStrategy        *self);
 const char        *quo_strategy_summary       (QuoStrategy        *self);
 const char        *quo_strategy_database      (QuoStrategy        *self);

@@ -291,6 +291,23 @@ add_databases (List *list, JsonNode *node, const char *place)
     add_databases (list, json_object_get_member (object, "settings"), place);
 }
 
+/* What a person reads in a strategy, or in one of its kinds of data. */
+static void
+add_strategy (List *list, JsonObject *object, const char *place)
+{
+  static const char * const keys[] = { "title", "summary", "name", "why" };
+  JsonArray *kinds = json_object_has_member (object, "data")
+                       ? json_object_get_array_member (object, "data") : NULL;
+
+  for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
+    if (json_object_has_member (object, keys[i]))
+      g_string_append_printf (
+        add_text (list, "strategy", json_object_get_string_member (object, keys[i]))->places,
+        "#: %s\n", place);
+  for (guint i = 0; kinds != NULL && i < json_array_get_length (kinds); i++)
+    add_strategy (list, json_array_get_object_element (kinds, i), place);
+}
+
 static gboolean
 add_file (List *list, const char *path, GError **error)
 {
@@ -304,6 +321,9 @@ add_file (List *list, const char *path, GError **error)
       && json_object_has_member (json_node_get_object (root), "databases"))
     add_databases (list, json_object_get_member (json_node_get_object (root), "databases"),
                    path);
+  else if (JSON_NODE_HOLDS_OBJECT (root)
+           && json_object_has_member (json_node_get_object (root), "quorate-strategy"))
+    add_strategy (list, json_node_get_object (root), path);
   else
     add_form (list, &quo_form_scenario, root, path);
   return TRUE;
@@ -356,7 +376,7 @@ main (int argc, char **argv)
 
   if (argc < 2)
     {
-      g_printerr ("usage: list-texts TEMPLATE [SCENARIO|DATABASES ...]\n");
+      g_printerr ("usage: list-texts TEMPLATE [SCENARIO|STRATEGY|DATABASES ...]\n");
       return EXIT_FAILURE;
     }
   for (guint i = 0; protocols[i] != NULL; i++)

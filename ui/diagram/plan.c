@@ -113,7 +113,8 @@ draw_texts (const Frame       *frame,
   const QuoSetting *setting = NULL;
   QuoLack lack = QUO_LACK_NOTHING;
 
-  y = draw_lines (frame, kind->name, QUO_FONT_STRONG, QUO_STYLE_TEXT_STRONG, 2, x, y);
+  y = draw_lines (frame, quo_strategy_translate (kind->name), QUO_FONT_STRONG,
+                  QUO_STYLE_TEXT_STRONG, 2, x, y);
   y = draw_lines (frame, kind->is_decided ? _(quo_end_spec (kind->end)->title)
                                           : _("not decided"),
                   QUO_FONT_SMALL, kind->is_decided ? QUO_STYLE_ACCENT : QUO_STYLE_WARN, 1,
@@ -121,7 +122,8 @@ draw_texts (const Frame       *frame,
   if (frame->databases == NULL)
     return y;
   if (kind->why != NULL)
-    y = draw_lines (frame, kind->why, QUO_FONT_SMALL, QUO_STYLE_TEXT_MUTED, WHY_MAX, x, y);
+    y = draw_lines (frame, quo_strategy_translate (kind->why), QUO_FONT_SMALL,
+                    QUO_STYLE_TEXT_MUTED, WHY_MAX, x, y);
   database = quo_strategy_find_database (frame->strategy, kind, frame->databases, NULL);
   if (database == NULL)
     return y;

@@ -89,14 +89,15 @@ make_row (QuoStrategyPage *self, const QuoDataKind *kind)
 
   gtk_list_box_row_set_child (GTK_LIST_BOX_ROW (row), box);
   quo_box_add (box, words);
-  quo_box_add (words, quo_paragraph_new (kind->name, "strong"));
+  quo_box_add (words, quo_paragraph_new (quo_strategy_translate (kind->name), "strong"));
   quo_box_add (words, quo_paragraph_new (model, kind->is_decided ? "card-protocol"
                                                                  : "tone-warn"));
   mark = quo_box_add (box, gtk_label_new (sign));
   gtk_widget_add_css_class (mark, "sign");
   gtk_widget_add_css_class (mark, tone);
   gtk_accessible_update_property (GTK_ACCESSIBLE (row), GTK_ACCESSIBLE_PROPERTY_LABEL,
-                                  kind->name, GTK_ACCESSIBLE_PROPERTY_DESCRIPTION,
+                                  quo_strategy_translate (kind->name),
+                                  GTK_ACCESSIBLE_PROPERTY_DESCRIPTION,
                                   told != NULL ? told : model, -1);
   return row;
 }
@@ -123,7 +124,10 @@ fill_list (QuoStrategyPage *self)
 static void
 set_text (GtkWidget *entry, const char *text)
 {
-  if (strcmp (gtk_editable_get_text (GTK_EDITABLE (entry)), text) != 0)
+  const char *typed = gtk_editable_get_text (GTK_EDITABLE (entry));
+
+  /* What a person is typing stays, even if it happens to have a translation. */
+  if (strcmp (typed, text) != 0 && strcmp (quo_strategy_translate (typed), text) != 0)
     gtk_editable_set_text (GTK_EDITABLE (entry), text);
 }
 
@@ -149,8 +153,8 @@ show_kind (QuoStrategyPage *self)
   gtk_widget_set_sensitive (self->remove, kind != NULL);
   if (kind == NULL)
     return;
-  set_text (self->name, kind->name);
-  set_text (self->why, kind->why != NULL ? kind->why : "");
+  set_text (self->name, quo_strategy_translate (kind->name));
+  set_text (self->why, quo_strategy_translate (kind->why));
   gtk_widget_set_visible (self->problem, FALSE);
   gtk_widget_set_visible (self->undecided, !kind->is_decided);
   show_outcome (self, kind);
@@ -238,7 +242,7 @@ on_own_database (QuoStrategyPage *self, const char *id)
 
   if (self->is_filling || kind == NULL)
     return;
-  step = g_strdup_printf (_ ("Keep “%s” elsewhere"), kind->name);
+  step = g_strdup_printf (_ ("Keep “%s” elsewhere"), quo_strategy_translate (kind->name));
   edit (self,
         quo_strategy_with_database (strategy_of (self), (int) self->selected,
                                     is_usual ? NULL : id),
@@ -253,7 +257,7 @@ on_answered (QuoStrategyPage *self)
 
   if (self->is_filling || kind == NULL)
     return;
-  step = g_strdup_printf (_ ("Answer for “%s”"), kind->name);
+  step = g_strdup_printf (_ ("Answer for “%s”"), quo_strategy_translate (kind->name));
   edit (self,
         quo_strategy_with_kind (strategy_of (self), self->selected, kind->name, kind->why,
                                 quo_way_answers (self->way)),
@@ -582,7 +586,7 @@ quo_strategy_page_remove (QuoStrategyPage *self)
 
   if (kind == NULL)
     return;
-  step = g_strdup_printf (_ ("Remove “%s”"), kind->name);
+  step = g_strdup_printf (_ ("Remove “%s”"), quo_strategy_translate (kind->name));
   edit (self, quo_strategy_without_kind (strategy_of (self), self->selected), step);
 }
 
@@ -611,7 +615,7 @@ quo_strategy_page_rename (QuoStrategyPage *self, const char *name)
   gtk_widget_set_visible (self->problem, problem != NULL);
   if (problem != NULL)
     return FALSE;
-  step = g_strdup_printf (_ ("Rename “%s”"), kind->name);
+  step = g_strdup_printf (_ ("Rename “%s”"), quo_strategy_translate (kind->name));
   edit (self,
         quo_strategy_with_kind (strategy_of (self), self->selected, name, kind->why,
                                 &kind->answers),
@@ -648,7 +652,7 @@ quo_strategy_page_open_run (QuoStrategyPage *self)
   const QuoRehearsals *results = quo_trials_results (self->trials);
   g_autoptr (QuoScenario) scenario
     = kind != NULL && results != NULL
-        ? quo_rehearsals_open (results, kind->end, kind->name)
+        ? quo_rehearsals_open (results, kind->end, quo_strategy_translate (kind->name))
         : NULL;
 
   if (scenario != NULL)

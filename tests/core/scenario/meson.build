@@ -49,7 +49,7 @@ test (
     'test-scenario-translation',
     'test-translation.c',
     c_args: ['-DLIST_TEXTS="@0@"'.format (list_texts.full_path ())],
-    dependencies: [scenario_dep],
+    dependencies: [advise_dep],
   ),
   depends: list_texts,
   suite: 'scenario',

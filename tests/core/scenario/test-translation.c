@@ -4,6 +4,7 @@
 
 #include "scenario/scenario.h"
 
+#include "advise/strategy.h"
 #include "sim/describe.h"
 
 #include <glib/gstdio.h>
@@ -48,7 +49,8 @@ list_texts (const char *folder)
   g_autofree char *databases = g_build_filename (folder, "databases.json", NULL);
   g_autofree char *template = g_build_filename (folder, "data.pot", NULL);
   g_autofree char *command
-    = g_strdup_printf ("'%s' '%s' '%s' '%s'", LIST_TEXTS, template, scenario, databases);
+    = g_strdup_printf ("'%s' '%s' '%s' '%s' '%s/strategies/bank.strategy.json'", LIST_TEXTS,
+                       template, scenario, databases, g_getenv ("QUORATE_DATA_DIR"));
   char *text = NULL;
 
   g_assert_true (g_file_set_contents (databases, table, -1, NULL));
@@ -221,6 +223,23 @@ test_sentences (void)
     }
 }
 
+static void
+test_strategy (void)
+{
+  g_autofree char *path = g_build_filename (g_getenv ("QUORATE_DATA_DIR"), "strategies",
+                                            "bank.strategy.json", NULL);
+  g_autoptr (QuoStrategy) strategy = quo_strategy_new_from_file (path, NULL);
+  g_autofree char *saved = quo_strategy_to_json (strategy);
+  QuoDataKind kind;
+
+  g_assert_cmpstr (quo_strategy_title (strategy), ==, "‹A bank›");
+  g_assert_true (g_str_has_prefix (quo_strategy_summary (strategy), "‹"));
+  quo_strategy_look_up (strategy, "‹Audit log›", &kind);
+  g_assert_cmpstr (quo_strategy_translate (kind.why), ==,
+                   "‹Every auditor reads the same order.›");
+  g_assert_null (strstr (saved, "‹"));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -236,6 +255,8 @@ main (int argc, char **argv)
       translate_all (folder, template);
       g_test_add_func ("/scenario/translation/shipped-texts-are-translated-but-not-saved",
                        test_scenario);
+      g_test_add_func ("/scenario/translation/strategies-are-translated-but-not-saved",
+                       test_strategy);
       g_test_add_func ("/scenario/translation/own-texts-stay-as-they-are", test_own_text);
       g_test_add_func ("/scenario/translation/every-declared-name-can-be-translated",
                        test_names);
