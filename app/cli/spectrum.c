@@ -267,9 +267,20 @@ make_spectrum (const char  *file,
 
   if (file != NULL)
     {
-      g_autoptr (QuoScenario) scenario = quo_cli_load (file, settings, error);
+      guint n = settings != NULL ? g_strv_length (settings) : 0, n_moved = 0, n_values = 0;
+      g_autofree const char **moved = g_new0 (const char *, n + 1);
+      g_autofree char **values = g_new0 (char *, n + 1);
+      g_autoptr (QuoScenario) scenario = NULL;
 
-      return scenario != NULL ? quo_spectrum_new_for (patterns, scenario, error) : NULL;
+      for (guint i = 0; i < n; i++)
+        if (quo_spectrum_load_knows (settings[i]))
+          moved[n_moved++] = settings[i];
+        else
+          values[n_values++] = settings[i];
+      scenario = quo_cli_load (file, values, error);
+
+      return scenario != NULL ? quo_spectrum_new_for (patterns, scenario, moved, error)
+                              : NULL;
     }
 
   quo_spectrum_load_init (&load);

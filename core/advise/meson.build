@@ -7,6 +7,7 @@ advise_lib = static_library (
   'reading.c',
   'rehearsal.c',
   'showing.c',
+  'spectrum-adapt.c',
   'spectrum-load.c',
   'spectrum-run.c',
   'spectrum-words.c',

@@ -115,6 +115,24 @@ quo_spectrum_load_set (QuoSpectrumLoad  *self,
   return FALSE;
 }
 
+/**
+ * quo_spectrum_load_knows:
+ * @setting: "NAME=VALUE"
+ *
+ * Returns: whether quo_spectrum_load_set() knows that name
+ */
+gboolean
+quo_spectrum_load_knows (const char *setting)
+{
+  g_auto (GStrv) sides = g_strsplit (setting, "=", 2);
+
+  for (guint i = 0; i < G_N_ELEMENTS (settings); i++)
+    if (g_strcmp0 (sides[0], settings[i].name) == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
 static guint
 count_regions (const QuoSpectrumLoad *self)
 {

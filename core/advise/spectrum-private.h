@@ -29,5 +29,8 @@ QuoScenario *quo_spectrum_apply (const char       *base,
                                  const char       *first,
                                  GError          **error);
 char    *quo_spectrum_load_to_json  (const QuoSpectrumLoad *self);
+char    *quo_spectrum_adapt (QuoScenario        *scenario,
+                             const char * const *settings,
+                             GError            **error);
 
 G_END_DECLS

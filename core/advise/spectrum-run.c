@@ -264,6 +264,8 @@ judge (QuoHistory  *history,
   QuoCheckOptions options;
 
   quo_check_options_init (&options);
+  /* Violations are only counted. */
+  options.explains = FALSE;
   /* Who is cut off cannot agree yet. */
   options.quiet = PATIENCE + (cut->from != QUO_TIME_NEVER ? cut->to - cut->from : 0);
   for (guint i = 0; i < QUO_SPECTRUM_N_MODELS; i++)

@@ -98,7 +98,7 @@ static void
 forget_protocol (JsonObject *scenario)
 {
   static const char * const keys[] = {
-    "options", "faults", "expect", "story", "initial", "saved-with"
+    "options", "fault", "expect", "story", "task", "lifelines", "initial", "saved-with"
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
@@ -138,29 +138,37 @@ is_general (JsonNode *action)
                                      json_node_get_object (action), "do"));
 }
 
-/* From one region to itself and to those after it. */
+/* A node without a region is one by itself. */
+static const char *
+region_of (JsonArray *nodes,
+           guint      nth)
+{
+  JsonObject *node = json_array_get_object_element (nodes, nth);
+
+  if (!json_object_has_member (node, "region"))
+    json_object_set_member (node, "region", json_object_dup_member (node, "id"));
+
+  return json_object_get_string_member (node, "region");
+}
+
+/* From one region to itself and to those that are not among @regions yet. */
 static JsonObject *
-make_distances (JsonArray *nodes,
-                guint      from,
-                JsonNode  *latency)
+make_distances (JsonArray  *nodes,
+                guint       from,
+                JsonObject *regions,
+                JsonNode   *latency)
 {
   JsonObject *distances = json_object_new ();
 
   for (guint i = from; i < json_array_get_length (nodes); i++)
-    {
-      const char *id = json_object_get_string_member (
-        json_array_get_object_element (nodes, i), "id");
-
-      if (i == from)
-        json_object_set_string_member (distances, id, NEARBY);
-      else
-        json_object_set_member (distances, id, json_node_copy (latency));
-    }
+    if (!json_object_has_member (regions, region_of (nodes, i)))
+      json_object_set_member (distances, region_of (nodes, i), json_node_copy (latency));
+  json_object_set_string_member (distances, region_of (nodes, from), NEARBY);
 
   return distances;
 }
 
-/* A region for each node, where the scenario's network says nothing of places: what the
+/* Latencies between regions, where the scenario's network has none: what the
  * patterns do differs between regions only. */
 static void
 add_regions (JsonObject *scenario)
@@ -176,15 +184,10 @@ add_regions (JsonObject *scenario)
 
   regions = json_object_new ();
   for (guint i = 0; i < json_array_get_length (nodes); i++)
-    {
-      JsonObject *node = json_array_get_object_element (nodes, i);
-      const char *id = json_object_get_string_member (node, "id");
-
-      json_object_set_string_member (node, "region", id);
+    if (!json_object_has_member (regions, region_of (nodes, i)))
       json_object_set_object_member (
-        regions, id,
-        make_distances (nodes, i, json_object_get_member (network, "latency")));
-    }
+        regions, region_of (nodes, i),
+        make_distances (nodes, i, regions, json_object_get_member (network, "latency")));
   topology = json_object_new ();
   json_object_set_object_member (topology, "complete", json_object_new ());
   json_object_set_object_member (topology, "regions", regions);
@@ -331,21 +334,24 @@ quo_spectrum_new (const char         *patterns_path,
 /**
  * quo_spectrum_new_for:
  * @patterns_path: the file with the protocol of each pattern
- * @scenario: whose nodes, network, clients and script are used
+ * @scenario: whose nodes, network, clients and script are used; it gets two clients
+ *   if nobody reads and writes in it
+ * @settings: (nullable): what is changed in it, as quo_spectrum_load_set() takes it
  * @error: return location
  *
  * Returns: (transfer full) (nullable): a spectrum without figures yet. A pattern that
  *   cannot run the scenario has a problem, and the others go on.
  */
 QuoSpectrum *
-quo_spectrum_new_for (const char   *patterns_path,
-                      QuoScenario  *scenario,
-                      GError      **error)
+quo_spectrum_new_for (const char         *patterns_path,
+                      QuoScenario        *scenario,
+                      const char * const *settings,
+                      GError            **error)
 {
-  g_autofree char *base = quo_scenario_to_json (scenario);
+  g_autofree char *base = quo_spectrum_adapt (scenario, settings, error);
   g_autofree char *first = quo_scenario_participant (scenario, 0);
 
-  return spectrum_new (patterns_path, base, first, error);
+  return base != NULL ? spectrum_new (patterns_path, base, first, error) : NULL;
 }
 
 void

@@ -111,11 +111,13 @@ void                  quo_spectrum_load_init        (QuoSpectrumLoad         *se
 gboolean              quo_spectrum_load_set    (QuoSpectrumLoad     *self,
                                                 const char          *setting,
                                                 GError             **error);
+gboolean              quo_spectrum_load_knows  (const char          *setting);
 QuoSpectrum          *quo_spectrum_new         (const char          *patterns_path,
                                                 const QuoSpectrumLoad   *workload,
                                                 GError             **error);
 QuoSpectrum          *quo_spectrum_new_for     (const char          *patterns_path,
                                                 QuoScenario         *scenario,
+                                                const char * const  *settings,
                                                 GError             **error);
 void                  quo_spectrum_free        (QuoSpectrum         *self);
 QuoScenario          *quo_spectrum_scenario    (QuoSpectrum         *self,

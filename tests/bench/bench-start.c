@@ -7,6 +7,7 @@
 #include "bench.h"
 
 #include "window/application.h"
+#include "window/window-private.h"
 
 static void
 on_painted (GdkFrameClock *clock,
@@ -28,6 +29,36 @@ wait_for_frame (QuoWindow *window)
   gtk_window_present (GTK_WINDOW (window));
   while (!is_painted)
     g_main_context_iteration (NULL, TRUE);
+  g_signal_handlers_disconnect_by_data (clock, &is_painted);
+}
+
+static void
+print_since (const char *what,
+             double      start,
+             clock_t     used)
+{
+  bench_print (what, (bench_now () - start) * 1e3, "ms");
+  bench_print ("  processor time of all threads",
+               1e3 * (double) (clock () - used) / CLOCKS_PER_SEC, "ms");
+}
+
+/* From the click in the menu to the first figures, and to all with their intervals. */
+static void
+measure_spectrum (QuoWindow *window)
+{
+  double start = bench_now ();
+  clock_t used = clock ();
+
+  gtk_widget_activate_action (GTK_WIDGET (window), "win.spectrum", NULL);
+  print_since ("spectrum: page made", start, used);
+  while (quo_spectrum_page_n_seeds (window->spectrum_page) == 0)
+    g_main_context_iteration (NULL, TRUE);
+  print_since ("spectrum: first figures", start, used);
+  wait_for_frame (window);
+  print_since ("spectrum: first figures painted", start, used);
+  while (quo_spectrum_page_is_measuring (window->spectrum_page))
+    g_main_context_iteration (NULL, TRUE);
+  print_since ("spectrum: all figures", start, used);
 }
 
 int
@@ -38,6 +69,8 @@ main (int   argc,
   g_autoptr (QuoApplication) application = NULL;
   g_autoptr (GFile) file = NULL;
   g_autofree char *path = NULL;
+  gboolean is_spectrum = g_strcmp0 (argv[1], "spectrum") == 0;
+  gboolean has_scenario = argc == 1 || is_spectrum;
   QuoWindow *window;
   double ready;
 
@@ -55,7 +88,7 @@ main (int   argc,
   path = g_build_filename (g_getenv ("QUORATE_DATA_DIR"), "scenarios",
                            "raft-leader-crash.quorate.json", NULL);
   file = g_file_new_for_path (path);
-  if (argc == 1)
+  if (has_scenario)
     {
       if (!quo_window_open (window, file))
         return 1;
@@ -63,9 +96,11 @@ main (int   argc,
       bench_print ("scenario read and simulated", (bench_now () - ready) * 1e3, "ms");
     }
   wait_for_frame (window);
-  bench_print (argc == 1 ? "first frame with a scenario"
-                         : "first frame of the start page",
+  bench_print (has_scenario ? "first frame with a scenario"
+                            : "first frame of the start page",
                (bench_now () - start) * 1e3, "ms");
+  if (is_spectrum)
+    measure_spectrum (window);
   gtk_window_destroy (GTK_WINDOW (window));
 
   return 0;

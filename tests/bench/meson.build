@@ -28,7 +28,7 @@ if desktop_enabled
     'bench-start.c',
     dependencies: [window_dep],
   )
-  foreach name, args : {'start': [], 'start-page': ['start-page']}
+  foreach name, args : {'start': [], 'start-page': ['start-page'], 'spectrum': ['spectrum']}
     benchmark (name, bench_start, args: args, env: test_env, timeout: 0)
   endforeach
 endif

@@ -9,6 +9,8 @@
 #include <string.h>
 
 #define VALUES_MAX 11
+/* With a scenario, a slider has a place before its values: it changes nothing there. */
+#define AS_WRITTEN -1
 
 typedef enum
 {
@@ -54,6 +56,12 @@ static guint changed_signal;
 
 G_DEFINE_FINAL_TYPE (QuoLoadPanel, quo_load_panel, GTK_TYPE_WIDGET)
 
+static gboolean
+is_as_written (QuoLoadPanel *self, guint nth)
+{
+  return gtk_range_get_value (GTK_RANGE (self->scales[nth])) < 0;
+}
+
 static double
 value_of (QuoLoadPanel *self, guint nth)
 {
@@ -80,7 +88,9 @@ format (Unit unit, double value)
 static void
 show_value (QuoLoadPanel *self, guint nth)
 {
-  g_autofree char *text = format (controls[nth].unit, value_of (self, nth));
+  g_autofree char *text = is_as_written (self, nth)
+                            ? g_strdup (_ ("as written"))
+                            : format (controls[nth].unit, value_of (self, nth));
 
   gtk_label_set_text (GTK_LABEL (self->values[nth]), text);
   gtk_accessible_update_property (GTK_ACCESSIBLE (self->scales[nth]),
@@ -155,6 +165,48 @@ quo_load_panel_new (void)
 }
 
 /**
+ * quo_load_panel_reset:
+ * @is_for_scenario: whether the sliders change a scenario; else they make the workload
+ *
+ * Puts all sliders where they stand at first.
+ */
+void
+quo_load_panel_reset (QuoLoadPanel *self, gboolean is_for_scenario)
+{
+  g_return_if_fail (QUO_IS_LOAD_PANEL (self));
+
+  for (guint i = 0; i < G_N_ELEMENTS (controls); i++)
+    {
+      GtkRange *range = GTK_RANGE (self->scales[i]);
+
+      gtk_range_set_range (range, is_for_scenario ? AS_WRITTEN : 0, controls[i].n_values - 1);
+      gtk_range_set_value (range, is_for_scenario ? AS_WRITTEN : (int) controls[i].usual);
+    }
+}
+
+/**
+ * quo_load_panel_settings:
+ *
+ * Returns: (transfer full): the values of the sliders that have one, as
+ *   quo_spectrum_load_set() takes them
+ */
+GStrv
+quo_load_panel_settings (QuoLoadPanel *self)
+{
+  g_return_val_if_fail (QUO_IS_LOAD_PANEL (self), NULL);
+
+  GStrv settings = g_new0 (char *, G_N_ELEMENTS (controls) + 1);
+  char value[G_ASCII_DTOSTR_BUF_SIZE];
+
+  for (guint i = 0, n = 0; i < G_N_ELEMENTS (controls); i++)
+    if (!is_as_written (self, i))
+      settings[n++] = g_strdup_printf (
+        "%s=%s%s", controls[i].name, g_ascii_dtostr (value, sizeof value, value_of (self, i)),
+        controls[i].unit == MILLISECONDS ? "ms" : "");
+  return settings;
+}
+
+/**
  * quo_load_panel_get:
  * @ret_load: (out): the workload that the sliders show
  */
@@ -163,19 +215,12 @@ quo_load_panel_get (QuoLoadPanel *self, QuoSpectrumLoad *ret_load)
 {
   g_return_if_fail (QUO_IS_LOAD_PANEL (self));
 
-  quo_spectrum_load_init (ret_load);
-  for (guint i = 0; i < G_N_ELEMENTS (controls); i++)
-    {
-      char value[G_ASCII_DTOSTR_BUF_SIZE];
-      g_autofree char *setting = g_strdup_printf (
-        "%s=%s%s", controls[i].name,
-        g_ascii_dtostr (value, sizeof value, value_of (self, i)),
-        controls[i].unit == MILLISECONDS ? "ms" : "");
-      g_autoptr (GError) error = NULL;
+  g_auto (GStrv) settings = quo_load_panel_settings (self);
 
-      if (!quo_spectrum_load_set (ret_load, setting, &error))
-        g_warning ("%s", error->message);
-    }
+  quo_spectrum_load_init (ret_load);
+  for (guint i = 0; settings[i] != NULL; i++)
+    if (!quo_spectrum_load_set (ret_load, settings[i], NULL))
+      g_warn_if_reached ();
 }
 
 /**

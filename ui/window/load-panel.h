@@ -17,6 +17,9 @@ G_DECLARE_FINAL_TYPE (QuoLoadPanel, quo_load_panel, QUO, LOAD_PANEL, GtkWidget)
 GtkWidget *quo_load_panel_new   (void);
 void       quo_load_panel_get   (QuoLoadPanel    *self,
                                  QuoSpectrumLoad *ret_load);
+GStrv      quo_load_panel_settings (QuoLoadPanel *self);
+void       quo_load_panel_reset (QuoLoadPanel    *self,
+                                 gboolean         is_for_scenario);
 GtkWidget *quo_load_panel_scale (QuoLoadPanel    *self,
                                  const char      *name);
 

@@ -34,6 +34,7 @@ typedef struct
   Shared *shared;
   QuoSpectrumLoad load;
   QuoScenario *scenario; /* the workload, or NULL: @load */
+  GStrv settings;        /* what is changed in @scenario */
   guint n_seeds;
   double width;
   QuoThemeKind theme;
@@ -106,6 +107,7 @@ input_free (gpointer data)
 {
   Input *self = data;
 
+  g_strfreev (self->settings);
   shared_unref (self->shared);
   g_clear_pointer (&self->scenario, quo_scenario_unref);
   g_free (self);
@@ -145,7 +147,8 @@ measure (QuoWork *work, gpointer data, GError **error)
 
   if (spectrum == NULL)
     spectrum = input->scenario != NULL
-                 ? quo_spectrum_new_for (path, input->scenario, error)
+                 ? quo_spectrum_new_for (path, input->scenario,
+                                         (const char *const *) input->settings, error)
                  : quo_spectrum_new (path, &input->load, error);
   input->shared->spectrum = spectrum;
   if (spectrum == NULL
@@ -176,6 +179,7 @@ go_on (QuoSpectrumPage *self, guint n_seeds)
   if (gtk_drop_down_get_selected (GTK_DROP_DOWN (self->source)) == 1
       && self->scenario != NULL)
     input->scenario = quo_scenario_ref (self->scenario);
+  input->settings = quo_load_panel_settings (self->load);
   input->n_seeds = n_seeds;
   input->width = self->width;
   input->theme = self->theme;
@@ -208,6 +212,7 @@ on_measured (gpointer result, const GError *error, gpointer user_data)
     {
       if (error != NULL)
         gtk_label_set_text (GTK_LABEL (self->problem), error->message);
+      gtk_label_set_text (GTK_LABEL (self->status), "");
       return;
     }
   if (output->theme == self->theme)
@@ -225,7 +230,8 @@ on_measured (gpointer result, const GError *error, gpointer user_data)
   is_done = output->is_sure || output->n_seeds >= SEEDS_MAX;
   output_free (output);
   if (!is_done)
-    go_on (self, self->n_seeds < SEEDS_BATCH ? self->n_seeds + 1 : SEEDS_BATCH);
+    go_on (self, self->n_seeds < SEEDS_BATCH ? SEEDS_BATCH - self->n_seeds
+                                             : 2 * SEEDS_BATCH);
   say (self, is_done);
   g_signal_emit (self, signals[MEASURED], 0);
 }
@@ -270,9 +276,10 @@ on_load (QuoSpectrumPage *self)
 static void
 on_source (QuoSpectrumPage *self)
 {
-  /* What the scenario says is not moved here. */
-  gtk_widget_set_sensitive (GTK_WIDGET (self->load),
-                            gtk_drop_down_get_selected (GTK_DROP_DOWN (self->source)) != 1);
+  if (self->is_filling)
+    return;
+  quo_load_panel_reset (self->load,
+                        gtk_drop_down_get_selected (GTK_DROP_DOWN (self->source)) == 1);
   begin (self, 0);
 }
 
@@ -391,6 +398,8 @@ make_side (QuoSpectrumPage *self)
   quo_name_controls (self->source);
   quo_set_choice (GTK_DROP_DOWN (self->source), _ ("Workload"));
   self->load = QUO_LOAD_PANEL (quo_box_add (side, quo_load_panel_new ()));
+  g_signal_connect_swapped (quo_box_add (side, gtk_button_new_with_mnemonic (_ ("_Reset"))),
+                            "clicked", G_CALLBACK (on_source), self);
   self->status = quo_box_add (side, quo_paragraph_new (NULL, "muted"));
   g_signal_connect_swapped (self->source, "notify::selected", G_CALLBACK (on_source),
                             self);

@@ -115,26 +115,68 @@ the_textbook_is_wrong_of_sequential_latency (gconstpointer data)
   g_assert_nonnull (why);
 }
 
-/* One protocol's own scenario: its timers and roles mean nothing to the others. */
+static QuoSpectrum *
+adapt (const char *file,
+       const char *moved)
+{
+  const char *data = g_getenv ("QUORATE_DATA_DIR");
+  g_autofree char *patterns = g_build_filename (data, "advise", "patterns.json", NULL);
+  g_autofree char *path = g_build_filename (data, "scenarios", file, NULL);
+  g_autoptr (QuoScenario) scenario = quo_scenario_new_from_file (path, NULL);
+  g_auto (GStrv) settings = g_strsplit (moved, " ", -1);
+  QuoSpectrum *self = quo_spectrum_new_for (patterns, scenario,
+                                            (const char * const *) settings, NULL);
+
+  g_assert_cmpint (self == NULL, ==, *moved == 0 && quo_scenario_n_nodes (scenario) > 16);
+  for (guint p = 0; self != NULL && p < QUO_N_PATTERNS; p++)
+    if (quo_spectrum_problem (self, (QuoPattern) p) != NULL)
+      {
+        g_test_message ("%s, %s: %s", file, moved, quo_spectrum_problem (self, (QuoPattern) p));
+        g_test_fail ();
+      }
+
+  return self;
+}
+
+/* Each shipped one: its timers, roles and mistakes mean nothing to other protocols. */
 static void
 a_scenario_of_one_protocol_runs_under_all (void)
 {
-  static const char * const names[] = {
-    "raft-leader-crash", "raft-partitioned-leader", "causal-store-partition"
+  static const char * const moved[] = {
+    "", "replicas=3 loss=0.01 keys=3", "replicas=9 regions=3 round-trip=20ms reads=0.5 cut=2s"
   };
+  g_autofree char *folder = g_build_filename (g_getenv ("QUORATE_DATA_DIR"), "scenarios",
+                                              NULL);
+  g_autoptr (GDir) dir = g_dir_open (folder, 0, NULL);
 
-  for (guint i = 0; i < G_N_ELEMENTS (names); i++)
-    {
-      const char *data = g_getenv ("QUORATE_DATA_DIR");
-      g_autofree char *patterns = g_build_filename (data, "advise", "patterns.json", NULL);
-      g_autofree char *file = g_strconcat (names[i], QUO_SCENARIO_SUFFIX, NULL);
-      g_autofree char *path = g_build_filename (data, "scenarios", file, NULL);
-      g_autoptr (QuoScenario) scenario = quo_scenario_new_from_file (path, NULL);
-      g_autoptr (QuoSpectrum) self = quo_spectrum_new_for (patterns, scenario, NULL);
+  for (const char *name; (name = g_dir_read_name (dir)) != NULL;)
+    for (guint i = 0; g_str_has_suffix (name, QUO_SCENARIO_SUFFIX)
+                      && i < G_N_ELEMENTS (moved); i++)
+      {
+        QuoSpectrum *self = adapt (name, moved[i]);
 
-      for (guint p = 0; p < QUO_N_PATTERNS; p++)
-        g_assert_cmpstr (quo_spectrum_problem (self, (QuoPattern) p), ==, NULL);
-    }
+        g_clear_pointer (&self, quo_spectrum_free);
+      }
+}
+
+/* The scenario has neither a workload nor a partition of its own. */
+static void
+settings_change_a_scenario (void)
+{
+  const char *file = "raft-election" QUO_SCENARIO_SUFFIX;
+  g_autoptr (QuoSpectrum) far = adapt (file, "round-trip=120ms replicas=7 reads=0.5 cut=3s");
+  g_autoptr (QuoSpectrum) near = adapt (file, "round-trip=120ms regions=1 reads=0");
+  QuoTime from, to;
+
+  quo_spectrum_measure (far, 3, NULL, NULL, NULL);
+  quo_spectrum_measure (near, 3, NULL, NULL, NULL);
+  g_assert_cmpuint (quo_scenario_n_nodes (quo_spectrum_scenario (far, 0)), ==, 7);
+  g_assert_true (quo_spectrum_cut (far, QUO_PATTERN_STRONG, &from, &to));
+  g_assert_cmpint (to - from, ==, 3 * QUO_SECOND);
+  g_assert_cmpfloat (cost (far, QUO_PATTERN_STRONG, QUO_COST_WRITE), >=, 120e6);
+  g_assert_cmpfloat (cost (far, QUO_PATTERN_EVENTUAL, QUO_COST_SMALL_WRITES), ==, 1);
+  g_assert_cmpfloat (cost (far, QUO_PATTERN_STRONG, QUO_COST_CUT), <, 0.7);
+  g_assert_cmpfloat (cost (near, QUO_PATTERN_STRONG, QUO_COST_WRITE), <, 30e6);
 }
 
 static void
@@ -242,6 +284,8 @@ main (int   argc,
                    settings_out_of_range_are_refused);
   g_test_add_func ("/core/advise/spectrum/a-file-without-patterns-is-refused",
                    a_file_without_patterns_is_refused);
+  g_test_add_func ("/core/advise/spectrum/settings-change-a-scenario",
+                   settings_change_a_scenario);
 
   return g_test_run ();
 }

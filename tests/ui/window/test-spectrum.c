@@ -91,8 +91,12 @@ open_scenario_can_be_the_workload (Fixture *fixture, gconstpointer data)
   wait_for_figures (page);
   /* It cuts nothing off, so that the textbook's word cannot be tried. */
   g_assert_true (says (page, "not measured"));
-  g_assert_false (
-    gtk_widget_is_sensitive (quo_spectrum_page_scale (page, "round-trip")));
+  g_assert_false (says (page, "none on the side that is cut off"));
+  gtk_range_set_value (GTK_RANGE (quo_spectrum_page_scale (page, "round-trip")), 6);
+  gtk_range_set_value (GTK_RANGE (quo_spectrum_page_scale (page, "reads")), 2);
+  gtk_range_set_value (GTK_RANGE (quo_spectrum_page_scale (page, "cut")), 2);
+  wait_for_figures (page);
+  g_assert_true (says (page, "none on the side that is cut off"));
 }
 
 /* Among the views of a run, the last one. */
