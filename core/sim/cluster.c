@@ -119,7 +119,7 @@ quo_cluster_field (const QuoCluster *self,
                    guint             node,
                    guint             field)
 {
-  return quo_node_get (quo_sim_node (self->sim, node), field);
+  return *quo_node_scalar (quo_sim_node (self->sim, node), field);
 }
 
 /**
@@ -163,13 +163,7 @@ const char *
 quo_cluster_label (const QuoCluster *self,
                    guint             participant)
 {
-  static _Thread_local char buffers[4][32];
-  static _Thread_local guint next;
-
-  /* Four at a time: a sentence names two nodes, or three. */
-  next = (next + 1) % 4;
-
-  return quo_trace_label (self->sim->trace, participant, buffers[next]);
+  return quo_sim_label (self->sim, participant);
 }
 
 /**

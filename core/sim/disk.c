@@ -347,63 +347,36 @@ quo_disk_crash (QuoNode *node)
   settle (sim, journal, n_open (journal));
 }
 
-/**
- * quo_disk_lose:
- * @node: a node that is down
- * @cause: event that brings it about, or %QUO_NO_EVENT
- *
- * The disk is gone: every durable field is as it was before the first start,
- * without the scenario's initial values.
- */
+/* Empties a volatile table without a word in the trace. */
 void
-quo_disk_lose (QuoNode *node,
-               guint32  cause)
+quo_node_forget_rows (QuoNode *self,
+                      guint    field)
 {
-  QuoSim *sim = node->sim;
-  const QuoFieldSpec *fields = sim->declaration->fields;
-  QuoJournal *journal = journal_of (node);
+  QuoTable *table = quo_node_kept_table (self, field);
+  guint n_rows;
 
-  quo_sim_append (sim, QUO_EVENT_DISK_LOST, node->index, cause);
-  for (guint i = 0; i < sim->n_fields; i++)
-    {
-      if (fields[i].storage != QUO_STORAGE_DURABLE)
-        continue;
-      if (fields[i].shape == QUO_SHAPE_SCALAR)
-        quo_node_set (node, i, fields[i].initial);
-      else if (quo_table_n_rows (quo_node_table (node, i)) > 0)
-        quo_node_clear_rows (node, i);
-    }
-  settle (sim, journal, n_open (journal));
+  if (table == NULL)
+    return;
+  n_rows = quo_table_n_rows (table);
+  quo_table_clear (table);
+  quo_disk_count_rows (self, field, n_rows);
 }
 
-/**
- * quo_disk_set_initial:
- * @sim: a simulation
- * @node: index of a node whose start is the latest event
- *
- * Fills the disk with what the scenario says that it has from the beginning.
- */
-void
-quo_disk_set_initial (QuoSim *sim,
-                      guint   node)
+/* The table of a field, made when it is needed; NULL if the field is only shown. */
+QuoTable *
+quo_node_kept_table (QuoNode *self,
+                     guint    field)
 {
-  const GArray *initial = sim->config->initial;
-  QuoJournal *journal;
+  QuoSim *sim = self->sim;
+  QuoTable **table;
 
-  for (guint i = 0; i < initial->len; i++)
-    {
-      const QuoInitial *value = &g_array_index (initial, QuoInitial, i);
+  if (!(sim->kept_tables >> field & 1))
+    return NULL;
 
-      if (value->node != node)
-        continue;
-      if (sim->declaration->fields[value->field].shape == QUO_SHAPE_SCALAR)
-        quo_node_set (quo_sim_node (sim, node), value->field, value->columns[0]);
-      else
-        quo_node_set_row (quo_sim_node (sim, node), value->field, value->key,
-                          value->columns);
-    }
+  table = &sim->tables[(gsize) self->index * sim->n_tables
+                       + sim->table_slot[field]];
+  if (*table == NULL)
+    *table = quo_table_new (sim->trace->fields[field].n_columns);
 
-  journal = sim->journals[node];
-  if (journal != NULL)
-    settle (sim, journal, n_open (journal));
+  return *table;
 }

@@ -30,20 +30,6 @@ quo_ending_init (QuoSim *self)
                   QUO_DUE (QUO_DUE_ENDING, 0));
 }
 
-/**
- * quo_ending_note_key:
- * @self: a simulation
- * @key: (interned): a client asks for it
- */
-void
-quo_ending_note_key (QuoSim *self,
-                     gint64  key)
-{
-  if (self->known_keys != NULL
-      && g_hash_table_add (self->known_keys, GSIZE_TO_POINTER ((gsize) key)))
-    g_array_append_val (self->used_keys, key);
-}
-
 static void
 mend (QuoSim *self)
 {

@@ -16,31 +16,6 @@
 
 #include "sim/sim-private.h"
 
-typedef struct
-{
-  gint64   value;
-  QuoTime  since;    /* the operation that brought it began; QUO_TIME_NEVER: it is
-                      * from a node whose answer may be of any age */
-  gboolean is_known; /* else the session has changed it to something unknown */
-} QuoSeen;
-
-static const QuoClientConfig *
-config_of (const QuoSim *self,
-           guint         client)
-{
-  return &self->config->clients[client];
-}
-
-static const QuoSeen *
-seen_of (const QuoClient *client)
-{
-  if (client->seen == NULL)
-    return NULL;
-
-  return g_hash_table_lookup (client->seen,
-                              GSIZE_TO_POINTER ((gsize) client->op.key));
-}
-
 static void
 see (QuoClient *client,
      gint64     value,
@@ -55,35 +30,6 @@ see (QuoClient *client,
                        g_memdup2 (&seen, sizeof seen));
 }
 
-static gboolean
-has_cached (const QuoClient *client)
-{
-  const QuoSeen *seen = seen_of (client);
-
-  return seen != NULL && seen->is_known;
-}
-
-/* Only a read can be answered by somebody else. */
-static gboolean
-may_fall_back (const QuoSim *self,
-               guint         client)
-{
-  const QuoClient *c = &self->clients[client];
-
-  switch (config_of (self, client)->fallback)
-    {
-    case QUO_FALLBACK_CACHE:
-      return c->op.kind == QUO_OP_READ && has_cached (c);
-    case QUO_FALLBACK_ANY:
-      return c->op.kind == QUO_OP_READ && self->n_nodes > 1;
-    case QUO_FALLBACK_LOCAL:
-      return c->op.kind == QUO_OP_READ;
-    case QUO_FALLBACK_NONE:
-    default:
-      return FALSE;
-    }
-}
-
 /* Returns: the event that the return has as its cause. */
 static guint32
 mark (QuoSim      *self,
@@ -95,7 +41,7 @@ mark (QuoSim      *self,
 {
   const QuoClient *c = &self->clients[client];
   gboolean has_bound = since != QUO_TIME_NEVER
-                       && !config_of (self, client)->ignores_session;
+                       && !quo_sim_client (self, client)->ignores_session;
   guint32 event = quo_sim_append (self, QUO_EVENT_FALLBACK, c->participant, cause);
 
   quo_trace_put (self->trace, source);
@@ -129,7 +75,7 @@ answer_from_cache (QuoSim  *self,
                    guint    client,
                    guint32  cause)
 {
-  QuoSeen seen = *seen_of (&self->clients[client]);
+  QuoSeen seen = *quo_fallback_seen (&self->clients[client]);
   guint32 event = mark (self, client, QUO_FALLBACK_CACHE, seen.value, seen.since,
                         cause);
 
@@ -142,7 +88,7 @@ fall_back (QuoSim  *self,
            guint32  cause)
 {
   QuoClient *c = &self->clients[client];
-  const QuoClientConfig *config = config_of (self, client);
+  const QuoClientConfig *config = quo_sim_client (self, client);
 
   if (config->fallback == QUO_FALLBACK_CACHE)
     {
@@ -156,33 +102,6 @@ fall_back (QuoSim  *self,
   quo_client_ask (self, client,
                   config->fallback == QUO_FALLBACK_ANY
                   ? (c->target + 1) % self->n_nodes : config->home, cause);
-}
-
-static void
-fall_back_after (QuoSim  *self,
-                 guint    client,
-                 QuoTime  delay)
-{
-  const QuoClient *c = &self->clients[client];
-
-  quo_queue_push (self->queue, self->now + delay, client,
-                  QUO_DUE (QUO_DUE_CLIENT_FALLBACK,
-                           (guint64) c->op.serial & QUO_CLIENT_TAG_MASK));
-}
-
-/**
- * quo_fallback_begin:
- * @self: a simulation
- * @client: index of a client that begins an operation
- */
-void
-quo_fallback_begin (QuoSim *self,
-                    guint   client)
-{
-  const QuoClientConfig *config = config_of (self, client);
-
-  if (may_fall_back (self, client) && !config->falls_back_on_failure)
-    fall_back_after (self, client, config->fallback_after);
 }
 
 /**
@@ -199,7 +118,7 @@ quo_fallback_remember (QuoSim *self,
                        guint   client,
                        gint64  value)
 {
-  const QuoClientConfig *config = config_of (self, client);
+  const QuoClientConfig *config = quo_sim_client (self, client);
   QuoClient *c = &self->clients[client];
 
   if (config->fallback == QUO_FALLBACK_NONE
@@ -242,10 +161,10 @@ quo_fallback_failed (QuoSim    *self,
                      gboolean   is_answer,
                      guint32    cause)
 {
-  const QuoClientConfig *config = config_of (self, client);
+  const QuoClientConfig *config = quo_sim_client (self, client);
   QuoClient *c = &self->clients[client];
 
-  if (!may_fall_back (self, client) || (is_answer && !config->falls_back_on_failure))
+  if (!quo_fallback_is_possible (self, client) || (is_answer && !config->falls_back_on_failure))
     return FALSE;
 
   if (!config->falls_back_on_failure || config->fallback_after == 0)
@@ -256,7 +175,7 @@ quo_fallback_failed (QuoSim    *self,
   c->phase = QUO_CLIENT_FAILED;
   c->failure = status;
   c->try_tag = (c->try_tag + 1) & QUO_CLIENT_TAG_MASK;
-  fall_back_after (self, client, config->fallback_after);
+  quo_fallback_plan (self, client, config->fallback_after);
 
   return TRUE;
 }
@@ -307,7 +226,7 @@ quo_fallback_next (QuoSim  *self,
       c->n_others--;
       quo_client_ask (self, client, (c->target + 1) % self->n_nodes, cause);
     }
-  else if (has_cached (c))
+  else if (quo_fallback_has_cached (c))
     answer_from_cache (self, client, cause);
   else
     quo_client_finish (self, client, QUO_STATUS_UNKNOWN, 0, cause);
@@ -320,12 +239,12 @@ is_enough (QuoSim         *self,
            const QuoEvent *reply)
 {
   const QuoClient *c = &self->clients[client];
-  const QuoSeen *seen = seen_of (c);
+  const QuoSeen *seen = quo_fallback_seen (c);
 
-  if (config_of (self, client)->has_floor)
+  if (quo_sim_client (self, client)->has_floor)
     return quo_floor_position (self, reply->index) >= c->floor;
 
-  return config_of (self, client)->ignores_session || seen == NULL
+  return quo_sim_client (self, client)->ignores_session || seen == NULL
          || (seen->is_known && seen->value == reply->values[2]);
 }
 
@@ -335,9 +254,9 @@ take (QuoSim *self,
       gint64  value)
 {
   QuoClient *c = &self->clients[client];
-  const QuoSeen *seen = seen_of (c);
+  const QuoSeen *seen = quo_fallback_seen (c);
   QuoTime since = seen != NULL ? seen->since : QUO_TIME_NEVER;
-  guint32 event = mark (self, client, config_of (self, client)->fallback, value,
+  guint32 event = mark (self, client, quo_sim_client (self, client)->fallback, value,
                         since, self->step);
 
   if (seen == NULL)

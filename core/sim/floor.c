@@ -72,7 +72,7 @@ quo_floor_end_step (QuoSim *self,
 
   for (guint i = 0; i < self->replies->len; i++)
     {
-      gint64 position = quo_node_get (quo_sim_node (self, node), (guint) self->position);
+      gint64 position = *quo_node_scalar (quo_sim_node (self, node), (guint) self->position);
 
       g_hash_table_insert (self->positions,
                            GUINT_TO_POINTER (g_array_index (self->replies, guint32, i)),

@@ -58,7 +58,7 @@ dispatch_waiting (QuoSim *self,
   g_array_ref (waiting);
   g_hash_table_remove (self->deferred, GUINT_TO_POINTER (node + 1));
   for (guint i = 0; i < waiting->len; i++)
-    quo_sim_dispatch (self, &g_array_index (waiting, QuoItem, i));
+    quo_sim_wake (self, &g_array_index (waiting, QuoItem, i));
   g_array_unref (waiting);
 }
 
@@ -186,4 +186,73 @@ quo_life_skew (QuoSim  *self,
   quo_trace_put (self->trace, 0);
   quo_trace_put (self->trace, jump);
   quo_trace_put (self->trace, (gint64) (drift * 1e9 + (drift < 0 ? -.5 : .5)));
+}
+
+/**
+ * quo_sim_need_clocks:
+ * @self: a simulation in which a clock is about to differ from the true time
+ */
+void
+quo_sim_need_clocks (QuoSim *self)
+{
+  if (self->clocks == NULL)
+    self->clocks = g_new0 (QuoClock, self->n_nodes);
+}
+
+/**
+ * quo_disk_lose:
+ * @node: a node that is down
+ * @cause: event that brings it about, or %QUO_NO_EVENT
+ *
+ * The disk is gone: every durable field is as it was before the first start,
+ * without the scenario's initial values.
+ */
+void
+quo_disk_lose (QuoNode *node,
+               guint32  cause)
+{
+  QuoSim *sim = node->sim;
+  const QuoFieldSpec *fields = sim->declaration->fields;
+
+  quo_sim_append (sim, QUO_EVENT_DISK_LOST, node->index, cause);
+  for (guint i = 0; i < sim->n_fields; i++)
+    {
+      if (fields[i].storage != QUO_STORAGE_DURABLE)
+        continue;
+      if (fields[i].shape == QUO_SHAPE_SCALAR)
+        quo_node_set (node, i, fields[i].initial);
+      else if (quo_table_n_rows (quo_node_table (node, i)) > 0)
+        quo_node_clear_rows (node, i);
+    }
+  quo_node_set_up (node);
+}
+
+/**
+ * quo_disk_set_initial:
+ * @sim: a simulation
+ * @node: index of a node whose start is the latest event
+ *
+ * Fills the disk with what the scenario says that it has from the beginning.
+ */
+void
+quo_disk_set_initial (QuoSim *sim,
+                      guint   node)
+{
+  const GArray *initial = sim->config->initial;
+
+  for (guint i = 0; i < initial->len; i++)
+    {
+      const QuoInitial *value = &g_array_index (initial, QuoInitial, i);
+
+      if (value->node != node)
+        continue;
+      if (sim->declaration->fields[value->field].shape == QUO_SHAPE_SCALAR)
+        quo_node_set (quo_sim_node (sim, node), value->field, value->columns[0]);
+      else
+        quo_node_set_row (quo_sim_node (sim, node), value->field, value->key,
+                          value->columns);
+    }
+
+  if (sim->journals[node] != NULL)
+    quo_node_set_up (quo_sim_node (sim, node));
 }

@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 sim_sources = files (
   'action.c',
+  'arrival.c',
+  'attempt.c',
   'chaos.c',
   'client.c',
   'cluster.c',
@@ -13,6 +15,7 @@ sim_sources = files (
   'disk.c',
   'ending.c',
   'facts.c',
+  'fallback-plan.c',
   'fallback.c',
   'floor.c',
   'life.c',
@@ -20,8 +23,10 @@ sim_sources = files (
   'line.c',
   'network.c',
   'node.c',
+  'operation.c',
   'option.c',
   'parts.c',
+  'pool.c',
   'progress.c',
   'queue.c',
   'replay.c',
@@ -30,9 +35,11 @@ sim_sources = files (
   'service.c',
   'sim-read.c',
   'sim.c',
+  'step.c',
   'table.c',
   'trace-read.c',
   'trace.c',
+  'wake.c',
   'workload.c',
 )
 

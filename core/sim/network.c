@@ -621,3 +621,44 @@ quo_network_heal (QuoSim  *self,
   quo_sim_append (self, QUO_EVENT_LINKS, G_MAXUINT, cause);
   quo_trace_put (self->trace, QUO_LINKS_HEAL);
 }
+
+/**
+ * quo_network_lose:
+ * @self: a simulation
+ * @send: a message in flight
+ * @reason: why it is lost
+ *
+ * Records that the message is lost here and now.
+ */
+void
+quo_network_lose (QuoSim  *self,
+                  guint32  send,
+                  QuoLoss  reason)
+{
+  guint32 event;
+  QuoEvent message;
+
+  if (quo_trace_peer (self->trace, send) != QUO_NO_EVENT)
+    return;
+
+  quo_trace_read (self->trace, send, &message);
+  event = quo_sim_append (self, QUO_EVENT_LOSE, message.to, send);
+  quo_trace_put (self->trace, reason);
+  quo_trace_set_peer (self->trace, send, event);
+  self->figures[QUO_FIGURE_LOST]++;
+}
+
+/**
+ * quo_client_doubt:
+ * @self: a simulation
+ * @participant: who sent a message of which there is a second copy now
+ *
+ * Of a client's request one copy may be refused and the other take effect.
+ */
+void
+quo_client_doubt (QuoSim *self,
+                  guint   participant)
+{
+  if (participant >= self->n_nodes)
+    self->clients[participant - self->n_nodes].is_unsure = TRUE;
+}

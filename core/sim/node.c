@@ -138,6 +138,19 @@ quo_node_text (QuoNode *self,
   return quo_names_get (self->sim->config->names, (guint32) name);
 }
 
+const char *
+quo_sim_label (const QuoSim *self,
+               guint         participant)
+{
+  static _Thread_local char buffers[4][32];
+  static _Thread_local guint next;
+
+  /* Four at a time: a sentence names two nodes, or three. */
+  next = (next + 1) % 4;
+
+  return quo_trace_label (self->trace, participant, buffers[next]);
+}
+
 /**
  * quo_node_label:
  * @self: a node
@@ -150,7 +163,7 @@ const char *
 quo_node_label (const QuoNode *self,
                 guint          participant)
 {
-  return quo_cluster_label (&self->sim->cluster, participant);
+  return quo_sim_label (self->sim, participant);
 }
 
 /* An offset and a drift since the last time that someone touched the clock. */
@@ -577,25 +590,6 @@ quo_node_get (const QuoNode *self,
   return *quo_node_scalar (self, field);
 }
 
-/* The table of a field, made when it is needed; NULL if the field is only shown. */
-static QuoTable *
-kept_table (QuoNode *self,
-            guint    field)
-{
-  QuoSim *sim = self->sim;
-  QuoTable **table;
-
-  if (!(sim->kept_tables >> field & 1))
-    return NULL;
-
-  table = &sim->tables[(gsize) self->index * sim->n_tables
-                       + sim->table_slot[field]];
-  if (*table == NULL)
-    *table = quo_table_new (sim->trace->fields[field].n_columns);
-
-  return *table;
-}
-
 /**
  * quo_node_table:
  * @self: a node
@@ -609,7 +603,7 @@ quo_node_table (QuoNode *self,
 {
   g_return_val_if_fail (self->sim->kept_tables >> field & 1, NULL);
 
-  return kept_table (self, field);
+  return quo_node_kept_table (self, field);
 }
 
 /**
@@ -632,21 +626,6 @@ quo_node_cell (QuoNode *self,
   return row != NULL ? row[column] : 0;
 }
 
-/* Empties a volatile table without a word in the trace. */
-void
-quo_node_forget_rows (QuoNode *self,
-                      guint    field)
-{
-  QuoTable *table = kept_table (self, field);
-  guint n_rows;
-
-  if (table == NULL)
-    return;
-  n_rows = quo_table_n_rows (table);
-  quo_table_clear (table);
-  quo_disk_count_rows (self, field, n_rows);
-}
-
 /**
  * quo_node_set_row_counted:
  * @self: a node
@@ -665,7 +644,7 @@ quo_node_set_row_counted (QuoNode       *self,
                           gconstpointer  columns,
                           gsize          n_columns)
 {
-  QuoTable *table = kept_table (self, field);
+  QuoTable *table = quo_node_kept_table (self, field);
   QuoChange change = { QUO_CHANGE_ROW, field, key, 0, { 0 } };
   guint n = self->sim->trace->fields[field].n_columns;
 
@@ -698,7 +677,7 @@ quo_node_remove_row (QuoNode *self,
                      guint    field,
                      gint64   key)
 {
-  QuoTable *table = kept_table (self, field);
+  QuoTable *table = quo_node_kept_table (self, field);
   QuoChange change = { QUO_CHANGE_REMOVE, field, key, 0, { 0 } };
 
   if (table != NULL)
@@ -725,7 +704,7 @@ quo_node_truncate (QuoNode *self,
                    guint    field,
                    gint64   key)
 {
-  QuoTable *table = kept_table (self, field);
+  QuoTable *table = quo_node_kept_table (self, field);
   QuoChange change = { QUO_CHANGE_TRUNCATE, field, key, 0, { 0 } };
 
   if (table != NULL)

@@ -98,36 +98,3 @@ quo_retry_hedge (QuoSim *self,
       && c->op.kind == QUO_OP_READ && self->n_nodes > 1)
     plan (self, client, config->hedge_after, QUO_CLIENT_HEDGES);
 }
-
-/**
- * quo_retry_due:
- * @self: a simulation
- * @client: index of a client
- * @detail: what it has set itself to do, and the try that it was for
- */
-void
-quo_retry_due (QuoSim *self,
-               guint   client,
-               guint   detail)
-{
-  QuoClient *c = &self->clients[client];
-
-  if (!c->is_busy || c->phase != QUO_CLIENT_ASKING
-      || (detail & QUO_CLIENT_TAG_MASK) != c->try_tag)
-    return;
-
-  switch ((QuoClientPlan) (detail >> QUO_CLIENT_TAG_BITS))
-    {
-    case QUO_CLIENT_RETRIES:
-      c->target = quo_client_next_target (self, client);
-      quo_client_try (self, client, c->failed);
-      break;
-    case QUO_CLIENT_HEDGES:
-      quo_client_ask_also (self, client);
-      break;
-    case QUO_CLIENT_IS_REFUSED:
-    default:
-      quo_client_give_up (self, client, quo_service_opening (self, client));
-      break;
-    }
-}

@@ -113,44 +113,44 @@ change (QuoSim           *self,
  * @self: a simulation
  * @client: index of a client whose operation has ended
  * @cause: its return
+ * @ret_next: (out): the client that has waited longest
  *
- * Lets in who has waited longest.
+ * Returns: whether that client was let in, and must ask now
  */
-void
+gboolean
 quo_service_leave (QuoSim  *self,
                    guint    client,
-                   guint32  cause)
+                   guint32  cause,
+                   guint   *ret_next)
 {
   const QuoServiceConfig *config = config_of (self, client);
   QuoService *service = service_of (self, client);
   QuoClient *next;
-  guint index;
 
   if (service == NULL)
-    return;
+    return FALSE;
   /* It went another way, and so nobody knows whether the store answers. */
   if (service->breaker == QUO_BREAKER_HALF_OPENS && service->probe == client)
     change (self, client, QUO_BREAKER_OPENS, cause);
   if (config->n_in_flight_max == 0)
-    return;
+    return FALSE;
 
   if (self->clients[client].is_held)
     {
       self->clients[client].is_held = FALSE;
       g_queue_remove (&service->held, GUINT_TO_POINTER (client));
-      return;
+      return FALSE;
     }
   service->n_in_flight--;
   if (service->held.length == 0)
-    return;
+    return FALSE;
 
-  index = GPOINTER_TO_UINT (g_queue_pop_head (&service->held));
-  next = &self->clients[index];
+  *ret_next = GPOINTER_TO_UINT (g_queue_pop_head (&service->held));
+  next = &self->clients[*ret_next];
   next->is_held = FALSE;
   service->n_in_flight++;
   /* Who asks elsewhere by now keeps its place, and does not ask twice. */
-  if (next->phase == QUO_CLIENT_ASKING)
-    quo_client_try (self, index, next->invoked);
+  return next->phase == QUO_CLIENT_ASKING;
 }
 
 /**

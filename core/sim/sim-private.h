@@ -439,271 +439,345 @@ quo_sim_append (QuoSim      *self,
   return quo_trace_append (self->trace, self->now, kind, node, cause);
 }
 
-/* sim.c */
-void     quo_sim_dispatch       (QuoSim          *self,
-                                 const QuoItem   *item);
-void     quo_sim_end_step       (QuoSim          *self,
-                                 guint            node);
-gboolean quo_sim_defer          (QuoSim          *self,
-                                 guint            node,
-                                 const QuoItem   *item);
-void     quo_sim_need_clocks    (QuoSim          *self);
-QuoTime  quo_sim_gap_mean       (double           rate);
-guint32  quo_pool_put           (QuoPool         *pool,
-                                 const QuoPending *pending);
-void     quo_pool_take          (QuoPool         *pool,
-                                 guint32          slot,
-                                 QuoPending      *ret_pending);
+static inline const QuoClientConfig *
+quo_sim_client (const QuoSim *self,
+                guint         client)
+{
+  return &self->config->clients[client];
+}
+
+static inline gboolean
+quo_item_is_twin (const QuoItem *item)
+{
+  return (item->what & ((1u << QUO_DUE_BITS) - 1)) == QUO_DUE_DELIVER_TWIN;
+}
+
+/* What a client with a fallback last saw of a key. */
+typedef struct
+{
+  gint64   value;
+  QuoTime  since;    /* the operation that brought it began; QUO_TIME_NEVER: it is
+                      * from a node whose answer may be of any age */
+  gboolean is_known; /* else the session has changed it to something unknown */
+} QuoSeen;
+
+/* The files of the engine, from the ground up. */
+
+/* pool.c */
+guint32 quo_pool_put  (QuoPool          *pool,
+                       const QuoPending *pending);
+void    quo_pool_take (QuoPool          *pool,
+                       guint32           slot,
+                       QuoPending       *ret_pending);
+
 /* limit.c */
-void     quo_node_forget_rows   (QuoNode         *self,
-                                 guint            field);
-void     quo_sim_check          (QuoSim          *self,
-                                 guint            node);
-void     quo_disk_drop_items    (QuoSim          *sim,
-                                 QuoJournal      *journal);
-void     quo_sim_note_step      (QuoSim          *self,
-                                 guint            node);
-void     quo_sim_count_state    (QuoSim          *self);
-QuoSimStatus quo_sim_status_at_limit (QuoSim     *self,
-                                  const volatile gint *is_cancelled);
-/* node.c */
-QuoTime  quo_node_true_delay    (const QuoNode   *self,
-                                 QuoTime          delay);
-double   quo_node_drift         (const QuoNode   *self);
-/* network.c */
-void     quo_network_init       (QuoSim          *self);
-void     quo_network_clear      (QuoSim          *self);
-void     quo_network_transmit   (QuoSim          *self,
-                                 guint            from,
-                                 guint            to,
-                                 guint            kind,
-                                 guint32          send,
-                                 guint            n_words);
-gboolean quo_network_is_cut     (QuoSim          *self,
-                                 guint            from,
-                                 guint            to);
-void     quo_network_deliver    (QuoSim          *self,
-                                 const QuoItem   *item);
-guint32  quo_network_arrive     (QuoSim          *self,
-                                 const QuoEvent  *message);
-void     quo_network_hand_over  (QuoSim          *self,
-                                 const QuoEvent  *message);
-void     quo_network_lose_copy  (QuoSim          *self,
-                                 const QuoItem   *item,
-                                 QuoLoss          reason);
-void     quo_network_lose       (QuoSim          *self,
-                                 guint32          send,
-                                 QuoLoss          reason);
-void     quo_network_partition  (QuoSim          *self,
-                                 guint32         *groups,
-                                 guint32          cause);
-void     quo_network_cut        (QuoSim          *self,
-                                 guint            from,
-                                 guint            to,
-                                 gboolean         is_cut,
-                                 guint32          cause);
-void     quo_network_heal       (QuoSim          *self,
-                                 guint32          cause);
-void     quo_network_set_loss   (QuoSim          *self,
-                                 double           share,
-                                 guint32          cause);
-void     quo_network_set_link   (QuoSim          *self,
-                                 guint            from,
-                                 guint            to,
-                                 const QuoLinkConfig *link);
-void     quo_network_trap       (QuoSim          *self,
-                                 const QuoTrap   *trap);
-/* disk.c */
-void     quo_disk_note_scalar   (QuoNode         *node,
-                                 guint            field,
-                                 gint64           old);
-void     quo_disk_count_rows    (QuoNode         *node,
-                                 guint            field,
-                                 guint            n_before);
-void     quo_disk_note_row      (QuoNode         *node,
-                                 guint            field,
-                                 gint64           key,
-                                 const gint64    *old);
-void     quo_disk_synced        (QuoSim          *self,
-                                 const QuoPending *pending);
-void     quo_disk_crash         (QuoNode         *node);
-void     quo_disk_lose          (QuoNode         *node,
-                                 guint32          cause);
-void     quo_disk_set_initial   (QuoSim          *self,
-                                 guint            node);
-/* life.c */
-void     quo_life_start         (QuoSim          *self,
-                                 guint            node);
-void     quo_life_crash         (QuoSim          *self,
-                                 guint            node,
-                                 guint32          cause);
-void     quo_life_restart       (QuoSim          *self,
-                                 guint            node,
-                                 guint32          cause);
-void     quo_life_pause         (QuoSim          *self,
-                                 guint            node,
-                                 guint32          cause);
-void     quo_life_resume        (QuoSim          *self,
-                                 guint            node,
-                                 guint32          cause);
-void     quo_life_skew          (QuoSim          *self,
-                                 guint            node,
-                                 QuoTime          jump,
-                                 double           drift,
-                                 guint32          cause);
-/* client.c */
-void     quo_clients_init       (QuoSim          *self);
-void     quo_clients_clear      (QuoSim          *self);
-void     quo_client_tick        (QuoSim          *self,
-                                 guint            client);
-void     quo_client_timeout     (QuoSim          *self,
-                                 guint            client,
-                                 guint            tag);
-void     quo_client_receive     (QuoSim          *self,
-                                 guint            client,
-                                 const QuoEvent  *reply);
-void     quo_client_task        (QuoSim          *self,
-                                 guint            client,
-                                 const QuoClientTask *task);
-guint64  quo_client_draw        (QuoSim          *self,
-                                 guint            client,
-                                 guint64          round,
-                                 QuoClientDraw    what);
-void     quo_client_forget      (QuoSim          *self,
-                                 guint            client);
-void     quo_client_doubt       (QuoSim          *self,
-                                 guint            participant);
-int     *quo_client_hint        (QuoSim          *self,
-                                 guint            client);
-void     quo_client_ask         (QuoSim          *self,
-                                 guint            client,
-                                 guint            target,
-                                 guint32          cause);
-void     quo_client_finish      (QuoSim          *self,
-                                 guint            client,
-                                 QuoStatus        status,
-                                 gint64           value,
-                                 guint32          cause);
-void     quo_client_try         (QuoSim          *self,
-                                 guint            client,
-                                 guint32          cause);
-void     quo_client_ask_also    (QuoSim          *self,
-                                 guint            client);
-void     quo_client_give_up     (QuoSim          *self,
-                                 guint            client,
-                                 guint32          cause);
-guint    quo_client_next_target (const QuoSim    *self,
-                                 guint            client);
-/* retry.c */
-void     quo_retry_plan         (QuoSim          *self,
-                                 guint            client,
-                                 guint32          cause);
-void     quo_retry_refuse       (QuoSim          *self,
-                                 guint            client);
-void     quo_retry_hedge        (QuoSim          *self,
-                                 guint            client);
-void     quo_retry_due          (QuoSim          *self,
-                                 guint            client,
-                                 guint            detail);
-/* floor.c */
-void     quo_floor_init         (QuoSim          *self);
-void     quo_floor_clear        (QuoSim          *self);
-void     quo_floor_note_reply   (QuoSim          *self,
-                                 guint32          send);
-void     quo_floor_end_step     (QuoSim          *self,
-                                 guint            node);
-gint64   quo_floor_position     (QuoSim          *self,
-                                 guint32          send);
-/* service.c */
-void     quo_services_init      (QuoSim          *self);
-void     quo_services_clear     (QuoSim          *self);
-gboolean quo_service_enter      (QuoSim          *self,
-                                 guint            client);
-void     quo_service_leave      (QuoSim          *self,
-                                 guint            client,
-                                 guint32          cause);
-gboolean quo_service_lets_through (QuoSim        *self,
-                                 guint            client,
-                                 guint32          cause);
-gboolean quo_service_is_open    (const QuoSim    *self,
-                                 guint            client);
-guint32  quo_service_opening    (const QuoSim    *self,
-                                 guint            client);
-void     quo_service_answered   (QuoSim          *self,
-                                 guint            client,
-                                 guint32          cause);
-void     quo_service_failed     (QuoSim          *self,
-                                 guint            client,
-                                 guint32          cause);
-/* line.c */
-void     quo_lines_init         (QuoSim          *self);
-void     quo_lines_clear        (QuoSim          *self);
-gboolean quo_line_takes         (QuoSim          *self,
-                                 const QuoItem   *item,
-                                 const QuoEvent  *request);
-void     quo_line_due           (QuoSim          *self,
-                                 const QuoItem   *item);
-void     quo_line_crash         (QuoSim          *self,
-                                 guint            node);
-/* workload.c */
-void     quo_workload_init      (QuoSim          *self,
-                                 guint            client);
-void     quo_workload_clear     (QuoClient       *client);
-gint64   quo_workload_latest    (const QuoClient *client,
-                                 gint64           key);
-void     quo_workload_ended     (QuoSim          *self,
-                                 guint            client,
-                                 QuoStatus        status,
-                                 gint64           value);
-/* ending.c */
-void     quo_ending_init        (QuoSim          *self);
-void     quo_ending_note_key    (QuoSim          *self,
-                                 gint64           key);
-void     quo_ending_due         (QuoSim          *self,
-                                 guint            step);
+void         quo_sim_note_step       (QuoSim              *self,
+                                      guint                node);
+void         quo_sim_count_state     (QuoSim              *self);
+QuoSimStatus quo_sim_status_at_limit (QuoSim              *self,
+                                      const volatile gint *is_cancelled);
+
 /* progress.c */
-void     quo_progress_asked     (QuoSim          *self);
-void     quo_progress_ended     (QuoSim          *self,
-                                 QuoStatus        status,
-                                 guint32          event);
-void     quo_progress_due       (QuoSim          *self);
-QuoTime  quo_progress_silence   (const QuoSim    *self);
+void    quo_progress_asked   (QuoSim       *self);
+void    quo_progress_ended   (QuoSim       *self,
+                              QuoStatus     status,
+                              guint32       event);
+void    quo_progress_due     (QuoSim       *self);
+QuoTime quo_progress_silence (const QuoSim *self);
+
+/* disk.c */
+void      quo_disk_count_rows  (QuoNode          *node,
+                                guint             field,
+                                guint             n_before);
+void      quo_disk_note_scalar (QuoNode          *node,
+                                guint             field,
+                                gint64            old);
+void      quo_disk_note_row    (QuoNode          *node,
+                                guint             field,
+                                gint64            key,
+                                const gint64     *old);
+void      quo_disk_drop_items  (QuoSim           *sim,
+                                QuoJournal       *journal);
+void      quo_disk_synced      (QuoSim           *sim,
+                                const QuoPending *pending);
+void      quo_disk_crash       (QuoNode          *node);
+void      quo_node_forget_rows (QuoNode          *self,
+                                guint             field);
+QuoTable *quo_node_kept_table  (QuoNode          *self,
+                                guint             field);
+
+/* floor.c */
+void   quo_floor_init       (QuoSim  *self);
+void   quo_floor_clear      (QuoSim  *self);
+void   quo_floor_note_reply (QuoSim  *self,
+                             guint32  send);
+void   quo_floor_end_step   (QuoSim  *self,
+                             guint    node);
+gint64 quo_floor_position   (QuoSim  *self,
+                             guint32  send);
+
+/* network.c */
+void     quo_network_set_link  (QuoSim              *self,
+                                guint                from,
+                                guint                to,
+                                const QuoLinkConfig *link);
+void     quo_network_init      (QuoSim              *self);
+void     quo_network_clear     (QuoSim              *self);
+gboolean quo_network_is_cut    (QuoSim              *self,
+                                guint                from,
+                                guint                to);
+void     quo_network_trap      (QuoSim              *self,
+                                const QuoTrap       *trap);
+void     quo_network_transmit  (QuoSim              *self,
+                                guint                from,
+                                guint                to,
+                                guint                kind,
+                                guint32              send,
+                                guint                n_words);
+void     quo_network_partition (QuoSim              *self,
+                                guint32             *groups,
+                                guint32              cause);
+void     quo_network_cut       (QuoSim              *self,
+                                guint                from,
+                                guint                to,
+                                gboolean             is_cut,
+                                guint32              cause);
+void     quo_network_set_loss  (QuoSim              *self,
+                                double               share,
+                                guint32              cause);
+void     quo_network_heal      (QuoSim              *self,
+                                guint32              cause);
+void     quo_network_lose      (QuoSim              *self,
+                                guint32              send,
+                                QuoLoss              reason);
+void     quo_client_doubt      (QuoSim              *self,
+                                guint                participant);
+
+/* node.c */
+const char *quo_sim_label       (const QuoSim  *self,
+                                 guint          participant);
+double      quo_node_drift      (const QuoNode *self);
+QuoTime     quo_node_true_delay (const QuoNode *self,
+                                 QuoTime        delay);
+
+/* step.c */
+void     quo_sim_end_step (QuoSim        *self,
+                           guint          node);
+gboolean quo_sim_defer    (QuoSim        *self,
+                           guint          node,
+                           const QuoItem *item);
+void     quo_sim_check    (QuoSim        *self,
+                           guint          node);
+
+/* service.c */
+void     quo_services_init        (QuoSim       *self);
+void     quo_services_clear       (QuoSim       *self);
+gboolean quo_service_enter        (QuoSim       *self,
+                                   guint         client);
+gboolean quo_service_leave        (QuoSim       *self,
+                                   guint         client,
+                                   guint32       cause,
+                                   guint        *ret_next);
+gboolean quo_service_is_open      (const QuoSim *self,
+                                   guint         client);
+guint32  quo_service_opening      (const QuoSim *self,
+                                   guint         client);
+gboolean quo_service_lets_through (QuoSim       *self,
+                                   guint         client,
+                                   guint32       cause);
+void     quo_service_answered     (QuoSim       *self,
+                                   guint         client,
+                                   guint32       cause);
+void     quo_service_failed       (QuoSim       *self,
+                                   guint         client,
+                                   guint32       cause);
+
+/* retry.c */
+void quo_retry_plan   (QuoSim  *self,
+                       guint    client,
+                       guint32  cause);
+void quo_retry_refuse (QuoSim  *self,
+                       guint    client);
+void quo_retry_hedge  (QuoSim  *self,
+                       guint    client);
+
+/* workload.c */
+guint64       quo_client_draw     (QuoSim          *self,
+                                   guint            client,
+                                   guint64          round,
+                                   QuoClientDraw    what);
+void          quo_workload_plan   (QuoSim          *self,
+                                   guint            client,
+                                   QuoTime          from);
+void          quo_workload_init   (QuoSim          *self,
+                                   guint            client);
+void          quo_workload_clear  (QuoClient       *client);
+QuoClientTask quo_workload_draw   (QuoSim          *self,
+                                   guint            client);
+gint64        quo_workload_latest (const QuoClient *client,
+                                   gint64           key);
+void          quo_workload_ended  (QuoSim          *self,
+                                   guint            client,
+                                   QuoStatus        status,
+                                   gint64           value);
+QuoTime       quo_sim_gap_mean    (double           rate);
+
+/* attempt.c */
+guint quo_client_next_target  (const QuoSim *self,
+                               guint         client);
+int  *quo_client_hint         (QuoSim       *self,
+                               guint         client);
+guint quo_client_first_target (QuoSim       *self,
+                               guint         client,
+                               int           asked);
+void  quo_client_ask          (QuoSim       *self,
+                               guint         client,
+                               guint         target,
+                               guint32       cause);
+void  quo_client_try          (QuoSim       *self,
+                               guint         client,
+                               guint32       cause);
+void  quo_client_ask_also     (QuoSim       *self,
+                               guint         client);
+
+/* fallback-plan.c */
+const QuoSeen *quo_fallback_seen        (const QuoClient *client);
+gboolean       quo_fallback_has_cached  (const QuoClient *client);
+gboolean       quo_fallback_is_possible (const QuoSim    *self,
+                                         guint            client);
+void           quo_fallback_plan        (QuoSim          *self,
+                                         guint            client,
+                                         QuoTime          delay);
+void           quo_fallback_begin       (QuoSim          *self,
+                                         guint            client);
+
+/* operation.c */
+void quo_client_keep_context (QuoClient           *client,
+                              gint64               context);
+void quo_client_finish       (QuoSim              *self,
+                              guint                client,
+                              QuoStatus            status,
+                              gint64               value,
+                              guint32              cause);
+void quo_client_task         (QuoSim              *self,
+                              guint                client,
+                              const QuoClientTask *task);
+void quo_client_forget       (QuoSim              *self,
+                              guint                client);
+void quo_client_tick         (QuoSim              *self,
+                              guint                client);
+
 /* fallback.c */
 guint32  quo_fallback_mark_hedge (QuoSim         *self,
-                                 guint            client,
-                                 gint64           value);
-void     quo_fallback_begin     (QuoSim          *self,
-                                 guint            client);
-void     quo_fallback_remember  (QuoSim          *self,
-                                 guint            client,
-                                 gint64           value);
-gboolean quo_fallback_failed    (QuoSim          *self,
-                                 guint            client,
-                                 QuoStatus        status,
-                                 gboolean         is_answer,
-                                 guint32          cause);
-gboolean quo_fallback_receive   (QuoSim          *self,
-                                 guint            client,
-                                 const QuoEvent  *reply);
-void     quo_fallback_due       (QuoSim          *self,
-                                 guint            client,
-                                 guint            tag);
-void     quo_fallback_next      (QuoSim          *self,
-                                 guint            client,
-                                 guint32          cause);
+                                  guint           client,
+                                  gint64          value);
+void     quo_fallback_remember   (QuoSim         *self,
+                                  guint           client,
+                                  gint64          value);
+gboolean quo_fallback_failed     (QuoSim         *self,
+                                  guint           client,
+                                  QuoStatus       status,
+                                  gboolean        is_answer,
+                                  guint32         cause);
+void     quo_fallback_due        (QuoSim         *self,
+                                  guint           client,
+                                  guint           tag);
+void     quo_fallback_next       (QuoSim         *self,
+                                  guint           client,
+                                  guint32         cause);
+gboolean quo_fallback_receive    (QuoSim         *self,
+                                  guint           client,
+                                  const QuoEvent *reply);
+
+/* client.c */
+void quo_clients_init    (QuoSim         *self);
+void quo_clients_clear   (QuoSim         *self);
+void quo_client_give_up  (QuoSim         *self,
+                          guint           client,
+                          guint32         cause);
+void quo_client_timeout  (QuoSim         *self,
+                          guint           client,
+                          guint           tag);
+void quo_client_receive  (QuoSim         *self,
+                          guint           client,
+                          const QuoEvent *reply);
+void quo_client_plan_due (QuoSim         *self,
+                          guint           client,
+                          guint           detail);
+
+/* arrival.c */
+void    quo_network_hand_over (QuoSim         *self,
+                               const QuoEvent *message);
+void    quo_network_lose_copy (QuoSim         *self,
+                               const QuoItem  *item,
+                               QuoLoss         reason);
+guint32 quo_network_arrive    (QuoSim         *self,
+                               const QuoEvent *message);
+
+/* line.c */
+void     quo_lines_init  (QuoSim         *self);
+void     quo_lines_clear (QuoSim         *self);
+gboolean quo_line_takes  (QuoSim         *self,
+                          const QuoItem  *item,
+                          const QuoEvent *request);
+void     quo_line_due    (QuoSim         *self,
+                          const QuoItem  *item);
+void     quo_line_crash  (QuoSim         *self,
+                          guint           node);
+
+/* delivery.c */
+void quo_network_deliver (QuoSim        *self,
+                          const QuoItem *item);
+
+/* wake.c */
+void quo_sim_wake (QuoSim        *self,
+                   const QuoItem *item);
+
+/* life.c */
+void quo_life_start       (QuoSim  *self,
+                           guint    node);
+void quo_life_crash       (QuoSim  *self,
+                           guint    node,
+                           guint32  cause);
+void quo_life_restart     (QuoSim  *self,
+                           guint    node,
+                           guint32  cause);
+void quo_life_pause       (QuoSim  *self,
+                           guint    node,
+                           guint32  cause);
+void quo_life_resume      (QuoSim  *self,
+                           guint    node,
+                           guint32  cause);
+void quo_life_skew        (QuoSim  *self,
+                           guint    node,
+                           QuoTime  jump,
+                           double   drift,
+                           guint32  cause);
+void quo_sim_need_clocks  (QuoSim  *self);
+void quo_disk_lose        (QuoNode *node,
+                           guint32  cause);
+void quo_disk_set_initial (QuoSim  *sim,
+                           guint    node);
+
+/* ending.c */
+void quo_ending_init (QuoSim *self);
+void quo_ending_due  (QuoSim *self,
+                      guint   step);
+
 /* action.c */
-void     quo_actions_preset     (QuoSim          *self);
-void     quo_actions_init       (QuoSim          *self);
-void     quo_action_do          (QuoSim          *self,
-                                 guint            index);
-void     quo_effect_undo        (QuoSim          *self,
-                                 guint32          slot);
-void     quo_effect_after       (QuoSim          *self,
-                                 QuoTime          delay,
-                                 const QuoEffect *effect);
+void quo_actions_init   (QuoSim          *self);
+void quo_actions_preset (QuoSim          *self);
+void quo_action_do      (QuoSim          *self,
+                         guint            index);
+void quo_effect_after   (QuoSim          *self,
+                         QuoTime          delay,
+                         const QuoEffect *effect);
+void quo_effect_undo    (QuoSim          *self,
+                         guint32          slot);
+
 /* chaos.c */
-void     quo_chaos_init         (QuoSim          *self);
-void     quo_chaos_strike       (QuoSim          *self,
-                                 guint            index);
+void quo_chaos_init   (QuoSim *self);
+void quo_chaos_strike (QuoSim *self,
+                       guint   index);
 
 G_END_DECLS

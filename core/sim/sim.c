@@ -19,47 +19,6 @@
 #define LOOK_EVERY 256
 #define FEW_EVENTS 65536
 
-/**
- * quo_pool_put:
- * @pool: a pool
- * @pending: what is to be kept
- *
- * Returns: where it is kept until quo_pool_take()
- */
-guint32
-quo_pool_put (QuoPool          *pool,
-              const QuoPending *pending)
-{
-  guint32 slot;
-
-  if (pool->free->len > 0)
-    {
-      slot = g_array_index (pool->free, guint32, pool->free->len - 1);
-      g_array_set_size (pool->free, pool->free->len - 1);
-      g_array_index (pool->items, QuoPending, slot) = *pending;
-      return slot;
-    }
-  slot = pool->items->len;
-  g_array_append_vals (pool->items, pending, 1);
-
-  return slot;
-}
-
-/**
- * quo_pool_take:
- * @pool: a pool
- * @slot: where something is kept
- * @ret_pending: (out caller-allocates): what it was; the slot is free now
- */
-void
-quo_pool_take (QuoPool    *pool,
-               guint32     slot,
-               QuoPending *ret_pending)
-{
-  *ret_pending = g_array_index (pool->items, QuoPending, slot);
-  g_array_append_val (pool->free, slot);
-}
-
 static void
 pool_init (QuoPool *pool)
 {
@@ -123,31 +82,6 @@ allocate_nodes (gsize size)
   memset (block, 0, size);
 
   return block;
-}
-
-/**
- * quo_sim_need_clocks:
- * @self: a simulation in which a clock is about to differ from the true time
- */
-void
-quo_sim_need_clocks (QuoSim *self)
-{
-  if (self->clocks == NULL)
-    self->clocks = g_new0 (QuoClock, self->n_nodes);
-}
-
-/**
- * quo_sim_gap_mean:
- * @rate: how often a second, above 0
- *
- * Returns: the mean time between two, from 1 ns to %QUO_TIME_MAX
- */
-QuoTime
-quo_sim_gap_mean (double rate)
-{
-  double gap = (double) QUO_SECOND / rate;
-
-  return gap < (double) QUO_TIME_MAX ? MAX (1, (QuoTime) gap) : QUO_TIME_MAX;
 }
 
 static void
@@ -344,7 +278,10 @@ quo_sim_free (QuoSim *self)
     return;
 
   if (self->clients != NULL)
-    quo_clients_clear (self);
+    {
+      quo_lines_clear (self);
+      quo_clients_clear (self);
+    }
   quo_network_clear (self);
   free_state (self);
   pool_clear (&self->wakes);
@@ -373,151 +310,9 @@ quo_sim_free (QuoSim *self)
   g_free (self);
 }
 
-/* Checks the invariants after a step of @node. Its facts are gone afterwards. */
-void
-quo_sim_check (QuoSim *self,
-               guint   node)
-{
-  quo_sim_note_step (self, node);
-  if (self->behaviour->check != NULL)
-    self->behaviour->check (&self->cluster, self->ghost, node);
-  self->n_facts = 0;
-}
-
-/**
- * quo_sim_end_step:
- * @self: a simulation
- * @node: the node that has just done something
- *
- * Checks the invariants, then finishes the writes that cost nothing, each of
- * which is a step of its own.
- */
-void
-quo_sim_end_step (QuoSim *self,
-                  guint   node)
-{
-  quo_sim_check (self, node);
-
-  for (guint i = 0; i < self->instant->len; i++)
-    {
-      QuoPending sync = g_array_index (self->instant, QuoPending, i);
-
-      quo_disk_synced (self, &sync);
-      quo_sim_check (self, sync.node);
-    }
-  g_array_set_size (self->instant, 0);
-  quo_floor_end_step (self, node);
-}
-
-/**
- * quo_sim_defer:
- * @self: a simulation
- * @node: a node
- * @item: what comes due for it
- *
- * Returns: whether the node stands still, so that @item waits until it goes on
- */
-gboolean
-quo_sim_defer (QuoSim        *self,
-               guint          node,
-               const QuoItem *item)
-{
-  GArray *waiting;
-
-  if (quo_sim_node (self, node)->life != QUO_LIFE_PAUSED)
-    return FALSE;
-
-  if (self->deferred == NULL)
-    self->deferred = g_hash_table_new_full (NULL, NULL, NULL,
-                                            (GDestroyNotify) g_array_unref);
-  waiting = g_hash_table_lookup (self->deferred, GUINT_TO_POINTER (node + 1));
-  if (waiting == NULL)
-    {
-      waiting = g_array_new (FALSE, FALSE, sizeof (QuoItem));
-      g_hash_table_insert (self->deferred, GUINT_TO_POINTER (node + 1), waiting);
-    }
-  g_array_append_vals (waiting, item, 1);
-
-  return TRUE;
-}
-
 static void
-run_timeout (QuoSim  *self,
-             guint    node,
-             guint    timer,
-             gint64   arg,
-             guint32  cause)
-{
-  self->step = quo_sim_append (self, QUO_EVENT_TIMEOUT, node, cause);
-  quo_trace_put (self->trace, timer);
-  quo_trace_put (self->trace, arg);
-  if (self->behaviour->timeout != NULL)
-    self->behaviour->timeout (quo_sim_node (self, node), quo_sim_state (self, node),
-                              timer, arg);
-  quo_sim_end_step (self, node);
-}
-
-static void
-timer_due (QuoSim        *self,
-           const QuoItem *item)
-{
-  guint timer = item->what >> QUO_DUE_BITS;
-  QuoTimerSlot *slot = quo_node_timer (quo_sim_node (self, item->ref), timer);
-
-  /* An item that an earlier one has replaced. */
-  if (slot->queued != item->time)
-    return;
-  if (slot->deadline == QUO_TIME_NEVER)
-    {
-      slot->queued = QUO_TIME_NEVER;
-      return;
-    }
-  if (slot->deadline > self->now)
-    {
-      slot->queued = slot->deadline;
-      quo_queue_push (self->queue, slot->deadline, item->ref, item->what);
-      return;
-    }
-  if (quo_sim_defer (self, item->ref, item))
-    return;
-  slot->deadline = QUO_TIME_NEVER;
-  slot->queued = QUO_TIME_NEVER;
-  run_timeout (self, item->ref, timer, 0, slot->cause);
-}
-
-static void
-pending_due (QuoSim        *self,
-             const QuoItem *item,
-             gboolean       is_sync)
-{
-  QuoPool *pool = is_sync ? &self->syncs : &self->wakes;
-  QuoPending pending = g_array_index (pool->items, QuoPending, item->ref);
-
-  if (quo_sim_record (self, pending.node)->incarnation == pending.incarnation
-      && quo_sim_defer (self, pending.node, item))
-    return;
-
-  quo_pool_take (pool, item->ref, &pending);
-  if (quo_sim_record (self, pending.node)->incarnation != pending.incarnation)
-    return;
-
-  if (!is_sync)
-    {
-      run_timeout (self, pending.node, pending.what, pending.arg, pending.cause);
-      return;
-    }
-  quo_disk_synced (self, &pending);
-  quo_sim_end_step (self, pending.node);
-}
-
-/**
- * quo_sim_dispatch:
- * @self: a simulation
- * @item: what comes due now
- */
-void
-quo_sim_dispatch (QuoSim        *self,
-                  const QuoItem *item)
+dispatch (QuoSim        *self,
+          const QuoItem *item)
 {
   guint detail = item->what >> QUO_DUE_BITS;
 
@@ -525,19 +320,14 @@ quo_sim_dispatch (QuoSim        *self,
     {
     case QUO_DUE_DELIVER:
     case QUO_DUE_DELIVER_TWIN:
-      quo_network_deliver (self, item);
+    case QUO_DUE_TIMER:
+    case QUO_DUE_WAKE:
+    case QUO_DUE_SYNC:
+    case QUO_DUE_SERVED:
+      quo_sim_wake (self, item);
       break;
     case QUO_DUE_LOSE:
       quo_network_lose (self, item->ref, (QuoLoss) detail);
-      break;
-    case QUO_DUE_TIMER:
-      timer_due (self, item);
-      break;
-    case QUO_DUE_WAKE:
-      pending_due (self, item, FALSE);
-      break;
-    case QUO_DUE_SYNC:
-      pending_due (self, item, TRUE);
       break;
     case QUO_DUE_ACTION:
       quo_action_do (self, item->ref);
@@ -564,10 +354,7 @@ quo_sim_dispatch (QuoSim        *self,
       quo_ending_due (self, item->ref);
       break;
     case QUO_DUE_CLIENT_PLAN:
-      quo_retry_due (self, item->ref, detail);
-      break;
-    case QUO_DUE_SERVED:
-      quo_line_due (self, item);
+      quo_client_plan_due (self, item->ref, detail);
       break;
     case QUO_DUE_START:
     default:
@@ -605,6 +392,7 @@ start (QuoSim              *self,
     }
 
   self->is_started = TRUE;
+  quo_lines_init (self);
   quo_clients_init (self);
   quo_actions_init (self);
   quo_chaos_init (self);
@@ -650,7 +438,7 @@ quo_sim_run (QuoSim              *self,
   while (quo_queue_pop (self->queue, last, &item))
     {
       self->now = item.time;
-      quo_sim_dispatch (self, &item);
+      dispatch (self, &item);
       /* Counted from the start: where calls end must not move the limits. */
       if (++self->n_items % self->look_every != 0)
         continue;

@@ -20,13 +20,6 @@ typedef enum
   N_DRAWS
 } LateDraw;
 
-static const QuoClientConfig *
-config_of (const QuoSim *self,
-           guint         client)
-{
-  return &self->config->clients[client];
-}
-
 /**
  * quo_client_draw:
  * @self: a simulation
@@ -58,12 +51,12 @@ draw_late (QuoSim   *self,
   return quo_random_at (key, round * N_DRAWS + what);
 }
 
-static void
-plan_next (QuoSim *self,
-           guint   client,
-           QuoTime from)
+void
+quo_workload_plan (QuoSim *self,
+                   guint   client,
+                   QuoTime from)
 {
-  const QuoClientConfig *config = config_of (self, client);
+  const QuoClientConfig *config = quo_sim_client (self, client);
   QuoClient *c = &self->clients[client];
   QuoTime time;
 
@@ -114,7 +107,7 @@ void
 quo_workload_init (QuoSim *self,
                    guint   client)
 {
-  const QuoClientConfig *config = config_of (self, client);
+  const QuoClientConfig *config = quo_sim_client (self, client);
   QuoClient *c = &self->clients[client];
 
   if (config->rate <= 0 && config->think == NULL)
@@ -123,7 +116,7 @@ quo_workload_init (QuoSim *self,
     c->gap = quo_distribution_new_exponential (quo_sim_gap_mean (config->rate));
   if (config->skew > 0)
     c->shares = sum_up_shares (MAX (1, config->n_keys), config->skew);
-  plan_next (self, client, config->start);
+  quo_workload_plan (self, client, config->start);
 }
 
 /**
@@ -285,7 +278,7 @@ new_parts (QuoSim  *self,
            guint    client,
            guint64  round)
 {
-  const QuoClientConfig *config = config_of (self, client);
+  const QuoClientConfig *config = quo_sim_client (self, client);
   guint64 stream = quo_stream_key (self->config->seed, QUO_STREAM_CLIENT, client, 2);
   guint n = 3 + (guint) quo_bounded (quo_random_at (stream, round * 8), 3);
   g_autoptr (GString) text = g_string_new (NULL);
@@ -309,16 +302,12 @@ new_parts (QuoSim  *self,
   return quo_names_intern (self->config->names, text->str);
 }
 
-/**
- * quo_client_tick:
- * @self: a simulation
- * @client: index of a client whose workload has an operation due
- */
-void
-quo_client_tick (QuoSim *self,
-                 guint   client)
+/* Draws the next operation of a client. */
+QuoClientTask
+quo_workload_draw (QuoSim *self,
+                   guint   client)
 {
-  const QuoClientConfig *config = config_of (self, client);
+  const QuoClientConfig *config = quo_sim_client (self, client);
   QuoClient *c = &self->clients[client];
   guint64 round = c->n_ops++;
   QuoClientTask task = { .node = QUO_NO_NODE, .cause = QUO_NO_EVENT };
@@ -342,9 +331,8 @@ quo_client_tick (QuoSim *self,
     op->value = new_value (self, client, op->kind);
   /* What it knows when the operation begins, which may be later. */
   task.expects_latest = op->kind == QUO_OP_CAS;
-  quo_client_task (self, client, &task);
-  if (config->think == NULL)
-    plan_next (self, client, self->now);
+
+  return task;
 }
 
 /**
@@ -375,7 +363,7 @@ quo_workload_ended (QuoSim    *self,
                     QuoStatus  status,
                     gint64     value)
 {
-  const QuoClientConfig *config = config_of (self, client);
+  const QuoClientConfig *config = quo_sim_client (self, client);
   QuoClient *c = &self->clients[client];
 
   if (status == QUO_STATUS_OK && config->mix[QUO_OP_CAS] > 0)
@@ -389,5 +377,19 @@ quo_workload_ended (QuoSim    *self,
       && c->op.kind == QUO_OP_ADD)
     remember (&c->added, c->op.key, c->op.value);
   if (config->think != NULL && !c->is_planned && c->tasks.length == 0)
-    plan_next (self, client, self->now);
+    quo_workload_plan (self, client, self->now);
+}
+
+/**
+ * quo_sim_gap_mean:
+ * @rate: how often a second, above 0
+ *
+ * Returns: the mean time between two, from 1 ns to %QUO_TIME_MAX
+ */
+QuoTime
+quo_sim_gap_mean (double rate)
+{
+  double gap = (double) QUO_SECOND / rate;
+
+  return gap < (double) QUO_TIME_MAX ? MAX (1, (QuoTime) gap) : QUO_TIME_MAX;
 }

@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The last step of a message: its receiver takes it, or it is lost there. */
+
+#include "sim/sim-private.h"
+
+/**
+ * quo_network_hand_over:
+ * @self: a simulation
+ * @message: as it was sent; its delivery is the present step
+ *
+ * Lets the receiver do what it does with it.
+ */
+void
+quo_network_hand_over (QuoSim         *self,
+                       const QuoEvent *message)
+{
+  guint to = message->to;
+  QuoNode *node;
+
+  if (to >= self->n_nodes)
+    {
+      quo_client_receive (self, to - self->n_nodes, message);
+      return;
+    }
+
+  node = quo_sim_node (self, to);
+  if (message->what == QUO_MESSAGE_REQUEST)
+    {
+      QuoOp op = {
+        .client = message->node,
+        .kind = (QuoOpKind) message->values[0],
+        .serial = message->values[1],
+        .key = message->values[2],
+        .value = message->values[3],
+        .expected = message->values[4],
+        .context = message->n_values > 5 ? message->values[5] : 0,
+        .stamp = message->n_values > 6 ? message->values[6] : 0,
+      };
+
+      if (self->behaviour->request != NULL)
+        self->behaviour->request (node, quo_sim_state (self, to), &op);
+    }
+  else if (self->behaviour->receive != NULL)
+    {
+      QuoMessage received;
+
+      received.kind = message->what;
+      received.from = message->node;
+      received.n_rows = message->n_rows;
+      received.n_fields = message->n_values;
+      received.n_columns = self->trace->n_row_columns[message->what];
+      received.rows = message->rows;
+      for (guint i = 0; i < message->n_values; i++)
+        received.fields[i] = message->values[i];
+      self->behaviour->receive (node, quo_sim_state (self, to), &received);
+    }
+  quo_sim_end_step (self, to);
+}
+
+/**
+ * quo_network_lose_copy:
+ * @self: a simulation
+ * @item: a message, or a second copy of one
+ * @reason: why it gets nowhere
+ *
+ * A message is lost with its first copy; a second one that gets nowhere leaves it on
+ * its way.
+ */
+void
+quo_network_lose_copy (QuoSim        *self,
+                       const QuoItem *item,
+                       QuoLoss        reason)
+{
+  if (!quo_item_is_twin (item))
+    quo_network_lose (self, item->ref, reason);
+}
+
+/**
+ * quo_network_arrive:
+ * @self: a simulation
+ * @message: as it was sent
+ *
+ * Returns: its delivery, which is the present step from now on
+ */
+guint32
+quo_network_arrive (QuoSim         *self,
+                    const QuoEvent *message)
+{
+  guint32 send = message->index;
+  guint32 event = quo_sim_append (self, QUO_EVENT_DELIVER, message->to, send);
+
+  if (quo_trace_peer (self->trace, send) == QUO_NO_EVENT)
+    quo_trace_set_peer (self->trace, send, event);
+  self->figures[QUO_FIGURE_DELIVERED]++;
+  self->step = event;
+
+  return event;
+}

@@ -1,0 +1,200 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* A client's operations begin and end here, one at a time. */
+
+#include "sim/sim-private.h"
+
+static gint64
+context_of (const QuoClient *client,
+            gint64           key)
+{
+  if (client->contexts == NULL)
+    return 0;
+
+  return GPOINTER_TO_SIZE (g_hash_table_lookup (client->contexts,
+                                                GSIZE_TO_POINTER ((gsize) key)));
+}
+
+void
+quo_client_keep_context (QuoClient *client,
+                         gint64     context)
+{
+  if (context == 0)
+    return;
+
+  if (client->contexts == NULL)
+    client->contexts = g_hash_table_new (NULL, NULL);
+  g_hash_table_insert (client->contexts,
+                       GSIZE_TO_POINTER ((gsize) client->op.key),
+                       GSIZE_TO_POINTER ((gsize) context));
+}
+
+static void
+begin (QuoSim              *self,
+       guint                client,
+       const QuoClientTask *task)
+{
+  const QuoNode *home = quo_sim_node (self, quo_sim_client (self, client)->home);
+  QuoClient *c = &self->clients[client];
+  guint32 event;
+
+  c->is_busy = TRUE;
+  c->op = task->op;
+  c->op.client = c->participant;
+  c->op.serial = ++c->last_serial;
+  c->op.context = context_of (c, c->op.key);
+  /* A client is beside its node and has the same clock. One that was set back, or two
+   * operations in one tick, do not give a stamp again. */
+  c->last_stamp = MAX (quo_node_now (home), c->last_stamp + 1);
+  c->op.stamp = c->last_stamp;
+  if (task->expects_latest)
+    c->op.expected = quo_workload_latest (c, c->op.key);
+  c->n_tries = 1;
+  c->n_redirects = 0;
+  c->request = QUO_NO_EVENT;
+  c->is_refused = FALSE;
+  c->is_unsure = FALSE;
+  c->phase = QUO_CLIENT_ASKING;
+  c->since = self->now;
+  c->target = quo_client_first_target (self, client, task->node);
+
+  event = quo_sim_append (self, QUO_EVENT_INVOKE, c->participant, task->cause);
+  quo_trace_put (self->trace, c->op.kind);
+  quo_trace_put (self->trace, c->op.serial);
+  quo_trace_put (self->trace, c->op.key);
+  quo_trace_put (self->trace, c->op.value);
+  quo_trace_put (self->trace, c->op.expected);
+  c->invoked = event;
+  quo_fallback_begin (self, client);
+  if (quo_service_enter (self, client))
+    quo_client_try (self, client, event);
+}
+
+/**
+ * quo_client_finish:
+ * @self: a simulation
+ * @client: index of a client that has an operation open
+ * @status: how it ended
+ * @value: (interned): what it returned
+ * @cause: the event that ended it
+ *
+ * The client begins what has been waiting.
+ */
+void
+quo_client_finish (QuoSim    *self,
+                   guint      client,
+                   QuoStatus  status,
+                   gint64     value,
+                   guint32    cause)
+{
+  QuoClient *c = &self->clients[client];
+  guint32 event = quo_sim_append (self, QUO_EVENT_RETURN, c->participant, cause);
+  g_autofree QuoClientTask *next = NULL;
+  guint admitted;
+
+  quo_trace_put (self->trace, status);
+  quo_trace_put (self->trace, c->op.serial);
+  quo_trace_put (self->trace, value);
+  quo_trace_set_peer (self->trace, c->invoked, event);
+  c->is_busy = FALSE;
+  c->try_tag = (c->try_tag + 1) & QUO_CLIENT_TAG_MASK;
+  switch (status)
+    {
+    case QUO_STATUS_OK:
+      self->figures[QUO_FIGURE_OPS_OK]++;
+      quo_samples_add (self->latencies[c->op.kind],
+                       (double) (self->now - c->since));
+      break;
+    case QUO_STATUS_FAILED:
+      self->figures[QUO_FIGURE_OPS_FAILED]++;
+      break;
+    default:
+      self->figures[QUO_FIGURE_OPS_UNKNOWN]++;
+      break;
+    }
+  quo_progress_ended (self, status, event);
+  if (quo_service_leave (self, client, event, &admitted))
+    quo_client_try (self, admitted, self->clients[admitted].invoked);
+  quo_workload_ended (self, client, status, value);
+
+  next = g_queue_pop_head (&c->tasks);
+  if (next == NULL)
+    return;
+  self->n_waiting--;
+  begin (self, client, next);
+}
+
+/* The ending reads every key that was used. */
+static void
+note_key (QuoSim *self,
+          gint64  key)
+{
+  if (self->known_keys != NULL
+      && g_hash_table_add (self->known_keys, GSIZE_TO_POINTER ((gsize) key)))
+    g_array_append_val (self->used_keys, key);
+}
+
+/**
+ * quo_client_task:
+ * @self: a simulation
+ * @client: index of a client
+ * @task: an operation; waits until those before it have ended
+ */
+void
+quo_client_task (QuoSim              *self,
+                 guint                client,
+                 const QuoClientTask *task)
+{
+  QuoClient *c = &self->clients[client];
+
+  quo_progress_asked (self);
+  note_key (self, task->op.key);
+  if (!c->is_busy)
+    {
+      begin (self, client, task);
+      return;
+    }
+  self->n_waiting++;
+  g_queue_push_tail (&c->tasks, g_memdup2 (task, sizeof *task));
+}
+
+/**
+ * quo_client_forget:
+ * @self: a simulation
+ * @client: index of a client
+ *
+ * Leaves out what its workload wanted to ask for and has not begun.
+ */
+void
+quo_client_forget (QuoSim *self,
+                   guint   client)
+{
+  GQueue *tasks = &self->clients[client].tasks;
+
+  for (GList *l = tasks->head; l != NULL; )
+    {
+      GList *next = l->next;
+      QuoClientTask *task = l->data;
+
+      if (task->cause == QUO_NO_EVENT)
+        {
+          g_free (task);
+          g_queue_delete_link (tasks, l);
+          self->n_waiting--;
+          self->n_open--;
+        }
+      l = next;
+    }
+}
+
+/* The client's workload has an operation due. */
+void
+quo_client_tick (QuoSim *self,
+                 guint   client)
+{
+  QuoClientTask task = quo_workload_draw (self, client);
+
+  quo_client_task (self, client, &task);
+  if (quo_sim_client (self, client)->think == NULL)
+    quo_workload_plan (self, client, self->now);
+}

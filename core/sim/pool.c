@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Slots for what an item of the queue is about. */
+
+#include "sim/sim-private.h"
+
+#include <string.h>
+
+/**
+ * quo_pool_put:
+ * @pool: a pool
+ * @pending: what is to be kept
+ *
+ * Returns: where it is kept until quo_pool_take()
+ */
+guint32
+quo_pool_put (QuoPool          *pool,
+              const QuoPending *pending)
+{
+  guint32 slot;
+
+  if (pool->free->len > 0)
+    {
+      slot = g_array_index (pool->free, guint32, pool->free->len - 1);
+      g_array_set_size (pool->free, pool->free->len - 1);
+      g_array_index (pool->items, QuoPending, slot) = *pending;
+      return slot;
+    }
+  slot = pool->items->len;
+  g_array_append_vals (pool->items, pending, 1);
+
+  return slot;
+}
+
+/**
+ * quo_pool_take:
+ * @pool: a pool
+ * @slot: where something is kept
+ * @ret_pending: (out caller-allocates): what it was; the slot is free now
+ */
+void
+quo_pool_take (QuoPool    *pool,
+               guint32     slot,
+               QuoPending *ret_pending)
+{
+  *ret_pending = g_array_index (pool->items, QuoPending, slot);
+  g_array_append_val (pool->free, slot);
+}
