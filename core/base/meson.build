@@ -2,6 +2,7 @@
 base_sources = files (
   'digest.c',
   'distribution-figures.c',
+  'distribution-words.c',
   'distribution.c',
   'error.c',
   'exact.c',

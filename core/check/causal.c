@@ -373,10 +373,6 @@ search_by_client (QuoHistory            *history,
                   QuoFinding            *finding)
 {
   static const QuoSearch causal[] = { quo_search_causal };
-  static const QuoSearch guarantees[] = {
-    quo_search_read_your_writes, quo_search_monotonic_reads,
-    quo_search_monotonic_writes
-  };
   g_auto (QuoReadsFrom) reads;
   g_auto (QuoHappensBefore) order = { 0 };
 
@@ -384,15 +380,9 @@ search_by_client (QuoHistory            *history,
     {
       if (is_causal_too)
         refute_only (history, options, budget, finding);
-      else if (finding->kind == QUO_VERDICT_UNDECIDED
-               && !quo_search_weaker (guarantees, G_N_ELEMENTS (guarantees), history,
-                                      options, budget, finding))
-        quo_search_pram_objects (history, budget, finding);
       return;
     }
-  if (quo_search_weaker (is_causal_too ? causal : guarantees,
-                            is_causal_too ? 1 : G_N_ELEMENTS (guarantees), history,
-                            options, budget, finding))
+  if (is_causal_too && quo_search_weaker (causal, 1, history, options, budget, finding))
     return;
   if (!quo_happens_before_init (&order, &reads))
     {
@@ -422,16 +412,16 @@ quo_search_causal_memory (QuoHistory            *history,
 }
 
 /**
- * quo_search_pram:
+ * quo_search_pram_registers:
  *
  * For each client one order of all writes keeps the order of each writer and explains
  * all of the client's reads.
  */
 void
-quo_search_pram (QuoHistory            *history,
-                 const QuoCheckOptions *options,
-                 QuoBudget             *budget,
-                 QuoFinding            *finding)
+quo_search_pram_registers (QuoHistory            *history,
+                           const QuoCheckOptions *options,
+                           QuoBudget             *budget,
+                           QuoFinding            *finding)
 {
   search_by_client (history, options, FALSE, budget, finding);
 }

@@ -175,12 +175,9 @@ gboolean    quo_search_queue        (QuoHistory            *history,
                                      guint32                n,
                                      QuoFinding            *finding);
 
-/* session-objects.c, sequential.c: for histories whose values do not name one writer. */
+/* session-objects.c: for histories whose values do not name one writer. */
 void        quo_search_session_objects (QuoHistory         *history,
                                         QuoModel            guarantee,
-                                        QuoBudget          *budget,
-                                        QuoFinding         *finding);
-void        quo_search_pram_objects    (QuoHistory         *history,
                                         QuoBudget          *budget,
                                         QuoFinding         *finding);
 
@@ -224,6 +221,10 @@ void        quo_search_causal_convergence (QuoHistory            *history,
                                            QuoBudget             *budget,
                                            QuoFinding            *finding);
 void        quo_search_causal_memory    (QuoHistory            *history,
+                                         const QuoCheckOptions *options,
+                                         QuoBudget             *budget,
+                                         QuoFinding            *finding);
+void        quo_search_pram_registers   (QuoHistory            *history,
                                          const QuoCheckOptions *options,
                                          QuoBudget             *budget,
                                          QuoFinding            *finding);

@@ -5,6 +5,7 @@ check_sources = files (
   'check.c',
   'convergence.c',
   'explain.c',
+  'finding.c',
   'flatten.c',
   'follows.c',
   'growing.c',

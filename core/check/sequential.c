@@ -472,10 +472,10 @@ quo_search_sequential (QuoHistory            *history,
 
 /* PRAM by its definition (Lipton and Sandberg 1988). One order of writes leaves one
  * value, so the model says nothing about reads of siblings. */
-void
-quo_search_pram_objects (QuoHistory *history,
-                         QuoBudget  *budget,
-                         QuoFinding *finding)
+static void
+search_pram_objects (QuoHistory *history,
+                     QuoBudget  *budget,
+                     QuoFinding *finding)
 {
   const QuoOperations *o = quo_history_operations (history);
 
@@ -496,4 +496,25 @@ quo_search_pram_objects (QuoHistory *history,
       if (finding->kind != QUO_VERDICT_HOLDS)
         return;
     }
+}
+
+/* Registers with unique values need no search, and neither does a history that breaks
+ * one of the session guarantees that PRAM implies. */
+void
+quo_search_pram (QuoHistory            *history,
+                 const QuoCheckOptions *options,
+                 QuoBudget             *budget,
+                 QuoFinding            *finding)
+{
+  static const QuoSearch guarantees[] = {
+    quo_search_read_your_writes, quo_search_monotonic_reads,
+    quo_search_monotonic_writes
+  };
+
+  if (quo_search_weaker (guarantees, G_N_ELEMENTS (guarantees), history, options, budget,
+                         finding))
+    return;
+  quo_search_pram_registers (history, options, budget, finding);
+  if (finding->kind == QUO_VERDICT_UNDECIDED && finding->reason != QUO_REASON_BUDGET)
+    search_pram_objects (history, budget, finding);
 }

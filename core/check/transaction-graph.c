@@ -427,3 +427,28 @@ quo_graph_find_cycle (QuoGraph *self,
   g_free (search.came_by);
   g_free (search.queue);
 }
+
+/**
+ * quo_level_graph_add:
+ * @self: a graph
+ * @from: a transaction
+ * @to: another one; the same: nothing is added
+ * @kind: why @from comes first
+ * @key: number of the key that it is about
+ */
+void
+quo_level_graph_add (QuoLevelGraph *self,
+                     guint32        from,
+                     guint32        to,
+                     QuoEdgeKind    kind,
+                     guint32        key)
+{
+  gboolean is_write = kind == QUO_EDGE_WW && !self->is_exclusive;
+  guint32 arc = kind;
+
+  if (self->is_taken)
+    arc = kind == QUO_EDGE_WW ? QUO_ARC_TAKEN_WW : QUO_ARC_TAKEN_RW;
+  if (from != to)
+    quo_graph_add (&self->graph, quo_level_node (self, from, kind != QUO_EDGE_RW),
+                   quo_level_node (self, to, kind == QUO_EDGE_RW || is_write), arc, key);
+}

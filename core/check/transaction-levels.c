@@ -30,39 +30,6 @@ typedef struct
   guint32       *place;         /* of a version in its key's order; open ones: none */
 } Builder;
 
-static guint32
-node_of (const QuoLevelGraph *self,
-         guint32              transaction,
-         gboolean             is_commit)
-{
-  return self->is_split ? 2 * transaction + (is_commit ? 1 : 0) : transaction;
-}
-
-/**
- * quo_level_graph_add:
- * @self: a graph
- * @from: a transaction
- * @to: another one; the same: nothing is added
- * @kind: why @from comes first
- * @key: number of the key that it is about
- */
-void
-quo_level_graph_add (QuoLevelGraph *self,
-                     guint32        from,
-                     guint32        to,
-                     QuoEdgeKind    kind,
-                     guint32        key)
-{
-  gboolean is_write = kind == QUO_EDGE_WW && !self->is_exclusive;
-  guint32 arc = kind;
-
-  if (self->is_taken)
-    arc = kind == QUO_EDGE_WW ? QUO_ARC_TAKEN_WW : QUO_ARC_TAKEN_RW;
-  if (from != to)
-    quo_graph_add (&self->graph, node_of (self, from, kind != QUO_EDGE_RW),
-                   node_of (self, to, kind == QUO_EDGE_RW || is_write), arc, key);
-}
-
 static const QuoVersion *
 version_at (const Builder *self,
             guint32        nth)
@@ -405,8 +372,8 @@ set_ranks (Builder *self)
 
   for (guint32 i = 0; i < t->n; i++)
     {
-      self->level.ranks[node_of (&self->level, i, FALSE)] = o->call[i];
-      self->level.ranks[node_of (&self->level, i, TRUE)]
+      self->level.ranks[quo_level_node (&self->level, i, FALSE)] = o->call[i];
+      self->level.ranks[quo_level_node (&self->level, i, TRUE)]
         = o->end[i] != QUO_RANK_NEVER ? o->end[i] : o->call[i];
       if (self->level.is_split)
         quo_graph_add (&self->level.graph, 2 * i, 2 * i + 1, QUO_ARC_INNER, 0);
@@ -558,8 +525,8 @@ choose_suspects (const Builder *self,
     if (t->is_list[i])
       return NULL;
   for (guint32 i = 0, end = 0; i < t->n; i++)
-    if (self->level.suspects[node_of (&self->level, i, FALSE)]
-        || self->level.suspects[node_of (&self->level, i, TRUE)])
+    if (self->level.suspects[quo_level_node (&self->level, i, FALSE)]
+        || self->level.suspects[quo_level_node (&self->level, i, TRUE)])
       for (end = MAX (end, i - MIN (i, N_NEIGHBOURS)); end < t->n
                                                        && end <= i + N_NEIGHBOURS; end++)
         is_suspect[end] = TRUE;

@@ -160,4 +160,12 @@ void     quo_search_level       (QuoHistory      *history,
 void     quo_explain_transactions (QuoHistory    *history,
                                  QuoVerdict      *verdict);
 
+static inline guint32
+quo_level_node (const QuoLevelGraph *self,
+                guint32              transaction,
+                gboolean             is_commit)
+{
+  return self->is_split ? 2 * transaction + (is_commit ? 1 : 0) : transaction;
+}
+
 G_END_DECLS

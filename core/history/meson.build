@@ -4,6 +4,7 @@ history_sources = files (
   'edn.c',
   'history.c',
   'reader.c',
+  'reading.c',
   'sessions.c',
   'writer.c',
 )

@@ -8,26 +8,6 @@
 #include <math.h>
 #include <string.h>
 
-/**
- * quo_scenario_with_root:
- * @self: a scenario
- * @root: (transfer full): its changed tree
- * @error: return location, in the domain %QUO_SCENARIO_ERROR
- *
- * Returns: (transfer full) (nullable): the new scenario, or %NULL with @error set
- */
-QuoScenario *
-quo_scenario_with_root (QuoScenario  *self,
-                        QuoJson      *root,
-                        GError      **error)
-{
-  QuoScenario *scenario = quo_scenario_new_from_edit (self, root, error);
-
-  quo_json_unref (root);
-
-  return scenario;
-}
-
 static QuoScenario *
 with_script (QuoScenario  *self,
              QuoJson      *script,

@@ -1,10 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* What may stand in "script", "chaos", "story" and "expect". */
+/* What may stand in "script", "chaos" and "expect". */
 
 #include "base/time.h"
 #include "scenario/form-private.h"
-#include "scenario/view.h"
 #include "sim/declaration.h"
 
 #include <glib/gi18n-lib.h>
@@ -264,28 +263,6 @@ static const QuoForm chaos_item = {
 const QuoForm quo_form_chaos = {
   .kind = QUO_FORM_ARRAY, .item = &chaos_item, .n_max = 1000,
   .expected = N_("an array of random faults"),
-};
-
-/* Story. The views of the window: a picture that a step opens. */
-static const QuoForm view_form = {
-  .kind = QUO_FORM_ENUM, .values = quo_view_ids,
-  .expected = N_("a view such as “network” or “sequence”"),
-};
-static const QuoKey story_keys[] = {
-  { "at", &quo_form_time, REQ, N_("when") },
-  { "text", &quo_form_text, REQ, N_("what is said") },
-  { "look-at", &quo_form_names, OPT, N_("nodes and clients to look at") },
-  { "show", &view_form, OPT, N_("the view to look at") },
-  { "ask", &quo_form_ask, OPT, N_("the text is a question, and this its answer") },
-  { NULL }
-};
-static const QuoForm story_item = {
-  .kind = QUO_FORM_OBJECT, .id = "step", .keys = story_keys,
-  .expected = N_("a step with “at” and “text”"),
-};
-const QuoForm quo_form_story = {
-  .kind = QUO_FORM_ARRAY, .item = &story_item, .n_max = 10000,
-  .expected = N_("an array of steps"),
 };
 
 /* Expectations. */

@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Questions of the story, and the task. */
+/* "story" and "task": what a viewer is told, is asked, and has to bring about. */
 
 #include "scenario/reader-private.h"
+#include "scenario/view.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -146,6 +147,79 @@ quo_reader_task (QuoReader *reader)
                                                  scenario->expect);
 
       scenario->n_goals++;
+      if (!is_right)
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
+static gboolean
+check_view (QuoReader     *reader,
+            const QuoJson *view)
+{
+  const QuoDeclaration *declaration = &reader->protocol->declaration;
+  g_autoptr (GString) offered = g_string_new (NULL);
+
+  if (view == NULL || quo_view_is_offered (quo_json_text (view), declaration))
+    return TRUE;
+
+  for (guint i = 0; quo_view_ids[i] != NULL; i++)
+    if (quo_view_is_offered (quo_view_ids[i], declaration))
+      g_string_append_printf (offered, "%s%s", offered->len > 0 ? ", " : "",
+                              quo_view_ids[i]);
+
+  return quo_reader_fail (reader, QUO_SCENARIO_ERROR_UNKNOWN, view,
+                          _("%s has no view “%s”: it has %s"), declaration->id,
+                          quo_json_text (view), offered->str);
+}
+
+/**
+ * quo_reader_story:
+ * @reader: its cluster is known
+ *
+ * Returns: whether the story is right, else the error is set
+ */
+gboolean
+quo_reader_story (QuoReader *reader)
+{
+  const QuoJson *story = quo_json_get (reader->scenario->root, "story");
+
+  for (guint i = 0; i < quo_json_length (story); i++)
+    {
+      const QuoJson *value = quo_json_nth (story, i);
+      const QuoJson *names = quo_json_get (value, "look-at");
+      guint n = quo_json_length (names);
+      g_autofree const char **look_at = g_new0 (const char *, n + 1);
+      QuoStoryStep step = {
+        .at = quo_reader_time (value, "at", 0),
+        .text = quo_reader_prose (value, "text"),
+        .show = quo_reader_text (value, "show", NULL),
+      };
+
+      if (!check_view (reader, quo_json_get (value, "show")))
+        return FALSE;
+      for (guint k = 0; k < n; k++)
+        {
+          const QuoJson *name = quo_json_nth (names, k);
+          guint participant;
+
+          look_at[k] = quo_json_text (name);
+          if (look_at[k][0] == '@')
+            {
+              QuoSelector selector;
+
+              if (!quo_reader_selector (reader, name, &selector))
+                return FALSE;
+            }
+          else if (!quo_reader_participant (reader, name, &participant))
+            return FALSE;
+        }
+      step.look_at = (const char * const *) g_steal_pointer (&look_at);
+
+      gboolean is_right = quo_reader_question (reader, value, &step);
+
+      g_array_append_val (reader->scenario->story, step);
       if (!is_right)
         return FALSE;
     }

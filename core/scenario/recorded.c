@@ -81,20 +81,6 @@ quo_run_new_recorded (QuoHistory *history,
 }
 
 /**
- * quo_run_is_recorded:
- * @self: a run
- *
- * Returns: whether it has a recorded history instead of a trace
- */
-gboolean
-quo_run_is_recorded (QuoRun *self)
-{
-  g_return_val_if_fail (self != NULL, FALSE);
-
-  return self->is_recorded;
-}
-
-/**
  * quo_file_has_scenario:
  * @path: a file
  *

@@ -10,4 +10,6 @@ QuoJson *quo_told_difference (QuoScenario *scenario,
 char    *quo_record_digest   (QuoScenario *scenario,
                               const char  *key);
 
+char *quo_record_scenario_digest (QuoScenario *scenario);
+
 G_END_DECLS
