@@ -97,6 +97,9 @@
         <choice value="png"/>
         <choice value="svg"/>
         <choice value="pdf"/>
+        <choice value="animation"/>
+        <choice value="page"/>
+        <choice value="frames"/>
       </choices>
       <default>'svg'</default>
       <summary>The format that was last exported to</summary>

@@ -3,7 +3,7 @@
 #include "cli.h"
 
 #include "base/error.h"
-#include "export/export.h"
+#include "export/animation.h"
 
 #include <stdio.h>
 
@@ -25,6 +25,11 @@ typedef struct
   char   **selected;
   char    *model;
   char    *only;
+  gboolean is_animated;
+  gboolean is_in_frames;
+  char    *duration;
+  char    *rate;
+  QuoAnimation animation; /* what those four and the format ask for */
 } Options;
 
 static void
@@ -42,6 +47,8 @@ options_clear (Options *self)
   g_strfreev (self->selected);
   g_free (self->model);
   g_free (self->only);
+  g_free (self->duration);
+  g_free (self->rate);
 }
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Options, options_clear)
@@ -181,6 +188,46 @@ parse_theme (const char       *name,
 }
 
 static gboolean
+is_page (const Options *options)
+{
+  return options->format != NULL ? g_ascii_strcasecmp (options->format, "html") == 0
+                                 : quo_animation_is_page (options->output);
+}
+
+static gboolean
+parse_animation (Options         *options,
+                 QuoExportFormat  format)
+{
+  QuoAnimationKind kind = is_page (options)       ? QUO_ANIMATION_PAGE
+                          : options->is_in_frames ? QUO_ANIMATION_FRAMES
+                          : options->is_animated  ? QUO_ANIMATION_SVG
+                                                  : QUO_ANIMATION_NONE;
+  const char *objection = NULL;
+  QuoTime duration = 0;
+  guint64 rate = 0;
+
+  if (!parse_time ("--duration", options->duration, &duration))
+    return FALSE;
+  if (kind == QUO_ANIMATION_NONE && (options->duration != NULL || options->rate != NULL))
+    objection = _("--duration and --rate are for --animate, --frames or an HTML page");
+  else if (kind != QUO_ANIMATION_NONE && (options->at != NULL || options->is_paged))
+    objection = _("--at and --pages are for pictures that stand still");
+  else if ((kind == QUO_ANIMATION_SVG && format != QUO_EXPORT_SVG)
+           || (kind == QUO_ANIMATION_PAGE && options->is_in_frames))
+    objection = _("--animate writes SVG or HTML; --frames writes PNG, SVG or PDF");
+  else if (options->duration != NULL && duration == 0)
+    objection = _("--duration is a time above 0");
+  else if (options->rate != NULL
+           && !g_ascii_string_to_unsigned (options->rate, 10, 1, 120, &rate, NULL))
+    objection = _("--rate is a whole number from 1 to 120");
+  if (objection != NULL)
+    quo_cli_usage ("%s", objection);
+  options->animation = (QuoAnimation) { kind, (double) duration / QUO_SECOND, (guint) rate };
+
+  return objection == NULL;
+}
+
+static gboolean
 parse_format (const Options    *options,
               QuoExportOptions *export)
 {
@@ -213,7 +260,7 @@ parse_model (const Options *options,
 }
 
 static gboolean
-parse_options (const Options    *options,
+parse_options (Options          *options,
                QuoPicture       *picture,
                QuoExportOptions *export)
 {
@@ -237,7 +284,8 @@ parse_options (const Options    *options,
          && parse_times (options, picture)
          && parse_size (options, picture)
          && parse_theme (options->theme, export)
-         && parse_format (options, export);
+         && (is_page (options) || parse_format (options, export))
+         && parse_animation (options, export->format);
 }
 
 /* An event by its number, or a participant by its name. */
@@ -328,6 +376,41 @@ say_what_is_left_out (QuoDiagram       *diagram,
                   "--pages divides it\n"), 100 * quo_scene_get_scale (first));
 }
 
+static void
+show_progress (double   done,
+               gpointer user_data)
+{
+  quo_cli_progress (_("Drawing"), done);
+}
+
+static char **
+write_files (QuoDiagram        *diagram,
+             QuoMetrics        *metrics,
+             const Options     *options,
+             const QuoPicture  *picture,
+             QuoExportOptions  *export,
+             GError           **error)
+{
+  g_autoptr (GPtrArray) scenes = NULL;
+  char **paths = NULL;
+
+  if (options->animation.kind != QUO_ANIMATION_NONE)
+    {
+      export->progress = show_progress;
+      paths = quo_animation_to_file (&options->animation, diagram, picture, metrics, export,
+                                     options->output, error);
+      quo_cli_progress_end ();
+      return paths;
+    }
+  scenes = quo_export_draw (diagram, picture, options->is_paged, metrics, error);
+  if (scenes != NULL)
+    paths = quo_export_scenes_to_file (scenes, export, options->output, error);
+  if (paths != NULL)
+    say_what_is_left_out (diagram, picture, scenes);
+
+  return paths;
+}
+
 static QuoExit
 draw (QuoRun                *run,
       const char            *file,
@@ -339,7 +422,6 @@ draw (QuoRun                *run,
   g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
   g_autoptr (QuoFind) only = NULL;
   g_autoptr (QuoDiagram) diagram = NULL;
-  g_autoptr (GPtrArray) scenes = NULL;
   g_autoptr (GError) error = NULL;
   g_autofree char *seed = NULL;
   g_autofree char *time = NULL;
@@ -360,9 +442,6 @@ draw (QuoRun                *run,
   diagram = quo_diagram_new (klass, run, metrics);
   picture->title = quo_scenario_title (quo_run_scenario (run));
   picture->subtitle = quo_scenario_summary (quo_run_scenario (run));
-  scenes = quo_export_draw (diagram, picture, options->is_paged, metrics, &error);
-  if (scenes == NULL)
-    return quo_cli_fail (error);
   seed = g_strdup_printf ("%" G_GUINT64_FORMAT,
                           quo_scenario_seed (quo_run_scenario (run)));
   time = quo_time_format (picture->is_whole ? quo_run_end (run) : picture->time);
@@ -373,14 +452,66 @@ draw (QuoRun                *run,
     .time = time,
     .source = source,
   };
-  paths = quo_export_scenes_to_file (scenes, export, options->output, &error);
+  paths = write_files (diagram, metrics, options, picture, export, &error);
   if (paths == NULL)
     return quo_cli_fail (error);
   for (guint i = 0; paths[i] != NULL; i++)
     quo_cli_line ("%s", paths[i]);
-  say_what_is_left_out (diagram, picture, scenes);
 
   return quo_cli_limit (run);
+}
+
+static gboolean
+read_arguments (Options   *options,
+                int       *argc,
+                char    ***argv,
+                QuoExit   *ret_status)
+{
+  const GOptionEntry entries[] = {
+    { "view", 0, 0, G_OPTION_ARG_STRING, &options->view,
+      N_("The view; “views” lists them"), "VIEW" },
+    { "at", 0, 0, G_OPTION_ARG_STRING, &options->at,
+      N_("The time shown, as 1.5s; the whole run without it"), "TIME" },
+    { "scale", 0, 0, G_OPTION_ARG_DOUBLE, &options->scale,
+      N_("Pixels of a PNG for each of the drawing"), "S" },
+    { "size", 0, 0, G_OPTION_ARG_STRING, &options->size,
+      N_("Lay out for so many pixels, or for a slide, a4 or a4-landscape"), "WxH" },
+    { "pages", 0, 0, G_OPTION_ARG_NONE, &options->is_paged,
+      N_("Divide the run into as many pages of that size as it takes"), NULL },
+    { "animate", 0, 0, G_OPTION_ARG_NONE, &options->is_animated,
+      N_("Write an SVG that plays the run; an HTML page always does"), NULL },
+    { "frames", 0, 0, G_OPTION_ARG_NONE, &options->is_in_frames,
+      N_("Write the frames of the animation as numbered files"), NULL },
+    { "duration", 0, 0, G_OPTION_ARG_STRING, &options->duration,
+      N_("How long the animation plays, as 20s"), "TIME" },
+    { "rate", 0, 0, G_OPTION_ARG_STRING, &options->rate,
+      N_("Frames in a second of the animation"), "N" },
+    { "from", 0, 0, G_OPTION_ARG_STRING, &options->from,
+      N_("Draw only what happens from this time on"), "TIME" },
+    { "to", 0, 0, G_OPTION_ARG_STRING, &options->to,
+      N_("Draw only what happens up to this time"), "TIME" },
+    { "all", 0, 0, G_OPTION_ARG_NONE, &options->is_all,
+      N_("Sequence: draw every heartbeat, instead of counting them"), NULL },
+    { "theme", 0, 0, G_OPTION_ARG_STRING, &options->theme,
+      N_("light, dark, high-contrast or high-contrast-dark"), "THEME" },
+    { "to-scale", 0, 0, G_OPTION_ARG_NONE, &options->is_to_scale,
+      N_("Sequence: distances in proportion to time"), NULL },
+    { "format", 0, 0, G_OPTION_ARG_STRING, &options->format,
+      N_("svg, png, pdf or html; told by the name of the file without it"), "FORMAT" },
+    { "select", 0, 0, G_OPTION_ARG_STRING_ARRAY, &options->selected,
+      N_("Light a node or an event, by its number; twice to compare two"), "THING" },
+    { "model", 'm', 0, G_OPTION_ARG_STRING, &options->model,
+      N_("History: the consistency model whose verdict is explained"), "MODEL" },
+    { "only", 0, 0, G_OPTION_ARG_STRING, &options->only,
+      N_("Draw only what these words fit, as in “kind:AppendEntries lost”"), "WORDS" },
+    { "set", 0, 0, G_OPTION_ARG_STRING_ARRAY, &options->settings,
+      N_("Replace a value, as in options.reads=local"), "PATH=VALUE" },
+    { "output", 'o', 0, G_OPTION_ARG_FILENAME, &options->output,
+      N_("The file to write"), "OUT" },
+    { NULL }
+  };
+
+  return quo_cli_parse ("export FILE --view VIEW -o OUT", entries, argc, argv, ret_status);
 }
 
 /**
@@ -395,49 +526,13 @@ quo_command_export (int    argc,
                     char **argv)
 {
   g_auto (Options) options = { .scale = 1 };
-  const GOptionEntry entries[] = {
-    { "view", 0, 0, G_OPTION_ARG_STRING, &options.view,
-      N_("The view; “views” lists them"), "VIEW" },
-    { "at", 0, 0, G_OPTION_ARG_STRING, &options.at,
-      N_("The time shown, as 1.5s; the whole run without it"), "TIME" },
-    { "scale", 0, 0, G_OPTION_ARG_DOUBLE, &options.scale,
-      N_("Pixels of a PNG for each of the drawing"), "S" },
-    { "size", 0, 0, G_OPTION_ARG_STRING, &options.size,
-      N_("Lay out for so many pixels, or for a slide, a4 or a4-landscape"), "WxH" },
-    { "pages", 0, 0, G_OPTION_ARG_NONE, &options.is_paged,
-      N_("Divide the run into as many pages of that size as it takes"), NULL },
-    { "from", 0, 0, G_OPTION_ARG_STRING, &options.from,
-      N_("Draw only what happens from this time on"), "TIME" },
-    { "to", 0, 0, G_OPTION_ARG_STRING, &options.to,
-      N_("Draw only what happens up to this time"), "TIME" },
-    { "all", 0, 0, G_OPTION_ARG_NONE, &options.is_all,
-      N_("Sequence: draw every heartbeat, instead of counting them"), NULL },
-    { "theme", 0, 0, G_OPTION_ARG_STRING, &options.theme,
-      N_("light, dark, high-contrast or high-contrast-dark"), "THEME" },
-    { "to-scale", 0, 0, G_OPTION_ARG_NONE, &options.is_to_scale,
-      N_("Sequence: distances in proportion to time"), NULL },
-    { "format", 0, 0, G_OPTION_ARG_STRING, &options.format,
-      N_("svg, png or pdf; told by the name of the file without it"), "FORMAT" },
-    { "select", 0, 0, G_OPTION_ARG_STRING_ARRAY, &options.selected,
-      N_("Light a node or an event, by its number; twice to compare two"), "THING" },
-    { "model", 'm', 0, G_OPTION_ARG_STRING, &options.model,
-      N_("History: the consistency model whose verdict is explained"), "MODEL" },
-    { "only", 0, 0, G_OPTION_ARG_STRING, &options.only,
-      N_("Draw only what these words fit, as in “kind:AppendEntries lost”"), "WORDS" },
-    { "set", 0, 0, G_OPTION_ARG_STRING_ARRAY, &options.settings,
-      N_("Replace a value, as in options.reads=local"), "PATH=VALUE" },
-    { "output", 'o', 0, G_OPTION_ARG_FILENAME, &options.output,
-      N_("The file to write"), "OUT" },
-    { NULL }
-  };
   g_autoptr (QuoRun) run = NULL;
   g_autoptr (GError) error = NULL;
   QuoExportOptions export = { 0 };
   QuoPicture picture = { 0 };
   QuoExit status;
 
-  if (!quo_cli_parse ("export FILE --view VIEW -o OUT", entries, &argc, &argv,
-                      &status))
+  if (!read_arguments (&options, &argc, &argv, &status))
     return status;
   if (argc != 2)
     return quo_cli_usage ("%s", _("“export” takes one file"));

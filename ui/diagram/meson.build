@@ -9,6 +9,7 @@ diagram_lib = static_library (
   'diagram.c',
   'fold-rows.c',
   'fold.c',
+  'frames.c',
   'history-bars.c',
   'history-edges.c',
   'history-reason.c',

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "export/export.h"
+#include "export/export-private.h"
 
 #include <cairo-pdf.h>
 #include <glib/gi18n-lib.h>
@@ -273,10 +273,10 @@ set_pdf_information (cairo_surface_t      *surface,
   set_metadata (surface, CAIRO_PDF_METADATA_KEYWORDS, keywords->str);
 }
 
-static gboolean
-is_stopped (const QuoExportOptions  *options,
-            double                   done,
-            GError                 **error)
+gboolean
+quo_export_is_stopped (const QuoExportOptions  *options,
+                       double                   done,
+                       GError                 **error)
 {
   if (options->progress != NULL)
     options->progress (done, options->user_data);
@@ -308,7 +308,7 @@ draw_pdf_scene (QuoScene                *scene,
         QuoBox part
           = { (float) left, (float) top, (float) MIN (side, width - left),
               (float) MIN (side, height - top) };
-        if (is_stopped (options, top / height, error))
+        if (quo_export_is_stopped (options, top / height, error))
           return FALSE;
         cairo_pdf_surface_set_size (surface, part.width * points,
                                     part.height * points);
@@ -388,10 +388,10 @@ quo_export_scene_to_bytes (QuoScene                *scene,
   return draw_strip (scene, options, &strips, 0, 0, error);
 }
 
-static gboolean
-write_file (const char  *path,
-            GBytes      *bytes,
-            GError     **error)
+gboolean
+quo_export_write_file (const char  *path,
+                       GBytes      *bytes,
+                       GError     **error)
 {
   g_autoptr (GError) inner = NULL;
   gsize size;
@@ -406,10 +406,10 @@ write_file (const char  *path,
 }
 
 /* The path of one file of several, which are numbered before the extension. */
-static char *
-numbered_path (const char *path,
-               gint64      number,
-               gint64      total)
+char *
+quo_export_numbered_path (const char *path,
+                          gint64      number,
+                          gint64      total)
 {
   if (total == 1)
     return g_strdup (path);
@@ -424,15 +424,15 @@ numbered_path (const char *path,
 }
 
 /* Whether all of the files may be written; asked before the first one is. */
-static gboolean
-may_write (const char              *path,
-           gint64                   total,
-           const QuoExportOptions  *options,
-           GError                 **error)
+gboolean
+quo_export_may_write (const char              *path,
+                      gint64                   total,
+                      const QuoExportOptions  *options,
+                      GError                 **error)
 {
   for (gint64 i = 1; options->agreed_path != NULL && i <= total; i++)
     {
-      g_autofree char *name = numbered_path (path, i, total);
+      g_autofree char *name = quo_export_numbered_path (path, i, total);
 
       if (strcmp (name, options->agreed_path) == 0
           || !g_file_test (name, G_FILE_TEST_EXISTS))
@@ -469,7 +469,7 @@ quo_export_scene_to_file (QuoScene                *scene,
     {
       g_autoptr (GBytes) bytes
         = quo_export_scene_to_bytes (scene, options, error);
-      if (bytes == NULL || !write_file (path, bytes, error))
+      if (bytes == NULL || !quo_export_write_file (path, bytes, error))
         return NULL;
       g_ptr_array_add (paths, g_strdup (path));
     }
@@ -477,19 +477,19 @@ quo_export_scene_to_file (QuoScene                *scene,
     {
       Strips strips;
       if (!find_strips (scene, options, &strips, error)
-          || !may_write (path, strips.n_rows * strips.n_columns, options, error))
+          || !quo_export_may_write (path, strips.n_rows * strips.n_columns, options, error))
         return NULL;
       for (gint64 row = 0; row < strips.n_rows; row++)
         for (gint64 column = 0; column < strips.n_columns; column++)
           {
-            if (is_stopped (options, (double) row / (double) strips.n_rows, error))
+            if (quo_export_is_stopped (options, (double) row / (double) strips.n_rows, error))
               return NULL;
             g_autoptr (GBytes) bytes
               = draw_strip (scene, options, &strips, row, column, error);
             g_autofree char *name
-              = numbered_path (path, row * strips.n_columns + column + 1,
-                               strips.n_rows * strips.n_columns);
-            if (bytes == NULL || !write_file (name, bytes, error))
+              = quo_export_numbered_path (path, row * strips.n_columns + column + 1,
+                                          strips.n_rows * strips.n_columns);
+            if (bytes == NULL || !quo_export_write_file (name, bytes, error))
               return NULL;
             g_ptr_array_add (paths, g_steal_pointer (&name));
           }
@@ -521,19 +521,19 @@ quo_export_scenes_to_file (GPtrArray               *scenes,
       g_autoptr (GBytes) bytes
         = draw_pdf ((QuoScene **) scenes->pdata, scenes->len, options, error);
       const char *paths[] = { path, NULL };
-      return bytes != NULL && write_file (path, bytes, error)
+      return bytes != NULL && quo_export_write_file (path, bytes, error)
                ? g_strdupv ((char **) paths) : NULL;
     }
 
-  if (!may_write (path, scenes->len, options, error))
+  if (!quo_export_may_write (path, scenes->len, options, error))
     return NULL;
 
   g_autoptr (GStrvBuilder) paths = g_strv_builder_new ();
   for (guint i = 0; i < scenes->len; i++)
     {
-      g_autofree char *name = numbered_path (path, i + 1, scenes->len);
+      g_autofree char *name = quo_export_numbered_path (path, i + 1, scenes->len);
       g_auto (GStrv) written = NULL;
-      if (is_stopped (options, (double) i / scenes->len, error))
+      if (quo_export_is_stopped (options, (double) i / scenes->len, error))
         return NULL;
       written = quo_export_scene_to_file (scenes->pdata[i], options, name, error);
       if (written == NULL)

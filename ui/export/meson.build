@@ -1,10 +1,18 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+player_resources = import ('gnome').compile_resources (
+  'player-resources',
+  'player.gresource.xml',
+  c_name: 'quo_player',
+)
+
 export_lib = static_library (
   'quo-export',
+  'animation.c',
   'draw.c',
   'export.c',
   'png.c',
-  c_args: include_args['export'],
+  player_resources,
+  c_args: include_args['export'] + ['-I' + meson.current_build_dir ()],
   dependencies: [base_dep, diagram_dep, cairo_pdf_dep],
   implicit_include_directories: false,
 )

@@ -5,6 +5,7 @@ scene_lib = static_library (
   'labeler.c',
   'metrics.c',
   'painter.c',
+  'reel.c',
   'scene-dump.c',
   'scene-find.c',
   'scene-query.c',

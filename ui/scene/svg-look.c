@@ -23,13 +23,15 @@ equal_looks (gconstpointer a,
 /*< private >
  * quo_svg_init_looks:
  *
- * Starts without any look; the caller frees both lists.
+ * Starts with the background's look alone, which is number 0; the caller frees both lists.
  */
 void
 quo_svg_init_looks (QuoSvg *self)
 {
   self->looks = g_array_new (FALSE, FALSE, sizeof (QuoLook));
   self->numbers = g_hash_table_new_full (hash_look, equal_looks, g_free, NULL);
+  quo_svg_number_look (self, &(QuoLook) { .style = QUO_STYLE_BACKGROUND,
+                                          .inside = QUO_INSIDE_WASH });
 }
 
 /*< private >

@@ -33,6 +33,7 @@ typedef struct
   GOutputStream *stream;
   GCancellable *cancellable;
   GError **error;
+  gboolean is_untitled;   /* elements have neither title nor id */
   gboolean has_failed;
 } QuoSvg;
 
@@ -93,5 +94,8 @@ QuoLook quo_svg_look_of      (QuoSvg        *self,
                               const QuoItem *item);
 QuoLook quo_svg_look_of_head (const QuoItem *item);
 void    quo_svg_put_style    (QuoSvg        *self);
+void    quo_svg_put_content  (QuoSvg        *self);
+void    quo_svg_put_information (QuoSvg               *self,
+                                 const QuoPictureInfo *info);
 
 G_END_DECLS

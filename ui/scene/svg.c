@@ -69,7 +69,7 @@ put_element (QuoSvg     *self,
              const char *name,
              const char *content)
 {
-  if (content == NULL || *content == '\0')
+  if (self->is_untitled || content == NULL || *content == '\0')
     return;
   put_character (self, '<');
   put (self, name);
@@ -127,7 +127,7 @@ put_end (QuoSvg        *self,
          const QuoItem *item,
          const char    *name)
 {
-  if (item->title == 0)
+  if (item->title == 0 || self->is_untitled)
     {
       put (self, "/>\n");
       return;
@@ -425,7 +425,7 @@ open_group (QuoSvg  *self,
   put (self, "<g class=\"");
   put (self, quo_style_get_name (group->style));
   put_character (self, '"');
-  if (group->id != 0)
+  if (group->id != 0 && !self->is_untitled)
     {
       put (self, " data-id=\"");
       put_integer (self, group->id);
@@ -530,9 +530,9 @@ put_layer (QuoSvg *self,
     put (self, "</g>\n");
 }
 
-static void
-put_information (QuoSvg               *self,
-                 const QuoPictureInfo *info)
+void
+quo_svg_put_information (QuoSvg               *self,
+                         const QuoPictureInfo *info)
 {
   const char *title = quo_scene_get_title (self->scene);
   if (info != NULL && info->title != NULL)
@@ -563,9 +563,6 @@ put_information (QuoSvg               *self,
 static void
 collect_looks (QuoSvg *self)
 {
-  QuoLook background
-    = { .style = QUO_STYLE_BACKGROUND, .inside = QUO_INSIDE_WASH };
-  quo_svg_number_look (self, &background);
   for (guint i = 0; i < self->scene->items->len; i++)
     {
       const QuoItem *item = quo_scene_item (self->scene, i);
@@ -581,6 +578,31 @@ collect_looks (QuoSvg *self)
       look.inside = QUO_INSIDE_NONE;
       quo_svg_number_look (self, &look);
     }
+}
+
+/* Writes all that is seen. It numbers the looks that are new. */
+void
+quo_svg_put_content (QuoSvg *self)
+{
+  QuoScene *scene = self->scene;
+
+  for (guint i = 1; i <= scene->clips->len; i++)
+    {
+      const QuoBox *clip = quo_scene_clip (scene, i);
+      g_string_append_printf (self->out, "<clipPath id=\"quo-clip-%u\"><rect",
+                              i);
+      put_attribute (self, "x", clip->x);
+      put_attribute (self, "y", clip->y);
+      put_attribute (self, "width", clip->width);
+      put_attribute (self, "height", clip->height);
+      put (self, "/></clipPath>\n");
+    }
+  put (self, "<rect class=\"background a0\"");
+  put_attribute (self, "width", scene->width);
+  put_attribute (self, "height", scene->height);
+  put (self, "/>\n");
+  for (guint layer = 0; layer < QUO_N_LAYERS; layer++)
+    put_layer (self, layer);
 }
 
 static void
@@ -601,25 +623,9 @@ write_picture (QuoSvg               *self,
   put_character (self, ' ');
   put_number (self, scene->height);
   put (self, "\">\n");
-  put_information (self, info);
+  quo_svg_put_information (self, info);
   quo_svg_put_style (self);
-  for (guint i = 1; i <= scene->clips->len; i++)
-    {
-      const QuoBox *clip = quo_scene_clip (scene, i);
-      g_string_append_printf (self->out, "<clipPath id=\"quo-clip-%u\"><rect",
-                              i);
-      put_attribute (self, "x", clip->x);
-      put_attribute (self, "y", clip->y);
-      put_attribute (self, "width", clip->width);
-      put_attribute (self, "height", clip->height);
-      put (self, "/></clipPath>\n");
-    }
-  put (self, "<rect class=\"background a0\"");
-  put_attribute (self, "width", scene->width);
-  put_attribute (self, "height", scene->height);
-  put (self, "/>\n");
-  for (guint layer = 0; layer < QUO_N_LAYERS; layer++)
-    put_layer (self, layer);
+  quo_svg_put_content (self);
   put (self, "</svg>\n");
   flush (self, 0);
 

@@ -4,6 +4,7 @@
 
 #include "widget/names.h"
 #include "widget/thumbnail.h"
+#include "window/help.h"
 #include "window/question.h"
 
 #include <glib/gi18n-lib.h>
@@ -23,6 +24,7 @@ struct _QuoExportDialog
   GtkDropDown *extent;
   GtkDropDown *theme;
   GtkSpinButton *scale;
+  GtkSpinButton *duration;
   GtkWidget *stretch;
   GtkEntry *from;
   GtkEntry *to;
@@ -56,6 +58,28 @@ enum
   EXTENT_PAGES
 };
 
+/* The rows of the list of formats. */
+static const struct
+{
+  const char *setting;
+  const char *suffix;
+  QuoExportFormat format;
+  QuoAnimationKind animation;
+} formats[] = {
+  { "png", "png", QUO_EXPORT_PNG },
+  { "svg", "svg", QUO_EXPORT_SVG },
+  { "pdf", "pdf", QUO_EXPORT_PDF },
+  { "animation", "svg", QUO_EXPORT_SVG, QUO_ANIMATION_SVG },
+  { "page", "html", QUO_EXPORT_SVG, QUO_ANIMATION_PAGE },
+  { "frames", "png", QUO_EXPORT_PNG, QUO_ANIMATION_FRAMES },
+};
+
+static const char *
+get_suffix (QuoExportDialog *self)
+{
+  return formats[gtk_drop_down_get_selected (self->format)].suffix;
+}
+
 /* What is no time, or only half typed, is taken as @otherwise. */
 static QuoTime
 get_time (GtkEntry *entry, QuoTime otherwise)
@@ -71,10 +95,14 @@ get_time (GtkEntry *entry, QuoTime otherwise)
 static QuoPictureChoice
 get_choice (QuoExportDialog *self)
 {
-  guint extent = gtk_drop_down_get_selected (self->extent);
+  guint row = gtk_drop_down_get_selected (self->format);
+  guint extent = formats[row].animation != QUO_ANIMATION_NONE
+                   ? EXTENT_WHOLE
+                   : gtk_drop_down_get_selected (self->extent);
 
   return (QuoPictureChoice){
-    .format = gtk_drop_down_get_selected (self->format),
+    .format = formats[row].format,
+    .animation = { formats[row].animation, gtk_spin_button_get_value (self->duration) },
     .scale = gtk_spin_button_get_value (self->scale),
     .theme = gtk_drop_down_get_selected (self->theme),
     .is_whole = extent != EXTENT_IN_SIGHT,
@@ -111,7 +139,9 @@ get_size (QuoExportDialog *self, double *ret_width, double *ret_height)
 
   *ret_width = view->width;
   *ret_height = view->height;
-  if (choice.page == QUO_PAGE_SLIDE)
+  if (choice.animation.kind != QUO_ANIMATION_NONE)
+    *ret_width = QUO_FRAME_WIDTH, *ret_height = QUO_FRAME_HEIGHT;
+  else if (choice.page == QUO_PAGE_SLIDE)
     *ret_width = 1600, *ret_height = 900;
   else if (choice.page == QUO_PAGE_A4)
     *ret_width = 794, *ret_height = 1123;
@@ -177,6 +207,9 @@ static void
 on_changed (QuoExportDialog *self)
 {
   QuoPictureChoice choice = get_choice (self);
+  gboolean is_moving = choice.animation.kind != QUO_ANIMATION_NONE;
+  gboolean has_title
+    = choice.page != QUO_PAGE_NONE || choice.animation.kind == QUO_ANIMATION_PAGE;
   double width = 0, height = 0;
   g_autofree char *size = NULL;
   g_autoptr (GTask) task = NULL;
@@ -187,11 +220,17 @@ on_changed (QuoExportDialog *self)
   gtk_widget_set_sensitive (GTK_WIDGET (self->scale),
                             choice.format == QUO_EXPORT_PNG);
   show_row (self->stretch, choice.is_whole);
-  show_row (GTK_WIDGET (self->heading), choice.page != QUO_PAGE_NONE);
-  show_row (GTK_WIDGET (self->subheading), choice.page != QUO_PAGE_NONE);
+  show_row (GTK_WIDGET (self->extent), !is_moving);
+  show_row (GTK_WIDGET (self->duration), is_moving);
+  show_row (GTK_WIDGET (self->heading), has_title);
+  show_row (GTK_WIDGET (self->subheading), has_title);
   gtk_widget_set_visible (GTK_WIDGET (self->lifelines),
                           choice.page != QUO_PAGE_NONE);
-  size = choice.format == QUO_EXPORT_PNG
+  size = choice.animation.kind == QUO_ANIMATION_FRAMES
+           ? g_strdup_printf (_ ("%.0f files of %.0f × %.0f pixels"),
+                              choice.animation.duration_s * QUO_ANIMATION_RATE + 1,
+                              ceil (width * choice.scale), ceil (height * choice.scale))
+         : choice.format == QUO_EXPORT_PNG
            ? g_strdup_printf (_ ("%.0f × %.0f pixels"),
                               ceil (width * choice.scale),
                               ceil (height * choice.scale))
@@ -290,7 +329,7 @@ on_written (GObject *source, GAsyncResult *result, gpointer user_data)
     }
   set_busy (self, NULL);
   quo_settings_set_string (self->settings, "export-format",
-                           quo_export_format_to_name (choice.format));
+                           formats[gtk_drop_down_get_selected (self->format)].setting);
   quo_settings_set_double (self->settings, "export-scale", choice.scale);
   if (g_strv_length (written) > 1)
     {
@@ -310,13 +349,26 @@ on_written (GObject *source, GAsyncResult *result, gpointer user_data)
     gtk_window_present (parent);
 }
 
+/* Returns whether the suffix names a format that can hold what was chosen. */
+static gboolean
+follow_suffix (QuoPictureChoice *choice, const char *path)
+{
+  QuoAnimationKind *kind = &choice->animation.kind;
+  gboolean is_picture = quo_export_format_by_path (path, &choice->format, NULL);
+
+  if (*kind == QUO_ANIMATION_NONE || *kind == QUO_ANIMATION_FRAMES)
+    return is_picture;
+  *kind = quo_animation_is_page (path) ? QUO_ANIMATION_PAGE : QUO_ANIMATION_SVG;
+  return *kind == QUO_ANIMATION_PAGE || (is_picture && choice->format == QUO_EXPORT_SVG);
+}
+
 static void
 write_picture (QuoExportDialog *self, const char *path)
 {
   QuoPictureChoice choice = get_choice (self);
   g_autoptr (GTask) task = NULL;
 
-  quo_export_format_by_path (path, &choice.format, NULL);
+  follow_suffix (&choice, path);
   stop (&self->exporting);
   self->exporting = g_cancellable_new ();
   task = quo_export_picture_async (self->document, self->view, &choice, path,
@@ -352,13 +404,12 @@ quo_export_dialog_save (QuoExportDialog *self, const char *path)
   QuoPictureChoice choice = get_choice (self);
   g_autofree char *full = NULL;
 
-  if (quo_export_format_by_path (path, &choice.format, NULL))
+  if (follow_suffix (&choice, path))
     {
       write_picture (self, path);
       return;
     }
-  full = g_strconcat (path, ".", quo_export_format_to_name (choice.format),
-                      NULL);
+  full = g_strconcat (path, ".", get_suffix (self), NULL);
   if (g_file_test (full, G_FILE_TEST_EXISTS))
     quo_question_replace (GTK_WINDOW (self), full, on_replace,
                           g_object_ref (self), g_object_unref);
@@ -383,7 +434,6 @@ on_response (GtkNativeDialog *dialog, int response, QuoExportDialog *self)
 static void
 on_export (QuoExportDialog *self)
 {
-  QuoPictureChoice choice = get_choice (self);
   g_autofree char *title = NULL;
   g_autofree char *name = NULL;
 
@@ -393,7 +443,7 @@ on_export (QuoExportDialog *self)
   g_strdelimit (title, "/\\:*?\"<>|", '-');
   name = g_strdup_printf ("%s – %s.%s", title,
                           quo_diagram_view_diagram_class (self->view)->id,
-                          quo_export_format_to_name (choice.format));
+                          get_suffix (self));
   self->chooser = GTK_NATIVE_DIALOG (
     gtk_file_chooser_native_new (_ ("Export"), GTK_WINDOW (self),
                                  GTK_FILE_CHOOSER_ACTION_SAVE, _ ("_Export"),
@@ -411,9 +461,12 @@ on_key (GtkEventControllerKey *controller,
         GdkModifierType state,
         GtkWindow *window)
 {
-  if (keyval != GDK_KEY_Escape)
+  if (keyval == GDK_KEY_Escape)
+    gtk_window_close (window);
+  else if (keyval == GDK_KEY_F1)
+    quo_help_show (window, "pictures");
+  else
     return GDK_EVENT_PROPAGATE;
-  gtk_window_close (window);
   return GDK_EVENT_STOP;
 }
 
@@ -463,6 +516,7 @@ quo_export_dialog_class_init (QuoExportDialogClass *klass)
   gtk_widget_class_bind_template_child (widget_class, QuoExportDialog, extent);
   gtk_widget_class_bind_template_child (widget_class, QuoExportDialog, theme);
   gtk_widget_class_bind_template_child (widget_class, QuoExportDialog, scale);
+  gtk_widget_class_bind_template_child (widget_class, QuoExportDialog, duration);
   gtk_widget_class_bind_template_child (widget_class, QuoExportDialog, stretch);
   gtk_widget_class_bind_template_child (widget_class, QuoExportDialog, from);
   gtk_widget_class_bind_template_child (widget_class, QuoExportDialog, to);
@@ -505,7 +559,10 @@ fill_in (QuoExportDialog *self, QuoDocument *document, QuoDiagramView *view)
 
   quo_diagram_view_get_stretch (view, &from, &to);
   begin = quo_time_format_short (from, 6);
-  end = quo_time_format_short (to > 0 ? to : quo_document_end (document), 6);
+  if (to <= 0)
+    to = quo_document_end (document);
+  end = quo_time_format_short (to, 6);
+  gtk_spin_button_set_value (self->duration, quo_animation_duration (to - from));
   g_object_get (document, "title", &title, NULL);
   gtk_editable_set_text (GTK_EDITABLE (self->from), begin);
   gtk_editable_set_text (GTK_EDITABLE (self->to), end);
@@ -535,14 +592,14 @@ quo_export_dialog_present (GtkWindow *parent,
     = g_object_new (QUO_TYPE_EXPORT_DIALOG, "transient-for", parent, NULL);
   g_autofree char *name = quo_settings_get_string (settings, "export-format");
   g_autofree char *title = NULL;
-  QuoExportFormat format = QUO_EXPORT_PNG;
 
   title = g_strdup_printf (
     _ ("Export “%s”"),
     g_dgettext (GETTEXT_PACKAGE, quo_diagram_view_diagram_class (view)->title));
   gtk_window_set_title (GTK_WINDOW (self), title);
-  quo_export_format_by_name (name, &format, NULL);
-  gtk_drop_down_set_selected (self->format, format);
+  for (guint i = 0; i < G_N_ELEMENTS (formats); i++)
+    if (g_str_equal (name, formats[i].setting))
+      gtk_drop_down_set_selected (self->format, i);
   gtk_spin_button_set_value (self->scale,
                              quo_settings_get_double (settings,
                                                       "export-scale"));

@@ -3,7 +3,7 @@
 
 /* Takes a picture of a view away, to a file or to the clipboard. */
 
-#include "export/export.h"
+#include "export/animation.h"
 #include "widget/diagram-view.h"
 #include "window/settings.h"
 
@@ -30,6 +30,7 @@ typedef struct
   QuoTime         to;       /* ... to here; 0: to the end */
   const char     *title;    /* of pages; NULL: the scenario's */
   const char     *subtitle; /* of pages; NULL: the scenario's summary */
+  QuoAnimation    animation; /* of a whole run; in memory it is its poster */
 } QuoPictureChoice;
 
 GBytes   *quo_export_picture         (QuoDocument             *document,

@@ -147,8 +147,9 @@ static void
 on_written (double done, gpointer data)
 {
   Job *self = data;
+  double before = self->choice.animation.kind != QUO_ANIMATION_NONE ? SIMULATED : DRAWN;
 
-  g_atomic_int_set (&self->progress, (gint) (1000 * (DRAWN + (1 - DRAWN) * done)));
+  g_atomic_int_set (&self->progress, (gint) (1000 * (before + (1 - before) * done)));
 }
 
 static void
@@ -157,8 +158,33 @@ on_cancelled (GCancellable *cancellable, Job *self)
   g_atomic_int_set (&self->is_cancelled, TRUE);
 }
 
-static GPtrArray *
-draw_whole (Job *self, GCancellable *cancellable, GError **error)
+/* Writes the files frame by frame. Without a path it leaves the poster as the scene. */
+static gboolean
+animate (Job *self,
+         QuoDiagram *diagram,
+         const QuoPicture *picture,
+         QuoMetrics *metrics,
+         const QuoExportOptions *options,
+         GError **error)
+{
+  if (self->path != NULL)
+    {
+      self->paths = quo_animation_to_file (&self->choice.animation, diagram, picture,
+                                           metrics, options, self->path, error);
+      return self->paths != NULL;
+    }
+
+  QuoScene *poster = quo_animation_poster (diagram, picture, metrics, error);
+
+  if (poster == NULL)
+    return FALSE;
+  self->scenes = g_ptr_array_new_with_free_func ((GDestroyNotify) quo_scene_unref);
+  g_ptr_array_add (self->scenes, poster);
+  return TRUE;
+}
+
+static gboolean
+draw_whole (Job *self, const QuoExportOptions *options, GError **error)
 {
   static const struct { double width, height; } sizes[] = {
     [QUO_PAGE_NONE] = { 0, 0 },
@@ -174,6 +200,7 @@ draw_whole (Job *self, GCancellable *cancellable, GError **error)
     .is_to_scale = self->view.is_to_scale,
     .selected = self->view.selected,
     .selected_second = self->view.selected_second,
+    .model = self->view.model,
     .title = self->title,
     .subtitle = self->subtitle,
     .from = self->choice.from,
@@ -181,6 +208,7 @@ draw_whole (Job *self, GCancellable *cancellable, GError **error)
     .opened = self->view.opened,
     .has_all_lifelines = self->choice.has_all_lifelines,
   };
+  GCancellable *cancellable = options->cancellable;
   gulong handler = 0;
   g_autoptr (QuoRun) run = NULL;
 
@@ -189,9 +217,15 @@ draw_whole (Job *self, GCancellable *cancellable, GError **error)
                                      self, NULL);
   run = quo_run_new (self->scenario, self->end, &self->is_cancelled,
                      on_simulated, self);
+  if (self->klass->shows_verdicts && !g_cancellable_is_cancelled (cancellable))
+    {
+      g_autoptr (QuoVerdicts) verdicts = quo_verdicts_new (run, 0, &self->is_cancelled);
+
+      quo_run_set_verdicts (run, verdicts);
+    }
   g_cancellable_disconnect (cancellable, handler);
   if (g_cancellable_set_error_if_cancelled (cancellable, error))
-    return NULL;
+    return FALSE;
 
   g_autoptr (QuoFind) only
     = self->only != NULL ? quo_find_new (self->only, quo_run_trace (run), NULL, NULL)
@@ -201,8 +235,10 @@ draw_whole (Job *self, GCancellable *cancellable, GError **error)
   picture.only = only;
   self->note = quo_picture_tally (diagram, &picture);
   g_atomic_int_set (&self->progress, (gint) (1000 * SIMULATED));
-  return quo_export_draw (diagram, &picture, page != QUO_PAGE_NONE, metrics,
-                          error);
+  if (self->choice.animation.kind != QUO_ANIMATION_NONE)
+    return animate (self, diagram, &picture, metrics, options, error);
+  self->scenes = quo_export_draw (diagram, &picture, page != QUO_PAGE_NONE, metrics, error);
+  return self->scenes != NULL;
 }
 
 static gboolean
@@ -223,10 +259,10 @@ work (Job *self, GCancellable *cancellable, GError **error)
     .user_data = self,
   };
 
-  if (self->scenes == NULL)
-    self->scenes = draw_whole (self, cancellable, error);
-  if (self->scenes == NULL)
+  if (self->scenes == NULL && !draw_whole (self, &options, error))
     return FALSE;
+  if (self->paths != NULL)
+    return TRUE;
   if (self->path != NULL)
     self->paths
       = quo_export_scenes_to_file (self->scenes, &options, self->path, error);

@@ -1,0 +1,313 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "export/animation.h"
+
+#include "export/export-private.h"
+#include "player-resources.h"
+#include "scene/reel.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+
+#define CONTROLS_HEIGHT 44
+
+typedef struct
+{
+  const QuoExportOptions *options;
+  QuoFrames *frames;
+  guint n_frames;
+  guint rate;
+  QuoReel *reel;
+  QuoScene *poster;
+  GString *out;
+} Film;
+
+/**
+ * quo_animation_duration:
+ * @length: of the stretch, in simulated time
+ *
+ * Returns: seconds that it plays by default: ten times its length, from 10 to 30
+ */
+double
+quo_animation_duration (QuoTime length)
+{
+  return CLAMP (round (10.0 * (double) length / QUO_SECOND), 10, 30);
+}
+
+/**
+ * quo_animation_is_page:
+ *
+ * Returns: whether the suffix of @path is that of an HTML page
+ */
+gboolean
+quo_animation_is_page (const char *path)
+{
+  g_autofree char *lower = g_ascii_strdown (path, -1);
+
+  return g_str_has_suffix (lower, ".html") || g_str_has_suffix (lower, ".htm");
+}
+
+static gboolean
+keep_within_run (QuoDiagram  *diagram,
+                 QuoPicture  *picture,
+                 GError     **error)
+{
+  QuoTime end = quo_run_end (quo_diagram_run (diagram));
+  g_autofree char *text = quo_time_format_short (end, 6);
+
+  picture->to = picture->to > 0 ? MIN (picture->to, end) : end;
+  if (picture->from < picture->to)
+    return TRUE;
+  g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_SIZE,
+               _ ("There is nothing to play; choose a stretch of time between 0 and %s"), text);
+  return FALSE;
+}
+
+/**
+ * quo_animation_poster:
+ * @picture: the size and the stretch of time
+ *
+ * Returns: (transfer full): the frame in the middle of the stretch, or %NULL with @error
+ *   set when that is empty
+ */
+QuoScene *
+quo_animation_poster (QuoDiagram        *diagram,
+                      const QuoPicture  *picture,
+                      QuoMetrics        *metrics,
+                      GError           **error)
+{
+  QuoPicture stretch = *picture;
+  g_autoptr (QuoFrames) frames = NULL;
+
+  if (!keep_within_run (diagram, &stretch, error))
+    return NULL;
+  frames = quo_frames_new (diagram, &stretch, metrics, 3);
+  return quo_frames_draw (frames, 1);
+}
+
+/* Appends markup. The arguments are escaped, and may be any text. */
+G_GNUC_PRINTF (2, 3) static void
+put (Film       *self,
+     const char *format,
+     ...)
+{
+  g_autoptr (GRegex) not_xml = g_regex_new ("&#x1?[0-9a-f];|\\x{fffe}|\\x{ffff}", 0, 0, NULL);
+  g_autofree char *markup = NULL;
+  g_autofree char *valid = NULL;
+  g_autofree char *clean = NULL;
+  va_list args;
+
+  va_start (args, format);
+  markup = g_markup_vprintf_escaped (format, args);
+  va_end (args);
+  valid = g_utf8_make_valid (markup, -1);
+  clean = g_regex_replace_literal (not_xml, valid, -1, 0, "", 0, NULL);
+  g_string_append (self->out, clean);
+}
+
+/* The comments hide from HTML what only XML needs. */
+static void
+put_resource (Film       *self,
+              const char *element,
+              const char *path)
+{
+  g_autoptr (GBytes) bytes = g_resource_lookup_data (quo_player_get_resource (), path, 0, NULL);
+
+  g_string_append_printf (self->out, "<%s>/*<![CDATA[*/\n%s/*]]>*/</%s>\n", element,
+                          (const char *) g_bytes_get_data (bytes, NULL), element);
+}
+
+/* The browser's own controls take their colours from this. */
+static const char *
+color_scheme (Film *self)
+{
+  if (self->options->theme == NULL)
+    return "light dark";
+  return quo_theme_is_dark (self->options->theme) ? "dark" : "light";
+}
+
+static void
+put_controls (Film *self)
+{
+  GArray *captions = quo_frames_captions (self->frames);
+
+  put (self, "<div id=\"controls\" data-rate=\"%u\" hidden=\"\">\n"
+             "<button id=\"play\" data-play=\"%s\" data-pause=\"%s\"></button>\n"
+             "<input id=\"time\" type=\"range\" max=\"%u\" value=\"0\" list=\"marks\" "
+             "aria-label=\"%s\"/>\n<select id=\"speed\" aria-label=\"%s\">"
+             "<option value=\"0.25\">¼ ×</option><option value=\"0.5\">½ ×</option>"
+             "<option value=\"1\" selected=\"\">1 ×</option><option value=\"2\">2 ×</option>"
+             "<option value=\"4\">4 ×</option></select>\n"
+             "<span id=\"said\" role=\"status\"></span>\n<datalist id=\"marks\">\n",
+       self->rate, C_ ("animation", "Play"), C_ ("animation", "Pause"), self->n_frames - 1,
+       _ ("Time"), _ ("Speed"));
+  for (guint i = 0; i < captions->len; i++)
+    put (self, "<option value=\"%u\" data-text=\"%s\"></option>\n",
+         g_array_index (captions, QuoCaption, i).frame,
+         g_array_index (captions, QuoCaption, i).text);
+  put (self, "</datalist>\n</div>\n");
+}
+
+/* Leaves the element open, with @room px beneath the frames. */
+static void
+open_picture (Film  *self,
+              double room)
+{
+  double width = quo_scene_get_width (self->poster);
+  double height = quo_scene_get_height (self->poster) + room;
+  double scale = quo_scene_get_scale (self->poster);
+
+  put (self, "<svg xmlns=\"http://www.w3.org/2000/svg\" role=\"graphics-document document\" "
+             "width=\"%.0f\" height=\"%.0f\" viewBox=\"0 0 %.0f %.0f\">\n",
+       width * scale, height * scale, width, height);
+  quo_reel_write (self->reel, self->poster, &self->options->info, self->out);
+}
+
+static void
+put_svg (Film *self)
+{
+  put (self, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
+  open_picture (self, CONTROLS_HEIGHT);
+  put (self, "<foreignObject y=\"%.0f\" width=\"100%%\" height=\"%d\">\n"
+             "<div xmlns=\"http://www.w3.org/1999/xhtml\" style=\"color-scheme:%s\">\n",
+       quo_scene_get_height (self->poster), CONTROLS_HEIGHT, color_scheme (self));
+  put_controls (self);
+  put (self, "</div>\n</foreignObject>\n");
+  put_resource (self, "style", "/quorate/player.css");
+  put_resource (self, "script", "/quorate/player.js");
+  put (self, "</svg>\n");
+}
+
+static void
+put_page (Film *self)
+{
+  const QuoPictureInfo *info = &self->options->info;
+  const char *title = info->title != NULL ? info->title : quo_scene_get_title (self->poster);
+  GArray *captions = quo_frames_captions (self->frames);
+
+  put (self, "<!DOCTYPE html>\n<html lang=\"%s\" style=\"color-scheme:%s\">\n<head>\n"
+             "<meta charset=\"utf-8\">\n"
+             "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
+             "<title>%s</title>\n",
+       /* TRANSLATORS: the tag of your language in HTML, as "de" or "pt-BR" */
+       C_ ("language tag", "en"), color_scheme (self), title);
+  put_resource (self, "style", "/quorate/player.css");
+  put (self, "</head>\n<body dir=\"auto\">\n<h1>%s</h1>\n<p>%s</p>\n", title,
+       info->caption != NULL ? info->caption : "");
+  open_picture (self, 0);
+  put (self, "</svg>\n");
+  put_controls (self);
+  put (self, "<ol id=\"story\">\n");
+  for (guint i = 0; i < captions->len; i++)
+    put (self, "<li><button>%s</button></li>\n", g_array_index (captions, QuoCaption, i).text);
+  put (self, "</ol>\n<p><small>%s</small></p>\n",
+       _ ("Space plays and pauses. The arrow keys go one frame back or on. N and P go to "
+          "the next and the previous step of the story."));
+  put_resource (self, "script", "/quorate/player.js");
+  put (self, "</body>\n</html>\n");
+}
+
+static char **
+write_player (Film              *self,
+              QuoAnimationKind   kind,
+              const char        *path,
+              GError           **error)
+{
+  g_autoptr (QuoReel) reel = quo_reel_new (self->options->theme);
+  g_autoptr (QuoScene) poster = NULL;
+  g_autoptr (GBytes) bytes = NULL;
+  const char *paths[] = { path, NULL };
+
+  for (guint i = 0; i < self->n_frames; i++)
+    {
+      g_autoptr (QuoScene) scene = quo_frames_draw (self->frames, i);
+
+      if (quo_export_is_stopped (self->options, (double) i / self->n_frames, error))
+        return NULL;
+      quo_reel_add (reel, scene);
+      if (i == self->n_frames / 2)
+        poster = g_steal_pointer (&scene);
+    }
+  self->reel = reel;
+  self->poster = poster;
+  self->out = g_string_new (NULL);
+  if (kind == QUO_ANIMATION_PAGE)
+    put_page (self);
+  else
+    put_svg (self);
+  bytes = g_string_free_to_bytes (g_steal_pointer (&self->out));
+  return quo_export_write_file (path, bytes, error) ? g_strdupv ((char **) paths) : NULL;
+}
+
+static char **
+write_frames (Film        *self,
+              const char  *path,
+              GError     **error)
+{
+  g_autoptr (GStrvBuilder) paths = g_strv_builder_new ();
+  QuoExportOptions options = *self->options;
+
+  /* Each frame shows its own time, and is one step of the progress. */
+  options.info.time = NULL;
+  options.progress = NULL;
+  if (!quo_export_may_write (path, self->n_frames, &options, error))
+    return NULL;
+  for (guint i = 0; i < self->n_frames; i++)
+    {
+      g_autofree char *name = quo_export_numbered_path (path, i + 1, self->n_frames);
+      g_autoptr (QuoScene) scene = quo_frames_draw (self->frames, i);
+      g_autoptr (GBytes) bytes = quo_export_scene_to_bytes (scene, &options, error);
+
+      if (bytes == NULL
+          || quo_export_is_stopped (self->options, (double) i / self->n_frames, error)
+          || !quo_export_write_file (name, bytes, error))
+        return NULL;
+      g_strv_builder_add (paths, name);
+    }
+  return g_strv_builder_end (paths);
+}
+
+/**
+ * quo_animation_to_file:
+ * @picture: the size and the stretch of time; what lies past the run's end is left out
+ * @path: of frames, the name that gets their numbers
+ *
+ * Writes the animation. The same run gives the same bytes.
+ *
+ * Returns: (transfer full): the paths of the files written, or %NULL with @error set when
+ *   the stretch is empty, has too many frames or cannot be written; frames that were
+ *   written until then stay
+ */
+char **
+quo_animation_to_file (const QuoAnimation      *self,
+                       QuoDiagram              *diagram,
+                       const QuoPicture        *picture,
+                       QuoMetrics              *metrics,
+                       const QuoExportOptions  *options,
+                       const char              *path,
+                       GError                 **error)
+{
+  g_return_val_if_fail (self != NULL && self->kind != QUO_ANIMATION_NONE, NULL);
+
+  Film film = { .options = options, .rate = self->rate > 0 ? self->rate : QUO_ANIMATION_RATE };
+  QuoPicture stretch = *picture;
+  g_autoptr (QuoFrames) frames = NULL;
+
+  if (!keep_within_run (diagram, &stretch, error))
+    return NULL;
+
+  double duration_s = self->duration_s > 0 ? self->duration_s
+                                           : quo_animation_duration (stretch.to - stretch.from);
+  double n_frames = MAX (round (duration_s * film.rate), 1) + 1;
+
+  if (n_frames > QUO_ANIMATION_FRAMES_MAX)
+    {
+      g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_SIZE,
+                   _ ("This takes %.0f frames, and at most %d are drawn; choose a shorter "
+                      "duration"), n_frames, QUO_ANIMATION_FRAMES_MAX);
+      return NULL;
+    }
+  film.n_frames = (guint) n_frames;
+  film.frames = frames = quo_frames_new (diagram, &stretch, metrics, film.n_frames);
+  return self->kind == QUO_ANIMATION_FRAMES ? write_frames (&film, path, error)
+                                            : write_player (&film, self->kind, path, error);
+}

@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "export/export.h"
+
+G_BEGIN_DECLS
+
+gboolean quo_export_is_stopped    (const QuoExportOptions  *options,
+                                   double                   done,
+                                   GError                 **error);
+char    *quo_export_numbered_path (const char              *path,
+                                   gint64                   number,
+                                   gint64                   total);
+gboolean quo_export_may_write     (const char              *path,
+                                   gint64                   total,
+                                   const QuoExportOptions  *options,
+                                   GError                 **error);
+gboolean quo_export_write_file    (const char              *path,
+                                   GBytes                  *bytes,
+                                   GError                 **error);
+
+G_END_DECLS
