@@ -57,7 +57,8 @@ static const QuoForm bandwidth_form = {
 #define WHEN_KEYS                                                             \
   { "at", &quo_form_distribution, OPT, N_("when; 0s") },                      \
   { "every", &quo_form_duration, OPT, N_("again after each of these") },      \
-  { "until", &quo_form_time, OPT, N_("not again after this") }
+  { "until", &quo_form_time, OPT, N_("not again after this") },               \
+  { "off", &quo_form_bool, OPT, N_("stays in the script, but does not happen") }
 #define DO_KEY { "do", &quo_form_name, REQ, N_("what") }
 #define LASTS_KEY                                                             \
   { "lasts", &quo_form_duration, OPT, N_("after this it is undone") }
@@ -202,6 +203,7 @@ static const QuoVariant actions[] = {
   { "drop", drop_keys, FALSE, N_("a message is lost") },
   { "delay", delay_keys, FALSE, N_("a message comes later") },
   { "duplicate", drop_keys, FALSE, N_("a message comes twice") },
+  { "hold", drop_keys, FALSE, N_("a message waits until “deliver” releases it") },
   { "deliver", drop_keys, FALSE, N_("a message comes now, whatever its link says") },
   { "skew", skew_keys, FALSE, N_("a node's clock jumps or drifts") },
   { "lose-disk", lasting_node_keys, FALSE, N_("a node crashes and its disk is empty") },

@@ -31,6 +31,7 @@ static const ActionName action_names[] = {
   { "drop", QUO_ACTION_DROP },
   { "delay", QUO_ACTION_DELAY },
   { "duplicate", QUO_ACTION_DUPLICATE },
+  { "hold", QUO_ACTION_HOLD },
   { "deliver", QUO_ACTION_DELIVER },
   { "skew", QUO_ACTION_SKEW },
   { "lose-disk", QUO_ACTION_LOSE_DISK },
@@ -79,6 +80,7 @@ read_when (QuoReader *reader,
 
   action->script_index = item->index;
   action->draw_key = item->draw_key;
+  action->is_off = quo_reader_bool (item->json, "off", FALSE);
   action->every = quo_reader_time (item->json, "every", 0);
   action->repeat_until = quo_reader_time (item->json, "until", QUO_TIME_NEVER);
   action->lasts = quo_reader_time (item->json, "lasts", 0);
@@ -474,6 +476,7 @@ read_named (QuoReader    *reader,
     case QUO_ACTION_DROP:
     case QUO_ACTION_DELAY:
     case QUO_ACTION_DUPLICATE:
+    case QUO_ACTION_HOLD:
     case QUO_ACTION_DELIVER:
       return add_message_action (reader, item, kind);
     case QUO_ACTION_SKEW:
@@ -543,24 +546,25 @@ make_option_blocks (QuoReader *reader)
   const QuoJson *script = quo_json_get (reader->scenario->root, "script");
   GArray *actions = reader->config->actions;
   g_autoptr (GArray) order = g_array_new (FALSE, FALSE, sizeof (guint));
-  g_autofree gpointer block = NULL;
+  gpointer block = reader->config->options;
 
   for (guint i = 0; i < actions->len; i++)
     if (g_array_index (actions, QuoAction, i).kind == QUO_ACTION_SET_OPTION)
       g_array_append_val (order, i);
   g_array_sort_with_data (order, compare_times, actions);
 
-  block = quo_options_copy (declaration, reader->config->options);
   for (guint i = 0; i < order->len; i++)
     {
       QuoAction *action = &g_array_index (actions, QuoAction,
                                           g_array_index (order, guint, i));
       const QuoJson *item = quo_json_nth (script, action->script_index);
 
-      if (!quo_reader_option (reader, &declaration->options[action->what],
-                              quo_json_get (item, "value"), block))
-        return FALSE;
       action->options = quo_options_copy (declaration, block);
+      if (!quo_reader_option (reader, &declaration->options[action->what],
+                              quo_json_get (item, "value"), action->options))
+        return FALSE;
+      if (!action->is_off)
+        block = action->options;
     }
 
   return TRUE;

@@ -111,6 +111,8 @@ const char         *quo_scenario_action_id       (QuoScenario        *self,
                                                   guint               nth);
 char               *quo_scenario_action_text     (QuoScenario        *self,
                                                   guint               nth);
+gboolean            quo_scenario_action_is_off   (QuoScenario        *self,
+                                                  guint               nth);
 JsonObject         *quo_scenario_action_json     (QuoScenario        *self,
                                                   guint               nth);
 

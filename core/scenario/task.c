@@ -44,6 +44,25 @@ quo_scenario_has_mistakes (QuoScenario *self)
 }
 
 /**
+ * quo_scenario_action_is_off:
+ * @self: a scenario
+ * @nth: an action of its script
+ *
+ * Returns: whether the action is switched off, so that it does not happen
+ */
+gboolean
+quo_scenario_action_is_off (QuoScenario *self,
+                            guint        nth)
+{
+  g_return_val_if_fail (self != NULL && nth < self->script->len, FALSE);
+
+  const QuoJson *action = quo_json_nth (quo_json_get (self->root, "script"), nth);
+  const QuoJson *off = quo_json_get (action, "off");
+
+  return off != NULL && quo_json_truth (off);
+}
+
+/**
  * quo_scenario_n_faults:
  * @self: a scenario
  *
@@ -57,7 +76,8 @@ quo_scenario_n_faults (QuoScenario *self)
   g_return_val_if_fail (self != NULL, 0);
 
   for (guint i = 0; i < self->script->len; i++)
-    n += !g_strv_contains (harmless, quo_scenario_action_id (self, i));
+    n += !g_strv_contains (harmless, quo_scenario_action_id (self, i))
+         && !quo_scenario_action_is_off (self, i);
 
   return n;
 }

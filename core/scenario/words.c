@@ -297,6 +297,8 @@ base_text (QuoScenario   *self,
     return g_strdup_printf (_("drop %s"), which);
   if (strcmp (id, "duplicate") == 0)
     return g_strdup_printf (_("duplicate %s"), which);
+  if (strcmp (id, "hold") == 0)
+    return g_strdup_printf (_("hold %s"), which);
   if (strcmp (id, "deliver") == 0)
     return g_strdup_printf (_("deliver %s"), which);
   if (strcmp (id, "delay") == 0)

@@ -36,7 +36,8 @@ quo_actions_init (QuoSim *self)
       QuoAction *action = action_at (self, i);
       QuoTime time = quo_distribution_sample (action->at, draw (self, action, 0));
 
-      quo_queue_push (self->queue, time, i, QUO_DUE (QUO_DUE_ACTION, 0));
+      if (!action->is_off)
+        quo_queue_push (self->queue, time, i, QUO_DUE (QUO_DUE_ACTION, 0));
     }
 }
 
@@ -54,7 +55,7 @@ quo_actions_preset (QuoSim *self)
     {
       QuoAction *action = action_at (self, i);
 
-      if (action->kind == QUO_ACTION_SET_OPTION
+      if (action->kind == QUO_ACTION_SET_OPTION && !action->is_off
           && quo_distribution_sample (action->at, draw (self, action, 0)) == 0)
         self->options = action->options;
     }
@@ -387,6 +388,7 @@ act (QuoSim          *self,
     case QUO_ACTION_DROP:
     case QUO_ACTION_DELAY:
     case QUO_ACTION_DUPLICATE:
+    case QUO_ACTION_HOLD:
     case QUO_ACTION_DELIVER:
       {
         QuoTrap trap = { action->match, action->kind, action->duration, cause };

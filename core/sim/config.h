@@ -135,6 +135,7 @@ typedef enum
   QUO_ACTION_DROP,      /* message */
   QUO_ACTION_DELAY,     /* message, by duration */
   QUO_ACTION_DUPLICATE, /* message */
+  QUO_ACTION_HOLD,      /* message, until it is delivered or dropped by hand */
   QUO_ACTION_DELIVER,   /* message, now */
   QUO_ACTION_SKEW,      /* node, by duration; drift when has_number */
   QUO_ACTION_LOSE_DISK, /* node, which must be down or is crashed first */
@@ -164,6 +165,7 @@ typedef struct
   guint64          draw_key;     /* of its draws: from what it says, not from
                                   * where it stands, so that one more action
                                   * does not move another's dice */
+  gboolean         is_off;       /* it never comes */
   QuoDistribution *at;           /* when; constant as a rule */
   QuoTime          every;        /* 0: once */
   QuoTime          repeat_until; /* of a repeated one */

@@ -15,7 +15,7 @@ is_tampered (QuoSim        *self,
 
   if (tamper == NULL)
     return FALSE;
-  if (tamper->is_early)
+  if (tamper->is_by_hand)
     return item->what != QUO_DUE (QUO_DUE_DELIVER, QUO_DUE_EARLY);
 
   copy = *tamper;

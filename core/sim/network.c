@@ -298,8 +298,11 @@ spring (QuoSim        *self,
     case QUO_ACTION_DUPLICATE:
       tamper_with (self, send)->n_twins++;
       break;
+    case QUO_ACTION_HOLD:
+      tamper_with (self, send)->is_by_hand = TRUE;
+      break;
     case QUO_ACTION_DELIVER:
-      tamper_with (self, send)->is_early = TRUE;
+      tamper_with (self, send)->is_by_hand = TRUE;
       quo_queue_push (self->queue, self->now, send,
                       QUO_DUE (QUO_DUE_DELIVER, QUO_DUE_EARLY));
       break;

@@ -270,7 +270,7 @@ typedef struct
 {
   QuoTime  delay;
   guint    n_twins;
-  gboolean is_early; /* it was delivered by hand: not again when it would have come */
+  gboolean is_by_hand; /* it comes when the script says so, not when its link does */
 } QuoTamper;
 
 typedef struct

@@ -26,7 +26,7 @@ quo_tone_of_action (const char *what)
     { "skew", QUO_TONE_WARN },     { "lose-disk", QUO_TONE_BAD },
     { "set-link", QUO_TONE_WARN }, { "set-option", QUO_TONE_WARN },
     { "fire", QUO_TONE_WARN },     { "deliver", QUO_TONE_WARN },
-    { "read", QUO_TONE_INFO },
+    { "hold", QUO_TONE_WARN },     { "read", QUO_TONE_INFO },
     { "write", QUO_TONE_INFO },    { "compare-and-set", QUO_TONE_INFO },
     { "add", QUO_TONE_INFO },      { "remove", QUO_TONE_INFO },
     { "append", QUO_TONE_INFO },   { "transaction", QUO_TONE_INFO },
