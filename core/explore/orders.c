@@ -492,7 +492,7 @@ make_base (QuoScenario    *scenario,
            GError        **error)
 {
   static const char * const left_out[] = {
-    "chaos", "story", "task", "saved-with", "summary", "tags", "ending", NULL
+    "chaos", "story", "task", "saved-with", "summary", "tags", "lifelines", "ending", NULL
   };
   QuoJson *root = quo_goals_put (goals, quo_scenario_json (scenario));
   QuoJson *network = quo_json_new_object ();

@@ -282,7 +282,7 @@ make_base (QuoScenario    *scenario,
            GError        **error)
 {
   static const char * const left_out[] = {
-    "chaos", "story", "task", "saved-with", "summary", "tags", NULL
+    "chaos", "story", "task", "saved-with", "summary", "tags", "lifelines", NULL
   };
   g_autoptr (QuoScenario) busy = NULL;
   g_autoptr (QuoJson) root = NULL;

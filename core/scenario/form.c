@@ -506,6 +506,16 @@ static const QuoForm record_form = {
   .expected = N_("an object with “version”"),
 };
 
+static const QuoKey lifelines_keys[] = {
+  { "order", &quo_form_names, OPT, N_("who stands first, from the left") },
+  { "folded", &quo_form_names, OPT, N_("who is not drawn") },
+  { NULL }
+};
+static const QuoForm lifelines_form = {
+  .kind = QUO_FORM_OBJECT, .id = "lifelines", .keys = lifelines_keys,
+  .expected = N_("an object with “order” and “folded”"),
+};
+
 static const QuoKey scenario_keys[] = {
   { "quorate", &version_form, REQ, N_("the version of the format: 1") },
   { "title", &title_form, OPT, N_("one line") },
@@ -513,6 +523,7 @@ static const QuoKey scenario_keys[] = {
   { "tags", &quo_form_names, OPT, N_("words to find it by") },
   RUN_KEYS (REQ),
   { "monitor", &monitor_form, OPT, N_("what is an alert") },
+  { "lifelines", &lifelines_form, OPT, N_("the columns of the sequence diagram") },
   { "story", &quo_form_story, OPT, N_("the steps that a viewer is walked through") },
   { "expect", &quo_form_expect, OPT, N_("what a run has to show") },
   { "task", &quo_form_task, OPT, N_("what a viewer is to bring about") },

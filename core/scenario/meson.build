@@ -17,6 +17,7 @@ scenario_sources = files (
   'form.c',
   'history.c',
   'layout.c',
+  'lifelines.c',
   'limit.c',
   'measure.c',
   'participants.c',

@@ -143,6 +143,7 @@ gboolean quo_reader_link         (QuoReader        *reader,
 gboolean quo_reader_topology     (QuoReader        *reader,
                                   gboolean          is_generated);
 gboolean quo_reader_script       (QuoReader        *reader);
+gboolean quo_reader_lifelines    (QuoReader        *reader);
 gboolean quo_reader_initial      (QuoReader        *reader);
 gboolean quo_reader_initial_of   (QuoReader        *reader,
                                   const QuoJson    *fields,

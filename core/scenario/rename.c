@@ -88,7 +88,7 @@ static gboolean
 can_do_without (const char *key)
 {
   static const char * const keys[] = {
-    "at", "look-at", "roaming", "centre", "ask", NULL
+    "at", "look-at", "roaming", "centre", "ask", "order", "folded", NULL
   };
 
   return g_strv_contains (keys, key);

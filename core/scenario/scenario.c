@@ -156,7 +156,7 @@ read_all (QuoReader *reader)
 {
   return find_protocol (reader)
          && quo_reader_check (reader, &quo_form_scenario, reader->scenario->root)
-         && read_head (reader) && quo_reader_cluster (reader)
+         && read_head (reader) && quo_reader_cluster (reader) && quo_reader_lifelines (reader)
          && quo_reader_config (reader, FALSE) && quo_reader_story (reader)
          && quo_reader_expect (reader) && quo_reader_task (reader);
 }

@@ -38,6 +38,7 @@ typedef enum
   QUO_THING_MESSAGE,     /* index: an event, to be shown among the messages */
   QUO_THING_VIOLATION,   /* index: of those of the model that is explained */
   QUO_THING_NEW_CLIENT,
+  QUO_THING_FOLDED,      /* the lifelines that are folded away */
   QUO_THING_STEP         /* index: of the story */
 } QuoThing;
 
@@ -124,6 +125,7 @@ struct _QuoDiagramClass
   const char *summary;
   gboolean    shows_verdicts; /* those of quo_run_verdicts() */
   gboolean    fills;          /* at zoom 1 all of time fills the width */
+  gboolean    has_lifelines;  /* they and the heads of messages can be dragged */
   /* Whether this run has anything to show in it. */
   gboolean  (*is_offered) (QuoRun *run);
   gpointer  (*create)     (QuoRun *run, QuoMetrics *metrics);

@@ -4,6 +4,8 @@
 
 #include "diagram/sequence-private.h"
 
+#include "scenario/lifelines.h"
+
 #include <glib/gi18n-lib.h>
 
 /* Lifelines that stand closer are crowded, px. */
@@ -51,14 +53,57 @@ find_parts (QuoSequence *self,
 }
 
 static void
-add_column (QuoSequence  *self,
-            const guint8 *parts,
-            guint         participant)
+add_columns (QuoSequence  *self,
+             const guint8 *parts)
 {
-  if (parts != NULL && parts[participant] == 0)
-    self->n_hidden++;
-  else
-    self->participant_at[self->n++] = participant;
+  g_autoptr(GArray) order = quo_lifelines_order (self->run);
+  g_autoptr(GArray) folded = quo_lifelines_folded (quo_run_scenario (self->run));
+  g_autofree gboolean *is_folded = g_new0 (gboolean, order->len + 1);
+
+  for (guint i = 0; i < folded->len; i++)
+    is_folded[g_array_index (folded, guint, i)] = TRUE;
+  self->n_folded = 0;
+  for (guint i = 0; i < order->len; i++)
+    {
+      guint participant = g_array_index (order, guint, i);
+
+      if (!has_column (self, participant))
+        continue;
+      if (is_folded[participant])
+        self->n_folded++;
+      else if (parts != NULL && parts[participant] == 0)
+        self->n_hidden++;
+      else
+        self->participant_at[self->n++] = participant;
+    }
+}
+
+/**
+ * quo_frame_draw_folded:
+ *
+ * Says above the times how many lifelines are folded away.
+ */
+void
+quo_frame_draw_folded (QuoFrame *frame)
+{
+  guint n = frame->self->n_folded;
+
+  if (n == 0)
+    return;
+
+  g_autofree char *title = g_strdup_printf (
+    ngettext ("%u lifeline is folded away, with its messages",
+              "%u lifelines are folded away, with their messages", n), n);
+
+  quo_scene_begin_group (frame->scene, QUO_STYLE_INFO,
+                         quo_thing_id (QUO_THING_FOLDED, 0), title);
+  quo_scene_add_rectangle (frame->scene,
+                           QUO_PEN (.style = QUO_STYLE_INFO, .paint = QUO_PAINT_SOFT,
+                                    .width = 1), 8, 7, 40, 20, 10);
+  quo_scene_add_printf (frame->scene,
+                        QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL_STRONG,
+                                 .align = QUO_ALIGN_MIDDLE), 28, 21, "+%u", n);
+  quo_scene_end_group (frame->scene);
 }
 
 /**
@@ -66,8 +111,7 @@ add_column (QuoSequence  *self,
  * @view: (nullable): whether those have none who do nothing that is drawn
  * @fold: (nullable): what is drawn, or %NULL: everything
  *
- * Clients stand on the side of the node they are next to, so that their messages
- * are short.
+ * Gives a column to each lifeline that is drawn.
  */
 void
 quo_sequence_order_columns (QuoSequence   *self,
@@ -81,7 +125,6 @@ quo_sequence_order_columns (QuoSequence   *self,
   if (self->participant_at != NULL && self->is_lean == is_lean)
     return;
 
-  const QuoSimConfig *config = quo_sim_get_config (quo_run_sim (self->run));
   g_autofree guint8 *parts = is_lean ? find_parts (self, fold) : NULL;
 
   if (self->participant_at == NULL)
@@ -92,18 +135,7 @@ quo_sequence_order_columns (QuoSequence   *self,
   self->is_lean = is_lean;
   self->gaps_width = -1;
   self->n = self->n_hidden = 0;
-  for (guint side = 0; side < 2; side++)
-    {
-      for (guint c = n_nodes; c < n_all; c++)
-        {
-          gboolean is_right = c - n_nodes < config->n_clients &&
-                              config->clients[c - n_nodes].home >= (n_nodes + 1) / 2;
-          if (is_right == (side == 1) && has_column (self, c))
-            add_column (self, parts, c);
-        }
-      for (guint i = 0; side == 0 && i < n_nodes; i++)
-        add_column (self, parts, i);
-    }
+  add_columns (self, parts);
   for (guint i = 0; i < n_all; i++)
     self->column_of[i] = G_MAXUINT;
   for (guint i = 0; i < self->n; i++)

@@ -32,6 +32,7 @@ typedef struct
   QuoFold    *fold;           /* NULL until it is asked for */
   guint       n;              /* participants that have a column */
   guint       n_hidden;       /* that have none because they do nothing */
+  guint       n_folded;       /* that have none because the scenario says so */
   gboolean    is_lean;        /* whether such are left out */
   guint      *participant_at; /* by column */
   guint      *column_of;      /* by participant; G_MAXUINT: none */
@@ -144,6 +145,7 @@ typedef struct
 void     quo_sequence_order_columns (QuoSequence   *self,
                                      const QuoView *view,
                                      QuoFold       *fold);
+void     quo_frame_draw_folded      (QuoFrame      *frame);
 char    *quo_sequence_add_hidden    (QuoSequence   *self,
                                      char          *tally);
 

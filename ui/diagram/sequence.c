@@ -756,12 +756,14 @@ sequence_draw (gpointer       data,
   quo_frame_draw_selection (&frame);
   quo_scene_pop_clip (scene);
   quo_frame_draw_heads (&frame);
+  quo_frame_draw_folded (&frame);
 }
 
 const QuoDiagramClass quo_sequence_diagram = {
   .id = "sequence",
   .title = N_("Sequence"),
   .summary = N_("Messages between participants, time downwards"),
+  .has_lifelines = TRUE,
   .is_offered = quo_diagram_is_always_offered,
   .create = sequence_create,
   .destroy = sequence_destroy,

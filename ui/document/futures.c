@@ -2,6 +2,8 @@
 
 #include "document/futures.h"
 
+#include "scenario/lifelines.h"
+
 #include <glib/gi18n-lib.h>
 
 /* More would not be told apart. */
@@ -43,7 +45,7 @@ find (QuoFutures *self, QuoScenario *scenario)
 {
   for (guint i = 0; i < self->futures->len; i++)
     if (nth_future (self, i)->scenario == scenario
-        || quo_scenario_equal (nth_future (self, i)->scenario, scenario))
+        || quo_lifelines_alone_differ (nth_future (self, i)->scenario, scenario))
       return (int) i;
   return -1;
 }
@@ -106,6 +108,8 @@ on_run (QuoFutures *self)
     {
       g_clear_pointer (&future->run, quo_run_unref);
       future->run = quo_run_ref (run);
+      quo_scenario_unref (future->scenario);
+      future->scenario = quo_scenario_ref (scenario);
       g_free (future->finding);
       future->finding = quo_run_finding (run, NULL);
     }

@@ -3,6 +3,7 @@
 #include "window/seeds-panel.h"
 
 #include "diagram/diagram.h"
+#include "scenario/lifelines.h"
 #include "widget/names.h"
 #include "widget/seed-map.h"
 
@@ -330,7 +331,7 @@ on_scenario (QuoSeedsPanel *self)
         ? quo_scenario_ref (same)
         : quo_scenario_with_value (same, "/until", until, NULL);
 
-  if (ended == NULL || !quo_scenario_equal (ended, tried))
+  if (ended == NULL || !quo_lifelines_alone_differ (ended, tried))
     set_seeds (self, NULL);
 }
 
