@@ -10,10 +10,7 @@
 
 #include <string.h>
 
-#define RUNS_DEFAULT 20000
-/* Those of orders are short. */
-#define ORDERS_RUNS_DEFAULT 200000
-#define RUNS_MAX     100000000
+#define RUNS_MAX 100000000
 
 typedef struct
 {
@@ -309,7 +306,7 @@ quo_command_search (int    argc,
   g_autofree char *part_text = NULL;
   gboolean is_joining = FALSE;
   gboolean is_every_order = FALSE;
-  int n_steps = 8;
+  int n_steps = QUO_ORDERS_STEPS;
   QuoPart part;
   gint64 seed = 1;
   int n_runs = 0;
@@ -352,7 +349,7 @@ quo_command_search (int    argc,
     return status;
   if (is_joining ? argc < 3 : argc != 2)
     return quo_cli_usage ("%s", _("“search” takes one file, and with --join its parts"));
-  n_runs = n_runs != 0 ? n_runs : is_every_order ? ORDERS_RUNS_DEFAULT : RUNS_DEFAULT;
+  n_runs = n_runs != 0 ? n_runs : is_every_order ? QUO_ORDERS_RUNS : QUO_SEARCH_RUNS;
   if (!check_numbers (n_runs, n_threads, n_steps) || !quo_part_parse (part_text, &part)
       || (failures != NULL && !parse_failures (failures, &plan.failures))
       || !parse_time (time, &watch))

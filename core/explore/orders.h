@@ -7,6 +7,10 @@
 
 G_BEGIN_DECLS
 
+/* The limits unless a person asks for others. The runs of orders are short. */
+#define QUO_ORDERS_RUNS  200000
+#define QUO_ORDERS_STEPS 8
+
 typedef struct
 {
   QuoScenario *scenario;

@@ -10,6 +10,8 @@ G_BEGIN_DECLS
 /* Runs that are one piece of a search: what they learn stays among them, so that a
  * search can be divided among threads and machines and find the same. */
 #define QUO_SEARCH_PIECE 400
+/* Runs of a search unless a person asks for another number. */
+#define QUO_SEARCH_RUNS  20000
 
 typedef struct
 {
@@ -21,6 +23,7 @@ typedef struct
   guint        n_threads; /* 0: as many as there are cores */
   guint        part;      /* from 1: only every n_parts-th piece, from this one on */
   guint        n_parts;   /* 0: undivided */
+  gint        *is_shrinking; /* (nullable): set atomically when a schedule is found */
 } QuoSearchPlan;
 
 typedef struct

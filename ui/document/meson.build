@@ -11,11 +11,13 @@ document_sources = files (
   'finding.c',
   'draft.c',
   'futures.c',
+  'hunt.c',
   'job.c',
   'journal.c',
   'judge.c',
   'player.c',
   'reading.c',
+  'script.c',
   'seeds.c',
   'story.c',
 )

@@ -183,6 +183,30 @@ quo_scene_get_bounds (QuoScene *self,
 }
 
 /**
+ * quo_scene_get_ends:
+ * @ret_tail: (out): where the line begins
+ * @ret_head: (out): where it ends
+ *
+ * Returns: whether the primitive is a line or a polyline
+ */
+gboolean
+quo_scene_get_ends (QuoScene *self,
+                    guint     index,
+                    QuoPoint *ret_tail,
+                    QuoPoint *ret_head)
+{
+  g_return_val_if_fail (self != NULL && index < self->items->len, FALSE);
+
+  const QuoItem *item = quo_scene_item (self, index);
+
+  if (item->primitive != QUO_PRIMITIVE_LINE && item->primitive != QUO_PRIMITIVE_POLYLINE)
+    return FALSE;
+  *ret_tail = g_array_index (self->points, QuoPoint, item->first_point);
+  *ret_head = g_array_index (self->points, QuoPoint, item->first_point + item->n_points - 1);
+  return TRUE;
+}
+
+/**
  * quo_scene_find_by_id:
  * @ret_index: (out) (optional): the first primitive that stands for @id
  *

@@ -168,6 +168,10 @@ const char  *quo_scene_get_label     (QuoScene        *self,
                                       guint            index);
 QuoBox       quo_scene_get_bounds    (QuoScene        *self,
                                       guint            index);
+gboolean     quo_scene_get_ends      (QuoScene       *self,
+                                      guint           index,
+                                      QuoPoint       *ret_tail,
+                                      QuoPoint       *ret_head);
 gboolean     quo_scene_find_by_id    (QuoScene        *self,
                                       guint64          id,
                                       guint           *ret_index);

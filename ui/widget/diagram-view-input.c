@@ -29,20 +29,7 @@ set_hovered (QuoDiagramView *self, guint64 thing)
   if (self->view.hovered == thing)
     return;
   self->view.hovered = thing;
-  gtk_widget_set_cursor_from_name (GTK_WIDGET (self),
-                                   thing != 0 ? "pointer" : NULL);
   quo_diagram_view_invalidate (self, FALSE);
-}
-
-/* Times can be dragged along. */
-static void
-show_axis (QuoDiagramView *self, gboolean is_on_axis)
-{
-  if (self->is_on_axis == is_on_axis)
-    return;
-  self->is_on_axis = is_on_axis;
-  gtk_widget_set_cursor_from_name (GTK_WIDGET (self),
-                                   is_on_axis ? "crosshair" : NULL);
 }
 
 static void
@@ -55,10 +42,17 @@ on_motion (GtkEventControllerMotion *controller,
   y /= self->scale;
   self->pointer_x = x;
   self->pointer_y = y;
-  if (self->dragged != 0 || self->is_panning || self->is_choosing)
+  if (self->dragged != 0 || self->is_panning || self->is_choosing || self->grip.thing != 0)
     return;
-  set_hovered (self, quo_diagram_view_hit (self, x, y));
-  show_axis (self, quo_diagram_view_is_on_axis (self, x, y));
+
+  guint64 grip = quo_diagram_view_grip_at (self, x, y).thing;
+
+  set_hovered (self, grip != 0 ? grip : quo_diagram_view_hit (self, x, y));
+  gtk_widget_set_cursor_from_name (GTK_WIDGET (self),
+                                   quo_diagram_view_is_on_axis (self, x, y) ? "crosshair"
+                                   : grip != 0                              ? "grab"
+                                   : self->view.hovered != 0                ? "pointer"
+                                                                            : NULL);
 }
 
 static void
@@ -321,6 +315,9 @@ quo_diagram_view_press (QuoDiagramView *self, guint64 thing)
     case QUO_THING_STEP:
       gtk_widget_activate_action (GTK_WIDGET (self), "win.story-step", "u", index);
       break;
+    case QUO_THING_FOLDED:
+      quo_diagram_view_show_menu (self, thing, self->pointer_x, self->pointer_y);
+      break;
     case QUO_THING_NEW_CLIENT:
       gtk_widget_activate_action (GTK_WIDGET (self), "win.add-client", NULL);
       break;
@@ -455,8 +452,11 @@ quo_diagram_view_show_menu (QuoDiagramView *self,
       || quo_thing_kind (thing) == QUO_THING_MODEL)
     return;
 
-  g_autoptr (GMenuModel) model = quo_thing_menu_new (self->document, thing);
+  g_autoptr (GMenuModel) model = quo_thing_kind (thing) == QUO_THING_FOLDED
+                                   ? G_MENU_MODEL (g_menu_new ())
+                                   : quo_thing_menu_new (self->document, thing);
 
+  quo_diagram_view_offer_folding (self, G_MENU (model), thing);
   popup (self, model, x, y);
 }
 

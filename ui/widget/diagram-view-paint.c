@@ -116,6 +116,7 @@ quo_diagram_view_paint (GtkWidget *widget, GtkSnapshot *snapshot)
   cairo_destroy (cr);
 
   quo_diagram_view_paint_stretch (self, snapshot);
+  quo_diagram_view_paint_grip (self, snapshot);
   if (self->is_lassoing && self->has_moved)
     {
       GdkRGBA color = quo_theme_rgba (self->theme, QUO_STYLE_SELECTION, 0);

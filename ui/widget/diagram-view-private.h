@@ -5,6 +5,18 @@
 
 G_BEGIN_DECLS
 
+/* The head of a message or the name of a lifeline, while it is dragged. */
+typedef struct
+{
+  guint64 thing; /* 0: nothing is held */
+  QuoPoint tail; /* content px */
+  QuoPoint head;
+  QuoPoint to;
+  gboolean has_moved;
+  QuoTime time;  /* at which the message would arrive */
+  guint64 other; /* whose place the lifeline would take */
+} QuoGrip;
+
 struct _QuoDiagramView
 {
   GtkWidget parent_instance;
@@ -36,10 +48,10 @@ struct _QuoDiagramView
   GtkWidget *menu;       /* popover, while one is open */
   guint64 dragged;       /* thing under the pointer that is held */
   gboolean has_moved;
+  QuoGrip grip;
   gboolean is_panning;
   gboolean is_lassoing;
   gboolean is_choosing;  /* a stretch, along the times */
-  gboolean is_on_axis;   /* the pointer is on the times */
   double choose_from;    /* where that began, content px */
   graphene_rect_t lasso; /* while one is drawn */
   double drag_dx;        /* from the pointer to the thing's centre */
@@ -87,5 +99,16 @@ gboolean quo_diagram_view_is_map        (QuoDiagramView      *self);
 guint64  quo_diagram_view_hit           (QuoDiagramView      *self,
                                          double               x,
                                          double               y);
+
+/* diagram-view-grip.c */
+void     quo_diagram_view_add_grips     (QuoDiagramView      *self);
+QuoGrip  quo_diagram_view_grip_at       (QuoDiagramView      *self,
+                                         double               x,
+                                         double               y);
+void     quo_diagram_view_paint_grip    (QuoDiagramView      *self,
+                                         GtkSnapshot         *snapshot);
+void     quo_diagram_view_offer_folding (QuoDiagramView      *self,
+                                         GMenu               *menu,
+                                         guint64              thing);
 
 G_END_DECLS

@@ -26,7 +26,7 @@ quo_diagram_view_query_tooltip (GtkWidget *widget,
   QuoBox box = { 0 };
 
   /* A tip over an open menu would hide what is to be chosen. */
-  if (self->menu != NULL)
+  if (self->menu != NULL || self->grip.thing != 0)
     return FALSE;
   if (!is_keyboard && quo_diagram_view_is_on_axis (self, at_x, at_y))
     {
@@ -38,7 +38,7 @@ quo_diagram_view_query_tooltip (GtkWidget *widget,
     return FALSE;
   /* What a button does is written on it. */
   if (quo_thing_is_button (thing) && quo_thing_kind (thing) != QUO_THING_QUIET
-      && quo_thing_kind (thing) != QUO_THING_STEP)
+      && quo_thing_kind (thing) != QUO_THING_STEP && quo_thing_kind (thing) != QUO_THING_FOLDED)
     return FALSE;
   label = quo_scene_get_id_label (self->scene, thing);
   if (label == NULL || *label == '\0')

@@ -199,6 +199,7 @@ make_diagram (QuoDiagramView *self)
   self->view.hovered = 0;
   self->focused = 0;
   self->dragged = 0;
+  self->grip.thing = 0;
   quo_diagram_view_invalidate (self, TRUE);
   if (self->is_fitted)
     fit (self);
@@ -515,6 +516,7 @@ quo_diagram_view_init (QuoDiagramView *self)
     g_signal_connect_object (gtk_settings_get_default (), "notify::gtk-xft-dpi",
                              G_CALLBACK (on_text_size), self, G_CONNECT_SWAPPED);
   quo_diagram_view_add_input (self);
+  quo_diagram_view_add_grips (self);
   quo_diagram_view_tell (self);
 }
 

@@ -241,3 +241,38 @@ quo_name_controls (GtkWidget *root)
     if (!GTK_IS_POPOVER (child))
       quo_name_controls (child);
 }
+
+static void
+on_setup (GtkSignalListItemFactory *factory, GtkListItem *item)
+{
+  GtkWidget *label = gtk_label_new (NULL);
+
+  gtk_label_set_xalign (GTK_LABEL (label), 0);
+  gtk_label_set_ellipsize (GTK_LABEL (label), PANGO_ELLIPSIZE_END);
+  gtk_list_item_set_child (item, label);
+}
+
+static void
+on_bind (GtkSignalListItemFactory *factory, GtkListItem *item)
+{
+  gtk_label_set_text (GTK_LABEL (gtk_list_item_get_child (item)),
+                      gtk_string_object_get_string (gtk_list_item_get_item (item)));
+}
+
+/**
+ * quo_shorten_choice:
+ * @drop_down: of strings, in a narrow column
+ *
+ * Lets what is chosen be shortened. The list shows whole texts.
+ */
+void
+quo_shorten_choice (GtkDropDown *drop_down)
+{
+  g_autoptr (GtkListItemFactory) short_names = gtk_signal_list_item_factory_new ();
+
+  g_signal_connect (short_names, "setup", G_CALLBACK (on_setup), NULL);
+  g_signal_connect (short_names, "bind", G_CALLBACK (on_bind), NULL);
+  gtk_drop_down_set_list_factory (drop_down,
+                                  gtk_drop_down_get_factory (drop_down));
+  gtk_drop_down_set_factory (drop_down, short_names);
+}

@@ -3,6 +3,7 @@
 #include "widget/scrubber.h"
 
 #include "diagram/diagram.h"
+#include "document/script.h"
 #include "widget/clock-text.h"
 #include "widget/time-marks.h"
 #include "widget/names.h"
@@ -45,6 +46,8 @@ struct _QuoScrubber
   GArray *marks;         /* of Mark, by time */
   GskRenderNode *ground; /* all but the time shown; NULL: to be drawn anew */
   gboolean are_placed;
+  Mark *held;            /* an action's mark under the pressed button, or NULL */
+  gboolean has_moved;
 };
 
 G_DEFINE_FINAL_TYPE (QuoScrubber, quo_scrubber, GTK_TYPE_WIDGET)
@@ -128,6 +131,7 @@ collect (QuoScrubber *self)
 {
   g_autoptr (GArray) marks = quo_time_marks_new (self->document);
 
+  self->held = NULL;
   g_array_set_size (self->marks, 0);
   for (guint i = 0; i < marks->len; i++)
     {
@@ -289,7 +293,11 @@ draw_marks (QuoScrubber *self, GtkSnapshot *snapshot, int width)
       cairo_line_to (cr, x + size / 2, MARKS_TOP + size * 0.9);
       cairo_line_to (cr, x - size / 2, MARKS_TOP + size * 0.9);
       cairo_close_path (cr);
-      cairo_fill (cr);
+      cairo_set_line_width (cr, 1);
+      if (mark->mark.is_off)
+        cairo_stroke (cr);
+      else
+        cairo_fill (cr);
     }
   cairo_destroy (cr);
 
@@ -455,20 +463,23 @@ quo_scrubber_css_changed (GtkWidget *widget, GtkCssStyleChange *change)
   redraw (self);
 }
 
-static const Mark *
+static Mark *
 mark_at (QuoScrubber *self, double x, double y)
 {
-  const Mark *best = NULL;
+  Mark *best = NULL;
   double nearest = SNAP;
 
   for (guint i = 0; i < self->marks->len; i++)
     {
-      const Mark *mark = &g_array_index (self->marks, Mark, i);
+      Mark *mark = &g_array_index (self->marks, Mark, i);
       double distance = fabs (quo_scrubber_x_at (self, mark->mark.time) - x);
 
       if (y >= LABELS_TOP && mark->label_width > 0 && x >= mark->label_x
           && x <= mark->label_x + mark->label_width)
         return mark;
+      /* An action comes before the marks of what it brought about. */
+      if (mark->mark.action >= 0 && distance < SNAP)
+        distance -= SNAP;
       if (distance < nearest)
         {
           nearest = distance;
@@ -502,6 +513,60 @@ quo_scrubber_query_tooltip (GtkWidget *widget,
   return TRUE;
 }
 
+static Mark *
+movable_at (QuoScrubber *self, double x, double y)
+{
+  Mark *mark = y >= MARKS_TOP ? mark_at (self, x, y) : NULL;
+
+  if (mark == NULL || mark->mark.action < 0)
+    return NULL;
+  return quo_document_can_move (self->document, (guint) mark->mark.action) ? mark : NULL;
+}
+
+static void
+on_motion (QuoScrubber *self, double x, double y)
+{
+  gboolean can_move = self->held != NULL || movable_at (self, x, y) != NULL;
+
+  gtk_widget_set_cursor_from_name (GTK_WIDGET (self), can_move ? "ew-resize" : NULL);
+}
+
+/* The mark goes to round times, and the time shown goes with it. */
+static void
+drag_mark (QuoScrubber *self, double dx)
+{
+  QuoTime from = quo_scenario_action_time (quo_document_scenario (self->document),
+                                           (guint) self->held->mark.action);
+  QuoTime step = tick_step (get_end (self), get_span (self) / 2);
+  QuoTime time = quo_scrubber_time_at (self, quo_scrubber_x_at (self, from) + dx);
+
+  self->has_moved |= fabs (dx) >= SNAP;
+  if (!self->has_moved)
+    return;
+  self->held->mark.time = (time + step / 2) / step * step;
+  redraw (self);
+  quo_document_set_time (self->document, self->held->mark.time);
+}
+
+static void
+on_drag_end (QuoScrubber *self)
+{
+  const Mark *held = g_steal_pointer (&self->held);
+
+  if (held != NULL
+      && quo_document_move_action (self->document, (guint) held->mark.action, held->mark.time))
+    quo_say (GTK_WIDGET (self), quo_document_undo_name (self->document));
+}
+
+static gboolean
+on_key (QuoScrubber *self, guint keyval)
+{
+  if (keyval != GDK_KEY_Escape || self->held == NULL)
+    return GDK_EVENT_PROPAGATE;
+  collect (self);
+  return GDK_EVENT_STOP;
+}
+
 static void
 on_drag_begin (GtkGestureDrag *gesture, double x, double y, QuoScrubber *self)
 {
@@ -511,6 +576,8 @@ on_drag_begin (GtkGestureDrag *gesture, double x, double y, QuoScrubber *self)
     return;
   gtk_gesture_set_state (GTK_GESTURE (gesture), GTK_EVENT_SEQUENCE_CLAIMED);
   gtk_widget_grab_focus (GTK_WIDGET (self));
+  self->held = movable_at (self, x, y);
+  self->has_moved = FALSE;
   quo_document_set_time (self->document, mark != NULL
                                            ? mark->mark.time
                                            : quo_scrubber_time_at (self, x));
@@ -525,7 +592,9 @@ on_drag_update (GtkGestureDrag *gesture,
   double x = 0, y = 0;
 
   gtk_gesture_drag_get_start_point (gesture, &x, &y);
-  if (self->document != NULL && fabs (dx) >= 1)
+  if (self->held != NULL)
+    drag_mark (self, dx);
+  else if (self->document != NULL && fabs (dx) >= 1)
     quo_document_set_time (self->document, quo_scrubber_time_at (self, x + dx));
 }
 
@@ -583,6 +652,8 @@ static void
 quo_scrubber_init (QuoScrubber *self)
 {
   GtkGesture *drag = gtk_gesture_drag_new ();
+  GtkEventController *motion = gtk_event_controller_motion_new ();
+  GtkEventController *keys = gtk_event_controller_key_new ();
   GtkEventController *scroll
     = gtk_event_controller_scroll_new (GTK_EVENT_CONTROLLER_SCROLL_BOTH_AXES);
 
@@ -595,7 +666,12 @@ quo_scrubber_init (QuoScrubber *self)
                                   _ ("Time shown"), -1);
   g_signal_connect (drag, "drag-begin", G_CALLBACK (on_drag_begin), self);
   g_signal_connect (drag, "drag-update", G_CALLBACK (on_drag_update), self);
+  g_signal_connect_swapped (drag, "drag-end", G_CALLBACK (on_drag_end), self);
   gtk_widget_add_controller (GTK_WIDGET (self), GTK_EVENT_CONTROLLER (drag));
+  g_signal_connect_swapped (motion, "motion", G_CALLBACK (on_motion), self);
+  gtk_widget_add_controller (GTK_WIDGET (self), motion);
+  g_signal_connect_swapped (keys, "key-pressed", G_CALLBACK (on_key), self);
+  gtk_widget_add_controller (GTK_WIDGET (self), keys);
   g_signal_connect (scroll, "scroll", G_CALLBACK (on_scroll), self);
   gtk_widget_add_controller (GTK_WIDGET (self), scroll);
 }

@@ -199,72 +199,55 @@ add_link (GMenu *menu, QuoScenario *scenario, QuoReplay *replay, guint64 index)
 /**
  * quo_thing_in_flight:
  * @thing: a message: the event of its sending
- * @ret_nth: (out) (optional): which of those of its kind, sender and receiver
- *   that are in flight it is, from 1
  *
  * Returns: whether the message is under way at the time shown
  */
 gboolean
-quo_thing_in_flight (QuoDocument *document, guint64 thing, guint *ret_nth)
+quo_thing_in_flight (QuoDocument *document, guint64 thing)
 {
   QuoRun *run = quo_document_run (document);
+  QuoTrace *trace = run != NULL ? quo_run_trace (run) : NULL;
+  guint32 send = (guint32) quo_thing_index (thing);
+  QuoTime time = quo_document_time (document);
 
   if (run == NULL || quo_thing_kind (thing) != QUO_THING_EVENT
-      || quo_thing_index (thing) >= quo_trace_length (quo_run_trace (run))
-      || quo_trace_kind (quo_run_trace (run), quo_thing_index (thing))
-           != QUO_EVENT_SEND)
+      || send >= quo_trace_length (trace) || quo_trace_kind (trace, send) != QUO_EVENT_SEND)
     return FALSE;
 
-  g_autoptr (GArray) sends = g_array_new (FALSE, FALSE, sizeof (guint32));
-  QuoReplay *replay = quo_run_replay (run);
-  QuoEvent event = { 0 };
-  guint nth = 0;
+  guint32 end = quo_trace_peer (trace, send);
 
-  quo_trace_read (quo_run_trace (run), quo_thing_index (thing), &event);
-  quo_replay_seek_time (replay, quo_document_time (document));
-  quo_replay_in_flight (replay, sends);
-  for (guint i = 0; i < sends->len; i++)
-    {
-      QuoEvent other = { 0 };
-
-      quo_trace_read (quo_run_trace (run), g_array_index (sends, guint32, i),
-                      &other);
-      if (other.what != event.what || other.node != event.node
-          || other.to != event.to)
-        continue;
-      nth++;
-      if (other.index == event.index)
-        {
-          if (ret_nth != NULL)
-            *ret_nth = nth;
-          return TRUE;
-        }
-    }
-  return FALSE;
+  return quo_trace_time (trace, send) <= time
+         && (end == QUO_NO_EVENT || time < quo_trace_time (trace, end));
 }
 
-static JsonObject *
-act_on_message (QuoRun *run, const char *what, const QuoEvent *send, guint nth)
+static void
+add_for_message (GMenu *section, const char *label, const char *what, guint32 send)
 {
-  const QuoDeclaration *declaration
-    = quo_trace_declaration (quo_run_trace (run));
-  const QuoMessageSpec *spec
-    = quo_declaration_message (declaration, send->what);
-  g_autofree char *from
-    = quo_scenario_participant (quo_run_scenario (run), send->node);
-  g_autofree char *to
-    = quo_scenario_participant (quo_run_scenario (run), send->to);
-  JsonObject *action = act (what);
-  JsonObject *message = json_object_new ();
+  g_autoptr (GMenuItem) item = g_menu_item_new (label, NULL);
 
-  if (spec != NULL)
-    json_object_set_string_member (message, "kind", spec->id);
-  json_object_set_string_member (message, "from", from);
-  json_object_set_string_member (message, "to", to);
-  if (nth > 1)
-    json_object_set_int_member (message, "nth", nth);
-  json_object_set_object_member (action, "message", message);
-  return action;
+  g_menu_item_set_action_and_target (item, "win.act-on-message", "(su)", what, send);
+  g_menu_append_item (section, item);
+}
+
+static void
+add_message (GMenu *section, QuoDocument *document, guint32 send)
+{
+  QuoTrace *trace = quo_run_trace (quo_document_run (document));
+  guint32 end = quo_trace_peer (trace, send);
+  gboolean is_in_flight = quo_thing_in_flight (document, quo_thing_id (QUO_THING_EVENT, send));
+  gboolean arrives = end != QUO_NO_EVENT && quo_trace_kind (trace, end) == QUO_EVENT_DELIVER;
+
+  if (arrives || is_in_flight || end == QUO_NO_EVENT)
+    add_for_message (section, _ ("_Drop"), "drop", send);
+  if (arrives)
+    {
+      add_for_message (section, _ ("D_elay…"), "delay", send);
+      add_for_message (section, _ ("D_uplicate"), "duplicate", send);
+      add_for_message (section, _ ("_Hold"), "hold", send);
+    }
+  if (is_in_flight)
+    add_for_message (section, end == QUO_NO_EVENT ? _ ("_Release Now") : _ ("Deliver _Now"),
+                     "deliver", send);
 }
 
 static void
@@ -284,20 +267,10 @@ add_event (GMenu *menu, QuoDocument *document, guint64 thing)
   QuoRun *run = quo_document_run (document);
   GMenu *section = g_menu_new ();
   QuoEvent event = { 0 };
-  guint nth = 0;
 
   quo_trace_read (quo_run_trace (run), quo_thing_index (thing), &event);
-  if (quo_thing_in_flight (document, thing, &nth))
-    {
-      JsonObject *delay = act_on_message (run, "delay", &event, nth);
-
-      json_object_set_string_member (delay, "by", "50ms");
-      add (section, _ ("_Drop"), "win.act",
-           act_on_message (run, "drop", &event, nth));
-      add (section, _ ("D_elay…"), "win.ask", delay);
-      add (section, _ ("D_uplicate"), "win.act",
-           act_on_message (run, "duplicate", &event, nth));
-    }
+  if (event.kind == QUO_EVENT_SEND)
+    add_message (section, document, event.index);
   add_section (menu, NULL, section);
 
   section = g_menu_new ();
@@ -334,14 +307,18 @@ add_action (GMenu *menu, QuoScenario *scenario, guint nth)
   GMenu *section = g_menu_new ();
   g_autoptr (GMenuItem) edit = g_menu_item_new (_ ("_Edit…"), NULL);
   g_autoptr (GMenuItem) go = g_menu_item_new (_ ("_Go There"), NULL);
+  g_autoptr (GMenuItem) toggle = g_menu_item_new (
+    quo_scenario_action_is_off (scenario, nth) ? _ ("_Switch On") : _ ("_Switch Off"), NULL);
   g_autoptr (GMenuItem) remove = g_menu_item_new (_ ("_Delete"), NULL);
 
   g_menu_item_set_action_and_target (edit, "win.edit-action", "u", nth);
   g_menu_item_set_action_and_target (go, "win.seek", "x",
                                      quo_scenario_action_time (scenario, nth));
   g_menu_item_set_action_and_target (remove, "win.delete-action", "u", nth);
+  g_menu_item_set_action_and_target (toggle, "win.switch-action", "u", nth);
   g_menu_append_item (section, edit);
   g_menu_append_item (section, go);
+  g_menu_append_item (section, toggle);
   g_menu_append_item (section, remove);
   add_section (menu, NULL, section);
 }

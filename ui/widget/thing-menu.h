@@ -15,7 +15,6 @@ GMenuModel *quo_group_menu_new   (QuoDocument *document,
 char       *quo_thing_title      (QuoDocument *document,
                                   guint64      thing);
 gboolean    quo_thing_in_flight  (QuoDocument *document,
-                                  guint64      thing,
-                                  guint       *ret_nth);
+                                  guint64      thing);
 
 G_END_DECLS

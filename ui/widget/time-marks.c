@@ -35,12 +35,13 @@ compare_marks (gconstpointer a, gconstpointer b)
   return first->rank - second->rank;
 }
 
-static void
+static QuoTimeMark *
 add_mark (Marks *self, QuoTime time, QuoTone tone, int rank, const char *label)
 {
-  QuoTimeMark mark = { time, tone, rank, g_strdup (label) };
+  QuoTimeMark mark = { time, tone, rank, g_strdup (label), -1, FALSE };
 
   g_array_append_val (self->marks, mark);
+  return &g_array_index (self->marks, QuoTimeMark, self->marks->len - 1);
 }
 
 /* An action in a word or two: there is little room under the line. */
@@ -86,7 +87,15 @@ collect_actions (Marks *self)
       /* Durable fields before the start are no moment of the run. */
       if (g_strcmp0 (quo_scenario_action_id (scenario, i), "initial") == 0)
         continue;
-      add_mark (self, quo_scenario_action_time (scenario, i), tone, 1, text);
+
+      gboolean is_off = quo_scenario_action_is_off (scenario, i);
+      /* Translators: an action that is switched off. */
+      g_autofree char *label = is_off ? g_strdup_printf (_ ("%s (off)"), text) : NULL;
+      QuoTimeMark *mark = add_mark (self, quo_scenario_action_time (scenario, i), tone, 1,
+                                    is_off ? label : text);
+
+      mark->action = (int) i;
+      mark->is_off = is_off;
     }
 }
 

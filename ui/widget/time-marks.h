@@ -14,6 +14,8 @@ typedef struct
   QuoTone tone;
   int     rank;  /* labels of a lower one are placed first */
   char   *label;
+  int     action; /* of the script, or -1 */
+  gboolean is_off;
 } QuoTimeMark;
 
 GArray *quo_time_marks_new (QuoDocument *document);

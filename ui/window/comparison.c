@@ -98,10 +98,13 @@ without_changes (void)
     const char *type;
   } changes[] = {
     { "act", "s" },
+    { "act-on-message", "(su)" },
     { "add-client", NULL },
     { "ask", "s" },
     { "delete-action", "u" },
     { "edit-action", "u" },
+    { "fold-lifeline", "(sb)" },
+    { "switch-action", "u" },
   };
   GSimpleActionGroup *group = g_simple_action_group_new ();
 

@@ -350,7 +350,6 @@ fill_actions (QuoInspector *self)
   guint64 thing = quo_document_selection (self->document);
   g_autofree char *key = NULL;
   guint64 index = quo_thing_index (thing);
-  guint nth = 0;
 
   /* To a role or a transition nothing can be done. */
   if (run != NULL && thing != 0 && quo_thing_kind (thing) != QUO_THING_ROLE
@@ -362,9 +361,8 @@ fill_actions (QuoInspector *self)
                          && index < quo_trace_n_nodes (quo_run_trace (run));
       gboolean is_link = quo_thing_kind (thing) == QUO_THING_LINK;
 
-      quo_thing_in_flight (self->document, thing, &nth);
       key
-        = g_strdup_printf ("%p %" G_GUINT64_FORMAT " %d %d %d %u",
+        = g_strdup_printf ("%p %" G_GUINT64_FORMAT " %d %d %d %d",
                            (gpointer) run, thing,
                            is_node ? (int) quo_replay_life (replay, index) : -1,
                            quo_replay_has_cuts (replay),
@@ -372,7 +370,7 @@ fill_actions (QuoInspector *self)
                              ? quo_replay_is_cut (replay, from, to)
                                  + 2 * quo_replay_is_cut (replay, to, from)
                              : -1,
-                           nth);
+                           quo_thing_in_flight (self->document, thing));
     }
   if (g_strcmp0 (key, self->actions_key) == 0)
     return;

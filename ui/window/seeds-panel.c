@@ -353,24 +353,6 @@ on_run (QuoSeedsPanel *self)
   quo_document_select (self->document, quo_thing_id (QUO_THING_EVENT, event));
 }
 
-/* The column is narrow: what is chosen may be shortened, the list is not. */
-static void
-on_setup (GtkSignalListItemFactory *factory, GtkListItem *item)
-{
-  GtkWidget *label = gtk_label_new (NULL);
-
-  gtk_label_set_xalign (GTK_LABEL (label), 0);
-  gtk_label_set_ellipsize (GTK_LABEL (label), PANGO_ELLIPSIZE_END);
-  gtk_list_item_set_child (item, label);
-}
-
-static void
-on_bind (GtkSignalListItemFactory *factory, GtkListItem *item)
-{
-  gtk_label_set_text (GTK_LABEL (gtk_list_item_get_child (item)),
-                      gtk_string_object_get_string (gtk_list_item_get_item (item)));
-}
-
 static void
 quo_seeds_panel_dispose (GObject *object)
 {
@@ -420,14 +402,8 @@ quo_seeds_panel_class_init (QuoSeedsPanelClass *klass)
 static void
 quo_seeds_panel_init (QuoSeedsPanel *self)
 {
-  g_autoptr (GtkListItemFactory) short_names = gtk_signal_list_item_factory_new ();
-
   gtk_widget_init_template (GTK_WIDGET (self));
-  g_signal_connect (short_names, "setup", G_CALLBACK (on_setup), NULL);
-  g_signal_connect (short_names, "bind", G_CALLBACK (on_bind), NULL);
-  gtk_drop_down_set_list_factory (self->measures,
-                                  gtk_drop_down_get_factory (self->measures));
-  gtk_drop_down_set_factory (self->measures, short_names);
+  quo_shorten_choice (self->measures);
   quo_set_choice (self->measures, _ ("Order of the marks"));
   update (self);
 }

@@ -6,6 +6,7 @@
 #include "widget/clock-text.h"
 #include "widget/names.h"
 #include "widget/tone.h"
+#include "window/search-panel.h"
 #include "window/seeds-panel.h"
 
 #include <glib/gi18n-lib.h>
@@ -125,13 +126,20 @@ on_edit (GtkButton *button, GtkListBoxRow *row)
                               index_of (row));
 }
 
+static void
+on_switch (GtkButton *button, GtkListBoxRow *row)
+{
+  gtk_widget_activate_action (GTK_WIDGET (row), "win.switch-action", "u",
+                              index_of (row));
+}
+
 static GtkWidget *
 make_row_button (GtkWidget *row,
                  const char *icon,
                  const char *label,
                  GCallback handler)
 {
-  GtkWidget *button = gtk_button_new_from_icon_name (icon);
+  GtkWidget *button = icon != NULL ? gtk_button_new_from_icon_name (icon) : gtk_button_new ();
 
   gtk_button_set_has_frame (GTK_BUTTON (button), FALSE);
   gtk_widget_set_tooltip_text (button, label);
@@ -151,6 +159,8 @@ on_row_key (GtkEventControllerKey *controller,
 {
   if (keyval == GDK_KEY_Delete)
     on_delete (NULL, row);
+  else if (keyval == GDK_KEY_o && (state & (GDK_CONTROL_MASK | GDK_ALT_MASK)) == 0)
+    on_switch (NULL, row);
   else if (keyval == GDK_KEY_F2)
     on_edit (NULL, row);
   else
@@ -169,12 +179,29 @@ on_row_pressed (GtkGestureClick *gesture,
     on_edit (NULL, row);
 }
 
+/* The dot before an action is its switch. It is hollow while the action is off. */
+static GtkWidget *
+make_switch (GtkWidget *row, QuoScenario *scenario, guint nth)
+{
+  gboolean is_off = quo_scenario_action_is_off (scenario, nth);
+  const char *what = quo_scenario_action_id (scenario, nth);
+  GtkWidget *dot = gtk_label_new (is_off ? "○" : "●");
+  GtkWidget *button = make_row_button (row, NULL, is_off ? _ ("Switch On") : _ ("Switch Off"),
+                                       G_CALLBACK (on_switch));
+
+  gtk_widget_add_css_class (dot, "dot");
+  gtk_widget_add_css_class (dot, quo_tone_css_class (quo_tone_of_action (what)));
+  gtk_button_set_child (GTK_BUTTON (button), dot);
+  gtk_widget_add_css_class (button, "row-switch");
+  gtk_widget_set_sensitive (button, !g_str_equal (what, "initial"));
+  return button;
+}
+
 static GtkWidget *
 make_action_row (QuoScenario *scenario, guint nth, QuoTime end)
 {
   GtkWidget *row = gtk_list_box_row_new ();
   GtkWidget *box = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 8);
-  GtkWidget *dot = gtk_label_new ("●");
   GtkWidget *stack = gtk_stack_new ();
   GtkWidget *buttons = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 0);
   GtkEventController *keys = gtk_event_controller_key_new ();
@@ -182,12 +209,10 @@ make_action_row (QuoScenario *scenario, guint nth, QuoTime end)
   g_autofree char *text = quo_scenario_action_text (scenario, nth);
   g_autofree char *time
     = quo_clock_text (quo_scenario_action_time (scenario, nth), end);
-  QuoTone tone = quo_tone_of_action (quo_scenario_action_id (scenario, nth));
-  GtkWidget *label = make_label (text, NULL);
+  gboolean is_off = quo_scenario_action_is_off (scenario, nth);
+  GtkWidget *label = make_label (text, is_off ? "switched-off" : NULL);
   GtkWidget *when = make_label (time, "muted");
 
-  gtk_widget_add_css_class (dot, "dot");
-  gtk_widget_add_css_class (dot, quo_tone_css_class (tone));
   let_fill (label);
   gtk_label_set_wrap (GTK_LABEL (label), TRUE);
   gtk_label_set_wrap_mode (GTK_LABEL (label), PANGO_WRAP_WORD_CHAR);
@@ -209,7 +234,7 @@ make_action_row (QuoScenario *scenario, guint nth, QuoTime end)
   gtk_stack_add_titled (GTK_STACK (stack), when, "time", _ ("When"));
   gtk_stack_add_titled (GTK_STACK (stack), buttons, "buttons", _ ("Change it"));
 
-  gtk_box_append (GTK_BOX (box), dot);
+  gtk_box_append (GTK_BOX (box), make_switch (row, scenario, nth));
   gtk_box_append (GTK_BOX (box), label);
   gtk_box_append (GTK_BOX (box), stack);
   gtk_list_box_row_set_child (GTK_LIST_BOX_ROW (row), box);
@@ -217,8 +242,8 @@ make_action_row (QuoScenario *scenario, guint nth, QuoTime end)
   g_object_set_data (G_OBJECT (row), "quo-stack", stack);
   gtk_accessible_update_property (GTK_ACCESSIBLE (row),
                                   GTK_ACCESSIBLE_PROPERTY_LABEL, text,
-                                  GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, time,
-                                  -1);
+                                  GTK_ACCESSIBLE_PROPERTY_DESCRIPTION,
+                                  is_off ? _ ("switched off") : time, -1);
 
   g_signal_connect (keys, "key-pressed", G_CALLBACK (on_row_key), row);
   gtk_widget_add_controller (row, keys);
@@ -256,6 +281,8 @@ fill_script (QuoSidebar *self)
   QuoScenario *scenario = quo_document_scenario (self->document);
   guint n_actions = quo_scenario_n_actions (scenario);
   g_autofree guint *order = g_new (guint, n_actions + 1);
+  GtkWidget *focus = gtk_widget_get_focus_child (GTK_WIDGET (self->script));
+  guint focused = focus != NULL ? index_of (GTK_LIST_BOX_ROW (focus)) : G_MAXUINT;
 
   clear_list (self->script);
   for (guint i = 0; i < n_actions; i++)
@@ -269,6 +296,8 @@ fill_script (QuoSidebar *self)
       g_signal_connect (row, "state-flags-changed", G_CALLBACK (on_row_state),
                         NULL);
       gtk_list_box_append (self->script, row);
+      if (order[i] == focused)
+        gtk_widget_grab_focus (row);
     }
 }
 
@@ -640,6 +669,8 @@ quo_sidebar_set_document (QuoSidebar *self, QuoDocument *document)
   g_signal_connect_swapped (document, "notify::time", G_CALLBACK (on_time),
                             self);
   quo_seeds_panel_set_document (self->seeds, document);
+  gtk_box_insert_child_after (GTK_BOX (gtk_widget_get_parent (GTK_WIDGET (self->seeds))),
+                              quo_search_panel_new (document), GTK_WIDGET (self->seeds));
   on_scenario (self);
 }
 

@@ -106,6 +106,7 @@ gboolean quo_window_save_drawing     (QuoWindow   *self,
                                       const char  *path);
 
 void     quo_window_add_actions      (QuoWindow   *self);
+void     quo_window_add_experiment_actions (QuoWindow *self);
 void     quo_window_add_file_actions (QuoWindow   *self);
 void     quo_window_add_save_actions (QuoWindow   *self);
 void     quo_window_add_present_actions (QuoWindow *self);

@@ -376,6 +376,7 @@ quo_window_new (GtkApplication *application,
     gtk_window_maximize (GTK_WINDOW (self));
 
   quo_window_add_actions (self);
+  quo_window_add_experiment_actions (self);
   quo_window_add_file_actions (self);
   quo_window_add_save_actions (self);
   quo_window_add_present_actions (self);

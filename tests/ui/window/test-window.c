@@ -84,7 +84,7 @@ last_action (QuoDocument *document)
 }
 
 /* Goes through the menu as a person would, by its label. */
-static char *
+static GVariant *
 find_target (GMenuModel *menu, const char *wanted)
 {
   for (int i = 0; i < g_menu_model_get_n_items (menu); i++)
@@ -92,11 +92,10 @@ find_target (GMenuModel *menu, const char *wanted)
       g_autoptr (GMenuModel) section
         = g_menu_model_get_item_link (menu, i, G_MENU_LINK_SECTION);
       g_autofree char *label = NULL;
-      g_autofree char *target = NULL;
 
       if (section != NULL)
         {
-          char *found = find_target (section, wanted);
+          GVariant *found = find_target (section, wanted);
 
           if (found != NULL)
             return found;
@@ -105,8 +104,7 @@ find_target (GMenuModel *menu, const char *wanted)
       g_menu_model_get_item_attribute (menu, i, "label", "s", &label);
       if (g_strcmp0 (label, wanted) != 0)
         continue;
-      g_menu_model_get_item_attribute (menu, i, "target", "s", &target);
-      return g_steal_pointer (&target);
+      return g_menu_model_get_item_attribute_value (menu, i, "target", NULL);
     }
   return NULL;
 }
@@ -115,11 +113,12 @@ static void
 choose (Fixture *fixture, guint64 thing, const char *label)
 {
   g_autoptr (GMenuModel) menu = quo_thing_menu_new (fixture->document, thing);
-  g_autofree char *target = find_target (menu, label);
+  g_autoptr (GVariant) target = find_target (menu, label);
+  gboolean is_message = quo_thing_kind (thing) == QUO_THING_EVENT;
 
   g_assert_nonnull (target);
-  g_assert_true (gtk_widget_activate_action (GTK_WIDGET (fixture->window),
-                                             "win.act", "s", target));
+  g_assert_true (gtk_widget_activate_action_variant (
+    GTK_WIDGET (fixture->window), is_message ? "win.act-on-message" : "win.act", target));
   g_assert_null (quo_window_error (fixture->window));
   quo_document_wait (fixture->document);
   settle ();

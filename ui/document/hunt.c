@@ -1,0 +1,200 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "document/hunt.h"
+
+#include "explore/orders.h"
+#include "explore/search.h"
+#include "scenario/run.h"
+
+#include <glib/gi18n-lib.h>
+
+struct _QuoHunt
+{
+  QuoScenario *scenario;
+  char *only;
+  guint n_steps;
+  gint is_stopped; /* atomic, as are the following */
+  gint is_shrinking;
+  gint n_runs_done;
+  gint n_steps_done;
+};
+
+/**
+ * quo_hunt_new:
+ * @only: (nullable): an invariant or a model that alone is to hold
+ * @n_steps: how far every order is followed; 0: faults are drawn instead
+ *
+ * Returns: (transfer full): a search that has not begun
+ */
+QuoHunt *
+quo_hunt_new (QuoScenario *scenario, const char *only, guint n_steps)
+{
+  QuoHunt *self = g_atomic_rc_box_new0 (QuoHunt);
+
+  self->scenario = quo_scenario_ref (scenario);
+  self->only = g_strdup (only);
+  self->n_steps = n_steps;
+  return self;
+}
+
+QuoHunt *
+quo_hunt_ref (QuoHunt *self)
+{
+  return g_atomic_rc_box_acquire (self);
+}
+
+static void
+hunt_clear (gpointer data)
+{
+  QuoHunt *self = data;
+
+  quo_scenario_unref (self->scenario);
+  g_free (self->only);
+}
+
+void
+quo_hunt_unref (QuoHunt *self)
+{
+  g_atomic_rc_box_release_full (self, hunt_clear);
+}
+
+void
+quo_hunt_result_free (QuoHuntResult *self)
+{
+  g_free (self->text);
+  g_free (self->json);
+  g_free (self);
+}
+
+/* The one expectation of a scenario that was found is about what breaks. */
+static void
+keep (QuoHuntResult *result, QuoScenario *found)
+{
+  g_autoptr (QuoRun) run = quo_run_new (found, QUO_TIME_NEVER, NULL, NULL, NULL);
+  guint32 event = quo_run_n_outcomes (run) > 0 ? quo_run_outcome (run, 0)->event : QUO_NO_EVENT;
+
+  result->json = quo_scenario_to_json (found);
+  result->event = MIN (event, quo_trace_length (quo_run_trace (run)) - 1);
+}
+
+static void
+on_runs (guint n_done, guint n_total, gpointer user_data)
+{
+  QuoHunt *self = user_data;
+
+  g_atomic_int_set (&self->n_runs_done, (gint) n_done);
+}
+
+static char *
+draw_faults (QuoHunt *self, QuoHuntResult *result)
+{
+  const QuoSearchPlan plan = { .scenario = self->scenario, .only = self->only, .seed = 1,
+                               .n_runs = QUO_SEARCH_RUNS, .is_shrinking = &self->is_shrinking };
+  g_auto (QuoSearchResult) found = { 0 };
+  g_autoptr (GError) error = NULL;
+  gboolean is_whole = quo_search (&plan, &self->is_stopped, on_runs, self, &found, &error);
+  guint n = is_whole ? found.n_runs : (guint) g_atomic_int_get (&self->n_runs_done);
+
+  if (error != NULL)
+    return g_strdup (error->message);
+  if (found.scenario == NULL)
+    return g_strdup_printf (ngettext ("Nothing broke in %'u run. That is no proof.",
+                                      "Nothing broke in %'u runs. That is no proof.", n), n);
+  keep (result, found.scenario);
+  n = quo_scenario_n_faults (found.scenario);
+  if (n == 0)
+    return g_strdup_printf (_ ("It breaks without any fault: %s"), found.finding);
+  return g_strdup_printf (ngettext ("%u fault breaks it: %s", "%u faults break it: %s", n), n,
+                          found.finding);
+}
+
+static void
+on_steps (guint n_steps, guint n_runs, gpointer user_data)
+{
+  QuoHunt *self = user_data;
+
+  g_atomic_int_set (&self->n_steps_done, (gint) n_steps);
+  g_atomic_int_set (&self->n_runs_done, (gint) n_runs);
+}
+
+static char *
+try_orders (QuoHunt *self, QuoHuntResult *result)
+{
+  const QuoOrdersPlan plan = { .scenario = self->scenario, .only = self->only,
+                               .n_steps = self->n_steps, .n_runs = QUO_ORDERS_RUNS };
+  g_auto (QuoOrdersResult) tried = { 0 };
+  g_autoptr (GError) error = NULL;
+  gboolean is_whole = quo_try_orders (&plan, &self->is_stopped, on_steps, self, &tried, &error);
+
+  if (error != NULL)
+    return g_strdup (error->message);
+  if (tried.scenario != NULL)
+    {
+      keep (result, tried.scenario);
+      return g_strdup_printf (ngettext ("The shortest order that breaks it has %u step: %s",
+                                        "The shortest order that breaks it has %u steps: %s",
+                                        tried.n_steps + 1),
+                              tried.n_steps + 1, tried.finding);
+    }
+
+  g_autofree char *n_orders = g_strdup_printf ("%'" G_GUINT64_FORMAT, tried.n_orders);
+  g_autofree char *held = g_strdup_printf (
+    _ ("Holds in every order: %s orders of up to %u steps, %u of them different"), n_orders,
+    tried.n_steps, tried.n_different);
+
+  if (is_whole)
+    return g_steal_pointer (&held);
+  return g_strconcat (held, ". ", _ ("Longer orders were not all tried."), NULL);
+}
+
+/**
+ * quo_hunt_do:
+ *
+ * Searches on all cores, which may take minutes. It finds what the command line finds.
+ *
+ * Returns: (transfer full): what came of it, also when it was stopped
+ */
+QuoHuntResult *
+quo_hunt_do (QuoHunt *self)
+{
+  QuoHuntResult *result = g_new0 (QuoHuntResult, 1);
+
+  result->text = self->n_steps > 0 ? try_orders (self, result) : draw_faults (self, result);
+  return result;
+}
+
+/**
+ * quo_hunt_stop:
+ *
+ * Lets quo_hunt_do() return soon, with what it has.
+ */
+void
+quo_hunt_stop (QuoHunt *self)
+{
+  g_atomic_int_set (&self->is_stopped, TRUE);
+}
+
+/**
+ * quo_hunt_progress:
+ * @ret_fraction: (out): the part that is done, 0 to 1; negative when nobody can tell
+ *
+ * Returns: (transfer full): what it is doing
+ */
+char *
+quo_hunt_progress (QuoHunt *self, double *ret_fraction)
+{
+  guint n_runs = (guint) g_atomic_int_get (&self->n_runs_done);
+  guint n_steps = (guint) g_atomic_int_get (&self->n_steps_done);
+
+  *ret_fraction = -1;
+  if (g_atomic_int_get (&self->is_shrinking))
+    return g_strdup (_ ("A schedule breaks it. Making it smaller…"));
+  if (self->n_steps == 0)
+    {
+      *ret_fraction = (double) n_runs / QUO_SEARCH_RUNS;
+      return g_strdup_printf (_ ("Run %'u of %'u"), n_runs, (guint) QUO_SEARCH_RUNS);
+    }
+  *ret_fraction = (double) n_steps / self->n_steps;
+  return g_strdup_printf (_ ("Step %u of %u, run %'u"), MIN (n_steps + 1, self->n_steps),
+                          self->n_steps, n_runs);
+}

@@ -1,0 +1,230 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "document/script.h"
+
+#include <glib/gi18n-lib.h>
+
+static void
+set_time (JsonObject *action, const char *key, QuoTime time)
+{
+  g_autofree char *text = quo_time_format (time);
+
+  json_object_set_string_member (action, key, text);
+}
+
+/* The number by which an action at @time names the message, from 1. Actions come before
+ * whatever else is due at their time, so a message that ends then still counts. */
+static guint
+number_of (QuoRun *run, const QuoEvent *send, QuoTime time)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  QuoReplay *replay = quo_run_replay (run);
+  guint32 position = quo_replay_position (replay);
+  guint32 n_before = time > 0 ? quo_trace_find (trace, time - 1) : 0;
+  g_autoptr (GArray) sends = g_array_new (FALSE, FALSE, sizeof (guint32));
+  guint nth = 1;
+
+  quo_replay_seek (replay, n_before);
+  quo_replay_in_flight (replay, sends);
+  quo_replay_seek (replay, position);
+  for (guint32 i = n_before; i < send->index; i++)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_SEND)
+      g_array_append_val (sends, i);
+  for (guint i = 0; i < sends->len; i++)
+    {
+      QuoEvent other;
+
+      quo_trace_read (trace, g_array_index (sends, guint32, i), &other);
+      nth += other.index < send->index && other.what == send->what
+             && other.node == send->node && other.to == send->to;
+    }
+  return nth;
+}
+
+/**
+ * quo_message_action:
+ * @send: a message of @run
+ * @what: "drop", "delay", "duplicate", "hold" or "deliver"
+ * @time: from the message's sending to its end, ns
+ *
+ * Returns: (transfer full): an action at @time that hits this message and no other
+ */
+JsonObject *
+quo_message_action (QuoRun *run, guint32 send, const char *what, QuoTime time)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  JsonObject *action = json_object_new ();
+  JsonObject *message = json_object_new ();
+  QuoEvent event;
+  char buffer[32];
+
+  quo_trace_read (trace, send, &event);
+  json_object_set_string_member (
+    message, "kind", quo_declaration_message (quo_trace_declaration (trace), event.what)->id);
+  json_object_set_string_member (message, "from", quo_trace_label (trace, event.node, buffer));
+  json_object_set_string_member (message, "to", quo_trace_label (trace, event.to, buffer));
+
+  guint nth = number_of (run, &event, time);
+
+  if (nth > 1)
+    json_object_set_int_member (message, "nth", nth);
+  set_time (action, "at", time);
+  json_object_set_string_member (action, "do", what);
+  json_object_set_object_member (action, "message", message);
+  return action;
+}
+
+static gboolean
+replace (QuoDocument *self, guint nth, JsonObject *action, const char *name)
+{
+  g_autoptr (QuoScenario) next
+    = quo_scenario_with_action_at (quo_document_scenario (self), nth, action, NULL);
+
+  if (next != NULL)
+    quo_document_edit (self, next, name, TRUE);
+  return next != NULL;
+}
+
+static gboolean
+replace_moved (QuoDocument *self, guint nth, JsonObject *action, QuoTime time)
+{
+  g_autofree char *text = quo_scenario_action_text (quo_document_scenario (self), nth);
+  g_autofree char *when = quo_time_format_short (time, 6);
+  /* Translators: an action of the script, and a time. */
+  g_autofree char *name = g_strdup_printf (_ ("Move “%s” to %s"), text, when);
+
+  return replace (self, nth, action, name);
+}
+
+/* The action that delivers a message at @time, or -1. */
+static int
+find_delivery (QuoScenario *scenario, QuoTime time)
+{
+  for (guint i = 0; i < quo_scenario_n_actions (scenario); i++)
+    if (quo_scenario_action_time (scenario, i) == time
+        && g_str_equal (quo_scenario_action_id (scenario, i), "deliver")
+        && !quo_scenario_action_is_off (scenario, i))
+      return (int) i;
+  return -1;
+}
+
+/* A message that the script delivers later than its link would has to be held. */
+static gboolean
+move_delivery (QuoDocument *self, guint nth, guint32 send, QuoTime time)
+{
+  QuoRun *run = quo_document_run (self);
+  QuoScenario *scenario = quo_document_scenario (self);
+  QuoTime was = quo_scenario_action_time (scenario, nth);
+  g_autoptr (JsonObject) deliver = quo_message_action (run, send, "deliver", time);
+
+  if (time < was)
+    return replace_moved (self, nth, deliver, time);
+
+  g_autoptr (JsonObject) hold = quo_message_action (run, send, "hold", was);
+  g_autoptr (QuoScenario) held = quo_scenario_with_action_at (scenario, nth, hold, NULL);
+  g_autoptr (QuoScenario) next
+    = held != NULL ? quo_scenario_with_action (held, deliver, NULL) : NULL;
+
+  if (next == NULL)
+    return FALSE;
+
+  g_autofree char *name = quo_scenario_action_text (held, nth);
+
+  quo_document_edit (self, next, name, TRUE);
+  return TRUE;
+}
+
+/**
+ * quo_document_move_arrival:
+ * @send: a message of the run that is shown
+ * @time: when it is to arrive, ns; not before it is sent
+ *
+ * Delays the message, or delivers it sooner. A held message is released at @time.
+ *
+ * Returns: whether the script was changed; a lost message has no arrival to move
+ */
+gboolean
+quo_document_move_arrival (QuoDocument *self, guint32 send, QuoTime time)
+{
+  QuoRun *run = quo_document_run (self);
+  QuoTrace *trace = quo_run_trace (run);
+  guint32 end = quo_trace_peer (trace, send);
+  QuoTime was = end != QUO_NO_EVENT ? quo_trace_time (trace, end) : QUO_TIME_NEVER;
+  int delivery = find_delivery (quo_document_scenario (self), was);
+  g_autoptr (JsonObject) action = NULL;
+
+  g_return_val_if_fail (time >= quo_trace_time (trace, send), FALSE);
+
+  if (time == was || (end != QUO_NO_EVENT && quo_trace_kind (trace, end) == QUO_EVENT_LOSE))
+    return FALSE;
+  if (delivery >= 0)
+    return move_delivery (self, (guint) delivery, send, time);
+  action = quo_message_action (run, send, time < was ? "deliver" : "delay", MIN (time, was));
+  if (time > was)
+    set_time (action, "by", time - was);
+  return quo_document_act (self, action, NULL);
+}
+
+/**
+ * quo_document_can_move:
+ * @nth: an action of the script
+ *
+ * Returns: whether it has one time; a time that is drawn would be lost by a move
+ */
+gboolean
+quo_document_can_move (QuoDocument *self, guint nth)
+{
+  const QuoJson *root = quo_scenario_json (quo_document_scenario (self));
+  const QuoJson *at = quo_json_get (quo_json_nth (quo_json_get (root, "script"), nth), "at");
+
+  return at == NULL || quo_json_kind (at) == QUO_JSON_STRING;
+}
+
+/**
+ * quo_document_move_action:
+ * @nth: an action of the script
+ * @time: when it is to come, ns; the end of a repeated action moves along
+ *
+ * Returns: whether the script was changed
+ */
+gboolean
+quo_document_move_action (QuoDocument *self, guint nth, QuoTime time)
+{
+  QuoScenario *scenario = quo_document_scenario (self);
+  g_autoptr (JsonObject) action = quo_scenario_action_json (scenario, nth);
+  const char *until = json_object_get_string_member_with_default (action, "until", NULL);
+  QuoTime shift = time - quo_scenario_action_time (scenario, nth);
+  QuoTime end;
+
+  if (shift == 0 || !quo_document_can_move (self, nth))
+    return FALSE;
+  if (until != NULL && quo_time_parse (until, &end, NULL))
+    set_time (action, "until", MAX (end + shift, 0));
+  set_time (action, "at", time);
+  return replace_moved (self, nth, action, time);
+}
+
+/**
+ * quo_document_switch_action:
+ * @nth: an action of the script
+ *
+ * Switches the action off, or on again.
+ *
+ * Returns: whether the script was changed
+ */
+gboolean
+quo_document_switch_action (QuoDocument *self, guint nth)
+{
+  QuoScenario *scenario = quo_document_scenario (self);
+  gboolean is_off = quo_scenario_action_is_off (scenario, nth);
+  g_autoptr (JsonObject) action = quo_scenario_action_json (scenario, nth);
+  g_autofree char *text = quo_scenario_action_text (scenario, nth);
+  g_autofree char *name
+    = g_strdup_printf (is_off ? _ ("Switch “%s” on") : _ ("Switch “%s” off"), text);
+
+  if (is_off)
+    json_object_remove_member (action, "off");
+  else
+    json_object_set_boolean_member (action, "off", TRUE);
+  return replace (self, nth, action, name);
+}

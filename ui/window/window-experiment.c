@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The window's actions on one message, one action of the script or one lifeline, and the
+ * opening of what a search found. */
+
+#include "window/window-private.h"
+
+#include "document/script.h"
+#include "scenario/lifelines.h"
+#include "widget/names.h"
+#include "widget/thing-menu.h"
+#include "window/action-dialog.h"
+
+#include <glib/gi18n-lib.h>
+
+/* A message is hit at the time shown while it is under way, and else when it is sent. */
+static void
+on_act_on_message (GSimpleAction *action, GVariant *parameter, gpointer user_data)
+{
+  QuoWindow *self = user_data;
+  QuoRun *run = quo_document_run (self->document);
+  g_autoptr (GError) error = NULL;
+  const char *what = NULL;
+  guint32 send = 0;
+
+  g_variant_get (parameter, "(&su)", &what, &send);
+  if (run == NULL || send >= quo_trace_length (quo_run_trace (run))
+      || quo_trace_kind (quo_run_trace (run), send) != QUO_EVENT_SEND)
+    return;
+
+  QuoTime time = quo_thing_in_flight (self->document, quo_thing_id (QUO_THING_EVENT, send))
+                   ? quo_document_time (self->document)
+                   : quo_trace_time (quo_run_trace (run), send);
+  g_autoptr (JsonObject) made = quo_message_action (run, send, what, time);
+
+  if (g_str_equal (what, "delay"))
+    {
+      json_object_set_string_member (made, "by", "50ms");
+      quo_player_pause (self->player);
+      quo_action_dialog_present (GTK_WINDOW (self), self->document, made, -1);
+    }
+  else if (quo_document_act (self->document, made, &error))
+    quo_say (GTK_WIDGET (self), quo_document_undo_name (self->document));
+  else
+    quo_window_show_error (self, error->message);
+}
+
+static void
+on_switch_action (GSimpleAction *action, GVariant *parameter, gpointer user_data)
+{
+  QuoWindow *self = user_data;
+  QuoScenario *scenario = quo_document_scenario (self->document);
+  guint nth = g_variant_get_uint32 (parameter);
+
+  if (scenario != NULL && nth < quo_scenario_n_actions (scenario)
+      && quo_document_switch_action (self->document, nth))
+    quo_say (GTK_WIDGET (self), quo_document_undo_name (self->document));
+}
+
+static void
+on_fold_lifeline (GSimpleAction *action, GVariant *parameter, gpointer user_data)
+{
+  QuoWindow *self = user_data;
+  QuoScenario *scenario = quo_document_scenario (self->document);
+  const char *who = NULL;
+  gboolean is_folded = FALSE;
+
+  g_variant_get (parameter, "(&sb)", &who, &is_folded);
+  if (scenario == NULL || quo_scenario_find (scenario, who) < 0)
+    return;
+
+  g_autoptr (QuoScenario) next = quo_lifelines_with_folded (
+    scenario, (guint) quo_scenario_find (scenario, who), is_folded);
+  g_autofree char *name = g_strdup_printf (
+    is_folded ? _ ("Fold the lifeline of %s away") : _ ("Show the lifeline of %s"), who);
+
+  if (next == NULL)
+    return;
+  quo_document_edit (self->document, next, name, TRUE);
+  quo_say (GTK_WIDGET (self), name);
+}
+
+/* What was found has fewer nodes and another script than what was searched. It gets a
+ * window of its own, so that saving it never replaces a person's scenario. */
+static void
+on_open_found (GSimpleAction *action, GVariant *parameter, gpointer user_data)
+{
+  QuoWindow *self = user_data;
+  g_autoptr (GError) error = NULL;
+  const char *json = NULL;
+  guint32 event = 0;
+
+  g_variant_get (parameter, "(&su)", &json, &event);
+
+  QuoScenario *found = quo_scenario_new_from_data ("found", json, strlen (json), &error);
+
+  if (found == NULL)
+    {
+      quo_window_show_error (self, error->message);
+      return;
+    }
+
+  GtkWidget *other = quo_window_new (gtk_window_get_application (GTK_WINDOW (self)),
+                                     self->settings, self->appearance);
+  g_autoptr (QuoWish) wish = quo_wish_new (QUO_WINDOW (other), QUO_WISH_OPEN, NULL);
+
+  wish->scenario = found;
+  wish->event = event;
+  quo_wish_grant (wish);
+  gtk_window_present (GTK_WINDOW (other));
+}
+
+void
+quo_window_add_experiment_actions (QuoWindow *self)
+{
+  static const GActionEntry entries[] = {
+    { "act-on-message", on_act_on_message, "(su)" },
+    { "switch-action", on_switch_action, "u" },
+    { "fold-lifeline", on_fold_lifeline, "(sb)" },
+    { "open-found", on_open_found, "(su)" },
+  };
+
+  g_action_map_add_action_entries (G_ACTION_MAP (self), entries, G_N_ELEMENTS (entries),
+                                   self);
+}
