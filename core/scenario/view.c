@@ -7,7 +7,7 @@
 #include <string.h>
 
 const char * const quo_view_ids[] = {
-  "network", "sequence", "space-time", "states", "logs",
+  "network", "sequence", "space-time", "states", "logs", "stores",
   "spread", "history", "models", "monitor", NULL
 };
 
@@ -32,6 +32,11 @@ quo_view_is_offered (const char           *id,
     return quo_declaration_find_use (declaration, QUO_USE_STORE) >= 0
            || (quo_declaration_find_use (declaration, QUO_USE_LOG) >= 0
                && quo_declaration_find_use (declaration, QUO_USE_COMMIT) >= 0);
+  /* Without a replicated log, "logs" shows the stores. */
+  if (strcmp (id, "stores") == 0)
+    return quo_declaration_find_use (declaration, QUO_USE_STORE) >= 0
+           && quo_declaration_find_use (declaration, QUO_USE_LOG) >= 0
+           && quo_declaration_find_use (declaration, QUO_USE_COMMIT) >= 0;
   if (strcmp (id, "spread") == 0)
     return quo_declaration_find_use (declaration, QUO_USE_KNOWS) >= 0;
   if (strcmp (id, "monitor") == 0)

@@ -20,6 +20,7 @@ extern const QuoDiagramClass quo_sequence_diagram;
 extern const QuoDiagramClass quo_space_time_diagram;
 extern const QuoDiagramClass quo_spread_diagram;
 extern const QuoDiagramClass quo_states_diagram;
+extern const QuoDiagramClass quo_stores_diagram;
 
 gboolean quo_diagram_is_always_offered (QuoRun *run);
 gboolean quo_diagram_has_trace_view (QuoRun     *run,

@@ -22,6 +22,7 @@ static const QuoDiagramClass * const classes[] = {
   &quo_space_time_diagram,
   &quo_states_diagram,
   &quo_logs_diagram,
+  &quo_stores_diagram,
   &quo_spread_diagram,
   &quo_history_diagram,
   &quo_models_diagram,

@@ -74,6 +74,7 @@ plan_store (QuoLogsPlan          *plan,
 /**
  * quo_logs_plan:
  * @plan: (out caller-allocates):
+ * @wants_store: what replicas store is shown even where they have a log
  *
  * A log that knows what is committed is a replicated one, and is shown; else what the
  * replicas store. A log without that is a node's own, and nobody else has the same.
@@ -82,13 +83,14 @@ plan_store (QuoLogsPlan          *plan,
  */
 gboolean
 quo_logs_plan (QuoLogsPlan          *plan,
-               const QuoDeclaration *declaration)
+               const QuoDeclaration *declaration,
+               gboolean              wants_store)
 {
   int log = quo_declaration_find_use (declaration, QUO_USE_LOG);
   int commit = quo_declaration_find_use (declaration, QUO_USE_COMMIT);
 
   *plan = (QuoLogsPlan) { .commit = -1, .match = -1, .epoch = -1, .key = -1, .value = -1 };
-  plan->field = log >= 0 && commit >= 0 ? log : find_store (declaration->fields);
+  plan->field = log >= 0 && commit >= 0 && !wants_store ? log : find_store (declaration->fields);
   if (plan->field < 0)
     return FALSE;
   plan->n_columns = quo_columns_count (declaration->fields[plan->field].columns,

@@ -65,7 +65,8 @@ typedef struct
 
 /* logs-plan.c */
 gboolean      quo_logs_plan            (QuoLogsPlan          *plan,
-                                        const QuoDeclaration *declaration);
+                                        const QuoDeclaration *declaration,
+                                        gboolean              wants_store);
 
 /* logs-writes.c */
 QuoLogWrites *quo_log_writes_new       (QuoTrace             *trace,

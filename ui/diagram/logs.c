@@ -34,9 +34,16 @@ logs_is_offered (QuoRun *run)
          && quo_trace_n_nodes (quo_run_trace (run)) > 1;
 }
 
-static gpointer
-logs_create (QuoRun     *run,
-             QuoMetrics *metrics)
+static gboolean
+stores_is_offered (QuoRun *run)
+{
+  return quo_diagram_has_trace_view (run, "stores") && logs_is_offered (run);
+}
+
+static QuoLogs *
+logs_new (QuoRun     *run,
+          QuoMetrics *metrics,
+          gboolean    wants_store)
 {
   QuoLogs *self = g_new0 (QuoLogs, 1);
 
@@ -44,11 +51,25 @@ logs_create (QuoRun     *run,
   self->trace = quo_trace_ref (quo_run_trace (run));
   self->metrics = quo_metrics_ref (metrics);
   quo_palette_init (&self->palette, quo_trace_declaration (self->trace));
-  quo_logs_plan (&self->plan, self->palette.declaration);
+  quo_logs_plan (&self->plan, self->palette.declaration, wants_store);
   self->is_log = self->plan.commit >= 0;
   self->n_nodes = MIN (quo_trace_n_nodes (self->trace), QUO_LOGS_NODES_MAX);
   self->writes = quo_log_writes_new (self->trace, (guint) self->plan.field, self->n_nodes);
   return self;
+}
+
+static gpointer
+logs_create (QuoRun     *run,
+             QuoMetrics *metrics)
+{
+  return logs_new (run, metrics, FALSE);
+}
+
+static gpointer
+stores_create (QuoRun     *run,
+               QuoMetrics *metrics)
+{
+  return logs_new (run, metrics, TRUE);
 }
 
 static void
@@ -394,6 +415,19 @@ const QuoDiagramClass quo_logs_diagram = {
   .summary = N_("What each replica has, side by side, and where they differ"),
   .is_offered = logs_is_offered,
   .create = logs_create,
+  .destroy = logs_destroy,
+  .extent = logs_extent,
+  .draw = logs_draw,
+  .follow = logs_follow,
+  .extended = logs_extended,
+};
+
+const QuoDiagramClass quo_stores_diagram = {
+  .id = "stores",
+  .title = N_("Stores"),
+  .summary = N_("What each replica holds after it has applied its log"),
+  .is_offered = stores_is_offered,
+  .create = stores_create,
   .destroy = logs_destroy,
   .extent = logs_extent,
   .draw = logs_draw,

@@ -192,6 +192,30 @@ an_entry_stands_for_the_event_that_wrote_it (void)
   g_assert_cmpuint (n, >, 5);
 }
 
+/* C is cut off before the second write, and keeps the first value. */
+static void
+stores_show_what_logs_came_to (void)
+{
+  g_autoptr(QuoRun) run = fixture_run (
+    "{ \"quorate\": 1, \"protocol\": \"raft\", \"until\": \"5s\","
+    "  \"nodes\": [{\"id\": \"A\"}, {\"id\": \"B\"}, {\"id\": \"C\"}], \"script\": ["
+    "  {\"at\": \"1s\", \"do\": \"write\", \"node\": \"A\", \"value\": \"first\"},"
+    "  {\"at\": \"2s\", \"do\": \"isolate\", \"node\": \"C\"},"
+    "  {\"at\": \"3s\", \"do\": \"write\", \"node\": \"A\", \"value\": \"second\"}] }");
+  g_autoptr(QuoDiagram) diagram = fixture_diagram ("stores", run);
+  QuoView view = { .width = 1000, .height = 800, .zoom = 1, .time = 5 * QUO_SECOND };
+  g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
+  guint n_first = 0, n_second = 0;
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    {
+      n_first += g_strcmp0 (quo_scene_get_text (scene, i), "≠ first") == 0;
+      n_second += g_strcmp0 (quo_scene_get_text (scene, i), "second") == 0;
+    }
+  g_assert_cmpuint (n_first, ==, 1);
+  g_assert_cmpuint (n_second, ==, 2);
+}
+
 int
 main (int    argc,
       char **argv)
@@ -202,6 +226,7 @@ main (int    argc,
   ADD ("the-odd-entry-is-marked-and-no-other", the_odd_entry_is_marked_and_no_other);
   ADD ("siblings-stand-apart-and-the-stale-replica-is-marked",
        siblings_stand_apart_and_the_stale_replica_is_marked);
+  ADD ("stores-show-what-logs-came-to", stores_show_what_logs_came_to);
   ADD ("only-what-is-in-sight-is-drawn", only_what_is_in_sight_is_drawn);
   ADD ("an-entry-stands-for-the-event-that-wrote-it",
        an_entry_stands_for_the_event_that_wrote_it);
