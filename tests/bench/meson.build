@@ -23,6 +23,12 @@ foreach name, deps : {
 endforeach
 
 if desktop_enabled
+  benchmark (
+    'window',
+    executable ('bench-window', 'bench-window.c', dependencies: [window_dep]),
+    env: test_env,
+    timeout: 0,
+  )
   bench_start = executable (
     'bench-start',
     'bench-start.c',
