@@ -1,11 +1,13 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 explore_lib = static_library (
   'quo-explore',
+  'contradiction.c',
   'estimate.c',
   'explore.c',
   'faults.c',
   'goals.c',
   'grid.c',
+  'meaning.c',
   'narrate.c',
   'novelty.c',
   'ordered.c',

@@ -419,8 +419,11 @@ quo_search (const QuoSearchPlan    *plan,
   if (plan->is_shrinking != NULL)
     g_atomic_int_set (plan->is_shrinking, TRUE);
   ret_result->n_faults_drawn = quo_scenario_n_faults (search.found);
-  ret_result->scenario = quo_shrink (search.found, search.goals, is_cancelled,
-                                     &ret_result->n_tried, &ret_result->finding);
+  if (plan->is_raw)
+    ret_result->scenario = g_steal_pointer (&search.found);
+  else
+    ret_result->scenario = quo_shrink (search.found, search.goals, is_cancelled,
+                                       &ret_result->n_tried, &ret_result->finding);
 
   return TRUE;
 }

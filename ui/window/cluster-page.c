@@ -63,7 +63,12 @@ on_tick (GtkWidget *widget, GdkFrameClock *clock, gpointer user_data)
   gtk_widget_set_size_request (self->frame, -1, is_wide ? 300 : LOW_PICTURE);
   gtk_widget_set_vexpand (self->frame, is_wide);
   gtk_widget_set_hexpand (self->side, !is_wide);
-  gtk_widget_set_visible (self->meaning, is_wide);
+  gtk_orientable_set_orientation (GTK_ORIENTABLE (self->side),
+                                  is_wide ? GTK_ORIENTATION_VERTICAL
+                                          : GTK_ORIENTATION_HORIZONTAL);
+  gtk_box_set_homogeneous (GTK_BOX (self->side), !is_wide);
+  gtk_scrolled_window_set_propagate_natural_height (GTK_SCROLLED_WINDOW (self->meaning),
+                                                    is_wide);
   return G_SOURCE_CONTINUE;
 }
 
@@ -204,7 +209,8 @@ make_side (QuoClusterPage *self)
   gtk_widget_add_css_class (self->frame, "form-card");
   gtk_widget_set_overflow (self->frame, GTK_OVERFLOW_HIDDEN);
   quo_set_name (GTK_WIDGET (self->picture), _ ("The cluster"));
-  self->meaning = quo_cluster_meaning_new (self->document);
+  self->meaning = g_object_new (GTK_TYPE_SCROLLED_WINDOW, "hscrollbar-policy", GTK_POLICY_NEVER,
+                                "child", quo_cluster_meaning_new (self->document), NULL);
   gtk_box_append (GTK_BOX (self->side), self->frame);
   gtk_box_append (GTK_BOX (self->side), self->meaning);
   return self->side;

@@ -4,6 +4,7 @@ foreach name : [
   'explore',
   'faults',
   'grid',
+  'meaning',
   'orders',
   'search',
 ]
