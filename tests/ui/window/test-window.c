@@ -130,7 +130,7 @@ menu_crashes_and_restarts_a_node (Fixture *fixture, gconstpointer data)
   guint64 node = quo_thing_id (QUO_THING_PARTICIPANT, 1);
   QuoReplay *replay = NULL;
   g_autoptr (GMenuModel) menu = NULL;
-  g_autofree char *nothing = NULL;
+  g_autoptr (GVariant) nothing = NULL;
 
   quo_document_set_time (fixture->document, QUO_SECOND);
   choose (fixture, node, "_Crash");
@@ -219,7 +219,7 @@ lasso_parts_its_nodes_from_the_rest (Fixture *fixture, gconstpointer data)
   g_autoptr (GArray) all = quo_diagram_view_nodes_within (view, &everything);
   g_autoptr (GArray) one = NULL;
   g_autoptr (GMenuModel) menu = NULL;
-  g_autofree char *target = NULL;
+  g_autoptr (GVariant) target = NULL;
   QuoReplay *replay = NULL;
   QuoBox box = { 0 };
 
@@ -236,7 +236,7 @@ lasso_parts_its_nodes_from_the_rest (Fixture *fixture, gconstpointer data)
   menu = quo_group_menu_new (fixture->document, one);
   target = find_target (menu, "_Partition from the Rest");
   g_assert_true (gtk_widget_activate_action (GTK_WIDGET (fixture->window),
-                                             "win.act", "s", target));
+                                             "win.act", "s", g_variant_get_string (target, NULL)));
   g_assert_null (quo_window_error (fixture->window));
   quo_document_wait (fixture->document);
   replay = quo_run_replay (quo_document_run (fixture->document));
