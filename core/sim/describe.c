@@ -638,3 +638,35 @@ quo_describe_event (QuoTrace       *trace,
       break;
     }
 }
+
+/**
+ * quo_describe_send:
+ * @trace: a trace
+ * @send: one of its events that sends a message
+ * @arrival: the event that receives or loses it, or %QUO_NO_EVENT while it is under way
+ *
+ * Returns: (transfer full): when it was sent, by whom, what it says, and whether it
+ *   was lost
+ */
+char *
+quo_describe_send (QuoTrace       *trace,
+                   const QuoEvent *send,
+                   guint32         arrival)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+  g_autofree char *time = quo_time_format_short (send->time, 7);
+  char buffer[32];
+
+  g_string_append_printf (text, "%s, %s: ", time,
+                          quo_trace_label (trace, send->node, buffer));
+  quo_describe_event (trace, send, text);
+  if (arrival == QUO_NO_EVENT)
+    g_string_append (text, _(", under way"));
+  else if (quo_trace_kind (trace, arrival) == QUO_EVENT_LOSE)
+    {
+      QuoEvent loss;
+      quo_trace_read (trace, arrival, &loss);
+      g_string_append_printf (text, ", %s", quo_describe_loss (loss.what));
+    }
+  return g_string_free (g_steal_pointer (&text), FALSE);
+}

@@ -27,6 +27,9 @@ void        quo_describe_fallback (QuoTrace         *trace,
 void        quo_describe_event    (QuoTrace         *trace,
                                    const QuoEvent   *event,
                                    GString          *out);
+char       *quo_describe_send     (QuoTrace         *trace,
+                                   const QuoEvent   *send,
+                                   guint32           arrival);
 const char *quo_describe_loss     (QuoLoss           loss);
 const char *quo_event_kind_id     (QuoEventKind      kind);
 const char *quo_event_kind_name   (QuoEventKind      kind);

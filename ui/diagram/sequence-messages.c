@@ -106,29 +106,6 @@ quo_frame_arrow (const QuoFrame *frame,
   return arrow.y2 >= frame->head - 12 && arrow.y1 <= frame->view->height + 12;
 }
 
-static char *
-describe_send (QuoSequence    *self,
-               const QuoEvent *send,
-               guint32         arrival)
-{
-  g_autoptr(GString) text = g_string_new (NULL);
-  g_autofree char *time = quo_time_format_short (send->time, 7);
-  char buffer[32];
-
-  g_string_append_printf (text, "%s, %s: ", time,
-                          quo_trace_label (self->trace, send->node, buffer));
-  quo_describe_event (self->trace, send, text);
-  if (arrival == QUO_NO_EVENT)
-    g_string_append (text, _(", under way"));
-  else if (quo_trace_kind (self->trace, arrival) == QUO_EVENT_LOSE)
-    {
-      QuoEvent loss;
-      quo_trace_read (self->trace, arrival, &loss);
-      g_string_append_printf (text, ", %s", quo_describe_loss (loss.what));
-    }
-  return g_string_free (g_steal_pointer (&text), FALSE);
-}
-
 static void
 block_slope (QuoLabeler     *labeler,
              const QuoArrow *arrow)
@@ -389,7 +366,7 @@ draw_message (QuoFrame *frame,
     return;
   QuoEvent event;
   quo_trace_read (self->trace, send, &event);
-  g_autofree char *title = describe_send (self, &event, arrival);
+  g_autofree char *title = quo_describe_send (self->trace, &event, arrival);
   gboolean has_details = frame->has_labels &&
                          (frame->has_routine || !is_routine (self, &event));
   /* A wrong answer must not look like a right one. */

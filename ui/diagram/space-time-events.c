@@ -149,29 +149,6 @@ find_slope (const QuoSpaceFrame *frame,
   return TRUE;
 }
 
-static char *
-message_title (QuoSpaceTime   *self,
-               const QuoEvent *send,
-               guint32         arrival)
-{
-  g_autoptr(GString) text = g_string_new (NULL);
-  g_autofree char *time = quo_time_format_short (send->time, 7);
-  char buffer[32];
-
-  g_string_append_printf (text, "%s, %s: ", time,
-                          quo_trace_label (self->trace, send->node, buffer));
-  quo_describe_event (self->trace, send, text);
-  if (arrival == QUO_NO_EVENT)
-    g_string_append (text, _(", under way"));
-  else if (quo_trace_kind (self->trace, arrival) == QUO_EVENT_LOSE)
-    {
-      QuoEvent loss;
-      quo_trace_read (self->trace, arrival, &loss);
-      g_string_append_printf (text, ", %s", quo_describe_loss (loss.what));
-    }
-  return g_string_free (g_steal_pointer (&text), FALSE);
-}
-
 /* Beside the line, where it is to be read: on both sides, from its middle outwards. */
 static void
 label_slope (QuoSpaceFrame  *frame,
@@ -251,7 +228,7 @@ draw_message (QuoSpaceFrame *frame,
     return;
   const QuoMessageSpec *spec = quo_declaration_message (frame->palette->declaration,
                                                         event.what);
-  g_autofree char *title = message_title (self, &event, arrival);
+  g_autofree char *title = quo_describe_send (self->trace, &event, arrival);
   QuoPen pen = {
     .style = spec->is_reply ? QUO_STYLE_MESSAGE_REPLY : QUO_STYLE_MESSAGE,
     .head = spec->is_reply ? QUO_HEAD_OPEN : QUO_HEAD_FILLED,

@@ -376,19 +376,6 @@ on_apply (QuoActionDialog *self)
   quo_action_dialog_apply (self);
 }
 
-static gboolean
-on_key (GtkEventControllerKey *controller,
-        guint keyval,
-        guint keycode,
-        GdkModifierType state,
-        GtkWindow *window)
-{
-  if (keyval != GDK_KEY_Escape)
-    return GDK_EVENT_PROPAGATE;
-  gtk_window_close (window);
-  return GDK_EVENT_STOP;
-}
-
 static void
 quo_action_dialog_dispose (GObject *object)
 {
@@ -407,6 +394,8 @@ quo_action_dialog_class_init (QuoActionDialogClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->dispose = quo_action_dialog_dispose;
+  gtk_widget_class_add_binding_action (widget_class, GDK_KEY_Escape, 0, "window.close",
+                                       NULL);
   gtk_widget_class_set_template_from_resource (
     widget_class, "/io/github/quorate/Quorate/action-dialog.ui");
   gtk_widget_class_bind_template_child (widget_class, QuoActionDialog, what);
@@ -424,8 +413,6 @@ quo_action_dialog_class_init (QuoActionDialogClass *klass)
 static void
 quo_action_dialog_init (QuoActionDialog *self)
 {
-  GtkEventController *keys = gtk_event_controller_key_new ();
-
   self->nth = -1;
   self->names = g_ptr_array_new ();
   self->entries = g_ptr_array_new_with_free_func (entry_free);
@@ -438,8 +425,6 @@ quo_action_dialog_init (QuoActionDialog *self)
                   GTK_STRING_FILTER_MATCH_MODE_SUBSTRING, NULL);
   quo_name_controls (GTK_WIDGET (self));
   quo_set_choice (self->what, _ ("What happens"));
-  g_signal_connect (keys, "key-pressed", G_CALLBACK (on_key), self);
-  gtk_widget_add_controller (GTK_WIDGET (self), keys);
 }
 
 /**

@@ -455,19 +455,10 @@ on_export (QuoExportDialog *self)
 }
 
 static gboolean
-on_key (GtkEventControllerKey *controller,
-        guint keyval,
-        guint keycode,
-        GdkModifierType state,
-        GtkWindow *window)
+on_help (GtkWidget *widget, GVariant *args, gpointer user_data)
 {
-  if (keyval == GDK_KEY_Escape)
-    gtk_window_close (window);
-  else if (keyval == GDK_KEY_F1)
-    quo_help_show (window, "pictures");
-  else
-    return GDK_EVENT_PROPAGATE;
-  return GDK_EVENT_STOP;
+  quo_help_show (GTK_WINDOW (widget), "pictures");
+  return TRUE;
 }
 
 /* A picture that is being made holds the dialog, so that this comes long before its
@@ -509,6 +500,9 @@ quo_export_dialog_class_init (QuoExportDialogClass *klass)
   G_OBJECT_CLASS (klass)->dispose = quo_export_dialog_dispose;
   widget_class->unrealize = quo_export_dialog_unrealize;
   g_type_ensure (QUO_TYPE_THUMBNAIL);
+  gtk_widget_class_add_binding (widget_class, GDK_KEY_F1, 0, on_help, NULL);
+  gtk_widget_class_add_binding_action (widget_class, GDK_KEY_Escape, 0, "window.close",
+                                       NULL);
   gtk_widget_class_set_template_from_resource (
     widget_class, "/io/github/quorate/Quorate/export-dialog.ui");
   gtk_widget_class_bind_template_child (widget_class, QuoExportDialog, preview);
@@ -537,13 +531,9 @@ quo_export_dialog_class_init (QuoExportDialogClass *klass)
 static void
 quo_export_dialog_init (QuoExportDialog *self)
 {
-  GtkEventController *keys = gtk_event_controller_key_new ();
-
   gtk_widget_init_template (GTK_WIDGET (self));
   quo_name_controls (GTK_WIDGET (self));
   quo_thumbnail_set_fitted (self->preview, PREVIEW_WIDTH, PREVIEW_HEIGHT);
-  g_signal_connect (keys, "key-pressed", G_CALLBACK (on_key), self);
-  gtk_widget_add_controller (GTK_WIDGET (self), keys);
 }
 
 /* What a person can type over. */

@@ -90,19 +90,6 @@ add_shapes (QuoNewDialog *self)
   gtk_toggle_button_set_active (first, TRUE);
 }
 
-static gboolean
-on_key (GtkEventControllerKey *controller,
-        guint keyval,
-        guint keycode,
-        GdkModifierType state,
-        GtkWindow *window)
-{
-  if (keyval != GDK_KEY_Escape)
-    return GDK_EVENT_PROPAGATE;
-  gtk_window_close (window);
-  return GDK_EVENT_STOP;
-}
-
 static void
 quo_new_dialog_dispose (GObject *object)
 {
@@ -116,6 +103,8 @@ quo_new_dialog_class_init (QuoNewDialogClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->dispose = quo_new_dialog_dispose;
+  gtk_widget_class_add_binding_action (widget_class, GDK_KEY_Escape, 0, "window.close",
+                                       NULL);
   gtk_widget_class_set_template_from_resource (
     widget_class, "/io/github/quorate/Quorate/new-dialog.ui");
   gtk_widget_class_bind_template_child (widget_class, QuoNewDialog, shapes);
@@ -133,7 +122,6 @@ quo_new_dialog_init (QuoNewDialog *self)
 {
   g_autoptr (GtkStringList) titles = gtk_string_list_new (NULL);
   const QuoProtocol *const *protocols = quo_protocols ();
-  GtkEventController *keys = gtk_event_controller_key_new ();
 
   gtk_widget_init_template (GTK_WIDGET (self));
   quo_name_controls (GTK_WIDGET (self));
@@ -144,8 +132,6 @@ quo_new_dialog_init (QuoNewDialog *self)
   gtk_drop_down_set_model (self->protocol, G_LIST_MODEL (titles));
   add_shapes (self);
   on_protocol (self);
-  g_signal_connect (keys, "key-pressed", G_CALLBACK (on_key), self);
-  gtk_widget_add_controller (GTK_WIDGET (self), keys);
 }
 
 /**

@@ -59,19 +59,6 @@ on_violation (QuoPreferences *self)
                               gtk_drop_down_get_selected (self->violation) == 0);
 }
 
-static gboolean
-on_key (GtkEventControllerKey *controller,
-        guint keyval,
-        guint keycode,
-        GdkModifierType state,
-        GtkWindow *window)
-{
-  if (keyval != GDK_KEY_Escape)
-    return GDK_EVENT_PROPAGATE;
-  gtk_window_close (window);
-  return GDK_EVENT_STOP;
-}
-
 static void
 quo_preferences_dispose (GObject *object)
 {
@@ -85,6 +72,8 @@ quo_preferences_class_init (QuoPreferencesClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->dispose = quo_preferences_dispose;
+  gtk_widget_class_add_binding_action (widget_class, GDK_KEY_Escape, 0, "window.close",
+                                       NULL);
   gtk_widget_class_set_template_from_resource (
     widget_class, "/io/github/quorate/Quorate/preferences.ui");
   gtk_widget_class_bind_template_child (widget_class, QuoPreferences, theme);
@@ -99,12 +88,8 @@ quo_preferences_class_init (QuoPreferencesClass *klass)
 static void
 quo_preferences_init (QuoPreferences *self)
 {
-  GtkEventController *keys = gtk_event_controller_key_new ();
-
   gtk_widget_init_template (GTK_WIDGET (self));
   quo_name_controls (GTK_WIDGET (self));
-  g_signal_connect (keys, "key-pressed", G_CALLBACK (on_key), self);
-  gtk_widget_add_controller (GTK_WIDGET (self), keys);
 }
 
 /**
