@@ -36,7 +36,26 @@ foreach name, deps : {
 endforeach
 
 subdir ('atomic-commit')
+
+# A protocol is tested by its table, by the programs in its folder, or by both.
+table_program = executable (
+  'test-table',
+  'test-table.c',
+  dependencies: [json_glib_dep, scenario_dep, schedules],
+)
+many_schedules = ['--schedules', '100000', '--threads', '0']
 foreach protocol : protocol_names
+  if fs.is_file ('tables' / protocol + '.json')
+    how = {'env': test_env, 'protocol': 'tap', 'timeout': 0}
+    test (protocol + '-table', table_program, args: protocol, suite: 'protocol', kwargs: how)
+    benchmark (
+      protocol + '-table',
+      table_program,
+      args: many_schedules + [protocol],
+      suite: 'schedules',
+      kwargs: how,
+    )
+  endif
   if fs.is_dir (protocol)
     subdir (protocol)
   endif
@@ -48,7 +67,7 @@ foreach name, program : schedule_programs
   benchmark (
     name + '-schedules',
     program,
-    args: ['--schedules', '100000', '--threads', '0'],
+    args: many_schedules,
     suite: 'schedules',
     env: test_env,
     protocol: 'tap',
