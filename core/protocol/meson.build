@@ -18,6 +18,7 @@ protocol_names = [
   'gossip',
   'best-effort',
   'swim',
+  'bully',
 ]
 
 protocol_sources = files ('registry.c')

@@ -37,6 +37,7 @@ static const struct
   { "causal", N_ ("Causal consistency") },
   { "eventual", N_ ("Eventual consistency") },
   { "weak", N_ ("Weak consistency") },
+  { "coordination", N_ ("Elections and locks") },
   { QUO_GROUP_PRACTICES, N_ ("Best practices") },
   { QUO_GROUP_INCIDENTS, N_ ("Incidents") },
 };
@@ -68,6 +69,7 @@ static const struct
   { "primary-backup", "leader follower replication fail-over failover master" },
   { "quorum", "dynamo cassandra r+w>n" },
   { "vector clock", "version vector causality lamport" },
+  { "bully", "leader election coordinator garcia-molina" },
   { "stale read", "old value outdated" },
   { "lease", "clock timeout" },
 };
