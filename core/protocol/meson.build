@@ -5,6 +5,7 @@
 # translations find a protocol by this list too.
 protocol_names = [
   'raft',
+  'paxos',
   'two-phase-commit',
   'three-phase-commit',
   'paxos-commit',

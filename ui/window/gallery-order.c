@@ -70,6 +70,7 @@ static const struct
   { "quorum", "dynamo cassandra r+w>n" },
   { "vector clock", "version vector causality lamport" },
   { "bully", "leader election coordinator garcia-molina" },
+  { "paxos", "consensus synod ballot proposer acceptor lamport" },
   { "stale read", "old value outdated" },
   { "lease", "clock timeout" },
 };

@@ -1,0 +1,9 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+protocol_sources += files (
+  'acceptor.c',
+  'ballot.c',
+  'monitor.c',
+  'paxos.c',
+  'proposer.c',
+  'tally.c',
+)

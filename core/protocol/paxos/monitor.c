@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "protocol/paxos/synod-private.h"
+
+void
+quo_synod_check (QuoCluster *cluster,
+                 gpointer    ghost,
+                 guint       node)
+{
+  const Options *options = quo_cluster_options (cluster);
+  Ghost *self = ghost;
+  guint n;
+  const QuoTallyFact *facts = quo_cluster_facts (cluster, QuoTallyFact, &n);
+
+  for (guint i = 0; i < n; i++)
+    {
+      const QuoTallyFact *fact = &facts[i];
+
+      self->n_ballots += fact->kind == FACT_PREPARED;
+      if (fact->kind == FACT_WISHED && self->wishes.len == 0)
+        self->first_wish_at = quo_cluster_now (cluster);
+      if (fact->kind == FACT_WISHED)
+        quo_map_set (&self->wishes, fact->value, TRUE);
+      if (fact->kind == QUO_TALLY_LEARNED
+          && !quo_map_contains (&self->wishes, fact->value))
+        quo_cluster_violate (cluster, INVARIANT_VALIDITY,
+                             "%s learns “%s”, which nobody proposed",
+                             quo_cluster_label (cluster, node),
+                             quo_cluster_text (cluster, fact->value));
+      if (quo_tally_add (&self->tally, cluster, node, fact, options->accept_quorum)
+          != QUO_TIME_NEVER)
+        quo_cluster_sample (cluster, MEASURE_TIME_TO_CHOOSE,
+                            (double) (quo_cluster_now (cluster) - self->first_wish_at));
+    }
+}
+
+void
+quo_synod_finish (QuoCluster *cluster,
+                  gpointer    ghost)
+{
+  quo_cluster_sample (cluster, MEASURE_BALLOTS, ((Ghost *) ghost)->n_ballots);
+}
+
+void
+quo_synod_clear_ghost (gpointer ghost)
+{
+  Ghost *self = ghost;
+
+  quo_tally_clear (&self->tally);
+  quo_map_clear (&self->wishes);
+}

@@ -1,0 +1,351 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Paxos: the declaration, and which rule handles which event. */
+
+#include "protocol/paxos/synod-private.h"
+
+#include <glib/gi18n-lib.h>
+
+static const char * const sources[] = {
+  "L. Lamport, The Part-Time Parliament, ACM TOCS 1998",
+  "L. Lamport, Paxos Made Simple, ACM SIGACT News 2001",
+  "H. Howard, D. Malkhi, A. Spiegelman, Flexible Paxos, OPODIS 2016",
+  NULL,
+};
+
+static const char * const role_names[] = {
+  "undecided", "preparing", "proposing", "decided", NULL,
+};
+
+static const QuoRoleSpec roles[] = {
+  [ROLE_UNDECIDED]
+    = { "undecided", N_("Only answers the ballots of others"), QUO_TONE_NEUTRAL },
+  [ROLE_PREPARING] = { "preparing", N_("Collects promises"), QUO_TONE_WARN },
+  [ROLE_PROPOSING] = { "proposing", N_("Collects votes"), QUO_TONE_INFO },
+  [ROLE_DECIDED] = { "decided", N_("Knows the chosen value"), QUO_TONE_GOOD },
+  { NULL },
+};
+
+static const QuoTransitionSpec transitions[] = {
+  { N_("new ballot"), ROLE_UNDECIDED, ROLE_PREPARING },
+  { N_("quorum of promises"), ROLE_PREPARING, ROLE_PROPOSING },
+  { N_("quorum of votes"), ROLE_PROPOSING, ROLE_DECIDED },
+  { N_("new ballot"), ROLE_PROPOSING, ROLE_PREPARING },
+  { N_("rejected"), ROLE_PREPARING, ROLE_UNDECIDED },
+  { N_("rejected"), ROLE_PROPOSING, ROLE_UNDECIDED },
+  { N_("result"), ROLE_UNDECIDED, ROLE_DECIDED },
+  { N_("result"), ROLE_PREPARING, ROLE_DECIDED },
+  { NULL },
+};
+
+static const QuoFieldSpec fields[] = {
+  [FIELD_ROLE]
+    = { "role", N_("How far it is with the decision"),
+        QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_ROLE, { NULL },
+        { { "role", QUO_TYPE_ENUM, role_names } }, ROLE_UNDECIDED },
+  [FIELD_PROMISED]
+    = { "promised", N_("Acceptor: it takes no part in a lower ballot"),
+        QUO_SHAPE_SCALAR, QUO_STORAGE_DURABLE, QUO_USE_EPOCH, { NULL },
+        { { "promised", QUO_TYPE_INT } } },
+  [FIELD_ACCEPTED_IN]
+    = { "accepted-in", N_("Acceptor: the ballot of its last vote"),
+        QUO_SHAPE_SCALAR, QUO_STORAGE_DURABLE, QUO_USE_PLAIN, { NULL },
+        { { "accepted-in", QUO_TYPE_INT } } },
+  [FIELD_ACCEPTED]
+    = { "accepted", N_("Acceptor: the value of its last vote"),
+        QUO_SHAPE_SCALAR, QUO_STORAGE_DURABLE, QUO_USE_PLAIN, { NULL },
+        { { "accepted", QUO_TYPE_NAME } } },
+  [FIELD_TRIED]
+    = { "tried", N_("Proposer: its latest ballot"),
+        QUO_SHAPE_SCALAR, QUO_STORAGE_DURABLE, QUO_USE_PLAIN, { NULL },
+        { { "tried", QUO_TYPE_INT } } },
+  [FIELD_PROPOSAL]
+    = { "proposal", N_("Proposer: the value that it wants chosen"),
+        QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN, { NULL },
+        { { "proposal", QUO_TYPE_NAME } } },
+  [FIELD_CHOSEN]
+    = { "chosen", N_("Learner: the chosen value"),
+        QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN, { NULL },
+        { { "chosen", QUO_TYPE_NAME } } },
+  [FIELD_DEADLINE]
+    = { "deadline", N_("When it stops waiting for a result"),
+        QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_DEADLINE, { NULL },
+        { { "deadline", QUO_TYPE_TIME } }, QUO_TIME_NEVER },
+  { NULL },
+};
+
+static const QuoMessageSpec messages[] = {
+  [MESSAGE_PREPARE]
+    = { "Prepare", "Prepare b={ballot}",
+        N_("Phase 1a: a proposer asks for a promise"), FALSE, "ballot",
+        { { "ballot", QUO_TYPE_INT } } },
+  [MESSAGE_PROMISE]
+    = { "Promise", "Promise b={ballot} {value}",
+        N_("Phase 1b: an acceptor promises, and reports what it has accepted"),
+        TRUE, "ballot",
+        { { "ballot", QUO_TYPE_INT },
+          { "accepted-in", QUO_TYPE_INT },
+          { "value", QUO_TYPE_NAME } } },
+  [MESSAGE_ACCEPT]
+    = { "Accept", "Accept b={ballot} {value}",
+        N_("Phase 2a: a proposer asks for a vote"), FALSE, "ballot",
+        { { "ballot", QUO_TYPE_INT }, { "value", QUO_TYPE_NAME } } },
+  [MESSAGE_ACCEPTED]
+    = { "Accepted", "Accepted b={ballot}", N_("Phase 2b: an acceptor has voted"),
+        TRUE, "ballot",
+        { { "ballot", QUO_TYPE_INT } } },
+  [MESSAGE_REJECT]
+    = { "Reject", "Reject b={ballot}",
+        N_("The acceptor has promised this higher ballot"), TRUE, "ballot",
+        { { "ballot", QUO_TYPE_INT } } },
+  [MESSAGE_CHOSEN]
+    = { "Chosen", "Chosen {value}", N_("A learner passes the result on"),
+        FALSE, NULL,
+        { { "value", QUO_TYPE_NAME } } },
+  [MESSAGE_ASK]
+    = { "Ask", "Ask", N_("A learner asks whether a value is chosen"),
+        .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("questions") },
+  { NULL },
+};
+
+static const QuoTimerSpec timers[] = {
+  [TIMER_RETRY] = { "retry", N_("No result has come in time"), TRUE },
+  { NULL },
+};
+
+static const QuoWriteSpec writes[] = {
+  [WRITE_BALLOT] = { "ballot", N_("A ballot, before it is used"), TRUE },
+  [WRITE_PROMISE] = { "promise", N_("A promise, before it is sent"), TRUE },
+  [WRITE_VOTE] = { "vote", N_("A vote, before it is sent"), TRUE },
+  { NULL },
+};
+
+static const QuoNoteSpec notes[] = {
+  [NOTE_ADOPTED]
+    = { "adopted", N_("adopts {value}"),
+        N_("A proposer takes over a value that may be chosen"), QUO_TONE_INFO, TRUE,
+        { { "ballot", QUO_TYPE_INT }, { "value", QUO_TYPE_NAME } } },
+  [NOTE_LEARNED]
+    = { "learned", N_("learns {value}"), N_("A node learns the chosen value"),
+        QUO_TONE_GOOD, TRUE,
+        { { "value", QUO_TYPE_NAME } } },
+  { NULL },
+};
+
+static const QuoCommandSpec commands[] = {
+  [COMMAND_PROPOSE]
+    = { "propose", N_("The node tries to have a value chosen"),
+        { { "value", QUO_TYPE_NAME } } },
+  { NULL },
+};
+
+static const QuoOptionSpec options[] = {
+  { "proposers",
+    N_("How many nodes propose a value when they start, from the first node on"),
+    QUO_OPTION_INT, G_STRUCT_OFFSET (Options, n_proposers),
+    "1", 0, QUO_BALLOT_NODES_MAX },
+  { "retry-timeout", N_("How long a node waits for a result"),
+    QUO_OPTION_RANGE, G_STRUCT_OFFSET (Options, retry_timeout),
+    "400ms..800ms", 0.0001, 3600 },
+  { "back-off", N_("How long a rejected proposer waits before its next ballot"),
+    QUO_OPTION_RANGE, G_STRUCT_OFFSET (Options, back_off),
+    "50ms..300ms", 0.0001, 3600 },
+  { "prepare-quorum", N_("Promises that a ballot needs; 0 is a majority"),
+    QUO_OPTION_INT, G_STRUCT_OFFSET (Options, prepare_quorum),
+    "0", 0, QUO_BALLOT_NODES_MAX },
+  { "accept-quorum",
+    N_("Votes that choose a value; 0 is a majority. The two quorums must add up "
+       "to more than all nodes"),
+    QUO_OPTION_INT, G_STRUCT_OFFSET (Options, accept_quorum),
+    "0", 0, QUO_BALLOT_NODES_MAX },
+  { NULL },
+};
+
+static const QuoFaultSpec faults[] = {
+  [FAULT_IGNORE_ACCEPTED]
+    = { "ignore-accepted", N_("A proposer ignores the votes that promises report") },
+  [FAULT_FIRST_ACCEPTED]
+    = { "first-accepted",
+        N_("A proposer adopts the first reported value, not the one with the "
+           "highest ballot") },
+  [FAULT_BREAK_PROMISE]
+    = { "break-promise",
+        N_("An acceptor votes in a lower ballot than it has promised") },
+  [FAULT_VOTE_WITHOUT_PROMISE]
+    = { "vote-without-promise", N_("A vote does not raise the acceptor's promise") },
+  [FAULT_SKIP_SYNC]
+    = { "skip-sync", N_("An acceptor answers without writing to its disk") },
+  [FAULT_COUNT_OLD_VOTES]
+    = { "count-old-votes", N_("A proposer counts votes from its earlier ballots") },
+  { NULL },
+};
+
+static const QuoInvariantSpec invariants[] = {
+  [INVARIANT_AGREEMENT]
+    = { "agreement", N_("Only one value is chosen"), "Lamport 2001, section 2.1" },
+  [INVARIANT_LEARNED_IS_CHOSEN]
+    = { "learned-is-chosen", N_("A node learns only a value that is chosen"),
+        "Lamport 2001, section 2.1" },
+  [INVARIANT_SAFE_PROPOSAL]
+    = { "safe-proposal",
+        N_("A ballot proposes one value, and the chosen one if a lower ballot has "
+           "chosen"),
+        "Lamport 2001, P2b" },
+  [INVARIANT_PROMISE_KEPT]
+    = { "promise-kept", N_("An acceptor never goes back to a lower ballot"),
+        "Lamport 2001, P1a" },
+  [INVARIANT_VALIDITY]
+    = { "validity", N_("The chosen value is one that was proposed"),
+        "Lamport 2001, section 2.1" },
+  { NULL },
+};
+
+static const QuoMeasureSpec measures[] = {
+  [MEASURE_TIME_TO_CHOOSE]
+    = { "time-to-choose", "ns",
+        N_("From the first proposal until a quorum has voted; three message "
+           "delays when nothing fails") },
+  [MEASURE_BALLOTS] = { "ballots", "ballots", N_("Ballots begun") },
+  { NULL },
+};
+
+static void
+restart (QuoNode  *node,
+         gpointer  state)
+{
+  const Options *chosen = quo_node_options (node);
+
+  if (quo_node_index (node) < chosen->n_proposers)
+    quo_synod_propose (node, state, 0);
+  else
+    quo_synod_wait (node);
+}
+
+static void
+start (QuoNode  *node,
+       gpointer  state)
+{
+  gint64 value = quo_node_get (node, FIELD_ACCEPTED);
+
+  /* A vote that the scenario put on the disk was proposed before the run. */
+  if (value != 0)
+    quo_node_tell (node, &(QuoTallyFact) { FACT_WISHED, .value = value });
+  restart (node, state);
+}
+
+static void
+receive (QuoNode          *node,
+         gpointer          state,
+         const QuoMessage *message)
+{
+  Chosen chosen = { quo_node_get (node, FIELD_CHOSEN) };
+  guint from = message->from;
+
+  switch (message->kind)
+    {
+    case MESSAGE_PREPARE:
+      quo_synod_on_prepare (node, from, quo_message_as (message, Ballot)->ballot);
+      break;
+    case MESSAGE_PROMISE:
+      quo_synod_on_promise (node, state, from, quo_message_as (message, Promise));
+      break;
+    case MESSAGE_ACCEPT:
+      quo_synod_on_accept (node, from, quo_message_as (message, Proposal));
+      break;
+    case MESSAGE_ACCEPTED:
+      quo_synod_on_accepted (node, state, from, quo_message_as (message, Ballot)->ballot);
+      break;
+    case MESSAGE_REJECT:
+      quo_synod_on_reject (node, state, quo_message_as (message, Ballot)->ballot);
+      break;
+    case MESSAGE_CHOSEN:
+      quo_synod_learn (node, quo_message_as (message, Chosen));
+      break;
+    case MESSAGE_ASK:
+      if (chosen.value != 0)
+        quo_node_send (node, from, MESSAGE_CHOSEN, &chosen);
+      break;
+    default:
+      g_assert_not_reached ();
+    }
+}
+
+static void
+synced (QuoNode       *node,
+        gpointer       state,
+        guint          write,
+        gconstpointer  item)
+{
+  const Answer *answer = item;
+
+  if (write == WRITE_BALLOT)
+    {
+      quo_synod_prepare (node, *(const gint64 *) item);
+      return;
+    }
+
+  quo_synod_answer (node, write, answer);
+  if (answer->to != quo_node_index (node))
+    return;
+  if (write == WRITE_PROMISE)
+    quo_synod_on_promise (node, state, answer->to, &answer->promise);
+  else
+    quo_synod_on_accepted (node, state, answer->to, answer->promise.ballot);
+}
+
+static void
+timeout (QuoNode  *node,
+         gpointer  state,
+         guint     timer,
+         gint64    arg)
+{
+  quo_synod_retry (node, state);
+}
+
+static void
+command (QuoNode      *node,
+         gpointer      state,
+         guint         kind,
+         const gint64 *args)
+{
+  quo_synod_propose (node, state, args[0]);
+}
+
+const QuoProtocol quo_paxos = {
+  .declaration = {
+    .id = "paxos",
+    .title = N_("Paxos"),
+    .summary = N_("Nodes agree on one value: a proposer collects promises and "
+                  "then votes, each from a majority"),
+    .family = "strong",
+    .survives = QUO_FAILURES_ALL_BUT_DISK,
+    .n_nodes_max = QUO_BALLOT_NODES_MAX,
+    .sources = sources,
+    .roles = roles,
+    .transitions = transitions,
+    .fields = fields,
+    .messages = messages,
+    .timers = timers,
+    .writes = writes,
+    .notes = notes,
+    .commands = commands,
+    .options = options,
+    .options_size = sizeof (Options),
+    .faults = faults,
+    .invariants = invariants,
+    .measures = measures,
+  },
+  .behaviour = {
+    .state_size = sizeof (Proposer),
+    .ghost_size = sizeof (Ghost),
+    .start = start,
+    .restart = restart,
+    .receive = receive,
+    .synced = synced,
+    .timeout = timeout,
+    .command = command,
+    .check = quo_synod_check,
+    .finish = quo_synod_finish,
+    .clear_ghost = quo_synod_clear_ghost,
+  },
+};

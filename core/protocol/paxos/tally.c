@@ -1,0 +1,158 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "protocol/paxos/tally.h"
+
+typedef struct
+{
+  QuoTallyFact fact;
+  QuoTime      made_at;
+  guint64      voters;
+  guint        n_voters;
+} Proposal;
+
+static gboolean
+differs (const Proposal     *proposal,
+         const QuoTallyFact *fact)
+{
+  return proposal->fact.value != fact->value || proposal->fact.request != fact->request;
+}
+
+static void
+violate (QuoCluster         *cluster,
+         guint               invariant,
+         const QuoTallyFact *fact,
+         const char         *verb,
+         const Proposal     *earlier,
+         const char         *earlier_verb)
+{
+  g_autofree char *place = g_strdup_printf (" for slot %" G_GINT64_FORMAT, fact->slot);
+
+  quo_cluster_violate (cluster, invariant,
+                       "ballot %" G_GINT64_FORMAT " %s “%s”%s, "
+                       "but ballot %" G_GINT64_FORMAT " %s “%s”",
+                       fact->ballot, verb, quo_cluster_text (cluster, fact->value),
+                       fact->slot > 0 ? place : "", earlier->fact.ballot, earlier_verb,
+                       quo_cluster_text (cluster, earlier->fact.value));
+}
+
+static void
+proposed (QuoTally           *self,
+          QuoCluster         *cluster,
+          const QuoTallyFact *fact)
+{
+  const Proposal *chosen = quo_map_lookup (&self->chosen, fact->slot);
+  Proposal *proposal = quo_map_ensure (&self->proposals,
+                                       quo_map_pair (fact->slot, fact->ballot),
+                                       sizeof *proposal);
+
+  if (proposal->fact.kind != QUO_TALLY_PROPOSED)
+    *proposal = (Proposal) { *fact, quo_cluster_now (cluster) };
+  if (differs (proposal, fact))
+    violate (cluster, INVARIANT_SAFE_PROPOSAL, fact, "proposes", proposal, "proposed");
+  if (chosen != NULL && fact->ballot > chosen->fact.ballot && differs (chosen, fact))
+    violate (cluster, INVARIANT_SAFE_PROPOSAL, fact, "proposes", chosen, "chose");
+}
+
+static void
+answered (QuoTally   *self,
+          QuoCluster *cluster,
+          guint       node,
+          gint64      ballot)
+{
+  gint64 promised = quo_map_get (&self->promises, node);
+
+  if (ballot < promised)
+    quo_cluster_violate (cluster, INVARIANT_PROMISE_KEPT,
+                         "%s takes part in ballot %" G_GINT64_FORMAT
+                         " after ballot %" G_GINT64_FORMAT,
+                         quo_cluster_label (cluster, node), ballot, promised);
+  quo_map_set (&self->promises, node, MAX (promised, ballot));
+}
+
+static QuoTime
+voted (QuoTally           *self,
+       QuoCluster         *cluster,
+       guint               node,
+       const QuoTallyFact *fact,
+       gint64              quorum)
+{
+  guint n_nodes = quo_cluster_n_nodes (cluster);
+  const Proposal *chosen = quo_map_lookup (&self->chosen, fact->slot);
+  Proposal *proposal = quo_map_lookup (&self->proposals,
+                                       quo_map_pair (fact->slot, fact->ballot));
+
+  g_assert (proposal != NULL);
+  proposal->n_voters += (proposal->voters >> node & 1) == 0;
+  proposal->voters |= G_GUINT64_CONSTANT (1) << node;
+  if (proposal->n_voters < (quorum > 0 ? MIN (quorum, n_nodes) : n_nodes / 2 + 1))
+    return QUO_TIME_NEVER;
+
+  if (chosen == NULL)
+    {
+      quo_map_insert (&self->chosen, fact->slot, proposal);
+      return quo_cluster_now (cluster) - proposal->made_at;
+    }
+  if (differs (chosen, &proposal->fact))
+    violate (cluster, INVARIANT_AGREEMENT, &proposal->fact, "chooses", chosen, "chose");
+
+  return QUO_TIME_NEVER;
+}
+
+/**
+ * quo_tally_add:
+ * @self: a tally
+ * @cluster: gets the violations
+ * @node: the node that told the fact
+ * @fact: a vote needs only its slot and ballot; a protocol's own kinds are ignored
+ * @quorum: the votes that choose a value; 0 is a majority
+ *
+ * Returns: the age of the proposal in ns if this fact decides its slot, otherwise
+ *   %QUO_TIME_NEVER
+ */
+QuoTime
+quo_tally_add (QuoTally           *self,
+               QuoCluster         *cluster,
+               guint               node,
+               const QuoTallyFact *fact,
+               gint64              quorum)
+{
+  const Proposal *chosen = quo_map_lookup (&self->chosen, fact->slot);
+
+  switch (fact->kind)
+    {
+    case QUO_TALLY_PROMISED:
+      answered (self, cluster, node, fact->ballot);
+      break;
+    case QUO_TALLY_PROPOSED:
+      proposed (self, cluster, fact);
+      break;
+    case QUO_TALLY_VOTED:
+      answered (self, cluster, node, fact->ballot);
+      return voted (self, cluster, node, fact, quorum);
+    case QUO_TALLY_LEARNED:
+      if (chosen == NULL || differs (chosen, fact))
+        quo_cluster_violate (cluster, INVARIANT_LEARNED_IS_CHOSEN,
+                             "%s learns “%s”, which is not the chosen value",
+                             quo_cluster_label (cluster, node),
+                             quo_cluster_text (cluster, fact->value));
+      break;
+    default:
+      break;
+    }
+
+  return QUO_TIME_NEVER;
+}
+
+/**
+ * quo_tally_clear:
+ * @self: a tally
+ *
+ * Frees what the tally owns.
+ */
+void
+quo_tally_clear (QuoTally *self)
+{
+  quo_map_clear (&self->promises);
+  quo_map_clear (&self->chosen);
+  quo_map_clear_full (&self->proposals, g_free);
+}
