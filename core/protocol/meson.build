@@ -6,6 +6,7 @@
 protocol_names = [
   'raft',
   'paxos',
+  'multi-paxos',
   'two-phase-commit',
   'three-phase-commit',
   'paxos-commit',

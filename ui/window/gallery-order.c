@@ -71,6 +71,7 @@ static const struct
   { "vector clock", "version vector causality lamport" },
   { "bully", "leader election coordinator garcia-molina" },
   { "paxos", "consensus synod ballot proposer acceptor lamport" },
+  { "multi-paxos", "multipaxos replicated log state machine replication" },
   { "stale read", "old value outdated" },
   { "lease", "clock timeout" },
 };

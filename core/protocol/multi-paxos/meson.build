@@ -1,0 +1,8 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+protocol_sources += files (
+  'acceptor.c',
+  'leader.c',
+  'log.c',
+  'monitor.c',
+  'multi-paxos.c',
+)

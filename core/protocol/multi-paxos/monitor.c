@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "protocol/multi-paxos/multi-paxos-private.h"
+
+static void
+applied (QuoCluster         *cluster,
+         Ghost              *self,
+         const QuoTallyFact *fact)
+{
+  gint64 earlier = quo_map_get (&self->applied, fact->request);
+
+  if (earlier != 0 && earlier != fact->slot)
+    quo_cluster_violate (cluster, INVARIANT_APPLIED_ONCE,
+                         "the request “%s” takes effect in slots %" G_GINT64_FORMAT
+                         " and %" G_GINT64_FORMAT,
+                         quo_cluster_text (cluster, fact->value), earlier, fact->slot);
+  quo_map_set (&self->applied, fact->request, fact->slot);
+}
+
+void
+quo_multi_paxos_check (QuoCluster *cluster,
+                       gpointer    ghost,
+                       guint       node)
+{
+  const Options *options = quo_cluster_options (cluster);
+  Ghost *self = ghost;
+  guint n;
+  const QuoTallyFact *facts = quo_cluster_facts (cluster, QuoTallyFact, &n);
+
+  for (guint i = 0; i < n; i++)
+    {
+      QuoTime age = quo_tally_add (&self->tally, cluster, node, &facts[i],
+                                   options->accept_quorum);
+
+      if (age != QUO_TIME_NEVER)
+        quo_cluster_sample (cluster, MEASURE_TIME_TO_CHOOSE, (double) age);
+      if (facts[i].kind == FACT_APPLIED)
+        applied (cluster, self, &facts[i]);
+      self->n_elections += facts[i].kind == FACT_ELECTED;
+    }
+}
+
+void
+quo_multi_paxos_finish (QuoCluster *cluster,
+                        gpointer    ghost)
+{
+  Ghost *self = ghost;
+
+  quo_cluster_sample (cluster, MEASURE_CHOSEN, self->tally.chosen.len);
+  quo_cluster_sample (cluster, MEASURE_ELECTIONS, self->n_elections);
+}
+
+void
+quo_multi_paxos_clear_ghost (gpointer ghost)
+{
+  Ghost *self = ghost;
+
+  quo_tally_clear (&self->tally);
+  quo_map_clear (&self->applied);
+}

@@ -1,0 +1,370 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Multi-Paxos: the declaration, and which rule handles which event. */
+
+#include "protocol/multi-paxos/multi-paxos-private.h"
+
+#include <glib/gi18n-lib.h>
+
+#define OPS (QUO_TAKES (QUO_OP_READ) | QUO_TAKES (QUO_OP_WRITE) | QUO_TAKES (QUO_OP_CAS))
+
+static const char * const sources[] = {
+  "L. Lamport, Paxos Made Simple, ACM SIGACT News 2001",
+  "R. van Renesse, D. Altinbuken, Paxos Made Moderately Complex, ACM CSUR 2015",
+  "H. Howard, D. Malkhi, A. Spiegelman, Flexible Paxos, OPODIS 2016",
+  NULL,
+};
+
+static const char * const role_names[] = { "follower", "candidate", "leader", NULL };
+static const char * const read_names[] = { "log", "local", NULL };
+
+static const QuoRoleSpec roles[] = {
+  [ROLE_FOLLOWER]
+    = { "follower", N_("Only answers the ballots of others"), QUO_TONE_NEUTRAL },
+  [ROLE_CANDIDATE] = { "candidate", N_("Collects promises"), QUO_TONE_WARN },
+  [ROLE_LEADER]
+    = { "leader", N_("Proposes a command for each slot"), QUO_TONE_GOOD, TRUE },
+  { NULL },
+};
+
+static const QuoTransitionSpec transitions[] = {
+  { N_("election timeout"), ROLE_FOLLOWER, ROLE_CANDIDATE },
+  { N_("quorum of promises"), ROLE_CANDIDATE, ROLE_LEADER },
+  { N_("higher ballot"), ROLE_CANDIDATE, ROLE_FOLLOWER },
+  { N_("higher ballot"), ROLE_LEADER, ROLE_FOLLOWER },
+  { NULL },
+};
+
+static const QuoFieldSpec fields[] = {
+  [FIELD_ROLE]
+    = { "role", N_("Its part in the present ballot"),
+        QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_ROLE, { NULL },
+        { { "role", QUO_TYPE_ENUM, role_names } }, ROLE_FOLLOWER },
+  [FIELD_BALLOT]
+    = { "ballot", N_("Acceptor: it takes no part in a lower ballot"),
+        QUO_SHAPE_SCALAR, QUO_STORAGE_DURABLE, QUO_USE_EPOCH, { NULL },
+        { { "ballot", QUO_TYPE_INT } } },
+  [FIELD_LEADER]
+    = { "leader", N_("The node that it takes for the leader"),
+        QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN, { NULL },
+        { { "leader", QUO_TYPE_NODE } }, QUO_NO_NODE },
+  [FIELD_LOG]
+    = { "log", N_("The command of its last vote in each slot"),
+        QUO_SHAPE_LOG, QUO_STORAGE_DURABLE, QUO_USE_LOG, { "slot", QUO_TYPE_INT },
+        { { "command", QUO_TYPE_NAME },
+          { "client", QUO_TYPE_NODE },
+          { "serial", QUO_TYPE_INT } } },
+  [FIELD_ACCEPTED_IN]
+    = { "accepted-in", N_("The ballot of its last vote in each slot"),
+        QUO_SHAPE_MAP, QUO_STORAGE_DURABLE, QUO_USE_PLAIN, { "slot", QUO_TYPE_INT },
+        { { "ballot", QUO_TYPE_INT } } },
+  [FIELD_COMMIT]
+    = { "commit", N_("All slots up to this one are chosen and applied"),
+        QUO_SHAPE_SCALAR, QUO_STORAGE_DURABLE, QUO_USE_COMMIT, { NULL },
+        { { "commit", QUO_TYPE_INT } } },
+  [FIELD_STORE]
+    = { "store", N_("The values after the applied commands"),
+        QUO_SHAPE_MAP, QUO_STORAGE_VOLATILE, QUO_USE_STORE,
+        { "key", QUO_TYPE_NAME },
+        { { "value", QUO_TYPE_NAME } } },
+  [FIELD_SESSIONS]
+    = { "sessions", N_("The latest applied request of each client, with its result"),
+        QUO_SHAPE_MAP, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN,
+        { "client", QUO_TYPE_NODE },
+        { { "serial", QUO_TYPE_INT },
+          { "status", QUO_TYPE_ENUM, quo_status_names },
+          { "value", QUO_TYPE_NAME } } },
+  [FIELD_DEADLINE]
+    = { "deadline", N_("When it begins a ballot of its own"),
+        QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_DEADLINE, { NULL },
+        { { "deadline", QUO_TYPE_TIME } }, QUO_TIME_NEVER },
+  { NULL },
+};
+
+static const QuoReplicaSpec replicas[] = {
+  { .field = "commit" },
+  { NULL },
+};
+
+static const QuoMessageSpec messages[] = {
+  [MESSAGE_PREPARE]
+    = { "Prepare", "Prepare b={ballot} from {first}",
+        N_("Phase 1a: a proposer asks for a promise"), FALSE, "ballot",
+        { { "ballot", QUO_TYPE_INT }, { "first", QUO_TYPE_INT } } },
+  [MESSAGE_PROMISE]
+    = { "Promise", "Promise b={ballot}|Promise b={ballot} +{#}",
+        N_("Phase 1b: an acceptor promises, and reports what it has accepted"),
+        TRUE, "ballot",
+        { { "ballot", QUO_TYPE_INT } },
+        { { "slot", QUO_TYPE_INT },
+          { "ballot", QUO_TYPE_INT },
+          { "command", QUO_TYPE_NAME },
+          { "client", QUO_TYPE_NODE },
+          { "serial", QUO_TYPE_INT } } },
+  [MESSAGE_ACCEPT]
+    = { "Accept", "heartbeat|Accept b={ballot} slot {first} +{#}",
+        N_("Phase 2a: a proposer asks for a vote"), FALSE, "ballot",
+        { { "ballot", QUO_TYPE_INT },
+          { "first", QUO_TYPE_INT },
+          { "commit", QUO_TYPE_INT } },
+        { { "command", QUO_TYPE_NAME },
+          { "client", QUO_TYPE_NODE },
+          { "serial", QUO_TYPE_INT } },
+        .routine = QUO_ROUTINE_EMPTY, .rounds = N_("heartbeats") },
+  [MESSAGE_ACCEPTED]
+    = { "Accepted", "Accepted slot {first} +{count}",
+        N_("Phase 2b: an acceptor has voted"), TRUE, "ballot",
+        { { "ballot", QUO_TYPE_INT },
+          { "first", QUO_TYPE_INT },
+          { "count", QUO_TYPE_INT },
+          { "missing", QUO_TYPE_INT } },
+        .routine = QUO_ROUTINE_ANSWER },
+  [MESSAGE_REJECT]
+    = { "Reject", "Reject b={ballot}",
+        N_("The acceptor has promised this higher ballot"), TRUE, "ballot",
+        { { "ballot", QUO_TYPE_INT } } },
+  { NULL },
+};
+
+static const QuoTimerSpec timers[] = {
+  [TIMER_ELECTION] = { "election", N_("No leader was heard in time"), TRUE },
+  [TIMER_HEARTBEAT] = { "heartbeat", N_("The next heartbeat is due") },
+  { NULL },
+};
+
+static const QuoWriteSpec writes[] = {
+  [WRITE_BALLOT] = { "ballot", N_("A ballot, before it is used"), TRUE },
+  [WRITE_PROMISE] = { "promise", N_("A promise, before it is sent"), TRUE },
+  [WRITE_VOTE] = { "vote", N_("A vote, before it is sent"), TRUE },
+  { NULL },
+};
+
+static const QuoNoteSpec notes[] = {
+  [NOTE_ADOPTED]
+    = { "adopted", N_("adopts slot {slot}"),
+        N_("A proposer takes over a value that may be chosen"), QUO_TONE_INFO, TRUE,
+        { { "slot", QUO_TYPE_INT }, { "command", QUO_TYPE_NAME } } },
+  [NOTE_FILLED]
+    = { "filled", N_("fills slot {slot}"),
+        N_("A new leader closes a gap in the log"), QUO_TONE_WARN, TRUE,
+        { { "slot", QUO_TYPE_INT }, { "command", QUO_TYPE_NAME } } },
+  [NOTE_COMMIT]
+    = { "commit", N_("commits slot {slot}"),
+        N_("This slot and all before it are chosen"), QUO_TONE_GOOD, TRUE,
+        { { "slot", QUO_TYPE_INT }, { "command", QUO_TYPE_NAME } } },
+  { NULL },
+};
+
+static const QuoOptionSpec options[] = {
+  { "election-timeout", N_("Silence after which a node begins a ballot"),
+    QUO_OPTION_RANGE, G_STRUCT_OFFSET (Options, election_timeout),
+    "200ms..400ms", 0.0001, 3600 },
+  { "heartbeat-interval", N_("Time between heartbeats"),
+    QUO_OPTION_DURATION, G_STRUCT_OFFSET (Options, heartbeat_interval),
+    "50ms", 0.0001, 3600 },
+  { "window", N_("How many slots the leader may propose beyond its commit"),
+    QUO_OPTION_INT, G_STRUCT_OFFSET (Options, window), "64", 1, 100000 },
+  { "reads",
+    N_("Reads take a slot of the log, or any node answers from its own store, "
+       "which may be old"),
+    QUO_OPTION_ENUM, G_STRUCT_OFFSET (Options, reads), "log", 0, 0, read_names },
+  { "prepare-quorum", N_("Promises that a ballot needs; 0 is a majority"),
+    QUO_OPTION_INT, G_STRUCT_OFFSET (Options, prepare_quorum),
+    "0", 0, QUO_BALLOT_NODES_MAX },
+  { "accept-quorum",
+    N_("Votes that choose a value; 0 is a majority. The two quorums must add up "
+       "to more than all nodes"),
+    QUO_OPTION_INT, G_STRUCT_OFFSET (Options, accept_quorum),
+    "0", 0, QUO_BALLOT_NODES_MAX },
+  { NULL },
+};
+
+static const QuoFaultSpec faults[] = {
+  [FAULT_IGNORE_ACCEPTED]
+    = { "ignore-accepted", N_("A proposer ignores the votes that promises report") },
+  [FAULT_FIRST_ACCEPTED]
+    = { "first-accepted",
+        N_("A proposer adopts the first reported value, not the one with the "
+           "highest ballot") },
+  [FAULT_BREAK_PROMISE]
+    = { "break-promise",
+        N_("An acceptor votes in a lower ballot than it has promised") },
+  [FAULT_SKIP_SYNC]
+    = { "skip-sync", N_("An acceptor answers without writing to its disk") },
+  [FAULT_LEARN_ANY_BALLOT]
+    = { "learn-any-ballot",
+        N_("A follower takes its entry for the chosen one, even if it came from "
+           "an earlier leader") },
+  [FAULT_NO_SESSIONS]
+    = { "no-sessions", N_("A request that is chosen in two slots is applied twice") },
+  { NULL },
+};
+
+static const QuoInvariantSpec invariants[] = {
+  [INVARIANT_AGREEMENT]
+    = { "agreement", N_("Only one command is chosen for a slot"),
+        "Lamport 2001, section 3" },
+  [INVARIANT_LEARNED_IS_CHOSEN]
+    = { "learned-is-chosen", N_("A node learns only a value that is chosen"),
+        "Lamport 2001, section 2.1" },
+  [INVARIANT_SAFE_PROPOSAL]
+    = { "safe-proposal",
+        N_("A ballot proposes one value, and the chosen one if a lower ballot has "
+           "chosen"),
+        "Lamport 2001, P2b" },
+  [INVARIANT_PROMISE_KEPT]
+    = { "promise-kept", N_("An acceptor never goes back to a lower ballot"),
+        "Lamport 2001, P1a" },
+  [INVARIANT_APPLIED_ONCE]
+    = { "applied-once", N_("A request takes effect in one slot only"),
+        "van Renesse and Altinbuken 2015, section 2.1" },
+  { NULL },
+};
+
+static const QuoMeasureSpec measures[] = {
+  [MEASURE_TIME_TO_CHOOSE]
+    = { "time-to-choose", "ns",
+        N_("From a proposal until a quorum has voted; one message delay when "
+           "nothing fails") },
+  [MEASURE_CHOSEN] = { "chosen", "slots", N_("Slots with a chosen command") },
+  [MEASURE_ELECTIONS]
+    = { "elections", "ballots", N_("Ballots that got a quorum of promises") },
+  { NULL },
+};
+
+static void
+start (QuoNode  *node,
+       gpointer  state)
+{
+  quo_multi_paxos_replay (node);
+  quo_multi_paxos_join (node, state, ROLE_FOLLOWER, quo_node_get (node, FIELD_BALLOT),
+                        QUO_NO_NODE);
+}
+
+static void
+receive (QuoNode          *node,
+         gpointer          state,
+         const QuoMessage *message)
+{
+  guint from = message->from;
+  gint64 ballot;
+
+  switch (message->kind)
+    {
+    case MESSAGE_PREPARE:
+      quo_multi_paxos_on_prepare (node, state, from, quo_message_as (message, Prepare));
+      break;
+    case MESSAGE_PROMISE:
+      ballot = quo_message_as (message, Ballot)->ballot;
+      quo_multi_paxos_on_promise (node, state, from, ballot,
+                                  quo_message_rows (message, Vote), message->n_rows);
+      break;
+    case MESSAGE_ACCEPT:
+      quo_multi_paxos_on_accept (node, state, message);
+      break;
+    case MESSAGE_ACCEPTED:
+      quo_multi_paxos_on_accepted (node, state, from, quo_message_as (message, Accepted));
+      break;
+    case MESSAGE_REJECT:
+      ballot = quo_message_as (message, Ballot)->ballot;
+      if (ballot > quo_node_get (node, FIELD_BALLOT))
+        quo_multi_paxos_join (node, state, ROLE_FOLLOWER, ballot, QUO_NO_NODE);
+      break;
+    default:
+      g_assert_not_reached ();
+    }
+}
+
+static void
+synced (QuoNode       *node,
+        gpointer       state,
+        guint          write,
+        gconstpointer  item)
+{
+  const Answer *answer = item;
+
+  if (write == WRITE_BALLOT)
+    {
+      quo_multi_paxos_prepare (node, state, *(const gint64 *) item);
+      return;
+    }
+
+  quo_multi_paxos_answer (node, write, answer);
+  if (answer->to == quo_node_index (node))
+    quo_multi_paxos_on_accepted (node, state, answer->to, &answer->slots);
+}
+
+static void
+timeout (QuoNode  *node,
+         gpointer  state,
+         guint     timer,
+         gint64    arg)
+{
+  gboolean is_leader = quo_node_get (node, FIELD_ROLE) == ROLE_LEADER;
+
+  if (timer == TIMER_HEARTBEAT && is_leader)
+    quo_multi_paxos_heartbeat (node, state);
+  else if (timer == TIMER_ELECTION && !is_leader)
+    quo_multi_paxos_stand (node, state);
+}
+
+static void
+request (QuoNode     *node,
+         gpointer     state,
+         const QuoOp *op)
+{
+  const Options *chosen = quo_node_options (node);
+
+  if ((QUO_TAKES (op->kind) & OPS) == 0)
+    quo_node_reply (node, op->client, op->serial, QUO_STATUS_FAILED, 0);
+  else if (op->kind == QUO_OP_READ && chosen->reads == READS_LOCAL)
+    quo_node_reply (node, op->client, op->serial, QUO_STATUS_OK,
+                    quo_node_cell (node, FIELD_STORE, op->key, 0));
+  else if (quo_node_get (node, FIELD_ROLE) == ROLE_LEADER)
+    quo_multi_paxos_submit (node, state, op);
+  else
+    quo_node_redirect (node, op->client, op->serial,
+                       (int) quo_node_get (node, FIELD_LEADER));
+}
+
+const QuoProtocol quo_multi_paxos = {
+  .declaration = {
+    .id = "multi-paxos",
+    .title = N_("Multi-Paxos"),
+    .summary = N_("Paxos decides each slot of a log; a leader collects promises "
+                  "once, and then needs one round trip for each command"),
+    .family = "strong",
+    .survives = QUO_FAILURES_ALL_BUT_DISK,
+    .ops = OPS,
+    .n_nodes_max = QUO_BALLOT_NODES_MAX,
+    .sources = sources,
+    .roles = roles,
+    .transitions = transitions,
+    .fields = fields,
+    .messages = messages,
+    .timers = timers,
+    .writes = writes,
+    .notes = notes,
+    .options = options,
+    .options_size = sizeof (Options),
+    .faults = faults,
+    .invariants = invariants,
+    .measures = measures,
+    .replicas = replicas,
+  },
+  .behaviour = {
+    .state_size = sizeof (Leader),
+    .ghost_size = sizeof (Ghost),
+    .kept_tables = 1 << FIELD_STORE | 1 << FIELD_SESSIONS,
+    .start = start,
+    .restart = start,
+    .receive = receive,
+    .synced = synced,
+    .timeout = timeout,
+    .request = request,
+    .clear = quo_multi_paxos_clear,
+    .check = quo_multi_paxos_check,
+    .finish = quo_multi_paxos_finish,
+    .clear_ghost = quo_multi_paxos_clear_ghost,
+  },
+};
