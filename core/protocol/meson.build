@@ -21,6 +21,7 @@ protocol_names = [
   'best-effort',
   'swim',
   'bully',
+  'lease-lock',
 ]
 
 protocol_sources = files ('registry.c')

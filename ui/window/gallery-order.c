@@ -72,6 +72,7 @@ static const struct
   { "bully", "leader election coordinator garcia-molina" },
   { "paxos", "consensus synod ballot proposer acceptor lamport" },
   { "multi-paxos", "multipaxos replicated log state machine replication" },
+  { "lease-lock", "distributed lock mutex fencing token chubby zookeeper redlock" },
   { "stale read", "old value outdated" },
   { "lease", "clock timeout" },
 };

@@ -1,0 +1,337 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The lock service: the declaration, and which rule handles which event. */
+
+#include "protocol/lease-lock/lease-lock-private.h"
+
+#include <glib/gi18n-lib.h>
+
+static const char * const sources[] = {
+  "C. Gray, D. Cheriton, Leases: An Efficient Fault-Tolerant Mechanism for Distributed "
+  "File Cache Consistency, SOSP 1989",
+  "M. Burrows, The Chubby Lock Service for Loosely-Coupled Distributed Systems, "
+  "OSDI 2006",
+  "M. Kleppmann, How to Do Distributed Locking, 2016",
+  NULL,
+};
+
+static const char * const role_names[] = {
+  "idle", "waiting", "reading", "working", "writing", "free", "locked", "storage", NULL,
+};
+
+static const QuoRoleSpec roles[] = {
+  [ROLE_IDLE] = { "idle", N_("Does not want the lock"), QUO_TONE_NEUTRAL },
+  [ROLE_WAITING] = { "waiting", N_("Asks for the lock"), QUO_TONE_WARN },
+  [ROLE_READING]
+    = { "reading", N_("Has the lock and reads the counter"), QUO_TONE_INFO },
+  [ROLE_WORKING]
+    = { "working", N_("Believes that it has the lock, and works"),
+        QUO_TONE_GOOD },
+  [ROLE_WRITING] = { "writing", N_("Writes the counter plus one"), QUO_TONE_INFO },
+  [ROLE_FREE] = { "free", N_("Server: nobody has the lock"), QUO_TONE_NEUTRAL },
+  [ROLE_LOCKED] = { "locked", N_("Server: a lease runs"), QUO_TONE_INFO },
+  [ROLE_STORAGE] = { "storage", N_("Keeps the counter"), QUO_TONE_NEUTRAL },
+  { NULL },
+};
+
+static const QuoTransitionSpec transitions[] = {
+  { N_("asks"), ROLE_IDLE, ROLE_WAITING },
+  { N_("granted"), ROLE_WAITING, ROLE_READING },
+  { N_("has read"), ROLE_READING, ROLE_WORKING },
+  { N_("work done"), ROLE_WORKING, ROLE_WRITING },
+  { N_("answered, or lease over"), ROLE_WRITING, ROLE_IDLE },
+  { N_("lease over"), ROLE_WORKING, ROLE_IDLE },
+  { N_("lease over"), ROLE_READING, ROLE_IDLE },
+  { N_("granted"), ROLE_FREE, ROLE_LOCKED },
+  { N_("released, or lease over"), ROLE_LOCKED, ROLE_FREE },
+  { NULL },
+};
+
+static const QuoFieldSpec fields[] = {
+  [FIELD_ROLE]
+    = { "role", N_("What it does with the lock"),
+        QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_ROLE, { NULL },
+        { { "role", QUO_TYPE_ENUM, role_names } }, ROLE_IDLE },
+  [FIELD_TOKEN]
+    = { "token", N_("The latest token that it has granted, got or let pass"),
+        QUO_SHAPE_SCALAR, QUO_STORAGE_DURABLE, QUO_USE_EPOCH, { NULL },
+        { { "token", QUO_TYPE_INT } } },
+  [FIELD_HOLDER]
+    = { "holder", N_("Server: the worker that has the lock"),
+        QUO_SHAPE_SCALAR, QUO_STORAGE_DURABLE, QUO_USE_PLAIN, { NULL },
+        { { "holder", QUO_TYPE_NODE } }, QUO_NO_NODE },
+  [FIELD_LEASE]
+    = { "lease", N_("When the lease ends for this node"),
+        QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_DEADLINE, { NULL },
+        { { "lease", QUO_TYPE_TIME } }, QUO_TIME_NEVER },
+  [FIELD_COUNTER]
+    = { "counter", N_("The counter, as it is stored or as a worker has read it"),
+        QUO_SHAPE_SCALAR, QUO_STORAGE_DURABLE, QUO_USE_PLAIN, { NULL },
+        { { "counter", QUO_TYPE_INT } } },
+  [FIELD_WRITERS]
+    = { "writers", N_("Storage: the token of each worker's latest write"),
+        QUO_SHAPE_MAP, QUO_STORAGE_DURABLE, QUO_USE_PLAIN,
+        { "worker", QUO_TYPE_NODE },
+        { { "token", QUO_TYPE_INT } } },
+  { NULL },
+};
+
+static const QuoMessageSpec messages[] = {
+  [MESSAGE_ACQUIRE]
+    = { "Acquire", "Acquire", N_("A worker asks for the lock"), FALSE, NULL,
+        { { "asked-at", QUO_TYPE_TIME } },
+        .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("requests for the lock") },
+  [MESSAGE_GRANT]
+    = { "Grant", "Grant token {token}", N_("The worker has the lock for a term"),
+        TRUE, "token",
+        { { "token", QUO_TYPE_INT },
+          { "asked-at", QUO_TYPE_TIME },
+          { "duration", QUO_TYPE_DURATION } } },
+  [MESSAGE_BUSY]
+    = { "Busy", "Busy", N_("The lock is taken"), TRUE,
+        .routine = QUO_ROUTINE_ANSWER },
+  [MESSAGE_RENEW]
+    = { "Renew", "Renew token {token}", N_("The holder asks for another term"),
+        FALSE, "token",
+        { { "token", QUO_TYPE_INT }, { "asked-at", QUO_TYPE_TIME } },
+        .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("renewals") },
+  [MESSAGE_RENEWED]
+    = { "Renewed", "Renewed", N_("The worker has the lock for a term"),
+        TRUE, "token",
+        { { "token", QUO_TYPE_INT },
+          { "asked-at", QUO_TYPE_TIME },
+          { "duration", QUO_TYPE_DURATION } },
+        .routine = QUO_ROUTINE_ANSWER },
+  [MESSAGE_RELEASE]
+    = { "Release", "Release token {token}", N_("The holder gives the lock back"),
+        FALSE, "token",
+        { { "token", QUO_TYPE_INT } } },
+  [MESSAGE_READ]
+    = { "Read", "Read, token {token}", N_("A worker asks for the counter"),
+        FALSE, "token",
+        { { "token", QUO_TYPE_INT } } },
+  [MESSAGE_VALUE]
+    = { "Value", "Value {value}", N_("The stored counter"), TRUE, "token",
+        { { "token", QUO_TYPE_INT }, { "value", QUO_TYPE_INT } } },
+  [MESSAGE_WRITE]
+    = { "Write", "Write {value}, token {token}", N_("A worker sets the counter"),
+        FALSE, "token",
+        { { "token", QUO_TYPE_INT }, { "value", QUO_TYPE_INT } } },
+  [MESSAGE_WRITTEN]
+    = { "Written", "Written {value}", N_("The counter is on disk"), TRUE, "token",
+        { { "token", QUO_TYPE_INT }, { "value", QUO_TYPE_INT } } },
+  [MESSAGE_REFUSED]
+    = { "Refused", "Refused token {token}",
+        N_("The storage has seen a higher token"), TRUE, "token",
+        { { "token", QUO_TYPE_INT }, { "fence", QUO_TYPE_INT } } },
+  { NULL },
+};
+
+static const QuoTimerSpec timers[] = {
+  [TIMER_EXPIRY] = { "expiry", N_("The lease was not renewed in time"), TRUE },
+  [TIMER_RETRY] = { "retry", N_("A request has had no success"), TRUE },
+  [TIMER_RENEW] = { "renew", N_("A third of the term is over") },
+  [TIMER_WORK] = { "work", N_("The work is done") },
+  [TIMER_REST] = { "rest", N_("The worker wants the lock again") },
+  { NULL },
+};
+
+static const QuoWriteSpec writes[] = {
+  [WRITE_GRANT]
+    = { "grant", N_("A token and its holder, before the grant is sent"), TRUE },
+  [WRITE_ACCESS]
+    = { "access",
+        N_("The counter and the highest token, before the storage answers"), TRUE },
+  { NULL },
+};
+
+static const QuoNoteSpec notes[] = {
+  [NOTE_EXPIRED]
+    = { "expired", N_("lease {token} ends"),
+        N_("The term is over on this node's clock"), QUO_TONE_WARN, TRUE,
+        { { "token", QUO_TYPE_INT } } },
+  [NOTE_FENCED]
+    = { "fenced", N_("refuses token {token}"),
+        N_("The storage has seen a higher token"), QUO_TONE_WARN, TRUE,
+        { { "token", QUO_TYPE_INT }, { "fence", QUO_TYPE_INT } } },
+  [NOTE_STORED]
+    = { "stored", N_("stores {value}"),
+        N_("A worker sets the counter"), QUO_TONE_GOOD, TRUE,
+        { { "token", QUO_TYPE_INT }, { "value", QUO_TYPE_INT } } },
+  { NULL },
+};
+
+static const QuoCommandSpec commands[] = {
+  [COMMAND_ACQUIRE]
+    = { "acquire", N_("An idle worker takes the lock and adds one to the counter") },
+  { NULL },
+};
+
+static const QuoOptionSpec options[] = {
+  { "fencing",
+    N_("The storage refuses a token below the highest that it has seen"),
+    QUO_OPTION_BOOL, G_STRUCT_OFFSET (Options, has_fencing), "true" },
+  { "lease", N_("How long a grant or a renewal lasts"),
+    QUO_OPTION_DURATION, G_STRUCT_OFFSET (Options, lease), "600ms", 0.0001, 3600 },
+  { "drift-margin",
+    N_("The share of a lease that a worker gives up, because its clock may be slow"),
+    QUO_OPTION_NUMBER, G_STRUCT_OFFSET (Options, drift_margin), "0.01", 0, 0.9 },
+  { "renew", N_("The holder renews its lease three times in each term"),
+    QUO_OPTION_BOOL, G_STRUCT_OFFSET (Options, renews), "true" },
+  { "retry-interval", N_("How long a worker waits before it asks again"),
+    QUO_OPTION_DURATION, G_STRUCT_OFFSET (Options, retry_interval),
+    "200ms", 0.0001, 3600 },
+  { "work-time", N_("Time between a worker's read and its write"),
+    QUO_OPTION_DURATION, G_STRUCT_OFFSET (Options, work_time), "100ms", 0, 3600 },
+  { "rest-time",
+    N_("Mean time until a worker wants the lock again; with 0 only the script "
+       "makes it ask"),
+    QUO_OPTION_DURATION, G_STRUCT_OFFSET (Options, rest_time), "500ms", 0, 3600 },
+  { NULL },
+};
+
+static const QuoFaultSpec faults[] = {
+  [FAULT_TERM_FROM_ARRIVAL]
+    = { "term-from-arrival",
+        N_("A worker counts its lease from the answer, not from its request") },
+  [FAULT_FORGET_LEASE]
+    = { "forget-lease", N_("A server that restarts takes the lock for free") },
+  [FAULT_RELEASE_ANY]
+    = { "release-any", N_("The server frees the lock without looking at the token") },
+  [FAULT_TOKEN_IN_MEMORY]
+    = { "token-in-memory", N_("The server does not write its tokens to disk") },
+  [FAULT_FENCE_WRITES_ONLY]
+    = { "fence-writes-only",
+        N_("The storage looks at the tokens of writes, but not of reads") },
+  [FAULT_FENCE_IN_MEMORY]
+    = { "fence-in-memory",
+        N_("The storage forgets the highest token when it restarts") },
+  { NULL },
+};
+
+static const QuoInvariantSpec invariants[] = {
+  [INVARIANT_ONE_LEASE]
+    = { "one-lease", N_("The leases of two workers never overlap in true time"),
+        "Gray and Cheriton 1989, section 2" },
+  [INVARIANT_TOKENS_RISE]
+    = { "tokens-rise", N_("Every grant has a higher token than the one before"),
+        "Burrows 2006, section 2.4" },
+  [INVARIANT_NO_LOST_UPDATE]
+    = { "no-lost-update", N_("Every write adds one to the counter that is stored"),
+        "Kleppmann 2016" },
+  { NULL },
+};
+
+static const QuoMeasureSpec measures[] = {
+  [MEASURE_LOCK_WAIT]
+    = { "lock-wait", "ns",
+        N_("From a worker's first request until it has the lock") },
+  [MEASURE_UPDATES] = { "updates", "writes", N_("Writes that the storage applied") },
+  [MEASURE_EXPIRIES]
+    = { "expiries", "leases", N_("Leases that ran out at the server") },
+  [MEASURE_FENCED]
+    = { "fenced", "messages",
+        N_("Requests that the storage refused for their token") },
+  { NULL },
+};
+
+static void
+start (QuoNode  *node,
+       gpointer  state)
+{
+  if (quo_node_index (node) == NODE_SERVER)
+    quo_lease_server_start (node, state);
+  else if (quo_node_index (node) == NODE_STORAGE)
+    quo_lease_storage_start (node);
+  else
+    quo_lease_worker_rest (node);
+}
+
+static void
+receive (QuoNode          *node,
+         gpointer          state,
+         const QuoMessage *message)
+{
+  if (quo_node_index (node) == NODE_SERVER)
+    quo_lease_server_receive (node, state, message);
+  else if (message->kind == MESSAGE_READ)
+    quo_lease_storage_read (node, message->from, quo_message_as (message, Token)->token);
+  else if (message->kind == MESSAGE_WRITE)
+    quo_lease_storage_write (node, message->from, quo_message_as (message, Access));
+  else
+    quo_lease_worker_receive (node, state, message);
+}
+
+static void
+synced (QuoNode       *node,
+        gpointer       state,
+        guint          write,
+        gconstpointer  item)
+{
+  const Answer *answer = item;
+
+  if (write == WRITE_GRANT)
+    quo_lease_server_answer (node, answer);
+  else
+    quo_node_send (node, answer->to, answer->message, &answer->access);
+}
+
+static void
+timeout (QuoNode  *node,
+         gpointer  state,
+         guint     timer,
+         gint64    arg)
+{
+  if (quo_node_index (node) >= NODE_FIRST_WORKER)
+    quo_lease_worker_timeout (node, state, timer);
+  else if (timer == TIMER_EXPIRY)
+    quo_lease_server_expire (node, state);
+}
+
+static void
+command (QuoNode      *node,
+         gpointer      state,
+         guint         kind,
+         const gint64 *args)
+{
+  quo_lease_worker_begin (node, state);
+}
+
+const QuoProtocol quo_lease_lock = {
+  .declaration = {
+    .id = "lease-lock",
+    .title = N_("Lock service"),
+    .summary = N_("The first node leases a lock to the workers; the second stores "
+                  "their data, and keeps late holders out by fencing tokens"),
+    .family = "coordination",
+    /* A clock that jumps can make leases overlap. The fence holds even then. */
+    .survives = QUO_FAILURES_ALL_BUT_DISK & ~QUO_FAILURE_SKEW,
+    .sources = sources,
+    .roles = roles,
+    .transitions = transitions,
+    .fields = fields,
+    .messages = messages,
+    .timers = timers,
+    .writes = writes,
+    .notes = notes,
+    .commands = commands,
+    .options = options,
+    .options_size = sizeof (Options),
+    .faults = faults,
+    .invariants = invariants,
+    .measures = measures,
+  },
+  .behaviour = {
+    .state_size = sizeof (Lease),
+    .ghost_size = sizeof (Ghost),
+    .start = start,
+    .restart = start,
+    .receive = receive,
+    .synced = synced,
+    .timeout = timeout,
+    .command = command,
+    .check = quo_lease_check,
+    .finish = quo_lease_finish,
+    .clear_ghost = quo_lease_clear_ghost,
+  },
+};

@@ -1,0 +1,9 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+protocol_sources += files (
+  'lease-lock.c',
+  'lease.c',
+  'monitor.c',
+  'server.c',
+  'storage.c',
+  'worker.c',
+)

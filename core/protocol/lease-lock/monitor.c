@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "protocol/lease-lock/lease-lock-private.h"
+
+/* Whether a worker's lease still runs, in true time. */
+static gboolean
+has_lease (QuoCluster *cluster,
+           guint       node)
+{
+  QuoTime end = quo_cluster_field (cluster, node, FIELD_LEASE);
+
+  return node >= NODE_FIRST_WORKER && end != QUO_TIME_NEVER
+         && end > quo_cluster_now (cluster);
+}
+
+static void
+follow (QuoCluster *cluster,
+        Ghost      *self,
+        guint       node,
+        const Fact *fact)
+{
+  gint64 counter = quo_cluster_field (cluster, node, FIELD_COUNTER);
+  QuoTime now = quo_cluster_now (cluster);
+
+  switch (fact->kind)
+    {
+    case FACT_WANTED:
+      quo_map_set (&self->wanted_at, node, now);
+      break;
+    case FACT_ENTERED:
+      quo_cluster_sample (cluster, MEASURE_LOCK_WAIT,
+                          (double) (now - quo_map_get (&self->wanted_at, node)));
+      break;
+    case FACT_GRANTED:
+      if (fact->token <= self->token)
+        quo_cluster_violate (cluster, INVARIANT_TOKENS_RISE,
+                             "token %" G_GINT64_FORMAT " is granted "
+                             "after token %" G_GINT64_FORMAT, fact->token, self->token);
+      self->token = fact->token;
+      break;
+    case FACT_EXPIRED:
+      self->n_expiries++;
+      break;
+    case FACT_WRITTEN:
+      self->n_writes++;
+      if (counter - 1 != self->counter)
+        quo_cluster_violate (cluster, INVARIANT_NO_LOST_UPDATE,
+                             "token %" G_GINT64_FORMAT " overwrites an update "
+                             "that its worker has not read", fact->token);
+      break;
+    }
+}
+
+void
+quo_lease_check (QuoCluster *cluster,
+                 gpointer    ghost,
+                 guint       node)
+{
+  Ghost *self = ghost;
+  guint n;
+  const Fact *facts = quo_cluster_facts (cluster, Fact, &n);
+
+  for (guint i = 0; i < n; i++)
+    follow (cluster, self, node, &facts[i]);
+  if (node == NODE_STORAGE)
+    self->counter = quo_cluster_field (cluster, node, FIELD_COUNTER);
+  if (!has_lease (cluster, node))
+    return;
+
+  if (self->holder != node && has_lease (cluster, self->holder))
+    quo_cluster_violate (cluster, INVARIANT_ONE_LEASE, "the leases of %s and %s overlap",
+                         quo_cluster_label (cluster, self->holder),
+                         quo_cluster_label (cluster, node));
+  self->holder = node;
+}
+
+void
+quo_lease_finish (QuoCluster *cluster,
+                  gpointer    ghost)
+{
+  Ghost *self = ghost;
+
+  quo_cluster_sample (cluster, MEASURE_UPDATES, self->n_writes);
+  quo_cluster_sample (cluster, MEASURE_EXPIRIES, self->n_expiries);
+  quo_cluster_sample (cluster, MEASURE_FENCED,
+                      (double) quo_cluster_n_sent (cluster, MESSAGE_REFUSED));
+}
+
+void
+quo_lease_clear_ghost (gpointer ghost)
+{
+  quo_map_clear (&((Ghost *) ghost)->wanted_at);
+}
