@@ -18,6 +18,7 @@ protocol_names = [
   'quorum-store',
   'replicated-register',
   'gossip',
+  'saga',
   'best-effort',
   'swim',
   'bully',

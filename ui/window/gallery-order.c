@@ -73,6 +73,7 @@ static const struct
   { "paxos", "consensus synod ballot proposer acceptor lamport" },
   { "multi-paxos", "multipaxos replicated log state machine replication" },
   { "lease-lock", "distributed lock mutex fencing token chubby zookeeper redlock" },
+  { "saga", "distributed transaction microservices orchestration rollback" },
   { "stale read", "old value outdated" },
   { "lease", "clock timeout" },
 };

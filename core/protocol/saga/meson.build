@@ -1,0 +1,7 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+protocol_sources += files (
+  'monitor.c',
+  'orchestrator.c',
+  'saga.c',
+  'service.c',
+)

@@ -1,0 +1,121 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The monitor judges by the bookings that exist, not by the records of steps. */
+
+#include "protocol/saga/saga-private.h"
+
+static void
+check_saga (QuoCluster *cluster,
+            Ghost      *self,
+            gint64      saga)
+{
+  const gint64 *due = quo_map_find (&self->ended, saga);
+  gint64 before = 1;
+
+  for (guint i = NODE_FIRST_SERVICE; i < quo_cluster_n_nodes (cluster); i++)
+    {
+      const QuoTable *bookings = quo_cluster_table (cluster, i, FIELD_BOOKINGS);
+      const gint64 *row = quo_table_get (bookings, saga);
+      gint64 units = row != NULL ? *row : 0;
+
+      if (units < 0 || units > 1)
+        quo_cluster_violate (cluster, INVARIANT_AT_MOST_ONCE,
+                             "%s %s saga %" G_GINT64_FORMAT " once too often",
+                             quo_cluster_label (cluster, i),
+                             units > 0 ? "books" : "cancels", saga);
+      if (units > 0 && before <= 0)
+        quo_cluster_violate (cluster, INVARIANT_STEP_ORDER,
+                             "saga %" G_GINT64_FORMAT " is booked at %s, but not at %s",
+                             saga, quo_cluster_label (cluster, i),
+                             quo_cluster_label (cluster, i - 1));
+      if (due != NULL && (units > 0) != *due)
+        quo_cluster_violate (cluster, INVARIANT_ALL_OR_NOTHING,
+                             "saga %" G_GINT64_FORMAT " is %s, but %s has %s booking",
+                             saga, *due ? "completed" : "compensated",
+                             quo_cluster_label (cluster, i), *due ? "no" : "its");
+      before = units;
+    }
+}
+
+static void
+follow (QuoCluster *cluster,
+        Ghost      *self,
+        guint       node,
+        const Fact *fact)
+{
+  gint64 step = quo_map_pair (fact->saga, node);
+  QuoTime now = quo_cluster_now (cluster);
+
+  switch (fact->kind)
+    {
+    case FACT_BEGUN:
+      quo_map_set (&self->begun_at, fact->saga, now);
+      break;
+    case FACT_BOOKED:
+      quo_map_set (&self->booked_at, step, now);
+      break;
+    case FACT_CANCELLED:
+      if (quo_map_contains (&self->booked_at, step))
+        quo_cluster_sample (cluster, MEASURE_EXPOSURE,
+                            (double) (now - quo_map_get (&self->booked_at, step)));
+      break;
+    case FACT_COMPLETED:
+    case FACT_COMPENSATED:
+      if (quo_map_set (&self->ended, fact->saga, fact->kind == FACT_COMPLETED))
+        self->n_completed += fact->kind == FACT_COMPLETED;
+      quo_cluster_sample (cluster, MEASURE_SAGA_TIME,
+                          (double) (now - quo_map_get (&self->begun_at, fact->saga)));
+      break;
+    }
+  check_saga (cluster, self, fact->saga);
+}
+
+void
+quo_saga_check (QuoCluster *cluster,
+                gpointer    ghost,
+                guint       node)
+{
+  Ghost *self = ghost;
+  guint n, position = 0;
+  const Fact *facts = quo_cluster_facts (cluster, Fact, &n);
+  gint64 saga;
+
+  for (guint i = 0; i < n; i++)
+    follow (cluster, self, node, &facts[i]);
+
+  /* A crash can take back the bookings of any saga. */
+  if (!quo_cluster_is_up (cluster, node))
+    while (quo_map_next (&self->begun_at, &position, &saga, NULL))
+      check_saga (cluster, self, saga);
+}
+
+void
+quo_saga_finish (QuoCluster *cluster,
+                 gpointer    ghost)
+{
+  const QuoTable *log = quo_cluster_table (cluster, NODE_ORCHESTRATOR, FIELD_SAGAS);
+  Ghost *self = ghost;
+  guint n_unfinished = 0;
+
+  for (guint i = 0; i < quo_table_n_rows (log); i++)
+    {
+      gint64 id;
+      const Saga *saga = (const Saga *) quo_table_nth (log, i, &id);
+
+      n_unfinished += saga->state == SAGA_RUNNING || saga->state == SAGA_COMPENSATING;
+      check_saga (cluster, self, id);
+    }
+  quo_cluster_sample (cluster, MEASURE_COMPLETED, self->n_completed);
+  quo_cluster_sample (cluster, MEASURE_COMPENSATED, self->ended.len - self->n_completed);
+  quo_cluster_sample (cluster, MEASURE_UNFINISHED, n_unfinished);
+}
+
+void
+quo_saga_clear_ghost (gpointer ghost)
+{
+  Ghost *self = ghost;
+
+  quo_map_clear (&self->begun_at);
+  quo_map_clear (&self->booked_at);
+  quo_map_clear (&self->ended);
+}
