@@ -15,6 +15,7 @@ protocol_names = [
   'causal-broadcast',
   'causal-store',
   'vector-clocks',
+  'chandy-lamport',
   'quorum-store',
   'replicated-register',
   'gossip',

@@ -74,6 +74,7 @@ static const struct
   { "multi-paxos", "multipaxos replicated log state machine replication" },
   { "lease-lock", "distributed lock mutex fencing token chubby zookeeper redlock" },
   { "saga", "distributed transaction microservices orchestration rollback" },
+  { "chandy-lamport", "chandy lamport distributed snapshot global state checkpoint" },
   { "stale read", "old value outdated" },
   { "lease", "clock timeout" },
 };

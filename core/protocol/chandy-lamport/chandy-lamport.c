@@ -1,0 +1,313 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The snapshot: the declaration, and which rule handles which event. */
+
+#include "protocol/chandy-lamport/snapshot-private.h"
+
+#include <glib/gi18n-lib.h>
+
+enum { DICE_WAIT, DICE_PEER, DICE_AMOUNT };
+
+static const char * const sources[] = {
+  "K. M. Chandy, L. Lamport, Distributed Snapshots: Determining Global States of "
+  "Distributed Systems, ACM TOCS 1985",
+  NULL,
+};
+
+static const char * const role_names[] = { "running", "recording", "recorded", NULL };
+
+static const QuoRoleSpec roles[] = {
+  [ROLE_RUNNING] = { "running", N_("Has not heard of a snapshot"), QUO_TONE_NEUTRAL },
+  [ROLE_RECORDING]
+    = { "recording", N_("Has recorded its balance, and records its channels"),
+        QUO_TONE_WARN },
+  [ROLE_RECORDED]
+    = { "recorded", N_("Has finished its part of the snapshot"), QUO_TONE_GOOD },
+  { NULL },
+};
+
+static const QuoTransitionSpec transitions[] = {
+  { N_("begins, or first marker"), ROLE_RUNNING, ROLE_RECORDING },
+  { N_("last marker"), ROLE_RECORDING, ROLE_RECORDED },
+  { N_("next snapshot"), ROLE_RECORDED, ROLE_RECORDING },
+  { NULL },
+};
+
+static const QuoFieldSpec fields[] = {
+  [FIELD_ROLE]
+    = { "role", N_("How far it is with the latest snapshot"),
+        QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_ROLE, { NULL },
+        { { "role", QUO_TYPE_ENUM, role_names } }, ROLE_RUNNING },
+  [FIELD_BALANCE]
+    = { "balance", N_("The money that it has now"),
+        QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN, { NULL },
+        { { "balance", QUO_TYPE_INT } } },
+  [FIELD_SNAPSHOT]
+    = { "snapshot", N_("The latest snapshot that it has recorded"),
+        QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_EPOCH, { NULL },
+        { { "snapshot", QUO_TYPE_INT } } },
+  [FIELD_PARTS]
+    = { "parts", N_("Its part of each snapshot, and how many channels are still open"),
+        QUO_SHAPE_MAP, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN,
+        { "snapshot", QUO_TYPE_INT },
+        { { "balance", QUO_TYPE_INT },
+          { "in-transit", QUO_TYPE_INT },
+          { "open", QUO_TYPE_INT } } },
+  [FIELD_MARKERS]
+    = { "markers", N_("The latest marker on each incoming channel"),
+        QUO_SHAPE_MAP, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN,
+        { "from", QUO_TYPE_NODE },
+        { { "snapshot", QUO_TYPE_INT } } },
+  { NULL },
+};
+
+static const QuoMessageSpec messages[] = {
+  [MESSAGE_TRANSFER]
+    = { "Transfer", "Transfer {amount}", N_("Money on its way to a neighbour"),
+        FALSE, NULL,
+        { { "number", QUO_TYPE_INT }, { "amount", QUO_TYPE_INT } } },
+  [MESSAGE_MARKER]
+    = { "Marker", "Marker {snapshot}",
+        N_("Divides a channel's messages into those before and after the snapshot"),
+        FALSE, "snapshot",
+        { { "number", QUO_TYPE_INT }, { "snapshot", QUO_TYPE_INT } } },
+  { NULL },
+};
+
+static const QuoTimerSpec timers[] = {
+  [TIMER_TRANSFER] = { "transfer", N_("The next transfer is due") },
+  [TIMER_SNAPSHOT] = { "snapshot", N_("The next snapshot is due") },
+  [TIMER_MARKERS] = { "markers", N_("Markers that were held back by mistake go out") },
+  { NULL },
+};
+
+static const QuoNoteSpec notes[] = {
+  [NOTE_RECORDED]
+    = { "recorded", N_("records {amount}"),
+        N_("A node records its own state"), QUO_TONE_INFO, TRUE,
+        { { "snapshot", QUO_TYPE_INT }, { "amount", QUO_TYPE_INT } } },
+  [NOTE_CAUGHT]
+    = { "caught", N_("{amount} in transit"),
+        N_("A transfer has crossed the cut"), QUO_TONE_WARN, TRUE,
+        { { "snapshot", QUO_TYPE_INT }, { "amount", QUO_TYPE_INT } } },
+  [NOTE_FINISHED]
+    = { "finished", N_("part: {balance} + {in-transit}"),
+        N_("A marker has come on every channel"), QUO_TONE_GOOD, TRUE,
+        { { "snapshot", QUO_TYPE_INT },
+          { "balance", QUO_TYPE_INT },
+          { "in-transit", QUO_TYPE_INT } } },
+  [NOTE_DECLINED]
+    = { "declined", N_("declines a transfer"),
+        N_("The receiver is no neighbour, or the amount is not between 1 and the "
+           "balance"),
+        QUO_TONE_WARN, FALSE },
+  { NULL },
+};
+
+static const QuoCommandSpec commands[] = {
+  [COMMAND_SNAPSHOT]
+    = { "snapshot",
+        N_("The node begins a snapshot, unless it is still recording one") },
+  [COMMAND_TRANSFER]
+    = { "transfer", N_("The node sends money to a neighbour"),
+        { { "to", QUO_TYPE_NODE }, { "amount", QUO_TYPE_INT } } },
+  { NULL },
+};
+
+static const QuoOptionSpec options[] = {
+  { "balance", N_("The money that each node begins with"),
+    QUO_OPTION_INT, G_STRUCT_OFFSET (Options, balance), "100", 0, 1e9 },
+  { "transfer-interval",
+    N_("Mean time between a node's transfers; with 0 only the script makes them"),
+    QUO_OPTION_DURATION, G_STRUCT_OFFSET (Options, transfer_interval),
+    "200ms", 0, 3600 },
+  { "snapshot-interval",
+    N_("Time between the snapshots that the first node begins; with 0 only the "
+       "script begins them"),
+    QUO_OPTION_DURATION, G_STRUCT_OFFSET (Options, snapshot_interval),
+    "1s", 0, 3600 },
+  { "keep-order",
+    N_("Channels deliver once and in order, even if the network does not"),
+    QUO_OPTION_BOOL, G_STRUCT_OFFSET (Options, keeps_order), "true" },
+  { NULL },
+};
+
+static const QuoFaultSpec faults[] = {
+  [FAULT_FORGET_CHANNELS]
+    = { "forget-channels",
+        N_("Nodes record their balances, but nothing in transit") },
+  [FAULT_LATE_MARKERS]
+    = { "late-markers",
+        N_("A node goes on sending for 20 ms before its markers go out") },
+  [FAULT_ONE_MARKER_ENDS]
+    = { "one-marker-ends",
+        N_("The first marker ends the recording of all channels") },
+  [FAULT_RECORD_PAST_MARKER]
+    = { "record-past-marker",
+        N_("A node records every channel until the last marker has come") },
+  { NULL },
+};
+
+static const QuoInvariantSpec invariants[] = {
+  [INVARIANT_CONSISTENT_CUT]
+    = { "consistent-cut",
+        N_("A transfer that is received in a snapshot is also sent in it"),
+        "Chandy and Lamport 1985, section 3.1" },
+  [INVARIANT_CHANNEL_STATE]
+    = { "channel-state",
+        N_("The channels hold just what was sent before the cut and received after it"),
+        "Chandy and Lamport 1985, section 3.1" },
+  [INVARIANT_CONSERVATION]
+    = { "conservation", N_("A snapshot adds up to the money that the bank has"),
+        "Chandy and Lamport 1985, section 4" },
+  { NULL },
+};
+
+static const QuoMeasureSpec measures[] = {
+  [MEASURE_SNAPSHOT_TIME]
+    = { "snapshot-time", "ns",
+        N_("From the first record of a snapshot until all nodes have finished") },
+  [MEASURE_TOTAL] = { "total", "1", N_("The money in a finished snapshot") },
+  [MEASURE_IN_TRANSIT]
+    = { "in-transit", "1",
+        N_("The money that a finished snapshot found in the channels") },
+  { NULL },
+};
+
+static void
+plan_transfer (QuoNode *node)
+{
+  const Options *chosen = quo_node_options (node);
+  guint64 longest = 2 * (guint64) chosen->transfer_interval;
+
+  if (longest > 0)
+    quo_node_set_timer (node, TIMER_TRANSFER,
+                        1 + (QuoTime) quo_node_random_below (node, DICE_WAIT, longest));
+}
+
+static void
+plan_snapshot (QuoNode *node)
+{
+  const Options *chosen = quo_node_options (node);
+
+  if (chosen->snapshot_interval > 0 && quo_node_index (node) == 0)
+    quo_node_set_timer (node, TIMER_SNAPSHOT, chosen->snapshot_interval);
+}
+
+/* The paper has no crashes. A node that restarts has lost its money and its channels. */
+static void
+start (QuoNode  *node,
+       gpointer  state)
+{
+  const Options *chosen = quo_node_options (node);
+
+  quo_node_set (node, FIELD_BALANCE, chosen->balance);
+  quo_node_tell (node, &(Fact) { FACT_OPENED, chosen->balance });
+  plan_transfer (node);
+  plan_snapshot (node);
+}
+
+static void
+receive (QuoNode          *node,
+         gpointer          state,
+         const QuoMessage *message)
+{
+  const Options *chosen = quo_node_options (node);
+  Arrival arrival = { message->kind, *quo_message_as (message, Packet) };
+
+  /* Channels count in either mode, because a script can change the option. */
+  quo_snapshot_enqueue (state, message->from, &arrival);
+  if (!chosen->keeps_order)
+    quo_snapshot_deliver (node, state, message->from, &arrival);
+  while (quo_snapshot_dequeue (state, message->from, &arrival))
+    if (chosen->keeps_order)
+      quo_snapshot_deliver (node, state, message->from, &arrival);
+}
+
+/* Sends up to half of the balance to some neighbour. */
+static void
+transfer_at_random (QuoNode  *node,
+                    Channels *channels)
+{
+  guint64 most = (guint64) (quo_node_get (node, FIELD_BALANCE) + 1) / 2;
+  guint n = quo_node_n_neighbours (node);
+  guint to;
+
+  if (most == 0 || n == 0)
+    return;
+
+  to = quo_node_neighbour (node, (guint) quo_node_random_below (node, DICE_PEER, n));
+  quo_snapshot_transfer (node, channels, to,
+                         1 + (gint64) quo_node_random_below (node, DICE_AMOUNT, most));
+}
+
+static void
+timeout (QuoNode  *node,
+         gpointer  state,
+         guint     timer,
+         gint64    arg)
+{
+  if (timer == TIMER_TRANSFER)
+    {
+      transfer_at_random (node, state);
+      plan_transfer (node);
+    }
+  else if (timer == TIMER_SNAPSHOT)
+    {
+      quo_snapshot_begin (node, state);
+      plan_snapshot (node);
+    }
+  else if (quo_node_get (node, FIELD_SNAPSHOT) > 0)
+    quo_snapshot_send_markers (node, state);
+}
+
+static void
+command (QuoNode      *node,
+         gpointer      state,
+         guint         kind,
+         const gint64 *args)
+{
+  if (kind == COMMAND_SNAPSHOT)
+    quo_snapshot_begin (node, state);
+  else
+    quo_snapshot_transfer (node, state, args[0], args[1]);
+}
+
+const QuoProtocol quo_chandy_lamport = {
+  .declaration = {
+    .id = "chandy-lamport",
+    .title = N_("Chandy-Lamport snapshots"),
+    .summary = N_("Markers record a consistent state of a bank, with the money in "
+                  "transit, while the transfers go on"),
+    .family = "causal",
+    .survives = QUO_FAILURE_PAUSE | QUO_FAILURE_DELAY | QUO_FAILURE_DUPLICATE
+                | QUO_FAILURE_SKEW,
+    .n_nodes_max = 1000,
+    .sources = sources,
+    .roles = roles,
+    .transitions = transitions,
+    .fields = fields,
+    .messages = messages,
+    .timers = timers,
+    .notes = notes,
+    .commands = commands,
+    .options = options,
+    .options_size = sizeof (Options),
+    .faults = faults,
+    .invariants = invariants,
+    .measures = measures,
+  },
+  .behaviour = {
+    .state_size = sizeof (Channels),
+    .ghost_size = sizeof (Ghost),
+    .kept_tables = 1 << FIELD_PARTS | 1 << FIELD_MARKERS,
+    .start = start,
+    .receive = receive,
+    .timeout = timeout,
+    .command = command,
+    .size = quo_snapshot_size,
+    .clear = quo_snapshot_clear,
+    .check = quo_snapshot_check,
+    .clear_ghost = quo_snapshot_clear_ghost,
+  },
+};

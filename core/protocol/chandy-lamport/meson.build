@@ -1,0 +1,7 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+protocol_sources += files (
+  'chandy-lamport.c',
+  'channel.c',
+  'monitor.c',
+  'process.c',
+)
