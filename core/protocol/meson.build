@@ -22,6 +22,7 @@ protocol_names = [
   'saga',
   'best-effort',
   'swim',
+  'phi-accrual',
   'bully',
   'lease-lock',
 ]

@@ -75,6 +75,7 @@ static const struct
   { "lease-lock", "distributed lock mutex fencing token chubby zookeeper redlock" },
   { "saga", "distributed transaction microservices orchestration rollback" },
   { "chandy-lamport", "chandy lamport distributed snapshot global state checkpoint" },
+  { "phi-accrual", "failure detector heartbeat cassandra akka φ" },
   { "stale read", "old value outdated" },
   { "lease", "clock timeout" },
 };

@@ -1,0 +1,7 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+protocol_sources += files (
+  'detector.c',
+  'monitor.c',
+  'phi-accrual.c',
+  'window.c',
+)

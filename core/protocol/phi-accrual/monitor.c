@@ -1,0 +1,159 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The monitor keeps no window and computes no phi. It checks the properties of an
+ * accrual detector against the heartbeats that arrived. */
+
+#include "protocol/phi-accrual/phi-private.h"
+
+#include <math.h>
+
+typedef struct
+{
+  Heartbeat latest;
+  QuoTime   heard_at;
+  QuoTime   longest_gap;
+  QuoTime   mistaken_at; /* in true time; 0 without a false suspicion */
+  guint     phi;
+  Options   options;     /* under which that phi was judged */
+} Link;
+
+static gboolean
+suspects (QuoCluster *cluster,
+          guint       node,
+          guint       peer)
+{
+  return quo_table_get (quo_cluster_table (cluster, node, FIELD_SUSPECTS), peer) != NULL;
+}
+
+/* No window has a mean above the longest gap, or a deviation above half of it. The
+ * normal tail beyond z deviations is less than exp (-z * z / 2). */
+static double
+longest_patience (const Link    *link,
+                  const Options *options)
+{
+  double gap = (double) link->longest_gap;
+  double deviation = MAX (gap / 2, (double) options->min_deviation);
+  double exponent = options->threshold * G_LN10;
+
+  return (double) options->acceptable_pause + gap
+         + (options->model == MODEL_NORMAL ? deviation * sqrt (2 * exponent)
+                                           : gap * exponent);
+}
+
+static void
+heard (QuoCluster *cluster,
+       Link       *link,
+       guint       node,
+       const Fact *fact)
+{
+  if (fact->heartbeat.incarnation < link->latest.incarnation)
+    return;
+  if (fact->heartbeat.incarnation == link->latest.incarnation)
+    {
+      if (fact->heartbeat.number <= link->latest.number)
+        return;
+      link->longest_gap = MAX (link->longest_gap, fact->now - link->heard_at);
+    }
+
+  if (suspects (cluster, node, fact->peer))
+    quo_cluster_violate (cluster, INVARIANT_RESET,
+                         "%s has a new heartbeat of %s and still suspects it",
+                         quo_cluster_label (cluster, node),
+                         quo_cluster_label (cluster, fact->peer));
+  else if (link->mistaken_at != 0)
+    quo_cluster_sample (cluster, MEASURE_MISTAKE_TIME,
+                        (double) (quo_cluster_now (cluster) - link->mistaken_at));
+  *link = (Link) { fact->heartbeat, fact->now, link->longest_gap };
+}
+
+static void
+judged (QuoCluster *cluster,
+        Link       *link,
+        guint       node,
+        const Fact *fact)
+{
+  const Options *options = quo_cluster_options (cluster);
+  gboolean is_same_scale = options->model == link->options.model
+                           && options->min_deviation == link->options.min_deviation
+                           && options->acceptable_pause == link->options.acceptable_pause;
+
+  if (is_same_scale && fact->phi < link->phi)
+    quo_cluster_violate (cluster, INVARIANT_ACCRUAL,
+                         "%s lowers the phi of %s without a new heartbeat",
+                         quo_cluster_label (cluster, node),
+                         quo_cluster_label (cluster, fact->peer));
+  if ((double) (fact->now - link->heard_at) > longest_patience (link, options)
+      && !suspects (cluster, node, fact->peer))
+    quo_cluster_violate (cluster, INVARIANT_COMPLETENESS,
+                         "%s trusts %s for longer than its heartbeats can explain",
+                         quo_cluster_label (cluster, node),
+                         quo_cluster_label (cluster, fact->peer));
+  link->phi = fact->phi;
+  link->options = *options;
+}
+
+static void
+suspected (QuoCluster *cluster,
+           Ghost      *self,
+           Link       *link,
+           guint       peer)
+{
+  const gint64 *crashed_at = quo_map_find (&self->crashed_at, peer);
+
+  if (crashed_at != NULL)
+    {
+      quo_cluster_sample (cluster, MEASURE_DETECTION_TIME,
+                          (double) (quo_cluster_now (cluster) - *crashed_at));
+      return;
+    }
+  self->n_mistakes++;
+  link->mistaken_at = quo_cluster_now (cluster);
+}
+
+void
+quo_phi_check (QuoCluster *cluster,
+               gpointer    ghost,
+               guint       node)
+{
+  const Options *options = quo_cluster_options (cluster);
+  Ghost *self = ghost;
+  guint n;
+  const Fact *facts = quo_cluster_facts (cluster, Fact, &n);
+
+  if (quo_cluster_state (cluster, node) == NULL)
+    quo_map_set (&self->crashed_at, node, quo_cluster_now (cluster));
+  else
+    quo_map_remove (&self->crashed_at, node);
+
+  for (guint i = 0; i < n; i++)
+    {
+      const Fact *fact = &facts[i];
+      Link *link = quo_map_ensure (&self->links, quo_map_pair (node, fact->peer),
+                                   sizeof *link);
+
+      if (fact->kind == FACT_WATCHED)
+        *link = (Link) { { 0 }, fact->now, options->heartbeat_interval };
+      else if (fact->kind == FACT_HEARD)
+        heard (cluster, link, node, fact);
+      else if (fact->kind == FACT_JUDGED)
+        judged (cluster, link, node, fact);
+      else
+        suspected (cluster, self, link, fact->peer);
+    }
+}
+
+void
+quo_phi_finish (QuoCluster *cluster,
+                gpointer    ghost)
+{
+  quo_cluster_sample (cluster, MEASURE_FALSE_SUSPICIONS, ((Ghost *) ghost)->n_mistakes);
+}
+
+void
+quo_phi_clear_ghost (gpointer ghost)
+{
+  Ghost *self = ghost;
+
+  quo_map_clear_full (&self->links, g_free);
+  quo_map_clear (&self->crashed_at);
+}

@@ -1,0 +1,266 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The phi accrual detector: the declaration, and which rule handles which event. */
+
+#include "protocol/phi-accrual/phi-private.h"
+
+#include <glib/gi18n-lib.h>
+
+static const char * const sources[] = {
+  "N. Hayashibara, X. Défago, R. Yared, T. Katayama, The φ Accrual Failure Detector, "
+  "SRDS 2004",
+  "A. Lakshman, P. Malik, Cassandra: A Decentralized Structured Storage System, "
+  "LADIS 2009",
+  NULL,
+};
+
+static const char * const role_names[] = { "trusting", "suspecting", NULL };
+static const char * const model_names[] = { "normal", "exponential", NULL };
+
+static const QuoRoleSpec roles[] = {
+  [ROLE_TRUSTING] = { "trusting", N_("Suspects no neighbour"), QUO_TONE_GOOD },
+  [ROLE_SUSPECTING]
+    = { "suspecting", N_("Suspects at least one neighbour"), QUO_TONE_WARN },
+  { NULL },
+};
+
+static const QuoTransitionSpec transitions[] = {
+  { N_("phi reaches the threshold"), ROLE_TRUSTING, ROLE_SUSPECTING },
+  { N_("all are heard again"), ROLE_SUSPECTING, ROLE_TRUSTING },
+  { NULL },
+};
+
+static const QuoFieldSpec fields[] = {
+  [FIELD_ROLE]
+    = { "role", N_("Whether it suspects anybody"),
+        QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_ROLE, { NULL },
+        { { "role", QUO_TYPE_ENUM, role_names } }, ROLE_TRUSTING },
+  [FIELD_INCARNATION]
+    = { "incarnation", N_("How often it has started"),
+        QUO_SHAPE_SCALAR, QUO_STORAGE_DURABLE, QUO_USE_PLAIN, { NULL },
+        { { "incarnation", QUO_TYPE_INT } } },
+  [FIELD_PEERS]
+    = { "peers", N_("Each neighbour's phi when it was last worked out, and the "
+                    "gaps between its heartbeats"),
+        QUO_SHAPE_MAP, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN,
+        { "peer", QUO_TYPE_NODE },
+        { { "phi", QUO_TYPE_NAME },
+          { "mean", QUO_TYPE_DURATION },
+          { "deviation", QUO_TYPE_DURATION } } },
+  [FIELD_SUSPECTS]
+    = { "suspects", N_("The neighbours whose phi has reached the threshold"),
+        QUO_SHAPE_SET, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN,
+        { "peer", QUO_TYPE_NODE } },
+  { NULL },
+};
+
+static const QuoMessageSpec messages[] = {
+  [MESSAGE_HEARTBEAT]
+    = { "Heartbeat", "heartbeat {number}", N_("The sender is alive"), FALSE, NULL,
+        { { "incarnation", QUO_TYPE_INT }, { "number", QUO_TYPE_INT } },
+        .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("heartbeats") },
+  { NULL },
+};
+
+static const QuoTimerSpec timers[] = {
+  [TIMER_HEARTBEAT] = { "heartbeat", N_("The next heartbeat is due") },
+  [TIMER_THRESHOLD]
+    = { "threshold", N_("A neighbour's phi reaches the threshold"), TRUE },
+  { NULL },
+};
+
+static const QuoWriteSpec writes[] = {
+  [WRITE_INCARNATION]
+    = { "incarnation", N_("A new incarnation, before its first heartbeat"), TRUE },
+  { NULL },
+};
+
+static const QuoNoteSpec notes[] = {
+  [NOTE_SUSPECTED]
+    = { "suspected", N_("suspects {peer}"),
+        N_("A neighbour's phi reaches the threshold"), QUO_TONE_WARN, TRUE,
+        { { "peer", QUO_TYPE_NODE }, { "silence", QUO_TYPE_DURATION } } },
+  [NOTE_TRUSTED]
+    = { "trusted", N_("trusts {peer} again"), N_("A suspected neighbour is heard"),
+        QUO_TONE_GOOD, TRUE,
+        { { "peer", QUO_TYPE_NODE }, { "silence", QUO_TYPE_DURATION } } },
+  { NULL },
+};
+
+static const QuoOptionSpec options[] = {
+  { "heartbeat-interval", N_("Time between heartbeats"),
+    QUO_OPTION_DURATION, G_STRUCT_OFFSET (Options, heartbeat_interval),
+    "100ms", 0.0001, 3600 },
+  { "threshold",
+    N_("The phi at which a neighbour is suspected: 1 is wrong once in 10 "
+       "heartbeats, 2 once in 100"),
+    QUO_OPTION_NUMBER, G_STRUCT_OFFSET (Options, threshold), "8", 0.5, 99 },
+  { "window", N_("How many of the latest gaps between heartbeats count"),
+    QUO_OPTION_INT, G_STRUCT_OFFSET (Options, window), "1000", 1, 10000 },
+  { "model",
+    N_("The assumed distribution of the gaps: normal as in the paper, or "
+       "exponential as in Cassandra"),
+    QUO_OPTION_ENUM, G_STRUCT_OFFSET (Options, model), "normal", 0, 0, model_names },
+  { "min-deviation", N_("The least deviation that is assumed of the gaps"),
+    QUO_OPTION_DURATION, G_STRUCT_OFFSET (Options, min_deviation),
+    "10ms", 0.000001, 3600 },
+  { "acceptable-pause", N_("Silence that is not counted towards phi"),
+    QUO_OPTION_DURATION, G_STRUCT_OFFSET (Options, acceptable_pause),
+    "0s", 0, 3600 },
+  { NULL },
+};
+
+static const QuoFaultSpec faults[] = {
+  [FAULT_COUNT_DOWNTIME]
+    = { "count-downtime",
+        N_("The time that a neighbour was down counts as a gap between heartbeats") },
+  [FAULT_COUNT_OLD_HEARTBEATS]
+    = { "count-old-heartbeats",
+        N_("A repeated or overtaken heartbeat counts as a new one") },
+  [FAULT_WAIT_FOR_FIRST]
+    = { "wait-for-first", N_("A neighbour that was never heard is never suspected") },
+  [FAULT_SUSPECT_FOR_EVER]
+    = { "suspect-for-ever", N_("A heartbeat does not end a suspicion") },
+  { NULL },
+};
+
+static const QuoInvariantSpec invariants[] = {
+  [INVARIANT_COMPLETENESS]
+    = { "completeness",
+        N_("A silent neighbour is suspected within a time that follows from its "
+           "longest gap"),
+        "Hayashibara et al. 2004, section 3" },
+  [INVARIANT_ACCRUAL]
+    = { "accrual", N_("Phi never falls without a new heartbeat"),
+        "Hayashibara et al. 2004, section 3" },
+  [INVARIANT_RESET]
+    = { "reset", N_("A new heartbeat ends a suspicion"),
+        "Hayashibara et al. 2004, section 3" },
+  { NULL },
+};
+
+static const QuoMeasureSpec measures[] = {
+  [MEASURE_DETECTION_TIME]
+    = { "detection-time", "ns",
+        N_("From a crash until a neighbour suspects the node") },
+  [MEASURE_FALSE_SUSPICIONS]
+    = { "false-suspicions", "suspicions",
+        N_("Suspicions of a node that was not down") },
+  [MEASURE_MISTAKE_TIME]
+    = { "mistake-time", "ns", N_("How long a false suspicion lasted") },
+  { NULL },
+};
+
+static void
+start (QuoNode  *node,
+       gpointer  state)
+{
+  gint64 earlier = quo_node_get (node, FIELD_INCARNATION);
+
+  quo_node_set (node, FIELD_INCARNATION, CLAMP (earlier, 0, G_MAXINT64 - 1) + 1);
+  quo_node_sync_item (node, WRITE_INCARNATION, NULL, 0);
+  quo_phi_watch (node, state);
+}
+
+static void
+synced (QuoNode       *node,
+        gpointer       state,
+        guint          write,
+        gconstpointer  item)
+{
+  quo_phi_beat (node, state);
+}
+
+static void
+receive (QuoNode          *node,
+         gpointer          state,
+         const QuoMessage *message)
+{
+  quo_phi_on_heartbeat (node, state, message->from, quo_message_as (message, Heartbeat));
+}
+
+static void
+timeout (QuoNode  *node,
+         gpointer  state,
+         guint     timer,
+         gint64    arg)
+{
+  Detector *self = state;
+
+  quo_phi_judge_all (node, self);
+  if (timer == TIMER_HEARTBEAT && self->n_sent > 0)
+    quo_phi_beat (node, self);
+}
+
+/* A client reads phi itself, so each can have a threshold of its own (section 3). */
+static void
+request (QuoNode     *node,
+         gpointer     state,
+         const QuoOp *op)
+{
+  const char *name = quo_node_text (node, op->key);
+  gint64 phi = 0;
+
+  if (g_str_equal (name, quo_node_label (node, quo_node_index (node))))
+    phi = quo_node_intern (node, "0.0");
+  for (guint i = 0; phi == 0 && i < quo_node_n_neighbours (node); i++)
+    if (g_str_equal (name, quo_node_label (node, quo_node_neighbour (node, i))))
+      phi = quo_phi_judge (node, state, quo_node_neighbour (node, i));
+
+  if (op->kind == QUO_OP_READ && phi != 0)
+    quo_node_reply (node, op->client, op->serial, QUO_STATUS_OK, phi);
+  else
+    quo_node_reply (node, op->client, op->serial, QUO_STATUS_FAILED, 0);
+}
+
+static gsize
+size (gconstpointer state)
+{
+  const Detector *self = state;
+
+  return self->peers.len * sizeof (Peer) + self->n_gaps * sizeof (double);
+}
+
+const QuoProtocol quo_phi_accrual = {
+  .declaration = {
+    .id = "phi-accrual",
+    .title = N_("Phi accrual failure detection"),
+    .summary = N_("Suspicion of a silent node grows on a scale that adapts to how "
+                  "regular its heartbeats have been"),
+    .family = "eventual",
+    /* Phi falls when the observer's clock is set back. */
+    .survives = QUO_FAILURES_ALL_BUT_DISK & ~QUO_FAILURE_SKEW,
+    .ops = QUO_TAKES (QUO_OP_READ),
+    .has_node_keys = TRUE,
+    .n_nodes_max = 128,
+    .sources = sources,
+    .roles = roles,
+    .transitions = transitions,
+    .fields = fields,
+    .messages = messages,
+    .timers = timers,
+    .writes = writes,
+    .notes = notes,
+    .options = options,
+    .options_size = sizeof (Options),
+    .faults = faults,
+    .invariants = invariants,
+    .measures = measures,
+  },
+  .behaviour = {
+    .state_size = sizeof (Detector),
+    .ghost_size = sizeof (Ghost),
+    .kept_tables = 1 << FIELD_SUSPECTS,
+    .start = start,
+    .restart = start,
+    .synced = synced,
+    .receive = receive,
+    .timeout = timeout,
+    .request = request,
+    .size = size,
+    .clear = quo_phi_clear,
+    .check = quo_phi_check,
+    .finish = quo_phi_finish,
+    .clear_ghost = quo_phi_clear_ghost,
+  },
+};
