@@ -65,6 +65,7 @@ foreach name, path : {
   'sim': 'core/sim',
   'find': 'core/find',
   'protocol': 'core/protocol',
+  'evidence': 'core/evidence',
   'monitor': 'core/monitor',
   'scenario': 'core/scenario',
   'explore': 'core/explore',

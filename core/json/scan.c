@@ -31,6 +31,7 @@ typedef struct
   const char  *p;
   const char  *line_start;
   guint        line;
+  guint        indent; /* characters of the first line before the text */
   const char  *mark;        /* in the line, mark_column characters on */
   guint        mark_column;
   guint        depth;
@@ -57,7 +58,8 @@ place_at (Scan       *scan,
   scan->mark_column += (guint) g_utf8_strlen (scan->mark, at - scan->mark);
   scan->mark = at;
 
-  return (QuoJsonPlace) { scan->line, scan->mark_column + 1 };
+  return (QuoJsonPlace) { scan->line, scan->mark_column + 1
+                                      + (scan->line_start == scan->text ? scan->indent : 0) };
 }
 
 G_GNUC_PRINTF (4, 5)
@@ -612,6 +614,22 @@ quo_json_scan (const char  *name,
                gsize        length,
                GError     **error)
 {
+  return quo_json_scan_at (name, text, length, (QuoJsonPlace) { 1, 1 }, error);
+}
+
+/**
+ * quo_json_scan_at:
+ * @place: where @text begins in its file
+ *
+ * Does what quo_json_scan() does, for a part of a file. Spans count from @text.
+ */
+QuoJson *
+quo_json_scan_at (const char    *name,
+                  const char    *text,
+                  gsize          length,
+                  QuoJsonPlace   place,
+                  GError       **error)
+{
   g_return_val_if_fail (name != NULL, NULL);
   g_return_val_if_fail (text != NULL || length == 0, NULL);
 
@@ -634,7 +652,8 @@ quo_json_scan (const char  *name,
     .p = text,
     .line_start = text,
     .mark = text,
-    .line = 1,
+    .line = place.line,
+    .indent = place.column - 1,
     .pointer = pointer,
     .buffer = buffer,
     .error = error,

@@ -28,6 +28,11 @@ QuoJson *quo_json_scan        (const char  *name,
                                const char  *text,
                                gsize        length,
                                GError     **error);
+QuoJson *quo_json_scan_at     (const char  *name,
+                               const char  *text,
+                               gsize        length,
+                               QuoJsonPlace place,
+                               GError     **error);
 QuoJson *quo_json_scan_file   (const char  *path,
                                GError     **error);
 

@@ -50,6 +50,10 @@ quo_scenario_foreign_text (const char *text,
 
   if (is_binary (text, length))
     return _("this is no scenario but a binary file, such as a picture");
+  if (!has_word (text, length, "\"quorate\"")
+      && quo_evidence_detect (text, length) != QUO_EVIDENCE_NONE)
+    return _("this is no scenario but the trace of another tool: it can be shown, but "
+             "not simulated or changed");
   /* Somebody's scenario with a mistake has at least one of these. */
   if (has_word (text, length, "quorate")
       || (has_word (text, length, "protocol") && has_word (text, length, "nodes")))

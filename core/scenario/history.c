@@ -482,8 +482,12 @@ quo_run_history (QuoRun *self)
 {
   g_return_val_if_fail (self != NULL, NULL);
 
-  if (self->history == NULL)
-    self->history = quo_sim_history (self->sim);
+  if (self->history != NULL)
+    return self->history;
+
+  self->history = quo_sim_history (self->sim);
+  if (self->scenario->evidence != NULL)
+    quo_evidence_set_initial (self->scenario->evidence, self->history);
 
   return self->history;
 }

@@ -16,6 +16,7 @@ scenario_sources = files (
   'form-values.c',
   'form.c',
   'history.c',
+  'imported.c',
   'layout.c',
   'lifelines.c',
   'limit.c',
@@ -62,14 +63,14 @@ scenario_lib = static_library (
     include_args['scenario'],
     '-DQUO_VERSION="@0@"'.format (meson.project_version ()),
   ],
-  dependencies: [check_dep, monitor_dep, protocol_dep, json_dep, json_glib_dep],
+  dependencies: [check_dep, evidence_dep, monitor_dep, protocol_dep, json_dep, json_glib_dep],
   implicit_include_directories: false,
 )
 
 scenario_dep = declare_dependency (
   link_with: scenario_lib,
   compile_args: include_args['scenario'],
-  dependencies: [check_dep, monitor_dep, protocol_dep, json_dep, json_glib_dep],
+  dependencies: [check_dep, evidence_dep, monitor_dep, protocol_dep, json_dep, json_glib_dep],
 )
 
 # The folder data installs what it makes.

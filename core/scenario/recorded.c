@@ -8,6 +8,8 @@
 
 #include "scenario/run-private.h"
 
+#include "scenario/imported.h"
+
 #include <glib/gi18n-lib.h>
 #include <stdio.h>
 #include <string.h>
@@ -81,6 +83,36 @@ quo_run_new_recorded (QuoHistory *history,
 }
 
 /**
+ * quo_run_new_from_record:
+ * @path: a trace or a history that another tool recorded
+ * @options: what the file does not say
+ * @error: a %QUO_HISTORY_ERROR with the place in the file
+ *
+ * Returns: (transfer full) (nullable): the run that shows it
+ */
+QuoRun *
+quo_run_new_from_record (const char               *path,
+                         const QuoEvidenceOptions *options,
+                         GError                  **error)
+{
+  g_autoptr (QuoScenario) scenario = NULL;
+
+  g_return_val_if_fail (path != NULL && options != NULL, NULL);
+
+  if (options->format == QUO_EVIDENCE_NONE && options->parser == NULL
+      && quo_evidence_detect_file (path) == QUO_EVIDENCE_NONE)
+    {
+      g_autofree char *name = g_path_get_basename (path);
+      g_autoptr (QuoHistory) history = quo_history_read_file (path, &options->reading, error);
+
+      return history != NULL ? quo_run_new_recorded (history, name) : NULL;
+    }
+  scenario = quo_scenario_new_from_evidence (quo_evidence_read_file (path, options, error));
+
+  return scenario != NULL ? quo_run_new (scenario, QUO_TIME_NEVER, NULL, NULL, NULL) : NULL;
+}
+
+/**
  * quo_file_has_scenario:
  * @path: a file
  *
@@ -105,5 +137,6 @@ quo_file_has_scenario (const char *path)
   n = fread (begin, 1, sizeof begin, stream);
   fclose (stream);
 
-  return g_strstr_len (begin, (gssize) n, "\"quorate\"") != NULL;
+  return g_strstr_len (begin, (gssize) n, "\"quorate\"") != NULL
+         && quo_evidence_detect (begin, n) == QUO_EVIDENCE_NONE;
 }

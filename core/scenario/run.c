@@ -64,6 +64,12 @@ simulate (QuoRun              *self,
   QuoTrace *trace = quo_sim_trace (self->sim);
   guint64 n_left = n_events_max > 0 ? n_events_max : G_MAXUINT64;
 
+  if (self->scenario->evidence != NULL)
+    {
+      quo_evidence_play (self->scenario->evidence, self->sim);
+      self->status = QUO_SIM_DONE;
+      return;
+    }
   while (n_left > 0)
     {
       guint64 slice = MIN (n_left, SLICE_EVENTS);

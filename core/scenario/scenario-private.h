@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "evidence/evidence.h"
 #include "json/json.h"
 #include "scenario/scenario.h"
 
@@ -77,6 +78,7 @@ struct _QuoScenario
   QuoJson           *root;
   QuoSource         *source; /* NULL: a program made it */
   const QuoProtocol *protocol;
+  QuoEvidence       *evidence; /* takes the place of the simulation; or NULL */
 
   const char        *title;
   const char        *summary;
@@ -105,6 +107,8 @@ struct _QuoScenario
 /* Measures that every run has; the last has no id. */
 extern const QuoMeasureSpec quo_general_measures[];
 
+QuoScenario          *quo_scenario_alloc         (const char   *name,
+                                                  QuoJson      *root);
 QuoScenario          *quo_scenario_new_from_tree (const char   *name,
                                                   QuoJson      *root,
                                                   GError      **error);

@@ -27,9 +27,9 @@ expectation_clear (gpointer data)
   g_clear_pointer (&expectation->nodes, g_array_unref);
 }
 
-static QuoScenario *
-scenario_alloc (const char *name,
-                QuoJson    *root)
+QuoScenario *
+quo_scenario_alloc (const char *name,
+                    QuoJson    *root)
 {
   QuoScenario *self = g_new0 (QuoScenario, 1);
 
@@ -171,7 +171,7 @@ read_all (QuoReader *reader)
 GHashTable *
 quo_scenario_references (QuoScenario *self)
 {
-  g_autoptr (QuoScenario) again = scenario_alloc (self->name, self->root);
+  g_autoptr (QuoScenario) again = quo_scenario_alloc (self->name, self->root);
   QuoReader reader = {
     .scenario = again, .references = g_hash_table_new (NULL, NULL),
   };
@@ -197,7 +197,7 @@ quo_scenario_new_from_tree (const char  *name,
 {
   g_return_val_if_fail (name != NULL && root != NULL, NULL);
 
-  g_autoptr (QuoScenario) self = scenario_alloc (name, root);
+  g_autoptr (QuoScenario) self = quo_scenario_alloc (name, root);
   QuoReader reader = { .scenario = self, .error = error };
   gboolean is_right = read_all (&reader);
 
@@ -239,6 +239,12 @@ quo_scenario_new_from_edit (QuoScenario  *self,
 
   g_return_val_if_fail (self != NULL && root != NULL, NULL);
 
+  if (self->evidence != NULL)
+    {
+      g_set_error_literal (error, QUO_SCENARIO_ERROR, QUO_SCENARIO_ERROR_TYPE,
+                           _("What another tool has recorded cannot be changed"));
+      return NULL;
+    }
   scenario = quo_scenario_new_from_tree (self->name, root, error);
   if (scenario != NULL && self->source != NULL)
     {
@@ -434,6 +440,7 @@ quo_scenario_unref (QuoScenario *self)
   g_ptr_array_unref (self->clients);
   g_hash_table_unref (self->by_id);
   g_free (self->tags);
+  g_clear_pointer (&self->evidence, quo_evidence_free);
   g_clear_pointer (&self->source, source_unref);
   quo_json_unref (self->root);
   g_free (self->name);
@@ -455,6 +462,9 @@ quo_scenario_config (QuoScenario *self)
   g_autoptr (GError) error = NULL;
 
   g_return_val_if_fail (self != NULL, NULL);
+
+  if (self->evidence != NULL)
+    return quo_evidence_config (self->evidence);
 
   QuoReader reader = {
     .scenario = self, .protocol = self->protocol, .error = &error,

@@ -2,6 +2,7 @@
 
 #include "scenario/why.h"
 
+#include "scenario/imported.h"
 #include "sim/describe.h"
 
 #include <glib/gi18n-lib.h>
@@ -445,7 +446,8 @@ tell (Chain   *self,
       return QUO_NO_EVENT;
     default:
       tell_event (self, QUO_WHY_EVENT, &event);
-      if (event.cause == QUO_NO_EVENT)
+      if (event.cause == QUO_NO_EVENT
+          && quo_scenario_evidence (quo_run_scenario (self->run)) == NULL)
         add (self, QUO_WHY_CHANCE, QUO_NO_EVENT,
              g_strdup (_("Random faults or the end of the scenario brought it about")));
       return event.cause;

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 sim_sources = files (
   'action.c',
+  'adopt.c',
   'arrival.c',
   'attempt.c',
   'chaos.c',

@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What views need to know of each format. They read it as they read a protocol's. */
+
+#include "evidence/evidence-private.h"
+
+#include "sim/parts.h"
+
+#include <glib/gi18n-lib.h>
+
+#define WORDS { { "text", QUO_TYPE_NAME }, { "details", QUO_TYPE_NAME } }
+
+static const QuoMessageSpec messages[] = {
+  [QUO_SENT_MESSAGE] = { "message", "{text}", N_("A message"), .fields = WORDS },
+  [QUO_SENT_REPLY] = { "reply", "{text}", N_("A reply"), TRUE, .fields = WORDS },
+  { NULL }
+};
+
+static const QuoNoteSpec notes[] = {
+  [QUO_NOTED_EVENT] = { "event", "{text}", N_("A recorded event"),
+                        QUO_TONE_INFO, TRUE, WORDS },
+  [QUO_NOTED_DETAIL] = { "detail", "{text}", N_("A recorded event"),
+                         QUO_TONE_NEUTRAL, TRUE, WORDS },
+  [QUO_NOTED_FAILURE] = { "failure", "{text}", N_("A span ended with an error"),
+                          QUO_TONE_BAD, TRUE, WORDS },
+  [QUO_NOTED_SKEW] = { "clock-skew", "{text}", N_("The times of this host were corrected"),
+                       QUO_TONE_WARN, TRUE, WORDS },
+  { NULL }
+};
+
+static const char * const activities[] = { "idle", "active", NULL };
+
+static const QuoRoleSpec roles[] = {
+  { "idle", N_("No work is under way"), QUO_TONE_NEUTRAL },
+  { "active", N_("Work is under way"), QUO_TONE_INFO },
+  { NULL }
+};
+
+static const QuoTransitionSpec transitions[] = {
+  { N_("work begins"), 0, 1 },
+  { N_("all work has ended"), 1, 0 },
+  { NULL }
+};
+
+#define ACTIVITY \
+  { "state", N_("Whether work is under way"), .use = QUO_USE_ROLE, \
+    .columns = { { "state", QUO_TYPE_ENUM, activities } } }
+
+static const QuoFieldSpec mermaid_fields[] = { [QUO_KEPT_ACTIVITY] = ACTIVITY, { NULL } };
+
+static const QuoFieldSpec span_fields[] = {
+  [QUO_KEPT_ACTIVITY] = ACTIVITY,
+  [QUO_KEPT_SKEW] = { "skew", N_("How far the clock of its host is taken to be ahead"),
+                      .columns = { { "skew", QUO_TYPE_DURATION } } },
+  { NULL }
+};
+
+static const QuoFieldSpec shiviz_fields[] = {
+  [QUO_KEPT_CLOCK] = { "clock", N_("The vector clock of its latest event"),
+                       QUO_SHAPE_VECTOR, .use = QUO_USE_STAMP,
+                       .key = { "node", QUO_TYPE_NODE },
+                       .columns = { { "count", QUO_TYPE_INT } } },
+  { NULL }
+};
+
+static const QuoFieldSpec tlc_fields[] = {
+  [QUO_KEPT_VARIABLES] = { "variables", N_("Its part of the state"), QUO_SHAPE_MAP,
+                           .key = { "variable", QUO_TYPE_NAME },
+                           .columns = { { "value", QUO_TYPE_NAME } } },
+  { NULL }
+};
+
+static const QuoInvariantSpec tlc_invariants[] = {
+  { "property", N_("What TLC was asked to check") },
+  { NULL }
+};
+
+#define FORMAT(id, title, ...) \
+  { .declaration = { id, title, title, .ops = QUO_TAKES_PARTS, .messages = messages, \
+                     .notes = notes, __VA_ARGS__ } }
+
+static const QuoProtocol protocols[] = {
+  [QUO_EVIDENCE_SHIVIZ] = FORMAT ("shiviz", N_("ShiViz log"), .fields = shiviz_fields),
+  [QUO_EVIDENCE_SPANS] = FORMAT ("spans", N_("Distributed trace"), .fields = span_fields,
+                                 .roles = roles, .transitions = transitions),
+  [QUO_EVIDENCE_MERMAID] = FORMAT ("mermaid", N_("Mermaid sequence diagram"),
+                                   .fields = mermaid_fields, .roles = roles,
+                                   .transitions = transitions),
+  [QUO_EVIDENCE_TLC] = FORMAT ("tlc", N_("Counterexample of TLC"), .fields = tlc_fields,
+                               .invariants = tlc_invariants),
+};
+
+/**
+ * quo_evidence_protocol:
+ * @self: evidence
+ *
+ * Returns: (transfer none): a static protocol without rules that declares its format
+ */
+const QuoProtocol *
+quo_evidence_protocol (const QuoEvidence *self)
+{
+  g_return_val_if_fail (self != NULL, NULL);
+
+  return &protocols[self->info.options.format];
+}

@@ -1,0 +1,184 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* What the readers of all formats build evidence with. */
+
+#include "evidence/evidence.h"
+#include "evidence/input-private.h"
+
+G_BEGIN_DECLS
+
+#define QUO_LANES_MAX    4096
+#define QUO_SECTIONS_MAX 1000 /* that are listed by name */
+#define QUO_WRITTEN_BYTES_MAX (512u << 20)
+/* From one event to the next, where a format has an order but no times. */
+#define QUO_TICK (10 * QUO_MILLISECOND)
+#define QUO_NOWHERE ((QuoJsonPlace) { 0, 0 })
+
+/* Indices into the declarations. */
+enum { QUO_SENT_MESSAGE, QUO_SENT_REPLY };
+enum { QUO_NOTED_EVENT, QUO_NOTED_DETAIL, QUO_NOTED_FAILURE, QUO_NOTED_SKEW };
+enum { QUO_KEPT_CLOCK };                       /* ShiViz */
+enum { QUO_KEPT_VARIABLES };                   /* TLC */
+enum { QUO_KEPT_ACTIVITY, QUO_KEPT_SKEW };     /* spans; Mermaid has the first only */
+
+/* An event of the trace to be. Texts are numbers of QuoEvidence.names. */
+typedef struct
+{
+  QuoTime time;
+  guint32 cause;     /* an item, or QUO_NO_EVENT; of a return its invocation */
+  guint32 texts[3];  /* text and details; key, value and expected; result */
+  guint32 setting;   /* its latest, from 1 */
+  guint16 lane;
+  guint16 to;
+  guint8  kind;      /* QuoEventKind */
+  guint8  what;
+} QuoEvidenceItem;
+
+/* A change of a field. That of the activity is +1 or -1, since spans overlap. */
+typedef struct
+{
+  gint64  value;
+  guint32 key;
+  guint32 before;    /* the item's setting before this one, from 1 */
+  guint8  field;
+} QuoSetting;
+
+typedef struct
+{
+  guint32  name;
+  guint32  last;        /* item */
+  guint32  open;        /* an invocation without a return, or QUO_NO_EVENT */
+  guint    participant;
+  gboolean is_client;
+} QuoLane;
+
+struct _QuoEvidence
+{
+  QuoEvidenceInfo info;
+  QuoNames       *names;
+  GArray         *lanes;    /* QuoLane */
+  GHashTable     *lane_of;  /* a reader's key to index + 1; looked up only */
+  GArray         *items;    /* QuoEvidenceItem; a cause stands before its effect */
+  GArray         *settings; /* QuoSetting */
+  GArray         *initial;  /* guint32: a key, its first value, the next key ... */
+  guint           n_moved;  /* items that would have come before their cause */
+  QuoInput       *input;    /* while it is read */
+};
+
+#define QUO_LANE(self, i) (&g_array_index ((self)->lanes, QuoLane, i))
+#define QUO_ITEM(self, i) (&g_array_index ((self)->items, QuoEvidenceItem, i))
+
+/* evidence.c */
+QuoEvidence *quo_evidence_new     (QuoInput                 *input,
+                                   const QuoEvidenceOptions *options);
+guint32      quo_evidence_name    (QuoEvidence *self,
+                                   const char  *text);
+const char  *quo_evidence_keep    (QuoEvidence *self,
+                                   const char  *text);
+int          quo_evidence_lane    (QuoEvidence *self,
+                                   const char  *key,
+                                   const char  *name,
+                                   QuoJsonPlace place);
+guint32      quo_evidence_add     (QuoEvidence *self,
+                                   QuoEventKind kind,
+                                   guint        lane,
+                                   QuoTime      time,
+                                   guint32      cause);
+void         quo_evidence_say     (QuoEvidence *self,
+                                   guint32      item,
+                                   guint        what,
+                                   const char  *text,
+                                   const char  *details);
+guint32      quo_evidence_send    (QuoEvidence *self,
+                                   guint        from,
+                                   guint        to,
+                                   QuoTime      time,
+                                   guint32      cause);
+guint32      quo_evidence_deliver (QuoEvidence *self,
+                                   guint32      send,
+                                   QuoTime      time);
+void         quo_evidence_set     (QuoEvidence *self,
+                                   guint32      item,
+                                   guint        field,
+                                   guint32      key,
+                                   gint64       value);
+void         quo_evidence_remark  (QuoEvidence *self,
+                                   const char  *format,
+                                   ...) G_GNUC_PRINTF (2, 3);
+void         quo_evidence_section (QuoEvidence *self,
+                                   const char  *name);
+gboolean     quo_evidence_has_section (QuoEvidence *self,
+                                       guint        n_sections);
+void         quo_evidence_finish  (QuoEvidence *self);
+char        *quo_evidence_written (GString     *text,
+                                   GError     **error);
+
+/* sieve.c: keeps the earliest records of a file, as many as fit. */
+typedef struct
+{
+  gint64       rank;    /* not below 0; an effect's is above its cause's */
+  gsize        n_bytes; /* that it takes until it is shown */
+  QuoJsonPlace place;
+} QuoRecord;
+
+typedef struct
+{
+  QuoEvidence *evidence;
+  GPtrArray   *records; /* each begins with a QuoRecord */
+  gsize        n_bytes;
+} QuoSieve;
+
+gboolean quo_sieve_wants (QuoSieve  *self,
+                          gint64     rank);
+gboolean quo_sieve_add   (QuoSieve  *self,
+                          QuoRecord *record);
+gboolean quo_sieve_close (QuoSieve  *self);
+
+/* operations.c: what a client asked and got, as texts. Any of them may be NULL. */
+enum
+{
+  QUO_SAID_OPERATION, QUO_SAID_KEY, QUO_SAID_VALUE, QUO_SAID_EXPECTED, QUO_SAID_INITIAL,
+  QUO_SAID_STATUS, QUO_SAID_RESULT, QUO_N_SAID
+};
+
+typedef struct
+{
+  char *texts[QUO_N_SAID];
+} QuoSaid;
+
+extern const char * const quo_said_ids[];
+
+int      quo_word_index      (const char * const *words,
+                              const char         *word);
+void     quo_said_clear      (QuoSaid       *self);
+void     quo_said_set        (QuoSaid       *self,
+                              const char    *id,
+                              const char    *text);
+gboolean quo_said_parse      (QuoSaid       *self,
+                              const char    *words);
+void     quo_said_read       (QuoSaid       *self,
+                              QuoTrace      *trace,
+                              QuoHistory    *history,
+                              guint32        event);
+void     quo_said_write      (const QuoSaid *self,
+                              GString       *out);
+gboolean quo_evidence_is_operation (QuoEvidence   *self,
+                                    const QuoSaid *said,
+                                    guint          lane);
+gboolean quo_evidence_operate (QuoEvidence   *self,
+                               const QuoSaid *said,
+                               guint          lane,
+                               QuoTime        begin,
+                               QuoTime        end,
+                               QuoJsonPlace   place);
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoSaid, quo_said_clear)
+
+/* One for each format. */
+gboolean quo_shiviz_read  (QuoEvidence *evidence);
+gboolean quo_spans_read   (QuoEvidence *evidence);
+gboolean quo_mermaid_read (QuoEvidence *evidence);
+gboolean quo_tlc_read     (QuoEvidence *evidence);
+
+G_END_DECLS

@@ -1,0 +1,338 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Evidence while a reader builds it. */
+
+#include "evidence/evidence-private.h"
+
+#include "base/error.h"
+
+#include <glib/gi18n-lib.h>
+
+#define BYTES_MAX_DEFAULT (128u << 20)
+/* Characters. */
+#define LANE_NAME_MAX    60
+#define SECTION_NAME_MAX 80
+
+QuoEvidence *
+quo_evidence_new (QuoInput                 *input,
+                  const QuoEvidenceOptions *options)
+{
+  QuoEvidence *self = g_new0 (QuoEvidence, 1);
+
+  self->input = input;
+  self->names = quo_names_new ();
+  self->lanes = g_array_new (FALSE, FALSE, sizeof (QuoLane));
+  self->lane_of = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  self->items = g_array_new (FALSE, FALSE, sizeof (QuoEvidenceItem));
+  self->settings = g_array_new (FALSE, FALSE, sizeof (QuoSetting));
+  self->initial = g_array_new (FALSE, FALSE, sizeof (guint32));
+  self->info.name = g_strdup (input->name);
+  self->info.title = g_path_get_basename (input->name);
+  self->info.lanes = g_ptr_array_new_with_free_func (g_free);
+  self->info.sections = g_ptr_array_new_with_free_func (g_free);
+  self->info.remarks = g_ptr_array_new_with_free_func (g_free);
+  self->info.options = *options;
+  self->info.options.reading = (QuoReadingOptions) { 0 };
+  self->info.options.reading.initial = quo_evidence_keep (self, options->reading.initial);
+  self->info.options.parser = quo_evidence_keep (self, options->parser);
+  self->info.options.delimiter = quo_evidence_keep (self, options->delimiter);
+  if (options->n_bytes_max == 0)
+    self->info.options.n_bytes_max = BYTES_MAX_DEFAULT;
+
+  return self;
+}
+
+/**
+ * quo_evidence_free:
+ * @self: (transfer full): evidence
+ */
+void
+quo_evidence_free (QuoEvidence *self)
+{
+  g_ptr_array_unref (self->info.remarks);
+  g_ptr_array_unref (self->info.sections);
+  g_ptr_array_unref (self->info.lanes);
+  g_free (self->info.title);
+  g_free (self->info.name);
+  g_free (self->info.diagram);
+  g_free (self->info.text);
+  g_free (self->info.path);
+  g_array_unref (self->initial);
+  g_array_unref (self->settings);
+  g_array_unref (self->items);
+  g_hash_table_unref (self->lane_of);
+  g_array_unref (self->lanes);
+  quo_names_unref (self->names);
+  g_free (self);
+}
+
+/**
+ * quo_evidence_info:
+ * @self: evidence
+ *
+ * Returns: (transfer none): what was read, and how
+ */
+const QuoEvidenceInfo *
+quo_evidence_info (const QuoEvidence *self)
+{
+  g_return_val_if_fail (self != NULL, NULL);
+
+  return &self->info;
+}
+
+/* Logs hold any bytes. What is shown is UTF-8, and has no control characters. */
+static char *
+make_plain (const char *text,
+            gboolean    has_lines)
+{
+  char *plain = g_utf8_make_valid (text, -1);
+
+  for (char *p = plain; *p != '\0'; p++)
+    if (g_ascii_iscntrl (*p) && !(has_lines && *p == '\n'))
+      *p = ' ';
+
+  return plain;
+}
+
+static guint32
+intern (QuoEvidence *self,
+        const char  *text,
+        gboolean     has_lines)
+{
+  g_autofree char *plain = make_plain (text != NULL ? text : "", has_lines);
+
+  return quo_names_intern (self->names, plain);
+}
+
+/* Interns a text as one line. NULL is the empty text. */
+guint32
+quo_evidence_name (QuoEvidence *self,
+                   const char  *text)
+{
+  return intern (self, text, FALSE);
+}
+
+/* Returns: (nullable): a copy that lives as long as the evidence */
+const char *
+quo_evidence_keep (QuoEvidence *self,
+                   const char  *text)
+{
+  g_autofree char *valid = text != NULL ? g_utf8_make_valid (text, -1) : NULL;
+
+  return valid != NULL ? quo_names_get (self->names, quo_names_intern (self->names, valid))
+                       : NULL;
+}
+
+static guint
+add_lane (QuoEvidence *self,
+          const char  *name)
+{
+  QuoLane lane = { .name = quo_evidence_name (self, name), .open = QUO_NO_EVENT };
+
+  g_array_append_val (self->lanes, lane);
+  quo_evidence_add (self, QUO_EVENT_START, self->lanes->len - 1, 0, QUO_NO_EVENT);
+
+  return self->lanes->len - 1;
+}
+
+/* Finds the lane of @key, or adds one called @name.
+ * Returns: its index, or -1 with an error when there are too many */
+int
+quo_evidence_lane (QuoEvidence  *self,
+                   const char   *key,
+                   const char   *name,
+                   QuoJsonPlace  place)
+{
+  int found = GPOINTER_TO_INT (g_hash_table_lookup (self->lane_of, key)) - 1;
+
+  if (found >= 0)
+    return found;
+  if (self->lanes->len >= QUO_LANES_MAX)
+    {
+      quo_input_fail (self->input, place, _("more than %u lanes cannot be shown"),
+                      QUO_LANES_MAX);
+      return -1;
+    }
+  found = (int) add_lane (self, name);
+  g_hash_table_insert (self->lane_of, g_strdup (key), GINT_TO_POINTER (found + 1));
+
+  return found;
+}
+
+/* Adds an event, not before its cause. Events of one time keep the order of adding. */
+guint32
+quo_evidence_add (QuoEvidence  *self,
+                  QuoEventKind  kind,
+                  guint         lane,
+                  QuoTime       time,
+                  guint32       cause)
+{
+  QuoEvidenceItem item = {
+    .time = CLAMP (time, 0, QUO_TIME_MAX / 2), .cause = cause, .lane = (guint16) lane,
+    .kind = (guint8) kind,
+  };
+
+  if (cause != QUO_NO_EVENT && item.time < QUO_ITEM (self, cause)->time)
+    {
+      item.time = QUO_ITEM (self, cause)->time;
+      self->n_moved++;
+    }
+  self->info.end = MAX (self->info.end, item.time);
+  QUO_LANE (self, lane)->last = self->items->len;
+  g_array_append_val (self->items, item);
+
+  return self->items->len - 1;
+}
+
+/* Gives a note, a message or a violation its words. @details has lines "name=value". */
+void
+quo_evidence_say (QuoEvidence *self,
+                  guint32      item,
+                  guint        what,
+                  const char  *text,
+                  const char  *details)
+{
+  QUO_ITEM (self, item)->what = (guint8) what;
+  QUO_ITEM (self, item)->texts[0] = intern (self, text, FALSE);
+  QUO_ITEM (self, item)->texts[1] = intern (self, details, TRUE);
+}
+
+guint32
+quo_evidence_send (QuoEvidence *self,
+                   guint        from,
+                   guint        to,
+                   QuoTime      time,
+                   guint32      cause)
+{
+  guint32 send = quo_evidence_add (self, QUO_EVENT_SEND, from, time, cause);
+
+  QUO_ITEM (self, send)->to = (guint16) to;
+
+  return send;
+}
+
+guint32
+quo_evidence_deliver (QuoEvidence *self,
+                      guint32      send,
+                      QuoTime      time)
+{
+  return quo_evidence_add (self, QUO_EVENT_DELIVER, QUO_ITEM (self, send)->to, time, send);
+}
+
+/* Changes a field of the item's lane. @key is a lane or a name, as the field declares. */
+void
+quo_evidence_set (QuoEvidence *self,
+                  guint32      item,
+                  guint        field,
+                  guint32      key,
+                  gint64       value)
+{
+  QuoSetting setting = { value, key, QUO_ITEM (self, item)->setting, (guint8) field };
+
+  g_array_append_val (self->settings, setting);
+  QUO_ITEM (self, item)->setting = self->settings->len;
+}
+
+void
+quo_evidence_remark (QuoEvidence *self,
+                     const char  *format,
+                     ...)
+{
+  g_autofree char *text = NULL;
+  va_list args;
+
+  va_start (args, format);
+  text = g_strdup_vprintf (format, args);
+  va_end (args);
+  g_ptr_array_add (self->info.remarks, make_plain (text, FALSE));
+}
+
+void
+quo_evidence_section (QuoEvidence *self,
+                      const char  *name)
+{
+  g_autofree char *plain = make_plain (name, FALSE);
+
+  if (self->info.sections->len < QUO_SECTIONS_MAX)
+    g_ptr_array_add (self->info.sections, quo_shorten_text (plain, SECTION_NAME_MAX));
+}
+
+/* Fails when a section was asked for that the file does not have. */
+gboolean
+quo_evidence_has_section (QuoEvidence *self,
+                          guint        n_sections)
+{
+  return self->info.options.section <= n_sections
+         || quo_input_fail (self->input, QUO_NOWHERE,
+                            _("there is no section %u; the last is %u"),
+                            self->info.options.section, n_sections);
+}
+
+/* No two participants have the same name. @taken counts how often each was wanted. */
+static void
+number_lanes (QuoEvidence *self,
+              gboolean     is_client,
+              GHashTable  *taken)
+{
+  for (guint i = 0; i < self->lanes->len; i++)
+    {
+      QuoLane *lane = QUO_LANE (self, i);
+      g_autofree char *wanted = NULL;
+      char *name;
+      guint n;
+
+      if (lane->is_client != is_client)
+        continue;
+      wanted = quo_shorten_text (lane->name != 0 ? quo_names_get (self->names, lane->name)
+                                                 : "?", LANE_NAME_MAX);
+      n = GPOINTER_TO_UINT (g_hash_table_lookup (taken, wanted));
+      name = g_strdup (wanted);
+      while (g_hash_table_contains (taken, name))
+        {
+          g_free (name);
+          name = g_strdup_printf ("%s (%u)", wanted, ++n);
+        }
+      g_hash_table_insert (taken, g_strdup (name), GUINT_TO_POINTER (1));
+      g_hash_table_insert (taken, g_strdup (wanted), GUINT_TO_POINTER (MAX (n, 1)));
+      lane->participant = self->info.lanes->len;
+      g_ptr_array_add (self->info.lanes, name);
+    }
+}
+
+void
+quo_evidence_finish (QuoEvidence *self)
+{
+  g_autoptr (GHashTable) taken = g_hash_table_new_full (g_str_hash, g_str_equal, g_free,
+                                                        NULL);
+
+  number_lanes (self, FALSE, taken);
+  /* A run has at least one node, even when only clients were recorded. */
+  if (self->info.lanes->len == 0)
+    {
+      add_lane (self, "system");
+      number_lanes (self, FALSE, taken);
+    }
+  self->info.n_nodes = self->info.lanes->len;
+  number_lanes (self, TRUE, taken);
+  if (self->n_moved > 0)
+    quo_evidence_remark (self, _("Events that were moved so that they follow their "
+                                 "causes: %u."), self->n_moved);
+  /* The last event can be seen for a while. */
+  self->info.end += MAX (self->info.end / 50, 1);
+  self->input = NULL;
+}
+
+/* Takes what a writer has made. Returns: (nullable): NULL when that was too much */
+char *
+quo_evidence_written (GString  *text,
+                      GError  **error)
+{
+  gboolean is_too_long = text->len > QUO_WRITTEN_BYTES_MAX;
+
+  if (is_too_long)
+    g_set_error (error, QUO_BASE_ERROR, QUO_BASE_ERROR_RANGE,
+                 _("the run takes more than %u MiB in this format; let it end earlier"),
+                 QUO_WRITTEN_BYTES_MAX >> 20);
+
+  return g_string_free (text, is_too_long);
+}

@@ -1,0 +1,98 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/*
+ * Traces that other tools made: ShiViz logs, spans of OpenTelemetry and Jaeger, Mermaid
+ * sequence diagrams and counterexamples of TLC.
+ *
+ * Evidence is immutable. It takes the place of a protocol's rules: it is played into the
+ * trace of an engine, and from there on it is a run like any other.
+ */
+
+#include "history/reader.h"
+#include "protocol/protocol.h"
+#include "sim/sim.h"
+
+G_BEGIN_DECLS
+
+typedef struct _QuoEvidence QuoEvidence;
+
+typedef enum
+{
+  QUO_EVIDENCE_NONE,
+  QUO_EVIDENCE_SHIVIZ,
+  QUO_EVIDENCE_SPANS,
+  QUO_EVIDENCE_MERMAID,
+  QUO_EVIDENCE_TLC,
+  QUO_EVIDENCE_CAPTURE /* of packets: it is recognized, and refused with advice */
+} QuoEvidenceFormat;
+
+typedef enum
+{
+  QUO_LANES_FITTING, /* spans when they are few, else services */
+  QUO_LANES_SPANS,
+  QUO_LANES_SERVICES
+} QuoLanes;
+
+/* What a file does not say. Zeros are the defaults. */
+typedef struct
+{
+  QuoReadingOptions reading;     /* progress and cancellation */
+  QuoEvidenceFormat format;      /* QUO_EVIDENCE_NONE: the content tells */
+  const char       *parser;      /* ShiViz: has the groups host, clock and event */
+  const char       *delimiter;   /* ShiViz: stands between executions */
+  guint             section;     /* from 1: an execution, a trace or a diagram */
+  QuoLanes          lanes;       /* of spans */
+  gint64            resume;      /* QuoEvidenceInfo.resume of the stretch before */
+  gsize             n_bytes_max; /* for the records that are kept */
+} QuoEvidenceOptions;
+
+typedef struct
+{
+  QuoEvidenceOptions options;   /* that read the same again */
+  char              *path;      /* NULL: it was read from memory */
+  char              *name;      /* of the file, for messages */
+  char              *title;
+  char              *text;      /* all of a file that can be edited; else NULL */
+  char              *diagram;   /* the part of that text that is shown */
+  GPtrArray         *lanes;     /* names: the nodes, then the clients */
+  guint              n_nodes;
+  GPtrArray         *sections;  /* names of what the file has to choose from */
+  GPtrArray         *remarks;   /* sentences on what was estimated or left out */
+  guint64            n_records; /* events, spans, statements or states in the section */
+  guint64            n_kept;    /* those of them that are shown */
+  gint64             resume;    /* where the next stretch begins; 0: there is none */
+  QuoTime            end;
+} QuoEvidenceInfo;
+
+QuoEvidenceFormat      quo_evidence_detect       (const char               *text,
+                                                  gsize                     length);
+QuoEvidenceFormat      quo_evidence_detect_file  (const char               *path);
+QuoEvidence           *quo_evidence_read         (const char               *name,
+                                                  const char               *text,
+                                                  gsize                     length,
+                                                  const QuoEvidenceOptions *options,
+                                                  GError                  **error);
+QuoEvidence           *quo_evidence_read_file    (const char               *path,
+                                                  const QuoEvidenceOptions *options,
+                                                  GError                  **error);
+void                   quo_evidence_free         (QuoEvidence              *self);
+const QuoEvidenceInfo *quo_evidence_info         (const QuoEvidence        *self);
+const QuoProtocol     *quo_evidence_protocol     (const QuoEvidence        *self);
+QuoSimConfig          *quo_evidence_config       (const QuoEvidence        *self);
+void                   quo_evidence_play         (const QuoEvidence        *self,
+                                                  QuoSim                   *sim);
+void                   quo_evidence_set_initial  (const QuoEvidence        *self,
+                                                  QuoHistory               *history);
+
+char                  *quo_evidence_write_shiviz (QuoTrace                 *trace,
+                                                  QuoHistory               *history,
+                                                  GError                  **error);
+char                  *quo_evidence_write_otlp   (QuoTrace                 *trace,
+                                                  QuoHistory               *history,
+                                                  gint64                    epoch_ns,
+                                                  GError                  **error);
+
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoEvidence, quo_evidence_free)
+
+G_END_DECLS

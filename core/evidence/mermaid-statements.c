@@ -1,0 +1,490 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/*
+ * The statements of a Mermaid sequence diagram. Each message and note takes one tick.
+ * Blocks are played once, branch after branch, with a note where each begins and ends.
+ */
+
+#include "evidence/mermaid-private.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+#define SPACE " \t\r"
+#define STATEMENT_BYTES_MAX (16u << 10)
+/* Whole arrows, then half arrows, then half arrows that point back. */
+#define ARROW "(?:\\(\\))?((?:<<)?--?>>|--?[>)]|--?x(?![^:]*->)|--?(?:\\|[\\\\/]|\\\\\\\\|//)" \
+              "|(?:[\\\\/]\\||\\\\\\\\|//)--?)(?:\\(\\))?"
+
+typedef struct
+{
+  const char  *word;
+  QuoJsonPlace place;
+} Block;
+
+typedef struct
+{
+  QuoEvidence *evidence;
+  QuoInput    *input;
+  GRegex      *arrow;
+  GRegex      *markup;
+  GRegex      *declaration;
+  GRegex      *note;
+  GArray      *blocks;    /* that are open */
+  GPtrArray   *headings;  /* of blocks, which wait for the lane that acts next */
+  guint       *n_active;  /* by lane */
+  const char  *statement; /* a copy of what lies ahead in the input */
+  int          lane;      /* that acted last */
+  QuoTime      now;
+  double       number;    /* of the next message */
+  double       increment;
+  gboolean     is_numbered;
+} Reader;
+
+static QuoJsonPlace
+place_of (Reader     *self,
+          const char *p)
+{
+  return quo_input_place (self->input, quo_input_text (self->input) + (p - self->statement));
+}
+
+static gboolean
+replace_markup (const GMatchInfo *match,
+                GString          *out,
+                gpointer          user_data)
+{
+  static const char * const names[] = { "amp", "lt", "gt", "quot", "apos", "nbsp", NULL };
+  g_autofree char *all = g_match_info_fetch (match, 0);
+  g_autofree char *entity = g_match_info_fetch (match, 1);
+  guint64 code;
+
+  if (all[0] != '#')
+    g_string_append_c (out, ' ');
+  else if (g_ascii_string_to_unsigned (entity, 10, ' ', 0x10ffff, &code, NULL)
+           && g_unichar_validate ((gunichar) code))
+    g_string_append_unichar (out, (gunichar) code);
+  else if (quo_word_index (names, entity) >= 0)
+    g_string_append_c (out, "&<>\"' "[quo_word_index (names, entity)]);
+  else
+    g_string_append (out, all);
+
+  return FALSE;
+}
+
+/* Returns: (transfer full): @text without line breaks and entity codes */
+static char *
+plain (Reader     *self,
+       const char *text)
+{
+  char *replaced = g_regex_replace_eval (self->markup, text, -1, 0, 0, replace_markup, NULL,
+                                         NULL);
+
+  return g_strstrip (replaced != NULL ? replaced : g_strdup (text));
+}
+
+/* Returns: the lane that the @length bytes at @p name, or -1 with an error */
+static int
+find_lane (Reader     *self,
+           const char *p,
+           gsize       length)
+{
+  g_autofree char *id = g_strstrip (g_strndup (p, length));
+
+  if (*id != '\0' && strpbrk (id, "<>:,") == NULL)
+    return quo_evidence_lane (self->evidence, id, id, place_of (self, p));
+  quo_input_fail (self->input, place_of (self, p), _("expected the name of a participant"));
+
+  return -1;
+}
+
+static void
+say (Reader     *self,
+     guint32     item,
+     guint       what,
+     const char *text)
+{
+  g_autofree char *details = g_strdup_printf ("line=%u", self->input->place.line);
+
+  quo_evidence_say (self->evidence, item, what, text, details);
+}
+
+static void
+add_note (Reader     *self,
+          guint       what,
+          const char *text)
+{
+  self->now += QUO_TICK;
+  say (self, quo_evidence_add (self->evidence, QUO_EVENT_NOTE, (guint) self->lane, self->now,
+                               QUO_NO_EVENT), what, text);
+}
+
+static void
+turn_to (Reader *self,
+         int     lane)
+{
+  self->lane = lane;
+  for (guint i = 0; lane >= 0 && i < self->headings->len; i++)
+    add_note (self, QUO_NOTED_DETAIL, self->headings->pdata[i]);
+  g_ptr_array_set_size (self->headings, 0);
+}
+
+static gboolean
+activate (Reader     *self,
+          int         lane,
+          int         change,
+          const char *p)
+{
+  if (lane < 0)
+    return FALSE;
+  if (change < 0 && self->n_active[lane] == 0)
+    return quo_input_fail (self->input, place_of (self, p),
+                           _("a participant is deactivated that is not active"));
+  self->n_active[lane] += (guint) change;
+  quo_evidence_set (self->evidence, QUO_LANE (self->evidence, lane)->last,
+                    QUO_KEPT_ACTIVITY, 0, change);
+
+  return TRUE;
+}
+
+/* A dotted line is a reply, and a cross is a loss. */
+static void
+add_message (Reader     *self,
+             int         from,
+             int         to,
+             const char *arrow,
+             const char *text)
+{
+  guint32 send = quo_evidence_send (self->evidence, (guint) from, (guint) to, self->now,
+                                    QUO_NO_EVENT);
+  char number[G_ASCII_DTOSTR_BUF_SIZE];
+  g_autofree char *numbered =
+    g_strdup_printf ("%s. %s", g_ascii_formatd (number, sizeof number, "%g", self->number),
+                     text);
+
+  say (self, send, strstr (arrow, "--") != NULL ? QUO_SENT_REPLY : QUO_SENT_MESSAGE,
+       self->is_numbered ? numbered : text);
+  quo_evidence_add (self->evidence,
+                    strpbrk (arrow, "xX") != NULL ? QUO_EVENT_LOSE : QUO_EVENT_DELIVER,
+                    (guint) to, self->now + QUO_TICK * 4 / 5, send);
+}
+
+static gboolean
+read_message (Reader *self)
+{
+  const char *p = self->statement;
+  const char *colon = p + strcspn (p, ":");
+  g_autoptr (GMatchInfo) match = NULL;
+  g_autofree char *arrow = NULL;
+  g_autofree char *text = NULL;
+  const char *sign, *name;
+  int start, end, from, to;
+
+  if (!g_regex_match_full (self->arrow, p, colon - p, 0, 0, &match, NULL))
+    return quo_input_fail (self->input, self->input->place,
+                           _("expected a message such as “A->>B: text”, or a word such as "
+                             "“participant”, “Note” or “loop”"));
+  g_match_info_fetch_pos (match, 0, &start, &end);
+  arrow = g_match_info_fetch (match, 1);
+  sign = p + end + strspn (p + end, SPACE);
+  name = sign + (*sign == '+' || *sign == '-');
+  if ((from = find_lane (self, p, (gsize) start)) < 0
+      || (to = find_lane (self, name, (gsize) (colon - name))) < 0)
+    return FALSE;
+  if (*colon != ':')
+    return quo_input_fail (self->input, place_of (self, colon), _("expected “%c”"), ':');
+
+  text = plain (self, colon + 1);
+  turn_to (self, from);
+  self->now += QUO_TICK;
+  if (!g_str_has_suffix (arrow, "-"))
+    add_message (self, from, to, arrow, text);
+  if (arrow[0] != '-')
+    add_message (self, to, from, arrow, text);
+  self->number += self->increment;
+
+  return name == sign || activate (self, *sign == '+' ? to : from, *sign == '+' ? 1 : -1, sign);
+}
+
+static gboolean
+read_participant (Reader     *self,
+                  const char *word,
+                  const char *rest)
+{
+  g_autoptr (GMatchInfo) match = NULL;
+  g_autofree char *alias = NULL;
+  g_autofree char *name = NULL;
+  int start = 0, end = 0, lane;
+
+  if (g_regex_match (self->declaration, self->statement, 0, &match))
+    g_match_info_fetch_pos (match, 1, &start, &end);
+  lane = find_lane (self, start > 0 ? self->statement + start : rest, (gsize) (end - start));
+  if (lane < 0)
+    return FALSE;
+  alias = g_match_info_fetch (match, g_match_info_get_match_count (match) - 1);
+  name = plain (self, alias);
+  if (g_match_info_get_match_count (match) > 2)
+    QUO_LANE (self->evidence, lane)->name = quo_evidence_name (self->evidence, name);
+
+  return TRUE;
+}
+
+/* A note over several participants stands on the first. */
+static gboolean
+read_note (Reader     *self,
+           const char *word,
+           const char *rest)
+{
+  g_autoptr (GMatchInfo) match = NULL;
+  g_auto (QuoSaid) said = { 0 };
+  g_autofree char *text = NULL;
+  int start, end, lane;
+  const char *other;
+
+  if (!g_regex_match (self->note, rest, 0, &match))
+    return quo_input_fail (self->input, place_of (self, rest),
+                           _("expected a note such as “Note over A: text”, or with "
+                             "“left of” or “right of”"));
+  g_match_info_fetch_pos (match, 1, &start, &end);
+  other = rest + start + strcspn (rest + start, ",:");
+  lane = find_lane (self, rest + start, (gsize) (other - rest - start));
+  if (lane < 0 || (*other == ',' && find_lane (self, other + 1, strcspn (other + 1, ":")) < 0))
+    return FALSE;
+  text = plain (self, rest + end + 1);
+  turn_to (self, lane);
+  if (!quo_said_parse (&said, text)
+      || !quo_evidence_is_operation (self->evidence, &said, (guint) lane))
+    {
+      add_note (self, QUO_NOTED_EVENT, text);
+      return TRUE;
+    }
+  self->now += QUO_TICK;
+
+  return quo_evidence_operate (self->evidence, &said, (guint) lane, self->now, self->now,
+                               self->input->place);
+}
+
+static gboolean
+read_activation (Reader     *self,
+                 const char *word,
+                 const char *rest)
+{
+  return activate (self, find_lane (self, rest, strlen (rest)), word[0] == 'a' ? 1 : -1, rest);
+}
+
+/* These two blocks only colour what is in them. */
+static gboolean
+is_decoration (const char *word)
+{
+  return g_str_equal (word, "rect") || g_str_equal (word, "box");
+}
+
+static void
+add_heading (Reader     *self,
+             const char *word,
+             const char *rest)
+{
+  g_autofree char *text = plain (self, rest);
+
+  g_ptr_array_add (self->headings,
+                   g_strdup_printf ("[%s%s%s]", word, *text != '\0' ? " " : "", text));
+}
+
+static gboolean
+read_block (Reader     *self,
+            const char *word,
+            const char *rest)
+{
+  Block block = { word, self->input->place };
+
+  g_array_append_val (self->blocks, block);
+  if (!is_decoration (word))
+    add_heading (self, word, rest);
+
+  return TRUE;
+}
+
+static const Block *
+innermost (Reader *self)
+{
+  return self->blocks->len > 0 ? &g_array_index (self->blocks, Block, self->blocks->len - 1)
+                               : NULL;
+}
+
+static gboolean
+read_branch (Reader     *self,
+             const char *word,
+             const char *rest)
+{
+  const char *owner = g_str_equal (word, "else") ? "alt"
+                      : g_str_equal (word, "and") ? "par" : "critical";
+
+  if (innermost (self) == NULL || !g_str_has_prefix (innermost (self)->word, owner))
+    return quo_input_fail (self->input, self->input->place,
+                           _("“%s” belongs in a block “%s”"), word, owner);
+  add_heading (self, word, rest);
+
+  return TRUE;
+}
+
+static gboolean
+read_end (Reader     *self,
+          const char *word,
+          const char *rest)
+{
+  if (innermost (self) == NULL)
+    return quo_input_fail (self->input, self->input->place, _("no block is open here"));
+  if (!is_decoration (innermost (self)->word))
+    {
+      add_heading (self, word, innermost (self)->word);
+      turn_to (self, self->lane);
+    }
+  g_array_set_size (self->blocks, self->blocks->len - 1);
+
+  return TRUE;
+}
+
+static gboolean
+read_autonumber (Reader     *self,
+                 const char *word,
+                 const char *rest)
+{
+  char *increment;
+
+  self->is_numbered = g_ascii_strcasecmp (rest, "off") != 0;
+  if (!g_ascii_isdigit (*rest))
+    return TRUE;
+  self->number = g_ascii_strtod (rest, &increment);
+  self->increment = *increment != '\0' ? g_ascii_strtod (increment, NULL) : 1;
+
+  return TRUE;
+}
+
+static gboolean
+read_title (Reader     *self,
+            const char *word,
+            const char *rest)
+{
+  g_free (self->evidence->info.title);
+  self->evidence->info.title = plain (self, rest + (*rest == ':'));
+
+  return TRUE;
+}
+
+static gboolean
+read_statement (Reader *self)
+{
+  /* Those without a function are not drawn. */
+  static const struct
+  {
+    const char *word;
+    gboolean  (*read) (Reader *self, const char *word, const char *rest);
+  } words[] = {
+    { "participant", read_participant }, { "actor", read_participant },
+    { "create", read_participant }, { "note", read_note },
+    { "activate", read_activation }, { "deactivate", read_activation },
+    { "loop", read_block }, { "alt", read_block }, { "opt", read_block },
+    { "par", read_block }, { "par_over", read_block }, { "critical", read_block },
+    { "break", read_block }, { "rect", read_block }, { "box", read_block },
+    { "else", read_branch }, { "and", read_branch }, { "option", read_branch },
+    { "end", read_end }, { "autonumber", read_autonumber }, { "title", read_title },
+    { "destroy" }, { "link" }, { "links" }, { "properties" }, { "details" },
+    { "accTitle" }, { "accDescr" },
+  };
+  const char *p = self->statement;
+  gsize length = strcspn (p, SPACE ":{");
+
+  self->evidence->info.n_kept = ++self->evidence->info.n_records;
+  for (guint i = 0; i < G_N_ELEMENTS (words); i++)
+    if (strlen (words[i].word) == length && g_ascii_strncasecmp (p, words[i].word, length) == 0)
+      return words[i].read == NULL
+             || words[i].read (self, words[i].word, p + length + strspn (p + length, SPACE));
+
+  return read_message (self);
+}
+
+/* A statement ends at a semicolon, at a comment or with its line. "#59;" is a character,
+ * and what stands in the braces of a directive, a description or a participant may have
+ * several lines. */
+static gsize
+measure_statement (const char *text,
+                   const char *end)
+{
+  gboolean is_prose = g_str_has_prefix (text, "accDescr") || g_str_has_prefix (text, "accTitle");
+  gboolean is_comment = *text == '#' || *text == '%';
+  gboolean has_colon = FALSE;
+  const char *p = text;
+
+  if (g_str_has_prefix (text, "%%{"))
+    p = g_strstr_len (text, end - text, "}%%");
+  for (; p != NULL && p < end && *p != '\n'; p += p != NULL)
+    {
+      has_colon |= *p == ':';
+      if (*p == '{' && !has_colon && !is_comment && (is_prose || (p > text && p[-1] == '@')))
+        p = memchr (p, '}', (gsize) (end - p));
+      else if (!is_comment && !is_prose && (*p == '#' || *p == ';'))
+        {
+          gsize n = strspn (p + 1, G_CSET_a_2_z G_CSET_A_2_Z G_CSET_DIGITS);
+
+          if (*p == ';' || n == 0 || p[n + 1] != ';')
+            break;
+          p += n + 1;
+        }
+    }
+
+  return (gsize) ((p != NULL ? p : end) - text);
+}
+
+static gboolean
+read_all (Reader     *self,
+          const char *end)
+{
+  QuoInput *input = self->input;
+
+  for (;;)
+    {
+      g_autofree char *statement = NULL;
+      gsize length;
+
+      quo_input_skip (input, strspn (quo_input_text (input), SPACE "\n;"));
+      if (quo_input_text (input) >= end)
+        break;
+      length = measure_statement (quo_input_text (input), end);
+      if (length > STATEMENT_BYTES_MAX)
+        return quo_input_fail (input, input->place, _("this line has more than %u KiB"),
+                               STATEMENT_BYTES_MAX >> 10);
+      self->statement = statement = g_strchomp (g_strndup (quo_input_text (input), length));
+      if (*statement != '#' && *statement != '%' && !read_statement (self))
+        return FALSE;
+      quo_input_skip (input, length);
+    }
+
+  return innermost (self) == NULL
+         || quo_input_fail (input, innermost (self)->place, _("this “%s” has no “end”"),
+                            innermost (self)->word);
+}
+
+static GRegex *
+compile (const char *pattern)
+{
+  return g_regex_new (pattern, G_REGEX_CASELESS | G_REGEX_RAW | G_REGEX_DOTALL, 0, NULL);
+}
+
+/* Reads from the input's place up to @end. All of it is in the window, and is UTF-8. */
+gboolean
+quo_mermaid_read_statements (QuoEvidence *evidence,
+                             const char  *end)
+{
+  g_autoptr (GRegex) arrow = compile (ARROW);
+  g_autoptr (GRegex) markup = compile ("#([a-z0-9]+);|<br */?>|^ *:?(?:no)?wrap:");
+  g_autoptr (GRegex) note = compile ("^(?:over|left of|right of)[ \\t]([^:]*):");
+  g_autoptr (GRegex) declaration =
+    compile ("^(?:create[ \\t]++)?(?:participant|actor)[ \\t]++(.+?)"
+             "(?:@\\{(?:[^}]*?alias\"?: *\"([^\"]*)\")?[^}]*\\})?(?:[ \\t]as[ \\t](.*))?\\z");
+  g_autoptr (GArray) blocks = g_array_new (FALSE, FALSE, sizeof (Block));
+  g_autoptr (GPtrArray) headings = g_ptr_array_new_with_free_func (g_free);
+  g_autofree guint *n_active = g_new0 (guint, QUO_LANES_MAX);
+  Reader reader = { evidence, evidence->input, arrow, markup, declaration, note, blocks,
+                    headings, n_active, .lane = -1, .number = 1, .increment = 1 };
+
+  return read_all (&reader, end);
+}

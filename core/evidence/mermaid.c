@@ -1,0 +1,158 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/*
+ * Where the diagram stands in a file of Mermaid or of Markdown. The whole text is kept,
+ * and it is the text that is edited and saved. So nothing is lost that is not drawn.
+ */
+
+#include "evidence/mermaid-private.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+#define BYTES_MAX (8u << 20)
+#define KIND "sequenceDiagram"
+#define SPACE " \t\r\n"
+
+typedef struct
+{
+  const char *start;
+  const char *kind;  /* its first word, behind front matter and comments */
+  const char *end;
+} Diagram;
+
+/* Returns: what follows the next @mark, or @end */
+static const char *
+behind (const char *p,
+        const char *end,
+        const char *mark)
+{
+  const char *found = p < end ? g_strstr_len (p, end - p, mark) : NULL;
+
+  return found != NULL ? found + strlen (mark) : end;
+}
+
+static void
+add_diagram (GArray     *diagrams,
+             const char *start,
+             const char *end)
+{
+  const char *p = start + strspn (start, SPACE);
+
+  if (g_str_has_prefix (p, "---"))
+    p = behind (p + 3, end, "---");
+  while ((p += strspn (p, SPACE)) < end && g_str_has_prefix (p, "%%"))
+    p = behind (p, end, p[2] == '{' ? "}%%" : "\n");
+  g_array_append_vals (diagrams, &(Diagram) { start, MIN (p, end), end }, 1);
+}
+
+/* The fenced blocks of Mermaid; without any, the whole text. */
+static GArray *
+find_diagrams (const char *text,
+               const char *end)
+{
+  GArray *diagrams = g_array_new (FALSE, FALSE, sizeof (Diagram));
+  const char *start = NULL;
+
+  for (const char *line = text; line < end; line = behind (line, end, "\n"))
+    {
+      const char *p = line + strspn (line, " \t");
+
+      if (strspn (p, "`~") < 3)
+        continue;
+      if (start != NULL)
+        add_diagram (diagrams, g_steal_pointer (&start), line);
+      else if (g_str_has_prefix (p + strspn (p, "`~ "), "mermaid"))
+        start = behind (line, end, "\n");
+    }
+  if (start != NULL || diagrams->len == 0)
+    add_diagram (diagrams, start != NULL ? start : text, end);
+
+  return diagrams;
+}
+
+static char *
+kind_of (const Diagram *diagram)
+{
+  gsize length = MIN (strcspn (diagram->kind, SPACE ";"), 40);
+
+  return g_strndup (diagram->kind, MIN (length, (gsize) (diagram->end - diagram->kind)));
+}
+
+static gboolean
+refuse (QuoInput   *input,
+        const char *kind)
+{
+  const char *advice = "";
+
+  if (*kind == '\0')
+    return quo_input_fail (input, input->place, _("“%s” is missing"), KIND);
+  if (g_str_has_prefix (kind, "stateDiagram"))
+    advice = _("The States view of a scenario shows the state machine of its protocol.");
+  else if (g_str_equal (kind, "graph") || g_str_equal (kind, "flowchart"))
+    advice = _("The Models view shows how consistency models relate, the Space-Time view "
+               "shows clocks and causes, and Help Me Choose leads to a model.");
+
+  return quo_input_fail (input, input->place,
+                         _("only sequence diagrams of Mermaid are read, which begin with "
+                           "“sequenceDiagram”, and this is “%s”.%s%s"),
+                         kind, *advice != '\0' ? " " : "", advice);
+}
+
+static void
+read_front_matter (QuoEvidence   *evidence,
+                   const Diagram *diagram)
+{
+  const char *p = behind (diagram->start, diagram->kind, "\ntitle:");
+
+  if (p == diagram->kind)
+    return;
+  g_free (evidence->info.title);
+  evidence->info.title = g_strstrip (g_strdelimit (g_strndup (p, strcspn (p, "\n")), "\"",
+                                                   ' '));
+}
+
+gboolean
+quo_mermaid_read (QuoEvidence *evidence)
+{
+  QuoInput *input = evidence->input;
+  guint *section = &evidence->info.options.section;
+  const char *mark = input->at > 0 ? "\xef\xbb\xbf" : "";
+  gsize length = quo_input_need (input, BYTES_MAX + 1);
+  const char *text = quo_input_text (input);
+  g_autoptr (GArray) diagrams = NULL;
+  g_autofree char *kind = NULL;
+  const Diagram *chosen;
+  const char *end;
+
+  if (length > BYTES_MAX)
+    return quo_input_fail (input, QUO_NOWHERE, _("a Mermaid file has at most %u MiB"),
+                           BYTES_MAX >> 20);
+  if (!g_utf8_validate (text, (gssize) length, &end))
+    return quo_input_fail (input, quo_input_place (input, end), _("this is not UTF-8"));
+  evidence->info.text = g_strconcat (mark, text, NULL);
+  diagrams = find_diagrams (text, end);
+  for (guint i = 0; i < diagrams->len; i++)
+    {
+      g_autofree char *name = kind_of (&g_array_index (diagrams, Diagram, i));
+
+      quo_evidence_section (evidence, name);
+      if (*section == 0 && g_str_equal (name, KIND))
+        *section = i + 1;
+    }
+  if (!quo_evidence_has_section (evidence, diagrams->len))
+    return FALSE;
+
+  chosen = &g_array_index (diagrams, Diagram, MAX (*section, 1) - 1);
+  kind = kind_of (chosen);
+  quo_input_skip (input, (gsize) (chosen->kind - text));
+  if (!g_str_equal (kind, KIND))
+    return refuse (input, kind);
+  quo_input_skip (input, strlen (KIND));
+  read_front_matter (evidence, chosen);
+  evidence->info.diagram = chosen->start == text
+                           ? g_strdup (evidence->info.text)
+                           : g_strndup (chosen->start, (gsize) (chosen->end - chosen->start));
+
+  return quo_mermaid_read_statements (evidence, chosen->end);
+}

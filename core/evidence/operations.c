@@ -1,0 +1,239 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/*
+ * None of the formats knows of clients' operations, which consistency models judge. They
+ * are said by attributes of a span, by groups of a parser expression, or in words:
+ *
+ *     invoke write key=x value='a b'
+ *     return ok
+ */
+
+#include "evidence/evidence-private.h"
+
+#include "base/error.h"
+#include "sim/parts.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+const char * const quo_said_ids[] = {
+  "operation", "key", "value", "expected", "initial", "status", "result", NULL
+};
+
+static const char * const statuses[] = { "ok", "failed", "unknown", NULL };
+
+/* Returns: where @word, which may be NULL, stands in @words; or -1 */
+int
+quo_word_index (const char * const *words,
+                const char         *word)
+{
+  int i = (int) g_strv_length ((char **) words) - 1;
+
+  while (i >= 0 && g_strcmp0 (words[i], word) != 0)
+    i--;
+
+  return i;
+}
+
+void
+quo_said_clear (QuoSaid *self)
+{
+  for (guint i = 0; i < QUO_N_SAID; i++)
+    g_clear_pointer (&self->texts[i], g_free);
+}
+
+/* Ignores an id that is not one of quo_said_ids, and an empty text. */
+void
+quo_said_set (QuoSaid    *self,
+              const char *id,
+              const char *text)
+{
+  int i = quo_word_index (quo_said_ids, id);
+
+  if (i < 0 || text == NULL || *text == '\0')
+    return;
+  g_free (self->texts[i]);
+  self->texts[i] = g_utf8_make_valid (text, -1);
+}
+
+/* Returns: whether @words are an invocation or a return, and nothing else */
+gboolean
+quo_said_parse (QuoSaid    *self,
+                const char *words)
+{
+  gboolean is_call = g_str_has_prefix (words, "invoke ");
+  g_auto (GStrv) parts = NULL;
+
+  if ((!is_call && !g_str_has_prefix (words, "return "))
+      || !g_shell_parse_argv (words, NULL, &parts, NULL)
+      || quo_word_index (is_call ? quo_op_names : statuses, parts[1]) < 0)
+    return FALSE;
+
+  for (guint i = 2; parts[i] != NULL; i++)
+    {
+      g_auto (GStrv) pair = g_strsplit (parts[i], "=", 2);
+
+      if (quo_word_index (quo_said_ids, pair[0]) < 0 || pair[1] == NULL)
+        {
+          quo_said_clear (self);
+          return FALSE;
+        }
+      quo_said_set (self, pair[0], pair[1]);
+    }
+  quo_said_set (self, is_call ? "operation" : "status", parts[1]);
+
+  return TRUE;
+}
+
+/* Where transactions have no parts, one without a value reads the keys that it names. */
+static void
+spell_out_reads (QuoSaid *self)
+{
+  g_auto (GStrv) keys = g_strsplit_set (self->texts[QUO_SAID_KEY], " ,", -1);
+  g_autoptr (GString) parts = g_string_new (NULL);
+
+  for (char **key = keys; *key != NULL; key++)
+    if (**key != '\0')
+      g_string_append_printf (parts, "%sread %s", parts->len > 0 ? ", " : "", *key);
+  quo_said_set (self, "value", parts->str);
+}
+
+/* Adds what an invocation or a return of a run says. */
+void
+quo_said_read (QuoSaid    *self,
+               QuoTrace   *trace,
+               QuoHistory *history,
+               guint32     event)
+{
+  QuoNames *names = quo_trace_names (trace);
+  QuoValue initial;
+  QuoEvent read;
+
+  quo_trace_read (trace, event, &read);
+  if (read.kind == QUO_EVENT_RETURN)
+    {
+      quo_said_set (self, "status", statuses[MIN (read.what, QUO_STATUS_UNKNOWN)]);
+      quo_said_set (self, "result", quo_names_get (names, (guint32) read.values[1]));
+      return;
+    }
+  quo_said_set (self, "operation", quo_op_names[read.what]);
+  for (guint i = QUO_SAID_KEY; i <= QUO_SAID_EXPECTED; i++)
+    quo_said_set (self, quo_said_ids[i], quo_names_get (names, (guint32) read.values[i]));
+  initial = quo_history_initial (history, (QuoValue) read.values[1]);
+  if (initial < quo_names_get_n (names))
+    quo_said_set (self, "initial", quo_names_get (names, initial));
+  if (read.what == QUO_OP_TRANSACTION && read.values[1] != 0 && read.values[2] == 0
+      && (quo_trace_declaration (trace)->ops & QUO_TAKES_PARTS) == 0)
+    spell_out_reads (self);
+}
+
+/* Writes the words that quo_said_parse() reads. */
+void
+quo_said_write (const QuoSaid *self,
+                GString       *out)
+{
+  gboolean is_call = self->texts[QUO_SAID_OPERATION] != NULL;
+  guint first = is_call ? QUO_SAID_OPERATION : QUO_SAID_STATUS;
+
+  g_string_append_printf (out, "%s %s", is_call ? "invoke" : "return", self->texts[first]);
+  for (guint i = first + 1; i < QUO_N_SAID; i++)
+    if (self->texts[i] != NULL)
+      {
+        g_autofree char *quoted = g_shell_quote (self->texts[i]);
+        gboolean is_plain = strpbrk (self->texts[i], " \t\r\n'\"\\#") == NULL;
+
+        g_string_append_printf (out, " %s=%s", quo_said_ids[i],
+                                is_plain ? self->texts[i] : quoted);
+      }
+}
+
+static int
+choose (QuoEvidence        *self,
+        const char * const *words,
+        const char         *word,
+        QuoJsonPlace        place)
+{
+  int i = quo_word_index (words, word);
+
+  if (i < 0)
+    {
+      g_autofree char *all = g_strjoinv (", ", (char **) words);
+      g_autofree char *found = quo_quote_value (word);
+
+      quo_input_fail (self->input, place, _("expected one of %s, found %s"), all, found);
+    }
+
+  return i;
+}
+
+static gboolean
+add_call (QuoEvidence   *self,
+          const QuoSaid *said,
+          guint          lane,
+          QuoTime        time,
+          QuoJsonPlace   place)
+{
+  int op = choose (self, quo_op_names, said->texts[QUO_SAID_OPERATION], place);
+  QuoLane *client = QUO_LANE (self, lane);
+  QuoEvidenceItem *item;
+
+  if (op < 0)
+    return FALSE;
+  if (client->open != QUO_NO_EVENT)
+    return quo_input_fail (self->input, place, _("this client invokes an operation before "
+                                                 "its last one has returned"));
+  client->is_client = TRUE;
+  client->open = quo_evidence_add (self, QUO_EVENT_INVOKE, lane, time, QUO_NO_EVENT);
+  item = QUO_ITEM (self, client->open);
+  item->what = (guint8) op;
+  for (guint i = 0; i < G_N_ELEMENTS (item->texts); i++)
+    item->texts[i] = quo_evidence_name (self, said->texts[QUO_SAID_KEY + i]);
+  if (said->texts[QUO_SAID_INITIAL] != NULL)
+    {
+      guint32 pair[] = { item->texts[0],
+                         quo_evidence_name (self, said->texts[QUO_SAID_INITIAL]) };
+
+      g_array_append_vals (self->initial, pair, 2);
+    }
+
+  return TRUE;
+}
+
+/* Adds the invocation at @begin and the return at @end, as far as @said has them. There
+ * has to be an invocation for the return. The lane becomes a client. */
+gboolean
+quo_evidence_operate (QuoEvidence   *self,
+                      const QuoSaid *said,
+                      guint          lane,
+                      QuoTime        begin,
+                      QuoTime        end,
+                      QuoJsonPlace   place)
+{
+  guint32 item;
+  int status;
+
+  if (said->texts[QUO_SAID_OPERATION] != NULL && !add_call (self, said, lane, begin, place))
+    return FALSE;
+  if (said->texts[QUO_SAID_STATUS] == NULL)
+    return TRUE;
+  status = choose (self, statuses, said->texts[QUO_SAID_STATUS], place);
+  if (status < 0)
+    return FALSE;
+  item = quo_evidence_add (self, QUO_EVENT_RETURN, lane, end, QUO_LANE (self, lane)->open);
+  quo_evidence_say (self, item, (guint) status, said->texts[QUO_SAID_RESULT], NULL);
+  QUO_LANE (self, lane)->open = QUO_NO_EVENT;
+
+  return TRUE;
+}
+
+/* Whether @said is an invocation, or the return of one. Logs say "return ok" for other
+ * reasons too. */
+gboolean
+quo_evidence_is_operation (QuoEvidence   *self,
+                           const QuoSaid *said,
+                           guint          lane)
+{
+  return said->texts[QUO_SAID_OPERATION] != NULL
+         || (said->texts[QUO_SAID_STATUS] != NULL
+             && QUO_LANE (self, lane)->open != QUO_NO_EVENT);
+}

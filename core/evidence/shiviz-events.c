@@ -1,0 +1,237 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/*
+ * Messages from vector clocks. An entry that has risen since the host's event before
+ * names an event that this one has learnt of. There is a message from each of those,
+ * unless another of them knew of it already.
+ */
+
+#include "evidence/shiviz-private.h"
+
+#include <glib/gi18n-lib.h>
+
+typedef struct
+{
+  guint   to;   /* lane */
+  guint32 send; /* item */
+} Edge;
+
+typedef struct
+{
+  QuoEvidence *evidence;
+  GPtrArray   *hosts;    /* for each lane its events so far, in their order */
+  gboolean     is_timed; /* every event has a timestamp */
+  gint64       origin;   /* the earliest of them */
+} Graph;
+
+static guint32
+count_of (const QuoLogged *event,
+          guint32          lane)
+{
+  guint low = 0;
+  guint high = event != NULL ? event->n_entries : 0;
+
+  while (low < high)
+    {
+      guint middle = (low + high) / 2;
+
+      if (event->clock[middle].lane == lane)
+        return event->clock[middle].count;
+      if (event->clock[middle].lane < lane)
+        low = middle + 1;
+      else
+        high = middle;
+    }
+
+  return 0;
+}
+
+static QuoLogged *
+find_event (Graph   *self,
+            guint32  lane,
+            guint32  count)
+{
+  GPtrArray *host = self->hosts->pdata[lane];
+  guint32 nth = host->len > 0 ? count - ((QuoLogged *) host->pdata[0])->own.count : 0;
+
+  return nth < host->len ? host->pdata[nth] : NULL;
+}
+
+static const char *
+host_name (Graph   *self,
+           guint32  lane)
+{
+  return quo_names_get (self->evidence->names, QUO_LANE (self->evidence, lane)->name);
+}
+
+/* A later stretch lacks the beginning of every host. */
+static gboolean
+has_beginning (Graph *self)
+{
+  return self->evidence->info.options.resume == 0;
+}
+
+static gboolean
+join_host (Graph     *self,
+           QuoLogged *event)
+{
+  GPtrArray *host = self->hosts->pdata[event->own.lane];
+  const QuoLogged *before = host->len > 0 ? host->pdata[host->len - 1] : NULL;
+  guint32 expected = before != NULL ? before->own.count + 1 : 1;
+
+  if (event->own.count != expected && (before != NULL || has_beginning (self)))
+    return quo_input_fail (self->evidence->input, event->record.place,
+                           _("the clock of “%.80s” should count %u here, not %u"),
+                           host_name (self, event->own.lane), expected, event->own.count);
+  g_ptr_array_add (host, event);
+
+  return TRUE;
+}
+
+static gboolean
+is_told_by_another (const QuoLogged *sender,
+                    GPtrArray       *senders)
+{
+  for (guint i = 0; i < senders->len; i++)
+    if (senders->pdata[i] != sender
+        && count_of (senders->pdata[i], sender->own.lane) == sender->own.count)
+      return TRUE;
+
+  return FALSE;
+}
+
+static gboolean
+find_edges (Graph     *self,
+            QuoLogged *event)
+{
+  const QuoLogged *before = find_event (self, event->own.lane, event->own.count - 1);
+  g_autoptr (GPtrArray) senders = g_ptr_array_new ();
+
+  for (guint i = 0; i < event->n_entries; i++)
+    {
+      QuoClockEntry entry = event->clock[i];
+      QuoLogged *sender;
+
+      if (entry.lane == event->own.lane || entry.count <= count_of (before, entry.lane))
+        continue;
+      sender = find_event (self, entry.lane, entry.count);
+      if (sender != NULL)
+        g_ptr_array_add (senders, sender);
+      else if (has_beginning (self))
+        return quo_input_fail (self->evidence->input, event->record.place,
+                               _("the clock names event %u of “%.80s”, but no such event "
+                                 "happened before this one"),
+                               entry.count, host_name (self, entry.lane));
+    }
+  for (guint i = 0; i < senders->len; i++)
+    {
+      QuoLogged *sender = senders->pdata[i];
+      Edge *edge;
+
+      if (is_told_by_another (sender, senders))
+        continue;
+      edge = g_new0 (Edge, 1);
+      edge->to = event->own.lane;
+      event->incoming = g_slist_prepend (event->incoming, edge);
+      sender->outgoing = g_slist_prepend (sender->outgoing, edge);
+    }
+
+  return TRUE;
+}
+
+/* Vector clocks are believed where timestamps contradict them. */
+static QuoTime
+stamped_time (Graph           *self,
+              const QuoLogged *event)
+{
+  QuoEvidence *evidence = self->evidence;
+  QuoTime earliest = QUO_ITEM (evidence, QUO_LANE (evidence, event->own.lane)->last)->time;
+  QuoTime time = event->timestamp - self->origin;
+
+  for (GSList *l = event->incoming; l != NULL; l = l->next)
+    earliest = MAX (earliest, QUO_ITEM (evidence, ((Edge *) l->data)->send)->time);
+  evidence->n_moved += time < earliest;
+
+  return MAX (time, earliest);
+}
+
+static void
+set_clock (Graph           *self,
+           const QuoLogged *event,
+           guint32          item)
+{
+  const QuoLogged *before = find_event (self, event->own.lane, event->own.count - 1);
+
+  for (guint i = 0; i < event->n_entries; i++)
+    if (event->clock[i].count != count_of (before, event->clock[i].lane))
+      quo_evidence_set (self->evidence, item, QUO_KEPT_CLOCK, event->clock[i].lane,
+                        event->clock[i].count);
+}
+
+/* An event that sends gives its words to the message; any other is a note. */
+static gboolean
+add_event (Graph           *self,
+           const QuoLogged *event,
+           QuoTime          time)
+{
+  QuoEvidence *evidence = self->evidence;
+  guint32 first = evidence->items->len;
+  guint32 step = QUO_NO_EVENT;
+  guint lane = event->own.lane;
+
+  for (GSList *l = event->incoming; l != NULL; l = l->next)
+    step = quo_evidence_deliver (evidence, ((Edge *) l->data)->send, time);
+  if (event->said != NULL && self->is_timed
+      && evidence->info.n_kept == evidence->info.n_records
+      && quo_evidence_is_operation (evidence, event->said, lane))
+    {
+      if (!quo_evidence_operate (evidence, event->said, lane, time, time,
+                                 event->record.place))
+        return FALSE;
+    }
+  else if (event->outgoing == NULL)
+    quo_evidence_say (evidence, quo_evidence_add (evidence, QUO_EVENT_NOTE, lane, time, step),
+                      QUO_NOTED_DETAIL, event->text, event->details);
+  for (GSList *l = event->outgoing; l != NULL; l = l->next)
+    {
+      Edge *edge = l->data;
+
+      edge->send = quo_evidence_send (evidence, lane, edge->to, time, step);
+      quo_evidence_say (evidence, edge->send, QUO_SENT_MESSAGE, event->text, event->details);
+    }
+  set_clock (self, event, first);
+
+  return TRUE;
+}
+
+/* @events are sorted by rank, which puts each behind all that it knows of. */
+gboolean
+quo_shiviz_add_events (QuoEvidence *evidence,
+                       GPtrArray   *events)
+{
+  g_autoptr (GPtrArray) hosts =
+    g_ptr_array_new_with_free_func ((GDestroyNotify) g_ptr_array_unref);
+  Graph graph = { evidence, hosts, .origin = G_MAXINT64 };
+
+  for (guint i = 0; i < evidence->lanes->len; i++)
+    g_ptr_array_add (hosts, g_ptr_array_new ());
+  for (guint i = 0; i < events->len; i++)
+    {
+      QuoLogged *event = events->pdata[i];
+
+      if (!join_host (&graph, event) || !find_edges (&graph, event))
+        return FALSE;
+      graph.origin = MIN (graph.origin, event->timestamp);
+    }
+  graph.is_timed = graph.origin >= 0;
+  for (guint i = 0; i < events->len; i++)
+    if (!add_event (&graph, events->pdata[i],
+                    graph.is_timed ? stamped_time (&graph, events->pdata[i])
+                                   : (i + 1) * QUO_TICK))
+      return FALSE;
+  if (!graph.is_timed)
+    quo_evidence_remark (evidence, _("The log has no group “timestamp”. Times only show one "
+                                     "possible order, and operations are not judged."));
+
+  return TRUE;
+}

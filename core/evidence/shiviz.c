@@ -1,0 +1,459 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/*
+ * The text of a ShiViz log. A parser expression finds the events, and a delimiter
+ * divides executions. Text that neither matches is skipped.
+ *
+ * Source: Beschastnikh et al. 2020, "Visualizing distributed system executions".
+ */
+
+#include "evidence/shiviz-private.h"
+
+#include <glib/gi18n-lib.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* An event is found when it has at most so many bytes. */
+#define EVENT_BYTES_MAX (64u << 10)
+#define WINDOW_BYTES    (8 * EVENT_BYTES_MAX)
+/* What an event and an entry of its clock take beside their texts, until they are shown. */
+#define EVENT_COST 256
+#define ENTRY_COST 24
+/* A log may have other bytes than UTF-8. */
+#define FLAGS (G_REGEX_MULTILINE | G_REGEX_RAW | G_REGEX_NEWLINE_LF | G_REGEX_DUPNAMES)
+
+#define USUAL_DELIMITER "^=== (?<trace>.*) ===$"
+#define CLOCK_FIRST     "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)"
+#define EVENT_FIRST     "(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})"
+#define ONE_LINE        "(?<host>[\\w.@-]+)\\W? (?<clock>{.*?}) (?<event>.*)"
+
+typedef struct
+{
+  QuoEvidence *evidence;
+  QuoInput    *input;
+  QuoSieve     sieve;
+  GRegex      *parser;
+  GRegex      *delimiter;    /* or NULL */
+  GPtrArray   *groups;       /* names of the parser's other groups */
+  char        *label;        /* of an execution that has no event yet; else NULL */
+  guint        n_executions;
+} Log;
+
+static void
+logged_free (gpointer data)
+{
+  QuoLogged *self = data;
+
+  if (self->said != NULL)
+    quo_said_clear (self->said);
+  g_slist_free_full (self->incoming, g_free);
+  g_slist_free (self->outgoing);
+  g_free (self->said);
+  g_free (self->text);
+  g_free (self->details);
+  g_free (self);
+}
+
+static void
+log_clear (Log *self)
+{
+  g_clear_pointer (&self->parser, g_regex_unref);
+  g_clear_pointer (&self->delimiter, g_regex_unref);
+  g_ptr_array_unref (self->sieve.records);
+  g_ptr_array_unref (self->groups);
+  g_free (self->label);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Log, log_clear)
+
+static gboolean
+has (Log        *self,
+     const char *pattern)
+{
+  g_autofree char *head = g_strndup (quo_input_text (self->input), EVENT_BYTES_MAX);
+
+  return g_regex_match_simple (pattern, head, FLAGS, 0);
+}
+
+/* The layouts that the usual logging libraries write. */
+static const char *
+guess_parser (Log *self)
+{
+  if (has (self, "\\A\\s*+(===.*\\s*+)?\\S++ {.*}$"))
+    return CLOCK_FIRST;
+
+  return has (self, "^\\S++ {.*} *$") ? EVENT_FIRST : ONE_LINE;
+}
+
+/* Takes a line as @expression, unless the caller has given one.
+ * Returns: where the expression stands */
+static QuoJsonPlace
+take_line (Log         *self,
+           const char **expression)
+{
+  const char *text = quo_input_text (self->input);
+  gsize length = strcspn (text, "\n");
+  g_autofree char *line = g_strndup (text, length);
+  QuoJsonPlace place = self->input->place;
+
+  quo_input_skip (self->input, length + (text[length] == '\n'));
+  if (*expression != NULL)
+    return QUO_NOWHERE;
+  *expression = quo_evidence_keep (self->evidence, g_strstrip (line));
+
+  return place;
+}
+
+static GRegex *
+compile (Log          *self,
+         const char   *pattern,
+         QuoJsonPlace  place)
+{
+  g_autoptr (GError) error = NULL;
+  GRegex *regex = g_regex_new (pattern, FLAGS | G_REGEX_OPTIMIZE, 0, &error);
+
+  if (regex == NULL)
+    quo_input_fail (self->input, place, "%s", error->message);
+
+  return regex;
+}
+
+/* GRegex does not list the names of groups. */
+static gboolean
+find_groups (Log          *self,
+             QuoJsonPlace  place)
+{
+  static const char * const needed[] = { "host", "clock", "event", NULL };
+  g_autoptr (GRegex) group = g_regex_new ("\\(\\?P?[<'](\\w+)[>']", G_REGEX_RAW, 0, NULL);
+  g_autoptr (GMatchInfo) match = NULL;
+  guint found = 0;
+
+  for (g_regex_match (group, g_regex_get_pattern (self->parser), 0, &match);
+       g_match_info_matches (match); g_match_info_next (match, NULL))
+    {
+      g_autofree char *name = g_match_info_fetch (match, 1);
+      int i = quo_word_index (needed, name);
+
+      if (i >= 0)
+        found |= 1u << i;
+      else if (!g_ptr_array_find_with_equal_func (self->groups, name, g_str_equal, NULL))
+        g_ptr_array_add (self->groups, g_steal_pointer (&name));
+    }
+  for (guint i = 0; needed[i] != NULL; i++)
+    if ((found >> i & 1) == 0)
+      return quo_input_fail (self->input, place,
+                             _("the parser expression has no group (?<%s>…)"), needed[i]);
+
+  return TRUE;
+}
+
+/* A log may have its two expressions as its first two lines. */
+static gboolean
+read_expressions (Log *self)
+{
+  QuoEvidenceOptions *options = &self->evidence->info.options;
+  QuoJsonPlace parser_place = QUO_NOWHERE;
+  QuoJsonPlace delimiter_place = QUO_NOWHERE;
+
+  if (has (self, "\\A.*\\(\\?P?<clock>"))
+    {
+      parser_place = take_line (self, &options->parser);
+      delimiter_place = take_line (self, &options->delimiter);
+    }
+  if (options->parser == NULL)
+    options->parser = guess_parser (self);
+  if (options->delimiter == NULL)
+    options->delimiter = has (self, USUAL_DELIMITER) ? USUAL_DELIMITER : "";
+  self->parser = compile (self, options->parser, parser_place);
+  if (*options->delimiter != '\0')
+    self->delimiter = compile (self, options->delimiter, delimiter_place);
+
+  return self->input->error == NULL && find_groups (self, parser_place);
+}
+
+static QuoJson *
+scan_clock (Log          *self,
+            const char   *text,
+            QuoJsonPlace  place)
+{
+  g_autoptr (GString) plain = NULL;
+
+  if (text == NULL || text[strspn (text, " \t\n")] != '{')
+    {
+      quo_input_fail (self->input, place, _("expected a vector clock such as %s"),
+                      "{\"a\": 1}");
+      return NULL;
+    }
+  if (text[strcspn (text, "\\\"")] != '\\')
+    return quo_input_scan (self->input, text, strlen (text), place);
+
+  /* The clock was logged inside a string. */
+  plain = g_string_new (text);
+  g_string_replace (plain, "\\\"", "\"", 0);
+
+  return quo_input_scan (self->input, plain->str, plain->len, place);
+}
+
+/* Returns: the sum of the entries, or -1 with an error */
+static gint64
+check_clock (Log           *self,
+             const QuoJson *clock,
+             const char    *host)
+{
+  gint64 sum = 0;
+  gint64 count;
+
+  for (guint i = 0; i < quo_json_length (clock); i++)
+    {
+      if (!quo_json_int (quo_json_nth (clock, i), &count) || count < 0 || count > G_MAXINT32)
+        {
+          quo_input_fail (self->input, quo_json_place (quo_json_nth (clock, i)),
+                          _("expected a whole number from 0 to %s"), "2147483647");
+          return -1;
+        }
+      sum += count;
+    }
+  if (quo_json_int (quo_json_get (clock, host), &count) && count > 0)
+    return sum;
+  quo_input_fail (self->input, quo_json_place (clock),
+                  _("the clock has no entry for its own host “%.80s”"), host);
+
+  return -1;
+}
+
+static int
+compare_lanes (const void *a,
+               const void *b)
+{
+  return (int) ((const QuoClockEntry *) a)->lane - (int) ((const QuoClockEntry *) b)->lane;
+}
+
+static void
+fill_clock (Log           *self,
+            QuoLogged     *event,
+            const QuoJson *clock,
+            const char    *host)
+{
+  for (guint i = 0; i < quo_json_length (clock); i++)
+    {
+      const char *key = quo_json_key (clock, i);
+      QuoClockEntry entry = { 0, (guint32) quo_json_double (quo_json_nth (clock, i)) };
+
+      if (entry.count == 0)
+        continue;
+      entry.lane = (guint32) quo_evidence_lane (self->evidence, key, key,
+                                                event->record.place);
+      event->clock[event->n_entries++] = entry;
+      if (g_str_equal (key, host))
+        event->own = entry;
+    }
+  qsort (event->clock, event->n_entries, sizeof (QuoClockEntry), compare_lanes);
+}
+
+static char *
+fetch (GMatchInfo *match,
+       const char *group)
+{
+  char *text = g_match_info_fetch_named (match, group);
+
+  return text != NULL ? text : g_strdup ("");
+}
+
+static void
+fill_words (Log        *self,
+            QuoLogged  *event,
+            GMatchInfo *match)
+{
+  g_autoptr (GString) details = g_string_new (NULL);
+  QuoSaid said = { 0 };
+
+  event->text = g_strstrip (fetch (match, "event"));
+  event->timestamp = -1;
+  quo_said_parse (&said, event->text);
+  for (guint i = 0; i < self->groups->len; i++)
+    {
+      const char *name = self->groups->pdata[i];
+      g_autofree char *value = fetch (match, name);
+
+      if (*value != '\0')
+        g_string_append_printf (details, "%s=%s\n", name, value);
+      if (g_str_equal (name, "timestamp"))
+        g_ascii_string_to_signed (value, 10, 0, G_MAXINT64, &event->timestamp, NULL);
+      quo_said_set (&said, name, value);
+    }
+  g_string_append_printf (details, "line=%u", event->record.place.line);
+  event->details = g_strdup (details->str);
+  /* A group "operation" may have been meant for something else. */
+  if (quo_word_index (quo_op_names, said.texts[QUO_SAID_OPERATION]) < 0)
+    g_clear_pointer (&said.texts[QUO_SAID_OPERATION], g_free);
+  if (said.texts[QUO_SAID_OPERATION] != NULL || said.texts[QUO_SAID_STATUS] != NULL)
+    event->said = g_memdup2 (&said, sizeof said);
+  else
+    quo_said_clear (&said);
+}
+
+static gboolean
+read_event (Log        *self,
+            GMatchInfo *match)
+{
+  g_autofree char *host = fetch (match, "host");
+  g_autofree char *text = fetch (match, "clock");
+  g_autoptr (QuoJson) clock = NULL;
+  QuoJsonPlace place;
+  QuoLogged *event;
+  int start = 0;
+  gint64 rank;
+
+  g_match_info_fetch_named_pos (match, "clock", &start, NULL);
+  place = quo_input_place (self->input, g_match_info_get_string (match) + MAX (start, 0));
+  clock = scan_clock (self, text, place);
+  if (clock == NULL || (rank = check_clock (self, clock, host)) < 0)
+    return FALSE;
+  if (!quo_sieve_wants (&self->sieve, rank))
+    return TRUE;
+
+  event = g_malloc0 (sizeof *event + quo_json_length (clock) * sizeof (QuoClockEntry));
+  event->record = (QuoRecord) { .rank = rank, .place = place };
+  fill_clock (self, event, clock, host);
+  fill_words (self, event, match);
+  event->record.n_bytes = EVENT_COST + ENTRY_COST * quo_json_length (clock)
+                          + strlen (event->text) + strlen (event->details);
+
+  return quo_sieve_add (&self->sieve, &event->record) && self->input->error == NULL;
+}
+
+/* An execution counts from its first event on. */
+static gboolean
+is_chosen (Log *self)
+{
+  if (self->label != NULL)
+    {
+      self->n_executions++;
+      quo_evidence_section (self->evidence, self->label);
+      g_clear_pointer (&self->label, g_free);
+    }
+
+  return self->n_executions == self->evidence->info.options.section;
+}
+
+static void
+skip_to (Log   *self,
+         gsize  offset)
+{
+  if (offset > self->input->at)
+    quo_input_skip (self->input, offset - self->input->at);
+}
+
+/* Reads the events that begin before @last and end by @end, offsets in the window. */
+static gboolean
+read_events (Log   *self,
+             gsize  last,
+             gsize  end)
+{
+  QuoInput *input = self->input;
+  g_autoptr (GMatchInfo) match = NULL;
+  g_autoptr (GError) error = NULL;
+  int from, to;
+
+  for (g_regex_match_full (self->parser, input->window->str, (gssize) end, (int) input->at,
+                           G_REGEX_MATCH_NOTEMPTY, &match, &error);
+       error == NULL && g_match_info_matches (match); g_match_info_next (match, &error))
+    {
+      g_match_info_fetch_pos (match, 0, &from, &to);
+      if ((gsize) from >= last)
+        break;
+      skip_to (self, (gsize) from);
+      if (is_chosen (self) && !read_event (self, match))
+        return FALSE;
+      skip_to (self, (gsize) to);
+    }
+  if (error != NULL)
+    return quo_input_fail (input, input->place, "%s", error->message);
+  skip_to (self, last);
+
+  return TRUE;
+}
+
+/* Reads up to @last, or up to the next delimiter before it. */
+static gboolean
+read_execution (Log   *self,
+                gsize  last)
+{
+  GString *window = self->input->window;
+  g_autoptr (GMatchInfo) match = NULL;
+  g_autoptr (GError) error = NULL;
+  int from = (int) window->len;
+  int to = from;
+
+  if (self->delimiter != NULL
+      && g_regex_match_full (self->delimiter, window->str, (gssize) window->len,
+                             (int) self->input->at, G_REGEX_MATCH_NOTEMPTY, &match, &error))
+    g_match_info_fetch_pos (match, 0, &from, &to);
+  if (error != NULL)
+    return quo_input_fail (self->input, self->input->place, "%s", error->message);
+  if (!read_events (self, MIN ((gsize) from, last), (gsize) from))
+    return FALSE;
+  if ((gsize) from < last)
+    {
+      g_free (self->label);
+      self->label = fetch (match, "trace");
+      skip_to (self, (gsize) to);
+    }
+
+  return TRUE;
+}
+
+/* What begins near the window's end may go on behind it, and waits for the next round.
+ * Expressions take time with the square of a line's length, so that is limited too. */
+static gboolean
+read_window (Log *self)
+{
+  QuoInput *input = self->input;
+  const char *text = input->window->str;
+  gsize length = input->window->len;
+  gsize last = input->at;
+
+  while (last < (input->stream != NULL ? length - 2 * EVENT_BYTES_MAX : length))
+    {
+      const char *feed = memchr (text + last, '\n', length - last);
+      gsize next = feed != NULL ? (gsize) (feed - text) + 1 : length;
+
+      if (next - last > EVENT_BYTES_MAX)
+        return quo_input_fail (input, quo_input_place (input, text + last),
+                               _("this line has more than %u KiB"), EVENT_BYTES_MAX >> 10);
+      last = next;
+    }
+  while (input->at < last)
+    if (!read_execution (self, last))
+      return FALSE;
+
+  return TRUE;
+}
+
+gboolean
+quo_shiviz_read (QuoEvidence *evidence)
+{
+  QuoEvidenceOptions *options = &evidence->info.options;
+  QuoInput *input = evidence->input;
+  g_auto (Log) log = {
+    evidence, input, { evidence, g_ptr_array_new_with_free_func (logged_free) },
+    .groups = g_ptr_array_new_with_free_func (g_free), .label = g_strdup (""),
+  };
+  QuoJsonPlace first;
+
+  options->section = MAX (options->section, 1);
+  quo_input_drop_returns (input);
+  if (!read_expressions (&log))
+    return FALSE;
+  first = input->place;
+  while (quo_input_need (input, WINDOW_BYTES) > 0)
+    if (input->error != NULL || !read_window (&log))
+      return FALSE;
+  if (log.n_executions == 0)
+    return quo_input_fail (input, first, _("nothing matches the parser expression %.300s"),
+                           options->parser);
+
+  return quo_evidence_has_section (evidence, log.n_executions)
+         && quo_sieve_close (&log.sieve)
+         && quo_shiviz_add_events (evidence, log.sieve.records);
+}

@@ -1,0 +1,74 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "evidence/evidence-private.h"
+
+G_BEGIN_DECLS
+
+/* Times since 1970 are below this, ns: the year 2116. Sums of two do not overflow. */
+#define QUO_SPAN_TIME_MAX (G_MAXINT64 / 2)
+
+/* With the numbers that OTLP has for them. */
+typedef enum
+{
+  QUO_SPAN_UNSPECIFIED,
+  QUO_SPAN_INTERNAL,
+  QUO_SPAN_SERVER,
+  QUO_SPAN_CLIENT,
+  QUO_SPAN_PRODUCER,
+  QUO_SPAN_CONSUMER
+} QuoSpanKind;
+
+/* Who recorded a span. Spans share it, since a file may name it behind them. */
+typedef struct
+{
+  char service[128];
+  char host[128];
+} QuoRecorder;
+
+typedef struct
+{
+  gint64 time;
+  char   text[];
+} QuoSpanEvent;
+
+typedef struct _QuoTraceSpan QuoTraceSpan;
+
+/* Its rank is its start as recorded. */
+struct _QuoTraceSpan
+{
+  QuoRecord     record;
+  char         *id;        /* "trace/span" */
+  char         *parent_id; /* or NULL */
+  char         *name;
+  GString      *details;
+  GSList       *events;    /* QuoSpanEvent */
+  QuoRecorder  *recorder;
+  QuoSaid       said;
+  char         *client;    /* who asked for the operation; NULL: the service */
+  gint64        start;     /* ns */
+  gint64        end;
+  QuoSpanKind   kind;
+  gboolean      is_failed;
+  gboolean      is_detached; /* its parent does not wait for it */
+
+  QuoTraceSpan *parent;
+  gboolean      is_visited;
+  QuoTime       skew;      /* that was taken off its times */
+  guint         lane;
+  guint32       begin;     /* item */
+};
+
+static inline const char *
+quo_recorder_host (const QuoRecorder *self)
+{
+  return *self->host != '\0' ? self->host : self->service;
+}
+
+gboolean quo_spans_add           (QuoEvidence        *evidence,
+                                  GPtrArray          *spans);
+gboolean quo_span_is_awaited     (const QuoTraceSpan *span);
+void     quo_spans_estimate_skew (QuoEvidence        *evidence,
+                                  GPtrArray          *spans);
+
+G_END_DECLS
