@@ -10,6 +10,7 @@ export_lib = static_library (
   'animation.c',
   'draw.c',
   'export.c',
+  'notation.c',
   'png.c',
   player_resources,
   c_args: include_args['export'] + ['-I' + meson.current_build_dir ()],

@@ -1,0 +1,370 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/*
+ * Sequence diagrams in Mermaid and PlantUML are folded as the sequence view folds them.
+ * Neither notation has sloped arrows, so a message stands where it arrives: then what it
+ * brings about follows it.
+ */
+
+#include "export/notation.h"
+
+#include "base/error.h"
+#include "diagram/fold.h"
+#include "scenario/imported.h"
+#include "sim/describe.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+/* Mermaid refuses more than 50,000 characters, and a page has room for fewer lines. */
+#define BYTES_MAX 45000
+#define LINES_MAX 200
+#define YEAR_2000 (946684800 * QUO_SECOND)
+
+const char * const quo_notation_ids[] = {
+  "mermaid", "mermaid-states", "plantuml", "shiviz", "otlp", NULL
+};
+
+const char * const quo_notation_suffixes[] = { ".mmd", ".mmd", ".puml", ".log", ".json", NULL };
+
+typedef struct
+{
+  const char *begin;
+  const char *end;
+  const char *indent;
+  const char *arrows[3]; /* a message, a reply, a loss */
+  const char *special;   /* characters that are written by their number */
+  const char *doubled;   /* the same, but only where two stand together */
+  const char *escape;    /* has a place for that number */
+} Syntax;
+
+static const Syntax mermaid = {
+  "sequenceDiagram\n", "", "    ", { "->>", "-->>", "-x" }, "#;<>&`", "%$", "#%u;",
+};
+
+static const Syntax mermaid_states = { .special = "#;<>&`:\"{}", "%$", "#%u;" };
+
+static const Syntax plantuml = {
+  "@startuml\n", "@enduml\n", "", { " -> ", " --> ", " ->x " }, "<&\"\\~%#*", "/-_[=.",
+  "<U+%04X>",
+};
+
+typedef struct
+{
+  const Syntax *syntax;
+  QuoTrace     *trace;
+  QuoFold      *fold;
+  guint         n_participants;
+  guint8       *is_used;  /* by participant */
+  GString      *head;     /* their lines, which count towards the size */
+  GString      *body;
+  guint         n_lines;
+  guint         n_left_out;
+  gboolean      is_all;
+} Writer;
+
+static void
+put_text (GString      *out,
+          const Syntax *syntax,
+          const char   *text)
+{
+  for (const char *p = text; *p != '\0'; p++)
+    if (strchr (syntax->special, *p) != NULL
+        || (strchr (syntax->doubled, *p) != NULL && p[1] == *p))
+      g_string_append_printf (out, syntax->escape, (guint) *p);
+    else
+      g_string_append_c (out, g_ascii_iscntrl (*p) ? ' ' : *p);
+}
+
+static void
+put_participant (Writer  *self,
+                 guint    participant,
+                 GString *out)
+{
+  char buffer[32];
+
+  g_string_append_printf (out, "%s%s ", self->syntax->indent,
+                          participant < quo_trace_n_nodes (self->trace) ? "participant"
+                                                                        : "actor");
+  g_string_append_printf (out, self->syntax == &mermaid ? "p%u as " : "p%u as \"",
+                          participant + 1);
+  put_text (out, self->syntax, quo_trace_label (self->trace, participant, buffer));
+  g_string_append (out, self->syntax == &mermaid ? "\n" : "\"\n");
+}
+
+static void
+use (Writer *self,
+     guint   participant)
+{
+  if (!self->is_used[participant])
+    put_participant (self, participant, self->head);
+  self->is_used[participant] = TRUE;
+}
+
+/* A message when @arrow is given; else a note from one participant to another. */
+static void
+put_line (Writer     *self,
+          guint       one,
+          const char *arrow,
+          guint       other,
+          const char *text)
+{
+  if (!self->is_all
+      && (self->n_lines++ >= LINES_MAX || self->head->len + self->body->len > BYTES_MAX))
+    {
+      self->n_left_out++;
+      return;
+    }
+  use (self, one);
+  use (self, other);
+  g_string_append_printf (self->body, "%s%sp%u", self->syntax->indent,
+                          arrow != NULL ? "" : "note over ", one + 1);
+  if (arrow != NULL || other != one)
+    g_string_append_printf (self->body, "%sp%u", arrow != NULL ? arrow : ",", other + 1);
+  g_string_append (self->body, ": ");
+  put_text (self->body, self->syntax, *text != '\0' ? text : "…");
+  g_string_append_c (self->body, '\n');
+}
+
+static void
+put_wide_note (Writer     *self,
+               const char *text)
+{
+  put_line (self, 0, NULL, quo_trace_n_nodes (self->trace) - 1, text);
+}
+
+static void
+put_message (Writer         *self,
+             const QuoEvent *end)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+  QuoEvent send;
+  guint arrow;
+
+  quo_trace_read (self->trace, end->kind == QUO_EVENT_SEND ? end->index : end->cause, &send);
+  quo_describe_message (self->trace, &send, text);
+  arrow = quo_declaration_message (quo_trace_declaration (self->trace), send.what)->is_reply;
+  if (end->kind == QUO_EVENT_SEND)
+    g_string_append (text, _(", under way"));
+  else if (end->kind == QUO_EVENT_LOSE)
+    {
+      g_string_append_printf (text, ", %s", quo_describe_loss (end->what));
+      arrow = 2;
+    }
+  put_line (self, send.node, self->syntax->arrows[arrow], send.to, text->str);
+}
+
+static void
+put_role (Writer         *self,
+          const QuoEvent *event)
+{
+  const QuoDeclaration *declaration = quo_trace_declaration (self->trace);
+  QuoChangeReader reader;
+  QuoChange change;
+
+  quo_trace_changes (self->trace, event->index, &reader);
+  while (quo_change_reader_next (&reader, &change))
+    if (declaration->fields[change.field].use == QUO_USE_ROLE)
+      put_line (self, event->node, NULL, event->node,
+                quo_declared_name (declaration->roles[change.value].id));
+}
+
+static void
+put_event (Writer  *self,
+           guint32  index)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+  QuoEvent event;
+
+  quo_trace_read (self->trace, index, &event);
+  if (event.kind == QUO_EVENT_START || event.kind == QUO_EVENT_ACTION)
+    return;
+  if (event.kind == QUO_EVENT_DELIVER || event.kind == QUO_EVENT_LOSE
+      || (event.kind == QUO_EVENT_SEND && event.peer == QUO_NO_EVENT))
+    put_message (self, &event);
+  else if (event.kind != QUO_EVENT_SEND && event.kind != QUO_EVENT_SYNC)
+    {
+      quo_describe_event (self->trace, &event, text);
+      if (event.node < self->n_participants)
+        put_line (self, event.node, NULL, event.node, text->str);
+      else
+        put_wide_note (self, text->str);
+    }
+  /* A crash resets the role, but the node is in none. */
+  if (event.kind != QUO_EVENT_CRASH)
+    put_role (self, &event);
+}
+
+static void
+put_events (Writer                   *self,
+            const QuoNotationOptions *options)
+{
+  guint32 from = quo_trace_find (self->trace, options->from - 1);
+  guint32 to = quo_trace_find (self->trace, options->to > 0 ? options->to : QUO_TIME_NEVER);
+  gboolean is_folded = !options->is_all || options->only != NULL;
+  guint nth = 0;
+
+  for (guint32 i = from; i < to; i++)
+    {
+      for (; is_folded && nth < quo_fold_n_rows (self->fold)
+             && quo_fold_row (self->fold, nth)->event <= i; nth++)
+        {
+          const QuoFoldRow *row = quo_fold_row (self->fold, nth);
+          g_autofree char *text = NULL;
+
+          if (row->kind != QUO_FOLD_QUIET || row->event < from)
+            continue;
+          text = quo_fold_quiet_text (self->fold, row);
+          put_wide_note (self, text);
+        }
+      if (!is_folded || quo_fold_shows (self->fold, i))
+        put_event (self, i);
+    }
+  if (self->n_left_out > 0)
+    {
+      g_autofree char *text = g_strdup_printf (_("Lines that are left out: %u"),
+                                               self->n_left_out);
+
+      self->is_all = TRUE;
+      put_wide_note (self, text);
+    }
+}
+
+static char *
+write_sequence (QuoRun                   *run,
+                const Syntax             *syntax,
+                const QuoNotationOptions *options)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  guint n = quo_trace_n_nodes (trace) + quo_trace_n_clients (trace);
+  g_autofree char *title = quo_shorten_text (quo_scenario_title (quo_run_scenario (run)),
+                                             QUO_SHOWN_VALUE);
+  g_autoptr (QuoIndex) index = quo_index_new (trace);
+  g_autoptr (QuoFold) fold = quo_fold_new (trace, index);
+  g_autoptr (GString) head = g_string_new (NULL);
+  g_autoptr (GString) body = g_string_new (NULL);
+  g_autofree guint8 *is_used = g_new0 (guint8, n);
+  Writer writer = { syntax, trace, fold, n, is_used, head, body, .is_all = options->is_all };
+  GString *out = g_string_new (syntax->begin);
+
+  quo_fold_keep (fold, options->only);
+  use (&writer, 0);
+  put_events (&writer, options);
+  if (*g_strstrip (title) != '\0')
+    {
+      g_string_append_printf (out, "%stitle ", syntax->indent);
+      put_text (out, syntax, title);
+      g_string_append_c (out, '\n');
+    }
+  for (guint i = 0; i < n; i++)
+    if (is_used[i])
+      put_participant (&writer, i, out);
+  g_string_append_printf (out, "%s%s", body->str, syntax->end);
+
+  return g_string_free (out, FALSE);
+}
+
+/* Which roles the nodes have when they have started. Returns: (transfer full): by role */
+static gboolean *
+find_first_roles (QuoRun *run,
+                  guint   field)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  g_autoptr (QuoReplay) replay = quo_replay_new (trace);
+  gboolean *is_first = g_new0 (gboolean, quo_declaration_n_roles (quo_trace_declaration (trace)));
+  guint32 n_at_start = quo_trace_find (trace, 0);
+
+  for (guint32 i = 0; i < n_at_start; i++)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_START)
+      {
+        quo_replay_seek (replay, i + 1);
+        is_first[quo_replay_scalar (replay, quo_trace_node (trace, i), field)] = TRUE;
+      }
+
+  return is_first;
+}
+
+static char *
+write_states (QuoRun  *run,
+              GError **error)
+{
+  const QuoDeclaration *declaration = quo_trace_declaration (quo_run_trace (run));
+  int field = quo_declaration_find_use (declaration, QUO_USE_ROLE);
+  g_autofree gboolean *is_first = NULL;
+  GString *out;
+
+  if (field < 0)
+    {
+      g_set_error (error, QUO_BASE_ERROR, QUO_BASE_ERROR_RANGE,
+                   _("“%s” has no state machine"), _(declaration->title));
+      return NULL;
+    }
+  is_first = find_first_roles (run, (guint) field);
+  out = g_string_new ("stateDiagram-v2\n");
+  for (guint i = 0; i < quo_declaration_n_roles (declaration); i++)
+    {
+      g_string_append_printf (out, "    s%u: ", i + 1);
+      put_text (out, &mermaid_states, quo_declared_name (declaration->roles[i].id));
+      g_string_append_c (out, '\n');
+      if (is_first[i])
+        g_string_append_printf (out, "    [*] --> s%u\n", i + 1);
+    }
+  for (const QuoTransitionSpec *t = declaration->transitions; t != NULL && t->id != NULL; t++)
+    {
+      g_string_append_printf (out, "    s%d --> s%d: ", t->from + 1, t->to + 1);
+      put_text (out, &mermaid_states, _(t->id));
+      g_string_append_c (out, '\n');
+    }
+
+  return g_string_free (out, FALSE);
+}
+
+/**
+ * quo_notation_write:
+ * @run: a run
+ * @notation: how it is written
+ * @options: (nullable): what of it
+ * @error: a %QUO_BASE_ERROR_RANGE when the run has nothing of the kind, or too much
+ *
+ * A folded sequence diagram has at most 200 lines, and a note that counts the rest. A
+ * whole diagram that was read from Mermaid is written as it was read.
+ *
+ * Returns: (transfer full) (nullable): the text
+ */
+char *
+quo_notation_write (QuoRun                   *run,
+                    QuoNotation               notation,
+                    const QuoNotationOptions *options,
+                    GError                  **error)
+{
+  QuoNotationOptions chosen = options != NULL ? *options : (QuoNotationOptions) { 0 };
+  const QuoEvidenceInfo *info;
+
+  g_return_val_if_fail (run != NULL && notation < QUO_N_NOTATIONS, NULL);
+
+  if (quo_run_is_recorded (run))
+    {
+      g_set_error_literal (error, QUO_BASE_ERROR, QUO_BASE_ERROR_RANGE,
+                           _("a recorded history has no messages to write"));
+      return NULL;
+    }
+  info = quo_scenario_evidence (quo_run_scenario (run));
+  switch (notation)
+    {
+    case QUO_NOTATION_MERMAID:
+      if (info != NULL && info->diagram != NULL && chosen.from == 0 && chosen.to == 0
+          && chosen.only == NULL)
+        return g_strdup (info->diagram);
+      return write_sequence (run, &mermaid, &chosen);
+    case QUO_NOTATION_PLANTUML:
+      return write_sequence (run, &plantuml, &chosen);
+    case QUO_NOTATION_MERMAID_STATES:
+      return write_states (run, error);
+    case QUO_NOTATION_SHIVIZ:
+      return quo_evidence_write_shiviz (quo_run_trace (run), quo_run_history (run), error);
+    case QUO_NOTATION_OTLP:
+    default:
+      return quo_evidence_write_otlp (quo_run_trace (run), quo_run_history (run),
+                                      chosen.epoch_ns > 0 ? chosen.epoch_ns : YEAR_2000, error);
+    }
+}
