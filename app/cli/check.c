@@ -3,6 +3,7 @@
 /* What clients saw, judged: of a recorded history or of a scenario's run. */
 
 #include "cli.h"
+#include "reading.h"
 
 #include "base/error.h"
 #include "base/file.h"
@@ -220,7 +221,7 @@ print_json (QuoHistory *history,
   quo_cli_json (text);
 }
 
-/* A scenario is run; everything else is a history that somebody recorded. */
+/* A scenario or a trace is run; everything else is a history that somebody recorded. */
 static QuoHistory *
 load_history (const char     *file,
               const Options  *options,
@@ -230,6 +231,11 @@ load_history (const char     *file,
   const QuoReadingOptions reading = { .initial = options->initial };
   g_autoptr (QuoScenario) scenario = NULL;
 
+  if (quo_cli_is_evidence (file))
+    {
+      *ret_run = quo_cli_read_record (file, options->initial, error);
+      return *ret_run != NULL ? quo_history_ref (quo_run_history (*ret_run)) : NULL;
+    }
   if (!quo_file_has_scenario (file))
     return quo_history_read_file (file, &reading, error);
 
@@ -388,7 +394,7 @@ quo_command_check (int    argc,
   guint format = FORMAT_TEXT;
   QuoExit status;
 
-  if (!quo_cli_parse ("check FILE", entries, &argc, &argv, &status))
+  if (!quo_cli_parse_reading ("check FILE", entries, &argc, &argv, &status))
     return status;
   if (argc != 2)
     return quo_cli_usage ("%s", _("“check” takes one file"));

@@ -32,6 +32,8 @@ QuoExit      quo_command_run      (int                  argc,
                                    char               **argv);
 QuoExit      quo_command_export   (int                  argc,
                                    char               **argv);
+QuoExit      quo_command_convert  (int                  argc,
+                                   char               **argv);
 QuoExit      quo_command_views    (int                  argc,
                                    char               **argv);
 QuoExit      quo_command_validate (int                  argc,
@@ -77,9 +79,6 @@ QuoScenario *quo_cli_load         (const char          *file,
                                    char               **settings,
                                    GError             **error);
 QuoRun      *quo_cli_run          (QuoScenario         *scenario);
-QuoRun      *quo_cli_load_run     (const char          *file,
-                                   char               **settings,
-                                   GError             **error);
 
 /* Says so when a limit cut the run short. */
 QuoExit      quo_cli_limit        (QuoRun              *run);

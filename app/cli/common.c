@@ -3,7 +3,6 @@
 #include "cli.h"
 
 #include "base/error.h"
-#include "history/reader.h"
 
 #include <string.h>
 
@@ -318,33 +317,6 @@ quo_cli_run (QuoScenario *scenario)
   quo_cli_progress_end ();
 
   return run;
-}
-
-/**
- * quo_cli_load_run:
- * @file: a scenario, its shipped name, or a history that somebody recorded
- * @settings: (nullable): as quo_cli_load() takes them; a history has none
- * @error: return location
- *
- * Returns: (transfer full) (nullable): its run
- */
-QuoRun *
-quo_cli_load_run (const char  *file,
-                  char       **settings,
-                  GError     **error)
-{
-  g_autoptr (QuoScenario) scenario = NULL;
-  g_autoptr (QuoHistory) history = NULL;
-  g_autofree char *name = g_path_get_basename (file);
-
-  if (quo_file_has_scenario (file))
-    {
-      scenario = quo_cli_load (file, settings, error);
-      return scenario != NULL ? quo_cli_run (scenario) : NULL;
-    }
-  history = quo_history_read_file (file, NULL, error);
-
-  return history != NULL ? quo_run_new_recorded (history, name) : NULL;
 }
 
 /**

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 #include "cli.h"
+#include "reading.h"
 
 #include "base/error.h"
 #include "export/animation.h"
@@ -511,7 +512,7 @@ read_arguments (Options   *options,
     { NULL }
   };
 
-  return quo_cli_parse ("export FILE --view VIEW -o OUT", entries, argc, argv, ret_status);
+  return quo_cli_parse_reading ("export FILE --view VIEW -o OUT", entries, argc, argv, ret_status);
 }
 
 /**

@@ -14,6 +14,8 @@ static const QuoCommand commands[] = {
     quo_command_run },
   { "export", "FILE --view V -o OUT", N_("Draw a view of a scenario"),
     quo_command_export },
+  { "convert", "FILE", N_("Write a run as Mermaid, PlantUML, ShiViz or OTLP"),
+    quo_command_convert },
   { "views", "FILE", N_("List the views that a scenario has"),
     quo_command_views },
   { "validate", "FILE…", N_("Check scenario files"), quo_command_validate },

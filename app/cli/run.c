@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 #include "cli.h"
+#include "reading.h"
 
 #include "find/find.h"
 #include "scenario/record.h"
@@ -61,6 +62,12 @@ print_head (QuoRun *run)
                                            quo_scenario_seed (scenario));
 
   quo_cli_line ("%s", quo_scenario_title (scenario));
+  if (quo_scenario_evidence (scenario) != NULL)
+    {
+      g_print (_("%s; lanes: %u, events: %u, time: %s\n"), quo_scenario_summary (scenario),
+               quo_scenario_evidence (scenario)->lanes->len, quo_trace_length (trace), end);
+      return;
+    }
   g_print (_("%s, %u nodes, %u clients, seed %s\n"),
            _(quo_trace_declaration (trace)->title), quo_trace_n_nodes (trace),
            quo_trace_n_clients (trace), seed);
@@ -547,12 +554,23 @@ parse_listing (QuoRun     *run,
 }
 
 static QuoRun *
-run_seeded (QuoScenario *scenario,
-            guint64      seed)
+load_run (const char     *file,
+          char          **settings,
+          const guint64  *seed,
+          GError        **error)
 {
-  g_autoptr (QuoScenario) seeded = quo_scenario_with_seed (scenario, seed);
+  g_autoptr (QuoScenario) scenario = NULL;
+  g_autoptr (QuoScenario) seeded = NULL;
 
-  return quo_cli_run (seeded);
+  if (seed == NULL && quo_cli_is_evidence (file))
+    return quo_cli_load_run (file, settings, error);
+  scenario = quo_cli_load (file, settings, error);
+  if (scenario == NULL)
+    return NULL;
+  if (seed != NULL)
+    seeded = quo_scenario_with_seed (scenario, *seed);
+
+  return quo_cli_run (seeded != NULL ? seeded : scenario);
 }
 
 /**
@@ -589,7 +607,6 @@ quo_command_run (int    argc,
     { NULL }
   };
   g_autofree char *outdated = NULL;
-  g_autoptr (QuoScenario) scenario = NULL;
   g_autoptr (QuoRun) run = NULL;
   g_autoptr (GError) error = NULL;
   QuoExit status;
@@ -597,7 +614,7 @@ quo_command_run (int    argc,
   guint format;
   guint64 number;
 
-  if (!quo_cli_parse ("run FILE", entries, &argc, &argv, &status))
+  if (!quo_cli_parse_reading ("run FILE", entries, &argc, &argv, &status))
     return status;
   if (argc != 2)
     return quo_cli_usage ("%s", _("“run” takes one file"));
@@ -608,13 +625,12 @@ quo_command_run (int    argc,
       && !g_ascii_string_to_unsigned (seed, 10, 0, G_MAXINT64, &number, &error))
     return quo_cli_usage ("--seed: %s", error->message);
 
-  scenario = quo_cli_load (argv[1], settings, &error);
+  run = load_run (argv[1], settings, seed != NULL ? &number : NULL, &error);
   if (error != NULL && error->domain == G_OPTION_ERROR)
     return quo_cli_usage ("%s", error->message);
-  if (scenario == NULL)
+  if (run == NULL)
     return quo_cli_fail (error);
 
-  run = seed != NULL ? run_seeded (scenario, number) : quo_cli_run (scenario);
   outdated = quo_record_check (run);
   if (outdated != NULL)
     g_printerr ("quorate-cli: %s: %s\n", argv[1], outdated);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 #include "cli.h"
+#include "reading.h"
 
 #include "diagram/diagram.h"
 
@@ -20,7 +21,7 @@ quo_command_views (int    argc,
   g_autoptr (GError) error = NULL;
   QuoExit status;
 
-  if (!quo_cli_parse ("views FILE", NULL, &argc, &argv, &status))
+  if (!quo_cli_parse_reading ("views FILE", NULL, &argc, &argv, &status))
     return status;
   if (argc != 2)
     return quo_cli_usage ("%s", _("“views” takes one file"));

@@ -1,0 +1,181 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "reading.h"
+
+#define SECTIONS_LISTED 10
+
+/* The program carries out one command, and reads all its files alike. */
+static QuoEvidenceOptions options;
+
+static void
+show_progress (double   done,
+               gpointer user_data)
+{
+  quo_cli_progress (_("Reading"), done);
+}
+
+/* Returns: 0 without @text, else its place in @words from 1; -1 when it is not there */
+static int
+choose (const char *option,
+        const char *text,
+        const char *words)
+{
+  g_auto (GStrv) each = g_strsplit (words, ", ", -1);
+
+  if (text == NULL)
+    return 0;
+  for (int i = 0; each[i] != NULL; i++)
+    if (g_str_equal (each[i], text))
+      return i + 1;
+  quo_cli_usage (_("%s is one of %s, not “%s”"), option, words, text);
+
+  return -1;
+}
+
+/**
+ * quo_cli_parse_reading:
+ *
+ * Does what quo_cli_parse() does, and takes the options for reading traces too.
+ */
+gboolean
+quo_cli_parse_reading (const char          *command,
+                       const GOptionEntry  *entries,
+                       int                 *argc,
+                       char              ***argv,
+                       QuoExit             *ret_exit)
+{
+  g_autoptr (GArray) all = g_array_new (TRUE, TRUE, sizeof (GOptionEntry));
+  g_autofree char *format_name = NULL;
+  g_autofree char *lanes_name = NULL;
+  int format, lanes, section = 0;
+  const GOptionEntry own[] = {
+    { "read-as", 0, 0, G_OPTION_ARG_STRING, &format_name,
+      N_("Traces: shiviz, spans, mermaid or tlc; told by the content without it"), "KIND" },
+    { "parser", 0, 0, G_OPTION_ARG_STRING, &options.parser,
+      N_("ShiViz: the expression with the groups host, clock and event"), "REGEX" },
+    { "delimiter", 0, 0, G_OPTION_ARG_STRING, &options.delimiter,
+      N_("ShiViz: the expression that stands between executions"), "REGEX" },
+    { "section", 0, 0, G_OPTION_ARG_INT, &section,
+      N_("Traces: which execution, trace or diagram of the file, from 1"), "N" },
+    { "lanes", 0, 0, G_OPTION_ARG_STRING, &lanes_name,
+      N_("Spans: a lane for each of the “spans” or of the “services”"), "LANES" },
+    { "resume", 0, 0, G_OPTION_ARG_INT64, &options.resume,
+      N_("Traces: where the next stretch of a large file begins"), "N" },
+  };
+
+  for (; entries != NULL && entries->long_name != NULL; entries++)
+    g_array_append_vals (all, entries, 1);
+  g_array_append_vals (all, own, G_N_ELEMENTS (own));
+  if (!quo_cli_parse (command, (GOptionEntry *) all->data, argc, argv, ret_exit))
+    return FALSE;
+
+  *ret_exit = QUO_EXIT_USAGE;
+  if ((format = choose ("--read-as", format_name, "shiviz, spans, mermaid, tlc")) < 0
+      || (lanes = choose ("--lanes", lanes_name, "spans, services")) < 0)
+    return FALSE;
+  if (section < 0 || options.resume < 0)
+    {
+      quo_cli_usage ("%s", _("--section and --resume are not below 0"));
+      return FALSE;
+    }
+  options.format = (QuoEvidenceFormat) format;
+  options.lanes = (QuoLanes) lanes;
+  options.section = (guint) section;
+  options.reading.progress = show_progress;
+
+  return TRUE;
+}
+
+/**
+ * quo_cli_is_evidence:
+ * @file: a path, or the name of a shipped scenario
+ *
+ * Returns: whether it is to be read as the trace of another tool
+ */
+gboolean
+quo_cli_is_evidence (const char *file)
+{
+  return options.format != QUO_EVIDENCE_NONE || options.parser != NULL
+         || (!quo_file_has_scenario (file)
+             && quo_evidence_detect_file (file) != QUO_EVIDENCE_NONE);
+}
+
+static void
+tell (const char *before,
+      const char *text)
+{
+  g_autofree char *plain = quo_cli_plain (text);
+
+  g_printerr ("%s%s\n", before, plain);
+}
+
+static void
+tell_what_was_read (const QuoEvidenceInfo *info)
+{
+  g_autofree char *resume = g_strdup_printf ("%" G_GINT64_FORMAT, info->resume);
+
+  for (guint i = 0; i < info->remarks->len; i++)
+    tell ("", info->remarks->pdata[i]);
+  if (info->resume > 0)
+    g_printerr (_("--resume %s reads the next stretch.\n"), resume);
+  if (info->sections->len < 2 || options.section > 0)
+    return;
+  g_printerr ("%s\n", _("--section chooses among these:"));
+  for (guint i = 0; i < MIN (info->sections->len, SECTIONS_LISTED); i++)
+    {
+      g_autofree char *number =
+        g_strdup_printf ("%c %2u  ", i + 1 == info->options.section ? '*' : ' ', i + 1);
+
+      tell (number, info->sections->pdata[i]);
+    }
+  if (info->sections->len > SECTIONS_LISTED)
+    g_printerr ("   … %u\n", info->sections->len);
+}
+
+/**
+ * quo_cli_read_record:
+ * @file: a trace or a history
+ * @initial: (nullable): what registers hold at first
+ * @error: return location
+ *
+ * Says on standard error what was estimated or left out.
+ *
+ * Returns: (transfer full) (nullable): its run
+ */
+QuoRun *
+quo_cli_read_record (const char  *file,
+                     const char  *initial,
+                     GError     **error)
+{
+  QuoRun *run;
+
+  options.reading.initial = initial;
+  run = quo_run_new_from_record (file, &options, error);
+  quo_cli_progress_end ();
+  if (run != NULL && !quo_run_is_recorded (run))
+    tell_what_was_read (quo_scenario_evidence (quo_run_scenario (run)));
+
+  return run;
+}
+
+/**
+ * quo_cli_load_run:
+ * @file: a scenario, its shipped name, a trace or a history
+ * @settings: (nullable): as quo_cli_load() takes them; only a scenario has any
+ * @error: return location
+ *
+ * Returns: (transfer full) (nullable): its run
+ */
+QuoRun *
+quo_cli_load_run (const char  *file,
+                  char       **settings,
+                  GError     **error)
+{
+  g_autoptr (QuoScenario) scenario = NULL;
+
+  if (settings == NULL && (!quo_file_has_scenario (file) || quo_cli_is_evidence (file)))
+    return quo_cli_read_record (file, NULL, error);
+  scenario = quo_cli_load (file, settings, error);
+
+  return scenario != NULL ? quo_cli_run (scenario) : NULL;
+}
