@@ -5,7 +5,7 @@
 #include "document/draft.h"
 
 #include "advise/strategy.h"
-#include "scenario/scenario.h"
+#include "scenario/imported.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -20,6 +20,24 @@ typedef gpointer (*ReadTextFunc) (const char *name,
                                   gsize length,
                                   GError **error);
 
+/* A Mermaid diagram is the one kind of evidence that is edited. */
+static gpointer
+read_scenario_file (const char *path, GError **error)
+{
+  if (!quo_file_has_scenario (path) && quo_evidence_detect_file (path) == QUO_EVIDENCE_MERMAID)
+    return quo_scenario_new_from_evidence (quo_evidence_read_file (path, NULL, error));
+  return quo_scenario_new_from_file (path, error);
+}
+
+static gpointer
+read_scenario_text (const char *name, const char *text, gsize length, GError **error)
+{
+  if (quo_evidence_detect (text, length) == QUO_EVIDENCE_MERMAID)
+    return quo_scenario_new_from_evidence (
+      quo_evidence_read (_ ("Mermaid sequence diagram"), text, length, NULL, error));
+  return quo_scenario_new_from_data (name, text, length, error);
+}
+
 const QuoContentKind quo_scenario_content = {
   .id = "scenario",
   .suffix = QUO_SCENARIO_SUFFIX,
@@ -28,9 +46,9 @@ const QuoContentKind quo_scenario_content = {
   .unref = (UnrefFunc) quo_scenario_unref,
   .equal = (EqualFunc) quo_scenario_equal,
   .title = (TitleFunc) quo_scenario_title,
-  .write = (WriteFunc) quo_scenario_to_json,
-  .read_file = (ReadFileFunc) quo_scenario_new_from_file,
-  .read_text = (ReadTextFunc) quo_scenario_new_from_data,
+  .write = (WriteFunc) quo_scenario_to_text,
+  .read_file = read_scenario_file,
+  .read_text = read_scenario_text,
 };
 
 const QuoContentKind quo_strategy_content = {

@@ -122,9 +122,6 @@ void     quo_document_find_on          (QuoDocument *self);
 void     quo_document_take_recorded    (QuoDocument *self,
                                         QuoRun      *run);
 void     quo_document_watch_progress   (QuoDocument *self);
-gboolean quo_document_read_history     (QuoDocument *self,
-                                        const char  *path,
-                                        GError     **error);
 void     quo_document_cancel_reading   (QuoDocument *self);
 void     quo_document_stop_reading     (QuoDocument *self);
 double   quo_document_reading_progress (QuoDocument *self);

@@ -3,6 +3,7 @@
 #include "document/document.h"
 
 #include "document/document-private.h"
+#include "document/reading.h"
 #include "history/reader.h"
 #include "scenario/record.h"
 
@@ -266,7 +267,7 @@ quo_document_write (QuoDraft *draft)
   g_autoptr (QuoScenario) recorded = quo_record_add (
     quo_document_scenario (self), self->run, self->told_scenario);
 
-  return quo_scenario_to_json (recorded);
+  return quo_scenario_to_text (recorded);
 }
 
 /* What the story was written for is known to the file only when it is saved. */
@@ -483,8 +484,10 @@ quo_document_open (QuoDocument *self, GFile *file, GError **error)
 
   g_autofree char *path = g_file_get_path (file);
 
-  if (path != NULL && !quo_file_has_scenario (path))
-    return quo_document_read_history (self, path, error);
+  /* A diagram is edited and saved as a scenario is. */
+  if (path != NULL && !quo_file_has_scenario (path)
+      && quo_evidence_detect_file (path) != QUO_EVIDENCE_MERMAID)
+    return quo_document_read_record (self, path, &(QuoEvidenceOptions) { 0 }, error);
   return quo_draft_open (QUO_DRAFT (self), file, error);
 }
 

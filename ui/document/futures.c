@@ -2,6 +2,7 @@
 
 #include "document/futures.h"
 
+#include "scenario/imported.h"
 #include "scenario/lifelines.h"
 
 #include <glib/gi18n-lib.h>
@@ -89,7 +90,7 @@ on_run (QuoFutures *self)
       g_signal_emit (self, changed_signal, 0);
       return;
     }
-  if (scenario == NULL || quo_run_is_recorded (run))
+  if (scenario == NULL || quo_run_is_recorded (run) || quo_scenario_evidence (scenario) != NULL)
     return;
 
   self->current = find (self, scenario);

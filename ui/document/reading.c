@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Large histories are read behind the scenes; what was open stays until they are there. */
+/* Large traces and histories are read behind the scenes. What was open stays meanwhile. */
+
+#include "document/reading.h"
 
 #include "document/document-private.h"
 
@@ -12,6 +14,9 @@
 typedef struct
 {
   char *path;
+  char *parser;
+  char *delimiter;
+  QuoEvidenceOptions options;
   volatile gint is_cancelled;
   gint progress; /* atomic, in thousandths */
 } Reading;
@@ -22,6 +27,8 @@ reading_free (gpointer data)
   Reading *self = data;
 
   g_free (self->path);
+  g_free (self->parser);
+  g_free (self->delimiter);
   g_free (self);
 }
 
@@ -31,23 +38,12 @@ on_read (double done, gpointer user_data)
   g_atomic_int_set (&((Reading *) user_data)->progress, (gint) (done * 1000));
 }
 
-static QuoRun *
-read_run (const char *path, const QuoReadingOptions *options, GError **error)
-{
-  g_autofree char *name = g_path_get_basename (path);
-  g_autoptr (QuoHistory) history = quo_history_read_file (path, options, error);
-
-  return history != NULL ? quo_run_new_recorded (history, name) : NULL;
-}
-
 static void
 work (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
 {
   Reading *self = data;
-  QuoReadingOptions options = { .is_cancelled = &self->is_cancelled,
-                                .progress = on_read, .user_data = self };
   GError *error = NULL;
-  QuoRun *run = read_run (self->path, &options, &error);
+  QuoRun *run = quo_run_new_from_record (self->path, &self->options, &error);
 
   if (run == NULL)
     g_task_return_error (task, error);
@@ -72,10 +68,21 @@ on_done (GObject *object, GAsyncResult *result, gpointer user_data)
     g_signal_emit (self, quo_document_signals[QUO_DOCUMENT_FAILED], 0, error);
 }
 
-/* Opens a history that another tool recorded.
- * Returns: FALSE when it is known already that it cannot be read */
+/**
+ * quo_document_read_record:
+ * @path: a trace or a history that another tool recorded
+ * @options: what the file does not say
+ * @error: a %QUO_HISTORY_ERROR with the place in the file
+ *
+ * Opens it to be looked at. When a large file turns out to be wrong, "failed" says so.
+ *
+ * Returns: %FALSE when it is known already that it cannot be read
+ */
 gboolean
-quo_document_read_history (QuoDocument *self, const char *path, GError **error)
+quo_document_read_record (QuoDocument *self,
+                          const char *path,
+                          const QuoEvidenceOptions *options,
+                          GError **error)
 {
   GStatBuf status;
   Reading *reading = NULL;
@@ -83,7 +90,7 @@ quo_document_read_history (QuoDocument *self, const char *path, GError **error)
   quo_document_stop_reading (self);
   if (g_stat (path, &status) != 0 || status.st_size <= READ_AT_ONCE)
     {
-      g_autoptr (QuoRun) run = read_run (path, NULL, error);
+      g_autoptr (QuoRun) run = quo_run_new_from_record (path, options, error);
 
       if (run != NULL)
         quo_document_take_recorded (self, run);
@@ -91,6 +98,11 @@ quo_document_read_history (QuoDocument *self, const char *path, GError **error)
     }
   reading = g_new0 (Reading, 1);
   reading->path = g_strdup (path);
+  reading->options = *options;
+  reading->options.parser = reading->parser = g_strdup (options->parser);
+  reading->options.delimiter = reading->delimiter = g_strdup (options->delimiter);
+  reading->options.reading = (QuoReadingOptions) { .is_cancelled = &reading->is_cancelled,
+                                                   .progress = on_read, .user_data = reading };
   self->reading = g_task_new (self, NULL, on_done, NULL);
   g_task_set_task_data (self->reading, reading, reading_free);
   g_task_run_in_thread (self->reading, work);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 #include "widget/diagram-view-private.h"
+#include "scenario/imported.h"
 #include "widget/thing-menu.h"
 
 #include <glib/gi18n-lib.h>
@@ -147,7 +148,9 @@ quo_diagram_view_drop (QuoDiagramView *self)
     = quo_scenario_with_position (scenario, participant, self->drag_to_x,
                                   self->drag_to_y);
 
-  quo_document_edit (self->document, next, name, FALSE);
+  /* Evidence keeps no places: the node stays where it is until it is read again. */
+  if (next != NULL)
+    quo_document_edit (self->document, next, name, FALSE);
 }
 
 static void
@@ -449,6 +452,7 @@ quo_diagram_view_show_menu (QuoDiagramView *self,
 
   if (self->document == NULL || quo_document_run (self->document) == NULL
       || quo_run_is_recorded (quo_document_run (self->document))
+      || quo_scenario_evidence (quo_document_scenario (self->document)) != NULL
       || quo_thing_kind (thing) == QUO_THING_MODEL)
     return;
 

@@ -2,6 +2,7 @@
 
 #include "widget/pane.h"
 
+#include "scenario/imported.h"
 #include "widget/names.h"
 
 #include <glib/gi18n-lib.h>
@@ -126,7 +127,7 @@ fill_chooser (QuoPane *self)
                               g_dgettext (GETTEXT_PACKAGE, classes[i]->title));
     }
   /* Not one run but many: it opens a page of its own. */
-  if (!quo_run_is_recorded (run))
+  if (!quo_run_is_recorded (run) && quo_scenario_evidence (quo_run_scenario (run)) == NULL)
     gtk_string_list_append (titles, _ ("Spectrum…"));
   gtk_drop_down_set_model (self->chooser, G_LIST_MODEL (titles));
   if (self->offered->len > 0)

@@ -3,6 +3,7 @@
 #include "widget/thing-menu.h"
 
 #include "document/causality.h"
+#include "scenario/imported.h"
 #include "sim/describe.h"
 #include "widget/names.h"
 
@@ -366,6 +367,8 @@ quo_thing_menu_new (QuoDocument *document, guint64 thing)
   guint n_participants = n_nodes + quo_scenario_n_clients (scenario);
   GMenu *menu = g_menu_new ();
 
+  if (quo_scenario_evidence (scenario) != NULL)
+    return G_MENU_MODEL (menu);
   quo_replay_seek_time (replay, quo_document_time (document));
   switch (quo_thing_kind (thing))
     {

@@ -2,6 +2,7 @@
 
 #include "window/cluster-text.h"
 
+#include "scenario/imported.h"
 #include "widget/names.h"
 
 #include <glib/gi18n-lib.h>
@@ -64,23 +65,26 @@ load (QuoClusterText *self)
 {
   QuoScenario *scenario = quo_document_scenario (self->document);
   g_autofree char *text = NULL;
+  g_autofree char *shown = NULL;
 
   if (scenario == NULL || self->is_changed)
     {
       update (self);
       return;
     }
-  text = quo_scenario_to_json (scenario);
+  text = quo_scenario_to_text (scenario);
+  g_object_get (self->buffer, "text", &shown, NULL);
   g_clear_pointer (&self->origin, quo_scenario_unref);
   self->origin = quo_scenario_ref (scenario);
   clear_error (self);
   self->is_filling = TRUE;
   gtk_text_view_set_editable (self->view, strlen (text) <= LENGTH_MAX);
-  if (strlen (text) <= LENGTH_MAX)
-    gtk_text_buffer_set_text (self->buffer, text, -1);
-  else
+  if (strlen (text) > LENGTH_MAX)
     gtk_text_buffer_set_text (self->buffer,
                               _ ("This text is too long to be shown here."), -1);
+  /* The cursor stays in a text that was just applied. */
+  else if (!g_str_equal (text, shown))
+    gtk_text_buffer_set_text (self->buffer, text, -1);
   self->is_filling = FALSE;
   update (self);
 }
@@ -156,7 +160,7 @@ quo_cluster_text_apply (QuoClusterText *self)
     return TRUE;
   gtk_text_buffer_get_bounds (self->buffer, &start, &end);
   text = gtk_text_buffer_get_text (self->buffer, &start, &end, TRUE);
-  next = quo_scenario_new_from_data (_ ("text"), text, strlen (text), &error);
+  next = quo_scenario_with_text (self->origin, text, 0, &error);
   if (next == NULL)
     {
       show_error (self, error);
@@ -300,7 +304,10 @@ quo_cluster_text_new (QuoDocument *document)
   gtk_text_view_set_monospace (self->view, TRUE);
   gtk_text_view_set_accepts_tab (self->view, FALSE);
   gtk_widget_add_css_class (GTK_WIDGET (self->view), "code");
-  quo_set_name (GTK_WIDGET (self->view), _ ("The scenario as JSON"));
+  quo_set_name (GTK_WIDGET (self->view),
+                quo_scenario_evidence (quo_document_scenario (document)) != NULL
+                  ? _ ("Mermaid sequence diagram")
+                  : _ ("The scenario as JSON"));
   gtk_event_controller_set_propagation_phase (keys, GTK_PHASE_CAPTURE);
   g_signal_connect (keys, "key-pressed", G_CALLBACK (on_key), self);
   gtk_widget_add_controller (GTK_WIDGET (self->view), keys);

@@ -2,6 +2,7 @@
 
 #include "window/help.h"
 
+#include "scenario/imported.h"
 #include "window/shipped.h"
 #include "window/window-private.h"
 
@@ -37,6 +38,8 @@ page_for_scenario (QuoWindow *self)
     return g_strdup ("window");
   if (form != NULL && gtk_widget_get_mapped (form))
     return g_strdup ("scenario");
+  if (quo_scenario_evidence (quo_document_scenario (self->document)) != NULL)
+    return g_strdup ("evidence");
   return g_strconcat ("view-", quo_pane_view (quo_page_active_pane (self->page)), NULL);
 }
 

@@ -2,8 +2,10 @@
 
 #include "window/inspector-private.h"
 
+#include "base/error.h"
 #include "diagram/diagram.h"
 #include "document/causality.h"
+#include "scenario/imported.h"
 #include "sim/describe.h"
 #include "widget/clock-text.h"
 #include "widget/names.h"
@@ -17,6 +19,64 @@
 /* Reasons for an event; of more the last one is told. */
 #define REASONS_MAX 9
 #define ROWS_MAX 16
+#define FOREIGN_ROWS_MAX 200
+/* Characters. */
+#define FOREIGN_LINE_MAX  28
+#define FOREIGN_VALUE_MAX 4000
+static gboolean
+is_evidence (QuoInspector *self)
+{
+  return quo_scenario_evidence (quo_run_scenario (quo_document_run (self->document))) != NULL;
+}
+
+/* Names and values of other tools are often too long to share a line. */
+static void
+add_foreign (QuoInspector *self, const char *name, const char *value)
+{
+  g_autofree char *key = quo_shorten_text (name, QUO_SHOWN_VALUE);
+  g_autofree char *shown = quo_shorten_text (value, FOREIGN_VALUE_MAX);
+
+  if (g_utf8_strlen (key, -1) + g_utf8_strlen (shown, -1) <= FOREIGN_LINE_MAX)
+    {
+      quo_inspector_field (self, key, shown, NULL, NULL);
+      return;
+    }
+  quo_inspector_text (self, key, "muted");
+  quo_inspector_text (self, shown, NULL);
+}
+
+/* The second value of a note or a message of evidence has lines "name=value". */
+static void
+add_details (QuoInspector *self, QuoNames *names, const QuoEvent *event)
+{
+  const char *text = quo_names_get (names, (guint32) event->values[0]);
+  g_auto (GStrv) lines
+    = g_strsplit (quo_names_get (names, (guint32) event->values[1]), "\n", FOREIGN_ROWS_MAX);
+
+  if (g_utf8_strlen (text, -1) > QUO_SHOWN_VALUE)
+    add_foreign (self, _ ("text"), text);
+  for (guint i = 0; lines[i] != NULL; i++)
+    {
+      g_auto (GStrv) pair = g_strsplit (lines[i], "=", 2);
+
+      if (g_strv_length (pair) == 2)
+        add_foreign (self, pair[0], pair[1]);
+    }
+}
+
+static void
+add_variables (QuoInspector *self, QuoNames *names, const QuoTable *table)
+{
+  for (guint i = 0; i < MIN (quo_table_n_rows (table), FOREIGN_ROWS_MAX); i++)
+    {
+      gint64 key = 0;
+      const gint64 *value = quo_table_nth (table, i, &key);
+
+      add_foreign (self, quo_names_get (names, (guint32) key),
+                   quo_names_get (names, (guint32) *value));
+    }
+}
+
 static void
 add_time (QuoInspector *self, const char *name, QuoTime time)
 {
@@ -238,6 +298,8 @@ add_table (QuoInspector *self,
   quo_inspector_heading (self, heading);
   if (spec->shape == QUO_SHAPE_LOG)
     quo_inspector_log (self, replay, node, field);
+  else if (is_evidence (self))
+    add_variables (self, quo_trace_names (quo_replay_trace (replay)), table);
   else
     add_rows (self, quo_replay_trace (replay), spec, table);
 }
@@ -368,7 +430,9 @@ fill_event (QuoInspector *self, QuoTrace *trace, guint32 index)
                        event.node);
       add_time (self, _ ("when"), event.time);
     }
-  if (is_message)
+  if (is_evidence (self) && (is_message || event.kind == QUO_EVENT_NOTE))
+    add_details (self, quo_trace_names (trace), &event);
+  else if (is_message)
     add_message (self, trace, &event);
   add_reasons (self, quo_document_run (self->document), index);
 }

@@ -784,6 +784,8 @@ quo_page_may_close (QuoPage *self)
 {
   g_return_val_if_fail (QUO_IS_PAGE (self), TRUE);
 
+  if (!quo_sidebar_settle (self->sidebar))
+    return FALSE;
   if (self->form == NULL
       || !quo_cluster_text_is_changed (quo_cluster_page_text (self->form)))
     return TRUE;

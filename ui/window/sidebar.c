@@ -3,9 +3,11 @@
 #include "window/sidebar.h"
 
 #include "diagram/diagram.h"
+#include "scenario/imported.h"
 #include "widget/clock-text.h"
 #include "widget/names.h"
 #include "widget/tone.h"
+#include "window/evidence-panel.h"
 #include "window/search-panel.h"
 #include "window/seeds-panel.h"
 
@@ -19,6 +21,7 @@ struct _QuoSidebar
   GtkWidget parent_instance;
 
   GtkWidget *scroller;
+  GtkWidget *evidence;
   GtkWidget *facts;
   GtkListBox *script;
   GtkLabel *add_label;
@@ -531,11 +534,23 @@ on_time (QuoSidebar *self)
   mark_now (self->story, reached);
 }
 
+/* Evidence has verdicts, but neither a cluster nor a script nor seeds. */
+static void
+show_parts (QuoSidebar *self)
+{
+  gboolean is_simulated = quo_scenario_evidence (quo_document_scenario (self->document)) == NULL;
+
+  for (GtkWidget *part = gtk_widget_get_next_sibling (self->evidence); part != NULL;
+       part = gtk_widget_get_next_sibling (part))
+    gtk_widget_set_visible (part, is_simulated);
+}
+
 static void
 on_scenario (QuoSidebar *self)
 {
   if (quo_document_scenario (self->document) == NULL)
     return;
+  show_parts (self);
   fill_facts (self);
   fill_script (self);
   fill_expected (self);
@@ -661,6 +676,8 @@ quo_sidebar_set_document (QuoSidebar *self, QuoDocument *document)
   g_return_if_fail (self->document == NULL);
 
   self->document = g_object_ref (document);
+  self->evidence = quo_evidence_panel_new (document);
+  gtk_box_prepend (GTK_BOX (gtk_widget_get_parent (self->facts)), self->evidence);
   g_signal_connect_swapped (document, "notify::scenario",
                             G_CALLBACK (on_scenario), self);
   g_signal_connect_swapped (document, "notify::run", G_CALLBACK (on_run), self);
@@ -684,4 +701,16 @@ quo_sidebar_set_theme (QuoSidebar *self, QuoThemeKind theme)
   g_return_if_fail (QUO_IS_SIDEBAR (self));
 
   quo_seeds_panel_set_theme (self->seeds, theme);
+}
+
+/**
+ * quo_sidebar_settle:
+ *
+ * Returns: what quo_evidence_panel_settle() returns for its panel
+ */
+gboolean
+quo_sidebar_settle (QuoSidebar *self)
+{
+  g_return_val_if_fail (QUO_IS_SIDEBAR (self), TRUE);
+  return quo_evidence_panel_settle (QUO_EVIDENCE_PANEL (self->evidence));
 }

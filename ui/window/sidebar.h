@@ -21,5 +21,6 @@ void       quo_sidebar_set_document (QuoSidebar  *self,
                                      QuoDocument *document);
 void       quo_sidebar_set_theme    (QuoSidebar  *self,
                                      QuoThemeKind theme);
+gboolean   quo_sidebar_settle       (QuoSidebar   *self);
 
 G_END_DECLS

@@ -2,6 +2,7 @@
 
 #include "window/window-private.h"
 
+#include "scenario/imported.h"
 #include "window/action-dialog.h"
 #include "window/export-dialog.h"
 
@@ -710,8 +711,7 @@ quo_window_update_actions (QuoWindow *self)
     "notable-forward",
     "start-of-time",
     "end-of-time",
-    "ask",
-    "act",
+    "export-notation",
   };
   /* A recorded history can be looked at, but neither played nor changed. */
   static const char *const of_picture[] = {
@@ -734,9 +734,11 @@ quo_window_update_actions (QuoWindow *self)
   gboolean has_run = is_page && quo_document_run (self->document) != NULL;
   gboolean is_recorded
     = has_run && quo_run_is_recorded (quo_document_run (self->document));
-  gboolean has_scenario
-    = is_page && !is_recorded && quo_document_scenario (self->document) != NULL;
-  gboolean is_editing = has_scenario || place == QUO_PLACE_STRATEGY;
+  QuoScenario *scenario = is_page ? quo_document_scenario (self->document) : NULL;
+  const QuoEvidenceInfo *evidence = quo_scenario_evidence (scenario);
+  gboolean has_scenario = scenario != NULL && !is_recorded && evidence == NULL;
+  gboolean is_editing = has_scenario || place == QUO_PLACE_STRATEGY
+                        || (evidence != NULL && evidence->text != NULL);
 
   for (guint i = 0; i < G_N_ELEMENTS (of_run); i++)
     enable (self, of_run[i], has_run && !is_recorded);
@@ -744,6 +746,8 @@ quo_window_update_actions (QuoWindow *self)
     enable (self, of_picture[i], has_run);
   for (guint i = 0; i < G_N_ELEMENTS (of_scenario); i++)
     enable (self, of_scenario[i], has_scenario);
+  enable (self, "ask", has_run && has_scenario);
+  enable (self, "act", has_run && has_scenario);
   enable (self, "save", is_editing);
   enable (self, "save-as", is_editing);
   enable (self, "undo", is_editing && quo_draft_undo_name (draft) != NULL);

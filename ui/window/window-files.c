@@ -2,6 +2,7 @@
 
 #include "window/window-private.h"
 
+#include "window/log-form.h"
 #include "window/new-dialog.h"
 #include "window/recent-files.h"
 #include "window/shipped.h"
@@ -100,6 +101,28 @@ is_strategy (GFile *file)
   return strstr (head, "\"quorate-strategy\"") != NULL;
 }
 
+/* A log that cannot be read may only need another parser expression. */
+void
+quo_window_show_failure (QuoWindow *self, const GError *error)
+{
+  if (error->domain == QUO_HISTORY_ERROR && self->opened_path != NULL
+      && quo_evidence_detect_file (self->opened_path) == QUO_EVIDENCE_SHIVIZ)
+    quo_log_dialog_present (GTK_WINDOW (self), self->document, self->opened_path, error);
+  else
+    quo_window_show_error (self, error->message);
+}
+
+/* Applies what was typed into a diagram. Returns: FALSE when it has a mistake */
+gboolean
+quo_window_settle (QuoWindow *self)
+{
+  if (quo_scenario_evidence (quo_document_scenario (self->document)) == NULL
+      || quo_page_may_close (self->page))
+    return TRUE;
+  quo_window_show_error (self, _ ("The text has changes. Apply or discard them first."));
+  return FALSE;
+}
+
 static gboolean
 open_now (QuoWindow *self, GFile *file)
 {
@@ -107,10 +130,12 @@ open_now (QuoWindow *self, GFile *file)
   g_autoptr (GError) error = NULL;
 
   quo_player_pause (self->player);
+  g_free (self->opened_path);
+  self->opened_path = g_file_get_path (file);
   if (!(is_plan ? quo_draft_open (self->drafts[1], file, &error)
                 : quo_document_open (self->document, file, &error)))
     {
-      quo_window_show_error (self, error->message);
+      quo_window_show_failure (self, error);
       return FALSE;
     }
   if (!quo_is_shipped (file))
@@ -210,6 +235,8 @@ quo_window_open (QuoWindow *self, GFile *file)
       gtk_window_present (GTK_WINDOW (other));
       return TRUE;
     }
+  if (!quo_window_settle (self))
+    return FALSE;
   g_set_object (&wish->draft, self->drafts[is_strategy (file) ? 1 : 0]);
   if (quo_draft_is_modified (wish->draft))
     {
@@ -243,6 +270,8 @@ make_strategy (QuoWindow *self)
 void
 quo_window_ask_wish (QuoWindow *self, QuoWish *wish)
 {
+  if (!quo_window_settle (self))
+    return;
   if (quo_draft_is_modified (wish->draft))
     quo_window_ask_about_changes (self, wish);
   else
@@ -309,10 +338,11 @@ quo_window_make_chooser (QuoWindow *self,
   gtk_file_chooser_add_filter (GTK_FILE_CHOOSER (chooser), own);
   if (what == GTK_FILE_CHOOSER_ACTION_OPEN)
     {
-      static const char *const patterns[] = { "*.edn", "*.jsonl", "*.log", "*.txt" };
+      static const char *const patterns[] = { "*.edn", "*.json", "*.jsonl",   "*.log",
+                                              "*.md",  "*.mmd",  "*.mermaid", "*.txt" };
       g_autoptr (GtkFileFilter) histories = gtk_file_filter_new ();
 
-      gtk_file_filter_set_name (histories, _ ("Recorded histories"));
+      gtk_file_filter_set_name (histories, _ ("Histories, traces and diagrams"));
       for (guint i = 0; i < G_N_ELEMENTS (patterns); i++)
         gtk_file_filter_add_pattern (histories, patterns[i]);
       gtk_file_chooser_add_filter (GTK_FILE_CHOOSER (chooser), histories);

@@ -6,6 +6,7 @@
 #include "window/window-private.h"
 
 #include "advise/showing.h"
+#include "scenario/imported.h"
 #include "window/gallery.h"
 
 #include <glib/gi18n-lib.h>
@@ -159,7 +160,7 @@ describe_scenario (QuoWindow *self, QuoScenario *scenario)
     = g_strdup_printf ("%" G_GUINT64_FORMAT, quo_scenario_seed (scenario));
 
   /* A recorded history has no cluster that anybody knows of. */
-  if (run != NULL && quo_run_is_recorded (run))
+  if ((run != NULL && quo_run_is_recorded (run)) || quo_scenario_evidence (scenario) != NULL)
     return g_strdup (quo_scenario_summary (scenario));
   /* TRANSLATORS: under the window's title: "Raft · 5 nodes · seed 7" */
   return g_strdup_printf (_ ("%s · %s · seed %s"),
@@ -294,14 +295,16 @@ static void
 on_spectrum (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
   QuoWindow *self = user_data;
+  QuoScenario *scenario = quo_document_scenario (self->document);
   QuoRun *run = quo_document_run (self->document);
 
   quo_player_pause (self->player);
   quo_window_go (self, QUO_PLACE_SPECTRUM);
   quo_spectrum_page_set_scenario (self->spectrum_page,
-                                  run != NULL && quo_run_is_recorded (run)
+                                  (run != NULL && quo_run_is_recorded (run))
+                                      || quo_scenario_evidence (scenario) != NULL
                                     ? NULL
-                                    : quo_document_scenario (self->document));
+                                    : scenario);
   gtk_widget_grab_focus (quo_spectrum_page_scale (self->spectrum_page, "round-trip"));
 }
 

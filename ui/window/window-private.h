@@ -48,6 +48,7 @@ struct _QuoWindow
   QuoSettings *settings;
   QuoAppearance *appearance;
   QuoDocument *document;
+  char *opened_path; /* of the file that was asked for last */
   QuoPlayer *player;
   QuoDraft *drafts[QUO_N_DRAFTS]; /* the document and the strategy */
   QuoJournal *journals[QUO_N_DRAFTS];
@@ -108,6 +109,13 @@ gboolean quo_window_save_drawing     (QuoWindow   *self,
 void     quo_window_add_actions      (QuoWindow   *self);
 void     quo_window_add_experiment_actions (QuoWindow *self);
 void     quo_window_add_file_actions (QuoWindow   *self);
+void     quo_window_add_notation_actions (QuoWindow *self);
+void     quo_window_save_notation    (QuoWindow   *self,
+                                      const char  *id,
+                                      const char  *path);
+void     quo_window_show_failure     (QuoWindow   *self,
+                                      const GError *error);
+gboolean quo_window_settle           (QuoWindow   *self);
 void     quo_window_add_save_actions (QuoWindow   *self);
 void     quo_window_add_present_actions (QuoWindow *self);
 void     quo_window_add_speech       (QuoWindow   *self);

@@ -4,6 +4,7 @@
 
 #include "window/window-private.h"
 
+#include "scenario/imported.h"
 #include "window/question.h"
 #include "window/recent-files.h"
 #include "window/shipped.h"
@@ -76,6 +77,8 @@ save_to (QuoWindow *self, GFile *file, QuoWish *wish)
 {
   g_autoptr (GError) error = NULL;
 
+  if (!quo_window_settle (self))
+    return FALSE;
   if (quo_is_shipped (file))
     {
       g_autofree char *name = name_of (file);
@@ -119,6 +122,17 @@ quo_window_save_to (QuoWindow *self, GFile *file)
   return save_to (self, file, wish);
 }
 
+static const char *
+suffix_of (QuoDraft *draft)
+{
+  const QuoEvidenceInfo *info
+    = QUO_IS_DOCUMENT (draft) ? quo_scenario_evidence (quo_draft_content (draft)) : NULL;
+
+  if (info == NULL)
+    return quo_draft_kind (draft)->suffix;
+  return g_strcmp0 (info->text, info->diagram) == 0 ? ".mmd" : ".md";
+}
+
 /* A file whose name does not say what it is could not be opened by a click. */
 static GFile *
 with_suffix (GFile *file, const char *suffix)
@@ -127,7 +141,7 @@ with_suffix (GFile *file, const char *suffix)
   g_autoptr (GFile) folder = g_file_get_parent (file);
   g_autofree char *full = NULL;
 
-  if (g_str_has_suffix (name, ".json") || folder == NULL)
+  if (g_str_has_suffix (name, strrchr (suffix, '.')) || folder == NULL)
     return g_object_ref (file);
   full = g_strconcat (name, suffix, NULL);
   return g_file_get_child (folder, full);
@@ -157,7 +171,7 @@ void
 quo_window_save_chosen (QuoWindow *self, GFile *file, QuoWish *wish)
 {
   g_autoptr (GFile) full
-    = with_suffix (file, quo_draft_kind (wish->draft)->suffix);
+    = with_suffix (file, suffix_of (wish->draft));
   g_autofree char *path = g_file_get_path (full);
 
   quo_window_remember_folder (self, full);
@@ -207,7 +221,7 @@ static char *
 suggest_name (QuoDraft *draft)
 {
   GFile *file = quo_draft_file (draft);
-  const char *suffix = quo_draft_kind (draft)->suffix;
+  const char *suffix = suffix_of (draft);
   g_autofree char *title = NULL;
 
   /* What another program has written keeps its name. */

@@ -128,12 +128,6 @@ on_running (QuoWindow *self)
 }
 
 static void
-on_failed (QuoWindow *self, const GError *error)
-{
-  quo_window_show_error (self, error->message);
-}
-
-static void
 on_banner_response (QuoWindow *self, int response)
 {
   gtk_info_bar_set_revealed (self->banner, FALSE);
@@ -246,6 +240,7 @@ quo_window_dispose (GObject *object)
     }
   g_clear_object (&self->chooser);
   g_clear_object (&self->player);
+  g_clear_pointer (&self->opened_path, g_free);
   g_clear_object (&self->document);
   g_clear_object (&self->appearance);
   g_clear_object (&self->settings);
@@ -323,8 +318,8 @@ connect_all (QuoWindow *self)
                             G_CALLBACK (on_running), self);
   g_signal_connect_swapped (self->document, "notify::file",
                             G_CALLBACK (on_file), self);
-  g_signal_connect_swapped (self->document, "failed", G_CALLBACK (on_failed),
-                            self);
+  g_signal_connect_swapped (self->document, "failed",
+                            G_CALLBACK (quo_window_show_failure), self);
   g_signal_connect_swapped (self->player, "notify::speed",
                             G_CALLBACK (on_speed), self);
   g_signal_connect_swapped (self->settings, "changed::stop-at-violation",
@@ -378,6 +373,7 @@ quo_window_new (GtkApplication *application,
   quo_window_add_actions (self);
   quo_window_add_experiment_actions (self);
   quo_window_add_file_actions (self);
+  quo_window_add_notation_actions (self);
   quo_window_add_save_actions (self);
   quo_window_add_present_actions (self);
   quo_window_add_help_action (self);

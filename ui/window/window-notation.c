@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Exports the run as a text for another tool. */
+
+#include "window/window-private.h"
+
+#include "base/file.h"
+#include "export/notation.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+static QuoNotation
+find_notation (const char *id)
+{
+  for (guint i = 0; i < QUO_N_NOTATIONS; i++)
+    if (g_str_equal (id, quo_notation_ids[i]))
+      return (QuoNotation) i;
+  return QUO_NOTATION_MERMAID;
+}
+
+/**
+ * quo_window_save_notation:
+ * @id: one of quo_notation_ids
+ * @path: the file to replace
+ *
+ * Spans are dated so that the run has just ended, since Jaeger looks at the last hour.
+ * What goes wrong is said above the document.
+ */
+void
+quo_window_save_notation (QuoWindow *self, const char *id, const char *path)
+{
+  QuoRun *run = quo_document_run (self->document);
+  g_autoptr (GError) error = NULL;
+  g_autofree char *text = NULL;
+  QuoNotationOptions options = { 0 };
+
+  if (run == NULL)
+    return;
+  options.epoch_ns = g_get_real_time () * QUO_MICROSECOND - quo_run_end (run);
+  text = quo_notation_write (run, find_notation (id), &options, &error);
+  if (text != NULL && !quo_file_replace (path, text, strlen (text), &error))
+    g_prefix_error (&error, "%s: ", path);
+  quo_window_show_error (self, error != NULL ? error->message : "");
+}
+
+static void
+on_response (GtkNativeDialog *dialog, int response, QuoWindow *self)
+{
+  g_autoptr (GFile) file
+    = response == GTK_RESPONSE_ACCEPT ? gtk_file_chooser_get_file (GTK_FILE_CHOOSER (dialog))
+                                      : NULL;
+
+  if (file != NULL && g_file_peek_path (file) != NULL)
+    quo_window_save_notation (self, g_object_get_data (G_OBJECT (dialog), "quo-notation"),
+                              g_file_peek_path (file));
+  g_clear_object (&self->chooser);
+}
+
+static void
+on_export (GSimpleAction *action, GVariant *parameter, gpointer user_data)
+{
+  QuoWindow *self = user_data;
+  QuoNotation notation = find_notation (g_variant_get_string (parameter, NULL));
+  g_autofree char *title = quo_draft_title (QUO_DRAFT (self->document));
+  g_autofree char *name = g_strconcat (g_strdelimit (title, "/\\:*?\"<>|", '-'),
+                                       quo_notation_suffixes[notation], NULL);
+
+  if (self->chooser != NULL)
+    return;
+  self->chooser = GTK_NATIVE_DIALOG (
+    gtk_file_chooser_native_new (_ ("Save"), GTK_WINDOW (self), GTK_FILE_CHOOSER_ACTION_SAVE,
+                                 _ ("_Save"), _ ("_Cancel")));
+  gtk_file_chooser_set_current_name (GTK_FILE_CHOOSER (self->chooser), name);
+  g_object_set_data (G_OBJECT (self->chooser), "quo-notation",
+                     (char *) quo_notation_ids[notation]);
+  g_signal_connect (self->chooser, "response", G_CALLBACK (on_response), self);
+  gtk_native_dialog_set_modal (self->chooser, TRUE);
+  gtk_native_dialog_show (self->chooser);
+}
+
+void
+quo_window_add_notation_actions (QuoWindow *self)
+{
+  static const GActionEntry entry = { "export-notation", on_export, "s" };
+
+  g_action_map_add_action_entries (G_ACTION_MAP (self), &entry, 1, self);
+}
