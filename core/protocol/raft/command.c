@@ -24,8 +24,8 @@
 static gboolean
 is_plain_char (char c)
 {
-  return g_ascii_isalnum (c) || c == '_' || c == '-' || c == '.' || c == ':' ||
-         c == ',' || c == '/' || c == '@' || (guchar) c >= 0x80;
+  return g_ascii_isalnum (c) || c == '_' || c == '-' || c == '.' || c == ':'
+         || c == ',' || c == '/' || c == '@' || (guchar) c >= 0x80;
 }
 
 /**
@@ -131,9 +131,8 @@ quo_raft_command_encode (QuoNode     *node,
   g_autoptr (GString) text = NULL;
   const char *value = quo_node_text (node, op->value);
 
-  if (strlen (quo_node_text (node, op->key)) > VALUE_MAX ||
-      strlen (value) > VALUE_MAX ||
-      strlen (quo_node_text (node, op->expected)) > VALUE_MAX)
+  if (strlen (quo_node_text (node, op->key)) > VALUE_MAX || strlen (value) > VALUE_MAX
+      || strlen (quo_node_text (node, op->expected)) > VALUE_MAX)
     return 0;
 
   text = g_string_sized_new (48);

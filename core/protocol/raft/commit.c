@@ -29,8 +29,8 @@ quo_raft_advance_commit (QuoNode *node,
   index = MIN (index, self->log.length);
   if (index <= self->commit)
     return;
-  if (quo_raft_log_term (&self->log, index) != self->term &&
-      !quo_node_has_fault (node, FAULT_COMMIT_EARLIER_TERM))
+  if (quo_raft_log_term (&self->log, index) != self->term
+      && !quo_node_has_fault (node, FAULT_COMMIT_EARLIER_TERM))
     return;
 
   quo_raft_commit_to (node, self, index);

@@ -166,11 +166,11 @@ quo_raft_configuration_read (QuoNode              *node,
   memset (self->flags, 0, n_nodes);
   if (!take_group (node, &rest, QUO_RAFT_VOTER, self->flags))
     return FALSE;
-  if (take_prefix (&rest, " + ") &&
-      !take_group (node, &rest, QUO_RAFT_VOTER_NEW, self->flags))
+  if (take_prefix (&rest, " + ")
+      && !take_group (node, &rest, QUO_RAFT_VOTER_NEW, self->flags))
     return FALSE;
-  if (take_prefix (&rest, " learning ") &&
-      !take_group (node, &rest, QUO_RAFT_LEARNER, self->flags))
+  if (take_prefix (&rest, " learning ")
+      && !take_group (node, &rest, QUO_RAFT_LEARNER, self->flags))
     return FALSE;
 
   complete (self, n_nodes);

@@ -62,8 +62,8 @@ has_voted_for_another (const QuoRaft *self,
                        gint64         term,
                        int            candidate)
 {
-  return term == self->term && self->voted_for != QUO_NO_NODE &&
-         self->voted_for != candidate;
+  return term == self->term && self->voted_for != QUO_NO_NODE
+         && self->voted_for != candidate;
 }
 
 /* Figure 2, RequestVote receiver, 2: "at least as up-to-date" is by the last term,
@@ -269,8 +269,8 @@ quo_raft_on_request_vote (QuoNode          *node,
 
   /* Section 4.2.3: such a request changes nothing, the term included; else a server
    * that was cut off could depose a leader that everybody else hears. */
-  if (quo_raft_options (node)->has_check_quorum &&
-      !message->fields[REQUEST_TRANSFER] && is_leader_alive (node, self))
+  if (quo_raft_options (node)->has_check_quorum && !message->fields[REQUEST_TRANSFER]
+      && is_leader_alive (node, self))
     {
       refuse_vote (node, message, QUO_RAFT_LEADER_ALIVE);
       return;
@@ -292,8 +292,8 @@ quo_raft_on_request_vote (QuoNode          *node,
     }
 
   if (!is_up_to_date (self, message->fields[REQUEST_LAST_INDEX],
-                      message->fields[REQUEST_LAST_TERM]) &&
-      !quo_node_has_fault (node, FAULT_VOTE_FOR_SHORT_LOG))
+                      message->fields[REQUEST_LAST_TERM])
+      && !quo_node_has_fault (node, FAULT_VOTE_FOR_SHORT_LOG))
     {
       refuse_vote (node, message, QUO_RAFT_LOG_BEHIND);
       answer (node, message->from, MESSAGE_REQUEST_VOTE_REPLY, self->term, FALSE);
@@ -359,13 +359,12 @@ quo_raft_on_vote (QuoNode          *node,
 {
   quo_raft_see_term (node, self, message->fields[VOTE_TERM]);
 
-  if (self->role != QUO_RAFT_CANDIDATE ||
-      message->fields[VOTE_TERM] != self->term ||
-      !message->fields[VOTE_GRANTED])
+  if (self->role != QUO_RAFT_CANDIDATE || message->fields[VOTE_TERM] != self->term
+      || !message->fields[VOTE_GRANTED])
     return;
 
-  if (self->votes[message->from] &&
-      !quo_node_has_fault (node, FAULT_COUNT_DUPLICATE_VOTE))
+  if (self->votes[message->from]
+      && !quo_node_has_fault (node, FAULT_COUNT_DUPLICATE_VOTE))
     return;
 
   self->votes[message->from] = TRUE;
@@ -423,9 +422,8 @@ quo_raft_on_pre_vote_reply (QuoNode          *node,
       return;
     }
 
-  if (self->role != QUO_RAFT_PRE_CANDIDATE ||
-      message->fields[VOTE_TERM] != self->term + 1 ||
-      self->votes[message->from])
+  if (self->role != QUO_RAFT_PRE_CANDIDATE
+      || message->fields[VOTE_TERM] != self->term + 1 || self->votes[message->from])
     return;
 
   self->votes[message->from] = TRUE;

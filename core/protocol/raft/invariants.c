@@ -115,15 +115,15 @@ check_log (QuoCluster        *cluster,
 {
   const QuoRaftLog *log = &self->log;
 
-  if (log->length == seen->length &&
-      quo_raft_log_hash (log, log->length) == seen->hash)
+  if (log->length == seen->length
+      && quo_raft_log_hash (log, log->length) == seen->hash)
     return;
 
-  if (seen->role == QUO_RAFT_LEADER && self->role == QUO_RAFT_LEADER &&
-      seen->term == self->term &&
-      (log->length < seen->length ||
-       (seen->length >= log->base &&
-        quo_raft_log_hash (log, seen->length) != seen->hash)))
+  if (seen->role == QUO_RAFT_LEADER && self->role == QUO_RAFT_LEADER
+      && seen->term == self->term
+      && (log->length < seen->length
+          || (seen->length >= log->base
+              && quo_raft_log_hash (log, seen->length) != seen->hash)))
     quo_cluster_violate (cluster, INVARIANT_LEADER_APPEND_ONLY,
                          "%s, leader of term %" G_GINT64_FORMAT
                          ", changed its log at or before entry %" G_GINT64_FORMAT,
@@ -171,8 +171,8 @@ check_new_leader (QuoCluster        *cluster,
 {
   gint64 other = 0;
 
-  if (self->role != QUO_RAFT_LEADER ||
-      (seen->role == QUO_RAFT_LEADER && seen->term == self->term))
+  if (self->role != QUO_RAFT_LEADER
+      || (seen->role == QUO_RAFT_LEADER && seen->term == self->term))
     return;
 
   if (!quo_raft_map_get (&ghost->leaders, self->term, &other))
@@ -197,8 +197,8 @@ check_later_leaders (QuoCluster    *cluster,
     {
       const QuoRaft *other = quo_cluster_state (cluster, i);
 
-      if (i != self->index && ghost->nodes[i].role == QUO_RAFT_LEADER &&
-          ghost->nodes[i].term > self->term && quo_cluster_is_up (cluster, i))
+      if (i != self->index && ghost->nodes[i].role == QUO_RAFT_LEADER
+          && ghost->nodes[i].term > self->term && quo_cluster_is_up (cluster, i))
         check_leader_log (cluster, ghost, other);
     }
 }
@@ -314,9 +314,9 @@ check_vote (QuoCluster    *cluster,
             const QuoRaft *self,
             QuoRaftSeen   *seen)
 {
-  if (self->promised_vote_term == 0 ||
-      (self->promised_vote_term == seen->vote_term &&
-       self->promised_vote == seen->vote))
+  if (self->promised_vote_term == 0
+      || (self->promised_vote_term == seen->vote_term
+          && self->promised_vote == seen->vote))
     return;
 
   if (self->promised_vote_term == seen->vote_term)

@@ -52,8 +52,8 @@ note_leader (QuoRaftGhost      *ghost,
              const QuoRaft     *self,
              const QuoRaftSeen *seen)
 {
-  if (self->role != QUO_RAFT_LEADER ||
-      (seen->role == QUO_RAFT_LEADER && seen->term == self->term))
+  if (self->role != QUO_RAFT_LEADER
+      || (seen->role == QUO_RAFT_LEADER && seen->term == self->term))
     return;
 
   ghost->n_leaders++;
@@ -113,8 +113,8 @@ follow_replacement (QuoCluster   *cluster,
     {
       const QuoRaft *self = quo_cluster_state (cluster, i);
 
-      if (quo_cluster_is_up (cluster, i) && self->role == QUO_RAFT_LEADER &&
-          self->term > term)
+      if (quo_cluster_is_up (cluster, i) && self->role == QUO_RAFT_LEADER
+          && self->term > term)
         {
           leader = (int) i;
           term = self->term;
@@ -127,8 +127,8 @@ follow_replacement (QuoCluster   *cluster,
     {
       const QuoRaft *self = quo_cluster_state (cluster, i);
 
-      if (quo_cluster_is_up (cluster, i) && is_member (cluster, leader, i) &&
-          (self->leader != leader || self->term != term))
+      if (quo_cluster_is_up (cluster, i) && is_member (cluster, leader, i)
+          && (self->leader != leader || self->term != term))
         return;
     }
 
@@ -173,8 +173,8 @@ quo_raft_measure_step (QuoCluster        *cluster,
       return;
     }
 
-  if (ghost->leader != QUO_NO_NODE &&
-      !quo_cluster_is_up (cluster, (guint) ghost->leader))
+  if (ghost->leader != QUO_NO_NODE
+      && !quo_cluster_is_up (cluster, (guint) ghost->leader))
     {
       ghost->is_replacing = TRUE;
       ghost->crashed_at = quo_cluster_now (cluster);

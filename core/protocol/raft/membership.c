@@ -21,8 +21,8 @@ gboolean
 quo_raft_is_change (QuoNode      *node,
                     const gint64 *row)
 {
-  return row[ROW_CLIENT] == QUO_NO_NODE && row[ROW_COMMAND] > 0 &&
-         *quo_node_text (node, row[ROW_COMMAND]) == '[';
+  return row[ROW_CLIENT] == QUO_NO_NODE && row[ROW_COMMAND] > 0
+         && *quo_node_text (node, row[ROW_COMMAND]) == '[';
 }
 
 static void
@@ -43,8 +43,8 @@ read_members (QuoNode              *node,
 {
   guint n_nodes = quo_node_n_nodes (node);
 
-  if (name > 0 &&
-      quo_raft_configuration_read (node, quo_node_text (node, name), config))
+  if (name > 0
+      && quo_raft_configuration_read (node, quo_node_text (node, name), config))
     return;
 
   gint64 members = quo_raft_options (node)->members;
@@ -144,8 +144,8 @@ enter (QuoNode *node,
   self->config.index = index;
   if (self->role == QUO_RAFT_LEADER)
     update_peers (node, self, old_flags);
-  if (self->transfer_to != QUO_NO_NODE &&
-      !quo_raft_is_voter (&self->config, (guint) self->transfer_to))
+  if (self->transfer_to != QUO_NO_NODE
+      && !quo_raft_is_voter (&self->config, (guint) self->transfer_to))
     quo_raft_transfer_end (node, self, QUO_RAFT_TARGET_GONE);
 
   if (index > 0 || !self->config.is_whole)
@@ -177,8 +177,8 @@ quo_raft_adopt (QuoNode *node,
   quo_node_note (node, NOTE_CONFIGURATION, note);
 
   /* Who was outside until now had no timer. */
-  if (self->role != QUO_RAFT_LEADER &&
-      quo_node_timer_left (node, TIMER_ELECTION) == QUO_TIME_NEVER)
+  if (self->role != QUO_RAFT_LEADER
+      && quo_node_timer_left (node, TIMER_ELECTION) == QUO_TIME_NEVER)
     quo_raft_reset_election_timer (node, self);
 }
 
@@ -255,8 +255,8 @@ may_change (QuoNode *node,
       refuse_change (node, QUO_RAFT_CHANGE_PENDING);
       return FALSE;
     }
-  if (quo_raft_log_term (&self->log, self->commit) != self->term &&
-      !quo_node_has_fault (node, FAULT_CHANGE_BEFORE_OWN_ENTRY))
+  if (quo_raft_log_term (&self->log, self->commit) != self->term
+      && !quo_node_has_fault (node, FAULT_CHANGE_BEFORE_OWN_ENTRY))
     {
       refuse_change (node, QUO_RAFT_NO_OWN_ENTRY);
       return FALSE;
@@ -386,8 +386,8 @@ void
 quo_raft_change_progress (QuoNode *node,
                           QuoRaft *self)
 {
-  if (self->role != QUO_RAFT_LEADER || self->config.is_whole ||
-      self->config.index > self->commit)
+  if (self->role != QUO_RAFT_LEADER || self->config.is_whole
+      || self->config.index > self->commit)
     return;
 
   if (self->config.is_joint)

@@ -96,9 +96,9 @@ static gboolean
 knows_commit (QuoNode       *node,
               const QuoRaft *self)
 {
-  return self->commit > 0 &&
-         (quo_raft_log_term (&self->log, self->commit) == self->term ||
-          quo_node_has_fault (node, FAULT_READ_BEFORE_OWN_ENTRY));
+  return self->commit > 0
+         && (quo_raft_log_term (&self->log, self->commit) == self->term
+             || quo_node_has_fault (node, FAULT_READ_BEFORE_OWN_ENTRY));
 }
 
 /**
@@ -125,9 +125,9 @@ has_lease (QuoNode       *node,
 {
   QuoTime now = quo_node_now (node);
 
-  return now < self->lease_until &&
-         (now < self->lease_from + quo_raft_lease_length (node) ||
-          quo_node_has_fault (node, FAULT_LONG_LEASE));
+  return now < self->lease_until
+         && (now < self->lease_from + quo_raft_lease_length (node)
+             || quo_node_has_fault (node, FAULT_LONG_LEASE));
 }
 
 static void
@@ -218,8 +218,8 @@ extend_lease (QuoNode *node,
               QuoRaft *self,
               gint64   round)
 {
-  if (round < 1 || self->round - round >= QUO_RAFT_ROUNDS ||
-      self->transfer_to != QUO_NO_NODE || self->has_ordered_election)
+  if (round < 1 || self->round - round >= QUO_RAFT_ROUNDS
+      || self->transfer_to != QUO_NO_NODE || self->has_ordered_election)
     return;
 
   QuoTime from = self->round_starts[round % QUO_RAFT_ROUNDS];
@@ -265,8 +265,7 @@ quo_raft_reads_progress (QuoNode *node,
       if (read->index == 0 && is_known)
         read->index = self->commit;
 
-      if (read->index > 0 && read->round <= round &&
-          self->applied >= read->index)
+      if (read->index > 0 && read->round <= round && self->applied >= read->index)
         {
           tell_fate (self, QUO_RAFT_READ_ANSWERED, read->number);
           answer_read (node, self, read->client, read->serial, read->key);

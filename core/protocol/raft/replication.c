@@ -88,8 +88,8 @@ static gboolean
 is_pipe_full (const QuoRaftOptions *options,
               const QuoRaftPeer    *peer)
 {
-  return options->is_pipelined && !peer->is_probing && peer->in_flight != NULL &&
-         peer->in_flight->len >= options->in_flight;
+  return options->is_pipelined && !peer->is_probing && peer->in_flight != NULL
+         && peer->in_flight->len >= options->in_flight;
 }
 
 static void
@@ -111,8 +111,8 @@ note_arrived (QuoRaftPeer *peer,
   if (peer->in_flight == NULL)
     return;
 
-  while (n < peer->in_flight->len &&
-         g_array_index (peer->in_flight, gint64, n) <= index)
+  while (n < peer->in_flight->len
+         && g_array_index (peer->in_flight, gint64, n) <= index)
     n++;
   g_array_remove_range (peer->in_flight, 0, n);
 }
@@ -188,8 +188,8 @@ send_rest (QuoNode *node,
 
   while (peer->next <= self->log.length)
     {
-      if (is_pipe_full (options, peer) ||
-          (peer->is_awaited && (peer->is_probing || !options->is_pipelined)))
+      if (is_pipe_full (options, peer)
+          || (peer->is_awaited && (peer->is_probing || !options->is_pipelined)))
         break;
       send_append (node, self, to);
     }
@@ -390,8 +390,8 @@ truncate (QuoNode *node,
   quo_node_note (node, NOTE_REPLACES, note);
 
   /* Section 4.1: a configuration that goes with its entry is not in force. */
-  if (self->config.index > self->log.length &&
-      !quo_node_has_fault (node, FAULT_FORGET_CONFIG_ON_TRUNCATE))
+  if (self->config.index > self->log.length
+      && !quo_node_has_fault (node, FAULT_FORGET_CONFIG_ON_TRUNCATE))
     quo_raft_adopt_latest (node, self);
 }
 
@@ -426,8 +426,8 @@ take_entries (QuoNode          *node,
       has_new = TRUE;
     }
 
-  if (quo_node_has_fault (node, FAULT_TRUNCATE_WITHOUT_CONFLICT) &&
-      index >= self->log.base && index < old_length && index < self->log.length)
+  if (quo_node_has_fault (node, FAULT_TRUNCATE_WITHOUT_CONFLICT)
+      && index >= self->log.base && index < old_length && index < self->log.length)
     truncate (node, self, index + 1);
 
   return has_new;
@@ -489,8 +489,8 @@ quo_raft_on_append (QuoNode          *node,
   gint64 last_new = prev_index + message->n_rows;
 
   quo_raft_see_term (node, self, message->fields[APPEND_TERM]);
-  if (message->fields[APPEND_TERM] < self->term &&
-      !quo_node_has_fault (node, FAULT_ACCEPT_STALE_LEADER))
+  if (message->fields[APPEND_TERM] < self->term
+      && !quo_node_has_fault (node, FAULT_ACCEPT_STALE_LEADER))
     {
       reply_append (node, self, message->from, FALSE, prev_index, 0);
       return;
@@ -501,9 +501,9 @@ quo_raft_on_append (QuoNode          *node,
 
   quo_raft_hear_leader (node, self, message->from, message->fields[APPEND_ROUND]);
 
-  if (prev_index > self->log.length ||
-      (prev_index >= self->log.base &&
-       quo_raft_log_term (&self->log, prev_index) != prev_term))
+  if (prev_index > self->log.length
+      || (prev_index >= self->log.base
+          && quo_raft_log_term (&self->log, prev_index) != prev_term))
     {
       self->n_rejections++;
       reply_append (node, self, message->from, FALSE, prev_index,
@@ -543,8 +543,8 @@ quo_raft_append_synced (QuoNode *node,
   quo_raft_local_reads_progress (node, self);
   if (self->role == QUO_RAFT_LEADER)
     quo_raft_advance_commit (node, self);
-  else if (self->leader != QUO_NO_NODE &&
-           !quo_node_has_fault (node, FAULT_ACK_BEFORE_SYNC))
+  else if (self->leader != QUO_NO_NODE
+           && !quo_node_has_fault (node, FAULT_ACK_BEFORE_SYNC))
     acknowledge (node, self);
 }
 
@@ -650,8 +650,8 @@ quo_raft_on_append_reply (QuoNode          *node,
   QuoRaftPeer *peer = &self->peers[message->from];
 
   quo_raft_see_term (node, self, fields[REPLY_TERM]);
-  if (self->role != QUO_RAFT_LEADER || fields[REPLY_TERM] != self->term ||
-      !quo_raft_is_peer (self, message->from))
+  if (self->role != QUO_RAFT_LEADER || fields[REPLY_TERM] != self->term
+      || !quo_raft_is_peer (self, message->from))
     return;
 
   peer->heard_at = quo_node_now (node);

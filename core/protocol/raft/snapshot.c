@@ -214,8 +214,8 @@ quo_raft_snapshot_consider (QuoNode *node,
 {
   gint64 n_entries = quo_raft_options (node)->snapshot_entries;
 
-  if (n_entries <= 0 || self->is_snapshot_due ||
-      self->applied - self->log.base < n_entries)
+  if (n_entries <= 0 || self->is_snapshot_due
+      || self->applied - self->log.base < n_entries)
     return;
 
   self->is_snapshot_due = TRUE;
@@ -362,8 +362,8 @@ quo_raft_snapshot_synced (QuoNode *node,
   quo_raft_local_reads_progress (node, self);
   if (self->role == QUO_RAFT_LEADER)
     quo_raft_advance_commit (node, self);
-  else if (self->leader != QUO_NO_NODE && self->installing > 0 &&
-           self->installing <= self->synced_index)
+  else if (self->leader != QUO_NO_NODE && self->installing > 0
+           && self->installing <= self->synced_index)
     {
       reply (node, self, (guint) self->leader,
              MIN (self->verified, self->synced_index));
@@ -382,9 +382,9 @@ install (QuoNode          *node,
   guint64 digest = (guint64) message->fields[INSTALL_DIGEST];
   gint64 note[QUO_MAX_COLUMNS] = { index };
   gint64 own_term = quo_raft_log_term (&self->log, index);
-  gboolean keeps_rest = index <= self->log.length &&
-                        (own_term == term ||
-                         quo_node_has_fault (node, FAULT_SNAPSHOT_KEEPS_CONFLICT));
+  gboolean keeps_rest =
+    index <= self->log.length
+    && (own_term == term || quo_node_has_fault (node, FAULT_SNAPSHOT_KEEPS_CONFLICT));
 
   write_rows (node, message->rows, message->n_rows);
   write_head (node, index, term, message->fields[INSTALL_MEMBERS], digest);
@@ -434,8 +434,7 @@ quo_raft_on_install_snapshot (QuoNode          *node,
   quo_raft_hear_leader (node, self, message->from, message->fields[INSTALL_ROUND]);
 
   /* What is committed here stands for it; to go back would undo what was executed. */
-  if (index <= self->commit &&
-      !quo_node_has_fault (node, FAULT_INSTALL_OLD_SNAPSHOT))
+  if (index <= self->commit && !quo_node_has_fault (node, FAULT_INSTALL_OLD_SNAPSHOT))
     {
       self->verified = MAX (self->verified, index);
       reply (node, self, message->from, MIN (index, self->synced_index));
@@ -459,8 +458,8 @@ quo_raft_on_install_reply (QuoNode          *node,
   const gint64 *fields = message->fields;
 
   quo_raft_see_term (node, self, fields[REPLY_TERM]);
-  if (self->role != QUO_RAFT_LEADER || fields[REPLY_TERM] != self->term ||
-      !quo_raft_is_peer (self, message->from))
+  if (self->role != QUO_RAFT_LEADER || fields[REPLY_TERM] != self->term
+      || !quo_raft_is_peer (self, message->from))
     return;
 
   self->peers[message->from].heard_at = quo_node_now (node);

@@ -78,8 +78,8 @@ quo_raft_transfer (QuoNode *node,
       quo_raft_transfer_end (node, self, QUO_RAFT_TAKEN_BACK);
       return;
     }
-  if (to < 0 || (guint) to >= self->n_nodes ||
-      !quo_raft_is_voter (&self->config, (guint) to))
+  if (to < 0 || (guint) to >= self->n_nodes
+      || !quo_raft_is_voter (&self->config, (guint) to))
     {
       refuse_transfer (node, QUO_RAFT_NO_SUCH_VOTER);
       return;
@@ -113,8 +113,8 @@ quo_raft_transfer_progress (QuoNode *node,
                             QuoRaft *self,
                             guint    server)
 {
-  if (self->transfer_to == (int) server &&
-      self->peers[server].match == self->log.length)
+  if (self->transfer_to == (int) server
+      && self->peers[server].match == self->log.length)
     order_election (node, self);
 }
 
