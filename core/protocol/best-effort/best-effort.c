@@ -2,7 +2,7 @@
 
 /* Best effort, as data. */
 
-#include "protocol/best-effort/best-private.h"
+#include "protocol/best-effort/cache-private.h"
 #include "protocol/registry-private.h"
 
 #include <glib/gi18n-lib.h>
@@ -188,7 +188,7 @@ static const QuoCommandSpec commands[] = {
   { NULL },
 };
 
-#define OFFSET(member) G_STRUCT_OFFSET (QuoBestOptions, member)
+#define OFFSET(member) G_STRUCT_OFFSET (QuoCacheOptions, member)
 
 static const QuoOptionSpec options[] = {
   { "writers", N_("Who takes writes: the origin, which caches ask; or any node, as "
@@ -314,7 +314,7 @@ static const QuoMeasureSpec measures[] = {
 static gsize
 size (gconstpointer state)
 {
-  const QuoBest *self = state;
+  const QuoCache *self = state;
 
   return quo_array_bytes (self->copies) + quo_map_bytes (&self->places)
          + 2 * quo_map_bytes (&self->seen) + quo_map_bytes (&self->answered)
@@ -328,7 +328,7 @@ keeps (QuoCluster *cluster,
        guint       node,
        gint64      key)
 {
-  const QuoBestOptions *chosen = quo_cluster_options (cluster);
+  const QuoCacheOptions *chosen = quo_cluster_options (cluster);
 
   return chosen->writers == WRITERS_ANY;
 }
@@ -354,26 +354,26 @@ const QuoProtocol quo_best_effort = {
     .notes = notes,
     .commands = commands,
     .options = options,
-    .options_size = sizeof (QuoBestOptions),
+    .options_size = sizeof (QuoCacheOptions),
     .faults = faults,
     .invariants = invariants,
     .measures = measures,
     .replicas = replicas,
   },
   .behaviour = {
-    .state_size = sizeof (QuoBest),
-    .ghost_size = sizeof (QuoBestGhost),
-    .start = quo_best_start,
-    .restart = quo_best_restart,
-    .receive = quo_best_receive,
-    .timeout = quo_best_timeout,
-    .request = quo_best_request,
-    .synced = quo_best_synced,
-    .clear = quo_best_clear,
+    .state_size = sizeof (QuoCache),
+    .ghost_size = sizeof (QuoCacheGhost),
+    .start = quo_cache_start,
+    .restart = quo_cache_restart,
+    .receive = quo_cache_receive,
+    .timeout = quo_cache_timeout,
+    .request = quo_cache_request,
+    .synced = quo_cache_synced,
+    .clear = quo_cache_clear,
     .size = size,
-    .check = quo_best_check,
-    .finish = quo_best_finish,
+    .check = quo_cache_check,
+    .finish = quo_cache_finish,
     .keeps = keeps,
-    .clear_ghost = quo_best_clear_ghost,
+    .clear_ghost = quo_cache_clear_ghost,
   },
 };

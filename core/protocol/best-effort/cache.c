@@ -2,29 +2,29 @@
 
 /* A node's copies: how long they may be served, and which update is the newer. */
 
-#include "protocol/best-effort/best-private.h"
+#include "protocol/best-effort/cache-private.h"
 
 /* A wake-up that comes too early, since a clock was put back, is set again. */
 #define SLACK QUO_MICROSECOND
 
 /**
- * quo_best_find:
+ * quo_cache_find:
  * @self: a node's memory
  * @key: interned
  *
  * Returns: (nullable): its copy, good until the next change
  */
-QuoBestCopy *
-quo_best_find (const QuoBest *self,
-               gint64         key)
+QuoCacheCopy *
+quo_cache_find (const QuoCache *self,
+                gint64          key)
 {
   gint64 place = quo_map_get (&self->places, key);
 
-  return place > 0 ? &g_array_index (self->copies, QuoBestCopy, place - 1) : NULL;
+  return place > 0 ? &g_array_index (self->copies, QuoCacheCopy, place - 1) : NULL;
 }
 
 /**
- * quo_best_life:
+ * quo_cache_life:
  * @node: a node
  * @version: what it has
  *
@@ -34,13 +34,13 @@ quo_best_find (const QuoBest *self,
  * Returns: ns; %QUO_TIME_NEVER when it does not expire, 0 when it is not kept
  */
 QuoTime
-quo_best_life (const QuoNode        *node,
-               const QuoBestVersion *version)
+quo_cache_life (const QuoNode         *node,
+                const QuoCacheVersion *version)
 {
-  const QuoBestOptions *options = quo_best_options (node);
+  const QuoCacheOptions *options = quo_cache_options (node);
 
   if (options->writers == WRITERS_ANY
-      || quo_best_origin (node) == quo_node_index (node))
+      || quo_cache_origin (node) == quo_node_index (node))
     return QUO_TIME_NEVER;
   if (version->value == 0)
     return quo_node_has_fault (node, FAULT_NEGATIVE_FOR_EVER)
@@ -50,7 +50,7 @@ quo_best_life (const QuoNode        *node,
 }
 
 /**
- * quo_best_has_expired:
+ * quo_cache_has_expired:
  * @node: a node
  * @copy: one of its copies
  * @grace: how long after its time it may still be served, ns
@@ -58,26 +58,26 @@ quo_best_life (const QuoNode        *node,
  * Returns: whether its time and the grace are over, on the node's own clock
  */
 gboolean
-quo_best_has_expired (QuoNode           *node,
-                      const QuoBestCopy *copy,
-                      QuoTime            grace)
+quo_cache_has_expired (QuoNode            *node,
+                       const QuoCacheCopy *copy,
+                       QuoTime             grace)
 {
-  QuoTime life = quo_best_life (node, &copy->version);
+  QuoTime life = quo_cache_life (node, &copy->version);
 
   return life != QUO_TIME_NEVER
          && quo_node_now (node) - copy->since >= life + grace;
 }
 
 /**
- * quo_best_drop:
+ * quo_cache_drop:
  * @node: a node
  * @self: its memory
  * @key: of the copy that goes, if it has one
  */
 void
-quo_best_drop (QuoNode *node,
-               QuoBest *self,
-               gint64   key)
+quo_cache_drop (QuoNode  *node,
+                QuoCache *self,
+                gint64    key)
 {
   gint64 place = quo_map_get (&self->places, key);
 
@@ -88,19 +88,19 @@ quo_best_drop (QuoNode *node,
   quo_map_remove (&self->places, key);
   if (place <= (gint64) self->copies->len)
     quo_map_set (&self->places,
-                      g_array_index (self->copies, QuoBestCopy,
-                                     place - 1).version.key, place);
+                 g_array_index (self->copies, QuoCacheCopy, place - 1).version.key,
+                 place);
   quo_node_remove_row (node, FIELD_STORE, key);
 }
 
 static gint64
-oldest_key (const QuoBest *self)
+oldest_key (const QuoCache *self)
 {
-  const QuoBestCopy *oldest = &g_array_index (self->copies, QuoBestCopy, 0);
+  const QuoCacheCopy *oldest = &g_array_index (self->copies, QuoCacheCopy, 0);
 
   for (guint i = 1; i < self->copies->len; i++)
     {
-      const QuoBestCopy *copy = &g_array_index (self->copies, QuoBestCopy, i);
+      const QuoCacheCopy *copy = &g_array_index (self->copies, QuoCacheCopy, i);
 
       if (copy->mark < oldest->mark)
         oldest = copy;
@@ -111,49 +111,49 @@ oldest_key (const QuoBest *self)
 
 /* A cache that is full drops the copy that it has had for longest. */
 static void
-make_room (QuoNode *node,
-           QuoBest *self)
+make_room (QuoNode  *node,
+           QuoCache *self)
 {
-  while (quo_best_is_cache (self)
-         && self->copies->len >= quo_best_options (node)->capacity)
+  while (quo_cache_is_cache (self)
+         && self->copies->len >= quo_cache_options (node)->capacity)
     {
       const gint64 note[] = { oldest_key (self) };
 
       quo_node_note (node, NOTE_EVICTED, note);
-      quo_best_drop (node, self, note[0]);
+      quo_cache_drop (node, self, note[0]);
     }
 }
 
 /**
- * quo_best_put:
+ * quo_cache_put:
  * @node: a node
  * @self: its memory
  * @version: what it has from now on
  * @since: own clock: from when on it ages
  */
 void
-quo_best_put (QuoNode              *node,
-              QuoBest              *self,
-              const QuoBestVersion *version,
-              QuoTime               since)
+quo_cache_put (QuoNode               *node,
+               QuoCache              *self,
+               const QuoCacheVersion *version,
+               QuoTime                since)
 {
-  QuoTime life = quo_best_life (node, version);
-  QuoBestCopy *copy = quo_best_find (self, version->key);
+  QuoTime life = quo_cache_life (node, version);
+  QuoCacheCopy *copy = quo_cache_find (self, version->key);
   QuoTime left;
 
   if (life == 0)
     {
-      quo_best_drop (node, self, version->key);
+      quo_cache_drop (node, self, version->key);
       return;
     }
   if (copy == NULL)
     {
-      const QuoBestCopy added = { .version = *version };
+      const QuoCacheCopy added = { .version = *version };
 
       make_room (node, self);
       g_array_append_val (self->copies, added);
       quo_map_set (&self->places, version->key, self->copies->len);
-      copy = &g_array_index (self->copies, QuoBestCopy, self->copies->len - 1);
+      copy = &g_array_index (self->copies, QuoCacheCopy, self->copies->len - 1);
     }
 
   copy->version = *version;
@@ -175,7 +175,7 @@ quo_best_put (QuoNode              *node,
 }
 
 /**
- * quo_best_expire:
+ * quo_cache_expire:
  * @node: a cache
  * @self: its memory
  * @mark: of the filling whose time is over
@@ -183,19 +183,19 @@ quo_best_put (QuoNode              *node,
  * The copy stays: it may be served stale, marked as such.
  */
 void
-quo_best_expire (QuoNode *node,
-                 QuoBest *self,
-                 gint64   mark)
+quo_cache_expire (QuoNode  *node,
+                  QuoCache *self,
+                  gint64    mark)
 {
   for (guint i = 0; i < self->copies->len; i++)
     {
-      const QuoBestCopy *copy = &g_array_index (self->copies, QuoBestCopy, i);
-      QuoTime life = quo_best_life (node, &copy->version);
+      const QuoCacheCopy *copy = &g_array_index (self->copies, QuoCacheCopy, i);
+      QuoTime life = quo_cache_life (node, &copy->version);
       const gint64 note[] = { copy->version.key };
 
       if (copy->mark != mark || life == QUO_TIME_NEVER)
         continue;
-      if (quo_best_has_expired (node, copy, 0))
+      if (quo_cache_has_expired (node, copy, 0))
         quo_node_note (node, NOTE_EXPIRED, note);
       else
         quo_node_wake_after (node, TIMER_EXPIRE,
@@ -206,7 +206,7 @@ quo_best_expire (QuoNode *node,
 }
 
 /**
- * quo_best_is_new:
+ * quo_cache_is_new:
  * @node: a node
  * @self: its memory
  * @version: what has come
@@ -218,21 +218,20 @@ quo_best_expire (QuoNode *node,
  * Returns: whether it is to be applied
  */
 gboolean
-quo_best_is_new (QuoNode              *node,
-                 QuoBest              *self,
-                 const QuoBestVersion *version,
-                 gboolean              is_fill)
+quo_cache_is_new (QuoNode               *node,
+                  QuoCache              *self,
+                  const QuoCacheVersion *version,
+                  gboolean               is_fill)
 {
   gint64 pair = quo_map_pair (version->key, version->writer);
   gboolean is_known = quo_map_contains (&self->seen, pair);
   gint64 newest = quo_map_get (&self->seen, pair);
 
-  if (!is_known && self->seen.len >= QUO_BEST_SEEN_MAX)
+  if (!is_known && self->seen.len >= QUO_CACHE_SEEN_MAX)
     return FALSE;
-  if (quo_best_options (node)->order == ORDER_NEWEST
-      && !quo_node_has_fault (node, FAULT_APPLY_OUT_OF_ORDER)
-      && is_known && (is_fill ? version->sequence < newest
-                              : version->sequence <= newest))
+  if (quo_cache_options (node)->order == ORDER_NEWEST
+      && !quo_node_has_fault (node, FAULT_APPLY_OUT_OF_ORDER) && is_known
+      && (is_fill ? version->sequence < newest : version->sequence <= newest))
     return FALSE;
 
   quo_map_set (&self->seen, pair, MAX (newest, version->sequence));
@@ -241,40 +240,40 @@ quo_best_is_new (QuoNode              *node,
 }
 
 /**
- * quo_best_updated:
+ * quo_cache_updated:
  * @node: a cache or a peer
  * @self: its memory
  * @message: an UPDATE
  */
 void
-quo_best_updated (QuoNode          *node,
-                  QuoBest          *self,
-                  const QuoMessage *message)
+quo_cache_updated (QuoNode          *node,
+                   QuoCache         *self,
+                   const QuoMessage *message)
 {
   const Update *m = quo_message_as (message, Update);
-  QuoBestVersion version = { m->key, m->value, message->from, m->sequence };
+  QuoCacheVersion version = { m->key, m->value, message->from, m->sequence };
   gint64 newest = quo_map_get (&self->seen,
                                     quo_map_pair (m->key, message->from));
   QuoTime now = quo_node_now (node);
 
-  quo_node_tell (node, &(QuoBestFact) { FACT_ARRIVED, version, now });
-  if (quo_best_is_new (node, self, &version, FALSE))
+  quo_node_tell (node, &(QuoCacheFact) { FACT_ARRIVED, version, now });
+  if (quo_cache_is_new (node, self, &version, FALSE))
     {
-      quo_best_put (node, self, &version,
-                    quo_node_has_fault (node, FAULT_WRITER_CLOCK) ? m->date : now);
-      quo_node_tell (node, &(QuoBestFact) { FACT_STORED, version, now });
+      quo_cache_put (node, self, &version,
+                     quo_node_has_fault (node, FAULT_WRITER_CLOCK) ? m->date : now);
+      quo_node_tell (node, &(QuoCacheFact) { FACT_STORED, version, now });
     }
   else if (version.sequence < newest)
     {
       const gint64 note[] = { m->key, m->value, m->sequence, newest };
 
       quo_node_note (node, NOTE_IGNORED, note);
-      quo_node_tell (node, &(QuoBestFact) { FACT_IGNORED, version, now });
+      quo_node_tell (node, &(QuoCacheFact) { FACT_IGNORED, version, now });
     }
 }
 
 /**
- * quo_best_invalidated:
+ * quo_cache_invalidated:
  * @node: a cache
  * @self: its memory
  * @message: an INVALIDATE
@@ -282,17 +281,17 @@ quo_best_updated (QuoNode          *node,
  * Nishtala et al. 2013, section 3.2.1: a delete voids the leases of its key.
  */
 void
-quo_best_invalidated (QuoNode          *node,
-                      QuoBest          *self,
-                      const QuoMessage *message)
+quo_cache_invalidated (QuoNode          *node,
+                       QuoCache         *self,
+                       const QuoMessage *message)
 {
   const Invalidate *m = quo_message_as (message, Invalidate);
-  QuoBestVersion version = { m->key, 0, message->from, m->sequence };
+  QuoCacheVersion version = { m->key, 0, message->from, m->sequence };
   QuoTime now = quo_node_now (node);
 
-  quo_node_tell (node, &(QuoBestFact) { FACT_ARRIVED, version, now });
-  quo_node_tell (node, &(QuoBestFact) { FACT_INVALIDATED, version, now });
-  quo_best_drop (node, self, m->key);
-  if (quo_best_options (node)->leases)
-    quo_best_void (node, self, m->key);
+  quo_node_tell (node, &(QuoCacheFact) { FACT_ARRIVED, version, now });
+  quo_node_tell (node, &(QuoCacheFact) { FACT_INVALIDATED, version, now });
+  quo_cache_drop (node, self, m->key);
+  if (quo_cache_options (node)->leases)
+    quo_cache_void (node, self, m->key);
 }

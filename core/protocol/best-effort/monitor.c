@@ -2,10 +2,10 @@
 
 /* What must never happen even so, and the figures of a run. */
 
-#include "protocol/best-effort/best-private.h"
+#include "protocol/best-effort/cache-private.h"
 
 static void
-view_clear (QuoBestView *self)
+view_clear (QuoCacheView *self)
 {
   quo_map_clear (&self->since);
   quo_map_clear (&self->newest);
@@ -14,42 +14,42 @@ view_clear (QuoBestView *self)
 }
 
 static void
-ghost_init (QuoCluster   *cluster,
-            QuoBestGhost *self)
+ghost_init (QuoCluster    *cluster,
+            QuoCacheGhost *self)
 {
   guint n = quo_cluster_n_nodes (cluster);
 
-  self->records = g_array_new (FALSE, FALSE, sizeof (QuoBestRecord));
+  self->records = g_array_new (FALSE, FALSE, sizeof (QuoCacheRecord));
   self->firsts = g_array_new (FALSE, FALSE, sizeof (guint));
   self->n_views = n;
-  self->views = g_new0 (QuoBestView, n);
+  self->views = g_new0 (QuoCacheView, n);
 }
 
-static QuoBestRecord *
-record_at (const QuoBestGhost *self,
-           gint64              place)
+static QuoCacheRecord *
+record_at (const QuoCacheGhost *self,
+           gint64               place)
 {
-  return place > 0 ? &g_array_index (self->records, QuoBestRecord, place - 1) : NULL;
+  return place > 0 ? &g_array_index (self->records, QuoCacheRecord, place - 1) : NULL;
 }
 
-static QuoBestRecord *
-record_of (const QuoBestGhost   *self,
-           const QuoBestVersion *version)
+static QuoCacheRecord *
+record_of (const QuoCacheGhost   *self,
+           const QuoCacheVersion *version)
 {
-  QuoBestRecord *record =
-    record_at (self, quo_map_get (&self->by_id, quo_best_id (version)));
+  QuoCacheRecord *record =
+    record_at (self, quo_map_get (&self->by_id, quo_cache_id (version)));
 
   return record != NULL && record->version.key == version->key ? record : NULL;
 }
 
 static void
-written (QuoCluster           *cluster,
-         QuoBestGhost         *self,
-         const QuoBestVersion *version)
+written (QuoCluster            *cluster,
+         QuoCacheGhost         *self,
+         const QuoCacheVersion *version)
 {
   QuoTime now = quo_cluster_now (cluster);
-  QuoBestRecord record = { *version, now, QUO_TIME_NEVER };
-  QuoBestRecord *before;
+  QuoCacheRecord record = { *version, now, QUO_TIME_NEVER };
+  QuoCacheRecord *before;
 
   /* What the origin reads from its disk again was written before. */
   if (record_of (self, version) != NULL)
@@ -66,17 +66,17 @@ written (QuoCluster           *cluster,
       g_array_append_val (self->firsts, first);
       quo_map_set (&self->first_of, version->key, self->records->len);
     }
-  quo_map_set (&self->by_id, quo_best_id (version), self->records->len);
+  quo_map_set (&self->by_id, quo_cache_id (version), self->records->len);
   quo_map_set (&self->latest, version->key, self->records->len);
   quo_map_set (&self->values, quo_map_pair (version->key, version->value), 1);
 }
 
 static void
-arrived (QuoBestGhost         *self,
-         QuoBestView          *view,
-         const QuoBestVersion *version)
+arrived (QuoCacheGhost         *self,
+         QuoCacheView          *view,
+         const QuoCacheVersion *version)
 {
-  gint64 id = quo_best_id (version);
+  gint64 id = quo_cache_id (version);
 
   /* The network may double a message; it has arrived once. */
   if (quo_map_contains (&view->arrived, id))
@@ -86,13 +86,13 @@ arrived (QuoBestGhost         *self,
 }
 
 static void
-stored (QuoCluster           *cluster,
-        QuoBestView          *view,
-        const QuoBestFact    *fact,
-        guint                 node)
+stored (QuoCluster         *cluster,
+        QuoCacheView       *view,
+        const QuoCacheFact *fact,
+        guint               node)
 {
-  const QuoBestOptions *options = quo_cluster_options (cluster);
-  const QuoBestVersion *version = &fact->version;
+  const QuoCacheOptions *options = quo_cluster_options (cluster);
+  const QuoCacheVersion *version = &fact->version;
   gint64 pair = quo_map_pair (version->key, version->writer);
   gint64 newest = quo_map_get (&view->newest, pair);
   gint64 invalidated = quo_map_get (&view->invalidated, version->key);
@@ -115,12 +115,12 @@ stored (QuoCluster           *cluster,
 
 /* On the cache's own clock, from when it asked or was told. */
 static void
-check_time (QuoCluster        *cluster,
-            const QuoBestView *view,
-            const QuoBestFact *fact,
-            guint              node)
+check_time (QuoCluster         *cluster,
+            const QuoCacheView *view,
+            const QuoCacheFact *fact,
+            guint               node)
 {
-  const QuoBestOptions *options = quo_cluster_options (cluster);
+  const QuoCacheOptions *options = quo_cluster_options (cluster);
   gint64 key = fact->version.key;
   gboolean is_nothing = fact->version.value == 0;
   QuoTime life = is_nothing ? options->negative_time_to_live
@@ -143,12 +143,12 @@ check_time (QuoCluster        *cluster,
 
 /* How long ago it was replaced; 0 when it is the latest. */
 static QuoTime
-staleness (QuoCluster           *cluster,
-           const QuoBestGhost   *self,
-           const QuoBestVersion *version)
+staleness (QuoCluster            *cluster,
+           const QuoCacheGhost   *self,
+           const QuoCacheVersion *version)
 {
   QuoTime now = quo_cluster_now (cluster);
-  const QuoBestRecord *record = record_of (self, version);
+  const QuoCacheRecord *record = record_of (self, version);
 
   if (record != NULL)
     return record->superseded == QUO_TIME_NEVER ? 0 : now - record->superseded;
@@ -159,12 +159,12 @@ staleness (QuoCluster           *cluster,
 }
 
 static void
-answered (QuoCluster        *cluster,
-          QuoBestGhost      *self,
-          const QuoBestFact *fact,
-          const QuoBest     *state)
+answered (QuoCluster         *cluster,
+          QuoCacheGhost      *self,
+          const QuoCacheFact *fact,
+          const QuoCache     *state)
 {
-  const QuoBestVersion *version = &fact->version;
+  const QuoCacheVersion *version = &fact->version;
   gint64 value = quo_map_pair (version->key, version->value);
 
   if (version->value != 0 && !quo_map_contains (&self->values, value))
@@ -179,7 +179,7 @@ answered (QuoCluster        *cluster,
   quo_cluster_sample (cluster, MEASURE_STALENESS,
                       (double) staleness (cluster, self, version));
   quo_cluster_sample (cluster, MEASURE_READ_LATENCY, (double) fact->waited);
-  if (!quo_best_is_cache (state))
+  if (!quo_cache_is_cache (state))
     return;
   self->n_reads++;
   self->n_hits += fact->is_hit && fact->waited == 0;
@@ -188,17 +188,17 @@ answered (QuoCluster        *cluster,
 }
 
 static void
-follow (QuoCluster    *cluster,
-        QuoBestGhost  *self,
-        const QuoBest *state)
+follow (QuoCluster     *cluster,
+        QuoCacheGhost  *self,
+        const QuoCache *state)
 {
-  QuoBestView *view = &self->views[state->index];
+  QuoCacheView *view = &self->views[state->index];
   guint n_facts;
-  const QuoBestFact *facts = quo_cluster_facts (cluster, QuoBestFact, &n_facts);
+  const QuoCacheFact *facts = quo_cluster_facts (cluster, QuoCacheFact, &n_facts);
 
   for (guint i = 0; i < n_facts; i++)
     {
-      const QuoBestFact *fact = &facts[i];
+      const QuoCacheFact *fact = &facts[i];
 
       switch (fact->kind)
         {
@@ -229,18 +229,18 @@ follow (QuoCluster    *cluster,
 }
 
 /**
- * quo_best_check:
+ * quo_cache_check:
  * @cluster: after a step
- * @ghost: a #QuoBestGhost
+ * @ghost: a #QuoCacheGhost
  * @node: who made it
  */
 void
-quo_best_check (QuoCluster *cluster,
-                gpointer    ghost,
-                guint       node)
+quo_cache_check (QuoCluster *cluster,
+                 gpointer    ghost,
+                 guint       node)
 {
-  QuoBestGhost *self = ghost;
-  const QuoBest *state = quo_cluster_state (cluster, node);
+  QuoCacheGhost *self = ghost;
+  const QuoCache *state = quo_cluster_state (cluster, node);
 
   if (self->records == NULL)
     ghost_init (cluster, self);
@@ -258,19 +258,19 @@ quo_best_check (QuoCluster *cluster,
 /* Whether it would answer with something else than the latest write, and ask nobody.
  * A peer that has nothing of a key would. */
 static gboolean
-differs (QuoCluster         *cluster,
-         const QuoBestGhost *self,
-         const QuoBest      *state)
+differs (QuoCluster          *cluster,
+         const QuoCacheGhost *self,
+         const QuoCache      *state)
 {
   for (guint i = 0; i < self->firsts->len; i++)
     {
-      const QuoBestRecord *first =
-        &g_array_index (self->records, QuoBestRecord,
-                        g_array_index (self->firsts, guint, i));
+      const QuoCacheRecord *first = &g_array_index (self->records, QuoCacheRecord,
+                                                    g_array_index (self->firsts,
+                                                                   guint, i));
       gint64 key = first->version.key;
-      const QuoBestRecord *latest =
-        record_at (self, quo_map_get (&self->latest, key));
-      const QuoBestCopy *copy = quo_best_find (state, key);
+      const QuoCacheRecord *latest = record_at (self,
+                                                quo_map_get (&self->latest, key));
+      const QuoCacheCopy *copy = quo_cache_find (state, key);
 
       if (copy == NULL ? state->role == ROLE_PEER
                        : copy->until > quo_cluster_now (cluster)
@@ -282,15 +282,15 @@ differs (QuoCluster         *cluster,
 }
 
 /**
- * quo_best_finish:
+ * quo_cache_finish:
  * @cluster: at the end of a run
- * @ghost: a #QuoBestGhost
+ * @ghost: a #QuoCacheGhost
  */
 void
-quo_best_finish (QuoCluster *cluster,
-                 gpointer    ghost)
+quo_cache_finish (QuoCluster *cluster,
+                  gpointer    ghost)
 {
-  QuoBestGhost *self = ghost;
+  QuoCacheGhost *self = ghost;
   double n_sent = (double) quo_cluster_n_sent (cluster, MESSAGE_UPDATE)
                   + (double) quo_cluster_n_sent (cluster, MESSAGE_INVALIDATE);
   guint n_different = 0;
@@ -300,7 +300,7 @@ quo_best_finish (QuoCluster *cluster,
 
   for (guint i = 0; i < quo_cluster_n_nodes (cluster); i++)
     {
-      const QuoBest *state = quo_cluster_state (cluster, i);
+      const QuoCache *state = quo_cluster_state (cluster, i);
 
       if (state != NULL && state->copies != NULL && quo_cluster_is_up (cluster, i))
         n_different += differs (cluster, self, state);
@@ -321,13 +321,13 @@ quo_best_finish (QuoCluster *cluster,
 }
 
 /**
- * quo_best_clear_ghost:
- * @ghost: a #QuoBestGhost
+ * quo_cache_clear_ghost:
+ * @ghost: a #QuoCacheGhost
  */
 void
-quo_best_clear_ghost (gpointer ghost)
+quo_cache_clear_ghost (gpointer ghost)
 {
-  QuoBestGhost *self = ghost;
+  QuoCacheGhost *self = ghost;
 
   if (self->records == NULL)
     return;

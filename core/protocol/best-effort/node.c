@@ -2,63 +2,63 @@
 
 /* A node: who answers what, and what others see of it. */
 
-#include "protocol/best-effort/best-private.h"
+#include "protocol/best-effort/cache-private.h"
 
 /**
- * quo_best_options:
+ * quo_cache_options:
  * @node: a node
  *
  * Returns: (transfer none): the scenario's options
  */
-const QuoBestOptions *
-quo_best_options (const QuoNode *node)
+const QuoCacheOptions *
+quo_cache_options (const QuoNode *node)
 {
   return quo_node_options (node);
 }
 
 /**
- * quo_best_origin:
+ * quo_cache_origin:
  * @node: a node
  *
  * Returns: index of the origin: the option, or the first node
  */
 guint
-quo_best_origin (const QuoNode *node)
+quo_cache_origin (const QuoNode *node)
 {
-  int origin = quo_best_options (node)->origin;
+  int origin = quo_cache_options (node)->origin;
 
   return origin < 0 || (guint) origin >= quo_node_n_nodes (node)
          ? 0 : (guint) origin;
 }
 
 /**
- * quo_best_is_cache:
+ * quo_cache_is_cache:
  * @self: a node's memory
  *
  * Returns: whether somebody else takes its writes
  */
 gboolean
-quo_best_is_cache (const QuoBest *self)
+quo_cache_is_cache (const QuoCache *self)
 {
   return self->role != ROLE_ORIGIN && self->role != ROLE_PEER;
 }
 
-static QuoBestRole
-cache_role (QuoNode *node,
-            QuoBest *self)
+static QuoCacheRole
+cache_role (QuoNode  *node,
+            QuoCache *self)
 {
   if (self->fetches->len > 0)
     return ROLE_FETCHING;
   for (guint i = 0; i < self->copies->len; i++)
-    if (quo_best_has_expired (node, &g_array_index (self->copies, QuoBestCopy, i),
-                              0))
+    if (quo_cache_has_expired (node, &g_array_index (self->copies, QuoCacheCopy, i),
+                               0))
       return ROLE_STALE;
 
   return self->copies->len > 0 ? ROLE_FRESH : ROLE_EMPTY;
 }
 
 /**
- * quo_best_show:
+ * quo_cache_show:
  * @node: a node
  * @self: its memory
  *
@@ -66,19 +66,19 @@ cache_role (QuoNode *node,
  * expires.
  */
 void
-quo_best_show (QuoNode *node,
-               QuoBest *self)
+quo_cache_show (QuoNode  *node,
+                QuoCache *self)
 {
   QuoTime next = QUO_TIME_NEVER;
 
-  if (!quo_best_is_cache (self))
+  if (!quo_cache_is_cache (self))
     return;
 
   for (guint i = 0; i < self->copies->len; i++)
     {
-      const QuoBestCopy *copy = &g_array_index (self->copies, QuoBestCopy, i);
+      const QuoCacheCopy *copy = &g_array_index (self->copies, QuoCacheCopy, i);
 
-      if (!quo_best_has_expired (node, copy, 0))
+      if (!quo_cache_has_expired (node, copy, 0))
         next = MIN (next, copy->until);
     }
   if (quo_node_get (node, FIELD_EXPIRES) != next)
@@ -90,7 +90,7 @@ quo_best_show (QuoNode *node,
 }
 
 /**
- * quo_best_answer:
+ * quo_cache_answer:
  * @node: a node
  * @self: its memory
  * @reader: who asked
@@ -100,23 +100,23 @@ quo_best_show (QuoNode *node,
  *   goes with it (RFC 9111, sections 4.2.4 and 5.1)
  */
 void
-quo_best_answer (QuoNode              *node,
-                 QuoBest              *self,
-                 const QuoBestReader  *reader,
-                 const QuoBestVersion *version,
-                 gboolean              is_hit,
-                 gboolean              is_marked)
+quo_cache_answer (QuoNode               *node,
+                  QuoCache              *self,
+                  const QuoCacheReader  *reader,
+                  const QuoCacheVersion *version,
+                  gboolean               is_hit,
+                  gboolean               is_marked)
 {
   QuoTime now = quo_node_now (node);
 
   is_marked = is_marked && !quo_node_has_fault (node, FAULT_SILENT_STALE);
-  quo_node_tell (node, &(QuoBestFact) {
+  quo_node_tell (node, &(QuoCacheFact) {
     FACT_ANSWERED, *version, now, .waited = MAX (0, now - reader->since),
     .is_hit = is_hit, .is_marked = is_marked
   });
   if (is_marked)
     {
-      const QuoBestCopy *copy = quo_best_find (self, version->key);
+      const QuoCacheCopy *copy = quo_cache_find (self, version->key);
       const gint64 note[] = { version->key, version->value, now - copy->since };
 
       quo_node_note (node, NOTE_STALE, note);
@@ -127,40 +127,40 @@ quo_best_answer (QuoNode              *node,
 
 static void
 init (QuoNode  *node,
-      QuoBest  *self,
+      QuoCache *self,
       gboolean  is_restart)
 {
-  const QuoBestOptions *options = quo_best_options (node);
+  const QuoCacheOptions *options = quo_cache_options (node);
 
   self->index = quo_node_index (node);
   self->n_nodes = quo_node_n_nodes (node);
-  self->copies = g_array_new (FALSE, FALSE, sizeof (QuoBestCopy));
-  self->fetches = g_array_new (FALSE, FALSE, sizeof (QuoBestFetch));
-  self->readers = g_array_new (FALSE, FALSE, sizeof (QuoBestReader));
+  self->copies = g_array_new (FALSE, FALSE, sizeof (QuoCacheCopy));
+  self->fetches = g_array_new (FALSE, FALSE, sizeof (QuoCacheFetch));
+  self->readers = g_array_new (FALSE, FALSE, sizeof (QuoCacheReader));
 
   self->role = options->writers == WRITERS_ANY ? ROLE_PEER
-               : quo_best_origin (node) == self->index ? ROLE_ORIGIN : ROLE_EMPTY;
+               : quo_cache_origin (node) == self->index ? ROLE_ORIGIN : ROLE_EMPTY;
   if (self->role != ROLE_EMPTY)
     {
       quo_node_set (node, FIELD_ROLE, self->role);
-      quo_best_load (node, self, is_restart);
+      quo_cache_load (node, self, is_restart);
     }
 }
 
 /**
- * quo_best_start:
+ * quo_cache_start:
  * @node: a node
  * @state: its memory, zeroed
  */
 void
-quo_best_start (QuoNode  *node,
-                gpointer  state)
+quo_cache_start (QuoNode  *node,
+                 gpointer  state)
 {
   init (node, state, FALSE);
 }
 
 /**
- * quo_best_restart:
+ * quo_cache_restart:
  * @node: a node that comes back
  * @state: its memory, zeroed
  *
@@ -168,93 +168,93 @@ quo_best_start (QuoNode  *node,
  * tells them what they have missed.
  */
 void
-quo_best_restart (QuoNode  *node,
-                  gpointer  state)
+quo_cache_restart (QuoNode  *node,
+                   gpointer  state)
 {
   init (node, state, TRUE);
 }
 
 /**
- * quo_best_receive:
+ * quo_cache_receive:
  * @node: a node
  * @state: its memory
  * @message: what has arrived
  */
 void
-quo_best_receive (QuoNode          *node,
-                  gpointer          state,
-                  const QuoMessage *message)
+quo_cache_receive (QuoNode          *node,
+                   gpointer          state,
+                   const QuoMessage *message)
 {
-  QuoBest *self = state;
+  QuoCache *self = state;
 
   switch (message->kind)
     {
     case MESSAGE_UPDATE:
-      quo_best_updated (node, self, message);
+      quo_cache_updated (node, self, message);
       break;
     case MESSAGE_INVALIDATE:
-      quo_best_invalidated (node, self, message);
+      quo_cache_invalidated (node, self, message);
       break;
     case MESSAGE_FETCH:
-      quo_best_fetched (node, self, message);
+      quo_cache_fetched (node, self, message);
       break;
     case MESSAGE_VALUE:
     case MESSAGE_NOTHING:
-      quo_best_filled (node, self, message);
+      quo_cache_filled (node, self, message);
       break;
     default:
       break;
     }
-  quo_best_show (node, self);
+  quo_cache_show (node, self);
 }
 
 /**
- * quo_best_timeout:
+ * quo_cache_timeout:
  * @node: a node
  * @state: its memory
  * @timer: which one
  * @arg: of which fetch, or of which filling of a copy
  */
 void
-quo_best_timeout (QuoNode  *node,
-                  gpointer  state,
-                  guint     timer,
-                  gint64    arg)
+quo_cache_timeout (QuoNode  *node,
+                   gpointer  state,
+                   guint     timer,
+                   gint64    arg)
 {
-  QuoBest *self = state;
+  QuoCache *self = state;
 
   if (timer == TIMER_FETCH)
-    quo_best_gave_up (node, self, arg);
+    quo_cache_gave_up (node, self, arg);
   else
-    quo_best_expire (node, self, arg);
-  quo_best_show (node, self);
+    quo_cache_expire (node, self, arg);
+  quo_cache_show (node, self);
 }
 
 /**
- * quo_best_request:
+ * quo_cache_request:
  * @node: a node
  * @state: its memory
  * @op: what a client asks for
  */
 void
-quo_best_request (QuoNode     *node,
-                  gpointer     state,
-                  const QuoOp *op)
+quo_cache_request (QuoNode     *node,
+                   gpointer     state,
+                   const QuoOp *op)
 {
-  QuoBest *self = state;
+  QuoCache *self = state;
 
   switch (op->kind)
     {
     case QUO_OP_READ:
-      quo_best_read (node, self, op);
+      quo_cache_read (node, self, op);
       break;
     case QUO_OP_WRITE:
     case QUO_OP_REMOVE:
-      if (quo_best_is_cache (self))
+      if (quo_cache_is_cache (self))
         quo_node_redirect (node, op->client, op->serial,
-                           (int) quo_best_origin (node));
+                           (int) quo_cache_origin (node));
       else
-        quo_best_write (node, self, op);
+        quo_cache_write (node, self, op);
       break;
     case QUO_OP_CAS:
     case QUO_OP_ADD:
@@ -264,17 +264,17 @@ quo_best_request (QuoNode     *node,
       quo_node_reply (node, op->client, op->serial, QUO_STATUS_FAILED, 0);
       break;
     }
-  quo_best_show (node, self);
+  quo_cache_show (node, self);
 }
 
 /**
- * quo_best_clear:
- * @state: a #QuoBest
+ * quo_cache_clear:
+ * @state: a #QuoCache
  */
 void
-quo_best_clear (gpointer state)
+quo_cache_clear (gpointer state)
 {
-  QuoBest *self = state;
+  QuoCache *self = state;
 
   g_clear_pointer (&self->copies, g_array_unref);
   quo_map_clear (&self->places);

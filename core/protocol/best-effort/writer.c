@@ -2,19 +2,19 @@
 
 /* Who takes writes. Each flies out once to every other node, and that is all. */
 
-#include "protocol/best-effort/best-private.h"
+#include "protocol/best-effort/cache-private.h"
 
 static void
-take_number (QuoNode *node,
-             QuoBest *self,
-             gint64   number)
+take_number (QuoNode  *node,
+             QuoCache *self,
+             gint64    number)
 {
   self->sequence = number;
   quo_node_set (node, FIELD_SEQUENCE, number);
 }
 
 /**
- * quo_best_load:
+ * quo_cache_load:
  * @node: a writer that starts
  * @self: its memory
  * @is_restart: it has been there before
@@ -23,9 +23,9 @@ take_number (QuoNode *node,
  * a number that is used twice would pass for the old write.
  */
 void
-quo_best_load (QuoNode  *node,
-               QuoBest  *self,
-               gboolean  is_restart)
+quo_cache_load (QuoNode  *node,
+                QuoCache *self,
+                gboolean  is_restart)
 {
   QuoTime now = quo_node_now (node);
   gint64 number = is_restart ? MAX (0, now / QUO_MICROSECOND) : 0;
@@ -33,14 +33,14 @@ quo_best_load (QuoNode  *node,
 
   for (guint i = 0; self->role == ROLE_ORIGIN && i < quo_table_n_rows (disk); i++)
     {
-      QuoBestVersion version = { .writer = self->index };
+      QuoCacheVersion version = { .writer = self->index };
       const gint64 *row = quo_table_nth (disk, i, &version.key);
 
       version.value = row[0];
       version.sequence = row[1];
       number = MAX (number, version.sequence);
-      quo_best_put (node, self, &version, now);
-      quo_node_tell (node, &(QuoBestFact) { FACT_WRITTEN, version, now });
+      quo_cache_put (node, self, &version, now);
+      quo_node_tell (node, &(QuoCacheFact) { FACT_WRITTEN, version, now });
     }
   self->base = number;
   if (number > 0)
@@ -48,16 +48,16 @@ quo_best_load (QuoNode  *node,
 }
 
 static void
-spread (QuoNode              *node,
-        QuoBest              *self,
-        const QuoBestVersion *version)
+spread (QuoNode               *node,
+        QuoCache              *self,
+        const QuoCacheVersion *version)
 {
   const Update update = {
     .key = version->key, .value = version->value, .sequence = version->sequence,
     .date = quo_node_now (node)
   };
   const Invalidate invalidate = { .key = version->key, .sequence = version->sequence };
-  int propagation = quo_best_options (node)->propagation;
+  int propagation = quo_cache_options (node)->propagation;
   gboolean is_update = propagation == PROPAGATE_UPDATE || self->role == ROLE_PEER;
 
   if (propagation == PROPAGATE_NOTHING)
@@ -71,14 +71,14 @@ spread (QuoNode              *node,
 
 /* Everybody who asks from now on gets it. */
 static void
-publish (QuoNode              *node,
-         QuoBest              *self,
-         const QuoBestWrite   *write)
+publish (QuoNode             *node,
+         QuoCache            *self,
+         const QuoCacheWrite *write)
 {
   QuoTime now = quo_node_now (node);
 
-  quo_best_put (node, self, &write->version, now);
-  quo_node_tell (node, &(QuoBestFact) { FACT_WRITTEN, write->version, now });
+  quo_cache_put (node, self, &write->version, now);
+  quo_node_tell (node, &(QuoCacheFact) { FACT_WRITTEN, write->version, now });
   quo_map_set (&self->answered, write->client, write->serial);
   quo_node_reply (node, (guint) write->client, write->serial, QUO_STATUS_OK, 0);
   spread (node, self, &write->version);
@@ -87,7 +87,7 @@ publish (QuoNode              *node,
 /* A client that asks again: its write waits for the disk, or its answer was lost. */
 static gboolean
 is_known (QuoNode     *node,
-          QuoBest     *self,
+          QuoCache    *self,
           const QuoOp *op)
 {
   gint64 answered = quo_map_get (&self->answered, op->client);
@@ -100,7 +100,7 @@ is_known (QuoNode     *node,
 }
 
 /**
- * quo_best_write:
+ * quo_cache_write:
  * @node: the origin or a peer
  * @self: its memory
  * @op: a write or a removal
@@ -109,28 +109,29 @@ is_known (QuoNode     *node,
  * game; the origin answers when the write is on disk.
  */
 void
-quo_best_write (QuoNode     *node,
-                QuoBest     *self,
-                const QuoOp *op)
+quo_cache_write (QuoNode     *node,
+                 QuoCache    *self,
+                 const QuoOp *op)
 {
-  QuoBestWrite write = {
-    op->client, op->serial,
-    { op->key, op->kind == QUO_OP_WRITE ? op->value : 0, self->index,
-      self->sequence + 1 },
+  QuoCacheWrite write = {
+    op->client, op->serial, {
+      op->key, op->kind == QUO_OP_WRITE ? op->value : 0, self->index,
+      self->sequence + 1
+    }
   };
   gint64 row[QUO_MAX_COLUMNS] = { write.version.value, write.version.sequence };
 
   if (is_known (node, self, op))
     return;
-  if (self->waiting.len >= QUO_BEST_WAIT_MAX)
+  if (self->waiting.len >= QUO_CACHE_WAIT_MAX)
     {
       quo_node_reply (node, op->client, op->serial, QUO_STATUS_BUSY, 0);
       return;
     }
   if (self->role == ROLE_ORIGIN
-      ? quo_table_n_rows (quo_node_table (node, FIELD_DISK)) >= QUO_BEST_KEYS_MAX
-        && quo_table_get (quo_node_table (node, FIELD_DISK), op->key) == NULL
-      : !quo_best_is_new (node, self, &write.version, FALSE))
+      ? quo_table_n_rows (quo_node_table (node, FIELD_DISK)) >= QUO_CACHE_KEYS_MAX
+      && quo_table_get (quo_node_table (node, FIELD_DISK), op->key) == NULL
+      : !quo_cache_is_new (node, self, &write.version, FALSE))
     {
       quo_node_reply (node, op->client, op->serial, QUO_STATUS_FAILED, 0);
       return;
@@ -148,20 +149,20 @@ quo_best_write (QuoNode     *node,
 }
 
 void
-quo_best_synced (QuoNode       *node,
-                 gpointer       state,
-                 guint          write,
-                 gconstpointer  item)
+quo_cache_synced (QuoNode       *node,
+                  gpointer       state,
+                  guint          write,
+                  gconstpointer  item)
 {
-  QuoBest *self = state;
-  const QuoBestWrite *done = item;
+  QuoCache *self = state;
+  const QuoCacheWrite *done = item;
 
   quo_map_remove (&self->waiting, quo_map_pair (done->client, done->serial));
   publish (node, self, done);
 }
 
 /**
- * quo_best_fetched:
+ * quo_cache_fetched:
  * @node: the origin
  * @self: its memory
  * @message: a FETCH
@@ -171,12 +172,12 @@ quo_best_synced (QuoNode       *node,
  * numbers began.
  */
 void
-quo_best_fetched (QuoNode          *node,
-                  QuoBest          *self,
-                  const QuoMessage *message)
+quo_cache_fetched (QuoNode          *node,
+                   QuoCache         *self,
+                   const QuoMessage *message)
 {
   const gint64 *m = message->fields;
-  const QuoBestCopy *copy = quo_best_find (self, m[0]);
+  const QuoCacheCopy *copy = quo_cache_find (self, m[0]);
   QuoTime now = quo_node_now (node);
 
   if (self->role != ROLE_ORIGIN)

@@ -38,7 +38,7 @@ typedef enum
   ORDER_FIFO,
   ORDER_NONE,
   ORDER_TOTAL
-} QuoCastOrder;
+} QuoBroadcastOrder;
 
 enum
 {
@@ -53,7 +53,7 @@ typedef enum
   ROLE_HOLDING,
   ROLE_SEQUENCER,
   ROLE_STOPPED
-} QuoCastRole;
+} QuoBroadcastRole;
 
 enum
 {
@@ -179,33 +179,33 @@ typedef struct
   gint64  buffer;
   gint64  window;
   double  rate;
-} QuoCastOptions;
+} QuoBroadcastOptions;
 
 typedef enum
 {
-  KIND_TELL,   /* concerns no key */
+  KIND_TELL, /* concerns no key */
   KIND_WRITE,
   KIND_APPEND
-} QuoCastKind;
+} QuoBroadcastKind;
 
 /* One message, at one process. */
 typedef struct
 {
-  guint   origin;
-  gint64  count;   /* of the origin's messages, from 1 */
-  gint64  name;    /* interned: "A:1" */
-  gint64  key;     /* interned */
-  gint64  value;   /* interned */
-  gint64  kind;    /* QuoCastKind */
-  gint64  request; /* interned: a client's operation; 0 */
-  QuoVectorClock stamp; /* empty once it is stable */
-  guint   client;  /* who waits for the delivery, if it is known */
-  gint64  serial;  /* 0: nobody waits */
-  gint64  waits_for;   /* HELD: interned */
-  gint64  n_missing;
-  QuoTime held_at;     /* true time, for the measure; QUO_TIME_NEVER */
-  gboolean is_sent;
-} QuoCastItem;
+  guint          origin;
+  gint64         count;     /* of the origin's messages, from 1 */
+  gint64         name;      /* interned: "A:1" */
+  gint64         key;       /* interned */
+  gint64         value;     /* interned */
+  gint64         kind;      /* QuoBroadcastKind */
+  gint64         request;   /* interned: a client's operation; 0 */
+  QuoVectorClock stamp;     /* empty once it is stable */
+  guint          client;    /* who waits for the delivery, if it is known */
+  gint64         serial;    /* 0: nobody waits */
+  gint64         waits_for; /* HELD: interned */
+  gint64         n_missing;
+  QuoTime        held_at;   /* true time, for the measure; QUO_TIME_NEVER */
+  gboolean       is_sent;
+} QuoBroadcastItem;
 
 /* A number of the sequencer's whose message is not delivered here yet. */
 typedef struct
@@ -213,223 +213,223 @@ typedef struct
   gint64 number;
   guint  origin;
   gint64 count;
-} QuoCastNumber;
+} QuoBroadcastNumber;
 
 /* What waits for the disk. */
 typedef struct
 {
-  QuoCastItem *item;
-  gboolean     is_delivery; /* else a message of its own without a number */
-} QuoCastPending;
+  QuoBroadcastItem *item;
+  gboolean          is_delivery; /* else a message of its own without a number */
+} QuoBroadcastPending;
 
 typedef enum
 {
   FACT_BROADCAST,
   FACT_ARRIVED,
-  FACT_HELD,      /* amount: held back now */
+  FACT_HELD,  /* amount: held back now */
   FACT_OVERFLOW,
   FACT_DELIVERED,
-  FACT_STABLE     /* every one of origin's up to count */
-} QuoCastFactKind;
+  FACT_STABLE /* every one of origin's up to count */
+} QuoBroadcastFactKind;
 
 typedef struct
 {
-  QuoCastFactKind kind;
-  guint           origin;
-  gint64          count;
-  gint64          key;
-  gint64          value;
-  gint64          request;
-  gint64          amount;  /* BROADCAST: entries of the stamp */
-  QuoTime         held_at; /* DELIVERED */
-} QuoCastFact;
+  QuoBroadcastFactKind kind;
+  guint                origin;
+  gint64               count;
+  gint64               key;
+  gint64               value;
+  gint64               request;
+  gint64               amount;  /* BROADCAST: entries of the stamp */
+  QuoTime              held_at; /* DELIVERED */
+} QuoBroadcastFact;
 
 typedef struct
 {
-  guint       index;
-  guint       n_nodes;
-  gboolean    is_stopped;
-  gint64      n_own;       /* numbers that it has given out */
-  gint64      n_told;      /* of these on disk, and sent */
-  QuoVectorClock clock;     /* of each: what the log has without a gap */
-  QuoVectorClock delivered; /* of each: that is on disk */
-  QuoVectorClock stable;    /* of each: that everybody has delivered */
-  GPtrArray  *log;         /* QuoCastItem; index i is at i - 1 */
-  gint64      n_delivered; /* of the log, on disk */
-  GPtrArray  *where;       /* of each: GArray of guint, index in the log by
-                            * count - 1; 0; NULL: nothing yet */
-  GPtrArray  *outbox;      /* QuoCastItem: its own, without a number yet */
-  GPtrArray  *held;        /* QuoCastItem, in order of arrival */
-  GArray     *numbers;     /* QuoCastNumber */
-  GArray     *pending;     /* QuoCastPending */
-  gint64      n_pending;   /* ever begun */
-  gint64      n_written;
-  GHashTable *requests;    /* request to its index in the log; -1: outbox */
-  GHashTable *store;       /* key to value */
+  guint           index;
+  guint           n_nodes;
+  gboolean        is_stopped;
+  gint64          n_own;        /* numbers that it has given out */
+  gint64          n_told;       /* of these on disk, and sent */
+  QuoVectorClock  clock;        /* of each: what the log has without a gap */
+  QuoVectorClock  delivered;    /* of each: that is on disk */
+  QuoVectorClock  stable;       /* of each: that everybody has delivered */
+  GPtrArray      *log;          /* QuoBroadcastItem; index i is at i - 1 */
+  gint64          n_delivered;  /* of the log, on disk */
+  GPtrArray      *where;        /* of each: GArray of guint, index in the log by
+                                 * count - 1; 0; NULL: nothing yet */
+  GPtrArray      *outbox;       /* QuoBroadcastItem: its own, without a number yet */
+  GPtrArray      *held;         /* QuoBroadcastItem, in order of arrival */
+  GArray         *numbers;      /* QuoBroadcastNumber */
+  GArray         *pending;      /* QuoBroadcastPending */
+  gint64          n_pending;    /* ever begun */
+  gint64          n_written;
+  GHashTable     *requests;     /* request to its index in the log; -1: outbox */
+  GHashTable     *store;        /* key to value */
 
   /* What it knows of the others. */
-  GPtrArray  *known;       /* of each: QuoVectorClock, what each has delivered of
-                            * its messages; NULL: nothing yet */
-  QuoVectorClock heard_of; /* of each: the latest that somebody has */
-  QuoVectorClock wanted;   /* of each: missing when the timer last fired */
-  QuoVectorClock had_log;  /* of each: how long its own log was, and how many it
-                            * had told, when that one's latest STATUS came */
-  QuoVectorClock had_told;
-  gint64      heard_length; /* the longest log of anybody */
-  gint64      wanted_length;
-  gint64      n_rounds;
-  gboolean    is_asked;    /* somebody should hear how far it is */
-  GArray     *facts;       /* QuoCastFact */
-} QuoCast;
+  GPtrArray      *known;        /* of each: QuoVectorClock, what each has delivered of
+                                 * its messages; NULL: nothing yet */
+  QuoVectorClock  heard_of;     /* of each: the latest that somebody has */
+  QuoVectorClock  wanted;       /* of each: missing when the timer last fired */
+  QuoVectorClock  had_log;      /* of each: how long its own log was, and how many it
+                                 * had told, when that one's latest STATUS came */
+  QuoVectorClock  had_told;
+  gint64          heard_length; /* the longest log of anybody */
+  gint64          wanted_length;
+  gint64          n_rounds;
+  gboolean        is_asked;     /* somebody should hear how far it is */
+  GArray         *facts;        /* QuoBroadcastFact */
+} QuoBroadcast;
 
 typedef struct
 {
-  GPtrArray *processes;  /* of each: what monitor.c saw of it */
-  GArray    *sequence;   /* the order of the first who delivered as many */
+  GPtrArray *processes; /* of each: what monitor.c saw of it */
+  GArray    *sequence;  /* the order of the first who delivered as many */
   guint64    n_inversions;
   guint64    n_overflows;
-} QuoCastGhost;
+} QuoBroadcastGhost;
 
 /* order.c */
-gboolean  quo_cast_is_due       (QuoCastOrder       order,
+gboolean  quo_broadcast_is_due       (QuoBroadcastOrder       order,
                                  const QuoVectorClock *clock,
                                  const QuoVectorClock *stamp,
                                  guint              origin,
                                  gboolean           own_keys);
-gboolean  quo_cast_find_missing (const QuoVectorClock *clock,
+gboolean  quo_broadcast_find_missing (const QuoVectorClock *clock,
                                  const QuoVectorClock *stamp,
                                  guint              origin,
                                  guint             *ret_first,
                                  gint64            *ret_n_missing);
 
 /* broadcast.c */
-const QuoCastOptions *quo_cast_options (const QuoNode *node);
-guint     quo_cast_sequencer    (const QuoNode     *node);
-gboolean  quo_cast_is_numbered  (const QuoNode     *node,
-                                 const QuoCast     *self);
-void      quo_cast_init         (QuoNode           *node,
-                                 QuoCast           *self);
-void      quo_cast_clear        (gpointer           state);
-QuoCastItem *quo_cast_item_new  (guint              origin,
+const QuoBroadcastOptions *quo_broadcast_options (const QuoNode *node);
+guint     quo_broadcast_sequencer    (const QuoNode     *node);
+gboolean  quo_broadcast_is_numbered  (const QuoNode     *node,
+                                 const QuoBroadcast     *self);
+void      quo_broadcast_init         (QuoNode           *node,
+                                 QuoBroadcast           *self);
+void      quo_broadcast_clear        (gpointer           state);
+QuoBroadcastItem *quo_broadcast_item_new  (guint              origin,
                                  gint64             count);
-void      quo_cast_item_free    (gpointer           item);
-gint64    quo_cast_name         (QuoNode           *node,
+void      quo_broadcast_item_free    (gpointer           item);
+gint64    quo_broadcast_name         (QuoNode           *node,
                                  guint              origin,
                                  gint64             count);
-void      quo_cast_add_fact     (QuoCast           *self,
-                                 QuoCastFactKind    kind,
-                                 const QuoCastItem *item,
+void      quo_broadcast_add_fact     (QuoBroadcast           *self,
+                                 QuoBroadcastFactKind    kind,
+                                 const QuoBroadcastItem *item,
                                  gint64             amount);
-void      quo_cast_write        (QuoNode           *node,
-                                 const QuoCastItem *item,
+void      quo_broadcast_write        (QuoNode           *node,
+                                 const QuoBroadcastItem *item,
                                  guint              field,
                                  gint64             key);
-gboolean  quo_cast_may          (QuoNode           *node,
-                                 const QuoCast     *self);
-void      quo_cast_broadcast    (QuoNode           *node,
-                                 QuoCast           *self,
-                                 QuoCastItem       *item);
-void      quo_cast_tell         (QuoNode           *node,
-                                 QuoCast           *self,
-                                 QuoCastItem       *item);
-void      quo_cast_send         (QuoNode           *node,
-                                 QuoCast           *self,
-                                 const QuoCastItem *item,
+gboolean  quo_broadcast_may          (QuoNode           *node,
+                                 const QuoBroadcast     *self);
+void      quo_broadcast_broadcast    (QuoNode           *node,
+                                 QuoBroadcast           *self,
+                                 QuoBroadcastItem       *item);
+void      quo_broadcast_tell         (QuoNode           *node,
+                                 QuoBroadcast           *self,
+                                 QuoBroadcastItem       *item);
+void      quo_broadcast_send         (QuoNode           *node,
+                                 QuoBroadcast           *self,
+                                 const QuoBroadcastItem *item,
                                  guint              message,
                                  guint              to);
 
 /* deliver.c */
-guint     quo_cast_index_of     (const QuoCast     *self,
+guint     quo_broadcast_index_of     (const QuoBroadcast     *self,
                                  guint              origin,
                                  gint64             count);
-QuoCastItem *quo_cast_find      (const GPtrArray   *items,
+QuoBroadcastItem *quo_broadcast_find      (const GPtrArray   *items,
                                  guint              origin,
                                  gint64             count);
-void      quo_cast_enter        (QuoNode           *node,
-                                 QuoCast           *self,
-                                 QuoCastItem       *item);
-void      quo_cast_accept       (QuoNode           *node,
-                                 QuoCast           *self,
-                                 QuoCastItem       *item);
-void      quo_cast_wait_for_disk (QuoNode          *node,
-                                 QuoCast           *self,
-                                 QuoCastItem       *item,
+void      quo_broadcast_enter        (QuoNode           *node,
+                                 QuoBroadcast           *self,
+                                 QuoBroadcastItem       *item);
+void      quo_broadcast_accept       (QuoNode           *node,
+                                 QuoBroadcast           *self,
+                                 QuoBroadcastItem       *item);
+void      quo_broadcast_wait_for_disk (QuoNode          *node,
+                                 QuoBroadcast           *self,
+                                 QuoBroadcastItem       *item,
                                  gboolean           is_delivery);
-void      quo_cast_take         (QuoNode           *node,
-                                 QuoCast           *self,
+void      quo_broadcast_take         (QuoNode           *node,
+                                 QuoBroadcast           *self,
                                  const QuoMessage  *message);
-void      quo_cast_take_numbers (QuoNode           *node,
-                                 QuoCast           *self,
+void      quo_broadcast_take_numbers (QuoNode           *node,
+                                 QuoBroadcast           *self,
                                  const QuoMessage  *message);
-void      quo_cast_settle       (QuoNode           *node,
-                                 QuoCast           *self);
-void      quo_cast_count        (QuoCast           *self,
+void      quo_broadcast_settle       (QuoNode           *node,
+                                 QuoBroadcast           *self);
+void      quo_broadcast_count        (QuoBroadcast           *self,
                                  guint              origin);
-void      quo_cast_deliver      (QuoNode           *node,
-                                 QuoCast           *self,
-                                 QuoCastItem       *item);
-void      quo_cast_apply        (QuoNode           *node,
-                                 QuoCast           *self,
-                                 const QuoCastItem *item);
+void      quo_broadcast_deliver      (QuoNode           *node,
+                                 QuoBroadcast           *self,
+                                 QuoBroadcastItem       *item);
+void      quo_broadcast_apply        (QuoNode           *node,
+                                 QuoBroadcast           *self,
+                                 const QuoBroadcastItem *item);
 
 /* recover.c */
-gint64    quo_cast_has          (const QuoCast     *self,
+gint64    quo_broadcast_has          (const QuoBroadcast     *self,
                                  guint              origin);
-void      quo_cast_learn        (QuoNode           *node,
-                                 QuoCast           *self,
+void      quo_broadcast_learn        (QuoNode           *node,
+                                 QuoBroadcast           *self,
                                  guint              process,
                                  guint              origin,
                                  gint64             count);
-void      quo_cast_learn_stable (QuoNode           *node,
-                                 QuoCast           *self,
+void      quo_broadcast_learn_stable (QuoNode           *node,
+                                 QuoBroadcast           *self,
                                  guint              origin,
                                  gint64             count);
-void      quo_cast_status       (QuoNode           *node,
-                                 QuoCast           *self);
-void      quo_cast_heard        (QuoNode           *node,
-                                 QuoCast           *self,
+void      quo_broadcast_status       (QuoNode           *node,
+                                 QuoBroadcast           *self);
+void      quo_broadcast_heard        (QuoNode           *node,
+                                 QuoBroadcast           *self,
                                  const QuoMessage  *message);
-void      quo_cast_requested    (QuoNode           *node,
-                                 QuoCast           *self,
+void      quo_broadcast_requested    (QuoNode           *node,
+                                 QuoBroadcast           *self,
                                  const QuoMessage  *message);
-gint64    quo_cast_n_unstable   (const QuoCast     *self);
-void      quo_cast_stay_awake   (QuoNode           *node,
-                                 QuoCast           *self);
+gint64    quo_broadcast_n_unstable   (const QuoBroadcast     *self);
+void      quo_broadcast_stay_awake   (QuoNode           *node,
+                                 QuoBroadcast           *self);
 
 /* restore.c */
-void      quo_cast_restore      (QuoNode           *node,
-                                 QuoCast           *self);
+void      quo_broadcast_restore      (QuoNode           *node,
+                                 QuoBroadcast           *self);
 
 /* process.c */
-void      quo_cast_start        (QuoNode           *node,
+void      quo_broadcast_start        (QuoNode           *node,
                                  gpointer           state);
-void      quo_cast_restart      (QuoNode           *node,
+void      quo_broadcast_restart      (QuoNode           *node,
                                  gpointer           state);
-void      quo_cast_receive      (QuoNode           *node,
+void      quo_broadcast_receive      (QuoNode           *node,
                                  gpointer           state,
                                  const QuoMessage  *message);
-void      quo_cast_timeout      (QuoNode           *node,
+void      quo_broadcast_timeout      (QuoNode           *node,
                                  gpointer           state,
                                  guint              timer,
                                  gint64             arg);
-void      quo_cast_request      (QuoNode           *node,
+void      quo_broadcast_request      (QuoNode           *node,
                                  gpointer           state,
                                  const QuoOp       *op);
-void      quo_cast_synced       (QuoNode       *node,
+void      quo_broadcast_synced       (QuoNode       *node,
                                  gpointer       state,
                                  guint          write,
                                  gconstpointer  item);
-void      quo_cast_command      (QuoNode           *node,
+void      quo_broadcast_command      (QuoNode           *node,
                                  gpointer           state,
                                  guint              command,
                                  const gint64      *args);
 
 /* monitor.c */
-void      quo_cast_check        (QuoCluster        *cluster,
+void      quo_broadcast_check        (QuoCluster        *cluster,
                                  gpointer           ghost,
                                  guint              node);
-void      quo_cast_finish       (QuoCluster        *cluster,
+void      quo_broadcast_finish       (QuoCluster        *cluster,
                                  gpointer           ghost);
-void      quo_cast_clear_ghost  (gpointer           ghost);
+void      quo_broadcast_clear_ghost  (gpointer           ghost);
 
 G_END_DECLS

@@ -5,61 +5,61 @@
 #include "protocol/causal-broadcast/broadcast-private.h"
 
 /**
- * quo_cast_options:
+ * quo_broadcast_options:
  * @node: a process
  *
  * Returns: (transfer none): the scenario's options
  */
-const QuoCastOptions *
-quo_cast_options (const QuoNode *node)
+const QuoBroadcastOptions *
+quo_broadcast_options (const QuoNode *node)
 {
   return quo_node_options (node);
 }
 
 /**
- * quo_cast_sequencer:
+ * quo_broadcast_sequencer:
  * @node: a process
  *
  * Returns: index of who numbers the messages of a total order: the option, or the
  *   first
  */
 guint
-quo_cast_sequencer (const QuoNode *node)
+quo_broadcast_sequencer (const QuoNode *node)
 {
-  int sequencer = quo_cast_options (node)->sequencer;
+  int sequencer = quo_broadcast_options (node)->sequencer;
 
   return sequencer < 0 || (guint) sequencer >= quo_node_n_nodes (node)
          ? 0 : (guint) sequencer;
 }
 
 /**
- * quo_cast_is_numbered:
+ * quo_broadcast_is_numbered:
  * @node: a process
  * @self: its memory
  *
  * Returns: whether it delivers by the numbers of another, the sequencer
  */
 gboolean
-quo_cast_is_numbered (const QuoNode *node,
-                      const QuoCast *self)
+quo_broadcast_is_numbered (const QuoNode      *node,
+                           const QuoBroadcast *self)
 {
-  return quo_cast_options (node)->order == ORDER_TOTAL
-         && quo_cast_sequencer (node) != self->index
+  return quo_broadcast_options (node)->order == ORDER_TOTAL
+         && quo_broadcast_sequencer (node) != self->index
          && !quo_node_has_fault (node, FAULT_IGNORE_NUMBER);
 }
 
 /**
- * quo_cast_item_new:
+ * quo_broadcast_item_new:
  * @origin: who broadcast it
  * @count: of the origin's messages
  *
  * Returns: (transfer full): a message with an empty stamp
  */
-QuoCastItem *
-quo_cast_item_new (guint  origin,
-                   gint64 count)
+QuoBroadcastItem *
+quo_broadcast_item_new (guint  origin,
+                        gint64 count)
 {
-  QuoCastItem *item = g_new0 (QuoCastItem, 1);
+  QuoBroadcastItem *item = g_new0 (QuoBroadcastItem, 1);
 
   item->origin = origin;
   item->count = count;
@@ -69,13 +69,13 @@ quo_cast_item_new (guint  origin,
 }
 
 /**
- * quo_cast_item_free:
- * @item: (transfer full): a #QuoCastItem
+ * quo_broadcast_item_free:
+ * @item: (transfer full): a #QuoBroadcastItem
  */
 void
-quo_cast_item_free (gpointer item)
+quo_broadcast_item_free (gpointer item)
 {
-  QuoCastItem *self = item;
+  QuoBroadcastItem *self = item;
 
   quo_vector_clock_clear (&self->stamp);
   g_free (self);
@@ -100,36 +100,36 @@ known_free (gpointer data)
 }
 
 /**
- * quo_cast_init:
+ * quo_broadcast_init:
  * @node: a process
  * @self: zeroed memory
  */
 void
-quo_cast_init (QuoNode *node,
-               QuoCast *self)
+quo_broadcast_init (QuoNode      *node,
+                    QuoBroadcast *self)
 {
   self->index = quo_node_index (node);
   self->n_nodes = quo_node_n_nodes (node);
   self->known = g_ptr_array_new_with_free_func (known_free);
   self->where = g_ptr_array_new_with_free_func (indices_free);
-  self->log = g_ptr_array_new_with_free_func (quo_cast_item_free);
-  self->outbox = g_ptr_array_new_with_free_func (quo_cast_item_free);
-  self->held = g_ptr_array_new_with_free_func (quo_cast_item_free);
-  self->numbers = g_array_new (FALSE, FALSE, sizeof (QuoCastNumber));
-  self->pending = g_array_new (FALSE, FALSE, sizeof (QuoCastPending));
+  self->log = g_ptr_array_new_with_free_func (quo_broadcast_item_free);
+  self->outbox = g_ptr_array_new_with_free_func (quo_broadcast_item_free);
+  self->held = g_ptr_array_new_with_free_func (quo_broadcast_item_free);
+  self->numbers = g_array_new (FALSE, FALSE, sizeof (QuoBroadcastNumber));
+  self->pending = g_array_new (FALSE, FALSE, sizeof (QuoBroadcastPending));
   self->requests = g_hash_table_new (NULL, NULL);
   self->store = g_hash_table_new (NULL, NULL);
-  self->facts = g_array_new (FALSE, FALSE, sizeof (QuoCastFact));
+  self->facts = g_array_new (FALSE, FALSE, sizeof (QuoBroadcastFact));
 }
 
 /**
- * quo_cast_clear:
- * @state: a #QuoCast
+ * quo_broadcast_clear:
+ * @state: a #QuoBroadcast
  */
 void
-quo_cast_clear (gpointer state)
+quo_broadcast_clear (gpointer state)
 {
-  QuoCast *self = state;
+  QuoBroadcast *self = state;
 
   quo_vector_clock_clear (&self->clock);
   quo_vector_clock_clear (&self->delivered);
@@ -151,7 +151,7 @@ quo_cast_clear (gpointer state)
 }
 
 /**
- * quo_cast_name:
+ * quo_broadcast_name:
  * @node: a process
  * @origin: who broadcast a message
  * @count: of the origin's messages
@@ -159,9 +159,9 @@ quo_cast_clear (gpointer state)
  * Returns: (interned): the message's name, such as "A:1"
  */
 gint64
-quo_cast_name (QuoNode *node,
-               guint    origin,
-               gint64   count)
+quo_broadcast_name (QuoNode *node,
+                    guint    origin,
+                    gint64   count)
 {
   g_autofree char *text = g_strdup_printf ("%s:%" G_GINT64_FORMAT,
                                            quo_node_label (node, origin), count);
@@ -170,7 +170,7 @@ quo_cast_name (QuoNode *node,
 }
 
 /**
- * quo_cast_add_fact:
+ * quo_broadcast_add_fact:
  * @self: a process's memory
  * @kind: what happened
  * @item: to which message
@@ -179,12 +179,12 @@ quo_cast_name (QuoNode *node,
  * Leaves it for the monitor, who sees the true time and order.
  */
 void
-quo_cast_add_fact (QuoCast           *self,
-                   QuoCastFactKind    kind,
-                   const QuoCastItem *item,
-                   gint64             amount)
+quo_broadcast_add_fact (QuoBroadcast           *self,
+                        QuoBroadcastFactKind    kind,
+                        const QuoBroadcastItem *item,
+                        gint64                  amount)
 {
-  QuoCastFact fact = {
+  QuoBroadcastFact fact = {
     kind, item->origin, item->count, item->key, item->value, item->request, amount,
     item->held_at
   };
@@ -193,7 +193,7 @@ quo_cast_add_fact (QuoCast           *self,
 }
 
 /**
- * quo_cast_may:
+ * quo_broadcast_may:
  * @node: a process
  * @self: its memory
  *
@@ -201,10 +201,10 @@ quo_cast_add_fact (QuoCast           *self,
  *   without everybody's word
  */
 gboolean
-quo_cast_may (QuoNode       *node,
-              const QuoCast *self)
+quo_broadcast_may (QuoNode            *node,
+                   const QuoBroadcast *self)
 {
-  const QuoCastOptions *options = quo_cast_options (node);
+  const QuoBroadcastOptions *options = quo_broadcast_options (node);
 
   return options->recovery == RECOVERY_OFF
          || self->n_own - quo_vector_clock_get (&self->stable, self->index)
@@ -213,9 +213,9 @@ quo_cast_may (QuoNode       *node,
 
 /* Birman, Schiper and Stephenson 1991, CBCAST, step 1. */
 static void
-stamp (QuoNode     *node,
-       QuoCast     *self,
-       QuoCastItem *item)
+stamp (QuoNode          *node,
+       QuoBroadcast     *self,
+       QuoBroadcastItem *item)
 {
   if (!quo_node_has_fault (node, FAULT_STAMP_OWN))
     quo_vector_clock_copy (&item->stamp, &self->clock);
@@ -223,7 +223,7 @@ stamp (QuoNode     *node,
 }
 
 /**
- * quo_cast_write:
+ * quo_broadcast_write:
  * @node: a process
  * @item: a message
  * @field: its log, or its outbox
@@ -232,10 +232,10 @@ stamp (QuoNode     *node,
  * The stamp is written as text, "A:1 B:2", in which restore.c finds it again.
  */
 void
-quo_cast_write (QuoNode           *node,
-                const QuoCastItem *item,
-                guint              field,
-                gint64             key)
+quo_broadcast_write (QuoNode                *node,
+                     const QuoBroadcastItem *item,
+                     guint                   field,
+                     gint64                  key)
 {
   g_autoptr (GString) stamp = g_string_new (NULL);
   gint64 row[QUO_MAX_COLUMNS] = {
@@ -252,7 +252,7 @@ quo_cast_write (QuoNode           *node,
 }
 
 /**
- * quo_cast_broadcast:
+ * quo_broadcast_broadcast:
  * @node: a process that may
  * @self: its memory
  * @item: (transfer full): of its own, without number and stamp
@@ -261,19 +261,19 @@ quo_cast_write (QuoNode           *node,
  * never be given out again.
  */
 void
-quo_cast_broadcast (QuoNode     *node,
-                    QuoCast     *self,
-                    QuoCastItem *item)
+quo_broadcast_broadcast (QuoNode          *node,
+                         QuoBroadcast     *self,
+                         QuoBroadcastItem *item)
 {
   item->count = ++self->n_own;
-  item->name = quo_cast_name (node, self->index, item->count);
+  item->name = quo_broadcast_name (node, self->index, item->count);
   stamp (node, self, item);
 
   if (quo_node_has_fault (node, FAULT_BEFORE_SYNC))
-    quo_cast_tell (node, self, item);
-  if (!quo_cast_is_numbered (node, self))
+    quo_broadcast_tell (node, self, item);
+  if (!quo_broadcast_is_numbered (node, self))
     {
-      quo_cast_accept (node, self, item);
+      quo_broadcast_accept (node, self, item);
       return;
     }
 
@@ -281,12 +281,12 @@ quo_cast_broadcast (QuoNode     *node,
   if (item->request != 0)
     g_hash_table_insert (self->requests, GSIZE_TO_POINTER ((gsize) item->request),
                          GINT_TO_POINTER (-1));
-  quo_cast_write (node, item, FIELD_OUTBOX, item->count);
-  quo_cast_wait_for_disk (node, self, item, FALSE);
+  quo_broadcast_write (node, item, FIELD_OUTBOX, item->count);
+  quo_broadcast_wait_for_disk (node, self, item, FALSE);
 }
 
 /**
- * quo_cast_send:
+ * quo_broadcast_send:
  * @node: a process
  * @self: its memory
  * @item: a message whose stamp it still has
@@ -294,11 +294,11 @@ quo_cast_broadcast (QuoNode     *node,
  * @to: index of the receiver
  */
 void
-quo_cast_send (QuoNode           *node,
-               QuoCast           *self,
-               const QuoCastItem *item,
-               guint              message,
-               guint              to)
+quo_broadcast_send (QuoNode                *node,
+                    QuoBroadcast           *self,
+                    const QuoBroadcastItem *item,
+                    guint                   message,
+                    guint                   to)
 {
   const gint64 fields[CAST_N_FIELDS] = {
     [CAST_NAME] = item->name,
@@ -324,15 +324,15 @@ quo_cast_send (QuoNode           *node,
 }
 
 /**
- * quo_cast_tell:
+ * quo_broadcast_tell:
  * @node: a process
  * @self: its memory
  * @item: one of its own messages, on disk
  */
 void
-quo_cast_tell (QuoNode     *node,
-               QuoCast     *self,
-               QuoCastItem *item)
+quo_broadcast_tell (QuoNode          *node,
+                    QuoBroadcast     *self,
+                    QuoBroadcastItem *item)
 {
   const gint64 note[QUO_MAX_COLUMNS] = { item->name, item->key, item->value };
   gint64 n_entries = 0;
@@ -344,9 +344,9 @@ quo_cast_tell (QuoNode     *node,
   self->n_told = MAX (self->n_told, item->count);
   for (guint k = 0; k < item->stamp.n_entries; k++)
     n_entries += item->stamp.entries[k] > 0;
-  quo_cast_add_fact (self, FACT_BROADCAST, item, n_entries);
+  quo_broadcast_add_fact (self, FACT_BROADCAST, item, n_entries);
   quo_node_note (node, NOTE_BROADCAST, note);
   for (guint i = 0; i < self->n_nodes; i++)
     if (i != self->index)
-      quo_cast_send (node, self, item, MESSAGE_CBCAST, i);
+      quo_broadcast_send (node, self, item, MESSAGE_CBCAST, i);
 }

@@ -215,7 +215,7 @@ static const QuoCommandSpec commands[] = {
   { NULL },
 };
 
-#define OFFSET(member) G_STRUCT_OFFSET (QuoCastOptions, member)
+#define OFFSET(member) G_STRUCT_OFFSET (QuoBroadcastOptions, member)
 
 static const QuoOptionSpec options[] = {
   { "order",
@@ -359,13 +359,13 @@ static const QuoMeasureSpec measures[] = {
 static gsize
 size (gconstpointer state)
 {
-  const QuoCast *self = state;
+  const QuoBroadcast *self = state;
   gsize stamp = (gsize) self->n_nodes * sizeof (gint64);
 
   return 7 * stamp + quo_pointers_bytes (self->known, stamp)
-         + quo_pointers_bytes (self->log, sizeof (QuoCastItem))
-         + quo_pointers_bytes (self->outbox, sizeof (QuoCastItem))
-         + quo_pointers_bytes (self->held, sizeof (QuoCastItem) + stamp)
+         + quo_pointers_bytes (self->log, sizeof (QuoBroadcastItem))
+         + quo_pointers_bytes (self->outbox, sizeof (QuoBroadcastItem))
+         + quo_pointers_bytes (self->held, sizeof (QuoBroadcastItem) + stamp)
          + quo_array_bytes (self->numbers) + quo_array_bytes (self->pending)
          + quo_pairs_bytes (self->requests) + quo_pairs_bytes (self->store);
 }
@@ -391,26 +391,26 @@ const QuoProtocol quo_causal_broadcast = {
     .notes = notes,
     .commands = commands,
     .options = options,
-    .options_size = sizeof (QuoCastOptions),
+    .options_size = sizeof (QuoBroadcastOptions),
     .faults = faults,
     .invariants = invariants,
     .measures = measures,
     .replicas = replicas,
   },
   .behaviour = {
-    .state_size = sizeof (QuoCast),
-    .ghost_size = sizeof (QuoCastGhost),
-    .start = quo_cast_start,
-    .restart = quo_cast_restart,
-    .receive = quo_cast_receive,
-    .timeout = quo_cast_timeout,
-    .request = quo_cast_request,
-    .synced = quo_cast_synced,
-    .command = quo_cast_command,
-    .clear = quo_cast_clear,
+    .state_size = sizeof (QuoBroadcast),
+    .ghost_size = sizeof (QuoBroadcastGhost),
+    .start = quo_broadcast_start,
+    .restart = quo_broadcast_restart,
+    .receive = quo_broadcast_receive,
+    .timeout = quo_broadcast_timeout,
+    .request = quo_broadcast_request,
+    .synced = quo_broadcast_synced,
+    .command = quo_broadcast_command,
+    .clear = quo_broadcast_clear,
     .size = size,
-    .check = quo_cast_check,
-    .finish = quo_cast_finish,
-    .clear_ghost = quo_cast_clear_ghost,
+    .check = quo_broadcast_check,
+    .finish = quo_broadcast_finish,
+    .clear_ghost = quo_broadcast_clear_ghost,
   },
 };

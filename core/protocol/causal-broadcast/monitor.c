@@ -60,8 +60,8 @@ process_free (gpointer data)
 }
 
 static void
-ghost_init (QuoCluster   *cluster,
-            QuoCastGhost *self)
+ghost_init (QuoCluster        *cluster,
+            QuoBroadcastGhost *self)
 {
   self->processes = g_ptr_array_new_with_free_func (process_free);
   for (guint i = 0; i < quo_cluster_n_nodes (cluster); i++)
@@ -77,8 +77,8 @@ ghost_init (QuoCluster   *cluster,
 }
 
 static Process *
-process_of (const QuoCastGhost *self,
-            guint               node)
+process_of (const QuoBroadcastGhost *self,
+            guint                    node)
 {
   return g_ptr_array_index (self->processes, node);
 }
@@ -93,10 +93,10 @@ name_of (QuoCluster *cluster,
 }
 
 static gboolean
-has (const QuoCastGhost *self,
-     guint               node,
-     guint               origin,
-     gint64              count)
+has (const QuoBroadcastGhost *self,
+     guint                    node,
+     guint                    origin,
+     gint64                   count)
 {
   const GPtrArray *origins = process_of (self, node)->has;
   const GByteArray *flags = origin < origins->len
@@ -107,9 +107,9 @@ has (const QuoCastGhost *self,
 }
 
 static const Told *
-told_of (const QuoCastGhost *self,
-         guint               origin,
-         gint64              count)
+told_of (const QuoBroadcastGhost *self,
+         guint                    origin,
+         gint64                   count)
 {
   GArray *messages = process_of (self, origin)->messages;
   const Told *told = NULL;
@@ -122,12 +122,12 @@ told_of (const QuoCastGhost *self,
 }
 
 static void
-broadcast (QuoCluster        *cluster,
-           QuoCastGhost      *self,
-           const QuoCast     *state,
-           const QuoCastFact *fact)
+broadcast (QuoCluster             *cluster,
+           QuoBroadcastGhost      *self,
+           const QuoBroadcast     *state,
+           const QuoBroadcastFact *fact)
 {
-  const QuoCastOptions *options = quo_cluster_options (cluster);
+  const QuoBroadcastOptions *options = quo_cluster_options (cluster);
   GArray *messages = process_of (self, fact->origin)->messages;
   GArray *history = process_of (self, state->index)->history;
   Which which = { fact->origin, fact->count };
@@ -136,7 +136,7 @@ broadcast (QuoCluster        *cluster,
   quo_cluster_sample (cluster, MEASURE_ENTRIES, (double) fact->amount);
   if (options->recovery != RECOVERY_OFF)
     quo_cluster_sample (cluster, MEASURE_UNSTABLE,
-                        (double) quo_cast_n_unstable (state));
+                        (double) quo_broadcast_n_unstable (state));
   if (told_of (self, fact->origin, fact->count) != NULL)
     {
       g_autofree char *name = name_of (cluster, fact->origin, fact->count);
@@ -163,10 +163,10 @@ broadcast (QuoCluster        *cluster,
 }
 
 static void
-check_created (QuoCluster        *cluster,
-               QuoCastGhost      *self,
-               const QuoCastFact *fact,
-               guint              node)
+check_created (QuoCluster             *cluster,
+               QuoBroadcastGhost      *self,
+               const QuoBroadcastFact *fact,
+               guint                   node)
 {
   const Told *told = told_of (self, fact->origin, fact->count);
   g_autofree char *name = NULL;
@@ -185,11 +185,11 @@ check_created (QuoCluster        *cluster,
 
 /* Only what was not found here before: what is delivered stays delivered. */
 static void
-check_causal (QuoCluster        *cluster,
-              QuoCastGhost      *self,
-              const QuoCastFact *fact,
-              guint              node,
-              gboolean           is_promised)
+check_causal (QuoCluster             *cluster,
+              QuoBroadcastGhost      *self,
+              const QuoBroadcastFact *fact,
+              guint                   node,
+              gboolean                is_promised)
 {
   const Told *told = told_of (self, fact->origin, fact->count);
   const GArray *history = process_of (self, fact->origin)->history;
@@ -224,10 +224,10 @@ check_causal (QuoCluster        *cluster,
 }
 
 static void
-check_fifo (QuoCluster        *cluster,
-            QuoCastGhost      *self,
-            const QuoCastFact *fact,
-            guint              node)
+check_fifo (QuoCluster             *cluster,
+            QuoBroadcastGhost      *self,
+            const QuoBroadcastFact *fact,
+            guint                   node)
 {
   gint64 prefix = quo_vector_clock_get (&process_of (self, node)->prefix,
                                         fact->origin);
@@ -244,10 +244,10 @@ check_fifo (QuoCluster        *cluster,
 }
 
 static void
-check_total (QuoCluster        *cluster,
-             QuoCastGhost      *self,
-             const QuoCastFact *fact,
-             guint              node)
+check_total (QuoCluster             *cluster,
+             QuoBroadcastGhost      *self,
+             const QuoBroadcastFact *fact,
+             guint                   node)
 {
   guint nth = process_of (self, node)->n_delivered;
   Which which = { fact->origin, fact->count };
@@ -281,10 +281,10 @@ flags_of (Process *process,
 }
 
 static void
-remember (QuoCluster        *cluster,
-          QuoCastGhost      *self,
-          const QuoCastFact *fact,
-          guint              node)
+remember (QuoCluster             *cluster,
+          QuoBroadcastGhost      *self,
+          const QuoBroadcastFact *fact,
+          guint                   node)
 {
   Process *process = process_of (self, node);
   GByteArray *flags = flags_of (process, fact->origin);
@@ -316,12 +316,12 @@ remember (QuoCluster        *cluster,
 }
 
 static void
-delivered (QuoCluster        *cluster,
-           QuoCastGhost      *self,
-           const QuoCastFact *fact,
-           guint              node)
+delivered (QuoCluster             *cluster,
+           QuoBroadcastGhost      *self,
+           const QuoBroadcastFact *fact,
+           guint                   node)
 {
-  const QuoCastOptions *options = quo_cluster_options (cluster);
+  const QuoBroadcastOptions *options = quo_cluster_options (cluster);
   gboolean is_causal = options->order == ORDER_CAUSAL
                        || options->order == ORDER_TOTAL;
 
@@ -345,10 +345,10 @@ delivered (QuoCluster        *cluster,
 }
 
 static void
-check_stable (QuoCluster        *cluster,
-              QuoCastGhost      *self,
-              const QuoCastFact *fact,
-              guint              node)
+check_stable (QuoCluster             *cluster,
+              QuoBroadcastGhost      *self,
+              const QuoBroadcastFact *fact,
+              guint                   node)
 {
   for (guint i = 0; i < self->processes->len; i++)
     {
@@ -370,9 +370,9 @@ check_stable (QuoCluster        *cluster,
 
 /* The vector against the deliveries themselves. */
 static void
-check_clock (QuoCluster    *cluster,
-             QuoCastGhost  *self,
-             const QuoCast *state)
+check_clock (QuoCluster         *cluster,
+             QuoBroadcastGhost  *self,
+             const QuoBroadcast *state)
 {
   const QuoVectorClock *clock = &process_of (self, state->index)->prefix;
 
@@ -394,18 +394,18 @@ check_clock (QuoCluster    *cluster,
 }
 
 /**
- * quo_cast_check:
+ * quo_broadcast_check:
  * @cluster: after a step
- * @ghost: a #QuoCastGhost
+ * @ghost: a #QuoBroadcastGhost
  * @node: who made it
  */
 void
-quo_cast_check (QuoCluster *cluster,
-                gpointer    ghost,
-                guint       node)
+quo_broadcast_check (QuoCluster *cluster,
+                     gpointer    ghost,
+                     guint       node)
 {
-  QuoCastGhost *self = ghost;
-  const QuoCast *state = quo_cluster_state (cluster, node);
+  QuoBroadcastGhost *self = ghost;
+  const QuoBroadcast *state = quo_cluster_state (cluster, node);
 
   if (self->processes == NULL)
     ghost_init (cluster, self);
@@ -414,7 +414,8 @@ quo_cast_check (QuoCluster *cluster,
 
   for (guint i = 0; i < state->facts->len; i++)
     {
-      const QuoCastFact *fact = &g_array_index (state->facts, QuoCastFact, i);
+      const QuoBroadcastFact *fact = &g_array_index (state->facts, QuoBroadcastFact,
+                                                     i);
 
       switch (fact->kind)
         {
@@ -441,19 +442,19 @@ quo_cast_check (QuoCluster *cluster,
   check_clock (cluster, self, state);
 }
 
-static const QuoCast *
+static const QuoBroadcast *
 running (QuoCluster *cluster,
          guint       node)
 {
-  const QuoCast *state = quo_cluster_state (cluster, node);
+  const QuoBroadcast *state = quo_cluster_state (cluster, node);
 
   return quo_cluster_is_up (cluster, node) && state != NULL && state->log != NULL
          && !state->is_stopped ? state : NULL;
 }
 
 static guint64
-count_undelivered (QuoCluster         *cluster,
-                   const QuoCastGhost *self)
+count_undelivered (QuoCluster              *cluster,
+                   const QuoBroadcastGhost *self)
 {
   g_autoptr (GArray) told = g_array_new (FALSE, FALSE, sizeof (Which));
   guint64 n = 0;
@@ -484,8 +485,8 @@ count_undelivered (QuoCluster         *cluster,
 
 /* How many keys have not the same value everywhere: a number, whatever the order. */
 static guint
-count_divergent (QuoCluster         *cluster,
-                 const QuoCastGhost *self)
+count_divergent (QuoCluster              *cluster,
+                 const QuoBroadcastGhost *self)
 {
   g_autoptr (GHashTable) values = g_hash_table_new (NULL, NULL);
   g_autoptr (GHashTable) divergent = g_hash_table_new (NULL, NULL);
@@ -494,7 +495,7 @@ count_divergent (QuoCluster         *cluster,
   for (guint pass = 0; pass < 2; pass++)
     for (guint node = 0; node < self->processes->len; node++)
       {
-        const QuoCast *state = running (cluster, node);
+        const QuoBroadcast *state = running (cluster, node);
         GHashTableIter iter;
         gpointer key;
         gpointer value;
@@ -519,15 +520,15 @@ count_divergent (QuoCluster         *cluster,
 }
 
 /**
- * quo_cast_finish:
+ * quo_broadcast_finish:
  * @cluster: at the end of a run
- * @ghost: a #QuoCastGhost
+ * @ghost: a #QuoBroadcastGhost
  */
 void
-quo_cast_finish (QuoCluster *cluster,
-                 gpointer    ghost)
+quo_broadcast_finish (QuoCluster *cluster,
+                      gpointer    ghost)
 {
-  QuoCastGhost *self = ghost;
+  QuoBroadcastGhost *self = ghost;
 
   if (self->processes == NULL)
     ghost_init (cluster, self);
@@ -541,13 +542,13 @@ quo_cast_finish (QuoCluster *cluster,
 }
 
 /**
- * quo_cast_clear_ghost:
- * @ghost: a #QuoCastGhost
+ * quo_broadcast_clear_ghost:
+ * @ghost: a #QuoBroadcastGhost
  */
 void
-quo_cast_clear_ghost (gpointer ghost)
+quo_broadcast_clear_ghost (gpointer ghost)
 {
-  QuoCastGhost *self = ghost;
+  QuoBroadcastGhost *self = ghost;
 
   g_clear_pointer (&self->processes, g_ptr_array_unref);
   g_clear_pointer (&self->sequence, g_array_unref);

@@ -9,7 +9,7 @@
 #include "protocol/causal-broadcast/broadcast-private.h"
 
 /**
- * quo_cast_is_due:
+ * quo_broadcast_is_due:
  * @order: what is promised; %ORDER_TOTAL is asked of the sequencer, who numbers
  *   messages in causal order
  * @clock: how many messages of each were delivered here
@@ -25,11 +25,11 @@
  * Returns: whether the message may be delivered now
  */
 gboolean
-quo_cast_is_due (QuoCastOrder          order,
-                 const QuoVectorClock *clock,
-                 const QuoVectorClock *stamp,
-                 guint                 origin,
-                 gboolean              own_keys)
+quo_broadcast_is_due (QuoBroadcastOrder     order,
+                      const QuoVectorClock *clock,
+                      const QuoVectorClock *stamp,
+                      guint                 origin,
+                      gboolean              own_keys)
 {
   if (order == ORDER_NONE)
     return TRUE;
@@ -53,7 +53,7 @@ quo_cast_is_due (QuoCastOrder          order,
 }
 
 /**
- * quo_cast_find_missing:
+ * quo_broadcast_find_missing:
  * @clock: how many messages of each were delivered here
  * @stamp: of a message that is not due
  * @origin: who broadcast it
@@ -64,11 +64,11 @@ quo_cast_is_due (QuoCastOrder          order,
  * Returns: whether it waits for any
  */
 gboolean
-quo_cast_find_missing (const QuoVectorClock *clock,
-                       const QuoVectorClock *stamp,
-                       guint                 origin,
-                       guint                *ret_first,
-                       gint64               *ret_n_missing)
+quo_broadcast_find_missing (const QuoVectorClock *clock,
+                            const QuoVectorClock *stamp,
+                            guint                 origin,
+                            guint                *ret_first,
+                            gint64               *ret_n_missing)
 {
   gint64 n_missing = quo_vector_clock_get (stamp, origin) - 1
                      - quo_vector_clock_get (clock, origin);

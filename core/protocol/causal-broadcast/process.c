@@ -11,38 +11,38 @@ enum
   PURPOSE_BROADCAST
 };
 
-static QuoCastRole
-role_of (QuoNode       *node,
-         const QuoCast *self)
+static QuoBroadcastRole
+role_of (QuoNode            *node,
+         const QuoBroadcast *self)
 {
   if (self->is_stopped)
     return ROLE_STOPPED;
-  if (quo_cast_options (node)->order == ORDER_TOTAL
-      && quo_cast_sequencer (node) == self->index)
+  if (quo_broadcast_options (node)->order == ORDER_TOTAL
+      && quo_broadcast_sequencer (node) == self->index)
     return ROLE_SEQUENCER;
 
   return self->held->len > 0 ? ROLE_HOLDING : ROLE_RUNNING;
 }
 
 static void
-begin_step (QuoCast *self)
+begin_step (QuoBroadcast *self)
 {
   g_array_set_size (self->facts, 0);
 }
 
 static void
-end_step (QuoNode *node,
-          QuoCast *self)
+end_step (QuoNode      *node,
+          QuoBroadcast *self)
 {
   quo_node_set (node, FIELD_ROLE, role_of (node, self));
-  quo_cast_stay_awake (node, self);
+  quo_broadcast_stay_awake (node, self);
 }
 
 /* A random time, as of a Poisson process. */
 static void
 wait_for_next (QuoNode *node)
 {
-  double rate = quo_cast_options (node)->rate;
+  double rate = quo_broadcast_options (node)->rate;
   double unit;
 
   if (rate <= 0)
@@ -55,8 +55,8 @@ wait_for_next (QuoNode *node)
 
 /* Its disk is to know that it has taken part before it does. */
 static void
-join (QuoNode *node,
-      QuoCast *self)
+join (QuoNode      *node,
+      QuoBroadcast *self)
 {
   if (!quo_node_get (node, FIELD_JOINED))
     {
@@ -68,20 +68,20 @@ join (QuoNode *node,
 }
 
 /**
- * quo_cast_start:
+ * quo_broadcast_start:
  * @node: a process
  * @state: its memory, zeroed
  */
 void
-quo_cast_start (QuoNode  *node,
-                gpointer  state)
+quo_broadcast_start (QuoNode  *node,
+                     gpointer  state)
 {
-  quo_cast_init (node, state);
+  quo_broadcast_init (node, state);
   join (node, state);
 }
 
 /**
- * quo_cast_restart:
+ * quo_broadcast_restart:
  * @node: a process that crashed
  * @state: its memory, zeroed
  *
@@ -91,17 +91,17 @@ quo_cast_start (QuoNode  *node,
  * crashes before its disk has heard of it looks the same to itself.
  */
 void
-quo_cast_restart (QuoNode  *node,
-                  gpointer  state)
+quo_broadcast_restart (QuoNode  *node,
+                       gpointer  state)
 {
-  QuoCast *self = state;
+  QuoBroadcast *self = state;
   const gint64 note[QUO_MAX_COLUMNS] = { quo_node_index (node) };
 
-  quo_cast_init (node, self);
+  quo_broadcast_init (node, self);
   if (quo_node_get (node, FIELD_JOINED))
     {
-      quo_cast_restore (node, self);
-      quo_cast_settle (node, self);
+      quo_broadcast_restore (node, self);
+      quo_broadcast_settle (node, self);
     }
   else if (!quo_node_has_fault (node, FAULT_FROM_ZERO))
     {
@@ -114,17 +114,17 @@ quo_cast_restart (QuoNode  *node,
 }
 
 /**
- * quo_cast_receive:
+ * quo_broadcast_receive:
  * @node: a process
  * @state: its memory
  * @message: what has arrived
  */
 void
-quo_cast_receive (QuoNode          *node,
-                  gpointer          state,
-                  const QuoMessage *message)
+quo_broadcast_receive (QuoNode          *node,
+                       gpointer          state,
+                       const QuoMessage *message)
 {
-  QuoCast *self = state;
+  QuoBroadcast *self = state;
 
   begin_step (self);
   if (self->is_stopped)
@@ -134,16 +134,16 @@ quo_cast_receive (QuoNode          *node,
     {
     case MESSAGE_CBCAST:
     case MESSAGE_RETRANSMIT:
-      quo_cast_take (node, self, message);
+      quo_broadcast_take (node, self, message);
       break;
     case MESSAGE_SETS_ORDER:
-      quo_cast_take_numbers (node, self, message);
+      quo_broadcast_take_numbers (node, self, message);
       break;
     case MESSAGE_STATUS:
-      quo_cast_heard (node, self, message);
+      quo_broadcast_heard (node, self, message);
       break;
     case MESSAGE_REQUEST:
-      quo_cast_requested (node, self, message);
+      quo_broadcast_requested (node, self, message);
       break;
     default:
       break;
@@ -152,31 +152,32 @@ quo_cast_receive (QuoNode          *node,
 }
 
 /**
- * quo_cast_synced:
+ * quo_broadcast_synced:
  * @node: a process
  * @state: its memory
  * @write: the log
  * @token: what was begun up to then is on disk
  */
 void
-quo_cast_synced (QuoNode       *node,
-                 gpointer       state,
-                 guint          write,
-                 gconstpointer  item)
+quo_broadcast_synced (QuoNode       *node,
+                      gpointer       state,
+                      guint          write,
+                      gconstpointer  item)
 {
   gint64 token = *(const gint64 *) item;
-  QuoCast *self = state;
+  QuoBroadcast *self = state;
   guint n = 0;
 
   begin_step (self);
   for (; self->n_written < token; self->n_written++)
     {
-      QuoCastPending pending = g_array_index (self->pending, QuoCastPending, n++);
+      QuoBroadcastPending pending = g_array_index (self->pending, QuoBroadcastPending,
+                                                   n++);
 
       if (pending.is_delivery)
-        quo_cast_deliver (node, self, pending.item);
+        quo_broadcast_deliver (node, self, pending.item);
       else
-        quo_cast_tell (node, self, pending.item);
+        quo_broadcast_tell (node, self, pending.item);
     }
   if (n > 0)
     g_array_remove_range (self->pending, 0, n);
@@ -185,24 +186,24 @@ quo_cast_synced (QuoNode       *node,
 
 /* FALSE when its window is full. */
 static gboolean
-broadcast (QuoNode     *node,
-           QuoCast     *self,
-           QuoCastKind  kind,
-           gint64       key,
-           gint64       value,
-           const QuoOp *op,
-           gint64       request)
+broadcast (QuoNode          *node,
+           QuoBroadcast     *self,
+           QuoBroadcastKind  kind,
+           gint64            key,
+           gint64            value,
+           const QuoOp      *op,
+           gint64            request)
 {
   const gint64 note[QUO_MAX_COLUMNS] = { value };
-  QuoCastItem *item;
+  QuoBroadcastItem *item;
 
-  if (!quo_cast_may (node, self))
+  if (!quo_broadcast_may (node, self))
     {
       quo_node_note (node, NOTE_BLOCKED, note);
       return FALSE;
     }
 
-  item = quo_cast_item_new (self->index, 0);
+  item = quo_broadcast_item_new (self->index, 0);
   item->kind = kind;
   item->key = key;
   item->value = value;
@@ -212,25 +213,25 @@ broadcast (QuoNode     *node,
       item->client = op->client;
       item->serial = op->serial;
     }
-  quo_cast_broadcast (node, self, item);
+  quo_broadcast_broadcast (node, self, item);
 
   return TRUE;
 }
 
 /**
- * quo_cast_timeout:
+ * quo_broadcast_timeout:
  * @node: a process
  * @state: its memory
  * @timer: for a STATUS, or a broadcast at random
  * @arg: nothing
  */
 void
-quo_cast_timeout (QuoNode  *node,
-                  gpointer  state,
-                  guint     timer,
-                  gint64    arg)
+quo_broadcast_timeout (QuoNode  *node,
+                       gpointer  state,
+                       guint     timer,
+                       gint64    arg)
 {
-  QuoCast *self = state;
+  QuoBroadcast *self = state;
 
   begin_step (self);
   if (self->is_stopped)
@@ -238,7 +239,7 @@ quo_cast_timeout (QuoNode  *node,
 
   if (timer == TIMER_STATUS)
     {
-      quo_cast_status (node, self);
+      quo_broadcast_status (node, self);
     }
   else
     {
@@ -255,9 +256,9 @@ quo_cast_timeout (QuoNode  *node,
 /* A client's operation is one message, however often it asks: if it asked another
  * process before, whichever message comes first counts. */
 static void
-write (QuoNode     *node,
-       QuoCast     *self,
-       const QuoOp *op)
+write (QuoNode      *node,
+       QuoBroadcast *self,
+       const QuoOp  *op)
 {
   g_autofree char *text = g_strdup_printf ("%s/%" G_GINT64_FORMAT,
                                            quo_node_label (node, op->client),
@@ -276,7 +277,7 @@ write (QuoNode     *node,
 }
 
 /**
- * quo_cast_request:
+ * quo_broadcast_request:
  * @node: a process
  * @state: its memory
  * @op: what a client asks for
@@ -284,11 +285,11 @@ write (QuoNode     *node,
  * A write is answered when it is delivered here; a read at once, with what was.
  */
 void
-quo_cast_request (QuoNode     *node,
-                  gpointer     state,
-                  const QuoOp *op)
+quo_broadcast_request (QuoNode     *node,
+                       gpointer     state,
+                       const QuoOp *op)
 {
-  QuoCast *self = state;
+  QuoBroadcast *self = state;
 
   begin_step (self);
   if (self->is_stopped)
@@ -305,19 +306,19 @@ quo_cast_request (QuoNode     *node,
 }
 
 /**
- * quo_cast_command:
+ * quo_broadcast_command:
  * @node: a process
  * @state: its memory
  * @command: broadcast
  * @args: value, key
  */
 void
-quo_cast_command (QuoNode      *node,
-                  gpointer      state,
-                  guint         command,
-                  const gint64 *args)
+quo_broadcast_command (QuoNode      *node,
+                       gpointer      state,
+                       guint         command,
+                       const gint64 *args)
 {
-  QuoCast *self = state;
+  QuoBroadcast *self = state;
 
   begin_step (self);
   if (self->is_stopped)

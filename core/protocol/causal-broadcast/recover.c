@@ -14,8 +14,8 @@
 
 /* Who has delivered how many of one's messages, as far as is known. */
 static QuoVectorClock *
-known_of (QuoCast *self,
-          guint    origin)
+known_of (QuoBroadcast *self,
+          guint         origin)
 {
   if (origin >= self->known->len)
     g_ptr_array_set_size (self->known, (int) origin + 1);
@@ -26,7 +26,7 @@ known_of (QuoCast *self,
 }
 
 /**
- * quo_cast_has:
+ * quo_broadcast_has:
  * @self: a process's memory
  * @origin: a process
  *
@@ -34,21 +34,21 @@ known_of (QuoCast *self,
  *   back or, of its own, on disk
  */
 gint64
-quo_cast_has (const QuoCast *self,
-              guint          origin)
+quo_broadcast_has (const QuoBroadcast *self,
+                   guint               origin)
 {
   gint64 has = origin == self->index
                ? self->n_told : quo_vector_clock_get (&self->delivered, origin);
 
-  while (quo_cast_find (self->held, origin, has + 1) != NULL
-         || quo_cast_index_of (self, origin, has + 1) > 0)
+  while (quo_broadcast_find (self->held, origin, has + 1) != NULL
+         || quo_broadcast_index_of (self, origin, has + 1) > 0)
     has++;
 
   return has;
 }
 
 /**
- * quo_cast_learn_stable:
+ * quo_broadcast_learn_stable:
  * @node: a process
  * @self: its memory
  * @origin: a process
@@ -57,12 +57,12 @@ quo_cast_has (const QuoCast *self,
  * What is stable need not be sent again.
  */
 void
-quo_cast_learn_stable (QuoNode *node,
-                       QuoCast *self,
-                       guint    origin,
-                       gint64   count)
+quo_broadcast_learn_stable (QuoNode      *node,
+                            QuoBroadcast *self,
+                            guint         origin,
+                            gint64        count)
 {
-  QuoCastItem last = { .origin = origin, .count = count };
+  QuoBroadcastItem last = { .origin = origin, .count = count };
   gint64 entry[QUO_MAX_COLUMNS] = { count };
   gint64 old = quo_vector_clock_get (&self->stable, origin);
 
@@ -72,8 +72,8 @@ quo_cast_learn_stable (QuoNode *node,
 
   for (gint64 i = old + 1; i <= count; i++)
     {
-      guint index = quo_cast_index_of (self, origin, i);
-      QuoCastItem *item;
+      guint index = quo_broadcast_index_of (self, origin, i);
+      QuoBroadcastItem *item;
 
       if (index == 0)
         continue;
@@ -83,11 +83,11 @@ quo_cast_learn_stable (QuoNode *node,
   quo_vector_clock_set (&self->stable, origin, count);
   entry[0] = last.count = count;
   quo_node_set_row (node, FIELD_STABLE, origin, entry);
-  quo_cast_add_fact (self, FACT_STABLE, &last, 0);
+  quo_broadcast_add_fact (self, FACT_STABLE, &last, 0);
 }
 
 /**
- * quo_cast_learn:
+ * quo_broadcast_learn:
  * @node: a process
  * @self: its memory
  * @process: who has delivered them
@@ -100,11 +100,11 @@ quo_cast_learn_stable (QuoNode *node,
  * Complexity: O(1) unless @process was the last one behind, then O(n).
  */
 void
-quo_cast_learn (QuoNode *node,
-                QuoCast *self,
-                guint    process,
-                guint    origin,
-                gint64   count)
+quo_broadcast_learn (QuoNode      *node,
+                     QuoBroadcast *self,
+                     guint         process,
+                     guint         origin,
+                     gint64        count)
 {
   QuoVectorClock *known;
   gint64 least = G_MAXINT64;
@@ -128,17 +128,17 @@ quo_cast_learn (QuoNode *node,
   if (least == G_MAXINT64)
     for (guint i = 0; i < known->n_entries; i++)
       least = MIN (least, known->entries[i]);
-  quo_cast_learn_stable (node, self, origin, least);
+  quo_broadcast_learn_stable (node, self, origin, least);
 }
 
 /**
- * quo_cast_n_unstable:
+ * quo_broadcast_n_unstable:
  * @self: a process's memory
  *
  * Returns: how many messages it keeps for others
  */
 gint64
-quo_cast_n_unstable (const QuoCast *self)
+quo_broadcast_n_unstable (const QuoBroadcast *self)
 {
   gint64 n = self->outbox->len;
 
@@ -152,34 +152,34 @@ quo_cast_n_unstable (const QuoCast *self)
 /* Who keeps messages, lacks some, or was seen to know less or more than others goes
  * on telling how far it is. */
 static gboolean
-is_open (const QuoCast *self)
+is_open (const QuoBroadcast *self)
 {
   return self->is_asked || self->held->len > 0 || self->numbers->len > 0
-         || quo_cast_n_unstable (self) > 0;
+         || quo_broadcast_n_unstable (self) > 0;
 }
 
 /**
- * quo_cast_stay_awake:
+ * quo_broadcast_stay_awake:
  * @node: a process, at the end of a step
  * @self: its memory
  */
 void
-quo_cast_stay_awake (QuoNode *node,
-                     QuoCast *self)
+quo_broadcast_stay_awake (QuoNode      *node,
+                          QuoBroadcast *self)
 {
-  const QuoCastOptions *options = quo_cast_options (node);
+  const QuoBroadcastOptions *options = quo_broadcast_options (node);
 
   if (self->is_stopped || options->recovery == RECOVERY_OFF)
     return;
 
-  quo_node_set (node, FIELD_UNSTABLE, quo_cast_n_unstable (self));
+  quo_node_set (node, FIELD_UNSTABLE, quo_broadcast_n_unstable (self));
   if (is_open (self) && quo_node_timer_left (node, TIMER_STATUS) == QUO_TIME_NEVER)
     quo_node_set_timer (node, TIMER_STATUS, options->status_interval);
 }
 
 static void
-send_status (QuoNode *node,
-             QuoCast *self)
+send_status (QuoNode      *node,
+             QuoBroadcast *self)
 {
   const gint64 fields[] = { ++self->n_rounds, self->n_delivered };
   g_autofree gint64 *rows = g_new (gint64, STATUS_N_COLUMNS * self->n_nodes);
@@ -191,7 +191,7 @@ send_status (QuoNode *node,
 
       row[STATUS_PROCESS] = i;
       row[STATUS_DELIVERED] = quo_vector_clock_get (&self->delivered, i);
-      row[STATUS_HAS] = quo_cast_has (self, i);
+      row[STATUS_HAS] = quo_broadcast_has (self, i);
       row[STATUS_STABLE] = quo_vector_clock_get (&self->stable, i);
       if (row[STATUS_HAS] > 0)
         n_rows++;
@@ -203,20 +203,21 @@ send_status (QuoNode *node,
 
 /* The last message of each that it has heard of, by a stamp or a STATUS. */
 static gint64
-need_of (const QuoCast *self,
-         guint          origin)
+need_of (const QuoBroadcast *self,
+         guint               origin)
 {
   gint64 need = quo_vector_clock_get (&self->heard_of, origin);
 
   for (guint i = 0; i < self->held->len; i++)
     {
-      const QuoCastItem *item = g_ptr_array_index (self->held, i);
+      const QuoBroadcastItem *item = g_ptr_array_index (self->held, i);
 
       need = MAX (need, quo_vector_clock_get (&item->stamp, origin));
     }
   for (guint i = 0; i < self->numbers->len; i++)
     {
-      const QuoCastNumber *number = &g_array_index (self->numbers, QuoCastNumber, i);
+      const QuoBroadcastNumber *number = &g_array_index (self->numbers,
+                                                         QuoBroadcastNumber, i);
 
       if (number->origin == origin)
         need = MAX (need, number->count);
@@ -226,8 +227,8 @@ need_of (const QuoCast *self,
 }
 
 static guint
-whom_to_ask (const QuoCast *self,
-             guint          origin)
+whom_to_ask (const QuoBroadcast *self,
+             guint               origin)
 {
   guint to = origin;
 
@@ -241,11 +242,11 @@ whom_to_ask (const QuoCast *self,
 }
 
 static void
-ask_for (QuoNode *node,
-         QuoCast *self,
-         guint    origin,
-         gint64   first,
-         gint64   last)
+ask_for (QuoNode      *node,
+         QuoBroadcast *self,
+         guint         origin,
+         gint64        first,
+         gint64        last)
 {
   const gint64 fields[] = { self->n_delivered };
   const gint64 row[] = { origin, first, last };
@@ -256,10 +257,10 @@ ask_for (QuoNode *node,
 }
 
 static gboolean
-has_next_number (const QuoCast *self)
+has_next_number (const QuoBroadcast *self)
 {
   for (guint i = 0; i < self->numbers->len; i++)
-    if (g_array_index (self->numbers, QuoCastNumber, i).number
+    if (g_array_index (self->numbers, QuoBroadcastNumber, i).number
         == (gint64) self->log->len + 1)
       return TRUE;
 
@@ -268,12 +269,12 @@ has_next_number (const QuoCast *self)
 
 /* Only what was missing an interval ago already: the rest may be on its way. */
 static void
-ask (QuoNode *node,
-     QuoCast *self)
+ask (QuoNode      *node,
+     QuoBroadcast *self)
 {
   for (guint i = 0; i < self->n_nodes; i++)
     {
-      gint64 has = quo_cast_has (self, i);
+      gint64 has = quo_broadcast_has (self, i);
       gint64 wanted = MIN (quo_vector_clock_get (&self->wanted, i), has + RESEND_MAX);
 
       if (i != self->index && has < wanted)
@@ -281,46 +282,46 @@ ask (QuoNode *node,
       quo_vector_clock_set (&self->wanted, i, need_of (self, i));
     }
 
-  if (quo_cast_is_numbered (node, self) && !has_next_number (self)
+  if (quo_broadcast_is_numbered (node, self) && !has_next_number (self)
       && (self->held->len > 0 || self->outbox->len > 0
           || self->n_delivered < self->wanted_length))
-    ask_for (node, self, quo_cast_sequencer (node), 1, 0);
+    ask_for (node, self, quo_broadcast_sequencer (node), 1, 0);
   self->wanted_length = self->heard_length;
 }
 
 /**
- * quo_cast_status:
+ * quo_broadcast_status:
  * @node: a process whose timer has fired
  * @self: its memory
  */
 void
-quo_cast_status (QuoNode *node,
-                 QuoCast *self)
+quo_broadcast_status (QuoNode      *node,
+                      QuoBroadcast *self)
 {
   if (!is_open (self))
     return;
 
   self->is_asked = FALSE;
   send_status (node, self);
-  if (quo_cast_options (node)->recovery == RECOVERY_REQUEST)
+  if (quo_broadcast_options (node)->recovery == RECOVERY_REQUEST)
     ask (node, self);
 }
 
 /* What its own log has up to @had. */
 static void
-resend (QuoNode *node,
-        QuoCast *self,
-        guint    to,
-        guint    origin,
-        gint64   first,
-        gint64   last,
-        guint    had)
+resend (QuoNode      *node,
+        QuoBroadcast *self,
+        guint         to,
+        guint         origin,
+        gint64        first,
+        gint64        last,
+        guint         had)
 {
   last = MIN (last, first + RESEND_MAX - 1);
   for (gint64 i = first; i <= last; i++)
     {
-      guint index = quo_cast_index_of (self, origin, i);
-      const QuoCastItem *item = NULL;
+      guint index = quo_broadcast_index_of (self, origin, i);
+      const QuoBroadcastItem *item = NULL;
 
       if (index > had)
         return;
@@ -328,19 +329,19 @@ resend (QuoNode *node,
         item = index <= self->n_delivered ? g_ptr_array_index (self->log, index - 1)
                                           : NULL;
       else if (origin == self->index && i <= self->n_told)
-        item = quo_cast_find (self->outbox, origin, i);
+        item = quo_broadcast_find (self->outbox, origin, i);
       if (item != NULL && item->stamp.n_entries > 0)
-        quo_cast_send (node, self, item, MESSAGE_RETRANSMIT, to);
+        quo_broadcast_send (node, self, item, MESSAGE_RETRANSMIT, to);
     }
 }
 
 /* The log of a total order is the order: whoever has more of it can tell. */
 static void
-resend_numbers (QuoNode *node,
-                QuoCast *self,
-                guint    to,
-                gint64   first,
-                gint64   last)
+resend_numbers (QuoNode      *node,
+                QuoBroadcast *self,
+                guint         to,
+                gint64        first,
+                gint64        last)
 {
   const gint64 fields[] = { first };
   gint64 rows[2 * RESEND_MAX];
@@ -349,7 +350,7 @@ resend_numbers (QuoNode *node,
   last = MIN (last, MIN (self->n_delivered, first + RESEND_MAX - 1));
   for (gint64 i = first; i <= last; i++)
     {
-      const QuoCastItem *item = g_ptr_array_index (self->log, i - 1);
+      const QuoBroadcastItem *item = g_ptr_array_index (self->log, i - 1);
 
       rows[2 * n_rows] = item->origin;
       rows[2 * n_rows + 1] = item->count;
@@ -363,7 +364,7 @@ resend_numbers (QuoNode *node,
  * their origin may be down. */
 static void
 help (QuoNode              *node,
-      QuoCast              *self,
+      QuoBroadcast         *self,
       const QuoMessage     *message,
       const QuoVectorClock *has)
 {
@@ -379,23 +380,23 @@ help (QuoNode              *node,
     if (o != from && o != self->index)
       resend (node, self, from, o, quo_vector_clock_get (has, o) + 1,
               self->delivered.entries[o], (guint) had);
-  if (quo_cast_options (node)->order == ORDER_TOTAL
-      && (is_turn || quo_cast_sequencer (node) == self->index))
+  if (quo_broadcast_options (node)->order == ORDER_TOTAL
+      && (is_turn || quo_broadcast_sequencer (node) == self->index))
     resend_numbers (node, self, from, length + 1, had);
   quo_vector_clock_set (&self->had_log, from, self->n_delivered);
   quo_vector_clock_set (&self->had_told, from, self->n_told);
 }
 
 /**
- * quo_cast_heard:
+ * quo_broadcast_heard:
  * @node: a process
  * @self: its memory
  * @message: a STATUS
  */
 void
-quo_cast_heard (QuoNode          *node,
-                QuoCast          *self,
-                const QuoMessage *message)
+quo_broadcast_heard (QuoNode          *node,
+                     QuoBroadcast     *self,
+                     const QuoMessage *message)
 {
   g_auto (QuoVectorClock) has = QUO_VECTOR_CLOCK_INIT;
   g_auto (QuoVectorClock) stable = QUO_VECTOR_CLOCK_INIT;
@@ -408,8 +409,8 @@ quo_cast_heard (QuoNode          *node,
 
       quo_vector_clock_set (&has, origin, row[STATUS_HAS]);
       quo_vector_clock_set (&stable, origin, row[STATUS_STABLE]);
-      quo_cast_learn (node, self, from, origin, row[STATUS_DELIVERED]);
-      quo_cast_learn_stable (node, self, origin, row[STATUS_STABLE]);
+      quo_broadcast_learn (node, self, from, origin, row[STATUS_DELIVERED]);
+      quo_broadcast_learn_stable (node, self, origin, row[STATUS_STABLE]);
       if (row[STATUS_HAS] > quo_vector_clock_get (&self->delivered, origin))
         self->is_asked = TRUE;
     }
@@ -417,20 +418,20 @@ quo_cast_heard (QuoNode          *node,
   if (quo_vector_clock_compare (&stable, &self->stable) != QUO_ORDER_EQUAL)
     self->is_asked = TRUE;
   self->heard_length = MAX (self->heard_length, message->fields[1]);
-  if (quo_cast_options (node)->recovery == RECOVERY_STATUS)
+  if (quo_broadcast_options (node)->recovery == RECOVERY_STATUS)
     help (node, self, message, &has);
 }
 
 /**
- * quo_cast_requested:
+ * quo_broadcast_requested:
  * @node: a process
  * @self: its memory
  * @message: a REQUEST
  */
 void
-quo_cast_requested (QuoNode          *node,
-                    QuoCast          *self,
-                    const QuoMessage *message)
+quo_broadcast_requested (QuoNode          *node,
+                         QuoBroadcast     *self,
+                         const QuoMessage *message)
 {
   gint64 length = message->fields[0];
 
@@ -441,6 +442,6 @@ quo_cast_requested (QuoNode          *node,
       resend (node, self, message->from, (guint) row[0], row[1], row[2],
               G_MAXUINT);
     }
-  if (quo_cast_options (node)->order == ORDER_TOTAL)
+  if (quo_broadcast_options (node)->order == ORDER_TOTAL)
     resend_numbers (node, self, message->from, length + 1, G_MAXINT64);
 }

@@ -34,20 +34,20 @@ read_entry (QuoNode     *node,
 }
 
 /* A row of the log or the outbox. */
-static QuoCastItem *
+static QuoBroadcastItem *
 read_item (QuoNode      *node,
            const gint64 *row)
 {
   const char *name = quo_node_text (node, row[0]);
   const char *stamp = quo_node_text (node, row[5]);
-  QuoCastItem *item;
+  QuoBroadcastItem *item;
   guint origin = 0;
   gint64 count = 0;
 
   if (!read_entry (node, &name, 0, &origin, &count))
     return NULL;
 
-  item = quo_cast_item_new (origin, count);
+  item = quo_broadcast_item_new (origin, count);
   item->name = row[0];
   item->key = row[1];
   item->value = row[2];
@@ -61,8 +61,8 @@ read_item (QuoNode      *node,
 }
 
 static void
-restore_log (QuoNode *node,
-             QuoCast *self)
+restore_log (QuoNode      *node,
+             QuoBroadcast *self)
 {
   const QuoTable *log = quo_node_table (node, FIELD_LOG);
 
@@ -70,14 +70,14 @@ restore_log (QuoNode *node,
     {
       gint64 index;
       const gint64 *row = quo_table_nth (log, i, &index);
-      QuoCastItem *item = read_item (node, row);
+      QuoBroadcastItem *item = read_item (node, row);
 
       if (item == NULL)
         continue;
-      quo_cast_enter (node, self, item);
+      quo_broadcast_enter (node, self, item);
       self->n_delivered++;
-      quo_cast_count (self, item->origin);
-      quo_cast_apply (node, self, item);
+      quo_broadcast_count (self, item->origin);
+      quo_broadcast_apply (node, self, item);
       if (item->origin == self->index)
         self->n_own = MAX (self->n_own, item->count);
     }
@@ -85,8 +85,8 @@ restore_log (QuoNode *node,
 }
 
 static void
-restore_outbox (QuoNode *node,
-                QuoCast *self)
+restore_outbox (QuoNode      *node,
+                QuoBroadcast *self)
 {
   const QuoTable *outbox = quo_node_table (node, FIELD_OUTBOX);
 
@@ -94,7 +94,7 @@ restore_outbox (QuoNode *node,
     {
       gint64 count;
       const gint64 *row = quo_table_nth (outbox, i, &count);
-      QuoCastItem *item = read_item (node, row);
+      QuoBroadcastItem *item = read_item (node, row);
 
       if (item == NULL)
         continue;
@@ -110,7 +110,7 @@ restore_outbox (QuoNode *node,
 }
 
 /**
- * quo_cast_restore:
+ * quo_broadcast_restore:
  * @node: a process that has its disk
  * @self: its memory, made ready
  *
@@ -118,8 +118,8 @@ restore_outbox (QuoNode *node,
  * disk says so. What is stable is not known any more than its disk says.
  */
 void
-quo_cast_restore (QuoNode *node,
-                  QuoCast *self)
+quo_broadcast_restore (QuoNode      *node,
+                       QuoBroadcast *self)
 {
   const QuoTable *stable = quo_node_table (node, FIELD_STABLE);
 
@@ -133,11 +133,11 @@ quo_cast_restore (QuoNode *node,
 
       if (entry[0] > 0)
         quo_node_set_row (node, FIELD_CLOCK, i, entry);
-      if (quo_cast_options (node)->recovery == RECOVERY_OFF)
+      if (quo_broadcast_options (node)->recovery == RECOVERY_OFF)
         continue;
       if (row != NULL)
-        quo_cast_learn_stable (node, self, i, row[0]);
-      quo_cast_learn (node, self, self->index, i, entry[0]);
+        quo_broadcast_learn_stable (node, self, i, row[0]);
+      quo_broadcast_learn (node, self, self->index, i, entry[0]);
     }
   self->is_asked = TRUE;
 }

@@ -10,12 +10,12 @@
  * 2001.
  */
 
-#include "protocol/paxos-commit/paxos-private.h"
+#include "protocol/paxos-commit/paxos-commit-private.h"
 
 #include <string.h>
 
 /**
- * quo_paxos_learn:
+ * quo_paxos_commit_learn:
  * @node: a manager
  * @state: its memory
  * @id: a transaction
@@ -23,60 +23,59 @@
  * @is_announced: whether the other managers have to be told
  */
 void
-quo_paxos_learn (QuoNode       *node,
-                 QuoPaxosState *state,
-                 gint64         id,
-                 gboolean       is_commit,
-                 gboolean       is_announced)
+quo_paxos_commit_learn (QuoNode             *node,
+                        QuoPaxosCommitState *state,
+                        gint64               id,
+                        gboolean             is_commit,
+                        gboolean             is_announced)
 {
-  QuoPaxosTransaction *transaction = quo_paxos_get (state, id);
-  QuoPaxosLayout layout = quo_paxos_node_layout (node);
+  QuoPaxosCommitTransaction *transaction = quo_paxos_commit_get (state, id);
+  QuoPaxosCommitLayout layout = quo_paxos_commit_node_layout (node);
   gint64 fields[QUO_MAX_MESSAGE_FIELDS] = { id };
 
   if (transaction->is_learned)
     return;
 
   if (id > state->latest)
-    quo_paxos_show (node, state, transaction);
+    quo_paxos_commit_show (node, state, transaction);
   transaction->is_learned = TRUE;
-  transaction->stage = QUO_PAXOS_STAGE_NONE;
-  quo_deadlines_drop (&state->deadlines, node, QUO_PAXOS_TIMER_TAKEOVER, id);
-  quo_paxos_manager_finish (node, state, transaction, is_commit);
-  quo_paxos_show (node, state, transaction);
+  transaction->stage = STAGE_NONE;
+  quo_deadlines_drop (&state->deadlines, node, TIMER_TAKEOVER, id);
+  quo_paxos_commit_manager_finish (node, state, transaction, is_commit);
+  quo_paxos_commit_show (node, state, transaction);
   quo_commit_intake_answer (&state->intake, node, transaction->client,
                             transaction->serial, is_commit);
 
-  for (guint i = 0; is_announced && i < quo_paxos_n_managers (&layout); i++)
+  for (guint i = 0; is_announced && i < quo_paxos_commit_n_managers (&layout); i++)
     if (i != quo_node_index (node))
-      quo_node_send (node, i,
-                     is_commit ? QUO_PAXOS_COMMIT : QUO_PAXOS_ABORT, fields);
+      quo_node_send (node, i, is_commit ? MESSAGE_COMMIT : MESSAGE_ABORT, fields);
 }
 
 static void
 begin_numbered (QuoNode              *node,
-                QuoPaxosState        *state,
+                QuoPaxosCommitState  *state,
                 gint64                id,
                 const QuoCommitBegin *begin)
 {
-  QuoPaxosTransaction *transaction = quo_paxos_get (state, id);
-  QuoPaxosLayout layout = quo_paxos_node_layout (node);
+  QuoPaxosCommitTransaction *transaction = quo_paxos_commit_get (state, id);
+  QuoPaxosCommitLayout layout = quo_paxos_commit_node_layout (node);
   gint64 fields[QUO_MAX_MESSAGE_FIELDS] = { id, begin->key, begin->value };
 
   transaction->client = begin->client;
   transaction->serial = begin->serial;
-  quo_paxos_add_fact (state, QUO_COMMIT_FACT_BEGAN, id);
-  quo_node_note (node, QUO_PAXOS_NOTE_BEGIN, fields);
-  quo_paxos_wait (node, state, transaction,
-                  quo_paxos_options (node)->leader_timeout);
+  quo_paxos_commit_add_fact (state, QUO_COMMIT_FACT_BEGAN, id);
+  quo_node_note (node, NOTE_BEGIN, fields);
+  quo_paxos_commit_wait (node, state, transaction,
+                         quo_paxos_commit_options (node)->leader_timeout);
 
-  for (guint i = 0; i < quo_paxos_n_managers (&layout); i++)
+  for (guint i = 0; i < quo_paxos_commit_n_managers (&layout); i++)
     if (i != quo_node_index (node))
-      quo_node_send (node, i, QUO_PAXOS_PREPARE, fields);
-  quo_paxos_manager_prepare (node, state, id, begin->key, begin->value);
+      quo_node_send (node, i, MESSAGE_PREPARE, fields);
+  quo_paxos_commit_manager_prepare (node, state, id, begin->key, begin->value);
 }
 
 /**
- * quo_paxos_leader_begin:
+ * quo_paxos_commit_leader_begin:
  * @node: the first leader
  * @state: its memory
  * @begin: what is to be done, and for whom
@@ -84,9 +83,9 @@ begin_numbered (QuoNode              *node,
  * Begins a transaction, or puts it off until there are fresh numbers.
  */
 void
-quo_paxos_leader_begin (QuoNode              *node,
-                        QuoPaxosState        *state,
-                        const QuoCommitBegin *begin)
+quo_paxos_commit_leader_begin (QuoNode              *node,
+                               QuoPaxosCommitState  *state,
+                               const QuoCommitBegin *begin)
 {
   gint64 id = quo_commit_intake_number (&state->intake, node, begin);
 
@@ -95,15 +94,15 @@ quo_paxos_leader_begin (QuoNode              *node,
 }
 
 /**
- * quo_paxos_leader_begin_queued:
+ * quo_paxos_commit_leader_begin_queued:
  * @node: the first leader
  * @state: its memory
  *
  * There are fresh numbers.
  */
 void
-quo_paxos_leader_begin_queued (QuoNode       *node,
-                               QuoPaxosState *state)
+quo_paxos_commit_leader_begin_queued (QuoNode             *node,
+                                      QuoPaxosCommitState *state)
 {
   QuoCommitBegin begin;
   gint64 id;
@@ -114,9 +113,9 @@ quo_paxos_leader_begin_queued (QuoNode       *node,
 }
 
 static void
-enter (QuoNode             *node,
-       QuoPaxosTransaction *transaction,
-       QuoPaxosStage        stage)
+enter (QuoNode                   *node,
+       QuoPaxosCommitTransaction *transaction,
+       QuoPaxosCommitStage        stage)
 {
   guint n_nodes = quo_node_n_nodes (node);
 
@@ -129,8 +128,8 @@ enter (QuoNode             *node,
 
 /* Ballots are dealt out: each node has those that leave its index as remainder. */
 static gint64
-next_ballot (const QuoNode             *node,
-             const QuoPaxosTransaction *transaction)
+next_ballot (const QuoNode                   *node,
+             const QuoPaxosCommitTransaction *transaction)
 {
   gint64 n_nodes = quo_node_n_nodes (node);
   gint64 highest = MAX (transaction->ballot, transaction->promised);
@@ -139,54 +138,54 @@ next_ballot (const QuoNode             *node,
 }
 
 static void
-take_over (QuoNode             *node,
-           QuoPaxosState       *state,
-           QuoPaxosTransaction *transaction)
+take_over (QuoNode                   *node,
+           QuoPaxosCommitState       *state,
+           QuoPaxosCommitTransaction *transaction)
 {
-  QuoPaxosLayout layout = quo_paxos_node_layout (node);
+  QuoPaxosCommitLayout layout = quo_paxos_commit_node_layout (node);
   gint64 id = transaction->id;
   gint64 ballot = next_ballot (node, transaction);
   gint64 fields[QUO_MAX_MESSAGE_FIELDS] = { id, ballot };
 
   transaction->ballot = ballot;
   g_free (transaction->best);
-  transaction->best = quo_paxos_accepted_new (layout.n_nodes);
-  enter (node, transaction, QUO_PAXOS_STAGE_1);
-  quo_paxos_show (node, state, transaction);
-  quo_node_note (node, QUO_PAXOS_NOTE_TAKEOVER, fields);
-  quo_paxos_wait (node, state, transaction, quo_paxos_takeover_delay (node));
+  transaction->best = quo_paxos_commit_accepted_new (layout.n_nodes);
+  enter (node, transaction, STAGE_1);
+  quo_paxos_commit_show (node, state, transaction);
+  quo_node_note (node, NOTE_TAKEOVER, fields);
+  quo_paxos_commit_wait (node, state, transaction,
+                         quo_paxos_commit_takeover_delay (node));
 
   for (guint i = 0; i <= 2 * layout.n_faults; i++)
     {
-      guint acceptor = quo_paxos_nth_acceptor (&layout, i);
+      guint acceptor = quo_paxos_commit_nth_acceptor (&layout, i);
 
       if (acceptor == quo_node_index (node))
-        quo_paxos_acceptor_1a (node, state, acceptor, id, ballot);
+        quo_paxos_commit_acceptor_1a (node, state, acceptor, id, ballot);
       else
-        quo_node_send (node, acceptor, QUO_PAXOS_PHASE_1A, fields);
+        quo_node_send (node, acceptor, MESSAGE_PHASE_1A, fields);
     }
 }
 
 /**
- * quo_paxos_leader_timeout:
+ * quo_paxos_commit_leader_timeout:
  * @node: a manager
  * @state: its memory
  *
  * No outcome has come. Whoever waited may not decide, but it may find out.
  */
 void
-quo_paxos_leader_timeout (QuoNode       *node,
-                          QuoPaxosState *state)
+quo_paxos_commit_leader_timeout (QuoNode             *node,
+                                 QuoPaxosCommitState *state)
 {
-  gint64 id = quo_deadlines_pop (&state->deadlines, node,
-                                 QUO_PAXOS_TIMER_TAKEOVER);
-  QuoPaxosTransaction *transaction = quo_paxos_find (state, id);
+  gint64 id = quo_deadlines_pop (&state->deadlines, node, TIMER_TAKEOVER);
+  QuoPaxosCommitTransaction *transaction = quo_paxos_commit_find (state, id);
 
   if (transaction == NULL || transaction->is_learned)
     return;
 
-  if (quo_node_has_fault (node, QUO_PAXOS_FAULT_ABORT_ON_TIMEOUT))
-    quo_paxos_learn (node, state, id, FALSE, TRUE);
+  if (quo_node_has_fault (node, FAULT_ABORT_ON_TIMEOUT))
+    quo_paxos_commit_learn (node, state, id, FALSE, TRUE);
   else
     take_over (node, state, transaction);
 }
@@ -196,19 +195,19 @@ quo_paxos_leader_timeout (QuoNode       *node,
 static guint
 quorum (const QuoNode *node)
 {
-  QuoPaxosLayout layout = quo_paxos_node_layout (node);
+  QuoPaxosCommitLayout layout = quo_paxos_commit_node_layout (node);
 
-  if (quo_node_has_fault (node, QUO_PAXOS_FAULT_SMALL_QUORUM))
+  if (quo_node_has_fault (node, FAULT_SMALL_QUORUM))
     return MAX (1, layout.n_faults);
 
   return layout.n_faults + 1;
 }
 
 static gboolean
-hear (QuoPaxosTransaction *transaction,
-      guint                from,
-      QuoPaxosStage        stage,
-      gint64               ballot)
+hear (QuoPaxosCommitTransaction *transaction,
+      guint                      from,
+      QuoPaxosCommitStage        stage,
+      gint64                     ballot)
 {
   if (transaction == NULL || transaction->stage != stage
       || transaction->ballot != ballot || transaction->heard[from])
@@ -223,58 +222,55 @@ hear (QuoPaxosTransaction *transaction,
 /* Phase 2a: an instance in which something may have been chosen keeps that value,
  * one that is free gets Aborted. */
 static void
-propose (QuoNode             *node,
-         QuoPaxosState       *state,
-         QuoPaxosTransaction *transaction)
+propose (QuoNode                   *node,
+         QuoPaxosCommitState       *state,
+         QuoPaxosCommitTransaction *transaction)
 {
-  QuoPaxosLayout layout = quo_paxos_node_layout (node);
-  guint n_managers = quo_paxos_n_managers (&layout);
+  QuoPaxosCommitLayout layout = quo_paxos_commit_node_layout (node);
+  guint n_managers = quo_paxos_commit_n_managers (&layout);
   gint64 ballot = transaction->ballot;
   gint64 fields[QUO_MAX_MESSAGE_FIELDS] = { transaction->id, ballot };
   g_autofree gint64 *rows = g_new (gint64, (gsize) n_managers * 2);
-  gboolean is_free_prepared
-    = quo_node_has_fault (node, QUO_PAXOS_FAULT_FREE_IS_PREPARED);
-  gboolean is_ignoring
-    = quo_node_has_fault (node, QUO_PAXOS_FAULT_IGNORE_ACCEPTED);
+  gboolean is_free_prepared = quo_node_has_fault (node, FAULT_FREE_IS_PREPARED);
+  gboolean is_ignoring = quo_node_has_fault (node, FAULT_IGNORE_ACCEPTED);
 
   for (guint i = 0; i < n_managers; i++)
     {
-      QuoPaxosAccepted *best = &transaction->best[i];
+      QuoPaxosCommitAccepted *best = &transaction->best[i];
 
       if (best->ballot < 0)
         {
           gint64 note[QUO_MAX_COLUMNS] = { transaction->id, i };
 
-          quo_node_note (node, QUO_PAXOS_NOTE_FREE, note);
-          best->value = is_free_prepared ? QUO_PAXOS_VALUE_PREPARED
-                                         : QUO_PAXOS_VALUE_ABORTED;
+          quo_node_note (node, NOTE_FREE, note);
+          best->value = is_free_prepared ? VALUE_PREPARED : VALUE_ABORTED;
         }
       else if (is_ignoring)
         {
-          best->value = QUO_PAXOS_VALUE_ABORTED;
+          best->value = VALUE_ABORTED;
         }
       best->ballot = ballot;
       rows[i * 2] = i;
       rows[i * 2 + 1] = best->value;
     }
 
-  enter (node, transaction, QUO_PAXOS_STAGE_2);
-  quo_paxos_show (node, state, transaction);
+  enter (node, transaction, STAGE_2);
+  quo_paxos_commit_show (node, state, transaction);
   for (guint i = 0; i <= 2 * layout.n_faults; i++)
     {
-      guint acceptor = quo_paxos_nth_acceptor (&layout, i);
+      guint acceptor = quo_paxos_commit_nth_acceptor (&layout, i);
 
       if (acceptor == quo_node_index (node))
-        quo_paxos_acceptor_2a (node, state, acceptor, transaction->id, ballot,
-                               rows, n_managers);
+        quo_paxos_commit_acceptor_2a (node, state, acceptor, transaction->id, ballot,
+                                      rows, n_managers);
       else
-        quo_node_send_rows (node, acceptor, QUO_PAXOS_PHASE_2A, fields, rows,
+        quo_node_send_rows (node, acceptor, MESSAGE_PHASE_2A, fields, rows,
                             n_managers);
     }
 }
 
 /**
- * quo_paxos_leader_1b:
+ * quo_paxos_commit_leader_1b:
  * @node: a leader
  * @state: its memory
  * @from: an acceptor
@@ -285,28 +281,28 @@ propose (QuoNode             *node,
  * @n_rows: how many
  */
 void
-quo_paxos_leader_1b (QuoNode       *node,
-                     QuoPaxosState *state,
-                     guint          from,
-                     gint64         id,
-                     gint64         ballot,
-                     const gint64  *rows,
-                     guint          n_rows)
+quo_paxos_commit_leader_1b (QuoNode             *node,
+                            QuoPaxosCommitState *state,
+                            guint                from,
+                            gint64               id,
+                            gint64               ballot,
+                            const gint64        *rows,
+                            guint                n_rows)
 {
-  QuoPaxosTransaction *transaction = quo_paxos_find (state, id);
+  QuoPaxosCommitTransaction *transaction = quo_paxos_commit_find (state, id);
 
-  if (!hear (transaction, from, QUO_PAXOS_STAGE_1, ballot))
+  if (!hear (transaction, from, STAGE_1, ballot))
     return;
 
   for (guint i = 0; i < n_rows; i++)
     {
       const gint64 *row = rows + (gsize) i * 3;
-      QuoPaxosAccepted *best = &transaction->best[row[0]];
+      QuoPaxosCommitAccepted *best = &transaction->best[row[0]];
 
       if (row[1] > best->ballot)
-        *best = (QuoPaxosAccepted) { row[1], row[2] };
+        *best = (QuoPaxosCommitAccepted) { row[1], row[2] };
     }
-  quo_paxos_show (node, state, transaction);
+  quo_paxos_commit_show (node, state, transaction);
   if (transaction->n_heard >= quorum (node))
     propose (node, state, transaction);
 }
@@ -314,19 +310,19 @@ quo_paxos_leader_1b (QuoNode       *node,
 /* In ballot 0 only a manager itself proposes, so an Aborted accepted by one
  * acceptor already means that Prepared can never be chosen. */
 static void
-hear_votes (QuoNode             *node,
-            QuoPaxosState       *state,
-            QuoPaxosTransaction *transaction,
-            guint                from,
-            const gint64        *rows,
-            guint                n_rows)
+hear_votes (QuoNode                   *node,
+            QuoPaxosCommitState       *state,
+            QuoPaxosCommitTransaction *transaction,
+            guint                      from,
+            const gint64              *rows,
+            guint                      n_rows)
 {
-  gboolean is_announced = quo_paxos_options (node)->variant == QUO_PAXOS_BASIC;
+  gboolean is_announced = quo_paxos_commit_options (node)->variant == BASIC;
 
   for (guint i = 0; i < n_rows; i++)
-    if (rows[(gsize) i * 2 + 1] == QUO_PAXOS_VALUE_ABORTED)
+    if (rows[(gsize) i * 2 + 1] == VALUE_ABORTED)
       {
-        quo_paxos_learn (node, state, transaction->id, FALSE, is_announced);
+        quo_paxos_commit_learn (node, state, transaction->id, FALSE, is_announced);
         return;
       }
 
@@ -337,13 +333,13 @@ hear_votes (QuoNode             *node,
 
   transaction->heard_zero[from] = TRUE;
   transaction->n_heard_zero++;
-  quo_paxos_show (node, state, transaction);
+  quo_paxos_commit_show (node, state, transaction);
   if (transaction->n_heard_zero >= quorum (node))
-    quo_paxos_learn (node, state, transaction->id, TRUE, is_announced);
+    quo_paxos_commit_learn (node, state, transaction->id, TRUE, is_announced);
 }
 
 /**
- * quo_paxos_leader_2b:
+ * quo_paxos_commit_leader_2b:
  * @node: a leader; in ballot 0 of the faster variant any manager
  * @state: its memory
  * @from: an acceptor
@@ -353,16 +349,16 @@ hear_votes (QuoNode             *node,
  * @n_rows: how many
  */
 void
-quo_paxos_leader_2b (QuoNode       *node,
-                     QuoPaxosState *state,
-                     guint          from,
-                     gint64         id,
-                     gint64         ballot,
-                     const gint64  *rows,
-                     guint          n_rows)
+quo_paxos_commit_leader_2b (QuoNode             *node,
+                            QuoPaxosCommitState *state,
+                            guint                from,
+                            gint64               id,
+                            gint64               ballot,
+                            const gint64        *rows,
+                            guint                n_rows)
 {
-  QuoPaxosTransaction *transaction = quo_paxos_get (state, id);
-  QuoPaxosLayout layout = quo_paxos_node_layout (node);
+  QuoPaxosCommitTransaction *transaction = quo_paxos_commit_get (state, id);
+  QuoPaxosCommitLayout layout = quo_paxos_commit_node_layout (node);
   gboolean is_commit = TRUE;
 
   if (transaction->is_learned)
@@ -372,20 +368,20 @@ quo_paxos_leader_2b (QuoNode       *node,
       hear_votes (node, state, transaction, from, rows, n_rows);
       return;
     }
-  if (!hear (transaction, from, QUO_PAXOS_STAGE_2, ballot))
+  if (!hear (transaction, from, STAGE_2, ballot))
     return;
 
-  quo_paxos_show (node, state, transaction);
+  quo_paxos_commit_show (node, state, transaction);
   if (transaction->n_heard < quorum (node))
     return;
-  for (guint i = 0; i < quo_paxos_n_managers (&layout); i++)
-    if (transaction->best[i].value != QUO_PAXOS_VALUE_PREPARED)
+  for (guint i = 0; i < quo_paxos_commit_n_managers (&layout); i++)
+    if (transaction->best[i].value != VALUE_PREPARED)
       is_commit = FALSE;
-  quo_paxos_learn (node, state, id, is_commit, TRUE);
+  quo_paxos_commit_learn (node, state, id, is_commit, TRUE);
 }
 
 /**
- * quo_paxos_leader_yield:
+ * quo_paxos_commit_leader_yield:
  * @node: a node
  * @state: its memory
  * @transaction: whose outcome it may be waiting for
@@ -394,38 +390,39 @@ quo_paxos_leader_2b (QuoNode       *node,
  * Another leads: it gets its time.
  */
 void
-quo_paxos_leader_yield (QuoNode             *node,
-                        QuoPaxosState       *state,
-                        QuoPaxosTransaction *transaction,
-                        gint64               ballot)
+quo_paxos_commit_leader_yield (QuoNode                   *node,
+                               QuoPaxosCommitState       *state,
+                               QuoPaxosCommitTransaction *transaction,
+                               gint64                     ballot)
 {
-  gboolean is_waiting = transaction->phase == QUO_PAXOS_PHASE_PREPARED
-                        || transaction->stage != QUO_PAXOS_STAGE_NONE;
+  gboolean is_waiting = transaction->phase == PHASE_PREPARED
+                        || transaction->stage != STAGE_NONE;
 
   transaction->ballot = MAX (transaction->ballot, ballot);
   if (transaction->is_learned || !is_waiting)
     return;
 
-  transaction->stage = QUO_PAXOS_STAGE_NONE;
-  quo_paxos_show (node, state, transaction);
-  quo_paxos_wait (node, state, transaction, quo_paxos_takeover_delay (node));
+  transaction->stage = STAGE_NONE;
+  quo_paxos_commit_show (node, state, transaction);
+  quo_paxos_commit_wait (node, state, transaction,
+                         quo_paxos_commit_takeover_delay (node));
 }
 
 /**
- * quo_paxos_leader_rejected:
+ * quo_paxos_commit_leader_rejected:
  * @node: a leader
  * @state: its memory
  * @id: a transaction
  * @ballot: which an acceptor has promised to somebody else
  */
 void
-quo_paxos_leader_rejected (QuoNode       *node,
-                           QuoPaxosState *state,
-                           gint64         id,
-                           gint64         ballot)
+quo_paxos_commit_leader_rejected (QuoNode             *node,
+                                  QuoPaxosCommitState *state,
+                                  gint64               id,
+                                  gint64               ballot)
 {
-  QuoPaxosTransaction *transaction = quo_paxos_find (state, id);
+  QuoPaxosCommitTransaction *transaction = quo_paxos_commit_find (state, id);
 
   if (transaction != NULL && ballot > transaction->ballot)
-    quo_paxos_leader_yield (node, state, transaction, ballot);
+    quo_paxos_commit_leader_yield (node, state, transaction, ballot);
 }

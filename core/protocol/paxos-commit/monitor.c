@@ -2,7 +2,7 @@
 
 /* What Paxos promises for each instance, beside what the transaction does. */
 
-#include "protocol/paxos-commit/paxos-private.h"
+#include "protocol/paxos-commit/paxos-commit-private.h"
 
 /* Who has accepted a value in a ballot. */
 typedef struct
@@ -22,10 +22,11 @@ static gboolean
 is_voter (QuoCluster *cluster,
           guint       node)
 {
-  QuoPaxosLayout layout = quo_paxos_layout (quo_cluster_options (cluster),
-                                            quo_cluster_n_nodes (cluster));
+  QuoPaxosCommitLayout layout =
+    quo_paxos_commit_layout (quo_cluster_options (cluster),
+                             quo_cluster_n_nodes (cluster));
 
-  return quo_paxos_is_manager (&layout, node);
+  return quo_paxos_commit_is_manager (&layout, node);
 }
 
 static const QuoCommitWatcher watcher = { is_voter, NULL };
@@ -40,8 +41,8 @@ instance_free (gpointer data)
 }
 
 static Instance *
-instance (QuoPaxosGhost            *ghost,
-          const QuoPaxosAcceptance *acceptance)
+instance (QuoPaxosCommitGhost            *ghost,
+          const QuoPaxosCommitAcceptance *acceptance)
 {
   g_autofree char *key = g_strdup_printf ("%" G_GINT64_FORMAT "/%"
                                           G_GINT64_FORMAT,
@@ -65,8 +66,8 @@ instance (QuoPaxosGhost            *ghost,
 }
 
 static Round *
-round_of (Instance                 *self,
-          const QuoPaxosAcceptance *acceptance)
+round_of (Instance                       *self,
+          const QuoPaxosCommitAcceptance *acceptance)
 {
   Round added = { acceptance->ballot, acceptance->value, 0 };
 
@@ -84,19 +85,20 @@ round_of (Instance                 *self,
 }
 
 static void
-follow (QuoCluster               *cluster,
-        QuoPaxosGhost            *ghost,
-        const QuoPaxosAcceptance *acceptance,
-        guint                     node)
+follow (QuoCluster                     *cluster,
+        QuoPaxosCommitGhost            *ghost,
+        const QuoPaxosCommitAcceptance *acceptance,
+        guint                           node)
 {
-  QuoPaxosLayout layout = quo_paxos_layout (quo_cluster_options (cluster),
-                                            quo_cluster_n_nodes (cluster));
+  QuoPaxosCommitLayout layout =
+    quo_paxos_commit_layout (quo_cluster_options (cluster),
+                             quo_cluster_n_nodes (cluster));
   Instance *self = instance (ghost, acceptance);
   Round *found = round_of (self, acceptance);
   guint n = 0;
 
   for (guint i = 0; i <= 2 * layout.n_faults; i++)
-    if (quo_paxos_nth_acceptor (&layout, i) == node)
+    if (quo_paxos_commit_nth_acceptor (&layout, i) == node)
       found->acceptors |= G_GUINT64_CONSTANT (1) << i;
   for (guint64 rest = found->acceptors; rest != 0; rest &= rest - 1)
     n++;
@@ -108,72 +110,69 @@ follow (QuoCluster               *cluster,
       g_autofree char *manager
         = g_strdup (quo_cluster_label (cluster, (guint) acceptance->manager));
 
-      quo_cluster_violate (cluster, QUO_PAXOS_INVARIANT_CONSISTENCY,
+      quo_cluster_violate (cluster, INVARIANT_CONSISTENCY,
                            "both values are chosen for %s in transaction %"
-                           G_GINT64_FORMAT ", the second in ballot %"
-                           G_GINT64_FORMAT,
-                           manager, acceptance->transaction,
-                           acceptance->ballot);
+                           G_GINT64_FORMAT ", the second in ballot %" G_GINT64_FORMAT,
+                           manager, acceptance->transaction, acceptance->ballot);
     }
   self->chosen = found->value;
 }
 
 /**
- * quo_paxos_monitor_check:
+ * quo_paxos_commit_monitor_check:
  * @cluster: the whole cluster
- * @ghost: a #QuoPaxosGhost
+ * @ghost: a #QuoPaxosCommitGhost
  * @node: who has just made a step
  *
  * Checks the invariants with what the step was about.
  */
 void
-quo_paxos_monitor_check (QuoCluster *cluster,
-                         gpointer    ghost,
-                         guint       node)
+quo_paxos_commit_monitor_check (QuoCluster *cluster,
+                                gpointer    ghost,
+                                guint       node)
 {
-  const QuoPaxosState *state = quo_cluster_state (cluster, node);
-  QuoPaxosGhost *self = ghost;
+  const QuoPaxosCommitState *state = quo_cluster_state (cluster, node);
+  QuoPaxosCommitGhost *self = ghost;
 
   if (state == NULL)
     return;
 
   for (guint i = 0; state->acceptances != NULL && i < state->acceptances->len; i++)
     follow (cluster, self,
-            &g_array_index (state->acceptances, QuoPaxosAcceptance, i), node);
+            &g_array_index (state->acceptances, QuoPaxosCommitAcceptance, i), node);
   quo_commit_watch_check (cluster, &self->commit, &watcher, state->facts, node);
 }
 
 /**
- * quo_paxos_monitor_finish:
+ * quo_paxos_commit_monitor_finish:
  * @cluster: the whole cluster, at the end of the run
- * @ghost: a #QuoPaxosGhost
+ * @ghost: a #QuoPaxosCommitGhost
  *
  * Takes the figures that are counted over the whole run.
  */
 void
-quo_paxos_monitor_finish (QuoCluster *cluster,
-                          gpointer    ghost)
+quo_paxos_commit_monitor_finish (QuoCluster *cluster,
+                                 gpointer    ghost)
 {
   static const guint forced[] = {
-    QUO_PAXOS_WRITE_PREPARED, QUO_PAXOS_WRITE_REFUSED,
-    QUO_PAXOS_WRITE_ACCEPTED, QUO_PAXOS_WRITE_PROMISED,
+    WRITE_PREPARED, WRITE_REFUSED, WRITE_ACCEPTED, WRITE_PROMISED
   };
-  QuoPaxosGhost *self = ghost;
+  QuoPaxosCommitGhost *self = ghost;
 
-  quo_commit_watch_finish (cluster, &self->commit, QUO_PAXOS_N_MESSAGES, forced,
+  quo_commit_watch_finish (cluster, &self->commit, N_MESSAGES, forced,
                            G_N_ELEMENTS (forced));
 }
 
 /**
- * quo_paxos_monitor_clear:
- * @ghost: a #QuoPaxosGhost
+ * quo_paxos_commit_monitor_clear:
+ * @ghost: a #QuoPaxosCommitGhost
  *
  * Frees what the monitor remembers.
  */
 void
-quo_paxos_monitor_clear (gpointer ghost)
+quo_paxos_commit_monitor_clear (gpointer ghost)
 {
-  QuoPaxosGhost *self = ghost;
+  QuoPaxosCommitGhost *self = ghost;
 
   g_clear_pointer (&self->instances, g_hash_table_unref);
   quo_commit_watch_clear (&self->commit);

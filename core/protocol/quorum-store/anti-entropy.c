@@ -42,7 +42,7 @@ choose_neighbour (QuoNode *node)
   if (n_known == 0)
     return QUO_NO_NODE;
 
-  return (int) known[quo_node_random_below (node, QUO_QUORUM_CHANCE_PEER, n_known)];
+  return (int) known[quo_node_random_below (node, CHANCE_PEER, n_known)];
 }
 
 /**
@@ -58,7 +58,7 @@ quo_quorum_compare_with_neighbour (QuoNode   *node,
                                    QuoQuorum *self)
 {
   const QuoQuorumOptions *options = quo_node_options (node);
-  const QuoTable *store = quo_node_table (node, QUO_QUORUM_FIELD_STORE);
+  const QuoTable *store = quo_node_table (node, FIELD_STORE);
   guint n_rows = quo_table_n_rows (store);
   guint first = quo_table_position (store, self->cursor + 1);
   guint last = (guint) MIN ((gint64) n_rows,
@@ -88,7 +88,7 @@ quo_quorum_compare_with_neighbour (QuoNode   *node,
       n++;
     }
   self->cursor = last < n_rows ? range[1] : 0;
-  quo_node_send_rows (node, (guint) other, QUO_QUORUM_DIGEST, range, rows, n);
+  quo_node_send_rows (node, (guint) other, MESSAGE_DIGEST, range, rows, n);
 }
 
 static const gint64 *
@@ -160,7 +160,7 @@ quo_quorum_compare_digest (QuoNode          *node,
                            QuoQuorum        *self,
                            const QuoMessage *digest)
 {
-  const QuoTable *store = quo_node_table (node, QUO_QUORUM_FIELD_STORE);
+  const QuoTable *store = quo_node_table (node, FIELD_STORE);
   g_autofree gint64 *keys = g_new (gint64, MAX (1, digest->n_rows));
   guint n_keys = 0;
   gint64 key;
@@ -178,8 +178,8 @@ quo_quorum_compare_digest (QuoNode          *node,
         continue;
       if (row != NULL ? is_behind (node, &record, row)
                       : share (node, key, digest->from))
-        quo_quorum_send_record (node, digest->from, QUO_QUORUM_REPAIR, 0,
-                                QUO_NO_NODE, key, &record);
+        quo_quorum_send_record (node, digest->from, MESSAGE_REPAIR, 0, QUO_NO_NODE,
+                                key, &record);
     }
   for (guint i = 0; i < digest->n_rows; i++)
     {
@@ -191,7 +191,7 @@ quo_quorum_compare_digest (QuoNode          *node,
         keys[n_keys++] = row[ROW_KEY];
     }
   if (n_keys > 0)
-    quo_node_send_rows (node, digest->from, QUO_QUORUM_WANT, NULL, keys, n_keys);
+    quo_node_send_rows (node, digest->from, MESSAGE_WANT, NULL, keys, n_keys);
 }
 
 /**
@@ -212,7 +212,7 @@ quo_quorum_wanted (QuoNode          *node,
       quo_quorum_get (node, want->rows[i], &record);
       if (!quo_quorum_is_nothing (&record)
           && quo_quorum_is_settled (node, self, want->rows[i]))
-        quo_quorum_send_record (node, want->from, QUO_QUORUM_REPAIR, 0, QUO_NO_NODE,
+        quo_quorum_send_record (node, want->from, MESSAGE_REPAIR, 0, QUO_NO_NODE,
                                 want->rows[i], &record);
     }
 }

@@ -46,11 +46,11 @@ quo_quorum_suspect (QuoNode   *node,
   if (*until == 0)
     {
       self->n_suspected++;
-      quo_node_set_row (node, QUO_QUORUM_FIELD_SUSPECTS, other, NULL);
-      quo_node_note (node, QUO_QUORUM_NOTE_SUSPECTS, fields);
+      quo_node_set_row (node, FIELD_SUSPECTS, other, NULL);
+      quo_node_note (node, NOTE_SUSPECTS, fields);
     }
   *until = quo_node_now (node) + options->suspicion;
-  quo_node_wake_after (node, QUO_QUORUM_TIMER_SUSPICION, options->suspicion, other);
+  quo_node_wake_after (node, TIMER_SUSPICION, options->suspicion, other);
 }
 
 /**
@@ -70,7 +70,7 @@ quo_quorum_trust (QuoNode   *node,
 
   g_array_index (self->suspected, QuoTime, other) = 0;
   self->n_suspected--;
-  quo_node_remove_row (node, QUO_QUORUM_FIELD_SUSPECTS, other);
+  quo_node_remove_row (node, FIELD_SUSPECTS, other);
 }
 
 /* At the coordinator itself, without a message. */
@@ -81,12 +81,9 @@ ask_oneself (QuoNode          *node,
              int               stands_for)
 {
   QuoQuorumSync sync = {
-    .to = (int) quo_node_index (node),
-    .message = QUO_QUORUM_WRITE_ACK,
-    .request = request->id,
-    .stands_for = stands_for,
-    .key = request->key,
-    .record = request->record,
+    .to = (int) quo_node_index (node), .message = MESSAGE_WRITE_ACK,
+    .request = request->id, .stands_for = stands_for, .key = request->key,
+    .record = request->record
   };
 
   if (request->kind == QUO_OP_READ)
@@ -101,7 +98,7 @@ ask_oneself (QuoNode          *node,
       return;
     }
   quo_quorum_learn (node, self, request->key, &request->record);
-  quo_quorum_sync (node, self, QUO_QUORUM_SYNC_WRITE, &sync);
+  quo_quorum_sync (node, self, SYNC_WRITE, &sync);
 }
 
 /**
@@ -130,13 +127,11 @@ quo_quorum_ask (QuoNode          *node,
   if (to == quo_node_index (node))
     ask_oneself (node, self, request, stands_for);
   else if (request->kind == QUO_OP_READ)
-    quo_node_send (node, to, QUO_QUORUM_READ, fields);
+    quo_node_send (node, to, MESSAGE_READ, fields);
   else
     quo_quorum_send_record (node, to,
-                            stands_for == QUO_NO_NODE ? QUO_QUORUM_WRITE
-                                                      : QUO_QUORUM_HINT,
-                            request->id, stands_for, request->key,
-                            &request->record);
+                            stands_for == QUO_NO_NODE ? MESSAGE_WRITE : MESSAGE_HINT,
+                            request->id, stands_for, request->key, &request->record);
 }
 
 /* Of the key's replicas as many as must answer, by chance, and no others: the
@@ -148,9 +143,9 @@ choose_few (QuoNode          *node,
 {
   for (guint i = 0; i < request->n_needed; i++)
     {
-      guint other = i + (guint) quo_node_random_below (node,
-                                                       QUO_QUORUM_CHANCE_CONTACT,
-                                                       request->n_homes - i);
+      guint other = i
+                    + (guint) quo_node_random_below (node, CHANCE_CONTACT,
+                                                     request->n_homes - i);
       guint swap = homes[i];
 
       homes[i] = homes[other];
@@ -208,7 +203,7 @@ quo_quorum_choose (QuoNode          *node,
   g_autofree QuoQuorumAsked *plan = g_new0 (QuoQuorumAsked, n);
   guint n_plan = request->n_homes;
 
-  if (options->contact == QUO_QUORUM_CONTACT_QUORUM)
+  if (options->contact == CONTACT_QUORUM)
     {
       choose_few (node, request, nodes);
       n_plan = request->n_needed;

@@ -60,13 +60,13 @@ show (QuoNode          *node,
                       >= MAX (1, (gint64) quo_node_n_nodes (node)
                                  - options->n_proxies);
 
-  if (request->phase != QUO_QUORUM_ANSWERED)
-    quo_node_set_row (node, QUO_QUORUM_FIELD_REQUESTS, request->id, columns);
+  if (request->phase != ANSWERED)
+    quo_node_set_row (node, FIELD_REQUESTS, request->id, columns);
   else
-    quo_node_remove_row (node, QUO_QUORUM_FIELD_REQUESTS, request->id);
-  quo_node_set (node, QUO_QUORUM_FIELD_ROLE,
-                self->n_open > 0 ? QUO_QUORUM_ROLE_COORDINATING
-                : is_proxy ? QUO_QUORUM_ROLE_PROXY : QUO_QUORUM_ROLE_REPLICA);
+    quo_node_remove_row (node, FIELD_REQUESTS, request->id);
+  quo_node_set (node, FIELD_ROLE,
+                self->n_open > 0 ? ROLE_COORDINATING : is_proxy ? ROLE_PROXY
+                : ROLE_REPLICA);
 }
 
 /* The replica that the entry is there for. */
@@ -147,15 +147,15 @@ repair (QuoNode               *node,
   };
   gint64 fields[] = { to, request->key };
 
-  quo_node_note (node, QUO_QUORUM_NOTE_REPAIRS, fields);
+  quo_node_note (node, NOTE_REPAIRS, fields);
   if (to != quo_node_index (node))
     {
-      quo_quorum_send_record (node, to, QUO_QUORUM_REPAIR, id, QUO_NO_NODE,
-                              request->key, record);
+      quo_quorum_send_record (node, to, MESSAGE_REPAIR, id, QUO_NO_NODE, request->key,
+                              record);
       return;
     }
   quo_quorum_learn (node, self, request->key, record);
-  quo_quorum_sync (node, self, QUO_QUORUM_SYNC_REPAIR, &sync);
+  quo_quorum_sync (node, self, SYNC_REPAIR, &sync);
 }
 
 /* All have answered, or those who have not will not: what was older is put right
@@ -168,7 +168,7 @@ finish (QuoNode          *node,
   const QuoQuorumOptions *options = quo_node_options (node);
   QuoQuorumWorld world = { node, NULL };
 
-  if (request->kind == QUO_OP_READ && options->read_repair != QUO_QUORUM_REPAIR_OFF)
+  if (request->kind == QUO_OP_READ && options->read_repair != REPAIR_OFF)
     for (guint i = 0; i < request->asked->len; i++)
       {
         const QuoQuorumAsked *asked = nth_asked (request, i);
@@ -183,10 +183,10 @@ finish (QuoNode          *node,
 
 static void
 settle (QuoNode          *node,
-       QuoQuorum        *self,
-       QuoQuorumRequest *request)
+        QuoQuorum        *self,
+        QuoQuorumRequest *request)
 {
-  request->phase = QUO_QUORUM_ANSWERED;
+  request->phase = ANSWERED;
   self->n_open--;
   show (node, self, request);
 }
@@ -198,8 +198,7 @@ is_promise (QuoNode                *node,
 {
   const QuoQuorumOptions *options = quo_node_options (node);
 
-  return !request->is_local && !request->is_sloppy
-         && options->contact == QUO_QUORUM_CONTACT_ALL;
+  return !request->is_local && !request->is_sloppy && options->contact == CONTACT_ALL;
 }
 
 static void
@@ -228,8 +227,8 @@ answer_write (QuoNode          *node,
   gint64 fields[] = { request->key, request->record.value };
 
   settle (node, self, request);
-  quo_node_note (node, QUO_QUORUM_NOTE_WRITTEN, fields);
-  tell_outcome (node, self, request, QUO_QUORUM_FACT_WROTE);
+  quo_node_note (node, NOTE_WRITTEN, fields);
+  tell_outcome (node, self, request, FACT_WROTE);
   quo_node_reply (node, request->client, request->serial, QUO_STATUS_OK, 0);
 }
 
@@ -245,13 +244,12 @@ answer_read (QuoNode          *node,
   for (guint i = 0; i < request->asked->len; i++)
     if (nth_asked (request, i)->has_answered)
       {
-        QuoQuorumFact *fact = quo_quorum_tell (self, QUO_QUORUM_FACT_ANSWERED_BY,
-                                               request->key);
+        QuoQuorumFact *fact = quo_quorum_tell (self, FACT_ANSWERED_BY, request->key);
 
         fact->id = request->id;
         fact->a = nth_asked (request, i)->node;
       }
-  tell_outcome (node, self, request, QUO_QUORUM_FACT_READ);
+  tell_outcome (node, self, request, FACT_READ);
   if (quo_quorum_is_siblings (&world))
     context = quo_quorum_context (node, &request->record);
   quo_node_reply_with_context (node, request->client, request->serial,
@@ -277,7 +275,7 @@ write_back (QuoNode          *node,
                                    request->n_homes)))
     return FALSE;
 
-  request->phase = QUO_QUORUM_WRITING_BACK;
+  request->phase = WRITING_BACK;
   for (guint i = 0; i < request->asked->len; i++)
     {
       QuoQuorumAsked *asked = nth_asked (request, i);
@@ -302,8 +300,7 @@ end_read (QuoNode          *node,
 {
   const QuoQuorumOptions *options = quo_node_options (node);
 
-  if ((options->has_write_back
-       || options->read_repair == QUO_QUORUM_REPAIR_SYNCHRONOUS)
+  if ((options->has_write_back || options->read_repair == REPAIR_SYNCHRONOUS)
       && write_back (node, self, request))
     return;
 
@@ -318,7 +315,7 @@ written_back (QuoNode          *node,
   const QuoQuorumOptions *options = quo_node_options (node);
   gboolean is_done = TRUE;
 
-  if (request->phase != QUO_QUORUM_WRITING_BACK)
+  if (request->phase != WRITING_BACK)
     return;
 
   if (options->has_write_back)
@@ -341,11 +338,11 @@ count (QuoNode          *node,
   guint n_needed = request->n_needed;
 
   request->n_counted++;
-  if (request->phase != QUO_QUORUM_ASKING)
+  if (request->phase != ASKING)
     return;
 
   if (request->kind != QUO_OP_READ
-      && quo_node_has_fault (node, QUO_QUORUM_FAULT_ACK_BEFORE_QUORUM))
+      && quo_node_has_fault (node, FAULT_ACK_BEFORE_QUORUM))
     n_needed = 1;
   if (request->n_counted < n_needed)
     show (node, self, request);
@@ -396,12 +393,12 @@ quo_quorum_acknowledged (QuoNode   *node,
       if (is_counted (node, request, asked))
         count (node, self, request);
     }
-  else if (quo_node_has_fault (node, QUO_QUORUM_FAULT_COUNT_TWICE))
+  else if (quo_node_has_fault (node, FAULT_COUNT_TWICE))
     {
       count (node, self, request);
     }
 
-  if (request->phase == QUO_QUORUM_ANSWERED && has_everybody (request))
+  if (request->phase == ANSWERED && has_everybody (request))
     finish (node, self, request);
 }
 
@@ -429,14 +426,14 @@ quo_quorum_answered (QuoNode               *node,
   asked->has_answered = TRUE;
   asked->record = *record;
   quo_quorum_merge (node, &request->newest, record);
-  if (request->phase == QUO_QUORUM_ASKING)
+  if (request->phase == ASKING)
     {
       request->record = request->newest;
       if (is_counted (node, request, asked))
         count (node, self, request);
     }
 
-  if (request->phase == QUO_QUORUM_ANSWERED && has_everybody (request))
+  if (request->phase == ANSWERED && has_everybody (request))
     finish (node, self, request);
 }
 
@@ -455,7 +452,7 @@ keep_hint_here (QuoNode          *node,
   };
 
   quo_quorum_keep_hint (node, self, &sync);
-  if (quo_node_has_fault (node, QUO_QUORUM_FAULT_COUNT_HINT))
+  if (quo_node_has_fault (node, FAULT_COUNT_HINT))
     count (node, self, request);
 }
 
@@ -538,16 +535,15 @@ quo_quorum_give_up (QuoNode   *node,
   if (request == NULL)
     return;
 
-  if (request->phase != QUO_QUORUM_ANSWERED)
+  if (request->phase != ANSWERED)
     {
       is_read = request->kind == QUO_OP_READ;
       fields[0] = request->key;
       fields[1] = request->n_counted;
       fields[2] = request->n_needed;
       settle (node, self, request);
-      quo_node_note (node, is_read ? QUO_QUORUM_NOTE_UNAVAILABLE
-                                   : QUO_QUORUM_NOTE_UNKNOWN, fields);
-      quo_quorum_tell (self, QUO_QUORUM_FACT_GAVE_UP, request->key)->id = id;
+      quo_node_note (node, is_read ? NOTE_UNAVAILABLE : NOTE_UNKNOWN, fields);
+      quo_quorum_tell (self, FACT_GAVE_UP, request->key)->id = id;
       quo_node_reply (node, request->client, request->serial,
                       is_read ? QUO_STATUS_FAILED : QUO_STATUS_UNKNOWN, 0);
     }
@@ -562,7 +558,7 @@ stamp (QuoNode         *node,
        const QuoOp     *op,
        QuoQuorumRecord *ret_record)
 {
-  gboolean is_own = quo_node_has_fault (node, QUO_QUORUM_FAULT_TRUST_CLOCK);
+  gboolean is_own = quo_node_has_fault (node, FAULT_TRUST_CLOCK);
 
   *ret_record = (QuoQuorumRecord) {
     .value = op->kind == QUO_OP_WRITE ? op->value : 0,
@@ -589,13 +585,13 @@ put (QuoNode          *node,
 
   quo_quorum_get (node, op->key, &before);
   versions = quo_quorum_decode (&world, &before);
-  quo_vector_clock_set (&own, index, quo_node_get (node, QUO_QUORUM_FIELD_FLOOR));
+  quo_vector_clock_set (&own, index, quo_node_get (node, FIELD_FLOOR));
   if (quo_quorum_is_nothing (&before))
     quo_vector_clock_merge (&context, &own);
   quo_quorum_parse_context (&world, op->context, &context);
   /* A version vector alone cannot say that the client has not seen the node's
    * latest: its number one higher claims all the numbers below. */
-  if (quo_node_has_fault (node, QUO_QUORUM_FAULT_NO_DOT))
+  if (quo_node_has_fault (node, FAULT_NO_DOT))
     quo_vector_clock_set (&context, index,
                           quo_vector_clock_get (quo_versions_get_context (versions),
                                                 index));
@@ -609,7 +605,7 @@ put (QuoNode          *node,
     return FALSE;
   quo_quorum_encode (node, versions, MAX (1, quo_node_now (node)),
                      &request->record);
-  fact = quo_quorum_tell (self, QUO_QUORUM_FACT_PUT, op->key);
+  fact = quo_quorum_tell (self, FACT_PUT, op->key);
   fact->record = request->record;
   fact->before = before;
   fact->context = op->context;
@@ -661,7 +657,7 @@ set_quorum (QuoNode          *node,
   request->n_needed = quo_quorum_needed (options, is_read, request->n_homes,
                                          n_local);
   request->is_local = (is_read ? options->read_level : options->write_level)
-                      == QUO_QUORUM_LEVEL_LOCAL_QUORUM;
+                      == LEVEL_LOCAL_QUORUM;
   request->is_sloppy = options->is_sloppy;
 }
 
@@ -713,19 +709,18 @@ quo_quorum_request (QuoNode     *node,
           return;
         }
     }
-  fact = quo_quorum_tell (self, op->kind == QUO_OP_READ
-                                  ? QUO_QUORUM_FACT_BEGAN_READ
-                                  : QUO_QUORUM_FACT_BEGAN_WRITE, op->key);
+  fact = quo_quorum_tell (self,
+                          op->kind == QUO_OP_READ
+                          ? FACT_BEGAN_READ : FACT_BEGAN_WRITE,
+                          op->key);
   fact->id = request->id;
   fact->record = request->record;
   fact->client = op->client;
   fact->serial = op->serial;
   show (node, self, request);
-  quo_node_wake_after (node, QUO_QUORUM_TIMER_REQUEST, options->request_timeout,
-                       request->id);
+  quo_node_wake_after (node, TIMER_REQUEST, options->request_timeout, request->id);
   if (options->is_sloppy || options->has_handoff)
-    quo_node_wake_after (node, QUO_QUORUM_TIMER_FALLBACK, options->fallback_after,
-                         request->id);
+    quo_node_wake_after (node, TIMER_FALLBACK, options->fallback_after, request->id);
   /* A dot names one write for ever: no other disk may have it before the one that
    * the next number is taken from. */
   request->is_own_first = op->kind != QUO_OP_READ

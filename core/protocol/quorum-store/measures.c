@@ -43,8 +43,7 @@ begin_operation (QuoCluster          *cluster,
 {
   QuoQuorumWorld world = { NULL, cluster };
   guint n_nodes = quo_cluster_n_nodes (cluster);
-  gboolean is_watched = fact->kind == QUO_QUORUM_FACT_BEGAN_READ
-                        && n_nodes <= MAX_PARTS
+  gboolean is_watched = fact->kind == FACT_BEGAN_READ && n_nodes <= MAX_PARTS
                         && !quo_quorum_is_siblings (&world);
   guint n_parts = is_watched ? n_nodes : 0;
   QuoQuorumWatch *watch = g_malloc0 (sizeof (QuoQuorumWatch)
@@ -105,8 +104,7 @@ sample_visibility (QuoCluster           *cluster,
     }
 
   least += watch->start - watch->committed;
-  quo_cluster_sample (cluster, QUO_QUORUM_MEASURE_T_VISIBILITY,
-                      (double) MAX (0, least));
+  quo_cluster_sample (cluster, MEASURE_T_VISIBILITY, (double) MAX (0, least));
 
   return TRUE;
 }
@@ -381,17 +379,15 @@ sample_staleness (QuoCluster           *cluster,
                   const Staleness      *staleness)
 {
   static const struct { guint measure; guint k; } within[] = {
-    { QUO_QUORUM_MEASURE_WITHIN_2, 2 },
-    { QUO_QUORUM_MEASURE_WITHIN_3, 3 },
-    { QUO_QUORUM_MEASURE_WITHIN_5, 5 },
-    { QUO_QUORUM_MEASURE_WITHIN_10, 10 },
+    { MEASURE_WITHIN_2, 2 }, { MEASURE_WITHIN_3, 3 }, { MEASURE_WITHIN_5, 5 },
+    { MEASURE_WITHIN_10, 10 }
   };
   guint n = staleness->n_missed;
 
-  quo_cluster_sample (cluster, QUO_QUORUM_MEASURE_FRESH, n == 0);
-  quo_cluster_sample (cluster, QUO_QUORUM_MEASURE_STALENESS,
+  quo_cluster_sample (cluster, MEASURE_FRESH, n == 0);
+  quo_cluster_sample (cluster, MEASURE_STALENESS,
                       n > 0 ? (double) (watch->start - staleness->since) : 0);
-  quo_cluster_sample (cluster, QUO_QUORUM_MEASURE_K_STALENESS, n);
+  quo_cluster_sample (cluster, MEASURE_K_STALENESS, n);
   for (guint i = 0; i < G_N_ELEMENTS (within); i++)
     quo_cluster_sample (cluster, within[i].measure, n < within[i].k);
 }
@@ -438,7 +434,7 @@ check_order (QuoCluster           *cluster,
   if (is_less && options->has_write_back && fact->is_promised
       && quo_quorum_needed (options, FALSE, (guint) fact->b, (guint) fact->b)
          + (guint) fact->a > (guint) fact->b)
-    quo_cluster_violate (cluster, QUO_QUORUM_INVARIANT_READ_ORDER,
+    quo_cluster_violate (cluster, INVARIANT_READ_ORDER,
                          "%s returned %s for %s, and an earlier read had "
                          "returned %s, which is newer",
                          quo_cluster_label (cluster, node),
@@ -466,20 +462,19 @@ end_read (QuoCluster          *cluster,
   Staleness staleness;
 
   look_back (cluster, seen, watch, fact, &staleness);
-  quo_cluster_sample (cluster, QUO_QUORUM_MEASURE_READ_LATENCY,
+  quo_cluster_sample (cluster, MEASURE_READ_LATENCY,
                       (double) (quo_cluster_now (cluster) - watch->start));
-  quo_cluster_sample (cluster, QUO_QUORUM_MEASURE_SIBLINGS,
+  quo_cluster_sample (cluster, MEASURE_SIBLINGS,
                       quo_quorum_n_values (&world, &fact->record));
   if (seen->n_commits > 0)
     sample_staleness (cluster, watch, &staleness);
   if (staleness.is_broken)
-    quo_cluster_violate (cluster, QUO_QUORUM_INVARIANT_OVERLAP,
+    quo_cluster_violate (cluster, INVARIANT_OVERLAP,
                          "%s returned %s for %s and missed acknowledged "
                          "writes (%u)",
                          quo_cluster_label (cluster, node),
                          quo_cluster_text (cluster, fact->record.value),
-                         quo_cluster_text (cluster, fact->key),
-                         staleness.n_missed);
+                         quo_cluster_text (cluster, fact->key), staleness.n_missed);
   if (!quo_quorum_is_siblings (&world))
     check_order (cluster, self, seen, watch, node, fact);
 
@@ -490,7 +485,7 @@ end_read (QuoCluster          *cluster,
     }
   if (staleness.n_missed == 0)
     {
-      quo_cluster_sample (cluster, QUO_QUORUM_MEASURE_T_VISIBILITY, 0);
+      quo_cluster_sample (cluster, MEASURE_T_VISIBILITY, 0);
       forget_watch (self, seen, id, watch);
       return;
     }
@@ -519,41 +514,40 @@ quo_quorum_watch (QuoCluster          *cluster,
                   guint                node,
                   const QuoQuorumFact *fact)
 {
-  gboolean is_served = fact->kind == QUO_QUORUM_FACT_SERVED;
+  gboolean is_served = fact->kind == FACT_SERVED;
   gpointer id = watch_id (is_served ? fact->a : (gint64) node, fact->id);
   QuoQuorumWatch *watch = g_hash_table_lookup (self->watches, id);
 
-  if (fact->kind == QUO_QUORUM_FACT_BEGAN_READ
-      || fact->kind == QUO_QUORUM_FACT_BEGAN_WRITE)
+  if (fact->kind == FACT_BEGAN_READ || fact->kind == FACT_BEGAN_WRITE)
     {
       begin_operation (cluster, self, seen, node, fact);
       return;
     }
-  if (fact->kind == QUO_QUORUM_FACT_WROTE)
+  if (fact->kind == FACT_WROTE)
     commit (cluster, self, seen, fact);
   if (watch == NULL)
     return;
 
   switch (fact->kind)
     {
-    case QUO_QUORUM_FACT_WROTE:
-      quo_cluster_sample (cluster, QUO_QUORUM_MEASURE_WRITE_LATENCY,
+    case FACT_WROTE:
+      quo_cluster_sample (cluster, MEASURE_WRITE_LATENCY,
                           (double) (quo_cluster_now (cluster) - watch->start));
       forget_watch (self, seen, id, watch);
       break;
-    case QUO_QUORUM_FACT_SERVED:
+    case FACT_SERVED:
       if (node < watch->n_parts)
         watch->parts[node].served = MIN (watch->parts[node].served,
                                          quo_cluster_now (cluster));
       break;
-    case QUO_QUORUM_FACT_ANSWERED_BY:
+    case FACT_ANSWERED_BY:
       if (fact->a < watch->n_parts)
         watch->parts[fact->a].is_responder = TRUE;
       break;
-    case QUO_QUORUM_FACT_READ:
+    case FACT_READ:
       end_read (cluster, self, seen, node, watch, fact);
       break;
-    case QUO_QUORUM_FACT_GAVE_UP:
+    case FACT_GAVE_UP:
     default:
       forget_watch (self, seen, id, watch);
       break;
@@ -609,16 +603,15 @@ quo_quorum_finish (QuoCluster *cluster,
 
       n_divergent += is_divergent (cluster, seen);
     }
-  for (guint i = 0; i < QUO_QUORUM_N_MESSAGES; i++)
+  for (guint i = 0; i < N_MESSAGES; i++)
     n_messages += quo_cluster_n_sent (cluster, i);
 
-  quo_cluster_sample (cluster, QUO_QUORUM_MEASURE_INVERSIONS,
-                      (double) self->n_inversions);
-  quo_cluster_sample (cluster, QUO_QUORUM_MEASURE_LOST_WRITES, (double) self->n_lost);
-  quo_cluster_sample (cluster, QUO_QUORUM_MEASURE_DIVERGENT, n_divergent);
-  quo_cluster_sample (cluster, QUO_QUORUM_MEASURE_REPAIRS,
-                      (double) quo_cluster_n_sent (cluster, QUO_QUORUM_REPAIR));
-  quo_cluster_sample (cluster, QUO_QUORUM_MEASURE_HINTS,
-                      (double) quo_cluster_n_sent (cluster, QUO_QUORUM_HANDOFF));
-  quo_cluster_sample (cluster, QUO_QUORUM_MEASURE_MESSAGES, (double) n_messages);
+  quo_cluster_sample (cluster, MEASURE_INVERSIONS, (double) self->n_inversions);
+  quo_cluster_sample (cluster, MEASURE_LOST_WRITES, (double) self->n_lost);
+  quo_cluster_sample (cluster, MEASURE_DIVERGENT, n_divergent);
+  quo_cluster_sample (cluster, MEASURE_REPAIRS,
+                      (double) quo_cluster_n_sent (cluster, MESSAGE_REPAIR));
+  quo_cluster_sample (cluster, MEASURE_HINTS,
+                      (double) quo_cluster_n_sent (cluster, MESSAGE_HANDOFF));
+  quo_cluster_sample (cluster, MEASURE_MESSAGES, (double) n_messages);
 }

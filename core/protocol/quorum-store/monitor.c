@@ -162,7 +162,7 @@ check_name (QuoCluster     *cluster,
       return;
     }
   if (known->value != name->value)
-    quo_cluster_violate (cluster, QUO_QUORUM_INVARIANT_ONE_VALUE,
+    quo_cluster_violate (cluster, INVARIANT_ONE_VALUE,
                          "%s has another value for %s under number %" G_GINT64_FORMAT
                          " of %s than was seen before",
                          quo_cluster_label (cluster, node),
@@ -179,7 +179,7 @@ check_names (QuoCluster          *cluster,
 {
   QuoQuorumWorld world = { NULL, cluster };
   g_autoptr (QuoVersions) versions = NULL;
-  gboolean is_durable = fact->kind == QUO_QUORUM_FACT_DURABLE;
+  gboolean is_durable = fact->kind == FACT_DURABLE;
 
   if (!quo_quorum_is_siblings (&world))
     {
@@ -249,10 +249,10 @@ check_copy (QuoCluster          *cluster,
 
   if (brings_back (cluster, &copy->now, &fact->record))
     quo_cluster_violate (cluster,
-                         was_deleted ? QUO_QUORUM_INVARIANT_DELETED
-                                     : QUO_QUORUM_INVARIANT_VERSIONS_RISE,
-                         was_deleted ? "%s knew that %s was deleted and has %s again"
-                                     : "%s went back with %s to %s",
+                         was_deleted ? INVARIANT_DELETED : INVARIANT_VERSIONS_RISE,
+                         was_deleted
+                         ? "%s knew that %s was deleted and has %s again"
+                         : "%s went back with %s to %s",
                          quo_cluster_label (cluster, node),
                          quo_cluster_text (cluster, seen->key),
                          quo_cluster_text (cluster, fact->record.value));
@@ -297,7 +297,7 @@ check_write (QuoCluster          *cluster,
   for (guint i = 0; i < fact->b; i++)
     n_kept += is_kept (&world, seen, nodes[i], &fact->record);
   if (n_kept < fact->a)
-    quo_cluster_violate (cluster, QUO_QUORUM_INVARIANT_WRITE_QUORUM,
+    quo_cluster_violate (cluster, INVARIANT_WRITE_QUORUM,
                          "%s told its client that %s = %s is written, which %u of "
                          "%u disks have and %u have to",
                          quo_cluster_label (cluster, node),
@@ -352,7 +352,7 @@ check_put (QuoCluster          *cluster,
             && quo_versions_get (after, k)->dot.n == dot.n)
           is_there = TRUE;
       if (!is_there && !quo_vector_clock_covers (&context, dot.node_index, dot.n))
-        quo_cluster_violate (cluster, QUO_QUORUM_INVARIANT_SIBLINGS_KEPT,
+        quo_cluster_violate (cluster, INVARIANT_SIBLINGS_KEPT,
                              "%s let a write to %s replace write %" G_GINT64_FORMAT
                              " of %s, which its client had not read",
                              quo_cluster_label (cluster, node),
@@ -387,7 +387,7 @@ check_stamp (QuoCluster          *cluster,
   if (now.serial < last->serial ? now.stamp >= last->stamp
       : now.serial > last->serial ? now.stamp <= last->stamp
                                   : now.stamp != last->stamp)
-    quo_cluster_violate (cluster, QUO_QUORUM_INVARIANT_STAMPS_RISE,
+    quo_cluster_violate (cluster, INVARIANT_STAMPS_RISE,
                          "%s gave operation %" G_GINT64_FORMAT " of %s a stamp that "
                          "does not go with that of operation %" G_GINT64_FORMAT,
                          quo_cluster_label (cluster, node), now.serial,
@@ -405,7 +405,7 @@ look_at (QuoCluster          *cluster,
   QuoQuorumWorld world = { NULL, cluster };
   QuoQuorumSeen *seen;
 
-  if (fact->kind == QUO_QUORUM_FACT_RESTARTED)
+  if (fact->kind == FACT_RESTARTED)
     {
       forget (self, node, FALSE);
       return;
@@ -416,39 +416,39 @@ look_at (QuoCluster          *cluster,
 
   switch (fact->kind)
     {
-    case QUO_QUORUM_FACT_STORED:
+    case FACT_STORED:
       check_names (cluster, self, node, fact);
       check_copy (cluster, seen, node, fact);
       quo_quorum_watch_copy (cluster, self, seen, node);
       break;
-    case QUO_QUORUM_FACT_DURABLE:
+    case FACT_DURABLE:
       /* A write that began later may have ended before. */
       if (!quo_quorum_covers (&world, &seen->copies[node].durable, &fact->record))
         seen->copies[node].durable = fact->record;
       check_names (cluster, self, node, fact);
       break;
-    case QUO_QUORUM_FACT_DURABLE_HINT:
+    case FACT_DURABLE_HINT:
       keep (&world, seen, node, fact);
       break;
-    case QUO_QUORUM_FACT_PUT:
+    case FACT_PUT:
       check_put (cluster, node, fact);
       break;
-    case QUO_QUORUM_FACT_WROTE:
+    case FACT_WROTE:
       check_write (cluster, seen, node, fact);
       quo_quorum_watch (cluster, self, seen, node, fact);
       break;
-    case QUO_QUORUM_FACT_BEGAN_WRITE:
+    case FACT_BEGAN_WRITE:
       check_stamp (cluster, self, node, fact);
       quo_quorum_watch (cluster, self, seen, node, fact);
       break;
-    case QUO_QUORUM_FACT_BEGAN_READ:
-    case QUO_QUORUM_FACT_SERVED:
-    case QUO_QUORUM_FACT_ANSWERED_BY:
-    case QUO_QUORUM_FACT_READ:
-    case QUO_QUORUM_FACT_GAVE_UP:
+    case FACT_BEGAN_READ:
+    case FACT_SERVED:
+    case FACT_ANSWERED_BY:
+    case FACT_READ:
+    case FACT_GAVE_UP:
       quo_quorum_watch (cluster, self, seen, node, fact);
       break;
-    case QUO_QUORUM_FACT_RESTARTED:
+    case FACT_RESTARTED:
     default:
       break;
     }

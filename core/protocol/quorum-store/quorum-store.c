@@ -20,25 +20,25 @@ static const char * const sources[] = {
 };
 
 static const QuoRoleSpec roles[] = {
-  [QUO_QUORUM_ROLE_REPLICA]
+  [ROLE_REPLICA]
     = { "replica", N_("The node keeps data and answers coordinators"),
         QUO_TONE_NEUTRAL, FALSE },
-  [QUO_QUORUM_ROLE_PROXY]
+  [ROLE_PROXY]
     = { "proxy", N_("The node keeps no data and waits for clients"),
         QUO_TONE_NEUTRAL, FALSE },
-  [QUO_QUORUM_ROLE_COORDINATING]
+  [ROLE_COORDINATING]
     = { "coordinating", N_("The node waits for a quorum on behalf of a client"),
         QUO_TONE_INFO, TRUE },
   { NULL },
 };
 
 static const QuoTransitionSpec transitions[] = {
-  { N_("request"), QUO_QUORUM_ROLE_REPLICA, QUO_QUORUM_ROLE_COORDINATING },
-  { N_("quorum or timeout"), QUO_QUORUM_ROLE_COORDINATING,
-    QUO_QUORUM_ROLE_REPLICA },
-  { N_("request"), QUO_QUORUM_ROLE_PROXY, QUO_QUORUM_ROLE_COORDINATING },
-  { N_("quorum or timeout"), QUO_QUORUM_ROLE_COORDINATING,
-    QUO_QUORUM_ROLE_PROXY },
+  { N_("request"), ROLE_REPLICA, ROLE_COORDINATING },
+  { N_("quorum or timeout"), ROLE_COORDINATING,
+    ROLE_REPLICA },
+  { N_("request"), ROLE_PROXY, ROLE_COORDINATING },
+  { N_("quorum or timeout"), ROLE_COORDINATING,
+    ROLE_PROXY },
   { NULL },
 };
 
@@ -51,31 +51,31 @@ static const char * const role_names[] = {
   { "writer", QUO_TYPE_NODE }, { "version", QUO_TYPE_NAME }
 
 static const QuoFieldSpec fields[] = {
-  [QUO_QUORUM_FIELD_ROLE]
+  [FIELD_ROLE]
     = { "role", N_("Whether the node works for a client"),
         QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_ROLE, { NULL },
-        { { "role", QUO_TYPE_ENUM, role_names } }, QUO_QUORUM_ROLE_REPLICA },
-  [QUO_QUORUM_FIELD_STORE]
+        { { "role", QUO_TYPE_ENUM, role_names } }, ROLE_REPLICA },
+  [FIELD_STORE]
     = { "store", N_("What the node keeps as a replica; no value: deleted"),
         QUO_SHAPE_MAP, QUO_STORAGE_DURABLE, QUO_USE_STORE,
         { "key", QUO_TYPE_NAME }, { RECORD } },
-  [QUO_QUORUM_FIELD_HINTS]
+  [FIELD_HINTS]
     = { "hints", N_("Writes kept for replicas that did not answer"),
         QUO_SHAPE_MAP, QUO_STORAGE_DURABLE, QUO_USE_PLAIN,
         { "hint", QUO_TYPE_INT },
         { { "for", QUO_TYPE_NODE }, { "key", QUO_TYPE_NAME },
           { "value", QUO_TYPE_NAME }, { "version", QUO_TYPE_NAME } } },
-  [QUO_QUORUM_FIELD_REQUESTS]
+  [FIELD_REQUESTS]
     = { "requests", N_("Operations of clients that wait for their quorum"),
         QUO_SHAPE_MAP, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN,
         { "request", QUO_TYPE_INT },
         { { "op", QUO_TYPE_ENUM, quo_op_names }, { "key", QUO_TYPE_NAME },
           { "answers", QUO_TYPE_INT }, { "needed", QUO_TYPE_INT } } },
-  [QUO_QUORUM_FIELD_SUSPECTS]
+  [FIELD_SUSPECTS]
     = { "suspects", N_("Nodes that did not answer lately"),
         QUO_SHAPE_SET, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN,
         { "node", QUO_TYPE_NODE } },
-  [QUO_QUORUM_FIELD_FLOOR]
+  [FIELD_FLOOR]
     = { "floor", N_("Numbers up to here were given to writes now forgotten"),
         QUO_SHAPE_SCALAR, QUO_STORAGE_DURABLE, QUO_USE_PLAIN, { NULL },
         { { "floor", QUO_TYPE_INT } }, 0 },
@@ -89,45 +89,45 @@ static const QuoReplicaSpec replicas[] = {
 };
 
 static const QuoMessageSpec messages[] = {
-  [QUO_QUORUM_WRITE]
+  [MESSAGE_WRITE]
     = { "Write", "Write {key} {value}",
         N_("The coordinator gives a replica a new version"), FALSE, NULL,
         { { "request", QUO_TYPE_INT }, { "key", QUO_TYPE_NAME }, RECORD } },
-  [QUO_QUORUM_WRITE_ACK]
+  [MESSAGE_WRITE_ACK]
     = { "WriteAck", "WriteAck", N_("The version is on the replica's disk"),
         TRUE, NULL, { { "request", QUO_TYPE_INT } } },
-  [QUO_QUORUM_READ]
+  [MESSAGE_READ]
     = { "Read", "Read {key}", N_("The coordinator asks for a replica's version"),
         FALSE, NULL,
         { { "request", QUO_TYPE_INT }, { "key", QUO_TYPE_NAME } } },
-  [QUO_QUORUM_READ_REPLY]
+  [MESSAGE_READ_REPLY]
     = { "ReadReply", "ReadReply {key} {value}", N_("The replica's version"),
         TRUE, NULL,
         { { "request", QUO_TYPE_INT }, { "key", QUO_TYPE_NAME }, RECORD } },
-  [QUO_QUORUM_REPAIR]
+  [MESSAGE_REPAIR]
     = { "Repair", "Repair {key} {value}",
         N_("A newer version for a replica that was found behind"), FALSE, NULL,
         { { "request", QUO_TYPE_INT }, { "key", QUO_TYPE_NAME }, RECORD } },
-  [QUO_QUORUM_HINT]
+  [MESSAGE_HINT]
     = { "Hint", "Hint for {for}: {key} {value}",
         N_("A write for a node that stands in for a replica"), FALSE, NULL,
         { { "request", QUO_TYPE_INT }, { "for", QUO_TYPE_NODE },
           { "key", QUO_TYPE_NAME }, RECORD } },
-  [QUO_QUORUM_HANDOFF]
+  [MESSAGE_HANDOFF]
     = { "Handoff", "Handoff {key} {value}",
         N_("A hint is handed to the replica that it is for"), FALSE, NULL,
         { { "hint", QUO_TYPE_INT }, { "key", QUO_TYPE_NAME }, RECORD } },
-  [QUO_QUORUM_HANDOFF_ACK]
+  [MESSAGE_HANDOFF_ACK]
     = { "HandoffAck", "HandoffAck", N_("The hint is on the replica's disk"),
         TRUE, NULL, { { "hint", QUO_TYPE_INT } } },
-  [QUO_QUORUM_DIGEST]
+  [MESSAGE_DIGEST]
     = { "Digest", "Digest of {#}",
         N_("Anti-entropy: the versions of some keys"), FALSE, NULL,
         { { "from", QUO_TYPE_INT }, { "to", QUO_TYPE_INT } },
         { { "key", QUO_TYPE_NAME }, { "stamp", QUO_TYPE_DURATION },
           { "writer", QUO_TYPE_NODE }, { "version", QUO_TYPE_NAME } },
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("digests") },
-  [QUO_QUORUM_WANT]
+  [MESSAGE_WANT]
     = { "Want", "Want {#}", N_("Anti-entropy: keys that the other has newer"),
         TRUE, NULL, { { NULL } }, { { "key", QUO_TYPE_NAME } },
         .routine = QUO_ROUTINE_ANSWER },
@@ -135,69 +135,69 @@ static const QuoMessageSpec messages[] = {
 };
 
 static const QuoTimerSpec timers[] = {
-  [QUO_QUORUM_TIMER_REQUEST]
+  [TIMER_REQUEST]
     = { "request", N_("The quorum was not reached in time"), TRUE },
-  [QUO_QUORUM_TIMER_FALLBACK]
+  [TIMER_FALLBACK]
     = { "fallback", N_("Who has not answered by now is taken to be away"), TRUE },
-  [QUO_QUORUM_TIMER_HANDOFF]
+  [TIMER_HANDOFF]
     = { "handoff", N_("Hints are tried on those that they are for") },
-  [QUO_QUORUM_TIMER_ANTI_ENTROPY]
+  [TIMER_ANTI_ENTROPY]
     = { "anti-entropy", N_("Versions are compared with a neighbour") },
-  [QUO_QUORUM_TIMER_TOMBSTONE]
+  [TIMER_TOMBSTONE]
     = { "tombstone", N_("A deletion is forgotten") },
-  [QUO_QUORUM_TIMER_SUSPICION]
+  [TIMER_SUSPICION]
     = { "suspicion", N_("A node that did not answer is tried again") },
   { NULL },
 };
 
 static const QuoWriteSpec writes[] = {
-  [QUO_QUORUM_SYNC_WRITE]
+  [SYNC_WRITE]
     = { "write", N_("A version, before it is acknowledged"), TRUE },
-  [QUO_QUORUM_SYNC_HINT]
+  [SYNC_HINT]
     = { "hint", N_("A write for another, before it is acknowledged"), TRUE },
-  [QUO_QUORUM_SYNC_REPAIR]
+  [SYNC_REPAIR]
     = { "repair", N_("What repair and forgetting change"), FALSE },
   { NULL },
 };
 
 static const QuoNoteSpec notes[] = {
-  [QUO_QUORUM_NOTE_WRITTEN]
+  [NOTE_WRITTEN]
     = { "written", N_("has a quorum for {key} = {value}"),
         N_("A write is on as many disks as it needs"), QUO_TONE_GOOD, FALSE,
         { { "key", QUO_TYPE_NAME }, { "value", QUO_TYPE_NAME } } },
-  [QUO_QUORUM_NOTE_UNKNOWN]
+  [NOTE_UNKNOWN]
     = { "unknown", N_("cannot tell the outcome for {key}: {answers} of {needed} disks"),
         N_("A write did not reach its quorum; it may still spread"),
         QUO_TONE_WARN, TRUE,
         { { "key", QUO_TYPE_NAME }, { "answers", QUO_TYPE_INT },
           { "needed", QUO_TYPE_INT } } },
-  [QUO_QUORUM_NOTE_UNAVAILABLE]
+  [NOTE_UNAVAILABLE]
     = { "unavailable", N_("gives up on {key}: {answers} of {needed} answers"),
         N_("A read did not reach its quorum"), QUO_TONE_BAD, TRUE,
         { { "key", QUO_TYPE_NAME }, { "answers", QUO_TYPE_INT },
           { "needed", QUO_TYPE_INT } } },
-  [QUO_QUORUM_NOTE_SUSPECTS]
+  [NOTE_SUSPECTS]
     = { "suspects", N_("{node} does not answer"),
         N_("A node takes another to be away"), QUO_TONE_WARN, TRUE,
         { { "node", QUO_TYPE_NODE } } },
-  [QUO_QUORUM_NOTE_HINTS]
+  [NOTE_HINTS]
     = { "hints", N_("keeps {key} for {node}"),
         N_("A write is kept for a replica that does not answer"),
         QUO_TONE_INFO, TRUE,
         { { "node", QUO_TYPE_NODE }, { "key", QUO_TYPE_NAME } } },
-  [QUO_QUORUM_NOTE_HANDED_OVER]
+  [NOTE_HANDED_OVER]
     = { "handed-over", N_("{node} has {key} now"), N_("A hint has arrived"),
         QUO_TONE_GOOD, TRUE,
         { { "node", QUO_TYPE_NODE }, { "key", QUO_TYPE_NAME } } },
-  [QUO_QUORUM_NOTE_REPAIRS]
+  [NOTE_REPAIRS]
     = { "repairs", N_("{node} was behind on {key}"),
         N_("A read found a replica with an older version"), QUO_TONE_INFO, FALSE,
         { { "node", QUO_TYPE_NODE }, { "key", QUO_TYPE_NAME } } },
-  [QUO_QUORUM_NOTE_SIBLINGS]
+  [NOTE_SIBLINGS]
     = { "siblings", N_("has siblings of {key}: {values}"),
         N_("Concurrent writes stand beside each other"), QUO_TONE_WARN, TRUE,
         { { "key", QUO_TYPE_NAME }, { "values", QUO_TYPE_NAME } } },
-  [QUO_QUORUM_NOTE_DROPS]
+  [NOTE_DROPS]
     = { "drops", N_("forgets that {key} was deleted"),
         N_("A tombstone's life is over"), QUO_TONE_NEUTRAL, TRUE,
         { { "key", QUO_TYPE_NAME } } },
@@ -273,27 +273,27 @@ static const QuoOptionSpec options[] = {
 };
 
 static const QuoFaultSpec faults[] = {
-  [QUO_QUORUM_FAULT_ACK_BEFORE_QUORUM]
+  [FAULT_ACK_BEFORE_QUORUM]
     = { "ack-before-quorum",
         N_("The client is told after the first disk, whatever W says") },
-  [QUO_QUORUM_FAULT_ACK_BEFORE_SYNC]
+  [FAULT_ACK_BEFORE_SYNC]
     = { "ack-before-sync",
         N_("A replica acknowledges before its disk has the write") },
-  [QUO_QUORUM_FAULT_COUNT_HINT]
+  [FAULT_COUNT_HINT]
     = { "count-hint-as-replica",
         N_("A hint at the coordinator counts toward W") },
-  [QUO_QUORUM_FAULT_COUNT_TWICE]
+  [FAULT_COUNT_TWICE]
     = { "count-duplicate-ack",
         N_("An acknowledgement that arrives twice counts twice") },
-  [QUO_QUORUM_FAULT_NO_DOT]
+  [FAULT_NO_DOT]
     = { "no-dot",
         N_("A plain version vector by server: of two writers with one old "
            "context the second wipes out the first") },
-  [QUO_QUORUM_FAULT_TRUST_CLOCK]
+  [FAULT_TRUST_CLOCK]
     = { "trust-clock",
         N_("A write's stamp is its coordinator's clock, at each try anew and even "
            "when that was set back") },
-  [QUO_QUORUM_FAULT_DROP_TOMBSTONE_EARLY]
+  [FAULT_DROP_TOMBSTONE_EARLY]
     = { "drop-tombstone-early",
         N_("A replica deletes what it is told to delete, and keeps no "
            "tombstone") },
@@ -301,38 +301,38 @@ static const QuoFaultSpec faults[] = {
 };
 
 static const QuoInvariantSpec invariants[] = {
-  [QUO_QUORUM_INVARIANT_WRITE_QUORUM]
+  [INVARIANT_WRITE_QUORUM]
     = { "write-quorum",
         N_("A write that is acknowledged is on the disks of W replicas, or of "
            "those that stand in for them"),
         "DeCandia et al. 2007, section 4.5" },
-  [QUO_QUORUM_INVARIANT_OVERLAP]
+  [INVARIANT_OVERLAP]
     = { "quorum-overlap",
         N_("With R + W > N and strict quorums a read returns what was "
            "acknowledged before it began, or something with a later stamp"),
         "Gifford 1979" },
-  [QUO_QUORUM_INVARIANT_READ_ORDER]
+  [INVARIANT_READ_ORDER]
     = { "read-order",
         N_("With write-back a read never returns less than one that ended "
            "before it began"),
         "Attiya, Bar-Noy and Dolev 1995" },
-  [QUO_QUORUM_INVARIANT_VERSIONS_RISE]
+  [INVARIANT_VERSIONS_RISE]
     = { "versions-rise", N_("A replica never goes back to an older version"),
         "DeCandia et al. 2007, section 4.4" },
-  [QUO_QUORUM_INVARIANT_STAMPS_RISE]
+  [INVARIANT_STAMPS_RISE]
     = { "stamps-rise",
         N_("Of a client's writes the later one has the later stamp, and a write that "
            "is tried again keeps its own"),
         "Lamport 1978" },
-  [QUO_QUORUM_INVARIANT_DELETED]
+  [INVARIANT_DELETED]
     = { "deleted-stays-deleted",
         N_("A replica that knew of a deletion never takes the deleted value "
            "again"),
         "Demers et al. 1987, section 2" },
-  [QUO_QUORUM_INVARIANT_ONE_VALUE]
+  [INVARIANT_ONE_VALUE]
     = { "one-value", N_("A stamp and its writer, or a dot, name one write"),
         "Lamport 1978" },
-  [QUO_QUORUM_INVARIANT_SIBLINGS_KEPT]
+  [INVARIANT_SIBLINGS_KEPT]
     = { "siblings-kept",
         N_("A write takes the place only of values that its client had read"),
         "Preguiça et al. 2010" },
@@ -340,51 +340,51 @@ static const QuoInvariantSpec invariants[] = {
 };
 
 static const QuoMeasureSpec measures[] = {
-  [QUO_QUORUM_MEASURE_READ_LATENCY]
+  [MEASURE_READ_LATENCY]
     = { "node-read-latency", "ns",
         N_("From a read's arrival at its coordinator to its answer") },
-  [QUO_QUORUM_MEASURE_WRITE_LATENCY]
+  [MEASURE_WRITE_LATENCY]
     = { "node-write-latency", "ns",
         N_("From a write's arrival at its coordinator to its answer") },
-  [QUO_QUORUM_MEASURE_FRESH]
+  [MEASURE_FRESH]
     = { "p-fresh", "1",
         N_("Share of reads that return the newest version acknowledged before "
            "they began, or a newer one, by what clients saw and not by stamps") },
-  [QUO_QUORUM_MEASURE_STALENESS]
+  [MEASURE_STALENESS]
     = { "staleness-time", "ns",
         N_("How long a read's answer had been out of date when it began") },
-  [QUO_QUORUM_MEASURE_K_STALENESS]
+  [MEASURE_K_STALENESS]
     = { "k-staleness", "versions",
         N_("How many versions acknowledged before it began a read missed") },
-  [QUO_QUORUM_MEASURE_WITHIN_2]
+  [MEASURE_WITHIN_2]
     = { "within-2", "1", N_("Share of reads with one of the latest 2 versions") },
-  [QUO_QUORUM_MEASURE_WITHIN_3]
+  [MEASURE_WITHIN_3]
     = { "within-3", "1", N_("Share of reads with one of the latest 3 versions") },
-  [QUO_QUORUM_MEASURE_WITHIN_5]
+  [MEASURE_WITHIN_5]
     = { "within-5", "1", N_("Share of reads with one of the latest 5 versions") },
-  [QUO_QUORUM_MEASURE_WITHIN_10]
+  [MEASURE_WITHIN_10]
     = { "within-10", "1",
         N_("Share of reads with one of the latest 10 versions") },
-  [QUO_QUORUM_MEASURE_T_VISIBILITY]
+  [MEASURE_T_VISIBILITY]
     = { "t-visibility", "ns",
         N_("How long after the newest write's acknowledgement a read would have "
            "had to begin to see it; 0 when it saw it") },
-  [QUO_QUORUM_MEASURE_SIBLINGS]
+  [MEASURE_SIBLINGS]
     = { "siblings", "values", N_("Values in a read's answer") },
-  [QUO_QUORUM_MEASURE_INVERSIONS]
+  [MEASURE_INVERSIONS]
     = { "inversions", "reads",
         N_("Reads that returned less than one that ended before they began") },
-  [QUO_QUORUM_MEASURE_LOST_WRITES]
+  [MEASURE_LOST_WRITES]
     = { "lost-writes", "writes",
         N_("Acknowledged writes that nobody can ever read: one that had ended before "
            "has the later stamp") },
-  [QUO_QUORUM_MEASURE_DIVERGENT]
+  [MEASURE_DIVERGENT]
     = { "divergent", "keys", N_("Keys on which replicas differ at the end") },
-  [QUO_QUORUM_MEASURE_REPAIRS]
+  [MEASURE_REPAIRS]
     = { "repairs", "messages", N_("Repairs sent in the whole run") },
-  [QUO_QUORUM_MEASURE_HINTS]
+  [MEASURE_HINTS]
     = { "hints", "messages", N_("Hints handed over or tried to") },
-  [QUO_QUORUM_MEASURE_MESSAGES]
+  [MEASURE_MESSAGES]
     = { "messages", "messages", N_("Messages between nodes in the whole run") },
   { NULL },
 };
@@ -416,15 +416,15 @@ init (QuoNode   *node,
   self->suspected = g_array_new (FALSE, TRUE, sizeof (QuoTime));
   self->facts = g_array_new (FALSE, FALSE, sizeof (QuoQuorumFact));
   if (is_proxy)
-    quo_node_set (node, QUO_QUORUM_FIELD_ROLE, QUO_QUORUM_ROLE_PROXY);
-  quo_quorum_tell (self, QUO_QUORUM_FACT_RESTARTED, 0);
+    quo_node_set (node, FIELD_ROLE, ROLE_PROXY);
+  quo_quorum_tell (self, FACT_RESTARTED, 0);
   quo_quorum_replica_start (node, self);
   /* By chance, so that not all compare in the same instant. */
   if (o->anti_entropy_interval > 0 && !is_proxy)
-    quo_node_set_timer (node, QUO_QUORUM_TIMER_ANTI_ENTROPY,
-                        1 + (QuoTime) quo_node_random_below (
-                              node, QUO_QUORUM_CHANCE_PEER,
-                              (guint64) o->anti_entropy_interval));
+    quo_node_set_timer (node, TIMER_ANTI_ENTROPY,
+                        1
+                        + (QuoTime) quo_node_random_below (node, CHANCE_PEER,
+                                                           (guint64) o->anti_entropy_interval));
 }
 
 static void
@@ -443,8 +443,7 @@ restart (QuoNode  *node,
   init (node, self);
   /* An answer to what was asked before the crash must not be taken for one to
    * what is asked after it. */
-  self->next_request = (gint64) (quo_node_random (node, QUO_QUORUM_CHANCE_NUMBER)
-                                 >> 40) << 20;
+  self->next_request = (gint64) (quo_node_random (node, CHANCE_NUMBER) >> 40) << 20;
 }
 
 static void
@@ -459,7 +458,7 @@ receive (QuoNode          *node,
   if (quo_quorum_replica_receive (node, self, message))
     return;
 
-  if (message->kind == QUO_QUORUM_WRITE_ACK)
+  if (message->kind == MESSAGE_WRITE_ACK)
     {
       quo_quorum_acknowledged (node, self, message->from, message->fields[0]);
       return;
@@ -479,26 +478,25 @@ timeout (QuoNode  *node,
 
   switch ((QuoQuorumTimer) timer)
     {
-    case QUO_QUORUM_TIMER_REQUEST:
+    case TIMER_REQUEST:
       quo_quorum_give_up (node, self, arg);
       break;
-    case QUO_QUORUM_TIMER_FALLBACK:
+    case TIMER_FALLBACK:
       quo_quorum_fall_back (node, self, arg);
       break;
-    case QUO_QUORUM_TIMER_HANDOFF:
+    case TIMER_HANDOFF:
       quo_quorum_hand_over (node, self);
       break;
-    case QUO_QUORUM_TIMER_ANTI_ENTROPY:
+    case TIMER_ANTI_ENTROPY:
       if (o->anti_entropy_interval == 0)
         break;
       quo_quorum_compare_with_neighbour (node, self);
-      quo_node_set_timer (node, QUO_QUORUM_TIMER_ANTI_ENTROPY,
-                          o->anti_entropy_interval);
+      quo_node_set_timer (node, TIMER_ANTI_ENTROPY, o->anti_entropy_interval);
       break;
-    case QUO_QUORUM_TIMER_TOMBSTONE:
+    case TIMER_TOMBSTONE:
       quo_quorum_bury (node, self, arg);
       break;
-    case QUO_QUORUM_TIMER_SUSPICION:
+    case TIMER_SUSPICION:
     default:
       if (!quo_quorum_is_suspected (node, self, (guint) arg))
         quo_quorum_trust (node, self, (guint) arg);

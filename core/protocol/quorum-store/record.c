@@ -64,7 +64,7 @@ n_nodes_of (const QuoQuorumWorld *world)
 gboolean
 quo_quorum_is_siblings (const QuoQuorumWorld *world)
 {
-  return options_of (world)->conflicts == QUO_QUORUM_CONFLICTS_SIBLINGS;
+  return options_of (world)->conflicts == CONFLICTS_SIBLINGS;
 }
 
 /**

@@ -60,8 +60,7 @@ quo_quorum_get (QuoNode         *node,
                 gint64           key,
                 QuoQuorumRecord *ret_record)
 {
-  const gint64 *row = quo_table_get (quo_node_table (node, QUO_QUORUM_FIELD_STORE),
-                                     key);
+  const gint64 *row = quo_table_get (quo_node_table (node, FIELD_STORE), key);
 
   *ret_record = quo_quorum_nothing;
   if (row != NULL)
@@ -80,9 +79,9 @@ plan_burial (QuoNode               *node,
 
   if (!quo_quorum_is_tombstone (record))
     return;
-  if (quo_node_has_fault (node, QUO_QUORUM_FAULT_DROP_TOMBSTONE_EARLY))
+  if (quo_node_has_fault (node, FAULT_DROP_TOMBSTONE_EARLY))
     left = 0;
-  quo_node_wake_after (node, QUO_QUORUM_TIMER_TOMBSTONE, MAX (0, left), key);
+  quo_node_wake_after (node, TIMER_TOMBSTONE, MAX (0, left), key);
 }
 
 /**
@@ -101,8 +100,7 @@ quo_quorum_bury (QuoNode   *node,
   const QuoQuorumOptions *options = quo_node_options (node);
   QuoQuorumWorld world = { node, NULL };
   QuoQuorumRecord record;
-  gboolean is_early =
-    quo_node_has_fault (node, QUO_QUORUM_FAULT_DROP_TOMBSTONE_EARLY);
+  gboolean is_early = quo_node_has_fault (node, FAULT_DROP_TOMBSTONE_EARLY);
 
   quo_quorum_get (node, key, &record);
   if (!quo_quorum_is_tombstone (&record)
@@ -117,12 +115,12 @@ quo_quorum_bury (QuoNode   *node,
                                          quo_node_index (node));
 
       /* A dot names one write for ever, so numbers go on from here. */
-      if (own > quo_node_get (node, QUO_QUORUM_FIELD_FLOOR))
-        quo_node_set (node, QUO_QUORUM_FIELD_FLOOR, own);
+      if (own > quo_node_get (node, FIELD_FLOOR))
+        quo_node_set (node, FIELD_FLOOR, own);
     }
-  quo_node_remove_row (node, QUO_QUORUM_FIELD_STORE, key);
-  quo_node_note (node, QUO_QUORUM_NOTE_DROPS, &key);
-  quo_quorum_sync (node, self, QUO_QUORUM_SYNC_REPAIR, NULL);
+  quo_node_remove_row (node, FIELD_STORE, key);
+  quo_node_note (node, NOTE_DROPS, &key);
+  quo_quorum_sync (node, self, SYNC_REPAIR, NULL);
 }
 
 /**
@@ -155,14 +153,14 @@ quo_quorum_learn (QuoNode               *node,
   columns[1] = mine.stamp;
   columns[2] = mine.node;
   columns[3] = mine.version;
-  quo_node_set_row (node, QUO_QUORUM_FIELD_STORE, key, columns);
-  fact = quo_quorum_tell (self, QUO_QUORUM_FACT_STORED, key);
+  quo_node_set_row (node, FIELD_STORE, key, columns);
+  fact = quo_quorum_tell (self, FACT_STORED, key);
   fact->record = mine;
   if (mine.version != 0 && quo_quorum_n_values (&world, &mine) > 1)
     {
       gint64 fields[] = { key, mine.value };
 
-      quo_node_note (node, QUO_QUORUM_NOTE_SIBLINGS, fields);
+      quo_node_note (node, NOTE_SIBLINGS, fields);
     }
   plan_burial (node, key, &mine);
 
@@ -177,7 +175,7 @@ answer (QuoNode   *node,
         gint64     request,
         gint64     key)
 {
-  QuoQuorumFact *fact = quo_quorum_tell (self, QUO_QUORUM_FACT_SERVED, key);
+  QuoQuorumFact *fact = quo_quorum_tell (self, FACT_SERVED, key);
   QuoQuorumRecord record;
 
   fact->id = request;
@@ -186,7 +184,7 @@ answer (QuoNode   *node,
   if (coordinator == quo_node_index (node))
     quo_quorum_answered (node, self, coordinator, request, &record);
   else
-    quo_quorum_send_record (node, coordinator, QUO_QUORUM_READ_REPLY, request,
+    quo_quorum_send_record (node, coordinator, MESSAGE_READ_REPLY, request,
                             QUO_NO_NODE, key, &record);
 }
 
@@ -197,7 +195,7 @@ tell_sender (QuoNode             *node,
 {
   if (sync->to == QUO_NO_NODE)
     return;
-  if (sync->message == QUO_QUORUM_READ_REPLY)
+  if (sync->message == MESSAGE_READ_REPLY)
     answer (node, self, (guint) sync->to, sync->request, sync->key);
   else if ((guint) sync->to == quo_node_index (node))
     quo_quorum_acknowledged (node, self, quo_node_index (node), sync->request);
@@ -244,8 +242,8 @@ quo_quorum_sync (QuoNode             *node,
       g_hash_table_insert (self->syncs, GSIZE_TO_POINTER ((gsize) token), copy);
       count_unsynced (self, sync->key, 1);
       if (sync->to != (int) quo_node_index (node)
-          && sync->message != QUO_QUORUM_READ_REPLY
-          && quo_node_has_fault (node, QUO_QUORUM_FAULT_ACK_BEFORE_SYNC))
+          && sync->message != MESSAGE_READ_REPLY
+          && quo_node_has_fault (node, FAULT_ACK_BEFORE_SYNC))
         {
           tell_sender (node, self, copy);
           copy->to = QUO_NO_NODE;
@@ -293,17 +291,14 @@ quo_quorum_serve (QuoNode   *node,
                   gint64     key)
 {
   QuoQuorumSync sync = {
-    .to = (int) coordinator,
-    .message = QUO_QUORUM_READ_REPLY,
-    .request = request,
-    .stands_for = QUO_NO_NODE,
-    .key = key,
+    .to = (int) coordinator, .message = MESSAGE_READ_REPLY, .request = request,
+    .stands_for = QUO_NO_NODE, .key = key
   };
 
   if (quo_quorum_is_settled (node, self, key))
     answer (node, self, coordinator, request, key);
   else
-    quo_quorum_sync (node, self, QUO_QUORUM_SYNC_REPAIR, &sync);
+    quo_quorum_sync (node, self, SYNC_REPAIR, &sync);
 }
 
 /**
@@ -335,8 +330,8 @@ quo_quorum_synced (QuoNode       *node,
   count_unsynced (self, sync.key, -1);
   fact = quo_quorum_tell (self,
                           sync.stands_for == QUO_NO_NODE
-                            ? QUO_QUORUM_FACT_DURABLE
-                            : QUO_QUORUM_FACT_DURABLE_HINT, sync.key);
+                          ? FACT_DURABLE : FACT_DURABLE_HINT,
+                          sync.key);
   fact->record = sync.record;
   fact->a = sync.stands_for;
   tell_sender (node, self, &sync);
@@ -420,11 +415,11 @@ plan_handoff (QuoNode   *node,
   const QuoQuorumOptions *options = quo_node_options (node);
 
   if (self->has_handoff_timer
-      || quo_table_n_rows (quo_node_table (node, QUO_QUORUM_FIELD_HINTS)) == 0)
+      || quo_table_n_rows (quo_node_table (node, FIELD_HINTS)) == 0)
     return;
 
   self->has_handoff_timer = TRUE;
-  quo_node_set_timer (node, QUO_QUORUM_TIMER_HANDOFF, options->handoff_interval);
+  quo_node_set_timer (node, TIMER_HANDOFF, options->handoff_interval);
 }
 
 /**
@@ -447,11 +442,11 @@ quo_quorum_keep_hint (QuoNode             *node,
   gint64 fields[] = { sync->stands_for, sync->key };
   gint64 last = 0;
 
-  quo_table_last (quo_node_table (node, QUO_QUORUM_FIELD_HINTS), &last);
-  quo_node_set_row (node, QUO_QUORUM_FIELD_HINTS, last + 1, columns);
+  quo_table_last (quo_node_table (node, FIELD_HINTS), &last);
+  quo_node_set_row (node, FIELD_HINTS, last + 1, columns);
   add_hinted (self, sync->key, last + 1);
-  quo_node_note (node, QUO_QUORUM_NOTE_HINTS, fields);
-  quo_quorum_sync (node, self, QUO_QUORUM_SYNC_HINT, sync);
+  quo_node_note (node, NOTE_HINTS, fields);
+  quo_quorum_sync (node, self, SYNC_HINT, sync);
   plan_handoff (node, self);
 }
 
@@ -468,7 +463,7 @@ quo_quorum_find (QuoNode         *node,
                  gint64           key,
                  QuoQuorumRecord *ret_record)
 {
-  const QuoTable *hints = quo_node_table (node, QUO_QUORUM_FIELD_HINTS);
+  const QuoTable *hints = quo_node_table (node, FIELD_HINTS);
   const GArray *own = g_hash_table_lookup (self->hinted,
                                            GSIZE_TO_POINTER ((gsize) key));
 
@@ -506,7 +501,7 @@ quo_quorum_send_record (QuoNode               *node,
   guint n = 0;
 
   fields[n++] = id;
-  if (message == QUO_QUORUM_HINT)
+  if (message == MESSAGE_HINT)
     fields[n++] = stands_for;
   fields[n++] = key;
   fields[n++] = record->value;
@@ -529,7 +524,7 @@ void
 quo_quorum_hand_over (QuoNode   *node,
                       QuoQuorum *self)
 {
-  const QuoTable *hints = quo_node_table (node, QUO_QUORUM_FIELD_HINTS);
+  const QuoTable *hints = quo_node_table (node, FIELD_HINTS);
   guint n_rows = quo_table_n_rows (hints);
   guint first = n_rows > HINTS_AT_ONCE
                 ? quo_table_position (hints, self->last_tried + 1) : 0;
@@ -542,8 +537,8 @@ quo_quorum_hand_over (QuoNode   *node,
 
       self->last_tried = hint;
       read_hint (node, row, &record);
-      quo_quorum_send_record (node, (guint) row[HINT_FOR], QUO_QUORUM_HANDOFF,
-                              hint, QUO_NO_NODE, row[HINT_KEY], &record);
+      quo_quorum_send_record (node, (guint) row[HINT_FOR], MESSAGE_HANDOFF, hint,
+                              QUO_NO_NODE, row[HINT_KEY], &record);
     }
   self->has_handoff_timer = FALSE;
   plan_handoff (node, self);
@@ -554,8 +549,7 @@ forget_hint (QuoNode   *node,
              QuoQuorum *self,
              gint64     hint)
 {
-  const gint64 *row = quo_table_get (quo_node_table (node, QUO_QUORUM_FIELD_HINTS),
-                                     hint);
+  const gint64 *row = quo_table_get (quo_node_table (node, FIELD_HINTS), hint);
   gint64 fields[2];
 
   if (row == NULL)
@@ -564,9 +558,9 @@ forget_hint (QuoNode   *node,
   fields[0] = row[HINT_FOR];
   fields[1] = row[HINT_KEY];
   remove_hinted (self, row[HINT_KEY], hint);
-  quo_node_remove_row (node, QUO_QUORUM_FIELD_HINTS, hint);
-  quo_node_note (node, QUO_QUORUM_NOTE_HANDED_OVER, fields);
-  quo_quorum_sync (node, self, QUO_QUORUM_SYNC_REPAIR, NULL);
+  quo_node_remove_row (node, FIELD_HINTS, hint);
+  quo_node_note (node, NOTE_HANDED_OVER, fields);
+  quo_quorum_sync (node, self, SYNC_REPAIR, NULL);
 }
 
 /**
@@ -580,8 +574,8 @@ void
 quo_quorum_replica_start (QuoNode   *node,
                           QuoQuorum *self)
 {
-  const QuoTable *store = quo_node_table (node, QUO_QUORUM_FIELD_STORE);
-  const QuoTable *hints = quo_node_table (node, QUO_QUORUM_FIELD_HINTS);
+  const QuoTable *store = quo_node_table (node, FIELD_STORE);
+  const QuoTable *hints = quo_node_table (node, FIELD_HINTS);
 
   for (guint i = 0; i < quo_table_n_rows (store); i++)
     {
@@ -589,16 +583,15 @@ quo_quorum_replica_start (QuoNode   *node,
       const gint64 *row = quo_table_nth (store, i, &key);
       QuoQuorumRecord record = { row[0], row[1], row[2], row[3] };
 
-      quo_quorum_tell (self, QUO_QUORUM_FACT_STORED, key)->record = record;
-      quo_quorum_tell (self, QUO_QUORUM_FACT_DURABLE, key)->record = record;
+      quo_quorum_tell (self, FACT_STORED, key)->record = record;
+      quo_quorum_tell (self, FACT_DURABLE, key)->record = record;
       plan_burial (node, key, &record);
     }
   for (guint i = 0; i < quo_table_n_rows (hints); i++)
     {
       gint64 hint;
       const gint64 *row = quo_table_nth (hints, i, &hint);
-      QuoQuorumFact *fact = quo_quorum_tell (self, QUO_QUORUM_FACT_DURABLE_HINT,
-                                             row[HINT_KEY]);
+      QuoQuorumFact *fact = quo_quorum_tell (self, FACT_DURABLE_HINT, row[HINT_KEY]);
 
       add_hinted (self, row[HINT_KEY], hint);
       read_hint (node, row, &fact->record);
@@ -632,11 +625,10 @@ take (QuoNode          *node,
   QuoQuorumRecord record = quo_quorum_record_of (message, 2);
   QuoQuorumSync sync = {
     .to = (int) message->from,
-    .message = message->kind == QUO_QUORUM_HANDOFF ? QUO_QUORUM_HANDOFF_ACK
-                                                   : QUO_QUORUM_WRITE_ACK,
-    .request = message->fields[0],
-    .stands_for = QUO_NO_NODE,
-    .key = message->fields[1],
+    .message = message->kind == MESSAGE_HANDOFF
+               ? MESSAGE_HANDOFF_ACK : MESSAGE_WRITE_ACK,
+    .request = message->fields[0], .stands_for = QUO_NO_NODE,
+    .key = message->fields[1]
   };
   gboolean is_new = quo_quorum_learn (node, self, sync.key, &record);
 
@@ -646,9 +638,7 @@ take (QuoNode          *node,
   if (sync.request == 0)
     sync.to = QUO_NO_NODE;
   quo_quorum_sync (node, self,
-                   message->kind == QUO_QUORUM_WRITE ? QUO_QUORUM_SYNC_WRITE
-                                                     : QUO_QUORUM_SYNC_REPAIR,
-                   &sync);
+                   message->kind == MESSAGE_WRITE ? SYNC_WRITE : SYNC_REPAIR, &sync);
 }
 
 static void
@@ -657,12 +647,9 @@ take_hint (QuoNode          *node,
            const QuoMessage *message)
 {
   QuoQuorumSync sync = {
-    .to = (int) message->from,
-    .message = QUO_QUORUM_WRITE_ACK,
-    .request = message->fields[0],
-    .stands_for = (int) message->fields[1],
-    .key = message->fields[2],
-    .record = quo_quorum_record_of (message, 3),
+    .to = (int) message->from, .message = MESSAGE_WRITE_ACK,
+    .request = message->fields[0], .stands_for = (int) message->fields[1],
+    .key = message->fields[2], .record = quo_quorum_record_of (message, 3)
   };
 
   quo_quorum_keep_hint (node, self, &sync);
@@ -683,25 +670,25 @@ quo_quorum_replica_receive (QuoNode          *node,
 {
   switch (message->kind)
     {
-    case QUO_QUORUM_WRITE:
-    case QUO_QUORUM_REPAIR:
-    case QUO_QUORUM_HANDOFF:
+    case MESSAGE_WRITE:
+    case MESSAGE_REPAIR:
+    case MESSAGE_HANDOFF:
       take (node, self, message);
       return TRUE;
-    case QUO_QUORUM_HINT:
+    case MESSAGE_HINT:
       take_hint (node, self, message);
       return TRUE;
-    case QUO_QUORUM_READ:
+    case MESSAGE_READ:
       quo_quorum_serve (node, self, message->from, message->fields[0],
                         message->fields[1]);
       return TRUE;
-    case QUO_QUORUM_HANDOFF_ACK:
+    case MESSAGE_HANDOFF_ACK:
       forget_hint (node, self, message->fields[0]);
       return TRUE;
-    case QUO_QUORUM_DIGEST:
+    case MESSAGE_DIGEST:
       quo_quorum_compare_digest (node, self, message);
       return TRUE;
-    case QUO_QUORUM_WANT:
+    case MESSAGE_WANT:
       quo_quorum_wanted (node, self, message);
       return TRUE;
     default:

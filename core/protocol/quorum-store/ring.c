@@ -157,15 +157,15 @@ quo_quorum_needed (const QuoQuorumOptions *options,
 
   switch ((QuoQuorumLevel) (is_read ? options->read_level : options->write_level))
     {
-    case QUO_QUORUM_LEVEL_ONE:
+    case LEVEL_ONE:
       return 1;
-    case QUO_QUORUM_LEVEL_QUORUM:
+    case LEVEL_QUORUM:
       return n_homes / 2 + 1;
-    case QUO_QUORUM_LEVEL_ALL:
+    case LEVEL_ALL:
       return n_homes;
-    case QUO_QUORUM_LEVEL_LOCAL_QUORUM:
+    case LEVEL_LOCAL_QUORUM:
       return n_local / 2 + 1;
-    case QUO_QUORUM_LEVEL_NUMBER:
+    case LEVEL_NUMBER:
     default:
       return (guint) CLAMP (number, 1, (gint64) n_homes);
     }

@@ -9,44 +9,40 @@
  * Bernstein, Hadzilacos and Goodman 1987, section 7.5.
  */
 
-#include "protocol/three-phase-commit/three-private.h"
+#include "protocol/three-phase-commit/three-phase-private.h"
 
 static void
-send_owed (QuoNode             *node,
-           QuoThreeTransaction *transaction)
+send_owed (QuoNode           *node,
+           Quo3pcTransaction *transaction)
 {
   guint n_nodes = quo_node_n_nodes (node);
 
   for (guint i = 0; i < n_nodes; i++)
     if (transaction->is_owed[i])
-      quo_three_send (node, i,
-                      transaction->is_commit ? QUO_THREE_COMMIT
-                                             : QUO_THREE_ABORT,
-                      transaction->id, transaction->attempt);
+      quo_3pc_send (node, i, transaction->is_commit ? MESSAGE_COMMIT : MESSAGE_ABORT,
+                    transaction->id, transaction->attempt);
 }
 
 /* Everybody has said DONE: nobody will ask any more. */
 static void
-end (QuoNode             *node,
-     QuoThreeState       *state,
-     QuoThreeTransaction *transaction)
+end (QuoNode           *node,
+     Quo3pcState       *state,
+     Quo3pcTransaction *transaction)
 {
-  quo_three_append (node, state, QUO_THREE_RECORD_END, transaction);
-  quo_node_sync (node, QUO_THREE_WRITE_END, transaction->id);
-  quo_three_note (node, QUO_THREE_NOTE_END, transaction->id);
-  quo_deadlines_drop (&state->deadlines, node, QUO_THREE_TIMER_RESEND,
-                      transaction->id);
-  quo_three_forget (state, transaction->id);
+  quo_3pc_append (node, state, RECORD_END, transaction);
+  quo_node_sync (node, WRITE_END, transaction->id);
+  quo_3pc_note (node, NOTE_END, transaction->id);
+  quo_deadlines_drop (&state->deadlines, node, TIMER_RESEND, transaction->id);
+  quo_3pc_forget (state, transaction->id);
 }
 
 /* Everybody is told but those who said NO: they have aborted already. */
 static void
-find_owed (QuoNode             *node,
-           QuoThreeTransaction *transaction)
+find_owed (QuoNode           *node,
+           Quo3pcTransaction *transaction)
 {
   guint n_nodes = quo_node_n_nodes (node);
-  gboolean has_votes = transaction->duty == QUO_THREE_DUTY_VOTES
-                       && transaction->heard != NULL;
+  gboolean has_votes = transaction->duty == DUTY_VOTES && transaction->heard != NULL;
 
   transaction->n_owed = 0;
   g_free (transaction->is_owed);
@@ -63,7 +59,7 @@ find_owed (QuoNode             *node,
 }
 
 /**
- * quo_three_coordinator_resend:
+ * quo_3pc_coordinator_resend:
  * @node: the coordinator
  * @state: its memory
  * @transaction: decided, and durably so
@@ -72,49 +68,45 @@ find_owed (QuoNode             *node,
  * acknowledgement once is enough: who misses it asks.
  */
 void
-quo_three_coordinator_resend (QuoNode             *node,
-                              QuoThreeState       *state,
-                              QuoThreeTransaction *transaction)
+quo_3pc_coordinator_resend (QuoNode           *node,
+                            Quo3pcState       *state,
+                            Quo3pcTransaction *transaction)
 {
   if (transaction->is_owed == NULL)
     find_owed (node, transaction);
   send_owed (node, transaction);
-  if (!quo_three_options (node)->has_final_ack)
+  if (!quo_3pc_options (node)->has_final_ack)
     return;
 
   if (transaction->n_owed == 0)
     end (node, state, transaction);
   else
-    quo_deadlines_add (&state->deadlines, node, QUO_THREE_TIMER_RESEND,
-                       quo_three_options (node)->ask_interval, transaction->id);
+    quo_deadlines_add (&state->deadlines, node, TIMER_RESEND,
+                       quo_3pc_options (node)->ask_interval, transaction->id);
 }
 
 /* The decision is durable: from here on it cannot change. */
 static void
-announce (QuoNode             *node,
-          QuoThreeState       *state,
-          QuoThreeTransaction *transaction)
+announce (QuoNode           *node,
+          Quo3pcState       *state,
+          Quo3pcTransaction *transaction)
 {
   gboolean is_commit = transaction->is_commit;
 
   transaction->is_durable = TRUE;
-  quo_three_set_phase (node, state, transaction,
-                       is_commit ? QUO_THREE_PHASE_COMMITTED
-                                 : QUO_THREE_PHASE_ABORTED);
-  quo_three_add_fact (state,
-                      is_commit ? QUO_COMMIT_FACT_COMMITTED
-                                : QUO_COMMIT_FACT_ABORTED,
-                      transaction->id);
-  quo_three_note (node,
-                  is_commit ? QUO_THREE_NOTE_COMMIT : QUO_THREE_NOTE_ABORT,
-                  transaction->id);
+  quo_3pc_set_phase (node, state, transaction,
+                     is_commit ? PHASE_COMMITTED : PHASE_ABORTED);
+  quo_3pc_add_fact (state,
+                    is_commit ? QUO_COMMIT_FACT_COMMITTED : QUO_COMMIT_FACT_ABORTED,
+                    transaction->id);
+  quo_3pc_note (node, is_commit ? NOTE_COMMIT : NOTE_ABORT, transaction->id);
   quo_commit_intake_answer (&state->intake, node, transaction->client,
                             transaction->serial, is_commit);
-  quo_three_coordinator_resend (node, state, transaction);
+  quo_3pc_coordinator_resend (node, state, transaction);
 }
 
 /**
- * quo_three_coordinator_decide:
+ * quo_3pc_coordinator_decide:
  * @node: the coordinator
  * @state: its memory
  * @transaction: not decided yet
@@ -123,31 +115,25 @@ announce (QuoNode             *node,
  * Forces the decision; it is told when it is on disk.
  */
 void
-quo_three_coordinator_decide (QuoNode             *node,
-                              QuoThreeState       *state,
-                              QuoThreeTransaction *transaction,
-                              gboolean             is_commit)
+quo_3pc_coordinator_decide (QuoNode           *node,
+                            Quo3pcState       *state,
+                            Quo3pcTransaction *transaction,
+                            gboolean           is_commit)
 {
   transaction->is_commit = is_commit;
   find_owed (node, transaction);
-  quo_three_set_duty (node, state, transaction, QUO_THREE_DUTY_DECISION);
-  quo_deadlines_drop (&state->deadlines, node, QUO_THREE_TIMER_ASK,
-                      transaction->id);
-  quo_three_append (node, state,
-                    is_commit ? QUO_THREE_RECORD_COMMIT
-                              : QUO_THREE_RECORD_ABORT,
-                    transaction);
-  quo_node_sync (node,
-                 is_commit ? QUO_THREE_WRITE_COMMIT : QUO_THREE_WRITE_ABORT,
-                 transaction->id);
+  quo_3pc_set_duty (node, state, transaction, DUTY_DECISION);
+  quo_deadlines_drop (&state->deadlines, node, TIMER_ASK, transaction->id);
+  quo_3pc_append (node, state, is_commit ? RECORD_COMMIT : RECORD_ABORT, transaction);
+  quo_node_sync (node, is_commit ? WRITE_COMMIT : WRITE_ABORT, transaction->id);
 }
 
 /* All have voted. The coordinator's own word counts like a vote, but travels
  * nowhere. */
 static void
-count_votes (QuoNode             *node,
-             QuoThreeState       *state,
-             QuoThreeTransaction *transaction)
+count_votes (QuoNode           *node,
+             Quo3pcState       *state,
+             Quo3pcTransaction *transaction)
 {
   gboolean is_refused;
 
@@ -155,36 +141,34 @@ count_votes (QuoNode             *node,
     return;
 
   is_refused = state->is_refusing
-               || quo_three_options (node)->no_voter
-                    == (int) quo_node_index (node);
+               || quo_3pc_options (node)->no_voter == (int) quo_node_index (node);
   state->is_refusing = FALSE;
   if (is_refused)
     {
-      quo_three_note (node, QUO_THREE_NOTE_REFUSE, transaction->id);
-      quo_three_coordinator_decide (node, state, transaction, FALSE);
+      quo_3pc_note (node, NOTE_REFUSE, transaction->id);
+      quo_3pc_coordinator_decide (node, state, transaction, FALSE);
       return;
     }
-  if (quo_node_has_fault (node, QUO_THREE_FAULT_SKIP_PRECOMMIT))
+  if (quo_node_has_fault (node, FAULT_SKIP_PRECOMMIT))
     {
-      quo_three_coordinator_decide (node, state, transaction, TRUE);
+      quo_3pc_coordinator_decide (node, state, transaction, TRUE);
       return;
     }
 
   find_owed (node, transaction);
-  quo_three_set_duty (node, state, transaction, QUO_THREE_DUTY_OWN_PRECOMMIT);
-  quo_three_append (node, state, QUO_THREE_RECORD_PRECOMMIT, transaction);
-  quo_three_set_phase (node, state, transaction,
-                       QUO_THREE_PHASE_PRECOMMITTING);
-  quo_node_sync (node, QUO_THREE_WRITE_PRECOMMIT, transaction->id);
+  quo_3pc_set_duty (node, state, transaction, DUTY_OWN_PRECOMMIT);
+  quo_3pc_append (node, state, RECORD_PRECOMMIT, transaction);
+  quo_3pc_set_phase (node, state, transaction, PHASE_PRECOMMITTING);
+  quo_node_sync (node, WRITE_PRECOMMIT, transaction->id);
 }
 
 static void
 begin_numbered (QuoNode              *node,
-                QuoThreeState        *state,
+                Quo3pcState          *state,
                 gint64                id,
                 const QuoCommitBegin *begin)
 {
-  QuoThreeTransaction *transaction = quo_three_add (state, id);
+  Quo3pcTransaction *transaction = quo_3pc_add (state, id);
   gint64 fields[QUO_MAX_MESSAGE_FIELDS] = { id, begin->key, begin->value };
   guint n_nodes = quo_node_n_nodes (node);
 
@@ -192,20 +176,20 @@ begin_numbered (QuoNode              *node,
   transaction->value = begin->value;
   transaction->client = begin->client;
   transaction->serial = begin->serial;
-  quo_three_show (node, state, transaction);
-  quo_three_add_fact (state, QUO_COMMIT_FACT_BEGAN, id);
-  quo_node_note (node, QUO_THREE_NOTE_BEGIN, fields);
+  quo_3pc_show (node, state, transaction);
+  quo_3pc_add_fact (state, QUO_COMMIT_FACT_BEGAN, id);
+  quo_node_note (node, NOTE_BEGIN, fields);
 
-  quo_three_set_duty (node, state, transaction, QUO_THREE_DUTY_VOTES);
-  quo_three_set_phase (node, state, transaction, QUO_THREE_PHASE_WAIT);
+  quo_3pc_set_duty (node, state, transaction, DUTY_VOTES);
+  quo_3pc_set_phase (node, state, transaction, PHASE_WAIT);
   for (guint i = 0; i < n_nodes; i++)
     if (i != quo_node_index (node))
-      quo_node_send (node, i, QUO_THREE_PREPARE, fields);
+      quo_node_send (node, i, MESSAGE_PREPARE, fields);
   count_votes (node, state, transaction);
 }
 
 /**
- * quo_three_coordinator_begin:
+ * quo_3pc_coordinator_begin:
  * @node: the coordinator
  * @state: its memory
  * @begin: what is to be done, and for whom
@@ -213,9 +197,9 @@ begin_numbered (QuoNode              *node,
  * Begins a transaction, or puts it off until there are fresh numbers.
  */
 void
-quo_three_coordinator_begin (QuoNode              *node,
-                             QuoThreeState        *state,
-                             const QuoCommitBegin *begin)
+quo_3pc_coordinator_begin (QuoNode              *node,
+                           Quo3pcState          *state,
+                           const QuoCommitBegin *begin)
 {
   gint64 id = quo_commit_intake_number (&state->intake, node, begin);
 
@@ -224,7 +208,7 @@ quo_three_coordinator_begin (QuoNode              *node,
 }
 
 /**
- * quo_three_coordinator_request:
+ * quo_3pc_coordinator_request:
  * @node: the coordinator
  * @state: its memory
  * @op: what a client asks for
@@ -233,9 +217,9 @@ quo_three_coordinator_begin (QuoNode              *node,
  * its own: a read is sent on to a participant.
  */
 void
-quo_three_coordinator_request (QuoNode       *node,
-                               QuoThreeState *state,
-                               const QuoOp   *op)
+quo_3pc_coordinator_request (QuoNode     *node,
+                             Quo3pcState *state,
+                             const QuoOp *op)
 {
   QuoCommitBegin begin = { op->key, op->value, op->serial, (int) op->client };
   guint n_nodes = quo_node_n_nodes (node);
@@ -246,33 +230,32 @@ quo_three_coordinator_request (QuoNode       *node,
   else if (op->kind != QUO_OP_WRITE && op->kind != QUO_OP_TRANSACTION)
     quo_node_reply (node, op->client, op->serial, QUO_STATUS_FAILED, 0);
   else if (quo_commit_intake_accept (&state->intake, node, op))
-    quo_three_coordinator_begin (node, state, &begin);
+    quo_3pc_coordinator_begin (node, state, &begin);
 }
 
 static void
-receive_vote (QuoNode             *node,
-              QuoThreeState       *state,
-              QuoThreeTransaction *transaction,
-              guint                from,
-              QuoCommitVote        vote)
+receive_vote (QuoNode           *node,
+              Quo3pcState       *state,
+              Quo3pcTransaction *transaction,
+              guint              from,
+              QuoCommitVote      vote)
 {
   /* A vote that comes late or twice changes nothing. */
-  if (transaction->duty != QUO_THREE_DUTY_VOTES
-      || !quo_three_hear (node, state, transaction, from, vote))
+  if (transaction->duty != DUTY_VOTES
+      || !quo_3pc_hear (node, state, transaction, from, vote))
     return;
 
-  if (vote == QUO_COMMIT_VOTE_NO
-      && !quo_node_has_fault (node, QUO_THREE_FAULT_IGNORE_NO_VOTE))
-    quo_three_coordinator_decide (node, state, transaction, FALSE);
+  if (vote == QUO_COMMIT_VOTE_NO && !quo_node_has_fault (node, FAULT_IGNORE_NO_VOTE))
+    quo_3pc_coordinator_decide (node, state, transaction, FALSE);
   else
     count_votes (node, state, transaction);
 }
 
 static void
-receive_done (QuoNode             *node,
-              QuoThreeState       *state,
-              QuoThreeTransaction *transaction,
-              guint                from)
+receive_done (QuoNode           *node,
+              Quo3pcState       *state,
+              Quo3pcTransaction *transaction,
+              guint              from)
 {
   if (!transaction->is_durable || transaction->is_owed == NULL
       || !transaction->is_owed[from])
@@ -286,36 +269,36 @@ receive_done (QuoNode             *node,
 /* Somebody was away and asks. Without a record nothing was precommitted, or it is
  * forgotten because everybody knows: so it was not committed by anyone who asks. */
 static void
-receive_request (QuoNode             *node,
-                 QuoThreeTransaction *transaction,
-                 guint                from,
-                 gint64               id)
+receive_request (QuoNode           *node,
+                 Quo3pcTransaction *transaction,
+                 guint              from,
+                 gint64             id)
 {
-  QuoThreeTransaction none = { .id = id, .is_commit = FALSE };
+  Quo3pcTransaction none = { .id = id, .is_commit = FALSE };
 
   if (transaction == NULL)
-    quo_three_send_decision (node, from, &none);
+    quo_3pc_send_decision (node, from, &none);
   else if (transaction->is_durable)
-    quo_three_send_decision (node, from, transaction);
+    quo_3pc_send_decision (node, from, transaction);
   else if (transaction->is_recovered)
-    quo_three_report (node, transaction, from);
+    quo_3pc_report (node, transaction, from);
 }
 
 /**
- * quo_three_coordinator_receive:
+ * quo_3pc_coordinator_receive:
  * @node: the coordinator
  * @state: its memory
  * @message: from a participant
  */
 void
-quo_three_coordinator_receive (QuoNode          *node,
-                               QuoThreeState    *state,
-                               const QuoMessage *message)
+quo_3pc_coordinator_receive (QuoNode          *node,
+                             Quo3pcState      *state,
+                             const QuoMessage *message)
 {
   gint64 id = message->fields[0];
-  QuoThreeTransaction *transaction = quo_three_find (state, id);
+  Quo3pcTransaction *transaction = quo_3pc_find (state, id);
 
-  if (message->kind == QUO_THREE_DECISION_REQUEST)
+  if (message->kind == MESSAGE_DECISION_REQUEST)
     {
       receive_request (node, transaction, message->from, id);
       return;
@@ -323,31 +306,30 @@ quo_three_coordinator_receive (QuoNode          *node,
   if (transaction == NULL)
     return;
 
-  switch ((QuoThreeMessage) message->kind)
+  switch ((Quo3pcMessage) message->kind)
     {
-    case QUO_THREE_YES:
+    case MESSAGE_YES:
       receive_vote (node, state, transaction, message->from,
                     QUO_COMMIT_VOTE_YES);
       break;
-    case QUO_THREE_NO:
+    case MESSAGE_NO:
       receive_vote (node, state, transaction, message->from,
                     QUO_COMMIT_VOTE_NO);
       break;
-    case QUO_THREE_ACK:
-      quo_three_receive_ack (node, state, transaction, message);
+    case MESSAGE_ACK:
+      quo_3pc_receive_ack (node, state, transaction, message);
       break;
-    case QUO_THREE_DONE:
+    case MESSAGE_DONE:
       receive_done (node, state, transaction, message->from);
       break;
-    case QUO_THREE_STATE:
-      quo_three_hear_recovered (node, state, transaction, message->from,
-                                message->fields[2]);
+    case MESSAGE_STATE:
+      quo_3pc_hear_recovered (node, state, transaction, message->from,
+                              message->fields[2]);
       break;
-    case QUO_THREE_DECISION:
-      if (!quo_three_is_decided (transaction)
-          && transaction->duty == QUO_THREE_DUTY_NONE)
-        quo_three_coordinator_decide (node, state, transaction,
-                                      message->fields[1] != 0);
+    case MESSAGE_DECISION:
+      if (!quo_3pc_is_decided (transaction) && transaction->duty == DUTY_NONE)
+        quo_3pc_coordinator_decide (node, state, transaction,
+                                    message->fields[1] != 0);
       break;
     default:
       break;
@@ -355,7 +337,7 @@ quo_three_coordinator_receive (QuoNode          *node,
 }
 
 /**
- * quo_three_coordinator_timeout:
+ * quo_3pc_coordinator_timeout:
  * @node: the coordinator
  * @state: its memory
  * @timer: which one ran out
@@ -364,29 +346,29 @@ quo_three_coordinator_receive (QuoNode          *node,
  * means that the node is down: it will ask when it is back, and no longer counts.
  */
 void
-quo_three_coordinator_timeout (QuoNode       *node,
-                               QuoThreeState *state,
-                               QuoThreeTimer  timer)
+quo_3pc_coordinator_timeout (QuoNode     *node,
+                             Quo3pcState *state,
+                             Quo3pcTimer  timer)
 {
   gint64 id = quo_deadlines_pop (&state->deadlines, node, timer);
-  QuoThreeTransaction *transaction = quo_three_find (state, id);
+  Quo3pcTransaction *transaction = quo_3pc_find (state, id);
 
   if (transaction == NULL)
     return;
 
-  if (timer == QUO_THREE_TIMER_ASK)
-    quo_three_ask (node, state, transaction);
-  else if (timer == QUO_THREE_TIMER_RESEND)
-    quo_three_coordinator_resend (node, state, transaction);
-  else if (transaction->duty == QUO_THREE_DUTY_VOTES)
-    quo_three_coordinator_decide (node, state, transaction, FALSE);
+  if (timer == TIMER_ASK)
+    quo_3pc_ask (node, state, transaction);
+  else if (timer == TIMER_RESEND)
+    quo_3pc_coordinator_resend (node, state, transaction);
+  else if (transaction->duty == DUTY_VOTES)
+    quo_3pc_coordinator_decide (node, state, transaction, FALSE);
   else
-    quo_three_answers_missing (node, state, transaction);
+    quo_3pc_answers_missing (node, state, transaction);
 }
 
 static void
-begin_queued (QuoNode       *node,
-              QuoThreeState *state)
+begin_queued (QuoNode     *node,
+              Quo3pcState *state)
 {
   QuoCommitBegin begin;
   gint64 id;
@@ -397,26 +379,26 @@ begin_queued (QuoNode       *node,
 }
 
 /**
- * quo_three_coordinator_synced:
+ * quo_3pc_coordinator_synced:
  * @node: the coordinator
  * @state: its memory
  * @write: what is on disk now
  * @id: of which transaction
  */
 void
-quo_three_coordinator_synced (QuoNode       *node,
-                              QuoThreeState *state,
-                              QuoThreeWrite  write,
-                              gint64         id)
+quo_3pc_coordinator_synced (QuoNode     *node,
+                            Quo3pcState *state,
+                            Quo3pcWrite  write,
+                            gint64       id)
 {
-  QuoThreeTransaction *transaction = quo_three_find (state, id);
+  Quo3pcTransaction *transaction = quo_3pc_find (state, id);
 
-  if (write == QUO_THREE_WRITE_RESERVE)
+  if (write == WRITE_RESERVE)
     begin_queued (node, state);
   else if (transaction == NULL)
     return;
-  else if (write == QUO_THREE_WRITE_PRECOMMIT)
-    quo_three_own_precommit (node, state, transaction);
-  else if (write == QUO_THREE_WRITE_COMMIT || write == QUO_THREE_WRITE_ABORT)
+  else if (write == WRITE_PRECOMMIT)
+    quo_3pc_own_precommit (node, state, transaction);
+  else if (write == WRITE_COMMIT || write == WRITE_ABORT)
     announce (node, state, transaction);
 }

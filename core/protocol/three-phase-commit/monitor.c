@@ -2,13 +2,13 @@
 
 /* What three-phase commit promises beyond atomicity: that nobody has to wait. */
 
-#include "protocol/three-phase-commit/three-private.h"
+#include "protocol/three-phase-commit/three-phase-private.h"
 
 static gboolean
 is_voter (QuoCluster *cluster,
           guint       node)
 {
-  const QuoThreeOptions *options = quo_cluster_options (cluster);
+  const Quo3pcOptions *options = quo_cluster_options (cluster);
   int coordinator = options->coordinator;
 
   if (coordinator < 0 || (guint) coordinator >= quo_cluster_n_nodes (cluster))
@@ -41,7 +41,7 @@ follow (QuoCluster           *cluster,
 
       g_autofree char *name = g_strdup (quo_cluster_label (cluster, node));
 
-      quo_cluster_violate (cluster, QUO_THREE_INVARIANT_NONBLOCKING,
+      quo_cluster_violate (cluster, INVARIANT_NONBLOCKING,
                            "%s committed transaction %" G_GINT64_FORMAT
                            ", for which %s is still waiting",
                            name, watch->id, quo_cluster_label (cluster, i));
@@ -52,7 +52,7 @@ follow (QuoCluster           *cluster,
 static const QuoCommitWatcher watcher = { is_voter, follow };
 
 /**
- * quo_three_monitor_check:
+ * quo_3pc_monitor_check:
  * @cluster: the whole cluster
  * @ghost: a #QuoCommitGhost
  * @node: who has just made a step
@@ -60,32 +60,30 @@ static const QuoCommitWatcher watcher = { is_voter, follow };
  * Checks the invariants with what the step was about.
  */
 void
-quo_three_monitor_check (QuoCluster *cluster,
-                         gpointer    ghost,
-                         guint       node)
+quo_3pc_monitor_check (QuoCluster *cluster,
+                       gpointer    ghost,
+                       guint       node)
 {
-  const QuoThreeState *state = quo_cluster_state (cluster, node);
+  const Quo3pcState *state = quo_cluster_state (cluster, node);
 
   if (state != NULL)
     quo_commit_watch_check (cluster, ghost, &watcher, state->facts, node);
 }
 
 /**
- * quo_three_monitor_finish:
+ * quo_3pc_monitor_finish:
  * @cluster: the whole cluster, at the end of the run
  * @ghost: a #QuoCommitGhost
  *
  * Takes the figures that are counted over the whole run.
  */
 void
-quo_three_monitor_finish (QuoCluster *cluster,
-                          gpointer    ghost)
+quo_3pc_monitor_finish (QuoCluster *cluster,
+                        gpointer    ghost)
 {
   static const guint forced[] = {
-    QUO_THREE_WRITE_PREPARED, QUO_THREE_WRITE_PRECOMMIT,
-    QUO_THREE_WRITE_COMMIT, QUO_THREE_WRITE_ABORT,
+    WRITE_PREPARED, WRITE_PRECOMMIT, WRITE_COMMIT, WRITE_ABORT
   };
 
-  quo_commit_watch_finish (cluster, ghost, QUO_THREE_N_MESSAGES, forced,
-                           G_N_ELEMENTS (forced));
+  quo_commit_watch_finish (cluster, ghost, N_MESSAGES, forced, G_N_ELEMENTS (forced));
 }

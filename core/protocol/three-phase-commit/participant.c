@@ -8,10 +8,10 @@
  * section 7.5.
  */
 
-#include "protocol/three-phase-commit/three-private.h"
+#include "protocol/three-phase-commit/three-phase-private.h"
 
 /**
- * quo_three_participant_request:
+ * quo_3pc_participant_request:
  * @node: a participant
  * @state: its memory
  * @op: what a client asks for
@@ -19,19 +19,19 @@
  * Answers a read; everything else is the coordinator's.
  */
 void
-quo_three_participant_request (QuoNode       *node,
-                               QuoThreeState *state,
-                               const QuoOp   *op)
+quo_3pc_participant_request (QuoNode     *node,
+                             Quo3pcState *state,
+                             const QuoOp *op)
 {
   if (op->kind == QUO_OP_READ)
     quo_guard_read (&state->guard, node, op);
   else
     quo_node_redirect (node, op->client, op->serial,
-                       (int) quo_three_coordinator (node));
+                       (int) quo_3pc_coordinator (node));
 }
 
 /**
- * quo_three_participant_decide:
+ * quo_3pc_participant_decide:
  * @node: a participant
  * @state: its memory
  * @transaction: not decided yet
@@ -40,113 +40,103 @@ quo_three_participant_request (QuoNode       *node,
  * Does here what was decided and forces it; whoever waits for it is told then.
  */
 void
-quo_three_participant_decide (QuoNode             *node,
-                              QuoThreeState       *state,
-                              QuoThreeTransaction *transaction,
-                              gboolean             is_commit)
+quo_3pc_participant_decide (QuoNode           *node,
+                            Quo3pcState       *state,
+                            Quo3pcTransaction *transaction,
+                            gboolean           is_commit)
 {
   gint64 id = transaction->id;
 
   transaction->is_commit = is_commit;
-  quo_three_set_duty (node, state, transaction, QUO_THREE_DUTY_NONE);
-  quo_deadlines_drop (&state->deadlines, node, QUO_THREE_TIMER_SILENCE, id);
-  quo_deadlines_drop (&state->deadlines, node, QUO_THREE_TIMER_ASK, id);
+  quo_3pc_set_duty (node, state, transaction, DUTY_NONE);
+  quo_deadlines_drop (&state->deadlines, node, TIMER_SILENCE, id);
+  quo_deadlines_drop (&state->deadlines, node, TIMER_ASK, id);
   quo_guard_finish (&state->guard, node, id, transaction->key,
                     transaction->value, is_commit);
-  quo_three_append (node, state,
-                    is_commit ? QUO_THREE_RECORD_COMMIT
-                              : QUO_THREE_RECORD_ABORT,
-                    transaction);
-  quo_three_set_phase (node, state, transaction,
-                       is_commit ? QUO_THREE_PHASE_COMMITTED
-                                 : QUO_THREE_PHASE_ABORTED);
-  quo_three_note (node,
-                  is_commit ? QUO_THREE_NOTE_COMMIT : QUO_THREE_NOTE_ABORT, id);
+  quo_3pc_append (node, state, is_commit ? RECORD_COMMIT : RECORD_ABORT, transaction);
+  quo_3pc_set_phase (node, state, transaction,
+                     is_commit ? PHASE_COMMITTED : PHASE_ABORTED);
+  quo_3pc_note (node, is_commit ? NOTE_COMMIT : NOTE_ABORT, id);
 
   /* A NO, or what a backup came to, is a decision once it is in the log: a crash
    * before that undoes all of it, and nobody was told. */
   if (!transaction->owes_no && !transaction->is_announced)
-    quo_three_add_fact (state,
-                        is_commit ? QUO_COMMIT_FACT_COMMITTED
-                                  : QUO_COMMIT_FACT_ABORTED,
-                        id);
-  quo_node_sync (node,
-                 is_commit ? QUO_THREE_WRITE_COMMIT : QUO_THREE_WRITE_ABORT,
-                 id);
+    quo_3pc_add_fact (state,
+                      is_commit ? QUO_COMMIT_FACT_COMMITTED : QUO_COMMIT_FACT_ABORTED,
+                      id);
+  quo_node_sync (node, is_commit ? WRITE_COMMIT : WRITE_ABORT, id);
 }
 
 /* The one point of no return: after its YES a node has given its word. */
 static void
-vote_yes (QuoNode             *node,
-          QuoThreeState       *state,
-          QuoThreeTransaction *transaction)
+vote_yes (QuoNode           *node,
+          Quo3pcState       *state,
+          Quo3pcTransaction *transaction)
 {
-  quo_three_set_phase (node, state, transaction, QUO_THREE_PHASE_WAIT);
-  quo_three_add_fact (state, QUO_COMMIT_FACT_VOTED_YES, transaction->id);
-  quo_three_send (node, quo_three_coordinator (node), QUO_THREE_YES,
-                  transaction->id, 0);
-  quo_three_wait_silence (node, state, transaction);
+  quo_3pc_set_phase (node, state, transaction, PHASE_WAIT);
+  quo_3pc_add_fact (state, QUO_COMMIT_FACT_VOTED_YES, transaction->id);
+  quo_3pc_send (node, quo_3pc_coordinator (node), MESSAGE_YES, transaction->id, 0);
+  quo_3pc_wait_silence (node, state, transaction);
 }
 
 static void
 receive_prepare (QuoNode          *node,
-                 QuoThreeState    *state,
+                 Quo3pcState      *state,
                  const QuoMessage *message)
 {
   gint64 id = message->fields[0];
   gint64 key = message->fields[1];
-  QuoThreeTransaction *transaction = quo_three_find (state, id);
+  Quo3pcTransaction *transaction = quo_3pc_find (state, id);
   int self = (int) quo_node_index (node);
 
   if (transaction != NULL)
     return;
 
-  transaction = quo_three_add (state, id);
+  transaction = quo_3pc_add (state, id);
   transaction->key = key;
   transaction->value = message->fields[2];
-  quo_three_show (node, state, transaction);
-  if (state->is_refusing || quo_three_options (node)->no_voter == self
+  quo_3pc_show (node, state, transaction);
+  if (state->is_refusing || quo_3pc_options (node)->no_voter == self
       || quo_guard_holder (&state->guard, key) != 0)
     {
       state->is_refusing = FALSE;
       transaction->owes_no = TRUE;
-      quo_three_note (node, QUO_THREE_NOTE_REFUSE, id);
-      quo_three_participant_decide (node, state, transaction, FALSE);
+      quo_3pc_note (node, NOTE_REFUSE, id);
+      quo_3pc_participant_decide (node, state, transaction, FALSE);
       return;
     }
 
   quo_guard_lock (&state->guard, node, id, key);
   quo_guard_intend (&state->guard, node, id, key, transaction->value);
-  quo_three_append (node, state, QUO_THREE_RECORD_PREPARED, transaction);
-  quo_node_sync (node, QUO_THREE_WRITE_PREPARED, id);
-  if (quo_node_has_fault (node, QUO_THREE_FAULT_VOTE_BEFORE_SYNC))
+  quo_3pc_append (node, state, RECORD_PREPARED, transaction);
+  quo_node_sync (node, WRITE_PREPARED, id);
+  if (quo_node_has_fault (node, FAULT_VOTE_BEFORE_SYNC))
     vote_yes (node, state, transaction);
 }
 
 /* Who was away when others went on may not take part again: it knows neither who
  * coordinates nor who is still there. */
 static void
-receive_precommit (QuoNode             *node,
-                   QuoThreeState       *state,
-                   QuoThreeTransaction *transaction,
-                   gint64               attempt)
+receive_precommit (QuoNode           *node,
+                   Quo3pcState       *state,
+                   Quo3pcTransaction *transaction,
+                   gint64             attempt)
 {
-  if (quo_three_is_decided (transaction) || transaction->is_recovered
+  if (quo_3pc_is_decided (transaction) || transaction->is_recovered
       || attempt < transaction->attempt)
     return;
 
-  quo_three_follow (node, state, transaction, attempt);
-  if (transaction->phase == QUO_THREE_PHASE_PRECOMMIT)
+  quo_3pc_follow (node, state, transaction, attempt);
+  if (transaction->phase == PHASE_PRECOMMIT)
     {
-      quo_three_send (node, quo_three_leader (node, attempt), QUO_THREE_ACK,
-                      transaction->id, attempt);
+      quo_3pc_send (node, quo_3pc_leader (node, attempt), MESSAGE_ACK,
+                    transaction->id, attempt);
     }
-  else if (transaction->phase == QUO_THREE_PHASE_WAIT)
+  else if (transaction->phase == PHASE_WAIT)
     {
-      quo_three_append (node, state, QUO_THREE_RECORD_PRECOMMIT, transaction);
-      quo_three_set_phase (node, state, transaction,
-                           QUO_THREE_PHASE_PRECOMMITTING);
-      quo_node_sync (node, QUO_THREE_WRITE_PRECOMMIT, transaction->id);
+      quo_3pc_append (node, state, RECORD_PRECOMMIT, transaction);
+      quo_3pc_set_phase (node, state, transaction, PHASE_PRECOMMITTING);
+      quo_node_sync (node, WRITE_PRECOMMIT, transaction->id);
     }
 }
 
@@ -154,29 +144,29 @@ static void
 say_done (QuoNode *node,
           gint64   id)
 {
-  if (quo_three_options (node)->has_final_ack)
-    quo_three_send (node, quo_three_coordinator (node), QUO_THREE_DONE, id, 0);
+  if (quo_3pc_options (node)->has_final_ack)
+    quo_3pc_send (node, quo_3pc_coordinator (node), MESSAGE_DONE, id, 0);
 }
 
 static void
-receive_decision (QuoNode        *node,
-                  QuoThreeState  *state,
-                  gint64          id,
-                  gboolean        is_commit)
+receive_decision (QuoNode     *node,
+                  Quo3pcState *state,
+                  gint64       id,
+                  gboolean     is_commit)
 {
-  QuoThreeTransaction *transaction = quo_three_find (state, id);
+  Quo3pcTransaction *transaction = quo_3pc_find (state, id);
 
   /* ABORT came before its PREPARE: remembered, so that no vote follows. */
   if (transaction == NULL && is_commit)
     return;
   if (transaction == NULL)
     {
-      transaction = quo_three_add (state, id);
-      quo_three_show (node, state, transaction);
+      transaction = quo_3pc_add (state, id);
+      quo_3pc_show (node, state, transaction);
     }
 
-  if (!quo_three_is_decided (transaction))
-    quo_three_participant_decide (node, state, transaction, is_commit);
+  if (!quo_3pc_is_decided (transaction))
+    quo_3pc_participant_decide (node, state, transaction, is_commit);
   else if (transaction->is_durable)
     say_done (node, id);
 }
@@ -185,25 +175,25 @@ receive_decision (QuoNode        *node,
  * it may still abort, and does. Whoever has decided tells the decision, once it is
  * durable. FALSE when this node does not know it either. */
 static gboolean
-is_settled (QuoNode              *node,
-            QuoThreeState        *state,
-            QuoThreeTransaction **transaction,
-            const QuoMessage     *message)
+is_settled (QuoNode            *node,
+            Quo3pcState        *state,
+            Quo3pcTransaction **transaction,
+            const QuoMessage   *message)
 {
-  QuoThreeTransaction *self = *transaction;
+  Quo3pcTransaction *self = *transaction;
 
   if (self == NULL)
     {
-      self = *transaction = quo_three_add (state, message->fields[0]);
-      quo_three_show (node, state, self);
+      self = *transaction = quo_3pc_add (state, message->fields[0]);
+      quo_3pc_show (node, state, self);
     }
-  if (self->phase == QUO_THREE_PHASE_VOTING)
-    quo_three_participant_decide (node, state, self, FALSE);
-  if (!quo_three_is_decided (self))
+  if (self->phase == PHASE_VOTING)
+    quo_3pc_participant_decide (node, state, self, FALSE);
+  if (!quo_3pc_is_decided (self))
     return FALSE;
 
   if (self->is_durable)
-    quo_three_send_decision (node, message->from, self);
+    quo_3pc_send_decision (node, message->from, self);
   else
     self->asker = (int) message->from;
 
@@ -211,10 +201,10 @@ is_settled (QuoNode              *node,
 }
 
 static void
-receive_state_request (QuoNode             *node,
-                       QuoThreeState       *state,
-                       QuoThreeTransaction *transaction,
-                       const QuoMessage    *message)
+receive_state_request (QuoNode           *node,
+                       Quo3pcState       *state,
+                       Quo3pcTransaction *transaction,
+                       const QuoMessage  *message)
 {
   gint64 attempt = message->fields[1];
 
@@ -222,67 +212,67 @@ receive_state_request (QuoNode             *node,
       || transaction->is_recovered || attempt < transaction->attempt)
     return;
 
-  quo_three_follow (node, state, transaction, attempt);
-  if (transaction->phase == QUO_THREE_PHASE_PRECOMMITTING)
+  quo_3pc_follow (node, state, transaction, attempt);
+  if (transaction->phase == PHASE_PRECOMMITTING)
     transaction->owes_state = TRUE;
   else
-    quo_three_report (node, transaction, message->from);
+    quo_3pc_report (node, transaction, message->from);
 }
 
 /**
- * quo_three_participant_receive:
+ * quo_3pc_participant_receive:
  * @node: a participant
  * @state: its memory
  * @message: from the coordinator, or from another participant
  */
 void
-quo_three_participant_receive (QuoNode          *node,
-                               QuoThreeState    *state,
-                               const QuoMessage *message)
+quo_3pc_participant_receive (QuoNode          *node,
+                             Quo3pcState      *state,
+                             const QuoMessage *message)
 {
   gint64 id = message->fields[0];
   gint64 attempt = message->fields[1];
-  QuoThreeTransaction *transaction = quo_three_find (state, id);
+  Quo3pcTransaction *transaction = quo_3pc_find (state, id);
 
-  switch ((QuoThreeMessage) message->kind)
+  switch ((Quo3pcMessage) message->kind)
     {
-    case QUO_THREE_PREPARE:
+    case MESSAGE_PREPARE:
       receive_prepare (node, state, message);
       break;
-    case QUO_THREE_PRECOMMIT:
+    case MESSAGE_PRECOMMIT:
       if (transaction != NULL)
         receive_precommit (node, state, transaction, attempt);
       break;
-    case QUO_THREE_COMMIT:
-    case QUO_THREE_ABORT:
-      receive_decision (node, state, id, message->kind == QUO_THREE_COMMIT);
+    case MESSAGE_COMMIT:
+    case MESSAGE_ABORT:
+      receive_decision (node, state, id, message->kind == MESSAGE_COMMIT);
       break;
-    case QUO_THREE_DECISION:
+    case MESSAGE_DECISION:
       receive_decision (node, state, id, message->fields[1] != 0);
       break;
-    case QUO_THREE_ELECTED:
+    case MESSAGE_ELECTED:
       if (!is_settled (node, state, &transaction, message)
           && !transaction->is_recovered && attempt > transaction->attempt)
         {
           transaction->attempt = attempt;
-          quo_three_lead (node, state, transaction);
+          quo_3pc_lead (node, state, transaction);
         }
       break;
-    case QUO_THREE_STATE_REQUEST:
+    case MESSAGE_STATE_REQUEST:
       receive_state_request (node, state, transaction, message);
       break;
-    case QUO_THREE_DECISION_REQUEST:
+    case MESSAGE_DECISION_REQUEST:
       if (!is_settled (node, state, &transaction, message)
           && transaction->is_recovered)
-        quo_three_report (node, transaction, message->from);
+        quo_3pc_report (node, transaction, message->from);
       break;
-    case QUO_THREE_STATE:
+    case MESSAGE_STATE:
       if (transaction != NULL)
-        quo_three_receive_state (node, state, transaction, message);
+        quo_3pc_receive_state (node, state, transaction, message);
       break;
-    case QUO_THREE_ACK:
+    case MESSAGE_ACK:
       if (transaction != NULL)
-        quo_three_receive_ack (node, state, transaction, message);
+        quo_3pc_receive_ack (node, state, transaction, message);
       break;
     default:
       break;
@@ -290,72 +280,71 @@ quo_three_participant_receive (QuoNode          *node,
 }
 
 /**
- * quo_three_participant_timeout:
+ * quo_3pc_participant_timeout:
  * @node: a participant
  * @state: its memory
  * @timer: which one ran out
  */
 void
-quo_three_participant_timeout (QuoNode       *node,
-                               QuoThreeState *state,
-                               QuoThreeTimer  timer)
+quo_3pc_participant_timeout (QuoNode     *node,
+                             Quo3pcState *state,
+                             Quo3pcTimer  timer)
 {
   gint64 id = quo_deadlines_pop (&state->deadlines, node, timer);
-  QuoThreeTransaction *transaction = quo_three_find (state, id);
+  Quo3pcTransaction *transaction = quo_3pc_find (state, id);
 
-  if (transaction == NULL || quo_three_is_decided (transaction))
+  if (transaction == NULL || quo_3pc_is_decided (transaction))
     return;
 
-  if (timer == QUO_THREE_TIMER_SILENCE)
-    quo_three_silence (node, state, transaction);
-  else if (timer == QUO_THREE_TIMER_ASK)
-    quo_three_ask (node, state, transaction);
+  if (timer == TIMER_SILENCE)
+    quo_3pc_silence (node, state, transaction);
+  else if (timer == TIMER_ASK)
+    quo_3pc_ask (node, state, transaction);
   else
-    quo_three_answers_missing (node, state, transaction);
+    quo_3pc_answers_missing (node, state, transaction);
 }
 
 static void
-precommitted (QuoNode             *node,
-              QuoThreeState       *state,
-              QuoThreeTransaction *transaction)
+precommitted (QuoNode           *node,
+              Quo3pcState       *state,
+              Quo3pcTransaction *transaction)
 {
-  guint leader = quo_three_leader (node, transaction->attempt);
+  guint leader = quo_3pc_leader (node, transaction->attempt);
 
-  if (transaction->phase != QUO_THREE_PHASE_PRECOMMITTING)
+  if (transaction->phase != PHASE_PRECOMMITTING)
     return;
 
-  quo_three_add_fact (state, QUO_COMMIT_FACT_PRECOMMITTED, transaction->id);
-  if (transaction->duty != QUO_THREE_DUTY_NONE)
+  quo_3pc_add_fact (state, QUO_COMMIT_FACT_PRECOMMITTED, transaction->id);
+  if (transaction->duty != DUTY_NONE)
     {
-      quo_three_own_precommit (node, state, transaction);
+      quo_3pc_own_precommit (node, state, transaction);
       return;
     }
 
-  quo_three_set_phase (node, state, transaction, QUO_THREE_PHASE_PRECOMMIT);
+  quo_3pc_set_phase (node, state, transaction, PHASE_PRECOMMIT);
   if (transaction->owes_state)
-    quo_three_report (node, transaction, leader);
+    quo_3pc_report (node, transaction, leader);
   else
-    quo_three_send (node, leader, QUO_THREE_ACK, transaction->id,
-                    transaction->attempt);
+    quo_3pc_send (node, leader, MESSAGE_ACK, transaction->id, transaction->attempt);
   transaction->owes_state = FALSE;
 }
 
 /* The decision is on disk: from here on it may be told. */
 static void
-announce (QuoNode             *node,
-          QuoThreeState       *state,
-          QuoThreeTransaction *transaction)
+announce (QuoNode           *node,
+          Quo3pcState       *state,
+          Quo3pcTransaction *transaction)
 {
   gint64 id = transaction->id;
   guint n_nodes = quo_node_n_nodes (node);
-  guint coordinator = quo_three_coordinator (node);
+  guint coordinator = quo_3pc_coordinator (node);
 
   transaction->is_durable = TRUE;
   if (transaction->owes_no)
     {
-      quo_three_add_fact (state, QUO_COMMIT_FACT_ABORTED, id);
-      quo_three_add_fact (state, QUO_COMMIT_FACT_VOTED_NO, id);
-      quo_three_send (node, coordinator, QUO_THREE_NO, id, 0);
+      quo_3pc_add_fact (state, QUO_COMMIT_FACT_ABORTED, id);
+      quo_3pc_add_fact (state, QUO_COMMIT_FACT_VOTED_NO, id);
+      quo_3pc_send (node, coordinator, MESSAGE_NO, id, 0);
     }
   else if (!transaction->is_announced)
     {
@@ -363,44 +352,42 @@ announce (QuoNode             *node,
     }
 
   if (transaction->is_announced)
-    quo_three_add_fact (state,
-                        transaction->is_commit ? QUO_COMMIT_FACT_COMMITTED
-                                               : QUO_COMMIT_FACT_ABORTED,
-                        id);
+    quo_3pc_add_fact (state,
+                      transaction->is_commit
+                      ? QUO_COMMIT_FACT_COMMITTED : QUO_COMMIT_FACT_ABORTED,
+                      id);
   for (guint i = 0; transaction->is_announced && i < n_nodes; i++)
     if (i != quo_node_index (node) && i != coordinator)
-      quo_three_send (node, i,
-                      transaction->is_commit ? QUO_THREE_COMMIT
-                                             : QUO_THREE_ABORT,
-                      id, transaction->attempt);
+      quo_3pc_send (node, i, transaction->is_commit ? MESSAGE_COMMIT : MESSAGE_ABORT,
+                    id, transaction->attempt);
   if (transaction->asker != QUO_NO_NODE)
-    quo_three_send_decision (node, (guint) transaction->asker, transaction);
+    quo_3pc_send_decision (node, (guint) transaction->asker, transaction);
   transaction->asker = QUO_NO_NODE;
   transaction->owes_no = FALSE;
 }
 
 /**
- * quo_three_participant_synced:
+ * quo_3pc_participant_synced:
  * @node: a participant
  * @state: its memory
  * @write: what is on disk now
  * @id: of which transaction
  */
 void
-quo_three_participant_synced (QuoNode       *node,
-                              QuoThreeState *state,
-                              QuoThreeWrite  write,
-                              gint64         id)
+quo_3pc_participant_synced (QuoNode     *node,
+                            Quo3pcState *state,
+                            Quo3pcWrite  write,
+                            gint64       id)
 {
-  QuoThreeTransaction *transaction = quo_three_find (state, id);
+  Quo3pcTransaction *transaction = quo_3pc_find (state, id);
 
   if (transaction == NULL)
     return;
 
-  if (write == QUO_THREE_WRITE_PRECOMMIT)
+  if (write == WRITE_PRECOMMIT)
     precommitted (node, state, transaction);
-  else if (write != QUO_THREE_WRITE_PREPARED)
+  else if (write != WRITE_PREPARED)
     announce (node, state, transaction);
-  else if (transaction->phase == QUO_THREE_PHASE_VOTING)
+  else if (transaction->phase == PHASE_VOTING)
     vote_yes (node, state, transaction);
 }

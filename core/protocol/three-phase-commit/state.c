@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "protocol/three-phase-commit/three-private.h"
+#include "protocol/three-phase-commit/three-phase-private.h"
 
 #include <string.h>
 
@@ -10,7 +10,7 @@
 static void
 transaction_free (gpointer data)
 {
-  QuoThreeTransaction *self = data;
+  Quo3pcTransaction *self = data;
 
   g_free (self->heard);
   g_free (self->is_owed);
@@ -18,37 +18,33 @@ transaction_free (gpointer data)
 }
 
 /**
- * quo_three_state_init:
+ * quo_3pc_state_init:
  * @self: zeroed memory
  *
  * Makes the node's volatile memory ready, with nothing in it.
  */
 void
-quo_three_state_init (QuoThreeState *self)
+quo_3pc_state_init (Quo3pcState *self)
 {
   self->transactions = g_hash_table_new_full (g_int64_hash, g_int64_equal,
                                               NULL, transaction_free);
-  quo_commit_intake_init (&self->intake, QUO_THREE_FIELD_RESERVED,
-                          QUO_THREE_WRITE_RESERVE);
+  quo_commit_intake_init (&self->intake, FIELD_RESERVED, WRITE_RESERVE);
   quo_guard_init (&self->guard,
-                  (QuoGuardFields) { QUO_THREE_FIELD_STORE,
-                                     QUO_THREE_FIELD_LOCKS,
-                                     QUO_THREE_FIELD_INTENTS });
-  quo_deadlines_init (&self->deadlines, QUO_THREE_N_TIMERS,
-                      QUO_THREE_FIELD_DEADLINE);
+                  (QuoGuardFields) { FIELD_STORE, FIELD_LOCKS, FIELD_INTENTS });
+  quo_deadlines_init (&self->deadlines, N_TIMERS, FIELD_DEADLINE);
   self->facts = g_array_new (FALSE, FALSE, sizeof (QuoCommitFact));
 }
 
 /**
- * quo_three_state_clear:
- * @state: a #QuoThreeState
+ * quo_3pc_state_clear:
+ * @state: a #Quo3pcState
  *
  * Frees what the state owns.
  */
 void
-quo_three_state_clear (gpointer state)
+quo_3pc_state_clear (gpointer state)
 {
-  QuoThreeState *self = state;
+  Quo3pcState *self = state;
 
   g_clear_pointer (&self->transactions, g_hash_table_unref);
   quo_commit_intake_clear (&self->intake);
@@ -58,7 +54,7 @@ quo_three_state_clear (gpointer state)
 }
 
 /**
- * quo_three_add_fact:
+ * quo_3pc_add_fact:
  * @self: a node's memory
  * @kind: what happened in this step
  * @transaction: to which transaction
@@ -66,9 +62,9 @@ quo_three_state_clear (gpointer state)
  * Tells the monitor. The protocol itself never reads facts.
  */
 void
-quo_three_add_fact (QuoThreeState     *self,
-                    QuoCommitFactKind  kind,
-                    gint64             transaction)
+quo_3pc_add_fact (Quo3pcState       *self,
+                  QuoCommitFactKind  kind,
+                  gint64             transaction)
 {
   QuoCommitFact fact = { kind, transaction };
 
@@ -76,27 +72,27 @@ quo_three_add_fact (QuoThreeState     *self,
 }
 
 /**
- * quo_three_options:
+ * quo_3pc_options:
  * @node: a node
  *
  * Returns: (transfer none): the scenario's options
  */
-const QuoThreeOptions *
-quo_three_options (const QuoNode *node)
+const Quo3pcOptions *
+quo_3pc_options (const QuoNode *node)
 {
   return quo_node_options (node);
 }
 
 /**
- * quo_three_coordinator:
+ * quo_3pc_coordinator:
  * @node: any node
  *
  * Returns: the index of the coordinator: the option, or node 0
  */
 guint
-quo_three_coordinator (const QuoNode *node)
+quo_3pc_coordinator (const QuoNode *node)
 {
-  int coordinator = quo_three_options (node)->coordinator;
+  int coordinator = quo_3pc_options (node)->coordinator;
 
   if (coordinator < 0 || (guint) coordinator >= quo_node_n_nodes (node))
     return 0;
@@ -105,19 +101,19 @@ quo_three_coordinator (const QuoNode *node)
 }
 
 /**
- * quo_three_is_coordinator:
+ * quo_3pc_is_coordinator:
  * @node: a node
  *
  * Returns: whether this node coordinates; all others take part
  */
 gboolean
-quo_three_is_coordinator (const QuoNode *node)
+quo_3pc_is_coordinator (const QuoNode *node)
 {
-  return quo_node_index (node) == quo_three_coordinator (node);
+  return quo_node_index (node) == quo_3pc_coordinator (node);
 }
 
 /**
- * quo_three_leader:
+ * quo_3pc_leader:
  * @node: any node
  * @attempt: 0 for the coordinator's own, then one more for each that went silent
  *
@@ -126,10 +122,10 @@ quo_three_is_coordinator (const QuoNode *node)
  * Returns: the node whose turn it is
  */
 guint
-quo_three_leader (const QuoNode *node,
-                  gint64         attempt)
+quo_3pc_leader (const QuoNode *node,
+                gint64         attempt)
 {
-  guint coordinator = quo_three_coordinator (node);
+  guint coordinator = quo_3pc_coordinator (node);
   guint n_participants = quo_node_n_nodes (node) - 1;
   guint nth;
 
@@ -142,31 +138,31 @@ quo_three_leader (const QuoNode *node,
 }
 
 /**
- * quo_three_find:
+ * quo_3pc_find:
  * @self: a node's memory
  * @id: number of a transaction
  *
  * Returns: (transfer none) (nullable): what the node knows of it
  */
-QuoThreeTransaction *
-quo_three_find (QuoThreeState *self,
-                gint64         id)
+Quo3pcTransaction *
+quo_3pc_find (Quo3pcState *self,
+              gint64       id)
 {
   return g_hash_table_lookup (self->transactions, &id);
 }
 
 /**
- * quo_three_add:
+ * quo_3pc_add:
  * @self: a node's memory
  * @id: number of a transaction that the node does not know
  *
  * Returns: (transfer none): its new entry
  */
-QuoThreeTransaction *
-quo_three_add (QuoThreeState *self,
-               gint64         id)
+Quo3pcTransaction *
+quo_3pc_add (Quo3pcState *self,
+             gint64       id)
 {
-  QuoThreeTransaction *transaction = g_new0 (QuoThreeTransaction, 1);
+  Quo3pcTransaction *transaction = g_new0 (Quo3pcTransaction, 1);
 
   transaction->id = id;
   transaction->asker = QUO_NO_NODE;
@@ -177,76 +173,74 @@ quo_three_add (QuoThreeState *self,
 }
 
 /**
- * quo_three_forget:
+ * quo_3pc_forget:
  * @self: a node's memory
  * @id: number of a transaction
  *
  * Drops what the node knows of it; its entry is gone.
  */
 void
-quo_three_forget (QuoThreeState *self,
-                  gint64         id)
+quo_3pc_forget (Quo3pcState *self,
+                gint64       id)
 {
   g_hash_table_remove (self->transactions, &id);
 }
 
 /**
- * quo_three_is_decided:
+ * quo_3pc_is_decided:
  * @self: a transaction
  *
  * Returns: whether this node has decided it
  */
 gboolean
-quo_three_is_decided (const QuoThreeTransaction *self)
+quo_3pc_is_decided (const Quo3pcTransaction *self)
 {
-  return self->phase == QUO_THREE_PHASE_COMMITTED
-         || self->phase == QUO_THREE_PHASE_ABORTED;
+  return self->phase == PHASE_COMMITTED || self->phase == PHASE_ABORTED;
 }
 
 /**
- * quo_three_is_precommitted:
+ * quo_3pc_is_precommitted:
  * @self: a transaction
  *
  * Returns: whether this node has it in state p, or is about to
  */
 gboolean
-quo_three_is_precommitted (const QuoThreeTransaction *self)
+quo_3pc_is_precommitted (const Quo3pcTransaction *self)
 {
-  return self->phase == QUO_THREE_PHASE_PRECOMMIT
-         || self->phase == QUO_THREE_PHASE_PRECOMMITTING;
+  return self->phase == PHASE_PRECOMMIT || self->phase == PHASE_PRECOMMITTING;
 }
 
-static QuoThreeRole
-role_of (const QuoNode             *node,
-         const QuoThreeTransaction *transaction)
+static Quo3pcRole
+role_of (const QuoNode           *node,
+         const Quo3pcTransaction *transaction)
 {
-  gboolean is_undecided = !quo_three_is_decided (transaction);
+  gboolean is_undecided = !quo_3pc_is_decided (transaction);
 
   if (transaction->is_recovered && is_undecided)
-    return QUO_THREE_ROLE_RECOVERING;
-  if (transaction->duty != QUO_THREE_DUTY_NONE && is_undecided
-      && !quo_three_is_coordinator (node))
-    return QUO_THREE_ROLE_BACKUP;
+    return ROLE_RECOVERING;
+  if (transaction->duty != DUTY_NONE && is_undecided
+      && !quo_3pc_is_coordinator (node))
+    return ROLE_BACKUP;
 
   switch (transaction->phase)
     {
-    case QUO_THREE_PHASE_WAIT:
-    case QUO_THREE_PHASE_PRECOMMITTING:
-      return QUO_THREE_ROLE_WAIT;
-    case QUO_THREE_PHASE_PRECOMMIT:
-      return QUO_THREE_ROLE_PRECOMMIT;
-    case QUO_THREE_PHASE_COMMITTED:
-      return QUO_THREE_ROLE_COMMITTED;
-    case QUO_THREE_PHASE_ABORTED:
-      return QUO_THREE_ROLE_ABORTED;
-    case QUO_THREE_PHASE_VOTING:
+    case PHASE_WAIT:
+    case PHASE_PRECOMMITTING:
+      return ROLE_WAIT;
+    case PHASE_PRECOMMIT:
+      return ROLE_PRECOMMIT;
+    case PHASE_COMMITTED:
+      return ROLE_COMMITTED;
+    case PHASE_ABORTED:
+      return ROLE_ABORTED;
+    case PHASE_VOTING:
     default:
-      return QUO_THREE_ROLE_INITIAL;
+      return ROLE_INITIAL;
     }
 }
 
 /**
- * quo_three_show:
+ * quo_3pc_show:
  * @node: a node
  * @state: its memory
  * @transaction: one of its transactions
@@ -255,38 +249,37 @@ role_of (const QuoNode             *node,
  * the latest one.
  */
 void
-quo_three_show (QuoNode             *node,
-                QuoThreeState       *state,
-                QuoThreeTransaction *transaction)
+quo_3pc_show (QuoNode           *node,
+              Quo3pcState       *state,
+              Quo3pcTransaction *transaction)
 {
   gint64 columns[QUO_MAX_COLUMNS] = {
     transaction->phase, transaction->attempt, transaction->n_heard,
   };
-  QuoThreeRole role = role_of (node, transaction);
+  Quo3pcRole role = role_of (node, transaction);
 
   if (transaction->id > state->latest)
     {
       for (gint64 id = MAX (1, state->latest - SHOWN_MAX + 1);
            id <= MIN (state->latest, transaction->id - SHOWN_MAX); id++)
-        quo_node_remove_row (node, QUO_THREE_FIELD_TRANSACTIONS, id);
+        quo_node_remove_row (node, FIELD_TRANSACTIONS, id);
       state->latest = transaction->id;
-      quo_node_set (node, QUO_THREE_FIELD_TRANSACTION, transaction->id);
+      quo_node_set (node, FIELD_TRANSACTION, transaction->id);
     }
 
   if (transaction->id > state->latest - SHOWN_MAX)
-    quo_node_set_row (node, QUO_THREE_FIELD_TRANSACTIONS, transaction->id,
-                      columns);
+    quo_node_set_row (node, FIELD_TRANSACTIONS, transaction->id, columns);
 
   if (transaction->id != state->latest)
     return;
-  if (quo_node_get (node, QUO_THREE_FIELD_ROLE) != role)
-    quo_node_set (node, QUO_THREE_FIELD_ROLE, role);
-  if (quo_node_get (node, QUO_THREE_FIELD_ATTEMPT) != transaction->attempt)
-    quo_node_set (node, QUO_THREE_FIELD_ATTEMPT, transaction->attempt);
+  if (quo_node_get (node, FIELD_ROLE) != role)
+    quo_node_set (node, FIELD_ROLE, role);
+  if (quo_node_get (node, FIELD_ATTEMPT) != transaction->attempt)
+    quo_node_set (node, FIELD_ATTEMPT, transaction->attempt);
 }
 
 /**
- * quo_three_set_phase:
+ * quo_3pc_set_phase:
  * @node: a node
  * @state: its memory
  * @transaction: one of its transactions
@@ -295,17 +288,17 @@ quo_three_show (QuoNode             *node,
  * Moves the transaction on and shows it.
  */
 void
-quo_three_set_phase (QuoNode             *node,
-                     QuoThreeState       *state,
-                     QuoThreeTransaction *transaction,
-                     QuoThreePhase        phase)
+quo_3pc_set_phase (QuoNode           *node,
+                   Quo3pcState       *state,
+                   Quo3pcTransaction *transaction,
+                   Quo3pcPhase        phase)
 {
   transaction->phase = phase;
-  quo_three_show (node, state, transaction);
+  quo_3pc_show (node, state, transaction);
 }
 
 /**
- * quo_three_set_duty:
+ * quo_3pc_set_duty:
  * @node: whoever coordinates
  * @state: its memory
  * @transaction: one of its transactions
@@ -314,27 +307,24 @@ quo_three_set_phase (QuoNode             *node,
  * Nothing has been heard of the new matter yet, and only so long is it waited for.
  */
 void
-quo_three_set_duty (QuoNode             *node,
-                    QuoThreeState       *state,
-                    QuoThreeTransaction *transaction,
-                    QuoThreeDuty         duty)
+quo_3pc_set_duty (QuoNode           *node,
+                  Quo3pcState       *state,
+                  Quo3pcTransaction *transaction,
+                  Quo3pcDuty         duty)
 {
   transaction->duty = duty;
   transaction->n_heard = 0;
   if (transaction->heard != NULL)
     memset (transaction->heard, 0, quo_node_n_nodes (node));
 
-  quo_deadlines_drop (&state->deadlines, node, QUO_THREE_TIMER_ANSWERS,
-                      transaction->id);
-  if (duty == QUO_THREE_DUTY_VOTES || duty == QUO_THREE_DUTY_STATES
-      || duty == QUO_THREE_DUTY_ACKS)
-    quo_deadlines_add (&state->deadlines, node, QUO_THREE_TIMER_ANSWERS,
-                       quo_three_options (node)->answer_timeout,
-                       transaction->id);
+  quo_deadlines_drop (&state->deadlines, node, TIMER_ANSWERS, transaction->id);
+  if (duty == DUTY_VOTES || duty == DUTY_STATES || duty == DUTY_ACKS)
+    quo_deadlines_add (&state->deadlines, node, TIMER_ANSWERS,
+                       quo_3pc_options (node)->answer_timeout, transaction->id);
 }
 
 /**
- * quo_three_hear:
+ * quo_3pc_hear:
  * @node: a node
  * @state: its memory
  * @transaction: one of its transactions
@@ -344,11 +334,11 @@ quo_three_set_duty (QuoNode             *node,
  * Returns: whether it is this node's first answer to the matter
  */
 gboolean
-quo_three_hear (QuoNode             *node,
-                QuoThreeState       *state,
-                QuoThreeTransaction *transaction,
-                guint                from,
-                guint                what)
+quo_3pc_hear (QuoNode           *node,
+              Quo3pcState       *state,
+              Quo3pcTransaction *transaction,
+              guint              from,
+              guint              what)
 {
   if (transaction->heard == NULL)
     transaction->heard = g_new0 (guint8, quo_node_n_nodes (node));
@@ -357,13 +347,13 @@ quo_three_hear (QuoNode             *node,
 
   transaction->heard[from] = (guint8) (what + 1);
   transaction->n_heard++;
-  quo_three_show (node, state, transaction);
+  quo_3pc_show (node, state, transaction);
 
   return TRUE;
 }
 
 /**
- * quo_three_append:
+ * quo_3pc_append:
  * @node: a node
  * @state: its memory
  * @record: what the row says
@@ -373,20 +363,20 @@ quo_three_hear (QuoNode             *node,
  * work: what waits for it waits for that.
  */
 void
-quo_three_append (QuoNode                   *node,
-                  QuoThreeState             *state,
-                  QuoThreeRecord             record,
-                  const QuoThreeTransaction *transaction)
+quo_3pc_append (QuoNode                 *node,
+                Quo3pcState             *state,
+                Quo3pcRecord             record,
+                const Quo3pcTransaction *transaction)
 {
   gint64 columns[QUO_MAX_COLUMNS] = {
     record, transaction->id, transaction->client, transaction->serial,
   };
 
-  quo_node_set_row (node, QUO_THREE_FIELD_LOG, ++state->n_log, columns);
+  quo_node_set_row (node, FIELD_LOG, ++state->n_log, columns);
 }
 
 /**
- * quo_three_wait_silence:
+ * quo_3pc_wait_silence:
  * @node: a participant
  * @state: its memory
  * @transaction: one that it has voted YES for
@@ -394,19 +384,17 @@ quo_three_append (QuoNode                   *node,
  * Whoever coordinates has just been heard: the wait begins anew.
  */
 void
-quo_three_wait_silence (QuoNode             *node,
-                        QuoThreeState       *state,
-                        QuoThreeTransaction *transaction)
+quo_3pc_wait_silence (QuoNode           *node,
+                      Quo3pcState       *state,
+                      Quo3pcTransaction *transaction)
 {
-  quo_deadlines_drop (&state->deadlines, node, QUO_THREE_TIMER_SILENCE,
-                      transaction->id);
-  quo_deadlines_add (&state->deadlines, node, QUO_THREE_TIMER_SILENCE,
-                     quo_three_options (node)->silence_timeout,
-                     transaction->id);
+  quo_deadlines_drop (&state->deadlines, node, TIMER_SILENCE, transaction->id);
+  quo_deadlines_add (&state->deadlines, node, TIMER_SILENCE,
+                     quo_3pc_options (node)->silence_timeout, transaction->id);
 }
 
 /**
- * quo_three_send:
+ * quo_3pc_send:
  * @node: a node
  * @to: another node
  * @message: a message whose fields are the transaction and perhaps the attempt
@@ -414,11 +402,11 @@ quo_three_wait_silence (QuoNode             *node,
  * @attempt: whose turn it is to coordinate
  */
 void
-quo_three_send (QuoNode         *node,
-                guint            to,
-                QuoThreeMessage  message,
-                gint64           transaction,
-                gint64           attempt)
+quo_3pc_send (QuoNode       *node,
+              guint          to,
+              Quo3pcMessage  message,
+              gint64         transaction,
+              gint64         attempt)
 {
   gint64 fields[QUO_MAX_MESSAGE_FIELDS] = { transaction, attempt };
 
@@ -426,31 +414,30 @@ quo_three_send (QuoNode         *node,
 }
 
 /**
- * quo_three_send_decision:
+ * quo_3pc_send_decision:
  * @node: a node
  * @to: one who asked
  * @transaction: decided, and durably so: a crash could make the node take back
  *   anything else
  */
 void
-quo_three_send_decision (QuoNode                   *node,
-                         guint                      to,
-                         const QuoThreeTransaction *transaction)
+quo_3pc_send_decision (QuoNode                 *node,
+                       guint                    to,
+                       const Quo3pcTransaction *transaction)
 {
-  quo_three_send (node, to, QUO_THREE_DECISION, transaction->id,
-                  transaction->is_commit);
+  quo_3pc_send (node, to, MESSAGE_DECISION, transaction->id, transaction->is_commit);
 }
 
 /**
- * quo_three_note:
+ * quo_3pc_note:
  * @node: a node
  * @note: a note whose only field is the transaction
  * @transaction: number of the transaction
  */
 void
-quo_three_note (QuoNode      *node,
-                QuoThreeNote  note,
-                gint64        transaction)
+quo_3pc_note (QuoNode    *node,
+              Quo3pcNote  note,
+              gint64      transaction)
 {
   gint64 fields[QUO_MAX_COLUMNS] = { transaction };
 

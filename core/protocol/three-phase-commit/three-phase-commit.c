@@ -3,7 +3,7 @@
 /* Three-phase commit, as data; the callbacks only choose the side. */
 
 #include "protocol/registry-private.h"
-#include "protocol/three-phase-commit/three-private.h"
+#include "protocol/three-phase-commit/three-phase-private.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -15,64 +15,64 @@ static const char * const sources[] = {
 };
 
 static const char * const role_names[] = {
-  [QUO_THREE_ROLE_INITIAL] = "initial",
-  [QUO_THREE_ROLE_WAIT] = "wait",
-  [QUO_THREE_ROLE_PRECOMMIT] = "precommit",
-  [QUO_THREE_ROLE_COMMITTED] = "committed",
-  [QUO_THREE_ROLE_ABORTED] = "aborted",
-  [QUO_THREE_ROLE_BACKUP] = "backup",
-  [QUO_THREE_ROLE_RECOVERING] = "recovering",
+  [ROLE_INITIAL] = "initial",
+  [ROLE_WAIT] = "wait",
+  [ROLE_PRECOMMIT] = "precommit",
+  [ROLE_COMMITTED] = "committed",
+  [ROLE_ABORTED] = "aborted",
+  [ROLE_BACKUP] = "backup",
+  [ROLE_RECOVERING] = "recovering",
   NULL
 };
 
 static const QuoRoleSpec roles[] = {
-  [QUO_THREE_ROLE_INITIAL]
+  [ROLE_INITIAL]
     = { "initial", N_("q: has not voted and may still abort by itself"),
         QUO_TONE_NEUTRAL, FALSE },
-  [QUO_THREE_ROLE_WAIT]
+  [ROLE_WAIT]
     = { "wait", N_("w: has asked for votes, or has voted YES"),
         QUO_TONE_WARN, FALSE },
-  [QUO_THREE_ROLE_PRECOMMIT]
+  [ROLE_PRECOMMIT]
     = { "precommit", N_("p: knows that all have voted YES"),
         QUO_TONE_INFO, FALSE },
-  [QUO_THREE_ROLE_COMMITTED]
+  [ROLE_COMMITTED]
     = { "committed", N_("c: the latest transaction is committed here"),
         QUO_TONE_GOOD, FALSE },
-  [QUO_THREE_ROLE_ABORTED]
+  [ROLE_ABORTED]
     = { "aborted", N_("a: the latest transaction is aborted here"),
         QUO_TONE_BAD, FALSE },
-  [QUO_THREE_ROLE_BACKUP]
+  [ROLE_BACKUP]
     = { "backup", N_("Elected: finds out how far the others are, and decides"),
         QUO_TONE_INFO, TRUE },
-  [QUO_THREE_ROLE_RECOVERING]
+  [ROLE_RECOVERING]
     = { "recovering", N_("Was away, does not take part, and asks how it ended"),
         QUO_TONE_WARN, FALSE },
   { NULL },
 };
 
 static const QuoTransitionSpec transitions[] = {
-  { N_("begin, vote YES"), QUO_THREE_ROLE_INITIAL, QUO_THREE_ROLE_WAIT },
-  { N_("vote NO"), QUO_THREE_ROLE_INITIAL, QUO_THREE_ROLE_ABORTED },
-  { N_("all YES, PRE-COMMIT"), QUO_THREE_ROLE_WAIT, QUO_THREE_ROLE_PRECOMMIT },
-  { N_("a NO, a timeout"), QUO_THREE_ROLE_WAIT, QUO_THREE_ROLE_ABORTED },
-  { N_("all ACK, COMMIT"), QUO_THREE_ROLE_PRECOMMIT,
-    QUO_THREE_ROLE_COMMITTED },
-  { N_("ABORT"), QUO_THREE_ROLE_PRECOMMIT, QUO_THREE_ROLE_ABORTED },
-  { N_("COMMIT"), QUO_THREE_ROLE_WAIT, QUO_THREE_ROLE_COMMITTED },
-  { N_("elected"), QUO_THREE_ROLE_WAIT, QUO_THREE_ROLE_BACKUP },
-  { N_("elected"), QUO_THREE_ROLE_PRECOMMIT, QUO_THREE_ROLE_BACKUP },
-  { N_("one precommitted"), QUO_THREE_ROLE_BACKUP, QUO_THREE_ROLE_COMMITTED },
-  { N_("all waiting"), QUO_THREE_ROLE_BACKUP, QUO_THREE_ROLE_ABORTED },
-  { N_("another is elected"), QUO_THREE_ROLE_BACKUP, QUO_THREE_ROLE_WAIT },
-  { N_("another is elected"), QUO_THREE_ROLE_BACKUP, QUO_THREE_ROLE_PRECOMMIT },
-  { N_("DECISION"), QUO_THREE_ROLE_RECOVERING, QUO_THREE_ROLE_COMMITTED },
-  { N_("DECISION"), QUO_THREE_ROLE_RECOVERING, QUO_THREE_ROLE_ABORTED },
-  { N_("the next one"), QUO_THREE_ROLE_COMMITTED, QUO_THREE_ROLE_INITIAL },
-  { N_("the next one"), QUO_THREE_ROLE_ABORTED, QUO_THREE_ROLE_INITIAL },
-  { N_("the next one"), QUO_THREE_ROLE_WAIT, QUO_THREE_ROLE_INITIAL },
-  { N_("the next one"), QUO_THREE_ROLE_PRECOMMIT, QUO_THREE_ROLE_INITIAL },
-  { N_("the next one"), QUO_THREE_ROLE_BACKUP, QUO_THREE_ROLE_INITIAL },
-  { N_("the next one"), QUO_THREE_ROLE_RECOVERING, QUO_THREE_ROLE_INITIAL },
+  { N_("begin, vote YES"), ROLE_INITIAL, ROLE_WAIT },
+  { N_("vote NO"), ROLE_INITIAL, ROLE_ABORTED },
+  { N_("all YES, PRE-COMMIT"), ROLE_WAIT, ROLE_PRECOMMIT },
+  { N_("a NO, a timeout"), ROLE_WAIT, ROLE_ABORTED },
+  { N_("all ACK, COMMIT"), ROLE_PRECOMMIT,
+    ROLE_COMMITTED },
+  { N_("ABORT"), ROLE_PRECOMMIT, ROLE_ABORTED },
+  { N_("COMMIT"), ROLE_WAIT, ROLE_COMMITTED },
+  { N_("elected"), ROLE_WAIT, ROLE_BACKUP },
+  { N_("elected"), ROLE_PRECOMMIT, ROLE_BACKUP },
+  { N_("one precommitted"), ROLE_BACKUP, ROLE_COMMITTED },
+  { N_("all waiting"), ROLE_BACKUP, ROLE_ABORTED },
+  { N_("another is elected"), ROLE_BACKUP, ROLE_WAIT },
+  { N_("another is elected"), ROLE_BACKUP, ROLE_PRECOMMIT },
+  { N_("DECISION"), ROLE_RECOVERING, ROLE_COMMITTED },
+  { N_("DECISION"), ROLE_RECOVERING, ROLE_ABORTED },
+  { N_("the next one"), ROLE_COMMITTED, ROLE_INITIAL },
+  { N_("the next one"), ROLE_ABORTED, ROLE_INITIAL },
+  { N_("the next one"), ROLE_WAIT, ROLE_INITIAL },
+  { N_("the next one"), ROLE_PRECOMMIT, ROLE_INITIAL },
+  { N_("the next one"), ROLE_BACKUP, ROLE_INITIAL },
+  { N_("the next one"), ROLE_RECOVERING, ROLE_INITIAL },
   { NULL },
 };
 
@@ -91,31 +91,31 @@ static const char * const report_names[] = {
 static const char * const outcome_names[] = { "abort", "commit", NULL };
 
 static const QuoFieldSpec fields[] = {
-  [QUO_THREE_FIELD_ROLE]
+  [FIELD_ROLE]
     = { "role", N_("How far the latest transaction is"),
         QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_ROLE, { NULL },
-        { { "role", QUO_TYPE_ENUM, role_names } }, QUO_THREE_ROLE_INITIAL },
-  [QUO_THREE_FIELD_TRANSACTION]
+        { { "role", QUO_TYPE_ENUM, role_names } }, ROLE_INITIAL },
+  [FIELD_TRANSACTION]
     = { "transaction", N_("The latest transaction"),
         QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN, { NULL },
         { { "transaction", QUO_TYPE_INT } }, 0 },
-  [QUO_THREE_FIELD_DEADLINE]
+  [FIELD_DEADLINE]
     = { "deadline", N_("When the first of its timers runs out"),
         QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_DEADLINE, { NULL },
         { { "deadline", QUO_TYPE_TIME } }, QUO_TIME_NEVER },
-  [QUO_THREE_FIELD_ATTEMPT]
+  [FIELD_ATTEMPT]
     = { "attempt", N_("Who coordinates the latest transaction: 0 the "
                       "coordinator, 1 the first participant, and so on"),
         QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN, { NULL },
         { { "attempt", QUO_TYPE_INT } }, 0 },
-  [QUO_THREE_FIELD_TRANSACTIONS]
+  [FIELD_TRANSACTIONS]
     = { "transactions", N_("How far the latest transactions are"),
         QUO_SHAPE_MAP, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN,
         { "transaction", QUO_TYPE_INT },
         { { "phase", QUO_TYPE_ENUM, phase_names },
           { "attempt", QUO_TYPE_INT },
           { "answers", QUO_TYPE_INT } } },
-  [QUO_THREE_FIELD_LOG]
+  [FIELD_LOG]
     = { "log", N_("The write-ahead log; a coordinator notes whom it works for"),
         QUO_SHAPE_LOG, QUO_STORAGE_DURABLE, QUO_USE_LOG,
         { "index", QUO_TYPE_INT },
@@ -123,20 +123,20 @@ static const QuoFieldSpec fields[] = {
           { "transaction", QUO_TYPE_INT },
           { "client", QUO_TYPE_NODE },
           { "serial", QUO_TYPE_INT } } },
-  [QUO_THREE_FIELD_STORE]
+  [FIELD_STORE]
     = { "store", N_("What committed transactions wrote"),
         QUO_SHAPE_MAP, QUO_STORAGE_DURABLE, QUO_USE_STORE,
         { "key", QUO_TYPE_NAME }, { { "value", QUO_TYPE_NAME } } },
-  [QUO_THREE_FIELD_LOCKS]
+  [FIELD_LOCKS]
     = { "locks", N_("Keys that an undecided transaction holds"),
         QUO_SHAPE_MAP, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN,
         { "key", QUO_TYPE_NAME }, { { "transaction", QUO_TYPE_INT } } },
-  [QUO_THREE_FIELD_INTENTS]
+  [FIELD_INTENTS]
     = { "intents", N_("What undecided transactions will write if they commit"),
         QUO_SHAPE_MAP, QUO_STORAGE_DURABLE, QUO_USE_PLAIN,
         { "transaction", QUO_TYPE_INT },
         { { "key", QUO_TYPE_NAME }, { "value", QUO_TYPE_NAME } } },
-  [QUO_THREE_FIELD_RESERVED]
+  [FIELD_RESERVED]
     = { "reserved", N_("The coordinator gave out no number above this one"),
         QUO_SHAPE_SCALAR, QUO_STORAGE_DURABLE, QUO_USE_PLAIN, { NULL },
         { { "reserved", QUO_TYPE_INT } }, 100 },
@@ -144,56 +144,56 @@ static const QuoFieldSpec fields[] = {
 };
 
 static const QuoMessageSpec messages[] = {
-  [QUO_THREE_PREPARE]
+  [MESSAGE_PREPARE]
     = { "PREPARE", "PREPARE {transaction}",
         N_("The coordinator asks for a vote on a write"),
         FALSE, NULL,
         { { "transaction", QUO_TYPE_INT }, { "key", QUO_TYPE_NAME },
           { "value", QUO_TYPE_NAME } } },
-  [QUO_THREE_YES]
+  [MESSAGE_YES]
     = { "YES", "YES {transaction}", N_("The participant can commit"),
         TRUE, NULL, { { "transaction", QUO_TYPE_INT } } },
-  [QUO_THREE_NO]
+  [MESSAGE_NO]
     = { "NO", "NO {transaction}", N_("The participant has aborted"),
         TRUE, NULL, { { "transaction", QUO_TYPE_INT } } },
-  [QUO_THREE_PRECOMMIT]
+  [MESSAGE_PRECOMMIT]
     = { "PRE-COMMIT", "PRE-COMMIT {transaction}",
         N_("All have voted YES: it will be committed, unless all forget it"),
         FALSE, NULL,
         { { "transaction", QUO_TYPE_INT }, { "attempt", QUO_TYPE_INT } } },
-  [QUO_THREE_ACK]
+  [MESSAGE_ACK]
     = { "ACK", "ACK {transaction}",
         N_("The participant has precommitted, on disk"), TRUE, NULL,
         { { "transaction", QUO_TYPE_INT }, { "attempt", QUO_TYPE_INT } } },
-  [QUO_THREE_COMMIT]
+  [MESSAGE_COMMIT]
     = { "COMMIT", "COMMIT {transaction}", N_("The decision: commit"), FALSE, NULL,
         { { "transaction", QUO_TYPE_INT }, { "attempt", QUO_TYPE_INT } } },
-  [QUO_THREE_ABORT]
+  [MESSAGE_ABORT]
     = { "ABORT", "ABORT {transaction}", N_("The decision: abort"), FALSE, NULL,
         { { "transaction", QUO_TYPE_INT }, { "attempt", QUO_TYPE_INT } } },
-  [QUO_THREE_DONE]
+  [MESSAGE_DONE]
     = { "DONE", "DONE {transaction}",
         N_("The decision is on the participant's disk: the last acknowledgement"),
         TRUE, NULL, { { "transaction", QUO_TYPE_INT } } },
-  [QUO_THREE_ELECTED]
+  [MESSAGE_ELECTED]
     = { "ELECTED", "ELECTED {transaction}",
         N_("Who came before is silent: it is the receiver's turn"), FALSE, NULL,
         { { "transaction", QUO_TYPE_INT }, { "attempt", QUO_TYPE_INT } } },
-  [QUO_THREE_STATE_REQUEST]
+  [MESSAGE_STATE_REQUEST]
     = { "STATE-REQUEST", "STATE? {transaction}",
         N_("The backup asks how far the others are"), FALSE, NULL,
         { { "transaction", QUO_TYPE_INT }, { "attempt", QUO_TYPE_INT } } },
-  [QUO_THREE_STATE]
+  [MESSAGE_STATE]
     = { "STATE", "STATE {transaction}: {state}",
         N_("How far the sender is; one that was away says so"), TRUE, NULL,
         { { "transaction", QUO_TYPE_INT }, { "attempt", QUO_TYPE_INT },
           { "state", QUO_TYPE_ENUM, report_names } } },
-  [QUO_THREE_DECISION_REQUEST]
+  [MESSAGE_DECISION_REQUEST]
     = { "DECISION-REQUEST", "DECISION? {transaction}",
         N_("A node that was away asks how it ended"),
         FALSE, NULL, { { "transaction", QUO_TYPE_INT } },
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("questions") },
-  [QUO_THREE_DECISION]
+  [MESSAGE_DECISION]
     = { "DECISION", "DECISION {transaction}: {outcome}",
         N_("How it ended, told to one who asked"), TRUE, NULL,
         { { "transaction", QUO_TYPE_INT },
@@ -203,66 +203,66 @@ static const QuoMessageSpec messages[] = {
 };
 
 static const QuoTimerSpec timers[] = {
-  [QUO_THREE_TIMER_ANSWERS]
+  [TIMER_ANSWERS]
     = { "answers", N_("Who has not answered whoever coordinates is down"), TRUE },
-  [QUO_THREE_TIMER_SILENCE]
+  [TIMER_SILENCE]
     = { "silence", N_("Whoever coordinates is silent: the next one is elected"), TRUE },
-  [QUO_THREE_TIMER_ASK]
+  [TIMER_ASK]
     = { "ask", N_("A node that was away asks again") },
-  [QUO_THREE_TIMER_RESEND]
+  [TIMER_RESEND]
     = { "resend", N_("DONE is missing: the decision is sent again"), TRUE },
   { NULL },
 };
 
 static const QuoWriteSpec writes[] = {
-  [QUO_THREE_WRITE_PREPARED]
+  [WRITE_PREPARED]
     = { "prepared", N_("The vote, before YES is sent"), TRUE },
-  [QUO_THREE_WRITE_PRECOMMIT]
+  [WRITE_PRECOMMIT]
     = { "precommit", N_("That all have voted YES, before anybody is told so"),
         TRUE },
-  [QUO_THREE_WRITE_COMMIT]
+  [WRITE_COMMIT]
     = { "commit", N_("The decision to commit"), TRUE },
-  [QUO_THREE_WRITE_ABORT]
+  [WRITE_ABORT]
     = { "abort", N_("The decision to abort"), TRUE },
-  [QUO_THREE_WRITE_END]
+  [WRITE_END]
     = { "end", N_("Everybody has said DONE: may be forgotten"), FALSE },
-  [QUO_THREE_WRITE_RESERVE]
+  [WRITE_RESERVE]
     = { "reserve", N_("A block of transaction numbers"), TRUE },
   { NULL },
 };
 
 static const QuoNoteSpec notes[] = {
-  [QUO_THREE_NOTE_BEGIN]
+  [NOTE_BEGIN]
     = { "begin", N_("begins {transaction}: {key} = {value}"),
         N_("A transaction begins"), QUO_TONE_INFO, TRUE,
         { { "transaction", QUO_TYPE_INT }, { "key", QUO_TYPE_NAME },
           { "value", QUO_TYPE_NAME } } },
-  [QUO_THREE_NOTE_COMMIT]
+  [NOTE_COMMIT]
     = { "commit", N_("commits {transaction}"), N_("The node commits"),
         QUO_TONE_GOOD, TRUE, { { "transaction", QUO_TYPE_INT } } },
-  [QUO_THREE_NOTE_ABORT]
+  [NOTE_ABORT]
     = { "abort", N_("aborts {transaction}"), N_("The node aborts"),
         QUO_TONE_BAD, TRUE, { { "transaction", QUO_TYPE_INT } } },
-  [QUO_THREE_NOTE_REFUSE]
+  [NOTE_REFUSE]
     = { "refuse", N_("refuses {transaction}"), N_("The node will not commit"),
         QUO_TONE_WARN, TRUE, { { "transaction", QUO_TYPE_INT } } },
-  [QUO_THREE_NOTE_SILENCE]
+  [NOTE_SILENCE]
     = { "silence", N_("{coordinator} is silent"),
         N_("Taken for dead: the next one's turn"), QUO_TONE_WARN, TRUE,
         { { "transaction", QUO_TYPE_INT }, { "coordinator", QUO_TYPE_NODE } } },
-  [QUO_THREE_NOTE_BACKUP]
+  [NOTE_BACKUP]
     = { "backup", N_("takes over {transaction}"),
         N_("The node is elected to end the transaction"),
         QUO_TONE_INFO, TRUE, { { "transaction", QUO_TYPE_INT } } },
-  [QUO_THREE_NOTE_RECOVER]
+  [NOTE_RECOVER]
     = { "recover", N_("takes up {transaction}"),
         N_("The log has an unfinished transaction"),
         QUO_TONE_INFO, TRUE, { { "transaction", QUO_TYPE_INT } } },
-  [QUO_THREE_NOTE_END]
+  [NOTE_END]
     = { "end", N_("ends {transaction}"),
         N_("The coordinator forgets the transaction"),
         QUO_TONE_NEUTRAL, FALSE, { { "transaction", QUO_TYPE_INT } } },
-  [QUO_THREE_NOTE_IGNORED]
+  [NOTE_IGNORED]
     = { "ignored", N_("only {coordinator} begins transactions"),
         N_("A participant was told to begin one"),
         QUO_TONE_WARN, FALSE, { { "coordinator", QUO_TYPE_NODE } } },
@@ -270,16 +270,16 @@ static const QuoNoteSpec notes[] = {
 };
 
 static const QuoCommandSpec commands[] = {
-  [QUO_THREE_COMMAND_BEGIN]
+  [COMMAND_BEGIN]
     = { "begin", N_("The coordinator begins a transaction that writes a key"),
         { { "key", QUO_TYPE_NAME }, { "value", QUO_TYPE_NAME } } },
-  [QUO_THREE_COMMAND_REFUSE]
+  [COMMAND_REFUSE]
     = { "refuse", N_("The node refuses the next transaction it is asked about"),
         { { NULL } } },
   { NULL },
 };
 
-#define OFFSET(member) G_STRUCT_OFFSET (QuoThreeOptions, member)
+#define OFFSET(member) G_STRUCT_OFFSET (Quo3pcOptions, member)
 
 static const QuoOptionSpec options[] = {
   { "coordinator", N_("The node that decides; without it, the first one"),
@@ -305,24 +305,24 @@ static const QuoOptionSpec options[] = {
 };
 
 static const QuoFaultSpec faults[] = {
-  [QUO_THREE_FAULT_SKIP_PRECOMMIT]
+  [FAULT_SKIP_PRECOMMIT]
     = { "skip-precommit",
         N_("The coordinator commits as soon as all have voted YES: two-phase "
            "commit, with participants that believe they need not wait") },
-  [QUO_THREE_FAULT_COMMIT_BEFORE_ACKS]
+  [FAULT_COMMIT_BEFORE_ACKS]
     = { "commit-before-acks",
         N_("Whoever coordinates commits without waiting for acknowledgements") },
-  [QUO_THREE_FAULT_RECOVERED_ABORTS]
+  [FAULT_RECOVERED_ABORTS]
     = { "recovered-aborts",
         N_("A restarted node aborts what it finds unfinished in its log") },
-  [QUO_THREE_FAULT_RECOVERED_TAKES_PART]
+  [FAULT_RECOVERED_TAKES_PART]
     = { "recovered-takes-part",
         N_("A restarted participant votes and is elected as if it had never been "
            "away") },
-  [QUO_THREE_FAULT_VOTE_BEFORE_SYNC]
+  [FAULT_VOTE_BEFORE_SYNC]
     = { "vote-before-sync",
         N_("YES is sent before PREPARED is on disk: a crash forgets the vote") },
-  [QUO_THREE_FAULT_IGNORE_NO_VOTE]
+  [FAULT_IGNORE_NO_VOTE]
     = { "ignore-no-vote",
         N_("The coordinator counts votes and does not look at them") },
   { NULL },
@@ -342,7 +342,7 @@ static const QuoInvariantSpec invariants[] = {
   [QUO_COMMIT_INVARIANT_DURABLE_VOTE]
     = { "durable-vote", N_("Whoever voted YES knows it after a crash"),
         "Gray 1978, section 5.8.3.3" },
-  [QUO_THREE_INVARIANT_NONBLOCKING]
+  [INVARIANT_NONBLOCKING]
     = { "nonblocking",
         N_("Nobody commits while another that was always up is still waiting"),
         "Skeen 1981, the fundamental nonblocking theorem" },
@@ -378,23 +378,23 @@ static void
 start (QuoNode  *node,
        gpointer  state)
 {
-  quo_three_state_init (state);
-  if (quo_table_n_rows (quo_node_table (node, QUO_THREE_FIELD_LOG)) > 0)
-    quo_three_recover (node, state);
+  quo_3pc_state_init (state);
+  if (quo_table_n_rows (quo_node_table (node, FIELD_LOG)) > 0)
+    quo_3pc_recover (node, state);
 }
 
 static void
 restart (QuoNode  *node,
          gpointer  state)
 {
-  quo_three_state_init (state);
-  quo_three_add_fact (state, QUO_COMMIT_FACT_RECOVERED, 0);
-  quo_three_recover (node, state);
+  quo_3pc_state_init (state);
+  quo_3pc_add_fact (state, QUO_COMMIT_FACT_RECOVERED, 0);
+  quo_3pc_recover (node, state);
 }
 
 /* The monitor has seen the facts of the step before. */
 static void
-begin_step (QuoThreeState *self)
+begin_step (Quo3pcState *self)
 {
   g_array_set_size (self->facts, 0);
 }
@@ -405,10 +405,10 @@ receive (QuoNode          *node,
          const QuoMessage *message)
 {
   begin_step (state);
-  if (quo_three_is_coordinator (node))
-    quo_three_coordinator_receive (node, state, message);
+  if (quo_3pc_is_coordinator (node))
+    quo_3pc_coordinator_receive (node, state, message);
   else
-    quo_three_participant_receive (node, state, message);
+    quo_3pc_participant_receive (node, state, message);
 }
 
 static void
@@ -418,10 +418,10 @@ timeout (QuoNode  *node,
          gint64    arg)
 {
   begin_step (state);
-  if (quo_three_is_coordinator (node))
-    quo_three_coordinator_timeout (node, state, timer);
+  if (quo_3pc_is_coordinator (node))
+    quo_3pc_coordinator_timeout (node, state, timer);
   else
-    quo_three_participant_timeout (node, state, timer);
+    quo_3pc_participant_timeout (node, state, timer);
 }
 
 static void
@@ -430,10 +430,10 @@ request (QuoNode     *node,
          const QuoOp *op)
 {
   begin_step (state);
-  if (quo_three_is_coordinator (node))
-    quo_three_coordinator_request (node, state, op);
+  if (quo_3pc_is_coordinator (node))
+    quo_3pc_coordinator_request (node, state, op);
   else
-    quo_three_participant_request (node, state, op);
+    quo_3pc_participant_request (node, state, op);
 }
 
 static void
@@ -443,11 +443,12 @@ synced (QuoNode       *node,
         gconstpointer  item)
 {
   gint64 token = *(const gint64 *) item;
+
   begin_step (state);
-  if (quo_three_is_coordinator (node))
-    quo_three_coordinator_synced (node, state, write, token);
+  if (quo_3pc_is_coordinator (node))
+    quo_3pc_coordinator_synced (node, state, write, token);
   else
-    quo_three_participant_synced (node, state, write, token);
+    quo_3pc_participant_synced (node, state, write, token);
 }
 
 static void
@@ -456,33 +457,32 @@ command (QuoNode      *node,
          guint         kind,
          const gint64 *args)
 {
-  QuoThreeState *self = state;
+  Quo3pcState *self = state;
 
   begin_step (self);
-  if (kind == QUO_THREE_COMMAND_REFUSE)
+  if (kind == COMMAND_REFUSE)
     {
       self->is_refusing = TRUE;
       return;
     }
-  if (!quo_three_is_coordinator (node))
+  if (!quo_3pc_is_coordinator (node))
     {
-      quo_three_note (node, QUO_THREE_NOTE_IGNORED,
-                      quo_three_coordinator (node));
+      quo_3pc_note (node, NOTE_IGNORED, quo_3pc_coordinator (node));
       return;
     }
 
   QuoCommitBegin begin = { args[0], args[1], 0, QUO_NO_NODE };
 
-  quo_three_coordinator_begin (node, self, &begin);
+  quo_3pc_coordinator_begin (node, self, &begin);
 }
 
 static gsize
 size (gconstpointer state)
 {
-  const QuoThreeState *self = state;
+  const Quo3pcState *self = state;
 
   return self->transactions != NULL
-         ? g_hash_table_size (self->transactions) * sizeof (QuoThreeTransaction) : 0;
+         ? g_hash_table_size (self->transactions) * sizeof (Quo3pcTransaction) : 0;
 }
 
 const QuoProtocol quo_three_phase_commit = {
@@ -507,13 +507,13 @@ const QuoProtocol quo_three_phase_commit = {
     .notes = notes,
     .commands = commands,
     .options = options,
-    .options_size = sizeof (QuoThreeOptions),
+    .options_size = sizeof (Quo3pcOptions),
     .faults = faults,
     .invariants = invariants,
     .measures = measures,
   },
   .behaviour = {
-    .state_size = sizeof (QuoThreeState),
+    .state_size = sizeof (Quo3pcState),
     .ghost_size = sizeof (QuoCommitGhost),
     .start = start,
     .restart = restart,
@@ -522,10 +522,10 @@ const QuoProtocol quo_three_phase_commit = {
     .request = request,
     .synced = synced,
     .command = command,
-    .clear = quo_three_state_clear,
+    .clear = quo_3pc_state_clear,
     .size = size,
-    .check = quo_three_monitor_check,
-    .finish = quo_three_monitor_finish,
+    .check = quo_3pc_monitor_check,
+    .finish = quo_3pc_monitor_finish,
     .clear_ghost = quo_commit_watch_clear,
   },
 };

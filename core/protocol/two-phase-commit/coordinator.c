@@ -8,78 +8,70 @@
  * 2 and 3.
  */
 
-#include "protocol/two-phase-commit/commit-private.h"
+#include "protocol/two-phase-commit/two-phase-private.h"
 
 /* After END nobody will ask any more, or what the variant presumes is the right
  * answer: the coordinator may forget. Its row is still shown. */
 static void
-end (QuoNode              *node,
-     QuoCommitState       *state,
-     QuoCommitTransaction *transaction)
+end (QuoNode           *node,
+     Quo2pcState       *state,
+     Quo2pcTransaction *transaction)
 {
-  if (quo_commit_is_acknowledged (node, transaction->is_commit))
+  if (quo_2pc_is_acknowledged (node, transaction->is_commit))
     {
-      quo_commit_append (node, state, QUO_COMMIT_RECORD_END, transaction);
-      quo_node_sync (node, QUO_COMMIT_WRITE_END, transaction->id);
-      quo_commit_note (node, QUO_COMMIT_NOTE_END, transaction->id);
+      quo_2pc_append (node, state, RECORD_END, transaction);
+      quo_node_sync (node, WRITE_END, transaction->id);
+      quo_2pc_note (node, NOTE_END, transaction->id);
     }
 
-  quo_deadlines_drop (&state->deadlines, node, QUO_COMMIT_TIMER_RESEND,
-                           transaction->id);
-  quo_commit_forget (state, transaction->id);
+  quo_deadlines_drop (&state->deadlines, node, TIMER_RESEND, transaction->id);
+  quo_2pc_forget (state, transaction->id);
 }
 
 static void
-send_decision (QuoNode              *node,
-               QuoCommitTransaction *transaction)
+send_decision (QuoNode           *node,
+               Quo2pcTransaction *transaction)
 {
   guint n_nodes = quo_node_n_nodes (node);
 
   for (guint i = 0; i < n_nodes; i++)
     if (transaction->is_owed[i])
-      quo_commit_send (node, i,
-                       transaction->is_commit ? QUO_COMMIT_COMMIT
-                                              : QUO_COMMIT_ABORT,
-                       transaction->id);
+      quo_2pc_send (node, i, transaction->is_commit ? MESSAGE_COMMIT : MESSAGE_ABORT,
+                    transaction->id);
 }
 
 /* The decision is durable, or needs no record: from here on it cannot change. */
 static void
-announce (QuoNode              *node,
-          QuoCommitState       *state,
-          QuoCommitTransaction *transaction)
+announce (QuoNode           *node,
+          Quo2pcState       *state,
+          Quo2pcTransaction *transaction)
 {
   gboolean is_commit = transaction->is_commit;
   gint64 id = transaction->id;
 
   transaction->is_durable = TRUE;
-  quo_commit_set_phase (node, state, transaction,
-                        is_commit ? QUO_COMMIT_PHASE_COMMITTED
-                                  : QUO_COMMIT_PHASE_ABORTED);
-  quo_commit_add_fact (state,
-                       is_commit ? QUO_COMMIT_FACT_COMMITTED
-                                 : QUO_COMMIT_FACT_ABORTED,
-                       transaction->id);
-  quo_commit_note (node,
-                   is_commit ? QUO_COMMIT_NOTE_COMMIT : QUO_COMMIT_NOTE_ABORT,
-                   transaction->id);
-  quo_commit_execute_answer (node, state, transaction, is_commit);
+  quo_2pc_set_phase (node, state, transaction,
+                     is_commit ? PHASE_COMMITTED : PHASE_ABORTED);
+  quo_2pc_add_fact (state,
+                    is_commit ? QUO_COMMIT_FACT_COMMITTED : QUO_COMMIT_FACT_ABORTED,
+                    transaction->id);
+  quo_2pc_note (node, is_commit ? NOTE_COMMIT : NOTE_ABORT, transaction->id);
+  quo_2pc_execute_answer (node, state, transaction, is_commit);
 
   send_decision (node, transaction);
-  if (transaction->n_owed == 0 || !quo_commit_is_acknowledged (node, is_commit))
+  if (transaction->n_owed == 0 || !quo_2pc_is_acknowledged (node, is_commit))
     end (node, state, transaction);
   else
-    quo_deadlines_add (&state->deadlines, node, QUO_COMMIT_TIMER_RESEND,
-                     quo_commit_options (node)->resend_interval,
-                     transaction->id);
-  quo_commit_execute_release (node, state, id);
+    quo_deadlines_add (&state->deadlines, node, TIMER_RESEND,
+                       quo_2pc_options (node)->resend_interval, transaction->id);
+  quo_2pc_execute_release (node, state, id);
 }
 
 /* Who is told: everybody but those who said NO, who have aborted already, and
  * those who only read, to whom it is all the same. */
 static void
-find_owed (QuoNode              *node,
-           QuoCommitTransaction *transaction)
+find_owed (QuoNode           *node,
+           Quo2pcTransaction *transaction)
 {
   guint n_nodes = quo_node_n_nodes (node);
 
@@ -101,62 +93,54 @@ find_owed (QuoNode              *node,
 }
 
 static void
-decide (QuoNode              *node,
-        QuoCommitState       *state,
-        QuoCommitTransaction *transaction,
-        gboolean              is_commit)
+decide (QuoNode           *node,
+        Quo2pcState       *state,
+        Quo2pcTransaction *transaction,
+        gboolean           is_commit)
 {
   gboolean is_presumed = !is_commit
-                         && quo_commit_options (node)->variant
-                              == QUO_COMMIT_PRESUMED_ABORT;
+                         && quo_2pc_options (node)->variant == PRESUMED_ABORT;
 
   transaction->is_commit = is_commit;
   find_owed (node, transaction);
-  quo_deadlines_drop (&state->deadlines, node, QUO_COMMIT_TIMER_VOTES,
-                           transaction->id);
-  quo_commit_set_phase (node, state, transaction, QUO_COMMIT_PHASE_DECIDING);
+  quo_deadlines_drop (&state->deadlines, node, TIMER_VOTES, transaction->id);
+  quo_2pc_set_phase (node, state, transaction, PHASE_DECIDING);
 
   /* Presumed abort: a transaction without a record was aborted, so an abort
    * needs none. */
-  if (is_presumed
-      || quo_node_has_fault (node, QUO_COMMIT_FAULT_FORGET_DECISION))
+  if (is_presumed || quo_node_has_fault (node, FAULT_FORGET_DECISION))
     {
       announce (node, state, transaction);
       return;
     }
 
-  quo_commit_append (node, state,
-                     is_commit ? QUO_COMMIT_RECORD_COMMIT
-                               : QUO_COMMIT_RECORD_ABORT,
-                     transaction);
-  quo_node_sync (node,
-                 is_commit ? QUO_COMMIT_WRITE_COMMIT : QUO_COMMIT_WRITE_ABORT,
-                 transaction->id);
+  quo_2pc_append (node, state, is_commit ? RECORD_COMMIT : RECORD_ABORT, transaction);
+  quo_node_sync (node, is_commit ? WRITE_COMMIT : WRITE_ABORT, transaction->id);
 }
 
 /* The coordinator's own word counts like a vote, but travels nowhere. */
 static void
-count_votes (QuoNode              *node,
-             QuoCommitState       *state,
-             QuoCommitTransaction *transaction)
+count_votes (QuoNode           *node,
+             Quo2pcState       *state,
+             Quo2pcTransaction *transaction)
 {
-  int no_voter = quo_commit_options (node)->no_voter;
+  int no_voter = quo_2pc_options (node)->no_voter;
   gboolean is_refused;
 
-  if (transaction->n_votes < quo_commit_n_participants (node))
+  if (transaction->n_votes < quo_2pc_n_participants (node))
     return;
 
   is_refused = state->is_refusing || no_voter == (int) quo_node_index (node);
   state->is_refusing = FALSE;
   if (is_refused)
-    quo_commit_note (node, QUO_COMMIT_NOTE_REFUSE, transaction->id);
+    quo_2pc_note (node, NOTE_REFUSE, transaction->id);
   decide (node, state, transaction, !is_refused);
 }
 
 static void
-ask_for_votes (QuoNode              *node,
-               QuoCommitState       *state,
-               QuoCommitTransaction *transaction)
+ask_for_votes (QuoNode           *node,
+               Quo2pcState       *state,
+               Quo2pcTransaction *transaction)
 {
   gint64 fields[QUO_MAX_MESSAGE_FIELDS] = {
     transaction->id, transaction->key, transaction->value,
@@ -164,18 +148,18 @@ ask_for_votes (QuoNode              *node,
   guint n_nodes = quo_node_n_nodes (node);
 
   transaction->votes = g_new0 (guint8, n_nodes);
-  quo_commit_set_phase (node, state, transaction, QUO_COMMIT_PHASE_WAITING);
+  quo_2pc_set_phase (node, state, transaction, PHASE_WAITING);
   for (guint i = 0; i < n_nodes; i++)
     if (i != quo_node_index (node))
-      quo_node_send (node, i, QUO_COMMIT_PREPARE, fields);
+      quo_node_send (node, i, MESSAGE_PREPARE, fields);
 
-  quo_deadlines_add (&state->deadlines, node, QUO_COMMIT_TIMER_VOTES,
-                   quo_commit_options (node)->vote_timeout, transaction->id);
+  quo_deadlines_add (&state->deadlines, node, TIMER_VOTES,
+                     quo_2pc_options (node)->vote_timeout, transaction->id);
   count_votes (node, state, transaction);
 }
 
 /**
- * quo_commit_coordinator_prepare:
+ * quo_2pc_coordinator_prepare:
  * @node: the coordinator
  * @state: its memory
  * @transaction: one whose writes are known
@@ -183,12 +167,12 @@ ask_for_votes (QuoNode              *node,
  * Begins to commit it.
  */
 void
-quo_commit_coordinator_prepare (QuoNode              *node,
-                                QuoCommitState       *state,
-                                QuoCommitTransaction *transaction)
+quo_2pc_coordinator_prepare (QuoNode           *node,
+                             Quo2pcState       *state,
+                             Quo2pcTransaction *transaction)
 {
-  quo_commit_add_fact (state, QUO_COMMIT_FACT_BEGAN, transaction->id);
-  if (quo_commit_options (node)->variant != QUO_COMMIT_PRESUMED_COMMIT)
+  quo_2pc_add_fact (state, QUO_COMMIT_FACT_BEGAN, transaction->id);
+  if (quo_2pc_options (node)->variant != PRESUMED_COMMIT)
     {
       ask_for_votes (node, state, transaction);
       return;
@@ -196,19 +180,19 @@ quo_commit_coordinator_prepare (QuoNode              *node,
 
   /* Presumed commit: without this record a crash before the decision would be
    * taken for a commit. */
-  quo_commit_set_phase (node, state, transaction, QUO_COMMIT_PHASE_COLLECTING);
-  quo_commit_append (node, state, QUO_COMMIT_RECORD_COLLECTING, transaction);
-  quo_node_sync (node, QUO_COMMIT_WRITE_COLLECTING, transaction->id);
+  quo_2pc_set_phase (node, state, transaction, PHASE_COLLECTING);
+  quo_2pc_append (node, state, RECORD_COLLECTING, transaction);
+  quo_node_sync (node, WRITE_COLLECTING, transaction->id);
 }
 
 /* Somebody has read the key of a single write and relies on that. */
 static gboolean
 has_to_wait (QuoNode              *node,
-             QuoCommitState       *state,
+             Quo2pcState          *state,
              const QuoCommitBegin *begin)
 {
   if (begin->is_list || begin->client == QUO_NO_NODE
-      || !quo_commit_execute_is_locked (state, begin->key))
+      || !quo_2pc_execute_is_locked (state, begin->key))
     return FALSE;
 
   quo_commit_intake_remember (&state->intake, begin->client, begin->serial,
@@ -222,38 +206,38 @@ has_to_wait (QuoNode              *node,
 static gboolean
 can_execute (const QuoNode *node)
 {
-  return quo_commit_n_participants (node)
-         > (quo_commit_options (node)->read_only != QUO_NO_NODE ? 1u : 0u);
+  return quo_2pc_n_participants (node)
+         > (quo_2pc_options (node)->read_only != QUO_NO_NODE ? 1u : 0u);
 }
 
 static void
 begin_numbered (QuoNode              *node,
-                QuoCommitState       *state,
+                Quo2pcState          *state,
                 gint64                id,
                 const QuoCommitBegin *begin)
 {
-  QuoCommitTransaction *transaction;
+  Quo2pcTransaction *transaction;
   gint64 fields[QUO_MAX_COLUMNS] = { id, begin->key, begin->value };
 
   if (has_to_wait (node, state, begin))
     return;
 
-  transaction = quo_commit_add (state, id);
+  transaction = quo_2pc_add (state, id);
   transaction->key = begin->key;
   transaction->value = begin->value;
   transaction->client = begin->client;
   transaction->serial = begin->serial;
   if (begin->is_list && can_execute (node))
     transaction->parts = quo_parts_parse (quo_node_text (node, begin->value));
-  if (quo_commit_execute_begin (node, state, transaction))
+  if (quo_2pc_execute_begin (node, state, transaction))
     return;
 
-  quo_node_note (node, QUO_COMMIT_NOTE_BEGIN, fields);
-  quo_commit_coordinator_prepare (node, state, transaction);
+  quo_node_note (node, NOTE_BEGIN, fields);
+  quo_2pc_coordinator_prepare (node, state, transaction);
 }
 
 /**
- * quo_commit_coordinator_begin:
+ * quo_2pc_coordinator_begin:
  * @node: the coordinator
  * @state: its memory
  * @begin: what is to be done, and for whom
@@ -262,9 +246,9 @@ begin_numbered (QuoNode              *node,
  * for whom there is no room is told to come back.
  */
 void
-quo_commit_coordinator_begin (QuoNode              *node,
-                              QuoCommitState       *state,
-                              const QuoCommitBegin *begin)
+quo_2pc_coordinator_begin (QuoNode              *node,
+                           Quo2pcState          *state,
+                           const QuoCommitBegin *begin)
 {
   gint64 id = quo_commit_intake_number (&state->intake, node, begin);
 
@@ -273,7 +257,7 @@ quo_commit_coordinator_begin (QuoNode              *node,
 }
 
 /**
- * quo_commit_coordinator_request:
+ * quo_2pc_coordinator_request:
  * @node: the coordinator
  * @state: its memory
  * @op: what a client asks for
@@ -283,9 +267,9 @@ quo_commit_coordinator_begin (QuoNode              *node,
  * no data of its own: a read is sent on to a participant.
  */
 void
-quo_commit_coordinator_request (QuoNode        *node,
-                                QuoCommitState *state,
-                                const QuoOp    *op)
+quo_2pc_coordinator_request (QuoNode     *node,
+                             Quo2pcState *state,
+                             const QuoOp *op)
 {
   QuoCommitBegin begin = { op->key, op->value, op->serial, (int) op->client,
                            op->kind == QUO_OP_TRANSACTION };
@@ -303,41 +287,40 @@ quo_commit_coordinator_request (QuoNode        *node,
       return;
     }
   if (quo_commit_intake_accept (&state->intake, node, op))
-    quo_commit_coordinator_begin (node, state, &begin);
+    quo_2pc_coordinator_begin (node, state, &begin);
 }
 
 static void
-receive_vote (QuoNode        *node,
-              QuoCommitState *state,
-              guint           from,
-              gint64          id,
-              QuoCommitVote   vote)
+receive_vote (QuoNode       *node,
+              Quo2pcState   *state,
+              guint          from,
+              gint64         id,
+              QuoCommitVote  vote)
 {
-  QuoCommitTransaction *transaction = quo_commit_find (state, id);
+  Quo2pcTransaction *transaction = quo_2pc_find (state, id);
 
   /* A vote that comes late or twice changes nothing. */
-  if (transaction == NULL || transaction->phase != QUO_COMMIT_PHASE_WAITING
+  if (transaction == NULL || transaction->phase != PHASE_WAITING
       || transaction->votes[from] != QUO_COMMIT_VOTE_NONE)
     return;
 
   transaction->votes[from] = vote;
   transaction->n_votes++;
-  quo_commit_show (node, state, transaction);
+  quo_2pc_show (node, state, transaction);
 
-  if (vote == QUO_COMMIT_VOTE_NO
-      && !quo_node_has_fault (node, QUO_COMMIT_FAULT_IGNORE_NO_VOTE))
+  if (vote == QUO_COMMIT_VOTE_NO && !quo_node_has_fault (node, FAULT_IGNORE_NO_VOTE))
     decide (node, state, transaction, FALSE);
   else
     count_votes (node, state, transaction);
 }
 
 static void
-receive_ack (QuoNode        *node,
-             QuoCommitState *state,
-             guint           from,
-             gint64          id)
+receive_ack (QuoNode     *node,
+             Quo2pcState *state,
+             guint        from,
+             gint64       id)
 {
-  QuoCommitTransaction *transaction = quo_commit_find (state, id);
+  Quo2pcTransaction *transaction = quo_2pc_find (state, id);
 
   if (transaction == NULL || transaction->is_owed == NULL
       || !transaction->is_owed[from])
@@ -345,7 +328,7 @@ receive_ack (QuoNode        *node,
 
   transaction->is_owed[from] = FALSE;
   transaction->n_acks++;
-  quo_commit_show (node, state, transaction);
+  quo_2pc_show (node, state, transaction);
   if (--transaction->n_owed == 0)
     end (node, state, transaction);
 }
@@ -353,60 +336,59 @@ receive_ack (QuoNode        *node,
 /* Undecided: no answer, the decision comes by itself. Unknown: there is no record
  * of it, or not any more, and the variant says what that means. */
 static void
-receive_request (QuoNode        *node,
-                 QuoCommitState *state,
-                 guint           from,
-                 gint64          id)
+receive_request (QuoNode     *node,
+                 Quo2pcState *state,
+                 guint        from,
+                 gint64       id)
 {
-  QuoCommitTransaction *transaction = quo_commit_find (state, id);
-  gboolean is_commit = quo_commit_options (node)->variant
-                       == QUO_COMMIT_PRESUMED_COMMIT;
+  Quo2pcTransaction *transaction = quo_2pc_find (state, id);
+  gboolean is_commit = quo_2pc_options (node)->variant == PRESUMED_COMMIT;
 
   if (transaction != NULL && !transaction->is_durable)
     return;
 
   if (transaction != NULL)
     is_commit = transaction->is_commit;
-  else if (quo_node_has_fault (node, QUO_COMMIT_FAULT_WRONG_PRESUMPTION))
+  else if (quo_node_has_fault (node, FAULT_WRONG_PRESUMPTION))
     is_commit = !is_commit;
 
   gint64 fields[QUO_MAX_MESSAGE_FIELDS] = { id, is_commit };
 
-  quo_node_send (node, from, QUO_COMMIT_DECISION, fields);
+  quo_node_send (node, from, MESSAGE_DECISION, fields);
 }
 
 /**
- * quo_commit_coordinator_receive:
+ * quo_2pc_coordinator_receive:
  * @node: the coordinator
  * @state: its memory
  * @message: from a participant
  */
 void
-quo_commit_coordinator_receive (QuoNode          *node,
-                                QuoCommitState   *state,
-                                const QuoMessage *message)
+quo_2pc_coordinator_receive (QuoNode          *node,
+                             Quo2pcState      *state,
+                             const QuoMessage *message)
 {
   gint64 id = message->fields[0];
 
-  switch ((QuoCommitMessage) message->kind)
+  switch ((Quo2pcMessage) message->kind)
     {
-    case QUO_COMMIT_YES:
+    case MESSAGE_YES:
       receive_vote (node, state, message->from, id, QUO_COMMIT_VOTE_YES);
       break;
-    case QUO_COMMIT_NO:
+    case MESSAGE_NO:
       receive_vote (node, state, message->from, id, QUO_COMMIT_VOTE_NO);
       break;
-    case QUO_COMMIT_READ:
+    case MESSAGE_READ:
       receive_vote (node, state, message->from, id, QUO_COMMIT_VOTE_READ);
       break;
-    case QUO_COMMIT_ACK:
+    case MESSAGE_ACK:
       receive_ack (node, state, message->from, id);
       break;
-    case QUO_COMMIT_DECISION_REQUEST:
+    case MESSAGE_DECISION_REQUEST:
       receive_request (node, state, message->from, id);
       break;
-    case QUO_COMMIT_VALUES:
-      quo_commit_execute_receive (node, state, id, message->fields[1]);
+    case MESSAGE_VALUES:
+      quo_2pc_execute_receive (node, state, id, message->fields[1]);
       break;
     default:
       break;
@@ -414,7 +396,7 @@ quo_commit_coordinator_receive (QuoNode          *node,
 }
 
 /**
- * quo_commit_coordinator_timeout:
+ * quo_2pc_coordinator_timeout:
  * @node: the coordinator
  * @state: its memory
  * @timer: for votes or for acknowledgements
@@ -423,21 +405,21 @@ quo_commit_coordinator_receive (QuoNode          *node,
  * sent again, for ever.
  */
 void
-quo_commit_coordinator_timeout (QuoNode        *node,
-                                QuoCommitState *state,
-                                QuoCommitTimer  timer)
+quo_2pc_coordinator_timeout (QuoNode     *node,
+                             Quo2pcState *state,
+                             Quo2pcTimer  timer)
 {
   gint64 id = quo_deadlines_pop (&state->deadlines, node, timer);
-  QuoCommitTransaction *transaction = quo_commit_find (state, id);
+  Quo2pcTransaction *transaction = quo_2pc_find (state, id);
 
   if (transaction == NULL)
     return;
 
-  if (transaction->phase == QUO_COMMIT_PHASE_EXECUTING)
+  if (transaction->phase == PHASE_EXECUTING)
     {
-      quo_commit_execute_timeout (node, state, transaction);
+      quo_2pc_execute_timeout (node, state, transaction);
     }
-  else if (timer == QUO_COMMIT_TIMER_VOTES)
+  else if (timer == TIMER_VOTES)
     {
       decide (node, state, transaction, FALSE);
     }
@@ -446,14 +428,14 @@ quo_commit_coordinator_timeout (QuoNode        *node,
       /* Without a list it has a deadline from when it took part: the option that
        * says who coordinates was changed meanwhile. */
       send_decision (node, transaction);
-      quo_deadlines_add (&state->deadlines, node, QUO_COMMIT_TIMER_RESEND,
-                       quo_commit_options (node)->resend_interval, id);
+      quo_deadlines_add (&state->deadlines, node, TIMER_RESEND,
+                         quo_2pc_options (node)->resend_interval, id);
     }
 }
 
 static void
-begin_queued (QuoNode        *node,
-              QuoCommitState *state)
+begin_queued (QuoNode     *node,
+              Quo2pcState *state)
 {
   QuoCommitBegin begin;
   gint64 id;
@@ -464,73 +446,70 @@ begin_queued (QuoNode        *node,
 }
 
 /**
- * quo_commit_coordinator_synced:
+ * quo_2pc_coordinator_synced:
  * @node: the coordinator
  * @state: its memory
  * @write: what is on disk now
  * @id: of which transaction
  */
 void
-quo_commit_coordinator_synced (QuoNode        *node,
-                               QuoCommitState *state,
-                               QuoCommitWrite  write,
-                               gint64          id)
+quo_2pc_coordinator_synced (QuoNode     *node,
+                            Quo2pcState *state,
+                            Quo2pcWrite  write,
+                            gint64       id)
 {
-  QuoCommitTransaction *transaction = quo_commit_find (state, id);
+  Quo2pcTransaction *transaction = quo_2pc_find (state, id);
 
-  if (write == QUO_COMMIT_WRITE_RESERVE)
+  if (write == WRITE_RESERVE)
     begin_queued (node, state);
   else if (transaction == NULL)
     return;
-  else if (write == QUO_COMMIT_WRITE_COLLECTING
-           && transaction->phase == QUO_COMMIT_PHASE_COLLECTING)
+  else if (write == WRITE_COLLECTING && transaction->phase == PHASE_COLLECTING)
     ask_for_votes (node, state, transaction);
-  else if ((write == QUO_COMMIT_WRITE_COMMIT
-            || write == QUO_COMMIT_WRITE_ABORT)
-           && transaction->phase == QUO_COMMIT_PHASE_DECIDING)
+  else if ((write == WRITE_COMMIT || write == WRITE_ABORT)
+           && transaction->phase == PHASE_DECIDING)
     announce (node, state, transaction);
 }
 
 /* What the log says of a transaction, the last record counting. Only what is
  * recent is shown: the rest would be pushed out at once. */
 static void
-read_record (QuoNode        *node,
-             QuoCommitState *state,
-             const gint64   *columns,
-             gboolean        is_recent,
-             GArray         *ids)
+read_record (QuoNode      *node,
+             Quo2pcState  *state,
+             const gint64 *columns,
+             gboolean      is_recent,
+             GArray       *ids)
 {
   gint64 id = columns[1];
-  QuoCommitTransaction *transaction = quo_commit_find (state, id);
-  gboolean is_commit = columns[0] == QUO_COMMIT_RECORD_COMMIT;
+  Quo2pcTransaction *transaction = quo_2pc_find (state, id);
+  gboolean is_commit = columns[0] == RECORD_COMMIT;
 
-  if (columns[0] == QUO_COMMIT_RECORD_END)
+  if (columns[0] == RECORD_END)
     {
       if (transaction != NULL)
-        quo_commit_forget (state, id);
+        quo_2pc_forget (state, id);
       return;
     }
 
   if (transaction == NULL)
     {
-      transaction = quo_commit_add (state, id);
+      transaction = quo_2pc_add (state, id);
       g_array_append_val (ids, id);
     }
   transaction->client = (int) columns[2];
   transaction->serial = columns[3];
-  if (columns[0] == QUO_COMMIT_RECORD_COLLECTING)
+  if (columns[0] == RECORD_COLLECTING)
     return;
 
   transaction->is_commit = is_commit;
   transaction->is_durable = TRUE;
-  transaction->phase = is_commit ? QUO_COMMIT_PHASE_COMMITTED
-                                 : QUO_COMMIT_PHASE_ABORTED;
+  transaction->phase = is_commit ? PHASE_COMMITTED : PHASE_ABORTED;
   if (is_recent)
-    quo_commit_show (node, state, transaction);
-  quo_commit_add_fact (state,
-                       is_commit ? QUO_COMMIT_FACT_HAS_COMMITTED
-                                 : QUO_COMMIT_FACT_HAS_ABORTED,
-                       id);
+    quo_2pc_show (node, state, transaction);
+  quo_2pc_add_fact (state,
+                    is_commit
+                    ? QUO_COMMIT_FACT_HAS_COMMITTED : QUO_COMMIT_FACT_HAS_ABORTED,
+                    id);
   quo_commit_intake_remember (&state->intake, transaction->client,
                               transaction->serial,
                               is_commit ? QUO_COMMIT_OUTCOME_COMMITTED
@@ -540,19 +519,19 @@ read_record (QuoNode        *node,
 /* A decision without END: tell it again, until it is acknowledged. Collecting
  * alone: nothing can have been decided, so it is aborted now. */
 static void
-take_up (QuoNode              *node,
-         QuoCommitState       *state,
-         QuoCommitTransaction *transaction)
+take_up (QuoNode           *node,
+         Quo2pcState       *state,
+         Quo2pcTransaction *transaction)
 {
-  quo_commit_note (node, QUO_COMMIT_NOTE_RECOVER, transaction->id);
+  quo_2pc_note (node, NOTE_RECOVER, transaction->id);
   if (!transaction->is_durable)
     {
       decide (node, state, transaction, FALSE);
       return;
     }
-  if (!quo_commit_is_acknowledged (node, transaction->is_commit))
+  if (!quo_2pc_is_acknowledged (node, transaction->is_commit))
     {
-      quo_commit_forget (state, transaction->id);
+      quo_2pc_forget (state, transaction->id);
       return;
     }
 
@@ -563,12 +542,12 @@ take_up (QuoNode              *node,
       return;
     }
   send_decision (node, transaction);
-  quo_deadlines_add (&state->deadlines, node, QUO_COMMIT_TIMER_RESEND,
-                   quo_commit_options (node)->resend_interval, transaction->id);
+  quo_deadlines_add (&state->deadlines, node, TIMER_RESEND,
+                     quo_2pc_options (node)->resend_interval, transaction->id);
 }
 
 /**
- * quo_commit_coordinator_recover:
+ * quo_2pc_coordinator_recover:
  * @node: the coordinator, after a restart
  * @state: its memory, empty
  *
@@ -576,13 +555,13 @@ take_up (QuoNode              *node,
  * or needs none: whoever asks is told what the variant presumes.
  */
 void
-quo_commit_coordinator_recover (QuoNode        *node,
-                                QuoCommitState *state)
+quo_2pc_coordinator_recover (QuoNode     *node,
+                             Quo2pcState *state)
 {
-  const QuoTable *log = quo_node_table (node, QUO_COMMIT_FIELD_LOG);
+  const QuoTable *log = quo_node_table (node, FIELD_LOG);
   guint n_rows = quo_table_n_rows (log);
   g_autoptr (GArray) ids = g_array_new (FALSE, FALSE, sizeof (gint64));
-  gint64 highest = quo_node_get (node, QUO_COMMIT_FIELD_RESERVED);
+  gint64 highest = quo_node_get (node, FIELD_RESERVED);
 
   state->n_log = n_rows;
   for (guint i = 0; i < n_rows; i++)
@@ -590,14 +569,14 @@ quo_commit_coordinator_recover (QuoNode        *node,
       const gint64 *columns = quo_table_nth (log, i, NULL);
 
       highest = quo_commit_intake_highest (highest, columns[1]);
-      read_record (node, state, columns, i + QUO_COMMIT_RECENT >= n_rows, ids);
+      read_record (node, state, columns, i + QUO_2PC_RECENT >= n_rows, ids);
     }
   quo_commit_intake_recover (&state->intake, node, highest);
 
   for (guint i = 0; i < ids->len; i++)
     {
       gint64 id = g_array_index (ids, gint64, i);
-      QuoCommitTransaction *transaction = quo_commit_find (state, id);
+      Quo2pcTransaction *transaction = quo_2pc_find (state, id);
 
       if (transaction != NULL)
         take_up (node, state, transaction);

@@ -10,34 +10,34 @@
  * table 2 and section 4.2.
  */
 
-#include "protocol/two-phase-commit/commit-private.h"
+#include "protocol/two-phase-commit/two-phase-private.h"
 
 #include <string.h>
 
 static QuoPart *
-part_of (const QuoCommitTransaction *transaction,
-         guint                       nth)
+part_of (const Quo2pcTransaction *transaction,
+         guint                    nth)
 {
   return g_ptr_array_index (transaction->parts, nth);
 }
 
-static QuoCommitLock *
-lock_at (const QuoCommitState *state,
-         guint                 nth)
+static Quo2pcLock *
+lock_at (const Quo2pcState *state,
+         guint              nth)
 {
-  return &g_array_index (state->locks, QuoCommitLock, nth);
+  return &g_array_index (state->locks, Quo2pcLock, nth);
 }
 
 /* Who keeps @transaction from what it wants.
  * Returns: the next one at or behind @from, or 0 */
 static gint64
-next_holder (const QuoCommitState       *state,
-             const QuoCommitTransaction *transaction,
-             guint                      *from)
+next_holder (const Quo2pcState       *state,
+             const Quo2pcTransaction *transaction,
+             guint                   *from)
 {
   while (*from < state->locks->len)
     {
-      const QuoCommitLock *lock = lock_at (state, (*from)++);
+      const Quo2pcLock *lock = lock_at (state, (*from)++);
 
       if (lock->key == transaction->wanted && lock->transaction != transaction->id
           && (lock->is_exclusive || transaction->wants_exclusive))
@@ -49,11 +49,11 @@ next_holder (const QuoCommitState       *state,
 
 /* Whether @id waits, over others, for @transaction. */
 static gboolean
-waits_for (QuoCommitState *state,
-           gint64          id,
-           gint64          transaction)
+waits_for (Quo2pcState *state,
+           gint64       id,
+           gint64       transaction)
 {
-  QuoCommitTransaction *waiting = quo_commit_find (state, id);
+  Quo2pcTransaction *waiting = quo_2pc_find (state, id);
   guint from = 0;
   gint64 holder;
 
@@ -70,14 +70,14 @@ waits_for (QuoCommitState *state,
 }
 
 static void
-take_lock (QuoNode        *node,
-           QuoCommitState *state,
-           gint64          transaction,
-           gint64          key,
-           gboolean        is_exclusive,
-           gboolean        is_shown)
+take_lock (QuoNode     *node,
+           Quo2pcState *state,
+           gint64       transaction,
+           gint64       key,
+           gboolean     is_exclusive,
+           gboolean     is_shown)
 {
-  QuoCommitLock lock = { key, transaction, is_exclusive, is_shown };
+  Quo2pcLock lock = { key, transaction, is_exclusive, is_shown };
 
   for (guint i = 0; i < state->locks->len; i++)
     if (lock_at (state, i)->key == key && lock_at (state, i)->transaction == transaction)
@@ -87,36 +87,36 @@ take_lock (QuoNode        *node,
       }
   g_array_append_val (state->locks, lock);
   if (is_shown)
-    quo_node_set_row (node, QUO_COMMIT_FIELD_LOCKS, key, (gint64[QUO_MAX_COLUMNS]) {
-                        transaction });
+    quo_node_set_row (node, FIELD_LOCKS, key,
+                      (gint64[QUO_MAX_COLUMNS]) { transaction });
 }
 
 /* Nobody else knows of it yet, so there is nobody to tell but the client. */
 static void
-give_up (QuoNode              *node,
-         QuoCommitState       *state,
-         QuoCommitTransaction *transaction)
+give_up (QuoNode           *node,
+         Quo2pcState       *state,
+         Quo2pcTransaction *transaction)
 {
   gint64 id = transaction->id;
 
-  quo_deadlines_drop (&state->deadlines, node, QUO_COMMIT_TIMER_VOTES, id);
-  quo_commit_set_phase (node, state, transaction, QUO_COMMIT_PHASE_ABORTED);
-  quo_commit_add_fact (state, QUO_COMMIT_FACT_BEGAN, id);
-  quo_commit_add_fact (state, QUO_COMMIT_FACT_ABORTED, id);
-  quo_commit_note (node, QUO_COMMIT_NOTE_ABORT, id);
+  quo_deadlines_drop (&state->deadlines, node, TIMER_VOTES, id);
+  quo_2pc_set_phase (node, state, transaction, PHASE_ABORTED);
+  quo_2pc_add_fact (state, QUO_COMMIT_FACT_BEGAN, id);
+  quo_2pc_add_fact (state, QUO_COMMIT_FACT_ABORTED, id);
+  quo_2pc_note (node, NOTE_ABORT, id);
   quo_commit_intake_answer (&state->intake, node, transaction->client,
                             transaction->serial, FALSE);
-  quo_commit_forget (state, id);
-  quo_commit_execute_release (node, state, id);
+  quo_2pc_forget (state, id);
+  quo_2pc_execute_release (node, state, id);
 }
 
 /* Returns: FALSE when the transaction has to wait, or is no more. */
 static gboolean
-get_lock (QuoNode              *node,
-          QuoCommitState       *state,
-          QuoCommitTransaction *transaction,
-          gint64                key,
-          gboolean              is_exclusive)
+get_lock (QuoNode           *node,
+          Quo2pcState       *state,
+          Quo2pcTransaction *transaction,
+          gint64             key,
+          gboolean           is_exclusive)
 {
   guint from = 0;
   gint64 holder;
@@ -129,7 +129,7 @@ get_lock (QuoNode              *node,
       {
         gint64 fields[QUO_MAX_COLUMNS] = { transaction->id, key, holder };
 
-        quo_node_note (node, QUO_COMMIT_NOTE_DEADLOCK, fields);
+        quo_node_note (node, NOTE_DEADLOCK, fields);
         transaction->wanted = 0;
         give_up (node, state, transaction);
         return FALSE;
@@ -149,8 +149,8 @@ get_lock (QuoNode              *node,
 
 /* What a transaction has written to a key itself, or NULL. */
 static const char *
-own_write (const QuoCommitTransaction *transaction,
-           const char                 *key)
+own_write (const Quo2pcTransaction *transaction,
+           const char              *key)
 {
   for (guint i = transaction->n_done; i-- > 0;)
     if (part_of (transaction, i)->is_write
@@ -162,14 +162,14 @@ own_write (const QuoCommitTransaction *transaction,
 
 /* Read uncommitted: the latest write, whether or not it will ever count. */
 static const char *
-unfinished_write (QuoCommitState *state,
-                  gint64          key,
-                  const char     *name)
+unfinished_write (Quo2pcState *state,
+                  gint64       key,
+                  const char  *name)
 {
   for (guint i = state->locks->len; i-- > 0;)
     {
-      const QuoCommitLock *lock = lock_at (state, i);
-      const QuoCommitTransaction *other = quo_commit_find (state, lock->transaction);
+      const Quo2pcLock *lock = lock_at (state, i);
+      const Quo2pcTransaction *other = quo_2pc_find (state, lock->transaction);
 
       if (lock->key == key && lock->is_exclusive && other != NULL && other->parts != NULL)
         return own_write (other, name);
@@ -181,14 +181,14 @@ unfinished_write (QuoCommitState *state,
 /* A client reads at one participant, another one elsewhere; never at one that keeps
  * no data. */
 static guint
-place_to_read (QuoNode                    *node,
-               const QuoCommitTransaction *transaction)
+place_to_read (QuoNode                 *node,
+               const Quo2pcTransaction *transaction)
 {
   guint n_nodes = quo_node_n_nodes (node);
   guint place = (guint) MAX (0, transaction->client) % n_nodes;
 
   while (place == quo_node_index (node)
-         || (int) place == quo_commit_options (node)->read_only)
+         || (int) place == quo_2pc_options (node)->read_only)
     place = (place + 1) % n_nodes;
 
   return place;
@@ -196,11 +196,11 @@ place_to_read (QuoNode                    *node,
 
 /* Asks for the next read, or under snapshot isolation for all of them at once. */
 static void
-fetch (QuoNode              *node,
-       QuoCommitState       *state,
-       QuoCommitTransaction *transaction)
+fetch (QuoNode           *node,
+       Quo2pcState       *state,
+       Quo2pcTransaction *transaction)
 {
-  gboolean is_snapshot = quo_commit_options (node)->isolation == QUO_COMMIT_SNAPSHOT;
+  gboolean is_snapshot = quo_2pc_options (node)->isolation == SNAPSHOT;
   g_autoptr (GString) keys = g_string_new (part_of (transaction, transaction->n_done)->key);
   gint64 fields[QUO_MAX_MESSAGE_FIELDS] = { transaction->id };
 
@@ -208,16 +208,16 @@ fetch (QuoNode              *node,
     if (!part_of (transaction, i)->is_write)
       g_string_append_printf (keys, ", %s", part_of (transaction, i)->key);
   fields[1] = quo_node_intern (node, keys->str);
-  quo_node_send (node, place_to_read (node, transaction), QUO_COMMIT_FETCH, fields);
-  quo_deadlines_add (&state->deadlines, node, QUO_COMMIT_TIMER_VOTES,
-                     quo_commit_options (node)->vote_timeout, transaction->id);
+  quo_node_send (node, place_to_read (node, transaction), MESSAGE_FETCH, fields);
+  quo_deadlines_add (&state->deadlines, node, TIMER_VOTES,
+                     quo_2pc_options (node)->vote_timeout, transaction->id);
 }
 
 /* Snapshot isolation: the first to commit a write wins. */
 static gboolean
-was_changed (QuoCommitState             *state,
-             const QuoCommitTransaction *transaction,
-             gint64                      key)
+was_changed (Quo2pcState             *state,
+             const Quo2pcTransaction *transaction,
+             gint64                   key)
 {
   return GPOINTER_TO_SIZE (g_hash_table_lookup (state->changes,
                                                 GSIZE_TO_POINTER ((gsize) key)))
@@ -227,11 +227,11 @@ was_changed (QuoCommitState             *state,
 /* Does the next part.
  * Returns: whether it is done; else the transaction waits, or is no more */
 static gboolean
-do_part (QuoNode              *node,
-         QuoCommitState       *state,
-         QuoCommitTransaction *transaction)
+do_part (QuoNode           *node,
+         Quo2pcState       *state,
+         Quo2pcTransaction *transaction)
 {
-  QuoCommitIsolation isolation = quo_commit_options (node)->isolation;
+  Quo2pcIsolation isolation = quo_2pc_options (node)->isolation;
   QuoPart *part = part_of (transaction, transaction->n_done);
   gint64 key = quo_node_intern (node, part->key);
   const char *known = own_write (transaction, part->key);
@@ -240,7 +240,7 @@ do_part (QuoNode              *node,
     {
       if (!get_lock (node, state, transaction, key, TRUE))
         return FALSE;
-      if (isolation == QUO_COMMIT_SNAPSHOT && was_changed (state, transaction, key))
+      if (isolation == SNAPSHOT && was_changed (state, transaction, key))
         {
           give_up (node, state, transaction);
           return FALSE;
@@ -255,11 +255,10 @@ do_part (QuoNode              *node,
     }
   if (part->value != NULL)
     return TRUE;
-  if (isolation == QUO_COMMIT_SERIALIZABLE
-      && !get_lock (node, state, transaction, key, FALSE))
+  if (isolation == SERIALIZABLE && !get_lock (node, state, transaction, key, FALSE))
     return FALSE;
 
-  if (isolation == QUO_COMMIT_READ_UNCOMMITTED)
+  if (isolation == READ_UNCOMMITTED)
     known = unfinished_write (state, key, part->key);
   if (known != NULL)
     {
@@ -273,8 +272,8 @@ do_part (QuoNode              *node,
 
 /* What is written to each key in the end, and what the client is told. */
 static void
-sum_up (QuoNode              *node,
-        QuoCommitTransaction *transaction)
+sum_up (QuoNode           *node,
+        Quo2pcTransaction *transaction)
 {
   g_autoptr (GString) keys = g_string_new (NULL);
   g_autoptr (GString) values = g_string_new (NULL);
@@ -305,9 +304,9 @@ sum_up (QuoNode              *node,
 }
 
 static void
-go_on (QuoNode              *node,
-       QuoCommitState       *state,
-       QuoCommitTransaction *transaction)
+go_on (QuoNode           *node,
+       Quo2pcState       *state,
+       Quo2pcTransaction *transaction)
 {
   gint64 id = transaction->id;
 
@@ -321,18 +320,18 @@ go_on (QuoNode              *node,
   sum_up (node, transaction);
   if (transaction->key != 0)
     {
-      quo_commit_coordinator_prepare (node, state, transaction);
+      quo_2pc_coordinator_prepare (node, state, transaction);
       return;
     }
   /* Who only read has nothing to agree on. */
-  quo_commit_set_phase (node, state, transaction, QUO_COMMIT_PHASE_COMMITTED);
-  quo_commit_execute_answer (node, state, transaction, TRUE);
-  quo_commit_forget (state, id);
-  quo_commit_execute_release (node, state, id);
+  quo_2pc_set_phase (node, state, transaction, PHASE_COMMITTED);
+  quo_2pc_execute_answer (node, state, transaction, TRUE);
+  quo_2pc_forget (state, id);
+  quo_2pc_execute_release (node, state, id);
 }
 
 /**
- * quo_commit_execute_begin:
+ * quo_2pc_execute_begin:
  * @node: the coordinator
  * @state: its memory
  * @transaction: a new one
@@ -340,9 +339,9 @@ go_on (QuoNode              *node,
  * Returns: whether it consists of reads and writes, and has begun with them
  */
 gboolean
-quo_commit_execute_begin (QuoNode              *node,
-                          QuoCommitState       *state,
-                          QuoCommitTransaction *transaction)
+quo_2pc_execute_begin (QuoNode           *node,
+                       Quo2pcState       *state,
+                       Quo2pcTransaction *transaction)
 {
   gint64 fields[QUO_MAX_COLUMNS] = { transaction->id, transaction->value };
 
@@ -353,28 +352,28 @@ quo_commit_execute_begin (QuoNode              *node,
     }
 
   transaction->began_after = state->n_changes;
-  quo_node_note (node, QUO_COMMIT_NOTE_EXECUTE, fields);
-  quo_commit_set_phase (node, state, transaction, QUO_COMMIT_PHASE_EXECUTING);
+  quo_node_note (node, NOTE_EXECUTE, fields);
+  quo_2pc_set_phase (node, state, transaction, PHASE_EXECUTING);
   go_on (node, state, transaction);
 
   return TRUE;
 }
 
 /**
- * quo_commit_execute_is_locked:
+ * quo_2pc_execute_is_locked:
  * @state: a coordinator's memory
  * @key: what a single write is about
  *
  * Returns: whether a transaction of several parts holds it
  */
 gboolean
-quo_commit_execute_is_locked (QuoCommitState *state,
-                              gint64          key)
+quo_2pc_execute_is_locked (Quo2pcState *state,
+                           gint64       key)
 {
   for (guint i = 0; i < state->locks->len; i++)
     {
-      const QuoCommitLock *lock = lock_at (state, i);
-      const QuoCommitTransaction *holder = quo_commit_find (state, lock->transaction);
+      const Quo2pcLock *lock = lock_at (state, i);
+      const Quo2pcTransaction *holder = quo_2pc_find (state, lock->transaction);
 
       if (lock->key == key && holder != NULL && holder->parts != NULL)
         return TRUE;
@@ -393,29 +392,29 @@ is_about (const char *item,
 }
 
 /**
- * quo_commit_execute_receive:
+ * quo_2pc_execute_receive:
  * @node: the coordinator
  * @state: its memory
  * @id: a transaction
  * @values: (interned): what it asked for
  */
 void
-quo_commit_execute_receive (QuoNode        *node,
-                            QuoCommitState *state,
-                            gint64          id,
-                            gint64          values)
+quo_2pc_execute_receive (QuoNode     *node,
+                         Quo2pcState *state,
+                         gint64       id,
+                         gint64       values)
 {
-  QuoCommitTransaction *transaction = quo_commit_find (state, id);
+  Quo2pcTransaction *transaction = quo_2pc_find (state, id);
   g_auto (GStrv) items = g_strsplit (quo_node_text (node, values), ", ", -1);
   guint n = 0;
 
   /* A second copy of an earlier answer is about another key, or about nothing. */
-  if (transaction == NULL || transaction->phase != QUO_COMMIT_PHASE_EXECUTING
+  if (transaction == NULL || transaction->phase != PHASE_EXECUTING
       || transaction->wanted != 0 || items[0] == NULL
       || !is_about (items[0], part_of (transaction, transaction->n_done)->key))
     return;
 
-  quo_deadlines_drop (&state->deadlines, node, QUO_COMMIT_TIMER_VOTES, id);
+  quo_deadlines_drop (&state->deadlines, node, TIMER_VOTES, id);
   for (guint i = transaction->n_done; i < transaction->parts->len && items[n] != NULL; i++)
     {
       QuoPart *part = part_of (transaction, i);
@@ -432,21 +431,21 @@ quo_commit_execute_receive (QuoNode        *node,
 }
 
 /**
- * quo_commit_execute_timeout:
+ * quo_2pc_execute_timeout:
  * @node: the coordinator
  * @state: its memory
  * @transaction: one that got no answer to a read
  */
 void
-quo_commit_execute_timeout (QuoNode              *node,
-                            QuoCommitState       *state,
-                            QuoCommitTransaction *transaction)
+quo_2pc_execute_timeout (QuoNode           *node,
+                         Quo2pcState       *state,
+                         Quo2pcTransaction *transaction)
 {
   give_up (node, state, transaction);
 }
 
 /**
- * quo_commit_execute_answer:
+ * quo_2pc_execute_answer:
  * @node: the coordinator
  * @state: its memory
  * @transaction: one that is decided
@@ -455,10 +454,10 @@ quo_commit_execute_timeout (QuoNode              *node,
  * Tells the client, with what it has read. Who asks again is told only how it ended.
  */
 void
-quo_commit_execute_answer (QuoNode              *node,
-                           QuoCommitState       *state,
-                           QuoCommitTransaction *transaction,
-                           gboolean              is_commit)
+quo_2pc_execute_answer (QuoNode           *node,
+                        Quo2pcState       *state,
+                        Quo2pcTransaction *transaction,
+                        gboolean           is_commit)
 {
   g_auto (GStrv) keys = NULL;
 
@@ -484,7 +483,7 @@ quo_commit_execute_answer (QuoNode              *node,
 }
 
 /**
- * quo_commit_execute_release:
+ * quo_2pc_execute_release:
  * @node: the coordinator
  * @state: its memory
  * @id: a transaction that is decided
@@ -492,9 +491,9 @@ quo_commit_execute_answer (QuoNode              *node,
  * Gives its locks back, and lets those go on that wait for them, the oldest first.
  */
 void
-quo_commit_execute_release (QuoNode        *node,
-                            QuoCommitState *state,
-                            gint64          id)
+quo_2pc_execute_release (QuoNode     *node,
+                         Quo2pcState *state,
+                         gint64       id)
 {
   g_autoptr (GArray) waiting = state->waiting;
 
@@ -512,17 +511,17 @@ quo_commit_execute_release (QuoNode        *node,
           if (lock_at (state, j)->key == key && lock_at (state, j)->is_shown)
             holder = lock_at (state, j)->transaction;
         if (holder != 0)
-          quo_node_set_row (node, QUO_COMMIT_FIELD_LOCKS, key,
+          quo_node_set_row (node, FIELD_LOCKS, key,
                             (gint64[QUO_MAX_COLUMNS]) { holder });
         else
-          quo_node_remove_row (node, QUO_COMMIT_FIELD_LOCKS, key);
+          quo_node_remove_row (node, FIELD_LOCKS, key);
       }
 
   state->waiting = g_array_new (FALSE, FALSE, sizeof (gint64));
   for (guint i = 0; i < waiting->len; i++)
     {
-      QuoCommitTransaction *transaction
-        = quo_commit_find (state, g_array_index (waiting, gint64, i));
+      Quo2pcTransaction *transaction =
+        quo_2pc_find (state, g_array_index (waiting, gint64, i));
 
       if (transaction != NULL && transaction->wanted != 0)
         go_on (node, state, transaction);

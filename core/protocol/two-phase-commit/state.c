@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "protocol/two-phase-commit/commit-private.h"
+#include "protocol/two-phase-commit/two-phase-private.h"
 
 /* Rows of the field "transactions": older ones are no longer shown. */
 #define SHOWN_MAX 16
@@ -8,7 +8,7 @@
 static void
 transaction_free (gpointer data)
 {
-  QuoCommitTransaction *self = data;
+  Quo2pcTransaction *self = data;
 
   g_free (self->votes);
   g_free (self->is_owed);
@@ -18,41 +18,37 @@ transaction_free (gpointer data)
 }
 
 /**
- * quo_commit_state_init:
+ * quo_2pc_state_init:
  * @self: zeroed memory
  *
  * Makes the node's volatile memory ready, with nothing in it.
  */
 void
-quo_commit_state_init (QuoCommitState *self)
+quo_2pc_state_init (Quo2pcState *self)
 {
   self->transactions = g_hash_table_new_full (g_int64_hash, g_int64_equal,
                                               NULL, transaction_free);
-  quo_commit_intake_init (&self->intake, QUO_COMMIT_FIELD_RESERVED,
-                          QUO_COMMIT_WRITE_RESERVE);
+  quo_commit_intake_init (&self->intake, FIELD_RESERVED, WRITE_RESERVE);
   quo_guard_init (&self->guard,
-                  (QuoGuardFields) { QUO_COMMIT_FIELD_STORE,
-                                     QUO_COMMIT_FIELD_LOCKS,
-                                     QUO_COMMIT_FIELD_INTENTS });
-  quo_deadlines_init (&self->deadlines, QUO_COMMIT_N_TIMERS,
-                      QUO_COMMIT_FIELD_DEADLINE);
+                  (QuoGuardFields) { FIELD_STORE, FIELD_LOCKS, FIELD_INTENTS });
+  quo_deadlines_init (&self->deadlines, N_TIMERS, FIELD_DEADLINE);
   self->facts = g_array_new (FALSE, FALSE, sizeof (QuoCommitFact));
   self->waiting = g_array_new (FALSE, FALSE, sizeof (gint64));
   self->changes = g_hash_table_new (NULL, NULL);
-  self->questions = g_array_new (FALSE, FALSE, sizeof (QuoCommitQuestion));
-  self->locks = g_array_new (FALSE, FALSE, sizeof (QuoCommitLock));
+  self->questions = g_array_new (FALSE, FALSE, sizeof (Quo2pcQuestion));
+  self->locks = g_array_new (FALSE, FALSE, sizeof (Quo2pcLock));
 }
 
 /**
- * quo_commit_state_clear:
- * @state: a #QuoCommitState
+ * quo_2pc_state_clear:
+ * @state: a #Quo2pcState
  *
  * Frees what the state owns.
  */
 void
-quo_commit_state_clear (gpointer state)
+quo_2pc_state_clear (gpointer state)
 {
-  QuoCommitState *self = state;
+  Quo2pcState *self = state;
 
   g_clear_pointer (&self->transactions, g_hash_table_unref);
   quo_commit_intake_clear (&self->intake);
@@ -66,19 +62,19 @@ quo_commit_state_clear (gpointer state)
 }
 
 /**
- * quo_commit_begin_step:
+ * quo_2pc_begin_step:
  * @self: a node's memory
  *
  * Drops the facts of the step before: the monitor has seen them.
  */
 void
-quo_commit_begin_step (QuoCommitState *self)
+quo_2pc_begin_step (Quo2pcState *self)
 {
   g_array_set_size (self->facts, 0);
 }
 
 /**
- * quo_commit_add_fact:
+ * quo_2pc_add_fact:
  * @self: a node's memory
  * @kind: what happened in this step
  * @transaction: to which transaction
@@ -86,9 +82,9 @@ quo_commit_begin_step (QuoCommitState *self)
  * Tells the monitor. The protocol itself never reads facts.
  */
 void
-quo_commit_add_fact (QuoCommitState    *self,
-                     QuoCommitFactKind  kind,
-                     gint64             transaction)
+quo_2pc_add_fact (Quo2pcState       *self,
+                  QuoCommitFactKind  kind,
+                  gint64             transaction)
 {
   QuoCommitFact fact = { kind, transaction };
 
@@ -96,27 +92,27 @@ quo_commit_add_fact (QuoCommitState    *self,
 }
 
 /**
- * quo_commit_options:
+ * quo_2pc_options:
  * @node: a node
  *
  * Returns: (transfer none): the scenario's options
  */
-const QuoCommitOptions *
-quo_commit_options (const QuoNode *node)
+const Quo2pcOptions *
+quo_2pc_options (const QuoNode *node)
 {
   return quo_node_options (node);
 }
 
 /**
- * quo_commit_coordinator:
+ * quo_2pc_coordinator:
  * @node: any node
  *
  * Returns: the index of the coordinator: the option, or node 0
  */
 guint
-quo_commit_coordinator (const QuoNode *node)
+quo_2pc_coordinator (const QuoNode *node)
 {
-  int coordinator = quo_commit_options (node)->coordinator;
+  int coordinator = quo_2pc_options (node)->coordinator;
 
   if (coordinator < 0 || (guint) coordinator >= quo_node_n_nodes (node))
     return 0;
@@ -125,31 +121,31 @@ quo_commit_coordinator (const QuoNode *node)
 }
 
 /**
- * quo_commit_is_coordinator:
+ * quo_2pc_is_coordinator:
  * @node: a node
  *
  * Returns: whether this node coordinates; all others take part
  */
 gboolean
-quo_commit_is_coordinator (const QuoNode *node)
+quo_2pc_is_coordinator (const QuoNode *node)
 {
-  return quo_node_index (node) == quo_commit_coordinator (node);
+  return quo_node_index (node) == quo_2pc_coordinator (node);
 }
 
 /**
- * quo_commit_n_participants:
+ * quo_2pc_n_participants:
  * @node: any node
  *
  * Returns: how many nodes vote
  */
 guint
-quo_commit_n_participants (const QuoNode *node)
+quo_2pc_n_participants (const QuoNode *node)
 {
   return quo_node_n_nodes (node) - 1;
 }
 
 /**
- * quo_commit_is_acknowledged:
+ * quo_2pc_is_acknowledged:
  * @node: any node
  * @is_commit: the decision
  *
@@ -160,47 +156,47 @@ quo_commit_n_participants (const QuoNode *node)
  * Returns: %TRUE if it is forced and acknowledged
  */
 gboolean
-quo_commit_is_acknowledged (const QuoNode *node,
-                            gboolean       is_commit)
+quo_2pc_is_acknowledged (const QuoNode *node,
+                         gboolean       is_commit)
 {
-  switch ((QuoCommitVariant) quo_commit_options (node)->variant)
+  switch ((Quo2pcVariant) quo_2pc_options (node)->variant)
     {
-    case QUO_COMMIT_PRESUMED_ABORT:
+    case PRESUMED_ABORT:
       return is_commit;
-    case QUO_COMMIT_PRESUMED_COMMIT:
+    case PRESUMED_COMMIT:
       return !is_commit;
-    case QUO_COMMIT_BASIC:
+    case BASIC:
     default:
       return TRUE;
     }
 }
 
 /**
- * quo_commit_find:
+ * quo_2pc_find:
  * @self: a node's memory
  * @id: number of a transaction
  *
  * Returns: (transfer none) (nullable): what the node knows of it
  */
-QuoCommitTransaction *
-quo_commit_find (QuoCommitState *self,
-                 gint64          id)
+Quo2pcTransaction *
+quo_2pc_find (Quo2pcState *self,
+              gint64       id)
 {
   return g_hash_table_lookup (self->transactions, &id);
 }
 
 /**
- * quo_commit_add:
+ * quo_2pc_add:
  * @self: a node's memory
  * @id: number of a transaction that the node does not know
  *
  * Returns: (transfer none): its new entry
  */
-QuoCommitTransaction *
-quo_commit_add (QuoCommitState *self,
-                gint64          id)
+Quo2pcTransaction *
+quo_2pc_add (Quo2pcState *self,
+             gint64       id)
 {
-  QuoCommitTransaction *transaction = g_new0 (QuoCommitTransaction, 1);
+  Quo2pcTransaction *transaction = g_new0 (Quo2pcTransaction, 1);
 
   transaction->id = id;
   transaction->asker = QUO_NO_NODE;
@@ -211,21 +207,21 @@ quo_commit_add (QuoCommitState *self,
 }
 
 /**
- * quo_commit_forget:
+ * quo_2pc_forget:
  * @self: a node's memory
  * @id: number of a transaction
  *
  * Drops what the node knows of it; its entry is gone.
  */
 void
-quo_commit_forget (QuoCommitState *self,
-                   gint64          id)
+quo_2pc_forget (Quo2pcState *self,
+                gint64       id)
 {
   g_hash_table_remove (self->transactions, &id);
 }
 
 /**
- * quo_commit_set_changes:
+ * quo_2pc_set_changes:
  * @node: a participant
  * @transaction: one whose key and value are known
  *
@@ -233,16 +229,16 @@ quo_commit_forget (QuoCommitState *self,
  * does not go up is one key whose name has a comma.
  */
 void
-quo_commit_set_changes (QuoNode              *node,
-                        QuoCommitTransaction *transaction)
+quo_2pc_set_changes (QuoNode           *node,
+                     Quo2pcTransaction *transaction)
 {
-  QuoCommitChange whole = { transaction->key, transaction->value };
+  Quo2pcChange whole = { transaction->key, transaction->value };
   g_auto (GStrv) keys = g_strsplit (quo_node_text (node, whole.key), ", ", -1);
   g_auto (GStrv) values = g_strsplit (quo_node_text (node, whole.value), ", ", -1);
   guint n = g_strv_length (keys);
 
   g_clear_pointer (&transaction->changes, g_array_unref);
-  transaction->changes = g_array_new (FALSE, FALSE, sizeof (QuoCommitChange));
+  transaction->changes = g_array_new (FALSE, FALSE, sizeof (Quo2pcChange));
   if (n < 2 || n != g_strv_length (values))
     {
       g_array_append_val (transaction->changes, whole);
@@ -250,37 +246,38 @@ quo_commit_set_changes (QuoNode              *node,
     }
   for (guint i = 0; i < n; i++)
     {
-      QuoCommitChange change = { quo_node_intern (node, keys[i]),
-                                 quo_node_intern (node, values[i]) };
+      Quo2pcChange change = {
+        quo_node_intern (node, keys[i]), quo_node_intern (node, values[i])
+      };
 
       g_array_append_val (transaction->changes, change);
     }
 }
 
-static QuoCommitRole
-role_of_phase (QuoCommitPhase phase)
+static Quo2pcRole
+role_of_phase (Quo2pcPhase phase)
 {
   switch (phase)
     {
-    case QUO_COMMIT_PHASE_COLLECTING:
-    case QUO_COMMIT_PHASE_WAITING:
-    case QUO_COMMIT_PHASE_DECIDING:
-    case QUO_COMMIT_PHASE_EXECUTING:
-      return QUO_COMMIT_ROLE_WAIT;
-    case QUO_COMMIT_PHASE_PREPARED:
-      return QUO_COMMIT_ROLE_PREPARED;
-    case QUO_COMMIT_PHASE_COMMITTED:
-      return QUO_COMMIT_ROLE_COMMITTED;
-    case QUO_COMMIT_PHASE_ABORTED:
-      return QUO_COMMIT_ROLE_ABORTED;
-    case QUO_COMMIT_PHASE_PREPARING:
+    case PHASE_COLLECTING:
+    case PHASE_WAITING:
+    case PHASE_DECIDING:
+    case PHASE_EXECUTING:
+      return ROLE_WAIT;
+    case PHASE_PREPARED:
+      return ROLE_PREPARED;
+    case PHASE_COMMITTED:
+      return ROLE_COMMITTED;
+    case PHASE_ABORTED:
+      return ROLE_ABORTED;
+    case PHASE_PREPARING:
     default:
-      return QUO_COMMIT_ROLE_WORKING;
+      return ROLE_WORKING;
     }
 }
 
 /**
- * quo_commit_show:
+ * quo_2pc_show:
  * @node: a node
  * @self: its memory
  * @transaction: one of its transactions
@@ -289,9 +286,9 @@ role_of_phase (QuoCommitPhase phase)
  * the latest one.
  */
 void
-quo_commit_show (QuoNode              *node,
-                 QuoCommitState       *self,
-                 QuoCommitTransaction *transaction)
+quo_2pc_show (QuoNode           *node,
+              Quo2pcState       *self,
+              Quo2pcTransaction *transaction)
 {
   gint64 columns[QUO_MAX_COLUMNS] = {
     transaction->phase, transaction->n_votes, transaction->n_acks,
@@ -301,26 +298,25 @@ quo_commit_show (QuoNode              *node,
     {
       for (gint64 id = MAX (1, self->latest - SHOWN_MAX + 1);
            id <= MIN (self->latest, transaction->id - SHOWN_MAX); id++)
-        quo_node_remove_row (node, QUO_COMMIT_FIELD_TRANSACTIONS, id);
+        quo_node_remove_row (node, FIELD_TRANSACTIONS, id);
       self->latest = transaction->id;
-      quo_node_set (node, QUO_COMMIT_FIELD_TRANSACTION, transaction->id);
+      quo_node_set (node, FIELD_TRANSACTION, transaction->id);
     }
 
   if (transaction->id > self->latest - SHOWN_MAX)
-    quo_node_set_row (node, QUO_COMMIT_FIELD_TRANSACTIONS, transaction->id,
-                      columns);
+    quo_node_set_row (node, FIELD_TRANSACTIONS, transaction->id, columns);
 
   if (transaction->id == self->latest)
     {
-      QuoCommitRole role = role_of_phase (transaction->phase);
+      Quo2pcRole role = role_of_phase (transaction->phase);
 
-      if (quo_node_get (node, QUO_COMMIT_FIELD_ROLE) != role)
-        quo_node_set (node, QUO_COMMIT_FIELD_ROLE, role);
+      if (quo_node_get (node, FIELD_ROLE) != role)
+        quo_node_set (node, FIELD_ROLE, role);
     }
 }
 
 /**
- * quo_commit_set_phase:
+ * quo_2pc_set_phase:
  * @node: a node
  * @self: its memory
  * @transaction: one of its transactions
@@ -329,26 +325,26 @@ quo_commit_show (QuoNode              *node,
  * Moves the transaction on, keeps count of those in doubt, and shows it.
  */
 void
-quo_commit_set_phase (QuoNode              *node,
-                      QuoCommitState       *self,
-                      QuoCommitTransaction *transaction,
-                      QuoCommitPhase        phase)
+quo_2pc_set_phase (QuoNode           *node,
+                   Quo2pcState       *self,
+                   Quo2pcTransaction *transaction,
+                   Quo2pcPhase        phase)
 {
-  gboolean was_in_doubt = transaction->phase == QUO_COMMIT_PHASE_PREPARED;
-  gboolean is_in_doubt = phase == QUO_COMMIT_PHASE_PREPARED;
+  gboolean was_in_doubt = transaction->phase == PHASE_PREPARED;
+  gboolean is_in_doubt = phase == PHASE_PREPARED;
 
   transaction->phase = phase;
   if (is_in_doubt != was_in_doubt)
     {
       self->n_in_doubt += is_in_doubt ? 1 : -1;
-      quo_node_set (node, QUO_COMMIT_FIELD_IN_DOUBT, self->n_in_doubt);
+      quo_node_set (node, FIELD_IN_DOUBT, self->n_in_doubt);
     }
 
-  quo_commit_show (node, self, transaction);
+  quo_2pc_show (node, self, transaction);
 }
 
 /**
- * quo_commit_append:
+ * quo_2pc_append:
  * @node: a node
  * @self: its memory
  * @record: what the row says
@@ -358,30 +354,30 @@ quo_commit_set_phase (QuoNode              *node,
  * work: what waits for it waits for that.
  */
 void
-quo_commit_append (QuoNode                    *node,
-                   QuoCommitState             *self,
-                   QuoCommitRecord             record,
-                   const QuoCommitTransaction *transaction)
+quo_2pc_append (QuoNode                 *node,
+                Quo2pcState             *self,
+                Quo2pcRecord             record,
+                const Quo2pcTransaction *transaction)
 {
   gint64 columns[QUO_MAX_COLUMNS] = {
     record, transaction->id, transaction->client, transaction->serial,
   };
 
-  quo_node_set_row (node, QUO_COMMIT_FIELD_LOG, ++self->n_log, columns);
+  quo_node_set_row (node, FIELD_LOG, ++self->n_log, columns);
 }
 
 /**
- * quo_commit_send:
+ * quo_2pc_send:
  * @node: a node
  * @to: another node
  * @message: a message whose only field is the transaction
  * @transaction: number of the transaction
  */
 void
-quo_commit_send (QuoNode          *node,
-                 guint             to,
-                 QuoCommitMessage  message,
-                 gint64            transaction)
+quo_2pc_send (QuoNode       *node,
+              guint          to,
+              Quo2pcMessage  message,
+              gint64         transaction)
 {
   gint64 fields[QUO_MAX_MESSAGE_FIELDS] = { transaction };
 
@@ -389,15 +385,15 @@ quo_commit_send (QuoNode          *node,
 }
 
 /**
- * quo_commit_note:
+ * quo_2pc_note:
  * @node: a node
  * @note: a note whose only field is the transaction
  * @transaction: number of the transaction
  */
 void
-quo_commit_note (QuoNode       *node,
-                 QuoCommitNote  note,
-                 gint64         transaction)
+quo_2pc_note (QuoNode    *node,
+              Quo2pcNote  note,
+              gint64      transaction)
 {
   gint64 fields[QUO_MAX_COLUMNS] = { transaction };
 

@@ -3,7 +3,7 @@
 /* Two-phase commit, as data; the callbacks only choose the side. */
 
 #include "protocol/registry-private.h"
-#include "protocol/two-phase-commit/commit-private.h"
+#include "protocol/two-phase-commit/two-phase-private.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -17,40 +17,40 @@ static const char * const sources[] = {
 };
 
 static const QuoRoleSpec roles[] = {
-  [QUO_COMMIT_ROLE_INIT]
+  [ROLE_INIT]
     = { "init", N_("The coordinator has begun nothing yet"),
         QUO_TONE_NEUTRAL, TRUE },
-  [QUO_COMMIT_ROLE_WAIT]
+  [ROLE_WAIT]
     = { "wait", N_("The coordinator collects votes or forces its decision"),
         QUO_TONE_INFO, TRUE },
-  [QUO_COMMIT_ROLE_WORKING]
+  [ROLE_WORKING]
     = { "working", N_("The participant may still abort by itself"),
         QUO_TONE_NEUTRAL, FALSE },
-  [QUO_COMMIT_ROLE_PREPARED]
+  [ROLE_PREPARED]
     = { "prepared", N_("The participant has voted YES and is in doubt"),
         QUO_TONE_WARN, FALSE },
-  [QUO_COMMIT_ROLE_COMMITTED]
+  [ROLE_COMMITTED]
     = { "committed", N_("The latest transaction is committed here"),
         QUO_TONE_GOOD, FALSE },
-  [QUO_COMMIT_ROLE_ABORTED]
+  [ROLE_ABORTED]
     = { "aborted", N_("The latest transaction is aborted here"),
         QUO_TONE_BAD, FALSE },
   { NULL },
 };
 
 static const QuoTransitionSpec transitions[] = {
-  { N_("begin"), QUO_COMMIT_ROLE_INIT, QUO_COMMIT_ROLE_WAIT },
-  { N_("all YES"), QUO_COMMIT_ROLE_WAIT, QUO_COMMIT_ROLE_COMMITTED },
-  { N_("a NO or a timeout"), QUO_COMMIT_ROLE_WAIT, QUO_COMMIT_ROLE_ABORTED },
-  { N_("begin"), QUO_COMMIT_ROLE_COMMITTED, QUO_COMMIT_ROLE_WAIT },
-  { N_("begin"), QUO_COMMIT_ROLE_ABORTED, QUO_COMMIT_ROLE_WAIT },
-  { N_("vote YES"), QUO_COMMIT_ROLE_WORKING, QUO_COMMIT_ROLE_PREPARED },
-  { N_("vote NO"), QUO_COMMIT_ROLE_WORKING, QUO_COMMIT_ROLE_ABORTED },
-  { N_("COMMIT"), QUO_COMMIT_ROLE_PREPARED, QUO_COMMIT_ROLE_COMMITTED },
-  { N_("ABORT"), QUO_COMMIT_ROLE_PREPARED, QUO_COMMIT_ROLE_ABORTED },
-  { N_("PREPARE"), QUO_COMMIT_ROLE_COMMITTED, QUO_COMMIT_ROLE_WORKING },
-  { N_("PREPARE"), QUO_COMMIT_ROLE_ABORTED, QUO_COMMIT_ROLE_WORKING },
-  { N_("PREPARE"), QUO_COMMIT_ROLE_PREPARED, QUO_COMMIT_ROLE_WORKING },
+  { N_("begin"), ROLE_INIT, ROLE_WAIT },
+  { N_("all YES"), ROLE_WAIT, ROLE_COMMITTED },
+  { N_("a NO or a timeout"), ROLE_WAIT, ROLE_ABORTED },
+  { N_("begin"), ROLE_COMMITTED, ROLE_WAIT },
+  { N_("begin"), ROLE_ABORTED, ROLE_WAIT },
+  { N_("vote YES"), ROLE_WORKING, ROLE_PREPARED },
+  { N_("vote NO"), ROLE_WORKING, ROLE_ABORTED },
+  { N_("COMMIT"), ROLE_PREPARED, ROLE_COMMITTED },
+  { N_("ABORT"), ROLE_PREPARED, ROLE_ABORTED },
+  { N_("PREPARE"), ROLE_COMMITTED, ROLE_WORKING },
+  { N_("PREPARE"), ROLE_ABORTED, ROLE_WORKING },
+  { N_("PREPARE"), ROLE_PREPARED, ROLE_WORKING },
   { NULL },
 };
 
@@ -71,30 +71,30 @@ static const char * const role_names[] = {
 };
 
 static const QuoFieldSpec fields[] = {
-  [QUO_COMMIT_FIELD_ROLE]
+  [FIELD_ROLE]
     = { "role", N_("What the node does about the latest transaction"),
         QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_ROLE, { NULL },
-        { { "role", QUO_TYPE_ENUM, role_names } }, QUO_COMMIT_ROLE_WORKING },
-  [QUO_COMMIT_FIELD_TRANSACTION]
+        { { "role", QUO_TYPE_ENUM, role_names } }, ROLE_WORKING },
+  [FIELD_TRANSACTION]
     = { "transaction", N_("The latest transaction that the node knows"),
         QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN, { NULL },
         { { "transaction", QUO_TYPE_INT } }, 0 },
-  [QUO_COMMIT_FIELD_DEADLINE]
+  [FIELD_DEADLINE]
     = { "deadline", N_("When the node stops waiting, sends again or asks"),
         QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_DEADLINE, { NULL },
         { { "deadline", QUO_TYPE_TIME } }, QUO_TIME_NEVER },
-  [QUO_COMMIT_FIELD_IN_DOUBT]
+  [FIELD_IN_DOUBT]
     = { "in-doubt", N_("Transactions that are prepared and not decided"),
         QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN, { NULL },
         { { "in-doubt", QUO_TYPE_INT } }, 0 },
-  [QUO_COMMIT_FIELD_TRANSACTIONS]
+  [FIELD_TRANSACTIONS]
     = { "transactions", N_("How far the latest transactions are"),
         QUO_SHAPE_MAP, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN,
         { "transaction", QUO_TYPE_INT },
         { { "phase", QUO_TYPE_ENUM, phase_names },
           { "votes", QUO_TYPE_INT },
           { "acknowledged", QUO_TYPE_INT } } },
-  [QUO_COMMIT_FIELD_LOG]
+  [FIELD_LOG]
     = { "log", N_("The write-ahead log; a coordinator notes whom it works for"),
         QUO_SHAPE_LOG, QUO_STORAGE_DURABLE, QUO_USE_LOG,
         { "index", QUO_TYPE_INT },
@@ -102,20 +102,20 @@ static const QuoFieldSpec fields[] = {
           { "transaction", QUO_TYPE_INT },
           { "client", QUO_TYPE_NODE },
           { "serial", QUO_TYPE_INT } } },
-  [QUO_COMMIT_FIELD_STORE]
+  [FIELD_STORE]
     = { "store", N_("What committed transactions wrote"),
         QUO_SHAPE_MAP, QUO_STORAGE_DURABLE, QUO_USE_STORE,
         { "key", QUO_TYPE_NAME }, { { "value", QUO_TYPE_NAME } } },
-  [QUO_COMMIT_FIELD_LOCKS]
+  [FIELD_LOCKS]
     = { "locks", N_("Keys that a transaction in doubt holds"),
         QUO_SHAPE_MAP, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN,
         { "key", QUO_TYPE_NAME }, { { "transaction", QUO_TYPE_INT } } },
-  [QUO_COMMIT_FIELD_INTENTS]
+  [FIELD_INTENTS]
     = { "intents", N_("What transactions in doubt will write if they commit"),
         QUO_SHAPE_MAP, QUO_STORAGE_DURABLE, QUO_USE_PLAIN,
         { "transaction", QUO_TYPE_INT },
         { { "key", QUO_TYPE_NAME }, { "value", QUO_TYPE_NAME } } },
-  [QUO_COMMIT_FIELD_RESERVED]
+  [FIELD_RESERVED]
     = { "reserved", N_("The coordinator gave out no number above this one"),
         QUO_SHAPE_SCALAR, QUO_STORAGE_DURABLE, QUO_USE_PLAIN, { NULL },
         { { "reserved", QUO_TYPE_INT } }, 100 },
@@ -123,51 +123,51 @@ static const QuoFieldSpec fields[] = {
 };
 
 static const QuoMessageSpec messages[] = {
-  [QUO_COMMIT_PREPARE]
+  [MESSAGE_PREPARE]
     = { "PREPARE", "PREPARE {transaction}",
         N_("The coordinator asks for a vote on a write"),
         FALSE, NULL,
         { { "transaction", QUO_TYPE_INT }, { "key", QUO_TYPE_NAME },
           { "value", QUO_TYPE_NAME } } },
-  [QUO_COMMIT_YES]
+  [MESSAGE_YES]
     = { "YES", "YES {transaction}",
         N_("The participant is prepared and gives up deciding by itself"),
         TRUE, NULL, { { "transaction", QUO_TYPE_INT } } },
-  [QUO_COMMIT_NO]
+  [MESSAGE_NO]
     = { "NO", "NO {transaction}", N_("The participant has aborted"),
         TRUE, NULL, { { "transaction", QUO_TYPE_INT } } },
-  [QUO_COMMIT_READ]
+  [MESSAGE_READ]
     = { "READ", "READ {transaction}",
         N_("The participant only read: any decision suits it"),
         TRUE, NULL, { { "transaction", QUO_TYPE_INT } } },
-  [QUO_COMMIT_COMMIT]
+  [MESSAGE_COMMIT]
     = { "COMMIT", "COMMIT {transaction}", N_("The decision: commit"),
         FALSE, NULL, { { "transaction", QUO_TYPE_INT } } },
-  [QUO_COMMIT_ABORT]
+  [MESSAGE_ABORT]
     = { "ABORT", "ABORT {transaction}", N_("The decision: abort"),
         FALSE, NULL, { { "transaction", QUO_TYPE_INT } } },
-  [QUO_COMMIT_ACK]
+  [MESSAGE_ACK]
     = { "ACK", "ACK {transaction}",
         N_("The decision is on the participant's disk"),
         TRUE, NULL, { { "transaction", QUO_TYPE_INT } } },
-  [QUO_COMMIT_DECISION_REQUEST]
+  [MESSAGE_DECISION_REQUEST]
     = { "DECISION-REQUEST", "DECISION? {transaction}",
         N_("A participant in doubt asks how it ended"),
         FALSE, NULL, { { "transaction", QUO_TYPE_INT } },
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("questions") },
-  [QUO_COMMIT_DECISION]
+  [MESSAGE_DECISION]
     = { "DECISION", "DECISION {transaction}: {outcome}",
         N_("How it ended, told to one who asked"),
         TRUE, NULL,
         { { "transaction", QUO_TYPE_INT },
           { "outcome", QUO_TYPE_ENUM, outcome_names } },
         .routine = QUO_ROUTINE_ANSWER },
-  [QUO_COMMIT_FETCH]
+  [MESSAGE_FETCH]
     = { "FETCH", "FETCH {transaction}: {keys}",
         N_("The coordinator reads for a transaction"),
         FALSE, NULL,
         { { "transaction", QUO_TYPE_INT }, { "keys", QUO_TYPE_NAME } } },
-  [QUO_COMMIT_VALUES]
+  [MESSAGE_VALUES]
     = { "VALUES", "VALUES {transaction}: {values}",
         N_("What is committed at the participant"),
         TRUE, NULL,
@@ -176,71 +176,71 @@ static const QuoMessageSpec messages[] = {
 };
 
 static const QuoTimerSpec timers[] = {
-  [QUO_COMMIT_TIMER_VOTES]
+  [TIMER_VOTES]
     = { "votes", N_("Votes are missing: the coordinator aborts"), TRUE },
-  [QUO_COMMIT_TIMER_RESEND]
+  [TIMER_RESEND]
     = { "resend", N_("The decision is not acknowledged: it is sent again"), TRUE },
-  [QUO_COMMIT_TIMER_ASK]
+  [TIMER_ASK]
     = { "ask", N_("No decision has come: the participant asks for it"), TRUE },
   { NULL },
 };
 
 static const QuoWriteSpec writes[] = {
-  [QUO_COMMIT_WRITE_COLLECTING]
+  [WRITE_COLLECTING]
     = { "collecting", N_("Presumed commit: who will be asked to vote"), TRUE },
-  [QUO_COMMIT_WRITE_PREPARED]
+  [WRITE_PREPARED]
     = { "prepared", N_("The vote, before YES is sent"), TRUE },
-  [QUO_COMMIT_WRITE_COMMIT]
+  [WRITE_COMMIT]
     = { "commit", N_("The decision to commit"), TRUE },
-  [QUO_COMMIT_WRITE_ABORT]
+  [WRITE_ABORT]
     = { "abort", N_("The decision to abort"), TRUE },
-  [QUO_COMMIT_WRITE_LAZY_COMMIT]
+  [WRITE_LAZY_COMMIT]
     = { "lazy-commit", N_("A commit that is presumed if it is lost"), FALSE },
-  [QUO_COMMIT_WRITE_LAZY_ABORT]
+  [WRITE_LAZY_ABORT]
     = { "lazy-abort", N_("An abort that is presumed if it is lost"), FALSE },
-  [QUO_COMMIT_WRITE_END]
+  [WRITE_END]
     = { "end", N_("Everybody has acknowledged: may be forgotten"), FALSE },
-  [QUO_COMMIT_WRITE_RESERVE]
+  [WRITE_RESERVE]
     = { "reserve", N_("A block of transaction numbers"), TRUE },
   { NULL },
 };
 
 static const QuoNoteSpec notes[] = {
-  [QUO_COMMIT_NOTE_BEGIN]
+  [NOTE_BEGIN]
     = { "begin", N_("begins {transaction}: {key} = {value}"),
         N_("A transaction begins"), QUO_TONE_INFO, TRUE,
         { { "transaction", QUO_TYPE_INT }, { "key", QUO_TYPE_NAME },
           { "value", QUO_TYPE_NAME } } },
-  [QUO_COMMIT_NOTE_COMMIT]
+  [NOTE_COMMIT]
     = { "commit", N_("commits {transaction}"), N_("The node commits"),
         QUO_TONE_GOOD, TRUE, { { "transaction", QUO_TYPE_INT } } },
-  [QUO_COMMIT_NOTE_ABORT]
+  [NOTE_ABORT]
     = { "abort", N_("aborts {transaction}"), N_("The node aborts"),
         QUO_TONE_BAD, TRUE, { { "transaction", QUO_TYPE_INT } } },
-  [QUO_COMMIT_NOTE_REFUSE]
+  [NOTE_REFUSE]
     = { "refuse", N_("refuses {transaction}"), N_("The node will not commit"),
         QUO_TONE_WARN, TRUE, { { "transaction", QUO_TYPE_INT } } },
-  [QUO_COMMIT_NOTE_IN_DOUBT]
+  [NOTE_IN_DOUBT]
     = { "in-doubt", N_("is in doubt about {transaction}"),
         N_("No decision has come and none may be taken"),
         QUO_TONE_WARN, TRUE, { { "transaction", QUO_TYPE_INT } } },
-  [QUO_COMMIT_NOTE_END]
+  [NOTE_END]
     = { "end", N_("ends {transaction}"),
         N_("The coordinator forgets the transaction"),
         QUO_TONE_NEUTRAL, FALSE, { { "transaction", QUO_TYPE_INT } } },
-  [QUO_COMMIT_NOTE_RECOVER]
+  [NOTE_RECOVER]
     = { "recover", N_("takes up {transaction}"),
         N_("The log has an unfinished transaction"),
         QUO_TONE_INFO, TRUE, { { "transaction", QUO_TYPE_INT } } },
-  [QUO_COMMIT_NOTE_IGNORED]
+  [NOTE_IGNORED]
     = { "ignored", N_("only {coordinator} begins transactions"),
         N_("A participant was told to begin one"),
         QUO_TONE_WARN, FALSE, { { "coordinator", QUO_TYPE_NODE } } },
-  [QUO_COMMIT_NOTE_EXECUTE]
+  [NOTE_EXECUTE]
     = { "execute", N_("begins {transaction}: {parts}"),
         N_("A transaction of several reads and writes begins"), QUO_TONE_INFO, TRUE,
         { { "transaction", QUO_TYPE_INT }, { "parts", QUO_TYPE_NAME } } },
-  [QUO_COMMIT_NOTE_DEADLOCK]
+  [NOTE_DEADLOCK]
     = { "deadlock", N_("sees {transaction} and {holder} wait for each other: {key}"),
         N_("A transaction is aborted because its wait would never end"),
         QUO_TONE_WARN, TRUE,
@@ -250,10 +250,10 @@ static const QuoNoteSpec notes[] = {
 };
 
 static const QuoCommandSpec commands[] = {
-  [QUO_COMMIT_COMMAND_BEGIN]
+  [COMMAND_BEGIN]
     = { "begin", N_("The coordinator begins a transaction that writes a key"),
         { { "key", QUO_TYPE_NAME }, { "value", QUO_TYPE_NAME } } },
-  [QUO_COMMIT_COMMAND_REFUSE]
+  [COMMAND_REFUSE]
     = { "refuse", N_("The node refuses the next transaction it is asked about"),
         { { NULL } } },
   { NULL },
@@ -267,7 +267,7 @@ static const char * const isolation_names[] = {
   "serializable", "snapshot", "read-committed", "read-uncommitted", NULL,
 };
 
-#define OFFSET(member) G_STRUCT_OFFSET (QuoCommitOptions, member)
+#define OFFSET(member) G_STRUCT_OFFSET (Quo2pcOptions, member)
 
 static const QuoOptionSpec options[] = {
   { "coordinator", N_("The node that decides; without it, the first one"),
@@ -298,29 +298,29 @@ static const QuoOptionSpec options[] = {
 };
 
 static const QuoFaultSpec faults[] = {
-  [QUO_COMMIT_FAULT_COMMIT_ON_TIMEOUT]
+  [FAULT_COMMIT_ON_TIMEOUT]
     = { "commit-on-timeout",
         N_("A participant in doubt commits when no decision comes") },
-  [QUO_COMMIT_FAULT_ABORT_ON_TIMEOUT]
+  [FAULT_ABORT_ON_TIMEOUT]
     = { "abort-on-timeout",
         N_("A participant in doubt aborts when no decision comes") },
-  [QUO_COMMIT_FAULT_VOTE_BEFORE_SYNC]
+  [FAULT_VOTE_BEFORE_SYNC]
     = { "vote-before-sync",
         N_("YES is sent before PREPARED is on disk: a crash forgets the vote") },
-  [QUO_COMMIT_FAULT_FORGET_DECISION]
+  [FAULT_FORGET_DECISION]
     = { "forget-decision",
         N_("The coordinator tells a decision that it has not written down") },
-  [QUO_COMMIT_FAULT_IGNORE_NO_VOTE]
+  [FAULT_IGNORE_NO_VOTE]
     = { "ignore-no-vote",
         N_("The coordinator counts votes and does not look at them") },
-  [QUO_COMMIT_FAULT_WRONG_PRESUMPTION]
+  [FAULT_WRONG_PRESUMPTION]
     = { "wrong-presumption",
         N_("A coordinator without a record presumes the opposite of its "
            "variant") },
-  [QUO_COMMIT_FAULT_FORGET_LOCKS]
+  [FAULT_FORGET_LOCKS]
     = { "forget-locks",
         N_("A restarted participant does not take its locks again") },
-  [QUO_COMMIT_FAULT_READ_IN_DOUBT]
+  [FAULT_READ_IN_DOUBT]
     = { "read-in-doubt",
         N_("A participant answers a transaction's reads with the old value while it is "
            "in doubt about the key") },
@@ -341,7 +341,7 @@ static const QuoInvariantSpec invariants[] = {
   [QUO_COMMIT_INVARIANT_DURABLE_VOTE]
     = { "durable-vote", N_("Whoever voted YES knows it after a crash"),
         "Gray 1978, section 5.8.3.3" },
-  [QUO_COMMIT_INVARIANT_LOCKS]
+  [INVARIANT_LOCKS]
     = { "locks", N_("Whoever is in doubt holds its locks, after a crash too"),
         "Mohan, Lindsay and Obermarck 1986, section 2" },
   { NULL },
@@ -371,13 +371,13 @@ static const QuoMeasureSpec measures[] = {
 };
 
 static void
-recover (QuoNode        *node,
-         QuoCommitState *self)
+recover (QuoNode     *node,
+         Quo2pcState *self)
 {
-  if (quo_commit_is_coordinator (node))
-    quo_commit_coordinator_recover (node, self);
+  if (quo_2pc_is_coordinator (node))
+    quo_2pc_coordinator_recover (node, self);
   else
-    quo_commit_participant_recover (node, self);
+    quo_2pc_participant_recover (node, self);
 }
 
 /* A scenario may begin with records in a log: then the node takes them up as after
@@ -386,12 +386,12 @@ static void
 start (QuoNode  *node,
        gpointer  state)
 {
-  QuoCommitState *self = state;
+  Quo2pcState *self = state;
 
-  quo_commit_state_init (self);
-  if (quo_commit_is_coordinator (node))
-    quo_node_set (node, QUO_COMMIT_FIELD_ROLE, QUO_COMMIT_ROLE_INIT);
-  if (quo_table_n_rows (quo_node_table (node, QUO_COMMIT_FIELD_LOG)) > 0)
+  quo_2pc_state_init (self);
+  if (quo_2pc_is_coordinator (node))
+    quo_node_set (node, FIELD_ROLE, ROLE_INIT);
+  if (quo_table_n_rows (quo_node_table (node, FIELD_LOG)) > 0)
     recover (node, self);
 }
 
@@ -399,12 +399,12 @@ static void
 restart (QuoNode  *node,
          gpointer  state)
 {
-  QuoCommitState *self = state;
+  Quo2pcState *self = state;
 
-  quo_commit_state_init (self);
-  quo_commit_add_fact (self, QUO_COMMIT_FACT_RECOVERED, 0);
-  if (quo_commit_is_coordinator (node))
-    quo_node_set (node, QUO_COMMIT_FIELD_ROLE, QUO_COMMIT_ROLE_INIT);
+  quo_2pc_state_init (self);
+  quo_2pc_add_fact (self, QUO_COMMIT_FACT_RECOVERED, 0);
+  if (quo_2pc_is_coordinator (node))
+    quo_node_set (node, FIELD_ROLE, ROLE_INIT);
   recover (node, self);
 }
 
@@ -413,11 +413,11 @@ receive (QuoNode          *node,
          gpointer          state,
          const QuoMessage *message)
 {
-  quo_commit_begin_step (state);
-  if (quo_commit_is_coordinator (node))
-    quo_commit_coordinator_receive (node, state, message);
+  quo_2pc_begin_step (state);
+  if (quo_2pc_is_coordinator (node))
+    quo_2pc_coordinator_receive (node, state, message);
   else
-    quo_commit_participant_receive (node, state, message);
+    quo_2pc_participant_receive (node, state, message);
 }
 
 static void
@@ -426,11 +426,11 @@ timeout (QuoNode  *node,
          guint     timer,
          gint64    arg)
 {
-  quo_commit_begin_step (state);
-  if (quo_commit_is_coordinator (node))
-    quo_commit_coordinator_timeout (node, state, timer);
+  quo_2pc_begin_step (state);
+  if (quo_2pc_is_coordinator (node))
+    quo_2pc_coordinator_timeout (node, state, timer);
   else
-    quo_commit_participant_timeout (node, state, timer);
+    quo_2pc_participant_timeout (node, state, timer);
 }
 
 static void
@@ -438,11 +438,11 @@ request (QuoNode     *node,
          gpointer     state,
          const QuoOp *op)
 {
-  quo_commit_begin_step (state);
-  if (quo_commit_is_coordinator (node))
-    quo_commit_coordinator_request (node, state, op);
+  quo_2pc_begin_step (state);
+  if (quo_2pc_is_coordinator (node))
+    quo_2pc_coordinator_request (node, state, op);
   else
-    quo_commit_participant_request (node, state, op);
+    quo_2pc_participant_request (node, state, op);
 }
 
 static void
@@ -452,11 +452,12 @@ synced (QuoNode       *node,
         gconstpointer  item)
 {
   gint64 token = *(const gint64 *) item;
-  quo_commit_begin_step (state);
-  if (quo_commit_is_coordinator (node))
-    quo_commit_coordinator_synced (node, state, write, token);
+
+  quo_2pc_begin_step (state);
+  if (quo_2pc_is_coordinator (node))
+    quo_2pc_coordinator_synced (node, state, write, token);
   else
-    quo_commit_participant_synced (node, state, write, token);
+    quo_2pc_participant_synced (node, state, write, token);
 }
 
 static void
@@ -465,33 +466,32 @@ command (QuoNode      *node,
          guint         kind,
          const gint64 *args)
 {
-  QuoCommitState *self = state;
+  Quo2pcState *self = state;
 
-  quo_commit_begin_step (self);
-  if (kind == QUO_COMMIT_COMMAND_REFUSE)
+  quo_2pc_begin_step (self);
+  if (kind == COMMAND_REFUSE)
     {
       self->is_refusing = TRUE;
       return;
     }
-  if (!quo_commit_is_coordinator (node))
+  if (!quo_2pc_is_coordinator (node))
     {
-      quo_commit_note (node, QUO_COMMIT_NOTE_IGNORED,
-                       quo_commit_coordinator (node));
+      quo_2pc_note (node, NOTE_IGNORED, quo_2pc_coordinator (node));
       return;
     }
 
   QuoCommitBegin begin = { args[0], args[1], 0, QUO_NO_NODE };
 
-  quo_commit_coordinator_begin (node, self, &begin);
+  quo_2pc_coordinator_begin (node, self, &begin);
 }
 
 static gsize
 size (gconstpointer state)
 {
-  const QuoCommitState *self = state;
+  const Quo2pcState *self = state;
 
   return self->transactions != NULL
-         ? g_hash_table_size (self->transactions) * sizeof (QuoCommitTransaction) : 0;
+         ? g_hash_table_size (self->transactions) * sizeof (Quo2pcTransaction) : 0;
 }
 
 const QuoProtocol quo_two_phase_commit = {
@@ -514,13 +514,13 @@ const QuoProtocol quo_two_phase_commit = {
     .notes = notes,
     .commands = commands,
     .options = options,
-    .options_size = sizeof (QuoCommitOptions),
+    .options_size = sizeof (Quo2pcOptions),
     .faults = faults,
     .invariants = invariants,
     .measures = measures,
   },
   .behaviour = {
-    .state_size = sizeof (QuoCommitState),
+    .state_size = sizeof (Quo2pcState),
     .ghost_size = sizeof (QuoCommitGhost),
     .start = start,
     .restart = restart,
@@ -529,10 +529,10 @@ const QuoProtocol quo_two_phase_commit = {
     .request = request,
     .synced = synced,
     .command = command,
-    .clear = quo_commit_state_clear,
+    .clear = quo_2pc_state_clear,
     .size = size,
-    .check = quo_commit_monitor_check,
-    .finish = quo_commit_monitor_finish,
+    .check = quo_2pc_monitor_check,
+    .finish = quo_2pc_monitor_finish,
     .clear_ghost = quo_commit_watch_clear,
   },
 };

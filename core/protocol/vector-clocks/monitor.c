@@ -164,7 +164,7 @@ check_comparison (QuoCluster           *cluster,
     return;
 
   name = g_strdup (quo_cluster_label (cluster, node));
-  quo_cluster_violate (cluster, QUO_CLOCKS_INVARIANT_COMPARISON,
+  quo_cluster_violate (cluster, INVARIANT_COMPARISON,
                        "%s takes its latest event to be %s the sending of %s's "
                        "message %" G_GINT64_FORMAT "; it is %s it",
                        name, order_text (state->heard),
@@ -196,19 +196,18 @@ check_stamps (QuoCluster           *cluster,
   gint64 count = quo_vector_clock_get (&self->past, node);
 
   if (state->lamport <= bound)
-    quo_cluster_violate (cluster, QUO_CLOCKS_INVARIANT_CLOCK,
-                         "event %" G_GINT64_FORMAT " of %s has the Lamport stamp "
-                         "%" G_GINT64_FORMAT ", an event before it has %"
-                         G_GINT64_FORMAT,
-                         count, quo_cluster_label (cluster, node),
-                         state->lamport, bound);
+    quo_cluster_violate (cluster, INVARIANT_CLOCK,
+                         "event %" G_GINT64_FORMAT " of %s has the Lamport stamp " "%"
+                         G_GINT64_FORMAT ", an event before it has %" G_GINT64_FORMAT,
+                         count, quo_cluster_label (cluster, node), state->lamport,
+                         bound);
 
   if (quo_vector_clock_compare (&state->clock, &self->past) != QUO_ORDER_EQUAL)
     {
       g_autofree char *stamp = format (cluster, &state->clock);
       g_autofree char *past = format (cluster, &self->past);
 
-      quo_cluster_violate (cluster, QUO_CLOCKS_INVARIANT_STRONG,
+      quo_cluster_violate (cluster, INVARIANT_STRONG,
                            "event %" G_GINT64_FORMAT " of %s is stamped %s, its "
                            "past is %s",
                            count, quo_cluster_label (cluster, node), stamp, past);
@@ -238,7 +237,7 @@ check_hybrid (QuoCluster           *cluster,
   if (state->hybrid.time > self->physical_max)
     {
       stamp = quo_hybrid_clock_format (&state->hybrid);
-      quo_cluster_violate (cluster, QUO_CLOCKS_INVARIANT_HYBRID_BOUND,
+      quo_cluster_violate (cluster, INVARIANT_HYBRID_BOUND,
                            "%s stamps an event %s, and no clock is so far",
                            quo_cluster_label (cluster, node), stamp);
     }
@@ -247,7 +246,7 @@ check_hybrid (QuoCluster           *cluster,
       g_autofree char *old = quo_hybrid_clock_format (before);
 
       stamp = quo_hybrid_clock_format (&state->hybrid);
-      quo_cluster_violate (cluster, QUO_CLOCKS_INVARIANT_HYBRID,
+      quo_cluster_violate (cluster, INVARIANT_HYBRID,
                            "%s stamps an event %s, an event before it has %s",
                            quo_cluster_label (cluster, node), stamp, old);
     }
@@ -319,12 +318,13 @@ check_value (QuoCluster           *cluster,
     return;
 
   name = g_strdup (quo_cluster_label (cluster, node));
-  quo_cluster_violate (cluster, QUO_CLOCKS_INVARIANT_SIBLINGS,
+  quo_cluster_violate (cluster, INVARIANT_SIBLINGS,
                        "%s %s the value of update %u of %s, which %s", name,
                        stands ? "lacks" : "holds", n,
                        quo_cluster_label (cluster, process),
-                       stands ? "nothing that it knows of has overwritten"
-                              : "was overwritten");
+                       stands
+                       ? "nothing that it knows of has overwritten"
+                       : "was overwritten");
 }
 
 /* A process's latest update that overwrote, and those after it, may stand. */
@@ -357,7 +357,7 @@ check_siblings (QuoCluster           *cluster,
     }
 
   if (quo_clocks_n_values (state) != n_standing)
-    quo_cluster_violate (cluster, QUO_CLOCKS_INVARIANT_SIBLINGS,
+    quo_cluster_violate (cluster, INVARIANT_SIBLINGS,
                          "%s holds %u values; of those in its past %u stand",
                          quo_cluster_label (cluster, node),
                          quo_clocks_n_values (state), n_standing);
@@ -380,13 +380,13 @@ quo_clocks_monitor_check (QuoCluster *cluster,
   QuoHybridClock before;
   gint64 bound;
 
-  if (state == NULL || state->step == QUO_CLOCKS_STEP_NONE)
+  if (state == NULL || state->step == STEP_NONE)
     return;
 
   history = history_of (cluster, self, node);
   bound = history->lamport;
   before = history->hybrid;
-  if (state->step == QUO_CLOCKS_STEP_RECEIVE)
+  if (state->step == STEP_RECEIVE)
     {
       History *sender = history_of (cluster, self, state->from);
       const Sending *sending
@@ -404,7 +404,7 @@ quo_clocks_monitor_check (QuoCluster *cluster,
   check_hybrid (cluster, self, state, &before, node);
   history->lamport = state->lamport;
   history->hybrid = state->hybrid;
-  if (state->step == QUO_CLOCKS_STEP_UPDATE)
+  if (state->step == STEP_UPDATE)
     {
       remember_update (history, state->is_blind);
       self->n_updates++;
@@ -417,11 +417,10 @@ quo_clocks_monitor_check (QuoCluster *cluster,
     self->n_ordered += (double) quo_vector_clock_get (&history->past, i);
   self->n_ordered -= 1.0;
 
-  if (state->step == QUO_CLOCKS_STEP_SEND)
+  if (state->step == STEP_SEND)
     {
       remember_sending (history, state->number);
-      quo_cluster_sample (cluster, QUO_CLOCKS_MEASURE_STAMP_ENTRIES,
-                          state->n_entries);
+      quo_cluster_sample (cluster, MEASURE_STAMP_ENTRIES, state->n_entries);
     }
 }
 
@@ -440,8 +439,8 @@ quo_clocks_monitor_finish (QuoCluster *cluster,
   QuoClocksGhost *self = ghost;
   double n_events = (double) self->n_events;
 
-  quo_cluster_sample (cluster, QUO_CLOCKS_MEASURE_EVENTS, n_events);
-  quo_cluster_sample (cluster, QUO_CLOCKS_MEASURE_CONCURRENT_PAIRS,
+  quo_cluster_sample (cluster, MEASURE_EVENTS, n_events);
+  quo_cluster_sample (cluster, MEASURE_CONCURRENT_PAIRS,
                       n_events * (n_events - 1.0) / 2.0 - self->n_ordered);
 }
 

@@ -29,7 +29,7 @@ show_entry (QuoNode *node,
 {
   gint64 columns[QUO_MAX_COLUMNS] = { count };
 
-  quo_node_set_row (node, QUO_CLOCKS_FIELD_CLOCK, entry, columns);
+  quo_node_set_row (node, FIELD_CLOCK, entry, columns);
 }
 
 /* The event has its stamps before anything else is said of it. */
@@ -40,10 +40,10 @@ show_event (QuoNode        *node,
   guint own = quo_node_index (node);
 
   show_entry (node, own, quo_vector_clock_get (&self->clock, own));
-  quo_node_set (node, QUO_CLOCKS_FIELD_LAMPORT, self->lamport);
-  quo_node_set (node, QUO_CLOCKS_FIELD_EVENTS, ++self->n_events);
-  quo_node_set (node, QUO_CLOCKS_FIELD_HYBRID, self->hybrid.time);
-  quo_node_set (node, QUO_CLOCKS_FIELD_HYBRID_COUNTER, self->hybrid.counter);
+  quo_node_set (node, FIELD_LAMPORT, self->lamport);
+  quo_node_set (node, FIELD_EVENTS, ++self->n_events);
+  quo_node_set (node, FIELD_HYBRID, self->hybrid.time);
+  quo_node_set (node, FIELD_HYBRID_COUNTER, self->hybrid.counter);
 }
 
 /* Lamport, IR1. */
@@ -69,12 +69,12 @@ do_update (QuoNode        *node,
 
   if (!quo_clocks_may_update (node, self, is_blind))
     {
-      quo_node_note (node, QUO_CLOCKS_NOTE_REFUSED, fields);
+      quo_node_note (node, NOTE_REFUSED, fields);
       return;
     }
 
   tick (node, self);
-  self->step = QUO_CLOCKS_STEP_UPDATE;
+  self->step = STEP_UPDATE;
   self->is_blind = is_blind;
   quo_clocks_update (node, self, value, is_blind);
 }
@@ -87,7 +87,7 @@ do_local (QuoNode        *node,
   gint64 own = quo_node_index (node);
 
   tick (node, self);
-  self->step = QUO_CLOCKS_STEP_LOCAL;
+  self->step = STEP_LOCAL;
 
   if (name != 0)
     {
@@ -95,13 +95,13 @@ do_local (QuoNode        *node,
         name, own, self->n_events, self->lamport,
       };
 
-      quo_node_note (node, QUO_CLOCKS_NOTE_NAMED_EVENT, fields);
+      quo_node_note (node, NOTE_NAMED_EVENT, fields);
     }
   else
     {
       gint64 fields[QUO_MAX_COLUMNS] = { own, self->n_events, self->lamport };
 
-      quo_node_note (node, QUO_CLOCKS_NOTE_EVENT, fields);
+      quo_node_note (node, NOTE_EVENT, fields);
     }
 }
 
@@ -116,31 +116,30 @@ do_send (QuoNode        *node,
   guint n_rows = 0;
 
   tick (node, self);
-  self->step = QUO_CLOCKS_STEP_SEND;
+  self->step = STEP_SEND;
   self->number = ++self->n_sent;
 
-  fields[QUO_CLOCKS_MESSAGE_LAMPORT] = self->lamport;
-  fields[QUO_CLOCKS_MESSAGE_NUMBER] = self->number;
-  fields[QUO_CLOCKS_MESSAGE_NAME] = name;
-  fields[QUO_CLOCKS_MESSAGE_HYBRID] = self->hybrid.time;
-  fields[QUO_CLOCKS_MESSAGE_HYBRID_COUNTER] = self->hybrid.counter;
-  rows = g_new (gint64, QUO_CLOCKS_N_ROW * (self->clock.n_entries
-                                            + quo_clocks_n_values (self)));
+  fields[MESSAGE_LAMPORT] = self->lamport;
+  fields[MESSAGE_NUMBER] = self->number;
+  fields[MESSAGE_NAME] = name;
+  fields[MESSAGE_HYBRID] = self->hybrid.time;
+  fields[MESSAGE_HYBRID_COUNTER] = self->hybrid.counter;
+  rows = g_new (gint64, N_ROW * (self->clock.n_entries + quo_clocks_n_values (self)));
   for (guint i = 0; i < self->clock.n_entries; i++)
     {
       gint64 count = quo_vector_clock_get (&self->clock, i);
 
       if (count == 0)
         continue;
-      rows[QUO_CLOCKS_N_ROW * n_rows + QUO_CLOCKS_ROW_PROCESS] = i;
-      rows[QUO_CLOCKS_N_ROW * n_rows + QUO_CLOCKS_ROW_COUNT] = count;
-      quo_clocks_add_value (self, i, rows + QUO_CLOCKS_N_ROW * n_rows);
+      rows[N_ROW * n_rows + ROW_PROCESS] = i;
+      rows[N_ROW * n_rows + ROW_COUNT] = count;
+      quo_clocks_add_value (self, i, rows + N_ROW * n_rows);
       n_rows++;
     }
 
   self->n_entries = n_rows;
-  n_rows += quo_clocks_add_older (self, rows + QUO_CLOCKS_N_ROW * n_rows);
-  quo_node_send_rows (node, to, QUO_CLOCKS_MESSAGE, fields, rows, n_rows);
+  n_rows += quo_clocks_add_older (self, rows + N_ROW * n_rows);
+  quo_node_send_rows (node, to, MESSAGE, fields, rows, n_rows);
 }
 
 /* The mistake of many a textbook: only the keys of one's own clock are looked at,
@@ -180,12 +179,12 @@ compare (QuoNode              *node,
   if (!self->has_heard)
     return;
 
-  if (quo_node_has_fault (node, QUO_CLOCKS_FAULT_OWN_KEYS))
+  if (quo_node_has_fault (node, FAULT_OWN_KEYS))
     self->heard = compare_own_keys (&self->clock, message);
   else
     self->heard = quo_vector_clock_compare (&self->clock, message);
 
-  quo_node_set (node, QUO_CLOCKS_FIELD_HEARD, self->heard + 1);
+  quo_node_set (node, FIELD_HEARD, self->heard + 1);
 }
 
 /* Mattern: the entrywise maximum. Only what grew is written down. */
@@ -196,9 +195,9 @@ merge (QuoNode          *node,
 {
   for (guint i = 0; i < message->n_rows; i++)
     {
-      const gint64 *row = message->rows + QUO_CLOCKS_N_ROW * i;
-      guint entry = (guint) row[QUO_CLOCKS_ROW_PROCESS];
-      gint64 count = row[QUO_CLOCKS_ROW_COUNT];
+      const gint64 *row = message->rows + N_ROW * i;
+      guint entry = (guint) row[ROW_PROCESS];
+      gint64 count = row[ROW_COUNT];
 
       if (count <= quo_vector_clock_get (&self->clock, entry))
         continue;
@@ -224,50 +223,48 @@ quo_clocks_receive (QuoNode          *node,
                     const QuoMessage *message)
 {
   QuoClocksState *self = state;
-  gint64 lamport = message->fields[QUO_CLOCKS_MESSAGE_LAMPORT];
+  gint64 lamport = message->fields[MESSAGE_LAMPORT];
   QuoHybridClock hybrid = {
-    message->fields[QUO_CLOCKS_MESSAGE_HYBRID],
-    message->fields[QUO_CLOCKS_MESSAGE_HYBRID_COUNTER],
+    message->fields[MESSAGE_HYBRID], message->fields[MESSAGE_HYBRID_COUNTER]
   };
   g_auto (QuoVectorClock) stamp = QUO_VECTOR_CLOCK_INIT;
 
-  self->step = QUO_CLOCKS_STEP_NONE;
+  self->step = STEP_NONE;
   if (self->is_stopped)
     return;
 
   for (guint i = 0; i < message->n_rows; i++)
     {
-      const gint64 *row = message->rows + QUO_CLOCKS_N_ROW * i;
+      const gint64 *row = message->rows + N_ROW * i;
 
-      if (row[QUO_CLOCKS_ROW_COUNT] > 0)
-        quo_vector_clock_set (&stamp, (guint) row[QUO_CLOCKS_ROW_PROCESS],
-                              row[QUO_CLOCKS_ROW_COUNT]);
+      if (row[ROW_COUNT] > 0)
+        quo_vector_clock_set (&stamp, (guint) row[ROW_PROCESS], row[ROW_COUNT]);
     }
 
   compare (node, self, &stamp);
-  if (!quo_node_has_fault (node, QUO_CLOCKS_FAULT_NO_MERGE))
+  if (!quo_node_has_fault (node, FAULT_NO_MERGE))
     merge (node, self, message);
-  if (!quo_node_has_fault (node, QUO_CLOCKS_FAULT_NO_TICK))
+  if (!quo_node_has_fault (node, FAULT_NO_TICK))
     quo_vector_clock_tick (&self->clock, quo_node_index (node));
 
-  if (quo_node_has_fault (node, QUO_CLOCKS_FAULT_NO_MAXIMUM))
+  if (quo_node_has_fault (node, FAULT_NO_MAXIMUM))
     quo_lamport_tick (&self->lamport);
-  else if (quo_node_has_fault (node, QUO_CLOCKS_FAULT_NO_TICK))
+  else if (quo_node_has_fault (node, FAULT_NO_TICK))
     self->lamport = MAX (self->lamport, lamport);
   else
     quo_lamport_receive (&self->lamport, lamport);
 
   self->physical = quo_node_now (node);
-  if (quo_node_has_fault (node, QUO_CLOCKS_FAULT_NO_HYBRID_MAXIMUM))
+  if (quo_node_has_fault (node, FAULT_NO_HYBRID_MAXIMUM))
     quo_hybrid_clock_tick (&self->hybrid, self->physical);
   else
     quo_hybrid_clock_receive (&self->hybrid, &hybrid, self->physical);
 
   show_event (node, self);
   quo_clocks_take_values (node, self, message);
-  self->step = QUO_CLOCKS_STEP_RECEIVE;
+  self->step = STEP_RECEIVE;
   self->from = message->from;
-  self->number = message->fields[QUO_CLOCKS_MESSAGE_NUMBER];
+  self->number = message->fields[MESSAGE_NUMBER];
 }
 
 /* Exponential, as of a Poisson process. */
@@ -293,9 +290,8 @@ wait_for_events (QuoNode *node)
 {
   const QuoClocksOptions *options = quo_node_options (node);
 
-  wait_for_next (node, QUO_CLOCKS_TIMER_LOCAL, PURPOSE_LOCAL,
-                 options->local_rate);
-  wait_for_next (node, QUO_CLOCKS_TIMER_SEND, PURPOSE_SEND, options->send_rate);
+  wait_for_next (node, TIMER_LOCAL, PURPOSE_LOCAL, options->local_rate);
+  wait_for_next (node, TIMER_SEND, PURPOSE_SEND, options->send_rate);
 }
 
 /**
@@ -325,15 +321,15 @@ quo_clocks_restart (QuoNode  *node,
   QuoClocksState *self = state;
   gint64 fields[QUO_MAX_COLUMNS] = { quo_node_index (node) };
 
-  if (quo_node_has_fault (node, QUO_CLOCKS_FAULT_AMNESIA))
+  if (quo_node_has_fault (node, FAULT_AMNESIA))
     {
       wait_for_events (node);
       return;
     }
 
   self->is_stopped = TRUE;
-  quo_node_set (node, QUO_CLOCKS_FIELD_ROLE, QUO_CLOCKS_ROLE_STOPPED);
-  quo_node_note (node, QUO_CLOCKS_NOTE_STOPPED, fields);
+  quo_node_set (node, FIELD_ROLE, ROLE_STOPPED);
+  quo_node_note (node, NOTE_STOPPED, fields);
 }
 
 /**
@@ -355,11 +351,11 @@ quo_clocks_timeout (QuoNode  *node,
   const QuoClocksOptions *options = quo_node_options (node);
   guint n_neighbours = quo_node_n_neighbours (node);
 
-  self->step = QUO_CLOCKS_STEP_NONE;
+  self->step = STEP_NONE;
   if (self->is_stopped)
     return;
 
-  if (timer == QUO_CLOCKS_TIMER_LOCAL)
+  if (timer == TIMER_LOCAL)
     {
       if (options->updates > 0.0
           && quo_node_random_unit (node, PURPOSE_UPDATE) < options->updates)
@@ -395,7 +391,7 @@ quo_clocks_request (QuoNode     *node,
 {
   QuoClocksState *self = state;
 
-  self->step = QUO_CLOCKS_STEP_NONE;
+  self->step = STEP_NONE;
   if (!self->is_stopped)
     do_local (node, self, op->key);
   quo_node_reply (node, op->client, op->serial, QUO_STATUS_FAILED, 0);
@@ -416,15 +412,14 @@ quo_clocks_command (QuoNode      *node,
 {
   QuoClocksState *self = state;
 
-  self->step = QUO_CLOCKS_STEP_NONE;
+  self->step = STEP_NONE;
   if (self->is_stopped)
     return;
 
-  if (command == QUO_CLOCKS_COMMAND_LOCAL)
+  if (command == COMMAND_LOCAL)
     do_local (node, self, args[0]);
-  else if (command == QUO_CLOCKS_COMMAND_UPDATE
-           || command == QUO_CLOCKS_COMMAND_BLIND)
-    do_update (node, self, args[0], command == QUO_CLOCKS_COMMAND_BLIND);
+  else if (command == COMMAND_UPDATE || command == COMMAND_BLIND)
+    do_update (node, self, args[0], command == COMMAND_BLIND);
   else if (args[0] >= 0 && args[0] < quo_node_n_nodes (node)
            && args[0] != quo_node_index (node))
     do_send (node, self, (guint) args[0], args[1]);

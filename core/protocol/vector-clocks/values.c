@@ -70,8 +70,7 @@ show_older (QuoNode           *node,
       const QuoVersion *version = quo_versions_get (before, i);
 
       if (is_older (before, version) && !has_older (now, version))
-        quo_node_remove_row (node, QUO_CLOCKS_FIELD_OLDER,
-                             name_of (node, &version->dot));
+        quo_node_remove_row (node, FIELD_OLDER, name_of (node, &version->dot));
     }
   for (guint i = 0; i < quo_versions_get_n (now); i++)
     {
@@ -79,8 +78,7 @@ show_older (QuoNode           *node,
       gint64 row[QUO_MAX_COLUMNS] = { version->value };
 
       if (is_older (now, version) && !has_older (before, version))
-        quo_node_set_row (node, QUO_CLOCKS_FIELD_OLDER,
-                          name_of (node, &version->dot), row);
+        quo_node_set_row (node, FIELD_OLDER, name_of (node, &version->dot), row);
     }
 }
 
@@ -103,11 +101,11 @@ show (QuoNode           *node,
       gint64 sibling[QUO_MAX_COLUMNS] = { value, n };
 
       if (n != n_before)
-        quo_node_set_row (node, QUO_CLOCKS_FIELD_VERSIONS, i, updates);
+        quo_node_set_row (node, FIELD_VERSIONS, i, updates);
       if (value != 0 && (value != value_before || n != n_before))
-        quo_node_set_row (node, QUO_CLOCKS_FIELD_SIBLINGS, i, sibling);
+        quo_node_set_row (node, FIELD_SIBLINGS, i, sibling);
       else if (value == 0 && value_before != 0)
-        quo_node_remove_row (node, QUO_CLOCKS_FIELD_SIBLINGS, i);
+        quo_node_remove_row (node, FIELD_SIBLINGS, i);
     }
   show_older (node, before, now);
 
@@ -119,7 +117,7 @@ show (QuoNode           *node,
         quo_node_index (node), quo_versions_get_n (now),
       };
 
-      quo_node_note (node, QUO_CLOCKS_NOTE_SIBLINGS, fields);
+      quo_node_note (node, NOTE_SIBLINGS, fields);
     }
 }
 
@@ -176,7 +174,7 @@ get_context (QuoNode              *node,
 
   if (!is_blind)
     quo_vector_clock_copy (ret_context, known);
-  else if (quo_node_has_fault (node, QUO_CLOCKS_FAULT_NO_DOT))
+  else if (quo_node_has_fault (node, FAULT_NO_DOT))
     quo_vector_clock_set (ret_context, own, quo_vector_clock_get (known, own));
 }
 
@@ -204,8 +202,7 @@ quo_clocks_update (QuoNode        *node,
   get_context (node, self, is_blind, &context);
   quo_versions_put (self->versions, quo_node_index (node), &context, value, &dot);
   fields[2] = dot.n;
-  quo_node_note (node, is_blind ? QUO_CLOCKS_NOTE_BLIND : QUO_CLOCKS_NOTE_UPDATE,
-                 fields);
+  quo_node_note (node, is_blind ? NOTE_BLIND : NOTE_UPDATE, fields);
   show (node, before, self->versions);
 }
 
@@ -222,14 +219,14 @@ quo_clocks_add_value (const QuoClocksState *self,
 {
   gint64 n = 0;
 
-  row[QUO_CLOCKS_ROW_UPDATES] = 0;
-  row[QUO_CLOCKS_ROW_VALUE] = 0;
+  row[ROW_UPDATES] = 0;
+  row[ROW_VALUE] = 0;
   if (self->versions == NULL)
     return;
 
   n = quo_vector_clock_get (quo_versions_get_context (self->versions), process);
-  row[QUO_CLOCKS_ROW_UPDATES] = n;
-  row[QUO_CLOCKS_ROW_VALUE] = value_of (self->versions, process, n);
+  row[ROW_UPDATES] = n;
+  row[ROW_VALUE] = value_of (self->versions, process, n);
 }
 
 /**
@@ -248,14 +245,14 @@ quo_clocks_add_older (const QuoClocksState *self,
   for (guint i = 0; i < quo_clocks_n_values (self); i++)
     {
       const QuoVersion *version = quo_versions_get (self->versions, i);
-      gint64 *row = rows + QUO_CLOCKS_N_ROW * n_rows;
+      gint64 *row = rows + N_ROW * n_rows;
 
       if (!is_older (self->versions, version))
         continue;
-      row[QUO_CLOCKS_ROW_PROCESS] = version->dot.node_index;
-      row[QUO_CLOCKS_ROW_COUNT] = 0;
-      row[QUO_CLOCKS_ROW_UPDATES] = version->dot.n;
-      row[QUO_CLOCKS_ROW_VALUE] = version->value;
+      row[ROW_PROCESS] = version->dot.node_index;
+      row[ROW_COUNT] = 0;
+      row[ROW_UPDATES] = version->dot.n;
+      row[ROW_VALUE] = version->value;
       n_rows++;
     }
 
@@ -301,18 +298,17 @@ quo_clocks_take_values (QuoNode          *node,
 
   for (guint i = 0; i < message->n_rows; i++)
     {
-      const gint64 *row = message->rows + QUO_CLOCKS_N_ROW * i;
-      guint process = (guint) row[QUO_CLOCKS_ROW_PROCESS];
-      gint64 n = row[QUO_CLOCKS_ROW_UPDATES];
+      const gint64 *row = message->rows + N_ROW * i;
+      guint process = (guint) row[ROW_PROCESS];
+      gint64 n = row[ROW_UPDATES];
 
       if (n == 0)
         continue;
       has_updates = TRUE;
       if (n > quo_vector_clock_get (&context, process))
         quo_vector_clock_set (&context, process, n);
-      if (row[QUO_CLOCKS_ROW_VALUE] != 0)
-        known[n_known++] = (QuoVersion) { { process, n },
-                                          row[QUO_CLOCKS_ROW_VALUE] };
+      if (row[ROW_VALUE] != 0)
+        known[n_known++] = (QuoVersion) { { process, n }, row[ROW_VALUE] };
     }
   if (!has_updates)
     return;
@@ -321,7 +317,7 @@ quo_clocks_take_values (QuoNode          *node,
   if (self->versions == NULL)
     self->versions = quo_versions_new ();
   before = quo_versions_copy (self->versions);
-  if (quo_node_has_fault (node, QUO_CLOCKS_FAULT_LAST_ARRIVAL))
+  if (quo_node_has_fault (node, FAULT_LAST_ARRIVAL))
     {
       quo_versions_free (self->versions);
       self->versions = quo_versions_copy (other);

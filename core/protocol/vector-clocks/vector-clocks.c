@@ -22,9 +22,9 @@ static const char * const sources[] = {
 };
 
 static const QuoRoleSpec roles[] = {
-  [QUO_CLOCKS_ROLE_RUNNING]
+  [ROLE_RUNNING]
     = { "running", N_("Computes, sends and receives"), QUO_TONE_NEUTRAL, FALSE },
-  [QUO_CLOCKS_ROLE_STOPPED]
+  [ROLE_STOPPED]
     = { "stopped", N_("Lost its clock in a crash and takes no further part"),
         QUO_TONE_BAD, FALSE },
   { NULL },
@@ -32,7 +32,7 @@ static const QuoRoleSpec roles[] = {
 
 static const QuoTransitionSpec transitions[] = {
   { N_("restart after a crash"),
-    QUO_CLOCKS_ROLE_RUNNING, QUO_CLOCKS_ROLE_STOPPED },
+    ROLE_RUNNING, ROLE_STOPPED },
   { NULL },
 };
 
@@ -44,48 +44,48 @@ static const char * const order_names[] = {
 };
 
 static const QuoFieldSpec fields[] = {
-  [QUO_CLOCKS_FIELD_ROLE]
+  [FIELD_ROLE]
     = { "role", N_("Whether the process takes part"),
         QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_ROLE, { NULL },
-        { { "role", QUO_TYPE_ENUM, role_names } }, QUO_CLOCKS_ROLE_RUNNING },
-  [QUO_CLOCKS_FIELD_LAMPORT]
+        { { "role", QUO_TYPE_ENUM, role_names } }, ROLE_RUNNING },
+  [FIELD_LAMPORT]
     = { "lamport", N_("Lamport stamp of the latest event"),
         QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_LAMPORT, { NULL },
         { { "lamport", QUO_TYPE_INT } }, 0 },
-  [QUO_CLOCKS_FIELD_CLOCK]
+  [FIELD_CLOCK]
     = { "clock", N_("Vector stamp of the latest event"),
         QUO_SHAPE_VECTOR, QUO_STORAGE_VOLATILE, QUO_USE_STAMP,
         { "process", QUO_TYPE_NODE }, { { "count", QUO_TYPE_INT } } },
-  [QUO_CLOCKS_FIELD_EVENTS]
+  [FIELD_EVENTS]
     = { "events", N_("Events of the process so far"),
         QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN, { NULL },
         { { "events", QUO_TYPE_INT } }, 0 },
-  [QUO_CLOCKS_FIELD_HEARD]
+  [FIELD_HEARD]
     = { "heard",
         N_("How the event before the latest receive lies to the sending, by "
            "their vector stamps"),
         QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN, { NULL },
         { { "heard", QUO_TYPE_ENUM, order_names } }, 0 },
-  [QUO_CLOCKS_FIELD_HYBRID]
+  [FIELD_HYBRID]
     = { "hybrid", N_("Hybrid stamp of the latest event: the greatest time that any "
                      "clock in its past has shown"),
         QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN, { NULL },
         { { "hybrid", QUO_TYPE_DURATION } }, 0 },
-  [QUO_CLOCKS_FIELD_HYBRID_COUNTER]
+  [FIELD_HYBRID_COUNTER]
     = { "hybrid-counter", N_("Hybrid stamp: tells events of the same time apart"),
         QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN, { NULL },
         { { "hybrid-counter", QUO_TYPE_INT } }, 0 },
-  [QUO_CLOCKS_FIELD_VERSIONS]
+  [FIELD_VERSIONS]
     = { "versions", N_("Version vector: the updates of each process in the past"),
         QUO_SHAPE_VECTOR, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN,
         { "process", QUO_TYPE_NODE }, { { "updates", QUO_TYPE_INT } } },
-  [QUO_CLOCKS_FIELD_SIBLINGS]
+  [FIELD_SIBLINGS]
     = { "siblings", N_("The values that no known update has overwritten, by the "
                        "dot of their update"),
         QUO_SHAPE_MAP, QUO_STORAGE_VOLATILE, QUO_USE_STORE,
         { "process", QUO_TYPE_NODE },
         { { "value", QUO_TYPE_NAME }, { "update", QUO_TYPE_INT } } },
-  [QUO_CLOCKS_FIELD_OLDER]
+  [FIELD_OLDER]
     = { "older", N_("Values beside the latest one of their process, whose writer had "
                     "not read them, by the dot of their update"),
         QUO_SHAPE_MAP, QUO_STORAGE_VOLATILE, QUO_USE_PLAIN,
@@ -94,27 +94,27 @@ static const QuoFieldSpec fields[] = {
 };
 
 static const QuoMessageSpec messages[] = {
-  [QUO_CLOCKS_MESSAGE]
+  [MESSAGE]
     = { "Message", "L={lamport} {name}",
         N_("Carries the stamps of its sending, and the values known there"),
         FALSE, NULL,
-        { [QUO_CLOCKS_MESSAGE_LAMPORT] = { "lamport", QUO_TYPE_INT },
-          [QUO_CLOCKS_MESSAGE_NUMBER] = { "number", QUO_TYPE_INT },
-          [QUO_CLOCKS_MESSAGE_NAME] = { "name", QUO_TYPE_NAME },
-          [QUO_CLOCKS_MESSAGE_HYBRID] = { "hybrid", QUO_TYPE_DURATION },
-          [QUO_CLOCKS_MESSAGE_HYBRID_COUNTER]
+        { [MESSAGE_LAMPORT] = { "lamport", QUO_TYPE_INT },
+          [MESSAGE_NUMBER] = { "number", QUO_TYPE_INT },
+          [MESSAGE_NAME] = { "name", QUO_TYPE_NAME },
+          [MESSAGE_HYBRID] = { "hybrid", QUO_TYPE_DURATION },
+          [MESSAGE_HYBRID_COUNTER]
             = { "hybrid-counter", QUO_TYPE_INT } },
-        { [QUO_CLOCKS_ROW_PROCESS] = { "process", QUO_TYPE_NODE },
-          [QUO_CLOCKS_ROW_COUNT] = { "count", QUO_TYPE_INT },
-          [QUO_CLOCKS_ROW_UPDATES] = { "updates", QUO_TYPE_INT },
-          [QUO_CLOCKS_ROW_VALUE] = { "value", QUO_TYPE_NAME } },
+        { [ROW_PROCESS] = { "process", QUO_TYPE_NODE },
+          [ROW_COUNT] = { "count", QUO_TYPE_INT },
+          [ROW_UPDATES] = { "updates", QUO_TYPE_INT },
+          [ROW_VALUE] = { "value", QUO_TYPE_NAME } },
         QUO_USE_STAMP },
   { NULL },
 };
 
 static const QuoTimerSpec timers[] = {
-  [QUO_CLOCKS_TIMER_LOCAL] = { "local", N_("Time for a random local event") },
-  [QUO_CLOCKS_TIMER_SEND] = { "send", N_("Time for a message to anybody") },
+  [TIMER_LOCAL] = { "local", N_("Time for a random local event") },
+  [TIMER_SEND] = { "send", N_("Time for a message to anybody") },
   { NULL },
 };
 
@@ -123,36 +123,36 @@ static const QuoWriteSpec writes[] = {
 };
 
 static const QuoNoteSpec notes[] = {
-  [QUO_CLOCKS_NOTE_EVENT]
+  [NOTE_EVENT]
     = { "event", "{process}{count}", N_("A local event"),
         QUO_TONE_NEUTRAL, FALSE,
         { { "process", QUO_TYPE_NODE }, { "count", QUO_TYPE_INT },
           { "lamport", QUO_TYPE_INT } } },
-  [QUO_CLOCKS_NOTE_NAMED_EVENT]
+  [NOTE_NAMED_EVENT]
     = { "named-event", "{name}", N_("A local event with a name"),
         QUO_TONE_INFO, TRUE,
         { { "name", QUO_TYPE_NAME }, { "process", QUO_TYPE_NODE },
           { "count", QUO_TYPE_INT }, { "lamport", QUO_TYPE_INT } } },
-  [QUO_CLOCKS_NOTE_STOPPED]
+  [NOTE_STOPPED]
     = { "stopped", N_("{process} has lost its clock"),
         N_("A crash ends a process"), QUO_TONE_BAD, TRUE,
         { { "process", QUO_TYPE_NODE } } },
-  [QUO_CLOCKS_NOTE_UPDATE]
+  [NOTE_UPDATE]
     = { "update", N_("{process} writes {value}"), N_("A local event that writes"),
         QUO_TONE_INFO, TRUE,
         { { "process", QUO_TYPE_NODE }, { "value", QUO_TYPE_NAME },
           { "update", QUO_TYPE_INT } } },
-  [QUO_CLOCKS_NOTE_SIBLINGS]
+  [NOTE_SIBLINGS]
     = { "siblings", N_("{process} holds {siblings} values"),
         N_("Values of concurrent updates have met"), QUO_TONE_WARN, TRUE,
         { { "process", QUO_TYPE_NODE }, { "siblings", QUO_TYPE_INT } } },
-  [QUO_CLOCKS_NOTE_BLIND]
+  [NOTE_BLIND]
     = { "blind-update", N_("{process} writes {value} beside the rest"),
         N_("A local event that writes for one who has read nothing"),
         QUO_TONE_INFO, TRUE,
         { { "process", QUO_TYPE_NODE }, { "value", QUO_TYPE_NAME },
           { "update", QUO_TYPE_INT } } },
-  [QUO_CLOCKS_NOTE_REFUSED]
+  [NOTE_REFUSED]
     = { "refused", N_("{process} has no place for {value}"),
         N_("As many of its values stand side by side as may"), QUO_TONE_WARN, TRUE,
         { { "process", QUO_TYPE_NODE }, { "value", QUO_TYPE_NAME } } },
@@ -160,15 +160,15 @@ static const QuoNoteSpec notes[] = {
 };
 
 static const QuoCommandSpec commands[] = {
-  [QUO_CLOCKS_COMMAND_LOCAL]
+  [COMMAND_LOCAL]
     = { "local", N_("A local event"), { { "name", QUO_TYPE_NAME } } },
-  [QUO_CLOCKS_COMMAND_SEND]
+  [COMMAND_SEND]
     = { "send", N_("A message to another process"),
         { { "to", QUO_TYPE_NODE }, { "name", QUO_TYPE_NAME } } },
-  [QUO_CLOCKS_COMMAND_UPDATE]
+  [COMMAND_UPDATE]
     = { "update", N_("A local event that writes a value over those it knows"),
         { { "value", QUO_TYPE_NAME } } },
-  [QUO_CLOCKS_COMMAND_BLIND]
+  [COMMAND_BLIND]
     = { "blind-update",
         N_("A local event that writes for one who has read nothing: over no value"),
         { { "value", QUO_TYPE_NAME } } },
@@ -191,30 +191,30 @@ static const QuoOptionSpec options[] = {
 };
 
 static const QuoFaultSpec faults[] = {
-  [QUO_CLOCKS_FAULT_OWN_KEYS]
+  [FAULT_OWN_KEYS]
     = { "own-keys-comparison",
         N_("Two clocks are compared over the keys of one of them: {A:1} against "
            "{A:1,B:1} comes out as equal") },
-  [QUO_CLOCKS_FAULT_NO_TICK]
+  [FAULT_NO_TICK]
     = { "receive-without-tick", N_("A receive is not counted as an event") },
-  [QUO_CLOCKS_FAULT_NO_MERGE]
+  [FAULT_NO_MERGE]
     = { "merge-forgotten",
         N_("A receive ticks but does not take over the message's vector") },
-  [QUO_CLOCKS_FAULT_NO_MAXIMUM]
+  [FAULT_NO_MAXIMUM]
     = { "maximum-forgotten",
         N_("A receive counts one up and ignores the message's Lamport stamp") },
-  [QUO_CLOCKS_FAULT_AMNESIA]
+  [FAULT_AMNESIA]
     = { "amnesia",
         N_("A restarted process counts from zero under its old name") },
-  [QUO_CLOCKS_FAULT_NO_HYBRID_MAXIMUM]
+  [FAULT_NO_HYBRID_MAXIMUM]
     = { "hybrid-maximum-forgotten",
         N_("A receive stamps with its own clock's time alone, which may be behind "
            "the sender's") },
-  [QUO_CLOCKS_FAULT_LAST_ARRIVAL]
+  [FAULT_LAST_ARRIVAL]
     = { "last-arrival-wins",
         N_("A receive takes the message's values for its own: a concurrent one "
            "is lost, an overwritten one comes back") },
-  [QUO_CLOCKS_FAULT_NO_DOT]
+  [FAULT_NO_DOT]
     = { "no-dot",
         N_("A value has a plain version vector and no dot of its own: what one process "
            "writes for two who have read nothing looks like one after the other") },
@@ -222,28 +222,28 @@ static const QuoFaultSpec faults[] = {
 };
 
 static const QuoInvariantSpec invariants[] = {
-  [QUO_CLOCKS_INVARIANT_CLOCK]
+  [INVARIANT_CLOCK]
     = { "clock-condition",
         N_("If a happened before b, the Lamport stamp of a is below that of b"),
         "Lamport 1978" },
-  [QUO_CLOCKS_INVARIANT_STRONG]
+  [INVARIANT_STRONG]
     = { "strong-clock-condition",
         N_("A vector stamp counts the events of the past, so that stamps are "
            "ordered exactly as their events are"),
         "Mattern 1989, theorem 10" },
-  [QUO_CLOCKS_INVARIANT_COMPARISON]
+  [INVARIANT_COMPARISON]
     = { "comparison",
         N_("What a process makes of a message's stamp is how it truly lies"),
         "Mattern 1989, section 4" },
-  [QUO_CLOCKS_INVARIANT_HYBRID]
+  [INVARIANT_HYBRID]
     = { "hybrid-clock-condition",
         N_("If a happened before b, the hybrid stamp of a is below that of b"),
         "Kulkarni et al. 2014, theorem 1" },
-  [QUO_CLOCKS_INVARIANT_HYBRID_BOUND]
+  [INVARIANT_HYBRID_BOUND]
     = { "hybrid-bound",
         N_("A hybrid stamp is never ahead of every clock in its past"),
         "Kulkarni et al. 2014, theorem 2" },
-  [QUO_CLOCKS_INVARIANT_SIBLINGS]
+  [INVARIANT_SIBLINGS]
     = { "siblings",
         N_("A process holds exactly the values of its past that no update of its "
            "past has overwritten"),
@@ -252,12 +252,12 @@ static const QuoInvariantSpec invariants[] = {
 };
 
 static const QuoMeasureSpec measures[] = {
-  [QUO_CLOCKS_MEASURE_EVENTS]
+  [MEASURE_EVENTS]
     = { "events", "events", N_("Local events, sends and receives") },
-  [QUO_CLOCKS_MEASURE_CONCURRENT_PAIRS]
+  [MEASURE_CONCURRENT_PAIRS]
     = { "concurrent-pairs", "pairs",
         N_("Pairs of events of which neither happened before the other") },
-  [QUO_CLOCKS_MEASURE_STAMP_ENTRIES]
+  [MEASURE_STAMP_ENTRIES]
     = { "stamp-entries", "entries",
         N_("Entries of the vector that a message carries") },
   { NULL },

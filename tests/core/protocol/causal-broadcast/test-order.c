@@ -25,7 +25,7 @@ typedef struct
 
 typedef struct
 {
-  QuoCastOrder order;
+  QuoBroadcastOrder order;
   GHashTable  *seen;      /* encoded exchanges */
   guint        n_checked;
   guint        n_due;
@@ -69,7 +69,7 @@ count (const Exchange *x,
 /* By sets alone. */
 static gboolean
 may_deliver (const Exchange *x,
-             QuoCastOrder    order,
+             QuoBroadcastOrder    order,
              guint           process,
              guint           m)
 {
@@ -100,16 +100,16 @@ check (Walk           *walk,
   count (x, x->delivered[process], &clock);
   count (x, x->past[m], &stamp);
   quo_vector_clock_tick (&stamp, origin);
-  g_assert_cmpint (quo_cast_is_due (walk->order, &clock, &stamp, origin, FALSE), ==,
+  g_assert_cmpint (quo_broadcast_is_due (walk->order, &clock, &stamp, origin, FALSE), ==,
                    is_right);
   walk->n_checked++;
   walk->n_due += is_right;
-  walk->n_differ += quo_cast_is_due (walk->order, &clock, &stamp, origin, TRUE)
+  walk->n_differ += quo_broadcast_is_due (walk->order, &clock, &stamp, origin, TRUE)
                     != is_right;
   if (walk->order != ORDER_CAUSAL)
     return;
 
-  is_missing = quo_cast_find_missing (&clock, &stamp, origin, &first, &n_missing);
+  is_missing = quo_broadcast_find_missing (&clock, &stamp, origin, &first, &n_missing);
   g_assert_cmpint (n_missing, ==, size (x->past[m] & ~x->delivered[process]));
   g_assert_cmpint (is_missing, ==, n_missing > 0);
   if (is_missing)
@@ -167,7 +167,7 @@ go_on (Walk           *walk,
 static void
 test_exhaustive (gconstpointer data)
 {
-  Walk walk = { (QuoCastOrder) GPOINTER_TO_INT (data), NULL, 0, 0, 0 };
+  Walk walk = { (QuoBroadcastOrder) GPOINTER_TO_INT (data), NULL, 0, 0, 0 };
   Exchange nothing = { 0 };
 
   walk.seen = g_hash_table_new (NULL, NULL);
@@ -197,13 +197,13 @@ test_question_and_answer (void)
   gint64 n_missing = 0;
   guint first = 2;
 
-  g_assert_false (quo_cast_is_due (ORDER_CAUSAL, &nothing, &answer, 1, FALSE));
-  g_assert_true (quo_cast_is_due (ORDER_FIFO, &nothing, &answer, 1, FALSE));
-  g_assert_true (quo_cast_is_due (ORDER_CAUSAL, &nothing, &question, 0, FALSE));
-  g_assert_true (quo_cast_is_due (ORDER_CAUSAL, &question, &answer, 1, FALSE));
-  g_assert_true (quo_cast_is_due (ORDER_CAUSAL, &nothing, &answer, 1, TRUE));
-  g_assert_false (quo_cast_is_due (ORDER_CAUSAL, &question, &question, 0, FALSE));
-  g_assert_true (quo_cast_find_missing (&nothing, &answer, 1, &first, &n_missing));
+  g_assert_false (quo_broadcast_is_due (ORDER_CAUSAL, &nothing, &answer, 1, FALSE));
+  g_assert_true (quo_broadcast_is_due (ORDER_FIFO, &nothing, &answer, 1, FALSE));
+  g_assert_true (quo_broadcast_is_due (ORDER_CAUSAL, &nothing, &question, 0, FALSE));
+  g_assert_true (quo_broadcast_is_due (ORDER_CAUSAL, &question, &answer, 1, FALSE));
+  g_assert_true (quo_broadcast_is_due (ORDER_CAUSAL, &nothing, &answer, 1, TRUE));
+  g_assert_false (quo_broadcast_is_due (ORDER_CAUSAL, &question, &question, 0, FALSE));
+  g_assert_true (quo_broadcast_find_missing (&nothing, &answer, 1, &first, &n_missing));
   g_assert_cmpuint (first, ==, 0);
   g_assert_cmpint (n_missing, ==, 1);
 }

@@ -31,11 +31,11 @@
 G_BEGIN_DECLS
 
 /* Reads that wait, fetches on their way, writes not yet on disk; of each. */
-#define QUO_BEST_WAIT_MAX 256
+#define QUO_CACHE_WAIT_MAX 256
 /* Pairs of a key and a writer whose latest number a node remembers. */
-#define QUO_BEST_SEEN_MAX 4096
+#define QUO_CACHE_SEEN_MAX 4096
 /* Keys that the origin keeps. */
-#define QUO_BEST_KEYS_MAX 4096
+#define QUO_CACHE_KEYS_MAX 4096
 
 typedef enum
 {
@@ -45,7 +45,7 @@ typedef enum
   ROLE_STALE,
   ROLE_ORIGIN,
   ROLE_PEER
-} QuoBestRole;
+} QuoCacheRole;
 
 enum
 {
@@ -154,7 +154,7 @@ typedef struct
   QuoTime  fetch_timeout;
   gboolean leases;
   gint64   capacity;
-} QuoBestOptions;
+} QuoCacheOptions;
 
 /* What was written, and which of all writes it is. A value of 0 is nothing. */
 typedef struct
@@ -163,23 +163,23 @@ typedef struct
   gint64 value;
   gint64 writer;
   gint64 sequence;
-} QuoBestVersion;
+} QuoCacheVersion;
 
 typedef struct
 {
-  QuoBestVersion version;
-  QuoTime        since; /* own clock: from when on it ages */
-  QuoTime        until; /* true time, to look at: when it expires */
-  gint64         mark;  /* of this filling of the copy; grows */
-} QuoBestCopy;
+  QuoCacheVersion version;
+  QuoTime         since; /* own clock: from when on it ages */
+  QuoTime         until; /* true time, to look at: when it expires */
+  gint64          mark;  /* of this filling of the copy; grows */
+} QuoCacheCopy;
 
 typedef struct
 {
   gint64   id;
   gint64   key;
-  QuoTime  sent_at;  /* own clock */
-  gboolean is_void;  /* an invalidation came since: its lease is gone */
-} QuoBestFetch;
+  QuoTime  sent_at; /* own clock */
+  gboolean is_void; /* an invalidation came since: its lease is gone */
+} QuoCacheFetch;
 
 /* A read that waits for a fetch. */
 typedef struct
@@ -188,16 +188,16 @@ typedef struct
   gint64  serial;
   gint64  key;
   gint64  fetch;
-  QuoTime since;     /* own clock */
-} QuoBestReader;
+  QuoTime since; /* own clock */
+} QuoCacheReader;
 
 /* A write that waits for the origin's disk. */
 typedef struct
 {
-  gint64         client;
-  gint64         serial;
-  QuoBestVersion version;
-} QuoBestWrite;
+  gint64          client;
+  gint64          serial;
+  QuoCacheVersion version;
+} QuoCacheWrite;
 
 typedef enum
 {
@@ -207,168 +207,168 @@ typedef enum
   FACT_STORED,      /* version; clock: from when on it ages; is_fill */
   FACT_INVALIDATED, /* version: the newer one that the writer has */
   FACT_ANSWERED     /* version; clock; is_hit, is_marked, waited */
-} QuoBestFactKind;
+} QuoCacheFactKind;
 
 typedef struct
 {
-  QuoBestFactKind kind;
-  QuoBestVersion  version;
-  QuoTime         clock;
-  QuoTime         waited;
-  gboolean        is_fill;
-  gboolean        is_hit;
-  gboolean        is_marked;
-} QuoBestFact;
+  QuoCacheFactKind kind;
+  QuoCacheVersion  version;
+  QuoTime          clock;
+  QuoTime          waited;
+  gboolean         is_fill;
+  gboolean         is_hit;
+  gboolean         is_marked;
+} QuoCacheFact;
 
 typedef struct
 {
-  guint       index;
-  guint       n_nodes;
-  QuoBestRole role;
-  gint64      sequence;  /* the latest that it gave to a write of its own */
-  gint64      base;      /* where its numbers began */
-  gint64      last_mark;
-  gint64      last_fetch;
-  GArray     *copies;    /* QuoBestCopy, in no order that means anything */
-  QuoMap      places;    /* key to place in copies, from 1 */
-  QuoMap      seen;      /* key and writer to the latest number; gint64 */
-  QuoMap      answered;  /* client to serial of its latest write that is done */
-  GArray     *fetches;   /* QuoBestFetch */
-  GArray     *readers;   /* QuoBestReader */
-  QuoMap      waiting;   /* client and serial of each write that is not on disk */
-} QuoBest;
+  guint         index;
+  guint         n_nodes;
+  QuoCacheRole  role;
+  gint64        sequence; /* the latest that it gave to a write of its own */
+  gint64        base;     /* where its numbers began */
+  gint64        last_mark;
+  gint64        last_fetch;
+  GArray       *copies;   /* QuoCacheCopy, in no order that means anything */
+  QuoMap        places;   /* key to place in copies, from 1 */
+  QuoMap        seen;     /* key and writer to the latest number; gint64 */
+  QuoMap        answered; /* client to serial of its latest write that is done */
+  GArray       *fetches;  /* QuoCacheFetch */
+  GArray       *readers;  /* QuoCacheReader */
+  QuoMap        waiting;  /* client and serial of each write that is not on disk */
+} QuoCache;
 
 typedef struct
 {
-  QuoBestVersion version;
-  QuoTime        at;
-  QuoTime        superseded; /* QUO_TIME_NEVER: it is the latest of its key */
-} QuoBestRecord;
+  QuoCacheVersion version;
+  QuoTime         at;
+  QuoTime         superseded; /* QUO_TIME_NEVER: it is the latest of its key */
+} QuoCacheRecord;
 
 /* What a node was told, as seen from outside. */
 typedef struct
 {
-  QuoMap      since;       /* key to own clock from when on its copy ages */
-  QuoMap      newest;      /* key and writer to the newest number applied */
-  QuoMap      invalidated; /* key to the newest number of an invalidation */
-  QuoMap      arrived;     /* set of writer and number */
-} QuoBestView;
+  QuoMap since;       /* key to own clock from when on its copy ages */
+  QuoMap newest;      /* key and writer to the newest number applied */
+  QuoMap invalidated; /* key to the newest number of an invalidation */
+  QuoMap arrived;     /* set of writer and number */
+} QuoCacheView;
 
 typedef struct
 {
-  GArray      *records;  /* QuoBestRecord */
-  QuoMap       by_id;    /* writer and number to record, from 1 */
-  QuoMap       latest;   /* key to record, from 1 */
-  GArray      *firsts;   /* guint: the first record of each key */
-  QuoMap       first_of; /* key to record, from 1 */
-  QuoMap       values;   /* set of key and value */
-  QuoBestView *views;    /* of each node */
-  guint        n_views;
-  guint64      n_arrived;
-  guint64      n_ignored;
-  guint64      n_answers;
-  guint64      n_marked;
-  guint64      n_reads;  /* at caches */
-  guint64      n_hits;
-} QuoBestGhost;
+  GArray       *records;  /* QuoCacheRecord */
+  QuoMap        by_id;    /* writer and number to record, from 1 */
+  QuoMap        latest;   /* key to record, from 1 */
+  GArray       *firsts;   /* guint: the first record of each key */
+  QuoMap        first_of; /* key to record, from 1 */
+  QuoMap        values;   /* set of key and value */
+  QuoCacheView *views;    /* of each node */
+  guint         n_views;
+  guint64       n_arrived;
+  guint64       n_ignored;
+  guint64       n_answers;
+  guint64       n_marked;
+  guint64       n_reads;  /* at caches */
+  guint64       n_hits;
+} QuoCacheGhost;
 
 /* node.c */
-const QuoBestOptions *quo_best_options (const QuoNode *node);
-guint    quo_best_origin     (const QuoNode        *node);
-gboolean quo_best_is_cache   (const QuoBest        *self);
-void     quo_best_show       (QuoNode              *node,
-                              QuoBest              *self);
-void     quo_best_answer     (QuoNode              *node,
-                              QuoBest              *self,
-                              const QuoBestReader  *reader,
-                              const QuoBestVersion *version,
+const QuoCacheOptions *quo_cache_options (const QuoNode *node);
+guint    quo_cache_origin     (const QuoNode        *node);
+gboolean quo_cache_is_cache   (const QuoCache        *self);
+void     quo_cache_show       (QuoNode              *node,
+                              QuoCache              *self);
+void     quo_cache_answer     (QuoNode              *node,
+                              QuoCache              *self,
+                              const QuoCacheReader  *reader,
+                              const QuoCacheVersion *version,
                               gboolean              is_hit,
                               gboolean              is_marked);
-void     quo_best_start      (QuoNode              *node,
+void     quo_cache_start      (QuoNode              *node,
                               gpointer              state);
-void     quo_best_restart    (QuoNode              *node,
+void     quo_cache_restart    (QuoNode              *node,
                               gpointer              state);
-void     quo_best_receive    (QuoNode              *node,
+void     quo_cache_receive    (QuoNode              *node,
                               gpointer              state,
                               const QuoMessage     *message);
-void     quo_best_timeout    (QuoNode              *node,
+void     quo_cache_timeout    (QuoNode              *node,
                               gpointer              state,
                               guint                 timer,
                               gint64                arg);
-void     quo_best_request    (QuoNode              *node,
+void     quo_cache_request    (QuoNode              *node,
                               gpointer              state,
                               const QuoOp          *op);
-void     quo_best_synced     (QuoNode       *node,
+void     quo_cache_synced     (QuoNode       *node,
                               gpointer       state,
                               guint          write,
                               gconstpointer  item);
-void     quo_best_clear      (gpointer              state);
+void     quo_cache_clear      (gpointer              state);
 
 /* writer.c */
-void     quo_best_load       (QuoNode              *node,
-                              QuoBest              *self,
+void     quo_cache_load       (QuoNode              *node,
+                              QuoCache              *self,
                               gboolean              is_restart);
-void     quo_best_write      (QuoNode              *node,
-                              QuoBest              *self,
+void     quo_cache_write      (QuoNode              *node,
+                              QuoCache              *self,
                               const QuoOp          *op);
-void     quo_best_fetched    (QuoNode              *node,
-                              QuoBest              *self,
+void     quo_cache_fetched    (QuoNode              *node,
+                              QuoCache              *self,
                               const QuoMessage     *message);
 
 /* cache.c */
-QuoBestCopy *quo_best_find   (const QuoBest        *self,
+QuoCacheCopy *quo_cache_find   (const QuoCache        *self,
                               gint64                key);
-void     quo_best_put        (QuoNode              *node,
-                              QuoBest              *self,
-                              const QuoBestVersion *version,
+void     quo_cache_put        (QuoNode              *node,
+                              QuoCache              *self,
+                              const QuoCacheVersion *version,
                               QuoTime               since);
-void     quo_best_drop       (QuoNode              *node,
-                              QuoBest              *self,
+void     quo_cache_drop       (QuoNode              *node,
+                              QuoCache              *self,
                               gint64                key);
-QuoTime  quo_best_life       (const QuoNode        *node,
-                              const QuoBestVersion *version);
-gboolean quo_best_has_expired (QuoNode             *node,
-                               const QuoBestCopy   *copy,
+QuoTime  quo_cache_life       (const QuoNode        *node,
+                              const QuoCacheVersion *version);
+gboolean quo_cache_has_expired (QuoNode             *node,
+                               const QuoCacheCopy   *copy,
                                QuoTime              grace);
-void     quo_best_expire     (QuoNode              *node,
-                              QuoBest              *self,
+void     quo_cache_expire     (QuoNode              *node,
+                              QuoCache              *self,
                               gint64                mark);
-gboolean quo_best_is_new     (QuoNode              *node,
-                              QuoBest              *self,
-                              const QuoBestVersion *version,
+gboolean quo_cache_is_new     (QuoNode              *node,
+                              QuoCache              *self,
+                              const QuoCacheVersion *version,
                               gboolean              is_fill);
-void     quo_best_updated    (QuoNode              *node,
-                              QuoBest              *self,
+void     quo_cache_updated    (QuoNode              *node,
+                              QuoCache              *self,
                               const QuoMessage     *message);
-void     quo_best_invalidated (QuoNode             *node,
-                               QuoBest             *self,
+void     quo_cache_invalidated (QuoNode             *node,
+                               QuoCache             *self,
                                const QuoMessage    *message);
 
 /* fetch.c */
-void     quo_best_read       (QuoNode              *node,
-                              QuoBest              *self,
+void     quo_cache_read       (QuoNode              *node,
+                              QuoCache              *self,
                               const QuoOp          *op);
-void     quo_best_filled     (QuoNode              *node,
-                              QuoBest              *self,
+void     quo_cache_filled     (QuoNode              *node,
+                              QuoCache              *self,
                               const QuoMessage     *message);
-void     quo_best_gave_up    (QuoNode              *node,
-                              QuoBest              *self,
+void     quo_cache_gave_up    (QuoNode              *node,
+                              QuoCache              *self,
                               gint64                id);
-void     quo_best_void       (QuoNode              *node,
-                              QuoBest              *self,
+void     quo_cache_void       (QuoNode              *node,
+                              QuoCache              *self,
                               gint64                key);
 
 /* monitor.c */
-void     quo_best_check      (QuoCluster           *cluster,
+void     quo_cache_check      (QuoCluster           *cluster,
                               gpointer              ghost,
                               guint                 node);
-void     quo_best_finish     (QuoCluster           *cluster,
+void     quo_cache_finish     (QuoCluster           *cluster,
                               gpointer              ghost);
-void     quo_best_clear_ghost (gpointer             ghost);
+void     quo_cache_clear_ghost (gpointer             ghost);
 
 /* Which of all writes it is; a number stays below 2^40 for 12 days. */
 static inline gint64
-quo_best_id (const QuoBestVersion *version)
+quo_cache_id (const QuoCacheVersion *version)
 {
   return version->writer << 40 | version->sequence;
 }

@@ -1,0 +1,350 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/*
+ * Three-phase commit, in parts: state.c keeps transactions and the log;
+ * coordinator.c and participant.c are the two sides; termination.c goes on without
+ * the coordinator; recovery.c is for nodes that were away; monitor.c looks at all
+ * of them; three-phase-commit.c declares it.
+ */
+
+#include "protocol/atomic-commit/deadlines.h"
+#include "protocol/atomic-commit/guard.h"
+#include "protocol/atomic-commit/intake.h"
+#include "protocol/atomic-commit/watch.h"
+
+G_BEGIN_DECLS
+
+/* Rows at the log's end that a restarted node shows again. */
+#define QUO_3PC_RECENT 48
+
+typedef struct
+{
+  int      coordinator;
+  int      no_voter;
+  gboolean has_final_ack;
+  QuoTime  answer_timeout;
+  QuoTime  silence_timeout;
+  QuoTime  ask_interval;
+} Quo3pcOptions;
+
+typedef enum
+{
+  ROLE_INITIAL,
+  ROLE_WAIT,
+  ROLE_PRECOMMIT,
+  ROLE_COMMITTED,
+  ROLE_ABORTED,
+  ROLE_BACKUP,
+  ROLE_RECOVERING
+} Quo3pcRole;
+
+typedef enum
+{
+  FIELD_ROLE,
+  FIELD_TRANSACTION,
+  FIELD_DEADLINE,
+  FIELD_ATTEMPT,
+  FIELD_TRANSACTIONS,
+  FIELD_LOG,
+  FIELD_STORE,
+  FIELD_LOCKS,
+  FIELD_INTENTS,
+  FIELD_RESERVED
+} Quo3pcField;
+
+typedef enum
+{
+  MESSAGE_PREPARE,
+  MESSAGE_YES,
+  MESSAGE_NO,
+  MESSAGE_PRECOMMIT,
+  MESSAGE_ACK,
+  MESSAGE_COMMIT,
+  MESSAGE_ABORT,
+  MESSAGE_DONE,
+  MESSAGE_ELECTED,
+  MESSAGE_STATE_REQUEST,
+  MESSAGE_STATE,
+  MESSAGE_DECISION_REQUEST,
+  MESSAGE_DECISION,
+  N_MESSAGES
+} Quo3pcMessage;
+
+typedef enum
+{
+  TIMER_ANSWERS,
+  TIMER_SILENCE,
+  TIMER_ASK,
+  TIMER_RESEND,
+  N_TIMERS
+} Quo3pcTimer;
+
+typedef enum
+{
+  WRITE_PREPARED,
+  WRITE_PRECOMMIT,
+  WRITE_COMMIT,
+  WRITE_ABORT,
+  WRITE_END,
+  WRITE_RESERVE
+} Quo3pcWrite;
+
+typedef enum
+{
+  NOTE_BEGIN,
+  NOTE_COMMIT,
+  NOTE_ABORT,
+  NOTE_REFUSE,
+  NOTE_SILENCE,
+  NOTE_BACKUP,
+  NOTE_RECOVER,
+  NOTE_END,
+  NOTE_IGNORED
+} Quo3pcNote;
+
+typedef enum
+{
+  COMMAND_BEGIN,
+  COMMAND_REFUSE
+} Quo3pcCommand;
+
+typedef enum
+{
+  FAULT_SKIP_PRECOMMIT,
+  FAULT_COMMIT_BEFORE_ACKS,
+  FAULT_RECOVERED_ABORTS,
+  FAULT_RECOVERED_TAKES_PART,
+  FAULT_VOTE_BEFORE_SYNC,
+  FAULT_IGNORE_NO_VOTE
+} Quo3pcFault;
+
+enum
+{
+  INVARIANT_NONBLOCKING = QUO_COMMIT_N_INVARIANTS
+};
+
+/* What a row of the log says. */
+typedef enum
+{
+  RECORD_PREPARED,
+  RECORD_PRECOMMIT,
+  RECORD_COMMIT,
+  RECORD_ABORT,
+  RECORD_END
+} Quo3pcRecord;
+
+/* How far a node is with one transaction. */
+typedef enum
+{
+  PHASE_VOTING,        /* participant: PREPARED is being forced */
+  PHASE_WAIT,
+  PHASE_PRECOMMITTING, /* PRECOMMIT is being forced */
+  PHASE_PRECOMMIT,
+  PHASE_COMMITTED,
+  PHASE_ABORTED
+} Quo3pcPhase;
+
+/* What whoever coordinates is waiting for. */
+typedef enum
+{
+  DUTY_NONE,
+  DUTY_VOTES,
+  DUTY_STATES,
+  DUTY_OWN_PRECOMMIT,
+  DUTY_ACKS,
+  DUTY_DECISION
+} Quo3pcDuty;
+
+/* What STATE says; who has decided says so with DECISION. */
+typedef enum
+{
+  REPORT_WAIT,
+  REPORT_PRECOMMIT,
+  REPORT_AWAY_WAIT,
+  REPORT_AWAY_PRECOMMIT
+} Quo3pcReport;
+
+typedef struct
+{
+  gint64       id;
+  Quo3pcPhase  phase;
+  Quo3pcDuty   duty;
+  gboolean     is_commit;    /* what is decided */
+  gboolean     is_durable;   /* the record of the decision is on disk */
+  gboolean     is_recovered; /* was away: may only ask */
+  gboolean     owes_no;      /* NO is sent once its record is there */
+  gboolean     owes_state;   /* STATE is, once PRECOMMIT is on disk */
+  gboolean     is_announced; /* to be told to the others once durable */
+  int          asker;        /* to tell once it is, or QUO_NO_NODE */
+  gint64       attempt;      /* 0: the coordinator's own */
+  gint64       key;
+  gint64       value;
+  int          client;       /* coordinator: QUO_NO_NODE for a command's */
+  gint64       serial;
+  guint8      *heard;        /* 1 + vote, acknowledgement or report, by node */
+  guint        n_heard;
+  guint        n_awaited;
+  guint8      *is_owed;      /* coordinator: who still has to say DONE */
+  guint        n_owed;
+} Quo3pcTransaction;
+
+typedef struct
+{
+  GHashTable      *transactions; /* id to Quo3pcTransaction; never iterated */
+  QuoCommitIntake  intake;
+  QuoGuard         guard;
+  QuoDeadlines     deadlines;
+  GArray          *facts;        /* of this step */
+  gint64           n_log;
+  gint64           latest;       /* the transaction that the role is about */
+  gboolean         is_refusing;  /* the next prepare */
+} Quo3pcState;
+
+/* state.c */
+void                 quo_3pc_state_init     (Quo3pcState       *self);
+void                 quo_3pc_state_clear    (gpointer             state);
+void                 quo_3pc_add_fact       (Quo3pcState       *self,
+                                               QuoCommitFactKind    kind,
+                                               gint64               transaction);
+const Quo3pcOptions *quo_3pc_options      (const QuoNode       *node);
+guint                quo_3pc_coordinator    (const QuoNode       *node);
+gboolean             quo_3pc_is_coordinator (const QuoNode       *node);
+guint                quo_3pc_leader         (const QuoNode       *node,
+                                               gint64               attempt);
+Quo3pcTransaction *quo_3pc_find           (Quo3pcState       *self,
+                                               gint64               id);
+Quo3pcTransaction *quo_3pc_add            (Quo3pcState       *self,
+                                               gint64               id);
+void                 quo_3pc_forget         (Quo3pcState       *self,
+                                               gint64               id);
+gboolean             quo_3pc_is_decided     (const Quo3pcTransaction *self);
+gboolean             quo_3pc_is_precommitted (const Quo3pcTransaction *self);
+void                 quo_3pc_show           (QuoNode             *node,
+                                               Quo3pcState       *state,
+                                               Quo3pcTransaction *transaction);
+void                 quo_3pc_set_phase      (QuoNode             *node,
+                                               Quo3pcState       *state,
+                                               Quo3pcTransaction *transaction,
+                                               Quo3pcPhase        phase);
+void                 quo_3pc_set_duty       (QuoNode             *node,
+                                               Quo3pcState       *state,
+                                               Quo3pcTransaction *transaction,
+                                               Quo3pcDuty         duty);
+gboolean             quo_3pc_hear           (QuoNode             *node,
+                                               Quo3pcState       *state,
+                                               Quo3pcTransaction *transaction,
+                                               guint                from,
+                                               guint                what);
+void                 quo_3pc_append         (QuoNode             *node,
+                                               Quo3pcState       *state,
+                                               Quo3pcRecord       record,
+                                               const Quo3pcTransaction *transaction);
+void                 quo_3pc_wait_silence   (QuoNode             *node,
+                                               Quo3pcState       *state,
+                                               Quo3pcTransaction *transaction);
+void                 quo_3pc_send           (QuoNode             *node,
+                                               guint                to,
+                                               Quo3pcMessage      message,
+                                               gint64               transaction,
+                                               gint64               attempt);
+void                 quo_3pc_send_decision  (QuoNode             *node,
+                                               guint                to,
+                                               const Quo3pcTransaction *transaction);
+void                 quo_3pc_note           (QuoNode             *node,
+                                               Quo3pcNote         note,
+                                               gint64               transaction);
+
+/* coordinator.c */
+void quo_3pc_coordinator_begin   (QuoNode              *node,
+                                    Quo3pcState        *state,
+                                    const QuoCommitBegin *begin);
+void quo_3pc_coordinator_request (QuoNode              *node,
+                                    Quo3pcState        *state,
+                                    const QuoOp          *op);
+void quo_3pc_coordinator_receive (QuoNode              *node,
+                                    Quo3pcState        *state,
+                                    const QuoMessage     *message);
+void quo_3pc_coordinator_timeout (QuoNode              *node,
+                                    Quo3pcState        *state,
+                                    Quo3pcTimer         timer);
+void quo_3pc_coordinator_synced  (QuoNode              *node,
+                                    Quo3pcState        *state,
+                                    Quo3pcWrite         write,
+                                    gint64                id);
+void quo_3pc_coordinator_decide  (QuoNode              *node,
+                                    Quo3pcState        *state,
+                                    Quo3pcTransaction  *transaction,
+                                    gboolean              is_commit);
+void quo_3pc_coordinator_resend  (QuoNode              *node,
+                                    Quo3pcState        *state,
+                                    Quo3pcTransaction  *transaction);
+
+/* participant.c */
+void quo_3pc_participant_request (QuoNode              *node,
+                                    Quo3pcState        *state,
+                                    const QuoOp          *op);
+void quo_3pc_participant_receive (QuoNode              *node,
+                                    Quo3pcState        *state,
+                                    const QuoMessage     *message);
+void quo_3pc_participant_timeout (QuoNode              *node,
+                                    Quo3pcState        *state,
+                                    Quo3pcTimer         timer);
+void quo_3pc_participant_synced  (QuoNode              *node,
+                                    Quo3pcState        *state,
+                                    Quo3pcWrite         write,
+                                    gint64                id);
+void quo_3pc_participant_decide  (QuoNode              *node,
+                                    Quo3pcState        *state,
+                                    Quo3pcTransaction  *transaction,
+                                    gboolean              is_commit);
+
+/* termination.c */
+void quo_3pc_silence             (QuoNode              *node,
+                                    Quo3pcState        *state,
+                                    Quo3pcTransaction  *transaction);
+void quo_3pc_lead                (QuoNode              *node,
+                                    Quo3pcState        *state,
+                                    Quo3pcTransaction  *transaction);
+void quo_3pc_follow              (QuoNode              *node,
+                                    Quo3pcState        *state,
+                                    Quo3pcTransaction  *transaction,
+                                    gint64                attempt);
+void quo_3pc_report              (QuoNode              *node,
+                                    const Quo3pcTransaction *transaction,
+                                    guint                 to);
+void quo_3pc_receive_state       (QuoNode              *node,
+                                    Quo3pcState        *state,
+                                    Quo3pcTransaction  *transaction,
+                                    const QuoMessage     *message);
+void quo_3pc_receive_ack         (QuoNode              *node,
+                                    Quo3pcState        *state,
+                                    Quo3pcTransaction  *transaction,
+                                    const QuoMessage     *message);
+void quo_3pc_answers_missing     (QuoNode              *node,
+                                    Quo3pcState        *state,
+                                    Quo3pcTransaction  *transaction);
+void quo_3pc_own_precommit       (QuoNode              *node,
+                                    Quo3pcState        *state,
+                                    Quo3pcTransaction  *transaction);
+
+/* recovery.c */
+void quo_3pc_recover             (QuoNode              *node,
+                                    Quo3pcState        *state);
+void quo_3pc_ask                 (QuoNode              *node,
+                                    Quo3pcState        *state,
+                                    Quo3pcTransaction  *transaction);
+void quo_3pc_hear_recovered      (QuoNode              *node,
+                                    Quo3pcState        *state,
+                                    Quo3pcTransaction  *transaction,
+                                    guint                 from,
+                                    gint64                report);
+
+/* monitor.c */
+void quo_3pc_monitor_check       (QuoCluster           *cluster,
+                                    gpointer              ghost,
+                                    guint                 node);
+void quo_3pc_monitor_finish      (QuoCluster           *cluster,
+                                    gpointer              ghost);
+
+G_END_DECLS
