@@ -166,6 +166,13 @@ guint64         quo_node_random_below  (QuoNode       *self,
                                         guint64        bound);
 double          quo_node_random_unit   (QuoNode       *self,
                                         guint          purpose);
+QuoTime         quo_node_random_time   (QuoNode       *self,
+                                        guint          purpose,
+                                        QuoTimeRange   range);
+guint           quo_node_random_neighbours (QuoNode   *self,
+                                        guint          purpose,
+                                        guint          n_wanted,
+                                        guint         *ret_chosen);
 
 /* Messages: quo_node_send () and quo_node_send_rows (), below. */
 void            quo_node_send_counted  (QuoNode       *self,
@@ -181,6 +188,10 @@ void            quo_node_send_rows_counted (QuoNode   *self,
                                         gconstpointer  rows,
                                         gsize          n_values,
                                         guint          n_rows);
+void            quo_node_send_others_counted (QuoNode *self,
+                                        guint          message,
+                                        gconstpointer  fields,
+                                        gsize          n_fields);
 void            quo_node_reply         (QuoNode       *self,
                                         guint          client,
                                         gint64         serial,
@@ -204,6 +215,7 @@ void            quo_node_set           (QuoNode       *self,
                                         gint64         value);
 gint64          quo_node_get           (const QuoNode *self,
                                         guint          field);
+guint           quo_node_role          (const QuoNode *self);
 void            quo_node_set_row_counted (QuoNode     *self,
                                         guint          field,
                                         gint64         key,
@@ -274,7 +286,7 @@ void            quo_node_note_counted  (QuoNode       *self,
             default: QUO_N_IN_STRUCT (__VA_ARGS__))
 
 /*
- * These four take the address of a struct with a gint64 for each declared value:
+ * These take the address of a struct with a gint64 for each declared value:
  *
  *   quo_node_send (node, to, MESSAGE_VOTE, &(Vote) { .term = term, .granted = TRUE });
  *
@@ -285,6 +297,9 @@ void            quo_node_note_counted  (QuoNode       *self,
 #define quo_node_send(self, to, message, ...) \
   quo_node_send_counted (self, to, message, __VA_ARGS__, \
                          QUO_N_VALUES (__VA_ARGS__))
+#define quo_node_send_others(self, message, ...) \
+  quo_node_send_others_counted (self, message, __VA_ARGS__, \
+                                QUO_N_VALUES (__VA_ARGS__))
 #define quo_node_send_rows(self, to, message, fields, rows, n_rows) \
   quo_node_send_rows_counted (self, to, message, fields, QUO_N_VALUES (fields), \
                               rows, QUO_N_VALUES (rows), n_rows)
@@ -316,6 +331,8 @@ gboolean        quo_cluster_has_fault  (const QuoCluster *self,
 gconstpointer   quo_cluster_state      (const QuoCluster *self,
                                         guint             node);
 gboolean        quo_cluster_is_up      (const QuoCluster *self,
+                                        guint             node);
+guint           quo_cluster_role       (const QuoCluster *self,
                                         guint             node);
 gint64          quo_cluster_field      (const QuoCluster *self,
                                         guint             node,

@@ -123,6 +123,21 @@ quo_cluster_field (const QuoCluster *self,
 }
 
 /**
+ * quo_cluster_role:
+ * @self: a cluster
+ * @node: index of a node
+ *
+ * Returns: its role, as quo_node_role() gives it
+ */
+guint
+quo_cluster_role (const QuoCluster *self,
+                  guint             node)
+{
+  return (guint) *quo_node_scalar (quo_sim_node (self->sim, node),
+                                   self->sim->role_field);
+}
+
+/**
  * quo_cluster_table:
  * @self: a cluster
  * @node: index of a node

@@ -12,6 +12,7 @@ sim_sources = files (
   'declaration.c',
   'delivery.c',
   'describe.c',
+  'dice.c',
   'difference.c',
   'disk.c',
   'ending.c',

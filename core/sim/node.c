@@ -330,57 +330,6 @@ quo_node_wake_after (QuoNode *self,
                   quo_pool_put (&sim->wakes, &wake), QUO_DUE (QUO_DUE_WAKE, 0));
 }
 
-/**
- * quo_node_random:
- * @self: a node
- * @purpose: what the draw is for, 0 .. 7, or below the protocol's n_dice: each has a
- *   stream of its own
- *
- * Returns: 64 random bits
- */
-guint64
-quo_node_random (QuoNode *self,
-                 guint    purpose)
-{
-  guint64 key;
-
-  g_return_val_if_fail (purpose < self->sim->n_dice, 0);
-
-  key = quo_stream_branch (self->sim->node_root, self->index, purpose);
-
-  return quo_random_at (key, self->n_draws[purpose]++);
-}
-
-/**
- * quo_node_random_below:
- * @self: a node
- * @purpose: what the draw is for
- * @bound: above 0
- *
- * Returns: a whole number, 0 .. @bound - 1, all equally likely
- */
-guint64
-quo_node_random_below (QuoNode *self,
-                       guint    purpose,
-                       guint64  bound)
-{
-  return quo_bounded (quo_node_random (self, purpose), bound);
-}
-
-/**
- * quo_node_random_unit:
- * @self: a node
- * @purpose: what the draw is for
- *
- * Returns: a number, 0 .. 1, 1 excluded
- */
-double
-quo_node_random_unit (QuoNode *self,
-                      guint    purpose)
-{
-  return quo_unit (quo_node_random (self, purpose));
-}
-
 static void
 send (QuoSim       *sim,
       guint         from,
@@ -487,6 +436,27 @@ quo_node_send_rows_counted (QuoNode       *self,
 }
 
 /**
+ * quo_node_send_others_counted:
+ * @self: a node
+ * @message: index of a declared message
+ * @fields: (nullable): the values of its fields, in the order declared
+ * @n_fields: how many values @fields has room for
+ *
+ * Sends the message to every other node, in the order of their indices. Protocols
+ * call quo_node_send_others(), which counts @fields.
+ */
+void
+quo_node_send_others_counted (QuoNode       *self,
+                              guint          message,
+                              gconstpointer  fields,
+                              gsize          n_fields)
+{
+  for (guint i = 0; i < self->sim->n_nodes; i++)
+    if (i != self->index)
+      quo_node_send_counted (self, i, message, fields, n_fields);
+}
+
+/**
  * quo_node_reply:
  * @self: a node
  * @client: participant that asked
@@ -588,6 +558,18 @@ quo_node_get (const QuoNode *self,
               guint          field)
 {
   return *quo_node_scalar (self, field);
+}
+
+/**
+ * quo_node_role:
+ * @self: a node whose protocol has a field with %QUO_USE_ROLE
+ *
+ * Returns: the value of that field, an index into the declared roles
+ */
+guint
+quo_node_role (const QuoNode *self)
+{
+  return (guint) *quo_node_scalar (self, self->sim->role_field);
 }
 
 /**

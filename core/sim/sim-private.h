@@ -325,6 +325,7 @@ struct _QuoSim
   guint                 n_facts;
   gsize                 fact_size;
   guint32               kept_tables; /* a bit for each field that has a QuoTable */
+  guint                 role_field;
   guint                 n_tables;
   guint8                table_slot[QUO_MAX_FIELDS + 1];
   QuoTable            **tables;

@@ -54,6 +54,8 @@ init_fields (QuoSim *self)
           self->kept_tables |= 1u << i;
           self->table_slot[i] = self->n_tables++;
         }
+      if (fields[i].use == QUO_USE_ROLE)
+        self->role_field = i;
       self->has_disk |= is_durable;
     }
   self->tables = g_new0 (QuoTable *, MAX (1, n * self->n_tables));
