@@ -10,8 +10,9 @@
 #include <math.h>
 
 #define ROW_HEIGHT  27
+#define MARGIN_LINE 11 /* below a figure, for its interval */
 #define LINE_HEIGHT 16
-#define WHY_LINES_MIN 2
+#define WHY_LINES_MIN 1
 #define WHY_LINES_MAX 8
 #define USES_LINES    3
 
@@ -26,7 +27,7 @@ amount (double      value,
   if (g_str_equal (unit, "share"))
     return g_strdup_printf ("%.0f %%", 100 * value);
 
-  return g_strdup_printf ("%.1f", value);
+  return g_strdup_printf ("%.*f", value < 100 ? 1 : 0, value);
 }
 
 /* One figure, or two with a dot between them. */
@@ -93,6 +94,34 @@ draw_row (const QuoCostFrame *frame,
                         quo_cost_column_x (frame, 0) - 12, y, remark);
 }
 
+/* Half of the 95 % confidence interval of each figure, unless all seeds gave the same. */
+static void
+draw_margins (const QuoCostFrame *frame,
+              QuoPattern          pattern,
+              QuoCost             first,
+              QuoCost             second,
+              double              y)
+{
+  const QuoCost costs[] = { first, second };
+  g_autoptr (GString) text = g_string_new ("± ");
+  gboolean has_any = FALSE;
+
+  for (guint i = 0; i < (first == second ? 1 : 2); i++)
+    {
+      g_autofree char *half = NULL;
+      double margin = NAN;
+
+      quo_spectrum_get (frame->spectrum, pattern, costs[i], &margin);
+      half = amount (margin, quo_cost_spec (costs[i])->unit);
+      g_string_append_printf (text, "%s%s", i > 0 ? " · " : "", half);
+      has_any |= margin > 0;
+    }
+  if (has_any)
+    quo_scene_add_text (frame->scene,
+                        QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL),
+                        quo_cost_column_x (frame, pattern), y, text->str);
+}
+
 static double
 draw_figures (const QuoCostFrame *frame,
               double              y)
@@ -108,7 +137,8 @@ draw_figures (const QuoCostFrame *frame,
     { N_("Smaller side"), N_("reads · writes"), QUO_COST_SMALL_READS,
       QUO_COST_SMALL_WRITES },
     { N_("Old answers"), N_("share · oldest"), QUO_COST_OLD, QUO_COST_AGE },
-    { N_("Messages"), N_("an operation"), QUO_COST_MESSAGES, QUO_COST_MESSAGES },
+    { N_("Writes missed"), N_("at most"), QUO_COST_VERSIONS, QUO_COST_VERSIONS },
+    { N_("Operation"), N_("messages · bytes"), QUO_COST_MESSAGES, QUO_COST_BYTES },
   };
 
   draw_row (frame, y, _("Promise"), NULL);
@@ -123,7 +153,7 @@ draw_figures (const QuoCostFrame *frame,
                           kept (frame->spectrum, (QuoPattern) p));
     }
   y += 2 * ROW_HEIGHT;
-  for (guint r = 0; r < G_N_ELEMENTS (rows); r++, y += ROW_HEIGHT)
+  for (guint r = 0; r < G_N_ELEMENTS (rows); r++, y += ROW_HEIGHT + MARGIN_LINE)
     {
       draw_row (frame, y, _(rows[r].title), _(rows[r].remark));
       for (guint p = 0; p < QUO_N_PATTERNS; p++)
@@ -137,6 +167,7 @@ draw_figures (const QuoCostFrame *frame,
                               QUO_PEN (.style = QUO_STYLE_TEXT, .title = sure,
                                        .id = QUO_COST_FIGURE_ID (p, r)),
                               quo_cost_column_x (frame, p), y, text);
+          draw_margins (frame, (QuoPattern) p, rows[r].first, rows[r].second, y + 14);
         }
     }
 
@@ -249,8 +280,7 @@ draw_textbook (const QuoCostFrame *frame,
     {
       quo_scene_add_text (frame->scene,
                           QUO_PEN (.style = QUO_STYLE_TEXT, .align = QUO_ALIGN_END),
-                          quo_cost_column_x (frame, 0) - 12, y + (t == 0 ? 36 : 0),
-                          _(columns[t]));
+                          quo_cost_column_x (frame, 0) - 12, y, _(columns[t]));
       for (guint p = 0; p < QUO_N_PATTERNS; p++)
         if (quo_spectrum_problem (frame->spectrum, (QuoPattern) p) == NULL)
           draw_word (frame, (QuoPattern) p, (QuoTextbook) t, y);
@@ -275,7 +305,7 @@ draw_head (const QuoCostFrame *frame,
   QuoMetrics *metrics = quo_scene_get_metrics (frame->scene);
   g_autofree char *text = quo_metrics_fit (
     metrics, QUO_FONT_SMALL, 0,
-    problem != NULL ? problem : quo_scenario_protocol (scenario)->declaration.title,
+    problem != NULL ? problem : _(quo_scenario_protocol (scenario)->declaration.title),
     frame->column);
 
   quo_scene_add_text (frame->scene,

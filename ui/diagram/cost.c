@@ -81,12 +81,17 @@ draw_answers (const Charts *charts,
         continue;
       latency = quo_time_format_short (marks[i].latency, 3);
       title = g_strdup_printf ("%s, %s", is_write ? _("write") : _("read"), latency);
-      quo_scene_add_mark (charts->frame.scene,
-                          QUO_PEN (.style = is_write ? QUO_STYLE_WARN : QUO_STYLE_ACCENT,
-                                   .id = QUO_COST_MARK_ID (pattern, i), .title = title),
-                          is_write ? QUO_MARK_TRIANGLE : QUO_MARK_RING,
-                          x_of (charts, left, marks[i].at),
-                          latency_y (top, (double) marks[i].latency), 5, 0);
+
+      QuoPen pen = { .style = is_write ? QUO_STYLE_WARN : QUO_STYLE_ACCENT,
+                     .paint = is_write ? QUO_PAINT_FILL : QUO_PAINT_STROKE,
+                     .id = QUO_COST_MARK_ID (pattern, i), .title = title };
+      double x = x_of (charts, left, marks[i].at), y = latency_y (top, (double) marks[i].latency);
+
+      /* The painter copies small ellipses from a sprite, which is many times faster. */
+      if (is_write)
+        quo_scene_add_mark (charts->frame.scene, &pen, QUO_MARK_TRIANGLE, x, y, 5, 0);
+      else
+        quo_scene_add_ellipse (charts->frame.scene, &pen, x, y, 2.5, 2.5);
     }
 }
 
@@ -96,12 +101,18 @@ draw_latencies (const Charts *charts,
                 double        top)
 {
   double left = quo_cost_column_x (&charts->frame, pattern);
+  QuoTime from, to;
 
   draw_panel (charts, pattern, top, LATENCY_HEIGHT);
   for (double tick = QUO_MILLISECOND; tick < SLOWEST; tick *= 10)
     quo_scene_add_line (charts->frame.scene, QUO_PEN (.style = QUO_STYLE_GRID), left + 1,
                         latency_y (top, tick), left + charts->frame.column - 1,
                         latency_y (top, tick));
+  if (quo_spectrum_cut (charts->frame.spectrum, pattern, &from, &to))
+    quo_scene_add_text (charts->frame.scene,
+                        QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL,
+                                 .align = QUO_ALIGN_MIDDLE),
+                        x_of (charts, left, (from + to) / 2), top + 14, _("cut"));
   /* Writes are fewer and come on top. */
   draw_answers (charts, pattern, top, FALSE);
   draw_answers (charts, pattern, top, TRUE);

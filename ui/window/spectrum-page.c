@@ -20,6 +20,8 @@
 #define SEEDS_BATCH 8
 /* While a slider moves nothing is measured yet, ms. */
 #define PATIENCE_MS 120
+/* The window has the processors to itself while it paints the first figures, ms. */
+#define PAINT_MS    40
 #define SIDE_WIDTH  226
 
 /* Lives as long as the thread or the page needs it. The page reads only what does not
@@ -27,6 +29,7 @@
 typedef struct
 {
   QuoSpectrum *spectrum;
+  gint width; /* of the drawing; atomic, for it may change while seeds are run */
 } Shared;
 
 typedef struct
@@ -35,8 +38,7 @@ typedef struct
   QuoSpectrumLoad load;
   QuoScenario *scenario; /* the workload, or NULL: @load */
   GStrv settings;        /* what is changed in @scenario */
-  guint n_seeds;
-  double width;
+  guint n_seeds;         /* 0: it is only drawn again */
   QuoThemeKind theme;
   double scale;
 } Input;
@@ -47,7 +49,7 @@ typedef struct
   QuoScene *scene;
   GdkTexture *texture; /* of @scene */
   QuoThemeKind theme;
-  QuoScene *picture; /* with everything, to be taken away */
+  QuoScene *picture; /* with everything, to be taken away; NULL for the first seed */
   QuoPatternFacts facts[QUO_N_PATTERNS];
   guint n_seeds;
   gboolean is_sure;
@@ -127,9 +129,8 @@ output_free (gpointer data)
 }
 
 static QuoScene *
-draw (QuoSpectrum *spectrum, double width, gboolean has_heads)
+draw (QuoSpectrum *spectrum, QuoMetrics *metrics, double width, gboolean has_heads)
 {
-  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
   QuoScene *scene = quo_scene_new (metrics);
 
   quo_cost_draw (spectrum, width, has_heads, scene);
@@ -143,6 +144,7 @@ measure (QuoWork *work, gpointer data, GError **error)
   Input *input = data;
   g_autofree char *path = quo_data_path ("advise/patterns.json");
   QuoSpectrum *spectrum = input->shared->spectrum;
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
   Output *output = NULL;
 
   if (spectrum == NULL)
@@ -152,14 +154,16 @@ measure (QuoWork *work, gpointer data, GError **error)
                  : quo_spectrum_new (path, &input->load, error);
   input->shared->spectrum = spectrum;
   if (spectrum == NULL
-      || !quo_spectrum_measure (spectrum, input->n_seeds, quo_work_is_cancelled (work),
-                                NULL, NULL))
+      || (input->n_seeds > 0
+          && !quo_spectrum_measure (spectrum, input->n_seeds, quo_work_is_cancelled (work),
+                                    NULL, NULL)))
     return NULL;
   output = g_new0 (Output, 1);
-  output->scene = draw (spectrum, input->width, FALSE);
+  output->scene = draw (spectrum, metrics, g_atomic_int_get (&input->shared->width), FALSE);
   output->texture = quo_drawing_paint (output->scene, input->theme, input->scale);
   output->theme = input->theme;
-  output->picture = draw (spectrum, QUO_COST_WIDTH, TRUE);
+  if (quo_spectrum_n_seeds (spectrum) > 1)
+    output->picture = draw (spectrum, metrics, QUO_COST_WIDTH, TRUE);
   output->n_seeds = quo_spectrum_n_seeds (spectrum);
   output->is_sure = quo_spectrum_is_sure (spectrum);
   for (guint p = 0; p < QUO_N_PATTERNS; p++)
@@ -181,10 +185,31 @@ go_on (QuoSpectrumPage *self, guint n_seeds)
     input->scenario = quo_scenario_ref (self->scenario);
   input->settings = quo_load_panel_settings (self->load);
   input->n_seeds = n_seeds;
-  input->width = self->width;
   input->theme = self->theme;
   input->scale = quo_drawing_get_scale (self->drawing);
   self->work = quo_work_start (measure, input, input_free, output_free, on_measured, self);
+}
+
+/* The first figures do not wait for the picture that is exported. It is made before a
+ * thread has the spectrum again. */
+static void
+ensure_picture (QuoSpectrumPage *self)
+{
+  if (self->picture == NULL && self->n_seeds > 0)
+    self->picture = draw (self->shared->spectrum,
+                          quo_scene_get_metrics (quo_drawing_scene (self->drawing)),
+                          QUO_COST_WIDTH, TRUE);
+}
+
+static gboolean
+measure_more (gpointer data)
+{
+  QuoSpectrumPage *self = data;
+
+  self->timer = 0;
+  ensure_picture (self);
+  go_on (self, self->n_seeds < SEEDS_BATCH ? SEEDS_BATCH - self->n_seeds : 2 * SEEDS_BATCH);
+  return G_SOURCE_REMOVE;
 }
 
 static void
@@ -204,6 +229,7 @@ on_measured (gpointer result, const GError *error, gpointer user_data)
 {
   QuoSpectrumPage *self = user_data;
   Output *output = result;
+  gboolean has_more = output != NULL && output->n_seeds > self->n_seeds;
   gboolean is_done = FALSE;
 
   g_clear_pointer (&self->work, quo_work_stop);
@@ -221,19 +247,34 @@ on_measured (gpointer result, const GError *error, gpointer user_data)
     quo_drawing_set_scene (self->drawing, output->scene);
   gtk_widget_set_opacity (GTK_WIDGET (self->drawing), 1);
   g_clear_pointer (&self->picture, quo_scene_unref);
-  self->picture = quo_scene_ref (output->picture);
+  self->picture = g_steal_pointer (&output->picture);
   for (guint p = 0; p < QUO_N_PATTERNS; p++)
     quo_pattern_card_show (self->cards[p], &output->facts[p],
                            quo_spectrum_scenario (self->shared->spectrum, (QuoPattern) p),
                            quo_spectrum_problem (self->shared->spectrum, (QuoPattern) p));
   self->n_seeds = output->n_seeds;
   is_done = output->is_sure || output->n_seeds >= SEEDS_MAX;
+  if (is_done && quo_scene_get_width (output->scene) != self->shared->width)
+    go_on (self, 0);
   output_free (output);
   if (!is_done)
-    go_on (self, self->n_seeds < SEEDS_BATCH ? SEEDS_BATCH - self->n_seeds
-                                             : 2 * SEEDS_BATCH);
-  say (self, is_done);
+    self->timer = g_timeout_add (self->n_seeds == 1 ? PAINT_MS : 0, measure_more, self);
+  if (has_more)
+    say (self, is_done);
   g_signal_emit (self, signals[MEASURED], 0);
+}
+
+static int
+drawing_width (QuoSpectrumPage *self)
+{
+  return (int) MAX (gtk_widget_get_width (self->main) / quo_text_scale (), QUO_COST_WIDTH_MIN);
+}
+
+static void
+tell_width (QuoSpectrumPage *self)
+{
+  if (self->shared != NULL && !self->is_filling)
+    g_atomic_int_set (&self->shared->width, drawing_width (self));
 }
 
 static gboolean
@@ -242,11 +283,10 @@ on_timer (gpointer data)
   QuoSpectrumPage *self = data;
 
   self->timer = 0;
-  if (self->width < QUO_COST_WIDTH_MIN)
-    return G_SOURCE_REMOVE;
   g_clear_pointer (&self->work, quo_work_stop);
   g_clear_pointer (&self->shared, shared_unref);
   self->shared = g_atomic_rc_box_new0 (Shared);
+  tell_width (self);
   self->n_seeds = 0;
   self->begun_at = g_get_monotonic_time ();
   say (self, FALSE);
@@ -342,14 +382,15 @@ static gboolean
 on_width (GtkWidget *widget, GdkFrameClock *clock, gpointer data)
 {
   QuoSpectrumPage *self = data;
-  double width = MAX (gtk_widget_get_width (self->main) / quo_text_scale (),
-                      QUO_COST_WIDTH_MIN);
+  double width = drawing_width (self);
 
   if (gtk_widget_get_width (self->main) <= 0 || width == self->width)
     return G_SOURCE_CONTINUE;
   self->width = width;
   place_heads (self);
-  begin (self, self->n_seeds > 0 ? PATIENCE_MS : 0);
+  tell_width (self);
+  if (self->n_seeds > 0 && !quo_spectrum_page_is_measuring (self))
+    go_on (self, 0);
   return G_SOURCE_CONTINUE;
 }
 
@@ -428,24 +469,28 @@ quo_spectrum_page_init (QuoSpectrumPage *self)
   gtk_widget_set_visible (self->problem, FALSE);
   self->heads = quo_box_add (content, gtk_fixed_new ());
   gtk_widget_add_css_class (self->heads, "pattern-heads");
+  self->drawing = QUO_DRAWING (
+    quo_box_add (content, quo_drawing_new (_ ("What consistency costs"))));
+  gtk_widget_set_halign (GTK_WIDGET (self->drawing), GTK_ALIGN_START);
+  g_signal_connect_swapped (self->drawing, "clicked", G_CALLBACK (on_mark), self);
+  gtk_widget_add_tick_callback (self->main, on_width, self, NULL);
+  g_signal_connect_object (gtk_scrolled_window_get_hadjustment (GTK_SCROLLED_WINDOW (self->main)),
+                           "changed", G_CALLBACK (tell_width), self, G_CONNECT_SWAPPED);
+  self->is_filling = FALSE;
+  /* The first seed runs while the page is made and laid out. */
+  on_timer (self);
   for (guint p = 0; p < QUO_N_PATTERNS; p++)
     {
       self->cards[p] = QUO_PATTERN_CARD (quo_pattern_card_new ((QuoPattern) p));
       gtk_fixed_put (GTK_FIXED (self->heads), GTK_WIDGET (self->cards[p]), 0, 0);
       g_signal_connect (self->cards[p], "open-run", G_CALLBACK (on_card), self);
     }
-  self->drawing = QUO_DRAWING (
-    quo_box_add (content, quo_drawing_new (_ ("What consistency costs"))));
-  gtk_widget_set_halign (GTK_WIDGET (self->drawing), GTK_ALIGN_START);
-  g_signal_connect_swapped (self->drawing, "clicked", G_CALLBACK (on_mark), self);
-  gtk_widget_add_tick_callback (self->main, on_width, self, NULL);
-  self->is_filling = FALSE;
 }
 
 /**
  * quo_spectrum_page_new:
  *
- * Returns: (transfer floating): a page that begins to measure when it is shown
+ * Returns: (transfer floating): a page that has begun to measure
  */
 GtkWidget *
 quo_spectrum_page_new (void)
@@ -481,7 +526,7 @@ quo_spectrum_page_set_scenario (QuoSpectrumPage *self, QuoScenario *scenario)
   self->scenario = scenario;
   gtk_string_list_append (sources, _ ("Usual workload"));
   if (scenario != NULL)
-    gtk_string_list_append (sources, quo_scenario_title (scenario));
+    gtk_string_list_append (sources, _ ("The open scenario"));
   self->is_filling = TRUE;
   gtk_drop_down_set_model (GTK_DROP_DOWN (self->source), G_LIST_MODEL (sources));
   gtk_drop_down_set_selected (GTK_DROP_DOWN (self->source),
@@ -562,5 +607,6 @@ QuoScene *
 quo_spectrum_page_draw (QuoSpectrumPage *self)
 {
   g_return_val_if_fail (QUO_IS_SPECTRUM_PAGE (self), NULL);
+  ensure_picture (self);
   return self->picture != NULL ? quo_scene_ref (self->picture) : NULL;
 }

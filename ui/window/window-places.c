@@ -127,7 +127,11 @@ show_place (QuoWindow *self, QuoPlace place)
   make_place (self, place);
   if (place != QUO_PLACE_START)
     quo_start_page_stop (self->start_page);
-  gtk_stack_set_visible_child_name (self->stack, places[place].name);
+  /* The first figures of the spectrum are there sooner than a transition ends. */
+  gtk_stack_set_visible_child_full (self->stack, places[place].name,
+                                    place == QUO_PLACE_SPECTRUM
+                                      ? GTK_STACK_TRANSITION_TYPE_NONE
+                                      : gtk_stack_get_transition_type (self->stack));
   show_back_button (self);
   quo_window_update_actions (self);
   quo_window_update_title (self);
