@@ -360,7 +360,8 @@ label_stamp (QuoSpaceFrame       *frame,
   };
   QuoBox box = { spots[0].x, spots[0].y, (float) width,
                  (float) ceil (quo_metrics_get_height (self->metrics, font, 0)) };
-  gboolean has_room = frame->rows.offsets != NULL && frame->rows.row_height >= QUO_SPACE_ROW;
+  gboolean has_room = frame->rows.offsets != NULL &&
+                      frame->rows.row_height >= QUO_SPACE_STAMP_ROW;
   if (!has_room && place != QUO_REACH_SELF)
     {
       quo_space_label (frame, 50, &label, spots, G_N_ELEMENTS (spots));

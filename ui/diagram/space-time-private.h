@@ -14,6 +14,8 @@ G_BEGIN_DECLS
 
 /* Px that a row takes when there is nothing to stretch for. */
 #define QUO_SPACE_ROW        34.0
+/* Down to rows of this width every stamp has its room. */
+#define QUO_SPACE_STAMP_ROW  (0.4 * QUO_SPACE_ROW)
 
 /* More events in sight than this are drawn as their density. */
 #define QUO_SPACE_EVENTS_MAX 2000
@@ -31,6 +33,7 @@ typedef struct
   gconstpointer offsets_of; /* the fold that they are for */
   guint offsets_openings;
   guint32     offsets_length;
+  double      offsets_row; /* px of a row that the stamps have room in */
   QuoReach   *reach;
   QuoStamps  *stamps;
   guint       n;           /* lanes */

@@ -56,7 +56,7 @@ find_place (QuoSpaceTime  *self,
       if (!quo_stamps_is_visible (kind) || node == G_MAXUINT ||
           (rows->fold != NULL && !quo_fold_shows (rows->fold, i)))
         continue;
-      double apart = (last[node].half + stamp_half (self, i)) / QUO_SPACE_ROW;
+      double apart = (last[node].half + stamp_half (self, i)) / self->offsets_row;
       if (last[node].x >= 0)
         x = MAX (x, last[node].x + MAX (apart, SAME_ROW));
       guint32 send = quo_trace_cause (self->trace, i);
@@ -95,10 +95,12 @@ quo_space_place_rows (QuoSpaceTime *self,
 {
   guint32 n = quo_rows_count (rows), length = quo_trace_length (self->trace);
   guint n_all = quo_trace_n_nodes (self->trace) + quo_trace_n_clients (self->trace);
+  double row_width = CLAMP (rows->row_height, QUO_SPACE_STAMP_ROW, QUO_SPACE_ROW);
 
   if (rows->is_to_scale || n == 0 || n > ROWS_MAX)
     return;
   if (self->offsets_of != rows->fold || self->offsets_length != length ||
+      (self->offsets_row != row_width && quo_stamps_are_own (self->stamps)) ||
       self->offsets_openings != quo_fold_n_openings (rows->fold))
     {
       g_autofree Last *last = g_new (Last, MAX (n_all, 1));
@@ -106,6 +108,7 @@ quo_space_place_rows (QuoSpaceTime *self,
 
       for (guint i = 0; i < n_all; i++)
         last[i] = (Last) { -1, 0 };
+      self->offsets_row = row_width;
       g_array_set_size (self->offsets, 0);
       for (guint32 row = 0; row < n; row++)
         {

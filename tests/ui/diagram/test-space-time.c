@@ -109,6 +109,18 @@ every_event_is_stamped (void)
 
   for (guint i = 0; i < G_N_ELEMENTS (stamps); i++)
     g_assert_nonnull (strstr (text, stamps[i]));
+
+  /* A narrow pane zooms out by itself. It is scrolled along here. */
+  g_autoptr(GString) narrow = g_string_new (NULL);
+  view.width = 200;
+  view.zoom = 0.5;
+  for (view.x = 0; view.x < 400; view.x += 50)
+    {
+      g_autofree char *part = fixture_draw_text (diagram, &view);
+      g_string_append (narrow, part);
+    }
+  for (guint i = 0; i < G_N_ELEMENTS (stamps); i++)
+    g_assert_nonnull (strstr (narrow->str, stamps[i]));
 }
 
 static void
