@@ -6,6 +6,7 @@
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
+#include <string.h>
 
 #define BOX_HEIGHT 36.0
 #define LOOK_BACK  4096 /* operations that are looked through for a value */
@@ -77,6 +78,19 @@ told_value (QuoNetworkFrame *frame,
   return g_string_free (g_steal_pointer (&text), FALSE);
 }
 
+/* Where "key = value" is too long, the value matters more than the key. */
+static char *
+fit_value (QuoMetrics *metrics,
+           const char *text,
+           double      width)
+{
+  const char *sign = strstr (text, " = ");
+
+  if (sign != NULL && quo_metrics_get_width (metrics, QUO_FONT_STRONG, 0, text) > width)
+    text = sign + strlen (" = ");
+  return quo_metrics_fit (metrics, QUO_FONT_STRONG, 0, text, width);
+}
+
 /* Whether somebody wrote what a wrong answer says, or it says nothing: then it was
  * right once. */
 static gboolean
@@ -116,7 +130,7 @@ told_mark (QuoNetworkFrame *frame,
     return g_strdup (_("… waits"));
   *ret_style = objection != NULL ? objection->style : QUO_STYLE_BAD;
   if (*ret_style == QUO_STYLE_WARN)
-    return g_strconcat ("! ", objection->mark, NULL);
+    return g_strdup (_("! old"));
   if (objection != NULL)
     return g_strdup (asked->what == QUO_OP_READ
                      && was_right_once (frame, asked, back->values[1]) ? _("✕ old")
@@ -168,8 +182,7 @@ quo_network_present_client (QuoNetworkFrame *frame,
   g_autofree char *value = told_value (frame, &asked, is_over ? &back : NULL);
   g_autofree char *mark = told_mark (frame, invoke, &asked, is_over ? &back : NULL,
                                      &style);
-  g_autofree char *fitted = quo_metrics_fit (self->metrics, QUO_FONT_STRONG, 0, value,
-                                             width - 6);
+  g_autofree char *fitted = fit_value (self->metrics, value, width - 6);
   guint64 id = quo_thing_id (QUO_THING_EVENT, invoke);
   quo_scene_add_rectangle (frame->scene,
                            QUO_PEN (.style = style, .paint = QUO_PAINT_SOFT, .id = id,
