@@ -404,8 +404,11 @@ quo_end_panel_init (QuoEndPanel *self)
   gtk_widget_set_parent (self->box, GTK_WIDGET (self));
   self->title = quo_box_add (self->box, quo_paragraph_new (NULL, "end-title"));
   self->summary = quo_box_add (self->box, quo_paragraph_new (NULL, "muted"));
-  self->promise = QUO_DRAWING (
-    quo_box_add (self->box, quo_drawing_new (_ ("An example of what is promised"))));
+  self->promise = QUO_DRAWING (quo_drawing_new (_ ("An example of what is promised")));
+  /* In a narrow window the drawing scrolls by itself, and the texts wrap. */
+  quo_box_add (self->box, g_object_new (GTK_TYPE_SCROLLED_WINDOW, "child", self->promise,
+                                        "vscrollbar-policy", GTK_POLICY_NEVER,
+                                        "propagate-natural-width", TRUE, NULL));
   self->reasons = quo_box_add (self->box, gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 18));
   gtk_box_set_homogeneous (GTK_BOX (self->reasons), TRUE);
   self->uses = quo_box_add (self->box, make_flow (_ ("Used for"), GTK_SELECTION_NONE));

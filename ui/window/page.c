@@ -39,6 +39,7 @@ struct _QuoPage
   QuoClusterPage *form; /* NULL until it is asked for */
 
   QuoPane *active; /* the one that was used last */
+  QuoPane *crowded; /* folded away for a panel in a narrow window, or NULL */
   QuoPane *aside;  /* folded away while the story asks, or NULL */
   QuoDocument *document;
   QuoPlayer *player;
@@ -93,6 +94,27 @@ on_sides (QuoPage *self)
                                  / self->text_scale));
 }
 
+/* A panel in a narrow window takes the place of the pane that is not in use. */
+static void
+give_way (QuoPage *self)
+{
+  double width = self->sides_width / self->text_scale;
+  QuoPane *other = self->active == self->left ? self->right : self->left;
+  gboolean is_crowded
+    = width > 0
+      && ((gtk_widget_get_visible (GTK_WIDGET (self->sidebar)) && width < SIDEBAR_ROOM)
+          || (gtk_widget_get_visible (GTK_WIDGET (self->inspector)) && width < INSPECTOR_ROOM));
+
+  gtk_paned_set_shrink_end_child (self->end_side, !is_crowded);
+  if (!is_crowded && self->crowded != NULL)
+    gtk_widget_set_visible (GTK_WIDGET (g_steal_pointer (&self->crowded)), TRUE);
+  if (!is_crowded || !gtk_widget_get_visible (GTK_WIDGET (self->left))
+      || !gtk_widget_get_visible (GTK_WIDGET (self->right)))
+    return;
+  self->crowded = other;
+  gtk_widget_set_visible (GTK_WIDGET (other), FALSE);
+}
+
 /* In a narrow window the views have the room. A panel that is asked for there comes all the
  * same, until the window's width changes again. */
 static void
@@ -108,6 +130,7 @@ show_panels (QuoPage *self)
                           self->shows_inspector && !self->is_recorded
                             && (width >= INSPECTOR_ROOM * self->text_scale
                                 || width == self->asked_widths[1]));
+  give_way (self);
 }
 
 /* A window that grows or shrinks leaves the side panels as wide as they were, so
@@ -524,6 +547,9 @@ quo_page_make_room (QuoPage *self, guint side)
   g_return_if_fail (QUO_IS_PAGE (self) && side < 2);
 
   self->asked_widths[side] = self->sides_width;
+  /* Two panels would leave nothing of the views. */
+  if (self->sides_width < SIDEBAR_ROOM * self->text_scale)
+    self->asked_widths[1 - side] = 0;
   show_panels (self);
 }
 

@@ -430,7 +430,7 @@ make_detail (QuoStrategyPage *self)
   GtkWidget *scroller = gtk_scrolled_window_new ();
   GtkWidget *all = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
 
-  gtk_scrolled_window_set_policy (GTK_SCROLLED_WINDOW (scroller), GTK_POLICY_NEVER,
+  gtk_scrolled_window_set_policy (GTK_SCROLLED_WINDOW (scroller), GTK_POLICY_AUTOMATIC,
                                   GTK_POLICY_AUTOMATIC);
   gtk_scrolled_window_set_child (GTK_SCROLLED_WINDOW (scroller), all);
   gtk_widget_set_hexpand (scroller, TRUE);

@@ -461,7 +461,8 @@ on_panel (GSimpleAction *action, GVariant *state, gpointer user_data)
   gboolean is_sidebar
     = g_str_equal (g_action_get_name (G_ACTION (action)), "sidebar");
 
-  quo_page_make_room (self->page, is_sidebar ? 0 : 1);
+  if (g_variant_get_boolean (state))
+    quo_page_make_room (self->page, is_sidebar ? 0 : 1);
   quo_settings_set_boolean (self->settings,
                             is_sidebar ? "side-panel-visible"
                                        : "inspector-visible",

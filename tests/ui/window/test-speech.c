@@ -156,7 +156,8 @@ is_ticked (Fixture *fixture, const char *action)
 static void
 large_text_fits_800_by_600 (Fixture *fixture, gconstpointer data)
 {
-  static const char *const places[] = { "win.find", "win.guide", "win.spectrum" };
+  static const char *const places[] = { "win.find", "win.guide", "win.add-to-strategy",
+                                        "win.spectrum", "win.start" };
   QuoPage *page = quo_window_page (fixture->window);
 
   g_object_set (gtk_settings_get_default (), "gtk-xft-dpi", 2 * 96 * 1024, NULL);
