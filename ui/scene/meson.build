@@ -15,6 +15,7 @@ scene_lib = static_library (
   'svg-look.c',
   'svg.c',
   'theme.c',
+  'words.c',
   c_args: include_args['scene'],
   dependencies: [gio_dep, pangocairo_dep, math_dep],
   implicit_include_directories: false,

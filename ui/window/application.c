@@ -103,6 +103,7 @@ add_accelerators (GtkApplication *application)
     { "win.redo", { "<Shift><Primary>z", "<Primary>y" } },
     { "win.export('active')", { "<Primary>e" } },
     { "win.copy-picture", { "<Shift><Primary>c" } },
+    { "win.copy-text", { "<Shift><Primary>t" } },
     { "win.ask('{}')", { "<Primary>k" } },
     { "win.find", { "<Primary>f" } },
     { "win.find-next", { "<Primary>g", "F3" } },

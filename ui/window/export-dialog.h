@@ -33,6 +33,7 @@ typedef struct
   QuoAnimation    animation; /* of a whole run; in memory it is its poster */
 } QuoPictureChoice;
 
+QuoScene *quo_export_in_sight        (QuoDiagramView          *widget);
 GBytes   *quo_export_picture         (QuoDocument             *document,
                                       QuoDiagramView          *view,
                                       const QuoPictureChoice  *choice,

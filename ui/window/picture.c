@@ -75,6 +75,38 @@ draw_in_sight (QuoDiagram *diagram, const QuoView *view)
   return scenes;
 }
 
+static QuoView
+view_for_picture (QuoDiagramView *widget, gboolean has_selection)
+{
+  QuoView view = *quo_diagram_view_view (widget);
+
+  view.hovered = 0;
+  view.is_picture = TRUE;
+  view.has_buttons = FALSE;
+  if (!has_selection)
+    view.selected = view.selected_second = 0;
+  return view;
+}
+
+/**
+ * quo_export_in_sight:
+ *
+ * Returns: (transfer full) (nullable): what @widget shows, without the selection; %NULL
+ *   while it shows nothing
+ */
+QuoScene *
+quo_export_in_sight (QuoDiagramView *widget)
+{
+  QuoDiagram *diagram = quo_diagram_view_diagram (widget);
+  QuoView view = view_for_picture (widget, FALSE);
+  g_autoptr (GPtrArray) scenes = NULL;
+
+  if (diagram == NULL || view.width <= 0 || view.height <= 0)
+    return NULL;
+  scenes = draw_in_sight (diagram, &view);
+  return g_ptr_array_steal_index (scenes, 0);
+}
+
 static Job *
 job_new (QuoDocument *document,
          QuoDiagramView *widget,
@@ -83,7 +115,7 @@ job_new (QuoDocument *document,
          GError **error)
 {
   QuoDiagram *diagram = quo_diagram_view_diagram (widget);
-  QuoView view = *quo_diagram_view_view (widget);
+  QuoView view = view_for_picture (widget, choice->has_selection);
   GFile *file = quo_document_file (document);
 
   if (diagram == NULL || view.width <= 0 || view.height <= 0)
@@ -100,13 +132,8 @@ job_new (QuoDocument *document,
   self->scenario
     = quo_scenario_ref (quo_run_scenario (quo_diagram_run (diagram)));
   self->end = quo_run_end (quo_diagram_run (diagram));
-  view.hovered = 0;
-  view.is_picture = TRUE;
-  view.has_buttons = FALSE;
   if (view.find != NULL && view.is_only)
     self->only = g_strdup (quo_find_words (view.find));
-  if (!choice->has_selection)
-    view.selected = view.selected_second = 0;
   self->view = view;
   /* It belongs to this thread. */
   self->view.find = NULL;

@@ -516,36 +516,6 @@ on_export (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 }
 
 static void
-on_copy_picture (GSimpleAction *action, GVariant *parameter, gpointer user_data)
-{
-  QuoWindow *self = user_data;
-  g_autoptr (GError) error = NULL;
-  g_autoptr (GBytes) png = NULL;
-  g_autoptr (GdkContentProvider) provider = NULL;
-
-  if (quo_window_place (self) != QUO_PLACE_PAGE)
-    {
-      quo_window_copy_drawing (self);
-      return;
-    }
-  png = quo_export_picture (self->document, active_view (self),
-                            &(QuoPictureChoice){
-                              .format = QUO_EXPORT_PNG,
-                              .scale = 2,
-                              .theme = quo_appearance_theme (self->appearance),
-                            },
-                            &error);
-  if (png == NULL)
-    {
-      quo_window_show_error (self, error->message);
-      return;
-    }
-  provider = gdk_content_provider_new_for_bytes ("image/png", png);
-  gdk_clipboard_set_content (gtk_widget_get_clipboard (GTK_WIDGET (self)),
-                             provider);
-}
-
-static void
 on_menu_key (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
   QuoWindow *self = user_data;
@@ -597,7 +567,6 @@ static const GActionEntry entries[] = {
   { "panels", on_panels },
   { "only", on_only, "s" },
   { "export", on_export, "s" },
-  { "copy-picture", on_copy_picture },
   { "thing-menu", on_menu_key },
 };
 
@@ -690,6 +659,7 @@ quo_window_add_actions (QuoWindow *self)
       g_signal_connect_object (panel, "notify::visible", G_CALLBACK (tick_panel), action, 0);
       tick_panel (panel, NULL, G_SIMPLE_ACTION (action));
     }
+  quo_window_add_copy_actions (self);
   add_plain_keys (self);
 }
 
@@ -755,6 +725,7 @@ quo_window_update_actions (QuoWindow *self)
   enable (self, "redo", is_editing && quo_draft_redo_name (draft) != NULL);
   enable (self, "export", has_run || has_drawing);
   enable (self, "copy-picture", has_run || has_drawing);
+  enable (self, "copy-text", has_run || has_drawing);
   enable (self, "script-chaos", has_run && quo_scenario_has_chaos (
             quo_document_scenario (self->document)));
   gtk_widget_set_visible (self->undo_button, is_page || place == QUO_PLACE_STRATEGY);

@@ -1,10 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Pictures of the pages that help to choose, for a design document. */
+/* Pictures of the pages that help to choose, for a design document, and the clipboard. */
 
 #include "window/window-private.h"
 
-#include "export/export.h"
+#include "scene/words.h"
+#include "widget/names.h"
+#include "window/export-dialog.h"
 #include "window/question.h"
 
 #include <glib/gi18n-lib.h>
@@ -112,10 +114,24 @@ quo_window_export_drawing (QuoWindow *self)
   gtk_native_dialog_show (self->chooser);
 }
 
-void
-quo_window_copy_drawing (QuoWindow *self)
+/* What is in use, or NULL while there is nothing to see. */
+static QuoScene *
+draw_in_use (QuoWindow *self)
 {
-  g_autoptr (QuoScene) scene = draw (self);
+  double scale;
+
+  if (self->presentation != NULL)
+    return quo_scene_ref (quo_stage_scene (quo_presentation_stage (self->presentation), &scale));
+  if (quo_window_place (self) == QUO_PLACE_PAGE)
+    return quo_export_in_sight (quo_pane_diagram_view (quo_page_active_pane (self->page)));
+  return draw (self);
+}
+
+static void
+on_copy_picture (GSimpleAction *action, GVariant *parameter, gpointer user_data)
+{
+  QuoWindow *self = user_data;
+  g_autoptr (QuoScene) scene = draw_in_use (self);
   QuoExportOptions options = options_for (QUO_EXPORT_PNG);
   g_autoptr (GError) error = NULL;
   g_autoptr (GBytes) png = NULL;
@@ -123,6 +139,8 @@ quo_window_copy_drawing (QuoWindow *self)
 
   if (scene == NULL)
     return;
+  if (quo_window_place (self) == QUO_PLACE_PAGE)
+    options.theme = quo_theme_get (quo_appearance_theme (self->appearance));
   png = quo_export_scene_to_bytes (scene, &options, &error);
   if (png == NULL)
     {
@@ -131,4 +149,28 @@ quo_window_copy_drawing (QuoWindow *self)
     }
   provider = gdk_content_provider_new_for_bytes ("image/png", png);
   gdk_clipboard_set_content (gtk_widget_get_clipboard (GTK_WIDGET (self)), provider);
+  quo_say (GTK_WIDGET (self), _ ("The picture is on the clipboard."));
+}
+
+static void
+on_copy_text (GSimpleAction *action, GVariant *parameter, gpointer user_data)
+{
+  g_autoptr (QuoScene) scene = draw_in_use (user_data);
+  g_autofree char *text = scene != NULL ? quo_scene_to_words (scene) : NULL;
+
+  if (text == NULL)
+    return;
+  gdk_clipboard_set_text (gtk_widget_get_clipboard (user_data), text);
+  quo_say (user_data, _ ("The text is on the clipboard."));
+}
+
+void
+quo_window_add_copy_actions (QuoWindow *self)
+{
+  static const GActionEntry entries[] = {
+    { "copy-picture", on_copy_picture },
+    { "copy-text", on_copy_text },
+  };
+
+  g_action_map_add_action_entries (G_ACTION_MAP (self), entries, G_N_ELEMENTS (entries), self);
 }

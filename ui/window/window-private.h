@@ -102,7 +102,7 @@ QuoDraft *quo_window_draft           (QuoWindow   *self);
 void     quo_window_add_place_actions (QuoWindow  *self);
 void     quo_window_show_verdict     (QuoWindow   *self);
 void     quo_window_export_drawing   (QuoWindow   *self);
-void     quo_window_copy_drawing     (QuoWindow   *self);
+void     quo_window_add_copy_actions (QuoWindow   *self);
 gboolean quo_window_save_drawing     (QuoWindow   *self,
                                       const char  *path);
 

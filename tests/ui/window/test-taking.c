@@ -1,0 +1,157 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What leaves the window: copies, animations, and pages of the manual. */
+
+#include "fixture.h"
+
+#include "window/export-dialog.h"
+
+static void
+on_done (GObject *source, GAsyncResult *result, gpointer ret_result)
+{
+  *(GAsyncResult **) ret_result = g_object_ref (result);
+}
+
+/* Copies, and pastes as another widget would. */
+static void
+copy (Fixture *fixture, const char *action, GType type, GValue *ret_value)
+{
+  GdkClipboard *clipboard = gtk_widget_get_clipboard (GTK_WIDGET (fixture->window));
+  g_autoptr (GAsyncResult) result = NULL;
+  g_autoptr (GError) error = NULL;
+  const GValue *value;
+
+  gdk_clipboard_set_text (clipboard, "");
+  do_action (fixture, action);
+  gdk_clipboard_read_value_async (clipboard, type, G_PRIORITY_DEFAULT, NULL, on_done, &result);
+  while (result == NULL)
+    g_main_context_iteration (NULL, TRUE);
+  value = gdk_clipboard_read_value_finish (clipboard, result, &error);
+  g_assert_no_error (error);
+  g_value_copy (value, g_value_init (ret_value, type));
+}
+
+static void
+assert_copies (Fixture *fixture, const char *pattern)
+{
+  g_auto (GValue) text = G_VALUE_INIT;
+  g_auto (GValue) picture = G_VALUE_INIT;
+
+  copy (fixture, "win.copy-text", G_TYPE_STRING, &text);
+  g_test_message ("%s", g_value_get_string (&text));
+  if (!g_regex_match_simple (pattern, g_value_get_string (&text), G_REGEX_DOTALL, 0))
+    g_test_fail_printf ("the text does not match “%s”", pattern);
+  copy (fixture, "win.copy-picture", GDK_TYPE_TEXTURE, &picture);
+  g_assert_cmpint (gdk_texture_get_width (g_value_get_object (&picture)), >, 200);
+}
+
+static QuoPane *
+active_pane (Fixture *fixture)
+{
+  return quo_page_active_pane (quo_window_page (fixture->window));
+}
+
+static void
+views_are_copied (Fixture *fixture, gconstpointer data)
+{
+  static const char *const views[][2] = {
+    { "network", "\n[ABC]: leader, term 1" },
+    { "sequence", "alice: write x.*answer “ok" },
+    { "space-time", "write x" },
+    { "states", "follower.*leader" },
+    { "logs", "no-op.*x = 1" },
+    { "history", "alice.*write x" },
+    { "models", "Linearizable.*Sequential" },
+    { "monitor", "up to date" },
+  };
+
+  quo_document_wait_for_verdicts (fixture->document);
+  for (guint i = 0; i < G_N_ELEMENTS (views); i++)
+    {
+      quo_pane_set_view (active_pane (fixture), views[i][0]);
+      quo_document_set_time (fixture->document, QUO_SECOND * 6 / 10 + i);
+      settle ();
+      assert_copies (fixture, views[i][1]);
+    }
+  do_action (fixture, "win.guide");
+  assert_copies (fixture, "\\?");
+}
+
+static char *
+wait_for_file (Fixture *fixture, const char *name)
+{
+  g_autofree char *path = g_build_filename (fixture->folder, name, NULL);
+  char *text = NULL;
+
+  while (!g_file_get_contents (path, &text, NULL, NULL))
+    if (!g_main_context_iteration (NULL, FALSE))
+      g_thread_yield ();
+  return text;
+}
+
+static void
+dialog_writes_animations (Fixture *fixture, gconstpointer data)
+{
+  static const char *const kinds[][3] = {
+    { "animation", "run.svg", "max=\"30\"" },
+    { "page", "run.html", "<li><button>Alice writes." },
+    { "frames", "run-31.png", "PNG" },
+  };
+  QuoSettings *settings = quo_settings_get_default ();
+  g_autofree char *path = g_build_filename (fixture->folder, "run", NULL);
+
+  quo_settings_set_double (settings, "export-scale", 0.2);
+  for (guint i = 0; i < G_N_ELEMENTS (kinds); i++)
+    {
+      g_autoptr (QuoExportDialog) dialog = NULL;
+      g_autofree char *text = NULL;
+      GObject *duration;
+
+      quo_settings_set_string (settings, "export-format", kinds[i][0]);
+      dialog = g_object_ref (
+        quo_export_dialog_present (GTK_WINDOW (fixture->window), fixture->document,
+                                   quo_pane_diagram_view (active_pane (fixture)), settings));
+      duration = gtk_widget_get_template_child (GTK_WIDGET (dialog), QUO_TYPE_EXPORT_DIALOG,
+                                                "duration");
+      gtk_spin_button_set_value (GTK_SPIN_BUTTON (duration), 1);
+      quo_export_dialog_save (dialog, path);
+      text = wait_for_file (fixture, kinds[i][1]);
+      g_assert_nonnull (strstr (text, kinds[i][2]));
+      gtk_window_destroy (GTK_WINDOW (dialog));
+    }
+}
+
+/* The browser of this test makes a link to the page that it is given. */
+static void
+manual_opens_at_what_is_in_use (Fixture *fixture, gconstpointer data)
+{
+  g_autofree char *command = g_strdup_printf ("ln -s -t %s", fixture->folder);
+  g_autoptr (GAppInfo) browser = g_app_info_create_from_commandline (command, NULL, 0, NULL);
+  g_auto (GStrv) actions
+    = gtk_application_get_actions_for_accel (GTK_APPLICATION (application), "F1");
+  g_autofree char *view = NULL;
+  g_autofree char *guide = NULL;
+
+  g_assert_true (g_app_info_set_as_default_for_type (browser, "x-scheme-handler/file", NULL));
+  quo_pane_set_view (active_pane (fixture), "logs");
+  do_action (fixture, actions[0]);
+  view = wait_for_file (fixture, "view-logs.html");
+  g_assert_nonnull (strstr (view, "<h1>Logs"));
+  do_action (fixture, "win.guide");
+  do_action (fixture, actions[0]);
+  guide = wait_for_file (fixture, "choosing.html");
+  g_assert_nonnull (strstr (guide, "<h2>Help Me Choose"));
+  g_app_info_delete (browser);
+}
+
+int
+main (int argc, char **argv)
+{
+  static const Claim claims[] = {
+    { "views-are-copied-as-picture-and-text", views_are_copied },
+    { "dialog-writes-animations", dialog_writes_animations },
+    { "manual-opens-at-what-is-in-use", manual_opens_at_what_is_in_use },
+  };
+
+  return run_claims (argc, argv, "/ui/window/taking/", claims, G_N_ELEMENTS (claims));
+}

@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What a scene says, as plain text for people. */
+
+#include "scene/words.h"
+
+#include "scene/scene-private.h"
+
+/* Texts whose baselines are no further apart stand in one row, px. */
+#define ROW_TOLERANCE 3
+
+typedef struct
+{
+  QuoPoint at;
+  const char *text;
+  gboolean is_sentence; /* it has a line of its own */
+} Saying;
+
+static int
+compare_sayings (gconstpointer a,
+                 gconstpointer b)
+{
+  const QuoPoint *p = &((const Saying *) a)->at, *q = &((const Saying *) b)->at;
+
+  return p->y != q->y ? (p->y > q->y) - (p->y < q->y) : (p->x > q->x) - (p->x < q->x);
+}
+
+static gboolean
+overlaps (const QuoBox *a,
+          const QuoBox *b)
+{
+  return a->x <= b->x + b->width && b->x <= a->x + a->width
+         && a->y <= b->y + b->height && b->y <= a->y + a->height;
+}
+
+static gboolean
+is_in_sight (QuoScene *self,
+             guint     index)
+{
+  QuoBox all = { 0, 0, (float) self->width, (float) self->height };
+  QuoBox box = quo_scene_get_bounds (self, index);
+  guint32 clip = quo_scene_item (self, index)->clip;
+
+  return overlaps (&box, &all) && (clip == 0 || overlaps (&box, quo_scene_clip (self, clip)));
+}
+
+/* A thing says its title once, instead of the shortened texts that are written on it. */
+static GArray *
+collect (QuoScene *self)
+{
+  GArray *sayings = g_array_new (FALSE, FALSE, sizeof (Saying));
+  g_autoptr (GHashTable) said = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+
+  for (guint i = 0; i < self->items->len; i++)
+    {
+      const QuoItem *item = quo_scene_item (self, i);
+      const char *label = quo_scene_get_label (self, i);
+      Saying saying = { *quo_scene_points (self, item), label,
+                        label != quo_scene_string (self, item->text) };
+
+      if (*label == '\0' || !is_in_sight (self, i))
+        continue;
+      if (!saying.is_sentence
+          || g_hash_table_add (said, g_strdup_printf ("%" G_GUINT64_FORMAT " %s",
+                                                      quo_scene_get_id (self, i), label)))
+        g_array_append_val (sayings, saying);
+    }
+  return sayings;
+}
+
+/**
+ * quo_scene_to_words:
+ *
+ * Tells what is in sight, from the top down. A thing with a title has a line of its own.
+ * Other texts that stand in one row share a line, with tabs between them.
+ *
+ * Returns: (transfer full): the text, which begins with the scene's title
+ */
+char *
+quo_scene_to_words (QuoScene *self)
+{
+  g_return_val_if_fail (self != NULL, NULL);
+
+  g_autoptr (GArray) sayings = collect (self);
+  GString *out = g_string_new (quo_scene_get_title (self));
+  Saying *all = (Saying *) sayings->data;
+
+  g_array_sort (sayings, compare_sayings);
+  for (guint i = 1; i < sayings->len; i++)
+    if (!all[i].is_sentence && all[i].at.y - all[i - 1].at.y <= ROW_TOLERANCE)
+      all[i].at.y = all[i - 1].at.y;
+  g_array_sort (sayings, compare_sayings);
+  for (guint i = 0; i < sayings->len; i++)
+    {
+      gboolean is_beside = i > 0 && all[i].at.y == all[i - 1].at.y
+                           && !all[i].is_sentence && !all[i - 1].is_sentence;
+
+      if (out->len > 0)
+        g_string_append_c (out, is_beside ? '\t' : '\n');
+      g_string_append (out, all[i].text);
+    }
+  g_string_append_c (out, '\n');
+  return g_string_free (out, FALSE);
+}

@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "scene/scene.h"
+
+G_BEGIN_DECLS
+
+char *quo_scene_to_words (QuoScene *self);
+
+G_END_DECLS
