@@ -10,9 +10,17 @@
 
 #define CONTROLS_HEIGHT 44
 
+/* A player that takes more for half a minute gets fewer frames, down to a third. */
+#define BYTES_WANTED 300000
+#define THINNING_MAX 3
+
 typedef struct
 {
   const QuoExportOptions *options;
+  QuoDiagram *diagram;
+  QuoMetrics *metrics;
+  QuoPicture stretch;
+  double duration_s;
   QuoFrames *frames;
   guint n_frames;
   guint rate;
@@ -206,16 +214,34 @@ put_page (Film *self)
   put (self, "</body>\n</html>\n");
 }
 
-static char **
-write_player (Film              *self,
-              QuoAnimationKind   kind,
-              const char        *path,
-              GError           **error)
+static gboolean
+set_rate (Film    *self,
+          guint    rate,
+          GError **error)
+{
+  double n_frames = MAX (round (self->duration_s * rate), 1) + 1;
+
+  if (n_frames > QUO_ANIMATION_FRAMES_MAX)
+    {
+      g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_SIZE,
+                   _ ("This takes %.0f frames, and at most %d are drawn; choose a shorter "
+                      "duration"), n_frames, QUO_ANIMATION_FRAMES_MAX);
+      return FALSE;
+    }
+  self->rate = rate;
+  self->n_frames = (guint) n_frames;
+  g_clear_pointer (&self->frames, quo_frames_free);
+  self->frames = quo_frames_new (self->diagram, &self->stretch, self->metrics, self->n_frames);
+  return TRUE;
+}
+
+static GBytes *
+make_player (Film              *self,
+             QuoAnimationKind   kind,
+             GError           **error)
 {
   g_autoptr (QuoReel) reel = quo_reel_new (self->options->theme);
   g_autoptr (QuoScene) poster = NULL;
-  g_autoptr (GBytes) bytes = NULL;
-  const char *paths[] = { path, NULL };
 
   for (guint i = 0; i < self->n_frames; i++)
     {
@@ -234,8 +260,28 @@ write_player (Film              *self,
     put_page (self);
   else
     put_svg (self);
-  bytes = g_string_free_to_bytes (g_steal_pointer (&self->out));
-  return quo_export_write_file (path, bytes, error) ? g_strdupv ((char **) paths) : NULL;
+  return g_string_free_to_bytes (g_steal_pointer (&self->out));
+}
+
+static char **
+write_player (Film                *self,
+              const QuoAnimation  *animation,
+              const char          *path,
+              GError             **error)
+{
+  g_autoptr (GBytes) bytes = make_player (self, animation->kind, error);
+  double size_max = animation->rate > 0 ? INFINITY : BYTES_WANTED * MAX (self->duration_s / 30, 1);
+  const char *paths[] = { path, NULL };
+
+  for (guint n = 2; n <= THINNING_MAX && bytes != NULL && g_bytes_get_size (bytes) >= size_max; n++)
+    {
+      g_bytes_unref (bytes);
+      set_rate (self, QUO_ANIMATION_RATE / n, NULL);
+      bytes = make_player (self, animation->kind, error);
+    }
+  if (bytes == NULL || !quo_export_write_file (path, bytes, error))
+    return NULL;
+  return g_strdupv ((char **) paths);
 }
 
 static char **
@@ -288,26 +334,17 @@ quo_animation_to_file (const QuoAnimation      *self,
 {
   g_return_val_if_fail (self != NULL && self->kind != QUO_ANIMATION_NONE, NULL);
 
-  Film film = { .options = options, .rate = self->rate > 0 ? self->rate : QUO_ANIMATION_RATE };
-  QuoPicture stretch = *picture;
-  g_autoptr (QuoFrames) frames = NULL;
+  Film film = { options, diagram, metrics, *picture, self->duration_s };
+  char **paths;
 
-  if (!keep_within_run (diagram, &stretch, error))
+  if (!keep_within_run (diagram, &film.stretch, error))
     return NULL;
-
-  double duration_s = self->duration_s > 0 ? self->duration_s
-                                           : quo_animation_duration (stretch.to - stretch.from);
-  double n_frames = MAX (round (duration_s * film.rate), 1) + 1;
-
-  if (n_frames > QUO_ANIMATION_FRAMES_MAX)
-    {
-      g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_SIZE,
-                   _ ("This takes %.0f frames, and at most %d are drawn; choose a shorter "
-                      "duration"), n_frames, QUO_ANIMATION_FRAMES_MAX);
-      return NULL;
-    }
-  film.n_frames = (guint) n_frames;
-  film.frames = frames = quo_frames_new (diagram, &stretch, metrics, film.n_frames);
-  return self->kind == QUO_ANIMATION_FRAMES ? write_frames (&film, path, error)
-                                            : write_player (&film, self->kind, path, error);
+  if (film.duration_s <= 0)
+    film.duration_s = quo_animation_duration (film.stretch.to - film.stretch.from);
+  if (!set_rate (&film, self->rate > 0 ? self->rate : QUO_ANIMATION_RATE, error))
+    return NULL;
+  paths = self->kind == QUO_ANIMATION_FRAMES ? write_frames (&film, path, error)
+                                             : write_player (&film, self, path, error);
+  quo_frames_free (film.frames);
+  return paths;
 }

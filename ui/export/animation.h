@@ -23,7 +23,7 @@ typedef struct
 {
   QuoAnimationKind kind;
   double duration_s; /* how long it plays; 0: quo_animation_duration() */
-  guint rate;        /* frames a second; 0: QUO_ANIMATION_RATE */
+  guint rate;        /* frames a second; 0: QUO_ANIMATION_RATE, or fewer to stay small */
 } QuoAnimation;
 
 double    quo_animation_duration (QuoTime                  length);
