@@ -17,6 +17,7 @@ quorate_cli = executable (
   'cli/advise.c',
   'cli/check.c',
   'cli/common.c',
+  'cli/complete.c',
   'cli/convert.c',
   'cli/describe.c',
   'cli/export.c',

@@ -31,6 +31,18 @@ scenario_schema = custom_target (
 
 subdir ('help')
 
+install_data (
+  'completion/quorate-cli.bash',
+  'completion/_quorate-cli',
+  'completion/quorate-cli.fish',
+  rename: [
+    'bash-completion/completions/quorate-cli',
+    'zsh/site-functions/_quorate-cli',
+    'fish/vendor_completions.d/quorate-cli.fish',
+  ],
+  install_dir: data_dir,
+)
+
 # What the programs read at run time. A program in its build folder reads the same
 # files here.
 install_subdir ('advise', install_dir: data_dir / 'quorate')

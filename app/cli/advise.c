@@ -406,7 +406,7 @@ quo_command_advise (int    argc,
       N_("Run a strategy, and say whether its promises held"), NULL },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &output,
       N_("Draw the way to the model into this file: SVG, PNG or PDF"), N_("OUT") },
-    { "format", 0, 0, G_OPTION_ARG_STRING, &format, N_("text or json"), N_("FORMAT") },
+    { "format", 0, 0, G_OPTION_ARG_STRING, &format, N_("text or json"), N_("text|json") },
     { NULL }
   };
   g_autofree char *table = quo_cli_data ("advise/databases.json");

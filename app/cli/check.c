@@ -387,7 +387,7 @@ quo_command_check (int    argc,
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &options.output,
       N_("Write the history to a file, as JSON lines"), "OUT" },
     { "format", 'f', 0, G_OPTION_ARG_STRING, &options.format,
-      N_("“text” or “json”"), "FORMAT" },
+      N_("“text” or “json”"), "text|json" },
     { NULL }
   };
   g_autoptr (GError) error = NULL;

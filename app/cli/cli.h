@@ -64,6 +64,7 @@ gboolean     quo_cli_parse        (const char          *command,
                                    int                 *argc,
                                    char              ***argv,
                                    QuoExit             *ret_exit);
+GArray      *quo_cli_options_of   (const QuoCommand    *command);
 QuoExit      quo_cli_usage        (const char          *format,
                                    ...) G_GNUC_PRINTF (1, 2);
 QuoExit      quo_cli_fail         (const GError        *error);

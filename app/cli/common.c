@@ -6,6 +6,27 @@
 
 #include <string.h>
 
+/* While it is set, a command only tells its options. */
+static GArray *wanted_options;
+
+/**
+ * quo_cli_options_of:
+ * @command: does nothing else meanwhile
+ *
+ * Returns: (transfer full) (element-type GOptionEntry): the options that it would parse;
+ *   their arg_data is not valid
+ */
+GArray *
+quo_cli_options_of (const QuoCommand *command)
+{
+  char *argv[] = { (char *) command->id, NULL };
+
+  wanted_options = g_array_new (FALSE, FALSE, sizeof (GOptionEntry));
+  command->run (1, argv);
+
+  return g_steal_pointer (&wanted_options);
+}
+
 /**
  * quo_cli_parse:
  * @command: its name and arguments, for the usage line
@@ -31,6 +52,15 @@ quo_cli_parse (const char          *command,
     { "help", 'h', 0, G_OPTION_ARG_NONE, &is_help, N_("Show this help"), NULL },
     { NULL }
   };
+
+  if (wanted_options != NULL)
+    {
+      g_array_append_val (wanted_options, help[0]);
+      for (guint i = 0; entries != NULL && entries[i].long_name != NULL; i++)
+        g_array_append_val (wanted_options, entries[i]);
+      *ret_exit = QUO_EXIT_OK;
+      return FALSE;
+    }
 
   /* GOption's own help exits by itself and names the whole program. */
   g_option_context_set_help_enabled (context, FALSE);

@@ -5,6 +5,7 @@
 #include "cli.h"
 
 #include "base/error.h"
+#include "complete.h"
 #include "places.h"
 
 #include <string.h>
@@ -86,6 +87,11 @@ run_command (int    argc,
       || g_str_equal (argv[1], "help"))
     {
       print_help ();
+      return QUO_EXIT_OK;
+    }
+  if (g_str_equal (argv[1], "--complete") && argc > 2)
+    {
+      quo_cli_complete (commands, G_N_ELEMENTS (commands), argv + 2);
       return QUO_EXIT_OK;
     }
   if (g_str_equal (argv[1], "--version"))

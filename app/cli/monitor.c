@@ -484,7 +484,7 @@ quo_command_monitor (int    argc,
     { "threshold", 't', 0, G_OPTION_ARG_STRING, &threshold,
       N_("A lag above it is an alert; the scenario's, or 5s"), "TIME" },
     { "format", 'f', 0, G_OPTION_ARG_STRING, &name,
-      N_("“text”, “json” or “openmetrics”"), "FORMAT" },
+      N_("“text”, “json” or “openmetrics”"), "text|json|openmetrics" },
     { NULL }
   };
   guint format = FORMAT_TEXT;

@@ -344,7 +344,7 @@ quo_command_spectrum (int    argc,
       N_("Change the workload, or a value of the scenario"), N_("NAME=VALUE") },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &output,
       N_("Draw it into this file: SVG, PNG or PDF"), N_("OUT") },
-    { "format", 0, 0, G_OPTION_ARG_STRING, &format, N_("text or json"), N_("FORMAT") },
+    { "format", 0, 0, G_OPTION_ARG_STRING, &format, N_("text or json"), N_("text|json") },
     { NULL }
   };
   g_autoptr (QuoSpectrum) spectrum = NULL;

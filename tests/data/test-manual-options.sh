@@ -7,7 +7,9 @@ set -u
 
 program=$1
 page=$2
-set -- run export views validate describe list script search sweep check advise spectrum
+# shellcheck disable=SC2046
+set -- $("$program" --complete "" | cut -f 1)
+[ $# -gt 0 ] || exit 1
 
 echo "1..$#"
 number=0
