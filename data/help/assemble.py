@@ -5,13 +5,17 @@
 Each page holds its style and its pictures, because a browser in a sandbox is handed
 one file only.
 
-Arguments: the folder to write to, then the contents.
+Arguments: the folder to write to, the scenario's schema, then the contents.
 """
 
 import base64
+import json
 import re
 import sys
 from pathlib import Path
+
+sys.dont_write_bytecode = True
+from keys import Keys
 
 SOURCE = Path(__file__).parent
 MEDIA_TYPES = {'.png': 'image/png', '.svg': 'image/svg+xml'}
@@ -60,8 +64,11 @@ def contents_line(entry, titles, current):
 
 
 def main():
-    folder, *contents = sys.argv[1:]
-    texts = {name: read(name + '.html') for name in contents if not name.endswith(':')}
+    folder, schema, *contents = sys.argv[1:]
+    keys = Keys(json.loads(Path(schema).read_bytes()))
+    texts = {name: keys.read_page(name, read(name + '.html'))
+             for name in contents if not name.endswith(':')}
+    texts['scenario-keys'] += keys.tables()
     titles = {name: title_of(name, text) for name, text in texts.items()}
     for name, text in texts.items():
         page = PAGE.format(

@@ -27,6 +27,13 @@ help_contents = [
 
   'Scenarios:',
   'scenario',
+  'scenario-nodes',
+  'scenario-network',
+  'scenario-clients',
+  'scenario-faults',
+  'scenario-expect',
+  'scenario-teach',
+  'scenario-keys',
 
   'Going further:',
   'writing-a-protocol',
@@ -43,8 +50,8 @@ endforeach
 manual = custom_target (
   'manual',
   output: help_pages,
-  command: [find_program ('assemble.py'), '@OUTDIR@', help_contents],
-  depend_files: help_pages + ['manual.css'],
+  command: [find_program ('assemble.py'), '@OUTDIR@', scenario_schema, help_contents],
+  depend_files: help_pages + ['keys.py', 'manual.css'],
   install: true,
   install_dir: data_dir / 'quorate' / 'help',
 )

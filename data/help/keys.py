@@ -1,0 +1,108 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The table of a scenario's keys, made of its JSON Schema and the manual's examples."""
+
+import html
+import json
+import re
+
+EXAMPLE = re.compile(r'<pre class="scenario"[^>]*>(.*?)</pre>', re.DOTALL)
+SHOWN_MAX = 28
+
+
+def alternatives(form):
+    """The forms that a value may have. Protocols' own actions follow "initial"."""
+    yield form
+    for other in form.get('anyOf', []):
+        yield from alternatives(other)
+        if other.get('title') == 'initial':
+            return
+
+
+def member(form):
+    """The form of an array's items or of a map's values."""
+    return form.get('items') or form.get('additionalProperties') or None
+
+
+def identity(name, form):
+    """A key that is declared alike in several places is one key."""
+    return name, json.dumps(form)
+
+
+def fits(form, value):
+    properties = form['properties']
+    return (all(name in value for name in form.get('required', []))
+            and all(key.get('const', value.get(name)) == value.get(name)
+                    for name, key in properties.items()))
+
+
+def keys_of(form, prefix=''):
+    """The path, name and form of each key, and whether it is required."""
+    for name, key in form.get('properties', {}).items():
+        yield prefix + name, name, key, name in form.get('required', [])
+        # "with" takes the scenario's own keys once more.
+        for inner in alternatives(key) if name != 'with' else []:
+            yield from keys_of(inner, f'{prefix}{name}.')
+    if isinstance(member(form), dict):
+        yield from keys_of(member(form), prefix)
+
+
+class Keys:
+    def __init__(self, schema):
+        self.parts = {'scenario': schema, **dict(sorted(schema['$defs'].items()))}
+        self.examples = {}
+
+    def note(self, form, value, link):
+        """Remembers the keys of a value that have no example yet."""
+        for one in alternatives(form):
+            if '$ref' in one:
+                self.note(self.parts[one['$ref'].split('/')[-1]], value, link)
+            elif 'properties' in one and isinstance(value, dict) and fits(one, value):
+                for name, key in one['properties'].items():
+                    if name in value:
+                        self.examples.setdefault(identity(name, key), (value[name], link))
+                        self.note(key, value[name], link)
+            elif isinstance(member(one), dict) and isinstance(value, (list, dict)):
+                for item in value.values() if isinstance(value, dict) else value:
+                    self.note(member(one), item, link)
+
+    def read_page(self, page, text):
+        """Notes a page's examples. Returns its text with an anchor at each."""
+        for number, example in enumerate(EXAMPLE.findall(text), start=1):
+            try:
+                scenario = json.loads(html.unescape(example))
+            except ValueError as error:
+                raise SystemExit(f'{page}.html, scenario {number}: {error}') from None
+            self.note(self.parts['scenario'], scenario, f'{page}.html#example-{number}')
+            text = text.replace('"scenario">', f'"scenario" id="example-{number}">', 1)
+        return text
+
+    def sections(self, part):
+        return [form for form in alternatives(self.parts[part]) if any(keys_of(form))]
+
+    def row(self, path, name, key, is_required):
+        notes = [html.escape(key.get('description', ''))]
+        if 'enum' in key:
+            notes.append('one of ' + ', '.join(f'<code>{value}</code>' for value in key['enum']))
+        inner = member(key) if isinstance(member(key), dict) else key
+        if (part := inner.get('$ref', '').split('/')[-1]) and self.sections(part):
+            notes.append(f'see <a href="#{part}">{part}</a>')
+        example = f'<span data-without-example="{path}"></span>'
+        if identity(name, key) in self.examples:
+            value, link = self.examples[identity(name, key)]
+            shown = json.dumps(value, ensure_ascii=False)
+            shown = shown if len(shown) <= SHOWN_MAX else shown[:SHOWN_MAX - 1] + '…'
+            example = f'<a href="{link}"><code>{html.escape(shown)}</code></a>'
+        return (f'<tr><td><code>{path}{"*" * is_required}</code></td>'
+                f'<td>{"<br>".join(notes)}</td><td>{example}</td></tr>')
+
+    def tables(self):
+        lines = []
+        for part in filter(self.sections, self.parts):
+            lines.append(f'<h2 id="{part}">{part}</h2>')
+            for form in self.sections(part):
+                if 'title' in form and 'description' in form:
+                    lines.append(f'<h3>{form["title"]}: {html.escape(form["description"])}</h3>')
+                lines += ['<table class="keys">',
+                          '<tr><th>key</th><th>meaning</th><th>example</th></tr>',
+                          *(self.row(*key) for key in keys_of(form)), '</table>']
+        return '\n'.join(lines) + '\n'
