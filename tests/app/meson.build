@@ -59,3 +59,16 @@ test (
   protocol: 'tap',
   timeout: 0,
 )
+
+foreach name : ['animation', 'completion', 'manual']
+  test (
+    name,
+    find_program ('test-' + name + '.py'),
+    args: quorate_cli.full_path (),
+    suite: 'app',
+    env: test_env,
+    depends: [quorate_cli, manual],
+    protocol: 'tap',
+    timeout: 0,
+  )
+endforeach

@@ -1,0 +1,150 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Animations as files, and as Chromium plays them.
+
+Argument: quorate-cli.
+"""
+
+import contextlib
+import functools
+import json
+import re
+import shutil
+import sys
+import tempfile
+from pathlib import Path
+from xml.etree import ElementTree
+
+import tap
+from browser import Browser
+
+SVG = '{http://www.w3.org/2000/svg}'
+CLOCK = 'document.querySelector("#time").getAttribute("aria-valuetext")'
+BUTTON = 'document.querySelector("#play").textContent'
+HOSTILE = '</script><script>throw 1</script> ]]> "1.50" & <img src=x>'
+SCENARIO = {
+    'quorate': 1, 'title': HOSTILE + '\x01', 'summary': HOSTILE, 'protocol': 'raft',
+    'until': '1s', 'nodes': [{'id': 'A'}, {'id': '"07" <b>'}, {'id': 'Ç'}],
+    'script': [{'at': '400ms', 'do': 'crash', 'node': 'A'}],
+    'story': [{'at': '400ms', 'text': 'It is down.'}, {'at': '800ms', 'text': HOSTILE}],
+}
+
+
+def export(name, *options, view='network', scenario='own.quorate.json', status=0):
+    tap.call(sys.argv[1], 'export', scenario, '--view', view, '-o', name, *options,
+             cwd=folder, status=status)
+    return folder / name
+
+
+@functools.cache
+def chromium():
+    program = shutil.which('chromium') or shutil.which('chromium-browser')
+    if program is None:
+        raise tap.Skip('there is no Chromium')
+    return cleanup.enter_context(contextlib.closing(Browser(program, folder / 'profile')))
+
+
+def play(suffix, *options, motion='reduce', view='network'):
+    """Opens an animation of 21 frames."""
+    browser = chromium()
+    browser.open(export('run.' + suffix, '--animate', '--duration=1s', '--rate=20', *options,
+                        view=view), motion)
+    browser.wait_for('!document.querySelector("#controls").hidden')
+    return browser
+
+
+def drawn(root, style):
+    """Each shape with its geometry, its text and the rules of its class."""
+    shapes = []
+    for element in root.iter():
+        if look := re.search(r' (a\d+)$', element.attrib.pop('class', '')):
+            text = (element[0].tail if len(element) else element.text) or ''
+            shapes.append((element.tag, element.attrib, text,
+                           re.findall(rf'\.{look[1]}{{(.*?)}}', style)))
+    assert len(shapes) > 10
+    return shapes
+
+
+def shows_what_the_still_pictures_show(suffix, view):
+    stretch = '--from=150ms', '--to=230ms' if view == 'network' else '--to=1s'
+    browser = play(suffix, *stretch, view=view)
+    export('still.svg', '--frames', '--duration=1s', '--rate=20', *stretch, view=view)
+    style = browser.value('document.querySelector("svg > style").textContent')
+    for number in range(1, 22):
+        still = ElementTree.parse(folder / f'still-{number:02}.svg').getroot()
+        shown = browser.value(
+            'new XMLSerializer().serializeToString(document.querySelector("#reel"))')
+        tap.same(drawn(ElementTree.fromstring(shown), style),
+                 drawn(still, still.findtext(SVG + 'style')))
+        browser.press('ArrowRight')
+
+
+def plays_to_its_end_and_loads_nothing(suffix):
+    browser = play(suffix, motion='no-preference')
+    browser.wait_for(f'{BUTTON} == "Play"')
+    tap.same(browser.value(CLOCK), '1.000 s')
+    tap.same(browser.value('document.title'), HOSTILE)
+    tap.same(browser.value('document.querySelector("#said").textContent'), HOSTILE)
+    tap.same(len(browser.seen('Network.requestWillBeSent')), 1)
+
+
+def waits_for_keys_where_motion_is_reduced(suffix):
+    browser = play(suffix)
+    for _ in range(10):
+        browser.paint()
+    tap.same(browser.value(CLOCK), '0.000 s')
+    for key, clock in [('ArrowRight', '0.050'), ('n', '0.400'), ('End', '1.000'),
+                       ('p', '0.800'), ('ArrowLeft', '0.750'), ('Home', '0.000')]:
+        browser.press(key)
+        tap.same(browser.value(CLOCK), clock + ' s')
+    browser.click('#time')
+    tap.same(browser.value(CLOCK), '0.500 s')
+    browser.press(' ')
+    browser.wait_for(f'{BUTTON} == "Play"')
+    tap.same(browser.value(CLOCK), '1.000 s')
+
+
+def story_of_the_page_leads_to_its_time():
+    browser = play('html')
+    browser.click('#story li:nth-child(2) button')
+    tap.same(browser.value(CLOCK), '0.800 s')
+
+
+def frames_span_the_stretch():
+    export('part.svg', '--frames', '--from=300ms', '--to=500ms', '--duration=1s', '--rate=2')
+    texts = [path.read_text() for path in sorted(folder.glob('part-*'))]
+    tap.same([re.findall(r'>([\d.]+) s</text>', text)[-1] for text in texts],
+             ['0.300', '0.400', '0.500'])
+    tap.same(['It is down.' in text for text in texts], [False, True, True])
+
+
+def three_seconds_are_small_and_repeat(view):
+    one, other = (export(name, '--animate', view=view, scenario='raft-leader-crash').read_bytes()
+                  for name in ('one.svg', 'other.svg'))
+    assert len(one) < 300_000 and b'data-rate="30"' in one and one == other
+
+
+def what_cannot_play_is_refused():
+    for status, name, *options in [
+            (2, 'no.png', '--animate'), (2, 'no.html', '--frames'), (2, 'no.html', '--at=1s'),
+            (2, 'no.svg', '--rate=5'), (2, 'no.html', '--rate=0'),
+            (1, 'no.html', '--from=2s'), (1, 'no.html', '--duration=1000s')]:
+        assert not export(name, *options, status=status).exists()
+
+
+with contextlib.ExitStack() as cleanup:
+    folder = Path(cleanup.enter_context(tempfile.TemporaryDirectory(ignore_cleanup_errors=True)))
+    (folder / 'own.quorate.json').write_text(json.dumps(SCENARIO))
+    tap.run('/app/animation', [
+        frames_span_the_stretch,
+        what_cannot_play_is_refused,
+        (three_seconds_are_small_and_repeat, 'network'),
+        (three_seconds_are_small_and_repeat, 'sequence'),
+        (shows_what_the_still_pictures_show, 'svg', 'network'),
+        (shows_what_the_still_pictures_show, 'html', 'sequence'),
+        (plays_to_its_end_and_loads_nothing, 'svg'),
+        (plays_to_its_end_and_loads_nothing, 'html'),
+        (waits_for_keys_where_motion_is_reduced, 'svg'),
+        (waits_for_keys_where_motion_is_reduced, 'html'),
+        story_of_the_page_leads_to_its_time,
+    ])

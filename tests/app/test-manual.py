@@ -1,0 +1,81 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""What the manual shows works as it is written there.
+
+Argument: quorate-cli.
+"""
+
+import html
+import os
+import re
+import sys
+import tempfile
+from pathlib import Path
+
+import tap
+
+PROGRAM = Path(sys.argv[1])
+DATA = Path(os.environ['QUORATE_DATA_DIR'])
+BUILT = Path(os.environ['QUORATE_HELP_DIR'])
+PAGES = sorted(path.stem for path in DATA.glob('help/*.html'))
+
+
+def read(page):
+    return (BUILT / f'{page}.html').read_text(encoding='utf-8')
+
+
+def blocks(page, kind):
+    found = re.findall(f'<pre class="{kind}"[^>]*>(.*?)</pre>', read(page), re.DOTALL)
+    return [html.unescape(block) for block in found]
+
+
+def in_checkout(script, scenario=''):
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder, 'data').symlink_to(DATA)
+        Path(folder, 'example.quorate.json').write_text(scenario, encoding='utf-8')
+        tap.call('sh', '-exc', script, cwd=folder,
+                 env={**os.environ, 'PATH': f'{PROGRAM.parent}:{os.environ["PATH"]}'})
+
+
+def scenario_runs_as_expected(page, number):
+    in_checkout('quorate-cli run --events none example.quorate.json',
+                blocks(page, 'scenario')[number - 1])
+
+
+def commands_succeed(page):
+    in_checkout('\n'.join(blocks(page, 'commands')))
+
+
+def every_key_has_an_example():
+    text = read('scenario-keys')
+    assert text.count('#example-') > 300
+    tap.same(sorted(set(re.findall(r'data-without-example="(.*?)"', text))), [])
+
+
+def every_view_has_a_page():
+    views = re.findall(r'^\S+', tap.call(PROGRAM, '--complete', 'export', '--view', ''), re.M)
+    tap.same({page for page in PAGES if page.startswith('view-')},
+             {'view-' + view for view in views})
+
+
+def links_lead_somewhere():
+    for page in PAGES:
+        for target, anchor in set(re.findall(r'<a\s+href="([^":#]*)(?:#([^"]*))?"', read(page))):
+            text = read(target.removesuffix('.html') or page)
+            assert not anchor or f'id="{anchor}"' in text, (page, target, anchor)
+
+
+def code_is_that_of_a_tested_protocol():
+    source = (DATA.parent / 'tests/core/protocol/token-ring.c').read_text(encoding='utf-8')
+    excerpts = blocks('writing-a-protocol', 'c')
+    assert excerpts
+    tap.same([excerpt for excerpt in excerpts if excerpt not in source], [])
+
+
+tap.run('/app/manual', [
+    every_key_has_an_example, every_view_has_a_page, links_lead_somewhere,
+    code_is_that_of_a_tested_protocol,
+    *((scenario_runs_as_expected, page, number + 1)
+      for page in PAGES for number in range(len(blocks(page, 'scenario')))),
+    *((commands_succeed, page) for page in PAGES if blocks(page, 'commands')),
+])
