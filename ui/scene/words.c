@@ -6,6 +6,8 @@
 
 #include "scene/scene-private.h"
 
+#include <string.h>
+
 /* Texts whose baselines are no further apart stand in one row, px. */
 #define ROW_TOLERANCE 3
 
@@ -68,11 +70,40 @@ collect (QuoScene *self)
   return sayings;
 }
 
+static gboolean
+has_words (const char *sentence,
+           const char *words)
+{
+  for (const char *at = sentence; (at = strstr (at, words)) != NULL; at++)
+    if ((at == sentence || at[-1] == ' ') && !g_ascii_isalnum (at[strlen (words)]))
+      return TRUE;
+  return FALSE;
+}
+
+/* Whether it is a label, or a title of one word, that a sentence says in full. */
+static gboolean
+is_repeated (GArray       *sayings,
+             const Saying *saying)
+{
+  if (saying->is_sentence && strchr (saying->text, ' ') != NULL)
+    return FALSE;
+  for (guint i = 0; i < sayings->len; i++)
+    {
+      const Saying *other = &g_array_index (sayings, Saying, i);
+
+      if (other->is_sentence && strchr (other->text, ' ') != NULL
+          && has_words (other->text, saying->text))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /**
  * quo_scene_to_words:
  *
  * Tells what is in sight, from the top down. A thing with a title has a line of its own.
- * Other texts that stand in one row share a line, with tabs between them.
+ * Other texts that stand in one row share a line, with tabs between them; a row that
+ * only repeats titles is left out.
  *
  * Returns: (transfer full): the text, which begins with the scene's title
  */
@@ -90,15 +121,17 @@ quo_scene_to_words (QuoScene *self)
     if (!all[i].is_sentence && all[i].at.y - all[i - 1].at.y <= ROW_TOLERANCE)
       all[i].at.y = all[i - 1].at.y;
   g_array_sort (sayings, compare_sayings);
-  for (guint i = 0; i < sayings->len; i++)
+  if (out->len > 0)
+    g_string_append_c (out, '\n');
+  for (guint first = 0, end; first < sayings->len; first = end)
     {
-      gboolean is_beside = i > 0 && all[i].at.y == all[i - 1].at.y
-                           && !all[i].is_sentence && !all[i - 1].is_sentence;
+      gboolean is_new = !is_repeated (sayings, &all[first]);
 
-      if (out->len > 0)
-        g_string_append_c (out, is_beside ? '\t' : '\n');
-      g_string_append (out, all[i].text);
+      for (end = first + 1; end < sayings->len && all[end].at.y == all[first].at.y
+                            && !all[end].is_sentence && !all[first].is_sentence; end++)
+        is_new = is_new || !is_repeated (sayings, &all[end]);
+      for (guint i = first; is_new && i < end; i++)
+        g_string_append_printf (out, "%s%c", all[i].text, i + 1 < end ? '\t' : '\n');
     }
-  g_string_append_c (out, '\n');
   return g_string_free (out, FALSE);
 }
