@@ -52,6 +52,14 @@ desktop_enabled = gtk_dep.found ()
 
 fs = import ('fs')
 
+identity = import ('keyval').load ('data/identity.conf')
+app_id = identity['APP_ID']
+identity += {
+  'APP_PATH': '/' + app_id.replace ('.', '/').replace ('-', '_'),
+  'DEVELOPER_ID': fs.stem (app_id).to_lower (),
+  'VERSION': meson.project_version (),
+}
+
 # A folder's headers are reached through an include root that holds that folder
 # alone, so a layer that does not name a dependency cannot include its headers.
 include_args = {}

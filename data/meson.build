@@ -1,10 +1,8 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-app_id = 'io.github.quorate.Quorate'
 data_dir = get_option ('prefix') / get_option ('datadir')
 po_dir = meson.project_source_root () / 'po'
 
 i18n = import ('i18n')
-gnome = import ('gnome')
 
 man_pages = ['quorate-cli.1']
 if desktop_enabled
@@ -16,7 +14,7 @@ foreach page : man_pages
   man_files += configure_file (
     input: 'man' / page + '.in',
     output: page,
-    configuration: {'VERSION': meson.project_version ()},
+    configuration: identity,
   )
 endforeach
 install_man (man_files)
@@ -58,7 +56,11 @@ endif
 
 if desktop_enabled
   desktop_file = i18n.merge_file (
-    input: app_id + '.desktop.in',
+    input: configure_file (
+      input: 'quorate.desktop.in',
+      output: '@PLAINNAME@',
+      configuration: identity,
+    ),
     output: app_id + '.desktop',
     type: 'desktop',
     po_dir: po_dir,
@@ -67,30 +69,48 @@ if desktop_enabled
   )
 
   metainfo_file = i18n.merge_file (
-    input: app_id + '.metainfo.xml.in',
+    input: configure_file (
+      input: 'quorate.metainfo.xml.in',
+      output: '@PLAINNAME@',
+      configuration: identity,
+    ),
     output: app_id + '.metainfo.xml',
     po_dir: po_dir,
     install: true,
     install_dir: data_dir / 'metainfo',
   )
 
+  settings_schema = configure_file (
+    input: 'quorate.gschema.xml.in',
+    output: app_id + '.gschema.xml',
+    configuration: identity,
+    install_dir: data_dir / 'glib-2.0' / 'schemas',
+  )
+
   # Compiled into the build folder too: the program reads it there when it runs
   # without being installed.
-  gnome.compile_schemas (
+  custom_target (
+    input: settings_schema,
+    output: 'gschemas.compiled',
+    command: [find_program ('glib-compile-schemas'), '@OUTDIR@'],
     build_by_default: true,
-    depend_files: app_id + '.gschema.xml',
   )
 
   install_data (
-    app_id + '.gschema.xml',
-    install_dir: data_dir / 'glib-2.0' / 'schemas',
-  )
-  install_data (
-    app_id + '.mime.xml',
+    'quorate.mime.xml',
     rename: app_id + '.xml',
     install_dir: data_dir / 'mime' / 'packages',
   )
-  install_subdir ('icons', install_dir: data_dir)
+  install_data (
+    'icons/hicolor/scalable/apps/quorate.svg',
+    'icons/hicolor/symbolic/apps/quorate-symbolic.svg',
+    rename: ['scalable/apps' / app_id + '.svg', 'symbolic/apps' / app_id + '-symbolic.svg'],
+    install_dir: data_dir / 'icons/hicolor',
+  )
+  install_subdir (
+    'icons/hicolor/scalable/mimetypes',
+    install_dir: data_dir / 'icons/hicolor/scalable',
+  )
 
   # Menu entry, file type and icons are found through databases. Their tools are
   # looked for when there is something to install, not when this is configured.

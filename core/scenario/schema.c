@@ -14,7 +14,7 @@
 #include <string.h>
 
 #define DIALECT "https://json-schema.org/draft/2020-12/schema"
-#define ID "https://quorate.github.io/quorate-scenario.schema.json"
+#define ID "urn:quorate:scenario"
 
 #define UNITS "(ns|us|µs|μs|ms|s|m|min|h|d)"
 #define DECIMAL "[0-9]+(\\.[0-9]+)?"

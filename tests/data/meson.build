@@ -86,16 +86,10 @@ if desktop_enabled
   endif
 
   if appstreamcli.found ()
-    # There is no page on the web to name, which old versions do not mind and
-    # cannot be told.
-    appstream_args = ['validate', '--no-net', '--explain']
-    if appstreamcli.version ().version_compare ('>= 1.0')
-      appstream_args += ['--override=url-homepage-missing=info']
-    endif
     test (
       'metainfo',
       appstreamcli,
-      args: [appstream_args, metainfo_file],
+      args: ['validate', '--no-net', '--explain', metainfo_file],
       suite: 'data',
     )
   endif
@@ -104,7 +98,7 @@ if desktop_enabled
     test (
       'settings-schema',
       glib_compile_schemas,
-      args: ['--strict', '--dry-run', meson.project_source_root () / 'data'],
+      args: ['--strict', '--dry-run', meson.project_build_root () / 'data'],
       suite: 'data',
     )
   endif
@@ -112,7 +106,7 @@ if desktop_enabled
   test (
     'media-type',
     find_program ('test-media-type.sh'),
-    args: [meson.project_source_root () / 'data' / app_id + '.mime.xml'],
+    args: [meson.project_source_root () / 'data' / 'quorate.mime.xml'],
     protocol: 'tap',
     suite: 'data',
   )

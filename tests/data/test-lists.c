@@ -117,7 +117,7 @@ static void
 metainfo_has_every_protocol (void)
 {
   g_autofree char *text =
-    read_text ("data/io.github.quorate.Quorate.metainfo.xml.in");
+    read_text ("data/quorate.metainfo.xml.in");
   g_autofree char *plain = NULL;
   g_auto (GStrv) words = g_strsplit_set (text, " \n", -1);
   g_autoptr (GString) joined = g_string_new (NULL);

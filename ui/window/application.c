@@ -2,6 +2,7 @@
 
 #include "window/application.h"
 
+#include "identity.h"
 #include "resources.h"
 #include "window/preferences.h"
 #include "window/recovery.h"
@@ -50,11 +51,12 @@ on_preferences (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 static void
 on_about (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
-  const char *const authors[] = { "The Quorate authors", NULL };
+  const char *const authors[] = { QUO_MAINTAINER, NULL };
 
   gtk_show_about_dialog (
     gtk_application_get_active_window (user_data), "program-name",
-    _ ("Quorate"), "logo-icon-name", QUO_APPLICATION_ID, "version", QUO_VERSION,
+    _ ("Quorate"), "logo-icon-name", gtk_window_get_default_icon_name (),
+    "version", QUO_VERSION, "copyright", QUO_COPYRIGHT, "website", QUO_HOMEPAGE,
     "comments",
     _ ("Watch, break and explain the consistency of distributed systems"),
     "license-type", GTK_LICENSE_LGPL_2_1, "authors", authors,
@@ -141,7 +143,10 @@ quo_application_startup (GApplication *application)
                                         gdk_display_get_default ()),
                                       icons);
     }
-  gtk_window_set_default_icon_name (QUO_APPLICATION_ID);
+  /* The icon gets the application's id as its name when it is installed. */
+  gtk_window_set_default_icon_name (
+    gtk_icon_theme_has_icon (gtk_icon_theme_get_for_display (gdk_display_get_default ()),
+                             QUO_APPLICATION_ID) ? QUO_APPLICATION_ID : "quorate");
   g_action_map_add_action_entries (G_ACTION_MAP (self), entries,
                                    G_N_ELEMENTS (entries), self);
   add_accelerators (GTK_APPLICATION (self));
@@ -317,7 +322,8 @@ QuoApplication *
 quo_application_new (gboolean is_unique)
 {
   return g_object_new (QUO_TYPE_APPLICATION, "application-id",
-                       QUO_APPLICATION_ID, "flags",
+                       QUO_APPLICATION_ID, "resource-base-path",
+                       "/io/github/quorate/Quorate", "flags",
                        G_APPLICATION_HANDLES_OPEN
                          | (is_unique ? 0 : G_APPLICATION_NON_UNIQUE),
                        NULL);

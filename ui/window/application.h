@@ -5,8 +5,6 @@
 
 G_BEGIN_DECLS
 
-#define QUO_APPLICATION_ID "io.github.quorate.Quorate"
-
 #define QUO_TYPE_APPLICATION (quo_application_get_type ())
 G_DECLARE_FINAL_TYPE (QuoApplication, quo_application, QUO, APPLICATION, GtkApplication)
 

@@ -6,6 +6,9 @@ window_resources = import ('gnome').compile_resources (
   source_dir: ['.', '../widget', '../../data/style'],
 )
 
+configure_file (input: 'identity.h.in', output: 'identity.h', configuration: identity)
+identity_dep = declare_dependency (compile_args: '-I' + meson.current_build_dir ())
+
 window_lib = static_library (
   'quorate-window',
   'action-dialog.c',

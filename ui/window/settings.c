@@ -2,6 +2,8 @@
 
 #include "window/settings.h"
 
+#include "identity.h"
+
 struct _QuoSettings
 {
   GObject parent_instance;
@@ -51,7 +53,7 @@ has_schema (void)
   GSettingsSchemaSource *source = g_settings_schema_source_get_default ();
   g_autoptr (GSettingsSchema) schema
     = source != NULL
-        ? g_settings_schema_source_lookup (source, QUO_SETTINGS_SCHEMA, TRUE)
+        ? g_settings_schema_source_lookup (source, QUO_APPLICATION_ID, TRUE)
         : NULL;
 
   if (schema == NULL)
@@ -89,7 +91,7 @@ quo_settings_init (QuoSettings *self)
 {
   if (has_schema ())
     {
-      self->settings = g_settings_new (QUO_SETTINGS_SCHEMA);
+      self->settings = g_settings_new (QUO_APPLICATION_ID);
       g_signal_connect_swapped (self->settings, "changed",
                                 G_CALLBACK (emit_changed), self);
       return;

@@ -8,8 +8,6 @@
 
 G_BEGIN_DECLS
 
-#define QUO_SETTINGS_SCHEMA "io.github.quorate.Quorate"
-
 #define QUO_TYPE_SETTINGS (quo_settings_get_type ())
 G_DECLARE_FINAL_TYPE (QuoSettings, quo_settings, QUO, SETTINGS, GObject)
 

@@ -8,7 +8,7 @@
 #include <string.h>
 
 /* What lies beside the folder of examples in the sources, and nowhere else. */
-#define NEIGHBOUR "io.github.quorate.Quorate.gschema.xml"
+#define NEIGHBOUR "quorate.gschema.xml.in"
 
 /* Where the file is when all links are followed, also those of its folders. The file
  * itself need not be there. */

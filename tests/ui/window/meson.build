@@ -57,7 +57,7 @@ endforeach
 test_recovery = executable (
   'test-window-recovery',
   'test-recovery.c',
-  dependencies: [scenario_dep, gio_dep],
+  dependencies: [scenario_dep, gio_dep, identity_dep],
 )
 test (
   'recovery',
@@ -73,7 +73,7 @@ test (
   executable (
     'test-window-reader',
     'test-reader.c',
-    dependencies: [diagram_dep, gio_dep],
+    dependencies: [diagram_dep, gio_dep, identity_dep],
   ),
   args: quorate,
   suite: 'window',

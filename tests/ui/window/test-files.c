@@ -184,7 +184,7 @@ examples_stay_as_they_are (Fixture *fixture, gconstpointer data)
   g_autofree char *other = g_build_filename (sources, "a.quorate.json", NULL);
   g_autofree char *neighbour
     = g_build_filename (fixture->folder, "data",
-                        "io.github.quorate.Quorate.gschema.xml", NULL);
+                        "quorate.gschema.xml.in", NULL);
   const char *const ways[] = { shipped, link, inside, other };
 
   g_assert_cmpint (symlink (shipped, link), ==, 0);

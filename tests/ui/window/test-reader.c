@@ -7,6 +7,7 @@
  *   test-window-reader PROGRAM
  */
 
+#include "identity.h"
 #include "diagram/diagram.h"
 
 #include <fcntl.h>
@@ -15,8 +16,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#define NAME   "io.github.quorate.Quorate"
-#define WINDOW "/io/github/quorate/Quorate/window/1"
+#define NAME   QUO_APPLICATION_ID
+#define WINDOW QUO_APPLICATION_PATH "/window/1"
 
 #define ACCESSIBLE "org.a11y.atspi.Accessible"
 #define REGISTRY   "org.a11y.atspi.Registry"

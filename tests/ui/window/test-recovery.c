@@ -10,14 +10,15 @@
  * machine may break.
  */
 
+#include "identity.h"
 #include "scenario/scenario.h"
 
 #include <gio/gio.h>
 #include <glib/gstdio.h>
 #include <string.h>
 
-#define NAME   "io.github.quorate.Quorate"
-#define PATH   "/io/github/quorate/Quorate"
+#define NAME   QUO_APPLICATION_ID
+#define PATH   QUO_APPLICATION_PATH
 #define WINDOW PATH "/window/1"
 
 #define SCENARIO                                                          \
