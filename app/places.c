@@ -39,6 +39,16 @@ quo_places_set_up (void)
       g_setenv ("GSETTINGS_SCHEMA_DIR", QUORATE_BUILD_DIR "/data", FALSE);
     }
 
+#ifdef G_OS_WIN32
+  /* There a package is unpacked wherever its user likes. */
+  g_autofree char *prefix = g_win32_get_package_installation_directory_of_module (NULL);
+  g_autofree char *data = g_build_filename (prefix, "share", "quorate", NULL);
+  g_autofree char *locale = g_build_filename (prefix, "share", "locale", NULL);
+
+  g_setenv ("QUORATE_DATA_DIR", data, FALSE);
+  g_setenv ("QUORATE_LOCALE_DIR", locale, FALSE);
+#endif
+
   setlocale (LC_ALL, "");
   /* Numbers are read and written the same way everywhere. */
   setlocale (LC_NUMERIC, "C");

@@ -59,6 +59,44 @@ quo_file_target (const char *path, GError **error)
   return NULL;
 }
 
+static gboolean
+is_writable (const char *target, const struct stat *status, GError **error)
+{
+  if (S_ISDIR (status->st_mode))
+    return fail (error, EISDIR);
+  /* Whoever administers the computer may write everywhere; a file that nobody may
+   * write to is protected from them too. */
+  if ((status->st_mode & 0222) == 0)
+    {
+      g_set_error_literal (error, G_FILE_ERROR, G_FILE_ERROR_ACCES,
+                           _("the file is write-protected"));
+      return FALSE;
+    }
+  return g_access (target, W_OK) == 0 || fail (error, errno);
+}
+
+#ifdef G_OS_WIN32
+
+/* Windows has neither owners nor processes of the kind below, and GLib does the rest. */
+
+void
+quo_file_tidy (const char *path)
+{
+}
+
+gboolean
+quo_file_replace_by (const char *path,
+                     const void *data,
+                     gsize length,
+                     gboolean has_name,
+                     GError **error)
+{
+  return quo_file_can_replace (path, error)
+         && g_file_set_contents (path, data, (gssize) length, error);
+}
+
+#else
+
 static char *
 new_file_prefix (const char *target)
 {
@@ -138,6 +176,17 @@ write_all (int fd, const char *data, gsize length)
   return TRUE;
 }
 
+/* FALSE only where the system can tell that the disk is full. */
+static gboolean
+make_room (int fd, gsize length)
+{
+#ifdef FALLOC_FL_KEEP_SIZE
+  return fallocate (fd, FALLOC_FL_KEEP_SIZE, 0, (off_t) length) == 0 || errno != ENOSPC;
+#else
+  return TRUE;
+#endif
+}
+
 /* For what cannot be replaced by another file: one that has several names, one in a
  * folder that takes no new file, one whose owner would change, and a device. Room is
  * made first, so that a full disk does not leave half of the text. */
@@ -154,8 +203,7 @@ write_in_place (const char *target,
   if (fd < 0)
     return fail (error, errno);
   if (fstat (fd, &status) == 0 && S_ISREG (status.st_mode) && length > 0
-      && fallocate (fd, FALLOC_FL_KEEP_SIZE, 0, (off_t) length) != 0
-      && errno == ENOSPC)
+      && !make_room (fd, length))
     number = ENOSPC;
   else if (!write_all (fd, data, length)
            || (S_ISREG (status.st_mode)
@@ -186,11 +234,13 @@ take_over_rights (int fd, const struct stat *old)
 static int
 open_new (const char *folder, const char *path, gboolean *has_name)
 {
+#ifdef O_TMPFILE
   int fd = *has_name ? -1
                      : g_open (folder, O_TMPFILE | O_WRONLY | O_CLOEXEC, 0666);
 
   if (fd >= 0)
     return fd;
+#endif
   *has_name = TRUE;
   return g_open (path, O_CREAT | O_EXCL | O_WRONLY | O_CLOEXEC, 0666);
 }
@@ -214,22 +264,6 @@ sync_folder (const char *folder)
     return;
   fsync (fd);
   close (fd);
-}
-
-static gboolean
-is_writable (const char *target, const struct stat *status, GError **error)
-{
-  if (S_ISDIR (status->st_mode))
-    return fail (error, EISDIR);
-  /* Whoever administers the computer may write everywhere; a file that nobody may
-   * write to is protected from them too. */
-  if ((status->st_mode & 0222) == 0)
-    {
-      g_set_error_literal (error, G_FILE_ERROR, G_FILE_ERROR_ACCES,
-                           _("the file is write-protected"));
-      return FALSE;
-    }
-  return g_access (target, W_OK) == 0 || fail (error, errno);
 }
 
 gboolean
@@ -282,6 +316,8 @@ quo_file_replace_by (const char *path,
   sync_folder (folder);
   return TRUE;
 }
+
+#endif /* G_OS_WIN32 */
 
 /**
  * quo_file_replace:

@@ -8,6 +8,7 @@ base_sources = files (
   'exact.c',
   'file.c',
   'map.c',
+  'memory.c',
   'names.c',
   'quantile.c',
   'random.c',

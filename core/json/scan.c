@@ -15,6 +15,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <glib/gi18n-lib.h>
+#include <glib/gstdio.h>
 #include <math.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -707,7 +708,11 @@ quo_json_read_file (const char  *path,
 
   g_autofree char *name = g_filename_display_name (path);
   struct stat status;
-  int fd = open (path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+#ifdef G_OS_WIN32
+  int fd = g_open (path, O_RDONLY | O_BINARY, 0);
+#else
+  int fd = g_open (path, O_RDONLY | O_CLOEXEC | O_NONBLOCK, 0);
+#endif
 
   if (fd < 0 || fstat (fd, &status) != 0)
     {

@@ -4,12 +4,16 @@
 
 #include "sim/trace-private.h"
 
-#include <pthread.h>
-#include <stdlib.h>
-#include <sys/mman.h>
+#include "base/memory.h"
 
-#define HUGE_PAGE (2u << 20)
-#define COLUMNS   (QUO_SEGMENT_EVENTS * QUO_SEGMENT_COLUMN_BYTES)
+#if __has_include (<sys/mman.h>)
+#include <sys/mman.h>
+#endif
+#ifdef MADV_POPULATE_WRITE
+#include <pthread.h>
+#endif
+
+#define COLUMNS (QUO_SEGMENT_EVENTS * QUO_SEGMENT_COLUMN_BYTES)
 
 /* Room for the columns and for a payload as long as one before, and a quarter more.
  * What is not written to takes no memory, but for the first huge page. */
@@ -18,7 +22,7 @@ block_size (const QuoSegment *before)
 {
   gsize payload = before->payload_length + before->payload_length / 4;
 
-  return MAX (HUGE_PAGE, COLUMNS + payload);
+  return MAX (QUO_HUGE_PAGE, COLUMNS + payload);
 }
 
 /**
@@ -31,27 +35,11 @@ QuoSegment *
 quo_segment_new (const QuoSegment *before)
 {
   QuoSegment *self = g_new0 (QuoSegment, 1);
-  gsize size = COLUMNS;
-  guint8 *block = NULL;
-  gboolean is_large;
-
   /* A first segment is often nearly empty: whole huge pages would be cleared
    * for it in vain. Later ones are filled to the end. */
-  if (before != NULL)
-    {
-      size = block_size (before);
-      if (posix_memalign ((void **) &block, HUGE_PAGE, size) == 0)
-        madvise (block, HUGE_PAGE, MADV_HUGEPAGE);
-      else
-        size = COLUMNS;
-    }
-  is_large = block != NULL;
-  if (!is_large)
-    {
-      block = malloc (size);
-      if (block == NULL)
-        g_error ("no memory for %" G_GSIZE_FORMAT " bytes of trace", size);
-    }
+  gboolean is_large = before != NULL;
+  gsize size = is_large ? block_size (before) : COLUMNS;
+  guint8 *block = quo_memory_new (size, is_large ? QUO_HUGE_PAGE : 0);
 
   self->times = (QuoTime *) block;
   self->nodes = (guint32 *) (self->times + QUO_SEGMENT_EVENTS);
@@ -85,7 +73,7 @@ quo_segment_free (QuoSegment *self)
 {
   if (!self->is_payload_inside)
     g_free (self->payload);
-  free (self->times);
+  g_aligned_free (self->times);
   g_free (self);
 }
 
@@ -112,7 +100,7 @@ populate (void *data)
       block = wanted;
       wanted = NULL;
       pthread_mutex_unlock (&lock);
-      madvise (block, HUGE_PAGE, MADV_POPULATE_WRITE);
+      madvise (block, QUO_HUGE_PAGE, MADV_POPULATE_WRITE);
     }
 
   return NULL;

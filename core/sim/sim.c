@@ -4,12 +4,12 @@
 
 #include "sim/sim-private.h"
 
+#include "base/memory.h"
+
 #include <stdlib.h>
 #include <string.h>
-#include <sys/mman.h>
 
 #define CACHE_LINE 64
-#define HUGE_PAGE  ((gsize) 2 << 20)
 
 /* With fewer nodes all of them stay in the cache by themselves. */
 #define AHEAD_NODES 4096
@@ -69,18 +69,8 @@ init_fields (QuoSim *self)
 static guint8 *
 allocate_nodes (gsize size)
 {
-  guint8 *block = NULL;
+  guint8 *block = quo_memory_new (MAX (size, 1), size >= QUO_HUGE_PAGE ? size : 0);
 
-  if (size >= HUGE_PAGE)
-    {
-      if (posix_memalign ((void **) &block, HUGE_PAGE, size) != 0)
-        g_error ("no memory for %" G_GSIZE_FORMAT " bytes of nodes", size);
-      madvise (block, size, MADV_HUGEPAGE);
-    }
-  else if (posix_memalign ((void **) &block, CACHE_LINE, size) != 0)
-    {
-      g_error ("no memory for %" G_GSIZE_FORMAT " bytes of nodes", size);
-    }
   memset (block, 0, size);
 
   return block;
@@ -264,7 +254,7 @@ free_state (QuoSim *self)
   g_free (self->clocks);
   g_free (self->records);
   g_free (self->disk_scalars);
-  free (self->nodes);
+  g_aligned_free (self->nodes);
 }
 
 /**

@@ -11,6 +11,9 @@
 #include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
+#ifdef G_OS_WIN32
+#include <share.h>
+#endif
 
 /*
  * A journal is two files. NAME.journal holds the content and what its own file held
@@ -86,16 +89,33 @@ release_lock (QuoJournal *self)
   self->lock = -1;
 }
 
+/* Returns a descriptor that no other program gets until it is closed, or -1. */
+static int
+open_locked (const char *path)
+{
+#ifdef G_OS_WIN32
+  g_autofree gunichar2 *wide = g_utf8_to_utf16 (path, -1, NULL, NULL, NULL);
+
+  return _wsopen (wide, O_CREAT | O_RDWR | O_BINARY | O_NOINHERIT, _SH_DENYWR, 0600);
+#else
+  int fd = g_open (path, O_CREAT | O_RDWR | O_CLOEXEC, 0600);
+
+  if (fd < 0 || flock (fd, LOCK_EX | LOCK_NB) == 0)
+    return fd;
+  close (fd);
+  return -1;
+#endif
+}
+
 static gboolean
 take_lock (QuoJournal *self)
 {
   g_autofree char *path = path_of (self, LOCK);
   struct stat status;
 
-  self->lock = g_open (path, O_CREAT | O_RDWR | O_CLOEXEC, 0600);
+  self->lock = open_locked (path);
   /* Another program may have removed it between the two calls. */
-  if (self->lock >= 0 && flock (self->lock, LOCK_EX | LOCK_NB) == 0
-      && fstat (self->lock, &status) == 0 && status.st_nlink > 0)
+  if (self->lock >= 0 && fstat (self->lock, &status) == 0 && status.st_nlink > 0)
     return TRUE;
   release_lock (self);
   return FALSE;
@@ -119,6 +139,10 @@ remove_files (QuoJournal *self)
   g_autofree char *lock = path_of (self, LOCK);
 
   g_unlink (journal);
+#ifdef G_OS_WIN32
+  /* An open file cannot be removed there. */
+  release_lock (self);
+#endif
   g_unlink (lock);
   release_lock (self);
 }
@@ -232,7 +256,8 @@ on_saving (QuoJournal *self, GFile *file, const char *mark)
   gssize length = (gssize) strlen (line);
 
   g_mutex_lock (&self->mutex);
-  if (self->lock >= 0 && pwrite (self->lock, line, (gsize) length, 0) == length
+  if (self->lock >= 0 && lseek (self->lock, 0, SEEK_SET) == 0
+      && write (self->lock, line, (gsize) length) == length
       && ftruncate (self->lock, length) != 0)
     g_debug ("the journal cannot tell of a save");
   g_mutex_unlock (&self->mutex);

@@ -15,6 +15,9 @@
 static char *
 real_path (const char *path)
 {
+#ifdef G_OS_WIN32
+  return g_canonicalize_filename (path, NULL);
+#else
   g_autofree char *folder = g_path_get_dirname (path);
   g_autofree char *name = g_path_get_basename (path);
   char *whole = realpath (path, NULL);
@@ -26,6 +29,7 @@ real_path (const char *path)
   free (whole);
   free (real);
   return result;
+#endif
 }
 
 static gboolean
@@ -77,7 +81,7 @@ quo_is_shipped (GFile *file)
 
   /* The sources of any version, wherever they are. */
   folder = g_path_get_dirname (real);
-  while (strlen (folder) > 1)
+  while (g_path_is_absolute (folder) && *g_path_skip_root (folder) != '\0')
     {
       g_autofree char *parent = g_path_get_dirname (folder);
       g_autofree char *neighbour = g_build_filename (parent, NEIGHBOUR, NULL);

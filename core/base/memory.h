@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include <glib.h>
+
+G_BEGIN_DECLS
+
+#define QUO_HUGE_PAGE ((gsize) 2 << 20)
+
+gpointer quo_memory_new (gsize size,
+                         gsize huge_size);
+
+G_END_DECLS
