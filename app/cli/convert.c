@@ -106,7 +106,8 @@ quo_command_convert (int    argc,
   QuoNotationOptions options = { 0 };
   const GOptionEntry entries[] = {
     { "format", 0, 0, G_OPTION_ARG_STRING, &format,
-      N_("mermaid, mermaid-states, plantuml, shiviz or otlp"), "FORMAT" },
+      N_("mermaid, mermaid-states, plantuml, shiviz or otlp"),
+      "mermaid|mermaid-states|plantuml|shiviz|otlp" },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &output, N_("The file to write"), "OUT" },
     { "all", 0, 0, G_OPTION_ARG_NONE, &options.is_all,
       N_("Sequence: draw every heartbeat, instead of counting them"), NULL },
