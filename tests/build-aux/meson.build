@@ -16,6 +16,16 @@ test (
   timeout: 0,
 )
 
+test (
+  'release',
+  find_program ('test-release.py'),
+  args: [meson.project_source_root ()],
+  env: test_env,
+  protocol: 'tap',
+  suite: 'build-aux',
+  timeout: 0,
+)
+
 shellcheck = find_program ('shellcheck', required: false)
 if shellcheck.found ()
   test (

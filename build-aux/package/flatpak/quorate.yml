@@ -1,0 +1,31 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+id: "@APP_ID@"
+runtime: org.gnome.Platform
+runtime-version: "49"
+sdk: org.gnome.Sdk
+command: quorate
+
+# There is neither network nor home folder. Files and the browser are reached through
+# portals.
+finish-args:
+  - --device=dri
+  - --share=ipc
+  - --socket=fallback-x11
+  - --socket=wayland
+
+cleanup:
+  - /share/bash-completion
+  - /share/fish
+  - /share/man
+  - /share/zsh
+
+modules:
+  - name: quorate
+    buildsystem: meson
+    config-opts:
+      - -Ddesktop=enabled
+      - -Dtests=false
+    sources:
+      - type: archive
+        path: ../quorate-@VERSION@.tar.gz
+        sha256: "@SHA256@"
