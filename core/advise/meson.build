@@ -4,6 +4,7 @@ advise_lib = static_library (
   'databases.c',
   'ends.c',
   'guide.c',
+  'patterns.c',
   'reading.c',
   'rehearsal.c',
   'showing.c',

@@ -18,11 +18,6 @@
 /* Within a region. */
 #define NEARBY "1ms"
 
-const QuoModel quo_spectrum_models[QUO_SPECTRUM_N_MODELS] = {
-  QUO_MODEL_LINEARIZABLE, QUO_MODEL_SEQUENTIAL, QUO_MODEL_CAUSAL,
-  QUO_MODEL_MONOTONIC_READS, QUO_MODEL_READ_YOUR_WRITES, QUO_MODEL_EVENTUAL
-};
-
 struct _QuoSpectrum
 {
   QuoScenario *scenarios[QUO_N_PATTERNS]; /* NULL where there is a problem */
