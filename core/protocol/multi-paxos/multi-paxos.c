@@ -289,6 +289,11 @@ synced (QuoNode       *node,
       return;
     }
 
+  /* Answers that skip the disk can overtake the node's answer to itself. */
+  if (quo_node_has_fault (node, FAULT_SKIP_SYNC)
+      && answer->slots.ballot < quo_node_get (node, FIELD_BALLOT))
+    return;
+
   quo_multi_paxos_answer (node, write, answer);
   if (answer->to == quo_node_index (node))
     quo_multi_paxos_on_accepted (node, state, answer->to, &answer->slots);

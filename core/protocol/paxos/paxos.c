@@ -284,6 +284,11 @@ synced (QuoNode       *node,
       return;
     }
 
+  /* Answers that skip the disk can overtake the node's answer to itself. */
+  if (quo_node_has_fault (node, FAULT_SKIP_SYNC)
+      && answer->promise.ballot < quo_node_get (node, FIELD_PROMISED))
+    return;
+
   quo_synod_answer (node, write, answer);
   if (answer->to != quo_node_index (node))
     return;
