@@ -29,10 +29,11 @@ violate (QuoCluster         *cluster,
 
   quo_cluster_violate (cluster, invariant,
                        "ballot %" G_GINT64_FORMAT " %s “%s”%s, "
-                       "but ballot %" G_GINT64_FORMAT " %s “%s”",
+                       "but ballot %" G_GINT64_FORMAT " %s “%s”%s",
                        fact->ballot, verb, quo_cluster_text (cluster, fact->value),
                        fact->slot > 0 ? place : "", earlier->fact.ballot, earlier_verb,
-                       quo_cluster_text (cluster, earlier->fact.value));
+                       quo_cluster_text (cluster, earlier->fact.value),
+                       earlier->fact.value == fact->value ? " of another request" : "");
 }
 
 static void
