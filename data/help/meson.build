@@ -41,9 +41,13 @@ help_contents = [
 ]
 
 help_pages = []
+help_pictures = ['../screenshots/watch-light.png']
 foreach entry : help_contents
   if not entry.endswith (':')
     help_pages += entry + '.html'
+  endif
+  if fs.exists ('../screenshots' / entry + '.svg')
+    help_pictures += '../screenshots' / entry + '.svg'
   endif
 endforeach
 
@@ -51,7 +55,7 @@ manual = custom_target (
   'manual',
   output: help_pages,
   command: [find_program ('assemble.py'), '@OUTDIR@', scenario_schema, help_contents],
-  depend_files: help_pages + ['keys.py', 'manual.css'],
+  depend_files: help_pages + help_pictures + ['keys.py', 'manual.css'],
   install: true,
   install_dir: data_dir / 'quorate' / 'help',
 )

@@ -41,6 +41,7 @@ if shellcheck.found ()
         '../../build-aux/common.sh',
         '../../build-aux/fuzz',
         '../../build-aux/sanitize',
+        '../../build-aux/screenshots',
         '../../build-aux/start',
         '../../data/after-install',
         '../data/test-after-install.sh',
