@@ -34,10 +34,6 @@ typedef struct
 } QuoPictureChoice;
 
 QuoScene *quo_export_in_sight        (QuoDiagramView          *widget);
-GBytes   *quo_export_picture         (QuoDocument             *document,
-                                      QuoDiagramView          *view,
-                                      const QuoPictureChoice  *choice,
-                                      GError                 **error);
 GTask    *quo_export_picture_async   (QuoDocument             *document,
                                       QuoDiagramView          *view,
                                       const QuoPictureChoice  *choice,

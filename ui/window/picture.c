@@ -21,6 +21,7 @@ typedef struct
   QuoPictureChoice choice;
   const QuoDiagramClass *klass;
   QuoScenario *scenario;
+  QuoHistory *recorded; /* where the run is only this; else NULL */
   QuoTime end;          /* of the run that is shown */
   QuoView view;
   GPtrArray *scenes;    /* drawn already; NULL: to be drawn from the scenario */
@@ -46,6 +47,7 @@ job_free (gpointer data)
   Job *self = data;
 
   g_clear_pointer (&self->scenario, quo_scenario_unref);
+  g_clear_pointer (&self->recorded, quo_history_unref);
   g_clear_pointer (&self->scenes, g_ptr_array_unref);
   g_clear_pointer (&self->bytes, g_bytes_unref);
   g_strfreev (self->paths);
@@ -132,6 +134,8 @@ job_new (QuoDocument *document,
   self->scenario
     = quo_scenario_ref (quo_run_scenario (quo_diagram_run (diagram)));
   self->end = quo_run_end (quo_diagram_run (diagram));
+  if (quo_run_is_recorded (quo_diagram_run (diagram)))
+    self->recorded = quo_history_ref (quo_run_history (quo_diagram_run (diagram)));
   if (view.find != NULL && view.is_only)
     self->only = g_strdup (quo_find_words (view.find));
   self->view = view;
@@ -242,8 +246,10 @@ draw_whole (Job *self, const QuoExportOptions *options, GError **error)
   if (cancellable != NULL)
     handler = g_cancellable_connect (cancellable, G_CALLBACK (on_cancelled),
                                      self, NULL);
-  run = quo_run_new (self->scenario, self->end, &self->is_cancelled,
-                     on_simulated, self);
+  if (self->recorded != NULL)
+    run = quo_run_new_recorded (self->recorded, quo_scenario_title (self->scenario));
+  else
+    run = quo_run_new (self->scenario, self->end, &self->is_cancelled, on_simulated, self);
   if (self->klass->shows_verdicts && !g_cancellable_is_cancelled (cancellable))
     {
       g_autoptr (QuoVerdicts) verdicts = quo_verdicts_new (run, 0, &self->is_cancelled);
@@ -255,8 +261,9 @@ draw_whole (Job *self, const QuoExportOptions *options, GError **error)
     return FALSE;
 
   g_autoptr (QuoFind) only
-    = self->only != NULL ? quo_find_new (self->only, quo_run_trace (run), NULL, NULL)
-                         : NULL;
+    = self->only == NULL       ? NULL
+      : self->recorded != NULL ? quo_find_new_for_history (self->only, self->recorded, NULL, NULL)
+                               : quo_find_new (self->only, quo_run_trace (run), NULL, NULL);
   g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
   g_autoptr (QuoDiagram) diagram = quo_diagram_new (self->klass, run, metrics);
   picture.only = only;
@@ -311,36 +318,6 @@ run_task (GTask *task,
     g_task_return_boolean (task, TRUE);
   else
     g_task_return_error (task, g_steal_pointer (&error));
-}
-
-/**
- * quo_export_picture:
- * @view: what shows the diagram
- * @choice: how the picture is made
- *
- * Makes it in this thread: for what is in sight. Of several pages it is the first.
- *
- * Returns: (transfer full): the picture as a file would hold it, or %NULL with
- *   @error set
- */
-GBytes *
-quo_export_picture (QuoDocument *document,
-                    QuoDiagramView *view,
-                    const QuoPictureChoice *choice,
-                    GError **error)
-{
-  g_return_val_if_fail (QUO_IS_DOCUMENT (document), NULL);
-  g_return_val_if_fail (QUO_IS_DIAGRAM_VIEW (view), NULL);
-
-  Job *job = job_new (document, view, choice, NULL, error);
-  GBytes *bytes = NULL;
-
-  if (job == NULL)
-    return NULL;
-  if (work (job, NULL, error))
-    bytes = g_steal_pointer (&job->bytes);
-  job_free (job);
-  return bytes;
 }
 
 /**

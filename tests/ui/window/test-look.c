@@ -11,6 +11,7 @@
 
 #include <string.h>
 
+#include "export.h"
 #include "fixture.h"
 
 static void
@@ -63,7 +64,7 @@ pictures_are_what_their_formats_say (Fixture *fixture, gconstpointer data)
           quo_page_pane (quo_window_page (fixture->window), pane));
         g_autoptr (GError) error = NULL;
         g_autoptr (GBytes) bytes
-          = quo_export_picture (fixture->document, view, &choice, &error);
+          = export_picture (fixture->document, view, &choice, &error);
         gsize size = 0;
         const char *content = NULL;
 

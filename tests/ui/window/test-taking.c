@@ -2,15 +2,10 @@
 
 /* What leaves the window: copies, animations, and pages of the manual. */
 
+#include "export.h"
 #include "fixture.h"
 
-#include "window/export-dialog.h"
-
-static void
-on_done (GObject *source, GAsyncResult *result, gpointer ret_result)
-{
-  *(GAsyncResult **) ret_result = g_object_ref (result);
-}
+#include "widget/stage.h"
 
 /* Copies, and pastes as another widget would. */
 static void
@@ -23,7 +18,7 @@ copy (Fixture *fixture, const char *action, GType type, GValue *ret_value)
 
   gdk_clipboard_set_text (clipboard, "");
   do_action (fixture, action);
-  gdk_clipboard_read_value_async (clipboard, type, G_PRIORITY_DEFAULT, NULL, on_done, &result);
+  gdk_clipboard_read_value_async (clipboard, type, G_PRIORITY_DEFAULT, NULL, keep_result, &result);
   while (result == NULL)
     g_main_context_iteration (NULL, TRUE);
   value = gdk_clipboard_read_value_finish (clipboard, result, &error);
@@ -73,8 +68,34 @@ views_are_copied (Fixture *fixture, gconstpointer data)
       settle ();
       assert_copies (fixture, views[i][1]);
     }
+  quo_pane_set_view (active_pane (fixture), "network");
+  do_action (fixture, "win.present");
+  while (gtk_widget_get_width (find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_STAGE)) == 0)
+    g_main_context_iteration (NULL, TRUE);
+  assert_copies (fixture, "alice");
+  do_action (fixture, "win.present");
   do_action (fixture, "win.guide");
   assert_copies (fixture, "\\?");
+}
+
+static void
+whole_recorded_history_has_its_verdict (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GFile) file = write_file (fixture, "lost.edn",
+                                       "{:process 0, :type :invoke, :f :write, :value 1}\n"
+                                       "{:process 0, :type :ok, :f :write, :value 1}\n"
+                                       "{:process 1, :type :invoke, :f :read, :value nil}\n"
+                                       "{:process 1, :type :ok, :f :read, :value 7}\n");
+  QuoPictureChoice choice = { .format = QUO_EXPORT_SVG, .is_whole = TRUE };
+  g_autoptr (GBytes) svg = NULL;
+
+  g_assert_true (quo_window_open (fixture->window, file));
+  quo_document_wait (fixture->document);
+  settle ();
+  svg = export_picture (fixture->document, quo_pane_diagram_view (active_pane (fixture)),
+                        &choice, NULL);
+  g_assert_nonnull (g_strstr_len (g_bytes_get_data (svg, NULL), g_bytes_get_size (svg),
+                                  "Linearizable: violated"));
 }
 
 static char *
@@ -149,6 +170,7 @@ main (int argc, char **argv)
 {
   static const Claim claims[] = {
     { "views-are-copied-as-picture-and-text", views_are_copied },
+    { "whole-recorded-history-has-its-verdict", whole_recorded_history_has_its_verdict },
     { "dialog-writes-animations", dialog_writes_animations },
     { "manual-opens-at-what-is-in-use", manual_opens_at_what_is_in_use },
   };
