@@ -112,7 +112,8 @@ draw_latencies (const Charts *charts,
     quo_scene_add_text (charts->frame.scene,
                         QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL,
                                  .align = QUO_ALIGN_MIDDLE),
-                        x_of (charts, left, (from + to) / 2), top + 14, _("cut"));
+                        (x_of (charts, left, from) + x_of (charts, left, to)) / 2,
+                        top + 14, _("cut"));
   /* Writes are fewer and come on top. */
   draw_answers (charts, pattern, top, FALSE);
   draw_answers (charts, pattern, top, TRUE);
@@ -262,11 +263,14 @@ measure_charts (Charts *charts)
           guint n;
           const QuoSpectrumMark *marks = quo_spectrum_marks (charts->frame.spectrum,
                                                              (QuoPattern) p, &n);
+          QuoScenario *scenario = quo_spectrum_scenario (charts->frame.spectrum,
+                                                         (QuoPattern) p);
+          gboolean has_ending = n > 0 && quo_scenario_n_values (scenario, "/ending") > 0;
 
           for (guint i = 0; i < n; i++)
             {
               last = MAX (last, marks[i].at);
-              if (marks[i].is_write)
+              if (marks[i].is_write && has_ending)
                 last_write = MAX (last_write, marks[i].at);
               if (pass == 1 && marks[i].at <= charts->end)
                 charts->oldest = MAX (charts->oldest, (double) marks[i].age);

@@ -97,6 +97,27 @@ every_reason_is_told_to_its_end (void)
       g_assert_false (g_str_has_suffix (quo_scene_get_text (small, i), "…"));
 }
 
+/* This scenario has no ending, and all its reads come after its last write. */
+static void
+late_reads_are_in_the_chart (void)
+{
+  const char *data = g_getenv ("QUORATE_DATA_DIR");
+  g_autofree char *patterns = g_build_filename (data, "advise", "patterns.json", NULL);
+  g_autofree char *path = g_build_filename (data, "scenarios",
+                                            "raft-stale-read" QUO_SCENARIO_SUFFIX, NULL);
+  g_autoptr (QuoScenario) scenario = quo_scenario_new_from_file (path, NULL);
+  g_autoptr (QuoSpectrum) spectrum = quo_spectrum_new_for (patterns, scenario, NULL, NULL);
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (QuoScene) scene = quo_scene_new (metrics);
+  guint n, index;
+
+  quo_spectrum_measure (spectrum, 1, NULL, NULL, NULL);
+  quo_cost_draw (spectrum, QUO_COST_WIDTH, TRUE, scene);
+  quo_spectrum_marks (spectrum, QUO_PATTERN_WEAK, &n);
+  g_assert_true (quo_scene_find_by_id (scene, QUO_COST_MARK_ID (QUO_PATTERN_WEAK, n - 1),
+                                       &index));
+}
+
 int
 main (int   argc,
       char *argv[])
@@ -105,6 +126,7 @@ main (int   argc,
   g_test_add_func ("/ui/diagram/cost/each-answer-has-its-mark", each_answer_has_its_mark);
   g_test_add_func ("/ui/diagram/cost/everything-lies-on-the-page",
                    everything_lies_on_the_page);
+  g_test_add_func ("/ui/diagram/cost/late-reads-are-in-the-chart", late_reads_are_in_the_chart);
   g_test_add_func ("/ui/diagram/cost/no-text-covers-another", no_text_covers_another);
   g_test_add_func ("/ui/diagram/cost/every-reason-is-told-to-its-end",
                    every_reason_is_told_to_its_end);
