@@ -280,8 +280,9 @@ draw_story_line (QuoFrame      *frame,
                       frame->gutter, y, frame->view->width, y);
   double width = quo_metrics_get_width (frame->self->metrics, label.font, 0, text);
   float top = (float) (y - quo_frame_label_height (frame, label.font) / 2);
-  /* No arrow comes to where the times stand. */
-  QuoLabelSpot spots[] = { { 7, top }, { (float) (frame->view->width - width - 8), top } };
+  /* At the right edge; else among the times, where no arrow comes. */
+  QuoLabelSpot spots[] = { { (float) (frame->view->width - width - 8), top },
+                           { 7, top }, { 7, top + 14 }, { 7, top - 14 } };
   quo_frame_label (frame, 85, &label, spots, G_N_ELEMENTS (spots), 30);
 }
 
