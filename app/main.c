@@ -27,6 +27,8 @@ main (int argc, char **argv)
   g_autoptr (QuoApplication) application = NULL;
 
   quo_places_set_up ();
+  /* GTK would set the locale again, and with it the decimal sign. */
+  gtk_disable_setlocale ();
   g_set_application_name (_ ("Quorate"));
 
   application = quo_application_new (TRUE);
