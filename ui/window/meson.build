@@ -42,6 +42,7 @@ window_lib = static_library (
   'load-panel.c',
   'log-form.c',
   'new-dialog.c',
+  'page-panels.c',
   'page.c',
   'pattern-card.c',
   'picture.c',

@@ -1,62 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "window/page.h"
+#include "window/page-private.h"
 
 #include "widget/names.h"
 #include "widget/text-size.h"
-#include "window/inspector.h"
-#include "window/runs-strip.h"
-#include "window/sidebar.h"
 
 #include <glib/gi18n-lib.h>
 
 /* With more nodes the columns of a sequence diagram cannot be told apart. */
 #define COLUMNS_MAX 40
-/* Narrower pages have no room for a side panel, px at the usual size of text. */
-#define INSPECTOR_ROOM 1000
-#define SIDEBAR_ROOM   820
-
-struct _QuoPage
-{
-  GtkWidget parent_instance;
-
-  GtkWidget *box;
-  QuoSidebar *sidebar;
-  GtkPaned *sides;    /* the scenario's panel and all that is right of it */
-  GtkWidget *content; /* what is right of it: the views, or the form */
-  GtkPaned *end_side; /* the panes and the inspector */
-  GtkPaned *split;
-  QuoPane *left;
-  QuoPane *right;
-  QuoInspector *inspector;
-  QuoTransport *transport;
-  QuoRunsStrip *runs;
-  GtkRevealer *progress_revealer;
-  GtkProgressBar *progress_bar;
-  GtkLabel *progress_label;
-  QuoStoryStrip *story;
-  QuoFindBar *find_bar;
-  QuoClusterPage *form; /* NULL until it is asked for */
-
-  QuoPane *active; /* the one that was used last */
-  QuoPane *crowded; /* folded away for a panel in a narrow window, or NULL */
-  QuoPane *aside;  /* folded away while the story asks, or NULL */
-  QuoDocument *document;
-  QuoPlayer *player;
-  QuoSettings *settings;
-  QuoThemeKind theme;
-  QuoTime left_time; /* shown when the form came */
-  guint tick;
-  int split_width; /* for which the split was placed */
-  int sides_width; /* the same of the side panels */
-  int asked_widths[2]; /* at which a person asked for the sidebar, and the inspector */
-  double text_scale; /* for which the side panels were placed */
-  gboolean is_placing;
-  gboolean is_choosing; /* the views, for a file that was just opened */
-  gboolean shows_sidebar;
-  gboolean shows_inspector;
-  gboolean is_recorded; /* a history alone: there is nothing to play or to change */
-};
 
 G_DEFINE_FINAL_TYPE (QuoPage, quo_page, GTK_TYPE_WIDGET)
 
@@ -94,45 +46,6 @@ on_sides (QuoPage *self)
                                  / self->text_scale));
 }
 
-/* A panel in a narrow window takes the place of the pane that is not in use. */
-static void
-give_way (QuoPage *self)
-{
-  double width = self->sides_width / self->text_scale;
-  QuoPane *other = self->active == self->left ? self->right : self->left;
-  gboolean is_crowded
-    = width > 0
-      && ((gtk_widget_get_visible (GTK_WIDGET (self->sidebar)) && width < SIDEBAR_ROOM)
-          || (gtk_widget_get_visible (GTK_WIDGET (self->inspector)) && width < INSPECTOR_ROOM));
-
-  gtk_paned_set_shrink_end_child (self->end_side, !is_crowded);
-  if (!is_crowded && self->crowded != NULL)
-    gtk_widget_set_visible (GTK_WIDGET (g_steal_pointer (&self->crowded)), TRUE);
-  if (!is_crowded || !gtk_widget_get_visible (GTK_WIDGET (self->left))
-      || !gtk_widget_get_visible (GTK_WIDGET (self->right)))
-    return;
-  self->crowded = other;
-  gtk_widget_set_visible (GTK_WIDGET (other), FALSE);
-}
-
-/* In a narrow window the views have the room. A panel that is asked for there comes all the
- * same, until the window's width changes again. */
-static void
-show_panels (QuoPage *self)
-{
-  int width = self->sides_width;
-
-  gtk_widget_set_visible (GTK_WIDGET (self->sidebar),
-                          self->shows_sidebar && !self->is_recorded
-                            && (width >= SIDEBAR_ROOM * self->text_scale
-                                || width == self->asked_widths[0]));
-  gtk_widget_set_visible (GTK_WIDGET (self->inspector),
-                          self->shows_inspector && !self->is_recorded
-                            && (width >= INSPECTOR_ROOM * self->text_scale
-                                || width == self->asked_widths[1]));
-  give_way (self);
-}
-
 /* A window that grows or shrinks leaves the side panels as wide as they were, so
  * they are placed only once for each size of text. */
 static gboolean
@@ -147,7 +60,7 @@ place_sides (GtkWidget *widget, GdkFrameClock *clock, gpointer user_data)
     return G_SOURCE_CONTINUE;
   self->sides_width = width;
   self->text_scale = scale;
-  show_panels (self);
+  quo_page_show_panels (self);
   if (!is_first)
     return G_SOURCE_CONTINUE;
 
@@ -310,7 +223,7 @@ on_run (QuoPage *self)
   gtk_widget_set_visible (GTK_WIDGET (self->left), TRUE);
   gtk_widget_set_visible (GTK_WIDGET (self->right), !is_recorded);
   gtk_widget_set_visible (GTK_WIDGET (self->transport), !is_recorded);
-  show_panels (self);
+  quo_page_show_panels (self);
 }
 
 static void
@@ -503,54 +416,6 @@ quo_page_set_theme (QuoPage *self, QuoThemeKind theme)
   quo_sidebar_set_theme (self->sidebar, theme);
   quo_inspector_set_theme (self->inspector, theme);
   quo_transport_set_theme (self->transport, theme);
-}
-
-/**
- * quo_page_set_panels:
- * @shows_sidebar: whether the scenario's column is there
- * @shows_inspector: whether the inspector is there
- */
-void
-quo_page_set_panels (QuoPage *self,
-                     gboolean shows_sidebar,
-                     gboolean shows_inspector)
-{
-  g_return_if_fail (QUO_IS_PAGE (self));
-
-  self->shows_sidebar = shows_sidebar;
-  self->shows_inspector = shows_inspector;
-  show_panels (self);
-}
-
-/**
- * quo_page_panel:
- * @side: 0: the scenario's column; 1: the inspector
- *
- * Returns: (transfer none): the panel; it is not visible where there is no room for it
- */
-GtkWidget *
-quo_page_panel (QuoPage *self, guint side)
-{
-  g_return_val_if_fail (QUO_IS_PAGE (self), NULL);
-  return side == 0 ? GTK_WIDGET (self->sidebar) : GTK_WIDGET (self->inspector);
-}
-
-/**
- * quo_page_make_room:
- * @side: as for quo_page_panel()
- *
- * Shows that panel, if it is switched on, however narrow the page is.
- */
-void
-quo_page_make_room (QuoPage *self, guint side)
-{
-  g_return_if_fail (QUO_IS_PAGE (self) && side < 2);
-
-  self->asked_widths[side] = self->sides_width;
-  /* Two panels would leave nothing of the views. */
-  if (self->sides_width < SIDEBAR_ROOM * self->text_scale)
-    self->asked_widths[1 - side] = 0;
-  show_panels (self);
 }
 
 /**
