@@ -2,27 +2,7 @@
 
 #include "scenario/lifelines.h"
 
-#include "scenario/reader-private.h"
-
-/* The operator comes and goes with actions of the script, so its name is always right. */
-gboolean
-quo_reader_lifelines (QuoReader *reader)
-{
-  const QuoJson *lists = quo_json_get (reader->scenario->root, "lifelines");
-
-  for (guint i = 0; i < quo_json_length (lists); i++)
-    for (guint k = 0; k < quo_json_length (quo_json_nth (lists, i)); k++)
-      {
-        const QuoJson *name = quo_json_nth (quo_json_nth (lists, i), k);
-        guint participant;
-
-        if (!g_str_equal (quo_json_text (name), QUO_OPERATOR_ID)
-            && !quo_reader_participant (reader, name, &participant))
-          return FALSE;
-      }
-
-  return TRUE;
-}
+#include "scenario/scenario-private.h"
 
 static GArray *
 read_list (QuoScenario *scenario,

@@ -96,14 +96,35 @@ replace_moved (QuoDocument *self, guint nth, JsonObject *action, QuoTime time)
   return replace (self, nth, action, name);
 }
 
-/* The action that delivers a message at @time, or -1. */
-static int
-find_delivery (QuoScenario *scenario, QuoTime time)
+/* Whether the nth action can mean the message that @wanted names. */
+static gboolean
+fits (QuoScenario *scenario, guint nth, JsonObject *wanted)
 {
+  static const char *const keys[] = { "kind", "from", "to" };
+  g_autoptr (JsonObject) action = quo_scenario_action_json (scenario, nth);
+  JsonObject *own = json_object_get_object_member (action, "message");
+  JsonObject *other = json_object_get_object_member (wanted, "message");
+
+  for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
+    if (json_object_has_member (own, keys[i])
+        && !json_node_equal (json_object_get_member (own, keys[i]),
+                             json_object_get_member (other, keys[i])))
+      return FALSE;
+  return TRUE;
+}
+
+/* The action that delivers the message at @time, or -1. */
+static int
+find_delivery (QuoDocument *self, guint32 send, QuoTime time)
+{
+  QuoScenario *scenario = quo_document_scenario (self);
+  g_autoptr (JsonObject) wanted
+    = quo_message_action (quo_document_run (self), send, "deliver", time);
+
   for (guint i = 0; i < quo_scenario_n_actions (scenario); i++)
     if (quo_scenario_action_time (scenario, i) == time
         && g_str_equal (quo_scenario_action_id (scenario, i), "deliver")
-        && !quo_scenario_action_is_off (scenario, i))
+        && !quo_scenario_action_is_off (scenario, i) && fits (scenario, i, wanted))
       return (int) i;
   return -1;
 }
@@ -150,7 +171,7 @@ quo_document_move_arrival (QuoDocument *self, guint32 send, QuoTime time)
   QuoTrace *trace = quo_run_trace (run);
   guint32 end = quo_trace_peer (trace, send);
   QuoTime was = end != QUO_NO_EVENT ? quo_trace_time (trace, end) : QUO_TIME_NEVER;
-  int delivery = find_delivery (quo_document_scenario (self), was);
+  int delivery = end != QUO_NO_EVENT ? find_delivery (self, send, was) : -1;
   g_autoptr (JsonObject) action = NULL;
 
   g_return_val_if_fail (time >= quo_trace_time (trace, send), FALSE);

@@ -200,6 +200,8 @@ static void
 quo_search_panel_class_init (QuoSearchPanelClass *klass)
 {
   G_OBJECT_CLASS (klass)->dispose = quo_search_panel_dispose;
+  /* It goes on where the panel of seeds ends, and looks the same. */
+  gtk_widget_class_set_css_name (GTK_WIDGET_CLASS (klass), "seeds");
 }
 
 /* The label takes the column's width and asks for none. */
