@@ -2,7 +2,41 @@
 
 /* Decoding: an event's values, its message, the changes behind them. */
 
+#include "sim/trace-read.h"
+
 #include "sim/trace-private.h"
+
+/* Where this thread decodes rows; NULL: in the trace's own array. */
+static GPrivate own_rows = G_PRIVATE_INIT ((GDestroyNotify) g_array_unref);
+
+/**
+ * quo_trace_read_apart:
+ *
+ * Lets the calling thread read traces that another thread reads at the same time. Nobody
+ * may append to them meanwhile. On this thread the rows of an event are then good until
+ * the next event of any trace is read.
+ */
+void
+quo_trace_read_apart (void)
+{
+  g_private_replace (&own_rows, g_array_new (FALSE, FALSE, sizeof (gint64)));
+}
+
+static const gint64 *
+read_rows (QuoTrace      *self,
+           const guint8 **next,
+           guint          n_values)
+{
+  GArray *rows = g_private_get (&own_rows);
+
+  if (rows == NULL)
+    rows = self->rows;
+  g_array_set_size (rows, n_values);
+  for (guint i = 0; i < n_values; i++)
+    g_array_index (rows, gint64, i) = quo_read_varint (next);
+
+  return (const gint64 *) rows->data;
+}
 
 /* A send's payload: receiver, kind, fields, and rows when the kind has any. */
 static void
@@ -26,10 +60,7 @@ read_message (QuoTrace      *self,
 
   n = (guint) quo_read_varint (next);
   ret_event->n_rows = n;
-  g_array_set_size (self->rows, n * width);
-  for (guint i = 0; i < n * width; i++)
-    g_array_index (self->rows, gint64, i) = quo_read_varint (next);
-  ret_event->rows = (const gint64 *) self->rows->data;
+  ret_event->rows = read_rows (self, next, n * width);
 }
 
 static void
@@ -66,10 +97,7 @@ read_links (QuoTrace      *self,
     case QUO_LINKS_PARTITION:
       ret_event->n_rows = self->n_nodes + self->n_clients;
       ret_event->row_width = 1;
-      g_array_set_size (self->rows, ret_event->n_rows);
-      for (guint i = 0; i < ret_event->n_rows; i++)
-        g_array_index (self->rows, gint64, i) = quo_read_varint (next);
-      ret_event->rows = (const gint64 *) self->rows->data;
+      ret_event->rows = read_rows (self, next, ret_event->n_rows);
       break;
     case QUO_LINKS_HEAL:
     default:

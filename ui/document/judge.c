@@ -2,6 +2,8 @@
 
 #include "document/document-private.h"
 
+#include "sim/trace-read.h"
+
 struct _QuoJudge
 {
   gatomicrefcount ref_count;
@@ -44,6 +46,7 @@ work (gpointer user_data)
   QuoJudge *self = user_data;
   g_autoptr (GSource) source = g_idle_source_new ();
 
+  quo_trace_read_apart ();
   self->verdicts
     = self->known != NULL
         ? quo_verdicts_find_violations (self->known, self->run, self->model,
