@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /* The longest step of the main thread while large runs are used in the real window: one
- * turn of the main loop, in processor time. What GSK's renderer takes to put a frame on the
- * screen is told apart, because without a graphics card it is the same for any run.
+ * turn of the main loop, in processor time. It is given without and with GSK's renderer,
+ * which paints what moves and, without a graphics card, all the rest of the window.
  *
  * Arguments, both optional: the name of one run, and the id of one view. */
 
@@ -19,7 +19,7 @@ static const struct
   const char *rate;
 } runs[] = {
   { "small", "'nodes': {'count': 5, 'prefix': 'n'}, 'until': '5s'", "20/s" },
-  { "million", "'nodes': {'count': 5, 'prefix': 'n'}, 'until': '1700s'", "20/s" },
+  { "million", "'nodes': {'count': 5, 'prefix': 'n'}, 'until': '1150s'", "20/s" },
   { "200-nodes", "'nodes': {'count': 200, 'prefix': 'n'}, 'until': '50s'", "5/s" },
   { "long-logs", "'nodes': {'count': 3, 'prefix': 'n'}, 'until': '505s',"
                  "'network': {'latency': '100us'}", "200/s" },
@@ -68,12 +68,23 @@ note_step (double start)
   G_STMT_END
 
 static void
+wait_for_paint (void)
+{
+  for (is_painted = FALSE; !is_painted;)
+    STEP (g_main_context_iteration (NULL, TRUE));
+}
+
+/* The diagram of a long run comes later than the rest of the window. */
+static void
 wait_for_frame (void)
 {
   while (quo_document_is_running (quo_window_document (window)))
     STEP (g_main_context_iteration (NULL, TRUE));
-  for (is_painted = FALSE; !is_painted;)
-    STEP (g_main_context_iteration (NULL, TRUE));
+  wait_for_paint ();
+  for (guint i = 0; i < 2; i++)
+    STEP (quo_diagram_view_diagram (
+      quo_pane_diagram_view (quo_page_pane (quo_window_page (window), i))));
+  wait_for_paint ();
 }
 
 static void
@@ -133,6 +144,9 @@ use_tools (QuoDocument *document)
   STEP (quo_document_look_for (document, "kind:AppendEntries to:n2", NULL, NULL));
   STEP (quo_document_find_next (document, 1));
   report ("messages", "found");
+  STEP (quo_document_set_shows_only (document, TRUE));
+  report ("messages", "shown alone");
+  quo_document_set_shows_only (document, FALSE);
   quo_document_look_for (document, "", NULL, NULL);
   quo_document_select (document, 0);
   STEP (quo_document_act (document, json_node_get_object (crash), NULL));

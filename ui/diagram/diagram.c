@@ -175,6 +175,25 @@ complete (QuoDiagram    *self,
 }
 
 /**
+ * quo_diagram_prepare:
+ * @view: what is folded, opened and looked for in the frames to come
+ *
+ * Goes through the trace now, so that those frames need not. Another thread may use the
+ * run meanwhile: see quo_trace_read_apart().
+ */
+void
+quo_diagram_prepare (QuoDiagram    *self,
+                     const QuoView *view)
+{
+  QuoView full = *view;
+
+  if (!has_find (self, view))
+    full.find = NULL;
+  if (self->klass->prepare != NULL)
+    self->klass->prepare (self->self, &full);
+}
+
+/**
  * quo_diagram_free:
  * @self: (transfer full) (nullable):
  */

@@ -130,6 +130,9 @@ struct _QuoDiagramClass
   gboolean  (*is_offered) (QuoRun *run);
   gpointer  (*create)     (QuoRun *run, QuoMetrics *metrics);
   void      (*destroy)    (gpointer self);
+  /* Does now what the first frame would do with the whole trace; or NULL. Like create (),
+   * it may run beside the run's own thread: it uses neither its replay nor its verdicts. */
+  void      (*prepare)    (gpointer self, const QuoView *view);
   /* Natural size of the whole content at the given zoom, px. */
   void      (*extent)     (gpointer self, const QuoView *view,
                            double *ret_width, double *ret_height);
@@ -170,6 +173,8 @@ QuoDiagram            *quo_diagram_new              (const QuoDiagramClass *klas
 void                   quo_diagram_free             (QuoDiagram            *self);
 const QuoDiagramClass *quo_diagram_class            (QuoDiagram            *self);
 QuoRun                *quo_diagram_run              (QuoDiagram            *self);
+void                   quo_diagram_prepare          (QuoDiagram            *self,
+                                                     const QuoView         *view);
 void                   quo_diagram_extent           (QuoDiagram            *self,
                                                      const QuoView         *view,
                                                      double                *ret_width,

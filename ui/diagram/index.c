@@ -126,6 +126,10 @@ quo_index_new (QuoTrace *trace)
   self->spans = g_new0 (GArray *, quo_trace_n_nodes (trace));
   self->longest_wait = -1;
   quo_index_extend (self);
+
+  /* Else the first frame that is far into the run would have to find them. */
+  guint n_spans;
+  quo_index_spans (self, 0, self->n_indexed, &n_spans);
   return self;
 }
 

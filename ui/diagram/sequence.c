@@ -759,6 +759,13 @@ sequence_draw (gpointer       data,
   quo_frame_draw_folded (&frame);
 }
 
+static void
+sequence_prepare (gpointer       data,
+                  const QuoView *view)
+{
+  find_fold (data, view);
+}
+
 const QuoDiagramClass quo_sequence_diagram = {
   .id = "sequence",
   .title = N_("Sequence"),
@@ -767,6 +774,7 @@ const QuoDiagramClass quo_sequence_diagram = {
   .is_offered = quo_diagram_is_always_offered,
   .create = sequence_create,
   .destroy = sequence_destroy,
+  .prepare = sequence_prepare,
   .extent = sequence_extent,
   .draw = sequence_draw,
   .follow = sequence_follow,

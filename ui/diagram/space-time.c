@@ -639,6 +639,13 @@ space_draw (gpointer       data,
   quo_space_draw_foot (&frame);
 }
 
+static void
+space_prepare (gpointer       data,
+               const QuoView *view)
+{
+  find_fold (data, view);
+}
+
 const QuoDiagramClass quo_space_time_diagram = {
   .id = "space-time",
   .title = N_("Space-time"),
@@ -646,6 +653,7 @@ const QuoDiagramClass quo_space_time_diagram = {
   .is_offered = space_is_offered,
   .create = space_create,
   .destroy = space_destroy,
+  .prepare = space_prepare,
   .extent = space_extent,
   .draw = space_draw,
   .follow = space_follow,

@@ -102,6 +102,11 @@ quo_diagram_view_paint (GtkWidget *widget, GtkSnapshot *snapshot)
 
   if (self->view.width <= 0 || self->view.height <= 0)
     return;
+  if (self->job != NULL)
+    {
+      quo_diagram_view_paint_waiting (self, snapshot);
+      return;
+    }
 
   quo_diagram_view_ensure_scene (self);
   if (self->still == NULL)

@@ -17,6 +17,8 @@ typedef struct
   guint64 other; /* whose place the lifeline would take */
 } QuoGrip;
 
+typedef struct _QuoLayoutJob QuoLayoutJob;
+
 struct _QuoDiagramView
 {
   GtkWidget parent_instance;
@@ -24,6 +26,7 @@ struct _QuoDiagramView
   QuoDocument *document;
   const QuoDiagramClass *klass;
   QuoDiagram *diagram;   /* of the document's run; NULL without one */
+  QuoLayoutJob *job;     /* has the diagram and the metrics while it goes on; or NULL */
   QuoMetrics *metrics;
   QuoScene *scene;
   QuoView view;
@@ -99,6 +102,17 @@ gboolean quo_diagram_view_is_map        (QuoDiagramView      *self);
 guint64  quo_diagram_view_hit           (QuoDiagramView      *self,
                                          double               x,
                                          double               y);
+
+void     quo_diagram_view_settle        (QuoDiagramView      *self,
+                                         gboolean             follows);
+
+/* diagram-view-layout.c */
+void     quo_diagram_view_lay_out       (QuoDiagramView      *self,
+                                         gboolean             follows);
+void     quo_diagram_view_await_layout  (QuoDiagramView      *self);
+void     quo_diagram_view_drop_layout   (QuoDiagramView      *self);
+void     quo_diagram_view_paint_waiting (QuoDiagramView      *self,
+                                         GtkSnapshot         *snapshot);
 
 /* diagram-view-grip.c */
 void     quo_diagram_view_add_grips     (QuoDiagramView      *self);

@@ -87,7 +87,7 @@ configure (QuoDiagramView *self, double x, double y)
   gboolean is_map = quo_diagram_view_is_map (self);
   double width = 0, height = 0;
 
-  if (self->view.width <= 0 || self->view.height <= 0)
+  if (self->view.width <= 0 || self->view.height <= 0 || self->job != NULL)
     return;
 
   get_extent (self, &width, &height);
@@ -183,6 +183,19 @@ follow (QuoDiagramView *self)
   configure (self, wanted.x, wanted.y);
 }
 
+/* Everything in the diagram may have another place. */
+void
+quo_diagram_view_settle (QuoDiagramView *self, gboolean follows)
+{
+  quo_diagram_view_invalidate (self, TRUE);
+  if (self->is_fitted && follows)
+    fit (self);
+  configure (self, self->view.x, self->view.y);
+  if (follows)
+    follow (self);
+  quo_diagram_view_tell (self);
+}
+
 static void
 make_diagram (QuoDiagramView *self)
 {
@@ -190,22 +203,13 @@ make_diagram (QuoDiagramView *self)
     = self->document != NULL ? quo_document_run (self->document) : NULL;
 
   g_clear_pointer (&self->diagram, quo_diagram_free);
-  /* The pane chooses another view when the document that is opened has nothing
-   * for this one; until then there is nothing to show. */
-  if (run != NULL && self->klass != NULL && self->klass->is_offered (run))
-    self->diagram = quo_diagram_new (self->klass, run, self->metrics);
   /* The steps that a diagram writes beside its events were told of another run. */
   self->view.is_bare = run != NULL && !quo_document_is_told (self->document);
   self->view.hovered = 0;
   self->focused = 0;
   self->dragged = 0;
   self->grip.thing = 0;
-  quo_diagram_view_invalidate (self, TRUE);
-  if (self->is_fitted)
-    fit (self);
-  configure (self, self->view.x, self->view.y);
-  follow (self);
-  quo_diagram_view_tell (self);
+  quo_diagram_view_lay_out (self, TRUE);
 }
 
 static void
@@ -259,17 +263,16 @@ static void
 on_find (QuoDiagramView *self)
 {
   gboolean is_only = quo_document_shows_only (self->document);
-  gboolean was_only = self->view.is_only && self->view.find != NULL;
+  g_autoptr (QuoFind) old = self->view.find;
+  QuoFind *find = quo_document_find (self->document);
+  QuoFind *kept = self->view.is_only ? old : NULL;
 
-  self->view.find = quo_document_find (self->document);
+  self->view.find = find != NULL ? quo_find_ref (find) : NULL;
   self->view.is_only = is_only;
   quo_diagram_view_invalidate (self, TRUE);
   /* With less to show, everything has another place. */
-  if (was_only || (is_only && self->view.find != NULL))
-    {
-      configure (self, self->view.x, self->view.y);
-      follow (self);
-    }
+  if (kept != (is_only ? find : NULL))
+    quo_diagram_view_lay_out (self, TRUE);
 }
 
 static void
@@ -439,6 +442,8 @@ quo_diagram_view_dispose (GObject *object)
   set_adjustment (self, 0, NULL);
   set_adjustment (self, 1, NULL);
   g_clear_pointer (&self->menu, gtk_widget_unparent);
+  quo_diagram_view_drop_layout (self);
+  g_clear_pointer (&self->view.find, quo_find_unref);
   g_clear_pointer (&self->view.opened, g_array_unref);
   g_clear_pointer (&self->diagram, quo_diagram_free);
   g_clear_pointer (&self->scene, quo_scene_unref);
@@ -612,6 +617,7 @@ QuoDiagram *
 quo_diagram_view_diagram (QuoDiagramView *self)
 {
   g_return_val_if_fail (QUO_IS_DIAGRAM_VIEW (self), NULL);
+  quo_diagram_view_await_layout (self);
   return self->diagram;
 }
 
@@ -636,6 +642,7 @@ QuoScene *
 quo_diagram_view_scene (QuoDiagramView *self)
 {
   g_return_val_if_fail (QUO_IS_DIAGRAM_VIEW (self), NULL);
+  quo_diagram_view_await_layout (self);
   quo_diagram_view_ensure_scene (self);
   return self->scene;
 }
@@ -684,9 +691,7 @@ quo_diagram_view_set_folded (QuoDiagramView *self, gboolean is_folded)
   if (self->view.is_folded == is_folded)
     return;
   self->view.is_folded = is_folded;
-  quo_diagram_view_invalidate (self, TRUE);
-  configure (self, self->view.x, self->view.y);
-  follow (self);
+  quo_diagram_view_lay_out (self, TRUE);
   g_object_notify_by_pspec (G_OBJECT (self), props[PROP_FOLDED]);
 }
 
@@ -719,9 +724,7 @@ quo_diagram_view_toggle_quiet (QuoDiagramView *self, guint32 event)
   g_clear_pointer (&self->view.opened, g_array_unref);
   self->view.opened = opened;
   self->view.hovered = 0;
-  quo_diagram_view_invalidate (self, TRUE);
-  configure (self, self->view.x, self->view.y);
-  quo_diagram_view_tell (self);
+  quo_diagram_view_lay_out (self, FALSE);
 }
 
 /**

@@ -6,6 +6,7 @@ widget_lib = static_library (
   'clock-text.c',
   'diagram-view-grip.c',
   'diagram-view-input.c',
+  'diagram-view-layout.c',
   'diagram-view-paint.c',
   'diagram-view-speech.c',
   'diagram-view-stretch.c',
