@@ -58,6 +58,7 @@ struct _QuoDocument
   GArray *found;         /* of guint32: events, or operations of a recorded history */
   guint32 n_searched;    /* of which @found is complete */
   guint find_source;
+  int find_direction;    /* of a step that waits for the search to end; or 0 */
   gboolean shows_only;   /* views leave out what was not found */
   GTask *reading;        /* of a large history; or NULL */
   guint progress_source;

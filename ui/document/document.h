@@ -84,6 +84,9 @@ void         quo_document_set_shows_only    (QuoDocument   *self,
 gboolean     quo_document_shows_only        (QuoDocument   *self);
 guint        quo_document_count_found       (QuoDocument   *self,
                                              guint         *ret_nth);
+guint32      quo_document_nth_found         (QuoDocument   *self,
+                                             guint          nth);
+gboolean     quo_document_is_finding        (QuoDocument   *self);
 gboolean     quo_document_find_next         (QuoDocument   *self,
                                              int            direction);
 

@@ -20,15 +20,19 @@ count (QuoDocument *self)
            : quo_trace_length (quo_run_trace (self->run));
 }
 
+static gboolean
+fits (QuoDocument *self, guint32 item)
+{
+  return quo_run_is_recorded (self->run) ? quo_find_matches_operation (self->find, item)
+                                         : quo_find_is_stop (self->find, item);
+}
+
 /* Goes on looking, up to @end. */
 static void
 search (QuoDocument *self, guint32 end)
 {
-  gboolean is_recorded = quo_run_is_recorded (self->run);
-
   for (end = MIN (end, count (self)); self->n_searched < end; self->n_searched++)
-    if (is_recorded ? quo_find_matches_operation (self->find, self->n_searched)
-                    : quo_find_is_stop (self->find, self->n_searched))
+    if (fits (self, self->n_searched))
       g_array_append_val (self->found, self->n_searched);
 }
 
@@ -41,6 +45,8 @@ on_idle (gpointer user_data)
   if (self->n_searched < count (self))
     return G_SOURCE_CONTINUE;
   self->find_source = 0;
+  if (self->find_direction != 0)
+    quo_document_find_next (self, self->find_direction);
   quo_document_notify (self, QUO_DOCUMENT_FIND);
   return G_SOURCE_REMOVE;
 }
@@ -60,6 +66,7 @@ forget (QuoDocument *self)
   g_clear_pointer (&self->find, quo_find_unref);
   g_array_set_size (self->found, 0);
   self->n_searched = 0;
+  self->find_direction = 0;
 }
 
 static QuoFind *
@@ -172,21 +179,54 @@ place_of (QuoDocument *self, guint32 item)
   return low;
 }
 
-/* A long run is searched no farther than is needed.
- * Returns: the place of the nearest match in that direction, perhaps around the end */
-static guint
-search_around (QuoDocument *self, guint32 item, int direction)
+/* The nearest match from @item on, or before it, perhaps around the end. While the search
+ * goes on, only what is near @item is looked at. */
+static gboolean
+find_around (QuoDocument *self, guint32 item, int direction, guint64 *ret_item)
 {
-  guint place = 0;
+  search (self, self->n_searched + EVENTS_AT_ONCE);
+  if (quo_document_is_finding (self))
+    {
+      for (guint i = 0; i < EVENTS_AT_ONCE; i++)
+        {
+          *ret_item = direction > 0 ? item + i : item - 1 - i;
+          if (*ret_item < count (self) && fits (self, (guint32) *ret_item))
+            return TRUE;
+        }
+      self->find_direction = direction;
+      return FALSE;
+    }
 
-  search (self, item);
-  place = place_of (self, item);
-  if (direction < 0 && place > 0)
-    return place - 1;
-  while (self->n_searched < count (self)
-         && (direction < 0 || place_of (self, item) == self->found->len))
-    search (self, self->n_searched + EVENTS_AT_ONCE);
-  return direction < 0 ? place + self->found->len - 1 : place_of (self, item);
+  guint n = self->found->len;
+
+  if (n > 0)
+    *ret_item = g_array_index (self->found, guint32,
+                               (place_of (self, item) + (direction < 0 ? n - 1 : 0)) % n);
+  return n > 0;
+}
+
+/**
+ * quo_document_is_finding:
+ *
+ * Returns: whether a part of the run has not been searched yet
+ */
+gboolean
+quo_document_is_finding (QuoDocument *self)
+{
+  return self->find != NULL && self->n_searched < count (self);
+}
+
+/**
+ * quo_document_nth_found:
+ * @nth: below quo_document_count_found()
+ *
+ * Returns: an event, or an operation of a recorded history
+ */
+guint32
+quo_document_nth_found (QuoDocument *self, guint nth)
+{
+  g_return_val_if_fail (nth < self->found->len, 0);
+  return g_array_index (self->found, guint32, nth);
 }
 
 static gboolean
@@ -229,9 +269,10 @@ quo_document_count_found (QuoDocument *self, guint *ret_nth)
  * @direction: 1 for the next, -1 for the one before
  *
  * Selects what was found next after the selection, or after the time shown, and goes to
- * its time. After the last comes the first.
+ * its time. After the last comes the first. In a long run a match that is far away is
+ * selected later, when the search has ended.
  *
- * Returns: whether anything was found
+ * Returns: whether a match is selected now
  */
 gboolean
 quo_document_find_next (QuoDocument *self, int direction)
@@ -241,18 +282,16 @@ quo_document_find_next (QuoDocument *self, int direction)
   guint64 item = 0;
   gboolean is_at = FALSE;
   gboolean is_recorded = FALSE;
-  guint place = 0;
 
+  self->find_direction = 0;
   if (self->find == NULL)
     return FALSE;
   is_recorded = quo_run_is_recorded (self->run);
   is_at = is_selected (self, &item);
   if (!is_at && !is_recorded)
     item = quo_trace_find (quo_run_trace (self->run), self->time);
-  place = search_around (self, (guint32) item + (is_at && direction > 0), direction);
-  if (self->found->len == 0)
+  if (!find_around (self, (guint32) item + (is_at && direction > 0), direction, &item))
     return FALSE;
-  item = g_array_index (self->found, guint32, place % self->found->len);
   if (!is_recorded)
     quo_document_set_time (self, quo_trace_time (quo_run_trace (self->run),
                                                  (guint32) item));

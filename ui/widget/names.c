@@ -260,6 +260,21 @@ on_bind (GtkSignalListItemFactory *factory, GtkListItem *item)
 }
 
 /**
+ * quo_short_names_new:
+ *
+ * Returns: (transfer full): makes rows for strings, which are shortened to fit
+ */
+GtkListItemFactory *
+quo_short_names_new (void)
+{
+  GtkListItemFactory *short_names = gtk_signal_list_item_factory_new ();
+
+  g_signal_connect (short_names, "setup", G_CALLBACK (on_setup), NULL);
+  g_signal_connect (short_names, "bind", G_CALLBACK (on_bind), NULL);
+  return short_names;
+}
+
+/**
  * quo_shorten_choice:
  * @drop_down: of strings, in a narrow column
  *
@@ -268,10 +283,8 @@ on_bind (GtkSignalListItemFactory *factory, GtkListItem *item)
 void
 quo_shorten_choice (GtkDropDown *drop_down)
 {
-  g_autoptr (GtkListItemFactory) short_names = gtk_signal_list_item_factory_new ();
+  g_autoptr (GtkListItemFactory) short_names = quo_short_names_new ();
 
-  g_signal_connect (short_names, "setup", G_CALLBACK (on_setup), NULL);
-  g_signal_connect (short_names, "bind", G_CALLBACK (on_bind), NULL);
   gtk_drop_down_set_list_factory (drop_down,
                                   gtk_drop_down_get_factory (drop_down));
   gtk_drop_down_set_factory (drop_down, short_names);

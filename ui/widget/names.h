@@ -19,4 +19,6 @@ void  quo_set_name      (GtkWidget   *widget,
                          const char  *name);
 char *quo_words_of      (const char  *id);
 
+GtkListItemFactory *quo_short_names_new (void);
+
 G_END_DECLS

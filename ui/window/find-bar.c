@@ -3,6 +3,7 @@
 #include "window/find-bar.h"
 
 #include "widget/names.h"
+#include "window/event-list.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -31,6 +32,8 @@ show_note (QuoFindBar *self)
     text = g_strdup (self->mistake);
   else if (quo_document_find (self->document) == NULL)
     text = g_strdup ("");
+  else if (quo_document_is_finding (self->document))
+    text = g_strdup (_ ("Searching"));
   else if (n == 0)
     text = g_strdup (_ ("Nothing found"));
   else if (nth > 0)
@@ -228,6 +231,8 @@ quo_find_bar_new (QuoDocument *document)
   QuoFindBar *self = g_object_new (QUO_TYPE_FIND_BAR, NULL);
 
   self->document = g_object_ref (document);
+  gtk_box_insert_child_after (GTK_BOX (gtk_search_bar_get_child (self->bar)),
+                              quo_event_list_button_new (document), GTK_WIDGET (self->only));
   g_signal_connect_swapped (self->bar, "notify::search-mode-enabled",
                             G_CALLBACK (on_mode), self);
   g_signal_connect_swapped (document, "notify::find", G_CALLBACK (show_note), self);

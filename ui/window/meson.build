@@ -19,6 +19,7 @@ window_lib = static_library (
   'disk-banner.c',
   'end-panel.c',
   'evidence-panel.c',
+  'event-list.c',
   'export-dialog.c',
   'find-bar.c',
   'cluster-lists.c',
