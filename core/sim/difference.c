@@ -48,12 +48,13 @@ static gboolean
 is_same_event (QuoTrace *one,
                QuoTrace *other,
                guint32   event,
+               guint32   twin,
                gboolean  has_same_names)
 {
   QuoEvent first, second;
 
   quo_trace_read (one, event, &first);
-  quo_trace_read (other, event, &second);
+  quo_trace_read (other, twin, &second);
   if (first.time != second.time || first.kind != second.kind
       || first.node != second.node)
     return FALSE;
@@ -66,6 +67,52 @@ is_same_event (QuoTrace *one,
     return say_the_same (one, &first, other, &second);
 
   return memcmp (first.values, second.values, first.n_values * sizeof (gint64)) == 0;
+}
+
+/* Of the many events that a large cluster has at one moment, so many are looked at. */
+#define SAME_TIME_MAX 4096
+
+static gboolean
+end_alike (QuoTrace *one,
+           guint32   end,
+           QuoTrace *other,
+           guint32   other_end)
+{
+  if (end == QUO_NO_EVENT || other_end == QUO_NO_EVENT)
+    return end == other_end;
+
+  return is_same_event (one, other, end, other_end, FALSE);
+}
+
+/**
+ * quo_trace_find_twin:
+ * @one: a trace
+ * @event: one of its events
+ * @other: another trace
+ *
+ * A message or an operation is the same only when it also ends in the same way.
+ *
+ * Returns: the event of @other that says the same at the same time, or %QUO_NO_EVENT
+ */
+guint32
+quo_trace_find_twin (QuoTrace *one,
+                     guint32   event,
+                     QuoTrace *other)
+{
+  QuoTime time = quo_trace_time (one, event);
+  QuoEventKind kind = quo_trace_kind (one, event);
+  guint node = quo_trace_node (one, event);
+  guint32 from = time > 0 ? quo_trace_find (other, time - 1) : 0;
+  guint32 to = MIN (quo_trace_find (other, time), from + SAME_TIME_MAX);
+  gboolean has_end = kind == QUO_EVENT_SEND || kind == QUO_EVENT_INVOKE;
+
+  for (guint32 i = from; i < to; i++)
+    if (quo_trace_node (other, i) == node && is_same_event (one, other, event, i, FALSE)
+        && (!has_end
+            || end_alike (one, quo_trace_peer (one, event), other, quo_trace_peer (other, i))))
+      return i;
+
+  return QUO_NO_EVENT;
 }
 
 /**
@@ -91,7 +138,7 @@ quo_trace_difference (QuoTrace      *one,
 
   has_same_names = have_same_names (one, other);
   while (event < MIN (lengths[0], lengths[1])
-         && is_same_event (one, other, event, has_same_names))
+         && is_same_event (one, other, event, event, has_same_names))
     event++;
   if (event == lengths[0] && event == lengths[1])
     return FALSE;
@@ -101,7 +148,9 @@ quo_trace_difference (QuoTrace      *one,
   ret_difference->is_second
     = event >= lengths[0]
       || (event < lengths[1]
-          && quo_trace_time (other, event) < quo_trace_time (one, event));
+          && (quo_trace_time (other, event) < quo_trace_time (one, event)
+              || (quo_trace_time (other, event) == quo_trace_time (one, event)
+                  && quo_trace_kind (other, event) == QUO_EVENT_ACTION)));
   ret_difference->time
     = quo_trace_time (ret_difference->is_second ? other : one, event);
 

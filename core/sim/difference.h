@@ -17,6 +17,9 @@ typedef struct
 gboolean quo_trace_difference      (QuoTrace            *one,
                                     QuoTrace            *other,
                                     QuoDifference       *ret_difference);
+guint32  quo_trace_find_twin       (QuoTrace            *one,
+                                    guint32              event,
+                                    QuoTrace            *other);
 char    *quo_trace_difference_text (QuoTrace            *one,
                                     QuoTrace            *other,
                                     const QuoDifference *difference);

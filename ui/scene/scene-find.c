@@ -7,6 +7,7 @@
 #define LIGHT_WIDTH   9.0f /* px that a light adds to a line */
 #define LIGHT_PAD     4.0f /* px around anything else */
 #define LIGHT_OPACITY 0.45f
+#define FADED_OPACITY 0.3f
 
 /* By id: what the filter says of it, whether something but a text shows it, and whether
  * one of its shapes is lit already. */
@@ -167,4 +168,29 @@ quo_scene_keep (QuoScene       *self,
         *quo_scene_item (self, n++) = item;
     }
   g_array_set_size (self->items, n);
+}
+
+/**
+ * quo_scene_fade:
+ * @is_faded: tells by the id of a thing whether it steps back
+ *
+ * Makes all that shows certain things pale.
+ */
+void
+quo_scene_fade (QuoScene       *self,
+                QuoSceneFilter  is_faded,
+                gpointer        user_data)
+{
+  g_return_if_fail (self != NULL && is_faded != NULL);
+
+  g_autoptr(GHashTable) answers
+    = g_hash_table_new_full (g_int64_hash, g_int64_equal, g_free, NULL);
+
+  for (guint i = 0; i < self->items->len; i++)
+    {
+      QuoItem *item = quo_scene_item (self, i);
+
+      if (item->id != 0 && (ask (answers, item->id, is_faded, user_data) & FITS) != 0)
+        item->opacity *= FADED_OPACITY;
+    }
 }

@@ -197,6 +197,9 @@ void         quo_scene_light         (QuoScene        *self,
 void         quo_scene_keep          (QuoScene        *self,
                                       QuoSceneFilter   is_kept,
                                       gpointer         user_data);
+void         quo_scene_fade          (QuoScene       *self,
+                                      QuoSceneFilter  is_faded,
+                                      gpointer        user_data);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoScene, quo_scene_unref)
 

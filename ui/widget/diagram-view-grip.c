@@ -23,7 +23,7 @@
 static gboolean
 has_grips (QuoDiagramView *self)
 {
-  return self->diagram != NULL && self->klass->has_lifelines
+  return self->diagram != NULL && self->klass->has_lifelines && !self->is_fixed
          && !quo_document_is_running (self->document);
 }
 

@@ -35,6 +35,10 @@ struct _QuoDiagramView
   QuoTime stretch_from;  /* what a picture of the whole run shows of it; */
   QuoTime stretch_to;    /* 0: up to the end */
 
+  QuoRun *compared;      /* the run in the other pane; or NULL */
+  QuoTime parting;       /* of the two; QUO_TIME_NEVER: they are the same */
+  gboolean is_fixed;     /* its scenario is not the open one, and cannot be changed */
+
   guint64 focused;       /* quiet line that the keyboard is on; 0: on what is selected */
 
   double scale;          /* px for a unit of the view: the desktop's size of text */
@@ -105,6 +109,9 @@ guint64  quo_diagram_view_hit           (QuoDiagramView      *self,
 
 void     quo_diagram_view_settle        (QuoDiagramView      *self,
                                          gboolean             follows);
+
+/* diagram-view-compare.c */
+void     quo_diagram_view_mark_differences (QuoDiagramView   *self);
 
 /* diagram-view-layout.c */
 void     quo_diagram_view_lay_out       (QuoDiagramView      *self,

@@ -59,6 +59,7 @@ quo_diagram_view_ensure_scene (QuoDiagramView *self)
   quo_scene_set_size (self->scene, self->view.width, self->view.height);
   if (self->diagram != NULL && self->view.width > 0 && self->view.height > 0)
     quo_diagram_draw (self->diagram, &self->view, self->scene);
+  quo_diagram_view_mark_differences (self);
   self->is_scene_good = TRUE;
 }
 
@@ -443,6 +444,7 @@ quo_diagram_view_dispose (GObject *object)
   set_adjustment (self, 1, NULL);
   g_clear_pointer (&self->menu, gtk_widget_unparent);
   quo_diagram_view_drop_layout (self);
+  g_clear_pointer (&self->compared, quo_run_unref);
   g_clear_pointer (&self->view.find, quo_find_unref);
   g_clear_pointer (&self->view.opened, g_array_unref);
   g_clear_pointer (&self->diagram, quo_diagram_free);

@@ -52,6 +52,10 @@ void                   quo_diagram_view_drag_stretch (QuoDiagramView       *self
 void                   quo_diagram_view_get_stretch  (QuoDiagramView        *self,
                                                        QuoTime               *ret_from,
                                                        QuoTime               *ret_to);
+void                   quo_diagram_view_compare       (QuoDiagramView        *self,
+                                                       QuoRun                *other,
+                                                       QuoTime                parting,
+                                                       gboolean               is_fixed);
 void                   quo_diagram_view_zoom_by       (QuoDiagramView        *self,
                                                        double                 factor);
 void                   quo_diagram_view_fit           (QuoDiagramView        *self);

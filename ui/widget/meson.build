@@ -4,6 +4,7 @@ widget_lib = static_library (
   'beside.c',
   'cells.c',
   'clock-text.c',
+  'diagram-view-compare.c',
   'diagram-view-grip.c',
   'diagram-view-input.c',
   'diagram-view-layout.c',

@@ -2,6 +2,7 @@
 
 #include "window/comparison.h"
 
+#include "scenario/why.h"
 #include "widget/clock-text.h"
 #include "widget/names.h"
 
@@ -197,9 +198,17 @@ difference_text (QuoComparison *self, const QuoDifference *difference)
                   difference->events[difference->is_second], &event);
   if (event.kind == QUO_EVENT_ACTION && event.what < quo_scenario_n_actions (scenario))
     return quo_scenario_action_text (scenario, event.what);
-  return quo_trace_difference_text (quo_run_trace (quo_document_run (self->document)),
-                                    quo_run_trace (quo_document_run (self->other)),
-                                    difference);
+
+  g_autoptr (GPtrArray) reasons = quo_run_why (quo_document_run (document), event.index);
+  g_autofree char *text
+    = quo_trace_difference_text (quo_run_trace (quo_document_run (self->document)),
+                                 quo_run_trace (quo_document_run (self->other)), difference);
+
+  if (reasons->len == 0)
+    return g_steal_pointer (&text);
+  /* Translators: an event, and the first of its causes. */
+  return g_strdup_printf (_ ("%s. Its cause: %s"), text,
+                          ((const QuoWhy *) reasons->pdata[reasons->len - 1])->sentence);
 }
 
 /**
@@ -243,7 +252,10 @@ attach_outcomes (GtkGrid *grid, QuoRun *const runs[2], int *row)
   for (guint i = 0; i < MIN (quo_run_n_outcomes (runs[0]), quo_run_n_outcomes (runs[1]));
        i++)
     {
-      if (quo_run_outcome (runs[0], i)->is_met == quo_run_outcome (runs[1], i)->is_met)
+      const QuoOutcome *one = quo_run_outcome (runs[0], i);
+      const QuoOutcome *other = quo_run_outcome (runs[1], i);
+
+      if (one->is_met == other->is_met || !g_str_equal (one->text, other->text))
         continue;
       attach (grid, 0, *row, quo_run_outcome (runs[0], i)->text, NULL);
       for (int k = 0; k < 2; k++)
@@ -257,11 +269,39 @@ attach_outcomes (GtkGrid *grid, QuoRun *const runs[2], int *row)
     }
 }
 
+/* The models that are the strongest to hold in either run. */
+static void
+attach_verdicts (GtkGrid *grid, QuoRun *const runs[2], int *row)
+{
+  static const char *const words[] = { N_ ("holds"), N_ ("violated"), N_ ("undecided") };
+  static const char *const tones[] = { "tone-good", "tone-bad", "muted" };
+  QuoVerdicts *verdicts[2] = { quo_run_verdicts (runs[0]), quo_run_verdicts (runs[1]) };
+
+  if (verdicts[0] == NULL || verdicts[1] == NULL
+      || quo_history_operations (quo_run_history (runs[0]))->n == 0)
+    return;
+  for (QuoModel model = 0; model < QUO_N_MODELS; model++)
+    {
+      if (!quo_verdicts_is_strongest (verdicts[0], model)
+          && !quo_verdicts_is_strongest (verdicts[1], model))
+        continue;
+      attach (grid, 0, *row, _ (quo_model_spec (model)->title), NULL);
+      for (int k = 0; k < 2; k++)
+        {
+          const QuoVerdict *verdict = quo_verdicts_get (verdicts[k], model);
+
+          if (verdict != NULL)
+            attach (grid, k + 1, *row, _ (words[verdict->kind]), tones[verdict->kind]);
+        }
+      ++*row;
+    }
+}
+
 /**
  * quo_comparison_table:
  *
- * Returns: (transfer floating): the expectations and the measures in which the runs
- *   differ, side by side
+ * Returns: (transfer floating): the verdicts, and the expectations and measures in which
+ *   the runs differ, side by side
  */
 GtkWidget *
 quo_comparison_table (QuoComparison *self)
@@ -280,6 +320,7 @@ quo_comparison_table (QuoComparison *self)
 
   attach (grid, 1, 0, "A", "muted");
   attach (grid, 2, 0, "B", "muted");
+  attach_verdicts (grid, runs, &row);
   attach_outcomes (grid, runs, &row);
   for (guint i = 0; ids[i] != NULL; i++)
     {

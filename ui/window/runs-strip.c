@@ -81,6 +81,25 @@ make_chip (QuoRunsStrip *self, guint nth)
   return chip;
 }
 
+/* Each pane learns of the run in the other one. */
+static void
+tell_panes (QuoRunsStrip *self)
+{
+  QuoRun *own = NULL, *other = NULL;
+  QuoTime parting = QUO_TIME_NEVER;
+  QuoDifference difference;
+
+  if (self->comparison != NULL)
+    {
+      own = quo_document_run (self->document);
+      other = quo_document_run (quo_comparison_other (self->comparison));
+      if (quo_comparison_difference (self->comparison, &difference))
+        parting = difference.time;
+    }
+  quo_diagram_view_compare (quo_pane_diagram_view (self->first), other, parting, FALSE);
+  quo_diagram_view_compare (quo_pane_diagram_view (self->second), own, parting, own != NULL);
+}
+
 static void
 update (QuoRunsStrip *self)
 {
@@ -96,12 +115,14 @@ update (QuoRunsStrip *self)
   gtk_widget_set_visible (self->difference_button, is_comparing);
   gtk_widget_set_visible (self->figures_button, is_comparing);
   gtk_widget_set_visible (self->keep_button, is_comparing);
+  tell_panes (self);
   if (!is_comparing)
     return;
 
   g_autofree char *text = quo_comparison_text (self->comparison);
 
   gtk_label_set_text (self->difference, text);
+  gtk_widget_set_tooltip_text (GTK_WIDGET (self->difference), text);
   gtk_popover_set_child (self->figures, quo_comparison_table (self->comparison));
 }
 

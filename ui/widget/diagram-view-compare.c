@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* A run beside another one: what both have is pale, and a line shows where they part. */
+
+#include "widget/diagram-view-private.h"
+
+#include "sim/difference.h"
+
+#include <glib/gi18n-lib.h>
+
+static gboolean
+is_in_both (guint64 thing, gpointer user_data)
+{
+  QuoDiagramView *self = user_data;
+
+  return quo_thing_kind (thing) == QUO_THING_EVENT && thing != self->view.selected
+         && quo_trace_find_twin (quo_run_trace (quo_diagram_run (self->diagram)),
+                                 (guint32) quo_thing_index (thing),
+                                 quo_run_trace (self->compared)) != QUO_NO_EVENT;
+}
+
+void
+quo_diagram_view_mark_differences (QuoDiagramView *self)
+{
+  const QuoView *view = &self->view;
+  const QuoPen line = { .style = QUO_STYLE_WARN, .width = 2 };
+  QuoPen text = { .style = QUO_STYLE_WARN, .font = QUO_FONT_SMALL_STRONG, .plate = TRUE };
+  QuoStrip strip = { 0 };
+
+  if (self->compared == NULL || self->diagram == NULL || view->width <= 0)
+    return;
+  quo_scene_fade (self->scene, is_in_both, self);
+  if (self->parting == QUO_TIME_NEVER
+      || !quo_diagram_strip (self->diagram, view, self->parting, 0, &strip))
+    return;
+
+  double place = strip.from - (strip.is_sideways ? view->x : view->y);
+
+  if (place < strip.head || place > (strip.is_sideways ? view->width : view->height))
+    return;
+  quo_scene_set_layer (self->scene, QUO_LAYER_OVERLAY);
+  if (strip.is_sideways)
+    quo_scene_add_line (self->scene, &line, place, strip.axis, place, view->height);
+  else
+    quo_scene_add_line (self->scene, &line, 0, place, view->width, place);
+  text.align = strip.is_sideways ? QUO_ALIGN_START : QUO_ALIGN_END;
+  quo_scene_add_text (self->scene, &text, strip.is_sideways ? place + 6 : view->width - 8,
+                      (strip.is_sideways ? strip.axis : place) + 14, _ ("first difference"));
+}
+
+/**
+ * quo_diagram_view_compare:
+ * @other: (nullable): the run that stands beside; %NULL ends the comparison
+ * @parting: until when both are the same, ns; %QUO_TIME_NEVER when they never differ
+ * @is_fixed: whether messages and lifelines stay where they are when they are dragged
+ */
+void
+quo_diagram_view_compare (QuoDiagramView *self,
+                          QuoRun *other,
+                          QuoTime parting,
+                          gboolean is_fixed)
+{
+  g_return_if_fail (QUO_IS_DIAGRAM_VIEW (self));
+
+  G_GNUC_UNUSED g_autoptr (QuoRun) old = self->compared;
+
+  self->compared = other != NULL ? quo_run_ref (other) : NULL;
+  self->parting = parting;
+  self->is_fixed = is_fixed;
+  quo_diagram_view_invalidate (self, TRUE);
+}
