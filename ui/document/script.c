@@ -96,63 +96,82 @@ replace_moved (QuoDocument *self, guint nth, JsonObject *action, QuoTime time)
   return replace (self, nth, action, name);
 }
 
-/* Whether the nth action can mean the message that @wanted names. */
+/* Whether the nth action says when this message arrives, and does nothing else. */
 static gboolean
-fits (QuoScenario *scenario, guint nth, JsonObject *wanted)
+times_message (QuoDocument *self, guint nth, guint32 send, QuoTime arrival)
 {
+  static const char *const timing[] = { "delay", "hold", "deliver", NULL };
   static const char *const keys[] = { "kind", "from", "to" };
+  QuoScenario *scenario = quo_document_scenario (self);
+  QuoRun *run = quo_document_run (self);
+  QuoTime at = quo_scenario_action_time (scenario, nth);
+
+  if (!g_strv_contains (timing, quo_scenario_action_id (scenario, nth))
+      || quo_scenario_action_is_off (scenario, nth) || at > arrival
+      || at < quo_trace_time (quo_run_trace (run), send))
+    return FALSE;
+
   g_autoptr (JsonObject) action = quo_scenario_action_json (scenario, nth);
+  g_autoptr (JsonObject) wanted = quo_message_action (run, send, "hold", at);
   JsonObject *own = json_object_get_object_member (action, "message");
   JsonObject *other = json_object_get_object_member (wanted, "message");
 
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
-    if (json_object_has_member (own, keys[i])
-        && !json_node_equal (json_object_get_member (own, keys[i]),
-                             json_object_get_member (other, keys[i])))
+    if (g_strcmp0 (json_object_get_string_member_with_default (own, keys[i], NULL),
+                   json_object_get_string_member (other, keys[i])) != 0)
       return FALSE;
-  return TRUE;
+  return !json_object_has_member (action, "every")
+         && json_object_get_int_member_with_default (own, "nth", 1)
+              == json_object_get_int_member_with_default (other, "nth", 1);
 }
 
-/* The action that delivers the message at @time, or -1. */
-static int
-find_delivery (QuoDocument *self, guint32 send, QuoTime time)
+/* The scenario without what moved the message before: left there, such an action would
+ * hit the next message. @arrival becomes the time at which the link brings the message,
+ * or QUO_TIME_NEVER when the run does not tell. */
+static QuoScenario *
+without_timing (QuoDocument *self, guint32 send, QuoTime *arrival)
 {
-  QuoScenario *scenario = quo_document_scenario (self);
-  g_autoptr (JsonObject) wanted
-    = quo_message_action (quo_document_run (self), send, "deliver", time);
+  QuoScenario *scenario = quo_scenario_ref (quo_document_scenario (self));
+  QuoTime was = *arrival;
 
-  for (guint i = 0; i < quo_scenario_n_actions (scenario); i++)
-    if (quo_scenario_action_time (scenario, i) == time
-        && g_str_equal (quo_scenario_action_id (scenario, i), "deliver")
-        && !quo_scenario_action_is_off (scenario, i) && fits (scenario, i, wanted))
-      return (int) i;
-  return -1;
+  for (guint i = quo_scenario_n_actions (scenario); i-- > 0;)
+    if (times_message (self, i, send, was))
+      {
+        g_autoptr (QuoScenario) old = scenario;
+        g_autoptr (JsonObject) action = quo_scenario_action_json (old, i);
+        const char *by = json_object_get_string_member_with_default (action, "by", NULL);
+        QuoTime delay = 0;
+
+        if (by != NULL && *arrival != QUO_TIME_NEVER && quo_time_parse (by, &delay, NULL))
+          *arrival -= delay;
+        else
+          *arrival = QUO_TIME_NEVER;
+        scenario = quo_scenario_without_action (old, i);
+      }
+  return scenario;
 }
 
-/* A message that the script delivers later than its link would has to be held. */
-static gboolean
-move_delivery (QuoDocument *self, guint nth, guint32 send, QuoTime time)
+/* Takes @action. */
+static void
+add_action (QuoScenario **scenario, JsonObject *action)
 {
-  QuoRun *run = quo_document_run (self);
-  QuoScenario *scenario = quo_document_scenario (self);
-  QuoTime was = quo_scenario_action_time (scenario, nth);
-  g_autoptr (JsonObject) deliver = quo_message_action (run, send, "deliver", time);
+  g_autoptr (QuoScenario) old = *scenario;
 
-  if (time < was)
-    return replace_moved (self, nth, deliver, time);
+  *scenario = old != NULL ? quo_scenario_with_action (old, action, NULL) : NULL;
+  json_object_unref (action);
+}
 
-  g_autoptr (JsonObject) hold = quo_message_action (run, send, "hold", was);
-  g_autoptr (QuoScenario) held = quo_scenario_with_action_at (scenario, nth, hold, NULL);
-  g_autoptr (QuoScenario) next
-    = held != NULL ? quo_scenario_with_action (held, deliver, NULL) : NULL;
+static char *
+arrival_text (QuoTrace *trace, guint32 send, QuoTime time)
+{
+  g_autofree char *when = quo_time_format_short (time, 4);
+  QuoEvent event;
 
-  if (next == NULL)
-    return FALSE;
-
-  g_autofree char *name = quo_scenario_action_text (held, nth);
-
-  quo_document_edit (self, next, name, TRUE);
-  return TRUE;
+  quo_trace_read (trace, send, &event);
+  /* Translators: a kind of message, and a time. */
+  return g_strdup_printf (_ ("%s arrives at %s"),
+                          quo_declaration_message (quo_trace_declaration (trace), event.what)->id,
+                          when);
 }
 
 /**
@@ -171,19 +190,29 @@ quo_document_move_arrival (QuoDocument *self, guint32 send, QuoTime time)
   QuoTrace *trace = quo_run_trace (run);
   guint32 end = quo_trace_peer (trace, send);
   QuoTime was = end != QUO_NO_EVENT ? quo_trace_time (trace, end) : QUO_TIME_NEVER;
-  int delivery = end != QUO_NO_EVENT ? find_delivery (self, send, was) : -1;
-  g_autoptr (JsonObject) action = NULL;
 
   g_return_val_if_fail (time >= quo_trace_time (trace, send), FALSE);
 
   if (time == was || (end != QUO_NO_EVENT && quo_trace_kind (trace, end) == QUO_EVENT_LOSE))
     return FALSE;
-  if (delivery >= 0)
-    return move_delivery (self, (guint) delivery, send, time);
-  action = quo_message_action (run, send, time < was ? "deliver" : "delay", MIN (time, was));
+
+  g_autoptr (QuoScenario) next = without_timing (self, send, &was);
+  g_autofree char *name = arrival_text (trace, send, time);
+
+  if (was == QUO_TIME_NEVER)
+    add_action (&next, quo_message_action (run, send, "hold", quo_trace_time (trace, send)));
+  if (time < was)
+    add_action (&next, quo_message_action (run, send, "deliver", time));
   if (time > was)
-    set_time (action, "by", time - was);
-  return quo_document_act (self, action, NULL);
+    {
+      JsonObject *delay = quo_message_action (run, send, "delay", was);
+
+      set_time (delay, "by", time - was);
+      add_action (&next, delay);
+    }
+  if (next != NULL)
+    quo_document_edit (self, next, name, TRUE);
+  return next != NULL;
 }
 
 /**

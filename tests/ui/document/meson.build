@@ -8,6 +8,7 @@ foreach name : [
   'futures',
   'journal',
   'player',
+  'script',
   'story',
   'verdicts',
 ]
