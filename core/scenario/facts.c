@@ -151,7 +151,10 @@ quo_scenario_facts (QuoScenario *self)
 
   latency = quo_distribution_new_constant (10 * QUO_MILLISECOND);
   quo_reader_latency (&reader, network, "latency", &latency);
-  add (facts, _("Latency"), quo_distribution_describe (latency), "network");
+  if (quo_json_get (quo_json_get (network, "topology"), "regions") != NULL)
+    add (facts, _("Latency"), g_strdup (_("by region")), "regions");
+  else
+    add (facts, _("Latency"), quo_distribution_describe (latency), "network");
   add_share (facts, network, "loss", _("Loss"));
   add_share (facts, network, "duplicate", _("Duplicates"));
   add_topology (facts, quo_json_get (network, "topology"));

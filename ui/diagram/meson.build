@@ -30,6 +30,7 @@ diagram_lib = static_library (
   'network-links.c',
   'network-nodes.c',
   'network-present.c',
+  'network-regions.c',
   'network.c',
   'objections.c',
   'pages.c',

@@ -148,6 +148,9 @@ void         quo_network_light_link    (QuoNetworkFrame    *frame,
                                         guint               to,
                                         QuoStyle            style);
 
+/* network-regions.c */
+void         quo_network_draw_regions  (QuoNetworkFrame    *frame);
+
 /* network-crowd.c */
 void         quo_network_name_few      (QuoNetworkFrame    *frame);
 void         quo_network_draw_summary  (QuoNetworkFrame    *frame,

@@ -549,6 +549,7 @@ network_draw (gpointer       data,
   draw_legend (&frame);
   if (!view->is_still_only)
     quo_replay_seek_time (frame.replay, frame.time);
+  quo_network_draw_regions (&frame);
   quo_network_draw_links (&frame);
   if (!view->is_still_only)
     draw_moving (&frame);
