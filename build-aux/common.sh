@@ -58,6 +58,7 @@ check_needs ()
 {
   cat << 'NEEDS'
 command xvfb-run            xvfb                xorg-x11-server-Xvfb   xorg-server-xvfb
+command xdotool             xdotool             xdotool                xdotool
 command xauth               xauth               xorg-x11-xauth         xorg-xauth
 command dbus-daemon         dbus-daemon         dbus-daemon            dbus
 command dbus-run-session    dbus-daemon         dbus-daemon            dbus

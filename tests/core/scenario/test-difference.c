@@ -92,6 +92,32 @@ test_names (void)
   assert_part_at (scenario, other, 500 * QUO_MILLISECOND, "x = 1");
 }
 
+/* An action that does nothing moves the numbers of all later events by one. */
+static void
+test_twins (void)
+{
+  g_autoptr (QuoScenario) scenario = read_scenario ();
+  g_autoptr (QuoScenario) idle = quo_scenario_with_item (
+    scenario, "/script", 0, "{\"at\": \"1ms\", \"do\": \"resume\", \"node\": \"A\"}", NULL);
+  g_autoptr (QuoScenario) calm = quo_scenario_without_action (scenario, 1);
+  g_autoptr (QuoRun) one = run (scenario);
+  g_autoptr (QuoRun) moved = run (idle);
+  g_autoptr (QuoRun) lossless = run (calm);
+  QuoTrace *trace = quo_run_trace (one);
+  guint n_lost = 0;
+
+  for (guint32 i = 0; i < quo_trace_length (trace); i++)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_SEND)
+      g_assert_cmpuint (quo_trace_find_twin (trace, i, quo_run_trace (moved)), ==, i + 1);
+    else if (quo_trace_kind (trace, i) == QUO_EVENT_LOSE)
+      {
+        g_assert_cmpuint (quo_trace_find_twin (trace, quo_trace_cause (trace, i),
+                                               quo_run_trace (lossless)), ==, QUO_NO_EVENT);
+        n_lost++;
+      }
+  g_assert_cmpuint (n_lost, >, 0);
+}
+
 int
 main (int    argc,
       char **argv)
@@ -102,6 +128,7 @@ main (int    argc,
   g_test_add_func ("/core/sim/difference/runs-part-where-the-added-action-comes",
                    test_action);
   g_test_add_func ("/core/sim/difference/names-count-and-not-their-numbers", test_names);
+  g_test_add_func ("/core/sim/difference/twins-are-found-by-content", test_twins);
 
   return g_test_run ();
 }

@@ -8,6 +8,7 @@ foreach name : [
   'controls',
   'files',
   'finding',
+  'long-run',
   'look',
   'runs',
   'seeds',
@@ -52,6 +53,29 @@ foreach part : ['0', '1', '2', '3']
     timeout: 0,
   )
 endforeach
+
+# It moves the pointer and presses keys, so it has a display of its own.
+gtk_x11_dep = dependency ('gtk4-x11', required: false)
+xvfb_run = find_program ('xvfb-run', required: false)
+if gtk_x11_dep.found () and xvfb_run.found ()
+  test (
+    'loop',
+    xvfb_run,
+    args: [
+      ['-n', '700', '-a', '-s', '-screen 0 1920x1080x24'],
+      executable (
+        'test-window-loop',
+        'hands.c',
+        'test-loop.c',
+        dependencies: [window_dep, gtk_x11_dep],
+      ),
+    ],
+    suite: 'window',
+    env: test_env,
+    protocol: 'tap',
+    timeout: 0,
+  )
+endif
 
 # It starts the real program and kills it.
 test_recovery = executable (

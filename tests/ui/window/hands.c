@@ -1,0 +1,152 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "hands.h"
+
+#include <gdk/x11/gdkx.h>
+
+static guint n_actions;
+
+/* Keys, clicks, drags and stretches of scrolling so far. */
+guint
+hands_n_actions (void)
+{
+  return n_actions;
+}
+
+static void
+on_painted (guint *n_frames)
+{
+  ++*n_frames;
+}
+
+/* Lets the program take all events that were sent, and lay out what came of them. */
+void
+hands_rest (gpointer widget)
+{
+  g_autoptr (GtkWidget) window = g_object_ref (GTK_WIDGET (gtk_widget_get_root (widget)));
+  g_autoptr (GdkFrameClock) clock = g_object_ref (gtk_widget_get_frame_clock (window));
+  guint n_frames = 0;
+  gulong handler
+    = g_signal_connect_swapped (clock, "after-paint", G_CALLBACK (on_painted), &n_frames);
+
+  gdk_display_sync (gdk_display_get_default ());
+  while (n_frames < 3 && gtk_widget_get_mapped (window))
+    {
+      gdk_frame_clock_request_phase (clock, GDK_FRAME_CLOCK_PHASE_AFTER_PAINT);
+      g_main_context_iteration (NULL, TRUE);
+    }
+  if (g_signal_handler_is_connected (clock, handler))
+    g_signal_handler_disconnect (clock, handler);
+}
+
+static void G_GNUC_PRINTF (2, 3)
+send_events (gpointer widget, const char *format, ...)
+{
+  g_autoptr (GString) command = g_string_new ("xdotool ");
+  int status = 0;
+  va_list arguments;
+
+  va_start (arguments, format);
+  g_string_append_vprintf (command, format, arguments);
+  va_end (arguments);
+  gdk_display_sync (gdk_display_get_default ());
+  g_assert_true (g_spawn_command_line_sync (command->str, NULL, NULL, &status, NULL));
+  g_assert_cmpint (status, ==, 0);
+  hands_rest (widget);
+}
+
+static gulong
+xid_of (GtkWidget *widget)
+{
+  return gdk_x11_surface_get_xid (gtk_native_get_surface (gtk_widget_get_native (widget)));
+}
+
+static void
+move (GtkWidget *widget, double x, double y)
+{
+  GtkNative *native = gtk_widget_get_native (widget);
+  double left = 0, top = 0;
+
+  gtk_native_get_surface_transform (native, &left, &top);
+  g_assert_true (gtk_widget_translate_coordinates (widget, GTK_WIDGET (native), x, y, &x, &y));
+  send_events (widget, "mousemove --window %lu %.0f %.0f", xid_of (widget), left + x, top + y);
+}
+
+/* The first label on the screen that begins with @text, or NULL. */
+GtkWidget *
+hands_find (gpointer root, const char *text)
+{
+  GtkWidget *found = NULL;
+
+  if (!gtk_widget_get_mapped (root))
+    return NULL;
+  if (GTK_IS_LABEL (root) && g_str_has_prefix (gtk_label_get_text (root), text))
+    return root;
+  for (GtkWidget *child = gtk_widget_get_first_child (root); child != NULL && found == NULL;
+       child = gtk_widget_get_next_sibling (child))
+    found = hands_find (child, text);
+  return found;
+}
+
+/* Without a window manager nobody else gives a window the focus. */
+void
+hands_press (gpointer window, const char *key)
+{
+  n_actions++;
+  send_events (window, "windowfocus %lu", xid_of (window));
+  send_events (window, "key %s", key);
+}
+
+void
+hands_click_at (gpointer widget, int button, double x, double y)
+{
+  n_actions++;
+  move (widget, x, y);
+  send_events (widget, "click --delay 0 %d", button);
+}
+
+/* Turns the wheel until the widget is in sight. */
+static void
+scroll_to (GtkWidget *widget)
+{
+  GtkWidget *scroller = gtk_widget_get_ancestor (widget, GTK_TYPE_SCROLLED_WINDOW);
+  graphene_rect_t box;
+
+  for (guint i = 0; scroller != NULL; i++)
+    {
+      g_assert_true (gtk_widget_compute_bounds (widget, scroller, &box));
+      if (box.origin.y >= 0 && box.origin.y + box.size.height <= gtk_widget_get_height (scroller))
+        return;
+      g_assert_cmpuint (i, <, 100);
+      n_actions += i == 0;
+      move (scroller, 3, 20);
+      send_events (widget, "click --delay 0 %d", box.origin.y < 0 ? 4 : 5);
+    }
+}
+
+void
+hands_click (gpointer widget)
+{
+  g_assert_nonnull (widget);
+  hands_rest (widget);
+  scroll_to (widget);
+  hands_click_at (widget, GDK_BUTTON_PRIMARY, gtk_widget_get_width (widget) / 2.0,
+                  gtk_widget_get_height (widget) / 2.0);
+}
+
+/* The button stays down until hands_release(). */
+void
+hands_drag (gpointer widget, double x, double y, double to_x, double to_y)
+{
+  n_actions++;
+  move (widget, x, y);
+  send_events (widget, "mousedown 1");
+  move (widget, (x + to_x) / 2, (y + to_y) / 2);
+  move (widget, to_x, to_y);
+}
+
+void
+hands_release (gpointer widget)
+{
+  send_events (widget, "mouseup 1");
+}

@@ -1,0 +1,282 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The workbench by keys and pointer alone. The tests only look at what came of them. */
+
+#include "widget/scrubber.h"
+#include "window/form-field.h"
+
+#include "fixture.h"
+#include "hands.h"
+
+#define MS QUO_MILLISECOND
+/* Where the marks of actions stand on the time line, px. */
+#define MARKS_Y 49
+
+/* Two messages from A; each takes 100 ms. */
+#define TWO                                                                       \
+  "{ \"quorate\": 1, \"protocol\": \"vector-clocks\", \"until\": \"1s\","         \
+  "  \"nodes\": [{\"id\": \"A\"}, {\"id\": \"B\"}, {\"id\": \"C\"}],"             \
+  "  \"network\": {\"latency\": \"100ms\"}, \"script\": ["                        \
+  "    {\"at\": \"100ms\", \"do\": \"send\", \"node\": \"A\", \"to\": \"B\"},"    \
+  "    {\"at\": \"300ms\", \"do\": \"send\", \"node\": \"A\", \"to\": \"C\"}] }"
+
+static QuoDiagramView *
+sequence_of (QuoWindow *window)
+{
+  quo_document_wait (quo_window_document (window));
+  hands_rest (window);
+  return quo_pane_diagram_view (quo_page_pane (quo_window_page (window), 1));
+}
+
+static QuoDiagramView *
+open_two (Fixture *fixture)
+{
+  g_autoptr (GFile) file = write_file (fixture, "two.quorate.json", TWO);
+
+  g_assert_true (quo_window_open (fixture->window, file));
+  return sequence_of (fixture->window);
+}
+
+static GtkWidget *
+wait_for_label (gpointer root, const char *text)
+{
+  while (hands_find (root, text) == NULL)
+    g_main_context_iteration (NULL, TRUE);
+  return hands_find (root, text);
+}
+
+/* Waits for a second window that shows @text. */
+static gpointer
+wait_for_window (Fixture *fixture, const char *text)
+{
+  GListModel *windows = gtk_window_get_toplevels ();
+
+  for (;; g_main_context_iteration (NULL, TRUE))
+    for (guint i = 0; i < g_list_model_get_n_items (windows); i++)
+      {
+        g_autoptr (GObject) window = g_list_model_get_item (windows, i);
+
+        if (window != G_OBJECT (fixture->window) && hands_find (window, text) != NULL)
+          return window;
+      }
+}
+
+static void
+from_new_to_the_picture_of_a_fault (Fixture *fixture, gconstpointer data)
+{
+  QuoWindow *window = fixture->window;
+  guint n_before = hands_n_actions ();
+
+  g_test_timer_start ();
+  hands_press (window, "ctrl+n");
+
+  GtkWidget *dialog = wait_for_window (fixture, "Create");
+
+  hands_click (hands_find (dialog, "Three regions"));
+  hands_click (hands_find (dialog, "Create"));
+  sequence_of (window);
+  hands_press (window, "F4");
+  wait_for_label (window, "any 2 nodes");
+  hands_click (hands_find (window, "Mistakes on purpose"));
+  hands_click (find_widget (gtk_widget_get_ancestor (hands_find (window, "Ack before sync"),
+                                                     QUO_TYPE_FORM_FIELD), GTK_TYPE_SWITCH));
+  while (!quo_scenario_has_mistakes (quo_document_scenario (fixture->document)))
+    g_main_context_iteration (NULL, TRUE);
+  hands_press (window, "alt+b");
+
+  QuoWindow *other = wait_for_window (fixture, "Story");
+  QuoDocument *found = quo_window_document (other);
+
+  while (quo_document_selection (found) == 0)
+    g_main_context_iteration (NULL, TRUE);
+
+  QuoScene *scene = quo_diagram_view_scene (sequence_of (other));
+  guint64 blamed = quo_document_selection (found);
+
+  g_test_message ("%u actions, %.1f seconds", hands_n_actions () - n_before,
+                  g_test_timer_elapsed ());
+  g_assert_cmpuint (hands_n_actions () - n_before, <=, 10);
+  g_assert_cmpint (quo_trace_kind (quo_run_trace (quo_document_run (found)),
+                                   (guint32) quo_thing_index (blamed)), ==, QUO_EVENT_VIOLATION);
+  g_assert_true (quo_scene_find_by_id (scene, blamed, NULL));
+  g_assert_cmpuint (quo_scenario_n_faults (quo_document_scenario (found)), <=, 7);
+  /* What was searched is as it was. */
+  g_assert_cmpuint (quo_scenario_n_nodes (quo_document_scenario (fixture->document)), ==, 5);
+  gtk_window_destroy (GTK_WINDOW (other));
+}
+
+static void
+a_search_stops_and_orders_are_counted (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (QuoScenario) slow
+    = quo_scenario_with_value (quo_document_scenario (fixture->document), "/until", "600s", NULL);
+
+  quo_document_set_scenario (fixture->document, slow, NULL);
+  sequence_of (fixture->window);
+  hands_click (hands_find (fixture->window, "Find a Schedule"));
+  g_assert_nonnull (hands_find (fixture->window, "Run "));
+  hands_click (hands_find (fixture->window, "Stop"));
+  wait_for_label (fixture->window, "Nothing broke in");
+  g_assert_null (hands_find (fixture->window, "Nothing broke in 20000"));
+
+  open_two (fixture);
+  g_assert_null (hands_find (fixture->window, "Nothing broke"));
+  hands_press (fixture->window, "alt+v");
+  /* The first message arrives before the second is sent, while it travels, or after it. */
+  g_assert_nonnull (strstr (
+    gtk_label_get_text (GTK_LABEL (wait_for_label (fixture->window, "Holds in every order"))),
+    ": 3 orders"));
+}
+
+/* Where the message to a node ends, and when it arrives: -1 for never. */
+static QuoTime
+arrival (Fixture *fixture, guint to, QuoPoint *ret_head)
+{
+  QuoScene *scene = quo_diagram_view_scene (sequence_of (fixture->window));
+  QuoTrace *trace = quo_run_trace (quo_document_run (fixture->document));
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    {
+      guint64 thing = quo_scene_get_id (scene, i);
+      QuoPoint tail;
+      QuoEvent send;
+
+      if (quo_thing_kind (thing) != QUO_THING_EVENT
+          || !quo_scene_get_ends (scene, i, &tail, ret_head))
+        continue;
+      quo_trace_read (trace, (guint32) quo_thing_index (thing), &send);
+      if (send.kind == QUO_EVENT_SEND && send.to == to)
+        return quo_trace_peer (trace, send.index) == QUO_NO_EVENT
+                 ? -1 : quo_trace_time (trace, quo_trace_peer (trace, send.index));
+    }
+  g_assert_not_reached ();
+}
+
+static void
+a_dragged_head_arrives_where_it_is_dropped (Fixture *fixture, gconstpointer data)
+{
+  QuoDiagramView *view = open_two (fixture);
+  QuoPoint first, second;
+
+  arrival (fixture, 1, &first);
+  arrival (fixture, 2, &second);
+  hands_drag (view, first.x, first.y, first.x, second.y);
+  hands_press (fixture->window, "Escape");
+  hands_release (view);
+  g_assert_cmpint (arrival (fixture, 1, &first), ==, 200 * MS);
+
+  hands_drag (view, first.x, first.y, first.x, second.y - 1);
+  hands_release (view);
+  g_assert_cmpfloat_with_epsilon (arrival (fixture, 1, &first), 390 * MS, 15 * MS);
+  hands_press (fixture->window, "ctrl+z");
+  g_assert_cmpint (arrival (fixture, 1, &first), ==, 200 * MS);
+}
+
+static void
+a_held_message_waits_until_it_is_released (Fixture *fixture, gconstpointer data)
+{
+  QuoDiagramView *view = open_two (fixture);
+  QuoScrubber *line = QUO_SCRUBBER (find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_SCRUBBER));
+  QuoPoint head;
+
+  arrival (fixture, 1, &head);
+  hands_click_at (view, GDK_BUTTON_SECONDARY, head.x - 12, head.y - 2);
+  hands_click (hands_find (view, "Hold"));
+  g_assert_cmpint (arrival (fixture, 1, &head), ==, -1);
+
+  hands_click_at (line, GDK_BUTTON_PRIMARY, quo_scrubber_x_at (line, 700 * MS), 20);
+  hands_click_at (view, GDK_BUTTON_SECONDARY, head.x - 2, head.y);
+  hands_click (hands_find (view, "Release Now"));
+  g_assert_cmpfloat_with_epsilon (arrival (fixture, 1, &head), 700 * MS, 3 * MS);
+}
+
+static void
+an_action_is_moved_and_switched_off (Fixture *fixture, gconstpointer data)
+{
+  QuoScrubber *line = QUO_SCRUBBER (find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_SCRUBBER));
+  QuoPoint head;
+
+  open_two (fixture);
+  hands_drag (line, quo_scrubber_x_at (line, 300 * MS), MARKS_Y,
+              quo_scrubber_x_at (line, 600 * MS), MARKS_Y);
+  hands_release (line);
+  g_assert_cmpint (arrival (fixture, 2, &head), ==, 700 * MS);
+
+  hands_click (hands_find (fixture->window, "●"));
+  sequence_of (fixture->window);
+  g_assert_cmpuint (quo_sim_figure (quo_run_sim (quo_document_run (fixture->document)),
+                                    QUO_FIGURE_SENT), ==, 1);
+  hands_press (fixture->window, "o");
+  g_assert_cmpint (arrival (fixture, 1, &head), ==, 200 * MS);
+}
+
+/* The middle of a thing among the names of the lifelines; -1 when it is not there. */
+static double
+x_of (Fixture *fixture, QuoThing kind, guint index)
+{
+  QuoBox box = { 0 };
+
+  return quo_scene_get_id_bounds (quo_diagram_view_scene (sequence_of (fixture->window)),
+                                  quo_thing_id (kind, index), &box) ? box.x + box.width / 2 : -1;
+}
+
+static void
+a_lifeline_is_moved_and_folded_away (Fixture *fixture, gconstpointer data)
+{
+  QuoDiagramView *view = open_two (fixture);
+  double left = x_of (fixture, QUO_THING_PARTICIPANT, 0);
+  double right = x_of (fixture, QUO_THING_PARTICIPANT, 2);
+
+  hands_drag (view, left, 14, right, 14);
+  hands_release (view);
+  g_assert_cmpfloat_with_epsilon (x_of (fixture, QUO_THING_PARTICIPANT, 0), right, 2);
+  g_assert_cmpfloat_with_epsilon (x_of (fixture, QUO_THING_PARTICIPANT, 1), left, 2);
+  hands_click_at (view, GDK_BUTTON_PRIMARY, right, 14);
+  hands_press (fixture->window, "ctrl+Left");
+  g_assert_cmpfloat_with_epsilon (x_of (fixture, QUO_THING_PARTICIPANT, 2), right, 2);
+
+  hands_click_at (view, GDK_BUTTON_SECONDARY, left, 14);
+  hands_click (hands_find (view, "Fold Lifeline Away"));
+  g_assert_cmpfloat (x_of (fixture, QUO_THING_PARTICIPANT, 1), ==, -1);
+  hands_click_at (view, GDK_BUTTON_PRIMARY, x_of (fixture, QUO_THING_FOLDED, 0), 14);
+  hands_click (hands_find (view, "Show the lifeline of B"));
+  g_assert_cmpfloat_with_epsilon (x_of (fixture, QUO_THING_PARTICIPANT, 1), left, 2);
+  /* All of it was one run. */
+  g_assert_null (hands_find (fixture->window, "Compare"));
+}
+
+static void
+the_event_list_leads_to_what_was_found (Fixture *fixture, gconstpointer data)
+{
+  GtkWidget *bar = GTK_WIDGET (quo_page_find_bar (quo_window_page (fixture->window)));
+
+  open_two (fixture);
+  hands_press (fixture->window, "ctrl+f");
+  hands_press (fixture->window, "t o colon C");
+  wait_for_label (bar, "1 found");
+  hands_click (find_widget (bar, GTK_TYPE_MENU_BUTTON));
+  hands_click (find_widget (find_widget (bar, GTK_TYPE_LIST_VIEW), GTK_TYPE_LABEL));
+  g_assert_cmpint (quo_document_time (fixture->document), ==, 300 * MS);
+}
+
+int
+main (int argc, char **argv)
+{
+  static const Claim claims[] = {
+    { "from-new-to-the-picture-of-a-fault", from_new_to_the_picture_of_a_fault },
+    { "a-dragged-head-arrives-where-it-is-dropped", a_dragged_head_arrives_where_it_is_dropped },
+    { "a-held-message-waits-until-it-is-released", a_held_message_waits_until_it_is_released },
+    { "an-action-is-moved-and-switched-off", an_action_is_moved_and_switched_off },
+    { "a-lifeline-is-moved-and-folded-away", a_lifeline_is_moved_and_folded_away },
+    { "a-search-stops-and-orders-are-counted", a_search_stops_and_orders_are_counted },
+    { "the-event-list-leads-to-what-was-found", the_event_list_leads_to_what_was_found },
+  };
+  g_autofree char *xdotool = g_find_program_in_path ("xdotool");
+
+  if (xdotool == NULL)
+    {
+      g_print ("1..0 # SKIP xdotool is not installed\n");
+      return 0;
+    }
+  return run_claims (argc, argv, "/ui/window/loop/", claims, G_N_ELEMENTS (claims));
+}
