@@ -28,6 +28,25 @@ lag_y (const QuoMonitorFrame *frame,
          + frame->height * (1 - (double) lag / (double) frame->scale);
 }
 
+/* Moves @nth past the points that end before @until. Returns: their highest lag. */
+static QuoTime
+skip_points (const QuoLagPoint *points,
+             guint              n,
+             guint             *nth,
+             QuoTime            until)
+{
+  QuoTime highest = 0;
+  guint i = *nth;
+
+  for (; i + 2 < n && points[i + 2].time < until; i++)
+    {
+      QuoTime lag = quo_lag_point_lag (&points[i + 1], points[i + 2].time);
+      highest = MAX (highest, lag);
+    }
+  *nth = i;
+  return highest;
+}
+
 /* The points of the curve in sight. Where many fall on one px only the highest stays. */
 static GArray *
 trace_curve (const QuoMonitorFrame *frame,
@@ -39,13 +58,15 @@ trace_curve (const QuoMonitorFrame *frame,
   guint n;
   const QuoLagPoint *points = quo_monitor_points (self->monitor, node, &n);
   gboolean is_dense = n > 2 * (frame->right - frame->left);
+  QuoTime end = quo_trace_end (self->trace);
+  double ns_per_px = end / MAX (quo_monitor_x (frame, end) - quo_monitor_x (frame, 0), 1);
   QuoPoint start = { (float) MAX (quo_monitor_x (frame, 0), frame->gutter),
                      (float) lag_y (frame, lane, 0) };
 
   g_array_append_val (curve, start);
   for (guint i = 0; i < n; i++)
     {
-      QuoTime to = i + 1 < n ? points[i + 1].time : quo_trace_end (self->trace);
+      QuoTime to = i + 1 < n ? points[i + 1].time : end;
       double x = quo_monitor_x (frame, points[i].time), right = quo_monitor_x (frame, to);
       double low = lag_y (frame, lane, quo_lag_point_lag (&points[i], points[i].time));
       double high = lag_y (frame, lane, quo_lag_point_lag (&points[i], to));
@@ -55,7 +76,9 @@ trace_curve (const QuoMonitorFrame *frame,
         continue;
       if (is_dense && right - last->x < DENSE_STEP)
         {
-          last->y = (float) MIN (last->y, high);
+          QuoTime until = to + (QuoTime) ((last->x + DENSE_STEP - right) * ns_per_px);
+          double skipped = lag_y (frame, lane, skip_points (points, n, &i, until));
+          last->y = (float) MIN (last->y, MIN (high, skipped));
           continue;
         }
       QuoPoint ends[] = { { (float) x, (float) low }, { (float) right, (float) high } };

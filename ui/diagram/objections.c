@@ -149,7 +149,8 @@ quo_objections_new (QuoRun *run)
   self->trace = quo_trace_ref (quo_run_trace (run));
   self->all = g_ptr_array_new_with_free_func (objection_free);
   self->answers = g_hash_table_new (NULL, NULL);
-  add_violations (self);
+  if (quo_sim_n_violations (quo_run_sim (run)) > 0)
+    add_violations (self);
   for (guint i = 0; i < quo_run_n_outcomes (run); i++)
     {
       const QuoOutcome *outcome = quo_run_outcome (run, i);

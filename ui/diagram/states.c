@@ -112,6 +112,8 @@ states_create (QuoRun     *run,
     .loops = declared_loops (&self->layout),
   };
   self->course = quo_course_new (self->trace, &spec);
+  /* The trace is read here, and not in the first frame. */
+  quo_course_n_moves (self->course, G_MAXUINT32);
   self->labeler = quo_labeler_new ();
   return self;
 }

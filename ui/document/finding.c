@@ -184,7 +184,8 @@ place_of (QuoDocument *self, guint32 item)
 static gboolean
 find_around (QuoDocument *self, guint32 item, int direction, guint64 *ret_item)
 {
-  search (self, self->n_searched + EVENTS_AT_ONCE);
+  if (count (self) - self->n_searched <= EVENTS_AT_ONCE)
+    search (self, count (self));
   if (quo_document_is_finding (self))
     {
       for (guint i = 0; i < EVENTS_AT_ONCE; i++)

@@ -10,11 +10,13 @@
 
 /* A still layer is drawn at most this large, px a side; a window is smaller. */
 #define STILL_MAX 16384
+/* More primitives that move are painted into an image. */
+#define RECORDED_MAX 150
 
 /* A texture stays on the graphics card. Where cairo draws, a texture's pixels are
  * converted to floats and back in every frame (GTK 4.8), an image's are copied. */
 static GskRenderNode *
-make_still_node (QuoDiagramView *self, cairo_surface_t *surface)
+make_image_node (QuoDiagramView *self, cairo_surface_t *surface)
 {
   graphene_rect_t bounds
     = GRAPHENE_RECT_INIT (0, 0, self->view.width * self->scale,
@@ -50,8 +52,8 @@ make_still_node (QuoDiagramView *self, cairo_surface_t *surface)
   return gsk_texture_node_new (texture, &bounds);
 }
 
-static void
-paint_still (QuoDiagramView *self)
+static GskRenderNode *
+paint_image (QuoDiagramView *self, QuoLayers layers)
 {
   double scale = gtk_widget_get_scale_factor (GTK_WIDGET (self)) * self->scale;
   int width = CLAMP ((int) ceil (self->view.width * scale), 1, STILL_MAX);
@@ -64,13 +66,41 @@ paint_still (QuoDiagramView *self)
 
   cairo_scale (cr, scale, scale);
   cairo_set_source_rgb (cr, ground.red, ground.green, ground.blue);
-  cairo_paint (cr);
-  quo_painter_paint (self->scene, cr, theme, QUO_LAYERS_STILL, NULL);
+  if (layers == QUO_LAYERS_STILL)
+    cairo_paint (cr);
+  quo_painter_paint (self->scene, cr, theme, layers, NULL);
   cairo_destroy (cr);
   cairo_surface_flush (surface);
 
-  self->still = make_still_node (self, surface);
+  GskRenderNode *node = make_image_node (self, surface);
+
   cairo_surface_destroy (surface);
+  return node;
+}
+
+/* GTK records what is painted and plays it back later. For a crowd an image is several
+ * times quicker: there the painter copies circles, and nothing is done twice. */
+static void
+paint_moving (QuoDiagramView *self, GtkSnapshot *snapshot, const graphene_rect_t *bounds)
+{
+  guint n_moving = 0;
+
+  for (guint i = 0; i < quo_scene_get_n_items (self->scene); i++)
+    n_moving += quo_scene_get_layer (self->scene, i) != QUO_LAYER_STILL;
+  if (n_moving > RECORDED_MAX)
+    {
+      g_autoptr (GskRenderNode) node = paint_image (self, QUO_LAYERS_MOVING | QUO_LAYERS_OVERLAY);
+
+      gtk_snapshot_append_node (snapshot, node);
+      return;
+    }
+
+  cairo_t *cr = gtk_snapshot_append_cairo (snapshot, bounds);
+
+  cairo_scale (cr, self->scale, self->scale);
+  quo_painter_paint (self->scene, cr, quo_theme_get (self->theme),
+                     QUO_LAYERS_MOVING | QUO_LAYERS_OVERLAY, NULL);
+  cairo_destroy (cr);
 }
 
 /* @area: in the view's px */
@@ -110,16 +140,9 @@ quo_diagram_view_paint (GtkWidget *widget, GtkSnapshot *snapshot)
 
   quo_diagram_view_ensure_scene (self);
   if (self->still == NULL)
-    paint_still (self);
+    self->still = paint_image (self, QUO_LAYERS_STILL);
   gtk_snapshot_append_node (snapshot, self->still);
-
-  cairo_t *cr = gtk_snapshot_append_cairo (snapshot, &bounds);
-
-  cairo_scale (cr, self->scale, self->scale);
-  quo_painter_paint (self->scene, cr, quo_theme_get (self->theme),
-                     QUO_LAYERS_MOVING | QUO_LAYERS_OVERLAY, NULL);
-  cairo_destroy (cr);
-
+  paint_moving (self, snapshot, &bounds);
   quo_diagram_view_paint_stretch (self, snapshot);
   quo_diagram_view_paint_grip (self, snapshot);
   if (self->is_lassoing && self->has_moved)

@@ -704,11 +704,10 @@ quo_scrubber_set_document (QuoScrubber *self, QuoDocument *document)
   if (document == NULL)
     return;
 
+  /* Every new run notifies its verdicts too. */
   g_signal_connect_swapped (document, "notify::verdicts", G_CALLBACK (collect),
                             self);
   g_signal_connect_swapped (document, "notify::model", G_CALLBACK (collect),
-                            self);
-  g_signal_connect_swapped (document, "notify::run", G_CALLBACK (collect),
                             self);
   g_signal_connect_swapped (document, "notify::scenario", G_CALLBACK (collect),
                             self);
