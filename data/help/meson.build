@@ -37,6 +37,7 @@ help_contents = [
 
   'Going further:',
   'writing-a-protocol',
+  'architecture',
   'installing',
 ]
 

@@ -29,6 +29,14 @@ if msgfmt.found ()
 endif
 
 test (
+  'architecture',
+  find_program ('test-architecture.py'),
+  args: [meson.project_source_root ()],
+  protocol: 'tap',
+  suite: 'data',
+)
+
+test (
   'potfiles',
   find_program ('test-potfiles.py'),
   args: [meson.project_source_root ()],

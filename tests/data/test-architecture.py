@@ -1,0 +1,37 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The manual's page on the architecture says what the build does."""
+
+import pathlib
+import re
+import sys
+
+root = pathlib.Path (sys.argv[1])
+page = (root / "data/help/architecture.html").read_text (encoding="utf-8")
+rows = re.findall (r"<tr><td><code>((?:core|ui)/\w+)</code></td>\s*<td>.*?</td>\s*<td>(.*?)</td>",
+                   page, re.S)
+told = {folder.split ("/")[1]: set (re.findall (r"<code>(\w+)</code>", uses))
+        for folder, uses in rows}
+
+files = {path.parent.name: path.read_text (encoding="utf-8")
+         for top in ("core", "ui") for path in root.glob (top + "/*/meson.build")}
+built = {name: set (re.findall (r"(\w+)_dep\b", text)) & files.keys () - {name}
+         for name, text in files.items ()}
+order = list (told)
+
+claims = {
+  "each-layer-uses-what-its-row-says":
+    [f"{name} uses {built.get (name)}" for name in built.keys () | told.keys ()
+     if built.get (name) != told.get (name)],
+  "a-layer-uses-only-earlier-rows":
+    [name for i, name in enumerate (order) if told[name] - set (order[:i])],
+  "each-file-that-is-named-exists":
+    [path for path in re.findall (r"<code>((?:app|core|data|tests|ui)/[^<]+)</code>", page)
+     if not any (root.glob (path))],
+}
+
+print (f"1..{len (claims)}")
+for number, (claim, wrong) in enumerate (claims.items (), 1):
+  for line in wrong:
+    print ("#", line)
+  print ("not ok" if wrong else "ok", number, "/data/architecture/" + claim)
