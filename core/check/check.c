@@ -274,6 +274,13 @@ quo_check (QuoHistory            *history,
 
   g_return_val_if_fail (history != NULL, NULL);
 
+  if (quo_history_has_hidden_writes (history))
+    {
+      verdict = quo_verdict_new (model, QUO_VERDICT_UNDECIDED, QUO_REASON_NOT_DEFINED);
+      g_free (verdict->sentence);
+      verdict->sentence = tell_undecided (verdict);
+      return verdict;
+    }
   if (options == NULL)
     {
       quo_check_options_init (&usual);

@@ -35,6 +35,7 @@ struct _QuoHistory
   QuoValue        initial;
   GHashTable     *initials;  /* of some keys; looked up only, or NULL */
   gboolean        is_untimed;
+  gboolean        has_hidden_writes;
   guint32         n_allocated;
   guint32         n_parts_allocated;
   QuoOperations   operations;
@@ -606,6 +607,33 @@ quo_history_has_writing_transactions (QuoHistory *self)
 }
 
 /**
+ * quo_history_set_hidden_writes:
+ * @self: a history whose values change without any operation, as the answers of a
+ *   failure detector do. No consistency model says anything about it.
+ */
+void
+quo_history_set_hidden_writes (QuoHistory *self)
+{
+  g_return_if_fail (self != NULL);
+
+  self->has_hidden_writes = TRUE;
+}
+
+/**
+ * quo_history_has_hidden_writes:
+ * @self: a history
+ *
+ * Returns: whether its values change without any operation
+ */
+gboolean
+quo_history_has_hidden_writes (QuoHistory *self)
+{
+  g_return_val_if_fail (self != NULL, FALSE);
+
+  return self->has_hidden_writes;
+}
+
+/**
  * quo_history_set_untimed:
  * @self: a history
  *
@@ -651,6 +679,7 @@ quo_history_new_like (QuoHistory *self)
 
   other = quo_history_new (self->names);
   other->initial = self->initial;
+  other->has_hidden_writes = self->has_hidden_writes;
   other->is_untimed = self->is_untimed;
   if (self->initials != NULL)
     other->initials = g_hash_table_ref (self->initials);

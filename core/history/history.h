@@ -161,8 +161,10 @@ void                 quo_history_set_initial_of (QuoHistory         *self,
                                                  QuoValue            key,
                                                  QuoValue            value);
 void                 quo_history_set_untimed   (QuoHistory          *self);
+void                 quo_history_set_hidden_writes (QuoHistory      *self);
 
 /* Reading. */
+gboolean             quo_history_has_hidden_writes (QuoHistory      *self);
 gboolean             quo_history_is_untimed    (QuoHistory          *self);
 QuoNames            *quo_history_names         (QuoHistory          *self);
 const QuoOperations *quo_history_operations    (QuoHistory          *self);

@@ -464,6 +464,8 @@ quo_sim_history (QuoSim *sim)
       quo_history_add_process (reader.history,
                                quo_trace_label (trace, reader.n_nodes + i, buffer));
     }
+  if (quo_sim_get_config (sim)->declaration->has_node_keys)
+    quo_history_set_hidden_writes (reader.history);
   learn_uses (&reader);
   learn_initial (&reader, quo_sim_get_config (sim));
   read_events (&reader);

@@ -170,6 +170,23 @@ every_wrong_answer_is_found_by_itself (void)
                  == quo_verdicts_get (first, QUO_MODEL_PRAM));
 }
 
+static void
+failure_detector_is_no_store (void)
+{
+  static const char json[] =
+    "{ \"quorate\": 1, \"until\": \"1s\", \"protocol\": \"swim\","
+    "  \"nodes\": { \"count\": 3, \"prefix\": \"n\" },"
+    "  \"clients\": [ { \"id\": \"alice\", \"at\": \"n1\" } ], \"script\": ["
+    "    { \"at\": \"0.5s\", \"do\": \"read\", \"client\": \"alice\", \"key\": \"n2\" } ] }";
+  g_autoptr (QuoScenario) scenario
+    = quo_scenario_new_from_data ("test", json, strlen (json), NULL);
+  g_autoptr (QuoRun) run = quo_run_new (scenario, QUO_TIME_NEVER, NULL, NULL, NULL);
+  g_autoptr (QuoVerdicts) verdicts = quo_verdicts_new (run, 0, NULL);
+
+  for (QuoModel model = 0; model <= QUO_MODEL_EVENTUAL; model++)
+    g_assert_cmpint (quo_verdicts_get (verdicts, model)->kind, ==, QUO_VERDICT_UNDECIDED);
+}
+
 int
 main (int   argc,
       char *argv[])
@@ -187,6 +204,8 @@ main (int   argc,
                    recorded_run_lasts_until_the_last_return);
   g_test_add_func ("/core/scenario/verdicts/every-wrong-answer-is-found-by-itself",
                    every_wrong_answer_is_found_by_itself);
+  g_test_add_func ("/core/scenario/verdicts/failure-detector-is-no-store",
+                   failure_detector_is_no_store);
 
   return g_test_run ();
 }
