@@ -70,6 +70,7 @@ foreach name, path : {
   'clock': 'core/clock',
   'json': 'core/json',
   'crdt': 'core/crdt',
+  'extern': 'core/extern',
   'sim': 'core/sim',
   'find': 'core/find',
   'protocol': 'core/protocol',

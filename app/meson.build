@@ -11,6 +11,10 @@ app_args = [
   '-DQUORATE_BUILD_DIR="@0@"'.format (meson.project_build_root ()),
 ]
 
+if has_host
+  subdir ('host')
+endif
+
 quorate_cli = executable (
   'quorate-cli',
   'cli/advise-settings.c',

@@ -36,6 +36,7 @@ quo_places_set_up (void)
       g_setenv ("QUORATE_DATA_DIR", QUORATE_SOURCE_DIR "/data", FALSE);
       g_setenv ("QUORATE_HELP_DIR", QUORATE_BUILD_DIR "/data/help", FALSE);
       g_setenv ("QUORATE_LOCALE_DIR", QUORATE_BUILD_DIR "/po", FALSE);
+      g_setenv ("QUORATE_HOST", QUORATE_BUILD_DIR "/app/host/quorate-host", FALSE);
       g_setenv ("GSETTINGS_SCHEMA_DIR", QUORATE_BUILD_DIR "/data", FALSE);
     }
 

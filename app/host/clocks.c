@@ -1,0 +1,243 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The clocks, sleeps and timers of a traced program. */
+
+#include "tracer.h"
+
+#include <string.h>
+#include <sys/timerfd.h>
+
+/* What the clocks show when a run begins. The time of day is 2024-01-01 00:00 UTC. */
+#define DAY_ORIGIN       (1704067200 * QUO_SECOND)
+#define MONOTONIC_ORIGIN (1000 * QUO_SECOND)
+/* A look at the clock takes this many ns, so that no two show the same. */
+#define LOOK 100
+/* A time of more seconds than this never comes. */
+#define SECONDS_MAX G_GINT64_CONSTANT (4000000000)
+
+static QuoTime
+origin_of (const QuoTracee *tracee,
+           int              clock_id)
+{
+  switch (clock_id)
+    {
+    case CLOCK_REALTIME:
+    case CLOCK_REALTIME_COARSE:
+    case CLOCK_TAI:
+      return DAY_ORIGIN + tracee->offset;
+    case CLOCK_MONOTONIC:
+    case CLOCK_MONOTONIC_COARSE:
+    case CLOCK_MONOTONIC_RAW:
+    case CLOCK_BOOTTIME:
+      return MONOTONIC_ORIGIN;
+    case QUO_CLOCK_RELATIVE:
+      return -tracee->clock;
+    default:
+      return 0;
+    }
+}
+
+static QuoTime
+from_timespec (struct timespec time)
+{
+  return CLAMP (time.tv_sec, 0, SECONDS_MAX) * QUO_SECOND
+         + CLAMP (time.tv_nsec, 0, QUO_SECOND);
+}
+
+static struct timespec
+to_timespec (QuoTime time)
+{
+  return (struct timespec) { time / QUO_SECOND, time % QUO_SECOND };
+}
+
+/* Turns the timeout at @address into a time of the node's clock. */
+QuoTime
+quo_clocks_deadline (QuoThread *thread,
+                     guint64    address,
+                     int        clock_id)
+{
+  struct timespec time;
+
+  if (!quo_thread_read (thread, address, &time, sizeof time) || time.tv_sec >= SECONDS_MAX)
+    return QUO_TIME_NEVER;
+  if (thread->regs.orig_rax == SYS_select)
+    time = to_timespec (from_timespec ((struct timespec) { time.tv_sec, 0 })
+                        + CLAMP (time.tv_nsec, 0, G_MAXINT) * QUO_MICROSECOND);
+
+  return from_timespec (time) - origin_of (thread->tracee, clock_id);
+}
+
+/* clock_gettime(), gettimeofday() and time(). */
+void
+quo_clocks_read (QuoThread *thread)
+{
+  QuoTracee *tracee = thread->tracee;
+  const struct user_regs_struct *regs = &thread->regs;
+  int clock_id = regs->orig_rax == SYS_clock_gettime ? (int) regs->rdi : CLOCK_REALTIME;
+  struct timespec now;
+
+  tracee->clock += LOOK;
+  now = to_timespec (tracee->clock + origin_of (tracee, clock_id));
+  if (regs->orig_rax == SYS_gettimeofday)
+    now.tv_nsec /= QUO_MICROSECOND;
+  quo_thread_write (thread, regs->orig_rax == SYS_clock_gettime ? regs->rsi : regs->rdi,
+                    &now, regs->orig_rax == SYS_time ? sizeof now.tv_sec : sizeof now);
+  quo_thread_return (thread, regs->orig_rax == SYS_time ? now.tv_sec : 0);
+  quo_thread_idle (thread);
+}
+
+/* The instructions that read the processor's counter fault. This does their work.
+ * Returns FALSE if the thread's fault has another reason. */
+gboolean
+quo_clocks_read_tsc (QuoThread *thread)
+{
+  static const guint8 rdtsc[] = { 0x0f, 0x31 };
+  static const guint8 rdtscp[] = { 0x0f, 0x01, 0xf9 };
+  struct user_regs_struct *regs = &thread->regs;
+  guint8 code[sizeof rdtscp] = { 0 };
+  guint64 count;
+
+  ptrace (PTRACE_GETREGS, thread->tid, NULL, regs);
+  quo_thread_read (thread, regs->rip, code, sizeof code);
+  if (memcmp (code, rdtscp, sizeof rdtscp) == 0)
+    {
+      regs->rcx = 0;
+      regs->rip += sizeof rdtscp;
+    }
+  else if (memcmp (code, rdtsc, sizeof rdtsc) == 0)
+    regs->rip += sizeof rdtsc;
+  else
+    return FALSE;
+
+  thread->tracee->clock += LOOK;
+  count = (guint64) thread->tracee->clock + (thread->tracee->seed >> 24);
+  regs->rax = (guint32) count;
+  regs->rdx = count >> 32;
+  ptrace (PTRACE_SETREGS, thread->tid, NULL, regs);
+  quo_thread_idle (thread);
+
+  return TRUE;
+}
+
+/* nanosleep(), clock_nanosleep() and pause(). */
+void
+quo_clocks_sleep (QuoThread *thread)
+{
+  const struct user_regs_struct *regs = &thread->regs;
+  QuoTime deadline = QUO_TIME_NEVER;
+
+  if (regs->orig_rax == SYS_nanosleep)
+    deadline = quo_clocks_deadline (thread, regs->rdi, QUO_CLOCK_RELATIVE);
+  else if (regs->orig_rax == SYS_clock_nanosleep)
+    deadline = quo_clocks_deadline (thread, regs->rdx,
+                                    regs->rsi & TIMER_ABSTIME ? (int) regs->rdi
+                                                              : QUO_CLOCK_RELATIVE);
+  quo_thread_wait (thread, QUO_WAIT_SLEEP, deadline);
+}
+
+/* A signal ends a wait. A sleep tells how much of it is left. */
+void
+quo_clocks_interrupt (QuoThread *thread)
+{
+  const struct user_regs_struct *regs = &thread->regs;
+  struct timespec left = to_timespec (MAX (0, thread->deadline - thread->tracee->clock));
+
+  if (regs->orig_rax == SYS_nanosleep)
+    quo_thread_write (thread, regs->rsi, &left, sizeof left);
+  else if (regs->orig_rax == SYS_clock_nanosleep && !(regs->rsi & TIMER_ABSTIME))
+    quo_thread_write (thread, regs->r10, &left, sizeof left);
+  quo_thread_return (thread, -EINTR);
+}
+
+/* Forgets a timer, and returns how it was set. */
+static struct itimerspec
+take_timer (QuoThread *thread,
+            int        number)
+{
+  QuoTracee *tracee = thread->tracee;
+
+  for (guint i = 0; i < tracee->timers->len; i++)
+    {
+      QuoTimer timer = g_array_index (tracee->timers, QuoTimer, i);
+
+      if (timer.process != thread->process || timer.number != number)
+        continue;
+      g_array_remove_index (tracee->timers, i);
+      return (struct itimerspec) { to_timespec (timer.interval),
+                                   to_timespec (MAX (1, timer.deadline - tracee->clock)) };
+    }
+
+  return (struct itimerspec) { 0 };
+}
+
+/* timerfd_settime(). The real timer stays disarmed until the virtual deadline. */
+void
+quo_clocks_set_timer (QuoThread *thread)
+{
+  const struct user_regs_struct *regs = &thread->regs;
+  QuoTimer timer = { .process = thread->process, .number = (int) regs->rdi };
+  int clock_id = QUO_CLOCK_RELATIVE;
+  struct itimerspec wanted;
+  struct itimerspec old;
+  QuoTime value;
+
+  if (!quo_thread_read (thread, regs->rdx, &wanted, sizeof wanted))
+    return;
+  timer.fd = quo_thread_copy_fd (thread, timer.number);
+  if (timerfd_settime (timer.fd, 0, &(struct itimerspec) { 0 }, NULL) != 0)
+    {
+      close (timer.fd);
+      return;
+    }
+  old = take_timer (thread, timer.number);
+  quo_thread_write (thread, regs->r10, &old, sizeof old);
+
+  /* The two clocks are decades apart, so a time tells which one it is of. */
+  value = from_timespec (wanted.it_value);
+  if (regs->rsi & TFD_TIMER_ABSTIME)
+    clock_id = value > DAY_ORIGIN / 2 ? CLOCK_REALTIME : CLOCK_MONOTONIC;
+  timer.deadline = value - origin_of (thread->tracee, clock_id);
+  timer.interval = from_timespec (wanted.it_interval);
+  if (value > 0)
+    g_array_append_val (thread->tracee->timers, timer);
+  else
+    close (timer.fd);
+  quo_thread_return (thread, 0);
+}
+
+/* alarm(), setitimer() and timer_settime(). Their signals come on the wall clock. */
+void
+quo_clocks_set_alarm (QuoThread *thread)
+{
+  const struct user_regs_struct *regs = &thread->regs;
+  struct itimerspec wanted = { 0 };
+
+  if (regs->orig_rax == SYS_alarm)
+    wanted.it_value.tv_sec = (guint) regs->rdi;
+  else
+    quo_thread_read (thread, regs->orig_rax == SYS_setitimer ? regs->rsi : regs->rdx,
+                     &wanted, sizeof wanted);
+  if (from_timespec (wanted.it_value) > 0)
+    thread->tracee->child->output.doubts |= QUO_DOUBT_CALL;
+}
+
+/* Makes the timers readable whose deadline has come. */
+void
+quo_clocks_fire (QuoTracee *tracee)
+{
+  for (guint i = tracee->timers->len; i-- > 0; )
+    {
+      QuoTimer *timer = &g_array_index (tracee->timers, QuoTimer, i);
+
+      if (timer->deadline > tracee->clock)
+        continue;
+      timerfd_settime (timer->fd, 0, &(struct itimerspec) { .it_value.tv_nsec = 1 }, NULL);
+      while (poll (&(struct pollfd) { timer->fd, POLLIN }, 1, -1) < 0 && errno == EINTR)
+        continue;
+      if (timer->interval > 0)
+        timer->deadline += ((tracee->clock - timer->deadline) / timer->interval + 1)
+                           * timer->interval;
+      else
+        g_array_remove_index (tracee->timers, i);
+    }
+}

@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/*
+ * Virtual time for a program that knows nothing of it.
+ *
+ * One thread runs at a time. A seccomp filter stops it at each system call that reads a
+ * clock, draws random bytes or may block. A call that would block never reaches the
+ * kernel: the thread stays stopped until the tracer sees that it can go on. So the
+ * tracer knows when a node rests, and the load of the machine decides nothing.
+ */
+
+#include "child.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <signal.h>
+#include <sys/ptrace.h>
+#include <sys/syscall.h>
+#include <sys/user.h>
+#include <time.h>
+#include <unistd.h>
+
+G_BEGIN_DECLS
+
+typedef enum
+{
+  QUO_WAIT_NONE,  /* it can run */
+  QUO_WAIT_NAP,   /* it was busy, and the tracer lets some time pass */
+  QUO_WAIT_SLEEP,
+  QUO_WAIT_FUTEX,
+  QUO_WAIT_READ,
+  QUO_WAIT_POLL,
+  QUO_WAIT_CHILD, /* for the end of a child process */
+  QUO_WAIT_VFORK, /* for its child to call exec */
+  QUO_WAIT_KERNEL /* in a call that the tracer does not know; it is not stopped */
+} QuoWait;
+
+typedef struct
+{
+  pid_t    pid;
+  pid_t    parent;
+  pid_t    shown_pid; /* what getpid() says, the same in each run */
+  int      pidfd;
+  gboolean has_ended;
+  int      status;    /* from waitpid(), when it has ended */
+} QuoProcess;
+
+/* A timerfd. */
+typedef struct
+{
+  QuoProcess *process;
+  int         number; /* the descriptor in that process */
+  int         fd;     /* the tracer's copy */
+  QuoTime     deadline;
+  QuoTime     interval;
+} QuoTimer;
+
+typedef struct
+{
+  QuoChild  *child;
+  GPtrArray *processes; /* QuoProcess */
+  GPtrArray *threads;   /* QuoThread; the one whose turn was longest ago is first */
+  GArray    *timers;    /* QuoTimer */
+  QuoTime    clock;     /* monotonic, ns; it may be a little ahead of the simulation */
+  QuoTime    offset;    /* of the time of day, ns */
+  guint64    seed;
+  guint64    n_draws;
+  pid_t      next_pid;
+  guint      n_stops;   /* in this step */
+} QuoTracee;
+
+typedef struct
+{
+  QuoTracee              *tracee;
+  QuoProcess             *process;
+  pid_t                   tid;
+  struct user_regs_struct regs;       /* at the call in which it is stopped */
+  QuoWait                 wait;
+  QuoTime                 deadline;   /* of the wait, or QUO_TIME_NEVER */
+  guint64                 futex;      /* the address that it waits at */
+  guint32                 bitset;
+  pid_t                   awaited;    /* a child process; below 1: any */
+  GArray                 *fds;        /* struct pollfd, with the tracer's copies */
+  int                     signal;     /* to be delivered when it goes on */
+  guint                   n_idle;     /* calls in a row that only looked */
+  guint                   n_spins;    /* slices of CPU time in a row without a call */
+  guint                   n_asleep;   /* ticks in a row at which it slept in the kernel */
+  gboolean                is_yielding;
+  gboolean                is_leaving; /* it ends, and its process goes on */
+} QuoThread;
+
+/* thread.c */
+QuoThread *quo_thread_new     (QuoTracee     *tracee,
+                               QuoProcess    *process,
+                               pid_t          tid);
+void       quo_thread_free    (gpointer       data);
+gboolean   quo_thread_read    (QuoThread     *self,
+                               guint64        address,
+                               gpointer       bytes,
+                               gsize          n_bytes);
+gboolean   quo_thread_write   (QuoThread     *self,
+                               guint64        address,
+                               gconstpointer  bytes,
+                               gsize          n_bytes);
+gint64     quo_thread_draw    (QuoThread     *self,
+                               guint64        address,
+                               gsize          n_bytes);
+int        quo_thread_copy_fd (QuoThread     *self,
+                               int            number);
+void       quo_thread_wait    (QuoThread     *self,
+                               QuoWait        wait,
+                               QuoTime        deadline);
+void       quo_thread_release (QuoThread     *self);
+void       quo_thread_return  (QuoThread     *self,
+                               gint64         result);
+void       quo_thread_idle    (QuoThread     *self);
+
+/* clocks.c */
+QuoTime  quo_clocks_deadline  (QuoThread *thread,
+                               guint64    address,
+                               int        clock_id);
+void     quo_clocks_read      (QuoThread *thread);
+gboolean quo_clocks_read_tsc  (QuoThread *thread);
+void     quo_clocks_sleep     (QuoThread *thread);
+void     quo_clocks_interrupt (QuoThread *thread);
+void     quo_clocks_set_timer (QuoThread *thread);
+void     quo_clocks_set_alarm (QuoThread *thread);
+void     quo_clocks_fire      (QuoTracee *tracee);
+
+/* For quo_clocks_deadline(): the time is a duration. */
+#define QUO_CLOCK_RELATIVE G_MAXINT
+
+/* files.c */
+void     quo_files_read      (QuoThread *thread);
+void     quo_files_poll      (QuoThread *thread);
+void     quo_files_select    (QuoThread *thread);
+void     quo_files_epoll     (QuoThread *thread);
+gboolean quo_files_are_ready (QuoThread *thread);
+void     quo_files_time_out  (QuoThread *thread);
+
+/* futex.c */
+void quo_futex_call    (QuoThread *thread);
+void quo_futex_recheck (QuoTracee *tracee);
+
+/* calls.c */
+gboolean quo_calls_filter    (void);
+void     quo_calls_handle    (QuoThread *thread);
+gboolean quo_calls_can_go_on (QuoThread *thread);
+
+G_END_DECLS
