@@ -31,6 +31,7 @@ quorate_cli = executable (
   'cli/output.c',
   'cli/part.c',
   'cli/picture.c',
+  'cli/program.c',
   'cli/reading.c',
   'cli/run.c',
   'cli/script.c',

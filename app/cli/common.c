@@ -3,6 +3,8 @@
 #include "cli.h"
 
 #include "base/error.h"
+#include "program.h"
+#include "scenario/program.h"
 
 #include <string.h>
 
@@ -67,6 +69,7 @@ quo_cli_parse (const char          *command,
   g_option_context_add_main_entries (context, help, GETTEXT_PACKAGE);
   if (entries != NULL)
     g_option_context_add_main_entries (context, entries, GETTEXT_PACKAGE);
+  quo_cli_take_program (context, command, argc, *argv);
   if (!g_option_context_parse (context, argc, argv, &error))
     {
       *ret_exit = quo_cli_usage ("%s", error->message);
@@ -320,7 +323,7 @@ quo_cli_load (const char  *file,
       scenario = changed;
     }
 
-  return g_steal_pointer (&scenario);
+  return scenario != NULL ? quo_cli_with_program (scenario, error) : NULL;
 }
 
 static void
@@ -343,8 +346,11 @@ QuoRun *
 quo_cli_run (QuoScenario *scenario)
 {
   QuoRun *run = quo_run_new (scenario, QUO_TIME_NEVER, NULL, show_progress, NULL);
+  g_autofree char *warning = quo_run_program_warning (run);
 
   quo_cli_progress_end ();
+  if (warning != NULL)
+    g_printerr ("quorate-cli: %s\n", warning);
 
   return run;
 }
@@ -362,12 +368,16 @@ quo_cli_limit (QuoRun *run)
 {
   g_autofree char *limit = quo_run_limit_text (run);
   g_autofree char *end = NULL;
+  g_autoptr (GError) error = NULL;
 
   if (limit == NULL)
     return QUO_EXIT_OK;
 
   end = quo_time_format_short (quo_run_end (run), 4);
   g_printerr (_("quorate-cli: the run was cut short at %s: %s\n"), end, limit);
+  if (quo_run_status (run) == QUO_SIM_PROGRAM
+      && !quo_cli_can_vary (quo_run_scenario (run), &error))
+    quo_cli_fail (error);
 
   return QUO_EXIT_CUT_SHORT;
 }

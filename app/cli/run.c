@@ -4,6 +4,8 @@
 #include "reading.h"
 
 #include "find/find.h"
+#include "program.h"
+#include "scenario/blame.h"
 #include "scenario/record.h"
 #include "scenario/why.h"
 #include "sim/describe.h"
@@ -184,6 +186,7 @@ print_violations (QuoRun *run)
   for (guint i = 0; i < quo_sim_n_violations (sim); i++)
     {
       const QuoViolation *v = quo_sim_violation (sim, i);
+      g_autoptr (QuoBlame) blame = quo_run_blame_violation (run, v);
       g_autofree char *time =
         quo_time_format_short (quo_trace_time (trace, v->event), 4);
 
@@ -191,6 +194,8 @@ print_violations (QuoRun *run)
       quo_cli_line (_("%s is violated at %s (event %u): %s"),
                     quo_trace_declaration (trace)->invariants[v->invariant].id,
                     time, v->event, v->text);
+      if (blame != NULL)
+        quo_cli_line ("  %s", blame->sentence);
     }
 }
 
@@ -200,6 +205,8 @@ print_outcome (const QuoOutcome *outcome)
   quo_cli_line ("  %s %s", outcome->is_met ? "✓" : "✗", outcome->text);
   if (outcome->finding != NULL && *outcome->finding != '\0')
     quo_cli_line ("      %s", outcome->finding);
+  if (outcome->blame != NULL)
+    quo_cli_line ("      %s", outcome->blame);
 }
 
 static void
@@ -377,6 +384,7 @@ write_violations (QuoRun      *run,
   for (guint i = 0; i < quo_sim_n_violations (sim); i++)
     {
       const QuoViolation *v = quo_sim_violation (sim, i);
+      g_autoptr (QuoBlame) blame = quo_run_blame_violation (run, v);
 
       json_builder_begin_object (json);
       json_builder_set_member_name (json, "invariant");
@@ -388,6 +396,11 @@ write_violations (QuoRun      *run,
       json_builder_add_int_value (json, quo_trace_time (trace, v->event));
       json_builder_set_member_name (json, "text");
       json_builder_add_string_value (json, v->text);
+      if (blame != NULL)
+        {
+          json_builder_set_member_name (json, "blame");
+          json_builder_add_string_value (json, blame->sentence);
+        }
       json_builder_end_object (json);
     }
   json_builder_end_array (json);
@@ -553,6 +566,23 @@ parse_listing (QuoRun     *run,
   return TRUE;
 }
 
+static QuoExit
+report (QuoRun        *run,
+        guint          format,
+        const Listing *listing)
+{
+  g_autofree char *finding = quo_run_finding (run, NULL);
+  QuoExit status;
+
+  if (format == FORMAT_JSON)
+    print_json (run, listing);
+  else
+    print_text (run, listing);
+  status = quo_cli_limit (run);
+
+  return finding == NULL ? status : QUO_EXIT_UNEXPECTED;
+}
+
 static QuoRun *
 load_run (const char     *file,
           char          **settings,
@@ -589,7 +619,7 @@ quo_command_run (int    argc,
   g_autofree char *events_name = NULL;
   g_autofree char *only = NULL;
   g_autofree char *why = NULL;
-  g_autofree char *finding = NULL;
+  g_autofree char *save = NULL;
   g_auto (GStrv) settings = NULL;
   const GOptionEntry entries[] = {
     { "format", 0, 0, G_OPTION_ARG_STRING, &format_name,
@@ -604,6 +634,8 @@ quo_command_run (int    argc,
       N_("List only events that these words fit, as in “kind:crash at:A”"), "WORDS" },
     { "why", 0, 0, G_OPTION_ARG_STRING, &why,
       N_("Tell what brought an event about, by its number"), "EVENT" },
+    { "save", 0, 0, G_OPTION_ARG_FILENAME, &save,
+      N_("Save the scenario as it ran, with a recording of its program"), "OUT" },
     { NULL }
   };
   g_autofree char *outdated = NULL;
@@ -636,13 +668,8 @@ quo_command_run (int    argc,
     g_printerr ("quorate-cli: %s: %s\n", argv[1], outdated);
   if (!parse_listing (run, only, why, &listing))
     return QUO_EXIT_USAGE;
-  if (format == FORMAT_JSON)
-    print_json (run, &listing);
-  else
-    print_text (run, &listing);
+  if (save != NULL && !quo_cli_save_run (run, save, &error))
+    return quo_cli_fail (error);
 
-  status = quo_cli_limit (run);
-  finding = quo_run_finding (run, NULL);
-
-  return finding == NULL ? status : QUO_EXIT_UNEXPECTED;
+  return report (run, format, &listing);
 }

@@ -7,6 +7,7 @@
 #include "explore/orders.h"
 #include "explore/search.h"
 #include "part.h"
+#include "program.h"
 
 #include <string.h>
 
@@ -356,7 +357,7 @@ quo_command_search (int    argc,
     return QUO_EXIT_USAGE;
 
   scenario = quo_cli_load (argv[1], settings, &error);
-  if (scenario == NULL)
+  if (scenario == NULL || !quo_cli_can_vary (scenario, &error))
     return quo_cli_fail (error);
   plan = (QuoSearchPlan) {
     .scenario = scenario, .only = only, .failures = plan.failures,

@@ -5,6 +5,7 @@
 #include "sweep.h"
 
 #include "part.h"
+#include "program.h"
 
 #define RUNS_MAX G_GUINT64_CONSTANT (10000000)
 
@@ -379,7 +380,7 @@ quo_command_sweep (int    argc,
     return quo_cli_usage ("--set: %s", error->message);
 
   scenario = quo_cli_load (argv[1], NULL, &error);
-  if (scenario == NULL)
+  if (scenario == NULL || !quo_cli_can_vary (scenario, &error))
     return quo_cli_fail (error);
 
   /* A program that reads the document looks for itself. */

@@ -17,23 +17,23 @@ typedef struct
 
 typedef struct
 {
-  pid_t     pid; /* 0: it does not run */
-  char    **command;
-  char     *folder;
-  QuoPipe   in;
-  QuoPipe   out;
-  QuoPipe   err;
-  QuoOutput output;     /* of the step at hand */
-  gboolean  has_spoken; /* it has written to standard output */
-  gpointer  data;       /* the runner's */
+  pid_t         pid; /* 0: it does not run */
+  char        **command;
+  char         *folder;
+  QuoPipe       in;
+  QuoPipe       out;
+  QuoPipe       err;
+  QuoStepOutput output;     /* of the step at hand */
+  gboolean      has_spoken; /* it has written to standard output */
+  gpointer      data;       /* the runner's */
 } QuoChild;
 
 /* A way to run programs: under virtual time, or on the wall clock. */
 typedef struct
 {
-  void (*start) (QuoChild *child, const QuoInput *input);
+  void (*start) (QuoChild *child, const QuoStepInput *input);
   /* Lets it run until it rests or ends, and sets the output. */
-  void (*step)  (QuoChild *child, const QuoInput *input);
+  void (*step)  (QuoChild *child, const QuoStepInput *input);
   void (*kill)  (QuoChild *child);
 } QuoRunner;
 

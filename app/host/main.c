@@ -3,7 +3,7 @@
 /*
  * quorate-host PROGRAM [ARGUMENT...] runs the program once for each node of a run.
  *
- * Its standard input is a socket, on which each QuoInput is answered by a QuoOutput. It
+ * Its standard input is a socket, on which each QuoStepInput is answered by a QuoStepOutput. It
  * is a process of its own because ptrace binds to one thread, and because somebody has
  * to clean up when Quorate is killed.
  */
@@ -56,9 +56,9 @@ stop (Host     *self,
 }
 
 static void
-start (Host           *self,
-       QuoChild       *child,
-       const QuoInput *input)
+start (Host               *self,
+       QuoChild           *child,
+       const QuoStepInput *input)
 {
   child->command = self->command;
   if (child->folder == NULL)
@@ -87,11 +87,11 @@ take_lines (GString *pending,
 }
 
 static gboolean
-serve (Host           *self,
-       const QuoInput *input)
+serve (Host               *self,
+       const QuoStepInput *input)
 {
   QuoChild *child = &self->children[input->node];
-  QuoOutput *output = &child->output;
+  QuoStepOutput *output = &child->output;
   gboolean is_start = input->kind == QUO_INPUT_START || input->kind == QUO_INPUT_RESTART;
   g_autofree char *line = g_malloc (input->length + 1);
   g_autoptr (GString) answer = g_string_new (NULL);
@@ -100,7 +100,7 @@ serve (Host           *self,
     return FALSE;
   if (is_start || input->kind == QUO_INPUT_KILL)
     stop (self, child);
-  *output = (QuoOutput) { .deadline = QUO_TIME_NEVER };
+  *output = (QuoStepOutput) { .deadline = QUO_TIME_NEVER };
   if (is_start)
     start (self, child, input);
   if (child->pid != 0)
@@ -128,7 +128,7 @@ main (int    argc,
   Host host = { .command = argv + 1 };
   g_autoptr (GError) error = NULL;
   struct stat status;
-  QuoInput input;
+  QuoStepInput input;
 
   if (argc < 2 || fstat (STDIN_FILENO, &status) != 0 || !S_ISSOCK (status.st_mode))
     {

@@ -361,8 +361,8 @@ set_ticks (int interval_us)
 }
 
 static void
-step (QuoChild       *child,
-      const QuoInput *input)
+step (QuoChild           *child,
+      const QuoStepInput *input)
 {
   QuoTracee *self = child->data;
 
@@ -400,8 +400,8 @@ clear_timer (gpointer data)
 }
 
 static void
-start (QuoChild       *child,
-       const QuoInput *input)
+start (QuoChild           *child,
+       const QuoStepInput *input)
 {
   const long options = PTRACE_O_EXITKILL | PTRACE_O_TRACESECCOMP | PTRACE_O_TRACEEXEC
                        | PTRACE_O_TRACECLONE | PTRACE_O_TRACEFORK | PTRACE_O_TRACEVFORK;

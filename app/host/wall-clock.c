@@ -34,16 +34,16 @@ keep_pace (QuoTime now)
 }
 
 static void
-start (QuoChild       *child,
-       const QuoInput *input)
+start (QuoChild           *child,
+       const QuoStepInput *input)
 {
   if (quo_child_fork (child))
     quo_child_exec (child);
 }
 
 static void
-step (QuoChild       *child,
-      const QuoInput *input)
+step (QuoChild           *child,
+      const QuoStepInput *input)
 {
   struct pollfd fds[] = { { child->out.fd, POLLIN }, { 0, POLLIN } };
   int status;

@@ -2,6 +2,7 @@
 
 #include "explore/goals.h"
 
+#include "scenario/program.h"
 #include "sim/describe.h"
 
 #include <glib/gi18n-lib.h>
@@ -87,6 +88,12 @@ quo_goals_new (QuoScenario  *scenario,
   int invariant = only != NULL ? quo_declaration_find_invariant (d, only) : -1;
   g_autoptr (GString) known = NULL;
 
+  if (quo_scenario_has_programs (scenario) && quo_scenario_command (scenario) == NULL)
+    {
+      g_set_error_literal (error, QUO_GOALS_ERROR, QUO_GOALS_ERROR_UNKNOWN,
+                           _("no program was chosen for the nodes"));
+      return NULL;
+    }
   if (only == NULL)
     {
       learn_expectations (self, quo_json_get (quo_scenario_json (scenario), "expect"));

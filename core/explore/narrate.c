@@ -4,6 +4,9 @@
 
 #include "explore/narrate.h"
 
+#include "scenario/program.h"
+#include "scenario/record.h"
+
 #include <string.h>
 
 /* With more steps nobody would read them: then operations are left out. */
@@ -162,6 +165,17 @@ quo_narrate (QuoRun          *run,
   /* Read anew, it has nothing of the layout of the file that it came from. */
   text = quo_scenario_to_tidy_json (told);
   own = quo_scenario_new_from_data (title, text, strlen (text), NULL);
+
+  if (own != NULL && quo_scenario_command (scenario) != NULL)
+    {
+      /* With its recording the file shows the failure to somebody without the program. */
+      g_autoptr (QuoScenario) live = quo_scenario_with_command (
+        own, quo_scenario_command (scenario));
+      g_autoptr (QuoRun) again = quo_run_new (live, QUO_TIME_NEVER, NULL, NULL, NULL);
+
+      quo_scenario_unref (own);
+      return quo_record_add (live, again, NULL);
+    }
 
   return own != NULL ? own : g_steal_pointer (&told);
 }

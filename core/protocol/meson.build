@@ -25,6 +25,7 @@ protocol_names = [
   'phi-accrual',
   'bully',
   'lease-lock',
+  'program',
 ]
 
 protocol_sources = files ('registry.c')

@@ -29,12 +29,13 @@ typedef struct
 static gboolean
 find_missed_write (const QuoOperations *o,
                    const QuoVerdict    *verdict,
+                   QuoOperationKind     reader,
                    guint32             *ret_read,
                    guint32             *ret_write)
 {
   for (guint32 i = 0; i < verdict->n_edges; i++)
     if (verdict->edges[i].kind == QUO_EDGE_RW
-        && o->kind[verdict->edges[i].from] == QUO_OPERATION_READ
+        && o->kind[verdict->edges[i].from] == reader
         && o->return_event[verdict->edges[i].from] != QUO_NO_EVENT)
       {
         *ret_read = verdict->edges[i].from;
@@ -314,11 +315,17 @@ quo_run_blame (QuoRun           *self,
   const QuoOperations *o = quo_history_operations (quo_run_history (self));
   Search search = { .trace = quo_run_trace (self), .refusal = QUO_NO_EVENT };
   guint32 event;
+  QuoOperationKind reader = QUO_OPERATION_READ;
   guint32 read;
   guint32 write;
   QuoBlame *blame;
 
-  if (!find_missed_write (o, verdict, &read, &write)
+  /* A built-in protocol may miss a write by its isolation level, with no message to
+   * blame. Of a program nothing but its messages is known. */
+  if (quo_trace_declaration (search.trace)->has_programs
+      && quo_model_spec (verdict->model)->scope == QUO_SCOPE_TRANSACTIONS)
+    reader = QUO_OPERATION_TRANSACTION;
+  if (!find_missed_write (o, verdict, reader, &read, &write)
       || !find_answer (&search, o->return_event[read]))
     return NULL;
 
@@ -343,6 +350,95 @@ quo_run_blame (QuoRun           *self,
   light (blame, search.answer);
   light (blame, search.reply);
   light (blame, o->return_event[read]);
+  light (blame, search.call);
+
+  return blame;
+}
+
+/* Finds a message between nodes that was lost before the answer, preferably one to the
+ * node that answered. With @must_follow the write must have brought it about. */
+static guint32
+find_lost (const Search *self,
+           gboolean      must_follow)
+{
+  g_autofree guint8 *follows = g_new0 (guint8, self->answer - self->call);
+  guint n_nodes = quo_trace_n_nodes (self->trace);
+  guint32 elsewhere = QUO_NO_EVENT;
+
+  follows[0] = TRUE;
+  for (guint32 i = self->call + 1; i < self->answer; i++)
+    {
+      guint32 cause = quo_trace_cause (self->trace, i);
+      guint node = quo_trace_node (self->trace, i);
+
+      if (cause == QUO_NO_EVENT || cause < self->call)
+        continue;
+      follows[i - self->call] = !must_follow || follows[cause - self->call];
+      if (!follows[i - self->call] || quo_trace_kind (self->trace, i) != QUO_EVENT_LOSE
+          || node >= n_nodes || quo_trace_node (self->trace, cause) >= n_nodes)
+        continue;
+      if (node == self->node)
+        return i;
+      elsewhere = MIN (elsewhere, i);
+    }
+
+  return elsewhere;
+}
+
+static char *
+tell_lost (QuoTrace *trace,
+           guint32   event,
+           gboolean  is_certain)
+{
+  g_autofree char *time = quo_time_format_short (quo_trace_time (trace, event), 4);
+  g_autoptr (GString) what = g_string_new (NULL);
+  QuoEvent loss;
+
+  quo_trace_read (trace, event, &loss);
+  quo_describe_event (trace, &loss, what);
+
+  /* Translators: a time, then a message with its sender, its receiver and its fate. */
+  return g_strdup_printf (is_certain ? _("A message that would have passed it on did not "
+                                         "arrive at %s (%s)")
+                                     : _("Messages were lost before, the first at %s (%s)"),
+                          time, what->str);
+}
+
+/**
+ * quo_run_blame_violation:
+ * @self: a run
+ * @violation: one of its violations
+ *
+ * Returns: (transfer full) (nullable): the lost message or the crash that kept a write
+ *   from a wrong answer; %NULL for other violations, and if nothing was lost
+ */
+QuoBlame *
+quo_run_blame_violation (QuoRun             *self,
+                         const QuoViolation *violation)
+{
+  Search search = { .trace = quo_run_trace (self), .call = violation->missed };
+  guint32 event;
+  guint32 crash;
+  gboolean is_certain;
+  QuoBlame *blame;
+
+  if (search.call == QUO_NO_EVENT || !find_answer (&search, violation->event)
+      || search.call >= search.answer)
+    return NULL;
+  crash = find_crash (&search);
+  event = crash != QUO_NO_EVENT ? crash : find_lost (&search, TRUE);
+  is_certain = event != QUO_NO_EVENT;
+  if (!is_certain)
+    event = find_lost (&search, FALSE);
+  if (event == QUO_NO_EVENT)
+    return NULL;
+
+  blame = g_new0 (QuoBlame, 1);
+  blame->events = g_array_new (FALSE, FALSE, sizeof (guint32));
+  blame->sentence = event == crash ? tell (&search, event)
+                                   : tell_lost (search.trace, event, is_certain);
+  light (blame, event);
+  light (blame, search.reply);
   light (blame, search.call);
 
   return blame;

@@ -14,9 +14,11 @@ typedef struct
   char   *sentence; /* "S1 answered at 4.9 s; the write reached it at 4.95 s" */
 } QuoBlame;
 
-QuoBlame *quo_run_blame  (QuoRun           *self,
-                          const QuoVerdict *verdict);
-void      quo_blame_free (QuoBlame         *self);
+QuoBlame *quo_run_blame           (QuoRun             *self,
+                                   const QuoVerdict   *verdict);
+QuoBlame *quo_run_blame_violation (QuoRun             *self,
+                                   const QuoViolation *violation);
+void      quo_blame_free          (QuoBlame           *self);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoBlame, quo_blame_free)
 

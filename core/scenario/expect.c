@@ -91,6 +91,13 @@ judge_model (QuoRun               *self,
 
   outcome->verdict = verdict->kind;
   outcome->finding = g_steal_pointer (&verdict->sentence);
+  if (verdict->kind == QUO_VERDICT_VIOLATED
+      && self->scenario->protocol->declaration.has_programs)
+    {
+      g_autoptr (QuoBlame) blame = quo_run_blame (self, verdict);
+
+      outcome->blame = blame != NULL ? g_steal_pointer (&blame->sentence) : NULL;
+    }
   if (verdict->culprit != QUO_NO_OPERATION)
     {
       const QuoOperations *o = quo_history_operations (quo_run_history (self));
@@ -767,6 +774,9 @@ void
 quo_run_judge (QuoRun *self)
 {
   g_array_set_size (self->outcomes, 0);
+  /* A program that has not run has passed nothing. */
+  if (self->status == QUO_SIM_PROGRAM)
+    return;
   g_array_set_size (self->outcomes, self->scenario->expect->len);
   for (guint i = 0; i < self->outcomes->len; i++)
     judge (self, i, &g_array_index (self->outcomes, QuoOutcome, i));

@@ -493,12 +493,22 @@ static const QuoForm told_form = {
   .kind = QUO_FORM_OBJECT, .keys = told_keys,
   .expected = N_("an object with “story”, “with” and “without”"),
 };
+static const QuoForm recording_line_form = {
+  .kind = QUO_FORM_STRING, .n_max = 1000, .expected = N_("a text"),
+};
+static const QuoForm recording_form = {
+  .kind = QUO_FORM_ARRAY, .item = &recording_line_form,
+  .expected = N_("an array of texts"),
+};
 static const QuoKey record_keys[] = {
   { "version", &title_form, REQ, N_("of the program that saved the file") },
   { "scenario", &title_form, OPT, N_("a digest of what the scenario said then") },
   { "run", &title_form, OPT, N_("the digest of its run") },
   { "told-of", &told_form, OPT,
     N_("how the run differs that the story was written for, where it is another") },
+  { "program", &recording_line_form, OPT,
+    N_("the name of the recorded program; it is shown and never run") },
+  { "recording", &recording_form, OPT, N_("what that program did, compressed") },
   { NULL }
 };
 static const QuoForm record_form = {

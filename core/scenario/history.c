@@ -33,6 +33,7 @@ typedef struct
   guint32    *due;     /* a client's return in this moment, or QUO_NO_EVENT */
   guint32     rank;
   gboolean    has_parts; /* transactions say what they read and write */
+  gboolean    has_lists; /* they may append, too */
 } Reader;
 
 static KeyUse *
@@ -126,7 +127,9 @@ read_list (Reader     *self,
 {
   QuoNames *names = quo_trace_names (self->trace);
   gsize length = strlen (text);
-  g_autofree char *inner = text[0] == '{' ? g_strndup (text + 1, length - 2)
+  gboolean is_enclosed = length > 1
+                         && (text[0] == '{' || (text[0] == '[' && self->has_lists));
+  g_autofree char *inner = is_enclosed    ? g_strndup (text + 1, length - 2)
                                           : g_strdup (text);
   g_auto (GStrv) parts = g_strsplit (inner, between, -1);
   g_autoptr (GArray) elements = g_array_new (FALSE, FALSE, sizeof (QuoValue));
@@ -180,6 +183,8 @@ parts_of (Reader         *self,
   g_auto (GStrv) keys = NULL;
   g_autoptr (GString) reads = NULL;
 
+  if (self->has_lists)
+    return quo_parts_parse_lists (quo_names_get (names, (guint32) call->values[2]));
   if (self->has_parts)
     return quo_parts_parse (quo_names_get (names, (guint32) call->values[2]));
   if (call->values[2] != 0)
@@ -212,7 +217,9 @@ take_parts (Reader         *self,
 
       if (!part->is_write && part->value != NULL)
         quo_history_set_part_result (self->history, first + i,
-                                     quo_names_lookup (names, part->value));
+                                     self->has_lists && part->value[0] == '['
+                                       ? read_list (self, part->value, " ")
+                                       : quo_names_lookup (names, part->value));
     }
 }
 
@@ -237,8 +244,12 @@ add_transaction (Reader         *self,
     {
       const QuoPart *part = g_ptr_array_index (parts, i);
 
+      if (part->is_append)
+        quo_history_set_object (self->history, quo_names_intern (names, part->key),
+                                QUO_OBJECT_LIST);
       quo_history_add_part (self->history,
-                            part->is_write ? QUO_OPERATION_WRITE : QUO_OPERATION_READ,
+                            part->is_append  ? QUO_OPERATION_APPEND
+                            : part->is_write ? QUO_OPERATION_WRITE : QUO_OPERATION_READ,
                             quo_names_intern (names, part->key),
                             part->is_write ? quo_names_intern (names, part->value)
                                            : QUO_VALUE_NONE,
@@ -453,6 +464,7 @@ quo_sim_history (QuoSim *sim)
     .written = written,
     .open = open,
     .due = due,
+    .has_lists = quo_trace_declaration (trace)->has_programs,
     .has_parts = (quo_sim_get_config (sim)->declaration->ops & QUO_TAKES_PARTS) != 0,
   };
   char buffer[32];

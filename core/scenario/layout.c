@@ -9,6 +9,8 @@
 
 #include "scenario/writer-private.h"
 
+#include "json/print.h"
+
 #include <string.h>
 
 /* A bound on the search for old items that are equal to new ones. */
@@ -333,7 +335,7 @@ add_new (Keep          *keep,
 
   if (part->key != NULL)
     {
-      quo_writer_add_string (keep->out, part->key);
+      quo_json_print_string (keep->out, part->key);
       g_string_append (keep->out, layout->colon);
     }
   else
@@ -401,7 +403,7 @@ add_parts (Keep          *keep,
           if (part->key != NULL
               && strcmp (part->key, quo_json_key (old, (guint) part->old)) != 0)
             {
-              quo_writer_add_string (keep->out, part->key);
+              quo_json_print_string (keep->out, part->key);
               start = skip_string (keep->text, start);
             }
           copy (keep, start, piece->value);

@@ -4,6 +4,7 @@
 
 #include "scenario/run.h"
 
+#include "extern/extern.h"
 #include "scenario/reader-private.h"
 #include "scenario/run-private.h"
 
@@ -86,6 +87,8 @@ quo_run_limit_text (QuoRun *self)
     case QUO_SIM_NAMES:
       return g_strdup_printf (_("a run holds no more than %u different keys, values "
                                 "and commands"), QUO_NAMES_MAX);
+    case QUO_SIM_PROGRAM:
+      return g_strdup (quo_extern_failure (config->programs));
     case QUO_SIM_MORE:
     case QUO_SIM_QUIET:
     case QUO_SIM_DONE:

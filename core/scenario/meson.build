@@ -23,6 +23,7 @@ scenario_sources = files (
   'measure.c',
   'participants.c',
   'path.c',
+  'program.c',
   'progress.c',
   'reader-cluster.c',
   'reader-distribution.c',

@@ -324,7 +324,9 @@ read_client (QuoReader       *reader,
   const QuoJson *at = quo_json_get (value, "at");
 
   client->timeout = quo_reader_time (value, "timeout", CLIENT_TIMEOUT);
-  client->n_tries_max = (guint) quo_reader_int (value, "tries", CLIENT_TRIES);
+  /* A program cannot tell a second try from a new operation. */
+  client->n_tries_max = (guint) quo_reader_int (
+    value, "tries", reader->protocol->declaration.has_programs ? 1 : CLIENT_TRIES);
   client->is_staying = quo_reader_bool (value, "staying", FALSE);
   read_fallback (quo_json_get (value, "fallback"), client);
   if (!quo_reader_patience (reader, value, client))

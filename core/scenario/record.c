@@ -9,6 +9,8 @@
 
 #include "scenario/record.h"
 
+#include "json/scan.h"
+#include "scenario/program.h"
 #include "scenario/scenario-private.h"
 #include "scenario/told-private.h"
 
@@ -44,6 +46,41 @@ put (QuoJson    *record,
                             quo_json_new_string (text));
 }
 
+/* Returns what the program did in @run. A file that is too large to be read again would
+ * lose the scenario as well, so such a recording is left out. */
+static const char *
+new_recording (QuoRun *run)
+{
+  QuoExtern *programs = quo_sim_get_config (quo_run_sim (run))->programs;
+  const char *text = programs != NULL ? quo_extern_recording (programs) : NULL;
+
+  return text != NULL && strlen (text) < QUO_JSON_MAX_BYTES / 4 * 3 ? text : NULL;
+}
+
+/* Without a new recording @text, the one that the scenario has is kept. */
+static void
+put_recording (QuoJson     *record,
+               QuoScenario *scenario,
+               const char  *text)
+{
+  enum { LINE_LENGTH = 88 };
+  QuoJson *lines = quo_json_get (quo_json_get (scenario->root, "saved-with"), "recording");
+  g_autofree char *name = quo_scenario_program_name (scenario);
+
+  if (!quo_scenario_has_programs (scenario) || (text == NULL && lines == NULL))
+    return;
+  put (record, "program", text != NULL ? name : recorded (scenario, "program"));
+  lines = text != NULL ? quo_json_new_array () : quo_json_ref (lines);
+  while (text != NULL && *text != '\0')
+    {
+      g_autofree char *line = g_strndup (text, LINE_LENGTH);
+
+      quo_json_append (lines, quo_json_new_string (line));
+      text += strlen (line);
+    }
+  quo_json_append_member (record, "recording", (QuoJsonPlace) { 0, 0 }, lines);
+}
+
 /**
  * quo_record_add:
  * @scenario: is about to be saved
@@ -66,6 +103,7 @@ quo_record_add (QuoScenario *scenario,
   g_autofree char *digest = NULL;
   g_autoptr (QuoJson) root = NULL;
   g_autoptr (QuoJson) other = NULL;
+  const char *recording = run != NULL ? new_recording (run) : NULL;
   const QuoJson *old;
   QuoScenario *with;
   QuoJson *record;
@@ -77,10 +115,12 @@ quo_record_add (QuoScenario *scenario,
     of_run = quo_record_scenario_digest (quo_run_scenario (run));
   if (g_strcmp0 (of_run, meaning) == 0)
     digest = run_digest (run);
-  if (told != NULL)
+  /* The story of a workload fits whatever a program does. */
+  if (told != NULL && !quo_scenario_has_programs (scenario))
     other = quo_told_difference (scenario, told);
   old = quo_json_get (quo_json_get (scenario->root, "saved-with"), "told-of");
-  if ((old == NULL ? other == NULL : other != NULL && quo_json_equal (old, other))
+  if (recording == NULL
+      && (old == NULL ? other == NULL : other != NULL && quo_json_equal (old, other))
       && g_strcmp0 (recorded (scenario, "scenario"), meaning) == 0
       && (digest == NULL || g_strcmp0 (recorded (scenario, "run"), digest) == 0))
     return quo_scenario_ref (scenario);
@@ -92,6 +132,7 @@ quo_record_add (QuoScenario *scenario,
   if (other != NULL)
     quo_json_append_member (record, "told-of", (QuoJsonPlace) { 0, 0 },
                             g_steal_pointer (&other));
+  put_recording (record, recording != NULL ? quo_run_scenario (run) : scenario, recording);
   root = quo_json_with (scenario->root, "saved-with", record);
   with = quo_scenario_new_from_edit (scenario, root, NULL);
 
@@ -115,7 +156,8 @@ quo_record_check (QuoRun *run)
   g_return_val_if_fail (run != NULL, NULL);
 
   scenario = quo_run_scenario (run);
-  if (recorded (scenario, "run") == NULL)
+  /* A program that has changed is told by quo_run_program_warning(). */
+  if (recorded (scenario, "run") == NULL || scenario->command != NULL)
     return NULL;
 
   digest = run_digest (run);

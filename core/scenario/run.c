@@ -2,12 +2,14 @@
 
 #include "scenario/run.h"
 
+#include "scenario/program.h"
 #include "scenario/run-private.h"
 
 #include <glib/gi18n-lib.h>
 
 /* How many events are simulated before progress is told: some milliseconds. */
 #define SLICE_EVENTS 50000
+#define SLICE_EVENTS_OF_PROGRAMS 200
 
 /* How far a scenario without an end is simulated at first. */
 #define HORIZON (10 * QUO_SECOND)
@@ -22,6 +24,7 @@ outcome_clear (gpointer data)
 
   g_free (outcome->text);
   g_free (outcome->finding);
+  g_free (outcome->blame);
 }
 
 /* Far enough for all that the scenario speaks of. */
@@ -62,6 +65,7 @@ simulate (QuoRun              *self,
           gpointer             user_data)
 {
   QuoTrace *trace = quo_sim_trace (self->sim);
+  QuoExtern *programs = quo_sim_get_config (self->sim)->programs;
   guint64 n_left = n_events_max > 0 ? n_events_max : G_MAXUINT64;
 
   if (self->scenario->evidence != NULL)
@@ -72,7 +76,8 @@ simulate (QuoRun              *self,
     }
   while (n_left > 0)
     {
-      guint64 slice = MIN (n_left, SLICE_EVENTS);
+      guint64 slice = MIN (n_left, programs != NULL ? SLICE_EVENTS_OF_PROGRAMS
+                                                    : SLICE_EVENTS);
       guint32 length = quo_trace_length (trace);
       guint32 n;
 
@@ -85,6 +90,8 @@ simulate (QuoRun              *self,
         break;
       n_left -= MIN (n_left, n);
     }
+  if (programs != NULL && self->status != QUO_SIM_MORE)
+    quo_extern_close (programs);
 }
 
 /**
@@ -124,6 +131,8 @@ quo_run_new (QuoScenario         *scenario,
   g_array_set_clear_func (self->outcomes, outcome_clear);
   config = quo_scenario_config (scenario);
   config->until = last;
+  if (quo_scenario_has_programs (scenario))
+    config->programs = quo_scenario_open_programs (scenario);
   self->horizon = MIN (until, last);
   if (self->horizon == QUO_TIME_NEVER)
     self->horizon = MIN (default_horizon (scenario), last);

@@ -21,6 +21,7 @@ typedef struct
   char      *text;     /* "election-safety holds" */
   char      *finding;  /* "leader A and C in term 2 at 1.58 s", or "" */
   guint32    event;    /* where to look, or QUO_NO_EVENT */
+  char          *blame;   /* why a program broke a model, or NULL */
 } QuoOutcome;
 
 /* n of about n_total simulated nanoseconds are done; n_total 0: unknown. */

@@ -79,6 +79,7 @@ struct _QuoScenario
   QuoSource         *source; /* NULL: a program made it */
   const QuoProtocol *protocol;
   QuoEvidence       *evidence; /* takes the place of the simulation; or NULL */
+  char             **command; /* see program.h; NULL: nothing is started */
 
   const char        *title;
   const char        *summary;

@@ -151,10 +151,29 @@ quo_reader_config (QuoReader *reader,
          && quo_reader_chaos (reader);
 }
 
+/* Who looks for the place of the command is told that there is none. */
+static gboolean
+refuse_command (QuoReader *reader)
+{
+  const QuoJson *root = reader->scenario->root;
+  const QuoJson *places[] = { root, quo_json_get (root, "options") };
+  static const char * const keys[] = { "command", "program" };
+
+  for (guint i = 0; i < G_N_ELEMENTS (places); i++)
+    for (guint k = 0; k < G_N_ELEMENTS (keys); k++)
+      if (quo_json_get (places[i], keys[k]) != NULL)
+        return quo_reader_fail (reader, QUO_SCENARIO_ERROR_UNKNOWN,
+                                quo_json_get (places[i], keys[k]),
+                                _("a scenario cannot name a command to run; use “Choose "
+                                  "Program” or “--program”"));
+
+  return TRUE;
+}
+
 static gboolean
 read_all (QuoReader *reader)
 {
-  return find_protocol (reader)
+  return find_protocol (reader) && refuse_command (reader)
          && quo_reader_check (reader, &quo_form_scenario, reader->scenario->root)
          && read_head (reader) && quo_reader_cluster (reader) && quo_reader_lifelines (reader)
          && quo_reader_config (reader, FALSE) && quo_reader_story (reader)
@@ -246,6 +265,8 @@ quo_scenario_new_from_edit (QuoScenario  *self,
       return NULL;
     }
   scenario = quo_scenario_new_from_tree (self->name, root, error);
+  if (scenario != NULL)
+    scenario->command = g_strdupv (self->command);
   if (scenario != NULL && self->source != NULL)
     {
       g_atomic_ref_count_inc (&self->source->ref_count);
@@ -441,6 +462,7 @@ quo_scenario_unref (QuoScenario *self)
   g_hash_table_unref (self->by_id);
   g_free (self->tags);
   g_clear_pointer (&self->evidence, quo_evidence_free);
+  g_strfreev (self->command);
   g_clear_pointer (&self->source, source_unref);
   quo_json_unref (self->root);
   g_free (self->name);

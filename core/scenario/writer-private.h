@@ -47,8 +47,6 @@ const QuoForm *quo_writer_choose     (const QuoForm        *form,
 const QuoForm *quo_writer_item_form  (const QuoForm        *form);
 gboolean       quo_writer_begins_paragraph
                                      (const char           *key);
-void           quo_writer_add_string (GString              *out,
-                                      const char           *text);
 void           quo_writer_add        (const QuoDeclaration *declaration,
                                       const QuoLayout      *layout,
                                       const QuoForm        *form,

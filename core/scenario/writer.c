@@ -5,6 +5,8 @@
 
 #include "scenario/writer-private.h"
 
+#include "json/print.h"
+
 #include <string.h>
 
 #define WIDTH 100
@@ -56,36 +58,6 @@ quo_layout_clear (QuoLayout *self)
   g_free (self->object_pad);
   g_free (self->items_pad);
   g_free (self->list_pad);
-}
-
-/**
- * quo_writer_add_string:
- * @out: a text
- * @text: UTF-8, which goes to its end with quotation marks and escapes
- */
-void
-quo_writer_add_string (GString    *out,
-                       const char *text)
-{
-  static const char escaped[] = "\"\\\b\f\n\r\t";
-  static const char letters[] = "\"\\bfnrt";
-
-  g_string_append_c (out, '"');
-  for (const char *p = text; *p != 0; p++)
-    {
-      const char *known = strchr (escaped, *p);
-
-      if (known != NULL)
-        {
-          g_string_append_c (out, '\\');
-          g_string_append_c (out, letters[known - escaped]);
-        }
-      else if ((guchar) *p < 0x20)
-        g_string_append_printf (out, "\\u%04x", (guchar) *p);
-      else
-        g_string_append_c (out, *p);
-    }
-  g_string_append_c (out, '"');
 }
 
 /**
@@ -279,7 +251,7 @@ write_inline_object (Writer        *writer,
 
       if (i > 0)
         add_gap (writer, out);
-      quo_writer_add_string (out, member->key);
+      quo_json_print_string (out, member->key);
       g_string_append (out, writer->layout->colon);
       if (!write_inline (writer, member->form, member->value, out, limit))
         return FALSE;
@@ -344,7 +316,7 @@ write_inline (Writer        *writer,
       g_string_append (out, quo_json_text (value));
       break;
     case QUO_JSON_STRING:
-      quo_writer_add_string (out, quo_json_text (value));
+      quo_json_print_string (out, quo_json_text (value));
       break;
     case QUO_JSON_ARRAY:
       if (!write_inline_array (writer, form, value, out, limit))
@@ -407,7 +379,7 @@ write_object (Writer        *writer,
           && quo_writer_begins_paragraph (member->key))
         g_string_append (writer->out, writer->layout->newline);
       new_line (writer, level + 1);
-      quo_writer_add_string (writer->out, member->key);
+      quo_json_print_string (writer->out, member->key);
       g_string_append (writer->out, writer->layout->colon);
       write_value (writer, member->form, member->value, QUO_LINES_AS_FITS,
                    level + 1);

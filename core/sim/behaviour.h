@@ -18,6 +18,7 @@ G_BEGIN_DECLS
 
 typedef struct _QuoNode    QuoNode;
 typedef struct _QuoCluster QuoCluster;
+typedef struct _QuoResult QuoResult;
 
 typedef struct
 {
@@ -97,6 +98,11 @@ typedef struct
    * a node keeps. Of the others only those count that have it by chance. NULL: every
    * node keeps everything. */
   gboolean (*keeps)   (QuoCluster *cluster, guint node, gint64 key);
+
+  /* The clients of programs. ask () may change an operation as it begins, and puts the
+   * body of its request into the context. hear () reads the body of the answer. */
+  void (*ask)  (QuoCluster *cluster, gpointer ghost, QuoOp *op, guint64 dice);
+  void (*hear) (QuoCluster *cluster, gpointer ghost, QuoResult *answer);
 } QuoBehaviour;
 
 /* For size (): what is in an array, in a table of keys and values, and in an array of

@@ -75,6 +75,11 @@ quo_client_give_up (QuoSim  *self,
   QuoStatus status = is_certain && !c->is_unsure ? QUO_STATUS_FAILED
                                                  : QUO_STATUS_UNKNOWN;
 
+  if (self->behaviour->hear != NULL)
+    {
+      self->step = cause;
+      quo_outside_hear (self, client, NULL);
+    }
   if (!quo_fallback_failed (self, client, status, FALSE, cause))
     quo_client_finish (self, client, status, 0, cause);
 }
@@ -205,8 +210,8 @@ take_answer (QuoSim         *self,
   else
     quo_service_answered (self, client, self->step);
   /* Where reads are asked apart, whoever answers an update is not whom to ask. Nor is
-   * a second node, which only helped out. */
-  if (!is_hedge)
+   * a second node, which only helped out. The clients of programs stay at home. */
+  if (!is_hedge && !self->declaration->has_programs)
     *quo_client_hint (self, client) = self->declaration->has_apart_reads
                                       ? (int) c->target : (int) reply->node;
   if (self->declaration->has_context)
@@ -237,9 +242,18 @@ quo_client_receive (QuoSim         *self,
   QuoClient *c = &self->clients[client];
   QuoStatus status = (QuoStatus) reply->values[0];
   gboolean is_hedge;
+  QuoEvent heard;
 
-  if (!c->is_busy || reply->values[1] != c->op.serial
-      || quo_fallback_receive (self, client, reply))
+  if (!c->is_busy || reply->values[1] != c->op.serial)
+    return;
+  if (self->behaviour->hear != NULL && reply->values[4] != 0)
+    {
+      heard = *reply;
+      quo_outside_hear (self, client, &heard);
+      reply = &heard;
+      status = (QuoStatus) reply->values[0];
+    }
+  if (quo_fallback_receive (self, client, reply))
     return;
 
   /* Of the second node only an answer counts; the first one can do the rest. */

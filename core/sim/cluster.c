@@ -240,7 +240,7 @@ quo_cluster_violate (QuoCluster *self,
                      ...)
 {
   QuoSim *sim = self->sim;
-  QuoViolation violation = { invariant, 0, NULL };
+  QuoViolation violation = { invariant, 0, NULL, QUO_NO_EVENT };
   guint32 step = sim->step;
   va_list args;
 

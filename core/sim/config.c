@@ -2,6 +2,7 @@
 
 #include "sim/config.h"
 
+#include "extern/extern.h"
 #include "sim/option.h"
 
 #define EVENTS_MAX_DEFAULT G_GUINT64_CONSTANT (50000000)
@@ -157,6 +158,7 @@ quo_sim_config_unref (QuoSimConfig *self)
       g_clear_pointer (&self->clients[i].roamed, g_array_unref);
       g_clear_pointer (&self->clients[i].think, quo_distribution_unref);
     }
+  g_clear_pointer (&self->programs, quo_extern_free);
   g_free (self->prefix);
   g_free (self->nodes);
   g_free (self->clients);

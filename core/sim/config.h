@@ -12,6 +12,8 @@
 
 G_BEGIN_DECLS
 
+typedef struct _QuoExtern QuoExtern;
+
 typedef struct
 {
   QuoTime clock_offset;
@@ -253,6 +255,7 @@ typedef struct
   GArray               *actions; /* QuoAction */
   GArray               *chaos;   /* QuoChaos */
   GArray               *initial; /* QuoInitial */
+  QuoExtern            *programs; /* owned, for one run; NULL where nodes are simulated */
 } QuoSimConfig;
 
 QuoSimConfig *quo_sim_config_new   (const QuoDeclaration *declaration,

@@ -74,6 +74,34 @@ static const QuoMessageSpec reply_with_context_spec = {
   },
 };
 
+static const QuoMessageSpec request_with_body_spec = {
+  .id = "Request",
+  .label = "{body}",
+  .summary = "A client asks for an operation",
+  .fields = {
+    { "op", QUO_TYPE_ENUM, quo_op_names },
+    { "serial", QUO_TYPE_INT },
+    { "key", QUO_TYPE_NAME },
+    { "value", QUO_TYPE_NAME },
+    { "expected", QUO_TYPE_NAME },
+    { "body", QUO_TYPE_NAME, .is_body = TRUE },
+  },
+};
+
+static const QuoMessageSpec reply_with_body_spec = {
+  .id = "Reply",
+  .label = "{body}",
+  .summary = "A node answers a client",
+  .is_reply = TRUE,
+  .fields = {
+    { "status", QUO_TYPE_ENUM, quo_status_names },
+    { "serial", QUO_TYPE_INT },
+    { "value", QUO_TYPE_NAME },
+    { "ask", QUO_TYPE_NODE },
+    { "body", QUO_TYPE_NAME, .is_body = TRUE },
+  },
+};
+
 /* All tables are arrays of structs that begin with their id. */
 static guint
 count (gconstpointer table,
@@ -196,6 +224,8 @@ const QuoMessageSpec *
 quo_declaration_message (const QuoDeclaration *self,
                          guint                 kind)
 {
+  if (self->has_programs && (kind == QUO_MESSAGE_REQUEST || kind == QUO_MESSAGE_REPLY))
+    return kind == QUO_MESSAGE_REQUEST ? &request_with_body_spec : &reply_with_body_spec;
   if (kind == QUO_MESSAGE_REQUEST)
     return self->has_context ? &request_with_context_spec : &request_spec;
   if (kind == QUO_MESSAGE_REPLY)

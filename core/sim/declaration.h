@@ -83,6 +83,7 @@ typedef struct
   const char         *id;
   QuoType             type;
   const char * const *values; /* of an enum, ends with NULL */
+  gboolean            is_body; /* a name that is the JSON of a program's message */
 } QuoColumn;
 
 typedef struct
@@ -284,6 +285,9 @@ typedef struct
   /* Clients keep what an answer gave them about a key, and give it back with
    * their next operation on that key. They stamp each operation with their clock. */
   gboolean                 has_context;
+  /* The nodes are a person's own program (sim/outside.h). Requests and replies carry a
+   * body in place of a context. */
+  gboolean                 has_programs;
   /* QUO_TAKES () of each operation that nodes do, under some of the options at least;
    * 0: clients have nothing to ask. Scenarios that ask for another are refused. */
   guint                    ops;

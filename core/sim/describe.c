@@ -3,6 +3,7 @@
 #include "sim/describe.h"
 
 #include "base/error.h"
+#include "json/print.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -140,6 +141,31 @@ quo_describe_name (QuoTrace *trace,
   g_string_append (out, text);
 }
 
+/* The type of a program's message, and its members but for those that number it:
+ * "cas key=1 from=2 to=3". */
+static void
+describe_body (QuoTrace *trace,
+               gint64    name,
+               GString  *out)
+{
+  static const char * const left_out[] = { "type", "msg_id", "in_reply_to", NULL };
+  const char *line = quo_names_get (quo_trace_names (trace), (guint32) MAX (name, 0));
+  g_autoptr (QuoJson) body = quo_json_from_line (line);
+  g_autoptr (GString) text = g_string_new (quo_json_text (quo_json_get (body, "type")));
+  g_autofree char *shown = NULL;
+  g_autofree char *visible = NULL;
+
+  for (guint i = 0; i < quo_json_length (body); i++)
+    if (!g_strv_contains (left_out, quo_json_key (body, i)))
+      {
+        g_string_append_printf (text, " %s=", quo_json_key (body, i));
+        quo_json_print (text, quo_json_nth (body, i));
+      }
+  shown = quo_shorten_text (g_strchug (text->str), QUO_SHOWN_VALUE / 2);
+  visible = quo_visible_text (shown);
+  g_string_append (out, *visible != '\0' ? visible : "—");
+}
+
 /**
  * quo_describe_value:
  * @trace: the trace that the value is from
@@ -175,7 +201,10 @@ quo_describe_value (QuoTrace        *trace,
       describe_time (value, out);
       break;
     case QUO_TYPE_NAME:
-      quo_describe_name (trace, value, out);
+      if (column->is_body)
+        describe_body (trace, value, out);
+      else
+        quo_describe_name (trace, value, out);
       break;
     case QUO_TYPE_INT:
     case QUO_TYPE_NONE:

@@ -236,7 +236,7 @@ hand_over (QuoNode       *node,
 
 /**
  * quo_node_set_up:
- * @self: a node in its start()
+ * @self: a node in its start(), or one whose disk is not simulated
  *
  * What it has set so far was on its disk before it first went up: whoever set the
  * machine up put it there. No crash takes it back, however early.

@@ -4,6 +4,8 @@
 
 #include "sim/sim-private.h"
 
+#include "sim/outside.h"
+
 #include <string.h>
 
 static void
@@ -86,6 +88,8 @@ quo_life_crash (QuoSim  *self,
   for (guint i = 0; i < self->n_timers; i++)
     quo_node_timer (n, i)->deadline = QUO_TIME_NEVER;
   quo_disk_crash (n);
+  if (self->declaration->has_programs)
+    quo_node_step_program (n, QUO_INPUT_KILL, 0, "", &(QuoStep) { 0 });
   if (self->behaviour->clear != NULL)
     self->behaviour->clear (quo_sim_state (self, node));
   memset (quo_sim_state (self, node), 0, self->behaviour->state_size);
@@ -181,7 +185,8 @@ quo_life_skew (QuoSim  *self,
   QuoTime shows = quo_node_now (quo_sim_node (self, node)) + jump;
 
   quo_sim_need_clocks (self);
-  self->clocks[node] = (QuoClock) { shows, self->now, drift };
+  self->clocks[node] = (QuoClock) { shows, self->now, drift,
+                                    self->clocks[node].jumps + jump };
   quo_sim_append (self, QUO_EVENT_SKEW, node, cause);
   quo_trace_put (self->trace, 0);
   quo_trace_put (self->trace, jump);

@@ -36,6 +36,8 @@ quo_sim_status_text (QuoSimStatus status)
       return N_("stopped at the limit on memory");
     case QUO_SIM_NAMES:
       return N_("stopped at the limit on keys and values");
+    case QUO_SIM_PROGRAM:
+      return N_("stopped where the program is needed");
     case QUO_SIM_CANCELLED:
       return N_("cancelled");
     case QUO_SIM_MORE:
@@ -54,7 +56,7 @@ gboolean
 quo_sim_status_is_limit (QuoSimStatus status)
 {
   return status == QUO_SIM_EVENTS || status == QUO_SIM_BYTES
-         || status == QUO_SIM_NAMES;
+         || status == QUO_SIM_NAMES || status == QUO_SIM_PROGRAM;
 }
 
 static gsize
@@ -171,6 +173,9 @@ quo_sim_status_at_limit (QuoSim              *self,
 {
   if (is_cancelled != NULL && g_atomic_int_get (is_cancelled))
     return QUO_SIM_CANCELLED;
+  /* All nodes start even so, and can be shown. */
+  if (self->lacks_program && self->n_started == self->n_nodes)
+    return QUO_SIM_PROGRAM;
   if (quo_trace_length (self->trace)
       >= MIN (self->config->max_events, QUO_SIM_EVENTS_MAX))
     return QUO_SIM_EVENTS;

@@ -27,6 +27,7 @@ sim_sources = files (
   'node.c',
   'operation.c',
   'option.c',
+  'outside.c',
   'parts.c',
   'pool.c',
   'progress.c',
@@ -51,12 +52,12 @@ sim_lib = static_library (
   'quo-sim',
   sim_sources,
   c_args: include_args['sim'],
-  dependencies: [base_dep, clock_dep, threads_dep],
+  dependencies: [base_dep, clock_dep, extern_dep, json_dep, threads_dep],
   implicit_include_directories: false,
 )
 
 sim_dep = declare_dependency (
   link_with: sim_lib,
   compile_args: include_args['sim'],
-  dependencies: [base_dep, clock_dep, threads_dep],
+  dependencies: [base_dep, clock_dep, extern_dep, json_dep, threads_dep],
 )

@@ -49,6 +49,10 @@ begin (QuoSim              *self,
   c->op.stamp = c->last_stamp;
   if (task->expects_latest)
     c->op.expected = quo_workload_latest (c, c->op.key);
+  if (self->behaviour->ask != NULL)
+    self->behaviour->ask (&self->cluster, self->ghost, &c->op,
+                          quo_mix64 (quo_client_draw (self, client, (guint64) c->op.serial,
+                                                      QUO_DRAW_TARGET)));
   c->n_tries = 1;
   c->n_redirects = 0;
   c->request = QUO_NO_EVENT;

@@ -19,7 +19,8 @@ parse_part (const char *text)
 {
   g_auto (GStrv) words = g_strsplit (text, " ", -1);
   guint n = g_strv_length (words);
-  gboolean is_write = n == 3 && strcmp (words[0], "write") == 0;
+  gboolean is_append = n == 3 && strcmp (words[0], "append") == 0;
+  gboolean is_write = is_append || (n == 3 && strcmp (words[0], "write") == 0);
   QuoPart *part;
 
   if ((!is_write && (n != 2 || strcmp (words[0], "read") != 0)) || words[1][0] == '\0'
@@ -28,6 +29,7 @@ parse_part (const char *text)
 
   part = g_new0 (QuoPart, 1);
   part->is_write = is_write;
+  part->is_append = is_append;
   part->key = g_strdup (words[1]);
   part->value = is_write ? g_strdup (words[2]) : NULL;
 
@@ -35,14 +37,14 @@ parse_part (const char *text)
 }
 
 /**
- * quo_parts_parse:
+ * quo_parts_parse_lists:
  * @text: what a transaction does: "read x, write y 1"
  *
  * Returns: (transfer full) (nullable) (element-type QuoPart): its parts, at least one;
  *   %NULL when @text is something else
  */
 GPtrArray *
-quo_parts_parse (const char *text)
+quo_parts_parse_lists (const char *text)
 {
   g_autoptr (GPtrArray) parts = g_ptr_array_new_with_free_func (part_free);
   g_auto (GStrv) items = NULL;
@@ -60,6 +62,25 @@ quo_parts_parse (const char *text)
     }
 
   return parts->len > 0 && parts->len <= QUO_PARTS_MAX ? g_steal_pointer (&parts) : NULL;
+}
+
+/**
+ * quo_parts_parse:
+ * @text: a transaction on registers
+ *
+ * Returns: (transfer full) (nullable): as quo_parts_parse_lists(), but %NULL if a part
+ *   is "append x 1"
+ */
+GPtrArray *
+quo_parts_parse (const char *text)
+{
+  g_autoptr (GPtrArray) parts = quo_parts_parse_lists (text);
+
+  for (guint i = 0; parts != NULL && i < parts->len; i++)
+    if (((QuoPart *) parts->pdata[i])->is_append)
+      return NULL;
+
+  return g_steal_pointer (&parts);
 }
 
 /**

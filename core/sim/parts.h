@@ -21,9 +21,11 @@ typedef struct
   gboolean  is_write;
   char     *key;
   char     *value; /* of a write; of a read what it returned, or NULL */
+  gboolean is_append; /* a write that adds to a list; a read of one returns "[1 2]" */
 } QuoPart;
 
 GPtrArray *quo_parts_parse      (const char      *text);
+GPtrArray *quo_parts_parse_lists (const char      *text);
 void       quo_parts_add_answer (GString         *answer,
                                  const char      *key,
                                  const char      *value);

@@ -112,6 +112,7 @@ typedef struct
   QuoTime base;  /* what it showed at the true time `since` */
   QuoTime since;
   double  drift;
+  QuoTime jumps; /* its first offset and all jumps since */
 } QuoClock;
 
 /*
@@ -300,6 +301,7 @@ struct _QuoSim
   guint                 n_started; /* nodes */
   gboolean              is_started;
   gboolean              is_finished;
+  gboolean              lacks_program;
 
   guint                 n_nodes;
   guint                 n_participants;
@@ -780,5 +782,10 @@ void quo_effect_undo    (QuoSim          *self,
 void quo_chaos_init   (QuoSim *self);
 void quo_chaos_strike (QuoSim *self,
                        guint   index);
+
+/* outside.c */
+void quo_outside_hear (QuoSim   *self,
+                       guint     client,
+                       QuoEvent *reply);
 
 G_END_DECLS

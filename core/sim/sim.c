@@ -86,6 +86,7 @@ init_clocks (QuoSim *self)
       {
         quo_sim_need_clocks (self);
         self->clocks[i].base = nodes[i].clock_offset;
+        self->clocks[i].jumps = nodes[i].clock_offset;
         self->clocks[i].drift = nodes[i].clock_drift;
       }
 }
@@ -198,7 +199,8 @@ quo_sim_new (QuoSimConfig *config)
   self->options = config->options;
   self->n_nodes = config->n_nodes;
   self->n_participants = config->n_nodes + config->n_clients;
-  self->look_every = config->max_events < FEW_EVENTS ? 1 : LOOK_EVERY;
+  self->look_every = config->max_events < FEW_EVENTS || config->declaration->has_programs
+                       ? 1 : LOOK_EVERY;
   self->step = QUO_NO_EVENT;
   self->node_root = quo_stream_root (config->seed, QUO_STREAM_NODE);
   self->trace = quo_trace_new (config->declaration, config->names,
@@ -467,6 +469,6 @@ quo_sim_finish (QuoSim *self)
 
   self->is_finished = TRUE;
   /* Of a cluster that a limit stopped while it started there is nothing to measure. */
-  if (self->behaviour->finish != NULL && self->is_started)
+  if (self->behaviour->finish != NULL && self->is_started && !self->lacks_program)
     self->behaviour->finish (&self->cluster, self->ghost);
 }

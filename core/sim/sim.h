@@ -22,6 +22,7 @@ typedef enum
   QUO_SIM_EVENTS,   /* past the limit on events */
   QUO_SIM_BYTES,    /* past the limit on memory */
   QUO_SIM_NAMES,    /* no room for further keys and values */
+  QUO_SIM_PROGRAM,  /* a node's program is needed and not there */
   QUO_SIM_CANCELLED
 } QuoSimStatus;
 
@@ -53,6 +54,7 @@ typedef struct
   guint   invariant;
   guint32 event;
   char   *text;
+  guint32 missed; /* the call whose effect a wrong answer lacks, or QUO_NO_EVENT */
 } QuoViolation;
 
 QuoSim           *quo_sim_new         (QuoSimConfig   *config);

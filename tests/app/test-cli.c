@@ -514,8 +514,8 @@ every_shipped_scenario_is_as_expected (void)
       g_autofree char *name = g_strndup (lines[i], strcspn (lines[i], " "));
       g_auto (Result) r = { 0 };
 
-      /* tests/papers runs those, some of which take a minute. */
-      if (g_str_has_prefix (name, "papers/"))
+      /* tests/papers runs those, some of which take a minute. Workloads need a program. */
+      if (g_str_has_prefix (name, "papers/") || g_str_has_prefix (name, "programs/"))
         continue;
       call (&r, "run", name, NULL);
       if (r.status != 0)

@@ -22,6 +22,16 @@ foreach name, deps : {
   )
 endforeach
 
+if has_host
+  benchmark (
+    'program',
+    executable ('bench-program', 'bench-program.c', dependencies: scenario_dep),
+    depends: node_programs,
+    env: test_env,
+    timeout: 0,
+  )
+endif
+
 if desktop_enabled
   benchmark (
     'window',

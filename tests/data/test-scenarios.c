@@ -281,6 +281,7 @@ main (int    argc,
 {
   g_autoptr (GPtrArray) paths = NULL;
   g_autoptr (GPtrArray) papers = NULL;
+  g_autoptr (GPtrArray) workloads = NULL;
 
   g_test_init (&argc, &argv, NULL);
   paths = find_scenarios ("scenarios");
@@ -308,6 +309,9 @@ main (int    argc,
       add (path, "tells-its-story", test_story);
       add (path, "survives-being-written", test_written);
     }
+  workloads = find_scenarios ("scenarios/programs");
+  for (guint i = 0; i < workloads->len; i++)
+    add (workloads->pdata[i], "tells-its-story", test_story);
 
   return g_test_run ();
 }

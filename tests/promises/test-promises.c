@@ -125,6 +125,7 @@ test_all_protocols (gconstpointer data)
     {
       const char *id = protocols[i]->declaration.id;
       gboolean is_there = protocols[i]->declaration.ops == 0
+                          || protocols[i]->declaration.has_programs
                           || protocols[i]->declaration.ops == QUO_TAKES (QUO_OP_READ);
 
       for (guint k = 0; k < json_array_get_length (rows) && !is_there; k++)

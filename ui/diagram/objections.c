@@ -72,6 +72,11 @@ find_reply (QuoTrace *trace,
 {
   guint32 end = MIN (quo_trace_length (trace) - step, STEP_EVENTS_MAX) + step;
 
+  /* The client of a program judges an answer as it arrives. */
+  if (quo_trace_kind (trace, step) == QUO_EVENT_DELIVER &&
+      quo_trace_node (trace, step) >= quo_trace_n_nodes (trace))
+    return quo_trace_cause (trace, step);
+
   for (guint32 i = step + 1; i < end; i++)
     {
       QuoEvent event;
@@ -151,6 +156,15 @@ quo_objections_new (QuoRun *run)
   self->answers = g_hash_table_new (NULL, NULL);
   if (quo_sim_n_violations (quo_run_sim (run)) > 0)
     add_violations (self);
+  for (guint i = 0; i < quo_sim_n_violations (quo_run_sim (run)); i++)
+    {
+      g_autoptr(QuoBlame) blame = quo_run_blame_violation (
+        run, quo_sim_violation (quo_run_sim (run), i));
+
+      if (blame != NULL)
+        quo_objections_add (self, g_array_index (blame->events, guint32, 0), _("The cause"),
+                            blame->sentence);
+    }
   for (guint i = 0; i < quo_run_n_outcomes (run); i++)
     {
       const QuoOutcome *outcome = quo_run_outcome (run, i);

@@ -74,7 +74,7 @@ test_operations (void)
   guint n = 0;
 
   for (guint i = 0; protocols[i] != NULL; i++)
-    for (guint op = 0; op < QUO_N_OPS; op++)
+    for (guint op = 0; op < QUO_N_OPS && !protocols[i]->declaration.has_programs; op++)
       {
         gboolean is_declared = (protocols[i]->declaration.ops & QUO_TAKES (op)) != 0;
 

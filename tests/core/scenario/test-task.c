@@ -129,7 +129,7 @@ test_new_one_plays (void)
       for (guint32 event = 0; event < quo_trace_length (trace); event++)
         n_answers += quo_trace_kind (trace, event) == QUO_EVENT_RETURN;
       g_test_message ("%s: %u answers", protocol->declaration.id, n_answers);
-      if (protocol->declaration.ops != 0)
+      if (protocol->declaration.ops != 0 && !protocol->declaration.has_programs)
         g_assert_cmpuint (n_answers, >, 0);
     }
 }

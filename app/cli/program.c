@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The option --program, which all commands have that run a scenario. */
+
+#include "program.h"
+
+#include "scenario/program.h"
+#include "scenario/record.h"
+
+#include <string.h>
+
+#define OPTION "--program"
+
+/* The rest of the command line. The process has only one. */
+static GPtrArray *words;
+
+/* GOption sees the option only where no program follows it, and then says so. */
+static char *unused;
+
+static const GOptionEntry entries[] = {
+  { "program", 0, 0, G_OPTION_ARG_FILENAME, &unused,
+    N_("Run this program as each node; all that follows are its arguments"), "PROGRAM" },
+  { NULL }
+};
+
+/* Adds the option if @command has it, and takes it and all behind it off the line. */
+void
+quo_cli_take_program (GOptionContext  *context,
+                      const char      *command,
+                      int             *argc,
+                      char           **argv)
+{
+  static const char * const running[] = {
+    "check", "convert", "export", "run", "script", "search", "sweep", "views", NULL
+  };
+  g_autofree char *name = g_strndup (command, strcspn (command, " "));
+
+  if (!g_strv_contains (running, name))
+    return;
+  g_option_context_add_main_entries (context, entries, GETTEXT_PACKAGE);
+  for (int i = 1; i < *argc && !g_str_equal (argv[i], "--"); i++)
+    {
+      gboolean is_joined = g_str_has_prefix (argv[i], OPTION "=");
+
+      if (!is_joined && (!g_str_equal (argv[i], OPTION) || i + 1 == *argc))
+        continue;
+      words = g_ptr_array_new ();
+      if (is_joined)
+        g_ptr_array_add (words, argv[i] + strlen (OPTION "="));
+      for (int k = i + 1; k < *argc; k++)
+        g_ptr_array_add (words, argv[k]);
+      g_ptr_array_add (words, NULL);
+      *argc = i;
+      argv[i] = NULL;
+    }
+}
+
+/* Returns the scenario with the command of --program, if that was given. */
+QuoScenario *
+quo_cli_with_program (QuoScenario  *scenario,
+                      GError      **error)
+{
+  g_auto (GStrv) command = NULL;
+
+  if (words == NULL)
+    return quo_scenario_ref (scenario);
+  if (!quo_scenario_has_programs (scenario))
+    {
+      g_set_error (error, G_OPTION_ERROR, G_OPTION_ERROR_BAD_VALUE,
+                   _("--program needs a scenario made for programs, such as "
+                     "“program-echo”; this one simulates %s"),
+                   quo_scenario_protocol (scenario)->declaration.id);
+      return NULL;
+    }
+  command = quo_extern_resolve ((const char * const *) words->pdata, error);
+
+  return command != NULL ? quo_scenario_with_command (scenario, (const char **) command)
+                         : NULL;
+}
+
+/* A recording holds one run. Commands that make other runs need the program itself. */
+gboolean
+quo_cli_can_vary (QuoScenario  *scenario,
+                  GError      **error)
+{
+  if (!quo_scenario_has_programs (scenario) || quo_scenario_command (scenario) != NULL)
+    return TRUE;
+  g_set_error_literal (error, G_OPTION_ERROR, G_OPTION_ERROR_BAD_VALUE,
+                       _("the nodes of this scenario are a program; name it with "
+                         "“--program PROGRAM” at the end of the line"));
+
+  return FALSE;
+}
+
+/* Saves the scenario of a run with all that is needed to see that run again. */
+gboolean
+quo_cli_save_run (QuoRun      *run,
+                  const char  *path,
+                  GError     **error)
+{
+  g_autoptr (QuoScenario) recorded = quo_record_add (quo_run_scenario (run), run, NULL);
+
+  return quo_scenario_save (recorded, path, error);
+}

@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What the clients of all workloads share. */
+
+#include "protocol/program/program-private.h"
+
+static const Workload * const workloads[] = {
+  [WORKLOAD_ECHO] = &quo_program_echo,
+  [WORKLOAD_UNIQUE_IDS] = &quo_program_unique_ids,
+  [WORKLOAD_BROADCAST] = &quo_program_set,
+  [WORKLOAD_G_SET] = &quo_program_set,
+  [WORKLOAD_G_COUNTER] = &quo_program_counter,
+  [WORKLOAD_PN_COUNTER] = &quo_program_counter,
+  [WORKLOAD_LIN_KV] = &quo_program_register,
+  [WORKLOAD_KAFKA] = &quo_program_kafka,
+  [WORKLOAD_LIST_APPEND] = &quo_program_transactions,
+  [WORKLOAD_RW_REGISTER] = &quo_program_transactions,
+};
+
+void
+quo_program_ask (QuoCluster *cluster,
+                 gpointer    ghost,
+                 QuoOp      *op,
+                 guint64     dice)
+{
+  Clients *clients = ghost;
+  g_autoptr (QuoJson) body = quo_json_new_object ();
+  Asking asking = {
+    .cluster = cluster, .clients = clients, .op = op, .dice = dice, .body = body,
+    .number = (op->serial - 1) * quo_cluster_n_clients (cluster)
+              + op->client - quo_cluster_n_nodes (cluster) + 1,
+  };
+
+  /* The first operation fixes the workload, even if the script changes the option. */
+  if (clients->additions == NULL)
+    {
+      clients->additions = g_array_new (FALSE, FALSE, sizeof (Addition));
+      clients->workload = ((const Options *) quo_cluster_options (cluster))->workload;
+    }
+  asking.workload = clients->workload;
+  workloads[asking.workload]->ask (&asking);
+  quo_body_put (body, "msg_id", quo_json_new_int (op->serial));
+  op->context = quo_body_intern (cluster, body);
+  if (op->kind == QUO_OP_ADD)
+    {
+      Addition addition = { .value = op->value, .acknowledged = QUO_TIME_NEVER };
+
+      quo_map_set (&clients->open, op->client, clients->additions->len);
+      quo_map_set (&clients->added, op->value, TRUE);
+      g_array_append_val (clients->additions, addition);
+    }
+}
+
+static void
+end_addition (Hearing *self)
+{
+  const QuoResult *answer = self->answer;
+  Addition *addition = &g_array_index (self->clients->additions, Addition,
+                                       quo_map_get (&self->clients->open, answer->op.client));
+
+  addition->call = answer->call;
+  addition->is_refused = answer->status == QUO_STATUS_FAILED;
+  if (answer->status == QUO_STATUS_OK)
+    addition->acknowledged = quo_cluster_now (self->cluster);
+}
+
+void
+quo_program_hear (QuoCluster *cluster,
+                  gpointer    ghost,
+                  QuoResult  *answer)
+{
+  Clients *clients = ghost;
+  const char *text = quo_cluster_text (cluster, answer->body);
+  g_autoptr (QuoJson) body = quo_json_from_line (text);
+  g_autoptr (QuoJson) request = quo_json_from_line (quo_cluster_text (cluster,
+                                                                      answer->op.context));
+  g_autofree char *ok = g_strconcat (quo_body_text (request, "type"), "_ok", NULL);
+  Hearing hearing = { cluster, clients, clients->workload, answer, request, body };
+  gboolean is_read = answer->op.kind == QUO_OP_READ;
+
+  if (answer->status == QUO_STATUS_OK
+      && (!g_str_equal (quo_body_text (body, "type"), ok)
+          || !workloads[clients->workload]->hear (&hearing)))
+    {
+      quo_hearing_object (&hearing, INVARIANT_WELL_FORMED, "with no proper “%s”: %s", ok,
+                          text);
+      answer->status = QUO_STATUS_UNKNOWN;
+    }
+  /* That a register does not exist yet is a result. Sets and counters are judged by
+   * their final reads, so those have to succeed. */
+  if (is_read && clients->workload == WORKLOAD_LIN_KV)
+    {
+      if (quo_body_int (body, "code") == CODE_NO_KEY)
+        answer->status = QUO_STATUS_OK;
+    }
+  else if (is_read && answer->is_final && answer->status != QUO_STATUS_OK)
+    {
+      quo_cluster_violate (cluster, INVARIANT_ANSWERS,
+                           "%s gives no result for the final read of %s",
+                           quo_cluster_label (cluster, answer->node),
+                           quo_cluster_label (cluster, answer->op.client));
+    }
+  if (answer->op.kind == QUO_OP_ADD)
+    end_addition (&hearing);
+  clients->n_ended++;
+  clients->n_ok += answer->status == QUO_STATUS_OK;
+}
+
+void
+quo_program_check (QuoCluster *cluster,
+                   gpointer    ghost,
+                   guint       node)
+{
+  guint n_facts;
+  const Fact *facts = quo_cluster_facts (cluster, Fact, &n_facts);
+
+  for (guint i = 0; i < n_facts; i++)
+    quo_cluster_violate (cluster, facts[i].invariant, "%s",
+                         quo_cluster_text (cluster, facts[i].text));
+}
+
+/* A program that does nothing gives no wrong answer. It must not pass by that. */
+void
+quo_program_finish (QuoCluster *cluster,
+                    gpointer    ghost)
+{
+  const Clients *clients = ghost;
+  guint64 n_messages = quo_cluster_n_sent (cluster, MESSAGE_MESSAGE)
+                       + quo_cluster_n_sent (cluster, MESSAGE_RESPONSE);
+
+  if (clients->n_ended == 0)
+    return;
+  quo_cluster_sample (cluster, MEASURE_MESSAGES, (double) n_messages / clients->n_ended);
+  if (clients->n_ok == 0)
+    quo_cluster_violate (cluster, INVARIANT_ANSWERS, "no operation has succeeded%s",
+                         quo_cluster_n_sent (cluster, QUO_MESSAGE_REPLY) == 0
+                           ? " (a program has to flush its output after each line)" : "");
+}
+
+void
+quo_program_clear_ghost (gpointer ghost)
+{
+  Clients *clients = ghost;
+
+  g_clear_pointer (&clients->additions, g_array_unref);
+  quo_map_clear (&clients->open);
+  quo_map_clear (&clients->added);
+  quo_map_clear (&clients->ids);
+  quo_map_clear (&clients->latest);
+  quo_map_clear_full (&clients->logs, quo_program_free_log);
+}

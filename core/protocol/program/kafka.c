@@ -1,0 +1,286 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/*
+ * The workload kafka: a log for each key. Offsets may be sparse, and a poll may end
+ * early. But where a poll has passed over offsets, no message may ever be found.
+ *
+ * An operation is a transaction on the key: "send 7", "poll", "commit" or "list".
+ */
+
+#include "protocol/program/program-private.h"
+
+#include <string.h>
+
+#define SEND "send "
+#define OFFSET G_GINT64_FORMAT
+
+typedef struct
+{
+  gint64  offset;
+  gint64  message;
+  guint32 call; /* the operation that first told of it */
+} Entry;
+
+/* Offsets that a poll has passed over, from the first up to before the end. */
+typedef struct
+{
+  gint64 first;
+  gint64 end;
+  guint  client;
+  gint64 serial;
+} Gap;
+
+typedef struct
+{
+  GArray *entries;   /* Entry */
+  GArray *gaps;      /* Gap */
+  QuoMap  messages;  /* offset to message */
+  QuoMap  n_sends;   /* message to the number of its sends that have no offset yet */
+  QuoMap  positions; /* client to the offset that it polls next */
+  QuoMap  sent;      /* client to the offset after that of its last send */
+  gint64  committed; /* the offset after the highest that anybody asked to commit */
+} Log;
+
+static Log *
+log_of (Clients *clients,
+        gint64   key)
+{
+  Log *log = quo_map_ensure (&clients->logs, key, sizeof (Log));
+
+  if (log->entries == NULL)
+    {
+      log->entries = g_array_new (FALSE, FALSE, sizeof (Entry));
+      log->gaps = g_array_new (FALSE, FALSE, sizeof (Gap));
+    }
+
+  return log;
+}
+
+void
+quo_program_free_log (gpointer data)
+{
+  Log *log = data;
+
+  g_array_unref (log->entries);
+  g_array_unref (log->gaps);
+  quo_map_clear (&log->messages);
+  quo_map_clear (&log->n_sends);
+  quo_map_clear (&log->positions);
+  quo_map_clear (&log->sent);
+  g_free (log);
+}
+
+static void
+ask_send (Asking     *self,
+          Log        *log,
+          const char *key,
+          const char *given)
+{
+  const char *value = g_str_has_prefix (given, SEND) ? given + strlen (SEND) : given;
+  gint64 message = quo_asking_value (self, value, self->number);
+  g_autofree char *text = g_strconcat (SEND, quo_cluster_text (self->cluster, message), NULL);
+
+  self->op->value = quo_cluster_intern (self->cluster, text);
+  quo_map_set (&log->n_sends, message, quo_map_get (&log->n_sends, message) + 1);
+  quo_body_put_text (self->body, "type", "send");
+  quo_body_put_text (self->body, "key", key);
+  quo_asking_put (self, "msg", message);
+}
+
+/* A client commits what it has polled. With nothing to commit it polls. */
+static void
+ask_consumer (Asking     *self,
+              Log        *log,
+              const char *key,
+              const char *verb)
+{
+  gint64 position = quo_map_get (&log->positions, self->op->client);
+  gboolean is_list = g_str_equal (verb, "list");
+  gboolean is_commit = g_str_equal (verb, "commit") && position > 0;
+  QuoJson *which = is_list ? quo_json_new_array () : quo_json_new_object ();
+
+  self->op->value = quo_cluster_intern (self->cluster, is_list || is_commit ? verb : "poll");
+  if (is_commit)
+    log->committed = MAX (log->committed, position);
+  if (is_list)
+    quo_json_append (which, quo_json_new_string (key));
+  else
+    quo_body_put (which, key, quo_json_new_int (is_commit ? position - 1 : position));
+  quo_body_put_text (self->body, "type", is_list     ? "list_committed_offsets"
+                                         : is_commit ? "commit_offsets" : "poll");
+  quo_body_put (self->body, is_list ? "keys" : "offsets", which);
+}
+
+static void
+ask (Asking *self)
+{
+  static const char * const reads[] = { "poll", "poll", "poll", "commit", "list", NULL };
+  QuoOp *op = self->op;
+  const char *verb = op->kind == QUO_OP_READ ? reads[self->dice % (G_N_ELEMENTS (reads) - 1)]
+                                             : quo_cluster_text (self->cluster, op->value);
+  const char *key;
+
+  op->kind = QUO_OP_TRANSACTION;
+  op->key = quo_asking_key (self, quo_cluster_text (self->cluster, op->key));
+  key = quo_cluster_text (self->cluster, op->key);
+  if (g_strv_contains (reads, verb))
+    ask_consumer (self, log_of (self->clients, op->key), key, verb);
+  else
+    ask_send (self, log_of (self->clients, op->key), key, verb);
+}
+
+static void
+learn_entry (Hearing       *self,
+             Log           *log,
+             gint64         offset,
+             const QuoJson *message)
+{
+  Entry entry = { offset, quo_body_intern (self->cluster, message), self->answer->call };
+  const char *text = quo_cluster_text (self->cluster, entry.message);
+  const gint64 *known = quo_map_find (&log->messages, offset);
+  gint64 *n_sends = quo_map_find (&log->n_sends, entry.message);
+
+  if (known != NULL && *known != entry.message)
+    quo_hearing_object (self, INVARIANT_UNIQUE_OFFSETS,
+                        "with offset %" OFFSET " for message %s, but message %s has that "
+                        "offset", offset, text, quo_cluster_text (self->cluster, *known));
+  if (known != NULL)
+    return;
+
+  if (n_sends == NULL)
+    quo_hearing_object (self, INVARIANT_NOTHING_INVENTED,
+                        "with message “%s”, which nobody has sent to this key", text);
+  else if (--*n_sends < 0)
+    quo_hearing_object (self, INVARIANT_UNIQUE_OFFSETS,
+                        "with offset %" OFFSET " for message %s, which already has another",
+                        offset, text);
+  quo_map_set (&log->messages, offset, entry.message);
+  g_array_append_val (log->entries, entry);
+  for (guint i = 0; i < log->gaps->len; i++)
+    {
+      const Gap *gap = &g_array_index (log->gaps, Gap, i);
+
+      if (offset >= gap->first && offset < gap->end)
+        quo_hearing_object (self, INVARIANT_NOTHING_LOST,
+                            "with offset %" OFFSET " for message %s, which a poll of %s "
+                            "(msg_id %" G_GINT64_FORMAT ") has skipped", offset, text,
+                            quo_cluster_label (self->cluster, gap->client), gap->serial);
+    }
+}
+
+static void
+learn_gap (Hearing *self,
+           Log     *log,
+           gint64   first,
+           gint64   end)
+{
+  Gap gap = { first, end, self->answer->op.client, self->answer->op.serial };
+
+  g_array_append_val (log->gaps, gap);
+  for (guint i = 0; i < log->entries->len; i++)
+    {
+      const Entry *entry = &g_array_index (log->entries, Entry, i);
+
+      if (entry->offset < first || entry->offset >= end)
+        continue;
+      quo_hearing_object (self, INVARIANT_NOTHING_LOST,
+                          "with offset %" OFFSET ", and skips message %s at offset %" OFFSET,
+                          end, quo_cluster_text (self->cluster, entry->message),
+                          entry->offset);
+      quo_cluster_blame (self->cluster, INVARIANT_NOTHING_LOST, entry->call);
+      return;
+    }
+}
+
+static gboolean
+read_offset (const QuoJson *value,
+             gint64        *ret_offset)
+{
+  return quo_json_int (value, ret_offset) && *ret_offset >= 0 && *ret_offset < G_MAXINT64;
+}
+
+/* Moves the client's entry of @next behind @offset, and returns where it was. */
+static gint64
+advance (Hearing *self,
+         QuoMap  *next,
+         gint64   offset)
+{
+  gint64 lowest = quo_map_get (next, self->answer->op.client);
+
+  if (offset < lowest)
+    quo_hearing_object (self, INVARIANT_RISING_OFFSETS,
+                        "with offset %" OFFSET ", where at least %" OFFSET " had to come",
+                        offset, lowest);
+  quo_map_set (next, self->answer->op.client, offset + 1);
+
+  return lowest;
+}
+
+static gboolean
+hear_poll (Hearing       *self,
+           Log           *log,
+           const QuoJson *pairs)
+{
+  for (guint i = 0; i < quo_json_length (pairs); i++)
+    {
+      const QuoJson *pair = quo_json_nth (pairs, i);
+      gint64 offset;
+      gint64 position;
+
+      if (quo_json_length (pair) != 2 || !read_offset (quo_json_nth (pair, 0), &offset))
+        return FALSE;
+      position = advance (self, &log->positions, offset);
+      if (offset > position)
+        learn_gap (self, log, position, offset);
+      learn_entry (self, log, offset, quo_json_nth (pair, 1));
+    }
+
+  return TRUE;
+}
+
+/* The client polls on from the committed offset, as a new consumer would. */
+static void
+hear_list (Hearing *self,
+           Log     *log,
+           gint64   offset)
+{
+  if (offset > log->committed)
+    learn_gap (self, log, log->committed, offset);
+  quo_map_set (&log->positions, self->answer->op.client, offset);
+}
+
+static gboolean
+hear (Hearing *self)
+{
+  const char *type = quo_body_text (self->request, "type");
+  const char *key = quo_cluster_text (self->cluster, self->answer->op.key);
+  Log *log = log_of (self->clients, self->answer->op.key);
+  gboolean is_poll = g_str_equal (type, "poll");
+  const QuoJson *result = quo_json_get (self->body, is_poll ? "msgs" : "offsets");
+  gint64 offset;
+
+  if (g_str_equal (type, "commit_offsets"))
+    return TRUE;
+  if (g_str_equal (type, "send"))
+    {
+      result = quo_json_get (self->body, "offset");
+      if (!read_offset (result, &offset))
+        return FALSE;
+      self->answer->value = quo_body_intern (self->cluster, result);
+      advance (self, &log->sent, offset);
+      learn_entry (self, log, offset, quo_json_get (self->request, "msg"));
+      return TRUE;
+    }
+
+  if (!quo_body_is (result, QUO_JSON_OBJECT) && !quo_body_is (result, QUO_JSON_NULL))
+    return FALSE;
+  result = quo_json_get (result, key);
+  self->answer->value = quo_body_intern (self->cluster, result);
+  if (is_poll)
+    return hear_poll (self, log, result);
+  hear_list (self, log, read_offset (result, &offset) ? offset : 0);
+
+  return TRUE;
+}
+
+const Workload quo_program_kafka = { ask, hear };

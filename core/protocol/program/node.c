@@ -1,0 +1,357 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* A node hands what it receives to its program, and sends what the program writes. */
+
+#include "protocol/program/program-private.h"
+
+#include "base/error.h"
+
+#include <string.h>
+
+/* "init" and "topology" come from this sender. They do not cross the network. */
+#define SET_UP_SENDER "c0"
+enum { ID_INIT = 1, ID_TOPOLOGY };
+
+#define STATE_PREFIX "quorate:"
+#define LOG_LENGTH_MAX 1000
+
+const char * const quo_program_roles[] = {
+  "running", "follower", "candidate", "leader", "ended", "service", NULL
+};
+
+/* Takes @what, which goes on from the node's name. */
+static void
+complain (QuoNode    *node,
+          guint       invariant,
+          char       *what,
+          const char *line)
+{
+  g_autofree char *shown = quo_shorten_text (line, 2 * QUO_SHOWN_VALUE);
+  g_autofree char *visible = quo_visible_text (shown);
+  g_autofree char *text = g_strdup_printf ("%s %s%s%s",
+                                           quo_node_label (node, quo_node_index (node)),
+                                           what, *line != '\0' ? ": " : "", visible);
+
+  g_free (what);
+  quo_node_tell (node, &(Fact) { invariant, quo_node_intern (node, text) });
+}
+
+/* Returns FALSE unless the text is a JSON object. */
+static gboolean
+show_state (QuoNode    *node,
+            const char *text)
+{
+  g_autoptr (QuoJson) shown = quo_json_from_line (text);
+
+  if (!quo_body_is (shown, QUO_JSON_OBJECT))
+    return FALSE;
+  for (guint i = 0; i < quo_json_length (shown); i++)
+    {
+      const char *key = quo_json_key (shown, i);
+      gint64 name = quo_node_intern (node, key);
+      g_autofree char *value = quo_body_plain (quo_json_nth (shown, i));
+      gboolean is_row = *value != '\0';
+
+      if (g_str_equal (key, "role"))
+        {
+          guint role = ROLE_LEADER;
+
+          while (role > ROLE_RUNNING && g_ascii_strcasecmp (value, quo_program_roles[role]))
+            role--;
+          quo_node_set (node, FIELD_ROLE, role);
+          is_row &= role == ROLE_RUNNING;
+        }
+      else if (g_str_equal (key, "term") && quo_body_int (shown, key) >= 0)
+        {
+          quo_node_set (node, FIELD_TERM, MIN (quo_body_int (shown, key), G_MAXINT32));
+          is_row = FALSE;
+        }
+      if (is_row)
+        quo_node_set_row (node, FIELD_SHOWN, name,
+                          (gint64[]) { quo_node_intern (node, value) });
+      else
+        quo_node_remove_row (node, FIELD_SHOWN, name);
+    }
+
+  return TRUE;
+}
+
+/* Loggers put a time before the text, so the prefix may stand anywhere in the line. */
+static void
+take_log (QuoNode    *node,
+          const char *line)
+{
+  const Options *options = quo_node_options (node);
+  const char *prefix = strstr (line, STATE_PREFIX);
+  g_autofree char *shown = NULL;
+  g_autofree char *visible = NULL;
+
+  if ((prefix != NULL && show_state (node, prefix + strlen (STATE_PREFIX)))
+      || !options->keeps_log)
+    return;
+  shown = quo_shorten_text (line, LOG_LENGTH_MAX);
+  visible = quo_visible_text (g_strdelimit (shown, "\t", ' '));
+  quo_node_note (node, NOTE_LOG, (gint64[]) { quo_node_intern (node, visible) });
+}
+
+/* Returns what is wrong with the line, or NULL when its message has been sent. */
+static char *
+take_message (QuoNode    *node,
+              State      *state,
+              const char *line)
+{
+  const Options *options = quo_node_options (node);
+  g_autoptr (QuoJson) message = quo_json_from_line (line);
+  const QuoJson *body = quo_json_get (message, "body");
+  const char *src = quo_body_text (message, "src");
+  const char *dest = quo_body_text (message, "dest");
+  const char *type = quo_body_text (body, "type");
+  int to = quo_node_find (node, dest);
+
+  if (message == NULL)
+    return g_strdup ("writes a line to standard output that is not JSON (logs belong on "
+                     "standard error)");
+  if (*src == '\0' || *dest == '\0' || !quo_body_is (body, QUO_JSON_OBJECT))
+    return g_strdup ("writes a message that lacks “src”, “dest” or “body”");
+  if (g_str_equal (dest, SET_UP_SENDER)
+      && (g_str_equal (type, "init_ok") || g_str_equal (type, "topology_ok")))
+    {
+      state->lacks_topology |= !state->is_set_up && options->workload == WORKLOAD_BROADCAST;
+      state->is_set_up = TRUE;
+      return NULL;
+    }
+  if (to < 0 && g_str_equal (dest, SET_UP_SENDER))
+    return g_strdup ("does not accept “init” or “topology”");
+  if (to < 0 && quo_program_service (dest) != SERVICE_NONE)
+    return g_strdup_printf ("uses a service that the scenario lacks (add a node named %s)",
+                            dest);
+  if (to < 0)
+    return g_strdup ("sends to somebody who is not in the scenario");
+  if ((guint) to >= quo_node_n_nodes (node) && quo_body_int (body, "in_reply_to") < 0)
+    return g_strdup ("answers a client without “in_reply_to”");
+  quo_body_send (node, (guint) to, src, body);
+
+  return NULL;
+}
+
+static char *
+fate_text (const QuoStep *step)
+{
+  if (step->fate == QUO_FATE_EXITED)
+    return g_strdup_printf ("exits with status %u", step->code);
+  if (step->fate == QUO_FATE_SIGNALLED)
+    return g_strdup_printf ("is killed by signal %u", step->code);
+
+  return g_strdup ("computes or writes without ever waiting, and is stopped");
+}
+
+static void
+take_step (QuoNode       *node,
+           State         *state,
+           const QuoStep *step)
+{
+  g_auto (GStrv) log = g_strsplit (step->err, "\n", -1);
+  g_auto (GStrv) lines = g_strsplit (step->out, "\n", -1);
+  const char *last_words = "";
+
+  for (guint i = 0; log[i] != NULL; i++)
+    if (*g_strchomp (log[i]) != '\0')
+      take_log (node, last_words = log[i]);
+  for (guint i = 0; lines[i] != NULL; i++)
+    {
+      char *mistake = *g_strchomp (lines[i]) != '\0' ? take_message (node, state, lines[i])
+                                                     : NULL;
+
+      if (mistake != NULL)
+        complain (node, INVARIANT_WELL_FORMED, mistake, lines[i]);
+    }
+  if (step->fate != QUO_FATE_RUNS)
+    {
+      quo_node_set (node, FIELD_ROLE, ROLE_ENDED);
+      complain (node, INVARIANT_KEEPS_RUNNING, fate_text (step), last_words);
+    }
+
+  /* A timer that stays as it is keeps the step that set it as its cause. */
+  if (step->deadline > QUO_TIME_MAX)
+    quo_node_cancel_timer (node, TIMER_PROGRAM);
+  else if (step->deadline != state->deadline)
+    quo_node_set_timer (node, TIMER_PROGRAM,
+                        step->deadline - quo_node_monotonic_now (node));
+  state->deadline = step->deadline;
+}
+
+static void
+run (QuoNode      *node,
+     State        *state,
+     QuoInputKind  kind,
+     guint64       seed,
+     const char   *line)
+{
+  QuoStep step;
+
+  if (quo_node_get (node, FIELD_ROLE) != ROLE_ENDED
+      && quo_node_step_program (node, kind, seed, line, &step))
+    take_step (node, state, &step);
+}
+
+static void
+feed (QuoNode    *node,
+      State      *state,
+      const char *src,
+      const char *body)
+{
+  g_autoptr (GString) line = g_string_new ("{\"src\":");
+
+  quo_json_print_string (line, src);
+  g_string_append (line, ",\"dest\":");
+  quo_json_print_string (line, quo_node_label (node, quo_node_index (node)));
+  g_string_append_printf (line, ",\"body\":%s}\n", body);
+  run (node, state, QUO_INPUT_FEED, 0, line->str);
+}
+
+static gboolean
+is_program (const QuoNode *node,
+            guint          index)
+{
+  return quo_program_service (quo_node_label (node, index)) == SERVICE_NONE;
+}
+
+/* Lists the programs that are neighbours of @from, or all for QUO_NO_NODE. */
+static QuoJson *
+list_nodes (const QuoNode *node,
+            int            from)
+{
+  QuoJson *list = quo_json_new_array ();
+
+  for (guint i = 0; i < quo_node_n_nodes (node); i++)
+    if (is_program (node, i) && (from < 0 || quo_node_is_linked (node, (guint) from, i)))
+      quo_json_append (list, quo_json_new_string (quo_node_label (node, i)));
+
+  return list;
+}
+
+static void
+feed_set_up (QuoNode *node,
+             State   *state,
+             guint    id)
+{
+  g_autoptr (QuoJson) body = quo_json_new_object ();
+  g_autofree char *line = NULL;
+
+  quo_body_put_text (body, "type", id == ID_INIT ? "init" : "topology");
+  quo_body_put (body, "msg_id", quo_json_new_int (id));
+  if (id == ID_INIT)
+    {
+      quo_body_put_text (body, "node_id", quo_node_label (node, quo_node_index (node)));
+      quo_body_put (body, "node_ids", list_nodes (node, QUO_NO_NODE));
+    }
+  else
+    {
+      QuoJson *topology = quo_json_new_object ();
+
+      for (guint i = 0; i < quo_node_n_nodes (node); i++)
+        if (is_program (node, i))
+          {
+            QuoJson *neighbours = list_nodes (node, (int) i);
+
+            quo_body_put (topology, quo_node_label (node, i), neighbours);
+          }
+      quo_body_put (body, "topology", topology);
+    }
+  line = quo_json_to_line (body);
+  feed (node, state, SET_UP_SENDER, line);
+}
+
+/* The topology follows in the step in which the program has answered "init". */
+static void
+end_step (QuoNode *node,
+          State   *state)
+{
+  if (!state->lacks_topology)
+    return;
+  state->lacks_topology = FALSE;
+  feed_set_up (node, state, ID_TOPOLOGY);
+}
+
+/* The count of starts is on the disk. When that is lost, so is the program's folder. */
+void
+quo_program_start (QuoNode  *node,
+                   gpointer  data)
+{
+  State *state = data;
+  gint64 n_starts = quo_node_get (node, FIELD_STARTS);
+
+  quo_node_set (node, FIELD_STARTS, CLAMP (n_starts, 0, G_MAXINT32) + 1);
+  quo_node_set_up (node);
+  state->deadline = QUO_TIME_NEVER;
+  state->service = quo_program_service (quo_node_label (node, quo_node_index (node)));
+  if (state->service != SERVICE_NONE)
+    {
+      quo_node_set (node, FIELD_ROLE, ROLE_SERVICE);
+      return;
+    }
+  run (node, state, n_starts > 0 ? QUO_INPUT_RESTART : QUO_INPUT_START,
+       quo_node_random (node, DICE_SEED), "");
+  feed_set_up (node, state, ID_INIT);
+  end_step (node, state);
+}
+
+void
+quo_program_receive (QuoNode          *node,
+                     gpointer          data,
+                     const QuoMessage *message)
+{
+  const Envelope *envelope = quo_message_as (message, Envelope);
+  State *state = data;
+
+  if (state->service == SERVICE_NONE)
+    feed (node, state, quo_node_text (node, envelope->src),
+          quo_node_text (node, envelope->body));
+  else if (is_program (node, message->from))
+    quo_program_serve (node, state, envelope);
+  end_step (node, state);
+}
+
+void
+quo_program_timeout (QuoNode  *node,
+                     gpointer  data,
+                     guint     timer,
+                     gint64    arg)
+{
+  State *state = data;
+
+  state->deadline = QUO_TIME_NEVER;
+  if (state->service == SERVICE_NONE)
+    run (node, state, QUO_INPUT_WAKE, 0, "");
+  end_step (node, state);
+}
+
+/* Services are for the programs. A client that asks one is sent to the first program. */
+void
+quo_program_request (QuoNode     *node,
+                     gpointer     data,
+                     const QuoOp *op)
+{
+  State *state = data;
+  guint first = 0;
+
+  if (state->service == SERVICE_NONE)
+    {
+      feed (node, state, quo_node_label (node, op->client),
+            quo_node_text (node, op->context));
+      end_step (node, state);
+      return;
+    }
+  while (first + 1 < quo_node_n_nodes (node) && !is_program (node, first))
+    first++;
+  quo_node_redirect (node, op->client, op->serial, (int) first);
+}
+
+void
+quo_program_clear (gpointer data)
+{
+  State *state = data;
+
+  quo_map_clear_full (&state->versions, (GDestroyNotify) g_array_unref);
+  quo_map_clear (&state->floors);
+}

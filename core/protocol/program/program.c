@@ -1,0 +1,163 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The declaration of a person's own program as a protocol. */
+
+#include "protocol/program/program-private.h"
+
+#include "sim/parts.h"
+
+#include <glib/gi18n-lib.h>
+
+static const char * const sources[] = {
+  "Kingsbury: Maelstrom, its protocol, workloads and services",
+  "Fly.io and Kingsbury 2023: Gossip Glomers",
+  NULL
+};
+
+static const QuoRoleSpec roles[] = {
+  { "running", N_("The program runs and has named no role"), QUO_TONE_NEUTRAL },
+  { "follower", N_("The program says that it follows a leader"), QUO_TONE_NEUTRAL },
+  { "candidate", N_("The program says that it asks for votes"), QUO_TONE_WARN },
+  { "leader", N_("The program says that it leads"), QUO_TONE_GOOD, TRUE },
+  { "ended", N_("The program has ended by itself"), QUO_TONE_BAD },
+  { "service", N_("Quorate provides this node for the programs to use"), QUO_TONE_INFO },
+  { NULL }
+};
+
+static const QuoTransitionSpec transitions[] = {
+  { N_("follows"), ROLE_RUNNING, ROLE_FOLLOWER },
+  { N_("asks for votes"), ROLE_FOLLOWER, ROLE_CANDIDATE },
+  { N_("leads"), ROLE_CANDIDATE, ROLE_LEADER },
+  { N_("follows"), ROLE_CANDIDATE, ROLE_FOLLOWER },
+  { N_("steps down"), ROLE_LEADER, ROLE_FOLLOWER },
+  { N_("exits"), ROLE_RUNNING, ROLE_ENDED },
+  { N_("has a service's name"), ROLE_RUNNING, ROLE_SERVICE },
+  { NULL }
+};
+
+static const QuoFieldSpec fields[] = {
+  { .id = "role", .summary = N_("The role that the program has named on standard error"),
+    .use = QUO_USE_ROLE, .columns = { { "role", QUO_TYPE_ENUM, quo_program_roles } } },
+  { .id = "term", .summary = N_("The term that the program has named on standard error"),
+    .use = QUO_USE_EPOCH, .columns = { { "term", QUO_TYPE_INT } } },
+  { .id = "starts", .summary = N_("How often it has started with this disk"),
+    .storage = QUO_STORAGE_DURABLE, .columns = { { "starts", QUO_TYPE_INT } } },
+  { .id = "state", .summary = N_("What else the program has shown on standard error"),
+    .shape = QUO_SHAPE_MAP, .key = { "key", QUO_TYPE_NAME },
+    .columns = { { "value", QUO_TYPE_NAME } } },
+  { .id = "store", .summary = N_("What a service holds"),
+    .shape = QUO_SHAPE_MAP, .storage = QUO_STORAGE_DURABLE,
+    .key = { "key", QUO_TYPE_NAME }, .columns = { { "value", QUO_TYPE_NAME } } },
+  { NULL }
+};
+
+#define ENVELOPE \
+  { { "type", QUO_TYPE_NAME }, { "src", QUO_TYPE_NAME }, { "term", QUO_TYPE_INT }, \
+    { "body", QUO_TYPE_NAME, .is_body = TRUE } }
+
+static const QuoMessageSpec messages[] = {
+  { .id = "Message", .label = "{body}", .epoch = "term", .fields = ENVELOPE,
+    .summary = N_("A line that a program has written for another node") },
+  { .id = "Response", .label = "{body}", .epoch = "term", .fields = ENVELOPE,
+    .summary = N_("A message between nodes that has “in_reply_to”"), .is_reply = TRUE },
+  { NULL }
+};
+
+static const QuoTimerSpec timers[] = {
+  { "program", N_("A sleep or a timeout of the program ends") },
+  { NULL }
+};
+
+static const QuoNoteSpec notes[] = {
+  { .id = "stderr", .label = "{line}",
+    .summary = N_("A line that the program has written to standard error"),
+    .fields = { { "line", QUO_TYPE_NAME } } },
+  { NULL }
+};
+
+static const char * const workload_names[] = {
+  "echo", "unique-ids", "broadcast", "g-set", "g-counter", "pn-counter", "lin-kv", "kafka",
+  "txn-list-append", "txn-rw-register", NULL
+};
+
+static const QuoOptionSpec options[] = {
+  { "workload", N_("Which of Maelstrom's workloads the clients ask for"), QUO_OPTION_ENUM,
+    G_STRUCT_OFFSET (Options, workload), "echo", .values = workload_names },
+  { "stderr", N_("Lines on standard error become notes"), QUO_OPTION_BOOL,
+    G_STRUCT_OFFSET (Options, keeps_log), "true" },
+  { NULL }
+};
+
+static const QuoInvariantSpec invariants[] = {
+  { "well-formed", N_("Each line is a message to somebody, and each answer fits its request"),
+    "Maelstrom, protocol" },
+  { "keeps-running", N_("The program does not exit, crash or loop without end"),
+    "Maelstrom, protocol" },
+  { "answers", N_("Some operation succeeds, and so does each final read of a set or counter"),
+    "Maelstrom, results" },
+  { "same-payload", N_("An echo returns what was sent"), "Maelstrom, echo" },
+  { "unique-ids", N_("No id is given out twice"), "Maelstrom, unique-ids" },
+  { "nothing-lost",
+    N_("Each final read has all acknowledged values, and no poll skips a message"),
+    "Maelstrom, broadcast, g-set and kafka" },
+  { "nothing-invented", N_("Reads and polls return only what a client has sent"),
+    "Maelstrom, broadcast, g-set and kafka" },
+  { "possible-total",
+    N_("A final read is the sum of the acknowledged additions and some unknown ones"),
+    "Maelstrom, g-counter and pn-counter" },
+  { "unique-offsets", N_("An offset has one message, and a message has one offset"),
+    "Maelstrom, kafka" },
+  { "rising-offsets", N_("The offsets of a client's sends and polls never go back"),
+    "Maelstrom, kafka" },
+  { NULL }
+};
+
+static const QuoMeasureSpec measures[] = {
+  { "messages-per-operation", "messages",
+    N_("Messages between nodes, divided by the operations of the clients") },
+  { NULL }
+};
+
+const QuoProtocol quo_program = {
+  .declaration = {
+    .id = "program",
+    .title = N_("Your own program"),
+    .summary = N_("Each node is a program of yours, in any language, that reads and writes "
+                  "Maelstrom's JSON messages. It runs under virtual time, so runs repeat."),
+    .family = "programs",
+    .sources = sources,
+    .survives = QUO_FAILURE_PAUSE | QUO_FAILURE_PARTITION | QUO_FAILURE_LOSS
+                | QUO_FAILURE_DELAY,
+    .has_programs = TRUE,
+    .ops = QUO_TAKES (QUO_OP_READ) | QUO_TAKES (QUO_OP_WRITE) | QUO_TAKES (QUO_OP_CAS)
+           | QUO_TAKES (QUO_OP_ADD) | QUO_TAKES (QUO_OP_TRANSACTION) | QUO_TAKES_PARTS,
+    .n_nodes_max = QUO_EXTERN_NODES_MAX,
+    .roles = roles,
+    .transitions = transitions,
+    .fields = fields,
+    .messages = messages,
+    .timers = timers,
+    .notes = notes,
+    .options = options,
+    .options_size = sizeof (Options),
+    .invariants = invariants,
+    .measures = measures,
+  },
+  .behaviour = {
+    .state_size = sizeof (State),
+    .ghost_size = sizeof (Clients),
+    .n_dice = N_DICE,
+    .kept_tables = 1 << FIELD_SHOWN,
+    .start = quo_program_start,
+    .restart = quo_program_start,
+    .receive = quo_program_receive,
+    .timeout = quo_program_timeout,
+    .request = quo_program_request,
+    .clear = quo_program_clear,
+    .ask = quo_program_ask,
+    .hear = quo_program_hear,
+    .check = quo_program_check,
+    .finish = quo_program_finish,
+    .clear_ghost = quo_program_clear_ghost,
+  },
+};

@@ -1,0 +1,203 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The workloads that add to one set or one counter. Until the ending a read may be
+ * behind. A final read must have all that was acknowledged before it began. */
+
+#include "protocol/program/program-private.h"
+
+#define MISSING_SHOWN 8
+#define DELTA_MAX     5
+/* With more possible totals than this, only the lowest and the highest are compared. */
+#define TOTALS_MAX    20000
+
+static void
+ask (Asking     *self,
+     const char *object,
+     const char *type,
+     const char *member,
+     gint64      number)
+{
+  QuoOp *op = self->op;
+
+  op->key = quo_cluster_intern (self->cluster, object);
+  quo_body_put_text (self->body, "type", op->kind == QUO_OP_READ ? "read" : type);
+  if (op->kind == QUO_OP_READ)
+    return;
+  op->kind = QUO_OP_ADD;
+  op->value = quo_asking_value (self, quo_cluster_text (self->cluster, op->value), number);
+  quo_asking_put (self, member, op->value);
+}
+
+static void
+ask_set (Asking *self)
+{
+  if (self->workload == WORKLOAD_BROADCAST)
+    ask (self, "messages", "broadcast", "message", self->number);
+  else
+    ask (self, "set", "add", "element", self->number);
+}
+
+static void
+find_lost (Hearing      *self,
+           const QuoMap *present)
+{
+  const GArray *additions = self->clients->additions;
+  g_autoptr (GString) missing = g_string_new (NULL);
+  guint n_acknowledged = 0;
+  guint n_missing = 0;
+  guint32 first = 0;
+
+  for (guint i = 0; i < additions->len; i++)
+    {
+      const Addition *addition = &g_array_index (additions, Addition, i);
+
+      if (addition->acknowledged > self->answer->began)
+        continue;
+      n_acknowledged++;
+      if (quo_map_contains (present, addition->value))
+        continue;
+      if (n_missing++ == 0)
+        first = addition->call;
+      if (n_missing <= MISSING_SHOWN)
+        g_string_append_printf (missing, "%s%s", n_missing > 1 ? ", " : "",
+                                quo_cluster_text (self->cluster, addition->value));
+    }
+  if (n_missing == 0)
+    return;
+  quo_hearing_object (self, INVARIANT_NOTHING_LOST,
+                      "without %u of %u acknowledged values: %s%s", n_missing,
+                      n_acknowledged, missing->str, n_missing > MISSING_SHOWN ? ", …" : "");
+  quo_cluster_blame (self->cluster, INVARIANT_NOTHING_LOST, first);
+}
+
+static gboolean
+hear_set (Hearing *self)
+{
+  const QuoJson *list = quo_json_get (self->body, self->workload == WORKLOAD_BROADCAST
+                                                    ? "messages" : "value");
+  g_autoptr (GString) text = g_string_new ("{");
+  g_auto (QuoMap) present = { 0 };
+
+  if (self->answer->op.kind != QUO_OP_READ)
+    return TRUE;
+  /* Go writes an empty slice as null. */
+  if (!quo_body_is (list, QUO_JSON_ARRAY) && !quo_body_is (list, QUO_JSON_NULL))
+    return FALSE;
+  for (guint i = 0; i < quo_json_length (list); i++)
+    {
+      gint64 element = quo_body_intern (self->cluster, quo_json_nth (list, i));
+      const char *shown = quo_cluster_text (self->cluster, element);
+
+      if (quo_map_contains (&present, element))
+        continue;
+      quo_map_set (&present, element, TRUE);
+      g_string_append (text, i > 0 ? ", " : "");
+      g_string_append (text, shown);
+      if (!quo_map_contains (&self->clients->added, element))
+        quo_hearing_object (self, INVARIANT_NOTHING_INVENTED,
+                            "with “%s”, which nobody has added", shown);
+    }
+  g_string_append_c (text, '}');
+  self->answer->value = quo_cluster_intern (self->cluster, text->str);
+  if (self->answer->is_final)
+    find_lost (self, &present);
+
+  return TRUE;
+}
+
+static void
+ask_counter (Asking *self)
+{
+  const char *given = quo_cluster_text (self->cluster, self->op->value);
+  gint64 delta = 1 + (gint64) (self->dice % DELTA_MAX);
+
+  if (!g_ascii_string_to_signed (given, 10, G_MININT32, G_MAXINT32, NULL, NULL))
+    self->op->value = 0;
+  if (self->workload == WORKLOAD_PN_COUNTER && self->dice >> 63)
+    delta = -delta;
+  ask (self, "counter", "add", "delta", delta);
+}
+
+/* Whether some of @deltas add up to @rest. */
+static gboolean
+is_sum_of_some (const GArray *deltas,
+                gint64        rest)
+{
+  g_autoptr (GArray) sums = g_array_new (FALSE, TRUE, sizeof (gint64));
+  g_auto (QuoMap) known = { 0 };
+
+  g_array_set_size (sums, 1);
+  quo_map_set (&known, 0, TRUE);
+  for (guint i = 0; i < deltas->len && sums->len <= TOTALS_MAX; i++)
+    for (guint k = sums->len; k-- > 0; )
+      {
+        gint64 sum = g_array_index (sums, gint64, k) + g_array_index (deltas, gint64, i);
+
+        if (!quo_map_contains (&known, sum))
+          g_array_append_val (sums, sum);
+        quo_map_set (&known, sum, TRUE);
+      }
+
+  return sums->len > TOTALS_MAX || quo_map_contains (&known, rest);
+}
+
+/* An addition whose outcome is unknown counts wholly or not at all. */
+static void
+judge_total (Hearing *self,
+             gint64   total)
+{
+  const GArray *additions = self->clients->additions;
+  g_autoptr (GArray) unknown = g_array_new (FALSE, FALSE, sizeof (gint64));
+  const Addition *first = NULL;
+  gint64 certain = 0;
+  gint64 below = 0;
+  gint64 above = 0;
+
+  for (guint i = 0; i < additions->len; i++)
+    {
+      const Addition *addition = &g_array_index (additions, Addition, i);
+      gint64 delta = g_ascii_strtoll (quo_cluster_text (self->cluster, addition->value),
+                                      NULL, 10);
+
+      if (addition->acknowledged <= self->answer->began)
+        {
+          certain += delta;
+          first = first != NULL ? first : addition;
+        }
+      else if (!addition->is_refused)
+        {
+          g_array_append_val (unknown, delta);
+          *(delta < 0 ? &below : &above) += delta;
+        }
+    }
+  if (total >= certain + below && total <= certain + above
+      && is_sum_of_some (unknown, total - certain))
+    return;
+  quo_hearing_object (self, INVARIANT_POSSIBLE_TOTAL,
+                      "with %" G_GINT64_FORMAT ", but the acknowledged additions make %"
+                      G_GINT64_FORMAT "%s", total, certain,
+                      unknown->len > 0 ? ", and those with an unknown outcome do not "
+                                         "explain the difference" : "");
+  if (first != NULL)
+    quo_cluster_blame (self->cluster, INVARIANT_POSSIBLE_TOTAL, first->call);
+}
+
+static gboolean
+hear_counter (Hearing *self)
+{
+  const QuoJson *value = quo_json_get (self->body, "value");
+  gint64 total;
+
+  if (self->answer->op.kind != QUO_OP_READ)
+    return TRUE;
+  if (!quo_json_int (value, &total))
+    return FALSE;
+  self->answer->value = quo_body_intern (self->cluster, value);
+  if (self->answer->is_final)
+    judge_total (self, total);
+
+  return TRUE;
+}
+
+const Workload quo_program_set = { ask_set, hear_set };
+const Workload quo_program_counter = { ask_counter, hear_counter };

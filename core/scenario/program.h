@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/*
+ * Scenarios whose nodes are a person's own program.
+ *
+ * The command is no part of the document, so a file can run nothing. It is attached to a
+ * scenario in memory, and edits pass it on. A file keeps a name and a recording.
+ */
+
+#include "extern/extern.h"
+#include "scenario/run.h"
+
+G_BEGIN_DECLS
+
+gboolean            quo_scenario_has_programs  (QuoScenario        *self);
+QuoScenario        *quo_scenario_with_command  (QuoScenario        *self,
+                                                const char * const *command);
+const char * const *quo_scenario_command       (QuoScenario        *self);
+char               *quo_scenario_program_name  (QuoScenario        *self);
+QuoExtern          *quo_scenario_open_programs (QuoScenario        *self);
+char               *quo_run_program_warning    (QuoRun             *self);
+
+G_END_DECLS

@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* What the engine does for a protocol whose nodes are programs outside Quorate. */
+
+#include "extern/extern.h"
+#include "sim/behaviour.h"
+
+G_BEGIN_DECLS
+
+/* How a client's operation has ended. */
+struct _QuoResult
+{
+  QuoOp     op;       /* its context is the body of the request */
+  guint32   call;     /* names the operation for quo_cluster_blame() */
+  QuoTime   began;
+  gboolean  is_final; /* it began after the wait of the scenario's ending */
+  guint     node;     /* that answered, or was asked in vain */
+  gint64    body;     /* interned; 0: no answer came */
+  QuoStatus status;   /* hear () may change this and the value */
+  gint64    value;
+};
+
+gboolean quo_node_step_program  (QuoNode          *self,
+                                 QuoInputKind      kind,
+                                 guint64           seed,
+                                 const char       *line,
+                                 QuoStep          *ret_step);
+QuoTime  quo_node_monotonic_now (const QuoNode    *self);
+int      quo_node_find          (const QuoNode    *self,
+                                 const char       *label);
+gboolean quo_node_is_linked     (const QuoNode    *self,
+                                 guint             from,
+                                 guint             to);
+guint    quo_cluster_n_clients  (const QuoCluster *self);
+gint64   quo_cluster_intern     (QuoCluster       *self,
+                                 const char       *text);
+void     quo_cluster_blame      (QuoCluster       *self,
+                                 guint             invariant,
+                                 guint32           call);
+
+G_END_DECLS

@@ -1,0 +1,32 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+if not has_host
+  subdir_done ()
+endif
+
+foreach name : ['faults', 'workloads']
+  program = executable (
+    'test-program-' + name,
+    'test-' + name + '.c',
+    dependencies: explore_dep,
+  )
+  test (
+    name,
+    program,
+    depends: node_programs,
+    suite: 'program',
+    env: test_env,
+    protocol: 'tap',
+    timeout: 0,
+  )
+endforeach
+
+# Python is slow to start. Its nodes get their 50 runs here, and two in the suite.
+benchmark (
+  'program-repeats',
+  program,
+  args: ['-m', 'thorough'],
+  depends: node_programs,
+  env: test_env,
+  protocol: 'tap',
+  timeout: 0,
+)

@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Right programs pass each workload, wrong ones are caught, and all runs repeat. */
+
+#include "fixture.h"
+
+typedef struct
+{
+  const char *program;
+  const char *workload;
+  const char *mistake;
+  const char *finding; /* a part of what goes wrong first; NULL: nothing may */
+  const char *blame;   /* a part of what is blamed, or NULL */
+  const char *service; /* takes the place of the scenario's last node, or NULL */
+} Case;
+
+static const Case cases[] = {
+  { "node", "echo", "right" },
+  { "node", "echo", "deaf", "(msg_id 1) with \"what?\" instead of \"1\"" },
+  { "node", "echo", "exit", "n0 exits with status 3" },
+  { "node", "echo", "chatter", "is not JSON" },
+  { "node", "echo", "mistyped", "no proper “echo_ok”" },
+  { "node", "echo", "unflushed", "flush" },
+  { "node", "unique-ids", "right" },
+  { "node", "unique-ids", "clock", "with the id 1704067200, which" },
+  { "node", "broadcast", "right" },
+  { "node", "broadcast", "once", "nothing-lost", "from n1 to n0: cut" },
+  { "node", "lin-kv", "right" },
+  { "node", "lin-kv", "local", "linearizable", "answered at" },
+  { "node.py", "unique-ids", "right", .service = "lin-tso" },
+  { "node.py", "unique-ids", "unserved", "add a node named lin-tso" },
+  { "node.py", "g-set", "right" },
+  { "node.py", "g-set", "invent", "“-1”, which nobody has added" },
+  { "node.py", "g-counter", "right" },
+  { "node.py", "g-counter", "unsure" },
+  { "node.py", "g-counter", "denying", "the acknowledged additions make 0" },
+  { "node.py", "pn-counter", "right" },
+  { "node.py", "pn-counter", "once", "possible-total", ": cut" },
+  { "node.py", "lin-kv", "right" },
+  { "node.py", "lin-kv", "seq-kv", "linearizable", .service = "seq-kv" },
+  { "node.py", "lin-kv", "lww-kv", "linearizable", .service = "lww-kv" },
+  { "node.py", "kafka", "right" },
+  { "node.py", "kafka", "blind", "unique-offsets" },
+  { "node.py", "kafka", "skip", "nothing-lost" },
+  { "node.py", "kafka", "repeat", "rising-offsets" },
+  { "node.py", "txn-list-append", "right" },
+  { "node.py", "txn-list-append", "blind", "strict-serializable" },
+  { "node.py", "txn-list-append", "local", "strict-serializable" },
+  { "node.py", "txn-rw-register", "right" },
+  { "node.py", "txn-rw-register", "dirty", "read-committed" },
+};
+
+static void
+check_blame (QuoRun     *run,
+             const char *part)
+{
+  g_autoptr (QuoBlame) blame = NULL;
+
+  if (quo_sim_n_violations (quo_run_sim (run)) > 0)
+    blame = quo_run_blame_violation (run, quo_sim_violation (quo_run_sim (run), 0));
+  assert_has (blame != NULL ? blame->sentence
+                            : quo_run_outcome (run, quo_run_n_outcomes (run) - 1)->blame,
+              part);
+}
+
+/* A store is as weak as its name allows, and no weaker. */
+static void
+check_store (QuoRun   *run,
+             gboolean  is_sequential)
+{
+  g_autoptr (QuoVerdict) verdict = quo_run_check (run, QUO_MODEL_SEQUENTIAL, NULL, -1, NULL);
+
+  g_assert_cmpint (verdict->kind, ==,
+                   is_sequential ? QUO_VERDICT_HOLDS : QUO_VERDICT_VIOLATED);
+}
+
+static void
+test_case (gconstpointer data)
+{
+  const Case *self = data;
+  gboolean is_python = g_str_has_suffix (self->program, ".py");
+  g_autofree char *path = node_path (self->program);
+  const char *compiled[] = { path, self->mistake, NULL };
+  const char *python[] = {
+    g_getenv ("QUORATE_TEST_PYTHON"), "-S", path, self->workload, self->mistake, NULL
+  };
+  g_autoptr (QuoScenario) scenario = load_short (self->workload,
+                                                 is_python ? python : compiled);
+  g_autoptr (QuoRun) run = NULL;
+  g_autofree char *finding = NULL;
+
+  if (skip_without_virtual_time ())
+    return;
+  if (self->service != NULL)
+    {
+      g_autoptr (QuoScenario) old = scenario;
+
+      scenario = quo_scenario_with_name (old, quo_scenario_n_nodes (old) - 1, self->service,
+                                         NULL);
+      set (&scenario, "/script", "[]");
+    }
+  run = run_whole (scenario);
+  finding = quo_run_finding (run, NULL);
+  g_test_message ("%s", finding != NULL ? finding : "It passes.");
+  g_assert_false (quo_run_is_cut_short (run));
+  g_assert_null (quo_run_program_warning (run));
+  if (self->finding != NULL)
+    assert_has (finding, self->finding);
+  else
+    g_assert_cmpstr (finding, ==, NULL);
+  if (self->blame != NULL)
+    check_blame (run, self->blame);
+  if (g_str_has_suffix (self->mistake, "-kv"))
+    check_store (run, g_str_equal (self->mistake, "seq-kv"));
+
+  for (guint i = 1; i < (is_python && !g_test_thorough () ? 2 : 50); i++)
+    {
+      g_autoptr (QuoRun) again = run_whole (scenario);
+
+      assert_same_run (run, again);
+    }
+}
+
+int
+main (int    argc,
+      char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *name = g_strdup_printf (
+        "/core/program/%s/%s/%s-always-%s", cases[i].program, cases[i].workload,
+        cases[i].mistake, cases[i].finding != NULL ? "fails" : "passes");
+
+      g_test_add_data_func (name, &cases[i], test_case);
+    }
+
+  return g_test_run ();
+}
