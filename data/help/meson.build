@@ -36,6 +36,8 @@ help_contents = [
   'scenario-keys',
 
   'Going further:',
+  'gossip-glomers',
+  'programs',
   'writing-a-protocol',
   'architecture',
   'installing',

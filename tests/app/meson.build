@@ -72,3 +72,16 @@ foreach name : ['animation', 'completion', 'manual']
     timeout: 0,
   )
 endforeach
+
+if has_host
+  test (
+    'tutorial',
+    find_program ('test-tutorial.py'),
+    args: [quorate_cli, files ('../../data/help/gossip-glomers.html')],
+    depends: quorate_host,
+    suite: 'app',
+    env: test_env,
+    protocol: 'tap',
+    timeout: 0,
+  )
+endif
