@@ -2,6 +2,8 @@
 
 #include "document/document-private.h"
 
+#include "scenario/program.h"
+
 #include <glib/gi18n-lib.h>
 
 /* The story is told of the first run of what was opened. */
@@ -13,7 +15,8 @@ quo_document_compare_story (QuoDocument *self)
   g_clear_pointer (&self->now, quo_storyline_free);
   g_array_set_size (self->story_times, 0);
   self->n_fitting = n_steps;
-  if (n_steps == 0)
+  /* The story of a workload fits whatever a program does. */
+  if (n_steps == 0 || quo_scenario_has_programs (self->shown))
     return;
 
   self->now = quo_storyline_new (self->run);

@@ -6,6 +6,7 @@
 
 #include "base/quantile.h"
 #include "explore/meaning.h"
+#include "scenario/program.h"
 #include "widget/names.h"
 #include "window/work.h"
 
@@ -251,6 +252,7 @@ on_run (Meaning *self)
 
   forget (self);
   self->is_trying = run != NULL && !quo_run_is_recorded (run)
+                    && !quo_scenario_has_programs (quo_run_scenario (run))
                     && gtk_widget_get_mapped (self->rows);
   if (self->is_trying)
     start (self, try_crashes, (GDestroyNotify) quo_meaning_free, on_tried);

@@ -3,6 +3,7 @@
 #include "window/cluster-text.h"
 
 #include "scenario/imported.h"
+#include "scenario/program.h"
 #include "widget/names.h"
 
 #include <glib/gi18n-lib.h>
@@ -167,7 +168,11 @@ quo_cluster_text_apply (QuoClusterText *self)
       return FALSE;
     }
   self->is_changed = FALSE;
-  quo_document_edit (self->document, next, _ ("Change the text"), TRUE);
+
+  g_autoptr (QuoScenario) runnable = quo_scenario_with_command (
+    next, quo_scenario_command (quo_document_scenario (self->document)));
+
+  quo_document_edit (self->document, runnable, _ ("Change the text"), TRUE);
   load (self);
   return TRUE;
 }

@@ -37,6 +37,7 @@ static const struct
   { "causal", N_ ("Causal consistency") },
   { "eventual", N_ ("Eventual consistency") },
   { "weak", N_ ("Weak consistency") },
+  { "programs", N_ ("Your own programs") },
   { "coordination", N_ ("Elections and locks") },
   { QUO_GROUP_PRACTICES, N_ ("Best practices") },
   { QUO_GROUP_INCIDENTS, N_ ("Incidents") },

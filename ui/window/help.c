@@ -3,6 +3,7 @@
 #include "window/help.h"
 
 #include "scenario/imported.h"
+#include "scenario/program.h"
 #include "window/shipped.h"
 #include "window/window-private.h"
 
@@ -40,6 +41,8 @@ page_for_scenario (QuoWindow *self)
     return g_strdup ("scenario");
   if (quo_scenario_evidence (quo_document_scenario (self->document)) != NULL)
     return g_strdup ("evidence");
+  if (quo_scenario_has_programs (quo_document_scenario (self->document)))
+    return g_strdup ("programs");
   return g_strconcat ("view-", quo_pane_view (quo_page_active_pane (self->page)), NULL);
 }
 

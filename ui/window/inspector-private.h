@@ -39,6 +39,8 @@ void quo_inspector_field   (QuoInspector *self,
                             const char   *css_class);
 void quo_inspector_heading (QuoInspector *self,
                             const char   *text);
+void quo_inspector_json    (QuoInspector *self,
+                            const char   *json);
 void quo_inspector_text    (QuoInspector *self,
                             const char   *text,
                             const char   *css_class);

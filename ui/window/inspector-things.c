@@ -361,6 +361,14 @@ add_message (QuoInspector *self, QuoTrace *trace, const QuoEvent *event)
 
   if (spec == NULL)
     return;
+  /* A program's message is its body. The other fields are only taken from it. */
+  if (event->n_values > 0 && spec->fields[event->n_values - 1].is_body)
+    {
+      quo_inspector_heading (self, _ ("Body"));
+      quo_inspector_json (self, quo_names_get (quo_trace_names (trace),
+                                               event->values[event->n_values - 1]));
+      return;
+    }
   for (guint i = 0; i < QUO_MAX_MESSAGE_FIELDS && spec->fields[i].id != NULL
                     && i < event->n_values;
        i++)
@@ -430,6 +438,9 @@ fill_event (QuoInspector *self, QuoTrace *trace, guint32 index)
                        event.node);
       add_time (self, _ ("when"), event.time);
     }
+  /* A loss has no fields of its own. */
+  if (event.kind == QUO_EVENT_LOSE)
+    quo_trace_read (trace, event.cause, &event);
   if (is_evidence (self) && (is_message || event.kind == QUO_EVENT_NOTE))
     add_details (self, quo_trace_names (trace), &event);
   else if (is_message)

@@ -10,6 +10,7 @@
 #include "widget/names.h"
 #include "widget/thing-menu.h"
 #include "window/inspector-private.h"
+#include "window/json-tree.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -109,6 +110,19 @@ quo_inspector_field (QuoInspector *self,
     gtk_widget_add_css_class (line, "alarm");
   else
     gtk_widget_remove_css_class (line, "alarm");
+}
+
+void
+quo_inspector_json (QuoInspector *self, const char *json)
+{
+  GtkWidget *line = take_line (self, "json");
+
+  if (line == NULL)
+    {
+      line = quo_json_tree_new ();
+      put_line (self, "json", line);
+    }
+  quo_json_tree_set (line, json);
 }
 
 void

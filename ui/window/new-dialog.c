@@ -4,6 +4,7 @@
 
 #include "widget/names.h"
 #include "window/shape.h"
+#include "window/shipped.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -15,6 +16,7 @@ struct _QuoNewDialog
   GtkDropDown *protocol;
   GtkLabel *summary;
   GtkSpinButton *nodes;
+  GtkDropDown *workload;
   GtkLabel *error_label;
 
   const QuoClusterShape *shape;
@@ -32,11 +34,46 @@ chosen (QuoNewDialog *self)
                                                : NULL;
 }
 
+/* Programs begin with a shipped workload, which brings its own nodes and faults. */
+static void
+offer_workloads (QuoNewDialog *self, const QuoDeclaration *declaration)
+{
+  g_autoptr (GtkStringList) names = NULL;
+
+  gtk_widget_set_sensitive (GTK_WIDGET (self->shapes), !declaration->has_programs);
+  gtk_widget_set_visible (GTK_WIDGET (self->nodes), !declaration->has_programs);
+  gtk_widget_set_visible (GTK_WIDGET (self->workload), declaration->has_programs);
+  if (!declaration->has_programs)
+    return;
+  names = gtk_string_list_new (
+    declaration->options[quo_declaration_find_option (declaration, "workload")].values);
+  gtk_drop_down_set_model (self->workload, G_LIST_MODEL (names));
+}
+
+static QuoScenario *
+make_scenario (QuoNewDialog *self, const QuoProtocol *protocol, GError **error)
+{
+  g_autofree char *name = NULL;
+  g_autofree char *path = NULL;
+
+  if (!protocol->declaration.has_programs)
+    return quo_shape_make (self->shape, protocol,
+                           (guint) gtk_spin_button_get_value_as_int (self->nodes), error);
+  name = g_strconcat (
+    "scenarios/programs/program-",
+    gtk_string_object_get_string (gtk_drop_down_get_selected_item (self->workload)),
+    QUO_SCENARIO_SUFFIX, NULL);
+  path = quo_data_path (name);
+  return quo_scenario_new_from_file (path, error);
+}
+
 static void
 on_protocol (QuoNewDialog *self)
 {
   const QuoProtocol *protocol = chosen (self);
 
+  if (protocol != NULL)
+    offer_workloads (self, &protocol->declaration);
   if (protocol != NULL && protocol->declaration.summary != NULL)
     gtk_label_set_text (self->summary,
                         g_dgettext (GETTEXT_PACKAGE,
@@ -112,6 +149,7 @@ quo_new_dialog_class_init (QuoNewDialogClass *klass)
   gtk_widget_class_bind_template_child (widget_class, QuoNewDialog, protocol);
   gtk_widget_class_bind_template_child (widget_class, QuoNewDialog, summary);
   gtk_widget_class_bind_template_child (widget_class, QuoNewDialog, nodes);
+  gtk_widget_class_bind_template_child (widget_class, QuoNewDialog, workload);
   gtk_widget_class_bind_template_callback (widget_class, on_protocol);
   gtk_widget_class_bind_template_callback (widget_class, quo_new_dialog_create);
   gtk_widget_class_bind_template_callback (widget_class, gtk_window_close);
@@ -170,9 +208,7 @@ quo_new_dialog_create (QuoNewDialog *self)
     return;
 
   g_autoptr (GError) error = NULL;
-  g_autoptr (QuoScenario) scenario
-    = quo_shape_make (self->shape, protocol,
-                      (guint) gtk_spin_button_get_value_as_int (self->nodes), &error);
+  g_autoptr (QuoScenario) scenario = make_scenario (self, protocol, &error);
 
   if (scenario == NULL)
     {

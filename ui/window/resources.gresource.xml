@@ -9,6 +9,7 @@
     <file preprocess="xml-stripblanks">page.ui</file>
     <file preprocess="xml-stripblanks">pane.ui</file>
     <file preprocess="xml-stripblanks">preferences.ui</file>
+    <file preprocess="xml-stripblanks">program-dialog.ui</file>
     <file preprocess="xml-stripblanks">runs-strip.ui</file>
     <file preprocess="xml-stripblanks">seeds-panel.ui</file>
     <file preprocess="xml-stripblanks">sidebar.ui</file>

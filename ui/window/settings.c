@@ -37,6 +37,7 @@ static const struct
   { "speed", "0.1" },
   { "stop-at-violation", "true" },
   { "recent-folder", "''" },
+  { "recent-program", "''" },
   { "export-format", "'svg'" },
   { "export-scale", "2.0" },
 };

@@ -3,6 +3,7 @@
 #include "window/window-private.h"
 
 #include "scenario/imported.h"
+#include "scenario/program.h"
 #include "window/action-dialog.h"
 #include "window/export-dialog.h"
 
@@ -733,6 +734,9 @@ quo_window_update_actions (QuoWindow *self)
   gtk_widget_set_visible (self->export_button, is_page || has_drawing);
   gtk_menu_button_set_menu_model (GTK_MENU_BUTTON (self->export_button),
                                   has_drawing ? self->drawing_menu : self->export_menu);
+  enable (self, "choose-program",
+          is_page && quo_scenario_has_programs (quo_document_scenario (self->document)));
+  gtk_widget_set_visible (self->program_banner, is_page);
   /* Reload and Save As are about what is in sight. */
   for (guint i = 0; i < QUO_N_DRAFTS; i++)
     gtk_widget_set_visible (self->disk_banners[i], draft == self->drafts[i]);

@@ -52,6 +52,7 @@ struct _QuoWindow
   QuoPlayer *player;
   QuoDraft *drafts[QUO_N_DRAFTS]; /* the document and the strategy */
   QuoJournal *journals[QUO_N_DRAFTS];
+  GtkWidget *program_banner;
   GtkWidget *disk_banners[QUO_N_DRAFTS];
 
   guint origins[QUO_N_PLACES];    /* where Back leads: a #QuoPlace + 1, or 0 */

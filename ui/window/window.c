@@ -2,10 +2,12 @@
 
 #include "window/window.h"
 
+#include "scenario/program.h"
 #include "scenario/record.h"
 #include "widget/names.h"
 #include "window/application.h"
 #include "window/disk-banner.h"
+#include "window/program-banner.h"
 #include "window/window-private.h"
 
 #include "window/help.h"
@@ -104,9 +106,12 @@ on_run (QuoWindow *self)
       if (outdated != NULL)
         quo_window_show_error (self, outdated);
     }
-  self->is_fresh = FALSE;
+  self->is_fresh &= quo_run_status (run) == QUO_SIM_PROGRAM;
   quo_window_show_verdict (self);
-  if (quo_sim_status_is_limit (quo_run_status (run)))
+  /* A program that was not chosen has a banner of its own. */
+  if (quo_sim_status_is_limit (quo_run_status (run))
+      && (quo_run_status (run) != QUO_SIM_PROGRAM
+          || quo_scenario_command (quo_run_scenario (run)) != NULL))
     {
       g_autofree char *end = quo_time_format_short (quo_run_end (run), 4);
       g_autofree char *limit = quo_run_limit_text (run);
@@ -386,6 +391,10 @@ quo_window_new (GtkApplication *application,
         GTK_BOX (gtk_widget_get_parent (GTK_WIDGET (self->banner))),
         self->disk_banners[i], GTK_WIDGET (self->banner));
     }
+  self->program_banner = quo_program_banner_new (self->document, G_ACTION_MAP (self));
+  gtk_widget_insert_after (self->program_banner,
+                           gtk_widget_get_parent (GTK_WIDGET (self->banner)),
+                           GTK_WIDGET (self->banner));
   connect_all (self);
   quo_window_keep_journal (self);
   quo_page_set_document (self->page, self->document, self->player, settings);

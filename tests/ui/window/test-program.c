@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "fixture.h"
+
+#include "../../core/extern/nodes.h"
+#include "diagram/diagram.h"
+#include "scenario/program.h"
+#include "window/new-dialog.h"
+#include "window/program-dialog.h"
+
+static gboolean
+shows (gpointer    root,
+       const char *text)
+{
+  if (!gtk_widget_get_visible (root))
+    return FALSE;
+  for (GtkWidget *child = gtk_widget_get_first_child (root); child != NULL;
+       child = gtk_widget_get_next_sibling (child))
+    if (shows (child, text))
+      return TRUE;
+
+  return GTK_IS_LABEL (root) && strstr (gtk_label_get_text (root), text) != NULL;
+}
+
+static QuoRun *
+wait_for_run (Fixture *fixture)
+{
+  quo_document_wait (fixture->document);
+  settle ();
+
+  return quo_document_run (fixture->document);
+}
+
+static void
+make_new (Fixture *fixture)
+{
+  QuoNewDialog *dialog = quo_new_dialog_present (GTK_WINDOW (fixture->window),
+                                                 fixture->document);
+  GtkWidget *protocols = find_widget (GTK_WIDGET (dialog), GTK_TYPE_DROP_DOWN);
+
+  g_assert_false (shows (dialog, "Workload"));
+  for (guint i = 0; quo_protocols ()[i] != NULL; i++)
+    if (quo_protocols ()[i]->declaration.has_programs)
+      gtk_drop_down_set_selected (GTK_DROP_DOWN (protocols), i);
+  g_assert_true (shows (dialog, "Workload"));
+  quo_new_dialog_create (dialog);
+}
+
+static void
+choose (Fixture *fixture)
+{
+  GtkWidget *dialog = GTK_WIDGET (quo_program_dialog_present (GTK_WINDOW (fixture->window),
+                                                              fixture->document));
+  GtkEditable *entry = GTK_EDITABLE (find_widget (dialog, GTK_TYPE_ENTRY));
+  g_autofree char *path = node_path ("node");
+  g_autofree char *quoted = g_shell_quote (path);
+
+  gtk_editable_set_text (entry, "/nowhere/node");
+  press_button (dialog, "_Run");
+  g_assert_true (shows (dialog, "There is no program “/nowhere/node”"));
+  gtk_editable_set_text (entry, quoted);
+  press_button (dialog, "_Run");
+}
+
+static void
+program_runs_only_when_chosen (Fixture       *fixture,
+                               gconstpointer  data)
+{
+  g_autoptr (GFile) file = g_file_new_build_filename (fixture->folder, "own.quorate.json",
+                                                      NULL);
+  g_autoptr (JsonNode) crash = json_from_string (
+    "{ \"at\": \"2s\", \"do\": \"crash\", \"node\": \"n0\" }", NULL);
+  g_autofree char *live = NULL;
+  g_autofree char *replayed = NULL;
+
+  if (skip_without_virtual_time ())
+    return;
+  make_new (fixture);
+  g_assert_cmpint (quo_run_status (wait_for_run (fixture)), ==, QUO_SIM_PROGRAM);
+  g_assert_true (shows (fixture->window, "Choose the program to go on"));
+
+  choose (fixture);
+  g_assert_true (quo_run_is_as_expected (wait_for_run (fixture)));
+  g_assert_true (quo_document_act (fixture->document, json_node_get_object (crash), NULL));
+  g_assert_false (quo_run_is_cut_short (wait_for_run (fixture)));
+  g_assert_false (quo_run_is_as_expected (wait_for_run (fixture)));
+  do_action (fixture, "win.undo");
+  live = quo_trace_digest (quo_run_trace (wait_for_run (fixture)));
+
+  g_assert_true (quo_document_save (fixture->document, file, NULL));
+  g_assert_true (quo_document_open (fixture->document, file, NULL));
+  replayed = quo_trace_digest (quo_run_trace (wait_for_run (fixture)));
+  g_assert_cmpstr (live, ==, replayed);
+  g_assert_null (quo_scenario_command (quo_document_scenario (fixture->document)));
+  g_assert_true (shows (fixture->window, "This is a recording of “node”"));
+
+  g_assert_true (quo_document_act (fixture->document, json_node_get_object (crash), NULL));
+  wait_for_run (fixture);
+  g_assert_true (shows (fixture->window, "fits until 2"));
+}
+
+static void
+inspector_shows_the_body_as_a_tree (Fixture       *fixture,
+                                    gconstpointer  data)
+{
+  g_autoptr (GFile) file = g_file_new_build_filename (
+    g_getenv ("QUORATE_DATA_DIR"), "scenarios", "program-lost-broadcast.quorate.json", NULL);
+  guint32 event = 0;
+  QuoTrace *trace;
+
+  g_assert_true (quo_document_open (fixture->document, file, NULL));
+  trace = quo_run_trace (wait_for_run (fixture));
+  while (quo_trace_kind (trace, event) != QUO_EVENT_LOSE)
+    event++;
+  quo_document_select (fixture->document, quo_thing (QUO_THING_EVENT, event));
+  while (!shows (fixture->window, "Why?"))
+    g_main_context_iteration (NULL, TRUE);
+  g_assert_true (shows (fixture->window, "type: \"gossip\""));
+  g_assert_true (shows (fixture->window, "[0]: 2"));
+}
+
+int
+main (int    argc,
+      char **argv)
+{
+  static const Claim claims[] = {
+    { "program-runs-only-when-chosen", program_runs_only_when_chosen },
+    { "inspector-shows-the-body-as-a-tree", inspector_shows_the_body_as_a_tree },
+  };
+
+  return run_claims (argc, argv, "/ui/window/program/", claims, G_N_ELEMENTS (claims));
+}
