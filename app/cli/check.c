@@ -234,6 +234,14 @@ load_history (const char     *file,
   if (quo_cli_is_evidence (file))
     {
       *ret_run = quo_cli_read_record (file, options->initial, error);
+      /* Every model would hold, and that would say nothing of the system. */
+      if (*ret_run != NULL && quo_history_operations (quo_run_history (*ret_run))->n == 0)
+        {
+          g_set_error (error, QUO_HISTORY_ERROR, QUO_HISTORY_ERROR_FORM,
+                       _("%s: the trace has no operations of clients to judge; the manual "
+                         "says how to mark them"), file);
+          return NULL;
+        }
       return *ret_run != NULL ? quo_history_ref (quo_run_history (*ret_run)) : NULL;
     }
   if (!quo_file_has_scenario (file))

@@ -50,7 +50,8 @@ quo_cli_parse_reading (const char          *command,
   int format, lanes, section = 0;
   const GOptionEntry own[] = {
     { "read-as", 0, 0, G_OPTION_ARG_STRING, &format_name,
-      N_("Traces: shiviz, spans, mermaid or tlc; told by the content without it"), "KIND" },
+      N_("Traces: shiviz, spans, mermaid or tlc; told by the content without it"),
+      "shiviz|spans|mermaid|tlc" },
     { "parser", 0, 0, G_OPTION_ARG_STRING, &options.parser,
       N_("ShiViz: the expression with the groups host, clock and event"), "REGEX" },
     { "delimiter", 0, 0, G_OPTION_ARG_STRING, &options.delimiter,
@@ -58,7 +59,7 @@ quo_cli_parse_reading (const char          *command,
     { "section", 0, 0, G_OPTION_ARG_INT, &section,
       N_("Traces: which execution, trace or diagram of the file, from 1"), "N" },
     { "lanes", 0, 0, G_OPTION_ARG_STRING, &lanes_name,
-      N_("Spans: a lane for each of the “spans” or of the “services”"), "LANES" },
+      N_("Spans: a lane for each of the “spans” or of the “services”"), "spans|services" },
     { "resume", 0, 0, G_OPTION_ARG_INT64, &options.resume,
       N_("Traces: where the next stretch of a large file begins"), "N" },
   };

@@ -2,8 +2,9 @@
 
 /* What views need to know of each format. They read it as they read a protocol's. */
 
-#include "evidence/evidence-private.h"
+#include "evidence/declarations.h"
 
+#include "evidence/evidence-private.h"
 #include "sim/parts.h"
 
 #include <glib/gi18n-lib.h>
@@ -102,4 +103,19 @@ quo_evidence_protocol (const QuoEvidence *self)
   g_return_val_if_fail (self != NULL, NULL);
 
   return &protocols[self->info.options.format];
+}
+
+/**
+ * quo_declaration_is_evidence:
+ * @self: a declaration
+ *
+ * The kinds of messages and notes say nothing in evidence. Only their texts do, and
+ * those may be long.
+ *
+ * Returns: whether it is that of a format, and not of a protocol
+ */
+gboolean
+quo_declaration_is_evidence (const QuoDeclaration *self)
+{
+  return self->messages == messages;
 }

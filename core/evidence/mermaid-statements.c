@@ -416,7 +416,7 @@ measure_statement (const char *text,
 
   if (g_str_has_prefix (text, "%%{"))
     p = g_strstr_len (text, end - text, "}%%");
-  for (; p != NULL && p < end && *p != '\n'; p += p != NULL)
+  for (; p != NULL && p < end && *p != '\n'; p = p != NULL ? p + 1 : end)
     {
       has_colon |= *p == ':';
       if (*p == '{' && !has_colon && !is_comment && (is_prose || (p > text && p[-1] == '@')))

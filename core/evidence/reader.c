@@ -29,7 +29,7 @@ static const struct
   { QUO_EVIDENCE_NONE, "\\A\\s*+(\\[\\s*+)?\\{" },
   { QUO_EVIDENCE_MERMAID, "^[ \\t]*+((```|~~~)[`~ ]*mermaid|sequenceDiagram)\\b" },
   { QUO_EVIDENCE_NONE, "\\s:invoke\\b" },
-  { QUO_EVIDENCE_SHIVIZ, "\\{ *\\\\?\"[^\"\\n]++\" *: *\\d+ *[,}]" },
+  { QUO_EVIDENCE_SHIVIZ, "\\{ *\\\\?\"(?!quorate\")[^\"\\n]++\" *: *\\d+ *[,}]" },
   { QUO_EVIDENCE_MERMAID, "^[ \\t]*+((graph|flowchart) +(TB|TD|BT|LR|RL)\\b|([a-z]+Diagram"
                           "(-v2)?|gantt|pie|journey|gitGraph|mindmap|timeline)\\s*$)" },
 };

@@ -147,10 +147,11 @@ place_from (QuoEvidence *evidence,
           Host *other = host_of (hosts, is_callee ? span : span->parent);
 
           narrow (other, host, span, is_callee);
-          other->doubt = CLAMP (host->doubt, other->doubt, UNBOUNDED);
-          if (!other->is_queued)
-            g_queue_push_tail (&queue, other);
+          if (other->is_queued)
+            continue;
           other->is_queued = TRUE;
+          other->doubt = MIN (host->doubt, UNBOUNDED);
+          g_queue_push_tail (&queue, other);
         }
     }
 }

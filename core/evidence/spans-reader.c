@@ -405,6 +405,8 @@ on_member (const char *key,
   };
   Reader *self = user_data;
 
+  if (g_str_equal (key, "data") && quo_input_peek (self->input) == '{')
+    return on_object (key, self);
   for (guint i = 0; i < G_N_ELEMENTS (lists); i++)
     if (g_str_equal (key, lists[i].key))
       return quo_input_each (self->input, lists[i].brackets, lists[i].func, self);

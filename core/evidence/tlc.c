@@ -12,6 +12,8 @@
 
 /* A tree takes about so many times the bytes of its text. */
 #define TREE_COST 24
+/* Finding a variable by its name takes time with their number. */
+#define VARIABLES_MAX 1000
 
 typedef struct
 {
@@ -47,6 +49,9 @@ add_state (Reader        *self,
 {
   QuoTlcState *state;
 
+  if (quo_json_length (variables) > VARIABLES_MAX)
+    return quo_input_fail (self->input, quo_json_place (variables),
+                           _("a state has at most %u variables"), VARIABLES_MAX);
   self->n_states = MAX (self->n_states, rank);
   if (!quo_sieve_wants (&self->sieve, rank))
     return TRUE;
@@ -194,6 +199,8 @@ quo_tlc_read (QuoEvidence *evidence)
   if (!quo_evidence_has_section (evidence, 1) || !quo_sieve_close (&reader.sieve)
       || !quo_tlc_add_states (evidence, states))
     return FALSE;
+  quo_evidence_remark (evidence, _("Times only show the order of the states. The inspector "
+                                   "shows the variables of the lane that is selected."));
   if (evidence->info.resume == 0)
     add_violation (&reader, evidence);
 
