@@ -4,6 +4,8 @@
 
 #include "diagram/fold-private.h"
 
+#include "evidence/declarations.h"
+
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
@@ -11,6 +13,7 @@
 #define NEAR_ROW   0.38 /* between moments that have nothing to do with each other */
 #define SAME_ROW   0.72 /* between two of the same participant */
 #define FLIGHT_ROW 1.15 /* from where a message is sent to where it arrives */
+#define WORDS_ROW  1.3  /* between moments of evidence, each of which has words to show */
 #define QUIET_ROW  1.45 /* between a quiet line and its neighbours */
 
 /* So many typical flights without news are worth a line of their own. */
@@ -188,6 +191,9 @@ end_quiet (Builder *builder,
   /* While a message is on its way, it is not quiet. */
   if (is_long && quiet->n_messages == 0 && builder->arrival >= time)
     is_long = FALSE;
+  /* Evidence has no routine, and its pauses are made up or are the work of a span. */
+  if (quo_declaration_is_evidence (self->palette->declaration))
+    is_long = FALSE;
   if (is_long)
     {
       quiet->from = builder->time;
@@ -216,7 +222,8 @@ find_level (Builder *builder,
 {
   QuoFold *self = builder->self;
   guint n = quo_trace_n_nodes (self->trace) + quo_trace_n_clients (self->trace);
-  double y = builder->y;
+  double y = builder->y
+             + (quo_declaration_is_evidence (self->palette->declaration) ? WORDS_ROW : 0);
 
   for (guint32 i = event; i < self->marks->len &&
                           quo_trace_time (self->trace, i) == time; i++)

@@ -2,6 +2,7 @@
 #include "diagram/network-private.h"
 
 #include "diagram/layout.h"
+#include "evidence/declarations.h"
 
 #include <math.h>
 #include <stdlib.h>
@@ -58,6 +59,10 @@ quo_network_find_places (QuoNetworkView *self)
       start = self->config->network.neighbour_start;
       neighbours = self->config->network.neighbours;
     }
+  /* Who talked to whom is often a chain, which leaves no room for long names. */
+  if (self->n_nodes <= 12
+      && quo_declaration_is_evidence (&quo_scenario_protocol (scenario)->declaration))
+    start = neighbours = NULL;
   quo_layout_place (self->n_nodes, start, neighbours, self->x, self->y);
   guint n = MIN (self->n_nodes, quo_scenario_n_nodes (scenario));
   for (guint i = 0; i < n; i++)

@@ -2,6 +2,7 @@
 #include "diagram/sequence-private.h"
 
 #include "diagram/holding.h"
+#include "evidence/declarations.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -136,7 +137,7 @@ label_stretch (QuoFrame         *frame,
                        palette->declaration->fields[palette->role].initial)
     return;
 
-  if (is_noted (frame, stretch->span.event))
+  if (is_noted (frame, stretch->span.event) || quo_declaration_is_evidence (palette->declaration))
     return;
 
   g_autoptr(GString) text = g_string_new (role);

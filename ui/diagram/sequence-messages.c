@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "diagram/sequence-private.h"
 
+#include "evidence/declarations.h"
+
 #include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
@@ -351,6 +353,14 @@ collect_label (QuoFrame       *frame,
   /* What a client asks and is told is short and its own best name. */
   if (send->what >= QUO_MESSAGE_REQUEST)
     fan.kind = fan.text;
+  else if (quo_declaration_is_evidence (d))
+    {
+      double room = MAX (fabs (arrow->x2 - arrow->x1), frame->spacing) - 24;
+      g_autofree char *start = quo_metrics_fit (self->metrics, QUO_FONT_SMALL, 0, text->str,
+                                                room);
+
+      fan.kind = g_string_chunk_insert (self->texts, start);
+    }
   g_array_append_val (self->fan, fan);
 }
 
@@ -398,7 +408,9 @@ draw_message (QuoFrame *frame,
   add_arrow (frame, &arrow, pen);
   if (!has_details)
     return;
-  block_slope (self->labeler, &arrow);
+  /* The words of evidence are all there is to read: they may cover an arrow. */
+  if (!quo_declaration_is_evidence (quo_trace_declaration (self->trace)))
+    block_slope (self->labeler, &arrow);
   collect_label (frame, &event, &arrow);
 }
 

@@ -1,6 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "diagram/sequence-private.h"
 
+#include "evidence/declarations.h"
+
 #include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
@@ -337,7 +339,10 @@ draw_mark (QuoFrame       *frame,
   QuoBox box = { (float) (x - size / 2), (float) (y - size / 2), (float) size,
                  (float) size };
   quo_labeler_block (self->labeler, &box);
-  QuoLabel label = { .text = text->str, .style = style, .font = font, .id = id };
+  g_autofree char *shown = quo_declaration_is_evidence (quo_trace_declaration (self->trace))
+    ? quo_metrics_fit (self->metrics, font, 0, text->str, MAX (1.5 * frame->spacing, 160))
+    : g_strdup (text->str);
+  QuoLabel label = { .text = shown, .style = style, .font = font, .id = id };
   quo_frame_label_beside (frame, priority, &label, x, y, QUO_SEQUENCE_STRIP + 5);
 }
 

@@ -7,6 +7,7 @@
 
 #include "diagram/axis.h"
 #include "document/script.h"
+#include "scenario/imported.h"
 #include "scenario/lifelines.h"
 #include "scene/painter.h"
 #include "widget/names.h"
@@ -24,6 +25,7 @@ static gboolean
 has_grips (QuoDiagramView *self)
 {
   return self->diagram != NULL && self->klass->has_lifelines && !self->is_fixed
+         && quo_scenario_evidence (quo_document_scenario (self->document)) == NULL
          && !quo_document_is_running (self->document);
 }
 

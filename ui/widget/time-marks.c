@@ -2,6 +2,8 @@
 
 #include "widget/time-marks.h"
 
+#include "base/error.h"
+#include "evidence/declarations.h"
 #include "sim/describe.h"
 #include "widget/names.h"
 #include "widget/tone.h"
@@ -135,8 +137,12 @@ collect_notes (Marks *self)
           || !quo_trace_is_notable (trace, i))
         continue;
       quo_trace_read (trace, i, &event);
-      add_mark (self, event.time, declaration->notes[event.what].tone, 2,
-                quo_declared_name (declaration->notes[event.what].id));
+      g_autofree char *label
+        = quo_declaration_is_evidence (declaration)
+            ? quo_shorten_text (quo_names_get (quo_trace_names (trace), event.values[0]), 18)
+            : g_strdup (quo_declared_name (declaration->notes[event.what].id));
+
+      add_mark (self, event.time, declaration->notes[event.what].tone, 2, label);
     }
 }
 
