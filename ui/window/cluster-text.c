@@ -40,9 +40,9 @@ clear_error (QuoClusterText *self)
 
   gtk_text_buffer_get_bounds (self->buffer, &start, &end);
   gtk_text_buffer_remove_tag_by_name (self->buffer, "wrong", &start, &end);
+  /* GTK 4.8 cannot take an overlay out of a text view. */
   if (self->mark != NULL)
-    gtk_text_view_remove (self->view, self->mark);
-  self->mark = NULL;
+    gtk_widget_set_visible (self->mark, FALSE);
   self->error_line = 0;
   gtk_label_set_text (self->message, "");
 }
@@ -86,6 +86,9 @@ load (QuoClusterText *self)
   /* The cursor stays in a text that was just applied. */
   else if (!g_str_equal (text, shown))
     gtk_text_buffer_set_text (self->buffer, text, -1);
+  /* From here on it is the document that undoes what was typed. */
+  gtk_text_buffer_begin_irreversible_action (self->buffer);
+  gtk_text_buffer_end_irreversible_action (self->buffer);
   self->is_filling = FALSE;
   update (self);
 }
@@ -132,10 +135,16 @@ show_error (QuoClusterText *self, const GError *error)
   gtk_text_buffer_place_cursor (self->buffer, &at);
   gtk_text_view_scroll_to_iter (self->view, &at, 0.1, FALSE, 0, 0);
   gtk_text_view_get_iter_location (self->view, &end, &place);
-  self->mark = gtk_label_new (words);
-  gtk_widget_add_css_class (self->mark, "tone-bad");
-  gtk_widget_add_css_class (self->mark, "small");
-  gtk_text_view_add_overlay (self->view, self->mark, place.x + 24, place.y);
+  if (self->mark == NULL)
+    {
+      self->mark = gtk_label_new (NULL);
+      gtk_widget_add_css_class (self->mark, "tone-bad");
+      gtk_widget_add_css_class (self->mark, "small");
+      gtk_text_view_add_overlay (self->view, self->mark, 0, 0);
+    }
+  gtk_label_set_text (GTK_LABEL (self->mark), words);
+  gtk_widget_set_visible (self->mark, TRUE);
+  gtk_text_view_move_overlay (self->view, self->mark, place.x + 24, place.y);
   gtk_widget_grab_focus (GTK_WIDGET (self->view));
   quo_say (GTK_WIDGET (self), text);
 }
@@ -327,4 +336,26 @@ quo_cluster_text_new (QuoDocument *document)
   g_signal_connect_swapped (self->buffer, "changed", G_CALLBACK (on_changed), self);
   g_signal_connect_swapped (document, "notify::scenario", G_CALLBACK (load), self);
   return GTK_WIDGET (self);
+}
+
+/**
+ * quo_cluster_text_show:
+ * @from: the first character of a part of the text, from 0
+ * @to: the one behind its last
+ *
+ * Goes to the beginning of that part, unless a person is typing in it.
+ */
+void
+quo_cluster_text_show (QuoClusterText *self, int from, int to)
+{
+  GtkTextMark *cursor = gtk_text_buffer_get_insert (self->buffer);
+  GtkTextIter at;
+
+  gtk_text_buffer_get_iter_at_mark (self->buffer, &at, cursor);
+  if (gtk_widget_get_focus_child (GTK_WIDGET (self)) != NULL
+      && gtk_text_iter_get_offset (&at) >= from && gtk_text_iter_get_offset (&at) <= to)
+    return;
+  gtk_text_iter_set_offset (&at, from);
+  gtk_text_buffer_place_cursor (self->buffer, &at);
+  gtk_text_view_scroll_to_mark (self->view, cursor, 0, TRUE, 0, 0);
 }

@@ -20,5 +20,8 @@ void           quo_cluster_text_discard    (QuoClusterText *self);
 gboolean       quo_cluster_text_is_changed (QuoClusterText *self);
 /* The line that the message is about, from 1; 0: there is none. */
 guint          quo_cluster_text_error_line (QuoClusterText *self);
+void           quo_cluster_text_show       (QuoClusterText *self,
+                                            int             from,
+                                            int             to);
 
 G_END_DECLS

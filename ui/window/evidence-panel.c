@@ -9,6 +9,7 @@
 #include "window/log-form.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 struct _QuoEvidencePanel
 {
@@ -159,6 +160,16 @@ show_text (QuoEvidencePanel *self, gboolean has_text)
   gtk_widget_set_vexpand (self->text, TRUE);
 }
 
+/* In an article the diagram may be far down. A cursor that is in it stays. */
+static void
+go_to_diagram (QuoEvidencePanel *self, const QuoEvidenceInfo *info)
+{
+  glong start = g_utf8_pointer_to_offset (info->text, strstr (info->text, info->diagram));
+
+  quo_cluster_text_show (QUO_CLUSTER_TEXT (self->text), (int) start,
+                         (int) (start + g_utf8_strlen (info->diagram, -1)));
+}
+
 static void
 fill (QuoEvidencePanel *self)
 {
@@ -178,6 +189,8 @@ fill (QuoEvidencePanel *self)
   quo_box_add (self->facts,
                quo_paragraph_new (quo_scenario_summary (quo_document_scenario (self->document)),
                                   "heading"));
+  if (info->text != NULL)
+    go_to_diagram (self, info);
   if (info->sections->len > 1)
     add_sections (self, info);
   if (info->options.format == QUO_EVIDENCE_SPANS)
@@ -227,12 +240,11 @@ quo_evidence_panel_new (QuoDocument *document)
 {
   QuoEvidencePanel *self
     = g_object_new (QUO_TYPE_EVIDENCE_PANEL, "orientation", GTK_ORIENTATION_VERTICAL,
-                    "spacing", 8, "margin-start", 12, "margin-end", 12, "margin-bottom", 8,
-                    NULL);
+                    "spacing", 8, "margin-bottom", 8, NULL);
 
   self->document = g_object_ref (document);
   g_signal_connect_object (document, "notify::scenario", G_CALLBACK (fill), self,
-                           G_CONNECT_SWAPPED);
+                           G_CONNECT_SWAPPED | G_CONNECT_AFTER);
   fill (self);
   return GTK_WIDGET (self);
 }

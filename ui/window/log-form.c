@@ -137,6 +137,8 @@ quo_log_dialog_present (GtkWindow *parent,
     gtk_shortcut_new (gtk_keyval_trigger_new (GDK_KEY_Escape, 0),
                       gtk_named_action_new ("window.close")));
   gtk_widget_add_controller (GTK_WIDGET (self->dialog), keys);
-  show_error (self, error);
+  /* At the start of the program the parent is not shown yet, and would cover it. */
+  gtk_window_present (parent);
   gtk_window_present (self->dialog);
+  show_error (self, error);
 }

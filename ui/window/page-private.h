@@ -48,6 +48,7 @@ struct _QuoPage
   gboolean is_choosing; /* the views, for a file that was just opened */
   gboolean shows_sidebar;
   gboolean shows_inspector;
+  gboolean is_evidence; /* its long texts get the room of both panes */
   gboolean is_recorded; /* a history alone: there is nothing to play or to change */
 };
 

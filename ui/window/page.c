@@ -2,6 +2,7 @@
 
 #include "window/page-private.h"
 
+#include "scenario/imported.h"
 #include "widget/names.h"
 #include "widget/text-size.h"
 
@@ -35,7 +36,7 @@ on_sides (QuoPage *self)
   if (self->is_placing || self->settings == NULL || width <= 0
       || width != self->sides_width)
     return;
-  if (gtk_widget_get_visible (GTK_WIDGET (self->sidebar)))
+  if (gtk_widget_get_visible (GTK_WIDGET (self->sidebar)) && !self->is_evidence)
     quo_settings_set_int (self->settings, "sidebar-width",
                           (int) (gtk_paned_get_position (self->sides) / self->text_scale));
   if (gtk_widget_get_visible (GTK_WIDGET (self->inspector))
@@ -212,15 +213,19 @@ on_run (QuoPage *self)
 {
   QuoRun *run = quo_document_run (self->document);
   gboolean is_recorded = run != NULL && quo_run_is_recorded (run);
+  const QuoEvidenceInfo *evidence = quo_scenario_evidence (quo_document_scenario (self->document));
 
-  if (is_recorded == self->is_recorded)
+  /* The text of a diagram needs a wider panel. */
+  gtk_paned_set_shrink_start_child (self->sides, evidence == NULL || evidence->text == NULL);
+  if (is_recorded == self->is_recorded && (evidence != NULL) == self->is_evidence)
     return;
+  self->is_evidence = evidence != NULL;
   self->is_recorded = is_recorded;
   self->is_choosing = TRUE;
   if (is_recorded)
     quo_pane_set_view (self->left, "history");
   self->is_choosing = FALSE;
-  gtk_widget_set_visible (GTK_WIDGET (self->left), TRUE);
+  gtk_widget_set_visible (GTK_WIDGET (self->left), evidence == NULL);
   gtk_widget_set_visible (GTK_WIDGET (self->right), !is_recorded);
   gtk_widget_set_visible (GTK_WIDGET (self->transport), !is_recorded);
   quo_page_show_panels (self);

@@ -15,6 +15,8 @@
 
 /* A script that chaos was turned into may be long; the list shows its start. */
 #define ROWS_MAX 500
+/* With the text of a diagram, px. */
+#define TEXT_WIDTH 380
 
 struct _QuoSidebar
 {
@@ -538,11 +540,13 @@ on_time (QuoSidebar *self)
 static void
 show_parts (QuoSidebar *self)
 {
-  gboolean is_simulated = quo_scenario_evidence (quo_document_scenario (self->document)) == NULL;
+  const QuoEvidenceInfo *info = quo_scenario_evidence (quo_document_scenario (self->document));
 
+  gtk_widget_set_size_request (self->scroller,
+                               info != NULL && info->text != NULL ? TEXT_WIDTH : -1, -1);
   for (GtkWidget *part = gtk_widget_get_next_sibling (self->evidence); part != NULL;
        part = gtk_widget_get_next_sibling (part))
-    gtk_widget_set_visible (part, is_simulated);
+    gtk_widget_set_visible (part, info == NULL);
 }
 
 static void

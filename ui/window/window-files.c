@@ -75,10 +75,13 @@ quo_window_fill_recent (QuoWindow *self)
 void
 quo_window_show_page (QuoWindow *self)
 {
+  QuoPane *left = quo_page_pane (self->page, 0);
+
   quo_window_go (self, QUO_PLACE_PAGE);
   quo_window_show_error (self, "");
   gtk_widget_grab_focus (
-    GTK_WIDGET (quo_pane_diagram_view (quo_page_pane (self->page, 0))));
+    GTK_WIDGET (quo_pane_diagram_view (gtk_widget_get_visible (GTK_WIDGET (left))
+                                         ? left : quo_page_pane (self->page, 1))));
 }
 
 /* By its name; else by what stands at its beginning. */
@@ -105,11 +108,10 @@ is_strategy (GFile *file)
 void
 quo_window_show_failure (QuoWindow *self, const GError *error)
 {
+  quo_window_show_error (self, error->message);
   if (error->domain == QUO_HISTORY_ERROR && self->opened_path != NULL
       && quo_evidence_detect_file (self->opened_path) == QUO_EVIDENCE_SHIVIZ)
     quo_log_dialog_present (GTK_WINDOW (self), self->document, self->opened_path, error);
-  else
-    quo_window_show_error (self, error->message);
 }
 
 /* Applies what was typed into a diagram. Returns: FALSE when it has a mistake */
@@ -423,6 +425,14 @@ on_scenario (QuoWindow *self)
     quo_window_show_page (self);
 }
 
+/* The page has the bar of progress. */
+static void
+on_running (QuoWindow *self)
+{
+  if (quo_document_is_reading (self->document))
+    quo_window_show_page (self);
+}
+
 static const GActionEntry entries[] = {
   { "open", on_open },
   { "open-uri", on_open_uri, "s" },
@@ -437,4 +447,6 @@ quo_window_add_file_actions (QuoWindow *self)
                                    G_N_ELEMENTS (entries), self);
   g_signal_connect_swapped (self->document, "notify::scenario",
                             G_CALLBACK (on_scenario), self);
+  g_signal_connect_swapped (self->document, "notify::is-running",
+                            G_CALLBACK (on_running), self);
 }

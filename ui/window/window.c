@@ -2,6 +2,7 @@
 
 #include "window/window.h"
 
+#include "scenario/imported.h"
 #include "scenario/program.h"
 #include "scenario/record.h"
 #include "widget/names.h"
@@ -99,6 +100,10 @@ on_run (QuoWindow *self)
     return;
   if (self->is_fresh && quo_run_status (run) != QUO_SIM_MORE)
     quo_player_set_speed (self->player, fitting_speed (quo_run_end (run)));
+  /* A log that was refused at first has been read with another expression. */
+  if (quo_scenario_evidence (quo_run_scenario (run)) != NULL
+      && quo_document_file (self->document) == NULL && self->is_fresh)
+    quo_window_show_error (self, "");
   if (self->is_fresh)
     {
       g_autofree char *outdated = quo_record_check (run);
