@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 cli_env = test_env
 cli_env.set ('QUORATE_CLI', quorate_cli.full_path ())
-foreach name : ['cli', 'cli-explore', 'cli-judge']
+foreach name : ['cli', 'cli-evidence', 'cli-explore', 'cli-judge']
   test (
     name,
     executable (

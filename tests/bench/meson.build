@@ -2,6 +2,7 @@
 # Each prints its figures; meson test --benchmark -v shows them.
 foreach name, deps : {
   'check': [scenario_dep],
+  'evidence': [scenario_dep],
   'frame': [diagram_dep],
   'gossip': [protocol_dep],
   'history': [diagram_dep],

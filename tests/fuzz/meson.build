@@ -8,6 +8,7 @@ fuzz_run_sources = fuzz_sources + files ('small-run.c')
 fuzz_targets = {
   'reader': [fuzz_sources, [scenario_dep]],
   'run': [fuzz_run_sources, [scenario_dep]],
+  'evidence': [fuzz_sources, [diagram_dep, export_dep]],
   'draw': [fuzz_run_sources, [diagram_dep, export_dep]],
 }
 
@@ -19,6 +20,7 @@ foreach name, needs : fuzz_targets
       ['test-target.c', 'fuzz-' + name + '.c', needs[0]],
       dependencies: needs[1],
     ),
+    args: name == 'evidence' ? ['--traces', '--mutants', '150'] : [],
     suite: 'fuzz',
     env: test_env,
     protocol: 'tap',

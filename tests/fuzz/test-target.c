@@ -3,7 +3,8 @@
 /*
  * A fuzz target in the ordinary suite, without libFuzzer: it gets every recorded
  * input, and the scenarios that ship with a few of their values changed.
- * --mutants N plays more of these, --first N others.
+ * --mutants N plays more of these, --first N others. With --traces, the samples of other
+ * tools' traces are changed instead.
  */
 
 #include "mutate.h"
@@ -13,6 +14,7 @@
 
 static int n_mutants = 1;
 static int first_seed = 1;
+static gboolean takes_traces = FALSE;
 
 static void
 test_file (gconstpointer path)
@@ -24,6 +26,32 @@ test_file (gconstpointer path)
   g_file_get_contents (path, &text, &length, &error);
   g_assert_no_error (error);
   quo_fuzz_target (text, length);
+}
+
+/* For what is not JSON: pieces are cut out, copied elsewhere, or get another byte. */
+static char *
+splice (const char *text,
+        guint32     seed)
+{
+  g_autoptr (GRand) rand = g_rand_new_with_seed (seed);
+  GString *mutant = g_string_new (text);
+
+  for (int n = g_rand_int_range (rand, 1, 4); n > 0 && mutant->len > 0; n--)
+    {
+      gsize at = g_rand_int (rand) % mutant->len;
+      gsize from = g_rand_int (rand) % strlen (text);
+      gsize length = 1 + g_rand_int (rand) % 24;
+
+      if (g_rand_boolean (rand))
+        g_string_insert_len (mutant, (gssize) at, text + from,
+                             (gssize) MIN (length, strlen (text + from)));
+      else if (g_rand_boolean (rand))
+        g_string_erase (mutant, (gssize) at, (gssize) MIN (length, mutant->len - at));
+      else
+        mutant->str[at] = (char) g_rand_int (rand);
+    }
+
+  return g_string_free (mutant, FALSE);
 }
 
 static void
@@ -39,8 +67,12 @@ test_mutants (gconstpointer path)
   for (int i = 0; i < n_mutants; i++)
     {
       guint32 seed = (guint32) (first_seed + i) ^ g_str_hash (name);
-      g_autofree char *mutant = quo_fuzz_mutate (text, length, seed);
+      g_autofree char *mutant = takes_traces && (text[0] != '{' || seed % 2 == 0)
+                                ? splice (text, seed) : quo_fuzz_mutate (text, length, seed);
 
+      /* One document a line is no JSON as a whole. */
+      if (mutant == NULL && takes_traces)
+        mutant = splice (text, seed);
       g_assert_nonnull (mutant);
       g_test_message ("seed %d", first_seed + i);
       quo_fuzz_target (mutant, strlen (mutant));
@@ -89,6 +121,7 @@ main (int   argc,
   const GOptionEntry entries[] = {
     { "mutants", 0, 0, G_OPTION_ARG_INT, &n_mutants, "For each scenario", "N" },
     { "first", 0, 0, G_OPTION_ARG_INT, &first_seed, "The first seed", "N" },
+    { "traces", 0, 0, G_OPTION_ARG_NONE, &takes_traces, "Change traces", NULL },
     { NULL }
   };
   g_autoptr (GOptionContext) context = g_option_context_new (NULL);
@@ -101,7 +134,9 @@ main (int   argc,
 
   quo_fuzz_fail_on_logs ();
   corpus = g_test_build_filename (G_TEST_DIST, "fuzz", "corpus", NULL);
-  shipped = g_build_filename (g_getenv ("QUORATE_DATA_DIR"), "scenarios", NULL);
+  shipped = takes_traces
+            ? g_test_build_filename (G_TEST_DIST, "core", "evidence", "samples", NULL)
+            : g_build_filename (g_getenv ("QUORATE_DATA_DIR"), "scenarios", NULL);
   add_folder (corpus, "recorded-input-keeps-every-promise", test_file);
   add_folder (shipped, "changed-scenario-keeps-every-promise", test_mutants);
 

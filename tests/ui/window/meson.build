@@ -6,6 +6,7 @@ foreach name : [
   'clock-text',
   'cluster',
   'controls',
+  'evidence',
   'files',
   'finding',
   'long-run',

@@ -1,0 +1,11 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+foreach name : ['mermaid', 'shiviz', 'spans', 'tlc', 'writers']
+  test (
+    name,
+    executable ('test-' + name, 'test-' + name + '.c', dependencies: [scenario_dep]),
+    suite: 'evidence',
+    env: test_env,
+    protocol: 'tap',
+    timeout: 0,
+  )
+endforeach

@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "fixture.h"
+
+#include "../check/corpus.h"
+
+#define HEAD "sequenceDiagram\n"
+
+static void
+arrows_become_messages (void)
+{
+  g_autoptr (QuoRun) run = run_file (SAMPLE ("stale-read.mmd"), NULL);
+
+  g_assert_cmpstr (info_of (run)->title, ==, "A stale read");
+  assert_events (run, QUO_EVENT_SEND,
+                 "20 Alice: 10. put x; 1 to Primary (Oslo)\n"
+                 "30 Primary (Oslo): 15. copy x to Backup\n"
+                 "40 Primary (Oslo): 20. done to Alice\n"
+                 "80 Bob: get x to Backup\n90 Backup: 0 to Bob\n"
+                 "110 Primary (Oslo): ping to Backup\n110 Backup: ping to Primary (Oslo)\n");
+  assert_events (run, QUO_EVENT_LOSE, "38 Backup: 15. copy x*");
+  assert_events (run, QUO_EVENT_NOTE, "*[alt the backup is near]*[else it is far]*[end alt]\n");
+  g_assert_cmpint (verdict_of (run, "linearizable"), ==, QUO_VERDICT_VIOLATED);
+  g_assert_cmpint (verdict_of (run, "sequential"), ==, QUO_VERDICT_HOLDS);
+}
+
+static void
+activations_nest (void)
+{
+  g_autoptr (QuoRun) run = run_text (HEAD "A->>+B: 1\nA->>B: 2\nactivate B\n"
+                                     "B-->>-A: 3\nB-->>A: 4\ndeactivate B\n", NULL);
+
+  for (guint ms = 0; ms < 50; ms++)
+    {
+      quo_replay_seek_time (quo_run_replay (run), ms * QUO_MILLISECOND);
+      g_assert_cmpint (quo_replay_scalar (quo_run_replay (run), 1, 0), ==, ms >= 18 && ms < 40);
+    }
+}
+
+static void
+text_is_kept_to_the_byte (void)
+{
+  static const char text[] = "\xef\xbb\xbf# Notes\r\n```mermaid\r\ngraph TD\r\n```\r\n"
+                             "~~~ mermaid\r\n" HEAD "%% why\r\n\tA->>B: hi # so\r\n~~~\r\nend";
+  g_autoptr (QuoRun) run = run_text (text, NULL);
+  g_autofree char *written = quo_scenario_to_text (quo_run_scenario (run));
+
+  assert_events (run, QUO_EVENT_SEND, "10 A: hi to B\n");
+  g_assert_cmpstr (written, ==, text);
+}
+
+/* It has seven diagrams. The second and the fifth are sequence diagrams. */
+static void
+article_opens_as_it_stands (void)
+{
+  g_autofree char *path = corpus_path ("../seed/000_b015a9d0ac13b568.txt");
+  g_autofree char *text = NULL;
+
+  if (!g_file_get_contents (path, &text, NULL, NULL))
+    g_test_skip ("the article is not there");
+  for (guint i = 1; text != NULL && i <= 7; i++)
+    if (i == 2 || i == 5)
+      {
+        g_autoptr (QuoRun) run = run_file (path, OPTIONS (.section = i));
+
+        g_assert_cmpuint (info_of (run)->lanes->len, ==, 4);
+        g_assert_cmpuint (n_delivered (run), ==, i == 2 ? 12 : 5);
+      }
+    else
+      assert_refused (text, OPTIONS (.section = i),
+                      i == 3 ? "f:*:1: only sequence*States*" : "f:*:1: only sequence*Models*");
+}
+
+static void
+mistakes_have_their_place (void)
+{
+  assert_refused (HEAD "  A->>B\n", NULL, "f:2:8: expected “:”");
+  assert_refused (HEAD "Ä->>: x\n", NULL, "f:2:5: expected the name*");
+  assert_refused (HEAD "A->>B: x; y\n", NULL, "f:2:11: expected a message*");
+  assert_refused (HEAD "Note above A: x\n", NULL, "f:2:6: expected a note*");
+  assert_refused (HEAD " loop\nopt\nend\n", NULL, "f:2:2: this “loop” has no “end”");
+  assert_refused (HEAD "loop\nelse\nend\n", NULL, "f:3:1: “else” belongs*");
+  assert_refused (HEAD "end\n", NULL, "f:2:1: no block*");
+  assert_refused (HEAD "A->>-B: x\n", NULL, "f:2:5: *not active");
+  assert_refused (HEAD "A->>B: \xff\n", NULL, "f:2:8: *UTF-8");
+  assert_refused (HEAD "note over A: invoke read\nnote over A: invoke read\n", NULL,
+                  "f:3:1: *before its last one has returned");
+  assert_refused ("%% x\nflowchart LR\n", NULL, "f:2:1: only sequence*“flowchart”*");
+}
+
+int
+main (int    argc,
+      char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+  g_test_add_func ("/core/evidence/mermaid/arrows-become-messages",
+                   arrows_become_messages);
+  g_test_add_func ("/core/evidence/mermaid/activations-nest",
+                   activations_nest);
+  g_test_add_func ("/core/evidence/mermaid/text-is-kept-to-the-byte",
+                   text_is_kept_to_the_byte);
+  g_test_add_func ("/core/evidence/mermaid/article-opens-as-it-stands",
+                   article_opens_as_it_stands);
+  g_test_add_func ("/core/evidence/mermaid/mistakes-have-their-place",
+                   mistakes_have_their_place);
+
+  return g_test_run ();
+}

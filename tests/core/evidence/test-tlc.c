@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* TLC wrote the two samples. What is expected is what it printed beside them. */
+
+#include "fixture.h"
+
+static const char *
+value_at (QuoRun     *run,
+          guint       state,
+          const char *lane,
+          const char *variable)
+{
+  QuoNames *names = quo_trace_names (quo_run_trace (run));
+  const QuoTable *table;
+
+  quo_replay_seek_time (quo_run_replay (run), (state - 1) * 10 * QUO_MILLISECOND);
+  table = quo_replay_table (quo_run_replay (run),
+                            (guint) quo_scenario_find (quo_run_scenario (run), lane), 0);
+  for (guint i = 0; i < quo_table_n_rows (table); i++)
+    {
+      gint64 key;
+      const gint64 *value = quo_table_nth (table, i, &key);
+
+      if (key == quo_names_lookup (names, variable))
+        return quo_names_get (names, (guint32) *value);
+    }
+
+  return NULL;
+}
+
+static void
+each_process_has_its_variables (void)
+{
+  static const char * const states[][4] = {
+    { "working", "working", "none", "⟨⟩" },
+    { "prepared", "working", "none", "⟨r1⟩" },
+    { "prepared", "working", "commit", "⟨r1⟩" },
+    { "committed", "working", "commit", "⟨r1⟩" },
+    { "committed", "aborted", "commit", "⟨r1⟩" },
+  };
+  g_autoptr (QuoRun) run = run_file (SAMPLE ("commit.tlc.json"), NULL);
+
+  for (guint i = 0; i < G_N_ELEMENTS (states); i++)
+    {
+      g_assert_cmpstr (value_at (run, i + 1, "r1", "state"), ==, states[i][0]);
+      g_assert_cmpstr (value_at (run, i + 1, "r2", "state"), ==, states[i][1]);
+      g_assert_cmpstr (value_at (run, i + 1, "global", "decision"), ==, states[i][2]);
+      g_assert_cmpstr (value_at (run, i + 1, "global", "votes"), ==, states[i][3]);
+    }
+  assert_events (run, QUO_EVENT_NOTE, "10 r1: 2: Prepare(r1)\n*20 global: 3: Decide\n"
+                                      "30 r1: 4: Learn(r1)\n40 r2: 5: GiveUp(r2)\n");
+  assert_events (run, QUO_EVENT_VIOLATION, "40 r2: *ends in state 5\n");
+}
+
+static void
+loop_closes_with_its_action (void)
+{
+  g_autoptr (QuoRun) run = run_file (SAMPLE ("lock.tlc.json"), NULL);
+
+  g_assert_cmpstr (value_at (run, 4, "1", "pc"), ==, "in");
+  g_assert_cmpstr (value_at (run, 4, "global", "lock"), ==, "[held ↦ TRUE, by ↦ 1]");
+  assert_events (run, QUO_EVENT_NOTE, "*40 1: 2: Leave(1)\n*");
+  assert_events (run, QUO_EVENT_VIOLATION, "*returns to state 2*");
+}
+
+static void
+states_alone_tell_the_processes (void)
+{
+  g_autoptr (QuoRun) run = run_text ("[{\"x\":[0,0],\"y\":[5,5],\"q\":[7]},"
+                                     " {\"x\":[0,1],\"y\":[5,5],\"q\":[]}]",
+                                     OPTIONS (.format = QUO_EVIDENCE_TLC));
+
+  assert_events (run, QUO_EVENT_NOTE, "10 2: 2: Next\n10 global: q = ⟨⟩\n");
+}
+
+static void
+mistakes_have_their_place (void)
+{
+  assert_refused ("{\"state\":[[1,{}],\n [2]]}", NULL, "f:2:2: expected a state*");
+  assert_refused ("{\"counterexample\":{\"action\":[[]]}}", NULL, "f:1:30: expected a step*");
+  assert_refused ("{\"state\":[[1,{}]]} x", NULL, "f:1:20: expected the end*");
+}
+
+int
+main (int    argc,
+      char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+  g_test_add_func ("/core/evidence/tlc/each-process-has-its-variables",
+                   each_process_has_its_variables);
+  g_test_add_func ("/core/evidence/tlc/loop-closes-with-its-action",
+                   loop_closes_with_its_action);
+  g_test_add_func ("/core/evidence/tlc/states-alone-tell-the-processes",
+                   states_alone_tell_the_processes);
+  g_test_add_func ("/core/evidence/tlc/mistakes-have-their-place",
+                   mistakes_have_their_place);
+
+  return g_test_run ();
+}

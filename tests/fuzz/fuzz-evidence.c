@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/*
+ * Traces of other tools: any bytes are either refused with one clear message, or they are
+ * a run that can be judged, drawn, written in every notation, and read again.
+ */
+
+#include "target.h"
+
+#include "diagram/picture.h"
+#include "export/notation.h"
+#include "scenario/imported.h"
+
+#include <string.h>
+
+#define N_EVENTS_MAX 600
+#define N_STEPS_MAX  1000
+
+static void
+check_order (QuoTrace *trace)
+{
+  for (guint32 i = 0; i < quo_trace_length (trace); i++)
+    {
+      guint32 cause = quo_trace_cause (trace, i);
+
+      PROMISE (cause == QUO_NO_EVENT || cause < i, "event %u is before its cause", i);
+      PROMISE (quo_trace_time (trace, i) >= (i > 0 ? quo_trace_time (trace, i - 1) : 0),
+               "time goes back at event %u", i);
+    }
+}
+
+static void
+check_notation (QuoRun      *run,
+                QuoNotation  notation)
+{
+  g_autofree char *text = quo_notation_write (run, notation, NULL, NULL);
+  g_autoptr (QuoEvidence) again = NULL;
+  g_autoptr (GError) error = NULL;
+
+  if (text == NULL)
+    return;
+  quo_fuzz_check_sentence (text);
+  if (notation != QUO_NOTATION_MERMAID && notation != QUO_NOTATION_OTLP)
+    return;
+  again = quo_evidence_read (notation == QUO_NOTATION_MERMAID ? "written.mmd" : "written",
+                             text, strlen (text), NULL, &error);
+  PROMISE (again != NULL, "what was written is refused: %s", error->message);
+}
+
+/* The input's length chooses the view, so that an input always draws alike. */
+static void
+check_view (QuoRun *run,
+            gsize   length)
+{
+  static QuoMetrics *metrics = NULL;
+  const QuoDiagramClass * const *views = quo_diagram_classes ();
+  const QuoDiagramClass *view = views[length % g_strv_length ((char **) views)];
+  QuoPicture picture = { .time = quo_run_end (run) / 2, .is_whole = length / 16 % 2,
+                         .is_folded = TRUE };
+  g_autoptr (QuoDiagram) diagram = NULL;
+  g_autoptr (QuoScene) scene = NULL;
+
+  if (!view->is_offered (run))
+    return;
+  if (metrics == NULL)
+    metrics = quo_metrics_new (NULL);
+  diagram = quo_diagram_new (view, run, metrics);
+  scene = quo_picture_draw (diagram, &picture, metrics);
+  PROMISE (quo_scene_get_width (scene) > 0, "%s is empty", view->id);
+}
+
+void
+quo_fuzz_target (const char *data,
+                 gsize       length)
+{
+  /* Some inputs get little memory, and are read in stretches. */
+  QuoEvidenceOptions options = { .n_bytes_max = length % 7 == 0 ? 4 * length : 0 };
+  g_autoptr (GError) error = NULL;
+  g_autoptr (QuoScenario) scenario =
+    quo_scenario_new_from_evidence (quo_evidence_read ("input", data, length, &options, &error));
+  g_autoptr (QuoVerdicts) verdicts = NULL;
+  g_autoptr (QuoRun) run = NULL;
+
+  PROMISE ((scenario == NULL) == (error != NULL), "evidence and an error, or neither");
+  if (scenario == NULL)
+    {
+      quo_fuzz_check_error (error->message);
+      return;
+    }
+  run = quo_run_new (scenario, QUO_TIME_NEVER, NULL, NULL, NULL);
+  check_order (quo_run_trace (run));
+  if (quo_trace_length (quo_run_trace (run)) > N_EVENTS_MAX)
+    return;
+  verdicts = quo_verdicts_new (run, N_STEPS_MAX, NULL);
+  quo_run_set_verdicts (run, verdicts);
+  for (guint i = 0; i < QUO_N_NOTATIONS; i++)
+    check_notation (run, (QuoNotation) i);
+  check_view (run, length);
+}

@@ -1,0 +1,175 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Traces of other tools in the window. */
+
+#include "fixture.h"
+
+#include "scenario/imported.h"
+#include "window/cluster-text.h"
+#include "window/evidence-panel.h"
+#include "window/inspector.h"
+#include "window/window-private.h"
+
+#define DIAGRAM "%% kept\r\nsequenceDiagram\n  link A: Home @ /\n  A->>B: hi\n"
+
+static void
+open_file (Fixture *fixture, GFile *file)
+{
+  g_assert_true (quo_window_open (fixture->window, file));
+  quo_document_wait (fixture->document);
+  settle ();
+}
+
+static void
+open_sample (Fixture *fixture, const char *name)
+{
+  g_autoptr (GFile) file = g_file_new_for_path (
+    g_test_get_filename (G_TEST_DIST, "core", "evidence", "samples", name, NULL));
+
+  open_file (fixture, file);
+}
+
+static gpointer
+in_panel (Fixture *fixture, GType type)
+{
+  return find_widget (find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_EVIDENCE_PANEL), type);
+}
+
+static guint
+n_lanes (Fixture *fixture)
+{
+  quo_document_wait (fixture->document);
+  return quo_trace_n_nodes (quo_run_trace (quo_document_run (fixture->document)));
+}
+
+/* The form of the scenario before is still there, and follows the document. */
+static void
+each_kind_is_stepped_but_not_changed (Fixture *fixture, gconstpointer data)
+{
+  const char *samples[] = { "ping.log", "stale-read.mmd", "shop.otlp.json", "lock.tlc.json" };
+  GActionGroup *actions = G_ACTION_GROUP (fixture->window);
+
+  quo_page_show_form (quo_window_page (fixture->window), NULL);
+  for (guint i = 0; i < G_N_ELEMENTS (samples); i++)
+    {
+      open_sample (fixture, samples[i]);
+      for (guint step = 0; step < 30; step++)
+        do_action (fixture, "win.step-forward");
+      g_assert_cmpint (quo_document_time (fixture->document), >=, 40 * QUO_MILLISECOND);
+      g_assert_false (g_action_group_get_action_enabled (actions, "act"));
+      g_assert_cmpint (g_action_group_get_action_enabled (actions, "save"), ==, i == 1);
+    }
+  open_file (fixture, fixture->file);
+  g_assert_true (g_action_group_get_action_enabled (actions, "act"));
+}
+
+static gboolean
+has_label (GtkWidget *root, const char *text)
+{
+  gboolean is_found = GTK_IS_LABEL (root)
+                      && g_str_equal (gtk_label_get_text (GTK_LABEL (root)), text);
+
+  for (GtkWidget *w = gtk_widget_get_first_child (root); w != NULL && !is_found;
+       w = gtk_widget_get_next_sibling (w))
+    is_found = has_label (w, text);
+  return is_found;
+}
+
+static void
+inspector_has_the_variables (Fixture *fixture, gconstpointer data)
+{
+  GtkWidget *inspector = find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_INSPECTOR);
+
+  open_sample (fixture, "commit.tlc.json");
+  quo_document_set_time (fixture->document, 10 * QUO_MILLISECOND);
+  quo_document_select (fixture->document, quo_thing_id (QUO_THING_PARTICIPANT, 0));
+  while (!has_label (inspector, "state"))
+    g_main_context_iteration (NULL, TRUE);
+  g_assert_true (has_label (inspector, "prepared"));
+}
+
+static void
+type_at_end (QuoClusterText *text, const char *words)
+{
+  GtkTextIter end;
+
+  gtk_text_buffer_get_end_iter (quo_cluster_text_buffer (text), &end);
+  gtk_text_buffer_insert (quo_cluster_text_buffer (text), &end, words, -1);
+}
+
+static void
+diagram_is_edited_and_saved_without_loss (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GFile) file = write_file (fixture, "hi.mmd", DIAGRAM);
+  g_autofree char *saved = NULL;
+  QuoClusterText *text = NULL;
+
+  open_file (fixture, file);
+  text = in_panel (fixture, QUO_TYPE_CLUSTER_TEXT);
+  type_at_end (text, "B->>C");
+  g_assert_false (quo_window_open (fixture->window, fixture->file));
+  g_assert_cmpuint (quo_cluster_text_error_line (text), ==, 5);
+
+  type_at_end (text, ": on");
+  do_action (fixture, "win.save");
+  g_assert_true (g_file_load_contents (file, NULL, &saved, NULL, NULL, NULL));
+  g_assert_cmpstr (saved, ==, DIAGRAM "B->>C: on");
+  g_assert_cmpuint (n_lanes (fixture), ==, 3);
+
+  do_action (fixture, "win.undo");
+  g_assert_cmpuint (n_lanes (fixture), ==, 2);
+  g_assert_true (quo_draft_is_modified (QUO_DRAFT (fixture->document)));
+}
+
+static void
+another_execution_is_chosen (Fixture *fixture, gconstpointer data)
+{
+  open_sample (fixture, "ping.log");
+  gtk_drop_down_set_selected (in_panel (fixture, GTK_TYPE_DROP_DOWN), 1);
+  while (n_lanes (fixture) == 3)
+    g_main_context_iteration (NULL, TRUE);
+  g_assert_cmpuint (n_lanes (fixture), ==, 1);
+}
+
+static void
+unknown_layout_asks_for_the_expression (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GFile) file = write_file (fixture, "odd.log", "clock={\"a\":1}|a|starts\n");
+  g_autoptr (GList) windows = NULL;
+  GtkWidget *entry = NULL;
+
+  g_assert_false (quo_window_open (fixture->window, file));
+  windows = gtk_window_list_toplevels ();
+  for (GList *l = windows; l != NULL; l = l->next)
+    if (g_strcmp0 (gtk_window_get_title (l->data), "ShiViz log") == 0)
+      entry = find_widget (l->data, GTK_TYPE_ENTRY);
+  gtk_editable_set_text (GTK_EDITABLE (entry), "(?<clock>{.*}).(?<host>.).(?<event>.*)");
+  g_signal_emit_by_name (entry, "activate");
+  g_assert_cmpuint (n_lanes (fixture), ==, 1);
+}
+
+static void
+exported_spans_open_again (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GFile) file = write_file (fixture, "spans.json", "");
+
+  quo_window_save_notation (fixture->window, "otlp", g_file_peek_path (file));
+  open_file (fixture, file);
+  g_assert_cmpint (quo_scenario_find (quo_document_scenario (fixture->document), "B"), ==, 1);
+  g_assert_nonnull (quo_scenario_evidence (quo_document_scenario (fixture->document)));
+}
+
+int
+main (int argc, char **argv)
+{
+  static const Claim claims[] = {
+    { "each-kind-is-stepped-but-not-changed", each_kind_is_stepped_but_not_changed },
+    { "inspector-has-the-variables", inspector_has_the_variables },
+    { "diagram-is-edited-and-saved-without-loss", diagram_is_edited_and_saved_without_loss },
+    { "another-execution-is-chosen", another_execution_is_chosen },
+    { "unknown-layout-asks-for-the-expression", unknown_layout_asks_for_the_expression },
+    { "exported-spans-open-again", exported_spans_open_again },
+  };
+
+  return run_claims (argc, argv, "/ui/window/evidence/", claims, G_N_ELEMENTS (claims));
+}
