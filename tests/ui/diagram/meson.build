@@ -58,3 +58,12 @@ test (
   protocol: 'tap',
   timeout: 0,
 )
+
+test (
+  'wrap',
+  executable ('test-wrap', 'test-wrap.c', dependencies: [diagram_dep]),
+  suite: 'diagram',
+  env: test_env,
+  protocol: 'tap',
+  timeout: 0,
+)

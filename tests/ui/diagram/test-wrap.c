@@ -1,0 +1,41 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "diagram/wrap.h"
+
+/* Wraps a text to lines as wide as @widest. In @expected, bars stand between the lines. */
+static void
+assert_lines (const char *text,
+              const char *widest,
+              const char *expected)
+{
+  g_autoptr(QuoMetrics) metrics = quo_metrics_new (NULL);
+  double width = quo_metrics_get_width (metrics, QUO_FONT_BODY, 0, widest) + 1;
+  guint n;
+  g_auto(GStrv) lines = quo_wrap_text (metrics, QUO_FONT_BODY, text, width, 9, &n);
+  g_autofree char *joined = g_strjoinv ("|", lines);
+
+  g_assert_cmpstr (joined, ==, expected);
+}
+
+static void
+test_spaces (void)
+{
+  assert_lines (" the  leader\nread-only\t", "the leader read-", "the leader|read-only");
+  assert_lines (" ", "the", "");
+}
+
+static void
+test_chinese (void)
+{
+  assert_lines ("领导者复制日志", "领导者", "领导者|复制日|志");
+  /* No line begins with a full stop. */
+  assert_lines ("已提交。", "已提交", "已提|交。");
+}
+
+int
+main (int argc, char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+  g_test_add_func ("/ui/diagram/wrap/english-breaks-only-at-spaces", test_spaces);
+  g_test_add_func ("/ui/diagram/wrap/chinese-breaks-between-characters", test_chinese);
+  return g_test_run ();
+}
