@@ -303,6 +303,29 @@ quo_describe_message (QuoTrace       *trace,
 }
 
 /**
+ * quo_describe_message_kind:
+ * @trace: a trace
+ * @send: a send, or a delivery, of it
+ *
+ * Returns: (transfer full): the message in one word: its declared name, or the type of
+ *   a program's message
+ */
+char *
+quo_describe_message_kind (QuoTrace       *trace,
+                           const QuoEvent *send)
+{
+  const QuoDeclaration *declaration = quo_trace_declaration (trace);
+  g_autoptr (GString) label = NULL;
+
+  if (!declaration->has_programs)
+    return g_strdup (quo_declaration_message (declaration, send->what)->id);
+  label = g_string_new (NULL);
+  quo_describe_message (trace, send, label);
+
+  return g_strndup (label->str, strcspn (label->str, " "));
+}
+
+/**
  * quo_describe_note:
  * @trace: a trace
  * @note: a note of it

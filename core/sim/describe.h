@@ -18,6 +18,9 @@ void        quo_describe_value    (QuoTrace         *trace,
 void        quo_describe_message  (QuoTrace         *trace,
                                    const QuoEvent   *send,
                                    GString          *out);
+char       *quo_describe_message_kind
+                                  (QuoTrace         *trace,
+                                   const QuoEvent   *send);
 void        quo_describe_note     (QuoTrace         *trace,
                                    const QuoEvent   *note,
                                    GString          *out);

@@ -101,6 +101,9 @@ is_headless (QuoFold *self,
   guint n_nodes = quo_trace_n_nodes (self->trace);
   gboolean has_leaders = FALSE;
 
+  /* A program need not have a leader. */
+  if (self->palette->declaration->has_programs)
+    return FALSE;
   for (int i = 0; i < palette->n_roles; i++)
     has_leaders |= quo_palette_is_leading (palette, i);
   if (!has_leaders || palette->epoch < 0 || n_nodes > LEADERS_MAX)

@@ -477,9 +477,8 @@ draw_loss (QuoNetworkFrame *frame,
   if (!has_label || frame->radius < QUO_NETWORK_FULL_RADIUS ||
       frame->self->labels->len > LABELS_MAX)
     return;
-  const QuoMessageSpec *spec = quo_declaration_message (frame->palette->declaration,
-                                                        send.what);
-  g_autofree char *text = g_strdup_printf ("%s, %s", spec->id,
+  g_autofree char *kind = quo_describe_message_kind (frame->self->trace, &send);
+  g_autofree char *text = g_strdup_printf ("%s, %s", kind,
                                            quo_describe_loss (loss.what));
   QuoNodeLabel label = { .text = text, .style = QUO_STYLE_MESSAGE_LOST,
                          .font = QUO_FONT_SMALL, .id = id };

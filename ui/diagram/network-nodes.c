@@ -129,7 +129,8 @@ epoch_text (QuoNetworkFrame    *frame,
   const QuoPalette *palette = frame->palette;
   g_autoptr(GString) text = g_string_new (NULL);
 
-  if (palette->epoch >= 0)
+  /* Most programs have no terms. */
+  if (palette->epoch >= 0 && (state->epoch != 0 || !palette->declaration->has_programs))
     quo_palette_epoch_text (palette, frame->self->trace, state->epoch, text);
   else if (palette->lamport >= 0)
     g_string_append_printf (text, "%s %" G_GINT64_FORMAT,
@@ -557,6 +558,10 @@ draw_violation (QuoNetworkFrame *frame,
     { 12, (float) frame->view->height - 60 - top },
   };
   quo_network_label_fixed (frame, &label, spots, G_N_ELEMENTS (spots));
+  /* A client has only noticed it. The ring belongs to the node that answered. */
+  if (event.node >= quo_trace_n_nodes (self->trace) && event.cause != QUO_NO_EVENT &&
+      quo_trace_kind (self->trace, event.cause) == QUO_EVENT_DELIVER)
+    event.node = quo_trace_node (self->trace, quo_trace_cause (self->trace, event.cause));
   if (event.node == G_MAXUINT || !quo_network_at (frame, event.node, &x, &y) ||
       frame->time - event.time > 10 * quo_index_typical_flight (self->index))
     return;

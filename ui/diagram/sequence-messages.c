@@ -349,9 +349,10 @@ collect_label (QuoFrame       *frame,
 
   quo_describe_message (self->trace, send, text);
   fan.text = g_string_chunk_insert (self->texts, text->str);
-  fan.kind = quo_declaration_message (d, send->what)->id;
+  g_autofree char *kind = quo_describe_message_kind (self->trace, send);
+  fan.kind = g_string_chunk_insert_const (self->texts, kind);
   /* What a client asks and is told is short and its own best name. */
-  if (send->what >= QUO_MESSAGE_REQUEST)
+  if (send->what >= QUO_MESSAGE_REQUEST && !d->has_programs)
     fan.kind = fan.text;
   else if (quo_declaration_is_evidence (d))
     {

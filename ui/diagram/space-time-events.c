@@ -162,11 +162,9 @@ label_slope (QuoSpaceFrame  *frame,
 
   if (pen->opacity > 0 && pen->opacity < 1)
     return;
+  g_autofree char *kind = quo_describe_message_kind (self->trace, send);
   if (slope->is_lost)
-    g_string_append_printf (text, "%s, %s",
-                            quo_declaration_message (frame->palette->declaration,
-                                                     send->what)->id,
-                            quo_describe_loss (slope->loss));
+    g_string_append_printf (text, "%s, %s", kind, quo_describe_loss (slope->loss));
   else
     quo_describe_message (self->trace, send, text);
   QuoSpaceLabel label = { .text = text->str, .style = pen->style, .tint = pen->tint,
