@@ -111,7 +111,9 @@ quo_document_end (QuoDocument *self)
 
   QuoScenario *scenario = quo_document_scenario (self);
 
-  if (self->run != NULL)
+  /* The story of a workload can be read before there is a program. */
+  if (self->run != NULL
+      && (quo_run_status (self->run) != QUO_SIM_PROGRAM || quo_run_end (self->run) > 0))
     return quo_run_end (self->run);
   if (scenario != NULL && !quo_document_is_endless (scenario))
     return quo_scenario_until (scenario);

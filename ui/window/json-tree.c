@@ -11,7 +11,7 @@
 #define PAGE_LENGTH 50
 /* A branch with no more values than this in all is open from the start. */
 #define OPEN_VALUES 12
-#define INDENT_PX   14
+#define INDENT_PX   24
 
 static void add_page (GtkWidget *box);
 

@@ -113,7 +113,8 @@ quo_program_banner_new (QuoDocument *document,
   Banner *self = g_new0 (Banner, 1);
 
   self->document = g_object_ref (document);
-  self->bar = g_object_new (GTK_TYPE_INFO_BAR, "revealed", FALSE, NULL);
+  self->bar = g_object_new (GTK_TYPE_INFO_BAR, "revealed", FALSE, "message-type",
+                            GTK_MESSAGE_WARNING, NULL);
   self->label = g_object_new (GTK_TYPE_LABEL, "xalign", 0.0, "wrap", TRUE, "wrap-mode",
                               PANGO_WRAP_WORD_CHAR, "hexpand", TRUE, NULL);
   g_object_set_data_full (G_OBJECT (self->bar), "quo-banner", self, banner_free);

@@ -4,6 +4,7 @@
 
 #include "diagram/diagram.h"
 #include "scenario/lifelines.h"
+#include "scenario/program.h"
 #include "widget/names.h"
 #include "widget/seed-map.h"
 
@@ -303,6 +304,15 @@ on_measure (QuoSeedsPanel *self)
   update (self);
 }
 
+static gboolean
+has_same_command (QuoScenario *one, QuoScenario *other)
+{
+  const char *const *a = quo_scenario_command (one);
+  const char *const *b = quo_scenario_command (other);
+
+  return a == NULL || b == NULL ? a == b : g_strv_equal (a, b);
+}
+
 /* Seeds that were tried say nothing of a scenario that differs in more. */
 static void
 on_scenario (QuoSeedsPanel *self)
@@ -318,6 +328,10 @@ on_scenario (QuoSeedsPanel *self)
   seed = g_strdup_printf ("%" G_GUINT64_FORMAT, quo_scenario_seed (scenario));
   gtk_editable_set_text (self->seed, seed);
   quo_seed_map_set_shown (self->map, quo_scenario_seed (scenario));
+  /* A recording holds one seed. Others need the program. */
+  gtk_widget_set_sensitive (GTK_WIDGET (self->try_button),
+                            !quo_scenario_has_programs (scenario)
+                              || quo_scenario_command (scenario) != NULL);
   if (self->seeds == NULL)
     return;
 
@@ -331,7 +345,8 @@ on_scenario (QuoSeedsPanel *self)
         ? quo_scenario_ref (same)
         : quo_scenario_with_value (same, "/until", until, NULL);
 
-  if (ended == NULL || !quo_lifelines_alone_differ (ended, tried))
+  if (ended == NULL || !quo_lifelines_alone_differ (ended, tried)
+      || !has_same_command (scenario, tried))
     set_seeds (self, NULL);
 }
 

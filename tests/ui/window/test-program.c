@@ -78,6 +78,9 @@ program_runs_only_when_chosen (Fixture       *fixture,
   make_new (fixture);
   g_assert_cmpint (quo_run_status (wait_for_run (fixture)), ==, QUO_SIM_PROGRAM);
   g_assert_true (shows (fixture->window, "Choose the program to go on"));
+  quo_document_set_time (fixture->document, quo_document_story_time (fixture->document, 2));
+  g_assert_cmpint (quo_document_story_step (fixture->document), ==, 2);
+  settle ();
 
   choose (fixture);
   g_assert_true (quo_run_is_as_expected (wait_for_run (fixture)));
