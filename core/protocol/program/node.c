@@ -90,7 +90,7 @@ take_log (QuoNode    *node,
       || !options->keeps_log)
     return;
   shown = quo_shorten_text (line, LOG_LENGTH_MAX);
-  visible = quo_visible_text (g_strdelimit (shown, "\t", ' '));
+  visible = quo_visible_text (shown);
   quo_node_note (node, NOTE_LOG, (gint64[]) { quo_node_intern (node, visible) });
 }
 
@@ -155,7 +155,7 @@ take_step (QuoNode       *node,
   const char *last_words = "";
 
   for (guint i = 0; log[i] != NULL; i++)
-    if (*g_strchomp (log[i]) != '\0')
+    if (*g_strchomp (g_strdelimit (log[i], "\t", ' ')) != '\0')
       take_log (node, last_words = log[i]);
   for (guint i = 0; lines[i] != NULL; i++)
     {
