@@ -8,6 +8,9 @@ man_pages = ['quorate-cli.1']
 if desktop_enabled
   man_pages += ['quorate.1']
 endif
+if has_host
+  man_pages += ['quorate-host.1']
+endif
 
 man_files = []
 foreach page : man_pages
