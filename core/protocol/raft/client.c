@@ -1,63 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Clients: requests, redirects, and sessions (section 6.3 of the dissertation). */
+/* The leader serves clients, each operation once (dissertation, section 6.3). */
 
-#include "raft-private.h"
-
-/**
- * quo_raft_session:
- * @self: the server
- * @client: participant, clients come after the nodes
- * @serial: of its operation, from 1
- *
- * Returns: (nullable): what is remembered of this serial, or of another in its
- *   place; %NULL for what no client asked for
- */
-QuoRaftReply *
-quo_raft_session (QuoRaft *self,
-                  gint64   client,
-                  gint64   serial)
-{
-  gint64 nth = client - self->n_nodes;
-
-  if (nth < 0 || nth >= QUO_RAFT_CLIENTS_MAX || serial < 1)
-    return NULL;
-
-  if (nth >= self->n_sessions)
-    {
-      guint n_new = MAX ((guint) nth + 1, 2 * self->n_sessions);
-
-      self->sessions = g_renew (QuoRaftSession *, self->sessions, n_new);
-      for (guint i = self->n_sessions; i < n_new; i++)
-        self->sessions[i] = NULL;
-      self->n_sessions = n_new;
-    }
-  if (self->sessions[nth] == NULL)
-    self->sessions[nth] = g_new0 (QuoRaftSession, 1);
-
-  return &self->sessions[nth]->replies[serial % QUO_RAFT_WINDOW];
-}
-
-/**
- * quo_raft_refuse:
- * @node: the server
- * @self: its memory
- * @client: who asked
- * @serial: for what
- *
- * Sends a client to the leader, or away when none is known.
- */
-void
-quo_raft_refuse (QuoNode *node,
-                 QuoRaft *self,
-                 guint    client,
-                 gint64   serial)
-{
-  if (self->leader != QUO_NO_NODE && self->leader != (int) self->index)
-    quo_node_redirect (node, client, serial, self->leader);
-  else
-    quo_node_reply (node, client, serial, QUO_STATUS_BUSY, 0);
-}
+#include "protocol/raft/raft-private.h"
 
 /* Whether the operation is in the log already, on its way to be committed. */
 static gboolean
@@ -73,7 +18,7 @@ is_appended (const QuoRaft      *self,
   return row[ROW_CLIENT] == (gint64) op->client && row[ROW_SERIAL] == op->serial;
 }
 
-/* A repeated operation: answered from the session, or when its entry commits. */
+/* A repeated operation is answered from the session, or when its entry commits. */
 static gboolean
 is_repeated (QuoNode      *node,
              QuoRaft      *self,
@@ -98,35 +43,29 @@ is_repeated (QuoNode      *node,
   return is_appended (self, reply, op);
 }
 
-/**
- * quo_raft_request:
- * @node: the server asked
- * @self: its memory
- * @op: what a client wants
- *
- * Section 5.3 and 8: only the leader serves clients; others name it.
- */
+/* Only the leader serves clients; the others name it (sections 5.3 and 8). */
 void
 quo_raft_request (QuoNode     *node,
-                  QuoRaft     *self,
+                  gpointer     state,
                   const QuoOp *op)
 {
+  QuoRaft *self = state;
   const QuoRaftOptions *options = quo_raft_options (node);
   gboolean is_read = op->kind == QUO_OP_READ;
 
-  if (is_read && options->reads == QUO_RAFT_READS_LOCAL)
+  if (is_read && options->reads == READS_LOCAL)
     {
       quo_raft_read (node, self, op);
       return;
     }
 
-  if (self->role != QUO_RAFT_LEADER || self->transfer_to != QUO_NO_NODE)
+  if (quo_node_role (node) != ROLE_LEADER || self->transfer_to != QUO_NO_NODE)
     {
       quo_raft_refuse (node, self, op->client, op->serial);
       return;
     }
 
-  if (is_read && options->reads != QUO_RAFT_READS_LOG)
+  if (is_read && options->reads != READS_LOG)
     {
       quo_raft_read (node, self, op);
       return;

@@ -13,7 +13,7 @@
  * every text can be read back.
  */
 
-#include "raft-private.h"
+#include "protocol/raft/raft-private.h"
 
 #include <string.h>
 
@@ -28,13 +28,7 @@ is_plain_char (char c)
          || c == ',' || c == '/' || c == '@' || (guchar) c >= 0x80;
 }
 
-/**
- * quo_raft_put_word:
- * @out: gets it
- * @word: a key, a value or a server's name
- *
- * Adds @word in quotes where it has to stand in them.
- */
+/* Appends a word, in quotes if it needs them. */
 void
 quo_raft_put_word (GString    *out,
                    const char *word)
@@ -60,14 +54,7 @@ quo_raft_put_word (GString    *out,
   g_string_append_c (out, '"');
 }
 
-/**
- * quo_raft_take_word:
- * @node: whose names are used
- * @text: (inout): where to read; goes behind the word
- * @ret_name: (out): interned
- *
- * Returns: %FALSE when there is no word at @text
- */
+/* Interns the word at @text and moves @text past it. Returns FALSE if there is none. */
 gboolean
 quo_raft_take_word (QuoNode     *node,
                     const char **text,
@@ -103,9 +90,9 @@ quo_raft_take_word (QuoNode     *node,
   return TRUE;
 }
 
-static gboolean
-take (const char **text,
-      const char  *sign)
+gboolean
+quo_raft_take_sign (const char **text,
+                    const char  *sign)
 {
   gsize length = strlen (sign);
 
@@ -116,14 +103,8 @@ take (const char **text,
   return TRUE;
 }
 
-/**
- * quo_raft_command_encode:
- * @node: whose names are used
- * @op: a client's operation
- *
- * Returns: the command's interned text; 0 for an operation that this store does not
- *   have, or a value that is too long
- */
+/* Returns the command's interned text; 0 for an operation that this store does not
+ * have, or a value that is too long. */
 gint64
 quo_raft_command_encode (QuoNode     *node,
                          const QuoOp *op)
@@ -164,14 +145,8 @@ quo_raft_command_encode (QuoNode     *node,
   return quo_node_intern (node, text->str);
 }
 
-/**
- * quo_raft_command_decode:
- * @node: whose names are used
- * @command: interned text
- * @ret_command: (out): the operation; is_no_op for a text that is none, which is
- *   what a leader starts its term with, or what a scenario wrote into a log for a
- *   person to read
- */
+/* A text that is no operation is a no-op: a leader's first entry, or a remark that a
+ * scenario wrote into the log. */
 void
 quo_raft_command_decode (QuoNode        *node,
                          gint64          command,
@@ -184,16 +159,16 @@ quo_raft_command_decode (QuoNode        *node,
   if (!quo_raft_take_word (node, &text, &ret_command->key))
     return;
 
-  if (take (&text, "?"))
+  if (quo_raft_take_sign (&text, "?"))
     {
       ret_command->kind = QUO_OP_READ;
       ret_command->is_no_op = *text != '\0';
       return;
     }
 
-  if (take (&text, " += "))
+  if (quo_raft_take_sign (&text, " += "))
     ret_command->kind = QUO_OP_APPEND;
-  else if (take (&text, " = "))
+  else if (quo_raft_take_sign (&text, " = "))
     ret_command->kind = QUO_OP_WRITE;
   else
     return;
@@ -201,7 +176,7 @@ quo_raft_command_decode (QuoNode        *node,
   if (!quo_raft_take_word (node, &text, &ret_command->value))
     return;
 
-  if (ret_command->kind == QUO_OP_WRITE && take (&text, " if "))
+  if (ret_command->kind == QUO_OP_WRITE && quo_raft_take_sign (&text, " if "))
     {
       ret_command->kind = QUO_OP_CAS;
       if (!quo_raft_take_word (node, &text, &ret_command->expected))
@@ -211,14 +186,7 @@ quo_raft_command_decode (QuoNode        *node,
   ret_command->is_no_op = *text != '\0';
 }
 
-/**
- * quo_raft_command_appended:
- * @node: whose names are used
- * @value: interned, a list such as "1,2", or empty
- * @item: interned
- *
- * Returns: @value with @item behind it; @value itself when it is too long to grow
- */
+/* Appends @item to a list such as "1,2". A list that is too long stays as it is. */
 gint64
 quo_raft_command_appended (QuoNode *node,
                            gint64   value,

@@ -2,23 +2,15 @@
 
 /* What is committed, and the state machine that it is applied to. */
 
-#include "raft-private.h"
+#include "protocol/raft/raft-private.h"
 
-#include "base/random.h"
-
-/**
- * quo_raft_advance_commit:
- * @node: the leader
- * @self: its memory
- *
- * Figure 2, rules for leaders: "If there exists an N such that N > commitIndex, a
- * majority of matchIndex[i] >= N, and log[N].term == currentTerm: set commitIndex =
- * N". The last condition is what figure 8 is about.
- */
+/* An entry is committed when a majority has it on disk (figure 2, leaders). */
 void
 quo_raft_advance_commit (QuoNode *node,
                          QuoRaft *self)
 {
+  g_assert (quo_node_role (node) == ROLE_LEADER);
+
   for (guint i = 0; i < self->n_nodes; i++)
     self->scratch[i] = i == self->index ? self->synced_index
                                         : self->peers[i].match;
@@ -29,6 +21,7 @@ quo_raft_advance_commit (QuoNode *node,
   index = MIN (index, self->log.length);
   if (index <= self->commit)
     return;
+  /* Only an entry of the leader's own term is committed by counting (figure 8). */
   if (quo_raft_log_term (&self->log, index) != self->term
       && !quo_node_has_fault (node, FAULT_COMMIT_EARLIER_TERM))
     return;
@@ -38,40 +31,6 @@ quo_raft_advance_commit (QuoNode *node,
   quo_raft_change_progress (node, self);
 }
 
-static guint64
-hash_pair (gint64 key,
-           gint64 value)
-{
-  return quo_mix64 (quo_mix64 ((guint64) key) ^ (guint64) value);
-}
-
-/**
- * quo_raft_store:
- * @node: the server
- * @self: its memory
- * @key: interned
- * @value: interned
- *
- * Puts a value into the store.
- */
-void
-quo_raft_store (QuoNode *node,
-                QuoRaft *self,
-                gint64   key,
-                gint64   value)
-{
-  if (quo_raft_options (node)->snapshot_entries > 0)
-    {
-      gint64 old = 0;
-
-      if (quo_raft_map_get (&self->store, key, &old))
-        self->state_hash -= hash_pair (key, old);
-      self->state_hash += hash_pair (key, value);
-    }
-  quo_raft_map_set (&self->store, key, value);
-  quo_node_set_row (node, FIELD_STORE, key, &value);
-}
-
 /* Runs one command; the same on every server, for it uses nothing but the store. */
 static QuoStatus
 execute (QuoNode              *node,
@@ -79,9 +38,7 @@ execute (QuoNode              *node,
          const QuoRaftCommand *command,
          gint64               *ret_value)
 {
-  gint64 value = 0;
-
-  quo_raft_map_get (&self->store, command->key, &value);
+  gint64 value = quo_node_cell (node, FIELD_STORE, command->key, 0);
 
   switch (command->kind)
     {
@@ -147,30 +104,22 @@ apply (QuoNode *node,
     }
 }
 
-/* One note for what becomes committed at once; a single entry is named. */
+/* Entries that are committed together share one note. A single entry is named. */
 static void
 note_commit (QuoNode       *node,
              const QuoRaft *self,
              gint64         index)
 {
   gint64 command = quo_raft_log_row (&self->log, index)[ROW_COMMAND];
-  gint64 note[QUO_MAX_COLUMNS] = { index, command };
 
   if (index == self->commit + 1 && command != 0)
-    quo_node_note (node, NOTE_COMMIT, note);
+    quo_node_note (node, NOTE_COMMIT,
+                   &(CommitNote) { .index = index, .command = command });
   else
-    quo_node_note (node, NOTE_COMMIT_UP_TO, note);
+    quo_node_note (node, NOTE_COMMIT_UP_TO, &(CommitUpToNote) { .index = index });
 }
 
-/**
- * quo_raft_commit_to:
- * @node: leader or follower
- * @self: its memory
- * @index: not past the log's end; when it is not past what is committed, nothing
- *   happens
- *
- * Entries up to @index are committed; executes them.
- */
+/* Entries up to @index are committed; executes them. */
 void
 quo_raft_commit_to (QuoNode *node,
                     QuoRaft *self,
@@ -179,30 +128,23 @@ quo_raft_commit_to (QuoNode *node,
   if (index <= self->commit)
     return;
 
-  if (self->role == QUO_RAFT_LEADER)
+  if (quo_node_role (node) == ROLE_LEADER)
     note_commit (node, self, index);
   self->commit = index;
   quo_node_set (node, FIELD_COMMIT_INDEX, index);
   quo_raft_execute (node, self);
 }
 
-/**
- * quo_raft_execute:
- * @node: leader or follower
- * @self: its memory
- *
- * Figure 2, rules for servers: "If commitIndex > lastApplied: increment lastApplied,
- * apply log[lastApplied] to state machine". A server that answers from its own copy
- * executes only what is on its own disk: after a crash it would not know what it has
- * shown.
- */
+/* Committed entries are applied in order, none twice (figure 2, all servers). With
+ * local reads a server applies only what is on its own disk, or after a crash it
+ * would not know what it has shown. */
 void
 quo_raft_execute (QuoNode *node,
                   QuoRaft *self)
 {
   gint64 last = self->commit;
 
-  if (quo_raft_options (node)->reads == QUO_RAFT_READS_LOCAL)
+  if (quo_raft_options (node)->reads == READS_LOCAL)
     last = MIN (last, self->synced_index);
   if (last <= self->applied)
     return;

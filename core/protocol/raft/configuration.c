@@ -10,17 +10,11 @@
  * No command of a client begins with a bracket.
  */
 
-#include "raft-private.h"
+#include "protocol/raft/raft-private.h"
 
 #include <string.h>
 
-/**
- * quo_raft_configuration_init:
- * @self: zeroed
- * @n_nodes: of the cluster, inside the configuration or not
- *
- * Makes every node a voter.
- */
+/* Makes every node a voter. */
 void
 quo_raft_configuration_init (QuoRaftConfiguration *self,
                              guint                 n_nodes)
@@ -32,10 +26,6 @@ quo_raft_configuration_init (QuoRaftConfiguration *self,
   self->is_whole = TRUE;
 }
 
-/**
- * quo_raft_configuration_clear:
- * @self: a configuration, or zeroed memory
- */
 void
 quo_raft_configuration_clear (QuoRaftConfiguration *self)
 {
@@ -57,7 +47,7 @@ find_node (QuoNode *node,
   return FALSE;
 }
 
-/* Words up to the end or a bracket; goes behind them. */
+/* Reads names of servers up to the end or a bracket, and moves @text past them. */
 static gboolean
 take_list (QuoNode     *node,
            const char **text,
@@ -88,26 +78,11 @@ take_group (QuoNode     *node,
             guint8       flag,
             guint8      *flags)
 {
-  if (**text != '[')
-    return FALSE;
-
-  (*text)++;
-  if (!take_list (node, text, flag, flags) || **text != ']')
-    return FALSE;
-
-  (*text)++;
-  return TRUE;
+  return quo_raft_take_sign (text, "[") && take_list (node, text, flag, flags)
+         && quo_raft_take_sign (text, "]");
 }
 
-/**
- * quo_raft_configuration_read_list:
- * @node: whose names are used
- * @text: servers with spaces between them
- * @flag: added for each
- * @flags: (inout): by node
- *
- * Returns: %FALSE when @text names none, or one that there is not
- */
+/* Sets @flag for each server in @text. Fails if it names none or an unknown one. */
 gboolean
 quo_raft_configuration_read_list (QuoNode    *node,
                                   const char *text,
@@ -120,18 +95,7 @@ quo_raft_configuration_read_list (QuoNode    *node,
   return take_list (node, &rest, flag, flags) && *rest == '\0';
 }
 
-static gboolean
-take_prefix (const char **text,
-             const char  *prefix)
-{
-  if (!g_str_has_prefix (*text, prefix))
-    return FALSE;
-
-  *text += strlen (prefix);
-  return TRUE;
-}
-
-/* What follows from the flags. */
+/* Works out is_joint and is_whole from the flags. */
 static void
 complete (QuoRaftConfiguration *self,
           guint                 n_nodes)
@@ -147,18 +111,11 @@ complete (QuoRaftConfiguration *self,
     }
 }
 
-/**
- * quo_raft_configuration_read:
- * @node: whose names are used
- * @text: a configuration
- * @self: (out): as quo_raft_configuration_init() made it; its index is left alone
- *
- * Returns: whether @text is one; @self is undefined otherwise
- */
-gboolean
-quo_raft_configuration_read (QuoNode              *node,
-                             const char           *text,
-                             QuoRaftConfiguration *self)
+/* Leaves the index of @self alone. After a failure the rest of @self is undefined. */
+static gboolean
+configuration_read (QuoNode              *node,
+                    const char           *text,
+                    QuoRaftConfiguration *self)
 {
   guint n_nodes = quo_node_n_nodes (node);
   const char *rest = text;
@@ -166,10 +123,10 @@ quo_raft_configuration_read (QuoNode              *node,
   memset (self->flags, 0, n_nodes);
   if (!take_group (node, &rest, QUO_RAFT_VOTER, self->flags))
     return FALSE;
-  if (take_prefix (&rest, " + ")
+  if (quo_raft_take_sign (&rest, " + ")
       && !take_group (node, &rest, QUO_RAFT_VOTER_NEW, self->flags))
     return FALSE;
-  if (take_prefix (&rest, " learning ")
+  if (quo_raft_take_sign (&rest, " learning ")
       && !take_group (node, &rest, QUO_RAFT_LEARNER, self->flags))
     return FALSE;
 
@@ -196,13 +153,7 @@ put_group (GString                    *out,
   g_string_append_c (out, ']');
 }
 
-/**
- * quo_raft_configuration_name:
- * @node: whose names are used
- * @self: a configuration; its flags count
- *
- * Returns: its interned text
- */
+/* Returns the configuration as an interned text. */
 gint64
 quo_raft_configuration_name (QuoNode                    *node,
                              const QuoRaftConfiguration *self)
@@ -239,11 +190,9 @@ swap (gint64 *values,
   values[b] = value;
 }
 
-/* Reorders in place. Returns the largest value that n_needed of them reach.
- *
- * Hoare's selection (1961), in three parts since most servers have got equally far:
- * a leader asks with every answer, and to sort as many values each time would cost
- * more than all else in a large cluster. */
+/* Returns the largest value that @n_needed of the values reach, and reorders them. A
+ * leader asks after every reply, so sorting would cost too much. This is Hoare's
+ * selection (1961), in three parts because most servers are equally far. */
 static gint64
 nth_value (gint64 *values,
            guint   n_values,
@@ -252,6 +201,8 @@ nth_value (gint64 *values,
   guint wanted = n_values - n_needed;
   guint low = 0;
   guint high = n_values;
+
+  g_assert (n_needed >= 1 && n_needed <= n_values);
 
   while (TRUE)
     {
@@ -302,20 +253,12 @@ group_value (QuoNode      *node,
   if (n_voters == 0)
     return 0;
 
+  /* A quorum is a majority of the voters, so that any two quorums share one. */
   return nth_value (chosen, n_chosen, n_voters / 2 + 1);
 }
 
-/**
- * quo_raft_agreed_value:
- * @node: the server
- * @self: its memory
- * @values: (inout): one for each node; in another order afterwards
- *
- * Section 4.3: while the configuration is joint, majorities of the old and of the new
- * one are needed, each for itself.
- *
- * Returns: the largest value that a majority, by the server's configuration, reaches
- */
+/* Returns the largest of @values, one for each node, that a majority reaches; it
+ * reorders them. A joint configuration needs both majorities (section 4.3). */
 gint64
 quo_raft_agreed_value (QuoNode *node,
                        QuoRaft *self,
@@ -332,13 +275,6 @@ quo_raft_agreed_value (QuoNode *node,
   return MIN (old, group_value (node, self, values, QUO_RAFT_VOTER_NEW));
 }
 
-/**
- * quo_raft_has_majority:
- * @node: a candidate
- * @self: its memory
- *
- * Returns: whether the votes that it has elect it
- */
 gboolean
 quo_raft_has_majority (QuoNode *node,
                        QuoRaft *self)
@@ -350,4 +286,105 @@ quo_raft_has_majority (QuoNode *node,
     self->scratch[i] = self->votes[i] != 0;
 
   return quo_raft_agreed_value (node, self, self->scratch) == 1;
+}
+
+/* Returns whether the entry is a configuration. */
+gboolean
+quo_raft_is_change (QuoNode      *node,
+                    const gint64 *row)
+{
+  return row[ROW_CLIENT] == QUO_NO_NODE && row[ROW_COMMAND] > 0
+         && *quo_node_text (node, row[ROW_COMMAND]) == '[';
+}
+
+/* Notes why a change of members is refused, and returns FALSE. */
+gboolean
+quo_raft_refuse_change (QuoNode          *node,
+                        QuoRaftObjection  objection)
+{
+  quo_node_note (node, NOTE_REFUSES_CHANGE,
+                 &(RefusesChangeNote) { .reason = objection });
+
+  return FALSE;
+}
+
+/* Reads the configuration @name, or the first one if @name is 0. An option that names
+ * an unknown server is ignored with a note. */
+void
+quo_raft_read_members (QuoNode              *node,
+                       gint64                name,
+                       QuoRaftConfiguration *config)
+{
+  guint n_nodes = quo_node_n_nodes (node);
+
+  if (name > 0 && configuration_read (node, quo_node_text (node, name), config))
+    return;
+
+  gint64 members = quo_raft_options (node)->members;
+  guint n_members = 0;
+
+  memset (config->flags, 0, n_nodes);
+  if (members <= 0)
+    memset (config->flags, QUO_RAFT_VOTER, n_nodes);
+  else if (!quo_raft_configuration_read_list (node, quo_node_text (node, members),
+                                              QUO_RAFT_VOTER, config->flags))
+    {
+      quo_raft_refuse_change (node, QUO_RAFT_UNKNOWN_SERVER);
+      memset (config->flags, QUO_RAFT_VOTER, n_nodes);
+    }
+
+  for (guint i = 0; i < n_nodes; i++)
+    n_members += config->flags[i] != 0;
+  config->is_joint = FALSE;
+  config->is_whole = n_members == n_nodes;
+}
+
+/* Index of the latest configuration at or before an entry, 0 when there is none. */
+gint64
+quo_raft_find_change (QuoNode       *node,
+                      const QuoRaft *self,
+                      gint64         index)
+{
+  for (; index > self->log.base; index--)
+    if (quo_raft_is_change (node, quo_raft_log_row (&self->log, index)))
+      return index;
+
+  return 0;
+}
+
+/* Returns the interned configuration in force at @index, or 0 for the first one. */
+gint64
+quo_raft_members_at (QuoNode *node,
+                     QuoRaft *self,
+                     gint64   index)
+{
+  gint64 found = quo_raft_find_change (node, self, index);
+
+  if (found > 0)
+    return quo_raft_log_row (&self->log, found)[ROW_COMMAND];
+
+  return quo_node_get (node, FIELD_SNAPSHOT_MEMBERS);
+}
+
+/* A removed server may stand until its removal is committed, because the cluster
+ * might still need it (section 4.2.2). */
+gboolean
+quo_raft_may_stand (QuoNode *node,
+                    QuoRaft *self)
+{
+  if (self->config.is_whole || quo_raft_is_voter (&self->config, self->index))
+    return TRUE;
+  if (self->config.index <= self->commit)
+    return FALSE;
+
+  QuoRaftConfiguration before = { 0 };
+  gint64 name = quo_raft_members_at (node, self, self->config.index - 1);
+
+  quo_raft_configuration_init (&before, self->n_nodes);
+  quo_raft_read_members (node, name, &before);
+
+  gboolean is_voter = quo_raft_is_voter (&before, self->index);
+
+  quo_raft_configuration_clear (&before);
+  return is_voter;
 }

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* What invariants.c and measures.c remember of servers beyond their lives. */
+/* The invariants and measures remember this of a server, across its crashes. */
 
-#include "raft-private.h"
+#include "protocol/raft/raft-private.h"
 
 G_BEGIN_DECLS
 
@@ -19,12 +19,6 @@ typedef struct
   int         vote;
   gint64      acked_term; /* likewise */
   gint64      acked_index;
-  guint64     n_elections;
-  guint64     n_rejections;
-  guint64     n_replaced;
-  guint64     n_configurations;
-  guint64     n_snapshots;
-  guint64     n_installed;
 } QuoRaftSeen;
 
 typedef struct
@@ -37,38 +31,37 @@ typedef struct
 {
   QuoRaftSeen *nodes;
   guint        n_nodes;
-  QuoRaftMap   leaders; /* term to leader */
-  QuoRaftMap   stood;   /* terms in which somebody stood */
-  GArray      *first;   /* QuoRaftMark: first entry seen at each index, from 1 */
-  QuoRaftMap   others;  /* further ones: (index, term) to hash */
-  GArray      *committed; /* QuoRaftMark: hash, and the term that committed it */
-  GArray      *appended;  /* when, by which term's leader: QuoRaftMark */
+  QuoRaftRole  stepped_role; /* of the server whose step is being checked */
+  QuoMap       leaders;      /* term to leader */
+  QuoMap       stood;        /* terms in which somebody stood */
+  GArray      *first;        /* QuoRaftMark: first entry seen at each index, from 1 */
+  QuoMap       others;       /* further ones: (index, term) to hash */
+  GArray      *committed;    /* QuoRaftMark: hash, and the term that committed it */
+  GArray      *appended;     /* when, by which term's leader: QuoRaftMark */
 
-  int          leader;  /* of the latest term that had one */
+  int          leader;       /* of the latest term that had one */
   gint64       leader_term;
   gboolean     is_replacing;
   QuoTime      crashed_at;
   guint64      n_leaders;
   guint64      n_turnover;
-  guint64      n_elections;
-  guint64      n_rejections;
-  guint64      n_replaced;
-  guint64      n_configurations;
-  guint64      n_snapshots;
-  guint64      n_installed;
-  GArray      *states;  /* guint64: the store after each entry, 0: not seen */
-  GHashTable  *reads;   /* of server and number: what was committed as it began */
+  gint64       counts[N_MEASURES];
+  GArray      *states;       /* guint64: the store after each entry, 0: not seen */
+  QuoMap       reads;        /* of server and number: what was committed as it began */
 } QuoRaftGhost;
 
-void     quo_raft_check            (QuoCluster         *cluster,
-                                    gpointer            ghost,
-                                    guint               node);
-void     quo_raft_clear_ghost      (gpointer            ghost);
-void     quo_raft_measure_step     (QuoCluster         *cluster,
-                                    QuoRaftGhost       *ghost,
-                                    const QuoRaft      *self,
-                                    const QuoRaftSeen  *seen);
-void     quo_raft_finish           (QuoCluster         *cluster,
-                                    gpointer            ghost);
+/* measures.c */
+void quo_raft_measure_step (QuoCluster        *cluster,
+                            QuoRaftGhost      *ghost,
+                            const QuoRaft     *self,
+                            const QuoRaftSeen *seen);
+void quo_raft_finish       (QuoCluster        *cluster,
+                            gpointer           ghost);
+
+/* invariants.c */
+void quo_raft_clear_ghost (gpointer    ghost);
+void quo_raft_check       (QuoCluster *cluster,
+                           gpointer    ghost,
+                           guint       node);
 
 G_END_DECLS

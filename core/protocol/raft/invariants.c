@@ -9,7 +9,7 @@
  * soon as one entry of it does, going back from its end.
  */
 
-#include "ghost-private.h"
+#include "protocol/raft/ghost-private.h"
 
 static void
 init_ghost (QuoCluster   *cluster,
@@ -21,46 +21,34 @@ init_ghost (QuoCluster   *cluster,
   self->committed = g_array_new (FALSE, FALSE, sizeof (QuoRaftMark));
   self->appended = g_array_new (FALSE, TRUE, sizeof (QuoRaftMark));
   self->states = g_array_new (FALSE, TRUE, sizeof (guint64));
-  self->reads = g_hash_table_new_full (g_int64_hash, g_int64_equal, g_free, NULL);
   self->leader = QUO_NO_NODE;
   for (guint i = 0; i < self->n_nodes; i++)
     self->nodes[i].vote = QUO_NO_NODE;
 }
 
-/**
- * quo_raft_clear_ghost:
- * @ghost: of a run that is over
- */
 void
 quo_raft_clear_ghost (gpointer ghost)
 {
   QuoRaftGhost *self = ghost;
 
   g_clear_pointer (&self->nodes, g_free);
-  quo_raft_map_clear (&self->leaders);
-  quo_raft_map_clear (&self->stood);
-  quo_raft_map_clear (&self->others);
+  quo_map_clear (&self->leaders);
+  quo_map_clear (&self->stood);
+  quo_map_clear (&self->others);
   g_clear_pointer (&self->first, g_array_unref);
   g_clear_pointer (&self->committed, g_array_unref);
   g_clear_pointer (&self->appended, g_array_unref);
   g_clear_pointer (&self->states, g_array_unref);
-  g_clear_pointer (&self->reads, g_hash_table_unref);
+  quo_map_clear (&self->reads);
 }
 
 static QuoRaftMark *
 mark_at (GArray *marks,
          gint64  index)
 {
-  return &g_array_index (marks, QuoRaftMark, index - 1);
-}
+  g_assert (index >= 1 && index <= marks->len);
 
-/* Terms and indices that are not of one leader each would collide only above
- * 2^31, where no run gets; a scenario that begins there loses a check, no more. */
-static gint64
-pair_key (gint64 index,
-          gint64 term)
-{
-  return ((term & 0x7fffffff) << 31) | (index & 0x7fffffff);
+  return &g_array_index (marks, QuoRaftMark, index - 1);
 }
 
 /* Log Matching, for one entry. Returns whether it was known before, and so all
@@ -73,6 +61,7 @@ match_entry (QuoCluster    *cluster,
 {
   gint64 term = quo_raft_log_term (&self->log, index);
   guint64 hash = quo_raft_log_hash (&self->log, index);
+  gint64 key = quo_map_pair (index, term);
   gint64 known = 0;
 
   while ((gint64) ghost->first->len < index)
@@ -92,9 +81,11 @@ match_entry (QuoCluster    *cluster,
 
   if (first->term == term)
     known = (gint64) first->hash;
-  else if (!quo_raft_map_get (&ghost->others, pair_key (index, term), &known))
+  else if (quo_map_contains (&ghost->others, key))
+    known = quo_map_get (&ghost->others, key);
+  else
     {
-      quo_raft_map_set (&ghost->others, pair_key (index, term), (gint64) hash);
+      quo_map_set (&ghost->others, key, (gint64) hash);
       return FALSE;
     }
 
@@ -119,7 +110,7 @@ check_log (QuoCluster        *cluster,
       && quo_raft_log_hash (log, log->length) == seen->hash)
     return;
 
-  if (seen->role == QUO_RAFT_LEADER && self->role == QUO_RAFT_LEADER
+  if (seen->role == ROLE_LEADER && ghost->stepped_role == ROLE_LEADER
       && seen->term == self->term
       && (log->length < seen->length
           || (seen->length >= log->base
@@ -169,18 +160,18 @@ check_new_leader (QuoCluster        *cluster,
                   const QuoRaft     *self,
                   const QuoRaftSeen *seen)
 {
-  gint64 other = 0;
-
-  if (self->role != QUO_RAFT_LEADER
-      || (seen->role == QUO_RAFT_LEADER && seen->term == self->term))
+  if (ghost->stepped_role != ROLE_LEADER
+      || (seen->role == ROLE_LEADER && seen->term == self->term))
     return;
 
-  if (!quo_raft_map_get (&ghost->leaders, self->term, &other))
-    quo_raft_map_set (&ghost->leaders, self->term, self->index);
-  else if (other != (gint64) self->index)
+  const gint64 *other = quo_map_find (&ghost->leaders, self->term);
+
+  if (other == NULL)
+    quo_map_set (&ghost->leaders, self->term, self->index);
+  else if (*other != (gint64) self->index)
     quo_cluster_violate (cluster, INVARIANT_ELECTION_SAFETY,
                          "%s and %s both lead term %" G_GINT64_FORMAT,
-                         quo_cluster_label (cluster, (guint) other),
+                         quo_cluster_label (cluster, (guint) *other),
                          quo_cluster_label (cluster, self->index), self->term);
 
   check_leader_log (cluster, ghost, self);
@@ -197,7 +188,7 @@ check_later_leaders (QuoCluster    *cluster,
     {
       const QuoRaft *other = quo_cluster_state (cluster, i);
 
-      if (i != self->index && ghost->nodes[i].role == QUO_RAFT_LEADER
+      if (i != self->index && ghost->nodes[i].role == ROLE_LEADER
           && ghost->nodes[i].term > self->term && quo_cluster_is_up (cluster, i))
         check_leader_log (cluster, ghost, other);
     }
@@ -245,44 +236,31 @@ check_commit (QuoCluster        *cluster,
   check_later_leaders (cluster, ghost, self);
 }
 
-/* Section 6.4: a read that is not a local one returns what was committed when it came,
- * or something newer. Numbers begin anew with each life of a server; what waited when it
- * crashed is written over then. */
+/* A read that is not local sees all that was committed when it began (section 6.4).
+ * Numbers of reads begin anew after a crash and overwrite the old ones. */
 static void
-check_reads (QuoCluster    *cluster,
-             QuoRaftGhost  *ghost,
-             const QuoRaft *self)
+check_read (QuoCluster        *cluster,
+            QuoRaftGhost      *ghost,
+            const QuoRaft     *self,
+            const QuoRaftFact *fact)
 {
-  guint n_facts = self->read_facts == NULL ? 0 : self->read_facts->len;
+  gint64 key = quo_map_pair (self->index, fact->number);
+  gint64 least = quo_map_get (&ghost->reads, key);
 
-  for (guint i = 0; i < n_facts; i++)
-    {
-      const QuoRaftReadFact *fact = &g_array_index (self->read_facts, QuoRaftReadFact,
-                                                    i);
-      gint64 key = (gint64) self->index << 40 | fact->number;
-      gint64 least;
-
-      if (fact->fate == QUO_RAFT_READ_BEGAN)
-        {
-          g_hash_table_replace (ghost->reads, g_memdup2 (&key, sizeof key),
-                                GUINT_TO_POINTER (ghost->committed->len));
-          continue;
-        }
-
-      least = GPOINTER_TO_UINT (g_hash_table_lookup (ghost->reads, &key));
-      g_hash_table_remove (ghost->reads, &key);
-      if (fact->fate == QUO_RAFT_READ_ANSWERED && fact->applied < least)
-        quo_cluster_violate (cluster, INVARIANT_READ_LATEST,
-                             "%s answers a read from the first %" G_GINT64_FORMAT
-                             " entries; %" G_GINT64_FORMAT
-                             " were committed when it began",
-                             quo_cluster_label (cluster, self->index), fact->applied,
-                             least);
-    }
+  if (fact->kind == FACT_READ_BEGAN)
+    quo_map_set (&ghost->reads, key, ghost->committed->len);
+  else
+    quo_map_remove (&ghost->reads, key);
+  if (fact->kind == FACT_READ_ANSWERED && fact->applied < least)
+    quo_cluster_violate (cluster, INVARIANT_READ_LATEST,
+                         "%s answers a read from the first %" G_GINT64_FORMAT
+                         " entries; %" G_GINT64_FORMAT
+                         " were committed when it began",
+                         quo_cluster_label (cluster, self->index), fact->applied,
+                         least);
 }
 
-/* What a server has in its store after an entry must be what the first that got
- * there had. */
+/* All servers have the same store after the same entry. */
 static void
 check_state (QuoCluster        *cluster,
              QuoRaftGhost      *ghost,
@@ -357,62 +335,53 @@ check_acknowledged (QuoCluster    *cluster,
   seen->acked_index = self->log.length;
 }
 
-/* Within a life the term never goes back; over a crash it may lose what was promised
- * to nobody, but never the term of a vote that was told. */
+/* A term never falls. A crash may take it back, but only to that of the last vote. */
 static void
 check_term (QuoCluster        *cluster,
             const QuoRaft     *self,
             const QuoRaftSeen *seen)
 {
-  gint64 least = self->is_new ? seen->vote_term : seen->term;
-
-  if (self->term < least)
+  if (self->term < seen->term)
     quo_cluster_violate (cluster, INVARIANT_TERM_FORWARD,
-                         "%s's term went from %" G_GINT64_FORMAT
-                         " back to %" G_GINT64_FORMAT,
-                         quo_cluster_label (cluster, self->index), least,
+                         "%s's term went from %" G_GINT64_FORMAT " back to %"
+                         G_GINT64_FORMAT,
+                         quo_cluster_label (cluster, self->index), seen->term,
                          self->term);
 }
 
 static void
-remember (const QuoRaft *self,
-          QuoRaftSeen   *seen)
+remember (const QuoRaftGhost *ghost,
+          const QuoRaft      *self,
+          QuoRaftSeen        *seen)
 {
   seen->term = self->term;
   seen->commit = self->commit;
   seen->applied = self->applied;
   seen->length = self->log.length;
   seen->hash = quo_raft_log_hash (&self->log, self->log.length);
-  seen->role = self->role;
-  seen->n_elections = self->n_elections;
-  seen->n_rejections = self->n_rejections;
-  seen->n_replaced = self->n_replaced;
-  seen->n_configurations = self->n_configurations;
-  seen->n_snapshots = self->n_snapshots;
-  seen->n_installed = self->n_installed;
+  seen->role = ghost->stepped_role;
 }
 
-/* What a server loses with its life. */
+/* Resets what a server loses in a crash. */
 static void
 forget (QuoRaftSeen *seen)
 {
+  seen->term = seen->vote_term;
   seen->commit = 0;
   seen->applied = 0;
-  seen->role = QUO_RAFT_FOLLOWER;
-  seen->n_elections = 0;
-  seen->n_rejections = 0;
-  seen->n_replaced = 0;
-  seen->n_configurations = 0;
-  seen->n_snapshots = 0;
-  seen->n_installed = 0;
+  seen->role = ROLE_FOLLOWER;
 }
 
-/**
- * quo_raft_check:
- * @cluster: after a step
- * @ghost: a QuoRaftGhost; zeroed before the first step
- * @node: who made it
- */
+static void
+add_count (QuoRaftGhost      *ghost,
+           const QuoRaft     *self,
+           const QuoRaftFact *fact)
+{
+  ghost->counts[fact->measure] += fact->number;
+  if (fact->measure == MEASURE_ELECTIONS)
+    quo_map_set (&ghost->stood, self->term, TRUE);
+}
+
 void
 quo_raft_check (QuoCluster *cluster,
                 gpointer    ghost,
@@ -434,17 +403,25 @@ quo_raft_check (QuoCluster *cluster,
 
   const QuoRaft *server = quo_cluster_state (cluster, node);
 
-  if (server->is_new)
+  guint n_facts;
+  const QuoRaftFact *facts = quo_cluster_facts (cluster, QuoRaftFact, &n_facts);
+
+  if (n_facts > 0 && facts[0].kind == FACT_STARTED)
     forget (seen);
 
+  self->stepped_role = quo_cluster_role (cluster, node);
   check_term (cluster, server, seen);
   check_vote (cluster, server, seen);
   check_acknowledged (cluster, server, seen);
   check_log (cluster, self, server, seen);
   check_new_leader (cluster, self, server, seen);
-  check_reads (cluster, self, server);
+  for (guint i = 0; i < n_facts; i++)
+    if (facts[i].kind == FACT_COUNTED)
+      add_count (self, server, &facts[i]);
+    else if (facts[i].kind != FACT_STARTED)
+      check_read (cluster, self, server, &facts[i]);
   check_commit (cluster, self, server, seen);
   check_state (cluster, self, server, seen);
   quo_raft_measure_step (cluster, self, server, seen);
-  remember (server, seen);
+  remember (self, server, seen);
 }

@@ -33,30 +33,20 @@ append_row (QuoRaftLog   *self,
       self->hashes = g_renew (guint64, self->hashes, self->n_allocated);
     }
 
-  gint64 *place = self->rows + n * ROW_WIDTH;
-
-  for (guint i = 0; i < ROW_WIDTH; i++)
-    place[i] = row[i];
+  memcpy (self->rows + n * ROW_WIDTH, row, ROW_WIDTH * sizeof *row);
   self->hashes[n] = hash_entry (n == 0 ? self->base_hash : self->hashes[n - 1], row);
   self->length++;
 }
 
-/**
- * quo_raft_log_load:
- * @node: whose disk
- * @self: an empty log, whose base is that of the snapshot on the disk
- *
- * Reads the log from the disk at a start. Entries behind a gap, which only a
+/* Reads the log from the disk at a start. Entries behind a gap, which only a
  * scenario's own initial state can have, are cut off. An entry that no client asked
- * for names no client.
- */
+ * for names no client. */
 void
 quo_raft_log_load (QuoNode    *node,
                    QuoRaftLog *self)
 {
   const QuoTable *table = quo_node_table (node, FIELD_LOG);
-  guint n_rows = table == NULL ? 0 : quo_table_n_rows (table);
-  guint n_bad_rows = 0;
+  guint n_rows = quo_table_n_rows (table);
 
   for (guint i = 0; i < n_rows; i++)
     {
@@ -64,42 +54,31 @@ quo_raft_log_load (QuoNode    *node,
       gint64 key = 0;
       const gint64 *columns = quo_table_nth (table, i, &key);
 
-      if (columns == NULL || key != self->length + 1)
+      if (key != self->length + 1)
         {
-          n_bad_rows = n_rows - i;
+          quo_node_truncate (node, FIELD_LOG, self->length + 1);
           break;
         }
 
-      for (guint j = 0; j < ROW_WIDTH; j++)
-        row[j] = columns[j];
+      memcpy (row, columns, sizeof row);
       if (row[ROW_SERIAL] == 0)
         row[ROW_CLIENT] = QUO_NO_NODE;
       append_row (self, row);
     }
 
-  if (n_bad_rows > 0)
-    quo_node_truncate (node, FIELD_LOG, self->length + 1);
-
   for (gint64 index = self->base + 1; index <= self->length; index++)
     {
       const gint64 *row = quo_raft_log_row (self, index);
-      const gint64 *stored = quo_table_get (quo_node_table (node, FIELD_LOG),
-                                            index);
+      const LogRow *stored =
+        (gconstpointer) quo_table_get (quo_node_table (node, FIELD_LOG), index);
 
-      if (stored[ROW_CLIENT] != row[ROW_CLIENT])
+      if (stored->client != row[ROW_CLIENT])
         quo_node_set_row_counted (node, FIELD_LOG, index, row, ROW_WIDTH);
     }
 }
 
-/**
- * quo_raft_log_append:
- * @node: whose disk
- * @self: its log
- * @row: %ROW_WIDTH values
- *
- * Adds an entry behind the last, in memory and in the durable field. It is on disk
- * when the next sync of the node is.
- */
+/* Adds an entry behind the last, in memory and in the durable field. It is on disk
+ * when the next sync of the node is. */
 void
 quo_raft_log_append (QuoNode      *node,
                      QuoRaftLog   *self,
@@ -109,12 +88,7 @@ quo_raft_log_append (QuoNode      *node,
   quo_node_set_row_counted (node, FIELD_LOG, self->length, row, ROW_WIDTH);
 }
 
-/**
- * quo_raft_log_truncate:
- * @node: whose disk
- * @self: its log
- * @index: the first entry that goes; what was compacted stays
- */
+/* Removes the entries from @index on. Compacted entries stay. */
 void
 quo_raft_log_truncate (QuoNode    *node,
                        QuoRaftLog *self,
@@ -127,17 +101,7 @@ quo_raft_log_truncate (QuoNode    *node,
   quo_node_truncate (node, FIELD_LOG, self->length + 1);
 }
 
-/**
- * quo_raft_log_replace:
- * @node: whose disk
- * @self: its log
- * @index: last entry that a snapshot stands for
- * @term: of that entry
- * @hash: of that entry and all before it
- * @keeps_rest: whether entries behind @index stay; else the log is empty then
- *
- * Puts a snapshot in the place of the entries up to @index.
- */
+/* A snapshot replaces the entries up to @index, and without @keeps_rest all others. */
 void
 quo_raft_log_replace (QuoNode    *node,
                       QuoRaftLog *self,
@@ -171,8 +135,8 @@ quo_raft_log_replace (QuoNode    *node,
   self->base_hash = hash;
   self->length = index + n_kept;
 
-  /* Nothing to do but after a mistake that the invariants are to see: the entries
-   * behind are not those that belong to this snapshot. */
+  /* The hashes change only if a fault kept entries that do not belong to the
+   * snapshot. The invariants then see it. */
   for (gint64 i = 0; i < n_kept; i++)
     {
       guint64 before = i == 0 ? hash : self->hashes[i - 1];
@@ -181,12 +145,7 @@ quo_raft_log_replace (QuoNode    *node,
     }
 }
 
-/**
- * quo_raft_log_clear:
- * @self: a log
- *
- * Frees the memory; the disk stays as it is.
- */
+/* Frees the memory; the disk stays as it is. */
 void
 quo_raft_log_clear (QuoRaftLog *self)
 {
@@ -195,4 +154,14 @@ quo_raft_log_clear (QuoRaftLog *self)
   self->length = 0;
   self->base = 0;
   self->n_allocated = 0;
+}
+
+void
+quo_raft_sync_log (QuoNode *node,
+                   QuoRaft *self,
+                   guint    write)
+{
+  QuoRaftWritten written = { self->truncations, self->log.length };
+
+  quo_node_sync_item (node, write, &written, sizeof written);
 }

@@ -2,16 +2,16 @@
 
 /* Figures of a run. */
 
-#include "ghost-private.h"
+#include "protocol/raft/ghost-private.h"
 
-/* When the entries that a leader added went into its log. */
+/* Records when a leader appended its new entries. */
 static void
 note_appended (QuoCluster        *cluster,
                QuoRaftGhost      *ghost,
                const QuoRaft     *self,
                const QuoRaftSeen *seen)
 {
-  if (self->role != QUO_RAFT_LEADER || self->log.length <= seen->length)
+  if (ghost->stepped_role != ROLE_LEADER || self->log.length <= seen->length)
     return;
 
   gint64 first = MAX (seen->length + 1, self->term_start);
@@ -31,7 +31,7 @@ sample_committed (QuoCluster        *cluster,
                   const QuoRaft     *self,
                   const QuoRaftSeen *seen)
 {
-  if (self->role != QUO_RAFT_LEADER || self->commit <= seen->commit)
+  if (ghost->stepped_role != ROLE_LEADER || self->commit <= seen->commit)
     return;
 
   gint64 last = MIN (self->commit, (gint64) ghost->appended->len);
@@ -52,8 +52,8 @@ note_leader (QuoRaftGhost      *ghost,
              const QuoRaft     *self,
              const QuoRaftSeen *seen)
 {
-  if (self->role != QUO_RAFT_LEADER
-      || (seen->role == QUO_RAFT_LEADER && seen->term == self->term))
+  if (ghost->stepped_role != ROLE_LEADER
+      || (seen->role == ROLE_LEADER && seen->term == self->term))
     return;
 
   ghost->n_leaders++;
@@ -72,8 +72,8 @@ note_turnover (QuoRaftGhost      *ghost,
                const QuoRaft     *self,
                const QuoRaftSeen *seen)
 {
-  gboolean was_leader = seen->role == QUO_RAFT_LEADER;
-  gboolean is_leader = self != NULL && self->role == QUO_RAFT_LEADER;
+  gboolean was_leader = seen->role == ROLE_LEADER;
+  gboolean is_leader = self != NULL && ghost->stepped_role == ROLE_LEADER;
 
   if (was_leader && is_leader)
     ghost->n_turnover += self->term != seen->term ? 2 : 0;
@@ -81,16 +81,7 @@ note_turnover (QuoRaftGhost      *ghost,
     ghost->n_turnover += was_leader != is_leader;
 }
 
-static void
-note_stood (QuoRaftGhost      *ghost,
-            const QuoRaft     *self,
-            const QuoRaftSeen *seen)
-{
-  if (self->n_elections > seen->n_elections)
-    quo_raft_map_set (&ghost->stood, self->term, 1);
-}
-
-/* Others never hear of a leader. */
+/* Servers outside the leader's configuration never hear of it. */
 static gboolean
 is_member (QuoCluster *cluster,
            int         leader,
@@ -101,7 +92,8 @@ is_member (QuoCluster *cluster,
   return self->config.flags[node] != 0;
 }
 
-/* From the crash until every server that is up follows a leader of a later term. */
+/* A replacement lasts from the crash until every running server follows a new
+ * leader. */
 static void
 follow_replacement (QuoCluster   *cluster,
                     QuoRaftGhost *ghost)
@@ -113,8 +105,8 @@ follow_replacement (QuoCluster   *cluster,
     {
       const QuoRaft *self = quo_cluster_state (cluster, i);
 
-      if (quo_cluster_is_up (cluster, i) && self->role == QUO_RAFT_LEADER
-          && self->term > term)
+      if (quo_cluster_is_up (cluster, i)
+          && quo_cluster_role (cluster, i) == ROLE_LEADER && self->term > term)
         {
           leader = (int) i;
           term = self->term;
@@ -139,13 +131,7 @@ follow_replacement (QuoCluster   *cluster,
   ghost->leader_term = term;
 }
 
-/**
- * quo_raft_measure_step:
- * @cluster: after a step
- * @ghost: what is remembered
- * @self: (nullable): the server that made it, %NULL when it crashed
- * @seen: what it was before
- */
+/* @self is the server after its step, or NULL if it crashed. @seen is it before. */
 void
 quo_raft_measure_step (QuoCluster        *cluster,
                        QuoRaftGhost      *ghost,
@@ -155,16 +141,9 @@ quo_raft_measure_step (QuoCluster        *cluster,
   note_turnover (ghost, self, seen);
   if (self != NULL)
     {
-      ghost->n_elections += self->n_elections - seen->n_elections;
-      ghost->n_rejections += self->n_rejections - seen->n_rejections;
-      ghost->n_replaced += self->n_replaced - seen->n_replaced;
-      ghost->n_configurations += self->n_configurations - seen->n_configurations;
-      ghost->n_snapshots += self->n_snapshots - seen->n_snapshots;
-      ghost->n_installed += self->n_installed - seen->n_installed;
       note_appended (cluster, ghost, self, seen);
       sample_committed (cluster, ghost, self, seen);
       note_leader (ghost, self, seen);
-      note_stood (ghost, self, seen);
     }
 
   if (ghost->is_replacing)
@@ -181,27 +160,27 @@ quo_raft_measure_step (QuoCluster        *cluster,
     }
 }
 
-/**
- * quo_raft_finish:
- * @cluster: at the end of a run
- * @ghost: a QuoRaftGhost
- */
 void
 quo_raft_finish (QuoCluster *cluster,
                  gpointer    ghost)
 {
   QuoRaftGhost *self = ghost;
 
-  quo_cluster_sample (cluster, MEASURE_ELECTIONS, (double) self->n_elections);
+  quo_cluster_sample (cluster, MEASURE_ELECTIONS,
+                      (double) self->counts[MEASURE_ELECTIONS]);
   quo_cluster_sample (cluster, MEASURE_LEADER_CHANGES,
                       self->n_leaders == 0 ? 0.0 : (double) (self->n_leaders - 1));
   quo_cluster_sample (cluster, MEASURE_TURNOVER, (double) self->n_turnover);
   quo_cluster_sample (cluster, MEASURE_TERMS_WITHOUT_LEADER,
-                      (double) (self->stood.n_used - self->leaders.n_used));
-  quo_cluster_sample (cluster, MEASURE_REJECTIONS, (double) self->n_rejections);
-  quo_cluster_sample (cluster, MEASURE_REPLACED, (double) self->n_replaced);
+                      (double) (self->stood.len - self->leaders.len));
+  quo_cluster_sample (cluster, MEASURE_REJECTIONS,
+                      (double) self->counts[MEASURE_REJECTIONS]);
+  quo_cluster_sample (cluster, MEASURE_REPLACED,
+                      (double) self->counts[MEASURE_REPLACED]);
   quo_cluster_sample (cluster, MEASURE_CONFIGURATIONS,
-                      (double) self->n_configurations);
-  quo_cluster_sample (cluster, MEASURE_SNAPSHOTS, (double) self->n_snapshots);
-  quo_cluster_sample (cluster, MEASURE_INSTALLED, (double) self->n_installed);
+                      (double) self->counts[MEASURE_CONFIGURATIONS]);
+  quo_cluster_sample (cluster, MEASURE_SNAPSHOTS,
+                      (double) self->counts[MEASURE_SNAPSHOTS]);
+  quo_cluster_sample (cluster, MEASURE_INSTALLED,
+                      (double) self->counts[MEASURE_INSTALLED]);
 }

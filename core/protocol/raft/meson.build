@@ -6,8 +6,8 @@ protocol_sources += files (
   'configuration.c',
   'election.c',
   'invariants.c',
+  'leader.c',
   'log.c',
-  'map.c',
   'measures.c',
   'membership.c',
   'node.c',
@@ -15,5 +15,6 @@ protocol_sources += files (
   'reads.c',
   'replication.c',
   'snapshot.c',
+  'state.c',
   'transfer.c',
 )

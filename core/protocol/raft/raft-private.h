@@ -4,39 +4,40 @@
 /*
  * Raft, one file for each subject:
  *
- *   raft.c         what the protocol declares
- *   node.c         life cycle, terms, who handles what
- *   election.c     rules 2 and 5: votes, pre-votes, timers
- *   replication.c  rule 3: AppendEntries and its reply
- *   commit.c       rule 4: what is committed, and applying it
- *   client.c       requests, redirects and sessions (rule 10)
- *   reads.c        rule 9: reads that are not in the log
- *   transfer.c     rule 6: handing leadership over
- *   membership.c   rule 7: who belongs to the cluster, and changing it
+ *   command.c        a client's operation as a text in the log, and back
+ *   log.c            the log in memory, mirrored in the durable field
  *   configuration.c  sets of servers, their majorities, and as a text
- *   snapshot.c     rule 8: compacting the log, InstallSnapshot
- *   command.c      a client's operation as a text in the log, and back
- *   log.c          the log in memory, mirrored in the durable field
- *   map.c          a small hash table of integers
- *   invariants.c   Raft's safety properties, checked after every step
- *   measures.c     figures of a run
- *   ghost-private.h  what these two remember
+ *   state.c          terms, stepping down, sessions, the configuration in force
+ *   leader.c         what a leader sends: entries, heartbeats, snapshots
+ *   snapshot.c       rule 8: compacting the log, InstallSnapshot
+ *   election.c       rules 2 and 5: votes and pre-votes
+ *   membership.c     rule 7: changing who belongs to the cluster
+ *   reads.c          rule 9: reads that are not in the log
+ *   client.c         rule 10: requests of clients
+ *   commit.c         rule 4: what is committed, and applying it
+ *   transfer.c       rule 6: handing leadership over
+ *   replication.c    rule 3: receiving AppendEntries and its reply
+ *   node.c           start, restart, and who handles what
+ *   measures.c       figures of a run
+ *   invariants.c     Raft's safety properties, checked after every step
+ *   raft.c           what the protocol declares
  *
  * "Figure 2" is that of Ongaro and Ousterhout, In Search of an Understandable
  * Consensus Algorithm (extended version); section numbers with a letter are those of
  * Ongaro's dissertation.
  */
 
+#include "base/each.h"
 #include "protocol/protocol.h"
 
 G_BEGIN_DECLS
 
 typedef enum
 {
-  QUO_RAFT_FOLLOWER,
-  QUO_RAFT_PRE_CANDIDATE,
-  QUO_RAFT_CANDIDATE,
-  QUO_RAFT_LEADER
+  ROLE_FOLLOWER,
+  ROLE_PRE_CANDIDATE,
+  ROLE_CANDIDATE,
+  ROLE_LEADER
 } QuoRaftRole;
 
 /* Positions in the tables of raft.c. */
@@ -61,6 +62,9 @@ enum
   FIELD_SNAPSHOT
 };
 
+typedef struct { gint64 term, command, client, serial; } LogRow;
+typedef struct { gint64 client, serial, key, value; } SnapshotRow;
+
 enum
 {
   MESSAGE_REQUEST_VOTE,
@@ -73,6 +77,22 @@ enum
   MESSAGE_INSTALL_SNAPSHOT,
   MESSAGE_INSTALL_SNAPSHOT_REPLY
 };
+
+typedef struct { gint64 term, last_index, last_term, transfer; } RequestVote;
+typedef struct { gint64 term, granted; } RequestVoteReply;
+typedef struct { gint64 term, prev_index, prev_term, commit, round; } AppendEntries;
+typedef struct
+{
+  gint64 term, success, index, hint, hint_term, round;
+} AppendEntriesReply;
+typedef struct { gint64 term, last_index, last_term; } PreVote;
+typedef struct { gint64 term, granted; } PreVoteReply;
+typedef struct { gint64 term; } TimeoutNow;
+typedef struct
+{
+  gint64 term, last_index, last_term, members, digest, round;
+} InstallSnapshot;
+typedef struct { gint64 term, index, round; } InstallSnapshotReply;
 
 enum
 {
@@ -109,6 +129,23 @@ enum
   NOTE_REFUSES_TRANSFER,
   NOTE_LEADS_ON
 };
+
+typedef struct { gint64 term; } ElectionNote;
+typedef struct { gint64 term; } PreVoteNote;
+typedef struct { gint64 term; } LeaderNote;
+typedef struct { gint64 term, reason; } StepsDownNote;
+typedef struct { gint64 candidate, term; } VoteNote;
+typedef struct { gint64 candidate, term, reason; } RefusesNote;
+typedef struct { gint64 index, command; } CommitNote;
+typedef struct { gint64 index; } CommitUpToNote;
+typedef struct { gint64 index, count; } ReplacesNote;
+typedef struct { gint64 server; } TransferNote;
+typedef struct { gint64 members; } ConfigurationNote;
+typedef struct { gint64 reason; } RefusesChangeNote;
+typedef struct { gint64 index; } SnapshotNote;
+typedef struct { gint64 index; } InstallsNote;
+typedef struct { gint64 reason; } RefusesTransferNote;
+typedef struct { gint64 reason; } LeadsOnNote;
 
 enum
 {
@@ -168,7 +205,8 @@ enum
   MEASURE_REPLACED,
   MEASURE_CONFIGURATIONS,
   MEASURE_SNAPSHOTS,
-  MEASURE_INSTALLED
+  MEASURE_INSTALLED,
+  N_MEASURES
 };
 
 /* Why a leader or candidate becomes a follower; the texts are in raft.c. */
@@ -186,7 +224,8 @@ typedef enum
   QUO_RAFT_STALE_TERM,
   QUO_RAFT_VOTE_GIVEN,
   QUO_RAFT_LOG_BEHIND,
-  QUO_RAFT_LEADER_ALIVE
+  QUO_RAFT_LEADER_ALIVE,
+  QUO_RAFT_NOT_REFUSED
 } QuoRaftRefusal;
 
 /* Why a change of members or a hand-over is refused. */
@@ -212,16 +251,16 @@ typedef enum
 
 typedef enum
 {
-  QUO_RAFT_READS_LOG,
-  QUO_RAFT_READS_INDEX,
-  QUO_RAFT_READS_LEASE,
-  QUO_RAFT_READS_LOCAL
+  READS_LOG,
+  READS_INDEX,
+  READS_LEASE,
+  READS_LOCAL
 } QuoRaftReads;
 
 typedef enum
 {
-  QUO_RAFT_BACK_UP_DECREMENT,
-  QUO_RAFT_BACK_UP_HINT
+  BACK_UP_DECREMENT,
+  BACK_UP_HINT
 } QuoRaftBackUp;
 
 typedef struct
@@ -252,9 +291,9 @@ enum
   ROW_WIDTH
 };
 
-/* Entries from index base + 1; those up to the base are in the snapshot. Each has a
- * hash of itself and of all before it, so that two logs are compared up to an index by
- * one number. */
+/* The log holds the entries after the base; the snapshot has the others. Each entry
+ * has a hash of itself and all before it, so that one number compares two logs up to
+ * an index. */
 typedef struct
 {
   gint64  *rows;   /* ROW_WIDTH for each entry */
@@ -282,15 +321,7 @@ typedef struct
   gboolean is_whole; /* all nodes are voters and it is not joint */
 } QuoRaftConfiguration;
 
-/* Integers 0 .. G_MAXINT64 - 1 to integers; looked up, never iterated. */
-typedef struct
-{
-  gint64 *slots;  /* key + 1 and value in turn; 0 is a free slot */
-  guint   n_used;
-  guint   mask;
-} QuoRaftMap;
-
-/* Serials of one client that a server remembers. */
+/* A server remembers this many replies for each client. */
 #define QUO_RAFT_WINDOW 64
 /* Further clients have no session: a bound on memory, far above any scenario. */
 #define QUO_RAFT_CLIENTS_MAX 65536
@@ -344,89 +375,86 @@ typedef struct
   gint64 round;
 } QuoRaftRead;
 
-/* What happened to a read in a step, for the invariants. */
-typedef enum
-{
-  QUO_RAFT_READ_BEGAN,
-  QUO_RAFT_READ_ANSWERED,
-  QUO_RAFT_READ_REFUSED
-} QuoRaftReadFate;
-
-typedef struct
-{
-  QuoRaftReadFate fate;
-  gint64          number;
-  gint64          applied; /* by the copy that answers */
-} QuoRaftReadFact;
-
 #define QUO_RAFT_ROUNDS 64
 
+/* A server tells these to the invariants and measures. */
+typedef enum
+{
+  FACT_STARTED,
+  FACT_READ_BEGAN,    /* number: of the read */
+  FACT_READ_ANSWERED, /* likewise */
+  FACT_READ_REFUSED,  /* likewise */
+  FACT_COUNTED        /* number: to be added to the measure */
+} QuoRaftFactKind;
+
 typedef struct
 {
-  guint        index;
-  guint        n_nodes;
-  QuoRaftRole  role;
-  gint64       term;
-  int          voted_for;
-  int          leader;
-  gboolean     is_vote_synced;
-  gboolean     is_new; /* nothing but start or restart happened to it */
-  gboolean     has_heard;
-  QuoTime      heard_at; /* last word of a current leader, own clock */
+  QuoRaftFactKind kind;
+  gint64          number;
+  gint64          applied; /* by the copy that answers a read */
+  guint           measure;
+} QuoRaftFact;
 
-  QuoRaftLog   log;
-  gint64       synced_index; /* the log up to here is on disk */
-  gint64       truncations;  /* tells syncs of before a truncation apart */
-  gint64       verified;     /* the log up to here is the current leader's */
-  gint64       seen_round;   /* latest of the current leader */
-  gint64       commit;
-  gint64       applied;
-  gint64       shown_before; /* it may have answered from the entries up to here
-                              * before it was started again */
+/* A write puts the log on disk up to this length, unless the log is truncated
+ * meanwhile. */
+typedef struct { gint64 truncations, length; } QuoRaftWritten;
 
-  QuoRaftConfiguration config; /* the latest in the log, committed or not */
-  gint64       installing; /* a snapshot's last index that awaits the disk, or 0 */
-  gboolean     is_snapshot_due;
+typedef struct
+{
+  guint                  index;
+  guint                  n_nodes;
+  gint64                 term;
+  int                    voted_for;
+  int                    leader;
+  gboolean               is_vote_synced;
+  gboolean               has_heard;
+  QuoTime                heard_at;     /* last word of a current leader, own clock */
 
-  QuoRaftMap   store;
-  guint64      state_hash; /* of the store; for the invariants */
-  QuoRaftSession **sessions; /* by client, NULL where there is none yet */
-  guint        n_sessions;
+  QuoRaftLog             log;
+  gint64                 synced_index; /* the log up to here is on disk */
+  gint64                 truncations;  /* tells syncs of before a truncation apart */
+  gint64                 verified;     /* the log up to here is the current leader's */
+  gint64                 seen_round;   /* latest of the current leader */
+  gint64                 commit;
+  gint64                 applied;
+  gint64                 shown_before; /* it may have answered from the entries up to here
+                                        * before it was started again */
 
-  /* Of a candidate. */
-  guint8      *votes;
-  guint        n_votes;
-  gboolean     is_transfer; /* this election was ordered by TimeoutNow */
+  QuoRaftConfiguration   config;       /* the latest in the log, committed or not */
+  gint64                 installing;   /* a snapshot's last index that awaits the
+                                        * disk, or 0 */
+  gboolean               is_snapshot_due;
 
-  /* Of a leader. */
-  QuoRaftPeer *peers;
-  gint64      *scratch;
-  gint64       term_start; /* index of the first entry of this term */
-  gint64       round;
-  QuoTime      round_starts[QUO_RAFT_ROUNDS];
-  QuoTime      round_leases[QUO_RAFT_ROUNDS]; /* until when, by the options of then */
-  QuoTime      lease_from;
-  QuoTime      lease_until;
-  int          transfer_to;
-  gboolean     has_ordered_election; /* by TimeoutNow, in this term */
-  GArray      *reads; /* QuoRaftRead */
-  gint64       n_reads;    /* of this life, but for local ones */
-  GArray      *local_reads; /* QuoRaftRead: until its copy has caught up */
-  GArray      *read_facts; /* QuoRaftReadFact, of this step */
+  guint64                state_hash;   /* of the store; for the invariants */
+  QuoRaftSession       **sessions;     /* by client, NULL where there is none yet */
+  guint                  n_sessions;
+
+  /* Only a candidate uses these. */
+  guint8                *votes;
+  guint                  n_votes;
+  gboolean               is_transfer;  /* this election was ordered by TimeoutNow */
+
+  /* Only a leader uses these. */
+  QuoRaftPeer           *peers;
+  gint64                *scratch;
+  gint64                 term_start;   /* index of the first entry of this term */
+  gint64                 round;
+  QuoTime                round_starts[QUO_RAFT_ROUNDS];
+  QuoTime                round_leases[QUO_RAFT_ROUNDS]; /* until when, by the options
+                                                         * of then */
+  QuoTime                lease_from;
+  QuoTime                lease_until;
+  int                    transfer_to;
+  gboolean               has_ordered_election; /* by TimeoutNow, in this term */
+  GArray                *reads;        /* QuoRaftRead */
+  gint64                 n_reads;      /* of this life, but for local ones */
+  GArray                *local_reads;  /* QuoRaftRead: until its copy has caught up */
 
   /* What was promised to others in this life; invariants remember it longer. */
-  gint64       promised_vote_term;
-  int          promised_vote;
-  gint64       acked_term;
-  gint64       acked_index;
-
-  /* Counted for the measures. */
-  guint64      n_elections;
-  guint64      n_rejections;
-  guint64      n_replaced;
-  guint64      n_configurations;
-  guint64      n_snapshots;
-  guint64      n_installed;
+  gint64                 promised_vote_term;
+  int                    promised_vote;
+  gint64                 acked_term;
+  gint64                 acked_index;
 } QuoRaft;
 
 static inline const QuoRaftOptions *
@@ -435,14 +463,14 @@ quo_raft_options (const QuoNode *node)
   return quo_node_options (node);
 }
 
-/* Of all nodes. */
+/* Returns the size of a majority of all nodes. */
 static inline guint
 quo_raft_majority (const QuoRaft *self)
 {
   return self->n_nodes / 2 + 1;
 }
 
-/* Whom a leader replicates to and a candidate may ask: it belongs, and is another. */
+/* A peer is another server of the configuration, with or without a vote. */
 static inline gboolean
 quo_raft_is_peer (const QuoRaft *self,
                   guint          node)
@@ -457,8 +485,8 @@ quo_raft_is_voter (const QuoRaftConfiguration *self,
   return (self->flags[node] & (QUO_RAFT_VOTER | QUO_RAFT_VOTER_NEW)) != 0;
 }
 
-/* Of entry 0, before the first, it is 0; so is it past the end, and of what was
- * compacted but for the last of it. */
+/* Returns the term of an entry. It is 0 for index 0, past the end, and for compacted
+ * entries other than the last. */
 static inline gint64
 quo_raft_log_term (const QuoRaftLog *self,
                    gint64            index)
@@ -479,266 +507,270 @@ quo_raft_log_hash (const QuoRaftLog *self,
   return self->hashes[index - self->base - 1];
 }
 
-/* Only of entries behind the base. */
 static inline const gint64 *
 quo_raft_log_row (const QuoRaftLog *self,
                   gint64            index)
 {
+  g_assert (index > self->base && index <= self->length);
+
   return self->rows + (index - self->base - 1) * ROW_WIDTH;
 }
 
-/* log.c */
-void     quo_raft_log_load         (QuoNode            *node,
-                                    QuoRaftLog         *self);
-void     quo_raft_log_append       (QuoNode            *node,
-                                    QuoRaftLog         *self,
-                                    const gint64       *row);
-void     quo_raft_log_truncate     (QuoNode            *node,
-                                    QuoRaftLog         *self,
-                                    gint64              index);
-void     quo_raft_log_replace      (QuoNode            *node,
-                                    QuoRaftLog         *self,
-                                    gint64              index,
-                                    gint64              term,
-                                    guint64             hash,
-                                    gboolean            keeps_rest);
-void     quo_raft_log_clear        (QuoRaftLog         *self);
-
-/* map.c */
-gboolean quo_raft_map_get          (const QuoRaftMap   *self,
-                                    gint64              key,
-                                    gint64             *ret_value);
-void     quo_raft_map_set          (QuoRaftMap         *self,
-                                    gint64              key,
-                                    gint64              value);
-void     quo_raft_map_clear        (QuoRaftMap         *self);
+static inline void
+quo_raft_count (QuoNode *node,
+                guint    measure,
+                gint64   n)
+{
+  quo_node_tell (node, &(QuoRaftFact) { FACT_COUNTED, n, .measure = measure });
+}
 
 /* command.c */
-gint64   quo_raft_command_encode   (QuoNode            *node,
-                                    const QuoOp        *op);
-void     quo_raft_command_decode   (QuoNode            *node,
-                                    gint64              command,
-                                    QuoRaftCommand     *ret_command);
-gint64   quo_raft_command_appended (QuoNode            *node,
-                                    gint64              value,
-                                    gint64              item);
+void     quo_raft_put_word         (GString         *out,
+                                    const char      *word);
+gboolean quo_raft_take_word        (QuoNode         *node,
+                                    const char     **text,
+                                    gint64          *ret_name);
+gboolean quo_raft_take_sign        (const char     **text,
+                                    const char      *sign);
+gint64   quo_raft_command_encode   (QuoNode         *node,
+                                    const QuoOp     *op);
+void     quo_raft_command_decode   (QuoNode         *node,
+                                    gint64           command,
+                                    QuoRaftCommand  *ret_command);
+gint64   quo_raft_command_appended (QuoNode         *node,
+                                    gint64           value,
+                                    gint64           item);
 
-gboolean quo_raft_take_word        (QuoNode            *node,
-                                    const char        **text,
-                                    gint64             *ret_name);
-void     quo_raft_put_word         (GString            *out,
-                                    const char         *word);
+/* log.c */
+void quo_raft_log_load     (QuoNode      *node,
+                            QuoRaftLog   *self);
+void quo_raft_log_append   (QuoNode      *node,
+                            QuoRaftLog   *self,
+                            const gint64 *row);
+void quo_raft_log_truncate (QuoNode      *node,
+                            QuoRaftLog   *self,
+                            gint64        index);
+void quo_raft_log_replace  (QuoNode      *node,
+                            QuoRaftLog   *self,
+                            gint64        index,
+                            gint64        term,
+                            guint64       hash,
+                            gboolean      keeps_rest);
+void quo_raft_log_clear    (QuoRaftLog   *self);
+void quo_raft_sync_log     (QuoNode      *node,
+                            QuoRaft      *self,
+                            guint         write);
 
 /* configuration.c */
-void     quo_raft_configuration_init (QuoRaftConfiguration *self,
-                                      guint               n_nodes);
-void     quo_raft_configuration_clear (QuoRaftConfiguration *self);
-gboolean quo_raft_configuration_read (QuoNode            *node,
-                                      const char         *text,
-                                      QuoRaftConfiguration *self);
-gint64   quo_raft_configuration_name (QuoNode            *node,
-                                      const QuoRaftConfiguration *self);
-gboolean quo_raft_configuration_read_list (QuoNode       *node,
-                                           const char    *text,
-                                           guint8         flag,
-                                           guint8        *flags);
-gint64   quo_raft_agreed_value     (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    gint64             *values);
-gboolean quo_raft_has_majority     (QuoNode            *node,
-                                    QuoRaft            *self);
+void     quo_raft_configuration_init      (QuoRaftConfiguration       *self,
+                                           guint                       n_nodes);
+void     quo_raft_configuration_clear     (QuoRaftConfiguration       *self);
+gboolean quo_raft_configuration_read_list (QuoNode                    *node,
+                                           const char                 *text,
+                                           guint8                      flag,
+                                           guint8                     *flags);
+gint64   quo_raft_configuration_name      (QuoNode                    *node,
+                                           const QuoRaftConfiguration *self);
+gint64   quo_raft_agreed_value            (QuoNode                    *node,
+                                           QuoRaft                    *self,
+                                           gint64                     *values);
+gboolean quo_raft_has_majority            (QuoNode                    *node,
+                                           QuoRaft                    *self);
+gboolean quo_raft_is_change               (QuoNode                    *node,
+                                           const gint64               *row);
+gboolean quo_raft_refuse_change           (QuoNode                    *node,
+                                           QuoRaftObjection            objection);
+void     quo_raft_read_members            (QuoNode                    *node,
+                                           gint64                      name,
+                                           QuoRaftConfiguration       *config);
+gint64   quo_raft_find_change             (QuoNode                    *node,
+                                           const QuoRaft              *self,
+                                           gint64                      index);
+gint64   quo_raft_members_at              (QuoNode                    *node,
+                                           QuoRaft                    *self,
+                                           gint64                      index);
+gboolean quo_raft_may_stand               (QuoNode                    *node,
+                                           QuoRaft                    *self);
 
-/* membership.c */
-gboolean quo_raft_is_change        (QuoNode            *node,
-                                    const gint64       *row);
-void     quo_raft_adopt            (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    gint64              index);
-void     quo_raft_adopt_latest     (QuoNode            *node,
-                                    QuoRaft            *self);
-gint64   quo_raft_members_at       (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    gint64              index);
-gboolean quo_raft_may_stand        (QuoNode            *node,
-                                    QuoRaft            *self);
-void     quo_raft_change           (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    guint               what,
-                                    const gint64       *args);
-void     quo_raft_change_progress  (QuoNode            *node,
-                                    QuoRaft            *self);
+/* state.c */
+QuoRaftReply *quo_raft_session              (QuoRaft               *self,
+                                             gint64                 client,
+                                             gint64                 serial);
+void          quo_raft_refuse               (QuoNode               *node,
+                                             QuoRaft               *self,
+                                             guint                  client,
+                                             gint64                 serial);
+void          quo_raft_set_leader           (QuoNode               *node,
+                                             QuoRaft               *self,
+                                             int                    leader);
+void          quo_raft_set_term             (QuoNode               *node,
+                                             QuoRaft               *self,
+                                             gint64                 term,
+                                             int                    voted_for);
+void          quo_raft_reset_election_timer (QuoNode               *node,
+                                             QuoRaft               *self);
+void          quo_raft_become_follower      (QuoNode               *node,
+                                             QuoRaft               *self,
+                                             QuoRaftReason          reason);
+void          quo_raft_see_term             (QuoNode               *node,
+                                             QuoRaft               *self,
+                                             gint64                 term);
+void          quo_raft_hear_leader          (QuoNode               *node,
+                                             QuoRaft               *self,
+                                             guint                  leader,
+                                             gint64                 round);
+void          quo_raft_forget_peer          (QuoRaftPeer           *self,
+                                             QuoTime                now);
+void          quo_raft_transfer_end         (QuoNode               *node,
+                                             QuoRaft               *self,
+                                             QuoRaftTransferReason  reason);
+void          quo_raft_adopt                (QuoNode               *node,
+                                             QuoRaft               *self,
+                                             gint64                 index);
+void          quo_raft_adopt_latest         (QuoNode               *node,
+                                             QuoRaft               *self);
+void          quo_raft_store                (QuoNode               *node,
+                                             QuoRaft               *self,
+                                             gint64                 key,
+                                             gint64                 value);
+
+/* leader.c */
+void    quo_raft_set_next      (QuoNode *node,
+                                QuoRaft *self,
+                                guint    peer,
+                                gint64   next);
+QuoTime quo_raft_lease_length  (QuoNode *node);
+void    quo_raft_send_append   (QuoNode *node,
+                                QuoRaft *self,
+                                guint    to);
+void    quo_raft_send_rest     (QuoNode *node,
+                                QuoRaft *self,
+                                guint    to);
+void    quo_raft_broadcast     (QuoNode *node,
+                                QuoRaft *self);
+void    quo_raft_heartbeat     (QuoNode *node,
+                                QuoRaft *self);
+void    quo_raft_leader_append (QuoNode *node,
+                                QuoRaft *self,
+                                gint64   command,
+                                int      client,
+                                gint64   serial);
+void    quo_raft_become_leader (QuoNode *node,
+                                QuoRaft *self);
 
 /* snapshot.c */
-void     quo_raft_snapshot_load    (QuoNode            *node,
-                                    QuoRaft            *self);
-void     quo_raft_snapshot_consider (QuoNode           *node,
-                                     QuoRaft           *self);
-void     quo_raft_snapshot_take    (QuoNode            *node,
-                                    QuoRaft            *self);
-void     quo_raft_snapshot_send    (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    guint               to);
-void     quo_raft_snapshot_synced  (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    gint64              token);
-void     quo_raft_on_install_snapshot (QuoNode         *node,
-                                       QuoRaft         *self,
-                                       const QuoMessage *message);
-void     quo_raft_on_install_reply (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    const QuoMessage   *message);
-
-/* node.c */
-void     quo_raft_set_role         (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    QuoRaftRole         role);
-void     quo_raft_set_leader       (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    int                 leader);
-void     quo_raft_set_term         (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    gint64              term,
-                                    int                 voted_for);
-void     quo_raft_become_follower  (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    QuoRaftReason       reason);
-void     quo_raft_see_term         (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    gint64              term);
-void     quo_raft_start            (QuoNode            *node,
-                                    gpointer            state);
-void     quo_raft_restart          (QuoNode            *node,
-                                    gpointer            state);
-void     quo_raft_receive          (QuoNode            *node,
-                                    gpointer            state,
-                                    const QuoMessage   *message);
-void     quo_raft_timeout          (QuoNode            *node,
-                                    gpointer            state,
-                                    guint               timer,
-                                    gint64              arg);
-void     quo_raft_asked            (QuoNode            *node,
-                                    gpointer            state,
-                                    const QuoOp        *op);
-void     quo_raft_synced           (QuoNode       *node,
-                                    gpointer       state,
-                                    guint          write,
-                                    gconstpointer  item);
-void     quo_raft_commanded        (QuoNode            *node,
-                                    gpointer            state,
-                                    guint               what,
-                                    const gint64       *args);
-void     quo_raft_clear            (gpointer            state);
+void quo_raft_snapshot_load       (QuoNode          *node,
+                                   QuoRaft          *self);
+void quo_raft_snapshot_consider   (QuoNode          *node,
+                                   QuoRaft          *self);
+void quo_raft_snapshot_take       (QuoNode          *node,
+                                   QuoRaft          *self);
+void quo_raft_snapshot_synced     (QuoNode          *node,
+                                   QuoRaft          *self);
+void quo_raft_on_install_snapshot (QuoNode          *node,
+                                   QuoRaft          *self,
+                                   const QuoMessage *message);
 
 /* election.c */
-void     quo_raft_reset_election_timer (QuoNode        *node,
-                                        QuoRaft        *self);
-void     quo_raft_stand            (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    gboolean            is_transfer);
-void     quo_raft_candidacy_synced (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    gint64              term);
-void     quo_raft_vote_synced      (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    gint64              term);
-void     quo_raft_on_request_vote  (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    const QuoMessage   *message);
-void     quo_raft_on_vote          (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    const QuoMessage   *message);
-void     quo_raft_on_pre_vote      (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    const QuoMessage   *message);
-void     quo_raft_on_pre_vote_reply (QuoNode           *node,
-                                     QuoRaft           *self,
-                                     const QuoMessage  *message);
+void quo_raft_stand             (QuoNode          *node,
+                                 QuoRaft          *self,
+                                 gboolean          is_transfer);
+void quo_raft_candidacy_synced  (QuoNode          *node,
+                                 QuoRaft          *self,
+                                 gint64            term);
+void quo_raft_on_request_vote   (QuoNode          *node,
+                                 QuoRaft          *self,
+                                 const QuoMessage *message);
+void quo_raft_vote_synced       (QuoNode          *node,
+                                 QuoRaft          *self,
+                                 gint64            term);
+void quo_raft_on_vote           (QuoNode          *node,
+                                 QuoRaft          *self,
+                                 const QuoMessage *message);
+void quo_raft_on_pre_vote       (QuoNode          *node,
+                                 QuoRaft          *self,
+                                 const QuoMessage *message);
+void quo_raft_on_pre_vote_reply (QuoNode          *node,
+                                 QuoRaft          *self,
+                                 const QuoMessage *message);
 
-/* replication.c */
-void     quo_raft_become_leader    (QuoNode            *node,
-                                    QuoRaft            *self);
-void     quo_raft_leader_append    (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    gint64              command,
-                                    int                 client,
-                                    gint64              serial);
-void     quo_raft_forget_peer      (QuoRaftPeer        *self,
-                                    QuoTime             now);
-void     quo_raft_broadcast        (QuoNode            *node,
-                                    QuoRaft            *self);
-void     quo_raft_heartbeat        (QuoNode            *node,
-                                    QuoRaft            *self);
-void     quo_raft_on_append        (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    const QuoMessage   *message);
-void     quo_raft_on_append_reply  (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    const QuoMessage   *message);
-void     quo_raft_append_synced    (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    gint64              token);
-void     quo_raft_hear_leader      (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    guint               leader,
-                                    gint64              round);
-void     quo_raft_match            (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    guint               from,
-                                    gint64              index);
-gboolean quo_raft_note_synced      (QuoRaft            *self,
-                                    gint64              token);
-gint64   quo_raft_sync_token       (const QuoRaft      *self);
-
-/* commit.c */
-void     quo_raft_advance_commit   (QuoNode            *node,
-                                    QuoRaft            *self);
-void     quo_raft_commit_to        (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    gint64              index);
-void     quo_raft_execute          (QuoNode            *node,
-                                    QuoRaft            *self);
-void     quo_raft_store            (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    gint64              key,
-                                    gint64              value);
-
-/* client.c */
-void     quo_raft_request          (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    const QuoOp        *op);
-QuoRaftReply *quo_raft_session     (QuoRaft            *self,
-                                    gint64              client,
-                                    gint64              serial);
-void     quo_raft_refuse           (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    guint               client,
-                                    gint64              serial);
+/* membership.c */
+void quo_raft_change          (QuoNode      *node,
+                               QuoRaft      *self,
+                               guint         what,
+                               const gint64 *args);
+void quo_raft_change_progress (QuoNode      *node,
+                               QuoRaft      *self);
 
 /* reads.c */
-void     quo_raft_reads_begin_step (QuoRaft            *self);
-void     quo_raft_read             (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    const QuoOp        *op);
-void     quo_raft_reads_progress   (QuoNode            *node,
-                                    QuoRaft            *self);
-void     quo_raft_local_reads_progress (QuoNode        *node,
-                                        QuoRaft        *self);
-QuoTime  quo_raft_lease_length     (QuoNode            *node);
-void     quo_raft_reads_fail       (QuoNode            *node,
-                                    QuoRaft            *self);
+void quo_raft_local_reads_progress (QuoNode     *node,
+                                    QuoRaft     *self);
+void quo_raft_read                 (QuoNode     *node,
+                                    QuoRaft     *self,
+                                    const QuoOp *op);
+void quo_raft_reads_progress       (QuoNode     *node,
+                                    QuoRaft     *self);
+
+/* client.c */
+void quo_raft_request (QuoNode     *node,
+                       gpointer     state,
+                       const QuoOp *op);
+
+/* commit.c */
+void quo_raft_advance_commit (QuoNode *node,
+                              QuoRaft *self);
+void quo_raft_commit_to      (QuoNode *node,
+                              QuoRaft *self,
+                              gint64   index);
+void quo_raft_execute        (QuoNode *node,
+                              QuoRaft *self);
 
 /* transfer.c */
-void     quo_raft_transfer         (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    int                 to);
-void     quo_raft_transfer_progress (QuoNode           *node,
-                                     QuoRaft           *self,
-                                     guint              server);
-void     quo_raft_transfer_end     (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    QuoRaftTransferReason reason);
-void     quo_raft_on_timeout_now   (QuoNode            *node,
-                                    QuoRaft            *self,
-                                    const QuoMessage   *message);
+void quo_raft_transfer          (QuoNode          *node,
+                                 QuoRaft          *self,
+                                 int               to);
+void quo_raft_transfer_progress (QuoNode          *node,
+                                 QuoRaft          *self,
+                                 guint             server);
+void quo_raft_on_timeout_now    (QuoNode          *node,
+                                 QuoRaft          *self,
+                                 const QuoMessage *message);
+
+/* replication.c */
+void quo_raft_on_append        (QuoNode              *node,
+                                QuoRaft              *self,
+                                const QuoMessage     *message);
+void quo_raft_log_synced       (QuoNode              *node,
+                                QuoRaft              *self,
+                                guint                 write,
+                                const QuoRaftWritten *written);
+void quo_raft_on_append_reply  (QuoNode              *node,
+                                QuoRaft              *self,
+                                const QuoMessage     *message);
+void quo_raft_on_install_reply (QuoNode              *node,
+                                QuoRaft              *self,
+                                const QuoMessage     *message);
+
+/* node.c */
+void quo_raft_start     (QuoNode          *node,
+                         gpointer          state);
+void quo_raft_restart   (QuoNode          *node,
+                         gpointer          state);
+void quo_raft_receive   (QuoNode          *node,
+                         gpointer          state,
+                         const QuoMessage *message);
+void quo_raft_timeout   (QuoNode          *node,
+                         gpointer          state,
+                         guint             timer,
+                         gint64            arg);
+void quo_raft_synced    (QuoNode          *node,
+                         gpointer          state,
+                         guint             write,
+                         gconstpointer     item);
+void quo_raft_commanded (QuoNode          *node,
+                         gpointer          state,
+                         guint             what,
+                         const gint64     *args);
+void quo_raft_clear     (gpointer          state);
 
 G_END_DECLS

@@ -2,7 +2,7 @@
 
 /* What Raft declares: the tables that every view is made from. */
 
-#include "ghost-private.h"
+#include "protocol/raft/ghost-private.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -49,16 +49,16 @@ static const QuoRoleSpec roles[] = {
 };
 
 static const QuoTransitionSpec transitions[] = {
-  { N_("election timeout"), QUO_RAFT_FOLLOWER, QUO_RAFT_CANDIDATE },
-  { N_("election timeout, pre-vote on"), QUO_RAFT_FOLLOWER,
-    QUO_RAFT_PRE_CANDIDATE },
-  { N_("a majority would vote"), QUO_RAFT_PRE_CANDIDATE, QUO_RAFT_CANDIDATE },
-  { N_("leader or higher term seen"), QUO_RAFT_PRE_CANDIDATE, QUO_RAFT_FOLLOWER },
-  { N_("timeout, new election"), QUO_RAFT_CANDIDATE, QUO_RAFT_CANDIDATE },
-  { N_("timeout, pre-vote on"), QUO_RAFT_CANDIDATE, QUO_RAFT_PRE_CANDIDATE },
-  { N_("votes of a majority"), QUO_RAFT_CANDIDATE, QUO_RAFT_LEADER },
-  { N_("leader or higher term seen"), QUO_RAFT_CANDIDATE, QUO_RAFT_FOLLOWER },
-  { N_("higher term seen"), QUO_RAFT_LEADER, QUO_RAFT_FOLLOWER },
+  { N_("election timeout"), ROLE_FOLLOWER, ROLE_CANDIDATE },
+  { N_("election timeout, pre-vote on"), ROLE_FOLLOWER,
+    ROLE_PRE_CANDIDATE },
+  { N_("a majority would vote"), ROLE_PRE_CANDIDATE, ROLE_CANDIDATE },
+  { N_("leader or higher term seen"), ROLE_PRE_CANDIDATE, ROLE_FOLLOWER },
+  { N_("timeout, new election"), ROLE_CANDIDATE, ROLE_CANDIDATE },
+  { N_("timeout, pre-vote on"), ROLE_CANDIDATE, ROLE_PRE_CANDIDATE },
+  { N_("votes of a majority"), ROLE_CANDIDATE, ROLE_LEADER },
+  { N_("leader or higher term seen"), ROLE_CANDIDATE, ROLE_FOLLOWER },
+  { N_("higher term seen"), ROLE_LEADER, ROLE_FOLLOWER },
   { NULL }
 };
 
@@ -66,7 +66,7 @@ static const QuoFieldSpec fields[] = {
   [FIELD_ROLE] = {
     "role", N_("What it is now"), QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE,
     QUO_USE_ROLE, { NULL }, { { "role", QUO_TYPE_ENUM, role_names } },
-    QUO_RAFT_FOLLOWER
+    ROLE_FOLLOWER
   },
   [FIELD_TERM] = {
     "term", N_("Latest term it has seen"), QUO_SHAPE_SCALAR, QUO_STORAGE_DURABLE,
@@ -624,11 +624,12 @@ const QuoProtocol quo_raft = {
   .behaviour = {
     .state_size = sizeof (QuoRaft),
     .ghost_size = sizeof (QuoRaftGhost),
+    .kept_tables = 1 << FIELD_STORE,
     .start = quo_raft_start,
     .restart = quo_raft_restart,
     .receive = quo_raft_receive,
     .timeout = quo_raft_timeout,
-    .request = quo_raft_asked,
+    .request = quo_raft_request,
     .synced = quo_raft_synced,
     .command = quo_raft_commanded,
     .clear = quo_raft_clear,
