@@ -1,321 +1,224 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "protocol/atomic-commit/intake.h"
+#include "protocol/atomic-commit/site.h"
 
-/* Numbers taken at a time, so that a restarted coordinator never gives one out
- * twice: the block is on disk before its first number is used. */
+/* Numbers are reserved in blocks. A block is on disk before its first number is used,
+ * so that a restarted coordinator never gives a number out twice. */
 #define BLOCK 100
-
-/* No number that is given out is above this one. */
-#define HIGHEST (G_MAXINT64 / 2)
 
 /* Transactions that wait for a block of numbers; further clients are told to
  * come back. */
 #define QUEUED_MAX 256
 
-/* A client counts its operations, far fewer than 2^40 of them. */
-static gint64
-operation_key (int    client,
-               gint64 serial)
-{
-  return ((gint64) client << 40) | serial;
-}
-
 /**
- * quo_commit_intake_init:
- * @self: zeroed memory
- * @field: a durable scalar, the highest number that may be in use
- * @write: the declared write that makes it durable
+ * quo_commit_remember:
+ * @self: a site
+ * @transaction: a transaction that it knows
+ * @outcome: what its client is told if it asks again
  */
 void
-quo_commit_intake_init (QuoCommitIntake *self,
-                        guint            field,
-                        guint            write)
+quo_commit_remember (QuoCommitSite              *self,
+                     const QuoCommitTransaction *transaction,
+                     QuoCommitOutcome            outcome)
 {
-  self->answered = g_hash_table_new_full (g_int64_hash, g_int64_equal,
-                                          g_free, NULL);
-  self->doubted = g_hash_table_new (NULL, NULL);
-  self->queued = g_array_new (FALSE, FALSE, sizeof (QuoCommitBegin));
-  self->field = field;
-  self->write = write;
-  self->next = 1;
-}
-
-/**
- * quo_commit_intake_clear:
- * @self: an intake
- *
- * Frees what it owns.
- */
-void
-quo_commit_intake_clear (QuoCommitIntake *self)
-{
-  g_clear_pointer (&self->answered, g_hash_table_unref);
-  g_clear_pointer (&self->doubted, g_hash_table_unref);
-  g_clear_pointer (&self->queued, g_array_unref);
-}
-
-/**
- * quo_commit_intake_remember:
- * @self: an intake
- * @client: a client, or %QUO_NO_NODE, for whom nothing is remembered
- * @serial: of its operation
- * @outcome: how far it is; %QUO_COMMIT_OUTCOME_NONE forgets it
- */
-void
-quo_commit_intake_remember (QuoCommitIntake  *self,
-                            int               client,
-                            gint64            serial,
-                            QuoCommitOutcome  outcome)
-{
-  gint64 key;
-
-  if (client == QUO_NO_NODE)
-    return;
-
-  key = operation_key (client, serial);
-  if (outcome == QUO_COMMIT_OUTCOME_NONE)
-    g_hash_table_remove (self->answered, &key);
-  else
-    g_hash_table_replace (self->answered, g_memdup2 (&key, sizeof key),
-                          GINT_TO_POINTER (outcome));
-}
-
-/* A client has one operation open at a time: only the first that is heard from it
- * after a restart can be one that was asked for before. */
-static void
-note_doubt (QuoCommitIntake *self,
-            const QuoOp     *op)
-{
-  gpointer client = GUINT_TO_POINTER (op->client);
-
-  if (self->is_doubting && !g_hash_table_contains (self->doubted, client))
-    g_hash_table_insert (self->doubted, client, GSIZE_TO_POINTER ((gsize) op->serial));
-}
-
-static gboolean
-is_doubted (QuoCommitIntake *self,
-            int              client,
-            gint64           serial)
-{
-  gpointer first = g_hash_table_lookup (self->doubted, GINT_TO_POINTER (client));
-
-  return first == GSIZE_TO_POINTER ((gsize) serial);
+  if (transaction->client != QUO_NO_NODE)
+    quo_map_set (&self->answered,
+                 quo_map_pair (transaction->client, transaction->serial), outcome);
 }
 
 /* An abort says nothing of a transaction that the same operation may have begun
  * before the restart. */
 static void
-reply (QuoCommitIntake *self,
-       QuoNode         *node,
-       int              client,
-       gint64           serial,
-       gboolean         is_commit)
+reply (QuoNode       *node,
+       QuoCommitSite *self,
+       int            client,
+       gint64         serial,
+       gboolean       is_commit)
 {
   QuoStatus status = QUO_STATUS_OK;
 
   if (!is_commit)
-    status = is_doubted (self, client, serial) ? QUO_STATUS_UNKNOWN
-                                               : QUO_STATUS_FAILED;
+    status = quo_map_get (&self->doubted, client) == serial
+             ? QUO_STATUS_UNKNOWN : QUO_STATUS_FAILED;
   quo_node_reply (node, (guint) client, serial, status,
                   quo_node_intern (node, is_commit ? "committed" : "aborted"));
 }
 
 /**
- * quo_commit_intake_answer:
- * @self: an intake
- * @node: the node that the client asked
- * @client: a client, or %QUO_NO_NODE when there is nobody to tell
- * @serial: of its operation
- * @is_commit: how it ended
+ * quo_commit_answer:
+ * @node: a node
+ * @self: its site
+ * @transaction: a transaction that it knows
+ * @is_commit: the decision
  *
- * Remembers the outcome, for one who asks again, and tells the client.
+ * Tells the transaction's client, if it has one, and remembers the answer.
  */
 void
-quo_commit_intake_answer (QuoCommitIntake *self,
-                          QuoNode         *node,
-                          int              client,
-                          gint64           serial,
-                          gboolean         is_commit)
+quo_commit_answer (QuoNode                    *node,
+                   QuoCommitSite              *self,
+                   const QuoCommitTransaction *transaction,
+                   gboolean                    is_commit)
 {
-  if (client == QUO_NO_NODE)
+  if (transaction->client == QUO_NO_NODE)
     return;
 
-  quo_commit_intake_remember (self, client, serial,
-                              is_commit ? QUO_COMMIT_OUTCOME_COMMITTED
-                                        : QUO_COMMIT_OUTCOME_ABORTED);
-  reply (self, node, client, serial, is_commit);
+  quo_commit_remember (self, transaction,
+                       is_commit
+                       ? QUO_COMMIT_OUTCOME_COMMITTED : QUO_COMMIT_OUTCOME_ABORTED);
+  reply (node, self, transaction->client, transaction->serial, is_commit);
 }
 
 /**
- * quo_commit_intake_accept:
- * @self: an intake
- * @node: the node that is asked
- * @op: a write or a transaction
+ * quo_commit_turn_away:
+ * @node: a node
+ * @self: its site
+ * @begin: what cannot begin now
  *
- * An operation that was asked for before gets the same answer, and none while it
- * is under way.
- *
- * Returns: whether it is new; it is under way from here on
- */
-gboolean
-quo_commit_intake_accept (QuoCommitIntake *self,
-                          QuoNode         *node,
-                          const QuoOp     *op)
-{
-  int client = (int) op->client;
-  gint64 key = operation_key (client, op->serial);
-  QuoCommitOutcome known
-    = GPOINTER_TO_INT (g_hash_table_lookup (self->answered, &key));
-
-  if (known == QUO_COMMIT_OUTCOME_PENDING)
-    return FALSE;
-  if (known != QUO_COMMIT_OUTCOME_NONE)
-    {
-      reply (self, node, client, op->serial,
-             known == QUO_COMMIT_OUTCOME_COMMITTED);
-      return FALSE;
-    }
-
-  note_doubt (self, op);
-  quo_commit_intake_remember (self, client, op->serial,
-                              QUO_COMMIT_OUTCOME_PENDING);
-
-  return TRUE;
-}
-
-/**
- * quo_commit_intake_reserve:
- * @self: an intake
- * @node: its node
- *
- * Takes the next block of numbers; they may be used when that is on disk.
+ * Tells its client, if it has one, to ask again later.
  */
 void
-quo_commit_intake_reserve (QuoCommitIntake *self,
-                           QuoNode         *node)
+quo_commit_turn_away (QuoNode              *node,
+                      QuoCommitSite        *self,
+                      const QuoCommitBegin *begin)
 {
-  gint64 reserved = quo_node_get (node, self->field) + BLOCK;
+  if (begin->client == QUO_NO_NODE)
+    return;
+
+  quo_map_remove (&self->answered, quo_map_pair (begin->client, begin->serial));
+  quo_node_reply (node, (guint) begin->client, begin->serial, QUO_STATUS_BUSY, 0);
+}
+
+/**
+ * quo_commit_request:
+ * @node: a node
+ * @self: its site
+ * @op: what a client asks
+ * @func: begins a transaction by the protocol's rules
+ *
+ * Begins a transaction for a write or a transaction; other operations fail. A
+ * repeated operation gets the same answer, and none while it is under way.
+ */
+void
+quo_commit_request (QuoNode            *node,
+                    QuoCommitSite      *self,
+                    const QuoOp        *op,
+                    QuoCommitBeginFunc  func)
+{
+  QuoCommitBegin begin = { op->key, op->value, op->serial, (int) op->client,
+                           op->kind == QUO_OP_TRANSACTION };
+  gint64 key = quo_map_pair (op->client, op->serial);
+  QuoCommitOutcome known = quo_map_get (&self->answered, key);
+
+  if (op->kind != QUO_OP_WRITE && op->kind != QUO_OP_TRANSACTION)
+    quo_node_reply (node, op->client, op->serial, QUO_STATUS_FAILED, 0);
+  else if (known == QUO_COMMIT_OUTCOME_NONE)
+    {
+      /* A client has one operation open at a time, so only its first after a restart
+       * can have been asked before. */
+      if (self->is_doubting && !quo_map_contains (&self->doubted, op->client))
+        quo_map_set (&self->doubted, op->client, op->serial);
+      quo_map_set (&self->answered, key, QUO_COMMIT_OUTCOME_PENDING);
+      quo_commit_begin (node, self, &begin, func);
+    }
+  else if (known != QUO_COMMIT_OUTCOME_PENDING)
+    reply (node, self, begin.client, op->serial,
+           known == QUO_COMMIT_OUTCOME_COMMITTED);
+}
+
+/**
+ * quo_commit_reserve:
+ * @node: a node
+ * @self: its site
+ *
+ * Takes the next block of numbers. They may be used when that is on disk.
+ */
+void
+quo_commit_reserve (QuoNode       *node,
+                    QuoCommitSite *self)
+{
+  gint64 reserved = quo_node_get (node, self->rules->reserved_field) + BLOCK;
+
+  g_assert (!self->is_reserving);
 
   self->is_reserving = TRUE;
-  quo_node_set (node, self->field, reserved);
-  quo_node_sync (node, self->write, reserved);
+  quo_node_set (node, self->rules->reserved_field, reserved);
+  quo_node_sync (node, self->rules->reserve_write, reserved);
 }
 
 static gboolean
-has_number (QuoCommitIntake *self,
-            QuoNode         *node)
+has_number (QuoNode       *node,
+            QuoCommitSite *self)
 {
-  return !self->is_reserving && self->next <= quo_node_get (node, self->field);
+  return !self->is_reserving
+         && self->next <= quo_node_get (node, self->rules->reserved_field);
 }
 
 /**
- * quo_commit_intake_number:
- * @self: an intake
- * @node: its node
- * @begin: what is to be begun, and for whom
+ * quo_commit_begin:
+ * @node: a node
+ * @self: its site
+ * @begin: what is to be done, and for whom
+ * @func: begins a transaction by the protocol's rules
  *
- * Puts the transaction off until there are fresh numbers when there are none. A
- * client for whom there is no room is told to come back.
- *
- * Returns: the transaction's number, or 0 when it cannot begin now
+ * Begins a transaction, or puts it off until there are fresh numbers. A client for
+ * whom there is no room is told to come back.
  */
-gint64
-quo_commit_intake_number (QuoCommitIntake      *self,
-                          QuoNode              *node,
-                          const QuoCommitBegin *begin)
+void
+quo_commit_begin (QuoNode              *node,
+                  QuoCommitSite        *self,
+                  const QuoCommitBegin *begin,
+                  QuoCommitBeginFunc    func)
 {
-  if (has_number (self, node))
-    return self->next++;
+  if (has_number (node, self))
+    {
+      func (node, self, self->next++, begin);
+      return;
+    }
 
   if (self->queued->len < QUEUED_MAX)
-    {
-      g_array_append_val (self->queued, *begin);
-    }
-  else if (begin->client != QUO_NO_NODE)
-    {
-      quo_commit_intake_remember (self, begin->client, begin->serial,
-                                  QUO_COMMIT_OUTCOME_NONE);
-      quo_node_reply (node, (guint) begin->client, begin->serial,
-                      QUO_STATUS_BUSY, 0);
-    }
-
+    g_array_append_val (self->queued, *begin);
+  else
+    quo_commit_turn_away (node, self, begin);
   if (!self->is_reserving)
-    quo_commit_intake_reserve (self, node);
-
-  return 0;
+    quo_commit_reserve (node, self);
 }
 
 /**
- * quo_commit_intake_reserved:
- * @self: an intake
+ * quo_commit_reserved:
+ * @node: a node
+ * @self: its site
+ * @func: begins a transaction by the protocol's rules
  *
- * The block of numbers is on disk.
+ * A block of numbers is on disk. Begins the transactions that waited for it.
  */
 void
-quo_commit_intake_reserved (QuoCommitIntake *self)
+quo_commit_reserved (QuoNode            *node,
+                     QuoCommitSite      *self,
+                     QuoCommitBeginFunc  func)
 {
   self->is_reserving = FALSE;
-}
-
-/**
- * quo_commit_intake_pop:
- * @self: an intake
- * @node: its node
- * @ret_begin: (out): what waited longest
- *
- * When numbers run out again with some still waiting, takes another block.
- *
- * Returns: its number, or 0 when none waits or none is left
- */
-gint64
-quo_commit_intake_pop (QuoCommitIntake *self,
-                       QuoNode         *node,
-                       QuoCommitBegin  *ret_begin)
-{
-  if (self->queued->len == 0)
-    return 0;
-
-  if (!has_number (self, node))
+  while (self->queued->len > 0 && has_number (node, self))
     {
-      if (!self->is_reserving)
-        quo_commit_intake_reserve (self, node);
-      return 0;
+      QuoCommitBegin begin = g_array_index (self->queued, QuoCommitBegin, 0);
+
+      g_array_remove_index (self->queued, 0);
+      func (node, self, self->next++, &begin);
     }
-
-  *ret_begin = g_array_index (self->queued, QuoCommitBegin, 0);
-  g_array_remove_index (self->queued, 0);
-
-  return self->next++;
+  if (self->queued->len > 0)
+    quo_commit_reserve (node, self);
 }
 
 /**
- * quo_commit_intake_highest:
- * @highest: the highest number known to be in use
- * @id: a number that a log has
+ * quo_commit_count_on:
+ * @node: a coordinator that has read its log
+ * @self: its site
  *
- * Only a log that a scenario wrote has numbers above the block.
- *
- * Returns: the higher of both, within what can be counted on from
- */
-gint64
-quo_commit_intake_highest (gint64 highest,
-                           gint64 id)
-{
-  return MAX (highest, MIN (id, HIGHEST));
-}
-
-/**
- * quo_commit_intake_recover:
- * @self: an intake, empty
- * @node: its node, after a restart
- * @highest: the highest number that may be in use
+ * Counts on above all numbers that may be in use. quo_commit_reserve() must follow.
  */
 void
-quo_commit_intake_recover (QuoCommitIntake *self,
-                           QuoNode         *node,
-                           gint64           highest)
+quo_commit_count_on (QuoNode       *node,
+                     QuoCommitSite *self)
 {
-  self->next = highest + 1;
-  quo_node_set (node, self->field, highest);
+  self->next = self->highest + 1;
+  quo_node_set (node, self->rules->reserved_field, self->highest);
 }

@@ -5,5 +5,6 @@ protocol_sources += files (
   'deadlines.c',
   'guard.c',
   'intake.c',
+  'site.c',
   'watch.c',
 )

@@ -4,13 +4,6 @@
 
 #include "protocol/atomic-commit/watch.h"
 
-static const char *
-name_of (QuoCluster *cluster,
-         guint       node)
-{
-  return quo_cluster_label (cluster, node);
-}
-
 static QuoCommitWatch *
 watch (QuoCluster     *cluster,
        QuoCommitGhost *ghost,
@@ -18,13 +11,10 @@ watch (QuoCluster     *cluster,
 {
   QuoCommitWatch *self;
 
-  if (ghost->transactions == NULL)
-    {
-      ghost->transactions = g_hash_table_new (g_int64_hash, g_int64_equal);
-      ghost->watches = g_ptr_array_new_with_free_func (g_free);
-    }
+  if (ghost->watches == NULL)
+    ghost->watches = g_ptr_array_new_with_free_func (g_free);
 
-  self = g_hash_table_lookup (ghost->transactions, &id);
+  self = quo_map_lookup (&ghost->transactions, id);
   if (self != NULL)
     return self;
 
@@ -34,7 +24,7 @@ watch (QuoCluster     *cluster,
   self->began_at = QUO_TIME_NEVER;
   self->committer = QUO_NO_NODE;
   self->aborter = QUO_NO_NODE;
-  g_hash_table_insert (ghost->transactions, &self->id, self);
+  quo_map_insert (&ghost->transactions, self->id, self);
   g_ptr_array_add (ghost->watches, self);
 
   return self;
@@ -53,12 +43,11 @@ check_unanimity (QuoCluster             *cluster,
         && self->marks[i].vote != QUO_COMMIT_VOTE_YES
         && self->marks[i].vote != QUO_COMMIT_VOTE_READ)
       {
-        g_autofree char *first = g_strdup (name_of (cluster, node));
-
         quo_cluster_violate (cluster, QUO_COMMIT_INVARIANT_UNANIMITY,
                              "%s committed transaction %" G_GINT64_FORMAT
                              ", for which %s has not voted YES",
-                             first, self->id, name_of (cluster, i));
+                             quo_cluster_label (cluster, node), self->id,
+                             quo_cluster_label (cluster, i));
         return;
       }
 }
@@ -78,9 +67,8 @@ decided (QuoCluster        *cluster,
 
   if (mark->decision != QUO_COMMIT_DECISION_NONE)
     quo_cluster_violate (cluster, QUO_COMMIT_INVARIANT_STABILITY,
-                         "%s %s transaction %" G_GINT64_FORMAT
-                         " after it had %s it",
-                         name_of (cluster, node),
+                         "%s %s transaction %" G_GINT64_FORMAT " after it had %s it",
+                         quo_cluster_label (cluster, node),
                          is_commit ? "committed" : "aborted", self->id,
                          is_commit ? "aborted" : "committed");
   else if (mark->vote == QUO_COMMIT_VOTE_YES)
@@ -94,16 +82,12 @@ decided (QuoCluster        *cluster,
   if (*first == QUO_NO_NODE)
     *first = (gint) node;
   if (self->committer != QUO_NO_NODE && self->aborter != QUO_NO_NODE)
-    {
-      g_autofree char *committer
-        = g_strdup (name_of (cluster, (guint) self->committer));
-
-      quo_cluster_violate (cluster, QUO_COMMIT_INVARIANT_ATOMICITY,
-                           "transaction %" G_GINT64_FORMAT
-                           " is committed at %s and aborted at %s",
-                           self->id, committer,
-                           name_of (cluster, (guint) self->aborter));
-    }
+    quo_cluster_violate (cluster, QUO_COMMIT_INVARIANT_ATOMICITY,
+                         "transaction %" G_GINT64_FORMAT
+                         " is committed at %s and aborted at %s",
+                         self->id,
+                         quo_cluster_label (cluster, (guint) self->committer),
+                         quo_cluster_label (cluster, (guint) self->aborter));
 }
 
 /* A vote from before the run, or from before a crash, is one all the same. */
@@ -123,11 +107,14 @@ note_earlier_vote (QuoCluster             *cluster,
 }
 
 static gboolean
-is_told (const GArray *facts,
-         gint64        id)
+is_told (QuoCluster *cluster,
+         gint64      id)
 {
-  for (guint i = 0; i < facts->len; i++)
-    if (g_array_index (facts, QuoCommitFact, i).transaction == id)
+  guint n_facts;
+  const QuoCommitFact *facts = quo_cluster_facts (cluster, QuoCommitFact, &n_facts);
+
+  for (guint i = 0; i < n_facts; i++)
+    if (facts[i].transaction == id)
       return TRUE;
 
   return FALSE;
@@ -137,7 +124,6 @@ is_told (const GArray *facts,
 static void
 check_memory (QuoCluster     *cluster,
               QuoCommitGhost *ghost,
-              const GArray   *facts,
               guint           node)
 {
   for (guint i = 0; ghost->watches != NULL && i < ghost->watches->len; i++)
@@ -147,11 +133,11 @@ check_memory (QuoCluster     *cluster,
       self->marks[node].was_away = TRUE;
       if (self->marks[node].vote == QUO_COMMIT_VOTE_YES
           && self->marks[node].decision == QUO_COMMIT_DECISION_NONE
-          && !is_told (facts, self->id))
+          && !is_told (cluster, self->id))
         quo_cluster_violate (cluster, QUO_COMMIT_INVARIANT_DURABLE_VOTE,
                              "%s voted YES for transaction %" G_GINT64_FORMAT
                              " and does not know it after its restart",
-                             name_of (cluster, node), self->id);
+                             quo_cluster_label (cluster, node), self->id);
     }
 }
 
@@ -203,29 +189,32 @@ follow (QuoCluster             *cluster,
 
 /**
  * quo_commit_watch_check:
- * @cluster: the whole cluster
- * @self: what was seen so far
+ * @cluster: a cluster
+ * @self: what the monitor has seen
  * @watcher: what the protocol adds
- * @facts: (nullable): QuoCommitFact, what the latest step was about
- * @node: who made it
+ * @node: the node that has made a step
  *
- * Checks the invariants.
+ * Checks the invariants with the facts of that step.
  */
 void
 quo_commit_watch_check (QuoCluster             *cluster,
                         QuoCommitGhost         *self,
                         const QuoCommitWatcher *watcher,
-                        const GArray           *facts,
                         guint                   node)
 {
-  for (guint i = 0; facts != NULL && i < facts->len; i++)
+  guint n_facts;
+  const QuoCommitFact *facts = quo_cluster_facts (cluster, QuoCommitFact, &n_facts);
+
+  for (guint i = 0; i < n_facts; i++)
     {
-      QuoCommitFact fact = g_array_index (facts, QuoCommitFact, i);
+      QuoCommitFact fact = facts[i];
       QuoCommitWatch *seen;
 
+      if (fact.kind == QUO_COMMIT_FACT_ACCEPTED)
+        continue;
       if (fact.kind == QUO_COMMIT_FACT_RECOVERED)
         {
-          check_memory (cluster, self, facts, node);
+          check_memory (cluster, self, node);
           continue;
         }
 
@@ -315,6 +304,6 @@ quo_commit_watch_clear (gpointer ghost)
 {
   QuoCommitGhost *self = ghost;
 
-  g_clear_pointer (&self->transactions, g_hash_table_unref);
+  quo_map_clear (&self->transactions);
   g_clear_pointer (&self->watches, g_ptr_array_unref);
 }

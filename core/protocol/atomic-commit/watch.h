@@ -57,6 +57,7 @@ typedef enum
   QUO_COMMIT_FACT_VOTED_NO,
   QUO_COMMIT_FACT_VOTED_READ,
   QUO_COMMIT_FACT_PRECOMMITTED,
+  QUO_COMMIT_FACT_ACCEPTED,      /* by an acceptor: manager, ballot, value */
   QUO_COMMIT_FACT_IN_DOUBT,      /* so says the log of a node that starts */
   QUO_COMMIT_FACT_HAS_COMMITTED, /* likewise */
   QUO_COMMIT_FACT_HAS_ABORTED,   /* likewise */
@@ -68,6 +69,9 @@ typedef struct
 {
   QuoCommitFactKind kind;
   gint64            transaction;
+  gint64            manager;
+  gint64            ballot;
+  gint64            value;
 } QuoCommitFact;
 
 /* What one node did with one transaction. */
@@ -91,8 +95,8 @@ typedef struct
 
 typedef struct
 {
-  GHashTable *transactions; /* id to its watch; never iterated */
-  GPtrArray  *watches;      /* the same, in the order of their beginning */
+  QuoMap     transactions; /* id to its watch */
+  GPtrArray *watches;      /* the same, in the order of their beginning */
 } QuoCommitGhost;
 
 /* What a protocol adds. */
@@ -107,10 +111,10 @@ typedef struct
                         guint                 node);
 } QuoCommitWatcher;
 
+/* watch.c */
 void quo_commit_watch_check  (QuoCluster             *cluster,
                               QuoCommitGhost         *self,
                               const QuoCommitWatcher *watcher,
-                              const GArray           *facts,
                               guint                   node);
 void quo_commit_watch_finish (QuoCluster             *cluster,
                               QuoCommitGhost         *self,

@@ -16,14 +16,11 @@ write_then_answer (QuoNode                   *node,
                    QuoPaxosCommitWrite        write,
                    gint64                     ballot)
 {
-  QuoPaxosCommitPending pending = { transaction->id, ballot };
-  gint64 token = ++state->token;
+  Ballot answer = { transaction->id, ballot };
 
-  g_hash_table_insert (state->pending, g_memdup2 (&token, sizeof token),
-                       g_memdup2 (&pending, sizeof pending));
-  quo_node_sync (node, write, token);
+  quo_node_sync_item (node, write, &answer, sizeof answer);
   if (quo_node_has_fault (node, FAULT_ANSWER_BEFORE_SYNC))
-    quo_paxos_commit_acceptor_synced (node, state, write, token);
+    quo_paxos_commit_acceptor_synced (node, state, write, &answer);
 }
 
 static void
@@ -31,58 +28,36 @@ promise (QuoNode                   *node,
          QuoPaxosCommitTransaction *transaction,
          gint64                     ballot)
 {
-  gint64 columns[QUO_MAX_COLUMNS] = { ballot };
+  g_assert (ballot > transaction->promised);
 
   transaction->promised = ballot;
-  quo_node_set_row (node, FIELD_PROMISED, transaction->id, columns);
+  quo_node_set_row (node, FIELD_PROMISED, transaction->id, (gint64[]) { ballot });
 }
 
-static void
-reject (QuoNode                         *node,
-        QuoPaxosCommitState             *state,
-        const QuoPaxosCommitTransaction *transaction,
-        guint                            from)
-{
-  gint64 fields[QUO_MAX_MESSAGE_FIELDS] = {
-    transaction->id, transaction->promised,
-  };
-
-  if (from == quo_node_index (node))
-    quo_paxos_commit_leader_rejected (node, state, transaction->id,
-                                      transaction->promised);
-  else
-    quo_node_send (node, from, MESSAGE_REJECT, fields);
-}
-
-/**
- * quo_paxos_commit_acceptor_1a:
- * @node: an acceptor
- * @state: its memory
- * @from: who wants to lead
- * @id: a transaction
- * @ballot: its ballot
- */
 void
 quo_paxos_commit_acceptor_1a (QuoNode             *node,
                               QuoPaxosCommitState *state,
-                              guint                from,
-                              gint64               id,
-                              gint64               ballot)
+                              const QuoMessage    *message)
 {
-  QuoPaxosCommitTransaction *transaction = quo_paxos_commit_get (state, id);
+  const Ballot *m = quo_message_as (message, Ballot);
+  QuoPaxosCommitTransaction *transaction = quo_commit_get (&state->site,
+                                                           m->transaction);
 
-  if (ballot <= transaction->promised)
+  /* An acceptor promises only a ballot above all that it has promised (phase 1b). */
+  if (m->ballot <= transaction->promised)
     {
-      if (ballot < transaction->promised)
-        reject (node, state, transaction, from);
+      if (m->ballot < transaction->promised)
+        quo_paxos_commit_post (node, state, message->from, MESSAGE_REJECT,
+                               (Ballot) { m->transaction, transaction->promised },
+                               NULL, 0);
       return;
     }
 
-  promise (node, transaction, ballot);
-  if (from != quo_node_index (node))
-    quo_paxos_commit_leader_yield (node, state, transaction, ballot);
+  promise (node, transaction, m->ballot);
+  if (message->from != quo_node_index (node))
+    quo_paxos_commit_leader_yield (node, state, transaction, m->ballot);
   quo_paxos_commit_show (node, state, transaction);
-  write_then_answer (node, state, transaction, WRITE_PROMISED, ballot);
+  write_then_answer (node, state, transaction, WRITE_PROMISED, m->ballot);
 }
 
 static void
@@ -90,14 +65,19 @@ accept_value (QuoNode                   *node,
               QuoPaxosCommitState       *state,
               QuoPaxosCommitTransaction *transaction,
               gint64                     ballot,
-              const gint64              *row)
+              const Proposal            *row)
 {
-  gint64 columns[QUO_MAX_COLUMNS] = {
-    transaction->id, row[0], ballot, row[1],
+  const AcceptedRow columns = {
+    .transaction = transaction->id, .manager = row->manager, .ballot = ballot,
+    .value = row->value
   };
 
-  transaction->accepted[row[0]] = (QuoPaxosCommitAccepted) { ballot, row[1] };
-  quo_node_set_row (node, FIELD_ACCEPTED, ++state->n_accepted, columns);
+  g_assert (ballot >= transaction->promised
+            && row->manager < quo_node_n_nodes (node));
+
+  transaction->accepted[row->manager] =
+    (QuoPaxosCommitAccepted) { ballot, row->value };
+  quo_node_set_row (node, FIELD_ACCEPTED, ++state->n_accepted, &columns);
 }
 
 /* One write and one message for all instances; a vote against need not wait for
@@ -106,65 +86,56 @@ static void
 accept_vote (QuoNode                   *node,
              QuoPaxosCommitState       *state,
              QuoPaxosCommitTransaction *transaction,
-             const gint64              *row)
+             const Proposal            *row)
 {
   QuoPaxosCommitLayout layout = quo_paxos_commit_node_layout (node);
 
-  if (transaction->is_bundled || transaction->accepted[row[0]].ballot >= 0)
+  if (transaction->is_bundled || transaction->accepted[row->manager].ballot >= 0)
     return;
 
   accept_value (node, state, transaction, 0, row);
   transaction->n_accepted++;
   if (transaction->n_accepted < quo_paxos_commit_n_managers (&layout)
-      && row[1] == VALUE_PREPARED)
+      && row->value == VALUE_PREPARED)
     return;
 
   transaction->is_bundled = TRUE;
   write_then_answer (node, state, transaction, WRITE_ACCEPTED, 0);
 }
 
-/**
- * quo_paxos_commit_acceptor_2a:
- * @node: an acceptor
- * @state: its memory
- * @from: a manager in ballot 0, a leader in any other
- * @id: a transaction
- * @ballot: the ballot
- * @rows: pairs of a manager and the value proposed for its instance
- * @n_rows: how many
- */
 void
 quo_paxos_commit_acceptor_2a (QuoNode             *node,
                               QuoPaxosCommitState *state,
-                              guint                from,
-                              gint64               id,
-                              gint64               ballot,
-                              const gint64        *rows,
-                              guint                n_rows)
+                              const QuoMessage    *message)
 {
-  QuoPaxosCommitTransaction *transaction = quo_paxos_commit_get (state, id);
+  const Ballot *m = quo_message_as (message, Ballot);
+  const Proposal *rows = quo_message_rows (message, Proposal);
+  QuoPaxosCommitTransaction *transaction = quo_commit_get (&state->site,
+                                                           m->transaction);
 
-  if (ballot < transaction->promised)
+  /* An acceptor accepts unless it has promised a higher ballot (phase 2b). */
+  if (m->ballot < transaction->promised)
     {
-      if (ballot > 0)
-        reject (node, state, transaction, from);
+      if (m->ballot > 0)
+        quo_paxos_commit_post (node, state, message->from, MESSAGE_REJECT,
+                               (Ballot) { m->transaction, transaction->promised },
+                               NULL, 0);
       return;
     }
 
   if (transaction->accepted == NULL)
     transaction->accepted = quo_paxos_commit_accepted_new (quo_node_n_nodes (node));
-  if (ballot == 0)
+  if (m->ballot == 0)
     {
       accept_vote (node, state, transaction, rows);
       return;
     }
 
-  if (ballot > transaction->promised)
-    promise (node, transaction, ballot);
-  for (guint i = 0; i < n_rows; i++)
-    accept_value (node, state, transaction, ballot,
-                  rows + (gsize) i * 2);
-  write_then_answer (node, state, transaction, WRITE_ACCEPTED, ballot);
+  if (m->ballot > transaction->promised)
+    promise (node, transaction, m->ballot);
+  for (guint i = 0; i < message->n_rows; i++)
+    accept_value (node, state, transaction, m->ballot, rows + i);
+  write_then_answer (node, state, transaction, WRITE_ACCEPTED, m->ballot);
 }
 
 /* The 1b message: all that was accepted, in whatever ballot. */
@@ -176,24 +147,17 @@ answer_1a (QuoNode                   *node,
 {
   guint n_nodes = quo_node_n_nodes (node);
   guint leader = (guint) (ballot % n_nodes);
-  gint64 fields[QUO_MAX_MESSAGE_FIELDS] = { transaction->id, ballot };
-  g_autofree gint64 *rows = g_new (gint64, (gsize) n_nodes * 3);
+  g_autofree Report *rows = g_new (Report, n_nodes);
   guint n = 0;
 
   for (guint i = 0; transaction->accepted != NULL && i < n_nodes; i++)
     if (transaction->accepted[i].ballot >= 0)
-      {
-        rows[n * 3] = i;
-        rows[n * 3 + 1] = transaction->accepted[i].ballot;
-        rows[n * 3 + 2] = transaction->accepted[i].value;
-        n++;
-      }
+      rows[n++] = (Report) {
+        i, transaction->accepted[i].ballot, transaction->accepted[i].value
+      };
 
-  if (leader == quo_node_index (node))
-    quo_paxos_commit_leader_1b (node, state, leader, transaction->id, ballot, rows,
-                                n);
-  else
-    quo_node_send_rows (node, leader, MESSAGE_PHASE_1B, fields, rows, n);
+  quo_paxos_commit_post (node, state, leader, MESSAGE_PHASE_1B,
+                         (Ballot) { transaction->id, ballot }, rows, n);
 }
 
 /* The 2b message, to the leader; in the faster variant ballot 0's goes to every
@@ -208,22 +172,20 @@ answer_2a (QuoNode                   *node,
   guint n_nodes = layout.n_nodes;
   guint leader = ballot == 0 ? layout.leader : (guint) (ballot % n_nodes);
   gboolean is_to_all = ballot == 0
-                       && quo_paxos_commit_options (node)->variant == FASTER;
-  gint64 fields[QUO_MAX_MESSAGE_FIELDS] = { transaction->id, ballot };
-  g_autofree gint64 *rows = g_new (gint64, (gsize) n_nodes * 2);
+                       && quo_paxos_commit_options (node)->variant == VARIANT_FASTER;
+  Ballot fields = { transaction->id, ballot };
+  g_autofree Proposal *rows = g_new (Proposal, n_nodes);
   guint n = 0;
 
   for (guint i = 0; i < n_nodes; i++)
     if (transaction->accepted[i].ballot == ballot)
       {
-        QuoPaxosCommitAcceptance acceptance = {
-          transaction->id, i, ballot, transaction->accepted[i].value
-        };
+        gint64 value = transaction->accepted[i].value;
 
-        rows[n * 2] = i;
-        rows[n * 2 + 1] = acceptance.value;
-        n++;
-        g_array_append_val (state->acceptances, acceptance);
+        rows[n++] = (Proposal) { i, value };
+        quo_node_tell (node, &(QuoCommitFact) {
+          QUO_COMMIT_FACT_ACCEPTED, transaction->id, i, ballot, value
+        });
       }
 
   for (guint i = 0; i < n_nodes; i++)
@@ -231,56 +193,35 @@ answer_2a (QuoNode                   *node,
       if (is_to_all ? !quo_paxos_commit_is_manager (&layout, i) : i != leader)
         continue;
       if (i != quo_node_index (node))
-        quo_node_send_rows (node, i, MESSAGE_PHASE_2B, fields, rows, n);
+        quo_node_send_rows (node, i, MESSAGE_PHASE_2B, &fields, rows, n);
     }
   if (leader == quo_node_index (node)
       || (is_to_all && quo_paxos_commit_is_manager (&layout, quo_node_index (node))))
-    quo_paxos_commit_leader_2b (node, state, quo_node_index (node), transaction->id,
-                                ballot, rows, n);
+    quo_paxos_commit_post (node, state, quo_node_index (node), MESSAGE_PHASE_2B,
+                           fields, rows, n);
 }
 
-/**
- * quo_paxos_commit_acceptor_synced:
- * @node: an acceptor
- * @state: its memory
- * @write: what is on disk now
- * @token: of which answer
- *
- * Answers. What a higher ballot has overwritten meanwhile is not told any more.
- */
+/* Sends the answer that waited for the disk, unless a higher ballot has come since. */
 void
 quo_paxos_commit_acceptor_synced (QuoNode             *node,
                                   QuoPaxosCommitState *state,
                                   QuoPaxosCommitWrite  write,
-                                  gint64               token)
+                                  const Ballot        *answer)
 {
-  const QuoPaxosCommitPending *found = g_hash_table_lookup (state->pending, &token);
-  QuoPaxosCommitPending pending;
-  QuoPaxosCommitTransaction *transaction;
+  QuoPaxosCommitTransaction *transaction = quo_commit_find (&state->site,
+                                                            answer->transaction);
 
-  if (found == NULL)
-    return;
-
-  pending = *found;
-  g_hash_table_remove (state->pending, &token);
-  transaction = quo_paxos_commit_find (state, pending.transaction);
-  if (transaction == NULL || pending.ballot < transaction->promised)
+  if (answer->ballot < transaction->promised)
     return;
 
   if (write == WRITE_PROMISED)
-    answer_1a (node, state, transaction, pending.ballot);
+    answer_1a (node, state, transaction, answer->ballot);
   else
-    answer_2a (node, state, transaction, pending.ballot);
+    answer_2a (node, state, transaction, answer->ballot);
 }
 
-/**
- * quo_paxos_commit_acceptor_recover:
- * @node: a node, after a restart
- * @state: its memory, empty
- *
- * Reads what it promised and accepted. What it accepted in ballot 0 and had not
- * told is not told any more: a leader will ask.
- */
+/* Reads what it promised and accepted. What it accepted in ballot 0 and had not told
+ * is not told any more: a leader will ask. */
 void
 quo_paxos_commit_acceptor_recover (QuoNode             *node,
                                    QuoPaxosCommitState *state)
@@ -294,16 +235,17 @@ quo_paxos_commit_acceptor_recover (QuoNode             *node,
     {
       gint64 id;
       const gint64 *columns = quo_table_nth (promised, i, &id);
+      QuoPaxosCommitTransaction *transaction = quo_commit_get (&state->site, id);
 
-      quo_paxos_commit_get (state, id)->promised = columns[0];
+      transaction->promised = columns[0];
     }
 
   state->n_accepted = quo_table_n_rows (accepted);
   for (guint i = 0; i < (guint) state->n_accepted; i++)
     {
       const gint64 *columns = quo_table_nth (accepted, i, NULL);
-      QuoPaxosCommitTransaction *transaction = quo_paxos_commit_get (state,
-                                                                     columns[0]);
+      QuoPaxosCommitTransaction *transaction = quo_commit_get (&state->site,
+                                                               columns[0]);
 
       if (columns[1] < 0 || columns[1] >= n_nodes)
         continue;

@@ -14,14 +14,7 @@
 
 #include <string.h>
 
-/**
- * quo_paxos_commit_learn:
- * @node: a manager
- * @state: its memory
- * @id: a transaction
- * @is_commit: its outcome, chosen by the acceptors
- * @is_announced: whether the other managers have to be told
- */
+/* The acceptors have chosen an outcome. With @is_announced the managers are told. */
 void
 quo_paxos_commit_learn (QuoNode             *node,
                         QuoPaxosCommitState *state,
@@ -29,87 +22,50 @@ quo_paxos_commit_learn (QuoNode             *node,
                         gboolean             is_commit,
                         gboolean             is_announced)
 {
-  QuoPaxosCommitTransaction *transaction = quo_paxos_commit_get (state, id);
+  QuoPaxosCommitTransaction *transaction = quo_commit_get (&state->site, id);
   QuoPaxosCommitLayout layout = quo_paxos_commit_node_layout (node);
-  gint64 fields[QUO_MAX_MESSAGE_FIELDS] = { id };
 
   if (transaction->is_learned)
     return;
 
-  if (id > state->latest)
+  if (id > quo_node_get (node, FIELD_TRANSACTION))
     quo_paxos_commit_show (node, state, transaction);
   transaction->is_learned = TRUE;
   transaction->stage = STAGE_NONE;
-  quo_deadlines_drop (&state->deadlines, node, TIMER_TAKEOVER, id);
+  quo_commit_stop_waiting (node, &state->site, TIMER_TAKEOVER, id);
   quo_paxos_commit_manager_finish (node, state, transaction, is_commit);
   quo_paxos_commit_show (node, state, transaction);
-  quo_commit_intake_answer (&state->intake, node, transaction->client,
-                            transaction->serial, is_commit);
+  quo_commit_answer (node, &state->site, &transaction->base, is_commit);
 
   for (guint i = 0; is_announced && i < quo_paxos_commit_n_managers (&layout); i++)
     if (i != quo_node_index (node))
-      quo_node_send (node, i, is_commit ? MESSAGE_COMMIT : MESSAGE_ABORT, fields);
+      quo_node_send (node, i, is_commit ? MESSAGE_COMMIT : MESSAGE_ABORT,
+                     &(QuoCommitAbout) { .transaction = id });
 }
 
-static void
-begin_numbered (QuoNode              *node,
-                QuoPaxosCommitState  *state,
-                gint64                id,
-                const QuoCommitBegin *begin)
+void
+quo_paxos_commit_begin (QuoNode              *node,
+                        gpointer              state,
+                        gint64                id,
+                        const QuoCommitBegin *begin)
 {
-  QuoPaxosCommitTransaction *transaction = quo_paxos_commit_get (state, id);
+  QuoPaxosCommitTransaction *transaction = quo_commit_get (state, id);
   QuoPaxosCommitLayout layout = quo_paxos_commit_node_layout (node);
-  gint64 fields[QUO_MAX_MESSAGE_FIELDS] = { id, begin->key, begin->value };
+  Prepare prepare = { .transaction = id, .key = begin->key, .value = begin->value };
 
   transaction->client = begin->client;
   transaction->serial = begin->serial;
-  quo_paxos_commit_add_fact (state, QUO_COMMIT_FACT_BEGAN, id);
-  quo_node_note (node, NOTE_BEGIN, fields);
+  quo_commit_tell (node, QUO_COMMIT_FACT_BEGAN, id);
+  quo_node_note (node, NOTE_BEGIN, &(BeginNote) {
+    .transaction = id, .key = begin->key, .value = begin->value
+  });
   quo_paxos_commit_wait (node, state, transaction,
                          quo_paxos_commit_options (node)->leader_timeout);
 
   for (guint i = 0; i < quo_paxos_commit_n_managers (&layout); i++)
     if (i != quo_node_index (node))
-      quo_node_send (node, i, MESSAGE_PREPARE, fields);
-  quo_paxos_commit_manager_prepare (node, state, id, begin->key, begin->value);
-}
-
-/**
- * quo_paxos_commit_leader_begin:
- * @node: the first leader
- * @state: its memory
- * @begin: what is to be done, and for whom
- *
- * Begins a transaction, or puts it off until there are fresh numbers.
- */
-void
-quo_paxos_commit_leader_begin (QuoNode              *node,
-                               QuoPaxosCommitState  *state,
-                               const QuoCommitBegin *begin)
-{
-  gint64 id = quo_commit_intake_number (&state->intake, node, begin);
-
-  if (id != 0)
-    begin_numbered (node, state, id, begin);
-}
-
-/**
- * quo_paxos_commit_leader_begin_queued:
- * @node: the first leader
- * @state: its memory
- *
- * There are fresh numbers.
- */
-void
-quo_paxos_commit_leader_begin_queued (QuoNode             *node,
-                                      QuoPaxosCommitState *state)
-{
-  QuoCommitBegin begin;
-  gint64 id;
-
-  quo_commit_intake_reserved (&state->intake);
-  while ((id = quo_commit_intake_pop (&state->intake, node, &begin)) != 0)
-    begin_numbered (node, state, id, &begin);
+      quo_node_send (node, i, MESSAGE_PREPARE, &prepare);
+  quo_paxos_commit_manager_prepare (node, state, &prepare);
 }
 
 static void
@@ -145,57 +101,48 @@ take_over (QuoNode                   *node,
   QuoPaxosCommitLayout layout = quo_paxos_commit_node_layout (node);
   gint64 id = transaction->id;
   gint64 ballot = next_ballot (node, transaction);
-  gint64 fields[QUO_MAX_MESSAGE_FIELDS] = { id, ballot };
+  const TakeoverNote fields = { .transaction = id, .ballot = ballot };
 
   transaction->ballot = ballot;
   g_free (transaction->best);
   transaction->best = quo_paxos_commit_accepted_new (layout.n_nodes);
   enter (node, transaction, STAGE_1);
   quo_paxos_commit_show (node, state, transaction);
-  quo_node_note (node, NOTE_TAKEOVER, fields);
+  quo_node_note (node, NOTE_TAKEOVER, &fields);
   quo_paxos_commit_wait (node, state, transaction,
                          quo_paxos_commit_takeover_delay (node));
 
   for (guint i = 0; i <= 2 * layout.n_faults; i++)
-    {
-      guint acceptor = quo_paxos_commit_nth_acceptor (&layout, i);
-
-      if (acceptor == quo_node_index (node))
-        quo_paxos_commit_acceptor_1a (node, state, acceptor, id, ballot);
-      else
-        quo_node_send (node, acceptor, MESSAGE_PHASE_1A, fields);
-    }
+    quo_paxos_commit_post (node, state, quo_paxos_commit_nth_acceptor (&layout, i),
+                           MESSAGE_PHASE_1A, (Ballot) { id, ballot }, NULL, 0);
 }
 
-/**
- * quo_paxos_commit_leader_timeout:
- * @node: a manager
- * @state: its memory
- *
- * No outcome has come. Whoever waited may not decide, but it may find out.
- */
+/* No outcome has come. Whoever waited may not decide, but it may find out. */
 void
-quo_paxos_commit_leader_timeout (QuoNode             *node,
-                                 QuoPaxosCommitState *state)
+quo_paxos_commit_leader_timeout (QuoNode  *node,
+                                 gpointer  state,
+                                 guint     timer,
+                                 gint64    arg)
 {
-  gint64 id = quo_deadlines_pop (&state->deadlines, node, TIMER_TAKEOVER);
-  QuoPaxosCommitTransaction *transaction = quo_paxos_commit_find (state, id);
+  QuoPaxosCommitTransaction *transaction = quo_commit_next_due (node, state,
+                                                                TIMER_TAKEOVER);
 
   if (transaction == NULL || transaction->is_learned)
     return;
 
   if (quo_node_has_fault (node, FAULT_ABORT_ON_TIMEOUT))
-    quo_paxos_commit_learn (node, state, id, FALSE, TRUE);
+    quo_paxos_commit_learn (node, state, transaction->id, FALSE, TRUE);
   else
     take_over (node, state, transaction);
 }
 
-/* Every acceptor that is needed answers, or none: half of them could be down and
- * the other half tell another leader otherwise. */
+/* A quorum is F+1 of the 2F+1 acceptors, so any two quorums share one. */
 static guint
 quorum (const QuoNode *node)
 {
   QuoPaxosCommitLayout layout = quo_paxos_commit_node_layout (node);
+
+  g_assert (2 * layout.n_faults + 1 <= layout.n_nodes);
 
   if (quo_node_has_fault (node, FAULT_SMALL_QUORUM))
     return MAX (1, layout.n_faults);
@@ -229,10 +176,11 @@ propose (QuoNode                   *node,
   QuoPaxosCommitLayout layout = quo_paxos_commit_node_layout (node);
   guint n_managers = quo_paxos_commit_n_managers (&layout);
   gint64 ballot = transaction->ballot;
-  gint64 fields[QUO_MAX_MESSAGE_FIELDS] = { transaction->id, ballot };
-  g_autofree gint64 *rows = g_new (gint64, (gsize) n_managers * 2);
+  g_autofree Proposal *rows = g_new (Proposal, n_managers);
   gboolean is_free_prepared = quo_node_has_fault (node, FAULT_FREE_IS_PREPARED);
   gboolean is_ignoring = quo_node_has_fault (node, FAULT_IGNORE_ACCEPTED);
+
+  g_assert (transaction->stage == STAGE_1 && transaction->n_heard >= quorum (node));
 
   for (guint i = 0; i < n_managers; i++)
     {
@@ -240,9 +188,9 @@ propose (QuoNode                   *node,
 
       if (best->ballot < 0)
         {
-          gint64 note[QUO_MAX_COLUMNS] = { transaction->id, i };
-
-          quo_node_note (node, NOTE_FREE, note);
+          quo_node_note (node, NOTE_FREE, &(FreeNote) {
+            .transaction = transaction->id, .manager = i
+          });
           best->value = is_free_prepared ? VALUE_PREPARED : VALUE_ABORTED;
         }
       else if (is_ignoring)
@@ -250,57 +198,36 @@ propose (QuoNode                   *node,
           best->value = VALUE_ABORTED;
         }
       best->ballot = ballot;
-      rows[i * 2] = i;
-      rows[i * 2 + 1] = best->value;
+      rows[i] = (Proposal) { i, best->value };
     }
 
   enter (node, transaction, STAGE_2);
   quo_paxos_commit_show (node, state, transaction);
   for (guint i = 0; i <= 2 * layout.n_faults; i++)
-    {
-      guint acceptor = quo_paxos_commit_nth_acceptor (&layout, i);
-
-      if (acceptor == quo_node_index (node))
-        quo_paxos_commit_acceptor_2a (node, state, acceptor, transaction->id, ballot,
-                                      rows, n_managers);
-      else
-        quo_node_send_rows (node, acceptor, MESSAGE_PHASE_2A, fields, rows,
-                            n_managers);
-    }
+    quo_paxos_commit_post (node, state, quo_paxos_commit_nth_acceptor (&layout, i),
+                           MESSAGE_PHASE_2A, (Ballot) { transaction->id, ballot },
+                           rows, n_managers);
 }
 
-/**
- * quo_paxos_commit_leader_1b:
- * @node: a leader
- * @state: its memory
- * @from: an acceptor
- * @id: a transaction
- * @ballot: which it promises to go along with
- * @rows: a manager, a ballot and a value for each instance in which it has
- *   accepted something
- * @n_rows: how many
- */
 void
 quo_paxos_commit_leader_1b (QuoNode             *node,
                             QuoPaxosCommitState *state,
-                            guint                from,
-                            gint64               id,
-                            gint64               ballot,
-                            const gint64        *rows,
-                            guint                n_rows)
+                            const QuoMessage    *message)
 {
-  QuoPaxosCommitTransaction *transaction = quo_paxos_commit_find (state, id);
+  const Ballot *m = quo_message_as (message, Ballot);
+  QuoPaxosCommitTransaction *transaction = quo_commit_find (&state->site,
+                                                            m->transaction);
 
-  if (!hear (transaction, from, STAGE_1, ballot))
+  if (!hear (transaction, message->from, STAGE_1, m->ballot))
     return;
 
-  for (guint i = 0; i < n_rows; i++)
+  for (guint i = 0; i < message->n_rows; i++)
     {
-      const gint64 *row = rows + (gsize) i * 3;
-      QuoPaxosCommitAccepted *best = &transaction->best[row[0]];
+      const Report *row = &quo_message_rows (message, Report)[i];
+      QuoPaxosCommitAccepted *best = &transaction->best[row->manager];
 
-      if (row[1] > best->ballot)
-        *best = (QuoPaxosCommitAccepted) { row[1], row[2] };
+      if (row->ballot > best->ballot)
+        *best = (QuoPaxosCommitAccepted) { row->ballot, row->value };
     }
   quo_paxos_commit_show (node, state, transaction);
   if (transaction->n_heard >= quorum (node))
@@ -313,14 +240,12 @@ static void
 hear_votes (QuoNode                   *node,
             QuoPaxosCommitState       *state,
             QuoPaxosCommitTransaction *transaction,
-            guint                      from,
-            const gint64              *rows,
-            guint                      n_rows)
+            const QuoMessage          *message)
 {
-  gboolean is_announced = quo_paxos_commit_options (node)->variant == BASIC;
+  gboolean is_announced = quo_paxos_commit_options (node)->variant == VARIANT_BASIC;
 
-  for (guint i = 0; i < n_rows; i++)
-    if (rows[(gsize) i * 2 + 1] == VALUE_ABORTED)
+  for (guint i = 0; i < message->n_rows; i++)
+    if (quo_message_rows (message, Proposal)[i].value == VALUE_ABORTED)
       {
         quo_paxos_commit_learn (node, state, transaction->id, FALSE, is_announced);
         return;
@@ -328,47 +253,35 @@ hear_votes (QuoNode                   *node,
 
   if (transaction->heard_zero == NULL)
     transaction->heard_zero = g_new0 (guint8, quo_node_n_nodes (node));
-  if (transaction->heard_zero[from])
+  if (transaction->heard_zero[message->from])
     return;
 
-  transaction->heard_zero[from] = TRUE;
+  transaction->heard_zero[message->from] = TRUE;
   transaction->n_heard_zero++;
   quo_paxos_commit_show (node, state, transaction);
   if (transaction->n_heard_zero >= quorum (node))
     quo_paxos_commit_learn (node, state, transaction->id, TRUE, is_announced);
 }
 
-/**
- * quo_paxos_commit_leader_2b:
- * @node: a leader; in ballot 0 of the faster variant any manager
- * @state: its memory
- * @from: an acceptor
- * @id: a transaction
- * @ballot: the ballot
- * @rows: pairs of a manager and the value accepted in its instance
- * @n_rows: how many
- */
 void
 quo_paxos_commit_leader_2b (QuoNode             *node,
                             QuoPaxosCommitState *state,
-                            guint                from,
-                            gint64               id,
-                            gint64               ballot,
-                            const gint64        *rows,
-                            guint                n_rows)
+                            const QuoMessage    *message)
 {
-  QuoPaxosCommitTransaction *transaction = quo_paxos_commit_get (state, id);
+  const Ballot *m = quo_message_as (message, Ballot);
+  QuoPaxosCommitTransaction *transaction = quo_commit_get (&state->site,
+                                                           m->transaction);
   QuoPaxosCommitLayout layout = quo_paxos_commit_node_layout (node);
   gboolean is_commit = TRUE;
 
   if (transaction->is_learned)
     return;
-  if (ballot == 0)
+  if (m->ballot == 0)
     {
-      hear_votes (node, state, transaction, from, rows, n_rows);
+      hear_votes (node, state, transaction, message);
       return;
     }
-  if (!hear (transaction, from, STAGE_2, ballot))
+  if (!hear (transaction, message->from, STAGE_2, m->ballot))
     return;
 
   quo_paxos_commit_show (node, state, transaction);
@@ -377,18 +290,10 @@ quo_paxos_commit_leader_2b (QuoNode             *node,
   for (guint i = 0; i < quo_paxos_commit_n_managers (&layout); i++)
     if (transaction->best[i].value != VALUE_PREPARED)
       is_commit = FALSE;
-  quo_paxos_commit_learn (node, state, id, is_commit, TRUE);
+  quo_paxos_commit_learn (node, state, m->transaction, is_commit, TRUE);
 }
 
-/**
- * quo_paxos_commit_leader_yield:
- * @node: a node
- * @state: its memory
- * @transaction: whose outcome it may be waiting for
- * @ballot: a higher one, somebody else's
- *
- * Another leads: it gets its time.
- */
+/* Another node leads a higher ballot. This one steps back and gives it time. */
 void
 quo_paxos_commit_leader_yield (QuoNode                   *node,
                                QuoPaxosCommitState       *state,
@@ -408,21 +313,15 @@ quo_paxos_commit_leader_yield (QuoNode                   *node,
                          quo_paxos_commit_takeover_delay (node));
 }
 
-/**
- * quo_paxos_commit_leader_rejected:
- * @node: a leader
- * @state: its memory
- * @id: a transaction
- * @ballot: which an acceptor has promised to somebody else
- */
 void
 quo_paxos_commit_leader_rejected (QuoNode             *node,
                                   QuoPaxosCommitState *state,
-                                  gint64               id,
-                                  gint64               ballot)
+                                  const QuoMessage    *message)
 {
-  QuoPaxosCommitTransaction *transaction = quo_paxos_commit_find (state, id);
+  const Ballot *m = quo_message_as (message, Ballot);
+  QuoPaxosCommitTransaction *transaction = quo_commit_find (&state->site,
+                                                            m->transaction);
 
-  if (transaction != NULL && ballot > transaction->ballot)
-    quo_paxos_commit_leader_yield (node, state, transaction, ballot);
+  if (transaction != NULL && m->ballot > transaction->ballot)
+    quo_paxos_commit_leader_yield (node, state, transaction, m->ballot);
 }

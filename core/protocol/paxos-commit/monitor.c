@@ -41,43 +41,29 @@ instance_free (gpointer data)
 }
 
 static Instance *
-instance (QuoPaxosCommitGhost            *ghost,
-          const QuoPaxosCommitAcceptance *acceptance)
+instance (QuoPaxosCommitGhost *ghost,
+          const QuoCommitFact *acceptance)
 {
-  g_autofree char *key = g_strdup_printf ("%" G_GINT64_FORMAT "/%"
-                                          G_GINT64_FORMAT,
-                                          acceptance->transaction,
-                                          acceptance->manager);
-  Instance *self;
+  Instance *self = quo_map_ensure (&ghost->instances,
+                                   quo_map_pair (acceptance->transaction,
+                                                 acceptance->manager),
+                                   sizeof *self);
 
-  if (ghost->instances == NULL)
-    ghost->instances = g_hash_table_new_full (g_str_hash, g_str_equal, g_free,
-                                              instance_free);
-  self = g_hash_table_lookup (ghost->instances, key);
-  if (self != NULL)
-    return self;
-
-  self = g_new0 (Instance, 1);
-  self->rounds = g_array_new (FALSE, FALSE, sizeof (Round));
-  self->chosen = -1;
-  g_hash_table_insert (ghost->instances, g_steal_pointer (&key), self);
+  if (self->rounds == NULL)
+    *self = (Instance) { g_array_new (FALSE, FALSE, sizeof (Round)), -1 };
 
   return self;
 }
 
 static Round *
-round_of (Instance                       *self,
-          const QuoPaxosCommitAcceptance *acceptance)
+round_of (Instance            *self,
+          const QuoCommitFact *acceptance)
 {
   Round added = { acceptance->ballot, acceptance->value, 0 };
 
-  for (guint i = 0; i < self->rounds->len; i++)
-    {
-      Round *found = &g_array_index (self->rounds, Round, i);
-
-      if (found->ballot == added.ballot && found->value == added.value)
-        return found;
-    }
+  quo_each (Round, found, self->rounds)
+    if (found->ballot == added.ballot && found->value == added.value)
+      return found;
 
   g_array_append_val (self->rounds, added);
 
@@ -85,10 +71,10 @@ round_of (Instance                       *self,
 }
 
 static void
-follow (QuoCluster                     *cluster,
-        QuoPaxosCommitGhost            *ghost,
-        const QuoPaxosCommitAcceptance *acceptance,
-        guint                           node)
+follow (QuoCluster          *cluster,
+        QuoPaxosCommitGhost *ghost,
+        const QuoCommitFact *acceptance,
+        guint                node)
 {
   QuoPaxosCommitLayout layout =
     quo_paxos_commit_layout (quo_cluster_options (cluster),
@@ -106,50 +92,29 @@ follow (QuoCluster                     *cluster,
     return;
 
   if (self->chosen >= 0)
-    {
-      g_autofree char *manager
-        = g_strdup (quo_cluster_label (cluster, (guint) acceptance->manager));
-
-      quo_cluster_violate (cluster, INVARIANT_CONSISTENCY,
-                           "both values are chosen for %s in transaction %"
-                           G_GINT64_FORMAT ", the second in ballot %" G_GINT64_FORMAT,
-                           manager, acceptance->transaction, acceptance->ballot);
-    }
+    quo_cluster_violate (cluster, INVARIANT_CONSISTENCY,
+                         "both values are chosen for %s in transaction %"
+                         G_GINT64_FORMAT ", the second in ballot %" G_GINT64_FORMAT,
+                         quo_cluster_label (cluster, (guint) acceptance->manager),
+                         acceptance->transaction, acceptance->ballot);
   self->chosen = found->value;
 }
 
-/**
- * quo_paxos_commit_monitor_check:
- * @cluster: the whole cluster
- * @ghost: a #QuoPaxosCommitGhost
- * @node: who has just made a step
- *
- * Checks the invariants with what the step was about.
- */
 void
 quo_paxos_commit_monitor_check (QuoCluster *cluster,
                                 gpointer    ghost,
                                 guint       node)
 {
-  const QuoPaxosCommitState *state = quo_cluster_state (cluster, node);
+  guint n_facts;
+  const QuoCommitFact *facts = quo_cluster_facts (cluster, QuoCommitFact, &n_facts);
   QuoPaxosCommitGhost *self = ghost;
 
-  if (state == NULL)
-    return;
-
-  for (guint i = 0; state->acceptances != NULL && i < state->acceptances->len; i++)
-    follow (cluster, self,
-            &g_array_index (state->acceptances, QuoPaxosCommitAcceptance, i), node);
-  quo_commit_watch_check (cluster, &self->commit, &watcher, state->facts, node);
+  for (guint i = 0; i < n_facts; i++)
+    if (facts[i].kind == QUO_COMMIT_FACT_ACCEPTED)
+      follow (cluster, self, &facts[i], node);
+  quo_commit_watch_check (cluster, &self->commit, &watcher, node);
 }
 
-/**
- * quo_paxos_commit_monitor_finish:
- * @cluster: the whole cluster, at the end of the run
- * @ghost: a #QuoPaxosCommitGhost
- *
- * Takes the figures that are counted over the whole run.
- */
 void
 quo_paxos_commit_monitor_finish (QuoCluster *cluster,
                                  gpointer    ghost)
@@ -163,17 +128,11 @@ quo_paxos_commit_monitor_finish (QuoCluster *cluster,
                            G_N_ELEMENTS (forced));
 }
 
-/**
- * quo_paxos_commit_monitor_clear:
- * @ghost: a #QuoPaxosCommitGhost
- *
- * Frees what the monitor remembers.
- */
 void
 quo_paxos_commit_monitor_clear (gpointer ghost)
 {
   QuoPaxosCommitGhost *self = ghost;
 
-  g_clear_pointer (&self->instances, g_hash_table_unref);
+  quo_map_clear_full (&self->instances, instance_free);
   quo_commit_watch_clear (&self->commit);
 }

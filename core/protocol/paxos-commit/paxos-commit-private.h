@@ -1,26 +1,19 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/*
- * Paxos Commit, in parts: state.c keeps transactions and says which node is what;
- * manager.c is a resource manager, acceptor.c an acceptor, leader.c a leader and
- * whoever learns; monitor.c looks at all of them; paxos-commit.c declares it.
- */
+/* Paxos Commit builds on a site of atomic-commit. state.c says which node plays which
+ * part. manager.c is a resource manager, leader.c a leader and learner, acceptor.c an
+ * acceptor, and monitor.c has the invariant. paxos-commit.c declares it. */
 
-#include "protocol/atomic-commit/deadlines.h"
-#include "protocol/atomic-commit/guard.h"
-#include "protocol/atomic-commit/intake.h"
-#include "protocol/atomic-commit/watch.h"
+#include "base/each.h"
+#include "protocol/atomic-commit/site.h"
 
 G_BEGIN_DECLS
 
-/* Rows at the log's end that a restarted node shows again. */
-#define QUO_PAXOS_COMMIT_RECENT 48
-
 typedef enum
 {
-  BASIC,
-  FASTER
+  VARIANT_BASIC,
+  VARIANT_FASTER
 } QuoPaxosCommitVariant;
 
 typedef struct
@@ -60,6 +53,8 @@ typedef enum
   FIELD_RESERVED
 } QuoPaxosCommitField;
 
+typedef struct { gint64 transaction, manager, ballot, value; } AcceptedRow;
+
 typedef enum
 {
   MESSAGE_PREPARE,
@@ -72,6 +67,8 @@ typedef enum
   MESSAGE_ABORT,
   N_MESSAGES
 } QuoPaxosCommitMessage;
+
+typedef struct { gint64 transaction, key, value; } Prepare;
 
 typedef enum
 {
@@ -100,6 +97,11 @@ typedef enum
   NOTE_RECOVER,
   NOTE_IGNORED
 } QuoPaxosCommitNote;
+
+typedef struct { gint64 transaction, key, value; } BeginNote;
+typedef struct { gint64 transaction, ballot; } TakeoverNote;
+typedef struct { gint64 transaction, manager; } FreeNote;
+typedef struct { gint64 coordinator; } IgnoredNote;
 
 typedef enum
 {
@@ -154,22 +156,25 @@ typedef enum
   STAGE_2  /* waits for acceptances */
 } QuoPaxosCommitStage;
 
-/* An acceptor's, or the best that a leader has heard of. */
+/* An acceptor has accepted this, or it is the highest that a leader has heard of. */
 typedef struct
 {
   gint64 ballot; /* -1: none */
   gint64 value;
 } QuoPaxosCommitAccepted;
 
+/* 1A, 1B, 2A, 2B and REJECT have these fields. */
+typedef struct { gint64 transaction, ballot; } Ballot;
+
+/* These are the rows of 1B, and those of 2A and 2B. */
+typedef struct { gint64 manager, ballot, value; } Report;
+
+typedef struct { gint64 manager, value; } Proposal;
+
 typedef struct
 {
-  gint64                  id;
-  QuoPaxosCommitPhase     phase;
+  QUO_COMMIT_TRANSACTION;
   gboolean                is_learned; /* the outcome is known here */
-  gint64                  key;
-  gint64                  value;
-  int                     client;     /* leader: QUO_NO_NODE for a command's */
-  gint64                  serial;
 
   gint64                  promised;   /* acceptor: takes no part in lower ballots */
   QuoPaxosCommitAccepted *accepted;   /* acceptor: for each node, or NULL */
@@ -185,35 +190,14 @@ typedef struct
   guint                   n_heard_zero;
 } QuoPaxosCommitTransaction;
 
-typedef struct
-{
-  gint64 transaction;
-  gint64 ballot;
-} QuoPaxosCommitPending;
-
-/* What the monitor is told of an acceptor. */
-typedef struct
-{
-  gint64 transaction;
-  gint64 manager;
-  gint64 ballot;
-  gint64 value;
-} QuoPaxosCommitAcceptance;
+typedef void (*QuoPaxosCommitReceiveFunc) (QuoNode *node, gpointer state,
+                                           const QuoMessage *message);
 
 typedef struct
 {
-  GHashTable      *transactions; /* id to QuoPaxosCommitTransaction; never iterated */
-  GHashTable      *pending;      /* token to QuoPaxosCommitPending; never iterated */
-  QuoCommitIntake  intake;
-  QuoGuard         guard;
-  QuoDeadlines     deadlines;
-  GArray          *facts;        /* of this step */
-  GArray          *acceptances;  /* likewise: QuoPaxosCommitAcceptance */
-  gint64           n_log;
-  gint64           n_accepted;
-  gint64           latest;       /* the transaction that the role is about */
-  gint64           token;
-  gboolean         is_refusing;  /* the next prepare */
+  QuoCommitSite             site;
+  gint64                    n_accepted; /* rows in that field */
+  QuoPaxosCommitReceiveFunc receive;    /* see quo_paxos_commit_post () */
 } QuoPaxosCommitState;
 
 /* Who is what, from the options alone. */
@@ -225,135 +209,109 @@ typedef struct
   gboolean is_colocated;
 } QuoPaxosCommitLayout;
 
-/* state.c */
-QuoPaxosCommitLayout       quo_paxos_commit_layout        (const QuoPaxosCommitOptions *options,
-                                              guint                  n_nodes);
-guint                quo_paxos_commit_n_managers    (const QuoPaxosCommitLayout  *layout);
-gboolean             quo_paxos_commit_is_manager    (const QuoPaxosCommitLayout  *layout,
-                                              guint                  node);
-guint                quo_paxos_commit_nth_acceptor  (const QuoPaxosCommitLayout  *layout,
-                                              guint                  nth);
-void                 quo_paxos_commit_state_init    (QuoPaxosCommitState         *self);
-void                 quo_paxos_commit_state_clear   (gpointer               state);
-void                 quo_paxos_commit_begin_step    (QuoPaxosCommitState         *self);
-void                 quo_paxos_commit_add_fact      (QuoPaxosCommitState         *self,
-                                              QuoCommitFactKind      kind,
-                                              gint64                 transaction);
-const QuoPaxosCommitOptions *quo_paxos_commit_options     (const QuoNode         *node);
-QuoPaxosCommitLayout       quo_paxos_commit_node_layout   (const QuoNode         *node);
-QuoPaxosCommitTransaction *quo_paxos_commit_find          (QuoPaxosCommitState         *self,
-                                              gint64                 id);
-QuoPaxosCommitTransaction *quo_paxos_commit_get           (QuoPaxosCommitState         *self,
-                                              gint64                 id);
-void                 quo_paxos_commit_show          (QuoNode               *node,
-                                              QuoPaxosCommitState         *state,
-                                              QuoPaxosCommitTransaction   *transaction);
-void                 quo_paxos_commit_set_phase     (QuoNode               *node,
-                                              QuoPaxosCommitState         *state,
-                                              QuoPaxosCommitTransaction   *transaction,
-                                              QuoPaxosCommitPhase          phase);
-QuoPaxosCommitAccepted    *quo_paxos_commit_accepted_new  (guint                  n_nodes);
-void                 quo_paxos_commit_append        (QuoNode               *node,
-                                              QuoPaxosCommitState         *state,
-                                              QuoPaxosCommitRecord         record,
-                                              const QuoPaxosCommitTransaction *transaction);
-void                 quo_paxos_commit_wait          (QuoNode               *node,
-                                              QuoPaxosCommitState         *state,
-                                              QuoPaxosCommitTransaction   *transaction,
-                                              QuoTime                delay);
-QuoTime              quo_paxos_commit_takeover_delay (QuoNode              *node);
-void                 quo_paxos_commit_note          (QuoNode               *node,
-                                              QuoPaxosCommitNote           note,
-                                              gint64                 transaction);
-
-/* manager.c */
-void quo_paxos_commit_manager_prepare (QuoNode             *node,
-                                QuoPaxosCommitState       *state,
-                                gint64               id,
-                                gint64               key,
-                                gint64               value);
-void quo_paxos_commit_manager_voted   (QuoNode             *node,
-                                QuoPaxosCommitState       *state,
-                                QuoPaxosCommitWrite        write,
-                                gint64               id);
-void quo_paxos_commit_manager_finish  (QuoNode             *node,
-                                QuoPaxosCommitState       *state,
-                                QuoPaxosCommitTransaction *transaction,
-                                gboolean             is_commit);
-void quo_paxos_commit_manager_request (QuoNode             *node,
-                                QuoPaxosCommitState       *state,
-                                const QuoOp         *op);
-gint64 quo_paxos_commit_manager_recover (QuoNode           *node,
-                                  QuoPaxosCommitState     *state);
-
-/* acceptor.c */
-void quo_paxos_commit_acceptor_1a     (QuoNode             *node,
-                                QuoPaxosCommitState       *state,
-                                guint                from,
-                                gint64               id,
-                                gint64               ballot);
-void quo_paxos_commit_acceptor_2a     (QuoNode             *node,
-                                QuoPaxosCommitState       *state,
-                                guint                from,
-                                gint64               id,
-                                gint64               ballot,
-                                const gint64        *rows,
-                                guint                n_rows);
-void quo_paxos_commit_acceptor_synced (QuoNode             *node,
-                                QuoPaxosCommitState       *state,
-                                QuoPaxosCommitWrite        write,
-                                gint64               token);
-void quo_paxos_commit_acceptor_recover (QuoNode            *node,
-                                 QuoPaxosCommitState      *state);
-
-/* leader.c */
-void quo_paxos_commit_leader_begin    (QuoNode              *node,
-                                QuoPaxosCommitState        *state,
-                                const QuoCommitBegin *begin);
-void quo_paxos_commit_leader_begin_queued (QuoNode          *node,
-                                    QuoPaxosCommitState    *state);
-void quo_paxos_commit_leader_timeout  (QuoNode              *node,
-                                QuoPaxosCommitState        *state);
-void quo_paxos_commit_leader_1b       (QuoNode              *node,
-                                QuoPaxosCommitState        *state,
-                                guint                 from,
-                                gint64                id,
-                                gint64                ballot,
-                                const gint64         *rows,
-                                guint                 n_rows);
-void quo_paxos_commit_leader_2b       (QuoNode              *node,
-                                QuoPaxosCommitState        *state,
-                                guint                 from,
-                                gint64                id,
-                                gint64                ballot,
-                                const gint64         *rows,
-                                guint                 n_rows);
-void quo_paxos_commit_leader_rejected (QuoNode              *node,
-                                QuoPaxosCommitState        *state,
-                                gint64                id,
-                                gint64                ballot);
-void quo_paxos_commit_leader_yield    (QuoNode              *node,
-                                QuoPaxosCommitState        *state,
-                                QuoPaxosCommitTransaction  *transaction,
-                                gint64                ballot);
-void quo_paxos_commit_learn           (QuoNode              *node,
-                                QuoPaxosCommitState        *state,
-                                gint64                id,
-                                gboolean              is_commit,
-                                gboolean              is_announced);
-
-/* monitor.c */
 typedef struct
 {
-  QuoCommitGhost  commit;
-  GHashTable     *instances; /* "transaction/manager" to its rounds */
+  QuoCommitGhost commit;
+  QuoMap         instances; /* transaction and manager to an instance */
 } QuoPaxosCommitGhost;
 
-void quo_paxos_commit_monitor_check   (QuoCluster           *cluster,
-                                gpointer              ghost,
-                                guint                 node);
-void quo_paxos_commit_monitor_finish  (QuoCluster           *cluster,
-                                gpointer              ghost);
-void quo_paxos_commit_monitor_clear   (gpointer              ghost);
+static inline const QuoPaxosCommitOptions *
+quo_paxos_commit_options (const QuoNode *node)
+{
+  return quo_node_options (node);
+}
+
+/* state.c */
+QuoPaxosCommitLayout quo_paxos_commit_layout (const QuoPaxosCommitOptions *options,
+                                              guint                        n_nodes);
+guint quo_paxos_commit_n_managers (const QuoPaxosCommitLayout *layout);
+gboolean quo_paxos_commit_is_manager (const QuoPaxosCommitLayout *layout,
+                                      guint                       node);
+guint quo_paxos_commit_nth_acceptor (const QuoPaxosCommitLayout *layout,
+                                     guint                       nth);
+void quo_paxos_commit_state_init (QuoPaxosCommitState       *self,
+                                  QuoPaxosCommitReceiveFunc  receive);
+QuoPaxosCommitLayout quo_paxos_commit_node_layout (const QuoNode *node);
+QuoPaxosCommitAccepted *quo_paxos_commit_accepted_new (guint n_nodes);
+void quo_paxos_commit_show (QuoNode  *node,
+                            gpointer  state,
+                            gpointer  data);
+void quo_paxos_commit_wait (QuoNode                   *node,
+                            QuoPaxosCommitState       *state,
+                            QuoPaxosCommitTransaction *transaction,
+                            QuoTime                    delay);
+QuoTime quo_paxos_commit_takeover_delay (QuoNode *node);
+void quo_paxos_commit_post (QuoNode               *node,
+                            QuoPaxosCommitState   *state,
+                            guint                  to,
+                            QuoPaxosCommitMessage  kind,
+                            Ballot                 ballot,
+                            gconstpointer          rows,
+                            guint                  n_rows);
+
+/* manager.c */
+void quo_paxos_commit_manager_voted   (QuoNode                   *node,
+                                       QuoPaxosCommitState       *state,
+                                       QuoPaxosCommitWrite        write,
+                                       gint64                     id);
+void quo_paxos_commit_manager_prepare (QuoNode                   *node,
+                                       QuoPaxosCommitState       *state,
+                                       const Prepare             *m);
+void quo_paxos_commit_manager_finish  (QuoNode                   *node,
+                                       QuoPaxosCommitState       *state,
+                                       QuoPaxosCommitTransaction *transaction,
+                                       gboolean                   is_commit);
+void quo_paxos_commit_manager_recover (QuoNode                   *node,
+                                       QuoPaxosCommitState       *state);
+
+/* leader.c */
+void quo_paxos_commit_learn           (QuoNode                   *node,
+                                       QuoPaxosCommitState       *state,
+                                       gint64                     id,
+                                       gboolean                   is_commit,
+                                       gboolean                   is_announced);
+void quo_paxos_commit_begin           (QuoNode                   *node,
+                                       gpointer                   state,
+                                       gint64                     id,
+                                       const QuoCommitBegin      *begin);
+void quo_paxos_commit_leader_timeout  (QuoNode                   *node,
+                                       gpointer                   state,
+                                       guint                      timer,
+                                       gint64                     arg);
+void quo_paxos_commit_leader_1b       (QuoNode                   *node,
+                                       QuoPaxosCommitState       *state,
+                                       const QuoMessage          *message);
+void quo_paxos_commit_leader_2b       (QuoNode                   *node,
+                                       QuoPaxosCommitState       *state,
+                                       const QuoMessage          *message);
+void quo_paxos_commit_leader_yield    (QuoNode                   *node,
+                                       QuoPaxosCommitState       *state,
+                                       QuoPaxosCommitTransaction *transaction,
+                                       gint64                     ballot);
+void quo_paxos_commit_leader_rejected (QuoNode                   *node,
+                                       QuoPaxosCommitState       *state,
+                                       const QuoMessage          *message);
+
+/* acceptor.c */
+void quo_paxos_commit_acceptor_1a      (QuoNode             *node,
+                                        QuoPaxosCommitState *state,
+                                        const QuoMessage    *message);
+void quo_paxos_commit_acceptor_2a      (QuoNode             *node,
+                                        QuoPaxosCommitState *state,
+                                        const QuoMessage    *message);
+void quo_paxos_commit_acceptor_synced  (QuoNode             *node,
+                                        QuoPaxosCommitState *state,
+                                        QuoPaxosCommitWrite  write,
+                                        const Ballot        *answer);
+void quo_paxos_commit_acceptor_recover (QuoNode             *node,
+                                        QuoPaxosCommitState *state);
+
+/* monitor.c */
+void quo_paxos_commit_monitor_check  (QuoCluster *cluster,
+                                      gpointer    ghost,
+                                      guint       node);
+void quo_paxos_commit_monitor_finish (QuoCluster *cluster,
+                                      gpointer    ghost);
+void quo_paxos_commit_monitor_clear  (gpointer    ghost);
 
 G_END_DECLS

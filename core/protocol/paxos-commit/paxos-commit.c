@@ -353,15 +353,14 @@ recover (QuoNode             *node,
          QuoPaxosCommitState *state)
 {
   QuoPaxosCommitLayout layout = quo_paxos_commit_node_layout (node);
-  gint64 highest;
 
   quo_paxos_commit_acceptor_recover (node, state);
-  highest = quo_paxos_commit_manager_recover (node, state);
+  quo_paxos_commit_manager_recover (node, state);
   if (quo_node_index (node) != layout.leader)
     return;
 
-  quo_commit_intake_recover (&state->intake, node, highest);
-  quo_commit_intake_reserve (&state->intake, node);
+  quo_commit_count_on (node, &state->site);
+  quo_commit_reserve (node, &state->site);
 }
 
 static void
@@ -373,13 +372,50 @@ show_part (QuoNode *node)
     quo_node_set (node, FIELD_ROLE, ROLE_ACCEPTOR);
 }
 
+static void
+receive (QuoNode          *node,
+         gpointer          state,
+         const QuoMessage *message)
+{
+  switch ((QuoPaxosCommitMessage) message->kind)
+    {
+    case MESSAGE_PREPARE:
+      quo_paxos_commit_manager_prepare (node, state,
+                                        quo_message_as (message, Prepare));
+      break;
+    case MESSAGE_PHASE_1A:
+      quo_paxos_commit_acceptor_1a (node, state, message);
+      break;
+    case MESSAGE_PHASE_1B:
+      quo_paxos_commit_leader_1b (node, state, message);
+      break;
+    case MESSAGE_PHASE_2A:
+      quo_paxos_commit_acceptor_2a (node, state, message);
+      break;
+    case MESSAGE_PHASE_2B:
+      quo_paxos_commit_leader_2b (node, state, message);
+      break;
+    case MESSAGE_REJECT:
+      quo_paxos_commit_leader_rejected (node, state, message);
+      break;
+    case MESSAGE_COMMIT:
+    case MESSAGE_ABORT:
+      quo_paxos_commit_learn (node, state,
+                              quo_message_as (message, QuoCommitAbout)->transaction,
+                              message->kind == MESSAGE_COMMIT, FALSE);
+      break;
+    default:
+      break;
+    }
+}
+
 /* A scenario may begin with records in a log: then the node takes them up as after
  * a crash. */
 static void
 start (QuoNode  *node,
        gpointer  state)
 {
-  quo_paxos_commit_state_init (state);
+  quo_paxos_commit_state_init (state, receive);
   show_part (node);
   if (quo_table_n_rows (quo_node_table (node, FIELD_LOG)) > 0
       || quo_table_n_rows (quo_node_table (node, FIELD_ACCEPTED)) > 0)
@@ -390,73 +426,10 @@ static void
 restart (QuoNode  *node,
          gpointer  state)
 {
-  quo_paxos_commit_state_init (state);
-  quo_paxos_commit_add_fact (state, QUO_COMMIT_FACT_RECOVERED, 0);
+  quo_paxos_commit_state_init (state, receive);
+  quo_commit_tell (node, QUO_COMMIT_FACT_RECOVERED, 0);
   show_part (node);
   recover (node, state);
-}
-
-static void
-receive (QuoNode          *node,
-         gpointer          state,
-         const QuoMessage *message)
-{
-  gint64 id = message->fields[0];
-  gint64 ballot = message->fields[1];
-
-  quo_paxos_commit_begin_step (state);
-  switch ((QuoPaxosCommitMessage) message->kind)
-    {
-    case MESSAGE_PREPARE:
-      quo_paxos_commit_manager_prepare (node, state, id, message->fields[1],
-                                        message->fields[2]);
-      break;
-    case MESSAGE_PHASE_1A:
-      quo_paxos_commit_acceptor_1a (node, state, message->from, id, ballot);
-      break;
-    case MESSAGE_PHASE_1B:
-      quo_paxos_commit_leader_1b (node, state, message->from, id, ballot,
-                                  message->rows, message->n_rows);
-      break;
-    case MESSAGE_PHASE_2A:
-      quo_paxos_commit_acceptor_2a (node, state, message->from, id, ballot,
-                                    message->rows, message->n_rows);
-      break;
-    case MESSAGE_PHASE_2B:
-      quo_paxos_commit_leader_2b (node, state, message->from, id, ballot,
-                                  message->rows, message->n_rows);
-      break;
-    case MESSAGE_REJECT:
-      quo_paxos_commit_leader_rejected (node, state, id, ballot);
-      break;
-    case MESSAGE_COMMIT:
-    case MESSAGE_ABORT:
-      quo_paxos_commit_learn (node, state, id, message->kind == MESSAGE_COMMIT,
-                              FALSE);
-      break;
-    case N_MESSAGES:
-    default:
-      break;
-    }
-}
-
-static void
-timeout (QuoNode  *node,
-         gpointer  state,
-         guint     timer,
-         gint64    arg)
-{
-  quo_paxos_commit_begin_step (state);
-  quo_paxos_commit_leader_timeout (node, state);
-}
-
-static void
-request (QuoNode     *node,
-         gpointer     state,
-         const QuoOp *op)
-{
-  quo_paxos_commit_begin_step (state);
-  quo_paxos_commit_manager_request (node, state, op);
 }
 
 static void
@@ -465,21 +438,19 @@ synced (QuoNode       *node,
         guint          write,
         gconstpointer  item)
 {
-  gint64 token = *(const gint64 *) item;
-
-  quo_paxos_commit_begin_step (state);
   switch ((QuoPaxosCommitWrite) write)
     {
     case WRITE_PREPARED:
     case WRITE_REFUSED:
-      quo_paxos_commit_manager_voted (node, state, write, token);
+      quo_paxos_commit_manager_voted (node, state, write, *(const gint64 *) item);
       break;
     case WRITE_ACCEPTED:
     case WRITE_PROMISED:
-      quo_paxos_commit_acceptor_synced (node, state, write, token);
+      if (!quo_node_has_fault (node, FAULT_ANSWER_BEFORE_SYNC))
+        quo_paxos_commit_acceptor_synced (node, state, write, item);
       break;
     case WRITE_RESERVE:
-      quo_paxos_commit_leader_begin_queued (node, state);
+      quo_commit_reserved (node, state, quo_paxos_commit_begin);
       break;
     case WRITE_OUTCOME:
     default:
@@ -496,31 +467,31 @@ command (QuoNode      *node,
   QuoPaxosCommitState *self = state;
   guint leader = quo_paxos_commit_node_layout (node).leader;
 
-  quo_paxos_commit_begin_step (self);
   if (kind == COMMAND_REFUSE)
-    {
-      self->is_refusing = TRUE;
-      return;
-    }
-  if (quo_node_index (node) != leader)
-    {
-      quo_paxos_commit_note (node, NOTE_IGNORED, leader);
-      return;
-    }
-
-  QuoCommitBegin begin = { args[0], args[1], 0, QUO_NO_NODE };
-
-  quo_paxos_commit_leader_begin (node, self, &begin);
+    self->site.is_refusing = TRUE;
+  else if (quo_node_index (node) != leader)
+    quo_node_note (node, NOTE_IGNORED, &(IgnoredNote) { .coordinator = leader });
+  else
+    quo_commit_begin (node, state,
+                      &(QuoCommitBegin) { args[0], args[1], 0, QUO_NO_NODE },
+                      quo_paxos_commit_begin);
 }
 
-static gsize
-size (gconstpointer state)
+/* A manager answers reads; the first leader begins transactions. */
+static void
+request (QuoNode     *node,
+         gpointer     state,
+         const QuoOp *op)
 {
-  const QuoPaxosCommitState *self = state;
+  QuoPaxosCommitLayout layout = quo_paxos_commit_node_layout (node);
+  guint self = quo_node_index (node);
 
-  return self->transactions != NULL
-         ? g_hash_table_size (self->transactions) * sizeof (QuoPaxosCommitTransaction)
-         : 0;
+  if (op->kind == QUO_OP_READ && quo_paxos_commit_is_manager (&layout, self))
+    quo_commit_read (node, state, op);
+  else if (self != layout.leader)
+    quo_node_redirect (node, op->client, op->serial, (int) layout.leader);
+  else
+    quo_commit_request (node, state, op, quo_paxos_commit_begin);
 }
 
 const QuoProtocol quo_paxos_commit = {
@@ -554,12 +525,12 @@ const QuoProtocol quo_paxos_commit = {
     .start = start,
     .restart = restart,
     .receive = receive,
-    .timeout = timeout,
+    .timeout = quo_paxos_commit_leader_timeout,
     .request = request,
     .synced = synced,
     .command = command,
-    .clear = quo_paxos_commit_state_clear,
-    .size = size,
+    .clear = quo_commit_site_clear,
+    .size = quo_commit_site_size,
     .check = quo_paxos_commit_monitor_check,
     .finish = quo_paxos_commit_monitor_finish,
     .clear_ghost = quo_paxos_commit_monitor_clear,

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 protocol_sources += files (
   'coordinator.c',
+  'decision.c',
   'monitor.c',
   'participant.c',
   'recovery.c',

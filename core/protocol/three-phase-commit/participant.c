@@ -10,72 +10,16 @@
 
 #include "protocol/three-phase-commit/three-phase-private.h"
 
-/**
- * quo_3pc_participant_request:
- * @node: a participant
- * @state: its memory
- * @op: what a client asks for
- *
- * Answers a read; everything else is the coordinator's.
- */
-void
-quo_3pc_participant_request (QuoNode     *node,
-                             Quo3pcState *state,
-                             const QuoOp *op)
-{
-  if (op->kind == QUO_OP_READ)
-    quo_guard_read (&state->guard, node, op);
-  else
-    quo_node_redirect (node, op->client, op->serial,
-                       (int) quo_3pc_coordinator (node));
-}
-
-/**
- * quo_3pc_participant_decide:
- * @node: a participant
- * @state: its memory
- * @transaction: not decided yet
- * @is_commit: the decision
- *
- * Does here what was decided and forces it; whoever waits for it is told then.
- */
-void
-quo_3pc_participant_decide (QuoNode           *node,
-                            Quo3pcState       *state,
-                            Quo3pcTransaction *transaction,
-                            gboolean           is_commit)
-{
-  gint64 id = transaction->id;
-
-  transaction->is_commit = is_commit;
-  quo_3pc_set_duty (node, state, transaction, DUTY_NONE);
-  quo_deadlines_drop (&state->deadlines, node, TIMER_SILENCE, id);
-  quo_deadlines_drop (&state->deadlines, node, TIMER_ASK, id);
-  quo_guard_finish (&state->guard, node, id, transaction->key,
-                    transaction->value, is_commit);
-  quo_3pc_append (node, state, is_commit ? RECORD_COMMIT : RECORD_ABORT, transaction);
-  quo_3pc_set_phase (node, state, transaction,
-                     is_commit ? PHASE_COMMITTED : PHASE_ABORTED);
-  quo_3pc_note (node, is_commit ? NOTE_COMMIT : NOTE_ABORT, id);
-
-  /* A NO, or what a backup came to, is a decision once it is in the log: a crash
-   * before that undoes all of it, and nobody was told. */
-  if (!transaction->owes_no && !transaction->is_announced)
-    quo_3pc_add_fact (state,
-                      is_commit ? QUO_COMMIT_FACT_COMMITTED : QUO_COMMIT_FACT_ABORTED,
-                      id);
-  quo_node_sync (node, is_commit ? WRITE_COMMIT : WRITE_ABORT, id);
-}
-
 /* The one point of no return: after its YES a node has given its word. */
 static void
 vote_yes (QuoNode           *node,
           Quo3pcState       *state,
           Quo3pcTransaction *transaction)
 {
-  quo_3pc_set_phase (node, state, transaction, PHASE_WAIT);
-  quo_3pc_add_fact (state, QUO_COMMIT_FACT_VOTED_YES, transaction->id);
-  quo_3pc_send (node, quo_3pc_coordinator (node), MESSAGE_YES, transaction->id, 0);
+  quo_commit_set_phase (node, state, &transaction->base, PHASE_WAIT);
+  quo_commit_tell (node, QUO_COMMIT_FACT_VOTED_YES, transaction->id);
+  quo_node_send (node, quo_3pc_coordinator (node), MESSAGE_YES,
+                 &(Yes) { .transaction = transaction->id });
   quo_3pc_wait_silence (node, state, transaction);
 }
 
@@ -84,38 +28,38 @@ receive_prepare (QuoNode          *node,
                  Quo3pcState      *state,
                  const QuoMessage *message)
 {
-  gint64 id = message->fields[0];
-  gint64 key = message->fields[1];
-  Quo3pcTransaction *transaction = quo_3pc_find (state, id);
+  const Prepare *m = quo_message_as (message, Prepare);
+  gint64 id = m->transaction;
+  Quo3pcTransaction *transaction = quo_commit_find (state, id);
   int self = (int) quo_node_index (node);
 
   if (transaction != NULL)
     return;
 
-  transaction = quo_3pc_add (state, id);
-  transaction->key = key;
-  transaction->value = message->fields[2];
+  transaction = quo_commit_get (state, id);
+  transaction->key = m->key;
+  transaction->value = m->value;
   quo_3pc_show (node, state, transaction);
   if (state->is_refusing || quo_3pc_options (node)->no_voter == self
-      || quo_guard_holder (&state->guard, key) != 0)
+      || quo_commit_holder (state, m->key) != 0)
     {
       state->is_refusing = FALSE;
       transaction->owes_no = TRUE;
-      quo_3pc_note (node, NOTE_REFUSE, id);
+      quo_commit_note (node, NOTE_REFUSE, id);
       quo_3pc_participant_decide (node, state, transaction, FALSE);
       return;
     }
 
-  quo_guard_lock (&state->guard, node, id, key);
-  quo_guard_intend (&state->guard, node, id, key, transaction->value);
-  quo_3pc_append (node, state, RECORD_PREPARED, transaction);
+  quo_commit_lock (node, state, id, m->key);
+  quo_commit_intend (node, state, &transaction->base);
+  quo_commit_append (node, state, RECORD_PREPARED, &transaction->base);
   quo_node_sync (node, WRITE_PREPARED, id);
   if (quo_node_has_fault (node, FAULT_VOTE_BEFORE_SYNC))
     vote_yes (node, state, transaction);
 }
 
-/* Who was away when others went on may not take part again: it knows neither who
- * coordinates nor who is still there. */
+/* A node that was away takes no part again: it knows neither who coordinates nor who
+ * is still there. */
 static void
 receive_precommit (QuoNode           *node,
                    Quo3pcState       *state,
@@ -129,14 +73,11 @@ receive_precommit (QuoNode           *node,
   quo_3pc_follow (node, state, transaction, attempt);
   if (transaction->phase == PHASE_PRECOMMIT)
     {
-      quo_3pc_send (node, quo_3pc_leader (node, attempt), MESSAGE_ACK,
-                    transaction->id, attempt);
+      quo_3pc_send (node, quo_3pc_leader (node, attempt), MESSAGE_ACK, transaction);
     }
   else if (transaction->phase == PHASE_WAIT)
     {
-      quo_3pc_append (node, state, RECORD_PRECOMMIT, transaction);
-      quo_3pc_set_phase (node, state, transaction, PHASE_PRECOMMITTING);
-      quo_node_sync (node, WRITE_PRECOMMIT, transaction->id);
+      quo_3pc_precommit (node, state, transaction);
     }
 }
 
@@ -145,7 +86,8 @@ say_done (QuoNode *node,
           gint64   id)
 {
   if (quo_3pc_options (node)->has_final_ack)
-    quo_3pc_send (node, quo_3pc_coordinator (node), MESSAGE_DONE, id, 0);
+    quo_node_send (node, quo_3pc_coordinator (node), MESSAGE_DONE,
+                   &(Done) { .transaction = id });
 }
 
 static void
@@ -154,14 +96,14 @@ receive_decision (QuoNode     *node,
                   gint64       id,
                   gboolean     is_commit)
 {
-  Quo3pcTransaction *transaction = quo_3pc_find (state, id);
+  Quo3pcTransaction *transaction = quo_commit_find (state, id);
 
   /* ABORT came before its PREPARE: remembered, so that no vote follows. */
   if (transaction == NULL && is_commit)
     return;
   if (transaction == NULL)
     {
-      transaction = quo_3pc_add (state, id);
+      transaction = quo_commit_get (state, id);
       quo_3pc_show (node, state, transaction);
     }
 
@@ -171,9 +113,8 @@ receive_decision (QuoNode     *node,
     say_done (node, id);
 }
 
-/* Somebody asks, or elects this node, for a transaction that it has not voted for:
- * it may still abort, and does. Whoever has decided tells the decision, once it is
- * durable. FALSE when this node does not know it either. */
+/* A node that is asked about a transaction before it has voted aborts it. A decision
+ * is told once it is durable. Returns FALSE if this node is undecided too. */
 static gboolean
 is_settled (QuoNode            *node,
             Quo3pcState        *state,
@@ -184,7 +125,7 @@ is_settled (QuoNode            *node,
 
   if (self == NULL)
     {
-      self = *transaction = quo_3pc_add (state, message->fields[0]);
+      self = *transaction = quo_commit_get (state, quo_3pc_id_of (message));
       quo_3pc_show (node, state, self);
     }
   if (self->phase == PHASE_VOTING)
@@ -206,7 +147,7 @@ receive_state_request (QuoNode           *node,
                        Quo3pcTransaction *transaction,
                        const QuoMessage  *message)
 {
-  gint64 attempt = message->fields[1];
+  gint64 attempt = quo_message_as (message, Attempt)->attempt;
 
   if (is_settled (node, state, &transaction, message)
       || transaction->is_recovered || attempt < transaction->attempt)
@@ -219,20 +160,13 @@ receive_state_request (QuoNode           *node,
     quo_3pc_report (node, transaction, message->from);
 }
 
-/**
- * quo_3pc_participant_receive:
- * @node: a participant
- * @state: its memory
- * @message: from the coordinator, or from another participant
- */
 void
 quo_3pc_participant_receive (QuoNode          *node,
                              Quo3pcState      *state,
                              const QuoMessage *message)
 {
-  gint64 id = message->fields[0];
-  gint64 attempt = message->fields[1];
-  Quo3pcTransaction *transaction = quo_3pc_find (state, id);
+  gint64 id = quo_3pc_id_of (message);
+  Quo3pcTransaction *transaction = quo_commit_find (state, id);
 
   switch ((Quo3pcMessage) message->kind)
     {
@@ -241,20 +175,23 @@ quo_3pc_participant_receive (QuoNode          *node,
       break;
     case MESSAGE_PRECOMMIT:
       if (transaction != NULL)
-        receive_precommit (node, state, transaction, attempt);
+        receive_precommit (node, state, transaction,
+                           quo_message_as (message, Attempt)->attempt);
       break;
     case MESSAGE_COMMIT:
     case MESSAGE_ABORT:
       receive_decision (node, state, id, message->kind == MESSAGE_COMMIT);
       break;
     case MESSAGE_DECISION:
-      receive_decision (node, state, id, message->fields[1] != 0);
+      receive_decision (node, state, id,
+                        quo_message_as (message, Decision)->outcome != 0);
       break;
     case MESSAGE_ELECTED:
       if (!is_settled (node, state, &transaction, message)
-          && !transaction->is_recovered && attempt > transaction->attempt)
+          && !transaction->is_recovered
+          && quo_message_as (message, Attempt)->attempt > transaction->attempt)
         {
-          transaction->attempt = attempt;
+          transaction->attempt = quo_message_as (message, Attempt)->attempt;
           quo_3pc_lead (node, state, transaction);
         }
       break;
@@ -279,19 +216,12 @@ quo_3pc_participant_receive (QuoNode          *node,
     }
 }
 
-/**
- * quo_3pc_participant_timeout:
- * @node: a participant
- * @state: its memory
- * @timer: which one ran out
- */
 void
 quo_3pc_participant_timeout (QuoNode     *node,
                              Quo3pcState *state,
                              Quo3pcTimer  timer)
 {
-  gint64 id = quo_deadlines_pop (&state->deadlines, node, timer);
-  Quo3pcTransaction *transaction = quo_3pc_find (state, id);
+  Quo3pcTransaction *transaction = quo_commit_next_due (node, state, timer);
 
   if (transaction == NULL || quo_3pc_is_decided (transaction))
     return;
@@ -314,25 +244,24 @@ precommitted (QuoNode           *node,
   if (transaction->phase != PHASE_PRECOMMITTING)
     return;
 
-  quo_3pc_add_fact (state, QUO_COMMIT_FACT_PRECOMMITTED, transaction->id);
+  quo_commit_tell (node, QUO_COMMIT_FACT_PRECOMMITTED, transaction->id);
   if (transaction->duty != DUTY_NONE)
     {
       quo_3pc_own_precommit (node, state, transaction);
       return;
     }
 
-  quo_3pc_set_phase (node, state, transaction, PHASE_PRECOMMIT);
+  quo_commit_set_phase (node, state, &transaction->base, PHASE_PRECOMMIT);
   if (transaction->owes_state)
     quo_3pc_report (node, transaction, leader);
   else
-    quo_3pc_send (node, leader, MESSAGE_ACK, transaction->id, transaction->attempt);
+    quo_3pc_send (node, leader, MESSAGE_ACK, transaction);
   transaction->owes_state = FALSE;
 }
 
 /* The decision is on disk: from here on it may be told. */
 static void
 announce (QuoNode           *node,
-          Quo3pcState       *state,
           Quo3pcTransaction *transaction)
 {
   gint64 id = transaction->id;
@@ -342,9 +271,9 @@ announce (QuoNode           *node,
   transaction->is_durable = TRUE;
   if (transaction->owes_no)
     {
-      quo_3pc_add_fact (state, QUO_COMMIT_FACT_ABORTED, id);
-      quo_3pc_add_fact (state, QUO_COMMIT_FACT_VOTED_NO, id);
-      quo_3pc_send (node, coordinator, MESSAGE_NO, id, 0);
+      quo_commit_tell (node, QUO_COMMIT_FACT_ABORTED, id);
+      quo_commit_tell (node, QUO_COMMIT_FACT_VOTED_NO, id);
+      quo_node_send (node, coordinator, MESSAGE_NO, &(No) { .transaction = id });
     }
   else if (!transaction->is_announced)
     {
@@ -352,34 +281,27 @@ announce (QuoNode           *node,
     }
 
   if (transaction->is_announced)
-    quo_3pc_add_fact (state,
-                      transaction->is_commit
-                      ? QUO_COMMIT_FACT_COMMITTED : QUO_COMMIT_FACT_ABORTED,
-                      id);
+    quo_commit_tell (node,
+                     transaction->is_commit
+                     ? QUO_COMMIT_FACT_COMMITTED : QUO_COMMIT_FACT_ABORTED,
+                     id);
   for (guint i = 0; transaction->is_announced && i < n_nodes; i++)
     if (i != quo_node_index (node) && i != coordinator)
       quo_3pc_send (node, i, transaction->is_commit ? MESSAGE_COMMIT : MESSAGE_ABORT,
-                    id, transaction->attempt);
+                    transaction);
   if (transaction->asker != QUO_NO_NODE)
     quo_3pc_send_decision (node, (guint) transaction->asker, transaction);
   transaction->asker = QUO_NO_NODE;
   transaction->owes_no = FALSE;
 }
 
-/**
- * quo_3pc_participant_synced:
- * @node: a participant
- * @state: its memory
- * @write: what is on disk now
- * @id: of which transaction
- */
 void
 quo_3pc_participant_synced (QuoNode     *node,
                             Quo3pcState *state,
                             Quo3pcWrite  write,
                             gint64       id)
 {
-  Quo3pcTransaction *transaction = quo_3pc_find (state, id);
+  Quo3pcTransaction *transaction = quo_commit_find (state, id);
 
   if (transaction == NULL)
     return;
@@ -387,7 +309,7 @@ quo_3pc_participant_synced (QuoNode     *node,
   if (write == WRITE_PRECOMMIT)
     precommitted (node, state, transaction);
   else if (write != WRITE_PREPARED)
-    announce (node, state, transaction);
+    announce (node, transaction);
   else if (transaction->phase == PHASE_VOTING)
     vote_yes (node, state, transaction);
 }

@@ -36,29 +36,22 @@ decide (QuoNode           *node,
   quo_3pc_participant_decide (node, state, transaction, is_commit);
 }
 
-/**
- * quo_3pc_silence:
- * @node: a participant
- * @state: its memory
- * @transaction: one that it has voted YES for
- *
- * Whoever coordinates has not been heard for too long and is taken for dead: it
- * is the next one's turn.
- */
+/* Whoever coordinates has not been heard for too long and is taken for dead: it is
+ * the next one's turn. */
 void
 quo_3pc_silence (QuoNode           *node,
                  Quo3pcState       *state,
                  Quo3pcTransaction *transaction)
 {
   guint leader;
-  gint64 fields[QUO_MAX_COLUMNS] = {
-    transaction->id, quo_3pc_leader (node, transaction->attempt)
-  };
 
   if (transaction->is_recovered || transaction->duty != DUTY_NONE)
     return;
 
-  quo_node_note (node, NOTE_SILENCE, fields);
+  quo_node_note (node, NOTE_SILENCE, &(SilenceNote) {
+    .transaction = transaction->id,
+    .coordinator = quo_3pc_leader (node, transaction->attempt)
+  });
   transaction->attempt++;
   leader = quo_3pc_leader (node, transaction->attempt);
   if (leader == quo_node_index (node))
@@ -68,7 +61,7 @@ quo_3pc_silence (QuoNode           *node,
     }
 
   quo_3pc_show (node, state, transaction);
-  quo_3pc_send (node, leader, MESSAGE_ELECTED, transaction->id, transaction->attempt);
+  quo_3pc_send (node, leader, MESSAGE_ELECTED, transaction);
   quo_3pc_wait_silence (node, state, transaction);
 }
 
@@ -94,14 +87,14 @@ apply_rules (QuoNode           *node,
       transaction->n_owed++;
     }
 
-  /* TR3: the coordinator commits only when all who were up had precommitted. */
+  /* If all are waiting, nobody can have committed, so the backup aborts (rule TR3). */
   if (!is_precommitted)
     {
       decide (node, state, transaction, FALSE);
       return;
     }
 
-  /* TR4, beginning with oneself. */
+  /* One has precommitted, so all must, beginning with the backup itself (rule TR4). */
   quo_3pc_set_duty (node, state, transaction, DUTY_OWN_PRECOMMIT);
   if (transaction->phase == PHASE_PRECOMMIT)
     {
@@ -109,20 +102,11 @@ apply_rules (QuoNode           *node,
     }
   else if (transaction->phase == PHASE_WAIT)
     {
-      quo_3pc_append (node, state, RECORD_PRECOMMIT, transaction);
-      quo_3pc_set_phase (node, state, transaction, PHASE_PRECOMMITTING);
-      quo_node_sync (node, WRITE_PRECOMMIT, transaction->id);
+      quo_3pc_precommit (node, state, transaction);
     }
 }
 
-/**
- * quo_3pc_lead:
- * @node: a participant
- * @state: its memory
- * @transaction: voted for and not decided, its attempt this node's
- *
- * The backup asks everybody how far they are.
- */
+/* The backup asks everybody how far they are. */
 void
 quo_3pc_lead (QuoNode           *node,
               Quo3pcState       *state,
@@ -130,38 +114,33 @@ quo_3pc_lead (QuoNode           *node,
 {
   guint n_nodes = quo_node_n_nodes (node);
 
-  quo_deadlines_drop (&state->deadlines, node, TIMER_SILENCE, transaction->id);
+  g_assert (!quo_3pc_is_decided (transaction) && transaction->attempt > 0);
+
+  quo_commit_stop_waiting (node, state, TIMER_SILENCE, transaction->id);
   transaction->owes_state = FALSE;
   quo_3pc_set_duty (node, state, transaction, DUTY_STATES);
   quo_3pc_show (node, state, transaction);
-  quo_3pc_note (node, NOTE_BACKUP, transaction->id);
+  quo_commit_note (node, NOTE_BACKUP, transaction->id);
 
   for (guint i = 0; i < n_nodes; i++)
     if (i != quo_node_index (node) && i != quo_3pc_coordinator (node))
-      quo_3pc_send (node, i, MESSAGE_STATE_REQUEST, transaction->id,
-                    transaction->attempt);
+      quo_3pc_send (node, i, MESSAGE_STATE_REQUEST, transaction);
 
   transaction->n_awaited = n_nodes - 2;
   if (transaction->n_awaited == 0)
     apply_rules (node, state, transaction);
 }
 
-/**
- * quo_3pc_follow:
- * @node: a participant
- * @state: its memory
- * @transaction: not decided yet
- * @attempt: of a message from whoever coordinates, not an older one
- *
- * Another coordinates, or still does: this node stands down if it did, and waits
- * for it from now on.
- */
+/* Another coordinates, or still does: this node stands down if it did, and waits for
+ * it from now on. */
 void
 quo_3pc_follow (QuoNode           *node,
                 Quo3pcState       *state,
                 Quo3pcTransaction *transaction,
                 gint64             attempt)
 {
+  g_assert (attempt >= transaction->attempt);
+
   transaction->attempt = attempt;
   if (transaction->duty != DUTY_NONE)
     quo_3pc_set_duty (node, state, transaction, DUTY_NONE);
@@ -169,51 +148,38 @@ quo_3pc_follow (QuoNode           *node,
   quo_3pc_show (node, state, transaction);
 }
 
-/**
- * quo_3pc_report:
- * @node: a node
- * @transaction: voted for and not decided
- * @to: who asked how far it is
- */
 void
 quo_3pc_report (QuoNode                 *node,
                 const Quo3pcTransaction *transaction,
                 guint                    to)
 {
   gboolean is_precommitted = transaction->phase == PHASE_PRECOMMIT;
-  gint64 fields[QUO_MAX_MESSAGE_FIELDS] = {
-    transaction->id, transaction->attempt,
-    is_precommitted ? REPORT_PRECOMMIT : REPORT_WAIT
+  State fields = {
+    .transaction = transaction->id, .attempt = transaction->attempt,
+    .state = is_precommitted ? REPORT_PRECOMMIT : REPORT_WAIT
   };
 
   if (transaction->is_recovered)
-    fields[2] = is_precommitted ? REPORT_AWAY_PRECOMMIT : REPORT_AWAY_WAIT;
-  quo_node_send (node, to, MESSAGE_STATE, fields);
+    fields.state = is_precommitted ? REPORT_AWAY_PRECOMMIT : REPORT_AWAY_WAIT;
+  quo_node_send (node, to, MESSAGE_STATE, &fields);
 }
 
-/**
- * quo_3pc_receive_state:
- * @node: a participant
- * @state: its memory
- * @transaction: one that it has voted YES for
- * @message: how far another is
- *
- * One that has decided says so with DECISION: rules TR1 and TR2.
- */
+/* One that has decided says so with DECISION: rules TR1 and TR2. */
 void
 quo_3pc_receive_state (QuoNode           *node,
                        Quo3pcState       *state,
                        Quo3pcTransaction *transaction,
                        const QuoMessage  *message)
 {
-  gint64 report = message->fields[2];
+  const State *m = quo_message_as (message, State);
+  gint64 report = m->state;
 
   if (report == REPORT_AWAY_WAIT || report == REPORT_AWAY_PRECOMMIT)
     {
       quo_3pc_hear_recovered (node, state, transaction, message->from, report);
       return;
     }
-  if (transaction->duty != DUTY_STATES || message->fields[1] != transaction->attempt
+  if (transaction->duty != DUTY_STATES || m->attempt != transaction->attempt
       || !quo_3pc_hear (node, state, transaction, message->from, (guint) report))
     return;
 
@@ -221,14 +187,7 @@ quo_3pc_receive_state (QuoNode           *node,
     apply_rules (node, state, transaction);
 }
 
-/**
- * quo_3pc_own_precommit:
- * @node: whoever coordinates
- * @state: its memory
- * @transaction: its PRECOMMIT is on disk
- *
- * Makes those who are still waiting precommit as well.
- */
+/* Makes those who are still waiting precommit as well. */
 void
 quo_3pc_own_precommit (QuoNode           *node,
                        Quo3pcState       *state,
@@ -236,7 +195,7 @@ quo_3pc_own_precommit (QuoNode           *node,
 {
   guint n_nodes = quo_node_n_nodes (node);
 
-  quo_3pc_set_phase (node, state, transaction, PHASE_PRECOMMIT);
+  quo_commit_set_phase (node, state, &transaction->base, PHASE_PRECOMMIT);
 
   /* Elected while it was being forced: the others have to be heard first. */
   if (transaction->duty != DUTY_OWN_PRECOMMIT)
@@ -246,41 +205,27 @@ quo_3pc_own_precommit (QuoNode           *node,
   transaction->n_awaited = transaction->n_owed;
   for (guint i = 0; i < n_nodes; i++)
     if (transaction->is_owed[i])
-      quo_3pc_send (node, i, MESSAGE_PRECOMMIT, transaction->id,
-                    transaction->attempt);
+      quo_3pc_send (node, i, MESSAGE_PRECOMMIT, transaction);
 
   if (transaction->n_awaited == 0
       || quo_node_has_fault (node, FAULT_COMMIT_BEFORE_ACKS))
     decide (node, state, transaction, TRUE);
 }
 
-/**
- * quo_3pc_receive_ack:
- * @node: whoever coordinates
- * @state: its memory
- * @transaction: one of its transactions
- * @message: another has precommitted
- */
 void
 quo_3pc_receive_ack (QuoNode           *node,
                      Quo3pcState       *state,
                      Quo3pcTransaction *transaction,
                      const QuoMessage  *message)
 {
-  if (transaction->duty == DUTY_ACKS && message->fields[1] == transaction->attempt
+  if (transaction->duty == DUTY_ACKS
+      && quo_message_as (message, Attempt)->attempt == transaction->attempt
       && quo_3pc_hear (node, state, transaction, message->from, 0)
       && transaction->n_heard == transaction->n_awaited)
     decide (node, state, transaction, TRUE);
 }
 
-/**
- * quo_3pc_answers_missing:
- * @node: whoever coordinates
- * @state: its memory
- * @transaction: one of its transactions
- *
- * Who has not answered by now is down, and no longer counts.
- */
+/* A node that has not answered by now is down and no longer counts. */
 void
 quo_3pc_answers_missing (QuoNode           *node,
                          Quo3pcState       *state,

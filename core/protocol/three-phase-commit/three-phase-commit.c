@@ -388,15 +388,8 @@ restart (QuoNode  *node,
          gpointer  state)
 {
   quo_3pc_state_init (state);
-  quo_3pc_add_fact (state, QUO_COMMIT_FACT_RECOVERED, 0);
+  quo_commit_tell (node, QUO_COMMIT_FACT_RECOVERED, 0);
   quo_3pc_recover (node, state);
-}
-
-/* The monitor has seen the facts of the step before. */
-static void
-begin_step (Quo3pcState *self)
-{
-  g_array_set_size (self->facts, 0);
 }
 
 static void
@@ -404,7 +397,6 @@ receive (QuoNode          *node,
          gpointer          state,
          const QuoMessage *message)
 {
-  begin_step (state);
   if (quo_3pc_is_coordinator (node))
     quo_3pc_coordinator_receive (node, state, message);
   else
@@ -417,23 +409,30 @@ timeout (QuoNode  *node,
          guint     timer,
          gint64    arg)
 {
-  begin_step (state);
   if (quo_3pc_is_coordinator (node))
     quo_3pc_coordinator_timeout (node, state, timer);
   else
     quo_3pc_participant_timeout (node, state, timer);
 }
 
+/* The participants have the data and answer reads; the coordinator takes the rest. */
 static void
 request (QuoNode     *node,
          gpointer     state,
          const QuoOp *op)
 {
-  begin_step (state);
-  if (quo_3pc_is_coordinator (node))
-    quo_3pc_coordinator_request (node, state, op);
+  guint coordinator = quo_3pc_coordinator (node);
+  guint n_nodes = quo_node_n_nodes (node);
+
+  if (!quo_3pc_is_coordinator (node) && op->kind == QUO_OP_READ)
+    quo_commit_read (node, state, op);
+  else if (!quo_3pc_is_coordinator (node))
+    quo_node_redirect (node, op->client, op->serial, (int) coordinator);
+  else if (op->kind == QUO_OP_READ && n_nodes > 1)
+    quo_node_redirect (node, op->client, op->serial,
+                       (int) ((coordinator + 1) % n_nodes));
   else
-    quo_3pc_participant_request (node, state, op);
+    quo_commit_request (node, state, op, quo_3pc_begin);
 }
 
 static void
@@ -442,13 +441,12 @@ synced (QuoNode       *node,
         guint          write,
         gconstpointer  item)
 {
-  gint64 token = *(const gint64 *) item;
+  gint64 id = *(const gint64 *) item;
 
-  begin_step (state);
   if (quo_3pc_is_coordinator (node))
-    quo_3pc_coordinator_synced (node, state, write, token);
+    quo_3pc_coordinator_synced (node, state, write, id);
   else
-    quo_3pc_participant_synced (node, state, write, token);
+    quo_3pc_participant_synced (node, state, write, id);
 }
 
 static void
@@ -459,30 +457,15 @@ command (QuoNode      *node,
 {
   Quo3pcState *self = state;
 
-  begin_step (self);
   if (kind == COMMAND_REFUSE)
-    {
-      self->is_refusing = TRUE;
-      return;
-    }
-  if (!quo_3pc_is_coordinator (node))
-    {
-      quo_3pc_note (node, NOTE_IGNORED, quo_3pc_coordinator (node));
-      return;
-    }
-
-  QuoCommitBegin begin = { args[0], args[1], 0, QUO_NO_NODE };
-
-  quo_3pc_coordinator_begin (node, self, &begin);
-}
-
-static gsize
-size (gconstpointer state)
-{
-  const Quo3pcState *self = state;
-
-  return self->transactions != NULL
-         ? g_hash_table_size (self->transactions) * sizeof (Quo3pcTransaction) : 0;
+    self->is_refusing = TRUE;
+  else if (!quo_3pc_is_coordinator (node))
+    quo_node_note (node, NOTE_IGNORED,
+                   &(IgnoredNote) { .coordinator = quo_3pc_coordinator (node) });
+  else
+    quo_commit_begin (node, state,
+                      &(QuoCommitBegin) { args[0], args[1], 0, QUO_NO_NODE },
+                      quo_3pc_begin);
 }
 
 const QuoProtocol quo_three_phase_commit = {
@@ -522,8 +505,8 @@ const QuoProtocol quo_three_phase_commit = {
     .request = request,
     .synced = synced,
     .command = command,
-    .clear = quo_3pc_state_clear,
-    .size = size,
+    .clear = quo_commit_site_clear,
+    .size = quo_commit_site_size,
     .check = quo_3pc_monitor_check,
     .finish = quo_3pc_monitor_finish,
     .clear_ghost = quo_commit_watch_clear,

@@ -1,22 +1,14 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/*
- * Three-phase commit, in parts: state.c keeps transactions and the log;
- * coordinator.c and participant.c are the two sides; termination.c goes on without
- * the coordinator; recovery.c is for nodes that were away; monitor.c looks at all
- * of them; three-phase-commit.c declares it.
- */
+/* Three-phase commit builds on a site of atomic-commit. state.c and decision.c have
+ * what both sides need. recovery.c is for nodes that were away, and termination.c
+ * goes on without the coordinator. coordinator.c and participant.c are the two sides,
+ * and monitor.c has the invariant. three-phase-commit.c declares it. */
 
-#include "protocol/atomic-commit/deadlines.h"
-#include "protocol/atomic-commit/guard.h"
-#include "protocol/atomic-commit/intake.h"
-#include "protocol/atomic-commit/watch.h"
+#include "protocol/atomic-commit/site.h"
 
 G_BEGIN_DECLS
-
-/* Rows at the log's end that a restarted node shows again. */
-#define QUO_3PC_RECENT 48
 
 typedef struct
 {
@@ -71,6 +63,14 @@ typedef enum
   N_MESSAGES
 } Quo3pcMessage;
 
+typedef struct { gint64 transaction, key, value; } Prepare;
+typedef struct { gint64 transaction; } Yes;
+typedef struct { gint64 transaction; } No;
+typedef struct { gint64 transaction; } Done;
+typedef struct { gint64 transaction, attempt, state; } State;
+typedef struct { gint64 transaction; } DecisionRequest;
+typedef struct { gint64 transaction, outcome; } Decision;
+
 typedef enum
 {
   TIMER_ANSWERS,
@@ -102,6 +102,10 @@ typedef enum
   NOTE_END,
   NOTE_IGNORED
 } Quo3pcNote;
+
+typedef struct { gint64 transaction, key, value; } BeginNote;
+typedef struct { gint64 transaction, coordinator; } SilenceNote;
+typedef struct { gint64 coordinator; } IgnoredNote;
 
 typedef enum
 {
@@ -145,7 +149,7 @@ typedef enum
   PHASE_ABORTED
 } Quo3pcPhase;
 
-/* What whoever coordinates is waiting for. */
+/* The node that coordinates waits for one of these. */
 typedef enum
 {
   DUTY_NONE,
@@ -156,7 +160,7 @@ typedef enum
   DUTY_DECISION
 } Quo3pcDuty;
 
-/* What STATE says; who has decided says so with DECISION. */
+/* A STATE says one of these. A node that has decided sends DECISION instead. */
 typedef enum
 {
   REPORT_WAIT,
@@ -165,186 +169,177 @@ typedef enum
   REPORT_AWAY_PRECOMMIT
 } Quo3pcReport;
 
+/* PRE-COMMIT, ACK, COMMIT, ABORT, ELECTED and STATE-REQUEST have these fields. */
+typedef struct { gint64 transaction, attempt; } Attempt;
+
 typedef struct
 {
-  gint64       id;
-  Quo3pcPhase  phase;
-  Quo3pcDuty   duty;
-  gboolean     is_commit;    /* what is decided */
-  gboolean     is_durable;   /* the record of the decision is on disk */
-  gboolean     is_recovered; /* was away: may only ask */
-  gboolean     owes_no;      /* NO is sent once its record is there */
-  gboolean     owes_state;   /* STATE is, once PRECOMMIT is on disk */
-  gboolean     is_announced; /* to be told to the others once durable */
-  int          asker;        /* to tell once it is, or QUO_NO_NODE */
-  gint64       attempt;      /* 0: the coordinator's own */
-  gint64       key;
-  gint64       value;
-  int          client;       /* coordinator: QUO_NO_NODE for a command's */
-  gint64       serial;
-  guint8      *heard;        /* 1 + vote, acknowledgement or report, by node */
-  guint        n_heard;
-  guint        n_awaited;
-  guint8      *is_owed;      /* coordinator: who still has to say DONE */
-  guint        n_owed;
+  QUO_COMMIT_TRANSACTION;
+  Quo3pcDuty  duty;
+  gboolean    is_recovered; /* was away: may only ask */
+  gboolean    owes_no;      /* NO is sent once its record is there */
+  gboolean    owes_state;   /* STATE is, once PRECOMMIT is on disk */
+  gboolean    is_announced; /* to be told to the others once durable */
+  gint64      attempt;      /* 0: the coordinator's own */
+  guint8     *heard;        /* 1 + vote, acknowledgement or report, by node */
+  guint       n_heard;
+  guint       n_awaited;
+  guint8     *is_owed;      /* coordinator: who still has to say DONE */
+  guint       n_owed;
 } Quo3pcTransaction;
 
-typedef struct
+typedef QuoCommitSite Quo3pcState;
+
+static inline const Quo3pcOptions *
+quo_3pc_options (const QuoNode *node)
 {
-  GHashTable      *transactions; /* id to Quo3pcTransaction; never iterated */
-  QuoCommitIntake  intake;
-  QuoGuard         guard;
-  QuoDeadlines     deadlines;
-  GArray          *facts;        /* of this step */
-  gint64           n_log;
-  gint64           latest;       /* the transaction that the role is about */
-  gboolean         is_refusing;  /* the next prepare */
-} Quo3pcState;
+  return quo_node_options (node);
+}
+
+static inline guint
+quo_3pc_coordinator (const QuoNode *node)
+{
+  return quo_commit_coordinator (quo_3pc_options (node)->coordinator,
+                                 quo_node_n_nodes (node));
+}
+
+static inline gboolean
+quo_3pc_is_coordinator (const QuoNode *node)
+{
+  return quo_node_index (node) == quo_3pc_coordinator (node);
+}
+
+/* Every message begins with its transaction. */
+static inline gint64
+quo_3pc_id_of (const QuoMessage *message)
+{
+  return ((const QuoCommitAbout *) message->fields)->transaction;
+}
 
 /* state.c */
-void                 quo_3pc_state_init     (Quo3pcState       *self);
-void                 quo_3pc_state_clear    (gpointer             state);
-void                 quo_3pc_add_fact       (Quo3pcState       *self,
-                                               QuoCommitFactKind    kind,
-                                               gint64               transaction);
-const Quo3pcOptions *quo_3pc_options      (const QuoNode       *node);
-guint                quo_3pc_coordinator    (const QuoNode       *node);
-gboolean             quo_3pc_is_coordinator (const QuoNode       *node);
-guint                quo_3pc_leader         (const QuoNode       *node,
-                                               gint64               attempt);
-Quo3pcTransaction *quo_3pc_find           (Quo3pcState       *self,
-                                               gint64               id);
-Quo3pcTransaction *quo_3pc_add            (Quo3pcState       *self,
-                                               gint64               id);
-void                 quo_3pc_forget         (Quo3pcState       *self,
-                                               gint64               id);
-gboolean             quo_3pc_is_decided     (const Quo3pcTransaction *self);
-gboolean             quo_3pc_is_precommitted (const Quo3pcTransaction *self);
-void                 quo_3pc_show           (QuoNode             *node,
-                                               Quo3pcState       *state,
-                                               Quo3pcTransaction *transaction);
-void                 quo_3pc_set_phase      (QuoNode             *node,
-                                               Quo3pcState       *state,
-                                               Quo3pcTransaction *transaction,
-                                               Quo3pcPhase        phase);
-void                 quo_3pc_set_duty       (QuoNode             *node,
-                                               Quo3pcState       *state,
-                                               Quo3pcTransaction *transaction,
-                                               Quo3pcDuty         duty);
-gboolean             quo_3pc_hear           (QuoNode             *node,
-                                               Quo3pcState       *state,
-                                               Quo3pcTransaction *transaction,
-                                               guint                from,
-                                               guint                what);
-void                 quo_3pc_append         (QuoNode             *node,
-                                               Quo3pcState       *state,
-                                               Quo3pcRecord       record,
-                                               const Quo3pcTransaction *transaction);
-void                 quo_3pc_wait_silence   (QuoNode             *node,
-                                               Quo3pcState       *state,
-                                               Quo3pcTransaction *transaction);
-void                 quo_3pc_send           (QuoNode             *node,
-                                               guint                to,
-                                               Quo3pcMessage      message,
-                                               gint64               transaction,
-                                               gint64               attempt);
-void                 quo_3pc_send_decision  (QuoNode             *node,
-                                               guint                to,
-                                               const Quo3pcTransaction *transaction);
-void                 quo_3pc_note           (QuoNode             *node,
-                                               Quo3pcNote         note,
-                                               gint64               transaction);
+void     quo_3pc_state_init      (Quo3pcState             *self);
+guint    quo_3pc_leader          (const QuoNode           *node,
+                                  gint64                   attempt);
+gboolean quo_3pc_is_decided      (const Quo3pcTransaction *self);
+gboolean quo_3pc_is_precommitted (const Quo3pcTransaction *self);
+void     quo_3pc_show            (QuoNode                 *node,
+                                  gpointer                 state,
+                                  gpointer                 data);
+void     quo_3pc_set_duty        (QuoNode                 *node,
+                                  Quo3pcState             *state,
+                                  Quo3pcTransaction       *transaction,
+                                  Quo3pcDuty               duty);
+gboolean quo_3pc_hear            (QuoNode                 *node,
+                                  Quo3pcState             *state,
+                                  Quo3pcTransaction       *transaction,
+                                  guint                    from,
+                                  guint                    what);
+void     quo_3pc_wait_silence    (QuoNode                 *node,
+                                  Quo3pcState             *state,
+                                  Quo3pcTransaction       *transaction);
+void     quo_3pc_send            (QuoNode                 *node,
+                                  guint                    to,
+                                  Quo3pcMessage            message,
+                                  const Quo3pcTransaction *transaction);
+void     quo_3pc_send_decision   (QuoNode                 *node,
+                                  guint                    to,
+                                  const Quo3pcTransaction *transaction);
+void     quo_3pc_precommit       (QuoNode                 *node,
+                                  Quo3pcState             *state,
+                                  Quo3pcTransaction       *transaction);
 
-/* coordinator.c */
-void quo_3pc_coordinator_begin   (QuoNode              *node,
-                                    Quo3pcState        *state,
-                                    const QuoCommitBegin *begin);
-void quo_3pc_coordinator_request (QuoNode              *node,
-                                    Quo3pcState        *state,
-                                    const QuoOp          *op);
-void quo_3pc_coordinator_receive (QuoNode              *node,
-                                    Quo3pcState        *state,
-                                    const QuoMessage     *message);
-void quo_3pc_coordinator_timeout (QuoNode              *node,
-                                    Quo3pcState        *state,
-                                    Quo3pcTimer         timer);
-void quo_3pc_coordinator_synced  (QuoNode              *node,
-                                    Quo3pcState        *state,
-                                    Quo3pcWrite         write,
-                                    gint64                id);
-void quo_3pc_coordinator_decide  (QuoNode              *node,
-                                    Quo3pcState        *state,
-                                    Quo3pcTransaction  *transaction,
-                                    gboolean              is_commit);
-void quo_3pc_coordinator_resend  (QuoNode              *node,
-                                    Quo3pcState        *state,
-                                    Quo3pcTransaction  *transaction);
-
-/* participant.c */
-void quo_3pc_participant_request (QuoNode              *node,
-                                    Quo3pcState        *state,
-                                    const QuoOp          *op);
-void quo_3pc_participant_receive (QuoNode              *node,
-                                    Quo3pcState        *state,
-                                    const QuoMessage     *message);
-void quo_3pc_participant_timeout (QuoNode              *node,
-                                    Quo3pcState        *state,
-                                    Quo3pcTimer         timer);
-void quo_3pc_participant_synced  (QuoNode              *node,
-                                    Quo3pcState        *state,
-                                    Quo3pcWrite         write,
-                                    gint64                id);
-void quo_3pc_participant_decide  (QuoNode              *node,
-                                    Quo3pcState        *state,
-                                    Quo3pcTransaction  *transaction,
-                                    gboolean              is_commit);
-
-/* termination.c */
-void quo_3pc_silence             (QuoNode              *node,
-                                    Quo3pcState        *state,
-                                    Quo3pcTransaction  *transaction);
-void quo_3pc_lead                (QuoNode              *node,
-                                    Quo3pcState        *state,
-                                    Quo3pcTransaction  *transaction);
-void quo_3pc_follow              (QuoNode              *node,
-                                    Quo3pcState        *state,
-                                    Quo3pcTransaction  *transaction,
-                                    gint64                attempt);
-void quo_3pc_report              (QuoNode              *node,
-                                    const Quo3pcTransaction *transaction,
-                                    guint                 to);
-void quo_3pc_receive_state       (QuoNode              *node,
-                                    Quo3pcState        *state,
-                                    Quo3pcTransaction  *transaction,
-                                    const QuoMessage     *message);
-void quo_3pc_receive_ack         (QuoNode              *node,
-                                    Quo3pcState        *state,
-                                    Quo3pcTransaction  *transaction,
-                                    const QuoMessage     *message);
-void quo_3pc_answers_missing     (QuoNode              *node,
-                                    Quo3pcState        *state,
-                                    Quo3pcTransaction  *transaction);
-void quo_3pc_own_precommit       (QuoNode              *node,
-                                    Quo3pcState        *state,
-                                    Quo3pcTransaction  *transaction);
+/* decision.c */
+void quo_3pc_coordinator_resend (QuoNode           *node,
+                                 Quo3pcState       *state,
+                                 Quo3pcTransaction *transaction);
+void quo_3pc_coordinator_decide (QuoNode           *node,
+                                 Quo3pcState       *state,
+                                 Quo3pcTransaction *transaction,
+                                 gboolean           is_commit);
+void quo_3pc_participant_decide (QuoNode           *node,
+                                 Quo3pcState       *state,
+                                 Quo3pcTransaction *transaction,
+                                 gboolean           is_commit);
+void quo_3pc_find_owed          (QuoNode           *node,
+                                 Quo3pcTransaction *transaction);
+void quo_3pc_end                (QuoNode           *node,
+                                 Quo3pcState       *state,
+                                 Quo3pcTransaction *transaction);
 
 /* recovery.c */
-void quo_3pc_recover             (QuoNode              *node,
-                                    Quo3pcState        *state);
-void quo_3pc_ask                 (QuoNode              *node,
-                                    Quo3pcState        *state,
-                                    Quo3pcTransaction  *transaction);
-void quo_3pc_hear_recovered      (QuoNode              *node,
-                                    Quo3pcState        *state,
-                                    Quo3pcTransaction  *transaction,
-                                    guint                 from,
-                                    gint64                report);
+void quo_3pc_ask            (QuoNode           *node,
+                             Quo3pcState       *state,
+                             Quo3pcTransaction *transaction);
+void quo_3pc_hear_recovered (QuoNode           *node,
+                             Quo3pcState       *state,
+                             Quo3pcTransaction *transaction,
+                             guint              from,
+                             gint64             report);
+void quo_3pc_recover        (QuoNode           *node,
+                             Quo3pcState       *state);
+
+/* termination.c */
+void quo_3pc_silence         (QuoNode                 *node,
+                              Quo3pcState             *state,
+                              Quo3pcTransaction       *transaction);
+void quo_3pc_lead            (QuoNode                 *node,
+                              Quo3pcState             *state,
+                              Quo3pcTransaction       *transaction);
+void quo_3pc_follow          (QuoNode                 *node,
+                              Quo3pcState             *state,
+                              Quo3pcTransaction       *transaction,
+                              gint64                   attempt);
+void quo_3pc_report          (QuoNode                 *node,
+                              const Quo3pcTransaction *transaction,
+                              guint                    to);
+void quo_3pc_receive_state   (QuoNode                 *node,
+                              Quo3pcState             *state,
+                              Quo3pcTransaction       *transaction,
+                              const QuoMessage        *message);
+void quo_3pc_own_precommit   (QuoNode                 *node,
+                              Quo3pcState             *state,
+                              Quo3pcTransaction       *transaction);
+void quo_3pc_receive_ack     (QuoNode                 *node,
+                              Quo3pcState             *state,
+                              Quo3pcTransaction       *transaction,
+                              const QuoMessage        *message);
+void quo_3pc_answers_missing (QuoNode                 *node,
+                              Quo3pcState             *state,
+                              Quo3pcTransaction       *transaction);
+
+/* coordinator.c */
+void quo_3pc_begin               (QuoNode              *node,
+                                  gpointer              state,
+                                  gint64                id,
+                                  const QuoCommitBegin *begin);
+void quo_3pc_coordinator_receive (QuoNode              *node,
+                                  Quo3pcState          *state,
+                                  const QuoMessage     *message);
+void quo_3pc_coordinator_timeout (QuoNode              *node,
+                                  Quo3pcState          *state,
+                                  Quo3pcTimer           timer);
+void quo_3pc_coordinator_synced  (QuoNode              *node,
+                                  Quo3pcState          *state,
+                                  Quo3pcWrite           write,
+                                  gint64                id);
+
+/* participant.c */
+void quo_3pc_participant_receive (QuoNode          *node,
+                                  Quo3pcState      *state,
+                                  const QuoMessage *message);
+void quo_3pc_participant_timeout (QuoNode          *node,
+                                  Quo3pcState      *state,
+                                  Quo3pcTimer       timer);
+void quo_3pc_participant_synced  (QuoNode          *node,
+                                  Quo3pcState      *state,
+                                  Quo3pcWrite       write,
+                                  gint64            id);
 
 /* monitor.c */
-void quo_3pc_monitor_check       (QuoCluster           *cluster,
-                                    gpointer              ghost,
-                                    guint                 node);
-void quo_3pc_monitor_finish      (QuoCluster           *cluster,
-                                    gpointer              ghost);
+void quo_3pc_monitor_check  (QuoCluster *cluster,
+                             gpointer    ghost,
+                             guint       node);
+void quo_3pc_monitor_finish (QuoCluster *cluster,
+                             gpointer    ghost);
 
 G_END_DECLS

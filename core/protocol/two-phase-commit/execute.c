@@ -18,6 +18,8 @@ static QuoPart *
 part_of (const Quo2pcTransaction *transaction,
          guint                    nth)
 {
+  g_assert (nth < transaction->parts->len);
+
   return g_ptr_array_index (transaction->parts, nth);
 }
 
@@ -28,8 +30,8 @@ lock_at (const Quo2pcState *state,
   return &g_array_index (state->locks, Quo2pcLock, nth);
 }
 
-/* Who keeps @transaction from what it wants.
- * Returns: the next one at or behind @from, or 0 */
+/* Returns the next transaction that holds a lock which this one wants, or 0. The
+ * search begins at @from and moves it on. */
 static gint64
 next_holder (const Quo2pcState       *state,
              const Quo2pcTransaction *transaction,
@@ -53,7 +55,7 @@ waits_for (Quo2pcState *state,
            gint64       id,
            gint64       transaction)
 {
-  Quo2pcTransaction *waiting = quo_2pc_find (state, id);
+  Quo2pcTransaction *waiting = quo_commit_find (&state->site, id);
   guint from = 0;
   gint64 holder;
 
@@ -79,38 +81,34 @@ take_lock (QuoNode     *node,
 {
   Quo2pcLock lock = { key, transaction, is_exclusive, is_shown };
 
-  for (guint i = 0; i < state->locks->len; i++)
-    if (lock_at (state, i)->key == key && lock_at (state, i)->transaction == transaction)
+  quo_each (Quo2pcLock, other, state->locks)
+    if (other->key == key && other->transaction == transaction)
       {
-        lock_at (state, i)->is_exclusive |= is_exclusive;
+        other->is_exclusive |= is_exclusive;
         return;
       }
   g_array_append_val (state->locks, lock);
   if (is_shown)
-    quo_node_set_row (node, FIELD_LOCKS, key,
-                      (gint64[QUO_MAX_COLUMNS]) { transaction });
+    quo_node_set_row (node, FIELD_LOCKS, key, (gint64[]) { transaction });
 }
 
 /* Nobody else knows of it yet, so there is nobody to tell but the client. */
-static void
-give_up (QuoNode           *node,
-         Quo2pcState       *state,
-         Quo2pcTransaction *transaction)
+void
+quo_2pc_give_up (QuoNode           *node,
+                 Quo2pcState       *state,
+                 Quo2pcTransaction *transaction)
 {
   gint64 id = transaction->id;
 
-  quo_deadlines_drop (&state->deadlines, node, TIMER_VOTES, id);
-  quo_2pc_set_phase (node, state, transaction, PHASE_ABORTED);
-  quo_2pc_add_fact (state, QUO_COMMIT_FACT_BEGAN, id);
-  quo_2pc_add_fact (state, QUO_COMMIT_FACT_ABORTED, id);
-  quo_2pc_note (node, NOTE_ABORT, id);
-  quo_commit_intake_answer (&state->intake, node, transaction->client,
-                            transaction->serial, FALSE);
-  quo_2pc_forget (state, id);
+  quo_commit_stop_waiting (node, &state->site, TIMER_VOTES, id);
+  quo_commit_tell (node, QUO_COMMIT_FACT_BEGAN, id);
+  quo_commit_conclude (node, &state->site, &transaction->base, FALSE);
+  quo_commit_answer (node, &state->site, &transaction->base, FALSE);
+  quo_commit_forget (&state->site, id);
   quo_2pc_execute_release (node, state, id);
 }
 
-/* Returns: FALSE when the transaction has to wait, or is no more. */
+/* Returns FALSE when the transaction has to wait, or was aborted and freed. */
 static gboolean
 get_lock (QuoNode           *node,
           Quo2pcState       *state,
@@ -127,11 +125,11 @@ get_lock (QuoNode           *node,
   while ((holder = next_holder (state, transaction, &from)) != 0)
     if (waits_for (state, holder, transaction->id))
       {
-        gint64 fields[QUO_MAX_COLUMNS] = { transaction->id, key, holder };
-
-        quo_node_note (node, NOTE_DEADLOCK, fields);
+        quo_node_note (node, NOTE_DEADLOCK, &(DeadlockNote) {
+          .transaction = transaction->id, .key = key, .holder = holder
+        });
         transaction->wanted = 0;
-        give_up (node, state, transaction);
+        quo_2pc_give_up (node, state, transaction);
         return FALSE;
       }
   from = 0;
@@ -169,7 +167,8 @@ unfinished_write (Quo2pcState *state,
   for (guint i = state->locks->len; i-- > 0;)
     {
       const Quo2pcLock *lock = lock_at (state, i);
-      const Quo2pcTransaction *other = quo_2pc_find (state, lock->transaction);
+      const Quo2pcTransaction *other = quo_commit_find (&state->site,
+                                                        lock->transaction);
 
       if (lock->key == key && lock->is_exclusive && other != NULL && other->parts != NULL)
         return own_write (other, name);
@@ -200,17 +199,17 @@ fetch (QuoNode           *node,
        Quo2pcState       *state,
        Quo2pcTransaction *transaction)
 {
-  gboolean is_snapshot = quo_2pc_options (node)->isolation == SNAPSHOT;
+  gboolean is_snapshot = quo_2pc_options (node)->isolation == ISOLATION_SNAPSHOT;
   g_autoptr (GString) keys = g_string_new (part_of (transaction, transaction->n_done)->key);
-  gint64 fields[QUO_MAX_MESSAGE_FIELDS] = { transaction->id };
+  Fetch fields = { .transaction = transaction->id };
 
   for (guint i = transaction->n_done + 1; is_snapshot && i < transaction->parts->len; i++)
     if (!part_of (transaction, i)->is_write)
       g_string_append_printf (keys, ", %s", part_of (transaction, i)->key);
-  fields[1] = quo_node_intern (node, keys->str);
-  quo_node_send (node, place_to_read (node, transaction), MESSAGE_FETCH, fields);
-  quo_deadlines_add (&state->deadlines, node, TIMER_VOTES,
-                     quo_2pc_options (node)->vote_timeout, transaction->id);
+  fields.keys = quo_node_intern (node, keys->str);
+  quo_node_send (node, place_to_read (node, transaction), MESSAGE_FETCH, &fields);
+  quo_commit_wait (node, &state->site, TIMER_VOTES,
+                   quo_2pc_options (node)->vote_timeout, transaction->id);
 }
 
 /* Snapshot isolation: the first to commit a write wins. */
@@ -219,13 +218,11 @@ was_changed (Quo2pcState             *state,
              const Quo2pcTransaction *transaction,
              gint64                   key)
 {
-  return GPOINTER_TO_SIZE (g_hash_table_lookup (state->changes,
-                                                GSIZE_TO_POINTER ((gsize) key)))
-         > transaction->began_after;
+  return quo_map_get (&state->changes, key) > transaction->began_after;
 }
 
-/* Does the next part.
- * Returns: whether it is done; else the transaction waits, or is no more */
+/* Does the next part. Returns FALSE when the transaction waits, or was aborted and
+ * freed. */
 static gboolean
 do_part (QuoNode           *node,
          Quo2pcState       *state,
@@ -240,9 +237,9 @@ do_part (QuoNode           *node,
     {
       if (!get_lock (node, state, transaction, key, TRUE))
         return FALSE;
-      if (isolation == SNAPSHOT && was_changed (state, transaction, key))
+      if (isolation == ISOLATION_SNAPSHOT && was_changed (state, transaction, key))
         {
-          give_up (node, state, transaction);
+          quo_2pc_give_up (node, state, transaction);
           return FALSE;
         }
       return TRUE;
@@ -255,10 +252,11 @@ do_part (QuoNode           *node,
     }
   if (part->value != NULL)
     return TRUE;
-  if (isolation == SERIALIZABLE && !get_lock (node, state, transaction, key, FALSE))
+  if (isolation == ISOLATION_SERIALIZABLE
+      && !get_lock (node, state, transaction, key, FALSE))
     return FALSE;
 
-  if (isolation == READ_UNCOMMITTED)
+  if (isolation == ISOLATION_READ_UNCOMMITTED)
     known = unfinished_write (state, key, part->key);
   if (known != NULL)
     {
@@ -320,30 +318,25 @@ go_on (QuoNode           *node,
   sum_up (node, transaction);
   if (transaction->key != 0)
     {
-      quo_2pc_coordinator_prepare (node, state, transaction);
+      state->prepare (node, state, transaction);
       return;
     }
-  /* Who only read has nothing to agree on. */
-  quo_2pc_set_phase (node, state, transaction, PHASE_COMMITTED);
+  /* A transaction that only read has nothing to agree on. */
+  quo_commit_set_phase (node, &state->site, &transaction->base, PHASE_COMMITTED);
   quo_2pc_execute_answer (node, state, transaction, TRUE);
-  quo_2pc_forget (state, id);
+  quo_commit_forget (&state->site, id);
   quo_2pc_execute_release (node, state, id);
 }
 
-/**
- * quo_2pc_execute_begin:
- * @node: the coordinator
- * @state: its memory
- * @transaction: a new one
- *
- * Returns: whether it consists of reads and writes, and has begun with them
- */
+/* Returns whether the new transaction has several parts, and has begun with them. */
 gboolean
 quo_2pc_execute_begin (QuoNode           *node,
                        Quo2pcState       *state,
                        Quo2pcTransaction *transaction)
 {
-  gint64 fields[QUO_MAX_COLUMNS] = { transaction->id, transaction->value };
+  const ExecuteNote fields = {
+    .transaction = transaction->id, .parts = transaction->value
+  };
 
   if (transaction->parts == NULL)
     {
@@ -352,28 +345,22 @@ quo_2pc_execute_begin (QuoNode           *node,
     }
 
   transaction->began_after = state->n_changes;
-  quo_node_note (node, NOTE_EXECUTE, fields);
-  quo_2pc_set_phase (node, state, transaction, PHASE_EXECUTING);
+  quo_node_note (node, NOTE_EXECUTE, &fields);
+  quo_commit_set_phase (node, &state->site, &transaction->base, PHASE_EXECUTING);
   go_on (node, state, transaction);
 
   return TRUE;
 }
 
-/**
- * quo_2pc_execute_is_locked:
- * @state: a coordinator's memory
- * @key: what a single write is about
- *
- * Returns: whether a transaction of several parts holds it
- */
+/* Returns whether a transaction of several parts holds the key. */
 gboolean
 quo_2pc_execute_is_locked (Quo2pcState *state,
                            gint64       key)
 {
-  for (guint i = 0; i < state->locks->len; i++)
+  quo_each (const Quo2pcLock, lock, state->locks)
     {
-      const Quo2pcLock *lock = lock_at (state, i);
-      const Quo2pcTransaction *holder = quo_2pc_find (state, lock->transaction);
+      const Quo2pcTransaction *holder = quo_commit_find (&state->site,
+                                                         lock->transaction);
 
       if (lock->key == key && holder != NULL && holder->parts != NULL)
         return TRUE;
@@ -391,20 +378,13 @@ is_about (const char *item,
   return strncmp (item, key, length) == 0 && item[length] == '=';
 }
 
-/**
- * quo_2pc_execute_receive:
- * @node: the coordinator
- * @state: its memory
- * @id: a transaction
- * @values: (interned): what it asked for
- */
 void
 quo_2pc_execute_receive (QuoNode     *node,
                          Quo2pcState *state,
                          gint64       id,
                          gint64       values)
 {
-  Quo2pcTransaction *transaction = quo_2pc_find (state, id);
+  Quo2pcTransaction *transaction = quo_commit_find (&state->site, id);
   g_auto (GStrv) items = g_strsplit (quo_node_text (node, values), ", ", -1);
   guint n = 0;
 
@@ -414,7 +394,7 @@ quo_2pc_execute_receive (QuoNode     *node,
       || !is_about (items[0], part_of (transaction, transaction->n_done)->key))
     return;
 
-  quo_deadlines_drop (&state->deadlines, node, TIMER_VOTES, id);
+  quo_commit_stop_waiting (node, &state->site, TIMER_VOTES, id);
   for (guint i = transaction->n_done; i < transaction->parts->len && items[n] != NULL; i++)
     {
       QuoPart *part = part_of (transaction, i);
@@ -430,29 +410,8 @@ quo_2pc_execute_receive (QuoNode     *node,
   go_on (node, state, transaction);
 }
 
-/**
- * quo_2pc_execute_timeout:
- * @node: the coordinator
- * @state: its memory
- * @transaction: one that got no answer to a read
- */
-void
-quo_2pc_execute_timeout (QuoNode           *node,
-                         Quo2pcState       *state,
-                         Quo2pcTransaction *transaction)
-{
-  give_up (node, state, transaction);
-}
-
-/**
- * quo_2pc_execute_answer:
- * @node: the coordinator
- * @state: its memory
- * @transaction: one that is decided
- * @is_commit: how
- *
- * Tells the client, with what it has read. Who asks again is told only how it ended.
- */
+/* Tells the client what it has read. A client that asks again learns only the
+ * outcome. */
 void
 quo_2pc_execute_answer (QuoNode           *node,
                         Quo2pcState       *state,
@@ -466,30 +425,21 @@ quo_2pc_execute_answer (QuoNode           *node,
       keys = g_strsplit (quo_node_text (node, transaction->key), ", ", -1);
       state->n_changes++;
       for (guint i = 0; keys[i] != NULL; i++)
-        g_hash_table_insert (state->changes,
-                             GSIZE_TO_POINTER ((gsize) quo_node_intern (node, keys[i])),
-                             GSIZE_TO_POINTER (state->n_changes));
+        quo_map_set (&state->changes, quo_node_intern (node, keys[i]),
+                     state->n_changes);
     }
   if (!is_commit || transaction->answer == 0)
     {
-      quo_commit_intake_answer (&state->intake, node, transaction->client,
-                                transaction->serial, is_commit);
+      quo_commit_answer (node, &state->site, &transaction->base, is_commit);
       return;
     }
-  quo_commit_intake_remember (&state->intake, transaction->client, transaction->serial,
-                              QUO_COMMIT_OUTCOME_COMMITTED);
+  quo_commit_remember (&state->site, &transaction->base,
+                       QUO_COMMIT_OUTCOME_COMMITTED);
   quo_node_reply (node, (guint) transaction->client, transaction->serial, QUO_STATUS_OK,
                   transaction->answer);
 }
 
-/**
- * quo_2pc_execute_release:
- * @node: the coordinator
- * @state: its memory
- * @id: a transaction that is decided
- *
- * Gives its locks back, and lets those go on that wait for them, the oldest first.
- */
+/* Gives its locks back, and lets those go on that wait for them, the oldest first. */
 void
 quo_2pc_execute_release (QuoNode     *node,
                          Quo2pcState *state,
@@ -511,8 +461,7 @@ quo_2pc_execute_release (QuoNode     *node,
           if (lock_at (state, j)->key == key && lock_at (state, j)->is_shown)
             holder = lock_at (state, j)->transaction;
         if (holder != 0)
-          quo_node_set_row (node, FIELD_LOCKS, key,
-                            (gint64[QUO_MAX_COLUMNS]) { holder });
+          quo_node_set_row (node, FIELD_LOCKS, key, (gint64[]) { holder });
         else
           quo_node_remove_row (node, FIELD_LOCKS, key);
       }
@@ -521,7 +470,7 @@ quo_2pc_execute_release (QuoNode     *node,
   for (guint i = 0; i < waiting->len; i++)
     {
       Quo2pcTransaction *transaction =
-        quo_2pc_find (state, g_array_index (waiting, gint64, i));
+        quo_commit_find (&state->site, g_array_index (waiting, gint64, i));
 
       if (transaction != NULL && transaction->wanted != 0)
         go_on (node, state, transaction);

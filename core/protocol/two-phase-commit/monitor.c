@@ -9,12 +9,10 @@ is_voter (QuoCluster *cluster,
           guint       node)
 {
   const Quo2pcOptions *options = quo_cluster_options (cluster);
-  int coordinator = options->coordinator;
 
-  if (coordinator < 0 || (guint) coordinator >= quo_cluster_n_nodes (cluster))
-    coordinator = 0;
-
-  return node != (guint) coordinator;
+  return node
+         != quo_commit_coordinator (options->coordinator,
+                                    quo_cluster_n_nodes (cluster));
 }
 
 static void
@@ -26,18 +24,18 @@ follow (QuoCluster           *cluster,
   Quo2pcState *state = (Quo2pcState *) quo_cluster_state (cluster, node);
   Quo2pcTransaction *transaction;
 
-  if (state == NULL || state->transactions == NULL
+  if (state == NULL
       || (fact->kind != QUO_COMMIT_FACT_VOTED_YES
           && fact->kind != QUO_COMMIT_FACT_IN_DOUBT))
     return;
 
-  transaction = quo_2pc_find (state, watch->id);
+  transaction = quo_commit_find (&state->site, watch->id);
   for (guint i = 0; transaction != NULL && transaction->changes != NULL
                     && i < transaction->changes->len; i++)
     {
       gint64 key = g_array_index (transaction->changes, Quo2pcChange, i).key;
 
-      if (key == 0 || quo_guard_holder (&state->guard, key) == watch->id)
+      if (key == 0 || quo_commit_holder (&state->site, key) == watch->id)
         continue;
       quo_cluster_violate (cluster, INVARIANT_LOCKS,
                            "%s is in doubt about transaction %" G_GINT64_FORMAT
@@ -49,32 +47,14 @@ follow (QuoCluster           *cluster,
 
 static const QuoCommitWatcher watcher = { is_voter, follow };
 
-/**
- * quo_2pc_monitor_check:
- * @cluster: the whole cluster
- * @ghost: a #QuoCommitGhost
- * @node: who has just made a step
- *
- * Checks the invariants with what the step was about.
- */
 void
 quo_2pc_monitor_check (QuoCluster *cluster,
                        gpointer    ghost,
                        guint       node)
 {
-  const Quo2pcState *state = quo_cluster_state (cluster, node);
-
-  if (state != NULL)
-    quo_commit_watch_check (cluster, ghost, &watcher, state->facts, node);
+  quo_commit_watch_check (cluster, ghost, &watcher, node);
 }
 
-/**
- * quo_2pc_monitor_finish:
- * @cluster: the whole cluster, at the end of the run
- * @ghost: a #QuoCommitGhost
- *
- * Takes the figures that are counted over the whole run.
- */
 void
 quo_2pc_monitor_finish (QuoCluster *cluster,
                         gpointer    ghost)

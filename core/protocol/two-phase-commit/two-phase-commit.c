@@ -388,7 +388,7 @@ start (QuoNode  *node,
 {
   Quo2pcState *self = state;
 
-  quo_2pc_state_init (self);
+  quo_2pc_state_init (self, quo_2pc_coordinator_prepare);
   if (quo_2pc_is_coordinator (node))
     quo_node_set (node, FIELD_ROLE, ROLE_INIT);
   if (quo_table_n_rows (quo_node_table (node, FIELD_LOG)) > 0)
@@ -401,8 +401,8 @@ restart (QuoNode  *node,
 {
   Quo2pcState *self = state;
 
-  quo_2pc_state_init (self);
-  quo_2pc_add_fact (self, QUO_COMMIT_FACT_RECOVERED, 0);
+  quo_2pc_state_init (self, quo_2pc_coordinator_prepare);
+  quo_commit_tell (node, QUO_COMMIT_FACT_RECOVERED, 0);
   if (quo_2pc_is_coordinator (node))
     quo_node_set (node, FIELD_ROLE, ROLE_INIT);
   recover (node, self);
@@ -413,7 +413,6 @@ receive (QuoNode          *node,
          gpointer          state,
          const QuoMessage *message)
 {
-  quo_2pc_begin_step (state);
   if (quo_2pc_is_coordinator (node))
     quo_2pc_coordinator_receive (node, state, message);
   else
@@ -426,23 +425,30 @@ timeout (QuoNode  *node,
          guint     timer,
          gint64    arg)
 {
-  quo_2pc_begin_step (state);
   if (quo_2pc_is_coordinator (node))
     quo_2pc_coordinator_timeout (node, state, timer);
   else
     quo_2pc_participant_timeout (node, state, timer);
 }
 
+/* The participants have the data and answer reads; the coordinator takes the rest. */
 static void
 request (QuoNode     *node,
          gpointer     state,
          const QuoOp *op)
 {
-  quo_2pc_begin_step (state);
-  if (quo_2pc_is_coordinator (node))
-    quo_2pc_coordinator_request (node, state, op);
+  guint coordinator = quo_2pc_coordinator (node);
+  guint n_nodes = quo_node_n_nodes (node);
+
+  if (!quo_2pc_is_coordinator (node) && op->kind == QUO_OP_READ)
+    quo_commit_read (node, state, op);
+  else if (!quo_2pc_is_coordinator (node))
+    quo_node_redirect (node, op->client, op->serial, (int) coordinator);
+  else if (op->kind == QUO_OP_READ && n_nodes > 1)
+    quo_node_redirect (node, op->client, op->serial,
+                       (int) ((coordinator + 1) % n_nodes));
   else
-    quo_2pc_participant_request (node, state, op);
+    quo_commit_request (node, state, op, quo_2pc_begin);
 }
 
 static void
@@ -451,13 +457,12 @@ synced (QuoNode       *node,
         guint          write,
         gconstpointer  item)
 {
-  gint64 token = *(const gint64 *) item;
+  gint64 id = *(const gint64 *) item;
 
-  quo_2pc_begin_step (state);
   if (quo_2pc_is_coordinator (node))
-    quo_2pc_coordinator_synced (node, state, write, token);
+    quo_2pc_coordinator_synced (node, state, write, id);
   else
-    quo_2pc_participant_synced (node, state, write, token);
+    quo_2pc_participant_synced (node, state, write, id);
 }
 
 static void
@@ -468,30 +473,15 @@ command (QuoNode      *node,
 {
   Quo2pcState *self = state;
 
-  quo_2pc_begin_step (self);
   if (kind == COMMAND_REFUSE)
-    {
-      self->is_refusing = TRUE;
-      return;
-    }
-  if (!quo_2pc_is_coordinator (node))
-    {
-      quo_2pc_note (node, NOTE_IGNORED, quo_2pc_coordinator (node));
-      return;
-    }
-
-  QuoCommitBegin begin = { args[0], args[1], 0, QUO_NO_NODE };
-
-  quo_2pc_coordinator_begin (node, self, &begin);
-}
-
-static gsize
-size (gconstpointer state)
-{
-  const Quo2pcState *self = state;
-
-  return self->transactions != NULL
-         ? g_hash_table_size (self->transactions) * sizeof (Quo2pcTransaction) : 0;
+    self->site.is_refusing = TRUE;
+  else if (!quo_2pc_is_coordinator (node))
+    quo_node_note (node, NOTE_IGNORED,
+                   &(IgnoredNote) { .coordinator = quo_2pc_coordinator (node) });
+  else
+    quo_commit_begin (node, state,
+                      &(QuoCommitBegin) { args[0], args[1], 0, QUO_NO_NODE },
+                      quo_2pc_begin);
 }
 
 const QuoProtocol quo_two_phase_commit = {
@@ -530,7 +520,7 @@ const QuoProtocol quo_two_phase_commit = {
     .synced = synced,
     .command = command,
     .clear = quo_2pc_state_clear,
-    .size = size,
+    .size = quo_commit_site_size,
     .check = quo_2pc_monitor_check,
     .finish = quo_2pc_monitor_finish,
     .clear_ghost = quo_commit_watch_clear,

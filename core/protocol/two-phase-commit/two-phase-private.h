@@ -1,37 +1,31 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/*
- * Two-phase commit, in parts: state.c keeps transactions, the log and deadlines;
- * coordinator.c and participant.c are the two sides; monitor.c looks at all of
- * them; two-phase-commit.c declares it.
- */
+/* Two-phase commit builds on a site of atomic-commit. state.c has what both sides
+ * need, execute.c the reads and writes before a commit, coordinator.c and
+ * participant.c the two sides, and monitor.c the invariants. two-phase-commit.c
+ * declares it. */
 
-#include "protocol/atomic-commit/deadlines.h"
-#include "protocol/atomic-commit/guard.h"
-#include "protocol/atomic-commit/intake.h"
-#include "protocol/atomic-commit/watch.h"
+#include "base/each.h"
+#include "protocol/atomic-commit/site.h"
 #include "sim/parts.h"
 
 G_BEGIN_DECLS
 
-/* Rows at the log's end that a restarted node shows again. */
-#define QUO_2PC_RECENT 48
-
 typedef enum
 {
-  BASIC,
-  PRESUMED_ABORT,
-  PRESUMED_COMMIT
+  VARIANT_BASIC,
+  VARIANT_PRESUMED_ABORT,
+  VARIANT_PRESUMED_COMMIT
 } Quo2pcVariant;
 
 /* What a transaction of several parts locks. */
 typedef enum
 {
-  SERIALIZABLE,
-  SNAPSHOT,
-  READ_COMMITTED,
-  READ_UNCOMMITTED
+  ISOLATION_SERIALIZABLE,
+  ISOLATION_SNAPSHOT,
+  ISOLATION_READ_COMMITTED,
+  ISOLATION_READ_UNCOMMITTED
 } Quo2pcIsolation;
 
 typedef struct
@@ -87,6 +81,11 @@ typedef enum
   N_MESSAGES
 } Quo2pcMessage;
 
+typedef struct { gint64 transaction, key, value; } Prepare;
+typedef struct { gint64 transaction, outcome; } Decision;
+typedef struct { gint64 transaction, keys; } Fetch;
+typedef struct { gint64 transaction, values; } Values;
+
 typedef enum
 {
   TIMER_VOTES,
@@ -120,6 +119,11 @@ typedef enum
   NOTE_EXECUTE,
   NOTE_DEADLOCK
 } Quo2pcNote;
+
+typedef struct { gint64 transaction, key, value; } BeginNote;
+typedef struct { gint64 coordinator; } IgnoredNote;
+typedef struct { gint64 transaction, parts; } ExecuteNote;
+typedef struct { gint64 transaction, key, holder; } DeadlockNote;
 
 typedef enum
 {
@@ -175,31 +179,24 @@ typedef struct
 
 typedef struct
 {
-  gint64       id;
-  Quo2pcPhase  phase;
-  gboolean     is_commit;   /* what is decided, from DECIDING on */
-  gboolean     is_durable;  /* the record of the decision is on disk */
-  gboolean     owes_no;     /* participant: NO is sent once its record is there */
-  gboolean     has_asked;   /* participant: for the decision, at least once */
-  int          asker;       /* participant to tell once it is, or QUO_NO_NODE */
-  gint64       key;         /* several as "x, y", and their values alike */
-  gint64       value;
-  GArray      *changes;     /* participant: Quo2pcChange, the same one by one */
-  int          client;      /* coordinator: QUO_NO_NODE for a command's */
-  gint64       serial;
-  guint8      *votes;       /* coordinator: QuoCommitVote of each node, or NULL */
-  guint8      *is_owed;     /* coordinator: who still has to acknowledge */
-  guint        n_votes;
-  guint        n_acks;
-  guint        n_owed;
+  QUO_COMMIT_TRANSACTION;
+  gboolean   is_counted;  /* among those in doubt */
+  gboolean   owes_no;     /* participant: NO is sent once its record is there */
+  gboolean   has_asked;   /* participant: for the decision, at least once */
+  GArray    *changes;     /* participant: Quo2pcChange, the same one by one */
+  guint8    *votes;       /* coordinator: QuoCommitVote of each node, or NULL */
+  guint8    *is_owed;     /* coordinator: who still has to acknowledge */
+  guint      n_votes;
+  guint      n_acks;
+  guint      n_owed;
   /* The coordinator's, of a transaction of several reads and writes. */
-  GPtrArray   *parts;       /* QuoPart; NULL: a single write */
-  guint        n_done;
-  gint64       wanted;      /* the key whose lock it waits for, or 0 */
-  gboolean     wants_exclusive;
-  guint        visited;     /* by which search for a deadlock */
-  gsize        began_after; /* so many commits */
-  gint64       answer;      /* what the client is told, or 0 */
+  GPtrArray *parts;       /* QuoPart; NULL: a single write */
+  guint      n_done;
+  gint64     wanted;      /* the key whose lock it waits for, or 0 */
+  gboolean   wants_exclusive;
+  guint      visited;     /* by which search for a deadlock */
+  gint64     began_after; /* so many commits */
+  gint64     answer;      /* what the client is told, or 0 */
 } Quo2pcTransaction;
 
 typedef struct
@@ -218,133 +215,128 @@ typedef struct
   gint64 keys;
 } Quo2pcQuestion;
 
+typedef void (*Quo2pcPrepareFunc) (QuoNode *node, gpointer state,
+                                   Quo2pcTransaction *transaction);
+
 typedef struct
 {
-  GHashTable      *transactions; /* id to Quo2pcTransaction; never iterated */
-  QuoCommitIntake  intake;
-  QuoGuard         guard;
-  QuoDeadlines     deadlines;
-  GArray          *facts;        /* of this step */
-  gint64           n_log;
-  gint64           latest;       /* the transaction that the role is about */
-  guint            n_in_doubt;
-  gboolean         is_refusing;  /* the next prepare */
-  GArray          *locks;        /* coordinator: see execute.c */
-  GArray          *waiting;      /* coordinator: who waits for one, in their order */
-  GHashTable      *changes;      /* coordinator: key to the commit that wrote it last;
+  QuoCommitSite      site;
+  /* Execution calls this when it is done, so it need not know the coordinator's
+   * rules. */
+  Quo2pcPrepareFunc  prepare;
+  GArray            *locks;      /* coordinator: see execute.c */
+  GArray            *waiting;    /* coordinator: who waits for one, in their order */
+  QuoMap             changes;    /* coordinator: key to the commit that wrote it last;
                                   * looked up only */
-  gsize            n_changes;
-  guint            n_searches;   /* coordinator: for deadlocks */
-  GArray          *questions;    /* participant: Quo2pcQuestion */
+  gint64             n_changes;
+  guint              n_searches; /* coordinator: for deadlocks */
+  GArray            *questions;  /* participant: Quo2pcQuestion */
 } Quo2pcState;
 
-/* state.c */
-void                  quo_2pc_state_init    (Quo2pcState         *self);
-void                  quo_2pc_state_clear   (gpointer                state);
-void                  quo_2pc_begin_step    (Quo2pcState         *self);
-void                  quo_2pc_add_fact      (Quo2pcState         *self,
-                                                QuoCommitFactKind       kind,
-                                                gint64                  transaction);
-guint                 quo_2pc_coordinator   (const QuoNode          *node);
-gboolean              quo_2pc_is_coordinator (const QuoNode         *node);
-guint                 quo_2pc_n_participants (const QuoNode         *node);
-const Quo2pcOptions *quo_2pc_options     (const QuoNode          *node);
-gboolean              quo_2pc_is_acknowledged (const QuoNode        *node,
-                                                gboolean                is_commit);
-Quo2pcTransaction *quo_2pc_find          (Quo2pcState         *self,
-                                                gint64                  id);
-Quo2pcTransaction *quo_2pc_add           (Quo2pcState         *self,
-                                                gint64                  id);
-void                  quo_2pc_forget        (Quo2pcState         *self,
-                                                gint64                  id);
-void                  quo_2pc_set_phase     (QuoNode                *node,
-                                                Quo2pcState         *self,
-                                                Quo2pcTransaction   *transaction,
-                                                Quo2pcPhase          phase);
-void                  quo_2pc_show          (QuoNode                *node,
-                                                Quo2pcState         *self,
-                                                Quo2pcTransaction   *transaction);
-void                  quo_2pc_append        (QuoNode                *node,
-                                                Quo2pcState         *self,
-                                                Quo2pcRecord         record,
-                                                const Quo2pcTransaction *transaction);
-void                  quo_2pc_send          (QuoNode                *node,
-                                                guint                   to,
-                                                Quo2pcMessage        message,
-                                                gint64                  transaction);
-void                  quo_2pc_note          (QuoNode                *node,
-                                                Quo2pcNote           note,
-                                                gint64                  transaction);
+static inline const Quo2pcOptions *
+quo_2pc_options (const QuoNode *node)
+{
+  return quo_node_options (node);
+}
 
-void                  quo_2pc_set_changes   (QuoNode                *node,
-                                                Quo2pcTransaction   *transaction);
+static inline guint
+quo_2pc_coordinator (const QuoNode *node)
+{
+  return quo_commit_coordinator (quo_2pc_options (node)->coordinator,
+                                 quo_node_n_nodes (node));
+}
+
+static inline gboolean
+quo_2pc_is_coordinator (const QuoNode *node)
+{
+  return quo_node_index (node) == quo_2pc_coordinator (node);
+}
+
+/* Every message begins with its transaction. */
+static inline gint64
+quo_2pc_id_of (const QuoMessage *message)
+{
+  return ((const QuoCommitAbout *) message->fields)->transaction;
+}
 
 /* execute.c */
-gboolean quo_2pc_execute_begin     (QuoNode              *node,
-                                       Quo2pcState       *state,
-                                       Quo2pcTransaction *transaction);
+void     quo_2pc_give_up           (QuoNode           *node,
+                                    Quo2pcState       *state,
+                                    Quo2pcTransaction *transaction);
+gboolean quo_2pc_execute_begin     (QuoNode           *node,
+                                    Quo2pcState       *state,
+                                    Quo2pcTransaction *transaction);
 gboolean quo_2pc_execute_is_locked (Quo2pcState       *state,
-                                       gint64                key);
-void     quo_2pc_execute_receive   (QuoNode              *node,
-                                       Quo2pcState       *state,
-                                       gint64                id,
-                                       gint64                values);
-void     quo_2pc_execute_timeout   (QuoNode              *node,
-                                       Quo2pcState       *state,
-                                       Quo2pcTransaction *transaction);
-void     quo_2pc_execute_answer    (QuoNode              *node,
-                                       Quo2pcState       *state,
-                                       Quo2pcTransaction *transaction,
-                                       gboolean              is_commit);
-void     quo_2pc_execute_release   (QuoNode              *node,
-                                       Quo2pcState       *state,
-                                       gint64                id);
+                                    gint64             key);
+void     quo_2pc_execute_receive   (QuoNode           *node,
+                                    Quo2pcState       *state,
+                                    gint64             id,
+                                    gint64             values);
+void     quo_2pc_execute_answer    (QuoNode           *node,
+                                    Quo2pcState       *state,
+                                    Quo2pcTransaction *transaction,
+                                    gboolean           is_commit);
+void     quo_2pc_execute_release   (QuoNode           *node,
+                                    Quo2pcState       *state,
+                                    gint64             id);
+
+/* state.c */
+void     quo_2pc_state_init      (Quo2pcState       *self,
+                                  Quo2pcPrepareFunc  prepare);
+void     quo_2pc_state_clear     (gpointer           state);
+guint    quo_2pc_n_participants  (const QuoNode     *node);
+gboolean quo_2pc_is_acknowledged (const QuoNode     *node,
+                                  gboolean           is_commit);
+void     quo_2pc_set_changes     (QuoNode           *node,
+                                  Quo2pcTransaction *transaction);
+void     quo_2pc_show            (QuoNode           *node,
+                                  gpointer           state,
+                                  gpointer           data);
+void     quo_2pc_send            (QuoNode           *node,
+                                  guint              to,
+                                  Quo2pcMessage      message,
+                                  gint64             transaction);
 
 /* coordinator.c */
-void quo_2pc_coordinator_prepare  (QuoNode              *node,
-                                      Quo2pcState       *state,
-                                      Quo2pcTransaction *transaction);
-void quo_2pc_coordinator_begin    (QuoNode              *node,
-                                      Quo2pcState       *state,
-                                      const QuoCommitBegin *begin);
-void quo_2pc_coordinator_request  (QuoNode              *node,
-                                      Quo2pcState       *state,
-                                      const QuoOp          *op);
-void quo_2pc_coordinator_receive  (QuoNode              *node,
-                                      Quo2pcState       *state,
-                                      const QuoMessage     *message);
-void quo_2pc_coordinator_timeout  (QuoNode              *node,
-                                      Quo2pcState       *state,
-                                      Quo2pcTimer        timer);
-void quo_2pc_coordinator_synced   (QuoNode              *node,
-                                      Quo2pcState       *state,
-                                      Quo2pcWrite        write,
-                                      gint64                id);
-void quo_2pc_coordinator_recover  (QuoNode              *node,
-                                      Quo2pcState       *state);
+void quo_2pc_coordinator_prepare (QuoNode              *node,
+                                  gpointer              state,
+                                  Quo2pcTransaction    *transaction);
+void quo_2pc_begin               (QuoNode              *node,
+                                  gpointer              state,
+                                  gint64                id,
+                                  const QuoCommitBegin *begin);
+void quo_2pc_coordinator_receive (QuoNode              *node,
+                                  Quo2pcState          *state,
+                                  const QuoMessage     *message);
+void quo_2pc_coordinator_timeout (QuoNode              *node,
+                                  Quo2pcState          *state,
+                                  Quo2pcTimer           timer);
+void quo_2pc_coordinator_synced  (QuoNode              *node,
+                                  Quo2pcState          *state,
+                                  Quo2pcWrite           write,
+                                  gint64                id);
+void quo_2pc_coordinator_recover (QuoNode              *node,
+                                  Quo2pcState          *state);
 
 /* participant.c */
-void quo_2pc_participant_request  (QuoNode              *node,
-                                      Quo2pcState       *state,
-                                      const QuoOp          *op);
-void quo_2pc_participant_receive  (QuoNode              *node,
-                                      Quo2pcState       *state,
-                                      const QuoMessage     *message);
-void quo_2pc_participant_timeout  (QuoNode              *node,
-                                      Quo2pcState       *state,
-                                      Quo2pcTimer        timer);
-void quo_2pc_participant_synced   (QuoNode              *node,
-                                      Quo2pcState       *state,
-                                      Quo2pcWrite        write,
-                                      gint64                id);
-void quo_2pc_participant_recover  (QuoNode              *node,
-                                      Quo2pcState       *state);
+void quo_2pc_participant_receive (QuoNode          *node,
+                                  Quo2pcState      *state,
+                                  const QuoMessage *message);
+void quo_2pc_participant_timeout (QuoNode          *node,
+                                  Quo2pcState      *state,
+                                  Quo2pcTimer       timer);
+void quo_2pc_participant_synced  (QuoNode          *node,
+                                  Quo2pcState      *state,
+                                  Quo2pcWrite       write,
+                                  gint64            id);
+void quo_2pc_participant_recover (QuoNode          *node,
+                                  Quo2pcState      *state);
 
 /* monitor.c */
-void quo_2pc_monitor_check        (QuoCluster           *cluster,
-                                      gpointer              ghost,
-                                      guint                 node);
-void quo_2pc_monitor_finish       (QuoCluster           *cluster,
-                                      gpointer              ghost);
+void quo_2pc_monitor_check  (QuoCluster *cluster,
+                             gpointer    ghost,
+                             guint       node);
+void quo_2pc_monitor_finish (QuoCluster *cluster,
+                             gpointer    ghost);
 
 G_END_DECLS

@@ -1,0 +1,264 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* A site keeps its transactions and its log, and shows the latest transactions. */
+
+#include "protocol/atomic-commit/site.h"
+
+/* Only this many of the latest transactions are shown. */
+#define SHOWN_MAX 16
+
+/* A restarted node shows the decisions in this many rows at the end of its log. */
+#define RECENT 48
+
+/**
+ * quo_commit_site_init:
+ * @self: a zeroed site
+ * @rules: (transfer none): static data of the protocol
+ */
+void
+quo_commit_site_init (QuoCommitSite        *self,
+                      const QuoCommitRules *rules)
+{
+  self->rules = rules;
+  self->next = 1;
+  self->queued = g_array_new (FALSE, FALSE, sizeof (QuoCommitBegin));
+  for (guint i = 0; i < QUO_DEADLINES_MAX; i++)
+    self->due[i] = g_array_new (FALSE, FALSE, sizeof (QuoCommitDue));
+}
+
+/**
+ * quo_commit_site_clear:
+ * @site: a site, which may still be zeroed
+ *
+ * Frees what it owns.
+ */
+void
+quo_commit_site_clear (gpointer site)
+{
+  QuoCommitSite *self = site;
+
+  if (self->rules == NULL)
+    return;
+
+  quo_map_clear_full (&self->transactions, self->rules->free_transaction);
+  quo_map_clear (&self->holders);
+  quo_map_clear (&self->answered);
+  quo_map_clear (&self->doubted);
+  g_array_unref (self->queued);
+  for (guint i = 0; i < QUO_DEADLINES_MAX; i++)
+    g_array_unref (self->due[i]);
+}
+
+/**
+ * quo_commit_site_size:
+ * @site: a site, which may still be zeroed
+ *
+ * Returns: the bytes that its transactions take
+ */
+gsize
+quo_commit_site_size (gconstpointer site)
+{
+  const QuoCommitSite *self = site;
+
+  return self->rules != NULL
+         ? self->transactions.len * self->rules->transaction_size : 0;
+}
+
+/**
+ * quo_commit_get:
+ * @self: a site
+ * @id: number of a transaction
+ *
+ * Returns: (transfer none): the transaction, which is added if it is unknown
+ */
+gpointer
+quo_commit_get (QuoCommitSite *self,
+                gint64         id)
+{
+  QuoCommitTransaction *transaction = quo_commit_find (self, id);
+
+  if (transaction != NULL)
+    return transaction;
+
+  transaction = quo_map_ensure (&self->transactions, id,
+                                self->rules->transaction_size);
+  transaction->id = id;
+  transaction->client = QUO_NO_NODE;
+  transaction->asker = QUO_NO_NODE;
+
+  return transaction;
+}
+
+/**
+ * quo_commit_forget:
+ * @self: a site
+ * @id: a transaction that it knows; it is freed
+ */
+void
+quo_commit_forget (QuoCommitSite *self,
+                   gint64         id)
+{
+  g_return_if_fail (quo_map_contains (&self->transactions, id));
+
+  self->rules->free_transaction (quo_map_steal (&self->transactions, id));
+}
+
+/**
+ * quo_commit_add:
+ * @self: a site
+ * @id: number of a transaction
+ *
+ * A node that is made coordinator amid a run may know the number from before.
+ *
+ * Returns: (transfer none): a new transaction, in place of any with that number
+ */
+gpointer
+quo_commit_add (QuoCommitSite *self,
+                gint64         id)
+{
+  if (quo_map_contains (&self->transactions, id))
+    quo_commit_forget (self, id);
+
+  return quo_commit_get (self, id);
+}
+
+/**
+ * quo_commit_show_row:
+ * @node: a node
+ * @self: its site
+ * @id: number of a transaction
+ * @columns: its row, of three values
+ *
+ * Shows the row if the transaction is a recent one, and drops older rows.
+ *
+ * Returns: whether it is the latest transaction, which the node's role is about
+ */
+gboolean
+quo_commit_show_row (QuoNode       *node,
+                     QuoCommitSite *self,
+                     gint64         id,
+                     const gint64  *columns)
+{
+  guint field = self->rules->transactions_field;
+  gint64 latest = quo_node_get (node, self->rules->latest_field);
+
+  for (gint64 old = MAX (1, latest - SHOWN_MAX + 1);
+       old <= latest && old + SHOWN_MAX <= id; old++)
+    quo_node_remove_row (node, field, old);
+  quo_node_set (node, self->rules->latest_field, MAX (latest, id));
+  if (id > latest - SHOWN_MAX)
+    quo_node_set_row_counted (node, field, id, columns, 3);
+
+  return id >= latest;
+}
+
+/**
+ * quo_commit_set_phase:
+ * @node: a node
+ * @self: its site
+ * @transaction: a transaction that it knows
+ * @phase: one of the protocol's phases; it is shown
+ */
+void
+quo_commit_set_phase (QuoNode              *node,
+                      QuoCommitSite        *self,
+                      QuoCommitTransaction *transaction,
+                      guint                 phase)
+{
+  transaction->phase = phase;
+  self->rules->show (node, self, transaction);
+}
+
+/**
+ * quo_commit_append:
+ * @node: a node
+ * @self: its site
+ * @record: one of the protocol's kinds of records
+ * @transaction: a transaction that it knows
+ *
+ * Appends a row to the log. It is on disk only after the node's next write.
+ */
+void
+quo_commit_append (QuoNode                    *node,
+                   QuoCommitSite              *self,
+                   guint                       record,
+                   const QuoCommitTransaction *transaction)
+{
+  quo_node_set_row (node, self->rules->log_field, ++self->n_log, &(QuoCommitRecord) {
+    record, transaction->id, transaction->client, transaction->serial
+  });
+}
+
+/**
+ * quo_commit_conclude:
+ * @node: a node
+ * @self: its site
+ * @transaction: a transaction that it knows
+ * @is_commit: the decision
+ *
+ * Moves the transaction to its last phase, notes that and tells the monitor.
+ */
+void
+quo_commit_conclude (QuoNode              *node,
+                     QuoCommitSite        *self,
+                     QuoCommitTransaction *transaction,
+                     gboolean              is_commit)
+{
+  const QuoCommitEnding *ending = is_commit
+                                  ? &self->rules->commit : &self->rules->abort;
+
+  quo_commit_set_phase (node, self, transaction, ending->phase);
+  quo_commit_tell (node,
+                   is_commit ? QUO_COMMIT_FACT_COMMITTED : QUO_COMMIT_FACT_ABORTED,
+                   transaction->id);
+  quo_commit_note (node, ending->note, transaction->id);
+}
+
+/**
+ * quo_commit_read_log:
+ * @node: a node
+ * @self: its site
+ * @take: is called for each record, the oldest first; it may forget the transaction
+ *
+ * Rebuilds the transactions from the log. The last record of each counts.
+ *
+ * Returns: (transfer full) (element-type gint64): their numbers, in the log's order
+ */
+GArray *
+quo_commit_read_log (QuoNode             *node,
+                     QuoCommitSite       *self,
+                     QuoCommitRecordFunc  take)
+{
+  const QuoCommitRules *rules = self->rules;
+  const QuoTable *log = quo_node_table (node, rules->log_field);
+  GArray *ids = g_array_new (FALSE, FALSE, sizeof (gint64));
+  g_auto (QuoMap) seen = { NULL };
+
+  self->n_log = quo_table_n_rows (log);
+  self->highest = quo_node_get (node, rules->reserved_field);
+  for (guint i = 0; i < self->n_log; i++)
+    {
+      const QuoCommitRecord *row = (gconstpointer) quo_table_nth (log, i, NULL);
+      QuoCommitTransaction *transaction = quo_commit_get (self, row->transaction);
+      gboolean is_commit = row->record == rules->commit.record;
+
+      /* A scenario's log may have any number. There must be room to count on. */
+      self->highest = MAX (self->highest, MIN (row->transaction, G_MAXINT64 / 2));
+      if (quo_map_set (&seen, row->transaction, TRUE))
+        g_array_append_val (ids, row->transaction);
+      if (!take (self, transaction, row))
+        continue;
+
+      transaction->is_commit = is_commit;
+      transaction->is_durable = TRUE;
+      transaction->phase = is_commit ? rules->commit.phase : rules->abort.phase;
+      quo_commit_tell (node,
+                       is_commit
+                       ? QUO_COMMIT_FACT_HAS_COMMITTED : QUO_COMMIT_FACT_HAS_ABORTED,
+                       transaction->id);
+      if (i + RECENT >= self->n_log)
+        rules->show (node, self, transaction);
+    }
+
+  return ids;
+}

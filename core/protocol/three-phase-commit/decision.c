@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* A decision is forced to disk, and the coordinator repeats it until all have it. */
+
+#include "protocol/three-phase-commit/three-phase-private.h"
+
+static void
+send_owed (QuoNode           *node,
+           Quo3pcTransaction *transaction)
+{
+  guint n_nodes = quo_node_n_nodes (node);
+
+  for (guint i = 0; i < n_nodes; i++)
+    if (transaction->is_owed[i])
+      quo_3pc_send (node, i, transaction->is_commit ? MESSAGE_COMMIT : MESSAGE_ABORT,
+                    transaction);
+}
+
+/* Sends the durable decision to all that have not said DONE. Without that
+ * acknowledgement once is enough, because a node that misses it asks. */
+void
+quo_3pc_coordinator_resend (QuoNode           *node,
+                            Quo3pcState       *state,
+                            Quo3pcTransaction *transaction)
+{
+  if (transaction->is_owed == NULL)
+    quo_3pc_find_owed (node, transaction);
+  send_owed (node, transaction);
+  if (!quo_3pc_options (node)->has_final_ack)
+    return;
+
+  if (transaction->n_owed == 0)
+    quo_3pc_end (node, state, transaction);
+  else
+    quo_commit_wait (node, state, TIMER_RESEND, quo_3pc_options (node)->ask_interval,
+                     transaction->id);
+}
+
+/* Forces the decision; it is told when it is on disk. */
+void
+quo_3pc_coordinator_decide (QuoNode           *node,
+                            Quo3pcState       *state,
+                            Quo3pcTransaction *transaction,
+                            gboolean           is_commit)
+{
+  transaction->is_commit = is_commit;
+  quo_3pc_find_owed (node, transaction);
+  quo_3pc_set_duty (node, state, transaction, DUTY_DECISION);
+  quo_commit_stop_waiting (node, state, TIMER_ASK, transaction->id);
+  quo_commit_append (node, state, is_commit ? RECORD_COMMIT : RECORD_ABORT,
+                     &transaction->base);
+  quo_node_sync (node, is_commit ? WRITE_COMMIT : WRITE_ABORT, transaction->id);
+}
+
+/* Does here what was decided and forces it; whoever waits for it is told then. */
+void
+quo_3pc_participant_decide (QuoNode           *node,
+                            Quo3pcState       *state,
+                            Quo3pcTransaction *transaction,
+                            gboolean           is_commit)
+{
+  gint64 id = transaction->id;
+
+  g_assert (!quo_3pc_is_decided (transaction));
+
+  transaction->is_commit = is_commit;
+  quo_3pc_set_duty (node, state, transaction, DUTY_NONE);
+  quo_commit_stop_waiting (node, state, TIMER_SILENCE, id);
+  quo_commit_stop_waiting (node, state, TIMER_ASK, id);
+  quo_commit_unlock (node, state, &transaction->base, transaction->key,
+                     transaction->value);
+  quo_commit_finish (node, state, &transaction->base);
+  quo_commit_set_phase (node, state, &transaction->base,
+                        is_commit ? PHASE_COMMITTED : PHASE_ABORTED);
+  quo_commit_note (node, is_commit ? NOTE_COMMIT : NOTE_ABORT, id);
+
+  /* A NO, or what a backup came to, is a decision once it is in the log: a crash
+   * before that undoes all of it, and nobody was told. */
+  if (!transaction->owes_no && !transaction->is_announced)
+    quo_commit_tell (node,
+                     is_commit ? QUO_COMMIT_FACT_COMMITTED : QUO_COMMIT_FACT_ABORTED,
+                     id);
+  quo_node_sync (node, is_commit ? WRITE_COMMIT : WRITE_ABORT, id);
+}
+
+/* Everybody is told but those who said NO: they have aborted already. */
+void
+quo_3pc_find_owed (QuoNode           *node,
+                   Quo3pcTransaction *transaction)
+{
+  guint n_nodes = quo_node_n_nodes (node);
+  gboolean has_votes = transaction->duty == DUTY_VOTES && transaction->heard != NULL;
+
+  transaction->n_owed = 0;
+  g_free (transaction->is_owed);
+  transaction->is_owed = g_new0 (guint8, n_nodes);
+  for (guint i = 0; i < n_nodes; i++)
+    {
+      if (i == quo_node_index (node)
+          || (has_votes && transaction->heard[i] == QUO_COMMIT_VOTE_NO + 1))
+        continue;
+
+      transaction->is_owed[i] = TRUE;
+      transaction->n_owed++;
+    }
+}
+
+/* Everybody has said DONE: nobody will ask any more. */
+void
+quo_3pc_end (QuoNode           *node,
+             Quo3pcState       *state,
+             Quo3pcTransaction *transaction)
+{
+  quo_commit_append (node, state, RECORD_END, &transaction->base);
+  quo_node_sync (node, WRITE_END, transaction->id);
+  quo_commit_note (node, NOTE_END, transaction->id);
+  quo_commit_stop_waiting (node, state, TIMER_RESEND, transaction->id);
+  quo_commit_forget (state, transaction->id);
+}
