@@ -5,13 +5,14 @@
  * Servers in a row: writes go from the head down to the tail, reads are the tail's,
  * or under CRAQ anybody's.
  *
- *   chain-replication.c  what the protocol declares
- *   server.c             a server: writes down, acknowledgements up
- *   reads.c              the tail's reads and CRAQ's
- *   join.c               coming back at the tail, with a copy of its history
  *   history.c            a server's history in memory, mirrored in the fields
  *   master.c             who is in the chain
+ *   join.c               heartbeats, and coming back at the tail with a copy of its
+ *                        history
+ *   reads.c              the tail's reads and CRAQ's
+ *   server.c             a server: writes down, acknowledgements up
  *   monitor.c            invariants and measures
+ *   chain-replication.c  what the protocol declares, and who handles what
  *
  * A server has an update on disk before it passes it on, so that one that restarts goes
  * on where it was. One that was taken out meanwhile, or has lost its disk, copies the
@@ -55,6 +56,11 @@ enum
   FIELD_SINCE
 };
 
+typedef struct { gint64 server, place; } ChainRow;
+typedef struct { gint64 key, value, client, serial; } HistoryRow;
+typedef struct { gint64 value, version; } StoreRow;
+typedef struct { gint64 value, version; } DirtyRow;
+
 enum
 {
   MESSAGE_UPDATE,
@@ -68,6 +74,21 @@ enum
   MESSAGE_JOIN,
   MESSAGE_HISTORY
 };
+
+typedef struct { gint64 epoch, index, key, value, client, serial; } Update;
+typedef struct { gint64 epoch, index; } Ack;
+typedef struct { gint64 epoch, index; } Resume;
+typedef struct { gint64 epoch, key, client, serial; } VersionQuery;
+typedef struct { gint64 epoch, key, version, client, serial; } Version;
+typedef struct { gint64 epoch, sent_at, complete; } Heartbeat;
+typedef struct { gint64 epoch, asked_at; } Lease;
+typedef struct
+{
+  gint64 epoch, predecessor, successor, head, tail, member, place;
+} Configure;
+typedef struct { gint64 epoch, index; } Join;
+typedef struct { gint64 epoch, first, last; } History;
+typedef struct { gint64 key, value, client, serial; } HistoryItem;
 
 enum
 {
@@ -89,6 +110,11 @@ enum
   NOTE_COMMIT,
   NOTE_ADDED
 };
+
+typedef struct { gint64 epoch; } ConfiguredNote;
+typedef struct { gint64 server; } RemovedNote;
+typedef struct { gint64 index, key, value; } CommitNote;
+typedef struct { gint64 server; } AddedNote;
 
 enum
 {
@@ -162,9 +188,7 @@ typedef struct
 {
   QuoChainFactKind kind;
   gint64           index;
-  gint64           client;
-  gint64           serial;
-  gint64           key;
+  QuoChainRead     read;
 } QuoChainFact;
 
 /* What the master knows of a server. */
@@ -175,166 +199,168 @@ typedef struct
   gboolean is_complete;
 } QuoChainServer;
 
+/* A write puts the history on disk up to this length, unless it is cut meanwhile. */
+typedef struct { gint64 generation, length; } QuoChainWritten;
+
 typedef struct
 {
-  guint         index;
-  guint         n_nodes;
-  QuoChainRole  role;
-  gint64        epoch;
-  int           head;
-  int           tail;
-  int           predecessor;
-  int           successor;
-  GArray       *history;   /* QuoChainUpdate; index i is at i - 1 */
-  gint64        commit;
-  gint64        synced;    /* the history is on disk up to here */
-  gint64        generation; /* goes up when the history is cut */
-  gboolean      is_new;    /* has never restarted: has all that there was before */
-  gboolean      is_placed; /* has heard of a chain since its last start */
-  gint64        place;     /* epoch in which it was put into the chain */
-  gint64        since;     /* place with which its history is complete; on disk */
-  gboolean      is_complete; /* has all that was acknowledged: in the chain, or as a
-                              * spare when it asked the tail */
-  gint64        last_commit; /* at the heartbeat before */
-  gint64        last_length;
-  GHashTable   *latest;    /* key to index of its latest update */
-  GHashTable   *clean;     /* key to index of its latest committed update */
-  GHashTable   *sessions;  /* client to index of its latest update */
-  GHashTable   *early;     /* index to the fields of an UPDATE */
-  GArray       *reads;     /* QuoChainRead */
-  QuoTime       lease_until; /* by its own clock */
+  guint           index;
+  guint           n_nodes;
+  gint64          epoch;
+  int             head;
+  int             tail;
+  int             predecessor;
+  int             successor;
+  GArray         *history;     /* QuoChainUpdate; index i is at i - 1 */
+  gint64          commit;
+  gint64          synced;      /* the history is on disk up to here */
+  gint64          generation;  /* goes up when the history is cut */
+  gboolean        is_new;      /* has never restarted: has all that there was before */
+  gboolean        is_placed;   /* has heard of a chain since its last start */
+  gint64          place;       /* epoch in which it was put into the chain */
+  gint64          since;       /* place with which its history is complete; on disk */
+  gboolean        is_complete; /* has all that was acknowledged: in the chain, or as a
+                                * spare when it asked the tail */
+  gint64          last_commit; /* at the heartbeat before */
+  gint64          last_length;
+  QuoMap          latest;      /* key to index of its latest update */
+  QuoMap          sessions;    /* client to index of its latest update */
+  QuoMap          early;       /* index to the fields of an UPDATE */
+  GArray         *reads;       /* QuoChainRead */
+  QuoTime         lease_until; /* by its own clock */
 
   /* MASTER */
-  GArray       *chain;     /* guint, from head to tail */
-  QuoChainServer *servers; /* by index */
-  gboolean      is_written; /* the chain is on disk */
-
-  GArray       *facts;     /* QuoChainFact */
+  GArray         *chain;       /* guint, from head to tail */
+  QuoChainServer *servers;     /* by index */
+  gboolean        is_written;  /* the chain is on disk */
 } QuoChain;
 
 typedef struct
 {
-  GArray     *committed;   /* guint64: hash of each committed update, by index */
-  GHashTable *latest;      /* key to index of its latest committed update */
-  GHashTable *begun;       /* (client, serial) to committed version of the key */
-  GArray     *appended_at; /* QuoTime, by index */
-  gboolean   *is_member;   /* of each node, as last seen */
-  guint       n_local_reads;
-  QuoTime     crashed_at;  /* of a member of the chain; QUO_TIME_NEVER */
-  guint       crashed;
-  gint64      crash_epoch;
-  gint64      top_epoch;
+  GArray   *committed;   /* guint64: hash of each committed update, by index */
+  QuoMap    latest;      /* key to index of its latest committed update */
+  QuoMap    begun;       /* (client, serial) to committed version of the key */
+  GArray   *appended_at; /* QuoTime, by index */
+  gboolean *is_member;   /* of each node, as last seen */
+  guint     n_local_reads;
+  QuoTime   crashed_at;  /* of a member of the chain; QUO_TIME_NEVER */
+  guint     crashed;
+  gint64    crash_epoch;
+  gint64    top_epoch;
 } QuoChainGhost;
 
+#define RESEND_MAX 16
+
+static inline gint64
+quo_chain_length (const QuoChain *self)
+{
+  return self->history->len;
+}
+
+static inline const QuoChainUpdate *
+quo_chain_update (const QuoChain *self,
+                  gint64          index)
+{
+  g_assert (index >= 1 && index <= quo_chain_length (self));
+
+  return &g_array_index (self->history, QuoChainUpdate, index - 1);
+}
+
+static inline const QuoChainOptions *
+quo_chain_options (const QuoNode *node)
+{
+  return quo_node_options (node);
+}
+
 /* history.c */
-void     quo_chain_init        (QuoNode              *node,
-                                QuoChain             *self);
-void     quo_chain_clear       (gpointer              state);
-void     quo_chain_begin_step  (QuoChain             *self);
-void     quo_chain_add_fact    (QuoChain             *self,
-                                QuoChainFactKind      kind,
-                                gint64                index,
-                                const QuoChainRead   *read);
-gint64   quo_chain_length      (const QuoChain       *self);
-const QuoChainUpdate *quo_chain_update (const QuoChain *self,
-                                        gint64          index);
-gint64   quo_chain_look_up     (GHashTable           *map,
-                                gint64                key);
-void     quo_chain_put         (GHashTable           *map,
-                                gint64                key,
-                                gint64                value);
-void     quo_chain_append      (QuoNode              *node,
-                                QuoChain             *self,
-                                const QuoChainUpdate *update);
-void     quo_chain_load        (QuoNode              *node,
-                                QuoChain             *self);
-void     quo_chain_cut         (QuoNode              *node,
-                                QuoChain             *self,
-                                gint64                length);
-void     quo_chain_commit      (QuoNode              *node,
-                                QuoChain             *self,
-                                gint64                index);
-
-/* server.c */
-const QuoChainOptions *quo_chain_options (const QuoNode *node);
-guint    quo_chain_master      (const QuoNode        *node);
-gboolean quo_chain_is_serving  (QuoNode              *node,
-                                const QuoChain       *self);
-void     quo_chain_beat        (QuoNode              *node,
-                                QuoChain             *self);
-void     quo_chain_commit_as_tail (QuoNode           *node,
-                                   QuoChain          *self);
-void     quo_chain_configure   (QuoNode              *node,
-                                QuoChain             *self,
-                                const QuoMessage     *message);
-void     quo_chain_start       (QuoNode              *node,
-                                gpointer              state);
-void     quo_chain_restart     (QuoNode              *node,
-                                gpointer              state);
-void     quo_chain_receive     (QuoNode              *node,
-                                gpointer              state,
-                                const QuoMessage     *message);
-void     quo_chain_timeout     (QuoNode              *node,
-                                gpointer              state,
-                                guint                 timer,
-                                gint64                arg);
-void     quo_chain_synced      (QuoNode       *node,
-                                gpointer       state,
-                                guint          write,
-                                gconstpointer  item);
-void     quo_chain_request     (QuoNode              *node,
-                                gpointer              state,
-                                const QuoOp          *op);
-
-/* reads.c */
-void     quo_chain_read        (QuoNode              *node,
-                                QuoChain             *self,
-                                const QuoOp          *op);
-void     quo_chain_asked       (QuoNode              *node,
-                                QuoChain             *self,
-                                const QuoMessage     *message);
-void     quo_chain_told        (QuoNode              *node,
-                                QuoChain             *self,
-                                const QuoMessage     *message);
-
-/* join.c */
-void     quo_chain_save        (QuoNode              *node,
-                                QuoChain             *self,
-                                guint                 write);
-gboolean quo_chain_saved       (QuoChain             *self,
-                                gint64                token);
-void     quo_chain_complete    (QuoNode              *node,
-                                QuoChain             *self);
-void     quo_chain_serve       (QuoNode              *node,
-                                QuoChain             *self);
-void     quo_chain_join        (QuoNode              *node,
-                                QuoChain             *self);
-void     quo_chain_joined      (QuoNode              *node,
-                                QuoChain             *self,
-                                const QuoMessage     *message);
-void     quo_chain_copied      (QuoNode              *node,
-                                QuoChain             *self,
-                                const QuoMessage     *message);
+void     quo_chain_init       (QuoNode              *node,
+                               QuoChain             *self);
+void     quo_chain_clear      (gpointer              state);
+void     quo_chain_load       (QuoNode              *node,
+                               QuoChain             *self);
+void     quo_chain_append     (QuoNode              *node,
+                               QuoChain             *self,
+                               const QuoChainUpdate *update);
+void     quo_chain_cut        (QuoNode              *node,
+                               QuoChain             *self,
+                               gint64                length);
+void     quo_chain_commit     (QuoNode              *node,
+                               QuoChain             *self,
+                               gint64                index);
+guint    quo_chain_master     (const QuoNode        *node);
+gboolean quo_chain_is_serving (QuoNode              *node,
+                               const QuoChain       *self);
+void     quo_chain_save       (QuoNode              *node,
+                               QuoChain             *self,
+                               guint                 write);
 
 /* master.c */
-void     quo_chain_master_start   (QuoNode           *node,
-                                   QuoChain          *self);
-void     quo_chain_master_restart (QuoNode           *node,
-                                   QuoChain          *self);
-void     quo_chain_master_hear    (QuoNode           *node,
-                                   QuoChain          *self,
-                                   const QuoMessage  *message);
-void     quo_chain_master_look    (QuoNode           *node,
-                                   QuoChain          *self);
-void     quo_chain_master_tell    (QuoNode           *node,
-                                   QuoChain          *self);
+void quo_chain_master_tell    (QuoNode          *node,
+                               QuoChain         *self);
+void quo_chain_master_start   (QuoNode          *node,
+                               QuoChain         *self);
+void quo_chain_master_restart (QuoNode          *node,
+                               QuoChain         *self);
+void quo_chain_master_hear    (QuoNode          *node,
+                               QuoChain         *self,
+                               const QuoMessage *message);
+void quo_chain_master_look    (QuoNode          *node,
+                               QuoChain         *self);
+
+/* join.c */
+void quo_chain_serve       (QuoNode          *node,
+                            QuoChain         *self);
+void quo_chain_joined      (QuoNode          *node,
+                            QuoChain         *self,
+                            const QuoMessage *message);
+void quo_chain_copied      (QuoNode          *node,
+                            QuoChain         *self,
+                            const QuoMessage *message);
+void quo_chain_send_update (QuoNode          *node,
+                            QuoChain         *self,
+                            gint64            index);
+void quo_chain_beat        (QuoNode          *node,
+                            QuoChain         *self);
+
+/* reads.c */
+void quo_chain_read  (QuoNode          *node,
+                      QuoChain         *self,
+                      const QuoOp      *op);
+void quo_chain_asked (QuoNode          *node,
+                      QuoChain         *self,
+                      const QuoMessage *message);
+void quo_chain_told  (QuoNode          *node,
+                      QuoChain         *self,
+                      const QuoMessage *message);
+
+/* server.c */
+void quo_chain_commit_as_tail (QuoNode          *node,
+                               QuoChain         *self);
+void quo_chain_updated        (QuoNode          *node,
+                               QuoChain         *self,
+                               const QuoMessage *message);
+void quo_chain_acknowledged   (QuoNode          *node,
+                               QuoChain         *self,
+                               const QuoMessage *message);
+void quo_chain_resumed        (QuoNode          *node,
+                               QuoChain         *self,
+                               const QuoMessage *message);
+void quo_chain_configure      (QuoNode          *node,
+                               QuoChain         *self,
+                               const QuoMessage *message);
+void quo_chain_leased         (QuoNode          *node,
+                               QuoChain         *self,
+                               const QuoMessage *message);
+void quo_chain_take_write     (QuoNode          *node,
+                               QuoChain         *self,
+                               const QuoOp      *op);
 
 /* monitor.c */
-void     quo_chain_check       (QuoCluster           *cluster,
-                                gpointer              ghost,
-                                guint                 node);
-void     quo_chain_finish      (QuoCluster           *cluster,
-                                gpointer              ghost);
-void     quo_chain_clear_ghost (gpointer              ghost);
+void quo_chain_check       (QuoCluster *cluster,
+                            gpointer    ghost,
+                            guint       node);
+void quo_chain_finish      (QuoCluster *cluster,
+                            gpointer    ghost);
+void quo_chain_clear_ghost (gpointer    ghost);
 
 G_END_DECLS

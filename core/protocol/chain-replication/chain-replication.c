@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Chain replication, as data. */
+/* This file declares chain replication and hands each event to its rule. */
 
 #include "protocol/chain-replication/chain-private.h"
 #include "protocol/registry-private.h"
@@ -319,10 +319,9 @@ size (gconstpointer state)
 {
   const QuoChain *self = state;
 
-  return quo_array_bytes (self->history) + quo_pairs_bytes (self->latest)
-         + quo_pairs_bytes (self->clean) + quo_pairs_bytes (self->sessions)
-         + quo_pairs_bytes (self->early) + quo_array_bytes (self->reads)
-         + quo_array_bytes (self->chain);
+  return quo_array_bytes (self->history) + quo_map_bytes (&self->latest)
+         + quo_map_bytes (&self->sessions) + quo_map_bytes (&self->early)
+         + quo_array_bytes (self->reads) + quo_array_bytes (self->chain);
 }
 
 /* The master keeps no data. */
@@ -336,6 +335,137 @@ keeps (QuoCluster *cluster,
 
   return node != (chosen->master >= 0 && (guint) chosen->master <= last
                     ? (guint) chosen->master : last);
+}
+
+static void
+start (QuoNode  *node,
+       gpointer  state)
+{
+  QuoChain *self = state;
+
+  quo_chain_init (node, self);
+  if (quo_chain_master (node) == self->index)
+    {
+      quo_chain_master_start (node, self);
+      return;
+    }
+
+  /* Everybody is a member of the first chain; the master's first message says
+   * where. */
+  self->is_new = TRUE;
+  quo_node_set_timer (node, TIMER_HEARTBEAT,
+                      quo_chain_options (node)->heartbeat_interval);
+}
+
+/* A server has what is on its disk, and asks at once where it belongs. */
+static void
+restart (QuoNode  *node,
+         gpointer  state)
+{
+  QuoChain *self = state;
+
+  quo_chain_init (node, self);
+  if (quo_chain_master (node) == self->index)
+    {
+      quo_chain_master_restart (node, self);
+      return;
+    }
+  self->epoch = quo_node_get (node, FIELD_EPOCH);
+  self->since = quo_node_get (node, FIELD_SINCE);
+  quo_chain_load (node, self);
+  quo_chain_beat (node, self);
+}
+
+static void (*const handlers[]) (QuoNode *, QuoChain *, const QuoMessage *) = {
+  [MESSAGE_UPDATE] = quo_chain_updated,
+  [MESSAGE_ACK] = quo_chain_acknowledged,
+  [MESSAGE_RESUME] = quo_chain_resumed,
+  [MESSAGE_VERSION_QUERY] = quo_chain_asked,
+  [MESSAGE_VERSION] = quo_chain_told,
+  [MESSAGE_HEARTBEAT] = quo_chain_master_hear,
+  [MESSAGE_LEASE] = quo_chain_leased,
+  [MESSAGE_CONFIGURE] = quo_chain_configure,
+  [MESSAGE_JOIN] = quo_chain_joined,
+  [MESSAGE_HISTORY] = quo_chain_copied,
+};
+
+static void
+receive (QuoNode          *node,
+         gpointer          state,
+         const QuoMessage *message)
+{
+  QuoChain *self = state;
+
+  handlers[message->kind] (node, self, message);
+}
+
+static void
+timeout (QuoNode  *node,
+         gpointer  state,
+         guint     timer,
+         gint64    arg)
+{
+  QuoChain *self = state;
+
+  if (timer == TIMER_DETECT)
+    quo_chain_master_look (node, self);
+  else if (quo_node_role (node) != ROLE_MASTER)
+    quo_chain_beat (node, self);
+}
+
+static void
+request (QuoNode     *node,
+         gpointer     state,
+         const QuoOp *op)
+{
+  QuoChain *self = state;
+  gboolean is_read = op->kind == QUO_OP_READ;
+
+  if (!is_read && op->kind != QUO_OP_WRITE)
+    quo_node_reply (node, op->client, op->serial, QUO_STATUS_FAILED, 0);
+  else if (self->head == QUO_NO_NODE)
+    quo_node_reply (node, op->client, op->serial, QUO_STATUS_BUSY, 0);
+  else if (quo_node_role (node) == ROLE_SPARE || quo_node_role (node) == ROLE_MASTER)
+    quo_node_redirect (node, op->client, op->serial,
+                       is_read ? self->tail : self->head);
+  else if (is_read)
+    quo_chain_read (node, self, op);
+  else if (self->head != (int) self->index)
+    quo_node_redirect (node, op->client, op->serial, self->head);
+  else if (!quo_chain_is_serving (node, self))
+    quo_node_reply (node, op->client, op->serial, QUO_STATUS_BUSY, 0);
+  else
+    quo_chain_take_write (node, self, op);
+}
+
+static void
+synced (QuoNode       *node,
+        gpointer       state,
+        guint          write,
+        gconstpointer  item)
+{
+  QuoChain *self = state;
+  const QuoChainWritten *written = item;
+  gint64 first = self->synced + 1;
+
+  if (write == WRITE_CHAIN)
+    {
+      if (*(const gint64 *) item != self->epoch)
+        return;
+      self->is_written = TRUE;
+      quo_chain_master_tell (node, self);
+      return;
+    }
+
+  if (written->generation != self->generation)
+    return;
+  self->synced = MAX (self->synced, written->length);
+  if (write == WRITE_PLACE)
+    quo_chain_serve (node, self);
+  if (self->successor != QUO_NO_NODE)
+    for (gint64 i = first; i <= self->synced; i++)
+      quo_chain_send_update (node, self, i);
+  quo_chain_commit_as_tail (node, self);
 }
 
 const QuoProtocol quo_chain_replication = {
@@ -369,12 +499,13 @@ const QuoProtocol quo_chain_replication = {
   .behaviour = {
     .state_size = sizeof (QuoChain),
     .ghost_size = sizeof (QuoChainGhost),
-    .start = quo_chain_start,
-    .restart = quo_chain_restart,
-    .receive = quo_chain_receive,
-    .timeout = quo_chain_timeout,
-    .request = quo_chain_request,
-    .synced = quo_chain_synced,
+    .kept_tables = 1 << FIELD_STORE,
+    .start = start,
+    .restart = restart,
+    .receive = receive,
+    .timeout = timeout,
+    .request = request,
+    .synced = synced,
     .clear = quo_chain_clear,
     .size = size,
     .check = quo_chain_check,

@@ -13,60 +13,14 @@
 
 /* Updates in one message; what is left follows when these are there. */
 #define COPY_MAX 256
-#define N_COLUMNS 4
 
-#define GENERATION_SHIFT 40
-
-/**
- * quo_chain_save:
- * @node: a server
- * @self: its memory
- * @write: WRITE_HISTORY, or WRITE_PLACE
- *
- * Writes the history. The token says how long it is, and of which history: one that was
- * cut meanwhile must not be taken for the present one.
- */
-void
-quo_chain_save (QuoNode  *node,
-                QuoChain *self,
-                guint     write)
+/* The server has copied all that was acknowledged. A spare tells the master at once;
+ * a new tail first writes its place to disk. */
+static void
+complete (QuoNode  *node,
+          QuoChain *self)
 {
-  quo_node_sync (node, write,
-                 self->generation << GENERATION_SHIFT | quo_chain_length (self));
-}
-
-/**
- * quo_chain_saved:
- * @self: a server's memory
- * @token: see quo_chain_save()
- *
- * Returns: whether it was about the present history
- */
-gboolean
-quo_chain_saved (QuoChain *self,
-                 gint64    token)
-{
-  gint64 length = token & ((G_GINT64_CONSTANT (1) << GENERATION_SHIFT) - 1);
-
-  if (token >> GENERATION_SHIFT != self->generation)
-    return FALSE;
-  self->synced = MAX (self->synced, length);
-
-  return TRUE;
-}
-
-/**
- * quo_chain_complete:
- * @node: a server that has copied all that was acknowledged
- * @self: its memory
- *
- * A spare tells the master at once. The tail serves when that it does is on disk.
- */
-void
-quo_chain_complete (QuoNode  *node,
-                    QuoChain *self)
-{
-  if (self->role == ROLE_SPARE)
+  if (quo_node_role (node) == ROLE_SPARE)
     {
       self->is_complete = TRUE;
       quo_chain_beat (node, self);
@@ -78,122 +32,136 @@ quo_chain_complete (QuoNode  *node,
   quo_chain_save (node, self, WRITE_PLACE);
 }
 
-/**
- * quo_chain_serve:
- * @node: a tail whose place is on disk
- * @self: its memory
- */
 void
 quo_chain_serve (QuoNode  *node,
                  QuoChain *self)
 {
-  if (self->role == ROLE_SPARE || self->is_complete || self->since != self->place)
+  if (quo_node_role (node) == ROLE_SPARE || self->is_complete
+      || self->since != self->place)
     return;
 
   self->is_complete = TRUE;
-  quo_chain_add_fact (self, FACT_CONFIGURED, 0, NULL);
+  quo_node_tell (node, &(QuoChainFact) { FACT_CONFIGURED });
   quo_chain_beat (node, self);
 }
 
-/**
- * quo_chain_join:
- * @node: a server that lacks some of the history
- * @self: its memory
- *
- * Asks for what is behind its own: the tail, or once it is in the chain its
- * predecessor.
- */
-void
-quo_chain_join (QuoNode  *node,
-                QuoChain *self)
+/* Asks for missing updates: a spare asks the tail, a member its predecessor. */
+static void
+join (QuoNode  *node,
+      QuoChain *self)
 {
-  int from = self->role == ROLE_SPARE ? self->tail : self->predecessor;
-  const gint64 fields[] = { self->epoch, quo_chain_length (self) };
+  int from = quo_node_role (node) == ROLE_SPARE ? self->tail : self->predecessor;
+  const Join fields = { .epoch = self->epoch, .index = quo_chain_length (self) };
 
   if (quo_node_has_fault (node, FAULT_JOIN_EMPTY))
-    quo_chain_complete (node, self);
+    complete (node, self);
   else if (from != QUO_NO_NODE && from != (int) self->index)
-    quo_node_send (node, (guint) from, MESSAGE_JOIN, fields);
+    quo_node_send (node, (guint) from, MESSAGE_JOIN, &fields);
 }
 
-/**
- * quo_chain_joined:
- * @node: a server
- * @self: its memory
- * @message: a JOIN
- *
- * Its successor gets whatever it has, as it does of each update. One that is not in the
- * chain gets what is committed, and only from the tail. Who lacks some itself answers
- * nobody.
- */
+/* A successor gets all that is on disk. A spare gets what is committed, and only from
+ * the tail. A server that lacks updates itself does not answer. */
 void
 quo_chain_joined (QuoNode          *node,
                   QuoChain         *self,
                   const QuoMessage *message)
 {
+  const Join *m = quo_message_as (message, Join);
   gboolean is_successor = self->successor == (int) message->from;
   gint64 last = is_successor ? self->synced : self->commit;
-  gint64 first = message->fields[1] + 1;
+  gint64 first = m->index + 1;
   gint64 end = MIN (last, first + COPY_MAX - 1);
-  const gint64 fields[] = { self->epoch, first, last };
-  g_autofree gint64 *rows = NULL;
+  const History fields = { .epoch = self->epoch, .first = first, .last = last };
+  g_autofree HistoryItem *rows = NULL;
 
-  if (message->fields[0] != self->epoch || !self->is_complete
+  if (m->epoch != self->epoch || !self->is_complete
       || (!is_successor
           && (self->tail != (int) self->index || !quo_chain_is_serving (node, self))))
     return;
 
-  rows = g_new0 (gint64, COPY_MAX * N_COLUMNS);
+  rows = g_new0 (HistoryItem, COPY_MAX);
   for (gint64 i = first; i <= end; i++)
     {
       const QuoChainUpdate *update = quo_chain_update (self, i);
-      gint64 *row = rows + (i - first) * N_COLUMNS;
 
-      row[0] = update->key;
-      row[1] = update->value;
-      row[2] = update->client;
-      row[3] = update->serial;
+      rows[i - first] =
+        (HistoryItem) { update->key, update->value, update->client, update->serial };
     }
-  quo_node_send_rows (node, message->from, MESSAGE_HISTORY, fields, rows,
+  quo_node_send_rows (node, message->from, MESSAGE_HISTORY, &fields, rows,
                       (guint) MAX (0, end - first + 1));
 }
 
-/**
- * quo_chain_copied:
- * @node: a server
- * @self: its memory
- * @message: a HISTORY
- */
 void
 quo_chain_copied (QuoNode          *node,
                   QuoChain         *self,
                   const QuoMessage *message)
 {
-  const gint64 *m = message->fields;
-  gboolean is_spare = self->role == ROLE_SPARE;
+  const History *m = quo_message_as (message, History);
+  gboolean is_spare = quo_node_role (node) == ROLE_SPARE;
   gint64 length = quo_chain_length (self);
 
-  if (m[0] != self->epoch || self->is_complete
+  if (m->epoch != self->epoch || self->is_complete
       || (int) message->from != (is_spare ? self->tail : self->predecessor))
     return;
 
   for (guint i = 0; i < message->n_rows; i++)
     {
-      const gint64 *row = message->rows + i * N_COLUMNS;
-      QuoChainUpdate update = { row[0], row[1], row[2], row[3], 0 };
+      const HistoryItem *row = &quo_message_rows (message, HistoryItem)[i];
+      QuoChainUpdate update = { row->key, row->value, row->client, row->serial };
 
-      if (m[1] + i == quo_chain_length (self) + 1)
+      if (m->first + i == quo_chain_length (self) + 1)
         quo_chain_append (node, self, &update);
     }
   if (is_spare)
     quo_chain_commit (node, self, quo_chain_length (self));
-  if (quo_chain_length (self) < m[2])
+  if (quo_chain_length (self) < m->last)
     {
-      /* An answer that came twice does not make two of the next question. */
+      /* A doubled answer must not double the next question. */
       if (quo_chain_length (self) > length)
-        quo_chain_join (node, self);
+        join (node, self);
       return;
     }
 
-  quo_chain_complete (node, self);
+  complete (node, self);
+}
+
+void
+quo_chain_send_update (QuoNode  *node,
+                       QuoChain *self,
+                       gint64    index)
+{
+  const QuoChainUpdate *update = quo_chain_update (self, index);
+  const Update fields = {
+    .epoch = self->epoch, .index = index, .key = update->key, .value = update->value,
+    .client = update->client, .serial = update->serial
+  };
+
+  g_assert (self->successor != QUO_NO_NODE);
+
+  quo_node_send (node, (guint) self->successor, MESSAGE_UPDATE, &fields);
+}
+
+/* Asks for the next lease. What waits too long is sent again, and what is missing is
+ * asked for again. */
+void
+quo_chain_beat (QuoNode  *node,
+                QuoChain *self)
+{
+  QuoTime now = quo_node_now (node);
+  gboolean is_known = self->is_placed ? self->is_complete
+                                      : self->is_new || self->since > 0;
+  gint64 last = MIN (self->last_length, self->commit + RESEND_MAX);
+
+  quo_node_send (node, quo_chain_master (node), MESSAGE_HEARTBEAT, &(Heartbeat) {
+    .epoch = self->is_placed ? self->epoch : 0, .sent_at = now, .complete = is_known
+  });
+  if (self->successor != QUO_NO_NODE && self->commit == self->last_commit)
+    for (gint64 i = self->commit + 1; i <= last; i++)
+      quo_chain_send_update (node, self, i);
+  if (self->is_placed && !self->is_complete)
+    join (node, self);
+  self->last_commit = self->commit;
+  self->last_length = self->synced;
+  quo_node_set_timer (node, TIMER_HEARTBEAT,
+                      quo_chain_options (node)->heartbeat_interval);
 }

@@ -9,6 +9,8 @@ static guint
 server_at (const QuoChain *self,
            guint           position)
 {
+  g_assert (position < self->chain->len);
+
   return g_array_index (self->chain, guint, position);
 }
 
@@ -30,27 +32,20 @@ tell_one (QuoNode  *node,
 {
   int position = position_of (self, server);
   guint n = self->chain->len;
-  const gint64 fields[] = {
-    self->epoch,
-    position > 0 ? (int) server_at (self, (guint) position - 1) : QUO_NO_NODE,
-    position >= 0 && (guint) position + 1 < n
-      ? (int) server_at (self, (guint) position + 1) : QUO_NO_NODE,
-    server_at (self, 0),
-    server_at (self, n - 1),
-    position >= 0,
-    self->servers[server].place
+  const Configure fields = {
+    .epoch = self->epoch,
+    .predecessor = position > 0
+                   ? (int) server_at (self, (guint) position - 1) : QUO_NO_NODE,
+    .successor = position >= 0 && (guint) position + 1 < n
+                 ? (int) server_at (self, (guint) position + 1) : QUO_NO_NODE,
+    .head = server_at (self, 0), .tail = server_at (self, n - 1),
+    .member = position >= 0, .place = self->servers[server].place
   };
 
-  quo_node_send (node, server, MESSAGE_CONFIGURE, fields);
+  quo_node_send (node, server, MESSAGE_CONFIGURE, &fields);
 }
 
-/**
- * quo_chain_master_tell:
- * @node: the master
- * @self: its memory
- *
- * Tells every server of the chain, which is on disk now.
- */
+/* Tells every server of the chain, which is on disk now. */
 void
 quo_chain_master_tell (QuoNode  *node,
                        QuoChain *self)
@@ -64,14 +59,17 @@ static void
 write_chain (QuoNode  *node,
              QuoChain *self)
 {
+  g_assert (self->chain->len > 0);
+
   quo_node_set (node, FIELD_EPOCH, self->epoch);
   quo_node_truncate (node, FIELD_CHAIN, self->chain->len + 1);
   for (guint i = 0; i < self->chain->len; i++)
     {
       guint server = server_at (self, i);
-      gint64 columns[QUO_MAX_COLUMNS] = { server, self->servers[server].place };
 
-      quo_node_set_row (node, FIELD_CHAIN, i + 1, columns);
+      quo_node_set_row (node, FIELD_CHAIN, i + 1, &(ChainRow) {
+        .server = server, .place = self->servers[server].place
+      });
     }
   self->head = (int) server_at (self, 0);
   self->tail = (int) server_at (self, self->chain->len - 1);
@@ -79,12 +77,11 @@ write_chain (QuoNode  *node,
   quo_node_sync (node, WRITE_CHAIN, self->epoch);
 }
 
-/* Nobody is taken out for what was not heard before the master itself was there. */
+/* The silence of servers counts only from the master's own start. */
 static void
 begin (QuoNode  *node,
        QuoChain *self)
 {
-  self->role = ROLE_MASTER;
   quo_node_set (node, FIELD_ROLE, ROLE_MASTER);
   for (guint i = 0; i < self->n_nodes; i++)
     self->servers[i].heard_at = quo_node_now (node);
@@ -92,13 +89,7 @@ begin (QuoNode  *node,
                       quo_chain_options (node)->heartbeat_interval);
 }
 
-/**
- * quo_chain_master_start:
- * @node: the master
- * @self: its memory
- *
- * The first chain is all servers, in their order.
- */
+/* The first chain is all servers, in their order. */
 void
 quo_chain_master_start (QuoNode  *node,
                         QuoChain *self)
@@ -116,11 +107,6 @@ quo_chain_master_start (QuoNode  *node,
     write_chain (node, self);
 }
 
-/**
- * quo_chain_master_restart:
- * @node: the master, back from a crash
- * @self: its memory
- */
 void
 quo_chain_master_restart (QuoNode  *node,
                           QuoChain *self)
@@ -131,10 +117,10 @@ quo_chain_master_restart (QuoNode  *node,
   self->epoch = quo_node_get (node, FIELD_EPOCH);
   for (guint i = 0; i < quo_table_n_rows (chain); i++)
     {
-      const gint64 *row = quo_table_nth (chain, i, NULL);
-      guint server = (guint) row[0];
+      const ChainRow *row = (gconstpointer) quo_table_nth (chain, i, NULL);
+      guint server = (guint) row->server;
 
-      self->servers[server].place = row[1];
+      self->servers[server].place = row->place;
       g_array_append_val (self->chain, server);
     }
   if (self->chain->len == 0)
@@ -163,13 +149,12 @@ take_out (QuoNode  *node,
           guint     server)
 {
   int position = position_of (self, server);
-  const gint64 note[] = { server };
 
   if (position < 0 || !is_replaceable (self, server))
     return FALSE;
 
   g_array_remove_index (self->chain, (guint) position);
-  quo_node_note (node, NOTE_REMOVED, note);
+  quo_node_note (node, NOTE_REMOVED, &(RemovedNote) { .server = server });
 
   return TRUE;
 }
@@ -179,27 +164,27 @@ put_behind (QuoNode  *node,
             QuoChain *self,
             guint     server)
 {
-  const gint64 note[] = { server };
+  g_assert (position_of (self, server) < 0);
 
   g_array_append_val (self->chain, server);
   /* What the old tail commits until it hears of this is still missing. */
   self->servers[server].is_complete = FALSE;
   self->servers[server].place = self->epoch + 1;
-  quo_node_note (node, NOTE_ADDED, note);
+  quo_node_note (node, NOTE_ADDED, &(AddedNote) { .server = server });
 }
 
-/* Whether the chain is another one now. A member that lacks the history has lost its
- * disk: the tail copies it again, from anywhere else it goes to the end. */
+/* Returns whether the heartbeat changes the chain. A member without the history has
+ * lost its disk: a tail copies it again, any other member is taken out. */
 static gboolean
 is_changed_by (QuoNode          *node,
                QuoChain         *self,
                const QuoMessage *message)
 {
+  const Heartbeat *m = quo_message_as (message, Heartbeat);
   guint server = message->from;
-  gint64 epoch = message->fields[0];
-  gboolean is_complete = message->fields[2] != 0;
+  gboolean is_complete = m->complete != 0;
 
-  if (epoch != 0 && epoch != self->epoch)
+  if (m->epoch != 0 && m->epoch != self->epoch)
     return FALSE;
   if (position_of (self, server) >= 0)
     {
@@ -207,26 +192,21 @@ is_changed_by (QuoNode          *node,
       return !is_complete && self->tail != (int) server
              && take_out (node, self, server);
     }
-  if (!is_complete || epoch == 0)
+  if (!is_complete || m->epoch == 0)
     return FALSE;
   put_behind (node, self, server);
 
   return TRUE;
 }
 
-/**
- * quo_chain_master_hear:
- * @node: the master
- * @self: its memory
- * @message: a HEARTBEAT: the server's epoch, 0 when it has just started; when it was
- *   sent; and whether the server has the whole history
- */
+/* A heartbeat has the epoch 0 if its server has just started. */
 void
 quo_chain_master_hear (QuoNode          *node,
                        QuoChain         *self,
                        const QuoMessage *message)
 {
-  const gint64 fields[] = { self->epoch, message->fields[1] };
+  const Heartbeat *m = quo_message_as (message, Heartbeat);
+  const Lease fields = { .epoch = self->epoch, .asked_at = m->sent_at };
 
   self->servers[message->from].heard_at = quo_node_now (node);
   /* A chain that is not on disk may not be told of, nor be followed by the next: after
@@ -239,19 +219,13 @@ quo_chain_master_hear (QuoNode          *node,
       self->epoch++;
       write_chain (node, self);
     }
-  else if (message->fields[0] != self->epoch)
+  else if (m->epoch != self->epoch)
     tell_one (node, self, message->from);
   else if (position_of (self, message->from) >= 0)
-    quo_node_send (node, message->from, MESSAGE_LEASE, fields);
+    quo_node_send (node, message->from, MESSAGE_LEASE, &fields);
 }
 
-/**
- * quo_chain_master_look:
- * @node: the master
- * @self: its memory
- *
- * Takes those out that were silent for the detection timeout.
- */
+/* Takes those out that were silent for the detection timeout. */
 void
 quo_chain_master_look (QuoNode  *node,
                        QuoChain *self)

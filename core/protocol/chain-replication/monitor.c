@@ -10,16 +10,8 @@ ghost_init (QuoCluster    *cluster,
 {
   self->committed = g_array_new (FALSE, TRUE, sizeof (guint64));
   self->appended_at = g_array_new (FALSE, TRUE, sizeof (QuoTime));
-  self->latest = g_hash_table_new (NULL, NULL);
-  self->begun = g_hash_table_new_full (g_int64_hash, g_int64_equal, g_free, NULL);
   self->is_member = g_new0 (gboolean, quo_cluster_n_nodes (cluster));
   self->crashed_at = QUO_TIME_NEVER;
-}
-
-static gint64
-read_key (const QuoChainFact *fact)
-{
-  return fact->client << 40 | fact->serial;
 }
 
 static void
@@ -37,7 +29,7 @@ acknowledged (QuoCluster     *cluster,
   if (*known == 0)
     {
       *known = update->hash;
-      quo_chain_put (ghost->latest, update->key, index);
+      quo_map_set (&ghost->latest, update->key, index);
       if (index <= (gint64) ghost->appended_at->len)
         quo_cluster_sample (cluster, MEASURE_COMMIT_LATENCY,
                             (double) (quo_cluster_now (cluster)
@@ -70,9 +62,9 @@ check_kept (QuoCluster     *cluster,
   gint64 n = ghost->committed->len;
   gint64 common = MIN (n, quo_chain_length (self));
 
-  /* Who hears late of a chain that is no more has nothing to serve in it. */
-  if (self->role == ROLE_SPARE || !self->is_complete || n == 0
-      || self->epoch < ghost->top_epoch)
+  /* A server in an outdated chain serves nothing. */
+  if (quo_cluster_role (cluster, self->index) == ROLE_SPARE || !self->is_complete
+      || n == 0 || self->epoch < ghost->top_epoch)
     return;
 
   if (n > quo_chain_length (self)
@@ -92,7 +84,7 @@ follow_reconfiguration (QuoCluster     *cluster,
   ghost->top_epoch = MAX (ghost->top_epoch, self->epoch);
   /* It was back before anybody missed it. */
   if (ghost->crashed == self->index && ghost->crash_epoch == ghost->top_epoch
-      && self->role != ROLE_SPARE)
+      && quo_cluster_role (cluster, self->index) != ROLE_SPARE)
     ghost->crashed_at = QUO_TIME_NEVER;
   if (ghost->crashed_at == QUO_TIME_NEVER || ghost->top_epoch <= ghost->crash_epoch)
     return;
@@ -102,7 +94,8 @@ follow_reconfiguration (QuoCluster     *cluster,
       const QuoChain *other = quo_cluster_state (cluster, i);
 
       if (other != NULL && quo_cluster_is_up (cluster, i)
-          && other->role != ROLE_MASTER && other->epoch != ghost->top_epoch)
+          && quo_cluster_role (cluster, i) != ROLE_MASTER
+          && other->epoch != ghost->top_epoch)
         return;
     }
   quo_cluster_sample (cluster, MEASURE_RECONFIGURATION_TIME,
@@ -110,14 +103,14 @@ follow_reconfiguration (QuoCluster     *cluster,
   ghost->crashed_at = QUO_TIME_NEVER;
 }
 
-/* The update propagation invariant, section 3 of the paper. */
+/* A server's history is a prefix of its predecessor's (van Renesse and Schneider
+ * 2004, section 3, update propagation invariant). */
 static void
 check_propagation (QuoCluster     *cluster,
                    const QuoChain *upper,
                    const QuoChain *lower)
 {
   gint64 length;
-  g_autofree char *name = NULL;
 
   if (upper == NULL || lower == NULL || upper->epoch != lower->epoch
       || !upper->is_complete || !lower->is_complete
@@ -132,10 +125,10 @@ check_propagation (QuoCluster     *cluster,
              == quo_chain_update (lower, length)->hash))
     return;
 
-  name = g_strdup (quo_cluster_label (cluster, lower->index));
   quo_cluster_violate (cluster, INVARIANT_PROPAGATION,
                        "the history of %s is not the beginning of that of its "
-                       "predecessor %s", name,
+                       "predecessor %s",
+                       quo_cluster_label (cluster, lower->index),
                        quo_cluster_label (cluster, upper->index));
 }
 
@@ -143,12 +136,10 @@ static void
 read_began (QuoChainGhost      *ghost,
             const QuoChainFact *fact)
 {
-  gint64 key = read_key (fact);
+  gint64 key = quo_map_pair (fact->read.client, fact->read.serial);
 
-  if (!g_hash_table_contains (ghost->begun, &key))
-    g_hash_table_insert (ghost->begun, g_memdup2 (&key, sizeof key),
-                         GSIZE_TO_POINTER ((gsize) quo_chain_look_up (
-                           ghost->latest, fact->key)));
+  if (!quo_map_contains (&ghost->begun, key))
+    quo_map_set (&ghost->begun, key, quo_map_get (&ghost->latest, fact->read.key));
 }
 
 static void
@@ -157,9 +148,8 @@ read_ended (QuoCluster         *cluster,
             const QuoChainFact *fact,
             guint               node)
 {
-  gint64 key = read_key (fact);
-  gint64 least = (gint64) GPOINTER_TO_SIZE (g_hash_table_lookup (ghost->begun,
-                                                                 &key));
+  gint64 key = quo_map_pair (fact->read.client, fact->read.serial);
+  gint64 least = quo_map_get (&ghost->begun, key);
 
   if (fact->index > (gint64) ghost->committed->len
       || (fact->index > 0
@@ -168,13 +158,14 @@ read_ended (QuoCluster         *cluster,
                          "%s answers a read of %s with update %" G_GINT64_FORMAT
                          ", which is not committed",
                          quo_cluster_label (cluster, node),
-                         quo_cluster_text (cluster, fact->key), fact->index);
+                         quo_cluster_text (cluster, fact->read.key), fact->index);
   if (fact->index < least)
     quo_cluster_violate (cluster, INVARIANT_READ_LATEST,
-                         "%s answers a read of %s with update %" G_GINT64_FORMAT
-                         "; %" G_GINT64_FORMAT " was committed when it began",
+                         "%s answers a read of %s with update %" G_GINT64_FORMAT "; %"
+                         G_GINT64_FORMAT " was committed when it began",
                          quo_cluster_label (cluster, node),
-                         quo_cluster_text (cluster, fact->key), fact->index, least);
+                         quo_cluster_text (cluster, fact->read.key), fact->index,
+                         least);
 }
 
 static void
@@ -182,11 +173,13 @@ follow (QuoCluster     *cluster,
         QuoChainGhost  *ghost,
         const QuoChain *self)
 {
+  guint n_facts;
+  const QuoChainFact *facts = quo_cluster_facts (cluster, QuoChainFact, &n_facts);
   gboolean has_begun = FALSE;
 
-  for (guint i = 0; i < self->facts->len; i++)
+  for (guint i = 0; i < n_facts; i++)
     {
-      QuoChainFact fact = g_array_index (self->facts, QuoChainFact, i);
+      QuoChainFact fact = facts[i];
 
       switch (fact.kind)
         {
@@ -214,12 +207,6 @@ follow (QuoCluster     *cluster,
     }
 }
 
-/**
- * quo_chain_check:
- * @cluster: after a step
- * @ghost: a #QuoChainGhost
- * @node: who made it
- */
 void
 quo_chain_check (QuoCluster *cluster,
                  gpointer    ghost,
@@ -241,10 +228,10 @@ quo_chain_check (QuoCluster *cluster,
       self->is_member[node] = FALSE;
       return;
     }
-  if (state->role == ROLE_MASTER)
+  if (quo_cluster_role (cluster, node) == ROLE_MASTER)
     return;
 
-  self->is_member[node] = state->role != ROLE_SPARE;
+  self->is_member[node] = quo_cluster_role (cluster, node) != ROLE_SPARE;
   follow (cluster, self, state);
   follow_reconfiguration (cluster, self, state);
   if (state->predecessor != QUO_NO_NODE)
@@ -256,11 +243,6 @@ quo_chain_check (QuoCluster *cluster,
                        quo_cluster_state (cluster, (guint) state->successor));
 }
 
-/**
- * quo_chain_finish:
- * @cluster: at the end of a run
- * @ghost: a #QuoChainGhost
- */
 void
 quo_chain_finish (QuoCluster *cluster,
                   gpointer    ghost)
@@ -280,10 +262,6 @@ quo_chain_finish (QuoCluster *cluster,
                         n_messages / n_committed);
 }
 
-/**
- * quo_chain_clear_ghost:
- * @ghost: a #QuoChainGhost
- */
 void
 quo_chain_clear_ghost (gpointer ghost)
 {
@@ -291,7 +269,7 @@ quo_chain_clear_ghost (gpointer ghost)
 
   g_clear_pointer (&self->committed, g_array_unref);
   g_clear_pointer (&self->appended_at, g_array_unref);
-  g_clear_pointer (&self->latest, g_hash_table_unref);
-  g_clear_pointer (&self->begun, g_hash_table_unref);
+  quo_map_clear (&self->latest);
+  quo_map_clear (&self->begun);
   g_clear_pointer (&self->is_member, g_free);
 }
