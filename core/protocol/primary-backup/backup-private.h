@@ -4,14 +4,13 @@
 /*
  * One primary orders the writes, the others execute them in that order.
  *
- *   primary-backup.c  what the protocol declares
- *   node.c            life cycle, epochs, requests, who handles what
- *   primary.c         ordering, replication, what is acknowledged
- *   backup.c          receiving, executing, replication lag
+ *   state.c           the role, the epoch, the log and the store
  *   reads.c           who may answer a read, and when; leases
+ *   backup.c          receiving, executing, replication lag
+ *   primary.c         ordering, replication, what is acknowledged
  *   take-over.c       fail-over
- *   state.c           the log and the store in memory, mirrored in the fields
  *   monitor.c         invariants and measures
+ *   primary-backup.c  what the protocol declares, and who handles what
  *
  * An entry is acknowledged once `copies` nodes have it on disk: 1 under
  * asynchronous, 2 under semi-synchronous, n under synchronous replication. A node
@@ -27,6 +26,7 @@
  * section 4.2.
  */
 
+#include "base/each.h"
 #include "protocol/protocol.h"
 
 G_BEGIN_DECLS
@@ -58,6 +58,9 @@ enum
   FIELD_CLOCK_LAG
 };
 
+typedef struct { gint64 epoch, key, value; } LogRow;
+typedef struct { gint64 client, serial, at, refused; } OriginsRow;
+
 enum
 {
   MESSAGE_REPLICATE,
@@ -70,6 +73,23 @@ enum
   MESSAGE_FORWARD,
   MESSAGE_DONE
 };
+
+typedef struct
+{
+  gint64 epoch, index, previous_epoch, entry_epoch, key, value, client, serial,
+         ordered_at, start, commit, refused;
+} Replicate;
+typedef struct { gint64 epoch, status, index, heartbeat_at; } Ack;
+typedef struct
+{
+  gint64 epoch, index, index_epoch, start, commit, sent_at;
+} Heartbeat;
+typedef struct { gint64 epoch, index; } Commit;
+typedef struct { gint64 epoch; } TakeOver;
+typedef struct { gint64 epoch, log_epoch, index; } Position;
+typedef struct { gint64 epoch; } StandIn;
+typedef struct { gint64 conditional, key, value, expected, client, serial; } Forward;
+typedef struct { gint64 client, serial, status, index; } Done;
 
 enum
 {
@@ -95,6 +115,12 @@ enum
   NOTE_STEPS_DOWN,
   NOTE_LOSES
 };
+
+typedef struct { gint64 epoch; } LeadsNote;
+typedef struct { gint64 epoch; } TakesOverNote;
+typedef struct { gint64 node; } StandsInNote;
+typedef struct { gint64 epoch; } StepsDownNote;
+typedef struct { gint64 count, index; } LosesNote;
 
 enum
 {
@@ -210,6 +236,7 @@ typedef struct
 typedef enum
 {
   FACT_ACKNOWLEDGED, /* index */
+  FACT_APPENDED,     /* index */
   FACT_LEADS,
   FACT_STATUS,
   FACT_RESTARTED
@@ -221,7 +248,7 @@ typedef struct
   gint64            index;
 } QuoBackupFact;
 
-/* Of another node, as a primary sees it. */
+/* A primary knows this of another node. */
 typedef struct
 {
   gint64   confirmed;      /* it has the log up to here on disk */
@@ -232,44 +259,42 @@ typedef struct
                             * that this node has heard */
 } QuoBackupPeer;
 
+/* A write puts the log on disk up to this length, unless it is cut meanwhile. */
+typedef struct { gint64 generation, length; } QuoBackupWritten;
+
 typedef struct
 {
   guint          index;
   guint          n_nodes;
-  QuoBackupRole  role;
   gint64         epoch;
   gint64         log_epoch;
   int            primary;
-  GArray        *log;         /* QuoBackupEntry; index i is at i - 1 */
-  gint64         generation;  /* goes up when the log is cut */
-  gint64         synced;      /* length that is on disk */
-  gint64         matched;     /* length known to be as the primary's */
+  GArray        *log;            /* QuoBackupEntry; index i is at i - 1 */
+  gint64         generation;     /* goes up when the log is cut */
+  gint64         synced;         /* length that is on disk */
+  gint64         matched;        /* length known to be as the primary's */
   gint64         commit;
   gint64         executed;
   guint64        executed_hash;
-  GHashTable    *store;       /* key to value, what is executed */
-  GHashTable    *latest;      /* key to value, the whole log */
-  GHashTable    *sessions;    /* client to index of its latest entry */
-  gint64         complete_from; /* its store may be read once this is executed */
-  GArray        *pending;     /* QuoBackupPending */
-  GArray        *reads;       /* QuoBackupRead, one a client */
-  GHashTable    *early;       /* BACKUP: index to the fields of a REPLICATE */
+  QuoMap         latest;         /* key to value, the whole log */
+  QuoMap         sessions;       /* client to index of its latest entry */
+  gint64         complete_from;  /* its store may be read once this is executed */
+  GArray        *pending;        /* QuoBackupPending */
+  GArray        *reads;          /* QuoBackupRead, one a client */
+  QuoMap         early;          /* BACKUP: index to the fields of a REPLICATE */
 
   QuoBackupPeer *peers;
-  gint64         start;       /* PRIMARY: length when it took over */
-  guint          n_answers;   /* TAKING_OVER, its own included */
+  gint64         start;          /* PRIMARY: length when it took over */
+  guint          n_answers;      /* TAKING_OVER, its own included */
   guint          best;
   gint64         best_epoch;
   gint64         best_length;
 
-  gint64         known;       /* BACKUP: the primary's length, as last heard */
-  QuoTime        complete_at; /* when it last knew that it had everything */
-  QuoTime        heard_at;    /* of a primary */
-  QuoTime        heartbeat_at; /* the primary's clock in its latest heartbeat */
+  gint64         known;          /* BACKUP: the primary's length, as last heard */
+  QuoTime        complete_at;    /* when it last knew that it had everything */
+  QuoTime        heard_at;       /* of a primary */
+  QuoTime        heartbeat_at;   /* the primary's clock in its latest heartbeat */
   QuoTime        promised_until; /* by its own clock: helps nobody else to lead */
-
-  GArray        *facts;       /* QuoBackupFact */
-  gint64         dirty_from;  /* first entry changed in this step; 0: none */
 } QuoBackup;
 
 typedef struct
@@ -288,29 +313,43 @@ typedef struct
 
 typedef struct
 {
-  GArray     *first;        /* QuoBackupMark: by index, of the epoch seen first */
-  GHashTable *others;       /* (epoch, index) to the hash, of further epochs */
-  GHashTable *leaders;      /* epoch to node + 1 */
-  GArray     *acknowledged; /* QuoBackupAcknowledged, and still kept */
-  gint64     *epochs;       /* of each node, as last seen */
-  gint64      top_epoch;    /* of the latest primary */
-  int         top;          /* who that is, or QUO_NO_NODE */
-  QuoTime     down_since;   /* of the latest primary; QUO_TIME_NEVER: up */
-  guint       n_primaries;
-  guint       n_lost;
+  GArray  *first;        /* QuoBackupMark: by index, of the epoch seen first */
+  QuoMap   others;       /* (epoch, index) to the hash, of further epochs */
+  QuoMap   leaders;      /* epoch to node + 1 */
+  GArray  *acknowledged; /* QuoBackupAcknowledged, and still kept */
+  gint64  *epochs;       /* of each node, as last seen */
+  gint64   top_epoch;    /* of the latest primary */
+  int      top;          /* who that is, or QUO_NO_NODE */
+  QuoTime  down_since;   /* of the latest primary; QUO_TIME_NEVER: up */
+  guint    n_primaries;
+  guint    n_lost;
 } QuoBackupGhost;
+
+static inline gint64
+quo_backup_length (const QuoBackup *self)
+{
+  return self->log->len;
+}
+
+static inline const QuoBackupEntry *
+quo_backup_entry (const QuoBackup *self,
+                  gint64           index)
+{
+  g_assert (index >= 1 && index <= quo_backup_length (self));
+
+  return &g_array_index (self->log, QuoBackupEntry, index - 1);
+}
+
+static inline const QuoBackupOptions *
+quo_backup_options (const QuoNode *node)
+{
+  return quo_node_options (node);
+}
 
 /* state.c */
 void     quo_backup_state_init  (QuoNode              *node,
                                  QuoBackup            *self);
 void     quo_backup_state_clear (gpointer              state);
-void     quo_backup_begin_step  (QuoBackup            *self);
-void     quo_backup_add_fact    (QuoBackup            *self,
-                                 QuoBackupFactKind     kind,
-                                 gint64                index);
-gint64   quo_backup_length      (const QuoBackup      *self);
-const QuoBackupEntry *quo_backup_entry (const QuoBackup *self,
-                                        gint64           index);
 gint64   quo_backup_epoch_at    (const QuoBackup      *self,
                                  gint64                index);
 void     quo_backup_append      (QuoNode              *node,
@@ -326,126 +365,105 @@ gboolean quo_backup_execute     (QuoNode              *node,
                                  QuoBackup            *self);
 void     quo_backup_sync_log    (QuoNode              *node,
                                  QuoBackup            *self);
-gint64   quo_backup_look_up     (GHashTable           *map,
-                                 gint64                key);
-
-/* node.c */
-const QuoBackupOptions *quo_backup_options (const QuoNode *node);
+guint    quo_backup_n_copies    (const QuoNode        *node);
 void     quo_backup_set_role    (QuoNode              *node,
                                  QuoBackup            *self,
                                  QuoBackupRole         role);
 void     quo_backup_adopt       (QuoNode              *node,
                                  QuoBackup            *self,
                                  gint64                epoch);
-void     quo_backup_wait        (QuoNode              *node,
-                                 QuoBackup            *self);
-gboolean quo_backup_refuses     (QuoNode              *node,
-                                 QuoBackup            *self,
-                                 const QuoMessage     *message);
-
-void     quo_backup_start       (QuoNode              *node,
-                                 gpointer              state);
-void     quo_backup_restart     (QuoNode              *node,
-                                 gpointer              state);
-void     quo_backup_receive     (QuoNode              *node,
-                                 gpointer              state,
-                                 const QuoMessage     *message);
-void     quo_backup_timeout     (QuoNode              *node,
-                                 gpointer              state,
-                                 guint                 timer,
-                                 gint64                arg);
-void     quo_backup_synced      (QuoNode       *node,
-                                 gpointer       state,
-                                 guint          write,
-                                 gconstpointer  item);
-void     quo_backup_request     (QuoNode              *node,
-                                 gpointer              state,
-                                 const QuoOp          *op);
-void     quo_backup_command     (QuoNode              *node,
-                                 gpointer              state,
-                                 guint                 command,
-                                 const gint64         *args);
-
-/* primary.c */
-void     quo_backup_lead        (QuoNode              *node,
-                                 QuoBackup            *self);
-void     quo_backup_beat        (QuoNode              *node,
-                                 QuoBackup            *self);
-void     quo_backup_order       (QuoNode              *node,
-                                 QuoBackup            *self,
-                                 const QuoOp          *op,
-                                 int                   via);
-void     quo_backup_confirmed   (QuoNode              *node,
-                                 QuoBackup            *self,
-                                 const QuoMessage     *message);
-void     quo_backup_advance     (QuoNode              *node,
-                                 QuoBackup            *self);
-guint    quo_backup_n_copies    (const QuoNode        *node);
-
-/* backup.c */
-void     quo_backup_replicated  (QuoNode              *node,
-                                 QuoBackup            *self,
-                                 const QuoMessage     *message);
-void     quo_backup_heard       (QuoNode              *node,
-                                 QuoBackup            *self,
-                                 const QuoMessage     *message);
-void     quo_backup_committed   (QuoNode              *node,
-                                 QuoBackup            *self,
-                                 const QuoMessage     *message);
-void     quo_backup_confirm     (QuoNode              *node,
-                                 QuoBackup            *self,
-                                 guint                 to,
-                                 int                   status,
-                                 gint64                index);
-void     quo_backup_answer      (QuoNode              *node,
-                                 QuoBackup            *self,
-                                 const QuoBackupPending *pending);
-void     quo_backup_go_on       (QuoNode              *node,
-                                 QuoBackup            *self,
-                                 gboolean              is_due);
-void     quo_backup_show_lag    (QuoNode              *node,
-                                 QuoBackup            *self);
-gint64   quo_backup_lag_time    (const QuoBackup      *self,
-                                 QuoTime               now);
+void     quo_backup_wait        (QuoNode              *node);
 
 /* reads.c */
-void     quo_backup_read        (QuoNode              *node,
-                                 QuoBackup            *self,
-                                 const QuoOp          *op);
-void     quo_backup_answer_reads (QuoNode             *node,
-                                  QuoBackup           *self);
-void     quo_backup_promise     (QuoNode              *node,
-                                 QuoBackup            *self,
-                                 QuoTime               heartbeat_at);
-QuoTime  quo_backup_promise_left (QuoNode             *node,
-                                  const QuoBackup     *self);
+void    quo_backup_promise      (QuoNode         *node,
+                                 QuoBackup       *self,
+                                 QuoTime          heartbeat_at);
+QuoTime quo_backup_promise_left (QuoNode         *node,
+                                 const QuoBackup *self);
+void    quo_backup_answer_reads (QuoNode         *node,
+                                 QuoBackup       *self);
+void    quo_backup_read         (QuoNode         *node,
+                                 QuoBackup       *self,
+                                 const QuoOp     *op);
+
+/* backup.c */
+void     quo_backup_confirm    (QuoNode                *node,
+                                QuoBackup              *self,
+                                guint                   to,
+                                int                     status,
+                                gint64                  index);
+void     quo_backup_answer     (QuoNode                *node,
+                                QuoBackup              *self,
+                                const QuoBackupPending *pending);
+void     quo_backup_go_on      (QuoNode                *node,
+                                QuoBackup              *self,
+                                gboolean                is_due);
+void     quo_backup_replicated (QuoNode                *node,
+                                QuoBackup              *self,
+                                const QuoMessage       *message);
+void     quo_backup_heard      (QuoNode                *node,
+                                QuoBackup              *self,
+                                const QuoMessage       *message);
+void     quo_backup_committed  (QuoNode                *node,
+                                QuoBackup              *self,
+                                const QuoMessage       *message);
+gint64   quo_backup_lag_time   (const QuoBackup        *self,
+                                QuoTime                 now);
+void     quo_backup_show_lag   (QuoNode                *node,
+                                QuoBackup              *self);
+gboolean quo_backup_refuses    (QuoNode                *node,
+                                QuoBackup              *self,
+                                guint                   from,
+                                gint64                  epoch);
+void     quo_backup_answered   (QuoNode                *node,
+                                QuoBackup              *self,
+                                const QuoMessage       *message);
+void     quo_backup_forward    (QuoNode                *node,
+                                QuoBackup              *self,
+                                const QuoOp            *op);
+
+/* primary.c */
+void quo_backup_beat      (QuoNode          *node,
+                           QuoBackup        *self);
+void quo_backup_lead      (QuoNode          *node,
+                           QuoBackup        *self);
+void quo_backup_advance   (QuoNode          *node,
+                           QuoBackup        *self);
+void quo_backup_order     (QuoNode          *node,
+                           QuoBackup        *self,
+                           const QuoOp      *op,
+                           int               via);
+void quo_backup_confirmed (QuoNode          *node,
+                           QuoBackup        *self,
+                           const QuoMessage *message);
+void quo_backup_forwarded (QuoNode          *node,
+                           QuoBackup        *self,
+                           const QuoMessage *message);
 
 /* take-over.c */
-void     quo_backup_take_over   (QuoNode              *node,
-                                 QuoBackup            *self);
-void     quo_backup_ask         (QuoNode              *node,
-                                 QuoBackup            *self);
-void     quo_backup_asked       (QuoNode              *node,
-                                 QuoBackup            *self,
-                                 const QuoMessage     *message);
-void     quo_backup_promised    (QuoNode              *node,
-                                 QuoBackup            *self,
-                                 guint                 to);
-void     quo_backup_tell        (QuoNode              *node,
-                                 QuoBackup            *self,
-                                 guint                 to);
-void     quo_backup_told        (QuoNode              *node,
-                                 QuoBackup            *self,
-                                 const QuoMessage     *message);
-void     quo_backup_give_up_waiting (QuoNode          *node,
-                                     QuoBackup        *self);
+void quo_backup_take_over       (QuoNode          *node,
+                                 QuoBackup        *self);
+void quo_backup_asked           (QuoNode          *node,
+                                 QuoBackup        *self,
+                                 const QuoMessage *message);
+void quo_backup_promised        (QuoNode          *node,
+                                 QuoBackup        *self,
+                                 gint64            asker);
+void quo_backup_told            (QuoNode          *node,
+                                 QuoBackup        *self,
+                                 const QuoMessage *message);
+void quo_backup_give_up_waiting (QuoNode          *node,
+                                 QuoBackup        *self);
+void quo_backup_stand_in        (QuoNode          *node,
+                                 QuoBackup        *self,
+                                 const QuoMessage *message);
 
 /* monitor.c */
-void     quo_backup_check       (QuoCluster           *cluster,
-                                 gpointer              ghost,
-                                 guint                 node);
-void     quo_backup_finish      (QuoCluster           *cluster,
-                                 gpointer              ghost);
-void     quo_backup_clear_ghost (gpointer              ghost);
+void quo_backup_check       (QuoCluster *cluster,
+                             gpointer    ghost,
+                             guint       node);
+void quo_backup_finish      (QuoCluster *cluster,
+                             gpointer    ghost);
+void quo_backup_clear_ghost (gpointer    ghost);
 
 G_END_DECLS

@@ -4,41 +4,32 @@
 
 #include "protocol/primary-backup/backup-private.h"
 
-/* Of a REPLICATE. */
-#define N_FIELDS 12
-
 /* Entries that came too early; more are sent again later. */
 #define EARLY_MAX 256
 
-/* The primary is alive: what every message of its kind does first. */
+/* Every message of a primary shows that it is alive. Returns whether it counts. */
 static gboolean
-follow (QuoNode          *node,
-        QuoBackup        *self,
-        const QuoMessage *message)
+follow (QuoNode   *node,
+        QuoBackup *self,
+        guint      from,
+        gint64     epoch)
 {
-  if (quo_backup_refuses (node, self, message))
+  if (quo_backup_refuses (node, self, from, epoch))
     return FALSE;
-  /* Only without epochs: two of them lead. */
-  if (self->role == ROLE_PRIMARY)
+  /* Two nodes lead only under the fault that ignores epochs. */
+  if (quo_node_role (node) == ROLE_PRIMARY)
     return FALSE;
 
   quo_backup_set_role (node, self, ROLE_BACKUP);
-  self->primary = (int) message->from;
+  self->primary = (int) from;
   quo_node_set (node, FIELD_PRIMARY, self->primary);
   self->heard_at = quo_node_now (node);
-  quo_backup_wait (node, self);
+  quo_backup_wait (node);
 
   return TRUE;
 }
 
-/**
- * quo_backup_confirm:
- * @node: a backup
- * @self: its memory
- * @to: its primary
- * @status: how the logs compare
- * @index: up to where it has the primary's log on disk; behind which there is a gap
- */
+/* Tells the primary that the log is on disk up to @index, or has a gap after it. */
 void
 quo_backup_confirm (QuoNode   *node,
                     QuoBackup *self,
@@ -46,9 +37,10 @@ quo_backup_confirm (QuoNode   *node,
                     int        status,
                     gint64     index)
 {
-  const gint64 fields[] = { self->epoch, status, index, self->heartbeat_at };
-
-  quo_node_send (node, to, MESSAGE_ACK, fields);
+  quo_node_send (node, to, MESSAGE_ACK, &(Ack) {
+    .epoch = self->epoch, .status = status, .index = index,
+    .heartbeat_at = self->heartbeat_at
+  });
 }
 
 /* Whether the log has the primary's entry @index and therefore all before it. */
@@ -70,8 +62,8 @@ matches (QuoNode          *node,
   return FALSE;
 }
 
-/* The log is the primary's up to @index. From the length on that it took over with
- * it ranks as one of its epoch; what is behind belongs to an earlier one. */
+/* The log matches the primary's up to @index. Once that covers all that the primary
+ * took over (@start), the log ranks with the primary's epoch and loses the rest. */
 static gboolean
 take_log_epoch (QuoNode   *node,
                 QuoBackup *self,
@@ -88,12 +80,6 @@ take_log_epoch (QuoNode   *node,
   return TRUE;
 }
 
-/**
- * quo_backup_answer:
- * @node: a node
- * @self: its memory
- * @pending: whose entry it has executed
- */
 void
 quo_backup_answer (QuoNode                *node,
                    QuoBackup              *self,
@@ -101,16 +87,18 @@ quo_backup_answer (QuoNode                *node,
 {
   gboolean is_refused = quo_backup_entry (self, pending->index)->is_refused != 0;
   QuoStatus status = is_refused ? QUO_STATUS_FAILED : QUO_STATUS_OK;
-  const gint64 fields[] = {
-    pending->client, pending->serial, status, pending->index
-  };
 
-  if (self->role == ROLE_PRIMARY && !is_refused)
-    quo_backup_add_fact (self, FACT_ACKNOWLEDGED, pending->index);
+  g_assert (pending->index <= self->executed);
+
+  if (quo_node_role (node) == ROLE_PRIMARY && !is_refused)
+    quo_node_tell (node, &(QuoBackupFact) { FACT_ACKNOWLEDGED, pending->index });
   if (pending->via == QUO_NO_NODE)
     quo_node_reply (node, (guint) pending->client, pending->serial, status, 0);
   else
-    quo_node_send (node, (guint) pending->via, MESSAGE_DONE, fields);
+    quo_node_send (node, (guint) pending->via, MESSAGE_DONE, &(Done) {
+      .client = pending->client, .serial = pending->serial, .status = status,
+      .index = pending->index
+    });
 }
 
 static void
@@ -132,14 +120,8 @@ answer_pending (QuoNode   *node,
     }
 }
 
-/**
- * quo_backup_go_on:
- * @node: a node
- * @self: its memory
- * @is_due: the entry that it was working on is done
- *
- * Executes what is committed: the primary at once, a backup in its own time.
- */
+/* Executes what is committed: the primary at once, a backup one entry at a time.
+ * @is_due says that the time for the next entry has passed. */
 void
 quo_backup_go_on (QuoNode   *node,
                   QuoBackup *self,
@@ -147,7 +129,7 @@ quo_backup_go_on (QuoNode   *node,
 {
   QuoTime time = quo_backup_options (node)->execution_time;
 
-  if (self->role == ROLE_PRIMARY || time == 0)
+  if (quo_node_role (node) == ROLE_PRIMARY || time == 0)
     {
       while (quo_backup_execute (node, self))
         ;
@@ -179,23 +161,23 @@ commit_up_to (QuoNode   *node,
 
 /* An entry that overtook the one before it waits for that. */
 static void
-keep_early (QuoBackup    *self,
-            const gint64 *fields)
+keep_early (QuoBackup       *self,
+            const Replicate *m)
 {
-  if (g_hash_table_size (self->early) < EARLY_MAX)
-    g_hash_table_insert (self->early, GSIZE_TO_POINTER ((gsize) fields[1]),
-                         g_memdup2 (fields, N_FIELDS * sizeof (gint64)));
+  if (self->early.len < EARLY_MAX)
+    *(Replicate *) quo_map_ensure (&self->early, m->index, sizeof *m) = *m;
 }
 
-/* What comes before is there. Returns whether the log has changed. */
+/* Puts in an entry whose predecessors are there. Returns whether the log changed. */
 static gboolean
-put_entry (QuoNode      *node,
-           QuoBackup    *self,
-           const gint64 *fields,
-           gint64        index)
+put_entry (QuoNode         *node,
+           QuoBackup       *self,
+           const Replicate *m,
+           gint64           index)
 {
   QuoBackupEntry entry = {
-    fields[3], fields[4], fields[5], fields[6], fields[7], fields[8], fields[11], 0
+    m->entry_epoch, m->key, m->value, m->client, m->serial, m->ordered_at, m->refused,
+    0
   };
   gboolean is_new = FALSE;
 
@@ -208,46 +190,37 @@ put_entry (QuoNode      *node,
       is_new = TRUE;
     }
   self->matched = MAX (self->matched, index);
-  is_new |= take_log_epoch (node, self, index, fields[9]);
-  commit_up_to (node, self, MIN (fields[10], index));
+  is_new |= take_log_epoch (node, self, index, m->start);
+  commit_up_to (node, self, MIN (m->commit, index));
 
   return is_new;
 }
 
-/* Entries that waited for the last one. */
+/* Puts in the entries that came early and now fit. */
 static void
 put_early (QuoNode   *node,
            QuoBackup *self)
 {
-  while (g_hash_table_size (self->early) > 0)
+  while (quo_map_contains (&self->early, quo_backup_length (self) + 1))
     {
       gint64 length = quo_backup_length (self);
-      gpointer key = GSIZE_TO_POINTER ((gsize) length + 1);
-      const gint64 *fields = g_hash_table_lookup (self->early, key);
+      g_autofree Replicate *m = quo_map_steal (&self->early, length + 1);
 
-      if (fields == NULL)
-        return;
-      if (fields[0] == self->epoch
-          && fields[2] == quo_backup_epoch_at (self, length))
-        put_entry (node, self, fields, length + 1);
-      g_hash_table_remove (self->early, key);
+      if (m->epoch == self->epoch
+          && m->previous_epoch == quo_backup_epoch_at (self, length))
+        put_entry (node, self, m, length + 1);
     }
 }
 
-/**
- * quo_backup_replicated:
- * @node: a node
- * @self: its memory
- * @message: a REPLICATE
- */
 void
 quo_backup_replicated (QuoNode          *node,
                        QuoBackup        *self,
                        const QuoMessage *message)
 {
-  gint64 index = message->fields[1];
+  const Replicate *m = quo_message_as (message, Replicate);
+  gint64 index = m->index;
 
-  if (!follow (node, self, message))
+  if (!follow (node, self, message->from, m->epoch))
     return;
 
   self->known = MAX (self->known, index);
@@ -255,13 +228,13 @@ quo_backup_replicated (QuoNode          *node,
     index = MIN (index, quo_backup_length (self) + 1);
   else if (index > quo_backup_length (self) + 1)
     {
-      keep_early (self, message->fields);
+      keep_early (self, m);
       return;
     }
-  else if (!matches (node, self, message, index - 1, message->fields[2]))
+  else if (!matches (node, self, message, index - 1, m->previous_epoch))
     return;
 
-  if (!put_entry (node, self, message->fields, index))
+  if (!put_entry (node, self, m, index))
     {
       quo_backup_confirm (node, self, message->from, ACK_OK,
                           MIN (index, self->synced));
@@ -274,73 +247,54 @@ quo_backup_replicated (QuoNode          *node,
   quo_backup_sync_log (node, self);
 }
 
-/**
- * quo_backup_heard:
- * @node: a node
- * @self: its memory
- * @message: a HEARTBEAT
- */
 void
 quo_backup_heard (QuoNode          *node,
                   QuoBackup        *self,
                   const QuoMessage *message)
 {
-  gint64 index = message->fields[1];
+  const Heartbeat *m = quo_message_as (message, Heartbeat);
 
-  if (!follow (node, self, message))
+  if (!follow (node, self, message->from, m->epoch))
     return;
 
-  self->known = index;
-  quo_backup_promise (node, self, message->fields[5]);
-  if (!matches (node, self, message, index, message->fields[2]))
+  self->known = m->index;
+  quo_backup_promise (node, self, m->sent_at);
+  if (!matches (node, self, message, m->index, m->index_epoch))
     {
       quo_backup_show_lag (node, self);
       return;
     }
 
-  self->matched = MAX (self->matched, index);
-  if (take_log_epoch (node, self, index, message->fields[3]))
+  self->matched = MAX (self->matched, m->index);
+  if (take_log_epoch (node, self, m->index, m->start))
     quo_backup_sync_log (node, self);
   else
     quo_backup_confirm (node, self, message->from, ACK_OK,
-                        MIN (index, self->synced));
-  commit_up_to (node, self, MIN (message->fields[4], index));
-  if (self->executed >= message->fields[4])
+                        MIN (m->index, self->synced));
+  commit_up_to (node, self, MIN (m->commit, m->index));
+  if (self->executed >= m->commit)
     self->complete_at = quo_node_now (node);
   quo_backup_answer_reads (node, self);
   quo_backup_show_lag (node, self);
 }
 
-/**
- * quo_backup_committed:
- * @node: a node
- * @self: its memory
- * @message: a COMMIT
- *
- * Counts only for a log that is known to be the primary's.
- */
+/* Counts only for a log that is known to be the primary's. */
 void
 quo_backup_committed (QuoNode          *node,
                       QuoBackup        *self,
                       const QuoMessage *message)
 {
-  if (!follow (node, self, message) || self->log_epoch != self->epoch)
+  const Commit *m = quo_message_as (message, Commit);
+
+  if (!follow (node, self, message->from, m->epoch) || self->log_epoch != self->epoch)
     return;
 
-  commit_up_to (node, self, MIN (message->fields[1], quo_backup_length (self)));
+  commit_up_to (node, self, MIN (m->index, quo_backup_length (self)));
 }
 
-/**
- * quo_backup_lag_time:
- * @self: a backup's memory
- * @now: by its clock
- *
- * What many a database shows as its replication lag: how old the next entry is that
- * it has received and not executed. It is 0 when the writer is idle, and 0 as well
- * when nothing arrives any more (PROTOCOLS, section 5, mistake 10).
- *
- * Returns: ns
- */
+/* Returns the age in ns of the next entry that is received but not executed. Many
+ * databases show this as their lag, although it is 0 when nothing arrives any
+ * more. */
 gint64
 quo_backup_lag_time (const QuoBackup *self,
                      QuoTime          now)
@@ -351,11 +305,6 @@ quo_backup_lag_time (const QuoBackup *self,
   return MAX (0, now - quo_backup_entry (self, self->executed + 1)->at);
 }
 
-/**
- * quo_backup_show_lag:
- * @node: a backup
- * @self: its memory
- */
 void
 quo_backup_show_lag (QuoNode   *node,
                      QuoBackup *self)
@@ -365,8 +314,58 @@ quo_backup_show_lag (QuoNode   *node,
   quo_node_set (node, FIELD_LAG_ENTRIES, MAX (0, self->known - self->executed));
   quo_node_set (node, FIELD_LAG_TIME, quo_backup_lag_time (self, now));
   quo_node_set (node, FIELD_AGE, MAX (0, now - self->complete_at));
-  /* What a monitor shows that knows no better than to compare two clocks. */
+  /* A naive monitor shows this: it compares two different clocks. */
   if (self->executed > 0)
     quo_node_set (node, FIELD_CLOCK_LAG,
                   now - quo_backup_entry (self, self->executed)->at);
+}
+
+/* A message of an earlier epoch is refused, so that a deposed primary learns of it;
+ * one of a later epoch is adopted. Returns whether it is refused. */
+gboolean
+quo_backup_refuses (QuoNode   *node,
+                    QuoBackup *self,
+                    guint      from,
+                    gint64     epoch)
+{
+  if (quo_node_has_fault (node, FAULT_IGNORE_EPOCHS))
+    return FALSE;
+
+  if (epoch < self->epoch)
+    {
+      quo_backup_confirm (node, self, from, ACK_REFUSED, 0);
+      return TRUE;
+    }
+  quo_backup_adopt (node, self, epoch);
+
+  return FALSE;
+}
+
+/* The write's own node answers only when it has executed it: its client then reads
+ * what it has written. */
+void
+quo_backup_answered (QuoNode          *node,
+                     QuoBackup        *self,
+                     const QuoMessage *message)
+{
+  const Done *m = quo_message_as (message, Done);
+  QuoBackupPending pending = { m->index, m->client, m->serial, QUO_NO_NODE };
+
+  if (m->index > self->executed)
+    g_array_append_val (self->pending, pending);
+  else
+    quo_node_reply (node, (guint) m->client, m->serial, (QuoStatus) m->status, 0);
+}
+
+void
+quo_backup_forward (QuoNode     *node,
+                    QuoBackup   *self,
+                    const QuoOp *op)
+{
+  const Forward fields = {
+    .conditional = op->kind == QUO_OP_CAS, .key = op->key, .value = op->value,
+    .expected = op->expected, .client = op->client, .serial = op->serial
+  };
+
+  quo_node_send (node, (guint) self->primary, MESSAGE_FORWARD, &fields);
 }

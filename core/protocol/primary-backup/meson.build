@@ -2,7 +2,6 @@
 protocol_sources += files (
   'backup.c',
   'monitor.c',
-  'node.c',
   'primary-backup.c',
   'primary.c',
   'reads.c',

@@ -9,9 +9,6 @@ ghost_init (QuoCluster     *cluster,
             QuoBackupGhost *self)
 {
   self->first = g_array_new (FALSE, TRUE, sizeof (QuoBackupMark));
-  self->others = g_hash_table_new_full (g_int64_hash, g_int64_equal, g_free,
-                                        g_free);
-  self->leaders = g_hash_table_new (NULL, NULL);
   self->acknowledged = g_array_new (FALSE, FALSE, sizeof (QuoBackupAcknowledged));
   self->epochs = g_new0 (gint64, quo_cluster_n_nodes (cluster));
   self->top = QUO_NO_NODE;
@@ -95,18 +92,15 @@ leads (QuoCluster      *cluster,
        const QuoBackup *self)
 {
   QuoTime now = quo_cluster_now (cluster);
-  gpointer key = GSIZE_TO_POINTER ((gsize) self->epoch);
-  guint other = GPOINTER_TO_UINT (g_hash_table_lookup (ghost->leaders, key));
+  gint64 key = self->epoch;
+  guint other = quo_map_get (&ghost->leaders, key);
 
   if (other != 0 && other != self->index + 1)
-    {
-      g_autofree char *name = g_strdup (quo_cluster_label (cluster, other - 1));
-
-      quo_cluster_violate (cluster, INVARIANT_ONE_PRIMARY,
-                           "%s and %s both lead epoch %" G_GINT64_FORMAT, name,
-                           quo_cluster_label (cluster, self->index), self->epoch);
-    }
-  g_hash_table_insert (ghost->leaders, key, GUINT_TO_POINTER (self->index + 1));
+    quo_cluster_violate (cluster, INVARIANT_ONE_PRIMARY,
+                         "%s and %s both lead epoch %" G_GINT64_FORMAT,
+                         quo_cluster_label (cluster, other - 1),
+                         quo_cluster_label (cluster, self->index), self->epoch);
+  quo_map_set (&ghost->leaders, key, self->index + 1);
 
   if (ghost->n_primaries++ > 0)
     quo_cluster_sample (cluster, MEASURE_FAIL_OVER_TIME,
@@ -121,7 +115,7 @@ leads (QuoCluster      *cluster,
   check_kept (cluster, ghost, self);
 }
 
-/* True figures, from the latest primary's own log. */
+/* Samples the true lag, which only the latest primary's log can tell. */
 static void
 sample_lag (QuoCluster      *cluster,
             QuoBackupGhost  *ghost,
@@ -132,7 +126,8 @@ sample_lag (QuoCluster      *cluster,
                          ? NULL : quo_cluster_state (cluster, (guint) ghost->top);
   gint64 lag;
 
-  if (top == NULL || top == self || top->role != ROLE_PRIMARY)
+  if (top == NULL || top == self
+      || quo_cluster_role (cluster, top->index) != ROLE_PRIMARY)
     return;
 
   lag = MAX (0, top->commit - self->executed);
@@ -153,9 +148,8 @@ is_same_prefix (QuoBackupGhost       *ghost,
                 gint64                index,
                 const QuoBackupEntry *entry)
 {
-  gint64 key = entry->epoch << 32 | index;
+  gint64 key = quo_map_pair (entry->epoch, index);
   QuoBackupMark *first;
-  const guint64 *known;
 
   if (ghost->first->len < index)
     g_array_set_size (ghost->first, (guint) index);
@@ -165,13 +159,10 @@ is_same_prefix (QuoBackupGhost       *ghost,
   if (first->epoch == entry->epoch)
     return first->hash == entry->hash;
 
-  known = g_hash_table_lookup (ghost->others, &key);
-  if (known != NULL)
-    return *known == entry->hash;
-  g_hash_table_insert (ghost->others, g_memdup2 (&key, sizeof key),
-                       g_memdup2 (&entry->hash, sizeof entry->hash));
+  if (!quo_map_contains (&ghost->others, key))
+    quo_map_set (&ghost->others, key, (gint64) entry->hash);
 
-  return TRUE;
+  return quo_map_get (&ghost->others, key) == (gint64) entry->hash;
 }
 
 static void
@@ -179,21 +170,24 @@ check_order (QuoCluster      *cluster,
              QuoBackupGhost  *ghost,
              const QuoBackup *self)
 {
+  guint n_facts;
+  const QuoBackupFact *facts = quo_cluster_facts (cluster, QuoBackupFact, &n_facts);
   guint64 expected = self->executed == 0
                      ? 0 : quo_backup_entry (self, self->executed)->hash;
 
-  for (gint64 i = MAX (1, self->dirty_from);
-       self->dirty_from > 0 && i <= quo_backup_length (self); i++)
+  for (guint i = 0; i < n_facts; i++)
     {
-      const QuoBackupEntry *entry = quo_backup_entry (self, i);
+      const QuoBackupFact *fact = &facts[i];
 
-      if (!is_same_prefix (ghost, i, entry))
+      if (fact->kind == FACT_APPENDED && fact->index <= quo_backup_length (self)
+          && !is_same_prefix (ghost, fact->index,
+                              quo_backup_entry (self, fact->index)))
         {
           quo_cluster_violate (cluster, INVARIANT_PREFIX_ORDER,
                                "%s has another log up to entry %" G_GINT64_FORMAT
                                " of epoch %" G_GINT64_FORMAT " than the others",
-                               quo_cluster_label (cluster, self->index), i,
-                               entry->epoch);
+                               quo_cluster_label (cluster, self->index), fact->index,
+                               quo_backup_epoch_at (self, fact->index));
           return;
         }
     }
@@ -209,11 +203,13 @@ check_epoch (QuoCluster      *cluster,
              QuoBackupGhost  *ghost,
              const QuoBackup *self)
 {
+  guint n_facts;
+  const QuoBackupFact *facts = quo_cluster_facts (cluster, QuoBackupFact, &n_facts);
   gint64 *seen = &ghost->epochs[self->index];
   gboolean is_back = FALSE;
 
-  for (guint i = 0; i < self->facts->len; i++)
-    if (g_array_index (self->facts, QuoBackupFact, i).kind == FACT_RESTARTED)
+  for (guint i = 0; i < n_facts; i++)
+    if (facts[i].kind == FACT_RESTARTED)
       is_back = TRUE;
 
   /* What was promised to nobody may be forgotten in a crash. */
@@ -226,17 +222,13 @@ check_epoch (QuoCluster      *cluster,
   *seen = self->epoch;
 }
 
-/**
- * quo_backup_check:
- * @cluster: after a step
- * @ghost: a #QuoBackupGhost
- * @node: who made it
- */
 void
 quo_backup_check (QuoCluster *cluster,
                   gpointer    ghost,
                   guint       node)
 {
+  guint n_facts;
+  const QuoBackupFact *facts = quo_cluster_facts (cluster, QuoBackupFact, &n_facts);
   QuoBackupGhost *self = ghost;
   const QuoBackup *state = quo_cluster_state (cluster, node);
 
@@ -251,9 +243,9 @@ quo_backup_check (QuoCluster *cluster,
 
   check_epoch (cluster, self, state);
   check_order (cluster, self, state);
-  for (guint i = 0; i < state->facts->len; i++)
+  for (guint i = 0; i < n_facts; i++)
     {
-      QuoBackupFact fact = g_array_index (state->facts, QuoBackupFact, i);
+      QuoBackupFact fact = facts[i];
 
       switch (fact.kind)
         {
@@ -266,18 +258,12 @@ quo_backup_check (QuoCluster *cluster,
         case FACT_STATUS:
           sample_lag (cluster, self, state);
           break;
-        case FACT_RESTARTED:
         default:
           break;
         }
     }
 }
 
-/**
- * quo_backup_finish:
- * @cluster: at the end of a run
- * @ghost: a #QuoBackupGhost
- */
 void
 quo_backup_finish (QuoCluster *cluster,
                    gpointer    ghost)
@@ -288,18 +274,14 @@ quo_backup_finish (QuoCluster *cluster,
   quo_cluster_sample (cluster, MEASURE_PRIMARIES, self->n_primaries);
 }
 
-/**
- * quo_backup_clear_ghost:
- * @ghost: a #QuoBackupGhost
- */
 void
 quo_backup_clear_ghost (gpointer ghost)
 {
   QuoBackupGhost *self = ghost;
 
   g_clear_pointer (&self->first, g_array_unref);
-  g_clear_pointer (&self->others, g_hash_table_unref);
-  g_clear_pointer (&self->leaders, g_hash_table_unref);
+  quo_map_clear (&self->others);
+  quo_map_clear (&self->leaders);
   g_clear_pointer (&self->acknowledged, g_array_unref);
   g_clear_pointer (&self->epochs, g_free);
 }

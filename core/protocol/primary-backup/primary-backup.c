@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Primary-backup replication, as data. */
+/* This file declares primary-backup replication and hands each event to its rule. */
 
 #include "protocol/primary-backup/backup-private.h"
 #include "protocol/registry-private.h"
@@ -357,10 +357,186 @@ size (gconstpointer state)
 {
   const QuoBackup *self = state;
 
-  return quo_array_bytes (self->log) + quo_pairs_bytes (self->store)
-         + quo_pairs_bytes (self->latest) + quo_pairs_bytes (self->sessions)
-         + quo_array_bytes (self->pending) + quo_array_bytes (self->reads)
-         + quo_pairs_bytes (self->early) + self->n_nodes * sizeof (QuoBackupPeer);
+  return quo_array_bytes (self->log) + quo_map_bytes (&self->latest)
+         + quo_map_bytes (&self->sessions) + quo_array_bytes (self->pending)
+         + quo_array_bytes (self->reads) + quo_map_bytes (&self->early)
+         + self->n_nodes * sizeof (QuoBackupPeer);
+}
+
+static guint
+first_primary (const QuoNode *node)
+{
+  int primary = quo_backup_options (node)->primary;
+
+  return primary < 0 || (guint) primary >= quo_node_n_nodes (node)
+         ? 0 : (guint) primary;
+}
+
+/* Everybody knows the first primary and its epoch. */
+static void
+start (QuoNode  *node,
+       gpointer  state)
+{
+  QuoBackup *self = state;
+  guint primary = first_primary (node);
+
+  quo_backup_state_init (node, self);
+  quo_backup_load (node, self);
+  quo_backup_adopt (node, self, primary + 1);
+  if (primary == self->index)
+    {
+      quo_backup_lead (node, self);
+      return;
+    }
+
+  self->primary = (int) primary;
+  quo_node_set (node, FIELD_PRIMARY, self->primary);
+  quo_backup_wait (node);
+  quo_node_sync (node, WRITE_EPOCH, 0);
+}
+
+/* A primary never resumes its old epoch, because others may have entries that its
+ * disk lost. With manual fail-over it takes over again unless it hears of a
+ * successor. A promise from before the crash may still count. */
+static void
+restart (QuoNode  *node,
+         gpointer  state)
+{
+  const QuoBackupOptions *chosen = quo_backup_options (node);
+  QuoBackup *self = state;
+
+  quo_backup_state_init (node, self);
+  quo_backup_load (node, self);
+  quo_node_tell (node, &(QuoBackupFact) { FACT_RESTARTED });
+  self->promised_until = quo_node_now (node) + chosen->fail_over_timeout.low;
+  quo_backup_wait (node);
+  if (chosen->fail_over == FAIL_OVER_MANUAL && self->epoch > 0
+      && (guint) ((self->epoch - 1) % self->n_nodes) == self->index)
+    quo_node_set_timer (node, TIMER_FAIL_OVER, chosen->fail_over_timeout.high);
+}
+
+static void (*const handlers[]) (QuoNode *, QuoBackup *, const QuoMessage *) = {
+  [MESSAGE_REPLICATE] = quo_backup_replicated,
+  [MESSAGE_ACK] = quo_backup_confirmed,
+  [MESSAGE_HEARTBEAT] = quo_backup_heard,
+  [MESSAGE_COMMIT] = quo_backup_committed,
+  [MESSAGE_TAKE_OVER] = quo_backup_asked,
+  [MESSAGE_POSITION] = quo_backup_told,
+  [MESSAGE_STAND_IN] = quo_backup_stand_in,
+  [MESSAGE_FORWARD] = quo_backup_forwarded,
+  [MESSAGE_DONE] = quo_backup_answered,
+};
+
+static void
+receive (QuoNode          *node,
+         gpointer          state,
+         const QuoMessage *message)
+{
+  handlers[message->kind] (node, state, message);
+}
+
+static void
+timeout (QuoNode  *node,
+         gpointer  state,
+         guint     timer,
+         gint64    arg)
+{
+  QuoBackup *self = state;
+
+  switch (timer)
+    {
+    case TIMER_HEARTBEAT:
+      if (quo_node_role (node) == ROLE_PRIMARY)
+        quo_backup_beat (node, self);
+      break;
+    case TIMER_FAIL_OVER:
+      if (quo_node_role (node) == ROLE_BACKUP)
+        quo_backup_take_over (node, self);
+      break;
+    case TIMER_TAKE_OVER:
+      quo_backup_give_up_waiting (node, self);
+      break;
+    case TIMER_STATUS:
+      if (quo_node_role (node) == ROLE_PRIMARY)
+        break;
+      quo_backup_show_lag (node, self);
+      quo_node_tell (node, &(QuoBackupFact) { FACT_STATUS });
+      quo_node_set_timer (node, TIMER_STATUS,
+                          quo_backup_options (node)->heartbeat_interval);
+      break;
+    case TIMER_EXECUTE:
+      quo_backup_go_on (node, self, TRUE);
+      break;
+    case TIMER_PROMISE:
+      quo_backup_promised (node, self, arg);
+      break;
+    default:
+      break;
+    }
+}
+
+static void
+request (QuoNode     *node,
+         gpointer     state,
+         const QuoOp *op)
+{
+  QuoBackup *self = state;
+  gboolean is_local = quo_backup_options (node)->reads == READS_LOCAL;
+
+  if (op->kind == QUO_OP_READ && (is_local || quo_node_role (node) == ROLE_PRIMARY))
+    quo_backup_read (node, self, op);
+  else if (quo_node_role (node) == ROLE_PRIMARY)
+    quo_backup_order (node, self, op, QUO_NO_NODE);
+  else if (op->kind != QUO_OP_READ && op->kind != QUO_OP_WRITE
+           && op->kind != QUO_OP_CAS)
+    quo_node_reply (node, op->client, op->serial, QUO_STATUS_FAILED, 0);
+  else if (self->primary == QUO_NO_NODE)
+    quo_node_reply (node, op->client, op->serial, QUO_STATUS_BUSY, 0);
+  else if (is_local)
+    quo_backup_forward (node, self, op);
+  else
+    quo_node_redirect (node, op->client, op->serial, self->primary);
+}
+
+static void
+synced (QuoNode       *node,
+        gpointer       state,
+        guint          write,
+        gconstpointer  item)
+{
+  QuoBackup *self = state;
+  const QuoBackupWritten *written = item;
+
+  if (write == WRITE_EPOCH)
+    {
+      quo_backup_promised (node, self, *(const gint64 *) item);
+      return;
+    }
+
+  if (written->generation != self->generation)
+    return;
+  self->synced = MAX (self->synced, written->length);
+  if (quo_node_role (node) == ROLE_PRIMARY)
+    {
+      quo_backup_advance (node, self);
+      return;
+    }
+  quo_backup_go_on (node, self, FALSE);
+  if (quo_node_role (node) == ROLE_BACKUP && self->primary != QUO_NO_NODE)
+    quo_backup_confirm (node, self, (guint) self->primary, ACK_OK,
+                        MIN (self->synced, self->matched));
+}
+
+static void
+on_command (QuoNode      *node,
+            gpointer      state,
+            guint         command,
+            const gint64 *args)
+{
+  QuoBackup *self = state;
+
+  if (quo_node_role (node) != ROLE_PRIMARY)
+    quo_backup_take_over (node, self);
 }
 
 const QuoProtocol quo_primary_backup = {
@@ -393,13 +569,14 @@ const QuoProtocol quo_primary_backup = {
   .behaviour = {
     .state_size = sizeof (QuoBackup),
     .ghost_size = sizeof (QuoBackupGhost),
-    .start = quo_backup_start,
-    .restart = quo_backup_restart,
-    .receive = quo_backup_receive,
-    .timeout = quo_backup_timeout,
-    .request = quo_backup_request,
-    .synced = quo_backup_synced,
-    .command = quo_backup_command,
+    .kept_tables = 1 << FIELD_STORE,
+    .start = start,
+    .restart = restart,
+    .receive = receive,
+    .timeout = timeout,
+    .request = request,
+    .synced = synced,
+    .command = on_command,
     .clear = quo_backup_state_clear,
     .size = size,
     .check = quo_backup_check,

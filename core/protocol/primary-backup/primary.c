@@ -7,28 +7,6 @@
 /* Entries sent again at once; what is left follows when these are confirmed. */
 #define RESEND_MAX 16
 
-/**
- * quo_backup_n_copies:
- * @node: a node
- *
- * Returns: how many nodes, the primary among them, have an entry on disk before it
- *   is acknowledged
- */
-guint
-quo_backup_n_copies (const QuoNode *node)
-{
-  switch (quo_backup_options (node)->replication)
-    {
-    case REPLICATION_ASYNCHRONOUS:
-      return 1;
-    case REPLICATION_SEMI_SYNCHRONOUS:
-      return MIN (2, quo_node_n_nodes (node));
-    case REPLICATION_SYNCHRONOUS:
-    default:
-      return quo_node_n_nodes (node);
-    }
-}
-
 static guint
 n_copies_awaited (const QuoNode *node)
 {
@@ -43,16 +21,18 @@ replicate (QuoNode   *node,
            gint64     index)
 {
   const QuoBackupEntry *entry = quo_backup_entry (self, index);
-  /* Under asynchronous replication nothing is waited for, by backups neither. */
+  /* Under asynchronous replication not even backups wait for a commit. */
   gint64 commit = n_copies_awaited (node) == 1 ? MAX (index, self->commit)
                                                : self->commit;
-  const gint64 fields[] = {
-    self->epoch, index, quo_backup_epoch_at (self, index - 1), entry->epoch,
-    entry->key, entry->value, entry->client, entry->serial, entry->at,
-    self->start, commit, entry->is_refused
+  const Replicate fields = {
+    .epoch = self->epoch, .index = index,
+    .previous_epoch = quo_backup_epoch_at (self, index - 1),
+    .entry_epoch = entry->epoch, .key = entry->key, .value = entry->value,
+    .client = entry->client, .serial = entry->serial, .ordered_at = entry->at,
+    .start = self->start, .commit = commit, .refused = entry->is_refused
   };
 
-  quo_node_send (node, to, MESSAGE_REPLICATE, fields);
+  quo_node_send (node, to, MESSAGE_REPLICATE, &fields);
 }
 
 static void
@@ -63,8 +43,7 @@ resend (QuoNode   *node,
 {
   gint64 last = MIN (quo_backup_length (self), from + RESEND_MAX - 1);
 
-  /* Once a heartbeat is enough, but for looking further back for where the logs
-   * part. */
+  /* Entries are sent again once a heartbeat, unless the logs part further back. */
   if (self->peers[to].resent_from != 0 && self->peers[to].resent_from <= from)
     return;
   self->peers[to].resent_from = from;
@@ -72,23 +51,18 @@ resend (QuoNode   *node,
     replicate (node, self, to, i);
 }
 
-/**
- * quo_backup_beat:
- * @node: a primary
- * @self: its memory
- *
- * Sends every backup a heartbeat, and again what it has not confirmed since the last
- * one. Looks again at what may be acknowledged: the scenario may wait for fewer copies
- * than it did.
- */
+/* Sends every backup a heartbeat, and again what it has not confirmed since the last
+ * one. Looks again at what may be acknowledged: the scenario may wait for fewer
+ * copies than it did. */
 void
 quo_backup_beat (QuoNode   *node,
                  QuoBackup *self)
 {
   gint64 length = quo_backup_length (self);
-  const gint64 fields[] = {
-    self->epoch, length, quo_backup_epoch_at (self, length), self->start,
-    self->commit, quo_node_now (node)
+  const Heartbeat fields = {
+    .epoch = self->epoch, .index = length,
+    .index_epoch = quo_backup_epoch_at (self, length), .start = self->start,
+    .commit = self->commit, .sent_at = quo_node_now (node)
   };
 
   for (guint i = 0; i < self->n_nodes; i++)
@@ -102,24 +76,18 @@ quo_backup_beat (QuoNode   *node,
           && peer->confirmed == peer->last_confirmed)
         resend (node, self, i, peer->confirmed + 1);
       peer->last_confirmed = peer->confirmed;
-      quo_node_send (node, i, MESSAGE_HEARTBEAT, fields);
+      quo_node_send (node, i, MESSAGE_HEARTBEAT, &fields);
     }
   quo_node_set_timer (node, TIMER_HEARTBEAT,
                       quo_backup_options (node)->heartbeat_interval);
   quo_backup_advance (node, self);
 }
 
-/**
- * quo_backup_lead:
- * @node: a node that has taken over, or the first primary
- * @self: its memory
- */
 void
 quo_backup_lead (QuoNode   *node,
                  QuoBackup *self)
 {
-  const gint64 note[] = { self->epoch };
-  gint64 columns[QUO_MAX_COLUMNS] = { 0 };
+  const LeadsNote note = { .epoch = self->epoch };
 
   quo_backup_set_role (node, self, ROLE_PRIMARY);
   self->primary = (int) self->index;
@@ -143,14 +111,14 @@ quo_backup_lead (QuoNode   *node,
       self->peers[i].last_confirmed = 0;
       self->peers[i].promised_at = QUO_TIME_NEVER;
       if (i != self->index)
-        quo_node_set_row (node, FIELD_CONFIRMED, i, columns);
+        quo_node_set_row (node, FIELD_CONFIRMED, i, (gint64[]) { 0 });
     }
   quo_node_set (node, FIELD_LAG_ENTRIES, 0);
   quo_node_set (node, FIELD_LAG_TIME, 0);
   quo_node_set (node, FIELD_AGE, 0);
   quo_node_set (node, FIELD_CLOCK_LAG, 0);
-  quo_node_note (node, NOTE_LEADS, note);
-  quo_backup_add_fact (self, FACT_LEADS, self->start);
+  quo_node_note (node, NOTE_LEADS, &note);
+  quo_node_tell (node, &(QuoBackupFact) { FACT_LEADS, self->start });
   quo_backup_sync_log (node, self);
   quo_backup_beat (node, self);
 }
@@ -176,21 +144,15 @@ longest_kept (const QuoNode   *node,
   return self->commit;
 }
 
-/**
- * quo_backup_advance:
- * @node: a primary
- * @self: its memory
- *
- * Executes and acknowledges what enough nodes have. Entries of earlier epochs count
+/* Executes and acknowledges what enough nodes have. Entries of earlier epochs count
  * only together with the whole log that it took over: before that a copy does not
- * rank as one of this epoch's, and a later fail-over may pass it by.
- */
+ * rank as one of this epoch's, and a later fail-over may pass it by. */
 void
 quo_backup_advance (QuoNode   *node,
                     QuoBackup *self)
 {
   gint64 index = longest_kept (node, self);
-  const gint64 fields[] = { self->epoch, index };
+  const Commit fields = { .epoch = self->epoch, .index = index };
 
   if (index <= self->commit || index < self->start)
     return;
@@ -200,9 +162,7 @@ quo_backup_advance (QuoNode   *node,
   quo_backup_go_on (node, self, TRUE);
   if (n_copies_awaited (node) == 1)
     return;
-  for (guint i = 0; i < self->n_nodes; i++)
-    if (i != self->index)
-      quo_node_send (node, i, MESSAGE_COMMIT, fields);
+  quo_node_send_others (node, MESSAGE_COMMIT, &fields);
 }
 
 static void
@@ -210,12 +170,13 @@ refuse (QuoNode     *node,
         const QuoOp *op,
         int          via)
 {
-  const gint64 fields[] = { op->client, op->serial, QUO_STATUS_FAILED, 0 };
-
   if (via == QUO_NO_NODE)
     quo_node_reply (node, op->client, op->serial, QUO_STATUS_FAILED, 0);
   else
-    quo_node_send (node, (guint) via, MESSAGE_DONE, fields);
+    quo_node_send (node, (guint) via, MESSAGE_DONE, &(Done) {
+      .client = op->client, .serial = op->serial, .status = QUO_STATUS_FAILED,
+      .index = 0
+    });
 }
 
 /* A client that asks again gets the answer of its first try. */
@@ -225,7 +186,7 @@ is_repeated (QuoNode     *node,
              const QuoOp *op,
              int          via)
 {
-  gint64 index = quo_backup_look_up (self->sessions, op->client);
+  gint64 index = quo_map_get (&self->sessions, op->client);
   QuoBackupPending pending = { index, op->client, op->serial, via };
   const QuoBackupEntry *entry;
 
@@ -246,13 +207,7 @@ is_repeated (QuoNode     *node,
   return TRUE;
 }
 
-/**
- * quo_backup_order:
- * @node: a primary
- * @self: its memory
- * @op: a write or a compare-and-set
- * @via: the node that passed it on, or %QUO_NO_NODE
- */
+/* Puts a write into the log. @via is the node that passed it on, or QUO_NO_NODE. */
 void
 quo_backup_order (QuoNode     *node,
                   QuoBackup   *self,
@@ -265,6 +220,8 @@ quo_backup_order (QuoNode     *node,
   };
   QuoBackupPending pending = { 0, op->client, op->serial, via };
 
+  g_assert (quo_node_role (node) == ROLE_PRIMARY);
+
   if (op->kind != QUO_OP_WRITE && op->kind != QUO_OP_CAS)
     {
       refuse (node, op, via);
@@ -273,8 +230,7 @@ quo_backup_order (QuoNode     *node,
   if (is_repeated (node, self, op, via))
     return;
 
-  if (op->kind == QUO_OP_CAS
-      && quo_backup_look_up (self->latest, op->key) != op->expected)
+  if (op->kind == QUO_OP_CAS && quo_map_get (&self->latest, op->key) != op->expected)
     {
       entry.is_refused = TRUE;
       entry.value = quo_node_intern (node, "(refused)");
@@ -288,48 +244,39 @@ quo_backup_order (QuoNode     *node,
   quo_backup_sync_log (node, self);
 }
 
-/**
- * quo_backup_confirmed:
- * @node: a node
- * @self: its memory
- * @message: an ACK
- */
 void
 quo_backup_confirmed (QuoNode          *node,
                       QuoBackup        *self,
                       const QuoMessage *message)
 {
+  const Ack *m = quo_message_as (message, Ack);
   QuoBackupPeer *peer = &self->peers[message->from];
-  gint64 index = message->fields[2];
-  gint64 columns[QUO_MAX_COLUMNS] = { index };
 
-  if (message->fields[0] > self->epoch
-      && !quo_node_has_fault (node, FAULT_IGNORE_EPOCHS))
+  if (m->epoch > self->epoch && !quo_node_has_fault (node, FAULT_IGNORE_EPOCHS))
     {
-      quo_backup_adopt (node, self, message->fields[0]);
-      quo_backup_wait (node, self);
+      quo_backup_adopt (node, self, m->epoch);
+      quo_backup_wait (node);
       return;
     }
-  if (self->role != ROLE_PRIMARY || message->fields[0] != self->epoch)
+  if (quo_node_role (node) != ROLE_PRIMARY || m->epoch != self->epoch)
     return;
 
-  if (peer->promised_at == QUO_TIME_NEVER || message->fields[3] > peer->promised_at)
+  if (peer->promised_at == QUO_TIME_NEVER || m->heartbeat_at > peer->promised_at)
     {
-      peer->promised_at = message->fields[3];
+      peer->promised_at = m->heartbeat_at;
       quo_backup_answer_reads (node, self);
     }
 
-  if (message->fields[1] == ACK_GAP)
+  if (m->status == ACK_GAP)
     {
-      resend (node, self, message->from, MAX (1, index + 1));
+      resend (node, self, message->from, MAX (1, m->index + 1));
       return;
     }
-  if (message->fields[1] != ACK_OK || index <= peer->confirmed)
+  if (m->status != ACK_OK || m->index <= peer->confirmed)
     return;
 
-  peer->confirmed = MIN (index, quo_backup_length (self));
-  columns[0] = peer->confirmed;
-  quo_node_set_row (node, FIELD_CONFIRMED, message->from, columns);
+  peer->confirmed = MIN (m->index, quo_backup_length (self));
+  quo_node_set_row (node, FIELD_CONFIRMED, message->from, &peer->confirmed);
   quo_backup_advance (node, self);
   /* A long catch-up goes on with the next part. */
   if (peer->resent_from > 0
@@ -339,4 +286,20 @@ quo_backup_confirmed (QuoNode          *node,
       peer->resent_from = 0;
       resend (node, self, message->from, peer->confirmed + 1);
     }
+}
+
+void
+quo_backup_forwarded (QuoNode          *node,
+                      QuoBackup        *self,
+                      const QuoMessage *message)
+{
+  const Forward *m = quo_message_as (message, Forward);
+  QuoOp op = {
+    .client = (guint) m->client, .serial = m->serial,
+    .kind = m->conditional != 0 ? QUO_OP_CAS : QUO_OP_WRITE, .key = m->key,
+    .value = m->value, .expected = m->expected
+  };
+
+  if (quo_node_role (node) == ROLE_PRIMARY)
+    quo_backup_order (node, self, &op, (int) message->from);
 }

@@ -19,12 +19,7 @@
 /* A clock that runs fast turns a wait of a nanosecond into none. */
 #define ROUNDING QUO_MICROSECOND
 
-/**
- * quo_backup_promise:
- * @node: a backup
- * @self: its memory
- * @heartbeat_at: the primary's clock when it sent the heartbeat that has arrived
- */
+/* A heartbeat renews the promise. @heartbeat_at is by the primary's clock. */
 void
 quo_backup_promise (QuoNode   *node,
                     QuoBackup *self,
@@ -40,13 +35,7 @@ quo_backup_promise (QuoNode   *node,
   self->promised_until = quo_node_now (node) + options->fail_over_timeout.low;
 }
 
-/**
- * quo_backup_promise_left:
- * @node: a node that is asked to help another to lead
- * @self: its memory
- *
- * Returns: how long it has to wait before it may, ns; 0: no longer
- */
+/* Returns for how many ns the node must still not help another to lead. */
 QuoTime
 quo_backup_promise_left (QuoNode         *node,
                          const QuoBackup *self)
@@ -60,8 +49,8 @@ quo_backup_promise_left (QuoNode         *node,
   return self->promised_until - now + ROUNDING;
 }
 
-/* Whether no take-over can have succeeded by now. Who takes over needs the answers of
- * all but so many as have each acknowledged write; where loss is accepted, none. */
+/* The lease holds while too few nodes are free to answer a take-over. Where loss is
+ * accepted, a take-over needs no answers, so all must have promised. */
 static gboolean
 has_lease (QuoNode         *node,
            const QuoBackup *self)
@@ -91,13 +80,7 @@ may_read (QuoNode         *node,
              || has_lease (node, self));
 }
 
-/**
- * quo_backup_answer_reads:
- * @node: a node
- * @self: its memory
- *
- * Answers the reads that had to wait, if they need to no longer.
- */
+/* Answers the waiting reads once the store may be read. */
 void
 quo_backup_answer_reads (QuoNode   *node,
                          QuoBackup *self)
@@ -105,25 +88,14 @@ quo_backup_answer_reads (QuoNode   *node,
   if (self->reads->len == 0 || !may_read (node, self))
     return;
 
-  for (guint i = 0; i < self->reads->len; i++)
-    {
-      QuoBackupRead read = g_array_index (self->reads, QuoBackupRead, i);
-
-      quo_node_reply (node, (guint) read.client, read.serial, QUO_STATUS_OK,
-                      quo_backup_look_up (self->store, read.key));
-    }
+  quo_each (const QuoBackupRead, read, self->reads)
+    quo_node_reply (node, (guint) read->client, read->serial, QUO_STATUS_OK,
+                    quo_node_cell (node, FIELD_STORE, read->key, 0));
   g_array_set_size (self->reads, 0);
 }
 
-/**
- * quo_backup_read:
- * @node: the primary, or any node where reads are local
- * @self: its memory
- * @op: a read
- *
- * Answers it as soon as the store may be read. A client has one operation open at a
- * time: its latest is the only one that waits.
- */
+/* Answers it as soon as the store may be read. A client has one operation open at a
+ * time: its latest is the only one that waits. */
 void
 quo_backup_read (QuoNode     *node,
                  QuoBackup   *self,

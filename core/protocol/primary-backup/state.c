@@ -1,43 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The log and the store in memory, mirrored in the fields that others see. */
+/* A node's state is its role, its epoch, its log and its store. */
 
 #include "protocol/primary-backup/backup-private.h"
 
 #include "base/random.h"
 
-#define GENERATION_SHIFT 40
-
-/* Keys and values are interned: small and not negative. */
-static void
-put (GHashTable *map,
-     gint64      key,
-     gint64      value)
+enum
 {
-  g_hash_table_insert (map, GSIZE_TO_POINTER ((gsize) key),
-                       GSIZE_TO_POINTER ((gsize) value));
-}
+  PURPOSE_FAIL_OVER
+};
 
-/**
- * quo_backup_look_up:
- * @map: one of a node's maps
- * @key: interned, or a client
- *
- * Returns: the value, 0 when there is none
- */
-gint64
-quo_backup_look_up (GHashTable *map,
-                    gint64      key)
-{
-  return (gint64) GPOINTER_TO_SIZE (
-    g_hash_table_lookup (map, GSIZE_TO_POINTER ((gsize) key)));
-}
-
-/**
- * quo_backup_state_init:
- * @node: a node
- * @self: zeroed memory
- */
 void
 quo_backup_state_init (QuoNode   *node,
                        QuoBackup *self)
@@ -46,13 +19,8 @@ quo_backup_state_init (QuoNode   *node,
   self->n_nodes = quo_node_n_nodes (node);
   self->primary = QUO_NO_NODE;
   self->log = g_array_new (FALSE, FALSE, sizeof (QuoBackupEntry));
-  self->store = g_hash_table_new (NULL, NULL);
-  self->latest = g_hash_table_new (NULL, NULL);
-  self->sessions = g_hash_table_new (NULL, NULL);
-  self->early = g_hash_table_new_full (NULL, NULL, NULL, g_free);
   self->pending = g_array_new (FALSE, FALSE, sizeof (QuoBackupPending));
   self->reads = g_array_new (FALSE, FALSE, sizeof (QuoBackupRead));
-  self->facts = g_array_new (FALSE, FALSE, sizeof (QuoBackupFact));
   self->peers = g_new0 (QuoBackupPeer, self->n_nodes);
   self->complete_at = quo_node_now (node);
   self->heard_at = quo_node_now (node);
@@ -60,88 +28,21 @@ quo_backup_state_init (QuoNode   *node,
   self->promised_until = QUO_TIME_NEVER;
 }
 
-/**
- * quo_backup_state_clear:
- * @state: a #QuoBackup
- */
 void
 quo_backup_state_clear (gpointer state)
 {
   QuoBackup *self = state;
 
   g_clear_pointer (&self->log, g_array_unref);
-  g_clear_pointer (&self->store, g_hash_table_unref);
-  g_clear_pointer (&self->latest, g_hash_table_unref);
-  g_clear_pointer (&self->sessions, g_hash_table_unref);
+  quo_map_clear (&self->latest);
+  quo_map_clear (&self->sessions);
   g_clear_pointer (&self->pending, g_array_unref);
   g_clear_pointer (&self->reads, g_array_unref);
-  g_clear_pointer (&self->early, g_hash_table_unref);
-  g_clear_pointer (&self->facts, g_array_unref);
+  quo_map_clear_full (&self->early, g_free);
   g_clear_pointer (&self->peers, g_free);
 }
 
-/**
- * quo_backup_begin_step:
- * @self: a node's memory
- *
- * Drops what the step before left for the monitor.
- */
-void
-quo_backup_begin_step (QuoBackup *self)
-{
-  g_array_set_size (self->facts, 0);
-  self->dirty_from = 0;
-}
-
-/**
- * quo_backup_add_fact:
- * @self: a node's memory
- * @kind: what happened
- * @index: to which entry
- */
-void
-quo_backup_add_fact (QuoBackup         *self,
-                     QuoBackupFactKind  kind,
-                     gint64             index)
-{
-  QuoBackupFact fact = { kind, index };
-
-  g_array_append_val (self->facts, fact);
-}
-
-/**
- * quo_backup_length:
- * @self: a node's memory
- *
- * Returns: index of the last entry of its log, 0 when it is empty
- */
-gint64
-quo_backup_length (const QuoBackup *self)
-{
-  return self->log->len;
-}
-
-/**
- * quo_backup_entry:
- * @self: a node's memory
- * @index: 1 .. length
- *
- * Returns: (transfer none): the entry
- */
-const QuoBackupEntry *
-quo_backup_entry (const QuoBackup *self,
-                  gint64           index)
-{
-  return &g_array_index (self->log, QuoBackupEntry, index - 1);
-}
-
-/**
- * quo_backup_epoch_at:
- * @self: a node's memory
- * @index: 0 .. length
- *
- * Returns: the epoch of the entry, 0 before the first one
- */
+/* Returns the epoch of the entry, 0 before the first one. */
 gint64
 quo_backup_epoch_at (const QuoBackup *self,
                      gint64           index)
@@ -169,13 +70,14 @@ remember (QuoBackup            *self,
           gint64                index)
 {
   if (!entry->is_refused)
-    put (self->latest, entry->key, entry->value);
+    quo_map_set (&self->latest, entry->key, entry->value);
   if (entry->client >= 0)
-    put (self->sessions, entry->client, index);
+    quo_map_set (&self->sessions, entry->client, index);
 }
 
 static void
-add (QuoBackup            *self,
+add (QuoNode              *node,
+     QuoBackup            *self,
      const QuoBackupEntry *entry)
 {
   QuoBackupEntry added = *entry;
@@ -185,30 +87,26 @@ add (QuoBackup            *self,
   added.hash = chain (before, entry);
   g_array_append_val (self->log, added);
   remember (self, entry, length + 1);
-  if (self->dirty_from == 0 || self->dirty_from > length + 1)
-    self->dirty_from = length + 1;
+  quo_node_tell (node, &(QuoBackupFact) { FACT_APPENDED, length + 1 });
 }
 
-/**
- * quo_backup_append:
- * @node: a node
- * @self: its memory
- * @entry: goes behind the last one
- */
 void
 quo_backup_append (QuoNode              *node,
                    QuoBackup            *self,
                    const QuoBackupEntry *entry)
 {
-  gint64 log[QUO_MAX_COLUMNS] = { entry->epoch, entry->key, entry->value };
-  gint64 origin[QUO_MAX_COLUMNS] = {
-    entry->client, entry->serial, entry->at, entry->is_refused
+  const LogRow log = {
+    .epoch = entry->epoch, .key = entry->key, .value = entry->value
+  };
+  const OriginsRow origin = {
+    .client = entry->client, .serial = entry->serial, .at = entry->at,
+    .refused = entry->is_refused
   };
   gint64 index = quo_backup_length (self) + 1;
 
-  add (self, entry);
-  quo_node_set_row (node, FIELD_LOG, index, log);
-  quo_node_set_row (node, FIELD_ORIGINS, index, origin);
+  add (node, self, entry);
+  quo_node_set_row (node, FIELD_LOG, index, &log);
+  quo_node_set_row (node, FIELD_ORIGINS, index, &origin);
 }
 
 static void
@@ -221,7 +119,6 @@ run_entry (QuoNode   *node,
   self->executed_hash = chain (self->executed_hash, entry);
   if (entry->is_refused)
     return;
-  put (self->store, entry->key, entry->value);
   quo_node_set_row (node, FIELD_STORE, entry->key, columns);
 }
 
@@ -231,7 +128,6 @@ run_again (QuoNode   *node,
            QuoBackup *self,
            gint64     length)
 {
-  g_hash_table_remove_all (self->store);
   quo_node_clear_rows (node, FIELD_STORE);
   self->executed = 0;
   self->executed_hash = 0;
@@ -240,26 +136,21 @@ run_again (QuoNode   *node,
   quo_node_set (node, FIELD_EXECUTED, self->executed);
 }
 
-/**
- * quo_backup_cut:
- * @node: a node
- * @self: its memory
- * @length: what is left of its log
- *
- * The entries behind are lost: a primary of a later epoch does not have them.
- */
+/* Cuts the log to @length. The rest is lost: a later primary does not have it. */
 void
 quo_backup_cut (QuoNode   *node,
                 QuoBackup *self,
                 gint64     length)
 {
   gint64 n_lost = quo_backup_length (self) - length;
-  const gint64 fields[] = { n_lost, length + 1 };
+
+  g_assert (length >= 0);
 
   if (n_lost <= 0)
     return;
 
-  quo_node_note (node, NOTE_LOSES, fields);
+  quo_node_note (node, NOTE_LOSES,
+                 &(LosesNote) { .count = n_lost, .index = length + 1 });
   g_array_set_size (self->log, (guint) length);
   quo_node_truncate (node, FIELD_LOG, length + 1);
   quo_node_truncate (node, FIELD_ORIGINS, length + 1);
@@ -267,8 +158,8 @@ quo_backup_cut (QuoNode   *node,
   self->synced = MIN (self->synced, length);
   self->matched = MIN (self->matched, length);
   self->complete_from = MIN (self->complete_from, length);
-  g_hash_table_remove_all (self->latest);
-  g_hash_table_remove_all (self->sessions);
+  quo_map_clear (&self->latest);
+  quo_map_clear (&self->sessions);
   for (gint64 i = 1; i <= length; i++)
     remember (self, quo_backup_entry (self, i), i);
   for (guint i = self->pending->len; i > 0; i--)
@@ -284,14 +175,9 @@ quo_backup_cut (QuoNode   *node,
     run_again (node, self, length);
 }
 
-/**
- * quo_backup_load:
- * @node: a node that comes back, or whose log the scenario has filled
- * @self: its memory, initialised
- *
- * Reads the disk. Nothing is executed until a primary says how far. The store may be
- * read once it has all that is in the log now: this node has perhaps shown it before.
- */
+/* Reads the disk. Nothing is executed until a primary says how far. The store may be
+ * read once it has all that is in the log now: this node has perhaps shown it
+ * before. */
 void
 quo_backup_load (QuoNode   *node,
                  QuoBackup *self)
@@ -304,48 +190,31 @@ quo_backup_load (QuoNode   *node,
   for (guint i = 0; i < quo_table_n_rows (log); i++)
     {
       gint64 index;
-      const gint64 *row = quo_table_nth (log, i, &index);
-      const gint64 *origin = quo_table_get (origins, index);
+      const LogRow *row = (gconstpointer) quo_table_nth (log, i, &index);
+      const OriginsRow *origin = (gconstpointer) quo_table_get (origins, index);
       QuoBackupEntry entry = {
-        .epoch = row[0],
-        .key = row[1],
-        .value = row[2],
-        .client = origin != NULL ? origin[0] : QUO_NO_NODE,
-        .serial = origin != NULL ? origin[1] : 0,
-        .at = origin != NULL ? origin[2] : 0,
-        .is_refused = origin != NULL ? origin[3] : 0,
+        .epoch = row->epoch, .key = row->key, .value = row->value,
+        .client = origin != NULL ? origin->client : QUO_NO_NODE,
+        .serial = origin != NULL ? origin->serial : 0,
+        .at = origin != NULL ? origin->at : 0,
+        .is_refused = origin != NULL ? origin->refused : 0
       };
 
-      add (self, &entry);
+      add (node, self, &entry);
     }
   self->synced = quo_backup_length (self);
   self->complete_from = self->synced;
 }
 
-/**
- * quo_backup_executable:
- * @self: a node's memory
- *
- * What is shown to clients is on the node's own disk first, so that it is there after
- * a crash as well.
- *
- * Returns: the last entry that may be executed
- */
+/* What is shown to clients is on the node's own disk first, so that it is there after
+ * a crash as well. Returns the last entry that may be executed. */
 gint64
 quo_backup_executable (const QuoBackup *self)
 {
   return MIN (self->commit, self->synced);
 }
 
-/**
- * quo_backup_execute:
- * @node: a node
- * @self: its memory
- *
- * Executes the next entry.
- *
- * Returns: whether there was one that is committed
- */
+/* Executes the next entry. Returns whether there was one that is committed. */
 gboolean
 quo_backup_execute (QuoNode   *node,
                     QuoBackup *self)
@@ -359,18 +228,94 @@ quo_backup_execute (QuoNode   *node,
   return TRUE;
 }
 
-/**
- * quo_backup_sync_log:
- * @node: a node
- * @self: its memory
- *
- * Writes the log. The token says how long it is, and of which log: one that was
- * cut meanwhile must not be taken for the present one.
- */
 void
 quo_backup_sync_log (QuoNode   *node,
                      QuoBackup *self)
 {
-  quo_node_sync (node, WRITE_LOG,
-                 self->generation << GENERATION_SHIFT | quo_backup_length (self));
+  QuoBackupWritten written = { self->generation, quo_backup_length (self) };
+
+  quo_node_sync_item (node, WRITE_LOG, &written, sizeof written);
+}
+
+/* Returns how many nodes, the primary among them, have an entry on disk before it is
+ * acknowledged. */
+guint
+quo_backup_n_copies (const QuoNode *node)
+{
+  switch (quo_backup_options (node)->replication)
+    {
+    case REPLICATION_ASYNCHRONOUS:
+      return 1;
+    case REPLICATION_SEMI_SYNCHRONOUS:
+      return MIN (2, quo_node_n_nodes (node));
+    case REPLICATION_SYNCHRONOUS:
+    default:
+      return quo_node_n_nodes (node);
+    }
+}
+
+void
+quo_backup_set_role (QuoNode       *node,
+                     QuoBackup     *self,
+                     QuoBackupRole  role)
+{
+  if (quo_node_role (node) == role)
+    return;
+
+  if (quo_node_role (node) == ROLE_PRIMARY)
+    {
+      quo_node_note (node, NOTE_STEPS_DOWN,
+                     &(StepsDownNote) { .epoch = self->epoch });
+      quo_node_cancel_timer (node, TIMER_HEARTBEAT);
+      quo_node_clear_rows (node, FIELD_CONFIRMED);
+      /* Whoever leads now answers these when they are asked again. */
+      g_array_set_size (self->pending, 0);
+      if (quo_backup_options (node)->reads != READS_LOCAL)
+        g_array_set_size (self->reads, 0);
+      self->complete_at = quo_node_now (node);
+      self->known = quo_backup_length (self);
+    }
+  if (quo_node_role (node) == ROLE_TAKING_OVER)
+    quo_node_cancel_timer (node, TIMER_TAKE_OVER);
+  quo_node_set (node, FIELD_ROLE, role);
+}
+
+/* Enters @epoch if it is a later one. A primary of an earlier epoch steps down. */
+void
+quo_backup_adopt (QuoNode   *node,
+                  QuoBackup *self,
+                  gint64     epoch)
+{
+  if (epoch <= self->epoch)
+    return;
+
+  quo_backup_set_role (node, self, ROLE_BACKUP);
+  quo_map_clear_full (&self->early, g_free);
+  self->matched = 0;
+  self->epoch = epoch;
+  self->primary = QUO_NO_NODE;
+  self->heartbeat_at = QUO_TIME_NEVER;
+  quo_node_set (node, FIELD_EPOCH, epoch);
+  quo_node_set (node, FIELD_PRIMARY, QUO_NO_NODE);
+}
+
+/* Starts to wait for a primary anew. With manual fail-over the wait has no end. */
+void
+quo_backup_wait (QuoNode *node)
+{
+  const QuoBackupOptions *options = quo_backup_options (node);
+  QuoTime delay;
+
+  if (quo_node_timer_left (node, TIMER_STATUS) == QUO_TIME_NEVER)
+    quo_node_set_timer (node, TIMER_STATUS, options->heartbeat_interval);
+  if (options->fail_over == FAIL_OVER_MANUAL)
+    {
+      quo_node_cancel_timer (node, TIMER_FAIL_OVER);
+      quo_node_set (node, FIELD_DEADLINE, QUO_TIME_NEVER);
+      return;
+    }
+
+  delay = quo_node_random_time (node, PURPOSE_FAIL_OVER, options->fail_over_timeout);
+  quo_node_set_timer (node, TIMER_FAIL_OVER, delay);
+  quo_node_set (node, FIELD_DEADLINE, quo_node_deadline (node, delay));
 }

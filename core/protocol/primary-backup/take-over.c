@@ -7,7 +7,7 @@
 
 #include "protocol/primary-backup/backup-private.h"
 
-/* Any set of copies that acknowledged an entry has a member among so many. */
+/* This many answers include one from every set of copies that acknowledged an entry. */
 static guint
 n_answers_needed (const QuoNode *node,
                   const QuoBackup *self)
@@ -31,6 +31,8 @@ consider (QuoNode   *node,
           gint64     log_epoch,
           gint64     length)
 {
+  g_assert (!self->peers[who].has_answered && self->n_answers < self->n_nodes);
+
   self->peers[who].has_answered = TRUE;
   self->n_answers++;
   if (quo_node_has_fault (node, FAULT_PROMOTE_ANY))
@@ -49,8 +51,10 @@ static void
 conclude (QuoNode   *node,
           QuoBackup *self)
 {
-  const gint64 fields[] = { self->epoch };
-  const gint64 note[] = { self->best };
+  const StandIn fields = { .epoch = self->epoch };
+  const StandsInNote note = { .node = self->best };
+
+  g_assert (quo_node_role (node) == ROLE_TAKING_OVER);
 
   quo_node_cancel_timer (node, TIMER_TAKE_OVER);
   if (self->best == self->index)
@@ -59,31 +63,26 @@ conclude (QuoNode   *node,
       return;
     }
 
-  quo_node_note (node, NOTE_STANDS_IN, note);
-  quo_node_send (node, self->best, MESSAGE_STAND_IN, fields);
+  quo_node_note (node, NOTE_STANDS_IN, &note);
+  quo_node_send (node, self->best, MESSAGE_STAND_IN, &fields);
   quo_backup_set_role (node, self, ROLE_BACKUP);
-  quo_backup_wait (node, self);
+  quo_backup_wait (node);
 }
 
-/**
- * quo_backup_take_over:
- * @node: a node that is not the primary
- * @self: its memory
- *
- * Begins a new epoch. Its own promise is on disk before it asks the others.
- */
+/* Begins a new epoch. Its own promise is on disk before it asks the others. */
 void
 quo_backup_take_over (QuoNode   *node,
                       QuoBackup *self)
 {
   gint64 epoch = quo_node_has_fault (node, FAULT_IGNORE_EPOCHS)
                  ? MAX (self->epoch, 1) : next_own_epoch (self);
-  const gint64 fields[] = { epoch };
+
+  g_assert (quo_node_role (node) != ROLE_PRIMARY);
 
   quo_backup_adopt (node, self, epoch);
   quo_backup_set_role (node, self, ROLE_TAKING_OVER);
   quo_node_cancel_timer (node, TIMER_FAIL_OVER);
-  quo_node_note (node, NOTE_TAKES_OVER, fields);
+  quo_node_note (node, NOTE_TAKES_OVER, &(TakesOverNote) { .epoch = epoch });
   for (guint i = 0; i < self->n_nodes; i++)
     self->peers[i].has_answered = FALSE;
   self->n_answers = 0;
@@ -93,22 +92,16 @@ quo_backup_take_over (QuoNode   *node,
   quo_node_sync (node, WRITE_EPOCH, 0);
 }
 
-/**
- * quo_backup_ask:
- * @node: a node that takes over
- * @self: its memory
- *
- * Asks those that have not answered.
- */
-void
-quo_backup_ask (QuoNode   *node,
-                QuoBackup *self)
+/* Asks those that have not answered. */
+static void
+ask (QuoNode   *node,
+     QuoBackup *self)
 {
   QuoTime delay = quo_backup_options (node)->take_over_timeout;
   QuoTime left = quo_backup_promise_left (node, self);
-  const gint64 fields[] = { self->epoch };
+  const TakeOver fields = { .epoch = self->epoch };
 
-  if (self->role != ROLE_TAKING_OVER)
+  if (quo_node_role (node) != ROLE_TAKING_OVER)
     return;
 
   if (!self->peers[self->index].has_answered && left > 0)
@@ -123,115 +116,101 @@ quo_backup_ask (QuoNode   *node,
 
   for (guint i = 0; i < self->n_nodes; i++)
     if (i != self->index && !self->peers[i].has_answered)
-      quo_node_send (node, i, MESSAGE_TAKE_OVER, fields);
+      quo_node_send (node, i, MESSAGE_TAKE_OVER, &fields);
   quo_node_set_timer (node, TIMER_TAKE_OVER, delay);
   quo_node_set (node, FIELD_DEADLINE, quo_node_deadline (node, delay));
 }
 
-/**
- * quo_backup_asked:
- * @node: a node
- * @self: its memory
- * @message: a TAKE-OVER
- *
- * Promises to refuse older epochs. The promise is on disk before it is told.
- */
+static void
+tell (QuoNode   *node,
+      QuoBackup *self,
+      guint      to)
+{
+  quo_node_send (node, to, MESSAGE_POSITION, &(Position) {
+    .epoch = self->epoch, .log_epoch = self->log_epoch,
+    .index = quo_backup_length (self)
+  });
+}
+
+/* Promises to refuse older epochs. The promise is on disk before it is told. */
 void
 quo_backup_asked (QuoNode          *node,
                   QuoBackup        *self,
                   const QuoMessage *message)
 {
-  if (quo_backup_refuses (node, self, message))
+  const TakeOver *m = quo_message_as (message, TakeOver);
+
+  if (quo_backup_refuses (node, self, message->from, m->epoch))
     return;
 
-  if (self->role == ROLE_PRIMARY)
+  if (quo_node_role (node) == ROLE_PRIMARY)
     {
-      /* Only without epochs: it goes on leading. */
-      quo_backup_tell (node, self, message->from);
+      /* Only under the fault that ignores epochs does it go on leading. */
+      tell (node, self, message->from);
       return;
     }
   quo_backup_set_role (node, self, ROLE_BACKUP);
-  quo_backup_wait (node, self);
+  quo_backup_wait (node);
   quo_node_sync (node, WRITE_EPOCH, message->from + 1);
 }
 
-/**
- * quo_backup_promised:
- * @node: a node whose promise is on disk
- * @self: its memory
- * @to: who takes over
- *
- * Tells it, once the primary that it has promised to follow has no lease of it left.
- */
+/* The promise is on disk. @asker is the index of the node that takes over plus 1, or
+ * 0 for this node. It is told once the old primary's lease has run out. */
 void
 quo_backup_promised (QuoNode   *node,
                      QuoBackup *self,
-                     guint      to)
+                     gint64     asker)
 {
   QuoTime left = quo_backup_promise_left (node, self);
 
-  if (left > 0)
-    quo_node_wake_after (node, TIMER_PROMISE, left, to + 1);
+  if (asker == 0)
+    ask (node, self);
+  else if (left > 0)
+    quo_node_wake_after (node, TIMER_PROMISE, left, asker);
   else
-    quo_backup_tell (node, self, to);
+    tell (node, self, (guint) asker - 1);
 }
 
-/**
- * quo_backup_tell:
- * @node: a node
- * @self: its memory
- * @to: who takes over
- */
-void
-quo_backup_tell (QuoNode   *node,
-                 QuoBackup *self,
-                 guint      to)
-{
-  const gint64 fields[] = {
-    self->epoch, self->log_epoch, quo_backup_length (self)
-  };
-
-  quo_node_send (node, to, MESSAGE_POSITION, fields);
-}
-
-/**
- * quo_backup_told:
- * @node: a node
- * @self: its memory
- * @message: a POSITION
- */
 void
 quo_backup_told (QuoNode          *node,
                  QuoBackup        *self,
                  const QuoMessage *message)
 {
-  if (self->role != ROLE_TAKING_OVER || message->fields[0] != self->epoch
+  const Position *m = quo_message_as (message, Position);
+
+  if (quo_node_role (node) != ROLE_TAKING_OVER || m->epoch != self->epoch
       || self->peers[message->from].has_answered)
     return;
 
-  consider (node, self, message->from, message->fields[1], message->fields[2]);
+  consider (node, self, message->from, m->log_epoch, m->index);
   if (self->n_answers >= n_answers_needed (node, self))
     conclude (node, self);
 }
 
-/**
- * quo_backup_give_up_waiting:
- * @node: a node that takes over
- * @self: its memory
- *
- * Whoever has not answered may be the only one with an acknowledged write: the
- * scenario says whether to wait for it or to go on without.
- */
+/* Whoever has not answered may be the only one with an acknowledged write: the
+ * scenario says whether to wait for it or to go on without. */
 void
 quo_backup_give_up_waiting (QuoNode   *node,
                             QuoBackup *self)
 {
-  if (self->role != ROLE_TAKING_OVER)
+  if (quo_node_role (node) != ROLE_TAKING_OVER)
     return;
 
   if (quo_backup_options (node)->loss == LOSS_ACCEPTED
       && self->peers[self->index].has_answered)
     conclude (node, self);
   else
-    quo_backup_ask (node, self);
+    ask (node, self);
+}
+
+/* The node that took over has found that this one has the best log. */
+void
+quo_backup_stand_in (QuoNode          *node,
+                     QuoBackup        *self,
+                     const QuoMessage *message)
+{
+  const StandIn *m = quo_message_as (message, StandIn);
+
+  if (m->epoch == self->epoch && quo_node_role (node) == ROLE_BACKUP)
+    quo_backup_take_over (node, self);
 }
