@@ -5,15 +5,6 @@
 
 #include "protocol/quorum-store/quorum-private.h"
 
-enum
-{
-  ROW_KEY,
-  ROW_STAMP,
-  ROW_NODE,
-  ROW_VERSION,
-  N_ROW
-};
-
 static gboolean
 share (QuoNode *node,
        gint64   key,
@@ -25,13 +16,12 @@ share (QuoNode *node,
          && quo_quorum_is_home (&world, key, quo_node_index (node));
 }
 
-/* A neighbour that keeps data, by chance; or none. */
+/* Picks a random neighbour that keeps data, or QUO_NO_NODE. */
 static int
 choose_neighbour (QuoNode *node)
 {
   const QuoQuorumOptions *options = quo_node_options (node);
-  guint n_data = (guint) MAX (1, (gint64) quo_node_n_nodes (node)
-                                 - options->n_proxies);
+  guint n_data = quo_quorum_n_data (options, quo_node_n_nodes (node));
   guint n = quo_node_n_neighbours (node);
   g_autofree guint *known = g_new (guint, MAX (1, n));
   guint n_known = 0;
@@ -42,17 +32,11 @@ choose_neighbour (QuoNode *node)
   if (n_known == 0)
     return QUO_NO_NODE;
 
-  return (int) known[quo_node_random_below (node, CHANCE_PEER, n_known)];
+  return (int) known[quo_node_random_below (node, PURPOSE_PEER, n_known)];
 }
 
-/**
- * quo_quorum_compare_with_neighbour:
- * @node: a node
- * @self: its memory
- *
- * Tells one neighbour the versions of the next keys that both keep. The range of
- * keys goes along: what of it the neighbour alone has is missing here.
- */
+/* Tells one neighbour the versions of the next keys that both keep. The range of keys
+ * goes along: what of it the neighbour alone has is missing here. */
 void
 quo_quorum_compare_with_neighbour (QuoNode   *node,
                                    QuoQuorum *self)
@@ -63,9 +47,9 @@ quo_quorum_compare_with_neighbour (QuoNode   *node,
   guint first = quo_table_position (store, self->cursor + 1);
   guint last = (guint) MIN ((gint64) n_rows,
                             (gint64) first + options->anti_entropy_keys);
-  gint64 range[] = { self->cursor + 1, G_MAXINT32 };
+  Digest range = { .from = self->cursor + 1, .to = G_MAXINT32 };
   int other = choose_neighbour (node);
-  g_autofree gint64 *rows = g_new (gint64, (gsize) MAX (1, last - first) * N_ROW);
+  g_autofree DigestItem *rows = g_new (DigestItem, last - first);
   guint n = 0;
 
   if (other == QUO_NO_NODE)
@@ -74,24 +58,20 @@ quo_quorum_compare_with_neighbour (QuoNode   *node,
   for (guint i = first; i < last; i++)
     {
       gint64 key;
-      const gint64 *row = quo_table_nth (store, i, &key);
+      const QuoQuorumRecord *row = (gconstpointer) quo_table_nth (store, i, &key);
 
       if (last < n_rows)
-        range[1] = key;
+        range.to = key;
       if (!share (node, key, (guint) other)
           || !quo_quorum_is_settled (node, self, key))
         continue;
-      rows[n * N_ROW + ROW_KEY] = key;
-      rows[n * N_ROW + ROW_STAMP] = row[1];
-      rows[n * N_ROW + ROW_NODE] = row[2];
-      rows[n * N_ROW + ROW_VERSION] = row[3];
-      n++;
+      rows[n++] = (DigestItem) { key, row->stamp, row->node, row->version };
     }
-  self->cursor = last < n_rows ? range[1] : 0;
-  quo_node_send_rows (node, (guint) other, MESSAGE_DIGEST, range, rows, n);
+  self->cursor = last < n_rows ? range.to : 0;
+  quo_node_send_rows (node, (guint) other, MESSAGE_DIGEST, &range, rows, n);
 }
 
-static const gint64 *
+static const DigestItem *
 find_row (const QuoMessage *digest,
           gint64            key)
 {
@@ -101,11 +81,11 @@ find_row (const QuoMessage *digest,
   while (low < high)
     {
       guint middle = low + (high - low) / 2;
-      const gint64 *row = digest->rows + (gsize) middle * N_ROW;
+      const DigestItem *row = &quo_message_rows (digest, DigestItem)[middle];
 
-      if (row[ROW_KEY] == key)
+      if (row->key == key)
         return row;
-      if (row[ROW_KEY] < key)
+      if (row->key < key)
         low = middle + 1;
       else
         high = middle;
@@ -114,14 +94,14 @@ find_row (const QuoMessage *digest,
   return NULL;
 }
 
-/* Of siblings the digest says only whether they are the same. */
+/* For siblings a digest says only whether they are the same. */
 static gboolean
 is_behind (QuoNode               *node,
            const QuoQuorumRecord *mine,
-           const gint64          *row)
+           const DigestItem      *row)
 {
   QuoQuorumWorld world = { node, NULL };
-  QuoQuorumRecord theirs = { 0, row[ROW_STAMP], row[ROW_NODE], row[ROW_VERSION] };
+  QuoQuorumRecord theirs = { 0, row->stamp, row->writer, row->version };
 
   if (quo_quorum_is_siblings (&world))
     return mine->version != theirs.version;
@@ -134,10 +114,10 @@ is_behind (QuoNode               *node,
 static gboolean
 is_ahead (QuoNode               *node,
           const QuoQuorumRecord *mine,
-          const gint64          *row)
+          const DigestItem      *row)
 {
   QuoQuorumWorld world = { node, NULL };
-  QuoQuorumRecord theirs = { 0, row[ROW_STAMP], row[ROW_NODE], row[ROW_VERSION] };
+  QuoQuorumRecord theirs = { 0, row->stamp, row->writer, row->version };
 
   if (quo_quorum_is_siblings (&world))
     return mine->version != theirs.version;
@@ -147,14 +127,7 @@ is_ahead (QuoNode               *node,
   return quo_quorum_compare (&theirs, mine) > 0;
 }
 
-/**
- * quo_quorum_compare_digest:
- * @node: a node
- * @self: its memory
- * @digest: what another node has of a range of keys
- *
- * Gives what the other lacks and asks for what this one lacks.
- */
+/* Gives what the other lacks and asks for what this one lacks. */
 void
 quo_quorum_compare_digest (QuoNode          *node,
                            QuoQuorum        *self,
@@ -162,17 +135,18 @@ quo_quorum_compare_digest (QuoNode          *node,
 {
   const QuoTable *store = quo_node_table (node, FIELD_STORE);
   g_autofree gint64 *keys = g_new (gint64, MAX (1, digest->n_rows));
+  const Digest *range = quo_message_as (digest, Digest);
   guint n_keys = 0;
   gint64 key;
 
-  for (guint i = quo_table_position (store, digest->fields[0]);
+  for (guint i = quo_table_position (store, range->from);
        i < quo_table_n_rows (store); i++)
     {
-      const gint64 *mine = quo_table_nth (store, i, &key);
-      QuoQuorumRecord record = { mine[0], mine[1], mine[2], mine[3] };
-      const gint64 *row = find_row (digest, key);
+      QuoQuorumRecord record =
+        *(const QuoQuorumRecord *) quo_table_nth (store, i, &key);
+      const DigestItem *row = find_row (digest, key);
 
-      if (key > digest->fields[1])
+      if (key > range->to)
         break;
       if (!quo_quorum_is_settled (node, self, key))
         continue;
@@ -183,23 +157,17 @@ quo_quorum_compare_digest (QuoNode          *node,
     }
   for (guint i = 0; i < digest->n_rows; i++)
     {
-      const gint64 *row = digest->rows + (gsize) i * N_ROW;
+      const DigestItem *row = &quo_message_rows (digest, DigestItem)[i];
       QuoQuorumRecord record;
 
-      quo_quorum_get (node, row[ROW_KEY], &record);
+      quo_quorum_get (node, row->key, &record);
       if (is_ahead (node, &record, row))
-        keys[n_keys++] = row[ROW_KEY];
+        keys[n_keys++] = row->key;
     }
   if (n_keys > 0)
     quo_node_send_rows (node, digest->from, MESSAGE_WANT, NULL, keys, n_keys);
 }
 
-/**
- * quo_quorum_wanted:
- * @node: a node
- * @self: its memory
- * @want: keys that another node has older versions of
- */
 void
 quo_quorum_wanted (QuoNode          *node,
                    QuoQuorum        *self,

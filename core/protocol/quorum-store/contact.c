@@ -4,14 +4,7 @@
 
 #include "protocol/quorum-store/quorum-private.h"
 
-/**
- * quo_quorum_is_suspected:
- * @node: a node
- * @self: its memory
- * @other: index of another node
- *
- * Returns: whether @other did not answer lately
- */
+/* Returns whether @other did not answer lately. */
 gboolean
 quo_quorum_is_suspected (QuoNode   *node,
                          QuoQuorum *self,
@@ -21,16 +14,9 @@ quo_quorum_is_suspected (QuoNode   *node,
          && g_array_index (self->suspected, QuoTime, other) > quo_node_now (node);
 }
 
-/**
- * quo_quorum_suspect:
- * @node: a node
- * @self: its memory
- * @other: index of a node that did not answer in time
- *
- * A node's own view of who is away; nobody is told (DeCandia et al. 2007, section
- * 4.8.3). It ends when anything comes from @other, or after a while: else nobody
- * would ever ask again.
- */
+/* A node suspects another on its own and tells nobody (DeCandia et al. 2007, section
+ * 4.8.3). That ends with any message from it, or after a while, so that it is asked
+ * again. */
 void
 quo_quorum_suspect (QuoNode   *node,
                     QuoQuorum *self,
@@ -38,7 +24,6 @@ quo_quorum_suspect (QuoNode   *node,
 {
   const QuoQuorumOptions *options = quo_node_options (node);
   QuoTime *until;
-  gint64 fields[] = { other };
 
   if (self->suspected->len == 0)
     g_array_set_size (self->suspected, quo_node_n_nodes (node));
@@ -47,18 +32,12 @@ quo_quorum_suspect (QuoNode   *node,
     {
       self->n_suspected++;
       quo_node_set_row (node, FIELD_SUSPECTS, other, NULL);
-      quo_node_note (node, NOTE_SUSPECTS, fields);
+      quo_node_note (node, NOTE_SUSPECTS, &(SuspectsNote) { .node = other });
     }
   *until = quo_node_now (node) + options->suspicion;
   quo_node_wake_after (node, TIMER_SUSPICION, options->suspicion, other);
 }
 
-/**
- * quo_quorum_trust:
- * @node: a node
- * @self: its memory
- * @other: index of a node that was heard of
- */
 void
 quo_quorum_trust (QuoNode   *node,
                   QuoQuorum *self,
@@ -73,7 +52,7 @@ quo_quorum_trust (QuoNode   *node,
   quo_node_remove_row (node, FIELD_SUSPECTS, other);
 }
 
-/* At the coordinator itself, without a message. */
+/* The coordinator asks its own replica without a message. */
 static void
 ask_oneself (QuoNode          *node,
              QuoQuorum        *self,
@@ -97,18 +76,12 @@ ask_oneself (QuoNode          *node,
       quo_quorum_keep_hint (node, self, &sync);
       return;
     }
-  quo_quorum_learn (node, self, request->key, &request->record);
-  quo_quorum_sync (node, self, SYNC_WRITE, &sync);
+  quo_quorum_learn (node, request->key, &request->record);
+  quo_quorum_sync (node, self, WRITE_VALUE, &sync);
 }
 
-/**
- * quo_quorum_ask:
- * @node: a coordinator
- * @self: its memory
- * @request: an operation; may be gone afterwards
- * @to: who is asked
- * @stands_for: the replica in whose place, or %QUO_NO_NODE
- */
+/* Asks @to, in place of the replica @stands_for unless that is QUO_NO_NODE. The
+ * request may be freed. */
 void
 quo_quorum_ask (QuoNode          *node,
                 QuoQuorum        *self,
@@ -121,30 +94,32 @@ quo_quorum_ask (QuoNode          *node,
     .stands_for = stands_for,
     .record = QUO_QUORUM_NOTHING,
   };
-  gint64 fields[] = { request->id, request->key };
+  const Read fields = { .request = request->id, .key = request->key };
 
   g_array_append_val (request->asked, asked);
   if (to == quo_node_index (node))
     ask_oneself (node, self, request, stands_for);
   else if (request->kind == QUO_OP_READ)
-    quo_node_send (node, to, MESSAGE_READ, fields);
+    quo_node_send (node, to, MESSAGE_READ, &fields);
   else
     quo_quorum_send_record (node, to,
                             stands_for == QUO_NO_NODE ? MESSAGE_WRITE : MESSAGE_HINT,
                             request->id, stands_for, request->key, &request->record);
 }
 
-/* Of the key's replicas as many as must answer, by chance, and no others: the
- * probabilistic quorums of Malkhi, Reiter and Wright, PODC 1997. */
+/* Picks a random quorum of the key's replicas (Malkhi, Reiter and Wright, PODC
+ * 1997). */
 static void
 choose_few (QuoNode          *node,
             QuoQuorumRequest *request,
             guint            *homes)
 {
+  g_assert (request->n_needed <= request->n_homes);
+
   for (guint i = 0; i < request->n_needed; i++)
     {
       guint other = i
-                    + (guint) quo_node_random_below (node, CHANCE_CONTACT,
+                    + (guint) quo_node_random_below (node, PURPOSE_CONTACT,
                                                      request->n_homes - i);
       guint swap = homes[i];
 
@@ -153,8 +128,8 @@ choose_few (QuoNode          *node,
     }
 }
 
-/* DeCandia et al. 2007, section 4.6: the first healthy nodes of the preference
- * list; one that is not a replica stands in for one that is and is away. */
+/* A sloppy quorum takes the first healthy nodes of the preference list. A later node
+ * stands in for each replica that is away (DeCandia et al. 2007, section 4.6). */
 static guint
 choose_healthy (QuoNode          *node,
                 QuoQuorum        *self,
@@ -182,14 +157,7 @@ choose_healthy (QuoNode          *node,
   return n_plan;
 }
 
-/**
- * quo_quorum_choose:
- * @node: a coordinator
- * @self: its memory
- * @request: an operation; may be gone afterwards
- *
- * Asks all that are to be asked at once, but for oneself when that was done.
- */
+/* Asks all replicas that have to be asked. The request may be freed. */
 void
 quo_quorum_choose (QuoNode          *node,
                    QuoQuorum        *self,
@@ -213,8 +181,7 @@ quo_quorum_choose (QuoNode          *node,
   if (request->is_sloppy)
     n_plan = choose_healthy (node, self, request, nodes, n, plan);
 
-  /* Oneself last: the others' messages are on their way before the own answer
-   * can end the operation. */
+  /* The coordinator asks itself last, because its own answer can end the operation. */
   for (guint i = 0; i < n_plan; i++)
     if (plan[i].node != quo_node_index (node))
       quo_quorum_ask (node, self, request, plan[i].node, plan[i].stands_for);

@@ -5,10 +5,6 @@
 
 #include "protocol/quorum-store/quorum-private.h"
 
-/**
- * quo_quorum_request_free:
- * @request: (transfer full): an operation
- */
 void
 quo_quorum_request_free (gpointer request)
 {
@@ -22,27 +18,19 @@ static QuoQuorumRequest *
 find_request (QuoQuorum *self,
               gint64     id)
 {
-  return g_hash_table_lookup (self->requests, GSIZE_TO_POINTER ((gsize) id));
+  return quo_map_lookup (&self->requests, id);
 }
 
-static QuoQuorumAsked *
-nth_asked (const QuoQuorumRequest *request,
-           guint                   nth)
-{
-  return &g_array_index (request->asked, QuoQuorumAsked, nth);
-}
-
-/* One that has not answered yet, if there is one. */
+/* Finds the node's entry, preferring one that has no answer yet. */
 static QuoQuorumAsked *
 find_asked (const QuoQuorumRequest *request,
             guint                   node)
 {
   QuoQuorumAsked *found = NULL;
 
-  for (guint i = 0; i < request->asked->len; i++)
-    if (nth_asked (request, i)->node == node
-        && (found == NULL || found->has_answered))
-      found = nth_asked (request, i);
+  quo_each (QuoQuorumAsked, asked, request->asked)
+    if (asked->node == node && (found == NULL || found->has_answered))
+      found = asked;
 
   return found;
 }
@@ -53,15 +41,15 @@ show (QuoNode          *node,
       QuoQuorumRequest *request)
 {
   const QuoQuorumOptions *options = quo_node_options (node);
-  gint64 columns[] = {
-    request->kind, request->key, request->n_counted, request->n_needed
+  const RequestsRow columns = {
+    .op = request->kind, .key = request->key, .answers = request->n_counted,
+    .needed = request->n_needed
   };
   gboolean is_proxy = (gint64) quo_node_index (node)
-                      >= MAX (1, (gint64) quo_node_n_nodes (node)
-                                 - options->n_proxies);
+                      >= quo_quorum_n_data (options, quo_node_n_nodes (node));
 
-  if (request->phase != ANSWERED)
-    quo_node_set_row (node, FIELD_REQUESTS, request->id, columns);
+  if (request->phase != PHASE_ANSWERED)
+    quo_node_set_row (node, FIELD_REQUESTS, request->id, &columns);
   else
     quo_node_remove_row (node, FIELD_REQUESTS, request->id);
   quo_node_set (node, FIELD_ROLE,
@@ -88,14 +76,10 @@ is_counted (QuoNode                *node,
          != quo_node_region (node, quo_node_index (node)))
     return FALSE;
 
-  for (guint i = 0; i < request->asked->len; i++)
-    {
-      const QuoQuorumAsked *other = nth_asked (request, i);
-
-      if (other != asked && other->has_answered
-          && place_of (other) == place_of (asked))
-        return FALSE;
-    }
+  quo_each (const QuoQuorumAsked, other, request->asked)
+    if (other != asked && other->has_answered
+        && place_of (other) == place_of (asked))
+      return FALSE;
 
   return TRUE;
 }
@@ -107,15 +91,11 @@ n_having (QuoNode                *node,
   QuoQuorumWorld world = { node, NULL };
   guint n = 0;
 
-  for (guint i = 0; i < request->asked->len; i++)
-    {
-      const QuoQuorumAsked *asked = nth_asked (request, i);
-
-      if (asked->has_answered && !asked->is_repairing
-          && quo_quorum_covers (&world, &asked->record, &request->record)
-          && is_counted (node, request, asked))
-        n++;
-    }
+  quo_each (const QuoQuorumAsked, asked, request->asked)
+    if (asked->has_answered && !asked->is_repairing
+        && quo_quorum_covers (&world, &asked->record, &request->record)
+        && is_counted (node, request, asked))
+      n++;
 
   return n;
 }
@@ -123,14 +103,14 @@ n_having (QuoNode                *node,
 static gboolean
 has_everybody (const QuoQuorumRequest *request)
 {
-  for (guint i = 0; i < request->asked->len; i++)
-    if (!nth_asked (request, i)->has_answered || nth_asked (request, i)->is_repairing)
+  quo_each (QuoQuorumAsked, asked, request->asked)
+    if (!asked->has_answered || asked->is_repairing)
       return FALSE;
 
   return TRUE;
 }
 
-/* @id 0: nobody waits for it. */
+/* Sends a replica the newer record. With @id 0 nobody waits for it. */
 static void
 repair (QuoNode               *node,
         QuoQuorum             *self,
@@ -145,17 +125,17 @@ repair (QuoNode               *node,
     .stands_for = QUO_NO_NODE,
     .key = request->key,
   };
-  gint64 fields[] = { to, request->key };
 
-  quo_node_note (node, NOTE_REPAIRS, fields);
+  quo_node_note (node, NOTE_REPAIRS,
+                 &(RepairsNote) { .node = to, .key = request->key });
   if (to != quo_node_index (node))
     {
       quo_quorum_send_record (node, to, MESSAGE_REPAIR, id, QUO_NO_NODE, request->key,
                               record);
       return;
     }
-  quo_quorum_learn (node, self, request->key, record);
-  quo_quorum_sync (node, self, SYNC_REPAIR, &sync);
+  quo_quorum_learn (node, request->key, record);
+  quo_quorum_sync (node, self, WRITE_REPAIR, &sync);
 }
 
 /* All have answered, or those who have not will not: what was older is put right
@@ -168,17 +148,20 @@ finish (QuoNode          *node,
   const QuoQuorumOptions *options = quo_node_options (node);
   QuoQuorumWorld world = { node, NULL };
 
+  g_assert (request->phase == PHASE_ANSWERED);
+
   if (request->kind == QUO_OP_READ && options->read_repair != REPAIR_OFF)
     for (guint i = 0; i < request->asked->len; i++)
       {
-        const QuoQuorumAsked *asked = nth_asked (request, i);
+        const QuoQuorumAsked *asked = &g_array_index (request->asked, QuoQuorumAsked,
+                                                      i);
 
         if (asked->has_answered && !asked->is_repairing
             && asked->stands_for == QUO_NO_NODE
             && !quo_quorum_covers (&world, &asked->record, &request->newest))
           repair (node, self, request, asked->node, 0, &request->newest);
       }
-  g_hash_table_remove (self->requests, GSIZE_TO_POINTER ((gsize) request->id));
+  quo_quorum_request_free (quo_map_steal (&self->requests, request->id));
 }
 
 static void
@@ -186,7 +169,9 @@ settle (QuoNode          *node,
         QuoQuorum        *self,
         QuoQuorumRequest *request)
 {
-  request->phase = ANSWERED;
+  g_assert (request->phase != PHASE_ANSWERED && self->n_open > 0);
+
+  request->phase = PHASE_ANSWERED;
   self->n_open--;
   show (node, self, request);
 }
@@ -203,20 +188,15 @@ is_promise (QuoNode                *node,
 
 static void
 tell_outcome (QuoNode           *node,
-              QuoQuorum         *self,
               QuoQuorumRequest  *request,
               QuoQuorumFactKind  kind)
 {
-  QuoQuorumFact *fact = quo_quorum_tell (self, kind, request->key);
-
-  fact->id = request->id;
-  fact->record = request->record;
-  fact->a = request->n_needed;
-  fact->b = request->n_homes;
-  fact->is_promised = is_promise (node, request);
-  fact->dot = request->dot;
-  fact->client = request->client;
-  fact->serial = request->serial;
+  quo_node_tell (node, &(QuoQuorumFact) {
+    kind, request->key, .id = request->id, .record = request->record,
+    .a = request->n_needed, .b = request->n_homes,
+    .is_promised = is_promise (node, request), .dot = request->dot,
+    .client = request->client, .serial = request->serial
+  });
 }
 
 static void
@@ -224,11 +204,11 @@ answer_write (QuoNode          *node,
               QuoQuorum        *self,
               QuoQuorumRequest *request)
 {
-  gint64 fields[] = { request->key, request->record.value };
+  const WrittenNote fields = { .key = request->key, .value = request->record.value };
 
   settle (node, self, request);
-  quo_node_note (node, NOTE_WRITTEN, fields);
-  tell_outcome (node, self, request, FACT_WROTE);
+  quo_node_note (node, NOTE_WRITTEN, &fields);
+  tell_outcome (node, request, FACT_WROTE);
   quo_node_reply (node, request->client, request->serial, QUO_STATUS_OK, 0);
 }
 
@@ -241,15 +221,12 @@ answer_read (QuoNode          *node,
   gint64 context = 0;
 
   settle (node, self, request);
-  for (guint i = 0; i < request->asked->len; i++)
-    if (nth_asked (request, i)->has_answered)
-      {
-        QuoQuorumFact *fact = quo_quorum_tell (self, FACT_ANSWERED_BY, request->key);
-
-        fact->id = request->id;
-        fact->a = nth_asked (request, i)->node;
-      }
-  tell_outcome (node, self, request, FACT_READ);
+  quo_each (QuoQuorumAsked, asked, request->asked)
+    if (asked->has_answered)
+      quo_node_tell (node, &(QuoQuorumFact) {
+        FACT_ANSWERED_BY, request->key, .id = request->id, .a = asked->node
+      });
+  tell_outcome (node, request, FACT_READ);
   if (quo_quorum_is_siblings (&world))
     context = quo_quorum_context (node, &request->record);
   quo_node_reply_with_context (node, request->client, request->serial,
@@ -275,10 +252,10 @@ write_back (QuoNode          *node,
                                    request->n_homes)))
     return FALSE;
 
-  request->phase = WRITING_BACK;
+  request->phase = PHASE_WRITING_BACK;
   for (guint i = 0; i < request->asked->len; i++)
     {
-      QuoQuorumAsked *asked = nth_asked (request, i);
+      QuoQuorumAsked *asked = &g_array_index (request->asked, QuoQuorumAsked, i);
 
       if (!asked->has_answered && !options->has_write_back)
         continue;
@@ -315,7 +292,7 @@ written_back (QuoNode          *node,
   const QuoQuorumOptions *options = quo_node_options (node);
   gboolean is_done = TRUE;
 
-  if (request->phase != WRITING_BACK)
+  if (request->phase != PHASE_WRITING_BACK)
     return;
 
   if (options->has_write_back)
@@ -323,8 +300,8 @@ written_back (QuoNode          *node,
               >= quo_quorum_needed (options, FALSE, request->n_homes,
                                     request->n_homes);
   else
-    for (guint i = 0; i < request->asked->len; i++)
-      if (nth_asked (request, i)->is_repairing)
+    quo_each (QuoQuorumAsked, asked, request->asked)
+      if (asked->is_repairing)
         is_done = FALSE;
   if (is_done)
     answer_read (node, self, request);
@@ -338,12 +315,13 @@ count (QuoNode          *node,
   guint n_needed = request->n_needed;
 
   request->n_counted++;
-  if (request->phase != ASKING)
+  if (request->phase != PHASE_ASKING)
     return;
 
   if (request->kind != QUO_OP_READ
       && quo_node_has_fault (node, FAULT_ACK_BEFORE_QUORUM))
     n_needed = 1;
+  /* An operation succeeds when R or W replicas have answered (section 4.5). */
   if (request->n_counted < n_needed)
     show (node, self, request);
   else if (request->kind == QUO_OP_READ)
@@ -352,20 +330,12 @@ count (QuoNode          *node,
     answer_write (node, self, request);
 }
 
-/**
- * quo_quorum_acknowledged:
- * @node: a coordinator
- * @self: its memory
- * @from: who has it on disk
- * @id: of the operation
- *
- * A write is on one more disk, or what a read writes back.
- */
-void
-quo_quorum_acknowledged (QuoNode   *node,
-                         QuoQuorum *self,
-                         guint      from,
-                         gint64     id)
+/* A write is on one more disk, or what a read writes back. */
+static void
+acknowledged (QuoNode   *node,
+              QuoQuorum *self,
+              guint      from,
+              gint64     id)
 {
   QuoQuorumRequest *request = find_request (self, id);
   QuoQuorumAsked *asked = request != NULL ? find_asked (request, from) : NULL;
@@ -398,24 +368,16 @@ quo_quorum_acknowledged (QuoNode   *node,
       count (node, self, request);
     }
 
-  if (request->phase == ANSWERED && has_everybody (request))
+  if (request->phase == PHASE_ANSWERED && has_everybody (request))
     finish (node, self, request);
 }
 
-/**
- * quo_quorum_answered:
- * @node: a coordinator
- * @self: its memory
- * @from: who answers a read
- * @id: of the operation
- * @record: what it has
- */
-void
-quo_quorum_answered (QuoNode               *node,
-                     QuoQuorum             *self,
-                     guint                  from,
-                     gint64                 id,
-                     const QuoQuorumRecord *record)
+static void
+answered (QuoNode               *node,
+          QuoQuorum             *self,
+          guint                  from,
+          gint64                 id,
+          const QuoQuorumRecord *record)
 {
   QuoQuorumRequest *request = find_request (self, id);
   QuoQuorumAsked *asked = request != NULL ? find_asked (request, from) : NULL;
@@ -426,15 +388,28 @@ quo_quorum_answered (QuoNode               *node,
   asked->has_answered = TRUE;
   asked->record = *record;
   quo_quorum_merge (node, &request->newest, record);
-  if (request->phase == ASKING)
+  if (request->phase == PHASE_ASKING)
     {
       request->record = request->newest;
       if (is_counted (node, request, asked))
         count (node, self, request);
     }
 
-  if (request->phase == ANSWERED && has_everybody (request))
+  if (request->phase == PHASE_ANSWERED && has_everybody (request))
     finish (node, self, request);
+}
+
+void
+quo_quorum_hear (QuoNode               *node,
+                 gpointer               state,
+                 guint                  from,
+                 gint64                 id,
+                 const QuoQuorumRecord *record)
+{
+  if (record != NULL)
+    answered (node, state, from, id, record);
+  else
+    acknowledged (node, state, from, id);
 }
 
 /* A hint at the coordinator itself, as Cassandra keeps it: it makes no quorum. */
@@ -474,15 +449,8 @@ next_fallback (QuoNode          *node,
   return QUO_NO_NODE;
 }
 
-/**
- * quo_quorum_fall_back:
- * @node: a coordinator
- * @self: its memory
- * @id: of an operation that waits for some time
- *
- * Who has not answered is suspected; another takes its place, or a hint is kept
- * for it.
- */
+/* A replica that has not answered in time is suspected. Another takes its place, or a
+ * hint is kept for it. */
 void
 quo_quorum_fall_back (QuoNode   *node,
                       QuoQuorum *self,
@@ -493,7 +461,7 @@ quo_quorum_fall_back (QuoNode   *node,
 
   for (guint i = 0; i < n; i++)
     {
-      QuoQuorumAsked *asked = nth_asked (request, i);
+      QuoQuorumAsked *asked = &g_array_index (request->asked, QuoQuorumAsked, i);
       guint home = place_of (asked);
       int other = QUO_NO_NODE;
 
@@ -514,15 +482,8 @@ quo_quorum_fall_back (QuoNode   *node,
     }
 }
 
-/**
- * quo_quorum_give_up:
- * @node: a coordinator
- * @self: its memory
- * @id: of an operation whose time is over
- *
- * A read that did not reach its quorum has failed. Of a write nobody can say: it
- * may be on fewer disks than were asked for, and may spread from there.
- */
+/* A read without its quorum has failed. The outcome of a write is unknown: it may be
+ * on some disks, and may spread from there. */
 void
 quo_quorum_give_up (QuoNode   *node,
                     QuoQuorum *self,
@@ -530,20 +491,19 @@ quo_quorum_give_up (QuoNode   *node,
 {
   QuoQuorumRequest *request = find_request (self, id);
   gboolean is_read;
-  gint64 fields[3];
 
   if (request == NULL)
     return;
 
-  if (request->phase != ANSWERED)
+  if (request->phase != PHASE_ANSWERED)
     {
       is_read = request->kind == QUO_OP_READ;
-      fields[0] = request->key;
-      fields[1] = request->n_counted;
-      fields[2] = request->n_needed;
       settle (node, self, request);
-      quo_node_note (node, is_read ? NOTE_UNAVAILABLE : NOTE_UNKNOWN, fields);
-      quo_quorum_tell (self, FACT_GAVE_UP, request->key)->id = id;
+      quo_node_note (node, is_read ? NOTE_UNAVAILABLE : NOTE_UNKNOWN, &(UnknownNote) {
+        .key = request->key, .answers = request->n_counted,
+        .needed = request->n_needed
+      });
+      quo_node_tell (node, &(QuoQuorumFact) { FACT_GAVE_UP, request->key, .id = id });
       quo_node_reply (node, request->client, request->serial,
                       is_read ? QUO_STATUS_FAILED : QUO_STATUS_UNKNOWN, 0);
     }
@@ -571,7 +531,6 @@ stamp (QuoNode         *node,
  * others stay beside it. */
 static gboolean
 put (QuoNode          *node,
-     QuoQuorum        *self,
      const QuoOp      *op,
      QuoQuorumRequest *request)
 {
@@ -581,7 +540,6 @@ put (QuoNode          *node,
   g_auto (QuoVectorClock) context = QUO_VECTOR_CLOCK_INIT;
   g_auto (QuoVectorClock) own = QUO_VECTOR_CLOCK_INIT;
   QuoQuorumRecord before;
-  QuoQuorumFact *fact;
 
   quo_quorum_get (node, op->key, &before);
   versions = quo_quorum_decode (&world, &before);
@@ -595,7 +553,7 @@ put (QuoNode          *node,
     quo_vector_clock_set (&context, index,
                           quo_vector_clock_get (quo_versions_get_context (versions),
                                                 index));
-  /* Who deletes without having read means what is there. */
+  /* A deletion without an earlier read means all that is there. */
   if (op->kind == QUO_OP_REMOVE && op->context == 0)
     quo_vector_clock_merge (&context, quo_versions_get_context (versions));
 
@@ -605,11 +563,10 @@ put (QuoNode          *node,
     return FALSE;
   quo_quorum_encode (node, versions, MAX (1, quo_node_now (node)),
                      &request->record);
-  fact = quo_quorum_tell (self, FACT_PUT, op->key);
-  fact->record = request->record;
-  fact->before = before;
-  fact->context = op->context;
-  fact->a = op->kind == QUO_OP_REMOVE;
+  quo_node_tell (node, &(QuoQuorumFact) {
+    FACT_PUT, op->key, .record = request->record, .before = before,
+    .context = op->context, .a = op->kind == QUO_OP_REMOVE
+  });
 
   return TRUE;
 }
@@ -661,21 +618,15 @@ set_quorum (QuoNode          *node,
   request->is_sloppy = options->is_sloppy;
 }
 
-/**
- * quo_quorum_request:
- * @node: a node, replica of the key or not
- * @self: its memory
- * @op: what a client asks for
- */
 void
 quo_quorum_request (QuoNode     *node,
-                    QuoQuorum   *self,
+                    gpointer     state,
                     const QuoOp *op)
 {
+  QuoQuorum *self = state;
   const QuoQuorumOptions *options = quo_node_options (node);
   QuoQuorumWorld world = { node, NULL };
   QuoQuorumRequest *request;
-  QuoQuorumFact *fact;
 
   if (op->kind != QUO_OP_READ && op->kind != QUO_OP_WRITE
       && op->kind != QUO_OP_REMOVE)
@@ -695,28 +646,24 @@ quo_quorum_request (QuoNode     *node,
   request->record = quo_quorum_nothing;
   request->newest = quo_quorum_nothing;
   request->asked = g_array_new (FALSE, FALSE, sizeof (QuoQuorumAsked));
-  g_hash_table_insert (self->requests, GSIZE_TO_POINTER ((gsize) request->id),
-                       request);
+  quo_map_insert (&self->requests, request->id, request);
   self->n_open++;
   set_quorum (node, request);
   if (op->kind != QUO_OP_READ)
     {
       if (!quo_quorum_is_siblings (&world))
         stamp (node, op, &request->record);
-      else if (!put (node, self, op, request))
+      else if (!put (node, op, request))
         {
           quo_quorum_give_up (node, self, request->id);
           return;
         }
     }
-  fact = quo_quorum_tell (self,
-                          op->kind == QUO_OP_READ
-                          ? FACT_BEGAN_READ : FACT_BEGAN_WRITE,
-                          op->key);
-  fact->id = request->id;
-  fact->record = request->record;
-  fact->client = op->client;
-  fact->serial = op->serial;
+  quo_node_tell (node, &(QuoQuorumFact) {
+    op->kind == QUO_OP_READ ? FACT_BEGAN_READ : FACT_BEGAN_WRITE, op->key,
+    .id = request->id, .record = request->record, .client = op->client,
+    .serial = op->serial
+  });
   show (node, self, request);
   quo_node_wake_after (node, TIMER_REQUEST, options->request_timeout, request->id);
   if (options->is_sloppy || options->has_handoff)

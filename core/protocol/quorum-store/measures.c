@@ -8,15 +8,8 @@
 /* Beyond this many nodes nobody asks when each of them was told. */
 #define MAX_PARTS 64
 
-static gpointer
-watch_id (gint64 coordinator,
-          gint64 id)
-{
-  return GSIZE_TO_POINTER ((gsize) coordinator << 44 | (gsize) id);
-}
-
-/* What was acknowledged by @time, from the end of @commits to its beginning; NULL when
- * there is no more. */
+/* Walks @commits backwards from @position over those acknowledged by @time. Returns
+ * NULL at the end. */
 static const QuoQuorumCommit *
 committed_before (const GArray *commits,
                   QuoTime       time,
@@ -32,6 +25,13 @@ committed_before (const GArray *commits,
     }
 
   return NULL;
+}
+
+static gint64
+watch_id (gint64 coordinator,
+          gint64 id)
+{
+  return (gint64) (((guint64) coordinator << 44 | (guint64) id) & G_MAXINT64);
 }
 
 static void
@@ -53,7 +53,8 @@ begin_operation (QuoCluster          *cluster,
 
   watch->start = quo_cluster_now (cluster);
   watch->n_parts = n_parts;
-  g_hash_table_insert (self->watches, watch_id (node, fact->id), watch);
+  g_free (quo_map_steal (&self->watches, watch_id (node, fact->id)));
+  quo_map_insert (&self->watches, watch_id (node, fact->id), watch);
   newest = committed_before (seen->begun, watch->start, &position);
   /* What is lost is never seen, however long one waits. */
   if (newest == NULL || newest->is_lost || n_parts == 0)
@@ -75,12 +76,12 @@ begin_operation (QuoCluster          *cluster,
 static void
 forget_watch (QuoQuorumGhost *self,
               QuoQuorumSeen  *seen,
-              gpointer        id,
+              gint64          id,
               QuoQuorumWatch *watch)
 {
   if (watch->has_target)
     g_ptr_array_remove (seen->watches, watch);
-  g_hash_table_remove (self->watches, id);
+  g_free (quo_map_steal (&self->watches, id));
 }
 
 /* A read that began later by some time would have reached each replica later by
@@ -109,20 +110,11 @@ sample_visibility (QuoCluster           *cluster,
   return TRUE;
 }
 
-/**
- * quo_quorum_watch_copy:
- * @cluster: all nodes
- * @self: what was seen so far
- * @seen: of a key
- * @node: who has just stored a version of it
- *
- * Tells the reads that missed a version when it arrived where they looked.
- */
+/* Tells the reads that missed a version when it arrived where they looked. */
 void
-quo_quorum_watch_copy (QuoCluster     *cluster,
-                       QuoQuorumGhost *self,
-                       QuoQuorumSeen  *seen,
-                       guint           node)
+quo_quorum_watch_copy (QuoCluster    *cluster,
+                       QuoQuorumSeen *seen,
+                       guint          node)
 {
   for (guint i = seen->watches->len; i > 0; i--)
     {
@@ -190,8 +182,7 @@ position_by_stamp (const GArray          *commits,
   return position;
 }
 
-/* One that had ended before @commit began and has the later stamp all the same: nobody
- * will ever read @commit. */
+/* A write is hidden if one that ended before it began has a later stamp. */
 static gboolean
 is_hidden (const QuoQuorumSeen   *seen,
            const QuoQuorumCommit *commit,
@@ -296,8 +287,7 @@ look_back_at_siblings (QuoCluster           *cluster,
     }
 }
 
-/* Its answer, if its client had one; %QUO_TIME_NEVER else: it may yet take effect. What
- * the scenario put there was there before all. */
+/* Returns the acknowledged write of a record, or NULL if no client was told of it. */
 static const QuoQuorumCommit *
 commit_of (const QuoQuorumSeen   *seen,
            const QuoQuorumRecord *record)
@@ -458,7 +448,7 @@ end_read (QuoCluster          *cluster,
           const QuoQuorumFact *fact)
 {
   QuoQuorumWorld world = { NULL, cluster };
-  gpointer id = watch_id (node, fact->id);
+  gint64 id = watch_id (node, fact->id);
   Staleness staleness;
 
   look_back (cluster, seen, watch, fact, &staleness);
@@ -480,7 +470,7 @@ end_read (QuoCluster          *cluster,
 
   if (!watch->has_target)
     {
-      g_hash_table_remove (self->watches, id);
+      g_free (quo_map_steal (&self->watches, id));
       return;
     }
   if (staleness.n_missed == 0)
@@ -496,17 +486,9 @@ end_read (QuoCluster          *cluster,
       return;
     }
   /* Waits in the key's list alone for the version to arrive. */
-  g_hash_table_steal (self->watches, id);
+  quo_map_remove (&self->watches, id);
 }
 
-/**
- * quo_quorum_watch:
- * @cluster: all nodes
- * @self: what was seen so far
- * @seen: of the key
- * @node: who says it
- * @fact: about an operation
- */
 void
 quo_quorum_watch (QuoCluster          *cluster,
                   QuoQuorumGhost      *self,
@@ -515,8 +497,8 @@ quo_quorum_watch (QuoCluster          *cluster,
                   const QuoQuorumFact *fact)
 {
   gboolean is_served = fact->kind == FACT_SERVED;
-  gpointer id = watch_id (is_served ? fact->a : (gint64) node, fact->id);
-  QuoQuorumWatch *watch = g_hash_table_lookup (self->watches, id);
+  gint64 id = watch_id (is_served ? fact->a : (gint64) node, fact->id);
+  QuoQuorumWatch *watch = quo_map_lookup (&self->watches, id);
 
   if (fact->kind == FACT_BEGAN_READ || fact->kind == FACT_BEGAN_WRITE)
     {
@@ -554,7 +536,7 @@ quo_quorum_watch (QuoCluster          *cluster,
     }
 }
 
-/* Among the key's replicas that are up; a deletion reads like nothing at all. */
+/* Compares the key's replicas that are up. A deletion reads like nothing at all. */
 static gboolean
 is_divergent (QuoCluster          *cluster,
               const QuoQuorumSeen *seen)
@@ -582,13 +564,6 @@ is_divergent (QuoCluster          *cluster,
   return FALSE;
 }
 
-/**
- * quo_quorum_finish:
- * @cluster: all nodes
- * @ghost: what was seen
- *
- * Takes the figures of the whole run.
- */
 void
 quo_quorum_finish (QuoCluster *cluster,
                    gpointer    ghost)

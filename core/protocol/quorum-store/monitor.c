@@ -4,8 +4,6 @@
 
 #include "protocol/quorum-store/quorum-private.h"
 
-#include <string.h>
-
 /* Copies watched, keys times nodes: beyond these nobody watches. */
 #define MAX_CELLS  (1u << 23)
 #define MAX_VALUES (1u << 22)
@@ -48,13 +46,9 @@ seen_free (gpointer data)
   QuoQuorumSeen *self = data;
 
   /* Those whose read has ended are in this list alone. */
-  for (guint i = 0; i < self->watches->len; i++)
-    {
-      QuoQuorumWatch *watch = g_ptr_array_index (self->watches, i);
-
-      if (watch->is_finished)
-        g_free (watch);
-    }
+  quo_each_pointer (QuoQuorumWatch, watch, self->watches)
+    if (watch->is_finished)
+      g_free (watch);
   g_array_unref (self->commits);
   g_array_unref (self->begun);
   g_clear_pointer (&self->writers, g_ptr_array_unref);
@@ -67,12 +61,9 @@ seen_free (gpointer data)
 static void
 begin (QuoQuorumGhost *self)
 {
-  self->keys = g_hash_table_new (NULL, NULL);
   self->list = g_ptr_array_new_with_free_func (seen_free);
-  self->watches = g_hash_table_new_full (NULL, NULL, NULL, g_free);
   self->values = g_hash_table_new_full (name_hash, name_equal, g_free, NULL);
   self->given = g_ptr_array_new ();
-  self->clients = g_hash_table_new_full (NULL, NULL, NULL, g_free);
 }
 
 static QuoQuorumSeen *
@@ -81,8 +72,7 @@ seen_of (QuoCluster     *cluster,
          gint64          key)
 {
   guint n_nodes = quo_cluster_n_nodes (cluster);
-  gpointer id = GSIZE_TO_POINTER ((gsize) key);
-  QuoQuorumSeen *seen = g_hash_table_lookup (self->keys, id);
+  QuoQuorumSeen *seen = quo_map_lookup (&self->keys, key);
 
   if (seen != NULL || self->n_cells + n_nodes > MAX_CELLS)
     return seen;
@@ -97,7 +87,7 @@ seen_of (QuoCluster     *cluster,
   seen->watches = g_ptr_array_new ();
   for (guint i = 0; i < n_nodes; i++)
     seen->copies[i] = (QuoQuorumCopy) { QUO_QUORUM_NOTHING, QUO_QUORUM_NOTHING };
-  g_hash_table_insert (self->keys, id, seen);
+  quo_map_insert (&self->keys, key, seen);
   g_ptr_array_add (self->list, seen);
 
   return seen;
@@ -127,9 +117,8 @@ forget (QuoQuorumGhost *self,
         guint           node,
         gboolean        has_disk)
 {
-  for (guint i = 0; i < self->list->len; i++)
+  quo_each_pointer (QuoQuorumSeen, seen, self->list)
     {
-      QuoQuorumSeen *seen = g_ptr_array_index (self->list, i);
       QuoQuorumCopy *copy = &seen->copies[node];
 
       if (has_disk)
@@ -205,6 +194,18 @@ check_names (QuoCluster          *cluster,
     }
 }
 
+static gboolean
+has_dot (const QuoVersions *versions,
+         QuoDot             dot)
+{
+  for (guint i = 0; i < quo_versions_get_n (versions); i++)
+    if (quo_versions_get (versions, i)->dot.node_index == dot.node_index
+        && quo_versions_get (versions, i)->dot.n == dot.n)
+      return TRUE;
+
+  return FALSE;
+}
+
 /* Whether something comes back that the node knew to be gone. */
 static gboolean
 brings_back (QuoCluster            *cluster,
@@ -223,15 +224,10 @@ brings_back (QuoCluster            *cluster,
   for (guint i = 0; i < quo_versions_get_n (new); i++)
     {
       QuoDot dot = quo_versions_get (new, i)->dot;
-      gboolean was_there = FALSE;
 
-      for (guint k = 0; k < quo_versions_get_n (old); k++)
-        if (quo_versions_get (old, k)->dot.node_index == dot.node_index
-            && quo_versions_get (old, k)->dot.n == dot.n)
-          was_there = TRUE;
-      if (!was_there
-          && quo_vector_clock_covers (quo_versions_get_context (old),
-                                      dot.node_index, dot.n))
+      if (!has_dot (old, dot)
+          && quo_vector_clock_covers (quo_versions_get_context (old), dot.node_index,
+                                      dot.n))
         return TRUE;
     }
 
@@ -314,10 +310,8 @@ keep (const QuoQuorumWorld *world,
 {
   QuoQuorumKept kept = { node, (guint) fact->a, fact->record };
 
-  for (guint i = 0; i < seen->kept->len; i++)
+  quo_each (QuoQuorumKept, old, seen->kept)
     {
-      QuoQuorumKept *old = &g_array_index (seen->kept, QuoQuorumKept, i);
-
       if (old->holder != node || old->stands_for != kept.stands_for)
         continue;
       if (!quo_quorum_covers (world, &old->record, &kept.record))
@@ -345,13 +339,9 @@ check_put (QuoCluster          *cluster,
   for (guint i = 0; i < quo_versions_get_n (before); i++)
     {
       QuoDot dot = quo_versions_get (before, i)->dot;
-      gboolean is_there = FALSE;
 
-      for (guint k = 0; k < quo_versions_get_n (after); k++)
-        if (quo_versions_get (after, k)->dot.node_index == dot.node_index
-            && quo_versions_get (after, k)->dot.n == dot.n)
-          is_there = TRUE;
-      if (!is_there && !quo_vector_clock_covers (&context, dot.node_index, dot.n))
+      if (!has_dot (after, dot)
+          && !quo_vector_clock_covers (&context, dot.node_index, dot.n))
         quo_cluster_violate (cluster, INVARIANT_SIBLINGS_KEPT,
                              "%s let a write to %s replace write %" G_GINT64_FORMAT
                              " of %s, which its client had not read",
@@ -361,8 +351,8 @@ check_put (QuoCluster          *cluster,
     }
 }
 
-/* Of a client's writes the later one has the later stamp, whoever carries them out and
- * whenever that is: else the earlier one comes back over the later one. */
+/* A client's later write has the later stamp, whoever carries it out and when.
+ * Otherwise the earlier one could overwrite it. */
 static void
 check_stamp (QuoCluster          *cluster,
              QuoQuorumGhost      *self,
@@ -370,7 +360,7 @@ check_stamp (QuoCluster          *cluster,
              const QuoQuorumFact *fact)
 {
   QuoQuorumWorld world = { NULL, cluster };
-  gpointer client = GUINT_TO_POINTER (fact->client);
+  gint64 client = fact->client;
   QuoQuorumStamp now = { fact->serial, fact->record.stamp };
   QuoQuorumStamp *last;
 
@@ -378,10 +368,10 @@ check_stamp (QuoCluster          *cluster,
     return;
 
   check_names (cluster, self, node, fact);
-  last = g_hash_table_lookup (self->clients, client);
+  last = quo_map_lookup (&self->clients, client);
   if (last == NULL)
     {
-      g_hash_table_insert (self->clients, client, g_memdup2 (&now, sizeof now));
+      quo_map_insert (&self->clients, client, g_memdup2 (&now, sizeof now));
       return;
     }
   if (now.serial < last->serial ? now.stamp >= last->stamp
@@ -419,7 +409,7 @@ look_at (QuoCluster          *cluster,
     case FACT_STORED:
       check_names (cluster, self, node, fact);
       check_copy (cluster, seen, node, fact);
-      quo_quorum_watch_copy (cluster, self, seen, node);
+      quo_quorum_watch_copy (cluster, seen, node);
       break;
     case FACT_DURABLE:
       /* A write that began later may have ended before. */
@@ -448,27 +438,22 @@ look_at (QuoCluster          *cluster,
     case FACT_GAVE_UP:
       quo_quorum_watch (cluster, self, seen, node, fact);
       break;
-    case FACT_RESTARTED:
     default:
       break;
     }
 }
 
-/**
- * quo_quorum_check:
- * @cluster: all nodes
- * @ghost: what was seen so far
- * @node: the one that has just done something
- */
 void
 quo_quorum_check (QuoCluster *cluster,
                   gpointer    ghost,
                   guint       node)
 {
+  guint n_facts;
+  const QuoQuorumFact *facts = quo_cluster_facts (cluster, QuoQuorumFact, &n_facts);
   QuoQuorumGhost *self = ghost;
   const QuoQuorum *state = quo_cluster_state (cluster, node);
 
-  if (self->keys == NULL)
+  if (self->list == NULL)
     begin (self);
   if (state == NULL)
     {
@@ -476,23 +461,19 @@ quo_quorum_check (QuoCluster *cluster,
       return;
     }
 
-  for (guint i = 0; state->facts != NULL && i < state->facts->len; i++)
-    look_at (cluster, self, node, &g_array_index (state->facts, QuoQuorumFact, i));
+  for (guint i = 0; i < n_facts; i++)
+    look_at (cluster, self, node, &facts[i]);
 }
 
-/**
- * quo_quorum_clear_ghost:
- * @ghost: what was seen
- */
 void
 quo_quorum_clear_ghost (gpointer ghost)
 {
   QuoQuorumGhost *self = ghost;
 
-  g_clear_pointer (&self->keys, g_hash_table_unref);
+  quo_map_clear (&self->keys);
   g_clear_pointer (&self->list, g_ptr_array_unref);
-  g_clear_pointer (&self->watches, g_hash_table_unref);
+  quo_map_clear_full (&self->watches, g_free);
   g_clear_pointer (&self->given, g_ptr_array_unref);
   g_clear_pointer (&self->values, g_hash_table_unref);
-  g_clear_pointer (&self->clients, g_hash_table_unref);
+  quo_map_clear_full (&self->clients, g_free);
 }

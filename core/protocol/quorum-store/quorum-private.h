@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "base/each.h"
 #include "clock/version.h"
 #include "protocol/protocol.h"
 
@@ -23,6 +24,8 @@ typedef enum
   FIELD_FLOOR
 } QuoQuorumField;
 
+typedef struct { gint64 op, key, answers, needed; } RequestsRow;
+
 typedef enum
 {
   MESSAGE_WRITE,
@@ -38,6 +41,11 @@ typedef enum
   N_MESSAGES
 } QuoQuorumMessage;
 
+typedef struct { gint64 request; } WriteAck;
+typedef struct { gint64 request, key; } Read;
+typedef struct { gint64 hint; } HandoffAck;
+typedef struct { gint64 from, to; } Digest;
+
 typedef enum
 {
   TIMER_REQUEST,
@@ -50,9 +58,9 @@ typedef enum
 
 typedef enum
 {
-  SYNC_WRITE,
-  SYNC_HINT,
-  SYNC_REPAIR
+  WRITE_VALUE,
+  WRITE_HINT,
+  WRITE_REPAIR
 } QuoQuorumWrite;
 
 typedef enum
@@ -67,6 +75,15 @@ typedef enum
   NOTE_SIBLINGS,
   NOTE_DROPS
 } QuoQuorumNote;
+
+typedef struct { gint64 key, value; } WrittenNote;
+typedef struct { gint64 key, answers, needed; } UnknownNote;
+typedef struct { gint64 node; } SuspectsNote;
+typedef struct { gint64 node, key; } HintsNote;
+typedef struct { gint64 node, key; } HandedOverNote;
+typedef struct { gint64 node, key; } RepairsNote;
+typedef struct { gint64 key, values; } SiblingsNote;
+typedef struct { gint64 key; } DropsNote;
 
 typedef enum
 {
@@ -115,9 +132,9 @@ typedef enum
 /* What a node's dice are for. */
 typedef enum
 {
-  CHANCE_CONTACT,
-  CHANCE_PEER,
-  CHANCE_NUMBER
+  PURPOSE_CONTACT,
+  PURPOSE_PEER,
+  PURPOSE_NUMBER
 } QuoQuorumChance;
 
 typedef enum
@@ -172,8 +189,9 @@ typedef struct
   QuoTime  tombstone_life;
 } QuoQuorumOptions;
 
-/* What a replica holds of a key. All zero but for node: nothing, never heard of.
- * No value and a stamp or a version: a tombstone. */
+/* A replica holds this of a key; it is a row of the store too. A key never heard of
+ * has all members 0 but the node. A tombstone has no value, but a stamp or a
+ * version. */
 typedef struct
 {
   gint64 value;   /* interned; of siblings all of them, joined */
@@ -185,12 +203,33 @@ typedef struct
 
 #define QUO_QUORUM_NOTHING { 0, 0, QUO_NO_NODE, 0 }
 
-/* Texts and names, whether a node asks or one who watches. */
+/* Both nodes and the monitor need texts and options. One of these two is set. */
 typedef struct
 {
   QuoNode    *node;
   QuoCluster *cluster;
 } QuoQuorumWorld;
+
+/* Write, ReadReply, Repair and Handoff have these fields. The request of a Handoff is
+ * its hint. */
+typedef struct
+{
+  gint64          request;
+  gint64          key;
+  QuoQuorumRecord record;
+} Keyed;
+
+typedef struct
+{
+  gint64          request;
+  gint64          stands_for;
+  gint64          key;
+  QuoQuorumRecord record;
+} Hint;
+
+typedef struct { gint64 stands_for, key, value, version; } HintsRow;
+
+typedef struct { gint64 key, stamp, writer, version; } DigestItem;
 
 /* Where a request of this coordinator went. */
 typedef struct
@@ -205,9 +244,9 @@ typedef struct
 
 typedef enum
 {
-  ASKING,
-  WRITING_BACK,
-  ANSWERED
+  PHASE_ASKING,
+  PHASE_WRITING_BACK,
+  PHASE_ANSWERED
 } QuoQuorumPhase;
 
 /* A client's operation at its coordinator. */
@@ -234,15 +273,16 @@ typedef struct
 /* A durable write on its way, and who is told when it is there. */
 typedef struct
 {
-  int             to;      /* QUO_NO_NODE: nobody */
-  guint           message; /* that tells it */
-  gint64          request; /* or the hint, that the message names */
+  gboolean        is_empty; /* nothing waits for this write */
+  int             to;       /* QUO_NO_NODE: nobody */
+  guint           message;  /* that tells it */
+  gint64          request;  /* or the hint, that the message names */
   int             stands_for;
   gint64          key;
   QuoQuorumRecord record;
 } QuoQuorumSync;
 
-/* What those who watch are told of a step. */
+/* A node tells the monitor these. */
 typedef enum
 {
   FACT_RESTARTED,
@@ -275,21 +315,24 @@ typedef struct
   gint64            serial;
 } QuoQuorumFact;
 
+/* A replica answers its own node's coordinator through this, and that of another node
+ * by a message. There is no record in an acknowledgement. */
+typedef void (*QuoQuorumAnswerFunc) (QuoNode *node, gpointer state, guint from,
+                                     gint64 id, const QuoQuorumRecord *record);
+
 typedef struct
 {
-  GHashTable *requests;  /* id -> QuoQuorumRequest; never iterated */
-  GHashTable *syncs;     /* token -> QuoQuorumSync; never iterated */
-  GHashTable *unsynced;  /* key -> writes on their way to disk; never iterated */
-  GHashTable *hinted;    /* key -> its hints, gint64 in order; never iterated */
-  GArray     *suspected; /* QuoTime by node: until when */
-  GArray     *facts;     /* QuoQuorumFact, of this step */
-  gint64      next_request;
-  gint64      next_sync;
-  gint64      cursor;    /* anti-entropy: the last key compared */
-  gint64      last_tried; /* of the hints */
-  guint       n_open;
-  guint       n_suspected;
-  gboolean    has_handoff_timer;
+  QuoMap               requests;   /* id -> QuoQuorumRequest */
+  QuoQuorumAnswerFunc  answer;
+  QuoMap               unsynced;   /* key -> writes on their way to disk */
+  QuoMap               hinted;     /* key -> its hints, gint64 in order */
+  GArray              *suspected;  /* QuoTime by node: until when */
+  gint64               next_request;
+  gint64               cursor;     /* anti-entropy: the last key compared */
+  gint64               last_tried; /* of the hints */
+  guint                n_open;
+  guint                n_suspected;
+  gboolean             has_handoff_timer;
 } QuoQuorum;
 
 /* A write that its client was told of. */
@@ -319,7 +362,7 @@ typedef struct
   QuoQuorumRecord record;
 } QuoQuorumKept;
 
-/* What those who watch know of one replica's copy of a key. */
+/* The monitor knows this of one replica's copy of a key. */
 typedef struct
 {
   QuoQuorumRecord now;
@@ -369,175 +412,183 @@ typedef struct
 
 typedef struct
 {
-  GHashTable *keys;    /* key -> QuoQuorumSeen, of the list */
+  QuoMap      keys;    /* key -> QuoQuorumSeen, of the list */
   GPtrArray  *list;    /* QuoQuorumSeen, in the order of their first mention */
-  GHashTable *watches; /* coordinator and id -> QuoQuorumWatch; never iterated */
-  GHashTable *values;  /* stamp and writer, or dot, to value; never iterated */
+  QuoMap      watches; /* coordinator and id -> QuoQuorumWatch */
+  GHashTable *values;  /* stamp and writer, or dot, to value */
   GPtrArray  *given;   /* of these, those that their writers alone had at first */
-  GHashTable *clients;  /* client to QuoQuorumStamp; never iterated */
+  QuoMap      clients; /* client to QuoQuorumStamp */
   guint64     n_cells;
   guint64     n_inversions;
   guint64     n_lost;
 } QuoQuorumGhost;
 
-/* record.c */
 extern const QuoQuorumRecord quo_quorum_nothing;
 
-gboolean      quo_quorum_is_nothing    (const QuoQuorumRecord *self);
-gboolean      quo_quorum_is_tombstone  (const QuoQuorumRecord *self);
-int           quo_quorum_compare       (const QuoQuorumRecord *a,
-                                        const QuoQuorumRecord *b);
-gboolean      quo_quorum_is_siblings   (const QuoQuorumWorld  *world);
-gboolean      quo_quorum_covers        (const QuoQuorumWorld  *world,
-                                        const QuoQuorumRecord *self,
-                                        const QuoQuorumRecord *other);
-gboolean      quo_quorum_merge         (QuoNode               *node,
-                                        QuoQuorumRecord       *self,
-                                        const QuoQuorumRecord *other);
-QuoVersions  *quo_quorum_decode        (const QuoQuorumWorld  *world,
-                                        const QuoQuorumRecord *self);
-void          quo_quorum_encode        (QuoNode               *node,
-                                        const QuoVersions     *versions,
-                                        QuoTime                deleted,
-                                        QuoQuorumRecord       *ret_record);
-gint64        quo_quorum_context       (QuoNode               *node,
-                                        const QuoQuorumRecord *record);
-void          quo_quorum_parse_context (const QuoQuorumWorld  *world,
-                                        gint64                 context,
-                                        QuoVersionVector      *ret_vector);
-guint         quo_quorum_n_values      (const QuoQuorumWorld  *world,
-                                        const QuoQuorumRecord *record);
-const char   *quo_quorum_text          (const QuoQuorumWorld  *world,
-                                        gint64                 name);
-/* ring.c */
-guint         quo_quorum_n_replicas    (const QuoQuorumOptions *options,
-                                        guint                  n_nodes);
-guint         quo_quorum_preference    (const QuoQuorumWorld  *world,
-                                        gint64                 key,
-                                        guint                **ret_nodes);
-gboolean      quo_quorum_is_home       (const QuoQuorumWorld  *world,
-                                        gint64                 key,
-                                        guint                  index);
-guint         quo_quorum_needed        (const QuoQuorumOptions *options,
-                                        gboolean               is_read,
-                                        guint                  n_homes,
-                                        guint                  n_local);
+/* The first nodes keep data; the others are proxies. */
+static inline guint
+quo_quorum_n_data (const QuoQuorumOptions *options,
+                   guint                   n_nodes)
+{
+  return (guint) MAX (1, (gint64) n_nodes - options->n_proxies);
+}
+
+/* record.c */
+const char             *quo_quorum_text          (const QuoQuorumWorld  *world,
+                                                  gint64                 name);
+const QuoQuorumOptions *quo_quorum_options_of    (const QuoQuorumWorld  *world);
+guint                   quo_quorum_n_nodes_of    (const QuoQuorumWorld  *world);
+gboolean                quo_quorum_is_siblings   (const QuoQuorumWorld  *world);
+gboolean                quo_quorum_is_nothing    (const QuoQuorumRecord *self);
+gboolean                quo_quorum_is_tombstone  (const QuoQuorumRecord *self);
+int                     quo_quorum_compare       (const QuoQuorumRecord *a,
+                                                  const QuoQuorumRecord *b);
+QuoVersions            *quo_quorum_decode        (const QuoQuorumWorld  *world,
+                                                  const QuoQuorumRecord *self);
+void                    quo_quorum_encode        (QuoNode               *node,
+                                                  const QuoVersions     *versions,
+                                                  QuoTime                deleted,
+                                                  QuoQuorumRecord       *ret_record);
+gint64                  quo_quorum_context       (QuoNode               *node,
+                                                  const QuoQuorumRecord *record);
+void                    quo_quorum_parse_context (const QuoQuorumWorld  *world,
+                                                  gint64                 context,
+                                                  QuoVersionVector      *ret_vector);
+guint                   quo_quorum_n_values      (const QuoQuorumWorld  *world,
+                                                  const QuoQuorumRecord *record);
+gboolean                quo_quorum_covers        (const QuoQuorumWorld  *world,
+                                                  const QuoQuorumRecord *self,
+                                                  const QuoQuorumRecord *other);
+gboolean                quo_quorum_merge         (QuoNode               *node,
+                                                  QuoQuorumRecord       *self,
+                                                  const QuoQuorumRecord *other);
+
 /* replica.c */
-QuoQuorumFact *quo_quorum_tell         (QuoQuorum             *self,
-                                        QuoQuorumFactKind      kind,
-                                        gint64                 key);
-void          quo_quorum_get           (QuoNode               *node,
-                                        gint64                 key,
-                                        QuoQuorumRecord       *ret_record);
-gboolean      quo_quorum_learn         (QuoNode               *node,
-                                        QuoQuorum             *self,
-                                        gint64                 key,
-                                        const QuoQuorumRecord *record);
-void          quo_quorum_sync          (QuoNode               *node,
-                                        QuoQuorum             *self,
-                                        guint                  write,
-                                        const QuoQuorumSync   *sync);
-gboolean      quo_quorum_is_settled    (QuoNode               *node,
-                                        QuoQuorum             *self,
-                                        gint64                 key);
-void          quo_quorum_serve         (QuoNode               *node,
-                                        QuoQuorum             *self,
-                                        guint                  coordinator,
-                                        gint64                 request,
-                                        gint64                 key);
-void          quo_quorum_synced        (QuoNode       *node,
-                                        gpointer       state,
-                                        guint          write,
-                                        gconstpointer  item);
-void          quo_quorum_keep_hint     (QuoNode               *node,
-                                        QuoQuorum             *self,
-                                        const QuoQuorumSync   *sync);
-void          quo_quorum_find          (QuoNode               *node,
-                                        QuoQuorum             *self,
-                                        gint64                 key,
-                                        QuoQuorumRecord       *ret_record);
-void          quo_quorum_send_record   (QuoNode               *node,
-                                        guint                  to,
-                                        guint                  message,
-                                        gint64                 id,
-                                        int                    stands_for,
-                                        gint64                 key,
-                                        const QuoQuorumRecord *record);
-QuoQuorumRecord quo_quorum_record_of   (const QuoMessage      *message,
-                                        guint                  first);
-void          quo_quorum_replica_start (QuoNode               *node,
-                                        QuoQuorum             *self);
-gboolean      quo_quorum_replica_receive (QuoNode             *node,
-                                        QuoQuorum             *self,
-                                        const QuoMessage      *message);
-void          quo_quorum_hand_over     (QuoNode               *node,
-                                        QuoQuorum             *self);
-void          quo_quorum_bury          (QuoNode               *node,
-                                        QuoQuorum             *self,
-                                        gint64                 key);
-/* coordinator.c */
-void          quo_quorum_request       (QuoNode               *node,
-                                        QuoQuorum             *self,
-                                        const QuoOp           *op);
-void          quo_quorum_acknowledged  (QuoNode               *node,
-                                        QuoQuorum             *self,
-                                        guint                  from,
-                                        gint64                 request);
-void          quo_quorum_answered      (QuoNode               *node,
-                                        QuoQuorum             *self,
-                                        guint                  from,
-                                        gint64                 request,
-                                        const QuoQuorumRecord *record);
-void          quo_quorum_fall_back     (QuoNode               *node,
-                                        QuoQuorum             *self,
-                                        gint64                 request);
-void          quo_quorum_give_up       (QuoNode               *node,
-                                        QuoQuorum             *self,
-                                        gint64                 request);
-void          quo_quorum_request_free  (gpointer               request);
-/* contact.c */
-void          quo_quorum_choose        (QuoNode               *node,
-                                        QuoQuorum             *self,
-                                        QuoQuorumRequest      *request);
-void          quo_quorum_ask           (QuoNode               *node,
-                                        QuoQuorum             *self,
-                                        QuoQuorumRequest      *request,
-                                        guint                  node_index,
-                                        int                    stands_for);
-void          quo_quorum_suspect       (QuoNode               *node,
-                                        QuoQuorum             *self,
-                                        guint                  other);
-void          quo_quorum_trust         (QuoNode               *node,
-                                        QuoQuorum             *self,
-                                        guint                  other);
-gboolean      quo_quorum_is_suspected  (QuoNode               *node,
-                                        QuoQuorum             *self,
-                                        guint                  other);
+void     quo_quorum_get           (QuoNode               *node,
+                                   gint64                 key,
+                                   QuoQuorumRecord       *ret_record);
+void     quo_quorum_bury          (QuoNode               *node,
+                                   QuoQuorum             *self,
+                                   gint64                 key);
+gboolean quo_quorum_learn         (QuoNode               *node,
+                                   gint64                 key,
+                                   const QuoQuorumRecord *record);
+void     quo_quorum_sync          (QuoNode               *node,
+                                   QuoQuorum             *self,
+                                   guint                  write,
+                                   const QuoQuorumSync   *sync);
+gboolean quo_quorum_is_settled    (QuoNode               *node,
+                                   QuoQuorum             *self,
+                                   gint64                 key);
+void     quo_quorum_serve         (QuoNode               *node,
+                                   QuoQuorum             *self,
+                                   guint                  coordinator,
+                                   gint64                 request,
+                                   gint64                 key);
+void     quo_quorum_synced        (QuoNode               *node,
+                                   gpointer               state,
+                                   guint                  write,
+                                   gconstpointer          item);
+void     quo_quorum_keep_hint     (QuoNode               *node,
+                                   QuoQuorum             *self,
+                                   const QuoQuorumSync   *sync);
+void     quo_quorum_send_record   (QuoNode               *node,
+                                   guint                  to,
+                                   guint                  message,
+                                   gint64                 id,
+                                   int                    stands_for,
+                                   gint64                 key,
+                                   const QuoQuorumRecord *record);
+void     quo_quorum_hand_over     (QuoNode               *node,
+                                   QuoQuorum             *self);
+void     quo_quorum_forget_hint   (QuoNode               *node,
+                                   QuoQuorum             *self,
+                                   gint64                 hint);
+void     quo_quorum_replica_start (QuoNode               *node,
+                                   QuoQuorum             *self);
+void     quo_quorum_take          (QuoNode               *node,
+                                   QuoQuorum             *self,
+                                   const QuoMessage      *message);
+void     quo_quorum_take_hint     (QuoNode               *node,
+                                   QuoQuorum             *self,
+                                   const QuoMessage      *message);
+
+/* ring.c */
+guint    quo_quorum_n_replicas (const QuoQuorumOptions  *options,
+                                guint                    n_nodes);
+guint    quo_quorum_preference (const QuoQuorumWorld    *world,
+                                gint64                   key,
+                                guint                  **ret_nodes);
+gboolean quo_quorum_is_home    (const QuoQuorumWorld    *world,
+                                gint64                   key,
+                                guint                    index);
+guint    quo_quorum_needed     (const QuoQuorumOptions  *options,
+                                gboolean                 is_read,
+                                guint                    n_homes,
+                                guint                    n_local);
+
 /* anti-entropy.c */
-void          quo_quorum_compare_with_neighbour (QuoNode      *node,
-                                        QuoQuorum             *self);
-void          quo_quorum_compare_digest (QuoNode              *node,
-                                        QuoQuorum             *self,
-                                        const QuoMessage      *digest);
-void          quo_quorum_wanted        (QuoNode               *node,
-                                        QuoQuorum             *self,
-                                        const QuoMessage      *want);
-/* monitor.c */
-void          quo_quorum_check         (QuoCluster            *cluster,
-                                        gpointer               ghost,
-                                        guint                  node);
-void          quo_quorum_clear_ghost   (gpointer               ghost);
+void quo_quorum_compare_with_neighbour (QuoNode          *node,
+                                        QuoQuorum        *self);
+void quo_quorum_compare_digest         (QuoNode          *node,
+                                        QuoQuorum        *self,
+                                        const QuoMessage *digest);
+void quo_quorum_wanted                 (QuoNode          *node,
+                                        QuoQuorum        *self,
+                                        const QuoMessage *want);
+
+/* contact.c */
+gboolean quo_quorum_is_suspected (QuoNode          *node,
+                                  QuoQuorum        *self,
+                                  guint             other);
+void     quo_quorum_suspect      (QuoNode          *node,
+                                  QuoQuorum        *self,
+                                  guint             other);
+void     quo_quorum_trust        (QuoNode          *node,
+                                  QuoQuorum        *self,
+                                  guint             other);
+void     quo_quorum_ask          (QuoNode          *node,
+                                  QuoQuorum        *self,
+                                  QuoQuorumRequest *request,
+                                  guint             to,
+                                  int               stands_for);
+void     quo_quorum_choose       (QuoNode          *node,
+                                  QuoQuorum        *self,
+                                  QuoQuorumRequest *request);
+
+/* coordinator.c */
+void quo_quorum_request_free (gpointer               request);
+void quo_quorum_hear         (QuoNode               *node,
+                              gpointer               state,
+                              guint                  from,
+                              gint64                 id,
+                              const QuoQuorumRecord *record);
+void quo_quorum_fall_back    (QuoNode               *node,
+                              QuoQuorum             *self,
+                              gint64                 id);
+void quo_quorum_give_up      (QuoNode               *node,
+                              QuoQuorum             *self,
+                              gint64                 id);
+void quo_quorum_request      (QuoNode               *node,
+                              gpointer               state,
+                              const QuoOp           *op);
+
 /* measures.c */
-void          quo_quorum_watch         (QuoCluster            *cluster,
-                                        QuoQuorumGhost        *self,
-                                        QuoQuorumSeen         *seen,
-                                        guint                  node,
-                                        const QuoQuorumFact   *fact);
-void          quo_quorum_watch_copy    (QuoCluster            *cluster,
-                                        QuoQuorumGhost        *self,
-                                        QuoQuorumSeen         *seen,
-                                        guint                  node);
-void          quo_quorum_finish        (QuoCluster            *cluster,
-                                        gpointer               ghost);
+void quo_quorum_watch_copy (QuoCluster          *cluster,
+                            QuoQuorumSeen       *seen,
+                            guint                node);
+void quo_quorum_watch      (QuoCluster          *cluster,
+                            QuoQuorumGhost      *self,
+                            QuoQuorumSeen       *seen,
+                            guint                node,
+                            const QuoQuorumFact *fact);
+void quo_quorum_finish     (QuoCluster          *cluster,
+                            gpointer             ghost);
+
+/* monitor.c */
+void quo_quorum_check       (QuoCluster *cluster,
+                             gpointer    ghost,
+                             guint       node);
+void quo_quorum_clear_ghost (gpointer    ghost);
 
 G_END_DECLS

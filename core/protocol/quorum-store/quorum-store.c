@@ -151,11 +151,11 @@ static const QuoTimerSpec timers[] = {
 };
 
 static const QuoWriteSpec writes[] = {
-  [SYNC_WRITE]
+  [WRITE_VALUE]
     = { "write", N_("A version, before it is acknowledged"), TRUE },
-  [SYNC_HINT]
+  [WRITE_HINT]
     = { "hint", N_("A write for another, before it is acknowledged"), TRUE },
-  [SYNC_REPAIR]
+  [WRITE_REPAIR]
     = { "repair", N_("What repair and forgetting change"), FALSE },
   { NULL },
 };
@@ -389,49 +389,27 @@ static const QuoMeasureSpec measures[] = {
   { NULL },
 };
 
-static QuoQuorum *
-begin_step (gpointer state)
+static void
+start (QuoNode  *node,
+       gpointer  state)
 {
   QuoQuorum *self = state;
-
-  g_array_set_size (self->facts, 0);
-
-  return self;
-}
-
-static void
-init (QuoNode   *node,
-      QuoQuorum *self)
-{
   const QuoQuorumOptions *o = quo_node_options (node);
-  gint64 n_data = MAX (1, (gint64) quo_node_n_nodes (node) - o->n_proxies);
+  gint64 n_data = quo_quorum_n_data (o, quo_node_n_nodes (node));
   gboolean is_proxy = (gint64) quo_node_index (node) >= n_data;
 
-  self->requests = g_hash_table_new_full (NULL, NULL, NULL,
-                                          quo_quorum_request_free);
-  self->syncs = g_hash_table_new_full (NULL, NULL, NULL, g_free);
-  self->unsynced = g_hash_table_new (NULL, NULL);
-  self->hinted = g_hash_table_new_full (NULL, NULL, NULL,
-                                        (GDestroyNotify) g_array_unref);
+  self->answer = quo_quorum_hear;
   self->suspected = g_array_new (FALSE, TRUE, sizeof (QuoTime));
-  self->facts = g_array_new (FALSE, FALSE, sizeof (QuoQuorumFact));
   if (is_proxy)
     quo_node_set (node, FIELD_ROLE, ROLE_PROXY);
-  quo_quorum_tell (self, FACT_RESTARTED, 0);
+  quo_node_tell (node, &(QuoQuorumFact) { FACT_RESTARTED });
   quo_quorum_replica_start (node, self);
   /* By chance, so that not all compare in the same instant. */
   if (o->anti_entropy_interval > 0 && !is_proxy)
     quo_node_set_timer (node, TIMER_ANTI_ENTROPY,
                         1
-                        + (QuoTime) quo_node_random_below (node, CHANCE_PEER,
+                        + (QuoTime) quo_node_random_below (node, PURPOSE_PEER,
                                                            (guint64) o->anti_entropy_interval));
-}
-
-static void
-start (QuoNode  *node,
-       gpointer  state)
-{
-  init (node, state);
 }
 
 static void
@@ -440,10 +418,10 @@ restart (QuoNode  *node,
 {
   QuoQuorum *self = state;
 
-  init (node, self);
+  start (node, self);
   /* An answer to what was asked before the crash must not be taken for one to
    * what is asked after it. */
-  self->next_request = (gint64) (quo_node_random (node, CHANCE_NUMBER) >> 40) << 20;
+  self->next_request = (gint64) (quo_node_random (node, PURPOSE_NUMBER) >> 40) << 20;
 }
 
 static void
@@ -451,20 +429,40 @@ receive (QuoNode          *node,
          gpointer          state,
          const QuoMessage *message)
 {
-  QuoQuorum *self = begin_step (state);
-  QuoQuorumRecord record;
+  guint from = message->from;
 
-  quo_quorum_trust (node, self, message->from);
-  if (quo_quorum_replica_receive (node, self, message))
-    return;
-
-  if (message->kind == MESSAGE_WRITE_ACK)
+  quo_quorum_trust (node, state, from);
+  switch (message->kind)
     {
-      quo_quorum_acknowledged (node, self, message->from, message->fields[0]);
-      return;
+    case MESSAGE_WRITE_ACK:
+      quo_quorum_hear (node, state, from, quo_message_as (message, WriteAck)->request,
+                       NULL);
+      break;
+    case MESSAGE_READ_REPLY:
+      quo_quorum_hear (node, state, from, quo_message_as (message, Keyed)->request,
+                       &quo_message_as (message, Keyed)->record);
+      break;
+    case MESSAGE_READ:
+      quo_quorum_serve (node, state, from, quo_message_as (message, Read)->request,
+                        quo_message_as (message, Read)->key);
+      break;
+    case MESSAGE_HINT:
+      quo_quorum_take_hint (node, state, message);
+      break;
+    case MESSAGE_HANDOFF_ACK:
+      quo_quorum_forget_hint (node, state,
+                              quo_message_as (message, HandoffAck)->hint);
+      break;
+    case MESSAGE_DIGEST:
+      quo_quorum_compare_digest (node, state, message);
+      break;
+    case MESSAGE_WANT:
+      quo_quorum_wanted (node, state, message);
+      break;
+    default:
+      quo_quorum_take (node, state, message);
+      break;
     }
-  record = quo_quorum_record_of (message, 2);
-  quo_quorum_answered (node, self, message->from, message->fields[0], &record);
 }
 
 static void
@@ -474,7 +472,7 @@ timeout (QuoNode  *node,
          gint64    arg)
 {
   const QuoQuorumOptions *o = quo_node_options (node);
-  QuoQuorum *self = begin_step (state);
+  QuoQuorum *self = state;
 
   switch ((QuoQuorumTimer) timer)
     {
@@ -505,24 +503,14 @@ timeout (QuoNode  *node,
 }
 
 static void
-request (QuoNode     *node,
-         gpointer     state,
-         const QuoOp *op)
-{
-  quo_quorum_request (node, begin_step (state), op);
-}
-
-static void
 clear (gpointer state)
 {
   QuoQuorum *self = state;
 
-  g_clear_pointer (&self->requests, g_hash_table_unref);
-  g_clear_pointer (&self->syncs, g_hash_table_unref);
-  g_clear_pointer (&self->unsynced, g_hash_table_unref);
-  g_clear_pointer (&self->hinted, g_hash_table_unref);
+  quo_map_clear_full (&self->requests, quo_quorum_request_free);
+  quo_map_clear (&self->unsynced);
+  quo_map_clear_full (&self->hinted, (GDestroyNotify) g_array_unref);
   g_clear_pointer (&self->suspected, g_array_unref);
-  g_clear_pointer (&self->facts, g_array_unref);
 }
 
 static gsize
@@ -530,9 +518,8 @@ size (gconstpointer state)
 {
   const QuoQuorum *self = state;
 
-  return quo_pairs_bytes (self->requests) + quo_pairs_bytes (self->syncs)
-         + quo_pairs_bytes (self->unsynced) + quo_pairs_bytes (self->hinted)
-         + quo_array_bytes (self->suspected);
+  return quo_map_bytes (&self->requests) + quo_map_bytes (&self->unsynced)
+         + quo_map_bytes (&self->hinted) + quo_array_bytes (self->suspected);
 }
 
 static gboolean
@@ -578,7 +565,7 @@ const QuoProtocol quo_quorum_store = {
     .restart = restart,
     .receive = receive,
     .timeout = timeout,
-    .request = request,
+    .request = quo_quorum_request,
     .synced = quo_quorum_synced,
     .clear = clear,
     .size = size,

@@ -18,13 +18,6 @@
 
 const QuoQuorumRecord quo_quorum_nothing = QUO_QUORUM_NOTHING;
 
-/**
- * quo_quorum_text:
- * @world: who asks
- * @name: an interned text
- *
- * Returns: (transfer none): the text
- */
 const char *
 quo_quorum_text (const QuoQuorumWorld *world,
                  gint64                name)
@@ -33,8 +26,8 @@ quo_quorum_text (const QuoQuorumWorld *world,
                              : quo_cluster_text (world->cluster, name);
 }
 
-static const QuoQuorumOptions *
-options_of (const QuoQuorumWorld *world)
+const QuoQuorumOptions *
+quo_quorum_options_of (const QuoQuorumWorld *world)
 {
   return world->node != NULL ? quo_node_options (world->node)
                              : quo_cluster_options (world->cluster);
@@ -48,60 +41,37 @@ label_of (const QuoQuorumWorld *world,
                              : quo_cluster_label (world->cluster, index);
 }
 
-static guint
-n_nodes_of (const QuoQuorumWorld *world)
+guint
+quo_quorum_n_nodes_of (const QuoQuorumWorld *world)
 {
   return world->node != NULL ? quo_node_n_nodes (world->node)
                              : quo_cluster_n_nodes (world->cluster);
 }
 
-/**
- * quo_quorum_is_siblings:
- * @world: who asks
- *
- * Returns: whether concurrent writes are kept beside each other
- */
+/* Returns whether concurrent writes are kept beside each other. */
 gboolean
 quo_quorum_is_siblings (const QuoQuorumWorld *world)
 {
-  return options_of (world)->conflicts == CONFLICTS_SIBLINGS;
+  return quo_quorum_options_of (world)->conflicts == CONFLICTS_SIBLINGS;
 }
 
-/**
- * quo_quorum_is_nothing:
- * @self: a record
- *
- * Returns: whether the key was never heard of
- */
+/* Returns whether the key was never heard of. */
 gboolean
 quo_quorum_is_nothing (const QuoQuorumRecord *self)
 {
   return self->value == 0 && self->stamp == 0 && self->version == 0;
 }
 
-/**
- * quo_quorum_is_tombstone:
- * @self: a record
- *
- * Returns: whether the key was deleted
- */
+/* Returns whether the key was deleted. */
 gboolean
 quo_quorum_is_tombstone (const QuoQuorumRecord *self)
 {
   return self->value == 0 && !quo_quorum_is_nothing (self);
 }
 
-/**
- * quo_quorum_compare:
- * @a: a record
- * @b: another record of the key
- *
- * By last writer wins: the stamp first, then the writer, so that all replicas
- * choose alike. What a scenario put there before the start is older than any
- * write and newer than nothing.
- *
- * Returns: below 0, 0 or above 0 as @a is older, the same or newer
- */
+/* By last writer wins: the stamp first, then the writer, so that all replicas choose
+ * alike. What a scenario put there before the start is older than any write and newer
+ * than nothing. Returns below 0, 0 or above 0 as @a is older, the same or newer. */
 int
 quo_quorum_compare (const QuoQuorumRecord *a,
                     const QuoQuorumRecord *b)
@@ -158,7 +128,7 @@ parse_entry (const QuoQuorumWorld *world,
   const char *colon = strchr (text, ':');
   g_autofree char *label = NULL;
   char *end = NULL;
-  guint n_nodes = n_nodes_of (world);
+  guint n_nodes = quo_quorum_n_nodes_of (world);
 
   if (colon == NULL)
     return NULL;
@@ -209,7 +179,7 @@ value_of (const QuoQuorumWorld *world,
   if (value == NULL)
     return 0;
 
-  /* Who watches only tells values apart, and adds no names. */
+  /* The monitor only tells values apart, and must not intern names. */
   return world->node != NULL ? quo_node_intern (world->node, value)
                              : (gint64) g_str_hash (value);
 }
@@ -237,13 +207,7 @@ parse_siblings (const QuoQuorumWorld *world,
     }
 }
 
-/**
- * quo_quorum_decode:
- * @world: who asks
- * @self: a record
- *
- * Returns: (transfer full): its siblings and their context
- */
+/* Returns its siblings and their context. The caller frees it. */
 QuoVersions *
 quo_quorum_decode (const QuoQuorumWorld  *world,
                    const QuoQuorumRecord *self)
@@ -291,14 +255,7 @@ join_values (QuoNode           *node,
   return quo_node_intern (node, text->str);
 }
 
-/**
- * quo_quorum_encode:
- * @node: a node
- * @versions: siblings and their context
- * @deleted: when the last of them was deleted, by the node's clock; kept only
- *   when there is none
- * @ret_record: (out): the same as a record
- */
+/* Makes a record of siblings. @deleted is kept as its stamp only if there are none. */
 void
 quo_quorum_encode (QuoNode           *node,
                    const QuoVersions *versions,
@@ -329,13 +286,7 @@ quo_quorum_encode (QuoNode           *node,
   };
 }
 
-/**
- * quo_quorum_context:
- * @node: a node
- * @record: what a client is shown
- *
- * Returns: (interned): what the client gives back with its next write
- */
+/* Returns the interned context that a client gives back with its next write. */
 gint64
 quo_quorum_context (QuoNode               *node,
                     const QuoQuorumRecord *record)
@@ -349,12 +300,6 @@ quo_quorum_context (QuoNode               *node,
   return quo_node_intern (node, text->str);
 }
 
-/**
- * quo_quorum_parse_context:
- * @world: who asks
- * @context: (interned): of quo_quorum_context(), or 0: nothing was read
- * @ret_vector: (inout): an empty vector
- */
 void
 quo_quorum_parse_context (const QuoQuorumWorld *world,
                           gint64                context,
@@ -364,13 +309,7 @@ quo_quorum_parse_context (const QuoQuorumWorld *world,
     parse_vector (world, quo_quorum_text (world, context), ret_vector);
 }
 
-/**
- * quo_quorum_n_values:
- * @world: who asks
- * @record: a record
- *
- * Returns: how many siblings there are
- */
+/* Returns how many siblings there are. */
 guint
 quo_quorum_n_values (const QuoQuorumWorld  *world,
                      const QuoQuorumRecord *record)
@@ -385,14 +324,7 @@ quo_quorum_n_values (const QuoQuorumWorld  *world,
   return quo_versions_get_n (versions);
 }
 
-/**
- * quo_quorum_covers:
- * @world: who asks
- * @self: a record
- * @other: another record of the key
- *
- * Returns: whether @other has nothing that @self does not know of
- */
+/* Returns whether @other has nothing that @self does not know of. */
 gboolean
 quo_quorum_covers (const QuoQuorumWorld  *world,
                    const QuoQuorumRecord *self,
@@ -414,16 +346,7 @@ quo_quorum_covers (const QuoQuorumWorld  *world,
   return quo_versions_sync (both, theirs) && quo_versions_equal (both, mine);
 }
 
-/**
- * quo_quorum_merge:
- * @node: a node
- * @self: (inout): a record
- * @other: another record of the key
- *
- * Brings @self up to what both know.
- *
- * Returns: whether that changed @self
- */
+/* Brings @self up to what both know. Returns whether that changed @self. */
 gboolean
 quo_quorum_merge (QuoNode               *node,
                   QuoQuorumRecord       *self,

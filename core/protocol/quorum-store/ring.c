@@ -49,55 +49,29 @@ distance_to (guint64 from,
   return nearest;
 }
 
-/**
- * quo_quorum_n_replicas:
- * @options: of the store
- * @n_nodes: how many nodes the cluster has
- *
- * Returns: how many replicas a key has: as many as were asked for, or as many as
- *   there are nodes that keep data
- */
+/* Returns how many replicas a key has: as many as were asked for, or as many as there
+ * are nodes that keep data. */
 guint
 quo_quorum_n_replicas (const QuoQuorumOptions *options,
                        guint                   n_nodes)
 {
-  gint64 n_data = MAX (1, (gint64) n_nodes - options->n_proxies);
+  gint64 n_data = quo_quorum_n_data (options, n_nodes);
 
   return (guint) MIN (options->n_replicas, n_data);
 }
 
-/**
- * quo_quorum_preference:
- * @world: who asks
- * @key: (interned): a key
- * @ret_nodes: (out) (transfer full): every node that keeps data, in the order in
- *   which the ring gives them; the first ones are the key's replicas
- *
- * Returns: how many they are
- */
+/* Gives a new array of all nodes that keep data, in the ring's order from the key on,
+ * and returns its length. The first ones are the key's replicas. */
 guint
 quo_quorum_preference (const QuoQuorumWorld  *world,
                        gint64                 key,
                        guint                **ret_nodes)
 {
-  const QuoQuorumOptions *options;
+  const QuoQuorumOptions *options = quo_quorum_options_of (world);
   guint64 from = quo_hash_string (quo_quorum_text (world, key));
   g_autofree Place *places = NULL;
-  guint n_nodes;
-  guint n;
+  guint n = quo_quorum_n_data (options, quo_quorum_n_nodes_of (world));
 
-  if (world->node != NULL)
-    {
-      options = quo_node_options (world->node);
-      n_nodes = quo_node_n_nodes (world->node);
-    }
-  else
-    {
-      options = quo_cluster_options (world->cluster);
-      n_nodes = quo_cluster_n_nodes (world->cluster);
-    }
-
-  n = (guint) MAX (1, (gint64) n_nodes - options->n_proxies);
   places = g_new (Place, n);
   for (guint i = 0; i < n; i++)
     places[i] = (Place) { distance_to (from, i, options->n_tokens), i };
@@ -110,14 +84,7 @@ quo_quorum_preference (const QuoQuorumWorld  *world,
   return n;
 }
 
-/**
- * quo_quorum_is_home:
- * @world: who asks
- * @key: (interned): a key
- * @index: of a node
- *
- * Returns: whether the node is one of the key's replicas
- */
+/* Returns whether the node is one of the key's replicas. */
 gboolean
 quo_quorum_is_home (const QuoQuorumWorld *world,
                     gint64                key,
@@ -125,11 +92,8 @@ quo_quorum_is_home (const QuoQuorumWorld *world,
 {
   g_autofree guint *nodes = NULL;
   guint n = quo_quorum_preference (world, key, &nodes);
-  guint n_homes = world->node != NULL
-    ? quo_quorum_n_replicas (quo_node_options (world->node),
-                             quo_node_n_nodes (world->node))
-    : quo_quorum_n_replicas (quo_cluster_options (world->cluster),
-                             quo_cluster_n_nodes (world->cluster));
+  guint n_homes = quo_quorum_n_replicas (quo_quorum_options_of (world),
+                                         quo_quorum_n_nodes_of (world));
 
   for (guint i = 0; i < MIN (n, n_homes); i++)
     if (nodes[i] == index)
@@ -138,15 +102,8 @@ quo_quorum_is_home (const QuoQuorumWorld *world,
   return FALSE;
 }
 
-/**
- * quo_quorum_needed:
- * @options: of the store
- * @is_read: for a read or for a write
- * @n_homes: how many replicas the key has
- * @n_local: how many of them are in the coordinator's region
- *
- * Returns: how many of them have to answer, at least one
- */
+/* Returns how many of a key's @n_homes replicas must answer. @n_local of them are in
+ * the coordinator's region. */
 guint
 quo_quorum_needed (const QuoQuorumOptions *options,
                    gboolean                is_read,
@@ -154,6 +111,8 @@ quo_quorum_needed (const QuoQuorumOptions *options,
                    guint                   n_local)
 {
   gint64 number = is_read ? options->read_quorum : options->write_quorum;
+
+  g_assert (n_homes >= 1 && n_local <= n_homes);
 
   switch ((QuoQuorumLevel) (is_read ? options->read_level : options->write_level))
     {
