@@ -4,14 +4,13 @@
 /*
  * Everybody tells everybody, and nobody hears an answer before its question.
  *
- *   causal-broadcast.c  what the protocol declares
- *   order.c             when a message is due, under each order
  *   broadcast.c         a process's memory; a message that it broadcasts
- *   deliver.c           what arrives: held back, delivered, thrown away
+ *   order.c             when a message is due, under each order
  *   recover.c           who lacks what: statuses, requests, retransmissions
+ *   deliver.c           what arrives: held back, delivered, thrown away
  *   restore.c           the memory again from the disk
- *   process.c           the engine's calls
  *   monitor.c           invariants and measures
+ *   causal-broadcast.c  what the protocol declares, and who handles what
  *
  * A message counts as broadcast, or as delivered, when that is on disk: the log of
  * deliveries and the number of the latest message of its own survive a crash. A
@@ -23,12 +22,13 @@
  * Multicast, TOCS 1991: the protocols CBCAST and ABCAST.
  */
 
+#include "base/each.h"
 #include "clock/vector.h"
 #include "protocol/protocol.h"
 
 G_BEGIN_DECLS
 
-/* What a STATUS or a REQUEST brings at the most. */
+/* One STATUS or REQUEST has at most this many messages sent again. */
 #define RESEND_MAX 16
 #define VALUE_MAX  1024
 
@@ -70,6 +70,10 @@ enum
   FIELD_JOINED
 };
 
+typedef struct { gint64 message, key, value, kind, request, stamp; } LogRow;
+typedef struct { gint64 waits_for, missing, value; } HeldRow;
+typedef struct { gint64 value, message; } StoreRow;
+
 enum
 {
   MESSAGE_CBCAST,
@@ -79,29 +83,17 @@ enum
   MESSAGE_REQUEST
 };
 
-/* The fields of a CBCAST or RETRANSMIT, in their order. */
-enum
+typedef struct
 {
-  CAST_NAME,
-  CAST_ORIGIN,
-  CAST_COUNT,
-  CAST_KEY,
-  CAST_VALUE,
-  CAST_KIND,
-  CAST_REQUEST,
-  CAST_STABLE,
-  CAST_N_FIELDS
-};
-
-/* A row of a STATUS. */
-enum
-{
-  STATUS_PROCESS,
-  STATUS_DELIVERED,
-  STATUS_HAS,
-  STATUS_STABLE,
-  STATUS_N_COLUMNS
-};
+  gint64 message, origin, count, key, value, kind, request, stable;
+} Cbcast;
+typedef struct { gint64 process, count; } CbcastItem;
+typedef struct { gint64 number; } SetsOrder;
+typedef struct { gint64 origin, count; } SetsOrderItem;
+typedef struct { gint64 round, delivered; } Status;
+typedef struct { gint64 process, delivered, has, stable; } StatusItem;
+typedef struct { gint64 delivered; } Request;
+typedef struct { gint64 origin, first, last; } RequestItem;
 
 enum
 {
@@ -124,6 +116,14 @@ enum
   NOTE_BLOCKED,
   NOTE_STOPPED
 };
+
+typedef struct { gint64 message, key, value; } BroadcastNote;
+typedef struct { gint64 message, key, value; } DeliverNote;
+typedef struct { gint64 message, waits_for; } HoldNote;
+typedef struct { gint64 message; } DiscardNote;
+typedef struct { gint64 message; } FullNote;
+typedef struct { gint64 value; } BlockedNote;
+typedef struct { gint64 process; } StoppedNote;
 
 enum
 {
@@ -215,7 +215,7 @@ typedef struct
   gint64 count;
 } QuoBroadcastNumber;
 
-/* What waits for the disk. */
+/* A message waits for the disk. There is none when a process only joins. */
 typedef struct
 {
   QuoBroadcastItem *item;
@@ -248,7 +248,6 @@ typedef struct
 {
   guint           index;
   guint           n_nodes;
-  gboolean        is_stopped;
   gint64          n_own;        /* numbers that it has given out */
   gint64          n_told;       /* of these on disk, and sent */
   QuoVectorClock  clock;        /* of each: what the log has without a gap */
@@ -256,20 +255,15 @@ typedef struct
   QuoVectorClock  stable;       /* of each: that everybody has delivered */
   GPtrArray      *log;          /* QuoBroadcastItem; index i is at i - 1 */
   gint64          n_delivered;  /* of the log, on disk */
-  GPtrArray      *where;        /* of each: GArray of guint, index in the log by
-                                 * count - 1; 0; NULL: nothing yet */
+  QuoMap          where;        /* origin and count to the index in the log */
   GPtrArray      *outbox;       /* QuoBroadcastItem: its own, without a number yet */
   GPtrArray      *held;         /* QuoBroadcastItem, in order of arrival */
   GArray         *numbers;      /* QuoBroadcastNumber */
-  GArray         *pending;      /* QuoBroadcastPending */
-  gint64          n_pending;    /* ever begun */
-  gint64          n_written;
-  GHashTable     *requests;     /* request to its index in the log; -1: outbox */
-  GHashTable     *store;        /* key to value */
+  QuoMap          requests;     /* request to its index in the log; -1: outbox */
 
   /* What it knows of the others. */
-  GPtrArray      *known;        /* of each: QuoVectorClock, what each has delivered of
-                                 * its messages; NULL: nothing yet */
+  QuoMap          known;        /* origin to a QuoVectorClock: how many of its
+                                 * messages each process has delivered */
   QuoVectorClock  heard_of;     /* of each: the latest that somebody has */
   QuoVectorClock  wanted;       /* of each: missing when the timer last fired */
   QuoVectorClock  had_log;      /* of each: how long its own log was, and how many it
@@ -279,7 +273,6 @@ typedef struct
   gint64          wanted_length;
   gint64          n_rounds;
   gboolean        is_asked;     /* somebody should hear how far it is */
-  GArray         *facts;        /* QuoBroadcastFact */
 } QuoBroadcast;
 
 typedef struct
@@ -290,146 +283,118 @@ typedef struct
   guint64    n_overflows;
 } QuoBroadcastGhost;
 
-/* order.c */
-gboolean  quo_broadcast_is_due       (QuoBroadcastOrder       order,
-                                 const QuoVectorClock *clock,
-                                 const QuoVectorClock *stamp,
-                                 guint              origin,
-                                 gboolean           own_keys);
-gboolean  quo_broadcast_find_missing (const QuoVectorClock *clock,
-                                 const QuoVectorClock *stamp,
-                                 guint              origin,
-                                 guint             *ret_first,
-                                 gint64            *ret_n_missing);
+static inline const QuoBroadcastOptions *
+quo_broadcast_options (const QuoNode *node)
+{
+  return quo_node_options (node);
+}
 
 /* broadcast.c */
-const QuoBroadcastOptions *quo_broadcast_options (const QuoNode *node);
-guint     quo_broadcast_sequencer    (const QuoNode     *node);
-gboolean  quo_broadcast_is_numbered  (const QuoNode     *node,
-                                 const QuoBroadcast     *self);
-void      quo_broadcast_init         (QuoNode           *node,
-                                 QuoBroadcast           *self);
-void      quo_broadcast_clear        (gpointer           state);
-QuoBroadcastItem *quo_broadcast_item_new  (guint              origin,
-                                 gint64             count);
-void      quo_broadcast_item_free    (gpointer           item);
-gint64    quo_broadcast_name         (QuoNode           *node,
-                                 guint              origin,
-                                 gint64             count);
-void      quo_broadcast_add_fact     (QuoBroadcast           *self,
-                                 QuoBroadcastFactKind    kind,
-                                 const QuoBroadcastItem *item,
-                                 gint64             amount);
-void      quo_broadcast_write        (QuoNode           *node,
-                                 const QuoBroadcastItem *item,
-                                 guint              field,
-                                 gint64             key);
-gboolean  quo_broadcast_may          (QuoNode           *node,
-                                 const QuoBroadcast     *self);
-void      quo_broadcast_broadcast    (QuoNode           *node,
-                                 QuoBroadcast           *self,
-                                 QuoBroadcastItem       *item);
-void      quo_broadcast_tell         (QuoNode           *node,
-                                 QuoBroadcast           *self,
-                                 QuoBroadcastItem       *item);
-void      quo_broadcast_send         (QuoNode           *node,
-                                 QuoBroadcast           *self,
-                                 const QuoBroadcastItem *item,
-                                 guint              message,
-                                 guint              to);
+guint             quo_broadcast_sequencer   (const QuoNode          *node);
+gboolean          quo_broadcast_is_numbered (const QuoNode          *node,
+                                             const QuoBroadcast     *self);
+QuoBroadcastItem *quo_broadcast_item_new    (guint                   origin,
+                                             gint64                  count);
+void              quo_broadcast_item_free   (gpointer                item);
+void              quo_broadcast_init        (QuoNode                *node,
+                                             QuoBroadcast           *self);
+void              quo_broadcast_clear       (gpointer                state);
+gint64            quo_broadcast_name        (QuoNode                *node,
+                                             guint                   origin,
+                                             gint64                  count);
+void              quo_broadcast_add_fact    (QuoNode                *node,
+                                             QuoBroadcastFactKind    kind,
+                                             const QuoBroadcastItem *item,
+                                             gint64                  amount);
+gboolean          quo_broadcast_may         (QuoNode                *node,
+                                             const QuoBroadcast     *self);
+void              quo_broadcast_originate   (QuoNode                *node,
+                                             QuoBroadcast           *self,
+                                             QuoBroadcastItem       *item);
+void              quo_broadcast_send        (QuoNode                *node,
+                                             QuoBroadcast           *self,
+                                             const QuoBroadcastItem *item,
+                                             guint                   message,
+                                             guint                   to);
+void              quo_broadcast_tell        (QuoNode                *node,
+                                             QuoBroadcast           *self,
+                                             QuoBroadcastItem       *item);
+guint             quo_broadcast_index_of    (const QuoBroadcast     *self,
+                                             guint                   origin,
+                                             gint64                  count);
+QuoBroadcastItem *quo_broadcast_find        (const GPtrArray        *items,
+                                             guint                   origin,
+                                             gint64                  count);
+void              quo_broadcast_enter       (QuoBroadcast           *self,
+                                             QuoBroadcastItem       *item);
+void              quo_broadcast_accept      (QuoNode                *node,
+                                             QuoBroadcast           *self,
+                                             QuoBroadcastItem       *item);
 
-/* deliver.c */
-guint     quo_broadcast_index_of     (const QuoBroadcast     *self,
-                                 guint              origin,
-                                 gint64             count);
-QuoBroadcastItem *quo_broadcast_find      (const GPtrArray   *items,
-                                 guint              origin,
-                                 gint64             count);
-void      quo_broadcast_enter        (QuoNode           *node,
-                                 QuoBroadcast           *self,
-                                 QuoBroadcastItem       *item);
-void      quo_broadcast_accept       (QuoNode           *node,
-                                 QuoBroadcast           *self,
-                                 QuoBroadcastItem       *item);
-void      quo_broadcast_wait_for_disk (QuoNode          *node,
-                                 QuoBroadcast           *self,
-                                 QuoBroadcastItem       *item,
-                                 gboolean           is_delivery);
-void      quo_broadcast_take         (QuoNode           *node,
-                                 QuoBroadcast           *self,
-                                 const QuoMessage  *message);
-void      quo_broadcast_take_numbers (QuoNode           *node,
-                                 QuoBroadcast           *self,
-                                 const QuoMessage  *message);
-void      quo_broadcast_settle       (QuoNode           *node,
-                                 QuoBroadcast           *self);
-void      quo_broadcast_count        (QuoBroadcast           *self,
-                                 guint              origin);
-void      quo_broadcast_deliver      (QuoNode           *node,
-                                 QuoBroadcast           *self,
-                                 QuoBroadcastItem       *item);
-void      quo_broadcast_apply        (QuoNode           *node,
-                                 QuoBroadcast           *self,
-                                 const QuoBroadcastItem *item);
+/* order.c */
+gboolean quo_broadcast_is_due       (QuoBroadcastOrder     order,
+                                     const QuoVectorClock *clock,
+                                     const QuoVectorClock *stamp,
+                                     guint                 origin,
+                                     gboolean              own_keys);
+gboolean quo_broadcast_find_missing (const QuoVectorClock *clock,
+                                     const QuoVectorClock *stamp,
+                                     guint                 origin,
+                                     guint                *ret_first,
+                                     gint64               *ret_n_missing);
 
 /* recover.c */
-gint64    quo_broadcast_has          (const QuoBroadcast     *self,
-                                 guint              origin);
-void      quo_broadcast_learn        (QuoNode           *node,
+void                      quo_broadcast_learn_stable (QuoNode            *node,
+                                                      QuoBroadcast       *self,
+                                                      guint               origin,
+                                                      gint64              count);
+void                      quo_broadcast_learn        (QuoNode            *node,
+                                                      QuoBroadcast       *self,
+                                                      guint               process,
+                                                      guint               origin,
+                                                      gint64              count);
+gint64                    quo_broadcast_n_unstable   (const QuoBroadcast *self);
+void                      quo_broadcast_stay_awake   (QuoNode            *node,
+                                                      QuoBroadcast       *self);
+void                      quo_broadcast_status       (QuoNode            *node,
+                                                      QuoBroadcast       *self);
+void                      quo_broadcast_heard        (QuoNode            *node,
+                                                      QuoBroadcast       *self,
+                                                      const QuoMessage   *message);
+void                      quo_broadcast_requested    (QuoNode            *node,
+                                                      QuoBroadcast       *self,
+                                                      const QuoMessage   *message);
+const QuoBroadcastNumber *quo_broadcast_find_number  (const QuoBroadcast *self,
+                                                      gint64              number);
+
+/* deliver.c */
+void quo_broadcast_apply        (QuoNode                *node,
                                  QuoBroadcast           *self,
-                                 guint              process,
-                                 guint              origin,
-                                 gint64             count);
-void      quo_broadcast_learn_stable (QuoNode           *node,
+                                 const QuoBroadcastItem *item);
+void quo_broadcast_count        (QuoBroadcast           *self,
+                                 guint                   origin);
+void quo_broadcast_deliver      (QuoNode                *node,
                                  QuoBroadcast           *self,
-                                 guint              origin,
-                                 gint64             count);
-void      quo_broadcast_status       (QuoNode           *node,
+                                 QuoBroadcastItem       *item);
+void quo_broadcast_settle       (QuoNode                *node,
                                  QuoBroadcast           *self);
-void      quo_broadcast_heard        (QuoNode           *node,
+void quo_broadcast_take         (QuoNode                *node,
                                  QuoBroadcast           *self,
-                                 const QuoMessage  *message);
-void      quo_broadcast_requested    (QuoNode           *node,
+                                 const QuoMessage       *message);
+void quo_broadcast_take_numbers (QuoNode                *node,
                                  QuoBroadcast           *self,
-                                 const QuoMessage  *message);
-gint64    quo_broadcast_n_unstable   (const QuoBroadcast     *self);
-void      quo_broadcast_stay_awake   (QuoNode           *node,
-                                 QuoBroadcast           *self);
+                                 const QuoMessage       *message);
 
 /* restore.c */
-void      quo_broadcast_restore      (QuoNode           *node,
-                                 QuoBroadcast           *self);
-
-/* process.c */
-void      quo_broadcast_start        (QuoNode           *node,
-                                 gpointer           state);
-void      quo_broadcast_restart      (QuoNode           *node,
-                                 gpointer           state);
-void      quo_broadcast_receive      (QuoNode           *node,
-                                 gpointer           state,
-                                 const QuoMessage  *message);
-void      quo_broadcast_timeout      (QuoNode           *node,
-                                 gpointer           state,
-                                 guint              timer,
-                                 gint64             arg);
-void      quo_broadcast_request      (QuoNode           *node,
-                                 gpointer           state,
-                                 const QuoOp       *op);
-void      quo_broadcast_synced       (QuoNode       *node,
-                                 gpointer       state,
-                                 guint          write,
-                                 gconstpointer  item);
-void      quo_broadcast_command      (QuoNode           *node,
-                                 gpointer           state,
-                                 guint              command,
-                                 const gint64      *args);
+void quo_broadcast_restore (QuoNode      *node,
+                            QuoBroadcast *self);
 
 /* monitor.c */
-void      quo_broadcast_check        (QuoCluster        *cluster,
-                                 gpointer           ghost,
-                                 guint              node);
-void      quo_broadcast_finish       (QuoCluster        *cluster,
-                                 gpointer           ghost);
-void      quo_broadcast_clear_ghost  (gpointer           ghost);
+void quo_broadcast_check       (QuoCluster *cluster,
+                                gpointer    ghost,
+                                guint       node);
+void quo_broadcast_finish      (QuoCluster *cluster,
+                                gpointer    ghost);
+void quo_broadcast_clear_ghost (gpointer    ghost);
 
 G_END_DECLS

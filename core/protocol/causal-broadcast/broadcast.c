@@ -4,25 +4,8 @@
 
 #include "protocol/causal-broadcast/broadcast-private.h"
 
-/**
- * quo_broadcast_options:
- * @node: a process
- *
- * Returns: (transfer none): the scenario's options
- */
-const QuoBroadcastOptions *
-quo_broadcast_options (const QuoNode *node)
-{
-  return quo_node_options (node);
-}
-
-/**
- * quo_broadcast_sequencer:
- * @node: a process
- *
- * Returns: index of who numbers the messages of a total order: the option, or the
- *   first
- */
+/* Returns the process that numbers the messages of a total order; the first by
+ * default. */
 guint
 quo_broadcast_sequencer (const QuoNode *node)
 {
@@ -32,13 +15,7 @@ quo_broadcast_sequencer (const QuoNode *node)
          ? 0 : (guint) sequencer;
 }
 
-/**
- * quo_broadcast_is_numbered:
- * @node: a process
- * @self: its memory
- *
- * Returns: whether it delivers by the numbers of another, the sequencer
- */
+/* Returns whether it delivers by the numbers of another, the sequencer. */
 gboolean
 quo_broadcast_is_numbered (const QuoNode      *node,
                            const QuoBroadcast *self)
@@ -48,13 +25,6 @@ quo_broadcast_is_numbered (const QuoNode      *node,
          && !quo_node_has_fault (node, FAULT_IGNORE_NUMBER);
 }
 
-/**
- * quo_broadcast_item_new:
- * @origin: who broadcast it
- * @count: of the origin's messages
- *
- * Returns: (transfer full): a message with an empty stamp
- */
 QuoBroadcastItem *
 quo_broadcast_item_new (guint  origin,
                         gint64 count)
@@ -68,10 +38,6 @@ quo_broadcast_item_new (guint  origin,
   return item;
 }
 
-/**
- * quo_broadcast_item_free:
- * @item: (transfer full): a #QuoBroadcastItem
- */
 void
 quo_broadcast_item_free (gpointer item)
 {
@@ -82,50 +48,24 @@ quo_broadcast_item_free (gpointer item)
 }
 
 static void
-indices_free (gpointer data)
+known_free (gpointer known)
 {
-  if (data != NULL)
-    g_array_unref (data);
-}
-
-static void
-known_free (gpointer data)
-{
-  QuoVectorClock *known = data;
-
-  if (known == NULL)
-    return;
   quo_vector_clock_clear (known);
   g_free (known);
 }
 
-/**
- * quo_broadcast_init:
- * @node: a process
- * @self: zeroed memory
- */
 void
 quo_broadcast_init (QuoNode      *node,
                     QuoBroadcast *self)
 {
   self->index = quo_node_index (node);
   self->n_nodes = quo_node_n_nodes (node);
-  self->known = g_ptr_array_new_with_free_func (known_free);
-  self->where = g_ptr_array_new_with_free_func (indices_free);
   self->log = g_ptr_array_new_with_free_func (quo_broadcast_item_free);
   self->outbox = g_ptr_array_new_with_free_func (quo_broadcast_item_free);
   self->held = g_ptr_array_new_with_free_func (quo_broadcast_item_free);
   self->numbers = g_array_new (FALSE, FALSE, sizeof (QuoBroadcastNumber));
-  self->pending = g_array_new (FALSE, FALSE, sizeof (QuoBroadcastPending));
-  self->requests = g_hash_table_new (NULL, NULL);
-  self->store = g_hash_table_new (NULL, NULL);
-  self->facts = g_array_new (FALSE, FALSE, sizeof (QuoBroadcastFact));
 }
 
-/**
- * quo_broadcast_clear:
- * @state: a #QuoBroadcast
- */
 void
 quo_broadcast_clear (gpointer state)
 {
@@ -138,26 +78,16 @@ quo_broadcast_clear (gpointer state)
   quo_vector_clock_clear (&self->wanted);
   quo_vector_clock_clear (&self->had_log);
   quo_vector_clock_clear (&self->had_told);
-  g_clear_pointer (&self->known, g_ptr_array_unref);
-  g_clear_pointer (&self->where, g_ptr_array_unref);
+  quo_map_clear_full (&self->known, known_free);
+  quo_map_clear (&self->where);
   g_clear_pointer (&self->log, g_ptr_array_unref);
   g_clear_pointer (&self->outbox, g_ptr_array_unref);
   g_clear_pointer (&self->held, g_ptr_array_unref);
   g_clear_pointer (&self->numbers, g_array_unref);
-  g_clear_pointer (&self->pending, g_array_unref);
-  g_clear_pointer (&self->requests, g_hash_table_unref);
-  g_clear_pointer (&self->store, g_hash_table_unref);
-  g_clear_pointer (&self->facts, g_array_unref);
+  quo_map_clear (&self->requests);
 }
 
-/**
- * quo_broadcast_name:
- * @node: a process
- * @origin: who broadcast a message
- * @count: of the origin's messages
- *
- * Returns: (interned): the message's name, such as "A:1"
- */
+/* Returns the interned name of a message, such as "A:1". */
 gint64
 quo_broadcast_name (QuoNode *node,
                     guint    origin,
@@ -169,37 +99,19 @@ quo_broadcast_name (QuoNode *node,
   return quo_node_intern (node, text);
 }
 
-/**
- * quo_broadcast_add_fact:
- * @self: a process's memory
- * @kind: what happened
- * @item: to which message
- * @amount: as the fact's kind says
- *
- * Leaves it for the monitor, who sees the true time and order.
- */
 void
-quo_broadcast_add_fact (QuoBroadcast           *self,
+quo_broadcast_add_fact (QuoNode                *node,
                         QuoBroadcastFactKind    kind,
                         const QuoBroadcastItem *item,
                         gint64                  amount)
 {
-  QuoBroadcastFact fact = {
+  quo_node_tell (node, &(QuoBroadcastFact) {
     kind, item->origin, item->count, item->key, item->value, item->request, amount,
     item->held_at
-  };
-
-  g_array_append_val (self->facts, fact);
+  });
 }
 
-/**
- * quo_broadcast_may:
- * @node: a process
- * @self: its memory
- *
- * Returns: whether it may broadcast: no more than a window of its messages may be
- *   without everybody's word
- */
+/* A process may broadcast while less than a window of its messages is unstable. */
 gboolean
 quo_broadcast_may (QuoNode            *node,
                    const QuoBroadcast *self)
@@ -211,7 +123,8 @@ quo_broadcast_may (QuoNode            *node,
             < options->window;
 }
 
-/* Birman, Schiper and Stephenson 1991, CBCAST, step 1. */
+/* A message carries its sender's vector, with the sender's own entry raised (Birman,
+ * Schiper and Stephenson 1991, CBCAST, step 1). */
 static void
 stamp (QuoNode          *node,
        QuoBroadcast     *self,
@@ -222,46 +135,39 @@ stamp (QuoNode          *node,
   quo_vector_clock_set (&item->stamp, self->index, item->count);
 }
 
-/**
- * quo_broadcast_write:
- * @node: a process
- * @item: a message
- * @field: its log, or its outbox
- * @key: of the row
- *
- * The stamp is written as text, "A:1 B:2", in which restore.c finds it again.
- */
-void
-quo_broadcast_write (QuoNode                *node,
-                     const QuoBroadcastItem *item,
-                     guint                   field,
-                     gint64                  key)
+/* The stamp is written as text, "A:1 B:2", in which restore.c finds it again. */
+static void
+on_write (QuoNode                *node,
+          const QuoBroadcastItem *item,
+          guint                   field,
+          gint64                  key)
 {
   g_autoptr (GString) stamp = g_string_new (NULL);
-  gint64 row[QUO_MAX_COLUMNS] = {
-    item->name, item->key, item->value, item->kind, item->request
-  };
+  LogRow row = { item->name, item->key, item->value, item->kind, item->request };
 
   for (guint k = 0; k < item->stamp.n_entries; k++)
     if (item->stamp.entries[k] > 0)
       g_string_append_printf (stamp, "%s%s:%" G_GINT64_FORMAT,
                               stamp->len > 0 ? " " : "",
                               quo_node_label (node, k), item->stamp.entries[k]);
-  row[5] = quo_node_intern (node, stamp->str);
-  quo_node_set_row (node, field, key, row);
+  row.stamp = quo_node_intern (node, stamp->str);
+  quo_node_set_row (node, field, key, &row);
 }
 
-/**
- * quo_broadcast_broadcast:
- * @node: a process that may
- * @self: its memory
- * @item: (transfer full): of its own, without number and stamp
- *
- * It is written down before anybody hears of it: a number that was given out must
- * never be given out again.
- */
+static void
+wait_for_disk (QuoNode          *node,
+               QuoBroadcastItem *item,
+               gboolean          is_delivery)
+{
+  QuoBroadcastPending pending = { item, is_delivery };
+
+  quo_node_sync_item (node, WRITE_LOG, &pending, sizeof pending);
+}
+
+/* Takes over a new message of this process and numbers it. It goes to disk before
+ * anybody hears of it, so that no number is given out twice. */
 void
-quo_broadcast_broadcast (QuoNode          *node,
+quo_broadcast_originate (QuoNode          *node,
                          QuoBroadcast     *self,
                          QuoBroadcastItem *item)
 {
@@ -279,20 +185,11 @@ quo_broadcast_broadcast (QuoNode          *node,
 
   g_ptr_array_add (self->outbox, item);
   if (item->request != 0)
-    g_hash_table_insert (self->requests, GSIZE_TO_POINTER ((gsize) item->request),
-                         GINT_TO_POINTER (-1));
-  quo_broadcast_write (node, item, FIELD_OUTBOX, item->count);
-  quo_broadcast_wait_for_disk (node, self, item, FALSE);
+    quo_map_set (&self->requests, item->request, -1);
+  on_write (node, item, FIELD_OUTBOX, item->count);
+  wait_for_disk (node, item, FALSE);
 }
 
-/**
- * quo_broadcast_send:
- * @node: a process
- * @self: its memory
- * @item: a message whose stamp it still has
- * @message: CBCAST, or RETRANSMIT
- * @to: index of the receiver
- */
 void
 quo_broadcast_send (QuoNode                *node,
                     QuoBroadcast           *self,
@@ -300,42 +197,33 @@ quo_broadcast_send (QuoNode                *node,
                     guint                   message,
                     guint                   to)
 {
-  const gint64 fields[CAST_N_FIELDS] = {
-    [CAST_NAME] = item->name,
-    [CAST_ORIGIN] = item->origin,
-    [CAST_COUNT] = item->count,
-    [CAST_KEY] = item->key,
-    [CAST_VALUE] = item->value,
-    [CAST_KIND] = item->kind,
-    [CAST_REQUEST] = item->request,
-    [CAST_STABLE] = quo_vector_clock_get (&self->stable, item->origin),
+  const Cbcast fields = {
+    .message = item->name, .origin = item->origin, .count = item->count,
+    .key = item->key, .value = item->value, .kind = item->kind,
+    .request = item->request,
+    .stable = quo_vector_clock_get (&self->stable, item->origin)
   };
-  g_autofree gint64 *rows = g_new (gint64, 2 * item->stamp.n_entries);
+  g_autofree CbcastItem *rows = g_new (CbcastItem, item->stamp.n_entries);
   guint n_rows = 0;
 
   for (guint k = 0; k < item->stamp.n_entries; k++)
     if (item->stamp.entries[k] > 0)
-      {
-        rows[2 * n_rows] = k;
-        rows[2 * n_rows + 1] = item->stamp.entries[k];
-        n_rows++;
-      }
-  quo_node_send_rows (node, to, message, fields, rows, n_rows);
+      rows[n_rows++] = (CbcastItem) { k, item->stamp.entries[k] };
+  quo_node_send_rows (node, to, message, &fields, rows, n_rows);
 }
 
-/**
- * quo_broadcast_tell:
- * @node: a process
- * @self: its memory
- * @item: one of its own messages, on disk
- */
+/* Sends one of its own messages to all others, once. */
 void
 quo_broadcast_tell (QuoNode          *node,
                     QuoBroadcast     *self,
                     QuoBroadcastItem *item)
 {
-  const gint64 note[QUO_MAX_COLUMNS] = { item->name, item->key, item->value };
+  const BroadcastNote note = {
+    .message = item->name, .key = item->key, .value = item->value
+  };
   gint64 n_entries = 0;
+
+  g_assert (item->origin == self->index);
 
   if (item->is_sent)
     return;
@@ -344,9 +232,67 @@ quo_broadcast_tell (QuoNode          *node,
   self->n_told = MAX (self->n_told, item->count);
   for (guint k = 0; k < item->stamp.n_entries; k++)
     n_entries += item->stamp.entries[k] > 0;
-  quo_broadcast_add_fact (self, FACT_BROADCAST, item, n_entries);
-  quo_node_note (node, NOTE_BROADCAST, note);
+  quo_broadcast_add_fact (node, FACT_BROADCAST, item, n_entries);
+  quo_node_note (node, NOTE_BROADCAST, &note);
   for (guint i = 0; i < self->n_nodes; i++)
     if (i != self->index)
       quo_broadcast_send (node, self, item, MESSAGE_CBCAST, i);
+}
+
+/* Returns the position of a message in the log, from 1, or 0 if it is not there. */
+guint
+quo_broadcast_index_of (const QuoBroadcast *self,
+                        guint               origin,
+                        gint64              count)
+{
+  return (guint) quo_map_get (&self->where, quo_map_pair (origin, count));
+}
+
+/* Looks for a message in the buffer or the outbox. */
+QuoBroadcastItem *
+quo_broadcast_find (const GPtrArray *items,
+                    guint            origin,
+                    gint64           count)
+{
+  quo_each_pointer (QuoBroadcastItem, item, items)
+    if (item->origin == origin && item->count == count)
+      return item;
+
+  return NULL;
+}
+
+/* Takes over the message as the last of the log in memory. */
+void
+quo_broadcast_enter (QuoBroadcast     *self,
+                     QuoBroadcastItem *item)
+{
+  guint index = self->log->len + 1;
+
+  g_assert (item->count >= 1 && item->origin < self->n_nodes);
+
+  g_ptr_array_add (self->log, item);
+  if (quo_broadcast_index_of (self, item->origin, item->count) == 0)
+    quo_map_set (&self->where, quo_map_pair (item->origin, item->count), index);
+  while (quo_broadcast_index_of (self, item->origin,
+                                 quo_vector_clock_get (&self->clock, item->origin)
+                                 + 1)
+         > 0)
+    quo_vector_clock_tick (&self->clock, item->origin);
+
+  /* What a client asked two processes for is done once: by whichever message comes
+   * first. */
+  if (item->request != 0 && quo_map_get (&self->requests, item->request) <= 0)
+    quo_map_set (&self->requests, item->request, index);
+}
+
+/* Takes over a message that is due. It is delivered when it is on disk. Later
+ * broadcasts follow it in the log, so their stamps may count it already. */
+void
+quo_broadcast_accept (QuoNode          *node,
+                      QuoBroadcast     *self,
+                      QuoBroadcastItem *item)
+{
+  quo_broadcast_enter (self, item);
+  on_write (node, item, FIELD_LOG, self->log->len);
+  wait_for_disk (node, item, TRUE);
 }

@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Causal broadcast, as data. */
+/* This file declares causal broadcast and hands each event to its rule. */
 
 #include "protocol/causal-broadcast/broadcast-private.h"
 #include "protocol/registry-private.h"
+
+#include "base/exact.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -110,14 +112,14 @@ static const QuoFieldSpec fields[] = {
 };
 
 #define CAST_FIELDS                                       \
-  { [CAST_NAME] = { "message", QUO_TYPE_NAME },           \
-    [CAST_ORIGIN] = { "origin", QUO_TYPE_NODE },          \
-    [CAST_COUNT] = { "count", QUO_TYPE_INT },             \
-    [CAST_KEY] = { "key", QUO_TYPE_NAME },                \
-    [CAST_VALUE] = { "value", QUO_TYPE_NAME },            \
-    [CAST_KIND] = { "kind", QUO_TYPE_ENUM, kind_names },  \
-    [CAST_REQUEST] = { "request", QUO_TYPE_NAME },        \
-    [CAST_STABLE] = { "stable", QUO_TYPE_INT } }
+  { { "message", QUO_TYPE_NAME },           \
+    { "origin", QUO_TYPE_NODE },          \
+    { "count", QUO_TYPE_INT },             \
+    { "key", QUO_TYPE_NAME },                \
+    { "value", QUO_TYPE_NAME },            \
+    { "kind", QUO_TYPE_ENUM, kind_names },  \
+    { "request", QUO_TYPE_NAME },        \
+    { "stable", QUO_TYPE_INT } }
 
 static const QuoReplicaSpec replicas[] = {
   { .field = "clock" },
@@ -146,10 +148,10 @@ static const QuoMessageSpec messages[] = {
     = { "STATUS", "status {round}",
         N_("What the sender has of each, and knows to be stable"), TRUE, NULL,
         { { "round", QUO_TYPE_INT }, { "delivered", QUO_TYPE_INT } },
-        { [STATUS_PROCESS] = { "process", QUO_TYPE_NODE },
-          [STATUS_DELIVERED] = { "delivered", QUO_TYPE_INT },
-          [STATUS_HAS] = { "has", QUO_TYPE_INT },
-          [STATUS_STABLE] = { "stable", QUO_TYPE_INT } },
+        { { "process", QUO_TYPE_NODE },
+          { "delivered", QUO_TYPE_INT },
+          { "has", QUO_TYPE_INT },
+          { "stable", QUO_TYPE_INT } },
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("reports") },
   [MESSAGE_REQUEST]
     = { "REQUEST", "which are missing?",
@@ -355,6 +357,11 @@ static const QuoMeasureSpec measures[] = {
   { NULL },
 };
 
+enum
+{
+  PURPOSE_BROADCAST
+};
+
 /* Each process knows of each other what that one has delivered. */
 static gsize
 size (gconstpointer state)
@@ -362,12 +369,250 @@ size (gconstpointer state)
   const QuoBroadcast *self = state;
   gsize stamp = (gsize) self->n_nodes * sizeof (gint64);
 
-  return 7 * stamp + quo_pointers_bytes (self->known, stamp)
+  return 7 * stamp + self->known.len * stamp
          + quo_pointers_bytes (self->log, sizeof (QuoBroadcastItem))
          + quo_pointers_bytes (self->outbox, sizeof (QuoBroadcastItem))
          + quo_pointers_bytes (self->held, sizeof (QuoBroadcastItem) + stamp)
-         + quo_array_bytes (self->numbers) + quo_array_bytes (self->pending)
-         + quo_pairs_bytes (self->requests) + quo_pairs_bytes (self->store);
+         + quo_array_bytes (self->numbers) + quo_map_bytes (&self->requests)
+         + quo_map_bytes (&self->where);
+}
+
+static QuoBroadcastRole
+role_of (QuoNode            *node,
+         const QuoBroadcast *self)
+{
+  if (quo_node_role (node) == ROLE_STOPPED)
+    return ROLE_STOPPED;
+  if (quo_broadcast_options (node)->order == ORDER_TOTAL
+      && quo_broadcast_sequencer (node) == self->index)
+    return ROLE_SEQUENCER;
+
+  return self->held->len > 0 ? ROLE_HOLDING : ROLE_RUNNING;
+}
+
+static void
+end_step (QuoNode      *node,
+          QuoBroadcast *self)
+{
+  quo_node_set (node, FIELD_ROLE, role_of (node, self));
+  quo_broadcast_stay_awake (node, self);
+}
+
+/* A random time, as of a Poisson process. */
+static void
+wait_for_next (QuoNode *node)
+{
+  double rate = quo_broadcast_options (node)->rate;
+  double unit;
+
+  if (rate <= 0)
+    return;
+  unit = 1.0 - quo_node_random_unit (node, PURPOSE_BROADCAST);
+  quo_node_set_timer (node, TIMER_BROADCAST,
+                      (QuoTime) (-quo_exact_log (unit) / rate
+                                 * (double) QUO_SECOND));
+}
+
+/* The disk records that the process takes part before it does. */
+static void
+join (QuoNode      *node,
+      QuoBroadcast *self)
+{
+  if (!quo_node_get (node, FIELD_JOINED))
+    {
+      quo_node_set (node, FIELD_JOINED, TRUE);
+      quo_node_sync_item (node, WRITE_LOG, &(QuoBroadcastPending) { NULL },
+                          sizeof (QuoBroadcastPending));
+    }
+  wait_for_next (node);
+  end_step (node, self);
+}
+
+static void
+start (QuoNode  *node,
+       gpointer  state)
+{
+  quo_broadcast_init (node, state);
+  join (node, state);
+}
+
+/* With its disk a process goes on from its log. Without it, or if it crashed before
+ * its first write, it cannot know its numbers and stops: to join under a new name
+ * would need views. */
+static void
+restart (QuoNode  *node,
+         gpointer  state)
+{
+  QuoBroadcast *self = state;
+  const StoppedNote note = { .process = quo_node_index (node) };
+
+  quo_broadcast_init (node, self);
+  if (quo_node_get (node, FIELD_JOINED))
+    {
+      quo_broadcast_restore (node, self);
+      quo_broadcast_settle (node, self);
+    }
+  else if (!quo_node_has_fault (node, FAULT_FROM_ZERO))
+    {
+      quo_node_note (node, NOTE_STOPPED, &note);
+      quo_node_set (node, FIELD_ROLE, ROLE_STOPPED);
+      return;
+    }
+  join (node, self);
+}
+
+static void (*const handlers[]) (QuoNode *, QuoBroadcast *, const QuoMessage *) = {
+  [MESSAGE_CBCAST] = quo_broadcast_take,
+  [MESSAGE_RETRANSMIT] = quo_broadcast_take,
+  [MESSAGE_SETS_ORDER] = quo_broadcast_take_numbers,
+  [MESSAGE_STATUS] = quo_broadcast_heard,
+  [MESSAGE_REQUEST] = quo_broadcast_requested,
+};
+
+static void
+receive (QuoNode          *node,
+         gpointer          state,
+         const QuoMessage *message)
+{
+  QuoBroadcast *self = state;
+
+  if (quo_node_role (node) == ROLE_STOPPED)
+    return;
+
+  handlers[message->kind] (node, self, message);
+  end_step (node, self);
+}
+
+/* FALSE when its window is full. */
+static gboolean
+broadcast (QuoNode          *node,
+           QuoBroadcast     *self,
+           QuoBroadcastKind  kind,
+           gint64            key,
+           gint64            value,
+           const QuoOp      *op,
+           gint64            request)
+{
+  QuoBroadcastItem *item;
+
+  if (!quo_broadcast_may (node, self))
+    {
+      quo_node_note (node, NOTE_BLOCKED, &(BlockedNote) { .value = value });
+      return FALSE;
+    }
+
+  item = quo_broadcast_item_new (self->index, 0);
+  item->kind = kind;
+  item->key = key;
+  item->value = value;
+  item->request = request;
+  if (op != NULL)
+    {
+      item->client = op->client;
+      item->serial = op->serial;
+    }
+  quo_broadcast_originate (node, self, item);
+
+  return TRUE;
+}
+
+static void
+timeout (QuoNode  *node,
+         gpointer  state,
+         guint     timer,
+         gint64    arg)
+{
+  QuoBroadcast *self = state;
+
+  if (quo_node_role (node) == ROLE_STOPPED)
+    return;
+
+  if (timer == TIMER_STATUS)
+    {
+      quo_broadcast_status (node, self);
+    }
+  else
+    {
+      g_autofree char *text = g_strdup_printf (
+        "%s.%" G_GINT64_FORMAT, quo_node_label (node, self->index),
+        self->n_own + 1);
+
+      broadcast (node, self, KIND_TELL, 0, quo_node_intern (node, text), NULL, 0);
+      wait_for_next (node);
+    }
+  end_step (node, self);
+}
+
+/* A client's operation is one message, however often it asks: if it asked another
+ * process before, whichever message comes first counts. */
+static void
+take_write (QuoNode      *node,
+            QuoBroadcast *self,
+            const QuoOp  *op)
+{
+  g_autofree char *text = g_strdup_printf ("%s/%" G_GINT64_FORMAT,
+                                           quo_node_label (node, op->client),
+                                           op->serial);
+  gint64 request = quo_node_intern (node, text);
+  int known = quo_map_get (&self->requests, request);
+
+  if (known > 0 && known <= self->n_delivered)
+    quo_node_reply (node, op->client, op->serial, QUO_STATUS_OK, 0);
+  else if (known == 0
+           && !broadcast (node, self,
+                          op->kind == QUO_OP_APPEND ? KIND_APPEND : KIND_WRITE,
+                          op->key, op->value, op, request))
+    quo_node_reply (node, op->client, op->serial, QUO_STATUS_BUSY, 0);
+}
+
+/* A write is answered when it is delivered here; a read at once, with what was. */
+static void
+on_request (QuoNode     *node,
+            gpointer     state,
+            const QuoOp *op)
+{
+  QuoBroadcast *self = state;
+
+  if (quo_node_role (node) == ROLE_STOPPED)
+    quo_node_reply (node, op->client, op->serial, QUO_STATUS_BUSY, 0);
+  else if (op->kind == QUO_OP_READ)
+    quo_node_reply (node, op->client, op->serial, QUO_STATUS_OK,
+                    quo_node_cell (node, FIELD_STORE, op->key, 0));
+  else if (op->kind == QUO_OP_WRITE || op->kind == QUO_OP_APPEND)
+    take_write (node, self, op);
+  else
+    quo_node_reply (node, op->client, op->serial, QUO_STATUS_FAILED, 0);
+  end_step (node, self);
+}
+
+static void
+synced (QuoNode       *node,
+        gpointer       state,
+        guint          write,
+        gconstpointer  item)
+{
+  const QuoBroadcastPending *pending = item;
+
+  if (pending->is_delivery)
+    quo_broadcast_deliver (node, state, pending->item);
+  else if (pending->item != NULL)
+    quo_broadcast_tell (node, state, pending->item);
+  end_step (node, state);
+}
+
+static void
+on_command (QuoNode      *node,
+            gpointer      state,
+            guint         command,
+            const gint64 *args)
+{
+  QuoBroadcast *self = state;
+
+  if (quo_node_role (node) == ROLE_STOPPED)
+    return;
+  broadcast (node, self, args[1] != 0 ? KIND_WRITE : KIND_TELL, args[1], args[0],
+             NULL, 0);
+  end_step (node, self);
 }
 
 const QuoProtocol quo_causal_broadcast = {
@@ -400,13 +645,14 @@ const QuoProtocol quo_causal_broadcast = {
   .behaviour = {
     .state_size = sizeof (QuoBroadcast),
     .ghost_size = sizeof (QuoBroadcastGhost),
-    .start = quo_broadcast_start,
-    .restart = quo_broadcast_restart,
-    .receive = quo_broadcast_receive,
-    .timeout = quo_broadcast_timeout,
-    .request = quo_broadcast_request,
-    .synced = quo_broadcast_synced,
-    .command = quo_broadcast_command,
+    .kept_tables = 1 << FIELD_STORE,
+    .start = start,
+    .restart = restart,
+    .receive = receive,
+    .timeout = timeout,
+    .request = on_request,
+    .synced = synced,
+    .command = on_command,
     .clear = quo_broadcast_clear,
     .size = size,
     .check = quo_broadcast_check,

@@ -13,157 +13,20 @@
 
 #include <string.h>
 
-/**
- * quo_broadcast_index_of:
- * @self: a process's memory
- * @origin: who broadcast a message
- * @count: of the origin's messages
- *
- * Returns: its index in the log, 0 when it is not there
- */
-guint
-quo_broadcast_index_of (const QuoBroadcast *self,
-                        guint               origin,
-                        gint64              count)
-{
-  const GArray *where = origin < self->where->len
-                        ? g_ptr_array_index (self->where, origin) : NULL;
-
-  return where != NULL && count >= 1 && count <= (gint64) where->len
-         ? g_array_index (where, guint, count - 1) : 0;
-}
-
-/**
- * quo_broadcast_find:
- * @items: the buffer or the outbox
- * @origin: who broadcast a message
- * @count: of the origin's messages
- *
- * Returns: (transfer none) (nullable): the message
- */
-QuoBroadcastItem *
-quo_broadcast_find (const GPtrArray *items,
-                    guint            origin,
-                    gint64           count)
-{
-  for (guint i = 0; i < items->len; i++)
-    {
-      QuoBroadcastItem *item = g_ptr_array_index (items, i);
-
-      if (item->origin == origin && item->count == count)
-        return item;
-    }
-
-  return NULL;
-}
-
-/* Of the one who broadcast it: where in the log its messages are. */
-static GArray *
-where_of (QuoBroadcast *self,
-          guint         origin)
-{
-  if (origin >= self->where->len)
-    g_ptr_array_set_size (self->where, (int) origin + 1);
-  if (g_ptr_array_index (self->where, origin) == NULL)
-    g_ptr_array_index (self->where, origin)
-      = g_array_new (FALSE, TRUE, sizeof (guint));
-
-  return g_ptr_array_index (self->where, origin);
-}
-
-/**
- * quo_broadcast_enter:
- * @node: a process
- * @self: its memory
- * @item: (transfer full): becomes the last of its log in memory
- */
-void
-quo_broadcast_enter (QuoNode          *node,
-                     QuoBroadcast     *self,
-                     QuoBroadcastItem *item)
-{
-  GArray *where = where_of (self, item->origin);
-  guint index = self->log->len + 1;
-
-  g_ptr_array_add (self->log, item);
-  if (item->count > (gint64) where->len)
-    g_array_set_size (where, (guint) item->count);
-  if (g_array_index (where, guint, item->count - 1) == 0)
-    g_array_index (where, guint, item->count - 1) = index;
-  while (quo_broadcast_index_of (self, item->origin,
-                                 quo_vector_clock_get (&self->clock, item->origin)
-                                 + 1)
-         > 0)
-    quo_vector_clock_tick (&self->clock, item->origin);
-
-  /* What a client asked two processes for is done once: by whichever message comes
-   * first. */
-  if (item->request != 0
-      && GPOINTER_TO_INT (g_hash_table_lookup (
-           self->requests, GSIZE_TO_POINTER ((gsize) item->request))) <= 0)
-    g_hash_table_insert (self->requests, GSIZE_TO_POINTER ((gsize) item->request),
-                         GINT_TO_POINTER ((int) index));
-}
-
-/**
- * quo_broadcast_wait_for_disk:
- * @node: a process
- * @self: its memory
- * @item: (transfer none): kept by the log or the outbox
- * @is_delivery: whether it is delivered then; else it is only sent
- */
-void
-quo_broadcast_wait_for_disk (QuoNode          *node,
-                             QuoBroadcast     *self,
-                             QuoBroadcastItem *item,
-                             gboolean          is_delivery)
-{
-  QuoBroadcastPending pending = { item, is_delivery };
-
-  g_array_append_val (self->pending, pending);
-  self->n_pending++;
-  quo_node_sync (node, WRITE_LOG, self->n_pending);
-}
-
-/**
- * quo_broadcast_accept:
- * @node: a process
- * @self: its memory
- * @item: (transfer full): a message that is due
- *
- * It is delivered when it is on disk. What is broadcast meanwhile comes behind it in
- * the log, so its stamp may count it already.
- */
-void
-quo_broadcast_accept (QuoNode          *node,
-                      QuoBroadcast     *self,
-                      QuoBroadcastItem *item)
-{
-  quo_broadcast_enter (node, self, item);
-  quo_broadcast_write (node, item, FIELD_LOG, self->log->len);
-  quo_broadcast_wait_for_disk (node, self, item, TRUE);
-}
-
-/**
- * quo_broadcast_apply:
- * @node: a process
- * @self: its memory
- * @item: a message that is delivered
- */
 void
 quo_broadcast_apply (QuoNode                *node,
                      QuoBroadcast           *self,
                      const QuoBroadcastItem *item)
 {
-  gpointer key = GSIZE_TO_POINTER ((gsize) item->key);
-  gint64 old = (gint64) GPOINTER_TO_SIZE (g_hash_table_lookup (self->store, key));
-  gint64 row[QUO_MAX_COLUMNS] = { item->value, item->name };
+  gint64 old = quo_node_cell (node, FIELD_STORE, item->key, 0);
+  StoreRow row = { .value = item->value, .message = item->name };
 
   if (item->kind == KIND_TELL)
     return;
   if (item->request != 0 && !quo_node_has_fault (node, FAULT_DUPLICATE)
-      && g_ptr_array_index (self->log, GPOINTER_TO_INT (g_hash_table_lookup (
-           self->requests, GSIZE_TO_POINTER ((gsize) item->request))) - 1) != item)
+      && g_ptr_array_index (self->log,
+                            quo_map_get (&self->requests, item->request) - 1)
+         != item)
     return;
 
   if (item->kind == KIND_APPEND && old != 0)
@@ -175,10 +38,9 @@ quo_broadcast_apply (QuoNode                *node,
       if (strlen (list) + 1 + strlen (last) > VALUE_MAX)
         return;
       both = g_strconcat (list, ",", last, NULL);
-      row[0] = quo_node_intern (node, both);
+      row.value = quo_node_intern (node, both);
     }
-  g_hash_table_insert (self->store, key, GSIZE_TO_POINTER ((gsize) row[0]));
-  quo_node_set_row (node, FIELD_STORE, item->key, row);
+  quo_node_set_row (node, FIELD_STORE, item->key, &row);
 }
 
 static void
@@ -186,21 +48,15 @@ send_number (QuoNode                *node,
              QuoBroadcast           *self,
              const QuoBroadcastItem *item)
 {
-  const gint64 fields[] = { self->n_delivered };
-  const gint64 row[] = { item->origin, item->count };
+  const SetsOrderItem row = { item->origin, item->count };
 
   for (guint i = 0; i < self->n_nodes; i++)
     if (i != self->index)
-      quo_node_send_rows (node, i, MESSAGE_SETS_ORDER, fields, row, 1);
+      quo_node_send_rows (node, i, MESSAGE_SETS_ORDER,
+                          &(SetsOrder) { .number = self->n_delivered }, &row, 1);
 }
 
-/**
- * quo_broadcast_count:
- * @self: a process's memory
- * @origin: of whom it has just delivered a message
- *
- * The vector counts what came without a gap; but for %ORDER_NONE that is all.
- */
+/* The vector counts deliveries without a gap. Only ORDER_NONE leaves gaps. */
 void
 quo_broadcast_count (QuoBroadcast *self,
                      guint         origin)
@@ -216,31 +72,29 @@ quo_broadcast_count (QuoBroadcast *self,
     }
 }
 
-/**
- * quo_broadcast_deliver:
- * @node: a process
- * @self: its memory
- * @item: of the log, now on disk
- */
 void
 quo_broadcast_deliver (QuoNode          *node,
                        QuoBroadcast     *self,
                        QuoBroadcastItem *item)
 {
-  const gint64 note[QUO_MAX_COLUMNS] = { item->name, item->key, item->value };
+  const DeliverNote note = {
+    .message = item->name, .key = item->key, .value = item->value
+  };
   guint origin = item->origin;
-  gint64 entry[QUO_MAX_COLUMNS];
+  gint64 count;
+
+  g_assert (g_ptr_array_index (self->log, self->n_delivered) == item);
 
   self->n_delivered++;
   quo_broadcast_count (self, origin);
-  entry[0] = quo_vector_clock_get (&self->delivered, origin);
-  quo_node_set_row (node, FIELD_CLOCK, origin, entry);
+  count = quo_vector_clock_get (&self->delivered, origin);
+  quo_node_set_row (node, FIELD_CLOCK, origin, &count);
   quo_node_set (node, FIELD_DELIVERED, self->n_delivered);
   if (origin == self->index && !quo_broadcast_is_numbered (node, self))
     quo_broadcast_tell (node, self, item);
 
-  quo_broadcast_add_fact (self, FACT_DELIVERED, item, 0);
-  quo_node_note (node, NOTE_DELIVER, note);
+  quo_broadcast_add_fact (node, FACT_DELIVERED, item, 0);
+  quo_node_note (node, NOTE_DELIVER, &note);
   quo_broadcast_apply (node, self, item);
   if (item->serial > 0)
     quo_node_reply (node, item->client, item->serial, QUO_STATUS_OK, 0);
@@ -250,7 +104,7 @@ quo_broadcast_deliver (QuoNode          *node,
 
   /* Where nothing is sent again, nothing has to be kept. */
   if (quo_broadcast_options (node)->recovery != RECOVERY_OFF)
-    quo_broadcast_learn (node, self, self->index, origin, entry[0]);
+    quo_broadcast_learn (node, self, self->index, origin, count);
   else
     quo_vector_clock_clear (&item->stamp);
 }
@@ -260,16 +114,10 @@ static gboolean
 is_next (const QuoBroadcast     *self,
          const QuoBroadcastItem *item)
 {
-  for (guint i = 0; i < self->numbers->len; i++)
-    {
-      const QuoBroadcastNumber *number = &g_array_index (self->numbers,
-                                                         QuoBroadcastNumber, i);
+  const QuoBroadcastNumber *next = quo_broadcast_find_number (self,
+                                                              self->log->len + 1);
 
-      if (number->number == (gint64) self->log->len + 1)
-        return number->origin == item->origin && number->count == item->count;
-    }
-
-  return FALSE;
+  return next != NULL && next->origin == item->origin && next->count == item->count;
 }
 
 static gboolean
@@ -293,7 +141,7 @@ is_due (QuoNode                *node,
                                own_keys);
 }
 
-/* What it waits for, where others can see it. */
+/* Shows what a held message waits for. */
 static void
 show_held (QuoNode          *node,
            QuoBroadcast     *self,
@@ -302,7 +150,6 @@ show_held (QuoNode          *node,
   gint64 n_missing = 0;
   guint first = 0;
   gint64 waits_for;
-  gint64 row[QUO_MAX_COLUMNS];
 
   if (quo_broadcast_find_missing (&self->clock, &item->stamp, item->origin, &first,
                                   &n_missing))
@@ -313,10 +160,11 @@ show_held (QuoNode          *node,
   if (waits_for == item->waits_for && n_missing == item->n_missing)
     return;
 
-  item->waits_for = row[0] = waits_for;
-  item->n_missing = row[1] = n_missing;
-  row[2] = item->value;
-  quo_node_set_row (node, FIELD_HELD, item->name, row);
+  item->waits_for = waits_for;
+  item->n_missing = n_missing;
+  quo_node_set_row (node, FIELD_HELD, item->name, &(HeldRow) {
+    .waits_for = waits_for, .missing = n_missing, .value = item->value
+  });
 }
 
 static void
@@ -374,17 +222,9 @@ settle_one (QuoNode      *node,
   return FALSE;
 }
 
-/**
- * quo_broadcast_settle:
- * @node: a process
- * @self: its memory
- *
- * Delivers what has become due, in the order of arrival, and shows what the rest
- * waits for.
- *
- * Complexity: quadratic in the messages held back, of which there are at most
- *   "buffer".
- */
+/* Delivers what has become due, in the order of arrival, and shows what the rest
+ * waits for. Complexity: quadratic in the messages held back, of which there are at
+ * most "buffer". */
 void
 quo_broadcast_settle (QuoNode      *node,
                       QuoBroadcast *self)
@@ -401,45 +241,19 @@ quo_broadcast_settle (QuoNode      *node,
 static QuoBroadcastItem *
 read_item (const QuoMessage *message)
 {
-  const gint64 *m = message->fields;
-  QuoBroadcastItem *item = quo_broadcast_item_new ((guint) m[CAST_ORIGIN],
-                                                   m[CAST_COUNT]);
+  const Cbcast *m = quo_message_as (message, Cbcast);
+  const CbcastItem *rows = quo_message_rows (message, CbcastItem);
+  QuoBroadcastItem *item = quo_broadcast_item_new ((guint) m->origin, m->count);
 
-  item->name = m[CAST_NAME];
-  item->key = m[CAST_KEY];
-  item->value = m[CAST_VALUE];
-  item->kind = m[CAST_KIND];
-  item->request = m[CAST_REQUEST];
+  item->name = m->message;
+  item->key = m->key;
+  item->value = m->value;
+  item->kind = m->kind;
+  item->request = m->request;
   for (guint i = 0; i < message->n_rows; i++)
-    quo_vector_clock_set (&item->stamp, (guint) message->rows[2 * i],
-                          message->rows[2 * i + 1]);
+    quo_vector_clock_set (&item->stamp, (guint) rows[i].process, rows[i].count);
 
   return item;
-}
-
-/* Held back, unless the buffer is full. */
-static void
-hold (QuoNode          *node,
-      QuoBroadcast     *self,
-      QuoBroadcastItem *item)
-{
-  gint64 note[QUO_MAX_COLUMNS] = { item->name };
-
-  if (self->held->len >= quo_broadcast_options (node)->buffer)
-    {
-      quo_broadcast_add_fact (self, FACT_OVERFLOW, item, 0);
-      quo_node_note (node, NOTE_FULL, note);
-      self->is_asked = TRUE;
-      quo_broadcast_item_free (item);
-      return;
-    }
-
-  item->held_at = quo_node_deadline (node, 0);
-  g_ptr_array_add (self->held, item);
-  quo_broadcast_add_fact (self, FACT_HELD, item, self->held->len);
-  show_held (node, self, item);
-  note[1] = item->waits_for;
-  quo_node_note (node, NOTE_HOLD, note);
 }
 
 /* The mistake: the vector counts what was only received. */
@@ -450,18 +264,45 @@ merge_at_receipt (QuoNode                *node,
 {
   for (guint k = 0; k < item->stamp.n_entries; k++)
     {
-      gint64 entry[QUO_MAX_COLUMNS] = { item->stamp.entries[k] };
+      gint64 count = item->stamp.entries[k];
 
-      if (k == item->origin || entry[0] <= quo_vector_clock_get (&self->clock, k))
+      if (k == item->origin || count <= quo_vector_clock_get (&self->clock, k))
         continue;
-      quo_vector_clock_set (&self->clock, k, entry[0]);
-      quo_vector_clock_set (&self->delivered, k, entry[0]);
-      quo_node_set_row (node, FIELD_CLOCK, k, entry);
+      quo_vector_clock_set (&self->clock, k, count);
+      quo_vector_clock_set (&self->delivered, k, count);
+      quo_node_set_row (node, FIELD_CLOCK, k, &count);
     }
 }
 
-/* What a stamp says of its sender: it had delivered the others' messages when it
- * broadcast this one. */
+/* Takes over the message and holds it back, or drops it if the buffer is full. */
+static void
+hold (QuoNode          *node,
+      QuoBroadcast     *self,
+      QuoBroadcastItem *item)
+{
+  if (self->held->len >= quo_broadcast_options (node)->buffer)
+    {
+      quo_broadcast_add_fact (node, FACT_OVERFLOW, item, 0);
+      quo_node_note (node, NOTE_FULL, &(FullNote) { .message = item->name });
+      self->is_asked = TRUE;
+      quo_broadcast_item_free (item);
+      return;
+    }
+
+  item->held_at = quo_node_deadline (node, 0);
+  g_ptr_array_add (self->held, item);
+  quo_broadcast_add_fact (node, FACT_HELD, item, self->held->len);
+  show_held (node, self, item);
+  quo_node_note (node, NOTE_HOLD,
+                 &(HoldNote) { .message = item->name, .waits_for = item->waits_for });
+  if (quo_node_has_fault (node, FAULT_MERGE_AT_RECEIPT))
+    {
+      merge_at_receipt (node, self, item);
+      quo_broadcast_settle (node, self);
+    }
+}
+
+/* A stamp tells which messages its sender had delivered. */
 static void
 learn_from (QuoNode                *node,
             QuoBroadcast           *self,
@@ -473,25 +314,20 @@ learn_from (QuoNode                *node,
   for (guint k = 0; k < item->stamp.n_entries; k++)
     if (k != item->origin || !is_total)
       quo_broadcast_learn (node, self, item->origin, k, item->stamp.entries[k]);
-  quo_broadcast_learn_stable (node, self, item->origin, message->fields[CAST_STABLE]);
+  quo_broadcast_learn_stable (node, self, item->origin,
+                              quo_message_as (message, Cbcast)->stable);
 }
 
-/**
- * quo_broadcast_take:
- * @node: a process
- * @self: its memory
- * @message: a CBCAST or RETRANSMIT
- */
 void
 quo_broadcast_take (QuoNode          *node,
                     QuoBroadcast     *self,
                     const QuoMessage *message)
 {
   QuoBroadcastItem *item = read_item (message);
-  gint64 note[QUO_MAX_COLUMNS] = { item->name };
+  const DiscardNote note = { .message = item->name };
   gboolean is_again = is_known (self, item);
 
-  quo_broadcast_add_fact (self, FACT_ARRIVED, item, 0);
+  quo_broadcast_add_fact (node, FACT_ARRIVED, item, 0);
   if (quo_broadcast_options (node)->recovery != RECOVERY_OFF)
     learn_from (node, self, message, item);
   if (quo_node_has_fault (node, FAULT_DUPLICATE) && is_again
@@ -503,7 +339,7 @@ quo_broadcast_take (QuoNode          *node,
   if (is_again || item->origin == self->index
       || quo_broadcast_find (self->held, item->origin, item->count) != NULL)
     {
-      quo_node_note (node, NOTE_DISCARD, note);
+      quo_node_note (node, NOTE_DISCARD, &note);
       quo_broadcast_item_free (item);
       return;
     }
@@ -516,27 +352,17 @@ quo_broadcast_take (QuoNode          *node,
       return;
     }
   hold (node, self, item);
-  if (quo_node_has_fault (node, FAULT_MERGE_AT_RECEIPT))
-    {
-      merge_at_receipt (node, self, item);
-      quo_broadcast_settle (node, self);
-    }
 }
 
-/**
- * quo_broadcast_take_numbers:
- * @node: a process
- * @self: its memory
- * @message: a SETS-ORDER
- *
- * Of the numbers to come it keeps as many as it may hold messages back, the next
- * ones: those beyond are asked for when these are done.
- */
+/* A process keeps as many of the next numbers as it may hold messages back. It asks
+ * for the others later. */
 void
 quo_broadcast_take_numbers (QuoNode          *node,
                             QuoBroadcast     *self,
                             const QuoMessage *message)
 {
+  const SetsOrder *m = quo_message_as (message, SetsOrder);
+  const SetsOrderItem *rows = quo_message_rows (message, SetsOrderItem);
   gint64 length = self->log->len;
   gint64 last = length + quo_broadcast_options (node)->buffer;
 
@@ -546,19 +372,16 @@ quo_broadcast_take_numbers (QuoNode          *node,
   for (guint i = 0; i < message->n_rows; i++)
     {
       QuoBroadcastNumber number = {
-        message->fields[0] + i, (guint) message->rows[2 * i], message->rows[2 * i + 1]
+        m->number + i, (guint) rows[i].origin, rows[i].count
       };
-      gint64 row[QUO_MAX_COLUMNS];
-      gboolean is_there = FALSE;
 
-      for (guint j = 0; j < self->numbers->len && !is_there; j++)
-        is_there = g_array_index (self->numbers, QuoBroadcastNumber, j).number
-                   == number.number;
-      if (is_there || number.number <= length || number.number > last)
+      if (quo_broadcast_find_number (self, number.number) != NULL
+          || number.number <= length || number.number > last)
         continue;
       g_array_append_val (self->numbers, number);
-      row[0] = quo_broadcast_name (node, number.origin, number.count);
-      quo_node_set_row (node, FIELD_NUMBERS, number.number, row);
+      quo_node_set_row (node, FIELD_NUMBERS, number.number, (gint64[]) {
+        quo_broadcast_name (node, number.origin, number.count)
+      });
     }
   quo_broadcast_settle (node, self);
 }

@@ -5,7 +5,6 @@ protocol_sources += files (
   'deliver.c',
   'monitor.c',
   'order.c',
-  'process.c',
   'recover.c',
   'restore.c',
 )

@@ -31,20 +31,13 @@ typedef struct
 /* What one process did. */
 typedef struct
 {
-  GArray        *messages;  /* Told: its own, by count - 1 */
-  GArray        *history;   /* Which: what it broadcast and delivered, in order */
-  GPtrArray     *has;       /* of each origin: GByteArray, delivered, by count - 1 */
-  QuoVectorClock prefix;    /* of each origin: delivered without a gap */
-  QuoVectorClock checked;   /* of each other's history: is delivered here */
-  guint          n_delivered;
+  GArray         *messages; /* Told: its own, by count - 1 */
+  GArray         *history;  /* Which: what it broadcast and delivered, in order */
+  QuoMap          has;      /* origin and count of each delivered message */
+  QuoVectorClock  prefix;   /* of each origin: delivered without a gap */
+  QuoVectorClock  checked;  /* of each other's history: is delivered here */
+  guint           n_delivered;
 } Process;
-
-static void
-flags_free (gpointer data)
-{
-  if (data != NULL)
-    g_byte_array_unref (data);
-}
 
 static void
 process_free (gpointer data)
@@ -53,7 +46,7 @@ process_free (gpointer data)
 
   g_array_unref (self->messages);
   g_array_unref (self->history);
-  g_ptr_array_unref (self->has);
+  quo_map_clear (&self->has);
   quo_vector_clock_clear (&self->prefix);
   quo_vector_clock_clear (&self->checked);
   g_free (self);
@@ -70,7 +63,6 @@ ghost_init (QuoCluster        *cluster,
 
       process->messages = g_array_new (FALSE, TRUE, sizeof (Told));
       process->history = g_array_new (FALSE, FALSE, sizeof (Which));
-      process->has = g_ptr_array_new_with_free_func (flags_free);
       g_ptr_array_add (self->processes, process);
     }
   self->sequence = g_array_new (FALSE, FALSE, sizeof (Which));
@@ -98,12 +90,8 @@ has (const QuoBroadcastGhost *self,
      guint                    origin,
      gint64                   count)
 {
-  const GPtrArray *origins = process_of (self, node)->has;
-  const GByteArray *flags = origin < origins->len
-                            ? g_ptr_array_index (origins, origin) : NULL;
-
-  return flags != NULL && count >= 1 && count <= (gint64) flags->len
-         && flags->data[count - 1] != 0;
+  return quo_map_contains (&process_of (self, node)->has,
+                           quo_map_pair (origin, count));
 }
 
 static const Told *
@@ -183,7 +171,7 @@ check_created (QuoCluster             *cluster,
                                     : "is not the one that was broadcast");
 }
 
-/* Only what was not found here before: what is delivered stays delivered. */
+/* The check goes on where it stopped last time: what is delivered stays delivered. */
 static void
 check_causal (QuoCluster             *cluster,
               QuoBroadcastGhost      *self,
@@ -255,6 +243,9 @@ check_total (QuoCluster             *cluster,
   g_autofree char *name = NULL;
   g_autofree char *other = NULL;
 
+  /* The order was made total amid the run, so there is nothing to compare with. */
+  if (nth > self->sequence->len)
+    return;
   if (nth == self->sequence->len)
     g_array_append_val (self->sequence, which);
   first = &g_array_index (self->sequence, Which, nth);
@@ -268,18 +259,6 @@ check_total (QuoCluster             *cluster,
                        quo_cluster_label (cluster, node), name, nth + 1, other);
 }
 
-static GByteArray *
-flags_of (Process *process,
-          guint    origin)
-{
-  if (origin >= process->has->len)
-    g_ptr_array_set_size (process->has, (int) origin + 1);
-  if (g_ptr_array_index (process->has, origin) == NULL)
-    g_ptr_array_index (process->has, origin) = g_byte_array_new ();
-
-  return g_ptr_array_index (process->has, origin);
-}
-
 static void
 remember (QuoCluster             *cluster,
           QuoBroadcastGhost      *self,
@@ -287,18 +266,10 @@ remember (QuoCluster             *cluster,
           guint                   node)
 {
   Process *process = process_of (self, node);
-  GByteArray *flags = flags_of (process, fact->origin);
   Which which = { fact->origin, fact->count };
   const Told *told = told_of (self, fact->origin, fact->count);
-  guint old = flags->len;
 
-  if (fact->count > old)
-    {
-      g_byte_array_set_size (flags, (guint) fact->count);
-      for (guint i = old; i < flags->len; i++)
-        flags->data[i] = 0;
-    }
-  flags->data[fact->count - 1] = 1;
+  quo_map_set (&process->has, quo_map_pair (fact->origin, fact->count), TRUE);
   while (has (self, node, fact->origin,
               quo_vector_clock_get (&process->prefix, fact->origin) + 1))
     quo_vector_clock_tick (&process->prefix, fact->origin);
@@ -354,21 +325,20 @@ check_stable (QuoCluster             *cluster,
     {
       gint64 prefix = quo_vector_clock_get (&process_of (self, i)->prefix,
                                             fact->origin);
-      g_autofree char *name = NULL;
       g_autofree char *last = NULL;
 
       if (prefix >= fact->count)
         continue;
-      name = g_strdup (quo_cluster_label (cluster, node));
       last = name_of (cluster, fact->origin, prefix + 1);
       quo_cluster_violate (cluster, INVARIANT_STABILITY,
                            "%s takes %s to be stable, which %s has not delivered",
-                           name, last, quo_cluster_label (cluster, i));
+                           quo_cluster_label (cluster, node), last,
+                           quo_cluster_label (cluster, i));
       return;
     }
 }
 
-/* The vector against the deliveries themselves. */
+/* Compares the process's vector with what it has really delivered. */
 static void
 check_clock (QuoCluster         *cluster,
              QuoBroadcastGhost  *self,
@@ -380,42 +350,37 @@ check_clock (QuoCluster         *cluster,
     {
       gint64 prefix = quo_vector_clock_get (clock, i);
       gint64 count = quo_vector_clock_get (&state->delivered, i);
-      g_autofree char *name = NULL;
 
       if (count == prefix)
         continue;
-      name = g_strdup (quo_cluster_label (cluster, state->index));
       quo_cluster_violate (cluster, INVARIANT_CLOCK,
                            "%s counts the messages of %s up to %" G_GINT64_FORMAT
-                           " and has delivered %" G_GINT64_FORMAT, name,
+                           " and has delivered %" G_GINT64_FORMAT,
+                           quo_cluster_label (cluster, state->index),
                            quo_cluster_label (cluster, i), count, prefix);
       return;
     }
 }
 
-/**
- * quo_broadcast_check:
- * @cluster: after a step
- * @ghost: a #QuoBroadcastGhost
- * @node: who made it
- */
 void
 quo_broadcast_check (QuoCluster *cluster,
                      gpointer    ghost,
                      guint       node)
 {
+  guint n_facts;
+  const QuoBroadcastFact *facts = quo_cluster_facts (cluster, QuoBroadcastFact,
+                                                     &n_facts);
   QuoBroadcastGhost *self = ghost;
   const QuoBroadcast *state = quo_cluster_state (cluster, node);
 
   if (self->processes == NULL)
     ghost_init (cluster, self);
-  if (state == NULL || state->facts == NULL || state->facts->len == 0)
+  if (state == NULL || n_facts == 0)
     return;
 
-  for (guint i = 0; i < state->facts->len; i++)
+  for (guint i = 0; i < n_facts; i++)
     {
-      const QuoBroadcastFact *fact = &g_array_index (state->facts, QuoBroadcastFact,
-                                                     i);
+      const QuoBroadcastFact *fact = &facts[i];
 
       switch (fact->kind)
         {
@@ -434,7 +399,6 @@ quo_broadcast_check (QuoCluster *cluster,
         case FACT_STABLE:
           check_stable (cluster, self, fact, node);
           break;
-        case FACT_ARRIVED:
         default:
           break;
         }
@@ -449,7 +413,8 @@ running (QuoCluster *cluster,
   const QuoBroadcast *state = quo_cluster_state (cluster, node);
 
   return quo_cluster_is_up (cluster, node) && state != NULL && state->log != NULL
-         && !state->is_stopped ? state : NULL;
+         && quo_cluster_role (cluster, node) != ROLE_STOPPED
+         ? state : NULL;
 }
 
 static guint64
@@ -472,58 +437,52 @@ count_undelivered (QuoCluster              *cluster,
     {
       if (running (cluster, node) == NULL)
         continue;
-      for (guint i = 0; i < told->len; i++)
-        {
-          const Which *which = &g_array_index (told, Which, i);
-
-          n += !has (self, node, which->origin, which->count);
-        }
+      quo_each (const Which, which, told)
+        n += !has (self, node, which->origin, which->count);
     }
 
   return n;
 }
 
-/* How many keys have not the same value everywhere: a number, whatever the order. */
+static void
+add_differences (const QuoTable *store,
+                 const QuoTable *other,
+                 QuoMap         *keys)
+{
+  for (guint i = 0; i < quo_table_n_rows (store); i++)
+    {
+      gint64 key;
+      gint64 value = *quo_table_nth (store, i, &key);
+      const gint64 *there = quo_table_get (other, key);
+
+      if (value != (there != NULL ? *there : 0))
+        quo_map_set (keys, key, TRUE);
+    }
+}
+
+/* Counts the keys whose value is not the same at all running processes. */
 static guint
 count_divergent (QuoCluster              *cluster,
                  const QuoBroadcastGhost *self)
 {
-  g_autoptr (GHashTable) values = g_hash_table_new (NULL, NULL);
-  g_autoptr (GHashTable) divergent = g_hash_table_new (NULL, NULL);
-  guint n_running = 0;
+  g_auto (QuoMap) divergent = { NULL };
+  const QuoTable *first = NULL;
 
-  for (guint pass = 0; pass < 2; pass++)
-    for (guint node = 0; node < self->processes->len; node++)
-      {
-        const QuoBroadcast *state = running (cluster, node);
-        GHashTableIter iter;
-        gpointer key;
-        gpointer value;
+  for (guint node = 0; node < self->processes->len; node++)
+    {
+      const QuoTable *store = quo_cluster_table (cluster, node, FIELD_STORE);
 
-        if (state == NULL)
-          continue;
-        n_running += pass == 0;
-        if (pass == 0)
-          {
-            g_hash_table_iter_init (&iter, state->store);
-            while (g_hash_table_iter_next (&iter, &key, &value))
-              g_hash_table_insert (values, key, value);
-            continue;
-          }
-        g_hash_table_iter_init (&iter, values);
-        while (g_hash_table_iter_next (&iter, &key, &value))
-          if (g_hash_table_lookup (state->store, key) != value)
-            g_hash_table_add (divergent, key);
-      }
+      if (running (cluster, node) == NULL)
+        continue;
+      if (first == NULL)
+        first = store;
+      add_differences (first, store, &divergent);
+      add_differences (store, first, &divergent);
+    }
 
-  return n_running > 1 ? g_hash_table_size (divergent) : 0;
+  return divergent.len;
 }
 
-/**
- * quo_broadcast_finish:
- * @cluster: at the end of a run
- * @ghost: a #QuoBroadcastGhost
- */
 void
 quo_broadcast_finish (QuoCluster *cluster,
                       gpointer    ghost)
@@ -541,10 +500,6 @@ quo_broadcast_finish (QuoCluster *cluster,
   quo_cluster_sample (cluster, MEASURE_DIVERGENT, count_divergent (cluster, self));
 }
 
-/**
- * quo_broadcast_clear_ghost:
- * @ghost: a #QuoBroadcastGhost
- */
 void
 quo_broadcast_clear_ghost (gpointer ghost)
 {

@@ -8,22 +8,10 @@
 
 #include "protocol/causal-broadcast/broadcast-private.h"
 
-/**
- * quo_broadcast_is_due:
- * @order: what is promised; %ORDER_TOTAL is asked of the sequencer, who numbers
- *   messages in causal order
- * @clock: how many messages of each were delivered here
- * @stamp: the message's own number, and how many messages of each of the others its
- *   sender had delivered
- * @origin: who broadcast it
- * @own_keys: the mistake of looking at those entries alone that are in @clock
- *
- * V_m[j] = V[j] + 1 for its sender j, and V_m[k] <= V[k] for all others: the next of
- * its sender, and nothing that the sender had seen is missing here. First in, first
- * out asks the first half alone.
- *
- * Returns: whether the message may be delivered now
- */
+/* A message is due when it is the next of its sender, and all that the sender had
+ * delivered is delivered here. FIFO order asks only the first. The sequencer of a
+ * total order numbers in causal order. @own_keys is the mistake of ignoring the
+ * entries that @clock lacks. */
 gboolean
 quo_broadcast_is_due (QuoBroadcastOrder     order,
                       const QuoVectorClock *clock,
@@ -52,17 +40,8 @@ quo_broadcast_is_due (QuoBroadcastOrder     order,
   return TRUE;
 }
 
-/**
- * quo_broadcast_find_missing:
- * @clock: how many messages of each were delivered here
- * @stamp: of a message that is not due
- * @origin: who broadcast it
- * @ret_first: (out): the first process of which a message is missing, the origin
- *   before all others
- * @ret_n_missing: (out): how many messages it waits for
- *
- * Returns: whether it waits for any
- */
+/* Returns whether a message waits for others. If so, it gives their number and the
+ * first process with a missing one, the origin before all others. */
 gboolean
 quo_broadcast_find_missing (const QuoVectorClock *clock,
                             const QuoVectorClock *stamp,

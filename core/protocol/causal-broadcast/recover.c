@@ -12,30 +12,11 @@
 
 #include "protocol/causal-broadcast/broadcast-private.h"
 
-/* Who has delivered how many of one's messages, as far as is known. */
-static QuoVectorClock *
-known_of (QuoBroadcast *self,
-          guint         origin)
-{
-  if (origin >= self->known->len)
-    g_ptr_array_set_size (self->known, (int) origin + 1);
-  if (g_ptr_array_index (self->known, origin) == NULL)
-    g_ptr_array_index (self->known, origin) = g_new0 (QuoVectorClock, 1);
-
-  return g_ptr_array_index (self->known, origin);
-}
-
-/**
- * quo_broadcast_has:
- * @self: a process's memory
- * @origin: a process
- *
- * Returns: how many of the origin's messages are here without a gap, delivered, held
- *   back or, of its own, on disk
- */
-gint64
-quo_broadcast_has (const QuoBroadcast *self,
-                   guint               origin)
+/* Returns how many of the origin's messages are here without a gap, delivered, held
+ * back or, of its own, on disk. */
+static gint64
+n_present (const QuoBroadcast *self,
+           guint               origin)
 {
   gint64 has = origin == self->index
                ? self->n_told : quo_vector_clock_get (&self->delivered, origin);
@@ -47,23 +28,14 @@ quo_broadcast_has (const QuoBroadcast *self,
   return has;
 }
 
-/**
- * quo_broadcast_learn_stable:
- * @node: a process
- * @self: its memory
- * @origin: a process
- * @count: everybody has delivered so many of its messages
- *
- * What is stable need not be sent again.
- */
+/* Everybody has delivered @count messages of @origin, so they need not be sent
+ * again. */
 void
 quo_broadcast_learn_stable (QuoNode      *node,
                             QuoBroadcast *self,
                             guint         origin,
                             gint64        count)
 {
-  QuoBroadcastItem last = { .origin = origin, .count = count };
-  gint64 entry[QUO_MAX_COLUMNS] = { count };
   gint64 old = quo_vector_clock_get (&self->stable, origin);
 
   count = MIN (count, quo_vector_clock_get (&self->delivered, origin));
@@ -81,24 +53,13 @@ quo_broadcast_learn_stable (QuoNode      *node,
       quo_vector_clock_clear (&item->stamp);
     }
   quo_vector_clock_set (&self->stable, origin, count);
-  entry[0] = last.count = count;
-  quo_node_set_row (node, FIELD_STABLE, origin, entry);
-  quo_broadcast_add_fact (self, FACT_STABLE, &last, 0);
+  quo_node_set_row (node, FIELD_STABLE, origin, &count);
+  quo_node_tell (node, &(QuoBroadcastFact) { FACT_STABLE, origin, count });
 }
 
-/**
- * quo_broadcast_learn:
- * @node: a process
- * @self: its memory
- * @process: who has delivered them
- * @origin: whose messages
- * @count: how many
- *
- * A message is stable when everybody has delivered it. The mistake drops it when one
- * other has.
- *
- * Complexity: O(1) unless @process was the last one behind, then O(n).
- */
+/* @process has delivered @count messages of @origin. A message is stable when
+ * everybody has delivered it; the mistake drops it when one other has. This takes
+ * O(1) unless @process was the last one behind. */
 void
 quo_broadcast_learn (QuoNode      *node,
                      QuoBroadcast *self,
@@ -112,7 +73,7 @@ quo_broadcast_learn (QuoNode      *node,
 
   if (count == 0)
     return;
-  known = known_of (self, origin);
+  known = quo_map_ensure (&self->known, origin, sizeof *known);
   old = quo_vector_clock_get (known, process);
   if (count <= old)
     return;
@@ -131,12 +92,7 @@ quo_broadcast_learn (QuoNode      *node,
   quo_broadcast_learn_stable (node, self, origin, least);
 }
 
-/**
- * quo_broadcast_n_unstable:
- * @self: a process's memory
- *
- * Returns: how many messages it keeps for others
- */
+/* Returns how many messages it keeps for others. */
 gint64
 quo_broadcast_n_unstable (const QuoBroadcast *self)
 {
@@ -149,8 +105,8 @@ quo_broadcast_n_unstable (const QuoBroadcast *self)
   return n;
 }
 
-/* Who keeps messages, lacks some, or was seen to know less or more than others goes
- * on telling how far it is. */
+/* A process keeps sending its status while it keeps or lacks messages, or knows more
+ * or less than others. */
 static gboolean
 is_open (const QuoBroadcast *self)
 {
@@ -158,18 +114,13 @@ is_open (const QuoBroadcast *self)
          || quo_broadcast_n_unstable (self) > 0;
 }
 
-/**
- * quo_broadcast_stay_awake:
- * @node: a process, at the end of a step
- * @self: its memory
- */
 void
 quo_broadcast_stay_awake (QuoNode      *node,
                           QuoBroadcast *self)
 {
   const QuoBroadcastOptions *options = quo_broadcast_options (node);
 
-  if (self->is_stopped || options->recovery == RECOVERY_OFF)
+  if (quo_node_role (node) == ROLE_STOPPED || options->recovery == RECOVERY_OFF)
     return;
 
   quo_node_set (node, FIELD_UNSTABLE, quo_broadcast_n_unstable (self));
@@ -181,24 +132,24 @@ static void
 send_status (QuoNode      *node,
              QuoBroadcast *self)
 {
-  const gint64 fields[] = { ++self->n_rounds, self->n_delivered };
-  g_autofree gint64 *rows = g_new (gint64, STATUS_N_COLUMNS * self->n_nodes);
+  const Status fields = { .round = ++self->n_rounds, .delivered = self->n_delivered };
+  g_autofree StatusItem *rows = g_new (StatusItem, self->n_nodes);
   guint n_rows = 0;
 
   for (guint i = 0; i < self->n_nodes; i++)
     {
-      gint64 *row = rows + STATUS_N_COLUMNS * n_rows;
+      StatusItem *row = &rows[n_rows];
 
-      row[STATUS_PROCESS] = i;
-      row[STATUS_DELIVERED] = quo_vector_clock_get (&self->delivered, i);
-      row[STATUS_HAS] = quo_broadcast_has (self, i);
-      row[STATUS_STABLE] = quo_vector_clock_get (&self->stable, i);
-      if (row[STATUS_HAS] > 0)
+      row->process = i;
+      row->delivered = quo_vector_clock_get (&self->delivered, i);
+      row->has = n_present (self, i);
+      row->stable = quo_vector_clock_get (&self->stable, i);
+      if (row->has > 0)
         n_rows++;
     }
   for (guint i = 0; i < self->n_nodes; i++)
     if (i != self->index)
-      quo_node_send_rows (node, i, MESSAGE_STATUS, fields, rows, n_rows);
+      quo_node_send_rows (node, i, MESSAGE_STATUS, &fields, rows, n_rows);
 }
 
 /* The last message of each that it has heard of, by a stamp or a STATUS. */
@@ -208,20 +159,11 @@ need_of (const QuoBroadcast *self,
 {
   gint64 need = quo_vector_clock_get (&self->heard_of, origin);
 
-  for (guint i = 0; i < self->held->len; i++)
-    {
-      const QuoBroadcastItem *item = g_ptr_array_index (self->held, i);
-
-      need = MAX (need, quo_vector_clock_get (&item->stamp, origin));
-    }
-  for (guint i = 0; i < self->numbers->len; i++)
-    {
-      const QuoBroadcastNumber *number = &g_array_index (self->numbers,
-                                                         QuoBroadcastNumber, i);
-
-      if (number->origin == origin)
-        need = MAX (need, number->count);
-    }
+  quo_each_pointer (const QuoBroadcastItem, item, self->held)
+    need = MAX (need, quo_vector_clock_get (&item->stamp, origin));
+  quo_each (const QuoBroadcastNumber, number, self->numbers)
+    if (number->origin == origin)
+      need = MAX (need, number->count);
 
   return need;
 }
@@ -248,33 +190,22 @@ ask_for (QuoNode      *node,
          gint64        first,
          gint64        last)
 {
-  const gint64 fields[] = { self->n_delivered };
-  const gint64 row[] = { origin, first, last };
+  const Request fields = { .delivered = self->n_delivered };
+  const RequestItem row = { origin, first, last };
   guint to = whom_to_ask (self, origin);
 
   if (to != self->index)
-    quo_node_send_rows (node, to, MESSAGE_REQUEST, fields, row, 1);
+    quo_node_send_rows (node, to, MESSAGE_REQUEST, &fields, &row, 1);
 }
 
-static gboolean
-has_next_number (const QuoBroadcast *self)
-{
-  for (guint i = 0; i < self->numbers->len; i++)
-    if (g_array_index (self->numbers, QuoBroadcastNumber, i).number
-        == (gint64) self->log->len + 1)
-      return TRUE;
-
-  return FALSE;
-}
-
-/* Only what was missing an interval ago already: the rest may be on its way. */
+/* Asks for what has been missing for a whole interval. The rest may be on its way. */
 static void
 ask (QuoNode      *node,
      QuoBroadcast *self)
 {
   for (guint i = 0; i < self->n_nodes; i++)
     {
-      gint64 has = quo_broadcast_has (self, i);
+      gint64 has = n_present (self, i);
       gint64 wanted = MIN (quo_vector_clock_get (&self->wanted, i), has + RESEND_MAX);
 
       if (i != self->index && has < wanted)
@@ -282,18 +213,14 @@ ask (QuoNode      *node,
       quo_vector_clock_set (&self->wanted, i, need_of (self, i));
     }
 
-  if (quo_broadcast_is_numbered (node, self) && !has_next_number (self)
+  if (quo_broadcast_is_numbered (node, self)
+      && quo_broadcast_find_number (self, self->log->len + 1) == NULL
       && (self->held->len > 0 || self->outbox->len > 0
           || self->n_delivered < self->wanted_length))
     ask_for (node, self, quo_broadcast_sequencer (node), 1, 0);
   self->wanted_length = self->heard_length;
 }
 
-/**
- * quo_broadcast_status:
- * @node: a process whose timer has fired
- * @self: its memory
- */
 void
 quo_broadcast_status (QuoNode      *node,
                       QuoBroadcast *self)
@@ -307,7 +234,7 @@ quo_broadcast_status (QuoNode      *node,
     ask (node, self);
 }
 
-/* What its own log has up to @had. */
+/* Sends messages of @origin again, if they are among the first @had of the log. */
 static void
 resend (QuoNode      *node,
         QuoBroadcast *self,
@@ -343,8 +270,7 @@ resend_numbers (QuoNode      *node,
                 gint64        first,
                 gint64        last)
 {
-  const gint64 fields[] = { first };
-  gint64 rows[2 * RESEND_MAX];
+  SetsOrderItem rows[ RESEND_MAX];
   guint n_rows = 0;
 
   last = MIN (last, MIN (self->n_delivered, first + RESEND_MAX - 1));
@@ -352,12 +278,11 @@ resend_numbers (QuoNode      *node,
     {
       const QuoBroadcastItem *item = g_ptr_array_index (self->log, i - 1);
 
-      rows[2 * n_rows] = item->origin;
-      rows[2 * n_rows + 1] = item->count;
-      n_rows++;
+      rows[n_rows++] = (SetsOrderItem) { item->origin, item->count };
     }
   if (n_rows > 0)
-    quo_node_send_rows (node, to, MESSAGE_SETS_ORDER, fields, rows, n_rows);
+    quo_node_send_rows (node, to, MESSAGE_SETS_ORDER,
+                        &(SetsOrder) { .number = first }, rows, n_rows);
 }
 
 /* Everybody sends its own messages again; those of others when it is its turn, for
@@ -368,11 +293,11 @@ help (QuoNode              *node,
       const QuoMessage     *message,
       const QuoVectorClock *has)
 {
-  gint64 round = message->fields[0];
-  gint64 length = message->fields[1];
+  const Status *m = quo_message_as (message, Status);
+  gint64 length = m->delivered;
   guint from = message->from;
   gint64 had = quo_vector_clock_get (&self->had_log, from);
-  gboolean is_turn = round % self->n_nodes == self->index;
+  gboolean is_turn = m->round % self->n_nodes == self->index;
 
   resend (node, self, from, self->index, quo_vector_clock_get (has, self->index) + 1,
           quo_vector_clock_get (&self->had_told, from), G_MAXUINT);
@@ -387,61 +312,63 @@ help (QuoNode              *node,
   quo_vector_clock_set (&self->had_told, from, self->n_told);
 }
 
-/**
- * quo_broadcast_heard:
- * @node: a process
- * @self: its memory
- * @message: a STATUS
- */
 void
 quo_broadcast_heard (QuoNode          *node,
                      QuoBroadcast     *self,
                      const QuoMessage *message)
 {
+  const Status *m = quo_message_as (message, Status);
   g_auto (QuoVectorClock) has = QUO_VECTOR_CLOCK_INIT;
   g_auto (QuoVectorClock) stable = QUO_VECTOR_CLOCK_INIT;
   guint from = message->from;
 
   for (guint i = 0; i < message->n_rows; i++)
     {
-      const gint64 *row = message->rows + STATUS_N_COLUMNS * i;
-      guint origin = (guint) row[STATUS_PROCESS];
+      const StatusItem *row = &quo_message_rows (message, StatusItem)[i];
+      guint origin = (guint) row->process;
 
-      quo_vector_clock_set (&has, origin, row[STATUS_HAS]);
-      quo_vector_clock_set (&stable, origin, row[STATUS_STABLE]);
-      quo_broadcast_learn (node, self, from, origin, row[STATUS_DELIVERED]);
-      quo_broadcast_learn_stable (node, self, origin, row[STATUS_STABLE]);
-      if (row[STATUS_HAS] > quo_vector_clock_get (&self->delivered, origin))
+      quo_vector_clock_set (&has, origin, row->has);
+      quo_vector_clock_set (&stable, origin, row->stable);
+      quo_broadcast_learn (node, self, from, origin, row->delivered);
+      quo_broadcast_learn_stable (node, self, origin, row->stable);
+      if (row->has > quo_vector_clock_get (&self->delivered, origin))
         self->is_asked = TRUE;
     }
   quo_vector_clock_merge (&self->heard_of, &has);
   if (quo_vector_clock_compare (&stable, &self->stable) != QUO_ORDER_EQUAL)
     self->is_asked = TRUE;
-  self->heard_length = MAX (self->heard_length, message->fields[1]);
+  self->heard_length = MAX (self->heard_length, m->delivered);
   if (quo_broadcast_options (node)->recovery == RECOVERY_STATUS)
     help (node, self, message, &has);
 }
 
-/**
- * quo_broadcast_requested:
- * @node: a process
- * @self: its memory
- * @message: a REQUEST
- */
 void
 quo_broadcast_requested (QuoNode          *node,
                          QuoBroadcast     *self,
                          const QuoMessage *message)
 {
-  gint64 length = message->fields[0];
+  const Request *m = quo_message_as (message, Request);
+  gint64 length = m->delivered;
 
   for (guint i = 0; i < message->n_rows; i++)
     {
-      const gint64 *row = message->rows + 3 * i;
+      const RequestItem *row = &quo_message_rows (message, RequestItem)[i];
 
-      resend (node, self, message->from, (guint) row[0], row[1], row[2],
+      resend (node, self, message->from, (guint) row->origin, row->first, row->last,
               G_MAXUINT);
     }
   if (quo_broadcast_options (node)->order == ORDER_TOTAL)
     resend_numbers (node, self, message->from, length + 1, G_MAXINT64);
+}
+
+/* Returns which message has the sequencer's @number, or NULL if that is not known. */
+const QuoBroadcastNumber *
+quo_broadcast_find_number (const QuoBroadcast *self,
+                           gint64              number)
+{
+  quo_each (QuoBroadcastNumber, other, self->numbers)
+    if (other->number == number)
+      return other;
+
+  return NULL;
 }

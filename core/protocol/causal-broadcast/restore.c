@@ -35,11 +35,12 @@ read_entry (QuoNode     *node,
 
 /* A row of the log or the outbox. */
 static QuoBroadcastItem *
-read_item (QuoNode      *node,
-           const gint64 *row)
+read_item (QuoNode       *node,
+           gconstpointer  columns)
 {
-  const char *name = quo_node_text (node, row[0]);
-  const char *stamp = quo_node_text (node, row[5]);
+  const LogRow *row = columns;
+  const char *name = quo_node_text (node, row->message);
+  const char *stamp = quo_node_text (node, row->stamp);
   QuoBroadcastItem *item;
   guint origin = 0;
   gint64 count = 0;
@@ -48,11 +49,11 @@ read_item (QuoNode      *node,
     return NULL;
 
   item = quo_broadcast_item_new (origin, count);
-  item->name = row[0];
-  item->key = row[1];
-  item->value = row[2];
-  item->kind = row[3];
-  item->request = row[4];
+  item->name = row->message;
+  item->key = row->key;
+  item->value = row->value;
+  item->kind = row->kind;
+  item->request = row->request;
   item->is_sent = TRUE;
   for (guint process = 0; read_entry (node, &stamp, process, &process, &count);)
     quo_vector_clock_set (&item->stamp, process, count);
@@ -74,7 +75,7 @@ restore_log (QuoNode      *node,
 
       if (item == NULL)
         continue;
-      quo_broadcast_enter (node, self, item);
+      quo_broadcast_enter (self, item);
       self->n_delivered++;
       quo_broadcast_count (self, item->origin);
       quo_broadcast_apply (node, self, item);
@@ -100,23 +101,13 @@ restore_outbox (QuoNode      *node,
         continue;
       g_ptr_array_add (self->outbox, item);
       self->n_own = MAX (self->n_own, count);
-      if (item->request != 0
-          && !g_hash_table_contains (self->requests,
-                                     GSIZE_TO_POINTER ((gsize) item->request)))
-        g_hash_table_insert (self->requests,
-                             GSIZE_TO_POINTER ((gsize) item->request),
-                             GINT_TO_POINTER (-1));
+      if (item->request != 0 && !quo_map_contains (&self->requests, item->request))
+        quo_map_set (&self->requests, item->request, -1);
     }
 }
 
-/**
- * quo_broadcast_restore:
- * @node: a process that has its disk
- * @self: its memory, made ready
- *
- * Whatever is on disk was delivered, or sent: both happen in the step in which the
- * disk says so. What is stable is not known any more than its disk says.
- */
+/* Whatever is on disk was delivered, or sent: both happen in the step in which the
+ * disk says so. What is stable is not known any more than its disk says. */
 void
 quo_broadcast_restore (QuoNode      *node,
                        QuoBroadcast *self)
@@ -128,16 +119,16 @@ quo_broadcast_restore (QuoNode      *node,
   self->n_told = self->n_own;
   for (guint i = 0; i < self->delivered.n_entries; i++)
     {
-      gint64 entry[QUO_MAX_COLUMNS] = { self->delivered.entries[i] };
+      gint64 count = self->delivered.entries[i];
       const gint64 *row = quo_table_get (stable, i);
 
-      if (entry[0] > 0)
-        quo_node_set_row (node, FIELD_CLOCK, i, entry);
+      if (count > 0)
+        quo_node_set_row (node, FIELD_CLOCK, i, &count);
       if (quo_broadcast_options (node)->recovery == RECOVERY_OFF)
         continue;
       if (row != NULL)
         quo_broadcast_learn_stable (node, self, i, row[0]);
-      quo_broadcast_learn (node, self, self->index, i, entry[0]);
+      quo_broadcast_learn (node, self, self->index, i, count);
     }
   self->is_asked = TRUE;
 }
