@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Best effort, as data. */
+/* This file declares best effort and hands each event to its rule. */
 
 #include "protocol/best-effort/cache-private.h"
 #include "protocol/registry-private.h"
@@ -333,6 +333,117 @@ keeps (QuoCluster *cluster,
   return chosen->writers == WRITERS_ANY;
 }
 
+static void
+init (QuoNode  *node,
+      QuoCache *self,
+      gboolean  is_restart)
+{
+  const QuoCacheOptions *chosen = quo_cache_options (node);
+
+  self->index = quo_node_index (node);
+  self->n_nodes = quo_node_n_nodes (node);
+  self->copies = g_array_new (FALSE, FALSE, sizeof (QuoCacheCopy));
+  self->fetches = g_array_new (FALSE, FALSE, sizeof (QuoCacheFetch));
+  self->readers = g_array_new (FALSE, FALSE, sizeof (QuoCacheReader));
+
+  if (chosen->writers != WRITERS_ANY && quo_cache_origin (node) != self->index)
+    return;
+  quo_node_set (node, FIELD_ROLE,
+                chosen->writers == WRITERS_ANY ? ROLE_PEER : ROLE_ORIGIN);
+  quo_cache_load (node, self, is_restart);
+}
+
+static void
+start (QuoNode  *node,
+       gpointer  state)
+{
+  init (node, state, FALSE);
+}
+
+/* A cache and a peer begin with nothing, the origin with what its disk has. Nobody
+ * tells them what they have missed. */
+static void
+restart (QuoNode  *node,
+         gpointer  state)
+{
+  init (node, state, TRUE);
+}
+
+static void (*const handlers[]) (QuoNode *, QuoCache *, const QuoMessage *) = {
+  [MESSAGE_UPDATE] = quo_cache_updated,
+  [MESSAGE_INVALIDATE] = quo_cache_invalidated,
+  [MESSAGE_FETCH] = quo_cache_fetched,
+  [MESSAGE_VALUE] = quo_cache_filled,
+  [MESSAGE_NOTHING] = quo_cache_filled,
+};
+
+static void
+receive (QuoNode          *node,
+         gpointer          state,
+         const QuoMessage *message)
+{
+  QuoCache *self = state;
+
+  handlers[message->kind] (node, self, message);
+  quo_cache_show (node, self);
+}
+
+static void
+timeout (QuoNode  *node,
+         gpointer  state,
+         guint     timer,
+         gint64    arg)
+{
+  QuoCache *self = state;
+
+  if (timer == TIMER_FETCH)
+    quo_cache_gave_up (node, self, arg);
+  else
+    quo_cache_expire (node, self, arg);
+  quo_cache_show (node, self);
+}
+
+static void
+request (QuoNode     *node,
+         gpointer     state,
+         const QuoOp *op)
+{
+  QuoCache *self = state;
+
+  switch (op->kind)
+    {
+    case QUO_OP_READ:
+      quo_cache_read (node, self, op);
+      break;
+    case QUO_OP_WRITE:
+    case QUO_OP_REMOVE:
+      if (quo_cache_is_cache (quo_node_role (node)))
+        quo_node_redirect (node, op->client, op->serial,
+                           (int) quo_cache_origin (node));
+      else
+        quo_cache_write (node, self, op);
+      break;
+    default:
+      quo_node_reply (node, op->client, op->serial, QUO_STATUS_FAILED, 0);
+      break;
+    }
+  quo_cache_show (node, self);
+}
+
+static void
+clear (gpointer state)
+{
+  QuoCache *self = state;
+
+  g_clear_pointer (&self->copies, g_array_unref);
+  quo_map_clear (&self->places);
+  quo_map_clear (&self->seen);
+  quo_map_clear (&self->answered);
+  g_clear_pointer (&self->fetches, g_array_unref);
+  g_clear_pointer (&self->readers, g_array_unref);
+  quo_map_clear (&self->waiting);
+}
+
 const QuoProtocol quo_best_effort = {
   .declaration = {
     .id = "best-effort",
@@ -363,13 +474,13 @@ const QuoProtocol quo_best_effort = {
   .behaviour = {
     .state_size = sizeof (QuoCache),
     .ghost_size = sizeof (QuoCacheGhost),
-    .start = quo_cache_start,
-    .restart = quo_cache_restart,
-    .receive = quo_cache_receive,
-    .timeout = quo_cache_timeout,
-    .request = quo_cache_request,
+    .start = start,
+    .restart = restart,
+    .receive = receive,
+    .timeout = timeout,
+    .request = request,
     .synced = quo_cache_synced,
-    .clear = quo_cache_clear,
+    .clear = clear,
     .size = size,
     .check = quo_cache_check,
     .finish = quo_cache_finish,

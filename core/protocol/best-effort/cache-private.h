@@ -4,12 +4,11 @@
 /*
  * Weak consistency: a write flies out once and nobody looks whether it arrived.
  *
- *   best-effort.c  what the protocol declares
- *   node.c         a node: who answers what
- *   writer.c       who takes writes: the origin or, without one, everybody
  *   cache.c        a node's copies: their time to live, their sequence numbers
  *   fetch.c        a cache that asks the origin, and its leases
+ *   writer.c       who takes writes: the origin or, without one, everybody
  *   monitor.c      invariants and measures
+ *   best-effort.c  what the protocol declares, and who handles what
  *
  * There are no acknowledgements between nodes, no repeats and no repair: two copies
  * may differ for ever. What ends a difference is the next write that arrives, or the
@@ -26,11 +25,12 @@
  * Eventually Consistent, CACM 52(1), 2009, for the word weak.
  */
 
+#include "base/each.h"
 #include "protocol/protocol.h"
 
 G_BEGIN_DECLS
 
-/* Reads that wait, fetches on their way, writes not yet on disk; of each. */
+/* At most this many reads, fetches and writes wait, of each kind. */
 #define QUO_CACHE_WAIT_MAX 256
 /* Pairs of a key and a writer whose latest number a node remembers. */
 #define QUO_CACHE_SEEN_MAX 4096
@@ -57,6 +57,10 @@ enum
   FIELD_DISK
 };
 
+typedef struct { gint64 value, writer, sequence, until; } StoreRow;
+typedef struct { gint64 key, is_void; } FetchesRow;
+typedef struct { gint64 value, sequence; } DiskRow;
+
 enum
 {
   MESSAGE_UPDATE,
@@ -65,6 +69,10 @@ enum
   MESSAGE_VALUE,
   MESSAGE_NOTHING
 };
+
+typedef struct { gint64 key, fetch; } Fetch;
+typedef struct { gint64 key, sequence, date, fetch, value; } Value;
+typedef struct { gint64 key, sequence, date, fetch; } Nothing;
 
 typedef struct { gint64 key, value, sequence, date; } Update;
 typedef struct { gint64 key, sequence; } Invalidate;
@@ -89,6 +97,13 @@ enum
   NOTE_UNREACHABLE,
   NOTE_EVICTED
 };
+
+typedef struct { gint64 key, value, age; } StaleNote;
+typedef struct { gint64 key; } ExpiredNote;
+typedef struct { gint64 key, value, sequence, newest; } IgnoredNote;
+typedef struct { gint64 key, value; } LeaseVoidNote;
+typedef struct { gint64 key; } UnreachableNote;
+typedef struct { gint64 key; } EvictedNote;
 
 enum
 {
@@ -222,20 +237,19 @@ typedef struct
 
 typedef struct
 {
-  guint         index;
-  guint         n_nodes;
-  QuoCacheRole  role;
-  gint64        sequence; /* the latest that it gave to a write of its own */
-  gint64        base;     /* where its numbers began */
-  gint64        last_mark;
-  gint64        last_fetch;
-  GArray       *copies;   /* QuoCacheCopy, in no order that means anything */
-  QuoMap        places;   /* key to place in copies, from 1 */
-  QuoMap        seen;     /* key and writer to the latest number; gint64 */
-  QuoMap        answered; /* client to serial of its latest write that is done */
-  GArray       *fetches;  /* QuoCacheFetch */
-  GArray       *readers;  /* QuoCacheReader */
-  QuoMap        waiting;  /* client and serial of each write that is not on disk */
+  guint   index;
+  guint   n_nodes;
+  gint64  sequence; /* the latest that it gave to a write of its own */
+  gint64  base;     /* where its numbers began */
+  gint64  last_mark;
+  gint64  last_fetch;
+  GArray *copies;   /* QuoCacheCopy, in no order that means anything */
+  QuoMap  places;   /* key to place in copies, from 1 */
+  QuoMap  seen;     /* key and writer to the latest number; gint64 */
+  QuoMap  answered; /* client to serial of its latest write that is done */
+  GArray *fetches;  /* QuoCacheFetch */
+  GArray *readers;  /* QuoCacheReader */
+  QuoMap  waiting;  /* client and serial of each write that is not on disk */
 } QuoCache;
 
 typedef struct
@@ -272,105 +286,97 @@ typedef struct
   guint64       n_hits;
 } QuoCacheGhost;
 
-/* node.c */
-const QuoCacheOptions *quo_cache_options (const QuoNode *node);
-guint    quo_cache_origin     (const QuoNode        *node);
-gboolean quo_cache_is_cache   (const QuoCache        *self);
-void     quo_cache_show       (QuoNode              *node,
-                              QuoCache              *self);
-void     quo_cache_answer     (QuoNode              *node,
-                              QuoCache              *self,
-                              const QuoCacheReader  *reader,
-                              const QuoCacheVersion *version,
-                              gboolean              is_hit,
-                              gboolean              is_marked);
-void     quo_cache_start      (QuoNode              *node,
-                              gpointer              state);
-void     quo_cache_restart    (QuoNode              *node,
-                              gpointer              state);
-void     quo_cache_receive    (QuoNode              *node,
-                              gpointer              state,
-                              const QuoMessage     *message);
-void     quo_cache_timeout    (QuoNode              *node,
-                              gpointer              state,
-                              guint                 timer,
-                              gint64                arg);
-void     quo_cache_request    (QuoNode              *node,
-                              gpointer              state,
-                              const QuoOp          *op);
-void     quo_cache_synced     (QuoNode       *node,
-                              gpointer       state,
-                              guint          write,
-                              gconstpointer  item);
-void     quo_cache_clear      (gpointer              state);
-
-/* writer.c */
-void     quo_cache_load       (QuoNode              *node,
-                              QuoCache              *self,
-                              gboolean              is_restart);
-void     quo_cache_write      (QuoNode              *node,
-                              QuoCache              *self,
-                              const QuoOp          *op);
-void     quo_cache_fetched    (QuoNode              *node,
-                              QuoCache              *self,
-                              const QuoMessage     *message);
-
-/* cache.c */
-QuoCacheCopy *quo_cache_find   (const QuoCache        *self,
-                              gint64                key);
-void     quo_cache_put        (QuoNode              *node,
-                              QuoCache              *self,
-                              const QuoCacheVersion *version,
-                              QuoTime               since);
-void     quo_cache_drop       (QuoNode              *node,
-                              QuoCache              *self,
-                              gint64                key);
-QuoTime  quo_cache_life       (const QuoNode        *node,
-                              const QuoCacheVersion *version);
-gboolean quo_cache_has_expired (QuoNode             *node,
-                               const QuoCacheCopy   *copy,
-                               QuoTime              grace);
-void     quo_cache_expire     (QuoNode              *node,
-                              QuoCache              *self,
-                              gint64                mark);
-gboolean quo_cache_is_new     (QuoNode              *node,
-                              QuoCache              *self,
-                              const QuoCacheVersion *version,
-                              gboolean              is_fill);
-void     quo_cache_updated    (QuoNode              *node,
-                              QuoCache              *self,
-                              const QuoMessage     *message);
-void     quo_cache_invalidated (QuoNode             *node,
-                               QuoCache             *self,
-                               const QuoMessage    *message);
-
-/* fetch.c */
-void     quo_cache_read       (QuoNode              *node,
-                              QuoCache              *self,
-                              const QuoOp          *op);
-void     quo_cache_filled     (QuoNode              *node,
-                              QuoCache              *self,
-                              const QuoMessage     *message);
-void     quo_cache_gave_up    (QuoNode              *node,
-                              QuoCache              *self,
-                              gint64                id);
-void     quo_cache_void       (QuoNode              *node,
-                              QuoCache              *self,
-                              gint64                key);
-
-/* monitor.c */
-void     quo_cache_check      (QuoCluster           *cluster,
-                              gpointer              ghost,
-                              guint                 node);
-void     quo_cache_finish     (QuoCluster           *cluster,
-                              gpointer              ghost);
-void     quo_cache_clear_ghost (gpointer             ghost);
-
 /* Which of all writes it is; a number stays below 2^40 for 12 days. */
 static inline gint64
 quo_cache_id (const QuoCacheVersion *version)
 {
   return version->writer << 40 | version->sequence;
 }
+
+/* A cache leaves writes to the origin. */
+static inline gboolean
+quo_cache_is_cache (QuoCacheRole role)
+{
+  return role != ROLE_ORIGIN && role != ROLE_PEER;
+}
+
+static inline const QuoCacheOptions *
+quo_cache_options (const QuoNode *node)
+{
+  return quo_node_options (node);
+}
+
+/* Returns index of the origin: the option, or the first node. */
+static inline guint
+quo_cache_origin (const QuoNode *node)
+{
+  int origin = quo_cache_options (node)->origin;
+
+  return origin < 0 || (guint) origin >= quo_node_n_nodes (node)
+         ? 0 : (guint) origin;
+}
+
+/* cache.c */
+QuoCacheCopy *quo_cache_find        (const QuoCache        *self,
+                                     gint64                 key);
+gboolean      quo_cache_has_expired (QuoNode               *node,
+                                     const QuoCacheCopy    *copy,
+                                     QuoTime                grace);
+void          quo_cache_drop        (QuoNode               *node,
+                                     QuoCache              *self,
+                                     gint64                 key);
+void          quo_cache_put         (QuoNode               *node,
+                                     QuoCache              *self,
+                                     const QuoCacheVersion *version,
+                                     QuoTime                since);
+void          quo_cache_expire      (QuoNode               *node,
+                                     QuoCache              *self,
+                                     gint64                 mark);
+gboolean      quo_cache_is_new      (QuoNode               *node,
+                                     QuoCache              *self,
+                                     const QuoCacheVersion *version,
+                                     gboolean               is_fill);
+void          quo_cache_updated     (QuoNode               *node,
+                                     QuoCache              *self,
+                                     const QuoMessage      *message);
+void          quo_cache_show        (QuoNode               *node,
+                                     QuoCache              *self);
+
+/* fetch.c */
+void quo_cache_read        (QuoNode          *node,
+                            QuoCache         *self,
+                            const QuoOp      *op);
+void quo_cache_filled      (QuoNode          *node,
+                            QuoCache         *self,
+                            const QuoMessage *message);
+void quo_cache_gave_up     (QuoNode          *node,
+                            QuoCache         *self,
+                            gint64            id);
+void quo_cache_invalidated (QuoNode          *node,
+                            QuoCache         *self,
+                            const QuoMessage *message);
+
+/* writer.c */
+void quo_cache_load    (QuoNode          *node,
+                        QuoCache         *self,
+                        gboolean          is_restart);
+void quo_cache_write   (QuoNode          *node,
+                        QuoCache         *self,
+                        const QuoOp      *op);
+void quo_cache_synced  (QuoNode          *node,
+                        gpointer          state,
+                        guint             write,
+                        gconstpointer     item);
+void quo_cache_fetched (QuoNode          *node,
+                        QuoCache         *self,
+                        const QuoMessage *message);
+
+/* monitor.c */
+void quo_cache_check       (QuoCluster *cluster,
+                            gpointer    ghost,
+                            guint       node);
+void quo_cache_finish      (QuoCluster *cluster,
+                            gpointer    ghost);
+void quo_cache_clear_ghost (gpointer    ghost);
 
 G_END_DECLS

@@ -7,13 +7,7 @@
 /* A wake-up that comes too early, since a clock was put back, is set again. */
 #define SLACK QUO_MICROSECOND
 
-/**
- * quo_cache_find:
- * @self: a node's memory
- * @key: interned
- *
- * Returns: (nullable): its copy, good until the next change
- */
+/* Returns the copy of a key, or NULL. It is valid until the copies change. */
 QuoCacheCopy *
 quo_cache_find (const QuoCache *self,
                 gint64          key)
@@ -23,19 +17,12 @@ quo_cache_find (const QuoCache *self,
   return place > 0 ? &g_array_index (self->copies, QuoCacheCopy, place - 1) : NULL;
 }
 
-/**
- * quo_cache_life:
- * @node: a node
- * @version: what it has
- *
- * RFC 9111, section 4.2.1: how long it is fresh. That there is nothing has a time
- * to live of its own: RFC 2308, section 5.
- *
- * Returns: ns; %QUO_TIME_NEVER when it does not expire, 0 when it is not kept
- */
-QuoTime
-quo_cache_life (const QuoNode         *node,
-                const QuoCacheVersion *version)
+/* Returns how long a version is fresh (RFC 9111, section 4.2.1): QUO_TIME_NEVER if it
+ * does not expire, 0 if it is not kept. An absence has a time of its own (RFC 2308,
+ * section 5). */
+static QuoTime
+life_of (const QuoNode         *node,
+         const QuoCacheVersion *version)
 {
   const QuoCacheOptions *options = quo_cache_options (node);
 
@@ -49,31 +36,18 @@ quo_cache_life (const QuoNode         *node,
   return options->time_to_live > 0 ? options->time_to_live : QUO_TIME_NEVER;
 }
 
-/**
- * quo_cache_has_expired:
- * @node: a node
- * @copy: one of its copies
- * @grace: how long after its time it may still be served, ns
- *
- * Returns: whether its time and the grace are over, on the node's own clock
- */
+/* Returns whether its time and the grace are over, on the node's own clock. */
 gboolean
 quo_cache_has_expired (QuoNode            *node,
                        const QuoCacheCopy *copy,
                        QuoTime             grace)
 {
-  QuoTime life = quo_cache_life (node, &copy->version);
+  QuoTime life = life_of (node, &copy->version);
 
   return life != QUO_TIME_NEVER
          && quo_node_now (node) - copy->since >= life + grace;
 }
 
-/**
- * quo_cache_drop:
- * @node: a node
- * @self: its memory
- * @key: of the copy that goes, if it has one
- */
 void
 quo_cache_drop (QuoNode  *node,
                 QuoCache *self,
@@ -98,6 +72,8 @@ oldest_key (const QuoCache *self)
 {
   const QuoCacheCopy *oldest = &g_array_index (self->copies, QuoCacheCopy, 0);
 
+  g_assert (self->copies->len > 0);
+
   for (guint i = 1; i < self->copies->len; i++)
     {
       const QuoCacheCopy *copy = &g_array_index (self->copies, QuoCacheCopy, i);
@@ -114,30 +90,24 @@ static void
 make_room (QuoNode  *node,
            QuoCache *self)
 {
-  while (quo_cache_is_cache (self)
+  while (quo_cache_is_cache (quo_node_role (node))
          && self->copies->len >= quo_cache_options (node)->capacity)
     {
-      const gint64 note[] = { oldest_key (self) };
+      gint64 key = oldest_key (self);
 
-      quo_node_note (node, NOTE_EVICTED, note);
-      quo_cache_drop (node, self, note[0]);
+      quo_node_note (node, NOTE_EVICTED, &(EvictedNote) { .key = key });
+      quo_cache_drop (node, self, key);
     }
 }
 
-/**
- * quo_cache_put:
- * @node: a node
- * @self: its memory
- * @version: what it has from now on
- * @since: own clock: from when on it ages
- */
+/* Stores a version, which ages from @since on, by the node's own clock. */
 void
 quo_cache_put (QuoNode               *node,
                QuoCache              *self,
                const QuoCacheVersion *version,
                QuoTime                since)
 {
-  QuoTime life = quo_cache_life (node, version);
+  QuoTime life = life_of (node, version);
   QuoCacheCopy *copy = quo_cache_find (self, version->key);
   QuoTime left;
 
@@ -167,36 +137,29 @@ quo_cache_put (QuoNode               *node,
       quo_node_wake_after (node, TIMER_EXPIRE, left, copy->mark);
     }
 
-  const gint64 row[QUO_MAX_COLUMNS] = {
-    version->value, version->writer, version->sequence, copy->until
+  const StoreRow row = {
+    .value = version->value, .writer = version->writer, .sequence = version->sequence,
+    .until = copy->until
   };
 
-  quo_node_set_row (node, FIELD_STORE, version->key, row);
+  quo_node_set_row (node, FIELD_STORE, version->key, &row);
 }
 
-/**
- * quo_cache_expire:
- * @node: a cache
- * @self: its memory
- * @mark: of the filling whose time is over
- *
- * The copy stays: it may be served stale, marked as such.
- */
+/* The filling @mark has expired. The copy stays, and may be served as stale. */
 void
 quo_cache_expire (QuoNode  *node,
                   QuoCache *self,
                   gint64    mark)
 {
-  for (guint i = 0; i < self->copies->len; i++)
+  quo_each (const QuoCacheCopy, copy, self->copies)
     {
-      const QuoCacheCopy *copy = &g_array_index (self->copies, QuoCacheCopy, i);
-      QuoTime life = quo_cache_life (node, &copy->version);
-      const gint64 note[] = { copy->version.key };
+      QuoTime life = life_of (node, &copy->version);
 
       if (copy->mark != mark || life == QUO_TIME_NEVER)
         continue;
       if (quo_cache_has_expired (node, copy, 0))
-        quo_node_note (node, NOTE_EXPIRED, note);
+        quo_node_note (node, NOTE_EXPIRED,
+                       &(ExpiredNote) { .key = copy->version.key });
       else
         quo_node_wake_after (node, TIMER_EXPIRE,
                              copy->since + life - quo_node_now (node) + SLACK,
@@ -205,18 +168,8 @@ quo_cache_expire (QuoNode  *node,
     }
 }
 
-/**
- * quo_cache_is_new:
- * @node: a node
- * @self: its memory
- * @version: what has come
- * @is_fill: as an answer to a fetch, which may well be what is there already
- *
- * The newest of a writer wins, whatever comes after it. A pair of key and writer
- * that there is no room to remember never does.
- *
- * Returns: whether it is to be applied
- */
+/* A writer's newest version wins, in whatever order they come. A fill may equal what
+ * is there. A key and writer for which there is no room never win. */
 gboolean
 quo_cache_is_new (QuoNode               *node,
                   QuoCache              *self,
@@ -239,12 +192,6 @@ quo_cache_is_new (QuoNode               *node,
   return TRUE;
 }
 
-/**
- * quo_cache_updated:
- * @node: a cache or a peer
- * @self: its memory
- * @message: an UPDATE
- */
 void
 quo_cache_updated (QuoNode          *node,
                    QuoCache         *self,
@@ -265,33 +212,41 @@ quo_cache_updated (QuoNode          *node,
     }
   else if (version.sequence < newest)
     {
-      const gint64 note[] = { m->key, m->value, m->sequence, newest };
-
-      quo_node_note (node, NOTE_IGNORED, note);
+      quo_node_note (node, NOTE_IGNORED, &(IgnoredNote) {
+        .key = m->key, .value = m->value, .sequence = m->sequence, .newest = newest
+      });
       quo_node_tell (node, &(QuoCacheFact) { FACT_IGNORED, version, now });
     }
 }
 
-/**
- * quo_cache_invalidated:
- * @node: a cache
- * @self: its memory
- * @message: an INVALIDATE
- *
- * Nishtala et al. 2013, section 3.2.1: a delete voids the leases of its key.
- */
-void
-quo_cache_invalidated (QuoNode          *node,
-                       QuoCache         *self,
-                       const QuoMessage *message)
+static QuoCacheRole
+cache_role (QuoNode  *node,
+            QuoCache *self)
 {
-  const Invalidate *m = quo_message_as (message, Invalidate);
-  QuoCacheVersion version = { m->key, 0, message->from, m->sequence };
-  QuoTime now = quo_node_now (node);
+  if (self->fetches->len > 0)
+    return ROLE_FETCHING;
+  quo_each (QuoCacheCopy, copy, self->copies)
+    if (quo_cache_has_expired (node, copy, 0))
+      return ROLE_STALE;
 
-  quo_node_tell (node, &(QuoCacheFact) { FACT_ARRIVED, version, now });
-  quo_node_tell (node, &(QuoCacheFact) { FACT_INVALIDATED, version, now });
-  quo_cache_drop (node, self, m->key);
-  if (quo_cache_options (node)->leases)
-    quo_cache_void (node, self, m->key);
+  return self->copies->len > 0 ? ROLE_FRESH : ROLE_EMPTY;
+}
+
+/* Says at the end of a step what a cache is: its role and when the next copy of it
+ * expires. */
+void
+quo_cache_show (QuoNode  *node,
+                QuoCache *self)
+{
+  QuoTime next = QUO_TIME_NEVER;
+
+  if (!quo_cache_is_cache (quo_node_role (node)))
+    return;
+
+  quo_each (const QuoCacheCopy, copy, self->copies)
+    if (!quo_cache_has_expired (node, copy, 0))
+      next = MIN (next, copy->until);
+  quo_node_set (node, FIELD_EXPIRES, next);
+
+  quo_node_set (node, FIELD_ROLE, cache_role (node, self));
 }

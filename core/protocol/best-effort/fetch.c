@@ -19,18 +19,14 @@ find_fetch (const QuoCache *self,
   return FALSE;
 }
 
-/* One on its way that a new reader may wait for as well. */
+/* Returns a running fetch that a new reader may wait for as well, or 0. */
 static gint64
 fetch_of (const QuoCache *self,
           gint64          key)
 {
-  for (guint i = 0; i < self->fetches->len; i++)
-    {
-      const QuoCacheFetch *fetch = &g_array_index (self->fetches, QuoCacheFetch, i);
-
-      if (fetch->key == key && !fetch->is_void)
-        return fetch->id;
-    }
+  quo_each (const QuoCacheFetch, fetch, self->fetches)
+    if (fetch->key == key && !fetch->is_void)
+      return fetch->id;
 
   return 0;
 }
@@ -39,19 +35,20 @@ static void
 show_fetch (QuoNode             *node,
             const QuoCacheFetch *fetch)
 {
-  const gint64 row[QUO_MAX_COLUMNS] = { fetch->key, fetch->is_void };
-
-  quo_node_set_row (node, FIELD_FETCHES, fetch->id, row);
+  quo_node_set_row (node, FIELD_FETCHES, fetch->id,
+                    &(FetchesRow) { .key = fetch->key, .is_void = fetch->is_void });
 }
 
-/* Returns: its number, 0 when too many are on their way. */
+/* Starts a fetch and returns its number, or 0 when too many are running. */
 static gint64
 ask (QuoNode  *node,
      QuoCache *self,
      gint64    key)
 {
   QuoCacheFetch fetch = { self->last_fetch + 1, key, quo_node_now (node), FALSE };
-  const gint64 fields[] = { key, fetch.id };
+  const Fetch fields = { .key = key, .fetch = fetch.id };
+
+  g_assert (quo_cache_is_cache (quo_node_role (node)));
 
   if (self->fetches->len >= QUO_CACHE_WAIT_MAX)
     return 0;
@@ -59,16 +56,15 @@ ask (QuoNode  *node,
   self->last_fetch = fetch.id;
   g_array_append_val (self->fetches, fetch);
   show_fetch (node, &fetch);
-  quo_node_send (node, quo_cache_origin (node), MESSAGE_FETCH, fields);
+  quo_node_send (node, quo_cache_origin (node), MESSAGE_FETCH, &fields);
   quo_node_wake_after (node, TIMER_FETCH, quo_cache_options (node)->fetch_timeout,
                        fetch.id);
 
   return fetch.id;
 }
 
-/* With leases one asks for all: Nishtala et al. 2013, section 3.2.1, thundering
- * herds; RFC 9111, section 4, calls it collapsing requests. Without them each reader
- * asks for itself. */
+/* With leases one fetch serves all readers (Nishtala et al. 2013, section 3.2.1; RFC
+ * 9111, section 4). Without them each reader has its own. */
 static void
 await (QuoNode        *node,
        QuoCache       *self,
@@ -93,16 +89,40 @@ static gboolean
 is_waiting (const QuoCache *self,
             const QuoOp    *op)
 {
-  for (guint i = 0; i < self->readers->len; i++)
-    {
-      const QuoCacheReader *reader = &g_array_index (self->readers, QuoCacheReader,
-                                                     i);
-
-      if (reader->client == op->client && reader->serial == op->serial)
-        return TRUE;
-    }
+  quo_each (const QuoCacheReader, reader, self->readers)
+    if (reader->client == op->client && reader->serial == op->serial)
+      return TRUE;
 
   return FALSE;
+}
+
+/* Answers a read. A hit comes from a copy. A marked answer is stale and says so: the
+ * note stands for the "Age" field (RFC 9111, sections 4.2.4 and 5.1). */
+static void
+answer (QuoNode               *node,
+        QuoCache              *self,
+        const QuoCacheReader  *reader,
+        const QuoCacheVersion *version,
+        gboolean               is_hit,
+        gboolean               is_marked)
+{
+  QuoTime now = quo_node_now (node);
+
+  is_marked = is_marked && !quo_node_has_fault (node, FAULT_SILENT_STALE);
+  quo_node_tell (node, &(QuoCacheFact) {
+    FACT_ANSWERED, *version, now, .waited = MAX (0, now - reader->since),
+    .is_hit = is_hit, .is_marked = is_marked
+  });
+  if (is_marked)
+    {
+      const QuoCacheCopy *copy = quo_cache_find (self, version->key);
+
+      quo_node_note (node, NOTE_STALE, &(StaleNote) {
+        .key = version->key, .value = version->value, .age = now - copy->since
+      });
+    }
+  quo_node_reply (node, (guint) reader->client, reader->serial, QUO_STATUS_OK,
+                  version->value);
 }
 
 /* Its time is over, and it is served nevertheless: RFC 5861, section 3. Somebody
@@ -113,17 +133,11 @@ serve_stale (QuoNode              *node,
              const QuoCacheReader *reader,
              const QuoCacheCopy   *copy)
 {
-  quo_cache_answer (node, self, reader, &copy->version, TRUE, TRUE);
+  answer (node, self, reader, &copy->version, TRUE, TRUE);
   if (fetch_of (self, reader->key) == 0)
     ask (node, self, reader->key);
 }
 
-/**
- * quo_cache_read:
- * @node: a node
- * @self: its memory
- * @op: a read
- */
 void
 quo_cache_read (QuoNode     *node,
                 QuoCache    *self,
@@ -134,14 +148,14 @@ quo_cache_read (QuoNode     *node,
   const QuoCacheCopy *copy = quo_cache_find (self, op->key);
   const QuoCacheVersion nothing = { op->key, 0, self->index, self->base };
 
-  if (!quo_cache_is_cache (self))
-    quo_cache_answer (node, self, &reader, copy != NULL ? &copy->version : &nothing,
-                      TRUE, FALSE);
+  if (!quo_cache_is_cache (quo_node_role (node)))
+    answer (node, self, &reader, copy != NULL ? &copy->version : &nothing, TRUE,
+            FALSE);
   else if (copy != NULL && !quo_cache_has_expired (node, copy, 0))
     {
       const QuoCacheVersion version = copy->version;
 
-      quo_cache_answer (node, self, &reader, &version, TRUE, FALSE);
+      answer (node, self, &reader, &version, TRUE, FALSE);
       if (quo_node_has_fault (node, FAULT_SLIDING_TTL))
         quo_cache_put (node, self, &version, now);
     }
@@ -176,7 +190,7 @@ release (QuoNode               *node,
         }
       g_array_remove_index (self->readers, i);
       if (version != NULL)
-        quo_cache_answer (node, self, &reader, version, is_hit, is_marked);
+        answer (node, self, &reader, version, is_hit, is_marked);
       else
         quo_node_reply (node, (guint) reader.client, reader.serial,
                         QUO_STATUS_FAILED, 0);
@@ -203,55 +217,43 @@ keep (QuoNode               *node,
   });
 }
 
-/**
- * quo_cache_filled:
- * @node: a cache
- * @self: its memory
- * @message: a VALUE or a NOTHING
- *
- * Nishtala et al. 2013, section 3.2.1: what comes under a lease that an invalidation
+/* Nishtala et al. 2013, section 3.2.1: what comes under a lease that an invalidation
  * has voided is given to whom asked and not kept. The same holds without leases for
- * what comes too late to say when it was asked for.
- */
+ * what comes too late to say when it was asked for. */
 void
 quo_cache_filled (QuoNode          *node,
                   QuoCache         *self,
                   const QuoMessage *message)
 {
-  const gint64 *m = message->fields;
-  gint64 value = message->kind == MESSAGE_VALUE ? m[4] : 0;
-  QuoCacheVersion version = { m[0], value, message->from, m[1] };
-  const gint64 note[] = { m[0], value };
+  /* A VALUE is a NOTHING with one more field. */
+  const Nothing *m = (const Nothing *) message->fields;
+  gint64 value = message->kind == MESSAGE_VALUE
+                 ? quo_message_as (message, Value)->value : 0;
+  QuoCacheVersion version = { m->key, value, message->from, m->sequence };
   const QuoCacheCopy *copy;
   QuoCacheFetch fetch;
   guint place;
 
-  if (!find_fetch (self, m[3], &place))
+  if (!find_fetch (self, m->fetch, &place))
     return;
   fetch = g_array_index (self->fetches, QuoCacheFetch, place);
   g_array_remove_index (self->fetches, place);
   quo_node_remove_row (node, FIELD_FETCHES, fetch.id);
 
   if (fetch.is_void && !quo_node_has_fault (node, FAULT_IGNORE_LEASE))
-    quo_node_note (node, NOTE_LEASE_VOID, note);
+    quo_node_note (node, NOTE_LEASE_VOID,
+                   &(LeaseVoidNote) { .key = m->key, .value = value });
   else
-    keep (node, self, &version, &fetch, m[2]);
+    keep (node, self, &version, &fetch, m->date);
 
   /* A newer update may have come meanwhile. */
-  copy = quo_cache_find (self, m[0]);
+  copy = quo_cache_find (self, m->key);
   if (copy != NULL && copy->version.sequence > version.sequence)
     version = copy->version;
   release (node, self, fetch.id, &version, FALSE, FALSE);
 }
 
-/**
- * quo_cache_gave_up:
- * @node: a cache
- * @self: its memory
- * @id: of the fetch that has had no answer for too long
- *
- * RFC 5861, section 4: within its grace an old copy is better than an error.
- */
+/* RFC 5861, section 4: within its grace an old copy is better than an error. */
 void
 quo_cache_gave_up (QuoNode  *node,
                    QuoCache *self,
@@ -265,11 +267,10 @@ quo_cache_gave_up (QuoNode  *node,
     return;
 
   key = g_array_index (self->fetches, QuoCacheFetch, place).key;
-  const gint64 note[] = { key };
 
   g_array_remove_index (self->fetches, place);
   quo_node_remove_row (node, FIELD_FETCHES, id);
-  quo_node_note (node, NOTE_UNREACHABLE, note);
+  quo_node_note (node, NOTE_UNREACHABLE, &(UnreachableNote) { .key = key });
   copy = quo_cache_find (self, key);
   if (copy != NULL
       && !quo_cache_has_expired (node, copy,
@@ -292,24 +293,33 @@ quo_cache_gave_up (QuoNode  *node,
     release (node, self, id, NULL, FALSE, FALSE);
 }
 
-/**
- * quo_cache_void:
- * @node: a cache
- * @self: its memory
- * @key: of an invalidation
- */
-void
-quo_cache_void (QuoNode  *node,
-                QuoCache *self,
-                gint64    key)
+static void
+void_leases (QuoNode  *node,
+             QuoCache *self,
+             gint64    key)
 {
-  for (guint i = 0; i < self->fetches->len; i++)
+  quo_each (QuoCacheFetch, fetch, self->fetches)
     {
-      QuoCacheFetch *fetch = &g_array_index (self->fetches, QuoCacheFetch, i);
-
       if (fetch->key != key || fetch->is_void)
         continue;
       fetch->is_void = TRUE;
       show_fetch (node, fetch);
     }
+}
+
+/* Nishtala et al. 2013, section 3.2.1: a delete voids the leases of its key. */
+void
+quo_cache_invalidated (QuoNode          *node,
+                       QuoCache         *self,
+                       const QuoMessage *message)
+{
+  const Invalidate *m = quo_message_as (message, Invalidate);
+  QuoCacheVersion version = { m->key, 0, message->from, m->sequence };
+  QuoTime now = quo_node_now (node);
+
+  quo_node_tell (node, &(QuoCacheFact) { FACT_ARRIVED, version, now });
+  quo_node_tell (node, &(QuoCacheFact) { FACT_INVALIDATED, version, now });
+  quo_cache_drop (node, self, m->key);
+  if (quo_cache_options (node)->leases)
+    void_leases (node, self, m->key);
 }

@@ -4,6 +4,5 @@ protocol_sources += files (
   'cache.c',
   'fetch.c',
   'monitor.c',
-  'node.c',
   'writer.c',
 )

@@ -113,7 +113,7 @@ stored (QuoCluster         *cluster,
   quo_map_set (&view->since, version->key, fact->clock);
 }
 
-/* On the cache's own clock, from when it asked or was told. */
+/* The age counts by the cache's own clock, from when it asked or was told. */
 static void
 check_time (QuoCluster         *cluster,
             const QuoCacheView *view,
@@ -179,7 +179,7 @@ answered (QuoCluster         *cluster,
   quo_cluster_sample (cluster, MEASURE_STALENESS,
                       (double) staleness (cluster, self, version));
   quo_cluster_sample (cluster, MEASURE_READ_LATENCY, (double) fact->waited);
-  if (!quo_cache_is_cache (state))
+  if (!quo_cache_is_cache (quo_cluster_role (cluster, state->index)))
     return;
   self->n_reads++;
   self->n_hits += fact->is_hit && fact->waited == 0;
@@ -228,12 +228,6 @@ follow (QuoCluster     *cluster,
     }
 }
 
-/**
- * quo_cache_check:
- * @cluster: after a step
- * @ghost: a #QuoCacheGhost
- * @node: who made it
- */
 void
 quo_cache_check (QuoCluster *cluster,
                  gpointer    ghost,
@@ -272,20 +266,16 @@ differs (QuoCluster          *cluster,
                                                 quo_map_get (&self->latest, key));
       const QuoCacheCopy *copy = quo_cache_find (state, key);
 
-      if (copy == NULL ? state->role == ROLE_PEER
-                       : copy->until > quo_cluster_now (cluster)
-                         && copy->version.value != latest->version.value)
+      if (copy == NULL
+          ? quo_cluster_role (cluster, state->index) == ROLE_PEER
+          : copy->until > quo_cluster_now (cluster)
+            && copy->version.value != latest->version.value)
         return TRUE;
     }
 
   return FALSE;
 }
 
-/**
- * quo_cache_finish:
- * @cluster: at the end of a run
- * @ghost: a #QuoCacheGhost
- */
 void
 quo_cache_finish (QuoCluster *cluster,
                   gpointer    ghost)
@@ -320,10 +310,6 @@ quo_cache_finish (QuoCluster *cluster,
                         (double) self->n_marked / (double) self->n_answers);
 }
 
-/**
- * quo_cache_clear_ghost:
- * @ghost: a #QuoCacheGhost
- */
 void
 quo_cache_clear_ghost (gpointer ghost)
 {

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Who takes writes. Each flies out once to every other node, and that is all. */
+/* The origin or a peer takes writes, and sends each once to every other node. */
 
 #include "protocol/best-effort/cache-private.h"
 
@@ -9,19 +9,14 @@ take_number (QuoNode  *node,
              QuoCache *self,
              gint64    number)
 {
+  g_assert (number > self->sequence);
+
   self->sequence = number;
   quo_node_set (node, FIELD_SEQUENCE, number);
 }
 
-/**
- * quo_cache_load:
- * @node: a writer that starts
- * @self: its memory
- * @is_restart: it has been there before
- *
- * The origin has what is on its disk. One that comes back goes on from its clock:
- * a number that is used twice would pass for the old write.
- */
+/* The origin has what is on its disk. One that comes back goes on from its clock: a
+ * number that is used twice would pass for the old write. */
 void
 quo_cache_load (QuoNode  *node,
                 QuoCache *self,
@@ -31,13 +26,14 @@ quo_cache_load (QuoNode  *node,
   gint64 number = is_restart ? MAX (0, now / QUO_MICROSECOND) : 0;
   const QuoTable *disk = quo_node_table (node, FIELD_DISK);
 
-  for (guint i = 0; self->role == ROLE_ORIGIN && i < quo_table_n_rows (disk); i++)
+  for (guint i = 0;
+       quo_node_role (node) == ROLE_ORIGIN && i < quo_table_n_rows (disk); i++)
     {
       QuoCacheVersion version = { .writer = self->index };
-      const gint64 *row = quo_table_nth (disk, i, &version.key);
+      const DiskRow *row = (gconstpointer) quo_table_nth (disk, i, &version.key);
 
-      version.value = row[0];
-      version.sequence = row[1];
+      version.value = row->value;
+      version.sequence = row->sequence;
       number = MAX (number, version.sequence);
       quo_cache_put (node, self, &version, now);
       quo_node_tell (node, &(QuoCacheFact) { FACT_WRITTEN, version, now });
@@ -49,7 +45,6 @@ quo_cache_load (QuoNode  *node,
 
 static void
 spread (QuoNode               *node,
-        QuoCache              *self,
         const QuoCacheVersion *version)
 {
   const Update update = {
@@ -58,15 +53,15 @@ spread (QuoNode               *node,
   };
   const Invalidate invalidate = { .key = version->key, .sequence = version->sequence };
   int propagation = quo_cache_options (node)->propagation;
-  gboolean is_update = propagation == PROPAGATE_UPDATE || self->role == ROLE_PEER;
+  gboolean is_update = propagation == PROPAGATE_UPDATE
+                       || quo_node_role (node) == ROLE_PEER;
 
   if (propagation == PROPAGATE_NOTHING)
     return;
-  for (guint i = 0; i < self->n_nodes; i++)
-    if (i != self->index && is_update)
-      quo_node_send (node, i, MESSAGE_UPDATE, &update);
-    else if (i != self->index)
-      quo_node_send (node, i, MESSAGE_INVALIDATE, &invalidate);
+  if (is_update)
+    quo_node_send_others (node, MESSAGE_UPDATE, &update);
+  else
+    quo_node_send_others (node, MESSAGE_INVALIDATE, &invalidate);
 }
 
 /* Everybody who asks from now on gets it. */
@@ -81,7 +76,7 @@ publish (QuoNode             *node,
   quo_node_tell (node, &(QuoCacheFact) { FACT_WRITTEN, write->version, now });
   quo_map_set (&self->answered, write->client, write->serial);
   quo_node_reply (node, (guint) write->client, write->serial, QUO_STATUS_OK, 0);
-  spread (node, self, &write->version);
+  spread (node, &write->version);
 }
 
 /* A client that asks again: its write waits for the disk, or its answer was lost. */
@@ -99,15 +94,8 @@ is_known (QuoNode     *node,
          || quo_map_contains (&self->waiting, quo_map_pair (op->client, op->serial));
 }
 
-/**
- * quo_cache_write:
- * @node: the origin or a peer
- * @self: its memory
- * @op: a write or a removal
- *
- * A peer answers at once and keeps nothing on disk, as one does with the state of a
- * game; the origin answers when the write is on disk.
- */
+/* A peer answers at once and keeps nothing on disk, as one does with the state of a
+ * game; the origin answers when the write is on disk. */
 void
 quo_cache_write (QuoNode     *node,
                  QuoCache    *self,
@@ -119,7 +107,11 @@ quo_cache_write (QuoNode     *node,
       self->sequence + 1
     }
   };
-  gint64 row[QUO_MAX_COLUMNS] = { write.version.value, write.version.sequence };
+  const DiskRow row = {
+    .value = write.version.value, .sequence = write.version.sequence
+  };
+
+  g_assert (!quo_cache_is_cache (quo_node_role (node)));
 
   if (is_known (node, self, op))
     return;
@@ -128,7 +120,7 @@ quo_cache_write (QuoNode     *node,
       quo_node_reply (node, op->client, op->serial, QUO_STATUS_BUSY, 0);
       return;
     }
-  if (self->role == ROLE_ORIGIN
+  if (quo_node_role (node) == ROLE_ORIGIN
       ? quo_table_n_rows (quo_node_table (node, FIELD_DISK)) >= QUO_CACHE_KEYS_MAX
       && quo_table_get (quo_node_table (node, FIELD_DISK), op->key) == NULL
       : !quo_cache_is_new (node, self, &write.version, FALSE))
@@ -138,12 +130,12 @@ quo_cache_write (QuoNode     *node,
     }
 
   take_number (node, self, write.version.sequence);
-  if (self->role == ROLE_PEER)
+  if (quo_node_role (node) == ROLE_PEER)
     {
       publish (node, self, &write);
       return;
     }
-  quo_node_set_row (node, FIELD_DISK, op->key, row);
+  quo_node_set_row (node, FIELD_DISK, op->key, &row);
   quo_map_set (&self->waiting, quo_map_pair (op->client, op->serial), TRUE);
   quo_node_sync_item (node, WRITE_VALUE, &write, sizeof write);
 }
@@ -161,42 +153,37 @@ quo_cache_synced (QuoNode       *node,
   publish (node, self, done);
 }
 
-/**
- * quo_cache_fetched:
- * @node: the origin
- * @self: its memory
- * @message: a FETCH
- *
- * The answer carries the origin's clock, as HTTP's "Date" does (RFC 9110, section
+/* The answer carries the origin's clock, as HTTP's "Date" does (RFC 9110, section
  * 6.6.1). Of a key that it has never had it knows that there was nothing when its
- * numbers began.
- */
+ * numbers began. */
 void
 quo_cache_fetched (QuoNode          *node,
                    QuoCache         *self,
                    const QuoMessage *message)
 {
-  const gint64 *m = message->fields;
-  const QuoCacheCopy *copy = quo_cache_find (self, m[0]);
+  const Fetch *m = quo_message_as (message, Fetch);
+  const QuoCacheCopy *copy = quo_cache_find (self, m->key);
   QuoTime now = quo_node_now (node);
 
-  if (self->role != ROLE_ORIGIN)
+  if (quo_node_role (node) != ROLE_ORIGIN)
     return;
 
   if (copy != NULL && copy->version.value != 0)
     {
-      const gint64 fields[] = {
-        m[0], copy->version.sequence, now, m[1], copy->version.value
+      const Value fields = {
+        .key = m->key, .sequence = copy->version.sequence, .date = now,
+        .fetch = m->fetch, .value = copy->version.value
       };
 
-      quo_node_send (node, message->from, MESSAGE_VALUE, fields);
+      quo_node_send (node, message->from, MESSAGE_VALUE, &fields);
     }
   else
     {
-      const gint64 fields[] = {
-        m[0], copy != NULL ? copy->version.sequence : self->base, now, m[1]
+      const Nothing fields = {
+        .key = m->key, .sequence = copy != NULL ? copy->version.sequence : self->base,
+        .date = now, .fetch = m->fetch
       };
 
-      quo_node_send (node, message->from, MESSAGE_NOTHING, fields);
+      quo_node_send (node, message->from, MESSAGE_NOTHING, &fields);
     }
 }
