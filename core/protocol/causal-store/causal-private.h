@@ -5,20 +5,23 @@
  * A causally consistent store over several data centres: COPS, COPS-GT with
  * get-transactions, and COPS-CD, which finds out about conflicts.
  *
- *   causal-store.c  what the protocol declares
- *   node.c          a node's life, and who handles what arrives
- *   place.c         data centres, and which of their nodes keeps a key
- *   library.c       the client library: contexts, get and put
- *   dependencies.c  a session's context and what of it a put has to name
- *   transaction.c   the client library's get-transactions
- *   record.c        versions in memory, mirrored in the durable fields
- *   storage.c       put_after and get_by_version at the node that keeps the key
- *   replicate.c     writes on their way to the other data centres
- *   incoming.c      writes of other data centres, which wait for what they depend on
- *   checkpoint.c    what nobody needs to depend on any more
- *   monitor.c       invariants of what becomes visible, and figures
- *   session-checks.c invariants of what a session is told
- *   past.c          what happened before: the newest version of each key
+ *   place.c           data centres, and which of their nodes keeps a key
+ *   state.c           the clock, retries, and dependencies in messages
+ *   dependencies.c    sessions, and what of their contexts a put has to name
+ *   past.c            what happened before: the newest version of each key
+ *   record.c          versions in memory, mirrored in the durable fields
+ *   checkpoint.c      what nobody needs to depend on any more
+ *   get.c             get_by_version at the node that keeps the key
+ *   session-checks.c  invariants of what a session is told
+ *   incoming.c        writes of other data centres, which wait for what they depend on
+ *   replicate.c       writes on their way to the other data centres
+ *   request.c         the client library asks for keys and answers its client
+ *   put.c             put_after at the node that keeps the key
+ *   transaction.c     the client library's get-transactions
+ *   library.c         the client library: contexts, get and put
+ *   node.c            a node's life, and who handles what arrives
+ *   monitor.c         invariants of what becomes visible, and figures
+ *   causal-store.c    what the protocol declares
  *
  * A data centre is a region of the scenario; without regions, or with one alone,
  * each node is a data centre. A node is a front end and a storage node at once: the
@@ -36,6 +39,7 @@
  * Scalable Causal Consistency for Wide-Area Storage with COPS, SOSP 2011.
  */
 
+#include "base/each.h"
 #include "protocol/protocol.h"
 
 G_BEGIN_DECLS
@@ -48,9 +52,6 @@ G_BEGIN_DECLS
 #define QUO_CAUSAL_CONTEXT_MAX 128 /* what a session has seen since its last put */
 #define QUO_CAUSAL_DEPS_MAX    256 /* dependencies that a put names */
 #define QUO_CAUSAL_KEYS_MAX    16  /* of one get-transaction */
-
-/* Of a version in words. */
-#define QUO_CAUSAL_WORDS 160
 
 typedef enum
 {
@@ -78,6 +79,21 @@ enum
   FIELD_WRITERS
 };
 
+typedef struct { gint64 value, counter, node; } StoreRow;
+typedef struct
+{
+  gint64 key, value, counter, node, previous, overwritten;
+} VersionsRow;
+typedef struct
+{
+  gint64 counter, node, key, key_counter, key_node, kind;
+} DependenciesRow;
+typedef struct { gint64 value, missing; } WaitingRow;
+typedef struct { gint64 client, key, counter, node; } ContextsRow;
+typedef struct { gint64 context, key, counter, node; } BehindRow;
+typedef struct { gint64 counter, to, previous; } OutboxRow;
+typedef struct { gint64 serial, counter; } WritersRow;
+
 enum
 {
   MESSAGE_PUT_AFTER,
@@ -91,6 +107,22 @@ enum
   MESSAGE_CHECKPOINT,
   MESSAGE_OUT
 };
+
+typedef struct { gint64 client, serial, key, value, clock; } PutAfter;
+typedef struct
+{
+  gint64 client, serial, key, counter, node, answer, repeated;
+} PutReply;
+typedef struct { gint64 client, serial, round, key, counter, node; } GetByVersion;
+typedef struct
+{
+  gint64 client, serial, round, key, value, counter, node, answer;
+} GetReply;
+typedef struct { gint64 key, value, counter, node, previous; } Replicate;
+typedef struct { gint64 key, counter, node; } Replicated;
+typedef struct { gint64 key, counter, node, for_counter, for_node; } DepCheck;
+typedef struct { gint64 key, counter, node, for_counter, for_node; } DepReply;
+typedef struct { gint64 counter; } Checkpoint;
 
 enum
 {
@@ -119,6 +151,13 @@ enum
   NOTE_NEW_SESSION,
   NOTE_OUT
 };
+
+typedef struct { gint64 key, value, counter; } CommittedNote;
+typedef struct { gint64 key, value, dependency; } WaitsNote;
+typedef struct { gint64 key, value, counter; } VisibleNote;
+typedef struct { gint64 key, counter; } SecondRoundNote;
+typedef struct { gint64 key; } BlockedNote;
+typedef struct { gint64 client; } NewSessionNote;
 
 enum
 {
@@ -237,6 +276,9 @@ typedef struct
   QuoCausalDepKind kind;
 } QuoCausalDep;
 
+/* Messages carry dependencies as such rows. */
+typedef struct { gint64 key, counter, node, kind; } DepItem;
+
 /* A version of a key that this node keeps. */
 typedef struct
 {
@@ -311,13 +353,6 @@ typedef struct
   QuoCausalVersion version; /* 0: the latest */
 } QuoCausalRead;
 
-/* The latest put of a client. */
-typedef struct
-{
-  gint64           serial;
-  QuoCausalVersion version;
-} QuoCausalWriter;
-
 /* What a session depends on. */
 typedef struct
 {
@@ -367,7 +402,7 @@ typedef struct
   gint64            last_value;
 } QuoCausalSession;
 
-/* What those who watch are told of a step. */
+/* A node tells the monitor these. */
 typedef enum
 {
   FACT_RESTARTED,
@@ -400,384 +435,304 @@ typedef struct
   gint64            number;
 } QuoCausalFact;
 
-typedef struct
-{
-  guint        index;
-  guint        n_nodes;
-  guint        n_centres;
-  guint       *members;   /* nodes, by data centre */
-  guint       *starts;    /* n_centres + 1 */
-  guint       *centre_of; /* by node */
-  gboolean    *is_out;    /* by node */
-  gint64       clock;
-  GPtrArray   *records;   /* QuoCausalRecord, in the order of their rows */
-  GHashTable  *by_version; /* to QuoCausalRecord; never iterated */
-  GHashTable  *cells;     /* key to its committed versions, GPtrArray from old to new;
-                           * never iterated */
-  GPtrArray   *waiting;   /* QuoCausalWaiting, as they came */
-  GArray      *askers;    /* QuoCausalAsker */
-  GArray      *readers;   /* QuoCausalRead */
-  GArray      *puts;      /* QuoCausalPut */
-  GArray      *outbox;    /* QuoCausalParcel, from old to new */
-  guint        n_owed;    /* writes in it */
-  GArray      *ahead;     /* QuoCausalAhead */
-  gint64      *through;   /* by origin: everything up to this counter was committed */
-  gint64      *sent;      /* by node: counter of the latest write meant for it */
-  gint64      *stable;    /* by origin: nobody depends on what is not above it */
-  gint64       stable_next;
-  GHashTable  *writers;   /* client to QuoCausalWriter; never iterated */
-  GPtrArray   *sessions;  /* QuoCausalSession */
-  gint64       next_row;
-  gint64       next_dep;
-  gint64       next_parcel;
-  gint64       next_entry;
-  gint64       next_request;
-  GArray      *facts;     /* QuoCausalFact */
-} QuoCausal;
+typedef struct _QuoCausal QuoCausal;
 
-/* The newest version of each key in some operation's past. */
-typedef struct
-{
-  gint64           key;
-  QuoCausalVersion version;
-} QuoCausalMark;
+/* The storage part of a node answers its own client library through these, and that
+ * of another node by a message. */
+typedef void (*QuoCausalPutFunc) (QuoNode *node, QuoCausal *self,
+                                  const QuoCausalPut *put, QuoCausalAnswer answer,
+                                  const GArray *deps);
 
-/* A write, as those who watch know it. */
-typedef struct
-{
-  gint64           key;
-  QuoCausalVersion version;
-  GArray          *past;         /* QuoCausalMark: what happened before it */
-  QuoTime          committed_at; /* in its own data centre; NEVER: not yet */
-} QuoCausalWrite;
+typedef void (*QuoCausalGetFunc) (QuoNode *node, QuoCausal *self,
+                                  const QuoCausalRead *read, QuoCausalAnswer answer,
+                                  gint64 value, const GArray *deps);
 
-typedef struct
+struct _QuoCausal
 {
-  QuoCausalVersion visible; /* the latest that is */
-  gint64           shown;   /* hash of all that are */
-  guint64          set; /* hash of the writes that were committed */
-} QuoCausalCopy;
+  QuoCausalPutFunc  was_put;
+  QuoCausalGetFunc  got;
+  guint             index;
+  guint             n_nodes;
+  guint             n_centres;
+  guint            *members;    /* nodes, by data centre */
+  guint            *starts;     /* n_centres + 1 */
+  guint            *centre_of;  /* by node */
+  gboolean         *is_out;     /* by node */
+  gint64            clock;
+  GPtrArray        *records;    /* QuoCausalRecord, in the order of their rows */
+  QuoMap            by_version; /* to QuoCausalRecord */
+  QuoMap            cells;      /* key to its committed versions, GPtrArray from old to new;
+                                 * never iterated */
+  GPtrArray        *waiting;    /* QuoCausalWaiting, as they came */
+  GArray           *askers;     /* QuoCausalAsker */
+  GArray           *readers;    /* QuoCausalRead */
+  GArray           *puts;       /* QuoCausalPut */
+  GArray           *outbox;     /* QuoCausalParcel, from old to new */
+  guint             n_owed;     /* writes in it */
+  GArray           *ahead;      /* QuoCausalAhead */
+  gint64           *through;    /* by origin: everything up to this counter was
+                                 * committed */
+  gint64           *sent;       /* by node: counter of the latest write meant for it */
+  gint64           *stable;     /* by origin: nobody depends on what is not above it */
+  gint64            stable_next;
+  GPtrArray        *sessions;   /* QuoCausalSession */
+  gint64            next_row;
+  gint64            next_dep;
+  gint64            next_parcel;
+  gint64            next_entry;
+  gint64            next_request;
+};
 
-typedef struct
+/* Tells the monitor a fact about a client's operation. */
+static inline void
+quo_causal_tell (QuoNode                *node,
+                 const QuoCausalRequest *request,
+                 QuoCausalFact           fact)
 {
-  gint64        key;
-  QuoCausalCopy copies[]; /* by data centre */
-} QuoCausalSeen;
+  fact.client = request->client;
+  fact.serial = request->serial;
+  quo_node_tell (node, &fact);
+}
 
-/* A write in a data centre. */
-typedef struct
+static inline const QuoCausalOptions *
+quo_causal_options (const QuoNode *node)
 {
-  QuoTime  arrived_at;
-  gboolean is_committed;
-} QuoCausalArrival;
-
-/* A client at a front end. */
-typedef struct
-{
-  guint    node;
-  GArray  *past;     /* QuoCausalMark */
-  GArray  *read;     /* QuoCausalMark */
-  GArray  *written;  /* QuoCausalMark */
-  GArray  *items;    /* QuoCausalMark, of a transaction that ends */
-  GArray  *put_past; /* QuoCausalMark, when its latest put began */
-  gint64   put_serial;
-  QuoTime  began_at;
-  QuoTime  blocked_at;
-} QuoCausalWatched;
-
-typedef struct
-{
-  guint        n_nodes;
-  guint        n_centres;
-  gboolean    *is_out;    /* by node */
-  GHashTable  *writes;    /* version to QuoCausalWrite; never iterated */
-  GHashTable  *keys;      /* to QuoCausalSeen, of the list; never iterated */
-  GPtrArray   *list;      /* QuoCausalSeen, in the order of their first write */
-  GHashTable **arrivals;  /* by data centre: version to QuoCausalArrival */
-  GHashTable  *watched;   /* node and client to QuoCausalWatched, of all */
-  GPtrArray   *all;       /* QuoCausalWatched */
-  guint64      n_blocked;
-  guint64      n_sessions;
-  guint64      n_conflicts;
-} QuoCausalGhost;
+  return quo_node_options (node);
+}
 
 /* place.c */
-const QuoCausalOptions *quo_causal_options (const QuoNode *node);
-QuoTime  quo_causal_life         (const QuoNode       *node);
-void     quo_causal_learn_centres (QuoNode            *node,
-                                   QuoCausal          *self);
-guint    quo_causal_centre       (const QuoCausal     *self);
-guint    quo_causal_place_of     (const QuoCausal     *self,
-                                  guint                centre,
-                                  const char          *key);
-guint    quo_causal_place        (QuoNode             *node,
-                                  const QuoCausal     *self,
-                                  guint                centre,
-                                  gint64               key);
-guint    quo_causal_keeper       (QuoNode             *node,
-                                  const QuoCausal     *self,
-                                  gint64               key);
-int      quo_causal_elsewhere    (QuoNode             *node,
-                                  const QuoCausal     *self,
-                                  gint64               key);
+QuoTime quo_causal_life          (const QuoNode   *node);
+void    quo_causal_learn_centres (QuoNode         *node,
+                                  QuoCausal       *self);
+guint   quo_causal_centre        (const QuoCausal *self);
+guint   quo_causal_place_of      (const QuoCausal *self,
+                                  guint            centre,
+                                  const char      *key);
+guint   quo_causal_place         (QuoNode         *node,
+                                  const QuoCausal *self,
+                                  guint            centre,
+                                  gint64           key);
+guint   quo_causal_keeper        (QuoNode         *node,
+                                  const QuoCausal *self,
+                                  gint64           key);
+int     quo_causal_elsewhere     (QuoNode         *node,
+                                  const QuoCausal *self,
+                                  gint64           key);
 
-/* node.c */
-QuoCausalFact *quo_causal_tell   (QuoCausal           *self,
-                                  QuoCausalFactKind    kind);
-void     quo_causal_see          (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  gint64               counter);
-void     quo_causal_need_retry   (QuoNode             *node);
-gboolean quo_causal_is_due       (QuoNode             *node,
-                                  QuoTime              sent_at);
-void     quo_causal_show_role    (QuoNode             *node,
-                                  QuoCausal           *self);
-GArray  *quo_causal_deps_new     (void);
-GArray  *quo_causal_deps_of      (const QuoMessage    *message);
-void     quo_causal_send_deps    (QuoNode             *node,
-                                  guint                to,
-                                  guint                message,
-                                  const gint64        *fields,
-                                  gsize                n_fields,
-                                  const GArray        *deps);
-void     quo_causal_start        (QuoNode             *node,
-                                  gpointer             state);
-void     quo_causal_restart      (QuoNode             *node,
-                                  gpointer             state);
-void     quo_causal_receive      (QuoNode             *node,
-                                  gpointer             state,
-                                  const QuoMessage    *message);
-void     quo_causal_timeout      (QuoNode             *node,
-                                  gpointer             state,
-                                  guint                timer,
-                                  gint64               arg);
-void     quo_causal_request      (QuoNode             *node,
-                                  gpointer             state,
-                                  const QuoOp         *op);
-void     quo_causal_synced       (QuoNode       *node,
-                                  gpointer       state,
-                                  guint          write,
-                                  gconstpointer  item);
-void     quo_causal_clear        (gpointer             state);
-
-/* record.c */
-void     quo_causal_record_free  (gpointer             record);
-void     quo_causal_records_init (QuoCausal           *self);
-void     quo_causal_records_load (QuoNode             *node,
-                                  QuoCausal           *self);
-QuoCausalRecord *quo_causal_find (const QuoCausal     *self,
-                                  QuoCausalVersion     version);
-QuoCausalRecord *quo_causal_visible (const QuoCausal  *self,
-                                  gint64               key);
-GPtrArray *quo_causal_all_visible (const QuoCausal     *self,
-                                  gint64               key);
-gint64   quo_causal_shown        (QuoNode             *node,
-                                  const QuoCausal     *self,
-                                  gint64               key);
-gboolean quo_causal_has          (const QuoCausal     *self,
-                                  QuoCausalVersion     version);
-void     quo_causal_keep         (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  QuoCausalRecord     *record);
-void     quo_causal_commit       (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  QuoCausalRecord     *record);
-void     quo_causal_drop_if_old  (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  QuoCausalRecord     *record);
-void     quo_causal_expired      (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  QuoCausalVersion     version);
-void     quo_causal_forget_deps  (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  QuoCausalRecord     *record);
-
-/* storage.c */
-void     quo_causal_put          (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  const QuoCausalPut  *put,
-                                  gint64               key,
-                                  gint64               value,
-                                  gint64               clock,
-                                  const GArray        *deps);
-void     quo_causal_put_synced   (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  QuoCausalVersion     version);
-void     quo_causal_get          (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  const QuoCausalRead *read);
-void     quo_causal_unblock      (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  gint64               key);
-
-/* replicate.c */
-void     quo_causal_pack         (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  QuoCausalRecord     *record);
-void     quo_causal_send_parcels (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  QuoCausalVersion     version);
-gboolean quo_causal_resend       (QuoNode             *node,
-                                  QuoCausal           *self);
-void     quo_causal_acknowledged (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  guint                from,
-                                  QuoCausalVersion     version);
-void     quo_causal_learn_out    (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  guint                other);
-
-/* incoming.c */
-void     quo_causal_waiting_free (gpointer             waiting);
-void     quo_causal_arrived      (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  const QuoMessage    *message);
-void     quo_causal_asked        (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  const QuoCausalAsker *asker);
-void     quo_causal_checked      (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  QuoCausalVersion     dependency,
-                                  QuoCausalVersion     waiting);
-void     quo_causal_answer_askers (QuoNode            *node,
-                                  QuoCausal           *self,
-                                  gint64               key);
-void     quo_causal_remote_synced (QuoNode            *node,
-                                  QuoCausal           *self,
-                                  QuoCausalVersion     version);
-gboolean quo_causal_ask_again    (QuoNode             *node,
-                                  QuoCausal           *self);
+/* state.c */
+void     quo_causal_see        (QuoNode          *node,
+                                QuoCausal        *self,
+                                gint64            counter);
+void     quo_causal_need_retry (QuoNode          *node);
+gboolean quo_causal_is_due     (QuoNode          *node,
+                                QuoTime           sent_at);
+void     quo_causal_show_role  (QuoNode          *node,
+                                QuoCausal        *self);
+GArray  *quo_causal_deps_new   (void);
+GArray  *quo_causal_deps_of    (const QuoMessage *message);
+void     quo_causal_send_deps  (QuoNode          *node,
+                                guint             to,
+                                guint             message,
+                                gconstpointer     fields,
+                                gsize             n_fields,
+                                const GArray     *deps);
+gboolean quo_causal_is_stable  (const QuoCausal  *self,
+                                QuoCausalVersion  version);
 
 /* dependencies.c */
-void     quo_causal_entry_clear  (gpointer             entry);
-gboolean quo_causal_depend       (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  QuoCausalSession    *session,
-                                  gint64               key,
-                                  QuoCausalVersion     version,
-                                  const GArray        *deps);
-GArray  *quo_causal_dependencies (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  QuoCausalSession    *session);
-void     quo_causal_collapse     (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  QuoCausalSession    *session,
-                                  gint64               key,
-                                  QuoCausalVersion     version,
-                                  const GArray        *deps);
-void     quo_causal_prune_contexts (QuoNode           *node,
-                                  QuoCausal           *self);
-guint    quo_causal_n_checked    (const GArray        *deps);
+void              quo_causal_prune_contexts (QuoNode          *node,
+                                             QuoCausal        *self);
+void              quo_causal_contexts_load  (QuoNode          *node,
+                                             QuoCausal        *self);
+gboolean          quo_causal_depend         (QuoNode          *node,
+                                             QuoCausal        *self,
+                                             QuoCausalSession *session,
+                                             gint64            key,
+                                             QuoCausalVersion  version,
+                                             const GArray     *deps);
+void              quo_causal_collapse       (QuoNode          *node,
+                                             QuoCausal        *self,
+                                             QuoCausalSession *session,
+                                             gint64            key,
+                                             QuoCausalVersion  version,
+                                             const GArray     *deps);
+GArray           *quo_causal_dependencies   (QuoNode          *node,
+                                             QuoCausal        *self,
+                                             QuoCausalSession *session);
+guint             quo_causal_n_checked      (const GArray     *deps);
+void              quo_causal_request_free   (QuoCausalRequest *self);
+void              quo_causal_session_free   (gpointer          session);
+QuoCausalSession *quo_causal_find_session   (QuoCausal        *self,
+                                             guint             client);
+QuoCausalSession *quo_causal_session        (QuoNode          *node,
+                                             QuoCausal        *self,
+                                             guint             client);
 
-/* library.c */
-void     quo_causal_session_free (gpointer             session);
-void     quo_causal_ask_items    (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  QuoCausalSession    *session);
-void     quo_causal_answer       (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  QuoCausalSession    *session,
-                                  QuoStatus            status,
-                                  gint64               value);
-void     quo_causal_library_request (QuoNode          *node,
-                                  QuoCausal           *self,
-                                  const QuoOp         *op);
-void     quo_causal_got          (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  const QuoCausalRead *read,
-                                  QuoCausalAnswer      answer,
-                                  gint64               value,
-                                  const GArray        *deps);
-void     quo_causal_was_put      (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  const QuoCausalPut  *put,
-                                  QuoCausalAnswer      answer,
-                                  const GArray        *deps);
-gboolean quo_causal_request_again (QuoNode            *node,
-                                  QuoCausal           *self);
-
-/* transaction.c */
-GArray  *quo_causal_items_new    (void);
-void     quo_causal_add_item     (QuoCausalRequest    *request,
-                                  gint64               key);
-gboolean quo_causal_parse_keys   (QuoNode             *node,
-                                  QuoCausalRequest    *request);
-void     quo_causal_transaction_end (QuoNode          *node,
-                                     QuoCausal        *self,
-                                     QuoCausalSession *session);
-void     quo_causal_keep_context (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  QuoCausalSession    *session);
-void     quo_causal_context_kept (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  gint64               id);
-void     quo_causal_contexts_load (QuoNode            *node,
-                                   QuoCausal          *self);
-QuoCausalSession *quo_causal_session (QuoCausal       *self,
-                                      guint            client);
-void     quo_causal_transaction_begin (QuoNode        *node,
-                                  QuoCausal           *self,
-                                  QuoCausalSession    *session);
-void     quo_causal_transaction_round (QuoNode        *node,
-                                  QuoCausal           *self,
-                                  QuoCausalSession    *session);
-void     quo_causal_transaction_late (QuoNode         *node,
-                                  QuoCausal           *self,
-                                  gint64               request);
+/* record.c */
+void             quo_causal_record_free  (gpointer          record);
+QuoCausalRecord *quo_causal_find         (const QuoCausal  *self,
+                                          QuoCausalVersion  version);
+QuoCausalRecord *quo_causal_visible      (const QuoCausal  *self,
+                                          gint64            key);
+gboolean         quo_causal_has          (const QuoCausal  *self,
+                                          QuoCausalVersion  version);
+void             quo_causal_keep         (QuoNode          *node,
+                                          QuoCausal        *self,
+                                          QuoCausalRecord  *record);
+void             quo_causal_forget_deps  (QuoNode          *node,
+                                          QuoCausalRecord  *record);
+void             quo_causal_drop_if_old  (QuoNode          *node,
+                                          QuoCausal        *self,
+                                          QuoCausalRecord  *record);
+void             quo_causal_expired      (QuoNode          *node,
+                                          QuoCausal        *self,
+                                          QuoCausalVersion  version);
+GPtrArray       *quo_causal_all_visible  (const QuoCausal  *self,
+                                          gint64            key);
+gint64           quo_causal_shown        (QuoNode          *node,
+                                          const QuoCausal  *self,
+                                          gint64            key);
+void             quo_causal_commit       (QuoNode          *node,
+                                          QuoCausal        *self,
+                                          QuoCausalRecord  *record);
+void             quo_causal_records_load (QuoNode          *node,
+                                          QuoCausal        *self);
 
 /* checkpoint.c */
-gboolean quo_causal_is_stable    (const QuoCausal     *self,
-                                  QuoCausalVersion     version);
-void     quo_causal_advance_stable (QuoNode           *node,
-                                  QuoCausal           *self);
-void     quo_causal_checkpoint   (QuoNode             *node,
-                                  QuoCausal           *self);
-void     quo_causal_hold_stable  (QuoNode             *node,
-                                  gint64               counter);
-void     quo_causal_learn_stable (QuoNode             *node,
-                                  QuoCausal           *self,
-                                  guint                origin,
-                                  gint64               counter);
+void quo_causal_hold_stable    (QuoNode   *node,
+                                gint64     counter);
+void quo_causal_advance_stable (QuoNode   *node,
+                                QuoCausal *self);
+void quo_causal_checkpoint     (QuoNode   *node,
+                                QuoCausal *self);
+void quo_causal_learn_stable   (QuoNode   *node,
+                                QuoCausal *self,
+                                guint      origin,
+                                gint64     counter);
 
-/* past.c */
-GArray  *quo_causal_past_new     (void);
-GArray  *quo_causal_past_copy    (const GArray        *past);
-QuoCausalVersion quo_causal_past_get (const GArray    *past,
-                                  gint64               key);
-void     quo_causal_past_raise   (GArray              *past,
-                                  gint64               key,
-                                  QuoCausalVersion     version);
-void     quo_causal_past_join    (GArray              *past,
-                                  const GArray        *other);
+/* get.c */
+void quo_causal_get     (QuoNode             *node,
+                         QuoCausal           *self,
+                         const QuoCausalRead *read);
+void quo_causal_unblock (QuoNode             *node,
+                         QuoCausal           *self,
+                         gint64               key);
 
-/* session-checks.c */
-QuoCausalWatched *quo_causal_watched (QuoCausalGhost  *self,
-                                  guint                node,
-                                  guint                client);
-void     quo_causal_watched_free (gpointer             watched);
-void     quo_causal_forget_items (QuoCausalGhost   *self,
-                                  guint                node);
-void     quo_causal_check_session (QuoCluster         *cluster,
-                                  QuoCausalGhost      *self,
-                                  const QuoCausal     *state,
-                                  const QuoCausalFact *fact);
+/* incoming.c */
+void     quo_causal_waiting_free     (gpointer          waiting);
+void     quo_causal_arrived          (QuoNode          *node,
+                                      QuoCausal        *self,
+                                      const QuoMessage *message);
+void     quo_causal_asked            (QuoNode          *node,
+                                      QuoCausal        *self,
+                                      const QuoMessage *message);
+void     quo_causal_publish          (QuoNode          *node,
+                                      QuoCausal        *self,
+                                      QuoCausalRecord  *record);
+void     quo_causal_remote_synced    (QuoNode          *node,
+                                      QuoCausal        *self,
+                                      QuoCausalVersion  version);
+gboolean quo_causal_ask_again        (QuoNode          *node,
+                                      QuoCausal        *self);
+void     quo_causal_dependency_there (QuoNode          *node,
+                                      QuoCausal        *self,
+                                      const QuoMessage *message);
 
-/* monitor.c */
-QuoCausalWrite *quo_causal_write (const QuoCausalGhost *self,
-                                  QuoCausalVersion     version);
-const char *quo_causal_describe  (QuoCluster          *cluster,
-                                  gint64               key,
-                                  QuoCausalVersion     version,
-                                  char                *buffer);
-gboolean quo_causal_is_lost      (QuoCluster          *cluster,
-                                  const QuoCausalGhost *self,
-                                  const QuoCausal     *state,
-                                  gint64               key);
-void     quo_causal_check        (QuoCluster          *cluster,
-                                  gpointer             ghost,
-                                  guint                node);
-void     quo_causal_finish       (QuoCluster          *cluster,
-                                  gpointer             ghost);
-void     quo_causal_clear_ghost  (gpointer             ghost);
+/* replicate.c */
+void     quo_causal_pack         (QuoNode          *node,
+                                  QuoCausal        *self,
+                                  QuoCausalRecord  *record);
+void     quo_causal_send_parcels (QuoNode          *node,
+                                  QuoCausal        *self,
+                                  QuoCausalVersion  version);
+gboolean quo_causal_resend       (QuoNode          *node,
+                                  QuoCausal        *self);
+void     quo_causal_acknowledged (QuoNode          *node,
+                                  QuoCausal        *self,
+                                  const QuoMessage *message);
+void     quo_causal_learn_out    (QuoNode          *node,
+                                  QuoCausal        *self,
+                                  guint             other);
+
+/* request.c */
+void quo_causal_answer       (QuoNode          *node,
+                              QuoCausalSession *session,
+                              QuoStatus         status,
+                              gint64            value);
+void quo_causal_ask_items    (QuoNode          *node,
+                              QuoCausal        *self,
+                              QuoCausalSession *session);
+void quo_causal_keep_context (QuoNode          *node,
+                              QuoCausalSession *session);
+void quo_causal_context_kept (QuoNode          *node,
+                              QuoCausal        *self,
+                              gint64            id);
+
+/* put.c */
+void quo_causal_put        (QuoNode            *node,
+                            QuoCausal          *self,
+                            const QuoCausalPut *put,
+                            gint64              key,
+                            gint64              value,
+                            gint64              clock,
+                            const GArray       *deps);
+void quo_causal_put_synced (QuoNode            *node,
+                            QuoCausal          *self,
+                            QuoCausalVersion    version);
+
+/* transaction.c */
+GArray  *quo_causal_items_new         (void);
+void     quo_causal_add_item          (QuoCausalRequest *request,
+                                       gint64            key);
+gboolean quo_causal_parse_keys        (QuoNode          *node,
+                                       QuoCausalRequest *request);
+void     quo_causal_transaction_begin (QuoNode          *node,
+                                       QuoCausal        *self,
+                                       QuoCausalSession *session);
+void     quo_causal_transaction_late  (QuoNode          *node,
+                                       QuoCausal        *self,
+                                       gint64            request);
+void     quo_causal_transaction_round (QuoNode          *node,
+                                       QuoCausal        *self,
+                                       QuoCausalSession *session);
+
+/* library.c */
+void     quo_causal_library_request (QuoNode             *node,
+                                     QuoCausal           *self,
+                                     const QuoOp         *op);
+void     quo_causal_got             (QuoNode             *node,
+                                     QuoCausal           *self,
+                                     const QuoCausalRead *read,
+                                     QuoCausalAnswer      answer,
+                                     gint64               value,
+                                     const GArray        *deps);
+void     quo_causal_was_put         (QuoNode             *node,
+                                     QuoCausal           *self,
+                                     const QuoCausalPut  *put,
+                                     QuoCausalAnswer      answer,
+                                     const GArray        *deps);
+gboolean quo_causal_request_again   (QuoNode             *node,
+                                     QuoCausal           *self);
+
+/* node.c */
+void quo_causal_start   (QuoNode          *node,
+                         gpointer          state);
+void quo_causal_restart (QuoNode          *node,
+                         gpointer          state);
+void quo_causal_receive (QuoNode          *node,
+                         gpointer          state,
+                         const QuoMessage *message);
+void quo_causal_timeout (QuoNode          *node,
+                         gpointer          state,
+                         guint             timer,
+                         gint64            arg);
+void quo_causal_request (QuoNode          *node,
+                         gpointer          state,
+                         const QuoOp      *op);
+void quo_causal_synced  (QuoNode          *node,
+                         gpointer          state,
+                         guint             write,
+                         gconstpointer     item);
+void quo_causal_clear   (gpointer          state);
 
 G_END_DECLS

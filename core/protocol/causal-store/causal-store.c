@@ -2,7 +2,7 @@
 
 /* A causally consistent store, as data. */
 
-#include "protocol/causal-store/causal-private.h"
+#include "protocol/causal-store/ghost-private.h"
 #include "protocol/registry-private.h"
 
 #include <glib/gi18n-lib.h>
@@ -447,10 +447,10 @@ size (gconstpointer state)
          + quo_pointers_bytes (self->records, sizeof (QuoCausalRecord))
          + quo_pointers_bytes (self->waiting, sizeof (QuoCausalRecord))
          + quo_pointers_bytes (self->sessions, sizeof (QuoCausalSession))
-         + quo_pairs_bytes (self->by_version) + quo_pairs_bytes (self->cells)
-         + quo_pairs_bytes (self->writers) + quo_array_bytes (self->askers)
-         + quo_array_bytes (self->readers) + quo_array_bytes (self->puts)
-         + quo_array_bytes (self->outbox) + quo_array_bytes (self->ahead);
+         + quo_map_bytes (&self->by_version) + quo_map_bytes (&self->cells)
+         + quo_array_bytes (self->askers) + quo_array_bytes (self->readers)
+         + quo_array_bytes (self->puts) + quo_array_bytes (self->outbox)
+         + quo_array_bytes (self->ahead);
 }
 
 /* Any node's memory tells where a key is kept. */

@@ -10,32 +10,9 @@
 
 #include "protocol/causal-store/causal-private.h"
 
-/**
- * quo_causal_is_stable:
- * @self: a node's memory
- * @version: of whatever key
- *
- * Returns: whether nobody needs to depend on it
- */
-gboolean
-quo_causal_is_stable (const QuoCausal  *self,
-                      QuoCausalVersion  version)
-{
-  guint origin = quo_causal_origin (version);
-
-  return origin < self->n_nodes
-         && quo_causal_counter (version) <= self->stable[origin];
-}
-
-/**
- * quo_causal_hold_stable:
- * @node: a node
- * @counter: of a put that some data centre never gets, for the node that would keep
- *   it there has lost its disk
- *
- * Whoever left that put out of his context would leave out what it depends on as
- * well, which that data centre may lack.
- */
+/* Some data centre will never get the put with this counter, because its node there
+ * lost its disk. The put must never count as stable: a context without it would also
+ * lack what it depends on. */
 void
 quo_causal_hold_stable (QuoNode *node,
                         gint64   counter)
@@ -68,11 +45,6 @@ acknowledged (QuoNode         *node,
   return counter;
 }
 
-/**
- * quo_causal_advance_stable:
- * @node: a node
- * @self: its memory, after something of its own was acknowledged
- */
 void
 quo_causal_advance_stable (QuoNode   *node,
                            QuoCausal *self)
@@ -87,31 +59,20 @@ quo_causal_advance_stable (QuoNode   *node,
   quo_node_set_timer (node, TIMER_CHECKPOINT, quo_causal_life (node));
 }
 
-/**
- * quo_causal_checkpoint:
- * @node: a node
- * @self: its memory, a transaction time after it last looked
- */
+/* Tells everybody how far its stream was acknowledged a transaction time ago. */
 void
 quo_causal_checkpoint (QuoNode   *node,
                        QuoCausal *self)
 {
-  const gint64 fields[] = { self->stable_next };
-
   for (guint i = 0; i < self->n_nodes; i++)
     if (i != self->index && !self->is_out[i])
-      quo_node_send (node, i, MESSAGE_CHECKPOINT, fields);
+      quo_node_send (node, i, MESSAGE_CHECKPOINT,
+                     &(Checkpoint) { .counter = self->stable_next });
   quo_causal_learn_stable (node, self, self->index, self->stable_next);
   quo_causal_advance_stable (node, self);
 }
 
-/**
- * quo_causal_learn_stable:
- * @node: a node
- * @self: its memory
- * @origin: a node
- * @counter: everything of that node's up to it has been everywhere for long
- */
+/* All versions of @origin up to @counter have been everywhere for long. */
 void
 quo_causal_learn_stable (QuoNode   *node,
                          QuoCausal *self,
@@ -127,11 +88,7 @@ quo_causal_learn_stable (QuoNode   *node,
   /* Under COPS-CD they say what a version overwrites as well. */
   if (quo_causal_options (node)->mode == MODE_COPS_CD)
     return;
-  for (guint i = 0; i < self->records->len; i++)
-    {
-      QuoCausalRecord *record = g_ptr_array_index (self->records, i);
-
-      if (quo_causal_is_stable (self, record->version) && record->deps->len > 0)
-        quo_causal_forget_deps (node, self, record);
-    }
+  quo_each_pointer (QuoCausalRecord, record, self->records)
+    if (quo_causal_is_stable (self, record->version) && record->deps->len > 0)
+      quo_causal_forget_deps (node, record);
 }

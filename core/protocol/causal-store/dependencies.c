@@ -12,12 +12,8 @@
 
 #include "protocol/causal-store/causal-private.h"
 
-/**
- * quo_causal_entry_clear:
- * @entry: a #QuoCausalEntry
- */
-void
-quo_causal_entry_clear (gpointer entry)
+static void
+entry_clear (gpointer entry)
 {
   QuoCausalEntry *self = entry;
 
@@ -65,13 +61,7 @@ prune (QuoNode          *node,
     }
 }
 
-/**
- * quo_causal_prune_contexts:
- * @node: a node
- * @self: its memory
- *
- * Section 5.1: nobody needs to depend on what has been everywhere for long.
- */
+/* Section 5.1: nobody needs to depend on what has been everywhere for long. */
 void
 quo_causal_prune_contexts (QuoNode   *node,
                            QuoCausal *self)
@@ -84,14 +74,9 @@ static gboolean
 is_in_context (const QuoCausalSession *session,
                QuoCausalVersion        version)
 {
-  for (guint i = 0; i < session->context->len; i++)
-    {
-      const QuoCausalEntry *entry = &g_array_index (session->context, QuoCausalEntry,
-                                                    i);
-
-      if (entry->version == version || covers (entry->deps, version))
-        return TRUE;
-    }
+  quo_each (const QuoCausalEntry, entry, session->context)
+    if (entry->version == version || covers (entry->deps, version))
+      return TRUE;
 
   return FALSE;
 }
@@ -112,7 +97,7 @@ set_row (QuoNode          *node,
   quo_node_set_row (node, field, row, columns);
 }
 
-/* Of the entry whose row is @context. */
+/* Loads the dependencies of the context's entry in the row @context. */
 static GArray *
 load_behind (QuoNode   *node,
              QuoCausal *self,
@@ -120,14 +105,17 @@ load_behind (QuoNode   *node,
 {
   const QuoTable *table = quo_node_table (node, FIELD_BEHIND);
   GArray *deps = NULL;
-  const gint64 *columns;
+  const BehindRow *columns;
 
   /* They have the rows right behind its own. */
   for (gint64 row = context + 1;
-       (columns = quo_table_get (table, row)) != NULL && columns[0] == context; row++)
+       (columns = (gconstpointer) quo_table_get (table, row)) != NULL
+       && columns->context == context;
+       row++)
     {
       QuoCausalDep dep = {
-        columns[1], quo_causal_version (columns[2], columns[3]), DEP_FURTHER
+        columns->key, quo_causal_version (columns->counter, columns->node),
+        DEP_FURTHER
       };
 
       if (deps == NULL)
@@ -139,14 +127,8 @@ load_behind (QuoNode   *node,
   return deps;
 }
 
-/**
- * quo_causal_contexts_load:
- * @node: a front end that comes back
- * @self: its memory, with its records
- *
- * What its clients have seen is on its disk: their next writes depend on it as if
- * nothing had happened.
- */
+/* What its clients have seen is on its disk: their next writes depend on it as if
+ * nothing had happened. */
 void
 quo_causal_contexts_load (QuoNode   *node,
                           QuoCausal *self)
@@ -162,10 +144,11 @@ quo_causal_contexts_load (QuoNode   *node,
   for (guint i = 0; i < quo_table_n_rows (table); i++)
     {
       gint64 row;
-      const gint64 *columns = quo_table_nth (table, i, &row);
-      QuoCausalSession *session = quo_causal_session (self, (guint) columns[0]);
+      const ContextsRow *columns = (gconstpointer) quo_table_nth (table, i, &row);
+      QuoCausalSession *session = quo_causal_session (node, self,
+                                                      (guint) columns->client);
       QuoCausalEntry entry = {
-        columns[1], quo_causal_version (columns[2], columns[3]), row,
+        columns->key, quo_causal_version (columns->counter, columns->node), row,
         load_behind (node, self, row)
       };
 
@@ -174,18 +157,8 @@ quo_causal_contexts_load (QuoNode   *node,
     }
 }
 
-/**
- * quo_causal_depend:
- * @node: a front end
- * @self: its memory
- * @session: a client's session
- * @key: (interned): a key that it has read or written
- * @version: of that key; 0 when it was never written
- * @deps: (nullable): what the version depends on, as far as it is known
- *
- * Returns: whether there was room; what comes next in the session depends on the
- *   version then
- */
+/* Makes the session depend on a version that it has read or written. @deps are the
+ * version's own, or NULL. Returns FALSE if the context is full. */
 gboolean
 quo_causal_depend (QuoNode          *node,
                    QuoCausal        *self,
@@ -221,17 +194,7 @@ quo_causal_depend (QuoNode          *node,
   return TRUE;
 }
 
-/**
- * quo_causal_collapse:
- * @node: a front end
- * @self: its memory
- * @session: a client's session
- * @key: (interned): the key that it has put
- * @version: what the put got
- * @deps: what the put depends on: all that the session did
- *
- * Section 4.3: the put stands for all that it depends on.
- */
+/* A put replaces the whole context, because it depends on all of it (section 4.3). */
 void
 quo_causal_collapse (QuoNode          *node,
                      QuoCausal        *self,
@@ -282,22 +245,15 @@ highest (const GArray *context)
 {
   QuoCausalVersion version = 0;
 
-  for (guint i = 0; i < context->len; i++)
-    version = MAX (version, g_array_index (context, QuoCausalEntry, i).version);
+  quo_each (QuoCausalEntry, entry, context)
+    version = MAX (version, entry->version);
 
   return version;
 }
 
-/**
- * quo_causal_dependencies:
- * @node: a front end
- * @self: its memory
- * @session: a client's session
- *
- * Returns: (transfer full) (nullable): what a put of the session has to name: the
- *   nearest, and under COPS-GT the newest version of every key further away; %NULL
- *   when it is more than a message takes
- */
+/* Returns a new list of what a put has to name: the nearest dependencies, and under
+ * COPS-GT the newest version of every other key. Returns NULL if they are too
+ * many. */
 GArray *
 quo_causal_dependencies (QuoNode          *node,
                          QuoCausal        *self,
@@ -308,10 +264,8 @@ quo_causal_dependencies (QuoNode          *node,
   gboolean is_by_timestamp = quo_node_has_fault (node, FAULT_NEAREST_BY_TIMESTAMP);
 
   prune (node, self, session, NULL);
-  for (guint i = 0; i < session->context->len; i++)
+  quo_each (const QuoCausalEntry, entry, session->context)
     {
-      const QuoCausalEntry *entry = &g_array_index (session->context, QuoCausalEntry,
-                                                    i);
       QuoCausalDep dep = { entry->key, entry->version, DEP_NEAREST };
 
       if (is_by_timestamp && entry->version != highest (session->context))
@@ -325,12 +279,7 @@ quo_causal_dependencies (QuoNode          *node,
   return deps->len <= QUO_CAUSAL_DEPS_MAX ? g_steal_pointer (&deps) : NULL;
 }
 
-/**
- * quo_causal_n_checked:
- * @deps: (nullable): what a put named
- *
- * Returns: how many of them are nearest, and are checked
- */
+/* Returns how many of them are nearest, and are checked. */
 guint
 quo_causal_n_checked (const GArray *deps)
 {
@@ -340,4 +289,54 @@ quo_causal_n_checked (const GArray *deps)
     n += g_array_index (deps, QuoCausalDep, i).kind != DEP_FURTHER;
 
   return n;
+}
+
+void
+quo_causal_request_free (QuoCausalRequest *self)
+{
+  g_clear_pointer (&self->items, g_array_unref);
+  g_clear_pointer (&self->deps, g_array_unref);
+  g_free (self);
+}
+
+void
+quo_causal_session_free (gpointer session)
+{
+  QuoCausalSession *self = session;
+
+  g_clear_pointer (&self->context, g_array_unref);
+  g_clear_pointer (&self->request, quo_causal_request_free);
+  g_free (self);
+}
+
+QuoCausalSession *
+quo_causal_find_session (QuoCausal *self,
+                         guint      client)
+{
+  quo_each_pointer (QuoCausalSession, session, self->sessions)
+    if (session->client == client)
+      return session;
+
+  return NULL;
+}
+
+/* Returns the client's session, which is added if it is new. */
+QuoCausalSession *
+quo_causal_session (QuoNode   *node,
+                    QuoCausal *self,
+                    guint      client)
+{
+  QuoCausalSession *session = quo_causal_find_session (self, client);
+
+  if (session != NULL)
+    return session;
+
+  session = g_new0 (QuoCausalSession, 1);
+  session->client = client;
+  session->context = g_array_new (FALSE, FALSE, sizeof (QuoCausalEntry));
+  g_array_set_clear_func (session->context, entry_clear);
+  g_ptr_array_add (self->sessions, session);
+  quo_node_tell (node, &(QuoCausalFact) { FACT_SESSION, client });
+
+  return session;
 }

@@ -12,10 +12,6 @@
 
 #include "protocol/causal-store/causal-private.h"
 
-/**
- * quo_causal_waiting_free:
- * @waiting: a #QuoCausalWaiting
- */
 void
 quo_causal_waiting_free (gpointer waiting)
 {
@@ -51,11 +47,10 @@ acknowledge (QuoNode          *node,
              gint64            key,
              QuoCausalVersion  version)
 {
-  const gint64 fields[] = {
-    key, quo_causal_counter (version), quo_causal_origin (version)
-  };
-
-  quo_node_send (node, to, MESSAGE_REPLICATED, fields);
+  quo_node_send (node, to, MESSAGE_REPLICATED, &(Replicated) {
+    .key = key, .counter = quo_causal_counter (version),
+    .node = quo_causal_origin (version)
+  });
 }
 
 static gint64
@@ -76,9 +71,10 @@ show_waiting (QuoNode          *node,
               QuoCausalWaiting *waiting)
 {
   const QuoCausalRecord *record = waiting->record;
-  gint64 columns[QUO_MAX_COLUMNS] = { record->value, waiting->missing->len };
 
-  quo_node_set_row (node, FIELD_WAITING, name_of (node, record), columns);
+  quo_node_set_row (node, FIELD_WAITING, name_of (node, record), &(WaitingRow) {
+    .value = record->value, .missing = waiting->missing->len
+  });
   quo_causal_show_role (node, self);
 }
 
@@ -91,6 +87,8 @@ write_to_disk (QuoNode          *node,
 {
   QuoCausalRecord *record = waiting->record;
   QuoCausalRecord *kept = g_new0 (QuoCausalRecord, 1);
+
+  g_assert (waiting->missing->len == 0 && !waiting->is_writing);
 
   *kept = *record;
   kept->deps = g_array_copy (record->deps);
@@ -136,13 +134,15 @@ check (QuoNode            *node,
        QuoCausalVersion    waiting)
 {
   guint keeper = quo_causal_keeper (node, self, dep->key);
-  const gint64 fields[] = {
-    dep->key, quo_causal_counter (dep->version), quo_causal_origin (dep->version),
-    quo_causal_counter (waiting), quo_causal_origin (waiting)
+  const DepCheck fields = {
+    .key = dep->key, .counter = quo_causal_counter (dep->version),
+    .node = quo_causal_origin (dep->version),
+    .for_counter = quo_causal_counter (waiting),
+    .for_node = quo_causal_origin (waiting)
   };
 
   if (keeper != self->index)
-    quo_node_send (node, keeper, MESSAGE_DEP_CHECK, fields);
+    quo_node_send (node, keeper, MESSAGE_DEP_CHECK, &fields);
 }
 
 static void
@@ -152,20 +152,17 @@ begin_checks (QuoNode          *node,
 {
   const QuoCausalRecord *record = waiting->record;
 
-  for (guint i = 0; i < record->deps->len; i++)
+  quo_each (const QuoCausalDep, dep, record->deps)
     {
-      QuoCausalDep dep = g_array_index (record->deps, QuoCausalDep, i);
-
-      if (!is_to_check (node, record, &dep)
-          || (quo_causal_keeper (node, self, dep.key) == self->index
-              && is_there (node, self, dep.key, dep.version)))
+      if (!is_to_check (node, record, dep)
+          || (quo_causal_keeper (node, self, dep->key) == self->index
+              && is_there (node, self, dep->key, dep->version)))
         continue;
-      g_array_append_val (waiting->missing, dep);
+      g_array_append_val (waiting->missing, *dep);
     }
   waiting->asked_at = quo_node_now (node);
-  for (guint i = 0; i < waiting->missing->len; i++)
-    check (node, self, &g_array_index (waiting->missing, QuoCausalDep, i),
-           record->version);
+  quo_each (QuoCausalDep, other, waiting->missing)
+    check (node, self, other, record->version);
 }
 
 static void
@@ -173,14 +170,15 @@ note_first_missing (QuoNode                *node,
                     const QuoCausalWaiting *waiting)
 {
   const QuoCausalDep *dep = &g_array_index (waiting->missing, QuoCausalDep, 0);
-  const gint64 note[] = { waiting->record->key, waiting->record->value, dep->key };
 
-  quo_node_note (node, NOTE_WAITS, note);
+  quo_node_note (node, NOTE_WAITS, &(WaitsNote) {
+    .key = waiting->record->key, .value = waiting->record->value,
+    .dependency = dep->key
+  });
 }
 
-/* There is room for what waits and what is ahead of its stream. The next one of a
- * stream is let in always: it is what the others wait for, and Lamport's counters
- * see to it that none of them is what it waits for. */
+/* The next write of a stream is always let in, because the others wait for it. By
+ * Lamport's counters it waits for none of them. */
 static gboolean
 has_room (const QuoCausal *self,
           guint            origin,
@@ -195,64 +193,24 @@ take_in (QuoNode          *node,
          QuoCausal        *self,
          const QuoMessage *message)
 {
-  const gint64 *m = message->fields;
+  const Replicate *m = quo_message_as (message, Replicate);
   QuoCausalWaiting *waiting = g_new0 (QuoCausalWaiting, 1);
   QuoCausalRecord *record = g_new0 (QuoCausalRecord, 1);
-  QuoCausalFact *fact = quo_causal_tell (self, FACT_ARRIVED);
 
-  record->key = m[0];
-  record->value = m[1];
-  record->version = quo_causal_version (m[2], m[3]);
-  record->previous = m[4];
+  record->key = m->key;
+  record->value = m->value;
+  record->version = quo_causal_version (m->counter, m->node);
+  record->previous = m->previous;
   record->deps = quo_causal_deps_of (message);
   waiting->record = record;
   waiting->from = message->from;
   waiting->missing = g_array_new (FALSE, FALSE, sizeof (QuoCausalDep));
-  fact->key = record->key;
-  fact->version = record->version;
+  quo_node_tell (node, &(QuoCausalFact) {
+    FACT_ARRIVED, .key = record->key, .version = record->version
+  });
   g_ptr_array_add (self->waiting, waiting);
 
   return waiting;
-}
-
-/**
- * quo_causal_arrived:
- * @node: the node that keeps the key here
- * @self: its memory
- * @message: a REPLICATE
- */
-void
-quo_causal_arrived (QuoNode          *node,
-                    QuoCausal        *self,
-                    const QuoMessage *message)
-{
-  const gint64 *m = message->fields;
-  QuoCausalVersion version = quo_causal_version (m[2], m[3]);
-  QuoCausalWaiting *waiting;
-
-  quo_causal_see (node, self, m[2]);
-  if (quo_causal_has (self, version))
-    {
-      acknowledge (node, message->from, m[0], version);
-      return;
-    }
-  if (find_waiting (self, version, NULL) != NULL
-      || !has_room (self, quo_causal_origin (version), m[4]))
-    return;
-
-  waiting = take_in (node, self, message);
-  begin_checks (node, self, waiting);
-  show_waiting (node, self, waiting);
-  if (quo_node_has_fault (node, FAULT_ANSWER_EARLY))
-    quo_causal_answer_askers (node, self, m[0]);
-  if (waiting->missing->len == 0)
-    {
-      if (!waiting->is_writing)
-        write_to_disk (node, self, waiting);
-      return;
-    }
-  note_first_missing (node, waiting);
-  quo_causal_need_retry (node);
 }
 
 static void
@@ -260,60 +218,22 @@ answer (QuoNode              *node,
         QuoCausal            *self,
         const QuoCausalAsker *asker)
 {
-  const gint64 fields[] = {
-    asker->key, quo_causal_counter (asker->version),
-    quo_causal_origin (asker->version), quo_causal_counter (asker->waiting),
-    quo_causal_origin (asker->waiting)
+  const DepReply fields = {
+    .key = asker->key, .counter = quo_causal_counter (asker->version),
+    .node = quo_causal_origin (asker->version),
+    .for_counter = quo_causal_counter (asker->waiting),
+    .for_node = quo_causal_origin (asker->waiting)
   };
 
-  quo_node_send (node, asker->from, MESSAGE_DEP_REPLY, fields);
+  quo_node_send (node, asker->from, MESSAGE_DEP_REPLY, &fields);
 }
 
-/**
- * quo_causal_asked:
- * @node: the node that keeps the dependency
- * @self: its memory
- * @asker: who has to know
- *
- * Section 4.4: answers when the version is there, at once or later. One for which
- * there is no room asks again.
- */
-void
-quo_causal_asked (QuoNode              *node,
-                  QuoCausal            *self,
-                  const QuoCausalAsker *asker)
-{
-  quo_causal_see (node, self, quo_causal_counter (asker->version));
-  if (is_there (node, self, asker->key, asker->version))
-    {
-      answer (node, self, asker);
-      return;
-    }
-
-  for (guint i = 0; i < self->askers->len; i++)
-    {
-      const QuoCausalAsker *other = &g_array_index (self->askers, QuoCausalAsker, i);
-
-      if (other->from == asker->from && other->version == asker->version
-          && other->waiting == asker->waiting)
-        return;
-    }
-  if (self->askers->len < QUO_CAUSAL_ASKERS_MAX)
-    g_array_append_val (self->askers, *asker);
-}
-
-/**
- * quo_causal_checked:
- * @node: a node
- * @self: its memory
- * @dependency: a version that is visible in this data centre
- * @waiting: a write that waits for it
- */
-void
-quo_causal_checked (QuoNode          *node,
-                    QuoCausal        *self,
-                    QuoCausalVersion  dependency,
-                    QuoCausalVersion  waiting)
+/* A dependency of the write @waiting has become visible in this data centre. */
+static void
+checked (QuoNode          *node,
+         QuoCausal        *self,
+         QuoCausalVersion  dependency,
+         QuoCausalVersion  waiting)
 {
   QuoCausalWaiting *found = find_waiting (self, waiting, NULL);
 
@@ -331,7 +251,7 @@ quo_causal_checked (QuoNode          *node,
     write_to_disk (node, self, found);
 }
 
-/* Of what waits here, for something that is kept here. */
+/* Checks off one dependency that this node keeps itself. */
 static void
 check_own (QuoNode          *node,
            QuoCausal        *self,
@@ -344,21 +264,16 @@ check_own (QuoNode          *node,
       if (quo_causal_keeper (node, self, dep.key) != self->index
           || !is_there (node, self, dep.key, dep.version))
         continue;
-      quo_causal_checked (node, self, dep.version, waiting->record->version);
+      checked (node, self, dep.version, waiting->record->version);
       return;
     }
 }
 
-/**
- * quo_causal_answer_askers:
- * @node: a node
- * @self: its memory
- * @key: (interned): a key of which a version has become visible
- */
-void
-quo_causal_answer_askers (QuoNode   *node,
-                          QuoCausal *self,
-                          gint64     key)
+/* A version of @key has become visible. Answers the checks that waited for it. */
+static void
+answer_askers (QuoNode   *node,
+               QuoCausal *self,
+               gint64     key)
 {
   for (guint i = 0; i < self->askers->len;)
     {
@@ -372,9 +287,8 @@ quo_causal_answer_askers (QuoNode   *node,
       g_array_remove_index (self->askers, i);
       answer (node, self, &asker);
     }
-  for (guint i = 0; i < self->waiting->len; i++)
+  quo_each_pointer (QuoCausalWaiting, waiting, self->waiting)
     {
-      QuoCausalWaiting *waiting = g_ptr_array_index (self->waiting, i);
       guint before;
 
       do
@@ -387,12 +301,81 @@ quo_causal_answer_askers (QuoNode   *node,
     }
 }
 
-/**
- * quo_causal_remote_synced:
- * @node: a node
- * @self: its memory
- * @version: a write of another data centre that is on disk
- */
+void
+quo_causal_arrived (QuoNode          *node,
+                    QuoCausal        *self,
+                    const QuoMessage *message)
+{
+  const Replicate *m = quo_message_as (message, Replicate);
+  QuoCausalVersion version = quo_causal_version (m->counter, m->node);
+  QuoCausalWaiting *waiting;
+
+  quo_causal_see (node, self, m->counter);
+  if (quo_causal_has (self, version))
+    {
+      acknowledge (node, message->from, m->key, version);
+      return;
+    }
+  if (find_waiting (self, version, NULL) != NULL
+      || !has_room (self, quo_causal_origin (version), m->previous))
+    return;
+
+  waiting = take_in (node, self, message);
+  begin_checks (node, self, waiting);
+  show_waiting (node, self, waiting);
+  if (quo_node_has_fault (node, FAULT_ANSWER_EARLY))
+    answer_askers (node, self, m->key);
+  if (waiting->missing->len == 0)
+    {
+      if (!waiting->is_writing)
+        write_to_disk (node, self, waiting);
+      return;
+    }
+  note_first_missing (node, waiting);
+  quo_causal_need_retry (node);
+}
+
+/* A dependency check is answered when the version is there, at once or later (section
+ * 4.4). An asker for whom there is no room will ask again. */
+void
+quo_causal_asked (QuoNode          *node,
+                  QuoCausal        *self,
+                  const QuoMessage *message)
+{
+  const DepCheck *m = quo_message_as (message, DepCheck);
+  const QuoCausalAsker asker = {
+    m->key, quo_causal_version (m->counter, m->node), message->from,
+    quo_causal_version (m->for_counter, m->for_node)
+  };
+
+  quo_causal_see (node, self, quo_causal_counter (asker.version));
+  if (is_there (node, self, asker.key, asker.version))
+    {
+      answer (node, self, &asker);
+      return;
+    }
+
+  quo_each (const QuoCausalAsker, other, self->askers)
+    if (other->from == asker.from && other->version == asker.version
+        && other->waiting == asker.waiting)
+      return;
+  if (self->askers->len < QUO_CAUSAL_ASKERS_MAX)
+    g_array_append_val (self->askers, asker);
+}
+
+/* Commits a version and wakes all that waited for it. The record may be freed. */
+void
+quo_causal_publish (QuoNode         *node,
+                    QuoCausal       *self,
+                    QuoCausalRecord *record)
+{
+  gint64 key = record->key;
+
+  quo_causal_commit (node, self, record);
+  answer_askers (node, self, key);
+  quo_causal_unblock (node, self, key);
+}
+
 void
 quo_causal_remote_synced (QuoNode          *node,
                           QuoCausal        *self,
@@ -403,7 +386,6 @@ quo_causal_remote_synced (QuoNode          *node,
   QuoCausalRecord *record = quo_causal_find (self, version);
   const QuoCausalRecord *visible;
   gboolean is_late;
-  gint64 note[3];
   gint64 key;
   guint from;
 
@@ -413,47 +395,47 @@ quo_causal_remote_synced (QuoNode          *node,
   key = record->key;
   from = waiting->from;
   visible = quo_causal_visible (self, key);
-  note[0] = key;
-  note[1] = record->value;
-  note[2] = quo_causal_counter (version);
   is_late = visible != NULL && visible->version > version
             && quo_causal_options (node)->mode != MODE_COPS_CD;
-  quo_node_note (node, is_late ? NOTE_OUTDATED : NOTE_VISIBLE, note);
+  quo_node_note (node, is_late ? NOTE_OUTDATED : NOTE_VISIBLE, &(VisibleNote) {
+    .key = key, .value = record->value, .counter = quo_causal_counter (version)
+  });
   g_ptr_array_remove_index (self->waiting, nth);
   quo_node_remove_row (node, FIELD_WAITING, name_of (node, record));
   quo_causal_show_role (node, self);
-  quo_causal_commit (node, self, record);
+  quo_causal_publish (node, self, record);
   acknowledge (node, from, key, version);
 }
 
-/**
- * quo_causal_ask_again:
- * @node: a node
- * @self: its memory
- *
- * Asks again about dependencies whose checks were not answered for too long.
- *
- * Returns: whether anything waits for one
- */
+/* Asks again about dependencies whose checks were not answered for too long. Returns
+ * whether anything waits for one. */
 gboolean
 quo_causal_ask_again (QuoNode   *node,
                       QuoCausal *self)
 {
   gboolean is_waiting = FALSE;
 
-  for (guint i = 0; i < self->waiting->len; i++)
+  quo_each_pointer (QuoCausalWaiting, waiting, self->waiting)
     {
-      QuoCausalWaiting *waiting = g_ptr_array_index (self->waiting, i);
-
       is_waiting |= waiting->missing->len > 0;
       if (waiting->missing->len == 0
           || !quo_causal_is_due (node, waiting->asked_at))
         continue;
       waiting->asked_at = quo_node_now (node);
-      for (guint k = 0; k < waiting->missing->len; k++)
-        check (node, self, &g_array_index (waiting->missing, QuoCausalDep, k),
-               waiting->record->version);
+      quo_each (QuoCausalDep, dep, waiting->missing)
+        check (node, self, dep, waiting->record->version);
     }
 
   return is_waiting;
+}
+
+void
+quo_causal_dependency_there (QuoNode          *node,
+                             QuoCausal        *self,
+                             const QuoMessage *message)
+{
+  const DepReply *m = quo_message_as (message, DepReply);
+
+  checked (node, self, quo_causal_version (m->counter, m->node),
+           quo_causal_version (m->for_counter, m->for_node));
 }

@@ -2,7 +2,7 @@
 
 /* What must never become visible, and the figures of a run. */
 
-#include "protocol/causal-store/causal-private.h"
+#include "protocol/causal-store/ghost-private.h"
 
 #include "base/random.h"
 
@@ -23,93 +23,23 @@ ghost_init (QuoCluster      *cluster,
   self->n_nodes = quo_cluster_n_nodes (cluster);
   self->n_centres = state->n_centres;
   self->is_out = g_new0 (gboolean, self->n_nodes);
-  self->writes = g_hash_table_new_full (NULL, NULL, NULL, write_free);
-  self->keys = g_hash_table_new (NULL, NULL);
   self->list = g_ptr_array_new_with_free_func (g_free);
-  self->arrivals = g_new0 (GHashTable *, self->n_centres);
-  for (guint i = 0; i < self->n_centres; i++)
-    self->arrivals[i] = g_hash_table_new_full (NULL, NULL, NULL, g_free);
-  self->watched = g_hash_table_new (NULL, NULL);
+  self->arrivals = g_new0 (QuoMap, self->n_centres);
   self->all = g_ptr_array_new_with_free_func (quo_causal_watched_free);
-}
-
-static gpointer
-name_of (gint64 number)
-{
-  return GSIZE_TO_POINTER ((gsize) number);
-}
-
-/**
- * quo_causal_write:
- * @self: what those who watch know
- * @version: of whatever key
- *
- * Returns: (transfer none) (nullable): the write that got it
- */
-QuoCausalWrite *
-quo_causal_write (const QuoCausalGhost *self,
-                  QuoCausalVersion      version)
-{
-  return g_hash_table_lookup (self->writes, name_of (version));
-}
-
-/**
- * quo_causal_describe:
- * @cluster: a cluster
- * @key: (interned): a key
- * @version: of that key; 0: none
- * @buffer: (out): of %QUO_CAUSAL_WORDS bytes
- *
- * Returns: (transfer none): the version in words, in @buffer
- */
-const char *
-quo_causal_describe (QuoCluster       *cluster,
-                     gint64            key,
-                     QuoCausalVersion  version,
-                     char             *buffer)
-{
-  if (version == 0)
-    g_snprintf (buffer, QUO_CAUSAL_WORDS, "no %s", quo_cluster_text (cluster, key));
-  else
-    g_snprintf (buffer, QUO_CAUSAL_WORDS, "%s %" G_GINT64_FORMAT " of %s",
-                quo_cluster_text (cluster, key), quo_causal_counter (version),
-                quo_cluster_label (cluster, quo_causal_origin (version)));
-
-  return buffer;
-}
-
-/**
- * quo_causal_is_lost:
- * @cluster: a cluster
- * @self: what those who watch know
- * @state: memory of a node
- * @key: (interned): a key
- *
- * Returns: whether the node that kept it in the node's data centre has lost its
- *   disk
- */
-gboolean
-quo_causal_is_lost (QuoCluster           *cluster,
-                    const QuoCausalGhost *self,
-                    const QuoCausal      *state,
-                    gint64                key)
-{
-  return self->is_out[quo_causal_place_of (state, quo_causal_centre (state),
-                                           quo_cluster_text (cluster, key))];
 }
 
 static QuoCausalSeen *
 seen_of (QuoCausalGhost *self,
          gint64          key)
 {
-  QuoCausalSeen *seen = g_hash_table_lookup (self->keys, name_of (key));
+  QuoCausalSeen *seen = quo_map_lookup (&self->keys, key);
 
   if (seen != NULL)
     return seen;
 
   seen = g_malloc0 (sizeof *seen + self->n_centres * sizeof (QuoCausalCopy));
   seen->key = key;
-  g_hash_table_insert (self->keys, name_of (key), seen);
+  quo_map_insert (&self->keys, key, seen);
   g_ptr_array_add (self->list, seen);
 
   return seen;
@@ -120,7 +50,7 @@ visible_in (const QuoCausalGhost *self,
             guint                 centre,
             gint64                key)
 {
-  const QuoCausalSeen *seen = g_hash_table_lookup (self->keys, name_of (key));
+  const QuoCausalSeen *seen = quo_map_lookup (&self->keys, key);
 
   return seen != NULL ? seen->copies[centre].visible : 0;
 }
@@ -129,18 +59,18 @@ static void
 check_order (QuoCluster           *cluster,
              const QuoCausalWrite *write)
 {
-  for (guint i = 0; i < write->past->len; i++)
+  quo_each (const QuoCausalMark, mark, write->past)
     {
-      QuoCausalMark mark = g_array_index (write->past, QuoCausalMark, i);
       char words[2][QUO_CAUSAL_WORDS];
 
-      if (mark.version < write->version)
+      if (mark->version < write->version)
         continue;
-      quo_cluster_violate (
-        cluster, INVARIANT_VERSION_ORDER,
-        "%s was written after %s and has no higher version",
-        quo_causal_describe (cluster, write->key, write->version, words[0]),
-        quo_causal_describe (cluster, mark.key, mark.version, words[1]));
+      quo_cluster_violate (cluster, INVARIANT_VERSION_ORDER,
+                           "%s was written after %s and has no higher version",
+                           quo_causal_describe (cluster, write->key, write->version,
+                                                words[0]),
+                           quo_causal_describe (cluster, mark->key, mark->version,
+                                                words[1]));
       return;
     }
 }
@@ -158,9 +88,12 @@ assigned (QuoCluster          *cluster,
   write->version = fact->version;
   write->committed_at = QUO_TIME_NEVER;
   write->past = watched->put_serial == fact->serial
-                ? quo_causal_past_copy (watched->put_past) : quo_causal_past_new ();
+                ? g_array_copy (watched->put_past) : quo_causal_past_new ();
   check_order (cluster, write);
-  g_hash_table_insert (self->writes, name_of (fact->version), write);
+  /* A version that a crash took back is given out again. */
+  if (quo_map_contains (&self->writes, fact->version))
+    write_free (quo_map_steal (&self->writes, fact->version));
+  quo_map_insert (&self->writes, fact->version, write);
 }
 
 static QuoCausalArrival *
@@ -169,21 +102,19 @@ arrival_of (QuoCluster       *cluster,
             guint             centre,
             QuoCausalVersion  version)
 {
-  QuoCausalArrival *arrival = g_hash_table_lookup (self->arrivals[centre],
-                                                   name_of (version));
+  QuoCausalArrival *arrival = quo_map_lookup (&self->arrivals[centre], version);
 
   if (arrival != NULL)
     return arrival;
 
   arrival = g_new0 (QuoCausalArrival, 1);
   arrival->arrived_at = quo_cluster_now (cluster);
-  g_hash_table_insert (self->arrivals[centre], name_of (version), arrival);
+  quo_map_insert (&self->arrivals[centre], version, arrival);
 
   return arrival;
 }
 
-/* Against what really happened before, not against what the protocol says that the
- * version depends on. */
+/* The check uses what really happened before, not the protocol's own dependencies. */
 static void
 check_past (QuoCluster           *cluster,
             QuoCausalGhost       *self,
@@ -192,20 +123,20 @@ check_past (QuoCluster           *cluster,
 {
   guint centre = quo_causal_centre (state);
 
-  for (guint i = 0; i < write->past->len; i++)
+  quo_each (const QuoCausalMark, mark, write->past)
     {
-      QuoCausalMark mark = g_array_index (write->past, QuoCausalMark, i);
       char words[2][QUO_CAUSAL_WORDS];
 
-      if (visible_in (self, centre, mark.key) >= mark.version
-          || quo_causal_is_lost (cluster, self, state, mark.key))
+      if (visible_in (self, centre, mark->key) >= mark->version
+          || quo_causal_is_lost (cluster, self, state, mark->key))
         continue;
-      quo_cluster_violate (
-        cluster, INVARIANT_CAUSAL_VISIBILITY,
-        "%s makes %s visible without %s, on which it depends",
-        quo_cluster_label (cluster, state->index),
-        quo_causal_describe (cluster, write->key, write->version, words[0]),
-        quo_causal_describe (cluster, mark.key, mark.version, words[1]));
+      quo_cluster_violate (cluster, INVARIANT_CAUSAL_VISIBILITY,
+                           "%s makes %s visible without %s, on which it depends",
+                           quo_cluster_label (cluster, state->index),
+                           quo_causal_describe (cluster, write->key, write->version,
+                                                words[0]),
+                           quo_causal_describe (cluster, mark->key, mark->version,
+                                                words[1]));
       return;
     }
 }
@@ -290,9 +221,8 @@ check_kept (QuoCluster      *cluster,
 {
   guint centre = quo_causal_centre (state);
 
-  for (guint i = 0; i < self->list->len; i++)
+  quo_each_pointer (QuoCausalSeen, seen, self->list)
     {
-      QuoCausalSeen *seen = g_ptr_array_index (self->list, i);
       const QuoCausalRecord *record = quo_causal_visible (state, seen->key);
       QuoCausalVersion version = record != NULL ? record->version : 0;
       QuoCausalVersion before = seen->copies[centre].visible;
@@ -371,49 +301,38 @@ follow (QuoCluster          *cluster,
     case FACT_SESSION:
       self->n_sessions++;
       break;
-    case FACT_BEGAN:
-    case FACT_READ:
-    case FACT_READ_TOO:
-    case FACT_WROTE:
-    case FACT_ITEM:
-    case FACT_SNAPSHOT:
     default:
       quo_causal_check_session (cluster, self, state, fact);
       break;
     }
 }
 
-/**
- * quo_causal_check:
- * @cluster: after a step
- * @ghost: a #QuoCausalGhost
- * @node: who made it
- */
 void
 quo_causal_check (QuoCluster *cluster,
                   gpointer    ghost,
                   guint       node)
 {
+  guint n_facts;
+  const QuoCausalFact *facts = quo_cluster_facts (cluster, QuoCausalFact, &n_facts);
   QuoCausalGhost *self = ghost;
   const QuoCausal *state = quo_cluster_state (cluster, node);
 
-  if (state == NULL || state->facts == NULL)
+  if (state == NULL || state->records == NULL)
     {
-      if (self->writes != NULL)
+      if (self->list != NULL)
         quo_causal_forget_items (self, node);
       return;
     }
-  if (self->writes == NULL)
+  if (self->list == NULL)
     ghost_init (cluster, self, state);
 
-  for (guint i = 0; i < state->facts->len; i++)
-    follow (cluster, self, state, &g_array_index (state->facts, QuoCausalFact, i));
+  for (guint i = 0; i < n_facts; i++)
+    follow (cluster, self, state, &facts[i]);
 
-  /* Of a node that starts all of it together: what it shows is what all of that
-   * makes. */
-  for (guint i = 0; i < state->facts->len; i++)
+  /* Convergence is checked last: a node that starts tells of many versions at once. */
+  for (guint i = 0; i < n_facts; i++)
     {
-      const QuoCausalFact *fact = &g_array_index (state->facts, QuoCausalFact, i);
+      const QuoCausalFact *fact = &facts[i];
 
       if (fact->kind == FACT_COMMITTED)
         check_convergence (cluster, self, seen_of (self, fact->key),
@@ -445,11 +364,6 @@ is_divergent (QuoCluster           *cluster,
   return FALSE;
 }
 
-/**
- * quo_causal_finish:
- * @cluster: at the end of a run
- * @ghost: a #QuoCausalGhost
- */
 void
 quo_causal_finish (QuoCluster *cluster,
                    gpointer    ghost)
@@ -464,7 +378,7 @@ quo_causal_finish (QuoCluster *cluster,
     {
       const QuoCausal *state = quo_cluster_state (cluster, i);
 
-      if (state == NULL || state->facts == NULL)
+      if (state == NULL || state->records == NULL)
         continue;
       any = state;
       n_waiting += state->waiting->len;
@@ -484,22 +398,18 @@ quo_causal_finish (QuoCluster *cluster,
   quo_cluster_sample (cluster, MEASURE_WAITING_AT_END, (double) n_waiting);
 }
 
-/**
- * quo_causal_clear_ghost:
- * @ghost: a #QuoCausalGhost
- */
 void
 quo_causal_clear_ghost (gpointer ghost)
 {
   QuoCausalGhost *self = ghost;
 
   for (guint i = 0; self->arrivals != NULL && i < self->n_centres; i++)
-    g_hash_table_unref (self->arrivals[i]);
+    quo_map_clear_full (&self->arrivals[i], g_free);
   g_clear_pointer (&self->arrivals, g_free);
-  g_clear_pointer (&self->writes, g_hash_table_unref);
-  g_clear_pointer (&self->keys, g_hash_table_unref);
+  quo_map_clear_full (&self->writes, write_free);
+  quo_map_clear (&self->keys);
   g_clear_pointer (&self->list, g_ptr_array_unref);
-  g_clear_pointer (&self->watched, g_hash_table_unref);
+  quo_map_clear (&self->watched);
   g_clear_pointer (&self->all, g_ptr_array_unref);
   g_clear_pointer (&self->is_out, g_free);
 }

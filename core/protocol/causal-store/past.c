@@ -1,35 +1,15 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/*
- * What happened before an operation, for those who watch: of each key the newest
- * version. It is made from what clients did, one after the other, and from whose
- * write each read returned; of what the protocol takes for dependencies it knows
- * nothing.
- */
+/* The past of an operation has the newest version of each key that happened before
+ * it. The monitor builds it from what clients did and read, and knows nothing of the
+ * protocol's dependencies. */
 
-#include "protocol/causal-store/causal-private.h"
+#include "protocol/causal-store/ghost-private.h"
 
-/**
- * quo_causal_past_new:
- *
- * Returns: (transfer full): a list of #QuoCausalMark, by key, empty
- */
 GArray *
 quo_causal_past_new (void)
 {
   return g_array_new (FALSE, FALSE, sizeof (QuoCausalMark));
-}
-
-/**
- * quo_causal_past_copy:
- * @past: a past
- *
- * Returns: (transfer full): the same
- */
-GArray *
-quo_causal_past_copy (const GArray *past)
-{
-  return g_array_copy ((GArray *) past);
 }
 
 /* The first mark whose key is not below. */
@@ -53,13 +33,7 @@ place_of (const GArray *past,
   return low;
 }
 
-/**
- * quo_causal_past_get:
- * @past: a past
- * @key: (interned): a key
- *
- * Returns: the newest version of the key in it, 0 without any
- */
+/* Returns the newest version of the key in it, 0 without any. */
 QuoCausalVersion
 quo_causal_past_get (const GArray *past,
                      gint64        key)
@@ -72,12 +46,6 @@ quo_causal_past_get (const GArray *past,
   return g_array_index (past, QuoCausalMark, place).version;
 }
 
-/**
- * quo_causal_past_raise:
- * @past: a past
- * @key: (interned): a key
- * @version: a version of it that happened before as well
- */
 void
 quo_causal_past_raise (GArray           *past,
                        gint64            key,
@@ -94,21 +62,46 @@ quo_causal_past_raise (GArray           *past,
     g_array_index (past, QuoCausalMark, place).version = version;
 }
 
-/**
- * quo_causal_past_join:
- * @past: a past
- * @other: what happened before as well
- *
- * Complexity: O(keys of @other) searches.
- */
 void
 quo_causal_past_join (GArray       *past,
                       const GArray *other)
 {
-  for (guint i = 0; i < other->len; i++)
-    {
-      const QuoCausalMark *mark = &g_array_index (other, QuoCausalMark, i);
+  quo_each (const QuoCausalMark, mark, other)
+    quo_causal_past_raise (past, mark->key, mark->version);
+}
 
-      quo_causal_past_raise (past, mark->key, mark->version);
-    }
+/* Returns the write that got the version, or NULL. */
+QuoCausalWrite *
+quo_causal_write (const QuoCausalGhost *self,
+                  QuoCausalVersion      version)
+{
+  return quo_map_lookup (&self->writes, version);
+}
+
+/* Writes the version in words to @buffer, which has QUO_CAUSAL_WORDS bytes. */
+const char *
+quo_causal_describe (QuoCluster       *cluster,
+                     gint64            key,
+                     QuoCausalVersion  version,
+                     char             *buffer)
+{
+  if (version == 0)
+    g_snprintf (buffer, QUO_CAUSAL_WORDS, "no %s", quo_cluster_text (cluster, key));
+  else
+    g_snprintf (buffer, QUO_CAUSAL_WORDS, "%s %" G_GINT64_FORMAT " of %s",
+                quo_cluster_text (cluster, key), quo_causal_counter (version),
+                quo_cluster_label (cluster, quo_causal_origin (version)));
+
+  return buffer;
+}
+
+/* Returns whether the node that kept it in the node's data centre has lost its disk. */
+gboolean
+quo_causal_is_lost (QuoCluster           *cluster,
+                    const QuoCausalGhost *self,
+                    const QuoCausal      *state,
+                    gint64                key)
+{
+  return self->is_out[quo_causal_place_of (state, quo_causal_centre (state),
+                                           quo_cluster_text (cluster, key))];
 }

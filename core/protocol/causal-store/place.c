@@ -10,27 +10,8 @@
 
 #include "base/random.h"
 
-/**
- * quo_causal_options:
- * @node: a node
- *
- * Returns: (transfer none): the scenario's options, as they are now
- */
-const QuoCausalOptions *
-quo_causal_options (const QuoNode *node)
-{
-  return quo_node_options (node);
-}
-
-/**
- * quo_causal_life:
- * @node: a node
- *
- * Section 5.1: what a transaction may still ask for is kept for as long as one may
- * take, and a tenth more for clocks that do not run alike.
- *
- * Returns: how long, ns
- */
+/* Section 5.1: what a transaction may still ask for is kept for as long as one may
+ * take, and a tenth more for clocks that do not run alike. Returns how long, ns. */
 QuoTime
 quo_causal_life (const QuoNode *node)
 {
@@ -60,17 +41,9 @@ learn_groups (QuoNode *node,
   return is_mixed ? n_groups : n_nodes;
 }
 
-/**
- * quo_causal_learn_centres:
- * @node: a node
- * @self: its memory
- *
- * A region is a data centre. Without regions, and with a single one, in which there
+/* A region is a data centre. Without regions, and with a single one, in which there
  * would be nothing to replicate, each node is a data centre of its own. A region
- * without nodes is none.
- *
- * Complexity: O(nodes + regions).
- */
+ * without nodes is none. Complexity: O(nodes + regions). */
 void
 quo_causal_learn_centres (QuoNode   *node,
                           QuoCausal *self)
@@ -104,26 +77,13 @@ quo_causal_learn_centres (QuoNode   *node,
     }
 }
 
-/**
- * quo_causal_centre:
- * @self: a node's memory
- *
- * Returns: index of the data centre that it is in
- */
 guint
 quo_causal_centre (const QuoCausal *self)
 {
   return self->centre_of[self->index];
 }
 
-/**
- * quo_causal_place_of:
- * @self: the memory of any node
- * @centre: index of a data centre
- * @key: a key
- *
- * Returns: index of the node that keeps the key there
- */
+/* Returns index of the node that keeps the key there. */
 guint
 quo_causal_place_of (const QuoCausal *self,
                      guint            centre,
@@ -132,18 +92,12 @@ quo_causal_place_of (const QuoCausal *self,
   guint first = self->starts[centre];
   guint n = self->starts[centre + 1] - first;
 
+  g_assert (centre < self->n_centres && n > 0);
+
   return self->members[first + (n > 1 ? quo_hash_string (key) % n : 0)];
 }
 
-/**
- * quo_causal_place:
- * @node: a node
- * @self: its memory
- * @centre: index of a data centre
- * @key: (interned): a key
- *
- * Returns: index of the node that keeps the key there
- */
+/* Returns index of the node that keeps the key there. */
 guint
 quo_causal_place (QuoNode         *node,
                   const QuoCausal *self,
@@ -153,14 +107,7 @@ quo_causal_place (QuoNode         *node,
   return quo_causal_place_of (self, centre, quo_node_text (node, key));
 }
 
-/**
- * quo_causal_keeper:
- * @node: a node
- * @self: its memory
- * @key: (interned): a key
- *
- * Returns: index of the node that keeps the key in this data centre
- */
+/* Returns index of the node that keeps the key in this data centre. */
 guint
 quo_causal_keeper (QuoNode         *node,
                    const QuoCausal *self,
@@ -169,15 +116,8 @@ quo_causal_keeper (QuoNode         *node,
   return quo_causal_place (node, self, quo_causal_centre (self), key);
 }
 
-/**
- * quo_causal_elsewhere:
- * @node: a node
- * @self: its memory
- * @key: (interned): a key whose node in this data centre is out
- *
- * Returns: index of the node that keeps the key in the next data centre where it is
- *   not out, or %QUO_NO_NODE when there is none
- */
+/* Returns index of the node that keeps the key in the next data centre where it is
+ * not out, or QUO_NO_NODE when there is none. */
 int
 quo_causal_elsewhere (QuoNode         *node,
                       const QuoCausal *self,

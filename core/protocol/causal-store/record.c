@@ -16,10 +16,6 @@
 
 #include "base/random.h"
 
-/**
- * quo_causal_record_free:
- * @record: a #QuoCausalRecord
- */
 void
 quo_causal_record_free (gpointer record)
 {
@@ -29,54 +25,22 @@ quo_causal_record_free (gpointer record)
   g_free (self);
 }
 
-/**
- * quo_causal_records_init:
- * @self: zeroed memory
- */
-void
-quo_causal_records_init (QuoCausal *self)
-{
-  self->records = g_ptr_array_new_with_free_func (quo_causal_record_free);
-  self->by_version = g_hash_table_new (NULL, NULL);
-  self->cells = g_hash_table_new_full (NULL, NULL, NULL,
-                                       (GDestroyNotify) g_ptr_array_unref);
-}
-
-static gpointer
-name_of (gint64 number)
-{
-  return GSIZE_TO_POINTER ((gsize) number);
-}
-
-/**
- * quo_causal_find:
- * @self: a node's memory
- * @version: of whatever key
- *
- * Returns: (transfer none) (nullable): what is kept of it; not committed while it
- *   is on its way to disk
- */
+/* Returns the version's record, or NULL. It is not committed until it is on disk. */
 QuoCausalRecord *
 quo_causal_find (const QuoCausal  *self,
                  QuoCausalVersion  version)
 {
-  return g_hash_table_lookup (self->by_version, name_of (version));
+  return quo_map_lookup (&self->by_version, version);
 }
 
 static GPtrArray *
 cell_of (const QuoCausal *self,
          gint64           key)
 {
-  return g_hash_table_lookup (self->cells, name_of (key));
+  return quo_map_lookup (&self->cells, key);
 }
 
-/**
- * quo_causal_visible:
- * @self: a node's memory
- * @key: (interned): a key
- *
- * Returns: (transfer none) (nullable): the version that reads are answered with
- */
+/* Returns the version that reads get, or NULL. */
 QuoCausalRecord *
 quo_causal_visible (const QuoCausal *self,
                     gint64           key)
@@ -87,13 +51,7 @@ quo_causal_visible (const QuoCausal *self,
                                        : NULL;
 }
 
-/**
- * quo_causal_has:
- * @self: a node's memory
- * @version: a version of one of its keys
- *
- * Returns: whether it was committed here, overwritten or not
- */
+/* Returns whether it was committed here, overwritten or not. */
 gboolean
 quo_causal_has (const QuoCausal  *self,
                 QuoCausalVersion  version)
@@ -112,20 +70,17 @@ static void
 show_record (QuoNode               *node,
              const QuoCausalRecord *record)
 {
-  gint64 columns[QUO_MAX_COLUMNS] = {
-    record->key, record->value, quo_causal_counter (record->version),
-    quo_causal_origin (record->version), record->previous, record->is_overwritten
+  const VersionsRow columns = {
+    .key = record->key, .value = record->value,
+    .counter = quo_causal_counter (record->version),
+    .node = quo_causal_origin (record->version), .previous = record->previous,
+    .overwritten = record->is_overwritten
   };
 
-  quo_node_set_row (node, FIELD_VERSIONS, record->row, columns);
+  quo_node_set_row (node, FIELD_VERSIONS, record->row, &columns);
 }
 
-/**
- * quo_causal_keep:
- * @node: a node
- * @self: its memory
- * @record: (transfer full): a version that is about to be written to disk
- */
+/* Takes over a record and puts it into the durable fields. */
 void
 quo_causal_keep (QuoNode         *node,
                  QuoCausal       *self,
@@ -137,29 +92,22 @@ quo_causal_keep (QuoNode         *node,
   record->row = ++self->next_row;
   record->first_dep = self->next_dep + 1;
   show_record (node, record);
-  for (guint i = 0; i < record->deps->len; i++)
+  quo_each (const QuoCausalDep, dep, record->deps)
     {
-      const QuoCausalDep *dep = &g_array_index (record->deps, QuoCausalDep, i);
-      gint64 row[QUO_MAX_COLUMNS] = {
-        counter, origin, dep->key, quo_causal_counter (dep->version),
-        quo_causal_origin (dep->version), dep->kind
+      const DependenciesRow row = {
+        .counter = counter, .node = origin, .key = dep->key,
+        .key_counter = quo_causal_counter (dep->version),
+        .key_node = quo_causal_origin (dep->version), .kind = dep->kind
       };
 
-      quo_node_set_row (node, FIELD_DEPENDENCIES, ++self->next_dep, row);
+      quo_node_set_row (node, FIELD_DEPENDENCIES, ++self->next_dep, &row);
     }
   g_ptr_array_add (self->records, record);
-  g_hash_table_insert (self->by_version, name_of (record->version), record);
+  quo_map_insert (&self->by_version, record->version, record);
 }
 
-/**
- * quo_causal_forget_deps:
- * @node: a node
- * @self: its memory
- * @record: a version whose dependencies nobody needs to know any more
- */
 void
 quo_causal_forget_deps (QuoNode         *node,
-                        QuoCausal       *self,
                         QuoCausalRecord *record)
 {
   for (guint i = 0; i < record->deps->len; i++)
@@ -167,12 +115,7 @@ quo_causal_forget_deps (QuoNode         *node,
   g_array_set_size (record->deps, 0);
 }
 
-/**
- * quo_causal_drop_if_old:
- * @node: a node
- * @self: its memory
- * @record: a version; gone afterwards when nobody can ask for it any more
- */
+/* Frees the record if nobody can ask for it any more. */
 void
 quo_causal_drop_if_old (QuoNode         *node,
                         QuoCausal       *self,
@@ -185,9 +128,9 @@ quo_causal_drop_if_old (QuoNode         *node,
       || quo_causal_counter (record->version) > self->through[origin])
     return;
 
-  quo_causal_forget_deps (node, self, record);
+  quo_causal_forget_deps (node, record);
   quo_node_remove_row (node, FIELD_VERSIONS, record->row);
-  g_hash_table_remove (self->by_version, name_of (record->version));
+  quo_map_remove (&self->by_version, record->version);
   g_ptr_array_remove (cell_of (self, record->key), record);
   g_ptr_array_remove (self->records, record);
 }
@@ -208,12 +151,6 @@ plan_expiry (QuoNode         *node,
   quo_causal_drop_if_old (node, self, record);
 }
 
-/**
- * quo_causal_expired:
- * @node: a node
- * @self: its memory
- * @version: that was overwritten so long ago that no transaction asks for it
- */
 void
 quo_causal_expired (QuoNode          *node,
                     QuoCausal        *self,
@@ -236,7 +173,7 @@ need_cell (QuoCausal *self,
   if (cell == NULL)
     {
       cell = g_ptr_array_new ();
-      g_hash_table_insert (self->cells, name_of (key), cell);
+      quo_map_insert (&self->cells, key, cell);
     }
 
   return cell;
@@ -300,14 +237,8 @@ insert (QuoNode         *node,
   g_array_append_val (self->ahead, ahead);
 }
 
-/**
- * quo_causal_all_visible:
- * @self: a node's memory
- * @key: (interned): a key
- *
- * Returns: (transfer full): the versions, from old to new, that no other has
- *   overwritten: one at the most, except under COPS-CD
- */
+/* Returns a new array of the versions that are not overwritten, the oldest first.
+ * Only under COPS-CD can there be more than one. */
 GPtrArray *
 quo_causal_all_visible (const QuoCausal *self,
                         gint64           key)
@@ -326,18 +257,10 @@ quo_causal_all_visible (const QuoCausal *self,
   return visible;
 }
 
-/**
- * quo_causal_shown:
- * @node: a node
- * @self: its memory
- * @key: (interned): a key
- *
- * Section 5.3 of the paper leaves it to the application what becomes of conflicting
+/* Section 5.3 of the paper leaves it to the application what becomes of conflicting
  * values. Here they are shown side by side, in the order of their versions, which is
- * the same wherever the same versions are.
- *
- * Returns: (interned): what a read is answered with; 0 without any version
- */
+ * the same wherever the same versions are. Returns (interned): what a read is
+ * answered with; 0 without any version. */
 gint64
 quo_causal_shown (QuoNode         *node,
                   const QuoCausal *self,
@@ -368,42 +291,39 @@ show_visible (QuoNode         *node,
               gint64           key)
 {
   const QuoCausalRecord *record = quo_causal_visible (self, key);
-  gint64 columns[QUO_MAX_COLUMNS] = {
-    quo_causal_shown (node, self, key), quo_causal_counter (record->version),
-    quo_causal_origin (record->version)
+  const StoreRow columns = {
+    .value = quo_causal_shown (node, self, key),
+    .counter = quo_causal_counter (record->version),
+    .node = quo_causal_origin (record->version)
   };
 
-  quo_node_set_row (node, FIELD_STORE, key, columns);
+  quo_node_set_row (node, FIELD_STORE, key, &columns);
 }
 
 static void
-tell_committed (QuoCausal             *self,
+tell_committed (QuoNode               *node,
+                QuoCausal             *self,
                 const QuoCausalRecord *record)
 {
   g_autoptr (GPtrArray) visible = quo_causal_all_visible (self, record->key);
-  QuoCausalFact *fact = quo_causal_tell (self, FACT_COMMITTED);
+  QuoCausalFact fact = {
+    FACT_COMMITTED, .key = record->key, .version = record->version,
+    .other = quo_causal_visible (self, record->key)->version,
+    .number = visible->len > 1 || record->is_overwritten
+  };
 
-  fact->key = record->key;
-  fact->version = record->version;
-  fact->other = quo_causal_visible (self, record->key)->version;
-  fact->number = visible->len > 1 || record->is_overwritten;
-  for (guint i = 0; i < visible->len; i++)
-    fact->value ^= (gint64) quo_mix64 ((guint64) ((const QuoCausalRecord *)
-                                                  g_ptr_array_index (visible, i))
-                                       ->version);
+  quo_each_pointer (const QuoCausalRecord, shown, visible)
+    fact.value ^= (gint64) quo_mix64 ((guint64) shown->version);
+  quo_node_tell (node, &fact);
 }
 
 static gboolean
 is_previous (const QuoCausalRecord *record,
              QuoCausalVersion       version)
 {
-  for (guint i = 0; i < record->deps->len; i++)
-    {
-      const QuoCausalDep *dep = &g_array_index (record->deps, QuoCausalDep, i);
-
-      if (dep->kind == DEP_PREVIOUS && dep->version == version)
-        return TRUE;
-    }
+  quo_each (const QuoCausalDep, dep, record->deps)
+    if (dep->kind == DEP_PREVIOUS && dep->version == version)
+      return TRUE;
 
   return FALSE;
 }
@@ -424,15 +344,11 @@ overwrite (QuoNode         *node,
     {
       g_autoptr (GPtrArray) visible = quo_causal_all_visible (self, record->key);
 
-      for (guint i = 0; i < visible->len; i++)
-        {
-          QuoCausalRecord *other = g_ptr_array_index (visible, i);
-
-          if (other != record
-              && (is_previous (record, other->version)
-                  || quo_node_has_fault (node, FAULT_OVERWRITE_UNSEEN)))
-            g_ptr_array_add (overwritten, other);
-        }
+      quo_each_pointer (QuoCausalRecord, other, visible)
+        if (other != record
+            && (is_previous (record, other->version)
+                || quo_node_has_fault (node, FAULT_OVERWRITE_UNSEEN)))
+          g_ptr_array_add (overwritten, other);
     }
   else if (before != NULL)
     {
@@ -440,12 +356,11 @@ overwrite (QuoNode         *node,
                        quo_causal_visible (self, record->key) == record ? before
                                                                         : record);
     }
-  for (guint i = 0; i < overwritten->len; i++)
+  quo_each_pointer (QuoCausalRecord, other, overwritten)
     {
-      QuoCausalRecord *other = g_ptr_array_index (overwritten, i);
-
       other->is_overwritten = TRUE;
-      /* Who overwrote it may be forgotten before it is. */
+      /* The mark goes to disk, because the version that overwrote it may be dropped
+       * first. */
       if (has_conflicts)
         show_record (node, other);
     }
@@ -453,15 +368,8 @@ overwrite (QuoNode         *node,
   return overwritten;
 }
 
-/**
- * quo_causal_commit:
- * @node: a node
- * @self: its memory
- * @record: a version that is on disk, and whose dependencies are there; it may be
- *   gone afterwards
- *
- * From here on it is visible, unless a later version is.
- */
+/* The version is on disk and its dependencies are there, so it is visible unless a
+ * later one is. The record may be freed. */
 void
 quo_causal_commit (QuoNode         *node,
                    QuoCausal       *self,
@@ -471,17 +379,17 @@ quo_causal_commit (QuoNode         *node,
   g_autoptr (GPtrArray) overwritten = NULL;
   gint64 key = record->key;
 
+  g_assert (!record->is_committed);
+
   insert (node, self, record);
   overwritten = overwrite (node, self, record, before);
-  tell_committed (self, record);
+  tell_committed (node, self, record);
   if (!record->is_overwritten)
     show_visible (node, self, key);
   for (guint i = 0; i < overwritten->len; i++)
     plan_expiry (node, self, g_ptr_array_index (overwritten, i));
   while (extend_prefix (node, self))
     ;
-  quo_causal_answer_askers (node, self, key);
-  quo_causal_unblock (node, self, key);
 }
 
 static void
@@ -494,20 +402,20 @@ load_versions (QuoNode   *node,
   for (guint i = 0; i < n; i++)
     {
       gint64 row;
-      const gint64 *columns = quo_table_nth (table, i, &row);
+      const VersionsRow *columns = (gconstpointer) quo_table_nth (table, i, &row);
       QuoCausalRecord *record = g_new0 (QuoCausalRecord, 1);
 
       record->row = row;
-      record->key = columns[0];
-      record->value = columns[1];
-      record->version = quo_causal_version (columns[2], columns[3]);
-      record->previous = columns[4];
-      record->is_overwritten = columns[5] != 0;
+      record->key = columns->key;
+      record->value = columns->value;
+      record->version = quo_causal_version (columns->counter, columns->node);
+      record->previous = columns->previous;
+      record->is_overwritten = columns->overwritten != 0;
       record->deps = quo_causal_deps_new ();
       self->next_row = MAX (self->next_row, row);
-      self->clock = MAX (self->clock, columns[2]);
+      self->clock = MAX (self->clock, columns->counter);
       g_ptr_array_add (self->records, record);
-      g_hash_table_insert (self->by_version, name_of (record->version), record);
+      quo_map_insert (&self->by_version, record->version, record);
     }
 }
 
@@ -520,12 +428,12 @@ load_deps (QuoNode   *node,
   for (guint i = 0; i < quo_table_n_rows (table); i++)
     {
       gint64 row;
-      const gint64 *columns = quo_table_nth (table, i, &row);
-      QuoCausalRecord *record
-        = quo_causal_find (self, quo_causal_version (columns[0], columns[1]));
+      const DependenciesRow *columns = (gconstpointer) quo_table_nth (table, i, &row);
+      QuoCausalRecord *record =
+        quo_causal_find (self, quo_causal_version (columns->counter, columns->node));
       QuoCausalDep dep = {
-        columns[2], quo_causal_version (columns[3], columns[4]),
-        (QuoCausalDepKind) columns[5]
+        columns->key, quo_causal_version (columns->key_counter, columns->key_node),
+        (QuoCausalDepKind) columns->kind
       };
 
       self->next_dep = MAX (self->next_dep, row);
@@ -546,12 +454,13 @@ load_outbox (QuoNode   *node,
   for (guint i = 0; i < quo_table_n_rows (table); i++)
     {
       QuoCausalParcel parcel = { .is_sent = TRUE };
-      const gint64 *columns = quo_table_nth (table, i, &parcel.row);
+      const OutboxRow *columns = (gconstpointer) quo_table_nth (table, i,
+                                                                &parcel.row);
       QuoCausalRecord *record;
 
-      parcel.version = quo_causal_version (columns[0], self->index);
-      parcel.to = (guint) columns[1];
-      parcel.previous = columns[2];
+      parcel.version = quo_causal_version (columns->counter, self->index);
+      parcel.to = (guint) columns->to;
+      parcel.previous = columns->previous;
       self->next_parcel = MAX (self->next_parcel, parcel.row);
       record = quo_causal_find (self, parcel.version);
       if (record == NULL)
@@ -579,33 +488,13 @@ load_vector (QuoNode *node,
     }
 }
 
-static void
-load_writers (QuoNode   *node,
-              QuoCausal *self)
-{
-  const QuoTable *table = quo_node_table (node, FIELD_WRITERS);
-
-  for (guint i = 0; i < quo_table_n_rows (table); i++)
-    {
-      gint64 client;
-      const gint64 *columns = quo_table_nth (table, i, &client);
-      QuoCausalWriter writer = {
-        columns[0], quo_causal_version (columns[1], self->index)
-      };
-
-      g_hash_table_insert (self->writers, name_of (client),
-                           g_memdup2 (&writer, sizeof writer));
-    }
-}
-
 /* The mark that it is overwritten may not have been on disk yet. */
 static void
 find_overwritten (QuoNode   *node,
                   QuoCausal *self)
 {
-  for (guint i = 0; i < self->records->len; i++)
+  quo_each_pointer (QuoCausalRecord, record, self->records)
     {
-      QuoCausalRecord *record = g_ptr_array_index (self->records, i);
       QuoCausalRecord *before = quo_causal_visible (self, record->key);
 
       insert (node, self, record);
@@ -613,14 +502,8 @@ find_overwritten (QuoNode   *node,
     }
 }
 
-/**
- * quo_causal_records_load:
- * @node: a node that starts
- * @self: its memory, empty
- *
- * Takes up what its disk has. Whatever is there was complete when it was written:
- * what it depends on was there before it.
- */
+/* Takes up what its disk has. Whatever is there was complete when it was written:
+ * what it depends on was there before it. */
 void
 quo_causal_records_load (QuoNode   *node,
                          QuoCausal *self)
@@ -632,14 +515,11 @@ quo_causal_records_load (QuoNode   *node,
   load_vector (node, FIELD_APPLIED, self->through, self->n_nodes);
   load_vector (node, FIELD_STREAMS, self->sent, self->n_nodes);
   load_vector (node, FIELD_STABLE, self->stable, self->n_nodes);
-  load_writers (node, self);
 
   find_overwritten (node, self);
-  for (guint i = 0; i < self->records->len; i++)
+  quo_each_pointer (const QuoCausalRecord, record, self->records)
     {
-      const QuoCausalRecord *record = g_ptr_array_index (self->records, i);
-
-      tell_committed (self, record);
+      tell_committed (node, self, record);
       if (!record->is_overwritten)
         show_visible (node, self, record->key);
     }

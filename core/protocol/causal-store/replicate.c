@@ -6,17 +6,10 @@
 
 #include "protocol/causal-store/causal-private.h"
 
-/* Of one node's writes, sent again at once to one other. */
+/* A node sends at most this many writes again to one other at once. */
 #define AT_ONCE 32
 
-/**
- * quo_causal_pack:
- * @node: the node that keeps the key
- * @self: its memory
- * @record: a put, on its way to disk
- *
- * What is owed to the others goes to disk with the put.
- */
+/* What is owed to the others goes to disk with the put. */
 void
 quo_causal_pack (QuoNode         *node,
                  QuoCausal       *self,
@@ -29,7 +22,9 @@ quo_causal_pack (QuoNode         *node,
       guint centre = (quo_causal_centre (self) + i) % self->n_centres;
       guint to = quo_causal_place (node, self, centre, record->key);
       QuoCausalParcel parcel = { .version = record->version, .to = to };
-      gint64 columns[QUO_MAX_COLUMNS] = { counter, to, self->sent[to] };
+      const OutboxRow columns = {
+        .counter = counter, .to = to, .previous = self->sent[to]
+      };
 
       if (self->is_out[to])
         {
@@ -41,7 +36,7 @@ quo_causal_pack (QuoNode         *node,
       self->sent[to] = counter;
       record->n_unacked++;
       g_array_append_val (self->outbox, parcel);
-      quo_node_set_row (node, FIELD_OUTBOX, parcel.row, columns);
+      quo_node_set_row (node, FIELD_OUTBOX, parcel.row, &columns);
       quo_node_set_row (node, FIELD_STREAMS, to, &counter);
     }
   self->n_owed += record->n_unacked > 0;
@@ -53,27 +48,22 @@ send (QuoNode         *node,
       QuoCausalParcel *parcel)
 {
   const QuoCausalRecord *record = quo_causal_find (self, parcel->version);
-  gint64 fields[5];
 
   if (record == NULL)
     return;
-  fields[0] = record->key;
-  fields[1] = record->value;
-  fields[2] = quo_causal_counter (record->version);
-  fields[3] = quo_causal_origin (record->version);
-  fields[4] = parcel->previous;
+
+  const Replicate fields = {
+    .key = record->key, .value = record->value,
+    .counter = quo_causal_counter (record->version),
+    .node = quo_causal_origin (record->version), .previous = parcel->previous
+  };
+
   parcel->is_sent = TRUE;
   parcel->sent_at = quo_node_now (node);
-  quo_causal_send_deps (node, parcel->to, MESSAGE_REPLICATE, fields,
-                        G_N_ELEMENTS (fields), record->deps);
+  quo_causal_send_deps (node, parcel->to, MESSAGE_REPLICATE, &fields,
+                        QUO_N_VALUES (&fields), record->deps);
 }
 
-/**
- * quo_causal_send_parcels:
- * @node: the node that keeps the key
- * @self: its memory
- * @version: a put that is on disk
- */
 void
 quo_causal_send_parcels (QuoNode          *node,
                          QuoCausal        *self,
@@ -81,10 +71,8 @@ quo_causal_send_parcels (QuoNode          *node,
 {
   gboolean is_owed = FALSE;
 
-  for (guint i = 0; i < self->outbox->len; i++)
+  quo_each (QuoCausalParcel, parcel, self->outbox)
     {
-      QuoCausalParcel *parcel = &g_array_index (self->outbox, QuoCausalParcel, i);
-
       if (parcel->version != version)
         continue;
       send (node, self, parcel);
@@ -94,26 +82,16 @@ quo_causal_send_parcels (QuoNode          *node,
     quo_causal_need_retry (node);
 }
 
-/**
- * quo_causal_resend:
- * @node: a node
- * @self: its memory
- *
- * Sends again what has waited for its acknowledgement for too long, the oldest
- * first.
- *
- * Returns: whether anything waits
- */
+/* Sends again what has waited for its acknowledgement for too long, the oldest first.
+ * Returns whether anything waits. */
 gboolean
 quo_causal_resend (QuoNode   *node,
                    QuoCausal *self)
 {
   g_autofree guint *n_sent = g_new0 (guint, self->n_nodes);
 
-  for (guint i = 0; i < self->outbox->len; i++)
+  quo_each (QuoCausalParcel, parcel, self->outbox)
     {
-      QuoCausalParcel *parcel = &g_array_index (self->outbox, QuoCausalParcel, i);
-
       if (!parcel->is_sent || !quo_causal_is_due (node, parcel->sent_at)
           || n_sent[parcel->to] >= AT_ONCE)
         continue;
@@ -136,30 +114,26 @@ take_out (QuoNode   *node,
   quo_node_remove_row (node, FIELD_OUTBOX, parcel.row);
   if (record == NULL)
     return;
+  g_assert (record->n_unacked > 0);
   record->n_unacked--;
   self->n_owed -= record->n_unacked == 0;
   quo_causal_drop_if_old (node, self, record);
 }
 
-/**
- * quo_causal_acknowledged:
- * @node: a node
- * @self: its memory
- * @from: a node of another data centre
- * @version: a put of this node's that is visible there
- */
 void
 quo_causal_acknowledged (QuoNode          *node,
                          QuoCausal        *self,
-                         guint             from,
-                         QuoCausalVersion  version)
+                         const QuoMessage *message)
 {
+  const Replicated *m = quo_message_as (message, Replicated);
+  QuoCausalVersion version = quo_causal_version (m->counter, m->node);
+
   for (guint i = 0; i < self->outbox->len; i++)
     {
       const QuoCausalParcel *parcel = &g_array_index (self->outbox, QuoCausalParcel,
                                                       i);
 
-      if (parcel->to != from || parcel->version != version)
+      if (parcel->to != message->from || parcel->version != version)
         continue;
       take_out (node, self, i);
       quo_causal_advance_stable (node, self);
@@ -167,14 +141,7 @@ quo_causal_acknowledged (QuoNode          *node,
     }
 }
 
-/**
- * quo_causal_learn_out:
- * @node: a node
- * @self: its memory
- * @other: a node that has lost its disk
- *
- * Nothing is owed to it any more.
- */
+/* @other has lost its disk, so nothing is owed to it any more. */
 void
 quo_causal_learn_out (QuoNode   *node,
                       QuoCausal *self,
@@ -192,5 +159,4 @@ quo_causal_learn_out (QuoNode   *node,
       take_out (node, self, i - 1);
     }
   quo_causal_advance_stable (node, self);
-  quo_causal_request_again (node, self);
 }

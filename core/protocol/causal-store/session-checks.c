@@ -3,12 +3,8 @@
 /* What a session may be told: nothing older than what it has seen, wrote, or has
  * seen something depend on. */
 
-#include "protocol/causal-store/causal-private.h"
+#include "protocol/causal-store/ghost-private.h"
 
-/**
- * quo_causal_watched_free:
- * @watched: a #QuoCausalWatched
- */
 void
 quo_causal_watched_free (gpointer watched)
 {
@@ -22,21 +18,13 @@ quo_causal_watched_free (gpointer watched)
   g_free (self);
 }
 
-/**
- * quo_causal_watched:
- * @self: what those who watch know
- * @node: a front end
- * @client: participant
- *
- * Returns: (transfer none): what is known of the client there
- */
 QuoCausalWatched *
 quo_causal_watched (QuoCausalGhost *self,
                     guint           node,
                     guint           client)
 {
-  gpointer name = GSIZE_TO_POINTER ((gsize) node << 32 | client);
-  QuoCausalWatched *watched = g_hash_table_lookup (self->watched, name);
+  gint64 name = quo_map_pair (node, client);
+  QuoCausalWatched *watched = quo_map_lookup (&self->watched, name);
 
   if (watched != NULL)
     return watched;
@@ -49,30 +37,20 @@ quo_causal_watched (QuoCausalGhost *self,
   watched->items = quo_causal_past_new ();
   watched->put_past = quo_causal_past_new ();
   watched->blocked_at = QUO_TIME_NEVER;
-  g_hash_table_insert (self->watched, name, watched);
+  quo_map_insert (&self->watched, name, watched);
   g_ptr_array_add (self->all, watched);
 
   return watched;
 }
 
-/**
- * quo_causal_forget_items:
- * @self: what those who watch know
- * @node: a front end that has crashed
- *
- * What was on its way to a client is gone. What clients have seen there they have seen.
- */
+/* A crash loses what was on its way to a client, but not what the client has seen. */
 void
 quo_causal_forget_items (QuoCausalGhost *self,
-                            guint           node)
+                         guint           node)
 {
-  for (guint i = 0; i < self->all->len; i++)
-    {
-      QuoCausalWatched *watched = g_ptr_array_index (self->all, i);
-
-      if (watched->node == node)
-        g_array_set_size (watched->items, 0);
-    }
+  quo_each_pointer (QuoCausalWatched, watched, self->all)
+    if (watched->node == node)
+      g_array_set_size (watched->items, 0);
 }
 
 static void
@@ -150,7 +128,7 @@ was_read (QuoCluster          *cluster,
   learn (self, watched, fact->key, fact->version);
 }
 
-/* Each version against what every other one depends on. */
+/* Checks each version against what every other one depends on. */
 static void
 check_snapshot (QuoCluster       *cluster,
                 QuoCausalGhost   *self,
@@ -158,10 +136,9 @@ check_snapshot (QuoCluster       *cluster,
                 QuoCausalWatched *watched,
                 guint             client)
 {
-  for (guint i = 0; i < watched->items->len; i++)
+  quo_each (const QuoCausalMark, item, watched->items)
     {
-      QuoCausalMark item = g_array_index (watched->items, QuoCausalMark, i);
-      const QuoCausalWrite *write = quo_causal_write (self, item.version);
+      const QuoCausalWrite *write = quo_causal_write (self, item->version);
 
       for (guint k = 0; write != NULL && k < watched->items->len; k++)
         {
@@ -172,12 +149,15 @@ check_snapshot (QuoCluster       *cluster,
           if (other.version >= least
               || quo_causal_is_lost (cluster, self, state, other.key))
             continue;
-          quo_cluster_violate (
-            cluster, INVARIANT_SNAPSHOT, "%s reads %s with %s, which depends on %s",
-            quo_cluster_label (cluster, client),
-            quo_causal_describe (cluster, other.key, other.version, words[0]),
-            quo_causal_describe (cluster, item.key, item.version, words[1]),
-            quo_causal_describe (cluster, other.key, least, words[2]));
+          quo_cluster_violate (cluster, INVARIANT_SNAPSHOT,
+                               "%s reads %s with %s, which depends on %s",
+                               quo_cluster_label (cluster, client),
+                               quo_causal_describe (cluster, other.key, other.version,
+                                                    words[0]),
+                               quo_causal_describe (cluster, item->key, item->version,
+                                                    words[1]),
+                               quo_causal_describe (cluster, other.key, least,
+                                                    words[2]));
           return;
         }
     }
@@ -202,11 +182,10 @@ snapshot_ended (QuoCluster          *cluster,
   ended (cluster, watched, MEASURE_TRANSACTION_LATENCY);
   quo_cluster_sample (cluster, MEASURE_TRANSACTION_ROUNDS, (double) fact->number);
   check_snapshot (cluster, self, state, watched, fact->client);
-  for (guint i = 0; i < watched->items->len; i++)
+  quo_each (const QuoCausalMark, item, watched->items)
     {
-      QuoCausalMark item = g_array_index (watched->items, QuoCausalMark, i);
       QuoCausalFact read = {
-        .client = fact->client, .key = item.key, .version = item.version
+        .client = fact->client, .key = item->key, .version = item->version
       };
 
       was_read (cluster, self, state, watched, &read);
@@ -238,17 +217,10 @@ began (QuoCluster          *cluster,
     return;
 
   g_array_unref (watched->put_past);
-  watched->put_past = quo_causal_past_copy (watched->past);
+  watched->put_past = g_array_copy (watched->past);
   watched->put_serial = fact->serial;
 }
 
-/**
- * quo_causal_check_session:
- * @cluster: after a step
- * @self: what those who watch know
- * @state: memory of the front end
- * @fact: what has happened to one of its clients
- */
 void
 quo_causal_check_session (QuoCluster          *cluster,
                           QuoCausalGhost      *self,
@@ -279,13 +251,6 @@ quo_causal_check_session (QuoCluster          *cluster,
     case FACT_SNAPSHOT:
       snapshot_ended (cluster, self, state, watched, fact);
       break;
-    case FACT_RESTARTED:
-    case FACT_ASSIGNED:
-    case FACT_ARRIVED:
-    case FACT_COMMITTED:
-    case FACT_BLOCKED:
-    case FACT_UNBLOCKED:
-    case FACT_SESSION:
     default:
       break;
     }

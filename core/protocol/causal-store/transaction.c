@@ -11,8 +11,6 @@
 
 #include "protocol/causal-store/causal-private.h"
 
-#include "sim/parts.h"
-
 /* A transaction that was too slow this many times is given back to its client. */
 #define ATTEMPTS_MAX 4
 
@@ -24,11 +22,6 @@ item_clear (gpointer item)
   g_clear_pointer (&self->deps, g_array_unref);
 }
 
-/**
- * quo_causal_items_new:
- *
- * Returns: (transfer full): a list of #QuoCausalItem, empty
- */
 GArray *
 quo_causal_items_new (void)
 {
@@ -39,32 +32,21 @@ quo_causal_items_new (void)
   return items;
 }
 
-/**
- * quo_causal_add_item:
- * @request: a read or a transaction
- * @key: (interned): a key to be read; once, however often it is named
- */
 void
 quo_causal_add_item (QuoCausalRequest *request,
                      gint64            key)
 {
   QuoCausalItem item = { .key = key };
 
-  for (guint i = 0; i < request->items->len; i++)
-    if (g_array_index (request->items, QuoCausalItem, i).key == key)
+  quo_each (QuoCausalItem, other, request->items)
+    if (other->key == key)
       return;
 
   g_array_append_val (request->items, item);
 }
 
-/**
- * quo_causal_parse_keys:
- * @node: a front end
- * @request: a transaction whose key is a list of keys, with spaces or commas
- *   between
- *
- * Returns: whether there are as many as a transaction may read, and at least one
- */
+/* The request's key lists keys, with spaces or commas between. Returns FALSE if there
+ * are none or too many. */
 gboolean
 quo_causal_parse_keys (QuoNode          *node,
                        QuoCausalRequest *request)
@@ -78,12 +60,6 @@ quo_causal_parse_keys (QuoNode          *node,
   return request->items->len > 0 && request->items->len <= QUO_CAUSAL_KEYS_MAX;
 }
 
-/**
- * quo_causal_transaction_begin:
- * @node: a front end
- * @self: its memory
- * @session: of a client whose transaction begins, or begins anew
- */
 void
 quo_causal_transaction_begin (QuoNode          *node,
                               QuoCausal        *self,
@@ -93,7 +69,7 @@ quo_causal_transaction_begin (QuoNode          *node,
 
   if (request->n_begun++ >= ATTEMPTS_MAX)
     {
-      quo_causal_answer (node, self, session, QUO_STATUS_BUSY, 0);
+      quo_causal_answer (node, session, QUO_STATUS_BUSY, 0);
       return;
     }
   if (request->n_begun > 1)
@@ -101,10 +77,8 @@ quo_causal_transaction_begin (QuoNode          *node,
   request->id = ++self->next_request;
   request->round++;
   request->n_rounds = 1;
-  for (guint i = 0; i < request->items->len; i++)
+  quo_each (QuoCausalItem, item, request->items)
     {
-      QuoCausalItem *item = &g_array_index (request->items, QuoCausalItem, i);
-
       item->is_answered = FALSE;
       item->version = 0;
       item->wanted = 0;
@@ -114,13 +88,7 @@ quo_causal_transaction_begin (QuoNode          *node,
   quo_causal_ask_items (node, self, session);
 }
 
-/**
- * quo_causal_transaction_late:
- * @node: a front end
- * @self: its memory
- * @request: whose time is over: what it read first may go with versions that are
- *   kept no more
- */
+/* A slow transaction begins anew: the versions that it needs may be gone. */
 void
 quo_causal_transaction_late (QuoNode   *node,
                              QuoCausal *self,
@@ -146,9 +114,9 @@ correct_version (const QuoCausalRequest *request,
 {
   QuoCausalVersion version = item->version;
 
-  for (guint i = 0; i < request->items->len; i++)
+  quo_each (QuoCausalItem, other, request->items)
     {
-      const GArray *deps = g_array_index (request->items, QuoCausalItem, i).deps;
+      const GArray *deps = other->deps;
 
       for (guint k = 0; deps != NULL && k < deps->len; k++)
         {
@@ -162,37 +130,6 @@ correct_version (const QuoCausalRequest *request,
   return version;
 }
 
-static char *
-describe (QuoNode                *node,
-          const QuoCausalRequest *request)
-{
-  GString *text = g_string_new (NULL);
-
-  for (guint i = 0; i < request->items->len; i++)
-    {
-      const QuoCausalItem *item = &g_array_index (request->items, QuoCausalItem, i);
-
-      quo_parts_add_answer (text, quo_node_text (node, item->key),
-                            item->version != 0 ? quo_node_text (node, item->value)
-                                               : NULL);
-    }
-
-  return g_string_free (text, FALSE);
-}
-
-static QuoCausalFact *
-tell (QuoCausal              *self,
-      QuoCausalFactKind       kind,
-      const QuoCausalRequest *request)
-{
-  QuoCausalFact *fact = quo_causal_tell (self, kind);
-
-  fact->client = request->client;
-  fact->serial = request->serial;
-
-  return fact;
-}
-
 static void
 end (QuoNode          *node,
      QuoCausal        *self,
@@ -201,44 +138,15 @@ end (QuoNode          *node,
   QuoCausalRequest *request = session->request;
   gboolean is_forgotten = quo_node_has_fault (node, FAULT_FORGET_READS);
 
-  for (guint i = 0; i < request->items->len; i++)
+  quo_each (const QuoCausalItem, item, request->items)
     {
-      const QuoCausalItem *item = &g_array_index (request->items, QuoCausalItem, i);
-
       if (is_forgotten || quo_causal_depend (node, self, session, item->key,
                                              item->version, item->deps))
         continue;
-      quo_causal_answer (node, self, session, QUO_STATUS_BUSY, 0);
+      quo_causal_answer (node, session, QUO_STATUS_BUSY, 0);
       return;
     }
-  quo_causal_keep_context (node, self, session);
-}
-
-/**
- * quo_causal_transaction_end:
- * @node: a front end
- * @self: its memory
- * @session: of a client whose transaction is done
- */
-void
-quo_causal_transaction_end (QuoNode          *node,
-                            QuoCausal        *self,
-                            QuoCausalSession *session)
-{
-  QuoCausalRequest *request = session->request;
-  g_autofree char *text = describe (node, request);
-
-  for (guint i = 0; i < request->items->len; i++)
-    {
-      const QuoCausalItem *item = &g_array_index (request->items, QuoCausalItem, i);
-      QuoCausalFact *fact = tell (self, FACT_ITEM, request);
-
-      fact->key = item->key;
-      fact->version = item->version;
-    }
-  tell (self, FACT_SNAPSHOT, request)->number = request->n_rounds;
-  quo_causal_answer (node, self, session, QUO_STATUS_OK,
-                     quo_node_intern (node, text));
+  quo_causal_keep_context (node, session);
 }
 
 /* Says what the second round has to fetch. */
@@ -248,28 +156,23 @@ plan_second_round (QuoNode          *node,
 {
   gboolean is_needed = FALSE;
 
-  for (guint i = 0; i < request->items->len; i++)
+  quo_each (QuoCausalItem, item, request->items)
     {
-      QuoCausalItem *item = &g_array_index (request->items, QuoCausalItem, i);
       QuoCausalVersion correct = correct_version (request, item);
-      const gint64 note[] = { item->key, quo_causal_counter (correct) };
 
       item->wanted = correct > item->version ? correct : 0;
       if (item->wanted == 0)
         continue;
       is_needed = TRUE;
-      quo_node_note (node, NOTE_SECOND_ROUND, note);
+      quo_node_note (node, NOTE_SECOND_ROUND, &(SecondRoundNote) {
+        .key = item->key, .counter = quo_causal_counter (correct)
+      });
     }
 
   return is_needed;
 }
 
-/**
- * quo_causal_transaction_round:
- * @node: a front end
- * @self: its memory
- * @session: of a client whose transaction has got an answer
- */
+/* When all keys are answered, the transaction ends or goes into its second round. */
 void
 quo_causal_transaction_round (QuoNode          *node,
                               QuoCausal        *self,
@@ -277,8 +180,8 @@ quo_causal_transaction_round (QuoNode          *node,
 {
   QuoCausalRequest *request = session->request;
 
-  for (guint i = 0; i < request->items->len; i++)
-    if (!g_array_index (request->items, QuoCausalItem, i).is_answered)
+  quo_each (QuoCausalItem, other, request->items)
+    if (!other->is_answered)
       return;
 
   if (request->n_rounds == 1 && !quo_node_has_fault (node, FAULT_ONE_ROUND)
@@ -287,12 +190,8 @@ quo_causal_transaction_round (QuoNode          *node,
       request->n_rounds = 2;
       request->round++;
       request->sent_at = quo_node_now (node);
-      for (guint i = 0; i < request->items->len; i++)
-        {
-          QuoCausalItem *item = &g_array_index (request->items, QuoCausalItem, i);
-
-          item->is_answered = item->wanted == 0;
-        }
+      quo_each (QuoCausalItem, item, request->items)
+        item->is_answered = item->wanted == 0;
       quo_causal_ask_items (node, self, session);
       return;
     }

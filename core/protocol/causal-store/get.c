@@ -1,0 +1,167 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The node that keeps a key answers get_by_version (section 4.5 of the paper). */
+
+#include "protocol/causal-store/causal-private.h"
+
+/* COPS-GT tells what the version depends on; COPS-CD which others are shown with it. */
+static GArray *
+to_be_told (QuoNode               *node,
+            const QuoCausal       *self,
+            const QuoCausalRecord *record)
+{
+  const QuoCausalOptions *options = quo_causal_options (node);
+  GArray *deps = quo_causal_deps_new ();
+  g_autoptr (GPtrArray) visible = NULL;
+
+  if (record == NULL || options->mode == MODE_COPS)
+    return deps;
+  if (options->mode == MODE_COPS_GT)
+    {
+      g_array_append_vals (deps, record->deps->data, record->deps->len);
+      return deps;
+    }
+
+  visible = quo_causal_all_visible (self, record->key);
+  quo_each_pointer (const QuoCausalRecord, other, visible)
+    {
+      QuoCausalDep dep = { other->key, other->version, DEP_NEAREST };
+
+      if (other != record)
+        g_array_append_val (deps, dep);
+    }
+
+  return deps;
+}
+
+static void
+reply_get (QuoNode               *node,
+           QuoCausal             *self,
+           const QuoCausalRead   *read,
+           QuoCausalAnswer        answer,
+           const QuoCausalRecord *record)
+{
+  QuoCausalVersion version = record != NULL ? record->version : 0;
+  g_autoptr (GArray) deps = to_be_told (node, self, record);
+  gint64 value = record == NULL ? 0
+                 : read->version != 0 ? record->value
+                                      : quo_causal_shown (node, self, read->key);
+  const GetReply fields = {
+    .client = read->client, .serial = read->serial, .round = read->round,
+    .key = read->key, .value = value, .counter = quo_causal_counter (version),
+    .node = quo_causal_origin (version), .answer = answer
+  };
+  QuoCausalRead answered = *read;
+
+  answered.version = version;
+  if (read->from == self->index)
+    self->got (node, self, &answered, answer, value, deps);
+  else
+    quo_causal_send_deps (node, read->from, MESSAGE_GET_REPLY, &fields,
+                          QUO_N_VALUES (&fields), deps);
+}
+
+/* The variant that blocks: a newer version has arrived, and what it depends on has
+ * not. */
+static gboolean
+is_blocked (QuoNode             *node,
+            const QuoCausal     *self,
+            const QuoCausalRead *read)
+{
+  const QuoCausalRecord *record = quo_causal_visible (self, read->key);
+  QuoCausalVersion visible = record != NULL ? record->version : 0;
+
+  if (quo_causal_options (node)->reads != READS_BLOCK || read->version != 0)
+    return FALSE;
+
+  quo_each_pointer (const QuoCausalWaiting, waiting, self->waiting)
+    if (waiting->record->key == read->key && waiting->record->version > visible)
+      return TRUE;
+
+  return FALSE;
+}
+
+static void
+tell_reader (QuoNode             *node,
+             QuoCausalFactKind    kind,
+             const QuoCausalRead *read)
+{
+  quo_node_tell (node, &(QuoCausalFact) {
+    kind, read->client, read->serial, read->key, .number = read->from
+  });
+}
+
+static void
+block (QuoNode             *node,
+       QuoCausal           *self,
+       const QuoCausalRead *read)
+{
+  const BlockedNote note = { .key = read->key };
+
+  quo_each (QuoCausalRead, other, self->readers)
+    {
+      if (other->client != read->client || other->from != read->from
+          || other->key != read->key)
+        continue;
+      /* Asked again, or a later operation: the earlier one has nobody who waits. */
+      if (other->serial <= read->serial)
+        *other = *read;
+      return;
+    }
+  if (self->readers->len >= QUO_CAUSAL_READERS_MAX)
+    {
+      reply_get (node, self, read, ANSWER_BUSY, NULL);
+      return;
+    }
+  g_array_append_val (self->readers, *read);
+  quo_node_note (node, NOTE_BLOCKED, &note);
+  tell_reader (node, FACT_BLOCKED, read);
+}
+
+/* Answers at once with what is visible. A version that is named may be an overwritten
+ * one; when it is kept no more, the transaction was too slow and has to begin
+ * anew. */
+void
+quo_causal_get (QuoNode             *node,
+                QuoCausal           *self,
+                const QuoCausalRead *read)
+{
+  const QuoCausalRecord *record;
+
+  if (is_blocked (node, self, read))
+    {
+      block (node, self, read);
+      return;
+    }
+  if (read->version == 0)
+    {
+      reply_get (node, self, read, ANSWER_OK, quo_causal_visible (self, read->key));
+      return;
+    }
+
+  record = quo_causal_find (self, read->version);
+  if (record != NULL && record->is_committed)
+    reply_get (node, self, read, ANSWER_OK, record);
+  else
+    reply_get (node, self, read, ANSWER_GONE, NULL);
+}
+
+void
+quo_causal_unblock (QuoNode   *node,
+                    QuoCausal *self,
+                    gint64     key)
+{
+  for (guint i = 0; i < self->readers->len;)
+    {
+      QuoCausalRead read = g_array_index (self->readers, QuoCausalRead, i);
+
+      if (read.key != key || is_blocked (node, self, &read))
+        {
+          i++;
+          continue;
+        }
+      g_array_remove_index (self->readers, i);
+      tell_reader (node, FACT_UNBLOCKED, &read);
+      quo_causal_get (node, self, &read);
+    }
+}

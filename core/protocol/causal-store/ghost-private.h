@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The monitor remembers what follows. No node can see it. */
+
+#include "protocol/causal-store/causal-private.h"
+
+G_BEGIN_DECLS
+
+/* A version in words takes at most this many bytes. */
+#define QUO_CAUSAL_WORDS 160
+
+/* The newest version of each key in some operation's past. */
+typedef struct
+{
+  gint64           key;
+  QuoCausalVersion version;
+} QuoCausalMark;
+
+/* The monitor knows this of a write. */
+typedef struct
+{
+  gint64           key;
+  QuoCausalVersion version;
+  GArray          *past;         /* QuoCausalMark: what happened before it */
+  QuoTime          committed_at; /* in its own data centre; NEVER: not yet */
+} QuoCausalWrite;
+
+typedef struct
+{
+  QuoCausalVersion visible; /* the latest that is */
+  gint64           shown;   /* hash of all that are */
+  guint64          set; /* hash of the writes that were committed */
+} QuoCausalCopy;
+
+typedef struct
+{
+  gint64        key;
+  QuoCausalCopy copies[]; /* by data centre */
+} QuoCausalSeen;
+
+/* A write in a data centre. */
+typedef struct
+{
+  QuoTime  arrived_at;
+  gboolean is_committed;
+} QuoCausalArrival;
+
+/* A client at a front end. */
+typedef struct
+{
+  guint    node;
+  GArray  *past;     /* QuoCausalMark */
+  GArray  *read;     /* QuoCausalMark */
+  GArray  *written;  /* QuoCausalMark */
+  GArray  *items;    /* QuoCausalMark, of a transaction that ends */
+  GArray  *put_past; /* QuoCausalMark, when its latest put began */
+  gint64   put_serial;
+  QuoTime  began_at;
+  QuoTime  blocked_at;
+} QuoCausalWatched;
+
+typedef struct
+{
+  guint      n_nodes;
+  guint      n_centres;
+  gboolean  *is_out;   /* by node */
+  QuoMap     writes;   /* version to QuoCausalWrite */
+  QuoMap     keys;     /* to QuoCausalSeen, of the list */
+  GPtrArray *list;     /* QuoCausalSeen, in the order of their first write */
+  QuoMap    *arrivals; /* by data centre: version to QuoCausalArrival */
+  QuoMap     watched;  /* node and client to QuoCausalWatched, of all */
+  GPtrArray *all;      /* QuoCausalWatched */
+  guint64    n_blocked;
+  guint64    n_sessions;
+  guint64    n_conflicts;
+} QuoCausalGhost;
+
+/* past.c */
+GArray          *quo_causal_past_new   (void);
+QuoCausalVersion quo_causal_past_get   (const GArray         *past,
+                                        gint64                key);
+void             quo_causal_past_raise (GArray               *past,
+                                        gint64                key,
+                                        QuoCausalVersion      version);
+void             quo_causal_past_join  (GArray               *past,
+                                        const GArray         *other);
+QuoCausalWrite  *quo_causal_write      (const QuoCausalGhost *self,
+                                        QuoCausalVersion      version);
+const char      *quo_causal_describe   (QuoCluster           *cluster,
+                                        gint64                key,
+                                        QuoCausalVersion      version,
+                                        char                 *buffer);
+gboolean         quo_causal_is_lost    (QuoCluster           *cluster,
+                                        const QuoCausalGhost *self,
+                                        const QuoCausal      *state,
+                                        gint64                key);
+
+/* session-checks.c */
+void              quo_causal_watched_free  (gpointer             watched);
+QuoCausalWatched *quo_causal_watched       (QuoCausalGhost      *self,
+                                            guint                node,
+                                            guint                client);
+void              quo_causal_forget_items  (QuoCausalGhost      *self,
+                                            guint                node);
+void              quo_causal_check_session (QuoCluster          *cluster,
+                                            QuoCausalGhost      *self,
+                                            const QuoCausal     *state,
+                                            const QuoCausalFact *fact);
+
+/* monitor.c */
+void quo_causal_check       (QuoCluster *cluster,
+                             gpointer    ghost,
+                             guint       node);
+void quo_causal_finish      (QuoCluster *cluster,
+                             gpointer    ghost);
+void quo_causal_clear_ghost (gpointer    ghost);
+
+G_END_DECLS

@@ -1,0 +1,225 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The node that keeps a key carries out put_after (section 4.4 of the paper). */
+
+#include "protocol/causal-store/causal-private.h"
+
+static void
+reply_put (QuoNode            *node,
+           QuoCausal          *self,
+           const QuoCausalPut *put,
+           gint64              key,
+           QuoCausalAnswer     answer)
+{
+  const PutReply fields = {
+    .client = put->client, .serial = put->serial, .key = key,
+    .counter = quo_causal_counter (put->version),
+    .node = quo_causal_origin (put->version), .answer = answer,
+    .repeated = put->is_repeated
+  };
+  const QuoCausalRecord *record = quo_causal_find (self, put->version);
+  const GArray *deps = put->is_repeated && record != NULL ? record->deps : NULL;
+
+  if (put->from == self->index)
+    self->was_put (node, self, put, answer, deps);
+  else
+    quo_causal_send_deps (node, put->from, MESSAGE_PUT_REPLY, &fields,
+                          QUO_N_VALUES (&fields), deps);
+}
+
+static QuoCausalPut *
+find_put (QuoCausal        *self,
+          QuoCausalVersion  version)
+{
+  quo_each (QuoCausalPut, put, self->puts)
+    if (put->version == version)
+      return put;
+
+  return NULL;
+}
+
+/* COPS-GT has to say what a version depends on, unless nobody need depend on it. */
+static gboolean
+is_told_of (QuoNode          *node,
+            const QuoCausal  *self,
+            QuoCausalVersion  version)
+{
+  return quo_causal_options (node)->mode != MODE_COPS_GT
+         || quo_causal_find (self, version) != NULL
+         || quo_causal_is_stable (self, version);
+}
+
+/* A client that asks again, perhaps through another front end, is told of the
+ * version that it has got, and of what that depends on: it need not be what the
+ * client has seen there. */
+static gboolean
+is_known (QuoNode            *node,
+          QuoCausal          *self,
+          const QuoCausalPut *put,
+          gint64              key)
+{
+  const WritersRow *writer =
+    (gconstpointer) quo_table_get (quo_node_table (node, FIELD_WRITERS), put->client);
+  QuoCausalPut *under_way;
+  QuoCausalPut again = *put;
+
+  if (writer == NULL || writer->serial < put->serial)
+    return FALSE;
+  if (writer->serial > put->serial)
+    return TRUE;
+
+  again.version = quo_causal_version (writer->counter, self->index);
+  under_way = find_put (self, again.version);
+  if (under_way != NULL)
+    {
+      under_way->from = put->from;
+      under_way->is_repeated = TRUE;
+      return TRUE;
+    }
+  again.is_repeated = TRUE;
+  reply_put (node, self, &again, key,
+             is_told_of (node, self, again.version) ? ANSWER_OK : ANSWER_BUSY);
+
+  return TRUE;
+}
+
+/* Section 4.4: the Lamport counter in the high bits, the node in the low ones. */
+static QuoCausalVersion
+next_version (QuoNode   *node,
+              QuoCausal *self)
+{
+  QuoCausalVersion version;
+
+  if (quo_node_has_fault (node, FAULT_WALL_CLOCK))
+    {
+      gint64 counter = MAX (1, quo_node_now (node) / QUO_MICROSECOND);
+
+      while (quo_causal_find (self, quo_causal_version (counter, self->index)) != NULL)
+        counter++;
+      return quo_causal_version (counter, self->index);
+    }
+
+  version = quo_causal_version (++self->clock, self->index);
+  quo_node_set (node, FIELD_CLOCK, self->clock);
+
+  return version;
+}
+
+static void
+see_all (QuoNode      *node,
+         QuoCausal    *self,
+         gint64        clock,
+         const GArray *deps)
+{
+  quo_causal_see (node, self, clock);
+  quo_each (QuoCausalDep, dep, deps)
+    quo_causal_see (node, self, quo_causal_counter (dep->version));
+}
+
+/* Section 5.3: a put says which versions of the key its data centre showed. They are
+ * what it overwrites, and are depended on. */
+static GArray *
+with_previous (QuoNode      *node,
+               QuoCausal    *self,
+               gint64        key,
+               const GArray *deps)
+{
+  GArray *all = g_array_copy ((GArray *) deps);
+  g_autoptr (GPtrArray) visible = NULL;
+
+  if (quo_causal_options (node)->mode != MODE_COPS_CD)
+    return all;
+
+  visible = quo_causal_all_visible (self, key);
+  quo_each_pointer (const QuoCausalRecord, record, visible)
+    {
+      QuoCausalDep previous = { key, record->version, DEP_PREVIOUS };
+      guint place = 0;
+
+      while (place < all->len && g_array_index (all, QuoCausalDep, place).version
+                                 != record->version)
+        place++;
+      if (place == all->len)
+        g_array_append_val (all, previous);
+      else
+        g_array_index (all, QuoCausalDep, place) = previous;
+    }
+
+  return all;
+}
+
+/* Gives the put its version and writes it to disk. A put whose copies for the other
+ * data centres find no room is refused: nothing of it happens. */
+void
+quo_causal_put (QuoNode            *node,
+                QuoCausal          *self,
+                const QuoCausalPut *put,
+                gint64              key,
+                gint64              value,
+                gint64              clock,
+                const GArray       *deps)
+{
+  QuoCausalRecord *record;
+  QuoCausalPut begun = *put;
+
+  if (is_known (node, self, put, key))
+    return;
+  if (self->n_owed >= QUO_CAUSAL_OUTBOX_MAX)
+    {
+      reply_put (node, self, put, key, ANSWER_BUSY);
+      return;
+    }
+
+  see_all (node, self, clock, deps);
+  record = g_new0 (QuoCausalRecord, 1);
+  record->key = key;
+  record->value = value;
+  record->version = begun.version = next_version (node, self);
+  record->deps = with_previous (node, self, key, deps);
+  record->previous = self->sent[self->index];
+  self->sent[self->index] = quo_causal_counter (record->version);
+  quo_node_set_row_counted (node, FIELD_STREAMS, self->index,
+                            &self->sent[self->index], 1);
+
+  quo_node_tell (node, &(QuoCausalFact) {
+    FACT_ASSIGNED, put->client, put->serial, key, value, record->version, 0, put->from
+  });
+  quo_causal_keep (node, self, record);
+  quo_causal_pack (node, self, record);
+  quo_node_set_row (node, FIELD_WRITERS, put->client, &(WritersRow) {
+    .serial = put->serial, .counter = quo_causal_counter (begun.version)
+  });
+  g_array_append_val (self->puts, begun);
+  quo_node_sync (node, WRITE_PUT, record->version);
+  if (quo_node_has_fault (node, FAULT_COMMIT_BEFORE_SYNC))
+    quo_causal_put_synced (node, self, record->version);
+}
+
+/* Section 4.4: a put is visible in its own data centre at once, for all that it
+ * depends on is there, and goes to the others afterwards. */
+void
+quo_causal_put_synced (QuoNode          *node,
+                       QuoCausal        *self,
+                       QuoCausalVersion  version)
+{
+  QuoCausalPut *begun = find_put (self, version);
+  QuoCausalRecord *record = quo_causal_find (self, version);
+  QuoCausalPut put;
+  gint64 key;
+
+  if (begun == NULL || record == NULL)
+    return;
+
+  put = *begun;
+  key = record->key;
+  g_array_remove_index (self->puts, (guint) (begun
+                                             - &g_array_index (self->puts,
+                                                               QuoCausalPut, 0)));
+  quo_node_note (node, NOTE_COMMITTED, &(CommittedNote) {
+    .key = key, .value = record->value, .counter = quo_causal_counter (version)
+  });
+  quo_causal_publish (node, self, record);
+  reply_put (node, self, &put, key, ANSWER_OK);
+  quo_causal_send_parcels (node, self, version);
+  quo_causal_advance_stable (node, self);
+}
