@@ -5,14 +5,14 @@
 
 G_BEGIN_DECLS
 
-/* What stands for nothing: a deletion's value, and the key of a free entry. */
+/* This is the value of a deletion, and the key of a free entry. */
 #define QUO_GOSSIP_NOTHING 0
 
 typedef enum
 {
-  QUO_GOSSIP_SUSCEPTIBLE,
-  QUO_GOSSIP_INFECTIVE,
-  QUO_GOSSIP_REMOVED
+  ROLE_SUSCEPTIBLE,
+  ROLE_INFECTIVE,
+  ROLE_REMOVED
 } QuoGossipRole;
 
 enum
@@ -24,6 +24,9 @@ enum
   FIELD_ISSUED,
   FIELD_OWN
 };
+
+typedef struct { gint64 value, counter, origin, deleted; } DataRow;
+typedef struct { gint64 value, counter; } OwnRow;
 
 enum
 {
@@ -39,6 +42,10 @@ enum
   MESSAGE_LEAVES,
   N_MESSAGES
 };
+
+typedef struct { gint64 key, counter, origin, knew; } Feedback;
+typedef struct { gint64 level; } Tree;
+typedef struct { gint64 place, hash; } TreeItem;
 
 enum
 {
@@ -57,6 +64,10 @@ enum
   NOTE_CONCURRENT,
   NOTE_DROPS
 };
+
+typedef struct { gint64 key, value, counter; } WritesNote;
+typedef struct { gint64 key, winner, loser; } ConcurrentNote;
+typedef struct { gint64 key; } DropsNote;
 
 enum
 {
@@ -98,10 +109,10 @@ enum
 /* What a node's dice are for. */
 enum
 {
-  CHANCE_PEER,
-  CHANCE_COIN,
-  CHANCE_TIMER,
-  N_CHANCES
+  PURPOSE_PEER,
+  PURPOSE_COIN,
+  PURPOSE_TIMER,
+  N_PURPOSES
 };
 
 typedef enum
@@ -167,13 +178,22 @@ typedef struct
   gboolean has_mail;
 } QuoGossipOptions;
 
-/* Of an entry. */
+/* These are the flags of an entry. */
 typedef enum
 {
   QUO_GOSSIP_HOT    = 1 << 0, /* a rumor: passed on without being asked */
   QUO_GOSSIP_NEEDED = 1 << 1, /* somebody needed it since the last tick */
   QUO_GOSSIP_FRESH  = 1 << 2  /* came in the step that runs */
 } QuoGossipFlags;
+
+/* Push, Reply and Mail carry updates: the first in their fields, the others as rows.
+ * Feedback does the same. */
+typedef struct { gint64 key, value, counter, origin; } Update;
+
+/* These are the rows of Digest and of Leaves. An empty leaf has one without a key. */
+typedef struct { gint64 key, counter, origin; } DigestItem;
+
+typedef struct { gint64 place, key, counter, origin; } LeavesItem;
 
 /* A key's newest version as the node knows it. */
 typedef struct
@@ -206,7 +226,8 @@ typedef struct
   gint64  n_taken; /* of the pending ones that are gone */
 } QuoGossipMore;
 
-/* What the step that runs did, for those who watch. */
+/* The monitor learns from these bits what the step did. They are cheaper than facts
+ * among a million nodes. */
 typedef enum
 {
   QUO_GOSSIP_NEW          = 1 << 0,
@@ -219,51 +240,22 @@ typedef enum
  * one cache line. */
 typedef struct
 {
-  QuoGossipEntry first;
-  guint32        cycle; /* of the latest step */
-  gint32         n_sent; /* updates sent in the step, less those refused */
-  QuoGossipMore *more;
-  guint8         role;
-  guint8         n_accepted; /* contacts of others in this cycle */
-  guint8         n_hunts;
-  guint8         now; /* QuoGossipNow */
+  QuoGossipEntry  first;
+  guint32         cycle;      /* of the latest step */
+  gint32          n_sent;     /* updates sent in the step, less those refused */
+  QuoGossipMore  *more;
+  guint8          n_accepted; /* contacts of others in this cycle */
+  guint8          n_hunts;
+  guint8          now;        /* QuoGossipNow */
 } QuoGossip;
 
 G_STATIC_ASSERT (sizeof (QuoGossip) <= 48);
 
-/* An update as it travels: the columns of Push, Reply and Mail. */
-enum
-{
-  ROW_KEY,
-  ROW_VALUE,
-  ROW_COUNTER,
-  ROW_ORIGIN,
-  N_ROW
-};
-
-/* Feedback has the same first and last column, and these between. */
-enum
-{
-  FEEDBACK_KEY,
-  FEEDBACK_COUNTER,
-  FEEDBACK_ORIGIN,
-  FEEDBACK_KNEW
-};
-
-/* Columns of a Digest; a Want has the first alone. */
-enum
-{
-  DIGEST_KEY,
-  DIGEST_COUNTER,
-  DIGEST_ORIGIN,
-  N_DIGEST
-};
-
-/* What those who watch remember. */
+/* The monitor remembers this. */
 typedef struct
 {
   GHashTable *versions; /* set of all that were ever written */
-  GHashTable *columns;  /* key -> what each node had of it last */
+  QuoMap      columns;  /* key -> what each node had of it last */
   guint64     n_cells;
   guint64     n_sent;   /* updates */
   guint8     *reached;  /* bitmap */
@@ -276,135 +268,153 @@ typedef struct
   double      last;
 } QuoGossipGhost;
 
+static inline guint
+quo_gossip_n_entries (const QuoGossip *self)
+{
+  return 1 + (self->more != NULL ? self->more->entries->len : 0);
+}
+
+static inline Update
+quo_gossip_update_of (const QuoGossipEntry *entry)
+{
+  return (Update) { entry->key, entry->value, entry->counter, entry->origin };
+}
+
 /* store.c */
-QuoGossipEntry *quo_gossip_nth        (QuoGossip         *self,
-                                       guint              nth);
-const QuoGossipEntry *quo_gossip_nth_const (const QuoGossip *self,
-                                            guint            nth);
-QuoGossipEntry *quo_gossip_find       (QuoGossip         *self,
-                                       gint64             key);
-QuoGossipEntry *quo_gossip_get        (QuoGossip         *self,
-                                       gint64             key);
-QuoGossipMore  *quo_gossip_more       (QuoGossip         *self);
-gboolean        quo_gossip_is_newer   (guint32            counter,
-                                       guint32            origin,
-                                       const QuoGossipEntry *entry);
-gboolean        quo_gossip_takes      (QuoNode           *node,
-                                       guint32            counter,
-                                       guint32            origin,
-                                       const QuoGossipEntry *entry);
-gboolean        quo_gossip_merge      (QuoNode           *node,
-                                       QuoGossip         *self,
-                                       const gint64      *row,
-                                       gboolean           is_rumor);
-void            quo_gossip_age        (QuoNode           *node,
-                                       QuoGossip         *self);
-void            quo_gossip_show       (QuoNode           *node,
-                                       QuoGossip         *self);
-void            quo_gossip_clear      (gpointer           state);
+QuoGossipEntry *quo_gossip_nth      (const QuoGossip      *self,
+                                     guint                 nth);
+QuoGossipEntry *quo_gossip_find     (const QuoGossip      *self,
+                                     gint64                key);
+QuoGossipMore  *quo_gossip_more     (QuoGossip            *self);
+gboolean        quo_gossip_is_newer (guint32               counter,
+                                     guint32               origin,
+                                     const QuoGossipEntry *entry);
+gboolean        quo_gossip_takes    (QuoNode              *node,
+                                     guint32               counter,
+                                     guint32               origin,
+                                     const QuoGossipEntry *entry);
+gboolean        quo_gossip_merge    (QuoNode              *node,
+                                     QuoGossip            *self,
+                                     const Update         *row,
+                                     gboolean              is_rumor);
+void            quo_gossip_age      (QuoNode              *node,
+                                     QuoGossip            *self);
+void            quo_gossip_show     (QuoNode              *node,
+                                     QuoGossip            *self);
+void            quo_gossip_send     (QuoNode              *node,
+                                     QuoGossip            *self,
+                                     guint                 to,
+                                     guint                 message,
+                                     const Update         *rows,
+                                     guint                 n);
+guint           quo_gossip_leaf     (guint32               key);
+
+/* cycle.c */
+guint32  quo_gossip_cycle_at    (const QuoGossipOptions *options,
+                                 QuoTime                 time);
+void     quo_gossip_begin       (QuoNode                *node,
+                                 QuoGossip              *self);
+gboolean quo_gossip_needs_timer (QuoNode                *node,
+                                 QuoGossip              *self);
+void     quo_gossip_set_timer   (QuoNode                *node,
+                                 QuoGossip              *self,
+                                 gboolean                is_first);
+void     quo_gossip_end         (QuoNode                *node,
+                                 QuoGossip              *self);
+
 /* rumor.c */
-gboolean        quo_gossip_was_there  (const QuoGossipOptions *options,
-                                       const QuoGossip   *self,
-                                       const QuoGossipEntry *entry);
-gboolean        quo_gossip_is_active  (const QuoGossipOptions *options,
-                                       const QuoGossip   *self,
-                                       const QuoGossipEntry *entry);
-gboolean        quo_gossip_knew       (const QuoGossipOptions *options,
-                                       const QuoGossip   *self,
-                                       const QuoGossipEntry *entry,
-                                       const gint64      *row);
-void            quo_gossip_judge      (QuoNode           *node,
-                                       QuoGossip         *self);
-void            quo_gossip_sent_blind (QuoNode           *node,
-                                       QuoGossip         *self,
-                                       QuoGossipEntry    *entry);
-void            quo_gossip_was_known  (QuoNode           *node,
-                                       QuoGossip         *self,
-                                       QuoGossipEntry    *entry);
-void            quo_gossip_answer     (QuoNode           *node,
-                                       guint              to,
-                                       const gint64      *rows,
-                                       guint              n);
-void            quo_gossip_feedback   (QuoNode           *node,
-                                       QuoGossip         *self,
-                                       const QuoMessage  *message);
+gboolean quo_gossip_was_there  (const QuoGossipOptions *options,
+                                const QuoGossip        *self,
+                                const QuoGossipEntry   *entry);
+gboolean quo_gossip_is_active  (const QuoGossipOptions *options,
+                                const QuoGossip        *self,
+                                const QuoGossipEntry   *entry);
+gboolean quo_gossip_knew       (const QuoGossipOptions *options,
+                                const QuoGossip        *self,
+                                const QuoGossipEntry   *entry,
+                                const Update           *row);
+void     quo_gossip_judge      (QuoNode                *node,
+                                QuoGossip              *self);
+void     quo_gossip_was_known  (QuoNode                *node,
+                                QuoGossip              *self,
+                                QuoGossipEntry         *entry);
+void     quo_gossip_sent_blind (QuoNode                *node,
+                                QuoGossip              *self,
+                                QuoGossipEntry         *entry);
+void     quo_gossip_answer     (QuoNode                *node,
+                                guint                   to,
+                                const Feedback         *rows,
+                                guint                   n);
+void     quo_gossip_feedback   (QuoNode                *node,
+                                QuoGossip              *self,
+                                const QuoMessage       *message);
+
 /* anti-entropy.c */
-void            quo_gossip_digest     (QuoNode           *node,
-                                       QuoGossip         *self,
-                                       guint              to);
-void            quo_gossip_compare    (QuoNode           *node,
-                                       QuoGossip         *self,
-                                       const QuoMessage  *digest);
-void            quo_gossip_wanted     (QuoNode           *node,
-                                       QuoGossip         *self,
-                                       const QuoMessage  *want);
-void            quo_gossip_give       (QuoNode           *node,
-                                       QuoGossip         *self,
-                                       guint              to,
-                                       const gint64      *rows,
-                                       guint              n,
-                                       const guint8      *is_covered);
-void            quo_gossip_ask        (QuoNode           *node,
-                                       QuoGossip         *self,
-                                       guint              to,
-                                       const gint64      *rows,
-                                       guint              n);
-/* merkle.c */
-guint           quo_gossip_leaf       (guint32            key);
-void            quo_gossip_tree       (QuoNode           *node,
-                                       QuoGossip         *self,
-                                       guint              to);
-void            quo_gossip_descend    (QuoNode           *node,
-                                       QuoGossip         *self,
-                                       const QuoMessage  *tree);
-void            quo_gossip_leaves     (QuoNode           *node,
-                                       QuoGossip         *self,
-                                       const QuoMessage  *leaves);
+void quo_gossip_digest  (QuoNode          *node,
+                         QuoGossip        *self,
+                         guint             to);
+void quo_gossip_give    (QuoNode          *node,
+                         QuoGossip        *self,
+                         guint             to,
+                         const DigestItem *rows,
+                         guint             n,
+                         const guint8     *is_covered);
+void quo_gossip_ask     (QuoNode          *node,
+                         QuoGossip        *self,
+                         guint             to,
+                         const DigestItem *rows,
+                         guint             n);
+void quo_gossip_compare (QuoNode          *node,
+                         QuoGossip        *self,
+                         const QuoMessage *digest);
+void quo_gossip_wanted  (QuoNode          *node,
+                         QuoGossip        *self,
+                         const QuoMessage *want);
+
 /* write.c */
-void            quo_gossip_write      (QuoNode           *node,
-                                       QuoGossip         *self,
-                                       const QuoGossipPending *wish);
-void            quo_gossip_request    (QuoNode           *node,
-                                       gpointer           state,
-                                       const QuoOp       *op);
-void            quo_gossip_synced     (QuoNode       *node,
-                                       gpointer       state,
-                                       guint          write,
-                                       gconstpointer  item);
+void quo_gossip_write   (QuoNode                *node,
+                         QuoGossip              *self,
+                         const QuoGossipPending *wish);
+void quo_gossip_synced  (QuoNode                *node,
+                         gpointer                state,
+                         guint                   write,
+                         gconstpointer           item);
+void quo_gossip_request (QuoNode                *node,
+                         gpointer                state,
+                         const QuoOp            *op);
+
+/* merkle.c */
+void quo_gossip_tree    (QuoNode          *node,
+                         QuoGossip        *self,
+                         guint             to);
+void quo_gossip_descend (QuoNode          *node,
+                         QuoGossip        *self,
+                         const QuoMessage *tree);
+void quo_gossip_leaves  (QuoNode          *node,
+                         QuoGossip        *self,
+                         const QuoMessage *leaves);
+
 /* node.c */
-guint32         quo_gossip_cycle_at   (const QuoGossipOptions *options,
-                                       QuoTime            time);
-void            quo_gossip_begin      (QuoNode           *node,
-                                       QuoGossip         *self);
-void            quo_gossip_end        (QuoNode           *node,
-                                       QuoGossip         *self);
-void            quo_gossip_send       (QuoNode           *node,
-                                       QuoGossip         *self,
-                                       guint              to,
-                                       guint              message,
-                                       const gint64      *rows,
-                                       guint              n);
-void            quo_gossip_start      (QuoNode           *node,
-                                       gpointer           state);
-void            quo_gossip_restart    (QuoNode           *node,
-                                       gpointer           state);
-void            quo_gossip_receive    (QuoNode           *node,
-                                       gpointer           state,
-                                       const QuoMessage  *message);
-void            quo_gossip_timeout    (QuoNode           *node,
-                                       gpointer           state,
-                                       guint              timer,
-                                       gint64             arg);
-void            quo_gossip_command    (QuoNode           *node,
-                                       gpointer           state,
-                                       guint              command,
-                                       const gint64      *args);
+gboolean quo_gossip_pass_on (QuoNode          *node,
+                             QuoGossip        *self,
+                             guint             to,
+                             guint             message,
+                             const QuoMessage *asked,
+                             gboolean          is_told);
+void     quo_gossip_timeout (QuoNode          *node,
+                             gpointer          state,
+                             guint             timer,
+                             gint64            arg);
+void     quo_gossip_receive (QuoNode          *node,
+                             gpointer          state,
+                             const QuoMessage *message);
+
 /* measures.c */
-void            quo_gossip_check      (QuoCluster        *cluster,
-                                       gpointer           ghost,
-                                       guint              node);
-void            quo_gossip_finish     (QuoCluster        *cluster,
-                                       gpointer           ghost);
-void            quo_gossip_clear_ghost (gpointer          ghost);
+void quo_gossip_check       (QuoCluster *cluster,
+                             gpointer    ghost,
+                             guint       node);
+void quo_gossip_finish      (QuoCluster *cluster,
+                             gpointer    ghost);
+void quo_gossip_clear_ghost (gpointer    ghost);
 
 G_END_DECLS

@@ -29,13 +29,13 @@ static const char * const compare_names[] = { "full", "digest", "merkle", NULL }
 static const char * const knew_names[] = { "needed it", "knew it", NULL };
 
 static const QuoRoleSpec roles[] = {
-  [QUO_GOSSIP_SUSCEPTIBLE] = {
+  [ROLE_SUSCEPTIBLE] = {
     "susceptible", N_("Does not know any update"), QUO_TONE_NEUTRAL, FALSE
   },
-  [QUO_GOSSIP_INFECTIVE] = {
+  [ROLE_INFECTIVE] = {
     "infective", N_("Knows an update and passes it on"), QUO_TONE_WARN, FALSE
   },
-  [QUO_GOSSIP_REMOVED] = {
+  [ROLE_REMOVED] = {
     "removed", N_("Knows all it heard of and passes nothing on any more"),
     QUO_TONE_GOOD, FALSE
   },
@@ -43,12 +43,12 @@ static const QuoRoleSpec roles[] = {
 };
 
 static const QuoTransitionSpec transitions[] = {
-  { N_("an update comes"), QUO_GOSSIP_SUSCEPTIBLE, QUO_GOSSIP_INFECTIVE },
-  { N_("an update comes by mail"), QUO_GOSSIP_SUSCEPTIBLE, QUO_GOSSIP_REMOVED },
-  { N_("loses interest"), QUO_GOSSIP_INFECTIVE, QUO_GOSSIP_REMOVED },
-  { N_("a newer update comes"), QUO_GOSSIP_REMOVED, QUO_GOSSIP_INFECTIVE },
-  { N_("certificate dropped"), QUO_GOSSIP_INFECTIVE, QUO_GOSSIP_SUSCEPTIBLE },
-  { N_("certificate dropped"), QUO_GOSSIP_REMOVED, QUO_GOSSIP_SUSCEPTIBLE },
+  { N_("an update comes"), ROLE_SUSCEPTIBLE, ROLE_INFECTIVE },
+  { N_("an update comes by mail"), ROLE_SUSCEPTIBLE, ROLE_REMOVED },
+  { N_("loses interest"), ROLE_INFECTIVE, ROLE_REMOVED },
+  { N_("a newer update comes"), ROLE_REMOVED, ROLE_INFECTIVE },
+  { N_("certificate dropped"), ROLE_INFECTIVE, ROLE_SUSCEPTIBLE },
+  { N_("certificate dropped"), ROLE_REMOVED, ROLE_SUSCEPTIBLE },
   { NULL }
 };
 
@@ -56,7 +56,7 @@ static const QuoFieldSpec fields[] = {
   [FIELD_ROLE] = {
     "role", N_("What it is to its newest update"), QUO_SHAPE_SCALAR,
     QUO_STORAGE_VOLATILE, QUO_USE_ROLE, { NULL },
-    { { "role", QUO_TYPE_ENUM, role_names } }, QUO_GOSSIP_SUSCEPTIBLE
+    { { "role", QUO_TYPE_ENUM, role_names } }, ROLE_SUSCEPTIBLE
   },
   [FIELD_KNOWS] = {
     "knows", N_("Whether an update has reached it"), QUO_SHAPE_SCALAR,
@@ -362,6 +362,77 @@ size (gconstpointer state)
          + quo_array_bytes (self->more->pending);
 }
 
+static void
+start (QuoNode  *node,
+       gpointer  state)
+{
+  quo_gossip_begin (node, state);
+  quo_gossip_end (node, state);
+}
+
+/* Others will tell a restarted site again what they told it. It spreads its own
+ * updates anew, because it may have told nobody. */
+static void
+restart (QuoNode  *node,
+         gpointer  state)
+{
+  const QuoTable *own = quo_node_table (node, FIELD_OWN);
+
+  quo_gossip_begin (node, state);
+  for (guint i = 0; i < quo_table_n_rows (own); i++)
+    {
+      gint64 key;
+      const OwnRow *columns = (gconstpointer) quo_table_nth (own, i, &key);
+      const Update row = {
+        key, columns->value, columns->counter, quo_node_index (node)
+      };
+
+      quo_gossip_merge (node, state, &row, TRUE);
+    }
+  quo_gossip_end (node, state);
+}
+
+static void
+on_command (QuoNode      *node,
+            gpointer      state,
+            guint         command,
+            const gint64 *args)
+{
+  QuoGossip *self = state;
+  QuoGossipPending wish = { .key = (guint32) args[0], .client = QUO_NO_NODE };
+
+  quo_gossip_begin (node, self);
+  switch (command)
+    {
+    case COMMAND_UPDATE:
+      wish.value = (guint32) args[1];
+      quo_gossip_write (node, self, &wish);
+      break;
+    case COMMAND_DELETE:
+      quo_gossip_write (node, self, &wish);
+      break;
+    case COMMAND_TELL:
+    default:
+      if (args[0] >= 0 && args[0] < quo_node_n_nodes (node))
+        quo_gossip_pass_on (node, self, (guint) args[0], MESSAGE_PUSH, NULL, TRUE);
+      break;
+    }
+  quo_gossip_end (node, self);
+}
+
+static void
+clear (gpointer state)
+{
+  QuoGossip *self = state;
+
+  if (self->more == NULL)
+    return;
+
+  g_array_unref (self->more->entries);
+  g_array_unref (self->more->pending);
+  g_clear_pointer (&self->more, g_free);
+}
+
 const QuoProtocol quo_gossip = {
   .declaration = {
     .id = "gossip",
@@ -390,15 +461,15 @@ const QuoProtocol quo_gossip = {
   .behaviour = {
     .state_size = sizeof (QuoGossip),
     .ghost_size = sizeof (QuoGossipGhost),
-    .n_dice = N_CHANCES,
-    .start = quo_gossip_start,
-    .restart = quo_gossip_restart,
+    .n_dice = N_PURPOSES,
+    .start = start,
+    .restart = restart,
     .receive = quo_gossip_receive,
     .timeout = quo_gossip_timeout,
     .request = quo_gossip_request,
     .synced = quo_gossip_synced,
-    .command = quo_gossip_command,
-    .clear = quo_gossip_clear,
+    .command = on_command,
+    .clear = clear,
     .size = size,
     .check = quo_gossip_check,
     .finish = quo_gossip_finish,

@@ -1,10 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Who watches the whole cluster: invariants and figures. */
+/* The monitor checks the invariants and takes the figures. */
 
 #include "protocol/gossip/gossip-private.h"
-
-#include <string.h>
 
 /* A version and a cell for each node and key: beyond these nobody watches. */
 #define MAX_VERSIONS (1u << 20)
@@ -51,7 +49,6 @@ begin (QuoGossipGhost *self,
        guint           n_nodes)
 {
   self->versions = g_hash_table_new_full (version_hash, version_equal, g_free, NULL);
-  self->columns = g_hash_table_new_full (NULL, NULL, NULL, g_free);
   self->reached = g_new0 (guint8, n_nodes / 8 + 1);
 }
 
@@ -61,7 +58,7 @@ seen_of (QuoGossipGhost *self,
          guint32         key,
          guint           node)
 {
-  Seen *column = g_hash_table_lookup (self->columns, GUINT_TO_POINTER (key));
+  Seen *column = quo_map_lookup (&self->columns, key);
 
   if (column == NULL)
     {
@@ -69,7 +66,7 @@ seen_of (QuoGossipGhost *self,
         return NULL;
       self->n_cells += n_nodes;
       column = g_new0 (Seen, n_nodes);
-      g_hash_table_insert (self->columns, GUINT_TO_POINTER (key), column);
+      quo_map_insert (&self->columns, key, column);
     }
 
   return &column[node];
@@ -190,7 +187,7 @@ check_useful (QuoCluster      *cluster,
   if (state->more != NULL && state->more->entries->len > 0)
     return;
 
-  entry = quo_gossip_nth_const (state, 0);
+  entry = quo_gossip_nth (state, 0);
   if (entry->n_wasted > 0)
     quo_cluster_violate (cluster, INVARIANT_USEFUL_RESETS,
                          "%s was of use to somebody and still counts %u unnecessary "
@@ -203,21 +200,12 @@ static void
 forget (QuoGossipGhost *self,
         guint           node)
 {
-  GHashTableIter iter;
-  gpointer column;
+  gint64 key;
 
-  /* The order does not matter: nothing is put out. */
-  g_hash_table_iter_init (&iter, self->columns);
-  while (g_hash_table_iter_next (&iter, NULL, &column))
-    memset ((Seen *) column + node, 0, sizeof (Seen));
+  for (guint position = 0; quo_map_next (&self->columns, &position, &key, NULL);)
+    ((Seen *) quo_map_lookup (&self->columns, key))[node] = (Seen) { 0 };
 }
 
-/**
- * quo_gossip_check:
- * @cluster: all nodes
- * @ghost: what was seen so far
- * @node: the one that has just done something
- */
 void
 quo_gossip_check (QuoCluster *cluster,
                   gpointer    ghost,
@@ -247,29 +235,13 @@ quo_gossip_check (QuoCluster *cluster,
                          quo_cluster_label (cluster, node));
   if ((state->now & QUO_GOSSIP_NEW) == 0)
     return;
-  for (guint i = 0; (entry = quo_gossip_nth_const (state, i)) != NULL; i++)
+  for (guint i = 0; (entry = quo_gossip_nth (state, i)) != NULL; i++)
     if ((entry->flags & QUO_GOSSIP_FRESH) != 0)
       {
         watch_version (cluster, self, node, entry);
         watch_order (cluster, self, node, entry);
         measure (cluster, self, node, entry);
       }
-}
-
-static const QuoGossipEntry *
-entry_of (QuoCluster *cluster,
-          guint       node,
-          guint32     key)
-{
-  const QuoGossip *state = quo_cluster_state (cluster, node);
-  const QuoGossipEntry *entry;
-
-  for (guint i = 0; state != NULL
-                    && (entry = quo_gossip_nth_const (state, i)) != NULL; i++)
-    if (entry->key == key)
-      return entry;
-
-  return NULL;
 }
 
 /* A key that is deleted reads as one that never was. */
@@ -288,7 +260,7 @@ is_divergent (QuoCluster *cluster,
 
       if (quo_cluster_state (cluster, node) == NULL)
         continue;
-      entry = entry_of (cluster, node, key);
+      entry = quo_gossip_find (quo_cluster_state (cluster, node), key);
       here = entry != NULL ? entry->value : QUO_GOSSIP_NOTHING;
       if (is_any && here != value)
         return TRUE;
@@ -299,13 +271,7 @@ is_divergent (QuoCluster *cluster,
   return FALSE;
 }
 
-/**
- * quo_gossip_finish:
- * @cluster: all nodes
- * @ghost: what was seen
- *
- * Takes the figures of the whole run; none without an update.
- */
+/* Takes the figures of the whole run; none without an update. */
 void
 quo_gossip_finish (QuoCluster *cluster,
                    gpointer    ghost)
@@ -314,8 +280,7 @@ quo_gossip_finish (QuoCluster *cluster,
   double n = quo_cluster_n_nodes (cluster);
   guint64 n_messages = 0;
   guint n_divergent = 0;
-  GHashTableIter iter;
-  gpointer key;
+  gint64 key;
 
   if (self->n_reached == 0)
     return;
@@ -323,9 +288,8 @@ quo_gossip_finish (QuoCluster *cluster,
   for (guint i = 0; i < N_MESSAGES; i++)
     n_messages += quo_cluster_n_sent (cluster, i);
   /* The order does not matter: they are counted. */
-  g_hash_table_iter_init (&iter, self->columns);
-  while (g_hash_table_iter_next (&iter, &key, NULL))
-    if (is_divergent (cluster, GPOINTER_TO_UINT (key)))
+  for (guint position = 0; quo_map_next (&self->columns, &position, &key, NULL);)
+    if (is_divergent (cluster, (guint32) key))
       n_divergent++;
 
   quo_cluster_sample (cluster, MEASURE_RESIDUE, 1 - self->n_reached / n);
@@ -340,16 +304,12 @@ quo_gossip_finish (QuoCluster *cluster,
   quo_cluster_sample (cluster, MEASURE_DIVERGENT, n_divergent);
 }
 
-/**
- * quo_gossip_clear_ghost:
- * @ghost: what was seen
- */
 void
 quo_gossip_clear_ghost (gpointer ghost)
 {
   QuoGossipGhost *self = ghost;
 
   g_clear_pointer (&self->versions, g_hash_table_unref);
-  g_clear_pointer (&self->columns, g_hash_table_unref);
+  quo_map_clear_full (&self->columns, g_free);
   g_clear_pointer (&self->reached, g_free);
 }

@@ -5,17 +5,8 @@
 
 #include "protocol/gossip/gossip-private.h"
 
-/**
- * quo_gossip_was_there:
- * @options: the protocol's options
- * @self: a node's memory
- * @entry: one of its entries
- *
- * In synchronous cycles what a site does is decided by what it knew when the cycle
- * began: what came since counts from the next one.
- *
- * Returns: whether the node may use the entry now
- */
+/* In synchronous cycles a site acts on what it knew when the cycle began. An entry
+ * that came since counts from the next cycle. */
 gboolean
 quo_gossip_was_there (const QuoGossipOptions *options,
                       const QuoGossip        *self,
@@ -26,14 +17,7 @@ quo_gossip_was_there (const QuoGossipOptions *options,
              || entry->learnt != self->cycle);
 }
 
-/**
- * quo_gossip_is_active:
- * @options: the protocol's options
- * @self: a node's memory
- * @entry: one of its entries
- *
- * Returns: whether the node passes the entry on now
- */
+/* Returns whether the node passes the entry on now. */
 gboolean
 quo_gossip_is_active (const QuoGossipOptions *options,
                       const QuoGossip        *self,
@@ -44,24 +28,15 @@ quo_gossip_is_active (const QuoGossipOptions *options,
              || (entry->flags & QUO_GOSSIP_HOT) != 0);
 }
 
-/**
- * quo_gossip_knew:
- * @options: the protocol's options
- * @self: a node's memory
- * @entry: (nullable): what it knows of the update's key
- * @row: an update that has just come, and is not merged yet
- *
- * Returns: whether the contact was unnecessary: in synchronous cycles, whether the
- *   node knew the update when the cycle began
- */
+/* Returns whether the contact was unnecessary: in synchronous cycles, whether the
+ * node knew the update when the cycle began. */
 gboolean
 quo_gossip_knew (const QuoGossipOptions *options,
                  const QuoGossip        *self,
                  const QuoGossipEntry   *entry,
-                 const gint64           *row)
+                 const Update           *row)
 {
-  if (quo_gossip_is_newer ((guint32) row[ROW_COUNTER], (guint32) row[ROW_ORIGIN],
-                           entry))
+  if (quo_gossip_is_newer ((guint32) row->counter, (guint32) row->origin, entry))
     return FALSE;
 
   return quo_gossip_was_there (options, self, entry);
@@ -77,7 +52,8 @@ lose_interest (QuoNode        *node,
   quo_gossip_show (node, self);
 }
 
-/* One more contact that counts, or with a coin one toss. */
+/* Counts an unnecessary contact, or tosses the coin (Demers et al. 1987, section
+ * 1.4). */
 static void
 count (QuoNode        *node,
        QuoGossip      *self,
@@ -91,7 +67,7 @@ count (QuoNode        *node,
 
   if (options->stop == QUO_GOSSIP_COIN)
     {
-      if (quo_node_random_below (node, CHANCE_COIN, (guint64) options->k) == 0)
+      if (quo_node_random_below (node, PURPOSE_COIN, (guint64) options->k) == 0)
         lose_interest (node, self, entry);
       return;
     }
@@ -142,16 +118,10 @@ judge (QuoNode        *node,
     count (node, self, entry);
 }
 
-/**
- * quo_gossip_judge:
- * @node: a node whose cycle ends
- * @self: its memory
- *
- * A site that is asked does not choose how often: the counter is moved once a
- * cycle, by one when it was asked and nobody needed the update, back to 0 when
- * anybody did. A coin is tossed for each contact. Push alone is judged contact by
- * contact, see quo_gossip_feedback().
- */
+/* A site that is asked does not choose how often: the counter is moved once a cycle,
+ * by one when it was asked and nobody needed the update, back to 0 when anybody did.
+ * A coin is tossed for each contact. Push alone is judged contact by contact, see
+ * quo_gossip_feedback(). */
 void
 quo_gossip_judge (QuoNode   *node,
                   QuoGossip *self)
@@ -167,14 +137,7 @@ quo_gossip_judge (QuoNode   *node,
       judge (node, self, entry);
 }
 
-/**
- * quo_gossip_was_known:
- * @node: a node
- * @self: its memory
- * @entry: what somebody else knew already
- *
- * Counts an unnecessary contact.
- */
+/* Counts an unnecessary contact. */
 void
 quo_gossip_was_known (QuoNode        *node,
                       QuoGossip      *self,
@@ -188,14 +151,7 @@ quo_gossip_was_known (QuoNode        *node,
     entry->n_counted++;
 }
 
-/**
- * quo_gossip_sent_blind:
- * @node: a node
- * @self: its memory
- * @entry: what it has just sent
- *
- * Counts the contact when nobody says whether it was necessary: every one counts.
- */
+/* Counts the contact when nobody says whether it was necessary: every one counts. */
 void
 quo_gossip_sent_blind (QuoNode        *node,
                        QuoGossip      *self,
@@ -209,20 +165,12 @@ quo_gossip_sent_blind (QuoNode        *node,
     quo_gossip_was_known (node, self, entry);
 }
 
-/**
- * quo_gossip_answer:
- * @node: a node
- * @to: who sent it updates
- * @rows: @n times key, counter, origin and whether the node knew
- * @n: at least 1
- *
- * Says which of the updates were necessary, where that decides anything.
- */
+/* Says which of the updates were necessary, where that decides anything. */
 void
-quo_gossip_answer (QuoNode      *node,
-                   guint         to,
-                   const gint64 *rows,
-                   guint         n)
+quo_gossip_answer (QuoNode        *node,
+                   guint           to,
+                   const Feedback *rows,
+                   guint           n)
 {
   const QuoGossipOptions *options = quo_node_options (node);
 
@@ -231,24 +179,22 @@ quo_gossip_answer (QuoNode      *node,
       || options->stop == QUO_GOSSIP_NEVER)
     return;
 
-  quo_node_send_rows_counted (node, to, MESSAGE_FEEDBACK, rows, N_ROW, rows + N_ROW,
-                              (n - 1) * N_ROW, n - 1);
+  quo_node_send_rows (node, to, MESSAGE_FEEDBACK, rows, rows + 1, n - 1);
 }
 
 static void
-take_feedback (QuoNode      *node,
-               QuoGossip    *self,
-               const gint64 *row)
+take_feedback (QuoNode        *node,
+               QuoGossip      *self,
+               const Feedback *row)
 {
   const QuoGossipOptions *options = quo_node_options (node);
-  QuoGossipEntry *entry = quo_gossip_find (self, row[FEEDBACK_KEY]);
+  QuoGossipEntry *entry = quo_gossip_find (self, row->key);
 
-  /* Word of a version that the node itself has replaced meanwhile. */
-  if (entry == NULL || entry->counter != row[FEEDBACK_COUNTER]
-      || entry->origin != row[FEEDBACK_ORIGIN])
+  /* The node has replaced this version meanwhile. */
+  if (entry == NULL || entry->counter != row->counter || entry->origin != row->origin)
     return;
 
-  if (row[FEEDBACK_KNEW])
+  if (row->knew)
     {
       quo_gossip_was_known (node, self, entry);
       return;
@@ -262,18 +208,12 @@ take_feedback (QuoNode      *node,
   reset (node, entry);
 }
 
-/**
- * quo_gossip_feedback:
- * @node: a node
- * @self: its memory
- * @message: what the other site knew already
- */
 void
 quo_gossip_feedback (QuoNode          *node,
                      QuoGossip        *self,
                      const QuoMessage *message)
 {
-  take_feedback (node, self, message->fields);
+  take_feedback (node, self, quo_message_as (message, Feedback));
   for (guint i = 0; i < message->n_rows; i++)
-    take_feedback (node, self, message->rows + (gsize) i * N_ROW);
+    take_feedback (node, self, &quo_message_rows (message, Feedback)[i]);
 }

@@ -7,41 +7,17 @@
 
 #include "sim/table.h"
 
+#include "base/random.h"
+
 #include <string.h>
 
-/**
- * quo_gossip_nth:
- * @self: a node's memory
- * @nth: position, from 0
- *
- * Returns: (transfer none) (nullable): an entry, whose key is nothing when the
- *   place is free; %NULL past the last
- */
+/* Returns NULL past the last entry. A free entry has no key. */
 QuoGossipEntry *
-quo_gossip_nth (QuoGossip *self,
-                guint      nth)
+quo_gossip_nth (const QuoGossip *self,
+                guint            nth)
 {
   if (nth == 0)
-    return &self->first;
-  if (self->more == NULL || nth > self->more->entries->len)
-    return NULL;
-
-  return &g_array_index (self->more->entries, QuoGossipEntry, nth - 1);
-}
-
-/**
- * quo_gossip_nth_const:
- * @self: a node's memory
- * @nth: position, from 0
- *
- * Returns: (transfer none) (nullable): as quo_gossip_nth(), to look at
- */
-const QuoGossipEntry *
-quo_gossip_nth_const (const QuoGossip *self,
-                      guint            nth)
-{
-  if (nth == 0)
-    return &self->first;
+    return (QuoGossipEntry *) &self->first;
   if (self->more == NULL || nth > self->more->entries->len)
     return NULL;
 
@@ -69,21 +45,15 @@ position (const QuoGossip *self,
   return low;
 }
 
-/**
- * quo_gossip_find:
- * @self: a node's memory
- * @key: (interned): a key
- *
- * Returns: (transfer none) (nullable): what it knows of @key
- */
+/* Returns NULL for an unknown key. */
 QuoGossipEntry *
-quo_gossip_find (QuoGossip *self,
-                 gint64     key)
+quo_gossip_find (const QuoGossip *self,
+                 gint64           key)
 {
   QuoGossipEntry *entry;
 
   if (self->first.key == key)
-    return &self->first;
+    return quo_gossip_nth (self, 0);
   if (self->more == NULL)
     return NULL;
 
@@ -92,12 +62,6 @@ quo_gossip_find (QuoGossip *self,
   return entry != NULL && entry->key == key ? entry : NULL;
 }
 
-/**
- * quo_gossip_more:
- * @self: a node's memory
- *
- * Returns: (transfer none): the part that most nodes do without
- */
 QuoGossipMore *
 quo_gossip_more (QuoGossip *self)
 {
@@ -111,21 +75,16 @@ quo_gossip_more (QuoGossip *self)
   return self->more;
 }
 
-/**
- * quo_gossip_get:
- * @self: a node's memory
- * @key: (interned): a key, not nothing
- *
- * Returns: (transfer none): what it knows of @key, version 0 when that is nothing
- *   yet; moves when a further key comes
- */
-QuoGossipEntry *
-quo_gossip_get (QuoGossip *self,
-                gint64     key)
+/* Adds an unknown key with version 0. The entry moves when another key is added. */
+static QuoGossipEntry *
+get (QuoGossip *self,
+     gint64     key)
 {
   QuoGossipEntry fresh = { .key = (guint32) key };
   QuoGossipEntry *entry = quo_gossip_find (self, key);
   guint place;
+
+  g_assert (key != QUO_GOSSIP_NOTHING);
 
   if (entry != NULL)
     return entry;
@@ -141,17 +100,9 @@ quo_gossip_get (QuoGossip *self,
   return quo_gossip_nth (self, place + 1);
 }
 
-/**
- * quo_gossip_is_newer:
- * @counter: of a version
- * @origin: node that wrote it
- * @entry: (nullable): what is known already
- *
- * Versions are ordered by counter, then by node: two nodes that wrote at once
- * have the same counter, and everybody must choose the same one of them.
- *
- * Returns: whether the version is newer than @entry's
- */
+/* Versions are ordered by counter, then by node: two nodes that wrote at once have
+ * the same counter, and everybody must choose the same one of them. Returns whether
+ * the version is newer than @entry's. */
 gboolean
 quo_gossip_is_newer (guint32               counter,
                      guint32               origin,
@@ -163,16 +114,8 @@ quo_gossip_is_newer (guint32               counter,
   return origin > entry->origin;
 }
 
-/**
- * quo_gossip_takes:
- * @node: a node
- * @counter: of a version
- * @origin: node that wrote it
- * @entry: (nullable): what the node knows already
- *
- * Returns: whether the node prefers the version to @entry's: whether it is newer,
- *   but for the known faults
- */
+/* Returns whether the node prefers the version to @entry's: whether it is newer, but
+ * for the known faults. */
 gboolean
 quo_gossip_takes (QuoNode              *node,
                   guint32               counter,
@@ -194,12 +137,12 @@ quo_gossip_takes (QuoNode              *node,
  * cancel. */
 static gboolean
 is_useless (QuoNode              *node,
-            const gint64         *row,
+            const Update         *row,
             const QuoGossipEntry *entry)
 {
   const QuoGossipOptions *options = quo_node_options (node);
 
-  return entry == NULL && row[ROW_VALUE] == QUO_GOSSIP_NOTHING
+  return entry == NULL && row->value == QUO_GOSSIP_NOTHING
          && options->certificate_life > 0
          && options->strategy == QUO_GOSSIP_ANTI_ENTROPY;
 }
@@ -211,62 +154,55 @@ forget_own (QuoNode *node,
             gint64   key,
             guint32  counter)
 {
-  const gint64 *own = quo_table_get (quo_node_table (node, FIELD_OWN), key);
+  const OwnRow *own = (gconstpointer) quo_table_get (quo_node_table (node, FIELD_OWN),
+                                                     key);
 
-  if (own != NULL && own[1] <= counter)
+  if (own != NULL && own->counter <= counter)
     quo_node_remove_row (node, FIELD_OWN, key);
 }
 
 static void
 note_concurrent (QuoNode              *node,
                  const QuoGossipEntry *entry,
-                 const gint64         *row)
+                 const Update         *row)
 {
-  gint64 values[] = { row[ROW_KEY], MAX (row[ROW_ORIGIN], entry->origin),
-                      MIN (row[ROW_ORIGIN], entry->origin) };
+  const ConcurrentNote values = {
+    .key = row->key, .winner = MAX (row->origin, entry->origin),
+    .loser = MIN (row->origin, entry->origin)
+  };
 
-  quo_node_note (node, NOTE_CONCURRENT, values);
+  quo_node_note (node, NOTE_CONCURRENT, &values);
 }
 
-/**
- * quo_gossip_merge:
- * @node: a node
- * @self: its memory
- * @row: an update: key, value, counter, origin
- * @is_rumor: whether it is to be passed on
- *
- * Takes the update over when it is newer than what the node knows.
- *
- * Returns: whether it was
- */
+/* Takes the update over if it is newer, and returns whether it was. With @is_rumor
+ * the site will pass it on. */
 gboolean
 quo_gossip_merge (QuoNode      *node,
                   QuoGossip    *self,
-                  const gint64 *row,
+                  const Update *row,
                   gboolean      is_rumor)
 {
-  gint64 columns[] = { row[ROW_VALUE], row[ROW_COUNTER], row[ROW_ORIGIN],
-                       row[ROW_VALUE] == QUO_GOSSIP_NOTHING };
-  QuoGossipEntry *entry = quo_gossip_find (self, row[ROW_KEY]);
+  const DataRow columns = {
+    .value = row->value, .counter = row->counter, .origin = row->origin,
+    .deleted = row->value == QUO_GOSSIP_NOTHING
+  };
+  QuoGossipEntry *entry = quo_gossip_find (self, row->key);
 
-  if (row[ROW_KEY] == QUO_GOSSIP_NOTHING || is_useless (node, row, entry))
+  if (row->key == QUO_GOSSIP_NOTHING || is_useless (node, row, entry))
     return FALSE;
-  if (!quo_gossip_takes (node, (guint32) row[ROW_COUNTER],
-                         (guint32) row[ROW_ORIGIN], entry))
+  if (!quo_gossip_takes (node, (guint32) row->counter, (guint32) row->origin, entry))
     {
-      if (quo_gossip_is_newer ((guint32) row[ROW_COUNTER],
-                               (guint32) row[ROW_ORIGIN], entry))
+      if (quo_gossip_is_newer ((guint32) row->counter, (guint32) row->origin, entry))
         self->now |= QUO_GOSSIP_LEFT_NEWER;
       return FALSE;
     }
 
-  if (entry != NULL && row[ROW_COUNTER] == entry->counter
-      && row[ROW_ORIGIN] != entry->origin)
+  if (entry != NULL && row->counter == entry->counter && row->origin != entry->origin)
     note_concurrent (node, entry, row);
-  entry = quo_gossip_get (self, row[ROW_KEY]);
-  entry->value = (guint32) row[ROW_VALUE];
-  entry->counter = (guint32) row[ROW_COUNTER];
-  entry->origin = (guint32) row[ROW_ORIGIN];
+  entry = get (self, row->key);
+  entry->value = (guint32) row->value;
+  entry->counter = (guint32) row->counter;
+  entry->origin = (guint32) row->origin;
   entry->learnt = self->cycle;
   entry->flags = QUO_GOSSIP_FRESH | (is_rumor ? QUO_GOSSIP_HOT : 0);
   entry->n_wasted = 0;
@@ -274,7 +210,7 @@ quo_gossip_merge (QuoNode      *node,
   if (entry->origin != quo_node_index (node))
     forget_own (node, entry->key, entry->counter);
   self->now |= QUO_GOSSIP_NEW;
-  quo_node_set_row (node, FIELD_DATA, row[ROW_KEY], columns);
+  quo_node_set_row (node, FIELD_DATA, row->key, &columns);
   quo_node_set (node, FIELD_WASTED, 0);
 
   return TRUE;
@@ -289,21 +225,15 @@ drop (QuoNode   *node,
 
   forget_own (node, key, quo_gossip_nth (self, nth)->counter);
   quo_node_remove_row (node, FIELD_DATA, key);
-  quo_node_note (node, NOTE_DROPS, &key);
+  quo_node_note (node, NOTE_DROPS, &(DropsNote) { .key = key });
   if (nth == 0)
     memset (&self->first, 0, sizeof self->first);
   else
     g_array_remove_index (self->more->entries, nth - 1);
 }
 
-/**
- * quo_gossip_age:
- * @node: a node
- * @self: its memory
- *
- * Drops the death certificates that are past their life. Demers et al. 1987,
- * section 2: dropped before everybody has it, the deleted value comes back.
- */
+/* Drops the death certificates that are past their life. Demers et al. 1987, section
+ * 2: dropped before everybody has it, the deleted value comes back. */
 void
 quo_gossip_age (QuoNode   *node,
                 QuoGossip *self)
@@ -334,50 +264,43 @@ quo_gossip_age (QuoNode   *node,
     }
 }
 
-/**
- * quo_gossip_show:
- * @node: a node
- * @self: its memory
- *
- * Sets the fields that follow from what it knows: role, and whether it knows.
- */
+/* Sets the fields that follow from what it knows: role, and whether it knows. */
 void
 quo_gossip_show (QuoNode   *node,
                  QuoGossip *self)
 {
   const QuoGossipEntry *entry;
-  QuoGossipRole role = QUO_GOSSIP_SUSCEPTIBLE;
+  QuoGossipRole role = ROLE_SUSCEPTIBLE;
 
-  for (guint i = 0; (entry = quo_gossip_nth (self, i)) != NULL
-                    && role != QUO_GOSSIP_INFECTIVE; i++)
+  for (guint i = 0;
+       (entry = quo_gossip_nth (self, i)) != NULL && role != ROLE_INFECTIVE; i++)
     if ((entry->flags & QUO_GOSSIP_HOT) != 0)
-      role = QUO_GOSSIP_INFECTIVE;
+      role = ROLE_INFECTIVE;
     else if (entry->key != QUO_GOSSIP_NOTHING)
-      role = QUO_GOSSIP_REMOVED;
+      role = ROLE_REMOVED;
 
-  /* The fields are for others to see, and lie elsewhere in memory. */
-  if (role == self->role)
+  if (role == quo_node_role (node))
     return;
-  self->role = (guint8) role;
   quo_node_set (node, FIELD_ROLE, role);
-  quo_node_set (node, FIELD_KNOWS, role != QUO_GOSSIP_SUSCEPTIBLE);
+  quo_node_set (node, FIELD_KNOWS, role != ROLE_SUSCEPTIBLE);
 }
 
-/**
- * quo_gossip_clear:
- * @state: a node's memory
- *
- * Frees what it owns.
- */
 void
-quo_gossip_clear (gpointer state)
+quo_gossip_send (QuoNode      *node,
+                 QuoGossip    *self,
+                 guint         to,
+                 guint         message,
+                 const Update *rows,
+                 guint         n)
 {
-  QuoGossip *self = state;
+  g_assert (n >= 1);
 
-  if (self->more == NULL)
-    return;
+  self->n_sent += (gint32) n;
+  quo_node_send_rows (node, to, message, rows, rows + 1, n - 1);
+}
 
-  g_array_unref (self->more->entries);
-  g_array_unref (self->more->pending);
-  g_clear_pointer (&self->more, g_free);
+guint
+quo_gossip_leaf (guint32 key)
+{
+  return (guint) (quo_mix64 (key) % QUO_GOSSIP_N_LEAVES);
 }

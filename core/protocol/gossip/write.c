@@ -7,7 +7,7 @@
 static void
 mail (QuoNode      *node,
       QuoGossip    *self,
-      const gint64 *row)
+      const Update *row)
 {
   guint n = quo_node_n_neighbours (node);
 
@@ -16,8 +16,8 @@ mail (QuoNode      *node,
                      1);
 }
 
-/* The update's number is on disk: the world may see it. Not when a newer one came in
- * between or comes with it: then the node has nothing to tell. */
+/* The update is on disk, so others may see it. It is not mailed if a newer one came
+ * meanwhile or reached the disk with it. */
 static void
 publish (QuoNode                *node,
          QuoGossip              *self,
@@ -25,29 +25,23 @@ publish (QuoNode                *node,
          gboolean                is_outrun)
 {
   const QuoGossipOptions *options = quo_node_options (node);
-  gint64 row[] = { update->key, update->value, update->counter,
-                   quo_node_index (node) };
-  gint64 note[] = { update->key, update->value, update->counter };
+  Update row = { update->key, update->value, update->counter, quo_node_index (node) };
+  WritesNote note = { .key = row.key, .value = row.value, .counter = row.counter };
 
-  quo_node_note (node, update->value == QUO_GOSSIP_NOTHING ? NOTE_DELETES
-                                                           : NOTE_WRITES, note);
-  if (quo_gossip_merge (node, self, row, TRUE) && !is_outrun && options->has_mail)
-    mail (node, self, row);
+  quo_node_note (node,
+                 update->value == QUO_GOSSIP_NOTHING ? NOTE_DELETES : NOTE_WRITES,
+                 &note);
+  if (quo_gossip_merge (node, self, &row, TRUE) && !is_outrun && options->has_mail)
+    mail (node, self, &row);
   if (update->client != QUO_NO_NODE)
     quo_node_reply (node, (guint) update->client, update->serial, QUO_STATUS_OK,
                     update->value);
 }
 
-/**
- * quo_gossip_write:
- * @node: a node
- * @self: its memory
- * @wish: key, value and who waits for it
- *
- * Gives the update a number above that of what it replaces and above all that this
- * node ever gave. Both are on disk before anybody hears of them: a number that is given
- * twice would stand for two values, and what a client was told of must not be lost.
- */
+/* Gives the update a number above that of what it replaces and above all that this
+ * node ever gave. Both are on disk before anybody hears of them: a number that is
+ * given twice would stand for two values, and what a client was told of must not be
+ * lost. */
 void
 quo_gossip_write (QuoNode                *node,
                   QuoGossip              *self,
@@ -70,13 +64,13 @@ quo_gossip_write (QuoNode                *node,
   update.counter = (guint32) MAX (known, issued) + 1;
   quo_node_set (node, FIELD_ISSUED, update.counter);
   quo_node_set_row (node, FIELD_OWN, update.key,
-                    (gint64[]) { update.value, update.counter });
+                    &(OwnRow) { .value = update.value, .counter = update.counter });
   more = quo_gossip_more (self);
   g_array_append_val (more->pending, update);
   quo_node_sync (node, WRITE_ISSUED, more->n_taken + more->pending->len);
 }
 
-/* Whether one of the first so many updates is of the key too. */
+/* Returns whether one of the first @n updates has this key. */
 static gboolean
 has_another (const GArray *pending,
              guint32       key,
@@ -89,13 +83,8 @@ has_another (const GArray *pending,
   return FALSE;
 }
 
-/**
- * quo_gossip_synced:
- * @node: a node
- * @state: its memory
- * @write: the kind of write
- * @token: how many of the node's updates have their number on disk
- */
+/* The item counts the updates that are on disk. They are published together, so that
+ * one that is already outrun is not mailed. */
 void
 quo_gossip_synced (QuoNode       *node,
                    gpointer       state,
@@ -121,12 +110,6 @@ quo_gossip_synced (QuoNode       *node,
   quo_gossip_end (node, self);
 }
 
-/**
- * quo_gossip_request:
- * @node: a node
- * @state: its memory
- * @op: what a client asks; reads are answered from the node's own copy
- */
 void
 quo_gossip_request (QuoNode     *node,
                     gpointer     state,
@@ -151,10 +134,6 @@ quo_gossip_request (QuoNode     *node,
         wish.value = (guint32) op->value;
       quo_gossip_write (node, self, &wish);
       break;
-    case QUO_OP_CAS:
-    case QUO_OP_ADD:
-    case QUO_OP_APPEND:
-    case QUO_OP_TRANSACTION:
     default:
       /* Nobody decides alone what everybody's value is. */
       quo_node_reply (node, op->client, op->serial, QUO_STATUS_FAILED,
