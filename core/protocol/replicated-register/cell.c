@@ -4,12 +4,7 @@
 
 #include "protocol/replicated-register/replicated-private.h"
 
-/**
- * quo_replicated_form:
- * @options: the protocol's options
- *
- * Returns: how the type is kept and sent
- */
+/* Returns how the type is kept and sent. */
 QuoReplicatedForm
 quo_replicated_form (const QuoReplicatedOptions *options)
 {
@@ -28,12 +23,6 @@ quo_replicated_form (const QuoReplicatedOptions *options)
     }
 }
 
-/**
- * quo_replicated_n_columns:
- * @form: how a type is kept
- *
- * Returns: the columns of its rows
- */
 guint
 quo_replicated_n_columns (QuoReplicatedForm form)
 {
@@ -42,12 +31,6 @@ quo_replicated_n_columns (QuoReplicatedForm form)
   return n_columns[form];
 }
 
-/**
- * quo_replicated_cell_new:
- * @key: (interned): a key
- *
- * Returns: (transfer full): nothing written
- */
 QuoReplicatedCell *
 quo_replicated_cell_new (gint64 key)
 {
@@ -62,10 +45,6 @@ quo_replicated_cell_new (gint64 key)
   return cell;
 }
 
-/**
- * quo_replicated_cell_free:
- * @cell: (transfer full): what was held of a key
- */
 void
 quo_replicated_cell_free (QuoReplicatedCell *cell)
 {
@@ -97,13 +76,7 @@ position (const QuoReplicated *self,
   return low;
 }
 
-/**
- * quo_replicated_find:
- * @self: a node's memory
- * @key: (interned): a key
- *
- * Returns: (transfer none) (nullable): what it holds of the key
- */
+/* Returns NULL for an unknown key. */
 QuoReplicatedCell *
 quo_replicated_find (const QuoReplicated *self,
                      gint64               key)
@@ -118,13 +91,7 @@ quo_replicated_find (const QuoReplicated *self,
   return cell->key == key ? cell : NULL;
 }
 
-/**
- * quo_replicated_get:
- * @self: a node's memory
- * @key: (interned): a key
- *
- * Returns: (transfer none): what it holds of the key, nothing to begin with
- */
+/* Adds an empty cell for an unknown key. */
 QuoReplicatedCell *
 quo_replicated_get (QuoReplicated *self,
                     gint64         key)
@@ -226,10 +193,8 @@ take_bans (QuoReplicatedCell       *cell,
   for (guint i = 0; i < other->banned->len; i++)
     {
       gint64 element = g_array_index (other->banned, gint64, i);
-      gboolean is_known = FALSE;
+      gboolean is_known = quo_replicated_index_of (cell->banned, element) >= 0;
 
-      for (guint j = 0; j < cell->banned->len; j++)
-        is_known = is_known || g_array_index (cell->banned, gint64, j) == element;
       is_changed = is_changed || !is_known
                    || quo_set_contains (cell->store, element);
       if (!is_known)
@@ -262,14 +227,7 @@ merge_dots (QuoNode                 *node,
   return is_changed;
 }
 
-/**
- * quo_replicated_cell_merge:
- * @node: a node
- * @cell: what it holds of a key
- * @other: (transfer none): what another holds, or a delta
- *
- * Returns: whether @cell changed
- */
+/* Merges another replica's cell, or a delta. Returns whether @cell changed. */
 gboolean
 quo_replicated_cell_merge (QuoNode                 *node,
                            QuoReplicatedCell       *cell,
@@ -287,4 +245,16 @@ quo_replicated_cell_merge (QuoNode                 *node,
     default:
       return merge_dots (node, cell, other);
     }
+}
+
+/* Returns the position of a name in an array of them, or -1. */
+int
+quo_replicated_index_of (const GArray *names,
+                         gint64        name)
+{
+  for (guint i = 0; i < names->len; i++)
+    if (g_array_index (names, gint64, i) == name)
+      return (int) i;
+
+  return -1;
 }

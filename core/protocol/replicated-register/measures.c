@@ -6,20 +6,16 @@
 
 #include "base/random.h"
 
-/* Of all that the node shows; what it never heard of counts like what is empty. */
+/* Hashes all that the node shows. An unknown key counts like an empty one. */
 static guint64
 hash_of (const QuoReplicated *state)
 {
   guint64 hash = 0;
 
-  for (guint i = 0; i < state->cells->len; i++)
-    {
-      const QuoReplicatedCell *cell = g_ptr_array_index (state->cells, i);
-
-      if (cell->shown != 0)
-        hash += quo_mix64 (quo_mix64 ((guint64) cell->key)
-                           ^ ((guint64) cell->shown << 1));
-    }
+  quo_each_pointer (const QuoReplicatedCell, cell, state->cells)
+    if (cell->shown != 0)
+      hash += quo_mix64 (quo_mix64 ((guint64) cell->key)
+                         ^ ((guint64) cell->shown << 1));
 
   return hash;
 }
@@ -42,30 +38,19 @@ are_equal (QuoCluster               *cluster,
   return TRUE;
 }
 
-/**
- * quo_replicated_measure:
- * @cluster: all nodes
- * @self: what was seen so far
- * @node: the one that has just done something, or is down
- *
- * Keeps the time at which the replicas became equal.
- */
+/* Keeps the time at which the replicas became equal. */
 void
 quo_replicated_measure (QuoCluster         *cluster,
                         QuoReplicatedGhost *self,
-                        guint               node)
+                        guint               node,
+                        gboolean            is_touched)
 {
   const QuoReplicated *state = quo_cluster_state (cluster, node);
 
+  if (state != NULL && !is_touched && state->is_ready)
+    return;
   if (state != NULL)
-    {
-      self->n_bytes += state->now.n_bytes;
-      if (state->now.is_update)
-        self->last_update = quo_cluster_now (cluster);
-      else if (state->now.touched->len == 0 && state->is_ready)
-        return;
-      self->views[node].hash = hash_of (state);
-    }
+    self->views[node].hash = hash_of (state);
   if (self->last_update == QUO_TIME_NEVER)
     return;
 
@@ -110,13 +95,7 @@ count_divergent (QuoCluster               *cluster,
   return hashes->len - most;
 }
 
-/**
- * quo_replicated_finish:
- * @cluster: all nodes
- * @ghost: what was seen
- *
- * Takes the figures of the whole run; none without an update.
- */
+/* Takes the figures of the whole run; none without an update. */
 void
 quo_replicated_finish (QuoCluster *cluster,
                        gpointer    ghost)

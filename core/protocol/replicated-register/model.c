@@ -11,13 +11,7 @@
  * compared between replicas only. */
 #define PAIRS_MAX 160
 
-/**
- * quo_replicated_covers:
- * @seen: counts for each run
- * @update: an update
- *
- * Returns: whether it is among them
- */
+/* Returns whether the update is among those that @seen counts, by run. */
 gboolean
 quo_replicated_covers (const GArray              *seen,
                        const QuoReplicatedUpdate *update)
@@ -33,13 +27,9 @@ known_updates (const GArray *updates,
 {
   GPtrArray *known = g_ptr_array_new ();
 
-  for (guint i = 0; i < updates->len; i++)
-    {
-      QuoReplicatedUpdate *update = &g_array_index (updates, QuoReplicatedUpdate, i);
-
-      if (quo_replicated_covers (seen, update))
-        g_ptr_array_add (known, update);
-    }
+  quo_each (QuoReplicatedUpdate, update, updates)
+    if (quo_replicated_covers (seen, update))
+      g_ptr_array_add (known, update);
 
   return known;
 }
@@ -51,14 +41,10 @@ is_replaced (const GPtrArray           *known,
              const QuoReplicatedUpdate *update,
              gboolean                   is_set)
 {
-  for (guint i = 0; i < known->len; i++)
-    {
-      const QuoReplicatedUpdate *other = g_ptr_array_index (known, i);
-
-      if ((!is_set || other->value == update->value)
-          && quo_replicated_covers (other->saw, update))
-        return TRUE;
-    }
+  quo_each_pointer (const QuoReplicatedUpdate, other, known)
+    if ((!is_set || other->value == update->value)
+        && quo_replicated_covers (other->saw, update))
+      return TRUE;
 
   return FALSE;
 }
@@ -74,10 +60,8 @@ check_register (QuoCluster              *cluster,
   if (known->len == 0 && cell->lww.value == 0)
     return;
 
-  for (guint i = 0; i < known->len; i++)
+  quo_each_pointer (const QuoReplicatedUpdate, update, known)
     {
-      const QuoReplicatedUpdate *update = g_ptr_array_index (known, i);
-
       if (update->value != cell->lww.value
           || quo_stamp_compare (&update->stamp, &cell->lww.stamp) != 0)
         continue;
@@ -152,16 +136,13 @@ check_siblings (QuoCluster              *cluster,
 
   for (guint i = 0; i < quo_dot_store_n (cell->store); i++)
     g_array_append_val (values, quo_dot_store_nth (cell->store, i)->value);
-  for (guint i = 0; i < known->len; i++)
+  quo_each_pointer (const QuoReplicatedUpdate, update, known)
     {
-      const QuoReplicatedUpdate *update = g_ptr_array_index (known, i);
-      guint j = 0;
+      int j = quo_replicated_index_of (values, update->value);
 
       if (update->kind == QUO_OP_REMOVE || is_replaced (known, update, FALSE))
         continue;
-      while (j < values->len && g_array_index (values, gint64, j) != update->value)
-        j++;
-      if (j < values->len)
+      if (j >= 0)
         g_array_remove_index (values, j);
       else
         tell (cluster, node, cell->key, update->value, TRUE);
@@ -177,10 +158,8 @@ should_contain (const GPtrArray *known,
 {
   gboolean is_there = FALSE;
 
-  for (guint i = 0; i < known->len; i++)
+  quo_each_pointer (const QuoReplicatedUpdate, update, known)
     {
-      const QuoReplicatedUpdate *update = g_ptr_array_index (known, i);
-
       if (update->value != element || is_replaced (known, update, TRUE))
         continue;
       if (update->kind == QUO_OP_REMOVE && is_remove_wins)
@@ -200,30 +179,19 @@ check_set (QuoCluster              *cluster,
 {
   g_autoptr (GArray) elements = quo_set_elements (cell->store);
 
-  for (guint i = 0; i < known->len; i++)
-    {
-      const QuoReplicatedUpdate *update = g_ptr_array_index (known, i);
-
-      if (!quo_set_contains (cell->store, update->value)
-          && should_contain (known, update->value, is_remove_wins))
-        {
-          tell (cluster, node, cell->key, update->value, TRUE);
-          return;
-        }
-    }
+  quo_each_pointer (const QuoReplicatedUpdate, update, known)
+    if (!quo_set_contains (cell->store, update->value)
+        && should_contain (known, update->value, is_remove_wins))
+      {
+        tell (cluster, node, cell->key, update->value, TRUE);
+        return;
+      }
   for (guint i = 0; i < elements->len; i++)
     if (!should_contain (known, g_array_index (elements, gint64, i),
                          is_remove_wins))
       tell (cluster, node, cell->key, g_array_index (elements, gint64, i), FALSE);
 }
 
-/**
- * quo_replicated_check_model:
- * @cluster: all nodes
- * @self: what was seen so far
- * @node: a node that is up
- * @key: (interned): a key that came or changed
- */
 void
 quo_replicated_check_model (QuoCluster         *cluster,
                             QuoReplicatedGhost *self,
@@ -233,8 +201,7 @@ quo_replicated_check_model (QuoCluster         *cluster,
   const QuoReplicatedOptions *options = quo_cluster_options (cluster);
   const QuoReplicatedCell *cell =
     quo_replicated_find (quo_cluster_state (cluster, node), key);
-  const GArray *updates = g_hash_table_lookup (self->keys,
-                                               GSIZE_TO_POINTER ((gsize) key));
+  const GArray *updates = quo_map_lookup (&self->keys, key);
   QuoReplicatedForm form = quo_replicated_form (options);
   g_autoptr (GPtrArray) known = NULL;
 

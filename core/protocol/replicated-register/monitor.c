@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Who watches keeps, for each node, the set of updates that it knows of: its own,
- * and with each message merged those that the sender knew of when it sent. Held
- * against it is what the nodes show. */
+/* The monitor keeps the set of updates that each node knows of: its own, and those
+ * that the senders of merged messages knew. It compares that with what the nodes
+ * show. */
 
 #include "protocol/replicated-register/replicated-private.h"
 
@@ -77,8 +77,8 @@ free_updates (gpointer data)
 {
   GArray *updates = data;
 
-  for (guint i = 0; i < updates->len; i++)
-    g_array_unref (g_array_index (updates, QuoReplicatedUpdate, i).saw);
+  quo_each (QuoReplicatedUpdate, update, updates)
+    g_array_unref (update->saw);
   g_array_unref (updates);
 }
 
@@ -100,7 +100,6 @@ init (QuoReplicatedGhost *self,
                                          (GDestroyNotify) g_array_unref);
   self->contexts = g_hash_table_new_full (triple_hash, triple_equal, g_free,
                                           (GDestroyNotify) g_array_unref);
-  self->keys = g_hash_table_new_full (NULL, NULL, NULL, free_updates);
   self->last_update = QUO_TIME_NEVER;
   self->equal_since = QUO_TIME_NEVER;
 }
@@ -165,19 +164,18 @@ static GArray *
 updates_of (QuoReplicatedGhost *self,
             gint64              key)
 {
-  GArray *updates = g_hash_table_lookup (self->keys, GSIZE_TO_POINTER ((gsize) key));
+  GArray *updates = quo_map_lookup (&self->keys, key);
 
   if (updates == NULL)
     {
       updates = g_array_new (FALSE, TRUE, sizeof (QuoReplicatedUpdate));
-      g_hash_table_insert (self->keys, GSIZE_TO_POINTER ((gsize) key), updates);
+      quo_map_insert (&self->keys, key, updates);
     }
 
   return updates;
 }
 
-/* What a writer who is given the key's siblings replaces: those, and what those
- * replaced, whether it came this way or not. */
+/* A writer who is given the key's siblings replaces them and all that they replaced. */
 static GArray *
 given (QuoReplicatedGhost *self,
        const GArray       *seen,
@@ -186,32 +184,27 @@ given (QuoReplicatedGhost *self,
   const GArray *updates = updates_of (self, key);
   GArray *all = g_array_copy ((GArray *) seen);
 
-  for (guint i = 0; i < updates->len; i++)
-    {
-      const QuoReplicatedUpdate *update =
-        &g_array_index (updates, QuoReplicatedUpdate, i);
-
-      if (quo_replicated_covers (seen, update))
-        seen_merge (all, update->saw);
-    }
+  quo_each (const QuoReplicatedUpdate, update, updates)
+    if (quo_replicated_covers (seen, update))
+      seen_merge (all, update->saw);
 
   return all;
 }
 
 static GArray *
-replaced_by (QuoCluster             *cluster,
-             QuoReplicatedGhost     *self,
-             const QuoReplicatedNow *now,
-             const GArray           *seen)
+replaced_by (QuoCluster              *cluster,
+             QuoReplicatedGhost      *self,
+             const QuoReplicatedFact *fact,
+             const GArray            *seen)
 {
   const QuoReplicatedOptions *options = quo_cluster_options (cluster);
-  Triple context = { now->key, now->used, 0 };
+  Triple context = { fact->key, fact->context, 0 };
   GArray *known;
 
   if (options->type != QUO_REPLICATED_MV)
     return g_array_copy ((GArray *) seen);
-  if (options->context == QUO_REPLICATED_BY_REPLICA || now->kind == QUO_OP_APPEND)
-    return given (self, seen, now->key);
+  if (options->context == QUO_REPLICATED_BY_REPLICA || fact->op == QUO_OP_APPEND)
+    return given (self, seen, fact->key);
 
   known = g_hash_table_lookup (self->contexts, &context);
 
@@ -219,16 +212,17 @@ replaced_by (QuoCluster             *cluster,
 }
 
 static void
-watch_update (QuoCluster          *cluster,
-              QuoReplicatedGhost  *self,
-              QuoReplicatedView   *view,
-              const QuoReplicated *state)
+watch_update (QuoCluster              *cluster,
+              QuoReplicatedGhost      *self,
+              QuoReplicatedView       *view,
+              const QuoReplicatedFact *fact)
 {
-  const QuoReplicatedNow *now = &state->now;
-  GArray *updates = updates_of (self, now->key);
-  QuoReplicatedUpdate update = { .kind = now->kind, .value = now->value,
-                                 .stamp = now->stamp };
+  GArray *updates = updates_of (self, fact->key);
+  QuoReplicatedUpdate update = {
+    .kind = fact->op, .value = fact->value, .stamp = fact->stamp
+  };
 
+  self->last_update = quo_cluster_now (cluster);
   if (view->run < 0)
     {
       guint none = 0;
@@ -240,7 +234,7 @@ watch_update (QuoCluster          *cluster,
   update.nth = ++g_array_index (self->runs, guint, update.run);
   if (updates->len <= QUO_REPLICATED_WATCHED_MAX)
     {
-      update.saw = replaced_by (cluster, self, now, view->seen);
+      update.saw = replaced_by (cluster, self, fact, view->seen);
       g_array_append_val (updates, update);
     }
   if (view->seen->len <= update.run)
@@ -249,21 +243,22 @@ watch_update (QuoCluster          *cluster,
 }
 
 static void
-watch_context (QuoReplicatedGhost     *self,
-               const QuoReplicatedNow *now,
-               const GArray           *seen)
+watch_context (QuoReplicatedGhost      *self,
+               const QuoReplicatedFact *fact,
+               const GArray            *seen)
 {
-  Triple context = { now->key, now->gave, 0 };
+  Triple context = { fact->key, fact->context, 0 };
 
-  if (now->gave != 0 && !g_hash_table_contains (self->contexts, &context))
+  if (fact->context != 0 && !g_hash_table_contains (self->contexts, &context))
     g_hash_table_insert (self->contexts, g_memdup2 (&context, sizeof context),
-                         given (self, seen, now->key));
+                         given (self, seen, fact->key));
 }
 
 static void
 check_convergence (QuoCluster               *cluster,
                    const QuoReplicatedGhost *self,
-                   guint                     node)
+                   guint                     node,
+                   const GArray             *keys)
 {
   const QuoReplicated *state = quo_cluster_state (cluster, node);
 
@@ -275,9 +270,9 @@ check_convergence (QuoCluster               *cluster,
       if (there == NULL
           || !seen_equal (self->views[node].seen, self->views[other].seen))
         continue;
-      for (guint j = 0; j < state->now.touched->len; j++)
+      for (guint j = 0; j < keys->len; j++)
         {
-          gint64 key = g_array_index (state->now.touched, gint64, j);
+          gint64 key = g_array_index (keys, gint64, j);
           const QuoReplicatedCell *x = quo_replicated_find (state, key);
           const QuoReplicatedCell *y = quo_replicated_find (there, key);
 
@@ -295,12 +290,18 @@ check_convergence (QuoCluster               *cluster,
     }
 }
 
-/**
- * quo_replicated_check:
- * @cluster: all nodes
- * @ghost: what was seen so far
- * @node: the one that has just done something
- */
+static void
+watch_merge (QuoReplicatedGhost      *self,
+             QuoReplicatedView       *view,
+             const QuoReplicatedFact *fact)
+{
+  Triple sent = { fact->from, fact->session, fact->upto };
+  const GArray *seen = g_hash_table_lookup (self->moments, &sent);
+
+  if (seen != NULL)
+    seen_merge (view->seen, seen);
+}
+
 void
 quo_replicated_check (QuoCluster *cluster,
                       gpointer    ghost,
@@ -308,46 +309,44 @@ quo_replicated_check (QuoCluster *cluster,
 {
   QuoReplicatedGhost *self = ghost;
   const QuoReplicated *state = quo_cluster_state (cluster, node);
+  guint n_facts;
+  const QuoReplicatedFact *facts = quo_cluster_facts (cluster, QuoReplicatedFact,
+                                                      &n_facts);
+  g_autoptr (GArray) keys = g_array_new (FALSE, FALSE, sizeof (gint64));
   QuoReplicatedView *view;
   Triple moment;
 
   if (self->views == NULL)
     init (self, quo_cluster_n_nodes (cluster));
-  quo_replicated_measure (cluster, self, node);
+  view = &self->views[node];
+  if (state != NULL)
+    watch_start (view, state);
+  for (guint i = 0; i < n_facts; i++)
+    if (facts[i].kind == FACT_MERGED)
+      watch_merge (self, view, &facts[i]);
+    else if (facts[i].kind == FACT_UPDATED)
+      watch_update (cluster, self, view, &facts[i]);
+    else if (facts[i].kind == FACT_ANSWERED)
+      watch_context (self, &facts[i], view->seen);
+    else if (facts[i].kind == FACT_TOUCHED)
+      g_array_append_val (keys, facts[i].key);
+    else
+      self->n_bytes += (guint64) facts[i].value;
+  quo_replicated_measure (cluster, self, node, keys->len > 0);
   if (state == NULL)
     return;
-
-  view = &self->views[node];
-  watch_start (view, state);
-  if (state->now.is_taken)
-    {
-      Triple sent = { state->now.from, state->now.session, state->now.upto };
-      const GArray *seen = g_hash_table_lookup (self->moments, &sent);
-
-      if (seen != NULL)
-        seen_merge (view->seen, seen);
-    }
-  if (state->now.is_update)
-    watch_update (cluster, self, view, state);
-  watch_context (self, &state->now, view->seen);
   watch_disk (view, state);
-  if (!state->now.is_taken && !state->now.is_update
-      && state->n_changes + state->n_on_disk > 0)
+  if (keys->len == 0 && state->n_changes + state->n_on_disk > 0)
     return;
 
   moment = (Triple) { node, state->session, state->n_changes };
   g_hash_table_insert (self->moments, g_memdup2 (&moment, sizeof moment),
                        g_array_copy (view->seen));
-  for (guint i = 0; i < state->now.touched->len; i++)
-    quo_replicated_check_model (cluster, self, node,
-                                g_array_index (state->now.touched, gint64, i));
-  check_convergence (cluster, self, node);
+  for (guint i = 0; i < keys->len; i++)
+    quo_replicated_check_model (cluster, self, node, g_array_index (keys, gint64, i));
+  check_convergence (cluster, self, node, keys);
 }
 
-/**
- * quo_replicated_clear_ghost:
- * @ghost: what was seen
- */
 void
 quo_replicated_clear_ghost (gpointer ghost)
 {
@@ -364,5 +363,5 @@ quo_replicated_clear_ghost (gpointer ghost)
   g_clear_pointer (&self->runs, g_array_unref);
   g_clear_pointer (&self->moments, g_hash_table_unref);
   g_clear_pointer (&self->contexts, g_hash_table_unref);
-  g_clear_pointer (&self->keys, g_hash_table_unref);
+  quo_map_clear_full (&self->keys, free_updates);
 }

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "base/each.h"
 #include "crdt/counter.h"
 #include "crdt/register.h"
 #include "crdt/set.h"
@@ -26,6 +27,11 @@ enum
   FIELD_DONE
 };
 
+typedef struct { gint64 value, siblings; } StoreRow;
+typedef struct { gint64 key, value, time, counter, writer, life; } RegistersRow;
+typedef struct { gint64 key, replica, life, up, down; } CountsRow;
+typedef struct { gint64 key, replica, life, number, value, mark; } DotsRow;
+
 /* A whole state and a delta of each form; their order is that of QuoReplicatedForm,
  * state before delta. */
 enum
@@ -41,6 +47,9 @@ enum
   MESSAGE_BEHIND,
   N_MESSAGES
 };
+
+typedef struct { gint64 session, upto; } NothingNew;
+typedef struct { gint64 session, upto; } Ack;
 
 enum
 {
@@ -58,6 +67,10 @@ enum
   NOTE_SIBLINGS,
   NOTE_NEW_ID
 };
+
+typedef struct { gint64 key, value; } UpdatesNote;
+typedef struct { gint64 key, values; } SiblingsNote;
+typedef struct { gint64 life; } NewIdNote;
 
 enum
 {
@@ -88,10 +101,13 @@ enum
 
 enum
 {
-  CHANCE_PEER,
-  CHANCE_TIMER,
-  CHANCE_ID
+  PURPOSE_PEER,
+  PURPOSE_TIMER,
+  PURPOSE_ID
 };
+
+/* Every state and delta begins with these fields; its first row follows them. */
+typedef struct { gint64 session, since, upto; } Head;
 
 typedef enum
 {
@@ -195,39 +211,43 @@ typedef struct
   gint64 token;
 } QuoReplicatedPending;
 
-/* What the step that runs did, for those who watch. */
-typedef struct
+/* A replica tells the monitor these. */
+typedef enum
 {
-  gboolean  is_update; /* a client's update was done here */
-  QuoOpKind kind;
-  gint64    key;
-  gint64    value;   /* interned, or the amount of a counter */
-  QuoStamp  stamp;   /* of a register's write */
-  gint64    used;    /* context that came with it, 0: the replica's own */
-  gint64    gave;    /* context that goes back for the key */
-  gboolean  is_taken; /* a state or a delta was merged */
-  guint     from;
-  gint64    session; /* of the sender, as the message says */
-  gint64    upto;
-  guint     n_bytes; /* sent */
-  GArray   *touched; /* gint64 keys that came or changed */
-} QuoReplicatedNow;
+  FACT_UPDATED,  /* op, key, value, stamp; context: the client's, or 0 */
+  FACT_ANSWERED, /* key; context: what the client gets */
+  FACT_MERGED,   /* from, session, upto: as the message says */
+  FACT_TOUCHED,  /* key: it came or changed */
+  FACT_SENT      /* value: bytes */
+} QuoReplicatedFactKind;
 
 typedef struct
 {
-  GPtrArray *cells;   /* QuoReplicatedCell by key */
-  GArray    *pending; /* QuoReplicatedPending by token */
-  GArray    *groups;  /* QuoReplicatedGroup by number */
-  GArray    *peers;   /* QuoReplicatedPeer */
-  GArray    *parcels; /* QuoReplicatedParcel, the oldest first */
-  gint64     n_changes;  /* in this session, and writes asked for */
-  gint64     n_on_disk;  /* of those */
-  gint64     n_dropped;  /* groups up to this one are gone */
-  gint64     session;    /* since the node started: a random number */
+  QuoReplicatedFactKind kind;
+  gint64                key;
+  gint64                value; /* interned, or the amount of a counter */
+  gint64                context;
+  QuoOpKind             op;
+  QuoStamp              stamp;
+  guint                 from;
+  gint64                session;
+  gint64                upto;
+} QuoReplicatedFact;
+
+typedef struct
+{
+  GPtrArray *cells;     /* QuoReplicatedCell by key */
+  GArray    *pending;   /* QuoReplicatedPending by token */
+  GArray    *groups;    /* QuoReplicatedGroup by number */
+  GArray    *peers;     /* QuoReplicatedPeer */
+  GArray    *parcels;   /* QuoReplicatedParcel, the oldest first */
+  gint64     n_changes; /* in this session, and writes asked for */
+  gint64     n_on_disk; /* of those */
+  gint64     n_dropped; /* groups up to this one are gone */
+  gint64     session;   /* since the node started: a random number */
   guint      life;
-  QuoStamp   latest;     /* of all registers: the node's own Lamport or hybrid clock */
+  QuoStamp   latest;    /* of all registers: the node's own Lamport or hybrid clock */
   gboolean   is_ready;
-  QuoReplicatedNow now;
 } QuoReplicated;
 
 /* The columns of rows as they travel and lie on disk. */
@@ -247,7 +267,7 @@ typedef enum
 
 #define QUO_REPLICATED_WATCHED_MAX 4096
 
-/* An update as those know it who watch. */
+/* The monitor knows this of an update. */
 typedef struct
 {
   guint     run; /* a node from one start to the next */
@@ -258,7 +278,7 @@ typedef struct
   GArray   *saw; /* of guint for each run: what it replaces, where it does */
 } QuoReplicatedUpdate;
 
-/* A node as those see it who watch. */
+/* The monitor knows this of a node. */
 typedef struct
 {
   gint64  session;  /* 0: not started */
@@ -272,111 +292,110 @@ typedef struct
 
 typedef struct
 {
-  QuoReplicatedView *views;  /* n_nodes */
+  QuoReplicatedView *views;       /* n_nodes */
   guint              n_views;
-  GArray            *runs;   /* guint: updates of each */
-  GHashTable        *moments; /* (node, session, change) -> seen */
-  GHashTable        *contexts; /* (key, context) -> seen */
-  GHashTable        *keys;   /* key -> array of QuoReplicatedUpdate */
+  GArray            *runs;        /* guint: updates of each */
+  GHashTable        *moments;     /* (node, session, change) -> seen */
+  GHashTable        *contexts;    /* (key, context) -> seen */
+  QuoMap             keys;        /* key -> array of QuoReplicatedUpdate */
   QuoTime            last_update; /* QUO_TIME_NEVER: none */
   QuoTime            equal_since; /* QUO_TIME_NEVER: not now */
   guint64            n_bytes;
 } QuoReplicatedGhost;
 
 /* cell.c */
-QuoReplicatedForm  quo_replicated_form        (const QuoReplicatedOptions *options);
-guint              quo_replicated_n_columns   (QuoReplicatedForm        form);
-QuoReplicatedCell *quo_replicated_cell_new    (gint64                   key);
-void               quo_replicated_cell_free   (QuoReplicatedCell       *cell);
-QuoReplicatedCell *quo_replicated_find        (const QuoReplicated     *self,
-                                               gint64                   key);
-QuoReplicatedCell *quo_replicated_get         (QuoReplicated           *self,
-                                               gint64                   key);
-gboolean           quo_replicated_cell_merge  (QuoNode                 *node,
-                                               QuoReplicatedCell       *cell,
-                                               const QuoReplicatedCell *other);
-/* rows.c */
-void               quo_replicated_encode      (QuoNode                 *node,
-                                               const QuoReplicatedCell *cell,
-                                               GArray                  *rows);
-GPtrArray         *quo_replicated_decode      (QuoNode                 *node,
-                                               const gint64            *first,
-                                               const gint64            *rows,
-                                               guint                    n_rows);
-void               quo_replicated_to_disk     (QuoNode                 *node,
-                                               QuoReplicatedCell       *cell);
-void               quo_replicated_from_disk   (QuoNode                 *node,
-                                               QuoReplicated           *self);
-gint64             quo_replicated_context     (QuoNode                 *node,
-                                               const QuoDotContext     *seen);
-QuoDotContext     *quo_replicated_read_context (QuoNode                *node,
-                                                gint64                  name);
+QuoReplicatedForm  quo_replicated_form       (const QuoReplicatedOptions *options);
+guint              quo_replicated_n_columns  (QuoReplicatedForm           form);
+QuoReplicatedCell *quo_replicated_cell_new   (gint64                      key);
+void               quo_replicated_cell_free  (QuoReplicatedCell          *cell);
+QuoReplicatedCell *quo_replicated_find       (const QuoReplicated        *self,
+                                              gint64                      key);
+QuoReplicatedCell *quo_replicated_get        (QuoReplicated              *self,
+                                              gint64                      key);
+gboolean           quo_replicated_cell_merge (QuoNode                    *node,
+                                              QuoReplicatedCell          *cell,
+                                              const QuoReplicatedCell    *other);
+int                quo_replicated_index_of   (const GArray               *names,
+                                              gint64                      name);
+
 /* show.c */
-void               quo_replicated_show        (QuoNode                 *node,
-                                               QuoReplicated           *self,
-                                               QuoReplicatedCell       *cell);
-void               quo_replicated_show_role   (QuoNode                 *node,
-                                               const QuoReplicated     *self);
-/* update.c */
-void               quo_replicated_request     (QuoNode                 *node,
-                                               gpointer                 state,
-                                               const QuoOp             *op);
-void               quo_replicated_synced      (QuoNode       *node,
-                                               gpointer       state,
-                                               guint          write,
-                                               gconstpointer  item);
-/* node.c */
-guint              quo_replicated_id          (QuoNode                 *node,
-                                               const QuoReplicated     *self);
-void               quo_replicated_begin       (QuoReplicated           *self);
-void               quo_replicated_changed     (QuoNode                 *node,
-                                               QuoReplicated           *self,
-                                               GPtrArray               *deltas);
-void               quo_replicated_start       (QuoNode                 *node,
-                                               gpointer                 state);
-void               quo_replicated_restart     (QuoNode                 *node,
-                                               gpointer                 state);
-void               quo_replicated_receive     (QuoNode                 *node,
-                                               gpointer                 state,
-                                               const QuoMessage        *message);
-void               quo_replicated_timeout     (QuoNode                 *node,
-                                               gpointer                 state,
-                                               guint                    timer,
-                                               gint64                   arg);
-void               quo_replicated_clear       (gpointer                 state);
-/* sync.c */
-QuoReplicatedPeer *quo_replicated_peer        (QuoReplicated           *self,
-                                               guint                    peer);
-void               quo_replicated_contact     (QuoNode                 *node,
-                                               QuoReplicated           *self,
-                                               guint                    to);
-void               quo_replicated_post        (QuoNode                 *node,
-                                               QuoReplicated           *self);
-gboolean           quo_replicated_follows     (QuoNode                 *node,
-                                               QuoReplicated           *self,
-                                               const QuoMessage        *message);
-void               quo_replicated_answered    (QuoReplicated           *self,
-                                               const QuoMessage        *message);
-void               quo_replicated_keep        (QuoNode                 *node,
-                                               QuoReplicated           *self,
-                                               GPtrArray               *deltas);
-/* measures.c */
-void               quo_replicated_measure     (QuoCluster              *cluster,
-                                               QuoReplicatedGhost      *self,
-                                               guint                    node);
-void               quo_replicated_finish      (QuoCluster              *cluster,
-                                               gpointer                 ghost);
+void quo_replicated_show      (QuoNode             *node,
+                               QuoReplicatedCell   *cell);
+void quo_replicated_show_role (QuoNode             *node,
+                               const QuoReplicated *self);
+
 /* model.c */
-gboolean           quo_replicated_covers      (const GArray            *seen,
-                                               const QuoReplicatedUpdate *update);
-void               quo_replicated_check_model (QuoCluster              *cluster,
-                                               QuoReplicatedGhost      *self,
-                                               guint                    node,
-                                               gint64                   key);
+gboolean quo_replicated_covers      (const GArray              *seen,
+                                     const QuoReplicatedUpdate *update);
+void     quo_replicated_check_model (QuoCluster                *cluster,
+                                     QuoReplicatedGhost        *self,
+                                     guint                      node,
+                                     gint64                     key);
+
+/* rows.c */
+void           quo_replicated_encode       (QuoNode                 *node,
+                                            const QuoReplicatedCell *cell,
+                                            GArray                  *rows);
+GPtrArray     *quo_replicated_decode       (QuoNode                 *node,
+                                            const gint64            *first,
+                                            const gint64            *rows,
+                                            guint                    n_rows);
+void           quo_replicated_to_disk      (QuoNode                 *node,
+                                            QuoReplicatedCell       *cell);
+void           quo_replicated_from_disk    (QuoNode                 *node,
+                                            QuoReplicated           *self);
+gint64         quo_replicated_context      (QuoNode                 *node,
+                                            const QuoDotContext     *seen);
+QuoDotContext *quo_replicated_read_context (QuoNode                 *node,
+                                            gint64                   name);
+
+/* sync.c */
+void     quo_replicated_post     (QuoNode                 *node,
+                                  QuoReplicated           *self);
+void     quo_replicated_contact  (QuoNode                 *node,
+                                  QuoReplicated           *self,
+                                  guint                    to);
+gboolean quo_replicated_follows  (QuoNode                 *node,
+                                  QuoReplicated           *self,
+                                  const QuoMessage        *message);
+void     quo_replicated_answered (QuoReplicated           *self,
+                                  const QuoMessage        *message);
+void     quo_replicated_changed  (QuoNode                 *node,
+                                  QuoReplicated           *self,
+                                  GPtrArray               *deltas);
+void     quo_replicated_see      (QuoReplicated           *self,
+                                  const QuoReplicatedCell *cell);
+void     quo_replicated_merge    (QuoNode                 *node,
+                                  QuoReplicated           *self,
+                                  const QuoMessage        *message);
+
+/* node.c */
+void quo_replicated_start   (QuoNode  *node,
+                             gpointer  state);
+void quo_replicated_restart (QuoNode  *node,
+                             gpointer  state);
+
+/* update.c */
+void quo_replicated_request (QuoNode       *node,
+                             gpointer       state,
+                             const QuoOp   *op);
+void quo_replicated_synced  (QuoNode       *node,
+                             gpointer       state,
+                             guint          write,
+                             gconstpointer  item);
+
+/* measures.c */
+void quo_replicated_measure (QuoCluster         *cluster,
+                             QuoReplicatedGhost *self,
+                             guint               node,
+                             gboolean            is_touched);
+void quo_replicated_finish  (QuoCluster         *cluster,
+                             gpointer            ghost);
+
 /* monitor.c */
-void               quo_replicated_check       (QuoCluster              *cluster,
-                                               gpointer                 ghost,
-                                               guint                    node);
-void               quo_replicated_clear_ghost (gpointer                 ghost);
+void quo_replicated_check       (QuoCluster *cluster,
+                                 gpointer    ghost,
+                                 guint       node);
+void quo_replicated_clear_ghost (gpointer    ghost);
 
 G_END_DECLS

@@ -330,6 +330,65 @@ size (gconstpointer state)
          + quo_array_bytes (self->peers) + quo_array_bytes (self->parcels);
 }
 
+static void
+receive (QuoNode          *node,
+         gpointer          state,
+         const QuoMessage *message)
+{
+  QuoReplicated *self = state;
+
+  switch (message->kind)
+    {
+    case MESSAGE_ACK:
+    case MESSAGE_BEHIND:
+      quo_replicated_answered (self, message);
+      break;
+    case MESSAGE_NOTHING_NEW:
+      quo_replicated_follows (node, self, message);
+      break;
+    default:
+      /* Rows of another form were sent before the option "type" was changed. */
+      if (message->kind / 2 == quo_replicated_form (quo_node_options (node))
+          && quo_replicated_follows (node, self, message))
+        quo_replicated_merge (node, self, message);
+      break;
+    }
+}
+
+static void
+timeout (QuoNode  *node,
+         gpointer  state,
+         guint     timer,
+         gint64    arg)
+{
+  QuoReplicated *self = state;
+  const QuoReplicatedOptions *chosen = quo_node_options (node);
+  guint n_wanted = (guint) MIN (chosen->fanout, QUO_REPLICATED_MAX_FANOUT);
+  guint partners[QUO_REPLICATED_MAX_FANOUT];
+  guint n = quo_node_random_neighbours (node, PURPOSE_PEER, n_wanted, partners);
+
+  for (guint i = 0; i < n; i++)
+    quo_replicated_contact (node, self, partners[i]);
+  quo_node_set_timer (node, TIMER_GOSSIP,
+                      (QuoTime) ((1
+                                  + chosen->jitter
+                                    * (2 * quo_node_random_unit (node, PURPOSE_TIMER)
+                                       - 1))
+                                 * (double) chosen->interval));
+}
+
+static void
+clear (gpointer state)
+{
+  QuoReplicated *self = state;
+
+  g_clear_pointer (&self->cells, g_ptr_array_unref);
+  g_clear_pointer (&self->pending, g_array_unref);
+  g_clear_pointer (&self->groups, g_array_unref);
+  g_clear_pointer (&self->peers, g_array_unref);
+  g_clear_pointer (&self->parcels, g_array_unref);
+}
+
 const QuoProtocol quo_replicated_register = {
   .declaration = {
     .id = "replicated-register",
@@ -362,11 +421,11 @@ const QuoProtocol quo_replicated_register = {
     .ghost_size = sizeof (QuoReplicatedGhost),
     .start = quo_replicated_start,
     .restart = quo_replicated_restart,
-    .receive = quo_replicated_receive,
-    .timeout = quo_replicated_timeout,
+    .receive = receive,
+    .timeout = timeout,
     .request = quo_replicated_request,
     .synced = quo_replicated_synced,
-    .clear = quo_replicated_clear,
+    .clear = clear,
     .size = size,
     .check = quo_replicated_check,
     .finish = quo_replicated_finish,

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* A key's state as rows: so it travels, and so it lies on disk. */
+/* A key's state travels as rows, and lies on disk as rows. */
 
 #include "protocol/replicated-register/replicated-private.h"
 
@@ -13,36 +13,18 @@ static const guint disk_fields[] = {
   [QUO_REPLICATED_DOTS] = FIELD_DOTS,
 };
 
-/* A replica's id is its node and its life there. */
 static void
-split (QuoNode *node,
-       guint    replica,
-       gint64  *ret_node,
-       gint64  *ret_life)
+add_dot (QuoNode           *node,
+         gint64             key,
+         QuoDot             dot,
+         gint64             value,
+         QuoReplicatedMark  mark,
+         GArray            *rows)
 {
-  *ret_node = replica % quo_node_n_nodes (node);
-  *ret_life = replica / quo_node_n_nodes (node);
-}
+  guint n = quo_node_n_nodes (node);
+  DotsRow row = { key, dot.node_index % n, dot.node_index / n, dot.n, value, mark };
 
-static guint
-join (QuoNode      *node,
-      const gint64 *columns)
-{
-  return (guint) (columns[0] + columns[1] * quo_node_n_nodes (node));
-}
-
-static void
-add_dot (QuoNode          *node,
-         gint64            key,
-         QuoDot            dot,
-         gint64            value,
-         QuoReplicatedMark mark,
-         GArray           *rows)
-{
-  gint64 row[N_DOT_ROW] = { key, 0, 0, dot.n, value, mark };
-
-  split (node, dot.node_index, &row[1], &row[2]);
-  g_array_append_vals (rows, row, N_DOT_ROW);
+  g_array_append_vals (rows, &row, N_DOT_ROW);
 }
 
 static void
@@ -72,37 +54,36 @@ encode_dots (QuoNode                 *node,
              QUO_REPLICATED_BANNED, rows);
 }
 
-/**
- * quo_replicated_encode:
- * @node: a node
- * @cell: what it holds of a key, or a delta
- * @rows: (inout) (element-type gint64): where the columns of its rows are added
- */
+/* Appends the columns of the cell's rows to @rows, an array of gint64. */
 void
 quo_replicated_encode (QuoNode                 *node,
                        const QuoReplicatedCell *cell,
                        GArray                  *rows)
 {
+  guint n = quo_node_n_nodes (node);
+
   switch (quo_replicated_form (quo_node_options (node)))
     {
     case QUO_REPLICATED_REGISTER:
       {
         const QuoStamp *stamp = &cell->lww.stamp;
-        gint64 row[N_REGISTER_ROW] = { cell->key, cell->lww.value, stamp->time,
-                                       stamp->counter, 0, 0 };
+        RegistersRow row = {
+          cell->key, cell->lww.value, stamp->time, stamp->counter, stamp->replica % n,
+          stamp->replica / n
+        };
 
-        split (node, stamp->replica, &row[4], &row[5]);
-        g_array_append_vals (rows, row, N_REGISTER_ROW);
+        g_array_append_vals (rows, &row, N_REGISTER_ROW);
         break;
       }
     case QUO_REPLICATED_COUNTS:
       for (guint i = 0; i < quo_counter_n (cell->counter); i++)
         {
           const QuoCount *count = quo_counter_nth (cell->counter, i);
-          gint64 row[N_COUNT_ROW] = { cell->key, 0, 0, count->up, count->down };
+          CountsRow row = {
+            cell->key, count->replica % n, count->replica / n, count->up, count->down
+          };
 
-          split (node, count->replica, &row[1], &row[2]);
-          g_array_append_vals (rows, row, N_COUNT_ROW);
+          g_array_append_vals (rows, &row, N_COUNT_ROW);
         }
       break;
     case QUO_REPLICATED_DOTS:
@@ -112,18 +93,29 @@ quo_replicated_encode (QuoNode                 *node,
     }
 }
 
+/* A replica's id is made of its node and its life there. */
+static guint
+replica_of (QuoNode *node,
+            gint64   index,
+            gint64   life)
+{
+  return (guint) (index + life * quo_node_n_nodes (node));
+}
+
 static void
 decode_dot (QuoNode           *node,
             QuoReplicatedCell *cell,
-            const gint64      *row)
+            const DotsRow     *row)
 {
-  QuoDotted entry = { { join (node, row + 1), row[3] }, row[4], FALSE };
+  QuoDotted entry = {
+    { replica_of (node, row->replica, row->life), row->number }, row->value, FALSE
+  };
 
-  switch ((QuoReplicatedMark) row[5])
+  switch ((QuoReplicatedMark) row->mark)
     {
     case QUO_REPLICATED_VALUE:
     case QUO_REPLICATED_REMOVAL:
-      entry.is_remove = row[5] == QUO_REPLICATED_REMOVAL;
+      entry.is_remove = row->mark == QUO_REPLICATED_REMOVAL;
       quo_dot_store_put (cell->store, &entry);
       break;
     case QUO_REPLICATED_SEEN:
@@ -134,7 +126,7 @@ decode_dot (QuoNode           *node,
       break;
     case QUO_REPLICATED_BANNED:
     default:
-      g_array_append_val (cell->banned, row[4]);
+      g_array_append_val (cell->banned, row->value);
       break;
     }
 }
@@ -142,38 +134,27 @@ decode_dot (QuoNode           *node,
 static void
 decode_row (QuoNode           *node,
             QuoReplicatedCell *cell,
-            const gint64      *row)
+            gconstpointer      row)
 {
-  switch (quo_replicated_form (quo_node_options (node)))
-    {
-    case QUO_REPLICATED_REGISTER:
-      cell->lww = (QuoLwwRegister) { { row[2], row[3], join (node, row + 4) },
-                                     row[1] };
-      break;
-    case QUO_REPLICATED_COUNTS:
-      {
-        QuoCount count = { join (node, row + 1), row[3], row[4] };
+  QuoReplicatedForm form = quo_replicated_form (quo_node_options (node));
+  const RegistersRow *lww = row;
+  const CountsRow *count = row;
 
-        quo_counter_set (cell->counter, &count);
-        break;
-      }
-    case QUO_REPLICATED_DOTS:
-    default:
-      decode_dot (node, cell, row);
-      break;
-    }
+  if (form == QUO_REPLICATED_REGISTER)
+    cell->lww = (QuoLwwRegister) {
+      { lww->time, lww->counter, replica_of (node, lww->writer, lww->life) },
+      lww->value
+    };
+  else if (form == QUO_REPLICATED_COUNTS)
+    quo_counter_set (cell->counter, &(QuoCount) {
+      replica_of (node, count->replica, count->life), count->up, count->down
+    });
+  else
+    decode_dot (node, cell, row);
 }
 
-/**
- * quo_replicated_decode:
- * @node: a node
- * @first: the columns of the first row
- * @rows: those of the others
- * @n_rows: how many others there are
- *
- * Returns: (transfer full): what they hold, a #QuoReplicatedCell for each key in
- *   the order of the rows
- */
+/* Returns a new array with a cell for each key in the row @first and the other
+ * @rows. */
 GPtrArray *
 quo_replicated_decode (QuoNode      *node,
                        const gint64 *first,
@@ -202,50 +183,34 @@ quo_replicated_decode (QuoNode      *node,
   return cells;
 }
 
-/* A row's name on disk: "x", "x 0", "x 0.3", "x 0'1 seen". */
+/* Returns a row's name on disk: "x", "x 0", "x 0.3", "x 0'1 seen". A row of counts
+ * begins as one of dots does, and of a register only the key is read. */
 static gint64
-row_name (QuoNode      *node,
-          const gint64 *row)
+row_name (QuoNode       *node,
+          const DotsRow *row)
 {
-  const char *key = quo_node_text (node, row[0]);
+  const char *key = quo_node_text (node, row->key);
   QuoReplicatedForm form = quo_replicated_form (quo_node_options (node));
   g_autoptr (GString) name = g_string_new (key);
 
   if (form == QUO_REPLICATED_REGISTER)
-    return row[0];
+    return row->key;
 
-  g_string_append_printf (name, " %" G_GINT64_FORMAT, row[1]);
-  if (row[2] > 0)
-    g_string_append_printf (name, "'%" G_GINT64_FORMAT, row[2]);
-  if (form == QUO_REPLICATED_DOTS && row[5] == QUO_REPLICATED_SEEN_UPTO)
+  g_string_append_printf (name, " %" G_GINT64_FORMAT, row->replica);
+  if (row->life > 0)
+    g_string_append_printf (name, "'%" G_GINT64_FORMAT, row->life);
+  if (form == QUO_REPLICATED_DOTS && row->mark == QUO_REPLICATED_SEEN_UPTO)
     g_string_append (name, " seen");
-  else if (form == QUO_REPLICATED_DOTS && row[5] == QUO_REPLICATED_BANNED)
-    g_string_append_printf (name, " gone %" G_GINT64_FORMAT, row[4]);
+  else if (form == QUO_REPLICATED_DOTS && row->mark == QUO_REPLICATED_BANNED)
+    g_string_append_printf (name, " gone %" G_GINT64_FORMAT, row->value);
   else if (form == QUO_REPLICATED_DOTS)
-    g_string_append_printf (name, ".%" G_GINT64_FORMAT "%s", row[3],
-                            row[5] == QUO_REPLICATED_SEEN ? " seen" : "");
+    g_string_append_printf (name, ".%" G_GINT64_FORMAT "%s", row->number,
+                            row->mark == QUO_REPLICATED_SEEN ? " seen" : "");
 
   return quo_node_intern (node, name->str);
 }
 
-static gboolean
-contains (const GArray *names,
-          gint64        name)
-{
-  for (guint i = 0; i < names->len; i++)
-    if (g_array_index (names, gint64, i) == name)
-      return TRUE;
-
-  return FALSE;
-}
-
-/**
- * quo_replicated_to_disk:
- * @node: a node
- * @cell: what it holds of a key
- *
- * Brings the rows of the key in the durable field up to date.
- */
+/* Brings the rows of the key in the durable field up to date. */
 void
 quo_replicated_to_disk (QuoNode           *node,
                         QuoReplicatedCell *cell)
@@ -260,7 +225,7 @@ quo_replicated_to_disk (QuoNode           *node,
   for (guint i = 0; i < rows->len; i += n_columns)
     {
       const gint64 *row = &g_array_index (rows, gint64, i);
-      gint64 name = row_name (node, row);
+      gint64 name = row_name (node, (const DotsRow *) row);
       const gint64 *there = quo_table_get (quo_node_table (node, field), name);
 
       g_array_append_val (names, name);
@@ -268,17 +233,12 @@ quo_replicated_to_disk (QuoNode           *node,
         quo_node_set_row_counted (node, field, name, row, n_columns);
     }
   for (guint i = 0; i < cell->on_disk->len; i++)
-    if (!contains (names, g_array_index (cell->on_disk, gint64, i)))
+    if (quo_replicated_index_of (names, g_array_index (cell->on_disk, gint64, i)) < 0)
       quo_node_remove_row (node, field, g_array_index (cell->on_disk, gint64, i));
   g_array_unref (cell->on_disk);
   cell->on_disk = names;
 }
 
-/**
- * quo_replicated_from_disk:
- * @node: a node that starts again
- * @self: its memory, empty
- */
 void
 quo_replicated_from_disk (QuoNode       *node,
                           QuoReplicated *self)
@@ -297,14 +257,8 @@ quo_replicated_from_disk (QuoNode       *node,
     }
 }
 
-/**
- * quo_replicated_context:
- * @node: a node
- * @seen: which updates of a key a client has seen with its answer
- *
- * Returns: (interned): the same as text, "0:3 2.5": of replica 0 all up to the
- *   third, of replica 2 the fifth
- */
+/* Returns a context as an interned text. "0:3 2.5" means the first three updates of
+ * replica 0 and the fifth of replica 2. */
 gint64
 quo_replicated_context (QuoNode             *node,
                         const QuoDotContext *seen)
@@ -329,13 +283,7 @@ quo_replicated_context (QuoNode             *node,
   return text->len > 0 ? quo_node_intern (node, text->str) : 0;
 }
 
-/**
- * quo_replicated_read_context:
- * @node: a node
- * @name: (interned): what quo_replicated_context() gave; 0: nothing
- *
- * Returns: (transfer full): the updates that it names
- */
+/* Returns a new context from its interned text; 0 is the empty one. */
 QuoDotContext *
 quo_replicated_read_context (QuoNode *node,
                              gint64   name)

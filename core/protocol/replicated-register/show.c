@@ -77,17 +77,9 @@ show_counter (QuoNode          *node,
   return quo_node_intern (node, text);
 }
 
-/**
- * quo_replicated_show:
- * @node: a node
- * @self: its memory
- * @cell: what it holds of a key, just changed
- *
- * Works out what a reader of the key gets, and shows it.
- */
+/* Works out what a reader of the key gets, and shows it. */
 void
 quo_replicated_show (QuoNode           *node,
-                     QuoReplicated     *self,
                      QuoReplicatedCell *cell)
 {
   const QuoReplicatedOptions *options = quo_node_options (node);
@@ -118,16 +110,12 @@ quo_replicated_show (QuoNode           *node,
 
   cell->shown = shown;
   if (n_siblings > 1)
-    quo_node_note (node, NOTE_SIBLINGS, (gint64[]) { cell->key, shown });
+    quo_node_note (node, NOTE_SIBLINGS,
+                   &(SiblingsNote) { .key = cell->key, .values = shown });
   quo_node_set_row (node, FIELD_STORE, cell->key,
-                    (gint64[]) { shown, n_siblings });
+                    &(StoreRow) { .value = shown, .siblings = n_siblings });
 }
 
-/**
- * quo_replicated_show_role:
- * @node: a node
- * @self: its memory
- */
 void
 quo_replicated_show_role (QuoNode             *node,
                           const QuoReplicated *self)
@@ -142,6 +130,5 @@ quo_replicated_show_role (QuoNode             *node,
       if (quo_dot_store_n (cell->store) > 1)
         role = ROLE_SIBLINGS;
     }
-  if (role != quo_node_get (node, FIELD_ROLE))
-    quo_node_set (node, FIELD_ROLE, role);
+  quo_node_set (node, FIELD_ROLE, role);
 }

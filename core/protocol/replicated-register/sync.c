@@ -13,23 +13,16 @@ static const guint state_message[] = {
   [QUO_REPLICATED_DOTS] = MESSAGE_DOTS,
 };
 
-/**
- * quo_replicated_peer:
- * @self: a node's memory
- * @peer: another node
- *
- * Returns: (transfer none): how far the two know of each other; good until the next
- *   call
- */
-QuoReplicatedPeer *
-quo_replicated_peer (QuoReplicated *self,
-                     guint          peer)
+/* Returns how far the two know of each other; good until the next call. */
+static QuoReplicatedPeer *
+peer_of (QuoReplicated *self,
+         guint          peer)
 {
   QuoReplicatedPeer fresh = { peer, -1, 0, -1 };
 
-  for (guint i = 0; i < self->peers->len; i++)
-    if (g_array_index (self->peers, QuoReplicatedPeer, i).peer == peer)
-      return &g_array_index (self->peers, QuoReplicatedPeer, i);
+  quo_each (QuoReplicatedPeer, other, self->peers)
+    if (other->peer == peer)
+      return other;
   g_array_append_val (self->peers, fresh);
 
   return &g_array_index (self->peers, QuoReplicatedPeer, self->peers->len - 1);
@@ -45,7 +38,7 @@ forget_groups (QuoNode       *node,
   guint n = 0;
 
   for (guint i = 0; i < quo_node_n_neighbours (node); i++)
-    upto = MIN (upto, quo_replicated_peer (self, quo_node_neighbour (node, i))->acked);
+    upto = MIN (upto, peer_of (self, quo_node_neighbour (node, i))->acked);
   upto = MAX (upto, self->n_changes - options->buffer);
   while (n < self->groups->len
          && g_array_index (self->groups, QuoReplicatedGroup, n).number <= upto)
@@ -55,20 +48,12 @@ forget_groups (QuoNode       *node,
   self->n_dropped = MAX (self->n_dropped, upto);
 }
 
-/**
- * quo_replicated_keep:
- * @node: a node
- * @self: its memory, in which change number n_changes was made just now
- * @deltas: (element-type QuoReplicatedCell): what the change was; those kept are
- *   taken out
- *
- * Keeps the change for those neighbours that have not got it. Where whole states are
- * sent it is not kept, and deltas cannot begin before it if they are sent later.
- */
-void
-quo_replicated_keep (QuoNode       *node,
-                     QuoReplicated *self,
-                     GPtrArray     *deltas)
+/* Takes the deltas of the latest change and keeps them for neighbours that lack it.
+ * Nothing is kept while whole states are sent, so later deltas begin after it. */
+static void
+keep (QuoNode       *node,
+      QuoReplicated *self,
+      GPtrArray     *deltas)
 {
   const QuoReplicatedOptions *options = quo_node_options (node);
 
@@ -99,19 +84,17 @@ send_parcel (QuoNode                   *node,
   guint n_fields = N_HEAD + quo_replicated_n_columns (
                               quo_replicated_form (quo_node_options (node)));
 
-  self->now.n_bytes += parcel->columns->len * sizeof (gint64);
+  g_assert (parcel->upto <= self->n_on_disk);
+
+  quo_node_tell (node, &(QuoReplicatedFact) {
+    FACT_SENT, .value = parcel->columns->len * sizeof (gint64)
+  });
   quo_node_send_rows_counted (node, parcel->to, parcel->message, columns, n_fields,
                               columns + n_fields, parcel->columns->len - n_fields,
                               parcel->n_rows);
 }
 
-/**
- * quo_replicated_post:
- * @node: a node
- * @self: its memory
- *
- * Sends what has waited for the disk and need not any more.
- */
+/* Sends the messages whose changes have reached the disk. */
 void
 quo_replicated_post (QuoNode       *node,
                      QuoReplicated *self)
@@ -152,15 +135,14 @@ send_rows (QuoNode       *node,
 }
 
 static void
-say (QuoNode       *node,
-     QuoReplicated *self,
-     guint          to,
-     guint          message,
-     gint64         session,
-     gint64         upto)
+say (QuoNode *node,
+     guint    to,
+     guint    message,
+     gint64   session,
+     gint64   upto)
 {
-  self->now.n_bytes += 2 * sizeof (gint64);
-  quo_node_send (node, to, message, (gint64[]) { session, upto });
+  quo_node_tell (node, &(QuoReplicatedFact) { FACT_SENT, .value = sizeof (Ack) });
+  quo_node_send (node, to, message, &(Ack) { .session = session, .upto = upto });
 }
 
 static void
@@ -188,46 +170,36 @@ send_group (QuoNode       *node,
   g_autoptr (GArray) rows = g_array_new (FALSE, FALSE, sizeof (gint64));
   QuoReplicated join = { 0 };
 
+  g_assert (since >= self->n_dropped && since < self->n_changes);
+
   join.cells =
     g_ptr_array_new_with_free_func ((GDestroyNotify) quo_replicated_cell_free);
-  for (guint i = 0; i < self->groups->len; i++)
-    {
-      const QuoReplicatedGroup *group =
-        &g_array_index (self->groups, QuoReplicatedGroup, i);
-
-      if (group->number > since)
-        quo_replicated_cell_merge (node,
-                                   quo_replicated_get (&join, group->delta->key),
-                                   group->delta);
-    }
+  quo_each (const QuoReplicatedGroup, group, self->groups)
+    if (group->number > since)
+      quo_replicated_cell_merge (node,
+                                 quo_replicated_get (&join, group->delta->key),
+                                 group->delta);
   for (guint i = 0; i < join.cells->len; i++)
     quo_replicated_encode (node, g_ptr_array_index (join.cells, i), rows);
   g_ptr_array_unref (join.cells);
 
   /* A removal of what was not there changes nothing. */
   if (rows->len == 0)
-    say (node, self, to, MESSAGE_NOTHING_NEW, self->session, self->n_changes);
+    say (node, to, MESSAGE_NOTHING_NEW, self->session, self->n_changes);
   else
     send_rows (node, self, to,
                state_message[quo_replicated_form (quo_node_options (node))] + 1,
                since, rows);
 }
 
-/**
- * quo_replicated_contact:
- * @node: a node
- * @self: its memory
- * @to: whom it chose
- *
- * Sends what @to may not have.
- */
+/* Sends what @to may not have. */
 void
 quo_replicated_contact (QuoNode       *node,
                         QuoReplicated *self,
                         guint          to)
 {
   const QuoReplicatedOptions *options = quo_node_options (node);
-  gint64 since = quo_replicated_peer (self, to)->acked;
+  gint64 since = peer_of (self, to)->acked;
 
   if (options->sync != QUO_REPLICATED_DELTA)
     send_state (node, self, to);
@@ -238,22 +210,14 @@ quo_replicated_contact (QuoNode       *node,
   else if (since < self->n_changes)
     send_group (node, self, to, since);
   else
-    say (node, self, to, MESSAGE_NOTHING_NEW, self->session, self->n_changes);
+    say (node, to, MESSAGE_NOTHING_NEW, self->session, self->n_changes);
   if (quo_node_has_fault (node, FAULT_DELTAS_OVERTAKE))
-    quo_replicated_peer (self, to)->acked = self->n_changes;
+    peer_of (self, to)->acked = self->n_changes;
 }
 
-/**
- * quo_replicated_follows:
- * @node: a node
- * @self: its memory
- * @message: a state, a delta, or word that there is none
- *
- * Answers the message in delta mode. In state mode a delta is one from before.
- *
- * Returns: whether what @message holds may be merged: a delta only when all that
- *   came before it is here, which a node that lost its memory has not
- */
+/* Answers the message in delta mode. In state mode a delta is one from before.
+ * Returns whether what @message holds may be merged: a delta only when all that came
+ * before it is here, which a node that lost its memory has not. */
 gboolean
 quo_replicated_follows (QuoNode          *node,
                         QuoReplicated    *self,
@@ -261,9 +225,10 @@ quo_replicated_follows (QuoNode          *node,
 {
   const QuoReplicatedOptions *options = quo_node_options (node);
   gboolean is_empty = message->kind == MESSAGE_NOTHING_NEW;
-  QuoReplicatedPeer *peer = quo_replicated_peer (self, message->from);
-  gint64 session = message->fields[0];
-  gint64 since = message->fields[1];
+  QuoReplicatedPeer *peer = peer_of (self, message->from);
+  const Head *head = (const Head *) message->fields;
+  gint64 session = head->session;
+  gint64 since = is_empty ? quo_message_as (message, NothingNew)->upto : head->since;
 
   /* Where states are sent nobody is told what is missing: one will come. */
   if (options->sync != QUO_REPLICATED_DELTA)
@@ -276,33 +241,103 @@ quo_replicated_follows (QuoNode          *node,
     }
   if (since > peer->heard && !quo_node_has_fault (node, FAULT_DELTAS_OVERTAKE))
     {
-      say (node, self, message->from, MESSAGE_BEHIND, session, peer->heard);
+      say (node, message->from, MESSAGE_BEHIND, session, peer->heard);
       return FALSE;
     }
   if (is_empty)
     return FALSE;
-  peer->heard = MAX (peer->heard, message->fields[2]);
-  say (node, self, message->from, MESSAGE_ACK, session, message->fields[2]);
+  peer->heard = MAX (peer->heard, head->upto);
+  say (node, message->from, MESSAGE_ACK, session, head->upto);
 
   return TRUE;
 }
 
-/**
- * quo_replicated_answered:
- * @self: a node's memory
- * @message: an Ack, or Behind
- */
 void
 quo_replicated_answered (QuoReplicated    *self,
                          const QuoMessage *message)
 {
-  QuoReplicatedPeer *peer = quo_replicated_peer (self, message->from);
+  const Ack *m = quo_message_as (message, Ack);
+  QuoReplicatedPeer *peer = peer_of (self, message->from);
 
-  if (message->fields[0] != self->session)
+  if (m->session != self->session)
     return;
-  /* One that overtook a later one costs a change sent twice, no more. */
+  /* A reordered answer costs no more than a change that is sent twice. */
   if (message->kind == MESSAGE_ACK)
-    peer->acked = MAX (peer->acked, message->fields[1]);
+    peer->acked = MAX (peer->acked, m->upto);
   else
-    peer->acked = MIN (peer->acked, message->fields[1]);
+    peer->acked = MIN (peer->acked, m->upto);
+}
+
+/* Shows the change, writes it to disk and keeps it to be sent on. */
+void
+quo_replicated_changed (QuoNode       *node,
+                        QuoReplicated *self,
+                        GPtrArray     *deltas)
+{
+  quo_each_pointer (const QuoReplicatedCell, delta, deltas)
+    {
+      QuoReplicatedCell *cell = quo_replicated_get (self, delta->key);
+
+      quo_replicated_see (self, cell);
+      quo_replicated_show (node, cell);
+      quo_replicated_to_disk (node, cell);
+    }
+  quo_replicated_show_role (node, self);
+  self->n_changes++;
+  keep (node, self, deltas);
+  quo_node_sync (node, WRITE_STATE, self->n_changes);
+}
+
+void
+quo_replicated_see (QuoReplicated           *self,
+                    const QuoReplicatedCell *cell)
+{
+  if (quo_stamp_compare (&cell->lww.stamp, &self->latest) > 0)
+    self->latest = cell->lww.stamp;
+}
+
+/* The mistake: all updates of a replica up to the latest count as seen, although some
+ * may still be on their way. */
+static void
+claim_all_before (QuoReplicatedCell       *cell,
+                  const QuoReplicatedCell *other)
+{
+  for (guint i = 0; i < quo_dot_store_n (other->store); i++)
+    quo_dot_context_add_upto (quo_dot_store_context (cell->store),
+                              quo_dot_store_nth (other->store, i)->dot);
+}
+
+/* Takes a state or a delta over. What is new is kept to be sent on as it came. */
+void
+quo_replicated_merge (QuoNode          *node,
+                      QuoReplicated    *self,
+                      const QuoMessage *message)
+{
+  const Head *head = (const Head *) message->fields;
+  g_autoptr (GPtrArray) cells = quo_replicated_decode (
+    node, message->fields + N_HEAD, message->rows, message->n_rows);
+  g_autoptr (GPtrArray) changed =
+    g_ptr_array_new_with_free_func ((GDestroyNotify) quo_replicated_cell_free);
+
+  quo_node_tell (node, &(QuoReplicatedFact) {
+    FACT_MERGED, .from = message->from, .session = head->session, .upto = head->upto
+  });
+  g_ptr_array_set_free_func (cells, NULL);
+  for (guint i = 0; i < cells->len; i++)
+    {
+      QuoReplicatedCell *other = g_ptr_array_index (cells, i);
+      QuoReplicatedCell *cell = quo_replicated_get (self, other->key);
+
+      gboolean has_changed = quo_replicated_cell_merge (node, cell, other);
+
+      quo_node_tell (node, &(QuoReplicatedFact) { FACT_TOUCHED, other->key });
+      if (quo_node_has_fault (node, FAULT_DELTAS_OVERTAKE))
+        claim_all_before (cell, other);
+      if (has_changed)
+        g_ptr_array_add (changed, other);
+      else
+        quo_replicated_cell_free (other);
+    }
+  if (changed->len > 0)
+    quo_replicated_changed (node, self, changed);
 }

@@ -6,10 +6,8 @@
 
 #include "sim/table.h"
 
-#include <string.h>
-
-/* Lamport and hybrid clocks are one a node: what it writes to one register comes after
- * what it has read in another. A wall clock only has to pass the value that is there. */
+/* A node has one Lamport or hybrid clock for all registers, so a write comes after
+ * all that it has read. A wall clock only has to pass the register's own stamp. */
 static QuoStamp
 next_stamp (QuoNode                 *node,
             const QuoReplicated     *self,
@@ -95,7 +93,7 @@ update_register (QuoNode           *node,
       return TRUE;
     }
 
-  /* Who appends has merged all that is here. */
+  /* An append has merged all siblings that are here. */
   if (options->context == QUO_REPLICATED_BY_CLIENT && op->kind != QUO_OP_APPEND)
     read = quo_replicated_read_context (node, op->context);
   if (op->kind == QUO_OP_REMOVE)
@@ -137,21 +135,6 @@ update_counter (QuoNode           *node,
 }
 
 static gboolean
-is_banned (const QuoReplicatedCell *cell,
-           gint64                   element,
-           guint                   *ret_index)
-{
-  for (guint i = 0; i < cell->banned->len; i++)
-    if (g_array_index (cell->banned, gint64, i) == element)
-      {
-        *ret_index = i;
-        return TRUE;
-      }
-
-  return FALSE;
-}
-
-static gboolean
 update_set (QuoNode           *node,
             QuoReplicatedCell *cell,
             guint              replica,
@@ -161,20 +144,20 @@ update_set (QuoNode           *node,
   const QuoReplicatedOptions *options = quo_node_options (node);
   gboolean is_unseen = quo_node_has_fault (node, FAULT_REMOVE_UNSEEN)
                        && options->type == QUO_REPLICATED_OR_SET;
-  guint i;
+  int ban = quo_replicated_index_of (cell->banned, op->value);
 
   if (op->value == 0)
     return FALSE;
   if (op->kind == QUO_OP_ADD || op->kind == QUO_OP_APPEND)
     {
-      if (is_banned (cell, op->value, &i))
-        g_array_remove_index (cell->banned, i);
+      if (ban >= 0)
+        g_array_remove_index (cell->banned, (guint) ban);
       return quo_set_add (cell->store, replica, op->value, delta->store);
     }
   if (op->kind != QUO_OP_REMOVE)
     return FALSE;
 
-  if (is_unseen && !is_banned (cell, op->value, &i))
+  if (is_unseen && ban < 0)
     {
       g_array_append_val (cell->banned, op->value);
       g_array_append_val (delta->banned, op->value);
@@ -207,6 +190,23 @@ answer (QuoNode                    *node,
                                pending->value, pending->context);
 }
 
+/* An answer has what the key shows now. */
+static void
+fill_answer (QuoNode              *node,
+             QuoReplicated        *self,
+             gint64                key,
+             QuoReplicatedPending *pending)
+{
+  const QuoReplicatedCell *cell = quo_replicated_find (self, key);
+
+  pending->value = cell != NULL ? cell->shown : 0;
+  pending->context = context_of (node, cell);
+  pending->token = self->n_changes;
+  quo_node_tell (node, &(QuoReplicatedFact) {
+    FACT_ANSWERED, key, .context = pending->context
+  });
+}
+
 /* Takes note of the update, and answers when it is on disk. */
 static void
 finish (QuoNode              *node,
@@ -216,21 +216,13 @@ finish (QuoNode              *node,
         QuoReplicatedPending *pending,
         GPtrArray            *deltas)
 {
-  QuoReplicatedNow *now = &self->now;
-
-  now->is_update = TRUE;
-  now->kind = op->kind;
-  now->key = op->key;
-  now->used = op->context;
-  g_array_append_val (now->touched, op->key);
+  quo_node_tell (node, &(QuoReplicatedFact) { FACT_TOUCHED, op->key });
   /* On disk with the update itself, so that a crash keeps both or neither. */
   quo_node_set_row (node, FIELD_DONE, op->client, &op->serial);
   quo_replicated_changed (node, self, deltas);
-  quo_node_note (node, NOTE_UPDATES, (gint64[]) { op->key, cell->shown });
-  now->gave = context_of (node, cell);
-  pending->value = cell->shown;
-  pending->context = now->gave;
-  pending->token = self->n_changes;
+  quo_node_note (node, NOTE_UPDATES,
+                 &(UpdatesNote) { .key = op->key, .value = cell->shown });
+  fill_answer (node, self, op->key, pending);
   g_array_append_vals (self->pending, pending, 1);
 }
 
@@ -245,24 +237,26 @@ is_done (QuoNode     *node,
   return latest != NULL && latest[0] >= op->serial;
 }
 
-/* The answer to an update that is done already: as soon as it is on disk. */
+/* An update that was done before is answered as soon as it is on disk. */
 static void
 answer_again (QuoNode              *node,
               QuoReplicated        *self,
               const QuoOp          *op,
               QuoReplicatedPending *pending)
 {
-  const QuoReplicatedCell *cell = quo_replicated_find (self, op->key);
-
-  pending->value = cell != NULL ? cell->shown : 0;
-  pending->context = context_of (node, cell);
-  pending->token = self->n_changes;
-  self->now.key = op->key;
-  self->now.gave = pending->context;
+  fill_answer (node, self, op->key, pending);
   if (self->n_on_disk >= self->n_changes)
     answer (node, pending, QUO_STATUS_OK);
   else
     g_array_append_vals (self->pending, pending, 1);
+}
+
+/* Returns the replica's id: of this node, and in this life. */
+static guint
+id (QuoNode             *node,
+    const QuoReplicated *self)
+{
+  return quo_node_index (node) + self->life * quo_node_n_nodes (node);
 }
 
 static void
@@ -271,49 +265,37 @@ update (QuoNode              *node,
         const QuoOp          *op,
         QuoReplicatedPending *pending)
 {
+  const QuoReplicatedOptions *options = quo_node_options (node);
   QuoReplicatedCell *cell = quo_replicated_get (self, op->key);
   QuoReplicatedCell *delta = quo_replicated_cell_new (op->key);
   g_autoptr (GPtrArray) deltas =
     g_ptr_array_new_with_free_func ((GDestroyNotify) quo_replicated_cell_free);
-  guint replica = quo_replicated_id (node, self);
+  guint replica = id (node, self);
   gint64 value = op->value;
   gboolean is_taken;
 
+  g_assert (self->is_ready);
+
   g_ptr_array_add (deltas, delta);
-  switch (quo_replicated_form (quo_node_options (node)))
-    {
-    case QUO_REPLICATED_REGISTER:
-      is_taken = update_register (node, self, cell, replica, op, delta, &value);
-      break;
-    case QUO_REPLICATED_COUNTS:
-      is_taken = update_counter (node, cell, replica, op, delta, &value);
-      break;
-    case QUO_REPLICATED_DOTS:
-    default:
-      is_taken = ((const QuoReplicatedOptions *) quo_node_options (node))->type
-                 == QUO_REPLICATED_MV
-                 ? update_register (node, self, cell, replica, op, delta, &value)
-                 : update_set (node, cell, replica, op, delta);
-      break;
-    }
+  if (options->type == QUO_REPLICATED_LWW || options->type == QUO_REPLICATED_MV)
+    is_taken = update_register (node, self, cell, replica, op, delta, &value);
+  else if (quo_replicated_form (options) == QUO_REPLICATED_COUNTS)
+    is_taken = update_counter (node, cell, replica, op, delta, &value);
+  else
+    is_taken = update_set (node, cell, replica, op, delta);
   if (!is_taken)
     {
       answer (node, pending, QUO_STATUS_FAILED);
       return;
     }
 
-  self->now.value = value;
-  self->now.stamp = delta->lww.stamp;
+  quo_node_tell (node, &(QuoReplicatedFact) {
+    FACT_UPDATED, op->key, value, op->context, op->kind, delta->lww.stamp
+  });
   finish (node, self, op, cell, pending, deltas);
 }
 
-/**
- * quo_replicated_request:
- * @node: a node
- * @state: its memory
- * @op: what a client asks: it is answered from the node's own copy, and no other
- *   node is asked. An operation that the type does not have fails.
- */
+/* A replica answers from its own copy. An operation that the type lacks fails. */
 void
 quo_replicated_request (QuoNode     *node,
                         gpointer     state,
@@ -321,9 +303,7 @@ quo_replicated_request (QuoNode     *node,
 {
   QuoReplicated *self = state;
   QuoReplicatedPending pending = { .client = op->client, .serial = op->serial };
-  const QuoReplicatedCell *cell;
 
-  quo_replicated_begin (self);
   if (!self->is_ready)
     {
       answer (node, &pending, QUO_STATUS_BUSY);
@@ -338,21 +318,11 @@ quo_replicated_request (QuoNode     *node,
       return;
     }
 
-  cell = quo_replicated_find (self, op->key);
-  pending.value = cell != NULL ? cell->shown : 0;
-  pending.context = context_of (node, cell);
-  self->now.key = op->key;
-  self->now.gave = pending.context;
+  fill_answer (node, self, op->key, &pending);
   answer (node, &pending, QUO_STATUS_OK);
 }
 
-/**
- * quo_replicated_synced:
- * @node: a node
- * @state: its memory
- * @write: the kind of write
- * @token: the change up to which all is on disk
- */
+/* The item is the number of the change up to which all is on disk. */
 void
 quo_replicated_synced (QuoNode       *node,
                        gpointer       state,
@@ -362,7 +332,6 @@ quo_replicated_synced (QuoNode       *node,
   gint64 token = *(const gint64 *) item;
   QuoReplicated *self = state;
 
-  quo_replicated_begin (self);
   self->n_on_disk = MAX (self->n_on_disk, token);
   quo_replicated_post (node, self);
   if (!self->is_ready)
@@ -372,7 +341,7 @@ quo_replicated_synced (QuoNode       *node,
       self->is_ready = TRUE;
       /* Replicas do not move in step. */
       quo_node_set_timer (node, TIMER_GOSSIP,
-                          (QuoTime) (quo_node_random_unit (node, CHANCE_TIMER)
+                          (QuoTime) (quo_node_random_unit (node, PURPOSE_TIMER)
                                      * (double) options->interval));
     }
   while (self->pending->len > 0
