@@ -5,21 +5,14 @@
 
 #include "protocol/swim/swim-private.h"
 
-/**
- * quo_swim_init:
- * @node: a node
- * @self: zeroed memory
- */
 void
 quo_swim_init (QuoNode *node,
                QuoSwim *self)
 {
   self->index = quo_node_index (node);
   self->n_nodes = MIN (quo_node_n_nodes (node), QUO_SWIM_MEMBERS_MAX);
-  self->role = ROLE_OUTSIDE;
   self->target = QUO_NO_NODE;
   self->last_answered = QUO_NO_NODE;
-  self->facts = g_array_new (FALSE, FALSE, sizeof (QuoSwimFact));
   if (self->index >= self->n_nodes)
     return;
 
@@ -30,61 +23,7 @@ quo_swim_init (QuoNode *node,
   self->relays = g_array_new (FALSE, FALSE, sizeof (QuoSwimRelay));
   /* A number that an earlier process of this node did not use: an ack that is still
    * on its way to that one must not be taken for an answer to this one. */
-  self->last_number = (guint32) quo_node_random (node, CHANCE_NUMBER) & G_MAXINT32;
-}
-
-/**
- * quo_swim_clear:
- * @state: a #QuoSwim
- */
-void
-quo_swim_clear (gpointer state)
-{
-  QuoSwim *self = state;
-
-  g_clear_pointer (&self->records, g_free);
-  g_clear_pointer (&self->order, g_free);
-  g_clear_pointer (&self->news, g_array_unref);
-  g_clear_pointer (&self->suspicions, g_array_unref);
-  g_clear_pointer (&self->relays, g_array_unref);
-  g_clear_pointer (&self->facts, g_array_unref);
-}
-
-/**
- * quo_swim_add_fact:
- * @self: a node's memory
- * @kind: what happened
- * @member: to whom
- *
- * Leaves a word for who watches the cluster.
- */
-void
-quo_swim_add_fact (QuoSwim         *self,
-                   QuoSwimFactKind  kind,
-                   guint            member)
-{
-  QuoSwimFact fact = {
-    .kind = kind, .member = member, .new = self->records[member]
-  };
-
-  if (kind == FACT_ENDED)
-    fact.old = self->target_record;
-  g_array_append_val (self->facts, fact);
-}
-
-/**
- * quo_swim_set_role:
- * @node: a node
- * @self: its memory
- * @role: what it is from now on
- */
-void
-quo_swim_set_role (QuoNode     *node,
-                   QuoSwim     *self,
-                   QuoSwimRole  role)
-{
-  self->role = role;
-  quo_node_set (node, FIELD_ROLE, role);
+  self->last_number = (guint32) quo_node_random (node, PURPOSE_NUMBER) & G_MAXINT32;
 }
 
 /* A member that holds somebody suspected is drawn as such. */
@@ -92,19 +31,13 @@ static void
 show_doubt (QuoNode *node,
             QuoSwim *self)
 {
-  if (self->role == ROLE_MEMBER && self->suspicions->len > 0)
-    quo_swim_set_role (node, self, ROLE_DOUBTING);
-  else if (self->role == ROLE_DOUBTING && self->suspicions->len == 0)
-    quo_swim_set_role (node, self, ROLE_MEMBER);
+  if (quo_node_role (node) == ROLE_MEMBER && self->suspicions->len > 0)
+    quo_node_set (node, FIELD_ROLE, ROLE_DOUBTING);
+  else if (quo_node_role (node) == ROLE_DOUBTING && self->suspicions->len == 0)
+    quo_node_set (node, FIELD_ROLE, ROLE_MEMBER);
 }
 
-/**
- * quo_swim_n_founders:
- * @node: a node
- * @self: its memory
- *
- * Returns: how many nodes, the first ones, the group begins with
- */
+/* Returns how many nodes, the first ones, the group begins with. */
 guint
 quo_swim_n_founders (QuoNode       *node,
                      const QuoSwim *self)
@@ -115,8 +48,8 @@ quo_swim_n_founders (QuoNode       *node,
                                 : self->n_nodes;
 }
 
-/* The lists of n members have n squared entries: in a large group those are not written
- * down that are as they were in the beginning. */
+/* The lists of n members have n squared entries. A large group therefore shows only
+ * those that have changed. */
 static gboolean
 is_shown (QuoNode       *node,
           const QuoSwim *self,
@@ -136,24 +69,19 @@ show (QuoNode       *node,
       QuoSwimRecord  old)
 {
   QuoSwimRecord record = self->records[member];
-  gint64 columns[] = {
-    quo_swim_status (record), (gint64) quo_swim_incarnation (record),
-    quo_swim_life (record)
+  const MembersRow columns = {
+    .status = quo_swim_status (record),
+    .incarnation = (gint64) quo_swim_incarnation (record),
+    .life = quo_swim_life (record)
   };
 
   if (is_shown (node, self, member, record))
-    quo_node_set_row (node, FIELD_MEMBERS, member, columns);
+    quo_node_set_row (node, FIELD_MEMBERS, member, &columns);
   else if (is_shown (node, self, member, old))
     quo_node_remove_row (node, FIELD_MEMBERS, member);
 }
 
-/**
- * quo_swim_found:
- * @node: a node that the group begins with
- * @self: its memory
- *
- * It knows the others from the beginning, all in their first life.
- */
+/* It knows the others from the beginning, all in their first life. */
 void
 quo_swim_found (QuoNode *node,
                 QuoSwim *self)
@@ -177,7 +105,9 @@ insert (QuoNode *node,
         QuoSwim *self,
         guint    member)
 {
-  guint64 place = quo_node_random_below (node, CHANCE_INSERT, self->n_order + 1);
+  guint64 place = quo_node_random_below (node, PURPOSE_INSERT, self->n_order + 1);
+
+  g_assert (self->n_order < self->n_nodes && member != self->index);
 
   self->order[self->n_order++] = member;
   if (place >= self->next)
@@ -195,8 +125,7 @@ take_out (QuoSwim *self,
 
   while (at < self->n_order && self->order[at] != member)
     at++;
-  if (at == self->n_order)
-    return;
+  g_assert (at < self->n_order);
 
   if (at < self->next)
     {
@@ -206,20 +135,9 @@ take_out (QuoSwim *self,
   self->order[at] = self->order[--self->n_order];
 }
 
-/**
- * quo_swim_next_target:
- * @node: a node
- * @self: its memory
- *
- * Round robin over a list that is shuffled anew for each round, one place at a time:
- * the next one is drawn among those that have not had their turn. Or anybody, as in
- * the basic protocol.
- *
- * Complexity: O(1).
- * Source: Das et al. 2002, sections 3.1 and 4.3.
- *
- * Returns: whom to ping, %QUO_NO_NODE when there is nobody
- */
+/* Returns whom to ping, or QUO_NO_NODE. The basic protocol draws any member (Das et
+ * al. 2002, section 3.1); round robin draws among those that have not had their turn
+ * (section 4.3). */
 int
 quo_swim_next_target (QuoNode *node,
                       QuoSwim *self)
@@ -232,13 +150,14 @@ quo_swim_next_target (QuoNode *node,
     return QUO_NO_NODE;
   if (options->target == TARGET_RANDOM
       || quo_node_has_fault (node, FAULT_RANDOM_TARGET))
-    return (int) self->order[quo_node_random_below (node, CHANCE_TARGET,
+    return (int) self->order[quo_node_random_below (node, PURPOSE_TARGET,
                                                     self->n_order)];
 
   if (self->next >= self->n_order)
     self->next = 0;
-  at = self->next + (guint) quo_node_random_below (node, CHANCE_TARGET,
-                                                   self->n_order - self->next);
+  at = self->next
+       + (guint) quo_node_random_below (node, PURPOSE_TARGET,
+                                        self->n_order - self->next);
   member = self->order[at];
   self->order[at] = self->order[self->next];
   self->order[self->next++] = member;
@@ -276,12 +195,7 @@ begin_suspicion (QuoNode       *node,
                        (QuoTime) n_periods * options->period, suspicion.serial);
 }
 
-/**
- * quo_swim_suspicion_over:
- * @node: a node
- * @self: its memory
- * @serial: of a suspicion whose time is over, refuted or not
- */
+/* A suspicion that was not refuted in time becomes a Confirm (section 4.2). */
 void
 quo_swim_suspicion_over (QuoNode *node,
                          QuoSwim *self,
@@ -336,8 +250,10 @@ change (QuoNode       *node,
   gboolean is_forgotten = quo_swim_status (record) == STATUS_CONFIRM
                           && quo_node_has_fault (node, FAULT_FORGET_DEAD);
 
+  g_assert (member < self->n_nodes && record != 0);
+
   self->records[member] = is_forgotten ? 0 : record;
-  g_array_append_val (self->facts, fact);
+  quo_node_tell (node, &fact);
   if (is_listed (record) && !is_listed (old))
     insert (node, self, member);
   else if (!is_listed (record) && is_listed (old))
@@ -358,8 +274,8 @@ raise_another (QuoNode       *node,
                guint          member,
                QuoSwimRecord  record)
 {
-  const gint64 note[] = {
-    member, (gint64) quo_swim_incarnation (record) + 1
+  const RaisesNote note = {
+    .member = member, .incarnation = (gint64) quo_swim_incarnation (record) + 1
   };
 
   if (!quo_node_has_fault (node, FAULT_RAISE_ANOTHER)
@@ -367,7 +283,7 @@ raise_another (QuoNode       *node,
       || self->last_answered != (int) member)
     return FALSE;
 
-  quo_node_note (node, NOTE_RAISES, note);
+  quo_node_note (node, NOTE_RAISES, &note);
   quo_swim_originate (node, self, member,
                       quo_swim_record (quo_swim_life (record), STATUS_ALIVE,
                                        quo_swim_incarnation (record) + 1));
@@ -375,17 +291,8 @@ raise_another (QuoNode       *node,
   return TRUE;
 }
 
-/**
- * quo_swim_apply:
- * @node: a node
- * @self: its memory
- * @member: whom it is about
- * @record: what it is told, or finds out; 0: nothing
- * @is_own: it found that out itself
- * @is_news: it passes it on
- *
- * Returns: whether its list has changed
- */
+/* Takes in a record of @member, and returns whether the list changed. @is_own says
+ * that this node found it out, @is_news that it is to be passed on. */
 gboolean
 quo_swim_apply (QuoNode       *node,
                 QuoSwim       *self,
@@ -416,27 +323,53 @@ quo_swim_apply (QuoNode       *node,
   return TRUE;
 }
 
-/**
- * quo_swim_originate:
- * @node: a node
- * @self: its memory
- * @member: another one
- * @record: what it has found out about that one
- *
- * Takes it down and tells the others.
- */
+/* Records what this member found out about another, and tells the others. */
 void
 quo_swim_originate (QuoNode       *node,
                     QuoSwim       *self,
                     guint          member,
                     QuoSwimRecord  record)
 {
-  const gint64 note[] = { member, (gint64) quo_swim_incarnation (record) };
+  gint64 incarnation = (gint64) quo_swim_incarnation (record);
+
+  g_assert (member != self->index);
 
   if (quo_swim_status (record) == STATUS_SUSPECT)
-    quo_node_note (node, NOTE_SUSPECTS, note);
+    quo_node_note (node, NOTE_SUSPECTS,
+                   &(SuspectsNote) { .member = member, .incarnation = incarnation });
   else if (quo_swim_status (record) == STATUS_CONFIRM)
-    quo_node_note (node, NOTE_CONFIRMS, note);
+    quo_node_note (node, NOTE_CONFIRMS,
+                   &(ConfirmsNote) { .member = member, .incarnation = incarnation });
   if (quo_swim_apply (node, self, member, record, TRUE, TRUE))
     quo_swim_multicast (node, self, member, record);
+}
+
+void
+quo_swim_take_rows (QuoNode          *node,
+                    QuoSwim          *self,
+                    const QuoMessage *message,
+                    gboolean          is_news)
+{
+  for (guint i = 0; i < message->n_rows; i++)
+    {
+      const NewsItem *row = &quo_message_rows (message, NewsItem)[i];
+      QuoSwimRecord record = quo_swim_read_row (row, self->n_nodes);
+
+      if (record != 0)
+        quo_swim_apply (node, self, (guint) row->member, record, FALSE, is_news);
+    }
+}
+
+/* Every message says that its sender is alive. */
+void
+quo_swim_take_sender (QuoNode *node,
+                      QuoSwim *self,
+                      guint    from,
+                      gint64   life,
+                      gint64   incarnation)
+{
+  const NewsItem row = { from, STATUS_ALIVE, incarnation, life };
+
+  quo_swim_apply (node, self, from, quo_swim_read_row (&row, self->n_nodes), FALSE,
+                  TRUE);
 }

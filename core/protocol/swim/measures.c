@@ -17,10 +17,6 @@ struct _QuoSwimEvent
   guint8  *aware;    /* a bit for each node */
 };
 
-/**
- * quo_swim_end_free:
- * @self: (transfer full): the end of a life
- */
 void
 quo_swim_end_free (QuoSwimEvent *self)
 {
@@ -58,12 +54,6 @@ look_whether_all_know (QuoCluster   *cluster,
                                         - end->confirmed_at));
 }
 
-/**
- * quo_swim_measure_down:
- * @cluster: after a crash
- * @self: what is remembered
- * @node: who crashed
- */
 void
 quo_swim_measure_down (QuoCluster   *cluster,
                        QuoSwimGhost *self,
@@ -76,7 +66,7 @@ quo_swim_measure_down (QuoCluster   *cluster,
   own->life = MAX (watch->life, quo_swim_life (watch->issued));
   watch->end = own;
 
-  /* Who was aware of another's end is not there any more to count. */
+  /* A node that is down no longer counts among those that know of another's end. */
   for (guint i = 0; i < self->open->len; i++)
     {
       QuoSwimEvent *end = self->nodes[g_array_index (self->open, guint, i)].end;
@@ -91,11 +81,6 @@ quo_swim_measure_down (QuoCluster   *cluster,
   g_array_append_val (self->open, node);
 }
 
-/**
- * quo_swim_measure_up:
- * @self: what is remembered
- * @node: who is back
- */
 void
 quo_swim_measure_up (QuoSwimGhost *self,
                      guint         node)
@@ -146,13 +131,6 @@ measure_end (QuoCluster        *cluster,
   look_whether_all_know (cluster, self, end);
 }
 
-/**
- * quo_swim_measure_change:
- * @cluster: after a step
- * @self: what is remembered
- * @node: who made it
- * @fact: a change of its list
- */
 void
 quo_swim_measure_change (QuoCluster        *cluster,
                          QuoSwimGhost      *self,
@@ -166,7 +144,8 @@ quo_swim_measure_change (QuoCluster        *cluster,
       measure_end (cluster, self, node, fact);
       return;
     }
-  if (!fact->is_own || other == NULL || !quo_swim_is_member (other)
+  if (!fact->is_own || other == NULL
+      || !quo_swim_is_member (quo_cluster_role (cluster, fact->member))
       || other->life != quo_swim_life (fact->new))
     return;
 
@@ -176,11 +155,6 @@ quo_swim_measure_change (QuoCluster        *cluster,
     self->n_false_confirms++;
 }
 
-/**
- * quo_swim_finish:
- * @cluster: at the end of a run
- * @ghost: a #QuoSwimGhost
- */
 void
 quo_swim_finish (QuoCluster *cluster,
                  gpointer    ghost)

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Who watches the whole cluster: invariants. They see what a step has changed, and
- * state the paper's rules case by case, apart from the nodes' own arithmetic. */
+/* The invariants see what a step has changed. They state the paper's rules case by
+ * case, apart from the nodes' own arithmetic. */
 
 #include "protocol/swim/swim-private.h"
 
@@ -31,7 +31,7 @@ static void
 forget (QuoSwimWatch *self)
 {
   g_clear_pointer (&self->visits, g_free);
-  g_clear_pointer (&self->confirmed, g_hash_table_unref);
+  quo_map_clear (&self->confirmed);
   self->n_most = 0;
   self->n_inserted = 0;
 }
@@ -119,7 +119,7 @@ check_precedence (QuoCluster        *cluster,
                        quo_swim_incarnation (fact->old));
 }
 
-/* Who is given up stays so, even if the node itself has forgotten. */
+/* A life that is given up stays so, even if the node has forgotten it. */
 static void
 check_final (QuoCluster        *cluster,
              QuoSwimGhost      *self,
@@ -127,18 +127,14 @@ check_final (QuoCluster        *cluster,
              const QuoSwimFact *fact)
 {
   QuoSwimWatch *watch = &self->nodes[node];
-  gpointer key = GUINT_TO_POINTER (fact->member + 1);
   guint32 life = quo_swim_life (fact->new);
 
   if (quo_swim_is_over (fact->new))
     {
-      if (watch->confirmed == NULL)
-        watch->confirmed = g_hash_table_new (NULL, NULL);
-      g_hash_table_insert (watch->confirmed, key, GUINT_TO_POINTER (life));
+      quo_map_set (&watch->confirmed, fact->member, life);
       return;
     }
-  if (watch->confirmed == NULL
-      || life > GPOINTER_TO_UINT (g_hash_table_lookup (watch->confirmed, key)))
+  if (life > quo_map_get (&watch->confirmed, fact->member))
     return;
 
   quo_cluster_violate (cluster, INVARIANT_CONFIRM_FINAL,
@@ -209,7 +205,7 @@ check_target (QuoCluster    *cluster,
   watch->n_most = MAX (watch->n_most, state->n_order);
   check_turn (cluster, watch, node, state, target);
   visit (watch, state, target);
-  /* Of those who are never pinged at all, one a period. */
+  /* One more member is checked in each period, in case it is never pinged at all. */
   if (other != node && state->records[other] != 0
       && !quo_swim_is_over (state->records[other]))
     check_turn (cluster, watch, node, state, other);
@@ -268,17 +264,17 @@ check_identity (QuoCluster    *cluster,
   watch->life = life;
 }
 
-/* Section 4.2: who hears that it is suspected or given up says something of itself
- * that overrides it, or is about to when its disk has it. */
+/* A member that hears that it is suspected or given up overrides that, or is about to
+ * once its disk has the new life (section 4.2). */
 static void
 check_refuted (QuoCluster    *cluster,
                guint          node,
-               const QuoSwim *state)
+               const QuoSwim *state,
+               QuoSwimRecord  heard)
 {
-  QuoSwimRecord heard = state->heard;
-
   if (heard == 0 || quo_swim_status (heard) == STATUS_ALIVE
-      || (state->role != ROLE_MEMBER && state->role != ROLE_DOUBTING))
+      || (quo_cluster_role (cluster, node) != ROLE_MEMBER
+          && quo_cluster_role (cluster, node) != ROLE_DOUBTING))
     return;
   if (may_override (quo_swim_record (state->life, STATUS_ALIVE, state->incarnation),
                     heard)
@@ -325,9 +321,13 @@ follow (QuoCluster    *cluster,
         guint          node,
         const QuoSwim *state)
 {
-  for (guint i = 0; i < state->facts->len; i++)
+  guint n_facts;
+  const QuoSwimFact *facts = quo_cluster_facts (cluster, QuoSwimFact, &n_facts);
+  QuoSwimRecord heard = 0;
+
+  for (guint i = 0; i < n_facts; i++)
     {
-      const QuoSwimFact *fact = &g_array_index (state->facts, QuoSwimFact, i);
+      const QuoSwimFact *fact = &facts[i];
 
       switch (fact->kind)
         {
@@ -349,12 +349,17 @@ follow (QuoCluster    *cluster,
         case FACT_IDENTITY:
           check_identity (cluster, self, node, state);
           break;
+        case FACT_HEARD:
+          if (quo_swim_overrides (fact->new, heard))
+            heard = fact->new;
+          break;
         case FACT_REFUTED:
         default:
           self->n_refutations++;
           break;
         }
     }
+  check_refuted (cluster, node, state, heard);
 }
 
 static void
@@ -372,12 +377,6 @@ follow_activity (QuoSwimGhost *self,
     self->n_active--;
 }
 
-/**
- * quo_swim_check:
- * @cluster: after a step
- * @ghost: a #QuoSwimGhost
- * @node: who made it
- */
 void
 quo_swim_check (QuoCluster *cluster,
                 gpointer    ghost,
@@ -390,7 +389,7 @@ quo_swim_check (QuoCluster *cluster,
   if (self->nodes == NULL)
     ghost_init (cluster, self);
   watch = &self->nodes[node];
-  if (state == NULL || state->facts == NULL)
+  if (state == NULL || state->n_nodes == 0)
     {
       forget (watch);
       follow_activity (self, node, FALSE);
@@ -404,22 +403,17 @@ quo_swim_check (QuoCluster *cluster,
   if (watch->down_since != QUO_TIME_NEVER)
     quo_swim_measure_up (self, node);
   /* What it says of itself in this step others may hold from the next on. */
-  if (state->life > 0 && state->role != ROLE_LEFT)
+  if (state->life > 0 && quo_cluster_role (cluster, node) != ROLE_LEFT)
     watch->issued = MAX (watch->issued,
                          quo_swim_record (state->life, STATUS_ALIVE,
                                           state->incarnation));
-  follow_activity (self, node, quo_swim_is_member (state));
+  follow_activity (self, node, quo_swim_is_member (quo_cluster_role (cluster, node)));
   follow (cluster, self, node, state);
-  check_refuted (cluster, node, state);
   /* In the step in which it goes it may have given somebody up. */
-  if (state->role == ROLE_LEFT)
+  if (quo_cluster_role (cluster, node) == ROLE_LEFT)
     forget (watch);
 }
 
-/**
- * quo_swim_clear_ghost:
- * @ghost: a #QuoSwimGhost
- */
 void
 quo_swim_clear_ghost (gpointer ghost)
 {

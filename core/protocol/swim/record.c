@@ -12,14 +12,6 @@
 #define INCARNATION_MAX  ((G_GUINT64_CONSTANT (1) << 39) - 1)
 #define LIFE_MAX         ((1u << 22) - 1)
 
-/**
- * quo_swim_record:
- * @life: from 1
- * @status: not %STATUS_UNKNOWN
- * @incarnation: from 0
- *
- * Returns: the record that says so
- */
 QuoSwimRecord
 quo_swim_record (guint32       life,
                  QuoSwimStatus status,
@@ -32,24 +24,13 @@ quo_swim_record (guint32       life,
          | (status == STATUS_SUSPECT ? 1 : 0);
 }
 
-/**
- * quo_swim_life:
- * @self: a record
- *
- * Returns: which life of the member it is about; 0 when nothing is known
- */
+/* Returns which life of the member it is about; 0 when nothing is known. */
 guint32
 quo_swim_life (QuoSwimRecord self)
 {
   return (guint32) (self >> LIFE_SHIFT);
 }
 
-/**
- * quo_swim_status:
- * @self: a record
- *
- * Returns: how the member is
- */
 QuoSwimStatus
 quo_swim_status (QuoSwimRecord self)
 {
@@ -61,50 +42,30 @@ quo_swim_status (QuoSwimRecord self)
   return (self & 1) != 0 ? STATUS_SUSPECT : STATUS_ALIVE;
 }
 
-/**
- * quo_swim_incarnation:
- * @self: a record
- *
- * Returns: which incarnation of that life it is about
- */
 guint64
 quo_swim_incarnation (QuoSwimRecord self)
 {
   return self >> 1 & INCARNATION_MAX;
 }
 
-/**
- * quo_swim_is_over:
- * @self: a record
- *
- * Returns: whether that life of the member has ended, by failure or by leave
- */
+/* Returns whether that life of the member has ended, by failure or by leave. */
 gboolean
 quo_swim_is_over (QuoSwimRecord self)
 {
   return (self & OVER_MASK) != 0;
 }
 
-/* What decides: of a life that is over the incarnation does not matter. */
+/* The incarnation does not matter once a life is over. */
 static guint64
 rank (QuoSwimRecord self)
 {
   return quo_swim_is_over (self) ? self >> OVER_SHIFT << OVER_SHIFT : self;
 }
 
-/**
- * quo_swim_overrides:
- * @self: a record of a member
- * @other: another one of the same member; 0: none
- *
- * Alive i overrides Suspect j and Alive j when i > j; Suspect i overrides Alive j when
- * i >= j and Suspect j when i > j; Confirm overrides both whatever the incarnations.
- * All that of one life; a later life overrides an earlier one.
- *
- * Source: Das et al. 2002, section 4.2.
- *
- * Returns: whether @self takes @other's place
- */
+/* Alive i overrides Suspect j and Alive j when i > j; Suspect i overrides Alive j
+ * when i >= j and Suspect j when i > j; Confirm overrides both whatever the
+ * incarnations. All that of one life; a later life overrides an earlier one. Source:
+ * Das et al. 2002, section 4.2. Returns whether @self takes @other's place. */
 gboolean
 quo_swim_overrides (QuoSwimRecord self,
                     QuoSwimRecord other)
@@ -112,13 +73,7 @@ quo_swim_overrides (QuoSwimRecord self,
   return rank (self) > rank (other);
 }
 
-/**
- * quo_swim_log_multiple:
- * @factor: not below 0
- * @n: members
- *
- * Returns: @factor times the natural logarithm of @n + 1, rounded up; at least 1
- */
+/* Returns @factor times the natural logarithm of @n + 1, rounded up; at least 1. */
 guint32
 quo_swim_log_multiple (double factor,
                        guint  n)
@@ -129,38 +84,25 @@ quo_swim_log_multiple (double factor,
   return MAX (1, whole < exact ? whole + 1 : whole);
 }
 
-/**
- * quo_swim_fill_row:
- * @row: (out): of a message
- * @member: index of a node
- * @record: what is said of it
- */
-void
-quo_swim_fill_row (gint64        *row,
-                   guint          member,
-                   QuoSwimRecord  record)
+NewsItem
+quo_swim_row_of (guint         member,
+                 QuoSwimRecord record)
 {
-  row[0] = member;
-  row[1] = quo_swim_status (record);
-  row[2] = (gint64) quo_swim_incarnation (record);
-  row[3] = quo_swim_life (record);
+  return (NewsItem) {
+    member, quo_swim_status (record), (gint64) quo_swim_incarnation (record),
+    quo_swim_life (record)
+  };
 }
 
-/**
- * quo_swim_read_row:
- * @row: of a message
- * @n_nodes: members have lower numbers
- *
- * Returns: what it says of its member, 0 when that makes no sense
- */
+/* Returns what it says of its member, 0 when that makes no sense. */
 QuoSwimRecord
-quo_swim_read_row (const gint64 *row,
-                   guint         n_nodes)
+quo_swim_read_row (const NewsItem *row,
+                   guint           n_nodes)
 {
-  if (row[0] < 0 || row[0] >= n_nodes || row[1] < 0 || row[1] >= STATUS_UNKNOWN
-      || row[2] < 0 || row[3] < 1)
+  if (row->member < 0 || row->member >= n_nodes || row->status < 0
+      || row->status >= STATUS_UNKNOWN || row->incarnation < 0 || row->life < 1)
     return 0;
 
-  return quo_swim_record ((guint32) MIN (row[3], LIFE_MAX), (QuoSwimStatus) row[1],
-                          (guint64) row[2]);
+  return quo_swim_record ((guint32) MIN (row->life, LIFE_MAX),
+                          (QuoSwimStatus) row->status, (guint64) row->incarnation);
 }

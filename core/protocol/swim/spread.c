@@ -5,14 +5,7 @@
 
 #include "protocol/swim/swim-private.h"
 
-/**
- * quo_swim_enqueue:
- * @self: a node's memory
- * @member: whom it is about
- * @record: what it has learnt of that one
- *
- * One entry a member at most: newer news of it take the older's place.
- */
+/* Newer news of a member replaces the older. */
 void
 quo_swim_enqueue (QuoSwim       *self,
                   guint          member,
@@ -20,28 +13,22 @@ quo_swim_enqueue (QuoSwim       *self,
 {
   QuoSwimNews news = { record, member, 0 };
 
-  for (guint i = 0; i < self->news->len; i++)
-    if (g_array_index (self->news, QuoSwimNews, i).member == member)
+  quo_each (QuoSwimNews, other, self->news)
+    if (other->member == member)
       {
-        g_array_index (self->news, QuoSwimNews, i) = news;
+        *other = news;
         return;
       }
   g_array_append_val (self->news, news);
 }
 
-/**
- * quo_swim_is_spreading:
- * @self: a node's memory
- * @member: index of a node
- *
- * Returns: whether it still passes on news of that one
- */
+/* Returns whether it still passes on news of that one. */
 gboolean
 quo_swim_is_spreading (const QuoSwim *self,
                        guint          member)
 {
-  for (guint i = 0; i < self->news->len; i++)
-    if (g_array_index (self->news, QuoSwimNews, i).member == member)
+  quo_each (QuoSwimNews, news, self->news)
+    if (news->member == member)
       return TRUE;
 
   return FALSE;
@@ -87,12 +74,12 @@ least_sent (const QuoSwim *self,
   return least;
 }
 
-/* Section 4.1: each record at most lambda log n times, those first that were sent
- * less often. */
+/* A record is passed on at most lambda log n times, the least sent first (section
+ * 4.1). */
 static guint
-piggyback (QuoNode *node,
-           QuoSwim *self,
-           gint64  *rows)
+piggyback (QuoNode  *node,
+           QuoSwim  *self,
+           NewsItem *rows)
 {
   const QuoSwimOptions *options = quo_node_options (node);
   guint taken[QUO_SWIM_PIGGYBACK_MAX];
@@ -105,8 +92,7 @@ piggyback (QuoNode *node,
       QuoSwimNews *news = &g_array_index (self->news, QuoSwimNews, i);
 
       news->n_sent++;
-      quo_swim_fill_row (rows + (gsize) n * ROW_COLUMNS, news->member,
-                         news->record);
+      rows[n] = quo_swim_row_of (news->member, news->record);
       taken[n++] = (guint) i;
     }
   for (guint i = self->news->len; n > 0 && i > 0; i--)
@@ -116,51 +102,33 @@ piggyback (QuoNode *node,
   return n;
 }
 
-/**
- * quo_swim_send:
- * @node: a node
- * @self: its memory
- * @to: receiver
- * @kind: a message with rows of news
- * @fields: the message's fields
- * @n_fields: how many
- *
- * Who is given up or has left is told so with every message that goes there: it
- * lives, perhaps as another that does not know, and nobody else would tell it. Under Lifeguard's buddy system who is suspected is, too.
- */
+/* Sends a message with news as its rows. A receiver that is given up or has left is
+ * told so every time, because nobody else would tell it. Under Lifeguard's buddy
+ * system a suspected one is told too. */
 void
-quo_swim_send (QuoNode      *node,
-               QuoSwim      *self,
-               guint         to,
-               guint         kind,
-               const gint64 *fields,
-               gsize         n_fields)
+quo_swim_send (QuoNode       *node,
+               QuoSwim       *self,
+               guint          to,
+               guint          kind,
+               gconstpointer  fields,
+               gsize          n_fields)
 {
   const QuoSwimOptions *options = quo_node_options (node);
-  gint64 rows[(QUO_SWIM_PIGGYBACK_MAX + 1) * ROW_COLUMNS];
+  NewsItem rows[QUO_SWIM_PIGGYBACK_MAX + 1];
   QuoSwimRecord known = to < self->n_nodes ? self->records[to] : 0;
   guint n = 0;
 
   if (quo_swim_is_over (known)
       || (options->has_buddy && quo_swim_status (known) == STATUS_SUSPECT))
-    quo_swim_fill_row (rows + (gsize) n++ * ROW_COLUMNS, to, known);
+    rows[n++] = quo_swim_row_of (to, known);
   if (options->dissemination == SPREAD_PIGGYBACK)
-    n += piggyback (node, self, rows + (gsize) n * ROW_COLUMNS);
+    n += piggyback (node, self, rows + n);
   quo_node_send_rows_counted (node, to, kind, fields, n_fields, rows,
-                              G_N_ELEMENTS (rows), n);
+                              QUO_N_VALUES (rows), n);
 }
 
-/**
- * quo_swim_multicast:
- * @node: a node
- * @self: its memory
- * @member: whom it is about
- * @record: what it has found out
- *
- * The basic protocol tells everybody at once, and nobody twice.
- *
- * Source: Das et al. 2002, section 3.2.
- */
+/* The basic protocol tells everybody at once, and nobody twice. Source: Das et al.
+ * 2002, section 3.2. */
 void
 quo_swim_multicast (QuoNode       *node,
                     QuoSwim       *self,
@@ -168,60 +136,44 @@ quo_swim_multicast (QuoNode       *node,
                     QuoSwimRecord  record)
 {
   const QuoSwimOptions *options = quo_node_options (node);
-  gint64 row[ROW_COLUMNS];
+  NewsItem row = quo_swim_row_of (member, record);
 
   if (options->dissemination != SPREAD_MULTICAST)
     return;
 
-  quo_swim_fill_row (row, member, record);
   for (guint i = 0; i < self->n_nodes; i++)
     if (i != self->index && (i == member || (self->records[i] != 0
                                              && !quo_swim_is_over (self->records[i]))))
-      quo_node_send_rows (node, i, MESSAGE_UPDATE, NULL, row, 1);
+      quo_node_send_rows (node, i, MESSAGE_UPDATE, NULL, &row, 1);
 }
 
-/**
- * quo_swim_send_members:
- * @node: a node
- * @self: its memory
- * @to: who asked
- *
- * Sends all that it knows, of those too that are no more: who comes must not take an
- * old Alive for news.
- */
+/* Sends all records, of the dead too: a newcomer must not take an old Alive for
+ * news. */
 void
 quo_swim_send_members (QuoNode *node,
                        QuoSwim *self,
                        guint    to)
 {
-  g_autofree gint64 *rows = g_new (gint64, (gsize) self->n_nodes * ROW_COLUMNS);
+  g_autofree NewsItem *rows = g_new (NewsItem, self->n_nodes);
   guint n = 0;
 
   for (guint i = 0; i < self->n_nodes; i++)
     if (self->records[i] != 0)
-      quo_swim_fill_row (rows + (gsize) n++ * ROW_COLUMNS, i, self->records[i]);
+      rows[n++] = quo_swim_row_of (i, self->records[i]);
   quo_node_send_rows (node, to, MESSAGE_MEMBERS, NULL, rows, n);
 }
 
-/**
- * quo_swim_take_rows:
- * @node: a node
- * @self: its memory
- * @message: that has come
- * @is_news: it passes on what it did not know
- */
 void
-quo_swim_take_rows (QuoNode          *node,
-                    QuoSwim          *self,
-                    const QuoMessage *message,
-                    gboolean          is_news)
+quo_swim_add_fact (QuoNode         *node,
+                   QuoSwim         *self,
+                   QuoSwimFactKind  kind,
+                   guint            member)
 {
-  for (guint i = 0; i < message->n_rows; i++)
-    {
-      const gint64 *row = message->rows + (gsize) i * ROW_COLUMNS;
-      QuoSwimRecord record = quo_swim_read_row (row, self->n_nodes);
+  QuoSwimFact fact = {
+    .kind = kind, .member = member, .new = self->records[member]
+  };
 
-      if (record != 0)
-        quo_swim_apply (node, self, (guint) row[0], record, FALSE, is_news);
-    }
+  if (kind == FACT_ENDED)
+    fact.old = self->target_record;
+  quo_node_tell (node, &fact);
 }

@@ -4,15 +4,15 @@
 /*
  * Who is in the group, found out by pinging one member a period.
  *
- *   swim.c         what the protocol declares
- *   record.c       what is known of a member, and which of two records counts
- *   group.c        a member's list of the others: order of the pings, suspicions
- *   spread.c       what it passes on, and how often
- *   detector.c     the protocol period: ping, ping-req, ack
- *   identity.c     its own lives and incarnations: start, join, refute, leave
- *   node.c         what comes in: messages, timers, commands, questions
- *   monitor.c      invariants
- *   measures.c     figures of a run
+ *   record.c    what is known of a member, and which of two records counts
+ *   spread.c    what it passes on, and how often
+ *   identity.c  its own lives and incarnations, and refuting a suspicion
+ *   group.c     a member's list of the others: order of the pings, suspicions
+ *   join.c      starting, joining and leaving
+ *   detector.c  the protocol period: ping, ping-req, ack
+ *   measures.c  figures of a run
+ *   monitor.c   invariants
+ *   swim.c      what the protocol declares, and who handles what
  *
  * A node that comes back is another member of the same name: a life more. Within a
  * life the paper's rules hold to the letter, so that Confirm overrides everything and
@@ -24,11 +24,12 @@
  * Detectors, PODC 2001.
  */
 
+#include "base/each.h"
 #include "protocol/protocol.h"
 
 G_BEGIN_DECLS
 
-/* Each node has a record of every other: beyond this nobody takes part. */
+/* Each node has a record of every other, so nodes beyond this number take no part. */
 #define QUO_SWIM_MEMBERS_MAX   2048
 /* Up to here a member's whole list is shown; above, what differs from the first. */
 #define QUO_SWIM_SHOWN_MAX     64
@@ -64,6 +65,8 @@ enum
   FIELD_MEMBERS
 };
 
+typedef struct { gint64 status, incarnation, life; } MembersRow;
+
 enum
 {
   MESSAGE_PING,
@@ -74,6 +77,11 @@ enum
   MESSAGE_MEMBERS,
   N_MESSAGES
 };
+
+typedef struct { gint64 number, life, incarnation; } Ping;
+typedef struct { gint64 number, target, life, incarnation; } Ack;
+typedef struct { gint64 number, target, life, incarnation; } PingReq;
+typedef struct { gint64 life, incarnation; } Join;
 
 enum
 {
@@ -99,6 +107,14 @@ enum
   NOTE_NEW_LIFE,
   NOTE_RAISES
 };
+
+typedef struct { gint64 member, incarnation; } SuspectsNote;
+typedef struct { gint64 member, incarnation; } ConfirmsNote;
+typedef struct { gint64 incarnation; } RefutesNote;
+typedef struct { gint64 target, by; } SavedNote;
+typedef struct { gint64 by, life; } JoinsNote;
+typedef struct { gint64 life; } NewLifeNote;
+typedef struct { gint64 member, incarnation; } RaisesNote;
 
 enum
 {
@@ -161,11 +177,11 @@ enum
 /* What each random stream is for. */
 enum
 {
-  CHANCE_PHASE,
-  CHANCE_TARGET,
-  CHANCE_INSERT,
-  CHANCE_RELAY,
-  CHANCE_NUMBER
+  PURPOSE_PHASE,
+  PURPOSE_TARGET,
+  PURPOSE_INSERT,
+  PURPOSE_RELAY,
+  PURPOSE_NUMBER
 };
 
 typedef struct
@@ -192,7 +208,8 @@ typedef struct
  * order of numbers. 0: not known. */
 typedef guint64 QuoSwimRecord;
 
-#define ROW_COLUMNS 4
+/* Every message has rows like this one. */
+typedef struct { gint64 member, status, incarnation, life; } NewsItem;
 
 /* A record that is passed on. */
 typedef struct
@@ -228,6 +245,7 @@ typedef enum
   FACT_ANSWERED, /* member has answered, as it takes it */
   FACT_ACKED,    /* it has answered a ping */
   FACT_IDENTITY, /* member is itself, new its record */
+  FACT_HEARD,    /* new: what others say of it */
   FACT_REFUTED
 } QuoSwimFactKind;
 
@@ -244,7 +262,6 @@ typedef struct
 {
   guint32        index;
   guint32        n_nodes;
-  QuoSwimRole    role;
   gboolean       is_founder;
   gboolean       is_fresh;     /* came back without a disk */
   guint32        life;         /* 0: has none yet and says nothing */
@@ -274,9 +291,6 @@ typedef struct
   guint32        next_contact;
   guint32        n_asked;      /* to let it join */
   guint64        leaves_at;    /* period */
-
-  QuoSwimRecord  heard;        /* of itself, in this step: the one that counts */
-  GArray        *facts;        /* QuoSwimFact */
 } QuoSwim;
 
 typedef struct _QuoSwimWatch QuoSwimWatch;
@@ -313,172 +327,170 @@ struct _QuoSwimWatch
   guint32        n_most;     /* others on its list, at most */
   guint32        n_inserted;
   QuoSwimVisit  *visits;     /* by member, or NULL */
-  GHashTable    *confirmed;  /* member + 1 -> life, or NULL; never iterated */
+  QuoMap         confirmed;  /* member to the life that was given up */
   QuoSwimEvent  *end;        /* of its life, while it is down; or NULL */
 };
 
-/* record.c */
-QuoSwimRecord quo_swim_record          (guint32          life,
-                                        QuoSwimStatus    status,
-                                        guint64          incarnation);
-guint32       quo_swim_life            (QuoSwimRecord    self);
-QuoSwimStatus quo_swim_status          (QuoSwimRecord    self);
-guint64       quo_swim_incarnation     (QuoSwimRecord    self);
-gboolean      quo_swim_overrides       (QuoSwimRecord    self,
-                                        QuoSwimRecord    other);
-gboolean      quo_swim_is_over         (QuoSwimRecord    self);
-guint32       quo_swim_log_multiple    (double           factor,
-                                        guint            n);
-void          quo_swim_fill_row        (gint64          *row,
-                                        guint            member,
-                                        QuoSwimRecord    record);
-QuoSwimRecord quo_swim_read_row        (const gint64    *row,
-                                        guint            n_nodes);
+static inline gboolean
+quo_swim_is_member (QuoSwimRole role)
+{
+  return role == ROLE_MEMBER || role == ROLE_DOUBTING || role == ROLE_LEAVING;
+}
 
-/* group.c */
-void          quo_swim_init            (QuoNode         *node,
-                                        QuoSwim         *self);
-void          quo_swim_clear           (gpointer         state);
-guint         quo_swim_n_founders      (QuoNode         *node,
-                                        const QuoSwim   *self);
-void          quo_swim_found           (QuoNode         *node,
-                                        QuoSwim         *self);
-void          quo_swim_add_fact        (QuoSwim         *self,
-                                        QuoSwimFactKind  kind,
-                                        guint            member);
-gboolean      quo_swim_apply           (QuoNode         *node,
-                                        QuoSwim         *self,
-                                        guint            member,
-                                        QuoSwimRecord    record,
-                                        gboolean         is_own,
-                                        gboolean         is_news);
-void          quo_swim_originate       (QuoNode         *node,
-                                        QuoSwim         *self,
-                                        guint            member,
-                                        QuoSwimRecord    record);
-int           quo_swim_next_target     (QuoNode         *node,
-                                        QuoSwim         *self);
-void          quo_swim_suspicion_over  (QuoNode         *node,
-                                        QuoSwim         *self,
-                                        guint32          serial);
-void          quo_swim_set_role        (QuoNode         *node,
-                                        QuoSwim         *self,
-                                        QuoSwimRole      role);
+/* record.c */
+QuoSwimRecord quo_swim_record       (guint32         life,
+                                     QuoSwimStatus   status,
+                                     guint64         incarnation);
+guint32       quo_swim_life         (QuoSwimRecord   self);
+QuoSwimStatus quo_swim_status       (QuoSwimRecord   self);
+guint64       quo_swim_incarnation  (QuoSwimRecord   self);
+gboolean      quo_swim_is_over      (QuoSwimRecord   self);
+gboolean      quo_swim_overrides    (QuoSwimRecord   self,
+                                     QuoSwimRecord   other);
+guint32       quo_swim_log_multiple (double          factor,
+                                     guint           n);
+NewsItem      quo_swim_row_of       (guint           member,
+                                     QuoSwimRecord   record);
+QuoSwimRecord quo_swim_read_row     (const NewsItem *row,
+                                     guint           n_nodes);
 
 /* spread.c */
-void          quo_swim_enqueue         (QuoSwim         *self,
-                                        guint            member,
-                                        QuoSwimRecord    record);
-gboolean      quo_swim_is_spreading    (const QuoSwim   *self,
-                                        guint            member);
-void          quo_swim_multicast       (QuoNode         *node,
-                                        QuoSwim         *self,
-                                        guint            member,
-                                        QuoSwimRecord    record);
-void          quo_swim_send            (QuoNode         *node,
-                                        QuoSwim         *self,
-                                        guint            to,
-                                        guint            kind,
-                                        const gint64    *fields,
-                                        gsize            n_fields);
-void          quo_swim_send_members    (QuoNode         *node,
-                                        QuoSwim         *self,
-                                        guint            to);
-void          quo_swim_take_rows       (QuoNode         *node,
-                                        QuoSwim         *self,
-                                        const QuoMessage *message,
-                                        gboolean         is_news);
-
-/* detector.c */
-void          quo_swim_begin_periods   (QuoNode         *node,
-                                        QuoSwim         *self);
-void          quo_swim_period          (QuoNode         *node,
-                                        QuoSwim         *self);
-void          quo_swim_ask_others      (QuoNode         *node,
-                                        QuoSwim         *self);
-void          quo_swim_pinged          (QuoNode         *node,
-                                        QuoSwim         *self,
-                                        const QuoMessage *message);
-void          quo_swim_asked           (QuoNode         *node,
-                                        QuoSwim         *self,
-                                        const QuoMessage *message);
-void          quo_swim_acked           (QuoNode         *node,
-                                        QuoSwim         *self,
-                                        const QuoMessage *message);
-void          quo_swim_feel            (QuoNode         *node,
-                                        QuoSwim         *self,
-                                        int              change);
+void     quo_swim_enqueue      (QuoSwim         *self,
+                                guint            member,
+                                QuoSwimRecord    record);
+gboolean quo_swim_is_spreading (const QuoSwim   *self,
+                                guint            member);
+void     quo_swim_send         (QuoNode         *node,
+                                QuoSwim         *self,
+                                guint            to,
+                                guint            kind,
+                                gconstpointer    fields,
+                                gsize            n_fields);
+void     quo_swim_multicast    (QuoNode         *node,
+                                QuoSwim         *self,
+                                guint            member,
+                                QuoSwimRecord    record);
+void     quo_swim_send_members (QuoNode         *node,
+                                QuoSwim         *self,
+                                guint            to);
+void     quo_swim_add_fact     (QuoNode         *node,
+                                QuoSwim         *self,
+                                QuoSwimFactKind  kind,
+                                guint            member);
 
 /* identity.c */
-void          quo_swim_start           (QuoNode         *node,
-                                        gpointer         state);
-void          quo_swim_restart         (QuoNode         *node,
-                                        gpointer         state);
-void          quo_swim_synced          (QuoNode       *node,
-                                        gpointer       state,
-                                        guint          write,
-                                        gconstpointer  item);
-void          quo_swim_hear_of_itself  (QuoNode         *node,
-                                        QuoSwim         *self,
-                                        QuoSwimRecord    record);
-void          quo_swim_ask_to_join     (QuoNode         *node,
-                                        QuoSwim         *self);
-void          quo_swim_reconnect       (QuoNode         *node,
-                                        QuoSwim         *self);
-void          quo_swim_join            (QuoNode         *node,
-                                        QuoSwim         *self);
-void          quo_swim_hear_who_it_was (QuoNode         *node,
-                                        QuoSwim         *self,
-                                        const QuoMessage *message);
-void          quo_swim_joined          (QuoNode         *node,
-                                        QuoSwim         *self,
-                                        const QuoMessage *message);
-void          quo_swim_leave           (QuoNode         *node,
-                                        QuoSwim         *self);
-void          quo_swim_go              (QuoNode         *node,
-                                        QuoSwim         *self);
+QuoSwimRecord quo_swim_own_record     (const QuoSwim *self);
+void          quo_swim_announce       (QuoNode       *node,
+                                       QuoSwim       *self);
+void          quo_swim_take_life      (QuoNode       *node,
+                                       QuoSwim       *self,
+                                       guint32        life);
+void          quo_swim_hear_of_itself (QuoNode       *node,
+                                       QuoSwim       *self,
+                                       QuoSwimRecord  record);
+void          quo_swim_feel           (QuoNode       *node,
+                                       QuoSwim       *self,
+                                       int            change);
 
-/* node.c */
-void          quo_swim_receive         (QuoNode         *node,
-                                        gpointer         state,
-                                        const QuoMessage *message);
-void          quo_swim_timeout         (QuoNode         *node,
-                                        gpointer         state,
-                                        guint            timer,
-                                        gint64           arg);
-void          quo_swim_request         (QuoNode         *node,
-                                        gpointer         state,
-                                        const QuoOp     *op);
-void          quo_swim_command         (QuoNode         *node,
-                                        gpointer         state,
-                                        guint            command,
-                                        const gint64    *args);
+/* group.c */
+void     quo_swim_init           (QuoNode          *node,
+                                  QuoSwim          *self);
+guint    quo_swim_n_founders     (QuoNode          *node,
+                                  const QuoSwim    *self);
+void     quo_swim_found          (QuoNode          *node,
+                                  QuoSwim          *self);
+int      quo_swim_next_target    (QuoNode          *node,
+                                  QuoSwim          *self);
+void     quo_swim_suspicion_over (QuoNode          *node,
+                                  QuoSwim          *self,
+                                  guint32           serial);
+gboolean quo_swim_apply          (QuoNode          *node,
+                                  QuoSwim          *self,
+                                  guint             member,
+                                  QuoSwimRecord     record,
+                                  gboolean          is_own,
+                                  gboolean          is_news);
+void     quo_swim_originate      (QuoNode          *node,
+                                  QuoSwim          *self,
+                                  guint             member,
+                                  QuoSwimRecord     record);
+void     quo_swim_take_rows      (QuoNode          *node,
+                                  QuoSwim          *self,
+                                  const QuoMessage *message,
+                                  gboolean          is_news);
+void     quo_swim_take_sender    (QuoNode          *node,
+                                  QuoSwim          *self,
+                                  guint             from,
+                                  gint64            life,
+                                  gint64            incarnation);
 
-/* monitor.c */
-void          quo_swim_check           (QuoCluster      *cluster,
-                                        gpointer         ghost,
-                                        guint            node);
-void          quo_swim_clear_ghost     (gpointer         ghost);
+/* join.c */
+QuoTime quo_swim_period_left     (QuoNode          *node,
+                                  QuoSwim          *self,
+                                  QuoTime           least);
+QuoTime quo_swim_scaled          (const QuoSwim    *self,
+                                  QuoTime           time);
+void    quo_swim_start           (QuoNode          *node,
+                                  gpointer          state);
+void    quo_swim_restart         (QuoNode          *node,
+                                  gpointer          state);
+void    quo_swim_synced          (QuoNode          *node,
+                                  gpointer          state,
+                                  guint             write,
+                                  gconstpointer     item);
+void    quo_swim_ask_to_join     (QuoNode          *node,
+                                  QuoSwim          *self);
+void    quo_swim_reconnect       (QuoNode          *node,
+                                  QuoSwim          *self);
+void    quo_swim_join            (QuoNode          *node,
+                                  QuoSwim          *self);
+void    quo_swim_hear_who_it_was (QuoNode          *node,
+                                  QuoSwim          *self,
+                                  const QuoMessage *message);
+void    quo_swim_asked_to_join   (QuoNode          *node,
+                                  QuoSwim          *self,
+                                  const QuoMessage *message);
+void    quo_swim_joined          (QuoNode          *node,
+                                  QuoSwim          *self,
+                                  const QuoMessage *message);
+void    quo_swim_leave           (QuoNode          *node,
+                                  QuoSwim          *self);
+void    quo_swim_go              (QuoNode          *node,
+                                  QuoSwim          *self);
+
+/* detector.c */
+void quo_swim_period     (QuoNode          *node,
+                          QuoSwim          *self);
+void quo_swim_ask_others (QuoNode          *node,
+                          QuoSwim          *self);
+void quo_swim_pinged     (QuoNode          *node,
+                          QuoSwim          *self,
+                          const QuoMessage *message);
+void quo_swim_asked      (QuoNode          *node,
+                          QuoSwim          *self,
+                          const QuoMessage *message);
+void quo_swim_acked      (QuoNode          *node,
+                          QuoSwim          *self,
+                          const QuoMessage *message);
 
 /* measures.c */
-void          quo_swim_measure_down    (QuoCluster      *cluster,
-                                        QuoSwimGhost    *self,
-                                        guint            node);
-void          quo_swim_measure_up      (QuoSwimGhost    *self,
-                                        guint            node);
-void          quo_swim_measure_change  (QuoCluster      *cluster,
-                                        QuoSwimGhost    *self,
-                                        guint            node,
-                                        const QuoSwimFact *fact);
-void          quo_swim_finish          (QuoCluster      *cluster,
-                                        gpointer         ghost);
-void          quo_swim_end_free        (QuoSwimEvent    *self);
+void quo_swim_end_free       (QuoSwimEvent      *self);
+void quo_swim_measure_down   (QuoCluster        *cluster,
+                              QuoSwimGhost      *self,
+                              guint              node);
+void quo_swim_measure_up     (QuoSwimGhost      *self,
+                              guint              node);
+void quo_swim_measure_change (QuoCluster        *cluster,
+                              QuoSwimGhost      *self,
+                              guint              node,
+                              const QuoSwimFact *fact);
+void quo_swim_finish         (QuoCluster        *cluster,
+                              gpointer           ghost);
 
-static inline gboolean
-quo_swim_is_member (const QuoSwim *self)
-{
-  return self->role == ROLE_MEMBER || self->role == ROLE_DOUBTING
-         || self->role == ROLE_LEAVING;
-}
+/* monitor.c */
+void quo_swim_check       (QuoCluster *cluster,
+                           gpointer    ghost,
+                           guint       node);
+void quo_swim_clear_ghost (gpointer    ghost);
 
 G_END_DECLS

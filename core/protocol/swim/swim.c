@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* SWIM, as data. */
+/* This file declares SWIM and hands each event to its rule. */
 
 #include "protocol/registry-private.h"
 #include "protocol/swim/swim-private.h"
@@ -347,6 +347,127 @@ size (gconstpointer state)
          + quo_array_bytes (self->relays);
 }
 
+static void
+receive (QuoNode          *node,
+         gpointer          state,
+         const QuoMessage *message)
+{
+  QuoSwim *self = state;
+
+  if (quo_node_role (node) == ROLE_OUTSIDE || quo_node_role (node) == ROLE_LEFT
+      || message->from >= self->n_nodes)
+    return;
+  /* Without a life it is nobody. */
+  if (self->life == 0)
+    {
+      quo_swim_hear_who_it_was (node, self, message);
+      return;
+    }
+
+  switch (message->kind)
+    {
+    case MESSAGE_MEMBERS:
+      quo_swim_joined (node, self, message);
+      break;
+    case MESSAGE_PING:
+      quo_swim_pinged (node, self, message);
+      break;
+    case MESSAGE_ACK:
+      quo_swim_acked (node, self, message);
+      break;
+    case MESSAGE_PING_REQ:
+      quo_swim_asked (node, self, message);
+      break;
+    case MESSAGE_JOIN:
+      quo_swim_asked_to_join (node, self, message);
+      break;
+    case MESSAGE_UPDATE:
+    default:
+      quo_swim_take_rows (node, self, message, TRUE);
+      break;
+    }
+}
+
+static void
+timeout (QuoNode  *node,
+         gpointer  state,
+         guint     timer,
+         gint64    arg)
+{
+  QuoSwim *self = state;
+
+  if (self->records == NULL)
+    return;
+
+  switch (timer)
+    {
+    case TIMER_PERIOD:
+      quo_swim_period (node, self);
+      break;
+    case TIMER_ACK:
+      quo_swim_ask_others (node, self);
+      break;
+    case TIMER_SUSPICION:
+      quo_swim_suspicion_over (node, self, (guint32) arg);
+      break;
+    case TIMER_JOIN:
+    default:
+      quo_swim_ask_to_join (node, self);
+      break;
+    }
+}
+
+/* A read of a node's name returns that node's status. */
+static void
+request (QuoNode     *node,
+         gpointer     state,
+         const QuoOp *op)
+{
+  static const char * const names[] = {
+    "Alive", "Suspect", "Confirm", "Left", "unknown"
+  };
+  QuoSwim *self = state;
+  const char *key = quo_node_text (node, op->key);
+
+  if (op->kind == QUO_OP_READ && self->life > 0)
+    for (guint i = 0; i < self->n_nodes; i++)
+      if (g_strcmp0 (quo_node_label (node, i), key) == 0)
+        {
+          QuoSwimStatus status = quo_swim_status (self->records[i]);
+
+          quo_node_reply (node, op->client, op->serial, QUO_STATUS_OK,
+                          quo_node_intern (node, names[status]));
+          return;
+        }
+  quo_node_reply (node, op->client, op->serial, QUO_STATUS_FAILED, 0);
+}
+
+static void
+on_command (QuoNode      *node,
+            gpointer      state,
+            guint         command,
+            const gint64 *args)
+{
+  QuoSwim *self = state;
+
+  if (command == COMMAND_JOIN)
+    quo_swim_join (node, self);
+  else
+    quo_swim_leave (node, self);
+}
+
+static void
+clear (gpointer state)
+{
+  QuoSwim *self = state;
+
+  g_clear_pointer (&self->records, g_free);
+  g_clear_pointer (&self->order, g_free);
+  g_clear_pointer (&self->news, g_array_unref);
+  g_clear_pointer (&self->suspicions, g_array_unref);
+  g_clear_pointer (&self->relays, g_array_unref);
+}
+
 const QuoProtocol quo_swim = {
   .declaration = {
     .id = "swim",
@@ -377,12 +498,12 @@ const QuoProtocol quo_swim = {
     .ghost_size = sizeof (QuoSwimGhost),
     .start = quo_swim_start,
     .restart = quo_swim_restart,
-    .receive = quo_swim_receive,
-    .timeout = quo_swim_timeout,
-    .request = quo_swim_request,
+    .receive = receive,
+    .timeout = timeout,
+    .request = request,
     .synced = quo_swim_synced,
-    .command = quo_swim_command,
-    .clear = quo_swim_clear,
+    .command = on_command,
+    .clear = clear,
     .size = size,
     .check = quo_swim_check,
     .finish = quo_swim_finish,

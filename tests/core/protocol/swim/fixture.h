@@ -7,6 +7,8 @@
 
 #include "protocol/swim/swim-private.h"
 
+#define ROW_COLUMNS ((guint) (sizeof (NewsItem) / sizeof (gint64)))
+
 #define MS QUO_MILLISECOND
 #define S  QUO_SECOND
 

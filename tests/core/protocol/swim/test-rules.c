@@ -50,7 +50,7 @@ test_record (void)
   static const QuoSwimStatus statuses[] = {
     STATUS_ALIVE, STATUS_SUSPECT, STATUS_CONFIRM, STATUS_LEFT
   };
-  gint64 row[ROW_COLUMNS];
+  NewsItem row;
 
   for (guint i = 0; i < G_N_ELEMENTS (statuses); i++)
     {
@@ -59,9 +59,9 @@ test_record (void)
       g_assert_cmpuint (quo_swim_life (record), ==, 70000);
       g_assert_cmpuint (quo_swim_status (record), ==, statuses[i]);
       g_assert_cmpuint (quo_swim_incarnation (record), ==, 123456789012);
-      quo_swim_fill_row (row, 7, record);
-      g_assert_cmpuint (quo_swim_read_row (row, 8), ==, record);
-      g_assert_cmpuint (quo_swim_read_row (row, 7), ==, 0);
+      row = quo_swim_row_of (7, record);
+      g_assert_cmpuint (quo_swim_read_row (&row, 8), ==, record);
+      g_assert_cmpuint (quo_swim_read_row (&row, 7), ==, 0);
     }
 }
 
