@@ -43,31 +43,15 @@ typedef enum
   FIELD_OLDER
 } QuoClocksField;
 
+typedef struct { gint64 value, update; } SiblingsRow;
+
 typedef enum
 {
-  MESSAGE
+  MESSAGE_STAMPED
 } QuoClocksMessage;
 
-/* The fields of a message, in their order. */
-typedef enum
-{
-  MESSAGE_LAMPORT,
-  MESSAGE_NUMBER,
-  MESSAGE_NAME,
-  MESSAGE_HYBRID,
-  MESSAGE_HYBRID_COUNTER
-} QuoClocksMessageField;
-
-/* A row of a message: what the sender knows of one process. A row without a count
- * is about an older update whose value stands beside that of the latest one. */
-typedef enum
-{
-  ROW_PROCESS,
-  ROW_COUNT,   /* its events */
-  ROW_UPDATES, /* those of them that wrote */
-  ROW_VALUE,   /* what the latest of these wrote, 0: overwritten */
-  N_ROW
-} QuoClocksRow;
+typedef struct { gint64 lamport, number, name, hybrid, hybrid_counter; } Stamped;
+typedef struct { gint64 process, count, updates, value; } StampedItem;
 
 typedef enum
 {
@@ -85,6 +69,13 @@ typedef enum
   NOTE_BLIND,
   NOTE_REFUSED
 } QuoClocksNote;
+
+typedef struct { gint64 process, count, lamport; } EventNote;
+typedef struct { gint64 name, process, count, lamport; } NamedEventNote;
+typedef struct { gint64 process; } StoppedNote;
+typedef struct { gint64 process, value, update; } UpdateNote;
+typedef struct { gint64 process, siblings; } SiblingsNote;
+typedef struct { gint64 process, value; } RefusedNote;
 
 typedef enum
 {
@@ -123,10 +114,9 @@ typedef enum
   MEASURE_STAMP_ENTRIES
 } QuoClocksMeasure;
 
-/* What the step was, for the monitor. */
+/* A process tells the monitor the kind of each event. */
 typedef enum
 {
-  STEP_NONE,
   STEP_LOCAL,
   STEP_SEND,
   STEP_RECEIVE,
@@ -135,67 +125,26 @@ typedef enum
 
 typedef struct
 {
-  QuoVectorClock clock;
-  gint64         lamport;
-  QuoHybridClock hybrid;
-  QuoTime        physical; /* what the process's own clock said at that event */
-  QuoVersions   *versions; /* NULL until a value is heard of */
-  gint64         n_events;
-  gint64         n_sent;
-  gboolean       is_stopped;
+  QuoClocksStep step;
+  gboolean      is_blind;  /* UPDATE: by one who has read nothing */
+  guint         from;      /* RECEIVE: whose message */
+  gint64        number;    /* SEND and RECEIVE: of the sender's messages */
+  guint         n_entries; /* SEND: of the stamp that it carries */
+  QuoOrder      heard;     /* RECEIVE: own latest event against the message */
+  gboolean      has_heard;
+} QuoClocksFact;
 
-  QuoClocksStep  step;
-  gboolean       is_blind; /* UPDATE: by one who has read nothing */
-  guint          from;    /* RECEIVE: whose message */
-  gint64         number;  /* SEND and RECEIVE: of the sender's messages */
-  guint          n_entries; /* SEND: of the stamp that it carries */
-  QuoOrder       heard;   /* RECEIVE: own latest event against the message */
-  gboolean       has_heard;
+typedef struct
+{
+  QuoVectorClock  clock;
+  gint64          lamport;
+  QuoHybridClock  hybrid;
+  QuoTime         physical; /* what the process's own clock said at that event */
+  QuoVersions    *versions; /* NULL until a value is heard of */
+  gint64          n_events;
+  gint64          n_sent;
 } QuoClocksState;
 
-/* process.c */
-void quo_clocks_start         (QuoNode          *node,
-                               gpointer          state);
-void quo_clocks_restart       (QuoNode          *node,
-                               gpointer          state);
-void quo_clocks_receive       (QuoNode          *node,
-                               gpointer          state,
-                               const QuoMessage *message);
-void quo_clocks_timeout       (QuoNode          *node,
-                               gpointer          state,
-                               guint             timer,
-                               gint64            arg);
-void quo_clocks_request       (QuoNode          *node,
-                               gpointer          state,
-                               const QuoOp      *op);
-void quo_clocks_command       (QuoNode          *node,
-                               gpointer          state,
-                               guint             command,
-                               const gint64     *args);
-void quo_clocks_clear         (gpointer          state);
-
-/* values.c */
-gboolean quo_clocks_may_update (QuoNode         *node,
-                               const QuoClocksState *self,
-                               gboolean          is_blind);
-void quo_clocks_update        (QuoNode          *node,
-                               QuoClocksState   *self,
-                               gint64            value,
-                               gboolean          is_blind);
-guint quo_clocks_n_values     (const QuoClocksState *self);
-void quo_clocks_add_value     (const QuoClocksState *self,
-                               guint             process,
-                               gint64           *row);
-guint quo_clocks_add_older    (const QuoClocksState *self,
-                               gint64           *rows);
-gboolean quo_clocks_holds     (const QuoClocksState *self,
-                               guint             process,
-                               gint64            n);
-void quo_clocks_take_values   (QuoNode          *node,
-                               QuoClocksState   *self,
-                               const QuoMessage *message);
-
-/* monitor.c */
 typedef struct
 {
   GPtrArray *histories; /* one for each process */
@@ -205,11 +154,53 @@ typedef struct
   double     n_ordered; /* pairs of events of which one happened before */
 } QuoClocksGhost;
 
-void quo_clocks_monitor_check  (QuoCluster       *cluster,
-                                gpointer          ghost,
-                                guint             node);
-void quo_clocks_monitor_finish (QuoCluster       *cluster,
-                                gpointer          ghost);
-void quo_clocks_monitor_clear  (gpointer          ghost);
+/* values.c */
+guint       quo_clocks_n_values    (const QuoClocksState *self);
+gboolean    quo_clocks_may_update  (QuoNode              *node,
+                                    const QuoClocksState *self,
+                                    gboolean              is_blind);
+void        quo_clocks_update      (QuoNode              *node,
+                                    QuoClocksState       *self,
+                                    gint64                value,
+                                    gboolean              is_blind);
+StampedItem quo_clocks_latest_row  (const QuoClocksState *self,
+                                    guint                 process,
+                                    gint64                count);
+guint       quo_clocks_add_older   (const QuoClocksState *self,
+                                    StampedItem          *rows);
+gboolean    quo_clocks_holds       (const QuoClocksState *self,
+                                    guint                 process,
+                                    gint64                n);
+void        quo_clocks_take_values (QuoNode              *node,
+                                    QuoClocksState       *self,
+                                    const QuoMessage     *message);
+
+/* process.c */
+void quo_clocks_receive (QuoNode          *node,
+                         gpointer          state,
+                         const QuoMessage *message);
+void quo_clocks_start   (QuoNode          *node,
+                         gpointer          state);
+void quo_clocks_restart (QuoNode          *node,
+                         gpointer          state);
+void quo_clocks_timeout (QuoNode          *node,
+                         gpointer          state,
+                         guint             timer,
+                         gint64            arg);
+void quo_clocks_request (QuoNode          *node,
+                         gpointer          state,
+                         const QuoOp      *op);
+void quo_clocks_command (QuoNode          *node,
+                         gpointer          state,
+                         guint             command,
+                         const gint64     *args);
+
+/* monitor.c */
+void quo_clocks_monitor_check  (QuoCluster *cluster,
+                                gpointer    ghost,
+                                guint       node);
+void quo_clocks_monitor_finish (QuoCluster *cluster,
+                                gpointer    ghost);
+void quo_clocks_monitor_clear  (gpointer    ghost);
 
 G_END_DECLS

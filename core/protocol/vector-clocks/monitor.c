@@ -90,6 +90,8 @@ remember_sending (History *self,
 {
   Sending *sending;
 
+  g_assert (number >= 1);
+
   /* A process with amnesia counts from 1 again: the later message stands. */
   if (number > self->sendings->len)
     g_array_set_size (self->sendings, (guint) number);
@@ -151,24 +153,22 @@ order_text (QuoOrder order)
 }
 
 static void
-check_comparison (QuoCluster           *cluster,
-                  const QuoClocksState *state,
-                  const History        *receiver,
-                  const Sending        *sending,
-                  guint                 node)
+check_comparison (QuoCluster          *cluster,
+                  const QuoClocksFact *fact,
+                  const History       *receiver,
+                  const Sending       *sending,
+                  guint                node)
 {
-  QuoOrder order = true_order (receiver, node, sending, state->from);
-  g_autofree char *name = NULL;
+  QuoOrder order = true_order (receiver, node, sending, fact->from);
 
-  if (!state->has_heard || state->heard == order)
+  if (!fact->has_heard || fact->heard == order)
     return;
 
-  name = g_strdup (quo_cluster_label (cluster, node));
   quo_cluster_violate (cluster, INVARIANT_COMPARISON,
                        "%s takes its latest event to be %s the sending of %s's "
                        "message %" G_GINT64_FORMAT "; it is %s it",
-                       name, order_text (state->heard),
-                       quo_cluster_label (cluster, state->from), state->number,
+                       quo_cluster_label (cluster, node), order_text (fact->heard),
+                       quo_cluster_label (cluster, fact->from), fact->number,
                        order_text (order));
 }
 
@@ -312,16 +312,13 @@ check_value (QuoCluster           *cluster,
              guint                 n,
              gboolean              stands)
 {
-  g_autofree char *name = NULL;
-
   if (quo_clocks_holds (state, process, n) == stands)
     return;
 
-  name = g_strdup (quo_cluster_label (cluster, node));
   quo_cluster_violate (cluster, INVARIANT_SIBLINGS,
-                       "%s %s the value of update %u of %s, which %s", name,
-                       stands ? "lacks" : "holds", n,
-                       quo_cluster_label (cluster, process),
+                       "%s %s the value of update %u of %s, which %s",
+                       quo_cluster_label (cluster, node), stands ? "lacks" : "holds",
+                       n, quo_cluster_label (cluster, process),
                        stands
                        ? "nothing that it knows of has overwritten"
                        : "was overwritten");
@@ -363,12 +360,6 @@ check_siblings (QuoCluster           *cluster,
                          quo_clocks_n_values (state), n_standing);
 }
 
-/**
- * quo_clocks_monitor_check:
- * @cluster: all processes
- * @ghost: a #QuoClocksGhost
- * @node: who has just made a step
- */
 void
 quo_clocks_monitor_check (QuoCluster *cluster,
                           gpointer    ghost,
@@ -376,23 +367,27 @@ quo_clocks_monitor_check (QuoCluster *cluster,
 {
   const QuoClocksState *state = quo_cluster_state (cluster, node);
   QuoClocksGhost *self = ghost;
+  guint n_facts;
+  const QuoClocksFact *fact = quo_cluster_facts (cluster, QuoClocksFact, &n_facts);
   History *history;
   QuoHybridClock before;
   gint64 bound;
 
-  if (state == NULL || state->step == STEP_NONE)
+  g_assert (n_facts <= 1);
+
+  if (n_facts == 0)
     return;
 
   history = history_of (cluster, self, node);
   bound = history->lamport;
   before = history->hybrid;
-  if (state->step == STEP_RECEIVE)
+  if (fact->step == STEP_RECEIVE)
     {
-      History *sender = history_of (cluster, self, state->from);
-      const Sending *sending
-        = &g_array_index (sender->sendings, Sending, state->number - 1);
+      History *sender = history_of (cluster, self, fact->from);
+      const Sending *sending = &g_array_index (sender->sendings, Sending,
+                                               fact->number - 1);
 
-      check_comparison (cluster, state, history, sending, node);
+      check_comparison (cluster, fact, history, sending, node);
       quo_vector_clock_merge (&history->past, &sending->past);
       bound = MAX (bound, sending->lamport);
       if (is_later (&sending->hybrid, &before))
@@ -404,9 +399,9 @@ quo_clocks_monitor_check (QuoCluster *cluster,
   check_hybrid (cluster, self, state, &before, node);
   history->lamport = state->lamport;
   history->hybrid = state->hybrid;
-  if (state->step == STEP_UPDATE)
+  if (fact->step == STEP_UPDATE)
     {
-      remember_update (history, state->is_blind);
+      remember_update (history, fact->is_blind);
       self->n_updates++;
     }
   if (self->n_updates > 0)
@@ -417,21 +412,15 @@ quo_clocks_monitor_check (QuoCluster *cluster,
     self->n_ordered += (double) quo_vector_clock_get (&history->past, i);
   self->n_ordered -= 1.0;
 
-  if (state->step == STEP_SEND)
+  if (fact->step == STEP_SEND)
     {
-      remember_sending (history, state->number);
-      quo_cluster_sample (cluster, MEASURE_STAMP_ENTRIES, state->n_entries);
+      remember_sending (history, fact->number);
+      quo_cluster_sample (cluster, MEASURE_STAMP_ENTRIES, fact->n_entries);
     }
 }
 
-/**
- * quo_clocks_monitor_finish:
- * @cluster: all processes
- * @ghost: a #QuoClocksGhost
- *
- * All pairs of events less those of which one happened before the other: the past
- * of an event holds one event for each pair that it is the later one of.
- */
+/* The concurrent pairs are all pairs less the ordered ones. An event makes an ordered
+ * pair with each event in its past. */
 void
 quo_clocks_monitor_finish (QuoCluster *cluster,
                            gpointer    ghost)
@@ -444,10 +433,6 @@ quo_clocks_monitor_finish (QuoCluster *cluster,
                       n_events * (n_events - 1.0) / 2.0 - self->n_ordered);
 }
 
-/**
- * quo_clocks_monitor_clear:
- * @ghost: a #QuoClocksGhost
- */
 void
 quo_clocks_monitor_clear (gpointer ghost)
 {

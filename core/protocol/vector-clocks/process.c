@@ -22,16 +22,6 @@ enum
   PURPOSE_BLIND
 };
 
-static void
-show_entry (QuoNode *node,
-            guint    entry,
-            gint64   count)
-{
-  gint64 columns[QUO_MAX_COLUMNS] = { count };
-
-  quo_node_set_row (node, FIELD_CLOCK, entry, columns);
-}
-
 /* The event has its stamps before anything else is said of it. */
 static void
 show_event (QuoNode        *node,
@@ -39,14 +29,15 @@ show_event (QuoNode        *node,
 {
   guint own = quo_node_index (node);
 
-  show_entry (node, own, quo_vector_clock_get (&self->clock, own));
+  quo_node_set_row (node, FIELD_CLOCK, own,
+                    (gint64[]) { quo_vector_clock_get (&self->clock, own) });
   quo_node_set (node, FIELD_LAMPORT, self->lamport);
   quo_node_set (node, FIELD_EVENTS, ++self->n_events);
   quo_node_set (node, FIELD_HYBRID, self->hybrid.time);
   quo_node_set (node, FIELD_HYBRID_COUNTER, self->hybrid.counter);
 }
 
-/* Lamport, IR1. */
+/* Every event ticks the clocks (Lamport 1978, rule IR1). */
 static void
 tick (QuoNode        *node,
       QuoClocksState *self)
@@ -65,17 +56,16 @@ do_update (QuoNode        *node,
            gint64          value,
            gboolean        is_blind)
 {
-  gint64 fields[QUO_MAX_COLUMNS] = { quo_node_index (node), value };
+  const RefusedNote fields = { .process = quo_node_index (node), .value = value };
 
   if (!quo_clocks_may_update (node, self, is_blind))
     {
-      quo_node_note (node, NOTE_REFUSED, fields);
+      quo_node_note (node, NOTE_REFUSED, &fields);
       return;
     }
 
   tick (node, self);
-  self->step = STEP_UPDATE;
-  self->is_blind = is_blind;
+  quo_node_tell (node, &(QuoClocksFact) { STEP_UPDATE, .is_blind = is_blind });
   quo_clocks_update (node, self, value, is_blind);
 }
 
@@ -87,22 +77,16 @@ do_local (QuoNode        *node,
   gint64 own = quo_node_index (node);
 
   tick (node, self);
-  self->step = STEP_LOCAL;
+  quo_node_tell (node, &(QuoClocksFact) { STEP_LOCAL });
 
   if (name != 0)
-    {
-      gint64 fields[QUO_MAX_COLUMNS] = {
-        name, own, self->n_events, self->lamport,
-      };
-
-      quo_node_note (node, NOTE_NAMED_EVENT, fields);
-    }
+    quo_node_note (node, NOTE_NAMED_EVENT, &(NamedEventNote) {
+      .name = name, .process = own, .count = self->n_events, .lamport = self->lamport
+    });
   else
-    {
-      gint64 fields[QUO_MAX_COLUMNS] = { own, self->n_events, self->lamport };
-
-      quo_node_note (node, NOTE_EVENT, fields);
-    }
+    quo_node_note (node, NOTE_EVENT, &(EventNote) {
+      .process = own, .count = self->n_events, .lamport = self->lamport
+    });
 }
 
 static void
@@ -111,35 +95,33 @@ do_send (QuoNode        *node,
          guint           to,
          gint64          name)
 {
-  gint64 fields[QUO_MAX_MESSAGE_FIELDS] = { 0 };
-  g_autofree gint64 *rows = NULL;
+  g_autofree StampedItem *rows = NULL;
   guint n_rows = 0;
 
-  tick (node, self);
-  self->step = STEP_SEND;
-  self->number = ++self->n_sent;
+  g_assert (quo_node_role (node) == ROLE_RUNNING);
 
-  fields[MESSAGE_LAMPORT] = self->lamport;
-  fields[MESSAGE_NUMBER] = self->number;
-  fields[MESSAGE_NAME] = name;
-  fields[MESSAGE_HYBRID] = self->hybrid.time;
-  fields[MESSAGE_HYBRID_COUNTER] = self->hybrid.counter;
-  rows = g_new (gint64, N_ROW * (self->clock.n_entries + quo_clocks_n_values (self)));
+  tick (node, self);
+  self->n_sent++;
+
+  const Stamped stamps = {
+    .lamport = self->lamport, .number = self->n_sent, .name = name,
+    .hybrid = self->hybrid.time, .hybrid_counter = self->hybrid.counter
+  };
+
+  rows = g_new (StampedItem, self->clock.n_entries + quo_clocks_n_values (self));
   for (guint i = 0; i < self->clock.n_entries; i++)
     {
       gint64 count = quo_vector_clock_get (&self->clock, i);
 
-      if (count == 0)
-        continue;
-      rows[N_ROW * n_rows + ROW_PROCESS] = i;
-      rows[N_ROW * n_rows + ROW_COUNT] = count;
-      quo_clocks_add_value (self, i, rows + N_ROW * n_rows);
-      n_rows++;
+      if (count > 0)
+        rows[n_rows++] = quo_clocks_latest_row (self, i, count);
     }
 
-  self->n_entries = n_rows;
-  n_rows += quo_clocks_add_older (self, rows + N_ROW * n_rows);
-  quo_node_send_rows (node, to, MESSAGE, fields, rows, n_rows);
+  quo_node_tell (node, &(QuoClocksFact) {
+    STEP_SEND, .number = self->n_sent, .n_entries = n_rows
+  });
+  n_rows += quo_clocks_add_older (self, rows + n_rows);
+  quo_node_send_rows (node, to, MESSAGE_STAMPED, &stamps, rows, n_rows);
 }
 
 /* The mistake of many a textbook: only the keys of one's own clock are looked at,
@@ -169,25 +151,26 @@ compare_own_keys (const QuoVectorClock *own,
   return is_more ? QUO_ORDER_AFTER : QUO_ORDER_EQUAL;
 }
 
-/* How the receiver's latest event lies to the sending. */
+/* Compares the receiver's latest event with the sending of the message. */
 static void
 compare (QuoNode              *node,
          QuoClocksState       *self,
-         const QuoVectorClock *message)
+         const QuoVectorClock *message,
+         QuoClocksFact        *fact)
 {
-  self->has_heard = self->n_events > 0;
-  if (!self->has_heard)
+  fact->has_heard = self->n_events > 0;
+  if (!fact->has_heard)
     return;
 
   if (quo_node_has_fault (node, FAULT_OWN_KEYS))
-    self->heard = compare_own_keys (&self->clock, message);
+    fact->heard = compare_own_keys (&self->clock, message);
   else
-    self->heard = quo_vector_clock_compare (&self->clock, message);
+    fact->heard = quo_vector_clock_compare (&self->clock, message);
 
-  quo_node_set (node, FIELD_HEARD, self->heard + 1);
+  quo_node_set (node, FIELD_HEARD, fact->heard + 1);
 }
 
-/* Mattern: the entrywise maximum. Only what grew is written down. */
+/* The clock takes the entrywise maximum (Mattern 1989, section 4). */
 static void
 merge (QuoNode          *node,
        QuoClocksState   *self,
@@ -195,53 +178,43 @@ merge (QuoNode          *node,
 {
   for (guint i = 0; i < message->n_rows; i++)
     {
-      const gint64 *row = message->rows + N_ROW * i;
-      guint entry = (guint) row[ROW_PROCESS];
-      gint64 count = row[ROW_COUNT];
+      const StampedItem *row = &quo_message_rows (message, StampedItem)[i];
+      guint entry = (guint) row->process;
+      gint64 count = row->count;
 
       if (count <= quo_vector_clock_get (&self->clock, entry))
         continue;
       quo_vector_clock_set (&self->clock, entry, count);
       if (entry != quo_node_index (node))
-        show_entry (node, entry, count);
+        quo_node_set_row (node, FIELD_CLOCK, entry, (gint64[]) { count });
     }
 }
 
-/**
- * quo_clocks_receive:
- * @node: a process
- * @state: its memory
- * @message: with the stamps of its sending
- *
- * Lamport, IR2: L = max(L, m) + 1. Mattern: the entrywise maximum, and the
- * receive is an event of its own. Kulkarni et al. 2014, figure 5: the hybrid
- * clock's own maximum.
- */
+/* A receive is an event whose stamps are later than the message's (Lamport 1978, rule
+ * IR2; Mattern 1989, section 4; Kulkarni et al. 2014, figure 5). */
 void
 quo_clocks_receive (QuoNode          *node,
                     gpointer          state,
                     const QuoMessage *message)
 {
   QuoClocksState *self = state;
-  gint64 lamport = message->fields[MESSAGE_LAMPORT];
-  QuoHybridClock hybrid = {
-    message->fields[MESSAGE_HYBRID], message->fields[MESSAGE_HYBRID_COUNTER]
-  };
+  const Stamped *m = quo_message_as (message, Stamped);
+  QuoClocksFact fact = { STEP_RECEIVE, .from = message->from, .number = m->number };
+  QuoHybridClock hybrid = { m->hybrid, m->hybrid_counter };
   g_auto (QuoVectorClock) stamp = QUO_VECTOR_CLOCK_INIT;
 
-  self->step = STEP_NONE;
-  if (self->is_stopped)
+  if (quo_node_role (node) == ROLE_STOPPED)
     return;
 
   for (guint i = 0; i < message->n_rows; i++)
     {
-      const gint64 *row = message->rows + N_ROW * i;
+      const StampedItem *row = &quo_message_rows (message, StampedItem)[i];
 
-      if (row[ROW_COUNT] > 0)
-        quo_vector_clock_set (&stamp, (guint) row[ROW_PROCESS], row[ROW_COUNT]);
+      if (row->count > 0)
+        quo_vector_clock_set (&stamp, (guint) row->process, row->count);
     }
 
-  compare (node, self, &stamp);
+  compare (node, self, &stamp, &fact);
   if (!quo_node_has_fault (node, FAULT_NO_MERGE))
     merge (node, self, message);
   if (!quo_node_has_fault (node, FAULT_NO_TICK))
@@ -250,9 +223,9 @@ quo_clocks_receive (QuoNode          *node,
   if (quo_node_has_fault (node, FAULT_NO_MAXIMUM))
     quo_lamport_tick (&self->lamport);
   else if (quo_node_has_fault (node, FAULT_NO_TICK))
-    self->lamport = MAX (self->lamport, lamport);
+    self->lamport = MAX (self->lamport, m->lamport);
   else
-    quo_lamport_receive (&self->lamport, lamport);
+    quo_lamport_receive (&self->lamport, m->lamport);
 
   self->physical = quo_node_now (node);
   if (quo_node_has_fault (node, FAULT_NO_HYBRID_MAXIMUM))
@@ -262,12 +235,10 @@ quo_clocks_receive (QuoNode          *node,
 
   show_event (node, self);
   quo_clocks_take_values (node, self, message);
-  self->step = STEP_RECEIVE;
-  self->from = message->from;
-  self->number = message->fields[MESSAGE_NUMBER];
+  quo_node_tell (node, &fact);
 }
 
-/* Exponential, as of a Poisson process. */
+/* The gaps are exponential, so the events form a Poisson process. */
 static void
 wait_for_next (QuoNode        *node,
                QuoClocksTimer  timer,
@@ -294,11 +265,6 @@ wait_for_events (QuoNode *node)
   wait_for_next (node, TIMER_SEND, PURPOSE_SEND, options->send_rate);
 }
 
-/**
- * quo_clocks_start:
- * @node: a process
- * @state: its memory, zeroed
- */
 void
 quo_clocks_start (QuoNode  *node,
                   gpointer  state)
@@ -306,20 +272,13 @@ quo_clocks_start (QuoNode  *node,
   wait_for_events (node);
 }
 
-/**
- * quo_clocks_restart:
- * @node: a process that crashed
- * @state: its memory, zeroed
- *
- * The clocks went with the crash, and a stamp given out twice would order what is
- * concurrent: the process does not take part any more.
- */
+/* The clocks went with the crash, and a stamp given out twice would order what is
+ * concurrent: the process does not take part any more. */
 void
 quo_clocks_restart (QuoNode  *node,
                     gpointer  state)
 {
-  QuoClocksState *self = state;
-  gint64 fields[QUO_MAX_COLUMNS] = { quo_node_index (node) };
+  const StoppedNote fields = { .process = quo_node_index (node) };
 
   if (quo_node_has_fault (node, FAULT_AMNESIA))
     {
@@ -327,20 +286,11 @@ quo_clocks_restart (QuoNode  *node,
       return;
     }
 
-  self->is_stopped = TRUE;
   quo_node_set (node, FIELD_ROLE, ROLE_STOPPED);
-  quo_node_note (node, NOTE_STOPPED, fields);
+  quo_node_note (node, NOTE_STOPPED, &fields);
 }
 
-/**
- * quo_clocks_timeout:
- * @node: a process
- * @state: its memory
- * @timer: for a local event or a message
- * @arg: nothing
- *
- * An event of the random workload. A message goes to a random neighbour.
- */
+/* An event of the random workload. A message goes to a random neighbour. */
 void
 quo_clocks_timeout (QuoNode  *node,
                     gpointer  state,
@@ -349,10 +299,9 @@ quo_clocks_timeout (QuoNode  *node,
 {
   QuoClocksState *self = state;
   const QuoClocksOptions *options = quo_node_options (node);
-  guint n_neighbours = quo_node_n_neighbours (node);
+  guint to;
 
-  self->step = STEP_NONE;
-  if (self->is_stopped)
+  if (quo_node_role (node) == ROLE_STOPPED)
     return;
 
   if (timer == TIMER_LOCAL)
@@ -368,22 +317,12 @@ quo_clocks_timeout (QuoNode  *node,
       return;
     }
 
-  if (n_neighbours > 0)
-    do_send (node, self,
-             quo_node_neighbour (node, quo_node_random_below (node, PURPOSE_PEER,
-                                                              n_neighbours)),
-             0);
+  if (quo_node_random_neighbours (node, PURPOSE_PEER, 1, &to) > 0)
+    do_send (node, self, to, 0);
   wait_for_next (node, timer, PURPOSE_SEND, options->send_rate);
 }
 
-/**
- * quo_clocks_request:
- * @node: a process
- * @state: its memory
- * @op: what a client asks for
- *
- * There is no data here: every operation is a local event and fails.
- */
+/* There is no data here: every operation is a local event and fails. */
 void
 quo_clocks_request (QuoNode     *node,
                     gpointer     state,
@@ -391,19 +330,11 @@ quo_clocks_request (QuoNode     *node,
 {
   QuoClocksState *self = state;
 
-  self->step = STEP_NONE;
-  if (!self->is_stopped)
+  if (quo_node_role (node) != ROLE_STOPPED)
     do_local (node, self, op->key);
   quo_node_reply (node, op->client, op->serial, QUO_STATUS_FAILED, 0);
 }
 
-/**
- * quo_clocks_command:
- * @node: a process
- * @state: its memory
- * @command: a local event, a message or an update
- * @args: (name), (to, name) or (value)
- */
 void
 quo_clocks_command (QuoNode      *node,
                     gpointer      state,
@@ -412,8 +343,7 @@ quo_clocks_command (QuoNode      *node,
 {
   QuoClocksState *self = state;
 
-  self->step = STEP_NONE;
-  if (self->is_stopped)
+  if (quo_node_role (node) == ROLE_STOPPED)
     return;
 
   if (command == COMMAND_LOCAL)
@@ -423,17 +353,4 @@ quo_clocks_command (QuoNode      *node,
   else if (args[0] >= 0 && args[0] < quo_node_n_nodes (node)
            && args[0] != quo_node_index (node))
     do_send (node, self, (guint) args[0], args[1]);
-}
-
-/**
- * quo_clocks_clear:
- * @state: a process's memory
- */
-void
-quo_clocks_clear (gpointer state)
-{
-  QuoClocksState *self = state;
-
-  quo_vector_clock_clear (&self->clock);
-  g_clear_pointer (&self->versions, quo_versions_free);
 }

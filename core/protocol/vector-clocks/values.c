@@ -75,10 +75,10 @@ show_older (QuoNode           *node,
   for (guint i = 0; i < quo_versions_get_n (now); i++)
     {
       const QuoVersion *version = quo_versions_get (now, i);
-      gint64 row[QUO_MAX_COLUMNS] = { version->value };
 
       if (is_older (now, version) && !has_older (before, version))
-        quo_node_set_row (node, FIELD_OLDER, name_of (node, &version->dot), row);
+        quo_node_set_row (node, FIELD_OLDER, name_of (node, &version->dot),
+                          (gint64[]) { version->value });
     }
 }
 
@@ -97,13 +97,12 @@ show (QuoNode           *node,
         ? quo_vector_clock_get (quo_versions_get_context (before), i) : 0;
       gint64 value = value_of (now, i, n);
       gint64 value_before = before != NULL ? value_of (before, i, n_before) : 0;
-      gint64 updates[QUO_MAX_COLUMNS] = { n };
-      gint64 sibling[QUO_MAX_COLUMNS] = { value, n };
 
       if (n != n_before)
-        quo_node_set_row (node, FIELD_VERSIONS, i, updates);
+        quo_node_set_row (node, FIELD_VERSIONS, i, (gint64[]) { n });
       if (value != 0 && (value != value_before || n != n_before))
-        quo_node_set_row (node, FIELD_SIBLINGS, i, sibling);
+        quo_node_set_row (node, FIELD_SIBLINGS, i,
+                          &(SiblingsRow) { .value = value, .update = n });
       else if (value == 0 && value_before != 0)
         quo_node_remove_row (node, FIELD_SIBLINGS, i);
     }
@@ -112,38 +111,19 @@ show (QuoNode           *node,
   if (quo_versions_get_n (now) > 1
       && (before == NULL
           || quo_versions_get_n (now) > quo_versions_get_n (before)))
-    {
-      gint64 fields[QUO_MAX_COLUMNS] = {
-        quo_node_index (node), quo_versions_get_n (now),
-      };
-
-      quo_node_note (node, NOTE_SIBLINGS, fields);
-    }
+    quo_node_note (node, NOTE_SIBLINGS, &(SiblingsNote) {
+      .process = quo_node_index (node), .siblings = quo_versions_get_n (now)
+    });
 }
 
-/**
- * quo_clocks_n_values:
- * @self: a process's memory
- *
- * Returns: how many values stand here
- */
 guint
 quo_clocks_n_values (const QuoClocksState *self)
 {
   return self->versions != NULL ? quo_versions_get_n (self->versions) : 0;
 }
 
-/**
- * quo_clocks_may_update:
- * @node: a process
- * @self: its memory
- * @is_blind: whether the writer has read nothing
- *
- * Of its own values a process lets no more stand side by side than its share of
- * %QUO_VERSIONS_MAX: wherever they meet those of others, all have a place.
- *
- * Returns: whether it takes the update
- */
+/* A process keeps at most its share of QUO_VERSIONS_MAX own values side by side, so
+ * that there is room wherever they meet those of others. */
 gboolean
 quo_clocks_may_update (QuoNode              *node,
                        const QuoClocksState *self,
@@ -178,13 +158,7 @@ get_context (QuoNode              *node,
     quo_vector_clock_set (ret_context, own, quo_vector_clock_get (known, own));
 }
 
-/**
- * quo_clocks_update:
- * @node: a process that takes it
- * @self: its memory, with the stamps of the event already taken
- * @value: (interned): what is written over all the values that it knows
- * @is_blind: whether the writer has read none of them: they stay beside it
- */
+/* Writes @value over all known values; a blind update leaves them beside it. */
 void
 quo_clocks_update (QuoNode        *node,
                    QuoClocksState *self,
@@ -193,7 +167,6 @@ quo_clocks_update (QuoNode        *node,
 {
   g_auto (QuoVectorClock) context = QUO_VECTOR_CLOCK_INIT;
   g_autoptr (QuoVersions) before = NULL;
-  gint64 fields[QUO_MAX_COLUMNS] = { quo_node_index (node), value };
   QuoDot dot = { 0, 0 };
 
   if (self->versions == NULL)
@@ -201,72 +174,53 @@ quo_clocks_update (QuoNode        *node,
   before = quo_versions_copy (self->versions);
   get_context (node, self, is_blind, &context);
   quo_versions_put (self->versions, quo_node_index (node), &context, value, &dot);
-  fields[2] = dot.n;
-  quo_node_note (node, is_blind ? NOTE_BLIND : NOTE_UPDATE, fields);
+  quo_node_note (node, is_blind ? NOTE_BLIND : NOTE_UPDATE, &(UpdateNote) {
+    .process = dot.node_index, .value = value, .update = dot.n
+  });
   show (node, before, self->versions);
 }
 
-/**
- * quo_clocks_add_value:
- * @self: a process's memory
- * @process: whose updates the row is about
- * @row: (inout): of a message: gets the updates and the value
- */
-void
-quo_clocks_add_value (const QuoClocksState *self,
-                      guint                 process,
-                      gint64               *row)
+/* A row of a message tells of one process: its events, how many of them wrote, and
+ * the latest value, which is 0 if it was overwritten. */
+StampedItem
+quo_clocks_latest_row (const QuoClocksState *self,
+                       guint                 process,
+                       gint64                count)
 {
-  gint64 n = 0;
+  StampedItem row = { .process = process, .count = count };
 
-  row[ROW_UPDATES] = 0;
-  row[ROW_VALUE] = 0;
   if (self->versions == NULL)
-    return;
+    return row;
 
-  n = quo_vector_clock_get (quo_versions_get_context (self->versions), process);
-  row[ROW_UPDATES] = n;
-  row[ROW_VALUE] = value_of (self->versions, process, n);
+  row.updates = quo_vector_clock_get (quo_versions_get_context (self->versions),
+                                      process);
+  row.value = value_of (self->versions, process, row.updates);
+
+  return row;
 }
 
-/**
- * quo_clocks_add_older:
- * @self: a process's memory
- * @rows: (out): of a message, one for each older value that stands
- *
- * Returns: how many rows there are
- */
+/* Adds a row without a count for each older value that stands. Returns how many. */
 guint
 quo_clocks_add_older (const QuoClocksState *self,
-                      gint64               *rows)
+                      StampedItem          *rows)
 {
   guint n_rows = 0;
 
   for (guint i = 0; i < quo_clocks_n_values (self); i++)
     {
       const QuoVersion *version = quo_versions_get (self->versions, i);
-      gint64 *row = rows + N_ROW * n_rows;
 
-      if (!is_older (self->versions, version))
-        continue;
-      row[ROW_PROCESS] = version->dot.node_index;
-      row[ROW_COUNT] = 0;
-      row[ROW_UPDATES] = version->dot.n;
-      row[ROW_VALUE] = version->value;
-      n_rows++;
+      if (is_older (self->versions, version))
+        rows[n_rows++] = (StampedItem) {
+          .process = version->dot.node_index, .updates = version->dot.n,
+          .value = version->value
+        };
     }
 
   return n_rows;
 }
 
-/**
- * quo_clocks_holds:
- * @self: a process's memory
- * @process: who wrote
- * @n: the number of its update, from 1
- *
- * Returns: whether the value of that update still stands here
- */
+/* Returns whether the value of the process's update @n, from 1, still stands here. */
 gboolean
 quo_clocks_holds (const QuoClocksState *self,
                   guint                 process,
@@ -275,15 +229,8 @@ quo_clocks_holds (const QuoClocksState *self,
   return self->versions != NULL && value_of (self->versions, process, n) != 0;
 }
 
-/**
- * quo_clocks_take_values:
- * @node: a process
- * @self: its memory
- * @message: with what its sender knew
- *
- * A value stays when both have it, or when the other's context does not cover its
- * dot.
- */
+/* A value stays when both have it, or when the other's context does not cover its
+ * dot. */
 void
 quo_clocks_take_values (QuoNode          *node,
                         QuoClocksState   *self,
@@ -298,17 +245,17 @@ quo_clocks_take_values (QuoNode          *node,
 
   for (guint i = 0; i < message->n_rows; i++)
     {
-      const gint64 *row = message->rows + N_ROW * i;
-      guint process = (guint) row[ROW_PROCESS];
-      gint64 n = row[ROW_UPDATES];
+      const StampedItem *row = &quo_message_rows (message, StampedItem)[i];
+      guint process = (guint) row->process;
+      gint64 n = row->updates;
 
       if (n == 0)
         continue;
       has_updates = TRUE;
       if (n > quo_vector_clock_get (&context, process))
         quo_vector_clock_set (&context, process, n);
-      if (row[ROW_VALUE] != 0)
-        known[n_known++] = (QuoVersion) { { process, n }, row[ROW_VALUE] };
+      if (row->value != 0)
+        known[n_known++] = (QuoVersion) { { process, n }, row->value };
     }
   if (!has_updates)
     return;

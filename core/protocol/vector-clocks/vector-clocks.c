@@ -94,20 +94,19 @@ static const QuoFieldSpec fields[] = {
 };
 
 static const QuoMessageSpec messages[] = {
-  [MESSAGE]
+  [MESSAGE_STAMPED]
     = { "Message", "L={lamport} {name}",
         N_("Carries the stamps of its sending, and the values known there"),
         FALSE, NULL,
-        { [MESSAGE_LAMPORT] = { "lamport", QUO_TYPE_INT },
-          [MESSAGE_NUMBER] = { "number", QUO_TYPE_INT },
-          [MESSAGE_NAME] = { "name", QUO_TYPE_NAME },
-          [MESSAGE_HYBRID] = { "hybrid", QUO_TYPE_DURATION },
-          [MESSAGE_HYBRID_COUNTER]
-            = { "hybrid-counter", QUO_TYPE_INT } },
-        { [ROW_PROCESS] = { "process", QUO_TYPE_NODE },
-          [ROW_COUNT] = { "count", QUO_TYPE_INT },
-          [ROW_UPDATES] = { "updates", QUO_TYPE_INT },
-          [ROW_VALUE] = { "value", QUO_TYPE_NAME } },
+        { { "lamport", QUO_TYPE_INT },
+          { "number", QUO_TYPE_INT },
+          { "name", QUO_TYPE_NAME },
+          { "hybrid", QUO_TYPE_DURATION },
+          { "hybrid-counter", QUO_TYPE_INT } },
+        { { "process", QUO_TYPE_NODE },
+          { "count", QUO_TYPE_INT },
+          { "updates", QUO_TYPE_INT },
+          { "value", QUO_TYPE_NAME } },
         QUO_USE_STAMP },
   { NULL },
 };
@@ -271,6 +270,15 @@ size (gconstpointer state)
   return self->clock.n_entries * sizeof (gint64);
 }
 
+static void
+clear (gpointer state)
+{
+  QuoClocksState *self = state;
+
+  quo_vector_clock_clear (&self->clock);
+  g_clear_pointer (&self->versions, quo_versions_free);
+}
+
 const QuoProtocol quo_vector_clocks = {
   .declaration = {
     .id = "vector-clocks",
@@ -304,7 +312,7 @@ const QuoProtocol quo_vector_clocks = {
     .timeout = quo_clocks_timeout,
     .request = quo_clocks_request,
     .command = quo_clocks_command,
-    .clear = quo_clocks_clear,
+    .clear = clear,
     .size = size,
     .check = quo_clocks_monitor_check,
     .finish = quo_clocks_monitor_finish,
