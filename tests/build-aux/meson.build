@@ -26,6 +26,23 @@ test (
   timeout: 0,
 )
 
+circles = find_program ('../../build-aux/circles')
+test (
+  'circles',
+  find_program ('test-circles.py'),
+  args: [circles.full_path ()],
+  protocol: 'tap',
+  suite: 'build-aux',
+)
+
+test (
+  'layers',
+  circles,
+  args: [meson.project_source_root () / 'core' / 'protocol'],
+  protocol: 'tap',
+  suite: 'build-aux',
+)
+
 shellcheck = find_program ('shellcheck', required: false)
 if shellcheck.found ()
   test (
