@@ -13,13 +13,13 @@
 
 #include <glib.h>
 
-/* @array is a GArray of @Type. */
+/* @array is a GArray of @Type, or NULL. */
 #define quo_each(Type, item, array) \
-  for (Type *item = (Type *) (array)->data; \
+  for (Type *item = (array) != NULL ? (Type *) (array)->data : NULL; \
        item != NULL && item < (Type *) (array)->data + (array)->len; item++)
 
-/* @array is a GPtrArray of pointers to @Type. */
+/* @array is a GPtrArray of pointers to @Type, or NULL. */
 #define quo_each_pointer(Type, item, array) \
-  for (Type **item##_at = (Type **) (array)->pdata, *item; \
+  for (Type **item##_at = (array) != NULL ? (Type **) (array)->pdata : NULL, *item; \
        item##_at != NULL && item##_at < (Type **) (array)->pdata + (array)->len \
        && (item = *item##_at, TRUE); item##_at++)

@@ -104,8 +104,9 @@ quo_commit_request (QuoNode            *node,
                     const QuoOp        *op,
                     QuoCommitBeginFunc  func)
 {
-  QuoCommitBegin begin = { op->key, op->value, op->serial, (int) op->client,
-                           op->kind == QUO_OP_TRANSACTION };
+  QuoCommitBegin begin = {
+    op->key, op->value, op->serial, (int) op->client, op->kind == QUO_OP_TRANSACTION
+  };
   gint64 key = quo_map_pair (op->client, op->serial);
   QuoCommitOutcome known = quo_map_get (&self->answered, key);
 

@@ -82,6 +82,13 @@ typedef struct
   void            (*show) (QuoNode *node, gpointer state, gpointer transaction);
 } QuoCommitRules;
 
+/* This fills in the positions, which all three protocols name alike. */
+#define QUO_COMMIT_POSITIONS \
+  FIELD_TRANSACTION, FIELD_DEADLINE, FIELD_TRANSACTIONS, FIELD_LOG, FIELD_STORE, \
+  FIELD_LOCKS, FIELD_INTENTS, FIELD_RESERVED, WRITE_RESERVE, \
+  { PHASE_COMMITTED, RECORD_COMMIT, NOTE_COMMIT }, \
+  { PHASE_ABORTED, RECORD_ABORT, NOTE_ABORT }
+
 /* Begins a transaction that has just been given its number. */
 typedef void (*QuoCommitBeginFunc) (QuoNode *node, gpointer state, gint64 id,
                                     const QuoCommitBegin *begin);

@@ -9,12 +9,10 @@ watch (QuoCluster     *cluster,
        QuoCommitGhost *ghost,
        gint64          id)
 {
-  QuoCommitWatch *self;
-
   if (ghost->watches == NULL)
     ghost->watches = g_ptr_array_new_with_free_func (g_free);
 
-  self = quo_map_lookup (&ghost->transactions, id);
+  QuoCommitWatch *self = quo_map_lookup (&ghost->transactions, id);
   if (self != NULL)
     return self;
 
@@ -110,11 +108,8 @@ static gboolean
 is_told (QuoCluster *cluster,
          gint64      id)
 {
-  guint n_facts;
-  const QuoCommitFact *facts = quo_cluster_facts (cluster, QuoCommitFact, &n_facts);
-
-  for (guint i = 0; i < n_facts; i++)
-    if (facts[i].transaction == id)
+  quo_each_fact (QuoCommitFact, fact, cluster)
+    if (fact->transaction == id)
       return TRUE;
 
   return FALSE;
@@ -126,10 +121,8 @@ check_memory (QuoCluster     *cluster,
               QuoCommitGhost *ghost,
               guint           node)
 {
-  for (guint i = 0; ghost->watches != NULL && i < ghost->watches->len; i++)
+  quo_each_pointer (QuoCommitWatch, self, ghost->watches)
     {
-      QuoCommitWatch *self = g_ptr_array_index (ghost->watches, i);
-
       self->marks[node].was_away = TRUE;
       if (self->marks[node].vote == QUO_COMMIT_VOTE_YES
           && self->marks[node].decision == QUO_COMMIT_DECISION_NONE
@@ -202,26 +195,22 @@ quo_commit_watch_check (QuoCluster             *cluster,
                         const QuoCommitWatcher *watcher,
                         guint                   node)
 {
-  guint n_facts;
-  const QuoCommitFact *facts = quo_cluster_facts (cluster, QuoCommitFact, &n_facts);
-
-  for (guint i = 0; i < n_facts; i++)
+  quo_each_fact (QuoCommitFact, fact, cluster)
     {
-      QuoCommitFact fact = facts[i];
       QuoCommitWatch *seen;
 
-      if (fact.kind == QUO_COMMIT_FACT_ACCEPTED)
+      if (fact->kind == QUO_COMMIT_FACT_ACCEPTED)
         continue;
-      if (fact.kind == QUO_COMMIT_FACT_RECOVERED)
+      if (fact->kind == QUO_COMMIT_FACT_RECOVERED)
         {
           check_memory (cluster, self, node);
           continue;
         }
 
-      seen = watch (cluster, self, fact.transaction);
-      follow (cluster, seen, watcher, &fact, node);
+      seen = watch (cluster, self, fact->transaction);
+      follow (cluster, seen, watcher, fact, node);
       if (watcher->follow != NULL)
-        watcher->follow (cluster, seen, &fact, node);
+        watcher->follow (cluster, seen, fact, node);
     }
 }
 
@@ -274,10 +263,8 @@ quo_commit_watch_finish (QuoCluster     *cluster,
   for (guint i = 0; i < n_forced; i++)
     n_synced += quo_cluster_n_syncs (cluster, forced[i]);
 
-  for (guint i = 0; self->watches != NULL && i < self->watches->len; i++)
+  quo_each_pointer (QuoCommitWatch, seen, self->watches)
     {
-      QuoCommitWatch *seen = g_ptr_array_index (self->watches, i);
-
       n_blocked += finish_watch (cluster, seen);
       if (seen->committer != QUO_NO_NODE)
         n_committed++;

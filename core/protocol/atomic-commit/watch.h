@@ -9,6 +9,7 @@
  * ones below, in this order.
  */
 
+#include "protocol/loops.h"
 #include "sim/behaviour.h"
 
 G_BEGIN_DECLS

@@ -369,7 +369,7 @@ restart (QuoNode  *node,
   init (node, state, TRUE);
 }
 
-static void (*const handlers[]) (QuoNode *, QuoCache *, const QuoMessage *) = {
+static QuoCacheHandler *const handlers[] = {
   [MESSAGE_UPDATE] = quo_cache_updated,
   [MESSAGE_INVALIDATE] = quo_cache_invalidated,
   [MESSAGE_FETCH] = quo_cache_fetched,

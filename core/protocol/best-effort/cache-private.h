@@ -25,7 +25,7 @@
  * Eventually Consistent, CACM 52(1), 2009, for the word weak.
  */
 
-#include "base/each.h"
+#include "protocol/loops.h"
 #include "protocol/protocol.h"
 
 G_BEGIN_DECLS
@@ -286,7 +286,7 @@ typedef struct
   guint64       n_hits;
 } QuoCacheGhost;
 
-/* Which of all writes it is; a number stays below 2^40 for 12 days. */
+/* Returns which of all writes it is; a number stays below 2^40 for 12 days. */
 static inline gint64
 quo_cache_id (const QuoCacheVersion *version)
 {
@@ -306,7 +306,7 @@ quo_cache_options (const QuoNode *node)
   return quo_node_options (node);
 }
 
-/* Returns index of the origin: the option, or the first node. */
+/* Returns the index of the origin: the option, or the first node. */
 static inline guint
 quo_cache_origin (const QuoNode *node)
 {
@@ -315,6 +315,16 @@ quo_cache_origin (const QuoNode *node)
   return origin < 0 || (guint) origin >= quo_node_n_nodes (node)
          ? 0 : (guint) origin;
 }
+
+/* A handler receives one kind of message. */
+typedef void QuoCacheHandler (QuoNode          *node,
+                              QuoCache         *self,
+                              const QuoMessage *message);
+
+QuoCacheHandler quo_cache_updated;     /* cache.c */
+QuoCacheHandler quo_cache_filled;      /* fetch.c */
+QuoCacheHandler quo_cache_invalidated; /* fetch.c */
+QuoCacheHandler quo_cache_fetched;     /* writer.c */
 
 /* cache.c */
 QuoCacheCopy *quo_cache_find        (const QuoCache        *self,
@@ -336,40 +346,28 @@ gboolean      quo_cache_is_new      (QuoNode               *node,
                                      QuoCache              *self,
                                      const QuoCacheVersion *version,
                                      gboolean               is_fill);
-void          quo_cache_updated     (QuoNode               *node,
-                                     QuoCache              *self,
-                                     const QuoMessage      *message);
 void          quo_cache_show        (QuoNode               *node,
                                      QuoCache              *self);
 
 /* fetch.c */
-void quo_cache_read        (QuoNode          *node,
-                            QuoCache         *self,
-                            const QuoOp      *op);
-void quo_cache_filled      (QuoNode          *node,
-                            QuoCache         *self,
-                            const QuoMessage *message);
-void quo_cache_gave_up     (QuoNode          *node,
-                            QuoCache         *self,
-                            gint64            id);
-void quo_cache_invalidated (QuoNode          *node,
-                            QuoCache         *self,
-                            const QuoMessage *message);
+void quo_cache_read    (QuoNode     *node,
+                        QuoCache    *self,
+                        const QuoOp *op);
+void quo_cache_gave_up (QuoNode     *node,
+                        QuoCache    *self,
+                        gint64       id);
 
 /* writer.c */
-void quo_cache_load    (QuoNode          *node,
-                        QuoCache         *self,
-                        gboolean          is_restart);
-void quo_cache_write   (QuoNode          *node,
-                        QuoCache         *self,
-                        const QuoOp      *op);
-void quo_cache_synced  (QuoNode          *node,
-                        gpointer          state,
-                        guint             write,
-                        gconstpointer     item);
-void quo_cache_fetched (QuoNode          *node,
-                        QuoCache         *self,
-                        const QuoMessage *message);
+void quo_cache_load   (QuoNode       *node,
+                       QuoCache      *self,
+                       gboolean       is_restart);
+void quo_cache_write  (QuoNode       *node,
+                       QuoCache      *self,
+                       const QuoOp   *op);
+void quo_cache_synced (QuoNode       *node,
+                       gpointer       state,
+                       guint          write,
+                       gconstpointer  item);
 
 /* monitor.c */
 void quo_cache_check       (QuoCluster *cluster,

@@ -231,12 +231,12 @@ quo_cache_filled (QuoNode          *node,
                  ? quo_message_as (message, Value)->value : 0;
   QuoCacheVersion version = { m->key, value, message->from, m->sequence };
   const QuoCacheCopy *copy;
-  QuoCacheFetch fetch;
   guint place;
 
   if (!find_fetch (self, m->fetch, &place))
     return;
-  fetch = g_array_index (self->fetches, QuoCacheFetch, place);
+
+  QuoCacheFetch fetch = g_array_index (self->fetches, QuoCacheFetch, place);
   g_array_remove_index (self->fetches, place);
   quo_node_remove_row (node, FIELD_FETCHES, fetch.id);
 
@@ -260,13 +260,12 @@ quo_cache_gave_up (QuoNode  *node,
                    gint64    id)
 {
   const QuoCacheCopy *copy;
-  gint64 key;
   guint place;
 
   if (!find_fetch (self, id, &place))
     return;
 
-  key = g_array_index (self->fetches, QuoCacheFetch, place).key;
+  gint64 key = g_array_index (self->fetches, QuoCacheFetch, place).key;
 
   g_array_remove_index (self->fetches, place);
   quo_node_remove_row (node, FIELD_FETCHES, id);

@@ -49,13 +49,13 @@ written (QuoCluster            *cluster,
 {
   QuoTime now = quo_cluster_now (cluster);
   QuoCacheRecord record = { *version, now, QUO_TIME_NEVER };
-  QuoCacheRecord *before;
 
   /* What the origin reads from its disk again was written before. */
   if (record_of (self, version) != NULL)
     return;
 
-  before = record_at (self, quo_map_get (&self->latest, version->key));
+  QuoCacheRecord *before = record_at (self,
+                                      quo_map_get (&self->latest, version->key));
   if (before != NULL)
     before->superseded = now;
   g_array_append_val (self->records, record);
@@ -125,12 +125,12 @@ check_time (QuoCluster         *cluster,
   gboolean is_nothing = fact->version.value == 0;
   QuoTime life = is_nothing ? options->negative_time_to_live
                             : options->time_to_live;
-  QuoTime age;
 
   if (!quo_map_contains (&view->since, key) || fact->is_marked
       || (life == 0 && !is_nothing))
     return;
-  age = fact->clock - quo_map_get (&view->since, key);
+
+  QuoTime age = fact->clock - quo_map_get (&view->since, key);
   if (age >= life)
     quo_cluster_violate (cluster, is_nothing ? INVARIANT_NEGATIVE_EXPIRES
                                              : INVARIANT_WITHIN_TTL,
@@ -141,7 +141,7 @@ check_time (QuoCluster         *cluster,
                          (double) life / 1e9);
 }
 
-/* How long ago it was replaced; 0 when it is the latest. */
+/* Returns how long ago it was replaced; 0 when it is the latest. */
 static QuoTime
 staleness (QuoCluster            *cluster,
            const QuoCacheGhost   *self,
@@ -193,39 +193,33 @@ follow (QuoCluster     *cluster,
         const QuoCache *state)
 {
   QuoCacheView *view = &self->views[state->index];
-  guint n_facts;
-  const QuoCacheFact *facts = quo_cluster_facts (cluster, QuoCacheFact, &n_facts);
 
-  for (guint i = 0; i < n_facts; i++)
-    {
-      const QuoCacheFact *fact = &facts[i];
-
-      switch (fact->kind)
-        {
-        case FACT_WRITTEN:
-          written (cluster, self, &fact->version);
-          break;
-        case FACT_ARRIVED:
-          arrived (self, view, &fact->version);
-          break;
-        case FACT_IGNORED:
-          self->n_ignored++;
-          break;
-        case FACT_STORED:
-          stored (cluster, view, fact, state->index);
-          break;
-        case FACT_INVALIDATED:
-          quo_map_set (&view->invalidated, fact->version.key,
-                            MAX (fact->version.sequence,
-                                 quo_map_get (&view->invalidated,
-                                                   fact->version.key)));
-          break;
-        case FACT_ANSWERED:
-        default:
-          answered (cluster, self, fact, state);
-          break;
-        }
-    }
+  quo_each_fact (QuoCacheFact, fact, cluster)
+    switch (fact->kind)
+      {
+      case FACT_WRITTEN:
+        written (cluster, self, &fact->version);
+        break;
+      case FACT_ARRIVED:
+        arrived (self, view, &fact->version);
+        break;
+      case FACT_IGNORED:
+        self->n_ignored++;
+        break;
+      case FACT_STORED:
+        stored (cluster, view, fact, state->index);
+        break;
+      case FACT_INVALIDATED:
+        quo_map_set (&view->invalidated, fact->version.key,
+                          MAX (fact->version.sequence,
+                               quo_map_get (&view->invalidated,
+                                                 fact->version.key)));
+        break;
+      case FACT_ANSWERED:
+      default:
+        answered (cluster, self, fact, state);
+        break;
+      }
 }
 
 void
@@ -249,8 +243,8 @@ quo_cache_check (QuoCluster *cluster,
   follow (cluster, self, state);
 }
 
-/* Whether it would answer with something else than the latest write, and ask nobody.
- * A peer that has nothing of a key would. */
+/* Returns whether a node would answer, without asking anybody, with anything but the
+ * latest write. A peer that lacks the key would. */
 static gboolean
 differs (QuoCluster          *cluster,
          const QuoCacheGhost *self,

@@ -22,7 +22,7 @@
  * Multicast, TOCS 1991: the protocols CBCAST and ABCAST.
  */
 
-#include "base/each.h"
+#include "protocol/loops.h"
 #include "clock/vector.h"
 #include "protocol/protocol.h"
 
@@ -289,6 +289,25 @@ quo_broadcast_options (const QuoNode *node)
   return quo_node_options (node);
 }
 
+/* Returns the position of a message in the log, from 1, or 0 if it is not there. */
+static inline guint
+quo_broadcast_index_of (const QuoBroadcast *self,
+                        guint               origin,
+                        gint64              count)
+{
+  return (guint) quo_map_get (&self->where, quo_map_pair (origin, count));
+}
+
+/* A handler receives one kind of message. */
+typedef void QuoBroadcastHandler (QuoNode          *node,
+                                  QuoBroadcast     *self,
+                                  const QuoMessage *message);
+
+QuoBroadcastHandler quo_broadcast_take;         /* deliver.c */
+QuoBroadcastHandler quo_broadcast_take_numbers; /* deliver.c */
+QuoBroadcastHandler quo_broadcast_heard;        /* recover.c */
+QuoBroadcastHandler quo_broadcast_requested;    /* recover.c */
+
 /* broadcast.c */
 guint             quo_broadcast_sequencer   (const QuoNode          *node);
 gboolean          quo_broadcast_is_numbered (const QuoNode          *node,
@@ -319,9 +338,6 @@ void              quo_broadcast_send        (QuoNode                *node,
 void              quo_broadcast_tell        (QuoNode                *node,
                                              QuoBroadcast           *self,
                                              QuoBroadcastItem       *item);
-guint             quo_broadcast_index_of    (const QuoBroadcast     *self,
-                                             guint                   origin,
-                                             gint64                  count);
 QuoBroadcastItem *quo_broadcast_find        (const GPtrArray        *items,
                                              guint                   origin,
                                              gint64                  count);
@@ -358,32 +374,20 @@ void                      quo_broadcast_stay_awake   (QuoNode            *node,
                                                       QuoBroadcast       *self);
 void                      quo_broadcast_status       (QuoNode            *node,
                                                       QuoBroadcast       *self);
-void                      quo_broadcast_heard        (QuoNode            *node,
-                                                      QuoBroadcast       *self,
-                                                      const QuoMessage   *message);
-void                      quo_broadcast_requested    (QuoNode            *node,
-                                                      QuoBroadcast       *self,
-                                                      const QuoMessage   *message);
 const QuoBroadcastNumber *quo_broadcast_find_number  (const QuoBroadcast *self,
                                                       gint64              number);
 
 /* deliver.c */
-void quo_broadcast_apply        (QuoNode                *node,
-                                 QuoBroadcast           *self,
-                                 const QuoBroadcastItem *item);
-void quo_broadcast_count        (QuoBroadcast           *self,
-                                 guint                   origin);
-void quo_broadcast_deliver      (QuoNode                *node,
-                                 QuoBroadcast           *self,
-                                 QuoBroadcastItem       *item);
-void quo_broadcast_settle       (QuoNode                *node,
-                                 QuoBroadcast           *self);
-void quo_broadcast_take         (QuoNode                *node,
-                                 QuoBroadcast           *self,
-                                 const QuoMessage       *message);
-void quo_broadcast_take_numbers (QuoNode                *node,
-                                 QuoBroadcast           *self,
-                                 const QuoMessage       *message);
+void quo_broadcast_apply   (QuoNode                *node,
+                            QuoBroadcast           *self,
+                            const QuoBroadcastItem *item);
+void quo_broadcast_count   (QuoBroadcast           *self,
+                            guint                   origin);
+void quo_broadcast_deliver (QuoNode                *node,
+                            QuoBroadcast           *self,
+                            QuoBroadcastItem       *item);
+void quo_broadcast_settle  (QuoNode                *node,
+                            QuoBroadcast           *self);
 
 /* restore.c */
 void quo_broadcast_restore (QuoNode      *node,

@@ -239,15 +239,6 @@ quo_broadcast_tell (QuoNode          *node,
       quo_broadcast_send (node, self, item, MESSAGE_CBCAST, i);
 }
 
-/* Returns the position of a message in the log, from 1, or 0 if it is not there. */
-guint
-quo_broadcast_index_of (const QuoBroadcast *self,
-                        guint               origin,
-                        gint64              count)
-{
-  return (guint) quo_map_get (&self->where, quo_map_pair (origin, count));
-}
-
 /* Looks for a message in the buffer or the outbox. */
 QuoBroadcastItem *
 quo_broadcast_find (const GPtrArray *items,

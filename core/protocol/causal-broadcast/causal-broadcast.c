@@ -403,11 +403,11 @@ static void
 wait_for_next (QuoNode *node)
 {
   double rate = quo_broadcast_options (node)->rate;
-  double unit;
 
   if (rate <= 0)
     return;
-  unit = 1.0 - quo_node_random_unit (node, PURPOSE_BROADCAST);
+
+  double unit = 1.0 - quo_node_random_unit (node, PURPOSE_BROADCAST);
   quo_node_set_timer (node, TIMER_BROADCAST,
                       (QuoTime) (-quo_exact_log (unit) / rate
                                  * (double) QUO_SECOND));
@@ -461,7 +461,7 @@ restart (QuoNode  *node,
   join (node, self);
 }
 
-static void (*const handlers[]) (QuoNode *, QuoBroadcast *, const QuoMessage *) = {
+static QuoBroadcastHandler *const handlers[] = {
   [MESSAGE_CBCAST] = quo_broadcast_take,
   [MESSAGE_RETRANSMIT] = quo_broadcast_take,
   [MESSAGE_SETS_ORDER] = quo_broadcast_take_numbers,
@@ -493,15 +493,13 @@ broadcast (QuoNode          *node,
            const QuoOp      *op,
            gint64            request)
 {
-  QuoBroadcastItem *item;
-
   if (!quo_broadcast_may (node, self))
     {
       quo_node_note (node, NOTE_BLOCKED, &(BlockedNote) { .value = value });
       return FALSE;
     }
 
-  item = quo_broadcast_item_new (self->index, 0);
+  QuoBroadcastItem *item = quo_broadcast_item_new (self->index, 0);
   item->kind = kind;
   item->key = key;
   item->value = value;

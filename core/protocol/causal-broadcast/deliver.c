@@ -109,7 +109,7 @@ quo_broadcast_deliver (QuoNode          *node,
     quo_vector_clock_clear (&item->stamp);
 }
 
-/* Whether somebody's number says that this one is next. */
+/* Returns whether somebody's number says that this one is next. */
 static gboolean
 is_next (const QuoBroadcast     *self,
          const QuoBroadcastItem *item)

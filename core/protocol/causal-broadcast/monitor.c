@@ -157,13 +157,12 @@ check_created (QuoCluster             *cluster,
                guint                   node)
 {
   const Told *told = told_of (self, fact->origin, fact->count);
-  g_autofree char *name = NULL;
 
   if (told != NULL && told->key == fact->key && told->value == fact->value
       && told->request == fact->request)
     return;
 
-  name = name_of (cluster, fact->origin, fact->count);
+  g_autofree char *name = name_of (cluster, fact->origin, fact->count);
   quo_cluster_violate (cluster, INVARIANT_NO_CREATION,
                        "%s delivers a message as %s that %s",
                        quo_cluster_label (cluster, node), name,
@@ -219,14 +218,12 @@ check_fifo (QuoCluster             *cluster,
 {
   gint64 prefix = quo_vector_clock_get (&process_of (self, node)->prefix,
                                         fact->origin);
-  g_autofree char *name = NULL;
-  g_autofree char *missing = NULL;
 
   if (fact->count <= prefix + 1)
     return;
 
-  name = name_of (cluster, fact->origin, fact->count);
-  missing = name_of (cluster, fact->origin, prefix + 1);
+  g_autofree char *name = name_of (cluster, fact->origin, fact->count);
+  g_autofree char *missing = name_of (cluster, fact->origin, prefix + 1);
   quo_cluster_violate (cluster, INVARIANT_FIFO, "%s delivers %s before %s",
                        quo_cluster_label (cluster, node), name, missing);
 }
@@ -240,8 +237,6 @@ check_total (QuoCluster             *cluster,
   guint nth = process_of (self, node)->n_delivered;
   Which which = { fact->origin, fact->count };
   const Which *first;
-  g_autofree char *name = NULL;
-  g_autofree char *other = NULL;
 
   /* The order was made total amid the run, so there is nothing to compare with. */
   if (nth > self->sequence->len)
@@ -252,8 +247,8 @@ check_total (QuoCluster             *cluster,
   if (first->origin == which.origin && first->count == which.count)
     return;
 
-  name = name_of (cluster, which.origin, which.count);
-  other = name_of (cluster, first->origin, first->count);
+  g_autofree char *name = name_of (cluster, which.origin, which.count);
+  g_autofree char *other = name_of (cluster, first->origin, first->count);
   quo_cluster_violate (cluster, INVARIANT_TOTAL,
                        "%s delivers %s as number %u, another delivered %s as that",
                        quo_cluster_label (cluster, node), name, nth + 1, other);

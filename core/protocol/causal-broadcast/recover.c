@@ -67,14 +67,13 @@ quo_broadcast_learn (QuoNode      *node,
                      guint         origin,
                      gint64        count)
 {
-  QuoVectorClock *known;
   gint64 least = G_MAXINT64;
-  gint64 old;
 
   if (count == 0)
     return;
-  known = quo_map_ensure (&self->known, origin, sizeof *known);
-  old = quo_vector_clock_get (known, process);
+
+  QuoVectorClock *known = quo_map_ensure (&self->known, origin, sizeof *known);
+  gint64 old = quo_vector_clock_get (known, process);
   if (count <= old)
     return;
 
@@ -322,9 +321,8 @@ quo_broadcast_heard (QuoNode          *node,
   g_auto (QuoVectorClock) stable = QUO_VECTOR_CLOCK_INIT;
   guint from = message->from;
 
-  for (guint i = 0; i < message->n_rows; i++)
+  quo_each_item (StatusItem, row, message)
     {
-      const StatusItem *row = &quo_message_rows (message, StatusItem)[i];
       guint origin = (guint) row->process;
 
       quo_vector_clock_set (&has, origin, row->has);
@@ -350,13 +348,9 @@ quo_broadcast_requested (QuoNode          *node,
   const Request *m = quo_message_as (message, Request);
   gint64 length = m->delivered;
 
-  for (guint i = 0; i < message->n_rows; i++)
-    {
-      const RequestItem *row = &quo_message_rows (message, RequestItem)[i];
-
-      resend (node, self, message->from, (guint) row->origin, row->first, row->last,
-              G_MAXUINT);
-    }
+  quo_each_item (RequestItem, row, message)
+    resend (node, self, message->from, (guint) row->origin, row->first, row->last,
+            G_MAXUINT);
   if (quo_broadcast_options (node)->order == ORDER_TOTAL)
     resend_numbers (node, self, message->from, length + 1, G_MAXINT64);
 }

@@ -41,14 +41,13 @@ read_item (QuoNode       *node,
   const LogRow *row = columns;
   const char *name = quo_node_text (node, row->message);
   const char *stamp = quo_node_text (node, row->stamp);
-  QuoBroadcastItem *item;
   guint origin = 0;
   gint64 count = 0;
 
   if (!read_entry (node, &name, 0, &origin, &count))
     return NULL;
 
-  item = quo_broadcast_item_new (origin, count);
+  QuoBroadcastItem *item = quo_broadcast_item_new (origin, count);
   item->name = row->message;
   item->key = row->key;
   item->value = row->value;
@@ -65,12 +64,8 @@ static void
 restore_log (QuoNode      *node,
              QuoBroadcast *self)
 {
-  const QuoTable *log = quo_node_table (node, FIELD_LOG);
-
-  for (guint i = 0; i < quo_table_n_rows (log); i++)
+  quo_each_row (gint64, row, index, quo_node_table (node, FIELD_LOG))
     {
-      gint64 index;
-      const gint64 *row = quo_table_nth (log, i, &index);
       QuoBroadcastItem *item = read_item (node, row);
 
       if (item == NULL)
@@ -89,12 +84,8 @@ static void
 restore_outbox (QuoNode      *node,
                 QuoBroadcast *self)
 {
-  const QuoTable *outbox = quo_node_table (node, FIELD_OUTBOX);
-
-  for (guint i = 0; i < quo_table_n_rows (outbox); i++)
+  quo_each_row (gint64, row, count, quo_node_table (node, FIELD_OUTBOX))
     {
-      gint64 count;
-      const gint64 *row = quo_table_nth (outbox, i, &count);
       QuoBroadcastItem *item = read_item (node, row);
 
       if (item == NULL)

@@ -39,7 +39,7 @@
  * Scalable Causal Consistency for Wide-Area Storage with COPS, SOSP 2011.
  */
 
-#include "base/each.h"
+#include "protocol/loops.h"
 #include "protocol/protocol.h"
 
 G_BEGIN_DECLS
@@ -500,11 +500,30 @@ quo_causal_options (const QuoNode *node)
   return quo_node_options (node);
 }
 
+static inline guint
+quo_causal_centre (const QuoCausal *self)
+{
+  return self->centre_of[self->index];
+}
+
+/* Returns the version's record, or NULL. It is not committed until it is on disk. */
+static inline QuoCausalRecord *
+quo_causal_find (const QuoCausal  *self,
+                 QuoCausalVersion  version)
+{
+  return quo_map_lookup (&self->by_version, version);
+}
+
+static inline GArray *
+quo_causal_deps_new (void)
+{
+  return g_array_new (FALSE, FALSE, sizeof (QuoCausalDep));
+}
+
 /* place.c */
 QuoTime quo_causal_life          (const QuoNode   *node);
 void    quo_causal_learn_centres (QuoNode         *node,
                                   QuoCausal       *self);
-guint   quo_causal_centre        (const QuoCausal *self);
 guint   quo_causal_place_of      (const QuoCausal *self,
                                   guint            centre,
                                   const char      *key);
@@ -528,7 +547,6 @@ gboolean quo_causal_is_due     (QuoNode          *node,
                                 QuoTime           sent_at);
 void     quo_causal_show_role  (QuoNode          *node,
                                 QuoCausal        *self);
-GArray  *quo_causal_deps_new   (void);
 GArray  *quo_causal_deps_of    (const QuoMessage *message);
 void     quo_causal_send_deps  (QuoNode          *node,
                                 guint             to,
@@ -570,8 +588,6 @@ QuoCausalSession *quo_causal_session        (QuoNode          *node,
 
 /* record.c */
 void             quo_causal_record_free  (gpointer          record);
-QuoCausalRecord *quo_causal_find         (const QuoCausal  *self,
-                                          QuoCausalVersion  version);
 QuoCausalRecord *quo_causal_visible      (const QuoCausal  *self,
                                           gint64            key);
 gboolean         quo_causal_has          (const QuoCausal  *self,

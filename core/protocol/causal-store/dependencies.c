@@ -24,8 +24,8 @@ static gboolean
 covers (const GArray     *deps,
         QuoCausalVersion  version)
 {
-  for (guint i = 0; deps != NULL && i < deps->len; i++)
-    if (g_array_index (deps, QuoCausalDep, i).version == version)
+  quo_each (QuoCausalDep, dep, deps)
+    if (dep->version == version)
       return TRUE;
 
   return FALSE;
@@ -133,18 +133,14 @@ void
 quo_causal_contexts_load (QuoNode   *node,
                           QuoCausal *self)
 {
-  const QuoTable *table = quo_node_table (node, FIELD_CONTEXTS);
-
   if (quo_node_has_fault (node, FAULT_FORGET_SESSIONS))
     {
       quo_node_clear_rows (node, FIELD_CONTEXTS);
       quo_node_clear_rows (node, FIELD_BEHIND);
       return;
     }
-  for (guint i = 0; i < quo_table_n_rows (table); i++)
+  quo_each_row (ContextsRow, columns, row, quo_node_table (node, FIELD_CONTEXTS))
     {
-      gint64 row;
-      const ContextsRow *columns = (gconstpointer) quo_table_nth (table, i, &row);
       QuoCausalSession *session = quo_causal_session (node, self,
                                                       (guint) columns->client);
       QuoCausalEntry entry = {
@@ -183,13 +179,9 @@ quo_causal_depend (QuoNode          *node,
   g_array_append_val (session->context, entry);
   session->is_changed = TRUE;
   set_row (node, FIELD_CONTEXTS, entry.row, session->client, key, version);
-  for (guint i = 0; entry.deps != NULL && i < entry.deps->len; i++)
-    {
-      const QuoCausalDep *dep = &g_array_index (entry.deps, QuoCausalDep, i);
-
-      set_row (node, FIELD_BEHIND, ++self->next_entry, entry.row, dep->key,
-               dep->version);
-    }
+  quo_each (const QuoCausalDep, dep, entry.deps)
+    set_row (node, FIELD_BEHIND, ++self->next_entry, entry.row, dep->key,
+             dep->version);
 
   return TRUE;
 }
@@ -219,7 +211,7 @@ find_key (const GArray *deps,
   return -1;
 }
 
-/* Of what is further away only the newest version of a key matters. */
+/* A put names only the newest version of each key that is further away. */
 static void
 add_further (const QuoCausal *self,
              GArray          *further,
@@ -285,8 +277,8 @@ quo_causal_n_checked (const GArray *deps)
 {
   guint n = 0;
 
-  for (guint i = 0; deps != NULL && i < deps->len; i++)
-    n += g_array_index (deps, QuoCausalDep, i).kind != DEP_FURTHER;
+  quo_each (QuoCausalDep, dep, deps)
+    n += dep->kind != DEP_FURTHER;
 
   return n;
 }

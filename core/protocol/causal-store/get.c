@@ -12,7 +12,6 @@ to_be_told (QuoNode               *node,
 {
   const QuoCausalOptions *options = quo_causal_options (node);
   GArray *deps = quo_causal_deps_new ();
-  g_autoptr (GPtrArray) visible = NULL;
 
   if (record == NULL || options->mode == MODE_COPS)
     return deps;
@@ -22,7 +21,7 @@ to_be_told (QuoNode               *node,
       return deps;
     }
 
-  visible = quo_causal_all_visible (self, record->key);
+  g_autoptr (GPtrArray) visible = quo_causal_all_visible (self, record->key);
   quo_each_pointer (const QuoCausalRecord, other, visible)
     {
       QuoCausalDep dep = { other->key, other->version, DEP_NEAREST };
@@ -126,8 +125,6 @@ quo_causal_get (QuoNode             *node,
                 QuoCausal           *self,
                 const QuoCausalRead *read)
 {
-  const QuoCausalRecord *record;
-
   if (is_blocked (node, self, read))
     {
       block (node, self, read);
@@ -139,7 +136,7 @@ quo_causal_get (QuoNode             *node,
       return;
     }
 
-  record = quo_causal_find (self, read->version);
+  const QuoCausalRecord *record = quo_causal_find (self, read->version);
   if (record != NULL && record->is_committed)
     reply_get (node, self, read, ANSWER_OK, record);
   else

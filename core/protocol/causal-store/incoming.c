@@ -108,7 +108,7 @@ is_to_check (QuoNode               *node,
   return !quo_node_has_fault (node, FAULT_OWN_KEY_ONLY) || dep->key == record->key;
 }
 
-/* Whether a dependency check may be answered. */
+/* Returns whether a dependency check may be answered. */
 static gboolean
 is_there (QuoNode          *node,
           QuoCausal        *self,
@@ -163,18 +163,6 @@ begin_checks (QuoNode          *node,
   waiting->asked_at = quo_node_now (node);
   quo_each (QuoCausalDep, other, waiting->missing)
     check (node, self, other, record->version);
-}
-
-static void
-note_first_missing (QuoNode                *node,
-                    const QuoCausalWaiting *waiting)
-{
-  const QuoCausalDep *dep = &g_array_index (waiting->missing, QuoCausalDep, 0);
-
-  quo_node_note (node, NOTE_WAITS, &(WaitsNote) {
-    .key = waiting->record->key, .value = waiting->record->value,
-    .dependency = dep->key
-  });
 }
 
 /* The next write of a stream is always let in, because the others wait for it. By
@@ -308,7 +296,6 @@ quo_causal_arrived (QuoNode          *node,
 {
   const Replicate *m = quo_message_as (message, Replicate);
   QuoCausalVersion version = quo_causal_version (m->counter, m->node);
-  QuoCausalWaiting *waiting;
 
   quo_causal_see (node, self, m->counter);
   if (quo_causal_has (self, version))
@@ -320,7 +307,7 @@ quo_causal_arrived (QuoNode          *node,
       || !has_room (self, quo_causal_origin (version), m->previous))
     return;
 
-  waiting = take_in (node, self, message);
+  QuoCausalWaiting *waiting = take_in (node, self, message);
   begin_checks (node, self, waiting);
   show_waiting (node, self, waiting);
   if (quo_node_has_fault (node, FAULT_ANSWER_EARLY))
@@ -331,7 +318,10 @@ quo_causal_arrived (QuoNode          *node,
         write_to_disk (node, self, waiting);
       return;
     }
-  note_first_missing (node, waiting);
+  quo_node_note (node, NOTE_WAITS, &(WaitsNote) {
+    .key = m->key, .value = m->value,
+    .dependency = g_array_index (waiting->missing, QuoCausalDep, 0).key
+  });
   quo_causal_need_retry (node);
 }
 
@@ -386,14 +376,12 @@ quo_causal_remote_synced (QuoNode          *node,
   QuoCausalRecord *record = quo_causal_find (self, version);
   const QuoCausalRecord *visible;
   gboolean is_late;
-  gint64 key;
-  guint from;
 
   if (waiting == NULL || record == NULL)
     return;
 
-  key = record->key;
-  from = waiting->from;
+  gint64 key = record->key;
+  guint from = waiting->from;
   visible = quo_causal_visible (self, key);
   is_late = visible != NULL && visible->version > version
             && quo_causal_options (node)->mode != MODE_COPS_CD;
@@ -407,8 +395,7 @@ quo_causal_remote_synced (QuoNode          *node,
   acknowledge (node, from, key, version);
 }
 
-/* Asks again about dependencies whose checks were not answered for too long. Returns
- * whether anything waits for one. */
+/* Repeats overdue dependency checks. Returns whether any write still waits. */
 gboolean
 quo_causal_ask_again (QuoNode   *node,
                       QuoCausal *self)

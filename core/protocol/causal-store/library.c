@@ -209,12 +209,12 @@ quo_causal_got (QuoNode             *node,
 {
   QuoCausalSession *session = quo_causal_find_session (self, read->client);
   QuoCausalRequest *request = session != NULL ? session->request : NULL;
-  QuoCausalItem *item;
 
   if (request == NULL || request->serial != read->serial
       || request->round != read->round)
     return;
-  item = find_item (request, read->key);
+
+  QuoCausalItem *item = find_item (request, read->key);
   if (item == NULL)
     return;
   if (answer == ANSWER_BUSY)

@@ -107,9 +107,8 @@ arrival_of (QuoCluster       *cluster,
   if (arrival != NULL)
     return arrival;
 
-  arrival = g_new0 (QuoCausalArrival, 1);
+  arrival = quo_map_ensure (&self->arrivals[centre], version, sizeof *arrival);
   arrival->arrived_at = quo_cluster_now (cluster);
-  quo_map_insert (&self->arrivals[centre], version, arrival);
 
   return arrival;
 }
@@ -242,17 +241,6 @@ check_kept (QuoCluster      *cluster,
 }
 
 static void
-restarted (QuoCluster      *cluster,
-           QuoCausalGhost  *self,
-           const QuoCausal *state)
-{
-  if (state->is_out[state->index])
-    self->is_out[state->index] = TRUE;
-  else
-    check_kept (cluster, self, state);
-}
-
-static void
 blocked (QuoCluster          *cluster,
          QuoCausalGhost      *self,
          const QuoCausalFact *fact)
@@ -283,7 +271,10 @@ follow (QuoCluster          *cluster,
   switch (fact->kind)
     {
     case FACT_RESTARTED:
-      restarted (cluster, self, state);
+      if (state->is_out[state->index])
+        self->is_out[state->index] = TRUE;
+      else
+        check_kept (cluster, self, state);
       break;
     case FACT_ASSIGNED:
       assigned (cluster, self, fact);
@@ -312,8 +303,6 @@ quo_causal_check (QuoCluster *cluster,
                   gpointer    ghost,
                   guint       node)
 {
-  guint n_facts;
-  const QuoCausalFact *facts = quo_cluster_facts (cluster, QuoCausalFact, &n_facts);
   QuoCausalGhost *self = ghost;
   const QuoCausal *state = quo_cluster_state (cluster, node);
 
@@ -326,18 +315,14 @@ quo_causal_check (QuoCluster *cluster,
   if (self->list == NULL)
     ghost_init (cluster, self, state);
 
-  for (guint i = 0; i < n_facts; i++)
-    follow (cluster, self, state, &facts[i]);
+  quo_each_fact (QuoCausalFact, fact, cluster)
+    follow (cluster, self, state, fact);
 
   /* Convergence is checked last: a node that starts tells of many versions at once. */
-  for (guint i = 0; i < n_facts; i++)
-    {
-      const QuoCausalFact *fact = &facts[i];
-
-      if (fact->kind == FACT_COMMITTED)
-        check_convergence (cluster, self, seen_of (self, fact->key),
-                           quo_causal_centre (state));
-    }
+  quo_each_fact (QuoCausalFact, fact, cluster)
+    if (fact->kind == FACT_COMMITTED)
+      check_convergence (cluster, self, seen_of (self, fact->key),
+                         quo_causal_centre (state));
 }
 
 /* Data centres whose node for the key is out show nothing. */

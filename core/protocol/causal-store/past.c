@@ -6,31 +6,12 @@
 
 #include "protocol/causal-store/ghost-private.h"
 
+#include "base/keys.h"
+
 GArray *
 quo_causal_past_new (void)
 {
   return g_array_new (FALSE, FALSE, sizeof (QuoCausalMark));
-}
-
-/* The first mark whose key is not below. */
-static guint
-place_of (const GArray *past,
-          gint64        key)
-{
-  guint low = 0;
-  guint high = past->len;
-
-  while (low < high)
-    {
-      guint middle = low + (high - low) / 2;
-
-      if (g_array_index (past, QuoCausalMark, middle).key < key)
-        low = middle + 1;
-      else
-        high = middle;
-    }
-
-  return low;
 }
 
 /* Returns the newest version of the key in it, 0 without any. */
@@ -38,7 +19,7 @@ QuoCausalVersion
 quo_causal_past_get (const GArray *past,
                      gint64        key)
 {
-  guint place = place_of (past, key);
+  guint place = quo_keys_below (past->data, past->len, sizeof (QuoCausalMark), key);
 
   if (place == past->len || g_array_index (past, QuoCausalMark, place).key != key)
     return 0;
@@ -51,7 +32,7 @@ quo_causal_past_raise (GArray           *past,
                        gint64            key,
                        QuoCausalVersion  version)
 {
-  guint place = place_of (past, key);
+  guint place = quo_keys_below (past->data, past->len, sizeof (QuoCausalMark), key);
   QuoCausalMark mark = { key, version };
 
   if (version == 0)

@@ -10,8 +10,8 @@
 
 #include "base/random.h"
 
-/* Section 5.1: what a transaction may still ask for is kept for as long as one may
- * take, and a tenth more for clocks that do not run alike. Returns how long, ns. */
+/* A version is kept for as long as a transaction may take (section 5.1), and a tenth
+ * more for clocks that do not run alike. */
 QuoTime
 quo_causal_life (const QuoNode *node)
 {
@@ -20,7 +20,8 @@ quo_causal_life (const QuoNode *node)
   return time + time / 10;
 }
 
-/* Which region each node is in, or without several regions the node's own number. */
+/* Groups the nodes by region, or each alone if there is but one. Returns how many
+ * groups. */
 static guint
 learn_groups (QuoNode *node,
               guint   *groups,
@@ -77,13 +78,7 @@ quo_causal_learn_centres (QuoNode   *node,
     }
 }
 
-guint
-quo_causal_centre (const QuoCausal *self)
-{
-  return self->centre_of[self->index];
-}
-
-/* Returns index of the node that keeps the key there. */
+/* Returns the index of the node that keeps the key there. */
 guint
 quo_causal_place_of (const QuoCausal *self,
                      guint            centre,
@@ -97,7 +92,6 @@ quo_causal_place_of (const QuoCausal *self,
   return self->members[first + (n > 1 ? quo_hash_string (key) % n : 0)];
 }
 
-/* Returns index of the node that keeps the key there. */
 guint
 quo_causal_place (QuoNode         *node,
                   const QuoCausal *self,
@@ -107,7 +101,7 @@ quo_causal_place (QuoNode         *node,
   return quo_causal_place_of (self, centre, quo_node_text (node, key));
 }
 
-/* Returns index of the node that keeps the key in this data centre. */
+/* Returns the index of the node that keeps the key in this data centre. */
 guint
 quo_causal_keeper (QuoNode         *node,
                    const QuoCausal *self,
@@ -116,8 +110,8 @@ quo_causal_keeper (QuoNode         *node,
   return quo_causal_place (node, self, quo_causal_centre (self), key);
 }
 
-/* Returns index of the node that keeps the key in the next data centre where it is
- * not out, or QUO_NO_NODE when there is none. */
+/* Returns the index of the node that keeps the key in the next data centre where it
+ * is not out, or QUO_NO_NODE when there is none. */
 int
 quo_causal_elsewhere (QuoNode         *node,
                       const QuoCausal *self,

@@ -88,8 +88,6 @@ static QuoCausalVersion
 next_version (QuoNode   *node,
               QuoCausal *self)
 {
-  QuoCausalVersion version;
-
   if (quo_node_has_fault (node, FAULT_WALL_CLOCK))
     {
       gint64 counter = MAX (1, quo_node_now (node) / QUO_MICROSECOND);
@@ -99,21 +97,10 @@ next_version (QuoNode   *node,
       return quo_causal_version (counter, self->index);
     }
 
-  version = quo_causal_version (++self->clock, self->index);
+  QuoCausalVersion version = quo_causal_version (++self->clock, self->index);
   quo_node_set (node, FIELD_CLOCK, self->clock);
 
   return version;
-}
-
-static void
-see_all (QuoNode      *node,
-         QuoCausal    *self,
-         gint64        clock,
-         const GArray *deps)
-{
-  quo_causal_see (node, self, clock);
-  quo_each (QuoCausalDep, dep, deps)
-    quo_causal_see (node, self, quo_causal_counter (dep->version));
 }
 
 /* Section 5.3: a put says which versions of the key its data centre showed. They are
@@ -125,12 +112,11 @@ with_previous (QuoNode      *node,
                const GArray *deps)
 {
   GArray *all = g_array_copy ((GArray *) deps);
-  g_autoptr (GPtrArray) visible = NULL;
 
   if (quo_causal_options (node)->mode != MODE_COPS_CD)
     return all;
 
-  visible = quo_causal_all_visible (self, key);
+  g_autoptr (GPtrArray) visible = quo_causal_all_visible (self, key);
   quo_each_pointer (const QuoCausalRecord, record, visible)
     {
       QuoCausalDep previous = { key, record->version, DEP_PREVIOUS };
@@ -170,7 +156,9 @@ quo_causal_put (QuoNode            *node,
       return;
     }
 
-  see_all (node, self, clock, deps);
+  quo_causal_see (node, self, clock);
+  quo_each (QuoCausalDep, dep, deps)
+    quo_causal_see (node, self, quo_causal_counter (dep->version));
   record = g_new0 (QuoCausalRecord, 1);
   record->key = key;
   record->value = value;
@@ -204,14 +192,12 @@ quo_causal_put_synced (QuoNode          *node,
 {
   QuoCausalPut *begun = find_put (self, version);
   QuoCausalRecord *record = quo_causal_find (self, version);
-  QuoCausalPut put;
-  gint64 key;
 
   if (begun == NULL || record == NULL)
     return;
 
-  put = *begun;
-  key = record->key;
+  QuoCausalPut put = *begun;
+  gint64 key = record->key;
   g_array_remove_index (self->puts, (guint) (begun
                                              - &g_array_index (self->puts,
                                                                QuoCausalPut, 0)));

@@ -25,14 +25,6 @@ quo_causal_record_free (gpointer record)
   g_free (self);
 }
 
-/* Returns the version's record, or NULL. It is not committed until it is on disk. */
-QuoCausalRecord *
-quo_causal_find (const QuoCausal  *self,
-                 QuoCausalVersion  version)
-{
-  return quo_map_lookup (&self->by_version, version);
-}
-
 static GPtrArray *
 cell_of (const QuoCausal *self,
          gint64           key)
@@ -246,21 +238,15 @@ quo_causal_all_visible (const QuoCausal *self,
   GPtrArray *cell = cell_of (self, key);
   GPtrArray *visible = g_ptr_array_new ();
 
-  for (guint i = 0; cell != NULL && i < cell->len; i++)
-    {
-      QuoCausalRecord *record = g_ptr_array_index (cell, i);
-
-      if (!record->is_overwritten)
-        g_ptr_array_add (visible, record);
-    }
+  quo_each_pointer (QuoCausalRecord, record, cell)
+    if (!record->is_overwritten)
+      g_ptr_array_add (visible, record);
 
   return visible;
 }
 
-/* Section 5.3 of the paper leaves it to the application what becomes of conflicting
- * values. Here they are shown side by side, in the order of their versions, which is
- * the same wherever the same versions are. Returns (interned): what a read is
- * answered with; 0 without any version. */
+/* Returns the interned answer to a read, or 0. Conflicting values stand side by side
+ * in the order of their versions; section 5.3 leaves that to the application. */
 gint64
 quo_causal_shown (QuoNode         *node,
                   const QuoCausal *self,
@@ -396,13 +382,8 @@ static void
 load_versions (QuoNode   *node,
                QuoCausal *self)
 {
-  const QuoTable *table = quo_node_table (node, FIELD_VERSIONS);
-  guint n = quo_table_n_rows (table);
-
-  for (guint i = 0; i < n; i++)
+  quo_each_row (VersionsRow, columns, row, quo_node_table (node, FIELD_VERSIONS))
     {
-      gint64 row;
-      const VersionsRow *columns = (gconstpointer) quo_table_nth (table, i, &row);
       QuoCausalRecord *record = g_new0 (QuoCausalRecord, 1);
 
       record->row = row;
@@ -423,12 +404,9 @@ static void
 load_deps (QuoNode   *node,
            QuoCausal *self)
 {
-  const QuoTable *table = quo_node_table (node, FIELD_DEPENDENCIES);
-
-  for (guint i = 0; i < quo_table_n_rows (table); i++)
+  quo_each_row (DependenciesRow, columns, row,
+                quo_node_table (node, FIELD_DEPENDENCIES))
     {
-      gint64 row;
-      const DependenciesRow *columns = (gconstpointer) quo_table_nth (table, i, &row);
       QuoCausalRecord *record =
         quo_causal_find (self, quo_causal_version (columns->counter, columns->node));
       QuoCausalDep dep = {
@@ -476,16 +454,9 @@ load_vector (QuoNode *node,
              gint64  *counters,
              guint    n_counters)
 {
-  const QuoTable *table = quo_node_table (node, field);
-
-  for (guint i = 0; i < quo_table_n_rows (table); i++)
-    {
-      gint64 key;
-      const gint64 *columns = quo_table_nth (table, i, &key);
-
-      if (key >= 0 && key < n_counters)
-        counters[key] = columns[0];
-    }
+  quo_each_row (gint64, columns, key, quo_node_table (node, field))
+    if (key >= 0 && key < n_counters)
+      counters[key] = columns[0];
 }
 
 /* The mark that it is overwritten may not have been on disk yet. */

@@ -82,8 +82,7 @@ quo_causal_send_parcels (QuoNode          *node,
     quo_causal_need_retry (node);
 }
 
-/* Sends again what has waited for its acknowledgement for too long, the oldest first.
- * Returns whether anything waits. */
+/* Sends overdue writes again, the oldest first. Returns whether any are owed. */
 gboolean
 quo_causal_resend (QuoNode   *node,
                    QuoCausal *self)

@@ -50,19 +50,12 @@ quo_causal_show_role (QuoNode   *node,
 }
 
 GArray *
-quo_causal_deps_new (void)
-{
-  return g_array_new (FALSE, FALSE, sizeof (QuoCausalDep));
-}
-
-GArray *
 quo_causal_deps_of (const QuoMessage *message)
 {
   GArray *deps = quo_causal_deps_new ();
 
-  for (guint i = 0; i < message->n_rows; i++)
+  quo_each_item (DepItem, row, message)
     {
-      const DepItem *row = &quo_message_rows (message, DepItem)[i];
       QuoCausalDep dep = {
         row->key, quo_causal_version (row->counter, row->node),
         (QuoCausalDepKind) row->kind

@@ -118,13 +118,9 @@ correct_version (const QuoCausalRequest *request,
     {
       const GArray *deps = other->deps;
 
-      for (guint k = 0; deps != NULL && k < deps->len; k++)
-        {
-          const QuoCausalDep *dep = &g_array_index (deps, QuoCausalDep, k);
-
-          if (dep->key == item->key)
-            version = MAX (version, dep->version);
-        }
+      quo_each (const QuoCausalDep, dep, deps)
+        if (dep->key == item->key)
+          version = MAX (version, dep->version);
     }
 
   return version;

@@ -25,6 +25,7 @@
  * ATC 2009.
  */
 
+#include "protocol/loops.h"
 #include "protocol/protocol.h"
 
 G_BEGIN_DECLS
@@ -266,11 +267,35 @@ quo_chain_update (const QuoChain *self,
   return &g_array_index (self->history, QuoChainUpdate, index - 1);
 }
 
+/* The master is the node that the option names, or else the last one. */
+static inline guint
+quo_chain_master_of (const QuoChainOptions *options,
+                     guint                  n_nodes)
+{
+  return MIN ((guint) options->master, n_nodes - 1);
+}
+
 static inline const QuoChainOptions *
 quo_chain_options (const QuoNode *node)
 {
   return quo_node_options (node);
 }
+
+/* A handler receives one kind of message. */
+typedef void QuoChainHandler (QuoNode          *node,
+                              QuoChain         *self,
+                              const QuoMessage *message);
+
+QuoChainHandler quo_chain_joined;       /* join.c */
+QuoChainHandler quo_chain_copied;       /* join.c */
+QuoChainHandler quo_chain_master_hear;  /* master.c */
+QuoChainHandler quo_chain_asked;        /* reads.c */
+QuoChainHandler quo_chain_told;         /* reads.c */
+QuoChainHandler quo_chain_updated;      /* server.c */
+QuoChainHandler quo_chain_acknowledged; /* server.c */
+QuoChainHandler quo_chain_resumed;      /* server.c */
+QuoChainHandler quo_chain_configure;    /* server.c */
+QuoChainHandler quo_chain_leased;       /* server.c */
 
 /* history.c */
 void     quo_chain_init       (QuoNode              *node,
@@ -287,7 +312,6 @@ void     quo_chain_cut        (QuoNode              *node,
 void     quo_chain_commit     (QuoNode              *node,
                                QuoChain             *self,
                                gint64                index);
-guint    quo_chain_master     (const QuoNode        *node);
 gboolean quo_chain_is_serving (QuoNode              *node,
                                const QuoChain       *self);
 void     quo_chain_save       (QuoNode              *node,
@@ -295,65 +319,35 @@ void     quo_chain_save       (QuoNode              *node,
                                guint                 write);
 
 /* master.c */
-void quo_chain_master_tell    (QuoNode          *node,
-                               QuoChain         *self);
-void quo_chain_master_start   (QuoNode          *node,
-                               QuoChain         *self);
-void quo_chain_master_restart (QuoNode          *node,
-                               QuoChain         *self);
-void quo_chain_master_hear    (QuoNode          *node,
-                               QuoChain         *self,
-                               const QuoMessage *message);
-void quo_chain_master_look    (QuoNode          *node,
-                               QuoChain         *self);
+void quo_chain_master_tell    (QuoNode  *node,
+                               QuoChain *self);
+void quo_chain_master_start   (QuoNode  *node,
+                               QuoChain *self);
+void quo_chain_master_restart (QuoNode  *node,
+                               QuoChain *self);
+void quo_chain_master_look    (QuoNode  *node,
+                               QuoChain *self);
 
 /* join.c */
-void quo_chain_serve       (QuoNode          *node,
-                            QuoChain         *self);
-void quo_chain_joined      (QuoNode          *node,
-                            QuoChain         *self,
-                            const QuoMessage *message);
-void quo_chain_copied      (QuoNode          *node,
-                            QuoChain         *self,
-                            const QuoMessage *message);
-void quo_chain_send_update (QuoNode          *node,
-                            QuoChain         *self,
-                            gint64            index);
-void quo_chain_beat        (QuoNode          *node,
-                            QuoChain         *self);
+void quo_chain_serve       (QuoNode  *node,
+                            QuoChain *self);
+void quo_chain_send_update (QuoNode  *node,
+                            QuoChain *self,
+                            gint64    index);
+void quo_chain_beat        (QuoNode  *node,
+                            QuoChain *self);
 
 /* reads.c */
-void quo_chain_read  (QuoNode          *node,
-                      QuoChain         *self,
-                      const QuoOp      *op);
-void quo_chain_asked (QuoNode          *node,
-                      QuoChain         *self,
-                      const QuoMessage *message);
-void quo_chain_told  (QuoNode          *node,
-                      QuoChain         *self,
-                      const QuoMessage *message);
+void quo_chain_read (QuoNode     *node,
+                     QuoChain    *self,
+                     const QuoOp *op);
 
 /* server.c */
-void quo_chain_commit_as_tail (QuoNode          *node,
-                               QuoChain         *self);
-void quo_chain_updated        (QuoNode          *node,
-                               QuoChain         *self,
-                               const QuoMessage *message);
-void quo_chain_acknowledged   (QuoNode          *node,
-                               QuoChain         *self,
-                               const QuoMessage *message);
-void quo_chain_resumed        (QuoNode          *node,
-                               QuoChain         *self,
-                               const QuoMessage *message);
-void quo_chain_configure      (QuoNode          *node,
-                               QuoChain         *self,
-                               const QuoMessage *message);
-void quo_chain_leased         (QuoNode          *node,
-                               QuoChain         *self,
-                               const QuoMessage *message);
-void quo_chain_take_write     (QuoNode          *node,
-                               QuoChain         *self,
-                               const QuoOp      *op);
+void quo_chain_commit_as_tail (QuoNode     *node,
+                               QuoChain    *self);
+void quo_chain_take_write     (QuoNode     *node,
+                               QuoChain    *self,
+                               const QuoOp *op);
 
 /* monitor.c */
 void quo_chain_check       (QuoCluster *cluster,

@@ -331,10 +331,8 @@ keeps (QuoCluster *cluster,
        gint64      key)
 {
   const QuoChainOptions *chosen = quo_cluster_options (cluster);
-  guint last = quo_cluster_n_nodes (cluster) - 1;
 
-  return node != (chosen->master >= 0 && (guint) chosen->master <= last
-                    ? (guint) chosen->master : last);
+  return node != quo_chain_master_of (chosen, quo_cluster_n_nodes (cluster));
 }
 
 static void
@@ -344,7 +342,7 @@ start (QuoNode  *node,
   QuoChain *self = state;
 
   quo_chain_init (node, self);
-  if (quo_chain_master (node) == self->index)
+  if (quo_chain_master_of (quo_chain_options (node), self->n_nodes) == self->index)
     {
       quo_chain_master_start (node, self);
       return;
@@ -365,7 +363,7 @@ restart (QuoNode  *node,
   QuoChain *self = state;
 
   quo_chain_init (node, self);
-  if (quo_chain_master (node) == self->index)
+  if (quo_chain_master_of (quo_chain_options (node), self->n_nodes) == self->index)
     {
       quo_chain_master_restart (node, self);
       return;
@@ -376,7 +374,7 @@ restart (QuoNode  *node,
   quo_chain_beat (node, self);
 }
 
-static void (*const handlers[]) (QuoNode *, QuoChain *, const QuoMessage *) = {
+static QuoChainHandler *const handlers[] = {
   [MESSAGE_UPDATE] = quo_chain_updated,
   [MESSAGE_ACK] = quo_chain_acknowledged,
   [MESSAGE_RESUME] = quo_chain_resumed,

@@ -149,16 +149,6 @@ quo_chain_commit (QuoNode  *node,
   quo_node_set (node, FIELD_COMMIT, self->commit);
 }
 
-/* Returns index of the master: the option, or the last node. */
-guint
-quo_chain_master (const QuoNode *node)
-{
-  int master = quo_chain_options (node)->master;
-
-  return master < 0 || (guint) master >= quo_node_n_nodes (node)
-         ? quo_node_n_nodes (node) - 1 : (guint) master;
-}
-
 /* Returns whether it is in the chain, as far as the master's lease goes, and has all
  * that was acknowledged. */
 gboolean

@@ -72,14 +72,13 @@ quo_chain_joined (QuoNode          *node,
   gint64 first = m->index + 1;
   gint64 end = MIN (last, first + COPY_MAX - 1);
   const History fields = { .epoch = self->epoch, .first = first, .last = last };
-  g_autofree HistoryItem *rows = NULL;
 
   if (m->epoch != self->epoch || !self->is_complete
       || (!is_successor
           && (self->tail != (int) self->index || !quo_chain_is_serving (node, self))))
     return;
 
-  rows = g_new0 (HistoryItem, COPY_MAX);
+  g_autofree HistoryItem *rows = g_new0 (HistoryItem, COPY_MAX);
   for (gint64 i = first; i <= end; i++)
     {
       const QuoChainUpdate *update = quo_chain_update (self, i);
@@ -152,7 +151,8 @@ quo_chain_beat (QuoNode  *node,
                                       : self->is_new || self->since > 0;
   gint64 last = MIN (self->last_length, self->commit + RESEND_MAX);
 
-  quo_node_send (node, quo_chain_master (node), MESSAGE_HEARTBEAT, &(Heartbeat) {
+  quo_node_send (node, quo_chain_master_of (quo_chain_options (node), self->n_nodes),
+                 MESSAGE_HEARTBEAT, &(Heartbeat) {
     .epoch = self->is_placed ? self->epoch : 0, .sent_at = now, .complete = is_known
   });
   if (self->successor != QUO_NO_NODE && self->commit == self->last_commit)

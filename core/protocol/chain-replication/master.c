@@ -111,13 +111,10 @@ void
 quo_chain_master_restart (QuoNode  *node,
                           QuoChain *self)
 {
-  const QuoTable *chain = quo_node_table (node, FIELD_CHAIN);
-
   begin (node, self);
   self->epoch = quo_node_get (node, FIELD_EPOCH);
-  for (guint i = 0; i < quo_table_n_rows (chain); i++)
+  quo_each_row (ChainRow, row, number, quo_node_table (node, FIELD_CHAIN))
     {
-      const ChainRow *row = (gconstpointer) quo_table_nth (chain, i, NULL);
       guint server = (guint) row->server;
 
       self->servers[server].place = row->place;
@@ -129,7 +126,7 @@ quo_chain_master_restart (QuoNode  *node,
     write_chain (node, self);
 }
 
-/* Whether somebody else in the chain has all that was acknowledged. */
+/* Returns whether somebody else in the chain has all that was acknowledged. */
 static gboolean
 is_replaceable (const QuoChain *self,
                 guint           server)

@@ -110,15 +110,13 @@ check_propagation (QuoCluster     *cluster,
                    const QuoChain *upper,
                    const QuoChain *lower)
 {
-  gint64 length;
-
   if (upper == NULL || lower == NULL || upper->epoch != lower->epoch
       || !upper->is_complete || !lower->is_complete
       || upper->successor != (int) lower->index
       || lower->predecessor != (int) upper->index)
     return;
 
-  length = quo_chain_length (lower);
+  gint64 length = quo_chain_length (lower);
   if (length == 0
       || (length <= quo_chain_length (upper)
           && quo_chain_update (upper, length)->hash
@@ -173,38 +171,32 @@ follow (QuoCluster     *cluster,
         QuoChainGhost  *ghost,
         const QuoChain *self)
 {
-  guint n_facts;
-  const QuoChainFact *facts = quo_cluster_facts (cluster, QuoChainFact, &n_facts);
   gboolean has_begun = FALSE;
 
-  for (guint i = 0; i < n_facts; i++)
-    {
-      QuoChainFact fact = facts[i];
-
-      switch (fact.kind)
-        {
-        case FACT_ACKNOWLEDGED:
-          acknowledged (cluster, ghost, self, fact.index);
-          break;
-        case FACT_CONFIGURED:
-          check_kept (cluster, ghost, self);
-          break;
-        case FACT_APPENDED:
-          appended (cluster, ghost, fact.index);
-          break;
-        case FACT_READ_BEGAN:
-          has_begun = TRUE;
-          read_began (ghost, &fact);
-          break;
-        case FACT_READ_ENDED:
-          if (has_begun && self->tail != (int) self->index)
-            ghost->n_local_reads++;
-          read_ended (cluster, ghost, &fact, self->index);
-          break;
-        default:
-          break;
-        }
-    }
+  quo_each_fact (QuoChainFact, fact, cluster)
+    switch (fact->kind)
+      {
+      case FACT_ACKNOWLEDGED:
+        acknowledged (cluster, ghost, self, fact->index);
+        break;
+      case FACT_CONFIGURED:
+        check_kept (cluster, ghost, self);
+        break;
+      case FACT_APPENDED:
+        appended (cluster, ghost, fact->index);
+        break;
+      case FACT_READ_BEGAN:
+        has_begun = TRUE;
+        read_began (ghost, fact);
+        break;
+      case FACT_READ_ENDED:
+        if (has_begun && self->tail != (int) self->index)
+          ghost->n_local_reads++;
+        read_ended (cluster, ghost, fact, self->index);
+        break;
+      default:
+        break;
+      }
 }
 
 void

@@ -6,6 +6,8 @@
 
 #include "protocol/gossip/gossip-private.h"
 
+#include "base/keys.h"
+
 /* Sends the version of each key, without the values. */
 void
 quo_gossip_digest (QuoNode   *node,
@@ -29,28 +31,16 @@ find_row (const DigestItem *rows,
           guint             n,
           guint32           key)
 {
-  guint low = 1;
-  guint high = n;
+  if (n == 0 || rows[0].key == key)
+    return n > 0 ? rows : NULL;
 
-  if (n > 0 && rows->key == key)
-    return rows;
-  while (low < high)
-    {
-      guint middle = low + (high - low) / 2;
-      const DigestItem *row = &rows[middle];
+  guint nth = 1 + quo_keys_below (rows + 1, n - 1, sizeof *rows, key);
 
-      if (row->key == key)
-        return row;
-      if (row->key < key)
-        low = middle + 1;
-      else
-        high = middle;
-    }
-
-  return NULL;
+  return nth < n && rows[nth].key == key ? &rows[nth] : NULL;
 }
 
-/* Whether the other site, with the same rules as this one, would take the entry. */
+/* Returns whether the other site, with the same rules as this one, would take the
+ * entry. */
 static gboolean
 is_behind (QuoNode              *node,
            const DigestItem     *row,
@@ -76,14 +66,13 @@ quo_gossip_give (QuoNode          *node,
                  guint             n,
                  const guint8     *is_covered)
 {
-  const QuoGossipOptions *options = quo_node_options (node);
   g_autofree Update *updates = g_new (Update, quo_gossip_n_entries (self));
   const QuoGossipEntry *entry;
   guint n_updates = 0;
 
   for (guint i = 0; (entry = quo_gossip_nth (self, i)) != NULL; i++)
     {
-      if (!quo_gossip_was_there (options, self, entry)
+      if (!quo_gossip_was_there (quo_gossip_options (node), self, entry)
           || (is_covered != NULL && !is_covered[quo_gossip_leaf (entry->key)])
           || !is_behind (node, find_row (rows, n, entry->key), entry))
         continue;
@@ -127,7 +116,7 @@ quo_gossip_compare (QuoNode          *node,
                     QuoGossip        *self,
                     const QuoMessage *digest)
 {
-  const QuoGossipOptions *options = quo_node_options (node);
+  const QuoGossipOptions *options = quo_gossip_options (node);
   const DigestItem *rows = quo_message_rows (digest, DigestItem);
 
   if (options->mode != QUO_GOSSIP_MODE_PUSH)

@@ -26,7 +26,7 @@ void
 quo_gossip_begin (QuoNode   *node,
                   QuoGossip *self)
 {
-  guint32 cycle = quo_gossip_cycle_at (quo_node_options (node),
+  guint32 cycle = quo_gossip_cycle_at (quo_gossip_options (node),
                                        quo_node_now (node));
 
   if ((self->now & QUO_GOSSIP_NEW) != 0)
@@ -62,7 +62,7 @@ gboolean
 quo_gossip_needs_timer (QuoNode   *node,
                         QuoGossip *self)
 {
-  const QuoGossipOptions *options = quo_node_options (node);
+  const QuoGossipOptions *options = quo_gossip_options (node);
 
   if ((options->certificate_life > 0
        || quo_node_has_fault (node, FAULT_DROP_CERTIFICATE_EARLY))
@@ -83,7 +83,7 @@ quo_gossip_set_timer (QuoNode   *node,
                       QuoGossip *self,
                       gboolean   is_first)
 {
-  const QuoGossipOptions *options = quo_node_options (node);
+  const QuoGossipOptions *options = quo_gossip_options (node);
   QuoTime now = quo_node_now (node);
   QuoTime delay;
 

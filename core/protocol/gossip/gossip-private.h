@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "protocol/loops.h"
 #include "protocol/protocol.h"
 
 G_BEGIN_DECLS
@@ -254,18 +255,18 @@ G_STATIC_ASSERT (sizeof (QuoGossip) <= 48);
 /* The monitor remembers this. */
 typedef struct
 {
-  GHashTable *versions; /* set of all that were ever written */
-  QuoMap      columns;  /* key -> what each node had of it last */
-  guint64     n_cells;
-  guint64     n_sent;   /* updates */
-  guint8     *reached;  /* bitmap */
-  guint       n_reached;
-  guint32     key;      /* of the first update */
-  guint32     counter;
-  guint32     origin;
-  QuoTime     since;
-  double      sum;      /* of the cycles until each was reached */
-  double      last;
+  QuoMap   versions; /* each version ever written to its value */
+  QuoMap   columns;  /* key -> what each node had of it last */
+  guint64  n_cells;
+  guint64  n_sent;   /* updates */
+  guint8  *reached;  /* bitmap */
+  guint    n_reached;
+  guint32  key;      /* of the first update */
+  guint32  counter;
+  guint32  origin;
+  QuoTime  since;
+  double   sum;      /* of the cycles until each was reached */
+  double   last;
 } QuoGossipGhost;
 
 static inline guint
@@ -278,6 +279,35 @@ static inline Update
 quo_gossip_update_of (const QuoGossipEntry *entry)
 {
   return (Update) { entry->key, entry->value, entry->counter, entry->origin };
+}
+
+static inline const QuoGossipOptions *
+quo_gossip_options (const QuoNode *node)
+{
+  return quo_node_options (node);
+}
+
+/* In synchronous cycles a site acts on what it knew when the cycle began. An entry
+ * that came since counts from the next cycle. */
+static inline gboolean
+quo_gossip_was_there (const QuoGossipOptions *options,
+                      const QuoGossip        *self,
+                      const QuoGossipEntry   *entry)
+{
+  return entry->key != QUO_GOSSIP_NOTHING
+         && (options->cycle == QUO_GOSSIP_ASYNCHRONOUS
+             || entry->learnt != self->cycle);
+}
+
+/* Returns whether the node passes the entry on now. */
+static inline gboolean
+quo_gossip_is_active (const QuoGossipOptions *options,
+                      const QuoGossip        *self,
+                      const QuoGossipEntry   *entry)
+{
+  return quo_gossip_was_there (options, self, entry)
+         && (options->strategy != QUO_GOSSIP_RUMOR
+             || (entry->flags & QUO_GOSSIP_HOT) != 0);
 }
 
 /* store.c */
@@ -309,46 +339,6 @@ void            quo_gossip_send     (QuoNode              *node,
                                      guint                 n);
 guint           quo_gossip_leaf     (guint32               key);
 
-/* cycle.c */
-guint32  quo_gossip_cycle_at    (const QuoGossipOptions *options,
-                                 QuoTime                 time);
-void     quo_gossip_begin       (QuoNode                *node,
-                                 QuoGossip              *self);
-gboolean quo_gossip_needs_timer (QuoNode                *node,
-                                 QuoGossip              *self);
-void     quo_gossip_set_timer   (QuoNode                *node,
-                                 QuoGossip              *self,
-                                 gboolean                is_first);
-void     quo_gossip_end         (QuoNode                *node,
-                                 QuoGossip              *self);
-
-/* rumor.c */
-gboolean quo_gossip_was_there  (const QuoGossipOptions *options,
-                                const QuoGossip        *self,
-                                const QuoGossipEntry   *entry);
-gboolean quo_gossip_is_active  (const QuoGossipOptions *options,
-                                const QuoGossip        *self,
-                                const QuoGossipEntry   *entry);
-gboolean quo_gossip_knew       (const QuoGossipOptions *options,
-                                const QuoGossip        *self,
-                                const QuoGossipEntry   *entry,
-                                const Update           *row);
-void     quo_gossip_judge      (QuoNode                *node,
-                                QuoGossip              *self);
-void     quo_gossip_was_known  (QuoNode                *node,
-                                QuoGossip              *self,
-                                QuoGossipEntry         *entry);
-void     quo_gossip_sent_blind (QuoNode                *node,
-                                QuoGossip              *self,
-                                QuoGossipEntry         *entry);
-void     quo_gossip_answer     (QuoNode                *node,
-                                guint                   to,
-                                const Feedback         *rows,
-                                guint                   n);
-void     quo_gossip_feedback   (QuoNode                *node,
-                                QuoGossip              *self,
-                                const QuoMessage       *message);
-
 /* anti-entropy.c */
 void quo_gossip_digest  (QuoNode          *node,
                          QuoGossip        *self,
@@ -371,17 +361,39 @@ void quo_gossip_wanted  (QuoNode          *node,
                          QuoGossip        *self,
                          const QuoMessage *want);
 
-/* write.c */
-void quo_gossip_write   (QuoNode                *node,
-                         QuoGossip              *self,
-                         const QuoGossipPending *wish);
-void quo_gossip_synced  (QuoNode                *node,
-                         gpointer                state,
-                         guint                   write,
-                         gconstpointer           item);
-void quo_gossip_request (QuoNode                *node,
-                         gpointer                state,
-                         const QuoOp            *op);
+/* cycle.c */
+guint32  quo_gossip_cycle_at    (const QuoGossipOptions *options,
+                                 QuoTime                 time);
+void     quo_gossip_begin       (QuoNode                *node,
+                                 QuoGossip              *self);
+gboolean quo_gossip_needs_timer (QuoNode                *node,
+                                 QuoGossip              *self);
+void     quo_gossip_set_timer   (QuoNode                *node,
+                                 QuoGossip              *self,
+                                 gboolean                is_first);
+void     quo_gossip_end         (QuoNode                *node,
+                                 QuoGossip              *self);
+
+/* rumor.c */
+gboolean quo_gossip_knew       (const QuoGossipOptions *options,
+                                const QuoGossip        *self,
+                                const QuoGossipEntry   *entry,
+                                const Update           *row);
+void     quo_gossip_judge      (QuoNode                *node,
+                                QuoGossip              *self);
+void     quo_gossip_was_known  (QuoNode                *node,
+                                QuoGossip              *self,
+                                QuoGossipEntry         *entry);
+void     quo_gossip_sent_blind (QuoNode                *node,
+                                QuoGossip              *self,
+                                QuoGossipEntry         *entry);
+void     quo_gossip_answer     (QuoNode                *node,
+                                guint                   to,
+                                const Feedback         *rows,
+                                guint                   n);
+void     quo_gossip_feedback   (QuoNode                *node,
+                                QuoGossip              *self,
+                                const QuoMessage       *message);
 
 /* merkle.c */
 void quo_gossip_tree    (QuoNode          *node,
@@ -393,6 +405,18 @@ void quo_gossip_descend (QuoNode          *node,
 void quo_gossip_leaves  (QuoNode          *node,
                          QuoGossip        *self,
                          const QuoMessage *leaves);
+
+/* write.c */
+void quo_gossip_write   (QuoNode                *node,
+                         QuoGossip              *self,
+                         const QuoGossipPending *wish);
+void quo_gossip_synced  (QuoNode                *node,
+                         gpointer                state,
+                         guint                   write,
+                         gconstpointer           item);
+void quo_gossip_request (QuoNode                *node,
+                         gpointer                state,
+                         const QuoOp            *op);
 
 /* node.c */
 gboolean quo_gossip_pass_on (QuoNode          *node,

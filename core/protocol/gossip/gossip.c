@@ -376,13 +376,9 @@ static void
 restart (QuoNode  *node,
          gpointer  state)
 {
-  const QuoTable *own = quo_node_table (node, FIELD_OWN);
-
   quo_gossip_begin (node, state);
-  for (guint i = 0; i < quo_table_n_rows (own); i++)
+  quo_each_row (OwnRow, columns, key, quo_node_table (node, FIELD_OWN))
     {
-      gint64 key;
-      const OwnRow *columns = (gconstpointer) quo_table_nth (own, i, &key);
       const Update row = {
         key, columns->value, columns->counter, quo_node_index (node)
       };

@@ -4,17 +4,11 @@
 
 #include "protocol/gossip/gossip-private.h"
 
+#include "base/keys.h"
+
 /* A version and a cell for each node and key: beyond these nobody watches. */
 #define MAX_VERSIONS (1u << 20)
 #define MAX_CELLS    (1u << 24)
-
-typedef struct
-{
-  guint32 key;
-  guint32 counter;
-  guint32 origin;
-  guint32 value;
-} Version;
 
 /* What a node had of a key last; counter 0: nothing. */
 typedef struct
@@ -23,34 +17,6 @@ typedef struct
   guint32 origin     : 31;
   guint32 is_deleted : 1;
 } Seen;
-
-static guint
-version_hash (gconstpointer data)
-{
-  const Version *self = data;
-  guint32 hash = self->key * 2654435761u + self->counter;
-
-  return hash * 2654435761u + self->origin;
-}
-
-static gboolean
-version_equal (gconstpointer a,
-               gconstpointer b)
-{
-  const Version *left = a;
-  const Version *right = b;
-
-  return left->key == right->key && left->counter == right->counter
-         && left->origin == right->origin;
-}
-
-static void
-begin (QuoGossipGhost *self,
-       guint           n_nodes)
-{
-  self->versions = g_hash_table_new_full (version_hash, version_equal, g_free, NULL);
-  self->reached = g_new0 (guint8, n_nodes / 8 + 1);
-}
 
 static Seen *
 seen_of (QuoGossipGhost *self,
@@ -78,17 +44,17 @@ watch_version (QuoCluster           *cluster,
                guint                 node,
                const QuoGossipEntry *entry)
 {
-  Version version = { entry->key, entry->counter, entry->origin, entry->value };
-  const Version *known = g_hash_table_lookup (self->versions, &version);
+  gint64 version = quo_keys_hash (entry->key, entry->counter, entry->origin);
+  const gint64 *known = quo_map_find (&self->versions, version);
 
-  if (known != NULL && known->value != entry->value)
+  if (known != NULL && *known != entry->value)
     quo_cluster_violate (cluster, INVARIANT_ONE_VALUE,
                          "%s has %s = %s as version %u of %s, elsewhere that is %s",
                          quo_cluster_label (cluster, node),
                          quo_cluster_text (cluster, entry->key),
                          quo_cluster_text (cluster, entry->value), entry->counter,
                          quo_cluster_label (cluster, entry->origin),
-                         quo_cluster_text (cluster, known->value));
+                         quo_cluster_text (cluster, *known));
   if (known != NULL)
     return;
 
@@ -99,8 +65,8 @@ watch_version (QuoCluster           *cluster,
                          quo_cluster_label (cluster, entry->origin),
                          quo_cluster_text (cluster, entry->key),
                          quo_cluster_label (cluster, entry->origin));
-  if (g_hash_table_size (self->versions) < MAX_VERSIONS)
-    g_hash_table_add (self->versions, g_memdup2 (&version, sizeof version));
+  if (self->versions.len < MAX_VERSIONS)
+    quo_map_set (&self->versions, version, entry->value);
 }
 
 static void
@@ -181,13 +147,11 @@ check_useful (QuoCluster      *cluster,
               const QuoGossip *state,
               guint            node)
 {
-  const QuoGossipEntry *entry;
-
   /* With several rumors the step does not say which of them was useful. */
   if (state->more != NULL && state->more->entries->len > 0)
     return;
 
-  entry = quo_gossip_nth (state, 0);
+  const QuoGossipEntry *entry = quo_gossip_nth (state, 0);
   if (entry->n_wasted > 0)
     quo_cluster_violate (cluster, INVARIANT_USEFUL_RESETS,
                          "%s was of use to somebody and still counts %u unnecessary "
@@ -215,8 +179,8 @@ quo_gossip_check (QuoCluster *cluster,
   const QuoGossip *state = quo_cluster_state (cluster, node);
   const QuoGossipEntry *entry;
 
-  if (self->versions == NULL)
-    begin (self, quo_cluster_n_nodes (cluster));
+  if (self->reached == NULL)
+    self->reached = g_new0 (guint8, quo_cluster_n_nodes (cluster) / 8 + 1);
   if (state == NULL)
     {
       forget (self, node);
@@ -294,8 +258,7 @@ quo_gossip_finish (QuoCluster *cluster,
 
   quo_cluster_sample (cluster, MEASURE_RESIDUE, 1 - self->n_reached / n);
   quo_cluster_sample (cluster, MEASURE_TRAFFIC,
-                      (double) self->n_sent / n
-                      / g_hash_table_size (self->versions));
+                      (double) self->n_sent / n / self->versions.len);
   quo_cluster_sample (cluster, MEASURE_T_LAST, self->last);
   if (self->n_reached > 1)
     quo_cluster_sample (cluster, MEASURE_T_AVERAGE,
@@ -309,7 +272,7 @@ quo_gossip_clear_ghost (gpointer ghost)
 {
   QuoGossipGhost *self = ghost;
 
-  g_clear_pointer (&self->versions, g_hash_table_unref);
+  quo_map_clear (&self->versions);
   quo_map_clear_full (&self->columns, g_free);
   g_clear_pointer (&self->reached, g_free);
 }

@@ -123,9 +123,8 @@ quo_gossip_descend (QuoNode          *node,
   g_assert (level <= DEPTH);
 
   hash_all (self, hashes);
-  for (guint i = 0; i < tree->n_rows; i++)
+  quo_each_item (TreeItem, row, tree)
     {
-      const TreeItem *row = &quo_message_rows (tree, TreeItem)[i];
       guint place = (guint) row->place;
 
       g_assert (place < n_places);
@@ -153,15 +152,13 @@ quo_gossip_leaves (QuoNode          *node,
                    QuoGossip        *self,
                    const QuoMessage *leaves)
 {
-  const QuoGossipOptions *options = quo_node_options (node);
+  const QuoGossipOptions *options = quo_gossip_options (node);
   g_autofree DigestItem *rows = g_new (DigestItem, leaves->n_rows);
   guint8 is_covered[N_LEAVES] = { 0 };
   guint n = 0;
 
-  for (guint i = 0; i < leaves->n_rows; i++)
+  quo_each_item (LeavesItem, leaf, leaves)
     {
-      const LeavesItem *leaf = &quo_message_rows (leaves, LeavesItem)[i];
-
       is_covered[(guint64) leaf->place % N_LEAVES] = TRUE;
       if (leaf->key != QUO_GOSSIP_NOTHING)
         rows[n++] = (DigestItem) { leaf->key, leaf->counter, leaf->origin };

@@ -15,7 +15,7 @@ update_at (const QuoMessage *message,
          : &quo_message_rows (message, Update)[nth - 1];
 }
 
-/* Whether a Push that has just come holds this very version. */
+/* Returns whether a Push that has just come holds this very version. */
 static gboolean
 is_in (const QuoMessage     *push,
        const QuoGossipEntry *entry)
@@ -43,7 +43,6 @@ quo_gossip_pass_on (QuoNode          *node,
                     const QuoMessage *asked,
                     gboolean          is_told)
 {
-  const QuoGossipOptions *options = quo_node_options (node);
   guint n_entries = quo_gossip_n_entries (self);
   Update one;
   g_autofree Update *many = n_entries > 1 ? g_new (Update, n_entries) : NULL;
@@ -55,7 +54,8 @@ quo_gossip_pass_on (QuoNode          *node,
       QuoGossipEntry *entry = quo_gossip_nth (self, i);
 
       if (entry->key == QUO_GOSSIP_NOTHING
-          || !(is_told || quo_gossip_is_active (options, self, entry)))
+          || !(is_told
+               || quo_gossip_is_active (quo_gossip_options (node), self, entry)))
         continue;
       /* The site that has just sent the update knows it, and is not told again. */
       if (asked != NULL && asked->kind == MESSAGE_PUSH && is_in (asked, entry))
@@ -80,7 +80,7 @@ contact (QuoNode   *node,
          guint      to,
          gboolean   is_anti_entropy)
 {
-  const QuoGossipOptions *options = quo_node_options (node);
+  const QuoGossipOptions *options = quo_gossip_options (node);
 
   if (is_anti_entropy && options->compare == QUO_GOSSIP_MERKLE)
     {
@@ -107,14 +107,13 @@ contact_some (QuoNode   *node,
               QuoGossip *self,
               gboolean   is_anti_entropy)
 {
-  const QuoGossipOptions *options = quo_node_options (node);
+  const QuoGossipOptions *options = quo_gossip_options (node);
   guint chosen[QUO_GOSSIP_MAX_FANOUT];
-  guint n;
 
   g_assert (options->fanout <= QUO_GOSSIP_MAX_FANOUT);
 
-  n = quo_node_random_neighbours (node, PURPOSE_PEER, (guint) options->fanout,
-                                  chosen);
+  guint n = quo_node_random_neighbours (node, PURPOSE_PEER, (guint) options->fanout,
+                                        chosen);
   for (guint i = 0; i < n; i++)
     contact (node, self, chosen[i], is_anti_entropy);
 }
@@ -126,7 +125,7 @@ quo_gossip_timeout (QuoNode  *node,
                     gint64    arg)
 {
   QuoGossip *self = state;
-  const QuoGossipOptions *options = quo_node_options (node);
+  const QuoGossipOptions *options = quo_gossip_options (node);
   gboolean is_anti_entropy;
 
   quo_gossip_begin (node, self);
@@ -150,7 +149,7 @@ refuse (QuoNode          *node,
         QuoGossip        *self,
         const QuoMessage *message)
 {
-  const QuoGossipOptions *options = quo_node_options (node);
+  const QuoGossipOptions *options = quo_gossip_options (node);
 
   if (options->connection_limit == 0)
     return FALSE;
@@ -173,7 +172,7 @@ take (QuoNode          *node,
       QuoGossip        *self,
       const QuoMessage *message)
 {
-  const QuoGossipOptions *options = quo_node_options (node);
+  const QuoGossipOptions *options = quo_gossip_options (node);
   gboolean is_mail = message->kind == MESSAGE_MAIL;
   Feedback one;
   g_autofree Feedback *many = message->n_rows > 0
@@ -201,7 +200,7 @@ take_push (QuoNode          *node,
            QuoGossip        *self,
            const QuoMessage *message)
 {
-  const QuoGossipOptions *options = quo_node_options (node);
+  const QuoGossipOptions *options = quo_gossip_options (node);
 
   if (refuse (node, self, message))
     return;
@@ -217,7 +216,7 @@ static void
 hunt (QuoNode   *node,
       QuoGossip *self)
 {
-  const QuoGossipOptions *options = quo_node_options (node);
+  const QuoGossipOptions *options = quo_gossip_options (node);
   guint to;
 
   if (self->n_hunts >= options->hunting)

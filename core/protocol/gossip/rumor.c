@@ -5,29 +5,6 @@
 
 #include "protocol/gossip/gossip-private.h"
 
-/* In synchronous cycles a site acts on what it knew when the cycle began. An entry
- * that came since counts from the next cycle. */
-gboolean
-quo_gossip_was_there (const QuoGossipOptions *options,
-                      const QuoGossip        *self,
-                      const QuoGossipEntry   *entry)
-{
-  return entry->key != QUO_GOSSIP_NOTHING
-         && (options->cycle == QUO_GOSSIP_ASYNCHRONOUS
-             || entry->learnt != self->cycle);
-}
-
-/* Returns whether the node passes the entry on now. */
-gboolean
-quo_gossip_is_active (const QuoGossipOptions *options,
-                      const QuoGossip        *self,
-                      const QuoGossipEntry   *entry)
-{
-  return quo_gossip_was_there (options, self, entry)
-         && (options->strategy != QUO_GOSSIP_RUMOR
-             || (entry->flags & QUO_GOSSIP_HOT) != 0);
-}
-
 /* Returns whether the contact was unnecessary: in synchronous cycles, whether the
  * node knew the update when the cycle began. */
 gboolean
@@ -59,7 +36,7 @@ count (QuoNode        *node,
        QuoGossip      *self,
        QuoGossipEntry *entry)
 {
-  const QuoGossipOptions *options = quo_node_options (node);
+  const QuoGossipOptions *options = quo_gossip_options (node);
 
   if (options->stop == QUO_GOSSIP_NEVER
       || (entry->flags & QUO_GOSSIP_HOT) == 0)
@@ -100,7 +77,6 @@ judge (QuoNode        *node,
        QuoGossip      *self,
        QuoGossipEntry *entry)
 {
-  const QuoGossipOptions *options = quo_node_options (node);
   guint n_counted = entry->n_counted;
   gboolean was_needed = (entry->flags & QUO_GOSSIP_NEEDED) != 0;
 
@@ -111,7 +87,7 @@ judge (QuoNode        *node,
       self->now |= QUO_GOSSIP_WAS_USEFUL;
       reset (node, entry);
     }
-  if (options->stop == QUO_GOSSIP_COIN)
+  if (quo_gossip_options (node)->stop == QUO_GOSSIP_COIN)
     for (guint i = 0; i < n_counted; i++)
       count (node, self, entry);
   else if (n_counted > 0 && !was_needed)
@@ -126,7 +102,7 @@ void
 quo_gossip_judge (QuoNode   *node,
                   QuoGossip *self)
 {
-  const QuoGossipOptions *options = quo_node_options (node);
+  const QuoGossipOptions *options = quo_gossip_options (node);
   QuoGossipEntry *entry;
 
   if (options->strategy != QUO_GOSSIP_RUMOR || !is_judged_by_cycle (options))
@@ -143,9 +119,7 @@ quo_gossip_was_known (QuoNode        *node,
                       QuoGossip      *self,
                       QuoGossipEntry *entry)
 {
-  const QuoGossipOptions *options = quo_node_options (node);
-
-  if (!is_judged_by_cycle (options))
+  if (!is_judged_by_cycle (quo_gossip_options (node)))
     count (node, self, entry);
   else if (entry->n_counted < G_MAXUINT8)
     entry->n_counted++;
@@ -157,7 +131,7 @@ quo_gossip_sent_blind (QuoNode        *node,
                        QuoGossip      *self,
                        QuoGossipEntry *entry)
 {
-  const QuoGossipOptions *options = quo_node_options (node);
+  const QuoGossipOptions *options = quo_gossip_options (node);
 
   if (options->strategy == QUO_GOSSIP_RUMOR
       && options->feedback == QUO_GOSSIP_BLIND
@@ -172,7 +146,7 @@ quo_gossip_answer (QuoNode        *node,
                    const Feedback *rows,
                    guint           n)
 {
-  const QuoGossipOptions *options = quo_node_options (node);
+  const QuoGossipOptions *options = quo_gossip_options (node);
 
   if (options->strategy != QUO_GOSSIP_RUMOR
       || options->feedback != QUO_GOSSIP_FEEDBACK
@@ -187,7 +161,6 @@ take_feedback (QuoNode        *node,
                QuoGossip      *self,
                const Feedback *row)
 {
-  const QuoGossipOptions *options = quo_node_options (node);
   QuoGossipEntry *entry = quo_gossip_find (self, row->key);
 
   /* The node has replaced this version meanwhile. */
@@ -199,7 +172,7 @@ take_feedback (QuoNode        *node,
       quo_gossip_was_known (node, self, entry);
       return;
     }
-  if (is_judged_by_cycle (options))
+  if (is_judged_by_cycle (quo_gossip_options (node)))
     {
       entry->flags |= QUO_GOSSIP_NEEDED;
       return;

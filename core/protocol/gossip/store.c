@@ -24,7 +24,7 @@ quo_gossip_nth (const QuoGossip *self,
   return &g_array_index (self->more->entries, QuoGossipEntry, nth - 1);
 }
 
-/* Where the key stands among the further ones, or would. */
+/* Returns where the key stands among the further ones, or would. */
 static guint
 position (const QuoGossip *self,
           guint32          key)
@@ -50,14 +50,12 @@ QuoGossipEntry *
 quo_gossip_find (const QuoGossip *self,
                  gint64           key)
 {
-  QuoGossipEntry *entry;
-
   if (self->first.key == key)
     return quo_gossip_nth (self, 0);
   if (self->more == NULL)
     return NULL;
 
-  entry = quo_gossip_nth (self, position (self, (guint32) key) + 1);
+  QuoGossipEntry *entry = quo_gossip_nth (self, position (self, (guint32) key) + 1);
 
   return entry != NULL && entry->key == key ? entry : NULL;
 }
@@ -100,9 +98,8 @@ get (QuoGossip *self,
   return quo_gossip_nth (self, place + 1);
 }
 
-/* Versions are ordered by counter, then by node: two nodes that wrote at once have
- * the same counter, and everybody must choose the same one of them. Returns whether
- * the version is newer than @entry's. */
+/* Versions are ordered by counter, then by node, so that everybody chooses the same
+ * of two concurrent writes. @entry may be NULL. */
 gboolean
 quo_gossip_is_newer (guint32               counter,
                      guint32               origin,
@@ -114,8 +111,7 @@ quo_gossip_is_newer (guint32               counter,
   return origin > entry->origin;
 }
 
-/* Returns whether the node prefers the version to @entry's: whether it is newer, but
- * for the known faults. */
+/* A node takes a newer version, unless a deliberate fault says otherwise. */
 gboolean
 quo_gossip_takes (QuoNode              *node,
                   guint32               counter,
@@ -140,7 +136,7 @@ is_useless (QuoNode              *node,
             const Update         *row,
             const QuoGossipEntry *entry)
 {
-  const QuoGossipOptions *options = quo_node_options (node);
+  const QuoGossipOptions *options = quo_gossip_options (node);
 
   return entry == NULL && row->value == QUO_GOSSIP_NOTHING
          && options->certificate_life > 0
@@ -238,7 +234,7 @@ void
 quo_gossip_age (QuoNode   *node,
                 QuoGossip *self)
 {
-  const QuoGossipOptions *options = quo_node_options (node);
+  const QuoGossipOptions *options = quo_gossip_options (node);
   gboolean is_early = quo_node_has_fault (node, FAULT_DROP_CERTIFICATE_EARLY);
   guint32 life = 0;
   guint i = 0;

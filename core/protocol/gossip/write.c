@@ -24,14 +24,14 @@ publish (QuoNode                *node,
          const QuoGossipPending *update,
          gboolean                is_outrun)
 {
-  const QuoGossipOptions *options = quo_node_options (node);
   Update row = { update->key, update->value, update->counter, quo_node_index (node) };
   WritesNote note = { .key = row.key, .value = row.value, .counter = row.counter };
 
   quo_node_note (node,
                  update->value == QUO_GOSSIP_NOTHING ? NOTE_DELETES : NOTE_WRITES,
                  &note);
-  if (quo_gossip_merge (node, self, &row, TRUE) && !is_outrun && options->has_mail)
+  if (quo_gossip_merge (node, self, &row, TRUE) && !is_outrun
+      && quo_gossip_options (node)->has_mail)
     mail (node, self, &row);
   if (update->client != QUO_NO_NODE)
     quo_node_reply (node, (guint) update->client, update->serial, QUO_STATUS_OK,
@@ -51,7 +51,6 @@ quo_gossip_write (QuoNode                *node,
   guint32 known = entry != NULL ? entry->counter : 0;
   QuoGossipPending update = *wish;
   QuoGossipMore *more;
-  gint64 issued;
 
   if (quo_node_has_fault (node, FAULT_FORGET_ISSUED))
     {
@@ -60,7 +59,7 @@ quo_gossip_write (QuoNode                *node,
       return;
     }
 
-  issued = quo_node_get (node, FIELD_ISSUED);
+  gint64 issued = quo_node_get (node, FIELD_ISSUED);
   update.counter = (guint32) MAX (known, issued) + 1;
   quo_node_set (node, FIELD_ISSUED, update.counter);
   quo_node_set_row (node, FIELD_OWN, update.key,

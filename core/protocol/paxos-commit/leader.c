@@ -221,9 +221,8 @@ quo_paxos_commit_leader_1b (QuoNode             *node,
   if (!hear (transaction, message->from, STAGE_1, m->ballot))
     return;
 
-  for (guint i = 0; i < message->n_rows; i++)
+  quo_each_item (Report, row, message)
     {
-      const Report *row = &quo_message_rows (message, Report)[i];
       QuoPaxosCommitAccepted *best = &transaction->best[row->manager];
 
       if (row->ballot > best->ballot)

@@ -105,13 +105,11 @@ quo_paxos_commit_monitor_check (QuoCluster *cluster,
                                 gpointer    ghost,
                                 guint       node)
 {
-  guint n_facts;
-  const QuoCommitFact *facts = quo_cluster_facts (cluster, QuoCommitFact, &n_facts);
   QuoPaxosCommitGhost *self = ghost;
 
-  for (guint i = 0; i < n_facts; i++)
-    if (facts[i].kind == QUO_COMMIT_FACT_ACCEPTED)
-      follow (cluster, self, &facts[i], node);
+  quo_each_fact (QuoCommitFact, fact, cluster)
+    if (fact->kind == QUO_COMMIT_FACT_ACCEPTED)
+      follow (cluster, self, fact, node);
   quo_commit_watch_check (cluster, &self->commit, &watcher, node);
 }
 

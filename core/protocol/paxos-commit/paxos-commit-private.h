@@ -5,7 +5,7 @@
  * part. manager.c is a resource manager, leader.c a leader and learner, acceptor.c an
  * acceptor, and monitor.c has the invariant. paxos-commit.c declares it. */
 
-#include "base/each.h"
+#include "protocol/loops.h"
 #include "protocol/atomic-commit/site.h"
 
 G_BEGIN_DECLS
@@ -221,12 +221,24 @@ quo_paxos_commit_options (const QuoNode *node)
   return quo_node_options (node);
 }
 
+/* Returns how many resource managers there are; they are the first nodes. */
+static inline guint
+quo_paxos_commit_n_managers (const QuoPaxosCommitLayout *layout)
+{
+  return layout->is_colocated ? layout->n_nodes
+                              : layout->n_nodes - (2 * layout->n_faults + 1);
+}
+
+static inline gboolean
+quo_paxos_commit_is_manager (const QuoPaxosCommitLayout *layout,
+                             guint                       node)
+{
+  return node < quo_paxos_commit_n_managers (layout);
+}
+
 /* state.c */
 QuoPaxosCommitLayout quo_paxos_commit_layout (const QuoPaxosCommitOptions *options,
                                               guint                        n_nodes);
-guint quo_paxos_commit_n_managers (const QuoPaxosCommitLayout *layout);
-gboolean quo_paxos_commit_is_manager (const QuoPaxosCommitLayout *layout,
-                                      guint                       node);
 guint quo_paxos_commit_nth_acceptor (const QuoPaxosCommitLayout *layout,
                                      guint                       nth);
 void quo_paxos_commit_state_init (QuoPaxosCommitState       *self,

@@ -21,22 +21,6 @@ quo_paxos_commit_layout (const QuoPaxosCommitOptions *options,
   return self;
 }
 
-/* Returns how many resource managers there are; they are the first nodes. */
-guint
-quo_paxos_commit_n_managers (const QuoPaxosCommitLayout *layout)
-{
-  return layout->is_colocated ? layout->n_nodes
-                              : layout->n_nodes - (2 * layout->n_faults + 1);
-}
-
-/* Returns whether it votes. */
-gboolean
-quo_paxos_commit_is_manager (const QuoPaxosCommitLayout *layout,
-                             guint                       node)
-{
-  return node < quo_paxos_commit_n_managers (layout);
-}
-
 /* Returns the node of an acceptor. While nothing fails, the first F+1 are enough. */
 guint
 quo_paxos_commit_nth_acceptor (const QuoPaxosCommitLayout *layout,
@@ -63,17 +47,7 @@ transaction_free (gpointer data)
 }
 
 static const QuoCommitRules rules = {
-  .latest_field = FIELD_TRANSACTION,
-  .deadline_field = FIELD_DEADLINE,
-  .transactions_field = FIELD_TRANSACTIONS,
-  .log_field = FIELD_LOG,
-  .store_field = FIELD_STORE,
-  .locks_field = FIELD_LOCKS,
-  .intents_field = FIELD_INTENTS,
-  .reserved_field = FIELD_RESERVED,
-  .reserve_write = WRITE_RESERVE,
-  .commit = { PHASE_COMMITTED, RECORD_COMMIT, NOTE_COMMIT },
-  .abort = { PHASE_ABORTED, RECORD_ABORT, NOTE_ABORT },
+  QUO_COMMIT_POSITIONS,
   .transaction_size = sizeof (QuoPaxosCommitTransaction),
   .free_transaction = transaction_free,
   .show = quo_paxos_commit_show,
@@ -106,25 +80,21 @@ quo_paxos_commit_accepted_new (guint n_nodes)
   return self;
 }
 
+static const QuoPaxosCommitRole role_of_phase[] = {
+  [PHASE_WORKING] = ROLE_WORKING,
+  [PHASE_VOTING] = ROLE_WORKING,
+  [PHASE_PREPARED] = ROLE_PREPARED,
+  [PHASE_COMMITTED] = ROLE_COMMITTED,
+  [PHASE_ABORTED] = ROLE_ABORTED,
+};
+
 static QuoPaxosCommitRole
 role_of (const QuoPaxosCommitTransaction *transaction)
 {
   if (transaction->stage != STAGE_NONE && !transaction->is_learned)
     return ROLE_LEADING;
 
-  switch (transaction->phase)
-    {
-    case PHASE_PREPARED:
-      return ROLE_PREPARED;
-    case PHASE_COMMITTED:
-      return ROLE_COMMITTED;
-    case PHASE_ABORTED:
-      return ROLE_ABORTED;
-    case PHASE_WORKING:
-    case PHASE_VOTING:
-    default:
-      return ROLE_WORKING;
-    }
+  return role_of_phase[transaction->phase];
 }
 
 void

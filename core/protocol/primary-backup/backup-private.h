@@ -26,7 +26,7 @@
  * section 4.2.
  */
 
-#include "base/each.h"
+#include "protocol/loops.h"
 #include "protocol/protocol.h"
 
 G_BEGIN_DECLS
@@ -346,33 +346,60 @@ quo_backup_options (const QuoNode *node)
   return quo_node_options (node);
 }
 
+/* Returns the epoch of the entry, 0 before the first one. */
+static inline gint64
+quo_backup_epoch_at (const QuoBackup *self,
+                     gint64           index)
+{
+  return index == 0 ? 0 : quo_backup_entry (self, index)->epoch;
+}
+
+/* What is shown to clients is on the node's own disk first, so that it is there after
+ * a crash as well. Returns the last entry that may be executed. */
+static inline gint64
+quo_backup_executable (const QuoBackup *self)
+{
+  return MIN (self->commit, self->synced);
+}
+
+/* A handler receives one kind of message. */
+typedef void QuoBackupHandler (QuoNode          *node,
+                               QuoBackup        *self,
+                               const QuoMessage *message);
+
+QuoBackupHandler quo_backup_replicated; /* backup.c */
+QuoBackupHandler quo_backup_heard;      /* backup.c */
+QuoBackupHandler quo_backup_committed;  /* backup.c */
+QuoBackupHandler quo_backup_answered;   /* backup.c */
+QuoBackupHandler quo_backup_confirmed;  /* primary.c */
+QuoBackupHandler quo_backup_forwarded;  /* primary.c */
+QuoBackupHandler quo_backup_asked;      /* take-over.c */
+QuoBackupHandler quo_backup_told;       /* take-over.c */
+QuoBackupHandler quo_backup_stand_in;   /* take-over.c */
+
 /* state.c */
-void     quo_backup_state_init  (QuoNode              *node,
-                                 QuoBackup            *self);
-void     quo_backup_state_clear (gpointer              state);
-gint64   quo_backup_epoch_at    (const QuoBackup      *self,
-                                 gint64                index);
-void     quo_backup_append      (QuoNode              *node,
-                                 QuoBackup            *self,
-                                 const QuoBackupEntry *entry);
-void     quo_backup_cut         (QuoNode              *node,
-                                 QuoBackup            *self,
-                                 gint64                length);
-void     quo_backup_load        (QuoNode              *node,
-                                 QuoBackup            *self);
-gint64   quo_backup_executable  (const QuoBackup      *self);
-gboolean quo_backup_execute     (QuoNode              *node,
-                                 QuoBackup            *self);
-void     quo_backup_sync_log    (QuoNode              *node,
-                                 QuoBackup            *self);
-guint    quo_backup_n_copies    (const QuoNode        *node);
-void     quo_backup_set_role    (QuoNode              *node,
-                                 QuoBackup            *self,
-                                 QuoBackupRole         role);
-void     quo_backup_adopt       (QuoNode              *node,
-                                 QuoBackup            *self,
-                                 gint64                epoch);
-void     quo_backup_wait        (QuoNode              *node);
+void     quo_backup_state_init (QuoNode              *node,
+                                QuoBackup            *self);
+void     quo_backup_append     (QuoNode              *node,
+                                QuoBackup            *self,
+                                const QuoBackupEntry *entry);
+void     quo_backup_cut        (QuoNode              *node,
+                                QuoBackup            *self,
+                                gint64                length);
+void     quo_backup_load       (QuoNode              *node,
+                                QuoBackup            *self);
+gboolean quo_backup_execute    (QuoNode              *node,
+                                QuoBackup            *self);
+void     quo_backup_sync_log   (QuoNode              *node,
+                                QuoBackup            *self);
+guint    quo_backup_n_copies   (const QuoNode        *node);
+void     quo_backup_set_role   (QuoNode              *node,
+                                QuoBackup            *self,
+                                QuoBackupRole         role);
+void     quo_backup_adopt      (QuoNode              *node,
+                                QuoBackup            *self,
+                                gint64                epoch);
+void     quo_backup_wait       (QuoNode              *node);
 
 /* reads.c */
 void    quo_backup_promise      (QuoNode         *node,
@@ -387,76 +414,49 @@ void    quo_backup_read         (QuoNode         *node,
                                  const QuoOp     *op);
 
 /* backup.c */
-void     quo_backup_confirm    (QuoNode                *node,
-                                QuoBackup              *self,
-                                guint                   to,
-                                int                     status,
-                                gint64                  index);
-void     quo_backup_answer     (QuoNode                *node,
-                                QuoBackup              *self,
-                                const QuoBackupPending *pending);
-void     quo_backup_go_on      (QuoNode                *node,
-                                QuoBackup              *self,
-                                gboolean                is_due);
-void     quo_backup_replicated (QuoNode                *node,
-                                QuoBackup              *self,
-                                const QuoMessage       *message);
-void     quo_backup_heard      (QuoNode                *node,
-                                QuoBackup              *self,
-                                const QuoMessage       *message);
-void     quo_backup_committed  (QuoNode                *node,
-                                QuoBackup              *self,
-                                const QuoMessage       *message);
-gint64   quo_backup_lag_time   (const QuoBackup        *self,
-                                QuoTime                 now);
-void     quo_backup_show_lag   (QuoNode                *node,
-                                QuoBackup              *self);
-gboolean quo_backup_refuses    (QuoNode                *node,
-                                QuoBackup              *self,
-                                guint                   from,
-                                gint64                  epoch);
-void     quo_backup_answered   (QuoNode                *node,
-                                QuoBackup              *self,
-                                const QuoMessage       *message);
-void     quo_backup_forward    (QuoNode                *node,
-                                QuoBackup              *self,
-                                const QuoOp            *op);
+void     quo_backup_confirm  (QuoNode                *node,
+                              QuoBackup              *self,
+                              guint                   to,
+                              int                     status,
+                              gint64                  index);
+void     quo_backup_answer   (QuoNode                *node,
+                              QuoBackup              *self,
+                              const QuoBackupPending *pending);
+void     quo_backup_go_on    (QuoNode                *node,
+                              QuoBackup              *self,
+                              gboolean                is_due);
+gint64   quo_backup_lag_time (const QuoBackup        *self,
+                              QuoTime                 now);
+void     quo_backup_show_lag (QuoNode                *node,
+                              QuoBackup              *self);
+gboolean quo_backup_refuses  (QuoNode                *node,
+                              QuoBackup              *self,
+                              guint                   from,
+                              gint64                  epoch);
+void     quo_backup_forward  (QuoNode                *node,
+                              QuoBackup              *self,
+                              const QuoOp            *op);
 
 /* primary.c */
-void quo_backup_beat      (QuoNode          *node,
-                           QuoBackup        *self);
-void quo_backup_lead      (QuoNode          *node,
-                           QuoBackup        *self);
-void quo_backup_advance   (QuoNode          *node,
-                           QuoBackup        *self);
-void quo_backup_order     (QuoNode          *node,
-                           QuoBackup        *self,
-                           const QuoOp      *op,
-                           int               via);
-void quo_backup_confirmed (QuoNode          *node,
-                           QuoBackup        *self,
-                           const QuoMessage *message);
-void quo_backup_forwarded (QuoNode          *node,
-                           QuoBackup        *self,
-                           const QuoMessage *message);
+void quo_backup_beat    (QuoNode     *node,
+                         QuoBackup   *self);
+void quo_backup_lead    (QuoNode     *node,
+                         QuoBackup   *self);
+void quo_backup_advance (QuoNode     *node,
+                         QuoBackup   *self);
+void quo_backup_order   (QuoNode     *node,
+                         QuoBackup   *self,
+                         const QuoOp *op,
+                         int          via);
 
 /* take-over.c */
-void quo_backup_take_over       (QuoNode          *node,
-                                 QuoBackup        *self);
-void quo_backup_asked           (QuoNode          *node,
-                                 QuoBackup        *self,
-                                 const QuoMessage *message);
-void quo_backup_promised        (QuoNode          *node,
-                                 QuoBackup        *self,
-                                 gint64            asker);
-void quo_backup_told            (QuoNode          *node,
-                                 QuoBackup        *self,
-                                 const QuoMessage *message);
-void quo_backup_give_up_waiting (QuoNode          *node,
-                                 QuoBackup        *self);
-void quo_backup_stand_in        (QuoNode          *node,
-                                 QuoBackup        *self,
-                                 const QuoMessage *message);
+void quo_backup_take_over       (QuoNode   *node,
+                                 QuoBackup *self);
+void quo_backup_promised        (QuoNode   *node,
+                                 QuoBackup *self,
+                                 gint64     asker);
+void quo_backup_give_up_waiting (QuoNode   *node,
+                                 QuoBackup *self);
 
 /* monitor.c */
 void quo_backup_check       (QuoCluster *cluster,

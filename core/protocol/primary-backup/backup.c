@@ -43,7 +43,8 @@ quo_backup_confirm (QuoNode   *node,
   });
 }
 
-/* Whether the log has the primary's entry @index and therefore all before it. */
+/* Returns whether the log has the primary's entry @index and therefore all before
+ * it. */
 static gboolean
 matches (QuoNode          *node,
          QuoBackup        *self,

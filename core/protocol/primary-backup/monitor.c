@@ -23,7 +23,8 @@ has_entry (const QuoBackup             *self,
          && quo_backup_entry (self, entry->index)->hash == entry->hash;
 }
 
-/* Whether the scenario's options promise that nothing acknowledged is ever lost. */
+/* Returns whether the scenario's options promise that nothing acknowledged is ever
+ * lost. */
 static gboolean
 is_promised (QuoCluster *cluster)
 {
@@ -124,13 +125,12 @@ sample_lag (QuoCluster      *cluster,
   QuoTime now = quo_cluster_now (cluster);
   const QuoBackup *top = ghost->top == QUO_NO_NODE
                          ? NULL : quo_cluster_state (cluster, (guint) ghost->top);
-  gint64 lag;
 
   if (top == NULL || top == self
       || quo_cluster_role (cluster, top->index) != ROLE_PRIMARY)
     return;
 
-  lag = MAX (0, top->commit - self->executed);
+  gint64 lag = MAX (0, top->commit - self->executed);
   quo_cluster_sample (cluster, MEASURE_LAG_ENTRIES, (double) lag);
   quo_cluster_sample (cluster, MEASURE_LAG_TIME,
                       lag == 0 ? 0.0
@@ -142,7 +142,7 @@ sample_lag (QuoCluster      *cluster,
                       (double) MAX (0, now - self->complete_at));
 }
 
-/* Whether nobody has another log up to an entry of this index and epoch. */
+/* Returns whether nobody has another log up to an entry of this index and epoch. */
 static gboolean
 is_same_prefix (QuoBackupGhost       *ghost,
                 gint64                index,
@@ -170,27 +170,21 @@ check_order (QuoCluster      *cluster,
              QuoBackupGhost  *ghost,
              const QuoBackup *self)
 {
-  guint n_facts;
-  const QuoBackupFact *facts = quo_cluster_facts (cluster, QuoBackupFact, &n_facts);
   guint64 expected = self->executed == 0
                      ? 0 : quo_backup_entry (self, self->executed)->hash;
 
-  for (guint i = 0; i < n_facts; i++)
-    {
-      const QuoBackupFact *fact = &facts[i];
-
-      if (fact->kind == FACT_APPENDED && fact->index <= quo_backup_length (self)
-          && !is_same_prefix (ghost, fact->index,
-                              quo_backup_entry (self, fact->index)))
-        {
-          quo_cluster_violate (cluster, INVARIANT_PREFIX_ORDER,
-                               "%s has another log up to entry %" G_GINT64_FORMAT
-                               " of epoch %" G_GINT64_FORMAT " than the others",
-                               quo_cluster_label (cluster, self->index), fact->index,
-                               quo_backup_epoch_at (self, fact->index));
-          return;
-        }
-    }
+  quo_each_fact (QuoBackupFact, fact, cluster)
+    if (fact->kind == FACT_APPENDED && fact->index <= quo_backup_length (self)
+        && !is_same_prefix (ghost, fact->index,
+                            quo_backup_entry (self, fact->index)))
+      {
+        quo_cluster_violate (cluster, INVARIANT_PREFIX_ORDER,
+                             "%s has another log up to entry %" G_GINT64_FORMAT
+                             " of epoch %" G_GINT64_FORMAT " than the others",
+                             quo_cluster_label (cluster, self->index), fact->index,
+                             quo_backup_epoch_at (self, fact->index));
+        return;
+      }
 
   if (self->executed_hash != expected)
     quo_cluster_violate (cluster, INVARIANT_PREFIX_ORDER,
@@ -203,13 +197,11 @@ check_epoch (QuoCluster      *cluster,
              QuoBackupGhost  *ghost,
              const QuoBackup *self)
 {
-  guint n_facts;
-  const QuoBackupFact *facts = quo_cluster_facts (cluster, QuoBackupFact, &n_facts);
   gint64 *seen = &ghost->epochs[self->index];
   gboolean is_back = FALSE;
 
-  for (guint i = 0; i < n_facts; i++)
-    if (facts[i].kind == FACT_RESTARTED)
+  quo_each_fact (QuoBackupFact, fact, cluster)
+    if (fact->kind == FACT_RESTARTED)
       is_back = TRUE;
 
   /* What was promised to nobody may be forgotten in a crash. */
@@ -227,8 +219,6 @@ quo_backup_check (QuoCluster *cluster,
                   gpointer    ghost,
                   guint       node)
 {
-  guint n_facts;
-  const QuoBackupFact *facts = quo_cluster_facts (cluster, QuoBackupFact, &n_facts);
   QuoBackupGhost *self = ghost;
   const QuoBackup *state = quo_cluster_state (cluster, node);
 
@@ -243,25 +233,21 @@ quo_backup_check (QuoCluster *cluster,
 
   check_epoch (cluster, self, state);
   check_order (cluster, self, state);
-  for (guint i = 0; i < n_facts; i++)
-    {
-      QuoBackupFact fact = facts[i];
-
-      switch (fact.kind)
-        {
-        case FACT_ACKNOWLEDGED:
-          acknowledged (cluster, self, state, fact.index);
-          break;
-        case FACT_LEADS:
-          leads (cluster, self, state);
-          break;
-        case FACT_STATUS:
-          sample_lag (cluster, self, state);
-          break;
-        default:
-          break;
-        }
-    }
+  quo_each_fact (QuoBackupFact, fact, cluster)
+    switch (fact->kind)
+      {
+      case FACT_ACKNOWLEDGED:
+        acknowledged (cluster, self, state, fact->index);
+        break;
+      case FACT_LEADS:
+        leads (cluster, self, state);
+        break;
+      case FACT_STATUS:
+        sample_lag (cluster, self, state);
+        break;
+      default:
+        break;
+      }
 }
 
 void

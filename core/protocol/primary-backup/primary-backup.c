@@ -539,6 +539,20 @@ on_command (QuoNode      *node,
     quo_backup_take_over (node, self);
 }
 
+static void
+state_clear (gpointer state)
+{
+  QuoBackup *self = state;
+
+  g_clear_pointer (&self->log, g_array_unref);
+  quo_map_clear (&self->latest);
+  quo_map_clear (&self->sessions);
+  g_clear_pointer (&self->pending, g_array_unref);
+  g_clear_pointer (&self->reads, g_array_unref);
+  quo_map_clear_full (&self->early, g_free);
+  g_clear_pointer (&self->peers, g_free);
+}
+
 const QuoProtocol quo_primary_backup = {
   .declaration = {
     .id = "primary-backup",
@@ -577,7 +591,7 @@ const QuoProtocol quo_primary_backup = {
     .request = request,
     .synced = synced,
     .command = on_command,
-    .clear = quo_backup_state_clear,
+    .clear = state_clear,
     .size = size,
     .check = quo_backup_check,
     .finish = quo_backup_finish,

@@ -188,12 +188,11 @@ is_repeated (QuoNode     *node,
 {
   gint64 index = quo_map_get (&self->sessions, op->client);
   QuoBackupPending pending = { index, op->client, op->serial, via };
-  const QuoBackupEntry *entry;
 
   if (index == 0)
     return FALSE;
 
-  entry = quo_backup_entry (self, index);
+  const QuoBackupEntry *entry = quo_backup_entry (self, index);
   if (entry->serial < op->serial)
     return FALSE;
   if (entry->serial > op->serial)

@@ -28,28 +28,6 @@ quo_backup_state_init (QuoNode   *node,
   self->promised_until = QUO_TIME_NEVER;
 }
 
-void
-quo_backup_state_clear (gpointer state)
-{
-  QuoBackup *self = state;
-
-  g_clear_pointer (&self->log, g_array_unref);
-  quo_map_clear (&self->latest);
-  quo_map_clear (&self->sessions);
-  g_clear_pointer (&self->pending, g_array_unref);
-  g_clear_pointer (&self->reads, g_array_unref);
-  quo_map_clear_full (&self->early, g_free);
-  g_clear_pointer (&self->peers, g_free);
-}
-
-/* Returns the epoch of the entry, 0 before the first one. */
-gint64
-quo_backup_epoch_at (const QuoBackup *self,
-                     gint64           index)
-{
-  return index == 0 ? 0 : quo_backup_entry (self, index)->epoch;
-}
-
 /* The log up to an entry, as one number: what is executed is held against it. */
 static guint64
 chain (guint64               hash,
@@ -182,15 +160,12 @@ void
 quo_backup_load (QuoNode   *node,
                  QuoBackup *self)
 {
-  const QuoTable *log = quo_node_table (node, FIELD_LOG);
   const QuoTable *origins = quo_node_table (node, FIELD_ORIGINS);
 
   self->epoch = quo_node_get (node, FIELD_EPOCH);
   self->log_epoch = quo_node_get (node, FIELD_LOG_EPOCH);
-  for (guint i = 0; i < quo_table_n_rows (log); i++)
+  quo_each_row (LogRow, row, index, quo_node_table (node, FIELD_LOG))
     {
-      gint64 index;
-      const LogRow *row = (gconstpointer) quo_table_nth (log, i, &index);
       const OriginsRow *origin = (gconstpointer) quo_table_get (origins, index);
       QuoBackupEntry entry = {
         .epoch = row->epoch, .key = row->key, .value = row->value,
@@ -204,14 +179,6 @@ quo_backup_load (QuoNode   *node,
     }
   self->synced = quo_backup_length (self);
   self->complete_from = self->synced;
-}
-
-/* What is shown to clients is on the node's own disk first, so that it is there after
- * a crash as well. Returns the last entry that may be executed. */
-gint64
-quo_backup_executable (const QuoBackup *self)
-{
-  return MIN (self->commit, self->synced);
 }
 
 /* Executes the next entry. Returns whether there was one that is committed. */
@@ -304,7 +271,6 @@ void
 quo_backup_wait (QuoNode *node)
 {
   const QuoBackupOptions *options = quo_backup_options (node);
-  QuoTime delay;
 
   if (quo_node_timer_left (node, TIMER_STATUS) == QUO_TIME_NEVER)
     quo_node_set_timer (node, TIMER_STATUS, options->heartbeat_interval);
@@ -315,7 +281,8 @@ quo_backup_wait (QuoNode *node)
       return;
     }
 
-  delay = quo_node_random_time (node, PURPOSE_FAIL_OVER, options->fail_over_timeout);
+  QuoTime delay = quo_node_random_time (node, PURPOSE_FAIL_OVER,
+                                        options->fail_over_timeout);
   quo_node_set_timer (node, TIMER_FAIL_OVER, delay);
   quo_node_set (node, FIELD_DEADLINE, quo_node_deadline (node, delay));
 }

@@ -5,6 +5,8 @@
 
 #include "protocol/quorum-store/quorum-private.h"
 
+#include "base/keys.h"
+
 static gboolean
 share (QuoNode *node,
        gint64   key,
@@ -20,8 +22,8 @@ share (QuoNode *node,
 static int
 choose_neighbour (QuoNode *node)
 {
-  const QuoQuorumOptions *options = quo_node_options (node);
-  guint n_data = quo_quorum_n_data (options, quo_node_n_nodes (node));
+  guint n_data = quo_quorum_n_data (quo_quorum_options (node),
+                                    quo_node_n_nodes (node));
   guint n = quo_node_n_neighbours (node);
   g_autofree guint *known = g_new (guint, MAX (1, n));
   guint n_known = 0;
@@ -41,12 +43,12 @@ void
 quo_quorum_compare_with_neighbour (QuoNode   *node,
                                    QuoQuorum *self)
 {
-  const QuoQuorumOptions *options = quo_node_options (node);
   const QuoTable *store = quo_node_table (node, FIELD_STORE);
   guint n_rows = quo_table_n_rows (store);
   guint first = quo_table_position (store, self->cursor + 1);
   guint last = (guint) MIN ((gint64) n_rows,
-                            (gint64) first + options->anti_entropy_keys);
+                            (gint64) first
+                            + quo_quorum_options (node)->anti_entropy_keys);
   Digest range = { .from = self->cursor + 1, .to = G_MAXINT32 };
   int other = choose_neighbour (node);
   g_autofree DigestItem *rows = g_new (DigestItem, last - first);
@@ -75,56 +77,23 @@ static const DigestItem *
 find_row (const QuoMessage *digest,
           gint64            key)
 {
-  guint low = 0;
-  guint high = digest->n_rows;
+  const DigestItem *rows = quo_message_rows (digest, DigestItem);
+  guint nth = quo_keys_below (rows, digest->n_rows, sizeof *rows, key);
 
-  while (low < high)
-    {
-      guint middle = low + (high - low) / 2;
-      const DigestItem *row = &quo_message_rows (digest, DigestItem)[middle];
-
-      if (row->key == key)
-        return row;
-      if (row->key < key)
-        low = middle + 1;
-      else
-        high = middle;
-    }
-
-  return NULL;
+  return nth < digest->n_rows && rows[nth].key == key ? &rows[nth] : NULL;
 }
 
-/* For siblings a digest says only whether they are the same. */
-static gboolean
-is_behind (QuoNode               *node,
-           const QuoQuorumRecord *mine,
-           const DigestItem      *row)
+/* Orders the other node's version against this one's, by last writer wins. */
+static int
+compare_row (const QuoQuorumRecord *mine,
+             const DigestItem      *row)
 {
-  QuoQuorumWorld world = { node, NULL };
   QuoQuorumRecord theirs = { 0, row->stamp, row->writer, row->version };
 
-  if (quo_quorum_is_siblings (&world))
-    return mine->version != theirs.version;
   /* What was there before the start has no stamp on either side. */
   theirs.value = theirs.stamp == 0 ? mine->value : 0;
 
-  return quo_quorum_compare (&theirs, mine) < 0;
-}
-
-static gboolean
-is_ahead (QuoNode               *node,
-          const QuoQuorumRecord *mine,
-          const DigestItem      *row)
-{
-  QuoQuorumWorld world = { node, NULL };
-  QuoQuorumRecord theirs = { 0, row->stamp, row->writer, row->version };
-
-  if (quo_quorum_is_siblings (&world))
-    return mine->version != theirs.version;
-  if (quo_quorum_is_nothing (mine))
-    return TRUE;
-
-  return quo_quorum_compare (&theirs, mine) > 0;
+  return quo_quorum_compare (&theirs, mine);
 }
 
 /* Gives what the other lacks and asks for what this one lacks. */
@@ -136,6 +105,8 @@ quo_quorum_compare_digest (QuoNode          *node,
   const QuoTable *store = quo_node_table (node, FIELD_STORE);
   g_autofree gint64 *keys = g_new (gint64, MAX (1, digest->n_rows));
   const Digest *range = quo_message_as (digest, Digest);
+  /* For siblings a digest says only whether they are the same. */
+  gboolean is_siblings = quo_quorum_is_siblings (&(QuoQuorumWorld) { node });
   guint n_keys = 0;
   gint64 key;
 
@@ -150,18 +121,20 @@ quo_quorum_compare_digest (QuoNode          *node,
         break;
       if (!quo_quorum_is_settled (node, self, key))
         continue;
-      if (row != NULL ? is_behind (node, &record, row)
-                      : share (node, key, digest->from))
+      if (row == NULL ? share (node, key, digest->from)
+          : is_siblings ? record.version != row->version
+          : compare_row (&record, row) < 0)
         quo_quorum_send_record (node, digest->from, MESSAGE_REPAIR, 0, QUO_NO_NODE,
                                 key, &record);
     }
-  for (guint i = 0; i < digest->n_rows; i++)
+  quo_each_item (DigestItem, row, digest)
     {
-      const DigestItem *row = &quo_message_rows (digest, DigestItem)[i];
       QuoQuorumRecord record;
 
       quo_quorum_get (node, row->key, &record);
-      if (is_ahead (node, &record, row))
+      if (is_siblings
+          ? record.version != row->version
+          : quo_quorum_is_nothing (&record) || compare_row (&record, row) > 0)
         keys[n_keys++] = row->key;
     }
   if (n_keys > 0)

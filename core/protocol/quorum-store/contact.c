@@ -4,16 +4,6 @@
 
 #include "protocol/quorum-store/quorum-private.h"
 
-/* Returns whether @other did not answer lately. */
-gboolean
-quo_quorum_is_suspected (QuoNode   *node,
-                         QuoQuorum *self,
-                         guint      other)
-{
-  return self->n_suspected > 0
-         && g_array_index (self->suspected, QuoTime, other) > quo_node_now (node);
-}
-
 /* A node suspects another on its own and tells nobody (DeCandia et al. 2007, section
  * 4.8.3). That ends with any message from it, or after a while, so that it is asked
  * again. */
@@ -22,7 +12,7 @@ quo_quorum_suspect (QuoNode   *node,
                     QuoQuorum *self,
                     guint      other)
 {
-  const QuoQuorumOptions *options = quo_node_options (node);
+  const QuoQuorumOptions *options = quo_quorum_options (node);
   QuoTime *until;
 
   if (self->suspected->len == 0)
@@ -163,7 +153,6 @@ quo_quorum_choose (QuoNode          *node,
                    QuoQuorum        *self,
                    QuoQuorumRequest *request)
 {
-  const QuoQuorumOptions *options = quo_node_options (node);
   QuoQuorumWorld world = { node, NULL };
   gboolean has_own = request->asked->len > 0;
   g_autofree guint *nodes = NULL;
@@ -171,7 +160,7 @@ quo_quorum_choose (QuoNode          *node,
   g_autofree QuoQuorumAsked *plan = g_new0 (QuoQuorumAsked, n);
   guint n_plan = request->n_homes;
 
-  if (options->contact == CONTACT_QUORUM)
+  if (quo_quorum_options (node)->contact == CONTACT_QUORUM)
     {
       choose_few (node, request, nodes);
       n_plan = request->n_needed;

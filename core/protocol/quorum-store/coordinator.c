@@ -40,13 +40,13 @@ show (QuoNode          *node,
       QuoQuorum        *self,
       QuoQuorumRequest *request)
 {
-  const QuoQuorumOptions *options = quo_node_options (node);
   const RequestsRow columns = {
     .op = request->kind, .key = request->key, .answers = request->n_counted,
     .needed = request->n_needed
   };
   gboolean is_proxy = (gint64) quo_node_index (node)
-                      >= quo_quorum_n_data (options, quo_node_n_nodes (node));
+                      >= quo_quorum_n_data (quo_quorum_options (node),
+                                            quo_node_n_nodes (node));
 
   if (request->phase != PHASE_ANSWERED)
     quo_node_set_row (node, FIELD_REQUESTS, request->id, &columns);
@@ -64,7 +64,7 @@ place_of (const QuoQuorumAsked *asked)
   return asked->stands_for != QUO_NO_NODE ? (guint) asked->stands_for : asked->node;
 }
 
-/* Whether the answer brings the operation nearer to its quorum: a replica and
+/* Returns whether the answer brings the operation nearer to its quorum: a replica and
  * the one that stands in for it are one. */
 static gboolean
 is_counted (QuoNode                *node,
@@ -145,12 +145,12 @@ finish (QuoNode          *node,
         QuoQuorum        *self,
         QuoQuorumRequest *request)
 {
-  const QuoQuorumOptions *options = quo_node_options (node);
   QuoQuorumWorld world = { node, NULL };
 
   g_assert (request->phase == PHASE_ANSWERED);
 
-  if (request->kind == QUO_OP_READ && options->read_repair != REPAIR_OFF)
+  if (request->kind == QUO_OP_READ
+      && quo_quorum_options (node)->read_repair != REPAIR_OFF)
     for (guint i = 0; i < request->asked->len; i++)
       {
         const QuoQuorumAsked *asked = &g_array_index (request->asked, QuoQuorumAsked,
@@ -181,9 +181,8 @@ static gboolean
 is_promise (QuoNode                *node,
             const QuoQuorumRequest *request)
 {
-  const QuoQuorumOptions *options = quo_node_options (node);
-
-  return !request->is_local && !request->is_sloppy && options->contact == CONTACT_ALL;
+  return !request->is_local && !request->is_sloppy
+         && quo_quorum_options (node)->contact == CONTACT_ALL;
 }
 
 static void
@@ -233,14 +232,14 @@ answer_read (QuoNode          *node,
                                QUO_STATUS_OK, request->record.value, context);
 }
 
-/* Attiya, Bar-Noy and Dolev 1995: a reader writes back what it read, so that who
- * reads later cannot read less. Returns whether there is something to wait for. */
+/* A reader writes back what it read, so that no later read returns less (Attiya,
+ * Bar-Noy and Dolev 1995). Returns whether there is something to wait for. */
 static gboolean
 write_back (QuoNode          *node,
             QuoQuorum        *self,
             QuoQuorumRequest *request)
 {
-  const QuoQuorumOptions *options = quo_node_options (node);
+  const QuoQuorumOptions *options = quo_quorum_options (node);
   QuoQuorumWorld world = { node, NULL };
   gint64 id = request->id;
   gboolean is_waiting = FALSE;
@@ -275,7 +274,7 @@ end_read (QuoNode          *node,
           QuoQuorum        *self,
           QuoQuorumRequest *request)
 {
-  const QuoQuorumOptions *options = quo_node_options (node);
+  const QuoQuorumOptions *options = quo_quorum_options (node);
 
   if ((options->has_write_back || options->read_repair == REPAIR_SYNCHRONOUS)
       && write_back (node, self, request))
@@ -289,7 +288,7 @@ written_back (QuoNode          *node,
               QuoQuorum        *self,
               QuoQuorumRequest *request)
 {
-  const QuoQuorumOptions *options = quo_node_options (node);
+  const QuoQuorumOptions *options = quo_quorum_options (node);
   gboolean is_done = TRUE;
 
   if (request->phase != PHASE_WRITING_BACK)
@@ -587,8 +586,9 @@ is_sent_on (QuoNode     *node,
     return FALSE;
 
   quo_quorum_preference (&world, op->key, &nodes);
-  for (guint i = quo_quorum_n_replicas (quo_node_options (node),
-                                        quo_node_n_nodes (node)); i > 0; i--)
+  for (guint i = quo_quorum_n_replicas (quo_quorum_options (node),
+                                        quo_node_n_nodes (node));
+       i > 0; i--)
     if (i == 1 || !quo_quorum_is_suspected (node, self, nodes[i - 1]))
       to = nodes[i - 1];
   quo_node_redirect (node, op->client, op->serial, (int) to);
@@ -600,7 +600,7 @@ static void
 set_quorum (QuoNode          *node,
             QuoQuorumRequest *request)
 {
-  const QuoQuorumOptions *options = quo_node_options (node);
+  const QuoQuorumOptions *options = quo_quorum_options (node);
   QuoQuorumWorld world = { node, NULL };
   gboolean is_read = request->kind == QUO_OP_READ;
   g_autofree guint *nodes = NULL;
@@ -624,9 +624,8 @@ quo_quorum_request (QuoNode     *node,
                     const QuoOp *op)
 {
   QuoQuorum *self = state;
-  const QuoQuorumOptions *options = quo_node_options (node);
+  const QuoQuorumOptions *options = quo_quorum_options (node);
   QuoQuorumWorld world = { node, NULL };
-  QuoQuorumRequest *request;
 
   if (op->kind != QUO_OP_READ && op->kind != QUO_OP_WRITE
       && op->kind != QUO_OP_REMOVE)
@@ -637,7 +636,7 @@ quo_quorum_request (QuoNode     *node,
   if (is_sent_on (node, self, op))
     return;
 
-  request = g_new0 (QuoQuorumRequest, 1);
+  QuoQuorumRequest *request = g_new0 (QuoQuorumRequest, 1);
   request->id = ++self->next_request;
   request->kind = op->kind;
   request->client = op->client;

@@ -167,7 +167,7 @@ commit_sibling (QuoQuorumSeen         *seen,
   g_array_insert_val (own, position, *commit);
 }
 
-/* Where @commit goes among the others, by their stamps. */
+/* Returns where @commit goes among the others, by their stamps. */
 static guint
 position_by_stamp (const GArray          *commits,
                    const QuoQuorumRecord *record)
@@ -257,8 +257,7 @@ miss (Staleness             *staleness,
     staleness->is_broken = TRUE;
 }
 
-/* What the answer's context does not cover: of each writer the latest, down to the
- * number that it has seen. */
+/* Counts the acknowledged writes that the answer's context does not cover. */
 static void
 look_back_at_siblings (QuoCluster           *cluster,
                        const QuoQuorumSeen  *seen,
@@ -293,16 +292,17 @@ commit_of (const QuoQuorumSeen   *seen,
            const QuoQuorumRecord *record)
 {
   guint position = position_by_stamp (seen->commits, record);
-  const QuoQuorumCommit *commit;
 
   if (position == 0)
     return NULL;
-  commit = &g_array_index (seen->commits, QuoQuorumCommit, position - 1);
+
+  const QuoQuorumCommit *commit = &g_array_index (seen->commits, QuoQuorumCommit,
+                                                  position - 1);
 
   return quo_quorum_compare (&commit->record, record) == 0 ? commit : NULL;
 }
 
-/* Whether quorums that overlap have missed what has the later stamp. */
+/* Checks whether quorums that overlap have missed what has the later stamp. */
 static void
 look_for_gap (const QuoQuorumSeen  *seen,
               const QuoQuorumWatch *watch,
@@ -382,7 +382,7 @@ sample_staleness (QuoCluster           *cluster,
     quo_cluster_sample (cluster, within[i].measure, n < within[i].k);
 }
 
-/* Whether the client of one was told before that of the other began. */
+/* Returns whether the client of one was told before that of the other began. */
 static gboolean
 is_replaced_by (const QuoQuorumSeen   *seen,
                 const QuoQuorumRecord *older,
@@ -394,7 +394,7 @@ is_replaced_by (const QuoQuorumSeen   *seen,
   return one != NULL && two != NULL && one->time < two->began;
 }
 
-/* Whether a read that had ended before this one began returned more. */
+/* Checks whether a read that had ended before this one began returned more. */
 static void
 check_order (QuoCluster           *cluster,
              QuoQuorumGhost       *self,
@@ -572,12 +572,8 @@ quo_quorum_finish (QuoCluster *cluster,
   guint64 n_messages = 0;
   guint n_divergent = 0;
 
-  for (guint i = 0; self->list != NULL && i < self->list->len; i++)
-    {
-      const QuoQuorumSeen *seen = g_ptr_array_index (self->list, i);
-
-      n_divergent += is_divergent (cluster, seen);
-    }
+  quo_each_pointer (const QuoQuorumSeen, seen, self->list)
+    n_divergent += is_divergent (cluster, seen);
   for (guint i = 0; i < N_MESSAGES; i++)
     n_messages += quo_cluster_n_sent (cluster, i);
 

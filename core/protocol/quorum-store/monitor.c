@@ -4,6 +4,8 @@
 
 #include "protocol/quorum-store/quorum-private.h"
 
+#include "base/keys.h"
+
 /* Copies watched, keys times nodes: beyond these nobody watches. */
 #define MAX_CELLS  (1u << 23)
 #define MAX_VALUES (1u << 22)
@@ -17,27 +19,10 @@ typedef struct
   gboolean is_shown; /* on a disk, or at another node than the writer's */
 } Name;
 
-static guint
-name_hash (gconstpointer data)
+static gint64
+key_of (const Name *name)
 {
-  const Name *self = data;
-  guint64 hash = (guint64) self->key * G_GUINT64_CONSTANT (0x9e3779b97f4a7c15);
-
-  hash = (hash ^ (guint64) self->number) * G_GUINT64_CONSTANT (0xbf58476d1ce4e5b9);
-  hash ^= (guint64) self->node;
-
-  return (guint) (hash ^ hash >> 32);
-}
-
-static gboolean
-name_equal (gconstpointer a,
-            gconstpointer b)
-{
-  const Name *left = a;
-  const Name *right = b;
-
-  return left->key == right->key && left->number == right->number
-         && left->node == right->node;
+  return quo_keys_hash (name->key, name->number, name->node);
 }
 
 static void
@@ -62,7 +47,6 @@ static void
 begin (QuoQuorumGhost *self)
 {
   self->list = g_ptr_array_new_with_free_func (seen_free);
-  self->values = g_hash_table_new_full (name_hash, name_equal, g_free, NULL);
   self->given = g_ptr_array_new ();
 }
 
@@ -93,8 +77,7 @@ seen_of (QuoCluster     *cluster,
   return seen;
 }
 
-/* What a crash took from the writer before anybody was shown it has a name that is
- * free again. */
+/* A name is free again if a crash took its write before anybody saw it. */
 static void
 forget_names (QuoQuorumGhost *self,
               guint           node)
@@ -106,7 +89,7 @@ forget_names (QuoQuorumGhost *self,
       if (!name->is_shown && name->node != node)
         continue;
       if (!name->is_shown)
-        g_hash_table_remove (self->values, name);
+        g_free (quo_map_steal (&self->values, key_of (name)));
       g_ptr_array_remove_index_fast (self->given, i - 1);
     }
 }
@@ -138,14 +121,14 @@ check_name (QuoCluster     *cluster,
             guint           node,
             const Name     *name)
 {
-  Name *known = g_hash_table_lookup (self->values, name);
+  Name *known = quo_map_lookup (&self->values, key_of (name));
 
   if (known == NULL)
     {
-      if (g_hash_table_size (self->values) >= MAX_VALUES)
+      if (self->values.len >= MAX_VALUES)
         return;
       known = g_memdup2 (name, sizeof *name);
-      g_hash_table_add (self->values, known);
+      quo_map_insert (&self->values, key_of (name), known);
       if (!known->is_shown)
         g_ptr_array_add (self->given, known);
       return;
@@ -167,7 +150,6 @@ check_names (QuoCluster          *cluster,
              const QuoQuorumFact *fact)
 {
   QuoQuorumWorld world = { NULL, cluster };
-  g_autoptr (QuoVersions) versions = NULL;
   gboolean is_durable = fact->kind == FACT_DURABLE;
 
   if (!quo_quorum_is_siblings (&world))
@@ -181,7 +163,7 @@ check_names (QuoCluster          *cluster,
       return;
     }
 
-  versions = quo_quorum_decode (&world, &fact->record);
+  g_autoptr (QuoVersions) versions = quo_quorum_decode (&world, &fact->record);
   for (guint i = 0; i < quo_versions_get_n (versions); i++)
     {
       const QuoVersion *version = quo_versions_get (versions, i);
@@ -206,20 +188,19 @@ has_dot (const QuoVersions *versions,
   return FALSE;
 }
 
-/* Whether something comes back that the node knew to be gone. */
+/* Returns whether something comes back that the node knew to be gone. */
 static gboolean
 brings_back (QuoCluster            *cluster,
              const QuoQuorumRecord *before,
              const QuoQuorumRecord *after)
 {
   QuoQuorumWorld world = { NULL, cluster };
-  g_autoptr (QuoVersions) old = NULL;
   g_autoptr (QuoVersions) new = NULL;
 
   if (!quo_quorum_is_siblings (&world))
     return quo_quorum_compare (after, before) < 0;
 
-  old = quo_quorum_decode (&world, before);
+  g_autoptr (QuoVersions) old = quo_quorum_decode (&world, before);
   new = quo_quorum_decode (&world, after);
   for (guint i = 0; i < quo_versions_get_n (new); i++)
     {
@@ -448,8 +429,6 @@ quo_quorum_check (QuoCluster *cluster,
                   gpointer    ghost,
                   guint       node)
 {
-  guint n_facts;
-  const QuoQuorumFact *facts = quo_cluster_facts (cluster, QuoQuorumFact, &n_facts);
   QuoQuorumGhost *self = ghost;
   const QuoQuorum *state = quo_cluster_state (cluster, node);
 
@@ -461,8 +440,8 @@ quo_quorum_check (QuoCluster *cluster,
       return;
     }
 
-  for (guint i = 0; i < n_facts; i++)
-    look_at (cluster, self, node, &facts[i]);
+  quo_each_fact (QuoQuorumFact, fact, cluster)
+    look_at (cluster, self, node, fact);
 }
 
 void
@@ -474,6 +453,6 @@ quo_quorum_clear_ghost (gpointer ghost)
   g_clear_pointer (&self->list, g_ptr_array_unref);
   quo_map_clear_full (&self->watches, g_free);
   g_clear_pointer (&self->given, g_ptr_array_unref);
-  g_clear_pointer (&self->values, g_hash_table_unref);
+  quo_map_clear_full (&self->values, g_free);
   quo_map_clear_full (&self->clients, g_free);
 }

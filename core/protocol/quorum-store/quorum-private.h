@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "base/each.h"
+#include "protocol/loops.h"
 #include "clock/version.h"
 #include "protocol/protocol.h"
 
@@ -412,15 +412,15 @@ typedef struct
 
 typedef struct
 {
-  QuoMap      keys;    /* key -> QuoQuorumSeen, of the list */
-  GPtrArray  *list;    /* QuoQuorumSeen, in the order of their first mention */
-  QuoMap      watches; /* coordinator and id -> QuoQuorumWatch */
-  GHashTable *values;  /* stamp and writer, or dot, to value */
-  GPtrArray  *given;   /* of these, those that their writers alone had at first */
-  QuoMap      clients; /* client to QuoQuorumStamp */
-  guint64     n_cells;
-  guint64     n_inversions;
-  guint64     n_lost;
+  QuoMap     keys;    /* key -> QuoQuorumSeen, of the list */
+  GPtrArray *list;    /* QuoQuorumSeen, in the order of their first mention */
+  QuoMap     watches; /* coordinator and id -> QuoQuorumWatch */
+  QuoMap     values;  /* stamp and writer, or dot, to value */
+  GPtrArray *given;   /* of these, those that their writers alone had at first */
+  QuoMap     clients; /* client to QuoQuorumStamp */
+  guint64    n_cells;
+  guint64    n_inversions;
+  guint64    n_lost;
 } QuoQuorumGhost;
 
 extern const QuoQuorumRecord quo_quorum_nothing;
@@ -433,14 +433,48 @@ quo_quorum_n_data (const QuoQuorumOptions *options,
   return (guint) MAX (1, (gint64) n_nodes - options->n_proxies);
 }
 
+static inline const QuoQuorumOptions *
+quo_quorum_options (const QuoNode *node)
+{
+  return quo_node_options (node);
+}
+
+/* Returns whether @other did not answer lately. */
+static inline gboolean
+quo_quorum_is_suspected (QuoNode   *node,
+                         QuoQuorum *self,
+                         guint      other)
+{
+  return self->n_suspected > 0
+         && g_array_index (self->suspected, QuoTime, other) > quo_node_now (node);
+}
+
+static inline const char *
+quo_quorum_text (const QuoQuorumWorld *world,
+                 gint64                name)
+{
+  return world->node != NULL ? quo_node_text (world->node, name)
+                             : quo_cluster_text (world->cluster, name);
+}
+
+/* Returns whether the key was never heard of. */
+static inline gboolean
+quo_quorum_is_nothing (const QuoQuorumRecord *self)
+{
+  return self->value == 0 && self->stamp == 0 && self->version == 0;
+}
+
+/* Returns whether the key was deleted. */
+static inline gboolean
+quo_quorum_is_tombstone (const QuoQuorumRecord *self)
+{
+  return self->value == 0 && !quo_quorum_is_nothing (self);
+}
+
 /* record.c */
-const char             *quo_quorum_text          (const QuoQuorumWorld  *world,
-                                                  gint64                 name);
 const QuoQuorumOptions *quo_quorum_options_of    (const QuoQuorumWorld  *world);
 guint                   quo_quorum_n_nodes_of    (const QuoQuorumWorld  *world);
 gboolean                quo_quorum_is_siblings   (const QuoQuorumWorld  *world);
-gboolean                quo_quorum_is_nothing    (const QuoQuorumRecord *self);
-gboolean                quo_quorum_is_tombstone  (const QuoQuorumRecord *self);
 int                     quo_quorum_compare       (const QuoQuorumRecord *a,
                                                   const QuoQuorumRecord *b);
 QuoVersions            *quo_quorum_decode        (const QuoQuorumWorld  *world,
@@ -538,23 +572,20 @@ void quo_quorum_wanted                 (QuoNode          *node,
                                         const QuoMessage *want);
 
 /* contact.c */
-gboolean quo_quorum_is_suspected (QuoNode          *node,
-                                  QuoQuorum        *self,
-                                  guint             other);
-void     quo_quorum_suspect      (QuoNode          *node,
-                                  QuoQuorum        *self,
-                                  guint             other);
-void     quo_quorum_trust        (QuoNode          *node,
-                                  QuoQuorum        *self,
-                                  guint             other);
-void     quo_quorum_ask          (QuoNode          *node,
-                                  QuoQuorum        *self,
-                                  QuoQuorumRequest *request,
-                                  guint             to,
-                                  int               stands_for);
-void     quo_quorum_choose       (QuoNode          *node,
-                                  QuoQuorum        *self,
-                                  QuoQuorumRequest *request);
+void quo_quorum_suspect (QuoNode          *node,
+                         QuoQuorum        *self,
+                         guint             other);
+void quo_quorum_trust   (QuoNode          *node,
+                         QuoQuorum        *self,
+                         guint             other);
+void quo_quorum_ask     (QuoNode          *node,
+                         QuoQuorum        *self,
+                         QuoQuorumRequest *request,
+                         guint             to,
+                         int               stands_for);
+void quo_quorum_choose  (QuoNode          *node,
+                         QuoQuorum        *self,
+                         QuoQuorumRequest *request);
 
 /* coordinator.c */
 void quo_quorum_request_free (gpointer               request);

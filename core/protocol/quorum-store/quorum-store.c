@@ -394,7 +394,7 @@ start (QuoNode  *node,
        gpointer  state)
 {
   QuoQuorum *self = state;
-  const QuoQuorumOptions *o = quo_node_options (node);
+  const QuoQuorumOptions *o = quo_quorum_options (node);
   gint64 n_data = quo_quorum_n_data (o, quo_node_n_nodes (node));
   gboolean is_proxy = (gint64) quo_node_index (node) >= n_data;
 
@@ -471,7 +471,7 @@ timeout (QuoNode  *node,
          guint     timer,
          gint64    arg)
 {
-  const QuoQuorumOptions *o = quo_node_options (node);
+  const QuoQuorumOptions *o = quo_quorum_options (node);
   QuoQuorum *self = state;
 
   switch ((QuoQuorumTimer) timer)

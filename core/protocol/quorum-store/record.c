@@ -18,14 +18,6 @@
 
 const QuoQuorumRecord quo_quorum_nothing = QUO_QUORUM_NOTHING;
 
-const char *
-quo_quorum_text (const QuoQuorumWorld *world,
-                 gint64                name)
-{
-  return world->node != NULL ? quo_node_text (world->node, name)
-                             : quo_cluster_text (world->cluster, name);
-}
-
 const QuoQuorumOptions *
 quo_quorum_options_of (const QuoQuorumWorld *world)
 {
@@ -48,30 +40,14 @@ quo_quorum_n_nodes_of (const QuoQuorumWorld *world)
                              : quo_cluster_n_nodes (world->cluster);
 }
 
-/* Returns whether concurrent writes are kept beside each other. */
 gboolean
 quo_quorum_is_siblings (const QuoQuorumWorld *world)
 {
   return quo_quorum_options_of (world)->conflicts == CONFLICTS_SIBLINGS;
 }
 
-/* Returns whether the key was never heard of. */
-gboolean
-quo_quorum_is_nothing (const QuoQuorumRecord *self)
-{
-  return self->value == 0 && self->stamp == 0 && self->version == 0;
-}
-
-/* Returns whether the key was deleted. */
-gboolean
-quo_quorum_is_tombstone (const QuoQuorumRecord *self)
-{
-  return self->value == 0 && !quo_quorum_is_nothing (self);
-}
-
-/* By last writer wins: the stamp first, then the writer, so that all replicas choose
- * alike. What a scenario put there before the start is older than any write and newer
- * than nothing. Returns below 0, 0 or above 0 as @a is older, the same or newer. */
+/* Orders records as strcmp () does: by stamp, then by writer. What a scenario put
+ * there is older than any write, and newer than nothing. */
 int
 quo_quorum_compare (const QuoQuorumRecord *a,
                     const QuoQuorumRecord *b)
@@ -126,14 +102,13 @@ parse_entry (const QuoQuorumWorld *world,
              gint64               *ret_n)
 {
   const char *colon = strchr (text, ':');
-  g_autofree char *label = NULL;
   char *end = NULL;
   guint n_nodes = quo_quorum_n_nodes_of (world);
 
   if (colon == NULL)
     return NULL;
 
-  label = g_uri_unescape_segment (text, colon, NULL);
+  g_autofree char *label = g_uri_unescape_segment (text, colon, NULL);
   *ret_n = g_ascii_strtoll (colon + 1, &end, 10);
   for (guint i = 0; label != NULL && i < n_nodes; i++)
     if (g_str_equal (label_of (world, i), label))
@@ -234,7 +209,7 @@ quo_quorum_decode (const QuoQuorumWorld  *world,
                                 versions->len);
 }
 
-/* All siblings in the order of their dots, as a client is shown them. */
+/* Joins the siblings in the order of their dots, as a client sees them. */
 static gint64
 join_values (QuoNode           *node,
              const QuoVersions *versions)
@@ -309,17 +284,14 @@ quo_quorum_parse_context (const QuoQuorumWorld *world,
     parse_vector (world, quo_quorum_text (world, context), ret_vector);
 }
 
-/* Returns how many siblings there are. */
 guint
 quo_quorum_n_values (const QuoQuorumWorld  *world,
                      const QuoQuorumRecord *record)
 {
-  g_autoptr (QuoVersions) versions = NULL;
-
   if (!quo_quorum_is_siblings (world))
     return record->value != 0;
 
-  versions = quo_quorum_decode (world, record);
+  g_autoptr (QuoVersions) versions = quo_quorum_decode (world, record);
 
   return quo_versions_get_n (versions);
 }
@@ -330,7 +302,6 @@ quo_quorum_covers (const QuoQuorumWorld  *world,
                    const QuoQuorumRecord *self,
                    const QuoQuorumRecord *other)
 {
-  g_autoptr (QuoVersions) mine = NULL;
   g_autoptr (QuoVersions) theirs = NULL;
   g_autoptr (QuoVersions) both = NULL;
 
@@ -339,7 +310,7 @@ quo_quorum_covers (const QuoQuorumWorld  *world,
   if (self->version == other->version && self->value == other->value)
     return TRUE;
 
-  mine = quo_quorum_decode (world, self);
+  g_autoptr (QuoVersions) mine = quo_quorum_decode (world, self);
   theirs = quo_quorum_decode (world, other);
   both = quo_versions_copy (mine);
 
@@ -353,7 +324,6 @@ quo_quorum_merge (QuoNode               *node,
                   const QuoQuorumRecord *other)
 {
   QuoQuorumWorld world = { node, NULL };
-  g_autoptr (QuoVersions) mine = NULL;
   g_autoptr (QuoVersions) theirs = NULL;
 
   if (quo_quorum_covers (&world, self, other))
@@ -364,7 +334,7 @@ quo_quorum_merge (QuoNode               *node,
       return TRUE;
     }
 
-  mine = quo_quorum_decode (&world, self);
+  g_autoptr (QuoVersions) mine = quo_quorum_decode (&world, self);
   theirs = quo_quorum_decode (&world, other);
   if (!quo_versions_sync (mine, theirs))
     return FALSE;

@@ -33,8 +33,8 @@ plan_burial (QuoNode               *node,
              gint64                 key,
              const QuoQuorumRecord *record)
 {
-  const QuoQuorumOptions *options = quo_node_options (node);
-  QuoTime left = record->stamp + options->tombstone_life - clock_of (node);
+  QuoTime left = record->stamp + quo_quorum_options (node)->tombstone_life
+                 - clock_of (node);
 
   if (!quo_quorum_is_tombstone (record))
     return;
@@ -49,7 +49,6 @@ quo_quorum_bury (QuoNode   *node,
                  QuoQuorum *self,
                  gint64     key)
 {
-  const QuoQuorumOptions *options = quo_node_options (node);
   QuoQuorumWorld world = { node, NULL };
   QuoQuorumRecord record;
   gboolean is_early = quo_node_has_fault (node, FAULT_DROP_TOMBSTONE_EARLY);
@@ -57,7 +56,8 @@ quo_quorum_bury (QuoNode   *node,
   quo_quorum_get (node, key, &record);
   if (!quo_quorum_is_tombstone (&record)
       || (!is_early
-          && clock_of (node) < record.stamp + options->tombstone_life))
+          && clock_of (node)
+             < record.stamp + quo_quorum_options (node)->tombstone_life))
     return;
 
   if (quo_quorum_is_siblings (&world))
@@ -274,12 +274,11 @@ static gint64
 pack_version (QuoNode               *node,
               const QuoQuorumRecord *record)
 {
-  g_autofree char *text = NULL;
-
   if (record->version != 0)
     return record->version;
-  text = g_strdup_printf ("%" G_GINT64_FORMAT " %" G_GINT64_FORMAT,
-                          record->stamp, record->node);
+
+  g_autofree char *text = g_strdup_printf ("%" G_GINT64_FORMAT " %" G_GINT64_FORMAT,
+                                           record->stamp, record->node);
 
   return quo_node_intern (node, text);
 }
@@ -321,14 +320,13 @@ static void
 plan_handoff (QuoNode   *node,
               QuoQuorum *self)
 {
-  const QuoQuorumOptions *options = quo_node_options (node);
-
   if (self->has_handoff_timer
       || quo_table_n_rows (quo_node_table (node, FIELD_HINTS)) == 0)
     return;
 
   self->has_handoff_timer = TRUE;
-  quo_node_set_timer (node, TIMER_HANDOFF, options->handoff_interval);
+  quo_node_set_timer (node, TIMER_HANDOFF,
+                      quo_quorum_options (node)->handoff_interval);
 }
 
 /* Keeps a write for a replica that does not answer, on disk like any other. */
@@ -405,12 +403,11 @@ quo_quorum_forget_hint (QuoNode   *node,
 {
   const HintsRow *row =
     (gconstpointer) quo_table_get (quo_node_table (node, FIELD_HINTS), hint);
-  HandedOverNote note;
 
   if (row == NULL)
     return;
 
-  note = (HandedOverNote) { .node = row->stands_for, .key = row->key };
+  HandedOverNote note = (HandedOverNote) { .node = row->stands_for, .key = row->key };
   remove_hinted (self, row->key, hint);
   quo_node_remove_row (node, FIELD_HINTS, hint);
   quo_node_note (node, NOTE_HANDED_OVER, &note);
@@ -423,7 +420,6 @@ quo_quorum_replica_start (QuoNode   *node,
                           QuoQuorum *self)
 {
   const QuoTable *store = quo_node_table (node, FIELD_STORE);
-  const QuoTable *hints = quo_node_table (node, FIELD_HINTS);
 
   for (guint i = 0; i < quo_table_n_rows (store); i++)
     {
@@ -435,10 +431,8 @@ quo_quorum_replica_start (QuoNode   *node,
       quo_node_tell (node, &(QuoQuorumFact) { FACT_DURABLE, key, .record = record });
       plan_burial (node, key, &record);
     }
-  for (guint i = 0; i < quo_table_n_rows (hints); i++)
+  quo_each_row (HintsRow, row, hint, quo_node_table (node, FIELD_HINTS))
     {
-      gint64 hint;
-      const HintsRow *row = (gconstpointer) quo_table_nth (hints, i, &hint);
       QuoQuorumFact fact = { FACT_DURABLE_HINT, row->key, .a = row->stands_for };
 
       add_hinted (self, row->key, hint);

@@ -31,7 +31,7 @@ compare_places (const void *a,
   return (left->node > right->node) - (left->node < right->node);
 }
 
-/* How far from the key the first token of the node is, walking round. */
+/* Returns how far from the key the first token of the node is, walking round. */
 static guint64
 distance_to (guint64 from,
              guint   node,
@@ -69,10 +69,9 @@ quo_quorum_preference (const QuoQuorumWorld  *world,
 {
   const QuoQuorumOptions *options = quo_quorum_options_of (world);
   guint64 from = quo_hash_string (quo_quorum_text (world, key));
-  g_autofree Place *places = NULL;
   guint n = quo_quorum_n_data (options, quo_quorum_n_nodes_of (world));
+  g_autofree Place *places = g_new (Place, n);
 
-  places = g_new (Place, n);
   for (guint i = 0; i < n; i++)
     places[i] = (Place) { distance_to (from, i, options->n_tokens), i };
   qsort (places, n, sizeof (Place), compare_places);

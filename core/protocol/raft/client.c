@@ -4,7 +4,7 @@
 
 #include "protocol/raft/raft-private.h"
 
-/* Whether the operation is in the log already, on its way to be committed. */
+/* Returns whether the operation is in the log already, on its way to be committed. */
 static gboolean
 is_appended (const QuoRaft      *self,
              const QuoRaftReply *reply,

@@ -109,14 +109,13 @@ gint64
 quo_raft_command_encode (QuoNode     *node,
                          const QuoOp *op)
 {
-  g_autoptr (GString) text = NULL;
   const char *value = quo_node_text (node, op->value);
 
   if (strlen (quo_node_text (node, op->key)) > VALUE_MAX || strlen (value) > VALUE_MAX
       || strlen (quo_node_text (node, op->expected)) > VALUE_MAX)
     return 0;
 
-  text = g_string_sized_new (48);
+  g_autoptr (GString) text = g_string_sized_new (48);
   quo_raft_put_word (text, quo_node_text (node, op->key));
 
   switch (op->kind)
@@ -194,13 +193,12 @@ quo_raft_command_appended (QuoNode *node,
 {
   const char *list = quo_node_text (node, value);
   const char *last = quo_node_text (node, item);
-  g_autofree char *joined = NULL;
 
   if (*list == '\0')
     return item;
   if (strlen (list) + 1 + strlen (last) > VALUE_MAX)
     return value;
 
-  joined = g_strconcat (list, ",", last, NULL);
+  g_autofree char *joined = g_strconcat (list, ",", last, NULL);
   return quo_node_intern (node, joined);
 }

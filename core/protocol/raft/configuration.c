@@ -26,12 +26,6 @@ quo_raft_configuration_init (QuoRaftConfiguration *self,
   self->is_whole = TRUE;
 }
 
-void
-quo_raft_configuration_clear (QuoRaftConfiguration *self)
-{
-  g_clear_pointer (&self->flags, g_free);
-}
-
 static gboolean
 find_node (QuoNode *node,
            gint64   name,
@@ -385,6 +379,6 @@ quo_raft_may_stand (QuoNode *node,
 
   gboolean is_voter = quo_raft_is_voter (&before, self->index);
 
-  quo_raft_configuration_clear (&before);
+  g_free (before.flags);
   return is_voter;
 }

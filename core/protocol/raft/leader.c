@@ -70,7 +70,6 @@ snapshot_send (QuoNode *node,
 {
   QuoRaftPeer *peer = &self->peers[to];
   const QuoTable *table = quo_node_table (node, FIELD_SNAPSHOT);
-  g_autoptr (GArray) rows = NULL;
 
   peer->is_probing = TRUE;
   peer->is_awaited = TRUE;
@@ -87,7 +86,7 @@ snapshot_send (QuoNode *node,
     .digest = (gint64) self->log.base_hash, .round = self->round
   };
 
-  rows = g_array_new (FALSE, FALSE, sizeof (SnapshotRow));
+  g_autoptr (GArray) rows = g_array_new (FALSE, FALSE, sizeof (SnapshotRow));
   for (guint i = 0; i < quo_table_n_rows (table); i++)
     g_array_append_vals (rows, quo_table_nth (table, i, NULL), 1);
 

@@ -145,17 +145,6 @@ quo_raft_log_replace (QuoNode    *node,
     }
 }
 
-/* Frees the memory; the disk stays as it is. */
-void
-quo_raft_log_clear (QuoRaftLog *self)
-{
-  g_clear_pointer (&self->rows, g_free);
-  g_clear_pointer (&self->hashes, g_free);
-  self->length = 0;
-  self->base = 0;
-  self->n_allocated = 0;
-}
-
 void
 quo_raft_sync_log (QuoNode *node,
                    QuoRaft *self,

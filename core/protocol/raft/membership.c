@@ -10,9 +10,9 @@
 
 #include <string.h>
 
-/* Whether a change may be made now. The last condition is the correction of 2015:
- * without it two leaders' changes, each from the same old configuration, may have
- * majorities without a server in common. */
+/* Returns whether a change may be made now. The last condition is the correction of
+ * 2015: without it two leaders' changes, each from the same old configuration, may
+ * have majorities without a server in common. */
 static gboolean
 may_change (QuoNode *node,
             QuoRaft *self)

@@ -56,7 +56,7 @@ quo_raft_restart (QuoNode  *node,
   self->heard_at = quo_node_now (node);
 }
 
-static void (*const handlers[]) (QuoNode *, QuoRaft *, const QuoMessage *) = {
+static QuoRaftHandler *const handlers[] = {
   [MESSAGE_REQUEST_VOTE] = quo_raft_on_request_vote,
   [MESSAGE_REQUEST_VOTE_REPLY] = quo_raft_on_vote,
   [MESSAGE_APPEND_ENTRIES] = quo_raft_on_append,
@@ -140,8 +140,9 @@ quo_raft_clear (gpointer state)
 {
   QuoRaft *self = state;
 
-  quo_raft_log_clear (&self->log);
-  quo_raft_configuration_clear (&self->config);
+  g_free (self->log.rows);
+  g_free (self->log.hashes);
+  g_free (self->config.flags);
   for (guint i = 0; i < self->n_sessions; i++)
     g_free (self->sessions[i]);
   g_clear_pointer (&self->sessions, g_free);

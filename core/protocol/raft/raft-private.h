@@ -27,7 +27,7 @@
  * Ongaro's dissertation.
  */
 
-#include "base/each.h"
+#include "protocol/loops.h"
 #include "protocol/protocol.h"
 
 G_BEGIN_DECLS
@@ -524,6 +524,21 @@ quo_raft_count (QuoNode *node,
   quo_node_tell (node, &(QuoRaftFact) { FACT_COUNTED, n, .measure = measure });
 }
 
+/* A handler receives one kind of message. */
+typedef void QuoRaftHandler (QuoNode          *node,
+                             QuoRaft          *self,
+                             const QuoMessage *message);
+
+QuoRaftHandler quo_raft_on_request_vote;     /* election.c */
+QuoRaftHandler quo_raft_on_vote;             /* election.c */
+QuoRaftHandler quo_raft_on_pre_vote;         /* election.c */
+QuoRaftHandler quo_raft_on_pre_vote_reply;   /* election.c */
+QuoRaftHandler quo_raft_on_append;           /* replication.c */
+QuoRaftHandler quo_raft_on_append_reply;     /* replication.c */
+QuoRaftHandler quo_raft_on_install_reply;    /* replication.c */
+QuoRaftHandler quo_raft_on_install_snapshot; /* snapshot.c */
+QuoRaftHandler quo_raft_on_timeout_now;      /* transfer.c */
+
 /* command.c */
 void     quo_raft_put_word         (GString         *out,
                                     const char      *word);
@@ -556,7 +571,6 @@ void quo_raft_log_replace  (QuoNode      *node,
                             gint64        term,
                             guint64       hash,
                             gboolean      keeps_rest);
-void quo_raft_log_clear    (QuoRaftLog   *self);
 void quo_raft_sync_log     (QuoNode      *node,
                             QuoRaft      *self,
                             guint         write);
@@ -564,7 +578,6 @@ void quo_raft_sync_log     (QuoNode      *node,
 /* configuration.c */
 void     quo_raft_configuration_init      (QuoRaftConfiguration       *self,
                                            guint                       n_nodes);
-void     quo_raft_configuration_clear     (QuoRaftConfiguration       *self);
 gboolean quo_raft_configuration_read_list (QuoNode                    *node,
                                            const char                 *text,
                                            guint8                      flag,
@@ -659,40 +672,25 @@ void    quo_raft_become_leader (QuoNode *node,
                                 QuoRaft *self);
 
 /* snapshot.c */
-void quo_raft_snapshot_load       (QuoNode          *node,
-                                   QuoRaft          *self);
-void quo_raft_snapshot_consider   (QuoNode          *node,
-                                   QuoRaft          *self);
-void quo_raft_snapshot_take       (QuoNode          *node,
-                                   QuoRaft          *self);
-void quo_raft_snapshot_synced     (QuoNode          *node,
-                                   QuoRaft          *self);
-void quo_raft_on_install_snapshot (QuoNode          *node,
-                                   QuoRaft          *self,
-                                   const QuoMessage *message);
+void quo_raft_snapshot_load     (QuoNode *node,
+                                 QuoRaft *self);
+void quo_raft_snapshot_consider (QuoNode *node,
+                                 QuoRaft *self);
+void quo_raft_snapshot_take     (QuoNode *node,
+                                 QuoRaft *self);
+void quo_raft_snapshot_synced   (QuoNode *node,
+                                 QuoRaft *self);
 
 /* election.c */
-void quo_raft_stand             (QuoNode          *node,
-                                 QuoRaft          *self,
-                                 gboolean          is_transfer);
-void quo_raft_candidacy_synced  (QuoNode          *node,
-                                 QuoRaft          *self,
-                                 gint64            term);
-void quo_raft_on_request_vote   (QuoNode          *node,
-                                 QuoRaft          *self,
-                                 const QuoMessage *message);
-void quo_raft_vote_synced       (QuoNode          *node,
-                                 QuoRaft          *self,
-                                 gint64            term);
-void quo_raft_on_vote           (QuoNode          *node,
-                                 QuoRaft          *self,
-                                 const QuoMessage *message);
-void quo_raft_on_pre_vote       (QuoNode          *node,
-                                 QuoRaft          *self,
-                                 const QuoMessage *message);
-void quo_raft_on_pre_vote_reply (QuoNode          *node,
-                                 QuoRaft          *self,
-                                 const QuoMessage *message);
+void quo_raft_stand            (QuoNode  *node,
+                                QuoRaft  *self,
+                                gboolean  is_transfer);
+void quo_raft_candidacy_synced (QuoNode  *node,
+                                QuoRaft  *self,
+                                gint64    term);
+void quo_raft_vote_synced      (QuoNode  *node,
+                                QuoRaft  *self,
+                                gint64    term);
 
 /* membership.c */
 void quo_raft_change          (QuoNode      *node,
@@ -726,30 +724,18 @@ void quo_raft_execute        (QuoNode *node,
                               QuoRaft *self);
 
 /* transfer.c */
-void quo_raft_transfer          (QuoNode          *node,
-                                 QuoRaft          *self,
-                                 int               to);
-void quo_raft_transfer_progress (QuoNode          *node,
-                                 QuoRaft          *self,
-                                 guint             server);
-void quo_raft_on_timeout_now    (QuoNode          *node,
-                                 QuoRaft          *self,
-                                 const QuoMessage *message);
+void quo_raft_transfer          (QuoNode *node,
+                                 QuoRaft *self,
+                                 int      to);
+void quo_raft_transfer_progress (QuoNode *node,
+                                 QuoRaft *self,
+                                 guint    server);
 
 /* replication.c */
-void quo_raft_on_append        (QuoNode              *node,
-                                QuoRaft              *self,
-                                const QuoMessage     *message);
-void quo_raft_log_synced       (QuoNode              *node,
-                                QuoRaft              *self,
-                                guint                 write,
-                                const QuoRaftWritten *written);
-void quo_raft_on_append_reply  (QuoNode              *node,
-                                QuoRaft              *self,
-                                const QuoMessage     *message);
-void quo_raft_on_install_reply (QuoNode              *node,
-                                QuoRaft              *self,
-                                const QuoMessage     *message);
+void quo_raft_log_synced (QuoNode              *node,
+                          QuoRaft              *self,
+                          guint                 write,
+                          const QuoRaftWritten *written);
 
 /* node.c */
 void quo_raft_start     (QuoNode          *node,

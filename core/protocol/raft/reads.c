@@ -186,10 +186,9 @@ void
 quo_raft_reads_progress (QuoNode *node,
                          QuoRaft *self)
 {
-  const QuoRaftOptions *options = quo_raft_options (node);
   guint n_kept = 0;
 
-  if (options->reads == READS_LEASE)
+  if (quo_raft_options (node)->reads == READS_LEASE)
     extend_lease (node, self, confirmed_round (node, self));
 
   if (self->reads->len == 0)

@@ -106,17 +106,13 @@ static void
 restore_state (QuoNode *node,
                QuoRaft *self)
 {
-  const QuoTable *table = quo_node_table (node, FIELD_SNAPSHOT);
-
   quo_node_clear_rows (node, FIELD_STORE);
   self->state_hash = 0;
   for (guint i = 0; i < self->n_sessions; i++)
     g_clear_pointer (&self->sessions[i], g_free);
 
-  for (guint i = 0; i < quo_table_n_rows (table); i++)
+  quo_each_row (SnapshotRow, row, number, quo_node_table (node, FIELD_SNAPSHOT))
     {
-      const SnapshotRow *row = (gconstpointer) quo_table_nth (table, i, NULL);
-
       if (row->client == QUO_NO_NODE)
         quo_raft_store (node, self, row->key, row->value);
       else

@@ -4,23 +4,15 @@
 
 #include "protocol/replicated-register/replicated-private.h"
 
-/* Returns how the type is kept and sent. */
 QuoReplicatedForm
 quo_replicated_form (const QuoReplicatedOptions *options)
 {
-  switch ((QuoReplicatedType) options->type)
-    {
-    case QUO_REPLICATED_LWW:
-      return QUO_REPLICATED_REGISTER;
-    case QUO_REPLICATED_G_COUNTER:
-    case QUO_REPLICATED_PN_COUNTER:
-      return QUO_REPLICATED_COUNTS;
-    case QUO_REPLICATED_MV:
-    case QUO_REPLICATED_OR_SET:
-    case QUO_REPLICATED_RW_SET:
-    default:
-      return QUO_REPLICATED_DOTS;
-    }
+  if (options->type == QUO_REPLICATED_G_COUNTER
+      || options->type == QUO_REPLICATED_PN_COUNTER)
+    return QUO_REPLICATED_COUNTS;
+
+  return options->type == QUO_REPLICATED_LWW
+         ? QUO_REPLICATED_REGISTER : QUO_REPLICATED_DOTS;
 }
 
 guint
@@ -82,11 +74,11 @@ quo_replicated_find (const QuoReplicated *self,
                      gint64               key)
 {
   guint i = position (self, key);
-  QuoReplicatedCell *cell;
 
   if (self->cells == NULL || i == self->cells->len)
     return NULL;
-  cell = g_ptr_array_index (self->cells, i);
+
+  QuoReplicatedCell *cell = g_ptr_array_index (self->cells, i);
 
   return cell->key == key ? cell : NULL;
 }
@@ -233,7 +225,7 @@ quo_replicated_cell_merge (QuoNode                 *node,
                            QuoReplicatedCell       *cell,
                            const QuoReplicatedCell *other)
 {
-  switch (quo_replicated_form (quo_node_options (node)))
+  switch (quo_replicated_form (quo_replicated_options (node)))
     {
     case QUO_REPLICATED_REGISTER:
       return quo_lww_register_merge (&cell->lww, &other->lww);

@@ -11,15 +11,6 @@
  * compared between replicas only. */
 #define PAIRS_MAX 160
 
-/* Returns whether the update is among those that @seen counts, by run. */
-gboolean
-quo_replicated_covers (const GArray              *seen,
-                       const QuoReplicatedUpdate *update)
-{
-  return update->run < seen->len
-         && g_array_index (seen, guint, update->run) >= update->nth;
-}
-
 /* The key's updates that the node knows of. */
 static GPtrArray *
 known_updates (const GArray *updates,
@@ -34,8 +25,8 @@ known_updates (const GArray *updates,
   return known;
 }
 
-/* Whether a known update saw this one and so replaces it; in a set only one of the
- * same element does. */
+/* Returns whether a known update saw this one and so replaces it; in a set only one
+ * of the same element does. */
 static gboolean
 is_replaced (const GPtrArray           *known,
              const QuoReplicatedUpdate *update,
@@ -203,14 +194,13 @@ quo_replicated_check_model (QuoCluster         *cluster,
     quo_replicated_find (quo_cluster_state (cluster, node), key);
   const GArray *updates = quo_map_lookup (&self->keys, key);
   QuoReplicatedForm form = quo_replicated_form (options);
-  g_autoptr (GPtrArray) known = NULL;
 
   if (cell == NULL || updates == NULL
       || updates->len > (form == QUO_REPLICATED_DOTS ? PAIRS_MAX
                                                      : QUO_REPLICATED_WATCHED_MAX))
     return;
 
-  known = known_updates (updates, self->views[node].seen);
+  g_autoptr (GPtrArray) known = known_updates (updates, self->views[node].seen);
   switch ((QuoReplicatedType) options->type)
     {
     case QUO_REPLICATED_LWW:

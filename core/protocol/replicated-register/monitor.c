@@ -6,9 +6,7 @@
 
 #include "protocol/replicated-register/replicated-private.h"
 
-#include "base/random.h"
-
-#include <string.h>
+#include "base/keys.h"
 
 /* A node is compared with so many others after each of its steps. */
 #define COMPARED_MAX 64
@@ -19,29 +17,6 @@ typedef struct
   gint64  token;
   GArray *seen;
 } QuoReplicatedMoment;
-
-typedef struct
-{
-  gint64 a;
-  gint64 b;
-  gint64 c;
-} Triple;
-
-static guint
-triple_hash (gconstpointer data)
-{
-  const Triple *t = data;
-
-  return (guint) quo_mix64 (quo_mix64 (quo_mix64 ((guint64) t->a) + (guint64) t->b)
-                            + (guint64) t->c);
-}
-
-static gboolean
-triple_equal (gconstpointer a,
-              gconstpointer b)
-{
-  return memcmp (a, b, sizeof (Triple)) == 0;
-}
 
 static GArray *
 seen_new (void)
@@ -96,10 +71,6 @@ init (QuoReplicatedGhost *self,
       g_queue_init (&self->views[i].on_way);
     }
   self->runs = g_array_new (FALSE, FALSE, sizeof (guint));
-  self->moments = g_hash_table_new_full (triple_hash, triple_equal, g_free,
-                                         (GDestroyNotify) g_array_unref);
-  self->contexts = g_hash_table_new_full (triple_hash, triple_equal, g_free,
-                                          (GDestroyNotify) g_array_unref);
   self->last_update = QUO_TIME_NEVER;
   self->equal_since = QUO_TIME_NEVER;
 }
@@ -198,15 +169,14 @@ replaced_by (QuoCluster              *cluster,
              const GArray            *seen)
 {
   const QuoReplicatedOptions *options = quo_cluster_options (cluster);
-  Triple context = { fact->key, fact->context, 0 };
-  GArray *known;
+  gint64 context = quo_map_pair (fact->key, fact->context);
 
   if (options->type != QUO_REPLICATED_MV)
     return g_array_copy ((GArray *) seen);
   if (options->context == QUO_REPLICATED_BY_REPLICA || fact->op == QUO_OP_APPEND)
     return given (self, seen, fact->key);
 
-  known = g_hash_table_lookup (self->contexts, &context);
+  GArray *known = quo_map_lookup (&self->contexts, context);
 
   return known != NULL ? g_array_ref (known) : seen_new ();
 }
@@ -247,11 +217,10 @@ watch_context (QuoReplicatedGhost      *self,
                const QuoReplicatedFact *fact,
                const GArray            *seen)
 {
-  Triple context = { fact->key, fact->context, 0 };
+  gint64 context = quo_map_pair (fact->key, fact->context);
 
-  if (fact->context != 0 && !g_hash_table_contains (self->contexts, &context))
-    g_hash_table_insert (self->contexts, g_memdup2 (&context, sizeof context),
-                         given (self, seen, fact->key));
+  if (fact->context != 0 && !quo_map_contains (&self->contexts, context))
+    quo_map_insert (&self->contexts, context, given (self, seen, fact->key));
 }
 
 static void
@@ -295,8 +264,8 @@ watch_merge (QuoReplicatedGhost      *self,
              QuoReplicatedView       *view,
              const QuoReplicatedFact *fact)
 {
-  Triple sent = { fact->from, fact->session, fact->upto };
-  const GArray *seen = g_hash_table_lookup (self->moments, &sent);
+  gint64 sent = quo_keys_hash (fact->from, fact->session, fact->upto);
+  const GArray *seen = quo_map_lookup (&self->moments, sent);
 
   if (seen != NULL)
     seen_merge (view->seen, seen);
@@ -309,29 +278,25 @@ quo_replicated_check (QuoCluster *cluster,
 {
   QuoReplicatedGhost *self = ghost;
   const QuoReplicated *state = quo_cluster_state (cluster, node);
-  guint n_facts;
-  const QuoReplicatedFact *facts = quo_cluster_facts (cluster, QuoReplicatedFact,
-                                                      &n_facts);
   g_autoptr (GArray) keys = g_array_new (FALSE, FALSE, sizeof (gint64));
   QuoReplicatedView *view;
-  Triple moment;
 
   if (self->views == NULL)
     init (self, quo_cluster_n_nodes (cluster));
   view = &self->views[node];
   if (state != NULL)
     watch_start (view, state);
-  for (guint i = 0; i < n_facts; i++)
-    if (facts[i].kind == FACT_MERGED)
-      watch_merge (self, view, &facts[i]);
-    else if (facts[i].kind == FACT_UPDATED)
-      watch_update (cluster, self, view, &facts[i]);
-    else if (facts[i].kind == FACT_ANSWERED)
-      watch_context (self, &facts[i], view->seen);
-    else if (facts[i].kind == FACT_TOUCHED)
-      g_array_append_val (keys, facts[i].key);
+  quo_each_fact (QuoReplicatedFact, fact, cluster)
+    if (fact->kind == FACT_MERGED)
+      watch_merge (self, view, fact);
+    else if (fact->kind == FACT_UPDATED)
+      watch_update (cluster, self, view, fact);
+    else if (fact->kind == FACT_ANSWERED)
+      watch_context (self, fact, view->seen);
+    else if (fact->kind == FACT_TOUCHED)
+      g_array_append_val (keys, fact->key);
     else
-      self->n_bytes += (guint64) facts[i].value;
+      self->n_bytes += (guint64) fact->value;
   quo_replicated_measure (cluster, self, node, keys->len > 0);
   if (state == NULL)
     return;
@@ -339,9 +304,10 @@ quo_replicated_check (QuoCluster *cluster,
   if (keys->len == 0 && state->n_changes + state->n_on_disk > 0)
     return;
 
-  moment = (Triple) { node, state->session, state->n_changes };
-  g_hash_table_insert (self->moments, g_memdup2 (&moment, sizeof moment),
-                       g_array_copy (view->seen));
+  gint64 moment = quo_keys_hash (node, state->session, state->n_changes);
+  g_autoptr (GArray) earlier = quo_map_steal (&self->moments, moment);
+
+  quo_map_insert (&self->moments, moment, g_array_copy (view->seen));
   for (guint i = 0; i < keys->len; i++)
     quo_replicated_check_model (cluster, self, node, g_array_index (keys, gint64, i));
   check_convergence (cluster, self, node, keys);
@@ -361,7 +327,7 @@ quo_replicated_clear_ghost (gpointer ghost)
     }
   g_clear_pointer (&self->views, g_free);
   g_clear_pointer (&self->runs, g_array_unref);
-  g_clear_pointer (&self->moments, g_hash_table_unref);
-  g_clear_pointer (&self->contexts, g_hash_table_unref);
+  quo_map_clear_full (&self->moments, (GDestroyNotify) g_array_unref);
+  quo_map_clear_full (&self->contexts, (GDestroyNotify) g_array_unref);
   quo_map_clear_full (&self->keys, free_updates);
 }

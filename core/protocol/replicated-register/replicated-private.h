@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-#include "base/each.h"
+#include "protocol/loops.h"
 #include "crdt/counter.h"
 #include "crdt/register.h"
 #include "crdt/set.h"
@@ -295,13 +295,28 @@ typedef struct
   QuoReplicatedView *views;       /* n_nodes */
   guint              n_views;
   GArray            *runs;        /* guint: updates of each */
-  GHashTable        *moments;     /* (node, session, change) -> seen */
-  GHashTable        *contexts;    /* (key, context) -> seen */
+  QuoMap             moments;     /* (node, session, change) -> seen */
+  QuoMap             contexts;    /* (key, context) -> seen */
   QuoMap             keys;        /* key -> array of QuoReplicatedUpdate */
   QuoTime            last_update; /* QUO_TIME_NEVER: none */
   QuoTime            equal_since; /* QUO_TIME_NEVER: not now */
   guint64            n_bytes;
 } QuoReplicatedGhost;
+
+static inline const QuoReplicatedOptions *
+quo_replicated_options (const QuoNode *node)
+{
+  return quo_node_options (node);
+}
+
+/* Returns whether the update is among those that @seen counts, by run. */
+static inline gboolean
+quo_replicated_covers (const GArray              *seen,
+                       const QuoReplicatedUpdate *update)
+{
+  return update->run < seen->len
+         && g_array_index (seen, guint, update->run) >= update->nth;
+}
 
 /* cell.c */
 QuoReplicatedForm  quo_replicated_form       (const QuoReplicatedOptions *options);
@@ -325,12 +340,10 @@ void quo_replicated_show_role (QuoNode             *node,
                                const QuoReplicated *self);
 
 /* model.c */
-gboolean quo_replicated_covers      (const GArray              *seen,
-                                     const QuoReplicatedUpdate *update);
-void     quo_replicated_check_model (QuoCluster                *cluster,
-                                     QuoReplicatedGhost        *self,
-                                     guint                      node,
-                                     gint64                     key);
+void quo_replicated_check_model (QuoCluster         *cluster,
+                                 QuoReplicatedGhost *self,
+                                 guint               node,
+                                 gint64              key);
 
 /* rows.c */
 void           quo_replicated_encode       (QuoNode                 *node,

@@ -348,7 +348,7 @@ receive (QuoNode          *node,
       break;
     default:
       /* Rows of another form were sent before the option "type" was changed. */
-      if (message->kind / 2 == quo_replicated_form (quo_node_options (node))
+      if (message->kind / 2 == quo_replicated_form (quo_replicated_options (node))
           && quo_replicated_follows (node, self, message))
         quo_replicated_merge (node, self, message);
       break;
@@ -362,7 +362,7 @@ timeout (QuoNode  *node,
          gint64    arg)
 {
   QuoReplicated *self = state;
-  const QuoReplicatedOptions *chosen = quo_node_options (node);
+  const QuoReplicatedOptions *chosen = quo_replicated_options (node);
   guint n_wanted = (guint) MIN (chosen->fanout, QUO_REPLICATED_MAX_FANOUT);
   guint partners[QUO_REPLICATED_MAX_FANOUT];
   guint n = quo_node_random_neighbours (node, PURPOSE_PEER, n_wanted, partners);

@@ -62,7 +62,7 @@ quo_replicated_encode (QuoNode                 *node,
 {
   guint n = quo_node_n_nodes (node);
 
-  switch (quo_replicated_form (quo_node_options (node)))
+  switch (quo_replicated_form (quo_replicated_options (node)))
     {
     case QUO_REPLICATED_REGISTER:
       {
@@ -136,7 +136,7 @@ decode_row (QuoNode           *node,
             QuoReplicatedCell *cell,
             gconstpointer      row)
 {
-  QuoReplicatedForm form = quo_replicated_form (quo_node_options (node));
+  QuoReplicatedForm form = quo_replicated_form (quo_replicated_options (node));
   const RegistersRow *lww = row;
   const CountsRow *count = row;
 
@@ -162,7 +162,7 @@ quo_replicated_decode (QuoNode      *node,
                        guint         n_rows)
 {
   guint n_columns =
-    quo_replicated_n_columns (quo_replicated_form (quo_node_options (node)));
+    quo_replicated_n_columns (quo_replicated_form (quo_replicated_options (node)));
   GPtrArray *cells =
     g_ptr_array_new_with_free_func ((GDestroyNotify) quo_replicated_cell_free);
   QuoReplicatedCell *cell = NULL;
@@ -190,7 +190,7 @@ row_name (QuoNode       *node,
           const DotsRow *row)
 {
   const char *key = quo_node_text (node, row->key);
-  QuoReplicatedForm form = quo_replicated_form (quo_node_options (node));
+  QuoReplicatedForm form = quo_replicated_form (quo_replicated_options (node));
   g_autoptr (GString) name = g_string_new (key);
 
   if (form == QUO_REPLICATED_REGISTER)
@@ -215,7 +215,7 @@ void
 quo_replicated_to_disk (QuoNode           *node,
                         QuoReplicatedCell *cell)
 {
-  QuoReplicatedForm form = quo_replicated_form (quo_node_options (node));
+  QuoReplicatedForm form = quo_replicated_form (quo_replicated_options (node));
   guint field = disk_fields[form];
   guint n_columns = quo_replicated_n_columns (form);
   g_autoptr (GArray) rows = g_array_new (FALSE, FALSE, sizeof (gint64));
@@ -243,13 +243,12 @@ void
 quo_replicated_from_disk (QuoNode       *node,
                           QuoReplicated *self)
 {
-  const QuoTable *table = quo_node_table (
-    node, disk_fields[quo_replicated_form (quo_node_options (node))]);
+  const QuoTable *table =
+    quo_node_table (node,
+                    disk_fields[quo_replicated_form (quo_replicated_options (node))]);
 
-  for (guint i = 0; i < quo_table_n_rows (table); i++)
+  quo_each_row (gint64, row, name, table)
     {
-      gint64 name;
-      const gint64 *row = quo_table_nth (table, i, &name);
       QuoReplicatedCell *cell = quo_replicated_get (self, row[0]);
 
       decode_row (node, cell, row);

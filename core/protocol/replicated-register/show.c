@@ -82,11 +82,10 @@ void
 quo_replicated_show (QuoNode           *node,
                      QuoReplicatedCell *cell)
 {
-  const QuoReplicatedOptions *options = quo_node_options (node);
   guint n_siblings = 1;
   gint64 shown;
 
-  switch ((QuoReplicatedType) options->type)
+  switch ((QuoReplicatedType) quo_replicated_options (node)->type)
     {
     case QUO_REPLICATED_LWW:
       shown = cell->lww.value;
@@ -120,10 +119,12 @@ void
 quo_replicated_show_role (QuoNode             *node,
                           const QuoReplicated *self)
 {
-  const QuoReplicatedOptions *options = quo_node_options (node);
   gint64 role = self->cells->len > 0 ? ROLE_SETTLED : ROLE_EMPTY;
 
-  for (guint i = 0; options->type == QUO_REPLICATED_MV && i < self->cells->len; i++)
+  for (guint i = 0;
+       quo_replicated_options (node)->type == QUO_REPLICATED_MV
+       && i < self->cells->len;
+       i++)
     {
       const QuoReplicatedCell *cell = g_ptr_array_index (self->cells, i);
 

@@ -33,13 +33,12 @@ static void
 forget_groups (QuoNode       *node,
                QuoReplicated *self)
 {
-  const QuoReplicatedOptions *options = quo_node_options (node);
   gint64 upto = self->n_changes;
   guint n = 0;
 
   for (guint i = 0; i < quo_node_n_neighbours (node); i++)
     upto = MIN (upto, peer_of (self, quo_node_neighbour (node, i))->acked);
-  upto = MAX (upto, self->n_changes - options->buffer);
+  upto = MAX (upto, self->n_changes - quo_replicated_options (node)->buffer);
   while (n < self->groups->len
          && g_array_index (self->groups, QuoReplicatedGroup, n).number <= upto)
     n++;
@@ -55,9 +54,7 @@ keep (QuoNode       *node,
       QuoReplicated *self,
       GPtrArray     *deltas)
 {
-  const QuoReplicatedOptions *options = quo_node_options (node);
-
-  if (options->sync != QUO_REPLICATED_DELTA)
+  if (quo_replicated_options (node)->sync != QUO_REPLICATED_DELTA)
     {
       g_array_set_size (self->groups, 0);
       self->n_dropped = self->n_changes;
@@ -81,8 +78,9 @@ send_parcel (QuoNode                   *node,
              const QuoReplicatedParcel *parcel)
 {
   const gint64 *columns = (const gint64 *) (gpointer) parcel->columns->data;
-  guint n_fields = N_HEAD + quo_replicated_n_columns (
-                              quo_replicated_form (quo_node_options (node)));
+  guint n_fields =
+    N_HEAD
+    + quo_replicated_n_columns (quo_replicated_form (quo_replicated_options (node)));
 
   g_assert (parcel->upto <= self->n_on_disk);
 
@@ -122,7 +120,7 @@ send_rows (QuoNode       *node,
 {
   gint64 head[N_HEAD] = { self->session, since, self->n_changes };
   guint n_columns =
-    quo_replicated_n_columns (quo_replicated_form (quo_node_options (node)));
+    quo_replicated_n_columns (quo_replicated_form (quo_replicated_options (node)));
   QuoReplicatedParcel parcel = {
     to, message, self->n_changes, g_array_new (FALSE, FALSE, sizeof (gint64)),
     rows->len / n_columns - 1
@@ -156,11 +154,11 @@ send_state (QuoNode       *node,
     quo_replicated_encode (node, g_ptr_array_index (self->cells, i), rows);
   if (rows->len > 0)
     send_rows (node, self, to,
-               state_message[quo_replicated_form (quo_node_options (node))], -1,
+               state_message[quo_replicated_form (quo_replicated_options (node))], -1,
                rows);
 }
 
-/* All changes past @since as one: the join of their deltas. */
+/* Sends the join of all deltas after @since. */
 static void
 send_group (QuoNode       *node,
             QuoReplicated *self,
@@ -188,7 +186,7 @@ send_group (QuoNode       *node,
     say (node, to, MESSAGE_NOTHING_NEW, self->session, self->n_changes);
   else
     send_rows (node, self, to,
-               state_message[quo_replicated_form (quo_node_options (node))] + 1,
+               state_message[quo_replicated_form (quo_replicated_options (node))] + 1,
                since, rows);
 }
 
@@ -198,10 +196,9 @@ quo_replicated_contact (QuoNode       *node,
                         QuoReplicated *self,
                         guint          to)
 {
-  const QuoReplicatedOptions *options = quo_node_options (node);
   gint64 since = peer_of (self, to)->acked;
 
-  if (options->sync != QUO_REPLICATED_DELTA)
+  if (quo_replicated_options (node)->sync != QUO_REPLICATED_DELTA)
     send_state (node, self, to);
   else if (self->cells->len == 0)
     return;
@@ -223,7 +220,6 @@ quo_replicated_follows (QuoNode          *node,
                         QuoReplicated    *self,
                         const QuoMessage *message)
 {
-  const QuoReplicatedOptions *options = quo_node_options (node);
   gboolean is_empty = message->kind == MESSAGE_NOTHING_NEW;
   QuoReplicatedPeer *peer = peer_of (self, message->from);
   const Head *head = (const Head *) message->fields;
@@ -231,7 +227,7 @@ quo_replicated_follows (QuoNode          *node,
   gint64 since = is_empty ? quo_message_as (message, NothingNew)->upto : head->since;
 
   /* Where states are sent nobody is told what is missing: one will come. */
-  if (options->sync != QUO_REPLICATED_DELTA)
+  if (quo_replicated_options (node)->sync != QUO_REPLICATED_DELTA)
     return !is_empty && since < 0;
 
   if (peer->session != session)

@@ -14,7 +14,7 @@ next_stamp (QuoNode                 *node,
             const QuoReplicatedCell *cell,
             guint                    replica)
 {
-  const QuoReplicatedOptions *options = quo_node_options (node);
+  const QuoReplicatedOptions *options = quo_replicated_options (node);
   QuoTime reading = quo_node_now (node);
   const QuoStamp *last = options->clock == QUO_REPLICATED_WALL ? &cell->lww.stamp
                                                                : &self->latest;
@@ -57,12 +57,12 @@ appended (QuoNode                 *node,
           const QuoReplicatedCell *cell,
           gint64                   value)
 {
-  g_autofree char *text = NULL;
-
   if (cell->shown == 0)
     return value;
-  text = g_strdup_printf ("%s + %s", quo_node_text (node, cell->shown),
-                          quo_node_text (node, value));
+
+  g_autofree char *text = g_strdup_printf ("%s + %s",
+                                           quo_node_text (node, cell->shown),
+                                           quo_node_text (node, value));
   g_strdelimit (text, "|", '+');
 
   return quo_node_intern (node, text);
@@ -77,7 +77,7 @@ update_register (QuoNode           *node,
                  QuoReplicatedCell *delta,
                  gint64            *ret_value)
 {
-  const QuoReplicatedOptions *options = quo_node_options (node);
+  const QuoReplicatedOptions *options = quo_replicated_options (node);
   g_autoptr (QuoDotContext) read = NULL;
 
   if (op->kind == QUO_OP_APPEND)
@@ -114,7 +114,6 @@ update_counter (QuoNode           *node,
                 QuoReplicatedCell *delta,
                 gint64            *ret_value)
 {
-  const QuoReplicatedOptions *options = quo_node_options (node);
   const char *text = op->value != 0 ? quo_node_text (node, op->value) : "1";
   char *end;
   gint64 amount = g_ascii_strtoll (text, &end, 10);
@@ -124,9 +123,8 @@ update_counter (QuoNode           *node,
   if (op->kind == QUO_OP_REMOVE)
     {
       *ret_value = -amount;
-      return options->type == QUO_REPLICATED_PN_COUNTER
-             && quo_counter_subtract (cell->counter, replica, amount,
-                                      delta->counter);
+      return quo_replicated_options (node)->type == QUO_REPLICATED_PN_COUNTER
+             && quo_counter_subtract (cell->counter, replica, amount, delta->counter);
     }
   *ret_value = amount;
 
@@ -141,7 +139,7 @@ update_set (QuoNode           *node,
             const QuoOp       *op,
             QuoReplicatedCell *delta)
 {
-  const QuoReplicatedOptions *options = quo_node_options (node);
+  const QuoReplicatedOptions *options = quo_replicated_options (node);
   gboolean is_unseen = quo_node_has_fault (node, FAULT_REMOVE_UNSEEN)
                        && options->type == QUO_REPLICATED_OR_SET;
   int ban = quo_replicated_index_of (cell->banned, op->value);
@@ -173,9 +171,7 @@ static gint64
 context_of (QuoNode                 *node,
             const QuoReplicatedCell *cell)
 {
-  const QuoReplicatedOptions *options = quo_node_options (node);
-
-  if (options->type != QUO_REPLICATED_MV || cell == NULL)
+  if (quo_replicated_options (node)->type != QUO_REPLICATED_MV || cell == NULL)
     return 0;
 
   return quo_replicated_context (node, quo_dot_store_seen (cell->store));
@@ -253,8 +249,8 @@ answer_again (QuoNode              *node,
 
 /* Returns the replica's id: of this node, and in this life. */
 static guint
-id (QuoNode             *node,
-    const QuoReplicated *self)
+replica_id (QuoNode             *node,
+            const QuoReplicated *self)
 {
   return quo_node_index (node) + self->life * quo_node_n_nodes (node);
 }
@@ -265,12 +261,12 @@ update (QuoNode              *node,
         const QuoOp          *op,
         QuoReplicatedPending *pending)
 {
-  const QuoReplicatedOptions *options = quo_node_options (node);
+  const QuoReplicatedOptions *options = quo_replicated_options (node);
   QuoReplicatedCell *cell = quo_replicated_get (self, op->key);
   QuoReplicatedCell *delta = quo_replicated_cell_new (op->key);
   g_autoptr (GPtrArray) deltas =
     g_ptr_array_new_with_free_func ((GDestroyNotify) quo_replicated_cell_free);
-  guint replica = id (node, self);
+  guint replica = replica_id (node, self);
   gint64 value = op->value;
   gboolean is_taken;
 
@@ -336,13 +332,11 @@ quo_replicated_synced (QuoNode       *node,
   quo_replicated_post (node, self);
   if (!self->is_ready)
     {
-      const QuoReplicatedOptions *options = quo_node_options (node);
-
       self->is_ready = TRUE;
       /* Replicas do not move in step. */
       quo_node_set_timer (node, TIMER_GOSSIP,
                           (QuoTime) (quo_node_random_unit (node, PURPOSE_TIMER)
-                                     * (double) options->interval));
+                                     * (double) quo_replicated_options (node)->interval));
     }
   while (self->pending->len > 0
          && g_array_index (self->pending, QuoReplicatedPending, 0).token <= token)

@@ -52,7 +52,6 @@ fail (QuoNode *node,
       QuoSwim *self,
       guint    target)
 {
-  const QuoSwimOptions *options = quo_node_options (node);
   QuoSwimRecord record = self->records[target];
 
   quo_swim_feel (node, self, 1);
@@ -62,8 +61,8 @@ fail (QuoNode *node,
 
   quo_swim_originate (node, self, target,
                       quo_swim_record (quo_swim_life (record),
-                                       options->has_suspicion ? STATUS_SUSPECT
-                                                              : STATUS_CONFIRM,
+                                       quo_swim_options (node)->has_suspicion
+                                       ? STATUS_SUSPECT : STATUS_CONFIRM,
                                        quo_swim_incarnation (record)));
 }
 
@@ -100,7 +99,7 @@ void
 quo_swim_period (QuoNode *node,
                  QuoSwim *self)
 {
-  const QuoSwimOptions *options = quo_node_options (node);
+  const QuoSwimOptions *options = quo_swim_options (node);
 
   if (!quo_swim_is_member (quo_node_role (node)))
     return;
@@ -146,13 +145,12 @@ void
 quo_swim_ask_others (QuoNode *node,
                      QuoSwim *self)
 {
-  const QuoSwimOptions *options = quo_node_options (node);
   const PingReq fields = {
     .number = self->target_number, .target = self->target, .life = self->life,
     .incarnation = (gint64) self->incarnation
   };
   guint32 chosen[16];
-  guint n_wanted = MIN ((guint) options->n_relays,
+  guint n_wanted = MIN ((guint) quo_swim_options (node)->n_relays,
                         (guint) G_N_ELEMENTS (chosen));
   guint n = 0;
 

@@ -42,7 +42,7 @@ guint
 quo_swim_n_founders (QuoNode       *node,
                      const QuoSwim *self)
 {
-  const QuoSwimOptions *options = quo_node_options (node);
+  const QuoSwimOptions *options = quo_swim_options (node);
 
   return options->n_members > 0 ? (guint) MIN (options->n_members, self->n_nodes)
                                 : self->n_nodes;
@@ -142,13 +142,12 @@ int
 quo_swim_next_target (QuoNode *node,
                       QuoSwim *self)
 {
-  const QuoSwimOptions *options = quo_node_options (node);
   guint at;
   guint32 member;
 
   if (self->n_order == 0)
     return QUO_NO_NODE;
-  if (options->target == TARGET_RANDOM
+  if (quo_swim_options (node)->target == TARGET_RANDOM
       || quo_node_has_fault (node, FAULT_RANDOM_TARGET))
     return (int) self->order[quo_node_random_below (node, PURPOSE_TARGET,
                                                     self->n_order)];
@@ -184,7 +183,7 @@ begin_suspicion (QuoNode       *node,
                  guint          member,
                  QuoSwimRecord  record)
 {
-  const QuoSwimOptions *options = quo_node_options (node);
+  const QuoSwimOptions *options = quo_swim_options (node);
   QuoSwimSuspicion suspicion = { record, member, ++self->last_serial };
   guint64 n_periods = (guint64) options->suspicion_periods;
 
@@ -350,9 +349,8 @@ quo_swim_take_rows (QuoNode          *node,
                     const QuoMessage *message,
                     gboolean          is_news)
 {
-  for (guint i = 0; i < message->n_rows; i++)
+  quo_each_item (NewsItem, row, message)
     {
-      const NewsItem *row = &quo_message_rows (message, NewsItem)[i];
       QuoSwimRecord record = quo_swim_read_row (row, self->n_nodes);
 
       if (record != 0)

@@ -96,10 +96,8 @@ quo_swim_feel (QuoNode *node,
                QuoSwim *self,
                int      change)
 {
-  const QuoSwimOptions *options = quo_node_options (node);
-
   if (change < 0 && self->health > 0)
     self->health--;
-  if (change > 0 && self->health < (guint32) options->local_health)
+  if (change > 0 && self->health < (guint32) quo_swim_options (node)->local_health)
     self->health++;
 }

@@ -23,7 +23,7 @@ static void
 begin_periods (QuoNode *node,
                QuoSwim *self)
 {
-  const QuoSwimOptions *options = quo_node_options (node);
+  const QuoSwimOptions *options = quo_swim_options (node);
   QuoTime delay = quo_swim_period_left (node, self, 0);
 
   if (options->phase == PHASE_RANDOM)
@@ -49,14 +49,13 @@ quo_swim_period_left (QuoNode *node,
                       QuoSwim *self,
                       QuoTime  least)
 {
-  const QuoSwimOptions *options = quo_node_options (node);
-  QuoTime past;
+  const QuoSwimOptions *options = quo_swim_options (node);
   QuoTime left;
 
   if (options->phase == PHASE_RANDOM)
     return quo_swim_scaled (self, options->period);
 
-  past = quo_node_now (node) % options->period;
+  QuoTime past = quo_node_now (node) % options->period;
   if (past < 0)
     past += options->period;
   left = options->period - past;
@@ -154,8 +153,7 @@ may_be_asked (QuoNode       *node,
               const QuoSwim *self,
               guint          other)
 {
-  const QuoSwimOptions *options = quo_node_options (node);
-  guint n_seeds = MIN ((guint) options->n_seeds, self->n_nodes);
+  guint n_seeds = MIN ((guint) quo_swim_options (node)->n_seeds, self->n_nodes);
 
   if (other == self->index)
     return FALSE;
@@ -186,7 +184,7 @@ void
 quo_swim_ask_to_join (QuoNode *node,
                       QuoSwim *self)
 {
-  const QuoSwimOptions *options = quo_node_options (node);
+  const QuoSwimOptions *options = quo_swim_options (node);
 
   if (quo_node_role (node) != ROLE_JOINING)
     return;
@@ -224,15 +222,14 @@ void
 quo_swim_reconnect (QuoNode *node,
                     QuoSwim *self)
 {
-  const QuoSwimOptions *options = quo_node_options (node);
-
   for (guint i = 0; i < self->n_nodes; i++)
     {
       guint other = self->next_contact++ % self->n_nodes;
       QuoSwimStatus status = quo_swim_status (self->records[other]);
 
       if (other == self->index || status == STATUS_LEFT
-          || (status != STATUS_CONFIRM && other >= (guint) options->n_seeds))
+          || (status != STATUS_CONFIRM
+              && other >= (guint) quo_swim_options (node)->n_seeds))
         continue;
       send_join (node, self, other);
       return;
@@ -252,20 +249,16 @@ quo_swim_join (QuoNode *node,
     quo_swim_take_life (node, self, (guint32) quo_node_get (node, FIELD_LIFE) + 1);
 }
 
-/* Which life was the last that others know of, for one that has lost its disk. */
+/* Returns the last life of this node that the sender knows of. */
 static guint32
 known_life (const QuoSwim    *self,
             const QuoMessage *message)
 {
   guint32 life = 0;
 
-  for (guint i = 0; i < message->n_rows; i++)
-    {
-      const NewsItem *row = &quo_message_rows (message, NewsItem)[i];
-
-      if (row->member == self->index)
-        life = MAX (life, quo_swim_life (quo_swim_read_row (row, self->n_nodes)));
-    }
+  quo_each_item (NewsItem, row, message)
+    if (row->member == self->index)
+      life = MAX (life, quo_swim_life (quo_swim_read_row (row, self->n_nodes)));
 
   return life;
 }
@@ -290,13 +283,12 @@ quo_swim_asked_to_join (QuoNode          *node,
                         const QuoMessage *message)
 {
   const Join *m = quo_message_as (message, Join);
-  const QuoSwimOptions *options = quo_node_options (node);
 
   /* A node that is still joining learns of one more node to ask. */
   quo_swim_take_sender (node, self, message->from, m->life, m->incarnation);
   quo_swim_take_rows (node, self, message, TRUE);
   if (!quo_swim_is_member (quo_node_role (node))
-      && self->index >= (guint) options->n_seeds)
+      && self->index >= (guint) quo_swim_options (node)->n_seeds)
     return;
 
   quo_swim_send_members (node, self, message->from);
@@ -325,7 +317,7 @@ void
 quo_swim_leave (QuoNode *node,
                 QuoSwim *self)
 {
-  const QuoSwimOptions *options = quo_node_options (node);
+  const QuoSwimOptions *options = quo_swim_options (node);
 
   if (!quo_swim_is_member (quo_node_role (node))
       || quo_node_role (node) == ROLE_LEAVING)

@@ -321,44 +321,38 @@ follow (QuoCluster    *cluster,
         guint          node,
         const QuoSwim *state)
 {
-  guint n_facts;
-  const QuoSwimFact *facts = quo_cluster_facts (cluster, QuoSwimFact, &n_facts);
   QuoSwimRecord heard = 0;
 
-  for (guint i = 0; i < n_facts; i++)
-    {
-      const QuoSwimFact *fact = &facts[i];
-
-      switch (fact->kind)
-        {
-        case FACT_CHANGED:
-          follow_change (cluster, self, node, state, fact);
-          break;
-        case FACT_TARGET:
-          check_target (cluster, self, node, state, fact->member);
-          break;
-        case FACT_ENDED:
-          check_ended (cluster, self, node, fact);
-          break;
-        case FACT_ANSWERED:
-          check_answered (cluster, self, node, fact->member);
-          break;
-        case FACT_ACKED:
-          self->nodes[node].acked_at = quo_cluster_now (cluster);
-          break;
-        case FACT_IDENTITY:
-          check_identity (cluster, self, node, state);
-          break;
-        case FACT_HEARD:
-          if (quo_swim_overrides (fact->new, heard))
-            heard = fact->new;
-          break;
-        case FACT_REFUTED:
-        default:
-          self->n_refutations++;
-          break;
-        }
-    }
+  quo_each_fact (QuoSwimFact, fact, cluster)
+    switch (fact->kind)
+      {
+      case FACT_CHANGED:
+        follow_change (cluster, self, node, state, fact);
+        break;
+      case FACT_TARGET:
+        check_target (cluster, self, node, state, fact->member);
+        break;
+      case FACT_ENDED:
+        check_ended (cluster, self, node, fact);
+        break;
+      case FACT_ANSWERED:
+        check_answered (cluster, self, node, fact->member);
+        break;
+      case FACT_ACKED:
+        self->nodes[node].acked_at = quo_cluster_now (cluster);
+        break;
+      case FACT_IDENTITY:
+        check_identity (cluster, self, node, state);
+        break;
+      case FACT_HEARD:
+        if (quo_swim_overrides (fact->new, heard))
+          heard = fact->new;
+        break;
+      case FACT_REFUTED:
+      default:
+        self->n_refutations++;
+        break;
+      }
   check_refuted (cluster, node, state, heard);
 }
 

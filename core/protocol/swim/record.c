@@ -62,10 +62,9 @@ rank (QuoSwimRecord self)
   return quo_swim_is_over (self) ? self >> OVER_SHIFT << OVER_SHIFT : self;
 }
 
-/* Alive i overrides Suspect j and Alive j when i > j; Suspect i overrides Alive j
- * when i >= j and Suspect j when i > j; Confirm overrides both whatever the
- * incarnations. All that of one life; a later life overrides an earlier one. Source:
- * Das et al. 2002, section 4.2. Returns whether @self takes @other's place. */
+/* Within a life, Alive i overrides Suspect j and Alive j if i > j. Suspect i
+ * overrides Alive j if i >= j, and Suspect j if i > j. Confirm overrides both (Das et
+ * al. 2002, section 4.2). A later life overrides an earlier one. */
 gboolean
 quo_swim_overrides (QuoSwimRecord self,
                     QuoSwimRecord other)

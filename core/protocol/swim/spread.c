@@ -38,11 +38,10 @@ static guint32
 limit_of (QuoNode *node,
           QuoSwim *self)
 {
-  const QuoSwimOptions *options = quo_node_options (node);
-
   if (self->limit == 0 || self->limit_size != self->n_order)
     {
-      self->limit = quo_swim_log_multiple (options->lambda, self->n_order + 1);
+      self->limit = quo_swim_log_multiple (quo_swim_options (node)->lambda,
+                                           self->n_order + 1);
       self->limit_size = self->n_order;
     }
 
@@ -81,9 +80,9 @@ piggyback (QuoNode  *node,
            QuoSwim  *self,
            NewsItem *rows)
 {
-  const QuoSwimOptions *options = quo_node_options (node);
   guint taken[QUO_SWIM_PIGGYBACK_MAX];
-  guint n_wanted = (guint) MIN (options->n_piggyback, QUO_SWIM_PIGGYBACK_MAX);
+  guint n_wanted = (guint) MIN (quo_swim_options (node)->n_piggyback,
+                                QUO_SWIM_PIGGYBACK_MAX);
   guint32 limit = limit_of (node, self);
   guint n = 0;
 
@@ -113,7 +112,7 @@ quo_swim_send (QuoNode       *node,
                gconstpointer  fields,
                gsize          n_fields)
 {
-  const QuoSwimOptions *options = quo_node_options (node);
+  const QuoSwimOptions *options = quo_swim_options (node);
   NewsItem rows[QUO_SWIM_PIGGYBACK_MAX + 1];
   QuoSwimRecord known = to < self->n_nodes ? self->records[to] : 0;
   guint n = 0;
@@ -127,18 +126,16 @@ quo_swim_send (QuoNode       *node,
                               QUO_N_VALUES (rows), n);
 }
 
-/* The basic protocol tells everybody at once, and nobody twice. Source: Das et al.
- * 2002, section 3.2. */
+/* The basic protocol tells everybody at once (Das et al. 2002, section 3.2). */
 void
 quo_swim_multicast (QuoNode       *node,
                     QuoSwim       *self,
                     guint          member,
                     QuoSwimRecord  record)
 {
-  const QuoSwimOptions *options = quo_node_options (node);
   NewsItem row = quo_swim_row_of (member, record);
 
-  if (options->dissemination != SPREAD_MULTICAST)
+  if (quo_swim_options (node)->dissemination != SPREAD_MULTICAST)
     return;
 
   for (guint i = 0; i < self->n_nodes; i++)

@@ -24,7 +24,7 @@
  * Detectors, PODC 2001.
  */
 
-#include "base/each.h"
+#include "protocol/loops.h"
 #include "protocol/protocol.h"
 
 G_BEGIN_DECLS
@@ -335,6 +335,12 @@ static inline gboolean
 quo_swim_is_member (QuoSwimRole role)
 {
   return role == ROLE_MEMBER || role == ROLE_DOUBTING || role == ROLE_LEAVING;
+}
+
+static inline const QuoSwimOptions *
+quo_swim_options (const QuoNode *node)
+{
+  return quo_node_options (node);
 }
 
 /* record.c */

@@ -32,13 +32,12 @@ count_votes (QuoNode           *node,
              Quo3pcState       *state,
              Quo3pcTransaction *transaction)
 {
-  gboolean is_refused;
-
   if (transaction->n_heard < quo_node_n_nodes (node) - 1)
     return;
 
-  is_refused = state->is_refusing
-               || quo_3pc_options (node)->no_voter == (int) quo_node_index (node);
+  gboolean is_refused = state->is_refusing
+                        || quo_3pc_options (node)->no_voter
+                           == (int) quo_node_index (node);
   state->is_refusing = FALSE;
   if (is_refused)
     {

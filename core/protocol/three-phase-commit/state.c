@@ -15,17 +15,7 @@ transaction_free (gpointer data)
 }
 
 static const QuoCommitRules rules = {
-  .latest_field = FIELD_TRANSACTION,
-  .deadline_field = FIELD_DEADLINE,
-  .transactions_field = FIELD_TRANSACTIONS,
-  .log_field = FIELD_LOG,
-  .store_field = FIELD_STORE,
-  .locks_field = FIELD_LOCKS,
-  .intents_field = FIELD_INTENTS,
-  .reserved_field = FIELD_RESERVED,
-  .reserve_write = WRITE_RESERVE,
-  .commit = { PHASE_COMMITTED, RECORD_COMMIT, NOTE_COMMIT },
-  .abort = { PHASE_ABORTED, RECORD_ABORT, NOTE_ABORT },
+  QUO_COMMIT_POSITIONS,
   .transaction_size = sizeof (Quo3pcTransaction),
   .free_transaction = transaction_free,
   .show = quo_3pc_show,
@@ -45,28 +35,23 @@ quo_3pc_leader (const QuoNode *node,
 {
   guint coordinator = quo_3pc_coordinator (node);
   guint n_participants = quo_node_n_nodes (node) - 1;
-  guint nth;
 
   if (attempt == 0 || n_participants == 0)
     return coordinator;
 
-  nth = (guint) ((attempt - 1) % n_participants);
+  guint nth = (guint) ((attempt - 1) % n_participants);
 
   return nth < coordinator ? nth : nth + 1;
 }
 
-gboolean
-quo_3pc_is_decided (const Quo3pcTransaction *self)
-{
-  return self->phase == PHASE_COMMITTED || self->phase == PHASE_ABORTED;
-}
-
-/* Returns whether this node has it in state p, or is about to. */
-gboolean
-quo_3pc_is_precommitted (const Quo3pcTransaction *self)
-{
-  return self->phase == PHASE_PRECOMMIT || self->phase == PHASE_PRECOMMITTING;
-}
+static const Quo3pcRole role_of_phase[] = {
+  [PHASE_VOTING] = ROLE_INITIAL,
+  [PHASE_WAIT] = ROLE_WAIT,
+  [PHASE_PRECOMMITTING] = ROLE_WAIT,
+  [PHASE_PRECOMMIT] = ROLE_PRECOMMIT,
+  [PHASE_COMMITTED] = ROLE_COMMITTED,
+  [PHASE_ABORTED] = ROLE_ABORTED,
+};
 
 static Quo3pcRole
 role_of (const QuoNode           *node,
@@ -80,21 +65,7 @@ role_of (const QuoNode           *node,
       && !quo_3pc_is_coordinator (node))
     return ROLE_BACKUP;
 
-  switch (transaction->phase)
-    {
-    case PHASE_WAIT:
-    case PHASE_PRECOMMITTING:
-      return ROLE_WAIT;
-    case PHASE_PRECOMMIT:
-      return ROLE_PRECOMMIT;
-    case PHASE_COMMITTED:
-      return ROLE_COMMITTED;
-    case PHASE_ABORTED:
-      return ROLE_ABORTED;
-    case PHASE_VOTING:
-    default:
-      return ROLE_INITIAL;
-    }
+  return role_of_phase[transaction->phase];
 }
 
 void

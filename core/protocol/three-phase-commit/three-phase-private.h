@@ -216,37 +216,48 @@ quo_3pc_id_of (const QuoMessage *message)
   return ((const QuoCommitAbout *) message->fields)->transaction;
 }
 
+static inline gboolean
+quo_3pc_is_decided (const Quo3pcTransaction *self)
+{
+  return self->phase == PHASE_COMMITTED || self->phase == PHASE_ABORTED;
+}
+
+/* Returns whether this node has it in state p, or is about to. */
+static inline gboolean
+quo_3pc_is_precommitted (const Quo3pcTransaction *self)
+{
+  return self->phase == PHASE_PRECOMMIT || self->phase == PHASE_PRECOMMITTING;
+}
+
 /* state.c */
-void     quo_3pc_state_init      (Quo3pcState             *self);
-guint    quo_3pc_leader          (const QuoNode           *node,
-                                  gint64                   attempt);
-gboolean quo_3pc_is_decided      (const Quo3pcTransaction *self);
-gboolean quo_3pc_is_precommitted (const Quo3pcTransaction *self);
-void     quo_3pc_show            (QuoNode                 *node,
-                                  gpointer                 state,
-                                  gpointer                 data);
-void     quo_3pc_set_duty        (QuoNode                 *node,
-                                  Quo3pcState             *state,
-                                  Quo3pcTransaction       *transaction,
-                                  Quo3pcDuty               duty);
-gboolean quo_3pc_hear            (QuoNode                 *node,
-                                  Quo3pcState             *state,
-                                  Quo3pcTransaction       *transaction,
-                                  guint                    from,
-                                  guint                    what);
-void     quo_3pc_wait_silence    (QuoNode                 *node,
-                                  Quo3pcState             *state,
-                                  Quo3pcTransaction       *transaction);
-void     quo_3pc_send            (QuoNode                 *node,
-                                  guint                    to,
-                                  Quo3pcMessage            message,
-                                  const Quo3pcTransaction *transaction);
-void     quo_3pc_send_decision   (QuoNode                 *node,
-                                  guint                    to,
-                                  const Quo3pcTransaction *transaction);
-void     quo_3pc_precommit       (QuoNode                 *node,
-                                  Quo3pcState             *state,
-                                  Quo3pcTransaction       *transaction);
+void     quo_3pc_state_init    (Quo3pcState             *self);
+guint    quo_3pc_leader        (const QuoNode           *node,
+                                gint64                   attempt);
+void     quo_3pc_show          (QuoNode                 *node,
+                                gpointer                 state,
+                                gpointer                 data);
+void     quo_3pc_set_duty      (QuoNode                 *node,
+                                Quo3pcState             *state,
+                                Quo3pcTransaction       *transaction,
+                                Quo3pcDuty               duty);
+gboolean quo_3pc_hear          (QuoNode                 *node,
+                                Quo3pcState             *state,
+                                Quo3pcTransaction       *transaction,
+                                guint                    from,
+                                guint                    what);
+void     quo_3pc_wait_silence  (QuoNode                 *node,
+                                Quo3pcState             *state,
+                                Quo3pcTransaction       *transaction);
+void     quo_3pc_send          (QuoNode                 *node,
+                                guint                    to,
+                                Quo3pcMessage            message,
+                                const Quo3pcTransaction *transaction);
+void     quo_3pc_send_decision (QuoNode                 *node,
+                                guint                    to,
+                                const Quo3pcTransaction *transaction);
+void     quo_3pc_precommit     (QuoNode                 *node,
+                                Quo3pcState             *state,
+                                Quo3pcTransaction       *transaction);
 
 /* decision.c */
 void quo_3pc_coordinator_resend (QuoNode           *node,

@@ -136,14 +136,14 @@ count_votes (QuoNode           *node,
              Quo2pcTransaction *transaction)
 {
   int no_voter = quo_2pc_options (node)->no_voter;
-  gboolean is_refused;
 
   g_assert (transaction->n_votes <= quo_2pc_n_participants (node));
 
   if (transaction->n_votes < quo_2pc_n_participants (node))
     return;
 
-  is_refused = state->site.is_refusing || no_voter == (int) quo_node_index (node);
+  gboolean is_refused = state->site.is_refusing
+                        || no_voter == (int) quo_node_index (node);
   state->site.is_refusing = FALSE;
   if (is_refused)
     quo_commit_note (node, NOTE_REFUSE, transaction->id);
@@ -204,7 +204,6 @@ quo_2pc_begin (QuoNode              *node,
                gint64                id,
                const QuoCommitBegin *begin)
 {
-  Quo2pcTransaction *transaction;
   const BeginNote fields = {
     .transaction = id, .key = begin->key, .value = begin->value
   };
@@ -217,7 +216,7 @@ quo_2pc_begin (QuoNode              *node,
       return;
     }
 
-  transaction = quo_commit_add (state, id);
+  Quo2pcTransaction *transaction = quo_commit_add (state, id);
   transaction->key = begin->key;
   transaction->value = begin->value;
   transaction->client = begin->client;

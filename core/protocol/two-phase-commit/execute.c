@@ -49,7 +49,7 @@ next_holder (const Quo2pcState       *state,
   return 0;
 }
 
-/* Whether @id waits, over others, for @transaction. */
+/* Returns whether @id waits, over others, for @transaction. */
 static gboolean
 waits_for (Quo2pcState *state,
            gint64       id,
@@ -145,7 +145,7 @@ get_lock (QuoNode           *node,
   return TRUE;
 }
 
-/* What a transaction has written to a key itself, or NULL. */
+/* Returns what the transaction itself has written to the key, or NULL. */
 static const char *
 own_write (const Quo2pcTransaction *transaction,
            const char              *key)
@@ -268,7 +268,7 @@ do_part (QuoNode           *node,
   return FALSE;
 }
 
-/* What is written to each key in the end, and what the client is told. */
+/* Works out the last write to each key, and the answer for the client. */
 static void
 sum_up (QuoNode           *node,
         Quo2pcTransaction *transaction)

@@ -22,14 +22,13 @@ follow (QuoCluster           *cluster,
         guint                 node)
 {
   Quo2pcState *state = (Quo2pcState *) quo_cluster_state (cluster, node);
-  Quo2pcTransaction *transaction;
 
   if (state == NULL
       || (fact->kind != QUO_COMMIT_FACT_VOTED_YES
           && fact->kind != QUO_COMMIT_FACT_IN_DOUBT))
     return;
 
-  transaction = quo_commit_find (&state->site, watch->id);
+  Quo2pcTransaction *transaction = quo_commit_find (&state->site, watch->id);
   for (guint i = 0; transaction != NULL && transaction->changes != NULL
                     && i < transaction->changes->len; i++)
     {

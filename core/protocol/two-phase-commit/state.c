@@ -15,17 +15,7 @@ transaction_free (gpointer data)
 }
 
 static const QuoCommitRules rules = {
-  .latest_field = FIELD_TRANSACTION,
-  .deadline_field = FIELD_DEADLINE,
-  .transactions_field = FIELD_TRANSACTIONS,
-  .log_field = FIELD_LOG,
-  .store_field = FIELD_STORE,
-  .locks_field = FIELD_LOCKS,
-  .intents_field = FIELD_INTENTS,
-  .reserved_field = FIELD_RESERVED,
-  .reserve_write = WRITE_RESERVE,
-  .commit = { PHASE_COMMITTED, RECORD_COMMIT, NOTE_COMMIT },
-  .abort = { PHASE_ABORTED, RECORD_ABORT, NOTE_ABORT },
+  QUO_COMMIT_POSITIONS,
   .transaction_size = sizeof (Quo2pcTransaction),
   .free_transaction = transaction_free,
   .show = quo_2pc_show,
@@ -52,13 +42,6 @@ quo_2pc_state_clear (gpointer state)
   g_clear_pointer (&self->waiting, g_array_unref);
   quo_map_clear (&self->changes);
   g_clear_pointer (&self->questions, g_array_unref);
-}
-
-/* Returns how many nodes vote. */
-guint
-quo_2pc_n_participants (const QuoNode *node)
-{
-  return quo_node_n_nodes (node) - 1;
 }
 
 /* Participants force and acknowledge a decision unless the variant presumes it: then
@@ -107,27 +90,16 @@ quo_2pc_set_changes (QuoNode           *node,
     }
 }
 
-static Quo2pcRole
-role_of_phase (Quo2pcPhase phase)
-{
-  switch (phase)
-    {
-    case PHASE_COLLECTING:
-    case PHASE_WAITING:
-    case PHASE_DECIDING:
-    case PHASE_EXECUTING:
-      return ROLE_WAIT;
-    case PHASE_PREPARED:
-      return ROLE_PREPARED;
-    case PHASE_COMMITTED:
-      return ROLE_COMMITTED;
-    case PHASE_ABORTED:
-      return ROLE_ABORTED;
-    case PHASE_PREPARING:
-    default:
-      return ROLE_WORKING;
-    }
-}
+static const Quo2pcRole role_of_phase[] = {
+  [PHASE_COLLECTING] = ROLE_WAIT,
+  [PHASE_WAITING] = ROLE_WAIT,
+  [PHASE_DECIDING] = ROLE_WAIT,
+  [PHASE_EXECUTING] = ROLE_WAIT,
+  [PHASE_PREPARING] = ROLE_WORKING,
+  [PHASE_PREPARED] = ROLE_PREPARED,
+  [PHASE_COMMITTED] = ROLE_COMMITTED,
+  [PHASE_ABORTED] = ROLE_ABORTED,
+};
 
 /* Shows the transaction, and keeps count of those in doubt. */
 void
@@ -146,7 +118,7 @@ quo_2pc_show (QuoNode  *node,
                 - transaction->is_counted);
   transaction->is_counted = is_in_doubt;
   if (quo_commit_show_row (node, state, transaction->id, columns))
-    quo_node_set (node, FIELD_ROLE, role_of_phase (transaction->phase));
+    quo_node_set (node, FIELD_ROLE, role_of_phase[transaction->phase]);
 }
 
 void

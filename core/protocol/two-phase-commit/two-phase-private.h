@@ -6,7 +6,7 @@
  * participant.c the two sides, and monitor.c the invariants. two-phase-commit.c
  * declares it. */
 
-#include "base/each.h"
+#include "protocol/loops.h"
 #include "protocol/atomic-commit/site.h"
 #include "sim/parts.h"
 
@@ -259,6 +259,13 @@ quo_2pc_id_of (const QuoMessage *message)
   return ((const QuoCommitAbout *) message->fields)->transaction;
 }
 
+/* Returns how many nodes vote. */
+static inline guint
+quo_2pc_n_participants (const QuoNode *node)
+{
+  return quo_node_n_nodes (node) - 1;
+}
+
 /* execute.c */
 void     quo_2pc_give_up           (QuoNode           *node,
                                     Quo2pcState       *state,
@@ -284,7 +291,6 @@ void     quo_2pc_execute_release   (QuoNode           *node,
 void     quo_2pc_state_init      (Quo2pcState       *self,
                                   Quo2pcPrepareFunc  prepare);
 void     quo_2pc_state_clear     (gpointer           state);
-guint    quo_2pc_n_participants  (const QuoNode     *node);
 gboolean quo_2pc_is_acknowledged (const QuoNode     *node,
                                   gboolean           is_commit);
 void     quo_2pc_set_changes     (QuoNode           *node,

@@ -8,6 +8,7 @@
  * happened before what, vector-clocks.c declares the protocol.
  */
 
+#include "protocol/loops.h"
 #include "clock/hybrid.h"
 #include "clock/vector.h"
 #include "clock/version.h"
@@ -154,8 +155,13 @@ typedef struct
   double     n_ordered; /* pairs of events of which one happened before */
 } QuoClocksGhost;
 
+static inline guint
+quo_clocks_n_values (const QuoClocksState *self)
+{
+  return self->versions != NULL ? quo_versions_get_n (self->versions) : 0;
+}
+
 /* values.c */
-guint       quo_clocks_n_values    (const QuoClocksState *self);
 gboolean    quo_clocks_may_update  (QuoNode              *node,
                                     const QuoClocksState *self,
                                     gboolean              is_blind);

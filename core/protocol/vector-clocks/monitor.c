@@ -33,26 +33,14 @@ typedef struct
 } History;
 
 static void
-sending_clear (gpointer data)
-{
-  Sending *self = data;
-
-  quo_vector_clock_clear (&self->past);
-}
-
-static void
-update_clear (gpointer data)
-{
-  Update *self = data;
-
-  quo_vector_clock_clear (&self->past);
-}
-
-static void
 history_free (gpointer data)
 {
   History *self = data;
 
+  quo_each (Sending, sending, self->sendings)
+    quo_vector_clock_clear (&sending->past);
+  quo_each (Update, update, self->updates)
+    quo_vector_clock_clear (&update->past);
   quo_vector_clock_clear (&self->past);
   g_array_unref (self->sendings);
   g_array_unref (self->updates);
@@ -74,9 +62,7 @@ history_of (QuoCluster     *cluster,
           History *self = g_new0 (History, 1);
 
           self->sendings = g_array_new (FALSE, TRUE, sizeof (Sending));
-          g_array_set_clear_func (self->sendings, sending_clear);
           self->updates = g_array_new (FALSE, TRUE, sizeof (Update));
-          g_array_set_clear_func (self->updates, update_clear);
           g_ptr_array_add (ghost->histories, self);
         }
     }
@@ -88,15 +74,13 @@ static void
 remember_sending (History *self,
                   gint64   number)
 {
-  Sending *sending;
-
   g_assert (number >= 1);
 
   /* A process with amnesia counts from 1 again: the later message stands. */
   if (number > self->sendings->len)
     g_array_set_size (self->sendings, (guint) number);
 
-  sending = &g_array_index (self->sendings, Sending, number - 1);
+  Sending *sending = &g_array_index (self->sendings, Sending, number - 1);
   quo_vector_clock_copy (&sending->past, &self->past);
   sending->lamport = self->lamport;
   sending->hybrid = self->hybrid;
@@ -135,23 +119,6 @@ true_order (const History *receiver,
   return QUO_ORDER_CONCURRENT;
 }
 
-static const char *
-order_text (QuoOrder order)
-{
-  switch (order)
-    {
-    case QUO_ORDER_BEFORE:
-      return "before";
-    case QUO_ORDER_AFTER:
-      return "after";
-    case QUO_ORDER_CONCURRENT:
-      return "concurrent with";
-    case QUO_ORDER_EQUAL:
-    default:
-      return "equal to";
-    }
-}
-
 static void
 check_comparison (QuoCluster          *cluster,
                   const QuoClocksFact *fact,
@@ -159,6 +126,10 @@ check_comparison (QuoCluster          *cluster,
                   const Sending       *sending,
                   guint                node)
 {
+  static const char *const words[] = {
+    [QUO_ORDER_BEFORE] = "before", [QUO_ORDER_AFTER] = "after",
+    [QUO_ORDER_CONCURRENT] = "concurrent with", [QUO_ORDER_EQUAL] = "equal to"
+  };
   QuoOrder order = true_order (receiver, node, sending, fact->from);
 
   if (!fact->has_heard || fact->heard == order)
@@ -167,9 +138,9 @@ check_comparison (QuoCluster          *cluster,
   quo_cluster_violate (cluster, INVARIANT_COMPARISON,
                        "%s takes its latest event to be %s the sending of %s's "
                        "message %" G_GINT64_FORMAT "; it is %s it",
-                       quo_cluster_label (cluster, node), order_text (fact->heard),
+                       quo_cluster_label (cluster, node), words[fact->heard],
                        quo_cluster_label (cluster, fact->from), fact->number,
-                       order_text (order));
+                       words[order]);
 }
 
 static char *
@@ -252,7 +223,8 @@ check_hybrid (QuoCluster           *cluster,
     }
 }
 
-/* How many updates of a process are in a past: they are in order of its events. */
+/* Returns how many updates of a process are in a past: they are in order of its
+ * events. */
 static guint
 n_known_updates (const History        *writer,
                  guint                 process,
@@ -369,17 +341,15 @@ quo_clocks_monitor_check (QuoCluster *cluster,
   QuoClocksGhost *self = ghost;
   guint n_facts;
   const QuoClocksFact *fact = quo_cluster_facts (cluster, QuoClocksFact, &n_facts);
-  History *history;
   QuoHybridClock before;
-  gint64 bound;
 
   g_assert (n_facts <= 1);
 
   if (n_facts == 0)
     return;
 
-  history = history_of (cluster, self, node);
-  bound = history->lamport;
+  History *history = history_of (cluster, self, node);
+  gint64 bound = history->lamport;
   before = history->hybrid;
   if (fact->step == STEP_RECEIVE)
     {

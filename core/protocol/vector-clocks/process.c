@@ -95,7 +95,6 @@ do_send (QuoNode        *node,
          guint           to,
          gint64          name)
 {
-  g_autofree StampedItem *rows = NULL;
   guint n_rows = 0;
 
   g_assert (quo_node_role (node) == ROLE_RUNNING);
@@ -108,7 +107,8 @@ do_send (QuoNode        *node,
     .hybrid = self->hybrid.time, .hybrid_counter = self->hybrid.counter
   };
 
-  rows = g_new (StampedItem, self->clock.n_entries + quo_clocks_n_values (self));
+  g_autofree StampedItem *rows =
+    g_new (StampedItem, self->clock.n_entries + quo_clocks_n_values (self));
   for (guint i = 0; i < self->clock.n_entries; i++)
     {
       gint64 count = quo_vector_clock_get (&self->clock, i);
@@ -176,9 +176,8 @@ merge (QuoNode          *node,
        QuoClocksState   *self,
        const QuoMessage *message)
 {
-  for (guint i = 0; i < message->n_rows; i++)
+  quo_each_item (StampedItem, row, message)
     {
-      const StampedItem *row = &quo_message_rows (message, StampedItem)[i];
       guint entry = (guint) row->process;
       gint64 count = row->count;
 
@@ -206,13 +205,9 @@ quo_clocks_receive (QuoNode          *node,
   if (quo_node_role (node) == ROLE_STOPPED)
     return;
 
-  for (guint i = 0; i < message->n_rows; i++)
-    {
-      const StampedItem *row = &quo_message_rows (message, StampedItem)[i];
-
-      if (row->count > 0)
-        quo_vector_clock_set (&stamp, (guint) row->process, row->count);
-    }
+  quo_each_item (StampedItem, row, message)
+    if (row->count > 0)
+      quo_vector_clock_set (&stamp, (guint) row->process, row->count);
 
   compare (node, self, &stamp, &fact);
   if (!quo_node_has_fault (node, FAULT_NO_MERGE))
@@ -245,12 +240,10 @@ wait_for_next (QuoNode        *node,
                guint           purpose,
                double          rate)
 {
-  double unit;
-
   if (rate <= 0.0)
     return;
 
-  unit = 1.0 - quo_node_random_unit (node, purpose);
+  double unit = 1.0 - quo_node_random_unit (node, purpose);
   quo_node_set_timer (node, timer,
                       (QuoTime) (-quo_exact_log (unit) / rate
                                  * (double) QUO_SECOND));

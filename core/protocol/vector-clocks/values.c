@@ -51,7 +51,7 @@ name_of (QuoNode      *node,
   return quo_node_intern (node, text);
 }
 
-/* Whether a value stands as an older one of its process. */
+/* Returns whether a value stands as an older one of its process. */
 static gboolean
 has_older (const QuoVersions *versions,
            const QuoVersion  *version)
@@ -114,12 +114,6 @@ show (QuoNode           *node,
     quo_node_note (node, NOTE_SIBLINGS, &(SiblingsNote) {
       .process = quo_node_index (node), .siblings = quo_versions_get_n (now)
     });
-}
-
-guint
-quo_clocks_n_values (const QuoClocksState *self)
-{
-  return self->versions != NULL ? quo_versions_get_n (self->versions) : 0;
 }
 
 /* A process keeps at most its share of QUO_VERSIONS_MAX own values side by side, so
@@ -238,14 +232,12 @@ quo_clocks_take_values (QuoNode          *node,
 {
   g_auto (QuoVectorClock) context = QUO_VECTOR_CLOCK_INIT;
   g_autofree QuoVersion *known = g_new (QuoVersion, message->n_rows + 1);
-  g_autoptr (QuoVersions) other = NULL;
   g_autoptr (QuoVersions) before = NULL;
   gboolean has_updates = FALSE;
   guint n_known = 0;
 
-  for (guint i = 0; i < message->n_rows; i++)
+  quo_each_item (StampedItem, row, message)
     {
-      const StampedItem *row = &quo_message_rows (message, StampedItem)[i];
       guint process = (guint) row->process;
       gint64 n = row->updates;
 
@@ -260,7 +252,7 @@ quo_clocks_take_values (QuoNode          *node,
   if (!has_updates)
     return;
 
-  other = quo_versions_new_with (&context, known, n_known);
+  g_autoptr (QuoVersions) other = quo_versions_new_with (&context, known, n_known);
   if (self->versions == NULL)
     self->versions = quo_versions_new ();
   before = quo_versions_copy (self->versions);
