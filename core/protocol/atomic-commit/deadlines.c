@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* A node keeps a queue of deadlines for each timer, the earliest first. */
+
 #include "protocol/atomic-commit/site.h"
 
 /* The ring that runs out shows the deadline that comes first. */

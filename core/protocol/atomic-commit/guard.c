@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* A participant locks its data for the transactions that may yet write it. */
+
 #include "protocol/atomic-commit/site.h"
 
 /**

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* Each operation begins one transaction, under a number that is never used again. */
+
 #include "protocol/atomic-commit/site.h"
 
 /* Numbers are reserved in blocks. A block is on disk before its first number is used,

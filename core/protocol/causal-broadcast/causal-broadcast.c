@@ -111,14 +111,14 @@ static const QuoFieldSpec fields[] = {
   { NULL },
 };
 
-#define CAST_FIELDS                                       \
-  { { "message", QUO_TYPE_NAME },           \
-    { "origin", QUO_TYPE_NODE },          \
-    { "count", QUO_TYPE_INT },             \
-    { "key", QUO_TYPE_NAME },                \
-    { "value", QUO_TYPE_NAME },            \
-    { "kind", QUO_TYPE_ENUM, kind_names },  \
-    { "request", QUO_TYPE_NAME },        \
+#define CAST_FIELDS \
+  { { "message", QUO_TYPE_NAME }, \
+    { "origin", QUO_TYPE_NODE }, \
+    { "count", QUO_TYPE_INT }, \
+    { "key", QUO_TYPE_NAME }, \
+    { "value", QUO_TYPE_NAME }, \
+    { "kind", QUO_TYPE_ENUM, kind_names }, \
+    { "request", QUO_TYPE_NAME }, \
     { "stable", QUO_TYPE_INT } }
 
 static const QuoReplicaSpec replicas[] = {

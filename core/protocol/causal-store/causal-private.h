@@ -461,8 +461,7 @@ struct _QuoCausal
   gint64            clock;
   GPtrArray        *records;    /* QuoCausalRecord, in the order of their rows */
   QuoMap            by_version; /* to QuoCausalRecord */
-  QuoMap            cells;      /* key to its committed versions, GPtrArray from old to new;
-                                 * never iterated */
+  QuoMap            cells;      /* key to a GPtrArray of its versions, oldest first */
   GPtrArray        *waiting;    /* QuoCausalWaiting, as they came */
   GArray           *askers;     /* QuoCausalAsker */
   GArray           *readers;    /* QuoCausalRead */

@@ -83,17 +83,37 @@ find_row (const QuoMessage *digest,
   return nth < digest->n_rows && rows[nth].key == key ? &rows[nth] : NULL;
 }
 
-/* Orders the other node's version against this one's, by last writer wins. */
-static int
-compare_row (const QuoQuorumRecord *mine,
-             const DigestItem      *row)
+/* For siblings a digest says only whether they are the same. */
+static gboolean
+is_behind (QuoNode               *node,
+           const QuoQuorumRecord *mine,
+           const DigestItem      *row)
 {
+  QuoQuorumWorld world = { node, NULL };
   QuoQuorumRecord theirs = { 0, row->stamp, row->writer, row->version };
 
+  if (quo_quorum_is_siblings (&world))
+    return mine->version != theirs.version;
   /* What was there before the start has no stamp on either side. */
   theirs.value = theirs.stamp == 0 ? mine->value : 0;
 
-  return quo_quorum_compare (&theirs, mine);
+  return quo_quorum_compare (&theirs, mine) < 0;
+}
+
+static gboolean
+is_ahead (QuoNode               *node,
+          const QuoQuorumRecord *mine,
+          const DigestItem      *row)
+{
+  QuoQuorumWorld world = { node, NULL };
+  QuoQuorumRecord theirs = { 0, row->stamp, row->writer, row->version };
+
+  if (quo_quorum_is_siblings (&world))
+    return mine->version != theirs.version;
+  if (quo_quorum_is_nothing (mine))
+    return TRUE;
+
+  return quo_quorum_compare (&theirs, mine) > 0;
 }
 
 /* Gives what the other lacks and asks for what this one lacks. */
@@ -105,8 +125,6 @@ quo_quorum_compare_digest (QuoNode          *node,
   const QuoTable *store = quo_node_table (node, FIELD_STORE);
   g_autofree gint64 *keys = g_new (gint64, MAX (1, digest->n_rows));
   const Digest *range = quo_message_as (digest, Digest);
-  /* For siblings a digest says only whether they are the same. */
-  gboolean is_siblings = quo_quorum_is_siblings (&(QuoQuorumWorld) { node });
   guint n_keys = 0;
   gint64 key;
 
@@ -121,9 +139,8 @@ quo_quorum_compare_digest (QuoNode          *node,
         break;
       if (!quo_quorum_is_settled (node, self, key))
         continue;
-      if (row == NULL ? share (node, key, digest->from)
-          : is_siblings ? record.version != row->version
-          : compare_row (&record, row) < 0)
+      if (row != NULL ? is_behind (node, &record, row)
+                      : share (node, key, digest->from))
         quo_quorum_send_record (node, digest->from, MESSAGE_REPAIR, 0, QUO_NO_NODE,
                                 key, &record);
     }
@@ -132,9 +149,7 @@ quo_quorum_compare_digest (QuoNode          *node,
       QuoQuorumRecord record;
 
       quo_quorum_get (node, row->key, &record);
-      if (is_siblings
-          ? record.version != row->version
-          : quo_quorum_is_nothing (&record) || compare_row (&record, row) > 0)
+      if (is_ahead (node, &record, row))
         keys[n_keys++] = row->key;
     }
   if (n_keys > 0)

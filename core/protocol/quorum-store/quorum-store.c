@@ -404,12 +404,14 @@ start (QuoNode  *node,
     quo_node_set (node, FIELD_ROLE, ROLE_PROXY);
   quo_node_tell (node, &(QuoQuorumFact) { FACT_RESTARTED });
   quo_quorum_replica_start (node, self);
-  /* By chance, so that not all compare in the same instant. */
+  /* The first delay is random, so that not all compare in the same instant. */
   if (o->anti_entropy_interval > 0 && !is_proxy)
-    quo_node_set_timer (node, TIMER_ANTI_ENTROPY,
-                        1
-                        + (QuoTime) quo_node_random_below (node, PURPOSE_PEER,
-                                                           (guint64) o->anti_entropy_interval));
+    {
+      guint64 delay = quo_node_random_below (node, PURPOSE_PEER,
+                                             (guint64) o->anti_entropy_interval);
+
+      quo_node_set_timer (node, TIMER_ANTI_ENTROPY, 1 + (QuoTime) delay);
+    }
 }
 
 static void

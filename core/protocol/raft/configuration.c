@@ -339,7 +339,8 @@ quo_raft_find_change (QuoNode       *node,
                       const QuoRaft *self,
                       gint64         index)
 {
-  for (; index > self->log.base; index--)
+  /* A deliberate fault keeps a configuration in force whose entry is gone. */
+  for (index = MIN (index, self->log.length); index > self->log.base; index--)
     if (quo_raft_is_change (node, quo_raft_log_row (&self->log, index)))
       return index;
 

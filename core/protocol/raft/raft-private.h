@@ -2,21 +2,21 @@
 #pragma once
 
 /*
- * Raft, one file for each subject:
+ * Raft, one file for each subject. Each uses only those before it:
  *
  *   command.c        a client's operation as a text in the log, and back
  *   log.c            the log in memory, mirrored in the durable field
  *   configuration.c  sets of servers, their majorities, and as a text
  *   state.c          terms, stepping down, sessions, the configuration in force
  *   leader.c         what a leader sends: entries, heartbeats, snapshots
- *   snapshot.c       rule 8: compacting the log, InstallSnapshot
- *   election.c       rules 2 and 5: votes and pre-votes
- *   membership.c     rule 7: changing who belongs to the cluster
- *   reads.c          rule 9: reads that are not in the log
- *   client.c         rule 10: requests of clients
- *   commit.c         rule 4: what is committed, and applying it
- *   transfer.c       rule 6: handing leadership over
- *   replication.c    rule 3: receiving AppendEntries and its reply
+ *   snapshot.c       compacting the log, InstallSnapshot
+ *   election.c       votes and pre-votes
+ *   membership.c     changing who belongs to the cluster
+ *   reads.c          reads that are not in the log
+ *   client.c         requests of clients
+ *   commit.c         what is committed, and applying it
+ *   transfer.c       handing leadership over
+ *   replication.c    receiving AppendEntries and its reply
  *   node.c           start, restart, and who handles what
  *   measures.c       figures of a run
  *   invariants.c     Raft's safety properties, checked after every step
@@ -83,7 +83,10 @@ typedef struct { gint64 term, granted; } RequestVoteReply;
 typedef struct { gint64 term, prev_index, prev_term, commit, round; } AppendEntries;
 typedef struct
 {
-  gint64 term, success, index, hint, hint_term, round;
+  gint64 term, success;
+  gint64 index;           /* the logs match up to here, or this was rejected */
+  gint64 hint, hint_term; /* of a rejection: where the logs may agree */
+  gint64 round;
 } AppendEntriesReply;
 typedef struct { gint64 term, last_index, last_term; } PreVote;
 typedef struct { gint64 term, granted; } PreVoteReply;
