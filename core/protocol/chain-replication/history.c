@@ -114,6 +114,7 @@ quo_chain_cut (QuoNode  *node,
     return;
 
   self->synced = MIN (self->synced, length);
+  self->last_length = MIN (self->last_length, length);
   g_array_set_size (self->history, (guint) length);
   quo_map_clear (&self->latest);
   quo_map_clear (&self->sessions);
