@@ -158,6 +158,11 @@ quo_quorum_choose (QuoNode          *node,
   g_autofree guint *nodes = NULL;
   guint n = quo_quorum_preference (&world, request->key, &nodes);
   g_autofree QuoQuorumAsked *plan = g_new0 (QuoQuorumAsked, n);
+
+  /* A script may have made replicas into proxies since the request began. */
+  if (n < request->n_homes)
+    return;
+
   guint n_plan = request->n_homes;
 
   if (quo_quorum_options (node)->contact == CONTACT_QUORUM)

@@ -268,10 +268,11 @@ check_write (QuoCluster          *cluster,
 {
   QuoQuorumWorld world = { NULL, cluster };
   g_autofree guint *nodes = NULL;
+  guint n = quo_quorum_preference (&world, fact->key, &nodes);
   guint n_kept = 0;
 
-  quo_quorum_preference (&world, fact->key, &nodes);
-  for (guint i = 0; i < fact->b; i++)
+  /* A script may have made replicas into proxies since the write began. */
+  for (guint i = 0; i < MIN (n, fact->b); i++)
     n_kept += is_kept (&world, seen, nodes[i], &fact->record);
   if (n_kept < fact->a)
     quo_cluster_violate (cluster, INVARIANT_WRITE_QUORUM,
