@@ -25,7 +25,8 @@ quo_sim_end_step (QuoSim *self,
       quo_disk_synced (self, &sync);
       quo_sim_check (self, sync.node);
     }
-  g_array_set_size (self->instant, 0);
+  if (self->instant->len > 0)
+    g_array_set_size (self->instant, 0);
   quo_floor_end_step (self, node);
 }
 

@@ -310,17 +310,10 @@ grow_payload (QuoSegment *segment)
   segment->payload = g_realloc (segment->payload, segment->payload_capacity);
 }
 
-/**
- * quo_trace_put:
- * @self: a trace with an event
- * @value: the next of the latest event's values
- */
-void
-quo_trace_put (QuoTrace *self,
-               gint64    value)
+static G_GNUC_NO_INLINE void
+put_varint (QuoSegment *segment,
+            guint64     bits)
 {
-  QuoSegment *segment = self->last;
-  guint64 bits = ((guint64) value << 1) ^ (guint64) (value >> 63);
   guint8 *p;
 
   if (G_UNLIKELY (segment->payload_length + VARINT_MAX
@@ -335,6 +328,25 @@ quo_trace_put (QuoTrace *self,
     }
   *p++ = (guint8) bits;
   segment->payload_length = (gsize) (p - segment->payload);
+}
+
+/**
+ * quo_trace_put:
+ * @self: a trace with an event
+ * @value: the next of the latest event's values
+ */
+void
+quo_trace_put (QuoTrace *self,
+               gint64    value)
+{
+  QuoSegment *segment = self->last;
+  guint64 bits = ((guint64) value << 1) ^ (guint64) (value >> 63);
+
+  /* Most values take one byte. */
+  if (bits < 0x80 && segment->payload_length + VARINT_MAX <= segment->payload_capacity)
+    segment->payload[segment->payload_length++] = (guint8) bits;
+  else
+    put_varint (segment, bits);
 }
 
 /* Times are near the event's own and short when kept relative to it; unsigned,
