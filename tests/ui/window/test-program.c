@@ -115,7 +115,7 @@ inspector_shows_the_body_as_a_tree (Fixture       *fixture,
   trace = quo_run_trace (wait_for_run (fixture));
   while (quo_trace_kind (trace, event) != QUO_EVENT_LOSE)
     event++;
-  quo_document_select (fixture->document, quo_thing (QUO_THING_EVENT, event));
+  quo_document_select (fixture->document, quo_thing_id (QUO_THING_EVENT, event));
   while (!shows (fixture->window, "Why?"))
     g_main_context_iteration (NULL, TRUE);
   g_assert_true (shows (fixture->window, "type: \"gossip\""));
