@@ -92,7 +92,9 @@ test_scenario (gconstpointer path)
   g_autofree char *after = quo_scenario_to_json (back);
 
   g_assert_cmpstr (after, ==, before);
-  check_run (scenario, renamed);
+  /* A program is told the names, so its recording fits no others. */
+  if (!quo_scenario_protocol (scenario)->declaration.has_programs)
+    check_run (scenario, renamed);
 }
 
 int
