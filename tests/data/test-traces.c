@@ -251,7 +251,9 @@ find_scenarios (void)
 
   g_assert_nonnull (dir);
   while ((name = g_dir_read_name (dir)) != NULL)
-    if (g_str_has_suffix (name, QUO_SCENARIO_SUFFIX))
+    /* A recording answers only the run that it was made of. */
+    if (g_str_has_suffix (name, QUO_SCENARIO_SUFFIX)
+        && !g_str_has_prefix (name, "program-"))
       g_ptr_array_add (paths, g_build_filename (folder, name, NULL));
   g_ptr_array_sort (paths, compare_names);
 
