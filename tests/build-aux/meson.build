@@ -38,7 +38,7 @@ test (
 test (
   'layers',
   circles,
-  args: [meson.project_source_root () / 'core' / 'protocol'],
+  args: [meson.project_source_root () / 'core'],
   protocol: 'tap',
   suite: 'build-aux',
 )
