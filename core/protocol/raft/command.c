@@ -90,19 +90,6 @@ quo_raft_take_word (QuoNode     *node,
   return TRUE;
 }
 
-gboolean
-quo_raft_take_sign (const char **text,
-                    const char  *sign)
-{
-  gsize length = strlen (sign);
-
-  if (strncmp (*text, sign, length) != 0)
-    return FALSE;
-
-  *text += length;
-  return TRUE;
-}
-
 /* Returns the command's interned text; 0 for an operation that this store does not
  * have, or a value that is too long. */
 gint64

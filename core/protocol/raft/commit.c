@@ -38,7 +38,8 @@ execute (QuoNode              *node,
          const QuoRaftCommand *command,
          gint64               *ret_value)
 {
-  gint64 value = quo_node_cell (node, FIELD_STORE, command->key, 0);
+  gint64 value = command->kind == QUO_OP_WRITE
+                 ? 0 : quo_node_cell (node, FIELD_STORE, command->key, 0);
 
   switch (command->kind)
     {

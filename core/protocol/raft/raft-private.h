@@ -30,6 +30,8 @@
 #include "protocol/loops.h"
 #include "protocol/protocol.h"
 
+#include <string.h>
+
 G_BEGIN_DECLS
 
 typedef enum
@@ -527,6 +529,20 @@ quo_raft_count (QuoNode *node,
   quo_node_tell (node, &(QuoRaftFact) { FACT_COUNTED, n, .measure = measure });
 }
 
+/* Moves @text past @sign, if it begins with that. */
+static inline gboolean
+quo_raft_take_sign (const char **text,
+                    const char  *sign)
+{
+  gsize length = strlen (sign);
+
+  if (strncmp (*text, sign, length) != 0)
+    return FALSE;
+
+  *text += length;
+  return TRUE;
+}
+
 /* A handler receives one kind of message. */
 typedef void QuoRaftHandler (QuoNode          *node,
                              QuoRaft          *self,
@@ -548,8 +564,6 @@ void     quo_raft_put_word         (GString         *out,
 gboolean quo_raft_take_word        (QuoNode         *node,
                                     const char     **text,
                                     gint64          *ret_name);
-gboolean quo_raft_take_sign        (const char     **text,
-                                    const char      *sign);
 gint64   quo_raft_command_encode   (QuoNode         *node,
                                     const QuoOp     *op);
 void     quo_raft_command_decode   (QuoNode         *node,
