@@ -93,7 +93,7 @@ draw_circle (QuoNetworkFrame    *frame,
                            QUO_PEN (.style = QUO_STYLE_NODE, .tint = state->tint,
                                     .paint = QUO_PAINT_STROKE, .width = 1),
                            x, y, r + 4.5, r + 4.5);
-  if (!frame->view->is_presented)
+  if (!frame->view->is_presented && frame->has_names)
     draw_deadline (frame, node, state->tint, x, y);
 }
 

@@ -407,7 +407,7 @@ collect_signs (QuoNetworkFrame *frame)
     add_sign (signs, FALSE, 0, g_strdup (_("filled: has the news")));
   if (has_leading)
     add_sign (signs, FALSE, 0, g_strdup (_("double ring: leading")));
-  if (palette->deadline >= 0 && frame->radius >= QUO_NETWORK_NAME_RADIUS)
+  if (palette->deadline >= 0 && frame->has_names && frame->radius >= QUO_NETWORK_NAME_RADIUS)
     add_sign (signs, FALSE, 0, g_strdup_printf (_("ring: %s"),
                                                quo_declared_name (fields[palette->deadline].id)));
   if (frame->radius >= QUO_NETWORK_NAME_RADIUS)
@@ -509,8 +509,12 @@ draw_moving (QuoNetworkFrame *frame)
     quo_network_draw_messages (frame);
   if (frame->radius >= QUO_NETWORK_NAME_RADIUS)
     {
-      quo_network_draw_clients (frame);
+      /* A crowd has no free place for a client, whose name must not be covered. */
+      if (frame->has_names)
+        quo_network_draw_clients (frame);
       quo_network_draw_nodes (frame);
+      if (!frame->has_names)
+        quo_network_draw_clients (frame);
     }
   else
     quo_network_draw_dots (frame);

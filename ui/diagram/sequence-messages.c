@@ -490,7 +490,8 @@ count_band (QuoFrame *frame,
   for (guint32 i = from; i < to; i += step)
     {
       guint node = quo_trace_node (self->trace, i);
-      if (node == G_MAXUINT || !quo_frame_sees_column (frame, node))
+      if (node == G_MAXUINT || !quo_frame_sees_column (frame, node)
+          || !quo_frame_shows (frame, i))
         continue;
       guint column = self->column_of[node] - frame->column_from;
       ret_events[column] += each;
