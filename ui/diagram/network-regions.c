@@ -4,7 +4,7 @@
 
 #include "diagram/network-private.h"
 
-#define PADDING   7.0
+#define PADDING   11.0
 #define NAME_ROOM 16.0
 
 typedef struct
@@ -65,8 +65,8 @@ draw_plate (QuoNetworkFrame *frame,
                  NAME_ROOM };
 
   quo_scene_add_rectangle (frame->scene,
-                           QUO_PEN (.style = QUO_STYLE_INFO, .paint = QUO_PAINT_FILL,
-                                    .opacity = 0.08f, .title = plate->name),
+                           QUO_PEN (.style = QUO_STYLE_INFO, .paint = QUO_PAINT_STROKE,
+                                    .width = 1, .opacity = 0.45f, .title = plate->name),
                            plate->left, plate->top, plate->right - plate->left,
                            plate->bottom - plate->top, 10);
   if (!quo_labeler_is_free (frame->self->labeler, &box))

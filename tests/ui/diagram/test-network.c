@@ -352,6 +352,31 @@ among_many_those_of_the_sentence_have_names (void)
   g_assert_cmpuint (fixture_count (second, "^ *text .*\"n104\""), ==, 1);
 }
 
+/* West has the nodes at 0.1 and 0.3. East's one node stands beside them, or between. */
+static void
+regions_are_named_where_they_stand_apart (void)
+{
+  for (guint is_apart = 0; is_apart < 2; is_apart++)
+    {
+      g_autofree char *json = g_strdup_printf (
+        "{'quorate': 1, 'protocol': 'raft', 'until': '1ms', 'nodes': ["
+        " {'id': 'A', 'region': 'West', 'at': [0.1, 0.5]},"
+        " {'id': 'B', 'region': 'West', 'at': [0.3, 0.5]},"
+        " {'id': 'C', 'region': 'East', 'at': [%s, 0.5]}], 'network': {'topology': {'regions':"
+        " {'West': {'West': '1ms', 'East': '9ms'}, 'East': {'East': '1ms'}}}}}",
+        is_apart ? "0.9" : "0.2");
+      g_autoptr(QuoRun) run = fixture_run (g_strdelimit (json, "'", '"'));
+      g_autoptr(QuoDiagram) diagram = fixture_diagram ("network", run);
+      g_autoptr(QuoScene) scene
+        = fixture_draw (diagram, &(QuoView) { .width = 900, .height = 600, .zoom = 1 });
+      guint n = 0;
+
+      for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+        n += g_strcmp0 (quo_scene_get_text (scene, i), "West") == 0;
+      g_assert_cmpuint (n, ==, is_apart);
+    }
+}
+
 int
 main (int   argc,
       char *argv[])
@@ -377,5 +402,7 @@ main (int   argc,
                    legend_of_dots_names_who_does_not_know);
   g_test_add_func ("/ui/diagram/network/among-many-those-of-the-sentence-have-names",
                    among_many_those_of_the_sentence_have_names);
+  g_test_add_func ("/ui/diagram/network/regions-are-named-where-they-stand-apart",
+                   regions_are_named_where_they_stand_apart);
   return g_test_run ();
 }
