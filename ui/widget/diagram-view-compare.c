@@ -8,6 +8,9 @@
 
 #include <glib/gi18n-lib.h>
 
+/* The line keeps off the words of an action that comes at the same time, px. */
+#define CLEARANCE 4
+
 static gboolean
 is_in_both (guint64 thing, gpointer user_data)
 {
@@ -34,7 +37,7 @@ quo_diagram_view_mark_differences (QuoDiagramView *self)
       || !quo_diagram_strip (self->diagram, view, self->parting, 0, &strip))
     return;
 
-  double place = strip.from - (strip.is_sideways ? view->x : view->y);
+  double place = strip.from + CLEARANCE - (strip.is_sideways ? view->x : view->y);
 
   if (place < strip.head || place > (strip.is_sideways ? view->width : view->height))
     return;

@@ -59,6 +59,11 @@ two_runs_share_one_clock (Fixture *fixture, gconstpointer data)
   /* They part where the node crashes. */
   press_button (strip, "first difference");
   g_assert_cmpint (quo_document_time (fixture->document), ==, QUO_SECOND);
+
+  g_autofree char *picture
+    = quo_scene_to_text (quo_diagram_view_scene (quo_pane_diagram_view (second)));
+
+  g_assert_nonnull (strstr (picture, "first difference"));
   g_object_unref (other);
 
   gtk_toggle_button_set_active (GTK_TOGGLE_BUTTON (find_button (strip, "Compare")),
