@@ -86,6 +86,27 @@ promised_model (const QuoJson *expectation)
   return quo_json_text (quo_json_get (expectation, "model"));
 }
 
+/* A single client seldom sees an old value. Where the protocol has reads, one more client
+ * reads beside the last node. */
+static QuoScenario *
+with_reader (QuoScenario *scenario)
+{
+  guint nth = quo_scenario_n_values (scenario, "/clients");
+  g_autofree char *path = g_strdup_printf ("/clients/%u/at", nth);
+  g_autofree char *node = quo_scenario_participant (scenario, quo_scenario_n_nodes (scenario) - 1);
+  g_autoptr (QuoScenario) added = NULL;
+  QuoScenario *placed = NULL;
+
+  if (nth == 1)
+    added = quo_scenario_with_item (
+      scenario, "/clients", nth,
+      "{\"id\": \"onlooker\", \"workload\": {\"rate\": \"10/s\", \"reads\": 1}}", NULL);
+  if (added != NULL)
+    placed = quo_scenario_with_value (added, path, node, NULL);
+
+  return placed != NULL ? placed : quo_scenario_ref (scenario);
+}
+
 /**
  * quo_contradiction_find:
  * @scenario: a scenario
@@ -104,18 +125,21 @@ quo_contradiction_find (QuoScenario         *scenario,
 
   if (quo_scenario_n_nodes (scenario) > NODES_MAX)
     return NULL;
+
+  g_autoptr (QuoScenario) watched = with_reader (scenario);
+
   for (guint i = 0; i < quo_json_length (expect); i++)
     {
       const char *model = promised_model (quo_json_nth (expect, i));
       g_autoptr (QuoScenario) broken
-        = model != NULL ? search_briefly (scenario, model, is_cancelled) : NULL;
+        = model != NULL ? search_briefly (watched, model, is_cancelled) : NULL;
       g_autoptr (QuoContradiction) self = NULL;
 
       if (broken == NULL)
         continue;
       self = g_new0 (QuoContradiction, 1);
       self->model = g_strdup (model);
-      find_remedy (self, scenario, broken, is_cancelled);
+      find_remedy (self, watched, broken, is_cancelled);
 
       return is_cancelled != NULL && g_atomic_int_get (is_cancelled) ? NULL
                                                                      : g_steal_pointer (&self);

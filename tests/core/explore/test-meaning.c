@@ -72,8 +72,7 @@ local_reads_contradict_linearizability (void)
   g_autoptr (QuoScenario) local = parse (
     "'protocol': 'raft', 'nodes': [{'id': 'A'}, {'id': 'B'}, {'id': 'C'}],"
     "'options': {'reads': 'local'}, 'expect': [{'model': 'linearizable'}], 'clients': ["
-    "  {'id': 'a', 'at': 'A', 'workload': {'rate': '20/s', 'reads': 0}},"
-    "  {'id': 'b', 'at': 'B', 'workload': {'rate': '20/s', 'reads': 1}}]");
+    "  {'id': 'a', 'at': 'A', 'workload': {'rate': '20/s', 'reads': 0}}]");
   g_autoptr (QuoContradiction) found = quo_contradiction_find (local, NULL);
   g_autoptr (QuoScenario) indexed
     = quo_scenario_with_value (local, "/options/reads", "read-index", NULL);
