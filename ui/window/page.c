@@ -3,6 +3,7 @@
 #include "window/page-private.h"
 
 #include "scenario/imported.h"
+#include "scenario/view.h"
 #include "widget/names.h"
 #include "widget/text-size.h"
 
@@ -172,6 +173,8 @@ on_asking (QuoPage *self)
 static char *
 choose_right_view (QuoPage *self, QuoScenario *scenario)
 {
+  static const char *const for_many[] = { "spread", "states" };
+
   for (guint i = 0; i < quo_scenario_n_story (scenario); i++)
     {
       const char *view = quo_scenario_story (scenario, i)->show;
@@ -180,9 +183,10 @@ choose_right_view (QuoPage *self, QuoScenario *scenario)
           && quo_diagram_class_find (view) != NULL)
         return g_strdup (view);
     }
-  if (quo_scenario_n_nodes (scenario) > COLUMNS_MAX
-      && quo_diagram_class_find ("spread") != NULL)
-    return g_strdup ("spread");
+  for (guint i = 0; i < G_N_ELEMENTS (for_many); i++)
+    if (quo_scenario_n_nodes (scenario) > COLUMNS_MAX
+        && quo_view_is_offered (for_many[i], &quo_scenario_protocol (scenario)->declaration))
+      return g_strdup (for_many[i]);
   return quo_settings_get_string (self->settings, "right-view");
 }
 

@@ -55,11 +55,26 @@ a_far_match_is_reached_when_the_search_ends (Fixture *fixture, gconstpointer dat
   g_assert_cmpint (quo_document_time (fixture->document), ==, 500 * QUO_MILLISECOND);
 }
 
+static void
+a_crowd_opens_in_two_different_views (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GFile) file = write_file (
+    fixture, "crowd.quorate.json",
+    "{\"quorate\": 1, \"protocol\": \"raft\", \"until\": \"1ms\", \"nodes\": {\"count\": 200}}");
+  QuoPane *right = quo_page_pane (quo_window_page (fixture->window), 1);
+
+  g_assert_true (quo_window_open (fixture->window, file));
+  quo_document_wait (fixture->document);
+  g_assert_cmpstr (quo_diagram_view_diagram_class (quo_pane_diagram_view (right))->id, !=,
+                   "network");
+}
+
 int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
     { "a-thread-makes-the-same-picture", a_thread_makes_the_same_picture },
+    { "a-crowd-opens-in-two-different-views", a_crowd_opens_in_two_different_views },
     { "a-far-match-is-reached-when-the-search-ends", a_far_match_is_reached_when_the_search_ends },
   };
 
