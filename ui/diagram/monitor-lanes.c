@@ -8,8 +8,10 @@
 #include "diagram/axis.h"
 
 #include <glib/gi18n-lib.h>
+#include <math.h>
 
 #define GRID_ROOM  26.0 /* px between help lines */
+#define BAR_WIDTH  2.0f /* px of a step of a jagged curve */
 #define DENSE_STEP 2.5  /* px for each point of a curve with very many */
 
 static double
@@ -92,6 +94,31 @@ trace_curve (const QuoMonitorFrame *frame,
   return curve;
 }
 
+/* Makes steps on whole px of a curve, each as high as the curve gets there. */
+static void
+square_off (const QuoMonitorFrame *frame,
+            GArray                *curve)
+{
+  gsize n;
+  g_autofree QuoPoint *p = g_array_steal (curve, &n);
+  double end = MIN (p[n - 1].x, frame->edge);
+  guint next = 1;
+
+  for (float x = floorf (p[0].x); x < end; x += BAR_WIDTH)
+    {
+      float y = G_MAXFLOAT;
+
+      for (; next + 1 < n && p[next].x < x + BAR_WIDTH; next++)
+        y = MIN (y, p[next].y);
+
+      float part = (x + BAR_WIDTH - p[next - 1].x) / MAX (p[next].x - p[next - 1].x, 1e-3f);
+      y = floorf (MIN (y, p[next - 1].y + MIN (part, 1) * (p[next].y - p[next - 1].y)));
+
+      QuoPoint step[] = { { x, y }, { x + BAR_WIDTH, y } };
+      g_array_append_vals (curve, step, 2);
+    }
+}
+
 static void
 draw_curve (QuoMonitorFrame *frame,
             guint            lane,
@@ -101,6 +128,12 @@ draw_curve (QuoMonitorFrame *frame,
   g_autoptr(GArray) curve = trace_curve (frame, lane, node);
   double top = lane_top (frame, lane), zero = lag_y (frame, lane, 0);
   double limit = CLAMP (lag_y (frame, lane, self->threshold), top, zero);
+  /* A line that turns every few px cannot be followed, and is slow to paint. */
+  gboolean is_jagged = curve->len > MAX (frame->edge - frame->gutter, 100) / BAR_WIDTH;
+
+  if (is_jagged)
+    square_off (frame, curve);
+
   guint n = curve->len;
   if (n < 2)
     return;
@@ -122,10 +155,11 @@ draw_curve (QuoMonitorFrame *frame,
       QuoStyle style = part == 0 ? QUO_STYLE_CURVE : QUO_STYLE_BAD;
       quo_scene_add_polygon (frame->scene,
                              QUO_PEN (.style = style, .paint = QUO_PAINT_FILL,
-                                      .opacity = part == 0 ? 0.16f : 0.24f),
+                                      .opacity = is_jagged ? 0.7f : part == 0 ? 0.16f : 0.24f),
                              (const QuoPoint *) curve->data, n + 2);
-      quo_scene_add_polyline (frame->scene, QUO_PEN (.style = style, .width = 1.6f),
-                              (const QuoPoint *) curve->data, n);
+      if (!is_jagged)
+        quo_scene_add_polyline (frame->scene, QUO_PEN (.style = style, .width = 1.6f),
+                                (const QuoPoint *) curve->data, n);
       quo_scene_pop_clip (frame->scene);
     }
 }

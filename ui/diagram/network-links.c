@@ -9,6 +9,7 @@
 
 #define LINKS_MAX     1200
 #define MESSAGES_MAX  500  /* drawn; of more every so many */
+#define TAGS_MAX      100  /* more are dots, which are painted many times faster */
 #define LABELS_MAX    40
 #define LANE          5.0  /* px to the right of the link's middle */
 #define TRACE_BACK    4000 /* events that are looked through for recent losses */
@@ -396,7 +397,10 @@ draw_message (QuoNetworkFrame *frame,
     .paint = spec->is_reply ? QUO_PAINT_SOFT : QUO_PAINT_FILL,
     .dash = QUO_DASH_SOLID, .id = id, .title = title->str
   };
-  quo_scene_add_mark (frame->scene, pen, QUO_MARK_TAG, x, y, size, turns);
+  if (self->sends->len > TAGS_MAX && !frame->has_names)
+    quo_scene_add_ellipse (frame->scene, pen, x, y, size / 3, size / 3);
+  else
+    quo_scene_add_mark (frame->scene, pen, QUO_MARK_TAG, x, y, size, turns);
   if (frame->view->selected == id || frame->view->hovered == id)
     {
       quo_scene_set_layer (frame->scene, QUO_LAYER_OVERLAY);

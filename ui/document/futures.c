@@ -9,6 +9,8 @@
 
 /* More would not be told apart. */
 #define FUTURES_MAX 50
+/* To free a run of more events takes a good part of a frame. */
+#define FREED_AT_ONCE 200000
 
 struct _QuoFutures
 {
@@ -23,6 +25,30 @@ G_DEFINE_FINAL_TYPE (QuoFutures, quo_futures, G_TYPE_OBJECT)
 
 static guint changed_signal;
 
+static gpointer
+unref_run (gpointer run)
+{
+  quo_run_unref (run);
+  return NULL;
+}
+
+static gboolean
+unref_on_thread (gpointer run)
+{
+  g_thread_unref (g_thread_new ("quorate-free", unref_run, run));
+  return G_SOURCE_REMOVE;
+}
+
+/* A long run is freed on a thread, when the views have let go of it too. */
+static void
+release (QuoRun *run)
+{
+  if (quo_trace_length (quo_run_trace (run)) > FREED_AT_ONCE)
+    g_idle_add_full (G_PRIORITY_DEFAULT, unref_on_thread, run, NULL);
+  else
+    quo_run_unref (run);
+}
+
 static void
 future_free (gpointer data)
 {
@@ -31,7 +57,7 @@ future_free (gpointer data)
   g_free (self->name);
   g_free (self->finding);
   quo_scenario_unref (self->scenario);
-  g_clear_pointer (&self->run, quo_run_unref);
+  g_clear_pointer (&self->run, release);
   g_free (self);
 }
 
@@ -70,7 +96,7 @@ keep_within_bounds (QuoFutures *self)
         continue;
       bytes += quo_trace_bytes (quo_run_trace (future->run));
       if (bytes > QUO_FUTURES_BYTES && (int) i - 1 != self->current)
-        g_clear_pointer (&future->run, quo_run_unref);
+        g_clear_pointer (&future->run, release);
     }
 }
 
@@ -107,7 +133,7 @@ on_run (QuoFutures *self)
   future = nth_future (self, (guint) self->current);
   if (future->run != run)
     {
-      g_clear_pointer (&future->run, quo_run_unref);
+      g_clear_pointer (&future->run, release);
       future->run = quo_run_ref (run);
       quo_scenario_unref (future->scenario);
       future->scenario = quo_scenario_ref (scenario);

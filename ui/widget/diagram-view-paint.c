@@ -29,9 +29,14 @@ make_image_node (QuoDiagramView *self, cairo_surface_t *surface)
   if (native != NULL
       && GSK_IS_CAIRO_RENDERER (gtk_native_get_renderer (native)))
     {
+      static const cairo_user_data_key_t image_key;
       GskRenderNode *node = gsk_cairo_node_new (&bounds);
       cairo_t *cr = gsk_cairo_node_get_draw_context (node);
 
+      /* The recording would copy an image that goes before it does. */
+      cairo_surface_set_user_data (cairo_get_target (cr), &image_key,
+                                   cairo_surface_reference (surface),
+                                   (cairo_destroy_func_t) cairo_surface_destroy);
       cairo_scale (cr, bounds.size.width / width, bounds.size.height / height);
       cairo_set_source_surface (cr, surface, 0, 0);
       cairo_pattern_set_filter (cairo_get_source (cr), CAIRO_FILTER_NEAREST);

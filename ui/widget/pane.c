@@ -97,6 +97,18 @@ show_wanted (QuoPane *self)
   self->is_filling = FALSE;
 }
 
+static gboolean
+has_titles (QuoPane *self, GtkStringList *titles)
+{
+  GtkStringList *own = GTK_STRING_LIST (gtk_drop_down_get_model (self->chooser));
+
+  /* Past its end a list has NULL. */
+  for (guint i = 0; own != NULL && i <= g_list_model_get_n_items (G_LIST_MODEL (titles)); i++)
+    if (g_strcmp0 (gtk_string_list_get_string (own, i), gtk_string_list_get_string (titles, i)))
+      return FALSE;
+  return own != NULL;
+}
+
 /* Only views that have something to show of this run can be chosen. */
 static void
 fill_chooser (QuoPane *self)
@@ -129,7 +141,8 @@ fill_chooser (QuoPane *self)
   /* Not one run but many: it opens a page of its own. */
   if (!quo_run_is_recorded (run) && quo_scenario_evidence (quo_run_scenario (run)) == NULL)
     gtk_string_list_append (titles, _ ("Spectrum…"));
-  gtk_drop_down_set_model (self->chooser, G_LIST_MODEL (titles));
+  if (!has_titles (self, titles))
+    gtk_drop_down_set_model (self->chooser, G_LIST_MODEL (titles));
   if (self->offered->len > 0)
     {
       const QuoDiagramClass *klass

@@ -191,6 +191,10 @@ place_label (QuoScrubber *self, Mark *mark)
   double width = gtk_widget_get_width (GTK_WIDGET (self));
   int text_width = 0;
 
+  /* Hundreds of marks in a row may say the same. */
+  if (mark->layout == NULL && mark > &g_array_index (self->marks, Mark, 0)
+      && g_str_equal (mark[-1].mark.label, mark->mark.label))
+    g_set_object (&mark->layout, mark[-1].layout);
   if (mark->layout == NULL)
     {
       mark->layout

@@ -672,6 +672,14 @@ enable (QuoWindow *self, const char *name, gboolean is_enabled)
   g_simple_action_set_enabled (G_SIMPLE_ACTION (action), is_enabled);
 }
 
+/* GTK builds the popover anew even for the same menu, which takes milliseconds. */
+static void
+set_export_menu (QuoWindow *self, GMenuModel *menu)
+{
+  if (gtk_menu_button_get_menu_model (GTK_MENU_BUTTON (self->export_button)) != menu)
+    gtk_menu_button_set_menu_model (GTK_MENU_BUTTON (self->export_button), menu);
+}
+
 void
 quo_window_update_actions (QuoWindow *self)
 {
@@ -732,8 +740,7 @@ quo_window_update_actions (QuoWindow *self)
   gtk_widget_set_visible (self->undo_button, is_page || place == QUO_PLACE_STRATEGY);
   gtk_widget_set_visible (self->redo_button, is_page || place == QUO_PLACE_STRATEGY);
   gtk_widget_set_visible (self->export_button, is_page || has_drawing);
-  gtk_menu_button_set_menu_model (GTK_MENU_BUTTON (self->export_button),
-                                  has_drawing ? self->drawing_menu : self->export_menu);
+  set_export_menu (self, has_drawing ? self->drawing_menu : self->export_menu);
   enable (self, "choose-program",
           is_page && quo_scenario_has_programs (quo_document_scenario (self->document)));
   gtk_widget_set_visible (self->program_banner, is_page);
