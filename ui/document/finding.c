@@ -293,11 +293,14 @@ quo_document_find_next (QuoDocument *self, int direction)
     item = quo_trace_find (quo_run_trace (self->run), self->time);
   if (!find_around (self, (guint32) item + (is_at && direction > 0), direction, &item))
     return FALSE;
+  /* Nobody need show the old selection at the new time. */
+  g_object_freeze_notify (G_OBJECT (self));
   if (!is_recorded)
     quo_document_set_time (self, quo_trace_time (quo_run_trace (self->run),
                                                  (guint32) item));
   quo_document_select_second (self, 0);
   quo_document_select (self, ((is_recorded ? THING_OPERATION : THING_EVENT) << THING_BITS)
                                | item);
+  g_object_thaw_notify (G_OBJECT (self));
   return TRUE;
 }

@@ -73,6 +73,25 @@ quo_inspector_begin (QuoInspector *self)
   self->cursor = gtk_widget_get_first_child (GTK_WIDGET (self->lines));
 }
 
+static gboolean
+on_tip (GtkWidget *widget, int x, int y, gboolean is_keyboard, GtkTooltip *tooltip)
+{
+  const char *text = g_object_get_data (G_OBJECT (widget), "quo-tip");
+
+  gtk_tooltip_set_text (tooltip, text);
+  return text != NULL && *text != '\0';
+}
+
+/* gtk_widget_set_tooltip_text () asks the display where the pointer is, each time. */
+static void
+set_tip (GtkWidget *widget, const char *text)
+{
+  if (!gtk_widget_get_has_tooltip (widget))
+    g_signal_connect (widget, "query-tooltip", G_CALLBACK (on_tip), NULL);
+  gtk_widget_set_has_tooltip (widget, TRUE);
+  g_object_set_data_full (G_OBJECT (widget), "quo-tip", g_strdup (text), g_free);
+}
+
 void
 quo_inspector_field (QuoInspector *self,
                      const char *name,
@@ -103,8 +122,10 @@ quo_inspector_field (QuoInspector *self,
   label = gtk_widget_get_next_sibling (key);
   gtk_label_set_text (GTK_LABEL (key), name);
   gtk_label_set_text (GTK_LABEL (label), value);
-  gtk_widget_set_tooltip_text (key, hint);
-  gtk_widget_set_tooltip_text (label, value);
+  set_tip (key, hint);
+  gtk_accessible_update_property (GTK_ACCESSIBLE (key), GTK_ACCESSIBLE_PROPERTY_DESCRIPTION,
+                                  hint != NULL ? hint : "", -1);
+  set_tip (label, value);
   set_tone (label, css_class);
   if (g_strcmp0 (css_class, "tone-bad") == 0)
     gtk_widget_add_css_class (line, "alarm");
@@ -198,7 +219,7 @@ quo_inspector_link (QuoInspector *self, const char *text, guint32 event)
   gtk_label_set_text (GTK_LABEL (gtk_button_get_child (GTK_BUTTON (line))),
                       text);
   quo_set_name (line, text);
-  gtk_widget_set_tooltip_text (line, text);
+  set_tip (line, text);
   g_object_set_data (G_OBJECT (line), "quo-event", GSIZE_TO_POINTER (event));
 }
 
