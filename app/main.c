@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* The desktop program. */
+
 #include "places.h"
 #include "window/application.h"
 

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* What all commands share: their options, their input and their errors. */
+
 #include "cli.h"
 
 #include "base/error.h"

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* The command "convert": a run in the notation of another tool. */
+
 #include "reading.h"
 
 #include "base/file.h"

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* The command "export": a view as a picture. */
+
 #include "cli.h"
 #include "reading.h"
 

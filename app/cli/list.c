@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* The command "list": the scenarios that ship. */
+
 #include "cli.h"
 
 /**

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* Writes a drawn scene to the file that a command was given. */
+
 #include "picture.h"
 
 #include "export/export.h"

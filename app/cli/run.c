@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* The command "run": it simulates a scenario and reports what happened. */
+
 #include "cli.h"
 #include "reading.h"
 

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* The command "script": random faults as actions of a script. */
+
 #include "cli.h"
 
 /**

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* The command "validate": it reads files without running them. */
+
 #include "cli.h"
 #include "reading.h"
 

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* The command "views": which views a scenario has. */
+
 #include "cli.h"
 #include "reading.h"
 

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* What the readers of strategies and of the table of databases share. */
+
 #include "advise/reading-private.h"
 
 #include "advise/databases.h"

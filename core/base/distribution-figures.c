@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The mean and the cumulative function of a distribution. */
+
 #include "base/distribution-private.h"
 
 #include "base/exact.h"

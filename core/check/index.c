@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* Numbers values from 0, in the order in which they first come. */
+
 #include "check/check-private.h"
 
 static guint32

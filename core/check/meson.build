@@ -1,13 +1,12 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 check_sources = files (
-  'causal-many.c',
+  'causal-objects.c',
   'causal.c',
   'check.c',
   'convergence.c',
   'explain.c',
   'finding.c',
   'flatten.c',
-  'follows.c',
   'growing.c',
   'happens-before.c',
   'index.c',
@@ -30,6 +29,7 @@ check_sources = files (
   'transaction-sentence.c',
   'transactions.c',
   'verdict.c',
+  'writes-follow-reads.c',
   'zones.c',
 )
 

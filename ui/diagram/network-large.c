@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* A network of very many nodes, each drawn as a dot. */
+
 #include "diagram/network-private.h"
 
 #include <math.h>

@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Where the nodes and clients of the network view stand. */
+
 #include "diagram/network-private.h"
 
 #include "diagram/layout.h"

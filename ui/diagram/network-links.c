@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The links of the network view, their cuts and the messages on them. */
+
 #include "diagram/network-private.h"
 
 #include "diagram/axis.h"

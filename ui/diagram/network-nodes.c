@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The nodes and clients of the network view. */
+
 #include "diagram/network-private.h"
 
 #include "sim/describe.h"

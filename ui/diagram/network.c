@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The network view: nodes, links and the messages in flight at the time shown. */
+
 #include "diagram/network-private.h"
 
 #include "sim/describe.h"

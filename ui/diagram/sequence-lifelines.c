@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The lifelines of a sequence diagram, and their heads. */
+
 #include "diagram/sequence-private.h"
 
 #include "diagram/holding.h"

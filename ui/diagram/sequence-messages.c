@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The arrows of a sequence diagram, or their density where they are too many. */
+
 #include "diagram/sequence-private.h"
 
 #include "evidence/declarations.h"

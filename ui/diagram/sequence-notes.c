@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Notes, actions and steps of the story in a sequence diagram. */
+
 #include "diagram/sequence-private.h"
 
 #include "evidence/declarations.h"

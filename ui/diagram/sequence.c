@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The sequence diagram: time runs downwards, and each participant has a lifeline. */
+
 #include "diagram/sequence-private.h"
 
 #include "diagram/axis.h"

@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Breaks a text into lines of a given width. */
+
 #include "diagram/wrap.h"
 
 #include <pango/pango.h>

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* Edits of the document, and the way back to the scenario that is shown. */
+
 #include "document/document-private.h"
 
 void

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* Which step of the story belongs to the time shown. */
+
 #include "document/document-private.h"
 
 #include "scenario/program.h"

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* The time shown. The run is extended when that time comes near its end. */
+
 #include "document/document-private.h"
 
 /* One slice of simulating ahead: well below a frame at a million events a second. */

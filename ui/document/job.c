@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* Simulates a scenario on a worker thread. */
+
 #include "document/document-private.h"
 
 struct _QuoJob

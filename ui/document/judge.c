@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* Judges a run on a worker thread. */
+
 #include "document/document-private.h"
 
 #include "sim/trace-read.h"

@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Paints a scene with cairo. */
+
 #include "scene/painter.h"
 
 #include <math.h>

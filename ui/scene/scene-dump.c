@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* A scene as text, which tests compare. */
+
 #include "scene/scene-private.h"
 
 #include <math.h>

@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What can be asked of a finished scene. */
+
 #include "scene/scene-private.h"
 
 #include <math.h>

@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The styles of a scene as the classes of an SVG file. */
+
 #include "scene/metrics-private.h"
 #include "scene/svg-private.h"
 

@@ -1,4 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Writes a scene as SVG. */
+
 #include "scene/svg-private.h"
 
 #include <math.h>

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* What the pointer and the keyboard do in a diagram. */
+
 #include "widget/diagram-view-private.h"
 #include "scenario/imported.h"
 #include "widget/thing-menu.h"

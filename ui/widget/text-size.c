@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* How much larger than usual the desktop's text is. */
+
 #include "widget/text-size.h"
 
 /**

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* Starts the program, and gives each file that is opened its window. */
+
 #include "window/application.h"
 
 #include "identity.h"

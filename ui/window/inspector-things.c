@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* The inspector's rows for each kind of thing that can be selected. */
+
 #include "window/inspector-private.h"
 
 #include "base/error.h"

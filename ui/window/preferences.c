@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* The dialog of preferences. */
+
 #include "window/preferences.h"
 
 #include "widget/names.h"

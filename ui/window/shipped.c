@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* Where the data that ships with the program is. */
+
 #include "window/shipped.h"
 
 #include "window/gallery.h"

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* The actions of the window, and when each is enabled. */
+
 #include "window/window-private.h"
 
 #include "scenario/imported.h"

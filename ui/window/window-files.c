@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* Opening files, and the menu of recent ones. */
+
 #include "window/window-private.h"
 
 #include "window/log-form.h"

@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* Entering and leaving the presentation. */
+
 #include "window/window-private.h"
 
 static void
