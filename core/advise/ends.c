@@ -261,19 +261,3 @@ quo_end_spec (QuoEnd end)
 
   return &ends[end];
 }
-
-/**
- * quo_end_find:
- * @id: (nullable): an end's id
- *
- * Returns: the #QuoEnd, or -1 when there is none of that name
- */
-int
-quo_end_find (const char *id)
-{
-  for (int i = 0; id != NULL && i < QUO_N_ENDS; i++)
-    if (strcmp (ends[i].id, id) == 0)
-      return i;
-
-  return -1;
-}

@@ -106,7 +106,6 @@ typedef struct
 
 const QuoQuestionSpec *quo_question_spec     (QuoQuestion        question);
 const QuoEndSpec      *quo_end_spec          (QuoEnd             end);
-int                    quo_end_find          (const char        *id);
 void                   quo_answers_init      (QuoAnswers        *self);
 gboolean               quo_answers_add       (QuoAnswers        *self,
                                               const char        *id,

@@ -378,24 +378,6 @@ quo_strategy_to_json (QuoStrategy *self)
 }
 
 /**
- * quo_strategy_save:
- * @self: a strategy
- * @path: a file, which is replaced whole or left as it is
- * @error: return location
- *
- * Returns: whether it was written
- */
-gboolean
-quo_strategy_save (QuoStrategy  *self,
-                   const char   *path,
-                   GError      **error)
-{
-  g_autofree char *text = quo_strategy_to_json (self);
-
-  return quo_file_replace (path, text, strlen (text), error);
-}
-
-/**
  * quo_strategy_translate:
  * @text: (nullable): the name of a kind of data, or its reason
  *

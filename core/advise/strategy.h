@@ -39,9 +39,6 @@ void               quo_strategy_unref         (QuoStrategy        *self);
 gboolean           quo_strategy_equal         (QuoStrategy        *self,
                                                QuoStrategy        *other);
 char              *quo_strategy_to_json       (QuoStrategy        *self);
-gboolean           quo_strategy_save          (QuoStrategy        *self,
-                                               const char         *path,
-                                               GError            **error);
 
 const char        *quo_strategy_translate     (const char         *text);
 const char        *quo_strategy_title         (QuoStrategy        *self);

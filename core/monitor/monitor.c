@@ -405,20 +405,6 @@ quo_monitor_n_nodes (QuoMonitor *self)
 }
 
 /**
- * quo_monitor_is_replica:
- * @self: a monitor
- * @node: index of a node
- *
- * Returns: whether it has to have, or has had, something that others have too
- */
-gboolean
-quo_monitor_is_replica (QuoMonitor *self,
-                        guint       node)
-{
-  return self->replicas[node].is_replica;
-}
-
-/**
  * quo_monitor_points:
  * @self: a monitor
  * @node: index of a node

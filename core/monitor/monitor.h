@@ -86,8 +86,6 @@ QuoMonitor        *quo_monitor_new          (QuoSim               *sim);
 void               quo_monitor_free         (QuoMonitor           *self);
 void               quo_monitor_extend       (QuoMonitor           *self);
 guint              quo_monitor_n_nodes      (QuoMonitor           *self);
-gboolean           quo_monitor_is_replica   (QuoMonitor           *self,
-                                             guint                 node);
 const QuoLagPoint *quo_monitor_points       (QuoMonitor           *self,
                                              guint                 node,
                                              guint                *ret_n);

@@ -332,8 +332,6 @@ const QuoTable *quo_cluster_table      (const QuoCluster *self,
 guint           quo_cluster_n_nodes    (const QuoCluster *self);
 QuoTime         quo_cluster_now        (const QuoCluster *self);
 gconstpointer   quo_cluster_options    (const QuoCluster *self);
-gboolean        quo_cluster_has_fault  (const QuoCluster *self,
-                                        guint             fault);
 gconstpointer   quo_cluster_state      (const QuoCluster *self,
                                         guint             node);
 gboolean        quo_cluster_is_up      (const QuoCluster *self,

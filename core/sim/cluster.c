@@ -62,20 +62,6 @@ quo_cluster_options (const QuoCluster *self)
 }
 
 /**
- * quo_cluster_has_fault:
- * @self: a cluster
- * @fault: index of a known fault
- *
- * Returns: whether the scenario switched it on
- */
-gboolean
-quo_cluster_has_fault (const QuoCluster *self,
-                       guint             fault)
-{
-  return (self->sim->config->faults >> fault & 1) != 0;
-}
-
-/**
  * quo_cluster_state:
  * @self: a cluster
  * @node: index of a node

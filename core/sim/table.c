@@ -116,18 +116,6 @@ quo_table_n_rows (const QuoTable *self)
 }
 
 /**
- * quo_table_n_columns:
- * @self: a table
- *
- * Returns: how many columns a row has
- */
-guint
-quo_table_n_columns (const QuoTable *self)
-{
-  return self->n_columns;
-}
-
-/**
  * quo_table_written:
  * @self: a table
  *

@@ -18,7 +18,6 @@ QuoTable     *quo_table_new      (guint           n_columns);
 QuoTable     *quo_table_copy     (const QuoTable *self);
 void          quo_table_free     (QuoTable       *self);
 guint         quo_table_n_rows   (const QuoTable *self);
-guint         quo_table_n_columns (const QuoTable *self);
 gsize         quo_table_written  (const QuoTable *self);
 void          quo_table_set      (QuoTable       *self,
                                   gint64          key,

@@ -84,32 +84,6 @@ quo_export_format_by_path (const char       *path,
   return FALSE;
 }
 
-/**
- * quo_export_format_to_name:
- *
- * Returns: (transfer none): the format's name, which is its extension too
- */
-const char *
-quo_export_format_to_name (QuoExportFormat format)
-{
-  g_return_val_if_fail (format < G_N_ELEMENTS (formats), NULL);
-
-  return formats[format].name;
-}
-
-/**
- * quo_export_format_to_media_type:
- *
- * Returns: (transfer none): the format's media type, for the clipboard
- */
-const char *
-quo_export_format_to_media_type (QuoExportFormat format)
-{
-  g_return_val_if_fail (format < G_N_ELEMENTS (formats), NULL);
-
-  return formats[format].media_type;
-}
-
 static const QuoTheme *
 theme_of (const QuoExportOptions *options)
 {

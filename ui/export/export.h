@@ -53,8 +53,6 @@ gboolean    quo_export_format_by_name (const char              *name,
 gboolean    quo_export_format_by_path (const char              *path,
                                        QuoExportFormat         *ret_format,
                                        GError                 **error);
-const char *quo_export_format_to_name (QuoExportFormat          format);
-const char *quo_export_format_to_media_type (QuoExportFormat    format);
 
 GPtrArray  *quo_export_draw           (QuoDiagram              *diagram,
                                        const QuoPicture        *picture,

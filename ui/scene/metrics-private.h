@@ -20,6 +20,5 @@ PangoLayout *quo_metrics_get_layout   (QuoMetrics *self,
                                        const char *text);
 guint        quo_metrics_get_n_layouts (QuoMetrics *self);
 gboolean     quo_font_is_bold         (QuoFont     font);
-double       quo_font_get_size        (QuoFont     font);
 
 G_END_DECLS

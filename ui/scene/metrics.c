@@ -54,12 +54,6 @@ quo_font_is_bold (QuoFont font)
   return fonts[font].bold;
 }
 
-double
-quo_font_get_size (QuoFont font)
-{
-  return fonts[font].size;
-}
-
 static guint
 hash_layout (gconstpointer key)
 {

@@ -302,17 +302,6 @@ quo_pane_init (QuoPane *self)
 }
 
 /**
- * quo_pane_new:
- *
- * Returns: (transfer floating): a pane of no document
- */
-GtkWidget *
-quo_pane_new (void)
-{
-  return g_object_new (QUO_TYPE_PANE, NULL);
-}
-
-/**
  * quo_pane_set_document:
  * @document: (nullable): whose run is shown
  */

@@ -12,7 +12,6 @@ G_DECLARE_FINAL_TYPE (QuoPane, quo_pane, QUO, PANE, GtkWidget)
 
 /* Property, with notify: "view" (string, a diagram's id). */
 
-GtkWidget      *quo_pane_new          (void);
 void            quo_pane_set_document (QuoPane      *self,
                                        QuoDocument  *document);
 void            quo_pane_set_theme    (QuoPane      *self,

@@ -681,17 +681,6 @@ quo_scrubber_init (QuoScrubber *self)
 }
 
 /**
- * quo_scrubber_new:
- *
- * Returns: (transfer floating): a time line of no document
- */
-GtkWidget *
-quo_scrubber_new (void)
-{
-  return g_object_new (QUO_TYPE_SCRUBBER, NULL);
-}
-
-/**
  * quo_scrubber_set_document:
  * @document: (nullable): whose time is shown and moved
  */

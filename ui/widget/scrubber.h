@@ -13,7 +13,6 @@ G_BEGIN_DECLS
 #define QUO_TYPE_SCRUBBER (quo_scrubber_get_type ())
 G_DECLARE_FINAL_TYPE (QuoScrubber, quo_scrubber, QUO, SCRUBBER, GtkWidget)
 
-GtkWidget *quo_scrubber_new          (void);
 void       quo_scrubber_set_document (QuoScrubber  *self,
                                       QuoDocument  *document);
 void       quo_scrubber_set_theme    (QuoScrubber  *self,

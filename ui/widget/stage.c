@@ -211,18 +211,6 @@ quo_stage_set_diagram (QuoStage *self, const char *id)
 }
 
 /**
- * quo_stage_diagram:
- *
- * Returns: (transfer none) (nullable): the id of the diagram that is shown
- */
-const char *
-quo_stage_diagram (QuoStage *self)
-{
-  g_return_val_if_fail (QUO_IS_STAGE (self), NULL);
-  return self->klass != NULL ? self->klass->id : NULL;
-}
-
-/**
  * quo_stage_set_theme:
  * @theme: what to paint with
  */

@@ -21,7 +21,6 @@ void        quo_stage_set_document  (QuoStage     *self,
                                      QuoDocument  *document);
 void        quo_stage_set_diagram   (QuoStage     *self,
                                      const char   *id);
-const char *quo_stage_diagram       (QuoStage     *self);
 void        quo_stage_set_theme     (QuoStage     *self,
                                      QuoThemeKind  theme);
 void        quo_stage_set_text_size (QuoStage     *self,

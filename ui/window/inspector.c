@@ -519,17 +519,6 @@ quo_inspector_init (QuoInspector *self)
 }
 
 /**
- * quo_inspector_new:
- *
- * Returns: (transfer floating): an inspector of no document
- */
-GtkWidget *
-quo_inspector_new (void)
-{
-  return g_object_new (QUO_TYPE_INSPECTOR, NULL);
-}
-
-/**
  * quo_inspector_set_document:
  * @document: whose selection is shown; to be called once
  */

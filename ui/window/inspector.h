@@ -13,7 +13,6 @@ G_BEGIN_DECLS
 #define QUO_TYPE_INSPECTOR (quo_inspector_get_type ())
 G_DECLARE_FINAL_TYPE (QuoInspector, quo_inspector, QUO, INSPECTOR, GtkWidget)
 
-GtkWidget *quo_inspector_new          (void);
 void       quo_inspector_set_document (QuoInspector *self,
                                        QuoDocument  *document);
 void       quo_inspector_set_theme    (QuoInspector *self,

@@ -339,17 +339,6 @@ quo_page_init (QuoPage *self)
 }
 
 /**
- * quo_page_new:
- *
- * Returns: (transfer floating): a page of no document
- */
-GtkWidget *
-quo_page_new (void)
-{
-  return g_object_new (QUO_TYPE_PAGE, NULL);
-}
-
-/**
  * quo_page_set_document:
  * @document: what is shown
  * @player: what plays it, a step each frame

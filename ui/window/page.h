@@ -16,7 +16,6 @@ G_BEGIN_DECLS
 #define QUO_TYPE_PAGE (quo_page_get_type ())
 G_DECLARE_FINAL_TYPE (QuoPage, quo_page, QUO, PAGE, GtkWidget)
 
-GtkWidget    *quo_page_new           (void);
 void          quo_page_set_document  (QuoPage      *self,
                                       QuoDocument  *document,
                                       QuoPlayer    *player,

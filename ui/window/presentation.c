@@ -305,18 +305,6 @@ quo_presentation_stage (QuoPresentation *self)
 }
 
 /**
- * quo_presentation_strip:
- *
- * Returns: (transfer none): the sentence
- */
-QuoStoryStrip *
-quo_presentation_strip (QuoPresentation *self)
-{
-  g_return_val_if_fail (QUO_IS_PRESENTATION (self), NULL);
-  return self->strip;
-}
-
-/**
  * quo_presentation_press:
  * @keyval: a key
  *

@@ -15,7 +15,6 @@ G_DECLARE_FINAL_TYPE (QuoPresentation, quo_presentation, QUO, PRESENTATION, GtkW
 GtkWidget     *quo_presentation_new   (QuoDocument     *document,
                                        QuoPlayer       *player);
 QuoStage      *quo_presentation_stage (QuoPresentation *self);
-QuoStoryStrip *quo_presentation_strip (QuoPresentation *self);
 void           quo_presentation_press (QuoPresentation *self,
                                        guint            keyval);
 

@@ -659,17 +659,6 @@ quo_sidebar_init (QuoSidebar *self)
 }
 
 /**
- * quo_sidebar_new:
- *
- * Returns: (transfer floating): a column of no document
- */
-GtkWidget *
-quo_sidebar_new (void)
-{
-  return g_object_new (QUO_TYPE_SIDEBAR, NULL);
-}
-
-/**
  * quo_sidebar_set_document:
  * @document: what is shown; to be called once
  */

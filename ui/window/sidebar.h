@@ -16,7 +16,6 @@ G_DECLARE_FINAL_TYPE (QuoSidebar, quo_sidebar, QUO, SIDEBAR, GtkWidget)
 /* Activates "win.seek", "win.select", "win.ask", "win.edit-action" and
  * "win.delete-action". */
 
-GtkWidget *quo_sidebar_new          (void);
 void       quo_sidebar_set_document (QuoSidebar  *self,
                                      QuoDocument *document);
 void       quo_sidebar_set_theme    (QuoSidebar  *self,

@@ -286,17 +286,6 @@ quo_start_page_init (QuoStartPage *self)
 }
 
 /**
- * quo_start_page_new:
- *
- * Returns: (transfer floating): a page that is empty until it is loaded
- */
-GtkWidget *
-quo_start_page_new (void)
-{
-  return g_object_new (QUO_TYPE_START_PAGE, NULL);
-}
-
-/**
  * quo_start_page_load:
  * @theme: what the pictures are painted with
  *

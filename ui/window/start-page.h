@@ -12,7 +12,6 @@ G_DECLARE_FINAL_TYPE (QuoStartPage, quo_start_page, QUO, START_PAGE, GtkWidget)
 
 /* Signal: "chosen" (GFile *file, gboolean is_from_gallery). */
 
-GtkWidget  *quo_start_page_new       (void);
 void        quo_start_page_load      (QuoStartPage *self,
                                       QuoThemeKind  theme);
 void        quo_start_page_stop      (QuoStartPage *self);

@@ -159,17 +159,6 @@ quo_transport_init (QuoTransport *self)
 }
 
 /**
- * quo_transport_new:
- *
- * Returns: (transfer floating): a bar of no document
- */
-GtkWidget *
-quo_transport_new (void)
-{
-  return g_object_new (QUO_TYPE_TRANSPORT, NULL);
-}
-
-/**
  * quo_transport_set_document:
  * @document: whose time is shown
  * @player: what plays it

@@ -11,7 +11,6 @@ G_BEGIN_DECLS
 #define QUO_TYPE_TRANSPORT (quo_transport_get_type ())
 G_DECLARE_FINAL_TYPE (QuoTransport, quo_transport, QUO, TRANSPORT, GtkWidget)
 
-GtkWidget   *quo_transport_new          (void);
 void         quo_transport_set_document (QuoTransport *self,
                                          QuoDocument  *document,
                                          QuoPlayer    *player);
