@@ -5,7 +5,7 @@
 #include "advise.h"
 #include "picture.h"
 
-#include "diagram/choice.h"
+#include "diagram/guide-path.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -299,7 +299,7 @@ write_picture (const QuoAnswers *answers,
   g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
   g_autoptr (QuoScene) scene = quo_scene_new (metrics);
 
-  quo_choice_draw (answers, scene);
+  quo_guide_path_draw (answers, scene);
 
   return quo_cli_draw (scene, path);
 }

@@ -2,7 +2,7 @@
 
 #include "window/end-panel.h"
 
-#include "diagram/promise.h"
+#include "diagram/model-sketch.h"
 #include "widget/drawing.h"
 #include "widget/names.h"
 #include "widget/parts.h"
@@ -458,7 +458,7 @@ quo_end_panel_set_end (QuoEndPanel *self, QuoEnd end)
   self->end = end;
   gtk_label_set_text (GTK_LABEL (self->title), _ (spec->title));
   gtk_label_set_text (GTK_LABEL (self->summary), _ (spec->summary));
-  quo_promise_draw (end, promise);
+  quo_model_sketch_draw (end, promise);
   quo_drawing_set_scene (self->promise, promise);
   fill_reasons (self, spec);
   fill_uses (self, spec);

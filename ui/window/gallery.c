@@ -4,7 +4,7 @@
 
 #include "advise/strategy.h"
 #include "diagram/picture.h"
-#include "diagram/plan.h"
+#include "diagram/strategy-map.h"
 #include "scene/painter.h"
 #include "window/gallery-order.h"
 #include "window/shipped.h"
@@ -544,7 +544,7 @@ draw_strategy (QuoGallery *self, QuoStrategy *strategy)
   g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
   g_autoptr (QuoScene) scene = quo_scene_new (metrics);
 
-  quo_plan_draw (strategy, NULL, scene);
+  quo_strategy_map_draw (strategy, NULL, scene);
   return paint (self, scene,
                 MIN (QUO_THUMBNAIL_WIDTH / quo_scene_get_width (scene),
                      QUO_THUMBNAIL_HEIGHT / quo_scene_get_height (scene)));

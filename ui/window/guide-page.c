@@ -2,7 +2,7 @@
 
 #include "window/guide-page.h"
 
-#include "diagram/choice.h"
+#include "diagram/guide-path.h"
 #include "widget/names.h"
 #include "widget/parts.h"
 
@@ -309,6 +309,6 @@ quo_guide_page_draw (QuoGuidePage *self)
   g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
   QuoScene *scene = quo_scene_new (metrics);
 
-  quo_choice_draw (quo_way_answers (self->way), scene);
+  quo_guide_path_draw (quo_way_answers (self->way), scene);
   return scene;
 }

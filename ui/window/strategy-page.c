@@ -2,7 +2,7 @@
 
 #include "window/strategy-page.h"
 
-#include "diagram/plan.h"
+#include "diagram/strategy-map.h"
 #include "widget/beside.h"
 #include "widget/names.h"
 #include "widget/parts.h"
@@ -516,7 +516,7 @@ quo_strategy_page_draw (QuoStrategyPage *self)
   g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
   QuoScene *scene = quo_scene_new (metrics);
 
-  quo_plan_draw (strategy_of (self), self->databases, scene);
+  quo_strategy_map_draw (strategy_of (self), self->databases, scene);
   return scene;
 }
 

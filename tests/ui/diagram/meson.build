@@ -8,7 +8,7 @@ diagram_fixture_lib = static_library (
 foreach name : [
   'axis',
   'callouts',
-  'choice',
+  'guide-path',
   'cost',
   'find',
   'fold',
@@ -21,7 +21,7 @@ foreach name : [
   'monitor',
   'network',
   'picture',
-  'plan',
+  'strategy-map',
   'reach',
   'rows',
   'sequence',

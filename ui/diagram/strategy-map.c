@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "diagram/plan.h"
+#include "diagram/strategy-map.h"
 
 #include "diagram/wrap.h"
 
@@ -187,7 +187,7 @@ draw_title (const Frame *frame,
 }
 
 /**
- * quo_plan_draw:
+ * quo_strategy_map_draw:
  * @strategy: a strategy
  * @databases: (nullable): the table, when the settings are to be shown too
  * @scene: is filled
@@ -196,9 +196,9 @@ draw_title (const Frame *frame,
  * @databases the picture has no title, and is small.
  */
 void
-quo_plan_draw (QuoStrategy        *strategy,
-               const QuoDatabases *databases,
-               QuoScene           *scene)
+quo_strategy_map_draw (QuoStrategy        *strategy,
+                       const QuoDatabases *databases,
+                       QuoScene           *scene)
 {
   Frame frame = { strategy, databases, scene, quo_scene_get_metrics (scene),
                   databases != NULL ? COLUMN_FULL : COLUMN_BRIEF };

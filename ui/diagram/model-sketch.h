@@ -8,7 +8,7 @@
 
 G_BEGIN_DECLS
 
-void quo_promise_draw (QuoEnd    end,
-                       QuoScene *scene);
+void quo_model_sketch_draw (QuoEnd    end,
+                            QuoScene *scene);
 
 G_END_DECLS

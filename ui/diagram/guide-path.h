@@ -13,7 +13,7 @@ G_BEGIN_DECLS
   ((G_GUINT64_CONSTANT (1) << 32) | (guint64) (question) << 8 | (answer))
 #define QUO_CHOICE_END_ID(end) ((G_GUINT64_CONSTANT (2) << 32) | (guint64) (end))
 
-void quo_choice_draw (const QuoAnswers *answers,
-                      QuoScene         *scene);
+void quo_guide_path_draw (const QuoAnswers *answers,
+                          QuoScene         *scene);
 
 G_END_DECLS

@@ -4,8 +4,8 @@
 
 #include "apart.h"
 
-#include "diagram/plan.h"
-#include "diagram/promise.h"
+#include "diagram/strategy-map.h"
+#include "diagram/model-sketch.h"
 
 #include <string.h>
 
@@ -39,7 +39,7 @@ every_promise_has_its_place (void)
       g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
       g_autoptr (QuoScene) scene = quo_scene_new (metrics);
 
-      quo_promise_draw ((QuoEnd) e, scene);
+      quo_model_sketch_draw ((QuoEnd) e, scene);
       g_test_message ("%s", quo_end_spec ((QuoEnd) e)->id);
       assert_all_has_its_place (scene);
     }
@@ -80,7 +80,7 @@ settings_are_written_out (void)
         g_autoptr (QuoScene) scene = quo_scene_new (metrics);
         g_autofree char *texts = NULL;
 
-        quo_plan_draw (kept, databases, scene);
+        quo_strategy_map_draw (kept, databases, scene);
         assert_all_has_its_place (scene);
         texts = read_texts (scene);
         for (guint k = 0; k < quo_strategy_n_kinds (kept); k++)
@@ -108,7 +108,7 @@ small_picture_has_every_kind_of_data (void)
   g_autoptr (QuoScene) scene = quo_scene_new (metrics);
   guint n_cards = 0;
 
-  quo_plan_draw (strategy, NULL, scene);
+  quo_strategy_map_draw (strategy, NULL, scene);
   assert_all_has_its_place (scene);
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
     n_cards += quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_RECTANGLE;
@@ -120,10 +120,10 @@ main (int   argc,
       char *argv[])
 {
   g_test_init (&argc, &argv, NULL);
-  g_test_add_func ("/ui/diagram/plan/every-promise-has-its-place",
+  g_test_add_func ("/ui/diagram/strategy-map/every-promise-has-its-place",
                    every_promise_has_its_place);
-  g_test_add_func ("/ui/diagram/plan/settings-are-written-out", settings_are_written_out);
-  g_test_add_func ("/ui/diagram/plan/small-picture-has-every-kind-of-data",
+  g_test_add_func ("/ui/diagram/strategy-map/settings-are-written-out", settings_are_written_out);
+  g_test_add_func ("/ui/diagram/strategy-map/small-picture-has-every-kind-of-data",
                    small_picture_has_every_kind_of_data);
 
   return g_test_run ();

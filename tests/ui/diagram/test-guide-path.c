@@ -4,7 +4,7 @@
 
 #include "apart.h"
 
-#include "diagram/choice.h"
+#include "diagram/guide-path.h"
 
 static QuoScene *
 draw (QuoEnd end)
@@ -14,7 +14,7 @@ draw (QuoEnd end)
   QuoAnswers answers;
 
   quo_answers_for_end (&answers, end);
-  quo_choice_draw (&answers, scene);
+  quo_guide_path_draw (&answers, scene);
 
   return scene;
 }
@@ -60,8 +60,8 @@ main (int   argc,
       char *argv[])
 {
   g_test_init (&argc, &argv, NULL);
-  g_test_add_func ("/ui/diagram/choice/every-text-has-its-place", every_text_has_its_place);
-  g_test_add_func ("/ui/diagram/choice/every-other-end-is-shown",
+  g_test_add_func ("/ui/diagram/guide-path/every-text-has-its-place", every_text_has_its_place);
+  g_test_add_func ("/ui/diagram/guide-path/every-other-end-is-shown",
                    every_other_end_is_shown);
 
   return g_test_run ();

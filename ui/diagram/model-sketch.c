@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "diagram/promise.h"
+#include "diagram/model-sketch.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -183,7 +183,7 @@ find_before (const Promise *promise,
 }
 
 /**
- * quo_promise_draw:
+ * quo_model_sketch_draw:
  * @end: an end of the guide
  * @scene: is filled
  *
@@ -191,8 +191,8 @@ find_before (const Promise *promise,
  * dashed may be seen, and need not.
  */
 void
-quo_promise_draw (QuoEnd    end,
-                  QuoScene *scene)
+quo_model_sketch_draw (QuoEnd    end,
+                       QuoScene *scene)
 {
   const Promise *promise;
   double right = NAMES + N_SLOTS * SLOT;

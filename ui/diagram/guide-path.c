@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "diagram/choice.h"
+#include "diagram/guide-path.h"
 
 #include "diagram/wrap.h"
 
@@ -247,7 +247,7 @@ draw_result (const Frame      *frame,
 }
 
 /**
- * quo_choice_draw:
+ * quo_guide_path_draw:
  * @answers: what was answered
  * @scene: is filled
  *
@@ -255,8 +255,8 @@ draw_result (const Frame      *frame,
  * is reached.
  */
 void
-quo_choice_draw (const QuoAnswers *answers,
-                 QuoScene         *scene)
+quo_guide_path_draw (const QuoAnswers *answers,
+                     QuoScene         *scene)
 {
   Frame frame = { answers, scene, quo_scene_get_metrics (scene) };
   QuoQuestion path[QUO_N_QUESTIONS];

@@ -8,8 +8,8 @@
 
 G_BEGIN_DECLS
 
-void quo_plan_draw (QuoStrategy        *strategy,
-                    const QuoDatabases *databases,
-                    QuoScene           *scene);
+void quo_strategy_map_draw (QuoStrategy        *strategy,
+                            const QuoDatabases *databases,
+                            QuoScene           *scene);
 
 G_END_DECLS
