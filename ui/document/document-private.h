@@ -67,6 +67,7 @@ struct _QuoDocument
   QuoTime time;
   QuoTime ahead;
   guint extend_source;
+  guint n_holds; /* threads of views that read the run */
   guint64 selection;
   guint64 second_selection;
 

@@ -15,7 +15,7 @@ on_extend (gpointer user_data)
   guint32 length = quo_trace_length (quo_run_trace (self->run));
   QuoTime end = quo_run_end (self->run);
 
-  if (end >= target || quo_run_status (self->run) != QUO_SIM_MORE)
+  if (end >= target || self->n_holds > 0 || quo_run_status (self->run) != QUO_SIM_MORE)
     {
       self->extend_source = 0;
       quo_document_judge (self);
@@ -37,7 +37,7 @@ void
 quo_document_extend_soon (QuoDocument *self)
 {
   if (self->run == NULL || self->job != NULL || self->extend_source != 0
-      || !quo_document_is_endless (quo_document_scenario (self))
+      || self->n_holds > 0 || !quo_document_is_endless (quo_document_scenario (self))
       || quo_run_status (self->run) != QUO_SIM_MORE
       || quo_run_end (self->run) >= self->time + self->ahead)
     return;
@@ -213,4 +213,32 @@ quo_document_select_second (QuoDocument *self, guint64 thing)
     return;
   self->second_selection = thing;
   quo_document_notify (self, QUO_DOCUMENT_SECOND_SELECTION);
+}
+
+/**
+ * quo_document_hold_run:
+ * @self: a document
+ *
+ * The run does not grow until quo_document_release_run() was called as often, so that
+ * another thread may read it.
+ */
+void
+quo_document_hold_run (QuoDocument *self)
+{
+  g_return_if_fail (QUO_IS_DOCUMENT (self));
+
+  self->n_holds++;
+}
+
+/**
+ * quo_document_release_run:
+ * @self: a document whose run is held
+ */
+void
+quo_document_release_run (QuoDocument *self)
+{
+  g_return_if_fail (QUO_IS_DOCUMENT (self) && self->n_holds > 0);
+
+  self->n_holds--;
+  quo_document_extend_soon (self);
 }

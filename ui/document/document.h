@@ -186,4 +186,7 @@ quo_document_is_modified (QuoDocument *self)
   return quo_draft_is_modified (QUO_DRAFT (self));
 }
 
+void quo_document_hold_run    (QuoDocument *self);
+void quo_document_release_run (QuoDocument *self);
+
 G_END_DECLS

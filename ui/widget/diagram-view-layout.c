@@ -16,6 +16,7 @@
 struct _QuoLayoutJob
 {
   QuoDiagramView *owner; /* of the main thread; NULL: nobody waits any more */
+  QuoDocument *document; /* of the main thread; its run is held */
   GThread *thread;
   gboolean follows;
 
@@ -39,6 +40,8 @@ hand_over (gpointer data)
   g_clear_pointer (&job->view.find, quo_find_unref);
   quo_metrics_unref (job->metrics);
   quo_run_unref (job->run);
+  quo_document_release_run (job->document);
+  g_object_unref (job->document);
   g_free (job);
   return G_SOURCE_REMOVE;
 }
@@ -68,8 +71,9 @@ start (QuoDiagramView *self, QuoRun *run, gboolean follows)
   *job = (QuoLayoutJob){
     .owner = self, .follows = follows, .klass = self->klass, .run = quo_run_ref (run),
     .metrics = quo_metrics_ref (self->metrics), .view = self->view,
-    .diagram = g_steal_pointer (&self->diagram),
+    .diagram = g_steal_pointer (&self->diagram), .document = g_object_ref (self->document),
   };
+  quo_document_hold_run (self->document);
   if (job->view.opened != NULL)
     g_array_ref (job->view.opened);
   if (job->view.find != NULL)
@@ -80,8 +84,7 @@ start (QuoDiagramView *self, QuoRun *run, gboolean follows)
   quo_diagram_view_invalidate (self, TRUE);
 }
 
-/* Makes the diagram if there is none, and brings it in line with what is folded. A run that
- * can still grow is not for two threads. */
+/* Makes the diagram if there is none, and brings it in line with what is folded. */
 void
 quo_diagram_view_lay_out (QuoDiagramView *self, gboolean follows)
 {
@@ -92,7 +95,6 @@ quo_diagram_view_lay_out (QuoDiagramView *self, gboolean follows)
 
   quo_diagram_view_drop_layout (self);
   if (is_offered && quo_trace_length (quo_run_trace (run)) > EVENTS_AT_ONCE
-      && quo_run_status (run) != QUO_SIM_MORE
       && (self->diagram == NULL || self->klass->prepare != NULL))
     {
       start (self, run, follows);

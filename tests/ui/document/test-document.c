@@ -326,6 +326,25 @@ endless_run_grows_ahead_of_the_time (void)
     quo_trace_length (quo_run_trace (quo_document_run (document))), >, length);
 }
 
+static void
+held_run_does_not_grow (void)
+{
+  g_autoptr (QuoDocument) document = document_of (ENDLESS);
+  QuoTime first = quo_document_end (document);
+
+  quo_document_set_time (document, first);
+  quo_document_hold_run (document);
+  do
+    quo_document_wait_for_verdicts (document);
+  while (g_main_context_iteration (NULL, FALSE));
+  g_assert_cmpint (quo_document_end (document), ==, first);
+
+  quo_document_release_run (document);
+  while (g_main_context_iteration (NULL, FALSE))
+    continue;
+  g_assert_cmpint (quo_document_end (document), >, first);
+}
+
 /* As somebody does who looks for the end of a run that has none. */
 static void
 jumps_to_the_end_do_not_run_away (void)
@@ -507,6 +526,7 @@ main (int argc, char **argv)
     { "time-stays-within-the-run", time_stays_within_the_run },
     { "endless-run-grows-ahead-of-the-time",
       endless_run_grows_ahead_of_the_time },
+    { "held-run-does-not-grow", held_run_does_not_grow },
     { "jumps-to-the-end-do-not-run-away", jumps_to_the_end_do_not_run_away },
     { "selection-survives-what-comes-after-it",
       selection_survives_what_comes_after_it },
