@@ -134,6 +134,14 @@ on_exec (QuoThread *thread)
         && ((QuoThread *) threads->pdata[i])->process == thread->process)
       g_ptr_array_remove_index (threads, i);
   end_vfork (thread->tracee, thread->tid);
+
+  /* Until its first exec the process is a copy of the host. Its allocator may have looked
+   * at the real clock any number of times, and the program must not notice that. */
+  if (thread->tracee->starts_at == QUO_TIME_NEVER)
+    return;
+  thread->tracee->clock = thread->tracee->starts_at;
+  thread->tracee->starts_at = QUO_TIME_NEVER;
+  thread->n_idle = 0;
 }
 
 static void
@@ -422,6 +430,7 @@ start (QuoChild           *child,
   self->timers = g_array_new (FALSE, FALSE, sizeof (QuoTimer));
   g_array_set_clear_func (self->timers, clear_timer);
   self->seed = input->seed;
+  self->starts_at = MAX (0, input->now);
   self->next_pid = FIRST_PID + PIDS_A_NODE * input->node + input->seed % (PIDS_A_NODE / 2);
   thread = quo_thread_new (self, add_process (self, child->pid, 0), child->pid);
   status = wait_for (child->pid);

@@ -63,6 +63,7 @@ typedef struct
   GPtrArray *threads;   /* QuoThread; the one whose turn was longest ago is first */
   GArray    *timers;    /* QuoTimer */
   QuoTime    clock;     /* monotonic, ns; it may be a little ahead of the simulation */
+  QuoTime    starts_at; /* the clock for the first exec; then QUO_TIME_NEVER */
   QuoTime    offset;    /* of the time of day, ns */
   guint64    seed;
   guint64    n_draws;
