@@ -483,8 +483,12 @@ const QuoForm quo_form_other_run = {
   .kind = QUO_FORM_OBJECT, .keys = other_keys,
   .expected = N_("an object with what another run has"),
 };
+/* What the program writes for itself is not translated. */
+static const QuoForm recorded_form = {
+  .kind = QUO_FORM_STRING, .n_max = 1000, .expected = N_("a text"),
+};
 static const QuoKey told_keys[] = {
-  { "story", &title_form, REQ, N_("a digest of the story") },
+  { "story", &recorded_form, REQ, N_("a digest of the story") },
   { "with", &quo_form_other_run, OPT, N_("what that run has instead") },
   { "without", &quo_form_names, OPT, N_("what it does not have") },
   { NULL }
@@ -493,20 +497,17 @@ static const QuoForm told_form = {
   .kind = QUO_FORM_OBJECT, .keys = told_keys,
   .expected = N_("an object with “story”, “with” and “without”"),
 };
-static const QuoForm recording_line_form = {
-  .kind = QUO_FORM_STRING, .n_max = 1000, .expected = N_("a text"),
-};
 static const QuoForm recording_form = {
-  .kind = QUO_FORM_ARRAY, .item = &recording_line_form,
+  .kind = QUO_FORM_ARRAY, .item = &recorded_form,
   .expected = N_("an array of texts"),
 };
 static const QuoKey record_keys[] = {
-  { "version", &title_form, REQ, N_("of the program that saved the file") },
-  { "scenario", &title_form, OPT, N_("a digest of what the scenario said then") },
-  { "run", &title_form, OPT, N_("the digest of its run") },
+  { "version", &recorded_form, REQ, N_("of the program that saved the file") },
+  { "scenario", &recorded_form, OPT, N_("a digest of what the scenario said then") },
+  { "run", &recorded_form, OPT, N_("the digest of its run") },
   { "told-of", &told_form, OPT,
     N_("how the run differs that the story was written for, where it is another") },
-  { "program", &recording_line_form, OPT,
+  { "program", &recorded_form, OPT,
     N_("the name of the recorded program; it is shown and never run") },
   { "recording", &recording_form, OPT, N_("what that program did, compressed") },
   { NULL }
