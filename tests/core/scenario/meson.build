@@ -12,7 +12,7 @@ foreach name : [
   'difference',
   'edit',
   'history',
-  'foreign',
+  'wrong-format',
   'isolation',
   'layout',
   'path',

@@ -22,7 +22,9 @@ static const struct
   const char *message; /* after the name */
 } files[] = {
   { "picture", "\x89PNG\r\n\x1a\n\x01\x02", BINARY },
-  { "mermaid-diagram", "sequenceDiagram\n  A->>B: hello\n", TEXT },
+  { "mermaid-diagram", "sequenceDiagram\n  A->>B: hello\n",
+    "the trace of another tool: it can be shown, but not simulated or changed" },
+  { "letter", "Dear Bob,\n", TEXT },
   { "history-in-edn", "{:type :invoke, :f :read, :process 0}\n", OTHER },
   { "history-in-lines",
     "{\"type\": \"invoke\", \"f\": \"read\"}\n{\"type\": \"ok\", \"f\": \"read\"}\n",
@@ -75,11 +77,11 @@ main (int    argc,
   for (guint i = 0; i < G_N_ELEMENTS (files); i++)
     {
       g_autofree char *path = g_strdup_printf (
-        "/core/scenario/foreign/%s-is-told-what-it-is", files[i].claim);
+        "/core/scenario/wrong-format/%s-is-told-what-it-is", files[i].claim);
 
       g_test_add_data_func (path, GUINT_TO_POINTER (i), test_file);
     }
-  g_test_add_func ("/core/scenario/foreign/story-cannot-show-a-view-that-is-not-there",
+  g_test_add_func ("/core/scenario/wrong-format/story-cannot-show-a-view-that-is-not-there",
                    test_views);
 
   return g_test_run ();
