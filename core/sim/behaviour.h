@@ -114,12 +114,6 @@ quo_array_bytes (GArray *array)
 }
 
 static inline gsize
-quo_pairs_bytes (GHashTable *map)
-{
-  return map != NULL ? (gsize) g_hash_table_size (map) * 2 * sizeof (gpointer) : 0;
-}
-
-static inline gsize
 quo_pointers_bytes (const GPtrArray *array,
                     gsize            size)
 {
