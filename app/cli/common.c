@@ -62,6 +62,8 @@ quo_cli_parse (const char          *command,
       g_array_append_val (wanted_options, help[0]);
       for (guint i = 0; entries != NULL && entries[i].long_name != NULL; i++)
         g_array_append_val (wanted_options, entries[i]);
+      if (quo_cli_program_option (command) != NULL)
+        g_array_append_vals (wanted_options, quo_cli_program_option (command), 1);
       *ret_exit = QUO_EXIT_OK;
       return FALSE;
     }

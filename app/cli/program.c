@@ -23,6 +23,18 @@ static const GOptionEntry entries[] = {
   { NULL }
 };
 
+/* Returns NULL for a command that runs no programs. */
+const GOptionEntry *
+quo_cli_program_option (const char *command)
+{
+  static const char * const running[] = {
+    "check", "convert", "export", "run", "script", "search", "sweep", "views", NULL
+  };
+  g_autofree char *name = g_strndup (command, strcspn (command, " "));
+
+  return g_strv_contains (running, name) ? entries : NULL;
+}
+
 /* Adds the option if @command has it, and takes it and all behind it off the line. */
 void
 quo_cli_take_program (GOptionContext  *context,
@@ -30,12 +42,7 @@ quo_cli_take_program (GOptionContext  *context,
                       int             *argc,
                       char           **argv)
 {
-  static const char * const running[] = {
-    "check", "convert", "export", "run", "script", "search", "sweep", "views", NULL
-  };
-  g_autofree char *name = g_strndup (command, strcspn (command, " "));
-
-  if (!g_strv_contains (running, name))
+  if (quo_cli_program_option (command) == NULL)
     return;
   g_option_context_add_main_entries (context, entries, GETTEXT_PACKAGE);
   for (int i = 1; i < *argc && !g_str_equal (argv[i], "--"); i++)

@@ -5,6 +5,8 @@
 
 G_BEGIN_DECLS
 
+const GOptionEntry *quo_cli_program_option (const char *command);
+
 void         quo_cli_take_program (GOptionContext  *context,
                                    const char      *command,
                                    int             *argc,
