@@ -366,7 +366,20 @@ add_space_before (Keep          *keep,
       copy (keep, piece->lead, piece->start);
     }
   else if (part->old > 0)
-    copy (keep, piece->lead, piece->start);
+    {
+      int before = g_array_index (parts, Part, nth - 1).old;
+
+      /* A paragraph keeps its empty line when its first key goes. */
+      for (int i = before + 1; form == &quo_form_scenario && before >= 0 && i < part->old;
+           i++)
+        {
+          const Piece *gone = &g_array_index (pieces, Piece, i);
+
+          if (gone->start - gone->lead > piece->start - piece->lead)
+            piece = gone;
+        }
+      copy (keep, piece->lead, piece->start);
+    }
   else
     {
       if (form == &quo_form_scenario && keep->has_paragraphs

@@ -344,6 +344,18 @@ test_left_alone (void)
 }
 
 static void
+test_paragraph (void)
+{
+  g_autoptr (QuoScenario) scenario = parse (
+    "{\n  \"quorate\": 1, \"protocol\": \"raft\", \"nodes\": { \"count\": 1 },\n\n"
+    "  \"script\": [{ \"at\": \"1s\", \"do\": \"heal\" }],\n  \"until\": \"2s\"\n}\n");
+  g_autoptr (QuoScenario) less = quo_scenario_without_action (scenario, 0);
+  g_autofree char *text = quo_scenario_to_json (less);
+
+  g_assert_cmpstr (strchr (text, '}'), ==, "},\n\n  \"until\": \"2s\"\n}\n");
+}
+
+static void
 add_shipped (const char *folder)
 {
   g_autofree char *path = g_test_build_filename (G_TEST_DIST, "..", "data", folder,
@@ -383,6 +395,8 @@ main (int    argc,
   g_test_add_func ("/core/scenario/layout/edited-back-is-the-same-bytes", test_back);
   g_test_add_func ("/core/scenario/layout/item-keeps-its-lines-when-others-go",
                    test_left_alone);
+  g_test_add_func ("/core/scenario/layout/paragraph-outlives-its-first-key",
+                   test_paragraph);
   add_shipped ("scenarios");
   add_shipped ("scenarios/papers");
 
