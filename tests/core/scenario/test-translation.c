@@ -11,6 +11,7 @@
 #include <libintl.h>
 #include <locale.h>
 #include <string.h>
+#include <unistd.h>
 
 static const char file[] =
   "{ \"quorate\": 1, \"title\": \"A title\", \"summary\": \"Says \\\"all\\\"\\nof it\","
@@ -65,6 +66,7 @@ static void
 translate_all (const char *folder, const char *template)
 {
   g_autofree char *place = g_build_filename (folder, "de", "LC_MESSAGES", NULL);
+  g_autofree char *locale = g_build_filename (folder, "de_DE.UTF-8", NULL);
   g_autofree char *po = g_build_filename (folder, "de.po", NULL);
   g_autofree char *command = g_strdup_printf ("msgfmt -o '%s/quorate.mo' '%s'", place, po);
   g_autoptr (GString) text = g_string_new (NULL);
@@ -86,6 +88,11 @@ translate_all (const char *folder, const char *template)
   run (command);
   g_setenv ("LANGUAGE", "de", TRUE);
   setlocale (LC_ALL, "");
+  /* Newer C libraries translate nothing under C.UTF-8, so it gets another name. */
+  g_assert_no_errno (symlink ("/usr/lib/locale/C.utf8", locale));
+  g_setenv ("LOCPATH", folder, TRUE);
+  setlocale (LC_MESSAGES, "de_DE.UTF-8");
+  g_unsetenv ("LOCPATH");
   bindtextdomain (GETTEXT_PACKAGE, folder);
   bind_textdomain_codeset (GETTEXT_PACKAGE, "UTF-8");
   textdomain (GETTEXT_PACKAGE);
