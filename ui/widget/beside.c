@@ -16,10 +16,21 @@ struct _QuoBeside
 
 G_DEFINE_FINAL_TYPE (QuoBeside, quo_beside, GTK_TYPE_WIDGET)
 
+/* Large text may need more than the width that was asked for. */
+static int
+width_of (GtkWidget *child, int wanted)
+{
+  int least = 0;
+
+  gtk_widget_measure (child, GTK_ORIENTATION_HORIZONTAL, -1, &least, NULL, NULL, NULL);
+  return MAX (wanted, least);
+}
+
 static gboolean
 has_room (QuoBeside *self, int width)
 {
-  return width >= self->first_width + GAP + self->second_width;
+  return width >= width_of (self->first, self->first_width) + GAP
+                  + width_of (self->second, self->second_width);
 }
 
 static GtkSizeRequestMode
@@ -44,8 +55,8 @@ quo_beside_measure (GtkWidget *widget,
 
   if (orientation == GTK_ORIENTATION_VERTICAL && for_size >= 0 && is_wide)
     {
-      widths[0] = self->first_width;
-      widths[1] = for_size - self->first_width - GAP;
+      widths[0] = width_of (self->first, self->first_width);
+      widths[1] = for_size - widths[0] - GAP;
     }
   gtk_widget_measure (self->first, orientation, widths[0], &least[0], &usual[0], NULL,
                       NULL);
@@ -54,7 +65,8 @@ quo_beside_measure (GtkWidget *widget,
   if (orientation == GTK_ORIENTATION_HORIZONTAL)
     {
       *minimum = MAX (least[0], least[1]);
-      *natural = MAX (*minimum, self->first_width + GAP + usual[1]);
+      *natural = MAX (*minimum,
+                      width_of (self->first, self->first_width) + GAP + usual[1]);
       return;
     }
   *minimum = is_wide ? MAX (least[0], least[1]) : least[0] + GAP + least[1];
@@ -66,7 +78,7 @@ quo_beside_size_allocate (GtkWidget *widget, int width, int height, int baseline
 {
   QuoBeside *self = QUO_BESIDE (widget);
   gboolean is_wide = has_room (self, width);
-  int first_width = is_wide ? self->first_width : width;
+  int first_width = is_wide ? width_of (self->first, self->first_width) : width;
   int first_height = 0;
   GtkAllocation first = { 0 }, second = { 0 };
 

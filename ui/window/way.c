@@ -59,9 +59,13 @@ make_end (QuoWay *self, QuoEnd end)
 
   GtkLabel *label = GTK_LABEL (gtk_button_get_child (GTK_BUTTON (button)));
 
-  gtk_label_set_wrap (label, TRUE);
-  gtk_label_set_lines (label, 2);
-  gtk_label_set_justify (label, GTK_JUSTIFY_CENTER);
+  /* GTK 4.18 gives a row of such labels a natural height below its least one. */
+  if (gtk_get_minor_version () <= 8)
+    {
+      gtk_label_set_wrap (label, TRUE);
+      gtk_label_set_lines (label, 2);
+      gtk_label_set_justify (label, GTK_JUSTIFY_CENTER);
+    }
   gtk_label_set_ellipsize (label, PANGO_ELLIPSIZE_END);
   gtk_label_set_max_width_chars (label, 1);
   gtk_widget_set_tooltip_text (button, _ (spec->summary));
