@@ -356,12 +356,12 @@ typedef struct
   QuoMap   others;       /* epoch and index to hash, for further entries */
   QuoMap   leaders;      /* epoch to node + 1 */
   GArray  *acknowledged; /* QuoBackupAcknowledged: those that are not lost */
+  GArray  *lost;         /* QuoBackupAcknowledged: those that the latest primary lacks */
   gint64  *epochs;       /* by node, as last seen */
   gint64   top_epoch;    /* the epoch of the latest primary */
   int      top;          /* the latest primary, or QUO_NO_NODE */
   QuoTime  down_since;   /* when that primary crashed, or QUO_TIME_NEVER */
   guint    n_primaries;
-  guint    n_lost;
   gboolean was_cancelled; /* a wait for the backups was cancelled */
 } QuoBackupGhost;
 

@@ -11,6 +11,7 @@ ghost_init (QuoCluster     *cluster,
 {
   self->first = g_array_new (FALSE, TRUE, sizeof (QuoBackupMark));
   self->acknowledged = g_array_new (FALSE, FALSE, sizeof (QuoBackupAcknowledged));
+  self->lost = g_array_new (FALSE, FALSE, sizeof (QuoBackupAcknowledged));
   self->epochs = g_new0 (gint64, quo_cluster_n_nodes (cluster));
   self->top = QUO_NO_NODE;
   self->down_since = QUO_TIME_NEVER;
@@ -45,7 +46,7 @@ count_lost (QuoCluster                  *cluster,
             QuoBackupGhost              *ghost,
             const QuoBackupAcknowledged *entry)
 {
-  ghost->n_lost++;
+  g_array_append_val (ghost->lost, *entry);
   if (is_promised (cluster, ghost))
     quo_cluster_violate (cluster, INVARIANT_ACKNOWLEDGED_KEPT,
                          _("entry %" PRId64 " of epoch %" PRId64 " was acknowledged, but is "
@@ -92,6 +93,22 @@ check_kept (QuoCluster      *cluster,
     }
 }
 
+/* A later primary can have writes that its predecessor lacked. */
+static void
+recover_lost (QuoBackupGhost  *ghost,
+              const QuoBackup *self)
+{
+  for (guint i = ghost->lost->len; i > 0; i--)
+    {
+      QuoBackupAcknowledged fact = g_array_index (ghost->lost, QuoBackupAcknowledged, i - 1);
+
+      if (!has_entry (self, &fact))
+        continue;
+      g_array_remove_index_fast (ghost->lost, i - 1);
+      g_array_append_val (ghost->acknowledged, fact);
+    }
+}
+
 static void
 leads (QuoCluster      *cluster,
        QuoBackupGhost  *ghost,
@@ -118,6 +135,7 @@ leads (QuoCluster      *cluster,
   ghost->top = (int) self->index;
   ghost->down_since = QUO_TIME_NEVER;
   check_kept (cluster, ghost, self);
+  recover_lost (ghost, self);
 }
 
 /* Samples the true lag, which only the latest primary's log can tell. */
@@ -261,7 +279,7 @@ quo_backup_finish (QuoCluster *cluster,
 {
   QuoBackupGhost *self = ghost;
 
-  quo_cluster_sample (cluster, MEASURE_LOST_WRITES, self->n_lost);
+  quo_cluster_sample (cluster, MEASURE_LOST_WRITES, self->lost != NULL ? self->lost->len : 0);
   quo_cluster_sample (cluster, MEASURE_PRIMARIES, self->n_primaries);
 }
 
@@ -274,6 +292,7 @@ quo_backup_clear_ghost (gpointer ghost)
   quo_map_clear (&self->others);
   quo_map_clear (&self->leaders);
   g_clear_pointer (&self->acknowledged, g_array_unref);
+  g_clear_pointer (&self->lost, g_array_unref);
   g_clear_pointer (&self->epochs, g_free);
 }
 
@@ -284,5 +303,6 @@ quo_backup_ghost_bytes (gconstpointer ghost,
   const QuoBackupGhost *self = ghost;
 
   return quo_array_bytes (self->first) + quo_array_bytes (self->acknowledged)
-         + quo_map_bytes (&self->others) + quo_map_bytes (&self->leaders);
+         + quo_array_bytes (self->lost) + quo_map_bytes (&self->others)
+         + quo_map_bytes (&self->leaders);
 }
