@@ -29,9 +29,15 @@ rehearsal_json (JsonBuilder        *builder,
   quo_cli_json_begin_object (builder, "run");
   if (self->scenario != NULL)
     {
+      g_auto (GStrv) unchecked = quo_rehearsal_unchecked (self, FALSE);
+
       quo_cli_json_text (builder, "subject", self->advice.recipe != NULL ? "recipe" : "reference");
       quo_cli_json_text (builder, "protocol",
                          quo_json_get_text (quo_scenario_json (self->scenario), "protocol"));
+      quo_cli_json_begin_array (builder, "unchecked");
+      for (guint i = 0; unchecked[i] != NULL; i++)
+        json_builder_add_string_value (builder, unchecked[i]);
+      json_builder_end_array (builder);
     }
   quo_cli_json_text (builder, "problem", self->problem);
   quo_cli_json_int (builder, "kept", self->n_kept);

@@ -196,6 +196,10 @@ print_tuning (const GArray *all,
               guint         n_replicas)
 {
   g_autoptr (GPtrArray) cells = g_ptr_array_new_with_free_func (g_free);
+  g_autofree char *legend = g_strdup_printf (
+    _("The replication factor is N = %u. A read waits for R replicas, and a write waits for W "
+      "replicas. Latencies are medians."), n_replicas);
+  gboolean has_dash = FALSE;
 
   g_ptr_array_add (cells, g_strdup (_("Stale reads · read latency · write latency")));
   for (guint w = 1; w <= n_replicas; w++)
@@ -203,10 +207,11 @@ print_tuning (const GArray *all,
   for (guint i = 0; i < all->len; i++)
     {
       const QuoTuned *tuned = &g_array_index (all, QuoTuned, i);
-      g_autofree char *read = quo_time_format_short ((QuoTime) tuned->read_latency, 3);
-      g_autofree char *write = quo_time_format_short ((QuoTime) tuned->write_latency, 3);
+      g_autofree char *read = quo_tuned_latency_text (tuned->read_latency);
+      g_autofree char *write = quo_tuned_latency_text (tuned->write_latency);
       g_autofree char *old = quo_tuned_stale_text (tuned, n_replicas);
 
+      has_dash |= isnan (tuned->old) || isnan (tuned->read_latency) || isnan (tuned->write_latency);
       if (i % n_replicas == 0)
         g_ptr_array_add (cells, g_strdup_printf ("R = %u", tuned->reads));
       g_ptr_array_add (cells, g_strdup_printf ("%s · %s · %s", old, read, write));
@@ -214,6 +219,11 @@ print_tuning (const GArray *all,
   g_ptr_array_add (cells, NULL);
   quo_cli_table ((char **) cells->pdata, n_replicas + 1, 1, 0);
   g_print ("\n");
+  quo_cli_wrap (legend, 0);
+  if (has_dash)
+    quo_cli_wrap (_("A dash (–) marks a value that was not measured. A latency requires a "
+                    "successful operation. The share of stale reads requires a read of a key that "
+                    "was successfully written."), 0);
   quo_cli_wrap (_("With R + W > N, every read quorum overlaps the quorum of the latest "
                   "completed write. This does not guarantee linearizability: during a write, "
                   "one read may return the new value and a later read the old value."), 0);

@@ -39,6 +39,53 @@ hides_lost_writes (const QuoRehearsal *self)
 }
 
 /**
+ * quo_rehearsal_unchecked:
+ * @self: a rehearsal with a scenario
+ * @is_translated: whether to return descriptions instead of ids
+ *
+ * Returns: (transfer full): the required properties that its runs did not test
+ */
+GStrv
+quo_rehearsal_unchecked (const QuoRehearsal *self, gboolean is_translated)
+{
+  const QuoNeed *need = &self->advice.need;
+  gboolean is_reference = self->advice.recipe == NULL;
+  gboolean has_transactions = self->end == QUO_END_STRICT_SERIALIZABLE
+                              || self->end == QUO_END_SERIALIZABLE
+                              || self->end == QUO_END_SNAPSHOT_ISOLATION;
+  gboolean has_merges = self->end == QUO_END_MERGED || self->end == QUO_END_CAUSAL_MERGED;
+  const struct
+  {
+    const char *id;
+    const char *title;
+    gboolean is_unchecked;
+  } properties[] = {
+    { "isolation", N_ ("transaction isolation"),
+      need->isolation != QUO_ISOLATES_UNSTATED && !(is_reference && has_transactions) },
+    { "durability", N_ ("durability across failover"), need->is_durable && self->n_failovers == 0 },
+    { "merging", N_ ("merging of concurrent updates"),
+      need->keeps_both && !(is_reference && has_merges) },
+    { "availability", N_ ("write availability during a partition"),
+      need->writes_while_cut && !is_reference },
+    { "offline", N_ ("offline operation"), need->is_offline },
+  };
+  QuoModelSet missing = need->single_key & ~quo_model_set_implied (QUO_MODEL_EVENTUAL);
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+
+  for (guint i = 0; i < QUO_N_MODELS; i++)
+    if (quo_rehearsal_models (self) & (1U << i))
+      missing &= ~quo_model_set_implied ((QuoModel) i);
+  for (guint i = 0; i < QUO_N_MODELS; i++)
+    if (quo_model_set_strongest (missing) & (1U << i))
+      g_strv_builder_add (builder, quo_model_spec ((QuoModel) i)->id);
+  for (guint i = 0; i < G_N_ELEMENTS (properties); i++)
+    if (properties[i].is_unchecked)
+      g_strv_builder_add (builder, is_translated ? _ (properties[i].title) : properties[i].id);
+
+  return g_strv_builder_end (builder);
+}
+
+/**
  * quo_rehearsal_result:
  * @self: a rehearsal
  *
@@ -125,6 +172,18 @@ add_result (GString *text, const QuoRehearsal *self)
 }
 
 static void
+add_unchecked (GString *text, const QuoRehearsal *self)
+{
+  g_auto (GStrv) unchecked = quo_rehearsal_unchecked (self, TRUE);
+  g_autofree char *list = g_strjoinv (", ", unchecked);
+
+  if (unchecked[0] == NULL)
+    return;
+  g_string_append_printf (text, _ ("Required but not checked: %s."), list);
+  g_string_append_c (text, '\n');
+}
+
+static void
 add_recipe (GString *text, const QuoRehearsal *self)
 {
   const char *omits = quo_json_get_text (self->advice.recipe->simulation, "omits");
@@ -135,7 +194,7 @@ add_recipe (GString *text, const QuoRehearsal *self)
     if (models & (1U << i))
       g_string_append_printf (checks, "%s%s", checks->len > 0 ? ", " : "",
                               quo_model_spec ((QuoModel) i)->id);
-  if (quo_rehearsal_counts_lost_writes (self))
+  if (self->n_failovers > 0)
     g_string_append_printf (checks, ", %s", _ ("no lost writes"));
   g_string_append_printf (text,
                           self->is_changed
@@ -185,6 +244,7 @@ quo_rehearsal_describe (const QuoRehearsal *self)
   text = g_string_new (NULL);
   add_result (text, self);
   g_string_append_c (text, '\n');
+  add_unchecked (text, self);
   if (self->advice.recipe != NULL)
     add_recipe (text, self);
   else

@@ -29,6 +29,7 @@ typedef struct
   double         latency;
   double         served;
   int            model;
+  gboolean       has_failover;
 } Note;
 
 typedef struct
@@ -131,17 +132,26 @@ check_model (Note     *self,
   self->model = (int) model;
 }
 
+/* Returns the value of a metric that is sampled once, or 0. */
+static guint
+get_count (QuoRun     *run,
+           const char *metric)
+{
+  QuoSamples *samples;
+  const char *unit;
+
+  if (!quo_run_measure (run, metric, &samples, &unit) || quo_samples_get_n (samples) == 0)
+    return 0;
+
+  return (guint) quo_samples_get_max (samples);
+}
+
 static void
 check_lost_writes (Note   *self,
                    QuoRun *run)
 {
-  QuoSamples *samples;
-  const char *unit;
-  guint n;
+  guint n = get_count (run, "lost-writes");
 
-  if (!quo_run_measure (run, "lost-writes", &samples, &unit) || quo_samples_get_n (samples) == 0)
-    return;
-  n = (guint) quo_samples_get_max (samples);
   if (n == 0)
     return;
   g_free (self->finding);
@@ -174,7 +184,9 @@ examine (QuoRun  *run,
   for (guint i = 0; i < QUO_N_MODELS && self->verdict != QUO_VERDICT_VIOLATED; i++)
     if (models & (1u << i))
       check_model (self, run, (QuoModel) i, all->quiet);
-  if (self->verdict != QUO_VERDICT_VIOLATED && quo_rehearsal_counts_lost_writes (rehearsal))
+  self->has_failover = quo_rehearsal_counts_lost_writes (rehearsal)
+                       && get_count (run, "primaries") > 1;
+  if (self->verdict != QUO_VERDICT_VIOLATED && self->has_failover)
     check_lost_writes (self, run);
 
   return self;
@@ -191,6 +203,7 @@ take_trial (const QuoTrial *trial,
 
   end->latency = (end->latency * n + note->latency) / (n + 1);
   end->served = (end->served * n + note->served) / (n + 1);
+  end->n_failovers += note->has_failover != FALSE;
   if (end->model < 0)
     end->model = note->model;
   if (note->verdict == QUO_VERDICT_HOLDS)
@@ -413,7 +426,7 @@ quo_rehearsals_find (const QuoRehearsals *self,
       const QuoRehearsal *run = g_ptr_array_index (self->runs, i);
 
       if (run->end == kind->end && g_strcmp0 (run->database, database) == 0
-          && (database == NULL || memcmp (&run->advice.need, &need, sizeof need) == 0))
+          && memcmp (&run->advice.need, &need, sizeof need) == 0)
         return run;
     }
 

@@ -27,6 +27,7 @@ typedef struct
   guint        n_kept;      /* runs in which the promise held */
   guint        n_broken;
   guint        n_undecided;
+  guint        n_failovers; /* runs with a failover, if lost writes are counted */
   guint64      broken_seed; /* the first of them */
   char        *finding;     /* what was wrong there, or NULL */
   double       latency;     /* ns, median of the answers before the faults; or NaN */
@@ -68,6 +69,8 @@ void                quo_rehearsals_free    (QuoRehearsals          *self);
 QuoModelSet         quo_rehearsal_models   (const QuoRehearsal     *self);
 gboolean            quo_rehearsal_counts_lost_writes (const QuoRehearsal *self);
 gboolean            quo_rehearsal_assumes_lossless (const QuoRehearsal *self);
+GStrv               quo_rehearsal_unchecked (const QuoRehearsal    *self,
+                                            gboolean                is_translated);
 QuoRehearsalResult  quo_rehearsal_result   (const QuoRehearsal     *self);
 const char         *quo_rehearsal_sign     (const QuoRehearsal     *self);
 char               *quo_rehearsal_describe (const QuoRehearsal     *self);

@@ -4,6 +4,7 @@
 
 #include "advise/databases.h"
 #include "explore/estimate.h"
+#include "json/members.h"
 
 #include <glib/gi18n-lib.h>
 #include <json-glib/json-glib.h>
@@ -97,6 +98,39 @@ spectrum_new (const char     *path,
   return g_steal_pointer (&self);
 }
 
+static const char *
+region_of (const QuoJson *nodes,
+           guint          nth)
+{
+  return quo_json_get_text (quo_json_nth (nodes, nth), "region");
+}
+
+/* The causal store shards its keys if there are several regions and one has several nodes. */
+static void
+explain_shards (QuoSpectrum   *self,
+                const QuoJson *scenario)
+{
+  const QuoJson *nodes = quo_json_get (scenario, "nodes");
+  g_autofree char *start = NULL;
+  gboolean is_shared = FALSE, is_mixed = FALSE;
+
+  for (guint i = 0; i < quo_json_length (nodes); i++)
+    for (guint j = 0; j < i; j++)
+      if (g_strcmp0 (region_of (nodes, i), region_of (nodes, j)) == 0)
+        is_shared = TRUE;
+      else
+        is_mixed = TRUE;
+  if (!is_shared || !is_mixed)
+    return;
+
+  start = g_steal_pointer (&self->workload);
+  self->workload = g_strconcat (
+    start, " ",
+    _("In the Causal pattern, each region stores one copy of each key, sharded across the "
+      "region's nodes. While a node is down, clients in its region cannot access its keys. The "
+      "resulting loss of availability is caused by sharding, not by causal consistency."), NULL);
+}
+
 /**
  * quo_spectrum_new:
  * @patterns_path: the file with the protocol of each pattern
@@ -120,6 +154,7 @@ quo_spectrum_new (const char         *patterns_path,
   if (self == NULL)
     return NULL;
   self->workload = quo_spectrum_load_describe (workload);
+  explain_shards (self, base);
   self->needs_leader_crash = TRUE;
 
   return self;
@@ -174,6 +209,7 @@ quo_spectrum_new_for (const char         *patterns_path,
       "their clients stay at one replica."),
     quo_json_length (quo_json_get (base, "nodes")), count_clients (base),
     changes != NULL && *changes != '\0' ? changes : _("none"));
+  explain_shards (self, base);
   self->damaged_workload = g_strconcat (
     self->workload, " ",
     _("An asterisk (*) marks a guarantee that does not apply to this scenario. Every pattern "

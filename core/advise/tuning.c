@@ -186,6 +186,18 @@ quo_tuned_stale_text (const QuoTuned *self,
   return g_strdup (self->reads + self->writes > n_replicas ? _("impossible") : _("not observed"));
 }
 
+/**
+ * quo_tuned_latency_text:
+ * @latency: a latency of a #QuoTuned
+ *
+ * Returns: (transfer full): the latency, or a dash if no operation completed
+ */
+char *
+quo_tuned_latency_text (double latency)
+{
+  return isnan (latency) ? g_strdup ("–") : quo_time_format_short ((QuoTime) latency, 3);
+}
+
 static char *
 percent (double share)
 {

@@ -32,6 +32,7 @@ GArray *quo_tuning_measure (const char             *patterns_path,
 
 char   *quo_tuned_stale_text (const QuoTuned       *self,
                               guint                 n_replicas);
+char   *quo_tuned_latency_text (double            latency);
 char   *quo_tuned_interval_text (const QuoTuned    *self);
 
 G_END_DECLS

@@ -371,6 +371,57 @@ def advise_states_the_staleness_bound():
             same('against a bound of 2 s' in text, age == 'limit')
 
 
+def advise_names_unchecked_requirements():
+    fresh = ['fresh', 'one-by-one']
+    for needs, words, unchecked in (
+            (fresh, ['--database=postgresql'], []),
+            (fresh, ['--database=postgresql', '--set=script=[]'], ['durability']),
+            (fresh, ['--database=etcd'], ['durability']),
+            (fresh, [], ['durability']),
+            (['may-be-old', 'one-by-one', 'any-order', 'go-on', 'merge'], ['--database=cassandra'],
+             ['durability', 'merging', 'availability'])):
+        words = ['--run', '--seed=1', *words]
+        data, = advise_one(needs, *words, '-fjson').json['data']
+        same((words, data['run']['unchecked']), (words, unchecked))
+        text = ' '.join(advise_one(needs, *words).out.split())
+        same('Required but not checked: durability across failover' in text, bool(unchecked))
+        same('no lost writes' in text, not unchecked)
+
+
+def recovered_write_is_not_lost():
+    """B takes over without A's write. A then takes over again, while B and C are down."""
+    failover = [isolate(500, 'A', 1000), write(600, 1, node='A'),
+                do(700, 'crash', node='A', lasts='1500ms'), do(800, 'promote', node='B')]
+    failback = [do(2000, 'crash', node='B'), do(2000, 'crash', node='C'),
+                do(2500, 'promote', node='A'), read(4000, 'A')]
+    options = {'fail-over-loss': 'accepted'}
+    cli('run', variant('postgresql', options, failover,
+                       expect=[{'measure': 'lost-writes', 'is': 1}]))
+    cli('run', variant('postgresql', options, failover + failback, expect=[
+        {'measure': 'lost-writes', 'is': 0}, {'measure': 'primaries', 'is': 3},
+        {'model': 'linearizable', 'verdict': 'holds'}]))
+
+
+def mongodb_split_brain_needs_local_reads():
+    contains(cli('monitor', 'mongodb', '--fail-on-alert', status=3).out, 'lost write 0')
+    cli('monitor', 'mongodb', '--set=options.visibility=commit', '--fail-on-alert')
+
+
+def spectrum_explains_sharding():
+    for regions in (1, 2, 5):
+        report = cli('spectrum', '--seeds=1', f'--set=regions={regions}', '-fjson').json
+        same('caused by sharding' in report['workload'], regions == 2)
+        same(report['patterns']['causal']['node-down']['mean'] < 1, regions == 2)
+
+
+def quorum_table_explains_itself():
+    for reads, row in ((0, '– · – · 3 ms'), (1, '– · 1 ms · –'), (0.5, ' · 1 ms · 3 ms')):
+        text = ' '.join(cli('spectrum', '--quorum=3', '--seeds=1',
+                            f'--set=reads={reads}').out.split())
+        contains(text, 'N = 3', row)
+        same('was not measured' in text, reads != 0.5)
+
+
 def advise_fails_only_on_request():
     words = ('advise', 'bank', '--run', '--data=Card locks', '--seed=1')
     contains(cli(*words, '--database=redis').out, 'was violated')
@@ -385,7 +436,9 @@ def advise_fails_only_on_request():
 if __name__ == '__main__':
     sys.exit(run_claims('presets', [
         advise_keeps_incomplete_answers, advise_states_a_lossless_failover,
-        advise_states_the_staleness_bound,
+        advise_states_the_staleness_bound, advise_names_unchecked_requirements,
+        recovered_write_is_not_lost, mongodb_split_brain_needs_local_reads,
+        spectrum_explains_sharding, quorum_table_explains_itself,
         advise_fails_only_on_request, advise_warns_of_a_replaced_answer, replicas_reject_writes,
         presets_repeat_the_recorded_histories, redis_loses_an_element_for_good,
         presets_run_by_name_and_list_their_settings, equivalents_name_real_options,

@@ -124,8 +124,8 @@ show_figures (QuoQuorumTuner *self)
   if (tuned != NULL)
     {
       g_autofree char *old = quo_tuned_interval_text (tuned);
-      g_autofree char *read = quo_time_format_short ((QuoTime) tuned->read_latency, 3);
-      g_autofree char *write = quo_time_format_short ((QuoTime) tuned->write_latency, 3);
+      g_autofree char *read = quo_tuned_latency_text (tuned->read_latency);
+      g_autofree char *write = quo_tuned_latency_text (tuned->write_latency);
 
       text = g_strdup_printf (_ ("Stale reads: %s. Read latency: %s. Write latency: %s."),
                               old, read, write);
