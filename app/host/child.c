@@ -127,21 +127,21 @@ overflow_of (const QuoChild *self,
                                                                 : QUO_OVERFLOW_OUTPUT;
 }
 
-/* Reads what the program has written. Returns whether there was anything. */
-gboolean
+/* Reads what the program has written. Returns the number of bytes. */
+gsize
 quo_child_drain (QuoChild *self)
 {
   QuoPipe *pipes[] = { &self->out, &self->err };
-  gboolean has_read = FALSE;
+  gsize n_read = 0;
 
   for (guint i = 0; i < G_N_ELEMENTS (pipes); i++)
     {
-      char buffer[1 << 16];
+      char buffer[QUO_CHILD_READ_MAX];
       gssize n = read (pipes[i]->fd, buffer, sizeof buffer);
 
       if (n <= 0)
         continue;
-      has_read = TRUE;
+      n_read += (gsize) n;
       if (pipes[i]->pending->len + (gsize) n > QUO_EXTERN_OUTPUT_MAX)
         quo_child_stop (self, QUO_FATE_OVERFLOWED, overflow_of (self, pipes[i]));
       else
@@ -149,7 +149,7 @@ quo_child_drain (QuoChild *self)
     }
   self->has_spoken |= self->out.pending->len > 0;
 
-  return has_read;
+  return n_read;
 }
 
 /* Ends the step. Only the first reason counts. */

@@ -9,6 +9,9 @@
 
 G_BEGIN_DECLS
 
+/* The most bytes that quo_child_drain() reads from a pipe. */
+#define QUO_CHILD_READ_MAX (1 << 16)
+
 typedef struct
 {
   int      fd;
@@ -44,7 +47,7 @@ const QuoRunner *quo_tracer_set_up (void);
 gboolean quo_child_fork   (QuoChild *self);
 void     quo_child_exec   (QuoChild *self) G_GNUC_NORETURN;
 gboolean quo_child_feed   (QuoChild *self);
-gboolean quo_child_drain  (QuoChild *self);
+gsize    quo_child_drain  (QuoChild *self);
 void     quo_child_ended  (QuoChild *self,
                            int       status);
 void     quo_child_stop   (QuoChild *self,

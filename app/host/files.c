@@ -10,7 +10,6 @@
 #include <fcntl.h>
 #include <sys/select.h>
 #include <sys/socket.h>
-#include <sys/stat.h>
 #include <sys/sysmacros.h>
 
 /* Returns the copy. Without one the descriptor is bad, which the kernel will say. */
@@ -32,15 +31,17 @@ watch (QuoThread *thread,
 gboolean
 quo_files_are_ready (QuoThread *thread)
 {
+  const QuoTracee *tracee = thread->tracee;
   int n;
 
-  if (thread->polled_at == thread->tracee->epoch)
+  /* Only the tracer writes to the node's input. */
+  if (thread->polled_at >= (thread->is_reading_input ? tracee->fed_at : tracee->epoch))
     return FALSE;
   do
     n = poll ((struct pollfd *) thread->fds->data, thread->fds->len, 0);
   while (n < 0 && errno == EINTR);
   if (n == 0)
-    thread->polled_at = thread->tracee->epoch;
+    thread->polled_at = tracee->epoch;
 
   return n > 0;
 }
@@ -66,12 +67,10 @@ wait_for_files (QuoThread *thread,
 }
 
 static gboolean
-is_random_device (int fd)
+is_random_device (const struct stat *status)
 {
-  struct stat status;
-
-  return fstat (fd, &status) == 0 && S_ISCHR (status.st_mode)
-         && (status.st_rdev == makedev (1, 8) || status.st_rdev == makedev (1, 9));
+  return S_ISCHR (status->st_mode)
+         && (status->st_rdev == makedev (1, 8) || status->st_rdev == makedev (1, 9));
 }
 
 /* read() and its kin, and accept(). */
@@ -82,11 +81,17 @@ quo_files_read (QuoThread *thread)
   int fd = watch (thread, (int) regs->rdi, POLLIN);
   guint64 flags = regs->orig_rax == SYS_recvfrom  ? regs->r10
                   : regs->orig_rax == SYS_recvmsg ? regs->rdx : 0;
+  const struct stat *input = &thread->tracee->input;
+  struct stat status = { 0 };
 
   if (fd < 0)
     return;
-  if (regs->orig_rax == SYS_read && is_random_device (fd))
+  fstat (fd, &status);
+  thread->is_reading_input = status.st_ino == input->st_ino && status.st_dev == input->st_dev;
+  if (regs->orig_rax == SYS_read && is_random_device (&status))
     quo_thread_return (thread, quo_thread_draw (thread, regs->rsi, regs->rdx));
+  else if (quo_files_are_ready (thread))
+    quo_thread_release (thread);
   else if ((flags & MSG_DONTWAIT) || (fcntl (fd, F_GETFL) & O_NONBLOCK)
            || (regs->orig_rax == SYS_read && regs->rdx == 0))
     wait_for_files (thread, QUO_WAIT_READ, 0);

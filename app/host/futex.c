@@ -77,6 +77,7 @@ quo_futex_call (QuoThread *thread)
                regs->rsi & FUTEX_CLOCK_REALTIME ? CLOCK_REALTIME : CLOCK_MONOTONIC);
       break;
     case FUTEX_WAKE:
+      quo_wakes_patch (thread);
       wake (thread, FUTEX_BITSET_MATCH_ANY, 0);
       break;
     case FUTEX_WAKE_BITSET:

@@ -15,6 +15,7 @@
 #include <glib/gstdio.h>
 #include <signal.h>
 #include <stdio.h>
+#include <string.h>
 #include <unistd.h>
 
 /* Of a program that never stops writing, this many bytes are shown. */
@@ -99,16 +100,14 @@ ends_with_object (const GString *pending)
 
 static gboolean
 serve (Host               *self,
-       const QuoStepInput *input)
+       const QuoStepInput *input,
+       const char         *line)
 {
   QuoChild *child = &self->children[input->node];
   QuoStepOutput *output = &child->output;
   gboolean is_start = input->kind == QUO_INPUT_START || input->kind == QUO_INPUT_RESTART;
-  g_autofree char *line = g_malloc (input->length + 1);
   g_autoptr (GString) answer = g_string_new (NULL);
 
-  if (!quo_wire_receive (STDIN_FILENO, line, input->length))
-    return FALSE;
   if (is_start || input->kind == QUO_INPUT_KILL)
     stop (self, child);
   *output = (QuoStepOutput) { .deadline = QUO_TIME_NEVER };
@@ -134,6 +133,21 @@ serve (Host               *self,
   return quo_wire_send (STDOUT_FILENO, answer->str, answer->len);
 }
 
+static gboolean
+serve_next (Host *self)
+{
+  g_autoptr (GString) request = g_string_new (NULL);
+  QuoStepInput input;
+
+  if (!quo_wire_receive (STDIN_FILENO, request, sizeof input))
+    return FALSE;
+  memcpy (&input, request->str, sizeof input);
+
+  return input.node < QUO_EXTERN_NODES_MAX
+         && quo_wire_receive (STDIN_FILENO, request, sizeof input + input.length)
+         && serve (self, &input, request->str + sizeof input);
+}
+
 int
 main (int    argc,
       char **argv)
@@ -141,7 +155,6 @@ main (int    argc,
   Host host = { .command = argv + 1 };
   g_autoptr (GError) error = NULL;
   struct stat status;
-  QuoStepInput input;
 
   if (argc < 2 || fstat (STDIN_FILENO, &status) != 0 || !S_ISSOCK (status.st_mode))
     {
@@ -164,8 +177,7 @@ main (int    argc,
   if (host.runner == NULL)
     host.runner = &quo_wall_clock;
 
-  while (quo_wire_receive (STDIN_FILENO, &input, sizeof input)
-         && input.node < QUO_EXTERN_NODES_MAX && serve (&host, &input))
+  while (serve_next (&host))
     continue;
 
   for (guint i = 0; i < QUO_EXTERN_NODES_MAX; i++)

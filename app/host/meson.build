@@ -21,6 +21,7 @@ if (
     'thread.c',
     'tracer.c',
     'vdso.c',
+    'wakes.c',
   )
   host_args += '-DHAVE_TRACER'
 endif

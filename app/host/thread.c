@@ -112,6 +112,8 @@ quo_thread_release (QuoThread *self)
   for (guint i = 0; i < self->fds->len; i++)
     close (g_array_index (self->fds, struct pollfd, i).fd);
   g_array_set_size (self->fds, 0);
+  self->polled_at = 0;
+  self->is_reading_input = FALSE;
   self->wait = QUO_WAIT_NONE;
   self->deadline = QUO_TIME_NEVER;
 }

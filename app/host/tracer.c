@@ -4,6 +4,8 @@
 
 #include "tracer.h"
 
+#include "extern/tsc.h"
+
 #include <elf.h>
 #include <sched.h>
 #include <stdio.h>
@@ -106,6 +108,7 @@ on_clone (QuoThread *thread,
     {
       quo_pid_fork (thread, tid);
       process = add_process (thread->tracee, tid, process->pid);
+      memcpy (process->pages, thread->process->pages, sizeof process->pages);
     }
   quo_thread_new (thread->tracee, process, tid);
   thread->awaited = tid;
@@ -162,6 +165,7 @@ on_signal (QuoThread *thread,
 
   if (number == SIGSEGV && quo_clocks_read_tsc (thread))
     return;
+  quo_wakes_interrupt (thread);
   if (number == SIGSTOP)
     {
       quo_thread_wait (thread, QUO_WAIT_NAP, thread->tracee->clock + SPIN_NAP);
@@ -215,6 +219,7 @@ take_report (QuoTracee *likely,
     }
   thread->tracee->epoch++;
   quo_clocks_collect (thread);
+  quo_wakes_collect (thread);
   if (!WIFSTOPPED (status))
     {
       on_end (thread, status);
@@ -272,16 +277,17 @@ look_at (QuoThread *thread,
 
   if (quo_host_is_left ())
     quo_child_stop (child, QUO_FATE_STUCK, 0);
-  if (state == 'S' && quo_child_drain (child))
+  if (state == 'S' && quo_child_drain (child) > 0)
     return;
   thread->n_asleep = state == 'S' && used == *since ? thread->n_asleep + 1 : 0;
   if (thread->n_asleep >= ASLEEP_TICKS
       || (state == 'Z' && thread->is_leaving && thread->tid == thread->process->pid))
     {
+      quo_wakes_collect (thread);
       quo_thread_wait (thread, QUO_WAIT_KERNEL, QUO_TIME_NEVER);
       child->output.doubts |= state == 'S' ? QUO_DOUBT_CALL : 0;
     }
-  if (*since < 0 || state == 'S')
+  if (quo_wakes_count (thread) || *since < 0 || state == 'S')
     *since = used;
   if (used - *since < SPIN_SLICE)
     return;
@@ -339,6 +345,7 @@ resume (QuoThread *thread)
 
   self->epoch++;
   quo_clocks_lend (thread);
+  quo_wakes_lend (thread);
   ptrace (PTRACE_CONT, tid, NULL, GINT_TO_POINTER (thread->signal));
   thread->signal = 0;
   do
@@ -403,30 +410,6 @@ next_deadline (const QuoTracee *self)
   return deadline;
 }
 
-/* The kernel rewrites a control register whenever it switches between a process that may
- * read the time-stamp counter and one that may not. In a virtual machine that doubles the
- * cost of a stop, so the tracer gives up the counter too. It regains the counter for the
- * rest of a step if a library reads it. */
-static volatile sig_atomic_t has_counter = TRUE;
-
-static void
-on_fault (int number)
-{
-  if (has_counter)
-    signal (SIGSEGV, SIG_DFL);
-  prctl (PR_SET_TSC, PR_TSC_ENABLE);
-  has_counter = TRUE;
-}
-
-static void
-give_up_counter (void)
-{
-  if (!has_counter)
-    return;
-  has_counter = FALSE;
-  prctl (PR_SET_TSC, PR_TSC_SIGSEGV);
-}
-
 static gboolean
 is_napping (const QuoTracee *self)
 {
@@ -443,12 +426,13 @@ step (QuoChild           *child,
 {
   QuoTracee *self = child->data;
   guint64 drained_at = 0;
+  gsize n_read;
 
   self->clock = MAX (self->clock, input->now);
   self->offset = input->offset;
   self->n_stops = 0;
-  self->epoch++;
-  give_up_counter ();
+  self->fed_at = ++self->epoch;
+  quo_tsc_disable ();
   quo_clocks_share (self);
   for (guint i = 0; i < self->threads->len && input->kind == QUO_INPUT_FEED; i++)
     quo_thread_refresh (self->threads->pdata[i]);
@@ -456,12 +440,18 @@ step (QuoChild           *child,
     {
       if (give_turn (self))
         continue;
-      if (quo_child_feed (child) || (drained_at != self->epoch && quo_child_drain (child)))
+      if (quo_child_feed (child))
         {
-          self->epoch++;
+          self->fed_at = ++self->epoch;
           continue;
         }
-      drained_at = self->epoch;
+      n_read = drained_at != self->epoch ? quo_child_drain (child) : 0;
+      self->epoch += n_read > 0;
+      /* A short read has emptied the pipes. */
+      if (n_read < QUO_CHILD_READ_MAX)
+        drained_at = self->epoch;
+      if (n_read > 0)
+        continue;
       child->output.deadline = next_deadline (self);
       if (child->output.deadline > input->now + SLACK)
         break;
@@ -500,8 +490,7 @@ start (QuoChild           *child,
   int status;
 
   /* The new process resets its signal handlers before it is traced. */
-  prctl (PR_SET_TSC, PR_TSC_ENABLE);
-  has_counter = TRUE;
+  quo_tsc_enable ();
   if (quo_child_fork (child))
     {
       if (submit ())
@@ -515,6 +504,7 @@ start (QuoChild           *child,
   self->timers = g_array_new (FALSE, FALSE, sizeof (QuoTimer));
   g_array_set_clear_func (self->timers, clear_timer);
   self->seed = input->seed;
+  fstat (child->in.fd, &self->input);
   quo_clocks_start (self, input->node);
   quo_vdso_open (self);
   self->starts_at = MAX (0, input->now);
@@ -599,7 +589,6 @@ quo_tracer_set_up (void)
   early = g_hash_table_new (NULL, NULL);
   /* A tick interrupts waitpid(). */
   sigaction (SIGALRM, &(struct sigaction) { .sa_handler = on_tick }, NULL);
-  sigaction (SIGSEGV, &(struct sigaction) { .sa_handler = on_fault }, NULL);
   setitimer (ITIMER_REAL, &(struct itimerval) { { 0, TICK_US }, { 0, TICK_US } }, NULL);
   sigemptyset (&none);
   sigprocmask (SIG_SETMASK, &none, NULL);

@@ -5,9 +5,10 @@
  * Virtual time for a program that knows nothing of it.
  *
  * One thread runs at a time. A seccomp filter stops it at each system call that reads a
- * clock (but see vdso.c), draws random bytes or may block. A call that would block never
- * reaches the kernel: the thread stays stopped until the tracer sees that it can go on. So
- * the tracer knows when a node rests, and the load of the machine decides nothing.
+ * clock (but see vdso.c), wakes a thread (but see wakes.c), draws random bytes or may block.
+ * A call that would block never reaches the kernel: the thread stays stopped until the tracer
+ * sees that it can go on. So the tracer knows when a node rests, and the load of the machine
+ * decides nothing.
  */
 
 #include "child.h"
@@ -16,6 +17,7 @@
 #include <poll.h>
 #include <signal.h>
 #include <sys/ptrace.h>
+#include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/user.h>
 #include <time.h>
@@ -50,6 +52,10 @@ typedef struct
   guint    n_getpids;
   guint64  patch; /* the address of the patched code, or 0 */
 
+  /* See wakes.c. */
+  guint64 pages[2]; /* the addresses at which the pages of vdso.c are attached, or 0 */
+  guint   n_wakes;  /* traced ones */
+
   /* See busy.c. */
   QuoTime  debt;
   QuoTime  shared_debt; /* its part of the total */
@@ -73,6 +79,11 @@ typedef struct
 #define QUO_CLOCK_READ_NS 100
 /* The fixed clock ids, up to CLOCK_TAI. */
 #define QUO_N_CLOCK_IDS 12
+
+/* A node shares one page of code and one page of data with the tracer. In both pages, the part
+ * from QUO_WAKES_OFFSET belongs to wakes.c. */
+#define QUO_PAGE_BYTES   4096
+#define QUO_WAKES_OFFSET 2048
 
 /* The state of the functions in vdso.c, which the running thread modifies. */
 typedef struct
@@ -98,6 +109,9 @@ typedef struct
   pid_t      next_pid;
   guint      n_stops;   /* in this step */
   guint64    epoch;     /* it advances whenever a file may have become ready */
+  guint64    fed_at;    /* the epoch in which the tracer last wrote input */
+
+  struct stat input; /* identifies the pipe that carries the input */
 
   QuoSharedClock *shared;    /* or NULL */
   int             shared_id; /* of its System V segment */
@@ -116,9 +130,13 @@ typedef struct
   pid_t                   awaited;    /* a child process; below 1: any */
   GArray                 *fds;        /* struct pollfd, with the tracer's copies */
   guint64                 polled_at;  /* the epoch in which none of them was ready */
+  gboolean                is_reading_input; /* it waits only for the node's input */
   int                     signal;     /* to be delivered when it goes on */
   guint                   n_idle;     /* calls in a row that only looked */
   guint                   n_lent;     /* clock reads that it may make without a stop */
+  guint                   n_wakes;    /* futex wakes that it may make without a stop */
+  gboolean                has_table;  /* it runs with the table of waiters in wakes.c */
+  guint                   slot;       /* its position in that table, from 1; or 0 */
   guint                   n_spins;    /* slices of CPU time in a row without a call */
   guint                   n_asleep;   /* ticks in a row at which it slept in the kernel */
   gboolean                is_yielding;
@@ -185,6 +203,13 @@ void     quo_files_time_out  (QuoThread *thread);
 /* futex.c */
 void quo_futex_call    (QuoThread *thread);
 void quo_futex_recheck (QuoTracee *tracee);
+
+/* wakes.c */
+void     quo_wakes_patch     (QuoThread *thread);
+void     quo_wakes_lend      (QuoThread *thread);
+gboolean quo_wakes_count     (QuoThread *thread);
+void     quo_wakes_collect   (QuoThread *thread);
+void     quo_wakes_interrupt (QuoThread *thread);
 
 /* busy.c */
 gboolean quo_busy_charge  (QuoThread  *thread);

@@ -16,7 +16,6 @@
 #include <sys/shm.h>
 #include <sys/wait.h>
 
-#define PAGE_BYTES  4096
 #define CODE_OFFSET 1024
 #define N_FUNCTIONS 3
 #define VERSION     "LINUX_2.6"
@@ -26,6 +25,9 @@
 #define NAMES         "\0__vdso_clock_gettime\0__vdso_gettimeofday\0__vdso_time\0" VERSION
 /* The code segment selector of 64-bit programs. */
 #define USER_CS 0x33
+/* A jump in wakes.c spans at most 2 GiB. The pages are therefore attached both near the shared
+ * libraries and here, below the code of executables that are not position-independent. */
+#define LOW_ADDRESS 0x100000
 
 typedef struct
 {
@@ -51,7 +53,7 @@ G_STATIC_ASSERT (offsetof (QuoSharedClock, origins) == 16);
 __asm__ (
   ".pushsection .rodata\n"
   "quo_vdso_code:\n"
-  ".set .Lshared, quo_vdso_code + " G_STRINGIFY (PAGE_BYTES - CODE_OFFSET) "\n"
+  ".set .Lshared, quo_vdso_code + " G_STRINGIFY (QUO_PAGE_BYTES - CODE_OFFSET) "\n"
   /* Reads clock %ecx into %rax (s) and %rdx (ns). Sets the sign flag if the tracer must answer. */
   ".Lread:\n"
   "  lea .Lshared(%rip), %r8\n"
@@ -141,7 +143,7 @@ write_image (char *page)
         .e_ehsize = sizeof (Elf64_Ehdr),
         .e_phentsize = sizeof (Elf64_Phdr),
         .e_phnum = G_N_ELEMENTS (image.segments) },
-    .segments = { { PT_LOAD, PF_R | PF_X, 0, 0, 0, PAGE_BYTES, PAGE_BYTES, PAGE_BYTES },
+    .segments = { { PT_LOAD, PF_R | PF_X, 0, 0, 0, QUO_PAGE_BYTES, QUO_PAGE_BYTES, QUO_PAGE_BYTES },
                   { PT_DYNAMIC, PF_R, dynamic, dynamic, dynamic, sizeof image.dynamic,
                     sizeof image.dynamic, sizeof (Elf64_Xword) } },
     .dynamic = { { DT_HASH, { offsetof (Image, hash) } },
@@ -181,21 +183,21 @@ quo_vdso_open (QuoTracee *tracee)
 
   if (g_getenv ("QUORATE_NO_VDSO") != NULL)
     return;
-  tracee->shared_id = shmget (IPC_PRIVATE, (gsize) 2 * PAGE_BYTES, 0700);
+  tracee->shared_id = shmget (IPC_PRIVATE, (gsize) 2 * QUO_PAGE_BYTES, 0700);
   pages = shmat (tracee->shared_id, NULL, 0);
   /* Linux keeps the segment, and lets processes attach it, until the last one has detached. */
   shmctl (tracee->shared_id, IPC_RMID, NULL);
   if ((gintptr) pages == -1)
     return;
   write_image (pages);
-  tracee->shared = (gpointer) (pages + PAGE_BYTES);
+  tracee->shared = (gpointer) (pages + QUO_PAGE_BYTES);
 }
 
 void
 quo_vdso_close (QuoTracee *tracee)
 {
   if (tracee->shared != NULL)
-    shmdt ((char *) tracee->shared - PAGE_BYTES);
+    shmdt ((char *) tracee->shared - QUO_PAGE_BYTES);
 }
 
 /* Runs the thread to a breakpoint. If it is killed first, its report is left for the tracer. */
@@ -219,33 +221,46 @@ run_to_breakpoint (QuoThread *thread)
   return TRUE;
 }
 
+/* Makes the thread call shmat(). Returns the address of the pages, or 0. */
+static guint64
+attach_at (QuoThread *thread, guint64 address)
+{
+  struct user_regs_struct regs = thread->regs;
+
+  regs.rdi = (guint) thread->tracee->shared_id;
+  regs.rsi = address;
+  regs.rdx = SHM_EXEC;
+  if (ptrace (PTRACE_SETREGS, thread->tid, NULL, &regs) != 0 || !run_to_breakpoint (thread)
+      || ptrace (PTRACE_GETREGS, thread->tid, NULL, &regs) != 0)
+    return 0;
+
+  return (gint64) regs.rax > 0 ? regs.rax : 0;
+}
+
 /* Attaches the pages to a thread that is stopped after exec. Returns their address, or 0. */
 guint64
 quo_vdso_attach (QuoThread *thread)
 {
   /* mov $SYS_shmat, %eax; syscall; int3 */
   const guint64 code = G_GUINT64_CONSTANT (0xcc050f00000000b8) | SYS_shmat << 8;
-  struct user_regs_struct regs = thread->regs;
+  guint64 *pages = thread->process->pages;
   long original;
 
-  if (thread->tracee->shared == NULL || regs.cs != USER_CS)
+  pages[0] = pages[1] = 0;
+  if (thread->tracee->shared == NULL || thread->regs.cs != USER_CS)
     return 0;
   errno = 0;
-  original = ptrace (PTRACE_PEEKTEXT, thread->tid, regs.rip, NULL);
-  if (errno != 0 || ptrace (PTRACE_POKETEXT, thread->tid, regs.rip, code) != 0)
+  original = ptrace (PTRACE_PEEKTEXT, thread->tid, thread->regs.rip, NULL);
+  if (errno != 0 || ptrace (PTRACE_POKETEXT, thread->tid, thread->regs.rip, code) != 0)
     return 0;
-  regs.rdi = (guint) thread->tracee->shared_id;
-  regs.rsi = 0;
-  regs.rdx = SHM_EXEC;
-  ptrace (PTRACE_SETREGS, thread->tid, NULL, &regs);
-  if (!run_to_breakpoint (thread))
-    return 0;
+  pages[0] = attach_at (thread, 0);
+  if (pages[0] != 0)
+    pages[1] = attach_at (thread, LOW_ADDRESS);
 
-  ptrace (PTRACE_GETREGS, thread->tid, NULL, &regs);
   /* This is the result of execve(). */
   thread->regs.rax = 0;
   ptrace (PTRACE_SETREGS, thread->tid, NULL, &thread->regs);
   ptrace (PTRACE_POKETEXT, thread->tid, thread->regs.rip, original);
 
-  return (gint64) regs.rax > 0 ? regs.rax : 0;
+  return pages[0];
 }

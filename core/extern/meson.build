@@ -8,6 +8,7 @@ extern_sources = files (
   'live.c',
   'log.c',
   'recording.c',
+  'tsc.c',
 )
 if has_host
   extern_sources += files ('wire.c')

@@ -75,8 +75,10 @@ simulate (QuoRun              *self,
       guint32 length = quo_trace_length (trace);
       guint32 n;
 
+      quo_extern_begin_batch (programs);
       self->status = quo_sim_run (self->sim, self->horizon, slice,
                                   is_cancelled);
+      quo_extern_end_batch (programs);
       n = quo_trace_length (trace) - length;
       if (progress != NULL)
         progress (quo_sim_now (self->sim), self->horizon, user_data);

@@ -12,6 +12,8 @@ foreach name : host_machine.system () == 'linux' ? ['negligent', 'node', 'probe'
     name,
     name + '.c',
     dependencies: threads_dep,
+    # Like a Go program, the probe makes system calls from low addresses.
+    link_args: name == 'probe' ? ['-no-pie'] : [],
     override_options: ['b_sanitize=none', 'b_coverage=false'],
   )
 endforeach
