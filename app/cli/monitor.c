@@ -217,9 +217,7 @@ print_text (const Report *report)
                 report->n_safety[QUO_ALERT_LOST_WRITE],
                 report->n_safety[QUO_ALERT_NO_CONVERGENCE], report->alerts->len);
   if (report->unchecked.n_undecided > 0)
-    quo_cli_line (_("Writes whose loss is undecided: %u (repeated values, repeated deletions or "
-                    "siblings)"),
-                  report->unchecked.n_undecided);
+    quo_cli_line (_("Writes whose loss is undecided: %u"), report->unchecked.n_undecided);
   print_safety (report);
   print_replicas (report);
   quo_cli_line (_("Replication lag: mean %s, maximum %s"), mean, worst);
@@ -614,8 +612,17 @@ watch (const char *file,
     print_text (&report);
 
   status = quo_cli_limit (run);
-  if (!fails_on_alert || count_alerts (&report) == 0)
+  if (!fails_on_alert || count_alerts (&report) + report.unchecked.n_undecided == 0)
     return status;
+  if (count_alerts (&report) == 0)
+    {
+      g_printerr (g_dngettext (GETTEXT_PACKAGE,
+                               "quorate-cli: the loss of %u acknowledged write is undecided\n",
+                               "quorate-cli: the loss of %u acknowledged writes is undecided\n",
+                               report.unchecked.n_undecided),
+                  report.unchecked.n_undecided);
+      return QUO_EXIT_CUT_SHORT;
+    }
   g_printerr (g_dngettext (GETTEXT_PACKAGE, "quorate-cli: the monitor raised %u alert\n",
                            "quorate-cli: the monitor raised %u alerts\n", count_alerts (&report)),
               count_alerts (&report));
@@ -636,7 +643,7 @@ quo_command_monitor (int    argc,
     { "format", 'f', 0, G_OPTION_ARG_STRING, &name,
       N_("Output format (default: text)"), "text|json|openmetrics" },
     { "fail-on-alert", 0, 0, G_OPTION_ARG_NONE, &fails_on_alert,
-      N_("Exit with status 3 if there is any alert"), NULL },
+      N_("Exit with status 3 if there is any alert, or else 4 if a loss is undecided"), NULL },
     { NULL }
   };
   guint format = FORMAT_TEXT;

@@ -105,9 +105,8 @@ describe (QuoTrace *trace, const QuoSafetyAlert *alert)
     {
       g_autofree char *other_value = quote (trace, alert->other_value);
 
-      return g_strdup_printf (_ ("since %s, key %s has had the value %s on %s but the value %s on "
-                                 "%s"),
-                              from, key, value, node, other_value, other);
+      return g_strdup_printf (_ ("since %s, key %s has had %s on %s but %s on %s"), from, key,
+                              value, node, other_value, other);
     }
   if (alert->kind == QUO_ALERT_LOST_WRITE)
     {
@@ -154,8 +153,8 @@ quo_monitor_describe (QuoMonitor *self, const QuoSafetyAlert *alert)
   g_autofree char *details = describe (self->trace, alert);
 
   if (alert->is_unacknowledged)
-    return g_strdup_printf (_ ("%s: %s; no client received an acknowledgement of a conflicting "
-                               "write from the deposed leader"),
+    return g_strdup_printf (_ ("%s: %s; the deposed leader applied conflicting writes, but no "
+                               "client received an acknowledgement of them"),
                             quo_alert_kind_title (alert->kind), details);
 
   return g_strdup_printf ("%s: %s", quo_alert_kind_title (alert->kind), details);

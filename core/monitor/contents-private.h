@@ -22,6 +22,9 @@ typedef struct
   guint n_values;       /* distinct, among the live replicas that are responsible for it */
   guint32 changed;      /* the last event that changed a copy, or began or ended its divergence */
   gboolean is_assigned; /* to any node; otherwise it is only cached */
+  GArray *existing;     /* guint: the writes that are in a store or a hint, by first appearance */
+  gboolean is_touched;  /* the current event has changed a copy or a hint */
+  gboolean has_new_set; /* the current event has changed @existing */
   QuoCopy copies[];     /* by node */
 } QuoStoredKey;
 
@@ -32,6 +35,7 @@ typedef struct
   guint n_nodes;
   gboolean *is_absent; /* by node */
   GPtrArray *keys;     /* QuoStoredKey, in order of appearance */
+  GPtrArray *touched;  /* QuoStoredKey */
   QuoMap by_name;
   guint n_divergent;
 } QuoContents;
@@ -45,7 +49,7 @@ void quo_contents_set (QuoContents *self,
                        gboolean has_row,
                        guint32 event,
                        gboolean is_crash);
-gboolean quo_contents_has_copy (const QuoContents *self, gint64 name, guint index);
+void quo_contents_count_hint (QuoContents *self, guint index, gboolean is_added, guint32 event);
 void quo_contents_set_absent (QuoContents *self, guint node, gboolean is_absent, guint32 event);
 void quo_contents_find_pair (const QuoContents *self,
                              const QuoStoredKey *key,

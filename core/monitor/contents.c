@@ -11,6 +11,15 @@
 
 #include "base/each.h"
 
+static void
+free_key (gpointer data)
+{
+  QuoStoredKey *key = data;
+
+  g_array_unref (key->existing);
+  g_free (key);
+}
+
 void
 quo_contents_init (QuoContents *self, QuoSim *sim, QuoLineage *lineage)
 {
@@ -18,7 +27,8 @@ quo_contents_init (QuoContents *self, QuoSim *sim, QuoLineage *lineage)
   self->lineage = lineage;
   self->n_nodes = quo_trace_n_nodes (quo_sim_trace (sim));
   self->is_absent = g_new0 (gboolean, MAX (1, self->n_nodes));
-  self->keys = g_ptr_array_new_with_free_func (g_free);
+  self->keys = g_ptr_array_new_with_free_func (free_key);
+  self->touched = g_ptr_array_new ();
 }
 
 void
@@ -26,6 +36,7 @@ quo_contents_clear (QuoContents *self)
 {
   g_free (self->is_absent);
   g_ptr_array_unref (self->keys);
+  g_ptr_array_unref (self->touched);
   quo_map_clear (&self->by_name);
 }
 
@@ -57,6 +68,7 @@ ensure_key (QuoContents *self, gint64 name)
 
   key = g_malloc0 (sizeof *key + self->n_nodes * sizeof (QuoCopy));
   key->name = name;
+  key->existing = g_array_new (FALSE, FALSE, sizeof (guint));
   key->none = quo_lineage_index (self->lineage, name, 0);
   quo_map_insert (&self->by_name, name, key);
   g_ptr_array_add (self->keys, key);
@@ -70,6 +82,36 @@ ensure_key (QuoContents *self, gint64 name)
     }
 
   return key;
+}
+
+/* Counts a copy or a hint of the write @index that is added or removed. */
+static void
+count_copy (QuoContents *self, QuoStoredKey *key, guint index, gboolean is_added, guint32 event)
+{
+  QuoStoredValue *values = (QuoStoredValue *) self->lineage->values->data;
+  QuoStoredValue *value = &values[index];
+  guint at = is_added ? key->existing->len : 0;
+
+  if (!key->is_touched)
+    g_ptr_array_add (self->touched, key);
+  key->is_touched = TRUE;
+  if (value->appeared == 0)
+    value->appeared = event + 1;
+  if ((is_added ? value->n_copies++ : --value->n_copies) > 0)
+    return;
+
+  key->has_new_set = TRUE;
+  if (is_added)
+    {
+      while (at > 0
+             && values[g_array_index (key->existing, guint, at - 1)].appeared > value->appeared)
+        at--;
+      g_array_insert_val (key->existing, at, index);
+      return;
+    }
+  while (g_array_index (key->existing, guint, at) != index)
+    at++;
+  g_array_remove_index (key->existing, at);
 }
 
 /* @index is the new write's index in the lineage. */
@@ -89,6 +131,10 @@ set_copy (QuoContents *self,
     key->changed = event;
   if (!copy->is_blank && (copy->index != index || is_erasure))
     values[copy->index].dropped = event;
+  if (!is_erasure)
+    count_copy (self, key, index, TRUE, event);
+  if (!copy->is_blank)
+    count_copy (self, key, copy->index, FALSE, event);
   tally (self, key, node, -1);
   copy->has_row = has_row != FALSE;
   copy->is_blank = is_erasure != FALSE;
@@ -119,21 +165,25 @@ quo_contents_set (QuoContents *self,
   QuoStoredKey *key
     = ensure_key (self, g_array_index (self->lineage->values, QuoStoredValue, index).key);
 
+  /* A write that existed only as a hint is ordered differently once it is stored. */
+  key->has_new_set |= g_array_index (self->lineage->values, QuoStoredValue, index).stored == 0;
   if (!is_crash)
     quo_lineage_overwrite (self->lineage, key->copies[node].index, index, event);
   set_copy (self, key, node, index, has_row, event, is_crash && !has_row);
 }
 
-gboolean
-quo_contents_has_copy (const QuoContents *self, gint64 name, guint index)
+/* Records that a node has added or removed a hint of the write @index. */
+void
+quo_contents_count_hint (QuoContents *self, guint index, gboolean is_added, guint32 event)
 {
-  const QuoStoredKey *key = quo_map_lookup (&self->by_name, name);
+  QuoStoredKey *key
+    = ensure_key (self, g_array_index (self->lineage->values, QuoStoredValue, index).key);
+  QuoStoredValue *value = &g_array_index (self->lineage->values, QuoStoredValue, index);
 
-  for (guint i = 0; key != NULL && i < self->n_nodes; i++)
-    if (key->copies[i].index == index)
-      return TRUE;
-
-  return FALSE;
+  value->n_hints = is_added ? value->n_hints + 1 : value->n_hints - 1;
+  if (!is_added)
+    value->dropped = event;
+  count_copy (self, key, index, is_added, event);
 }
 
 /* A node is absent while it is down, paused or not a member. */

@@ -17,12 +17,9 @@ typedef struct
 
 void quo_ledger_init (QuoLedger *self);
 void quo_ledger_clear (QuoLedger *self);
-void quo_ledger_apply (QuoLedger *self,
-                       gint64 index,
-                       gint64 hash,
-                       gint64 request,
-                       gint64 epoch,
-                       guint32 event);
+gboolean
+quo_ledger_apply (QuoLedger *self, gint64 index, const gint64 *entry, gint64 epoch, guint32 event);
+gint64 quo_ledger_epoch (const QuoLedger *self, gint64 index);
 guint32 quo_ledger_revoked_at (const QuoLedger *self, gint64 request);
 
 G_END_DECLS

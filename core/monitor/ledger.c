@@ -1,9 +1,10 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /*
- * The entries that the leaders of a consensus protocol have applied. If a bug lets two of them apply different
- * entries at one index, the later epoch wins. The stores do not show that loss: a state machine is
- * never rolled back, so it keeps the value until another write replaces it.
+ * The entries that the leaders of a consensus protocol have applied. If a bug lets two of them
+ * apply different entries at one index, the later epoch wins. Epochs can start again after a lost
+ * disk, so the entry that was applied last wins then. The stores do not show such a loss, because
+ * a state machine is never rolled back.
  */
 
 #include "monitor/ledger-private.h"
@@ -36,32 +37,30 @@ count (QuoLedger *self, gint64 request, int step)
   quo_map_set (&self->n_entries, request, quo_map_get (&self->n_entries, request) + step);
 }
 
-/* Records that the leader of @epoch has applied an entry. */
-void
-quo_ledger_apply (QuoLedger *self,
-                  gint64 index,
-                  gint64 hash,
-                  gint64 request,
-                  gint64 epoch,
-                  guint32 event)
+/* Records that the leader of @epoch has applied @entry, which is a hash and a request. Returns
+ * whether the entry at @index has changed. */
+gboolean
+quo_ledger_apply (QuoLedger *self, gint64 index, const gint64 *entry, gint64 epoch, guint32 event)
 {
   const gint64 *old = quo_table_get (self->entries, index);
 
   if (old != NULL)
     {
-      if (old[COLUMN_HASH] == hash || old[COLUMN_EPOCH] == epoch)
-        return;
-      if (old[COLUMN_EPOCH] < epoch)
-        quo_map_set (&self->revoked, old[COLUMN_REQUEST], event);
-      else if (!self->has_lost_disk)
+      if (old[COLUMN_HASH] == entry[COLUMN_HASH])
+        return FALSE;
+      if (old[COLUMN_EPOCH] > epoch && !self->has_lost_disk)
         {
-          quo_map_set (&self->revoked, request, event);
-          return;
+          quo_map_set (&self->revoked, entry[COLUMN_REQUEST], event);
+          return FALSE;
         }
+      quo_map_set (&self->revoked, old[COLUMN_REQUEST], event);
       count (self, old[COLUMN_REQUEST], -1);
     }
-  count (self, request, 1);
-  quo_table_set (self->entries, index, (gint64[]){ hash, request, epoch });
+  count (self, entry[COLUMN_REQUEST], 1);
+  quo_table_set (self->entries, index,
+                 (gint64[]){ entry[COLUMN_HASH], entry[COLUMN_REQUEST], epoch });
+
+  return TRUE;
 }
 
 /* Returns the event in which the request's last applied entry was superseded, or 0. */
@@ -71,4 +70,11 @@ quo_ledger_revoked_at (const QuoLedger *self, gint64 request)
   return quo_map_get (&self->n_entries, request) > 0
            ? 0
            : (guint32) quo_map_get (&self->revoked, request);
+}
+
+/* Returns the epoch in which the entry at @index was applied. The entry must exist. */
+gint64
+quo_ledger_epoch (const QuoLedger *self, gint64 index)
+{
+  return quo_table_get (self->entries, index)[COLUMN_EPOCH];
 }

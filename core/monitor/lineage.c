@@ -56,17 +56,17 @@ quo_lineage_value (QuoLineage *self, gint64 key, gint64 value)
 
 /* Returns the index of a new write. */
 guint
-quo_lineage_add_write (QuoLineage *self, gint64 key, gint64 value)
+quo_lineage_add_write (QuoLineage *self, gint64 key, gint64 value, guint32 call)
 {
   guint index = quo_lineage_index (self, key, value);
   QuoStoredValue *shared = &g_array_index (self->values, QuoStoredValue, index);
-  QuoStoredValue added = { .key = key, .value = value, .previous = shared->latest };
+  QuoStoredValue added
+    = { .key = key, .value = value, .call = call + 1, .previous = shared->latest };
 
   shared->n_writes++;
-  if (value == 0)
-    return index;
   shared->latest = self->values->len + 1;
   g_array_append_val (self->values, added);
+  quo_map_set (&self->by_call, call, self->values->len - 1);
 
   return self->values->len - 1;
 }

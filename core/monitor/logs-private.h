@@ -11,8 +11,8 @@ typedef struct
 {
   QuoTable *entries; /* a hash and a request for each index */
   gint64 position;   /* the last index that the node has applied */
-  gint64 listed;     /* the last index whose write origins.c has listed as applied */
-  gint64 reached;    /* its highest position since it last lost its disk */
+  QuoTable *applied; /* without a trunk: the entries that its state machine or snapshot contains */
+  gint64 n_valid;    /* the length of the prefix of @applied that the ledger does not contradict */
   gint64 epoch;
   gint64 log_epoch;
   gint64 n_agreed; /* the length of its common prefix with the trunk */
@@ -45,7 +45,7 @@ typedef struct
   gint64 trunk_epoch;
   const QuoNodeLog *successor; /* the leader that took over without a new epoch, or NULL */
   QuoLedger ledger;            /* empty if there is a trunk */
-  QuoMap indices;              /* by request: the last index at which a node has logged it */
+  gboolean has_new_limits;     /* a result of quo_logs_valid_limit() may have changed */
   QuoMap dropped;    /* by request: the last event in which a node dropped an entry of it */
   guint32 disk_lost; /* the last event in which a node lost its disk, or 0 */
 
@@ -67,11 +67,10 @@ int quo_monitor_find_column (const QuoFieldSpec *field, const char *id);
 QuoLogs *quo_logs_new (const QuoDeclaration *declaration, guint n_nodes);
 void quo_logs_free (QuoLogs *self);
 void quo_logs_change (QuoLogs *self, guint node, const QuoChange *change, guint32 event);
+void quo_logs_install (QuoLogs *self, guint node, guint sender);
 void quo_logs_crash (QuoLogs *self, guint node);
 void quo_logs_lose_disk (QuoLogs *self, guint node, guint32 event);
-guint32 quo_logs_abandoned_at (const QuoLogs *self, guint node);
-void quo_logs_find_fates (const QuoLogs *self, QuoMap *fates);
-guint32 quo_logs_lost_at (const QuoLogs *self, const QuoMap *fates, gint64 request);
+gint64 quo_logs_valid_limit (const QuoLogs *self, guint node);
 gboolean quo_logs_follow_trunk (QuoLogs *self, guint node);
 void quo_logs_watch_leaders (QuoLogs *self, guint32 event, QuoTime now);
 

@@ -17,8 +17,6 @@
 #include "base/each.h"
 #include "base/random.h"
 
-#define KEPT G_MAXUINT32
-
 /* Returns -1 if the field has no such column. */
 int
 quo_monitor_find_column (const QuoFieldSpec *field, const char *id)
@@ -67,7 +65,7 @@ quo_logs_new (const QuoDeclaration *declaration, guint n_nodes)
   quo_ledger_init (&self->ledger);
   self->nodes = g_new0 (QuoNodeLog, MAX (1, n_nodes));
   for (guint i = 0; i < n_nodes; i++)
-    self->nodes[i].entries = quo_table_new (2);
+    self->nodes[i] = (QuoNodeLog){ .entries = quo_table_new (2), .applied = quo_table_new (2) };
   self->leaders = g_array_new (FALSE, FALSE, sizeof (guint));
   self->trunk = g_array_new (FALSE, FALSE, sizeof (gint64));
   self->probe_node = G_MAXUINT;
@@ -83,12 +81,14 @@ void
 quo_logs_free (QuoLogs *self)
 {
   for (guint i = 0; i < self->n_nodes; i++)
-    quo_table_free (self->nodes[i].entries);
+    {
+      quo_table_free (self->nodes[i].entries);
+      quo_table_free (self->nodes[i].applied);
+    }
   g_free (self->nodes);
   g_array_unref (self->leaders);
   g_array_unref (self->trunk);
   quo_ledger_clear (&self->ledger);
-  quo_map_clear (&self->indices);
   quo_map_clear (&self->dropped);
   g_array_unref (self->split_brains);
   g_array_unref (self->conflicts);
@@ -125,17 +125,17 @@ set_leader (QuoLogs *self, guint node, gboolean is_leader)
       g_array_remove_index (self->leaders, i);
 }
 
-/* Records that the node is about to drop its entries from @first to @last. */
+/* Records that a node is about to drop its @entries from @first to @last. */
 static void
-note_dropped (QuoLogs *self, const QuoNodeLog *log, gint64 first, gint64 last, guint32 event)
+note_dropped (QuoLogs *self, const QuoTable *entries, gint64 first, gint64 last, guint32 event)
 {
   gint64 length = 0;
 
-  if (!quo_table_last (log->entries, &length))
+  if (!quo_table_last (entries, &length))
     return;
   for (gint64 index = first; index <= MIN (last, length); index++)
     {
-      const gint64 *entry = quo_table_get (log->entries, index);
+      const gint64 *entry = quo_table_get (entries, index);
 
       if (entry != NULL)
         quo_map_set (&self->dropped, entry[1], event);
@@ -149,7 +149,7 @@ change_entries (QuoLogs *self, QuoNodeLog *log, const QuoChange *change, guint32
   gboolean is_single = change->kind == QUO_CHANGE_ROW || change->kind == QUO_CHANGE_REMOVE;
   guint64 hash = 0;
 
-  note_dropped (self, log, first, is_single ? first : G_MAXINT64, event);
+  note_dropped (self, log->entries, first, is_single ? first : G_MAXINT64, event);
   log->n_agreed = MIN (log->n_agreed, first - 1);
   if (change->kind == QUO_CHANGE_ROW)
     {
@@ -179,24 +179,101 @@ set_request (QuoLogs *self, QuoNodeLog *log, const QuoChange *change)
   gint64 hash = entry[0] ^ entry[1] ^ request;
 
   quo_table_set (log->entries, change->key, (gint64[]){ hash, request });
-  quo_map_set (&self->indices, request, change->key);
+}
+
+/* Updates @n_valid after a change at @index of the ledger or of the node's applied entries. */
+static void
+validate (QuoLogs *self, QuoNodeLog *log, gint64 index)
+{
+  gboolean was_limited = quo_table_get (log->applied, log->n_valid + 1) != NULL;
+  const gint64 *own;
+
+  if (index > log->n_valid + 1)
+    return;
+  for (log->n_valid = index - 1; (own = quo_table_get (log->applied, log->n_valid + 1)) != NULL;
+       log->n_valid++)
+    {
+      const gint64 *entry = quo_table_get (self->ledger.entries, log->n_valid + 1);
+
+      if (entry != NULL && *entry != *own)
+        break;
+    }
+  self->has_new_limits |= was_limited || own != NULL;
+}
+
+/* Copies the entries that a leader has applied to the ledger, from @first on. A follower that
+ * applies a wrong entry corrupts only its own store. */
+static void
+update_ledger (QuoLogs *self, const QuoNodeLog *log, gint64 first, guint32 event)
+{
+  gint64 changed = 0;
+
+  if (!log->is_leader || self->log_epoch_field >= 0)
+    return;
+  for (gint64 index = log->position; index >= MIN (first, log->n_valid + 1); index--)
+    {
+      const gint64 *entry = quo_table_get (log->applied, index);
+
+      if (entry != NULL && quo_ledger_apply (&self->ledger, index, entry, log->epoch, event))
+        changed = index;
+    }
+  for (guint i = 0; changed != 0 && i < self->n_nodes; i++)
+    validate (self, &self->nodes[i], changed);
 }
 
 static void
 apply_entries (QuoLogs *self, QuoNodeLog *log, gint64 position, guint32 event)
 {
-  /* A follower that applies a wrong entry corrupts only its own store. */
-  gboolean is_decisive = self->log_epoch_field < 0 && log->is_leader;
+  gint64 first = log->position + 1;
 
-  for (gint64 index = log->position + 1; is_decisive && index <= position; index++)
+  log->position = position;
+  if (self->log_epoch_field >= 0 || position < first)
+    return;
+  for (gint64 index = first; index <= position; index++)
     {
       const gint64 *entry = quo_table_get (log->entries, index);
 
-      if (entry != NULL)
-        quo_ledger_apply (&self->ledger, index, entry[0], entry[1], log->epoch, event);
+      /* The node's own snapshot contains what it applied before. */
+      if (entry == NULL)
+        entry = quo_table_get (log->applied, index);
+      if (entry == NULL)
+        entry = quo_table_get (self->ledger.entries, index);
+      quo_table_set (log->applied, index,
+                     (gint64[]){ entry != NULL ? entry[0] : 0, entry != NULL ? entry[1] : 0 });
     }
-  log->position = position;
-  log->reached = MAX (log->reached, position);
+  validate (self, log, first);
+  update_ledger (self, log, first, event);
+}
+
+/* Records that @node has replaced its state machine with a snapshot from @sender. */
+void
+quo_logs_install (QuoLogs *self, guint node, guint sender)
+{
+  QuoNodeLog *log = &self->nodes[node];
+
+  for (gint64 index = 1; self->log_epoch_field < 0 && index <= log->position; index++)
+    {
+      const gint64 *entry = quo_table_get (self->nodes[sender].applied, index);
+
+      /* The sender may have lost its disk since. */
+      if (entry == NULL)
+        entry = quo_table_get (self->ledger.entries, index);
+      if (entry != NULL)
+        quo_table_set (log->applied, index, (gint64[]){ entry[0], entry[1] });
+    }
+  validate (self, log, 1);
+}
+
+/* Returns the last index before the first applied entry of @node that the ledger contradicts, or
+ * G_MAXINT64. */
+gint64
+quo_logs_valid_limit (const QuoLogs *self, guint node)
+{
+  if (self == NULL
+      || quo_table_get (self->nodes[node].applied, self->nodes[node].n_valid + 1) == NULL)
+    return G_MAXINT64;
+
+  return self->nodes[node].n_valid;
 }
 
 void
@@ -214,7 +291,10 @@ quo_logs_change (QuoLogs *self, guint node, const QuoChange *change, guint32 eve
   else if (field == self->log_epoch_field)
     log->log_epoch = change->value;
   else if (field == self->role_field)
-    set_leader (self, node, (self->leader_roles >> change->value & 1) != 0);
+    {
+      set_leader (self, node, (self->leader_roles >> change->value & 1) != 0);
+      update_ledger (self, log, G_MAXINT64, event);
+    }
   if (field == self->request_field && change->kind == QUO_CHANGE_ROW)
     set_request (self, log, change);
 }
@@ -232,59 +312,17 @@ quo_logs_lose_disk (QuoLogs *self, guint node, guint32 event)
 
   self->ledger.has_lost_disk = TRUE;
   self->disk_lost = event;
-  note_dropped (self, log, 1, G_MAXINT64, event);
+  note_dropped (self, log->entries, 1, G_MAXINT64, event);
+  note_dropped (self, log->applied, 1, G_MAXINT64, event);
   quo_table_clear (log->entries);
-  *log = (QuoNodeLog){ .entries = log->entries };
+  quo_table_clear (log->applied);
+  set_leader (self, node, FALSE);
+  *log = (QuoNodeLog){ .entries = log->entries, .applied = log->applied };
 
   /* An epoch that no node remembers supersedes nothing. */
   self->trunk_epoch = 0;
   for (guint i = 0; i < self->n_nodes; i++)
     self->trunk_epoch = MAX (self->trunk_epoch, self->nodes[i].log_epoch);
-}
-
-/* Returns the event in which a failover abandoned what the node had applied, or 0. */
-guint32
-quo_logs_abandoned_at (const QuoLogs *self, guint node)
-{
-  return self != NULL && self->nodes[node].forked <= self->settled ? self->nodes[node].forked : 0;
-}
-
-/* Maps each request that is still in a log to KEPT, or to the event in which a failover abandoned
- * its last entry. */
-void
-quo_logs_find_fates (const QuoLogs *self, QuoMap *fates)
-{
-  for (guint i = 0; i < self->n_nodes; i++)
-    for (gint64 index = length_of (self, i); index > 0; index--)
-      {
-        const gint64 *entry = quo_table_get (self->nodes[i].entries, index);
-        guint32 abandoned = index > self->nodes[i].n_agreed ? quo_logs_abandoned_at (self, i) : 0;
-
-        if (entry != NULL)
-          quo_map_set (fates, entry[1],
-                       MAX (abandoned != 0 ? abandoned : KEPT, quo_map_get (fates, entry[1])));
-      }
-}
-
-/* Returns an event by which the request had left every log and snapshot, or 0. */
-guint32
-quo_logs_lost_at (const QuoLogs *self, const QuoMap *fates, gint64 request)
-{
-  gint64 index = quo_map_get (&self->indices, request);
-  gint64 fate = quo_map_get (fates, request);
-  gint64 dropped = quo_map_get (&self->dropped, request);
-
-  if (index == 0 || fate == KEPT)
-    return 0;
-  if (self->log_epoch_field >= 0)
-    return (guint32) MAX (fate, dropped);
-
-  /* A node that has applied an index and has no entry there may have a snapshot instead. */
-  for (guint i = 0; i < self->n_nodes; i++)
-    if (self->nodes[i].reached >= index && quo_table_get (self->nodes[i].entries, index) == NULL)
-      return 0;
-
-  return MAX ((guint32) dropped, self->disk_lost);
 }
 
 /* Extends the node's common prefix with the trunk, and the trunk itself if the node is current. */
@@ -415,6 +453,21 @@ watch_progress (QuoLogs *self, guint32 event)
     self->settled = event;
 }
 
+/* A leader that has outlasted a rival of an earlier epoch replaces the rival's entries. */
+static void
+watch_survivor (QuoLogs *self, guint32 event)
+{
+  if (self->leaders->len != 1)
+    return;
+
+  guint node = g_array_index (self->leaders, guint, 0);
+  const QuoNodeLog *log = &self->nodes[node];
+
+  if (quo_logs_valid_limit (self, node) < log->position
+      && quo_ledger_epoch (&self->ledger, log->n_valid + 1) <= log->epoch)
+    update_ledger (self, log, G_MAXINT64, event);
+}
+
 void
 quo_logs_watch_leaders (QuoLogs *self, guint32 event, QuoTime now)
 {
@@ -422,4 +475,5 @@ quo_logs_watch_leaders (QuoLogs *self, guint32 event, QuoTime now)
   watch_split_brain (self, now);
   quo_logs_watch_conflicts (self);
   watch_progress (self, event);
+  watch_survivor (self, event);
 }

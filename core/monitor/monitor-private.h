@@ -62,7 +62,8 @@ typedef struct
   guint64  n_missing;
   GArray  *oldest;         /* QuoOldest: a heap; entries that are out of date stay */
   GArray  *points;         /* QuoLagPoint */
-  gint64   position;       /* in its log, if that can leave the trunk */
+  gint64   position;       /* in its log, including entries that the others have discarded */
+  guint    n_outdated;     /* keys for which recency.c finds a missing write */
   gboolean is_away;
   gboolean is_out;         /* is no member now */
   gboolean is_replica;
@@ -80,13 +81,12 @@ typedef struct
 /* What origins.c knows about the writes, as indices in the lineage. */
 typedef struct
 {
-  QuoMap  by_request;
   QuoMap  by_version; /* by the hash of a key, a value and a version */
   QuoMap  held;       /* by node and key: the write whose version the node stored last */
   QuoMap  ambiguous;  /* keys with a copy that may come from more than one write */
   GArray *applied;    /* guint: the writes that the current event applies, in order */
   guint   next;       /* the first of them that the store has not reached */
-  gboolean is_rebuilt; /* the current event has cleared the store, as a snapshot does */
+  GPtrArray *hints; /* QuoTable by node: the write in each row of its hints */
 } QuoOrigins;
 
 struct _QuoMonitor
@@ -104,12 +104,44 @@ struct _QuoMonitor
   GArray       *spells;  /* QuoSpell: of divergence */
   GArray       *calls;   /* guint32: the events that invoke operations */
   int           store;   /* field, or -1 */
+  int           hints;   /* field, or -1 */
+  QuoMap        recency; /* by key: a QuoLagItem of recency.c */
   QuoLagQueue  *queues;  /* by field */
   QuoLineage    lineage;
   QuoOrigins    origins;
   QuoContents   contents;
   QuoLogs      *logs;    /* NULL: the protocol has no leaders */
 };
+
+/* What became of an acknowledged write. */
+typedef enum
+{
+  QUO_FATE_UNDECIDED,
+  QUO_FATE_SURVIVES, /* it is retained, or superseded by a later or concurrent write */
+  QUO_FATE_LOST
+} QuoFate;
+
+/* A write or deletion that may have taken effect. */
+typedef struct
+{
+  gint64  key;
+  gint64  value;
+  gint64  request;
+  guint   client;
+  guint32 call;
+  guint32 end;     /* QUO_NO_EVENT if it was not acknowledged */
+  QuoFate fate;
+  guint32 lost_at; /* an event, or 0 if it was lost by its end */
+} QuoWrite;
+
+/* log-fates.c */
+void quo_monitor_judge_by_logs (QuoMonitor *monitor, GArray *writes);
+
+/* store-fates.c */
+void quo_monitor_judge_by_stores (QuoMonitor *monitor, GArray *writes);
+
+/* recency.c */
+void quo_monitor_measure_recency (QuoMonitor *self, guint node);
 
 /* losses.c */
 QuoUnchecked quo_monitor_find_losses (QuoMonitor *monitor, GArray *alerts);
@@ -118,11 +150,16 @@ QuoUnchecked quo_monitor_find_losses (QuoMonitor *monitor, GArray *alerts);
 void quo_monitor_add_call (QuoMonitor *self, guint32 call);
 void quo_monitor_change_store (QuoMonitor *self, guint node, guint32 event);
 void quo_monitor_list_applied (QuoMonitor *self, guint node, const QuoChange *change, guint32 event);
+void quo_origins_init (QuoOrigins *self, guint n_nodes);
 void quo_origins_clear (QuoOrigins *self);
 
 /* versions.c */
 QuoTime     quo_replica_since       (QuoReplica   *replica,
                                      guint         node);
+void        quo_item_set_since      (QuoMonitor   *self,
+                                     QuoLagItem   *item,
+                                     guint         node,
+                                     QuoTime       since);
 QuoLagItem *quo_monitor_item        (QuoMonitor   *self,
                                      QuoLagSource *source,
                                      gint64        key);

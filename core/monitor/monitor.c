@@ -107,7 +107,8 @@ quo_monitor_new (QuoSim *sim)
   self->store = quo_declaration_find_use (declaration, QUO_USE_STORE);
   self->queues = find_queues (declaration);
   self->logs = quo_logs_new (declaration, self->n_nodes);
-  self->origins.applied = g_array_new (FALSE, FALSE, sizeof (guint));
+  self->hints = quo_declaration_find_field (declaration, "hints");
+  quo_origins_init (&self->origins, self->n_nodes);
   quo_lineage_init (&self->lineage);
   quo_contents_init (&self->contents, sim, &self->lineage);
   quo_monitor_extend (self);
@@ -139,6 +140,7 @@ quo_monitor_free (QuoMonitor *self)
   g_array_unref (self->spells);
   g_array_unref (self->calls);
   g_free (self->queues);
+  quo_map_clear_full (&self->recency, g_free);
   g_clear_pointer (&self->logs, quo_logs_free);
   quo_contents_clear (&self->contents);
   quo_origins_clear (&self->origins);
@@ -152,6 +154,7 @@ drop_all (QuoMonitor   *self,
           QuoLagSource *source,
           guint         node)
 {
+  self->replicas[node].position = 0;
   for (guint i = 0; i < self->items->len; i++)
     {
       QuoLagItem *item = g_ptr_array_index (self->items, i);
@@ -237,11 +240,11 @@ move_whole (QuoMonitor      *self,
             const QuoChange *change,
             QuoTime          now)
 {
-  QuoLagItem *item = quo_monitor_item (self, source, 0);
   QuoReplica *replica = &self->replicas[node];
-  gint64 before = has_trunk (self) ? replica->position : item->holdings[node].number;
+  gint64 before = replica->position;
   gint64 number = before;
 
+  quo_monitor_item (self, source, 0);
   switch (change->kind)
     {
     case QUO_CHANGE_SET:
@@ -263,10 +266,23 @@ move_whole (QuoMonitor      *self,
   if (replica->is_catching_up && number < before)
     return;
   replica->is_catching_up = FALSE;
-  if (has_trunk (self))
-    replica->position = number;
-  else
-    set_position (self, source, node, number, now);
+  replica->position = number;
+  if (!has_trunk (self))
+    set_position (self, source, node, MIN (number, quo_logs_valid_limit (self->logs, node)), now);
+}
+
+/* A node that has applied a replaced entry lacks the replacement, and all entries after it. */
+static void
+apply_limits (QuoMonitor *self,
+              QuoTime     now)
+{
+  if (self->logs == NULL || !self->logs->has_new_limits)
+    return;
+  self->logs->has_new_limits = FALSE;
+  for (guint i = 0; i < self->n_nodes; i++)
+    set_position (self, &self->sources[0], i,
+                  MIN (self->replicas[i].position, quo_logs_valid_limit (self->logs, i)), now);
+  prune (self);
 }
 
 static void
@@ -314,13 +330,11 @@ cut_position (QuoMonitor      *self,
 {
   gint64 left = change->kind == QUO_CHANGE_TRUNCATE ? MAX (change->key, 1) - 1 : 0;
 
-  if (source->whole == NULL || source->whole->holdings[node].number <= left
+  if (source->whole == NULL || self->replicas[node].position <= left
       || (change->kind != QUO_CHANGE_TRUNCATE && change->kind != QUO_CHANGE_CLEAR))
     return;
-  if (left > 0)
-    quo_item_reach (self, source->whole, node, &left, now);
-  else
-    quo_item_drop (self, source->whole, node);
+  self->replicas[node].position = left;
+  set_position (self, source, node, MIN (left, source->whole->holdings[node].number), now);
 }
 
 /* Only a node that is up to date decides who the members are. */
@@ -370,7 +384,8 @@ put_point (QuoMonitor *self,
   GArray *points = replica->points;
   QuoLagPoint point = {
     now, quo_replica_since (replica, node),
-    (guint32) MIN (replica->n_missing, G_MAXUINT32), replica->is_away || replica->is_out
+    (guint32) CLAMP (replica->n_missing, replica->n_outdated, G_MAXUINT32),
+    replica->is_away || replica->is_out
   };
 
   if (points->len > 0 && g_array_index (points, QuoLagPoint, points->len - 1).time == now)
@@ -456,8 +471,20 @@ lose_contents (QuoMonitor   *self,
     quo_logs_lose_disk (self->logs, node, event);
   else if (kind == QUO_EVENT_RESTART && self->sources[0].is_volatile)
     self->logs->nodes[node].position = 0;
-  if (kind == QUO_EVENT_RESTART)
-    self->logs->nodes[node].listed = 0;
+}
+
+/* A message that clears the store of a node with a log is a snapshot. */
+static void
+install_snapshot (QuoMonitor *self,
+                  guint       node,
+                  guint32     event)
+{
+  QuoEvent delivery;
+
+  quo_trace_read (self->trace, event, &delivery);
+  if (self->logs != NULL && delivery.kind == QUO_EVENT_DELIVER
+      && quo_trace_node (self->trace, delivery.cause) < self->n_nodes)
+    quo_logs_install (self->logs, node, quo_trace_node (self->trace, delivery.cause));
 }
 
 static void
@@ -468,6 +495,7 @@ read_event (QuoMonitor *self,
   guint node = quo_trace_node (self->trace, event);
   QuoTime now = quo_trace_time (self->trace, event);
   gboolean has_changed = kind >= QUO_EVENT_CRASH;
+  gboolean is_cleared = FALSE;
   QuoChangeReader reader;
   QuoChange change;
 
@@ -485,19 +513,26 @@ read_event (QuoMonitor *self,
   while (quo_change_reader_next (&reader, &change))
     {
       has_changed = TRUE;
-      change_lag (self, kind, node, &change, now);
+      is_cleared |= (int) change.field == self->store && change.kind >= QUO_CHANGE_TRUNCATE;
       if (self->logs != NULL)
         quo_logs_change (self->logs, node, &change, event);
-      quo_monitor_list_applied (self, node, &change, event);
+      else
+        quo_monitor_list_applied (self, node, &change, event);
+      apply_limits (self, now);
+      change_lag (self, kind, node, &change, now);
     }
   if (!has_changed)
     return;
 
+  if (is_cleared)
+    install_snapshot (self, node, event);
   quo_monitor_change_store (self, node, event);
+  quo_monitor_measure_recency (self, node);
   if (has_trunk (self))
     follow_trunk (self, node, event);
   if (self->logs != NULL)
     quo_logs_watch_leaders (self->logs, event, now);
+  apply_limits (self, now);
   prune (self);
   for (guint i = 0; i < self->dirty->len; i++)
     {

@@ -2,14 +2,15 @@
 
 /*
  * Attributes each stored value to the operation that wrote it, because clients may write the same
- * value many times. A log entry names its request. A version belongs to the operation that caused
- * its first appearance. A copy with neither stands for every write of its value, and its key is
- * then ambiguous. All deletions of a key share one value in the lineage.
+ * value many times. A version belongs to the operation that caused its first appearance. A copy
+ * without a version stands for every write of its value, and its key is then ambiguous. Protocols
+ * with leaders need no attribution, because each log entry names its request.
  */
 
 #include "monitor/monitor-private.h"
 
 #include "base/random.h"
+#include "sim/result.h"
 
 #define NONE G_MAXUINT
 
@@ -45,21 +46,20 @@ quo_monitor_add_call (QuoMonitor *self, guint32 call)
 
   g_array_append_val (self->calls, call);
   quo_trace_read (self->trace, call, &invoke);
-  if (invoke.what != QUO_OP_WRITE && invoke.what != QUO_OP_CAS && invoke.what != QUO_OP_REMOVE)
-    return;
-
-  gint64 key = invoke.values[1], value = invoke.what == QUO_OP_REMOVE ? 0 : invoke.values[2];
-  guint index = quo_lineage_add_write (&self->lineage, key, value);
-
-  quo_map_set (&self->origins.by_request, quo_map_pair (invoke.node, invoke.values[0]), index);
-  quo_map_set (&self->lineage.by_call, call, index);
-  if (value == 0 && value_at (self, index)->n_writes > 1)
-    quo_map_set (&self->origins.ambiguous, key, TRUE);
+  if (self->logs == NULL
+      && (invoke.what == QUO_OP_WRITE || invoke.what == QUO_OP_CAS || invoke.what == QUO_OP_REMOVE))
+    quo_lineage_add_write (&self->lineage, invoke.values[1],
+                           invoke.what == QUO_OP_REMOVE ? 0 : invoke.values[2], call);
 }
 
-/* Returns the write of @value to @key that caused @event, or NONE. */
+/* Returns the write of @value to @key that caused @event, or NONE. One timer may deliver the hints
+ * of many writes, so the search crosses a timer only if @crosses_timers is set. */
 static guint
-find_cause (const QuoMonitor *self, guint32 event, gint64 key, gint64 value)
+find_cause (const QuoMonitor *self,
+            guint32 event,
+            gint64 key,
+            gint64 value,
+            gboolean crosses_timers)
 {
   for (guint i = 0; i < CAUSES_MAX && event != QUO_NO_EVENT; i++)
     {
@@ -72,7 +72,7 @@ find_cause (const QuoMonitor *self, guint32 event, gint64 key, gint64 value)
           return is_write_of (self, index, key, value) ? index : NONE;
         }
       quo_trace_read (self->trace, event, &read);
-      event = read.cause;
+      event = read.kind == QUO_EVENT_TIMEOUT && !crosses_timers ? QUO_NO_EVENT : read.cause;
     }
 
   return NONE;
@@ -83,7 +83,7 @@ is_repeated (QuoMonitor *self, gint64 key, gint64 value)
 {
   const QuoStoredValue *shared = quo_lineage_value (&self->lineage, key, value);
 
-  return value != 0 && shared->n_writes + (shared->is_initial ? 1 : 0) > 1;
+  return shared->n_writes + (shared->is_initial && value != 0 ? 1 : 0) > 1;
 }
 
 /* Attributes a copy by its value alone. */
@@ -108,15 +108,16 @@ static guint
 find_by_version (QuoMonitor *self, gint64 version, gint64 key, gint64 value, guint32 event)
 {
   guint index = find (&self->origins.by_version, version);
-  guint cause = is_repeated (self, key, value) ? find_cause (self, event, key, value) : NONE;
+  gboolean was_hinted = quo_lineage_value (&self->lineage, key, value)->was_hinted;
+  guint cause
+    = is_repeated (self, key, value) ? find_cause (self, event, key, value, !was_hinted) : NONE;
 
   if (index == NONE)
     index = cause != NONE ? cause : find_by_value (self, key, value);
   else if (cause != NONE && cause != index && value_at (self, cause)->stored == 0)
     {
       /* A node that has lost its disk issues the same version again. */
-      index = quo_contents_has_copy (&self->contents, key, index) ? find_by_value (self, key, value)
-                                                                  : cause;
+      index = value_at (self, index)->n_copies > 0 ? find_by_value (self, key, value) : cause;
     }
   quo_map_set (&self->origins.by_version, version, index);
 
@@ -132,7 +133,7 @@ read_version (QuoMonitor *self, const QuoChange *change, guint32 event)
   const QuoLagQueue *queue = &self->queues[change->field];
   int field = source->is_numbered ? self->store : (int) source->field;
 
-  if ((int) change->field != field || change->kind != QUO_CHANGE_ROW || self->logs != NULL
+  if ((int) change->field != field || change->kind != QUO_CHANGE_ROW
       || quo_sim_result_syntax (self->sim).siblings != NULL)
     return NONE;
 
@@ -150,67 +151,99 @@ read_version (QuoMonitor *self, const QuoChange *change, guint32 event)
   return find_by_version (self, (gint64) (hash >> 1), key, value, event);
 }
 
-/* Lists the writes in the log entries that the node has applied since the last call. */
+/* If the value @index is a list of siblings, lets it stand for the writes that it contains. */
 static void
-read_entries (QuoMonitor *self, guint node)
+link_siblings (QuoMonitor *self, guint index, guint32 event)
 {
-  QuoNodeLog *log = &self->logs->nodes[node];
+  const char *separator = quo_sim_result_syntax (self->sim).siblings;
+  QuoNames *names = quo_trace_names (self->trace);
+  gint64 key = value_at (self, index)->key, list = value_at (self, index)->value;
 
-  for (gint64 at = log->listed + 1; at <= log->position; at++)
+  if (separator == NULL || list == 0)
+    return;
+
+  g_auto (GStrv) siblings = quo_result_split (quo_names_get (names, (guint32) list), separator);
+
+  for (guint i = 0; siblings[i] != NULL; i++)
     {
-      const gint64 *entry = quo_table_get (log->entries, at);
-      guint index = entry != NULL ? find (&self->origins.by_request, entry[1]) : NONE;
+      gint64 value = quo_names_lookup (names, siblings[i]);
 
-      if (index != NONE)
-        g_array_append_val (self->origins.applied, index);
+      if (value == 0 || value == list)
+        continue;
+
+      guint sibling = find_by_value (self, key, value);
+
+      quo_lineage_overwrite (&self->lineage, sibling, sibling, event);
+      quo_lineage_overwrite (&self->lineage, sibling, index, event);
+
+      QuoStoredValue *part = value_at (self, sibling), *whole = value_at (self, index);
+
+      if (part->appeared == 0)
+        part->appeared = event + 1;
+      whole->newest_part = MAX (whole->newest_part, part->appeared);
+      if (!part->is_merged)
+        whole->call = MAX (whole->call, part->call);
     }
-  log->listed = MAX (log->listed, log->position);
+}
+
+/* Removes the hints of @node in the rows from @first to @last. */
+static void
+remove_hints (QuoMonitor *self, guint node, gint64 first, gint64 last, guint32 event)
+{
+  QuoTable *hints = g_ptr_array_index (self->origins.hints, node);
+  guint nth = quo_table_position (hints, first);
+
+  while (nth < quo_table_n_rows (hints))
+    {
+      gint64 row;
+      guint index = (guint) *quo_table_nth (hints, nth, &row);
+
+      if (row > last)
+        return;
+      quo_contents_count_hint (&self->contents, index, FALSE, event);
+      quo_table_remove (hints, row);
+    }
 }
 
 static void
-note_queued (QuoMonitor *self, const QuoChange *change, guint32 event)
+change_hints (QuoMonitor *self, guint node, const QuoChange *change, guint32 event)
 {
+  gboolean is_single = change->kind == QUO_CHANGE_ROW || change->kind == QUO_CHANGE_REMOVE;
+
+  remove_hints (self, node, change->kind == QUO_CHANGE_CLEAR ? G_MININT64 : change->key,
+                is_single ? change->key : G_MAXINT64, event);
+  if (change->kind != QUO_CHANGE_ROW)
+    return;
+
   const QuoLagQueue *queue = &self->queues[change->field];
   gint64 key = change->columns[queue->key], value = change->columns[queue->value];
-  guint index = is_repeated (self, key, value) && self->logs == NULL
-                  ? find_cause (self, event, key, value)
-                  : NONE;
+  guint index = find_cause (self, event, key, value, TRUE);
 
   if (index == NONE)
-    index = quo_lineage_index (&self->lineage, key, value);
-  value_at (self, index)->queued = event;
+    index = find_by_value (self, key, value);
+  quo_lineage_value (&self->lineage, key, value)->was_hinted = TRUE;
+  quo_table_set (g_ptr_array_index (self->origins.hints, node), change->key, &(gint64){ index });
+  link_siblings (self, index, event);
+  quo_contents_count_hint (&self->contents, index, TRUE, event);
 }
 
-/* Lists the writes that @change applies at @node. The logs must include the change. */
+/* Lists the write that @change applies at @node, or records its hint. */
 void
 quo_monitor_list_applied (QuoMonitor *self, guint node, const QuoChange *change, guint32 event)
 {
   guint index = read_version (self, change, event);
-  gboolean is_store = (int) change->field == self->store;
 
   if (index != NONE)
     {
       g_array_append_val (self->origins.applied, index);
       quo_map_set (&self->origins.held, quo_map_pair (node, value_at (self, index)->key), index);
-      if (!is_store)
-        value_at (self, index)->queued = event;
     }
-  else if (self->queues[change->field].key >= 0 && change->kind == QUO_CHANGE_ROW)
-    note_queued (self, change, event);
-  else if (self->logs != NULL && is_store && change->kind == QUO_CHANGE_CLEAR)
-    {
-      self->logs->nodes[node].listed = 0;
-      self->origins.is_rebuilt = TRUE;
-    }
-  else if (self->logs != NULL && (int) change->field == self->logs->position_field)
-    {
-      read_entries (self, node);
-      self->logs->nodes[node].listed = change->value;
-    }
+  else if ((int) change->field == self->hints)
+    change_hints (self, node, change, event);
 }
 
 /* Passes the applied writes before @end. The store may show no change for a write of the value
- * that it already has. A request that a client retried may be in a log twice, and takes effect once. */
+ * that it already has. */
 static void
 pass_applied (QuoMonitor *self, guint node, guint end, guint32 event)
 {
@@ -222,36 +255,9 @@ pass_applied (QuoMonitor *self, guint node, guint end, guint32 event)
       const QuoStoredValue *write = value_at (self, index);
       const QuoStoredKey *key = quo_map_lookup (&self->contents.by_name, write->key);
 
-      if (key == NULL || key->copies[node].value != write->value
-          || (write->value == 0 && (self->logs != NULL || !key->copies[node].is_blank)))
-        continue;
-      if (self->logs != NULL && write->stored != 0
-          && write->stored < value_at (self, key->copies[node].index)->stored)
-        continue;
-      quo_contents_set (&self->contents, node, index, write->value != 0, event, FALSE);
+      if ((key != NULL ? key->copies[node].value : 0) == write->value)
+        quo_contents_set (&self->contents, node, index, write->value != 0, event, FALSE);
     }
-}
-
-/* Returns the next write of @value to @key in the node's log, or NONE. A leader that responds to a
- * client advances its position in a later event than the one that changes its store. */
-static guint
-find_next_entry (QuoMonitor *self, guint node, gint64 key, gint64 value)
-{
-  QuoNodeLog *log = &self->logs->nodes[node];
-  const gint64 *entry;
-
-  for (gint64 at = log->listed + 1; (entry = quo_table_get (log->entries, at)) != NULL; at++)
-    {
-      guint index = find (&self->origins.by_request, entry[1]);
-
-      if (is_write_of (self, index, key, value))
-        {
-          log->listed = at;
-          return index;
-        }
-    }
-
-  return NONE;
 }
 
 /* Returns the write that has put @value into the store of @node. */
@@ -267,9 +273,7 @@ find_origin (QuoMonitor *self, guint node, gint64 key, gint64 value, guint32 eve
         return g_array_index (origins->applied, guint, origins->next++);
       }
 
-  guint index = self->logs != NULL && !origins->is_rebuilt
-                  ? find_next_entry (self, node, key, value)
-                  : find (&origins->held, quo_map_pair (node, key));
+  guint index = find (&origins->held, quo_map_pair (node, key));
 
   return is_write_of (self, index, key, value) ? index : find_by_value (self, key, value);
 }
@@ -283,8 +287,8 @@ quo_monitor_change_store (QuoMonitor *self, guint node, guint32 event)
   QuoChangeReader reader;
   QuoChange change;
 
-  if (self->logs != NULL)
-    read_entries (self, node);
+  if (kind == QUO_EVENT_DISK_LOST)
+    remove_hints (self, node, G_MININT64, G_MAXINT64, event);
   quo_trace_changes (self->trace, event, &reader);
   while (quo_change_reader_next (&reader, &change))
     {
@@ -298,24 +302,36 @@ quo_monitor_change_store (QuoMonitor *self, guint node, guint32 event)
           continue;
         }
 
-      guint index = find_origin (self, node, change.key, has_row ? change.columns[0] : 0, event);
+      gboolean is_undone = kind == QUO_EVENT_CRASH || kind == QUO_EVENT_DISK_LOST;
+      guint index = is_undone && !has_row ? quo_lineage_index (&self->lineage, change.key, 0)
+                                          : find_origin (self, node, change.key,
+                                                         has_row ? change.columns[0] : 0, event);
 
-      quo_contents_set (&self->contents, node, index, has_row, event, kind == QUO_EVENT_CRASH);
+      link_siblings (self, index, event);
+      quo_contents_set (&self->contents, node, index, has_row, event, is_undone);
       value_at (self, index)->is_initial |= kind == QUO_EVENT_START;
     }
   if (kind != QUO_EVENT_CRASH)
     pass_applied (self, node, self->origins.applied->len, event);
   g_array_set_size (self->origins.applied, 0);
   self->origins.next = 0;
-  self->origins.is_rebuilt = FALSE;
+}
+
+void
+quo_origins_init (QuoOrigins *self, guint n_nodes)
+{
+  self->applied = g_array_new (FALSE, FALSE, sizeof (guint));
+  self->hints = g_ptr_array_new_with_free_func ((GDestroyNotify) quo_table_free);
+  for (guint i = 0; i < n_nodes; i++)
+    g_ptr_array_add (self->hints, quo_table_new (1));
 }
 
 void
 quo_origins_clear (QuoOrigins *self)
 {
-  quo_map_clear (&self->by_request);
   quo_map_clear (&self->by_version);
   quo_map_clear (&self->held);
   quo_map_clear (&self->ambiguous);
   g_array_unref (self->applied);
+  g_ptr_array_unref (self->hints);
 }

@@ -110,6 +110,19 @@ mark_dirty (QuoMonitor *self,
   self->replicas[node].is_dirty = TRUE;
 }
 
+/* Sets when the oldest write of the item that @node lacks appeared. */
+void
+quo_item_set_since (QuoMonitor *self,
+                    QuoLagItem *item,
+                    guint       node,
+                    QuoTime     since)
+{
+  if (since != item->holdings[node].since && since != QUO_TIME_NEVER)
+    heap_push (self->replicas[node].oldest, (QuoOldest) { since, item });
+  item->holdings[node].since = since;
+  mark_dirty (self, node);
+}
+
 /* Finds out again what a node lacks of an item. */
 static void
 measure (QuoMonitor *self,
@@ -133,11 +146,8 @@ measure (QuoMonitor *self,
 
   replica->n_missing += n_missing;
   replica->n_missing -= holding->n_missing;
-  if (since != holding->since && since != QUO_TIME_NEVER)
-    heap_push (replica->oldest, (QuoOldest) { since, item });
-  holding->since = since;
   holding->n_missing = n_missing;
-  mark_dirty (self, node);
+  quo_item_set_since (self, item, node, since);
 }
 
 static void

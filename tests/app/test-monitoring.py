@@ -131,9 +131,56 @@ def erased_deletion_is_lost(protocol, options):
     alert, = alerts(monitor(with_script(protocol, [*script, erasure], options=options)),
                     'lost-write')
     same((alert.get('value'), alert['from']), (None, 2.5 * SECOND))
-    for harmless in (script, [*script, {**erasure, 'node': 'B'}],
-                     [*script, {**erasure, 'node': '@all'}], [script[0], script[2], erasure]):
+    for harmless in (script, [*script, {**erasure, 'node': 'B'}], [script[0], script[2], erasure]):
         lost_writes_are_named(with_script(protocol, harmless, options=options))
+    file = with_script(protocol, [*script, {**erasure, 'node': '@all'}], options=options)
+    same((monitor(file)['undecided-writes'], alerts(monitor(file), 'lost-write')), (2, []))
+    contains(cli('monitor', file, '--threshold=1h', '--fail-on-alert', status=4).err, 'undecided')
+
+
+def hinted_write_is_followed():
+    """B, C and E are responsible for x, so A and D store the write only as hints."""
+    script = [{'at': '300ms', 'do': 'partition', 'groups': [['A', 'D', 'a']], 'lasts': '2s'},
+              access('500ms', 'a', 1)]
+    erasure = {'at': '1500ms', 'do': 'lose-disk', 'node': ['A', 'D'], 'lasts': '100ms'}
+    changes = {'options': {'sloppy-quorum': True}, 'nodes': list('ABCDE')}
+    for earlier in [], [access('50ms', 'a', 0)]:
+        lost_writes_are_named(with_script('quorum-store', [*earlier, *script, erasure], **changes),
+                              '1')
+        lost_writes_are_named(with_script('quorum-store', [*earlier, *script], **changes))
+        same(lags(monitor(with_script('quorum-store', [*earlier, *script], **changes,
+                                      until='1700ms'))), {'B': 1, 'C': 1, 'E': 1})
+
+
+def reused_term_and_index_lose_the_write(fault):
+    """B and C lose their disks, and commit another entry at index 2 in term 1."""
+    file = with_script('raft', [
+        {'at': '10ms', 'do': 'fire', 'node': 'A', 'timer': 'election'}, access('500ms', 'a', 1),
+        {'at': '1s', 'node': 'A', **fault},
+        {'at': '1100ms', 'do': 'lose-disk', 'node': ['B', 'C'], 'lasts': '100ms'},
+        {**access('2800ms', 'b', 2), 'key': 'y'}], until='8s', network={'latency': '10ms'},
+        options={'pre-vote': True, 'check-quorum': True, 'sessions': False},
+        clients=[{'id': 'a', 'at': 'A'}, {'id': 'b', 'at': 'B'}])
+    lost_writes_are_named(file, '1')
+    same(lags(monitor(file)), {'A': 5, 'B': 0, 'C': 0})
+    if fault['do'] == 'isolate':
+        contains(alerts(monitor(file), 'no-convergence')[0]['message'],
+                 'key x has had “1” on A but no value on B')
+
+
+def compacted_write_is_lost_with_the_snapshot():
+    script = [*(access(f'{n}s', 'a', n) for n in range(1, 6)),
+              {'at': '7s', 'do': 'lose-disk', 'node': '@all'}]
+    report = monitor(with_script('raft', script, options={'snapshot-entries': 2}))
+    same([each['from'] for each in alerts(report, 'lost-write')], [7 * SECOND] * 5)
+
+
+def reissued_version_lags():
+    report = monitor(with_script('gossip', [
+        access('200ms', 'a', 1), {'at': '1500ms', 'do': 'isolate', 'node': 'A', 'lasts': '2s'},
+        {'at': '2s', 'do': 'lose-disk', 'node': 'A', 'lasts': '100ms'}, access('3s', 'a', 3)],
+        options={'strategy': 'anti-entropy', 'interval': '200ms'}))
+    same(lags(report), {'A': 0, 'B': 12, 'C': 12})
 
 
 def last_primary_of_an_epoch_prevails():
@@ -190,8 +237,11 @@ def repeated_values_lose_the_same_writes(protocol, **options):
     total = 0
     for seed in range(N_SEEDS):
         lost, n_undecided = overlapping_faults(protocol, options, seed, True)
-        same((seed, n_undecided), (seed, 0))
-        same((seed, overlapping_faults(protocol, options, seed, False)), (seed, (lost, 0)))
+        # After a lost disk, a write can remain in the log of a node other than the leader.
+        if protocol not in ('raft', 'chain-replication'):
+            same((seed, n_undecided), (seed, 0))
+        same((seed, overlapping_faults(protocol, options, seed, False)),
+             (seed, (lost, n_undecided)))
         total += len(lost)
     assert total > 0
 
@@ -204,12 +254,13 @@ def repeated_values_agree_after_a_failover():
 def ambiguous_writes_are_undecided():
     removals = [{**access(at, 'a'), 'do': 'remove'} for at in ('2s', '3s')]
     siblings = [access(f'{at}s', 'a', 1) for at in (1, 2, 3)]
-    # The first sibling is stored alone, and the other two only within a list.
-    for script, options, n in (([access('1s', 'a', 1), *removals], {}, 3),
-                               (siblings, {'conflicts': 'siblings'}, 2)):
-        file = with_script('quorum-store', script, options=options)
-        same(monitor(file)['undecided-writes'], n)
-        contains(cli('monitor', file).out, f'Writes whose loss is undecided: {n}')
+    file = with_script('quorum-store', siblings, options={'conflicts': 'siblings'})
+    same(monitor(file)['undecided-writes'], 3)
+    contains(cli('monitor', file).out, 'Writes whose loss is undecided: 3')
+    cli('monitor', file, '--fail-on-alert', status=4)
+    lost_writes_are_named(with_script('quorum-store', [access('1s', 'a', 1), *removals]))
+    lost_writes_are_named(with_script('quorum-store', [access(f'{n}s', 'a', n) for n in (1, 2, 3)],
+                                      options={'conflicts': 'siblings'}))
     assert 'undecided' not in cli('monitor', 'redis').out
 
 
@@ -620,6 +671,9 @@ sys.exit(run_claims('monitoring', [
     *((repeated_values_lose_the_same_writes, protocol) for protocol in (
         'gossip', 'quorum-store', 'replicated-register', 'causal-store', 'raft',
         'chain-replication')),
+    hinted_write_is_followed, reissued_version_lags, compacted_write_is_lost_with_the_snapshot,
+    (reused_term_and_index_lose_the_write, {'do': 'crash'}),
+    (reused_term_and_index_lose_the_write, {'do': 'isolate', 'lasts': '2s'}),
     repeated_values_agree_after_a_failover, ambiguous_writes_are_undecided,
     later_write_does_not_hide_a_stale_read, low_interval_contradicts_the_rating,
     text_is_titled_and_short, slow_convergence_warns,

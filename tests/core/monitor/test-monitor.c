@@ -137,6 +137,8 @@ typedef struct
 {
   Version version;
   QuoTime since;
+  guint32 event; /* in which the first version of its write came up */
+  guint32 call;  /* the event that invoked its write */
 } Seen;
 
 static int
@@ -169,28 +171,92 @@ oldest_missing (const GArray   *seen,
   return since;
 }
 
+static const Seen *
+find_seen (const GArray   *seen,
+           const QuoTable *held,
+           gint64          key,
+           guint           a,
+           guint           b)
+{
+  const gint64 *row = held != NULL ? quo_table_get (held, key) : NULL;
+
+  for (guint i = 0; row != NULL && i < seen->len; i++)
+    {
+      const Seen *s = &g_array_index (seen, Seen, i);
+
+      if (s->version.key == key && s->version.a == row[a] && s->version.b == row[b])
+        return s;
+    }
+
+  return NULL;
+}
+
+/* A node also lacks each write in @other that was invoked after its own copy came up, whatever
+ * their versions are. */
+static QuoTime
+oldest_later (QuoTrace       *trace,
+              const GArray   *seen,
+              const QuoTable *held,
+              const QuoTable *other,
+              guint           a,
+              guint           b)
+{
+  QuoTime since = QUO_TIME_NEVER;
+
+  for (guint i = 0; other != NULL && i < quo_table_n_rows (other); i++)
+    {
+      gint64 key;
+
+      quo_table_nth (other, i, &key);
+
+      const Seen *own = find_seen (seen, held, key, a, b);
+      const Seen *theirs = find_seen (seen, other, key, a, b);
+
+      if (own != NULL && theirs->call > own->event)
+        since = MIN (since, quo_trace_time (trace, theirs->event));
+    }
+
+  return since;
+}
+
+/* Returns the last invocation before @event that wrote @value to @key. */
+static guint32
+find_call (QuoTrace *trace,
+           guint32   event,
+           gint64    key,
+           gint64    value)
+{
+  QuoEvent read;
+
+  do
+    quo_trace_read (trace, --event, &read);
+  while (read.kind != QUO_EVENT_INVOKE || read.what == QUO_OP_READ || read.values[1] != key
+         || read.values[2] != value);
+
+  return event;
+}
+
 static void
 note_seen (GArray         *seen,
            const QuoTable *table,
            guint           a,
            guint           b,
-           QuoTime         now)
+           QuoTrace       *trace,
+           guint32         event)
 {
   for (guint i = 0; table != NULL && i < quo_table_n_rows (table); i++)
     {
       gint64 key;
       const gint64 *row = quo_table_nth (table, i, &key);
-      Seen s = { { key, row[a], row[b] }, now };
-      gboolean is_known = FALSE;
+      Seen s = { { key, row[a], row[b] }, quo_trace_time (trace, event), event };
 
-      for (guint k = 0; k < seen->len && !is_known; k++)
-        {
-          const Version *v = &g_array_index (seen, Seen, k).version;
-
-          is_known = v->key == key && compare_versions (v, &s.version) == 0;
-        }
-      if (!is_known)
-        g_array_append_val (seen, s);
+      if (find_seen (seen, table, key, a, b) != NULL)
+        continue;
+      s.call = find_call (trace, event, key, row[0]);
+      for (guint k = 0; k < seen->len; k++)
+        if (g_array_index (seen, Seen, k).call == s.call)
+          s.event = g_array_index (seen, Seen, k).event;
+      g_array_append_val (seen, s);
     }
 }
 
@@ -214,13 +280,16 @@ compare_run (QuoRun     *run,
 
       quo_replay_seek (replay, i + 1);
       if (node < quo_trace_n_nodes (trace))
-        note_seen (seen, quo_replay_table (replay, node, f), a, b, now);
+        note_seen (seen, quo_replay_table (replay, node, f), a, b, trace, i);
       if (i + 1 < quo_trace_length (trace) && quo_trace_time (trace, i + 1) == now)
         continue;
       for (guint n = 0; n < quo_trace_n_nodes (trace); n++)
         {
           QuoTime since = oldest_missing (seen, quo_replay_table (replay, n, f), a, b);
 
+          for (guint m = 0; m < quo_trace_n_nodes (trace); m++)
+            since = MIN (since, oldest_later (trace, seen, quo_replay_table (replay, n, f),
+                                              quo_replay_table (replay, m, f), a, b));
           g_assert_cmpint (lag_at (run, n, now), ==,
                            since == QUO_TIME_NEVER ? 0 : now - since);
           n_behind += since != QUO_TIME_NEVER;

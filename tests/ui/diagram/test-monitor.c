@@ -75,6 +75,23 @@ names_a_split_brain (void)
 
   g_assert_null (strstr (before, "Split brain · "));
   g_assert_nonnull (strstr (during, "Split brain · A is "));
+  g_assert_nonnull (strstr (during, "\"2 leaders\""));
+  g_assert_nonnull (strstr (during, "both act as leader from"));
+}
+
+static void
+counts_undecided_writes (void)
+{
+  g_autoptr(QuoRun) run = fixture_run (
+    "{ \"quorate\": 1, \"protocol\": \"gossip\", \"nodes\": [\"A\", \"B\"], \"until\": \"3s\","
+    "  \"clients\": [ { \"id\": \"a\", \"at\": \"A\" } ],"
+    "  \"script\": [ { \"at\": \"1s\", \"do\": \"remove\", \"client\": \"a\", \"key\": \"x\" },"
+    "    { \"at\": \"2s\", \"do\": \"lose-disk\", \"node\": \"@all\" } ] }");
+  g_autoptr(QuoDiagram) diagram = fixture_diagram ("monitor", run);
+  g_autofree char *text = draw_at (diagram, 3 * QUO_SECOND);
+
+  g_assert_nonnull (strstr (text, "0 alerts · 1 write undecided"));
+  g_assert_null (strstr (text, "2 leaders"));
 }
 
 /* Without any lag the axis must not be in nanoseconds. */
@@ -124,5 +141,6 @@ main (int    argc,
   g_test_add_func ("/ui/diagram/monitor/of-a-crowd-those-furthest-behind-are-shown",
                    of_a_crowd_those_furthest_behind_are_shown);
   g_test_add_func ("/ui/diagram/monitor/names-a-split-brain", names_a_split_brain);
+  g_test_add_func ("/ui/diagram/monitor/counts-undecided-writes", counts_undecided_writes);
   return g_test_run ();
 }

@@ -18,6 +18,7 @@ typedef struct
   GArray           *nodes;    /* guint: those that are replicas */
   GArray           *alerts;   /* QuoLagAlert */
   GArray           *safety;   /* QuoSafetyAlert */
+  QuoUnchecked      unchecked;
 } QuoMonitorDiagram;
 
 typedef struct

@@ -9,6 +9,7 @@
 #include "diagram/shared/axis.h"
 #include "diagram/shared/cursor.h"
 #include "diagram/shared/selection.h"
+#include "monitor/leaders.h"
 #include "scenario/view.h"
 
 #include <glib/gi18n-lib.h>
@@ -28,9 +29,30 @@
 #define TICK_ROOM      76.0
 #define LANES_MAX      24
 #define LANES_OF_MANY  12
-/* All but the lanes. */
-#define FRAME_HEIGHT \
-  (HEAD_HEIGHT + LEGEND_HEIGHT + STRIP_GAP + STRIP_HEIGHT + AXIS_HEIGHT)
+#define OVERLAP_ROOM   16.0
+
+/* Whether the view has a second strip, for the periods with two leaders. */
+static gboolean
+has_overlaps (const QuoMonitorDiagram *self)
+{
+  const GArray *overlaps = quo_monitor_leader_overlaps (self->monitor);
+
+  return overlaps != NULL && overlaps->len > 0;
+}
+
+/* Returns the height of the strips below the lanes. */
+static double
+strips_height (const QuoMonitorDiagram *self)
+{
+  return STRIP_GAP + STRIP_HEIGHT + (has_overlaps (self) ? OVERLAP_ROOM : 0);
+}
+
+/* Returns the height of everything but the lanes. */
+static double
+frame_height (const QuoMonitorDiagram *self)
+{
+  return HEAD_HEIGHT + LEGEND_HEIGHT + strips_height (self) + AXIS_HEIGHT;
+}
 
 static gboolean
 monitor_is_offered (QuoRun *run)
@@ -62,7 +84,7 @@ read_monitor (QuoMonitorDiagram *self)
   g_clear_pointer (&self->alerts, g_array_unref);
   self->alerts = quo_monitor_alerts (self->monitor, self->threshold);
   g_clear_pointer (&self->safety, g_array_unref);
-  self->safety = quo_monitor_safety_alerts (self->monitor, self->threshold, NULL);
+  self->safety = quo_monitor_safety_alerts (self->monitor, self->threshold, &self->unchecked);
   g_array_set_size (self->nodes, 0);
   for (guint i = 0; i < n; i++)
     if (self->replicas[i].is_replica)
@@ -118,7 +140,7 @@ monitor_extent (gpointer       data,
   double lane = (view->height > 0 ? LANE_LEAST : LANE_NATURAL) + LANE_GAP;
 
   *ret_width = quo_chart_width (view);
-  *ret_height = MAX (view->height, FRAME_HEIGHT + self->nodes->len * lane);
+  *ret_height = MAX (view->height, frame_height (self) + self->nodes->len * lane);
 }
 
 static QuoChart
@@ -145,7 +167,7 @@ draw_axis (QuoMonitorFrame *frame)
   QuoTime end = quo_trace_end (self->trace);
   double ns_per_px = quo_chart_ns_per_px (&frame->chart);
   QuoTime step = quo_axis_step (ns_per_px, TICK_ROOM);
-  double y = frame->bottom + STRIP_GAP + STRIP_HEIGHT + 3;
+  double y = frame->bottom + strips_height (self) + 3;
   char text[QUO_AXIS_TEXT];
 
   for (QuoTime time = 0; time <= end; time += step)
@@ -211,25 +233,64 @@ draw_difference (QuoMonitorFrame *frame,
   return last;
 }
 
-/* When the replicas that ran did not all have the same. */
 static void
-draw_differences (QuoMonitorFrame *frame)
+draw_strip (QuoMonitorFrame *frame,
+            double           y,
+            const char      *label,
+            const char      *title)
 {
-  double y = frame->bottom + STRIP_GAP;
-  guint n;
-  const QuoSpell *spells = quo_monitor_divergences (frame->self->monitor, &n);
-
   quo_scene_add_rectangle (frame->scene,
                            QUO_PEN (.style = QUO_STYLE_PANEL, .paint = QUO_PAINT_WASH),
                            frame->chart.gutter, y, frame->chart.edge - frame->chart.gutter,
                            STRIP_HEIGHT, 2);
   quo_scene_add_text (frame->scene,
                       QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL,
-                               .align = QUO_ALIGN_END,
-                               .title = _("Periods of replica divergence")),
-                      frame->chart.gutter - 10, y + 9, _("differ"));
+                               .align = QUO_ALIGN_END, .title = title),
+                      frame->chart.gutter - 10, y + 9, label);
+}
+
+/* When the replicas that ran did not all have the same. */
+static void
+draw_differences (QuoMonitorFrame *frame)
+{
+  guint n;
+  const QuoSpell *spells = quo_monitor_divergences (frame->self->monitor, &n);
+
+  draw_strip (frame, frame->bottom + STRIP_GAP, _("differ"), _("Periods of replica divergence"));
   for (guint i = 0; i < n; i++)
     i = draw_difference (frame, spells, n, i);
+}
+
+static void
+draw_overlaps (QuoMonitorFrame *frame)
+{
+  QuoTrace *trace = frame->self->trace;
+  const GArray *overlaps = quo_monitor_leader_overlaps (frame->self->monitor);
+  double y = frame->bottom + STRIP_GAP + OVERLAP_ROOM, covered = 0;
+  char buffers[2][32];
+
+  draw_strip (frame, y, _("2 leaders"), _("Periods with two leaders"));
+  quo_each (const QuoLeaderOverlap, overlap, overlaps)
+    {
+      QuoTime to = MIN (overlap->spell.to, quo_trace_end (trace));
+      double x = MAX (quo_chart_x (&frame->chart, overlap->spell.from), frame->chart.gutter);
+      double right = MIN (quo_chart_x (&frame->chart, to), frame->past_edge);
+
+      if (right < x || right <= covered)
+        continue;
+      covered = MAX (right, x + 2);
+
+      g_autofree char *from = quo_time_format_short (overlap->spell.from, 4);
+      g_autofree char *title =
+        g_strdup_printf (_("%s and %s both act as leader from %s"),
+                         quo_trace_label (trace, overlap->deposed, buffers[0]),
+                         quo_trace_label (trace, overlap->successor, buffers[1]), from);
+
+      quo_scene_add_rectangle (frame->scene,
+                               QUO_PEN (.style = QUO_STYLE_CURVE, .paint = QUO_PAINT_FILL,
+                                        .opacity = 0.7f, .title = title),
+                               x, y, covered - x, STRIP_HEIGHT, 2);
+    }
 }
 
 /* Marks the start of each alert on the strip, at most one of a kind every few px. */
@@ -361,6 +422,7 @@ describe_rest (QuoMonitorFrame *frame)
 {
   const QuoHealth *health = &frame->self->health;
   guint n_alerts = health->n_alerts + frame->self->safety->len;
+  guint n_undecided = frame->self->unchecked.n_undecided;
   gboolean is_whole = frame->view->is_whole;
   QuoTime when = is_whole ? frame->self->replicas[health->worst_node].worst_at : frame->time;
   g_autofree char *time = quo_time_format_short (when, 4);
@@ -371,6 +433,14 @@ describe_rest (QuoMonitorFrame *frame)
 
   if (frame->view->hides_future)
     return g_strdup_printf (_("at %s"), time);
+  if (n_undecided > 0)
+    {
+      g_autofree char *count = g_steal_pointer (&alerts);
+
+      alerts = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s · %u write undecided",
+                                             "%s · %u writes undecided", n_undecided),
+                                count, n_undecided);
+    }
   if (is_whole)
     return g_strdup_printf (_("at %s · mean lag %s · %s"), time, figure, alerts);
   return g_strdup_printf (_("at %s · max. lag %s · %s"), time, figure, alerts);
@@ -400,7 +470,7 @@ draw_cursor (QuoMonitorFrame *frame)
 {
   const QuoView *view = frame->view;
   QuoBox area = { frame->chart.gutter, frame->top, frame->chart.edge - frame->chart.gutter,
-                  frame->bottom + STRIP_GAP + STRIP_HEIGHT - frame->top };
+                  frame->bottom + strips_height (frame->self) - frame->top };
 
   quo_cursor_draw (frame->scene, view, area, quo_chart_x (&frame->chart, view->time), TRUE);
 }
@@ -414,11 +484,11 @@ place_lanes (QuoMonitorFrame *frame)
   guint n = MAX (self->nodes->len, 1);
 
   frame->top = HEAD_HEIGHT + LEGEND_HEIGHT;
-  frame->pitch = CLAMP ((height - FRAME_HEIGHT) / n, LANE_LEAST + LANE_GAP,
+  frame->pitch = CLAMP ((height - frame_height (self)) / n, LANE_LEAST + LANE_GAP,
                         LANE_MOST + LANE_GAP);
   frame->height = frame->pitch - LANE_GAP;
   frame->first = frame->top - frame->view->y;
-  frame->bottom = MIN (height - STRIP_GAP - STRIP_HEIGHT - AXIS_HEIGHT,
+  frame->bottom = MIN (height - strips_height (self) - AXIS_HEIGHT,
                        frame->top + frame->pitch * n - LANE_GAP);
   frame->scale = MAX (self->health.worst + self->health.worst / 8, 1);
   /* The scale includes the threshold if the lag comes near it, or if there is no lag. */
@@ -434,7 +504,8 @@ monitor_draw (gpointer       data,
   QuoMonitorFrame frame = { .self = data, .view = view, .scene = scene };
 
   frame.chart = lay_out_chart (data, view);
-  if (frame.chart.edge < frame.chart.gutter + 40 || view->height < FRAME_HEIGHT + LANE_LEAST)
+  if (frame.chart.edge < frame.chart.gutter + 40
+      || view->height < frame_height (data) + LANE_LEAST)
     return;
   frame.time = view->is_whole ? quo_run_end (frame.self->run) : view->time;
   frame.past_edge = view->hides_future ? CLAMP (quo_chart_x (&frame.chart, view->time),
@@ -451,6 +522,8 @@ monitor_draw (gpointer       data,
                         (frame.top + frame.bottom) / 2, _("All replicas are empty"));
   quo_monitor_draw_lanes (&frame);
   draw_differences (&frame);
+  if (has_overlaps (frame.self))
+    draw_overlaps (&frame);
   draw_safety_alerts (&frame);
   draw_cursor (&frame);
   quo_monitor_draw_now (&frame);
