@@ -16,6 +16,7 @@
 #define TXN_MAX     16
 #define KEYS_MAX    1000
 #define COUNT_MAX   100000
+#define RATE_MIN    0.000001
 
 #define LATENCY_DISTS "constant|uniform|exponential"
 #define TOPOLOGIES    "grid|line|total|tree|tree2|tree3|tree4"
@@ -248,6 +249,9 @@ parse_times (QuoMaelstromTest *self, GError **error)
       || !parse_number ("--latency", given.latency, (double[]){ 0, COUNT_MAX }, &latency, error)
       || !parse_number ("--rate", given.rate, (double[]){ 0, COUNT_MAX }, &self->rate, error))
     return FALSE;
+  if (self->rate > 0 && self->rate < RATE_MIN)
+    return refuse (error, _ ("--rate must be 0 or at least %s, not “%s”"), G_STRINGIFY (RATE_MIN),
+                   given.rate);
   self->time_limit = time_of (limit, QUO_SECOND);
   self->nemesis_interval = time_of (interval, QUO_SECOND);
   self->latency = time_of (latency, QUO_MILLISECOND);

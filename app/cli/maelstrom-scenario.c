@@ -132,9 +132,14 @@ static QuoJson *
 make_workload (const QuoMaelstromTest *self)
 {
   char number[G_ASCII_DTOSTR_BUF_SIZE];
-  g_autofree char *rate
-    = g_strconcat (g_ascii_formatd (number, sizeof number, "%.6g", self->rate / self->concurrency),
-                   "/s", NULL);
+  g_autofree char *rate = NULL;
+
+  /* A rate in a scenario cannot have an exponent. */
+  g_ascii_formatd (number, sizeof number, "%.6g", self->rate / self->concurrency);
+  if (strchr (number, 'e') != NULL)
+    g_ascii_formatd (number, sizeof number, "%.12f", self->rate / self->concurrency);
+  rate = g_strconcat (number, "/s", NULL);
+
   QuoJson *workload = object_with ("rate", quo_json_new_string (rate));
 
   if (self->workload->mix != NULL)
@@ -189,9 +194,6 @@ make_expectations (const QuoMaelstromTest *self)
   add_guarantee (expect, "invariant", "well-formed");
   add_guarantee (expect, "invariant", "keeps-running");
   add_guarantee (expect, "invariant", "answers");
-  if (self->rate <= 0)
-    return expect;
-
   for (guint i = 0; self->workload->invariants[i] != NULL; i++)
     add_guarantee (expect, "invariant", self->workload->invariants[i]);
   if (is_workload (self, "lin-kv"))
@@ -224,7 +226,7 @@ make_root (const QuoMaelstromTest *self, guint64 seed)
   quo_json_add (root, "clients", make_clients (self));
   if (quo_json_length (script) > 0)
     quo_json_add (root, "script", g_steal_pointer (&script));
-  if (final_time > 0 && self->rate > 0)
+  if (final_time > 0)
     {
       QuoJson *ending = object_with ("at", quo_json_new_time (self->time_limit));
 

@@ -127,6 +127,25 @@ nothing_checked_text (void)
             "models.");
 }
 
+/* Whether an expectation of a complete run is undecided, and nothing has failed. */
+gboolean
+quo_cli_is_undecided (QuoRun *run)
+{
+  gboolean is_undecided = FALSE;
+
+  for (guint i = 0; i < quo_run_n_outcomes (run); i++)
+    {
+      const QuoOutcome *outcome = quo_run_outcome (run, i);
+
+      if (!outcome->is_met && !outcome->is_undecided)
+        return FALSE;
+      is_undecided |= outcome->is_undecided;
+    }
+
+  return is_undecided && !quo_run_is_cut_short (run)
+         && quo_sim_n_violations (quo_run_sim (run)) == 0;
+}
+
 static char *
 describe_result (QuoRun *run)
 {

@@ -10,6 +10,7 @@
 #include "warnings.h"
 
 #include <errno.h>
+#include <glib/gstdio.h>
 #include <string.h>
 
 #define OPTION "--program"
@@ -121,31 +122,61 @@ programs_of (QuoRun *run)
   return quo_sim_get_config (quo_run_sim (run))->programs;
 }
 
-/* Implements --log-dir: writes each node's standard error to NODE.log in @directory, if that
- * is not NULL. */
-gboolean
-quo_cli_write_logs (QuoRun      *run,
-                    const char  *directory,
-                    GError     **error)
+static gboolean
+refuse_directory (const char  *directory,
+                  int          code,
+                  GError     **error)
 {
+  g_autofree char *shown = g_filename_display_name (directory);
+
+  g_set_error (error, G_FILE_ERROR, g_file_error_from_errno (code),
+               _("%s: cannot be written: %s"), shown, g_strerror (code));
+
+  return FALSE;
+}
+
+/* Fails unless the @directory of --log-dir is NULL, is writable or can be created. This function
+ * leaves nothing behind. */
+gboolean
+quo_cli_check_log_directory (const char  *directory,
+                             GError     **error)
+{
+  g_autofree char *existing = NULL;
+  g_autofree char *probe = NULL;
+
   if (directory == NULL)
     return TRUE;
-  if (programs_of (run) == NULL || quo_cli_is_stdout (directory))
+  if (*directory == '\0' || quo_cli_is_stdout (directory))
     {
       g_set_error_literal (error, G_OPTION_ERROR, G_OPTION_ERROR_BAD_VALUE,
-                           _("--log-dir requires a directory, and works only with a scenario "
-                             "that runs an external program"));
+                           _("--log-dir requires a directory"));
       return FALSE;
     }
-  if (g_mkdir_with_parents (directory, 0777) != 0)
+  existing = g_canonicalize_filename (directory, NULL);
+  while (!g_file_test (existing, G_FILE_TEST_EXISTS)
+         && !g_file_test (existing, G_FILE_TEST_IS_SYMLINK)
+         && *g_path_skip_root (existing) != '\0')
     {
-      int code = errno;
-      g_autofree char *shown = g_filename_display_name (directory);
+      g_autofree char *missing = existing;
 
-      g_set_error (error, G_FILE_ERROR, g_file_error_from_errno (code), "%s: %s", shown,
-                   g_strerror (code));
-      return FALSE;
+      existing = g_path_get_dirname (missing);
     }
+  /* Permission bits do not show whether the file system accepts a new entry. */
+  probe = g_build_filename (existing, ".quorate-XXXXXX", NULL);
+  if (g_mkdtemp (probe) == NULL)
+    return refuse_directory (directory, errno, error);
+  g_rmdir (probe);
+
+  return TRUE;
+}
+
+static gboolean
+write_logs (QuoRun      *run,
+            const char  *directory,
+            GError     **error)
+{
+  if (g_mkdir_with_parents (directory, 0777) != 0)
+    return refuse_directory (directory, errno, error);
   for (guint node = 0; node < QUO_EXTERN_NODES_MAX; node++)
     {
       g_autofree char *log = quo_extern_log (programs_of (run), node);
@@ -163,6 +194,21 @@ quo_cli_write_logs (QuoRun      *run,
     }
 
   return TRUE;
+}
+
+/* Implements --log-dir: writes each node's standard error to NODE.log in @directory, if that
+ * is not NULL. Returns FALSE after printing an error, which must not suppress the report. */
+gboolean
+quo_cli_write_logs (QuoRun     *run,
+                    const char *directory)
+{
+  g_autoptr (GError) error = NULL;
+
+  if (directory == NULL || programs_of (run) == NULL || write_logs (run, directory, &error))
+    return TRUE;
+  quo_cli_fail (error);
+
+  return FALSE;
 }
 
 static char **

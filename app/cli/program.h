@@ -18,9 +18,10 @@ QuoScenario        *quo_cli_with_program   (QuoScenario     *scenario,
 gboolean            quo_cli_can_vary       (QuoScenario     *scenario,
                                             GError         **error);
 void                quo_cli_warn           (const char      *warning);
+gboolean            quo_cli_check_log_directory (const char *directory,
+                                                 GError    **error);
 gboolean            quo_cli_write_logs     (QuoRun          *run,
-                                            const char      *directory,
-                                            GError         **error);
+                                            const char      *directory);
 void                quo_cli_print_crash    (QuoRun          *run);
 void                quo_cli_json_crash     (JsonBuilder     *json,
                                             QuoRun          *run);

@@ -10,6 +10,7 @@
 #include "program.h"
 #include "run/blame.h"
 #include "run/why.h"
+#include "scenario/program.h"
 #include "scenario/preset.h"
 #include "sim/describe.h"
 #include "sim/trace-annotations.h"
@@ -35,6 +36,7 @@ typedef struct
   guint    choice;
   QuoFind *only; /* or NULL */
   guint32  why;  /* an event whose reasons are told as well, or QUO_NO_EVENT */
+  gboolean is_undecided; /* the result is reported as inconclusive, not as a failure */
 } Listing;
 
 static void
@@ -508,7 +510,12 @@ static void
 print_text (QuoRun        *run,
             const Listing *listing)
 {
-  quo_cli_print_result (run);
+  g_autofree char *finding = listing->is_undecided ? quo_run_finding (run, NULL) : NULL;
+
+  if (finding != NULL)
+    quo_cli_line (_("Inconclusive: %s"), finding);
+  else
+    quo_cli_print_result (run);
   print_violations (run);
   quo_cli_print_crash (run);
   quo_cli_print_outcomes (run);
@@ -581,15 +588,21 @@ report_run (QuoRun          *run,
     print_text (run, listing);
   status = quo_report_limit (report, run);
 
+  if (listing->is_undecided)
+    return QUO_EXIT_CUT_SHORT;
+
   return finding == NULL ? status : QUO_EXIT_UNEXPECTED;
 }
 
-/* Reports @run without listing its events, and returns the exit status. */
+/* Reports @run as the result of a test, and returns the exit status. */
 QuoExit
 quo_cli_report_run (QuoRun          *run,
                     const QuoReport *report)
 {
-  return report_run (run, &(Listing) { .choice = EVENTS_NONE, .why = QUO_NO_EVENT }, report);
+  Listing listing = { .choice = EVENTS_NONE, .why = QUO_NO_EVENT,
+                      .is_undecided = quo_cli_is_undecided (run) };
+
+  return report_run (run, &listing, report);
 }
 
 static QuoExit
@@ -615,10 +628,17 @@ run_file (const char       *file,
     return QUO_EXIT_USAGE;
   if (options->save != NULL && !quo_cli_save (quo_run_scenario (run), run, options->save, error))
     return QUO_EXIT_INPUT;
-  if (!quo_cli_write_logs (run, options->logs, error))
-    return (*error)->domain == G_OPTION_ERROR ? QUO_EXIT_USAGE : QUO_EXIT_INPUT;
+  if (options->logs != NULL && !quo_scenario_has_programs (quo_run_scenario (run)))
+    {
+      g_set_error_literal (error, G_OPTION_ERROR, G_OPTION_ERROR_BAD_VALUE,
+                           _("--log-dir requires a scenario that runs an external program"));
+      return QUO_EXIT_USAGE;
+    }
 
-  return report_run (run, &listing, report);
+  gboolean has_logs = quo_cli_write_logs (run, options->logs);
+  QuoExit status = report_run (run, &listing, report);
+
+  return status == QUO_EXIT_OK && !has_logs ? QUO_EXIT_INPUT : status;
 }
 
 QuoExit
@@ -647,6 +667,7 @@ quo_command_run (int    argc,
       N_("Write the standard error of each external program to DIR/NODE.log"), "DIR" },
     { NULL }
   };
+  g_autoptr (GError) error = NULL;
   QuoExit status;
   guint events;
 
@@ -663,6 +684,8 @@ quo_command_run (int    argc,
     quo_cli_warn (_("--save does not save --initial, --within or --versions; use --set instead"));
   if (!parse_events (events_name, only, &events))
     return QUO_EXIT_USAGE;
+  if (!quo_cli_check_log_directory (logs, &error))
+    return quo_cli_refuse (error);
 
   return quo_cli_batch (argv + 1, format_name, run_file,
                         &(Options) { events, only, why, save, logs });

@@ -79,23 +79,6 @@ print_log (const Options *self, QuoTrace *trace)
     }
 }
 
-/* Clients send requests at random times, so a short test at a low rate may have none. */
-static void
-warn_of_no_operations (const Options *self, QuoRun *run)
-{
-  QuoTrace *trace = quo_run_trace (run);
-
-  if (self->test.rate <= 0 || quo_run_is_cut_short (run)
-      || quo_sim_n_violations (quo_run_sim (run)) > 0)
-    return;
-  for (guint32 i = 0; i < quo_trace_length (trace); i++)
-    if (quo_trace_kind (trace, i) == QUO_EVENT_INVOKE)
-      return;
-  quo_cli_file_warning ("no-operations", NULL,
-                        _ ("warning: the clients sent no requests, so the workload was not "
-                           "tested; increase --rate or --time-limit"));
-}
-
 static QuoRun *
 run_test (const Options *self, int nth, GError **error)
 {
@@ -110,7 +93,6 @@ run_test (const Options *self, int nth, GError **error)
   QuoRun *run = quo_cli_simulate (scenario, NULL);
 
   print_log (self, quo_run_trace (run));
-  warn_of_no_operations (self, run);
 
   return run;
 }
@@ -188,9 +170,7 @@ run_tests (const char *workload, const QuoReport *report, gconstpointer data, GE
       g_clear_pointer (&run, quo_run_unref);
     }
 
-  if (!quo_cli_write_logs (run, self->log_directory, error))
-    return (*error)->domain == G_OPTION_ERROR ? QUO_EXIT_USAGE : QUO_EXIT_INPUT;
-
+  gboolean has_logs = quo_cli_write_logs (run, self->log_directory);
   g_autofree char *path = save_run (self, run);
   QuoExit status = quo_cli_report_run (run, report);
 
@@ -202,7 +182,9 @@ run_tests (const char *workload, const QuoReport *report, gconstpointer data, GE
   else if (report->junit == NULL)
     print_footer (self, n_tests, path);
 
-  return status == QUO_EXIT_OK && self->save != NULL && path == NULL ? QUO_EXIT_INPUT : status;
+  gboolean is_written = has_logs && (self->save == NULL || path != NULL);
+
+  return status == QUO_EXIT_OK && !is_written ? QUO_EXIT_INPUT : status;
 }
 
 /* An option that was copied from a web page can begin with a typographic dash. */
@@ -254,7 +236,8 @@ execute (Options *self, char **operands)
     return quo_cli_usage ("%s", _ ("--test-count must be a positive integer"));
   if (self->seed < 0 || self->seed > G_MAXINT64 - self->n_tests)
     return quo_cli_usage ("%s", _ ("--seed must be a non-negative integer"));
-  if (!quo_maelstrom_test_init (&self->test, &error) || !resolve_command (self, operands, &error))
+  if (!quo_maelstrom_test_init (&self->test, &error) || !resolve_command (self, operands, &error)
+      || !quo_cli_check_log_directory (self->log_directory, &error))
     return quo_cli_refuse (error);
 
   return quo_cli_batch ((char *[]){ (char *) self->test.workload->id, NULL }, self->format_name,

@@ -5,6 +5,7 @@
 #include "scenario/reader/reader-private.h"
 #include "run/first-failure.h"
 #include "run/run-private.h"
+#include "run/workload-coverage.h"
 
 #include "sim/conditions.h"
 #include "sim/describe.h"
@@ -80,6 +81,8 @@ judge_invariant (QuoRun               *self,
   if (n == 0)
     outcome->finding = quo_invariant_unmet_condition (quo_sim_get_config (self->sim),
                                                       (guint) expectation->what);
+  if (outcome->finding == NULL)
+    outcome->finding = quo_run_explain_untested (self, expectation->id);
   outcome->is_undecided = n == 0 && outcome->finding != NULL;
   if (outcome->is_undecided)
     return;
@@ -501,6 +504,7 @@ judge_measure (QuoRun               *self,
     unit = NULL;
   number = outcome->amount = statistic (samples, expectation->statistic);
   outcome->is_met = is_within (&expectation->bound, number);
+  outcome->is_undecided = isnan (number) && self->scenario->protocol->declaration.has_programs;
   if (isnan (number))
     outcome->finding = g_strdup (_("the metric has no samples"));
   else

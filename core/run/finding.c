@@ -46,7 +46,7 @@ violation_text (QuoRun             *self,
 }
 
 /* Finds the first failure, and sets at most one of the results. A failure without an
- * event counts as last. */
+ * event counts as last, and an undecided expectation counts only if nothing has failed. */
 static void
 find_first (QuoRun              *self,
             const QuoOutcome   **ret_outcome,
@@ -60,7 +60,8 @@ find_first (QuoRun              *self,
       const QuoOutcome *outcome = quo_run_outcome (self, i);
 
       if (!outcome->is_met && !outcome->is_cut_short
-          && (first == NULL || outcome->event < first->event))
+          && (first == NULL || (first->is_undecided != outcome->is_undecided
+                                 ? first->is_undecided : outcome->event < first->event)))
         first = outcome;
     }
   /* They stand in the order in which they happened. */
@@ -69,7 +70,8 @@ find_first (QuoRun              *self,
     if (!is_spoken_of (self, quo_sim_violation (self->sim, i)->invariant))
       violation = quo_sim_violation (self->sim, i);
 
-  if (violation != NULL && (first == NULL || violation->event <= first->event))
+  if (violation != NULL && (first == NULL || first->is_undecided
+                            || violation->event <= first->event))
     first = NULL;
   else
     violation = NULL;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Explains a missed availability target. */
+/* Explains a missed availability target, or a check that too few successes left undecided. */
 
 #include "run/first-failure.h"
 
@@ -8,8 +8,36 @@
 #include "sim/trace-annotations.h"
 
 #include <glib/gi18n-lib.h>
+#include <inttypes.h>
 
-/* Returns a hint if a node responded to the invocation @call after its timeout, or else "". */
+/* Returns a hint if a response with another "in_reply_to" was sent while @call was open, or else
+ * NULL. No earlier request has timed out, so that response cannot be a late one. */
+static char *
+wrong_reply_hint (QuoTrace *trace, const QuoEvent *call)
+{
+  for (guint32 i = call->index; i < call->peer; i++)
+    {
+      QuoEvent send;
+
+      if (quo_trace_kind (trace, i) != QUO_EVENT_SEND)
+        continue;
+      quo_trace_read (trace, i, &send);
+      if (send.what != QUO_MESSAGE_REPLY || send.to != call->node
+          || send.values[1] == call->values[0])
+        continue;
+
+      g_autofree char *hint
+        = g_strdup_printf (_ ("a response set “in_reply_to” to %" PRId64 ", but the request's "
+                              "“msg_id” is %" PRId64),
+                           send.values[1], call->values[0]);
+
+      return g_strdup_printf (" (%s)", hint);
+    }
+
+  return NULL;
+}
+
+/* Returns a hint if a node responded to the invocation @call after its timeout, or else NULL. */
 static char *
 late_response_hint (QuoTrace *trace, const QuoEvent *call)
 {
@@ -33,7 +61,7 @@ late_response_hint (QuoTrace *trace, const QuoEvent *call)
       return g_strdup_printf (" (%s)", hint);
     }
 
-  return g_strdup ("");
+  return NULL;
 }
 
 /* Appends the first operation that timed out or failed to @finding, which it takes. */
@@ -63,6 +91,10 @@ quo_with_first_failure (QuoTrace *trace, char *finding)
 
       gboolean is_timeout = quo_trace_kind (trace, end.cause) != QUO_EVENT_DELIVER;
       g_autofree char *hint = is_timeout ? late_response_hint (trace, &call) : NULL;
+
+      if (is_timeout && hint == NULL)
+        hint = wrong_reply_hint (trace, &call);
+
       g_autofree char *text
         = g_strdup_printf (!is_timeout
                              ? _ ("%s; the first request that failed was “%s” from %s at %s")

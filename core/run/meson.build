@@ -26,6 +26,7 @@ run_lib = static_library (
   'verdicts.c',
   'warnings.c',
   'why.c',
+  'workload-coverage.c',
   c_args: [include_args['run'], '-DQUO_VERSION="@0@"'.format (meson.project_version ())],
   dependencies: [evidence_dep, scenario_dep],
   implicit_include_directories: false,

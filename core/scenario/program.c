@@ -24,6 +24,24 @@ quo_scenario_has_programs (QuoScenario *self)
 }
 
 /**
+ * quo_scenario_workload:
+ * @self: (nullable): a scenario
+ *
+ * Returns: (nullable): the name of the Maelstrom workload, or %NULL unless the nodes are programs
+ */
+const char *
+quo_scenario_workload (QuoScenario *self)
+{
+  const char *name;
+
+  if (!quo_scenario_has_programs (self))
+    return NULL;
+  name = quo_json_text (quo_json_get (quo_json_get (self->root, "options"), "workload"));
+
+  return name != NULL && *name != '\0' ? name : "echo";
+}
+
+/**
  * quo_scenario_promises_no_model:
  * @self: (nullable): a scenario
  *

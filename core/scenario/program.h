@@ -14,6 +14,7 @@
 G_BEGIN_DECLS
 
 gboolean            quo_scenario_has_programs  (QuoScenario        *self);
+const char         *quo_scenario_workload      (QuoScenario        *self);
 gboolean            quo_scenario_promises_no_model (QuoScenario    *self);
 QuoScenario        *quo_scenario_with_command  (QuoScenario        *self,
                                                 const char * const *command);

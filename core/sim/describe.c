@@ -606,11 +606,42 @@ describe_operand (QuoTrace   *trace,
     quo_describe_name (trace, name, out);
 }
 
+/* The engine treats every request of a program as a transaction unless it reads or writes one
+ * object. The key is then the type of the request, a Kafka key, or "*" for several Kafka keys. */
+static void
+describe_program_request (QuoTrace       *trace,
+                          const QuoEvent *event,
+                          GString        *out)
+{
+  const char *key = quo_names_get (quo_trace_names (trace), (guint32) event->values[1]);
+
+  if (g_str_equal (key, "txn") || g_str_equal (key, "echo") || g_str_equal (key, "generate"))
+    {
+      g_string_append (out, g_str_equal (key, "txn") ? quo_declared_name ("transaction") : key);
+      if (event->values[2] != 0)
+        describe_operand (trace, " ", event->values[2], out);
+      return;
+    }
+  quo_describe_name (trace, event->values[2], out);
+  if (g_str_equal (key, "*"))
+    return;
+
+  g_autofree char *shown = quo_shorten_text (key, QUO_SHOWN_VALUE);
+
+  g_string_append_printf (out, _(" (key %s)"), shown);
+}
+
 static void
 describe_operation (QuoTrace       *trace,
                     const QuoEvent *event,
                     GString        *out)
 {
+  if (event->kind == QUO_EVENT_INVOKE && event->what == QUO_OP_TRANSACTION
+      && quo_trace_declaration (trace)->has_programs)
+    {
+      describe_program_request (trace, event, out);
+      return;
+    }
   if (event->kind == QUO_EVENT_INVOKE)
     {
       g_string_append_printf (out, "%s ", quo_declared_name (quo_op_names[event->what]));

@@ -105,6 +105,18 @@ quo_cluster_n_in_flight (const QuoCluster *self)
 }
 
 /**
+ * quo_cluster_n_lost:
+ * @self: a cluster
+ *
+ * Returns: the number of messages that have been lost
+ */
+guint64
+quo_cluster_n_lost (const QuoCluster *self)
+{
+  return self->sim->figures[QUO_FIGURE_LOST];
+}
+
+/**
  * quo_cluster_allows_storms:
  * @self: a cluster
  *

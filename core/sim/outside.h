@@ -66,6 +66,7 @@ void       quo_node_abort_programs   (QuoNode          *self,
 gint64     quo_cluster_latest_serial (const QuoCluster *self,
                                       guint             client);
 gint64     quo_cluster_n_in_flight   (const QuoCluster *self);
+guint64    quo_cluster_n_lost        (const QuoCluster *self);
 gboolean   quo_cluster_allows_storms (const QuoCluster *self);
 
 G_END_DECLS

@@ -15,9 +15,12 @@ from command import DATA, cli, contains, run_claims, write_variant
 from tap import same
 
 NODE = str(Path(os.environ['G_TEST_BUILDDIR'], 'core', 'extern', 'node'))
+PYTHON_NODE = str(Path(__file__).resolve().parents[1] / 'core' / 'extern' / 'node.py')
 ECHO = '-w echo --node-count 1 --time-limit 1 --rate 20'
 BROADCAST = '-w broadcast --node-count 3 --time-limit 1 --rate 20'
 PARTITIONS = BROADCAST + ' --nemesis partition --nemesis-interval 0.3'
+WORKLOADS = ['echo', 'unique-ids', 'broadcast', 'g-set', 'g-counter', 'pn-counter', 'lin-kv',
+             'kafka', 'txn-list-append', 'txn-rw-register']
 
 # The command lines of the challenges, without --bin.
 KAFKA = '-w kafka --concurrency 2n --time-limit 20 --rate 1000'
@@ -124,10 +127,29 @@ def a_failure_is_saved_and_replays():
     contains(result.out, cli('run', str(saved), '--format', 'json', status=3).json['digest'])
 
 
-def a_test_without_requests_warns():
-    contains(test(BROADCAST, '--rate', '0.001').err, 'sent no requests')
-    for rate in ('0', '20'):
-        same(test(BROADCAST, '--rate', rate).err, '')
+def negligent(workload, options, status):
+    """The program acknowledges every request and stores nothing."""
+    return test(f'-w {workload} --node-count 1 {options}', '--bin',
+                str(Path(NODE).with_name('negligent')), workload, 'forget', status=status)
+
+
+def a_test_without_requests_is_undecided(workload):
+    for rate in ('0', '0.00001'):
+        result = negligent(workload, f'--time-limit 1 --rate {rate}', 4)
+        assert re.match(r'Inconclusive: \S+ is undecided', result.out), result.out
+
+
+def a_check_without_evidence_is_undecided():
+    contains(test(ECHO, '--rate', '1e-9', status=2).err, '--rate must be 0 or at least 0.000001')
+    test(BROADCAST, '--save', 'whole.json')
+    clients = [{'id': 'c1', 'at': 'n0'}]
+    add = {'at': '10ms', 'do': 'add', 'client': 'c1', 'key': 'messages', 'value': '1'}
+    read = {'at': '20ms', 'do': 'read', 'client': 'c1', 'key': 'messages'}
+    for script, reason in (([read], 'no write was acknowledged'), ([add], 'no read succeeded'),
+                           ([add, read], 'no final read succeeded')):
+        write_variant('part.json', 'whole.json', clients=clients, script=script, until='2s')
+        contains(cli('run', 'part.json', '--program', NODE, status=3).out,
+                 f'nothing-lost is undecided: {reason}')
 
 
 def reports_traffic_and_latency():
@@ -235,18 +257,70 @@ def pictures_explain_the_failed_check():
         for view in ('history', 'sequence', 'space-time'):
             assert 'inearizab' not in picture(view, name), (name, view)
     test(ECHO, '--save', 'echo.json')
-    assert 'spread' not in cli('views', 'echo.json').out
-    contains(picture('history', 'echo.json'), 'invariants hold', 'sequence view')
-    assert 'No client operations' not in picture('history', 'echo.json')
+    assert not {'spread', 'models'} & set(cli('views', 'echo.json').out.split())
+    contains(picture('history', 'echo.json'), 'invariants hold', 'c1: echo Please echo')
+    assert 'transaction' not in cli('run', 'echo.json', '--events', 'all').out
+
+
+def marked_requests(path):
+    assert 'models' not in cli('views', path).out
+    picture = cli('export', path, '--view', 'history', '-o', '-').out
+    return sorted(set(re.findall(r'c1: ([^<,]*)[^<]*operation (\d) of the violation', picture)),
+                  key=lambda mark: mark[1])
+
+
+def picture_marks_both_requests_for_an_id():
+    negligent('unique-ids', '--time-limit 1 --rate 30 --save ids.json', 3)
+    (first, _), (second, _) = marked_requests('ids.json')
+    assert first == second and first.startswith('generate → '), (first, second)
+
+
+def kafka_violation_names_its_key_and_requests():
+    report = test('-w kafka --node-count 1 --time-limit 1 --rate 30 --save log.json', '--bin',
+                  os.environ['QUORATE_TEST_PYTHON'], PYTHON_NODE, 'kafka', 'skip', status=3).out
+    key, message = re.search(r'key “(\d+)”: the poll .* skipped message (\d+)', report).groups()
+    (send, _), (poll, _) = marked_requests('log.json')
+    assert send.startswith(f'send {message} (key {key}) → '), send
+    assert poll.startswith('poll → '), poll
+
+
+def search_warns_of_an_oversized_recording():
+    """To save time, the program writes incompressible noise only in the run that is recorded."""
+    code = """if True:
+        import base64, random, sys, time
+        with open(sys.argv[1], 'ab') as starts:
+            starts.write(b'.')
+            size = 3_300_000 if starts.tell() == int(sys.argv[2]) else 0
+        for i in range(12):
+            print(base64.b64encode(random.randbytes(size)), file=sys.stderr)
+            time.sleep(0.001)"""
+    starts = Path('starts').resolve()
+
+    def attempt(noisy_start):
+        starts.write_bytes(b'')
+        result = cli('search', 'noise.json', '--runs', '1', '-j', '1', '--program',
+                     os.environ['QUORATE_TEST_PYTHON'], '-S', '-c', code, str(starts),
+                     str(noisy_start), status=3)
+        return 'too large to keep' in result.err, 'recording' in result.json['saved-with']
+
+    test(ECHO)
+    Path('noise.json').write_text(json.dumps({
+        'quorate': 1, 'protocol': 'program', 'until': '50ms', 'options': {'stderr': False},
+        'nodes': [{'id': 'n0'}]}))
+    same(attempt(0), (False, True))
+    same(attempt(starts.stat().st_size), (True, False))
 
 
 sys.exit(run_claims('/app/maelstrom', [
     has_the_defaults_of_maelstrom, options_reach_the_scenario, refuses_by_name,
     examples_of_the_help_pass, a_failure_is_saved_and_replays, reports_traffic_and_latency,
     partitions_have_the_shapes_of_jepsen, too_many_partitions_are_refused,
-    a_test_without_requests_warns,
+    *[(a_test_without_requests_is_undecided, workload) for workload in WORKLOADS],
+    a_check_without_evidence_is_undecided,
     *[(stage_matches_its_command_line, stage) for stage in STAGES],
     search_spares_clients_unless_asked, search_skips_performance_targets,
     shrinking_keeps_the_workload, shrinking_keeps_an_option_that_selects_the_failure,
     many_runs_warn_if_they_may_not_repeat, pictures_explain_the_failed_check,
+    picture_marks_both_requests_for_an_id, kafka_violation_names_its_key_and_requests,
+    search_warns_of_an_oversized_recording,
 ]))

@@ -215,6 +215,45 @@ def storm_is_stopped(latency):
     same(call(CLI, 'run', 'saved.json', status=4), report)
 
 
+def timer_storm_is_stopped():
+    result = echo('--program', *PYTHON, NODE, 'timer', '0.01', '1000', status=4).splitlines()[0]
+    assert 'message storm: timers' in result and '“tick”' in result, result
+
+
+def retries_during_a_partition_are_no_storm():
+    script = [{'at': '0s', 'do': 'partition', 'groups': [['n0'], ['n1']]}]
+    report = json.loads(echo('--set', 'until=85ms', '--set', f'script={json.dumps(script)}', '-f',
+                             'json', '--program', *PYTHON, NODE, 'timer', '0.01', '1000', status=0))
+    assert report['counts']['lose'] > 10_000, report
+
+
+def constant_reply_id_gets_a_hint(workload):
+    result = call(CLI, 'test', '-w', workload, '--node-count', '1', '--time-limit', '8', '--bin',
+                  PYTHON[0], NODE, 'constant-reply-id', status=3).splitlines()[0]
+    assert 'set “in_reply_to” to 1, ' in result, result
+
+
+def unusable_log_directory_keeps_the_verdict(command):
+    def attempt(directory, *program):
+        words = {'run': ['run', scenario('echo', 1, 0, '1s', '1ms'), '--program'],
+                 'test': ['test', '-w', 'echo', '--node-count', '1', '--time-limit', '2', '--bin']}
+        *options, last = words[command]
+        return subprocess.run([CLI, *options, '--log-dir', directory, last, *program],
+                              capture_output=True, text=True)
+
+    Path('file').touch()
+    for directory in ('file', 'file/logs'):
+        result = attempt(directory, 'touch', os.path.abspath('started'))
+        same((result.returncode, result.stdout, Path('started').exists()), (1, '', False))
+        assert f'{directory}: cannot be written' in result.stderr, result.stderr
+
+    Path('blocked/n0.log').mkdir(parents=True, exist_ok=True)
+    for fault, status, verdict in (('none', 1, 'Passed'), ('blank-line', 3, 'Failed')):
+        result = attempt('blocked', PYTHON[0], NODE, fault)
+        same((result.returncode, result.stdout[:6]), (status, verdict))
+        assert 'n0.log: cannot be written' in result.stderr, result.stderr
+
+
 def flooding_25_nodes_is_no_storm():
     # The run ends before the duplicates arrive, which saves time.
     report = json.loads(call(CLI, 'run', scenario('broadcast', 25, 400, '290ms', '150ms'), '-f',
@@ -248,5 +287,9 @@ with tempfile.TemporaryDirectory() as folder:
           for path in ['module.py', 'peers.json', 'classes', 'go.mod']],
         (storm_is_stopped, '100ms'),
         (storm_is_stopped, '0ms'),
+        timer_storm_is_stopped,
+        retries_during_a_partition_are_no_storm,
         flooding_25_nodes_is_no_storm,
+        *[(constant_reply_id_gets_a_hint, workload) for workload in ['echo', 'g-set']],
+        *[(unusable_log_directory_keeps_the_verdict, command) for command in ['run', 'test']],
     ]))

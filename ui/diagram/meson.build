@@ -16,6 +16,7 @@ diagram_lib = static_library (
   'history/models.c',
   'history/reason.c',
   'history/replicas.c',
+  'history/requests.c',
   'history/workload-check.c',
   'logs/cells.c',
   'logs/logs.c',

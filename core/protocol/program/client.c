@@ -178,6 +178,7 @@ quo_program_clear_ghost (gpointer ghost)
   quo_map_clear (&clients->added);
   quo_map_clear (&clients->ids);
   quo_map_clear (&clients->expired);
+  quo_map_clear (&clients->answered);
   quo_map_clear (&clients->latest);
   quo_map_clear_full (&clients->logs, quo_program_free_log);
   quo_map_clear_full (&clients->consumers, quo_program_free_consumer);

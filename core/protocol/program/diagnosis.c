@@ -126,6 +126,18 @@ report_storm (QuoNode *node, gint64 trigger, gint64 type)
 }
 
 static void
+report_timer_storm (QuoNode *node, gint64 type)
+{
+  g_autofree char *sent = quote (quo_node_text (node, type));
+  g_autofree char *reason = g_strdup_printf (
+    _ ("message storm: timers make nodes send more than %u messages per second on each link, such "
+       "as “%s”; check for a very short interval or for retries that never stop"),
+    (guint) QUO_STORM_TIMER_RATE, sent);
+
+  quo_node_abort_programs (node, reason);
+}
+
+static void
 note_response (Symptoms *symptoms, QuoCluster *cluster, guint client, gint64 request)
 {
   Clients *clients = quo_cluster_ghost (cluster);
@@ -142,8 +154,15 @@ note_response (Symptoms *symptoms, QuoCluster *cluster, guint client, gint64 req
 
   const gint64 *began = quo_map_find (&clients->expired, quo_map_pair (client, request));
 
-  if (began != NULL && symptoms->delay == 0)
+  if (request == quo_map_get (&clients->answered, client)
+      && request < quo_cluster_latest_serial (cluster, client))
+    {
+      symptoms->repeated_client = client;
+      symptoms->repeated_request = request;
+    }
+  else if (began != NULL && symptoms->delay == 0)
     symptoms->delay = quo_cluster_now (cluster) - *began;
+  quo_map_set (&clients->answered, client, request);
 }
 
 /* Examines a message that the program has sent to participant @to. */
@@ -160,7 +179,12 @@ quo_diagnosis_note_message (QuoNode *node, State *state, guint to, const QuoJson
 
       if (!quo_cluster_is_format_1 (cluster)
           && quo_storm_count (&clients->storm, node, &state->symptoms, to, type))
-        report_storm (node, state->symptoms.trigger, type);
+        {
+          if (state->symptoms.is_waking)
+            report_timer_storm (node, type);
+          else
+            report_storm (node, state->symptoms.trigger, type);
+        }
       /* Nodes also respond to each other, but they do so in reaction to a node's message. */
       if (!state->symptoms.is_reacting && state->symptoms.bypassed_client == 0
           && request == state->symptoms.request)
@@ -191,6 +215,11 @@ hint_for (QuoCluster *cluster, guint node)
                                  "“msg_id” of any request from that client"),
                               quo_cluster_label (cluster, state->symptoms.misled_client), id);
     }
+  if (state->symptoms.repeated_client != 0)
+    return g_strdup_printf (_ ("a response to %s set “in_reply_to” to %u, which is the “msg_id” of "
+                               "an earlier request that already had a response"),
+                            quo_cluster_label (cluster, state->symptoms.repeated_client),
+                            (guint) state->symptoms.repeated_request);
   if (!state->symptoms.has_output)
     return g_strdup (_ ("nothing reached standard output; check that the program responds and "
                         "flushes its output after each line"));

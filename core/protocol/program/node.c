@@ -339,8 +339,10 @@ quo_program_timeout (QuoNode  *node,
   else
     {
       state->deadline = QUO_TIME_NEVER;
+      state->symptoms.is_waking = TRUE;
       if (state->service == SERVICE_NONE)
         run (node, state, QUO_INPUT_WAKE, 0, "");
+      state->symptoms.is_waking = FALSE;
     }
   end_step (node, state);
 }

@@ -153,6 +153,9 @@ typedef struct
   QuoTime     delay;           /* of the first response that followed its timeout, or 0 */
   guint       misled_client;   /* that got a response to a request that it never sent, or 0 */
   gint64      unknown_request; /* the "in_reply_to" of that response */
+  guint       repeated_client; /* that got another response to an earlier request, or 0 */
+  gint64      repeated_request; /* the "in_reply_to" of that response */
+  gboolean    is_waking;       /* it is running because a timer has expired */
   gboolean    is_reacting;     /* it is handling a message from a node or a service */
   gint64      trigger;         /* the interned type of that message */
 } Symptoms;
@@ -160,12 +163,19 @@ typedef struct
 /* See storm.c. */
 typedef struct
 {
-  QuoMap  links;    /* the pairs of nodes that have carried a message */
-  QuoMap  triggers; /* the interned types of messages that have caused a reaction */
-  double  debt;     /* in messages */
+  double  debt; /* in messages */
   guint64 n_operations;
   QuoTime time;
-  guint   n_at_once; /* reactions at that time */
+} StormAccount;
+
+typedef struct
+{
+  QuoMap       links;     /* the pairs of nodes that have carried a message */
+  QuoMap       triggers;  /* the interned types of messages that have caused a reaction */
+  StormAccount reactions; /* messages that other messages cause */
+  StormAccount timers;    /* messages that timers cause */
+  guint        n_at_once; /* reactions at the time of the latest one */
+  guint64      n_lost;    /* messages that the account of the timers has been credited for */
 } Storm;
 
 typedef struct
@@ -247,6 +257,7 @@ typedef struct
   QuoMap       consumers; /* client to its Consumer */
   gboolean     has_final_poll;
   QuoMap       expired;   /* (client, serial) of a request that timed out to its invocation time */
+  QuoMap       answered;  /* client to the "in_reply_to" of the latest response to it */
   gboolean     has_read_a_write;     /* in txn-rw-register */
   gboolean     has_missed_own_write; /* a transaction read null after its own write */
   Storm        storm;

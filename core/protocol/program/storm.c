@@ -1,13 +1,18 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 /*
- * Detects message storms: messages that keep causing more messages.
+ * Detects message storms: messages that keep causing more messages, and runaway timers.
  *
  * Volume alone does not distinguish a storm from a busy program. A message is therefore counted
  * only if a node sends it in reaction to another node or a service, if messages of its type cause
  * reactions themselves, and if the network is congested. This excludes acknowledgements, periodic
  * gossip and a fixed number of request loops. Client operations and the passage of time earn a
- * credit that is more than enough to flood every link. The result depends only on the run.
+ * credit that is more than enough to flood every link.
+ *
+ * Messages that timers cause have a separate account with a larger credit. Lost messages are
+ * refunded, because a correct program may retry its whole backlog throughout a partition.
+ *
+ * The result depends only on the run.
  */
 
 #include "protocol/program/storm.h"
@@ -20,23 +25,35 @@
 #define IN_FLIGHT_PER_LINK 4
 /* Without latency nothing accumulates in flight, but time stops. */
 #define REACTIONS_PER_INSTANT 1000
+/* A retry timer may fire several times before the acknowledgement arrives. */
+#define TIMER_COPIES         4
+#define INITIAL_TIMER_CREDIT 5000
 
-/* Pays off the debt with what was earned since the previous call. Unused credit is limited to one
- * message for each operation and link, which is what a healed partition may release at once. */
+/* Pays off the debt with what was earned since the previous call. Unused credit is limited to
+ * @n_copies messages for each operation and link, which a healed partition may release at once. */
 static void
-earn (Storm *self, QuoCluster *cluster)
+earn (StormAccount *self, QuoCluster *cluster, double n_links, double rate, double n_copies)
 {
-  double n_links = self->links.len;
   guint64 n_operations = quo_cluster_n_sent (cluster, QUO_MESSAGE_REQUEST);
   QuoTime now = quo_cluster_now (cluster);
 
   self->debt -= (double) (n_operations - self->n_operations)
                 * (CREDIT_PER_OPERATION + CREDIT_PER_OPERATION_AND_LINK * n_links);
-  self->debt -= (double) (now - self->time) / QUO_SECOND * CREDIT_PER_SECOND_AND_LINK * n_links;
-  self->debt = MAX (self->debt, -(double) n_operations * n_links);
-  self->n_at_once = now == self->time ? self->n_at_once + 1 : 0;
+  self->debt -= (double) (now - self->time) / QUO_SECOND * rate * n_links;
+  self->debt = MAX (self->debt, -(double) n_operations * n_links * n_copies);
   self->n_operations = n_operations;
   self->time = now;
+}
+
+static gboolean
+count_timer_message (Storm *self, QuoCluster *cluster)
+{
+  self->timers.debt -= (double) (quo_cluster_n_lost (cluster) - self->n_lost);
+  self->n_lost = quo_cluster_n_lost (cluster);
+  earn (&self->timers, cluster, self->links.len, QUO_STORM_TIMER_RATE, TIMER_COPIES);
+
+  return ++self->timers.debt > INITIAL_TIMER_CREDIT + TIMER_COPIES * (double) self->links.len
+         && !quo_cluster_allows_storms (cluster);
 }
 
 /* Accounts for a message of the interned @type that @node has sent to node @to, and returns
@@ -50,21 +67,25 @@ quo_storm_count (Storm *self, QuoNode *node, const Symptoms *symptoms, guint to,
   if (!quo_map_contains (&self->links, link))
     {
       quo_map_set (&self->links, link, TRUE);
-      self->debt -= (double) self->n_operations;
+      self->reactions.debt -= (double) self->reactions.n_operations;
+      self->timers.debt -= TIMER_COPIES * (double) self->timers.n_operations;
     }
+  if (symptoms->is_waking)
+    return count_timer_message (self, cluster);
   if (!symptoms->is_reacting)
     return FALSE;
   quo_map_set (&self->triggers, symptoms->trigger, TRUE);
   if (!quo_map_contains (&self->triggers, type))
     return FALSE;
 
-  earn (self, cluster);
+  self->n_at_once = quo_cluster_now (cluster) == self->reactions.time ? self->n_at_once + 1 : 0;
+  earn (&self->reactions, cluster, self->links.len, CREDIT_PER_SECOND_AND_LINK, 1);
   if (self->n_at_once > REACTIONS_PER_INSTANT
       || quo_cluster_n_in_flight (cluster)
            > IN_FLIGHT_PER_LINK * ((gint64) self->links.len + quo_cluster_n_clients (cluster)))
-    self->debt++;
+    self->reactions.debt++;
 
-  return self->debt > INITIAL_CREDIT && !quo_cluster_allows_storms (cluster);
+  return self->reactions.debt > INITIAL_CREDIT && !quo_cluster_allows_storms (cluster);
 }
 
 void

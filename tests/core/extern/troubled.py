@@ -4,6 +4,7 @@
 import json
 import os
 import sys
+import threading
 import time
 
 FAULT = sys.argv[1]
@@ -19,6 +20,8 @@ def send(dest, **body):
         message.update(json.loads(sys.argv[2]))
     if is_echo and FAULT == 'wrong-dest':
         message['dest'] = me
+    if FAULT == 'constant-reply-id' and 'in_reply_to' in body:
+        body['in_reply_to'] = 1
     if is_echo and FAULT == 'blank-line':
         print()
     print(json.dumps(message), end='' if FAULT == 'no-newline' else '\n',
@@ -54,21 +57,32 @@ def gossip(value):
             send(peer, type='gossip', message=value)
 
 
+def repeat(interval, n_copies):
+    while True:
+        time.sleep(interval)
+        for peer in peers * n_copies:
+            send(peer, type='tick')
+
+
 for request in map(json.loads, sys.stdin):
     body = request['body']
     kind = body['type']
     result = {}
-    if 'in_reply_to' in body:
+    if 'in_reply_to' in body or kind == 'tick':
         continue
     if kind == 'init':
         me = body['node_id']
         peers = [node for node in body['node_ids'] if node != me]
         print(f'{me} has started', file=sys.stderr, flush=True)
+        if FAULT == 'timer':
+            threading.Thread(target=repeat, args=map(json.loads, sys.argv[2:]), daemon=True).start()
     elif kind == 'echo':
         result = echo(body)
+    elif kind == 'read' and FAULT == 'constant-reply-id':
+        result = {'value': sorted(values)}
     elif kind == 'read':
         result = {'messages': sorted(map(float, values) if FAULT == 'floats' else values)}
     elif kind != 'topology':
-        gossip(body['message'])
+        gossip(body.get('message', body.get('element')))
     if result is not None and 'msg_id' in body:
         send(request['src'], **{'type': kind + '_ok', 'in_reply_to': body['msg_id'], **result})

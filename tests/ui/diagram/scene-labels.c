@@ -117,7 +117,8 @@ shot_check_history (const Shot *shot)
       || quo_history_operations (quo_run_history (shot->run))->n == 0)
     return;
 
-  QuoWorkloadCheck *check = shot->view == NULL ? quo_workload_check_new (shot->run) : NULL;
+  QuoWorkloadCheck *check
+    = shot->view == NULL ? quo_workload_check_new (shot->run, quo_run_history (shot->run)) : NULL;
 
   check_violation (shot, check != NULL
                            ? &check->verdict

@@ -256,15 +256,17 @@ test_empty (void)
 }
 
 static void
-echo_refers_to_the_sequence_view (void)
+echo_shows_its_requests (void)
 {
   g_autofree char *path = g_test_build_filename (G_TEST_DIST, "compat", "2ebdc53", "recordings",
                                                  "echo.quorate.json", NULL);
   g_autoptr(QuoScenario) scenario = quo_scenario_new_from_file (path, NULL);
   g_autoptr(QuoRun) run = scenario_run (scenario);
   g_autoptr(QuoScene) scene = fixture_picture ("history", run);
+  g_autofree char *text = quo_scene_to_text (scene);
 
-  fixture_find_text (scene, "See the sequence view *");
+  g_assert_nonnull (strstr (text, "c1: echo "));
+  g_assert_null (strstr (text, "transaction"));
 }
 
 /* In a run an operation is the event of its call, so that it is lit everywhere. */
@@ -527,7 +529,6 @@ main (int   argc,
                    long_operation_after_a_short_one_has_its_bar);
   g_test_add_func ("/ui/diagram/history/adjoining-operations-share-a-label",
                    adjoining_operations_share_a_label);
-  g_test_add_func ("/ui/diagram/history/echo-refers-to-the-sequence-view",
-                   echo_refers_to_the_sequence_view);
+  g_test_add_func ("/ui/diagram/history/echo-shows-its-requests", echo_shows_its_requests);
   return g_test_run ();
 }

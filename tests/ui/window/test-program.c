@@ -157,6 +157,27 @@ recording_that_is_too_large_is_reported (Fixture *fixture, gconstpointer data)
   g_assert_false (quo_document_is_modified (fixture->document));
 }
 
+static void
+run_that_may_not_repeat_is_reported (Fixture *fixture, gconstpointer data)
+{
+  const char *command[] = { g_getenv ("QUORATE_TEST_PYTHON"), "-c",
+                            "import signal, sys\n"
+                            "signal.alarm (1000)\n"
+                            "sys.stdin.read ()\n",
+                            NULL };
+  const char *json = "{ \"quorate\": 1, \"protocol\": \"program\", \"until\": \"50ms\","
+                     "  \"nodes\": { \"count\": 1, \"prefix\": \"n\" } }";
+  g_autoptr (QuoScenario) plain = quo_scenario_new_from_data ("alarm", json, strlen (json), NULL);
+  g_autoptr (QuoScenario) scenario = quo_scenario_with_command (plain, command);
+
+  if (skip_without_virtual_time ())
+    return;
+  g_assert_false (shows (fixture->window, "may not be reproducible"));
+  quo_document_edit (fixture->document, scenario, "Alarm", TRUE);
+  wait_for_run (fixture);
+  g_assert_true (shows (fixture->window, "This run may not be reproducible"));
+}
+
 int
 main (int    argc,
       char **argv)
@@ -165,6 +186,7 @@ main (int    argc,
     { "program-runs-only-when-chosen", program_runs_only_when_chosen },
     { "inspector-shows-the-body-as-a-tree", inspector_shows_the_body_as_a_tree },
     { "sidebar-leads-with-the-failed-check", sidebar_leads_with_the_failed_check },
+    { "run-that-may-not-repeat-is-reported", run_that_may_not_repeat_is_reported },
     { "recording-that-is-too-large-is-reported",
       recording_that_is_too_large_is_reported },
   };

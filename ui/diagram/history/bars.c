@@ -67,14 +67,20 @@ add_key (QuoHistory *history,
 }
 
 static void
-add_action (QuoHistory *history,
-            guint32     operation,
-            GString    *out)
+add_action (QuoHistoryDiagram *self,
+            guint32            operation,
+            GString           *out)
 {
+  QuoHistory *history = self->history;
   const QuoOperations *o = quo_history_operations (history);
   gboolean has_number = o->n_parts[operation] == 0 && is_numeric_key (history, o->key[operation]);
   g_autofree char *steps = NULL;
 
+  if (self->has_requests)
+    {
+      quo_requests_describe (quo_run_trace (self->run), o->call_event[operation], out);
+      return;
+    }
   for (guint32 i = 0; i < o->n_parts[operation]; i++)
     has_number |= is_numeric_key (history,
                                   quo_history_parts (history)->key[o->first_part[operation] + i]);
@@ -172,7 +178,7 @@ short_text (const QuoHistoryFrame *frame,
     case QUO_OPERATION_TRANSACTION:
     case QUO_N_OPERATION_KINDS:
     default:
-      add_action (history, operation, text);
+      add_action (frame->self, operation, text);
     }
   if (o->outcome[operation] == QUO_OUTCOME_REFUSED)
     g_string_append (text, " ✗");
@@ -196,7 +202,7 @@ long_text (const QuoHistoryFrame *frame,
   g_string_append (text, ": ");
   if (o->end[operation] != QUO_RANK_NEVER && quo_history_is_open (frame, operation))
     return g_string_free (g_string_append (text, _("operation in progress")), FALSE);
-  add_action (frame->self->history, operation, text);
+  add_action (frame->self, operation, text);
   if (o->outcome[operation] == QUO_OUTCOME_REFUSED)
     g_string_append_printf (text, ", %s", _("failed"));
   if (o->outcome[operation] == QUO_OUTCOME_UNKNOWN)

@@ -3,6 +3,7 @@
 
 #include "diagram/diagram.h"
 #include "diagram/history/models.h"
+#include "diagram/history/requests.h"
 #include "diagram/history/workload-check.h"
 #include "diagram/shared/labels.h"
 #include "diagram/shared/trace-index.h"
@@ -43,6 +44,7 @@ typedef struct
   QuoMetrics    *metrics;
   QuoTraceIndex *index;      /* of the trace */
   QuoHistory    *history;    /* NULL: the run was extended */
+  gboolean       has_requests; /* @history comes from requests.c */
   guint32        n_lanes;
   guint32       *lanes;      /* processes that did anything */
   guint32       *lane_of;    /* process to lane */

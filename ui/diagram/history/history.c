@@ -117,11 +117,13 @@ read_history (QuoHistoryDiagram *self)
 
   if (self->history != NULL)
     return;
-  self->history = quo_history_ref (quo_run_history (self->run));
+  self->has_requests = quo_requests_replace_history (self->run);
+  self->history = self->has_requests ? quo_requests_history_new (quo_run_trace (self->run))
+                                     : quo_history_ref (quo_run_history (self->run));
   const QuoOperations *o = quo_history_operations (self->history);
   sort_into_lanes (self, o);
   self->faults = quo_history_faults (self->history);
-  self->check = quo_workload_check_new (self->run);
+  self->check = quo_workload_check_new (self->run, self->history);
   self->has_times = FALSE;
   self->axis.from = o->n > 0 ? o->called_at[0] : 0;
   self->axis.to = self->axis.from + 1;
@@ -270,7 +272,7 @@ content_width (const QuoHistoryFrame *frame)
 static gboolean
 has_map (const QuoHistoryFrame *frame)
 {
-  if (frame->check != NULL && frame->view->is_picture)
+  if (frame->self->has_requests || (frame->check != NULL && frame->view->is_picture))
     return FALSE;
   return !frame->view->hides_future || frame->view->time >= frame->self->axis.to;
 }
@@ -453,7 +455,7 @@ frame_init (QuoHistoryFrame   *frame,
     .self = self, .view = view, .o = quo_history_operations (self->history),
     .verdicts = quo_run_verdicts (self->run), .model = -1, .axis = self->axis,
   };
-  if (self->check != NULL && view->model == 0)
+  if (self->check != NULL && (view->model == 0 || self->has_requests))
     show_workload_check (frame);
   else if (frame->verdicts != NULL)
     find_verdict (frame);
@@ -568,7 +570,7 @@ draw_cursor (QuoHistoryFrame *frame)
     quo_cursor_draw (frame->scene, view, area, quo_history_x (frame, view->time), TRUE);
 }
 
-/* The history omits operations that neither read nor write a key, such as “echo”. */
+/* The history omits transactions whose reads and writes are not recorded. */
 static gboolean
 has_invocation (QuoHistoryDiagram *self)
 {

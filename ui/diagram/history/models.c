@@ -13,6 +13,7 @@
 
 #include "check/explanation.h"
 #include "diagram/classes-private.h"
+#include "diagram/history/requests.h"
 #include "diagram/shared/wrap.h"
 
 #include <glib/gi18n-lib.h>
@@ -556,7 +557,8 @@ typedef struct
 static gboolean
 models_is_offered (QuoRun *run)
 {
-  return quo_run_trace (run) == NULL || quo_trace_n_clients (quo_run_trace (run)) > 0;
+  return quo_run_trace (run) == NULL
+         || (quo_trace_n_clients (quo_run_trace (run)) > 0 && !quo_requests_replace_history (run));
 }
 
 static gpointer

@@ -2,6 +2,7 @@
 
 #include "diagram/history/workload-check.h"
 
+#include "diagram/history/requests.h"
 #include "scenario/program.h"
 
 #include <glib/gi18n-lib.h>
@@ -23,12 +24,36 @@ check_new (QuoVerdictKind kind, char *title, const char *sentence)
   return self;
 }
 
+/* Adds the first operation that returned the same ID as the culprit. */
+static void
+find_duplicate (QuoWorkloadCheck *self, QuoTrace *trace, const QuoOperations *o)
+{
+  QuoEvent culprit;
+  QuoEvent other;
+
+  quo_trace_read (trace, o->return_event[self->verdict.culprit], &culprit);
+  for (guint32 i = 0; i < o->n; i++)
+    {
+      if (o->outcome[i] != QUO_OUTCOME_OK || o->return_event[i] >= culprit.index)
+        continue;
+      quo_trace_read (trace, o->return_event[i], &other);
+      if (other.values[1] != culprit.values[1])
+        continue;
+      self->operations[0] = i;
+      self->operations[1] = self->verdict.culprit;
+      self->verdict.n_operations = 2;
+      return;
+    }
+}
+
 /* Finds the operation with the wrong response, and the one whose effect that response lacks. */
 static void
-find_operations (QuoWorkloadCheck *self, QuoRun *run, const QuoViolation *violation)
+find_operations (QuoWorkloadCheck *self,
+                 QuoTrace *trace,
+                 QuoHistory *history,
+                 const QuoViolation *violation)
 {
-  QuoTrace *trace = quo_run_trace (run);
-  const QuoOperations *o = quo_history_operations (quo_run_history (run));
+  const QuoOperations *o = quo_history_operations (history);
   guint32 step = quo_trace_cause (trace, violation->event);
   const char *id = quo_trace_declaration (trace)->invariants[violation->invariant].id;
   /* The total of a counter does not show which addition it lacks. */
@@ -36,18 +61,20 @@ find_operations (QuoWorkloadCheck *self, QuoRun *run, const QuoViolation *violat
 
   for (guint32 i = 0; i < o->n && self->verdict.n_operations < G_N_ELEMENTS (self->operations); i++)
     {
-      gboolean is_culprit
-        = o->return_event[i] != QUO_NO_EVENT && quo_trace_cause (trace, o->return_event[i]) == step;
+      gboolean is_culprit = step != QUO_NO_EVENT && o->return_event[i] != QUO_NO_EVENT
+                            && quo_trace_cause (trace, o->return_event[i]) == step;
 
       if (is_culprit)
         self->verdict.culprit = i;
       if (is_culprit || (missed != QUO_NO_EVENT && o->call_event[i] == missed))
         self->operations[self->verdict.n_operations++] = i;
     }
+  if (g_str_equal (id, "unique-ids") && self->verdict.culprit != QUO_NO_OPERATION)
+    find_duplicate (self, trace, o);
 }
 
 static QuoWorkloadCheck *
-explain_violation (QuoRun *run, const QuoViolation *violation)
+explain_violation (QuoRun *run, QuoHistory *history, const QuoViolation *violation)
 {
   const char *id = quo_trace_declaration (quo_run_trace (run))->invariants[violation->invariant].id;
   QuoWorkloadCheck *self
@@ -55,18 +82,19 @@ explain_violation (QuoRun *run, const QuoViolation *violation)
 
   self->event = violation->event;
   self->blame = quo_run_blame_violation (run, violation);
-  find_operations (self, run, violation);
+  find_operations (self, quo_run_trace (run), history, violation);
   return self;
 }
 
-/* Returns NULL unless the nodes are programs, or if the verdict on a model is what matters. */
+/* Returns NULL unless the nodes are programs, or if the verdict on a model is what matters.
+ * The operations of the result belong to @history. */
 QuoWorkloadCheck *
-quo_workload_check_new (QuoRun *run)
+quo_workload_check_new (QuoRun *run, QuoHistory *history)
 {
   if (!quo_scenario_has_programs (quo_run_scenario (run)))
     return NULL;
   if (quo_sim_n_violations (quo_run_sim (run)) > 0)
-    return explain_violation (run, quo_sim_violation (quo_run_sim (run), 0));
+    return explain_violation (run, history, quo_sim_violation (quo_run_sim (run), 0));
 
   for (guint i = 0; i < quo_run_n_outcomes (run); i++)
     {
@@ -78,13 +106,21 @@ quo_workload_check_new (QuoRun *run)
                ? NULL
                : check_new (QUO_VERDICT_VIOLATED, g_strdup (outcome->caption), outcome->finding);
     }
-  if (!quo_scenario_promises_no_model (quo_run_scenario (run)))
+  if (!quo_scenario_promises_no_model (quo_run_scenario (run))
+      && !quo_requests_replace_history (run))
     return NULL;
 
   g_autofree char *limit = quo_run_limit_text (run);
 
   if (limit != NULL)
     return check_new (QUO_VERDICT_UNDECIDED, g_strdup (_ ("The run was cut short")), limit);
+  for (guint i = 0; i < quo_run_n_outcomes (run); i++)
+    {
+      const QuoOutcome *outcome = quo_run_outcome (run, i);
+
+      if (outcome->is_undecided)
+        return check_new (QUO_VERDICT_UNDECIDED, g_strdup (outcome->caption), outcome->finding);
+    }
   return check_new (QUO_VERDICT_HOLDS, g_strdup (_ ("The workload's invariants hold")),
                     _ ("This workload does not require a consistency model."));
 }

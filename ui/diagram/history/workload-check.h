@@ -17,7 +17,7 @@ typedef struct
   guint32 operations[2];
 } QuoWorkloadCheck;
 
-QuoWorkloadCheck *quo_workload_check_new (QuoRun *run);
+QuoWorkloadCheck *quo_workload_check_new (QuoRun *run, QuoHistory *history);
 void quo_workload_check_free (QuoWorkloadCheck *self);
 
 G_END_DECLS

@@ -12,6 +12,7 @@ quo_kafka_log (Clients *clients, gint64 key)
 
   if (log->entries == NULL)
     {
+      log->key = key;
       log->entries = g_array_new (FALSE, FALSE, sizeof (Entry));
       log->gaps = g_array_new (FALSE, FALSE, sizeof (Gap));
       g_array_append_val (clients->log_keys, key);

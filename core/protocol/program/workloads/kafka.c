@@ -62,6 +62,43 @@ ask (Asking *self)
                                                 ? verb + strlen (SEND) : verb, self->number));
 }
 
+/* Reports a violation in the log of one key. */
+G_GNUC_PRINTF (4, 5)
+static void
+reject (Hearing    *self,
+        const Log  *log,
+        guint       invariant,
+        const char *format,
+        ...)
+{
+  g_autofree char *text = NULL;
+  va_list args;
+
+  va_start (args, format);
+  text = g_strdup_vprintf (format, args);
+  va_end (args);
+  quo_hearing_reject (self, invariant, _("key “%s”: %s"),
+                      quo_cluster_text (self->cluster, log->key), text);
+}
+
+/* Links a violation of "unique-offsets" to the operation that reported the conflicting entry. */
+static void
+blame_conflict (Hearing     *self,
+                const Log   *log,
+                const Entry *entry)
+{
+  for (guint i = 0; i < log->entries->len; i++)
+    {
+      const Entry *other = &g_array_index (log->entries, Entry, i);
+
+      if ((other->offset == entry->offset) != (other->message == entry->message))
+        {
+          quo_cluster_blame (self->cluster, INVARIANT_UNIQUE_OFFSETS, other->call);
+          return;
+        }
+    }
+}
+
 static void
 learn_entry (Hearing       *self,
              Log           *log,
@@ -74,23 +111,28 @@ learn_entry (Hearing       *self,
   gint64 *n_sends = quo_map_find (&log->n_sends, entry.message);
 
   if (known != NULL && *known != entry.message)
-    quo_hearing_reject (self, INVARIANT_UNIQUE_OFFSETS,
-                        _("offset %" PRId64 " is assigned to both message %s and message %s"),
-                        offset, text, quo_cluster_text (self->cluster, *known));
+    {
+      reject (self, log, INVARIANT_UNIQUE_OFFSETS,
+              _("offset %" PRId64 " is assigned to both message %s and message %s"),
+              offset, text, quo_cluster_text (self->cluster, *known));
+      blame_conflict (self, log, &entry);
+    }
   if (known != NULL)
     return;
 
   if (n_sends == NULL)
-    quo_hearing_reject (self, INVARIANT_NOTHING_INVENTED,
-                        _("message “%s” was never sent to this key"), text);
+    reject (self, log, INVARIANT_NOTHING_INVENTED,
+            _("message “%s” was never sent to this key"), text);
   else if (*n_sends == 0 && quo_map_contains (&log->refused, entry.message))
-    quo_hearing_reject (self, INVARIANT_NOTHING_INVENTED,
-                        _("aborted read: the send of message %s failed"), text);
+    reject (self, log, INVARIANT_NOTHING_INVENTED,
+            _("aborted read: the send of message %s failed"), text);
   else if (--*n_sends < 0)
-    quo_hearing_reject (self, INVARIANT_UNIQUE_OFFSETS,
-                        _("offset %" PRId64 " is assigned to message %s, which already has "
-                          "another offset"),
-                        offset, text);
+    {
+      reject (self, log, INVARIANT_UNIQUE_OFFSETS,
+              _("offset %" PRId64 " is assigned to message %s, which already has another offset"),
+              offset, text);
+      blame_conflict (self, log, &entry);
+    }
   quo_map_set (&log->messages, offset, entry.message);
   g_array_append_val (log->entries, entry);
   log->end = MAX (log->end, offset + 1);
@@ -99,10 +141,10 @@ learn_entry (Hearing       *self,
       const Gap *gap = &g_array_index (log->gaps, Gap, i);
 
       if (offset >= gap->first && offset < gap->end)
-        quo_hearing_reject (self, INVARIANT_NOTHING_LOST,
-                            _("offset %" PRId64 " holds message %s, but a poll by %s (msg_id "
-                              "%" PRId64 ") skipped that offset"), offset, text,
-                            quo_cluster_label (self->cluster, gap->client), gap->serial);
+        reject (self, log, INVARIANT_NOTHING_LOST,
+                _("offset %" PRId64 " holds message %s, but a poll by %s (msg_id "
+                  "%" PRId64 ") skipped that offset"), offset, text,
+                quo_cluster_label (self->cluster, gap->client), gap->serial);
     }
 }
 
@@ -121,11 +163,11 @@ learn_gap (Hearing *self,
 
       if (entry->offset < first || entry->offset >= end)
         continue;
-      quo_hearing_reject (self, INVARIANT_NOTHING_LOST,
-                          _("the poll returned offset %" PRId64 " but skipped message %s at "
-                            "offset %" PRId64),
-                          end, quo_cluster_text (self->cluster, entry->message),
-                          entry->offset);
+      reject (self, log, INVARIANT_NOTHING_LOST,
+              _("the poll returned offset %" PRId64 " but skipped message %s at "
+                "offset %" PRId64),
+              end, quo_cluster_text (self->cluster, entry->message),
+              entry->offset);
       quo_cluster_blame (self->cluster, INVARIANT_NOTHING_LOST, entry->call);
       return;
     }
@@ -141,15 +183,16 @@ read_offset (const QuoJson *value,
 /* Moves the client's entry of @next behind @offset, and returns where it was. */
 static gint64
 advance (Hearing *self,
+         Log     *log,
          QuoMap  *next,
          gint64   offset)
 {
   gint64 lowest = quo_map_get (next, self->answer->op.client);
 
   if (offset < lowest)
-    quo_hearing_reject (self, INVARIANT_RISING_OFFSETS,
-                        _("the offset is %" PRId64 " but must be at least %" PRId64),
-                        offset, lowest);
+    reject (self, log, INVARIANT_RISING_OFFSETS,
+            _("the offset is %" PRId64 " but must be at least %" PRId64),
+            offset, lowest);
   quo_map_set (next, self->answer->op.client, offset + 1);
 
   return lowest;
@@ -168,7 +211,7 @@ hear_poll (Hearing       *self,
 
       if (quo_json_length (pair) != 2 || !read_offset (quo_json_nth (pair, 0), &offset))
         return FALSE;
-      position = advance (self, &log->positions, offset);
+      position = advance (self, log, &log->positions, offset);
       if (offset > position)
         learn_gap (self, log, position, offset);
       learn_entry (self, log, offset, quo_json_nth (pair, 1));
@@ -260,7 +303,7 @@ hear (Hearing *self)
       if (!read_offset (result, &offset))
         return FALSE;
       self->answer->value = quo_body_intern (self->cluster, result);
-      advance (self, &log->sent, offset);
+      advance (self, log, &log->sent, offset);
       learn_entry (self, log, offset, quo_json_get (self->request, "msg"));
       return TRUE;
     }
@@ -279,9 +322,9 @@ refuse_send (Hearing *self)
   gint64 n_sends = quo_map_get (&log->n_sends, message);
 
   if (n_sends <= 0)
-    quo_hearing_reject (self, INVARIANT_NOTHING_INVENTED,
-                        _("aborted read: the send failed, but a poll has returned message %s"),
-                        quo_cluster_text (self->cluster, message));
+    reject (self, log, INVARIANT_NOTHING_INVENTED,
+            _("aborted read: the send failed, but a poll has returned message %s"),
+            quo_cluster_text (self->cluster, message));
   quo_map_set (&log->n_sends, message, n_sends - 1);
   quo_map_set (&log->refused, message, TRUE);
 }
@@ -320,12 +363,14 @@ finish (QuoCluster *cluster,
           first_key = key;
         }
     }
-  if (first != NULL)
-    quo_cluster_violate (cluster, INVARIANT_NOTHING_LOST,
-                         _("some acknowledged messages (%u of %u) were never returned by a poll; "
-                           "one example is message %s at offset %" PRId64 " of key “%s”"),
-                         n_unseen, n_messages, quo_cluster_text (cluster, first->message),
-                         first->offset, quo_cluster_text (cluster, first_key));
+  if (first == NULL)
+    return;
+  quo_cluster_violate (cluster, INVARIANT_NOTHING_LOST,
+                       _("some acknowledged messages (%u of %u) were never returned by a poll; "
+                         "one example is message %s at offset %" PRId64 " of key “%s”"),
+                       n_unseen, n_messages, quo_cluster_text (cluster, first->message),
+                       first->offset, quo_cluster_text (cluster, first_key));
+  quo_cluster_blame (cluster, INVARIANT_NOTHING_LOST, first->call);
 }
 
 const Workload quo_program_kafka = { ask, hear, end, finish };

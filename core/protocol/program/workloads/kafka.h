@@ -31,6 +31,7 @@ typedef struct
 /* What the clients know about the log of one key. */
 typedef struct
 {
+  gint64 key;        /* interned */
   GArray *entries;   /* Entry */
   GArray *gaps;      /* Gap */
   QuoMap messages;   /* offset to message */

@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "run/run.h"
+
+G_BEGIN_DECLS
+
+gboolean quo_requests_replace_history (QuoRun *run);
+QuoHistory *quo_requests_history_new (QuoTrace *trace);
+void quo_requests_describe (QuoTrace *trace, guint32 call, GString *out);
+
+G_END_DECLS
