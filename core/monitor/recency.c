@@ -12,6 +12,25 @@
 
 #include "base/each.h"
 
+/* Returns the number of the key's existing writes that had appeared by @event. */
+static guint
+count_appeared (const QuoStoredValue *values, const QuoStoredKey *key, guint32 event)
+{
+  guint low = 0, high = key->existing->len;
+
+  while (low < high)
+    {
+      guint middle = (low + high) / 2;
+
+      if (values[g_array_index (key->existing, guint, middle)].appeared <= event)
+        low = middle + 1;
+      else
+        high = middle;
+    }
+
+  return low;
+}
+
 static QuoTime
 find_oldest_missing (const QuoMonitor *self, const QuoStoredKey *key, const QuoCopy *copy)
 {
@@ -20,9 +39,9 @@ find_oldest_missing (const QuoMonitor *self, const QuoStoredKey *key, const QuoC
   guint32 appeared = own->newest_part != 0 ? own->newest_part : own->appeared;
   gboolean has_siblings = quo_sim_result_syntax (self->sim).siblings != NULL;
 
-  quo_each (const guint, index, key->existing)
+  for (guint i = count_appeared (values, key, own->call); i < key->existing->len; i++)
     {
-      const QuoStoredValue *write = &values[*index];
+      const QuoStoredValue *write = &values[g_array_index (key->existing, guint, i)];
 
       /* A write that is only in hints has no version to compare, so its invocation orders it. */
       guint32 age = copy->is_blank ? 0 : write->stored == 0 ? own->call : appeared;
