@@ -90,7 +90,7 @@ counts_undecided_writes (void)
   g_autoptr(QuoDiagram) diagram = fixture_diagram ("monitor", run);
   g_autofree char *text = draw_at (diagram, 3 * QUO_SECOND);
 
-  g_assert_nonnull (strstr (text, "0 alerts · 1 write undecided"));
+  g_assert_nonnull (strstr (text, "1 write undecided · at 3 s"));
   g_assert_null (strstr (text, "2 leaders"));
 }
 

@@ -422,7 +422,6 @@ describe_rest (QuoMonitorFrame *frame)
 {
   const QuoHealth *health = &frame->self->health;
   guint n_alerts = health->n_alerts + frame->self->safety->len;
-  guint n_undecided = frame->self->unchecked.n_undecided;
   gboolean is_whole = frame->view->is_whole;
   QuoTime when = is_whole ? frame->self->replicas[health->worst_node].worst_at : frame->time;
   g_autofree char *time = quo_time_format_short (when, 4);
@@ -433,14 +432,6 @@ describe_rest (QuoMonitorFrame *frame)
 
   if (frame->view->hides_future)
     return g_strdup_printf (_("at %s"), time);
-  if (n_undecided > 0)
-    {
-      g_autofree char *count = g_steal_pointer (&alerts);
-
-      alerts = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s · %u write undecided",
-                                             "%s · %u writes undecided", n_undecided),
-                                count, n_undecided);
-    }
   if (is_whole)
     return g_strdup_printf (_("at %s · mean lag %s · %s"), time, figure, alerts);
   return g_strdup_printf (_("at %s · max. lag %s · %s"), time, figure, alerts);
@@ -455,7 +446,17 @@ draw_head (QuoMonitorFrame *frame)
                                                 : describe_moment (frame);
   g_autofree char *rest = describe_rest (frame);
   const QuoSafetyAlert *alert = find_safety_alert (frame);
+  guint n_undecided = self->unchecked.n_undecided;
 
+  /* The count comes first, because a narrow view cuts off the end of the heading. */
+  if (n_undecided > 0 && !frame->view->hides_future)
+    {
+      g_autofree char *figures = g_steal_pointer (&rest);
+
+      rest = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u write undecided · %s",
+                                           "%u writes undecided · %s", n_undecided),
+                              n_undecided, figures);
+    }
   if (alert != NULL)
     {
       g_autofree char *lag = g_steal_pointer (&text);
