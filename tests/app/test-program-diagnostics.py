@@ -220,6 +220,13 @@ def timer_storm_is_stopped():
     assert 'message storm: timers' in result and '“tick”' in result, result
 
 
+def rebounding_gossip_is_stopped():
+    report = call(CLI, 'test', '-w', 'broadcast', '--node-count', '5', '--rate', '100', '--latency',
+                  '100', '--time-limit', '3', '--bin', PYTHON[0], NODE, 'rebound', '0.1', '1',
+                  status=4)
+    assert 'keep sending “tick” when they receive “tick”' in report, report
+
+
 def retries_during_a_partition_are_no_storm():
     script = [{'at': '0s', 'do': 'partition', 'groups': [['n0'], ['n1']]}]
     report = json.loads(echo('--set', 'until=85ms', '--set', f'script={json.dumps(script)}', '-f',
@@ -288,6 +295,7 @@ with tempfile.TemporaryDirectory() as folder:
         (storm_is_stopped, '100ms'),
         (storm_is_stopped, '0ms'),
         timer_storm_is_stopped,
+        rebounding_gossip_is_stopped,
         retries_during_a_partition_are_no_storm,
         flooding_25_nodes_is_no_storm,
         *[(constant_reply_id_gets_a_hint, workload) for workload in ['echo', 'g-set']],

@@ -178,7 +178,7 @@ quo_diagnosis_note_message (QuoNode *node, State *state, guint to, const QuoJson
       gint64 type = quo_node_intern (node, quo_body_text (body, "type"));
 
       if (!quo_cluster_is_format_1 (cluster)
-          && quo_storm_count (&clients->storm, node, &state->symptoms, to, type))
+          && quo_storm_count (&clients->storm, node, &state->symptoms, to, body))
         {
           if (state->symptoms.is_waking)
             report_timer_storm (node, type);

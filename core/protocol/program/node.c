@@ -284,6 +284,8 @@ feed_message (QuoNode *node,
 {
   state->symptoms.is_reacting = TRUE;
   state->symptoms.trigger = type;
+  state->symptoms.trigger_src = src;
+  state->symptoms.trigger_body = body;
   feed (node, state, quo_node_text (node, src), quo_node_text (node, body));
   state->symptoms.is_reacting = FALSE;
 }

@@ -158,6 +158,8 @@ typedef struct
   gboolean    is_waking;       /* it is running because a timer has expired */
   gboolean    is_reacting;     /* it is handling a message from a node or a service */
   gint64      trigger;         /* the interned type of that message */
+  gint64      trigger_src;     /* its interned "src" */
+  gint64      trigger_body;    /* its interned body */
 } Symptoms;
 
 /* See storm.c. */
@@ -172,6 +174,8 @@ typedef struct
 {
   QuoMap       links;     /* the pairs of nodes that have carried a message */
   QuoMap       triggers;  /* the interned types of messages that have caused a reaction */
+  QuoMap       bounced;   /* (link, body) of the messages that were returned unchanged */
+  guint        n_rebounds; /* messages that were returned unchanged more than once */
   StormAccount reactions; /* messages that other messages cause */
   StormAccount timers;    /* messages that timers cause */
   guint        n_at_once; /* reactions at the time of the latest one */

@@ -12,6 +12,9 @@
  * Messages that timers cause have a separate account with a larger credit. Lost messages are
  * refunded, because a correct program may retry its whole backlog throughout a partition.
  *
+ * Two nodes that keep returning the same message to each other make no progress, so such messages
+ * earn no credit.
+ *
  * The result depends only on the run.
  */
 
@@ -25,6 +28,7 @@
 #define IN_FLIGHT_PER_LINK 4
 /* Without latency nothing accumulates in flight, but time stops. */
 #define REACTIONS_PER_INSTANT 1000
+#define REBOUNDS_MAX          2000
 /* A retry timer may fire several times before the acknowledgement arrives. */
 #define TIMER_COPIES         4
 #define INITIAL_TIMER_CREDIT 5000
@@ -56,12 +60,38 @@ count_timer_message (Storm *self, QuoCluster *cluster)
          && !quo_cluster_allows_storms (cluster);
 }
 
-/* Accounts for a message of the interned @type that @node has sent to node @to, and returns
+/* Returns whether the node has sent the message that it is handling back to its sender, unchanged,
+ * and has done so before. A flooding node does that at most once for each message. */
+static gboolean
+is_rebound (Storm *self, QuoNode *node, const Symptoms *symptoms, guint to, const QuoJson *body)
+{
+  if (!g_str_equal (quo_node_text (node, symptoms->trigger_src), quo_node_label (node, to)))
+    return FALSE;
+
+  g_autofree char *line = quo_json_to_line (body);
+  gint64 key
+    = quo_map_pair (quo_node_index (node) * QUO_EXTERN_NODES_MAX + to, symptoms->trigger_body);
+
+  if (!g_str_equal (line, quo_node_text (node, symptoms->trigger_body)))
+    return FALSE;
+  if (quo_map_contains (&self->bounced, key))
+    return TRUE;
+  quo_map_set (&self->bounced, key, TRUE);
+
+  return FALSE;
+}
+
+/* Accounts for a message that @node has sent to node @to, and returns
  * whether that reveals a storm. */
 gboolean
-quo_storm_count (Storm *self, QuoNode *node, const Symptoms *symptoms, guint to, gint64 type)
+quo_storm_count (Storm *self,
+                 QuoNode *node,
+                 const Symptoms *symptoms,
+                 guint to,
+                 const QuoJson *body)
 {
   QuoCluster *cluster = quo_node_cluster (node);
+  gint64 type = quo_node_intern (node, quo_body_text (body, "type"));
   gint64 link = (gint64) quo_node_index (node) * QUO_EXTERN_NODES_MAX + to;
 
   if (!quo_map_contains (&self->links, link))
@@ -78,6 +108,12 @@ quo_storm_count (Storm *self, QuoNode *node, const Symptoms *symptoms, guint to,
   if (!quo_map_contains (&self->triggers, type))
     return FALSE;
 
+  /* A protocol may keep one token circulating on each link. */
+  if (type == symptoms->trigger && is_rebound (self, node, symptoms, to, body)
+      && quo_cluster_n_in_flight (cluster)
+           > (gint64) self->links.len + quo_cluster_n_clients (cluster))
+    self->n_rebounds++;
+
   self->n_at_once = quo_cluster_now (cluster) == self->reactions.time ? self->n_at_once + 1 : 0;
   earn (&self->reactions, cluster, self->links.len, CREDIT_PER_SECOND_AND_LINK, 1);
   if (self->n_at_once > REACTIONS_PER_INSTANT
@@ -85,7 +121,8 @@ quo_storm_count (Storm *self, QuoNode *node, const Symptoms *symptoms, guint to,
            > IN_FLIGHT_PER_LINK * ((gint64) self->links.len + quo_cluster_n_clients (cluster)))
     self->reactions.debt++;
 
-  return self->reactions.debt > INITIAL_CREDIT && !quo_cluster_allows_storms (cluster);
+  return (self->reactions.debt > INITIAL_CREDIT || self->n_rebounds > REBOUNDS_MAX)
+         && !quo_cluster_allows_storms (cluster);
 }
 
 void
@@ -93,4 +130,5 @@ quo_storm_clear (Storm *self)
 {
   quo_map_clear (&self->links);
   quo_map_clear (&self->triggers);
+  quo_map_clear (&self->bounced);
 }

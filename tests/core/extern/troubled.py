@@ -68,13 +68,15 @@ for request in map(json.loads, sys.stdin):
     body = request['body']
     kind = body['type']
     result = {}
+    if kind == 'tick' and FAULT == 'rebound':
+        send(request['src'], **body)
     if 'in_reply_to' in body or kind == 'tick':
         continue
     if kind == 'init':
         me = body['node_id']
         peers = [node for node in body['node_ids'] if node != me]
         print(f'{me} has started', file=sys.stderr, flush=True)
-        if FAULT == 'timer':
+        if FAULT in ('timer', 'rebound'):
             threading.Thread(target=repeat, args=map(json.loads, sys.argv[2:]), daemon=True).start()
     elif kind == 'echo':
         result = echo(body)
