@@ -188,8 +188,9 @@ static const struct
 
 /* Makes this process stop at the calls above. The filter is no sandbox.
  *
- * The one exception is the sched_getaffinity() in pthread_getattr_np(), which Ruby calls to find
- * the stack of each new thread. The real mask also has a single processor. */
+ * One exception is the poll() in patches.c. The other is the sched_getaffinity() in
+ * pthread_getattr_np(), which Ruby calls to find the stack of each new thread. The real mask also
+ * has a single processor. */
 gboolean
 quo_calls_filter (void)
 {
@@ -197,6 +198,9 @@ quo_calls_filter (void)
   struct sock_filter code[] = {
     [0] = LOAD (nr),
     [N + 1] = BPF_STMT (BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
+    BPF_JUMP (BPF_JMP | BPF_JEQ | BPF_K, SYS_poll, 0, 2),
+    BPF_STMT (BPF_LD | BPF_W | BPF_ABS, offsetof (struct seccomp_data, args[2]) + sizeof (guint32)),
+    BPF_JUMP (BPF_JMP | BPF_JEQ | BPF_K, QUO_UNTRACED_POLL, 6, 7),
     BPF_JUMP (BPF_JMP | BPF_JEQ | BPF_K, SYS_sched_getaffinity, 0, 6),
     LOAD (args[1]),
     BPF_JUMP (BPF_JMP | BPF_JEQ | BPF_K, ATTRIBUTE_MASK_BYTES, 0, 4),

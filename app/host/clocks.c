@@ -80,7 +80,7 @@ quo_clocks_deadline (QuoThread *thread,
 {
   struct timespec time;
 
-  if (!quo_thread_read (thread, address, &time, sizeof time) || time.tv_sec >= SECONDS_MAX)
+  if (!quo_patches_read (thread, address, &time, sizeof time) || time.tv_sec >= SECONDS_MAX)
     return QUO_TIME_NEVER;
   if (thread->regs.orig_rax == SYS_select)
     time = to_timespec (from_timespec ((struct timespec) { time.tv_sec, 0 })
@@ -184,7 +184,10 @@ quo_clocks_sleep (QuoThread *thread)
   QuoTime deadline = QUO_TIME_NEVER;
 
   if (regs->orig_rax == SYS_nanosleep)
-    deadline = quo_clocks_deadline (thread, regs->rdi, QUO_CLOCK_RELATIVE);
+    {
+      quo_patches_apply (thread);
+      deadline = quo_clocks_deadline (thread, regs->rdi, QUO_CLOCK_RELATIVE);
+    }
   else if (regs->orig_rax == SYS_clock_nanosleep)
     deadline = quo_clocks_deadline (thread, regs->rdx,
                                     regs->rsi & TIMER_ABSTIME ? (int) regs->rdi
@@ -276,6 +279,20 @@ quo_clocks_set_alarm (QuoThread *thread)
                      &wanted, sizeof wanted);
   if (from_timespec (wanted.it_value) > 0)
     thread->tracee->child->output.doubts |= QUO_DOUBT_CALL;
+}
+
+/* Returns the earliest deadline of any thread or timer. */
+QuoTime
+quo_clocks_next_deadline (const QuoTracee *tracee)
+{
+  QuoTime deadline = QUO_TIME_NEVER;
+
+  for (guint i = 0; i < tracee->threads->len; i++)
+    deadline = MIN (deadline, ((QuoThread *) tracee->threads->pdata[i])->deadline);
+  for (guint i = 0; i < tracee->timers->len; i++)
+    deadline = MIN (deadline, g_array_index (tracee->timers, QuoTimer, i).deadline);
+
+  return deadline;
 }
 
 /* Makes the timers readable whose deadline has come. */

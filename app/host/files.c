@@ -20,10 +20,13 @@ watch (QuoThread *thread,
 {
   struct pollfd entry = { quo_thread_copy_fd (thread, number), events };
 
-  if (entry.fd >= 0)
-    g_array_append_val (thread->fds, entry);
-  else
-    quo_thread_release (thread);
+  if (entry.fd < 0)
+    {
+      quo_thread_release (thread);
+      return -1;
+    }
+  g_array_append_val (thread->fds, entry);
+  g_array_append_val (thread->numbers, number);
 
   return entry.fd;
 }

@@ -23,7 +23,10 @@ wait_at (QuoThread *thread,
          guint32    bitset,
          int        clock_id)
 {
-  if (!has_value (thread, thread->regs.rdx))
+  guint32 word;
+
+  if (!quo_patches_read (thread, thread->regs.rdi, &word, sizeof word)
+      || word != (guint32) thread->regs.rdx)
     {
       quo_thread_return (thread, -EAGAIN);
       return;
@@ -77,7 +80,7 @@ quo_futex_call (QuoThread *thread)
                regs->rsi & FUTEX_CLOCK_REALTIME ? CLOCK_REALTIME : CLOCK_MONOTONIC);
       break;
     case FUTEX_WAKE:
-      quo_wakes_patch (thread);
+      quo_patches_apply (thread);
       wake (thread, FUTEX_BITSET_MATCH_ANY, 0);
       break;
     case FUTEX_WAKE_BITSET:

@@ -17,11 +17,11 @@ if (
     'clocks.c',
     'files.c',
     'futex.c',
+    'patches.c',
     'pid.c',
     'thread.c',
     'tracer.c',
     'vdso.c',
-    'wakes.c',
   )
   host_args += '-DHAVE_TRACER'
 endif

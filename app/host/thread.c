@@ -6,6 +6,7 @@
 
 #include "base/random.h"
 
+#include <elf.h>
 #include <sys/uio.h>
 
 /* A thread that keeps looking at the clock or at its input lets the others run now and
@@ -29,6 +30,7 @@ quo_thread_new (QuoTracee  *tracee,
   self->tid = tid;
   self->deadline = QUO_TIME_NEVER;
   self->fds = g_array_new (FALSE, FALSE, sizeof (struct pollfd));
+  self->numbers = g_array_new (FALSE, FALSE, sizeof (int));
   g_ptr_array_add (tracee->threads, self);
 
   return self;
@@ -41,6 +43,7 @@ quo_thread_free (gpointer data)
 
   quo_thread_release (self);
   g_array_unref (self->fds);
+  g_array_unref (self->numbers);
   g_free (self);
 }
 
@@ -112,6 +115,7 @@ quo_thread_release (QuoThread *self)
   for (guint i = 0; i < self->fds->len; i++)
     close (g_array_index (self->fds, struct pollfd, i).fd);
   g_array_set_size (self->fds, 0);
+  g_array_set_size (self->numbers, 0);
   self->polled_at = 0;
   self->is_reading_input = FALSE;
   self->wait = QUO_WAIT_NONE;
@@ -123,9 +127,12 @@ void
 quo_thread_return (QuoThread *self,
                    gint64     result)
 {
+  /* The kernel copies the registers one by one, and those after these never change. */
+  struct iovec changed = { &self->regs, offsetof (struct user_regs_struct, cs) };
+
   self->regs.orig_rax = (guint64) -1;
   self->regs.rax = (guint64) result;
-  ptrace (PTRACE_SETREGS, self->tid, NULL, &self->regs);
+  ptrace (PTRACE_SETREGSET, self->tid, NT_PRSTATUS, &changed);
   quo_thread_release (self);
 }
 

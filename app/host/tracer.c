@@ -165,7 +165,9 @@ on_signal (QuoThread *thread,
 
   if (number == SIGSEGV && quo_clocks_read_tsc (thread))
     return;
-  quo_wakes_interrupt (thread);
+  /* A patched call faults if it has an invalid pointer. The tracer then answers it. */
+  if (quo_patches_interrupt (thread) && number == SIGSEGV)
+    return;
   if (number == SIGSTOP)
     {
       quo_thread_wait (thread, QUO_WAIT_NAP, thread->tracee->clock + SPIN_NAP);
@@ -218,8 +220,8 @@ take_report (QuoTracee *likely,
       return tid;
     }
   thread->tracee->epoch++;
+  quo_patches_collect (thread);
   quo_clocks_collect (thread);
-  quo_wakes_collect (thread);
   if (!WIFSTOPPED (status))
     {
       on_end (thread, status);
@@ -283,11 +285,11 @@ look_at (QuoThread *thread,
   if (thread->n_asleep >= ASLEEP_TICKS
       || (state == 'Z' && thread->is_leaving && thread->tid == thread->process->pid))
     {
-      quo_wakes_collect (thread);
+      quo_patches_collect (thread);
       quo_thread_wait (thread, QUO_WAIT_KERNEL, QUO_TIME_NEVER);
       child->output.doubts |= state == 'S' ? QUO_DOUBT_CALL : 0;
     }
-  if (quo_wakes_count (thread) || *since < 0 || state == 'S')
+  if (quo_patches_count (thread) || *since < 0 || state == 'S')
     *since = used;
   if (used - *since < SPIN_SLICE)
     return;
@@ -345,7 +347,7 @@ resume (QuoThread *thread)
 
   self->epoch++;
   quo_clocks_lend (thread);
-  quo_wakes_lend (thread);
+  quo_patches_lend (thread);
   ptrace (PTRACE_CONT, tid, NULL, GINT_TO_POINTER (thread->signal));
   thread->signal = 0;
   do
@@ -397,19 +399,6 @@ give_turn (QuoTracee *self)
   return FALSE;
 }
 
-static QuoTime
-next_deadline (const QuoTracee *self)
-{
-  QuoTime deadline = QUO_TIME_NEVER;
-
-  for (guint i = 0; i < self->threads->len; i++)
-    deadline = MIN (deadline, ((QuoThread *) self->threads->pdata[i])->deadline);
-  for (guint i = 0; i < self->timers->len; i++)
-    deadline = MIN (deadline, g_array_index (self->timers, QuoTimer, i).deadline);
-
-  return deadline;
-}
-
 static gboolean
 is_napping (const QuoTracee *self)
 {
@@ -430,6 +419,7 @@ step (QuoChild           *child,
 
   self->clock = MAX (self->clock, input->now);
   self->offset = input->offset;
+  self->step_end = input->now + SLACK;
   self->n_stops = 0;
   self->fed_at = ++self->epoch;
   quo_tsc_disable ();
@@ -452,8 +442,8 @@ step (QuoChild           *child,
         drained_at = self->epoch;
       if (n_read > 0)
         continue;
-      child->output.deadline = next_deadline (self);
-      if (child->output.deadline > input->now + SLACK)
+      child->output.deadline = quo_clocks_next_deadline (self);
+      if (child->output.deadline > self->step_end)
         break;
       self->clock = MAX (self->clock, child->output.deadline);
     }

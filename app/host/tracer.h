@@ -5,7 +5,7 @@
  * Virtual time for a program that knows nothing of it.
  *
  * One thread runs at a time. A seccomp filter stops it at each system call that reads a
- * clock (but see vdso.c), wakes a thread (but see wakes.c), draws random bytes or may block.
+ * clock (but see vdso.c), wakes a thread (but see patches.c), draws random bytes or may block.
  * A call that would block never reaches the kernel: the thread stays stopped until the tracer
  * sees that it can go on. So the tracer knows when a node rests, and the load of the machine
  * decides nothing.
@@ -52,9 +52,10 @@ typedef struct
   guint    n_getpids;
   guint64  patch; /* the address of the patched code, or 0 */
 
-  /* See wakes.c. */
-  guint64 pages[2]; /* the addresses at which the pages of vdso.c are attached, or 0 */
-  guint   n_wakes;  /* traced ones */
+  /* See patches.c. */
+  guint64  pages[2]; /* the addresses at which the pages of vdso.c are attached, or 0 */
+  guint    n_calls;  /* traced calls of the kinds that can be patched */
+  gboolean patches_sleep;
 
   /* See busy.c. */
   QuoTime  debt;
@@ -81,9 +82,11 @@ typedef struct
 #define QUO_N_CLOCK_IDS 12
 
 /* A node shares one page of code and one page of data with the tracer. In both pages, the part
- * from QUO_WAKES_OFFSET belongs to wakes.c. */
-#define QUO_PAGE_BYTES   4096
-#define QUO_WAKES_OFFSET 2048
+ * from QUO_PATCHES_OFFSET belongs to patches.c. */
+#define QUO_PAGE_BYTES     4096
+#define QUO_PATCHES_OFFSET 2048
+/* A poll() is not traced if the upper half of its timeout, which the kernel ignores, is this. */
+#define QUO_UNTRACED_POLL 0x51756f72
 
 /* The state of the functions in vdso.c, which the running thread modifies. */
 typedef struct
@@ -101,6 +104,7 @@ typedef struct
   GArray    *timers;    /* QuoTimer */
   QuoTime    clock;     /* monotonic, ns; it may be a little ahead of the simulation */
   QuoTime    starts_at; /* the clock for the first exec; then QUO_TIME_NEVER */
+  QuoTime    step_end;  /* a wait that ends by this time belongs to the current step */
   QuoTime    offset;    /* of the time of day, ns */
   QuoTime    day_lead;  /* how far this node's clocks are ahead of their origins, ns */
   QuoTime    monotonic_lead;
@@ -129,14 +133,15 @@ typedef struct
   guint32                 bitset;
   pid_t                   awaited;    /* a child process; below 1: any */
   GArray                 *fds;        /* struct pollfd, with the tracer's copies */
+  GArray                 *numbers;    /* int; the same descriptors in its process */
   guint64                 polled_at;  /* the epoch in which none of them was ready */
   gboolean                is_reading_input; /* it waits only for the node's input */
   int                     signal;     /* to be delivered when it goes on */
   guint                   n_idle;     /* calls in a row that only looked */
   guint                   n_lent;     /* clock reads that it may make without a stop */
-  guint                   n_wakes;    /* futex wakes that it may make without a stop */
-  gboolean                has_table;  /* it runs with the table of waiters in wakes.c */
-  guint                   slot;       /* its position in that table, from 1; or 0 */
+  guint                   n_calls;    /* patched calls that it may make without a stop */
+  gboolean                has_table;  /* it runs with the table of patches.c */
+  guint                   slot;       /* its place among the waiters there, from 1; or 0 */
   guint                   n_spins;    /* slices of CPU time in a row without a call */
   guint                   n_asleep;   /* ticks in a row at which it slept in the kernel */
   gboolean                is_yielding;
@@ -189,6 +194,8 @@ void     quo_clocks_set_timer (QuoThread *thread);
 void     quo_clocks_set_alarm (QuoThread *thread);
 void     quo_clocks_fire      (QuoTracee *tracee);
 
+QuoTime quo_clocks_next_deadline (const QuoTracee *tracee);
+
 /* For quo_clocks_deadline(): the time is a duration. */
 #define QUO_CLOCK_RELATIVE G_MAXINT
 
@@ -204,12 +211,16 @@ void     quo_files_time_out  (QuoThread *thread);
 void quo_futex_call    (QuoThread *thread);
 void quo_futex_recheck (QuoTracee *tracee);
 
-/* wakes.c */
-void     quo_wakes_patch     (QuoThread *thread);
-void     quo_wakes_lend      (QuoThread *thread);
-gboolean quo_wakes_count     (QuoThread *thread);
-void     quo_wakes_collect   (QuoThread *thread);
-void     quo_wakes_interrupt (QuoThread *thread);
+/* patches.c */
+void     quo_patches_apply     (QuoThread *thread);
+void     quo_patches_lend      (QuoThread *thread);
+gboolean quo_patches_count     (QuoThread *thread);
+void     quo_patches_collect   (QuoThread *thread);
+gboolean quo_patches_interrupt (QuoThread *thread);
+gboolean quo_patches_read      (QuoThread *thread,
+                                guint64    address,
+                                gpointer   bytes,
+                                gsize      n_bytes);
 
 /* busy.c */
 gboolean quo_busy_charge  (QuoThread  *thread);

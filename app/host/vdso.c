@@ -25,7 +25,7 @@
 #define NAMES         "\0__vdso_clock_gettime\0__vdso_gettimeofday\0__vdso_time\0" VERSION
 /* The code segment selector of 64-bit programs. */
 #define USER_CS 0x33
-/* A jump in wakes.c spans at most 2 GiB. The pages are therefore attached both near the shared
+/* A jump in patches.c spans at most 2 GiB. The pages are therefore attached both near the shared
  * libraries and here, below the code of executables that are not position-independent. */
 #define LOW_ADDRESS 0x100000
 
@@ -174,8 +174,9 @@ write_image (char *page)
   memcpy (page + CODE_OFFSET, quo_vdso_code, offset_of (quo_vdso_end));
 }
 
-/* Creates the node's pages. If that fails, or if QUORATE_NO_VDSO is set, all reads are traced.
- * System V memory can be attached after any exec, because it needs no file descriptor. */
+/* Creates the node's pages. If that fails, or if QUORATE_NO_VDSO is set, all clock reads and the
+ * calls in patches.c are traced. System V memory can be attached after any exec, because it needs
+ * no file descriptor. */
 void
 quo_vdso_open (QuoTracee *tracee)
 {

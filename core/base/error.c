@@ -174,6 +174,9 @@ quo_shorten_text (const char *text,
 
   g_return_val_if_fail (text != NULL && n_max > 0, NULL);
 
+  if (memchr (text, '\0', n_max) != NULL)
+    return g_strdup (text);
+
   /* Not to its end: it may be long. */
   for (; *end != 0 && n < n_max; n++)
     {
@@ -198,9 +201,13 @@ quo_visible_text (const char *text)
 {
   g_return_val_if_fail (text != NULL, NULL);
 
-  GString *visible = g_string_sized_new (strlen (text));
+  const char *p = text;
+  GString *visible;
 
-  for (const char *p = text; *p != 0; p = g_utf8_next_char (p))
+  while (g_ascii_isprint (*p))
+    p++;
+  visible = g_string_new_len (text, p - text);
+  for (; *p != 0; p = g_utf8_next_char (p))
     {
       gunichar c = g_utf8_get_char (p);
 

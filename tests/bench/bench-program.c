@@ -80,7 +80,7 @@ compare (const char *path,
   g_unsetenv ("QUORATE_NO_VDSO");
   bench_print (what, ratio, "× virtual time");
   bench_print (what, ratio / blocking, "× a node that blocks");
-  bench_print (what, ratio / traced, "× a stop at every clock read");
+  bench_print (what, ratio / traced, "× a stop at every clock read and wake");
 }
 
 int
