@@ -16,7 +16,7 @@
 /* Before its first message, a program may still be compiling or loading code. */
 #define STARTUP_DEBT_MAX (8 * QUO_SECOND)
 /* Nodes that loop take turns, so their debts are also limited in total. */
-#define TOTAL_DEBT_MAX   (6 * QUO_SECOND)
+#define TOTAL_DEBT_MAX   (4 * QUO_SECOND)
 #define SIGNIFICANT_DEBT (200 * QUO_MILLISECOND)
 
 /* The sum of the significant debts of nodes that have sent a message and do not wait. */

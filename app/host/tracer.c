@@ -15,9 +15,6 @@
 #include <sys/time.h>
 #include <sys/wait.h>
 
-/* A wait that ends this soon belongs to the step at hand. Runtimes sleep for some
- * microseconds to hand work from one thread to another, and that is no event. */
-#define SLACK (250 * QUO_MICROSECOND)
 
 /* A thread spins if it uses this much CPU time without a call. The others then get a
  * turn. After so many slices in a row, or so many calls in one step, it is stuck. */
@@ -419,7 +416,7 @@ step (QuoChild           *child,
 
   self->clock = MAX (self->clock, input->now);
   self->offset = input->offset;
-  self->step_end = input->now + SLACK;
+  self->step_end = input->now + QUO_STEP_SLACK;
   self->n_stops = 0;
   self->fed_at = ++self->epoch;
   quo_tsc_disable ();

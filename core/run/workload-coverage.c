@@ -79,6 +79,8 @@ find_gap (const Coverage *self, const char *invariant, const char *workload)
 
   if (self->n_invoked == 0)
     return _ ("the clients sent no requests");
+  if (g_str_equal (invariant, "answers"))
+    return NULL;
   if (self->n_ok == 0)
     return _ ("no operation succeeded");
   if (self->n_ok == 1 && g_str_equal (invariant, "unique-ids"))
@@ -96,7 +98,7 @@ char *
 quo_run_explain_untested (QuoRun *self, const char *invariant)
 {
   /* The handshake exercises these invariants. */
-  static const char *const general[] = { "well-formed", "keeps-running", "answers", NULL };
+  static const char *const general[] = { "well-formed", "keeps-running", NULL };
   QuoScenario *scenario = quo_run_scenario (self);
 
   if (!quo_scenario_has_programs (scenario) || g_strv_contains (general, invariant))

@@ -137,6 +137,7 @@ def a_test_without_requests_is_undecided(workload):
     for rate in ('0', '0.00001'):
         result = negligent(workload, f'--time-limit 1 --rate {rate}', 4)
         assert re.match(r'Inconclusive: \S+ is undecided', result.out), result.out
+        assert not re.search(r'answers +holds', result.out), result.out
 
 
 def a_check_without_evidence_is_undecided():
@@ -150,6 +151,13 @@ def a_check_without_evidence_is_undecided():
         write_variant('part.json', 'whole.json', clients=clients, script=script, until='2s')
         contains(cli('run', 'part.json', '--program', NODE, status=3).out,
                  f'nothing-lost is undecided: {reason}')
+
+
+def periodic_gossip_is_no_storm(period):
+    """If the period divides the latency, timers expire just as messages arrive."""
+    for latency in (50, 100, 101):
+        test(f'-w broadcast --node-count 5 --time-limit 1 --rate 2 --latency {latency}',
+             f'every={period}')
 
 
 def reports_traffic_and_latency():
@@ -317,6 +325,7 @@ sys.exit(run_claims('/app/maelstrom', [
     partitions_have_the_shapes_of_jepsen, too_many_partitions_are_refused,
     *[(a_test_without_requests_is_undecided, workload) for workload in WORKLOADS],
     a_check_without_evidence_is_undecided,
+    *[(periodic_gossip_is_no_storm, period) for period in (10, 25, 30)],
     *[(stage_matches_its_command_line, stage) for stage in STAGES],
     search_spares_clients_unless_asked, search_skips_performance_targets,
     shrinking_keeps_the_workload, shrinking_keeps_an_option_that_selects_the_failure,

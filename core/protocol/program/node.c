@@ -283,6 +283,7 @@ feed_message (QuoNode *node,
               gint64   body)
 {
   state->symptoms.is_reacting = TRUE;
+  state->symptoms.is_timer_due = state->deadline <= quo_node_monotonic_now (node) + QUO_STEP_SLACK;
   state->symptoms.trigger = type;
   state->symptoms.trigger_src = src;
   state->symptoms.trigger_body = body;

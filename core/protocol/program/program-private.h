@@ -156,6 +156,7 @@ typedef struct
   guint       repeated_client; /* that got another response to an earlier request, or 0 */
   gint64      repeated_request; /* the "in_reply_to" of that response */
   gboolean    is_waking;       /* it is running because a timer has expired */
+  gboolean    is_timer_due;    /* a timer expires in the step that handles a message */
   gboolean    is_reacting;     /* it is handling a message from a node or a service */
   gint64      trigger;         /* the interned type of that message */
   gint64      trigger_src;     /* its interned "src" */

@@ -12,6 +12,10 @@
  * Messages that timers cause have a separate account with a larger credit. Lost messages are
  * refunded, because a correct program may retry its whole backlog throughout a partition.
  *
+ * A timer may expire in the step that delivers a message. The cause of that step's output is
+ * unknown, so neither account is charged for it. Every message that a timer may have caused also
+ * pays for a few reactions, so a periodic exchange of several messages does not count as growth.
+ *
  * Two nodes that keep returning the same message to each other make no progress, so such messages
  * earn no credit.
  *
@@ -32,6 +36,8 @@
 /* A retry timer may fire several times before the acknowledgement arrives. */
 #define TIMER_COPIES         4
 #define INITIAL_TIMER_CREDIT 5000
+/* A timer may start an exchange of this many reactions. */
+#define CREDIT_PER_TIMER_MESSAGE 4
 
 /* Pays off the debt with what was earned since the previous call. Unused credit is limited to
  * @n_copies messages for each operation and link, which a healed partition may release at once. */
@@ -100,8 +106,11 @@ quo_storm_count (Storm *self,
       self->reactions.debt -= (double) self->reactions.n_operations;
       self->timers.debt -= TIMER_COPIES * (double) self->timers.n_operations;
     }
-  if (symptoms->is_waking)
-    return count_timer_message (self, cluster);
+  if (symptoms->is_waking || (symptoms->is_reacting && symptoms->is_timer_due))
+    {
+      self->reactions.debt -= CREDIT_PER_TIMER_MESSAGE;
+      return symptoms->is_waking && count_timer_message (self, cluster);
+    }
   if (!symptoms->is_reacting)
     return FALSE;
   quo_map_set (&self->triggers, symptoms->trigger, TRUE);
