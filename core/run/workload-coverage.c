@@ -28,7 +28,7 @@ count_success (Coverage *self, QuoRun *run, const QuoEvent *call)
     = quo_names_get (quo_trace_names (quo_run_trace (run)), (guint32) call->values[2]);
   g_autoptr (GPtrArray) parts
     = call->what == QUO_OP_TRANSACTION ? quo_parts_parse_lists (value) : NULL;
-  gboolean is_read = call->what == QUO_OP_READ || g_str_equal (value, "poll");
+  gboolean is_read = call->what == QUO_OP_READ || g_str_has_prefix (value, "poll");
   gboolean is_write = call->what == QUO_OP_ADD || g_str_has_prefix (value, "send ");
 
   for (guint i = 0; parts != NULL && i < parts->len; i++)

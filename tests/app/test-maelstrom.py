@@ -272,8 +272,8 @@ def pictures_explain_the_failed_check():
 
 def marked_requests(path):
     assert 'models' not in cli('views', path).out
-    picture = cli('export', path, '--view', 'history', '-o', '-').out
-    return sorted(set(re.findall(r'c1: ([^<,]*)[^<]*operation (\d) of the violation', picture)),
+    picture = cli('export', path, '--view', 'history', '-o', '-').out.replace('&quot;', '"')
+    return sorted(set(re.findall(r'c1: ([^<]*?), [^<]*operation (\d) of the violation', picture)),
                   key=lambda mark: mark[1])
 
 
@@ -289,7 +289,7 @@ def kafka_violation_names_its_key_and_requests():
     key, message = re.search(r'key “(\d+)”: the poll .* skipped message (\d+)', report).groups()
     (send, _), (poll, _) = marked_requests('log.json')
     assert send.startswith(f'send {message} (key {key}) → '), send
-    assert poll.startswith('poll → '), poll
+    assert re.match(rf'poll {{.*"{key}":\d+.*}} → ', poll), poll
 
 
 def search_warns_of_an_oversized_recording():

@@ -119,7 +119,12 @@ ask_poll (Asking *self, const GArray *keys, guint n_keys)
       quo_json_add (offsets, quo_cluster_text (self->cluster, key),
                     quo_json_new_int (quo_map_get (&log->positions, self->op->client)));
     }
-  ask_for (self, "poll", "poll", "offsets", offsets);
+
+  g_autofree char *line = quo_json_to_line (offsets);
+  g_autofree char *verb = g_strconcat ("poll ", line, NULL);
+
+  ask_for (self, quo_cluster_is_format_1 (self->cluster) ? "poll" : verb, "poll", "offsets",
+           offsets);
 }
 
 static gint64

@@ -54,7 +54,7 @@ ask (Asking *self)
   op->kind = QUO_OP_TRANSACTION;
   op->key = quo_asking_key (self, quo_cluster_text (self->cluster, op->key));
   key = quo_cluster_text (self->cluster, op->key);
-  if (g_strv_contains (reads, verb))
+  if (g_strv_contains (reads, verb) || g_str_has_prefix (verb, "poll "))
     ask_consumer (self, quo_kafka_log (self->clients, op->key), key, verb);
   else
     quo_kafka_ask_send (self, op->key,
