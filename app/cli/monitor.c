@@ -196,6 +196,41 @@ print_overlaps (const Report *report)
 }
 
 static void
+print_undecided (const Report *report)
+{
+  const QuoUnchecked *unchecked = &report->unchecked;
+
+  for (guint i = 0; i < MIN (unchecked->n_undecided, QUO_UNDECIDED_LISTED); i++)
+    {
+      g_autofree char *text = quo_monitor_describe_write (report->monitor,
+                                                          &unchecked->undecided[i]);
+
+      if (i == 0)
+        quo_cli_line (_("Writes whose loss is undecided: %u"), unchecked->n_undecided);
+      quo_cli_line ("  %s", text);
+    }
+  if (unchecked->n_undecided > QUO_UNDECIDED_LISTED)
+    quo_cli_line ("  %s", "…");
+}
+
+static void
+print_regressions (const Report *report)
+{
+  const GArray *regressions = quo_monitor_regressions (report->monitor);
+
+  for (guint i = 0; i < MIN (regressions->len, LISTED_MAX); i++)
+    {
+      g_autofree char *text =
+        quo_monitor_describe_regression (report->monitor,
+                                         &g_array_index (regressions, QuoRegression, i));
+
+      quo_cli_line ("  %s", text);
+    }
+  if (regressions->len > LISTED_MAX)
+    quo_cli_line ("  %s", "…");
+}
+
+static void
 print_text (const Report *report)
 {
   const QuoHealth *health = &report->health;
@@ -216,11 +251,11 @@ print_text (const Report *report)
                 count_alerts (report), report->n_safety[QUO_ALERT_SPLIT_BRAIN],
                 report->n_safety[QUO_ALERT_LOST_WRITE],
                 report->n_safety[QUO_ALERT_NO_CONVERGENCE], report->alerts->len);
-  if (report->unchecked.n_undecided > 0)
-    quo_cli_line (_("Writes whose loss is undecided: %u"), report->unchecked.n_undecided);
   print_safety (report);
+  print_undecided (report);
   print_replicas (report);
   quo_cli_line (_("Replication lag: mean %s, maximum %s"), mean, worst);
+  print_regressions (report);
   quo_cli_line (_("Replicas lagging by more than %s at the end: %u of %u"), threshold,
                 health->n_over, health->n_replicas);
   if (report->alerts->len > 0)

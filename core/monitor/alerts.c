@@ -91,6 +91,62 @@ quote (QuoTrace *trace, gint64 value)
   return g_strdup_printf (_ ("“%s”"), quo_names_get (quo_trace_names (trace), (guint32) value));
 }
 
+/**
+ * quo_monitor_describe_write:
+ * @self: a monitor
+ * @write: a lost or undecided write
+ *
+ * Returns: (transfer full): a translated clause with its key, value, client and time
+ */
+char *
+quo_monitor_describe_write (QuoMonitor *self, const QuoSafetyAlert *write)
+{
+  char buffer[32];
+  const char *client = quo_trace_label (self->trace, write->node, buffer);
+  const char *key = quo_names_get (quo_trace_names (self->trace), (guint32) write->key);
+  g_autofree char *value = quote (self->trace, write->value);
+  g_autofree char *time = quo_time_format_short (write->acknowledged_at, 4);
+
+  if (write->value == 0)
+    return g_strdup_printf (_ ("the deletion of %s by %s was acknowledged at %s"), key, client,
+                            time);
+
+  return g_strdup_printf (_ ("the write of %s to %s by %s was acknowledged at %s"), value, key,
+                          client, time);
+}
+
+static char *
+describe_final_value (QuoTrace *trace, const QuoSafetyAlert *alert)
+{
+  char buffer[32];
+  const char *key = quo_names_get (quo_trace_names (trace), (guint32) alert->key);
+
+  if (alert->other == G_MAXUINT)
+    return g_strdup_printf (_ ("no replica has a value for %s"), key);
+
+  const char *node = quo_trace_label (trace, alert->other, buffer);
+  g_autofree char *value = quote (trace, alert->other_value);
+
+  if (alert->value != 0 && alert->other_value == alert->value)
+    return g_strdup_printf (_ ("%s has an equal value, %s, on %s"), key, value, node);
+
+  return g_strdup_printf (_ ("%s has %s on %s"), key, value, node);
+}
+
+static char *
+describe_loss (QuoMonitor *self, const QuoSafetyAlert *alert)
+{
+  g_autofree char *write = quo_monitor_describe_write (self, alert);
+  g_autofree char *kept = describe_final_value (self->trace, alert);
+  g_autofree char *from = quo_time_format_short (alert->spell.from, 4);
+
+  if (alert->spell.from == alert->acknowledged_at)
+    return g_strdup_printf (_ ("%s but was not retained; at the end of the run, %s"), write, kept);
+
+  return g_strdup_printf (_ ("%s but had been lost by %s; at the end of the run, %s"), write, from,
+                          kept);
+}
+
 static char *
 describe (QuoTrace *trace, const QuoSafetyAlert *alert)
 {
@@ -107,18 +163,6 @@ describe (QuoTrace *trace, const QuoSafetyAlert *alert)
 
       return g_strdup_printf (_ ("since %s, key %s has had %s on %s but %s on %s"), from, key,
                               value, node, other_value, other);
-    }
-  if (alert->kind == QUO_ALERT_LOST_WRITE)
-    {
-      g_autofree char *acknowledged = quo_time_format_short (alert->acknowledged_at, 4);
-
-      if (alert->value == 0)
-        return g_strdup_printf (
-          _ ("the deletion of %s by %s was acknowledged at %s but had been lost by %s"), key, node,
-          acknowledged, from);
-      return g_strdup_printf (
-        _ ("the write of %s to %s by %s was acknowledged at %s but had been lost by %s"), value,
-        key, node, acknowledged, from);
     }
   if (alert->acknowledged_at != 0)
     {
@@ -150,7 +194,8 @@ quo_monitor_describe (QuoMonitor *self, const QuoSafetyAlert *alert)
 {
   g_return_val_if_fail (self != NULL && alert != NULL, NULL);
 
-  g_autofree char *details = describe (self->trace, alert);
+  g_autofree char *details = alert->kind == QUO_ALERT_LOST_WRITE ? describe_loss (self, alert)
+                                                                 : describe (self->trace, alert);
 
   if (alert->is_unacknowledged)
     return g_strdup_printf (_ ("%s: %s; the deposed leader applied conflicting writes, but no "
@@ -158,4 +203,37 @@ quo_monitor_describe (QuoMonitor *self, const QuoSafetyAlert *alert)
                             quo_alert_kind_title (alert->kind), details);
 
   return g_strdup_printf ("%s: %s", quo_alert_kind_title (alert->kind), details);
+}
+
+/**
+ * quo_monitor_regressions:
+ * @self: a monitor
+ *
+ * Returns: (transfer none) (element-type QuoRegression): in order of time
+ */
+const GArray *
+quo_monitor_regressions (QuoMonitor *self)
+{
+  return self->regressions;
+}
+
+/**
+ * quo_monitor_describe_regression:
+ * @self: a monitor
+ * @regression: one of its regressions
+ *
+ * Returns: (transfer full): a translated line that explains the jump in the lag
+ */
+char *
+quo_monitor_describe_regression (QuoMonitor *self, const QuoRegression *regression)
+{
+  char buffer[32];
+  g_autofree char *time = quo_time_format_short (regression->time, 4);
+  g_autofree char *since = quo_time_format_short (regression->since, 4);
+  g_autofree char *lag = quo_time_format_short (regression->time - regression->since, 3);
+
+  return g_strdup_printf (
+    _ ("At %s, %s lost a write that it had stored. That write dates from %s, so the lag "
+       "jumped to %s."),
+    time, quo_trace_label (self->trace, regression->node, buffer), since, lag);
 }

@@ -46,8 +46,8 @@ add_requests (const QuoLogs *logs, const QuoNodeLog *log, gboolean is_leader, Qu
 }
 
 /* Returns the leader with the highest epoch that took over last, or NULL. */
-static const QuoNodeLog *
-find_leader (const QuoLogs *logs)
+const QuoNodeLog *
+quo_logs_find_leader (const QuoLogs *logs)
 {
   const QuoNodeLog *leader = NULL;
 
@@ -97,7 +97,7 @@ void
 quo_monitor_judge_by_logs (QuoMonitor *monitor, GArray *writes)
 {
   const QuoLogs *logs = monitor->logs;
-  const QuoNodeLog *leader = find_leader (logs);
+  const QuoNodeLog *leader = quo_logs_find_leader (logs);
   g_auto (QuoMap) anywhere = { 0 };
   g_auto (QuoMap) at_leader = { 0 };
 

@@ -11,7 +11,8 @@ typedef struct
 {
   QuoTable *entries; /* a hash and a request for each index */
   gint64 position;   /* the last index that the node has applied */
-  QuoTable *applied; /* without a trunk: the entries that its state machine or snapshot contains */
+  QuoTable *applied; /* without a trunk: the entries that its state machine or snapshot contains,
+                      * each with the number of client writes up to it */
   gint64 n_valid;    /* the length of the prefix of @applied that the ledger does not contradict */
   gint64 epoch;
   gint64 log_epoch;
@@ -46,6 +47,7 @@ typedef struct
   const QuoNodeLog *successor; /* the leader that took over without a new epoch, or NULL */
   QuoLedger ledger;            /* empty if there is a trunk */
   gboolean has_new_limits;     /* a result of quo_logs_valid_limit() may have changed */
+  QuoMap updates;              /* the requests that are not reads */
   QuoMap dropped;    /* by request: the last event in which a node dropped an entry of it */
   guint32 disk_lost; /* the last event in which a node lost its disk, or 0 */
 
@@ -71,6 +73,7 @@ void quo_logs_install (QuoLogs *self, guint node, guint sender);
 void quo_logs_crash (QuoLogs *self, guint node);
 void quo_logs_lose_disk (QuoLogs *self, guint node, guint32 event);
 gint64 quo_logs_valid_limit (const QuoLogs *self, guint node);
+gint64 quo_logs_count_writes (const QuoLogs *self, guint node, gint64 position);
 gboolean quo_logs_follow_trunk (QuoLogs *self, guint node);
 void quo_logs_watch_leaders (QuoLogs *self, guint32 event, QuoTime now);
 

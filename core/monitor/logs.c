@@ -65,7 +65,7 @@ quo_logs_new (const QuoDeclaration *declaration, guint n_nodes)
   quo_ledger_init (&self->ledger);
   self->nodes = g_new0 (QuoNodeLog, MAX (1, n_nodes));
   for (guint i = 0; i < n_nodes; i++)
-    self->nodes[i] = (QuoNodeLog){ .entries = quo_table_new (2), .applied = quo_table_new (2) };
+    self->nodes[i] = (QuoNodeLog){ .entries = quo_table_new (2), .applied = quo_table_new (3) };
   self->leaders = g_array_new (FALSE, FALSE, sizeof (guint));
   self->trunk = g_array_new (FALSE, FALSE, sizeof (gint64));
   self->probe_node = G_MAXUINT;
@@ -89,6 +89,7 @@ quo_logs_free (QuoLogs *self)
   g_array_unref (self->leaders);
   g_array_unref (self->trunk);
   quo_ledger_clear (&self->ledger);
+  quo_map_clear (&self->updates);
   quo_map_clear (&self->dropped);
   g_array_unref (self->split_brains);
   g_array_unref (self->conflicts);
@@ -221,6 +222,38 @@ update_ledger (QuoLogs *self, const QuoNodeLog *log, gint64 first, guint32 event
     validate (self, &self->nodes[i], changed);
 }
 
+/* Returns the number of client writes among the entries that a node has applied up to @index. */
+static gint64
+count_writes (const QuoNodeLog *log, gint64 index)
+{
+  const gint64 *entry = quo_table_get (log->applied, index);
+
+  return entry != NULL ? entry[2] : 0;
+}
+
+/* Converts a position in the log of @node to a number of client writes. No-ops, configuration
+ * entries and logged reads do not count. A log with a trunk contains only writes. */
+gint64
+quo_logs_count_writes (const QuoLogs *self, guint node, gint64 position)
+{
+  if (self == NULL || self->log_epoch_field >= 0)
+    return position;
+
+  return count_writes (&self->nodes[node], position);
+}
+
+/* @entry is NULL if it is unknown. */
+static void
+set_applied (const QuoLogs *self, QuoNodeLog *log, gint64 index, const gint64 *entry)
+{
+  gint64 row[]
+    = { entry != NULL ? entry[0] : 0, entry != NULL ? entry[1] : 0, count_writes (log, index - 1) };
+
+  if (entry != NULL && quo_map_contains (&self->updates, entry[1]))
+    row[2]++;
+  quo_table_set (log->applied, index, row);
+}
+
 static void
 apply_entries (QuoLogs *self, QuoNodeLog *log, gint64 position, guint32 event)
 {
@@ -238,8 +271,7 @@ apply_entries (QuoLogs *self, QuoNodeLog *log, gint64 position, guint32 event)
         entry = quo_table_get (log->applied, index);
       if (entry == NULL)
         entry = quo_table_get (self->ledger.entries, index);
-      quo_table_set (log->applied, index,
-                     (gint64[]){ entry != NULL ? entry[0] : 0, entry != NULL ? entry[1] : 0 });
+      set_applied (self, log, index, entry);
     }
   validate (self, log, first);
   update_ledger (self, log, first, event);
@@ -258,9 +290,9 @@ quo_logs_install (QuoLogs *self, guint node, guint sender)
       /* The sender may have lost its disk since. */
       if (entry == NULL)
         entry = quo_table_get (self->ledger.entries, index);
-      if (entry != NULL)
-        quo_table_set (log->applied, index, (gint64[]){ entry[0], entry[1] });
+      set_applied (self, log, index, entry != NULL ? entry : quo_table_get (log->applied, index));
     }
+  self->has_new_limits |= self->log_epoch_field < 0;
   validate (self, log, 1);
 }
 

@@ -48,6 +48,49 @@ read_writes (QuoMonitor *monitor, GArray *writes, QuoMap *excluded)
   return n_others;
 }
 
+/* Returns the replica that shows what became of @key: the leader, or else preferably a live replica
+ * without the value @lost. Returns G_MAXUINT if there is none. */
+static guint
+find_witness (const QuoMonitor *monitor, const QuoStoredKey *key, gint64 lost)
+{
+  const QuoNodeLog *leader = monitor->logs != NULL ? quo_logs_find_leader (monitor->logs) : NULL;
+  guint witness = G_MAXUINT, best = 0;
+
+  if (key != NULL && leader != NULL)
+    return (guint) (leader - monitor->logs->nodes);
+  for (guint i = 0; key != NULL && i < monitor->n_nodes; i++)
+    {
+      const QuoCopy *copy = &key->copies[i];
+      guint rank = 1 + (copy->value != lost ? 4U : 0) + (monitor->contents.is_absent[i] ? 0 : 2U)
+                   + (copy->is_blank ? 0 : 1U);
+
+      if (copy->is_assigned && rank > best)
+        {
+          witness = i;
+          best = rank;
+        }
+    }
+
+  return witness;
+}
+
+static QuoSafetyAlert
+make_alert (const QuoMonitor *monitor, const QuoWrite *write, const QuoStoredKey *key)
+{
+  QuoTime lost_at = quo_trace_time (monitor->trace, MAX (write->end, write->lost_at));
+  guint witness = find_witness (monitor, key, write->value);
+
+  return (QuoSafetyAlert){ .kind = QUO_ALERT_LOST_WRITE,
+                           .spell = { lost_at, QUO_TIME_NEVER },
+                           .node = write->client,
+                           .other = witness,
+                           .key = write->key,
+                           .value = write->value,
+                           .other_value
+                           = key != NULL && witness != G_MAXUINT ? key->copies[witness].value : 0,
+                           .acknowledged_at = quo_trace_time (monitor->trace, write->end) };
+}
+
 /* Appends a QuoSafetyAlert for each lost write. */
 QuoUnchecked
 quo_monitor_find_losses (QuoMonitor *monitor, GArray *alerts)
@@ -70,16 +113,14 @@ quo_monitor_find_losses (QuoMonitor *monitor, GArray *alerts)
       if (quo_map_contains (&excluded, write->key) || (key != NULL && !key->is_assigned))
         counts.n_excluded++;
       else if (write->fate == QUO_FATE_UNDECIDED)
-        counts.n_undecided++;
+        {
+          if (counts.n_undecided < QUO_UNDECIDED_LISTED)
+            counts.undecided[counts.n_undecided] = make_alert (monitor, write, key);
+          counts.n_undecided++;
+        }
       else if (write->fate == QUO_FATE_LOST)
         {
-          QuoTime lost_at = quo_trace_time (monitor->trace, MAX (write->end, write->lost_at));
-          QuoSafetyAlert alert = { .kind = QUO_ALERT_LOST_WRITE,
-                                   .spell = { lost_at, QUO_TIME_NEVER },
-                                   .node = write->client,
-                                   .key = write->key,
-                                   .value = write->value,
-                                   .acknowledged_at = quo_trace_time (monitor->trace, write->end) };
+          QuoSafetyAlert alert = make_alert (monitor, write, key);
 
           g_array_append_val (alerts, alert);
         }

@@ -102,6 +102,7 @@ struct _QuoMonitor
   GPtrArray    *losses;  /* QuoLagItem with has_lost */
   GArray       *dirty;   /* guint: nodes */
   GArray       *spells;  /* QuoSpell: of divergence */
+  GArray       *regressions; /* QuoRegression */
   GArray       *calls;   /* guint32: the events that invoke operations */
   int           store;   /* field, or -1 */
   int           hints;   /* field, or -1 */
@@ -135,6 +136,7 @@ typedef struct
 } QuoWrite;
 
 /* log-fates.c */
+const QuoNodeLog *quo_logs_find_leader (const QuoLogs *logs);
 void quo_monitor_judge_by_logs (QuoMonitor *monitor, GArray *writes);
 
 /* store-fates.c */

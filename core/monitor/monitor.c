@@ -103,6 +103,7 @@ quo_monitor_new (QuoSim *sim)
   self->losses = g_ptr_array_new ();
   self->dirty = g_array_new (FALSE, FALSE, sizeof (guint));
   self->spells = g_array_new (FALSE, FALSE, sizeof (QuoSpell));
+  self->regressions = g_array_new (FALSE, FALSE, sizeof (QuoRegression));
   self->calls = g_array_new (FALSE, FALSE, sizeof (guint32));
   self->store = quo_declaration_find_use (declaration, QUO_USE_STORE);
   self->queues = find_queues (declaration);
@@ -138,6 +139,7 @@ quo_monitor_free (QuoMonitor *self)
   g_ptr_array_unref (self->losses);
   g_array_unref (self->dirty);
   g_array_unref (self->spells);
+  g_array_unref (self->regressions);
   g_array_unref (self->calls);
   g_free (self->queues);
   quo_map_clear_full (&self->recency, g_free);
@@ -168,10 +170,11 @@ static void
 set_position (QuoMonitor   *self,
               QuoLagSource *source,
               guint         node,
-              gint64        number,
+              gint64        position,
               QuoTime       now)
 {
   QuoLagItem *item = quo_monitor_item (self, source, 0);
+  gint64 number = quo_logs_count_writes (self->logs, node, position);
 
   if (number == item->holdings[node].number)
     return;
@@ -179,6 +182,14 @@ set_position (QuoMonitor   *self,
     quo_item_drop (self, item, node);
   else
     quo_item_reach (self, item, node, &number, now);
+}
+
+/* Returns the node's position, without the entries that other entries have replaced. */
+static gint64
+valid_position (const QuoMonitor *self,
+                guint             node)
+{
+  return MIN (self->replicas[node].position, quo_logs_valid_limit (self->logs, node));
 }
 
 static void
@@ -268,7 +279,7 @@ move_whole (QuoMonitor      *self,
   replica->is_catching_up = FALSE;
   replica->position = number;
   if (!has_trunk (self))
-    set_position (self, source, node, MIN (number, quo_logs_valid_limit (self->logs, node)), now);
+    set_position (self, source, node, valid_position (self, node), now);
 }
 
 /* A node that has applied a replaced entry lacks the replacement, and all entries after it. */
@@ -280,8 +291,7 @@ apply_limits (QuoMonitor *self,
     return;
   self->logs->has_new_limits = FALSE;
   for (guint i = 0; i < self->n_nodes; i++)
-    set_position (self, &self->sources[0], i,
-                  MIN (self->replicas[i].position, quo_logs_valid_limit (self->logs, i)), now);
+    set_position (self, &self->sources[0], i, valid_position (self, i), now);
   prune (self);
 }
 
@@ -334,7 +344,9 @@ cut_position (QuoMonitor      *self,
       || (change->kind != QUO_CHANGE_TRUNCATE && change->kind != QUO_CHANGE_CLEAR))
     return;
   self->replicas[node].position = left;
-  set_position (self, source, node, MIN (left, source->whole->holdings[node].number), now);
+  set_position (self, source, node,
+                has_trunk (self) ? MIN (left, source->whole->holdings[node].number)
+                                 : valid_position (self, node), now);
 }
 
 /* Only a node that is up to date decides who the members are. */
@@ -344,10 +356,14 @@ change_members (QuoMonitor      *self,
                 guint            node,
                 const QuoChange *change)
 {
-  if (change->kind == QUO_CHANGE_SET
-      && (source->whole == NULL || source->whole->holdings[node].n_missing == 0)
-      && !self->replicas[node].is_catching_up)
-    quo_monitor_set_members (self, source, change->value);
+  gboolean is_owed = source->whole != NULL && source->whole->holdings[node].is_owed;
+
+  if (change->kind != QUO_CHANGE_SET || self->replicas[node].is_catching_up)
+    return;
+  for (guint i = 0; is_owed && i < self->n_nodes; i++)
+    if (valid_position (self, i) > valid_position (self, node))
+      return;
+  quo_monitor_set_members (self, source, change->value);
 }
 
 /* Applies a crash, pause, restart or lost disk before the event's own changes. */
@@ -399,6 +415,19 @@ put_point (QuoMonitor *self,
         return;
     }
   g_array_append_val (points, point);
+}
+
+/* Records whether a crash, restart or lost disk has made the lag of @node jump. */
+static void
+note_regression (QuoMonitor *self,
+                 guint       node,
+                 QuoTime     now)
+{
+  QuoTime since = quo_replica_since (&self->replicas[node], node);
+  QuoTime before = quo_lag_point_lag (quo_monitor_at (self, node, now), now);
+
+  if (since != QUO_TIME_NEVER && now - since > before)
+    g_array_append_vals (self->regressions, &(QuoRegression) { node, now, since }, 1);
 }
 
 /* Empty spells are dropped, and adjacent ones are merged. */
@@ -534,6 +563,8 @@ read_event (QuoMonitor *self,
     quo_logs_watch_leaders (self->logs, event, now);
   apply_limits (self, now);
   prune (self);
+  if (kind == QUO_EVENT_CRASH || kind == QUO_EVENT_RESTART || kind == QUO_EVENT_DISK_LOST)
+    note_regression (self, node, now);
   for (guint i = 0; i < self->dirty->len; i++)
     {
       guint changed = g_array_index (self->dirty, guint, i);

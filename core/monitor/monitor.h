@@ -20,6 +20,7 @@
 G_BEGIN_DECLS
 
 #define QUO_MONITOR_THRESHOLD (5 * QUO_SECOND)
+#define QUO_UNDECIDED_LISTED  5
 
 typedef struct _QuoMonitor QuoMonitor;
 
@@ -40,6 +41,14 @@ typedef struct
   QuoTime to; /* QUO_TIME_NEVER: it still is */
 } QuoSpell;
 
+/* A replica lost writes that it had stored and that still exist, so its lag jumped. */
+typedef struct
+{
+  guint   node;
+  QuoTime time;
+  QuoTime since; /* when the oldest of them appeared */
+} QuoRegression;
+
 /* A replica whose lag was above the threshold. */
 typedef struct
 {
@@ -58,7 +67,8 @@ typedef struct
 typedef enum
 {
   QUO_ALERT_SPLIT_BRAIN,    /* two leaders; if @acknowledged_at is set, @node served then */
-  QUO_ALERT_LOST_WRITE,     /* the client @node wrote @value to @key */
+  QUO_ALERT_LOST_WRITE,     /* the client @node wrote @value to @key, which ends with
+                             * @other_value on @other (G_MAXUINT: on no replica) */
   QUO_ALERT_NO_CONVERGENCE, /* @key has @value on @node and @other_value on @other */
   QUO_N_ALERT_KINDS
 } QuoAlertKind;
@@ -81,6 +91,7 @@ typedef struct
 {
   guint n_excluded;  /* of sets, counters, lists and cached keys */
   guint n_undecided; /* that an equal value or a list of siblings may hide */
+  QuoSafetyAlert undecided[QUO_UNDECIDED_LISTED]; /* the first of them, as if they were lost */
 } QuoUnchecked;
 
 typedef struct
@@ -128,6 +139,11 @@ GArray            *quo_monitor_safety_alerts (QuoMonitor          *self,
                                              QuoUnchecked         *ret_unchecked);
 char              *quo_monitor_describe     (QuoMonitor           *self,
                                              const QuoSafetyAlert *alert);
+char              *quo_monitor_describe_write (QuoMonitor         *self,
+                                             const QuoSafetyAlert *write);
+const GArray      *quo_monitor_regressions  (QuoMonitor           *self);
+char              *quo_monitor_describe_regression (QuoMonitor    *self,
+                                             const QuoRegression  *regression);
 const char        *quo_alert_kind_title     (QuoAlertKind          kind);
 
 /* health.c */

@@ -256,7 +256,8 @@ def ambiguous_writes_are_undecided():
     siblings = [access(f'{at}s', 'a', 1) for at in (1, 2, 3)]
     file = with_script('quorum-store', siblings, options={'conflicts': 'siblings'})
     same(monitor(file)['undecided-writes'], 3)
-    contains(cli('monitor', file).out, 'Writes whose loss is undecided: 3')
+    contains(cli('monitor', file).out, 'Writes whose loss is undecided: 3',
+             'the write of “1” to x by a was acknowledged at 1.')
     cli('monitor', file, '--fail-on-alert', status=4)
     lost_writes_are_named(with_script('quorum-store', [access('1s', 'a', 1), *removals]))
     lost_writes_are_named(with_script('quorum-store', [access(f'{n}s', 'a', n) for n in (1, 2, 3)],
@@ -571,6 +572,39 @@ def overload_shows_different_rates():
     assert 0 < float(offered) - float(completed) < 0.05, (offered, completed)
 
 
+def small_run(protocol, script, **more):
+    Path('small.json').write_text(json.dumps({
+        'quorate': 1, 'protocol': protocol, 'nodes': ['A', 'B', 'C'], 'clients': ['a'],
+        'until': '10s', 'script': script, **more}), encoding='utf-8')
+    return 'small.json'
+
+
+def only_client_writes_cause_lag():
+    script = [{'at': '1ms', 'do': 'crash', 'node': 'C'},
+              {'at': '2s', 'do': 'read', 'client': 'a', 'node': 'A'}]
+    for protocol in ('raft', 'multi-paxos', 'primary-backup', 'chain-replication', 'quorum-store'):
+        same((protocol, monitor(small_run(protocol, script))['lag-max']), (protocol, 0))
+    script += [{'at': '6s', 'do': 'write', 'client': 'a', 'value': 1},
+               {'at': '8s', 'do': 'read', 'client': 'a'}]
+    report = monitor(small_run('raft', script, options={'reads': 'log'}))
+    same((lags(report)['C'], report['replicas'][2]['missing-versions']), (4, 1))
+
+
+def jump_in_lag_is_explained():
+    file = small_run('quorum-store', [{'at': '1s', 'do': 'write', 'client': 'a', 'value': 1},
+                                      {'at': '8s', 'do': 'lose-disk', 'node': 'A'}])
+    contains(cli('monitor', file).out, 'At 8 s, A lost a write that it had stored.')
+
+
+def lost_write_names_the_final_value():
+    alert, = alerts(monitor(small_run('quorum-store', [
+        {'at': '1ms', 'do': 'skew', 'by': '5s', 'node': 'A'},
+        {'at': '1s', 'do': 'write', 'client': 'a', 'value': 1, 'node': 'A'},
+        {'at': '2s', 'do': 'write', 'client': 'b', 'value': 2, 'node': 'B'}],
+        clients=[{'id': 'a', 'at': 'A'}, {'id': 'b', 'at': 'B'}])), 'lost-write')
+    contains(alert['message'], 'was not retained; at the end of the run, x has “1” on A')
+
+
 def lag_alone_can_fail():
     cli('monitor', 'raft-stale-read', '--threshold=1ms')
     cli('monitor', 'raft-stale-read', '--threshold=1ms', '--fail-on-alert', status=3)
@@ -695,6 +729,7 @@ sys.exit(run_claims('monitoring', [
     serving_deposed_primary_is_a_split_brain, idle_leaders_are_listed,
     overwritten_write_is_lost_with_its_successor, manual_failover_promises_no_majority_side,
     reference_error_names_the_protocol, overload_shows_different_rates,
+    only_client_writes_cause_lag, jump_in_lag_is_explained, lost_write_names_the_final_value,
     lag_alone_can_fail, response_time_includes_queueing, stall_ends_when_nothing_is_pending,
     default_ending_decides_convergence, ending_outlasts_a_long_partition,
     failed_seed_does_not_say_holds, spectrum_concludes_first,

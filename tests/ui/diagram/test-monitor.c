@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "fixture.h"
 
+#include <math.h>
 #include <string.h>
 
 /* C lacks a write from 9 s, when A has it, until 16 s. */
@@ -54,9 +55,9 @@ threshold_of_the_scenario_decides_what_is_an_alert (void)
   g_autofree char *calm = draw_at (second, 12 * QUO_SECOND);
 
   g_assert_nonnull (strstr (alerted, "alert above 5 s"));
-  g_assert_nonnull (strstr (alerted, "· 1 alert\""));
+  g_assert_nonnull (strstr (alerted, "\"1 alert: lag\""));
   g_assert_nonnull (strstr (calm, "alert above 10 s"));
-  g_assert_nonnull (strstr (calm, "· 0 alerts\""));
+  g_assert_nonnull (strstr (calm, "\"No alerts\""));
 }
 
 static void
@@ -73,8 +74,9 @@ names_a_split_brain (void)
   g_autofree char *before = draw_at (diagram, QUO_SECOND);
   g_autofree char *during = draw_at (diagram, 12 * QUO_SECOND);
 
-  g_assert_null (strstr (before, "Split brain · "));
-  g_assert_nonnull (strstr (during, "Split brain · A is "));
+  g_assert_nonnull (strstr (before, " alerts: split brain, "));
+  g_assert_nonnull (strstr (during, "\"split brain\""));
+  g_assert_nonnull (strstr (during, "\"A is "));
   g_assert_nonnull (strstr (during, "\"2 leaders\""));
   g_assert_nonnull (strstr (during, "both act as leader from"));
 }
@@ -90,7 +92,7 @@ counts_undecided_writes (void)
   g_autoptr(QuoDiagram) diagram = fixture_diagram ("monitor", run);
   g_autofree char *text = draw_at (diagram, 3 * QUO_SECOND);
 
-  g_assert_nonnull (strstr (text, "1 write undecided · at 3 s"));
+  g_assert_nonnull (strstr (text, "\"1 write undecided\""));
   g_assert_null (strstr (text, "2 leaders"));
 }
 
@@ -127,6 +129,91 @@ of_a_crowd_those_furthest_behind_are_shown (void)
   g_assert_null (strstr (text, "\"n3\""));
 }
 
+/* Returns the coordinates in a line of a scene's text. */
+static GArray *
+parse_points (const char *line)
+{
+  GArray *points = g_array_new (FALSE, FALSE, sizeof (QuoPoint));
+  g_auto(GStrv) words = g_strsplit (line, " ", -1);
+
+  for (guint i = 2; words[i] != NULL && strchr (words[i], ',') != NULL; i++)
+    {
+      QuoPoint point = { (float) g_ascii_strtod (words[i], NULL),
+                         (float) g_ascii_strtod (strchr (words[i], ',') + 1, NULL) };
+
+      g_array_append_val (points, point);
+    }
+  return points;
+}
+
+/* Compares the middle of each px with the lag. @second is the height of 1 s. */
+static void
+assert_curve (QuoRun       *run,
+              guint         node,
+              const GArray *curve,
+              double        zero,
+              double        second)
+{
+  const QuoPoint *p = (const QuoPoint *) curve->data;
+  double left = p[0].x, width = p[curve->len - 1].x - left;
+
+  g_assert_cmpfloat (width, >, 500);
+  for (guint i = 1; i < curve->len; i++)
+    for (double x = p[i - 1].x + 0.5; x < p[i].x - 0.5; x++)
+      {
+        QuoTime time = (QuoTime) ((x - left) / width * (double) quo_run_end (run));
+        QuoTime lag = quo_lag_point_lag (quo_monitor_at (quo_run_monitor (run), node, time), time);
+        double y = p[i - 1].y + (x - p[i - 1].x) / (p[i].x - p[i - 1].x) * (p[i].y - p[i - 1].y);
+
+        g_assert_cmpfloat (fabs (zero - y - second * (double) lag / QUO_SECOND), <, 1.5);
+      }
+}
+
+static void
+assert_curves (const char *protocol,
+               const char *fault)
+{
+  g_autofree char *json = g_strdup_printf (
+    "{ \"quorate\": 1, \"protocol\": \"%s\", \"nodes\": [\"A\", \"B\", \"C\"],"
+    "  \"until\": \"10s\", \"monitor\": { \"threshold\": \"1s\" }, \"clients\": [\"a\"],"
+    "  \"script\": [ { \"at\": \"2s\", \"do\": \"write\", \"client\": \"a\", \"value\": 1 },"
+    "    { \"at\": \"7s\", \"do\": \"write\", \"client\": \"a\", \"value\": 2 },"
+    "    { \"at\": \"6s\", \"do\": \"%s\", \"node\": \"A\" } ] }", protocol, fault);
+  g_autoptr(QuoRun) run = fixture_run (json);
+  g_autoptr(QuoDiagram) diagram = fixture_diagram ("monitor", run);
+  g_autofree char *text = draw_at (diagram, 5 * QUO_SECOND);
+  g_auto(GStrv) lines = g_strsplit (text, "\n", -1);
+  double zero = 0, threshold = 0;
+  guint node = 0;
+
+  for (guint i = 0; lines[i] != NULL; i++)
+    {
+      g_autoptr(GArray) points = NULL;
+
+      if (!g_regex_match_simple ("^(line (axis|bad)|polyline curve) ", g_strchug (lines[i]), 0, 0))
+        continue;
+      points = parse_points (lines[i]);
+      if (g_str_has_prefix (lines[i], "line axis"))
+        zero = g_array_index (points, QuoPoint, 0).y;
+      else if (g_str_has_prefix (lines[i], "line bad"))
+        threshold = g_array_index (points, QuoPoint, 0).y;
+      else
+        assert_curve (run, node++, points, zero, zero - threshold);
+    }
+  g_assert_cmpuint (node, ==, 3);
+}
+
+static void
+curve_equals_the_lag (void)
+{
+  const char *protocols[] = { "quorum-store", "raft", "multi-paxos", "primary-backup" };
+
+  for (guint i = 0; i < G_N_ELEMENTS (protocols); i++)
+    assert_curves (protocols[i], "lose-disk");
+  assert_curves ("quorum-store", "isolate");
+  assert_curves ("raft", "crash");
+}
+
 int
 main (int    argc,
       char **argv)
@@ -142,5 +229,6 @@ main (int    argc,
                    of_a_crowd_those_furthest_behind_are_shown);
   g_test_add_func ("/ui/diagram/monitor/names-a-split-brain", names_a_split_brain);
   g_test_add_func ("/ui/diagram/monitor/counts-undecided-writes", counts_undecided_writes);
+  g_test_add_func ("/ui/diagram/monitor/curve-equals-the-lag", curve_equals_the_lag);
   return g_test_run ();
 }

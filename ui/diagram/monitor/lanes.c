@@ -5,6 +5,7 @@
 
 #include "diagram/monitor/monitor-private.h"
 
+#include "base/each.h"
 #include "diagram/shared/axis.h"
 
 #include <glib/gi18n-lib.h>
@@ -49,6 +50,41 @@ skip_points (const QuoLagPoint *points,
   return highest;
 }
 
+/* Appends the part of a rising or level line that is in sight. */
+static void
+add_segment (const QuoMonitorFrame *frame,
+             GArray                *curve,
+             const double           x[2],
+             const double           y[2])
+{
+  if (x[1] < frame->chart.gutter || x[0] > frame->chart.edge)
+    return;
+  for (guint i = 0; i < 2; i++)
+    {
+      double at = CLAMP (x[i], frame->chart.gutter, frame->chart.edge);
+      double part = x[1] > x[0] ? (at - x[0]) / (x[1] - x[0]) : i;
+      QuoPoint point = { (float) at, (float) (y[0] + part * (y[1] - y[0])) };
+
+      g_array_append_val (curve, point);
+    }
+}
+
+/* Ends the curve with a vertical line up to @y, which leaves the slope before it unchanged. */
+static void
+add_peak (GArray *curve,
+          double  y)
+{
+  QuoPoint *last = &g_array_index (curve, QuoPoint, curve->len - 1);
+  QuoPoint peak = { last->x, (float) y };
+
+  if (peak.y >= last->y)
+    return;
+  if (last->x - last[-1].x < DENSE_STEP)
+    *last = peak;
+  else
+    g_array_append_val (curve, peak);
+}
+
 /* The points of the curve in sight. Where many fall on one px only the highest stays. */
 static GArray *
 trace_curve (const QuoMonitorFrame *frame,
@@ -62,35 +98,34 @@ trace_curve (const QuoMonitorFrame *frame,
   gboolean is_dense = n > 2 * (frame->chart.right - frame->chart.left);
   QuoTime end = quo_trace_end (self->trace);
   double ns_per_px = quo_chart_ns_per_px (&frame->chart);
-  QuoPoint start = { (float) MAX (quo_chart_x (&frame->chart, 0), frame->chart.gutter),
-                     (float) lag_y (frame, lane, 0) };
+  double zero = lag_y (frame, lane, 0);
 
-  g_array_append_val (curve, start);
+  /* The replica has no lag before its first point. */
+  add_segment (frame, curve,
+               (double[]) { quo_chart_x (&frame->chart, 0),
+                            quo_chart_x (&frame->chart, n > 0 ? points[0].time : end) },
+               (double[]) { zero, zero });
   for (guint i = 0; i < n; i++)
     {
       QuoTime to = i + 1 < n ? points[i + 1].time : end;
-      double x = quo_chart_x (&frame->chart, points[i].time);
-      double right = quo_chart_x (&frame->chart, to);
-      double low = lag_y (frame, lane, quo_lag_point_lag (&points[i], points[i].time));
-      double high = lag_y (frame, lane, quo_lag_point_lag (&points[i], to));
-      QuoPoint *last = &g_array_index (curve, QuoPoint, curve->len - 1);
+      double x[] = { quo_chart_x (&frame->chart, points[i].time),
+                     quo_chart_x (&frame->chart, to) };
+      double y[] = { lag_y (frame, lane, quo_lag_point_lag (&points[i], points[i].time)),
+                     lag_y (frame, lane, quo_lag_point_lag (&points[i], to)) };
+      double last = curve->len > 0 ? g_array_index (curve, QuoPoint, curve->len - 1).x
+                                   : -G_MAXFLOAT;
 
-      if (right < frame->chart.gutter || x > frame->chart.edge)
-        continue;
-      if (is_dense && right - last->x < DENSE_STEP)
+      if (x[0] > frame->chart.edge)
+        break;
+      if (is_dense && x[1] - last < DENSE_STEP)
         {
-          QuoTime until = to + (QuoTime) ((last->x + DENSE_STEP - right) * ns_per_px);
+          QuoTime until = to + (QuoTime) ((last + DENSE_STEP - x[1]) * ns_per_px);
           double skipped = lag_y (frame, lane, skip_points (points, n, &i, until));
-          last->y = (float) MIN (last->y, MIN (high, skipped));
-          continue;
+
+          add_peak (curve, MIN (y[1], skipped));
         }
-      QuoPoint ends[] = { { (float) x, (float) low }, { (float) right, (float) high } };
-      g_array_append_vals (curve, ends, 2);
-    }
-  if (n == 0)
-    {
-      start.x = (float) MIN (frame->chart.right, frame->chart.edge);
-      g_array_append_val (curve, start);
+      else
+        add_segment (frame, curve, x, y);
     }
   return curve;
 }
@@ -163,6 +198,38 @@ draw_curve (QuoMonitorFrame *frame,
         quo_scene_add_polyline (frame->scene, QUO_PEN (.style = style, .width = 1.6f),
                                 (const QuoPoint *) curve->data, n);
       quo_scene_pop_clip (frame->scene);
+    }
+}
+
+/* Labels the jumps at which the replica lost writes that it had stored. */
+static void
+draw_regressions (QuoMonitorFrame *frame,
+                  guint            lane,
+                  guint            node)
+{
+  QuoMonitorDiagram *self = frame->self;
+  const char *text = _("lost a write that it had stored");
+  double width = quo_metrics_get_width (self->metrics, QUO_FONT_SMALL, 0, text);
+  double covered = frame->chart.gutter;
+  /* A tall lane has the label “offline” in its first line. */
+  double y = lane_top (frame, lane) + (frame->height > 34 ? 29 : 13);
+
+  quo_each (const QuoRegression, regression, quo_monitor_regressions (self->monitor))
+    {
+      double x = quo_chart_x (&frame->chart, regression->time);
+      double left = x - width - 6 > covered ? x - width - 6 : x + 6;
+
+      if (regression->node != node || x < covered || x > frame->chart.edge
+          || left + width > frame->chart.edge)
+        continue;
+
+      g_autofree char *title = quo_monitor_describe_regression (self->monitor, regression);
+
+      covered = MAX (x, left + width);
+      quo_scene_add_text (frame->scene,
+                          QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL, .plate = TRUE,
+                                   .title = title),
+                          left, y, text);
     }
 }
 
@@ -307,6 +374,7 @@ quo_monitor_draw_lanes (QuoMonitorFrame *frame)
       draw_ground (frame, i);
       draw_away (&past, i, node);
       draw_curve (&past, i, node);
+      draw_regressions (&past, i, node);
       draw_name (frame, i, node, title);
       quo_scene_end_group (frame->scene);
     }

@@ -18,6 +18,7 @@ typedef struct
   GArray           *nodes;    /* guint: those that are replicas */
   GArray           *alerts;   /* QuoLagAlert */
   GArray           *safety;   /* QuoSafetyAlert */
+  guint             n_safety[QUO_N_ALERT_KINDS];
   QuoUnchecked      unchecked;
 } QuoMonitorDiagram;
 

@@ -19,8 +19,9 @@
 #define LANE_MOST      130.0
 #define LANE_GAP       12.0
 #define GUTTER         76.0
+#define WIDE_GUTTER    106.0 /* for the label “no convergence” */
 #define RIGHT_ROOM     96.0
-#define HEAD_HEIGHT    34.0
+#define HEAD_HEIGHT    52.0
 #define LEGEND_HEIGHT  30.0
 #define STRIP_HEIGHT   10.0
 #define STRIP_GAP      12.0
@@ -29,7 +30,7 @@
 #define TICK_ROOM      76.0
 #define LANES_MAX      24
 #define LANES_OF_MANY  12
-#define OVERLAP_ROOM   16.0
+#define STRIP_PITCH    16.0
 
 /* Whether the view has a second strip, for the periods with two leaders. */
 static gboolean
@@ -44,7 +45,11 @@ has_overlaps (const QuoMonitorDiagram *self)
 static double
 strips_height (const QuoMonitorDiagram *self)
 {
-  return STRIP_GAP + STRIP_HEIGHT + (has_overlaps (self) ? OVERLAP_ROOM : 0);
+  guint n = has_overlaps (self) ? 1 : 0;
+
+  for (guint kind = 0; kind < QUO_N_ALERT_KINDS; kind++)
+    n += self->n_safety[kind] > 0 ? 1 : 0;
+  return STRIP_GAP + STRIP_HEIGHT + n * STRIP_PITCH;
 }
 
 /* Returns the height of everything but the lanes. */
@@ -85,6 +90,10 @@ read_monitor (QuoMonitorDiagram *self)
   self->alerts = quo_monitor_alerts (self->monitor, self->threshold);
   g_clear_pointer (&self->safety, g_array_unref);
   self->safety = quo_monitor_safety_alerts (self->monitor, self->threshold, &self->unchecked);
+  for (guint kind = 0; kind < QUO_N_ALERT_KINDS; kind++)
+    self->n_safety[kind] = 0;
+  quo_each (const QuoSafetyAlert, alert, self->safety)
+    self->n_safety[alert->kind]++;
   g_array_set_size (self->nodes, 0);
   for (guint i = 0; i < n; i++)
     if (self->replicas[i].is_replica)
@@ -147,7 +156,8 @@ static QuoChart
 lay_out_chart (QuoMonitorDiagram *self,
                const QuoView     *view)
 {
-  return quo_chart_lay_out (view, 0, MAX (quo_trace_end (self->trace), 1), GUTTER,
+  return quo_chart_lay_out (view, 0, MAX (quo_trace_end (self->trace), 1),
+                            self->n_safety[QUO_ALERT_NO_CONVERGENCE] > 0 ? WIDE_GUTTER : GUTTER,
                             RIGHT_ROOM);
 }
 
@@ -266,7 +276,7 @@ draw_overlaps (QuoMonitorFrame *frame)
 {
   QuoTrace *trace = frame->self->trace;
   const GArray *overlaps = quo_monitor_leader_overlaps (frame->self->monitor);
-  double y = frame->bottom + STRIP_GAP + OVERLAP_ROOM, covered = 0;
+  double y = frame->bottom + STRIP_GAP + STRIP_PITCH, covered = 0;
   char buffers[2][32];
 
   draw_strip (frame, y, _("2 leaders"), _("Periods with two leaders"));
@@ -293,39 +303,65 @@ draw_overlaps (QuoMonitorFrame *frame)
     }
 }
 
-/* Marks the start of each alert on the strip, at most one of a kind every few px. */
+static const char *const alert_labels[QUO_N_ALERT_KINDS] = {
+  N_("split brain"), N_("lost write"), N_("no convergence")
+};
+
+/* Names the only lost write beside its mark. */
+static void
+draw_lost_write (QuoMonitorFrame      *frame,
+                 const QuoSafetyAlert *alert,
+                 double                x,
+                 double                y)
+{
+  QuoNames *names = quo_trace_names (frame->self->trace);
+  const char *key = quo_names_get (names, (guint32) alert->key);
+  double before = x - frame->chart.gutter, after = frame->chart.edge - x;
+  g_autofree char *write = alert->value == 0
+    ? g_strdup_printf (_("deletion of %s"), key)
+    : g_strdup_printf ("%s = %s", key, quo_names_get (names, (guint32) alert->value));
+  g_autofree char *text = quo_metrics_fit (frame->self->metrics, QUO_FONT_SMALL, 0, write,
+                                           MAX (before, after) - 8);
+
+  quo_scene_add_text (frame->scene,
+                      QUO_PEN (.style = QUO_STYLE_BAD, .font = QUO_FONT_SMALL,
+                               .align = before > after ? QUO_ALIGN_END : QUO_ALIGN_START),
+                      before > after ? x - 6 : x + 6, y + 9, text);
+}
+
+/* Gives each kind of alert a labelled strip, with at most one mark every few px. */
 static void
 draw_safety_alerts (QuoMonitorFrame *frame)
 {
-  double last[QUO_N_ALERT_KINDS] = { 0 };
+  QuoMonitorDiagram *self = frame->self;
+  double y = frame->bottom + STRIP_GAP + (has_overlaps (self) ? STRIP_PITCH : 0), last = 0;
+  QuoAlertKind kind = QUO_N_ALERT_KINDS;
 
-  quo_each (const QuoSafetyAlert, alert, frame->self->safety)
+  quo_each (const QuoSafetyAlert, alert, self->safety)
     {
       double x = quo_chart_x (&frame->chart, alert->spell.from);
       g_autofree char *title = NULL;
 
-      if (x < frame->chart.gutter || x > frame->past_edge
-          || x - last[alert->kind] < DIFFERENCE_STEP)
+      if (frame->view->hides_future && alert->spell.from > frame->time)
         continue;
-      last[alert->kind] = x;
-      title = quo_monitor_describe (frame->self->monitor, alert);
+      if (alert->kind != kind)
+        {
+          kind = alert->kind;
+          y += STRIP_PITCH;
+          last = 0;
+          draw_strip (frame, y, _(alert_labels[kind]), _("A red mark is the start of an alert"));
+        }
+      if (x < frame->chart.gutter || x > frame->past_edge || x - last < DIFFERENCE_STEP)
+        continue;
+      last = x;
+      title = quo_monitor_describe (self->monitor, alert);
       quo_scene_add_rectangle (frame->scene,
                                QUO_PEN (.style = QUO_STYLE_BAD, .paint = QUO_PAINT_FILL,
                                         .title = title),
-                               x - 2, frame->bottom + STRIP_GAP - 4, 4, STRIP_HEIGHT + 6, 1);
+                               x - 2, y - 1, 4, STRIP_HEIGHT + 2, 1);
+      if (kind == QUO_ALERT_LOST_WRITE && self->n_safety[kind] == 1)
+        draw_lost_write (frame, alert, x, y);
     }
-}
-
-/* The most serious alert so far. At one moment, those that have ended do not count. */
-static const QuoSafetyAlert *
-find_safety_alert (QuoMonitorFrame *frame)
-{
-  quo_each (const QuoSafetyAlert, alert, frame->self->safety)
-    if (frame->view->is_whole
-        || (alert->spell.from <= frame->time && frame->time < alert->spell.to))
-      return alert;
-
-  return NULL;
 }
 
 static gboolean
@@ -395,6 +431,10 @@ describe_moment (QuoMonitorFrame *frame)
     }
   g_autofree char *lag = quo_time_format_short (most, 3);
   const char *name = quo_trace_label (self->trace, node, buffer);
+  quo_each (const QuoSafetyAlert, alert, self->safety)
+    if (n_behind == 0 && alert->kind == QUO_ALERT_LOST_WRITE && alert->spell.from <= frame->time
+        && !is_divergent (frame))
+      return g_strdup (_("Every replica has the surviving writes"));
   if (n_behind == 0)
     return g_strdup (is_divergent (frame) ? _("Replicas diverge, although none lags")
                                           : _("Every replica is up to date"));
@@ -418,52 +458,72 @@ describe_run (QuoMonitorDiagram *self)
 }
 
 static char *
-describe_rest (QuoMonitorFrame *frame)
+describe_lag (QuoMonitorFrame *frame)
 {
   const QuoHealth *health = &frame->self->health;
-  guint n_alerts = health->n_alerts + frame->self->safety->len;
   gboolean is_whole = frame->view->is_whole;
   QuoTime when = is_whole ? frame->self->replicas[health->worst_node].worst_at : frame->time;
+  g_autofree char *text = is_whole ? describe_run (frame->self) : describe_moment (frame);
   g_autofree char *time = quo_time_format_short (when, 4);
   g_autofree char *figure = quo_time_format_short (is_whole ? (QuoTime) health->mean
                                                             : health->worst, 3);
-  g_autofree char *alerts = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u alert",
-                                                          "%u alerts", n_alerts), n_alerts);
 
+  if (is_whole && health->worst == 0)
+    return g_steal_pointer (&text);
   if (frame->view->hides_future)
-    return g_strdup_printf (_("at %s"), time);
+    return g_strdup_printf (_("%s at %s"), text, time);
   if (is_whole)
-    return g_strdup_printf (_("at %s · mean lag %s · %s"), time, figure, alerts);
-  return g_strdup_printf (_("at %s · max. lag %s · %s"), time, figure, alerts);
+    return g_strdup_printf (_("%s at %s · mean lag %s"), text, time, figure);
+  return g_strdup_printf (_("%s at %s · max. lag %s"), text, time, figure);
 }
 
+/* Counts the alerts and names their kinds, the most serious first. */
+static char *
+describe_alerts (QuoMonitorFrame *frame)
+{
+  QuoTime until = frame->view->hides_future ? frame->time : QUO_TIME_NEVER;
+  g_autoptr(GString) kinds = g_string_new (NULL);
+  QuoAlertKind kind = QUO_N_ALERT_KINDS;
+  guint n = 0, n_lags = 0;
+
+  quo_each (const QuoSafetyAlert, alert, frame->self->safety)
+    if (alert->spell.from <= until)
+      {
+        if (alert->kind != kind)
+          g_string_append_printf (kinds, "%s%s", n > 0 ? ", " : "", _(alert_labels[alert->kind]));
+        kind = alert->kind;
+        n++;
+      }
+  quo_each (const QuoLagAlert, alert, frame->self->alerts)
+    n_lags += alert->spell.from <= until ? 1 : 0;
+  if (n_lags > 0)
+    g_string_append_printf (kinds, "%s%s", n > 0 ? ", " : "", _("lag"));
+  n += n_lags;
+  if (n == 0)
+    return g_strdup (frame->view->hides_future ? _("No alerts so far") : _("No alerts"));
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u alert: %s", "%u alerts: %s", n), n,
+                          kinds->str);
+}
+
+/* The first line covers the alerts of the run, and the second line covers the lag. */
 static void
 draw_head (QuoMonitorFrame *frame)
 {
   QuoMonitorDiagram *self = frame->self;
+  guint n = frame->view->hides_future ? 0 : self->unchecked.n_undecided;
+  g_autofree char *alerts = describe_alerts (frame);
+  g_autofree char *undecided = n == 0 ? g_strdup ("")
+    : g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u write undecided", "%u writes undecided",
+                                    n), n);
+  g_autofree char *lag = describe_lag (frame);
+  g_autofree char *text = quo_metrics_fit (self->metrics, QUO_FONT_BODY, 0, lag,
+                                           frame->view->width - 28);
 
-  g_autofree char *text = frame->view->is_whole ? describe_run (self)
-                                                : describe_moment (frame);
-  g_autofree char *rest = describe_rest (frame);
-  const QuoSafetyAlert *alert = find_safety_alert (frame);
-  guint n_undecided = self->unchecked.n_undecided;
-
-  /* The count comes first, because a narrow view cuts off the end of the heading. */
-  if (n_undecided > 0 && !frame->view->hides_future)
-    {
-      g_autofree char *figures = g_steal_pointer (&rest);
-
-      rest = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u write undecided · %s",
-                                           "%u writes undecided · %s", n_undecided),
-                              n_undecided, figures);
-    }
-  if (alert != NULL)
-    {
-      g_autofree char *lag = g_steal_pointer (&text);
-
-      text = g_strdup_printf ("%s · %s", quo_alert_kind_title (alert->kind), lag);
-    }
-  quo_chart_draw_title (frame->scene, frame->view, text, rest);
+  quo_chart_draw_title (frame->scene, frame->view, alerts, undecided);
+  quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
+  quo_scene_add_text (frame->scene, QUO_PEN (.style = QUO_STYLE_TEXT, .title = lag), 14,
+                      HEAD_HEIGHT - 9, text);
+  quo_scene_set_layer (frame->scene, QUO_LAYER_STILL);
 }
 
 static void
