@@ -303,13 +303,14 @@ write_events (QuoTrace      *trace,
   json_builder_end_array (json);
 }
 
-/* Replicas can lag without diverging. Scripts still expect this measure next to the lag. */
+/* Scripts expect the lag and the divergence even if no replica lagged or diverged. */
 static void
-write_no_divergence (JsonBuilder *json)
+write_zero_duration (JsonBuilder *json,
+                     const char  *id)
 {
   static const char * const statistics[] = { "mean", "median", "p90", "p99", "max" };
 
-  quo_cli_json_begin_object (json, "divergence");
+  quo_cli_json_begin_object (json, id);
   quo_cli_json_text (json, "unit", "ns");
   quo_cli_json_int (json, "count", 0);
   for (guint i = 0; i < G_N_ELEMENTS (statistics); i++)
@@ -333,8 +334,9 @@ write_measures (QuoRun      *run,
         continue;
       if (quo_samples_get_n (samples) == 0)
         {
-          if (g_str_equal (ids[i], "divergence") && quo_run_monitor (run) != NULL)
-            write_no_divergence (json);
+          if ((g_str_equal (ids[i], "divergence") || g_str_equal (ids[i], "replica-lag"))
+              && quo_run_monitor (run) != NULL)
+            write_zero_duration (json, ids[i]);
           continue;
         }
       quo_cli_json_begin_object (json, ids[i]);
