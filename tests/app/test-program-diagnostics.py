@@ -224,7 +224,8 @@ def rebounding_gossip_is_stopped():
     report = call(CLI, 'test', '-w', 'broadcast', '--node-count', '5', '--rate', '100', '--latency',
                   '100', '--time-limit', '3', '--bin', PYTHON[0], NODE, 'rebound', '0.1', '1',
                   status=4)
-    assert 'keep sending “tick” when they receive “tick”' in report, report
+    # A timer sends these messages too, so the report must not blame the handler alone.
+    assert 'keep sending “tick”; check the timers that send it and the handler' in report, report
 
 
 def retries_during_a_partition_are_no_storm():

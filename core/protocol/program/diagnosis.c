@@ -125,6 +125,20 @@ report_storm (QuoNode *node, gint64 trigger, gint64 type)
   quo_node_abort_programs (node, reason);
 }
 
+/* Timers can expire while a node handles a message, so either may have caused the output. */
+static void
+report_ambiguous_storm (QuoNode *node, gint64 trigger, gint64 type)
+{
+  g_autofree char *received = quote (quo_node_text (node, trigger));
+  g_autofree char *sent = quote (quo_node_text (node, type));
+  g_autofree char *reason = g_strdup_printf (
+    _ ("message storm: nodes keep sending “%s”; check the timers that send it and the handler for "
+       "“%s” (messages in flight: %u)"),
+    sent, received, (guint) MAX (quo_cluster_n_in_flight (quo_node_cluster (node)), 0));
+
+  quo_node_abort_programs (node, reason);
+}
+
 static void
 report_timer_storm (QuoNode *node, gint64 type)
 {
@@ -182,6 +196,8 @@ quo_diagnosis_note_message (QuoNode *node, State *state, guint to, const QuoJson
         {
           if (state->symptoms.is_waking)
             report_timer_storm (node, type);
+          else if (quo_map_contains (&clients->storm.timed, type))
+            report_ambiguous_storm (node, state->symptoms.trigger, type);
           else
             report_storm (node, state->symptoms.trigger, type);
         }

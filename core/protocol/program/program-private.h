@@ -175,6 +175,7 @@ typedef struct
 {
   QuoMap       links;     /* the pairs of nodes that have carried a message */
   QuoMap       triggers;  /* the interned types of messages that have caused a reaction */
+  QuoMap       timed;     /* the interned types of messages that a timer may have caused */
   QuoMap       bounced;   /* (link, body) of the messages that were returned unchanged */
   guint        n_rebounds; /* messages that were returned unchanged more than once */
   StormAccount reactions; /* messages that other messages cause */

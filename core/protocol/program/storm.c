@@ -108,6 +108,7 @@ quo_storm_count (Storm *self,
     }
   if (symptoms->is_waking || (symptoms->is_reacting && symptoms->is_timer_due))
     {
+      quo_map_set (&self->timed, type, TRUE);
       self->reactions.debt -= CREDIT_PER_TIMER_MESSAGE;
       return symptoms->is_waking && count_timer_message (self, cluster);
     }
@@ -139,5 +140,6 @@ quo_storm_clear (Storm *self)
 {
   quo_map_clear (&self->links);
   quo_map_clear (&self->triggers);
+  quo_map_clear (&self->timed);
   quo_map_clear (&self->bounced);
 }
