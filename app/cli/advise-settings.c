@@ -3,6 +3,7 @@
 /* Prints a strategy with its recipes and the results of simulating them. */
 
 #include "advise.h"
+#include "overrides.h"
 #include "json.h"
 
 #include "json/members.h"
@@ -139,6 +140,10 @@ quo_advise_strategy (QuoStrategy         *strategy,
 
       quo_cli_line ("%s", quo_strategy_title (strategy));
       quo_cli_wrap (summary, 0);
+      if (rehearsals != NULL && quo_cli_has_settings ())
+        quo_cli_wrap (_("--set changed the simulated configuration. “Meets all requirements” "
+                        "refers to the recommended settings, but the results of the runs refer "
+                        "to the changed configuration."), 0);
     }
   json_builder_begin_object (builder);
   quo_cli_json_text (builder, "title", quo_strategy_title (strategy));

@@ -110,6 +110,13 @@ quo_cli_scenario_option (void)
   return quo_cli_has_program () ? "--program" : NULL;
 }
 
+/* Returns whether --set was given. */
+gboolean
+quo_cli_has_settings (void)
+{
+  return given.settings != NULL;
+}
+
 static QuoScenario *
 with_setting (QuoScenario *scenario, const char *setting, GError **error)
 {

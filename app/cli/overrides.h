@@ -13,6 +13,7 @@ extern const GOptionEntry quo_cli_bounds_options[];
 
 gboolean quo_cli_check_overrides (void);
 const char *quo_cli_scenario_option (void);
+gboolean quo_cli_has_settings (void);
 QuoScenario *quo_cli_override (QuoScenario *scenario, char **settings, GError **error);
 const QuoOverrides *quo_cli_bounds (void);
 

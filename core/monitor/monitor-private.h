@@ -63,6 +63,7 @@ typedef struct
   GArray  *oldest;         /* QuoOldest: a heap; entries that are out of date stay */
   GArray  *points;         /* QuoLagPoint */
   gint64   position;       /* in its log, including entries that the others have discarded */
+  QuoTime  failed_at;      /* the time of its last crash, restart or loss of data */
   guint    n_outdated;     /* keys for which recency.c finds a missing write */
   gboolean is_away;
   gboolean is_out;         /* is no member now */

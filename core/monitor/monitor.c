@@ -330,7 +330,8 @@ move_row (QuoMonitor      *self,
   quo_item_reach (self, quo_monitor_item (self, source, change->key), node, order, now);
 }
 
-/* A crash may cut off the end of a log. The node's position then goes back with it. */
+/* A crash may cut off the end of a log, and a restarted node may discard entries before it has
+ * applied them again. The node's position then goes back with the log. */
 static void
 cut_position (QuoMonitor      *self,
               QuoLagSource    *source,
@@ -338,12 +339,13 @@ cut_position (QuoMonitor      *self,
               const QuoChange *change,
               QuoTime          now)
 {
-  gint64 left = change->kind == QUO_CHANGE_TRUNCATE ? MAX (change->key, 1) - 1 : 0;
+  gint64 left = change->kind == QUO_CHANGE_CLEAR ? 0 : MAX (change->key, 1) - 1;
 
   if (source->whole == NULL || self->replicas[node].position <= left
-      || (change->kind != QUO_CHANGE_TRUNCATE && change->kind != QUO_CHANGE_CLEAR))
+      || change->kind == QUO_CHANGE_ROW)
     return;
   self->replicas[node].position = left;
+  self->replicas[node].failed_at = now;
   set_position (self, source, node,
                 has_trunk (self) ? MIN (left, source->whole->holdings[node].number)
                                  : valid_position (self, node), now);
@@ -384,11 +386,31 @@ change_life (QuoMonitor   *self,
 
       if (kind == QUO_EVENT_DISK_LOST)
         drop_all (self, source, node);
-      else if (kind == QUO_EVENT_RESTART && source->log >= 0)
+      else if ((kind == QUO_EVENT_CRASH || kind == QUO_EVENT_RESTART) && source->log >= 0)
         replica->is_catching_up = TRUE;
       else if (kind == QUO_EVENT_RESTART && source->is_volatile)
         drop_all (self, source, node);
     }
+}
+
+/* Records whether a failure makes the lag of @node jump at its next @point. The point replaces any
+ * earlier one with the same time, so a jump that lasts no time is withdrawn. */
+static void
+note_regression (QuoMonitor        *self,
+                 guint              node,
+                 const QuoLagPoint *point)
+{
+  GArray *regressions = self->regressions;
+  QuoTime now = point->time;
+
+  if (self->replicas[node].failed_at != now)
+    return;
+  for (guint i = regressions->len;
+       i > 0 && g_array_index (regressions, QuoRegression, i - 1).time == now; i--)
+    if (g_array_index (regressions, QuoRegression, i - 1).node == node)
+      g_array_remove_index (regressions, i - 1);
+  if (quo_lag_point_lag (point, now) > quo_lag_point_lag (quo_monitor_at (self, node, now), now))
+    g_array_append_vals (regressions, &(QuoRegression) { node, now, point->since }, 1);
 }
 
 static void
@@ -406,6 +428,7 @@ put_point (QuoMonitor *self,
 
   if (points->len > 0 && g_array_index (points, QuoLagPoint, points->len - 1).time == now)
     g_array_set_size (points, points->len - 1);
+  note_regression (self, node, &point);
   if (points->len > 0)
     {
       const QuoLagPoint *last = &g_array_index (points, QuoLagPoint, points->len - 1);
@@ -415,19 +438,6 @@ put_point (QuoMonitor *self,
         return;
     }
   g_array_append_val (points, point);
-}
-
-/* Records whether a crash, restart or lost disk has made the lag of @node jump. */
-static void
-note_regression (QuoMonitor *self,
-                 guint       node,
-                 QuoTime     now)
-{
-  QuoTime since = quo_replica_since (&self->replicas[node], node);
-  QuoTime before = quo_lag_point_lag (quo_monitor_at (self, node, now), now);
-
-  if (since != QUO_TIME_NEVER && now - since > before)
-    g_array_append_vals (self->regressions, &(QuoRegression) { node, now, since }, 1);
 }
 
 /* Empty spells are dropped, and adjacent ones are merged. */
@@ -462,11 +472,14 @@ change_lag (QuoMonitor      *self,
             const QuoChange *change,
             QuoTime          now)
 {
+  gboolean is_discarding = self->replicas[node].is_catching_up && !has_trunk (self)
+                           && change->kind == QUO_CHANGE_TRUNCATE;
+
   for (guint i = 0; i < self->n_sources; i++)
     {
       QuoLagSource *source = &self->sources[i];
 
-      if (source->log == (int) change->field && kind == QUO_EVENT_CRASH)
+      if (source->log == (int) change->field && (kind == QUO_EVENT_CRASH || is_discarding))
         cut_position (self, source, node, change, now);
       if (source->members == (int) change->field)
         change_members (self, source, node, change);
@@ -564,7 +577,7 @@ read_event (QuoMonitor *self,
   apply_limits (self, now);
   prune (self);
   if (kind == QUO_EVENT_CRASH || kind == QUO_EVENT_RESTART || kind == QUO_EVENT_DISK_LOST)
-    note_regression (self, node, now);
+    self->replicas[node].failed_at = now;
   for (guint i = 0; i < self->dirty->len; i++)
     {
       guint changed = g_array_index (self->dirty, guint, i);

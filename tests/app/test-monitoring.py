@@ -596,6 +596,43 @@ def jump_in_lag_is_explained():
     contains(cli('monitor', file).out, 'At 8 s, A lost a write that it had stored.')
 
 
+def crash_run(protocol, options, node, at):
+    nodes = 'ABCM' if protocol == 'chain-replication' else 'ABC'
+    Path('crash.json').write_text(json.dumps({
+        'quorate': 1, 'protocol': protocol, 'options': options, 'until': '12s',
+        'nodes': [{'id': each} for each in nodes], 'clients': [{'id': 'a', 'at': 'A'}],
+        'script': [{'at': '1500ms', 'do': 'write', 'client': 'a', 'key': 'x', 'value': 1},
+                   {'at': at, 'do': 'crash', 'node': node, 'lasts': '100ms'}],
+        'monitor': {'threshold': '2s'}}), encoding='utf-8')
+    return 'crash.json'
+
+
+def short_crash_raises_no_alert(protocol):
+    for node in ('A', 'B', 'C', '@all'):
+        text = cli('monitor', crash_run(protocol, {}, node, '6500ms'), '--fail-on-alert').out
+        assert 'lost a write' not in text, text
+
+
+def reported_jumps_are_on_the_curve():
+    n_jumps = 0
+    for node in ('A', 'B', '@all'):
+        file = crash_run('primary-backup', {'replication': 'in-sync', 'flush-interval': '30s'},
+                         node, '2s')
+        worst = {each['id']: each['lag-max'] for each in monitor(file)['replicas']}
+        text = ' '.join(cli('monitor', file).out.split())
+        for name, lag, unit in re.findall(r'(\w+) lost a write .*? jumped to (\S+) (m?s)', text):
+            assert float(lag) * {'s': SECOND, 'ms': 10**6}[unit] <= worst[name], text
+            n_jumps += 1
+    assert n_jumps > 0
+
+
+def advice_says_that_set_changed_the_runs():
+    strategy = min(Path(DATA, 'strategies').glob('*.strategy.json'))
+    for words in ([], ['--set=until=5s']):
+        text = cli('advise', strategy, '--run', '--seed=1', *words).out
+        same('--set changed the simulated configuration' in text, bool(words))
+
+
 def lost_write_names_the_final_value():
     alert, = alerts(monitor(small_run('quorum-store', [
         {'at': '1ms', 'do': 'skew', 'by': '5s', 'node': 'A'},
@@ -730,6 +767,10 @@ sys.exit(run_claims('monitoring', [
     overwritten_write_is_lost_with_its_successor, manual_failover_promises_no_majority_side,
     reference_error_names_the_protocol, overload_shows_different_rates,
     only_client_writes_cause_lag, jump_in_lag_is_explained, lost_write_names_the_final_value,
+    *((short_crash_raises_no_alert, protocol) for protocol in (
+        'raft', 'multi-paxos', 'primary-backup', 'chain-replication', 'quorum-store',
+        'causal-store', 'replicated-register')),
+    reported_jumps_are_on_the_curve, advice_says_that_set_changed_the_runs,
     lag_alone_can_fail, response_time_includes_queueing, stall_ends_when_nothing_is_pending,
     default_ending_decides_convergence, ending_outlasts_a_long_partition,
     failed_seed_does_not_say_holds, spectrum_concludes_first,

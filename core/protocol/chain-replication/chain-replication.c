@@ -91,7 +91,8 @@ static const QuoFieldSpec fields[] = {
           { "client", QUO_TYPE_NODE },
           { "serial", QUO_TYPE_INT } } },
   [FIELD_COMMIT]
-    = { "commit", N_("Latest update known to have reached the tail"),
+    = { "commit", N_("Latest update known to have reached the tail. The value is written without "
+                     "a sync, so a crash can reset it to an earlier value"),
         QUO_SHAPE_SCALAR, QUO_STORAGE_DURABLE, QUO_USE_COMMIT, { NULL },
         { { "commit", QUO_TYPE_INT } }, 0 },
   [FIELD_STORE]
@@ -118,7 +119,7 @@ static const QuoFieldSpec fields[] = {
 };
 
 static const QuoReplicaSpec replicas[] = {
-  { .field = "commit", .leader_roles = 1 << ROLE_HEAD | 1 << ROLE_SINGLE },
+  { .field = "commit", .log = "history", .leader_roles = 1 << ROLE_HEAD | 1 << ROLE_SINGLE },
   { NULL }
 };
 

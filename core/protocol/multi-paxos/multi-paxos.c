@@ -82,7 +82,7 @@ static const QuoFieldSpec fields[] = {
 };
 
 static const QuoReplicaSpec replicas[] = {
-  { .field = "commit", .leader_roles = 1 << ROLE_LEADER },
+  { .field = "commit", .log = "log", .leader_roles = 1 << ROLE_LEADER },
   { NULL },
 };
 

@@ -339,7 +339,7 @@ draw_safety_alerts (QuoMonitorFrame *frame)
 
   quo_each (const QuoSafetyAlert, alert, self->safety)
     {
-      double x = quo_chart_x (&frame->chart, alert->spell.from);
+      double x = quo_chart_x (&frame->chart, alert->spell.from), right = x;
       g_autofree char *title = NULL;
 
       if (frame->view->hides_future && alert->spell.from > frame->time)
@@ -349,16 +349,21 @@ draw_safety_alerts (QuoMonitorFrame *frame)
           kind = alert->kind;
           y += STRIP_PITCH;
           last = 0;
-          draw_strip (frame, y, _(alert_labels[kind]), _("A red mark is the start of an alert"));
+          draw_strip (frame, y, _(alert_labels[kind]),
+                      kind == QUO_ALERT_SPLIT_BRAIN ? _("Periods of split brain")
+                                                    : _("A red mark is the start of an alert"));
         }
-      if (x < frame->chart.gutter || x > frame->past_edge || x - last < DIFFERENCE_STEP)
+      if (kind == QUO_ALERT_SPLIT_BRAIN)
+        right = quo_chart_x (&frame->chart, MIN (alert->spell.to, quo_trace_end (self->trace)));
+      if (right < frame->chart.gutter || x > frame->past_edge || right - last < DIFFERENCE_STEP)
         continue;
-      last = x;
+      x = MAX (x, frame->chart.gutter);
+      last = right = MIN (right, frame->past_edge);
       title = quo_monitor_describe (self->monitor, alert);
       quo_scene_add_rectangle (frame->scene,
                                QUO_PEN (.style = QUO_STYLE_BAD, .paint = QUO_PAINT_FILL,
                                         .title = title),
-                               x - 2, y - 1, 4, STRIP_HEIGHT + 2, 1);
+                               x - 2, y - 1, right - x + 4, STRIP_HEIGHT + 2, 1);
       if (kind == QUO_ALERT_LOST_WRITE && self->n_safety[kind] == 1)
         draw_lost_write (frame, alert, x, y);
     }
