@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/*
+ * Runs an experiment on real servers. The executable quorate-lab owns the servers and the clients;
+ * these functions start it and read its output. They block, and any thread may call them.
+ */
+
+#include "lab/databases.h"
+#include "scenario/scenario.h"
+
+#include <gio/gio.h>
+
+G_BEGIN_DECLS
+
+#define QUO_LAB_RUNS_MAX         100
+#define QUO_LAB_RECORDING_SUFFIX ".recording.jsonl"
+
+#define QUO_LAB_SESSION_ERROR (quo_lab_session_error_quark ())
+
+typedef enum
+{
+  QUO_LAB_SESSION_ERROR_NO_SERVER, /* a server program is not installed */
+  QUO_LAB_SESSION_ERROR_NO_CLIENT, /* this build lacks quorate-lab or the client library */
+  QUO_LAB_SESSION_ERROR_FAILED
+} QuoLabSessionError;
+
+/* @fraction covers all runs, from 0 to 1. The function is called in the recording thread. */
+typedef void (*QuoLabProgressFunc) (double fraction, const char *text, gpointer user_data);
+
+GQuark quo_lab_session_error_quark (void);
+
+gboolean quo_lab_check_installed (const QuoLabDatabase *database, GError **error);
+
+GBytes *quo_lab_record (QuoScenario *scenario,
+                        guint n_runs,
+                        QuoLabProgressFunc progress,
+                        gpointer user_data,
+                        GCancellable *cancellable,
+                        GError **error);
+
+/* @scenario_folder is the folder of the bundled scenarios, which contains "experiments". Returns
+ * the path of the recording, or NULL unless @scenario equals a bundled experiment. */
+char *quo_lab_bundled_recording (const char *scenario_folder, QuoScenario *scenario);
+
+G_END_DECLS

@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* What the runs of a recording show, compared with the simulation of the same experiment. */
+
+#include "run/run.h"
+
+G_BEGIN_DECLS
+
+/* Responses are listed for a script with at most this many operations. */
+#define QUO_LAB_RESPONSES_MAX 20
+
+typedef enum
+{
+  QUO_LAB_SEEN,
+  QUO_LAB_NOT_SEEN,
+  QUO_LAB_INCONCLUSIVE, /* undecided, interrupted, or the necessary operations did not succeed */
+  QUO_LAB_N_FINDINGS
+} QuoLabFinding;
+
+typedef enum
+{
+  QUO_LAB_AGREES,
+  QUO_LAB_DISAGREES,
+  QUO_LAB_NOT_COMPARABLE /* the simulation or every real run is inconclusive */
+} QuoLabAgreement;
+
+/* One operation of the script. */
+typedef struct
+{
+  char *client;
+  char *request;   /* "read x" */
+  char *real;      /* "1", "ok", "failed", "indeterminate" or "not sent" */
+  char *simulated; /* in the same form */
+  gboolean is_same;
+} QuoLabResponse;
+
+typedef struct
+{
+  QuoRun *run;
+  QuoLabFinding finding;
+  QuoVerdict *verdict;  /* on the experiment's model */
+  char *title;          /* "Stale read seen", "Stale read not seen" or "Inconclusive" */
+  char *detail;         /* the violation, or why the run is inconclusive; may be empty */
+  GPtrArray *alerts;    /* sentences from the monitor */
+  GPtrArray *responses; /* QuoLabResponse; empty for a long script and for the simulation */
+} QuoLabResult;
+
+/* All members are read-only, and all sentences are translated. */
+typedef struct
+{
+  QuoScenario *scenario; /* as it was recorded */
+  char *database;        /* "postgresql" */
+  char *name;            /* "PostgreSQL" */
+  char *version;         /* "15.18" */
+  char *recorded;        /* ISO 8601, in UTC */
+  char *anomaly;         /* "stale-read" */
+  QuoModel model;
+  GPtrArray *settings; /* names and values alternate; defaults are included */
+  GPtrArray *remarks;  /* sentences */
+
+  GPtrArray *runs; /* QuoLabResult; run N is section N of the recording, counted from 1 */
+  guint counts[QUO_LAB_N_FINDINGS];
+  QuoLabResult *simulation;
+  QuoLabAgreement agreement;
+
+  char *headline;   /* "Stale read seen in 4 of 5 runs on PostgreSQL 15.18" */
+  char *prediction; /* "The simulation predicts a stale read. The real runs agree." */
+  char *provenance; /* "Recorded on 2026-12-26 with PostgreSQL 15.18." */
+} QuoLabSummary;
+
+extern const char *const quo_lab_finding_ids[];   /* "seen", "not-seen", "inconclusive" */
+extern const char *const quo_lab_agreement_ids[]; /* "agrees", "disagrees", "not-comparable" */
+
+QuoLabSummary *quo_lab_summary_new (const char *name, GBytes *recording, GError **error);
+void quo_lab_summary_free (QuoLabSummary *self);
+
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoLabSummary, quo_lab_summary_free)
+
+G_END_DECLS
