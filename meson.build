@@ -80,6 +80,7 @@ foreach name, path : {
   'monitor': 'core/monitor',
   'scenario': 'core/scenario',
   'run': 'core/run',
+  'lab': 'core/lab',
   'explore': 'core/explore',
   'advise': 'core/advise',
   'input': 'core/input',

@@ -1,0 +1,14 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+lab_lib = static_library (
+  'quo-lab',
+  'databases.c',
+  c_args: include_args['lab'],
+  dependencies: [run_dep],
+  implicit_include_directories: false,
+)
+
+lab_dep = declare_dependency (
+  link_with: lab_lib,
+  compile_args: include_args['lab'],
+  dependencies: [run_dep],
+)
