@@ -23,6 +23,10 @@ if has_host
   subdir ('host')
 endif
 
+if host_machine.system () == 'linux'
+  subdir ('lab')
+endif
+
 quorate_cli = executable (
   'quorate-cli',
   'cli/advise-recipe.c',

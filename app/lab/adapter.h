@@ -1,0 +1,112 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/*
+ * An adapter starts the servers of one database and acts as their client.
+ *
+ * Every function blocks, and every deadline is a value of g_get_monotonic_time (). An adapter
+ * needs no cancellation, because the supervisor kills the whole process. The main thread calls
+ * start, promote, rejoin and finish. Each connection belongs to one other thread, and those
+ * threads run concurrently with the main thread between start and finish.
+ */
+
+#include "cluster.h"
+
+G_BEGIN_DECLS
+
+/* The client number of the connections that only take samples. */
+#define QUO_LAB_POLLER (-1)
+
+typedef enum
+{
+  QUO_LAB_CALL_READ,
+  QUO_LAB_CALL_WRITE,
+  QUO_LAB_CALL_BEGIN,
+  QUO_LAB_CALL_COMMIT
+} QuoLabCallKind;
+
+typedef enum
+{
+  QUO_LAB_OUTCOME_INFO, /* The call may or may not have taken effect. */
+  QUO_LAB_OUTCOME_FAIL, /* The vendor documents that the call had no effect. */
+  QUO_LAB_OUTCOME_OK
+} QuoLabOutcome;
+
+/*
+ * One request. A transaction is BEGIN, its reads and writes, and COMMIT. If one of these calls
+ * does not succeed, the runner closes the connection, which must abort the transaction.
+ *
+ * The runner records INFO as a failure for a read and for every call before COMMIT. It closes the
+ * connection after INFO, so that a late response is never taken for the next one.
+ */
+typedef struct
+{
+  QuoLabCallKind kind;
+  gboolean in_transaction;
+  const char *key;   /* READ and WRITE */
+  const char *value; /* WRITE */
+  gint64 deadline;
+
+  /* The adapter fills in the rest. The runner frees the strings with g_free (). */
+  QuoLabOutcome outcome; /* initially INFO */
+  char *result;          /* the value that READ returned, or NULL if the key has none */
+  char *error;           /* the reason for FAIL or INFO; NULL stands for a timeout */
+  gboolean is_broken;    /* The connection is unusable, whatever the outcome. */
+} QuoLabCall;
+
+typedef enum
+{
+  QUO_LAB_ROLE_UNKNOWN,
+  QUO_LAB_ROLE_PRIMARY,
+  QUO_LAB_ROLE_BACKUP
+} QuoLabRole;
+
+/* The local state of one node. The runner zeroes the sample before each poll. */
+typedef struct
+{
+  QuoLabRole role;
+  guint64 epoch;    /* the term or timeline; it decides between two nodes that claim to lead */
+  guint64 position; /* how far the node has applied the log */
+  char **values;    /* one slot for each key of the plan; the runner frees the strings */
+} QuoLabSample;
+
+typedef struct
+{
+  const char *id; /* as in QuoLabDatabase */
+
+  /* Returns when the plan's first leader leads and every replica follows it. Calls
+   * quo_cluster_set_version (). No link is cut or delayed yet. */
+  gboolean (*start) (QuoCluster *cluster, GError **error);
+
+  /* Optional. Frees the adapter's state after the servers were killed, even if start failed. */
+  void (*finish) (QuoCluster *cluster);
+
+  /* Connects a client of the plan, or QUO_LAB_POLLER. A TCP connection must come from
+   * quo_cluster_connect (). The operation that needed the connection fails if this fails. */
+  gpointer (*connect) (
+      QuoCluster *cluster, int client, guint node, gint64 deadline, GError **error);
+
+  /* Closes the connection without waiting for the server, which may be paused. */
+  void (*disconnect) (gpointer connection);
+
+  /* Makes one attempt, and returns by the deadline. */
+  void (*execute) (gpointer connection, QuoLabCall *call);
+
+  /* Returns FALSE if the node did not respond. The runner then closes the connection. */
+  gboolean (*sample) (gpointer connection, gint64 deadline, QuoLabSample *sample);
+
+  /* Returns when the node is the leader and can serve. A failure ends the experiment. */
+  gboolean (*promote) (QuoCluster *cluster, guint node, GError **error);
+
+  /* Optional. Makes deposed primaries and stray replicas follow the current primary. It is called
+   * after a step that restores a link, restarts a node or resumes one, and before SETTLE. It must
+   * skip the nodes for which quo_cluster_is_up () or quo_cluster_is_linked () is FALSE. */
+  gboolean (*rejoin) (QuoCluster *cluster, GError **error);
+} QuoLabAdapter;
+
+extern const QuoLabAdapter quo_lab_etcd;
+extern const QuoLabAdapter quo_lab_mongodb;
+extern const QuoLabAdapter quo_lab_postgresql;
+extern const QuoLabAdapter quo_lab_redis;
+
+G_END_DECLS
