@@ -39,6 +39,13 @@ print_facts (GArray *facts, const char *const *sources)
     quo_cli_line ("    %s: %s", _ ("Source"), sources[i]);
 }
 
+static void
+print_experiments (const char *const *names)
+{
+  for (guint i = 0; names[i] != NULL; i++)
+    quo_cli_line ("    %s: quorate-cli try %s", _ ("Try it"), names[i]);
+}
+
 /* Prints how to read, write and fail over, with the guarantees, caveats and sources. */
 void
 quo_advise_recipe (const QuoAdvice *advice)
@@ -57,6 +64,7 @@ quo_advise_recipe (const QuoAdvice *advice)
     print_code (quo_recipe_step_title (recipe, recipe->settings[i]), recipe->settings[i]);
   print_field (_ ("Failover"), quo_database_prose (advice->database->on_failover), 4);
   print_facts (facts, (const char *const *) sources);
+  print_experiments (recipe->experiments);
 }
 
 /* Prints every database, grouped by how well it meets the requirements. */
@@ -128,6 +136,16 @@ add_flags (JsonBuilder *builder, const char *name, guint flags, const char *cons
   json_builder_end_array (builder);
 }
 
+static void
+add_verification (JsonBuilder *builder,
+                  const QuoVerification *verification,
+                  const char *const *experiments)
+{
+  quo_cli_json_text (builder, "verified", verification->verified);
+  quo_cli_json_text (builder, "needs-version", verification->needs);
+  quo_cli_json_strings (builder, "experiments", experiments);
+}
+
 /* Adds the members of a setting to an open object. */
 static void
 add_setting (JsonBuilder *builder, const QuoSetting *setting)
@@ -143,6 +161,7 @@ add_setting (JsonBuilder *builder, const QuoSetting *setting)
   quo_cli_json_text (builder, "caveat", setting->caveat);
   quo_cli_json_text (builder, "version", setting->version);
   quo_cli_json_strings (builder, "sources", setting->sources);
+  add_verification (builder, &setting->verification, setting->experiments);
 }
 
 /* One word for the guarantee that the requirement is about, allowing for a failover. */
@@ -200,6 +219,7 @@ quo_advise_recipe_json (JsonBuilder *builder, const QuoAdvice *advice)
     }
   quo_cli_json_strings (builder, "sources", (const char *const *) sources);
   quo_cli_json_text (builder, "on-failover", advice->database->on_failover);
+  add_verification (builder, &recipe->verification, recipe->experiments);
   for (guint i = 0; i < G_N_ELEMENTS (steps); i++)
     if (steps[i] != NULL)
       {
@@ -217,6 +237,7 @@ print_setting (const QuoDatabase *database, const QuoSetting *setting)
   quo_cli_line ("%s: %s", database->name, setting->id);
   print_code (_ ("Setting"), setting);
   print_facts (facts, setting->sources);
+  print_experiments (setting->experiments);
   g_print ("\n");
 }
 

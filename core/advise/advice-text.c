@@ -310,6 +310,29 @@ quo_recipe_sources (const QuoRecipe *self)
   return (GStrv) g_ptr_array_free (sources, FALSE);
 }
 
+/**
+ * quo_verification_describe:
+ * @self: of a recipe or a setting
+ *
+ * Returns: (transfer full): which server accepted the code, or which version the code needs
+ */
+char *
+quo_verification_describe (const QuoVerification *self)
+{
+  if (self->verified != NULL)
+    /* Translators: a database and its version, as in “PostgreSQL 15.18”. */
+    return g_strdup_printf (_ ("Accepted by %s %s. This shows that the code is valid, but does "
+                               "not prove the guarantees."),
+                            self->server, self->verified);
+  if (self->needs != NULL)
+    /* Translators: a database and its version, as in “Redis 7.2”. */
+    return g_strdup_printf (_ ("The code requires %s %s or later, and has not been verified on "
+                               "such a server."),
+                            self->server, self->needs);
+
+  return g_strdup (_ ("The code has not been verified on a real server."));
+}
+
 static void
 clear_fact (gpointer fact)
 {
@@ -373,6 +396,7 @@ quo_recipe_facts (const QuoRecipe *self)
             quo_recipe_join (self, G_STRUCT_OFFSET (QuoSetting, caveat), TRUE));
   add_fact (facts, _ ("Version"),
             quo_recipe_join (self, G_STRUCT_OFFSET (QuoSetting, version), FALSE));
+  add_fact (facts, _ ("Verification"), quo_verification_describe (&self->verification));
 
   return facts;
 }
@@ -402,6 +426,7 @@ quo_setting_facts (const QuoSetting *self)
   add_fact (facts, _ ("Cost"), g_strdup (quo_database_prose (self->cost)));
   add_fact (facts, _ ("Caveats"), g_strdup (quo_database_prose (self->caveat)));
   add_fact (facts, _ ("Version"), g_strdup (self->version));
+  add_fact (facts, _ ("Verification"), quo_verification_describe (&self->verification));
 
   return facts;
 }

@@ -66,6 +66,7 @@ char *quo_recipe_code (const QuoRecipe *self);
 const char *quo_recipe_step_title (const QuoRecipe *self, const QuoSetting *setting);
 char *quo_recipe_join (const QuoRecipe *self, glong offset, gboolean is_translated);
 GStrv quo_recipe_sources (const QuoRecipe *self);
+char *quo_verification_describe (const QuoVerification *self);
 GArray *quo_recipe_facts (const QuoRecipe *self);
 GArray *quo_setting_facts (const QuoSetting *self);
 

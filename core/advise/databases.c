@@ -75,6 +75,7 @@ static const QuoFileKey recipe_keys[] = {
   { "write", QUO_JSON_STRING, TRUE },
   { "failover", QUO_JSON_STRING, FALSE },
   { "simulation", QUO_JSON_OBJECT, FALSE },
+  { "experiments", QUO_JSON_ARRAY, FALSE },
 };
 
 static const QuoFileKey setting_keys[] = {
@@ -83,6 +84,9 @@ static const QuoFileKey setting_keys[] = {
   { "setting", QUO_JSON_STRING, TRUE },
   { "remark", QUO_JSON_STRING, FALSE },
   { "version", QUO_JSON_STRING, TRUE },
+  { "verified", QUO_JSON_STRING, FALSE },
+  { "needs", QUO_JSON_STRING, FALSE },
+  { "experiments", QUO_JSON_ARRAY, FALSE },
   { "covers", QUO_JSON_ARRAY, TRUE },
   { "single-key", QUO_JSON_ARRAY, FALSE },
   { "isolation", QUO_JSON_STRING, FALSE },
@@ -201,19 +205,36 @@ read_guarantees (const QuoReading *reading,
   return TRUE;
 }
 
+/* Reads an optional list of strings into a new array that borrows them and ends with NULL. */
+static gboolean
+read_texts (const QuoReading    *reading,
+            const QuoJson       *list,
+            const char * const **ret_texts)
+{
+  guint n = list != NULL ? quo_json_length (list) : 0;
+  const char **texts;
+
+  if (list != NULL && !quo_reading_texts (reading, list))
+    return FALSE;
+  texts = g_new0 (const char *, n + 1);
+  for (guint i = 0; i < n; i++)
+    texts[i] = quo_json_text (quo_json_nth (list, i));
+  *ret_texts = texts;
+
+  return TRUE;
+}
+
 static gboolean
 read_setting (const QuoReading *reading,
               const QuoJson    *values,
               const QuoJson    *object,
+              const char       *server,
               QuoSetting       *setting)
 {
-  const QuoJson *sources;
-  const char **texts;
   int language;
 
   if (!quo_reading_object (reading, object, setting_keys,
                            G_N_ELEMENTS (setting_keys))
-      || !quo_reading_texts (reading, quo_json_get (object, "sources"))
       || !check_uses (reading, values, object))
     return FALSE;
   for (guint i = 0; i < quo_json_length (object); i++)
@@ -224,11 +245,10 @@ read_setting (const QuoReading *reading,
                                languages);
   if (language < 0)
     return FALSE;
+  if (quo_json_get (object, "verified") != NULL && quo_json_get (object, "needs") != NULL)
+    return quo_reading_fail (reading, quo_json_get (object, "needs"),
+                             _("a setting cannot have both “verified” and “needs”"));
 
-  sources = quo_json_get (object, "sources");
-  texts = g_new0 (const char *, quo_json_length (sources) + 1);
-  for (guint i = 0; i < quo_json_length (sources); i++)
-    texts[i] = quo_json_text (quo_json_nth (sources, i));
   *setting = (QuoSetting) {
     .id = quo_json_get_text (object, "id"),
     .language = languages[language],
@@ -240,10 +260,14 @@ read_setting (const QuoReading *reading,
     .cost = quo_json_get_text (object, "cost"),
     .caveat = quo_json_get_text (object, "caveat"),
     .title = quo_json_get_text (object, "title"),
-    .sources = texts,
+    .verification = {
+      server, quo_json_get_text (object, "verified"), quo_json_get_text (object, "needs")
+    },
   };
 
-  return read_guarantees (reading, object, setting);
+  return read_texts (reading, quo_json_get (object, "sources"), &setting->sources)
+         && read_texts (reading, quo_json_get (object, "experiments"), &setting->experiments)
+         && read_guarantees (reading, object, setting);
 }
 
 /* Finds the setting that a step of a recipe names, which must cover @operations. */
@@ -302,6 +326,39 @@ combine (QuoRecipe *recipe)
       recipe->gives.single_key &= recipe->settings[i]->gives.single_key;
 }
 
+/* Compares versions such as "7.2" and "7.10" by their numbers. */
+static gboolean
+is_later (const char *version,
+          const char *other)
+{
+  char *rest, *other_rest;
+  guint64 number = g_ascii_strtoull (version, &rest, 10);
+  guint64 other_number = g_ascii_strtoull (other, &other_rest, 10);
+
+  if (number != other_number)
+    return number > other_number;
+
+  return *rest == '.' && (*other_rest != '.' || is_later (rest + 1, other_rest + 1));
+}
+
+static QuoVerification
+combine_verifications (const QuoSetting * const *settings)
+{
+  QuoVerification all = settings[0]->verification;
+
+  for (guint i = 1; settings[i] != NULL; i++)
+    {
+      const QuoVerification *next = &settings[i]->verification;
+
+      if (g_strcmp0 (all.verified, next->verified) != 0)
+        all.verified = NULL;
+      if (next->needs != NULL && (all.needs == NULL || is_later (next->needs, all.needs)))
+        all.needs = next->needs;
+    }
+
+  return all;
+}
+
 static gboolean
 read_recipe (const QuoReading  *reading,
              const QuoJson     *object,
@@ -310,7 +367,8 @@ read_recipe (const QuoReading  *reading,
 {
   const QuoJson *failover;
 
-  if (!quo_reading_object (reading, object, recipe_keys, G_N_ELEMENTS (recipe_keys)))
+  if (!quo_reading_object (reading, object, recipe_keys, G_N_ELEMENTS (recipe_keys))
+      || !read_texts (reading, quo_json_get (object, "experiments"), &recipe->experiments))
     return FALSE;
 
   recipe->id = quo_json_get_text (object, "id");
@@ -329,6 +387,7 @@ read_recipe (const QuoReading  *reading,
     return FALSE;
 
   combine (recipe);
+  recipe->verification = combine_verifications (recipe->settings);
   for (guint i = 1; recipe->settings[i] != NULL; i++)
     if (recipe->settings[i]->language != recipe->read->language)
       return quo_reading_fail (reading, object,
@@ -371,7 +430,7 @@ read_database (const QuoReading *reading,
     quo_json_length (combinations), recipes
   };
   for (guint i = 0; i < database->n_settings; i++)
-    if (!read_setting (reading, values, quo_json_nth (rows, i), &settings[i]))
+    if (!read_setting (reading, values, quo_json_nth (rows, i), database->name, &settings[i]))
       return FALSE;
   for (guint i = 0; i < database->n_recipes; i++)
     if (!read_recipe (reading, quo_json_nth (combinations, i), database, &recipes[i]))
@@ -471,7 +530,12 @@ quo_databases_free (QuoDatabases *self)
       QuoDatabase *database = &g_array_index (self->databases, QuoDatabase, i);
 
       for (guint j = 0; j < database->n_settings; j++)
-        g_free ((gpointer) database->settings[j].sources);
+        {
+          g_free ((gpointer) database->settings[j].sources);
+          g_free ((gpointer) database->settings[j].experiments);
+        }
+      for (guint j = 0; j < database->n_recipes; j++)
+        g_free ((gpointer) database->recipes[j].experiments);
       g_free ((gpointer) database->settings);
       g_free ((gpointer) database->recipes);
     }

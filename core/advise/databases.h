@@ -77,6 +77,14 @@ typedef struct
   gboolean      keeps_both; /* of two concurrent updates */
 } QuoGuarantees;
 
+/* Whether a real server accepted some code. Acceptance does not prove a guarantee. */
+typedef struct
+{
+  const char *server;   /* "PostgreSQL" */
+  const char *verified; /* the version that accepted the code, or NULL */
+  const char *needs;    /* the first version that has the feature, or NULL; never with @verified */
+} QuoVerification;
+
 typedef struct
 {
   const char         *id;
@@ -92,6 +100,8 @@ typedef struct
   const char         *caveat;
   const char         *title;   /* of the source */
   const char * const *sources; /* ends with NULL */
+  QuoVerification     verification;
+  const char * const *experiments; /* bundled experiments that use it; ends with NULL */
 } QuoSetting;
 
 typedef struct
@@ -104,6 +114,8 @@ typedef struct
   const QuoSetting *settings[4]; /* each of the three once; ends with NULL */
   QuoGuarantees     gives;       /* the weakest of the settings'; availability is of writes */
   const QuoJson    *simulation;  /* NULL: Quorate has no model of the recipe */
+  QuoVerification   verification; /* verified only if one version accepted every setting */
+  const char * const *experiments; /* bundled experiments that use its settings; ends with NULL */
 } QuoRecipe;
 
 typedef struct
