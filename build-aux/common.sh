@@ -333,11 +333,16 @@ compile ()
 
 # Runs the tests of a build folder under a display and a session bus of their
 # own, and closes with the line that counts the cases. A slow machine can scale
-# the timeouts with $QUORATE_TIMEOUT_MULTIPLIER.
+# the timeouts with $QUORATE_TIMEOUT_MULTIPLIER. The tests that start database
+# servers run only if their suite is named.
 run_suite ()
 {
   build=$1
   shift
+  case " $* " in
+    *' --suite=real '* | *' --suite real '*) ;;
+    *) set -- --no-suite=real "$@" ;;
+  esac
   logs=$build/meson-logs
   runtime=$(mktemp -d)
   chmod 700 "$runtime"
