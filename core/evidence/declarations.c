@@ -2,7 +2,7 @@
 
 /* What views need to know of each format. They read it as they read a protocol's. */
 
-#include "evidence/evidence-private.h"
+#include "evidence/recording-private.h"
 #include "sim/parts.h"
 
 #include <glib/gi18n-lib.h>
@@ -106,6 +106,9 @@ const QuoProtocol *
 quo_evidence_protocol (const QuoEvidence *self)
 {
   g_return_val_if_fail (self != NULL, NULL);
+
+  if (self->info.recording != NULL)
+    return quo_recording_protocol (self->info.recording->database);
 
   return self->is_itf ? &itf : &protocols[self->info.options.format];
 }

@@ -23,6 +23,9 @@ enum { QUO_KEPT_CLOCK };                       /* ShiViz */
 enum { QUO_KEPT_VARIABLES };                   /* TLC */
 enum { QUO_KEPT_ACTIVITY, QUO_KEPT_SKEW };     /* spans; Mermaid has the first only */
 
+/* Among the texts of a return: the item that delivers its response, or 0. */
+#define QUO_RETURN_RESPONSE 1
+
 /* An event of the trace to be. Texts are numbers of QuoEvidence.names. */
 typedef struct
 {
@@ -215,5 +218,6 @@ gboolean quo_shiviz_read  (QuoEvidence *evidence);
 gboolean quo_spans_read   (QuoEvidence *evidence);
 gboolean quo_mermaid_read (QuoEvidence *evidence);
 gboolean quo_tlc_read     (QuoEvidence *evidence);
+gboolean quo_recording_read (QuoEvidence *evidence);
 
 G_END_DECLS

@@ -61,6 +61,12 @@ clear (gpointer data)
       g_clear_pointer (&variant->origins, g_array_unref);
     }
   g_array_unref (self->variants.items);
+  if (self->info.recording != NULL)
+    {
+      g_free (self->info.recording->scenario);
+      g_bytes_unref (self->info.recording->text);
+      g_free (self->info.recording);
+    }
   g_ptr_array_unref (self->info.remarks);
   g_ptr_array_unref (self->info.sections);
   g_ptr_array_unref (self->info.lanes);
@@ -403,8 +409,9 @@ quo_evidence_finish (QuoEvidence *self)
     quo_evidence_remark (self, _("A read whose response has no “result” is treated as returning "
                                  "the empty value. Number of such reads: "
                                  "%u."), self->n_empty_reads);
-  /* The last event can be seen for a while. */
-  self->info.end += MAX (self->info.end / 50, 1);
+  /* The last event can be seen for a while. A recording has an end of its own. */
+  self->info.end += self->info.recording != NULL ? self->info.end == 0
+                                                 : MAX (self->info.end / 50, 1);
   self->info.options.before = NULL;
   self->input = NULL;
 }

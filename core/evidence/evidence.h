@@ -3,7 +3,8 @@
 
 /*
  * Traces that other tools made: ShiViz logs, spans of OpenTelemetry, Jaeger and Zipkin,
- * Mermaid sequence diagrams, and TLA+ behaviours from TLC or in ITF.
+ * Mermaid sequence diagrams, and TLA+ behaviours from TLC or in ITF. Recordings of real
+ * databases are read in the same way.
  *
  * Evidence is immutable. It takes the place of a protocol's rules: it is played into the
  * trace of an engine, and from there on it is a run like any other.
@@ -25,7 +26,8 @@ typedef enum
   QUO_EVIDENCE_SHIVIZ,
   QUO_EVIDENCE_SPANS,
   QUO_EVIDENCE_MERMAID,
-  QUO_EVIDENCE_TLC
+  QUO_EVIDENCE_TLC,
+  QUO_EVIDENCE_RECORDING
 } QuoEvidenceFormat;
 
 typedef enum
@@ -64,7 +66,7 @@ typedef struct
   QuoEvidenceFormat format;      /* QUO_EVIDENCE_NONE: core/input detects it */
   const char       *parser;      /* ShiViz: has the groups host, clock and event */
   const char       *delimiter;   /* ShiViz: stands between executions */
-  guint             section;     /* from 1: an execution, a trace or a diagram */
+  guint             section;     /* from 1: an execution, a trace, a diagram or a run */
   QuoLanes          lanes;       /* of spans */
   gint64            resume;      /* QuoEvidenceInfo.resume of the stretch before */
   gboolean          is_judged;   /* a large file gives all its operations, not a stretch */
@@ -75,6 +77,19 @@ typedef struct
   /* Mermaid: an earlier version of the text. Without a section, its diagram stays. */
   const QuoEvidenceInfo *before;
 } QuoEvidenceOptions;
+
+/* The header of a recording. Its runs are the sections. */
+typedef struct
+{
+  const char *database;       /* "postgresql" */
+  const char *name;           /* "PostgreSQL" */
+  const char *version;
+  const char *recorded;       /* a date and time in ISO 8601 */
+  char       *scenario;       /* JSON; NULL if the header has none */
+  GBytes     *text;           /* the whole recording */
+  guint       truncated_line; /* the last line if it is incomplete; otherwise 0 */
+  gboolean    is_interrupted; /* the run that was read has no end */
+} QuoRecordingInfo;
 
 struct _QuoEvidenceInfo
 {
@@ -95,6 +110,7 @@ struct _QuoEvidenceInfo
   gint64             resume;    /* where the next stretch begins; 0: there is none */
   QuoTime            end;
   QuoTime            step;      /* without timestamps, step n is at n times this; else 0 */
+  QuoRecordingInfo  *recording; /* NULL for the other formats */
 };
 
 QuoEvidence           *quo_evidence_read         (const char               *name,
@@ -104,6 +120,9 @@ QuoEvidence           *quo_evidence_read         (const char               *name
                                                   GError                  **error);
 QuoEvidence           *quo_evidence_read_stream  (QuoDecoder               *decoder,
                                                   const QuoEvidenceOptions *options,
+                                                  GError                  **error);
+QuoEvidence           *quo_evidence_read_run     (const QuoEvidenceInfo    *info,
+                                                  guint                     run,
                                                   GError                  **error);
 QuoEvidence           *quo_evidence_ref          (QuoEvidence              *self);
 void                   quo_evidence_unref        (QuoEvidence              *self);

@@ -2,7 +2,7 @@
 
 /* From evidence to a trace. */
 
-#include "evidence/evidence-private.h"
+#include "evidence/recording-private.h"
 
 #include "sim/adopt.h"
 #include "sim/trace-annotations.h"
@@ -124,7 +124,9 @@ put_settings (Play                  *self,
 
       if (field->key.type == QUO_TYPE_NODE)
         change.key = QUO_LANE (self->evidence, setting->key)->participant;
-      if (field->use == QUO_USE_ROLE)
+      if (field->use == QUO_USE_STORE && setting->value == 0)
+        change.kind = QUO_CHANGE_REMOVE;
+      if (field->use == QUO_USE_ROLE && self->evidence->info.recording == NULL)
         self->n_active[item->lane] += setting->value;
       else
         quo_trace_put_change (self->trace, &change);
@@ -145,6 +147,9 @@ put_values (Play                  *self,
   };
 
   if (item->kind == QUO_EVENT_START || item->kind == QUO_EVENT_DELIVER)
+    return;
+  if (self->evidence->info.recording != NULL
+      && quo_recording_put_values (self->evidence, item, self->trace, self->serial))
     return;
   if (item->kind == QUO_EVENT_SEND)
     quo_trace_put (self->trace, QUO_LANE (self->evidence, item->to)->participant);
@@ -167,12 +172,15 @@ put_item (Play                  *self,
 {
   const QuoLane *lane = QUO_LANE (self->evidence, item->lane);
   guint32 cause = item->cause != QUO_NO_EVENT ? self->event_of[item->cause] : QUO_NO_EVENT;
+  guint32 response = item->kind == QUO_EVENT_RETURN ? item->texts[QUO_RETURN_RESPONSE] : 0;
   guint32 event;
 
   /* Clients neither start nor have fields. */
   if (lane->is_client && item->kind == QUO_EVENT_START)
     return QUO_NO_EVENT;
-  event = quo_trace_append (self->trace, item->time, item->kind, lane->participant, cause);
+  event = quo_trace_append (self->trace, item->time, item->kind,
+                            item->kind == QUO_EVENT_LINKS ? G_MAXUINT : lane->participant,
+                            response != 0 ? self->event_of[response] : cause);
   put_values (self, item);
   if (!lane->is_client)
     put_settings (self, item);
@@ -247,7 +255,11 @@ quo_evidence_set_initial (const QuoEvidence *self,
 
   if (initial != NULL)
     quo_history_override_initial (history, initial);
-  for (guint i = 0; i < self->info.remarks->len; i++)
+  /* The remarks of a recording are about its servers, and the history is exact. */
+  if (self->info.recording != NULL && self->info.recording->is_interrupted)
+    quo_history_assume (history, "cut-short",
+                        _("The run was cut short, so later operations are missing."));
+  for (guint i = 0; self->info.recording == NULL && i < self->info.remarks->len; i++)
     quo_history_assume (history,
                         self->info.remarks->pdata[i] == self->doubt_remark
                         ? quo_doubt_ids[self->variants.doubt] : "import",

@@ -9,6 +9,7 @@ static gboolean (* const readers[]) (QuoEvidence *evidence) = {
   [QUO_EVIDENCE_SPANS] = quo_spans_read,
   [QUO_EVIDENCE_MERMAID] = quo_mermaid_read,
   [QUO_EVIDENCE_TLC] = quo_tlc_read,
+  [QUO_EVIDENCE_RECORDING] = quo_recording_read,
 };
 
 /**
@@ -67,4 +68,32 @@ quo_evidence_read (const char               *name,
   g_autoptr (QuoDecoder) decoder = quo_decoder_new (name, text, length);
 
   return quo_evidence_read_stream (decoder, options, error);
+}
+
+/**
+ * quo_evidence_read_run:
+ * @info: of any run of a recording, which may have come from a pipe
+ * @run: the number of a run, from 1
+ * @error: a %QUO_HISTORY_ERROR with the line and the column
+ *
+ * Returns: (transfer full) (nullable): that run of the same recording
+ */
+QuoEvidence *
+quo_evidence_read_run (const QuoEvidenceInfo  *info,
+                       guint                   run,
+                       GError                **error)
+{
+  g_return_val_if_fail (info != NULL && info->recording != NULL, NULL);
+
+  QuoEvidenceOptions options = info->options;
+  gsize length;
+  const char *text = g_bytes_get_data (info->recording->text, &length);
+  QuoEvidence *self;
+
+  options.section = run;
+  self = quo_evidence_read (info->name, text, length, &options, error);
+  if (self != NULL)
+    self->info.path = g_strdup (info->path);
+
+  return self;
 }

@@ -142,6 +142,8 @@ static const QuoFormatReader spans_reader
 static const QuoFormatReader mermaid_reader
   = { "mermaid", QUO_INPUT_TRACE, QUO_EVIDENCE_MERMAID, read_trace };
 static const QuoFormatReader tlc_reader = { "tlc", QUO_INPUT_TRACE, QUO_EVIDENCE_TLC, read_trace };
+static const QuoFormatReader recording_reader
+  = { "recording", QUO_INPUT_TRACE, QUO_EVIDENCE_RECORDING, read_trace };
 
 /* The first match wins, so the rows are ordered from conclusive probes to weak ones. */
 static const QuoInputFormat formats[] = {
@@ -161,7 +163,10 @@ static const QuoInputFormat formats[] = {
     "|\\n\\r\\r\\n.{0,3}\\x00)",
     N_ ("record the calls with OpenTelemetry, or as a ShiViz log") },
 
-  /* JSON and EDN. The events of a history may have any other keys, so it comes first. */
+  /* JSON and EDN. The events of a history may have any other keys, so it comes first, except for a
+   * recording, which contains such events. */
+  { N_ ("a recording of a real database"), &recording_reader, QUO_PROBE_KEYS,
+    "^\\.quorate-recording$" },
   { HISTORY, QUO_PROBE_KEYS,
     RECORD "quorate-history$|" BOTH (RECORD "type", RECORD "(f|process)") },
   { SPANS, QUO_PROBE_KEYS,

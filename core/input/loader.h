@@ -36,7 +36,7 @@ typedef enum
 typedef struct
 {
   QuoLoadKind kind;
-  const char *format; /* scenario, strategy, history, shiviz, spans, mermaid or tlc */
+  const char *format; /* scenario, strategy, history, shiviz, spans, mermaid, tlc or recording */
   QuoScenario *scenario;
   QuoStrategy *strategy;
   QuoRun *run; /* of a trace or a history */

@@ -1,0 +1,235 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The faults of a recording, and the polled state of its nodes. */
+
+#include "evidence/recording-private.h"
+
+#include "sim/parts.h"
+
+#include <glib/gi18n-lib.h>
+
+static guint64
+link_bit (guint from, guint to)
+{
+  return G_GUINT64_CONSTANT (1) << (from * QUO_RECORDED_NODES_MAX + to);
+}
+
+static guint32
+add (QuoRecordingReader *self, QuoEventKind kind, guint node)
+{
+  return quo_evidence_add (self->evidence, kind, node, self->time, QUO_NO_EVENT);
+}
+
+static void
+add_links (QuoRecordingReader *self, QuoLinksChange change, guint32 first, guint32 second)
+{
+  guint32 item = add (self, QUO_EVENT_LINKS, 0);
+
+  QUO_ITEM (self->evidence, item)->what = (guint8) change;
+  QUO_ITEM (self->evidence, item)->texts[0] = first;
+  QUO_ITEM (self->evidence, item)->texts[1] = second;
+}
+
+/* Returns the packed group of each node if @cut is a partition, and 0 otherwise. */
+static guint32
+find_groups (guint n_nodes, guint64 cut)
+{
+  guint groups[QUO_RECORDED_NODES_MAX];
+  guint n_groups = 0;
+  guint32 packed = 0;
+
+  for (guint node = 0; node < n_nodes; node++)
+    {
+      guint first = 0;
+
+      while (first < node && (cut & link_bit (first, node)) != 0)
+        first++;
+      groups[node] = first == node ? n_groups++ : groups[first];
+      packed |= groups[node] << (node * QUO_RECORDED_GROUP_BITS);
+    }
+  for (guint from = 0; from < n_nodes; from++)
+    for (guint to = 0; to < n_nodes; to++)
+      if (((cut & link_bit (from, to)) != 0) != (groups[from] != groups[to]))
+        return 0;
+
+  return packed;
+}
+
+static void
+change_links (QuoRecordingReader *self, guint64 cut)
+{
+  guint32 groups = find_groups (self->n_nodes, cut);
+
+  /* A partition replaces another one, but it does not replace single cuts, nor the reverse. */
+  if (self->cut != 0 && (cut == 0 || self->is_partitioned != (groups != 0)))
+    {
+      add_links (self, QUO_LINKS_HEAL, 0, 0);
+      self->cut = 0;
+    }
+  if (groups != 0)
+    add_links (self, QUO_LINKS_PARTITION, groups, 0);
+  for (guint from = 0; groups == 0 && from < self->n_nodes; from++)
+    for (guint to = 0; to < self->n_nodes; to++)
+      if (((cut ^ self->cut) & link_bit (from, to)) != 0)
+        add_links (self, (cut & link_bit (from, to)) != 0 ? QUO_LINKS_CUT : QUO_LINKS_RESTORE, from,
+                   to);
+  self->cut = cut;
+  self->is_partitioned = groups != 0;
+}
+
+gboolean
+quo_recording_read_links (QuoRecordingReader *self)
+{
+  const QuoJson *links = quo_recording_get (self, "cut", QUO_JSON_ARRAY);
+  guint64 cut = 0;
+
+  for (guint i = 0; i < quo_json_length (links); i++)
+    {
+      const QuoJson *link = quo_json_nth (links, i);
+      gboolean is_pair = quo_json_kind (link) == QUO_JSON_ARRAY && quo_json_length (link) == 2;
+      int from = is_pair ? quo_recording_lane (self, quo_json_nth (link, 0), FALSE) : -1;
+      int to = is_pair ? quo_recording_lane (self, quo_json_nth (link, 1), FALSE) : -1;
+
+      if (from < 0 || to < 0 || from == to)
+        return quo_input_fail (self->input, quo_json_place (link),
+                               _ ("expected a link between two different nodes"));
+      cut |= link_bit ((guint) from, (guint) to);
+    }
+  if (links != NULL && cut != self->cut)
+    change_links (self, cut);
+
+  return links != NULL;
+}
+
+/* A signal that changes nothing, such as pausing a node that is down, is not an event. */
+static void
+change_life (QuoRecordingReader *self, guint index, QuoEventKind kind)
+{
+  QuoRecordedNode *node = &self->nodes[index];
+
+  if (kind == node->fault || (kind == QUO_EVENT_RESUME && node->fault != QUO_EVENT_PAUSE)
+      || (kind == QUO_EVENT_PAUSE && node->fault == QUO_EVENT_CRASH))
+    return;
+  add (self, kind, index);
+  node->fault = kind;
+  node->fault_at = self->time;
+  if (kind == QUO_EVENT_CRASH)
+    node->scalars[QUO_RECORDED_ROLE] = QUO_RECORDED_UNKNOWN;
+}
+
+gboolean
+quo_recording_read_fault (QuoRecordingReader *self)
+{
+  static const char *const words[]
+    = { "crash", "restart", "pause", "resume", "promote", "latency", "settle", NULL };
+  static const QuoEventKind kinds[]
+    = { QUO_EVENT_CRASH, QUO_EVENT_RESTART, QUO_EVENT_PAUSE, QUO_EVENT_RESUME, QUO_EVENT_COMMAND };
+  int word = quo_recording_word (self, "f", words);
+
+  if (word < 0)
+    return FALSE;
+  if (word >= (int) G_N_ELEMENTS (kinds))
+    {
+      /* The latency that precedes everything else is the initial one. */
+      gboolean is_change = g_str_equal (words[word], "latency") && self->has_operations;
+
+      for (guint node = 0; is_change && node < self->n_nodes; node++)
+        quo_evidence_say (self->evidence, add (self, QUO_EVENT_NOTE, node), QUO_RECORDED_LATENCY,
+                          NULL, NULL);
+      return TRUE;
+    }
+
+  int node = quo_recording_lane (self, quo_recording_get (self, "node", QUO_JSON_STRING), FALSE);
+
+  if (node >= 0 && kinds[word] == QUO_EVENT_COMMAND)
+    add (self, QUO_EVENT_COMMAND, (guint) node);
+  else if (node >= 0)
+    change_life (self, (guint) node, kinds[word]);
+
+  return node >= 0;
+}
+
+static void
+set_scalar (QuoRecordingReader *self, guint32 item, guint field, gint64 value)
+{
+  QuoRecordedNode *node = &self->nodes[QUO_ITEM (self->evidence, item)->lane];
+
+  if (value >= 0 && value != node->scalars[field])
+    {
+      node->scalars[field] = value;
+      quo_evidence_set (self->evidence, item, field, 0, value);
+    }
+}
+
+/* Labels the poll @item with the values that have changed. */
+static gboolean
+set_values (QuoRecordingReader *self, guint32 item, const QuoJson *object)
+{
+  QuoEvidence *evidence = self->evidence;
+  QuoRecordedNode *node = &self->nodes[QUO_ITEM (evidence, item)->lane];
+  g_autoptr (GString) label = g_string_new (NULL);
+  guint32 values[QUO_RECORDED_KEYS_MAX] = { 0 };
+
+  for (guint i = 0; i < quo_json_length (object); i++)
+    {
+      int key = quo_recording_key (self, quo_json_key (object, i), quo_json_key_place (object, i));
+
+      if (key < 0 || !quo_recording_value (self, quo_json_nth (object, i), &values[key]))
+        return FALSE;
+    }
+  for (guint key = 0; key < self->n_keys; key++)
+    if (values[key] != node->values[key])
+      {
+        node->values[key] = values[key];
+        quo_evidence_set (evidence, item, QUO_RECORDED_STORE, self->keys[key], values[key]);
+        quo_parts_add_answer (label, quo_names_get (evidence->names, self->keys[key]),
+                              quo_names_get (evidence->names, values[key]));
+      }
+  quo_evidence_say (evidence, item, label->len > 0 ? QUO_RECORDED_CHANGE : QUO_RECORDED_POLL,
+                    label->str, NULL);
+
+  return TRUE;
+}
+
+/* Returns -1 if the member is missing, or after an error. */
+static gint64
+read_optional (QuoRecordingReader *self, const char *key, gint64 max)
+{
+  return quo_json_get (self->line, key) != NULL ? quo_recording_number (self, key, max) : -1;
+}
+
+gboolean
+quo_recording_read_sample (QuoRecordingReader *self)
+{
+  static const char *const roles[] = { "unknown", "backup", "primary", NULL };
+  QuoEvidence *evidence = self->evidence;
+  int lane = quo_recording_lane (self, quo_recording_get (self, "node", QUO_JSON_STRING), FALSE);
+  int role = quo_recording_word (self, "role", roles);
+  QuoTime asked = quo_recording_number (self, "asked", self->time);
+  QuoTime unchanged = read_optional (self, "unchanged", asked);
+  gint64 epoch = read_optional (self, "epoch", G_MAXINT64);
+  gint64 position = read_optional (self, "position", G_MAXINT64);
+  const QuoJson *values = quo_json_get (self->line, "values");
+
+  if (self->input->error != NULL
+      || (values != NULL && !quo_recording_expect (self, values, QUO_JSON_OBJECT)))
+    return FALSE;
+
+  const QuoRecordedNode *node = &self->nodes[lane];
+  const QuoAssignment times[] = { { .value = asked }, { .value = MAX (unchanged, 0) } };
+  guint32 item = add (self, QUO_EVENT_NOTE, (guint) lane);
+
+  /* An answer may arrive after the crash that followed it. */
+  if (node->fault != QUO_EVENT_CRASH || (values != NULL && asked > node->fault_at))
+    set_scalar (self, item, QUO_RECORDED_ROLE, role);
+  set_scalar (self, item, QUO_RECORDED_EPOCH, epoch);
+  set_scalar (self, item, QUO_RECORDED_POSITION, position);
+  if (values == NULL)
+    quo_evidence_say (evidence, item, QUO_RECORDED_NO_ANSWER, NULL, NULL);
+  else if (!set_values (self, item, values))
+    return FALSE;
+  QUO_ITEM (evidence, item)->texts[1] = evidence->settings->len;
+  g_array_append_vals (evidence->settings, times, G_N_ELEMENTS (times));
+
+  return TRUE;
+}
