@@ -58,11 +58,22 @@ def protocol_tables(cli: str) -> Iterator[str]:
                                      for item in protocol[key]))
 
 
+def verification(database: dict[str, Any]) -> Iterator[str]:
+    name, rows = escape(database['name']), database['settings']
+    versions = sorted({row['verified'] for row in rows if 'verified' in row})
+    others = [code(row['id']) + (f' (requires version {row["needs"]})' if 'needs' in row else '')
+              for row in rows if 'verified' not in row]
+    if versions:
+        yield (f'{name} {" or ".join(versions)} [accepted](#verification) the code of every setting'
+               + (f' except {", ".join(others)}.' if others else '.'))
+
+
 def database_tables() -> Iterator[str]:
     for database in json.loads((SOURCE / '../advise/databases.json').read_bytes())['databases']:
         yield f'## {escape(database["name"])}'
         yield f'Select with {code("--database " + database["id"])}.'
         yield escape(database['on-failover'])
+        yield from verification(database)
         yield table(['Recipe', 'Read', 'Write', 'Replication setup', 'Simulated'], (
             [escape(recipe['summary']),
              *(code(recipe[step]) if step in recipe else ''

@@ -9,6 +9,7 @@ if is_variable ('quorate_lab')
 endif
 
 real_tests = [
+  'recipes',
 ]
 foreach name : real_tests
   test (
@@ -22,3 +23,14 @@ foreach name : real_tests
     timeout: test_timeout,
   )
 endforeach
+
+# MongoDB is not in Debian, so only the benchmark suite runs its recipes.
+benchmark (
+  'recipes-mongodb',
+  find_program ('test-recipes.py'),
+  args: ['mongodb'],
+  env: real_env,
+  depends: quorate_cli,
+  protocol: 'tap',
+  timeout: bench_timeout,
+)

@@ -1,13 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The table of databases: right by its own rules, and by those of the programs that
- * it is about, where they are at hand. */
+/* The table of databases obeys its own rules. tests/real/test-recipes.py runs its code. */
 
 #include "advise/databases.h"
 #include "common/scenario-fixture.h"
 #include "json/scan.h"
 
-#include <glib/gstdio.h>
 #include <string.h>
 
 static QuoDatabases *
@@ -158,165 +156,63 @@ code_has_no_prose_or_placeholders (void)
       }
 }
 
-/* Calls a real program; what it wrote, all together. */
-static char *
-ask (const char * const *argv,
-     int                *ret_status)
+/* Loads the table after replacing the mark of PostgreSQL's settings @ids with @marks. */
+static QuoDatabases *
+load_marked (const char * const  *ids,
+             const char * const  *marks,
+             GError             **error)
 {
-  g_autofree char *out = NULL, *err = NULL;
+  g_autofree char *path = data_path ("advise/databases.json");
+  g_autofree char *text = NULL;
+
+  g_assert_true (g_file_get_contents (path, &text, NULL, NULL));
+  for (guint i = 0; ids[i] != NULL; i++)
+    {
+      g_autofree char *pattern
+        = g_strdup_printf ("\"id\": \"%s\",.*?\\K\"verified\": \"[0-9.]+\",(?=.*\"id\": \"mysql\")",
+                           ids[i]);
+      g_autoptr (GRegex) regex = g_regex_new (pattern, G_REGEX_DOTALL, 0, NULL);
+      g_autofree char *before = text;
+
+      text = g_regex_replace_literal (regex, before, -1, 0, marks[i], 0, NULL);
+      g_assert_cmpstr (text, !=, before);
+    }
+
+  return quo_databases_new_from_data ("table", text, strlen (text), error);
+}
+
+static void
+a_recipe_is_only_as_verified_as_its_settings (void)
+{
+  static const char * const ids[] = { "standby-read", "local-commit", NULL };
+  static const struct
+  {
+    const char *marks[2], *verified, *needs;
+  } cases[] = {
+    { { "\"verified\": \"1.2\",", "\"verified\": \"1.2\"," }, "1.2", NULL },
+    { { "\"verified\": \"1.2\",", "\"verified\": \"1.3\"," }, NULL, NULL },
+    { { "\"verified\": \"1.2\",", "" }, NULL, NULL },
+    { { "", "\"verified\": \"1.2\"," }, NULL, NULL },
+    { { "\"verified\": \"1.2\",", "\"needs\": \"7\"," }, NULL, "7" },
+    { { "\"needs\": \"7.2\",", "\"needs\": \"7.10\"," }, NULL, "7.10" },
+    { { "\"needs\": \"10\",", "\"needs\": \"9.6\"," }, NULL, "10" },
+    { { "\"needs\": \"7\",", "\"needs\": \"7.2\"," }, NULL, "7.2" },
+  };
+  static const char * const both[] = { "\"verified\": \"1\", \"needs\": \"2\",", "" };
   g_autoptr (GError) error = NULL;
 
-  g_spawn_sync (NULL, (char **) argv, NULL, G_SPAWN_SEARCH_PATH, NULL, NULL, &out, &err,
-                ret_status, &error);
-  g_assert_no_error (error);
-
-  return g_strconcat (out, err, NULL);
-}
-
-static gboolean
-is_missing (const char *program)
-{
-  g_autofree char *path = g_find_program_in_path (program);
-
-  if (path == NULL)
-    g_test_skip (program);
-
-  return path == NULL;
-}
-
-/* The server reads its file until the first line that it refuses: that must be ours,
- * after the setting's own lines. */
-static void
-assert_redis (const char *folder,
-              const char *setting,
-              guint       line_refused)
-{
-  g_autofree char *path = g_build_filename (folder, "redis.conf", NULL);
-  g_autofree char *text = g_strconcat (setting, "\nno-such-option 1\n", NULL);
-  g_autofree char *place = g_strdup_printf ("at line %u\n", line_refused);
-  g_autofree char *said = NULL;
-  int status;
-
-  g_assert_true (g_file_set_contents (path, text, -1, NULL));
-  said = ask ((const char *[]) { "redis-server", path, NULL }, &status);
-  g_test_message ("%s", said);
-  g_assert_nonnull (strstr (said, place));
-  g_remove (path);
-}
-
-static void
-redis_understands_its_settings (void)
-{
-  g_autoptr (QuoDatabases) databases = load ();
-  const QuoDatabase *redis = quo_databases_find (databases, "redis", NULL);
-  g_autofree char *folder = NULL;
-  guint n = 0;
-
-  if (is_missing ("redis-server"))
-    return;
-
-  folder = g_dir_make_tmp ("quorate-XXXXXX", NULL);
-  for (guint i = 0; i < redis->n_settings; i++)
-    if (g_str_equal (redis->settings[i].language, "redis.conf"))
-      {
-        g_auto (GStrv) lines = g_strsplit (redis->settings[i].setting, "\n", -1);
-
-        assert_redis (folder, redis->settings[i].setting, g_strv_length (lines) + 1);
-        n++;
-      }
-  g_assert_cmpuint (n, >=, 2);
-  assert_redis (folder, "appendonly yes\nappendfsync sometimes", 2);
-  g_rmdir (folder);
-}
-
-/* Asks the server what it takes the name for; -C comes first, so that root may ask. */
-static char *
-ask_postgres (const char *folder,
-              const char *line,
-              const char *name)
-{
-  g_autofree char *path = g_build_filename (folder, "postgresql.conf", NULL);
-  char *said;
-  int status;
-
-  g_assert_true (g_file_set_contents (path, line, -1, NULL));
-  said = ask ((const char *[]) { "postgres", "-C", name, "-D", folder, NULL }, &status);
-  g_remove (path);
-
-  return said;
-}
-
-static void
-postgresql_understands_its_settings (void)
-{
-  g_autoptr (QuoDatabases) databases = load ();
-  const QuoDatabase *postgresql = quo_databases_find (databases, "postgresql", NULL);
-  g_autofree char *folder = NULL;
-  g_autofree char *refused = NULL;
-  guint n = 0;
-
-  if (is_missing ("postgres"))
-    return;
-
-  folder = g_dir_make_tmp ("quorate-XXXXXX", NULL);
-  for (guint i = 0; i < postgresql->n_settings; i++)
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
-      g_auto (GStrv) sides = g_strsplit (postgresql->settings[i].setting, " = ", 2);
-      g_autofree char *said = NULL;
+      g_autoptr (QuoDatabases) databases = load_marked (ids, cases[i].marks, &error);
+      const QuoRecipe *recipe;
 
-      if (!g_str_equal (postgresql->settings[i].language, "postgresql.conf"))
-        continue;
-      sides[1][strcspn (sides[1], "\n")] = 0;
-      said = ask_postgres (folder, postgresql->settings[i].setting, sides[0]);
-      g_test_message ("%s: %s", postgresql->settings[i].setting, said);
-      if (strcmp (sides[1], "''") == 0)
-        g_assert_true (g_str_has_prefix (said, "\n"));
-      else
-        g_assert_true (g_str_has_prefix (said, sides[1]));
-      n++;
+      g_assert_no_error (error);
+      recipe = &quo_databases_find (databases, "postgresql", NULL)->recipes[0];
+      g_assert_cmpstr (recipe->verification.verified, ==, cases[i].verified);
+      g_assert_cmpstr (recipe->verification.needs, ==, cases[i].needs);
     }
-  g_assert_cmpuint (n, >=, 5);
-  refused = ask_postgres (folder, "synchronous_commit = acknowledged",
-                          "synchronous_commit");
-  g_assert_nonnull (strstr (refused, "invalid value"));
-  g_rmdir (folder);
-}
-
-/* The client looks at the flag before it looks for a server, of which there is none. */
-static void
-etcd_understands_its_settings (void)
-{
-  g_autoptr (QuoDatabases) databases = load ();
-  const QuoDatabase *etcd = quo_databases_find (databases, "etcd", NULL);
-  g_autofree char *folder = NULL;
-  guint n = 0;
-
-  if (is_missing ("etcdctl"))
-    return;
-
-  folder = g_dir_make_tmp ("quorate-XXXXXX", NULL);
-  g_setenv ("ETCDCTL_API", "3", TRUE);
-  for (guint i = 0; i <= etcd->n_settings; i++)
-    {
-      const char *setting = i < etcd->n_settings ? etcd->settings[i].setting
-                                                 : "etcdctl get k --consistency=strong";
-      g_autofree char *line = g_strconcat (
-        setting, " --endpoints=unix://", folder,
-        "/none --dial-timeout=50ms --command-timeout=50ms", NULL);
-      g_auto (GStrv) argv = NULL;
-      g_autofree char *said = NULL;
-      int status;
-
-      if (strstr (setting, "--consistency") == NULL || strchr (setting, '\n') != NULL)
-        continue;
-      g_assert_true (g_shell_parse_argv (line, NULL, &argv, NULL));
-      said = ask ((const char * const *) argv, &status);
-      g_assert_cmpint (strstr (said, "unknown consistency flag") != NULL, ==,
-                       i == etcd->n_settings);
-      n++;
-    }
-  g_assert_cmpuint (n, ==, 3);
-  g_rmdir (folder);
+  g_assert_null (load_marked (ids, both, &error));
+  g_assert_nonnull (strstr (error->message, "cannot have both"));
 }
 
 int
@@ -332,13 +228,8 @@ main (int   argc,
                    wrong_values_are_refused_with_their_place);
   g_test_add_func ("/core/advise/databases/code-has-no-prose-or-placeholders",
                    code_has_no_prose_or_placeholders);
-  g_test_add_func ("/core/advise/databases/redis-understands-its-settings",
-                   redis_understands_its_settings);
-  g_test_add_func ("/core/advise/databases/postgresql-understands-its-settings",
-                   postgresql_understands_its_settings);
-
-  g_test_add_func ("/core/advise/databases/etcd-understands-its-settings",
-                   etcd_understands_its_settings);
+  g_test_add_func ("/core/advise/databases/a-recipe-is-only-as-verified-as-its-settings",
+                   a_recipe_is_only_as_verified_as_its_settings);
 
   return g_test_run ();
 }
