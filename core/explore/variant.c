@@ -12,7 +12,8 @@ quo_variant_base (QuoScenario    *scenario,
                   const QuoGoals *goals)
 {
   static const char * const left_out[] = {
-    "chaos", "story", "task", "saved-with", "summary", "tags", "lifelines", "preset"
+    "chaos", "story", "task", "saved-with", "summary", "tags", "lifelines", "preset",
+    "experiment"
   };
   QuoJson *root = quo_goals_put (goals, quo_scenario_json (scenario));
 

@@ -9,7 +9,7 @@
 
 #include <glib/gi18n-lib.h>
 
-static const char *const postgresql_programs[] = { "postgres", "initdb", "pg_rewind", NULL };
+static const char *const postgresql_programs[] = { "postgres", "initdb", "pg_basebackup", NULL };
 static const char *const etcd_programs[] = { "etcd", NULL };
 static const char *const redis_programs[] = { "redis-server", NULL };
 static const char *const mongodb_programs[] = { "mongod", NULL };

@@ -580,6 +580,8 @@ static const QuoKey scenario_keys[] = {
   { "tags", &quo_form_names, OPT, N_("search keywords") },
   { "preset", &quo_form_preset, OPT,
     N_("how the scenario relates to a real database; has no effect on the run") },
+  { "experiment", &quo_form_experiment, OPT,
+    N_("how to run the scenario on a real database; has no effect on the simulation") },
   RUN_KEYS (REQ),
   { "monitor", &monitor_form, OPT, N_("alert settings for replication lag") },
   { "lifelines", &lifelines_form, OPT, N_("layout of the lifelines in the sequence diagram") },

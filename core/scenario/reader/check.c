@@ -388,7 +388,8 @@ fail_variant (QuoReader     *reader,
     return fail_expected (reader, &quo_form_name, tag);
 
   return quo_reader_fail_name (reader, tag, quo_json_text (tag),
-                               _("an action"), known);
+                               form->has_commands ? _("an action") : _("a valid value here"),
+                               known);
 }
 
 static gboolean

@@ -195,6 +195,9 @@ gboolean         quo_reader_expect       (QuoReader            *reader);
 gboolean quo_reader_task  (QuoReader *reader);
 gboolean quo_reader_story (QuoReader *reader);
 
+/* experiment.c */
+gboolean quo_reader_experiment (QuoReader *reader);
+
 /* inputs.c */
 gint64  quo_reader_hash_topology (const QuoTopology *topology);
 guint64 quo_reader_hash_inputs   (const QuoReader   *reader);

@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/*
+ * Translates changes of leader. etcd and Redis Sentinel hold their own elections. On the other
+ * databases, the plan promotes each node that becomes the primary in the simulation.
+ */
+
+#include "lab/plan-private.h"
+
+#include <glib/gi18n-lib.h>
+
+static gboolean
+is_reachable (const QuoLabWalk *walk, guint from, guint to)
+{
+  return !walk->is_down[to] && !walk->is_paused[to] && !quo_lab_walk_is_cut (walk, from, to)
+         && !quo_lab_walk_is_cut (walk, to, from);
+}
+
+static gboolean
+reaches_majority (const QuoLabWalk *walk, guint node)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < walk->planner->plan.n_nodes; i++)
+    n += is_reachable (walk, node, i) ? 1 : 0;
+  return n > walk->planner->plan.n_nodes / 2;
+}
+
+/* @verb is the "do" of the action, or NULL for a failover that no action started. */
+static gboolean
+check_promotion (QuoLabWalk *walk, const QuoJson *verb, guint node)
+{
+  QuoPlanner *planner = walk->planner;
+  const QuoLabDatabase *database = planner->plan.database;
+  const char *name = planner->plan.nodes[node];
+
+  if (quo_planner_setting_is (planner, "failover", "sentinel"))
+    return quo_planner_refuse (planner, verb,
+                               _ ("“%s” cannot promote %s, because Sentinel chooses the primary: "
+                                  "remove the action, or set “failover” to “manual”"),
+                               quo_json_text (verb), name);
+  if ((database->kind == QUO_LAB_ETCD || database->kind == QUO_LAB_MONGODB)
+      && !reaches_majority (walk, node))
+    return quo_planner_refuse (
+      planner, verb != NULL ? verb : quo_json_get (planner->root, "options"),
+      _ ("%s cannot elect %s, which does not reach a majority of the nodes"), database->name, name);
+  if (database->kind == QUO_LAB_ETCD && !is_reachable (walk, node, (guint) walk->leader))
+    return quo_planner_refuse (planner, verb,
+                               _ ("“%s” cannot make %s the leader, because etcd can transfer "
+                                  "leadership only from a reachable leader: remove the action to "
+                                  "let the members elect one"),
+                               quo_json_text (verb), name);
+  return TRUE;
+}
+
+static gboolean
+add_promotion (QuoLabWalk *walk, const QuoEvent *event, const QuoJson *verb, guint node)
+{
+  QuoLabStep step = { .kind = QUO_LAB_PROMOTE, .node = (int) node, .action = "promote" };
+
+  return check_promotion (walk, verb, node) && quo_lab_walk_add_fault (walk, event, step);
+}
+
+/* The scripted promotion had no effect in the simulation, but it has one on real servers. */
+void
+quo_lab_walk_end_promotion (QuoLabWalk *walk)
+{
+  QuoPlanner *planner = walk->planner;
+
+  if (walk->promotion == 0)
+    return;
+
+  const QuoLabStep *step = &g_array_index (planner->steps, QuoLabStep, walk->promotion);
+
+  quo_planner_remark (planner,
+                      _ ("The real run promotes %s, but that promotion does not succeed in the "
+                         "simulation."),
+                      planner->plan.nodes[step->node]);
+  planner->plan.is_modelled = FALSE;
+  walk->promotion = 0;
+}
+
+/* Handles a command, or a timer that the script fires. */
+gboolean
+quo_lab_walk_request_promotion (QuoLabWalk *walk, const QuoEvent *event)
+{
+  QuoPlanner *planner = walk->planner;
+  const QuoAction *action = quo_lab_walk_action (walk, event->cause);
+
+  if (action == NULL || walk->leader < 0 || !walk->has_begun)
+    return TRUE;
+
+  const QuoJson *verb = quo_json_get (quo_planner_action (planner, action->script_index), "do");
+  gboolean is_transfer = g_str_equal (quo_json_text (verb), "transfer");
+  gint64 node = is_transfer ? event->values[0] : event->node;
+
+  if (node < 0 || node >= planner->plan.n_nodes || walk->is_leading[node]
+      || (is_transfer && !walk->is_leading[event->node]))
+    return TRUE;
+  quo_lab_walk_end_promotion (walk);
+  walk->promotion = planner->steps->len;
+  return add_promotion (walk, event, verb, (guint) node);
+}
+
+static void
+complete_promotion (QuoLabWalk *walk, guint node)
+{
+  QuoPlanner *planner = walk->planner;
+  QuoLabStep *step = &g_array_index (planner->steps, QuoLabStep, walk->promotion);
+
+  if (step->node != (int) node)
+    quo_planner_remark (planner,
+                        _ ("The real run promotes %s instead of %s, because the simulation elects "
+                           "that node."),
+                        planner->plan.nodes[node], planner->plan.nodes[step->node]);
+  step->node = (int) node;
+  walk->promotion = 0;
+}
+
+static gboolean
+change_leader (QuoLabWalk *walk, const QuoEvent *event)
+{
+  QuoPlanner *planner = walk->planner;
+  int previous = walk->leader;
+
+  walk->leader = (int) event->node;
+  if (previous < 0 || !walk->has_begun)
+    planner->plan.first_leader = event->node;
+  else if (walk->promotion != 0)
+    complete_promotion (walk, event->node);
+  else if (quo_planner_has_own_elections (planner))
+    {
+      walk->may_differ = TRUE;
+      quo_planner_remark (planner,
+                          _ ("The real servers hold their own elections, which can take longer "
+                             "than in the simulation and can choose another node."));
+    }
+  else if (previous != walk->leader)
+    {
+      quo_planner_remark (planner,
+                          _ ("The simulation fails over automatically. The real run promotes the "
+                             "same node with an explicit command."));
+      return add_promotion (walk, event, NULL, event->node);
+    }
+  return TRUE;
+}
+
+/* Follows the role of the node at which @event occurs. */
+gboolean
+quo_lab_walk_follow_role (QuoLabWalk *walk, const QuoEvent *event)
+{
+  const QuoDeclaration *declaration = walk->planner->config->declaration;
+  int role = quo_declaration_find_use (declaration, QUO_USE_ROLE);
+  QuoChangeReader changes;
+  QuoChange change;
+
+  if (event->node >= walk->planner->plan.n_nodes
+      || quo_planner_protocol_is (walk->planner, "two-phase-commit"))
+    return TRUE;
+  quo_trace_changes (walk->trace, event->index, &changes);
+  while (quo_change_reader_next (&changes, &change))
+    {
+      if (change.kind != QUO_CHANGE_SET || (int) change.field != role)
+        continue;
+      walk->is_leading[event->node] = declaration->roles[change.value].is_leading;
+      if (walk->is_leading[event->node] && !change_leader (walk, event))
+        return FALSE;
+    }
+  return TRUE;
+}

@@ -1,0 +1,104 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "lab/plan.h"
+#include "sim/sim.h"
+#include "json/members.h"
+
+G_BEGIN_DECLS
+
+/* The state that the stages of quo_lab_plan_new() share. */
+typedef struct
+{
+  QuoLabPlan plan;
+  GArray *steps;        /* QuoLabStep */
+  GPtrArray *keys;      /* elements of texts */
+  GPtrArray *accesses;  /* one array of QuoLabAccess for each operation */
+  GStringChunk *texts;  /* all strings that the plan points to, each stored once */
+  GHashTable *settings; /* from the name of each setting to its value as text */
+
+  /* These are valid only while the plan is being built. */
+  const QuoJson *root;
+  QuoSimConfig *config;
+  GError **error;
+  gboolean has_retried; /* a simulated client has retried an operation */
+} QuoPlanner;
+
+typedef struct
+{
+  QuoLinkConfig link[QUO_LAB_NODES_MAX][QUO_LAB_NODES_MAX];
+} QuoLabLinks;
+
+#define QUO_LAB_PARTICIPANTS_MAX (QUO_LAB_NODES_MAX + QUO_LAB_CLIENTS_MAX)
+
+typedef struct
+{
+  gint64 groups[QUO_LAB_PARTICIPANTS_MAX]; /* each participant's side of the partition */
+  gboolean is_cut[QUO_LAB_PARTICIPANTS_MAX][QUO_LAB_PARTICIPANTS_MAX];
+} QuoLabNetwork;
+
+/* The state of the simulated cluster at the current event of its trace. */
+typedef struct
+{
+  QuoPlanner *planner;
+  QuoTrace *trace;
+  GHashTable *actions; /* from an index in the script to a QuoAction */
+  QuoLabLinks links;
+  QuoLabNetwork network;
+  gboolean is_down[QUO_LAB_NODES_MAX];
+  gboolean is_paused[QUO_LAB_NODES_MAX];
+  gboolean is_leading[QUO_LAB_NODES_MAX]; /* also TRUE for a deposed leader */
+  int leader;                             /* the node that was elected last, or -1 */
+  guint promotion;      /* the index of a PROMOTE step that has not taken effect yet, or 0 */
+  gboolean may_differ;  /* the real servers may have elected another leader */
+  gboolean has_begun;   /* the plan has an operation or a fault */
+  gboolean has_settled; /* the plan has its SETTLE step */
+} QuoLabWalk;
+
+/* planner.c */
+const char *quo_planner_intern (QuoPlanner *self, const char *text);
+gboolean quo_planner_refuse (QuoPlanner *self, const QuoJson *value, const char *format, ...)
+  G_GNUC_PRINTF (3, 4);
+void quo_planner_remark (QuoPlanner *self, const char *format, ...) G_GNUC_PRINTF (2, 3);
+const QuoJson *quo_planner_find (const QuoPlanner *self, const char *key, const char *member);
+const QuoJson *quo_planner_action (const QuoPlanner *self, guint nth);
+const char *quo_planner_option (QuoPlanner *self, const char *id);
+gboolean quo_planner_option_is (QuoPlanner *self, const char *id, const char *value);
+gboolean quo_planner_setting_is (const QuoPlanner *self, const char *name, const char *value);
+gboolean quo_planner_protocol_is (const QuoPlanner *self, const char *id);
+gboolean quo_planner_has_step (const QuoPlanner *self, QuoLabStepKind kind);
+gboolean quo_planner_has_own_elections (const QuoPlanner *self);
+void quo_planner_read_settings (QuoPlanner *self);
+
+/* plan-refusals.c */
+gboolean quo_planner_check_size (QuoPlanner *self);
+gboolean quo_planner_check_features (QuoPlanner *self);
+
+/* plan-steps.c */
+gboolean quo_planner_add_steps (QuoPlanner *self, QuoTrace *trace);
+
+/* plan-walk.c */
+const QuoAction *quo_lab_walk_action (const QuoLabWalk *self, guint32 event);
+gboolean quo_lab_walk_is_cut (const QuoLabWalk *self, guint from, guint to);
+gboolean quo_lab_walk_add_fault (QuoLabWalk *self, const QuoEvent *event, QuoLabStep step);
+
+/* plan-operations.c */
+gboolean quo_lab_walk_add_operation (QuoLabWalk *walk, const QuoEvent *call);
+
+/* plan-leaders.c */
+gboolean quo_lab_walk_request_promotion (QuoLabWalk *walk, const QuoEvent *event);
+gboolean quo_lab_walk_follow_role (QuoLabWalk *walk, const QuoEvent *event);
+void quo_lab_walk_end_promotion (QuoLabWalk *walk);
+
+/* plan-latency.c */
+void quo_lab_links_init (QuoLabLinks *self, const QuoSimConfig *config);
+gboolean quo_lab_links_change (QuoLabLinks *self, const QuoAction *action, guint n_nodes);
+QuoLabStep quo_planner_latency_step (QuoPlanner *self, const QuoLabLinks *links);
+
+/* plan-remarks.c */
+void quo_planner_add_remarks (QuoPlanner *self, QuoSim *sim);
+
+/* plan-prediction.c */
+void quo_planner_compare_options (QuoPlanner *self);
+
+G_END_DECLS

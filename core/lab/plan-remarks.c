@@ -1,0 +1,183 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Reports the parts of a scenario that a real run approximates or ignores. */
+
+#include "base/each.h"
+#include "lab/plan-private.h"
+#include "sim/misses.h"
+
+#include <glib/gi18n-lib.h>
+
+static void
+append_name (GString *list, const char *name)
+{
+  g_autofree char *quoted = g_strdup_printf ("“%s”", name);
+
+  if (g_strstr_len (list->str, -1, quoted) == NULL)
+    g_string_append_printf (list, "%s%s", list->len > 0 ? ", " : "", quoted);
+}
+
+/* Lists those of @keys that @object has. */
+static void
+append_present (GString *list, const QuoJson *object, const char *const *keys)
+{
+  for (; *keys != NULL; keys++)
+    if (quo_json_get (object, *keys) != NULL)
+      append_name (list, *keys);
+}
+
+static void
+remark_on_clients (QuoPlanner *self)
+{
+  static const char *const keys[] = { "retry", "staying", "hedge", "fallback", "service", NULL };
+  const QuoJson *clients = quo_json_get (self->root, "clients");
+  g_autoptr (GString) ignored = g_string_new (NULL);
+  gboolean has_retries = self->has_retried;
+
+  for (guint i = 0; i < quo_json_length (clients); i++)
+    {
+      const QuoJson *client = quo_json_nth (clients, i);
+
+      append_present (ignored, client, keys);
+      has_retries |= quo_json_get (client, "tries") && self->config->clients[i].n_tries_max > 1;
+      if (self->config->clients[i].think != NULL)
+        quo_planner_remark (self, _ ("A workload with “think” starts its operations at the "
+                                     "simulated times, and not after each real response."));
+    }
+  if (has_retries)
+    quo_planner_remark (self, _ ("Real clients make one attempt for each operation, and do not "
+                                 "retry."));
+  if (ignored->len > 0)
+    quo_planner_remark (self, _ ("Real clients ignore these keys: %s."), ignored->str);
+}
+
+static void
+inspect_link (QuoPlanner *self, const QuoJson *link, GString *ignored, gboolean *has_clients)
+{
+  static const char *const keys[] = { "bandwidth", "messages", NULL };
+  static const char *const ends[] = { "from", "to" };
+  const QuoJson *reorder = quo_json_get (link, "reorder");
+  const QuoJson *fifo = quo_json_get (link, "fifo");
+
+  append_present (ignored, link, keys);
+  if (reorder != NULL && quo_json_truth (reorder))
+    append_name (ignored, "reorder");
+  if (fifo != NULL && !quo_json_truth (fifo))
+    append_name (ignored, "fifo");
+  for (guint i = 0; i < G_N_ELEMENTS (ends); i++)
+    {
+      const char *name = quo_json_get_text (link, ends[i]);
+
+      *has_clients |= name != NULL
+                      && quo_scenario_find (self->plan.scenario, name) >= (int) self->plan.n_nodes;
+    }
+}
+
+/* A simulated client crosses a link between servers to reach any node but its own. */
+static gboolean
+has_remote_request (const QuoPlanner *self)
+{
+  quo_each (const QuoLabStep, step, self->steps)
+    {
+      int node = step->node == QUO_LAB_AT_PRIMARY ? (int) self->plan.first_leader : step->node;
+
+      if (step->n_accesses > 0 && node != (int) self->config->clients[step->client].home)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static void
+remark_on_network (QuoPlanner *self)
+{
+  const QuoJson *links = quo_planner_find (self, "network", "links");
+  g_autoptr (GString) ignored = g_string_new (NULL);
+  gboolean has_client_latency
+    = quo_planner_find (self, "network", "client-latency") != NULL || has_remote_request (self);
+
+  inspect_link (self, quo_json_get (self->root, "network"), ignored, &has_client_latency);
+  for (guint i = 0; i < quo_json_length (links); i++)
+    inspect_link (self, quo_json_nth (links, i), ignored, &has_client_latency);
+  quo_each (const QuoAction, action, self->config->actions)
+    if (action->kind == QUO_ACTION_SET_LINK && !action->is_off)
+      inspect_link (self, quo_planner_action (self, action->script_index), ignored,
+                    &has_client_latency);
+
+  if (has_client_latency)
+    quo_planner_remark (self, _ ("Real clients reach every server without added latency."));
+  if (ignored->len > 0)
+    quo_planner_remark (self, _ ("The real network ignores these keys: %s."), ignored->str);
+  if (self->config->network.neighbours != NULL)
+    quo_planner_remark (self, _ ("Every real server can connect to every other server, whatever "
+                                 "the “topology”."));
+  if (quo_planner_has_step (self, QUO_LAB_LINKS))
+    quo_planner_remark (self, _ ("A cut link holds its data and delivers it after the link is "
+                                 "restored. In the simulation, those messages are lost."));
+}
+
+static void
+remark_on_servers (QuoPlanner *self)
+{
+  static const char *const keys[] = { "disk", "capacity", NULL };
+  /* These options are compared with the settings, or they determine the plan's steps. */
+  static const char *const used[] = { "replication",
+                                      "reads",
+                                      "fail-over",
+                                      "fail-over-loss",
+                                      "primary",
+                                      "visibility",
+                                      "backup-ack",
+                                      "execution-time",
+                                      "read-only-backups",
+                                      "isolation",
+                                      "coordinator",
+                                      "flush-interval",
+                                      NULL };
+  const QuoJson *options = quo_json_get (self->root, "options");
+  g_autoptr (GString) ignored = g_string_new (NULL);
+
+  append_present (ignored, self->root, keys);
+  for (guint i = 0; i < quo_json_length (options); i++)
+    if (!g_strv_contains (used, quo_json_key (options, i)))
+      append_name (ignored, quo_json_key (options, i));
+  if (ignored->len > 0)
+    quo_planner_remark (self, _ ("These keys and options affect only the simulation: %s."),
+                        ignored->str);
+  if (quo_planner_has_step (self, QUO_LAB_RESTART))
+    quo_planner_remark (self, _ ("A crash kills the server's processes. Unlike a power failure, it "
+                                 "does not discard the operating system's page cache."));
+  if (quo_planner_protocol_is (self, "two-phase-commit") && self->plan.n_nodes > 1)
+    quo_planner_remark (self, _ ("The simulation partitions the keys among the nodes. The real run "
+                                 "executes every operation on the primary."));
+}
+
+static void
+remark_on_misses (QuoPlanner *self, QuoSim *sim)
+{
+  g_autoptr (GArray) misses = quo_sim_misses (sim);
+  guint n = 0;
+
+  /* A fault at the very end is still a step. */
+  quo_each (const QuoMiss, miss, misses)
+    n += miss->source == QUO_MISS_SCRIPT && miss->reason != QUO_MISS_AT_END ? 1 : 0;
+  if (n > 0)
+    quo_planner_remark (self,
+                        g_dngettext (GETTEXT_PACKAGE,
+                                     "%u action of the script has no effect in the simulation, so "
+                                     "the real run omits it.",
+                                     "%u actions of the script have no effect in the simulation, "
+                                     "so the real run omits them.",
+                                     n),
+                        n);
+  if (self->config->ending != QUO_TIME_NEVER && !quo_planner_has_step (self, QUO_LAB_SETTLE))
+    quo_planner_remark (self, _ ("The run ends before the final reads of its “ending”."));
+}
+
+void
+quo_planner_add_remarks (QuoPlanner *self, QuoSim *sim)
+{
+  remark_on_clients (self);
+  remark_on_network (self);
+  remark_on_servers (self);
+  remark_on_misses (self, sim);
+}

@@ -1,0 +1,178 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Walks through the trace, and adds a step for each operation and fault. */
+
+#include "base/each.h"
+#include "lab/plan-private.h"
+
+#include <glib/gi18n-lib.h>
+
+static guint32
+get_cut_links (const QuoLabWalk *walk)
+{
+  guint32 cut = 0;
+
+  for (guint from = 0; from < walk->planner->plan.n_nodes; from++)
+    for (guint to = 0; to < walk->planner->plan.n_nodes; to++)
+      if (quo_lab_walk_is_cut (walk, from, to))
+        cut |= QUO_LAB_LINK (from, to);
+  return cut;
+}
+
+/* Returns the script's word for the change. */
+static const char *
+change_network (QuoLabWalk *walk, const QuoEvent *event)
+{
+  const QuoAction *action = quo_lab_walk_action (walk, event->cause);
+
+  if (event->what == QUO_LINKS_PARTITION)
+    {
+      for (guint i = 0; i < walk->planner->plan.n_nodes + walk->planner->plan.n_clients; i++)
+        walk->network.groups[i] = event->rows[i];
+      return action != NULL && action->kind == QUO_ACTION_ISOLATE ? "isolate" : "partition";
+    }
+  if (event->what == QUO_LINKS_HEAL)
+    {
+      walk->network = (QuoLabNetwork){ 0 };
+      return "heal";
+    }
+  walk->network.is_cut[event->values[0]][event->values[1]] = event->what == QUO_LINKS_CUT;
+  return event->what == QUO_LINKS_CUT ? "cut" : "restore";
+}
+
+static gboolean
+add_links (QuoLabWalk *walk, const QuoEvent *event)
+{
+  GArray *steps = walk->planner->steps;
+  QuoLabStep *last = &g_array_index (steps, QuoLabStep, steps->len - 1);
+  guint32 before = get_cut_links (walk);
+  QuoLabStep step = { .kind = QUO_LAB_LINKS, .action = change_network (walk, event) };
+
+  step.cut = get_cut_links (walk);
+  if (step.cut == before)
+    return TRUE;
+  /* The trace has one event for each direction of a link. */
+  if (last->kind == QUO_LAB_LINKS && last->at == event->time
+      && g_str_equal (last->action, step.action))
+    {
+      last->cut = step.cut;
+      return TRUE;
+    }
+  return quo_lab_walk_add_fault (walk, event, step);
+}
+
+static gboolean
+add_node_fault (QuoLabWalk *walk, const QuoEvent *event, QuoLabStepKind kind, const char *action)
+{
+  QuoLabStep step = { .kind = kind, .node = (int) event->node, .action = action };
+
+  walk->is_down[event->node] = kind == QUO_LAB_CRASH;
+  walk->is_paused[event->node] = kind == QUO_LAB_PAUSE;
+  if (kind == QUO_LAB_CRASH)
+    walk->is_leading[event->node] = FALSE;
+  return quo_lab_walk_add_fault (walk, event, step);
+}
+
+static gboolean
+add_latency (QuoLabWalk *walk, const QuoEvent *event)
+{
+  const QuoAction *action = quo_lab_walk_action (walk, event->index);
+
+  if (action == NULL || action->kind != QUO_ACTION_SET_LINK
+      || !quo_lab_links_change (&walk->links, action, walk->planner->plan.n_nodes))
+    return TRUE;
+  return quo_lab_walk_add_fault (walk, event,
+                                 quo_planner_latency_step (walk->planner, &walk->links));
+}
+
+/* SETTLE takes the place of the ending's wait, and comes before the final reads. */
+static void
+settle_if_due (QuoLabWalk *walk, QuoTime now)
+{
+  const QuoSimConfig *config = walk->planner->config;
+
+  if (walk->has_settled || now - config->ending_wait < config->ending)
+    return;
+
+  QuoTime at = config->ending + config->ending_wait;
+  QuoLabStep step = {
+    .kind = QUO_LAB_SETTLE,
+    .at = at,
+    .ended_at = at,
+    .is_scripted = TRUE,
+    .action = "settle",
+  };
+
+  g_array_append_val (walk->planner->steps, step);
+  walk->has_settled = TRUE;
+}
+
+/* A request that follows a timeout is a retry. */
+static void
+note_request (QuoLabWalk *walk, const QuoEvent *send)
+{
+  if (send->node >= walk->planner->plan.n_nodes && send->cause != QUO_NO_EVENT
+      && quo_trace_kind (walk->trace, send->cause) == QUO_EVENT_TIMEOUT)
+    walk->planner->has_retried = TRUE;
+}
+
+static gboolean
+add_event (QuoLabWalk *walk, const QuoEvent *event)
+{
+  switch ((int) event->kind)
+    {
+    case QUO_EVENT_INVOKE:
+      return quo_lab_walk_add_operation (walk, event);
+    case QUO_EVENT_LINKS:
+      return add_links (walk, event);
+    case QUO_EVENT_ACTION:
+      return add_latency (walk, event);
+    case QUO_EVENT_CRASH:
+      return add_node_fault (walk, event, QUO_LAB_CRASH, "crash");
+    case QUO_EVENT_RESTART:
+      return add_node_fault (walk, event, QUO_LAB_RESTART, "restart");
+    case QUO_EVENT_PAUSE:
+      return add_node_fault (walk, event, QUO_LAB_PAUSE, "pause");
+    case QUO_EVENT_RESUME:
+      return add_node_fault (walk, event, QUO_LAB_RESUME, "resume");
+    case QUO_EVENT_COMMAND:
+    case QUO_EVENT_TIMEOUT:
+      return quo_lab_walk_request_promotion (walk, event);
+    case QUO_EVENT_SEND:
+      note_request (walk, event);
+      return TRUE;
+    case QUO_EVENT_FALLBACK:
+      quo_planner_remark (walk->planner, _ ("A hedged read or a fallback answers a request in the "
+                                            "simulation, but real clients use neither."));
+      walk->planner->plan.is_modelled = FALSE;
+      return TRUE;
+    default:
+      return TRUE;
+    }
+}
+
+gboolean
+quo_planner_add_steps (QuoPlanner *self, QuoTrace *trace)
+{
+  g_autoptr (GHashTable) actions = g_hash_table_new (NULL, NULL);
+  QuoLabWalk walk = { .planner = self, .trace = trace, .actions = actions, .leader = -1 };
+
+  quo_each (QuoAction, action, self->config->actions)
+    g_hash_table_insert (actions, GUINT_TO_POINTER (action->script_index), action);
+  quo_lab_links_init (&walk.links, self->config);
+
+  QuoLabStep first = quo_planner_latency_step (self, &walk.links);
+
+  g_array_append_val (self->steps, first);
+  for (guint32 i = 0; i < quo_trace_length (trace); i++)
+    {
+      QuoEvent event;
+
+      quo_trace_read (trace, i, &event);
+      settle_if_due (&walk, event.time);
+      if (!add_event (&walk, &event) || !quo_lab_walk_follow_role (&walk, &event))
+        return FALSE;
+    }
+  quo_lab_walk_end_promotion (&walk);
+  return TRUE;
+}

@@ -1,0 +1,47 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Queries about the simulation at the current event of a walk through its trace. */
+
+#include "lab/plan-private.h"
+
+#include <glib/gi18n-lib.h>
+
+/* Returns the scripted action that @event is, or NULL. @event may be QUO_NO_EVENT. */
+const QuoAction *
+quo_lab_walk_action (const QuoLabWalk *self, guint32 event)
+{
+  QuoEvent due;
+
+  if (event == QUO_NO_EVENT || quo_trace_kind (self->trace, event) != QUO_EVENT_ACTION)
+    return NULL;
+  quo_trace_read (self->trace, event, &due);
+  return g_hash_table_lookup (self->actions, GUINT_TO_POINTER (due.what));
+}
+
+/* @from and @to are nodes or clients. */
+gboolean
+quo_lab_walk_is_cut (const QuoLabWalk *self, guint from, guint to)
+{
+  return self->network.groups[from] != self->network.groups[to] || self->network.is_cut[from][to];
+}
+
+/* Appends a fault at the time of @event. */
+gboolean
+quo_lab_walk_add_fault (QuoLabWalk *self, const QuoEvent *event, QuoLabStep step)
+{
+  QuoPlanner *planner = self->planner;
+  const QuoAction *action
+    = quo_lab_walk_action (self, event->kind == QUO_EVENT_ACTION ? event->index : event->cause);
+
+  if (planner->steps->len - planner->accesses->len > QUO_LAB_FAULTS_MAX)
+    return quo_planner_refuse (planner,
+                               action != NULL ? quo_planner_action (planner, action->script_index)
+                                              : quo_json_get (planner->root, "chaos"),
+                               _ ("a real run can have at most %u faults and recoveries"),
+                               QUO_LAB_FAULTS_MAX);
+  step.at = step.ended_at = event->time;
+  step.is_scripted = TRUE;
+  g_array_append_val (planner->steps, step);
+  self->has_begun |= step.kind != QUO_LAB_LATENCY;
+  return TRUE;
+}
