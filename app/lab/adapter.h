@@ -75,16 +75,16 @@ typedef struct
   const char *id; /* as in QuoLabDatabase */
 
   /* Returns when the plan's first leader leads and every replica follows it. Calls
-   * quo_cluster_set_version (). No link is cut or delayed yet. */
-  gboolean (*start) (QuoCluster *cluster, GError **error);
+   * quo_lab_cluster_set_version (). No link is cut or delayed yet. */
+  gboolean (*start) (QuoLabCluster *cluster, GError **error);
 
   /* Optional. Frees the adapter's state after the servers were killed, even if start failed. */
-  void (*finish) (QuoCluster *cluster);
+  void (*finish) (QuoLabCluster *cluster);
 
   /* Connects a client of the plan, or QUO_LAB_POLLER. A TCP connection must come from
-   * quo_cluster_connect (). The operation that needed the connection fails if this fails. */
-  gpointer (*connect) (
-      QuoCluster *cluster, int client, guint node, gint64 deadline, GError **error);
+   * quo_lab_cluster_connect (). The operation that needed the connection fails if this fails. */
+  gpointer (
+    *connect) (QuoLabCluster *cluster, int client, guint node, gint64 deadline, GError **error);
 
   /* Closes the connection without waiting for the server, which may be paused. */
   void (*disconnect) (gpointer connection);
@@ -96,12 +96,12 @@ typedef struct
   gboolean (*sample) (gpointer connection, gint64 deadline, QuoLabSample *sample);
 
   /* Returns when the node is the leader and can serve. A failure ends the experiment. */
-  gboolean (*promote) (QuoCluster *cluster, guint node, GError **error);
+  gboolean (*promote) (QuoLabCluster *cluster, guint node, GError **error);
 
   /* Optional. Makes deposed primaries and stray replicas follow the current primary. It is called
    * after a step that restores a link, restarts a node or resumes one, and before SETTLE. It must
-   * skip the nodes for which quo_cluster_is_up () or quo_cluster_is_linked () is FALSE. */
-  gboolean (*rejoin) (QuoCluster *cluster, GError **error);
+   * skip the nodes for which quo_lab_cluster_is_up () or quo_lab_cluster_is_linked () is FALSE. */
+  gboolean (*rejoin) (QuoLabCluster *cluster, GError **error);
 } QuoLabAdapter;
 
 extern const QuoLabAdapter quo_lab_etcd;

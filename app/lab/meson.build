@@ -1,9 +1,34 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+lab_runner_lib = static_library (
+  'quo-lab-runner',
+  'clients.c',
+  'cluster.c',
+  'directory.c',
+  'errors.c',
+  'poller.c',
+  'processes.c',
+  'recorder.c',
+  'relay.c',
+  'runner.c',
+  'sockets.c',
+  'supervisor.c',
+  c_args: '-D_GNU_SOURCE',
+  dependencies: [gio_dep, lab_dep],
+)
+
+lab_runner_dep = declare_dependency (
+  compile_args: '-D_GNU_SOURCE',
+  include_directories: '.',
+  link_with: lab_runner_lib,
+  dependencies: [gio_dep, lab_dep],
+)
+
 lab_program_sources = files (
   '../places.c',
+  'main.c',
 )
-lab_program_args = app_args + ['-D_GNU_SOURCE']
-lab_program_deps = [gio_dep]
+lab_program_args = app_args
+lab_program_deps = [lab_runner_dep]
 
 # Each adapter has the name of its feature option, its client library and its sources.
 lab_adapters = {
@@ -40,3 +65,12 @@ foreach id, adapter : lab_adapters
     lab_program_deps += client_dep
   endif
 endforeach
+
+quorate_lab = executable (
+  'quorate-lab',
+  lab_program_sources,
+  c_args: lab_program_args,
+  dependencies: lab_program_deps,
+  install: true,
+  install_dir: host_dir,
+)

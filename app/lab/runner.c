@@ -1,0 +1,369 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/*
+ * Performs the steps of a plan on a fresh cluster.
+ *
+ * The script keeps its order on a loaded machine. A scripted step starts no earlier than its time,
+ * and only after the scripted operations that preceded it in the simulation have completed. A step
+ * that is late shifts the rest of the schedule, so the later intervals stay.
+ */
+
+#include "runner.h"
+
+#include "clients.h"
+#include "cluster-private.h"
+#include "recorder.h"
+#include "json/members.h"
+
+#include <glib/gi18n.h>
+
+#define CHECK_INTERVAL_US 50000
+#define LATENESS_US_MAX   2000
+
+#define SETTLE_SECONDS  60
+#define RESTART_SECONDS 10
+#define SAMPLE_SECONDS  2
+
+/* The part of the progress that the start of the servers takes. */
+#define START_FRACTION 0.4
+
+typedef struct
+{
+  const QuoLabAdapter *adapter;
+  const QuoLabPlan *plan;
+  guint number;
+  QuoLabCluster *cluster;
+  QuoPoller *poller;
+  QuoClients *clients;
+  gint64 origin; /* the monotonic time that corresponds to time 0 of the schedule */
+  int percent;   /* the progress that was last reported */
+} Runner;
+
+/* The argument of a condition. */
+typedef struct
+{
+  QuoPoller *poller;
+  gint64 since;
+  int node;
+} Question;
+
+static gboolean
+is_operation (const QuoLabStep *step)
+{
+  return step->kind <= QUO_LAB_TRANSACTION;
+}
+
+static gboolean
+has_converged (QuoLabCluster *cluster, gpointer data, GError **error)
+{
+  const Question *question = data;
+
+  return quo_poller_has_converged (question->poller, question->since);
+}
+
+static gboolean
+is_primary (QuoLabCluster *cluster, gpointer data, GError **error)
+{
+  const Question *question = data;
+
+  return quo_poller_find (question->poller, QUO_LAB_ROLE_PRIMARY) == question->node;
+}
+
+static gboolean
+has_target (QuoLabCluster *cluster, gpointer data, GError **error)
+{
+  const Question *question = data;
+  gboolean is_backup = question->node == QUO_LAB_AT_BACKUP;
+
+  return quo_poller_find (question->poller, is_backup ? QUO_LAB_ROLE_BACKUP : QUO_LAB_ROLE_PRIMARY)
+         >= 0;
+}
+
+/* A negative node stands for every running node. */
+static gboolean
+has_responded (QuoLabCluster *cluster, gpointer data, GError **error)
+{
+  const Question *question = data;
+
+  for (guint i = 0; i < quo_lab_cluster_plan (cluster)->n_nodes; i++)
+    if ((question->node < 0 || question->node == (int) i) && quo_lab_cluster_is_up (cluster, i)
+        && !quo_poller_has_sample (question->poller, i, question->since))
+      return FALSE;
+  return TRUE;
+}
+
+/* Waits for a condition that a fault may prevent, so a timeout is not an error. */
+static gboolean
+allow_time (Runner *self, QuoLabCondition condition, int node, guint seconds, GError **error)
+{
+  Question question = { self->poller, g_get_monotonic_time (), node };
+  g_autoptr (GError) failure = NULL;
+
+  if (quo_lab_cluster_wait (self->cluster, condition, &question, seconds, "", &failure)
+      || g_error_matches (failure, G_IO_ERROR, G_IO_ERROR_TIMED_OUT))
+    return TRUE;
+  g_propagate_error (error, g_steal_pointer (&failure));
+  return FALSE;
+}
+
+static gboolean
+settle (Runner *self, GError **error)
+{
+  Question question = { self->poller, g_get_monotonic_time () };
+
+  return quo_lab_cluster_wait (self->cluster, has_converged, &question, SETTLE_SECONDS,
+                               _ ("the replicas to converge"), error);
+}
+
+static void
+report_progress (Runner *self, QuoTime at)
+{
+  double done = MIN ((double) at / (double) MAX (self->plan->until, 1), 1);
+  double fraction = START_FRACTION + (1 - START_FRACTION) * done;
+  int percent = (int) (fraction * 100);
+
+  if (percent >= self->percent + 5)
+    {
+      self->percent = percent;
+      quo_lab_print_progress (self->number, fraction, _ ("Running the script"));
+    }
+}
+
+static gboolean
+wait_for_time (Runner *self, QuoTime at, GError **error)
+{
+  while (quo_lab_cluster_check (self->cluster, error))
+    {
+      gint64 remaining_us = self->origin + at / QUO_MICROSECOND - g_get_monotonic_time ();
+
+      report_progress (self, at - MAX (remaining_us, 0) * QUO_MICROSECOND);
+      if (remaining_us <= 0)
+        return TRUE;
+      g_usleep ((gulong) MIN (remaining_us, CHECK_INTERVAL_US));
+    }
+  return FALSE;
+}
+
+static gboolean
+wait_for_operation (Runner *self, guint step, QuoOperationState state, GError **error)
+{
+  while (
+    !quo_clients_wait (self->clients, step, state, g_get_monotonic_time () + CHECK_INTERVAL_US))
+    if (!quo_lab_cluster_check (self->cluster, error))
+      return FALSE;
+  return TRUE;
+}
+
+/* Waits for the operations that must complete before step @next. The end of the plan and SETTLE
+ * wait for all earlier operations. */
+static gboolean
+wait_for_predecessors (Runner *self, guint next, GError **error)
+{
+  const QuoLabStep *steps = self->plan->steps;
+  gboolean needs_all = next == self->plan->n_steps || steps[next].kind == QUO_LAB_SETTLE;
+
+  for (guint i = 0; i < next; i++)
+    if (is_operation (&steps[i])
+        && (needs_all || (steps[i].is_scripted && steps[i].ended_at <= steps[next].at))
+        && !wait_for_operation (self, i, QUO_OPERATION_COMPLETED, error))
+      return FALSE;
+  return TRUE;
+}
+
+static void
+record_fault (Runner *self, const char *name, int node)
+{
+  QuoJson *event = quo_lab_event_new ("fault");
+
+  quo_json_add_text (event, "f", name);
+  if (node >= 0)
+    quo_json_add_text (event, "node", self->plan->nodes[node]);
+  quo_lab_record_event (event);
+}
+
+static gboolean
+rejoin (Runner *self, GError **error)
+{
+  return self->adapter->rejoin == NULL || self->adapter->rejoin (self->cluster, error);
+}
+
+/* The recorded interval of a cut lies within the real one. */
+static gboolean
+change_links (Runner *self, const QuoLabStep *step, GError **error)
+{
+  QuoLabRelay *relay = quo_lab_cluster_network (self->cluster);
+  guint32 before = quo_lab_relay_cut (relay);
+  QuoJson *event = quo_lab_event_new ("links");
+  QuoJson *links = quo_json_new_array ();
+
+  for (guint from = 0; from < self->plan->n_nodes; from++)
+    for (guint to = 0; to < self->plan->n_nodes; to++)
+      if (step->cut & QUO_LAB_LINK (from, to))
+        {
+          QuoJson *link = quo_json_new_array ();
+
+          quo_json_append (link, quo_json_new_string (self->plan->nodes[from]));
+          quo_json_append (link, quo_json_new_string (self->plan->nodes[to]));
+          quo_json_append (links, link);
+        }
+  quo_json_add_text (event, "f", step->action);
+  quo_json_add (event, "cut", links);
+
+  quo_lab_relay_set_cut (relay, before | step->cut);
+  quo_lab_record_event (event);
+  quo_lab_relay_set_cut (relay, step->cut);
+  return (before & ~step->cut) == 0 || rejoin (self, error);
+}
+
+static void
+change_latency (Runner *self, const QuoLabStep *step)
+{
+  for (guint from = 0; from < self->plan->n_nodes; from++)
+    for (guint to = 0; to < self->plan->n_nodes; to++)
+      quo_lab_relay_set_latency (quo_lab_cluster_network (self->cluster), from, to,
+                                 step->latency[from][to]);
+  if (step != self->plan->steps)
+    record_fault (self, "latency", -1);
+}
+
+static gboolean
+inject_fault (Runner *self, const QuoLabStep *step, GError **error)
+{
+  guint node = (guint) step->node;
+
+  switch (step->kind)
+    {
+    case QUO_LAB_LINKS:
+      return change_links (self, step, error);
+    case QUO_LAB_LATENCY:
+      change_latency (self, step);
+      return TRUE;
+    case QUO_LAB_CRASH:
+      quo_lab_cluster_crash (self->cluster, node);
+      record_fault (self, "crash", step->node);
+      return TRUE;
+    case QUO_LAB_RESTART:
+      record_fault (self, "restart", step->node);
+      return quo_lab_cluster_restart (self->cluster, node, error)
+             && allow_time (self, has_responded, step->node, RESTART_SECONDS, error)
+             && rejoin (self, error);
+    case QUO_LAB_PAUSE:
+      quo_lab_cluster_set_paused (self->cluster, node, TRUE);
+      record_fault (self, "pause", step->node);
+      return TRUE;
+    case QUO_LAB_RESUME:
+      record_fault (self, "resume", step->node);
+      quo_lab_cluster_set_paused (self->cluster, node, FALSE);
+      return rejoin (self, error);
+    case QUO_LAB_PROMOTE:
+      record_fault (self, "promote", step->node);
+      return self->adapter->promote (self->cluster, node, error)
+             && allow_time (self, is_primary, step->node, SAMPLE_SECONDS, error);
+    case QUO_LAB_SETTLE:
+      record_fault (self, "settle", -1);
+      return rejoin (self, error) && settle (self, error);
+    default:
+      g_return_val_if_reached (FALSE);
+    }
+}
+
+/* An operation that is addressed to a role first allows one client timeout for an election. */
+static gboolean
+invoke_scripted (Runner *self, guint index, GError **error)
+{
+  const QuoLabStep *step = &self->plan->steps[index];
+  QuoTime timeout = self->plan->clients[step->client].timeout;
+
+  if (step->node < 0
+      && !allow_time (self, has_target, step->node, (guint) (timeout / QUO_SECOND) + 1, error))
+    return FALSE;
+  quo_clients_submit (self->clients, index);
+  return wait_for_operation (self, index, QUO_OPERATION_INVOKED, error);
+}
+
+static gboolean
+perform_step (Runner *self, guint index, GError **error)
+{
+  const QuoLabStep *step = &self->plan->steps[index];
+  gint64 lateness_us;
+
+  if (!wait_for_time (self, step->at, error))
+    return FALSE;
+  if (is_operation (step) && !step->is_scripted)
+    {
+      quo_clients_submit (self->clients, index);
+      return TRUE;
+    }
+
+  if (!wait_for_predecessors (self, index, error)
+      || !(is_operation (step) ? invoke_scripted (self, index, error)
+                               : inject_fault (self, step, error)))
+    return FALSE;
+  lateness_us = g_get_monotonic_time () - self->origin - step->at / QUO_MICROSECOND;
+  if (lateness_us > LATENESS_US_MAX)
+    self->origin += lateness_us;
+  return TRUE;
+}
+
+static gboolean
+start (Runner *self, GError **error)
+{
+  guint n_nodes = self->plan->n_nodes;
+  g_autofree char *text
+    = g_strdup_printf (ngettext ("Starting %u server", "Starting %u servers", n_nodes), n_nodes);
+
+  quo_lab_print_progress (self->number, 0, text);
+  if (!self->adapter->start (self->cluster, error))
+    return FALSE;
+  self->poller = quo_poller_new (self->adapter, self->cluster);
+  self->clients = quo_clients_new (self->adapter, self->cluster, self->poller);
+  return settle (self, error);
+}
+
+static gboolean
+perform_plan (Runner *self, GError **error)
+{
+  if (self->number == 1)
+    quo_lab_record_header (self->plan, quo_lab_cluster_version (self->cluster));
+  quo_lab_record_start (self->number);
+  self->origin = g_get_monotonic_time ();
+  quo_poller_set_recording (self->poller, TRUE);
+
+  for (guint i = 0; i < self->plan->n_steps; i++)
+    if (!perform_step (self, i, error))
+      return FALSE;
+  return wait_for_time (self, self->plan->until, error)
+         && wait_for_predecessors (self, self->plan->n_steps, error)
+         && allow_time (self, has_responded, -1, SAMPLE_SECONDS, error);
+}
+
+/* Performs and records run @number, counted from 1, in a subdirectory of @directory. If the run
+ * fails, this reports the error and exits. */
+void
+quo_lab_run (const QuoLabAdapter *adapter,
+             const QuoLabPlan *plan,
+             const char *directory,
+             guint number)
+{
+  g_autoptr (GError) error = NULL;
+  Runner self = { adapter, plan, number, quo_lab_cluster_new (plan, directory, &error) };
+  GError *explained;
+
+  if (self.cluster == NULL)
+    quo_lab_exit_with_error (error);
+  if (start (&self, &error))
+    perform_plan (&self, &error);
+  explained = quo_lab_cluster_explain (self.cluster, error);
+  if (explained != NULL)
+    quo_lab_exit_with_error (explained);
+
+  quo_poller_set_recording (self.poller, FALSE);
+  quo_lab_record_event (quo_lab_event_new ("end"));
+  quo_lab_print_progress (number, 1, _ ("Stopping the servers"));
+  quo_clients_free (self.clients);
+  quo_lab_cluster_kill (self.cluster);
+  quo_poller_free (self.poller);
+  if (adapter->finish != NULL)
+    adapter->finish (self.cluster);
+  quo_lab_cluster_free (self.cluster);
+}
