@@ -73,6 +73,9 @@ quorate_cli = executable (
   'cli/sweep.c',
   'cli/test.c',
   'cli/totals.c',
+  'cli/try-list.c',
+  'cli/try-print.c',
+  'cli/try.c',
   'cli/validate.c',
   'cli/views.c',
   'cli/warnings.c',
@@ -80,7 +83,7 @@ quorate_cli = executable (
   'shipped.c',
   app_resources,
   c_args: app_args,
-  dependencies: [advise_dep, explore_dep, diagram_dep, export_dep, gio_dep, input_dep],
+  dependencies: [advise_dep, explore_dep, diagram_dep, export_dep, gio_dep, input_dep, lab_dep],
   install: true,
 )
 

@@ -71,6 +71,8 @@ QuoExit      quo_command_advise   (int                  argc,
                                    char               **argv);
 QuoExit      quo_command_spectrum (int                  argc,
                                    char               **argv);
+QuoExit      quo_command_try      (int                  argc,
+                                   char               **argv);
 
 /* options.c */
 QuoExit      quo_cli_execute      (const QuoCommand    *command,

@@ -254,6 +254,10 @@ offer_argument (Line             *self,
 
   if (strstr (command->arguments, "FILE") != NULL)
     offer_all (self, (const char * const *) scenarios);
+  if (strstr (command->arguments, "EXPERIMENT") != NULL)
+    for (guint i = 0; scenarios != NULL && scenarios[i] != NULL; i++)
+      if (g_str_has_prefix (scenarios[i], "experiments/"))
+        offer (self, strchr (scenarios[i], '/') + 1, NULL);
   if (strstr (command->arguments, "STRATEGY") != NULL)
     offer_advice (self);
   if (strstr (command->arguments, "PROTOCOL") != NULL)

@@ -79,6 +79,11 @@ static const Help pages[] = {
     N_ ("Run the same workload at several consistency levels and compare latency, "
         "availability and staleness."),
     { "spectrum --seeds 2", "spectrum --quorum 3 --seeds 2" } },
+  { "try",
+    N_ ("Run an experiment on a temporary local cluster of PostgreSQL, etcd, Redis or MongoDB, "
+        "and compare the result with the simulation. EXPERIMENT is a bundled name, a scenario "
+        "file or a recording. Without an argument, list the bundled experiments."),
+    { "try", "try postgresql-async-standby --recorded" } },
 };
 
 static const Help *

@@ -55,20 +55,27 @@ quo_cli_was_interrupted (void)
   return g_atomic_int_get (&caught_signal) != 0;
 }
 
-/* Returns @status if no signal was caught. Otherwise it flushes the output and terminates
+/* Returns @status if no signal was caught. Otherwise it prints @message and terminates
  * by that signal, since a shell only aborts its script for a child that does so. */
 QuoExit
-quo_cli_raise_interrupt (QuoExit status)
+quo_cli_exit_interrupted (QuoExit status, const char *message)
 {
   int number = g_atomic_int_get (&caught_signal);
 
   if (number == 0)
     return status;
-  g_printerr ("quorate-cli: %s\n", _ ("interrupted; the result is partial"));
+  g_printerr ("quorate-cli: %s\n", message);
   quo_cli_close (status);
   set_handler (number, SIG_DFL);
   (void) raise (number);
 
   /* Process 1 of a container is immune to the default action. */
   return QUO_EXIT_CUT_SHORT;
+}
+
+/* As quo_cli_exit_interrupted(), for a command that has printed a partial result. */
+QuoExit
+quo_cli_raise_interrupt (QuoExit status)
+{
+  return quo_cli_exit_interrupted (status, _ ("interrupted; the result is partial"));
 }

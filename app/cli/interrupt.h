@@ -10,6 +10,7 @@ G_BEGIN_DECLS
 volatile gint *quo_cli_catch_interrupts (void);
 void quo_cli_release_interrupts (void);
 gboolean quo_cli_was_interrupted (void);
+QuoExit quo_cli_exit_interrupted (QuoExit status, const char *message);
 QuoExit quo_cli_raise_interrupt (QuoExit status);
 
 G_END_DECLS

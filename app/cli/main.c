@@ -44,6 +44,8 @@ static const QuoCommand commands[] = {
     quo_command_advise, QUO_CLI_SCENARIO },
   { "spectrum", "[FILE]", N_("Measure the cost of each consistency level"),
     quo_command_spectrum, 0 },
+  { "try", "[EXPERIMENT]", N_("Run an experiment on a real database"),
+    quo_command_try, QUO_CLI_SCENARIO },
 };
 
 /* Characters, not bytes: there are signs beyond ASCII in it. */

@@ -188,21 +188,28 @@ quo_cli_read_until (const volatile gint *is_cancelled)
   is_over_limit = is_cancelled;
 }
 
-/* A missing file without a folder or an extension may be a misspelt bundled scenario. */
-static QuoLoader *
-open_input (const char   *file,
-            QuoLoadKind   kinds,
-            GError      **error)
+/* Returns the path of @file, which may be the name of a bundled scenario. A missing file without
+ * a folder or an extension is reported as a misspelt name. */
+char *
+quo_cli_find_input (const char  *file,
+                    GError     **error)
 {
   g_autofree char *path = quo_shipped_find (file);
   g_auto (GStrv) names = NULL;
   const char *nearest;
 
-  if (!(kinds & QUO_INPUT_SCENARIO) || g_str_equal (path, "-") || strpbrk (path, "/.") != NULL
+  if (g_str_equal (path, "-") || strpbrk (path, "/.") != NULL
       || g_file_test (path, G_FILE_TEST_EXISTS))
-    return quo_loader_open (path, &options, error);
+    return g_steal_pointer (&path);
 
   names = quo_shipped_names (NULL);
+  for (guint i = 0; names != NULL && names[i] != NULL; i++)
+    {
+      const char *slash = strrchr (names[i], '/');
+
+      if (slash != NULL)
+        memmove (names[i], slash + 1, strlen (slash));
+    }
   nearest = names != NULL ? quo_nearest_name (file, (const char * const *) names) : NULL;
   if (nearest != NULL)
     g_set_error (error, G_IO_ERROR, G_IO_ERROR_NOT_FOUND,
@@ -212,6 +219,17 @@ open_input (const char   *file,
                  _("%s: no such file or bundled scenario"), file);
 
   return NULL;
+}
+
+static QuoLoader *
+open_input (const char   *file,
+            QuoLoadKind   kinds,
+            GError      **error)
+{
+  g_autofree char *path = kinds & QUO_INPUT_SCENARIO ? quo_cli_find_input (file, error)
+                                                     : quo_shipped_find (file);
+
+  return path != NULL ? quo_loader_open (path, &options, error) : NULL;
 }
 
 /**

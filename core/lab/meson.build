@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 lab_lib = static_library (
   'quo-lab',
+  'anomalies.c',
   'databases.c',
   'plan-latency.c',
   'plan-leaders.c',
@@ -12,7 +13,12 @@ lab_lib = static_library (
   'plan-walk.c',
   'plan.c',
   'planner.c',
-  c_args: include_args['lab'],
+  'process.c',
+  'responses.c',
+  'result.c',
+  'session.c',
+  'summary.c',
+  c_args: [include_args['lab'], '-DQUO_LAB_PATH="@0@"'.format (host_dir / 'quorate-lab')],
   dependencies: [run_dep],
   implicit_include_directories: false,
 )

@@ -7,7 +7,7 @@
  */
 
 #include "lab/databases.h"
-#include "scenario/scenario.h"
+#include "lab/session-error.h"
 
 #include <gio/gio.h>
 
@@ -16,19 +16,8 @@ G_BEGIN_DECLS
 #define QUO_LAB_RUNS_MAX         100
 #define QUO_LAB_RECORDING_SUFFIX ".recording.jsonl"
 
-#define QUO_LAB_SESSION_ERROR (quo_lab_session_error_quark ())
-
-typedef enum
-{
-  QUO_LAB_SESSION_ERROR_NO_SERVER, /* a server program is not installed */
-  QUO_LAB_SESSION_ERROR_NO_CLIENT, /* this build lacks quorate-lab or the client library */
-  QUO_LAB_SESSION_ERROR_FAILED
-} QuoLabSessionError;
-
 /* @fraction covers all runs, from 0 to 1. The function is called in the recording thread. */
 typedef void (*QuoLabProgressFunc) (double fraction, const char *text, gpointer user_data);
-
-GQuark quo_lab_session_error_quark (void);
 
 gboolean quo_lab_check_installed (const QuoLabDatabase *database, GError **error);
 
@@ -39,8 +28,6 @@ GBytes *quo_lab_record (QuoScenario *scenario,
                         GCancellable *cancellable,
                         GError **error);
 
-/* @scenario_folder is the folder of the bundled scenarios, which contains "experiments". Returns
- * the path of the recording, or NULL unless @scenario equals a bundled experiment. */
 char *quo_lab_bundled_recording (const char *scenario_folder, QuoScenario *scenario);
 
 G_END_DECLS

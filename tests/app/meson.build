@@ -98,6 +98,18 @@ foreach name : ['animation', 'completion'] + (cmark.found () ? ['manual'] : [])
   )
 endforeach
 
+if host_machine.system () == 'linux'
+  test (
+    'try',
+    find_program ('test-try.py'),
+    suite: 'app',
+    env: cli_env,
+    depends: quorate_cli,
+    protocol: 'tap',
+    timeout: test_timeout,
+  )
+endif
+
 if has_host
   test (
     'maelstrom',

@@ -10,6 +10,7 @@ endif
 
 real_tests = [
   'recipes',
+  'experiments',
 ]
 foreach name : real_tests
   test (

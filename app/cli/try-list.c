@@ -1,0 +1,141 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Lists the bundled experiments, and says which databases can run them. */
+
+#include "try-print.h"
+
+#include "base/each.h"
+#include "json.h"
+#include "lab/session.h"
+
+#include <string.h>
+
+#define FOLDER "experiments/"
+
+typedef struct
+{
+  char *name;
+  QuoScenario *scenario;
+  QuoLabExperiment experiment;
+} Entry;
+
+static void
+entry_clear (gpointer data)
+{
+  Entry *entry = data;
+
+  g_free (entry->name);
+  quo_scenario_unref (entry->scenario);
+}
+
+static GArray *
+load_entries (GError **error)
+{
+  g_auto (GStrv) names = quo_shipped_names (error);
+  g_autoptr (GArray) entries = g_array_new (FALSE, FALSE, sizeof (Entry));
+
+  if (names == NULL)
+    return NULL;
+  g_array_set_clear_func (entries, entry_clear);
+  for (guint i = 0; names[i] != NULL; i++)
+    {
+      if (!g_str_has_prefix (names[i], FOLDER))
+        continue;
+
+      g_autofree char *file = g_strconcat ("scenarios/", names[i], QUO_SCENARIO_SUFFIX, NULL);
+      g_autofree char *path = quo_shipped_path (file);
+      g_autoptr (QuoScenario) scenario = quo_load_scenario (path, error);
+      Entry entry;
+
+      if (scenario == NULL)
+        return NULL;
+      if (!quo_lab_experiment_of (scenario, &entry.experiment))
+        continue;
+      entry.name = g_strdup (names[i] + strlen (FOLDER));
+      entry.scenario = g_steal_pointer (&scenario);
+      g_array_append_val (entries, entry);
+    }
+
+  return g_steal_pointer (&entries);
+}
+
+static void
+print_database (const QuoLabDatabase *database, const GError *problem, GArray *entries)
+{
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+  g_auto (GStrv) cells = NULL;
+
+  if (problem == NULL)
+    quo_cli_line (_ ("%s is installed."), database->name);
+  else
+    {
+      g_autofree char *plain = quo_cli_plain (problem->message);
+
+      if (strstr (plain, database->name) == NULL)
+        quo_cli_line ("%s", database->name);
+      quo_cli_wrap (plain, 0);
+    }
+  quo_each (const Entry, entry, entries)
+    if (entry->experiment.database == database)
+      g_strv_builder_add_many (builder, entry->name, quo_scenario_title (entry->scenario), NULL);
+  cells = g_strv_builder_end (builder);
+  quo_cli_table (cells, 2, 2, 2);
+  quo_cli_line ("%s", "");
+}
+
+static void
+add_database (JsonBuilder *json,
+              const QuoLabDatabase *database,
+              const GError *problem,
+              GArray *entries)
+{
+  json_builder_begin_object (json);
+  quo_cli_json_text (json, "id", database->id);
+  quo_cli_json_text (json, "name", database->name);
+  quo_cli_json_text (json, "package", database->package);
+  quo_cli_json_bool (json, "available", problem == NULL);
+  quo_cli_json_text (json, "message", problem != NULL ? problem->message : "");
+  quo_cli_json_begin_array (json, "experiments");
+  quo_each (const Entry, entry, entries)
+    if (entry->experiment.database == database)
+      {
+        json_builder_begin_object (json);
+        quo_cli_json_text (json, "name", entry->name);
+        quo_cli_json_text (json, "title", quo_scenario_title (entry->scenario));
+        quo_cli_json_text (json, "anomaly", quo_lab_anomaly_id (entry->experiment.anomaly));
+        json_builder_end_object (json);
+      }
+  json_builder_end_array (json);
+  json_builder_end_object (json);
+}
+
+QuoExit
+quo_cli_list_experiments (gboolean is_json)
+{
+  g_autoptr (GError) error = NULL;
+  g_autoptr (GArray) entries = load_entries (&error);
+  g_autoptr (JsonBuilder) json = NULL;
+
+  if (entries == NULL)
+    return quo_cli_fail (error);
+  json = is_json ? quo_cli_json_new_list ("databases") : NULL;
+  for (guint kind = 0; kind < QUO_LAB_N_DATABASES; kind++)
+    {
+      const QuoLabDatabase *database = quo_lab_database (kind);
+      g_autoptr (GError) problem = NULL;
+
+      quo_lab_check_installed (database, &problem);
+      if (is_json)
+        add_database (json, database, problem, entries);
+      else
+        print_database (database, problem, entries);
+    }
+  if (is_json)
+    quo_cli_json_print_list (json);
+  else
+    quo_cli_wrap (_ ("Run an experiment with “quorate-cli try NAME”. Add --recorded to see its "
+                     "bundled recording, which needs no server."),
+                  0);
+
+  return QUO_EXIT_OK;
+}

@@ -1,0 +1,189 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "try-print.h"
+
+#include "base/each.h"
+#include "json.h"
+
+/* The text report lists this many alerts for each run. */
+#define LISTED_MAX 10
+
+static void
+print_paragraph (const char *text, guint indent)
+{
+  g_autofree char *plain = quo_cli_plain (text);
+
+  quo_cli_wrap (plain, indent);
+}
+
+static void
+print_setup (const QuoLabSummary *summary)
+{
+  quo_cli_line ("%s", "");
+  if (*quo_scenario_title (summary->scenario) != '\0')
+    quo_cli_line (_ ("Experiment: %s"), quo_scenario_title (summary->scenario));
+  quo_cli_line (_ ("Model checked: %s"), quo_model_spec (summary->model)->id);
+  quo_cli_line ("%s", _ ("Settings:"));
+  for (guint i = 0; i < summary->settings->len; i += 2)
+    quo_cli_line ("  %s = %s", (char *) summary->settings->pdata[i],
+                  (char *) summary->settings->pdata[i + 1]);
+  if (summary->remarks->len > 0)
+    quo_cli_line ("%s", _ ("Remarks:"));
+  quo_each_pointer (const char, remark, summary->remarks)
+    print_paragraph (remark, 2);
+}
+
+static void
+print_responses (const GPtrArray *responses)
+{
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
+  g_auto (GStrv) cells = NULL;
+
+  g_strv_builder_add_many (builder, "", _ ("client"), _ ("request"), _ ("real"), _ ("simulated"),
+                           NULL);
+  quo_each_pointer (const QuoLabResponse, response, responses)
+    g_strv_builder_add_many (builder, response->is_same ? " " : "≠", response->client,
+                             response->request, response->real, response->simulated, NULL);
+  cells = g_strv_builder_end (builder);
+  quo_cli_table (cells, 5, 5, 1);
+}
+
+static gboolean
+has_same_responses (const QuoLabResult *a, const QuoLabResult *b)
+{
+  if (a->responses->len != b->responses->len)
+    return FALSE;
+  for (guint i = 0; i < a->responses->len; i++)
+    {
+      const QuoLabResponse *x = a->responses->pdata[i];
+      const QuoLabResponse *y = b->responses->pdata[i];
+
+      if (!g_str_equal (x->request, y->request) || !g_str_equal (x->real, y->real))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
+static void
+print_run (const QuoLabSummary *summary, guint nth)
+{
+  const QuoLabResult *result = summary->runs->pdata[nth];
+  guint n_alerts = result->alerts->len;
+  guint first = 0;
+
+  quo_cli_line ("%s", "");
+  quo_cli_line (_ ("Run %u: %s"), nth + 1, result->title);
+  if (*result->detail != '\0')
+    print_paragraph (result->detail, 4);
+  for (guint i = 0; i < MIN (n_alerts, LISTED_MAX); i++)
+    {
+      g_autofree char *line = g_strdup_printf (_ ("Alert: %s"), (char *) result->alerts->pdata[i]);
+
+      print_paragraph (line, 4);
+    }
+  if (n_alerts > LISTED_MAX)
+    quo_cli_line (g_dngettext (GETTEXT_PACKAGE, "    … and %u more alert",
+                               "    … and %u more alerts", n_alerts - LISTED_MAX),
+                  n_alerts - LISTED_MAX);
+  if (result->responses->len == 0)
+    return;
+
+  while (!has_same_responses (summary->runs->pdata[first], result))
+    first++;
+  if (first < nth)
+    quo_cli_line (_ ("    The responses are the same as in run %u."), first + 1);
+  else
+    print_responses (result->responses);
+}
+
+void
+quo_cli_print_trial (const QuoLabSummary *summary, gboolean is_recorded)
+{
+  quo_cli_line ("%s", summary->headline);
+  if (is_recorded)
+    quo_cli_line ("%s %s", summary->provenance, _ ("No server was started."));
+  print_paragraph (summary->prediction, 0);
+  if (summary->simulation->finding == QUO_LAB_INCONCLUSIVE)
+    print_paragraph (summary->simulation->detail, 2);
+  print_setup (summary);
+  for (guint i = 0; i < summary->runs->len; i++)
+    print_run (summary, i);
+}
+
+static void
+add_sentences (JsonBuilder *json, const char *name, const GPtrArray *sentences)
+{
+  quo_cli_json_begin_array (json, name);
+  quo_each_pointer (const char, sentence, sentences)
+    json_builder_add_string_value (json, sentence);
+  json_builder_end_array (json);
+}
+
+static void
+add_result (JsonBuilder *json, const QuoLabResult *result)
+{
+  quo_cli_json_text (json, "result", quo_lab_finding_ids[result->finding]);
+  quo_cli_json_text (json, "verdict", quo_verdict_ids[result->verdict->kind]);
+  quo_cli_json_text (json, "message", result->detail);
+  add_sentences (json, "alerts", result->alerts);
+}
+
+static void
+add_runs (JsonBuilder *json, const GPtrArray *runs)
+{
+  quo_cli_json_begin_array (json, "runs");
+  for (guint i = 0; i < runs->len; i++)
+    {
+      const QuoLabResult *result = runs->pdata[i];
+
+      json_builder_begin_object (json);
+      quo_cli_json_int (json, "run", i + 1);
+      add_result (json, result);
+      quo_cli_json_begin_array (json, "responses");
+      quo_each_pointer (const QuoLabResponse, response, result->responses)
+        {
+          json_builder_begin_object (json);
+          quo_cli_json_text (json, "client", response->client);
+          quo_cli_json_text (json, "request", response->request);
+          quo_cli_json_text (json, "real", response->real);
+          quo_cli_json_text (json, "simulated", response->simulated);
+          quo_cli_json_bool (json, "same", response->is_same);
+          json_builder_end_object (json);
+        }
+      json_builder_end_array (json);
+      json_builder_end_object (json);
+    }
+  json_builder_end_array (json);
+}
+
+void
+quo_cli_print_trial_json (const QuoLabSummary *summary, gboolean is_recorded)
+{
+  g_autoptr (JsonBuilder) json = json_builder_new ();
+
+  json_builder_begin_object (json);
+  quo_cli_json_text (json, "title", quo_scenario_title (summary->scenario));
+  quo_cli_json_text (json, "conclusion", summary->headline);
+  quo_cli_json_text (json, "database", summary->database);
+  quo_cli_json_text (json, "version", summary->version);
+  quo_cli_json_text (json, "recorded", summary->recorded);
+  quo_cli_json_bool (json, "from-recording", is_recorded);
+  quo_cli_json_text (json, "anomaly", summary->anomaly);
+  quo_cli_json_text (json, "model", quo_model_spec (summary->model)->id);
+  for (guint i = 0; i < QUO_LAB_N_FINDINGS; i++)
+    quo_cli_json_int (json, quo_lab_finding_ids[i], summary->counts[i]);
+  quo_cli_json_text (json, "agreement", quo_lab_agreement_ids[summary->agreement]);
+  quo_cli_json_begin_object (json, "simulation");
+  add_result (json, summary->simulation);
+  json_builder_end_object (json);
+  quo_cli_json_begin_object (json, "settings");
+  for (guint i = 0; i < summary->settings->len; i += 2)
+    quo_cli_json_text (json, summary->settings->pdata[i], summary->settings->pdata[i + 1]);
+  json_builder_end_object (json);
+  add_sentences (json, "remarks", summary->remarks);
+  add_runs (json, summary->runs);
+  quo_cli_json_warnings (json);
+  json_builder_end_object (json);
+  quo_cli_json_print (json);
+}

@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* What a history must contain to show each anomaly. */
+
+#include "check/verdict.h"
+#include "lab/databases.h"
+
+G_BEGIN_DECLS
+
+gboolean
+quo_lab_is_anomaly (QuoHistory *history, const QuoVerdict *violation, QuoLabAnomaly anomaly);
+const char *quo_lab_find_vacuity (QuoHistory *history, const QuoLabExperiment *experiment);
+gboolean quo_lab_lost_conflict (QuoHistory *history, guint32 operation);
+
+G_END_DECLS

@@ -1,0 +1,197 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "lab/anomalies-private.h"
+
+#include "base/each.h"
+
+#include <glib/gi18n-lib.h>
+
+/* A read or a write, on its own or within a transaction. */
+typedef struct
+{
+  guint32 operation;
+  gboolean is_write;
+  QuoValue key;
+  QuoValue value;
+} Access;
+
+static void
+add_access (GArray *all, guint32 operation, guint8 kind, QuoValue key, QuoValue in, QuoValue out)
+{
+  gboolean is_write = kind != QUO_OPERATION_READ;
+  Access access = { operation, is_write, key, is_write ? in : out };
+
+  g_array_append_val (all, access);
+}
+
+static GArray *
+list_accesses (QuoHistory *history)
+{
+  const QuoOperations *o = quo_history_operations (history);
+  const QuoParts *p = quo_history_parts (history);
+  GArray *all = g_array_new (FALSE, FALSE, sizeof (Access));
+
+  for (guint32 i = 0; i < o->n; i++)
+    if (o->kind[i] != QUO_OPERATION_TRANSACTION)
+      add_access (all, i, o->kind[i], o->key[i], o->argument[i], o->result[i]);
+    else
+      for (guint32 k = o->first_part[i]; k < o->first_part[i] + o->n_parts[i]; k++)
+        add_access (all, i, p->kind[k], p->key[k], p->argument[k], p->result[k]);
+
+  return all;
+}
+
+static gboolean
+is_acknowledged_write (const QuoOperations *o, const Access *access)
+{
+  return access->is_write && o->outcome[access->operation] == QUO_OUTCOME_OK;
+}
+
+static gboolean
+is_later_read (const QuoOperations *o, const Access *read, const Access *write)
+{
+  return !read->is_write && read->key == write->key && o->outcome[read->operation] == QUO_OUTCOME_OK
+         && o->end[write->operation] < o->call[read->operation];
+}
+
+/* Whether @value can be that of @write, or that of a write that was ordered after it. */
+static gboolean
+can_follow (const QuoOperations *o, GArray *all, const Access *write, QuoValue value)
+{
+  quo_each (const Access, other, all)
+    if (other->is_write && other->key == write->key && other->value == value
+        && o->outcome[other->operation] != QUO_OUTCOME_REFUSED
+        && o->end[other->operation] >= o->call[write->operation])
+      return TRUE;
+
+  return FALSE;
+}
+
+/* A write is lost if a later read misses it and no subsequent read returns it. A read that
+ * misses it only temporarily is stale. */
+static gboolean
+is_lost (const QuoOperations *o, GArray *all, const Access *write)
+{
+  gboolean is_missing = FALSE;
+
+  quo_each (const Access, read, all)
+    if (is_later_read (o, read, write))
+      is_missing
+        = read->value != write->value && (is_missing || !can_follow (o, all, write, read->value));
+
+  return is_missing;
+}
+
+static gboolean
+has_lost_write (QuoHistory *history)
+{
+  const QuoOperations *o = quo_history_operations (history);
+  g_autoptr (GArray) all = list_accesses (history);
+
+  quo_each (const Access, write, all)
+    if (is_acknowledged_write (o, write) && is_lost (o, all, write))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Whether the @violation is an instance of @anomaly, since a model forbids several anomalies. */
+gboolean
+quo_lab_is_anomaly (QuoHistory *history, const QuoVerdict *violation, QuoLabAnomaly anomaly)
+{
+  const char *id = violation->anomaly != NULL ? violation->anomaly : "";
+
+  switch (anomaly)
+    {
+    case QUO_LAB_LOST_WRITE:
+      return has_lost_write (history);
+    case QUO_LAB_LOST_UPDATE:
+      return g_str_equal (id, "lost-update");
+    case QUO_LAB_WRITE_SKEW:
+      return g_str_has_prefix (id, "G2-item");
+    case QUO_LAB_STALE_READ:
+    default:
+      return violation->reason != QUO_REASON_THIN_AIR && violation->reason != QUO_REASON_FUTURE_READ
+             && violation->reason != QUO_REASON_DIRTY_READ;
+    }
+}
+
+static gboolean
+reads_after_write (QuoHistory *history, gboolean needs_same_client)
+{
+  const QuoOperations *o = quo_history_operations (history);
+  g_autoptr (GArray) all = list_accesses (history);
+
+  quo_each (const Access, write, all)
+    quo_each (const Access, read, all)
+      if (is_acknowledged_write (o, write) && is_later_read (o, read, write)
+          && (!needs_same_client || o->process[read->operation] == o->process[write->operation]))
+        return TRUE;
+
+  return FALSE;
+}
+
+/* Whether the transaction @operation overlaps a committed transaction that writes one of its
+ * keys. */
+static gboolean
+has_conflict (const QuoOperations *o, GArray *all, guint32 operation)
+{
+  if (o->kind[operation] != QUO_OPERATION_TRANSACTION)
+    return FALSE;
+
+  quo_each (const Access, own, all)
+    if (own->operation == operation)
+      quo_each (const Access, other, all)
+        if (other->operation != operation && other->key == own->key
+            && is_acknowledged_write (o, other) && o->call[other->operation] < o->end[operation]
+            && o->call[operation] < o->end[other->operation])
+          return TRUE;
+
+  return FALSE;
+}
+
+/* Whether @operation is a transaction that aborted while a conflicting one committed. That is how
+ * a database prevents an anomaly, so it does not count as a failure of the experiment. */
+gboolean
+quo_lab_lost_conflict (QuoHistory *history, guint32 operation)
+{
+  const QuoOperations *o = quo_history_operations (history);
+  g_autoptr (GArray) all = NULL;
+
+  if (o->outcome[operation] != QUO_OUTCOME_REFUSED)
+    return FALSE;
+  all = list_accesses (history);
+
+  return has_conflict (o, all, operation);
+}
+
+static gboolean
+has_decided_conflict (QuoHistory *history)
+{
+  const QuoOperations *o = quo_history_operations (history);
+  g_autoptr (GArray) all = list_accesses (history);
+
+  for (guint32 i = 0; i < o->n; i++)
+    if (o->outcome[i] != QUO_OUTCOME_UNKNOWN && has_conflict (o, all, i))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Returns a sentence if @history could not have shown the anomaly, and otherwise NULL. */
+const char *
+quo_lab_find_vacuity (QuoHistory *history, const QuoLabExperiment *experiment)
+{
+  if (experiment->anomaly == QUO_LAB_LOST_UPDATE || experiment->anomaly == QUO_LAB_WRITE_SKEW)
+    return has_decided_conflict (history)
+             ? NULL
+             : _ ("No transaction finished concurrently with a conflicting commit");
+  if (experiment->model == QUO_MODEL_READ_YOUR_WRITES)
+    return reads_after_write (history, TRUE)
+             ? NULL
+             : _ ("No client read a key after its own write to that key was acknowledged");
+
+  return reads_after_write (history, FALSE)
+           ? NULL
+           : _ ("No read of a key succeeded after a write to that key was acknowledged");
+}

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* Compares the responses of a real run with those of the simulation. */
+
+#include "history/history.h"
+
+G_BEGIN_DECLS
+
+GPtrArray *quo_lab_responses_new (QuoHistory *real, QuoHistory *simulated);
+char *quo_lab_find_shortfall (QuoHistory *real, QuoHistory *simulated);
+
+G_END_DECLS

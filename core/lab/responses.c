@@ -1,0 +1,203 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "lab/responses-private.h"
+
+#include "base/error.h"
+#include "lab/anomalies-private.h"
+#include "lab/summary.h"
+
+#include <glib/gi18n-lib.h>
+
+static void
+append_access (QuoHistory *history, guint8 kind, QuoValue key, QuoValue argument, GString *out)
+{
+  g_string_append_printf (out, "%s%s ", out->len > 0 ? "; " : "", quo_operation_ids[kind]);
+  quo_history_describe_value (history, key, out);
+  if (kind == QUO_OPERATION_READ)
+    return;
+  g_string_append (out, " := ");
+  quo_history_describe_value (history, argument, out);
+}
+
+static char *
+describe_request (QuoHistory *history, guint32 i)
+{
+  const QuoOperations *o = quo_history_operations (history);
+  const QuoParts *p = quo_history_parts (history);
+  g_autoptr (GString) out = g_string_new (NULL);
+
+  if (o->kind[i] != QUO_OPERATION_TRANSACTION)
+    append_access (history, o->kind[i], o->key[i], o->argument[i], out);
+  else
+    for (guint32 k = o->first_part[i]; k < o->first_part[i] + o->n_parts[i]; k++)
+      append_access (history, p->kind[k], p->key[k], p->argument[k], out);
+
+  return quo_shorten_text (out->str, QUO_SHOWN_VALUE);
+}
+
+static char *
+describe_response (QuoHistory *history, guint32 i)
+{
+  if (i == QUO_NO_OPERATION)
+    return g_strdup (_ ("not sent"));
+
+  const QuoOperations *o = quo_history_operations (history);
+  const QuoParts *p = quo_history_parts (history);
+  gboolean is_transaction = o->kind[i] == QUO_OPERATION_TRANSACTION;
+  g_autoptr (GString) out = g_string_new (NULL);
+
+  /* A read has no effect, so it makes no difference whether its failure is definite. */
+  if (o->outcome[i] == QUO_OUTCOME_UNKNOWN && o->kind[i] != QUO_OPERATION_READ)
+    return g_strdup (_ ("indeterminate"));
+  if (o->outcome[i] != QUO_OUTCOME_OK)
+    return g_strdup (_ ("failed"));
+
+  if (o->kind[i] == QUO_OPERATION_READ)
+    quo_history_describe_value (history, o->result[i], out);
+  else
+    g_string_append (out, is_transaction ? _ ("committed") : _ ("ok"));
+  for (guint32 k = 0; is_transaction && k < o->n_parts[i]; k++)
+    if (p->kind[o->first_part[i] + k] == QUO_OPERATION_READ)
+      {
+        g_string_append (out, ", ");
+        quo_history_describe_value (history, p->key[o->first_part[i] + k], out);
+        g_string_append (out, " → ");
+        quo_history_describe_value (history, p->result[o->first_part[i] + k], out);
+      }
+
+  return quo_shorten_text (out->str, QUO_SHOWN_VALUE);
+}
+
+static const char *
+client_of (QuoHistory *history, guint32 i)
+{
+  return quo_history_process_label (history, quo_history_operations (history)->process[i]);
+}
+
+static gboolean
+is_short (QuoHistory *real, QuoHistory *simulated)
+{
+  return quo_history_operations (real)->n <= QUO_LAB_RESPONSES_MAX
+         && quo_history_operations (simulated)->n <= QUO_LAB_RESPONSES_MAX;
+}
+
+/* Returns the first real operation with the client and the request of the simulated operation @i
+ * that is not yet in the set @taken, and adds it to that set. */
+static guint32
+take_match (QuoHistory *real, QuoHistory *simulated, guint32 i, guint32 *taken)
+{
+  g_autofree char *wanted = describe_request (simulated, i);
+
+  G_STATIC_ASSERT (QUO_LAB_RESPONSES_MAX <= 32);
+  for (guint32 k = 0; k < quo_history_operations (real)->n; k++)
+    {
+      g_autofree char *request = describe_request (real, k);
+
+      if ((*taken & (1U << k)) == 0 && g_str_equal (request, wanted)
+          && g_str_equal (client_of (real, k), client_of (simulated, i)))
+        {
+          *taken |= 1U << k;
+          return k;
+        }
+    }
+
+  return QUO_NO_OPERATION;
+}
+
+static void
+response_free (gpointer data)
+{
+  QuoLabResponse *self = data;
+
+  g_free (self->client);
+  g_free (self->request);
+  g_free (self->real);
+  g_free (self->simulated);
+  g_free (self);
+}
+
+static QuoLabResponse *
+response_new (QuoHistory *real, guint32 k, QuoHistory *simulated, guint32 i)
+{
+  QuoLabResponse *self = g_new0 (QuoLabResponse, 1);
+  gboolean is_simulated = i != QUO_NO_OPERATION;
+
+  self->client = g_strdup (is_simulated ? client_of (simulated, i) : client_of (real, k));
+  self->request = is_simulated ? describe_request (simulated, i) : describe_request (real, k);
+  self->real = describe_response (real, k);
+  self->simulated = describe_response (simulated, i);
+  self->is_same = g_str_equal (self->real, self->simulated);
+
+  return self;
+}
+
+/* Returns QuoLabResponse items in the order of the simulation; none for a long history. */
+GPtrArray *
+quo_lab_responses_new (QuoHistory *real, QuoHistory *simulated)
+{
+  GPtrArray *responses = g_ptr_array_new_with_free_func (response_free);
+  guint32 taken = 0;
+
+  if (simulated == NULL || !is_short (real, simulated))
+    return responses;
+  for (guint32 i = 0; i < quo_history_operations (simulated)->n; i++)
+    g_ptr_array_add (responses,
+                     response_new (real, take_match (real, simulated, i, &taken), simulated, i));
+  for (guint32 k = 0; k < quo_history_operations (real)->n; k++)
+    if ((taken & (1U << k)) == 0)
+      g_ptr_array_add (responses, response_new (real, k, simulated, QUO_NO_OPERATION));
+
+  return responses;
+}
+
+static gboolean
+was_served (QuoHistory *history, guint32 i)
+{
+  return i != QUO_NO_OPERATION
+         && (quo_history_operations (history)->outcome[i] == QUO_OUTCOME_OK
+             || quo_lab_lost_conflict (history, i));
+}
+
+static guint
+count_served (QuoHistory *history, guint kind)
+{
+  const QuoOperations *o = quo_history_operations (history);
+  guint n = 0;
+
+  for (guint32 i = 0; i < o->n; i++)
+    n += o->kind[i] == kind && was_served (history, i);
+
+  return n;
+}
+
+/* Returns a sentence if the servers failed operations that they served in the simulation, and
+ * otherwise NULL. A short script needs each of its operations. A long history needs half of those
+ * of each kind, because the outcome of an operation near a fault depends on timing. */
+char *
+quo_lab_find_shortfall (QuoHistory *real, QuoHistory *simulated)
+{
+  guint32 taken = 0;
+
+  if (!is_short (real, simulated))
+    {
+      for (guint kind = 0; kind < QUO_N_OPERATION_KINDS; kind++)
+        if (2 * count_served (real, kind) < count_served (simulated, kind))
+          return g_strdup_printf (_ ("Too few operations of the type “%s” succeeded: %u, compared "
+                                     "with %u in the simulation"),
+                                  quo_operation_ids[kind], count_served (real, kind),
+                                  count_served (simulated, kind));
+      return NULL;
+    }
+
+  for (guint32 i = 0; i < quo_history_operations (simulated)->n; i++)
+    if (!was_served (real, take_match (real, simulated, i, &taken)) && was_served (simulated, i))
+      {
+        g_autofree char *request = describe_request (simulated, i);
+
+        return g_strdup_printf (_ ("The operation “%s” of %s was served in the simulation, but "
+                                   "did not succeed in this run"),
+                                request, client_of (simulated, i));
+      }
+
+  return NULL;
+}

@@ -1,0 +1,116 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "lab/result-private.h"
+
+#include "base/each.h"
+#include "lab/anomalies-private.h"
+#include "lab/responses-private.h"
+
+#include <glib/gi18n-lib.h>
+
+static const char *const titles[][2] = {
+  [QUO_LAB_STALE_READ] = { N_ ("Stale read seen"), N_ ("Stale read not seen") },
+  [QUO_LAB_LOST_WRITE] = { N_ ("Lost write seen"), N_ ("Lost write not seen") },
+  [QUO_LAB_LOST_UPDATE] = { N_ ("Lost update seen"), N_ ("Lost update not seen") },
+  [QUO_LAB_WRITE_SKEW] = { N_ ("Write skew seen"), N_ ("Write skew not seen") },
+};
+
+static char *
+describe_lag_alert (QuoRun *run, const QuoLagAlert *alert, QuoTime threshold)
+{
+  char buffer[32];
+  const char *node = quo_trace_label (quo_run_trace (run), alert->node, buffer);
+  g_autofree char *limit = quo_time_format_short (threshold, 4);
+  g_autofree char *from = quo_time_format_short (alert->spell.from, 4);
+
+  return g_strdup_printf (_ ("The replication lag of %s exceeded %s at %s"), node, limit, from);
+}
+
+static GPtrArray *
+list_alerts (QuoRun *run, QuoTime threshold)
+{
+  GPtrArray *sentences = g_ptr_array_new_with_free_func (g_free);
+  QuoMonitor *monitor = quo_run_monitor (run);
+  QuoUnchecked unchecked;
+
+  if (monitor == NULL)
+    return sentences;
+
+  g_autoptr (GArray) safety = quo_monitor_safety_alerts (monitor, threshold, &unchecked);
+  g_autoptr (GArray) lag = quo_monitor_alerts (monitor, threshold);
+
+  quo_each (const QuoSafetyAlert, alert, safety)
+    g_ptr_array_add (sentences, quo_monitor_describe (monitor, alert));
+  quo_each (const QuoLagAlert, alert, lag)
+    g_ptr_array_add (sentences, describe_lag_alert (run, alert, threshold));
+
+  return sentences;
+}
+
+/* Returns why the run is no evidence against the anomaly, or NULL if it is. */
+static char *
+find_doubt (const QuoLabResult *self,
+            gboolean is_interrupted,
+            QuoHistory *simulated,
+            const QuoLabExperiment *experiment)
+{
+  QuoHistory *history = quo_run_history (self->run);
+  char *shortfall;
+
+  if (self->verdict->kind == QUO_VERDICT_VIOLATED)
+    return g_strdup_printf (_ ("The check found a different anomaly. %s"), self->verdict->sentence);
+  if (is_interrupted)
+    return g_strdup (_ ("The run was interrupted"));
+  if (self->verdict->kind == QUO_VERDICT_UNDECIDED)
+    return g_strdup (self->verdict->sentence);
+  shortfall = simulated != NULL ? quo_lab_find_shortfall (history, simulated) : NULL;
+
+  return shortfall != NULL ? shortfall : g_strdup (quo_lab_find_vacuity (history, experiment));
+}
+
+/* Takes @run. @simulation is the simulated run of the same scenario, and may be @run itself. */
+QuoLabResult *
+quo_lab_result_new (QuoRun *run,
+                    gboolean is_interrupted,
+                    QuoRun *simulation,
+                    const QuoLabExperiment *experiment)
+{
+  QuoLabResult *self = g_new0 (QuoLabResult, 1);
+  QuoHistory *history = quo_run_history (run);
+  QuoHistory *simulated = run != simulation ? quo_run_history (simulation) : NULL;
+
+  self->run = run;
+  self->verdict = quo_run_check (run, experiment->model, NULL, -1, NULL);
+  self->alerts = list_alerts (run, quo_scenario_lag_threshold (quo_run_scenario (simulation)));
+  self->responses = quo_lab_responses_new (history, simulated);
+  if (self->verdict->kind == QUO_VERDICT_VIOLATED
+      && quo_lab_is_anomaly (history, self->verdict, experiment->anomaly))
+    {
+      self->finding = QUO_LAB_SEEN;
+      self->detail = g_strdup (self->verdict->sentence);
+    }
+  else
+    {
+      char *doubt = find_doubt (self, is_interrupted, simulated, experiment);
+
+      self->finding = doubt != NULL ? QUO_LAB_INCONCLUSIVE : QUO_LAB_NOT_SEEN;
+      self->detail = doubt != NULL ? doubt : g_strdup ("");
+    }
+  self->title = g_strdup (self->finding == QUO_LAB_INCONCLUSIVE
+                            ? _ ("Inconclusive")
+                            : _ (titles[experiment->anomaly][self->finding]));
+
+  return self;
+}
+
+void
+quo_lab_result_free (QuoLabResult *self)
+{
+  quo_verdict_free (self->verdict);
+  quo_run_unref (self->run);
+  g_free (self->title);
+  g_free (self->detail);
+  g_ptr_array_unref (self->alerts);
+  g_ptr_array_unref (self->responses);
+  g_free (self);
+}

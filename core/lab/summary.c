@@ -1,0 +1,238 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "lab/summary.h"
+
+#include "base/each.h"
+#include "lab/plan.h"
+#include "lab/result-private.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+const char *const quo_lab_finding_ids[] = { "seen", "not-seen", "inconclusive" };
+const char *const quo_lab_agreement_ids[] = { "agrees", "disagrees", "not-comparable" };
+
+static const char *const predictions[][2] = {
+  [QUO_LAB_STALE_READ]
+  = { N_ ("The simulation predicts a stale read."), N_ ("The simulation predicts no stale read.") },
+  [QUO_LAB_LOST_WRITE]
+  = { N_ ("The simulation predicts a lost write."), N_ ("The simulation predicts no lost write.") },
+  [QUO_LAB_LOST_UPDATE] = { N_ ("The simulation predicts a lost update."),
+                            N_ ("The simulation predicts no lost update.") },
+  [QUO_LAB_WRITE_SKEW]
+  = { N_ ("The simulation predicts write skew."), N_ ("The simulation predicts no write skew.") },
+};
+
+static QuoRun *
+read_run (const char *name, GBytes *recording, guint number, GError **error)
+{
+  QuoEvidenceOptions options
+    = { .format = QUO_EVIDENCE_RECORDING, .section = number, .is_judged = TRUE };
+  gsize length;
+  const char *text = g_bytes_get_data (recording, &length);
+
+  return quo_run_new_from_evidence (
+    quo_evidence_read (name, text != NULL ? text : "", length, &options, error));
+}
+
+static void
+add_remarks (QuoLabSummary *self, const GPtrArray *remarks)
+{
+  quo_each_pointer (const char, remark, remarks)
+    if (!g_ptr_array_find_with_equal_func (self->remarks, remark, g_str_equal, NULL))
+      g_ptr_array_add (self->remarks, g_strdup (remark));
+}
+
+static void
+add_run (QuoLabSummary *self, QuoRun *run, const QuoLabExperiment *experiment)
+{
+  const QuoEvidenceInfo *info = quo_run_evidence (run);
+  QuoLabResult *result
+    = quo_lab_result_new (run, info->recording->is_interrupted, self->simulation->run, experiment);
+
+  g_ptr_array_add (self->runs, result);
+  self->counts[result->finding]++;
+  add_remarks (self, info->remarks);
+}
+
+static const char *
+first_title (const QuoLabSummary *self, QuoLabFinding finding)
+{
+  quo_each_pointer (const QuoLabResult, result, self->runs)
+    if (result->finding == finding)
+      return result->title;
+
+  return NULL;
+}
+
+/* Inconclusive runs are left out of the total, and counted in a clause of their own. */
+static char *
+make_headline (const QuoLabSummary *self)
+{
+  guint n_seen = self->counts[QUO_LAB_SEEN];
+  guint n_other = self->counts[QUO_LAB_INCONCLUSIVE];
+  guint n = self->runs->len - n_other;
+  g_autofree char *server = g_strdup_printf ("%s %s", self->name, self->version);
+  g_autofree char *text = NULL;
+
+  if (n == 0)
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u run on %s was inconclusive",
+                                         "All %u runs on %s were inconclusive", n_other),
+                            n_other, server);
+  if (n_seen > 0)
+    /* Translators: "Stale read seen in 4 of 5 runs on PostgreSQL 15.18". */
+    text = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s in %u of %u run on %s",
+                                         "%s in %u of %u runs on %s", n),
+                            first_title (self, QUO_LAB_SEEN), n_seen, n, server);
+  else
+    /* Translators: "Stale read not seen in 5 runs on PostgreSQL 15.18". */
+    text = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s in %u run on %s",
+                                         "%s in %u runs on %s", n),
+                            first_title (self, QUO_LAB_NOT_SEEN), n, server);
+  if (n_other == 0)
+    return g_steal_pointer (&text);
+
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%s; %u other run was inconclusive",
+                                       "%s; %u other runs were inconclusive", n_other),
+                          text, n_other);
+}
+
+/* A predicted anomaly is confirmed by one run, because real runs differ in their timing. */
+static void
+compare (QuoLabSummary *self, const QuoLabPlan *plan, QuoLabAnomaly anomaly)
+{
+  QuoLabFinding predicted = self->simulation->finding;
+  guint n = self->runs->len - self->counts[QUO_LAB_INCONCLUSIVE];
+  const char *comparison;
+
+  self->agreement = QUO_LAB_NOT_COMPARABLE;
+  if (!plan->is_modelled || predicted == QUO_LAB_INCONCLUSIVE)
+    {
+      self->prediction = g_strdup (
+        plan->is_modelled ? _ ("The simulation is inconclusive, so it makes no prediction.")
+                          : _ ("The simulation does not model these settings, so it makes no "
+                               "prediction."));
+      return;
+    }
+
+  if (n == 0)
+    comparison = _ ("No real run can be compared with it.");
+  else if ((self->counts[QUO_LAB_SEEN] > 0) == (predicted == QUO_LAB_SEEN))
+    {
+      self->agreement = QUO_LAB_AGREES;
+      comparison = _ ("The real result agrees.");
+    }
+  else
+    {
+      self->agreement = QUO_LAB_DISAGREES;
+      comparison = _ ("The real result disagrees.");
+    }
+  self->prediction = g_strdup_printf ("%s %s", _ (predictions[anomaly][predicted]), comparison);
+}
+
+static void
+describe_setup (QuoLabSummary *self, const QuoEvidenceInfo *info, const QuoLabPlan *plan)
+{
+  g_autofree char *date
+    = g_strndup (info->recording->recorded, strcspn (info->recording->recorded, "T"));
+  const char *setting;
+
+  self->database = g_strdup (plan->database->id);
+  self->name = g_strdup (plan->database->name);
+  self->version = g_strdup (info->recording->version);
+  self->recorded = g_strdup (info->recording->recorded);
+  self->provenance
+    = g_strdup_printf (_ ("Recorded on %s with %s %s."), date, self->name, self->version);
+  for (guint i = 0; (setting = quo_lab_plan_setting_name (plan, i)) != NULL; i++)
+    {
+      g_ptr_array_add (self->settings, g_strdup (setting));
+      g_ptr_array_add (self->settings, g_strdup (quo_lab_plan_setting (plan, setting)));
+    }
+}
+
+static QuoLabPlan *
+plan_recorded (const char *name, const QuoEvidenceInfo *info, GError **error)
+{
+  const char *json = info->recording->scenario != NULL ? info->recording->scenario : "";
+  g_autofree char *label = g_strdup_printf (_ ("%s (recorded scenario)"), name);
+  g_autoptr (QuoScenario) scenario = quo_scenario_new_from_data (label, json, strlen (json), error);
+  g_autoptr (QuoLabPlan) plan = scenario != NULL ? quo_lab_plan_new (scenario, error) : NULL;
+
+  if (plan == NULL || g_str_equal (plan->database->id, info->recording->database))
+    return g_steal_pointer (&plan);
+  g_set_error (error, QUO_SCENARIO_ERROR, QUO_SCENARIO_ERROR_RANGE,
+               _ ("%s: the recording is from another database than its scenario, which uses %s"),
+               name, plan->database->name);
+
+  return NULL;
+}
+
+/**
+ * quo_lab_summary_new:
+ * @name: the name of the recording, for messages
+ * @recording: uncompressed text
+ *
+ * Checks every run, and simulates the scenario that the recording contains. Starts no server.
+ *
+ * Returns: (transfer full) (nullable): %NULL if the recording or its scenario is invalid
+ */
+QuoLabSummary *
+quo_lab_summary_new (const char *name, GBytes *recording, GError **error)
+{
+  g_autoptr (QuoRun) first = read_run (name, recording, 1, error);
+  const QuoEvidenceInfo *info = first != NULL ? quo_run_evidence (first) : NULL;
+  g_autoptr (QuoLabPlan) plan = info != NULL ? plan_recorded (name, info, error) : NULL;
+  QuoLabExperiment experiment;
+
+  if (plan == NULL)
+    return NULL;
+
+  g_autoptr (QuoLabSummary) self = g_new0 (QuoLabSummary, 1);
+  QuoRun *simulation = quo_run_new (plan->scenario, QUO_TIME_NEVER, NULL, NULL, NULL);
+
+  quo_lab_experiment_of (plan->scenario, &experiment);
+  self->scenario = quo_scenario_ref (plan->scenario);
+  self->anomaly = g_strdup (quo_lab_anomaly_id (experiment.anomaly));
+  self->model = experiment.model;
+  self->settings = g_ptr_array_new_with_free_func (g_free);
+  self->remarks = g_ptr_array_new_with_free_func (g_free);
+  self->runs = g_ptr_array_new_with_free_func ((GDestroyNotify) quo_lab_result_free);
+  self->simulation
+    = quo_lab_result_new (simulation, quo_run_is_cut_short (simulation), simulation, &experiment);
+  describe_setup (self, info, plan);
+
+  add_run (self, quo_run_ref (first), &experiment);
+  for (guint number = 2; number <= info->sections->len; number++)
+    {
+      QuoRun *run = read_run (name, recording, number, error);
+
+      if (run == NULL)
+        return NULL;
+      add_run (self, run, &experiment);
+    }
+  self->headline = make_headline (self);
+  compare (self, plan, experiment.anomaly);
+
+  return g_steal_pointer (&self);
+}
+
+void
+quo_lab_summary_free (QuoLabSummary *self)
+{
+  if (self == NULL)
+    return;
+  g_ptr_array_unref (self->runs);
+  quo_lab_result_free (self->simulation);
+  quo_scenario_unref (self->scenario);
+  g_ptr_array_unref (self->settings);
+  g_ptr_array_unref (self->remarks);
+  g_free (self->database);
+  g_free (self->name);
+  g_free (self->version);
+  g_free (self->recorded);
+  g_free (self->anomaly);
+  g_free (self->headline);
+  g_free (self->prediction);
+  g_free (self->provenance);
+  g_free (self);
+}

@@ -1,0 +1,249 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Tests "quorate-cli try" with a stand-in for quorate-lab, so no server is needed."""
+
+import gzip
+import json
+import os
+import pty
+import signal
+import subprocess
+import sys
+from pathlib import Path
+
+from command import PROGRAM, cli, contains, run_claims
+from tap import same
+
+os.environ['QUORATE_LAB'] = str(Path(__file__).resolve().with_name('fake-lab.py'))
+
+MS = 1000000
+STANDBY = {
+    'quorate': 1, 'title': 'Standby', 'until': '1s', 'protocol': 'primary-backup',
+    'options': {'replication': 'asynchronous', 'reads': 'local', 'fail-over': 'manual'},
+    'nodes': ['A', 'B'], 'network': {'latency': '100ms'},
+    'clients': [{'id': 'alice', 'at': 'A'}, {'id': 'bob', 'at': 'B'}],
+    'script': [{'at': '10ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': '1'},
+               {'at': '50ms', 'do': 'read', 'client': 'bob', 'key': 'x'},
+               {'at': '500ms', 'do': 'read', 'client': 'bob', 'key': 'x'}],
+    'experiment': {'database': 'postgresql', 'anomaly': 'stale-read', 'model': 'linearizable'},
+}
+SKEW = {
+    **STANDBY, 'protocol': 'two-phase-commit', 'options': {'isolation': 'snapshot'},
+    'network': {'latency': '10ms'},
+    'script': [{'at': '20ms', 'do': 'transaction', 'client': client, 'key': 't',
+                'value': f'read x, read y, write {key} 1'}
+               for client, key in (('alice', 'x'), ('bob', 'y'))],
+    'experiment': {'database': 'postgresql', 'settings': {'isolation': 'repeatable-read'},
+                   'anomaly': 'write-skew', 'model': 'serializable'},
+}
+FAILS = object()
+
+
+def operation(time, process, node, request, response):
+    return [{'type': 'invoke', 'time': time * MS, 'process': process, 'node': node, **request},
+            {'time': (time + 5) * MS, 'process': process, **response}]
+
+
+def write(time, value, outcome='ok'):
+    return operation(time, 'alice', 'A', {'f': 'write', 'key': 'x', 'value': value},
+                     {'type': outcome, 'value': value, 'error': 'timeout'})
+
+
+def read(time, value):
+    return operation(time, 'bob', 'B', {'f': 'read', 'key': 'x'},
+                     {'type': 'fail', 'error': 'timeout'} if value is FAILS
+                     else {'type': 'ok', 'value': value})
+
+
+def transaction(time, process, key, outcome='ok'):
+    steps = [['r', 'x', None], ['r', 'y', None], ['w', key, '1']]
+    return operation(time, process, 'A', {'f': 'txn', 'value': steps},
+                     {'type': outcome, 'value': steps, 'error': '40001'})
+
+
+STALE = write(10, '1') + read(50, None) + read(500, '1')
+FRESH = write(10, '1') + read(50, '1') + read(500, '1')
+UNSERVED = write(10, '1') + read(50, FAILS) + read(500, '1')
+
+
+def lines_of(*runs):
+    return [line for number, run in enumerate(runs, start=1)
+            for line in ({'type': 'run', 'run': number},
+                         {'type': 'progress', 'run': number, 'fraction': 0.5, 'text': 'Working'},
+                         *sorted(run, key=lambda line: line['time']),
+                         {'type': 'end', 'time': 1000 * MS})]
+
+
+def prepare(*runs, scenario=STANDBY, **orders):
+    for name in 'request.json', 'cleaned-up', 'out.jsonl':
+        Path(name).unlink(missing_ok=True)
+    Path('lab.json').write_text(json.dumps({'lines': lines_of(*runs), **orders}))
+    Path('mine.json').write_text(json.dumps(scenario, indent=1))
+
+
+def attempt(*runs, words=(), status=0, **options):
+    prepare(*runs, **options)
+    return cli('try', 'mine.json', '--runs', str(max(1, len(runs))), *words, status=status)
+
+
+def result_of(run, scenario, **experiment):
+    scenario = {**scenario, 'experiment': {**scenario['experiment'], **experiment}}
+    report = attempt(run, scenario=scenario, words=['-fjson'], status=(0, 3, 4)).json
+    return report['runs'][0]['result']
+
+
+def report_leads_with_the_conclusion():
+    out = attempt(STALE, STALE, FRESH).out
+    same(out.splitlines()[:2],
+         ['Stale read seen in 2 of 3 runs on PostgreSQL 15.18',
+          'The simulation predicts a stale read. The real result agrees.'])
+    contains(out, 'synchronous_commit = on', 'A remark.', 'Run 1: Stale read seen',
+             'the same as in run 1', 'Run 3: Stale read not seen')
+    contains([line.split() for line in out.splitlines()],
+             ['bob', 'read', 'x', '∅', '∅'], ['≠', 'bob', 'read', 'x', '1', '∅'])
+    assert 'safe' not in out.lower() and 'Recorded on' not in out, out
+
+
+def disagreement_has_its_own_status():
+    contains(attempt(FRESH, status=3).out, 'Stale read not seen in 1 run on PostgreSQL 15.18\n',
+             'The real result disagrees.')
+
+
+def unmodelled_setting_gives_no_prediction():
+    report = attempt(FRESH, words=['-fjson', '--set', 'experiment.settings='
+                                   '{"synchronous_standby_names":"all"}']).json
+    same((report['agreement'], report['settings']['synchronous_standby_names']),
+         ('not-comparable', 'all'))
+
+
+def inconclusive_runs_are_counted_separately():
+    contains(attempt(FRESH, UNSERVED, UNSERVED, status=3).out,
+             'not seen in 1 run on PostgreSQL 15.18; 2 other runs were inconclusive')
+    out = attempt(UNSERVED, [], status=4).out
+    contains(out, 'All 2 runs on PostgreSQL 15.18 were inconclusive', '“read x” of bob')
+    assert 'not seen' not in out, out
+
+
+def vacuous_run_is_inconclusive():
+    same(result_of(write(10, '1', 'info') + FRESH[2:], STANDBY), 'inconclusive')
+    same(result_of(FRESH[:2], {**STANDBY, 'script': STANDBY['script'][:1]}), 'inconclusive')
+    # Only bob reads and only alice writes, so no read can miss its client's own write.
+    same(result_of(STALE, STANDBY, model='read-your-writes'), 'inconclusive')
+
+
+def interrupted_run_is_inconclusive():
+    contains(attempt(lines=lines_of(FRESH)[:-1], status=4).out, 'The run was interrupted')
+
+
+def long_history_needs_half_of_its_operations():
+    scenario = {**STANDBY, 'script': [STANDBY['script'][0], *(
+        {**STANDBY['script'][1], 'at': f'{300 + 10 * i}ms'} for i in range(30))]}
+    for served, result in (15, 'not-seen'), (14, 'inconclusive'):
+        reads = [line for i in range(30)
+                 for line in read(300 + 10 * i, '1' if i < served else FAILS)]
+        same(result_of(write(10, '1') + reads, scenario), result)
+
+
+def another_anomaly_is_not_counted():
+    same(result_of(write(10, '1') + read(50, 'junk') + read(500, '1'), STANDBY), 'inconclusive')
+    same(result_of(STALE, STANDBY, anomaly='lost-write'), 'inconclusive')
+    same(result_of(STALE[:4] + read(500, None), STANDBY, anomaly='lost-write'), 'seen')
+
+
+def abort_counts_only_beside_a_conflicting_commit():
+    first = transaction(20, 'alice', 'x')
+    same(result_of(first + transaction(21, 'bob', 'y'), SKEW), 'seen')
+    same(result_of(first + transaction(21, 'bob', 'y'), SKEW, anomaly='lost-update'),
+         'inconclusive')
+    same(result_of(first + transaction(21, 'bob', 'y', 'fail'), SKEW), 'not-seen')
+    same(result_of(first + transaction(21, 'bob', 'y', 'info'), SKEW), 'inconclusive')
+    same(result_of(first + transaction(90, 'bob', 'y', 'fail'), SKEW), 'inconclusive')
+
+
+def options_reach_the_lab():
+    attempt(STALE, STALE, words=['--seed', '7', '--set', 'network.latency=200ms'])
+    request = json.loads(Path('request.json').read_bytes())
+    same((request['arguments'], request['scenario']['seed'], request['scenario']['network']),
+         (['--runs', '2'], 7, {'latency': '200ms'}))
+
+
+def saved_recording_gives_the_same_report():
+    live = attempt(STALE, FRESH, UNSERVED, words=['-o', 'out.jsonl', '-fjson']).json
+    same([live[key] for key in ('seen', 'not-seen', 'inconclusive')], [1, 1, 1])
+    saved = Path('out.jsonl').read_bytes()
+    assert b'progress' not in saved
+    Path('lab.json').unlink()
+    same(cli('try', 'out.jsonl', '-fjson').json, {**live, 'from-recording': True})
+    contains(cli('try', '-', input=gzip.compress(saved)).out,
+             'Recorded on 2026-01-02 with PostgreSQL 15.18. No server was started.')
+    contains(cli('try', 'out.jsonl', '--seed', '1', status=2).err, '--seed')
+    contains(cli('try', 'out.jsonl', '-o', 'out.jsonl', status=1).err, 'refusing to overwrite')
+
+
+def missing_software_names_its_package():
+    contains(attempt(postgresql={'missing': ['initdb']}, status=1).err,
+             '“initdb”', 'package postgresql', '--recorded')
+    contains(attempt(postgresql={'client': False}, status=1).err, 'libpq-dev', '--recorded')
+    assert not Path('request.json').exists()
+    contains(cli('try', 'mine.json', env={**os.environ, 'QUORATE_LAB': 'none/quorate-lab'},
+                 status=1).err, 'none/quorate-lab', '--recorded')
+
+
+def list_says_which_servers_are_installed():
+    prepare(etcd={'missing': ['etcd']})
+    contains(cli('try').out, 'PostgreSQL is installed.', 'etcd is not installed', 'etcd-server')
+    same({each['id']: each['available'] for each in cli('try', '-fjson').json['databases']},
+         {'postgresql': True, 'etcd': False, 'redis': True, 'mongodb': True})
+
+
+def failure_of_the_lab_gives_one_error():
+    for lines, code, message in (
+            ([{'type': 'error', 'message': 'The disk is full'}], 1, 'The disk is full'),
+            (['garbage'], 0, 'quorate-lab wrote a line that is not a JSON object'),
+            (lines_of(STALE), 9, 'quorate-lab exited with status 9')):
+        prepare(lines=lines, status=code)
+        result = cli('try', 'mine.json', '-o', 'out.jsonl', status=1)
+        same((result.out, result.err), ('', f'quorate-cli: {message}\n'))
+        assert not Path('out.jsonl').exists()
+
+
+def mistakes_are_refused_before_the_lab_starts():
+    prepare(scenario={**STANDBY, 'network': {'loss': 0.5}})
+    contains(cli('try', 'mine.json', status=1).err, 'mine.json:', '“loss”')
+    prepare()
+    contains(cli('try', 'raft-election', status=1).err, 'is not an experiment')
+    contains(cli('try', 'mine.json', '-o', 'none/out.jsonl', status=1).err, 'cannot be written')
+    for words in (['mine.json', '--runs', '0'], ['mine.json', '--runs', '101'], ['--recorded'],
+                  ['mine.json', '--recorded'], ['mine.json', 'mine.json']):
+        cli('try', *words, status=2)
+    assert not Path('request.json').exists()
+
+
+def interrupt_waits_for_the_cleanup():
+    prepare(lines=lines_of(STALE)[:2], waits=True)
+    terminal, tty = pty.openpty()
+    with subprocess.Popen([PROGRAM, 'try', 'mine.json', '--runs', '2', '-o', 'out.jsonl'],
+                          stdout=subprocess.PIPE, stderr=tty, start_new_session=True) as process:
+        os.close(tty)
+        shown = b''
+        while b'Run 1 of 2: Working  25 %' not in shown:
+            shown += os.read(terminal, 4096)
+        # A terminal sends Ctrl-C to the whole process group.
+        os.killpg(process.pid, signal.SIGINT)
+        while b'interrupted' not in shown:
+            shown += os.read(terminal, 4096)
+        same((process.communicate()[0], process.returncode), (b'', -signal.SIGINT))
+    os.close(terminal)
+    assert Path('cleaned-up').exists() and not Path('out.jsonl').exists()
+
+
+sys.exit(run_claims('try', [
+    report_leads_with_the_conclusion, disagreement_has_its_own_status,
+    unmodelled_setting_gives_no_prediction, inconclusive_runs_are_counted_separately,
+    vacuous_run_is_inconclusive, interrupted_run_is_inconclusive,
+    long_history_needs_half_of_its_operations, another_anomaly_is_not_counted,
+    abort_counts_only_beside_a_conflicting_commit, options_reach_the_lab,
+    saved_recording_gives_the_same_report, missing_software_names_its_package,
+    list_says_which_servers_are_installed, failure_of_the_lab_gives_one_error,
+    mistakes_are_refused_before_the_lab_starts, interrupt_waits_for_the_cleanup,
+]))
