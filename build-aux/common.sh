@@ -45,6 +45,17 @@ command glib-compile-schemas   libglib2.0-bin   glib2                  glib2
 NEEDS
 }
 
+# The client libraries of quorate-lab. Each one is optional, and none brings a server.
+client_needs ()
+{
+  cat << 'NEEDS'
+pc libpq                    libpq-dev           libpq-devel            postgresql-libs
+pc hiredis                  libhiredis-dev      hiredis-devel          hiredis
+pc libsoup-3.0              libsoup-3.0-dev     libsoup3-devel         libsoup3
+pc libmongoc-1.0            libmongoc-dev       mongo-c-driver-devel   mongo-c-driver
+NEEDS
+}
+
 # Without these the window opens, but with empty buttons or the wrong letters.
 window_needs ()
 {
@@ -254,6 +265,47 @@ install_missing ()
   # shellcheck disable=SC2086
   install_packages "$manager" $packages < /dev/null >&2 \
     || install_failed "could not install the missing packages" "$manager" "$packages"
+}
+
+# install_optional MANAGER PACKAGE...: a package that cannot be installed only gives a warning.
+install_optional ()
+{
+  manager=$1
+  shift
+  [ $# -gt 0 ] || return 0
+  if [ -n "$manager" ] && { [ "$(id -u)" -eq 0 ] || command -v sudo > /dev/null; }; then
+    say "Installing optional packages: $*"
+    install_packages "$manager" "$@" < /dev/null >&2 && return 0
+    # One unknown package makes the whole command fail, so try them one by one.
+    if as_root true; then
+      for package; do
+        shift
+        install_packages "$manager" "$package" < /dev/null >&2 || set -- "$@" "$package"
+      done
+    fi
+  fi
+  [ $# -eq 0 ] || say "warning: experiments on real databases need these packages: $*"
+}
+
+# Installs the available client libraries for the configured build folder $1, and makes the build
+# use them. The folder remembers which were missing, so that a failed attempt is not repeated.
+provide_clients ()
+{
+  manager=$(package_manager)
+  missing=$(client_needs | missing_packages "$manager")
+  before=$missing
+  if [ -f "$1/missing-clients" ]; then
+    before=$(cat "$1/missing-clients")
+    [ "$before" != "$missing" ] || return 0
+  fi
+  # The packages are words on purpose.
+  # shellcheck disable=SC2086
+  install_optional "$manager" $missing
+  missing=$(client_needs | missing_packages "$manager")
+  if [ "$missing" != "$before" ]; then
+    meson setup --reconfigure "$1" "$source" > /dev/null || die "could not configure $1"
+  fi
+  printf '%s' "$missing" > "$1/missing-clients"
 }
 
 # Says how the build folder $1 is: "ready" when it was configured where it is now,

@@ -41,13 +41,47 @@ def prints_the_install_command(manager, sudo):
     assert {'gcc', 'meson', gtk} <= set(command.split()), output
 
 
+def installs_the_available_client_libraries():
+    """A mock apt-get lacks one package. The mock pkg-config finds what it has installed."""
+    mocks = {
+        'id': 'echo 0',
+        'apt-get': 'echo "apt-get $*" >> log; case $* in *libmongoc-dev*) exit 100 ;; '
+                   '*install*) echo "$*" >> installed ;; esac',
+        'pkg-config': 'grep -q "${2%-1.0}-dev" installed',
+        'meson': 'echo "meson $*" >> log',
+    }
+    with tempfile.TemporaryDirectory() as directory:
+        def provide():
+            Path(directory, 'log').write_text('')
+            output = tap.call(shutil.which('sh'), '-euc',
+                              'source=.; . "$0"; provide_clients .', ROOT / 'build-aux/common.sh',
+                              cwd=directory, env={'PATH': directory})
+            return output, Path(directory, 'log').read_text()
+
+        for name in 'cat', 'env', 'grep', 'sort', 'tr':
+            Path(directory, name).symlink_to(shutil.which(name))
+        for name, body in mocks.items():
+            Path(directory, name).write_text(f'#!/bin/sh\n{body}\n')
+            Path(directory, name).chmod(0o755)
+        installed = Path(directory, 'installed')
+        output, log = provide()
+        tap.same([line.split()[-1] for line in installed.read_text().splitlines()],
+                 ['libhiredis-dev', 'libpq-dev', 'libsoup-3.0-dev'])
+        assert output.endswith('need these packages: libmongoc-dev\n'), output
+        assert 'meson setup --reconfigure' in log, log
+        tap.same(provide(), ('', ''))
+        installed.write_text(installed.read_text() + 'libmongoc-dev\n')
+        tap.same(provide(), ('', 'meson setup --reconfigure . .\n'))
+
+
 def exports_without_a_display(fixture, name, picture):
     data = (ROOT / 'tests' / fixture).read_bytes()
     with tempfile.TemporaryDirectory() as directory:
         tree = Path(directory)
         shutil.copytree(ROOT / 'build-aux', tree / 'build-aux')
         with (tree / 'build-aux/common.sh').open('a') as file:
-            file.write('install_missing () { :; }; configure () { :; }; compile () { :; }\n')
+            file.write('install_missing () { :; }; configure () { :; }; compile () { :; }\n'
+                       'provide_clients () { :; }\n')
         (tree / '_build/app').mkdir(parents=True)
         (tree / '_build/app/quorate-cli').symlink_to(Path(sys.argv[1]).resolve())
         (tree / name).write_bytes(gzip.compress(data) if name.endswith('.gz') else data)
@@ -60,6 +94,7 @@ def exports_without_a_display(fixture, name, picture):
 tap.run('/build-aux/start', [
     *((prints_the_install_command, manager, sudo)
       for manager in INSTALL for sudo in ('no-sudo', 'failing-sudo')),
+    installs_the_available_client_libraries,
     (exports_without_a_display, 'compat/2ebdc53/files/saved.quorate.json',
      'my run.quorate.json', 'my run-sequence'),
     (exports_without_a_display, 'core/check/transactions/medium/la-rc-50.edn',

@@ -39,6 +39,11 @@ modules:
     config-opts:
       - -Ddesktop=enabled
       - -Dtests=false
+      # The sandbox cannot start the host's database servers.
+      - -Detcd=disabled
+      - -Dmongodb=disabled
+      - -Dpostgresql=disabled
+      - -Dredis=disabled
     sources:
       - type: archive
         path: ../quorate-@VERSION@.tar.gz

@@ -21,6 +21,14 @@ BuildRequires:  pkgconfig(glib-2.0) >= 2.72
 BuildRequires:  pkgconfig(gtk4) >= 4.8
 BuildRequires:  pkgconfig(json-glib-1.0) >= 1.6
 BuildRequires:  python3
+# The client libraries for experiments on real databases.
+%bcond_without databases
+%if %{with databases}
+BuildRequires:  pkgconfig(hiredis)
+BuildRequires:  pkgconfig(libmongoc-1.0)
+BuildRequires:  pkgconfig(libpq)
+BuildRequires:  pkgconfig(libsoup-3.0)
+%endif
 Requires:       adwaita-icon-theme
 Requires:       font(dejavusans)
 Requires:       hicolor-icon-theme
@@ -55,6 +63,7 @@ desktop-file-validate %{buildroot}%{_datadir}/applications/@APP_ID@.desktop
 %{_bindir}/quorate
 %{_bindir}/quorate-cli
 %{_libexecdir}/quorate-host
+%{_libexecdir}/quorate-lab
 %{_datadir}/quorate/
 %{_datadir}/applications/@APP_ID@.desktop
 %{_datadir}/glib-2.0/schemas/@APP_ID@.gschema.xml
