@@ -13,13 +13,14 @@ typedef struct
   gboolean is_write;
   QuoValue key;
   QuoValue value;
+  gint64 source_end; /* the last rank at which a write of this value returned; -1 without one */
 } Access;
 
 static void
 add_access (GArray *all, guint32 operation, guint8 kind, QuoValue key, QuoValue in, QuoValue out)
 {
   gboolean is_write = kind != QUO_OPERATION_READ;
-  Access access = { operation, is_write, key, is_write ? in : out };
+  Access access = { operation, is_write, key, is_write ? in : out, -1 };
 
   g_array_append_val (all, access);
 }
@@ -54,21 +55,18 @@ is_later_read (const QuoOperations *o, const Access *read, const Access *write)
          && o->end[write->operation] < o->call[read->operation];
 }
 
-/* Whether @value can be that of @write, or that of a write that was ordered after it. */
-static gboolean
-can_follow (const QuoOperations *o, GArray *all, const Access *write, QuoValue value)
+static void
+find_sources (const QuoOperations *o, GArray *all)
 {
-  quo_each (const Access, other, all)
-    if (other->is_write && other->key == write->key && other->value == value
-        && o->outcome[other->operation] != QUO_OUTCOME_REFUSED
-        && o->end[other->operation] >= o->call[write->operation])
-      return TRUE;
-
-  return FALSE;
+  quo_each (Access, read, all)
+    quo_each (const Access, write, all)
+      if (write->is_write && write->key == read->key && write->value == read->value
+          && o->outcome[write->operation] != QUO_OUTCOME_REFUSED)
+        read->source_end = MAX (read->source_end, (gint64) o->end[write->operation]);
 }
 
-/* A write is lost if a later read misses it and no subsequent read returns it. A read that
- * misses it only temporarily is stale. */
+/* A write is lost if a later read returns an older value, and no subsequent read returns the
+ * write's value. If one does, the first read was only stale. */
 static gboolean
 is_lost (const QuoOperations *o, GArray *all, const Access *write)
 {
@@ -77,7 +75,7 @@ is_lost (const QuoOperations *o, GArray *all, const Access *write)
   quo_each (const Access, read, all)
     if (is_later_read (o, read, write))
       is_missing
-        = read->value != write->value && (is_missing || !can_follow (o, all, write, read->value));
+        = read->value != write->value && (is_missing || read->source_end < o->call[write->operation]);
 
   return is_missing;
 }
@@ -88,6 +86,7 @@ has_lost_write (QuoHistory *history)
   const QuoOperations *o = quo_history_operations (history);
   g_autoptr (GArray) all = list_accesses (history);
 
+  find_sources (o, all);
   quo_each (const Access, write, all)
     if (is_acknowledged_write (o, write) && is_lost (o, all, write))
       return TRUE;

@@ -30,9 +30,16 @@ read_run (const char *name, GBytes *recording, guint number, GError **error)
     = { .format = QUO_EVIDENCE_RECORDING, .section = number, .is_judged = TRUE };
   gsize length;
   const char *text = g_bytes_get_data (recording, &length);
-
-  return quo_run_new_from_evidence (
+  g_autoptr (QuoRun) run = quo_run_new_from_evidence (
     quo_evidence_read (name, text != NULL ? text : "", length, &options, error));
+
+  if (run == NULL || quo_history_operations (quo_run_history (run))->n <= QUO_LAB_OPERATIONS_MAX)
+    return g_steal_pointer (&run);
+  g_set_error (error, QUO_SCENARIO_ERROR, QUO_SCENARIO_ERROR_LIMIT,
+               _ ("%s: run %u has more than the %u operations that an experiment allows"), name,
+               number, QUO_LAB_OPERATIONS_MAX);
+
+  return NULL;
 }
 
 static void

@@ -148,6 +148,10 @@ def another_anomaly_is_not_counted():
     same(result_of(write(10, '1') + read(50, 'junk') + read(500, '1'), STANDBY), 'inconclusive')
     same(result_of(STALE, STANDBY, anomaly='lost-write'), 'inconclusive')
     same(result_of(STALE[:4] + read(500, None), STANDBY, anomaly='lost-write'), 'seen')
+    # The first read is stale, and the second write replaces the first, so nothing is lost.
+    twice = write(10, '1') + read(20, None) + read(30, '1') + write(40, '2') + read(500, '2')
+    same(result_of(twice, STANDBY, anomaly='lost-write'), 'inconclusive')
+    same(result_of(twice[:8] + read(500, '1'), STANDBY, anomaly='lost-write'), 'seen')
 
 
 def abort_counts_only_beside_a_conflicting_commit():
@@ -178,6 +182,24 @@ def saved_recording_gives_the_same_report():
              'Recorded on 2026-01-02 with PostgreSQL 15.18. No server was started.')
     contains(cli('try', 'out.jsonl', '--seed', '1', status=2).err, '--seed')
     contains(cli('try', 'out.jsonl', '-o', 'out.jsonl', status=1).err, 'refusing to overwrite')
+
+
+def damaged_recording_gives_one_error():
+    attempt(STALE, words=['-o', 'out.jsonl'])
+    header, *lines = map(json.loads, Path('out.jsonl').read_text().splitlines())
+    crowd = [line for i in range(2001) for line in read(10 * i, None)]
+    plain = {key: value for key, value in STANDBY.items() if key != 'experiment'}
+    for changes, body, message in (
+            ({'database': 'etcd'}, lines, 'from another database'),
+            ({'scenario': plain}, lines, 'experiment'),
+            ({'scenario': {**STANDBY, 'protocol': 'program'}}, lines, 'recorded scenario'),
+            ({}, [lines[0], *crowd], 'more than the 2000 operations'),
+            ({}, [], 'bad.jsonl')):
+        Path('bad.jsonl').write_text(
+            ''.join(json.dumps(line) + '\n' for line in ({**header, **changes}, *body)))
+        result = cli('try', 'bad.jsonl', status=1)
+        same((result.out, result.err.count('\n')), ('', 1))
+        contains(result.err, message)
 
 
 def missing_software_names_its_package():
@@ -244,6 +266,7 @@ sys.exit(run_claims('try', [
     long_history_needs_half_of_its_operations, another_anomaly_is_not_counted,
     abort_counts_only_beside_a_conflicting_commit, options_reach_the_lab,
     saved_recording_gives_the_same_report, missing_software_names_its_package,
+    damaged_recording_gives_one_error,
     list_says_which_servers_are_installed, failure_of_the_lab_gives_one_error,
     mistakes_are_refused_before_the_lab_starts, interrupt_waits_for_the_cleanup,
 ]))
