@@ -262,6 +262,9 @@ inject_fault (Runner *self, const QuoLabStep *step, GError **error)
     case QUO_LAB_SETTLE:
       record_fault (self, "settle", -1);
       return rejoin (self, error) && settle (self, error);
+    case QUO_LAB_READ:
+    case QUO_LAB_WRITE:
+    case QUO_LAB_TRANSACTION:
     default:
       g_return_val_if_reached (FALSE);
     }

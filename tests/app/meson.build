@@ -141,3 +141,7 @@ if has_host
     timeout: test_timeout,
   )
 endif
+
+if is_variable ('quorate_lab')
+  subdir ('lab')
+endif
