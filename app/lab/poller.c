@@ -216,14 +216,14 @@ quo_poller_free (QuoPoller *self)
   g_free (self);
 }
 
-/* The recording begins with the current sample of each node. */
+/* The recording begins and ends with the current sample of each node. */
 void
 quo_poller_set_recording (QuoPoller *self, gboolean is_recording)
 {
   g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
 
   self->is_recording = is_recording;
-  for (guint i = 0; is_recording && i < self->plan->n_nodes; i++)
+  for (guint i = 0; i < self->plan->n_nodes; i++)
     if (self->nodes[i].is_responding)
       record_sample (self, &self->nodes[i], &self->nodes[i].sample, self->nodes[i].asked_at, FALSE);
 }

@@ -224,7 +224,7 @@ test_hanging_node (void)
   };
   g_autoptr (QuoJson) events = record (steps, G_N_ELEMENTS (steps));
 
-  assert_sequence (events, "node", "B", "role", "backup unknown backup");
+  assert_sequence (events, "node", "B", "role", "backup unknown backup backup");
 }
 
 int
