@@ -25,6 +25,7 @@ lab_runner_dep = declare_dependency (
 
 lab_program_sources = files (
   '../places.c',
+  'client-socket.c',
   'main.c',
 )
 lab_program_args = app_args
@@ -35,12 +36,18 @@ lab_adapters = {
   'postgresql': {
     'library': 'libpq',
     'sources': [
+      'postgresql-client.c',
+      'postgresql-data.c',
+      'postgresql.c',
     ],
   },
 
   'redis': {
     'library': 'hiredis',
     'sources': [
+      'redis-client.c',
+      'redis-sentinel.c',
+      'redis.c',
     ],
   },
 

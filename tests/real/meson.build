@@ -11,6 +11,7 @@ endif
 real_tests = [
   'recipes',
   'experiments',
+  'failover',
 ]
 foreach name : real_tests
   test (

@@ -1,0 +1,118 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Runs edited fault scripts on PostgreSQL and Redis, and reads the recordings.
+
+The scripts use "ending" to wait for convergence, so no result depends on the machine's speed.
+"""
+
+import json
+import os
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+import tap
+from tap import same
+
+CLI = os.environ['QUORATE_CLI']
+SETUPS = {
+    'postgresql': ('postgresql', {}),
+    'redis': ('redis', {}),
+    'sentinel': ('redis', {'failover': 'sentinel'}),
+}
+
+
+def record(setup, script, **environment):
+    """Runs a script whose actions are 300 ms apart. Returns the lines of the recording."""
+    database, settings = SETUPS[setup]
+    entry, = (each for each in json.loads(tap.call(CLI, 'try', '-fjson'))['databases']
+              if each['id'] == database)
+    if not entry['available']:
+        assert not os.environ.get('QUORATE_REQUIRE_SERVERS'), entry['message']
+        raise tap.Skip(entry['message'])
+
+    end = 300 * (len(script) + 1)
+    scenario = {
+        'quorate': 1, 'protocol': 'primary-backup', 'until': f'{end + 600}ms',
+        'experiment': {'database': database, 'settings': settings, 'anomaly': 'lost-write',
+                       'model': 'linearizable'},
+        'options': {'replication': 'asynchronous', 'reads': 'local', 'fail-over': 'manual',
+                    'fail-over-loss': 'accepted', 'read-only-backups': True},
+        'nodes': ['A', 'B', 'C'], 'network': {'latency': '1ms'},
+        'clients': [{'id': node.lower(), 'at': node, 'tries': 1, 'timeout': '30s'}
+                    for node in 'ABC'],
+        'script': [{'at': f'{300 * i + 50}ms', **action} for i, action in enumerate(script)],
+        'ending': {'at': f'{end}ms', 'wait': '400ms'},
+    }
+    with tempfile.TemporaryDirectory() as folder:
+        source, recording = Path(folder, 'edited.quorate.json'), Path(folder, 'real.jsonl')
+        source.write_text(json.dumps(scenario))
+        done = subprocess.run([CLI, 'try', source, '-o', recording], capture_output=True,
+                              text=True, check=False, env={**os.environ, **environment})
+        assert done.returncode in (0, 3, 4), f'exit status {done.returncode}: {done.stderr}'
+        return [json.loads(line) for line in recording.read_text().splitlines()[1:]]
+
+
+def write(node, value, key='x'):
+    return {'do': 'write', 'client': node.lower(), 'key': key, 'value': value}
+
+
+def fault(action, node):
+    return {'do': action, 'node': node}
+
+
+def responses(lines, function):
+    pending, found = {}, []
+    for line in lines:
+        if line['type'] == 'invoke':
+            pending[line['process']] = line['f']
+        elif line['type'] in ('ok', 'fail', 'info') and pending[line['process']] == function:
+            found.append(line)
+    return found
+
+
+def check_final_state(lines, primary, values):
+    last = {line['node']: line for line in lines if line['type'] == 'sample'}
+    same({node: (line['role'], line['values']) for node, line in last.items()},
+         {node: ('primary' if node == primary else 'backup', values) for node in 'ABC'})
+    same({(line['type'], line.get('value')) for line in responses(lines, 'read')},
+         {('ok', value) for value in values.values()})
+
+
+def every_node_follows_a_promotion(setup):
+    """C is ahead of B when B is promoted, and A is a former primary that was down."""
+    lines = record(setup, [
+        write('A', '1'), {'do': 'cut', 'from': 'A', 'to': 'B', 'one-way': True},
+        write('A', '2'), fault('crash', 'A'), fault('promote', 'B'), write('B', '3'),
+        fault('restart', 'A'),
+    ])
+    same([line['type'] for line in responses(lines, 'write')], ['ok'] * 3)
+    check_final_state(lines, 'B', {'x': '3'})
+
+
+def promotion_survives_a_restart(setup):
+    lines = record(setup, [
+        fault('pause', 'C'), fault('promote', 'B'), write('B', '1'), fault('crash', 'B'),
+        fault('restart', 'B'), fault('resume', 'C'), write('B', '2', key='y'),
+    ])
+    check_final_state(lines, 'B', {'x': '1', 'y': '2'})
+
+
+def text_stays_text_and_a_replica_refuses_writes(setup):
+    key, value = "k'; %s \"$1\"", "'); -- %n \\ é"
+    lines = record(setup, [write('A', value, key), write('B', 'refused', key)],
+                   PGSERVICE='missing', PGOPTIONS='--invalid')
+    accepted, refused = responses(lines, 'write')
+    same((accepted['type'], refused['type']), ('ok', 'fail'))
+    assert refused['error'].startswith(('25006', 'READONLY')), refused
+    check_final_state(lines, 'A', {key: value})
+
+
+if __name__ == '__main__':
+    sys.exit(tap.run('/real/failover', [
+        *((every_node_follows_a_promotion, setup) for setup in SETUPS),
+        *((claim, setup)
+          for claim in (promotion_survives_a_restart, text_stays_text_and_a_replica_refuses_writes)
+          for setup in ('postgresql', 'redis')),
+    ]))
