@@ -401,7 +401,10 @@ note_regression (QuoMonitor        *self,
                  const QuoLagPoint *point)
 {
   GArray *regressions = self->regressions;
+  GArray *points = self->replicas[node].points;
   QuoTime now = point->time;
+  QuoTime before
+    = points->len > 0 ? g_array_index (points, QuoLagPoint, points->len - 1).since : QUO_TIME_NEVER;
 
   if (self->replicas[node].failed_at != now)
     return;
@@ -409,7 +412,7 @@ note_regression (QuoMonitor        *self,
        i > 0 && g_array_index (regressions, QuoRegression, i - 1).time == now; i--)
     if (g_array_index (regressions, QuoRegression, i - 1).node == node)
       g_array_remove_index (regressions, i - 1);
-  if (quo_lag_point_lag (point, now) > quo_lag_point_lag (quo_monitor_at (self, node, now), now))
+  if (point->since < MIN (before, now))
     g_array_append_vals (regressions, &(QuoRegression) { node, now, point->since }, 1);
 }
 
