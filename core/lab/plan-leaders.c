@@ -87,7 +87,7 @@ quo_lab_walk_request_promotion (QuoLabWalk *walk, const QuoEvent *event)
   QuoPlanner *planner = walk->planner;
   const QuoAction *action = quo_lab_walk_action (walk, event->cause);
 
-  if (action == NULL || walk->leader < 0 || !walk->has_begun)
+  if (action == NULL || walk->leader < 0)
     return TRUE;
 
   const QuoJson *verb = quo_json_get (quo_planner_action (planner, action->script_index), "do");
@@ -97,52 +97,98 @@ quo_lab_walk_request_promotion (QuoLabWalk *walk, const QuoEvent *event)
   if (node < 0 || node >= planner->plan.n_nodes || walk->is_leading[node]
       || (is_transfer && !walk->is_leading[event->node]))
     return TRUE;
+  if (!walk->has_begun)
+    {
+      walk->early_promotion = verb;
+      walk->early_node = (guint) node;
+      return TRUE;
+    }
   quo_lab_walk_end_promotion (walk);
+  walk->early_promotion = NULL;
   walk->promotion = planner->steps->len;
   return add_promotion (walk, event, verb, (guint) node);
 }
 
-static void
-complete_promotion (QuoLabWalk *walk, guint node)
+/* In primary-backup, a candidate can defer to a node with a newer log. Any other winner comes
+ * from a later election. */
+static gboolean
+is_promoted (const QuoLabWalk *walk, guint node)
 {
-  QuoPlanner *planner = walk->planner;
-  QuoLabStep *step = &g_array_index (planner->steps, QuoLabStep, walk->promotion);
+  const GArray *steps = walk->planner->steps;
 
-  if (step->node != (int) node)
-    quo_planner_remark (planner,
-                        _ ("The real run promotes %s instead of %s, because the simulation elects "
-                           "that node."),
-                        planner->plan.nodes[node], planner->plan.nodes[step->node]);
-  step->node = (int) node;
+  if (g_array_index (steps, QuoLabStep, walk->promotion).node == (int) node)
+    return TRUE;
+  for (guint i = walk->promotion + 1; i < steps->len; i++)
+    if (g_array_index (steps, QuoLabStep, i).n_accesses == 0)
+      return FALSE;
+  return quo_planner_protocol_is (walk->planner, "primary-backup");
+}
+
+static void
+remark_on_winner (QuoLabWalk *walk, guint requested, guint winner)
+{
+  const char *const *nodes = walk->planner->plan.nodes;
+
+  if (requested != winner)
+    quo_planner_remark (walk->planner,
+                        _ ("The script promotes %s, but the simulation elects %s. The real run "
+                           "follows the simulation."),
+                        nodes[requested], nodes[winner]);
+}
+
+static void
+complete_promotion (QuoLabWalk *walk, guint winner)
+{
+  GArray *steps = walk->planner->steps;
+  QuoLabStep *step = &g_array_index (steps, QuoLabStep, walk->promotion);
+
+  remark_on_winner (walk, (guint) step->node, winner);
+  step->node = (int) winner;
+  if (step->node == walk->leader)
+    g_array_remove_index (steps, walk->promotion);
   walk->promotion = 0;
+}
+
+static gboolean
+add_failover (QuoLabWalk *walk, const QuoEvent *event)
+{
+  if (quo_planner_has_own_elections (walk->planner))
+    {
+      walk->may_differ = TRUE;
+      quo_planner_remark (walk->planner,
+                          _ ("The real servers hold their own elections, which can take longer "
+                             "than in the simulation and can choose another node."));
+      return TRUE;
+    }
+  if ((int) event->node == walk->leader)
+    return TRUE;
+  quo_planner_remark (walk->planner, _ ("The simulation fails over automatically. The real run "
+                                        "promotes the same node with an explicit command."));
+  return add_promotion (walk, event, NULL, event->node);
 }
 
 static gboolean
 change_leader (QuoLabWalk *walk, const QuoEvent *event)
 {
-  QuoPlanner *planner = walk->planner;
-  int previous = walk->leader;
+  const QuoJson *early = g_steal_pointer (&walk->early_promotion);
+  gboolean is_valid = TRUE;
 
-  walk->leader = (int) event->node;
-  if (previous < 0 || !walk->has_begun)
-    planner->plan.first_leader = event->node;
+  if (walk->promotion != 0 && !is_promoted (walk, event->node))
+    quo_lab_walk_end_promotion (walk);
+  if (early != NULL)
+    remark_on_winner (walk, walk->early_node, event->node);
+
+  if (walk->leader < 0 || !walk->has_begun)
+    walk->planner->plan.first_leader = event->node;
   else if (walk->promotion != 0)
     complete_promotion (walk, event->node);
-  else if (quo_planner_has_own_elections (planner))
-    {
-      walk->may_differ = TRUE;
-      quo_planner_remark (planner,
-                          _ ("The real servers hold their own elections, which can take longer "
-                             "than in the simulation and can choose another node."));
-    }
-  else if (previous != walk->leader)
-    {
-      quo_planner_remark (planner,
-                          _ ("The simulation fails over automatically. The real run promotes the "
-                             "same node with an explicit command."));
-      return add_promotion (walk, event, NULL, event->node);
-    }
-  return TRUE;
+  else if (early == NULL)
+    is_valid = add_failover (walk, event);
+  else if ((int) event->node != walk->leader)
+    /* An operation began before the script's choice of the first leader took effect. */
+    is_valid = add_promotion (walk, event, early, event->node);
+  walk->leader = (int) event->node;
+  return is_valid;
 }
 
 /* Follows the role of the node at which @event occurs. */

@@ -191,7 +191,8 @@ quo_lab_walk_add_operation (QuoLabWalk *walk, const QuoEvent *call)
                                QUO_LAB_OPERATIONS_MAX);
   if (call->what == QUO_OP_READ)
     step.kind = QUO_LAB_READ;
-  else if (call->what == QUO_OP_WRITE || quo_is_single_write (walk->trace, call))
+  else if (call->what == QUO_OP_WRITE
+           || (call->values[2] != 0 && quo_is_single_write (walk->trace, call)))
     step.kind = QUO_LAB_WRITE;
   if (!set_accesses (walk, call, &step))
     return FALSE;

@@ -49,6 +49,9 @@ typedef struct
   gboolean is_paused[QUO_LAB_NODES_MAX];
   gboolean is_leading[QUO_LAB_NODES_MAX]; /* also TRUE for a deposed leader */
   int leader;                             /* the node that was elected last, or -1 */
+  /* The "do" of a pending promotion that came before any operation or fault, or NULL. */
+  const QuoJson *early_promotion;
+  guint early_node;     /* the node that it promotes */
   guint promotion;      /* the index of a PROMOTE step that has not taken effect yet, or 0 */
   gboolean may_differ;  /* the real servers may have elected another leader */
   gboolean has_begun;   /* the plan has an operation or a fault */

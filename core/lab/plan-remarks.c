@@ -8,6 +8,8 @@
 
 #include <glib/gi18n-lib.h>
 
+#define MISSES_SHOWN 10
+
 static void
 append_name (GString *list, const char *name)
 {
@@ -151,24 +153,36 @@ remark_on_servers (QuoPlanner *self)
                                  "executes every operation on the primary."));
 }
 
+/* An operation whose selector matches no node is still sent, and so is a fault at the very end. */
+static gboolean
+is_omitted (const QuoPlanner *self, const QuoMiss *miss)
+{
+  if (miss->source != QUO_MISS_SCRIPT || miss->reason == QUO_MISS_AT_END)
+    return FALSE;
+  return miss->reason != QUO_MISS_NO_NODE
+         || !g_strv_contains (quo_op_names,
+                              quo_json_get_text (quo_planner_action (self, miss->index), "do"));
+}
+
 static void
 remark_on_misses (QuoPlanner *self, QuoSim *sim)
 {
   g_autoptr (GArray) misses = quo_sim_misses (sim);
+  g_autoptr (GString) list = g_string_new (NULL);
   guint n = 0;
 
-  /* A fault at the very end is still a step. */
   quo_each (const QuoMiss, miss, misses)
-    n += miss->source == QUO_MISS_SCRIPT && miss->reason != QUO_MISS_AT_END ? 1 : 0;
+    if (is_omitted (self, miss) && ++n <= MISSES_SHOWN)
+      g_string_append_printf (list, "%s“%s” (/script/%u)", n > 1 ? ", " : "",
+                              quo_json_get_text (quo_planner_action (self, miss->index), "do"),
+                              miss->index);
+  if (n > MISSES_SHOWN)
+    g_string_append (list, ", …");
   if (n > 0)
     quo_planner_remark (self,
-                        g_dngettext (GETTEXT_PACKAGE,
-                                     "%u action of the script has no effect in the simulation, so "
-                                     "the real run omits it.",
-                                     "%u actions of the script have no effect in the simulation, "
-                                     "so the real run omits them.",
-                                     n),
-                        n);
+                        _ ("The real run omits the actions that have no effect in the "
+                           "simulation: %s."),
+                        list->str);
   if (self->config->ending != QUO_TIME_NEVER && !quo_planner_has_step (self, QUO_LAB_SETTLE))
     quo_planner_remark (self, _ ("The run ends before the final reads of its “ending”."));
 }

@@ -25,6 +25,13 @@ quo_lab_walk_is_cut (const QuoLabWalk *self, guint from, guint to)
   return self->network.groups[from] != self->network.groups[to] || self->network.is_cut[from][to];
 }
 
+static gboolean
+is_disruptive (const QuoLabStep *step)
+{
+  return step->kind == QUO_LAB_CRASH || step->kind == QUO_LAB_PAUSE
+         || (step->kind == QUO_LAB_LINKS && step->cut != 0);
+}
+
 /* Appends a fault at the time of @event. */
 gboolean
 quo_lab_walk_add_fault (QuoLabWalk *self, const QuoEvent *event, QuoLabStep step)
@@ -39,6 +46,11 @@ quo_lab_walk_add_fault (QuoLabWalk *self, const QuoEvent *event, QuoLabStep step
                                               : quo_json_get (planner->root, "chaos"),
                                _ ("a real run can have at most %u faults and recoveries"),
                                QUO_LAB_FAULTS_MAX);
+  if (is_disruptive (&step))
+    self->early_promotion = NULL;
+  if (is_disruptive (&step) && self->may_differ)
+    quo_planner_remark (planner, _ ("A fault after an election affects the same nodes as in the "
+                                    "simulation, whichever node the real servers have elected."));
   step.at = step.ended_at = event->time;
   step.is_scripted = TRUE;
   g_array_append_val (planner->steps, step);

@@ -73,6 +73,11 @@ static const QuoKey mongodb_settings[] = {
   { NULL },
 };
 
+static const QuoForm database_form = {
+  .kind = QUO_FORM_ENUM,
+  .values = (const char *const[]){ "postgresql", "etcd", "redis", "mongodb", NULL },
+  .expected = N_ ("a database such as “postgresql”"),
+};
 static const QuoForm anomaly_form = {
   .kind = QUO_FORM_ENUM,
   .values = (const char *const[]){ "stale-read", "lost-write", "lost-update", "write-skew", NULL },
@@ -85,7 +90,7 @@ static const QuoForm anomaly_form = {
 
 #define KEYS(table)                                                                           \
   ((const QuoKey[]){                                                                          \
-    { "database", &quo_form_name, QUO_KEY_REQUIRED, N_ ("database to run the scenario on") }, \
+    { "database", &database_form, QUO_KEY_REQUIRED, N_ ("database to run the scenario on") }, \
     { "settings", SETTINGS (table), QUO_KEY_OPTIONAL,                                         \
       N_ ("settings of the real servers and clients") },                                      \
     { "anomaly", &anomaly_form, QUO_KEY_REQUIRED, N_ ("anomaly to look for") },               \

@@ -459,6 +459,27 @@ test_typed (void)
   g_assert_false (is_valid (schema_root, incomplete));
 }
 
+static void
+test_experiment (void)
+{
+  static const char * const databases[] = { "postgresql", "etcd", "redis", "mongodb" };
+
+  for (guint i = 0; i < G_N_ELEMENTS (databases); i++)
+    {
+      g_autofree char *name = g_strconcat (databases[i], QUO_SCENARIO_SUFFIX, NULL);
+      g_autoptr (QuoJson) preset = quo_json_scan_file (
+        g_test_get_filename (G_TEST_DIST, "..", "data", "scenarios", "presets", name, NULL), NULL);
+      const char *other = databases[(i + 1) % G_N_ELEMENTS (databases)];
+      g_autoptr (QuoJson) wrong = quo_json_with (
+        preset, "experiment",
+        quo_json_with (quo_json_get (preset, "experiment"), "database",
+                       quo_json_new_string (other)));
+
+      g_assert_true (is_valid (schema_root, preset));
+      g_assert_false (is_valid (schema_root, wrong));
+    }
+}
+
 /* Every definition is used and every reference is defined. */
 static void
 collect_references (const QuoJson *value,
@@ -504,6 +525,7 @@ main (int    argc,
   g_test_add_func ("/core/scenario/schema/every-reference-has-its-definition",
                    test_references);
   g_test_add_func ("/core/scenario/schema/takes-shorthands-and-any-letter-case", test_typed);
+  g_test_add_func ("/core/scenario/schema/settings-belong-to-their-database", test_experiment);
   status = g_test_run ();
   quo_json_unref (schema_root);
   g_hash_table_unref (regexes);
