@@ -245,6 +245,7 @@ main (int    argc,
   g_autoptr (GPtrArray) paths = NULL;
   g_autoptr (GPtrArray) papers = NULL;
   g_autoptr (GPtrArray) presets = NULL;
+  g_autoptr (GPtrArray) experiments = NULL;
   g_autoptr (GPtrArray) workloads = NULL;
 
   g_test_init (&argc, &argv, NULL);
@@ -286,6 +287,16 @@ main (int    argc,
       scenario_add_case ("/data/scenarios", path, "tells-its-story", test_story);
       scenario_add_case ("/data/scenarios", path, "survives-being-written", test_written);
       scenario_add_case ("/data/scenarios", path, "has-the-digest-written-down", test_digest);
+    }
+  experiments = scenario_paths ("scenarios/experiments");
+  for (guint i = 0; i < experiments->len; i++)
+    {
+      const char *path = g_ptr_array_index (experiments, i);
+
+      scenario_add_case ("/data/experiments", path, "shows-what-it-expects", test_expectations);
+      scenario_add_case ("/data/experiments", path, "tells-its-story", test_story);
+      scenario_add_case ("/data/experiments", path, "survives-being-written", test_written);
+      scenario_add_case ("/data/experiments", path, "has-the-digest-written-down", test_digest);
     }
   workloads = scenario_paths ("scenarios/programs");
   for (guint i = 0; i < workloads->len; i++)

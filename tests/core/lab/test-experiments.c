@@ -120,6 +120,65 @@ test_presets (void)
     }
 }
 
+static char *
+get_name (const char *path)
+{
+  char *name = g_path_get_basename (path);
+
+  name[strlen (name) - strlen (QUO_SCENARIO_SUFFIX)] = '\0';
+  return name;
+}
+
+static QuoScenario *
+load_experiment (const char *name, QuoLabExperiment *ret_experiment)
+{
+  g_autofree char *path = g_strconcat ("experiments/", name, NULL);
+  QuoScenario *scenario = scenario_shipped (path);
+
+  g_assert_true (quo_lab_experiment_of (scenario, ret_experiment));
+  return scenario;
+}
+
+static void
+test_prediction (gconstpointer path)
+{
+  g_autofree char *name = get_name (path);
+  QuoLabExperiment experiment;
+  g_autoptr (QuoScenario) scenario = load_experiment (name, &experiment);
+  g_autoptr (QuoRun) run = scenario_run (scenario);
+  g_autoptr (QuoVerdict) verdict = quo_run_check (run, experiment.model, NULL, -1, NULL);
+
+  assert_modelled (scenario);
+  g_assert_cmpint (verdict->kind, ==,
+                   g_str_has_suffix (name, "-prevented") ? QUO_VERDICT_HOLDS
+                                                         : QUO_VERDICT_VIOLATED);
+}
+
+static void
+test_pair (gconstpointer path)
+{
+  static const char *const shared[]
+    = { "seed", "until", "protocol", "nodes", "network", "script", "chaos", "ending" };
+  g_autofree char *name = get_name (path);
+  QuoLabExperiment first;
+  QuoLabExperiment second;
+  g_autoptr (QuoScenario) scenario = load_experiment (name, &first);
+  g_autoptr (QuoScenario) other = load_experiment (first.counterpart, &second);
+
+  g_assert_cmpstr (second.counterpart, ==, name);
+  g_assert_cmpstr (first.counterpart, !=, name);
+  g_assert_true (first.database == second.database);
+  g_assert_cmpint (first.anomaly, ==, second.anomaly);
+  g_assert_cmpint (first.model, ==, second.model);
+  for (guint i = 0; i < G_N_ELEMENTS (shared); i++)
+    {
+      g_autofree char *own = quo_scenario_value_json (scenario, shared[i]);
+      g_autofree char *others = quo_scenario_value_json (other, shared[i]);
+
+      g_assert_cmpstr (own, ==, others);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -128,5 +187,15 @@ main (int argc, char **argv)
   g_test_add_func ("/core/lab/experiments/key-survives-editing-and-saving", test_edits);
   g_test_add_func ("/core/lab/experiments/key-does-not-affect-the-simulation", test_same_run);
   g_test_add_func ("/core/lab/experiments/presets-model-their-settings", test_presets);
+
+  g_autoptr (GPtrArray) paths = scenario_paths ("scenarios/experiments");
+
+  for (guint i = 0; i < paths->len; i++)
+    {
+      scenario_add_case ("/core/lab/experiments", paths->pdata[i], "predicts-what-its-name-says",
+                         test_prediction);
+      scenario_add_case ("/core/lab/experiments", paths->pdata[i],
+                         "has-the-script-of-its-counterpart", test_pair);
+    }
   return g_test_run ();
 }

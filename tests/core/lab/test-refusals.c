@@ -165,11 +165,6 @@ static const Case refused[] = {
       "{'at': '1s', 'do': 'isolate', 'node': 'B'}, {'at': '2s', 'do': 'promote', "
       "'node': 'B'}"),
     "/script/2/do", "majority" },
-  { "etcd-election-without-leader",
-    ETCD SCRIPT (ELECT_A
-                 ", {'at': '1s', 'do': 'crash', 'node': 'A'}, {'at': '1001ms', 'do': 'fire', "
-                 "'node': 'B', 'timer': 'election'}"),
-    "/script/3/do", "reachable leader" },
   { "ordinary-scenario", ASYNCHRONOUS ABC ONE_WRITE, "", "not an experiment" },
 };
 

@@ -186,11 +186,10 @@ static void
 test_failover (void)
 {
   g_autoptr (QuoLabPlan) plan = experiment_plan (
-    EXPERIMENT ("postgresql", "") BACKUPS ("'replication': 'asynchronous', 'fail-over-loss': "
-                                           "'accepted'") "'nodes': ['A', 'B'], 'until': "
-                                                         "'3s', " SCRIPT (
-                                                           "{'at': '1s', 'do': 'cut', 'from': 'A', "
-                                                           "'to': 'B'}"));
+    EXPERIMENT ("postgresql",
+                "") "'protocol': 'primary-backup', 'nodes': ['A', 'B'], "
+                    "'options': {'replication': 'asynchronous', 'fail-over-loss': 'accepted'}, "
+                    "'script': [" WRITE ", {'at': '1s', 'do': 'crash', 'node': 'A'}]");
   const QuoLabStep *last = &plan->steps[plan->n_steps - 1];
 
   /* The failover timeout is 300 to 500 ms from the last heartbeat. */

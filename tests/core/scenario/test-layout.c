@@ -387,6 +387,7 @@ main (int    argc,
   g_test_add_func ("/core/scenario/layout/paragraph-outlives-its-first-key",
                    test_paragraph);
   add_shipped ("scenarios");
+  add_shipped ("scenarios/experiments");
   add_shipped ("scenarios/papers");
 
   return g_test_run ();

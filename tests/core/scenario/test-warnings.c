@@ -104,7 +104,8 @@ test_limit (void)
 static void
 test_bundled (void)
 {
-  static const char *const folders[] = { "scenarios", "scenarios/papers", "scenarios/programs" };
+  static const char *const folders[]
+    = { "scenarios", "scenarios/experiments", "scenarios/papers", "scenarios/programs" };
 
   for (guint f = 0; f < G_N_ELEMENTS (folders); f++)
     {

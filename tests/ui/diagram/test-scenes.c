@@ -139,6 +139,7 @@ all_paths (void)
   GPtrArray *paths = scenario_paths ("scenarios");
 
   g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/presets"));
+  g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/experiments"));
   g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/programs"));
   g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/papers"));
   return paths;
