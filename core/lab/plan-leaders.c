@@ -34,11 +34,6 @@ check_promotion (QuoLabWalk *walk, const QuoJson *verb, guint node)
   const QuoLabDatabase *database = planner->plan.database;
   const char *name = planner->plan.nodes[node];
 
-  if (quo_planner_setting_is (planner, "failover", "sentinel"))
-    return quo_planner_refuse (planner, verb,
-                               _ ("“%s” cannot promote %s, because Sentinel chooses the primary: "
-                                  "remove the action, or set “failover” to “manual”"),
-                               quo_json_text (verb), name);
   if ((database->kind == QUO_LAB_ETCD || database->kind == QUO_LAB_MONGODB)
       && !reaches_majority (walk, node))
     return quo_planner_refuse (

@@ -165,6 +165,28 @@ is_omitted (const QuoPlanner *self, const QuoMiss *miss)
 }
 
 static void
+remark_on_failover (QuoPlanner *self)
+{
+  QuoLabDatabaseKind kind = self->plan.database->kind;
+
+  if (quo_planner_setting_is (self, "failover", "sentinel"))
+    quo_planner_remark (self,
+                        _ ("Sentinel suspects a server after 1 s without a response. A former "
+                           "primary keeps accepting writes until a Sentinel makes it a "
+                           "replica, which discards those writes."));
+  else if (kind == QUO_LAB_REDIS && quo_planner_has_step (self, QUO_LAB_PROMOTE))
+    quo_planner_remark (self,
+                        _ ("A running former primary keeps accepting writes until it can reach "
+                           "the new primary. Quorate then makes it a replica, which discards "
+                           "those writes."));
+  else if (kind == QUO_LAB_POSTGRESQL && quo_planner_has_step (self, QUO_LAB_PROMOTE))
+    quo_planner_remark (self,
+                        _ ("A running former primary keeps accepting writes until it can reach "
+                           "the new primary. Quorate then rebuilds it as a standby with "
+                           "pg_basebackup, which discards those writes."));
+}
+
+static void
 remark_on_misses (QuoPlanner *self, QuoSim *sim)
 {
   g_autoptr (GArray) misses = quo_sim_misses (sim);
@@ -193,5 +215,6 @@ quo_planner_add_remarks (QuoPlanner *self, QuoSim *sim)
   remark_on_clients (self);
   remark_on_network (self);
   remark_on_servers (self);
+  remark_on_failover (self);
   remark_on_misses (self, sim);
 }

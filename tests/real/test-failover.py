@@ -84,8 +84,8 @@ def every_node_follows_a_promotion(setup):
     """C is ahead of B when B is promoted, and A is a former primary that was down."""
     lines = record(setup, [
         write('A', '1'), {'do': 'cut', 'from': 'A', 'to': 'B', 'one-way': True},
-        write('A', '2'), fault('crash', 'A'), fault('promote', 'B'), write('B', '3'),
-        fault('restart', 'A'),
+        write('A', '2'), fault('isolate', 'C'), fault('crash', 'A'), fault('promote', 'B'),
+        write('B', '3'), fault('restart', 'A'),
     ])
     same([line['type'] for line in responses(lines, 'write')], ['ok'] * 3)
     check_final_state(lines, 'B', {'x': '3'})

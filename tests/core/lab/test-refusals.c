@@ -156,10 +156,6 @@ static const Case refused[] = {
     EXPERIMENT ("mongodb", "'causalConsistency': true, 'readConcern': 'linearizable'")
       ASYNCHRONOUS ABC ONE_WRITE,
     "/experiment/settings", "“causalConsistency”" },
-  { "promotion-under-sentinel",
-    EXPERIMENT ("redis", "'failover': 'sentinel'")
-      ASYNCHRONOUS ABC SCRIPT ("{'at': '1s', 'do': 'promote', 'node': 'B'}"),
-    "/script/1/do", "Sentinel chooses" },
   { "promotion-in-a-minority",
     EXPERIMENT ("mongodb", "") ASYNCHRONOUS ABC SCRIPT (
       "{'at': '1s', 'do': 'isolate', 'node': 'B'}, {'at': '2s', 'do': 'promote', "
