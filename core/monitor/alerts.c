@@ -53,11 +53,21 @@ quo_monitor_safety_alerts (QuoMonitor *self, QuoTime threshold, QuoUnchecked *re
   g_return_val_if_fail (self != NULL, NULL);
 
   GArray *alerts = g_array_new (FALSE, FALSE, sizeof (QuoSafetyAlert));
-  QuoUnchecked unchecked = quo_monitor_find_losses (self, alerts);
+  QuoUnchecked unchecked;
 
-  quo_monitor_find_conflicting_leaders (self, alerts);
-  quo_monitor_find_serving_primaries (self, alerts);
-  add_divergent_keys (self, threshold, alerts);
+  if (self->polls != NULL)
+    {
+      unchecked = quo_polls_find_losses (self->polls, alerts);
+      quo_polls_find_split_brains (self->polls, alerts);
+      quo_polls_find_divergent_keys (self->polls, threshold, alerts);
+    }
+  else
+    {
+      unchecked = quo_monitor_find_losses (self, alerts);
+      quo_monitor_find_conflicting_leaders (self, alerts);
+      quo_monitor_find_serving_primaries (self, alerts);
+      add_divergent_keys (self, threshold, alerts);
+    }
   g_array_sort (alerts, compare_alerts);
   if (ret_unchecked != NULL)
     *ret_unchecked = unchecked;

@@ -19,6 +19,25 @@ quo_lag_point_lag (const QuoLagPoint *point,
 }
 
 /**
+ * quo_monitor_points:
+ * @self: a monitor
+ * @node: index of a node
+ * @ret_n: (out): how many there are
+ *
+ * Returns: (transfer none): the replica's points in order of time, valid until the
+ *   monitor is extended. It lacked nothing before the first.
+ */
+const QuoLagPoint *
+quo_monitor_points (QuoMonitor *self,
+                    guint       node,
+                    guint      *ret_n)
+{
+  *ret_n = self->replicas[node].points->len;
+
+  return (const QuoLagPoint *) self->replicas[node].points->data;
+}
+
+/**
  * quo_monitor_at:
  * @self: a monitor
  * @node: index of a node

@@ -62,6 +62,9 @@ quo_monitor_leader_overlaps (QuoMonitor *self)
 {
   g_return_val_if_fail (self != NULL, NULL);
 
+  if (self->polls != NULL)
+    return self->polls->overlaps;
+
   return self->logs != NULL ? self->logs->overlaps : NULL;
 }
 

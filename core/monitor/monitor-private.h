@@ -3,6 +3,7 @@
 
 #include "monitor/contents-private.h"
 #include "monitor/logs-private.h"
+#include "monitor/polls-private.h"
 
 G_BEGIN_DECLS
 
@@ -113,6 +114,7 @@ struct _QuoMonitor
   QuoOrigins    origins;
   QuoContents   contents;
   QuoLogs      *logs;    /* NULL: the protocol has no leaders */
+  QuoPolls     *polls;   /* of a recorded run; otherwise NULL */
 };
 
 /* What became of an acknowledged write. */

@@ -47,6 +47,20 @@ source_init (QuoLagSource         *source,
     source->by_key = g_hash_table_new (g_int64_hash, g_int64_equal);
 }
 
+/* A recorded run is complete, and what one poll shows depends on the later ones. */
+static void
+read_polls (QuoMonitor *self)
+{
+  quo_polls_judge_writes (self->polls);
+  quo_polls_compare_nodes (self->polls, self->spells);
+  for (guint i = 0; i < self->n_nodes; i++)
+    {
+      self->replicas[i].is_replica = TRUE;
+      quo_polls_measure_lag (self->polls, i, self->replicas[i].points);
+    }
+  self->position = quo_trace_length (self->trace);
+}
+
 /**
  * quo_monitor_is_for:
  * @declaration: of a protocol
@@ -107,11 +121,14 @@ quo_monitor_new (QuoSim *sim)
   self->calls = g_array_new (FALSE, FALSE, sizeof (guint32));
   self->store = quo_declaration_find_use (declaration, QUO_USE_STORE);
   self->queues = find_queues (declaration);
-  self->logs = quo_logs_new (declaration, self->n_nodes);
+  self->polls = quo_polls_new (self->trace);
+  self->logs = self->polls == NULL ? quo_logs_new (declaration, self->n_nodes) : NULL;
   self->hints = quo_declaration_find_field (declaration, "hints");
   quo_origins_init (&self->origins, self->n_nodes);
   quo_lineage_init (&self->lineage);
   quo_contents_init (&self->contents, sim, &self->lineage);
+  if (self->polls != NULL)
+    read_polls (self);
   quo_monitor_extend (self);
 
   return self;
@@ -144,6 +161,7 @@ quo_monitor_free (QuoMonitor *self)
   g_free (self->queues);
   quo_map_clear_full (&self->recency, g_free);
   g_clear_pointer (&self->logs, quo_logs_free);
+  g_clear_pointer (&self->polls, quo_polls_free);
   quo_contents_clear (&self->contents);
   quo_origins_clear (&self->origins);
   quo_lineage_clear (&self->lineage);
@@ -623,25 +641,6 @@ guint
 quo_monitor_n_nodes (QuoMonitor *self)
 {
   return self->n_nodes;
-}
-
-/**
- * quo_monitor_points:
- * @self: a monitor
- * @node: index of a node
- * @ret_n: (out): how many there are
- *
- * Returns: (transfer none): the replica's points in order of time, valid until the
- *   monitor is extended. It lacked nothing before the first.
- */
-const QuoLagPoint *
-quo_monitor_points (QuoMonitor *self,
-                    guint       node,
-                    guint      *ret_n)
-{
-  *ret_n = self->replicas[node].points->len;
-
-  return (const QuoLagPoint *) self->replicas[node].points->data;
 }
 
 /**

@@ -1,0 +1,201 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/*
+ * A write is lost if the newest primary has an older value after the acknowledgement, and never has
+ * the written value later. A Raft leader may have committed a write that it has not applied yet, so
+ * only its final state counts.
+ */
+
+#include "monitor/polls-private.h"
+
+#include "base/each.h"
+
+#define APPLY_TIME_MAX QUO_SECOND
+
+/* A state of the newest primary, up to the time at which another may have replaced it. */
+typedef struct
+{
+  const QuoPolledState *state;
+  QuoTime to;
+  gboolean is_evidence;
+} Sighting;
+
+static const QuoTenure *
+tenure_at (const QuoPolls *self, guint index)
+{
+  return index < self->tenures->len ? &g_array_index (self->tenures, QuoTenure, index) : NULL;
+}
+
+static void
+add_sightings (const QuoPolls *self, const QuoTenure *tenure, const QuoTenure *next, GArray *all)
+{
+  for (guint i = tenure->state; i < self->nodes[tenure->node].states->len; i++)
+    {
+      const QuoPolledState *state = QUO_POLLED_STATE (self, tenure->node, i);
+      Sighting sighting
+        = { state, MIN (state->held.to, next != NULL ? next->earliest : G_MAXINT64) };
+
+      if (sighting.to < state->asked)
+        break;
+      if (!state->is_primary || !state->is_answered)
+        continue;
+      /* The role and the values may come from separate queries of one poll. */
+      sighting.is_evidence
+        = self->can_discard
+            ? state->role_held.from <= sighting.to && state->held.from <= state->role_held.to
+            : state->is_final && sighting.to - state->held.from > APPLY_TIME_MAX;
+      for (guint key = 0; key < self->n_keys; key++)
+        state->values[key]->on_primary = MAX (state->values[key]->on_primary, sighting.to);
+      g_array_append_val (all, sighting);
+    }
+}
+
+/* Returns for each sighting the earliest settling time of @key in it or in any later one. */
+static QuoTime *
+find_oldest (const GArray *sightings, guint key)
+{
+  QuoTime *oldest = g_new (QuoTime, sightings->len + 1);
+
+  oldest[sightings->len] = QUO_TIME_NEVER;
+  for (guint i = sightings->len; i-- > 0;)
+    {
+      const Sighting *sighting = &g_array_index (sightings, Sighting, i);
+      QuoTime settled = quo_polled_state_settled (sighting->state, key);
+
+      oldest[i] = sighting->is_evidence ? MIN (settled, oldest[i + 1]) : oldest[i + 1];
+    }
+
+  return oldest;
+}
+
+/* Returns the index of the first sighting that lasts beyond @time. */
+static guint
+find_after (const GArray *sightings, QuoTime time)
+{
+  guint low = 0, high = sightings->len;
+
+  while (low < high)
+    {
+      guint middle = (low + high) / 2;
+
+      if (g_array_index (sightings, Sighting, middle).to <= time)
+        low = middle + 1;
+      else
+        high = middle;
+    }
+
+  return low;
+}
+
+/* Whether the polls cannot tell if the next primary had the write before it was overwritten. */
+static gboolean
+is_hidden_by_failover (const QuoPolls *self, const QuoPolledWrite *write)
+{
+  const QuoTenure *tenure;
+  guint index = 0;
+
+  while ((tenure = tenure_at (self, index + 1)) != NULL && tenure->earliest <= write->acknowledged)
+    index++;
+  while ((tenure = tenure_at (self, index)) != NULL && tenure->node == write->node)
+    index++;
+  if (tenure == NULL || write->value->on_primary >= tenure->earliest)
+    return FALSE;
+
+  const QuoPolledState *first = QUO_POLLED_STATE (self, tenure->node, tenure->state);
+
+  /* The node may have inherited this write, or a later one. */
+  for (const QuoPolledState *state = first - (tenure->state > 0); state <= first; state++)
+    if (quo_polled_count_invoked (state->values[write->value->key]->writes, tenure->earliest) > 0
+        && quo_polled_state_settled (state, write->value->key) >= write->invoked)
+      return FALSE;
+
+  return TRUE;
+}
+
+static void
+judge (const QuoPolls *self, QuoPolledWrite *write, const GArray *sightings, const QuoTime *oldest)
+{
+  QuoTime known = write->acknowledged != QUO_TIME_NEVER ? write->acknowledged : write->since;
+  guint i = find_after (sightings, MAX (known, write->value->on_primary));
+
+  if (oldest[i] >= write->invoked)
+    {
+      /* Another write of the same value may hide the loss. */
+      write->is_undecided
+        = (write->value->writes->len > 1 && oldest[find_after (sightings, known)] < write->invoked)
+          || (self->can_discard && is_hidden_by_failover (self, write));
+      return;
+    }
+  for (;; i++)
+    {
+      const Sighting *sighting = &g_array_index (sightings, Sighting, i);
+      const QuoPolledState *state = sighting->state;
+
+      if (sighting->is_evidence
+          && quo_polled_state_settled (state, write->value->key) < write->invoked)
+        {
+          write->discarded = MAX (write->since, state->held.from);
+          return;
+        }
+    }
+}
+
+/* Finds out which writes were discarded, whether or not they had been acknowledged. */
+void
+quo_polls_judge_writes (QuoPolls *self)
+{
+  g_autoptr (GArray) sightings = g_array_new (FALSE, FALSE, sizeof (Sighting));
+
+  for (guint i = 0; i < self->tenures->len; i++)
+    add_sightings (self, &g_array_index (self->tenures, QuoTenure, i), tenure_at (self, i + 1),
+                   sightings);
+  for (guint key = 0; key < self->n_keys; key++)
+    {
+      g_autofree QuoTime *oldest = find_oldest (sightings, key);
+
+      quo_each_pointer (QuoPolledWrite, write, self->writes)
+        if (write->value->key == key && write->since != QUO_TIME_NEVER)
+          judge (self, write, sightings, oldest);
+    }
+}
+
+static QuoSafetyAlert
+make_alert (const QuoPolls *self, const QuoPolledWrite *write)
+{
+  guint primary = g_array_index (self->tenures, QuoTenure, self->tenures->len - 1).node;
+  const QuoPolledState *last
+    = QUO_POLLED_STATE (self, primary, self->nodes[primary].states->len - 1);
+
+  return (QuoSafetyAlert){
+    .kind = QUO_ALERT_LOST_WRITE,
+    .spell
+    = { MAX (write->acknowledged, write->is_undecided ? 0 : write->discarded), QUO_TIME_NEVER },
+    .node = write->client,
+    .other = primary,
+    .key = self->keys[write->value->key],
+    .value = write->value->name,
+    .other_value = last->values[write->value->key]->name,
+    .acknowledged_at = write->acknowledged,
+  };
+}
+
+/* Appends a QuoSafetyAlert for each acknowledged write that was discarded. */
+QuoUnchecked
+quo_polls_find_losses (const QuoPolls *self, GArray *alerts)
+{
+  QuoUnchecked unchecked = { 0 };
+
+  quo_each_pointer (const QuoPolledWrite, write, self->writes)
+    if (write->acknowledged != QUO_TIME_NEVER
+        && (write->is_undecided || write->discarded != QUO_TIME_NEVER))
+      {
+        QuoSafetyAlert alert = make_alert (self, write);
+
+        if (!write->is_undecided)
+          g_array_append_val (alerts, alert);
+        else if (unchecked.n_undecided++ < QUO_UNDECIDED_LISTED)
+          unchecked.undecided[unchecked.n_undecided - 1] = alert;
+      }
+
+  return unchecked;
+}

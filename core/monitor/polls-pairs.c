@@ -1,0 +1,257 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Compares polled nodes with each other, to find divergence and periods with two primaries. */
+
+#include "monitor/polls-private.h"
+
+#include "base/each.h"
+
+typedef enum
+{
+  FINDING_ABSENT,
+  FINDING_POSSIBLE, /* the states may belong to different moments */
+  FINDING_CERTAIN
+} Finding;
+
+typedef Finding (*CompareFunc) (const QuoPolls *polls,
+                                const QuoPolledState *a,
+                                const QuoPolledState *b);
+
+/* Whether there was a moment at which both nodes were in these states. */
+static gboolean
+coincide (const QuoPolledInterval *a, const QuoPolledInterval *b)
+{
+  return a->from <= b->to && b->from <= a->to;
+}
+
+/* Whether the value of @key cannot have changed and changed back between two polls of @state. */
+static gboolean
+is_steady (const QuoPolledState *state, guint key)
+{
+  return quo_polled_count_invoked (state->values[key]->writes, state->over) <= 1
+         || quo_polled_state_settled (state, key) <= state->held.from;
+}
+
+/* Whether @behind was asked after @ahead had answered, and still had an older value. */
+static gboolean
+is_behind (const QuoPolledState *behind, const QuoPolledState *ahead, guint key)
+{
+  const GPtrArray *writes = ahead->values[key]->writes;
+  const QuoPolledWrite *first = writes->len > 0 ? writes->pdata[0] : NULL;
+
+  return first != NULL && first->discarded == QUO_TIME_NEVER && behind->held.to >= ahead->held.from
+         && quo_polled_state_settled (behind, key) < first->invoked;
+}
+
+static Finding
+compare_values (const QuoPolls *self, const QuoPolledState *a, const QuoPolledState *b)
+{
+  Finding finding = FINDING_ABSENT;
+
+  for (guint key = 0; a->is_answered && b->is_answered && key < self->n_keys; key++)
+    if (a->values[key] != b->values[key])
+      {
+        if ((coincide (&a->held, &b->held) && is_steady (a, key) && is_steady (b, key))
+            || is_behind (a, b, key) || is_behind (b, a, key))
+          return FINDING_CERTAIN;
+        finding = FINDING_POSSIBLE;
+      }
+
+  return finding;
+}
+
+static Finding
+compare_roles (const QuoPolls *self, const QuoPolledState *a, const QuoPolledState *b)
+{
+  if (!a->is_primary || !b->is_primary)
+    return FINDING_ABSENT;
+
+  return coincide (&a->role_held, &b->role_held) ? FINDING_CERTAIN : FINDING_POSSIBLE;
+}
+
+static void
+close_spell (QuoLeaderOverlap *open, GArray *spells)
+{
+  if (open->spell.to > open->spell.from)
+    g_array_append_val (spells, *open);
+  open->spell = (QuoSpell){ -1, -1 };
+}
+
+static gboolean
+is_older (const QuoPolledState *a, const QuoPolledState *b)
+{
+  return a->epoch != b->epoch ? a->epoch < b->epoch : a->role_held.from <= b->role_held.from;
+}
+
+static void
+extend_spell (QuoLeaderOverlap *open,
+              guint older,
+              const QuoPolledState *a,
+              guint newer,
+              const QuoPolledState *b)
+{
+  QuoTime from = MAX (a->held.from, b->held.from);
+
+  if (open->spell.from < 0)
+    *open = (QuoLeaderOverlap){ { from }, older, newer };
+  open->spell.to
+    = a->is_final && b->is_final ? QUO_TIME_NEVER : MAX (from, MIN (a->held.to, b->held.to));
+}
+
+/* Appends a QuoLeaderOverlap for each period from a certain finding to the last one before the
+ * polls show its absence. */
+static void
+compare_pair (const QuoPolls *self, guint one, guint other, CompareFunc compare, GArray *spells)
+{
+  guint n = self->nodes[one].states->len, m = self->nodes[other].states->len;
+  QuoLeaderOverlap open = { { -1, -1 } };
+
+  for (guint i = 0, k = 0; i < n && k < m;)
+    {
+      const QuoPolledState *a = QUO_POLLED_STATE (self, one, i);
+      const QuoPolledState *b = QUO_POLLED_STATE (self, other, k);
+      Finding finding = compare (self, a, b);
+
+      if (finding == FINDING_ABSENT)
+        close_spell (&open, spells);
+      else if (finding == FINDING_CERTAIN && is_older (a, b))
+        extend_spell (&open, one, a, other, b);
+      else if (finding == FINDING_CERTAIN)
+        extend_spell (&open, other, b, one, a);
+      if (k + 1 == m || (i + 1 < n && a[1].held.from <= b[1].held.from))
+        i++;
+      else
+        k++;
+    }
+  close_spell (&open, spells);
+}
+
+static int
+compare_starts (gconstpointer a, gconstpointer b)
+{
+  const QuoLeaderOverlap *x = a, *y = b;
+
+  return (x->spell.from > y->spell.from) - (x->spell.from < y->spell.from);
+}
+
+static void
+compare_all (const QuoPolls *self, CompareFunc compare, GArray *spells)
+{
+  for (guint one = 0; one < self->n_nodes; one++)
+    for (guint other = one + 1; other < self->n_nodes; other++)
+      compare_pair (self, one, other, compare, spells);
+  g_array_sort (spells, compare_starts);
+}
+
+/* Finds the periods with two primaries, and appends a QuoSpell for each period of divergence. */
+void
+quo_polls_compare_nodes (QuoPolls *self, GArray *divergences)
+{
+  g_autoptr (GArray) pairs = g_array_new (FALSE, FALSE, sizeof (QuoLeaderOverlap));
+
+  compare_all (self, compare_roles, self->overlaps);
+  compare_all (self, compare_values, pairs);
+  quo_each (const QuoLeaderOverlap, pair, pairs)
+    {
+      QuoSpell *last = divergences->len > 0
+                         ? &g_array_index (divergences, QuoSpell, divergences->len - 1)
+                         : NULL;
+
+      if (last != NULL && pair->spell.from <= last->to)
+        last->to = MAX (last->to, pair->spell.to);
+      else
+        g_array_append_val (divergences, pair->spell);
+    }
+}
+
+/* Returns when a poll first showed that @node was not primary any more, after @time. */
+static QuoTime
+find_step_down (const QuoPolls *self, guint node, QuoTime time)
+{
+  quo_each (const QuoPolledState, state, self->nodes[node].states)
+    if (state->held.from > time && !state->is_primary)
+      return state->held.from;
+
+  return QUO_TIME_NEVER;
+}
+
+/* Appends an alert for each deposed primary that served an operation invoked after the failover.
+ * Only a primary acknowledges a write, so that write may follow the last poll. A deposed Raft
+ * leader cannot commit, so it raises no alert. */
+void
+quo_polls_find_split_brains (const QuoPolls *self, GArray *alerts)
+{
+  if (!self->can_discard)
+    return;
+  quo_each (const QuoLeaderOverlap, overlap, self->overlaps)
+    {
+      QuoTime step_down = find_step_down (self, overlap->deposed, overlap->spell.from);
+      QuoTime successor_end = find_step_down (self, overlap->successor, overlap->spell.from);
+      QuoSafetyAlert alert = { QUO_ALERT_SPLIT_BRAIN, overlap->spell, overlap->deposed,
+                               overlap->successor, .acknowledged_at = QUO_TIME_NEVER };
+
+      quo_each (const QuoServed, served, self->nodes[overlap->deposed].served)
+        if (served->spell.from >= MIN (step_down, alert.acknowledged_at))
+          break;
+        else if (served->spell.from > overlap->spell.from
+                 && (served->spell.to <= overlap->spell.to
+                     || (served->is_update && served->spell.from < successor_end)))
+          alert.acknowledged_at = MIN (alert.acknowledged_at, served->spell.to);
+      if (alert.acknowledged_at != QUO_TIME_NEVER)
+        g_array_append_val (alerts, alert);
+    }
+}
+
+/* Returns the final value of @key on @node, and since when polls have shown it; or NULL. */
+static const QuoPolledValue *
+find_final (const QuoPolls *self, guint node, guint key, QuoTime *ret_since)
+{
+  guint n = self->nodes[node].states->len;
+  const QuoPolledState *state = n > 0 ? QUO_POLLED_STATE (self, node, n - 1) : NULL;
+
+  if (state == NULL || !state->is_final)
+    return NULL;
+  while (--n > 0 && state[-1].is_answered && state[-1].values[key] == state->values[key])
+    state--;
+  *ret_since = state->held.from;
+
+  return state->values[key];
+}
+
+/* Appends an alert for each key that differs at the end, unchanged for longer than @threshold. */
+void
+quo_polls_find_divergent_keys (const QuoPolls *self, QuoTime threshold, GArray *alerts)
+{
+  for (guint key = 0; key < self->n_keys; key++)
+    {
+      QuoSafetyAlert alert = {
+        QUO_ALERT_NO_CONVERGENCE, { 0, QUO_TIME_NEVER }, G_MAXUINT, G_MAXUINT, self->keys[key]
+      };
+      QuoTime confirmed = QUO_TIME_NEVER;
+
+      for (guint node = 0; node < self->n_nodes; node++)
+        {
+          QuoTime since;
+          const QuoPolledValue *value = find_final (self, node, key, &since);
+
+          if (value == NULL)
+            continue;
+          alert.spell.from = MAX (alert.spell.from, since);
+          confirmed
+            = MIN (confirmed,
+                   QUO_POLLED_STATE (self, node, self->nodes[node].states->len - 1)->held.to);
+          if (alert.node == G_MAXUINT)
+            {
+              alert.node = node;
+              alert.value = value->name;
+            }
+          else if (alert.other == G_MAXUINT && value->name != alert.value)
+            {
+              alert.other = node;
+              alert.other_value = value->name;
+            }
+        }
+      if (alert.other != G_MAXUINT && confirmed - alert.spell.from > threshold)
+        g_array_append_val (alerts, alert);
+    }
+}
