@@ -25,6 +25,7 @@ typedef struct
   const char *output;
   gboolean    explains;
   QuoCheckLimits limits;
+  guint       run;    /* its number, if a file has several that are all checked; otherwise 0 */
 } Options;
 
 static QuoVerdict *
@@ -138,7 +139,8 @@ write_json (JsonBuilder *builder,
 
 static void
 add_case (QuoJunit         *junit,
-          const QuoVerdict *verdict)
+          const QuoVerdict *verdict,
+          guint             run)
 {
   static const QuoJunitResult results[] = {
     [QUO_VERDICT_HOLDS] = QUO_JUNIT_PASSED,
@@ -147,9 +149,11 @@ add_case (QuoJunit         *junit,
   };
   g_autofree char *basis = quo_verdict_basis_text (verdict);
   g_autofree char *details = g_strjoin ("\n", verdict->sentence, basis, NULL);
+  const char *model = quo_model_spec (verdict->model)->id;
+  g_autofree char *name = run > 0 ? g_strdup_printf ("run %u: %s", run, model) : g_strdup (model);
 
   quo_junit_add (junit, &(QuoJunitCase) {
-    .name = quo_model_spec (verdict->model)->id,
+    .name = name,
     .result = results[verdict->kind],
     .type = quo_verdict_ids[verdict->kind],
     .message = verdict->sentence,
@@ -232,7 +236,7 @@ check_run (QuoRun          *run,
     write_json (report->json, run, name, verdicts, options);
   else if (report->junit != NULL)
     for (guint i = 0; i < n_deciding; i++)
-      add_case (report->junit, verdict_of (verdicts, i));
+      add_case (report->junit, verdict_of (verdicts, i), options->run);
   else
     print_text (quo_run_history (run), run, name, verdicts, options);
   status = exit_of (verdicts, n_deciding);
@@ -240,6 +244,89 @@ check_run (QuoRun          *run,
     g_clear_pointer (&by_model[i], quo_verdict_free);
 
   return status;
+}
+
+static gboolean
+has_success (QuoRun *run)
+{
+  const QuoOperations *o = quo_history_operations (quo_run_history (run));
+
+  for (guint32 i = 0; i < o->n; i++)
+    if (o->outcome[i] == QUO_OUTCOME_OK)
+      return TRUE;
+
+  return FALSE;
+}
+
+static QuoExit
+check_whole_run (QuoRun          *run,
+                 const char      *name,
+                 const QuoReport *report,
+                 const Options   *options)
+{
+  QuoExit status = check_run (run, name, report, options);
+  QuoExit limit = quo_report_limit (report, run);
+  const QuoEvidenceInfo *info = quo_run_evidence (run);
+
+  /* If a server refuses every operation, all models hold vacuously. */
+  if (status == QUO_EXIT_OK && info != NULL && info->recording != NULL && !has_success (run))
+    {
+      g_autofree char *plain = quo_cli_plain (name);
+
+      g_printerr (_("quorate-cli: %s: no operation succeeded, so the run shows nothing\n"), plain);
+      return QUO_EXIT_CUT_SHORT;
+    }
+
+  return status != QUO_EXIT_OK ? status : limit;
+}
+
+/* Checks every run of a recording. A violation in any of them decides the result. */
+static QuoExit
+check_runs (QuoRun          *first,
+            const char      *name,
+            const QuoReport *report,
+            Options         *options,
+            GError         **error)
+{
+  guint n_runs = quo_cli_n_runs (first), n_violated = 0, n_undecided = 0;
+
+  if (report->json != NULL)
+    {
+      quo_cli_json_text (report->json, "file", name);
+      quo_cli_json_begin_array (report->json, "runs");
+    }
+  for (options->run = 1; options->run <= n_runs; options->run++)
+    {
+      g_autoptr (QuoRun) run = quo_cli_read_run (first, options->run, error);
+      g_autofree char *label = g_strdup_printf (_("%s, run %u"), name, options->run);
+      QuoExit status;
+
+      if (run == NULL)
+        break;
+      if (report->json != NULL)
+        {
+          json_builder_begin_object (report->json);
+          quo_cli_json_int (report->json, "run", options->run);
+        }
+      status = check_whole_run (run, report->json != NULL ? name : label, report, options);
+      n_violated += status == QUO_EXIT_UNEXPECTED;
+      n_undecided += status == QUO_EXIT_CUT_SHORT;
+      if (report->json != NULL)
+        {
+          quo_cli_json_int (report->json, "exit-status", status);
+          json_builder_end_object (report->json);
+        }
+    }
+  if (report->json != NULL)
+    json_builder_end_array (report->json);
+  if (options->run <= n_runs)
+    return QUO_EXIT_INPUT;
+  if (report->json == NULL && report->junit == NULL)
+    quo_cli_line (_("Runs recorded on %s %s: %u (violated %u, undecided %u)"),
+                  quo_run_evidence (first)->recording->name,
+                  quo_run_evidence (first)->recording->version, n_runs, n_violated, n_undecided);
+
+  return n_violated > 0 ? QUO_EXIT_UNEXPECTED : n_undecided > 0 ? QUO_EXIT_CUT_SHORT : QUO_EXIT_OK;
 }
 
 static QuoExit
@@ -253,14 +340,22 @@ check_file (const char       *file,
   g_autoptr (QuoRun) run = NULL;
   g_autofree char *lines = NULL;
   QuoExit status;
-  QuoExit limit;
 
   if (quo_cli_was_interrupted ())
     return QUO_EXIT_CUT_SHORT;
   run = quo_cli_load_within (file, &options.limits, &status, error);
   if (run == NULL)
     return status;
-  if (quo_run_evidence (run) != NULL && quo_history_operations (quo_run_history (run))->n == 0)
+  if (quo_cli_n_runs (run) > 1 && options.output != NULL)
+    {
+      g_set_error (error, G_OPTION_ERROR, G_OPTION_ERROR_FAILED,
+                   _("%s has several runs, so --output requires --section"), file);
+      return QUO_EXIT_USAGE;
+    }
+  if (quo_cli_n_runs (run) > 1)
+    return check_runs (run, name, report, &options, error);
+  if (quo_run_evidence (run) != NULL && quo_run_evidence (run)->recording == NULL
+      && quo_history_operations (quo_run_history (run))->n == 0)
     {
       g_set_error (error, QUO_HISTORY_ERROR, QUO_HISTORY_ERROR_FORM,
                    _("%s: the trace has no client operations to check; the manual "
@@ -271,10 +366,7 @@ check_file (const char       *file,
   if (lines != NULL && !quo_cli_output (options.output, lines, strlen (lines), error))
     return QUO_EXIT_INPUT;
 
-  status = check_run (run, name, report, &options);
-  limit = quo_report_limit (report, run);
-
-  return status != QUO_EXIT_OK ? status : limit;
+  return check_whole_run (run, name, report, &options);
 }
 
 QuoExit
@@ -322,6 +414,7 @@ quo_command_check (int    argc,
   if (!quo_cli_parse_limits (time_limit, memory_limit, n_threads, &limits))
     return QUO_EXIT_USAGE;
   quo_cli_read_to_judge ();
+  quo_cli_read_all_runs ();
 
   status = quo_cli_batch (argv + 1, format, check_file,
                           &(Options) { models, output, explains, limits });

@@ -39,7 +39,7 @@ static const QuoCommand commands[] = {
   { "check", "FILE…", N_("Check a history against consistency models"),
     quo_command_check, ANY_RUN | QUO_CLI_BOUNDS },
   { "monitor", "FILE", N_("Report replication lag and stale reads"),
-    quo_command_monitor, QUO_CLI_SCENARIO },
+    quo_command_monitor, QUO_CLI_SCENARIO | QUO_CLI_READING },
   { "advise", "[ANSWER…|STRATEGY]", N_("Recommend a model and database settings"),
     quo_command_advise, QUO_CLI_SCENARIO },
   { "spectrum", "[FILE]", N_("Measure the cost of each consistency level"),

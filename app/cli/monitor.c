@@ -6,6 +6,7 @@
 #include "cli.h"
 #include "json.h"
 #include "monitor/leaders.h"
+#include "reading.h"
 
 #include <json-glib/json-glib.h>
 #include <string.h>
@@ -612,6 +613,40 @@ print_openmetrics (const Report *report)
   g_print ("%s", out->str);
 }
 
+/* Returns the first run of a recording that has an alert, or else the first whose result is open,
+ * or else @first. */
+static QuoRun *
+find_worst_run (QuoRun  *first,
+                QuoTime  threshold,
+                GError **error)
+{
+  g_autoptr (QuoRun) worst = quo_run_ref (first);
+  guint n_runs = quo_cli_n_runs (first), n_alerting = 0, n_open = 0;
+
+  for (guint i = 1; n_runs > 1 && i <= n_runs; i++)
+    {
+      g_autoptr (QuoRun) run = quo_cli_read_run (first, i, error);
+      g_auto (Report) report = { 0 };
+      gboolean is_open;
+
+      if (run == NULL)
+        return NULL;
+      report_init (&report, run, threshold);
+      is_open = report.unchecked.n_undecided > 0
+                || quo_run_evidence (run)->recording->is_interrupted;
+      if (count_alerts (&report) > 0 ? n_alerting++ == 0 : is_open && n_open++ + n_alerting == 0)
+        {
+          quo_run_unref (worst);
+          worst = g_steal_pointer (&run);
+        }
+    }
+  if (n_runs > 1)
+    g_printerr (_("Runs with alerts: %u of %u. The report is for run %u.\n"), n_alerting, n_runs,
+                quo_run_evidence (worst)->options.section);
+
+  return g_steal_pointer (&worst);
+}
+
 static QuoExit
 watch (const char *file,
        const char *threshold,
@@ -619,6 +654,7 @@ watch (const char *file,
        gboolean    fails_on_alert)
 {
   g_autoptr (GError) error = NULL;
+  g_autoptr (QuoRun) first = NULL;
   g_autoptr (QuoRun) run = NULL;
   g_auto (Report) report = { 0 };
   QuoTime lag = 0;
@@ -629,11 +665,15 @@ watch (const char *file,
   if (lag < 0)
     return quo_cli_usage ("%s", _("--threshold must be a non-negative duration"));
 
-  run = quo_cli_load_run (file, QUO_INPUT_SCENARIO, &error);
-  if (run == NULL)
+  quo_cli_read_all_runs ();
+  first = quo_cli_load_run (file, QUO_INPUT_SCENARIO | QUO_INPUT_RECORDING, &error);
+  if (first == NULL)
     return quo_cli_fail (error);
   if (threshold == NULL)
-    lag = quo_scenario_lag_threshold (quo_run_scenario (run));
+    lag = quo_run_lag_threshold (first);
+  run = find_worst_run (first, lag, &error);
+  if (run == NULL)
+    return quo_cli_fail (error);
   if (quo_run_monitor (run) == NULL)
     return quo_cli_usage (_("%s has no replicas, so there is no replication lag to monitor"),
                           quo_trace_declaration (quo_run_trace (run))->id);

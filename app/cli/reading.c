@@ -2,6 +2,7 @@
 
 #include "reading.h"
 
+#include "base/each.h"
 #include "base/error.h"
 #include "overrides.h"
 
@@ -13,19 +14,20 @@ static char *format_name;
 static char *lanes_name;
 static char *skew_name;
 static int section;
+static gboolean reads_all_runs;
 static const volatile gint *is_over_limit;
 static char *convention_names[QUO_N_CONVENTIONS];
 
 const GOptionEntry quo_cli_reading_options[] = {
   { "read-as", 0, 0, G_OPTION_ARG_STRING, &format_name,
-    N_("Trace format: shiviz, spans, mermaid or tlc (default: detected from the content)"),
-    "shiviz|spans|mermaid|tlc" },
+    N_("Trace format: shiviz, spans, mermaid, tlc or recording (default: detected from the "
+       "content)"), "shiviz|spans|mermaid|tlc|recording" },
   { "parser", 0, 0, G_OPTION_ARG_STRING, &options.parser,
     N_("ShiViz: regular expression with the named groups host, clock and event"), "REGEX" },
   { "delimiter", 0, 0, G_OPTION_ARG_STRING, &options.delimiter,
     N_("ShiViz: regular expression that separates executions"), "REGEX" },
   { "section", 0, 0, G_OPTION_ARG_INT, &section,
-    N_("Traces: number of the execution, trace or diagram to read, starting at 1"), "N" },
+    N_("Traces: number of the execution, trace, diagram or recorded run to read, starting at 1"), "N" },
   { "lanes", 0, 0, G_OPTION_ARG_STRING, &lanes_name,
     N_("Spans: draw one lane per span (“spans”) or per service (“services”)"), "spans|services" },
   { "skew", 0, 0, G_OPTION_ARG_STRING, &skew_name,
@@ -120,7 +122,7 @@ quo_cli_check_reading (void)
 {
   int format, lanes, skew;
 
-  if ((format = choose ("--read-as", format_name, "shiviz, spans, mermaid, tlc")) < 0
+  if ((format = choose ("--read-as", format_name, "shiviz, spans, mermaid, tlc, recording")) < 0
       || (skew = choose ("--skew", skew_name, "auto, off")) < 0
       || (lanes = choose ("--lanes", lanes_name, "spans, services")) < 0 || !parse_conventions ())
     return FALSE;
@@ -156,7 +158,7 @@ tell_what_was_read (const QuoEvidenceInfo *info)
     tell ("", info->remarks->pdata[i]);
   if (info->resume > 0)
     g_printerr (_("Use --resume %s to read the next chunk.\n"), resume);
-  if (info->sections->len < 2 || options.section > 0)
+  if (info->sections->len < 2 || options.section > 0 || (reads_all_runs && info->recording != NULL))
     return;
   g_printerr ("%s\n", _("Use --section to select one of:"));
   for (guint i = 0; i < MIN (info->sections->len, SECTIONS_LISTED); i++)
@@ -179,6 +181,45 @@ void
 quo_cli_read_to_judge (void)
 {
   options.is_judged = TRUE;
+}
+
+/* From now on, the command goes through all runs of a recording unless --section selects one. */
+void
+quo_cli_read_all_runs (void)
+{
+  reads_all_runs = TRUE;
+}
+
+/* Returns how many runs the command goes through, starting with @first, which it has read. */
+guint
+quo_cli_n_runs (QuoRun *first)
+{
+  const QuoEvidenceInfo *info = first != NULL ? quo_run_evidence (first) : NULL;
+
+  return reads_all_runs && options.section == 0 && info != NULL && info->recording != NULL
+           ? info->sections->len : 1;
+}
+
+/* Returns: (transfer full) (nullable): run @number, counted from 1, of the input of @first */
+QuoRun *
+quo_cli_read_run (QuoRun  *first,
+                  guint    number,
+                  GError **error)
+{
+  const QuoEvidenceInfo *info = quo_run_evidence (first);
+  QuoRun *run;
+
+  if (number == 1)
+    return quo_run_ref (first);
+  run = quo_run_new_from_evidence (quo_evidence_read_run (info, number, error));
+  if (run == NULL)
+    return NULL;
+  quo_run_set_overrides (run, quo_cli_bounds ());
+  quo_each_pointer (const char, remark, quo_run_evidence (run)->remarks)
+    if (!g_ptr_array_find_with_equal_func (info->remarks, remark, g_str_equal, NULL))
+      tell ("", remark);
+
+  return run;
 }
 
 /* From now on, reading a large file fails once @is_cancelled, which may be NULL, is set. */

@@ -22,4 +22,8 @@ QuoLoaded *quo_cli_read          (const char    *file,
 
 void quo_cli_read_until (const volatile gint *is_cancelled);
 
+void quo_cli_read_all_runs (void);
+guint quo_cli_n_runs (QuoRun *first);
+QuoRun *quo_cli_read_run (QuoRun *first, guint number, GError **error);
+
 G_END_DECLS

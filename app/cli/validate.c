@@ -34,6 +34,13 @@ validate (const char  *file,
     = quo_cli_read (strategy != NULL ? strategy : file, QUO_INPUT_ANY, NULL, &error);
   g_autoptr (GPtrArray) warnings = NULL;
 
+  for (guint i = 2; loaded != NULL && i <= quo_cli_n_runs (loaded->run); i++)
+    {
+      g_autoptr (QuoRun) run = quo_cli_read_run (loaded->run, i, &error);
+
+      if (run == NULL)
+        g_clear_pointer (&loaded, quo_loaded_free);
+    }
   json_builder_begin_object (json);
   quo_cli_json_text (json, "path", file);
   quo_cli_json_bool (json, "valid", loaded != NULL);
@@ -71,6 +78,7 @@ quo_command_validate (int    argc,
   if (argc < 2)
     return quo_cli_usage ("%s", _("“validate” requires at least one file"));
 
+  quo_cli_read_all_runs ();
   status = QUO_EXIT_OK;
   for (int i = 1; i < argc; i++)
     if (!validate (argv[i], json))

@@ -64,6 +64,7 @@ clear (gpointer data)
   if (self->info.recording != NULL)
     {
       g_free (self->info.recording->scenario);
+      g_clear_pointer (&self->info.recording->remarks, g_ptr_array_unref);
       g_bytes_unref (self->info.recording->text);
       g_free (self->info.recording);
     }

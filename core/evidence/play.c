@@ -62,6 +62,9 @@ find_links (const QuoEvidence *self,
       else
         g_array_append_vals (links, both, 2);
     }
+  /* Servers replicate with messages that a recording does not have. */
+  if (self->info.recording != NULL)
+    return;
   g_array_sort (links, compare_links);
   network->neighbour_start = g_new0 (guint, n + 1);
   network->neighbours = g_new (guint, MIN (links->len, n * n) + 1);

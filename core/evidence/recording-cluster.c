@@ -4,6 +4,7 @@
 
 #include "evidence/recording-private.h"
 
+#include "sim/describe.h"
 #include "sim/parts.h"
 
 #include <glib/gi18n-lib.h>
@@ -149,21 +150,36 @@ quo_recording_read_fault (QuoRecordingReader *self)
   return node >= 0;
 }
 
-static void
+/* Returns whether the value is new. */
+static gboolean
 set_scalar (QuoRecordingReader *self, guint32 item, guint field, gint64 value)
 {
   QuoRecordedNode *node = &self->nodes[QUO_ITEM (self->evidence, item)->lane];
 
-  if (value >= 0 && value != node->scalars[field])
-    {
-      node->scalars[field] = value;
-      quo_evidence_set (self->evidence, item, field, 0, value);
-    }
+  if (value < 0 || value == node->scalars[field])
+    return FALSE;
+  node->scalars[field] = value;
+  quo_evidence_set (self->evidence, item, field, 0, value);
+
+  return TRUE;
 }
 
-/* Labels the poll @item with the values that have changed. */
+static void
+append_role (QuoRecordingReader *self, const QuoRecordedNode *node, GString *label)
+{
+  const QuoDeclaration *declaration
+    = &quo_recording_protocol (self->evidence->info.recording->database)->declaration;
+
+  g_string_append_printf (label, "%s, %s %" G_GINT64_FORMAT,
+                          quo_declared_name (
+                            declaration->roles[node->scalars[QUO_RECORDED_ROLE]].id),
+                          quo_declared_name (declaration->fields[QUO_RECORDED_EPOCH].id),
+                          node->scalars[QUO_RECORDED_EPOCH]);
+}
+
+/* Labels the poll @item with its new role and with the values that have changed. */
 static gboolean
-set_values (QuoRecordingReader *self, guint32 item, const QuoJson *object)
+set_values (QuoRecordingReader *self, guint32 item, const QuoJson *object, gboolean has_new_role)
 {
   QuoEvidence *evidence = self->evidence;
   QuoRecordedNode *node = &self->nodes[QUO_ITEM (evidence, item)->lane];
@@ -177,6 +193,8 @@ set_values (QuoRecordingReader *self, guint32 item, const QuoJson *object)
       if (key < 0 || !quo_recording_value (self, quo_json_nth (object, i), &values[key]))
         return FALSE;
     }
+  if (has_new_role && node->scalars[QUO_RECORDED_ROLE] != QUO_RECORDED_UNKNOWN)
+    append_role (self, node, label);
   for (guint key = 0; key < self->n_keys; key++)
     if (values[key] != node->values[key])
       {
@@ -198,6 +216,17 @@ read_optional (QuoRecordingReader *self, const char *key, gint64 max)
   return quo_json_get (self->line, key) != NULL ? quo_recording_number (self, key, max) : -1;
 }
 
+/* A position may use all 64 bits, as a MongoDB timestamp does. It is only displayed. */
+static gint64
+read_position (QuoRecordingReader *self)
+{
+  guint64 position;
+
+  return quo_json_uint (quo_json_get (self->line, "position"), &position)
+           ? (gint64) MIN (position, G_MAXINT64)
+           : read_optional (self, "position", G_MAXINT64);
+}
+
 gboolean
 quo_recording_read_sample (QuoRecordingReader *self)
 {
@@ -208,7 +237,7 @@ quo_recording_read_sample (QuoRecordingReader *self)
   QuoTime asked = quo_recording_number (self, "asked", self->time);
   QuoTime unchanged = read_optional (self, "unchanged", asked);
   gint64 epoch = read_optional (self, "epoch", G_MAXINT64);
-  gint64 position = read_optional (self, "position", G_MAXINT64);
+  gint64 position = read_position (self);
   const QuoJson *values = quo_json_get (self->line, "values");
 
   if (self->input->error != NULL
@@ -220,13 +249,15 @@ quo_recording_read_sample (QuoRecordingReader *self)
   guint32 item = add (self, QUO_EVENT_NOTE, (guint) lane);
 
   /* An answer may arrive after the crash that followed it. */
-  if (node->fault != QUO_EVENT_CRASH || (values != NULL && asked > node->fault_at))
-    set_scalar (self, item, QUO_RECORDED_ROLE, role);
-  set_scalar (self, item, QUO_RECORDED_EPOCH, epoch);
+  gboolean has_new_role
+    = (node->fault != QUO_EVENT_CRASH || (values != NULL && asked > node->fault_at))
+      && set_scalar (self, item, QUO_RECORDED_ROLE, role);
+
+  has_new_role |= set_scalar (self, item, QUO_RECORDED_EPOCH, epoch);
   set_scalar (self, item, QUO_RECORDED_POSITION, position);
   if (values == NULL)
     quo_evidence_say (evidence, item, QUO_RECORDED_NO_ANSWER, NULL, NULL);
-  else if (!set_values (self, item, values))
+  else if (!set_values (self, item, values, has_new_role))
     return FALSE;
   QUO_ITEM (evidence, item)->texts[1] = evidence->settings->len;
   g_array_append_vals (evidence->settings, times, G_N_ELEMENTS (times));

@@ -15,11 +15,10 @@
 
 static const QuoNoteSpec notes[] = {
   [QUO_RECORDED_POLL]
-  = { "poll", N_ ("polled"), N_ ("A poll found a new role, epoch or log position"),
-      .fields = { POLL_TIMES } },
-  [QUO_RECORDED_CHANGE] = { "new-values",
+  = { "poll", N_ ("polled"), N_ ("A poll found no new role or values"), .fields = { POLL_TIMES } },
+  [QUO_RECORDED_CHANGE] = { "change",
                             "{changes}",
-                            N_ ("A poll found new values on this node"),
+                            N_ ("A poll found a new role or new values"),
                             QUO_TONE_INFO,
                             TRUE,
                             { POLL_TIMES, { "changes", QUO_TYPE_NAME } } },

@@ -307,6 +307,12 @@ describe (Reader *self)
                                     "servers are not recorded."));
 }
 
+static gpointer
+copy_text (gconstpointer text, gpointer user_data)
+{
+  return g_strdup (text);
+}
+
 gboolean
 quo_recording_read (QuoEvidence *evidence)
 {
@@ -329,6 +335,7 @@ quo_recording_read (QuoEvidence *evidence)
   if (!quo_evidence_has_section (evidence, reader.n_runs))
     return FALSE;
   quo_recording_deliver_open_requests (&reader.run);
+  reader.info->remarks = g_ptr_array_copy (evidence->info.remarks, copy_text, NULL);
   describe (&reader);
   reader.info->text = g_bytes_new (quo_input_text (input), n_bytes);
   evidence->semantics = SEMANTICS;

@@ -209,7 +209,7 @@ static char *
 describe_kinds (QuoLoadKind kinds)
 {
   const char *const names[]
-    = { _ ("a scenario"), _ ("a strategy"), _ ("a trace"), _ ("a history") };
+    = { _ ("a scenario"), _ ("a strategy"), _ ("a trace"), _ ("a history"), _ ("a recording") };
   char *list = NULL;
 
   for (guint i = 0, rest = kinds; i < G_N_ELEMENTS (names); i++, rest >>= 1)
@@ -237,7 +237,9 @@ quo_loader_require (const QuoLoader *self, QuoLoadKind kinds, GError **error)
 {
   g_autofree char *needed = NULL;
 
-  if ((quo_loader_kind (self) & kinds) != 0)
+  if ((quo_loader_kind (self) & kinds) != 0
+      || ((kinds & QUO_INPUT_RECORDING) != 0
+          && quo_loader_trace_format (self) == QUO_EVIDENCE_RECORDING))
     return TRUE;
   needed = describe_kinds (kinds);
   /* Translators: as in "a.edn: this is a history, but a scenario is needed". */

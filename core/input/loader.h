@@ -25,6 +25,9 @@ typedef enum
   QUO_INPUT_TRACE = 1 << 2,
   QUO_INPUT_HISTORY = 1 << 3,
 
+  /* A caller may require this instead of any trace. The content is a QUO_INPUT_TRACE. */
+  QUO_INPUT_RECORDING = 1 << 4,
+
   /* Sets of kinds that a caller may require. */
   QUO_INPUT_TRACEABLE = QUO_INPUT_SCENARIO | QUO_INPUT_TRACE,
   QUO_INPUT_IMPORTED = QUO_INPUT_TRACE | QUO_INPUT_HISTORY,

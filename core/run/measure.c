@@ -4,6 +4,9 @@
 
 #include "run/run-private.h"
 
+#include "json/members.h"
+#include "json/print.h"
+
 #include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
@@ -113,6 +116,26 @@ quo_run_monitor (QuoRun *self)
     quo_monitor_extend (self->monitor);
 
   return self->monitor;
+}
+
+/**
+ * quo_run_lag_threshold:
+ * @self: a run
+ *
+ * Returns: the monitor's threshold in the scenario that was simulated or recorded, or its default
+ */
+QuoTime
+quo_run_lag_threshold (QuoRun *self)
+{
+  const QuoEvidenceInfo *info = quo_run_evidence (self);
+  const char *text = info != NULL && info->recording != NULL ? info->recording->scenario : NULL;
+  g_autoptr (QuoJson) recorded = text != NULL ? quo_json_from_line (text) : NULL;
+
+  if (self->scenario != NULL)
+    return quo_scenario_lag_threshold (self->scenario);
+
+  return CLAMP (quo_json_get_time (quo_json_get (recorded, "monitor"), "threshold",
+                                   QUO_MONITOR_THRESHOLD), 0, QUO_TIME_MAX);
 }
 
 /**

@@ -103,6 +103,7 @@ char             *quo_amount_text      (double               value,
 
 /* How far replicas are behind; NULL when the protocol keeps none. */
 QuoMonitor       *quo_run_monitor      (QuoRun              *self);
+QuoTime           quo_run_lag_threshold (QuoRun             *self);
 
 /* What the clients saw, and whether it kept a consistency model. */
 QuoHistory       *quo_run_history      (QuoRun              *self);

@@ -652,7 +652,8 @@ describe_operation (QuoTrace       *trace,
           describe_operand (trace, " → ", event->values[2], out);
         }
       else if (event->values[2] != 0)
-        describe_operand (trace, " = ", event->values[2], out);
+        describe_operand (trace, event->what == QUO_OP_TRANSACTION && event->values[1] == 0
+                                 ? "" : " = ", event->values[2], out);
       return;
     }
 

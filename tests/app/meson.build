@@ -19,7 +19,7 @@ endforeach
 
 foreach name : ['brute-force', 'checking', 'claims', 'explanations', 'exploration', 'files',
                 'histories', 'inconclusive', 'large', 'presets', 'monitoring', 'pairs', 'reports',
-                'results', 'trace-fidelity', 'traces', 'wording']
+                'recorded-runs', 'results', 'trace-fidelity', 'traces', 'wording']
   test (
     name,
     find_program ('test-' + name + '.py'),

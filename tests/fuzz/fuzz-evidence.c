@@ -111,6 +111,23 @@ check_view (QuoRun *run,
   PROMISE (quo_scene_get_width (scene) > 0, "%s is empty", view->id);
 }
 
+/* Only a recording has a monitor. */
+static void
+check_monitor (QuoRun *run)
+{
+  QuoMonitor *monitor = quo_run_monitor (run);
+  g_autoptr (GArray) alerts = monitor != NULL ? quo_monitor_safety_alerts (monitor, 0, NULL) : NULL;
+
+  for (guint i = 0; alerts != NULL && i < alerts->len; i++)
+    {
+      const QuoSafetyAlert *alert = &g_array_index (alerts, QuoSafetyAlert, i);
+      g_autofree char *text = quo_monitor_describe (monitor, alert);
+
+      PROMISE (alert->spell.from <= MIN (alert->spell.to, quo_run_end (run)),
+               "an alert begins after its end: %s", text);
+    }
+}
+
 void
 quo_fuzz_target (const char *data,
                  gsize       length)
@@ -132,6 +149,7 @@ quo_fuzz_target (const char *data,
       return;
     }
   check_order (quo_run_trace (run));
+  check_monitor (run);
   if (quo_trace_length (quo_run_trace (run)) > N_EVENTS_MAX)
     return;
   verdicts = quo_verdicts_new (run, N_STEPS_MAX, NULL);

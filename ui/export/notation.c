@@ -61,6 +61,7 @@ typedef struct
   guint         n_left_out;
   gboolean      is_all;
   const QuoEvidenceInfo *diagram; /* a Mermaid diagram that is written whole; or NULL */
+  gboolean      is_recording;
 } Writer;
 
 static void
@@ -229,8 +230,8 @@ put_event (Writer  *self,
       else
         put_wide_note (self, text->str);
     }
-  /* A crash resets the role, but the node is in none. */
-  if (event.kind != QUO_EVENT_CRASH)
+  /* A crash resets the role, but the node is in none. The note of a poll names the role itself. */
+  if (event.kind != QUO_EVENT_CRASH && !(self->is_recording && event.kind == QUO_EVENT_NOTE))
     put_role (self, &event);
 }
 
@@ -306,6 +307,7 @@ write_sequence (QuoRun                   *run,
       writer.diagram = info;
       writer.is_all = TRUE;
     }
+  writer.is_recording = info != NULL && info->recording != NULL;
   quo_fold_keep (fold, options->only);
   quo_fold_limit (fold, options->from, options->to);
   use (&writer, 0);

@@ -216,9 +216,9 @@ collect_alerts (Marks *self)
   if (monitor == NULL)
     return;
 
-  collect_safety_alerts (self, monitor, quo_scenario_lag_threshold (quo_run_scenario (run)));
+  collect_safety_alerts (self, monitor, quo_run_lag_threshold (run));
   alarms = quo_monitor_alarms (
-    monitor, quo_scenario_lag_threshold (quo_run_scenario (run)));
+    monitor, quo_run_lag_threshold (run));
   for (guint i = 0; i < alarms->len && self->marks->len < MARKS_MAX; i++)
     {
       const QuoLagAlarm *alarm = &g_array_index (alarms, QuoLagAlarm, i);

@@ -114,7 +114,7 @@ monitor_create (QuoRun     *run,
   self->run = run;
   self->trace = quo_run_trace (run);
   self->metrics = metrics;
-  self->threshold = quo_scenario_lag_threshold (quo_run_scenario (run));
+  self->threshold = quo_run_lag_threshold (run);
   self->replicas = g_new0 (QuoReplicaHealth, MAX (quo_trace_n_nodes (self->trace), 1));
   self->nodes = g_array_new (FALSE, FALSE, sizeof (guint));
   read_monitor (self);

@@ -163,10 +163,64 @@ draw_event (QuoSequenceFrame *frame,
     }
 }
 
+/* Whether @event changes links at the time of the event @first. */
+static gboolean
+is_link_change (QuoTrace *trace,
+                guint32   event,
+                guint32   first)
+{
+  return event < quo_trace_length (trace) && quo_trace_kind (trace, event) == QUO_EVENT_LINKS
+         && quo_trace_time (trace, event) == quo_trace_time (trace, first);
+}
+
+/* A simulation shows a partition by the messages that it drops, but a recording has none. */
+static void
+draw_link_change (QuoSequenceFrame *frame,
+                  guint32           index)
+{
+  QuoSequence *self = frame->self;
+  double left = G_MAXDOUBLE, right = -G_MAXDOUBLE, y = quo_sequence_y (frame, index);
+  g_autoptr(GString) text = g_string_new (NULL);
+  QuoStyle style = QUO_STYLE_GOOD;
+  guint64 id = quo_thing_id (QUO_THING_EVENT, index);
+
+  for (guint node = 0; node < quo_trace_n_nodes (self->trace); node++)
+    if (quo_sequence_sees_column (frame, node))
+      {
+        left = MIN (left, quo_sequence_x (frame, node));
+        right = MAX (right, quo_sequence_x (frame, node));
+      }
+  if (left > right || y < frame->head || is_link_change (self->trace, index - 1, index))
+    return;
+  for (guint32 i = index; is_link_change (self->trace, i, index); i++)
+    {
+      QuoEvent event;
+
+      quo_trace_read (self->trace, i, &event);
+      quo_describe_event (self->trace, &event, i > index ? g_string_append (text, "; ") : text);
+      if (event.what == QUO_LINKS_PARTITION || event.what == QUO_LINKS_CUT)
+        style = QUO_STYLE_BAD;
+    }
+  quo_scene_add_line (frame->scene,
+                      QUO_PEN (.style = style, .width = 2, .dash = QUO_DASH_DASHED, .id = id,
+                               .title = text->str),
+                      left - 16, y, right + 16, y);
+  if (!frame->has_labels)
+    return;
+
+  g_autofree char *shown = quo_metrics_fit (self->metrics, frame->strong_font, 0, text->str, 320);
+  QuoLabel label = { .text = shown, .style = style, .font = frame->strong_font, .id = id };
+
+  quo_sequence_label_beside (frame, QUO_PRIORITY_FAULT, &label, right, y, 20);
+  quo_labeler_insist (self->labeler);
+}
+
 /* Draws what happens on the lifelines: notes, timers, writes, violations. */
 void
 quo_sequence_draw_events (QuoSequenceFrame *frame)
 {
+  const QuoEvidenceInfo *info = quo_run_evidence (frame->self->run);
+
   for (guint32 i = quo_sequence_skip_crowd (frame, frame->from); i < frame->to;
        i = quo_sequence_skip_crowd (frame, i + 1))
     switch (quo_trace_kind (frame->self->trace, i))
@@ -174,6 +228,10 @@ quo_sequence_draw_events (QuoSequenceFrame *frame)
       case QUO_EVENT_SEND:
         if (quo_sequence_labels_senders (frame->self) && quo_rows_shows (&frame->rows, i))
           draw_event (frame, i);
+        break;
+      case QUO_EVENT_LINKS:
+        if (info != NULL && info->recording != NULL && quo_rows_shows (&frame->rows, i))
+          draw_link_change (frame, i);
         break;
       case QUO_EVENT_NOTE:
       case QUO_EVENT_TIMEOUT:

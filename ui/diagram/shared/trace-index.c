@@ -6,6 +6,7 @@
 #define BLOCK_BITS   6
 #define BLOCK_EVENTS (1u << BLOCK_BITS)
 #define FLIGHTS_MAX  1024
+#define RECORDED_FLIGHTS 100 /* that a recorded run is taken to last */
 #define WAITS_MAX    20000
 
 typedef struct
@@ -323,6 +324,11 @@ quo_trace_index_crossing (QuoTraceIndex *self,
 QuoTime
 quo_trace_index_typical_flight (QuoTraceIndex *self)
 {
+  const QuoMessageSpec *messages = quo_trace_declaration (self->trace)->messages;
+
+  /* A recorded run has only requests and responses, which take no time. */
+  if (messages != NULL && messages[0].id == NULL)
+    return MAX (quo_trace_end (self->trace) / RECORDED_FLIGHTS, 1);
   if (self->flights->len == 0)
     return QUO_MILLISECOND;
   if (self->typical == 0)

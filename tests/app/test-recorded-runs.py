@@ -1,0 +1,367 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""Recordings of real databases open as runs, and the monitor invents nothing from their polls."""
+
+import gzip
+import json
+import random
+import sys
+from pathlib import Path
+from xml.etree import ElementTree
+
+from command import cli, contains, run_claims, verdicts
+from tap import same
+
+MS = 10**6
+NO_ANSWER = ('unknown', None, None)
+
+
+class Cluster:
+    """The true states of some nodes, which polls then observe. Times are in milliseconds."""
+
+    def __init__(self, nodes='AB', database='postgresql'):
+        self.nodes, self.database, self.events = nodes, database, []
+        self.states = {node: [(0, 'backup' if node != 'A' else 'primary', 1, {})] for node in nodes}
+
+    def state(self, node, time):
+        return [each for each in self.states[node] if each[0] <= time][-1][1:]
+
+    def change(self, node, time, role=None, epoch=None, **values):
+        old = self.states[node][-1]
+        merged = {key: value for key, value in {**old[3], **values}.items() if value is not None}
+        self.states[node].append((time, role or old[1], epoch or old[2], merged))
+
+    def add(self, kind, time, **members):
+        self.events.append({'type': kind, 'time': round(time * MS), **members})
+
+    def call(self, time, node, f, outcome='ok', result=None, client='alice', took=2, **members):
+        self.add('invoke', time, process=client, node=node, f=f, **members)
+        self.add(outcome, time + took, process=client,
+                 **({'value': result} if outcome == 'ok' else {'error': 'timeout'}))
+
+    def write(self, time, node, value, key='x', **options):
+        self.call(time, node, 'write', key=key, value=value, **options)
+        self.change(node, time + 1, **{key: value})
+
+    def crash(self, node, time):
+        self.add('fault', time, f='crash', node=node)
+        self.change(node, time, role='silent')
+
+    def polls(self, node, end, rng):
+        asked, last, confirmed = 0, None, None
+        while asked < end - 4:
+            took = rng.uniform(.1, 4)
+            state = self.state(node, asked + rng.uniform(0, took))
+            state = NO_ANSWER if state[0] == 'silent' else state
+            if state != last:
+                yield {'type': 'sample', 'time': round((asked + took) * MS), 'node': node,
+                       'asked': round(asked * MS), 'role': state[0],
+                       **({} if last is None else {'unchanged': round(confirmed * MS)}),
+                       **({} if state == NO_ANSWER else {'epoch': state[1], 'values': state[2]})}
+            last, confirmed, asked = state, asked, asked + rng.uniform(15, 20)
+
+    def lines(self, end, seed=1):
+        rng = random.Random(seed)
+        samples = [each for node in self.nodes for each in self.polls(node, end, rng)]
+        return [*sorted(self.events + samples, key=lambda each: each['time']),
+                {'type': 'end', 'time': end * MS}]
+
+
+def text_of(*runs, nodes='AB', database='postgresql', **header):
+    lines = [{'quorate-recording': 1, 'database': database, 'name': 'PostgreSQL',
+              'version': '15.18', 'recorded': '2026-01-01T00:00:00Z', 'nodes': list(nodes),
+              'clients': ['alice', 'bob'], 'scenario': {'title': 'Standby'}, **header}]
+    for number, run in enumerate(runs, 1):
+        lines += [{'type': 'run', 'run': number}, *run]
+    return ''.join(json.dumps(each) + '\n' for each in lines)
+
+
+def save(text):
+    Path('r.jsonl').write_text(text, encoding='utf-8')
+    return 'r.jsonl'
+
+
+def record(cluster, end, seed=1):
+    return save(text_of(cluster.lines(end, seed), nodes=cluster.nodes, database=cluster.database))
+
+
+def monitor(cluster, end, *words, seed=1):
+    return cli('monitor', record(cluster, end, seed), '-fjson', *words).json
+
+
+def kinds(report):
+    return [each['kind'] for each in report['safety-alerts']]
+
+
+def is_about(measured, true):
+    """Polling may shorten a duration by up to two polls, but must not lengthen it."""
+    assert (true - 48) * MS <= measured <= true * MS, (measured / MS, true)
+
+
+def standby_read(result):
+    cluster = Cluster()
+    cluster.write(100, 'A', '1')
+    cluster.call(200, 'B', 'read', key='x', result=result)
+    cluster.change('B', 150 if result else 401, x='1')
+    return cluster
+
+
+def failover(loses):
+    cluster = Cluster()
+    cluster.write(100, 'A', '1')
+    cluster.change('B', 105, x='1')
+    cluster.write(300, 'A', '2')
+    if not loses:
+        cluster.change('B', 499, x='2')
+    cluster.crash('A', 500)
+    cluster.change('B', 700, role='primary', epoch=2)
+    return cluster
+
+
+def history_and_title():
+    file = record(standby_read(None), 600)
+    same(verdicts(cli('check', file, '-mread-your-writes', '-fjson', status=3).json),
+         {'read-your-writes': 'violated'})
+    result = cli('run', file, '-fjson')
+    same(result.json['title'], 'Recorded on PostgreSQL 15.18, run 1 of 1: Standby')
+    contains(result.err, 'every 20 ms')
+    cli('check', record(standby_read('1'), 600))
+
+
+def transactions():
+    for read, status in ((None, 3), ('a, b', 0)):
+        cluster = Cluster()
+        for client, mine, other, seen in (('alice', 'x', 'y', None), ('bob', 'y', 'x', read)):
+            cluster.call(100, 'A', 'txn', client=client,
+                         value=[['r', other, None], ['w', mine, 'a, b']],
+                         result=[['r', other, seen], ['w', mine, 'a, b']])
+        cli('check', record(cluster, 200), '-mserializable', status=status)
+        cli('check', 'r.jsonl', '-msnapshot-isolation')
+
+
+def outcomes():
+    for outcome, status in (('info', 0), ('fail', 3)):
+        cluster = Cluster()
+        cluster.write(100, 'A', '1', outcome=outcome)
+        cluster.call(200, 'A', 'read', key='x', result='1')
+        cli('check', record(cluster, 300), '-mlinearizable', status=status)
+    cluster = Cluster()
+    cluster.call(100, 'A', 'read', key='x', outcome='fail')
+    cli('check', record(cluster, 300), status=4)
+
+
+def every_run_is_checked():
+    good, bad = standby_read('1').lines(600), standby_read(None).lines(600)
+    file = save(text_of(good, bad, good))
+    contains(cli('check', file, status=3).out, 'r.jsonl, run 3', '3 (violated 1, undecided 0)')
+    piped = cli('check', '-', '-fjson', status=3, input=gzip.compress(Path(file).read_bytes()))
+    same([each['exit-status'] for each in piped.json['runs']], [0, 3, 0])
+    report = ElementTree.fromstring(cli('check', file, '-mlinearizable', '-fjunit', status=3).out)
+    same([each.get('name') for each in report.iterfind('.//testcase[failure]')],
+         ['run 2: linearizable'])
+    cli('check', file, '--section=3')
+    cli('check', file, '--section=2', status=3)
+    contains(cli('check', file, '--section=4', status=1).err, 'the last is 3')
+    contains(cli('check', file, '-oout.jsonl', status=2).err, '--section')
+    contains(cli('convert', file).err, '--section')
+    file = save(text_of(failover(False).lines(1000), failover(True).lines(1000)))
+    contains(cli('monitor', file, '--fail-on-alert', status=3).out, 'run 2 of 2', 'Lost write')
+    cli('monitor', file, '--fail-on-alert', '--section=1')
+
+
+def incomplete_runs_do_not_pass():
+    good = standby_read('1').lines(600)
+    contains(cli('check', save(text_of(good[:-1], good)), status=4).err, 'Run 1 was interrupted')
+    cli('monitor', 'r.jsonl', status=4)
+    cli('check', 'r.jsonl', '--section=2')
+    text = text_of(good, good)
+    contains(cli('check', save(text[:-9]), status=4).err,
+             f'The last line, {text.count(chr(10))}, is incomplete', 'Run 2 was interrupted')
+    cli('check', save(text[:-1]))
+    cli('check', save(text_of(standby_read(None).lines(600)[:-1])), status=3)
+
+
+def errors_are_located():
+    good = standby_read('1').lines(600)
+    call = {'type': 'invoke', 'time': 5, 'process': 'bob', 'node': 'A', 'f': 'read', 'key': 'x'}
+    txn = {**call, 'f': 'txn', 'value': [['r', 'x', None]]}
+    done = {'type': 'ok', 'time': 6, 'process': 'bob'}
+    sample = {'type': 'sample', 'time': 5, 'asked': 4, 'node': 'A', 'role': 'primary'}
+    for lines, message in (
+            ([{**call, 'node': 'alice'}], '“alice” is not among the “nodes”'),
+            ([{**call, 'f': 'cas'}], 'expected one of read, write, txn'),
+            ([{**call, 'time': -1}], 'expected an integer from 0 to'),
+            ([call, call], 'before its previous operation has returned'),
+            ([call, done], 'this line has no “value”'),
+            ([call, {**done, 'value': 1}], 'expected a string or null'),
+            ([call, {**done, 'time': 4}], 'earlier than that of the previous line'),
+            ([done], 'no operation in progress'),
+            ([txn, {**done, 'value': [['r', 'y', None]]}], 'differ from those of the invocation'),
+            ([{**txn, 'value': [['r', 'x', None]] * 17}], '1 to 16 reads and writes'),
+            ([{**sample, 'asked': 6}], 'expected an integer from 0 to 5'),
+            ([{**sample, 'values': {f'k{i}': '1' for i in range(65)}}], 'at most 64 keys'),
+            ([{'type': 'links', 'time': 5, 'cut': [['A', 'A']]}], 'two different nodes'),
+            ([{'type': 'run', 'run': 4}], 'expected run 3'),
+            ([{'type': 'end', 'time': 5}, call], 'outside any run'),
+            ([[]], 'expected an object')):
+        error = cli('validate', save(text_of(good, lines)), status=1).err.splitlines()[-1]
+        contains(error, f'r.jsonl:{len(good) + 3 + len(lines)}:', message)
+    for text, message in (
+            (text_of(good, **{'quorate-recording': 2}), 'r.jsonl:1:1: this recording has format '
+                                                        'version 2, which needs a newer version'),
+            (text_of(good, nodes='AA'), 'the same name'),
+            (text_of(good, nodes='ABCDEFGHI'), '1 to 8 names'),
+            (text_of(), 'has no runs'),
+            (text_of(good) * 2, f'r.jsonl:{len(good) + 3}:1: a second recording'),
+            (text_of(good).replace('"run": 1}', '"run": 1'), 'r.jsonl:2:')):
+        contains(cli('check', save(text), status=1).err, message)
+
+
+def faults_and_roles():
+    cluster = Cluster('ABC')
+    for time, cut in ((100, ['AB', 'BA', 'AC', 'CA']), (200, ['AB']), (300, ['BC']), (400, [])):
+        cluster.add('links', time, cut=[list(link) for link in cut])
+    cluster.crash('A', 500)
+    cluster.add('fault', 600, f='promote', node='B')
+    cluster.change('B', 700, role='primary', epoch=2)
+    file = record(cluster, 1000)
+    notes = [line.split(': ')[1] for line in cli('convert', file).out.splitlines()
+             if 'note over' in line]
+    same(notes, ['primary, timeline 1', 'standby, timeline 1', 'standby, timeline 1',
+                 'partition A | B, C', 'heal',
+                 'cut link from A to B', 'restore link from A to B', 'cut link from B to C', 'heal',
+                 'crash', 'promote', 'primary, timeline 2'])
+    for view in cli('views', file).out.split():
+        cli('export', file, '--view', view, '-o', f'{view}.svg')
+        contains(Path(f'{view}.svg').read_text(encoding='utf-8'), 'Recorded on PostgreSQL 15.18')
+    contains(Path('states.svg').read_text(encoding='utf-8'), 'standby, timeline 1',
+             'primary, timeline 2')
+    contains(Path('sequence.svg').read_text(encoding='utf-8'), 'partition A | B, C')
+
+
+def exports_keep_the_verdict():
+    for result, status in ((None, 3), ('1', 0)):
+        file = record(standby_read(result), 600)
+        for notation in ('shiviz', 'otlp'):
+            cli('check', '-', status=status, input=cli('convert', file, '-f', notation).bytes)
+        cli('check', file, '-oout.jsonl', status=status)
+        cli('check', 'out.jsonl', status=status)
+
+
+def simultaneous_changes_raise_nothing():
+    for seed in range(12):
+        rng = random.Random(seed)
+        cluster = Cluster('ABC', ('postgresql', 'etcd')[seed % 2])
+        time, primary = 50, 'A'
+        for step in range(2, 120):
+            time += rng.choice((3, 3, 11, 50))
+            if step % 20 == 0:
+                cluster.change(primary, time, role='backup')
+                primary = rng.choice('ABC'.replace(primary, ''))
+                cluster.change(primary, time, role='primary', epoch=step)
+                time += 60
+                continue
+            key, value = rng.choice('xy'), str(step if seed < 8 else step % 3)
+            cluster.call(time, primary, 'write', key=key, value=value)
+            for node in 'ABC':
+                cluster.change(node, time + 1, **{key: value})
+        report = monitor(cluster, time + 3, '--threshold=0s', seed=seed)
+        same((seed, report['safety-alerts'], report['alerts'], report['leader-overlaps'],
+              report['divergences']), (seed, [], [], [], []))
+
+
+def lag_is_in_writes_and_time():
+    cluster = Cluster()
+    for i in range(1, 4):
+        cluster.write(100 * i, 'A', str(i))
+    cluster.change('B', 901, x='3')
+    report = monitor(cluster, 1200, '--threshold=500ms')
+    primary, standby = report['replicas']
+    same((primary['lag-max'], standby['missing-versions-max'], standby['lag']), (0, 3, 0))
+    is_about(standby['lag-max'], 800)
+    is_about(report['divergence'], 800)
+    same(([each['replica'] for each in report['alerts']], kinds(report)), (['B'], []))
+
+
+def lag_under_load():
+    cluster = Cluster()
+    for i in range(200):
+        cluster.write(50 + 5 * i, 'A', str(i))
+        cluster.change('B', 351 + 5 * i, x=str(i))
+    report = monitor(cluster, 1500)
+    is_about(report['lag-max'], 300)
+    is_about(report['divergence'], 1295)
+    same(kinds(report), [])
+
+
+def silence_is_not_lag():
+    for is_down in (False, True):
+        cluster = Cluster()
+        if is_down:
+            cluster.crash('B', 100)
+        else:
+            cluster.change('B', 100, role='silent')
+        cluster.write(200, 'A', '1')
+        report = monitor(cluster, 1201, '--threshold=100ms')
+        standby = report['replicas'][1]
+        same((standby['runs'], report['divergences'], kinds(report)), (False, [], []))
+        is_about(standby['lag'], 1000 if is_down else 0)
+
+
+def lost_writes():
+    for seed in range(4):
+        same(kinds(monitor(failover(False), 1000, seed=seed)), [])
+        cluster = failover(True)
+        cluster.write(900, 'B', '3')
+        report = monitor(cluster, 1000, seed=seed)
+        alert, = report['safety-alerts']
+        contains(alert['message'], 'Lost write: the write of “2” to x by alice', '“3” on B')
+        same((report['leader-overlaps'], report['replicas'][1]['lag']), ([], 0))
+    cluster = failover(True)
+    cluster.write(700, 'B', '3')
+    contains(cli('monitor', record(cluster, 1000), '--fail-on-alert', status=4).err, 'undecided')
+    cluster = Cluster('A')
+    cluster.write(100, 'A', '1')
+    cluster.crash('A', 105)
+    same(kinds(monitor(cluster, 500)), [])
+    cluster.add('fault', 200, f='restart', node='A')
+    cluster.change('A', 300, role='primary', x=None)
+    same(kinds(monitor(cluster, 500)), ['lost-write'])
+
+
+def a_new_leader_may_apply_late():
+    cluster = failover(True)
+    cluster.database = 'etcd'
+    cluster.write(900, 'B', '3')
+    same(kinds(monitor(cluster, 3000)), [])
+    cluster = failover(True)
+    cluster.database = 'etcd'
+    same(kinds(monitor(cluster, 3000)), ['lost-write'])
+
+
+def split_brain():
+    cluster = Cluster()
+    cluster.change('B', 200, role='primary', epoch=2)
+    report = monitor(cluster, 1000)
+    overlap, = report['leader-overlaps']
+    same((overlap['deposed'], overlap['to'], kinds(report)), ('A', None, []))
+    cluster.write(400, 'B', '1')
+    cluster.write(500, 'A', '2')
+    report = monitor(cluster, 1000, '--threshold=300ms')
+    same(kinds(report), ['split-brain', 'lost-write', 'no-convergence'])
+    same([each['missing-versions'] for each in report['replicas']], [1, 0])
+
+
+def the_scenario_sets_the_threshold():
+    file = save(text_of(standby_read(None).lines(600), scenario={'monitor': {'threshold': '0.1s'}}))
+    cli('monitor', file, '--fail-on-alert', status=3)
+    cli('monitor', file, '--fail-on-alert', '--threshold=1s')
+
+
+sys.exit(run_claims('/recorded-runs', [
+    history_and_title, transactions, outcomes, every_run_is_checked, incomplete_runs_do_not_pass,
+    errors_are_located, faults_and_roles, exports_keep_the_verdict,
+    simultaneous_changes_raise_nothing, lag_is_in_writes_and_time, lag_under_load,
+    silence_is_not_lag, lost_writes, a_new_leader_may_apply_late, split_brain,
+    the_scenario_sets_the_threshold,
+]))
