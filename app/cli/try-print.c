@@ -30,7 +30,7 @@ print_setup (const QuoLabSummary *summary)
   if (summary->remarks->len > 0)
     quo_cli_line ("%s", _ ("Remarks:"));
   quo_each_pointer (const char, remark, summary->remarks)
-    print_paragraph (remark, 2);
+    quo_cli_line ("  %s", remark);
 }
 
 static void
@@ -77,11 +77,7 @@ print_run (const QuoLabSummary *summary, guint nth)
   if (*result->detail != '\0')
     print_paragraph (result->detail, 4);
   for (guint i = 0; i < MIN (n_alerts, LISTED_MAX); i++)
-    {
-      g_autofree char *line = g_strdup_printf (_ ("Alert: %s"), (char *) result->alerts->pdata[i]);
-
-      print_paragraph (line, 4);
-    }
+    quo_cli_line (_ ("    Alert: %s"), (char *) result->alerts->pdata[i]);
   if (n_alerts > LISTED_MAX)
     quo_cli_line (g_dngettext (GETTEXT_PACKAGE, "    … and %u more alert",
                                "    … and %u more alerts", n_alerts - LISTED_MAX),
