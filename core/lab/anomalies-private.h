@@ -8,8 +8,8 @@
 
 G_BEGIN_DECLS
 
-gboolean
-quo_lab_is_anomaly (QuoHistory *history, const QuoVerdict *violation, QuoLabAnomaly anomaly);
+char *
+quo_lab_describe_anomaly (QuoHistory *history, const QuoVerdict *verdict, QuoLabAnomaly anomaly);
 const char *quo_lab_find_vacuity (QuoHistory *history, const QuoLabExperiment *experiment);
 gboolean quo_lab_lost_conflict (QuoHistory *history, guint32 operation);
 

@@ -3,6 +3,7 @@
 #include "lab/anomalies-private.h"
 
 #include "base/each.h"
+#include "base/error.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -74,14 +75,17 @@ is_lost (const QuoOperations *o, GArray *all, const Access *write)
 
   quo_each (const Access, read, all)
     if (is_later_read (o, read, write))
-      is_missing
-        = read->value != write->value && (is_missing || read->source_end < o->call[write->operation]);
+      {
+        gboolean is_older = read->source_end < o->call[write->operation];
+
+        is_missing = read->value != write->value && (is_missing || is_older);
+      }
 
   return is_missing;
 }
 
-static gboolean
-has_lost_write (QuoHistory *history)
+static char *
+describe_lost_write (QuoHistory *history)
 {
   const QuoOperations *o = quo_history_operations (history);
   g_autoptr (GArray) all = list_accesses (history);
@@ -89,30 +93,44 @@ has_lost_write (QuoHistory *history)
   find_sources (o, all);
   quo_each (const Access, write, all)
     if (is_acknowledged_write (o, write) && is_lost (o, all, write))
-      return TRUE;
+      {
+        g_autofree char *client = quo_history_process_text (history, o->process[write->operation]);
+        g_autofree char *key = quo_history_key_text (history, write->key);
+        g_autofree char *value = quo_quote_value (quo_history_text (history, write->value));
 
-  return FALSE;
+        return g_strdup_printf (_ ("Lost write: the write of %s to %s by %s was acknowledged, but "
+                                   "is missing from later reads"),
+                                value, key, client);
+      }
+
+  return NULL;
 }
 
-/* Whether the @violation is an instance of @anomaly, since a model forbids several anomalies. */
-gboolean
-quo_lab_is_anomaly (QuoHistory *history, const QuoVerdict *violation, QuoLabAnomaly anomaly)
+static gboolean
+is_instance (const QuoVerdict *violation, QuoLabAnomaly anomaly)
 {
   const char *id = violation->anomaly != NULL ? violation->anomaly : "";
 
-  switch (anomaly)
-    {
-    case QUO_LAB_LOST_WRITE:
-      return has_lost_write (history);
-    case QUO_LAB_LOST_UPDATE:
-      return g_str_equal (id, "lost-update");
-    case QUO_LAB_WRITE_SKEW:
-      return g_str_has_prefix (id, "G2-item");
-    case QUO_LAB_STALE_READ:
-    default:
-      return violation->reason != QUO_REASON_THIN_AIR && violation->reason != QUO_REASON_FUTURE_READ
-             && violation->reason != QUO_REASON_DIRTY_READ;
-    }
+  if (anomaly == QUO_LAB_LOST_UPDATE)
+    return g_str_equal (id, "lost-update");
+  if (anomaly == QUO_LAB_WRITE_SKEW)
+    return g_str_has_prefix (id, "G2-item");
+
+  return violation->reason != QUO_REASON_THIN_AIR && violation->reason != QUO_REASON_FUTURE_READ
+         && violation->reason != QUO_REASON_DIRTY_READ;
+}
+
+/* Returns a sentence if @verdict shows @anomaly, and otherwise NULL. A violation is not enough,
+ * because each model forbids several anomalies. */
+char *
+quo_lab_describe_anomaly (QuoHistory *history, const QuoVerdict *verdict, QuoLabAnomaly anomaly)
+{
+  if (verdict->kind != QUO_VERDICT_VIOLATED)
+    return NULL;
+  if (anomaly == QUO_LAB_LOST_WRITE)
+    return describe_lost_write (history);
+
+  return is_instance (verdict, anomaly) ? g_strdup (verdict->sentence) : NULL;
 }
 
 static gboolean

@@ -83,12 +83,9 @@ quo_lab_result_new (QuoRun *run,
   self->verdict = quo_run_check (run, experiment->model, NULL, -1, NULL);
   self->alerts = list_alerts (run, quo_scenario_lag_threshold (quo_run_scenario (simulation)));
   self->responses = quo_lab_responses_new (history, simulated);
-  if (self->verdict->kind == QUO_VERDICT_VIOLATED
-      && quo_lab_is_anomaly (history, self->verdict, experiment->anomaly))
-    {
-      self->finding = QUO_LAB_SEEN;
-      self->detail = g_strdup (self->verdict->sentence);
-    }
+  self->detail = quo_lab_describe_anomaly (history, self->verdict, experiment->anomaly);
+  if (self->detail != NULL)
+    self->finding = QUO_LAB_SEEN;
   else
     {
       char *doubt = find_doubt (self, is_interrupted, simulated, experiment);

@@ -152,6 +152,7 @@ def another_anomaly_is_not_counted():
     twice = write(10, '1') + read(20, None) + read(30, '1') + write(40, '2') + read(500, '2')
     same(result_of(twice, STANDBY, anomaly='lost-write'), 'inconclusive')
     same(result_of(twice[:8] + read(500, '1'), STANDBY, anomaly='lost-write'), 'seen')
+    contains(cli('try', 'mine.json', '-fjson').json['runs'][0]['message'], '“2” to x by alice')
 
 
 def abort_counts_only_beside_a_conflicting_commit():
