@@ -111,10 +111,13 @@ change_life (QuoRecordingReader *self, guint index, QuoEventKind kind)
   if (kind == node->fault || (kind == QUO_EVENT_RESUME && node->fault != QUO_EVENT_PAUSE)
       || (kind == QUO_EVENT_PAUSE && node->fault == QUO_EVENT_CRASH))
     return;
+  /* Restarting a node that is not down stops it first. */
+  if (kind == QUO_EVENT_RESTART && node->fault != QUO_EVENT_CRASH)
+    add (self, QUO_EVENT_CRASH, index);
   add (self, kind, index);
   node->fault = kind;
   node->fault_at = self->time;
-  if (kind == QUO_EVENT_CRASH)
+  if (kind == QUO_EVENT_CRASH || kind == QUO_EVENT_RESTART)
     node->scalars[QUO_RECORDED_ROLE] = QUO_RECORDED_UNKNOWN;
 }
 
@@ -246,11 +249,16 @@ quo_recording_read_sample (QuoRecordingReader *self)
 
   const QuoRecordedNode *node = &self->nodes[lane];
   const QuoAssignment times[] = { { .value = asked }, { .value = MAX (unchanged, 0) } };
+
+  /* A server may answer before its restart is recorded. */
+  if (node->fault == QUO_EVENT_CRASH && values != NULL && asked > node->fault_at)
+    change_life (self, (guint) lane, QUO_EVENT_RESTART);
+
   guint32 item = add (self, QUO_EVENT_NOTE, (guint) lane);
 
   /* An answer may arrive after the crash that followed it. */
   gboolean has_new_role
-    = (node->fault != QUO_EVENT_CRASH || (values != NULL && asked > node->fault_at))
+    = node->fault != QUO_EVENT_CRASH
       && set_scalar (self, item, QUO_RECORDED_ROLE, role);
 
   has_new_role |= set_scalar (self, item, QUO_RECORDED_EPOCH, epoch);

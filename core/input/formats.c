@@ -166,7 +166,7 @@ static const QuoInputFormat formats[] = {
   /* JSON and EDN. The events of a history may have any other keys, so it comes first, except for a
    * recording, which contains such events. */
   { N_ ("a recording of a real database"), &recording_reader, QUO_PROBE_KEYS,
-    "^\\.quorate-recording$" },
+    RECORD "quorate-recording$" },
   { HISTORY, QUO_PROBE_KEYS,
     RECORD "quorate-history$|" BOTH (RECORD "type", RECORD "(f|process)") },
   { SPANS, QUO_PROBE_KEYS,

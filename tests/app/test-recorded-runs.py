@@ -212,6 +212,7 @@ def errors_are_located():
             (text_of(good, nodes='AA'), 'the same name'),
             (text_of(good, nodes='ABCDEFGHI'), '1 to 8 names'),
             (text_of(), 'has no runs'),
+            (f'[{",".join(text_of(good).splitlines())}]', 'r.jsonl:1:1: expected an object'),
             (text_of(good) * 2, f'r.jsonl:{len(good) + 3}:1: a second recording'),
             (text_of(good).replace('"run": 1}', '"run": 1'), 'r.jsonl:2:')):
         contains(cli('check', save(text), status=1).err, message)
@@ -237,6 +238,17 @@ def faults_and_roles():
     contains(Path('states.svg').read_text(encoding='utf-8'), 'standby, timeline 1',
              'primary, timeline 2')
     contains(Path('sequence.svg').read_text(encoding='utf-8'), 'partition A | B, C')
+
+
+def an_answer_implies_a_restart():
+    cluster = Cluster()
+    cluster.crash('B', 100)
+    cluster.change('B', 200, role='primary', epoch=2)
+    cluster.add('fault', 300, f='restart', node='B')
+    cluster.add('fault', 400, f='restart', node='A')
+    counts = cli('run', record(cluster, 500), '-fjson').json['counts']
+    same((counts['crash'], counts['restart']), (2, 2))
+    cli('export', 'r.jsonl', '--view=states', '-ostates.svg')
 
 
 def exports_keep_the_verdict():
@@ -360,7 +372,7 @@ def the_scenario_sets_the_threshold():
 
 sys.exit(run_claims('/recorded-runs', [
     history_and_title, transactions, outcomes, every_run_is_checked, incomplete_runs_do_not_pass,
-    errors_are_located, faults_and_roles, exports_keep_the_verdict,
+    errors_are_located, faults_and_roles, an_answer_implies_a_restart, exports_keep_the_verdict,
     simultaneous_changes_raise_nothing, lag_is_in_writes_and_time, lag_under_load,
     silence_is_not_lag, lost_writes, a_new_leader_may_apply_late, split_brain,
     the_scenario_sets_the_threshold,
