@@ -258,8 +258,7 @@ quo_recording_read_sample (QuoRecordingReader *self)
 
   /* An answer may arrive after the crash that followed it. */
   gboolean has_new_role
-    = node->fault != QUO_EVENT_CRASH
-      && set_scalar (self, item, QUO_RECORDED_ROLE, role);
+    = node->fault != QUO_EVENT_CRASH && set_scalar (self, item, QUO_RECORDED_ROLE, role);
 
   has_new_role |= set_scalar (self, item, QUO_RECORDED_EPOCH, epoch);
   set_scalar (self, item, QUO_RECORDED_POSITION, position);

@@ -290,8 +290,9 @@ describe (Reader *self)
   /* Translators: a database and its version, as in “Recorded on etcd 3.4.23, run 1 of 5”. */
   g_autofree char *origin = g_strdup_printf (_ ("Recorded on %s %s, run %u of %u"), info->name,
                                              info->version, self->wanted, self->n_runs);
-  g_autofree char *title
-    = self->subject != NULL ? g_strdup_printf ("%s: %s", origin, self->subject) : g_strdup (origin);
+  g_autofree char *title = self->subject != NULL
+                             ? g_strdup_printf ("%s · %s", origin, self->subject)
+                             : g_strdup (origin);
 
   g_free (evidence->info.title);
   evidence->info.title

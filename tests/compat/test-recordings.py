@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Recordings in format 1 replay without their programs, and keep their verdicts.
+"""Recordings in format 1 replay without their programs, and keep their verdicts. So do
+recordings of real databases.
 
 Argument: the build directory.
 """
@@ -49,6 +50,16 @@ def keeps_its_format_when_saved_again(name):
     replay(name, 'again.quorate.json')
 
 
+def real_runs_keep_their_results(name):
+    """Both runs lose the write of 2 in a failover."""
+    (workspace.directory / name).write_bytes((HERE / 'real-runs' / name).read_bytes())
+    runs = json.loads(workspace.call(f'check {name} -m linearizable -f json').stdout)['runs']
+    tap.same([run['models'][0]['verdict'] for run in runs], ['violated'] * 2)
+    for run in runs:
+        report = json.loads(workspace.call(f'monitor {name} --section {run["run"]} -f json').stdout)
+        tap.same([alert['kind'] for alert in report['safety-alerts']], ['lost-write'])
+
+
 with tempfile.TemporaryDirectory() as directory:
     workspace = Workspace(HERE / '2ebdc53', HERE.parents[1], Path(sys.argv[1]).resolve(),
                           Path(directory))
@@ -56,4 +67,5 @@ with tempfile.TemporaryDirectory() as directory:
         *((replays_with_and_without_a_version, path.name.split('.')[0])
           for path in sorted(RECORDINGS.iterdir())),
         (keeps_its_format_when_saved_again, 'kafka'),
+        (real_runs_keep_their_results, 'format-1.jsonl'),
     ])
