@@ -239,8 +239,10 @@ inject_fault (Runner *self, const QuoLabStep *step, GError **error)
       change_latency (self, step);
       return TRUE;
     case QUO_LAB_CRASH:
-      quo_lab_cluster_crash (self->cluster, node);
+      /* The node stops responding at once, but killing its processes takes some time. */
+      quo_lab_cluster_set_paused (self->cluster, node, TRUE);
       record_fault (self, "crash", step->node);
+      quo_lab_cluster_crash (self->cluster, node);
       return TRUE;
     case QUO_LAB_RESTART:
       record_fault (self, "restart", step->node);

@@ -10,6 +10,7 @@ endif
 
 real_tests = [
   'recipes',
+  'safety',
   'experiments',
   'failover',
 ]
