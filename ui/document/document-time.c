@@ -2,6 +2,7 @@
 
 /* The time shown. The run is extended when that time comes near its end. */
 
+#include "document/causality.h"
 #include "document/document-private.h"
 
 /* One slice of simulating ahead: well below a frame at a million events a second. */
@@ -39,6 +40,7 @@ quo_document_extend_soon (QuoDocument *self)
 {
   if (self->run == NULL || self->job != NULL || self->extend_source != 0
       || self->n_holds > 0 || quo_run_status (self->run) != QUO_SIM_MORE
+      || quo_document_scenario (self) == NULL
       || !quo_document_is_endless (quo_document_scenario (self))
       || quo_run_end (self->run) >= self->time + self->ahead)
     return;
@@ -260,4 +262,35 @@ quo_document_release_run (QuoDocument *self)
 
   self->n_holds--;
   quo_document_extend_soon (self);
+}
+
+/**
+ * quo_document_go_to_message:
+ * @event: any event; a response, a delivery or a loss stands for its message
+ *
+ * Selects the message. The time moves to its end, so that its whole arrow is drawn.
+ */
+void
+quo_document_go_to_message (QuoDocument *self, guint32 event)
+{
+  g_return_if_fail (QUO_IS_DOCUMENT (self));
+
+  if (self->run == NULL || event >= quo_run_n_events (self->run))
+    return;
+
+  QuoTrace *trace = quo_run_trace (self->run);
+  QuoEventKind kind = quo_trace_kind (trace, event);
+  guint32 shown = event;
+
+  if (kind == QUO_EVENT_RETURN)
+    shown = quo_causality_answer (trace, event);
+  else if (kind == QUO_EVENT_DELIVER || kind == QUO_EVENT_LOSE)
+    shown = quo_trace_cause (trace, event);
+  if (shown == QUO_NO_EVENT)
+    shown = event;
+  if (quo_trace_kind (trace, shown) == QUO_EVENT_SEND
+      && quo_trace_peer (trace, shown) != QUO_NO_EVENT)
+    event = quo_trace_peer (trace, shown);
+  quo_document_set_time (self, quo_trace_time (trace, event));
+  quo_document_select (self, quo_thing_id (QUO_THING_EVENT, shown));
 }

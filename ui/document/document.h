@@ -122,6 +122,8 @@ void    quo_document_select           (QuoDocument *self,
                                        guint64      thing);
 void    quo_document_go_to_event      (QuoDocument *self,
                                        guint32      event);
+void    quo_document_go_to_message    (QuoDocument *self,
+                                       guint32      event);
 guint64 quo_document_second_selection (QuoDocument *self);
 void    quo_document_select_second    (QuoDocument *self,
                                        guint64      thing);

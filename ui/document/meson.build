@@ -19,6 +19,7 @@ document_sources = files (
   'search-job.c',
   'seeds.c',
   'storyline.c',
+  'trial.c',
   'worker.c',
 )
 
@@ -26,12 +27,12 @@ document_lib = static_library (
   'quorate-document',
   document_sources,
   c_args: include_args['document'],
-  dependencies: [find_dep, input_dep, gio_dep, gobject_dep],
+  dependencies: [find_dep, input_dep, lab_dep, gio_dep, gobject_dep],
   implicit_include_directories: false,
 )
 
 document_dep = declare_dependency (
   compile_args: include_args['document'],
   link_with: document_lib,
-  dependencies: [find_dep, input_dep, gio_dep, gobject_dep],
+  dependencies: [find_dep, input_dep, lab_dep, gio_dep, gobject_dep],
 )

@@ -85,6 +85,9 @@ window_lib = static_library (
   'start/recovery-dialog.c',
   'start/start-page.c',
   'start/start-widgets.c',
+  'trial/run-pair.c',
+  'trial/trial-bar.c',
+  'trial/trial-page.c',
   'window-actions.c',
   'window-course.c',
   'window-drawing.c',
@@ -97,6 +100,7 @@ window_lib = static_library (
   'window-present.c',
   'window-save.c',
   'window-speech.c',
+  'window-trial.c',
   'window.c',
   window_resources,
   c_args: include_args['window'] + [

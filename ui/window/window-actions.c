@@ -8,7 +8,6 @@
 #include "window/editor/action-dialog.h"
 #include "window/export/export-dialog.h"
 
-#include "document/causality.h"
 #include "run/why.h"
 #include "widget/names.h"
 
@@ -111,30 +110,10 @@ static void
 on_show_message (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
   QuoWindow *self = user_data;
-  QuoRun *run = quo_document_run (self->document);
-  guint32 event = g_variant_get_uint32 (parameter);
-  guint32 shown = event;
 
-  if (run == NULL || event >= quo_run_n_events (run))
-    return;
-
-  QuoTrace *trace = quo_run_trace (run);
-  QuoEventKind kind = quo_trace_kind (trace, event);
-
-  if (kind == QUO_EVENT_RETURN)
-    shown = quo_causality_answer (trace, event);
-  else if (kind == QUO_EVENT_DELIVER || kind == QUO_EVENT_LOSE)
-    shown = quo_trace_cause (trace, event);
-  if (shown == QUO_NO_EVENT)
-    shown = event;
   quo_player_pause (self->player);
   quo_run_page_show_beside (self->page, "sequence");
-  /* The time goes to the end of the message, so that its whole arrow is drawn. */
-  if (quo_trace_kind (trace, shown) == QUO_EVENT_SEND
-      && quo_trace_peer (trace, shown) != QUO_NO_EVENT)
-    event = quo_trace_peer (trace, shown);
-  quo_document_set_time (self->document, quo_trace_time (trace, event));
-  quo_document_select (self->document, quo_thing_id (QUO_THING_EVENT, shown));
+  quo_document_go_to_message (self->document, g_variant_get_uint32 (parameter));
 }
 
 static void
@@ -666,8 +645,8 @@ quo_window_add_actions (QuoWindow *self)
   add_plain_keys (self);
 }
 
-static void
-enable (QuoWindow *self, const char *name, gboolean is_enabled)
+void
+quo_window_enable (QuoWindow *self, const char *name, gboolean is_enabled)
 {
   GAction *action = g_action_map_lookup_action (G_ACTION_MAP (self), name);
 
@@ -712,7 +691,7 @@ quo_window_update_actions (QuoWindow *self)
   QuoPlace place = quo_window_place (self);
   QuoDraft *draft = quo_window_draft (self);
   gboolean is_page = place == QUO_PLACE_PAGE;
-  gboolean has_drawing = place != QUO_PLACE_PAGE && place != QUO_PLACE_START;
+  gboolean has_drawing = !is_page && place != QUO_PLACE_START && place != QUO_PLACE_TRIAL;
   gboolean has_run = is_page && quo_document_run (self->document) != NULL;
   gboolean has_trace = has_run && quo_run_trace (quo_document_run (self->document)) != NULL;
   QuoScenario *scenario = is_page ? quo_document_scenario (self->document) : NULL;
@@ -722,26 +701,31 @@ quo_window_update_actions (QuoWindow *self)
                         || (evidence != NULL && evidence->text != NULL);
 
   for (guint i = 0; i < G_N_ELEMENTS (of_run); i++)
-    enable (self, of_run[i], has_trace);
+    quo_window_enable (self, of_run[i], has_trace);
   for (guint i = 0; i < G_N_ELEMENTS (of_picture); i++)
-    enable (self, of_picture[i], has_run);
+    quo_window_enable (self, of_picture[i], has_run);
   for (guint i = 0; i < G_N_ELEMENTS (of_scenario); i++)
-    enable (self, of_scenario[i], has_scenario);
-  enable (self, "ask", has_run && has_scenario);
-  enable (self, "act", has_run && has_scenario);
-  enable (self, "save", is_editing);
-  enable (self, "save-as", is_editing);
-  enable (self, "undo", is_editing && quo_draft_undo_name (draft) != NULL);
-  enable (self, "redo", is_editing && quo_draft_redo_name (draft) != NULL);
-  enable (self, "export", has_run || has_drawing);
-  enable (self, "copy-picture", has_run || has_drawing);
-  enable (self, "copy-text", has_run || has_drawing);
-  enable (self, "script-chaos", has_run && has_scenario && quo_scenario_has_chaos (scenario));
+    quo_window_enable (self, of_scenario[i], has_scenario);
+  quo_window_enable (self, "ask", has_run && has_scenario);
+  quo_window_enable (self, "act", has_run && has_scenario);
+  quo_window_enable (self, "save", is_editing);
+  quo_window_enable (self, "save-as", is_editing);
+  quo_window_enable (self, "undo", is_editing && quo_draft_undo_name (draft) != NULL);
+  quo_window_enable (self, "redo", is_editing && quo_draft_redo_name (draft) != NULL);
+  quo_window_enable (self, "export", has_run || has_drawing);
+  quo_window_enable (self, "copy-picture", has_run || has_drawing);
+  quo_window_enable (self, "copy-text", has_run || has_drawing);
+  quo_window_enable (self, "script-chaos",
+                     has_run && has_scenario && quo_scenario_has_chaos (scenario));
+  /* The diagrams of a trial must not act on the open scenario. */
+  quo_window_enable (self, "add-client", place != QUO_PLACE_TRIAL);
+  quo_window_enable (self, "story-step", place != QUO_PLACE_TRIAL);
+  quo_window_update_trial (self);
   quo_window_update_header (self);
   gtk_widget_set_visible (self->export_button, is_page || has_drawing);
   set_export_menu (self, has_drawing ? self->drawing_menu : self->export_menu);
-  enable (self, "choose-program",
-          is_page && quo_scenario_has_programs (quo_document_scenario (self->document)));
+  quo_window_enable (self, "choose-program",
+                     is_page && quo_scenario_has_programs (quo_document_scenario (self->document)));
   gtk_widget_set_visible (self->program_banner, is_page);
   /* A banner's buttons act on the visible draft, so only its banner is shown. */
   for (guint i = 0; i < QUO_N_DRAFTS; i++)

@@ -33,14 +33,6 @@ state_free (gpointer data)
 }
 
 static void
-set_enabled (QuoWindow *self, const char *name, gboolean is_enabled)
-{
-  GAction *action = g_action_map_lookup_action (G_ACTION_MAP (self), name);
-
-  g_simple_action_set_enabled (G_SIMPLE_ACTION (action), is_enabled);
-}
-
-static void
 update_actions (QuoWindow *self)
 {
   /* The stack also changes its child while the window is being destroyed. */
@@ -50,9 +42,10 @@ update_actions (QuoWindow *self)
   QuoPlace place = quo_window_place (self);
   int lesson = place == QUO_PLACE_PAGE ? state_of (self)->lesson : -1;
 
-  set_enabled (self, "previous-lesson", lesson > 0);
-  set_enabled (self, "next-lesson", lesson >= 0 && (guint) lesson + 1 < quo_course_n_lessons ());
-  set_enabled (self, "start", place != QUO_PLACE_START);
+  quo_window_enable (self, "previous-lesson", lesson > 0);
+  quo_window_enable (self, "next-lesson",
+                     lesson >= 0 && (guint) lesson + 1 < quo_course_n_lessons ());
+  quo_window_enable (self, "start", place != QUO_PLACE_START);
 }
 
 /* A lesson is completed at its last step, and an exercise when the user solves it. */

@@ -111,8 +111,8 @@ quo_window_commit_field (QuoWindow *self)
 }
 
 /* Returns FALSE, and shows the editor, if it has text that is neither applied nor discarded. */
-static gboolean
-check_unapplied_text (QuoWindow *self)
+gboolean
+quo_window_check_unapplied_text (QuoWindow *self)
 {
   if (quo_run_page_may_close (self->page))
     return TRUE;
@@ -128,7 +128,7 @@ gboolean
 quo_window_settle (QuoWindow *self)
 {
   quo_window_commit_field (self);
-  return quo_document_evidence (self->document) == NULL || check_unapplied_text (self);
+  return quo_document_evidence (self->document) == NULL || quo_window_check_unapplied_text (self);
 }
 
 static gboolean
@@ -160,6 +160,8 @@ describe_input (QuoLoader *loader)
       return _ ("ShiViz log");
     case QUO_EVIDENCE_MERMAID:
       return _ ("Mermaid sequence diagram");
+    case QUO_EVIDENCE_RECORDING:
+      return _ ("Recording");
     default:
       return _ ("Trace");
     }
@@ -181,7 +183,7 @@ open_file (QuoWindow *self, GFile *file, QuoDraft *agreed)
   gboolean is_strategy = loader != NULL && quo_loader_kind (loader) == QUO_INPUT_STRATEGY;
   QuoDraft *draft = self->drafts[is_strategy ? QUO_DRAFT_STRATEGY : QUO_DRAFT_SCENARIO];
 
-  if (!is_strategy && !check_unapplied_text (self))
+  if (!is_strategy && !quo_window_check_unapplied_text (self))
     return FALSE;
   if (draft != agreed && quo_draft_is_modified (draft))
     {
@@ -321,7 +323,8 @@ void
 quo_window_request (QuoWindow *self, QuoIntent *intent)
 {
   if (!quo_window_settle (self)
-      || (intent->draft == self->drafts[QUO_DRAFT_SCENARIO] && !check_unapplied_text (self)))
+      || (intent->draft == self->drafts[QUO_DRAFT_SCENARIO]
+          && !quo_window_check_unapplied_text (self)))
     return;
   if (quo_draft_is_modified (intent->draft))
     quo_window_ask_about_changes (self, intent);

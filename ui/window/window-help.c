@@ -22,6 +22,7 @@ static char *
 page_for_scenario (QuoWindow *self)
 {
   GtkWidget *form = GTK_WIDGET (quo_run_page_form (self->page));
+  const QuoEvidenceInfo *evidence = quo_document_evidence (self->document);
 
   if (self->presentation != NULL || has_focus_in (self, QUO_TYPE_FIND_BAR)
       || has_focus_in (self, QUO_TYPE_SEEDS_PANEL) || has_focus_in (self, QUO_TYPE_RUNS_STRIP))
@@ -30,8 +31,8 @@ page_for_scenario (QuoWindow *self)
     return g_strdup ("experiments");
   if (form != NULL && gtk_widget_get_mapped (form))
     return g_strdup ("scenario");
-  if (quo_document_evidence (self->document) != NULL)
-    return g_strdup ("importing-traces");
+  if (evidence != NULL)
+    return g_strdup (evidence->recording != NULL ? "real-databases" : "importing-traces");
   if (quo_scenario_has_programs (quo_document_scenario (self->document)))
     return g_strdup ("programs");
   return g_strconcat ("view-", quo_pane_view (quo_run_page_active_pane (self->page)), NULL);
@@ -49,6 +50,8 @@ page_in_use (QuoWindow *self)
       return g_strdup ("choosing");
     case QUO_PLACE_STRATEGY:
       return g_strdup ("strategy");
+    case QUO_PLACE_TRIAL:
+      return g_strdup ("real-databases");
     default:
       return g_strdup ("first-steps");
     }

@@ -30,6 +30,8 @@ on_theme (QuoWindow *self)
     quo_spectrum_page_set_theme (self->spectrum_page, theme);
   if (self->strategy_page != NULL)
     quo_strategy_page_set_theme (self->strategy_page, theme);
+  if (self->trial_page != NULL)
+    quo_trial_page_set_theme (self->trial_page, theme);
   if (self->presentation != NULL)
     quo_stage_set_theme (quo_presentation_stage (self->presentation), theme);
   /* The gallery's pictures have the theme painted into them. */
@@ -212,6 +214,8 @@ quo_window_close_request (GtkWindow *window)
         quo_window_ask_about_changes (self, intent);
         return TRUE;
       }
+  if (!quo_window_may_drop_trial (self))
+    return TRUE;
 
   gtk_window_get_default_size (window, &width, &height);
   quo_settings_set_boolean (self->settings, "window-maximized",
@@ -253,6 +257,11 @@ quo_window_dispose (GObject *object)
     g_signal_handlers_disconnect_by_data (self->settings, self);
   if (self->appearance != NULL)
     g_signal_handlers_disconnect_by_data (self->appearance, self);
+  if (self->trial != NULL)
+    {
+      g_signal_handlers_disconnect_by_data (self->trial, self);
+      quo_trial_cancel (self->trial);
+    }
   /* The window closes normally, so no changes need to be recovered. */
   for (guint i = 0; i < QUO_N_DRAFTS; i++)
     {
@@ -262,6 +271,7 @@ quo_window_dispose (GObject *object)
       g_clear_object (&self->drafts[i]);
     }
   g_clear_object (&self->chooser);
+  g_clear_object (&self->trial);
   g_clear_object (&self->player);
   g_clear_pointer (&self->opened_path, g_free);
   g_clear_pointer (&self->history_path, g_free);
@@ -302,6 +312,7 @@ quo_window_class_init (QuoWindowClass *klass)
   gtk_widget_class_bind_template_child (widget_class, QuoWindow, recent_menu);
   gtk_widget_class_bind_template_child (widget_class, QuoWindow, export_menu);
   gtk_widget_class_bind_template_child (widget_class, QuoWindow, drawing_menu);
+  gtk_widget_class_bind_template_child (widget_class, QuoWindow, trial_menu);
   gtk_widget_class_bind_template_callback (widget_class, on_banner_response);
   gtk_widget_class_bind_template_callback (widget_class,
                                            quo_window_fill_recent);
@@ -417,6 +428,7 @@ quo_window_new (GtkApplication *application,
   quo_window_add_help_action (self);
   quo_window_add_speech (self);
   quo_window_add_place_actions (self);
+  quo_window_add_trial_actions (self);
   for (guint i = 0; i < QUO_N_DRAFTS; i++)
     {
       self->disk_banners[i] = quo_disk_banner_new (self->drafts[i]);
@@ -519,7 +531,8 @@ quo_window_is_empty (QuoWindow *self)
   for (guint i = 0; i < QUO_N_DRAFTS; i++)
     if (quo_draft_content (self->drafts[i]) != NULL)
       return FALSE;
-  return !quo_document_is_reading (self->document);
+  return !quo_document_is_reading (self->document)
+         && quo_trial_status (self->trial)->state == QUO_TRIAL_EMPTY;
 }
 
 /**

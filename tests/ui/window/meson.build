@@ -23,6 +23,7 @@ foreach name : [
   'strategy',
   'taking',
   'teaching',
+  'trial',
   'unsaved',
   'verdicts',
   'window',

@@ -2,8 +2,11 @@
 
 #include "window/advise/recipe-view.h"
 
+#include "input/loader.h"
+#include "lab/databases.h"
 #include "widget/names.h"
 #include "widget/parts.h"
+#include "window/common/shipped.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -58,6 +61,35 @@ add_step (GtkWidget *box, const char *title, const QuoSetting *setting)
   gtk_button_set_has_frame (GTK_BUTTON (copy), FALSE);
   gtk_widget_set_valign (copy, GTK_ALIGN_START);
   quo_set_name (copy, name);
+}
+
+static void
+add_experiment (GtkWidget *box, const char *name)
+{
+  g_autofree char *bundled = g_strconcat ("experiments/", name, NULL);
+  g_autoptr (GFile) file = quo_bundled_file (bundled);
+  g_autoptr (QuoScenario) scenario = quo_load_scenario (g_file_peek_path (file), NULL);
+  const QuoLabDatabase *database = scenario != NULL ? quo_lab_database_of (scenario) : NULL;
+
+  if (database == NULL)
+    return;
+
+  g_autofree char *label = g_strdup_printf (_ ("Try on %s"), database->name);
+  GtkWidget *row = quo_box_add (box, gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 8));
+  GtkWidget *button = quo_box_add (row, quo_button_new (label, NULL));
+
+  gtk_widget_set_valign (button, GTK_ALIGN_CENTER);
+  gtk_actionable_set_action_target (GTK_ACTIONABLE (button), "s", bundled);
+  gtk_actionable_set_action_name (GTK_ACTIONABLE (button), "win.try-bundled");
+  quo_describe (button, quo_scenario_title (scenario));
+  quo_box_add (row, quo_paragraph_new (quo_scenario_title (scenario), NULL));
+}
+
+static void
+add_experiments (GtkWidget *box, const char *const *names)
+{
+  for (guint i = 0; names[i] != NULL; i++)
+    add_experiment (box, names[i]);
 }
 
 /* Only sources that are web pages become links. */
@@ -146,6 +178,7 @@ on_expanded (GtkExpander *expander, GParamSpec *property, const QuoDatabase *dat
 
       quo_box_add (list, gtk_separator_new (GTK_ORIENTATION_HORIZONTAL));
       add_step (list, setting->id, setting);
+      add_experiments (list, setting->experiments);
       add_facts (list, facts, setting->sources);
     }
   gtk_widget_set_margin_top (list, 10);
@@ -185,6 +218,7 @@ quo_recipe_view_new (const QuoAdvice *advice)
                    _ (
                      "Copy the settings with their guarantees, costs, caveats, version and source"),
                    write_notes (advice, facts, sources));
+  add_experiments (self, recipe->experiments);
   add_facts (self, facts, (const char *const *) sources);
   g_signal_connect (quo_box_add (self, gtk_expander_new (browse)), "notify::expanded",
                     G_CALLBACK (on_expanded), (gpointer) advice->database);

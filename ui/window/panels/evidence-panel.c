@@ -155,7 +155,9 @@ add_sections (QuoEvidencePanel *self, const QuoEvidenceInfo *info)
     {
       g_autofree char *name = quo_shorten_text (info->sections->pdata[i], 18);
 
-      gtk_string_list_take (items, g_strdup_printf ("%u  %s", i + 1, name));
+      gtk_string_list_take (items, info->recording != NULL
+                                     ? g_steal_pointer (&name)
+                                     : g_strdup_printf ("%u  %s", i + 1, name));
     }
   add_choice (self, _ ("Section of the file"), items, info->options.section - !has_all,
               G_CALLBACK (on_section));

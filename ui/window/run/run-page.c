@@ -256,21 +256,22 @@ on_run (QuoRunPage *self)
   gboolean lacked_trace = self->lacks_trace;
   gboolean lacks_trace = run != NULL && quo_run_trace (run) == NULL;
   const QuoEvidenceInfo *evidence = quo_document_evidence (self->document);
+  gboolean has_free_text = evidence != NULL && evidence->recording == NULL;
 
   if (run != NULL && quo_run_scenario (run) == NULL)
     quo_run_page_set_layout (self, QUO_LAYOUT_SCENARIO);
   /* The text of a diagram needs a wider panel. */
   gtk_paned_set_shrink_start_child (self->sides, evidence == NULL || evidence->text == NULL);
-  if (lacks_trace == self->lacks_trace && (evidence != NULL) == self->has_free_text)
+  if (lacks_trace == self->lacks_trace && has_free_text == self->has_free_text)
     return;
-  self->has_free_text = evidence != NULL;
+  self->has_free_text = has_free_text;
   self->lacks_trace = lacks_trace;
   self->is_choosing = TRUE;
   if (lacks_trace)
     quo_pane_set_view (self->left, "history");
   self->is_choosing = FALSE;
   quo_run_page_set_pane_visible (self, self->right, !lacks_trace);
-  quo_run_page_set_pane_visible (self, self->left, evidence == NULL);
+  quo_run_page_set_pane_visible (self, self->left, !has_free_text);
   quo_run_page_show_bars (self);
   quo_run_page_show_panels (self);
   /* Panels that were hidden get their stored widths after the next frame. */

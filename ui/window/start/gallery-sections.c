@@ -20,6 +20,10 @@ static const QuoGallerySection sections[] = {
     .tag = "best practice" },
   { N_ ("Database presets"), N_ ("The replication settings of real databases."),
     .prefix = "presets/" },
+  { N_ ("Real databases"),
+    N_ ("Experiments that run on PostgreSQL, etcd, Redis or MongoDB. Each has a recording that "
+        "needs no database."),
+    .prefix = "experiments/" },
   { N_ ("Strategies"),
     N_ ("A consistency model and a database for each data set of an application."),
     .prefix = "strategies/" },

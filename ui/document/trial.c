@@ -1,0 +1,323 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "document/trial.h"
+
+#include "base/file.h"
+#include "lab/session.h"
+
+#include <errno.h>
+#include <glib/gi18n-lib.h>
+
+#define PROGRESS_INTERVAL_MS 100
+
+struct _QuoTrial
+{
+  GObject parent_instance;
+
+  QuoTrialStatus status;
+  GTask *task; /* NULL unless the trial is busy */
+  guint progress_source;
+};
+
+/* The thread owns @status until the task returns, except for the progress, which @lock guards. */
+typedef struct
+{
+  QuoTrialStatus status;
+  guint n_runs;
+  GMutex lock;
+} Job;
+
+G_DEFINE_FINAL_TYPE (QuoTrial, quo_trial, G_TYPE_OBJECT)
+
+static void
+status_clear (QuoTrialStatus *status)
+{
+  g_clear_pointer (&status->scenario, quo_scenario_unref);
+  g_clear_pointer (&status->recording, g_bytes_unref);
+  g_clear_pointer (&status->summary, quo_lab_summary_free);
+  g_clear_error (&status->save_error);
+  g_clear_error (&status->error);
+  g_free (status->activity);
+  g_free (status->path);
+  *status = (QuoTrialStatus){ 0 };
+}
+
+static void
+job_free (gpointer data)
+{
+  Job *job = data;
+
+  status_clear (&job->status);
+  g_mutex_clear (&job->lock);
+  g_free (job);
+}
+
+static void
+report_progress (double fraction, const char *text, gpointer user_data)
+{
+  Job *job = user_data;
+
+  g_mutex_lock (&job->lock);
+  job->status.fraction = fraction;
+  g_free (job->status.activity);
+  job->status.activity = g_strdup (text);
+  g_mutex_unlock (&job->lock);
+}
+
+static gboolean
+write_recording (GBytes *recording, const char *path, GError **error)
+{
+  if (quo_file_replace (path, g_bytes_get_data (recording, NULL), g_bytes_get_size (recording),
+                        error))
+    return TRUE;
+  g_prefix_error (error, "%s: ", path);
+  return FALSE;
+}
+
+/* A real run cannot be reproduced, so every recording is saved at once. Returns its path. */
+static char *
+keep_recording (GBytes *recording, const char *database, GError **error)
+{
+  g_autofree char *folder
+    = g_build_filename (g_get_user_data_dir (), "quorate", "recordings", NULL);
+  g_autoptr (GDateTime) now = g_date_time_new_now_local ();
+  g_autofree char *date = g_date_time_format (now, "%F");
+  g_autofree char *path = NULL;
+
+  if (g_mkdir_with_parents (folder, 0700) != 0)
+    {
+      int code = errno;
+
+      g_set_error (error, G_IO_ERROR, (int) g_io_error_from_errno (code), "%s: %s", folder,
+                   g_strerror (code));
+      return NULL;
+    }
+  for (guint i = 1; path == NULL || g_file_test (path, G_FILE_TEST_EXISTS); i++)
+    {
+      g_free (path);
+      path = g_strdup_printf ("%s" G_DIR_SEPARATOR_S "%s-%s-%u" QUO_LAB_RECORDING_SUFFIX, folder,
+                              database, date, i);
+    }
+  return write_recording (recording, path, error) ? g_steal_pointer (&path) : NULL;
+}
+
+static void
+work (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
+{
+  Job *job = data;
+  QuoTrialStatus *status = &job->status;
+
+  if (status->is_new)
+    {
+      status->recording = quo_lab_record (status->scenario, job->n_runs, report_progress, job,
+                                          cancellable, &status->error);
+      if (status->recording != NULL)
+        status->path
+          = keep_recording (status->recording, quo_lab_database_of (status->scenario)->id,
+                            &status->save_error);
+    }
+  else
+    {
+      g_autoptr (GFile) file = g_file_new_for_path (status->path);
+
+      status->recording = g_file_load_bytes (file, cancellable, NULL, &status->error);
+    }
+  if (status->recording != NULL)
+    {
+      report_progress (1, _ ("Checking the runs…"), job);
+      status->summary = quo_lab_summary_new (status->path != NULL ? status->path : _ ("Recording"),
+                                             status->recording, &status->error);
+    }
+  g_task_return_boolean (task, TRUE);
+}
+
+static void
+on_done (GObject *object, GAsyncResult *result, gpointer user_data)
+{
+  QuoTrial *self = QUO_TRIAL (object);
+  Job *job = g_task_get_task_data (G_TASK (result));
+  QuoTrialStatus *status = &self->status;
+
+  status_clear (status);
+  *status = job->status;
+  job->status = (QuoTrialStatus){ 0 };
+  g_clear_handle_id (&self->progress_source, g_source_remove);
+  g_clear_object (&self->task);
+
+  if (status->summary != NULL)
+    status->state = QUO_TRIAL_DONE;
+  else if (g_error_matches (status->error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
+    status->state = QUO_TRIAL_CANCELLED;
+  else
+    status->state = QUO_TRIAL_FAILED;
+  if (status->scenario == NULL && status->summary != NULL)
+    status->scenario = quo_scenario_ref (status->summary->scenario);
+  g_signal_emit_by_name (self, "changed");
+}
+
+static gboolean
+poll_progress (gpointer user_data)
+{
+  QuoTrial *self = user_data;
+  Job *job = g_task_get_task_data (self->task);
+
+  g_mutex_lock (&job->lock);
+  self->status.fraction = job->status.fraction;
+  g_free (self->status.activity);
+  self->status.activity = g_strdup (job->status.activity);
+  g_mutex_unlock (&job->lock);
+  g_signal_emit_by_name (self, "progress");
+  return G_SOURCE_CONTINUE;
+}
+
+/* Reads @path, or records @scenario if @path is NULL. Either may belong to the old status. */
+static void
+start (QuoTrial *self, QuoScenario *scenario, const char *path, guint n_runs)
+{
+  g_autoptr (GCancellable) cancellable = g_cancellable_new ();
+  Job *job = g_new0 (Job, 1);
+
+  g_mutex_init (&job->lock);
+  job->n_runs = n_runs;
+  job->status.is_new = path == NULL;
+  job->status.path = g_strdup (path);
+  job->status.scenario = scenario != NULL ? quo_scenario_ref (scenario) : NULL;
+
+  status_clear (&self->status);
+  self->status.is_new = job->status.is_new;
+  self->status.state = job->status.is_new ? QUO_TRIAL_RECORDING : QUO_TRIAL_READING;
+  self->status.scenario = scenario != NULL ? quo_scenario_ref (scenario) : NULL;
+  self->progress_source = g_timeout_add (PROGRESS_INTERVAL_MS, poll_progress, self);
+  self->task = g_task_new (self, cancellable, on_done, NULL);
+  g_task_set_task_data (self->task, job, job_free);
+  g_task_run_in_thread (self->task, work);
+  g_signal_emit_by_name (self, "changed");
+}
+
+static void
+quo_trial_finalize (GObject *object)
+{
+  status_clear (&QUO_TRIAL (object)->status);
+  G_OBJECT_CLASS (quo_trial_parent_class)->finalize (object);
+}
+
+static void
+quo_trial_class_init (QuoTrialClass *klass)
+{
+  G_OBJECT_CLASS (klass)->finalize = quo_trial_finalize;
+  g_signal_new ("changed", QUO_TYPE_TRIAL, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
+  g_signal_new ("progress", QUO_TYPE_TRIAL, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
+}
+
+static void
+quo_trial_init (QuoTrial *self)
+{
+}
+
+/**
+ * quo_trial_new:
+ *
+ * Returns: (transfer full): an empty trial. A busy trial keeps itself alive, so its owner must
+ *   cancel it.
+ */
+QuoTrial *
+quo_trial_new (void)
+{
+  return g_object_new (QUO_TYPE_TRIAL, NULL);
+}
+
+/**
+ * quo_trial_status:
+ *
+ * Returns: (transfer none): the status, whose members are valid until the next signal
+ */
+const QuoTrialStatus *
+quo_trial_status (QuoTrial *self)
+{
+  return &self->status;
+}
+
+/**
+ * quo_trial_is_busy:
+ *
+ * Returns: whether the trial is recording or reading. A cancelled trial is busy until its servers
+ *   have stopped.
+ */
+gboolean
+quo_trial_is_busy (QuoTrial *self)
+{
+  return self->task != NULL;
+}
+
+/**
+ * quo_trial_record:
+ * @self: must not be busy
+ * @scenario: an experiment
+ * @n_runs: from 1 to %QUO_LAB_RUNS_MAX
+ *
+ * Runs @scenario on real servers, and saves the recording under a new name in the folder
+ * "quorate/recordings" of the user's data directory.
+ */
+void
+quo_trial_record (QuoTrial *self, QuoScenario *scenario, guint n_runs)
+{
+  g_return_if_fail (!quo_trial_is_busy (self));
+  g_return_if_fail (quo_lab_database_of (scenario) != NULL);
+
+  start (self, scenario, NULL, n_runs);
+}
+
+/**
+ * quo_trial_read:
+ * @self: must not be busy
+ * @path: a recording
+ * @scenario: (nullable): the recorded experiment, if the caller knows it
+ *
+ * Summarizes a recording. This starts no server.
+ */
+void
+quo_trial_read (QuoTrial *self, const char *path, QuoScenario *scenario)
+{
+  g_return_if_fail (!quo_trial_is_busy (self));
+  g_return_if_fail (path != NULL);
+
+  start (self, scenario, path, 0);
+}
+
+/**
+ * quo_trial_cancel:
+ *
+ * Asks a busy trial to stop. A recording that is already complete is kept.
+ */
+void
+quo_trial_cancel (QuoTrial *self)
+{
+  if (self->task == NULL)
+    return;
+  self->status.is_cancelling = TRUE;
+  g_cancellable_cancel (g_task_get_cancellable (self->task));
+  g_signal_emit_by_name (self, "progress");
+}
+
+/**
+ * quo_trial_save:
+ * @self: must have a recording
+ * @path: the file to replace
+ *
+ * Writes a copy of the recording. If the recording had no file, @path becomes its file.
+ */
+gboolean
+quo_trial_save (QuoTrial *self, const char *path, GError **error)
+{
+  g_return_val_if_fail (self->status.recording != NULL, FALSE);
+
+  if (!write_recording (self->status.recording, path, error))
+    return FALSE;
+  if (self->status.path == NULL)
+    {
+      self->status.path = g_strdup (path);
+      g_clear_error (&self->status.save_error);
+      g_signal_emit_by_name (self, "changed");
+    }
+  return TRUE;
+}
