@@ -254,7 +254,11 @@ quo_recording_read_sample (QuoRecordingReader *self)
   if (node->fault == QUO_EVENT_CRASH && values != NULL && asked > node->fault_at)
     change_life (self, (guint) lane, QUO_EVENT_RESTART);
 
-  guint32 item = add (self, QUO_EVENT_NOTE, (guint) lane);
+  /* The polls that precede the script give the initial state. */
+  gboolean is_initial = asked == 0 && unchanged < 0 && self->time < QUO_MILLISECOND
+                        && QUO_ITEM (evidence, QUO_LANE (evidence, lane)->last)->time == 0;
+  guint32 item = quo_evidence_add (evidence, QUO_EVENT_NOTE, (guint) lane,
+                                   is_initial ? 0 : self->time, QUO_NO_EVENT);
 
   /* An answer may arrive after the crash that followed it. */
   gboolean has_new_role

@@ -4,6 +4,7 @@
 
 #include "check/explanation.h"
 #include "base/error.h"
+#include "sim/describe.h"
 #include "sim/display-names.h"
 #include "widget/names.h"
 #include "widget/tone.h"
@@ -146,6 +147,38 @@ collect_notes (Marks *self)
     }
 }
 
+/* A recording has no script, so its faults are marked from the trace. */
+static void
+collect_recorded (Marks *self)
+{
+  QuoTrace *trace = quo_run_trace (quo_document_run (self->document));
+  const QuoDeclaration *declaration = quo_trace_declaration (trace);
+  guint32 n_events = MIN (quo_trace_length (trace), SCAN_EVENTS);
+
+  for (guint32 i = 0; i < n_events && self->marks->len < MARKS_MAX; i++)
+    {
+      QuoEvent event;
+
+      quo_trace_read (trace, i, &event);
+
+      gboolean is_note = event.kind == QUO_EVENT_NOTE;
+      gboolean is_fault = event.kind == QUO_EVENT_COMMAND
+                          || (event.kind >= QUO_EVENT_CRASH && event.kind <= QUO_EVENT_LINKS);
+
+      if (event.time == 0 || (is_note ? !declaration->notes[event.what].is_notable : !is_fault))
+        continue;
+
+      g_autoptr (GString) text = g_string_new (NULL);
+
+      quo_describe_event (trace, &event, text);
+
+      g_autofree char *label = quo_shorten_text (text->str, 18);
+
+      add_mark (self, event.time, is_note ? declaration->notes[event.what].tone : QUO_TONE_WARN,
+                is_note ? 2 : 1, label);
+    }
+}
+
 /* Marks the first answer that breaks the model, or all of them once they are known. */
 static void
 collect_verdict (Marks *self)
@@ -253,11 +286,16 @@ quo_time_marks_new (QuoDocument *document)
   collect_actions (&self);
   if (quo_document_run (document) != NULL && quo_run_trace (quo_document_run (document)) != NULL)
     {
+      const QuoEvidenceInfo *info = quo_run_evidence (quo_document_run (document));
+
       collect_violations (&self);
       collect_verdict (&self);
       collect_progress (&self);
       collect_alerts (&self);
-      collect_notes (&self);
+      if (info != NULL && info->recording != NULL)
+        collect_recorded (&self);
+      else
+        collect_notes (&self);
     }
   g_array_sort (self.marks, compare_marks);
   return self.marks;
