@@ -10,11 +10,11 @@
 
 #define PROGRESS_INTERVAL_MS 100
 
-struct _QuoTrial
+struct _QuoLabTrial
 {
   GObject parent_instance;
 
-  QuoTrialStatus status;
+  QuoLabTrialStatus status;
   GTask *task; /* NULL unless the trial is busy */
   guint progress_source;
 };
@@ -22,15 +22,15 @@ struct _QuoTrial
 /* The thread owns @status until the task returns, except for the progress, which @lock guards. */
 typedef struct
 {
-  QuoTrialStatus status;
+  QuoLabTrialStatus status;
   guint n_runs;
   GMutex lock;
 } Job;
 
-G_DEFINE_FINAL_TYPE (QuoTrial, quo_trial, G_TYPE_OBJECT)
+G_DEFINE_FINAL_TYPE (QuoLabTrial, quo_lab_trial, G_TYPE_OBJECT)
 
 static void
-status_clear (QuoTrialStatus *status)
+status_clear (QuoLabTrialStatus *status)
 {
   g_clear_pointer (&status->scenario, quo_scenario_unref);
   g_clear_pointer (&status->recording, g_bytes_unref);
@@ -39,7 +39,7 @@ status_clear (QuoTrialStatus *status)
   g_clear_error (&status->error);
   g_free (status->activity);
   g_free (status->path);
-  *status = (QuoTrialStatus){ 0 };
+  *status = (QuoLabTrialStatus){ 0 };
 }
 
 static void
@@ -105,7 +105,7 @@ static void
 work (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
 {
   Job *job = data;
-  QuoTrialStatus *status = &job->status;
+  QuoLabTrialStatus *status = &job->status;
 
   if (status->is_new)
     {
@@ -134,22 +134,22 @@ work (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
 static void
 on_done (GObject *object, GAsyncResult *result, gpointer user_data)
 {
-  QuoTrial *self = QUO_TRIAL (object);
+  QuoLabTrial *self = QUO_LAB_TRIAL (object);
   Job *job = g_task_get_task_data (G_TASK (result));
-  QuoTrialStatus *status = &self->status;
+  QuoLabTrialStatus *status = &self->status;
 
   status_clear (status);
   *status = job->status;
-  job->status = (QuoTrialStatus){ 0 };
+  job->status = (QuoLabTrialStatus){ 0 };
   g_clear_handle_id (&self->progress_source, g_source_remove);
   g_clear_object (&self->task);
 
   if (status->summary != NULL)
-    status->state = QUO_TRIAL_DONE;
+    status->state = QUO_LAB_TRIAL_DONE;
   else if (g_error_matches (status->error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
-    status->state = QUO_TRIAL_CANCELLED;
+    status->state = QUO_LAB_TRIAL_CANCELLED;
   else
-    status->state = QUO_TRIAL_FAILED;
+    status->state = QUO_LAB_TRIAL_FAILED;
   if (status->scenario == NULL && status->summary != NULL)
     status->scenario = quo_scenario_ref (status->summary->scenario);
   g_signal_emit_by_name (self, "changed");
@@ -158,7 +158,7 @@ on_done (GObject *object, GAsyncResult *result, gpointer user_data)
 static gboolean
 poll_progress (gpointer user_data)
 {
-  QuoTrial *self = user_data;
+  QuoLabTrial *self = user_data;
   Job *job = g_task_get_task_data (self->task);
 
   g_mutex_lock (&job->lock);
@@ -172,7 +172,7 @@ poll_progress (gpointer user_data)
 
 /* Reads @path, or records @scenario if @path is NULL. Either may belong to the old status. */
 static void
-start (QuoTrial *self, QuoScenario *scenario, const char *path, guint n_runs)
+start (QuoLabTrial *self, QuoScenario *scenario, const char *path, guint n_runs)
 {
   g_autoptr (GCancellable) cancellable = g_cancellable_new ();
   Job *job = g_new0 (Job, 1);
@@ -185,7 +185,7 @@ start (QuoTrial *self, QuoScenario *scenario, const char *path, guint n_runs)
 
   status_clear (&self->status);
   self->status.is_new = job->status.is_new;
-  self->status.state = job->status.is_new ? QUO_TRIAL_RECORDING : QUO_TRIAL_READING;
+  self->status.state = job->status.is_new ? QUO_LAB_TRIAL_RECORDING : QUO_LAB_TRIAL_READING;
   self->status.scenario = scenario != NULL ? quo_scenario_ref (scenario) : NULL;
   self->progress_source = g_timeout_add (PROGRESS_INTERVAL_MS, poll_progress, self);
   self->task = g_task_new (self, cancellable, on_done, NULL);
@@ -195,62 +195,64 @@ start (QuoTrial *self, QuoScenario *scenario, const char *path, guint n_runs)
 }
 
 static void
-quo_trial_finalize (GObject *object)
+quo_lab_trial_finalize (GObject *object)
 {
-  status_clear (&QUO_TRIAL (object)->status);
-  G_OBJECT_CLASS (quo_trial_parent_class)->finalize (object);
+  status_clear (&QUO_LAB_TRIAL (object)->status);
+  G_OBJECT_CLASS (quo_lab_trial_parent_class)->finalize (object);
 }
 
 static void
-quo_trial_class_init (QuoTrialClass *klass)
+quo_lab_trial_class_init (QuoLabTrialClass *klass)
 {
-  G_OBJECT_CLASS (klass)->finalize = quo_trial_finalize;
-  g_signal_new ("changed", QUO_TYPE_TRIAL, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
-  g_signal_new ("progress", QUO_TYPE_TRIAL, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE, 0);
+  G_OBJECT_CLASS (klass)->finalize = quo_lab_trial_finalize;
+  g_signal_new ("changed", QUO_TYPE_LAB_TRIAL, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE,
+                0);
+  g_signal_new ("progress", QUO_TYPE_LAB_TRIAL, G_SIGNAL_RUN_LAST, 0, NULL, NULL, NULL, G_TYPE_NONE,
+                0);
 }
 
 static void
-quo_trial_init (QuoTrial *self)
+quo_lab_trial_init (QuoLabTrial *self)
 {
 }
 
 /**
- * quo_trial_new:
+ * quo_lab_trial_new:
  *
  * Returns: (transfer full): an empty trial. A busy trial keeps itself alive, so its owner must
  *   cancel it.
  */
-QuoTrial *
-quo_trial_new (void)
+QuoLabTrial *
+quo_lab_trial_new (void)
 {
-  return g_object_new (QUO_TYPE_TRIAL, NULL);
+  return g_object_new (QUO_TYPE_LAB_TRIAL, NULL);
 }
 
 /**
- * quo_trial_status:
+ * quo_lab_trial_status:
  *
  * Returns: (transfer none): the status, whose members are valid until the next signal
  */
-const QuoTrialStatus *
-quo_trial_status (QuoTrial *self)
+const QuoLabTrialStatus *
+quo_lab_trial_status (QuoLabTrial *self)
 {
   return &self->status;
 }
 
 /**
- * quo_trial_is_busy:
+ * quo_lab_trial_is_busy:
  *
  * Returns: whether the trial is recording or reading. A cancelled trial is busy until its servers
  *   have stopped.
  */
 gboolean
-quo_trial_is_busy (QuoTrial *self)
+quo_lab_trial_is_busy (QuoLabTrial *self)
 {
   return self->task != NULL;
 }
 
 /**
- * quo_trial_record:
+ * quo_lab_trial_record:
  * @self: must not be busy
  * @scenario: an experiment
  * @n_runs: from 1 to %QUO_LAB_RUNS_MAX
@@ -259,16 +261,16 @@ quo_trial_is_busy (QuoTrial *self)
  * "quorate/recordings" of the user's data directory.
  */
 void
-quo_trial_record (QuoTrial *self, QuoScenario *scenario, guint n_runs)
+quo_lab_trial_record (QuoLabTrial *self, QuoScenario *scenario, guint n_runs)
 {
-  g_return_if_fail (!quo_trial_is_busy (self));
+  g_return_if_fail (!quo_lab_trial_is_busy (self));
   g_return_if_fail (quo_lab_database_of (scenario) != NULL);
 
   start (self, scenario, NULL, n_runs);
 }
 
 /**
- * quo_trial_read:
+ * quo_lab_trial_read:
  * @self: must not be busy
  * @path: a recording
  * @scenario: (nullable): the recorded experiment, if the caller knows it
@@ -276,21 +278,21 @@ quo_trial_record (QuoTrial *self, QuoScenario *scenario, guint n_runs)
  * Summarizes a recording. This starts no server.
  */
 void
-quo_trial_read (QuoTrial *self, const char *path, QuoScenario *scenario)
+quo_lab_trial_read (QuoLabTrial *self, const char *path, QuoScenario *scenario)
 {
-  g_return_if_fail (!quo_trial_is_busy (self));
+  g_return_if_fail (!quo_lab_trial_is_busy (self));
   g_return_if_fail (path != NULL);
 
   start (self, scenario, path, 0);
 }
 
 /**
- * quo_trial_cancel:
+ * quo_lab_trial_cancel:
  *
  * Asks a busy trial to stop. A recording that is already complete is kept.
  */
 void
-quo_trial_cancel (QuoTrial *self)
+quo_lab_trial_cancel (QuoLabTrial *self)
 {
   if (self->task == NULL)
     return;
@@ -300,14 +302,14 @@ quo_trial_cancel (QuoTrial *self)
 }
 
 /**
- * quo_trial_save:
+ * quo_lab_trial_save:
  * @self: must have a recording
  * @path: the file to replace
  *
  * Writes a copy of the recording. If the recording had no file, @path becomes its file.
  */
 gboolean
-quo_trial_save (QuoTrial *self, const char *path, GError **error)
+quo_lab_trial_save (QuoLabTrial *self, const char *path, GError **error)
 {
   g_return_val_if_fail (self->status.recording != NULL, FALSE);
 

@@ -11,18 +11,18 @@ G_BEGIN_DECLS
 
 typedef enum
 {
-  QUO_TRIAL_EMPTY,
-  QUO_TRIAL_RECORDING,
-  QUO_TRIAL_READING,
-  QUO_TRIAL_DONE,
-  QUO_TRIAL_FAILED,
-  QUO_TRIAL_CANCELLED
-} QuoTrialState;
+  QUO_LAB_TRIAL_EMPTY,
+  QUO_LAB_TRIAL_RECORDING,
+  QUO_LAB_TRIAL_READING,
+  QUO_LAB_TRIAL_DONE,
+  QUO_LAB_TRIAL_FAILED,
+  QUO_LAB_TRIAL_CANCELLED
+} QuoLabTrialState;
 
 /* The pointers are NULL while they do not apply. */
 typedef struct
 {
-  QuoTrialState state;
+  QuoLabTrialState state;
   QuoScenario *scenario;
   gboolean is_new; /* the recording was made by this trial, not read from a file */
 
@@ -35,19 +35,19 @@ typedef struct
   GError *save_error; /* why a new recording has no path */
   QuoLabSummary *summary;
   GError *error;
-} QuoTrialStatus;
+} QuoLabTrialStatus;
 
-#define QUO_TYPE_TRIAL (quo_trial_get_type ())
-G_DECLARE_FINAL_TYPE (QuoTrial, quo_trial, QUO, TRIAL, GObject)
+#define QUO_TYPE_LAB_TRIAL (quo_lab_trial_get_type ())
+G_DECLARE_FINAL_TYPE (QuoLabTrial, quo_lab_trial, QUO, LAB_TRIAL, GObject)
 
 /* Signals: "changed", when the state or the path changes; "progress". */
 
-QuoTrial *quo_trial_new (void);
-const QuoTrialStatus *quo_trial_status (QuoTrial *self);
-gboolean quo_trial_is_busy (QuoTrial *self);
-void quo_trial_record (QuoTrial *self, QuoScenario *scenario, guint n_runs);
-void quo_trial_read (QuoTrial *self, const char *path, QuoScenario *scenario);
-void quo_trial_cancel (QuoTrial *self);
-gboolean quo_trial_save (QuoTrial *self, const char *path, GError **error);
+QuoLabTrial *quo_lab_trial_new (void);
+const QuoLabTrialStatus *quo_lab_trial_status (QuoLabTrial *self);
+gboolean quo_lab_trial_is_busy (QuoLabTrial *self);
+void quo_lab_trial_record (QuoLabTrial *self, QuoScenario *scenario, guint n_runs);
+void quo_lab_trial_read (QuoLabTrial *self, const char *path, QuoScenario *scenario);
+void quo_lab_trial_cancel (QuoLabTrial *self);
+gboolean quo_lab_trial_save (QuoLabTrial *self, const char *path, GError **error);
 
 G_END_DECLS

@@ -235,7 +235,7 @@ quo_window_update_title (QuoWindow *self)
   QuoDraft *draft = quo_window_draft (self);
   gboolean has_draft = (place == QUO_PLACE_PAGE || place == QUO_PLACE_STRATEGY)
                        && quo_draft_content (draft) != NULL;
-  QuoScenario *tried = quo_trial_status (self->trial)->scenario;
+  QuoScenario *tried = quo_lab_trial_status (self->trial)->scenario;
   g_autofree char *title = NULL;
   g_autofree char *subtitle = NULL;
 

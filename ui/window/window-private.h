@@ -68,7 +68,7 @@ struct _QuoWindow
   QuoJournal *journals[QUO_N_DRAFTS];
   GtkWidget *program_banner;
   GtkWidget *disk_banners[QUO_N_DRAFTS];
-  QuoTrial *trial;
+  QuoLabTrial *trial;
   QuoTrialBar *trial_bar;
   gboolean has_unseen_trial;   /* the trial changed while another page was shown */
   gboolean may_lose_recording; /* the user was warned that it could not be saved */

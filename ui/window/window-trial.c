@@ -21,7 +21,7 @@ visible_experiment (QuoWindow *self)
   QuoScenario *scenario = NULL;
 
   if (place == QUO_PLACE_TRIAL)
-    scenario = quo_trial_status (self->trial)->scenario;
+    scenario = quo_lab_trial_status (self->trial)->scenario;
   else if (place == QUO_PLACE_PAGE)
     scenario = quo_document_scenario (self->document);
   return scenario != NULL && quo_lab_database_of (scenario) != NULL ? scenario : NULL;
@@ -58,7 +58,7 @@ show_trial (QuoWindow *self)
 gboolean
 quo_window_may_drop_trial (QuoWindow *self)
 {
-  if (quo_trial_status (self->trial)->save_error == NULL || self->may_lose_recording)
+  if (quo_lab_trial_status (self->trial)->save_error == NULL || self->may_lose_recording)
     return TRUE;
   show_trial (self);
   self->may_lose_recording = TRUE;
@@ -72,7 +72,7 @@ record (QuoWindow *self, QuoScenario *scenario)
 {
   if (!quo_window_may_drop_trial (self))
     return;
-  quo_trial_record (self->trial, scenario, quo_trial_bar_n_runs (self->trial_bar));
+  quo_lab_trial_record (self->trial, scenario, quo_trial_bar_n_runs (self->trial_bar));
   show_trial (self);
 }
 
@@ -110,7 +110,7 @@ on_view_recorded (GSimpleAction *action, GVariant *parameter, gpointer user_data
 
   if (path == NULL || !quo_window_may_drop_trial (self))
     return;
-  quo_trial_read (self->trial, path, visible_experiment (self));
+  quo_lab_trial_read (self->trial, path, visible_experiment (self));
   show_trial (self);
 }
 
@@ -121,7 +121,7 @@ on_compare_recording (GSimpleAction *action, GVariant *parameter, gpointer user_
 
   if (!quo_window_may_drop_trial (self))
     return;
-  quo_trial_read (self->trial, visible_recording (self)->path, NULL);
+  quo_lab_trial_read (self->trial, visible_recording (self)->path, NULL);
   show_trial (self);
 }
 
@@ -134,7 +134,7 @@ on_show_trial (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 static void
 on_cancel_trial (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
-  quo_trial_cancel (QUO_WINDOW (user_data)->trial);
+  quo_lab_trial_cancel (QUO_WINDOW (user_data)->trial);
 }
 
 /* The run gets a window of its own, so that the result and the scenario stay open. */
@@ -147,8 +147,8 @@ on_open_recorded_run (GSimpleAction *action, GVariant *parameter, gpointer user_
                                                  self->settings, self->appearance));
   g_autoptr (GError) error = NULL;
 
-  if (!quo_document_read_record (other->document, quo_trial_status (self->trial)->path, &options,
-                                 &error))
+  if (!quo_document_read_record (other->document, quo_lab_trial_status (self->trial)->path,
+                                 &options, &error))
     {
       gtk_window_destroy (GTK_WINDOW (other));
       quo_window_show_error (self, error->message);
@@ -162,7 +162,7 @@ static void
 on_open_trial_scenario (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
   QuoWindow *self = user_data;
-  QuoScenario *scenario = quo_trial_status (self->trial)->scenario;
+  QuoScenario *scenario = quo_lab_trial_status (self->trial)->scenario;
   QuoScenario *open = quo_document_scenario (self->document);
 
   if (open != NULL && quo_scenario_equal (open, scenario))
@@ -191,7 +191,7 @@ on_file_chosen (GFile *file, gpointer user_data)
   if (path == NULL)
     return;
   if (!quo_draft_can_export (QUO_DRAFT (self->document), path, &error)
-      || !quo_trial_save (self->trial, path, &error))
+      || !quo_lab_trial_save (self->trial, path, &error))
     {
       quo_window_show_error (self, error->message);
       return;
@@ -204,7 +204,7 @@ static void
 on_save_recording (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
   QuoWindow *self = user_data;
-  const char *path = quo_trial_status (self->trial)->path;
+  const char *path = quo_lab_trial_status (self->trial)->path;
   g_autofree char *name = path != NULL ? g_filename_display_basename (path)
                                        : g_strdup ("experiment" QUO_LAB_RECORDING_SUFFIX);
 
@@ -216,7 +216,7 @@ on_save_recording (GSimpleAction *action, GVariant *parameter, gpointer user_dat
 static void
 on_trial_changed (QuoWindow *self)
 {
-  const QuoTrialStatus *status = quo_trial_status (self->trial);
+  const QuoLabTrialStatus *status = quo_lab_trial_status (self->trial);
 
   self->may_lose_recording = FALSE;
   self->has_unseen_trial = TRUE;
@@ -228,7 +228,7 @@ on_trial_changed (QuoWindow *self)
     }
   quo_window_update_actions (self);
   quo_window_update_title (self);
-  quo_say (GTK_WIDGET (self), quo_trial_outcome (self->trial));
+  quo_say (GTK_WIDGET (self), quo_lab_trial_outcome (self->trial));
 }
 
 /* Returns the text of the bar, or NULL if the bar has no purpose on this page. */
@@ -236,12 +236,12 @@ static char *
 describe (QuoWindow *self, const QuoLabDatabase *database)
 {
   const QuoEvidenceInfo *info = visible_recording (self);
-  const QuoTrialStatus *status = quo_trial_status (self->trial);
+  const QuoLabTrialStatus *status = quo_lab_trial_status (self->trial);
 
   if (self->presentation != NULL)
     return NULL;
-  if (self->has_unseen_trial || quo_trial_is_busy (self->trial))
-    return g_strdup (quo_trial_outcome (self->trial));
+  if (self->has_unseen_trial || quo_lab_trial_is_busy (self->trial))
+    return g_strdup (quo_lab_trial_outcome (self->trial));
   if (info != NULL)
     /* Translators: "This is a recorded run on PostgreSQL 15.18 (run 2 of 5)." */
     return g_strdup_printf (_ ("This is a recorded run on %s %s (run %u of %u)."),
@@ -277,12 +277,12 @@ set_menu_item (GMenuModel *menu, const char *label)
 void
 quo_window_update_trial (QuoWindow *self)
 {
-  const QuoTrialStatus *status = quo_trial_status (self->trial);
+  const QuoLabTrialStatus *status = quo_lab_trial_status (self->trial);
   const QuoEvidenceInfo *info = visible_recording (self);
   QuoScenario *scenario = visible_experiment (self);
   const QuoLabDatabase *database = scenario != NULL ? quo_lab_database_of (scenario) : NULL;
   gboolean is_shown = quo_window_place (self) == QUO_PLACE_TRIAL;
-  gboolean is_idle = !quo_trial_is_busy (self->trial);
+  gboolean is_idle = !quo_lab_trial_is_busy (self->trial);
   g_autofree char *bundled = is_idle ? find_bundled_recording (scenario) : NULL;
   g_autofree char *label
     = database != NULL ? g_strdup_printf (_ ("Try on %s"), database->name) : NULL;
@@ -297,7 +297,7 @@ quo_window_update_trial (QuoWindow *self)
   quo_window_enable (self, "view-recorded",
                      bundled != NULL && !(is_shown && g_strcmp0 (bundled, status->path) == 0));
   quo_window_enable (self, "compare-recording", is_idle && info != NULL && info->path != NULL);
-  quo_window_enable (self, "cancel-trial", status->state == QUO_TRIAL_RECORDING);
+  quo_window_enable (self, "cancel-trial", status->state == QUO_LAB_TRIAL_RECORDING);
   quo_window_enable (self, "show-trial", is_idle && !is_shown && is_related);
   quo_window_enable (self, "open-recorded-run", status->path != NULL);
   quo_window_enable (self, "open-trial-scenario", status->scenario != NULL);
@@ -321,7 +321,7 @@ quo_window_add_trial_actions (QuoWindow *self)
     { .name = "save-recording", .activate = on_save_recording },
   };
 
-  self->trial = quo_trial_new ();
+  self->trial = quo_lab_trial_new ();
   self->trial_bar = quo_trial_bar_new (self->trial);
   g_action_map_add_action_entries (G_ACTION_MAP (self), entries, G_N_ELEMENTS (entries), self);
   gtk_widget_insert_before (GTK_WIDGET (self->trial_bar),

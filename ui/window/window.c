@@ -260,7 +260,7 @@ quo_window_dispose (GObject *object)
   if (self->trial != NULL)
     {
       g_signal_handlers_disconnect_by_data (self->trial, self);
-      quo_trial_cancel (self->trial);
+      quo_lab_trial_cancel (self->trial);
     }
   /* The window closes normally, so no changes need to be recovered. */
   for (guint i = 0; i < QUO_N_DRAFTS; i++)
@@ -532,7 +532,7 @@ quo_window_is_empty (QuoWindow *self)
     if (quo_draft_content (self->drafts[i]) != NULL)
       return FALSE;
   return !quo_document_is_reading (self->document)
-         && quo_trial_status (self->trial)->state == QUO_TRIAL_EMPTY;
+         && quo_lab_trial_status (self->trial)->state == QUO_LAB_TRIAL_EMPTY;
 }
 
 /**

@@ -108,7 +108,7 @@ static void
 click_and_wait (Fixture *fixture, GtkWidget *button)
 {
   click (button);
-  wait_while (quo_trial_is_busy (fixture->window->trial));
+  wait_while (quo_lab_trial_is_busy (fixture->window->trial));
 }
 
 static void
@@ -127,7 +127,7 @@ only_experiments_have_the_button_and_opening_starts_nothing (Fixture *fixture, g
   g_assert_null (bar_button (fixture->window, "View Recorded Run"));
   g_menu_model_get_item_attribute (menu, 0, "label", "s", &label);
   g_assert_cmpstr (label, ==, TRY);
-  g_assert_cmpint (quo_trial_status (fixture->window->trial)->state, ==, QUO_TRIAL_EMPTY);
+  g_assert_cmpint (quo_lab_trial_status (fixture->window->trial)->state, ==, QUO_LAB_TRIAL_EMPTY);
   g_assert_false (stand_in_has ("scenario"));
 
   quo_window_show_start (fixture->window);
@@ -208,7 +208,7 @@ unapplied_source_text_is_not_ignored (Fixture *fixture, gconstpointer data)
   gtk_text_buffer_insert_at_cursor (quo_cluster_text_buffer (QUO_CLUSTER_TEXT (editor)), "?", -1);
   click (bar_button (fixture->window, TRY));
   g_assert_nonnull (strstr (quo_window_error (fixture->window), "unapplied changes"));
-  g_assert_cmpint (quo_trial_status (fixture->window->trial)->state, ==, QUO_TRIAL_EMPTY);
+  g_assert_cmpint (quo_lab_trial_status (fixture->window->trial)->state, ==, QUO_LAB_TRIAL_EMPTY);
 }
 
 static void
@@ -228,7 +228,7 @@ run_opens_in_a_window_that_calls_it_recorded (Fixture *fixture, gconstpointer da
   g_assert_cmpuint (
     quo_history_operations (quo_run_history (quo_document_run (other->document)))->n, ==, 2);
   click (bar_button (other, "Compare with Simulation"));
-  wait_while (quo_trial_is_busy (other->trial));
+  wait_while (quo_lab_trial_is_busy (other->trial));
   g_assert_true (shows (other->trial_page, "seen in 4 of 5 runs"));
   g_assert_true (shows (other->trial_bar, "recorded earlier on PostgreSQL 15.99"));
   gtk_window_destroy (GTK_WINDOW (other));
@@ -237,7 +237,7 @@ run_opens_in_a_window_that_calls_it_recorded (Fixture *fixture, gconstpointer da
 static void
 every_recording_is_kept_and_listed_as_recent (Fixture *fixture, gconstpointer data)
 {
-  const QuoTrialStatus *status = quo_trial_status (fixture->window->trial);
+  const QuoLabTrialStatus *status = quo_lab_trial_status (fixture->window->trial);
 
   open_experiment (fixture, "record");
   click_and_wait (fixture, bar_button (fixture->window, TRY));
@@ -282,7 +282,7 @@ recording_that_cannot_be_kept_is_not_lost_silently (Fixture *fixture, gconstpoin
   click (find_button (page_of (fixture), "Save Recording As…"));
   g_assert_nonnull (fixture->window->chooser);
   g_clear_object (&fixture->window->chooser);
-  g_assert_true (quo_trial_save (fixture->window->trial, copy, NULL));
+  g_assert_true (quo_lab_trial_save (fixture->window->trial, copy, NULL));
   g_assert_false (shows (page_of (fixture), "could not be saved"));
   open_file (fixture, g_file_new_for_path (copy));
   g_assert_true (shows (fixture->window->trial_bar, "recorded run on PostgreSQL 15.99"));
@@ -318,7 +318,7 @@ static void
 closing_the_window_stops_the_lab (Fixture *fixture, gconstpointer data)
 {
   Fixture other = { .window = quo_application_new_window (application), .folder = fixture->folder };
-  QuoTrial *trial = other.window->trial;
+  QuoLabTrial *trial = other.window->trial;
 
   other.document = quo_window_document (other.window);
   g_object_add_weak_pointer (G_OBJECT (trial), (gpointer *) &trial);

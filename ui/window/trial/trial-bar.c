@@ -24,13 +24,13 @@ struct _QuoTrialBar
 G_DEFINE_FINAL_TYPE (QuoTrialBar, quo_trial_bar, GTK_TYPE_BOX)
 
 static void
-on_progress (QuoTrialBar *self, QuoTrial *trial)
+on_progress (QuoTrialBar *self, QuoLabTrial *trial)
 {
-  const QuoTrialStatus *status = quo_trial_status (trial);
+  const QuoLabTrialStatus *status = quo_lab_trial_status (trial);
   const char *text = status->activity != NULL ? status->activity : _ ("Preparing…");
 
-  gtk_widget_set_visible (self->progress, status->state == QUO_TRIAL_RECORDING);
-  if (status->state != QUO_TRIAL_RECORDING)
+  gtk_widget_set_visible (self->progress, status->state == QUO_LAB_TRIAL_RECORDING);
+  if (status->state != QUO_LAB_TRIAL_RECORDING)
     return;
   gtk_progress_bar_set_fraction (GTK_PROGRESS_BAR (self->progress), status->fraction);
   gtk_label_set_text (GTK_LABEL (self->label),
@@ -90,7 +90,7 @@ quo_trial_bar_init (QuoTrialBar *self)
  * Returns: (transfer floating): a hidden bar
  */
 QuoTrialBar *
-quo_trial_bar_new (QuoTrial *trial)
+quo_trial_bar_new (QuoLabTrial *trial)
 {
   QuoTrialBar *self = g_object_new (QUO_TYPE_TRIAL_BAR, "spacing", 8, "visible", FALSE, NULL);
 

@@ -12,7 +12,7 @@ G_BEGIN_DECLS
 #define QUO_TYPE_TRIAL_BAR (quo_trial_bar_get_type ())
 G_DECLARE_FINAL_TYPE (QuoTrialBar, quo_trial_bar, QUO, TRIAL_BAR, GtkBox)
 
-QuoTrialBar *quo_trial_bar_new (QuoTrial *trial);
+QuoTrialBar *quo_trial_bar_new (QuoLabTrial *trial);
 void quo_trial_bar_show (QuoTrialBar *self, const char *text, const char *try_label);
 guint quo_trial_bar_n_runs (QuoTrialBar *self);
 

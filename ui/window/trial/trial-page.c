@@ -16,7 +16,7 @@ struct _QuoTrialPage
 {
   GtkBox parent_instance;
 
-  QuoTrial *trial;
+  QuoLabTrial *trial;
   GtkWidget *scroller;
   GtkWidget *report;
   GtkWidget *open_button;
@@ -79,7 +79,7 @@ add_responses (GtkWidget *box, GPtrArray *responses)
 static void
 on_run_chosen (QuoTrialPage *self, GParamSpec *property, GtkDropDown *chooser)
 {
-  const QuoLabSummary *summary = quo_trial_status (self->trial)->summary;
+  const QuoLabSummary *summary = quo_lab_trial_status (self->trial)->summary;
   guint nth = gtk_drop_down_get_selected (chooser);
 
   if (summary == NULL || nth >= summary->runs->len)
@@ -140,7 +140,7 @@ add_settings (GtkWidget *box, GPtrArray *settings)
 }
 
 static void
-add_buttons (GtkWidget *box, const QuoTrialStatus *status)
+add_buttons (GtkWidget *box, const QuoLabTrialStatus *status)
 {
   GtkWidget *buttons = quo_box_add (box, gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 8));
 
@@ -157,7 +157,7 @@ add_result (QuoTrialPage *self, const QuoLabSummary *summary)
             summary->agreement == QUO_LAB_DISAGREES ? "tone-warn" : NULL);
   add_text (self->report, summary->provenance, "muted");
   add_settings (self->report, summary->settings);
-  add_buttons (self->report, quo_trial_status (self->trial));
+  add_buttons (self->report, quo_lab_trial_status (self->trial));
   if (summary->runs->len > 0)
     add_runs (self, summary);
   quo_box_add (self->report, gtk_separator_new (GTK_ORIENTATION_HORIZONTAL));
@@ -168,7 +168,7 @@ add_result (QuoTrialPage *self, const QuoLabSummary *summary)
 }
 
 static void
-add_failure (GtkWidget *box, const QuoTrialStatus *status)
+add_failure (GtkWidget *box, const QuoLabTrialStatus *status)
 {
   g_autofree char *folder = quo_gallery_folder ();
   g_autofree char *bundled
@@ -183,7 +183,7 @@ add_failure (GtkWidget *box, const QuoTrialStatus *status)
 }
 
 static void
-add_file (GtkWidget *box, const QuoTrialStatus *status)
+add_file (GtkWidget *box, const QuoLabTrialStatus *status)
 {
   g_autofree char *path = status->path != NULL ? g_filename_display_name (status->path) : NULL;
   g_autofree char *text = NULL;
@@ -200,7 +200,7 @@ add_file (GtkWidget *box, const QuoTrialStatus *status)
 static void
 fill (QuoTrialPage *self)
 {
-  const QuoTrialStatus *status = quo_trial_status (self->trial);
+  const QuoLabTrialStatus *status = quo_lab_trial_status (self->trial);
   gboolean has_runs = status->summary != NULL && status->summary->runs->len > 0;
 
   if (quo_child_with_focus (self->report) != NULL)
@@ -208,10 +208,10 @@ fill (QuoTrialPage *self)
   quo_box_clear (self->report);
   gtk_widget_set_visible (GTK_WIDGET (self->pair), has_runs);
   gtk_widget_set_hexpand (self->scroller, !has_runs);
-  add_text (self->report, quo_trial_outcome (self->trial), "trial-outcome");
+  add_text (self->report, quo_lab_trial_outcome (self->trial), "trial-outcome");
   if (status->save_error != NULL)
     add_file (self->report, status);
-  if (status->state == QUO_TRIAL_RECORDING)
+  if (status->state == QUO_LAB_TRIAL_RECORDING)
     {
       add_text (self->report, quo_scenario_summary (status->scenario), NULL);
       add_text (self->report,
@@ -219,7 +219,7 @@ fill (QuoTrialPage *self)
                    "afterwards. You can leave this page while the experiment runs."),
                 "muted");
     }
-  else if (status->state == QUO_TRIAL_FAILED)
+  else if (status->state == QUO_LAB_TRIAL_FAILED)
     add_failure (self->report, status);
   if (status->summary != NULL)
     add_result (self, status->summary);
@@ -262,7 +262,7 @@ quo_trial_page_init (QuoTrialPage *self)
  * Returns: (transfer floating): the page
  */
 QuoTrialPage *
-quo_trial_page_new (QuoTrial *trial)
+quo_trial_page_new (QuoLabTrial *trial)
 {
   QuoTrialPage *self = g_object_new (QUO_TYPE_TRIAL_PAGE, NULL);
 
@@ -283,29 +283,29 @@ quo_trial_page_set_theme (QuoTrialPage *self, QuoThemeKind theme)
 }
 
 /**
- * quo_trial_outcome:
+ * quo_lab_trial_outcome:
  *
  * Returns: (transfer none): the conclusion of @trial, or else its state, as a heading
  */
 const char *
-quo_trial_outcome (QuoTrial *trial)
+quo_lab_trial_outcome (QuoLabTrial *trial)
 {
-  const QuoTrialStatus *status = quo_trial_status (trial);
+  const QuoLabTrialStatus *status = quo_lab_trial_status (trial);
 
   switch (status->state)
     {
-    case QUO_TRIAL_RECORDING:
+    case QUO_LAB_TRIAL_RECORDING:
       return _ ("The experiment is running");
-    case QUO_TRIAL_READING:
+    case QUO_LAB_TRIAL_READING:
       return _ ("Reading the recording…");
-    case QUO_TRIAL_DONE:
+    case QUO_LAB_TRIAL_DONE:
       return status->summary->headline;
-    case QUO_TRIAL_CANCELLED:
+    case QUO_LAB_TRIAL_CANCELLED:
       return _ ("The experiment was cancelled");
-    case QUO_TRIAL_FAILED:
+    case QUO_LAB_TRIAL_FAILED:
       return status->is_new ? _ ("The experiment could not be run")
                             : _ ("The recording could not be read");
-    case QUO_TRIAL_EMPTY:
+    case QUO_LAB_TRIAL_EMPTY:
     default:
       return "";
     }
