@@ -10,7 +10,7 @@ typedef struct
   gsize size;
 } Entry;
 
-/* The files that initdb created, with each directory before its contents. They take about 25 MB.
+/* The files that initdb created, with each directory before its contents. They take about 10 MB.
  * Keeping them in memory saves a second in every later run and leaves nothing to clean up. */
 static GArray *template_entries;
 
@@ -47,6 +47,26 @@ load_directory (GArray *entries, const char *root, const char *directory, GError
   return TRUE;
 }
 
+/* Removes template0 and template1, which hold two thirds of the files and which nothing opens.
+ * initdb creates the database "postgres" last, so its directory has the highest number. */
+static void
+remove_template_databases (QuoLabCluster *cluster, const char *root)
+{
+  g_autofree char *base = g_build_filename (root, "base", NULL);
+  g_autoptr (GDir) dir = g_dir_open (base, 0, NULL);
+  guint64 highest = 0;
+  const char *name;
+
+  while (dir != NULL && (name = g_dir_read_name (dir)) != NULL)
+    {
+      guint64 oid = g_ascii_strtoull (name, NULL, 10);
+      g_autofree char *lower = g_strdup_printf ("%s/%" G_GUINT64_FORMAT, base, MIN (oid, highest));
+
+      quo_lab_cluster_remove (cluster, lower);
+      highest = MAX (oid, highest);
+    }
+}
+
 static gboolean
 load_template (QuoLabCluster *cluster, GError **error)
 {
@@ -69,8 +89,10 @@ load_template (QuoLabCluster *cluster, GError **error)
   g_autoptr (GArray) entries = g_array_new (FALSE, FALSE, sizeof (Entry));
 
   g_array_set_clear_func (entries, entry_clear);
-  if (!quo_lab_cluster_run (cluster, argv, NULL, error)
-      || !load_directory (entries, root, "", error))
+  if (!quo_lab_cluster_run (cluster, argv, NULL, error))
+    return FALSE;
+  remove_template_databases (cluster, root);
+  if (!load_directory (entries, root, "", error))
     return FALSE;
   for (guint i = 0; i < entries->len; i++)
     {
