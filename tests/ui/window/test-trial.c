@@ -347,13 +347,24 @@ failure_and_refused_action_are_explained (Fixture *fixture, gconstpointer data)
 }
 
 static void
-missing_server_names_the_package (Fixture *fixture, gconstpointer data)
+missing_server_names_the_package_and_offers_the_recording (Fixture *fixture, gconstpointer data)
 {
   set_mode ("missing");
   open_file (fixture, quo_bundled_file (BUNDLED));
   click_and_wait (fixture, bar_button (fixture->window, TRY));
   g_assert_true (shows (page_of (fixture), "package"));
   g_assert_true (shows (page_of (fixture), "postgresql"));
+
+  click_and_wait (fixture, find_button (page_of (fixture), "View Recorded Run"));
+  g_assert_true (shows (page_of (fixture), "of 5 runs on PostgreSQL 1"));
+  g_assert_true (shows (fixture->window->trial_bar, "recorded earlier on PostgreSQL 1"));
+  g_assert_false (stand_in_has ("scenario"));
+
+  /* The recording does not describe an edited scenario. */
+  do_action (fixture, "win.back");
+  g_assert_nonnull (bar_button (fixture->window, "View Recorded Run"));
+  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.delete-action", "u", 0);
+  g_assert_null (bar_button (fixture->window, "View Recorded Run"));
 }
 
 static void
@@ -419,7 +430,8 @@ main (int argc, char **argv)
     { "cancel-stops-the-lab-from-any-page", cancel_stops_the_lab_from_any_page },
     { "closing-the-window-stops-the-lab", closing_the_window_stops_the_lab },
     { "failure-and-refused-action-are-explained", failure_and_refused_action_are_explained },
-    { "missing-server-names-the-package", missing_server_names_the_package },
+    { "missing-server-names-the-package-and-offers-the-recording",
+      missing_server_names_the_package_and_offers_the_recording },
     { "advice-tries-its-experiment-and-keeps-the-open-scenario",
       advice_tries_its_experiment_and_keeps_the_open_scenario },
     { "start-page-lists-the-experiments", start_page_lists_the_experiments },
