@@ -83,7 +83,7 @@ static const Help pages[] = {
     N_ ("Run an experiment on a temporary local cluster of PostgreSQL, etcd, Redis or MongoDB, "
         "and compare the result with the simulation. EXPERIMENT is a bundled name, a scenario "
         "file or a recording. Without an argument, list the bundled experiments."),
-    { "try", "try --format json" } },
+    { "try", "try postgresql-async-standby --recorded" } },
 };
 
 static const Help *
