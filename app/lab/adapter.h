@@ -98,6 +98,9 @@ typedef struct
   /* Returns when the node is the leader and can serve. A failure ends the experiment. */
   gboolean (*promote) (QuoLabCluster *cluster, guint node, GError **error);
 
+  /* Optional. Removes the files that would keep the servers of a node from restarting. */
+  void (*prepare_restart) (QuoLabCluster *cluster, guint node);
+
   /* Optional. Makes deposed primaries and stray replicas follow the current primary. It is called
    * after a step that restores a link, restarts a node or resumes one, and before SETTLE. It must
    * skip the nodes for which quo_lab_cluster_is_up () or quo_lab_cluster_is_linked () is FALSE. */

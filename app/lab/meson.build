@@ -54,12 +54,18 @@ lab_adapters = {
   'etcd': {
     'library': 'libsoup-3.0',
     'sources': [
+      'election.c',
+      'etcd-client.c',
+      'etcd.c',
     ],
   },
 
   'mongodb': {
     'library': 'libmongoc-1.0',
     'sources': [
+      'election.c',
+      'mongodb-client.c',
+      'mongodb.c',
     ],
   },
 }

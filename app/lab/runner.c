@@ -246,6 +246,8 @@ inject_fault (Runner *self, const QuoLabStep *step, GError **error)
       return TRUE;
     case QUO_LAB_RESTART:
       record_fault (self, "restart", step->node);
+      if (self->adapter->prepare_restart != NULL)
+        self->adapter->prepare_restart (self->cluster, node);
       return quo_lab_cluster_restart (self->cluster, node, error)
              && allow_time (self, has_responded, step->node, RESTART_SECONDS, error)
              && rejoin (self, error);

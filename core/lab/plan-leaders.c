@@ -39,12 +39,6 @@ check_promotion (QuoLabWalk *walk, const QuoJson *verb, guint node)
     return quo_planner_refuse (
       planner, verb != NULL ? verb : quo_json_get (planner->root, "options"),
       _ ("%s cannot elect %s, which does not reach a majority of the nodes"), database->name, name);
-  if (database->kind == QUO_LAB_ETCD && !is_reachable (walk, node, (guint) walk->leader))
-    return quo_planner_refuse (planner, verb,
-                               _ ("“%s” cannot make %s the leader, because etcd can transfer "
-                                  "leadership only from a reachable leader: remove the action to "
-                                  "let the members elect one"),
-                               quo_json_text (verb), name);
   return TRUE;
 }
 

@@ -18,6 +18,10 @@ PROSE = {'title', 'summary', 'tags', 'story', 'expect', 'ignore-warnings'}
 # An experiment, the setting that its "-prevented" counterpart credits, and the options of the
 # simulation that model this setting.
 PAIRS = '''
+etcd-minority-read consistency options.reads
+mongodb-deposed-primary readConcern options.reads
+mongodb-rollback w options.replication
+mongodb-secondary-read causalConsistency clients.floor clients.retry clients.tries
 postgresql-async-standby synchronous_commit synchronous_standby_names \
     options.backup-ack options.replication
 postgresql-failover synchronous_standby_names options.replication

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Runs edited fault scripts on PostgreSQL and Redis, and reads the recordings.
+"""Runs edited fault scripts on PostgreSQL, Redis and etcd, and reads the recordings.
 
 The scripts use "ending" to wait for convergence, so no result depends on the machine's speed.
 """
@@ -17,6 +17,7 @@ from tap import same
 
 CLI = os.environ['QUORATE_CLI']
 SETUPS = {
+    'etcd': ('etcd', {}),
     'postgresql': ('postgresql', {}),
     'redis': ('redis', {}),
     'sentinel': ('redis', {'failover': 'sentinel'}),
@@ -45,6 +46,9 @@ def record(setup, script, **environment):
         'script': [{'at': f'{300 * i + 50}ms', **action} for i, action in enumerate(script)],
         'ending': {'at': f'{end}ms', 'wait': '400ms'},
     }
+    if database == 'etcd':
+        scenario.update(protocol='raft', options={'reads': 'read-index'})
+        scenario['script'].insert(0, {'at': '1ms', **elect('A')})
     with tempfile.TemporaryDirectory() as folder:
         source, recording = Path(folder, 'edited.quorate.json'), Path(folder, 'real.jsonl')
         source.write_text(json.dumps(scenario))
@@ -60,6 +64,10 @@ def write(node, value, key='x'):
 
 def fault(action, node):
     return {'do': action, 'node': node}
+
+
+def elect(node):
+    return {'do': 'fire', 'node': node, 'timer': 'election'}
 
 
 def responses(lines, function):
@@ -109,9 +117,27 @@ def text_stays_text_and_a_replica_refuses_writes(setup):
     check_final_state(lines, 'A', {key: value})
 
 
+def members_survive_every_fault(setup):
+    """An unplanned election can interrupt any request, so only the polled state is exact."""
+    key = "k'; %s $1 é"
+    lines = record(setup, [
+        write('A', '1', key), {'do': 'cut', 'from': 'A', 'to': 'B', 'one-way': True},
+        {'do': 'heal'}, fault('crash', 'A'), write('A', 'refused', 'y'), elect('B'),
+        fault('restart', 'A'), fault('pause', 'C'), write('B', '2'), fault('resume', 'C'),
+    ])
+    first, refused, last = (line['type'] for line in responses(lines, 'write'))
+    same(refused, 'fail')
+    states = {line['node']: line.get('values') for line in lines if line['type'] == 'sample'}
+    same(states, dict.fromkeys('ABC', states['B']))
+    assert 'ok' in (first, last) and 'y' not in states['B'], states
+    for outcome, item in ((first, (key, '1')), (last, ('x', '2'))):
+        assert outcome != 'ok' or item in states['B'].items(), states
+
+
 if __name__ == '__main__':
     sys.exit(tap.run('/real/failover', [
-        *((every_node_follows_a_promotion, setup) for setup in SETUPS),
+        *((every_node_follows_a_promotion, setup) for setup in SETUPS if setup != 'etcd'),
+        (members_survive_every_fault, 'etcd'),
         *((claim, setup)
           for claim in (promotion_survives_a_restart, text_stays_text_and_a_replica_refuses_writes)
           for setup in ('postgresql', 'redis')),
