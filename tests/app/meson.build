@@ -17,10 +17,10 @@ foreach name : ['cli', 'cli-evidence', 'cli-explore', 'cli-judge']
   )
 endforeach
 
-foreach name : ['brute-force', 'bundled-experiments', 'checking', 'claims', 'explanations',
-                'exploration', 'files', 'histories', 'inconclusive', 'large', 'presets',
-                'monitoring', 'pairs', 'reports', 'recorded-runs', 'results', 'trace-fidelity',
-                'traces', 'wording']
+foreach name : ['advice-experiments', 'brute-force', 'bundled-experiments', 'checking', 'claims',
+                'explanations', 'exploration', 'files', 'histories', 'inconclusive', 'large',
+                'presets', 'monitoring', 'pairs', 'reports', 'recorded-runs', 'results',
+                'trace-fidelity', 'traces', 'wording']
   test (
     name,
     find_program ('test-' + name + '.py'),
