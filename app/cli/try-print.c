@@ -46,6 +46,9 @@ print_responses (const GPtrArray *responses)
                              response->request, response->real, response->simulated, NULL);
   cells = g_strv_builder_end (builder);
   quo_cli_table (cells, 5, 5, 1);
+  quo_each_pointer (const QuoLabResponse, response, responses)
+    if (*response->error != '\0')
+      quo_cli_line ("    %s, %s: %s", response->client, response->request, response->error);
 }
 
 static gboolean
@@ -58,7 +61,8 @@ has_same_responses (const QuoLabResult *a, const QuoLabResult *b)
       const QuoLabResponse *x = a->responses->pdata[i];
       const QuoLabResponse *y = b->responses->pdata[i];
 
-      if (!g_str_equal (x->request, y->request) || !g_str_equal (x->real, y->real))
+      if (!g_str_equal (x->request, y->request) || !g_str_equal (x->real, y->real)
+          || !g_str_equal (x->error, y->error))
         return FALSE;
     }
 
@@ -74,7 +78,8 @@ print_run (const QuoLabSummary *summary, guint nth)
 
   quo_cli_line ("%s", "");
   quo_cli_line (_ ("Run %u: %s"), nth + 1, result->title);
-  if (*result->detail != '\0')
+  if (*result->detail != '\0'
+      && !g_ptr_array_find_with_equal_func (result->alerts, result->detail, g_str_equal, NULL))
     print_paragraph (result->detail, 4);
   for (guint i = 0; i < MIN (n_alerts, LISTED_MAX); i++)
     quo_cli_line (_ ("    Alert: %s"), (char *) result->alerts->pdata[i]);
@@ -83,7 +88,10 @@ print_run (const QuoLabSummary *summary, guint nth)
                                "    … and %u more alerts", n_alerts - LISTED_MAX),
                   n_alerts - LISTED_MAX);
   if (result->responses->len == 0)
-    return;
+    {
+      quo_cli_line ("    %s", result->outcomes);
+      return;
+    }
 
   while (!has_same_responses (summary->runs->pdata[first], result))
     first++;
@@ -123,6 +131,11 @@ add_result (JsonBuilder *json, const QuoLabResult *result)
   quo_cli_json_text (json, "verdict", quo_verdict_ids[result->verdict->kind]);
   quo_cli_json_text (json, "message", result->detail);
   add_sentences (json, "alerts", result->alerts);
+  quo_cli_json_begin_object (json, "operations");
+  quo_cli_json_int (json, "ok", result->n_ok);
+  quo_cli_json_int (json, "failed", result->n_failed);
+  quo_cli_json_int (json, "indeterminate", result->n_indeterminate);
+  json_builder_end_object (json);
 }
 
 static void
@@ -143,6 +156,7 @@ add_runs (JsonBuilder *json, const GPtrArray *runs)
           quo_cli_json_text (json, "client", response->client);
           quo_cli_json_text (json, "request", response->request);
           quo_cli_json_text (json, "real", response->real);
+          quo_cli_json_text (json, "error", response->error);
           quo_cli_json_text (json, "simulated", response->simulated);
           quo_cli_json_bool (json, "same", response->is_same);
           json_builder_end_object (json);

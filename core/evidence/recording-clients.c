@@ -71,8 +71,8 @@ read_transaction (QuoRecordingReader *self, guint32 *ret_request, guint32 *ret_a
   for (guint i = 0; i < quo_json_length (accesses); i++)
     if (!read_access (self, quo_json_nth (accesses, i), request, answer))
       return FALSE;
-  *ret_request = quo_evidence_name (self->evidence, request->str);
-  *ret_answer = quo_evidence_name (self->evidence, answer->str);
+  *ret_request = quo_recording_intern (self, request->str);
+  *ret_answer = quo_recording_intern (self, answer->str);
 
   return TRUE;
 }

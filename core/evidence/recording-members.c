@@ -5,7 +5,6 @@
 #include "evidence/recording-private.h"
 
 #include "base/error.h"
-#include "evidence/semantics.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -104,19 +103,18 @@ quo_recording_lane (QuoRecordingReader *self, const QuoJson *name, gboolean is_c
   return -1;
 }
 
-static guint32
-intern (QuoRecordingReader *self, const char *text)
+/* Interns a key or value unchanged, as a simulation does, so that distinct ones stay distinct. */
+guint32
+quo_recording_intern (QuoRecordingReader *self, const char *text)
 {
-  g_autofree char *shown = quo_show_controls (text);
-
-  return quo_evidence_name (self->evidence, shown);
+  return quo_names_intern (self->evidence->names, text);
 }
 
 /* Returns the index of @key among the keys of the run, or -1. */
 int
 quo_recording_key (QuoRecordingReader *self, const char *key, QuoJsonPlace place)
 {
-  guint32 name = intern (self, key);
+  guint32 name = quo_recording_intern (self, key);
 
   for (guint i = 0; i < self->n_keys; i++)
     if (self->keys[i] == name)
@@ -146,7 +144,7 @@ quo_recording_value (QuoRecordingReader *self, const QuoJson *value, guint32 *re
     return TRUE;
   if (quo_json_kind (value) != QUO_JSON_STRING)
     return fail_expected (self, value, _ ("a string or null"));
-  *ret_name = intern (self, quo_json_text (value));
+  *ret_name = quo_recording_intern (self, quo_json_text (value));
 
   return TRUE;
 }

@@ -75,6 +75,7 @@ gboolean quo_recording_expect (QuoRecordingReader *self, const QuoJson *value, Q
 gint64 quo_recording_number (QuoRecordingReader *self, const char *key, gint64 max);
 int quo_recording_word (QuoRecordingReader *self, const char *key, const char *const *words);
 int quo_recording_lane (QuoRecordingReader *self, const QuoJson *name, gboolean is_client);
+guint32 quo_recording_intern (QuoRecordingReader *self, const char *text);
 int quo_recording_key (QuoRecordingReader *self, const char *key, QuoJsonPlace place);
 gboolean quo_recording_value (QuoRecordingReader *self, const QuoJson *value, guint32 *ret_name);
 

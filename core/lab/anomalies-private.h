@@ -5,11 +5,14 @@
 
 #include "check/verdict.h"
 #include "lab/databases.h"
+#include "run/run.h"
 
 G_BEGIN_DECLS
 
 char *
 quo_lab_describe_anomaly (QuoHistory *history, const QuoVerdict *verdict, QuoLabAnomaly anomaly);
+gboolean quo_lab_has_allowed_anomaly (QuoHistory *history, const QuoLabExperiment *experiment);
+gboolean quo_lab_reads_after_faults (QuoRun *run);
 const char *quo_lab_find_vacuity (QuoHistory *history, const QuoLabExperiment *experiment);
 gboolean quo_lab_lost_conflict (QuoHistory *history, guint32 operation);
 

@@ -3,7 +3,6 @@
 #include "lab/anomalies-private.h"
 
 #include "base/each.h"
-#include "base/error.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -66,44 +65,21 @@ find_sources (const QuoOperations *o, GArray *all)
         read->source_end = MAX (read->source_end, (gint64) o->end[write->operation]);
 }
 
-/* A write is lost if a later read returns an older value, and no subsequent read returns the
- * write's value. If one does, the first read was only stale. */
+/* Whether a read returned a value that an acknowledged write had replaced before the read began. */
 static gboolean
-is_lost (const QuoOperations *o, GArray *all, const Access *write)
-{
-  gboolean is_missing = FALSE;
-
-  quo_each (const Access, read, all)
-    if (is_later_read (o, read, write))
-      {
-        gboolean is_older = read->source_end < o->call[write->operation];
-
-        is_missing = read->value != write->value && (is_missing || is_older);
-      }
-
-  return is_missing;
-}
-
-static char *
-describe_lost_write (QuoHistory *history)
+has_stale_read (QuoHistory *history)
 {
   const QuoOperations *o = quo_history_operations (history);
   g_autoptr (GArray) all = list_accesses (history);
 
   find_sources (o, all);
   quo_each (const Access, write, all)
-    if (is_acknowledged_write (o, write) && is_lost (o, all, write))
-      {
-        g_autofree char *client = quo_history_process_text (history, o->process[write->operation]);
-        g_autofree char *key = quo_history_key_text (history, write->key);
-        g_autofree char *value = quo_quote_value (quo_history_text (history, write->value));
+    quo_each (const Access, read, all)
+      if (is_acknowledged_write (o, write) && is_later_read (o, read, write)
+          && read->source_end < o->call[write->operation])
+        return TRUE;
 
-        return g_strdup_printf (_ ("Lost write: the write of %s to %s by %s was acknowledged, but "
-                                   "is missing from later reads"),
-                                value, key, client);
-      }
-
-  return NULL;
+  return FALSE;
 }
 
 static gboolean
@@ -121,16 +97,71 @@ is_instance (const QuoVerdict *violation, QuoLabAnomaly anomaly)
 }
 
 /* Returns a sentence if @verdict shows @anomaly, and otherwise NULL. A violation is not enough,
- * because each model forbids several anomalies. */
+ * because each model forbids several anomalies. No verdict shows a lost write, because a history
+ * cannot distinguish it from a stale read. */
 char *
 quo_lab_describe_anomaly (QuoHistory *history, const QuoVerdict *verdict, QuoLabAnomaly anomaly)
 {
-  if (verdict->kind != QUO_VERDICT_VIOLATED)
+  if (verdict->kind != QUO_VERDICT_VIOLATED || anomaly == QUO_LAB_LOST_WRITE)
     return NULL;
-  if (anomaly == QUO_LAB_LOST_WRITE)
-    return describe_lost_write (history);
+  /* Concurrent transactions can violate a model although each of them reads the latest values. */
+  if (anomaly == QUO_LAB_STALE_READ && quo_history_has_writing_transactions (history)
+      && !has_stale_read (history))
+    return NULL;
 
   return is_instance (verdict, anomaly) ? g_strdup (verdict->sentence) : NULL;
+}
+
+/* Whether @history has the anomaly, given that the experiment's model holds. Only a stale read can
+ * satisfy its model. Read-your-writes limits the experiment to a client's own writes. */
+gboolean
+quo_lab_has_allowed_anomaly (QuoHistory *history, const QuoLabExperiment *experiment)
+{
+  return experiment->anomaly == QUO_LAB_STALE_READ
+         && experiment->model != QUO_MODEL_READ_YOUR_WRITES && has_stale_read (history);
+}
+
+/* Returns the time of the last crash, restart or promotion, or 0. */
+static QuoTime
+find_last_fault (QuoTrace *trace)
+{
+  for (guint32 i = quo_trace_length (trace); i-- > 0;)
+    {
+      QuoEvent event;
+
+      quo_trace_read (trace, i, &event);
+      if (event.kind == QUO_EVENT_CRASH || event.kind == QUO_EVENT_RESTART
+          || event.kind == QUO_EVENT_COMMAND)
+        return event.time;
+    }
+
+  return 0;
+}
+
+static gboolean
+is_read_since (const QuoOperations *o, GArray *all, QuoValue key, QuoTime time)
+{
+  quo_each (const Access, read, all)
+    if (!read->is_write && read->key == key && o->outcome[read->operation] == QUO_OUTCOME_OK
+        && o->called_at[read->operation] >= time)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Whether every key with an acknowledged write was read after the last fault that can lose data. */
+gboolean
+quo_lab_reads_after_faults (QuoRun *run)
+{
+  const QuoOperations *o = quo_history_operations (quo_run_history (run));
+  g_autoptr (GArray) all = list_accesses (quo_run_history (run));
+  QuoTime fault = find_last_fault (quo_run_trace (run));
+
+  quo_each (const Access, write, all)
+    if (is_acknowledged_write (o, write) && !is_read_since (o, all, write->key, fault))
+      return FALSE;
+
+  return TRUE;
 }
 
 static gboolean

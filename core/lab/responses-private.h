@@ -4,10 +4,11 @@
 /* Compares the responses of a real run with those of the simulation. */
 
 #include "history/history.h"
+#include "run/run.h"
 
 G_BEGIN_DECLS
 
-GPtrArray *quo_lab_responses_new (QuoHistory *real, QuoHistory *simulated);
+GPtrArray *quo_lab_responses_new (QuoHistory *real, QuoTrace *trace, QuoHistory *simulated);
 char *quo_lab_find_shortfall (QuoHistory *real, QuoHistory *simulated);
 
 G_END_DECLS

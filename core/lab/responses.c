@@ -68,6 +68,28 @@ describe_response (QuoHistory *history, guint32 i)
   return quo_shorten_text (out->str, QUO_SHOWN_VALUE);
 }
 
+/* A recording has the error of an operation as a note that the operation's return causes. */
+static const char *
+find_error (QuoHistory *real, QuoTrace *trace, guint32 k)
+{
+  const QuoOperations *o = quo_history_operations (real);
+  QuoEvent call;
+
+  if (k == QUO_NO_OPERATION || o->outcome[k] == QUO_OUTCOME_OK)
+    return "";
+  quo_trace_read (trace, o->call_event[k], &call);
+  for (guint32 i = call.peer; i < quo_trace_length (trace); i++)
+    {
+      QuoEvent note;
+
+      quo_trace_read (trace, i, &note);
+      if (note.kind == QUO_EVENT_NOTE && note.cause == call.peer)
+        return quo_names_get (quo_trace_names (trace), (guint32) note.values[0]);
+    }
+
+  return "";
+}
+
 static const char *
 client_of (QuoHistory *history, guint32 i)
 {
@@ -112,12 +134,13 @@ response_free (gpointer data)
   g_free (self->client);
   g_free (self->request);
   g_free (self->real);
+  g_free (self->error);
   g_free (self->simulated);
   g_free (self);
 }
 
 static QuoLabResponse *
-response_new (QuoHistory *real, guint32 k, QuoHistory *simulated, guint32 i)
+response_new (QuoHistory *real, QuoTrace *trace, guint32 k, QuoHistory *simulated, guint32 i)
 {
   QuoLabResponse *self = g_new0 (QuoLabResponse, 1);
   gboolean is_simulated = i != QUO_NO_OPERATION;
@@ -126,6 +149,7 @@ response_new (QuoHistory *real, guint32 k, QuoHistory *simulated, guint32 i)
   self->request = is_simulated ? describe_request (simulated, i) : describe_request (real, k);
   self->real = describe_response (real, k);
   self->simulated = describe_response (simulated, i);
+  self->error = g_strdup (find_error (real, trace, k));
   self->is_same = g_str_equal (self->real, self->simulated);
 
   return self;
@@ -133,7 +157,7 @@ response_new (QuoHistory *real, guint32 k, QuoHistory *simulated, guint32 i)
 
 /* Returns QuoLabResponse items in the order of the simulation; none for a long history. */
 GPtrArray *
-quo_lab_responses_new (QuoHistory *real, QuoHistory *simulated)
+quo_lab_responses_new (QuoHistory *real, QuoTrace *trace, QuoHistory *simulated)
 {
   GPtrArray *responses = g_ptr_array_new_with_free_func (response_free);
   guint32 taken = 0;
@@ -141,11 +165,11 @@ quo_lab_responses_new (QuoHistory *real, QuoHistory *simulated)
   if (simulated == NULL || !is_short (real, simulated))
     return responses;
   for (guint32 i = 0; i < quo_history_operations (simulated)->n; i++)
-    g_ptr_array_add (responses,
-                     response_new (real, take_match (real, simulated, i, &taken), simulated, i));
+    g_ptr_array_add (responses, response_new (real, trace, take_match (real, simulated, i, &taken),
+                                              simulated, i));
   for (guint32 k = 0; k < quo_history_operations (real)->n; k++)
     if ((taken & (1U << k)) == 0)
-      g_ptr_array_add (responses, response_new (real, k, simulated, QUO_NO_OPERATION));
+      g_ptr_array_add (responses, response_new (real, trace, k, simulated, QUO_NO_OPERATION));
 
   return responses;
 }

@@ -15,6 +15,13 @@ static const char *const titles[][2] = {
   [QUO_LAB_WRITE_SKEW] = { N_ ("Write skew seen"), N_ ("Write skew not seen") },
 };
 
+/* What the monitor knows of the acknowledged writes. */
+typedef struct
+{
+  const char *first; /* the first lost-write alert, or NULL */
+  gboolean is_decided;
+} Losses;
+
 static char *
 describe_lag_alert (QuoRun *run, const QuoLagAlert *alert, QuoTime threshold)
 {
@@ -27,7 +34,7 @@ describe_lag_alert (QuoRun *run, const QuoLagAlert *alert, QuoTime threshold)
 }
 
 static GPtrArray *
-list_alerts (QuoRun *run, QuoTime threshold)
+list_alerts (QuoRun *run, QuoTime threshold, Losses *losses)
 {
   GPtrArray *sentences = g_ptr_array_new_with_free_func (g_free);
   QuoMonitor *monitor = quo_run_monitor (run);
@@ -39,8 +46,15 @@ list_alerts (QuoRun *run, QuoTime threshold)
   g_autoptr (GArray) safety = quo_monitor_safety_alerts (monitor, threshold, &unchecked);
   g_autoptr (GArray) lag = quo_monitor_alerts (monitor, threshold);
 
+  losses->is_decided = unchecked.n_undecided == 0 && unchecked.n_excluded == 0;
   quo_each (const QuoSafetyAlert, alert, safety)
-    g_ptr_array_add (sentences, quo_monitor_describe (monitor, alert));
+    {
+      char *sentence = quo_monitor_describe (monitor, alert);
+
+      g_ptr_array_add (sentences, sentence);
+      if (alert->kind == QUO_ALERT_LOST_WRITE && losses->first == NULL)
+        losses->first = sentence;
+    }
   quo_each (const QuoLagAlert, alert, lag)
     g_ptr_array_add (sentences, describe_lag_alert (run, alert, threshold));
 
@@ -50,22 +64,53 @@ list_alerts (QuoRun *run, QuoTime threshold)
 /* Returns why the run is no evidence against the anomaly, or NULL if it is. */
 static char *
 find_doubt (const QuoLabResult *self,
+            const Losses *losses,
             gboolean is_interrupted,
             QuoHistory *simulated,
             const QuoLabExperiment *experiment)
 {
   QuoHistory *history = quo_run_history (self->run);
+  const char *other
+    = self->verdict->kind == QUO_VERDICT_VIOLATED ? self->verdict->sentence : losses->first;
+  const char *vacuity;
   char *shortfall;
 
-  if (self->verdict->kind == QUO_VERDICT_VIOLATED)
-    return g_strdup_printf (_ ("The check found a different anomaly. %s"), self->verdict->sentence);
+  if (other != NULL)
+    return g_strdup_printf (_ ("The check found a different anomaly. %s"), other);
   if (is_interrupted)
     return g_strdup (_ ("The run was interrupted"));
   if (self->verdict->kind == QUO_VERDICT_UNDECIDED)
     return g_strdup (self->verdict->sentence);
   shortfall = simulated != NULL ? quo_lab_find_shortfall (history, simulated) : NULL;
+  if (shortfall != NULL)
+    return shortfall;
+  vacuity = quo_lab_find_vacuity (history, experiment);
+  if (vacuity != NULL)
+    return g_strdup (vacuity);
+  if (quo_lab_has_allowed_anomaly (history, experiment))
+    return g_strdup (_ ("The history contains the anomaly, but the checked model allows it"));
+  if (experiment->anomaly == QUO_LAB_LOST_WRITE
+      && !(losses->is_decided && quo_lab_reads_after_faults (self->run)))
+    return g_strdup (_ ("The run does not show whether every acknowledged write survived"));
 
-  return shortfall != NULL ? shortfall : g_strdup (quo_lab_find_vacuity (history, experiment));
+  return NULL;
+}
+
+static void
+count_outcomes (QuoLabResult *self, QuoHistory *history)
+{
+  const QuoOperations *o = quo_history_operations (history);
+
+  /* As in the table of responses, a read without a response has failed. */
+  for (guint32 i = 0; i < o->n; i++)
+    if (o->outcome[i] == QUO_OUTCOME_OK)
+      self->n_ok++;
+    else if (o->outcome[i] == QUO_OUTCOME_REFUSED || o->kind[i] == QUO_OPERATION_READ)
+      self->n_failed++;
+    else
+      self->n_indeterminate++;
+  self->outcomes = g_strdup_printf (_ ("Operations: %u successful, %u failed, %u indeterminate"),
+                                    self->n_ok, self->n_failed, self->n_indeterminate);
 }
 
 /* Takes @run. @simulation is the simulated run of the same scenario, and may be @run itself. */
@@ -78,17 +123,22 @@ quo_lab_result_new (QuoRun *run,
   QuoLabResult *self = g_new0 (QuoLabResult, 1);
   QuoHistory *history = quo_run_history (run);
   QuoHistory *simulated = run != simulation ? quo_run_history (simulation) : NULL;
+  Losses losses = { 0 };
 
   self->run = run;
   self->verdict = quo_run_check (run, experiment->model, NULL, -1, NULL);
-  self->alerts = list_alerts (run, quo_scenario_lag_threshold (quo_run_scenario (simulation)));
-  self->responses = quo_lab_responses_new (history, simulated);
-  self->detail = quo_lab_describe_anomaly (history, self->verdict, experiment->anomaly);
+  self->alerts
+    = list_alerts (run, quo_scenario_lag_threshold (quo_run_scenario (simulation)), &losses);
+  self->responses = quo_lab_responses_new (history, quo_run_trace (run), simulated);
+  count_outcomes (self, history);
+  self->detail = experiment->anomaly == QUO_LAB_LOST_WRITE
+                   ? g_strdup (losses.first)
+                   : quo_lab_describe_anomaly (history, self->verdict, experiment->anomaly);
   if (self->detail != NULL)
     self->finding = QUO_LAB_SEEN;
   else
     {
-      char *doubt = find_doubt (self, is_interrupted, simulated, experiment);
+      char *doubt = find_doubt (self, &losses, is_interrupted, simulated, experiment);
 
       self->finding = doubt != NULL ? QUO_LAB_INCONCLUSIVE : QUO_LAB_NOT_SEEN;
       self->detail = doubt != NULL ? doubt : g_strdup ("");
@@ -107,6 +157,7 @@ quo_lab_result_free (QuoLabResult *self)
   quo_run_unref (self->run);
   g_free (self->title);
   g_free (self->detail);
+  g_free (self->outcomes);
   g_ptr_array_unref (self->alerts);
   g_ptr_array_unref (self->responses);
   g_free (self);

@@ -32,6 +32,7 @@ typedef struct
   char *request;   /* "read x" */
   char *real;      /* "1", "ok", "failed", "indeterminate" or "not sent" */
   char *simulated; /* in the same form */
+  char *error;     /* what the real client received; may be empty */
   gboolean is_same;
 } QuoLabResponse;
 
@@ -44,6 +45,10 @@ typedef struct
   char *detail;         /* the violation, or why the run is inconclusive; may be empty */
   GPtrArray *alerts;    /* sentences from the monitor */
   GPtrArray *responses; /* QuoLabResponse; empty for a long script and for the simulation */
+  guint n_ok;
+  guint n_failed;
+  guint n_indeterminate;
+  char *outcomes; /* these three counts as a line of text */
 } QuoLabResult;
 
 /* All members are read-only, and all sentences are translated. */

@@ -61,6 +61,13 @@ def transaction(time, process, key, outcome='ok'):
                      {'type': outcome, 'value': steps, 'error': '40001'})
 
 
+def poll(time, node, role, epoch=1, **values):
+    return [{'type': 'sample', 'time': time * MS, 'asked': time * MS, 'node': node, 'role': role,
+             'epoch': epoch, 'values': values}]
+
+
+LOSS = {**STANDBY, 'experiment': {**STANDBY['experiment'], 'anomaly': 'lost-write'}}
+START = poll(0, 'A', 'primary') + poll(0, 'B', 'backup')
 STALE = write(10, '1') + read(50, None) + read(500, '1')
 FRESH = write(10, '1') + read(50, '1') + read(500, '1')
 UNSERVED = write(10, '1') + read(50, FAILS) + read(500, '1')
@@ -147,12 +154,57 @@ def long_history_needs_half_of_its_operations():
 def another_anomaly_is_not_counted():
     same(result_of(write(10, '1') + read(50, 'junk') + read(500, '1'), STANDBY), 'inconclusive')
     same(result_of(STALE, STANDBY, anomaly='lost-write'), 'inconclusive')
-    same(result_of(STALE[:4] + read(500, None), STANDBY, anomaly='lost-write'), 'seen')
-    # The first read is stale, and the second write replaces the first, so nothing is lost.
-    twice = write(10, '1') + read(20, None) + read(30, '1') + write(40, '2') + read(500, '2')
-    same(result_of(twice, STANDBY, anomaly='lost-write'), 'inconclusive')
-    same(result_of(twice[:8] + read(500, '1'), STANDBY, anomaly='lost-write'), 'seen')
-    contains(cli('try', 'mine.json', '-fjson').json['runs'][0]['message'], '“2” to x by alice')
+    skew = transaction(20, 'alice', 'x') + transaction(21, 'bob', 'y')
+    same(result_of(skew, SKEW, anomaly='stale-read', model='linearizable'), 'inconclusive')
+
+
+def anomaly_that_the_model_allows_is_not_denied():
+    same(result_of(STALE, STANDBY, model='sequential'), 'inconclusive')
+    same(result_of(FRESH, STANDBY, model='sequential'), 'not-seen')
+
+
+def lost_write_needs_more_than_a_stale_read():
+    scenario = {**LOSS, 'script': STANDBY['script'][:2]}
+    lagging = (START + STALE[:4] + poll(20, 'A', 'primary', x='1') + poll(120, 'B', 'backup', x='1')
+               + poll(900, 'A', 'primary', x='1'))
+    report = attempt(lagging, scenario=scenario, words=['-fjson'], status=4).json
+    same((report['runs'][0]['result'], report['simulation']['result']), ('inconclusive',) * 2)
+
+
+def lost_write_follows_the_monitor():
+    before = START + FRESH + write(600, '2') + poll(610, 'A', 'primary', x='2') + [
+        {'type': 'fault', 'time': 650 * MS, 'f': 'crash', 'node': 'A'}]
+
+    def failover(value):
+        promotion = {'type': 'fault', 'time': 700 * MS, 'f': 'promote', 'node': 'B'}
+        return [*before, *poll(640, 'B', 'backup', x=value), promotion,
+                *poll(750, 'B', 'primary', 2, x=value), *poll(900, 'B', 'primary', 2, x=value)]
+
+    same(result_of(failover('1'), LOSS), 'seen')
+    contains(cli('try', 'mine.json', '-fjson', status=(0, 3)).json['runs'][0]['message'],
+             '“2” to x by alice')
+    same(result_of(failover('1') + read(800, '1'), LOSS), 'seen')
+    same(result_of(failover('2') + read(800, '2'), LOSS), 'not-seen')
+    same(result_of(before, LOSS), 'inconclusive')
+    same(result_of(failover('1'), STANDBY), 'inconclusive')
+
+
+def control_characters_keep_values_distinct():
+    for old, new in ('a\nb', 'a␊b'), ('a\tb', 'a b'), ('a', '\x1b[1ma'):
+        script = [{**STANDBY['script'][0], 'value': old},
+                  {**STANDBY['script'][0], 'at': '300ms', 'value': new}, STANDBY['script'][2]]
+        writes = write(10, old) + write(300, new)
+        for value, result in (old, 'seen'), (new, 'not-seen'):
+            same(result_of(writes + read(500, value), {**STANDBY, 'script': script}), result)
+            out = cli('try', 'mine.json', status=(0, 3)).out
+            assert 'not sent' not in out and '\x1b' not in out, out
+
+
+def report_gives_errors_and_counts():
+    contains(attempt(UNSERVED, status=4).out, 'bob, read x: timeout')
+    reads = [line for i in range(30) for line in read(300 + 10 * i, '1' if i < 28 else FAILS)]
+    contains(attempt(write(10, '1') + write(20, '2', 'info') + reads, status=3).out,
+             'Operations: 29 successful, 2 failed, 1 indeterminate')
 
 
 def abort_counts_only_beside_a_conflicting_commit():
@@ -267,7 +319,9 @@ sys.exit(run_claims('try', [
     long_history_needs_half_of_its_operations, another_anomaly_is_not_counted,
     abort_counts_only_beside_a_conflicting_commit, options_reach_the_lab,
     saved_recording_gives_the_same_report, missing_software_names_its_package,
-    damaged_recording_gives_one_error,
+    damaged_recording_gives_one_error, anomaly_that_the_model_allows_is_not_denied,
+    lost_write_needs_more_than_a_stale_read, lost_write_follows_the_monitor,
+    control_characters_keep_values_distinct, report_gives_errors_and_counts,
     list_says_which_servers_are_installed, failure_of_the_lab_gives_one_error,
     mistakes_are_refused_before_the_lab_starts, interrupt_waits_for_the_cleanup,
 ]))

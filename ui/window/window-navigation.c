@@ -253,7 +253,7 @@ quo_window_update_title (QuoWindow *self)
     }
   else if (place == QUO_PLACE_TRIAL && tried != NULL)
     {
-      title = g_strdup (quo_scenario_title (tried));
+      title = g_strdup (*quo_scenario_title (tried) != '\0' ? quo_scenario_title (tried) : _ ("Untitled scenario"));
       subtitle = g_strdup (_ ("Real servers and simulation"));
     }
   else

@@ -63,7 +63,9 @@ add_responses (GtkWidget *box, GPtrArray *responses)
       g_autofree char *operation = g_strdup_printf ("%s: %s", response->client, response->request);
       g_autofree char *simulated
         = g_strconcat (response->is_same ? "" : "≠ ", response->simulated, NULL);
-      const char *cells[] = { operation, response->real, simulated };
+      g_autofree char *real
+        = g_strconcat (response->real, *response->error != '\0' ? ": " : "", response->error, NULL);
+      const char *cells[] = { operation, real, simulated };
 
       for (int column = 0; column < 3; column++)
         {
@@ -90,11 +92,14 @@ on_run_chosen (QuoTrialPage *self, GParamSpec *property, GtkDropDown *chooser)
   gtk_actionable_set_action_target (GTK_ACTIONABLE (self->open_button), "u", nth + 1);
   gtk_actionable_set_action_name (GTK_ACTIONABLE (self->open_button), "win.open-recorded-run");
   quo_box_clear (self->run_box);
-  add_text (self->run_box, result->detail, NULL);
+  if (!g_ptr_array_find_with_equal_func (result->alerts, result->detail, g_str_equal, NULL))
+    add_text (self->run_box, result->detail, NULL);
   for (guint i = 0; i < result->alerts->len; i++)
     add_text (self->run_box, result->alerts->pdata[i], "tone-warn");
   if (result->responses->len > 0)
     add_responses (self->run_box, result->responses);
+  else
+    add_text (self->run_box, result->outcomes, NULL);
   quo_run_pair_show (self->pair, summary, nth);
 }
 
