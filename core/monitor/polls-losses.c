@@ -16,6 +16,7 @@
 typedef struct
 {
   const QuoPolledState *state;
+  guint node;
   QuoTime to;
   gboolean is_evidence;
 } Sighting;
@@ -33,7 +34,7 @@ add_sightings (const QuoPolls *self, const QuoTenure *tenure, const QuoTenure *n
     {
       const QuoPolledState *state = QUO_POLLED_STATE (self, tenure->node, i);
       Sighting sighting
-        = { state, MIN (state->held.to, next != NULL ? next->earliest : G_MAXINT64) };
+        = { state, tenure->node, MIN (state->held.to, next != NULL ? next->earliest : G_MAXINT64) };
 
       if (sighting.to < state->asked)
         break;
@@ -87,6 +88,51 @@ find_after (const GArray *sightings, QuoTime time)
   return low;
 }
 
+/* Whether @state may have its value either from a write that precedes @write or from another one. */
+static gboolean
+is_ambiguous (const QuoPolledState *state, const QuoPolledWrite *write)
+{
+  if (quo_polled_state_settled (state, write->value->key) < write->invoked)
+    return FALSE;
+  quo_each_pointer (const QuoPolledWrite, source, state->values[write->value->key]->writes)
+    if (source->since < write->invoked)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Whether @node is the newest primary just after @time, with a value that is ambiguous. */
+static gboolean
+is_ambiguous_after (const GArray *sightings, guint node, QuoTime time, const QuoPolledWrite *write)
+{
+  guint i = find_after (sightings, time);
+  const Sighting *sighting = i < sightings->len ? &g_array_index (sightings, Sighting, i) : NULL;
+
+  return sighting != NULL && sighting->node == node && is_ambiguous (sighting->state, write);
+}
+
+/* Whether a later failover or restart may have restored an older write of a repeated value. */
+static gboolean
+is_hidden_by_equal_value (const QuoPolls *self,
+                          const QuoPolledWrite *write,
+                          const GArray *sightings)
+{
+  for (guint i = 1; i < self->tenures->len; i++)
+    {
+      const QuoTenure *tenure = &g_array_index (self->tenures, QuoTenure, i);
+
+      if (QUO_POLLED_STATE (self, tenure->node, tenure->state)->held.from > write->invoked
+          && is_ambiguous_after (sightings, tenure->node, tenure->earliest, write))
+        return TRUE;
+    }
+  for (guint node = 0; node < self->n_nodes; node++)
+    quo_each (const QuoSpell, outage, self->nodes[node].outages)
+      if (outage->from > write->invoked && is_ambiguous_after (sightings, node, outage->to, write))
+        return TRUE;
+
+  return FALSE;
+}
+
 /* Whether the polls cannot tell if the next primary had the write before it was overwritten. */
 static gboolean
 is_hidden_by_failover (const QuoPolls *self, const QuoPolledWrite *write)
@@ -98,7 +144,8 @@ is_hidden_by_failover (const QuoPolls *self, const QuoPolledWrite *write)
     index++;
   while ((tenure = tenure_at (self, index)) != NULL && tenure->node == write->node)
     index++;
-  if (tenure == NULL || write->value->on_primary >= tenure->earliest)
+  if (tenure == NULL
+      || (write->value->writes->len == 1 && write->value->on_primary >= tenure->earliest))
     return FALSE;
 
   const QuoPolledState *first = QUO_POLLED_STATE (self, tenure->node, tenure->state);
@@ -106,7 +153,8 @@ is_hidden_by_failover (const QuoPolls *self, const QuoPolledWrite *write)
   /* The node may have inherited this write, or a later one. */
   for (const QuoPolledState *state = first - (tenure->state > 0); state <= first; state++)
     if (quo_polled_count_invoked (state->values[write->value->key]->writes, tenure->earliest) > 0
-        && quo_polled_state_settled (state, write->value->key) >= write->invoked)
+        && quo_polled_state_settled (state, write->value->key) >= write->invoked
+        && !is_ambiguous (state, write))
       return FALSE;
 
   return TRUE;
@@ -123,6 +171,7 @@ judge (const QuoPolls *self, QuoPolledWrite *write, const GArray *sightings, con
       /* Another write of the same value may hide the loss. */
       write->is_undecided
         = (write->value->writes->len > 1 && oldest[find_after (sightings, known)] < write->invoked)
+          || is_hidden_by_equal_value (self, write, sightings)
           || (self->can_discard && is_hidden_by_failover (self, write));
       return;
     }
