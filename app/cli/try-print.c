@@ -39,13 +39,14 @@ print_responses (const GPtrArray *responses)
   g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
   g_auto (GStrv) cells = NULL;
 
-  g_strv_builder_add_many (builder, "", _ ("client"), _ ("request"), _ ("real"), _ ("simulated"),
-                           NULL);
+  g_strv_builder_add_many (builder, "", _ ("client"), _ ("node"), _ ("request"), _ ("real"),
+                           _ ("simulated"), NULL);
   quo_each_pointer (const QuoLabResponse, response, responses)
     g_strv_builder_add_many (builder, response->is_same ? " " : "≠", response->client,
-                             response->request, response->real, response->simulated, NULL);
+                             response->node, response->request, response->real, response->simulated,
+                             NULL);
   cells = g_strv_builder_end (builder);
-  quo_cli_table (cells, 5, 5, 1);
+  quo_cli_table (cells, 6, 6, 1);
   quo_each_pointer (const QuoLabResponse, response, responses)
     if (*response->error != '\0')
       quo_cli_line ("    %s, %s: %s", response->client, response->request, response->error);
@@ -62,7 +63,7 @@ has_same_responses (const QuoLabResult *a, const QuoLabResult *b)
       const QuoLabResponse *y = b->responses->pdata[i];
 
       if (!g_str_equal (x->request, y->request) || !g_str_equal (x->real, y->real)
-          || !g_str_equal (x->error, y->error))
+          || !g_str_equal (x->node, y->node) || !g_str_equal (x->error, y->error))
         return FALSE;
     }
 
@@ -154,6 +155,7 @@ add_runs (JsonBuilder *json, const GPtrArray *runs)
         {
           json_builder_begin_object (json);
           quo_cli_json_text (json, "client", response->client);
+          quo_cli_json_text (json, "node", response->node);
           quo_cli_json_text (json, "request", response->request);
           quo_cli_json_text (json, "real", response->real);
           quo_cli_json_text (json, "error", response->error);

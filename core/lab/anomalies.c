@@ -13,7 +13,7 @@ typedef struct
   gboolean is_write;
   QuoValue key;
   QuoValue value;
-  gint64 source_end; /* the last rank at which a write of this value returned; -1 without one */
+  gint64 source_end; /* the last rank at which the value can have been written; -1 if never */
 } Access;
 
 static void
@@ -55,14 +55,30 @@ is_later_read (const QuoOperations *o, const Access *read, const Access *write)
          && o->end[write->operation] < o->call[read->operation];
 }
 
+/* If only one write can explain @read, that write took effect before any read of its value ended. */
 static void
-find_sources (const QuoOperations *o, GArray *all)
+find_source (const QuoOperations *o, GArray *all, Access *read)
 {
-  quo_each (Access, read, all)
-    quo_each (const Access, write, all)
-      if (write->is_write && write->key == read->key && write->value == read->value
-          && o->outcome[write->operation] != QUO_OUTCOME_REFUSED)
-        read->source_end = MAX (read->source_end, (gint64) o->end[write->operation]);
+  gint64 first_read_end = G_MAXINT64;
+  guint n_sources = 0;
+
+  quo_each (const Access, other, all)
+    {
+      guint32 i = other->operation;
+
+      if (other->key != read->key || other->value != read->value)
+        continue;
+      if (!other->is_write && o->outcome[i] == QUO_OUTCOME_OK)
+        first_read_end = MIN (first_read_end, (gint64) o->end[i]);
+      if (other->is_write && o->outcome[i] != QUO_OUTCOME_REFUSED
+          && o->call[i] < o->end[read->operation])
+        {
+          read->source_end = MAX (read->source_end, (gint64) o->end[i]);
+          n_sources++;
+        }
+    }
+  if (n_sources == 1)
+    read->source_end = MIN (read->source_end, first_read_end);
 }
 
 /* Whether a read returned a value that an acknowledged write had replaced before the read began. */
@@ -72,7 +88,9 @@ has_stale_read (QuoHistory *history)
   const QuoOperations *o = quo_history_operations (history);
   g_autoptr (GArray) all = list_accesses (history);
 
-  find_sources (o, all);
+  quo_each (Access, read, all)
+    if (!read->is_write)
+      find_source (o, all, read);
   quo_each (const Access, write, all)
     quo_each (const Access, read, all)
       if (is_acknowledged_write (o, write) && is_later_read (o, read, write)
@@ -104,9 +122,9 @@ quo_lab_describe_anomaly (QuoHistory *history, const QuoVerdict *verdict, QuoLab
 {
   if (verdict->kind != QUO_VERDICT_VIOLATED || anomaly == QUO_LAB_LOST_WRITE)
     return NULL;
-  /* Concurrent transactions can violate a model although each of them reads the latest values. */
-  if (anomaly == QUO_LAB_STALE_READ && quo_history_has_writing_transactions (history)
-      && !has_stale_read (history))
+  /* Concurrent transactions, or a read of a write that is rolled back later, can violate a model
+   * although no read misses an acknowledged write. */
+  if (anomaly == QUO_LAB_STALE_READ && !has_stale_read (history))
     return NULL;
 
   return is_instance (verdict, anomaly) ? g_strdup (verdict->sentence) : NULL;

@@ -9,6 +9,7 @@
 G_BEGIN_DECLS
 
 GPtrArray *quo_lab_responses_new (QuoHistory *real, QuoTrace *trace, QuoHistory *simulated);
+QuoTime quo_lab_find_delay (QuoHistory *real, QuoHistory *simulated);
 char *quo_lab_find_shortfall (QuoHistory *real, QuoHistory *simulated);
 
 G_END_DECLS

@@ -90,6 +90,27 @@ find_error (QuoHistory *real, QuoTrace *trace, guint32 k)
   return "";
 }
 
+static char *
+find_node (QuoHistory *real, QuoTrace *trace, guint32 k)
+{
+  if (k == QUO_NO_OPERATION)
+    return g_strdup ("");
+
+  guint32 call = quo_history_operations (real)->call_event[k];
+
+  for (guint32 i = call; i < quo_trace_length (trace); i++)
+    {
+      QuoEvent request;
+      char buffer[32];
+
+      quo_trace_read (trace, i, &request);
+      if (request.kind == QUO_EVENT_SEND && request.cause == call)
+        return g_strdup (quo_trace_label (trace, request.to, buffer));
+    }
+
+  return g_strdup ("");
+}
+
 static const char *
 client_of (QuoHistory *history, guint32 i)
 {
@@ -132,6 +153,7 @@ response_free (gpointer data)
   QuoLabResponse *self = data;
 
   g_free (self->client);
+  g_free (self->node);
   g_free (self->request);
   g_free (self->real);
   g_free (self->error);
@@ -146,6 +168,7 @@ response_new (QuoHistory *real, QuoTrace *trace, guint32 k, QuoHistory *simulate
   gboolean is_simulated = i != QUO_NO_OPERATION;
 
   self->client = g_strdup (is_simulated ? client_of (simulated, i) : client_of (real, k));
+  self->node = find_node (real, trace, k);
   self->request = is_simulated ? describe_request (simulated, i) : describe_request (real, k);
   self->real = describe_response (real, k);
   self->simulated = describe_response (simulated, i);
@@ -172,6 +195,26 @@ quo_lab_responses_new (QuoHistory *real, QuoTrace *trace, QuoHistory *simulated)
       g_ptr_array_add (responses, response_new (real, trace, k, simulated, QUO_NO_OPERATION));
 
   return responses;
+}
+
+/* Returns the longest time by which an operation began later than in the simulation. Returns 0 for
+ * a long history. */
+QuoTime
+quo_lab_find_delay (QuoHistory *real, QuoHistory *simulated)
+{
+  const QuoOperations *o = quo_history_operations (simulated);
+  QuoTime delay = 0;
+  guint32 taken = 0;
+
+  for (guint32 i = 0; is_short (real, simulated) && i < o->n; i++)
+    {
+      guint32 k = take_match (real, simulated, i, &taken);
+
+      if (k != QUO_NO_OPERATION)
+        delay = MAX (delay, quo_history_operations (real)->called_at[k] - o->called_at[i]);
+    }
+
+  return delay;
 }
 
 static gboolean

@@ -4,10 +4,14 @@
 
 #include "base/each.h"
 #include "lab/plan.h"
+#include "lab/responses-private.h"
 #include "lab/result-private.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
+
+/* A longer delay of the script is reported. */
+#define DELAY_MAX (5 * QUO_SECOND)
 
 const char *const quo_lab_finding_ids[] = { "seen", "not-seen", "inconclusive" };
 const char *const quo_lab_agreement_ids[] = { "agrees", "disagrees", "not-comparable" };
@@ -60,6 +64,29 @@ add_run (QuoLabSummary *self, QuoRun *run, const QuoLabExperiment *experiment)
   g_ptr_array_add (self->runs, result);
   self->counts[result->finding]++;
   add_remarks (self, info->remarks);
+}
+
+static void
+remark_on_delay (QuoLabSummary *self)
+{
+  QuoHistory *simulated = quo_run_history (self->simulation->run);
+  QuoTime delay = 0;
+
+  quo_each_pointer (const QuoLabResult, result, self->runs)
+    {
+      QuoTime own = quo_lab_find_delay (quo_run_history (result->run), simulated);
+
+      delay = MAX (delay, own);
+    }
+  if (delay <= DELAY_MAX)
+    return;
+
+  g_autofree char *text = quo_time_format_short (delay, 3);
+
+  g_ptr_array_add (self->remarks,
+                   g_strdup_printf (_ ("Operations began up to %s later than in the simulation, "
+                                       "because each step waits for the steps before it."),
+                                    text));
 }
 
 static const char *
@@ -217,6 +244,7 @@ quo_lab_summary_new (const char *name, GBytes *recording, GError **error)
         return NULL;
       add_run (self, run, &experiment);
     }
+  remark_on_delay (self);
   self->headline = make_headline (self);
   compare (self, plan, experiment.anomaly);
 

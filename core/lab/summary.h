@@ -29,6 +29,7 @@ typedef enum
 typedef struct
 {
   char *client;
+  char *node;      /* to which the real client sent the request; empty if it sent none */
   char *request;   /* "read x" */
   char *real;      /* "1", "ok", "failed", "indeterminate" or "not sent" */
   char *simulated; /* in the same form */

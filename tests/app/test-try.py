@@ -107,7 +107,8 @@ def report_leads_with_the_conclusion():
     contains(out, 'synchronous_commit = on', 'A remark.', 'Run 1: Stale read seen',
              'the same as in run 1', 'Run 3: Stale read not seen')
     contains([line.split() for line in out.splitlines()],
-             ['bob', 'read', 'x', '∅', '∅'], ['≠', 'bob', 'read', 'x', '1', '∅'])
+             ['alice', 'A', 'write', 'x', ':=', '1', 'ok', 'ok'],
+             ['bob', 'B', 'read', 'x', '∅', '∅'], ['≠', 'bob', 'B', 'read', 'x', '1', '∅'])
     assert 'safe' not in out.lower() and 'Recorded on' not in out, out
 
 
@@ -187,6 +188,40 @@ def lost_write_follows_the_monitor():
     same(result_of(failover('2') + read(800, '2'), LOSS), 'not-seen')
     same(result_of(before, LOSS), 'inconclusive')
     same(result_of(failover('1'), STANDBY), 'inconclusive')
+
+
+def equal_value_does_not_show_that_a_write_survived():
+    def fault(time, name, node):
+        return [{'type': 'fault', 'time': time * MS, 'f': name, 'node': node}]
+
+    def promotion(time):
+        return fault(time, 'promote', 'B') + poll(time + 10, 'B', 'primary', 2, x='1')
+
+    run = (START + FRESH + poll(20, 'A', 'primary', x='1') + poll(30, 'B', 'backup', x='1')
+           + write(600, '2') + poll(610, 'A', 'primary', x='2')
+           + write(650, '1') + poll(660, 'A', 'primary', x='1') + read(900, '1'))
+    same(result_of(run, LOSS), 'not-seen')
+    restart = (fault(700, 'crash', 'A') + fault(750, 'restart', 'A')
+               + poll(800, 'A', 'primary', x='1'))
+    for faults in promotion(700), promotion(550), restart:
+        report = attempt(run + faults, scenario=LOSS, words=['-fjson', '-oout.jsonl'], status=4)
+        contains(report.json['runs'][0]['message'], 'whether every acknowledged write survived')
+        contains(cli('monitor', 'out.jsonl').out.lower(), 'undecided')
+
+
+def stale_read_must_miss_an_acknowledged_write():
+    rollback = write(10, '1') + write(30, '2', 'info') + read(50, '2') + read(500, '1')
+    contains(attempt(rollback, status=4).out, 'The check found a different anomaly')
+    same(result_of(write(10, '1', 'info') + read(50, '1') + write(300, '2') + read(500, '1'),
+                   STANDBY), 'seen')
+    same(result_of(FRESH + write(300, '2') + write(600, '1'), STANDBY), 'seen')
+
+
+def long_delay_is_reported():
+    late = lines_of(STALE[:4] + read(10500, '1'))
+    late[-1]['time'] = 11000 * MS
+    contains(attempt(lines=late).out, 'up to 10 s later than in the simulation')
+    assert 'later than' not in attempt(STALE).out
 
 
 def control_characters_keep_values_distinct():
@@ -321,7 +356,9 @@ sys.exit(run_claims('try', [
     saved_recording_gives_the_same_report, missing_software_names_its_package,
     damaged_recording_gives_one_error, anomaly_that_the_model_allows_is_not_denied,
     lost_write_needs_more_than_a_stale_read, lost_write_follows_the_monitor,
+    equal_value_does_not_show_that_a_write_survived, stale_read_must_miss_an_acknowledged_write,
     control_characters_keep_values_distinct, report_gives_errors_and_counts,
+    long_delay_is_reported,
     list_says_which_servers_are_installed, failure_of_the_lab_gives_one_error,
     mistakes_are_refused_before_the_lab_starts, interrupt_waits_for_the_cleanup,
 ]))

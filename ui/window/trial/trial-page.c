@@ -60,7 +60,9 @@ add_responses (GtkWidget *box, GPtrArray *responses)
   for (guint i = 0; i < responses->len; i++)
     {
       const QuoLabResponse *response = responses->pdata[i];
-      g_autofree char *operation = g_strdup_printf ("%s: %s", response->client, response->request);
+      g_autofree char *operation
+        = g_strdup_printf ("%s%s%s: %s", response->client, *response->node != '\0' ? " → " : "",
+                           response->node, response->request);
       g_autofree char *simulated
         = g_strconcat (response->is_same ? "" : "≠ ", response->simulated, NULL);
       g_autofree char *real
