@@ -178,9 +178,9 @@ describe (QuoTrace *trace, const QuoSafetyAlert *alert)
     {
       g_autofree char *served = quo_time_format_short (alert->acknowledged_at, 4);
 
-      return g_strdup_printf (_ ("%s served a client as primary at %s, although %s had been "
-                                 "primary since %s"),
-                              node, served, other, from);
+      /* The overlap may begin long after the failover, if the deposed primary was down. */
+      return g_strdup_printf (_ ("%s served a client as primary at %s, after the failover to %s"),
+                              node, served, other);
     }
   if (alert->spell.to == QUO_TIME_NEVER)
     return g_strdup_printf (_ ("%s and %s have both been leaders, with conflicting logs, since %s"),

@@ -364,6 +364,16 @@ def split_brain():
     same([each['missing-versions'] for each in report['replicas']], [1, 0])
 
 
+def a_returning_primary_does_not_date_the_failover():
+    cluster = Cluster()
+    cluster.change('A', 100, role='silent')
+    cluster.change('B', 200, role='primary', epoch=2)
+    cluster.change('A', 700, role='primary')
+    cluster.write(800, 'A', '2')
+    alert = 'A served a client as primary at 802 ms, after the failover to B'
+    assert alert in cli('monitor', record(cluster, 1000)).out
+
+
 def the_scenario_sets_the_threshold():
     file = save(text_of(standby_read(None).lines(600), scenario={'monitor': {'threshold': '0.1s'}}))
     cli('monitor', file, '--fail-on-alert', status=3)
@@ -375,5 +385,6 @@ sys.exit(run_claims('/recorded-runs', [
     errors_are_located, faults_and_roles, an_answer_implies_a_restart, exports_keep_the_verdict,
     simultaneous_changes_raise_nothing, lag_is_in_writes_and_time, lag_under_load,
     silence_is_not_lag, lost_writes, a_new_leader_may_apply_late, split_brain,
+    a_returning_primary_does_not_date_the_failover,
     the_scenario_sets_the_threshold,
 ]))
