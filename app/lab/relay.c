@@ -89,16 +89,6 @@ can_receive (const Side *side)
          && side->size < QUO_LAB_RELAY_QUEUE_BYTES_MAX;
 }
 
-static void
-receive (Side *side)
-{
-  char bytes[65536];
-  gssize length = read (side->fd, bytes, sizeof bytes);
-
-  if (length >= 0 || (errno != EAGAIN && errno != EINTR))
-    enqueue (side, bytes, (gsize) MAX (length, 0));
-}
-
 /* Sends the chunks that are due, and lowers @next_due to the time of the next one. Returns TRUE if
  * the receiver's buffer is full. */
 static gboolean
@@ -156,6 +146,19 @@ update_links (Connection *self)
   return !relay->is_stopping;
 }
 
+static void
+receive (Connection *self, Side *side)
+{
+  char bytes[65536];
+  gssize length = read (side->fd, bytes, sizeof bytes);
+
+  if (length < 0 && (errno == EAGAIN || errno == EINTR))
+    return;
+  /* Bytes that were sent after a change of latency must see that change. */
+  update_links (self);
+  enqueue (side, bytes, (gsize) MAX (length, 0));
+}
+
 /* If the target is down, the caller sees the end of the stream once the return link allows it. */
 static void
 dial_target (Connection *self)
@@ -203,7 +206,7 @@ pump (Connection *self)
         dial_target (self);
       for (guint i = 0; i < 2; i++)
         if (can_receive (&sides[i]))
-          receive (&sides[i]);
+          receive (self, &sides[i]);
 
       /* Bytes that were sent after a cut must see that cut. */
       update_links (self);
