@@ -19,6 +19,7 @@ sim_sources = files (
   'config.c',
   'declaration-check.c',
   'declaration.c',
+  'describe-labels.c',
   'describe.c',
   'dice.c',
   'difference.c',
