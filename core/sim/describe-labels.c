@@ -1,13 +1,184 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Expands the label templates that protocols declare for their messages and notes. */
+/* Formats values, and expands the label templates of messages and notes with them. */
 
 #include "sim/describe.h"
 
+#include "base/error.h"
 #include "sim/trace-annotations.h"
+#include "json/print.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
+
+/* Characters of a label in an imported trace. */
+#define SHOWN_FREE_TEXT 1000
+
+/* Returns the translated name for an id that a protocol declares, such as a role, a field or a
+ * timer. Without a translation, the name is the id. Files and commands accept only the id. */
+const char *
+quo_declared_name (const char *id)
+{
+  g_return_val_if_fail (id != NULL, NULL);
+
+  return g_dpgettext2 (GETTEXT_PACKAGE, "name", id);
+}
+
+void
+quo_describe_participant (QuoTrace *trace, gint64 participant, GString *out)
+{
+  char buffer[32];
+  guint n = quo_trace_n_nodes (trace) + quo_trace_n_clients (trace);
+
+  if (participant < 0 || participant >= n)
+    g_string_append (out, C_ ("value", "none"));
+  else
+    g_string_append (out, quo_trace_label (trace, (guint) participant, buffer));
+}
+
+static void
+describe_time (QuoTime time, GString *out)
+{
+  g_autofree char *text = NULL;
+
+  if (time == QUO_TIME_NEVER)
+    {
+      g_string_append (out, C_ ("value", "never"));
+      return;
+    }
+  text = quo_time_format_short (time, 4);
+  g_string_append (out, text);
+}
+
+/**
+ * quo_describe_name:
+ * @trace: a trace
+ * @name: one of its names, or a negative number for none
+ * @out: where it is added; of a long one the beginning
+ */
+void
+quo_describe_name (QuoTrace *trace, gint64 name, GString *out)
+{
+  g_autofree char *text = NULL;
+
+  if (name < 0)
+    {
+      g_string_append (out, C_ ("value", "none"));
+      return;
+    }
+  text = quo_shorten_text (quo_names_get (quo_trace_names (trace), (guint32) name),
+                           quo_trace_declaration (trace)->has_free_text ? SHOWN_FREE_TEXT
+                                                                        : QUO_SHOWN_VALUE);
+  g_string_append (out, text);
+}
+
+/* The type of a program's message, and its members but for those that number it:
+ * "cas key=1 from=2 to=3". */
+static void
+describe_body (QuoTrace *trace, gint64 name, GString *out)
+{
+  static const char *const left_out[] = { "type", "msg_id", "in_reply_to", NULL };
+  const char *line = quo_names_get (quo_trace_names (trace), (guint32) MAX (name, 0));
+  g_autoptr (QuoJson) body = quo_json_from_line (line);
+  g_autoptr (GString) text = g_string_new (quo_json_text (quo_json_get (body, "type")));
+  g_autofree char *shown = NULL;
+  g_autofree char *visible = NULL;
+
+  for (guint i = 0; i < quo_json_length (body); i++)
+    if (!g_strv_contains (left_out, quo_json_key (body, i)))
+      {
+        g_string_append_printf (text, " %s=", quo_json_key (body, i));
+        quo_json_print (text, quo_json_nth (body, i));
+      }
+  shown = quo_shorten_text (g_strchug (text->str), QUO_SHOWN_VALUE / 2);
+  visible = quo_visible_text (shown);
+  g_string_append (out, *visible != '\0' ? visible : "—");
+}
+
+/**
+ * quo_describe_value:
+ * @trace: the trace that the value is from
+ * @column: how it is to be read
+ * @value: the value
+ * @out: where its text is added; of a long one the beginning
+ */
+void
+quo_describe_value (QuoTrace *trace, const QuoColumn *column, gint64 value, GString *out)
+{
+  switch (column->type)
+    {
+    case QUO_TYPE_BOOL:
+      g_string_append (out, value != 0 ? C_ ("value", "yes") : C_ ("value", "no"));
+      break;
+    case QUO_TYPE_ENUM:
+      for (gint64 i = 0; column->values[i] != NULL; i++)
+        if (i == value)
+          {
+            g_string_append (out, quo_declared_name (column->values[i]));
+            return;
+          }
+      g_string_append_printf (out, "%" G_GINT64_FORMAT, value);
+      break;
+    case QUO_TYPE_NODE:
+      quo_describe_participant (trace, value, out);
+      break;
+    case QUO_TYPE_TIME:
+    case QUO_TYPE_DURATION:
+      describe_time (value, out);
+      break;
+    case QUO_TYPE_NAME:
+      if (column->is_body)
+        describe_body (trace, value, out);
+      else
+        quo_describe_name (trace, value, out);
+      break;
+    case QUO_TYPE_INT:
+    case QUO_TYPE_NONE:
+    default:
+      g_string_append_printf (out, "%" G_GINT64_FORMAT, value);
+      break;
+    }
+}
+
+/* A replicated log stores the command that reads x as "x?". */
+static gboolean
+describe_logged_read (QuoTrace *trace, const QuoColumn *column, gint64 value, GString *out)
+{
+  if (column->type != QUO_TYPE_NAME || value < 0 || !g_str_equal (column->id, "command"))
+    return FALSE;
+
+  const char *text = quo_names_get (quo_trace_names (trace), (guint32) value);
+
+  if (!g_str_has_suffix (text, "\"?") && (!g_str_has_suffix (text, "?") || strchr (text, ' ')))
+    return FALSE;
+
+  g_autofree char *key = g_strndup (text, strlen (text) - 1);
+  g_autofree char *shown = quo_shorten_text (key, QUO_SHOWN_VALUE);
+
+  g_string_append_printf (out, "%s %s", quo_declared_name ("read"), shown);
+  return TRUE;
+}
+
+/**
+ * quo_describe_label:
+ *
+ * Like quo_describe_value(), but uses the column's label for the value if it has one.
+ */
+void
+quo_describe_label (QuoTrace *trace, const QuoColumn *column, gint64 value, GString *out)
+{
+  for (guint i = 0; column->labels != NULL && column->values[i] != NULL && value >= 0; i++)
+    if (column->type == QUO_TYPE_ENUM
+          ? i == value
+          : g_str_equal (column->values[i],
+                         quo_names_get (quo_trace_names (trace), (guint32) value)))
+      {
+        g_string_append (out, _ (column->labels[i]));
+        return;
+      }
+  if (!describe_logged_read (trace, column, value, out))
+    quo_describe_value (trace, column, value, out);
+}
 
 /* Completes “x = ” or a final “x: ” when the value is absent. */
 static void

@@ -8,6 +8,7 @@
 G_BEGIN_DECLS
 
 const char *quo_declared_name      (const char      *id);
+void quo_describe_participant (QuoTrace *trace, gint64 participant, GString *out);
 void quo_describe_name (QuoTrace *trace, gint64 name, GString *out);
 void
 quo_describe_value (QuoTrace *trace, const QuoColumn *column, gint64 value, GString *out);
