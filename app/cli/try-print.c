@@ -109,8 +109,6 @@ quo_cli_print_trial (const QuoLabSummary *summary, gboolean is_recorded)
   if (is_recorded)
     quo_cli_line ("%s %s", summary->provenance, _ ("No server was started."));
   print_paragraph (summary->prediction, 0);
-  if (summary->simulation->finding == QUO_LAB_INCONCLUSIVE)
-    print_paragraph (summary->simulation->detail, 2);
   print_setup (summary);
   for (guint i = 0; i < summary->runs->len; i++)
     print_run (summary, i);
@@ -186,6 +184,7 @@ quo_cli_print_trial_json (const QuoLabSummary *summary, gboolean is_recorded)
   for (guint i = 0; i < QUO_LAB_N_FINDINGS; i++)
     quo_cli_json_int (json, quo_lab_finding_ids[i], summary->counts[i]);
   quo_cli_json_text (json, "agreement", quo_lab_agreement_ids[summary->agreement]);
+  quo_cli_json_text (json, "prediction", summary->prediction);
   quo_cli_json_begin_object (json, "simulation");
   add_result (json, summary->simulation);
   json_builder_end_object (json);

@@ -257,7 +257,15 @@ perform (Client *client, Operation *operation)
   record_invocation (self, operation->step, node);
   set_state (self, operation, QUO_OPERATION_INVOKED);
   call.deadline = g_get_monotonic_time () + timeout_us;
-  if (ensure_connection (client, node, call.deadline, &call.error))
+  if ((operation->step->unreachable & (1u << node)) != 0)
+    {
+      /* The cut link drops the request, which the client observes only as a timeout. */
+      g_usleep ((gulong) timeout_us);
+      call.error = g_strdup ("timeout (the link from the client to the node is cut)");
+      if (operation->step->kind != QUO_LAB_READ)
+        call.outcome = QUO_LAB_OUTCOME_INFO;
+    }
+  else if (ensure_connection (client, node, call.deadline, &call.error))
     attempt (client, operation, node, &call, results);
   record_completion (self, operation->step, &call, results);
   g_free (call.result);

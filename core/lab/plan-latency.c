@@ -11,8 +11,8 @@ static QuoTime
 get_median (QuoPlanner *self, const QuoDistribution *latency)
 {
   if (quo_distribution_get_kind (latency) != QUO_DISTRIBUTION_CONSTANT)
-    quo_planner_remark (self, _ ("Each link has a constant latency: the median of its "
-                                 "distribution."));
+    quo_planner_approximate (self, _ ("Each link has a constant latency: the median of its "
+                                      "distribution."));
   return quo_distribution_quantile (latency, 0.5);
 }
 

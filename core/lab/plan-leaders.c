@@ -2,29 +2,15 @@
 
 /*
  * Translates changes of leader. etcd and Redis Sentinel hold their own elections. On the other
- * databases, the plan promotes each node that becomes the primary in the simulation.
+ * databases, the plan promotes each node that a simulated failover elects. A scripted promotion is
+ * performed whatever its effect in the simulation.
  */
 
+#include "base/each.h"
 #include "lab/plan-private.h"
+#include "sim/misses.h"
 
 #include <glib/gi18n-lib.h>
-
-static gboolean
-is_reachable (const QuoLabWalk *walk, guint from, guint to)
-{
-  return !walk->is_down[to] && !walk->is_paused[to] && !quo_lab_walk_is_cut (walk, from, to)
-         && !quo_lab_walk_is_cut (walk, to, from);
-}
-
-static gboolean
-reaches_majority (const QuoLabWalk *walk, guint node)
-{
-  guint n = 0;
-
-  for (guint i = 0; i < walk->planner->plan.n_nodes; i++)
-    n += is_reachable (walk, node, i) ? 1 : 0;
-  return n > walk->planner->plan.n_nodes / 2;
-}
 
 /* @verb is the "do" of the action, or NULL for a failover that no action started. */
 static gboolean
@@ -35,7 +21,7 @@ check_promotion (QuoLabWalk *walk, const QuoJson *verb, guint node)
   const char *name = planner->plan.nodes[node];
 
   if ((database->kind == QUO_LAB_ETCD || database->kind == QUO_LAB_MONGODB)
-      && !reaches_majority (walk, node))
+      && !quo_lab_walk_reaches_majority (walk, node))
     return quo_planner_refuse (
       planner, verb != NULL ? verb : quo_json_get (planner->root, "options"),
       _ ("%s cannot elect %s, which does not reach a majority of the nodes"), database->name, name);
@@ -47,26 +33,47 @@ add_promotion (QuoLabWalk *walk, const QuoEvent *event, const QuoJson *verb, gui
 {
   QuoLabStep step = { .kind = QUO_LAB_PROMOTE, .node = (int) node, .action = "promote" };
 
+  walk->real_leader = (int) node;
   return check_promotion (walk, verb, node) && quo_lab_walk_add_fault (walk, event, step);
 }
 
-/* The scripted promotion had no effect in the simulation, but it has one on real servers. */
-void
-quo_lab_walk_end_promotion (QuoLabWalk *walk)
+/* A scripted promotion that is still pending has failed in the simulation. */
+static void
+end_promotion (QuoLabWalk *walk)
 {
   QuoPlanner *planner = walk->planner;
 
   if (walk->promotion == 0)
     return;
-
-  const QuoLabStep *step = &g_array_index (planner->steps, QuoLabStep, walk->promotion);
-
-  quo_planner_remark (planner,
+  quo_planner_differ (planner,
                       _ ("The real run promotes %s, but that promotion does not succeed in the "
                          "simulation."),
-                      planner->plan.nodes[step->node]);
-  planner->plan.is_modelled = FALSE;
+                      planner->plan.nodes[walk->real_leader]);
   walk->promotion = 0;
+  walk->has_begun = TRUE;
+}
+
+static void
+remark_on_elections (QuoLabWalk *walk)
+{
+  quo_planner_approximate (walk->planner,
+                           _ ("The real servers hold their own elections, which can take longer "
+                              "than in the simulation and can choose another node."));
+}
+
+/* Completes the walk. MongoDB holds its own elections if the plan promotes no node. */
+void
+quo_lab_walk_end_leaders (QuoLabWalk *walk)
+{
+  QuoPlanner *planner = walk->planner;
+
+  end_promotion (walk);
+  if (quo_planner_has_step (planner, QUO_LAB_PROMOTE)
+        ? quo_planner_setting_is (planner, "failover", "sentinel")
+        : walk->has_lost_leader
+            && (quo_planner_has_own_elections (planner)
+                || planner->plan.database->kind == QUO_LAB_MONGODB))
+    remark_on_elections (walk);
 }
 
 /* Handles a command, or a timer that the script fires. */
@@ -76,66 +83,46 @@ quo_lab_walk_request_promotion (QuoLabWalk *walk, const QuoEvent *event)
   QuoPlanner *planner = walk->planner;
   const QuoAction *action = quo_lab_walk_action (walk, event->cause);
 
-  if (action == NULL || walk->leader < 0)
+  if (action == NULL)
     return TRUE;
 
   const QuoJson *verb = quo_json_get (quo_planner_action (planner, action->script_index), "do");
-  gboolean is_transfer = g_str_equal (quo_json_text (verb), "transfer");
-  gint64 node = is_transfer ? event->values[0] : event->node;
+  gint64 node = g_str_equal (quo_json_text (verb), "transfer") ? event->values[0] : event->node;
 
-  if (node < 0 || node >= planner->plan.n_nodes || walk->is_leading[node]
-      || (is_transfer && !walk->is_leading[event->node]))
+  if (node < 0 || node >= planner->plan.n_nodes || walk->is_down[node] || walk->is_paused[node])
+    return quo_planner_refuse (planner, verb, _ ("“%s” cannot promote a node that is not running"),
+                               quo_json_text (verb));
+
+  gboolean is_leader = node == walk->leader && walk->is_leading[node];
+  gboolean had_begun;
+
+  if (node != walk->real_leader)
+    end_promotion (walk);
+  else if (walk->promotion != 0 || (is_leader && !walk->may_differ))
     return TRUE;
-  if (!walk->has_begun)
-    {
-      walk->early_promotion = verb;
-      walk->early_node = (guint) node;
-      return TRUE;
-    }
-  quo_lab_walk_end_promotion (walk);
-  walk->early_promotion = NULL;
+  if (is_leader)
+    return add_promotion (walk, event, verb, (guint) node);
+
+  /* A promotion that takes effect before any other step only chooses the first leader. */
+  had_begun = walk->has_begun;
   walk->promotion = planner->steps->len;
-  return add_promotion (walk, event, verb, (guint) node);
+  if (!add_promotion (walk, event, verb, (guint) node))
+    return FALSE;
+  walk->has_begun = had_begun;
+  return TRUE;
 }
 
-/* In primary-backup, a candidate can defer to a node with a newer log. Any other winner comes
- * from a later election. */
+/* In primary-backup, a candidate can defer to a node with a newer log. After another fault, the
+ * winner comes from a later election. */
 static gboolean
-is_promoted (const QuoLabWalk *walk, guint node)
+has_deferred (const QuoLabWalk *walk)
 {
   const GArray *steps = walk->planner->steps;
 
-  if (g_array_index (steps, QuoLabStep, walk->promotion).node == (int) node)
-    return TRUE;
   for (guint i = walk->promotion + 1; i < steps->len; i++)
     if (g_array_index (steps, QuoLabStep, i).n_accesses == 0)
       return FALSE;
   return quo_planner_protocol_is (walk->planner, "primary-backup");
-}
-
-static void
-remark_on_winner (QuoLabWalk *walk, guint requested, guint winner)
-{
-  const char *const *nodes = walk->planner->plan.nodes;
-
-  if (requested != winner)
-    quo_planner_remark (walk->planner,
-                        _ ("The script promotes %s, but the simulation elects %s. The real run "
-                           "follows the simulation."),
-                        nodes[requested], nodes[winner]);
-}
-
-static void
-complete_promotion (QuoLabWalk *walk, guint winner)
-{
-  GArray *steps = walk->planner->steps;
-  QuoLabStep *step = &g_array_index (steps, QuoLabStep, walk->promotion);
-
-  remark_on_winner (walk, (guint) step->node, winner);
-  step->node = (int) winner;
-  if (step->node == walk->leader)
-    g_array_remove_index (steps, walk->promotion);
-  walk->promotion = 0;
 }
 
 static gboolean
@@ -144,12 +131,11 @@ add_failover (QuoLabWalk *walk, const QuoEvent *event)
   if (quo_planner_has_own_elections (walk->planner))
     {
       walk->may_differ = TRUE;
-      quo_planner_remark (walk->planner,
-                          _ ("The real servers hold their own elections, which can take longer "
-                             "than in the simulation and can choose another node."));
+      walk->real_leader = (int) event->node;
+      remark_on_elections (walk);
       return TRUE;
     }
-  if ((int) event->node == walk->leader)
+  if ((int) event->node == walk->real_leader)
     return TRUE;
   quo_planner_remark (walk->planner, _ ("The simulation fails over automatically. The real run "
                                         "promotes the same node with an explicit command."));
@@ -159,25 +145,27 @@ add_failover (QuoLabWalk *walk, const QuoEvent *event)
 static gboolean
 change_leader (QuoLabWalk *walk, const QuoEvent *event)
 {
-  const QuoJson *early = g_steal_pointer (&walk->early_promotion);
-  gboolean is_valid = TRUE;
+  QuoPlanner *planner = walk->planner;
+  gboolean is_first = walk->leader < 0 || !walk->has_begun;
+  gboolean is_scripted = walk->promotion != 0;
 
-  if (walk->promotion != 0 && !is_promoted (walk, event->node))
-    quo_lab_walk_end_promotion (walk);
-  if (early != NULL)
-    remark_on_winner (walk, walk->early_node, event->node);
-
-  if (walk->leader < 0 || !walk->has_begun)
-    walk->planner->plan.first_leader = event->node;
-  else if (walk->promotion != 0)
-    complete_promotion (walk, event->node);
-  else if (early == NULL)
-    is_valid = add_failover (walk, event);
-  else if ((int) event->node != walk->leader)
-    /* An operation began before the script's choice of the first leader took effect. */
-    is_valid = add_promotion (walk, event, early, event->node);
   walk->leader = (int) event->node;
-  return is_valid;
+  if (is_scripted && walk->leader != walk->real_leader)
+    {
+      gboolean is_failover = !is_first && !has_deferred (walk);
+
+      end_promotion (walk);
+      return !is_failover || add_failover (walk, event);
+    }
+  if (is_first)
+    {
+      planner->plan.first_leader = event->node;
+      walk->real_leader = walk->leader;
+      if (is_scripted)
+        g_array_remove_index (planner->steps, walk->promotion);
+    }
+  walk->promotion = 0;
+  return is_first || is_scripted || add_failover (walk, event);
 }
 
 /* Follows the role of the node at which @event occurs. */
@@ -201,5 +189,33 @@ quo_lab_walk_follow_role (QuoLabWalk *walk, const QuoEvent *event)
       if (walk->is_leading[event->node] && !change_leader (walk, event))
         return FALSE;
     }
+  return TRUE;
+}
+
+/* Whether the script's @nth action asks for a new leader. */
+gboolean
+quo_planner_is_promotion (const QuoPlanner *self, guint nth)
+{
+  static const char *const verbs[] = { "promote", "transfer", "fire", NULL };
+
+  return g_strv_contains (verbs, quo_json_get_text (quo_planner_action (self, nth), "do"));
+}
+
+/* Refuses a promotion that reached no running node, and so left no event in the trace. */
+gboolean
+quo_planner_check_promotions (QuoPlanner *self, QuoSim *sim)
+{
+  g_autoptr (GArray) misses = quo_sim_misses (sim);
+
+  quo_each (const QuoMiss, miss, misses)
+    if (miss->source == QUO_MISS_SCRIPT && quo_planner_is_promotion (self, miss->index)
+        && (miss->reason == QUO_MISS_NO_NODE || miss->reason == QUO_MISS_NODE_DOWN
+            || miss->reason == QUO_MISS_NODE_PAUSED))
+      {
+        const QuoJson *verb = quo_json_get (quo_planner_action (self, miss->index), "do");
+
+        return quo_planner_refuse (self, verb, _ ("“%s” cannot be performed, because %s"),
+                                   quo_json_text (verb), quo_miss_reason_text (miss->reason));
+      }
   return TRUE;
 }

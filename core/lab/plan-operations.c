@@ -29,16 +29,27 @@ locate (const QuoLabWalk *walk, const QuoEvent *call)
 
 /* Returns the node that the simulated client asked first. A service can hold a request back. */
 static guint
-get_asked_node (const QuoLabWalk *walk, const QuoEvent *call, const QuoClientConfig *client)
+get_asked_node (const QuoLabWalk *walk, const QuoEvent *call, gboolean *ret_is_cut)
 {
   guint32 next = call->index + 1;
-  QuoEvent send;
+  QuoEvent event;
+  guint node;
 
+  *ret_is_cut = FALSE;
   if (next >= quo_trace_length (walk->trace) || quo_trace_kind (walk->trace, next) != QUO_EVENT_SEND
       || quo_trace_cause (walk->trace, next) != call->index)
-    return client->home;
-  quo_trace_read (walk->trace, next, &send);
-  return send.to;
+    {
+      quo_planner_approximate (
+        walk->planner,
+        _ ("A service delays a request in the simulation, but real clients send it at once."));
+      return walk->planner->config->clients[call->node - walk->planner->plan.n_nodes].home;
+    }
+  quo_trace_read (walk->trace, next, &event);
+  node = event.to;
+  if (event.peer != QUO_NO_EVENT)
+    quo_trace_read (walk->trace, event.peer, &event);
+  *ret_is_cut = event.kind == QUO_EVENT_LOSE && event.what == QUO_LOSS_CUT;
+  return node;
 }
 
 /* Returns whether the client chose @node for its role, and not by its name. */
@@ -78,25 +89,20 @@ is_redirected (QuoPlanner *planner, const QuoEvent *call)
   return !quo_planner_option_is (planner, "read-only-backups", "true");
 }
 
+/* @node is the node that the simulated request reached. */
 static int
-choose_target (QuoLabWalk *walk, const QuoEvent *call, gboolean is_final)
+choose_target (QuoLabWalk *walk, const QuoEvent *call, guint node, gboolean is_final)
 {
   QuoPlanner *planner = walk->planner;
   const QuoClientConfig *client = &planner->config->clients[call->node - planner->plan.n_nodes];
-  guint node = get_asked_node (walk, call, client);
 
   if (quo_planner_protocol_is (planner, "two-phase-commit"))
     return QUO_LAB_AT_PRIMARY;
-  if (quo_lab_walk_is_cut (walk, call->node, node) || quo_lab_walk_is_cut (walk, node, call->node))
-    quo_planner_remark (planner,
-                        _ ("Real clients can reach every server. In the simulation, %s is cut off "
-                           "from %s when it sends a request."),
-                        planner->plan.clients[call->node - planner->plan.n_nodes].name,
-                        planner->plan.nodes[node]);
   if (!walk->is_leading[node] && !walk->is_down[node] && is_redirected (planner, call))
     {
-      quo_planner_remark (planner, _ ("If a simulated backup forwards or redirects a request, the "
-                                      "real client sends that request directly to the primary."));
+      quo_planner_approximate (planner,
+                               _ ("If a simulated backup forwards or redirects a request, the "
+                                  "real client sends that request directly to the primary."));
       return QUO_LAB_AT_PRIMARY;
     }
   if (is_final || !is_chosen_by_role (walk, call, client, node))
@@ -104,7 +110,7 @@ choose_target (QuoLabWalk *walk, const QuoEvent *call, gboolean is_final)
   if ((int) node == walk->leader)
     return QUO_LAB_AT_PRIMARY;
   /* Backups can differ in latency and faults, so the simulation's choice stands while it can. */
-  return walk->may_differ ? QUO_LAB_AT_BACKUP : (int) node;
+  return walk->may_differ || (int) node == walk->real_leader ? QUO_LAB_AT_BACKUP : (int) node;
 }
 
 static gboolean
@@ -174,6 +180,8 @@ quo_lab_walk_add_operation (QuoLabWalk *walk, const QuoEvent *call)
 {
   QuoPlanner *planner = walk->planner;
   gboolean is_final = walk->has_settled && call->cause == QUO_NO_EVENT;
+  gboolean is_cut;
+  guint node = get_asked_node (walk, call, &is_cut);
   QuoLabStep step = {
     .kind = QUO_LAB_TRANSACTION,
     .at = call->time,
@@ -181,7 +189,7 @@ quo_lab_walk_add_operation (QuoLabWalk *walk, const QuoEvent *call)
     = call->peer != QUO_NO_EVENT ? quo_trace_time (walk->trace, call->peer) : planner->plan.until,
     .is_scripted = is_final || call->cause != QUO_NO_EVENT,
     .client = call->node - planner->plan.n_nodes,
-    .node = choose_target (walk, call, is_final),
+    .node = is_cut ? (int) node : choose_target (walk, call, node, is_final),
     .action = quo_op_names[call->what],
   };
 
@@ -189,6 +197,12 @@ quo_lab_walk_add_operation (QuoLabWalk *walk, const QuoEvent *call)
     return quo_planner_refuse (planner, locate (walk, call),
                                _ ("a real run can have at most %u operations"),
                                QUO_LAB_OPERATIONS_MAX);
+  for (guint i = 0; i < planner->plan.n_nodes; i++)
+    if (quo_lab_walk_is_cut (walk, call->node, i) || (is_cut && i == node))
+      step.unreachable |= 1u << i;
+  if (walk->promotion != 0)
+    quo_planner_approximate (planner, _ ("An operation begins during a simulated promotion, but "
+                                         "the real run completes the promotion first."));
   if (call->what == QUO_OP_READ)
     step.kind = QUO_LAB_READ;
   else if (call->what == QUO_OP_WRITE
@@ -199,4 +213,39 @@ quo_lab_walk_add_operation (QuoLabWalk *walk, const QuoEvent *call)
   g_array_append_val (planner->steps, step);
   walk->has_begun = TRUE;
   return TRUE;
+}
+
+/* Reports a retry. A redirect is not one. Neither is a read that a session repeats at a lagging
+ * node, because a real server makes that read wait. */
+void
+quo_lab_walk_follow_request (QuoLabWalk *walk, const QuoEvent *send)
+{
+  QuoPlanner *planner = walk->planner;
+  guint client = send->node - planner->plan.n_nodes;
+  QuoEvent cause;
+
+  if (send->node < planner->plan.n_nodes || planner->config->clients[client].n_tries_max == 1)
+    return;
+  quo_trace_read (walk->trace, send->cause, &cause);
+  if (cause.kind == QUO_EVENT_TIMEOUT
+      || (cause.kind == QUO_EVENT_DELIVER && cause.values[0] == QUO_STATUS_BUSY))
+    quo_planner_differ (planner,
+                        _ ("A client retries an operation in the simulation, but real clients do "
+                           "not retry. Set “tries” to 1 to compare the runs."));
+}
+
+/* Reports a response that a cut link drops. If the link is cut in both directions, the cut began
+ * while the request was in progress. */
+void
+quo_lab_walk_follow_loss (QuoLabWalk *walk, const QuoEvent *loss)
+{
+  QuoLabPlan *plan = &walk->planner->plan;
+
+  if (loss->node >= plan->n_nodes && loss->what == QUO_LOSS_CUT)
+    quo_planner_add_remark (walk->planner,
+                            quo_lab_walk_is_cut (walk, loss->node, loss->to) ? plan->approximations
+                                                                             : plan->differences,
+                            _ ("A cut link drops a response from %s to %s in the simulation, but "
+                               "the real client receives it."),
+                            plan->nodes[loss->to], plan->clients[loss->node - plan->n_nodes].name);
 }

@@ -22,10 +22,9 @@ describe (QuoPlanner *self, const char *setting)
 static void
 report (QuoPlanner *self, const char *option, const char *found, const char *real, const char *fit)
 {
-  self->plan.is_modelled = FALSE;
   /* Translators: as in “The simulation does not model “w: 1”: “replication” is “majority”, but
    * the equivalent is “asynchronous”.” */
-  quo_planner_remark (self,
+  quo_planner_differ (self,
                       _ ("The simulation does not model “%s”: “%s” is “%s”, but the equivalent is "
                          "“%s”."),
                       real, option, found, fit);
@@ -42,15 +41,13 @@ expect (QuoPlanner *self, const char *option, const char *fit, const char *real)
 static void
 report_unmodelled (QuoPlanner *self, const char *real)
 {
-  self->plan.is_modelled = FALSE;
-  quo_planner_remark (self, _ ("The simulator cannot model “%s”."), real);
+  quo_planner_differ (self, _ ("The simulator cannot model “%s”."), real);
 }
 
 static void
 report_simulation_only (QuoPlanner *self, const char *name)
 {
-  self->plan.is_modelled = FALSE;
-  quo_planner_remark (self, _ ("The simulation uses “%s”, which the real run does not reproduce."),
+  quo_planner_differ (self, _ ("The simulation uses “%s”, which the real run does not reproduce."),
                       name);
 }
 
@@ -205,11 +202,13 @@ compare_transactions (QuoPlanner *self)
       report_simulation_only (self, options[i]);
   if (quo_planner_has_step (self, QUO_LAB_LINKS) || quo_planner_has_step (self, QUO_LAB_CRASH)
       || quo_planner_has_step (self, QUO_LAB_PAUSE))
-    {
-      self->plan.is_modelled = FALSE;
-      quo_planner_remark (self, _ ("Two-phase commit models PostgreSQL's isolation levels, but not "
-                                   "its behaviour under faults."));
-    }
+    quo_planner_differ (self, _ ("Two-phase commit models PostgreSQL's isolation levels, but not "
+                                 "its behaviour under faults."));
+  /* Serializability excludes the anomalies under every interleaving. */
+  if (!g_str_equal (level, "serializable"))
+    quo_planner_approximate (
+      self,
+      _ ("Real transactions take less time than simulated ones, and can interleave differently."));
 }
 
 /* Only PostgreSQL with synchronous_commit off keeps acknowledged writes in its own memory. */
@@ -241,7 +240,7 @@ compare_sessions (QuoPlanner *self)
       report_simulation_only (self, "floor");
 }
 
-/* Clears is_modelled, with a remark for each difference. */
+/* Reports each difference between the protocol's options and the settings. */
 void
 quo_planner_compare_options (QuoPlanner *self)
 {
@@ -260,8 +259,5 @@ quo_planner_compare_options (QuoPlanner *self)
   compare_durability (self);
   compare_sessions (self);
   if (self->config->initial->len > 0)
-    {
-      self->plan.is_modelled = FALSE;
-      quo_planner_remark (self, _ ("Real servers start empty, so the real run ignores “initial”."));
-    }
+    quo_planner_differ (self, _ ("Real servers start empty, so the real run ignores “initial”."));
 }

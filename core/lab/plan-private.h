@@ -21,7 +21,6 @@ typedef struct
   const QuoJson *root;
   QuoSimConfig *config;
   GError **error;
-  gboolean has_retried; /* a simulated client has retried an operation */
 } QuoPlanner;
 
 typedef struct
@@ -49,20 +48,27 @@ typedef struct
   gboolean is_paused[QUO_LAB_NODES_MAX];
   gboolean is_leading[QUO_LAB_NODES_MAX]; /* also TRUE for a deposed leader */
   int leader;                             /* the node that was elected last, or -1 */
-  /* The "do" of a pending promotion that came before any operation or fault, or NULL. */
-  const QuoJson *early_promotion;
-  guint early_node;     /* the node that it promotes */
-  guint promotion;      /* the index of a PROMOTE step that has not taken effect yet, or 0 */
-  gboolean may_differ;  /* the real servers may have elected another leader */
-  gboolean has_begun;   /* the plan has an operation or a fault */
-  gboolean has_settled; /* the plan has its SETTLE step */
+  int real_leader;          /* the node that the plan promoted last, or else the leader */
+  guint promotion;          /* the index of a PROMOTE step that has not taken effect yet, or 0 */
+  gboolean may_differ;      /* the real servers may have elected another leader */
+  gboolean has_lost_leader; /* a fault has separated the leader from the majority */
+  gboolean has_begun;       /* the plan has an operation or a fault */
+  gboolean has_settled;     /* the plan has its SETTLE step */
 } QuoLabWalk;
+
+/* Each of these adds a remark. The last two also add it to the plan's list of that name. */
+#define quo_planner_remark(self, ...) quo_planner_add_remark (self, NULL, __VA_ARGS__)
+#define quo_planner_differ(self, ...) \
+  quo_planner_add_remark (self, (self)->plan.differences, __VA_ARGS__)
+#define quo_planner_approximate(self, ...) \
+  quo_planner_add_remark (self, (self)->plan.approximations, __VA_ARGS__)
 
 /* planner.c */
 const char *quo_planner_intern (QuoPlanner *self, const char *text);
 gboolean quo_planner_refuse (QuoPlanner *self, const QuoJson *value, const char *format, ...)
   G_GNUC_PRINTF (3, 4);
-void quo_planner_remark (QuoPlanner *self, const char *format, ...) G_GNUC_PRINTF (2, 3);
+void quo_planner_add_remark (QuoPlanner *self, GString *list, const char *format, ...)
+  G_GNUC_PRINTF (3, 4);
 const QuoJson *quo_planner_find (const QuoPlanner *self, const char *key, const char *member);
 const QuoJson *quo_planner_action (const QuoPlanner *self, guint nth);
 const char *quo_planner_option (QuoPlanner *self, const char *id);
@@ -83,15 +89,20 @@ gboolean quo_planner_add_steps (QuoPlanner *self, QuoTrace *trace);
 /* plan-walk.c */
 const QuoAction *quo_lab_walk_action (const QuoLabWalk *self, guint32 event);
 gboolean quo_lab_walk_is_cut (const QuoLabWalk *self, guint from, guint to);
+gboolean quo_lab_walk_reaches_majority (const QuoLabWalk *self, guint node);
 gboolean quo_lab_walk_add_fault (QuoLabWalk *self, const QuoEvent *event, QuoLabStep step);
 
 /* plan-operations.c */
 gboolean quo_lab_walk_add_operation (QuoLabWalk *walk, const QuoEvent *call);
+void quo_lab_walk_follow_request (QuoLabWalk *walk, const QuoEvent *send);
+void quo_lab_walk_follow_loss (QuoLabWalk *walk, const QuoEvent *loss);
 
 /* plan-leaders.c */
 gboolean quo_lab_walk_request_promotion (QuoLabWalk *walk, const QuoEvent *event);
 gboolean quo_lab_walk_follow_role (QuoLabWalk *walk, const QuoEvent *event);
-void quo_lab_walk_end_promotion (QuoLabWalk *walk);
+void quo_lab_walk_end_leaders (QuoLabWalk *walk);
+gboolean quo_planner_is_promotion (const QuoPlanner *self, guint nth);
+gboolean quo_planner_check_promotions (QuoPlanner *self, QuoSim *sim);
 
 /* plan-latency.c */
 void quo_lab_links_init (QuoLabLinks *self, const QuoSimConfig *config);

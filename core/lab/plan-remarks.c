@@ -34,7 +34,7 @@ remark_on_clients (QuoPlanner *self)
   static const char *const keys[] = { "retry", "staying", "hedge", "fallback", "service", NULL };
   const QuoJson *clients = quo_json_get (self->root, "clients");
   g_autoptr (GString) ignored = g_string_new (NULL);
-  gboolean has_retries = self->has_retried;
+  gboolean has_retries = FALSE;
 
   for (guint i = 0; i < quo_json_length (clients); i++)
     {
@@ -106,15 +106,13 @@ remark_on_network (QuoPlanner *self)
                     &has_client_latency);
 
   if (has_client_latency)
-    quo_planner_remark (self, _ ("Real clients reach every server without added latency."));
+    quo_planner_approximate (self, _ ("Real clients reach every server without added latency."));
   if (ignored->len > 0)
-    quo_planner_remark (self, _ ("The real network ignores these keys: %s."), ignored->str);
+    quo_planner_approximate (self, _ ("The real network ignores these keys: %s."), ignored->str);
   if (self->config->network.neighbours != NULL)
-    quo_planner_remark (self, _ ("Every real server can connect to every other server, whatever "
-                                 "the “topology”."));
-  if (quo_planner_has_step (self, QUO_LAB_LINKS))
-    quo_planner_remark (self, _ ("A cut link holds its data and delivers it after the link is "
-                                 "restored. In the simulation, those messages are lost."));
+    quo_planner_approximate (self,
+                             _ ("Every real server can connect to every other server, whatever "
+                                "the “topology”."));
 }
 
 static void
@@ -135,16 +133,31 @@ remark_on_servers (QuoPlanner *self)
                                       "coordinator",
                                       "flush-interval",
                                       NULL };
+  /* These options affect only elections and retries, which have their own remarks. */
+  static const char *const covered[] = { "fail-over-majority",
+                                         "fail-over-timeout",
+                                         "election-timeout",
+                                         "pre-vote",
+                                         "check-quorum",
+                                         "sessions",
+                                         NULL };
   const QuoJson *options = quo_json_get (self->root, "options");
   g_autoptr (GString) ignored = g_string_new (NULL);
 
   append_present (ignored, self->root, keys);
+
+  gboolean affects_timing = ignored->len > 0;
+
   for (guint i = 0; i < quo_json_length (options); i++)
     if (!g_strv_contains (used, quo_json_key (options, i)))
-      append_name (ignored, quo_json_key (options, i));
+      {
+        append_name (ignored, quo_json_key (options, i));
+        affects_timing |= !g_strv_contains (covered, quo_json_key (options, i));
+      }
   if (ignored->len > 0)
-    quo_planner_remark (self, _ ("These keys and options affect only the simulation: %s."),
-                        ignored->str);
+    quo_planner_add_remark (self, affects_timing ? self->plan.approximations : NULL,
+                            _ ("These keys and options affect only the simulation: %s."),
+                            ignored->str);
   if (quo_planner_has_step (self, QUO_LAB_RESTART))
     quo_planner_remark (self, _ ("A crash kills the server's processes. Unlike a power failure, it "
                                  "does not discard the operating system's page cache."));
@@ -153,12 +166,15 @@ remark_on_servers (QuoPlanner *self)
                                  "executes every operation on the primary."));
 }
 
-/* An operation whose selector matches no node is still sent, and so is a fault at the very end. */
+/* An operation whose selector matches no node is still sent. The real run also performs a fault at
+ * the very end, and a promotion that the simulated node rejects. */
 static gboolean
 is_omitted (const QuoPlanner *self, const QuoMiss *miss)
 {
   if (miss->source != QUO_MISS_SCRIPT || miss->reason == QUO_MISS_AT_END)
     return FALSE;
+  if (quo_planner_is_promotion (self, miss->index))
+    return miss->reason == QUO_MISS_NOT_REACHED;
   return miss->reason != QUO_MISS_NO_NODE
          || !g_strv_contains (quo_op_names,
                               quo_json_get_text (quo_planner_action (self, miss->index), "do"));

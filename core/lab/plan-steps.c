@@ -51,6 +51,10 @@ add_links (QuoLabWalk *walk, const QuoEvent *event)
   step.cut = get_cut_links (walk);
   if (step.cut == before)
     return TRUE;
+  if ((before & ~step.cut) != 0)
+    quo_planner_approximate (walk->planner,
+                             _ ("A cut link holds its data and delivers it after the link is "
+                                "restored. In the simulation, those messages are lost."));
   /* The trace has one event for each direction of a link. */
   if (last->kind == QUO_LAB_LINKS && last->at == event->time
       && g_str_equal (last->action, step.action))
@@ -107,15 +111,6 @@ settle_if_due (QuoLabWalk *walk, QuoTime now)
   walk->has_settled = TRUE;
 }
 
-/* A request that follows a timeout is a retry. */
-static void
-note_request (QuoLabWalk *walk, const QuoEvent *send)
-{
-  if (send->node >= walk->planner->plan.n_nodes && send->cause != QUO_NO_EVENT
-      && quo_trace_kind (walk->trace, send->cause) == QUO_EVENT_TIMEOUT)
-    walk->planner->has_retried = TRUE;
-}
-
 static gboolean
 add_event (QuoLabWalk *walk, const QuoEvent *event)
 {
@@ -139,12 +134,18 @@ add_event (QuoLabWalk *walk, const QuoEvent *event)
     case QUO_EVENT_TIMEOUT:
       return quo_lab_walk_request_promotion (walk, event);
     case QUO_EVENT_SEND:
-      note_request (walk, event);
+      quo_lab_walk_follow_request (walk, event);
+      return TRUE;
+    case QUO_EVENT_LOSE:
+      quo_lab_walk_follow_loss (walk, event);
       return TRUE;
     case QUO_EVENT_FALLBACK:
-      quo_planner_remark (walk->planner, _ ("A hedged read or a fallback answers a request in the "
+      quo_planner_differ (walk->planner, _ ("A hedged read or a fallback answers a request in the "
                                             "simulation, but real clients use neither."));
-      walk->planner->plan.is_modelled = FALSE;
+      return TRUE;
+    case QUO_EVENT_BREAKER:
+      quo_planner_differ (walk->planner, _ ("A circuit breaker opens in the simulation, but real "
+                                            "clients have none."));
       return TRUE;
     default:
       return TRUE;
@@ -155,7 +156,8 @@ gboolean
 quo_planner_add_steps (QuoPlanner *self, QuoTrace *trace)
 {
   g_autoptr (GHashTable) actions = g_hash_table_new (NULL, NULL);
-  QuoLabWalk walk = { .planner = self, .trace = trace, .actions = actions, .leader = -1 };
+  QuoLabWalk walk
+    = { .planner = self, .trace = trace, .actions = actions, .leader = -1, .real_leader = -1 };
 
   quo_each (QuoAction, action, self->config->actions)
     g_hash_table_insert (actions, GUINT_TO_POINTER (action->script_index), action);
@@ -173,6 +175,6 @@ quo_planner_add_steps (QuoPlanner *self, QuoTrace *trace)
       if (!add_event (&walk, &event) || !quo_lab_walk_follow_role (&walk, &event))
         return FALSE;
     }
-  quo_lab_walk_end_promotion (&walk);
+  quo_lab_walk_end_leaders (&walk);
   return TRUE;
 }

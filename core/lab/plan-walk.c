@@ -26,6 +26,23 @@ quo_lab_walk_is_cut (const QuoLabWalk *self, guint from, guint to)
 }
 
 static gboolean
+is_reachable (const QuoLabWalk *self, guint from, guint to)
+{
+  return !self->is_down[to] && !self->is_paused[to] && !quo_lab_walk_is_cut (self, from, to)
+         && !quo_lab_walk_is_cut (self, to, from);
+}
+
+gboolean
+quo_lab_walk_reaches_majority (const QuoLabWalk *self, guint node)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < self->planner->plan.n_nodes; i++)
+    n += is_reachable (self, node, i) ? 1 : 0;
+  return is_reachable (self, node, node) && n > self->planner->plan.n_nodes / 2;
+}
+
+static gboolean
 is_disruptive (const QuoLabStep *step)
 {
   return step->kind == QUO_LAB_CRASH || step->kind == QUO_LAB_PAUSE
@@ -46,11 +63,12 @@ quo_lab_walk_add_fault (QuoLabWalk *self, const QuoEvent *event, QuoLabStep step
                                               : quo_json_get (planner->root, "chaos"),
                                _ ("a real run can have at most %u faults and recoveries"),
                                QUO_LAB_FAULTS_MAX);
-  if (is_disruptive (&step))
-    self->early_promotion = NULL;
+  if (self->leader >= 0 && !quo_lab_walk_reaches_majority (self, (guint) self->leader))
+    self->has_lost_leader = TRUE;
   if (is_disruptive (&step) && self->may_differ)
-    quo_planner_remark (planner, _ ("A fault after an election affects the same nodes as in the "
-                                    "simulation, whichever node the real servers have elected."));
+    quo_planner_approximate (planner,
+                             _ ("A fault after an election affects the same nodes as in the "
+                                "simulation, whichever node the real servers have elected."));
   step.at = step.ended_at = event->time;
   step.is_scripted = TRUE;
   g_array_append_val (planner->steps, step);

@@ -25,7 +25,8 @@ planner_new (QuoScenario *scenario, GError **error)
   self->plan.n_nodes = quo_scenario_n_nodes (scenario);
   self->plan.until = quo_run_planned_end (scenario);
   self->plan.remarks = g_ptr_array_new_with_free_func (g_free);
-  self->plan.is_modelled = TRUE;
+  self->plan.differences = g_string_new (NULL);
+  self->plan.approximations = g_string_new (NULL);
   self->steps = g_array_new (FALSE, TRUE, sizeof (QuoLabStep));
   self->keys = g_ptr_array_new ();
   self->accesses = g_ptr_array_new_with_free_func (g_free);
@@ -89,6 +90,9 @@ simulate (QuoPlanner *self)
     return quo_planner_refuse (self, quo_json_get (self->root, "script"),
                                _ ("an experiment needs at least one client operation"));
 
+  if (!quo_planner_check_promotions (self, sim))
+    return FALSE;
+
   self->plan.until = find_end (self);
   quo_planner_compare_options (self);
   quo_planner_add_remarks (self, sim);
@@ -151,6 +155,8 @@ quo_lab_plan_free (QuoLabPlan *self)
   g_free (self->nodes);
   g_free ((QuoLabClient *) self->clients);
   g_ptr_array_unref (self->remarks);
+  g_string_free (self->differences, TRUE);
+  g_string_free (self->approximations, TRUE);
   g_array_unref (planner->steps);
   g_ptr_array_unref (planner->keys);
   g_ptr_array_unref (planner->accesses);

@@ -62,6 +62,7 @@ typedef struct
   const char *action; /* the script's word: "partition", "isolate", "cut", "heal", ... */
   guint32 cut;        /* LINKS: every directed link that is cut afterwards; see QUO_LAB_LINK() */
   QuoTime latency[QUO_LAB_NODES_MAX][QUO_LAB_NODES_MAX]; /* LATENCY: one way, [from][to] */
+  guint32 unreachable; /* one bit for each node that the request of an operation cannot reach */
 } QuoLabStep;
 
 typedef struct
@@ -86,9 +87,10 @@ typedef struct
   const QuoLabStep *steps; /* sorted by time; the first is LATENCY at 0 */
   QuoTime until;
   GPtrArray *remarks; /* sentences that say what is approximated or ignored */
-  /* FALSE if the protocol's options do not model the settings, so that the simulation predicts
-   * nothing about the real run. A remark gives the reason. */
-  gboolean is_modelled;
+  /* The remarks that make the simulation a different experiment, which predicts nothing. */
+  GString *differences;
+  /* The remarks on timing that can explain a result other than the predicted one. */
+  GString *approximations;
 } QuoLabPlan;
 
 QuoLabPlan *quo_lab_plan_new (QuoScenario *scenario, GError **error);

@@ -11,5 +11,6 @@ G_BEGIN_DECLS
 GPtrArray *quo_lab_responses_new (QuoHistory *real, QuoTrace *trace, QuoHistory *simulated);
 QuoTime quo_lab_find_delay (QuoHistory *real, QuoHistory *simulated);
 char *quo_lab_find_shortfall (QuoHistory *real, QuoHistory *simulated);
+char *quo_lab_describe_failures (QuoHistory *const *histories, guint n_histories);
 
 G_END_DECLS

@@ -268,3 +268,35 @@ quo_lab_find_shortfall (QuoHistory *real, QuoHistory *simulated)
 
   return NULL;
 }
+
+/* Returns a sentence if most operations of one kind did not succeed, and otherwise NULL. */
+char *
+quo_lab_describe_failures (QuoHistory *const *histories, guint n_histories)
+{
+  static const guint8 kinds[]
+    = { QUO_OPERATION_WRITE, QUO_OPERATION_TRANSACTION, QUO_OPERATION_READ };
+
+  for (guint k = 0; k < G_N_ELEMENTS (kinds); k++)
+    {
+      guint n = 0;
+      guint n_served = 0;
+
+      for (guint h = 0; h < n_histories; h++)
+        {
+          const QuoOperations *o = quo_history_operations (histories[h]);
+
+          n_served += count_served (histories[h], kinds[k]);
+          for (guint32 i = 0; i < o->n; i++)
+            n += o->kind[i] == kinds[k];
+        }
+      if (2 * n_served >= n)
+        continue;
+      if (kinds[k] == QUO_OPERATION_WRITE)
+        return g_strdup_printf (_ ("Most writes did not succeed (%u of %u)"), n - n_served, n);
+      if (kinds[k] == QUO_OPERATION_READ)
+        return g_strdup_printf (_ ("Most reads did not succeed (%u of %u)"), n - n_served, n);
+      return g_strdup_printf (_ ("Most transactions did not succeed (%u of %u)"), n - n_served, n);
+    }
+
+  return NULL;
+}

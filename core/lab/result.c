@@ -61,6 +61,17 @@ list_alerts (QuoRun *run, QuoTime threshold, Losses *losses)
   return sentences;
 }
 
+/* Returns a sentence if a write was lost, and otherwise NULL. */
+static char *
+describe_loss (const Losses *losses, const QuoVerdict *verdict)
+{
+  if (losses->first == NULL || verdict->kind != QUO_VERDICT_HOLDS)
+    return g_strdup (losses->first);
+
+  return g_strdup (_ ("The state of the servers shows that an acknowledged write was lost. The "
+                      "history is still linearizable, because no read observed the loss."));
+}
+
 /* Returns why the run is no evidence against the anomaly, or NULL if it is. */
 static char *
 find_doubt (const QuoLabResult *self,
@@ -132,7 +143,7 @@ quo_lab_result_new (QuoRun *run,
   self->responses = quo_lab_responses_new (history, quo_run_trace (run), simulated);
   count_outcomes (self, history);
   self->detail = experiment->anomaly == QUO_LAB_LOST_WRITE
-                   ? g_strdup (losses.first)
+                   ? describe_loss (&losses, self->verdict)
                    : quo_lab_describe_anomaly (history, self->verdict, experiment->anomaly);
   if (self->detail != NULL)
     self->finding = QUO_LAB_SEEN;
@@ -141,8 +152,10 @@ quo_lab_result_new (QuoRun *run,
       char *doubt = find_doubt (self, &losses, is_interrupted, simulated, experiment);
 
       self->finding = doubt != NULL ? QUO_LAB_INCONCLUSIVE : QUO_LAB_NOT_SEEN;
-      self->detail = doubt != NULL ? doubt : g_strdup ("");
+      self->detail = doubt != NULL ? doubt : quo_lab_describe_failures (&history, 1);
     }
+  if (self->detail == NULL)
+    self->detail = g_strdup ("");
   self->title = g_strdup (self->finding == QUO_LAB_INCONCLUSIVE
                             ? _ ("Inconclusive")
                             : _ (titles[experiment->anomaly][self->finding]));

@@ -67,26 +67,41 @@ add_run (QuoLabSummary *self, QuoRun *run, const QuoLabExperiment *experiment)
 }
 
 static void
-remark_on_delay (QuoLabSummary *self)
+add_approximation (QuoLabSummary *self, GString *approximations, const char *sentence)
+{
+  g_ptr_array_add (self->remarks, g_strdup (sentence));
+  g_string_append_printf (approximations, "%s%s", approximations->len > 0 ? " " : "", sentence);
+}
+
+static void
+remark_on_schedule (QuoLabSummary *self, GString *approximations)
 {
   QuoHistory *simulated = quo_run_history (self->simulation->run);
   QuoTime delay = 0;
+  gboolean has_skipped = FALSE;
 
   quo_each_pointer (const QuoLabResult, result, self->runs)
     {
-      QuoTime own = quo_lab_find_delay (quo_run_history (result->run), simulated);
+      QuoHistory *real = quo_run_history (result->run);
+      QuoTime own = quo_lab_find_delay (real, simulated);
 
       delay = MAX (delay, own);
+      has_skipped |= result->finding != QUO_LAB_INCONCLUSIVE
+                     && quo_history_operations (real)->n < quo_history_operations (simulated)->n;
     }
+  if (has_skipped)
+    add_approximation (self, approximations,
+                       _ ("A real run performed fewer operations than the simulation."));
   if (delay <= DELAY_MAX)
     return;
 
   g_autofree char *text = quo_time_format_short (delay, 3);
+  g_autofree char *sentence
+    = g_strdup_printf (_ ("Operations began up to %s later than in the simulation, "
+                          "because each step waits for the steps before it."),
+                       text);
 
-  g_ptr_array_add (self->remarks,
-                   g_strdup_printf (_ ("Operations began up to %s later than in the simulation, "
-                                       "because each step waits for the steps before it."),
-                                    text));
+  add_approximation (self, approximations, sentence);
 }
 
 static const char *
@@ -131,37 +146,64 @@ make_headline (const QuoLabSummary *self)
                           text, n_other);
 }
 
-/* A predicted anomaly is confirmed by one run, because real runs differ in their timing. */
+/* Runs in which most operations failed are weak evidence that the anomaly does not occur. */
 static void
-compare (QuoLabSummary *self, const QuoLabPlan *plan, QuoLabAnomaly anomaly)
+warn_of_failures (QuoLabSummary *self)
+{
+  g_autoptr (GPtrArray) histories = g_ptr_array_new ();
+
+  quo_each_pointer (const QuoLabResult, result, self->runs)
+    if (result->finding == QUO_LAB_NOT_SEEN)
+      g_ptr_array_add (histories, quo_run_history (result->run));
+
+  g_autofree char *warning
+    = quo_lab_describe_failures ((QuoHistory **) histories->pdata, histories->len);
+
+  if (warning != NULL && self->counts[QUO_LAB_SEEN] == 0)
+    {
+      g_autofree char *headline = self->headline;
+
+      self->headline = g_strdup_printf ("%s. %s", headline, warning);
+    }
+}
+
+/* Sets the agreement, and returns the sentences that state it. A predicted anomaly is confirmed by
+ * one run, because real runs differ in their timing. */
+static char *
+compare (QuoLabSummary *self,
+         QuoLabAnomaly anomaly,
+         const char *differences,
+         const char *approximations)
 {
   QuoLabFinding predicted = self->simulation->finding;
-  guint n = self->runs->len - self->counts[QUO_LAB_INCONCLUSIVE];
-  const char *comparison;
 
   self->agreement = QUO_LAB_NOT_COMPARABLE;
-  if (!plan->is_modelled || predicted == QUO_LAB_INCONCLUSIVE)
-    {
-      self->prediction = g_strdup (
-        plan->is_modelled ? _ ("The simulation is inconclusive, so it makes no prediction.")
-                          : _ ("The simulation does not model these settings, so it makes no "
-                               "prediction."));
-      return;
-    }
+  if (*differences != '\0')
+    return g_strdup_printf (
+      _ ("There is no prediction, because the simulation differs from the real run. %s"),
+      differences);
+  if (predicted == QUO_LAB_INCONCLUSIVE)
+    return g_strdup_printf (
+      _ ("There is no prediction, because the simulation is inconclusive. %s."),
+      self->simulation->detail);
 
-  if (n == 0)
-    comparison = _ ("No real run can be compared with it.");
-  else if ((self->counts[QUO_LAB_SEEN] > 0) == (predicted == QUO_LAB_SEEN))
+  const char *prediction = _ (predictions[anomaly][predicted]);
+
+  if (self->counts[QUO_LAB_INCONCLUSIVE] == self->runs->len)
+    return g_strjoin (" ", prediction, _ ("No real run can be compared with it."), NULL);
+  if ((self->counts[QUO_LAB_SEEN] > 0) == (predicted == QUO_LAB_SEEN))
     {
       self->agreement = QUO_LAB_AGREES;
-      comparison = _ ("The real result agrees.");
+      return g_strjoin (" ", prediction, _ ("The real result agrees."), NULL);
     }
-  else
-    {
-      self->agreement = QUO_LAB_DISAGREES;
-      comparison = _ ("The real result disagrees.");
-    }
-  self->prediction = g_strdup_printf ("%s %s", _ (predictions[anomaly][predicted]), comparison);
+  if (*approximations != '\0')
+    return g_strjoin (
+      " ", prediction,
+      _ ("The real result differs, but the following approximations may be the cause."),
+      approximations, NULL);
+  self->agreement = QUO_LAB_DISAGREES;
+
+  return g_strjoin (" ", prediction, _ ("The real result disagrees."), NULL);
 }
 
 static void
@@ -244,9 +286,14 @@ quo_lab_summary_new (const char *name, GBytes *recording, GError **error)
         return NULL;
       add_run (self, run, &experiment);
     }
-  remark_on_delay (self);
+
+  g_autoptr (GString) approximations = g_string_new (plan->approximations->str);
+
+  remark_on_schedule (self, approximations);
   self->headline = make_headline (self);
-  compare (self, plan, experiment.anomaly);
+  warn_of_failures (self);
+  self->prediction
+    = compare (self, experiment.anomaly, plan->differences->str, approximations->str);
 
   return g_steal_pointer (&self);
 }

@@ -22,7 +22,7 @@ typedef enum
 {
   QUO_LAB_AGREES,
   QUO_LAB_DISAGREES,
-  QUO_LAB_NOT_COMPARABLE /* the simulation or every real run is inconclusive */
+  QUO_LAB_NOT_COMPARABLE /* there is no prediction or no result, or the runs were not alike */
 } QuoLabAgreement;
 
 /* One operation of the script. */
@@ -43,7 +43,7 @@ typedef struct
   QuoLabFinding finding;
   QuoVerdict *verdict;  /* on the experiment's model */
   char *title;          /* "Stale read seen", "Stale read not seen" or "Inconclusive" */
-  char *detail;         /* the violation, or why the run is inconclusive; may be empty */
+  char *detail;         /* the violation, a warning, or why the run is inconclusive; may be empty */
   GPtrArray *alerts;    /* sentences from the monitor */
   GPtrArray *responses; /* QuoLabResponse; empty for a long script and for the simulation */
   guint n_ok;

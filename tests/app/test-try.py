@@ -122,6 +122,42 @@ def unmodelled_setting_gives_no_prediction():
                                    '{"synchronous_standby_names":"all"}']).json
     same((report['agreement'], report['settings']['synchronous_standby_names']),
          ('not-comparable', 'all'))
+    contains(report['prediction'], 'no prediction', '“synchronous_standby_names: all”')
+
+
+def missing_prediction_has_its_true_reason():
+    lagging = [*STANDBY['script'], {'at': '12ms', 'do': 'promote', 'node': 'B'}]
+    accepted = {**STANDBY['options'], 'fail-over-loss': 'accepted', 'fail-over-majority': True}
+    for changes, reason in (
+            ({'script': lagging, 'options': accepted}, 'The real run promotes B'),
+            ({'script': STANDBY['script'][:1]}, 'inconclusive. No read of a key succeeded')):
+        report = attempt(FRESH, scenario={**STANDBY, **changes}, words=['-fjson']).json
+        same(report['agreement'], 'not-comparable')
+        contains(report['prediction'], 'There is no prediction', reason)
+        assert 'model' not in report['prediction'], report['prediction']
+
+
+def approximation_is_not_reported_as_a_disagreement():
+    # The simulated read travels for so long that it finds the write.
+    distant = {**STANDBY, 'clients': [{'id': 'alice', 'at': 'A'}, {'id': 'bob', 'read-from': 'B'}]}
+    report = attempt(STALE, scenario=distant, words=['-fjson']).json
+    same((report['simulation']['result'], report['agreement']), ('not-seen', 'not-comparable'))
+    contains(report['prediction'], 'The real result differs', 'without added latency')
+    same(attempt(FRESH, scenario=distant, words=['-fjson']).json['agreement'], 'agrees')
+    skipped = attempt(STALE[:4], words=['-fjson'], scenario={**STANDBY, 'network': {}}).json
+    contains(skipped['prediction'], 'The real result differs', 'fewer operations')
+
+
+def conclusion_warns_if_most_operations_failed():
+    run = FRESH + write(600, '2', 'fail')
+    assert 'Most' not in attempt(run, status=3).out
+    report = attempt(run + write(700, '3', 'info'), words=['-fjson'], status=3).json
+    warning = 'Most writes did not succeed (2 of 3)'
+    same((report['conclusion'], report['runs'][0]['message']),
+         (f'Stale read not seen in 1 run on PostgreSQL 15.18. {warning}', warning))
+    reads = [line for i in range(3) for line in read(600 + 10 * i, FAILS)]
+    contains(attempt(FRESH + reads, FRESH + reads, status=3).out.splitlines()[0],
+             'Most reads did not succeed (6 of 10)')
 
 
 def inconclusive_runs_are_counted_separately():
@@ -182,9 +218,12 @@ def lost_write_follows_the_monitor():
                 *poll(750, 'B', 'primary', 2, x=value), *poll(900, 'B', 'primary', 2, x=value)]
 
     same(result_of(failover('1'), LOSS), 'seen')
+    unobserved = cli('try', 'mine.json', '-fjson', status=(0, 3)).json['runs'][0]
+    contains(unobserved['alerts'][0], '“2” to x by alice')
+    contains(unobserved['message'], 'still linearizable, because no read observed the loss')
+    same(result_of(failover('1') + read(800, '1'), LOSS), 'seen')
     contains(cli('try', 'mine.json', '-fjson', status=(0, 3)).json['runs'][0]['message'],
              '“2” to x by alice')
-    same(result_of(failover('1') + read(800, '1'), LOSS), 'seen')
     same(result_of(failover('2') + read(800, '2'), LOSS), 'not-seen')
     same(result_of(before, LOSS), 'inconclusive')
     same(result_of(failover('1'), STANDBY), 'inconclusive')
@@ -358,7 +397,8 @@ sys.exit(run_claims('try', [
     lost_write_needs_more_than_a_stale_read, lost_write_follows_the_monitor,
     equal_value_does_not_show_that_a_write_survived, stale_read_must_miss_an_acknowledged_write,
     control_characters_keep_values_distinct, report_gives_errors_and_counts,
-    long_delay_is_reported,
+    long_delay_is_reported, missing_prediction_has_its_true_reason,
+    approximation_is_not_reported_as_a_disagreement, conclusion_warns_if_most_operations_failed,
     list_says_which_servers_are_installed, failure_of_the_lab_gives_one_error,
     mistakes_are_refused_before_the_lab_starts, interrupt_waits_for_the_cleanup,
 ]))

@@ -24,7 +24,7 @@ SETUPS = {
 }
 
 
-def record(setup, script, **environment):
+def record(setup, script, clients=(), **environment):
     """Runs a script whose actions are 300 ms apart. Returns the lines of the recording."""
     database, settings = SETUPS[setup]
     entry, = (each for each in json.loads(tap.call(CLI, 'try', '-fjson'))['databases']
@@ -42,7 +42,7 @@ def record(setup, script, **environment):
                     'fail-over-loss': 'accepted', 'read-only-backups': True},
         'nodes': ['A', 'B', 'C'], 'network': {'latency': '1ms'},
         'clients': [{'id': node.lower(), 'at': node, 'tries': 1, 'timeout': '30s'}
-                    for node in 'ABC'],
+                    for node in 'ABC'] + list(clients),
         'script': [{'at': f'{300 * i + 50}ms', **action} for i, action in enumerate(script)],
         'ending': {'at': f'{end}ms', 'wait': '400ms'},
     }
@@ -107,6 +107,22 @@ def promotion_survives_a_restart(setup):
     check_final_state(lines, 'B', {'x': '1', 'y': '2'})
 
 
+def deposed_primary_can_be_promoted_again(setup):
+    lines = record(setup, [
+        write('A', '1'), fault('isolate', 'A'), fault('promote', 'B'), write('B', '2'),
+        fault('promote', 'A'), write('A', '3'),
+    ])
+    check_final_state(lines, 'A', {'x': '3'})
+
+
+def partition_separates_a_client_from_a_server(setup):
+    lines = record(setup, [write('A', '1'), fault('isolate', 'C'), write('D', '2')],
+                   [{'id': 'd', 'at': 'C', 'write-to': 'A', 'tries': 1, 'timeout': '100ms'}])
+    same([line['type'] for line in responses(lines, 'write')], ['ok', 'info'])
+    same({line['node']: line['values'] for line in lines if line['type'] == 'sample'},
+         {node: {'x': '1'} for node in 'ABC'})
+
+
 def text_stays_text_and_a_replica_refuses_writes(setup):
     key, value = "k'; %s \"$1\"", "'); -- %n \\ é"
     lines = record(setup, [write('A', value, key), write('B', 'refused', key)],
@@ -138,6 +154,8 @@ if __name__ == '__main__':
     sys.exit(tap.run('/real/failover', [
         *((every_node_follows_a_promotion, setup) for setup in SETUPS if setup != 'etcd'),
         (members_survive_every_fault, 'etcd'),
+        (deposed_primary_can_be_promoted_again, 'redis'),
+        (partition_separates_a_client_from_a_server, 'redis'),
         *((claim, setup)
           for claim in (promotion_survives_a_restart, text_stays_text_and_a_replica_refuses_writes)
           for setup in ('postgresql', 'redis')),

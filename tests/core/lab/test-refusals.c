@@ -161,6 +161,14 @@ static const Case refused[] = {
       "{'at': '1s', 'do': 'isolate', 'node': 'B'}, {'at': '2s', 'do': 'promote', "
       "'node': 'B'}"),
     "/script/2/do", "majority" },
+  { "promotion-of-a-crashed-node",
+    POSTGRESQL SCRIPT (
+      "{'at': '1s', 'do': 'crash', 'node': 'B'}, {'at': '2s', 'do': 'promote', 'node': 'B'}"),
+    "/script/2/do", "“promote” cannot be performed, because the node was down" },
+  { "transfer-to-a-paused-node",
+    ETCD SCRIPT (ELECT_A ", {'at': '1s', 'do': 'pause', 'node': 'B'}, {'at': '2s', 'do': "
+                         "'transfer', 'node': 'A', 'to': 'B'}"),
+    "/script/3/do", "not running" },
   { "ordinary-scenario", ASYNCHRONOUS ABC ONE_WRITE, "", "not an experiment" },
 };
 

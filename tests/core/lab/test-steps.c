@@ -41,8 +41,15 @@ static const FaultCase faults[] = {
     POSTGRESQL SCRIPT ("{'do': 'lose-disk', 'node': 'A', 'off': true}"), "A", "" },
   { "early-promotion-sets-the-first-leader",
     POSTGRESQL SCRIPT ("{'at': '200ms', 'do': 'promote', 'node': 'B'}"), "B", "" },
-  { "candidate-defers-to-the-primary",
-    POSTGRESQL SCRIPT ("{'at': '501ms', 'do': 'promote', 'node': 'B'}"), "A", "" },
+  { "promotion-that-the-simulation-defers",
+    POSTGRESQL SCRIPT ("{'at': '501ms', 'do': 'promote', 'node': 'B'}"), "A", "501 promote B" },
+  { "promotion-of-a-deposed-primary",
+    POSTGRESQL SCRIPT ("{'at': '1s', 'do': 'isolate', 'node': 'A'}, {'at': '2s', 'do': 'promote', "
+                       "'node': 'B'}, {'at': '3s', 'do': 'promote', 'node': 'A'}"),
+    "A", "1000 isolate AB AC BA CA; 2000 promote B; 3000 promote A" },
+  { "transfer-from-a-follower",
+    ETCD SCRIPT (ELECT_A ", {'at': '1s', 'do': 'transfer', 'node': 'C', 'to': 'B'}"), "A",
+    "1000 promote B" },
   { "early-election-sets-the-first-leader",
     ETCD SCRIPT ("{'at': '1ms', 'do': 'fire', 'node': 'C', 'timer': 'election'}"), "C", "" },
   { "promotion-after-a-fault-is-a-step",
@@ -53,10 +60,10 @@ static const FaultCase faults[] = {
   { "transfer-promotes-its-target",
     ETCD SCRIPT (ELECT_A ", {'at': '1s', 'do': 'transfer', 'node': 'A', 'to': 'B'}"), "A",
     "1000 promote B" },
-  { "promotion-follows-the-newest-log",
+  { "promotion-of-a-lagging-backup",
     POSTGRESQL SCRIPT ("{'at': '100ms', 'do': 'cut', 'from': 'A', 'to': 'B'}, {'at': '1s', 'do': "
                        "'crash', 'node': 'A'}, {'at': '2s', 'do': 'promote', 'node': 'B'}"),
-    "A", "100 cut AB BA; 1000 crash A; 2000 promote C" },
+    "A", "100 cut AB BA; 1000 crash A; 2000 promote B" },
   { "etcd-holds-its-own-election",
     ETCD SCRIPT (ELECT_A ", {'at': '1s', 'do': 'crash', 'node': 'A'}"), "A", "1000 crash A" },
   { "ending-recovers-and-settles",
@@ -98,11 +105,21 @@ static const TargetCase targets[] = {
   { "deposed-primary",
     POSTGRESQL SCRIPT ("{'at': '1s', 'do': 'isolate', 'node': 'A'}, {'at': '2s', 'do': 'promote', "
                        "'node': 'B'}, {'at': '3s', 'do': 'write', 'node': 'A', 'value': 2}"),
-    "write A x=1; write A x=2" },
+    "write A x=1; write A !B !C x=2" },
   { "primary-if-the-backup-redirects",
     EXPERIMENT ("redis", "") "'protocol': 'primary-backup', " ABC SCRIPT (
       "{'at': '1s', 'do': 'read', 'node': 'B'}"),
     "write A x=1; read @primary x" },
+  { "client-in-a-partition",
+    POSTGRESQL "'clients': [{'id': 'c', 'at': 'B'}], " SCRIPT (
+      "{'at': '600ms', 'do': 'isolate', 'node': 'B'}, {'at': '1s', 'do': 'read', 'client': 'c', "
+      "'node': '@primary'}"),
+    "write A x=1; read A !A !C x" },
+  { "request-cut-in-flight",
+    POSTGRESQL "'clients': [{'id': 'c', 'at': 'B'}], " SCRIPT (
+      "{'at': '1s', 'do': 'read', 'client': 'c', 'node': 'C'}, {'at': '1000.1ms', 'do': 'isolate', "
+      "'node': 'C'}"),
+    "write A x=1; read C !C x" },
   { "final-reads-at-every-node", "'ending': {'at': '2s'}, " POSTGRESQL ONE_WRITE,
     "write A x=1; read A x; read B x; read C x" },
   { "transaction-at-the-primary",
@@ -129,6 +146,9 @@ append_step (GString *text, const QuoLabPlan *plan, const QuoLabStep *step)
     for (guint to = 0; to < plan->n_nodes; to++)
       if ((step->cut & QUO_LAB_LINK (from, to)) != 0)
         g_string_append_printf (text, " %s%s", plan->nodes[from], plan->nodes[to]);
+  for (guint node = 0; node < plan->n_nodes; node++)
+    if ((step->unreachable & (1u << node)) != 0)
+      g_string_append_printf (text, " !%s", plan->nodes[node]);
   for (guint i = 0; i < step->n_accesses; i++)
     {
       g_string_append_printf (text, " %s", step->accesses[i].key);
@@ -208,7 +228,7 @@ test_early_promotion (void)
 
   g_assert_cmpuint (plan->first_leader, ==, 0);
   g_assert_cmpuint (plan->n_steps, ==, 3);
-  g_assert_cmpint (plan->steps[2].kind, ==, QUO_LAB_PROMOTE);
+  g_assert_cmpint (plan->steps[1].kind, ==, QUO_LAB_PROMOTE);
   g_assert_false (plan_has_remark (plan, "fails over automatically"));
 }
 
