@@ -11,6 +11,9 @@ endif
 if has_host
   man_pages += ['quorate-host.1']
 endif
+if host_machine.system () == 'linux'
+  man_pages += ['quorate-lab.1']
+endif
 
 man_files = []
 foreach page : man_pages
