@@ -56,6 +56,12 @@ report (const Options *options, const char *name, GBytes *recording, gboolean is
   else
     quo_cli_print_trial (summary, is_recorded);
 
+  if (!is_recorded && summary->runs->len < options->n_runs)
+    g_printerr (g_dngettext (GETTEXT_PACKAGE,
+                             "quorate-cli: the experiment stopped after %u of %u run\n",
+                             "quorate-cli: the experiment stopped after %u of %u runs\n",
+                             options->n_runs),
+                summary->runs->len, options->n_runs);
   if (save_error != NULL)
     return quo_cli_fail (save_error);
   if (summary->counts[QUO_LAB_INCONCLUSIVE] == summary->runs->len)
@@ -138,22 +144,23 @@ record (const Options *options, const char *file, QuoScenario *scenario)
   g_autoptr (GCancellable) cancellable = g_cancellable_new ();
   g_autoptr (GError) error = NULL;
   g_autoptr (GBytes) recording = NULL;
+  QuoExit status = QUO_EXIT_OK;
 
   if (options->output != NULL && !check_output (options->output, &error))
     return quo_cli_fail (error);
 
   quo_cli_catch_interrupts ();
-  recording
-    = quo_lab_record (scenario, options->n_runs, on_progress, cancellable, cancellable, &error);
+  quo_lab_record (scenario, options->n_runs, on_progress, cancellable, cancellable, &recording,
+                  &error);
   quo_cli_progress_end ();
   quo_cli_release_interrupts ();
+  if (recording != NULL)
+    status = report (options, options->output != NULL ? options->output : file, recording, FALSE);
   if (quo_cli_was_interrupted ())
     return quo_cli_exit_interrupted (QUO_EXIT_CUT_SHORT,
                                      _ ("interrupted; the servers have been stopped"));
-  if (recording == NULL)
-    return fail_to_record (file, scenario, error);
 
-  return report (options, options->output != NULL ? options->output : file, recording, FALSE);
+  return error != NULL ? fail_to_record (file, scenario, error) : status;
 }
 
 static QuoExit

@@ -109,6 +109,8 @@ deliver_lines (GString *pending, QuoLabLineFunc func, gpointer user_data, GError
   return TRUE;
 }
 
+/* Reads until the output ends or @func fails. A cancellation ends the input, but the lines that the
+ * process has already written are still delivered, since they may complete a run. */
 static gboolean
 follow (Process *self,
         QuoLabLineFunc func,
@@ -118,43 +120,44 @@ follow (Process *self,
 {
   g_autoptr (GString) pending = g_string_new (NULL);
   gint64 next_tick = 0;
+  gint64 deadline = G_MAXINT64;
+  gboolean is_read = TRUE;
 
   while (receive (self, pending))
     {
-      if (!deliver_lines (pending, func, user_data, error))
-        return FALSE;
-      if (g_get_monotonic_time () >= next_tick)
+      gint64 now = g_get_monotonic_time ();
+
+      is_read = is_read && deliver_lines (pending, func, user_data, error);
+      if (!is_read)
+        g_string_truncate (pending, 0);
+      else if (now >= next_tick)
         {
-          next_tick = g_get_monotonic_time () + TICK_MS * G_TIME_SPAN_MILLISECOND;
-          if (!func (NULL, user_data, error))
-            return FALSE;
+          next_tick = now + TICK_MS * G_TIME_SPAN_MILLISECOND;
+          is_read = func (NULL, user_data, error);
         }
-      if (g_cancellable_set_error_if_cancelled (cancellable, error))
-        return FALSE;
-    }
-
-  return TRUE;
-}
-
-/* Ends the input, discards the remaining output, and returns the wait status. */
-static int
-finish (Process *self)
-{
-  g_autoptr (GString) rest = g_string_new (NULL);
-  gint64 deadline = g_get_monotonic_time () + STOP_TIMEOUT_US;
-  int status = 0;
-
-  shutdown (self->input, SHUT_RDWR);
-  close (self->input);
-  while (receive (self, rest))
-    {
-      g_string_truncate (rest, 0);
-      if (g_get_monotonic_time () > deadline)
+      if (deadline == G_MAXINT64 && (!is_read || g_cancellable_is_cancelled (cancellable)))
+        {
+          shutdown (self->input, SHUT_RDWR);
+          deadline = now + STOP_TIMEOUT_US;
+        }
+      if (now > deadline)
         {
           kill (self->pid, SIGKILL);
           break;
         }
     }
+
+  return is_read;
+}
+
+/* Returns the wait status. */
+static int
+finish (Process *self)
+{
+  int status = 0;
+
+  shutdown (self->input, SHUT_RDWR);
+  close (self->input);
   close (self->output);
   while (waitpid (self->pid, &status, 0) < 0 && errno == EINTR)
     continue;
@@ -185,8 +188,10 @@ quo_lab_process_run (const char *const *arguments,
     quo_wire_send (process.input, input, strlen (input) + 1);
   is_read = follow (&process, func, user_data, cancellable, error);
   status = finish (&process);
-  if (!is_read || status == 0)
-    return is_read;
+  if (!is_read || g_cancellable_set_error_if_cancelled (cancellable, error))
+    return FALSE;
+  if (status == 0)
+    return TRUE;
 
   if (WIFSIGNALED (status))
     g_set_error (error, QUO_LAB_SESSION_ERROR, QUO_LAB_SESSION_ERROR_FAILED,

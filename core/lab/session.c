@@ -18,6 +18,7 @@ typedef struct
   QuoLabProgressFunc progress;
   gpointer user_data;
   GString *recording;
+  gsize finished_length; /* of @recording, up to the end of the last finished run */
   double fraction;
   char *text;
 } Session;
@@ -141,6 +142,23 @@ note_progress (Session *self, const QuoJson *object)
 }
 
 static gboolean
+append_line (Session *self, const char *line, const QuoJson *object, GError **error)
+{
+  g_string_append_printf (self->recording, "%s\n", line);
+  if (self->recording->len > RECORDING_BYTES_MAX)
+    {
+      g_set_error (error, QUO_LAB_SESSION_ERROR, QUO_LAB_SESSION_ERROR_FAILED,
+                   _ ("The recording exceeds %u MiB. Use fewer runs or a shorter script."),
+                   RECORDING_BYTES_MAX >> 20);
+      return FALSE;
+    }
+  if (g_strcmp0 (quo_json_get_text (object, "type"), "end") == 0)
+    self->finished_length = self->recording->len;
+
+  return TRUE;
+}
+
+static gboolean
 read_recording (const char *line, gpointer user_data, GError **error)
 {
   Session *self = user_data;
@@ -149,15 +167,7 @@ read_recording (const char *line, gpointer user_data, GError **error)
   if (line != NULL && (object == NULL || !check_line (object, error)))
     return FALSE;
   if (line != NULL && g_strcmp0 (quo_json_get_text (object, "type"), "progress") != 0)
-    {
-      g_string_append_printf (self->recording, "%s\n", line);
-      if (self->recording->len <= RECORDING_BYTES_MAX)
-        return TRUE;
-      g_set_error (error, QUO_LAB_SESSION_ERROR, QUO_LAB_SESSION_ERROR_FAILED,
-                   _ ("The recording exceeds %u MiB. Use fewer runs or a shorter script."),
-                   RECORDING_BYTES_MAX >> 20);
-      return FALSE;
-    }
+    return append_line (self, line, object, error);
   if (object != NULL)
     note_progress (self, object);
   if (self->progress != NULL)
@@ -171,39 +181,48 @@ read_recording (const char *line, gpointer user_data, GError **error)
  * @scenario: an experiment
  * @n_runs: from 1 to %QUO_LAB_RUNS_MAX; each run gets a fresh cluster
  * @progress: (nullable): called on each change, and about ten times a second
+ * @ret_recording: (out) (transfer full) (nullable): the recording. After a cancellation or an
+ *   error, it contains only the runs that had finished, and is %NULL if none had.
  * @error: %G_IO_ERROR_CANCELLED, a refusal of quo_lab_plan_new(), or a #QuoLabSessionError
  *
  * Returns only after quorate-lab has stopped its servers, even if it is cancelled.
  *
- * Returns: (transfer full) (nullable): the recording
+ * Returns: whether the experiment ended without a cancellation or an error
  */
-GBytes *
+gboolean
 quo_lab_record (QuoScenario *scenario,
                 guint n_runs,
                 QuoLabProgressFunc progress,
                 gpointer user_data,
                 GCancellable *cancellable,
+                GBytes **ret_recording,
                 GError **error)
 {
-  g_return_val_if_fail (n_runs >= 1 && n_runs <= QUO_LAB_RUNS_MAX, NULL);
+  g_return_val_if_fail (n_runs >= 1 && n_runs <= QUO_LAB_RUNS_MAX, FALSE);
+
+  *ret_recording = NULL;
 
   /* Planning here gives a refusal the location in the user's file. */
   g_autoptr (QuoLabPlan) plan = quo_lab_plan_new (scenario, error);
 
   if (plan == NULL || !quo_lab_check_installed (plan->database, error))
-    return NULL;
+    return FALSE;
 
   g_autofree char *json = quo_scenario_to_json (scenario);
   g_autofree char *count = g_strdup_printf ("%u", n_runs);
   g_autoptr (GString) recording = g_string_new (NULL);
   const char *const arguments[] = { "--runs", count, NULL };
-  Session session = { n_runs, progress, user_data, recording, 0, g_strdup (_ ("Starting")) };
+  Session session = { n_runs, progress, user_data, recording, 0, 0, g_strdup (_ ("Starting")) };
   gboolean is_done
     = quo_lab_process_run (arguments, json, read_recording, &session, cancellable, error);
 
   g_free (session.text);
+  if (!is_done)
+    g_string_truncate (recording, session.finished_length);
+  if (is_done || recording->len > 0)
+    *ret_recording = g_string_free_to_bytes (g_steal_pointer (&recording));
 
-  return is_done ? g_string_free_to_bytes (g_steal_pointer (&recording)) : NULL;
+  return is_done;
 }
 
 /**

@@ -21,12 +21,13 @@ typedef void (*QuoLabProgressFunc) (double fraction, const char *text, gpointer 
 
 gboolean quo_lab_check_installed (const QuoLabDatabase *database, GError **error);
 
-GBytes *quo_lab_record (QuoScenario *scenario,
-                        guint n_runs,
-                        QuoLabProgressFunc progress,
-                        gpointer user_data,
-                        GCancellable *cancellable,
-                        GError **error);
+gboolean quo_lab_record (QuoScenario *scenario,
+                         guint n_runs,
+                         QuoLabProgressFunc progress,
+                         gpointer user_data,
+                         GCancellable *cancellable,
+                         GBytes **ret_recording,
+                         GError **error);
 
 char *quo_lab_bundled_recording (const char *scenario_folder, QuoScenario *scenario);
 

@@ -29,5 +29,7 @@ for line in orders['lines']:
     say(line)
 if orders.get('waits'):
     sys.stdin.read()
+    for line in orders.get('last_lines', []):
+        say(line)
     Path('cleaned-up').touch()
 sys.exit(orders.get('status', 0))

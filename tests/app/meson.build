@@ -109,6 +109,15 @@ if host_machine.system () == 'linux'
     protocol: 'tap',
     timeout: test_timeout,
   )
+  test (
+    'early-end',
+    find_program ('test-early-end.py'),
+    suite: 'app',
+    env: cli_env,
+    depends: quorate_cli,
+    protocol: 'tap',
+    timeout: test_timeout,
+  )
 endif
 
 if has_host

@@ -349,7 +349,7 @@ def failure_of_the_lab_gives_one_error():
     for lines, code, message in (
             ([{'type': 'error', 'message': 'The disk is full'}], 1, 'The disk is full'),
             (['garbage'], 0, 'quorate-lab wrote a line that is not a JSON object'),
-            (lines_of(STALE), 9, 'quorate-lab exited with status 9')):
+            (lines_of(STALE)[:-1], 9, 'quorate-lab exited with status 9')):
         prepare(lines=lines, status=code)
         result = cli('try', 'mine.json', '-o', 'out.jsonl', status=1)
         same((result.out, result.err), ('', f'quorate-cli: {message}\n'))

@@ -17,13 +17,13 @@ struct _QuoLabTrial
   QuoLabTrialStatus status;
   GTask *task; /* NULL unless the trial is busy */
   guint progress_source;
+  GApplication *application; /* held while the trial is busy */
 };
 
 /* The thread owns @status until the task returns, except for the progress, which @lock guards. */
 typedef struct
 {
   QuoLabTrialStatus status;
-  guint n_runs;
   GMutex lock;
 } Job;
 
@@ -109,8 +109,8 @@ work (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
 
   if (status->is_new)
     {
-      status->recording = quo_lab_record (status->scenario, job->n_runs, report_progress, job,
-                                          cancellable, &status->error);
+      quo_lab_record (status->scenario, status->n_runs, report_progress, job, cancellable,
+                      &status->recording, &status->error);
       if (status->recording != NULL)
         status->path
           = keep_recording (status->recording, quo_lab_database_of (status->scenario)->id,
@@ -124,9 +124,16 @@ work (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
     }
   if (status->recording != NULL)
     {
+      GError *error = NULL;
+
       report_progress (1, _ ("Checking the runs…"), job);
       status->summary = quo_lab_summary_new (status->path != NULL ? status->path : _ ("Recording"),
-                                             status->recording, &status->error);
+                                             status->recording, &error);
+      if (error != NULL)
+        {
+          g_clear_error (&status->error);
+          status->error = error;
+        }
     }
   g_task_return_boolean (task, TRUE);
 }
@@ -152,6 +159,8 @@ on_done (GObject *object, GAsyncResult *result, gpointer user_data)
     status->state = QUO_LAB_TRIAL_FAILED;
   if (status->scenario == NULL && status->summary != NULL)
     status->scenario = quo_scenario_ref (status->summary->scenario);
+  if (self->application != NULL)
+    g_application_release (g_steal_pointer (&self->application));
   g_signal_emit_by_name (self, "changed");
 }
 
@@ -178,7 +187,7 @@ start (QuoLabTrial *self, QuoScenario *scenario, const char *path, guint n_runs)
   Job *job = g_new0 (Job, 1);
 
   g_mutex_init (&job->lock);
-  job->n_runs = n_runs;
+  job->status.n_runs = n_runs;
   job->status.is_new = path == NULL;
   job->status.path = g_strdup (path);
   job->status.scenario = scenario != NULL ? quo_scenario_ref (scenario) : NULL;
@@ -188,6 +197,10 @@ start (QuoLabTrial *self, QuoScenario *scenario, const char *path, guint n_runs)
   self->status.state = job->status.is_new ? QUO_LAB_TRIAL_RECORDING : QUO_LAB_TRIAL_READING;
   self->status.scenario = scenario != NULL ? quo_scenario_ref (scenario) : NULL;
   self->progress_source = g_timeout_add (PROGRESS_INTERVAL_MS, poll_progress, self);
+  /* The finished runs must be saved even if the last window closes. */
+  self->application = g_application_get_default ();
+  if (self->application != NULL)
+    g_application_hold (self->application);
   self->task = g_task_new (self, cancellable, on_done, NULL);
   g_task_set_task_data (self->task, job, job_free);
   g_task_run_in_thread (self->task, work);
@@ -289,7 +302,7 @@ quo_lab_trial_read (QuoLabTrial *self, const char *path, QuoScenario *scenario)
 /**
  * quo_lab_trial_cancel:
  *
- * Asks a busy trial to stop. A recording that is already complete is kept.
+ * Asks a busy trial to stop. The runs that have finished are kept and summarized.
  */
 void
 quo_lab_trial_cancel (QuoLabTrial *self)

@@ -25,6 +25,7 @@ typedef struct
   QuoLabTrialState state;
   QuoScenario *scenario;
   gboolean is_new; /* the recording was made by this trial, not read from a file */
+  guint n_runs;    /* as requested; 0 unless @is_new */
 
   double fraction;
   char *activity; /* "Starting 3 servers" */
@@ -34,7 +35,7 @@ typedef struct
   char *path;         /* of the recording */
   GError *save_error; /* why a new recording has no path */
   QuoLabSummary *summary;
-  GError *error;
+  GError *error; /* With a summary, this explains why the experiment stopped early. */
 } QuoLabTrialStatus;
 
 #define QUO_TYPE_LAB_TRIAL (quo_lab_trial_get_type ())

@@ -213,19 +213,25 @@ on_save_recording (GSimpleAction *action, GVariant *parameter, gpointer user_dat
                          &self->chooser, on_file_chosen, self, NULL);
 }
 
+/* This needs no window, since a cancelled trial can outlive its window. */
 static void
-on_trial_changed (QuoWindow *self)
+list_as_recent (QuoLabTrial *trial)
 {
-  const QuoLabTrialStatus *status = quo_lab_trial_status (self->trial);
+  const QuoLabTrialStatus *status = quo_lab_trial_status (trial);
 
-  self->may_lose_recording = FALSE;
-  self->has_unseen_trial = TRUE;
   if (status->is_new && status->path != NULL)
     {
       g_autoptr (GFile) file = g_file_new_for_path (status->path);
 
       quo_recent_files_add (file, _ ("Recording"));
     }
+}
+
+static void
+on_trial_changed (QuoWindow *self)
+{
+  self->may_lose_recording = FALSE;
+  self->has_unseen_trial = TRUE;
   quo_window_update_actions (self);
   quo_window_update_title (self);
   quo_say (GTK_WIDGET (self), quo_lab_trial_outcome (self->trial));
@@ -294,8 +300,9 @@ quo_window_update_trial (QuoWindow *self)
 
   quo_window_enable (self, "try", is_idle && scenario != NULL);
   quo_window_enable (self, "try-bundled", is_idle);
+  /* Above a result, the button would seem to refer to that result. */
   quo_window_enable (self, "view-recorded",
-                     bundled != NULL && !(is_shown && g_strcmp0 (bundled, status->path) == 0));
+                     bundled != NULL && !(is_shown && status->summary != NULL));
   quo_window_enable (self, "compare-recording", is_idle && info != NULL && info->path != NULL);
   quo_window_enable (self, "cancel-trial", status->state == QUO_LAB_TRIAL_RECORDING);
   quo_window_enable (self, "show-trial", is_idle && !is_shown && is_related);
@@ -327,6 +334,7 @@ quo_window_add_trial_actions (QuoWindow *self)
   gtk_widget_insert_before (GTK_WIDGET (self->trial_bar),
                             gtk_widget_get_parent (GTK_WIDGET (self->stack)),
                             GTK_WIDGET (self->stack));
+  g_signal_connect (self->trial, "changed", G_CALLBACK (list_as_recent), NULL);
   g_signal_connect_swapped (self->trial, "changed", G_CALLBACK (on_trial_changed), self);
   g_signal_connect_swapped (self->document, "notify::scenario",
                             G_CALLBACK (quo_window_update_trial), self);

@@ -226,6 +226,8 @@ quo_window_close_request (GtkWindow *window)
       quo_settings_set_int (self->settings, "window-height", height);
     }
   quo_start_page_stop (self->start_page);
+  /* A remaining reference can delay the disposal, and a busy trial keeps the application alive. */
+  quo_lab_trial_cancel (self->trial);
   return GTK_WINDOW_CLASS (quo_window_parent_class)->close_request (window);
 }
 

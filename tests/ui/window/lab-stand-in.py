@@ -3,6 +3,7 @@
 """Replaces quorate-lab in test-trial.c, and starts no server.
 
 The file "mode" in $STAND_IN_DIR selects the behaviour: "record", "missing", "fail" or "wait".
+The modes "fail-later" and "wait-later" finish two runs and begin a third first.
 The files "scenario" and "cancelled" in that folder tell the test what happened.
 """
 import json
@@ -50,6 +51,11 @@ def record_run(number):
     emit(type='end', time=1000 * MS)
 
 
+def fail():
+    emit(type='error', message='Server n1 exited: <no space left>')
+    return 1
+
+
 def main():
     if '--probe' in sys.argv:
         for database in ('postgresql', 'etcd', 'redis', 'mongodb'):
@@ -57,12 +63,18 @@ def main():
         return 0
     scenario = read_scenario()
     if MODE == 'fail':
-        emit(type='error', message='Server n1 exited: <no space left>')
-        return 1
+        return fail()
     emit(**{'quorate-recording': 1}, database='postgresql', name='PostgreSQL', version='15.99',
          recorded='2026-01-02T03:04:05Z', settings={}, nodes=['A', 'B'], clients=['alice'],
          remarks=['The stand-in started no server.'], scenario=scenario)
-    if MODE == 'wait':
+    if MODE.endswith('-later'):
+        record_run(1)
+        record_run(2)
+        emit(type='run', run=3)
+        sample(1, 'A', 'primary', 1, {})
+    if MODE == 'fail-later':
+        return fail()
+    if MODE.startswith('wait'):
         signal.signal(signal.SIGTERM, signal.SIG_IGN)
         emit(type='progress', run=1, fraction=0.5, text='Starting 2 servers')
         sys.stdin.read()

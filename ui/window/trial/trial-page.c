@@ -10,7 +10,8 @@
 
 #include <glib/gi18n-lib.h>
 
-#define REPORT_WIDTH_PX 380
+#define REPORT_WIDTH_PX    380
+#define RESPONSE_CHARS_MAX 13
 
 struct _QuoTrialPage
 {
@@ -48,11 +49,22 @@ add_button (GtkWidget *box, const char *label, const char *action)
   return button;
 }
 
+static GtkWidget *
+error_label_new (const char *error)
+{
+  g_autofree char *text = g_strdup_printf (_ ("Error in the real run: %s"), error);
+  GtkWidget *label = quo_paragraph_new (text, "muted");
+
+  gtk_widget_set_margin_start (label, 12);
+  return label;
+}
+
 static void
 add_responses (GtkWidget *box, GPtrArray *responses)
 {
   const char *heads[] = { _ ("Operation"), _ ("Real"), _ ("Simulated") };
   GtkGrid *grid = g_object_new (GTK_TYPE_GRID, "column-spacing", 10, "row-spacing", 6, NULL);
+  int row = 1;
 
   quo_box_add (box, GTK_WIDGET (grid));
   for (int column = 0; column < 3; column++)
@@ -65,18 +77,25 @@ add_responses (GtkWidget *box, GPtrArray *responses)
                            response->node, response->request);
       g_autofree char *simulated
         = g_strconcat (response->is_same ? "" : "≠ ", response->simulated, NULL);
-      g_autofree char *real
-        = g_strconcat (response->real, *response->error != '\0' ? ": " : "", response->error, NULL);
-      const char *cells[] = { operation, real, simulated };
+      const char *cells[] = { operation, response->real, simulated };
 
       for (int column = 0; column < 3; column++)
         {
           GtkWidget *cell
             = quo_paragraph_new (cells[column], response->is_same ? NULL : "tone-warn");
 
+          /* The operation gets the width that the two responses do not need. */
+          gtk_widget_set_hexpand (cell, column == 0);
+          if (column > 0)
+            gtk_label_set_width_chars (GTK_LABEL (cell),
+                                       (int) MIN (g_utf8_strlen (cells[column], -1),
+                                                  RESPONSE_CHARS_MAX));
           gtk_widget_set_valign (cell, GTK_ALIGN_START);
-          gtk_grid_attach (grid, cell, column, (int) i + 1, 1, 1);
+          gtk_grid_attach (grid, cell, column, row, 1, 1);
         }
+      row++;
+      if (*response->error != '\0')
+        gtk_grid_attach (grid, error_label_new (response->error), 0, row++, 3, 1);
     }
 }
 
@@ -147,8 +166,25 @@ add_settings (GtkWidget *box, GPtrArray *settings)
 }
 
 static void
+add_file (GtkWidget *box, const QuoLabTrialStatus *status)
+{
+  g_autofree char *path = status->path != NULL ? g_filename_display_name (status->path) : NULL;
+  g_autofree char *text = NULL;
+
+  if (status->save_error != NULL)
+    text = g_strdup_printf (_ ("The recording could not be saved (%s). Save it in another folder "
+                               "to keep it."),
+                            status->save_error->message);
+  else if (status->is_new && path != NULL)
+    text = g_strdup_printf (_ ("The recording was saved as %s."), path);
+  add_text (box, text, status->save_error != NULL ? "tone-bad" : "muted");
+}
+
+static void
 add_buttons (GtkWidget *box, const QuoLabTrialStatus *status)
 {
+  add_file (box, status);
+
   GtkWidget *buttons = quo_box_add (box, gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 8));
 
   if (status->recording != NULL)
@@ -158,13 +194,36 @@ add_buttons (GtkWidget *box, const QuoLabTrialStatus *status)
 }
 
 static void
-add_result (QuoTrialPage *self, const QuoLabSummary *summary)
+add_early_end (GtkWidget *box, const QuoLabTrialStatus *status)
 {
+  gboolean is_cancelled = g_error_matches (status->error, G_IO_ERROR, G_IO_ERROR_CANCELLED);
+  guint n = status->summary->runs->len;
+  g_autofree char *text = g_strdup_printf (
+    is_cancelled ? g_dngettext (GETTEXT_PACKAGE, "The experiment was cancelled after %u of %u run.",
+                                "The experiment was cancelled after %u of %u runs.", status->n_runs)
+                 : g_dngettext (GETTEXT_PACKAGE, "The experiment failed after %u of %u run.",
+                                "The experiment failed after %u of %u runs.", status->n_runs),
+    n, status->n_runs);
+
+  if (n < status->n_runs)
+    add_text (box, text, "tone-warn");
+  if (!is_cancelled)
+    add_text (box, status->error->message, "tone-bad");
+}
+
+static void
+add_result (QuoTrialPage *self, const QuoLabTrialStatus *status)
+{
+  const QuoLabSummary *summary = status->summary;
+
+  if (status->error != NULL)
+    add_early_end (self->report, status);
   add_text (self->report, summary->prediction,
             summary->agreement == QUO_LAB_DISAGREES ? "tone-warn" : NULL);
-  add_text (self->report, summary->provenance, "muted");
   add_settings (self->report, summary->settings);
-  add_buttons (self->report, quo_lab_trial_status (self->trial));
+  if (!status->is_new)
+    add_text (self->report, summary->provenance, "muted");
+  add_buttons (self->report, status);
   if (summary->runs->len > 0)
     add_runs (self, summary);
   quo_box_add (self->report, gtk_separator_new (GTK_ORIENTATION_HORIZONTAL));
@@ -190,21 +249,6 @@ add_failure (GtkWidget *box, const QuoLabTrialStatus *status)
 }
 
 static void
-add_file (GtkWidget *box, const QuoLabTrialStatus *status)
-{
-  g_autofree char *path = status->path != NULL ? g_filename_display_name (status->path) : NULL;
-  g_autofree char *text = NULL;
-
-  if (status->save_error != NULL)
-    text = g_strdup_printf (_ ("The recording could not be saved (%s). Save it in another folder "
-                               "to keep it."),
-                            status->save_error->message);
-  else if (status->is_new && path != NULL)
-    text = g_strdup_printf (_ ("The recording was saved as %s."), path);
-  add_text (box, text, status->save_error != NULL ? "tone-bad" : "muted");
-}
-
-static void
 fill (QuoTrialPage *self)
 {
   const QuoLabTrialStatus *status = quo_lab_trial_status (self->trial);
@@ -216,8 +260,6 @@ fill (QuoTrialPage *self)
   gtk_widget_set_visible (GTK_WIDGET (self->pair), has_runs);
   gtk_widget_set_hexpand (self->scroller, !has_runs);
   add_text (self->report, quo_lab_trial_outcome (self->trial), "trial-outcome");
-  if (status->save_error != NULL)
-    add_file (self->report, status);
   if (status->state == QUO_LAB_TRIAL_RECORDING)
     {
       add_text (self->report, quo_scenario_summary (status->scenario), NULL);
@@ -225,15 +267,15 @@ fill (QuoTrialPage *self)
                 _ ("Each run starts a temporary cluster on this computer and removes it "
                    "afterwards. You can leave this page while the experiment runs."),
                 "muted");
+      add_text (self->report, _ ("If you cancel the experiment, its finished runs are kept."),
+                "muted");
     }
   else if (status->state == QUO_LAB_TRIAL_FAILED)
     add_failure (self->report, status);
   if (status->summary != NULL)
-    add_result (self, status->summary);
+    add_result (self, status);
   else
     add_buttons (self->report, status);
-  if (status->save_error == NULL)
-    add_file (self->report, status);
 }
 
 static void
