@@ -87,6 +87,24 @@ call_of (QuoTrace *trace, guint32 event)
 }
 
 /**
+ * quo_causality_in_run:
+ * @run: must have a trace
+ *
+ * As quo_causality_compare(), but never calls two events of a recording concurrent. A recording
+ * lacks the messages between its servers, so the absence of a causal path proves nothing.
+ */
+QuoCausality
+quo_causality_in_run (QuoRun *run, guint32 a, guint32 b)
+{
+  const QuoEvidenceInfo *info = quo_run_evidence (run);
+  QuoCausality order = quo_causality_compare (quo_run_trace (run), a, b);
+
+  return order == QUO_CAUSALITY_CONCURRENT && info != NULL && info->recording != NULL
+           ? QUO_CAUSALITY_UNRECORDED
+           : order;
+}
+
+/**
  * quo_causality_request:
  * @event: the call or the return of an operation
  *

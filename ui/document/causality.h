@@ -3,7 +3,7 @@
 
 /* How events stand to each other: Lamport's happened-before, and what belongs together. */
 
-#include "sim/trace.h"
+#include "run/run.h"
 
 G_BEGIN_DECLS
 
@@ -13,6 +13,7 @@ typedef enum
   QUO_CAUSALITY_BEFORE,
   QUO_CAUSALITY_AFTER,
   QUO_CAUSALITY_CONCURRENT,
+  QUO_CAUSALITY_UNRECORDED, /* a causal path could use messages that were not recorded */
   QUO_CAUSALITY_UNKNOWN /* too far apart to tell */
 } QuoCausality;
 
@@ -20,7 +21,10 @@ QuoCausality quo_causality_compare (QuoTrace *trace,
                                     guint32   a,
                                     guint32   b);
 
-/* The messages of a client's operation: given its call or its return. */
+/* The messages of a client's operation: given its call or its return. */QuoCausality quo_causality_in_run  (QuoRun   *run,
+                                    guint32   a,
+                                    guint32   b);
+
 guint32  quo_causality_request (QuoTrace *trace,
                                 guint32   event);
 guint32  quo_causality_answer  (QuoTrace *trace,

@@ -29,8 +29,7 @@ order_text (QuoDiagramView *self)
       || MAX (quo_thing_index (first), quo_thing_index (second))
            >= quo_run_n_events (run))
     return NULL;
-  switch (quo_causality_compare (quo_run_trace (run), quo_thing_index (first),
-                                 quo_thing_index (second)))
+  switch (quo_causality_in_run (run, quo_thing_index (first), quo_thing_index (second)))
     {
     case QUO_CAUSALITY_BEFORE:
       return _ ("the first event happened before the second");
@@ -39,6 +38,7 @@ order_text (QuoDiagramView *self)
     case QUO_CAUSALITY_CONCURRENT:
       return _ ("the two events are concurrent");
     case QUO_CAUSALITY_EQUAL:
+    case QUO_CAUSALITY_UNRECORDED:
     case QUO_CAUSALITY_UNKNOWN:
     default:
       return NULL;

@@ -4,6 +4,8 @@
 
 #include "window/common/shipped.h"
 #include "window/editor/cluster-text.h"
+#include "window/panels/inspector.h"
+#include "window/panels/sidebar.h"
 #include "window/start/recent-files.h"
 #include "window/window-private.h"
 
@@ -258,6 +260,104 @@ every_recording_is_kept_and_listed_as_recent (Fixture *fixture, gconstpointer da
   g_assert_true (g_ptr_array_find_with_equal_func (recent, file, (GEqualFunc) g_file_equal, NULL));
 }
 
+/* Returns the distance of a visible label from the top of @root, or -1 if no label has @text. */
+static double
+label_top (GtkWidget *root, GtkWidget *widget, const char *text)
+{
+  double top = -1;
+
+  if (GTK_IS_LABEL (widget) && gtk_widget_get_mapped (widget) && shows (widget, text))
+    gtk_widget_translate_coordinates (widget, root, 0, 0, NULL, &top);
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL && top < 0;
+       child = gtk_widget_get_next_sibling (child))
+    top = label_top (root, child, text);
+  return top;
+}
+
+static void
+path_of_the_recording_precedes_the_runs (Fixture *fixture, gconstpointer data)
+{
+  open_file (fixture, quo_bundled_file (BUNDLED));
+  set_mode ("record");
+  click_and_wait (fixture, bar_button (fixture->window, TRY));
+  wait_for_frames (fixture, 2);
+
+  GtkWidget *page = page_of (fixture);
+  double top = label_top (page, page, quo_lab_trial_status (fixture->window->trial)->path);
+
+  g_assert_cmpfloat (top, >, 0);
+  g_assert_cmpfloat (top, <, label_top (page, page, "Save Recording As…"));
+  g_assert_null (bar_button (fixture->window, "View Recorded Run"));
+}
+
+static void
+open_recording (Fixture *fixture, const char *name)
+{
+  g_autofree char *folder = quo_gallery_folder ();
+  g_autofree char *file = g_strconcat (name, ".recording.jsonl", NULL);
+
+  open_file (fixture, g_file_new_build_filename (folder, "experiments", file, NULL));
+  wait_for_frames (fixture, 2);
+}
+
+static void
+remarks_of_a_recording_leave_the_verdict_in_view (Fixture *fixture, gconstpointer data)
+{
+  open_recording (fixture, "redis-sentinel");
+
+  GtkWidget *sidebar = find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_SIDEBAR);
+
+  wait_until (label_top (sidebar, sidebar, "Linearizable") > 0);
+  g_assert_cmpfloat (label_top (sidebar, sidebar, "Linearizable"), <, 300);
+  g_assert_true (shows (sidebar, " remarks"));
+  gtk_expander_set_expanded (GTK_EXPANDER (find_widget (sidebar, GTK_TYPE_EXPANDER)), TRUE);
+  g_assert_true (shows (sidebar, "Messages between servers are not recorded"));
+}
+
+static void
+interruption_of_a_recording_is_not_hidden (Fixture *fixture, gconstpointer data)
+{
+  g_autofree char *folder = quo_gallery_folder ();
+  g_autofree char *path = g_build_filename (folder, BUNDLED ".recording.jsonl", NULL);
+  g_autofree char *text = read_text (path);
+
+  *strstr (text, "{\"type\":\"end\"") = '\0';
+  open_file (fixture, write_file (fixture, "cut.jsonl", text));
+  g_assert_true (shows (fixture->window, "Run 1 was interrupted"));
+}
+
+static guint64
+first_event_of (QuoTrace *trace, guint node)
+{
+  QuoEvent event = { 0 };
+  guint32 index = 0;
+
+  do
+    quo_trace_read (trace, index++, &event);
+  while (event.node != node || event.time == 0);
+  return quo_thing_id (QUO_THING_EVENT, event.index);
+}
+
+static void
+inspector_claims_no_edit_or_concurrency_in_a_recording (Fixture *fixture, gconstpointer data)
+{
+  GtkWidget *inspector = find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_INSPECTOR);
+
+  open_recording (fixture, "postgresql-async-standby");
+  g_assert_true (shows (inspector, "Click a node"));
+  g_assert_false (shows (inspector, "Shift-drag"));
+
+  /* The standby's first change replays the first write at the primary. */
+  QuoTrace *trace = quo_run_trace (quo_document_run (fixture->document));
+
+  quo_document_select (fixture->document, first_event_of (trace, 0));
+  quo_document_select_second (fixture->document, first_event_of (trace, 1));
+  g_assert_true (shows (inspector, "The causal order is unknown"));
+
+  open_experiment (fixture, "record");
+  g_assert_true (shows (inspector, "Shift-drag around nodes to partition"));
+}
+
 static void
 recording_that_cannot_be_kept_is_not_lost_silently (Fixture *fixture, gconstpointer data)
 {
@@ -289,9 +389,9 @@ recording_that_cannot_be_kept_is_not_lost_silently (Fixture *fixture, gconstpoin
 }
 
 static void
-start_waiting (Fixture *fixture)
+start_waiting (Fixture *fixture, const char *mode)
 {
-  open_experiment (fixture, "wait");
+  open_experiment (fixture, mode);
   click (bar_button (fixture->window, TRY));
   wait_until (shows (fixture->window->trial_bar, "Starting 2 servers"));
 }
@@ -302,7 +402,7 @@ cancel_stops_the_lab_from_any_page (Fixture *fixture, gconstpointer data)
   GtkWidget *progress
     = find_widget (GTK_WIDGET (fixture->window->trial_bar), GTK_TYPE_PROGRESS_BAR);
 
-  start_waiting (fixture);
+  start_waiting (fixture, "wait");
   g_assert_cmpfloat (gtk_progress_bar_get_fraction (GTK_PROGRESS_BAR (progress)), >, 0);
   g_assert_false (gtk_widget_is_sensitive (bar_button (fixture->window, TRY)));
   quo_window_show_start (fixture->window);
@@ -315,6 +415,36 @@ cancel_stops_the_lab_from_any_page (Fixture *fixture, gconstpointer data)
 }
 
 static void
+assert_two_runs_were_saved (const char *path)
+{
+  g_autofree char *text = read_text (path);
+
+  g_assert_nonnull (strstr (text, "\"run\": 2"));
+  g_assert_null (strstr (text, "\"run\": 3"));
+}
+
+static void
+cancel_keeps_the_finished_runs (Fixture *fixture, gconstpointer data)
+{
+  start_waiting (fixture, "wait-later");
+  click_and_wait (fixture, bar_button (fixture->window, "Cancel"));
+  g_assert_true (shows (page_of (fixture), "Stale read seen in 1 of 2 runs"));
+  g_assert_true (shows (page_of (fixture), "The experiment was cancelled after 2 of 5 runs."));
+  assert_two_runs_were_saved (quo_lab_trial_status (fixture->window->trial)->path);
+}
+
+static void
+failure_keeps_the_finished_runs (Fixture *fixture, gconstpointer data)
+{
+  open_experiment (fixture, "fail-later");
+  click_and_wait (fixture, bar_button (fixture->window, TRY));
+  g_assert_true (shows (page_of (fixture), "Stale read seen in 1 of 2 runs"));
+  g_assert_true (shows (page_of (fixture), "The experiment failed after 2 of 5 runs."));
+  g_assert_true (shows (page_of (fixture), "Server n1 exited: <no space left>"));
+  assert_two_runs_were_saved (quo_lab_trial_status (fixture->window->trial)->path);
+}
+
+static void
 closing_the_window_stops_the_lab (Fixture *fixture, gconstpointer data)
 {
   Fixture other = { .window = quo_application_new_window (application), .folder = fixture->folder };
@@ -323,10 +453,17 @@ closing_the_window_stops_the_lab (Fixture *fixture, gconstpointer data)
   other.document = quo_window_document (other.window);
   g_object_add_weak_pointer (G_OBJECT (trial), (gpointer *) &trial);
   gtk_window_present (GTK_WINDOW (other.window));
-  start_waiting (&other);
+  start_waiting (&other, "wait-later");
+  g_object_ref (other.window);
   gtk_window_close (GTK_WINDOW (other.window));
+  wait_while (quo_lab_trial_is_busy (trial));
+  g_object_unref (other.window);
   wait_until (trial == NULL);
   g_assert_true (stand_in_has ("cancelled"));
+
+  g_autoptr (GPtrArray) recent = quo_recent_files_list (1);
+
+  assert_two_runs_were_saved (g_file_peek_path (recent->pdata[0]));
 }
 
 static void
@@ -425,9 +562,17 @@ main (int argc, char **argv)
       run_opens_in_a_window_that_calls_it_recorded },
     { "every-recording-is-kept-and-listed-as-recent",
       every_recording_is_kept_and_listed_as_recent },
+    { "path-of-the-recording-precedes-the-runs", path_of_the_recording_precedes_the_runs },
+    { "remarks-of-a-recording-leave-the-verdict-in-view",
+      remarks_of_a_recording_leave_the_verdict_in_view },
+    { "interruption-of-a-recording-is-not-hidden", interruption_of_a_recording_is_not_hidden },
+    { "inspector-claims-no-edit-or-concurrency-in-a-recording",
+      inspector_claims_no_edit_or_concurrency_in_a_recording },
     { "recording-that-cannot-be-kept-is-not-lost-silently",
       recording_that_cannot_be_kept_is_not_lost_silently },
     { "cancel-stops-the-lab-from-any-page", cancel_stops_the_lab_from_any_page },
+    { "cancel-keeps-the-finished-runs", cancel_keeps_the_finished_runs },
+    { "failure-keeps-the-finished-runs", failure_keeps_the_finished_runs },
     { "closing-the-window-stops-the-lab", closing_the_window_stops_the_lab },
     { "failure-and-refused-action-are-explained", failure_and_refused_action_are_explained },
     { "missing-server-names-the-package-and-offers-the-recording",

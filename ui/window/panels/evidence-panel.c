@@ -218,6 +218,26 @@ go_to_diagram (QuoEvidencePanel *self, const QuoEvidenceInfo *info)
                          (int) (start + g_utf8_strlen (info->diagram, -1)));
 }
 
+/* Every recording has several remarks about the method, which would displace the verdicts. */
+static void
+add_remarks (QuoEvidencePanel *self, const QuoEvidenceInfo *info)
+{
+  GtkWidget *box = self->facts;
+  guint n = info->remarks->len;
+
+  if (info->recording != NULL && n > 0)
+    {
+      g_autofree char *title = g_strdup_printf (ngettext ("%u remark", "%u remarks", n), n);
+
+      box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 8);
+      /* The remark about an interruption qualifies the verdicts. */
+      quo_box_add (self->facts, g_object_new (GTK_TYPE_EXPANDER, "label", title, "child", box,
+                                              "expanded", info->recording->is_interrupted, NULL));
+    }
+  for (guint i = 0; i < n; i++)
+    quo_box_add (box, quo_paragraph_new (info->remarks->pdata[i], NULL));
+}
+
 static void
 make_facts (QuoEvidencePanel *self)
 {
@@ -250,8 +270,7 @@ make_facts (QuoEvidencePanel *self)
                 G_CALLBACK (on_skew));
   if (info->options.format == QUO_EVIDENCE_SHIVIZ)
     quo_box_add (self->facts, quo_log_form_new (self->document, info->path, &info->options));
-  for (guint i = 0; i < info->remarks->len; i++)
-    quo_box_add (self->facts, quo_paragraph_new (info->remarks->pdata[i], NULL));
+  add_remarks (self, info);
   add_stretch_buttons (self, info);
 }
 

@@ -474,7 +474,7 @@ add_order (QuoInspector *self, QuoTrace *trace, guint32 first, guint32 second)
   other = describe_at (trace, second);
   quo_inspector_heading (self, _ ("Compared with"));
   quo_inspector_link (self, other, second);
-  switch (quo_causality_compare (trace, first, second))
+  switch (quo_causality_in_run (quo_document_run (self->document), first, second))
     {
     case QUO_CAUSALITY_EQUAL:
       quo_inspector_text (self, _ ("The same event."), NULL);
@@ -497,6 +497,11 @@ add_order (QuoInspector *self, QuoTrace *trace, guint32 first, guint32 second)
         _ ("Concurrent: no causal path connects the two events, so neither can have influenced "
            "the other."),
         "tone-warn");
+      break;
+    case QUO_CAUSALITY_UNRECORDED:
+      quo_inspector_text (
+        self, _ ("The causal order is unknown, because messages between servers are not recorded."),
+        "muted");
       break;
     default:
       quo_inspector_text (self, _ ("The events are too far apart to determine their "

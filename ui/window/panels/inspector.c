@@ -418,6 +418,17 @@ fill_actions (QuoInspector *self)
                           gtk_widget_get_first_child (self->actions) != NULL);
 }
 
+/* Only a scenario can be edited. */
+static const char *
+hint_text (QuoDocument *document)
+{
+  if (quo_document_scenario (document) == NULL)
+    return _ ("Click a node, message or event to inspect it. Shift-click another to compare the "
+              "two.");
+  return _ ("Click a node, message or event to inspect it. Shift-click another to compare the two. "
+            "Shift-drag around nodes to partition them from the rest.");
+}
+
 static void
 update (QuoInspector *self)
 {
@@ -438,6 +449,7 @@ update (QuoInspector *self)
   self->updated_us = g_get_monotonic_time ();
   gtk_label_set_text (self->title, title);
   gtk_label_set_text (self->when, has_trace ? when : "");
+  gtk_label_set_text (GTK_LABEL (self->hint), hint_text (self->document));
   gtk_widget_set_visible (GTK_WIDGET (self->hint), is_empty);
   quo_inspector_begin (self);
   if (has_trace)
