@@ -3,6 +3,7 @@
 #include "try-print.h"
 
 #include "base/each.h"
+#include "base/error.h"
 #include "json.h"
 
 /* The text report lists this many alerts for each run. */
@@ -42,9 +43,14 @@ print_responses (const GPtrArray *responses)
   g_strv_builder_add_many (builder, "", _ ("client"), _ ("node"), _ ("request"), _ ("real"),
                            _ ("simulated"), NULL);
   quo_each_pointer (const QuoLabResponse, response, responses)
-    g_strv_builder_add_many (builder, response->is_same ? " " : "≠", response->client,
-                             response->node, response->request, response->real, response->simulated,
-                             NULL);
+    {
+      g_autofree char *request = quo_shorten_text (response->request, QUO_SHOWN_VALUE);
+      g_autofree char *real = quo_shorten_text (response->real, QUO_SHOWN_VALUE);
+      g_autofree char *simulated = quo_shorten_text (response->simulated, QUO_SHOWN_VALUE);
+
+      g_strv_builder_add_many (builder, response->is_same ? " " : "≠", response->client,
+                               response->node, request, real, simulated, NULL);
+    }
   cells = g_strv_builder_end (builder);
   quo_cli_table (cells, 6, 6, 1);
   quo_each_pointer (const QuoLabResponse, response, responses)

@@ -13,7 +13,7 @@ char *
 quo_lab_describe_anomaly (QuoHistory *history, const QuoVerdict *verdict, QuoLabAnomaly anomaly);
 gboolean quo_lab_has_allowed_anomaly (QuoHistory *history, const QuoLabExperiment *experiment);
 gboolean quo_lab_reads_after_faults (QuoRun *run);
-const char *quo_lab_find_vacuity (QuoHistory *history, const QuoLabExperiment *experiment);
+const char *quo_lab_find_vacuity (QuoRun *run, const QuoLabExperiment *experiment);
 gboolean quo_lab_lost_conflict (QuoHistory *history, guint32 operation);
 
 G_END_DECLS

@@ -3,6 +3,7 @@
 #include "lab/anomalies-private.h"
 
 #include "base/each.h"
+#include "run/verdicts.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -14,6 +15,11 @@ typedef struct
   QuoValue key;
   QuoValue value;
   gint64 source_end; /* the last rank at which the value can have been written; -1 if never */
+  /* Sets of keys: this key, and those that the same client accessed successfully. */
+  guint64 bit;
+  guint64 written;  /* earlier */
+  guint64 observed; /* read earlier, with a value */
+  guint64 read_later;
 } Access;
 
 static void
@@ -100,15 +106,31 @@ has_stale_read (QuoHistory *history)
   return FALSE;
 }
 
+static guint
+count_edges (const QuoVerdict *violation, QuoEdgeKind kind)
+{
+  guint n = 0;
+
+  for (guint32 i = 0; i < violation->n_edges; i++)
+    n += violation->edges[i].kind == kind;
+
+  return n;
+}
+
+/* Adya's classes cover cycles of many shapes, so the edges decide. A cycle that only assumes a
+ * write order identifies no anomaly. */
 static gboolean
 is_instance (const QuoVerdict *violation, QuoLabAnomaly anomaly)
 {
-  const char *id = violation->anomaly != NULL ? violation->anomaly : "";
+  guint n_edges = violation->reason != QUO_REASON_NO_ORDER ? violation->n_edges : 0;
+  guint n_rw = count_edges (violation, QUO_EDGE_RW);
 
   if (anomaly == QUO_LAB_LOST_UPDATE)
-    return g_str_equal (id, "lost-update");
+    return g_strcmp0 (violation->anomaly, "lost-update") == 0
+           || (n_edges == 2 && n_rw == 1 && count_edges (violation, QUO_EDGE_WW) == 1
+               && violation->edges[0].key == violation->edges[1].key);
   if (anomaly == QUO_LAB_WRITE_SKEW)
-    return g_str_has_prefix (id, "G2-item");
+    return n_edges > 1 && n_rw == n_edges;
 
   return violation->reason != QUO_REASON_THIN_AIR && violation->reason != QUO_REASON_FUTURE_READ
          && violation->reason != QUO_REASON_DIRTY_READ;
@@ -182,19 +204,107 @@ quo_lab_reads_after_faults (QuoRun *run)
   return TRUE;
 }
 
+/* Whether a read began after more than @n_writes writes to its key had been acknowledged for at
+ * least @age. */
 static gboolean
-reads_after_write (QuoHistory *history, gboolean needs_same_client)
+reads_after_writes (const QuoOperations *o, GArray *all, guint n_writes, QuoTime age)
 {
-  const QuoOperations *o = quo_history_operations (history);
-  g_autoptr (GArray) all = list_accesses (history);
+  quo_each (const Access, read, all)
+    {
+      guint n = 0;
 
-  quo_each (const Access, write, all)
-    quo_each (const Access, read, all)
-      if (is_acknowledged_write (o, write) && is_later_read (o, read, write)
-          && (!needs_same_client || o->process[read->operation] == o->process[write->operation]))
+      quo_each (const Access, write, all)
+        n += is_acknowledged_write (o, write) && is_later_read (o, read, write)
+             && o->called_at[read->operation] - o->returned_at[write->operation] >= age;
+      if (n > n_writes)
         return TRUE;
+    }
 
   return FALSE;
+}
+
+/* Fills in the sets of keys. An experiment has fewer keys than a set has bits. */
+static void
+relate_sessions (const QuoOperations *o, GArray *all)
+{
+  guint n_keys = 0;
+
+  quo_each (Access, access, all)
+    {
+      quo_each (const Access, other, all)
+        if (other->key == access->key)
+          access->bit |= other->bit;
+      if (access->bit == 0)
+        access->bit = G_GUINT64_CONSTANT (1) << (n_keys++ % 64);
+      if (!access->is_write)
+        find_source (o, all, access);
+    }
+  quo_each (Access, access, all)
+    quo_each (const Access, other, all)
+      {
+        if (o->process[other->operation] != o->process[access->operation]
+            || o->outcome[other->operation] != QUO_OUTCOME_OK)
+          continue;
+        if (!other->is_write && other > access)
+          access->read_later |= other->bit;
+        else if (other < access && other->is_write)
+          access->written |= other->bit;
+        else if (other < access && other->source_end >= 0)
+          access->observed |= other->bit;
+      }
+}
+
+/* Returns the keys on which @model constrains a client's reads after that client's @access. */
+static guint64
+find_constrained (GArray *all, const Access *access, QuoModel model)
+{
+  guint64 keys = 0;
+
+  if (access->is_write)
+    return quo_model_implies (model, QUO_MODEL_READ_YOUR_WRITES) ? access->bit : 0;
+  quo_each (const Access, write, all)
+    if (write->is_write && write->key == access->key && write->value == access->value)
+      keys |= (quo_model_implies (model, QUO_MODEL_MONOTONIC_READS) ? write->bit : 0)
+              | (quo_model_implies (model, QUO_MODEL_MONOTONIC_WRITES) ? write->written : 0)
+              | (quo_model_implies (model, QUO_MODEL_WRITES_FOLLOW_READS) ? write->observed : 0);
+
+  return keys;
+}
+
+/* Whether one of the session guarantees that @model implies applies to some read. */
+static gboolean
+tests_session (const QuoOperations *o, GArray *all, QuoModel model)
+{
+  relate_sessions (o, all);
+  quo_each (const Access, access, all)
+    if (o->outcome[access->operation] == QUO_OUTCOME_OK
+        && (access->read_later & find_constrained (all, access, model)) != 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Whether a stale response to some read would have violated @model. The check of eventual
+ * consistency is itself undecided without such a read. */
+static gboolean
+tests_model (QuoRun *run, GArray *all, QuoModel model)
+{
+  const QuoOperations *o = quo_history_operations (quo_run_history (run));
+  QuoCheckOptions options;
+
+  quo_run_check_options (run, &options);
+  if (model == QUO_MODEL_BOUNDED_TIME)
+    return reads_after_writes (o, all, 0, options.staleness);
+  if (model == QUO_MODEL_BOUNDED_VERSIONS)
+    return reads_after_writes (o, all, options.n_versions, 0);
+
+  return quo_model_implies (model, QUO_MODEL_EVENTUAL) || tests_session (o, all, model);
+}
+
+static gboolean
+overlap (const QuoOperations *o, guint32 a, guint32 b)
+{
+  return a != b && o->call[a] < o->end[b] && o->call[b] < o->end[a];
 }
 
 /* Whether the transaction @operation overlaps a committed transaction that writes one of its
@@ -208,9 +318,8 @@ has_conflict (const QuoOperations *o, GArray *all, guint32 operation)
   quo_each (const Access, own, all)
     if (own->operation == operation)
       quo_each (const Access, other, all)
-        if (other->operation != operation && other->key == own->key
-            && is_acknowledged_write (o, other) && o->call[other->operation] < o->end[operation]
-            && o->call[operation] < o->end[other->operation])
+        if (other->key == own->key && is_acknowledged_write (o, other)
+            && overlap (o, operation, other->operation))
           return TRUE;
 
   return FALSE;
@@ -244,20 +353,57 @@ has_decided_conflict (QuoHistory *history)
   return FALSE;
 }
 
-/* Returns a sentence if @history could not have shown the anomaly, and otherwise NULL. */
-const char *
-quo_lab_find_vacuity (QuoHistory *history, const QuoLabExperiment *experiment)
+/* Whether a concurrent operation with a known outcome reads or writes the key of @own. */
+static gboolean
+is_contended (const QuoOperations *o, GArray *all, const Access *own, gboolean is_write)
 {
-  if (experiment->anomaly == QUO_LAB_LOST_UPDATE || experiment->anomaly == QUO_LAB_WRITE_SKEW)
-    return has_decided_conflict (history)
-             ? NULL
-             : _ ("No transaction finished concurrently with a conflicting commit");
-  if (experiment->model == QUO_MODEL_READ_YOUR_WRITES)
-    return reads_after_write (history, TRUE)
-             ? NULL
-             : _ ("No client read a key after its own write to that key was acknowledged");
+  quo_each (const Access, other, all)
+    if (other->key == own->key && other->is_write == is_write
+        && o->outcome[other->operation] != QUO_OUTCOME_UNKNOWN
+        && overlap (o, own->operation, other->operation))
+      return TRUE;
 
-  return reads_after_write (history, FALSE)
+  return FALSE;
+}
+
+/* Both anomalies need a transaction that reads a key during another write to it. For a lost update,
+ * the transaction writes that key. For write skew, it writes another key that is being read. */
+static gboolean
+tests_transactions (const QuoOperations *o, GArray *all, QuoLabAnomaly anomaly)
+{
+  quo_each (const Access, read, all)
+    if (!read->is_write && is_contended (o, all, read, TRUE))
+      quo_each (const Access, write, all)
+        if (write->is_write && write->operation == read->operation
+            && (anomaly == QUO_LAB_LOST_UPDATE
+                  ? write->key == read->key
+                  : write->key != read->key && is_contended (o, all, write, FALSE)))
+          return TRUE;
+
+  return FALSE;
+}
+
+/* Returns a sentence if @run could not have shown the anomaly, and otherwise NULL. */
+const char *
+quo_lab_find_vacuity (QuoRun *run, const QuoLabExperiment *experiment)
+{
+  QuoHistory *history = quo_run_history (run);
+  const QuoOperations *o = quo_history_operations (history);
+  g_autoptr (GArray) all = list_accesses (history);
+
+  if (experiment->anomaly == QUO_LAB_LOST_UPDATE || experiment->anomaly == QUO_LAB_WRITE_SKEW)
+    {
+      if (!has_decided_conflict (history))
+        return _ ("No transaction finished concurrently with a conflicting commit");
+      return tests_transactions (o, all, experiment->anomaly)
+               ? NULL
+               : _ (
+                 "No concurrent transactions read and wrote keys in a way that allows the anomaly");
+    }
+  if (!reads_after_writes (o, all, 0, 0))
+    return _ ("No read of a key succeeded after a write to that key was acknowledged");
+
+  return tests_model (run, all, experiment->model)
            ? NULL
-           : _ ("No read of a key succeeded after a write to that key was acknowledged");
+           : _ ("No read in the run could have violated the checked model");
 }

@@ -66,8 +66,19 @@ is_chosen_by_role (const QuoLabWalk *walk,
   if (action != NULL && action->has_node)
     return action->node.kind == QUO_SELECT_ROLE;
   /* Without a route, a client returns to the node that responded last. */
+  if (route == NULL && !client->is_roaming && node != client->home)
+    {
+      QuoLabPlan *plan = &walk->planner->plan;
+
+      quo_planner_remark (
+        walk->planner,
+        _ ("The client %s is at %s, but sends later requests to the node that responded last, in "
+           "both runs. Set “read-from” and “write-to” to keep it at one node."),
+        plan->clients[call->node - plan->n_nodes].name, plan->nodes[client->home]);
+      return (int) node == walk->leader;
+    }
   if (route == NULL)
-    return !client->is_roaming && node != client->home && (int) node == walk->leader;
+    return FALSE;
   quo_each (const QuoSelector, selector, route)
     {
       if (selector->kind != QUO_SELECT_ROLE

@@ -205,10 +205,12 @@ compare_transactions (QuoPlanner *self)
     quo_planner_differ (self, _ ("Two-phase commit models PostgreSQL's isolation levels, but not "
                                  "its behaviour under faults."));
   /* Serializability excludes the anomalies under every interleaving. */
-  if (!g_str_equal (level, "serializable"))
-    quo_planner_approximate (
-      self,
-      _ ("Real transactions take less time than simulated ones, and can interleave differently."));
+  quo_planner_add_remark (self,
+                          g_str_equal (level, "serializable") ? NULL : self->plan.approximations,
+                          _ (
+                            "Real transactions can interleave differently from simulated ones. "
+                            "They execute their statements without delay, except that overlapping "
+                            "scripted transactions wait for each other before their first write."));
 }
 
 /* Only PostgreSQL with synchronous_commit off keeps acknowledged writes in its own memory. */

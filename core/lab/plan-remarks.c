@@ -161,6 +161,10 @@ remark_on_servers (QuoPlanner *self)
   if (quo_planner_has_step (self, QUO_LAB_RESTART))
     quo_planner_remark (self, _ ("A crash kills the server's processes. Unlike a power failure, it "
                                  "does not discard the operating system's page cache."));
+  if (self->plan.database->kind == QUO_LAB_REDIS
+      && quo_lab_plan_number (&self->plan, "min-replicas-to-write") > 0)
+    quo_planner_remark (self, _ ("An unreachable replica still counts for “min-replicas-to-write” "
+                                 "until its lag exceeds “min-replicas-max-lag” (default: 10 s)."));
   if (quo_planner_protocol_is (self, "two-phase-commit") && self->plan.n_nodes > 1)
     quo_planner_remark (self, _ ("The simulation partitions the keys among the nodes. The real run "
                                  "executes every operation on the primary."));

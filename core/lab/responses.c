@@ -32,7 +32,7 @@ describe_request (QuoHistory *history, guint32 i)
     for (guint32 k = o->first_part[i]; k < o->first_part[i] + o->n_parts[i]; k++)
       append_access (history, p->kind[k], p->key[k], p->argument[k], out);
 
-  return quo_shorten_text (out->str, QUO_SHOWN_VALUE);
+  return g_strdup (out->str);
 }
 
 static char *
@@ -65,7 +65,7 @@ describe_response (QuoHistory *history, guint32 i)
         quo_history_describe_value (history, p->result[o->first_part[i] + k], out);
       }
 
-  return quo_shorten_text (out->str, QUO_SHOWN_VALUE);
+  return g_strdup (out->str);
 }
 
 /* A recording has the error of an operation as a note that the operation's return causes. */
@@ -259,7 +259,8 @@ quo_lab_find_shortfall (QuoHistory *real, QuoHistory *simulated)
   for (guint32 i = 0; i < quo_history_operations (simulated)->n; i++)
     if (!was_served (real, take_match (real, simulated, i, &taken)) && was_served (simulated, i))
       {
-        g_autofree char *request = describe_request (simulated, i);
+        g_autofree char *whole = describe_request (simulated, i);
+        g_autofree char *request = quo_shorten_text (whole, QUO_SHOWN_VALUE);
 
         return g_strdup_printf (_ ("The operation “%s” of %s was served in the simulation, but "
                                    "did not succeed in this run"),

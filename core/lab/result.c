@@ -95,7 +95,7 @@ find_doubt (const QuoLabResult *self,
   shortfall = simulated != NULL ? quo_lab_find_shortfall (history, simulated) : NULL;
   if (shortfall != NULL)
     return shortfall;
-  vacuity = quo_lab_find_vacuity (history, experiment);
+  vacuity = quo_lab_find_vacuity (self->run, experiment);
   if (vacuity != NULL)
     return g_strdup (vacuity);
   if (quo_lab_has_allowed_anomaly (history, experiment))

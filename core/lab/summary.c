@@ -184,7 +184,7 @@ compare (QuoLabSummary *self,
       differences);
   if (predicted == QUO_LAB_INCONCLUSIVE)
     return g_strdup_printf (
-      _ ("There is no prediction, because the simulation is inconclusive. %s."),
+      _ ("There is no prediction. The simulation is inconclusive for the following reason. %s."),
       self->simulation->detail);
 
   const char *prediction = _ (predictions[anomaly][predicted]);

@@ -130,7 +130,8 @@ def missing_prediction_has_its_true_reason():
     accepted = {**STANDBY['options'], 'fail-over-loss': 'accepted', 'fail-over-majority': True}
     for changes, reason in (
             ({'script': lagging, 'options': accepted}, 'The real run promotes B'),
-            ({'script': STANDBY['script'][:1]}, 'inconclusive. No read of a key succeeded')):
+            ({'script': STANDBY['script'][:1]},
+             'The simulation is inconclusive for the following reason. No read of a key')):
         report = attempt(FRESH, scenario={**STANDBY, **changes}, words=['-fjson']).json
         same(report['agreement'], 'not-comparable')
         contains(report['prediction'], 'There is no prediction', reason)
@@ -173,6 +174,63 @@ def vacuous_run_is_inconclusive():
     same(result_of(FRESH[:2], {**STANDBY, 'script': STANDBY['script'][:1]}), 'inconclusive')
     # Only bob reads and only alice writes, so no read can miss its client's own write.
     same(result_of(STALE, STANDBY, model='read-your-writes'), 'inconclusive')
+
+
+def each_model_needs_a_read_that_it_constrains():
+    def run(*steps):
+        """Each step is a client, a function, a key and a value. The steps are 200 ms apart."""
+        script = [{'at': f'{200 * i + 10}ms', 'client': client, 'do': f, 'key': key,
+                   **({'value': value} if f == 'write' else {})}
+                  for i, (client, f, key, value) in enumerate(steps)]
+        lines = [line for i, (client, f, key, value) in enumerate(steps) for line in operation(
+            200 * i + 10, client, 'A', {'f': f, 'key': key, 'value': value},
+            {'type': 'ok', 'value': value})]
+        return lines, {**STANDBY, 'script': script}
+
+    first, observe = ('alice', 'write', 'x', '1'), ('bob', 'read', 'x', '1')
+    for model, steps in (
+            ('read-your-writes', [('alice', 'read', 'x', '1')]),
+            ('monotonic-reads', [observe]),
+            ('causal', [observe]),
+            ('monotonic-writes', [('alice', 'write', 'y', '2'), ('bob', 'read', 'y', '2'),
+                                  observe]),
+            ('writes-follow-reads', [('bob', 'write', 'y', '2'), ('alice', 'read', 'y', '2'),
+                                     ('alice', 'read', 'x', '1')]),
+            ('bounded-versions', [('alice', 'write', 'x', '2'), ('bob', 'read', 'x', '2')])):
+        same((model, result_of(*run(first, observe, *steps[:-1]), model=model),
+              result_of(*run(first, observe, *steps), model=model)),
+             (model, 'inconclusive', 'not-seen'))
+    for model in 'bounded-staleness', 'eventual':
+        same(result_of(FRESH, STANDBY, model=model), 'inconclusive')
+
+
+def transactions_need_the_shape_of_the_anomaly():
+    def result(*bodies, **experiment):
+        lines = [line for time, client, steps in bodies for line in operation(
+            time, client, 'A', {'f': 'txn', 'value': steps}, {'type': 'ok', 'value': steps})]
+        script = [{'at': f'{time}ms', 'do': 'transaction', 'client': client, 'key': f't{time}',
+                   'value': ', '.join(f'read {key}' if f == 'r' else f'write {key} {value}'
+                                      for f, key, value in steps)}
+                  for time, client, steps in bodies]
+        return result_of(lines, {**SKEW, 'script': script}, **experiment)
+
+    setup = 20, 'alice', [['w', 'x', '10'], ['w', 'y', '20']]
+    writer = 201, 'bob', [['w', 'x', '12'], ['w', 'y', '18']]
+    # The first history has read skew. The second could not have had write skew or a lost update.
+    for y in '18', '20':
+        for anomaly in 'write-skew', 'lost-update':
+            same(result(setup, (200, 'alice', [['r', 'x', '10'], ['r', 'y', y]]), writer,
+                        anomaly=anomaly), 'inconclusive')
+
+
+def long_responses_are_compared_whole():
+    old, new = 'v' * 120 + '1', 'v' * 120 + '2'
+    script = [{**STANDBY['script'][0], 'value': old},
+              {**STANDBY['script'][0], 'at': '300ms', 'value': new}, STANDBY['script'][2]]
+    report = attempt(write(10, old) + write(300, new) + read(500, old), words=['-fjson'],
+                     scenario={**STANDBY, 'script': script}, status=3).json
+    last = report['runs'][0]['responses'][-1]
+    same((last['real'], last['simulated'], last['same']), (old, new, False))
 
 
 def interrupted_run_is_inconclusive():
@@ -397,6 +455,8 @@ sys.exit(run_claims('try', [
     lost_write_needs_more_than_a_stale_read, lost_write_follows_the_monitor,
     equal_value_does_not_show_that_a_write_survived, stale_read_must_miss_an_acknowledged_write,
     control_characters_keep_values_distinct, report_gives_errors_and_counts,
+    each_model_needs_a_read_that_it_constrains, transactions_need_the_shape_of_the_anomaly,
+    long_responses_are_compared_whole,
     long_delay_is_reported, missing_prediction_has_its_true_reason,
     approximation_is_not_reported_as_a_disagreement, conclusion_warns_if_most_operations_failed,
     list_says_which_servers_are_installed, failure_of_the_lab_gives_one_error,

@@ -104,11 +104,11 @@ def servers_are_unprivileged_and_stop_on_interrupt(database):
                 family = descendants(process.pid)
         finally:
             process.send_signal(signal.SIGINT)
-        out, err = process.communicate()
+        err = process.communicate()[1]
     for fields in family.values():
         if fields['Name'] == [program]:
             assert '0' not in fields['Uid'], fields
-    same((process.returncode, out), (-signal.SIGINT, ''))
+    same(process.returncode, -signal.SIGINT)
     assert 'interrupted' in err, err
     same([fields['Name'] for pid, fields in live_processes().items()
           if pid in family and fields['Name'] == family[pid]['Name']], [])

@@ -23,6 +23,7 @@ typedef struct
   const char *members;
   Effect effect;
   const char *remark; /* part of a remark, or NULL if the plan must have none */
+  const char *other;  /* part of another remark, or NULL */
 } Case;
 
 static const Case cases[] = {
@@ -159,6 +160,17 @@ static const Case cases[] = {
     POSTGRESQL ONE_TRY SCRIPT (READ_AT_1S
                                ", {'at': '1000.7ms', 'do': 'cut', 'from': 'A', 'to': 'c'}"),
     APPROXIMATE, "drops a response from A to c" },
+  { "replica-lag-limit",
+    EXPERIMENT ("redis", "'min-replicas-to-write': 1") ASYNCHRONOUS ABC ONE_WRITE, DIFFERENT,
+    "cannot model", "“min-replicas-max-lag” (default: 10 s)" },
+  { "client-that-moves",
+    EXPERIMENT (
+      "etcd",
+      "'consistency': 'serializable'") "'protocol': 'raft', 'options': {'reads': 'local'}, "
+                                       "'clients': [{'id': 'c', 'at': 'C', 'workload': {'rate': "
+                                       "'20/s', 'start': '300ms', 'stop': '1s'}}], " ABC SCRIPT (
+                                         ELECT_A),
+    APPROXIMATE, "without added latency", "The client c is at C, but" },
   { "lasting-partition", POSTGRESQL SCRIPT ("{'at': '1s', 'do': 'isolate', 'node': 'B'}"), HARMLESS,
     NULL },
   { "healed-partition",
@@ -213,6 +225,7 @@ test_case (gconstpointer data)
   g_assert_cmpint (plan_has_remark (plan, row->remark != NULL ? row->remark : ""), ==,
                    row->remark != NULL);
   g_assert_cmpint (plan->differences->len > 0, ==, row->effect == DIFFERENT);
+  g_assert_true (row->other == NULL || plan_has_remark (plan, row->other));
   if (row->remark == NULL)
     return;
   g_assert_cmpint (strstr (plan->differences->str, row->remark) != NULL, ==,
