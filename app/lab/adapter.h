@@ -101,6 +101,9 @@ typedef struct
   /* Optional. Removes the files that would keep the servers of a node from restarting. */
   void (*prepare_restart) (QuoLabCluster *cluster, guint node);
 
+  /* Optional. Whether a restarted node can begin to respond, given the current faults. */
+  gboolean (*can_respond) (QuoLabCluster *cluster, guint node);
+
   /* Optional. Makes deposed primaries and stray replicas follow the current primary. It is called
    * after a step that restores a link, restarts a node or resumes one, and before SETTLE. It must
    * skip the nodes for which quo_lab_cluster_is_up () or quo_lab_cluster_is_linked () is FALSE. */

@@ -227,6 +227,35 @@ change_latency (Runner *self, const QuoLabStep *step)
 }
 
 static gboolean
+is_restart_at (const Runner *self, const QuoLabStep *step, QuoTime at)
+{
+  return step < self->plan->steps + self->plan->n_steps && step->kind == QUO_LAB_RESTART
+         && step->at == at;
+}
+
+/* Simultaneous restarts start together, and the last of them waits for all their nodes. */
+static gboolean
+restart (Runner *self, const QuoLabStep *step, GError **error)
+{
+  const QuoLabAdapter *adapter = self->adapter;
+
+  record_fault (self, "restart", step->node);
+  if (adapter->prepare_restart != NULL)
+    adapter->prepare_restart (self->cluster, (guint) step->node);
+  if (!quo_lab_cluster_restart (self->cluster, (guint) step->node, error))
+    return FALSE;
+  if (is_restart_at (self, step + 1, step->at))
+    return TRUE;
+
+  /* The first step of a plan is never a restart. */
+  for (const QuoLabStep *each = step; is_restart_at (self, each, step->at); each--)
+    if ((adapter->can_respond == NULL || adapter->can_respond (self->cluster, (guint) each->node))
+        && !allow_time (self, has_responded, each->node, RESTART_SECONDS, error))
+      return FALSE;
+  return rejoin (self, error);
+}
+
+static gboolean
 inject_fault (Runner *self, const QuoLabStep *step, GError **error)
 {
   guint node = (guint) step->node;
@@ -245,12 +274,7 @@ inject_fault (Runner *self, const QuoLabStep *step, GError **error)
       quo_lab_cluster_crash (self->cluster, node);
       return TRUE;
     case QUO_LAB_RESTART:
-      record_fault (self, "restart", step->node);
-      if (self->adapter->prepare_restart != NULL)
-        self->adapter->prepare_restart (self->cluster, node);
-      return quo_lab_cluster_restart (self->cluster, node, error)
-             && allow_time (self, has_responded, step->node, RESTART_SECONDS, error)
-             && rejoin (self, error);
+      return restart (self, step, error);
     case QUO_LAB_PAUSE:
       quo_lab_cluster_set_paused (self->cluster, node, TRUE);
       record_fault (self, "pause", step->node);

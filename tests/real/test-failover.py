@@ -150,12 +150,21 @@ def members_survive_every_fault(setup):
         assert outcome != 'ok' or item in states['B'].items(), states
 
 
+def a_restart_does_not_wait_for_a_majority(setup):
+    """A responds only after B has restarted, and the script must not wait 10 s for that."""
+    lines = record(setup, [*(fault('crash', node) for node in 'ABC'), fault('restart', 'A'),
+                           fault('restart', 'B')])
+    first, second, *_ = (line['time'] for line in lines if line.get('f') == 'restart')
+    assert second - first < 10 * 10**9, (first, second)
+
+
 if __name__ == '__main__':
     sys.exit(tap.run('/real/failover', [
         *((every_node_follows_a_promotion, setup) for setup in SETUPS if setup != 'etcd'),
         (members_survive_every_fault, 'etcd'),
         (deposed_primary_can_be_promoted_again, 'redis'),
         (partition_separates_a_client_from_a_server, 'redis'),
+        (a_restart_does_not_wait_for_a_majority, 'etcd'),
         *((claim, setup)
           for claim in (promotion_survives_a_restart, text_stays_text_and_a_replica_refuses_writes)
           for setup in ('postgresql', 'redis')),
