@@ -215,6 +215,21 @@ print_undecided (const Report *report)
 }
 
 static void
+print_gaps (const Report *report)
+{
+  char buffer[32];
+
+  for (guint i = 0; i < quo_monitor_n_nodes (report->monitor); i++)
+    if (report->replicas[i].unobserved > 0)
+      {
+        g_autofree char *length = quo_time_format_short (report->replicas[i].unobserved, 4);
+
+        quo_cli_line (_("  No poll observed %s for %s, so its lag during that time is unknown."),
+                      quo_trace_label (quo_run_trace (report->run), i, buffer), length);
+      }
+}
+
+static void
 print_regressions (const Report *report)
 {
   const GArray *regressions = quo_monitor_regressions (report->monitor);
@@ -255,7 +270,9 @@ print_text (const Report *report)
   print_safety (report);
   print_undecided (report);
   print_replicas (report);
-  quo_cli_line (_("Replication lag: mean %s, maximum %s"), mean, worst);
+  quo_cli_line (health->has_gaps ? _("Observed replication lag: mean %s, maximum %s")
+                                 : _("Replication lag: mean %s, maximum %s"), mean, worst);
+  print_gaps (report);
   print_regressions (report);
   quo_cli_line (_("Replicas lagging by more than %s at the end: %u of %u"), threshold,
                 health->n_over, health->n_replicas);
@@ -313,6 +330,7 @@ write_replicas (const Report *report,
       quo_cli_json_int (json, "lag-max", r->worst);
       quo_cli_json_int (json, "lag-max-at", r->worst_at);
       quo_cli_json_int (json, "missing-versions-max", r->n_missing_max);
+      quo_cli_json_int (json, "unobserved-max", r->unobserved);
       quo_cli_json_bool (json, "runs", !r->is_away);
       quo_cli_json_bool (json, "over-threshold", r->is_over);
       json_builder_end_object (json);

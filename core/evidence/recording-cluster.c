@@ -9,6 +9,8 @@
 
 #include <glib/gi18n-lib.h>
 
+#define POLL_INTERVAL (20 * QUO_MILLISECOND)
+
 static guint64
 link_bit (guint from, guint to)
 {
@@ -118,7 +120,10 @@ change_life (QuoRecordingReader *self, guint index, QuoEventKind kind)
   node->fault = kind;
   node->fault_at = self->time;
   if (kind == QUO_EVENT_CRASH || kind == QUO_EVENT_RESTART)
-    node->scalars[QUO_RECORDED_ROLE] = QUO_RECORDED_UNKNOWN;
+    {
+      node->scalars[QUO_RECORDED_ROLE] = QUO_RECORDED_UNKNOWN;
+      node->is_answering = FALSE;
+    }
 }
 
 gboolean
@@ -230,6 +235,15 @@ read_position (QuoRecordingReader *self)
            : read_optional (self, "position", G_MAXINT64);
 }
 
+static void
+set_poll_times (QuoEvidence *evidence, guint32 item, QuoTime asked, QuoTime unchanged)
+{
+  const QuoAssignment times[] = { { .value = asked }, { .value = unchanged } };
+
+  QUO_ITEM (evidence, item)->texts[1] = evidence->settings->len;
+  g_array_append_vals (evidence->settings, times, G_N_ELEMENTS (times));
+}
+
 gboolean
 quo_recording_read_sample (QuoRecordingReader *self)
 {
@@ -247,8 +261,7 @@ quo_recording_read_sample (QuoRecordingReader *self)
       || (values != NULL && !quo_recording_expect (self, values, QUO_JSON_OBJECT)))
     return FALSE;
 
-  const QuoRecordedNode *node = &self->nodes[lane];
-  const QuoAssignment times[] = { { .value = asked }, { .value = MAX (unchanged, 0) } };
+  QuoRecordedNode *node = &self->nodes[lane];
 
   /* A server may answer before its restart is recorded. */
   if (node->fault == QUO_EVENT_CRASH && values != NULL && asked > node->fault_at)
@@ -270,8 +283,23 @@ quo_recording_read_sample (QuoRecordingReader *self)
     quo_evidence_say (evidence, item, QUO_RECORDED_NO_ANSWER, NULL, NULL);
   else if (!set_values (self, item, values, has_new_role))
     return FALSE;
-  QUO_ITEM (evidence, item)->texts[1] = evidence->settings->len;
-  g_array_append_vals (evidence->settings, times, G_N_ELEMENTS (times));
+  set_poll_times (evidence, item, asked, MAX (unchanged, 0));
+  node->is_answering = values != NULL && node->fault != QUO_EVENT_CRASH;
 
   return TRUE;
+}
+
+/* An interrupted run lacks the samples that end a complete run. Every change is recorded, so the
+ * last polls before the interruption found none. */
+void
+quo_recording_close_polls (QuoRecordingReader *self)
+{
+  for (guint i = 0; i < self->n_nodes; i++)
+    if (self->nodes[i].is_answering && self->nodes[i].fault != QUO_EVENT_PAUSE)
+      {
+        guint32 item = add (self, QUO_EVENT_NOTE, i);
+
+        quo_evidence_say (self->evidence, item, QUO_RECORDED_POLL, "", NULL);
+        set_poll_times (self->evidence, item, MAX (self->time - POLL_INTERVAL, 0), 0);
+      }
 }

@@ -44,6 +44,7 @@ typedef struct
   QuoTime fault_at;
   gint64 scalars[QUO_RECORDED_STORE];
   guint32 values[QUO_RECORDED_KEYS_MAX];
+  gboolean is_answering; /* at its last poll, and it has not crashed since */
 } QuoRecordedNode;
 
 typedef struct
@@ -88,6 +89,7 @@ void quo_recording_deliver_open_requests (QuoRecordingReader *self);
 gboolean quo_recording_read_links (QuoRecordingReader *self);
 gboolean quo_recording_read_fault (QuoRecordingReader *self);
 gboolean quo_recording_read_sample (QuoRecordingReader *self);
+void quo_recording_close_polls (QuoRecordingReader *self);
 
 /* recording-declarations.c */
 const QuoProtocol *quo_recording_protocol (const char *database);

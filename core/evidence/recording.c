@@ -336,6 +336,8 @@ quo_recording_read (QuoEvidence *evidence)
   if (!quo_evidence_has_section (evidence, reader.n_runs))
     return FALSE;
   quo_recording_deliver_open_requests (&reader.run);
+  if (reader.info->is_interrupted)
+    quo_recording_close_polls (&reader.run);
   reader.info->remarks = g_ptr_array_copy (evidence->info.remarks, copy_text, NULL);
   describe (&reader);
   reader.info->text = g_bytes_new (quo_input_text (input), n_bytes);

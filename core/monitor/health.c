@@ -194,6 +194,8 @@ judge_replica (QuoMonitor       *self,
   const QuoLagPoint *points = quo_monitor_points (self, node, &n);
 
   *health = (QuoReplicaHealth) { .is_replica = self->replicas[node].is_replica };
+  if (self->polls != NULL)
+    health->unobserved = quo_polls_longest_gap (self->polls, node);
   for (guint i = 0; i < n; i++)
     {
       QuoTime to = end_of (self, points, n, i);
@@ -263,6 +265,7 @@ quo_monitor_health (QuoMonitor       *self,
       if (!ret_replicas[i].is_replica)
         continue;
       ret_health->n_replicas++;
+      ret_health->has_gaps |= ret_replicas[i].unobserved > 0;
       ret_health->n_over += (guint) ret_replicas[i].is_over;
       ret_health->mean += ret_replicas[i].mean;
       if (ret_replicas[i].worst <= ret_health->worst)

@@ -104,6 +104,7 @@ typedef struct
   double   mean;       /* over the time until now, ns */
   QuoTime  worst;
   QuoTime  worst_at;
+  QuoTime  unobserved; /* the longest gap in the polls of a recorded run; the lag is unknown then */
   guint    n_missing_max;
   guint    n_alerts;
 } QuoReplicaHealth;
@@ -115,6 +116,7 @@ typedef struct
   double   mean;          /* of the replicas' means, ns */
   QuoTime  worst;
   guint    worst_node;
+  gboolean has_gaps;      /* a replica was unobserved */
   guint    n_alerts;
   gboolean is_divergent;  /* now */
   guint    n_divergences;

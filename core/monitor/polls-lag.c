@@ -9,6 +9,9 @@
 
 #include "base/each.h"
 
+/* A longer time between two polls is a gap, and not merely the resolution of polling. */
+#define GAP_MIN (250 * QUO_MILLISECOND)
+
 typedef enum
 {
   CHANGE_STATE,
@@ -23,7 +26,8 @@ typedef struct
   QuoTime time;
   ChangeKind kind;
   gconstpointer subject; /* a QuoPolledState, which may be NULL, or a QuoPolledWrite */
-  QuoTime blind_until;   /* a node that was up to date may have the writes invoked until then */
+  QuoTime blind_until;   /* the node may have received the writes that were invoked until then, */
+  QuoTime stalled_since; /* unless it has lacked a write to the same key since before this time */
 } Change;
 
 typedef struct
@@ -46,35 +50,40 @@ typedef struct
 static void
 add_change (GArray *changes, QuoTime time, ChangeKind kind, gconstpointer subject)
 {
-  Change change = { time, kind, subject, -1 };
+  Change change = { time, kind, subject, -1, 0 };
 
   if (time != QUO_TIME_NEVER)
     g_array_append_val (changes, change);
 }
 
-/* Keeps @state in force after its last poll. */
-static void
-add_frozen_state (GArray *changes, const QuoPolledState *state, QuoTime blind_until)
-{
-  Change change = { state->held.to, CHANGE_STATE, state, blind_until };
-
-  g_array_append_val (changes, change);
-}
-
-/* Covers the time from @before to @after, the next state that was answered or NULL. A node that is
- * down counts with what it had. One that is merely silent lacks at least what it lacks later. */
+/* Covers the time from @before to @after, the next state that was answered or NULL. The outages in
+ * that time begin at the index @first. A node that is down receives nothing, so it counts with what
+ * it had. One that is merely silent lacks at least what it lacks later. */
 static void
 add_gap (GArray *changes,
+         const QuoPolledNode *node,
          const QuoPolledState *before,
          const QuoPolledState *after,
-         const QuoSpell *outage)
+         guint first)
 {
+  Change change = { before->held.to, CHANGE_STATE, before, QUO_TIME_NEVER, QUO_TIME_NEVER };
+
+  for (guint i = first; i < node->outages->len; i++)
+    {
+      const QuoSpell *outage = &g_array_index (node->outages, QuoSpell, i);
+
+      if (after != NULL && outage->to > after->asked)
+        break;
+      /* A write that was missing only briefly has probably arrived before the outage. */
+      change.blind_until = outage->from;
+      change.stalled_since = before->held.to - (outage->from - before->held.to);
+      g_array_append_val (changes, change);
+      change.time = outage->to;
+    }
   if (before->is_final)
-    add_frozen_state (changes, before, QUO_TIME_NEVER);
-  else if (outage != NULL && (after == NULL || (after > before + 1 && outage->from < after->asked)))
-    add_frozen_state (changes, before, outage->from);
+    g_array_append_val (changes, change);
   else
-    add_change (changes, before->held.to, CHANGE_STATE, after);
+    add_change (changes, change.time, CHANGE_STATE, after);
 }
 
 static void
@@ -100,8 +109,7 @@ list_node_changes (const QuoPolledNode *node, GArray *changes)
       while (outage < node->outages->len && outages[outage].to <= states[i].held.to)
         outage++;
       add_change (changes, states[i].asked, CHANGE_STATE, &states[i]);
-      add_gap (changes, &states[i], next < n ? &states[next] : NULL,
-               outage < node->outages->len ? &outages[outage] : NULL);
+      add_gap (changes, node, &states[i], next < n ? &states[next] : NULL, outage);
     }
   quo_each (const QuoSpell, spell, node->outages)
     {
@@ -110,10 +118,52 @@ list_node_changes (const QuoPolledNode *node, GArray *changes)
     }
 }
 
+/* Returns for how long @node ran between @from and @to. Skips the outages that end by then. */
+static QuoTime
+running_time (const QuoPolledNode *node, QuoTime from, QuoTime to, guint *next)
+{
+  QuoTime length = to - from;
+
+  for (; *next < node->outages->len; ++*next)
+    {
+      const QuoSpell *outage = &g_array_index (node->outages, QuoSpell, *next);
+
+      length -= MAX (MIN (outage->to, to) - MAX (outage->from, from), 0);
+      if (outage->to > to)
+        break;
+    }
+
+  return length;
+}
+
+/* Returns the longest time for which @node ran and no poll observed it, or 0 if there is no gap. */
+QuoTime
+quo_polls_longest_gap (const QuoPolls *self, guint node)
+{
+  const QuoPolledNode *polled = &self->nodes[node];
+  QuoTime from = 0, longest = 0;
+  guint outage = 0;
+
+  quo_each (const QuoPolledState, state, polled->states)
+    if (state->is_answered)
+      {
+        QuoTime length = running_time (polled, from, state->held.from, &outage);
+
+        longest = MAX (longest, length);
+        from = MAX (state->held.from, state->held.to);
+      }
+
+  QuoTime rest = running_time (polled, from, quo_trace_end (self->trace), &outage);
+
+  longest = MAX (longest, rest);
+
+  return longest >= GAP_MIN || polled->states->len == 0 ? longest : 0;
+}
+
 static gboolean
 exists (const QuoPolledWrite *write, QuoTime now)
 {
-  return write->since <= now && now < write->discarded;
+  return write->since <= now && now < write->vanished;
 }
 
 static void
@@ -156,8 +206,11 @@ apply_state (Lag *self, const Change *change)
     {
       self->keys[key].blind_until = -1;
       measure_key (self, key, change->time);
-      if (self->keys[key].n_missing == 0)
-        self->keys[key].blind_until = change->blind_until;
+      if (change->blind_until >= 0 && self->keys[key].since >= change->stalled_since)
+        {
+          self->keys[key].blind_until = change->blind_until;
+          measure_key (self, key, change->time);
+        }
     }
 }
 
@@ -215,10 +268,10 @@ quo_polls_measure_lag (const QuoPolls *self, guint node, GArray *points)
   Lag lag = { self };
 
   quo_each_pointer (const QuoPolledWrite, write, self->writes)
-    if (write->since < write->discarded)
+    if (write->since < write->vanished)
       {
         add_change (changes, write->since, CHANGE_APPEARS, write);
-        add_change (changes, write->discarded, CHANGE_DISCARDED, write);
+        add_change (changes, write->vanished, CHANGE_DISCARDED, write);
       }
   list_node_changes (&self->nodes[node], changes);
   /* The sort is stable. */

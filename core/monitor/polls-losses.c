@@ -160,6 +160,46 @@ is_hidden_by_failover (const QuoPolls *self, const QuoPolledWrite *write)
   return TRUE;
 }
 
+static const QuoPolledState *
+last_state (const QuoPolls *self, guint node)
+{
+  guint n = self->nodes[node].states->len;
+
+  return n > 0 ? QUO_POLLED_STATE (self, node, n - 1) : NULL;
+}
+
+/* Returns the newest primary, or G_MAXUINT if no poll found one. */
+static guint
+last_primary (const QuoPolls *self)
+{
+  return self->tenures->len > 0 ? tenure_at (self, self->tenures->len - 1)->node : G_MAXUINT;
+}
+
+/* Whether the polls fail to show that the write survived until the end. Any running node without a
+ * final state may have taken over, unless it is known to be silent while the primary still leads. */
+static gboolean
+is_unconfirmed (const QuoPolls *self, const QuoPolledWrite *write)
+{
+  if (self->tenures->len == 0)
+    return TRUE;
+
+  const QuoPolledState *primary = last_state (self, last_primary (self));
+
+  for (guint node = 0; node < self->n_nodes; node++)
+    {
+      const QuoPolledState *state = last_state (self, node);
+
+      if (!self->nodes[node].is_down
+          && (state == NULL
+              || !(state->is_answered ? state->is_final
+                                      : primary->is_final && primary->is_primary)))
+        return TRUE;
+    }
+
+  return primary->is_final
+         && quo_polled_state_settled (primary, write->value->key) < write->invoked;
+}
+
 static void
 judge (const QuoPolls *self, QuoPolledWrite *write, const GArray *sightings, const QuoTime *oldest)
 {
@@ -171,10 +211,13 @@ judge (const QuoPolls *self, QuoPolledWrite *write, const GArray *sightings, con
       /* Another write of the same value may hide the loss. */
       write->is_undecided
         = (write->value->writes->len > 1 && oldest[find_after (sightings, known)] < write->invoked)
-          || is_hidden_by_equal_value (self, write, sightings)
+          || is_unconfirmed (self, write) || is_hidden_by_equal_value (self, write, sightings)
           || (self->can_discard && is_hidden_by_failover (self, write));
       return;
     }
+
+  const Sighting *before = i > 0 ? &g_array_index (sightings, Sighting, i - 1) : NULL;
+
   for (;; i++)
     {
       const Sighting *sighting = &g_array_index (sightings, Sighting, i);
@@ -183,7 +226,10 @@ judge (const QuoPolls *self, QuoPolledWrite *write, const GArray *sightings, con
       if (sighting->is_evidence
           && quo_polled_state_settled (state, write->value->key) < write->invoked)
         {
-          write->discarded = MAX (write->since, state->held.from);
+          write->vanished = write->discarded = MAX (write->since, state->held.from);
+          /* A primary that restarts without the write lost it in the crash. */
+          if (before != NULL && before->node == sighting->node)
+            write->vanished = CLAMP (before->to, write->since, write->discarded);
           return;
         }
     }
@@ -211,9 +257,7 @@ quo_polls_judge_writes (QuoPolls *self)
 static QuoSafetyAlert
 make_alert (const QuoPolls *self, const QuoPolledWrite *write)
 {
-  guint primary = g_array_index (self->tenures, QuoTenure, self->tenures->len - 1).node;
-  const QuoPolledState *last
-    = QUO_POLLED_STATE (self, primary, self->nodes[primary].states->len - 1);
+  guint primary = last_primary (self);
 
   return (QuoSafetyAlert){
     .kind = QUO_ALERT_LOST_WRITE,
@@ -223,7 +267,8 @@ make_alert (const QuoPolls *self, const QuoPolledWrite *write)
     .other = primary,
     .key = self->keys[write->value->key],
     .value = write->value->name,
-    .other_value = last->values[write->value->key]->name,
+    .other_value
+    = primary != G_MAXUINT ? last_state (self, primary)->values[write->value->key]->name : 0,
     .acknowledged_at = write->acknowledged,
   };
 }

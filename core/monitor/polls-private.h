@@ -29,6 +29,7 @@ typedef struct
   QuoTime since;     /* it was acknowledged or seen on a node */
   QuoTime settled;   /* the latest @since among the writes of this value so far */
   QuoTime discarded; /* the newest primary lacked it, and never had it afterwards */
+  QuoTime vanished;  /* it causes no lag after this time, which is at most @discarded */
   gboolean is_undecided;
 } QuoPolledWrite;
 
@@ -55,7 +56,7 @@ typedef struct
   gint64 epoch;
   gboolean is_answered;
   gboolean is_primary;
-  gboolean is_final;       /* the node is up, and in this state at the end of the run */
+  gboolean is_final;       /* a poll confirmed it after the last operation and the last fault */
   QuoPolledValue **values; /* by key; the last known ones if the node did not answer */
 } QuoPolledState;
 
@@ -76,9 +77,10 @@ typedef struct
 
 typedef struct
 {
-  GArray *states;  /* QuoPolledState */
-  GArray *outages; /* QuoSpell: it is down or paused */
-  GArray *served;  /* QuoServed, by invocation */
+  GArray *states;   /* QuoPolledState */
+  GArray *outages;  /* QuoSpell: it is down or paused */
+  GArray *served;   /* QuoServed, by invocation */
+  gboolean is_down; /* or paused, at the end of the run */
 } QuoPolledNode;
 
 typedef struct
@@ -106,6 +108,7 @@ QuoTime quo_polled_state_settled (const QuoPolledState *state, guint key);
 
 /* polls-lag.c */
 void quo_polls_measure_lag (const QuoPolls *self, guint node, GArray *points);
+QuoTime quo_polls_longest_gap (const QuoPolls *self, guint node);
 
 /* polls-losses.c */
 void quo_polls_judge_writes (QuoPolls *self);

@@ -9,15 +9,14 @@
 
 #include <string.h>
 
-/* A state that is never replaced was last confirmed about this long before the end. */
-#define POLL_INTERVAL (20 * QUO_MILLISECOND)
-
 /* What the polls of a node have shown so far. */
 typedef struct
 {
   gint64 role;
   gint64 epoch;
   gboolean was_backup; /* in the last role that it reported */
+  QuoTime repeated_at; /* the time of its last sample, or -1 if that sample showed a change */
+  guint n_outages;     /* that its states account for */
   QuoPolledValue *values[QUO_POLLED_KEYS_MAX];
 } Latest;
 
@@ -150,7 +149,8 @@ read_request (QuoPolls *self, const QuoEvent *request)
                            .invoked = call.time,
                            .acknowledged = acknowledged,
                            .since = acknowledged,
-                           .discarded = QUO_TIME_NEVER };
+                           .discarded = QUO_TIME_NEVER,
+                           .vanished = QUO_TIME_NEVER };
 
   if (call.what == QUO_OP_WRITE)
     add_write (self, &write, (guint32) call.values[1], (guint32) call.values[2]);
@@ -250,76 +250,123 @@ watch_tenure (Reader *self, guint node)
     latest->was_backup = !state->is_primary;
 }
 
+static QuoPolledState *
+last_state (const QuoPolledNode *node)
+{
+  guint n = node->states->len;
+
+  return n > 0 ? &g_array_index (node->states, QuoPolledState, n - 1) : NULL;
+}
+
+static void
+add_state (const QuoPolls *self, QuoPolledNode *node, QuoPolledState state)
+{
+  if (node->states->len > 0)
+    last_state (node)->over = state.asked;
+  state.over = QUO_TIME_NEVER;
+  state.values = g_memdup2 (state.values, self->n_keys * sizeof (QuoPolledValue *));
+  g_array_append_val (node->states, state);
+}
+
+/* A poll that is in flight when its node is paused waits for the node, so no sample reports the
+ * outage. This adds the missing silence. The last state was @confirmed at that time. */
+static void
+add_silence (const QuoPolls *self, QuoPolledNode *node, const QuoSpell *outage, QuoTime confirmed)
+{
+  QuoPolledState *last = last_state (node);
+
+  if (last == NULL || !last->is_answered)
+    return;
+
+  QuoPolledState again = *last;
+  QuoTime from = MAX (outage->from, last->held.from);
+
+  last->held.to = MAX (last->held.to, MIN (confirmed, outage->from));
+  add_state (self, node,
+             (QuoPolledState){ .asked = from,
+                               .held = { from, outage->to },
+                               .epoch = last->epoch,
+                               .values = last->values });
+  again.asked = again.held.from = again.held.to = outage->to;
+  if (confirmed >= outage->to)
+    add_state (self, node, again);
+}
+
+static gboolean
+is_same_state (const QuoPolls *self, const QuoPolledState *a, const QuoPolledState *b)
+{
+  return a != NULL && a->is_answered == b->is_answered && a->epoch == b->epoch
+         && a->is_primary == b->is_primary
+         && (self->n_keys == 0
+             || memcmp (a->values, b->values, self->n_keys * sizeof (QuoPolledValue *)) == 0);
+}
+
 static void
 read_poll (Reader *self, const QuoEvent *event)
 {
-  GArray *states = self->polls->nodes[event->node].states;
-  QuoPolledState *last
-    = states->len > 0 ? &g_array_index (states, QuoPolledState, states->len - 1) : NULL;
-  const Latest *latest = &self->latest[event->node];
-  gsize size = self->polls->n_keys * sizeof (QuoPolledValue *);
+  QuoPolledNode *node = &self->polls->nodes[event->node];
+  Latest *latest = &self->latest[event->node];
 
   apply_changes (self, event);
 
   QuoPolledState state = {
     .asked = event->values[0],
-    .over = QUO_TIME_NEVER,
-    .held = { event->time, event->values[0] },
     .epoch = latest->epoch,
     .is_answered = !g_str_equal (self->declaration->notes[event->what].id, "no-answer"),
     .is_primary = self->declaration->roles[latest->role].is_leading,
+    .values = latest->values,
   };
+  gboolean is_repeated = is_same_state (self->polls, last_state (node), &state);
+  QuoTime confirmed = is_repeated ? state.asked : event->values[1];
+
+  latest->repeated_at = is_repeated ? event->time : -1;
+  for (; latest->n_outages < node->outages->len; latest->n_outages++)
+    {
+      const QuoSpell *outage = &g_array_index (node->outages, QuoSpell, latest->n_outages);
+
+      if (outage->to > event->time)
+        break;
+      add_silence (self->polls, node, outage, confirmed);
+      state.asked = MAX (state.asked, outage->to);
+    }
+  state.held = (QuoPolledInterval){ event->time, state.asked };
+
+  QuoPolledState *last = last_state (node);
+  gboolean is_same = is_same_state (self->polls, last, &state);
 
   if (last != NULL)
-    last->held.to = MAX (last->held.to, event->values[1]);
-  if (last != NULL && last->is_answered == state.is_answered && last->epoch == state.epoch
-      && last->is_primary == state.is_primary
-      && (size == 0 || memcmp (last->values, latest->values, size) == 0))
-    last->held.to = MAX (last->held.to, state.asked);
-  else
-    {
-      if (last != NULL)
-        last->over = state.asked;
-      state.values = g_memdup2 (latest->values, size);
-      g_array_append_val (states, state);
-    }
+    last->held.to = MAX (last->held.to, is_same ? state.asked : confirmed);
+  if (!is_same)
+    add_state (self->polls, node, state);
   watch_tenure (self, event->node);
 }
 
 static void
 read_fault (Reader *self, const QuoEvent *event)
 {
-  GArray *outages = self->polls->nodes[event->node].outages;
-  QuoSpell *last = outages->len > 0 ? &g_array_index (outages, QuoSpell, outages->len - 1) : NULL;
-  gboolean is_away = last != NULL && last->to == QUO_TIME_NEVER;
+  QuoPolledNode *node = &self->polls->nodes[event->node];
   gboolean leaves = event->kind == QUO_EVENT_CRASH || event->kind == QUO_EVENT_PAUSE;
   QuoSpell outage = { event->time, QUO_TIME_NEVER };
 
   if (event->kind == QUO_EVENT_CRASH)
     self->latest[event->node].role = 0;
-  if (leaves && !is_away)
-    g_array_append_val (outages, outage);
-  else if (!leaves && is_away)
-    last->to = event->time;
+  if (leaves && !node->is_down)
+    g_array_append_val (node->outages, outage);
+  else if (!leaves && node->is_down)
+    g_array_index (node->outages, QuoSpell, node->outages->len - 1).to = event->time;
+  node->is_down = leaves;
 }
 
-/* Extends the last state to the end of the run or to the next outage, and joins equal roles. */
+/* Marks the final state, which a sample at the end repeats, and joins equal roles. */
 static void
-finish_node (QuoPolledNode *node, QuoTime end)
+finish_node (QuoPolledNode *node, gboolean is_polled_to_end)
 {
   QuoPolledState *states = (QuoPolledState *) node->states->data;
   guint n = node->states->len;
 
   if (n == 0)
     return;
-  states[n - 1].is_final = states[n - 1].is_answered;
-  quo_each (const QuoSpell, outage, node->outages)
-    if (outage->to > states[n - 1].held.from)
-      {
-        end = MIN (end, outage->from);
-        states[n - 1].is_final = FALSE;
-      }
-  states[n - 1].held.to = MAX (states[n - 1].held.to, end - POLL_INTERVAL);
+  states[n - 1].is_final = states[n - 1].is_answered && is_polled_to_end && !node->is_down;
   for (guint i = 0; i < n; i++)
     states[i].role_held.from = i > 0 && states[i - 1].is_primary == states[i].is_primary
                                  ? states[i - 1].role_held.from
@@ -335,6 +382,7 @@ read_nodes (QuoPolls *self)
 {
   g_autofree Latest *latest = g_new0 (Latest, self->n_nodes);
   Reader reader = { self, quo_trace_declaration (self->trace), latest };
+  QuoTime last_action = 0;
 
   for (guint node = 0; node < self->n_nodes; node++)
     for (guint key = 0; key < self->n_keys; key++)
@@ -344,6 +392,8 @@ read_nodes (QuoPolls *self)
       QuoEvent event;
 
       quo_trace_read (self->trace, i, &event);
+      if (event.kind != QUO_EVENT_NOTE)
+        last_action = event.time;
       if (event.node >= self->n_nodes)
         continue;
       if (event.kind == QUO_EVENT_NOTE && is_poll (&reader.declaration->notes[event.what]))
@@ -352,7 +402,7 @@ read_nodes (QuoPolls *self)
         read_fault (&reader, &event);
     }
   for (guint node = 0; node < self->n_nodes; node++)
-    finish_node (&self->nodes[node], quo_trace_end (self->trace));
+    finish_node (&self->nodes[node], latest[node].repeated_at >= last_action);
 }
 
 static void

@@ -47,18 +47,38 @@ class Cluster:
         self.add('fault', time, f='crash', node=node)
         self.change(node, time, role='silent')
 
+    def pause(self, node, start, stop, hangs):
+        """If the pause hangs a poll, that poll is answered 3 ms after the pause."""
+        role = self.states[node][-1][1]
+        self.add('fault', start, f='pause', node=node)
+        self.change(node, start, role='hung' if hangs else 'silent')
+        if stop is not None:
+            self.add('fault', stop, f='resume', node=node)
+            self.change(node, stop, role=role)
+
     def polls(self, node, end, rng):
+        def sample(time, asked, state):
+            return {'type': 'sample', 'time': round(time * MS), 'node': node,
+                    'asked': round(asked * MS), 'role': state[0],
+                    **({} if state == NO_ANSWER else {'epoch': state[1], 'values': state[2]})}
+
         asked, last, confirmed = 0, None, None
         while asked < end - 4:
-            took = rng.uniform(.1, 4)
-            state = self.state(node, asked + rng.uniform(0, took))
+            time = asked + rng.uniform(.1, 4)
+            state = self.state(node, rng.uniform(asked, time))
+            if state[0] == 'hung':
+                time = 3 + min((each[0] for each in self.states[node] if each[0] > time),
+                               default=end)
+                if time > end:
+                    break
+                state = self.state(node, time)
             state = NO_ANSWER if state[0] == 'silent' else state
             if state != last:
-                yield {'type': 'sample', 'time': round((asked + took) * MS), 'node': node,
-                       'asked': round(asked * MS), 'role': state[0],
-                       **({} if last is None else {'unchanged': round(confirmed * MS)}),
-                       **({} if state == NO_ANSWER else {'epoch': state[1], 'values': state[2]})}
-            last, confirmed, asked = state, asked, asked + rng.uniform(15, 20)
+                yield {**sample(time, asked, state),
+                       **({} if last is None else {'unchanged': round(confirmed * MS)})}
+            last, confirmed, asked = state, asked, max(time, asked + rng.uniform(15, 20))
+        if last != NO_ANSWER:
+            yield sample(end, confirmed, last)
 
     def lines(self, end, seed=1):
         rng = random.Random(seed)
@@ -320,6 +340,86 @@ def silence_is_not_lag():
         is_about(standby['lag'], 1000 if is_down else 0)
 
 
+def a_paused_replica_lags():
+    for hangs in (False, True):
+        for caught_up in (1101, 1110, None):
+            cluster = Cluster()
+            cluster.write(50, 'A', '1')
+            cluster.change('B', 55, x='1')
+            cluster.pause('B', 300, caught_up and 1100, hangs)
+            cluster.write(400, 'A', '2')
+            if caught_up:
+                cluster.change('B', caught_up, x='2')
+            report = monitor(cluster, 1500, '--threshold=300ms')
+            standby = report['replicas'][1]
+            is_about(standby['lag-max'], (caught_up or 1500) - 401)
+            same(([each['replica'] for each in report['alerts']], standby['runs'],
+                  standby['unobserved-max'], report['undecided-writes']),
+                 (['B'], caught_up is not None, 0, 0))
+            assert report['divergence'] <= 10 * MS, report['divergences']
+
+
+def a_paused_primary_lags_and_does_not_lead():
+    for hangs in (False, True):
+        cluster = Cluster()
+        cluster.pause('A', 100, 1000, hangs)
+        cluster.change('B', 200, role='primary', epoch=2)
+        cluster.write(300, 'B', '1')
+        cluster.change('A', 1200, role='backup', epoch=2, x='1')
+        report = monitor(cluster, 1500)
+        overlap, = report['leader-overlaps']
+        is_about(overlap['to'] - overlap['from'], 200)
+        is_about(report['divergence'], 200)
+        is_about(report['replicas'][0]['lag-max'], 899)
+
+
+def a_write_may_arrive_just_before_a_pause():
+    for seed in range(6):
+        cluster = Cluster()
+        cluster.write(280, 'A', '1')
+        cluster.change('B', 299, x='1')
+        cluster.pause('B', 300, 1100, seed % 2)
+        is_about(monitor(cluster, 1500, seed=seed)['lag-max'], 18)
+
+
+def a_slow_poll_leaves_the_lag_unknown():
+    for is_restarted in (False, True):
+        cluster = Cluster()
+        if is_restarted:
+            cluster.crash('B', 100)
+            cluster.add('fault', 600, f='restart', node='B')
+        cluster.change('B', 600 if is_restarted else 100, role='hung')
+        cluster.write(200, 'A', '1')
+        cluster.change('B', 1100, role='backup', x='1')
+        primary, standby = monitor(cluster, 1500)['replicas']
+        is_about(standby['lag-max'], 399 if is_restarted else 0)
+        is_about(standby['unobserved-max'], 510 if is_restarted else 1030)
+        same(primary['unobserved-max'], 0)
+        contains(cli('monitor', 'r.jsonl').out, 'Observed replication lag', 'No poll observed B')
+
+
+def missing_samples_decide_nothing():
+    for loses in (False, True):
+        for keeps in (lambda sample: False, lambda sample: sample['asked'] == 0,
+                      lambda sample: sample['time'] < 600 * MS,
+                      lambda sample: sample['node'] == 'A'):
+            file = save(text_of([line for line in failover(loses).lines(1000)
+                                 if line['type'] != 'sample' or keeps(line)]))
+            report = cli('monitor', file, '-fjson', '--fail-on-alert', status=4).json
+            same((kinds(report), report['undecided-writes']), ([], 2))
+            assert report['replicas'][1]['unobserved-max'] > 400 * MS, report
+    cli('export', file, '--view=monitor', '-omonitor.svg')
+    contains(Path('monitor.svg').read_text(encoding='utf-8'), 'the polls have gaps')
+
+
+def an_interrupted_run_keeps_its_last_states():
+    cluster = failover(True)
+    cluster.call(900, 'B', 'read', key='x', result='1')
+    file = save(text_of([line for line in cluster.lines(1000) if line['time'] < 1000 * MS]))
+    report = cli('monitor', file, '-fjson', status=4).json
+    same((kinds(report), report['undecided-writes']), (['lost-write'], 0))
+
+
 def lost_writes():
     for seed in range(4):
         same(kinds(monitor(failover(False), 1000, seed=seed)), [])
@@ -338,7 +438,8 @@ def lost_writes():
     same(kinds(monitor(cluster, 500)), [])
     cluster.add('fault', 200, f='restart', node='A')
     cluster.change('A', 300, role='primary', x=None)
-    same(kinds(monitor(cluster, 500)), ['lost-write'])
+    report = monitor(cluster, 500)
+    same((kinds(report), report['lag-max']), (['lost-write'], 0))
 
 
 def a_new_leader_may_apply_late():
@@ -384,6 +485,9 @@ sys.exit(run_claims('/recorded-runs', [
     history_and_title, transactions, outcomes, every_run_is_checked, incomplete_runs_do_not_pass,
     errors_are_located, faults_and_roles, an_answer_implies_a_restart, exports_keep_the_verdict,
     simultaneous_changes_raise_nothing, lag_is_in_writes_and_time, lag_under_load,
+    a_paused_replica_lags, a_paused_primary_lags_and_does_not_lead,
+    a_write_may_arrive_just_before_a_pause, a_slow_poll_leaves_the_lag_unknown,
+    missing_samples_decide_nothing, an_interrupted_run_keeps_its_last_states,
     silence_is_not_lag, lost_writes, a_new_leader_may_apply_late, split_brain,
     a_returning_primary_does_not_date_the_failover,
     the_scenario_sets_the_threshold,

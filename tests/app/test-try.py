@@ -73,11 +73,19 @@ FRESH = write(10, '1') + read(50, '1') + read(500, '1')
 UNSERVED = write(10, '1') + read(50, FAILS) + read(500, '1')
 
 
+def last_polls(run):
+    """A complete run ends with a sample of each node that responds."""
+    last = {line['node']: line for line in sorted(run, key=lambda line: line['time'])
+            if line['type'] == 'sample' or line.get('f') == 'crash'}
+    return [{**line, 'time': 1000 * MS, 'asked': 1000 * MS}
+            for line in last.values() if 'values' in line]
+
+
 def lines_of(*runs):
     return [line for number, run in enumerate(runs, start=1)
             for line in ({'type': 'run', 'run': number},
                          {'type': 'progress', 'run': number, 'fraction': 0.5, 'text': 'Working'},
-                         *sorted(run, key=lambda line: line['time']),
+                         *sorted(run, key=lambda line: line['time']), *last_polls(run),
                          {'type': 'end', 'time': 1000 * MS})]
 
 

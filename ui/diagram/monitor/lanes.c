@@ -317,7 +317,8 @@ describe_lane (QuoMonitorDiagram *self,
   const char *name = quo_trace_label (self->trace, node, buffer);
 
   if (replica->worst == 0)
-    return g_strdup_printf (_("%s never lagged"), name);
+    return g_strdup_printf (replica->unobserved > 0 ? _("%s was not observed to lag")
+                                                    : _("%s never lagged"), name);
   return g_strdup_printf (
     g_dngettext (GETTEXT_PACKAGE,
                  "%s: maximum lag %s at %s; mean lag %s; %u alert",

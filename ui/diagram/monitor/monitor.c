@@ -436,6 +436,8 @@ describe_moment (QuoMonitorFrame *frame)
     }
   g_autofree char *lag = quo_time_format_short (most, 3);
   const char *name = quo_trace_label (self->trace, node, buffer);
+  if (n_behind == 0 && self->health.has_gaps && !is_divergent (frame))
+    return g_strdup (_("No replica is known to lag"));
   quo_each (const QuoSafetyAlert, alert, self->safety)
     if (n_behind == 0 && alert->kind == QUO_ALERT_LOST_WRITE && alert->spell.from <= frame->time
         && !is_divergent (frame))
@@ -456,7 +458,8 @@ describe_run (QuoMonitorDiagram *self)
   char buffer[32];
 
   if (self->health.worst == 0)
-    return g_strdup (_("No replica lagged"));
+    return g_strdup (self->health.has_gaps ? _("No lag was observed, but the polls have gaps")
+                                           : _("No replica lagged"));
   return g_strdup_printf (_("%s was %s behind"),
                           quo_trace_label (self->trace, self->health.worst_node, buffer),
                           worst);
