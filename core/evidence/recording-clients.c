@@ -212,6 +212,13 @@ quo_recording_read_completion (QuoRecordingReader *self, QuoStatus status)
   QUO_ITEM (evidence, end)->texts[0] = result;
   QUO_ITEM (evidence, end)->texts[QUO_RETURN_RESPONSE] = response != QUO_NO_EVENT ? response : 0;
   QUO_LANE (evidence, lane)->open = QUO_NO_EVENT;
+  if (status == QUO_STATUS_OK && QUO_ITEM (evidence, call)->what != QUO_OP_READ)
+    {
+      QuoRecordedNode *node = &self->nodes[QUO_ITEM (evidence, request)->lane];
+
+      node->written_at = self->time;
+      node->is_current = FALSE;
+    }
   if (error != NULL)
     quo_evidence_say (evidence,
                       quo_evidence_add (evidence, QUO_EVENT_NOTE, (guint) lane, self->time, end),

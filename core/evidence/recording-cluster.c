@@ -122,7 +122,7 @@ change_life (QuoRecordingReader *self, guint index, QuoEventKind kind)
   if (kind == QUO_EVENT_CRASH || kind == QUO_EVENT_RESTART)
     {
       node->scalars[QUO_RECORDED_ROLE] = QUO_RECORDED_UNKNOWN;
-      node->is_answering = FALSE;
+      node->is_current = FALSE;
     }
 }
 
@@ -284,18 +284,18 @@ quo_recording_read_sample (QuoRecordingReader *self)
   else if (!set_values (self, item, values, has_new_role))
     return FALSE;
   set_poll_times (evidence, item, asked, MAX (unchanged, 0));
-  node->is_answering = values != NULL && node->fault != QUO_EVENT_CRASH;
+  node->is_current = values != NULL && node->fault != QUO_EVENT_CRASH && asked >= node->written_at;
 
   return TRUE;
 }
 
 /* An interrupted run lacks the samples that end a complete run. Every change is recorded, so the
- * last polls before the interruption found none. */
+ * last polls before the interruption found none, unless a sample of a write was still due. */
 void
 quo_recording_close_polls (QuoRecordingReader *self)
 {
   for (guint i = 0; i < self->n_nodes; i++)
-    if (self->nodes[i].is_answering && self->nodes[i].fault != QUO_EVENT_PAUSE)
+    if (self->nodes[i].is_current && self->nodes[i].fault != QUO_EVENT_PAUSE)
       {
         guint32 item = add (self, QUO_EVENT_NOTE, i);
 

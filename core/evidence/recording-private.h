@@ -44,7 +44,8 @@ typedef struct
   QuoTime fault_at;
   gint64 scalars[QUO_RECORDED_STORE];
   guint32 values[QUO_RECORDED_KEYS_MAX];
-  gboolean is_answering; /* at its last poll, and it has not crashed since */
+  gboolean is_current; /* it answered its last poll, and has not crashed or been written since */
+  QuoTime written_at;  /* when it last acknowledged a write or a transaction */
 } QuoRecordedNode;
 
 typedef struct

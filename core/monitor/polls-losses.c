@@ -175,6 +175,15 @@ last_primary (const QuoPolls *self)
   return self->tenures->len > 0 ? tenure_at (self, self->tenures->len - 1)->node : G_MAXUINT;
 }
 
+/* Whether @node runs at the end, and neither has a final state nor is known to be silent. */
+static gboolean
+lacks_samples (const QuoPolls *self, guint node)
+{
+  const QuoPolledState *state = last_state (self, node);
+
+  return !self->nodes[node].is_down && (state == NULL || (state->is_answered && !state->is_final));
+}
+
 /* Whether the polls fail to show that the write survived until the end. Any running node without a
  * final state may have taken over, unless it is known to be silent while the primary still leads. */
 static gboolean
@@ -184,55 +193,63 @@ is_unconfirmed (const QuoPolls *self, const QuoPolledWrite *write)
     return TRUE;
 
   const QuoPolledState *primary = last_state (self, last_primary (self));
+  gboolean still_leads = primary->is_final && primary->is_primary;
 
   for (guint node = 0; node < self->n_nodes; node++)
-    {
-      const QuoPolledState *state = last_state (self, node);
-
-      if (!self->nodes[node].is_down
-          && (state == NULL
-              || !(state->is_answered ? state->is_final
-                                      : primary->is_final && primary->is_primary)))
-        return TRUE;
-    }
+    if (lacks_samples (self, node)
+        || !(still_leads || self->nodes[node].is_down || last_state (self, node)->is_final))
+      return TRUE;
 
   return primary->is_final
          && quo_polled_state_settled (primary, write->value->key) < write->invoked;
+}
+
+/* Returns when a sighting, from the index @first on, proves that the primary lacks @write. There
+ * must be such a sighting. Also sets the time at which the write vanished. */
+static QuoTime
+find_absence (QuoPolledWrite *write, const GArray *sightings, guint first)
+{
+  const Sighting *start = &g_array_index (sightings, Sighting, first), *sighting = start;
+
+  while (!sighting->is_evidence
+         || quo_polled_state_settled (sighting->state, write->value->key) >= write->invoked)
+    sighting++;
+
+  QuoTime time = MAX (write->since, sighting->state->held.from);
+
+  /* A primary that restarts without the write lost it in the crash. */
+  write->vanished = first > 0 && start[-1].node == sighting->node
+                      ? CLAMP (start[-1].to, write->since, time)
+                      : time;
+
+  return time;
 }
 
 static void
 judge (const QuoPolls *self, QuoPolledWrite *write, const GArray *sightings, const QuoTime *oldest)
 {
   QuoTime known = write->acknowledged != QUO_TIME_NEVER ? write->acknowledged : write->since;
+  guint first = find_after (sightings, known);
   guint i = find_after (sightings, MAX (known, write->value->on_primary));
 
-  if (oldest[i] >= write->invoked)
+  /* The node that acknowledged the write may have become the newest primary unobserved. */
+  write->is_undecided = lacks_samples (self, write->node)
+                        && (last_state (self, write->node) == NULL
+                            || last_state (self, write->node)->held.to < write->invoked);
+  if (write->is_undecided)
+    return;
+  if (oldest[i] < write->invoked)
+    write->discarded = find_absence (write, sightings, i);
+  else if (write->value->writes->len > 1 && oldest[first] < write->invoked)
     {
-      /* Another write of the same value may hide the loss. */
-      write->is_undecided
-        = (write->value->writes->len > 1 && oldest[find_after (sightings, known)] < write->invoked)
-          || is_unconfirmed (self, write) || is_hidden_by_equal_value (self, write, sightings)
-          || (self->can_discard && is_hidden_by_failover (self, write));
-      return;
+      /* The value came back, either from this write or from another one. */
+      find_absence (write, sightings, first);
+      write->is_undecided = TRUE;
     }
-
-  const Sighting *before = i > 0 ? &g_array_index (sightings, Sighting, i - 1) : NULL;
-
-  for (;; i++)
-    {
-      const Sighting *sighting = &g_array_index (sightings, Sighting, i);
-      const QuoPolledState *state = sighting->state;
-
-      if (sighting->is_evidence
-          && quo_polled_state_settled (state, write->value->key) < write->invoked)
-        {
-          write->vanished = write->discarded = MAX (write->since, state->held.from);
-          /* A primary that restarts without the write lost it in the crash. */
-          if (before != NULL && before->node == sighting->node)
-            write->vanished = CLAMP (before->to, write->since, write->discarded);
-          return;
-        }
-    }
+  else
+    write->is_undecided = is_unconfirmed (self, write)
+                          || is_hidden_by_equal_value (self, write, sightings)
+                          || (self->can_discard && is_hidden_by_failover (self, write));
 }
 
 /* Finds out which writes were discarded, whether or not they had been acknowledged. */

@@ -410,6 +410,12 @@ def missing_samples_decide_nothing():
             assert report['replicas'][1]['unobserved-max'] > 400 * MS, report
     cli('export', file, '--view=monitor', '-omonitor.svg')
     contains(Path('monitor.svg').read_text(encoding='utf-8'), 'the polls have gaps')
+    cluster = Cluster()
+    cluster.change('B', 100, role='primary', epoch=2)
+    cluster.write(200, 'B', '1')
+    file = save(text_of([line for line in cluster.lines(500)
+                         if line['type'] != 'sample' or line['node'] == 'A']))
+    cli('monitor', file, '--fail-on-alert', status=4)
 
 
 def an_interrupted_run_keeps_its_last_states():
@@ -418,6 +424,12 @@ def an_interrupted_run_keeps_its_last_states():
     file = save(text_of([line for line in cluster.lines(1000) if line['time'] < 1000 * MS]))
     report = cli('monitor', file, '-fjson', status=4).json
     same((kinds(report), report['undecided-writes']), (['lost-write'], 0))
+    cluster = Cluster()
+    cluster.call(100, 'A', 'write', key='x', value='1')
+    cluster.add('fault', 130, f='settle')
+    file = save(text_of([line for line in cluster.lines(500) if line['time'] < 500 * MS]))
+    report = cli('monitor', file, '-fjson', status=4).json
+    same((kinds(report), report['undecided-writes']), ([], 1))
 
 
 def lost_writes():
@@ -432,6 +444,11 @@ def lost_writes():
     cluster = failover(True)
     cluster.write(700, 'B', '3')
     contains(cli('monitor', record(cluster, 1000), '--fail-on-alert', status=4).err, 'undecided')
+    cluster = failover(True)
+    cluster.write(1400, 'B', '2')
+    report = monitor(cluster, 1500)
+    same(report['undecided-writes'], 1)
+    is_about(report['replicas'][1]['lag-max'], 425)
     cluster = Cluster('A')
     cluster.write(100, 'A', '1')
     cluster.crash('A', 105)

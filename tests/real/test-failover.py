@@ -152,8 +152,8 @@ def members_survive_every_fault(setup):
 
 def a_restart_does_not_wait_for_a_majority(setup):
     """A responds only after B has restarted, and the script must not wait 10 s for that."""
-    lines = record(setup, [*(fault('crash', node) for node in 'ABC'), fault('restart', 'A'),
-                           fault('restart', 'B')])
+    lines = record(setup, [write('A', '1'), *(fault('crash', node) for node in 'ABC'),
+                           fault('restart', 'A'), fault('restart', 'B')])
     first, second, *_ = (line['time'] for line in lines if line.get('f') == 'restart')
     assert second - first < 10 * 10**9, (first, second)
 

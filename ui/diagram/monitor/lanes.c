@@ -406,7 +406,9 @@ quo_monitor_draw_now (QuoMonitorFrame *frame)
           quo_scene_add_text (frame->scene,
                               QUO_PEN (.style = QUO_STYLE_TEXT_MUTED,
                                        .font = QUO_FONT_SMALL), x, y,
-                              point != NULL && point->is_away ? _("offline") : _("up to date"));
+                              point != NULL && point->is_away ? _("offline")
+                              : self->replicas[node].unobserved > 0 ? _("no lag seen")
+                                                                    : _("up to date"));
           continue;
         }
       g_autofree char *text = quo_time_format_short (lag, 3);
