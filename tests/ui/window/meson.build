@@ -1,4 +1,11 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
+
+# GTK's own leaks are suppressed by the names of callers, which only the slow unwinder finds in
+# libraries without frame pointers. Its cost grows with the depth of the stack. It deadlocks if GL
+# drivers are loaded, which test_env prevents.
+window_env = test_env
+window_env.prepend ('ASAN_OPTIONS', 'fast_unwind_on_malloc=0:malloc_context_size=8', separator: ':')
+
 # These need a display; without one they say so and are skipped.
 foreach name : [
   'action-value',
@@ -37,7 +44,7 @@ foreach name : [
     ),
     depends: [manual, node_programs],
     suite: 'window',
-    env: test_env,
+    env: window_env,
     protocol: 'tap',
     timeout: test_timeout,
   )
@@ -55,7 +62,7 @@ foreach part : ['0', '1', '2', '3']
     test_scenarios,
     args: ['part=' + part],
     suite: 'window',
-    env: test_env,
+    env: window_env,
     protocol: 'tap',
     timeout: test_timeout,
   )
@@ -79,7 +86,7 @@ if gtk_x11_dep.found () and xvfb_run.found ()
         ),
       ],
       suite: 'window',
-      env: test_env,
+      env: window_env,
       protocol: 'tap',
       timeout: test_timeout,
     )
@@ -97,7 +104,7 @@ test (
   test_recovery,
   args: quorate,
   suite: 'window',
-  env: test_env,
+  env: window_env,
   protocol: 'tap',
   timeout: test_timeout,
 )
@@ -110,7 +117,7 @@ test (
   ),
   args: quorate,
   suite: 'window',
-  env: test_env,
+  env: window_env,
   protocol: 'tap',
   timeout: test_timeout,
 )
@@ -119,7 +126,7 @@ benchmark (
   test_recovery,
   args: [quorate, '--kills=100', '-m', 'perf'],
   suite: 'recovery',
-  env: test_env,
+  env: window_env,
   protocol: 'tap',
   timeout: bench_timeout,
 )
@@ -135,7 +142,7 @@ if dbus_run_session.found ()
       quorate,
     ],
     suite: 'window',
-    env: test_env,
+    env: window_env,
     protocol: 'tap',
     timeout: test_timeout,
   )
