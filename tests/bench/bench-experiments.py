@@ -52,7 +52,7 @@ def provide_mongodb(folder):
 
 
 def is_as_expected(name, report):
-    if report['agreement'] == 'disagrees':
+    if report['agreement'] != 'agrees':
         return False
     if name.endswith('-prevented'):
         return report['seen'] == 0 and report['not-seen'] >= REQUIRED
