@@ -4,7 +4,9 @@
 # libraries without frame pointers. Its cost grows with the depth of the stack. It deadlocks if GL
 # drivers are loaded, which test_env prevents.
 window_env = test_env
-window_env.prepend ('ASAN_OPTIONS', 'fast_unwind_on_malloc=0:malloc_context_size=8', separator: ':')
+window_env.prepend (
+  'ASAN_OPTIONS', 'fast_unwind_on_malloc=0:malloc_context_size=10', separator: ':',
+)
 
 # These need a display; without one they say so and are skipped.
 foreach name : [
