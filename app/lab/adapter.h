@@ -52,6 +52,7 @@ typedef struct
   char *result;          /* the value that READ returned, or NULL if the key has none */
   char *error;           /* the reason for FAIL or INFO; NULL stands for a timeout */
   gboolean is_broken;    /* The connection is unusable, whatever the outcome. */
+  gboolean is_answered; /* The error is a response. FAIL without one means that nothing was sent. */
 } QuoLabCall;
 
 typedef enum
@@ -97,6 +98,9 @@ typedef struct
 
   /* Returns when the node is the leader and can serve. A failure ends the experiment. */
   gboolean (*promote) (QuoLabCluster *cluster, guint node, GError **error);
+
+  /* Optional. Whether a majority of the servers replaces a lost primary without the script. */
+  gboolean (*has_elections) (QuoLabCluster *cluster);
 
   /* Optional. Removes the files that would keep the servers of a node from restarting. */
   void (*prepare_restart) (QuoLabCluster *cluster, guint node);

@@ -31,11 +31,12 @@ quo_client_socket_is_closed (int fd)
   return g_poll (&watch, 1, 0) > 0;
 }
 
-/* Returns the text for QuoLabCall.error, which is NULL for a timeout. */
-char *
-quo_client_socket_describe (const GError *error)
+/* Sets the error of a call. Only the server's own errors may have the code G_IO_ERROR_FAILED. */
+void
+quo_client_socket_fail_call (QuoLabCall *call, const GError *error)
 {
-  if (error == NULL || g_error_matches (error, G_IO_ERROR, G_IO_ERROR_TIMED_OUT))
-    return NULL;
-  return g_strdup (error->message);
+  call->is_broken = TRUE;
+  call->is_answered = g_error_matches (error, G_IO_ERROR, G_IO_ERROR_FAILED);
+  if (error != NULL && !g_error_matches (error, G_IO_ERROR, G_IO_ERROR_TIMED_OUT))
+    call->error = g_strdup (error->message);
 }

@@ -3,12 +3,12 @@
 
 /* Deadlines for client libraries that leave the waiting to their caller. */
 
-#include <gio/gio.h>
+#include "adapter.h"
 
 G_BEGIN_DECLS
 
 gboolean quo_client_socket_wait (int fd, GIOCondition events, gint64 deadline, GError **error);
 gboolean quo_client_socket_is_closed (int fd);
-char *quo_client_socket_describe (const GError *error);
+void quo_client_socket_fail_call (QuoLabCall *call, const GError *error);
 
 G_END_DECLS

@@ -6,15 +6,18 @@
 #include "recorder.h"
 #include "json/members.h"
 
-#define FIRST_CONNECT_US ((gint64) 10 * G_USEC_PER_SEC)
-#define RENDEZVOUS_US    ((gint64) 10 * G_USEC_PER_SEC)
-#define ERROR_CHARS_MAX  200
+#define FIRST_CONNECT_US  ((gint64) 10 * G_USEC_PER_SEC)
+#define RENDEZVOUS_US     ((gint64) 10 * G_USEC_PER_SEC)
+#define CHECK_INTERVAL_US 20000
+#define ERROR_CHARS_MAX   200
 
 typedef struct
 {
   const QuoLabStep *step;
   gint64 submitted_at;
   QuoOperationState state;
+  guint node;       /* valid once the operation is invoked */
+  const char *fate; /* the "request" of the recording, unless the operation succeeds */
 } Operation;
 
 typedef struct
@@ -62,8 +65,24 @@ quo_clients_wait (QuoClients *self, guint step, QuoOperationState state, gint64 
   return TRUE;
 }
 
+/* Returns whether the client of a step is waiting for one of the @paused nodes, in an operation
+ * that did not time out in the simulation. */
+gboolean
+quo_clients_is_stalled (QuoClients *self, guint step, guint32 paused)
+{
+  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&self->lock);
+  guint client = self->plan->steps[step].client;
+
+  for (const Operation *each = self->operations; each <= self->operations + step; each++)
+    if (each->state >= QUO_OPERATION_INVOKED && each->state != QUO_OPERATION_COMPLETED
+        && each->step->client == client)
+      return (paused & ~each->step->unreachable & (1u << each->node)) != 0
+             && each->step->ended_at - each->step->at < self->plan->clients[client].timeout;
+  return FALSE;
+}
+
 /* Scripted transactions that overlap in the simulation all finish their first reads before any of
- * them writes. Returns how long this one waited. */
+ * them writes, unless their server stops. Returns how long this one waited. */
 static gint64
 meet_overlapping (QuoClients *self, Operation *operation)
 {
@@ -77,7 +96,11 @@ meet_overlapping (QuoClients *self, Operation *operation)
 
       if (other->kind == QUO_LAB_TRANSACTION && other->is_scripted && other->client != step->client
           && other->at < step->ended_at && step->at < other->ended_at)
-        quo_clients_wait (self, i, QUO_OPERATION_HAS_READ, began + RENDEZVOUS_US);
+        while (!quo_clients_wait (self, i, QUO_OPERATION_HAS_READ,
+                                  g_get_monotonic_time () + CHECK_INTERVAL_US)
+               && quo_lab_cluster_is_up (self->cluster, operation->node)
+               && g_get_monotonic_time () < began + RENDEZVOUS_US)
+          continue;
     }
   return g_get_monotonic_time () - began;
 }
@@ -111,11 +134,12 @@ ensure_connection (Client *client, guint node, gint64 deadline, char **ret_error
 /* Makes one call of an operation, and leaves its results in @call. @access may be NULL. */
 static gboolean
 execute (Client *client,
-         guint node,
+         Operation *operation,
          QuoLabCallKind kind,
          const QuoLabAccess *access,
          QuoLabCall *call)
 {
+  guint node = operation->node;
   gboolean may_take_effect
     = kind == (call->in_transaction ? QUO_LAB_CALL_COMMIT : QUO_LAB_CALL_WRITE);
 
@@ -130,10 +154,14 @@ execute (Client *client,
     {
       call->outcome = QUO_LAB_OUTCOME_FAIL;
       call->error = g_strdup ("connection lost");
+      operation->fate = "unanswered";
       return FALSE;
     }
 
   client->clients->adapter->execute (client->connections[node], call);
+  operation->fate = call->is_answered                       ? "answered"
+                    : call->outcome == QUO_LAB_OUTCOME_FAIL ? "unsent"
+                                                            : "unanswered";
   if (call->is_broken || call->outcome == QUO_LAB_OUTCOME_INFO
       || (call->in_transaction && call->outcome != QUO_LAB_OUTCOME_OK))
     disconnect (client, node);
@@ -144,13 +172,13 @@ execute (Client *client,
 
 /* Performs an operation. @results receives the value of each read. */
 static void
-attempt (Client *client, Operation *operation, guint node, QuoLabCall *call, GPtrArray *results)
+attempt (Client *client, Operation *operation, QuoLabCall *call, GPtrArray *results)
 {
   const QuoLabStep *step = operation->step;
   gboolean has_written = FALSE;
 
   call->in_transaction = step->kind == QUO_LAB_TRANSACTION;
-  if (call->in_transaction && !execute (client, node, QUO_LAB_CALL_BEGIN, NULL, call))
+  if (call->in_transaction && !execute (client, operation, QUO_LAB_CALL_BEGIN, NULL, call))
     return;
   for (guint i = 0; i < step->n_accesses; i++)
     {
@@ -160,14 +188,14 @@ attempt (Client *client, Operation *operation, guint node, QuoLabCall *call, GPt
       if (call->in_transaction && access->is_write && !has_written)
         call->deadline += meet_overlapping (client->clients, operation);
       has_written |= access->is_write;
-      if (!execute (client, node, kind, access, call))
+      if (!execute (client, operation, kind, access, call))
         return;
       g_ptr_array_add (results, g_steal_pointer (&call->result));
     }
   if (call->in_transaction)
     {
       set_state (client->clients, operation, QUO_OPERATION_HAS_READ);
-      execute (client, node, QUO_LAB_CALL_COMMIT, NULL, call);
+      execute (client, operation, QUO_LAB_CALL_COMMIT, NULL, call);
     }
 }
 
@@ -214,11 +242,12 @@ record_invocation (QuoClients *self, const QuoLabStep *step, guint node)
 
 static void
 record_completion (QuoClients *self,
-                   const QuoLabStep *step,
+                   const Operation *operation,
                    const QuoLabCall *call,
                    const GPtrArray *results)
 {
   static const char *const types[] = { "info", "fail", "ok" };
+  const QuoLabStep *step = operation->step;
   QuoJson *event = quo_lab_event_new (types[call->outcome]);
 
   quo_json_add_text (event, "process", self->plan->clients[step->client].name);
@@ -233,6 +262,7 @@ record_completion (QuoClients *self,
       if (g_utf8_strlen (text, -1) > ERROR_CHARS_MAX)
         *g_utf8_offset_to_pointer (text, ERROR_CHARS_MAX) = '\0';
       quo_json_add_text (event, "error", text);
+      quo_json_add_text (event, "request", operation->fate);
     }
   quo_lab_record_event (event);
 }
@@ -254,20 +284,24 @@ perform (Client *client, Operation *operation)
       && g_get_monotonic_time () - operation->submitted_at > timeout_us)
     return;
 
+  operation->node = node;
+  operation->fate = "unsent";
   record_invocation (self, operation->step, node);
   set_state (self, operation, QUO_OPERATION_INVOKED);
   call.deadline = g_get_monotonic_time () + timeout_us;
   if ((operation->step->unreachable & (1u << node)) != 0)
     {
       /* The cut link drops the request, which the client observes only as a timeout. */
+      operation->fate = "cut";
+      set_state (self, operation, QUO_OPERATION_HAS_READ);
       g_usleep ((gulong) timeout_us);
       call.error = g_strdup ("timeout (the link from the client to the node is cut)");
       if (operation->step->kind != QUO_LAB_READ)
         call.outcome = QUO_LAB_OUTCOME_INFO;
     }
   else if (ensure_connection (client, node, call.deadline, &call.error))
-    attempt (client, operation, node, &call, results);
-  record_completion (self, operation->step, &call, results);
+    attempt (client, operation, &call, results);
+  record_completion (self, operation, &call, results);
   g_free (call.result);
   g_free (call.error);
 }

@@ -23,5 +23,6 @@ quo_clients_new (const QuoLabAdapter *adapter, QuoLabCluster *cluster, QuoPoller
 void quo_clients_free (QuoClients *self);
 void quo_clients_submit (QuoClients *self, guint step);
 gboolean quo_clients_wait (QuoClients *self, guint step, QuoOperationState state, gint64 deadline);
+gboolean quo_clients_is_stalled (QuoClients *self, guint step, guint32 paused);
 
 G_END_DECLS

@@ -111,7 +111,7 @@ parse_response (guint status, GBytes *response, GError **error)
   if (reason != NULL)
     g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_FAILED, reason);
   else
-    g_set_error (error, G_IO_ERROR, G_IO_ERROR_INVALID_DATA,
+    g_set_error (error, G_IO_ERROR, G_IO_ERROR_FAILED,
                  _ ("Unexpected response with HTTP status %u"), status);
   return NULL;
 }

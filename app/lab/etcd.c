@@ -10,6 +10,7 @@
  */
 
 #include "adapter.h"
+#include "client-socket.h"
 #include "election.h"
 #include "etcd-client.h"
 
@@ -306,9 +307,7 @@ etcd_execute (gpointer connection, QuoLabCall *call)
        * has therefore failed only if it was never sent. */
       if (!quo_etcd_client_was_sent (self->client))
         call->outcome = QUO_LAB_OUTCOME_FAIL;
-      if (!g_error_matches (error, G_IO_ERROR, G_IO_ERROR_TIMED_OUT))
-        call->error = g_strdup (error->message);
-      call->is_broken = TRUE;
+      quo_client_socket_fail_call (call, error);
       return;
     }
 
@@ -367,6 +366,12 @@ etcd_sample (gpointer connection, gint64 deadline, QuoLabSample *sample)
   return TRUE;
 }
 
+static gboolean
+etcd_has_elections (QuoLabCluster *cluster G_GNUC_UNUSED)
+{
+  return TRUE;
+}
+
 const QuoLabAdapter quo_lab_etcd = {
   .id = "etcd",
   .start = etcd_start,
@@ -377,5 +382,6 @@ const QuoLabAdapter quo_lab_etcd = {
   .promote = etcd_promote,
   .prepare_restart = etcd_prepare_restart,
   /* A member serves no request after its start until it has committed an entry. */
+  .has_elections = etcd_has_elections,
   .can_respond = quo_election_reaches_majority,
 };

@@ -4,6 +4,7 @@ lab_runner_lib = static_library (
   'clients.c',
   'cluster.c',
   'directory.c',
+  'election.c',
   'errors.c',
   'poller.c',
   'processes.c',
@@ -54,7 +55,6 @@ lab_adapters = {
   'etcd': {
     'library': 'libsoup-3.0',
     'sources': [
-      'election.c',
       'etcd-client.c',
       'etcd.c',
     ],
@@ -63,7 +63,6 @@ lab_adapters = {
   'mongodb': {
     'library': 'libmongoc-1.0',
     'sources': [
-      'election.c',
       'mongodb-client.c',
       'mongodb.c',
     ],

@@ -320,7 +320,7 @@ run_command (QuoMongoClient *self,
       resumed = resume_session (self, session, options);
       if (resumed == NULL)
         {
-          g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_FAILED,
+          g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_NOT_SUPPORTED,
                                _ ("The server cannot start a session"));
           return NULL;
         }

@@ -9,6 +9,7 @@
  */
 
 #include "adapter.h"
+#include "client-socket.h"
 #include "election.h"
 #include "mongodb-client.h"
 
@@ -186,9 +187,10 @@ heartbeat_timeout_seconds (const QuoLabPlan *plan)
 
 /* The members hold their own elections only if the script has faults and promotes no node.
  * Otherwise, a long timeout leaves the choice of the primary to the script. */
-static guint
-election_timeout_ms (const QuoLabPlan *plan)
+static gboolean
+mongodb_has_elections (QuoLabCluster *cluster)
 {
+  const QuoLabPlan *plan = quo_lab_cluster_plan (cluster);
   gboolean has_faults = FALSE;
   gboolean has_promotion = FALSE;
 
@@ -200,8 +202,14 @@ election_timeout_ms (const QuoLabPlan *plan)
                     || (kind == QUO_LAB_LINKS && plan->steps[i].cut != 0);
       has_promotion |= kind == QUO_LAB_PROMOTE;
     }
-  return (has_faults && !has_promotion ? AUTOMATIC_ELECTION_MS : SCRIPTED_ELECTION_MS)
-         + 5 * quo_election_round_trip_ms (plan);
+  return has_faults && !has_promotion;
+}
+
+static guint
+election_timeout_ms (QuoLabCluster *cluster)
+{
+  return (mongodb_has_elections (cluster) ? AUTOMATIC_ELECTION_MS : SCRIPTED_ELECTION_MS)
+         + 5 * quo_election_round_trip_ms (quo_lab_cluster_plan (cluster));
 }
 
 /* By default, a secondary waits for an unreachable sync source for more than half of the election
@@ -270,7 +278,7 @@ initiate (QuoLabCluster *cluster, GError **error)
                           "],\"settings\":{\"chainingAllowed\":false,"
                           "\"heartbeatIntervalMillis\":250,\"heartbeatTimeoutSecs\":%u,"
                           "\"electionTimeoutMillis\":%u}}}",
-                          heartbeat_timeout_seconds (plan), election_timeout_ms (plan));
+                          heartbeat_timeout_seconds (plan), election_timeout_ms (cluster));
   command = bson_new_from_json ((const guint8 *) text->str, -1, NULL);
   reply = quo_mongo_client_admin (client, command, deadline, error);
   return reply != NULL;
@@ -418,14 +426,9 @@ mongodb_execute (gpointer connection, QuoLabCall *call)
   key = g_strconcat (KEY_PREFIX, call->key, NULL);
   if (call->kind == QUO_LAB_CALL_READ ? read_key (connection, key, call, &error)
                                       : write_key (connection, key, call, &error))
-    {
-      call->outcome = QUO_LAB_OUTCOME_OK;
-      return;
-    }
-
-  call->is_broken = TRUE;
-  if (!g_error_matches (error, G_IO_ERROR, G_IO_ERROR_TIMED_OUT))
-    call->error = g_strdup (error->message);
+    call->outcome = QUO_LAB_OUTCOME_OK;
+  else
+    quo_client_socket_fail_call (call, error);
 }
 
 static void
@@ -479,5 +482,6 @@ const QuoLabAdapter quo_lab_mongodb = {
   .execute = mongodb_execute,
   .sample = mongodb_sample,
   .promote = mongodb_promote,
+  .has_elections = mongodb_has_elections,
   .rejoin = mongodb_rejoin,
 };

@@ -250,14 +250,12 @@ quo_postgresql_session_execute (QuoPostgresqlSession *self, QuoLabCall *call)
     result = send_call (self, call, &error);
 
   if (result == NULL)
-    {
-      call->is_broken = TRUE;
-      call->error = quo_client_socket_describe (error);
-    }
+    quo_client_socket_fail_call (call, error);
   else if (!has_succeeded (result))
     {
       call->outcome = is_definite (result) ? QUO_LAB_OUTCOME_FAIL : QUO_LAB_OUTCOME_INFO;
       call->is_broken = PQstatus (self->connection) != CONNECTION_OK;
+      call->is_answered = PQresultErrorField (result, PG_DIAG_SQLSTATE) != NULL;
       call->error = describe_error (result);
     }
   else

@@ -221,8 +221,8 @@ quo_redis_session_execute (QuoRedisSession *self, QuoLabCall *call)
   else
     write_key (self, call, &error);
 
-  call->is_broken = error != NULL;
-  call->error = quo_client_socket_describe (error);
+  if (error != NULL)
+    quo_client_socket_fail_call (call, error);
 }
 
 /* Fills in everything but the epoch. Returns the output of INFO replication at the same instant, or

@@ -318,6 +318,14 @@ redis_sample (gpointer connection, gint64 deadline, QuoLabSample *sample)
   return TRUE;
 }
 
+static gboolean
+redis_has_elections (QuoLabCluster *cluster)
+{
+  const State *state = quo_lab_cluster_state (cluster);
+
+  return state->has_sentinels;
+}
+
 const QuoLabAdapter quo_lab_redis = {
   .id = "redis",
   .start = redis_start,
@@ -327,5 +335,6 @@ const QuoLabAdapter quo_lab_redis = {
   .execute = redis_execute,
   .sample = redis_sample,
   .promote = redis_promote,
+  .has_elections = redis_has_elections,
   .rejoin = redis_rejoin,
 };

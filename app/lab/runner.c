@@ -12,6 +12,7 @@
 
 #include "clients.h"
 #include "cluster-private.h"
+#include "election.h"
 #include "recorder.h"
 #include "json/members.h"
 
@@ -35,8 +36,9 @@ typedef struct
   QuoLabCluster *cluster;
   QuoPoller *poller;
   QuoClients *clients;
-  gint64 origin; /* the monotonic time that corresponds to time 0 of the schedule */
-  int percent;   /* the progress that was last reported */
+  gint64 origin;  /* the monotonic time that corresponds to time 0 of the schedule */
+  int percent;    /* the progress that was last reported */
+  guint32 paused; /* one bit for each node that a PAUSE step has stopped */
 } Runner;
 
 /* The argument of a condition. */
@@ -144,11 +146,17 @@ wait_for_time (Runner *self, QuoTime at, GError **error)
   return FALSE;
 }
 
+/* Gives up if one of the @paused nodes holds the client, because only a later step resumes it. */
 static gboolean
-wait_for_operation (Runner *self, guint step, QuoOperationState state, GError **error)
+wait_for_operation (Runner *self,
+                    guint step,
+                    QuoOperationState state,
+                    guint32 paused,
+                    GError **error)
 {
   while (
-    !quo_clients_wait (self->clients, step, state, g_get_monotonic_time () + CHECK_INTERVAL_US))
+    !quo_clients_is_stalled (self->clients, step, paused)
+    && !quo_clients_wait (self->clients, step, state, g_get_monotonic_time () + CHECK_INTERVAL_US))
     if (!quo_lab_cluster_check (self->cluster, error))
       return FALSE;
   return TRUE;
@@ -165,7 +173,8 @@ wait_for_predecessors (Runner *self, guint next, GError **error)
   for (guint i = 0; i < next; i++)
     if (is_operation (&steps[i])
         && (needs_all || (steps[i].is_scripted && steps[i].ended_at <= steps[next].at))
-        && !wait_for_operation (self, i, QUO_OPERATION_COMPLETED, error))
+        && !wait_for_operation (self, i, QUO_OPERATION_COMPLETED, needs_all ? 0 : self->paused,
+                                error))
       return FALSE;
   return TRUE;
 }
@@ -187,6 +196,16 @@ rejoin (Runner *self, GError **error)
   return self->adapter->rejoin == NULL || self->adapter->rejoin (self->cluster, error);
 }
 
+static void
+append_link (QuoJson *links, const char *from, const char *to)
+{
+  QuoJson *link = quo_json_new_array ();
+
+  quo_json_append (link, quo_json_new_string (from));
+  quo_json_append (link, quo_json_new_string (to));
+  quo_json_append (links, link);
+}
+
 /* The recorded interval of a cut lies within the real one. */
 static gboolean
 change_links (Runner *self, const QuoLabStep *step, GError **error)
@@ -195,19 +214,20 @@ change_links (Runner *self, const QuoLabStep *step, GError **error)
   guint32 before = quo_lab_relay_cut (relay);
   QuoJson *event = quo_lab_event_new ("links");
   QuoJson *links = quo_json_new_array ();
+  QuoJson *client_links = quo_json_new_array ();
+  const QuoLabPlan *plan = self->plan;
 
-  for (guint from = 0; from < self->plan->n_nodes; from++)
-    for (guint to = 0; to < self->plan->n_nodes; to++)
+  for (guint from = 0; from < plan->n_nodes; from++)
+    for (guint to = 0; to < plan->n_nodes; to++)
       if (step->cut & QUO_LAB_LINK (from, to))
-        {
-          QuoJson *link = quo_json_new_array ();
-
-          quo_json_append (link, quo_json_new_string (self->plan->nodes[from]));
-          quo_json_append (link, quo_json_new_string (self->plan->nodes[to]));
-          quo_json_append (links, link);
-        }
+        append_link (links, plan->nodes[from], plan->nodes[to]);
+  for (guint client = 0; client < plan->n_clients; client++)
+    for (guint to = 0; to < plan->n_nodes; to++)
+      if (step->client_cut[client] & (1u << to))
+        append_link (client_links, plan->clients[client].name, plan->nodes[to]);
   quo_json_add_text (event, "f", step->action);
   quo_json_add (event, "cut", links);
+  quo_json_add (event, "client-cut", client_links);
 
   quo_lab_relay_set_cut (relay, before | step->cut);
   quo_lab_record_event (event);
@@ -260,9 +280,16 @@ inject_fault (Runner *self, const QuoLabStep *step, GError **error)
 {
   guint node = (guint) step->node;
 
+  if (step->kind == QUO_LAB_PAUSE)
+    self->paused |= 1u << node;
+  else if (step->kind == QUO_LAB_RESUME || step->kind == QUO_LAB_CRASH
+           || step->kind == QUO_LAB_RESTART)
+    self->paused &= ~(1u << node);
+
   switch (step->kind)
     {
     case QUO_LAB_LINKS:
+    case QUO_LAB_CLIENT_LINKS:
       return change_links (self, step, error);
     case QUO_LAB_LATENCY:
       change_latency (self, step);
@@ -298,18 +325,30 @@ inject_fault (Runner *self, const QuoLabStep *step, GError **error)
     }
 }
 
-/* An operation that is addressed to a role first allows one client timeout for an election. */
+static gboolean
+can_elect (Runner *self)
+{
+  if (self->adapter->has_elections == NULL || !self->adapter->has_elections (self->cluster))
+    return FALSE;
+  for (guint node = 0; node < self->plan->n_nodes; node++)
+    if (quo_election_reaches_majority (self->cluster, node))
+      return TRUE;
+  return FALSE;
+}
+
+/* An operation that is addressed to a role first allows one client timeout for an election, if one
+ * can happen. Otherwise, only a later step could fill a vacant role. */
 static gboolean
 invoke_scripted (Runner *self, guint index, GError **error)
 {
   const QuoLabStep *step = &self->plan->steps[index];
   QuoTime timeout = self->plan->clients[step->client].timeout;
 
-  if (step->node < 0
+  if (step->node < 0 && can_elect (self)
       && !allow_time (self, has_target, step->node, (guint) (timeout / QUO_SECOND) + 1, error))
     return FALSE;
   quo_clients_submit (self->clients, index);
-  return wait_for_operation (self, index, QUO_OPERATION_INVOKED, error);
+  return wait_for_operation (self, index, QUO_OPERATION_INVOKED, self->paused, error);
 }
 
 static gboolean

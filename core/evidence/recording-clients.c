@@ -11,6 +11,15 @@
 
 #include <glib/gi18n-lib.h>
 
+/* What became of a request. These are the values of "request". */
+typedef enum
+{
+  FATE_CUT,
+  FATE_UNSENT,
+  FATE_UNANSWERED,
+  FATE_ANSWERED
+} Fate;
+
 static const char *
 text_of (const QuoRecordingReader *self, guint32 name)
 {
@@ -119,30 +128,34 @@ quo_recording_read_invocation (QuoRecordingReader *self)
   QUO_ITEM (evidence, request)->what = QUO_MESSAGE_REQUEST;
   QUO_LANE (evidence, lane)->open = call;
   self->has_operations = TRUE;
-  self->clients[lane] = (QuoRecordedClient){ request, self->nodes[node].fault == QUO_EVENT_CRASH };
+  self->clients[lane] = (QuoRecordedClient){ request, self->nodes[node].fault == QUO_EVENT_CRASH,
+                                             (self->cut[lane] >> node) & 1 };
 
   return TRUE;
 }
 
-/* Returns the delivery of the client's request, or QUO_NO_EVENT if its node was down. */
+/* Returns the delivery of the client's request, or QUO_NO_EVENT if its node did not get it. */
 static guint32
-deliver_request (QuoRecordingReader *self, guint lane, gboolean has_succeeded)
+deliver_request (QuoRecordingReader *self, guint lane, Fate fate)
 {
   const QuoRecordedClient *client = &self->clients[lane];
   QuoEvidenceItem request = *QUO_ITEM (self->evidence, client->request);
 
-  if (has_succeeded || !client->is_node_down)
+  if (fate == FATE_ANSWERED || (fate == FATE_UNANSWERED && !client->is_node_down))
     return quo_evidence_deliver (self->evidence, client->request, request.time);
 
   guint32 loss
     = quo_evidence_add (self->evidence, QUO_EVENT_LOSE, request.to, request.time, client->request);
 
-  QUO_ITEM (self->evidence, loss)->what = QUO_LOSS_DOWN;
+  QUO_ITEM (self->evidence, loss)->what = fate == FATE_CUT       ? QUO_LOSS_CUT
+                                          : client->is_node_down ? QUO_LOSS_DOWN
+                                                                 : QUO_LOSS_LOST;
+  QUO_ITEM (self->evidence, client->request)->texts[0] = fate == FATE_CUT;
 
   return QUO_NO_EVENT;
 }
 
-/* Returns the delivery of the response, or QUO_NO_EVENT if the node cannot have sent one. */
+/* Returns the delivery of the response. */
 static guint32
 respond (QuoRecordingReader *self, guint32 delivery, QuoStatus status, guint32 result)
 {
@@ -151,9 +164,6 @@ respond (QuoRecordingReader *self, guint32 delivery, QuoStatus status, guint32 r
   guint client = QUO_ITEM (evidence, QUO_ITEM (evidence, delivery)->cause)->lane;
   const QuoRecordedNode *server = &self->nodes[node];
   gboolean is_away = server->fault == QUO_EVENT_CRASH || server->fault == QUO_EVENT_PAUSE;
-
-  if (status == QUO_STATUS_UNKNOWN || (is_away && status != QUO_STATUS_OK))
-    return QUO_NO_EVENT;
 
   /* A node that has stopped since the request sent its response before that. */
   QuoTime sent = is_away && server->fault_at > QUO_ITEM (evidence, delivery)->time
@@ -184,6 +194,26 @@ read_result (QuoRecordingReader *self, const QuoEvidenceItem *call, guint32 *ret
                                 _ ("these reads and writes differ from those of the invocation")));
 }
 
+/* Returns the Fate of a request that did not succeed, or -1. Without "request", a failure counts as
+ * answered only if its error has the form that one of the servers gives its errors. */
+static int
+read_fate (QuoRecordingReader *self, QuoStatus status, const char *error)
+{
+  static const char *const words[] = { "cut", "unsent", "unanswered", "answered", NULL };
+
+  if (quo_json_get (self->line, "request") != NULL)
+    return quo_recording_word (self, "request", words);
+  if (g_str_equal (error, "timeout (the link from the client to the node is cut)"))
+    return FATE_CUT;
+  if (status == QUO_STATUS_FAILED
+      && g_regex_match_simple (
+        "^([0-9A-Z]{5}: |[A-Z]{3,} |etcdserver: |The node is not the primary)", error, G_REGEX_RAW,
+        0))
+    return FATE_ANSWERED;
+
+  return FATE_UNANSWERED;
+}
+
 gboolean
 quo_recording_read_completion (QuoRecordingReader *self, QuoStatus status)
 {
@@ -203,9 +233,15 @@ quo_recording_read_completion (QuoRecordingReader *self, QuoStatus status)
   if (status == QUO_STATUS_OK && !read_result (self, QUO_ITEM (evidence, call), &result))
     return FALSE;
 
-  guint32 request = deliver_request (self, (guint) lane, status == QUO_STATUS_OK);
-  guint32 response
-    = request != QUO_NO_EVENT ? respond (self, request, status, result) : QUO_NO_EVENT;
+  int fate = status == QUO_STATUS_OK
+               ? FATE_ANSWERED
+               : read_fate (self, status, error != NULL ? quo_json_text (error) : "");
+
+  if (fate < 0)
+    return FALSE;
+
+  guint32 request = deliver_request (self, (guint) lane, (Fate) fate);
+  guint32 response = fate == FATE_ANSWERED ? respond (self, request, status, result) : QUO_NO_EVENT;
   guint32 end = quo_evidence_add (evidence, QUO_EVENT_RETURN, (guint) lane, self->time, call);
 
   QUO_ITEM (evidence, end)->what = (guint8) status;
@@ -233,5 +269,5 @@ quo_recording_deliver_open_requests (QuoRecordingReader *self)
 {
   for (guint lane = self->n_nodes; lane < self->evidence->lanes->len; lane++)
     if (QUO_LANE (self->evidence, lane)->open != QUO_NO_EVENT)
-      deliver_request (self, lane, FALSE);
+      deliver_request (self, lane, self->clients[lane].is_link_cut ? FATE_CUT : FATE_UNANSWERED);
 }

@@ -8,14 +8,9 @@
 #include "sim/parts.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 #define POLL_INTERVAL (20 * QUO_MILLISECOND)
-
-static guint64
-link_bit (guint from, guint to)
-{
-  return G_GUINT64_CONSTANT (1) << (from * QUO_RECORDED_NODES_MAX + to);
-}
 
 static guint32
 add (QuoRecordingReader *self, QuoEventKind kind, guint node)
@@ -33,75 +28,89 @@ add_links (QuoRecordingReader *self, QuoLinksChange change, guint32 first, guint
   QUO_ITEM (self->evidence, item)->texts[1] = second;
 }
 
-/* Returns the packed group of each node if @cut is a partition, and 0 otherwise. */
+/* Returns the groups of the first @n_lanes lanes if @cut is a partition, and 0 otherwise. The label
+ * of a partition names only nodes, so every group must have one. */
 static guint32
-find_groups (guint n_nodes, guint64 cut)
+find_groups (QuoRecordingReader *self, const guint8 *cut, guint n_lanes)
 {
-  guint groups[QUO_RECORDED_NODES_MAX];
-  guint n_groups = 0;
-  guint32 packed = 0;
+  char groups[QUO_RECORDED_LANES_MAX + 1] = { 0 };
+  char next = '0';
 
-  for (guint node = 0; node < n_nodes; node++)
+  for (guint lane = 0; lane < n_lanes; lane++)
     {
-      guint first = 0;
+      int first = g_bit_nth_lsf (~(gulong) cut[lane], -1);
 
-      while (first < node && (cut & link_bit (first, node)) != 0)
-        first++;
-      groups[node] = first == node ? n_groups++ : groups[first];
-      packed |= groups[node] << (node * QUO_RECORDED_GROUP_BITS);
+      if (first >= (int) self->n_nodes)
+        return 0;
+      groups[lane] = (char) (first < (int) lane ? groups[first] : next++);
     }
-  for (guint from = 0; from < n_nodes; from++)
-    for (guint to = 0; to < n_nodes; to++)
-      if (((cut & link_bit (from, to)) != 0) != (groups[from] != groups[to]))
+  for (guint from = 0; from < n_lanes; from++)
+    for (guint to = 0; to < self->n_nodes; to++)
+      if (((cut[from] >> to) & 1) != (groups[from] != groups[to]))
         return 0;
 
-  return packed;
+  return next > '1' ? quo_recording_intern (self, groups) : 0;
 }
 
 static void
-change_links (QuoRecordingReader *self, guint64 cut)
+change_links (QuoRecordingReader *self, const guint8 *cut, guint n_lanes, gboolean has_cuts)
 {
-  guint32 groups = find_groups (self->n_nodes, cut);
+  guint32 groups = find_groups (self, cut, n_lanes);
 
   /* A partition replaces another one, but it does not replace single cuts, nor the reverse. */
-  if (self->cut != 0 && (cut == 0 || self->is_partitioned != (groups != 0)))
+  if (self->has_cuts && (!has_cuts || self->is_partitioned != (groups != 0)))
     {
       add_links (self, QUO_LINKS_HEAL, 0, 0);
-      self->cut = 0;
+      memset (self->cut, 0, sizeof self->cut);
     }
   if (groups != 0)
     add_links (self, QUO_LINKS_PARTITION, groups, 0);
-  for (guint from = 0; groups == 0 && from < self->n_nodes; from++)
+  for (guint from = 0; groups == 0 && from < self->evidence->lanes->len; from++)
     for (guint to = 0; to < self->n_nodes; to++)
-      if (((cut ^ self->cut) & link_bit (from, to)) != 0)
-        add_links (self, (cut & link_bit (from, to)) != 0 ? QUO_LINKS_CUT : QUO_LINKS_RESTORE, from,
-                   to);
-  self->cut = cut;
+      if (((cut[from] ^ self->cut[from]) >> to) & 1)
+        add_links (self, (cut[from] >> to) & 1 ? QUO_LINKS_CUT : QUO_LINKS_RESTORE, from, to);
+  memcpy (self->cut, cut, sizeof self->cut);
+  self->has_cuts = has_cuts;
   self->is_partitioned = groups != 0;
+}
+
+static gboolean
+read_cut (QuoRecordingReader *self, const QuoJson *links, gboolean is_client, guint8 *cut)
+{
+  if (links == NULL || !quo_recording_expect (self, links, QUO_JSON_ARRAY))
+    return FALSE;
+  for (guint i = 0; i < quo_json_length (links); i++)
+    {
+      const QuoJson *link = quo_json_nth (links, i);
+      gboolean is_pair = quo_json_kind (link) == QUO_JSON_ARRAY && quo_json_length (link) == 2;
+      int from = is_pair ? quo_recording_lane (self, quo_json_nth (link, 0), is_client) : -1;
+      int to = is_pair ? quo_recording_lane (self, quo_json_nth (link, 1), FALSE) : -1;
+
+      if (from < 0 || to < 0 || from == to)
+        return quo_input_fail (self->input, quo_json_place (link),
+                               is_client ? _ ("expected a link from a client to a node")
+                                         : _ ("expected a link between two different nodes"));
+      cut[from] |= (guint8) (1U << to);
+    }
+
+  return TRUE;
 }
 
 gboolean
 quo_recording_read_links (QuoRecordingReader *self)
 {
   const QuoJson *links = quo_recording_get (self, "cut", QUO_JSON_ARRAY);
-  guint64 cut = 0;
+  const QuoJson *client_links = quo_json_get (self->line, "client-cut");
+  guint8 cut[QUO_RECORDED_LANES_MAX] = { 0 };
 
-  for (guint i = 0; i < quo_json_length (links); i++)
-    {
-      const QuoJson *link = quo_json_nth (links, i);
-      gboolean is_pair = quo_json_kind (link) == QUO_JSON_ARRAY && quo_json_length (link) == 2;
-      int from = is_pair ? quo_recording_lane (self, quo_json_nth (link, 0), FALSE) : -1;
-      int to = is_pair ? quo_recording_lane (self, quo_json_nth (link, 1), FALSE) : -1;
+  if (!read_cut (self, links, FALSE, cut)
+      || (client_links != NULL && !read_cut (self, client_links, TRUE, cut)))
+    return FALSE;
+  if (memcmp (cut, self->cut, sizeof cut) != 0)
+    change_links (self, cut, client_links != NULL ? self->evidence->lanes->len : self->n_nodes,
+                  quo_json_length (links) + quo_json_length (client_links) > 0);
 
-      if (from < 0 || to < 0 || from == to)
-        return quo_input_fail (self->input, quo_json_place (link),
-                               _ ("expected a link between two different nodes"));
-      cut |= link_bit ((guint) from, (guint) to);
-    }
-  if (links != NULL && cut != self->cut)
-    change_links (self, cut);
-
-  return links != NULL;
+  return TRUE;
 }
 
 /* A signal that changes nothing, such as pausing a node that is down, is not an event. */

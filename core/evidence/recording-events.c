@@ -4,6 +4,8 @@
 
 #include "evidence/recording-private.h"
 
+#include <string.h>
+
 #define LOOK_AHEAD_ITEMS 2000
 
 static void
@@ -30,23 +32,21 @@ put_message (const QuoEvidence *evidence,
   quo_trace_put (trace, QUO_NO_NODE);
 }
 
-/* A partition separates only servers. Each client is shown beside the node that it asks next. */
+/* If the recording omits the links of clients, each client is shown beside the node that it asks
+ * next, or in another group if a cut link drops that request. */
 static void
 put_groups (const QuoEvidence *evidence, const QuoEvidenceItem *item, QuoTrace *trace)
 {
   const QuoEvidenceItem *end = QUO_ITEM (evidence, evidence->items->len);
-  g_autofree guint *beside = g_new0 (guint, evidence->lanes->len);
+  const char *known = quo_names_get (evidence->names, item->texts[0]);
+  gsize n_known = strlen (known);
+  g_autofree int *groups = g_new0 (int, evidence->lanes->len);
 
   for (const QuoEvidenceItem *next = MIN (end - item, LOOK_AHEAD_ITEMS) + item; next-- > item;)
     if (next->kind == QUO_EVENT_SEND && next->what == QUO_MESSAGE_REQUEST)
-      beside[next->lane] = next->to;
+      groups[next->lane] = next->texts[0] != 0 ? known[next->to] == '0' : known[next->to] - '0';
   for (guint lane = 0; lane < evidence->lanes->len; lane++)
-    {
-      guint node = lane < evidence->info.n_nodes ? lane : beside[lane];
-
-      quo_trace_put (trace, (item->texts[0] >> (node * QUO_RECORDED_GROUP_BITS))
-                              & ((1U << QUO_RECORDED_GROUP_BITS) - 1));
-    }
+    quo_trace_put (trace, lane < n_known ? known[lane] - '0' : groups[lane]);
 }
 
 static void

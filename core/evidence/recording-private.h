@@ -5,11 +5,14 @@
 
 G_BEGIN_DECLS
 
-#define QUO_RECORDED_NODES_MAX 8
-#define QUO_RECORDED_KEYS_MAX  64
+#define QUO_RECORDED_NODES_MAX   8
+#define QUO_RECORDED_KEYS_MAX    64
+#define QUO_RECORDED_CLIENTS_MAX 256
+#define QUO_RECORDED_LANES_MAX   (QUO_RECORDED_NODES_MAX + QUO_RECORDED_CLIENTS_MAX)
 
-/* The bits that each node's group takes in the item of a partition. */
-#define QUO_RECORDED_GROUP_BITS 4
+/* The first text of a partition's item has one digit for each lane, which is the lane's group. It
+ * ends after the nodes if the recording omits the links of clients. The first text of a request's
+ * item is 1 if a cut link dropped the request. */
 
 /* Indices into the declarations. */
 enum
@@ -52,6 +55,7 @@ typedef struct
 {
   guint32 request;       /* the item that sends the open operation */
   gboolean is_node_down; /* when it was sent */
+  gboolean is_link_cut;  /* when it was sent */
 } QuoRecordedClient;
 
 /* Reads one run. The lanes are the nodes, followed by the clients. */
@@ -66,7 +70,8 @@ typedef struct
   QuoRecordedClient *clients; /* by lane */
   guint n_keys;
   guint32 keys[QUO_RECORDED_KEYS_MAX];
-  guint64 cut; /* bit from * QUO_RECORDED_NODES_MAX + to */
+  guint8 cut[QUO_RECORDED_LANES_MAX]; /* by lane; one bit for each node that it cannot reach */
+  gboolean has_cuts;
   gboolean is_partitioned;
   gboolean has_operations;
 } QuoRecordingReader;

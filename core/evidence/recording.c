@@ -14,7 +14,6 @@
 
 #define FORMAT_VERSION 1
 #define BYTES_MAX      (64U << 20)
-#define CLIENTS_MAX    256
 #define RUN_LINES_MAX  100000
 #define RUN_TIME_MAX   (QUO_SECOND * 24 * 3600)
 #define REMARKS_MAX    100
@@ -66,7 +65,8 @@ read_lanes (QuoRecordingReader *self, gboolean is_client)
 {
   const char *key = is_client ? "clients" : "nodes";
   const QuoJson *names = quo_recording_get (self, key, QUO_JSON_ARRAY);
-  guint min = is_client ? 0 : 1, max = is_client ? CLIENTS_MAX : QUO_RECORDED_NODES_MAX;
+  guint min = is_client ? 0 : 1,
+        max = is_client ? QUO_RECORDED_CLIENTS_MAX : QUO_RECORDED_NODES_MAX;
 
   if (names == NULL)
     return FALSE;
@@ -318,8 +318,7 @@ gboolean
 quo_recording_read (QuoEvidence *evidence)
 {
   QuoInput *input = evidence->input;
-  g_autofree QuoRecordedClient *clients
-    = g_new0 (QuoRecordedClient, QUO_RECORDED_NODES_MAX + CLIENTS_MAX);
+  g_autofree QuoRecordedClient *clients = g_new0 (QuoRecordedClient, QUO_RECORDED_LANES_MAX);
   Reader reader = { .run = { .evidence = evidence, .input = input, .clients = clients },
                     .info = g_new0 (QuoRecordingInfo, 1),
                     .wanted = MAX (evidence->info.options.section, 1) };

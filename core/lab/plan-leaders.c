@@ -120,7 +120,8 @@ has_deferred (const QuoLabWalk *walk)
   const GArray *steps = walk->planner->steps;
 
   for (guint i = walk->promotion + 1; i < steps->len; i++)
-    if (g_array_index (steps, QuoLabStep, i).n_accesses == 0)
+    if (g_array_index (steps, QuoLabStep, i).n_accesses == 0
+        && g_array_index (steps, QuoLabStep, i).kind != QUO_LAB_CLIENT_LINKS)
       return FALSE;
   return quo_planner_protocol_is (walk->planner, "primary-backup");
 }

@@ -6,17 +6,25 @@
 #include "lab/plan-private.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
-static guint32
+/* Returns a step that has only its cut links set. */
+static QuoLabStep
 get_cut_links (const QuoLabWalk *walk)
 {
-  guint32 cut = 0;
+  const QuoLabPlan *plan = &walk->planner->plan;
+  QuoLabStep step = { 0 };
 
-  for (guint from = 0; from < walk->planner->plan.n_nodes; from++)
-    for (guint to = 0; to < walk->planner->plan.n_nodes; to++)
-      if (quo_lab_walk_is_cut (walk, from, to))
-        cut |= QUO_LAB_LINK (from, to);
-  return cut;
+  for (guint to = 0; to < plan->n_nodes; to++)
+    {
+      for (guint from = 0; from < plan->n_nodes; from++)
+        if (quo_lab_walk_is_cut (walk, from, to))
+          step.cut |= QUO_LAB_LINK (from, to);
+      for (guint client = 0; client < plan->n_clients; client++)
+        if (quo_lab_walk_is_cut (walk, plan->n_nodes + client, to))
+          step.client_cut[client] |= (guint8) (1u << to);
+    }
+  return step;
 }
 
 /* Returns the script's word for the change. */
@@ -45,21 +53,24 @@ add_links (QuoLabWalk *walk, const QuoEvent *event)
 {
   GArray *steps = walk->planner->steps;
   QuoLabStep *last = &g_array_index (steps, QuoLabStep, steps->len - 1);
-  guint32 before = get_cut_links (walk);
-  QuoLabStep step = { .kind = QUO_LAB_LINKS, .action = change_network (walk, event) };
+  QuoLabStep before = get_cut_links (walk);
+  const char *action = change_network (walk, event);
+  QuoLabStep step = get_cut_links (walk);
 
-  step.cut = get_cut_links (walk);
-  if (step.cut == before)
+  if (step.cut == before.cut
+      && memcmp (step.client_cut, before.client_cut, sizeof step.client_cut) == 0)
     return TRUE;
-  if ((before & ~step.cut) != 0)
+  step.kind = step.cut != before.cut ? QUO_LAB_LINKS : QUO_LAB_CLIENT_LINKS;
+  step.action = action;
+  if ((before.cut & ~step.cut) != 0)
     quo_planner_approximate (walk->planner,
                              _ ("A cut link holds its data and delivers it after the link is "
                                 "restored. In the simulation, those messages are lost."));
   /* The trace has one event for each direction of a link. */
-  if (last->kind == QUO_LAB_LINKS && last->at == event->time
-      && g_str_equal (last->action, step.action))
+  if (last->kind == step.kind && last->at == event->time && g_str_equal (last->action, step.action))
     {
       last->cut = step.cut;
+      memcpy (last->client_cut, step.client_cut, sizeof step.client_cut);
       return TRUE;
     }
   return quo_lab_walk_add_fault (walk, event, step);

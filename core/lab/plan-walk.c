@@ -72,6 +72,6 @@ quo_lab_walk_add_fault (QuoLabWalk *self, const QuoEvent *event, QuoLabStep step
   step.at = step.ended_at = event->time;
   step.is_scripted = TRUE;
   g_array_append_val (planner->steps, step);
-  self->has_begun |= step.kind != QUO_LAB_LATENCY;
+  self->has_begun |= step.kind != QUO_LAB_LATENCY && step.kind != QUO_LAB_CLIENT_LINKS;
   return TRUE;
 }

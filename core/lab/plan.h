@@ -25,6 +25,7 @@ typedef enum
   QUO_LAB_TRANSACTION,
 
   QUO_LAB_LINKS,
+  QUO_LAB_CLIENT_LINKS, /* like LINKS, but no link between servers changes */
   QUO_LAB_LATENCY,
   QUO_LAB_CRASH,
   QUO_LAB_RESTART,
@@ -63,6 +64,7 @@ typedef struct
   guint32 cut;        /* LINKS: every directed link that is cut afterwards; see QUO_LAB_LINK() */
   QuoTime latency[QUO_LAB_NODES_MAX][QUO_LAB_NODES_MAX]; /* LATENCY: one way, [from][to] */
   guint32 unreachable; /* one bit for each node that the request of an operation cannot reach */
+  guint8 client_cut[QUO_LAB_CLIENTS_MAX]; /* LINKS: the same bits for each client, afterwards */
 } QuoLabStep;
 
 typedef struct

@@ -119,6 +119,8 @@ def partition_separates_a_client_from_a_server(setup):
     lines = record(setup, [write('A', '1'), fault('isolate', 'C'), write('D', '2')],
                    [{'id': 'd', 'at': 'C', 'write-to': 'A', 'tries': 1, 'timeout': '100ms'}])
     same([line['type'] for line in responses(lines, 'write')], ['ok', 'info'])
+    same(responses(lines, 'write')[1]['request'], 'cut')
+    assert ['d', 'A'] in next(line for line in lines if line['type'] == 'links')['client-cut']
     same({line['node']: line['values'] for line in lines if line['type'] == 'sample'},
          {node: {'x': '1'} for node in 'ABC'})
 
@@ -129,6 +131,7 @@ def text_stays_text_and_a_replica_refuses_writes(setup):
                    PGSERVICE='missing', PGOPTIONS='--invalid')
     accepted, refused = responses(lines, 'write')
     same((accepted['type'], refused['type']), ('ok', 'fail'))
+    same(refused['request'], 'answered')
     assert refused['error'].startswith(('25006', 'READONLY')), refused
     check_final_state(lines, 'A', {key: value})
 
@@ -142,7 +145,7 @@ def members_survive_every_fault(setup):
         fault('restart', 'A'), fault('pause', 'C'), write('B', '2'), fault('resume', 'C'),
     ])
     first, refused, last = (line['type'] for line in responses(lines, 'write'))
-    same(refused, 'fail')
+    same((refused, responses(lines, 'write')[1]['request']), ('fail', 'unsent'))
     states = {line['node']: line.get('values') for line in lines if line['type'] == 'sample'}
     same(states, dict.fromkeys('ABC', states['B']))
     assert 'ok' in (first, last) and 'y' not in states['B'], states

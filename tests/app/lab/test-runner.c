@@ -15,6 +15,7 @@
 typedef struct
 {
   guint node;
+  QuoLabCluster *cluster;
   gboolean has_timed_out;
 } Connection;
 
@@ -22,6 +23,7 @@ static int n_polls;    /* of node 0 */
 static int is_hanging; /* Node 1 does not return from a poll. */
 static int n_hung;
 static int n_reads;
+static gboolean is_electing;
 
 static gboolean
 start (QuoLabCluster *cluster, GError **error)
@@ -32,7 +34,7 @@ start (QuoLabCluster *cluster, GError **error)
 static gpointer
 open_connection (QuoLabCluster *cluster, int client, guint node, gint64 deadline, GError **error)
 {
-  return g_memdup2 (&(Connection){ node }, sizeof (Connection));
+  return g_memdup2 (&(Connection){ node, cluster }, sizeof (Connection));
 }
 
 /* Returns only if node 0 is polled while the poll of node 1 hangs. */
@@ -59,6 +61,15 @@ execute (gpointer data, QuoLabCall *call)
   connection->has_timed_out = g_strcmp0 (call->key, "timeout") == 0;
   if (connection->has_timed_out)
     return;
+  if (g_strcmp0 (call->key, "refused") == 0 || g_strcmp0 (call->key, "rejected") == 0)
+    {
+      call->outcome = QUO_LAB_OUTCOME_FAIL;
+      call->is_answered = g_str_equal (call->key, "rejected");
+      return;
+    }
+  while (g_strcmp0 (call->key, "held") == 0
+         && !quo_lab_cluster_is_up (connection->cluster, connection->node))
+    g_usleep (1000);
   if (g_strcmp0 (call->key, "slow") == 0)
     g_usleep (SLOW_US);
   if (g_strcmp0 (call->key, "hang") == 0)
@@ -86,6 +97,12 @@ sample (gpointer data, gint64 deadline, QuoLabSample *state)
   return FALSE;
 }
 
+static gboolean
+has_elections (QuoLabCluster *cluster)
+{
+  return is_electing;
+}
+
 static QuoJson *
 parse_recording (const char *path)
 {
@@ -108,8 +125,9 @@ record (const QuoLabStep *steps, guint n_steps)
                                          .connect = open_connection,
                                          .disconnect = g_free,
                                          .execute = execute,
-                                         .sample = sample };
-  static const QuoLabClient clients[] = { { "alice", QUO_SECOND }, { "bob", QUO_SECOND } };
+                                         .sample = sample,
+                                         .has_elections = has_elections };
+  static const QuoLabClient clients[] = { { "alice", QUO_MINUTE }, { "bob", QUO_MILLISECOND } };
   static const char *nodes[] = { "A", "B" };
   const QuoLabPlan plan = { .n_nodes = 2,
                             .nodes = nodes,
@@ -182,6 +200,47 @@ test_timeouts (void)
 }
 
 static void
+test_fates (void)
+{
+  const QuoLabAccess reads[]
+    = { { FALSE, "timeout" }, { FALSE, "refused" }, { FALSE, "rejected" } };
+  const QuoLabStep steps[] = {
+    { QUO_LAB_READ, 0, 1, TRUE, .accesses = &reads[0], 1 },
+    { QUO_LAB_READ, 1, 2, TRUE, .accesses = &reads[1], 1 },
+    { QUO_LAB_READ, 2, 3, TRUE, .accesses = &reads[2], 1 },
+    { QUO_LAB_READ, 3, 4, TRUE, 1, .accesses = reads, 1, .unreachable = 1 },
+  };
+  g_autoptr (QuoJson) events = record (steps, G_N_ELEMENTS (steps));
+
+  assert_sequence (events, "type", "fail", "request", "unanswered unsent answered cut");
+}
+
+/* Only RESUME fills the role and ends the first read. Two nodes have no majority without either. */
+static void
+test_pause (void)
+{
+  const QuoLabAccess read = { FALSE, "held" };
+
+  for (int i = 0; i < 4; i++)
+    {
+      int node = i % 2, role = node == 0 ? QUO_LAB_AT_PRIMARY : QUO_LAB_AT_BACKUP;
+      const QuoLabStep steps[] = {
+        { QUO_LAB_PAUSE, 0, 0, TRUE, .node = node },
+        { QUO_LAB_READ, 1, 2, TRUE, 0, role, &read, 1 },
+        { QUO_LAB_READ, 3, 4, TRUE, 0, role, &read, 1 },
+        { QUO_LAB_RESUME, 5, 5, TRUE, .node = node },
+      };
+      g_autoptr (QuoJson) events = NULL;
+
+      is_electing = i >= 2;
+      events = record (steps, G_N_ELEMENTS (steps));
+      g_assert_cmpint (time_of (events, "f", "resume"), <, QUO_MINUTE);
+      assert_sequence (events, "type", "invoke", "node", node == 0 ? "A A" : "B B");
+    }
+  is_electing = FALSE;
+}
+
+static void
 test_order (void)
 {
   const QuoLabAccess write = { TRUE, "slow", "1" };
@@ -235,5 +294,7 @@ main (int argc, char **argv)
   g_test_add_func ("/app/lab/runner/slow-operation-shifts-the-schedule", test_order);
   g_test_add_func ("/app/lab/runner/overlapping-transactions-read-before-writing", test_overlap);
   g_test_add_func ("/app/lab/runner/hanging-node-does-not-block-the-poller", test_hanging_node);
+  g_test_add_func ("/app/lab/runner/failure-records-the-fate-of-its-request", test_fates);
+  g_test_add_func ("/app/lab/runner/script-does-not-wait-for-a-paused-node", test_pause);
   return g_test_run ();
 }

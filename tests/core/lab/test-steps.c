@@ -18,6 +18,10 @@ static const FaultCase faults[] = {
     POSTGRESQL SCRIPT (
       "{'at': '1s', 'do': 'partition', 'groups': [['A'], ['B', 'C']], 'lasts': '1s'}"),
     "A", "1000 partition AB AC BA CA; 2000 heal" },
+  { "only-a-client-is-cut-off",
+    POSTGRESQL "'clients': [{'id': 'c'}], " SCRIPT (
+      "{'at': '1s', 'do': 'partition', 'groups': [['A', 'B', 'C'], ['c']], 'lasts': '1s'}"),
+    "A", "1000 partition; 2000 heal" },
   { "cuts-accumulate",
     POSTGRESQL SCRIPT (
       "{'at': '1s', 'do': 'cut', 'from': 'A', 'to': 'B', 'one-way': true}, {'at': '2s',"
@@ -140,7 +144,8 @@ static void
 append_step (GString *text, const QuoLabPlan *plan, const QuoLabStep *step)
 {
   g_string_append (text, step->action);
-  if (step->kind != QUO_LAB_LINKS && step->kind != QUO_LAB_SETTLE)
+  if (step->kind != QUO_LAB_LINKS && step->kind != QUO_LAB_CLIENT_LINKS
+      && step->kind != QUO_LAB_SETTLE)
     g_string_append_printf (text, " %s", name_node (plan, step->node));
   for (guint from = 0; from < plan->n_nodes; from++)
     for (guint to = 0; to < plan->n_nodes; to++)
