@@ -5,6 +5,7 @@
 import gzip
 import json
 import random
+import re
 import sys
 from pathlib import Path
 from xml.etree import ElementTree
@@ -221,6 +222,8 @@ def errors_are_located():
             ([{**sample, 'asked': 6}], 'expected an integer from 0 to 5'),
             ([{**sample, 'values': {f'k{i}': '1' for i in range(65)}}], 'at most 64 keys'),
             ([{'type': 'links', 'time': 5, 'cut': [['A', 'A']]}], 'two different nodes'),
+            ([{'type': 'links', 'time': 5, 'cut': [], 'client-cut': [1]}], 'a client to a node'),
+            ([call, {**done, 'type': 'fail', 'request': 'x'}], 'expected one of cut, unsent'),
             ([{'type': 'run', 'run': 4}], 'expected run 3'),
             ([{'type': 'end', 'time': 5}, call], 'outside any run'),
             ([[]], 'expected an object')):
@@ -258,6 +261,41 @@ def faults_and_roles():
     contains(Path('states.svg').read_text(encoding='utf-8'), 'standby, timeline 1',
              'primary, timeline 2')
     contains(Path('sequence.svg').read_text(encoding='utf-8'), 'partition A | B, C')
+
+
+def only_a_response_is_drawn():
+    lost, silent, answered = ['-x'], ['->>'], ['->>', '-->>']
+    for outcome, members, arrows in (
+            ('fail', {'request': 'cut'}, lost), ('fail', {'request': 'unsent'}, lost),
+            ('fail', {'request': 'unanswered', 'error': '40001: x'}, silent),
+            ('fail', {'request': 'answered'}, answered),
+            ('info', {'request': 'answered'}, answered),
+            ('fail', {'error': 'timeout (the link from the client to the node is cut)'}, lost),
+            ('fail', {'error': 'timeout'}, silent), ('fail', {}, silent),
+            ('fail', {'error': 'The server closed the connection'}, silent),
+            ('fail', {'error': '40001: could not serialize access'}, answered),
+            ('fail', {'error': 'READONLY You cannot write'}, answered)):
+        cluster = Cluster()
+        cluster.add('invoke', 100, process='alice', node='A', f='write', key='x', value='1')
+        cluster.add(outcome, 110, process='alice', **members)
+        cluster.call(200, 'A', 'read', key='x', result='1')
+        file = record(cluster, 300)
+        same(re.findall(r'^ *p\d+(-+(?:>>|x))p', cli('convert', file).out, re.M), arrows + answered)
+        cli('check', file, '-mlinearizable', status=3 if outcome == 'fail' else 0)
+
+
+def clients_are_cut_off():
+    cluster = Cluster()
+    for time, cut, alice, bob in ((100, [], 'AB', 'AB'), (200, ['AB', 'BA'], 'A', 'B'),
+                                  (300, [], '', ''), (400, [], '', 'B')):
+        links = [['alice', node] for node in alice] + [['bob', node] for node in bob]
+        cluster.add('links', time, cut=[list(link) for link in cut], **{'client-cut': links})
+    cluster.add('invoke', 450, process='bob', node='B', f='read', key='x')
+    diagram = cli('convert', record(cluster, 500)).out
+    same(re.findall(': (heal|partition.*|cut.*)', diagram),
+         [*(f'cut link from {client} to {node}' for client in ('alice', 'bob') for node in 'AB'),
+          'heal', 'partition A | B', 'heal', 'cut link from bob to B'])
+    contains(diagram, 'p4-xp2')
 
 
 def an_answer_implies_a_restart():
@@ -382,6 +420,14 @@ def a_write_may_arrive_just_before_a_pause():
         is_about(monitor(cluster, 1500, seed=seed)['lag-max'], 18)
 
 
+def a_gap_qualifies_the_label_of_a_lane():
+    cluster = standby_read(None)
+    cluster.change('B', 500, role='silent')
+    cluster.change('B', 900, role='backup')
+    cli('export', record(cluster, 1000), '--view=monitor', '-omonitor.svg')
+    contains(Path('monitor.svg').read_text(encoding='utf-8'), 'up to date', 'at last poll')
+
+
 def a_slow_poll_leaves_the_lag_unknown():
     for is_restarted in (False, True):
         cluster = Cluster()
@@ -501,6 +547,7 @@ def the_scenario_sets_the_threshold():
 sys.exit(run_claims('/recorded-runs', [
     history_and_title, transactions, outcomes, every_run_is_checked, incomplete_runs_do_not_pass,
     errors_are_located, faults_and_roles, an_answer_implies_a_restart, exports_keep_the_verdict,
+    only_a_response_is_drawn, clients_are_cut_off, a_gap_qualifies_the_label_of_a_lane,
     simultaneous_changes_raise_nothing, lag_is_in_writes_and_time, lag_under_load,
     a_paused_replica_lags, a_paused_primary_lags_and_does_not_lead,
     a_write_may_arrive_just_before_a_pause, a_slow_poll_leaves_the_lag_unknown,

@@ -403,12 +403,18 @@ quo_monitor_draw_now (QuoMonitorFrame *frame)
         continue;
       if (point == NULL || point->n_missing == 0)
         {
-          quo_scene_add_text (frame->scene,
-                              QUO_PEN (.style = QUO_STYLE_TEXT_MUTED,
-                                       .font = QUO_FONT_SMALL), x, y,
-                              point != NULL && point->is_away ? _("offline")
-                              : self->replicas[node].unobserved > 0 ? _("no lag seen")
-                                                                    : _("up to date"));
+          const QuoPen *pen = QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL);
+
+          if (point != NULL && point->is_away)
+            quo_scene_add_text (frame->scene, pen, x, y, _("offline"));
+          else if (self->replicas[node].unobserved == 0)
+            quo_scene_add_text (frame->scene, pen, x, y, _("up to date"));
+          else
+            {
+              quo_scene_add_text (frame->scene, pen, x, y - 14, _("no lag"));
+              /* Translators: this line follows “no lag”. */
+              quo_scene_add_text (frame->scene, pen, x, y, _("at last poll"));
+            }
           continue;
         }
       g_autofree char *text = quo_time_format_short (lag, 3);
