@@ -28,8 +28,8 @@ add_links (QuoRecordingReader *self, QuoLinksChange change, guint32 first, guint
   QUO_ITEM (self->evidence, item)->texts[1] = second;
 }
 
-/* Returns the groups of the first @n_lanes lanes if @cut is a partition, and 0 otherwise. The label
- * of a partition names only nodes, so every group must have one. */
+/* Returns the groups of the first @n_lanes lanes if @cut is a partition, and 0 otherwise. Every
+ * group must have a node, because a recording has no links between clients. */
 static guint32
 find_groups (QuoRecordingReader *self, const guint8 *cut, guint n_lanes)
 {
@@ -52,26 +52,43 @@ find_groups (QuoRecordingReader *self, const guint8 *cut, guint n_lanes)
   return next > '1' ? quo_recording_intern (self, groups) : 0;
 }
 
-static void
-change_links (QuoRecordingReader *self, const guint8 *cut, guint n_lanes, gboolean has_cuts)
+static gboolean
+includes (const guint8 *links, const guint8 *subset)
 {
+  for (guint lane = 0; lane < QUO_RECORDED_LANES_MAX; lane++)
+    if ((subset[lane] & ~links[lane]) != 0)
+      return FALSE;
+
+  return TRUE;
+}
+
+/* In a trace, a link is down if the latest partition or a single cut affects it. Only a heal ends a
+ * partition without starting another, and it also restores the single cuts. */
+static void
+change_links (QuoRecordingReader *self, const guint8 *cut, guint n_lanes)
+{
+  static const guint8 none[QUO_RECORDED_LANES_MAX];
   guint32 groups = find_groups (self, cut, n_lanes);
 
-  /* A partition replaces another one, but it does not replace single cuts, nor the reverse. */
-  if (self->has_cuts && (!has_cuts || self->is_partitioned != (groups != 0)))
+  if (groups != 0 && memcmp (cut, self->partition, sizeof self->partition) != 0)
+    {
+      add_links (self, QUO_LINKS_PARTITION, groups, 0);
+      memcpy (self->partition, cut, sizeof self->partition);
+    }
+  else if (includes (none, cut) || !includes (cut, self->partition))
     {
       add_links (self, QUO_LINKS_HEAL, 0, 0);
-      memset (self->cut, 0, sizeof self->cut);
+      memset (self->partition, 0, sizeof self->partition);
+      memset (self->singles, 0, sizeof self->singles);
     }
-  if (groups != 0)
-    add_links (self, QUO_LINKS_PARTITION, groups, 0);
-  for (guint from = 0; groups == 0 && from < self->evidence->lanes->len; from++)
+  for (guint from = 0; from < self->evidence->lanes->len; from++)
     for (guint to = 0; to < self->n_nodes; to++)
-      if (((cut[from] ^ self->cut[from]) >> to) & 1)
-        add_links (self, (cut[from] >> to) & 1 ? QUO_LINKS_CUT : QUO_LINKS_RESTORE, from, to);
+      if (((cut[from] ^ (self->partition[from] | self->singles[from])) >> to) & 1)
+        {
+          add_links (self, (cut[from] >> to) & 1 ? QUO_LINKS_CUT : QUO_LINKS_RESTORE, from, to);
+          self->singles[from] ^= (guint8) (1U << to);
+        }
   memcpy (self->cut, cut, sizeof self->cut);
-  self->has_cuts = has_cuts;
-  self->is_partitioned = groups != 0;
 }
 
 static gboolean
@@ -107,8 +124,7 @@ quo_recording_read_links (QuoRecordingReader *self)
       || (client_links != NULL && !read_cut (self, client_links, TRUE, cut)))
     return FALSE;
   if (memcmp (cut, self->cut, sizeof cut) != 0)
-    change_links (self, cut, client_links != NULL ? self->evidence->lanes->len : self->n_nodes,
-                  quo_json_length (links) + quo_json_length (client_links) > 0);
+    change_links (self, cut, client_links != NULL ? self->evidence->lanes->len : self->n_nodes);
 
   return TRUE;
 }

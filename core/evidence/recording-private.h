@@ -71,8 +71,8 @@ typedef struct
   guint n_keys;
   guint32 keys[QUO_RECORDED_KEYS_MAX];
   guint8 cut[QUO_RECORDED_LANES_MAX]; /* by lane; one bit for each node that it cannot reach */
-  gboolean has_cuts;
-  gboolean is_partitioned;
+  guint8 partition[QUO_RECORDED_LANES_MAX]; /* the part of cut that a partition event caused */
+  guint8 singles[QUO_RECORDED_LANES_MAX];   /* the part that cut events caused */
   gboolean has_operations;
 } QuoRecordingReader;
 

@@ -118,6 +118,7 @@ describe_links (QuoTrace       *trace,
     {
     case QUO_LINKS_PARTITION:
       {
+        guint n_nodes = quo_trace_n_nodes (trace);
         gint64 last = 0;
 
         /* Translators: a noun. The groups of nodes follow, as in “partition A | B, C”. */
@@ -127,12 +128,15 @@ describe_links (QuoTrace       *trace,
         for (gint64 group = 0; group <= last; group++)
           {
             gboolean is_first = TRUE;
+            gboolean has_node = FALSE;
 
             if (group > 0)
               g_string_append (out, " | ");
-            for (guint i = 0; i < quo_trace_n_nodes (trace) && out->len < 200; i++)
-              if (event->rows[i] == group)
+            /* Clients are named only in a group that has no node. */
+            for (guint i = 0; i < event->n_rows && out->len < 200; i++)
+              if (event->rows[i] == group && (i < n_nodes || !has_node))
                 {
+                  has_node |= i < n_nodes;
                   if (!is_first)
                     g_string_append (out, ", ");
                   quo_describe_participant (trace, i, out);

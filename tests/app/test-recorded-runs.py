@@ -292,10 +292,29 @@ def clients_are_cut_off():
         cluster.add('links', time, cut=[list(link) for link in cut], **{'client-cut': links})
     cluster.add('invoke', 450, process='bob', node='B', f='read', key='x')
     diagram = cli('convert', record(cluster, 500)).out
-    same(re.findall(': (heal|partition.*|cut.*)', diagram),
+    same(re.findall(': (heal|partition.*|cut.*|restore.*)', diagram),
          [*(f'cut link from {client} to {node}' for client in ('alice', 'bob') for node in 'AB'),
-          'heal', 'partition A | B', 'heal', 'cut link from bob to B'])
+          'partition A | B', 'restore link from alice to B', 'restore link from bob to A', 'heal',
+          'cut link from bob to B'])
     contains(diagram, 'p4-xp2')
+
+
+def a_cut_does_not_heal_a_partition():
+    cluster = Cluster('ABC')
+    partition = ['AB', 'BA', 'AC', 'CA']
+    for time, cut in ((100, partition), (200, [*partition, 'BC']), (300, partition), (400, [])):
+        cluster.add('links', time, cut=[list(link) for link in cut])
+    diagram = cli('convert', record(cluster, 500)).out
+    same(re.findall(': (heal|partition.*|cut.*|restore.*)', diagram),
+         ['partition A | B, C', 'cut link from B to C', 'restore link from B to C', 'heal'])
+
+
+def a_group_of_clients_is_named():
+    scenario = {'quorate': 1, 'protocol': 'primary-backup', 'nodes': ['A', 'B'], 'until': '1s',
+                'clients': [{'id': name} for name in 'abc'],
+                'script': [{'at': '1ms', 'do': 'partition', 'groups': [list('ABc'), list('ab')]}]}
+    diagram = cli('convert', '-', input=json.dumps(scenario).encode()).out
+    contains(diagram, 'partition A, B | a, b\n')
 
 
 def an_answer_implies_a_restart():
@@ -547,6 +566,7 @@ def the_scenario_sets_the_threshold():
 sys.exit(run_claims('/recorded-runs', [
     history_and_title, transactions, outcomes, every_run_is_checked, incomplete_runs_do_not_pass,
     errors_are_located, faults_and_roles, an_answer_implies_a_restart, exports_keep_the_verdict,
+    a_cut_does_not_heal_a_partition, a_group_of_clients_is_named,
     only_a_response_is_drawn, clients_are_cut_off, a_gap_qualifies_the_label_of_a_lane,
     simultaneous_changes_raise_nothing, lag_is_in_writes_and_time, lag_under_load,
     a_paused_replica_lags, a_paused_primary_lags_and_does_not_lead,
