@@ -1,5 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* Decides whether a run could have shown an anomaly. */
+
 #include "lab/anomalies-private.h"
 
 #include "base/each.h"
@@ -7,36 +9,22 @@
 
 #include <glib/gi18n-lib.h>
 
-/* A read or a write, on its own or within a transaction. */
-typedef struct
-{
-  guint32 operation;
-  gboolean is_write;
-  QuoValue key;
-  QuoValue value;
-  gint64 source_end; /* the last rank at which the value can have been written; -1 if never */
-  /* Sets of keys: this key, and those that the same client accessed successfully. */
-  guint64 bit;
-  guint64 written;  /* earlier */
-  guint64 observed; /* read earlier, with a value */
-  guint64 read_later;
-} Access;
-
 static void
 add_access (GArray *all, guint32 operation, guint8 kind, QuoValue key, QuoValue in, QuoValue out)
 {
   gboolean is_write = kind != QUO_OPERATION_READ;
-  Access access = { operation, is_write, key, is_write ? in : out, -1 };
+  QuoLabAccess access = { operation, is_write, key, is_write ? in : out };
 
   g_array_append_val (all, access);
 }
 
-static GArray *
-list_accesses (QuoHistory *history)
+/* Returns QuoLabAccess items in the order of the operations. */
+GArray *
+quo_lab_list_accesses (QuoHistory *history)
 {
   const QuoOperations *o = quo_history_operations (history);
   const QuoParts *p = quo_history_parts (history);
-  GArray *all = g_array_new (FALSE, FALSE, sizeof (Access));
+  GArray *all = g_array_new (FALSE, FALSE, sizeof (QuoLabAccess));
 
   for (guint32 i = 0; i < o->n; i++)
     if (o->kind[i] != QUO_OPERATION_TRANSACTION)
@@ -49,116 +37,16 @@ list_accesses (QuoHistory *history)
 }
 
 static gboolean
-is_acknowledged_write (const QuoOperations *o, const Access *access)
+is_acknowledged_write (const QuoOperations *o, const QuoLabAccess *access)
 {
   return access->is_write && o->outcome[access->operation] == QUO_OUTCOME_OK;
 }
 
 static gboolean
-is_later_read (const QuoOperations *o, const Access *read, const Access *write)
+is_later_read (const QuoOperations *o, const QuoLabAccess *read, const QuoLabAccess *write)
 {
   return !read->is_write && read->key == write->key && o->outcome[read->operation] == QUO_OUTCOME_OK
          && o->end[write->operation] < o->call[read->operation];
-}
-
-/* If only one write can explain @read, that write took effect before any read of its value ended. */
-static void
-find_source (const QuoOperations *o, GArray *all, Access *read)
-{
-  gint64 first_read_end = G_MAXINT64;
-  guint n_sources = 0;
-
-  quo_each (const Access, other, all)
-    {
-      guint32 i = other->operation;
-
-      if (other->key != read->key || other->value != read->value)
-        continue;
-      if (!other->is_write && o->outcome[i] == QUO_OUTCOME_OK)
-        first_read_end = MIN (first_read_end, (gint64) o->end[i]);
-      if (other->is_write && o->outcome[i] != QUO_OUTCOME_REFUSED
-          && o->call[i] < o->end[read->operation])
-        {
-          read->source_end = MAX (read->source_end, (gint64) o->end[i]);
-          n_sources++;
-        }
-    }
-  if (n_sources == 1)
-    read->source_end = MIN (read->source_end, first_read_end);
-}
-
-/* Whether a read returned a value that an acknowledged write had replaced before the read began. */
-static gboolean
-has_stale_read (QuoHistory *history)
-{
-  const QuoOperations *o = quo_history_operations (history);
-  g_autoptr (GArray) all = list_accesses (history);
-
-  quo_each (Access, read, all)
-    if (!read->is_write)
-      find_source (o, all, read);
-  quo_each (const Access, write, all)
-    quo_each (const Access, read, all)
-      if (is_acknowledged_write (o, write) && is_later_read (o, read, write)
-          && read->source_end < o->call[write->operation])
-        return TRUE;
-
-  return FALSE;
-}
-
-static guint
-count_edges (const QuoVerdict *violation, QuoEdgeKind kind)
-{
-  guint n = 0;
-
-  for (guint32 i = 0; i < violation->n_edges; i++)
-    n += violation->edges[i].kind == kind;
-
-  return n;
-}
-
-/* Adya's classes cover cycles of many shapes, so the edges decide. A cycle that only assumes a
- * write order identifies no anomaly. */
-static gboolean
-is_instance (const QuoVerdict *violation, QuoLabAnomaly anomaly)
-{
-  guint n_edges = violation->reason != QUO_REASON_NO_ORDER ? violation->n_edges : 0;
-  guint n_rw = count_edges (violation, QUO_EDGE_RW);
-
-  if (anomaly == QUO_LAB_LOST_UPDATE)
-    return g_strcmp0 (violation->anomaly, "lost-update") == 0
-           || (n_edges == 2 && n_rw == 1 && count_edges (violation, QUO_EDGE_WW) == 1
-               && violation->edges[0].key == violation->edges[1].key);
-  if (anomaly == QUO_LAB_WRITE_SKEW)
-    return n_edges > 1 && n_rw == n_edges;
-
-  return violation->reason != QUO_REASON_THIN_AIR && violation->reason != QUO_REASON_FUTURE_READ
-         && violation->reason != QUO_REASON_DIRTY_READ;
-}
-
-/* Returns a sentence if @verdict shows @anomaly, and otherwise NULL. A violation is not enough,
- * because each model forbids several anomalies. No verdict shows a lost write, because a history
- * cannot distinguish it from a stale read. */
-char *
-quo_lab_describe_anomaly (QuoHistory *history, const QuoVerdict *verdict, QuoLabAnomaly anomaly)
-{
-  if (verdict->kind != QUO_VERDICT_VIOLATED || anomaly == QUO_LAB_LOST_WRITE)
-    return NULL;
-  /* Concurrent transactions, or a read of a write that is rolled back later, can violate a model
-   * although no read misses an acknowledged write. */
-  if (anomaly == QUO_LAB_STALE_READ && !has_stale_read (history))
-    return NULL;
-
-  return is_instance (verdict, anomaly) ? g_strdup (verdict->sentence) : NULL;
-}
-
-/* Whether @history has the anomaly, given that the experiment's model holds. Only a stale read can
- * satisfy its model. Read-your-writes limits the experiment to a client's own writes. */
-gboolean
-quo_lab_has_allowed_anomaly (QuoHistory *history, const QuoLabExperiment *experiment)
-{
-  return experiment->anomaly == QUO_LAB_STALE_READ
-         && experiment->model != QUO_MODEL_READ_YOUR_WRITES && has_stale_read (history);
 }
 
 /* Returns the time of the last crash, restart or promotion, or 0. */
@@ -181,7 +69,7 @@ find_last_fault (QuoTrace *trace)
 static gboolean
 is_read_since (const QuoOperations *o, GArray *all, QuoValue key, QuoTime time)
 {
-  quo_each (const Access, read, all)
+  quo_each (const QuoLabAccess, read, all)
     if (!read->is_write && read->key == key && o->outcome[read->operation] == QUO_OUTCOME_OK
         && o->called_at[read->operation] >= time)
       return TRUE;
@@ -194,10 +82,10 @@ gboolean
 quo_lab_reads_after_faults (QuoRun *run)
 {
   const QuoOperations *o = quo_history_operations (quo_run_history (run));
-  g_autoptr (GArray) all = list_accesses (quo_run_history (run));
+  g_autoptr (GArray) all = quo_lab_list_accesses (quo_run_history (run));
   QuoTime fault = find_last_fault (quo_run_trace (run));
 
-  quo_each (const Access, write, all)
+  quo_each (const QuoLabAccess, write, all)
     if (is_acknowledged_write (o, write) && !is_read_since (o, all, write->key, fault))
       return FALSE;
 
@@ -209,11 +97,11 @@ quo_lab_reads_after_faults (QuoRun *run)
 static gboolean
 reads_after_writes (const QuoOperations *o, GArray *all, guint n_writes, QuoTime age)
 {
-  quo_each (const Access, read, all)
+  quo_each (const QuoLabAccess, read, all)
     {
       guint n = 0;
 
-      quo_each (const Access, write, all)
+      quo_each (const QuoLabAccess, write, all)
         n += is_acknowledged_write (o, write) && is_later_read (o, read, write)
              && o->called_at[read->operation] - o->returned_at[write->operation] >= age;
       if (n > n_writes)
@@ -229,18 +117,16 @@ relate_sessions (const QuoOperations *o, GArray *all)
 {
   guint n_keys = 0;
 
-  quo_each (Access, access, all)
+  quo_each (QuoLabAccess, access, all)
     {
-      quo_each (const Access, other, all)
+      quo_each (const QuoLabAccess, other, all)
         if (other->key == access->key)
           access->bit |= other->bit;
       if (access->bit == 0)
         access->bit = G_GUINT64_CONSTANT (1) << (n_keys++ % 64);
-      if (!access->is_write)
-        find_source (o, all, access);
     }
-  quo_each (Access, access, all)
-    quo_each (const Access, other, all)
+  quo_each (QuoLabAccess, access, all)
+    quo_each (const QuoLabAccess, other, all)
       {
         if (o->process[other->operation] != o->process[access->operation]
             || o->outcome[other->operation] != QUO_OUTCOME_OK)
@@ -249,20 +135,20 @@ relate_sessions (const QuoOperations *o, GArray *all)
           access->read_later |= other->bit;
         else if (other < access && other->is_write)
           access->written |= other->bit;
-        else if (other < access && other->source_end >= 0)
+        else if (other < access && other->value != QUO_VALUE_NONE)
           access->observed |= other->bit;
       }
 }
 
 /* Returns the keys on which @model constrains a client's reads after that client's @access. */
 static guint64
-find_constrained (GArray *all, const Access *access, QuoModel model)
+find_constrained (GArray *all, const QuoLabAccess *access, QuoModel model)
 {
   guint64 keys = 0;
 
   if (access->is_write)
     return quo_model_implies (model, QUO_MODEL_READ_YOUR_WRITES) ? access->bit : 0;
-  quo_each (const Access, write, all)
+  quo_each (const QuoLabAccess, write, all)
     if (write->is_write && write->key == access->key && write->value == access->value)
       keys |= (quo_model_implies (model, QUO_MODEL_MONOTONIC_READS) ? write->bit : 0)
               | (quo_model_implies (model, QUO_MODEL_MONOTONIC_WRITES) ? write->written : 0)
@@ -276,7 +162,7 @@ static gboolean
 tests_session (const QuoOperations *o, GArray *all, QuoModel model)
 {
   relate_sessions (o, all);
-  quo_each (const Access, access, all)
+  quo_each (const QuoLabAccess, access, all)
     if (o->outcome[access->operation] == QUO_OUTCOME_OK
         && (access->read_later & find_constrained (all, access, model)) != 0)
       return TRUE;
@@ -315,9 +201,9 @@ has_conflict (const QuoOperations *o, GArray *all, guint32 operation)
   if (o->kind[operation] != QUO_OPERATION_TRANSACTION)
     return FALSE;
 
-  quo_each (const Access, own, all)
+  quo_each (const QuoLabAccess, own, all)
     if (own->operation == operation)
-      quo_each (const Access, other, all)
+      quo_each (const QuoLabAccess, other, all)
         if (other->key == own->key && is_acknowledged_write (o, other)
             && overlap (o, operation, other->operation))
           return TRUE;
@@ -335,7 +221,7 @@ quo_lab_lost_conflict (QuoHistory *history, guint32 operation)
 
   if (o->outcome[operation] != QUO_OUTCOME_REFUSED)
     return FALSE;
-  all = list_accesses (history);
+  all = quo_lab_list_accesses (history);
 
   return has_conflict (o, all, operation);
 }
@@ -344,7 +230,7 @@ static gboolean
 has_decided_conflict (QuoHistory *history)
 {
   const QuoOperations *o = quo_history_operations (history);
-  g_autoptr (GArray) all = list_accesses (history);
+  g_autoptr (GArray) all = quo_lab_list_accesses (history);
 
   for (guint32 i = 0; i < o->n; i++)
     if (o->outcome[i] != QUO_OUTCOME_UNKNOWN && has_conflict (o, all, i))
@@ -355,9 +241,9 @@ has_decided_conflict (QuoHistory *history)
 
 /* Whether a concurrent operation with a known outcome reads or writes the key of @own. */
 static gboolean
-is_contended (const QuoOperations *o, GArray *all, const Access *own, gboolean is_write)
+is_contended (const QuoOperations *o, GArray *all, const QuoLabAccess *own, gboolean is_write)
 {
-  quo_each (const Access, other, all)
+  quo_each (const QuoLabAccess, other, all)
     if (other->key == own->key && other->is_write == is_write
         && o->outcome[other->operation] != QUO_OUTCOME_UNKNOWN
         && overlap (o, own->operation, other->operation))
@@ -371,9 +257,9 @@ is_contended (const QuoOperations *o, GArray *all, const Access *own, gboolean i
 static gboolean
 tests_transactions (const QuoOperations *o, GArray *all, QuoLabAnomaly anomaly)
 {
-  quo_each (const Access, read, all)
+  quo_each (const QuoLabAccess, read, all)
     if (!read->is_write && is_contended (o, all, read, TRUE))
-      quo_each (const Access, write, all)
+      quo_each (const QuoLabAccess, write, all)
         if (write->is_write && write->operation == read->operation
             && (anomaly == QUO_LAB_LOST_UPDATE
                   ? write->key == read->key
@@ -389,7 +275,7 @@ quo_lab_find_vacuity (QuoRun *run, const QuoLabExperiment *experiment)
 {
   QuoHistory *history = quo_run_history (run);
   const QuoOperations *o = quo_history_operations (history);
-  g_autoptr (GArray) all = list_accesses (history);
+  g_autoptr (GArray) all = quo_lab_list_accesses (history);
 
   if (experiment->anomaly == QUO_LAB_LOST_UPDATE || experiment->anomaly == QUO_LAB_WRITE_SKEW)
     {

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 lab_lib = static_library (
   'quo-lab',
+  'anomalies-instances.c',
   'anomalies.c',
   'databases.c',
   'plan-latency.c',

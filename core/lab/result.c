@@ -5,6 +5,7 @@
 #include "base/each.h"
 #include "lab/anomalies-private.h"
 #include "lab/responses-private.h"
+#include "run/verdicts.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -72,7 +73,80 @@ describe_loss (const Losses *losses, const QuoVerdict *verdict)
                       "history is still linearizable, because no read observed the loss."));
 }
 
-/* Returns why the run is no evidence against the anomaly, or NULL if it is. */
+/* Explains a violation in a history that has no instance of the experiment's anomaly. */
+static char *
+describe_other (QuoHistory *history, const QuoVerdict *verdict, QuoLabAnomaly anomaly)
+{
+  g_autofree char *ambiguity = quo_lab_find_ambiguity (history);
+  /* The checker infers a lost write from stale final reads, but only the monitor can confirm it. */
+  g_autofree char *stale = g_strcmp0 (verdict->anomaly, "lost-write") == 0
+                             ? quo_lab_find_anomaly (history, verdict, QUO_LAB_STALE_READ)
+                             : NULL;
+  const char *sentence = stale != NULL ? stale : verdict->sentence;
+
+  if (ambiguity != NULL && anomaly != QUO_LAB_LOST_WRITE)
+    return g_strdup_printf ("%s. %s", sentence, ambiguity);
+  if (g_str_has_prefix (sentence, quo_lab_anomaly_title (anomaly)))
+    return g_strdup_printf (_ ("The check found a violation, but the history does not establish "
+                               "the order of writes that the anomaly requires. %s"),
+                            sentence);
+
+  return g_strdup_printf (_ ("The check found a different anomaly. %s"), sentence);
+}
+
+/* Whether the accesses to each key are linearizable when the other keys are ignored. */
+static gboolean
+has_linearizable_keys (QuoRun *run)
+{
+  QuoHistory *history = quo_run_history (run);
+  g_autoptr (GArray) accesses = quo_lab_list_accesses (history);
+  g_autoptr (GHashTable) checked = g_hash_table_new (NULL, NULL);
+  QuoCheckOptions options;
+
+  quo_run_check_options (run, &options);
+  quo_each (const QuoLabAccess, first, accesses)
+    if (g_hash_table_add (checked, GUINT_TO_POINTER (first->key)))
+      {
+        g_autoptr (GArray) operations = g_array_new (FALSE, FALSE, sizeof (guint32));
+        guint32 last = QUO_NO_OPERATION;
+
+        quo_each (const QuoLabAccess, access, accesses)
+          if (access->key == first->key && access->operation != last)
+            {
+              last = access->operation;
+              g_array_append_val (operations, last);
+            }
+
+        g_autoptr (QuoHistory) projection
+          = quo_history_project (history, (gpointer) operations->data, operations->len, first->key);
+        g_autoptr (QuoVerdict) verdict = quo_check (projection, QUO_MODEL_LINEARIZABLE, &options);
+
+        if (verdict->kind != QUO_VERDICT_HOLDS && verdict->reason != QUO_REASON_NO_OPERATIONS
+            && verdict->reason != QUO_REASON_NO_READS)
+          return FALSE;
+      }
+
+  return TRUE;
+}
+
+/* A weak model can hold although the anomaly occurred among writes whose order is unknown.
+ * Linearizable keys rule out a stale read and a lost update. Returns a sentence if doubt remains. */
+static char *
+find_hidden_anomaly (QuoRun *run, const QuoLabExperiment *experiment)
+{
+  char *ambiguity;
+
+  if (quo_model_implies (experiment->model, QUO_MODEL_LINEARIZABLE) || has_linearizable_keys (run))
+    return NULL;
+  ambiguity = quo_lab_find_ambiguity (quo_run_history (run));
+
+  return ambiguity != NULL
+           ? ambiguity
+           : g_strdup (_ ("The checked model holds, but the anomaly cannot be ruled "
+                          "out, because not every key is known to be linearizable"));
+}
+
+/* Returns why a run without an instance of the anomaly is no evidence against it, or NULL. */
 static char *
 find_doubt (const QuoLabResult *self,
             const Losses *losses,
@@ -81,13 +155,13 @@ find_doubt (const QuoLabResult *self,
             const QuoLabExperiment *experiment)
 {
   QuoHistory *history = quo_run_history (self->run);
-  const char *other
-    = self->verdict->kind == QUO_VERDICT_VIOLATED ? self->verdict->sentence : losses->first;
   const char *vacuity;
   char *shortfall;
 
-  if (other != NULL)
-    return g_strdup_printf (_ ("The check found a different anomaly. %s"), other);
+  if (self->verdict->kind == QUO_VERDICT_VIOLATED)
+    return describe_other (history, self->verdict, experiment->anomaly);
+  if (losses->first != NULL)
+    return g_strdup_printf (_ ("The check found a different anomaly. %s"), losses->first);
   if (is_interrupted)
     return g_strdup (_ ("The run was interrupted"));
   if (self->verdict->kind == QUO_VERDICT_UNDECIDED)
@@ -98,13 +172,24 @@ find_doubt (const QuoLabResult *self,
   vacuity = quo_lab_find_vacuity (self->run, experiment);
   if (vacuity != NULL)
     return g_strdup (vacuity);
-  if (quo_lab_has_allowed_anomaly (history, experiment))
-    return g_strdup (_ ("The history contains the anomaly, but the checked model allows it"));
   if (experiment->anomaly == QUO_LAB_LOST_WRITE
       && !(losses->is_decided && quo_lab_reads_after_faults (self->run)))
     return g_strdup (_ ("The run does not show whether every acknowledged write survived"));
 
-  return NULL;
+  return find_hidden_anomaly (self->run, experiment);
+}
+
+/* Explains why an @instance of the anomaly does not count. */
+static char *
+describe_unconfirmed (const QuoVerdict *verdict, const char *instance)
+{
+  if (verdict->kind == QUO_VERDICT_UNDECIDED)
+    return g_strdup_printf (_ ("%s. The check of the model is undecided. %s"), instance,
+                            verdict->sentence);
+
+  return g_strdup_printf (_ ("The history contains the anomaly, but the checked model allows "
+                             "it. %s"),
+                          instance);
 }
 
 static void
@@ -134,6 +219,8 @@ quo_lab_result_new (QuoRun *run,
   QuoLabResult *self = g_new0 (QuoLabResult, 1);
   QuoHistory *history = quo_run_history (run);
   QuoHistory *simulated = run != simulation ? quo_run_history (simulation) : NULL;
+  gboolean is_loss = experiment->anomaly == QUO_LAB_LOST_WRITE;
+  g_autofree char *instance = NULL;
   Losses losses = { 0 };
 
   self->run = run;
@@ -142,14 +229,18 @@ quo_lab_result_new (QuoRun *run,
     = list_alerts (run, quo_scenario_lag_threshold (quo_run_scenario (simulation)), &losses);
   self->responses = quo_lab_responses_new (history, quo_run_trace (run), simulated);
   count_outcomes (self, history);
-  self->detail = experiment->anomaly == QUO_LAB_LOST_WRITE
-                   ? describe_loss (&losses, self->verdict)
-                   : quo_lab_describe_anomaly (history, self->verdict, experiment->anomaly);
-  if (self->detail != NULL)
-    self->finding = QUO_LAB_SEEN;
+  instance = is_loss ? describe_loss (&losses, self->verdict)
+                     : quo_lab_find_anomaly (history, self->verdict, experiment->anomaly);
+  if (instance != NULL && (is_loss || self->verdict->kind == QUO_VERDICT_VIOLATED))
+    {
+      self->finding = QUO_LAB_SEEN;
+      self->detail = g_steal_pointer (&instance);
+    }
   else
     {
-      char *doubt = find_doubt (self, &losses, is_interrupted, simulated, experiment);
+      char *doubt = instance != NULL
+                      ? describe_unconfirmed (self->verdict, instance)
+                      : find_doubt (self, &losses, is_interrupted, simulated, experiment);
 
       self->finding = doubt != NULL ? QUO_LAB_INCONCLUSIVE : QUO_LAB_NOT_SEEN;
       self->detail = doubt != NULL ? doubt : quo_lab_describe_failures (&history, 1);

@@ -110,6 +110,15 @@ if host_machine.system () == 'linux'
     timeout: test_timeout,
   )
   test (
+    'try-oracle',
+    find_program ('test-try-oracle.py'),
+    suite: 'app',
+    env: cli_env,
+    depends: quorate_cli,
+    protocol: 'tap',
+    timeout: test_timeout,
+  )
+  test (
     'early-end',
     find_program ('test-early-end.py'),
     suite: 'app',

@@ -101,10 +101,19 @@ def attempt(*runs, words=(), status=0, **options):
     return cli('try', 'mine.json', '--runs', str(max(1, len(runs))), *words, status=status)
 
 
-def result_of(run, scenario, **experiment):
+def report_of(run, scenario, **experiment):
     scenario = {**scenario, 'experiment': {**scenario['experiment'], **experiment}}
     report = attempt(run, scenario=scenario, words=['-fjson'], status=(0, 3, 4)).json
-    return report['runs'][0]['result']
+    return report['runs'][0]
+
+
+def result_of(run, scenario, **experiment):
+    return report_of(run, scenario, **experiment)['result']
+
+
+def commits(*bodies):
+    return [line for time, client, steps in bodies for line in operation(
+        time, client, 'A', {'f': 'txn', 'value': steps}, {'type': 'ok', 'value': steps})]
 
 
 def report_leads_with_the_conclusion():
@@ -214,13 +223,11 @@ def each_model_needs_a_read_that_it_constrains():
 
 def transactions_need_the_shape_of_the_anomaly():
     def result(*bodies, **experiment):
-        lines = [line for time, client, steps in bodies for line in operation(
-            time, client, 'A', {'f': 'txn', 'value': steps}, {'type': 'ok', 'value': steps})]
         script = [{'at': f'{time}ms', 'do': 'transaction', 'client': client, 'key': f't{time}',
                    'value': ', '.join(f'read {key}' if f == 'r' else f'write {key} {value}'
                                       for f, key, value in steps)}
                   for time, client, steps in bodies]
-        return result_of(lines, {**SKEW, 'script': script}, **experiment)
+        return result_of(commits(*bodies), {**SKEW, 'script': script}, **experiment)
 
     setup = 20, 'alice', [['w', 'x', '10'], ['w', 'y', '20']]
     writer = 201, 'bob', [['w', 'x', '12'], ['w', 'y', '18']]
@@ -264,6 +271,54 @@ def another_anomaly_is_not_counted():
 def anomaly_that_the_model_allows_is_not_denied():
     same(result_of(STALE, STANDBY, model='sequential'), 'inconclusive')
     same(result_of(FRESH, STANDBY, model='sequential'), 'not-seen')
+
+
+def stale_read_of_another_client_is_not_denied():
+    own = operation(20, 'alice', 'A', {'f': 'read', 'key': 'x'}, {'type': 'ok', 'value': '1'})
+    run = report_of(STALE + own, STANDBY, model='read-your-writes')
+    same(run['result'], 'inconclusive')
+    contains(run['message'], 'model allows it', 'bob read an empty value from x')
+
+
+def explanation_names_the_stale_read():
+    stale = FRESH + write(300, '2')
+    sentence = 'Stale read: bob read 1 from x after alice had written 2'
+    for run in stale, stale + read(30, 'junk'):
+        report = report_of(run, STANDBY)
+        same((report['result'], report['message']), ('seen', sentence))
+    contains(report_of(stale, LOSS)['message'], f'different anomaly. {sentence}')
+
+
+def anomaly_is_seen_beside_another():
+    both = commits((20, 'alice', [['r', 'z', None], ['w', 'z', '1']]),
+                   (21, 'bob', [['r', 'z', None], ['w', 'z', '2']]))
+    both += transaction(200, 'alice', 'x') + transaction(201, 'bob', 'y')
+    for anomaly, words in ('write-skew', 'Write skew: '), ('lost-update', 'Lost update: '):
+        report = report_of(both, SKEW, anomaly=anomaly)
+        same(report['result'], 'seen')
+        contains(report['message'], words)
+
+
+def lost_blind_write_is_not_denied():
+    # One of the first two updates overwrote the write of bob, but the history does not show which.
+    run = commits((17, 'alice', [['r', 'x', None], ['w', 'x', '2']]),
+                  (20, 'bob', [['w', 'x', '1']]),
+                  (23, 'alice', [['r', 'x', '2'], ['w', 'x', '3']]),
+                  (200, 'alice', [['r', 'x', '3']]))
+    script = [{**SKEW['script'][1], 'value': 'write x 1'}]
+    report = report_of(run, {**SKEW, 'script': script}, anomaly='lost-update')
+    same(report['result'], 'inconclusive')
+    contains(report['message'], 'cannot be ruled out')
+
+
+def repeated_value_gets_advice():
+    run = commits((20, 'alice', [['w', 'x', '10']]),
+                  (200, 'alice', [['r', 'x', '10'], ['w', 'x', '11']]),
+                  (201, 'bob', [['r', 'x', '10'], ['w', 'x', '10']]),
+                  (600, 'bob', [['r', 'x', '10']]))
+    report = report_of(run, SKEW, anomaly='lost-update', model='strict-serializable')
+    same(report['result'], 'inconclusive')
+    contains(report['message'], 'Several operations wrote 10 to x', 'Write distinct values')
 
 
 def lost_write_needs_more_than_a_stale_read():
@@ -464,7 +519,9 @@ sys.exit(run_claims('try', [
     equal_value_does_not_show_that_a_write_survived, stale_read_must_miss_an_acknowledged_write,
     control_characters_keep_values_distinct, report_gives_errors_and_counts,
     each_model_needs_a_read_that_it_constrains, transactions_need_the_shape_of_the_anomaly,
-    long_responses_are_compared_whole,
+    long_responses_are_compared_whole, stale_read_of_another_client_is_not_denied,
+    explanation_names_the_stale_read, anomaly_is_seen_beside_another, repeated_value_gets_advice,
+    lost_blind_write_is_not_denied,
     long_delay_is_reported, missing_prediction_has_its_true_reason,
     approximation_is_not_reported_as_a_disagreement, conclusion_warns_if_most_operations_failed,
     list_says_which_servers_are_installed, failure_of_the_lab_gives_one_error,
