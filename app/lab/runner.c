@@ -337,14 +337,14 @@ can_elect (Runner *self)
 }
 
 /* An operation that is addressed to a role first allows one client timeout for an election, if one
- * can happen. Otherwise, only a later step could fill a vacant role. */
+ * can happen and the simulation had a leader. Any other wait would only prolong a fault. */
 static gboolean
 invoke_scripted (Runner *self, guint index, GError **error)
 {
   const QuoLabStep *step = &self->plan->steps[index];
   QuoTime timeout = self->plan->clients[step->client].timeout;
 
-  if (step->node < 0 && can_elect (self)
+  if (step->node < 0 && !step->is_leaderless && can_elect (self)
       && !allow_time (self, has_target, step->node, (guint) (timeout / QUO_SECOND) + 1, error))
     return FALSE;
   quo_clients_submit (self->clients, index);

@@ -100,6 +100,13 @@ is_redirected (QuoPlanner *planner, const QuoEvent *call)
   return !quo_planner_option_is (planner, "read-only-backups", "true");
 }
 
+static gboolean
+has_running_leader (const QuoLabWalk *walk)
+{
+  return walk->leader >= 0 && walk->is_leading[walk->leader] && !walk->is_down[walk->leader]
+         && !walk->is_paused[walk->leader];
+}
+
 /* @node is the node that the simulated request reached. */
 static int
 choose_target (QuoLabWalk *walk, const QuoEvent *call, guint node, gboolean is_final)
@@ -202,6 +209,7 @@ quo_lab_walk_add_operation (QuoLabWalk *walk, const QuoEvent *call)
     .client = call->node - planner->plan.n_nodes,
     .node = is_cut ? (int) node : choose_target (walk, call, node, is_final),
     .action = quo_op_names[call->what],
+    .is_leaderless = !has_running_leader (walk),
   };
 
   if (planner->accesses->len == QUO_LAB_OPERATIONS_MAX)

@@ -65,6 +65,7 @@ typedef struct
   QuoTime latency[QUO_LAB_NODES_MAX][QUO_LAB_NODES_MAX]; /* LATENCY: one way, [from][to] */
   guint32 unreachable; /* one bit for each node that the request of an operation cannot reach */
   guint8 client_cut[QUO_LAB_CLIENTS_MAX]; /* LINKS: the same bits for each client, afterwards */
+  gboolean is_leaderless; /* the simulation had no running leader when the operation began */
 } QuoLabStep;
 
 typedef struct

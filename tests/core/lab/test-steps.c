@@ -322,6 +322,22 @@ test_random (void)
   g_assert_cmpint (plan->clients[0].timeout, ==, 100 * QUO_MILLISECOND);
 }
 
+/* The runner must not wait for an election that the simulation did not hold. */
+static void
+test_leaderless (void)
+{
+  g_autoptr (QuoLabPlan) plan = experiment_plan (
+    ETCD SCRIPT (ELECT_A ", {'at': '1s', 'do': 'pause', 'node': 'A', 'lasts': '60ms'}, {'at': "
+                         "'1010ms', 'do': 'read', 'node': '@leader'}, {'at': '2s', 'do': 'crash', "
+                         "'node': 'A'}, {'at': '6s', 'do': 'read', 'node': '@leader'}"));
+  g_autoptr (GString) found = g_string_new (NULL);
+
+  for (const QuoLabStep *step = plan->steps; step < plan->steps + plan->n_steps; step++)
+    if (step->kind == QUO_LAB_READ)
+      g_string_append (found, step->is_leaderless ? "leaderless " : "led ");
+  g_assert_cmpstr (found->str, ==, "leaderless led ");
+}
+
 int
 main (int argc, char **argv)
 {
@@ -346,5 +362,6 @@ main (int argc, char **argv)
   g_test_add_func ("/core/lab/steps/latency-follows-regions", test_regions);
   g_test_add_func ("/core/lab/steps/times-are-those-of-the-simulation", test_times);
   g_test_add_func ("/core/lab/steps/workloads-and-chaos-match-the-simulation", test_random);
+  g_test_add_func ("/core/lab/steps/short-pause-is-not-an-election", test_leaderless);
   return g_test_run ();
 }
