@@ -225,7 +225,17 @@ find_stale_read (const Search *self, const QuoVerdict *verdict)
           best_score = MAX (best_score, score);
         }
 
-  return best.read != NULL ? describe_miss (self, best, QUO_LAB_STALE_READ) : NULL;
+  if (best.read == NULL)
+    return NULL;
+
+  g_autofree char *sentence = describe_miss (self, best, QUO_LAB_STALE_READ);
+
+  if (verdict->kind != QUO_VERDICT_VIOLATED || verdict->model == QUO_MODEL_LINEARIZABLE
+      || best_score >= 2)
+    return g_steal_pointer (&sentence);
+
+  return g_strdup_printf (_ ("%s. The check of the model reports another violation. %s"), sentence,
+                          verdict->sentence);
 }
 
 typedef gboolean (*Relation) (const Search *self,

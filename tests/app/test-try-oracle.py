@@ -151,7 +151,7 @@ def find_fault(history, anomaly, run):
                 for each in executions(history))
     name = anomaly.replace('-', ' ')
     named = re.fullmatch(r'Stale read: (.) read (.+) from (.) after (.) had written (.+)',
-                         run['message'])
+                         run['message'].split('. ')[0])
     if run['result'] == 'not-seen':
         return real and all(possible) and 'false not-seen'
     if run['result'] == 'inconclusive':

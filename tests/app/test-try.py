@@ -289,6 +289,15 @@ def explanation_names_the_stale_read():
     contains(report_of(stale, LOSS)['message'], f'different anomaly. {sentence}')
 
 
+def explanation_names_another_violation():
+    # Monotonic reads allow the stale read of bob, but not the two reads of alice.
+    run = STALE + write(600, '2', 'info') + [
+        line for time, value in ((700, '2'), (800, '1')) for line in operation(
+            time, 'alice', 'B', {'f': 'read', 'key': 'x'}, {'type': 'ok', 'value': value})]
+    contains(report_of(run, STANDBY, model='monotonic-reads')['message'], 'Stale read: bob',
+             'reports another violation', 'alice read')
+
+
 def anomaly_is_seen_beside_another():
     both = commits((20, 'alice', [['r', 'z', None], ['w', 'z', '1']]),
                    (21, 'bob', [['r', 'z', None], ['w', 'z', '2']]))
@@ -520,6 +529,7 @@ sys.exit(run_claims('try', [
     control_characters_keep_values_distinct, report_gives_errors_and_counts,
     each_model_needs_a_read_that_it_constrains, transactions_need_the_shape_of_the_anomaly,
     long_responses_are_compared_whole, stale_read_of_another_client_is_not_denied,
+    explanation_names_another_violation,
     explanation_names_the_stale_read, anomaly_is_seen_beside_another, repeated_value_gets_advice,
     lost_blind_write_is_not_denied,
     long_delay_is_reported, missing_prediction_has_its_true_reason,
