@@ -55,6 +55,7 @@ typedef struct
   guint32  open;        /* an invocation without a return, or QUO_NO_EVENT */
   guint    participant;
   gboolean is_client;
+  guint    home; /* of a client: 1 plus the participant that its scenario names, or 0 */
 
   /* A response without an invocation is an error on a lane that seems to have operations. */
   gboolean     seems_client;

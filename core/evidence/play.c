@@ -39,7 +39,7 @@ compare_links (gconstpointer a,
 }
 
 /* Two nodes are neighbours when one has sent the other a message. A client sits beside
- * the node that it asked first. */
+ * its declared node, or else beside the node that it asked first. */
 static void
 find_links (const QuoEvidence *self,
             QuoSimConfig      *config)
@@ -53,12 +53,13 @@ find_links (const QuoEvidence *self,
     {
       guint from = QUO_LANE (self, QUO_ITEM (self, i)->lane)->participant;
       guint to = QUO_LANE (self, QUO_ITEM (self, i)->to)->participant;
+      guint home = QUO_LANE (self, QUO_ITEM (self, i)->lane)->home;
       guint both[] = { from * n + to, to * n + from };
 
       if (QUO_ITEM (self, i)->kind != QUO_EVENT_SEND || to >= n || to == from)
         continue;
       if (from >= n)
-        config->clients[from - n].home = to;
+        config->clients[from - n].home = home > 0 ? home - 1 : to;
       else
         g_array_append_vals (links, both, 2);
     }

@@ -119,6 +119,27 @@ read_version (QuoRecordingReader *self)
                             (int) version, FORMAT_VERSION);
 }
 
+static int
+find_named_lane (QuoRecordingReader *self, const QuoJson *object, const char *key)
+{
+  const char *name = quo_json_get_text (object, key);
+
+  return name != NULL ? quo_evidence_find_lane (self->evidence, name) : -1;
+}
+
+static void
+place_clients (QuoRecordingReader *self, const QuoJson *clients)
+{
+  for (guint i = 0; i < quo_json_length (clients); i++)
+    {
+      int lane = find_named_lane (self, quo_json_nth (clients, i), "id");
+      int home = find_named_lane (self, quo_json_nth (clients, i), "at");
+
+      if (lane >= (int) self->n_nodes && home >= 0 && home < (int) self->n_nodes)
+        QUO_LANE (self->evidence, lane)->home = (guint) home + 1;
+    }
+}
+
 static gboolean
 read_header (Reader *self)
 {
@@ -142,8 +163,11 @@ read_header (Reader *self)
       return FALSE;
   self->info->scenario = scenario != NULL ? quo_json_to_line (scenario) : NULL;
   self->subject = quo_evidence_keep (run->evidence, quo_json_get_text (scenario, "title"));
+  if (!read_lanes (run, TRUE))
+    return FALSE;
+  place_clients (run, quo_json_get (scenario, "clients"));
 
-  return read_lanes (run, TRUE);
+  return TRUE;
 }
 
 static gboolean

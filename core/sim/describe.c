@@ -170,6 +170,34 @@ describe_links (QuoTrace       *trace,
     }
 }
 
+/* Returns a short label for @n changes of the network, which are of one kind and one time. */
+char *
+quo_describe_link_changes (QuoTrace *trace, guint32 first, guint32 last, guint n)
+{
+  QuoEvent event;
+  char one[32], other[32];
+
+  quo_trace_read (trace, first, &event);
+  if (event.what == QUO_LINKS_PARTITION || event.what == QUO_LINKS_HEAL)
+    return g_strdup (event.what == QUO_LINKS_HEAL ? _ ("network heals") : _ ("partition"));
+  if (event.what != QUO_LINKS_CUT && event.what != QUO_LINKS_RESTORE)
+    return g_strdup (event.values[0] > 0 ? _ ("message loss") : _ ("message loss ends"));
+
+  gint64 from = event.values[0], to = event.values[1];
+  gboolean is_cut = event.what == QUO_LINKS_CUT;
+
+  quo_trace_read (trace, last, &event);
+  if (n > 2 || (n == 2 && (event.values[0] != to || event.values[1] != from)))
+    return g_strdup (is_cut ? _ ("links cut") : _ ("links restored"));
+
+  g_autofree char *link
+    = g_strconcat (quo_trace_label (trace, (guint) from, one), n == 2 ? " ↔ " : " → ",
+                   quo_trace_label (trace, (guint) to, other), NULL);
+
+  /* Translators: %s is a link, as in “N1 ↔ N3”. */
+  return g_strdup_printf (is_cut ? _ ("%s cut") : _ ("%s restored"), link);
+}
+
 static void
 describe_timeout (QuoTrace       *trace,
                   const QuoEvent *event,

@@ -307,6 +307,21 @@ def a_cut_does_not_heal_a_partition():
     diagram = cli('convert', record(cluster, 500)).out
     same(re.findall(': (heal|partition.*|cut.*|restore.*)', diagram),
          ['partition A | B, C', 'cut link from B to C', 'restore link from B to C', 'heal'])
+    cli('export', 'r.jsonl', '--view=sequence', '-osequence.svg')
+    contains(Path('sequence.svg').read_text(encoding='utf-8'), 'B → C cut', 'B → C restored')
+
+
+def a_client_is_drawn_at_its_declared_node():
+    def picture(**scenario):
+        cluster = Cluster()
+        cluster.call(100, 'A', 'read', key='x', result=None)
+        cli('export', save(text_of(cluster.lines(500, 1), scenario=scenario)), '--view=network',
+            '-onetwork.svg')
+        return Path('network.svg').read_text(encoding='utf-8')
+
+    at_a, at_b = (picture(clients=[{'id': name, 'at': node} for name in ('alice', 'bob')])
+                  for node in 'AB')
+    assert picture() == at_a != at_b
 
 
 def a_group_of_clients_is_named():
@@ -567,6 +582,7 @@ sys.exit(run_claims('/recorded-runs', [
     history_and_title, transactions, outcomes, every_run_is_checked, incomplete_runs_do_not_pass,
     errors_are_located, faults_and_roles, an_answer_implies_a_restart, exports_keep_the_verdict,
     a_cut_does_not_heal_a_partition, a_group_of_clients_is_named,
+    a_client_is_drawn_at_its_declared_node,
     only_a_response_is_drawn, clients_are_cut_off, a_gap_qualifies_the_label_of_a_lane,
     simultaneous_changes_raise_nothing, lag_is_in_writes_and_time, lag_under_load,
     a_paused_replica_lags, a_paused_primary_lags_and_does_not_lead,

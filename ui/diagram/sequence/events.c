@@ -183,6 +183,7 @@ draw_link_change (QuoSequenceFrame *frame,
   g_autoptr(GString) text = g_string_new (NULL);
   QuoStyle style = QUO_STYLE_GOOD;
   guint64 id = quo_thing_id (QUO_THING_EVENT, index);
+  guint kinds = 0, n = 0;
 
   for (guint node = 0; node < quo_trace_n_nodes (self->trace); node++)
     if (quo_sequence_sees_column (frame, node))
@@ -192,7 +193,7 @@ draw_link_change (QuoSequenceFrame *frame,
       }
   if (left > right || y < frame->head || is_link_change (self->trace, index - 1, index))
     return;
-  for (guint32 i = index; is_link_change (self->trace, i, index); i++)
+  for (guint32 i = index; is_link_change (self->trace, i, index); i++, n++)
     {
       QuoEvent event;
 
@@ -200,6 +201,7 @@ draw_link_change (QuoSequenceFrame *frame,
       quo_describe_event (self->trace, &event, i > index ? g_string_append (text, "; ") : text);
       if (event.what == QUO_LINKS_PARTITION || event.what == QUO_LINKS_CUT)
         style = QUO_STYLE_BAD;
+      kinds |= 1u << event.what;
     }
   quo_scene_add_line (frame->scene,
                       QUO_PEN (.style = style, .width = 2, .dash = QUO_DASH_DASHED, .id = id,
@@ -207,6 +209,13 @@ draw_link_change (QuoSequenceFrame *frame,
                       left - 16, y, right + 16, y);
   if (!frame->has_labels)
     return;
+
+  if (kinds == 1u << QUO_LINKS_CUT || kinds == 1u << QUO_LINKS_RESTORE)
+    {
+      g_autofree char *brief = quo_describe_link_changes (self->trace, index, index + n - 1, n);
+
+      g_string_assign (text, brief);
+    }
 
   g_autofree char *shown = quo_metrics_fit (self->metrics, frame->strong_font, 0, text->str, 320);
   QuoLabel label = { .text = shown, .style = style, .font = frame->strong_font, .id = id };

@@ -112,34 +112,6 @@ draw_lives (QuoStrips *strip, QuoEventKind kind)
     }
 }
 
-/* Names the @n changes of the network in @marks, which are of one kind and one time. */
-static char *
-links_text (QuoTrace *trace, const guint32 *marks, guint n)
-{
-  QuoEvent event;
-  char one[32], other[32];
-
-  quo_trace_read (trace, marks[0], &event);
-  if (event.what == QUO_LINKS_PARTITION || event.what == QUO_LINKS_HEAL)
-    return g_strdup (event.what == QUO_LINKS_HEAL ? _ ("network heals") : _ ("partition"));
-  if (event.what != QUO_LINKS_CUT && event.what != QUO_LINKS_RESTORE)
-    return g_strdup (event.values[0] > 0 ? _ ("message loss") : _ ("message loss ends"));
-
-  gint64 from = event.values[0], to = event.values[1];
-  gboolean is_cut = event.what == QUO_LINKS_CUT;
-
-  quo_trace_read (trace, marks[n - 1], &event);
-  if (n > 2 || (n == 2 && (event.values[0] != to || event.values[1] != from)))
-    return g_strdup (is_cut ? _ ("links cut") : _ ("links restored"));
-
-  g_autofree char *link
-    = g_strconcat (quo_trace_label (trace, (guint) from, one), n == 2 ? " ↔ " : " → ",
-                   quo_trace_label (trace, (guint) to, other), NULL);
-
-  /* Translators: %s is a link, as in “N1 ↔ N3”. */
-  return g_strdup_printf (is_cut ? _ ("%s cut") : _ ("%s restored"), link);
-}
-
 /* Whether a lens, which needs room for a label of its own, ends at most @reach px before @x. */
 static gboolean
 follows_lens (const QuoStrips *strip, double x, double reach)
@@ -178,7 +150,8 @@ draw_links (QuoStrips *strip)
 
       QuoStyle style = is_healed ? QUO_STYLE_TEXT : QUO_STYLE_BAD;
       double x = quo_timeline_x (&strip->line, event.time), y = strip->rows.y - NOTES_HEIGHT / 2;
-      g_autofree char *text = links_text (self->trace, marks + i, end - i);
+      g_autofree char *text
+        = quo_describe_link_changes (self->trace, marks[i], marks[end - 1], end - i);
       double aside = quo_glyph_width (strip->frame->scene, QUO_FONT_SMALL_STRONG, text) / 2 - 3;
       double first = follows_lens (strip, x, aside) ? aside : 0;
 
