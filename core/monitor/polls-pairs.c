@@ -72,7 +72,7 @@ compare_roles (const QuoPolls *self, const QuoPolledState *a, const QuoPolledSta
 static void
 close_spell (QuoLeaderOverlap *open, GArray *spells)
 {
-  if (open->spell.to > open->spell.from)
+  if (open->spell.from >= 0)
     g_array_append_val (spells, *open);
   open->spell = (QuoSpell){ -1, -1 };
 }
@@ -159,7 +159,8 @@ quo_polls_compare_nodes (QuoPolls *self, GArray *divergences)
 
       if (last != NULL && pair->spell.from <= last->to)
         last->to = MAX (last->to, pair->spell.to);
-      else
+      /* Replication of any write can make one poll differ, but it cannot make two primaries. */
+      else if (pair->spell.to > pair->spell.from)
         g_array_append_val (divergences, pair->spell);
     }
 }

@@ -562,6 +562,17 @@ def split_brain():
     same([each['missing-versions'] for each in report['replicas']], [1, 0])
 
 
+def one_poll_can_show_two_primaries():
+    def poll(time, node, role, epoch):
+        return {'type': 'sample', 'time': time * MS, 'asked': time * MS - 1, 'node': node,
+                'role': role, 'epoch': epoch, 'position': 0, 'values': {}}
+
+    run = [poll(1, 'B', 'primary', 2), poll(100, 'A', 'primary', 1), poll(120, 'A', 'backup', 2),
+           poll(200, 'B', 'primary', 2), {'type': 'end', 'time': 200 * MS}]
+    overlap, = cli('monitor', save(text_of(run)), '-fjson').json['leader-overlaps']
+    same((overlap['deposed'], overlap['from']), ('A', 100 * MS))
+
+
 def a_returning_primary_does_not_date_the_failover():
     cluster = Cluster()
     cluster.change('A', 100, role='silent')
@@ -589,6 +600,6 @@ sys.exit(run_claims('/recorded-runs', [
     a_write_may_arrive_just_before_a_pause, a_slow_poll_leaves_the_lag_unknown,
     missing_samples_decide_nothing, an_interrupted_run_keeps_its_last_states,
     silence_is_not_lag, lost_writes, a_new_leader_may_apply_late, split_brain,
-    a_returning_primary_does_not_date_the_failover,
+    a_returning_primary_does_not_date_the_failover, one_poll_can_show_two_primaries,
     the_scenario_sets_the_threshold,
 ]))
