@@ -255,8 +255,11 @@ record_completion (QuoClients *self,
     quo_json_add (event, "value", describe_value (step, results));
   else
     {
+      const char *timeout = g_str_equal (operation->fate, "unsent")
+                              ? "timeout (the request was not sent)"
+                              : "timeout";
       g_autofree char *text
-        = quo_lab_cluster_redact (self->cluster, call->error != NULL ? call->error : "timeout");
+        = quo_lab_cluster_redact (self->cluster, call->error != NULL ? call->error : timeout);
 
       text[strcspn (text, "\r\n")] = '\0';
       if (g_utf8_strlen (text, -1) > ERROR_CHARS_MAX)
