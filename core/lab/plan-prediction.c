@@ -115,6 +115,14 @@ compare_postgresql (QuoPlanner *self)
     }
   if (n_backups < self->plan.n_nodes - 1)
     expect_lossy_failover (self, is_local ? commit : names);
+  /* The simulated primary replicates a write before it flushes it. */
+  if (quo_planner_setting_is (self, "synchronous_commit", "off"))
+    quo_planner_add_remark (self,
+                            self->plan.n_nodes > 1 ? self->plan.differences
+                                                   : self->plan.approximations,
+                            _ ("With “synchronous_commit: off”, a commit becomes durable and "
+                               "reaches the standbys only when the WAL writer flushes it. The "
+                               "simulation does not reproduce that timing."));
 }
 
 static void

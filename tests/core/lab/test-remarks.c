@@ -127,6 +127,10 @@ static const Case cases[] = {
       BACKUPS (MANUAL ", 'replication': 'asynchronous', 'flush-interval': '1s'")
         ABC SCRIPT ("{'at': '1s', 'do': 'crash', 'node': 'A', 'lasts': '1s'}"),
     DIFFERENT, "“flush-interval”" },
+  { "asynchronous-commit",
+    EXPERIMENT ("postgresql", "'synchronous_commit': 'off'")
+      BACKUPS (MANUAL ", 'replication': 'asynchronous'") ABC ONE_WRITE,
+    DIFFERENT, "WAL writer" },
   { "initial-state", POSTGRESQL "'initial': {'A': {'epoch': 3}}, " ONE_WRITE, DIFFERENT,
     "“initial”" },
   { "fallback-that-answers",
