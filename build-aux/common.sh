@@ -399,7 +399,8 @@ run_suite ()
   runtime=$(mktemp -d)
   chmod 700 "$runtime"
   # An earlier run's log must not be counted when this run writes none.
-  rm -f "$logs/testlog.junit.xml" "$logs/testlog.json"
+  # Meson adds the name of a wrapper to the names of the logs.
+  rm -f "$logs"/testlog*.junit.xml "$logs"/testlog*.json
 
   status=0
   env -u WAYLAND_DISPLAY -u DBUS_SESSION_BUS_ADDRESS \
@@ -412,7 +413,7 @@ run_suite ()
 
   rm -rf "$runtime"
   "$(system_python)" "$source/build-aux/summarise-tests" \
-    --status "$status" "$logs/testlog.junit.xml" "$logs/testlog.json"
+    --status "$status" "$logs"/testlog*.junit.xml "$logs"/testlog*.json
 }
 
 # Looks at the tests in the build folder $1 whose programs are below tests/core or
