@@ -33,6 +33,9 @@ add_promotion (QuoLabWalk *walk, const QuoEvent *event, const QuoJson *verb, gui
 {
   QuoLabStep step = { .kind = QUO_LAB_PROMOTE, .node = (int) node, .action = "promote" };
 
+  if (walk->real_leader >= 0)
+    walk->is_stray[walk->real_leader] = TRUE;
+  walk->is_stray[node] = FALSE;
   walk->real_leader = (int) node;
   return check_promotion (walk, verb, node) && quo_lab_walk_add_fault (walk, event, step);
 }
@@ -46,8 +49,8 @@ end_promotion (QuoLabWalk *walk)
   if (walk->promotion == 0)
     return;
   quo_planner_differ (planner,
-                      _ ("The real run promotes %s, but that promotion does not succeed in the "
-                         "simulation."),
+                      _ ("The real run promotes %s, but in the simulation that promotion fails or "
+                         "overlaps another change of leader."),
                       planner->plan.nodes[walk->real_leader]);
   walk->promotion = 0;
   walk->has_begun = TRUE;
@@ -178,6 +181,8 @@ quo_lab_walk_follow_role (QuoLabWalk *walk, const QuoEvent *event)
   QuoChangeReader changes;
   QuoChange change;
 
+  for (guint i = 0; walk->real_leader >= 0 && i < walk->planner->plan.n_nodes; i++)
+    walk->is_stray[i] &= !quo_lab_walk_is_linked (walk, i, (guint) walk->real_leader);
   if (event->node >= walk->planner->plan.n_nodes
       || quo_planner_protocol_is (walk->planner, "two-phase-commit"))
     return TRUE;
@@ -191,6 +196,23 @@ quo_lab_walk_follow_role (QuoLabWalk *walk, const QuoEvent *event)
         return FALSE;
     }
   return TRUE;
+}
+
+/* Reports a request to a former primary that has different roles in the two runs. A simulated one
+ * steps down when a message from any node tells it of a later epoch. */
+void
+quo_lab_walk_compare_roles (QuoLabWalk *walk, guint node)
+{
+  QuoPlanner *planner = walk->planner;
+
+  if (!quo_planner_has_own_elections (planner) && planner->plan.database->kind != QUO_LAB_MONGODB
+      && (int) node != walk->real_leader && !walk->is_down[node]
+      && walk->is_stray[node] != walk->is_leading[node])
+    quo_planner_differ (planner,
+                        _ ("A client sends a request to the former primary %s, which steps down at "
+                           "another time in the simulation. The real run demotes it as soon as it "
+                           "can reach the new primary."),
+                        planner->plan.nodes[node]);
 }
 
 /* Whether the script's @nth action asks for a new leader. */

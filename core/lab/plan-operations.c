@@ -222,6 +222,8 @@ quo_lab_walk_add_operation (QuoLabWalk *walk, const QuoEvent *call)
   if (walk->promotion != 0)
     quo_planner_approximate (planner, _ ("An operation begins during a simulated promotion, but "
                                          "the real run completes the promotion first."));
+  else if (step.node >= 0 && !is_cut)
+    quo_lab_walk_compare_roles (walk, (guint) step.node);
   if (call->what == QUO_OP_READ)
     step.kind = QUO_LAB_READ;
   else if (call->what == QUO_OP_WRITE

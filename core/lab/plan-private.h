@@ -47,6 +47,7 @@ typedef struct
   gboolean is_down[QUO_LAB_NODES_MAX];
   gboolean is_paused[QUO_LAB_NODES_MAX];
   gboolean is_leading[QUO_LAB_NODES_MAX]; /* also TRUE for a deposed leader */
+  gboolean is_stray[QUO_LAB_NODES_MAX];   /* a former primary that the real run has not demoted */
   int leader;                             /* the node that was elected last, or -1 */
   int real_leader;          /* the node that the plan promoted last, or else the leader */
   guint promotion;          /* the index of a PROMOTE step that has not taken effect yet, or 0 */
@@ -89,6 +90,7 @@ gboolean quo_planner_add_steps (QuoPlanner *self, QuoTrace *trace);
 /* plan-walk.c */
 const QuoAction *quo_lab_walk_action (const QuoLabWalk *self, guint32 event);
 gboolean quo_lab_walk_is_cut (const QuoLabWalk *self, guint from, guint to);
+gboolean quo_lab_walk_is_linked (const QuoLabWalk *self, guint one, guint other);
 gboolean quo_lab_walk_reaches_majority (const QuoLabWalk *self, guint node);
 gboolean quo_lab_walk_add_fault (QuoLabWalk *self, const QuoEvent *event, QuoLabStep step);
 
@@ -100,6 +102,7 @@ void quo_lab_walk_follow_loss (QuoLabWalk *walk, const QuoEvent *loss);
 /* plan-leaders.c */
 gboolean quo_lab_walk_request_promotion (QuoLabWalk *walk, const QuoEvent *event);
 gboolean quo_lab_walk_follow_role (QuoLabWalk *walk, const QuoEvent *event);
+void quo_lab_walk_compare_roles (QuoLabWalk *walk, guint node);
 void quo_lab_walk_end_leaders (QuoLabWalk *walk);
 gboolean quo_planner_is_promotion (const QuoPlanner *self, guint nth);
 gboolean quo_planner_check_promotions (QuoPlanner *self, QuoSim *sim);

@@ -32,6 +32,13 @@ is_reachable (const QuoLabWalk *self, guint from, guint to)
          && !quo_lab_walk_is_cut (self, to, from);
 }
 
+/* Whether both nodes are running and can exchange messages. */
+gboolean
+quo_lab_walk_is_linked (const QuoLabWalk *self, guint one, guint other)
+{
+  return is_reachable (self, one, other) && is_reachable (self, other, one);
+}
+
 gboolean
 quo_lab_walk_reaches_majority (const QuoLabWalk *self, guint node)
 {

@@ -131,6 +131,10 @@ static const Case cases[] = {
     EXPERIMENT ("postgresql", "'synchronous_commit': 'off'")
       BACKUPS (MANUAL ", 'replication': 'asynchronous'") ABC ONE_WRITE,
     DIFFERENT, "WAL writer" },
+  { "third-node-deposes-the-primary",
+    POSTGRESQL SCRIPT ("{'at': '1s', 'do': 'cut', 'from': 'A', 'to': 'B'}, {'at': '1100ms', 'do': "
+                       "'promote', 'node': 'B'}, {'at': '2s', 'do': 'read', 'node': 'A'}"),
+    DIFFERENT, "former primary A" },
   { "initial-state", POSTGRESQL "'initial': {'A': {'epoch': 3}}, " ONE_WRITE, DIFFERENT,
     "“initial”" },
   { "fallback-that-answers",
