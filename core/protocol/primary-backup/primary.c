@@ -282,8 +282,8 @@ quo_backup_primary_written (QuoNode   *node,
 {
   self->synced = MAX (self->synced, length);
   quo_backup_advance (node, self);
-  if (quo_backup_applies_early (node))
-    quo_backup_go_on (node, self, TRUE);
+  /* A new primary may have committed entries that it did not apply while it was a backup. */
+  quo_backup_go_on (node, self, TRUE);
 }
 
 void

@@ -195,6 +195,37 @@ test_execution_time (void)
   g_assert_cmpint (sim_scalar (replay, 1, "lag-time"), >, 200 * MS);
 }
 
+/* The write is committed, but B has not applied it when it is promoted. No write follows. */
+static void
+test_promotion_applies_backlog (void)
+{
+  static const char *const modes[] = { "asynchronous", "semi-synchronous", "majority" };
+  static const char *const visibilities[] = { "commit", "backups-first", "immediate" };
+
+  for (guint i = 0; i < G_N_ELEMENTS (modes); i++)
+    for (guint j = 0; j < G_N_ELEMENTS (visibilities); j++)
+      {
+        g_autoptr (QuoSimConfig) config = sim_config ("primary-backup", 3);
+        g_autoptr (QuoSim) sim = NULL;
+
+        sim_set (config, "replication", modes[i]);
+        sim_set (config, "visibility", visibilities[j]);
+        sim_set (config, "execution-time", "800ms");
+        sim_set (config, "fail-over", "manual");
+        sim_set (config, "fail-over-loss", "accepted");
+        sim_add_client (config, 0);
+        sim_add_client (config, 1);
+        sim_op (config, 100 * MS, 0, QUO_OP_WRITE, "x", "1");
+        sim_act (config, QUO_ACTION_ISOLATE, 300 * MS, 0);
+        sim_command (config, 350 * MS, 1, "promote");
+        sim_op (config, 1500 * MS, 1, QUO_OP_READ, "x", NULL);
+        sim = sim_run (config, 2 * QUO_SECOND);
+
+        sim_assert_answer (sim, 1, 1, "ok 1");
+        g_assert_cmpuint (quo_sim_n_violations (sim), ==, 0);
+      }
+}
+
 int
 main (int    argc,
       char **argv)
@@ -211,6 +242,7 @@ main (int    argc,
   g_test_add_func (PATH "local-reads-see-own-writes", test_local_reads);
   g_test_add_func (PATH "idle-lag-in-time-is-zero-and-age-is-not", test_idle_lag);
   g_test_add_func (PATH "a-slow-backup-lags", test_execution_time);
+  g_test_add_func (PATH "a-promoted-backup-applies-its-backlog", test_promotion_applies_backlog);
 
   return g_test_run ();
 }
