@@ -12,21 +12,17 @@ overlap_at (const QuoLogs *logs, guint index)
   return &g_array_index (logs->overlaps, QuoLeaderOverlap, index);
 }
 
-static gboolean
-is_deposed (const QuoLogs *logs, guint node)
+static gint64
+pair_of (guint node, guint other)
 {
-  quo_each (const guint, index, logs->open_overlaps)
-    if (overlap_at (logs, *index)->deposed == node)
-      return TRUE;
-
-  return FALSE;
+  return quo_map_pair (MIN (node, other), MAX (node, other));
 }
 
+/* Each pair of leaders has its own period. If their epochs are equal, the successor is the one
+ * that took over last. */
 void
 quo_logs_watch_overlaps (QuoLogs *self, QuoTime now)
 {
-  guint newest = G_MAXUINT;
-
   for (guint i = self->open_overlaps->len; i > 0; i--)
     {
       QuoLeaderOverlap *overlap
@@ -35,16 +31,23 @@ quo_logs_watch_overlaps (QuoLogs *self, QuoTime now)
       if (self->nodes[overlap->deposed].is_leader && self->nodes[overlap->successor].is_leader)
         continue;
       overlap->spell.to = now;
+      quo_map_remove (&self->overlap_pairs, pair_of (overlap->deposed, overlap->successor));
       g_array_remove_index (self->open_overlaps, i - 1);
     }
-  quo_each (const guint, node, self->leaders)
-    if (newest == G_MAXUINT || self->nodes[*node].epoch >= self->nodes[newest].epoch)
-      newest = *node;
-  quo_each (const guint, node, self->leaders)
-    if (*node != newest && !is_deposed (self, *node))
+  for (guint i = 1; i < self->leaders->len; i++)
+    for (guint j = 0; j < i; j++)
       {
-        QuoLeaderOverlap overlap = { { now, QUO_TIME_NEVER }, *node, newest };
+        guint earlier = g_array_index (self->leaders, guint, j);
+        guint later = g_array_index (self->leaders, guint, i);
 
+        if (quo_map_contains (&self->overlap_pairs, pair_of (earlier, later)))
+          continue;
+
+        gboolean is_newer = self->nodes[later].epoch >= self->nodes[earlier].epoch;
+        QuoLeaderOverlap overlap
+          = { { now, QUO_TIME_NEVER }, is_newer ? earlier : later, is_newer ? later : earlier };
+
+        quo_map_set (&self->overlap_pairs, pair_of (earlier, later), TRUE);
         g_array_append_val (self->open_overlaps, self->overlaps->len);
         g_array_append_val (self->overlaps, overlap);
       }
@@ -99,20 +102,22 @@ served_at (QuoTrace *trace, guint32 call, guint node)
                                                                       : QUO_TIME_NEVER;
 }
 
-/* Returns FALSE if there is no such entry, or if it is already recorded for the last alert. */
+/* Returns FALSE if there is no such entry, or if it is already recorded for @split. */
 static gboolean
-add_conflict (QuoLogs *self, const QuoNodeLog *log, gint64 index, guint successor)
+add_conflict (QuoLogs *self,
+              QuoOpenSplit *split,
+              const QuoNodeLog *log,
+              gint64 index,
+              guint successor)
 {
   const gint64 *entry = quo_table_get (log->entries, index);
-  guint n_alerts = self->split_brains->len;
 
-  if (entry == NULL || index <= log->n_agreed
-      || quo_map_get (&self->conflicting, entry[1]) == n_alerts)
+  if (entry == NULL || index <= log->n_agreed || quo_map_get (&split->requests, entry[1]))
     return FALSE;
 
-  QuoConflict conflict = { n_alerts - 1, successor, entry[1] };
+  QuoConflict conflict = { split->alert, successor, entry[1] };
 
-  quo_map_set (&self->conflicting, entry[1], n_alerts);
+  quo_map_set (&split->requests, entry[1], TRUE);
   g_array_append_val (self->conflicts, conflict);
 
   return TRUE;
@@ -123,22 +128,25 @@ add_conflict (QuoLogs *self, const QuoNodeLog *log, gint64 index, guint successo
 void
 quo_logs_watch_conflicts (QuoLogs *self)
 {
-  if (self->split_brains->len == 0 || self->log_epoch_field < 0)
+  if (self->log_epoch_field < 0)
     return;
 
-  const QuoSafetyAlert *alert
-    = &g_array_index (self->split_brains, QuoSafetyAlert, self->split_brains->len - 1);
-  gint64 lead = self->nodes[alert->node].epoch - self->nodes[alert->other].epoch;
-  guint successor = lead > 0 ? alert->node : alert->other;
-  const QuoNodeLog *log = &self->nodes[lead > 0 ? alert->other : alert->node];
-  gint64 first = log->n_agreed + 1, last = 0;
+  quo_each (QuoOpenSplit, split, self->open_splits)
+    {
+      const QuoSafetyAlert *alert
+        = &g_array_index (self->split_brains, QuoSafetyAlert, split->alert);
+      gint64 lead = self->nodes[alert->node].epoch - self->nodes[alert->other].epoch;
+      guint successor = lead > 0 ? alert->node : alert->other;
+      const QuoNodeLog *log = &self->nodes[lead > 0 ? alert->other : alert->node];
+      gint64 first = log->n_agreed + 1, last = 0;
 
-  if (alert->spell.to != QUO_TIME_NEVER || lead == 0 || !quo_table_last (log->entries, &last))
-    return;
-  while (add_conflict (self, log, first, successor))
-    first++;
-  while (add_conflict (self, log, last, successor))
-    last--;
+      if (lead == 0 || !quo_table_last (log->entries, &last))
+        continue;
+      while (add_conflict (self, split, log, first, successor))
+        first++;
+      while (add_conflict (self, split, log, last, successor))
+        last--;
+    }
 }
 
 /* Maps each successful request to 1 + its call. */

@@ -30,6 +30,13 @@ typedef struct
   gint64 request;
 } QuoConflict;
 
+/* A split brain that has not ended. */
+typedef struct
+{
+  guint alert;     /* index in split_brains */
+  QuoMap requests; /* the requests that have a QuoConflict for this alert */
+} QuoOpenSplit;
+
 /* The logs of a protocol with leaders. */
 typedef struct
 {
@@ -59,9 +66,11 @@ typedef struct
 
   GArray *split_brains;  /* QuoSafetyAlert */
   GArray *conflicts;     /* QuoConflict */
-  QuoMap conflicting;    /* by request: 1 + the last alert for which it is in @conflicts */
+  GArray *open_splits;   /* QuoOpenSplit */
+  QuoMap split_pairs;    /* by pair of nodes: whether the pair is in @open_splits */
   GArray *overlaps;      /* QuoLeaderOverlap */
   GArray *open_overlaps; /* guint: the indices of those that have not ended */
+  QuoMap overlap_pairs;  /* the pairs of nodes in @open_overlaps */
 } QuoLogs;
 
 int quo_monitor_find_column (const QuoFieldSpec *field, const char *id);

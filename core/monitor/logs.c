@@ -70,6 +70,7 @@ quo_logs_new (const QuoDeclaration *declaration, guint n_nodes)
   self->trunk = g_array_new (FALSE, FALSE, sizeof (gint64));
   self->probe_node = G_MAXUINT;
   self->split_brains = g_array_new (FALSE, FALSE, sizeof (QuoSafetyAlert));
+  self->open_splits = g_array_new (FALSE, FALSE, sizeof (QuoOpenSplit));
   self->conflicts = g_array_new (FALSE, FALSE, sizeof (QuoConflict));
   self->overlaps = g_array_new (FALSE, FALSE, sizeof (QuoLeaderOverlap));
   self->open_overlaps = g_array_new (FALSE, FALSE, sizeof (guint));
@@ -93,9 +94,13 @@ quo_logs_free (QuoLogs *self)
   quo_map_clear (&self->dropped);
   g_array_unref (self->split_brains);
   g_array_unref (self->conflicts);
-  quo_map_clear (&self->conflicting);
+  quo_each (QuoOpenSplit, split, self->open_splits)
+    quo_map_clear (&split->requests);
+  g_array_unref (self->open_splits);
+  quo_map_clear (&self->split_pairs);
   g_array_unref (self->overlaps);
   g_array_unref (self->open_overlaps);
+  quo_map_clear (&self->overlap_pairs);
   g_free (self);
 }
 
@@ -429,31 +434,41 @@ is_conflict (const QuoLogs *self, guint node, guint rival)
   return entry != NULL ? *entry != *applied : has_trunk;
 }
 
+/* Each pair of leaders has its own alert, which lasts until one of the two steps down. */
 static void
 watch_split_brain (QuoLogs *self, QuoTime now)
 {
-  GArray *alerts = self->split_brains;
-  QuoSafetyAlert *last
-    = alerts->len > 0 ? &g_array_index (alerts, QuoSafetyAlert, alerts->len - 1) : NULL;
-
-  if (last != NULL && last->spell.to == QUO_TIME_NEVER)
+  for (guint i = self->open_splits->len; i > 0; i--)
     {
-      if (self->nodes[last->node].is_leader && self->nodes[last->other].is_leader)
-        return;
-      last->spell.to = now;
+      QuoOpenSplit *split = &g_array_index (self->open_splits, QuoOpenSplit, i - 1);
+      QuoSafetyAlert *alert = &g_array_index (self->split_brains, QuoSafetyAlert, split->alert);
+
+      if (self->nodes[alert->node].is_leader && self->nodes[alert->other].is_leader)
+        continue;
+      alert->spell.to = now;
+      quo_map_set (&self->split_pairs, quo_map_pair (alert->node, alert->other), FALSE);
+      quo_map_clear (&split->requests);
+      g_array_remove_index (self->open_splits, i - 1);
     }
   quo_each (const guint, node, self->leaders)
     quo_each (const guint, rival, self->leaders)
-      if (node != rival && is_conflict (self, *node, *rival))
-        {
-          QuoSafetyAlert alert = { .kind = QUO_ALERT_SPLIT_BRAIN,
-                                   .spell = { now, QUO_TIME_NEVER },
-                                   .node = MIN (*node, *rival),
-                                   .other = MAX (*node, *rival) };
+      {
+        guint low = MIN (*node, *rival), high = MAX (*node, *rival);
 
-          g_array_append_val (alerts, alert);
-          return;
-        }
+        if (low == high || quo_map_get (&self->split_pairs, quo_map_pair (low, high))
+            || !is_conflict (self, *node, *rival))
+          continue;
+
+        QuoOpenSplit split = { .alert = self->split_brains->len };
+        QuoSafetyAlert alert = { .kind = QUO_ALERT_SPLIT_BRAIN,
+                                 .spell = { now, QUO_TIME_NEVER },
+                                 .node = low,
+                                 .other = high };
+
+        quo_map_set (&self->split_pairs, quo_map_pair (low, high), TRUE);
+        g_array_append_val (self->open_splits, split);
+        g_array_append_val (self->split_brains, alert);
+      }
 }
 
 /* The current leader has every committed entry in its log, so it shows what has survived once it

@@ -50,6 +50,28 @@ def split_brain_says_what_was_acknowledged():
              (words, not is_acknowledged, is_acknowledged))
 
 
+def three_primaries_are_three_pairs():
+    """A logged write conflicts with every later primary, because their logs lack it."""
+    writes = [{'at': f'{at}ms', 'do': 'write', 'client': name, 'key': name, 'value': '1'}
+              for name, at in (('a', 700), ('b', 750), ('c', 800))]
+    Path('three-primaries.json').write_text(json.dumps({
+        'quorate': 1, 'seed': 3, 'until': '2s', 'protocol': 'primary-backup',
+        'options': {'fail-over': 'manual', 'fail-over-loss': 'accepted',
+                    'replication': 'asynchronous'},
+        'nodes': ['A', 'B', 'C'], 'network': {'latency': '5ms'},
+        'clients': [{'id': name, 'at': name.upper(), 'tries': 1} for name in 'abc'],
+        'script': [{'at': '200ms', 'do': 'partition', 'groups': [['A'], ['B'], ['C']]},
+                   {'at': '300ms', 'do': 'promote', 'node': 'B'},
+                   {'at': '400ms', 'do': 'promote', 'node': 'C'},
+                   *writes, {'at': '1200ms', 'do': 'heal'}]}), encoding='utf-8')
+    report = monitor('three-primaries.json')
+    same([(''.join(each['replicas']), round(each['from'] / SECOND, 2),
+           round(each['to'] / SECOND, 1)) for each in alerts(report, 'split-brain')],
+         [('AB', 0.7, 1.2), ('AC', 0.7, 1.2), ('BC', 0.75, 1.2)])
+    contains(cli('monitor', 'three-primaries.json').out, 'Periods with two leaders: 3',
+             'A and B: from 500 ms', 'A and C: from 600 ms', 'B and C: from 600 ms')
+
+
 def deposed_raft_leader_is_no_split_brain():
     same(monitor('raft-stale-read')['safety-alerts'], [])
     cli('monitor', 'raft-stale-read', '--fail-on-alert')
@@ -764,6 +786,7 @@ sys.exit(run_claims('monitoring', [
     (headline_agrees_with_the_table, 'write', '--seeds=1', '--set=replicas=4', '--set=regions=2'),
     missing_metric_is_named, repeated_value_is_not_stale, minority_writes_are_explained,
     serving_deposed_primary_is_a_split_brain, idle_leaders_are_listed,
+    three_primaries_are_three_pairs,
     overwritten_write_is_lost_with_its_successor, manual_failover_promises_no_majority_side,
     reference_error_names_the_protocol, overload_shows_different_rates,
     only_client_writes_cause_lag, jump_in_lag_is_explained, lost_write_names_the_final_value,
