@@ -50,7 +50,7 @@ describe_response (QuoHistory *history, guint32 i)
   if (o->outcome[i] == QUO_OUTCOME_UNKNOWN && o->kind[i] != QUO_OPERATION_READ)
     return g_strdup (_ ("indeterminate"));
   if (o->outcome[i] != QUO_OUTCOME_OK)
-    return g_strdup (_ ("failed"));
+    return g_strdup (o->return_event[i] == QUO_NO_EVENT ? _ ("no response") : _ ("failed"));
 
   if (o->kind[i] == QUO_OPERATION_READ)
     quo_history_describe_value (history, o->result[i], out);

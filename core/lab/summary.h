@@ -31,7 +31,7 @@ typedef struct
   char *client;
   char *node;      /* to which the real client sent the request; empty if it sent none */
   char *request;   /* "read x" */
-  char *real;      /* "1", "ok", "failed", "indeterminate" or "not sent" */
+  char *real;      /* "1", "ok", "failed", "indeterminate", "no response" or "not sent" */
   char *simulated; /* in the same form */
   char *error;     /* what the real client received; may be empty */
   gboolean is_same;

@@ -298,6 +298,11 @@ def explanation_names_another_violation():
              'reports another violation', 'alice read')
 
 
+def pending_read_has_not_failed():
+    report = report_of(FRESH, {**STANDBY, 'until': '500100us'})
+    same(report['responses'][-1]['simulated'], 'no response')
+
+
 def anomaly_is_seen_beside_another():
     both = commits((20, 'alice', [['r', 'z', None], ['w', 'z', '1']]),
                    (21, 'bob', [['r', 'z', None], ['w', 'z', '2']]))
@@ -529,7 +534,7 @@ sys.exit(run_claims('try', [
     control_characters_keep_values_distinct, report_gives_errors_and_counts,
     each_model_needs_a_read_that_it_constrains, transactions_need_the_shape_of_the_anomaly,
     long_responses_are_compared_whole, stale_read_of_another_client_is_not_denied,
-    explanation_names_another_violation,
+    explanation_names_another_violation, pending_read_has_not_failed,
     explanation_names_the_stale_read, anomaly_is_seen_beside_another, repeated_value_gets_advice,
     lost_blind_write_is_not_denied,
     long_delay_is_reported, missing_prediction_has_its_true_reason,
