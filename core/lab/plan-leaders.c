@@ -71,6 +71,10 @@ quo_lab_walk_end_leaders (QuoLabWalk *walk)
   QuoPlanner *planner = walk->planner;
 
   end_promotion (walk);
+  if (walk->has_queued && quo_planner_has_step (planner, QUO_LAB_PROMOTE))
+    quo_planner_differ (planner, _ ("A client sends a request to a paused primary. If that node "
+                                    "resumes after a failover, a race decides whether it serves "
+                                    "the request before it steps down."));
   if (quo_planner_has_step (planner, QUO_LAB_PROMOTE)
         ? quo_planner_setting_is (planner, "failover", "sentinel")
         : walk->has_lost_leader

@@ -219,6 +219,7 @@ quo_lab_walk_add_operation (QuoLabWalk *walk, const QuoEvent *call)
   for (guint i = 0; i < planner->plan.n_nodes; i++)
     if (quo_lab_walk_is_cut (walk, call->node, i) || (is_cut && i == node))
       step.unreachable |= 1u << i;
+  walk->has_queued |= !is_cut && walk->is_paused[node] && walk->is_leading[node];
   if (walk->promotion != 0)
     quo_planner_approximate (planner, _ ("An operation begins during a simulated promotion, but "
                                          "the real run completes the promotion first."));

@@ -53,6 +53,7 @@ typedef struct
   guint promotion;          /* the index of a PROMOTE step that has not taken effect yet, or 0 */
   gboolean may_differ;      /* the real servers may have elected another leader */
   gboolean has_lost_leader; /* a fault has separated the leader from the majority */
+  gboolean has_queued;      /* a paused leader has received a request */
   gboolean has_begun;       /* the plan has an operation or a fault */
   gboolean has_settled;     /* the plan has its SETTLE step */
 } QuoLabWalk;

@@ -135,6 +135,11 @@ static const Case cases[] = {
     POSTGRESQL SCRIPT ("{'at': '1s', 'do': 'cut', 'from': 'A', 'to': 'B'}, {'at': '1100ms', 'do': "
                        "'promote', 'node': 'B'}, {'at': '2s', 'do': 'read', 'node': 'A'}"),
     DIFFERENT, "former primary A" },
+  { "request-to-a-paused-primary",
+    POSTGRESQL ONE_TRY SCRIPT ("{'at': '600ms', 'do': 'pause', 'node': 'A', 'lasts': '1s'}, {'at': "
+                               "'700ms', 'do': 'promote', "
+                               "'node': 'B'}, {'at': '1500ms', 'do': 'read', 'node': 'A'}"),
+    DIFFERENT, "paused primary" },
   { "initial-state", POSTGRESQL "'initial': {'A': {'epoch': 3}}, " ONE_WRITE, DIFFERENT,
     "“initial”" },
   { "fallback-that-answers",
