@@ -15,6 +15,7 @@ monitor_lib = static_library (
   'polls-lag.c',
   'polls-losses.c',
   'polls-pairs.c',
+  'polls-primaries.c',
   'polls.c',
   'recency.c',
   'staleness.c',

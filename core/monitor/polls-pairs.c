@@ -6,6 +6,9 @@
 
 #include "base/each.h"
 
+/* A node is polled at least twice in this time, unless its polls are slow. */
+#define TWO_POLLS (50 * QUO_MILLISECOND)
+
 typedef enum
 {
   FINDING_ABSENT,
@@ -24,12 +27,29 @@ coincide (const QuoPolledInterval *a, const QuoPolledInterval *b)
   return a->from <= b->to && b->from <= a->to;
 }
 
-/* Whether the value of @key cannot have changed and changed back between two polls of @state. */
+/* Whether the value of @key cannot have changed and changed back between two polls of @state
+ * around @shared. Such a change requires another write of the same value. */
 static gboolean
-is_steady (const QuoPolledState *state, guint key)
+is_steady (const QuoPolledState *state, guint key, const QuoPolledInterval *shared)
 {
-  return quo_polled_count_invoked (state->values[key]->writes, state->over) <= 1
-         || quo_polled_state_settled (state, key) <= state->held.from;
+  const GPtrArray *writes = state->values[key]->writes;
+  guint n = quo_polled_count_invoked (writes, MIN (state->over, shared->to + TWO_POLLS));
+
+  return n <= 1
+         || ((const QuoPolledWrite *) writes->pdata[n - 1])->settled
+              <= MAX (state->held.from, shared->from - TWO_POLLS);
+}
+
+/* Whether the nodes had their values of @key at the same time. A change that the polls missed
+ * cannot explain a difference that repeated polls of both nodes show. */
+static gboolean
+values_coincide (const QuoPolledState *a, const QuoPolledState *b, guint key)
+{
+  QuoPolledInterval shared = { MAX (a->held.from, b->held.from), MIN (a->held.to, b->held.to) };
+
+  return coincide (&a->held, &b->held)
+         && (shared.to - shared.from >= TWO_POLLS
+             || (is_steady (a, key, &shared) && is_steady (b, key, &shared)));
 }
 
 /* Whether @behind was asked after @ahead had answered, and still had an older value. */
@@ -51,8 +71,7 @@ compare_values (const QuoPolls *self, const QuoPolledState *a, const QuoPolledSt
   for (guint key = 0; a->is_answered && b->is_answered && key < self->n_keys; key++)
     if (a->values[key] != b->values[key])
       {
-        if ((coincide (&a->held, &b->held) && is_steady (a, key) && is_steady (b, key))
-            || is_behind (a, b, key) || is_behind (b, a, key))
+        if (values_coincide (a, b, key) || is_behind (a, b, key) || is_behind (b, a, key))
           return FINDING_CERTAIN;
         finding = FINDING_POSSIBLE;
       }
@@ -75,12 +94,6 @@ close_spell (QuoLeaderOverlap *open, GArray *spells)
   if (open->spell.from >= 0)
     g_array_append_val (spells, *open);
   open->spell = (QuoSpell){ -1, -1 };
-}
-
-static gboolean
-is_older (const QuoPolledState *a, const QuoPolledState *b)
-{
-  return a->epoch != b->epoch ? a->epoch < b->epoch : a->role_held.from <= b->role_held.from;
 }
 
 static void
@@ -114,7 +127,7 @@ compare_pair (const QuoPolls *self, guint one, guint other, CompareFunc compare,
 
       if (finding == FINDING_ABSENT)
         close_spell (&open, spells);
-      else if (finding == FINDING_CERTAIN && is_older (a, b))
+      else if (finding == FINDING_CERTAIN && quo_polled_state_is_older (a, b))
         extend_spell (&open, one, a, other, b);
       else if (finding == FINDING_CERTAIN)
         extend_spell (&open, other, b, one, a);
@@ -149,7 +162,9 @@ quo_polls_compare_nodes (QuoPolls *self, GArray *divergences)
 {
   g_autoptr (GArray) pairs = g_array_new (FALSE, FALSE, sizeof (QuoLeaderOverlap));
 
+  quo_polls_list_served_periods (self, self->overlaps);
   compare_all (self, compare_roles, self->overlaps);
+  quo_polls_join_overlaps (self);
   compare_all (self, compare_values, pairs);
   quo_each (const QuoLeaderOverlap, pair, pairs)
     {
@@ -162,44 +177,6 @@ quo_polls_compare_nodes (QuoPolls *self, GArray *divergences)
       /* Replication of any write can make one poll differ, but it cannot make two primaries. */
       else if (pair->spell.to > pair->spell.from)
         g_array_append_val (divergences, pair->spell);
-    }
-}
-
-/* Returns when a poll first showed that @node was not primary any more, after @time. */
-static QuoTime
-find_step_down (const QuoPolls *self, guint node, QuoTime time)
-{
-  quo_each (const QuoPolledState, state, self->nodes[node].states)
-    if (state->held.from > time && !state->is_primary)
-      return state->held.from;
-
-  return QUO_TIME_NEVER;
-}
-
-/* Appends an alert for each deposed primary that served an operation invoked after the failover.
- * Only a primary acknowledges a write, so that write may follow the last poll. A deposed Raft
- * leader cannot commit, so it raises no alert. */
-void
-quo_polls_find_split_brains (const QuoPolls *self, GArray *alerts)
-{
-  if (!self->can_discard)
-    return;
-  quo_each (const QuoLeaderOverlap, overlap, self->overlaps)
-    {
-      QuoTime step_down = find_step_down (self, overlap->deposed, overlap->spell.from);
-      QuoTime successor_end = find_step_down (self, overlap->successor, overlap->spell.from);
-      QuoSafetyAlert alert = { QUO_ALERT_SPLIT_BRAIN, overlap->spell, overlap->deposed,
-                               overlap->successor, .acknowledged_at = QUO_TIME_NEVER };
-
-      quo_each (const QuoServed, served, self->nodes[overlap->deposed].served)
-        if (served->spell.from >= MIN (step_down, alert.acknowledged_at))
-          break;
-        else if (served->spell.from > overlap->spell.from
-                 && (served->spell.to <= overlap->spell.to
-                     || (served->is_update && served->spell.from < successor_end)))
-          alert.acknowledged_at = MIN (alert.acknowledged_at, served->spell.to);
-      if (alert.acknowledged_at != QUO_TIME_NEVER)
-        g_array_append_val (alerts, alert);
     }
 }
 

@@ -116,7 +116,12 @@ QuoUnchecked quo_polls_find_losses (const QuoPolls *self, GArray *alerts);
 
 /* polls-pairs.c */
 void quo_polls_compare_nodes (QuoPolls *self, GArray *divergences);
-void quo_polls_find_split_brains (const QuoPolls *self, GArray *alerts);
 void quo_polls_find_divergent_keys (const QuoPolls *self, QuoTime threshold, GArray *alerts);
+
+/* polls-primaries.c */
+gboolean quo_polled_state_is_older (const QuoPolledState *a, const QuoPolledState *b);
+void quo_polls_list_served_periods (const QuoPolls *self, GArray *periods);
+void quo_polls_join_overlaps (QuoPolls *self);
+void quo_polls_find_split_brains (const QuoPolls *self, GArray *alerts);
 
 G_END_DECLS

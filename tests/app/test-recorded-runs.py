@@ -583,6 +583,48 @@ def a_returning_primary_does_not_date_the_failover():
     assert alert in cli('monitor', record(cluster, 1000)).out
 
 
+def a_paused_primary_serves_a_waiting_request():
+    for hangs in (False, True):
+        for f, invoked, steps_down, n_alerts, n_periods in (
+                ('write', 500, 1002, 1, 1), ('write', 500, 1200, 1, 1), ('read', 500, 1200, 1, 1),
+                ('read', 500, 1002, 0, 0), ('write', 150, 1200, 0, 1), ('read', 150, 1200, 0, 1)):
+            cluster = Cluster()
+            cluster.pause('A', 100, 1000, hangs)
+            cluster.change('B', 200, role='primary', epoch=2)
+            cluster.call(invoked, 'A', f, took=1001 - invoked, key='x',
+                         **({'value': '1'} if f == 'write' else {}))
+            cluster.change('A', steps_down, role='backup', epoch=2)
+            report = monitor(cluster, 1500)
+            same((f, invoked, kinds(report).count('split-brain'), len(report['leader-overlaps'])),
+                 (f, invoked, n_alerts, n_periods))
+            if n_alerts:
+                overlap, = report['leader-overlaps']
+                same((overlap['deposed'], overlap['from']), ('A', 1000 * MS))
+                assert 1001 * MS <= overlap['to'] <= steps_down * MS, overlap
+                contains(cli('monitor', 'r.jsonl').out, 'A served a client as primary at 1.001 s')
+
+
+def a_primary_that_is_promoted_again_is_not_deposed():
+    cluster = Cluster()
+    cluster.change('A', 100, role='silent')
+    cluster.change('B', 200, role='primary', epoch=2)
+    cluster.call(500, 'A', 'write', key='x', value='1')
+    cluster.change('A', 600, role='primary', epoch=3, x='1')
+    same(kinds(monitor(cluster, 1000)), [])
+
+
+def a_rewritten_value_still_diverges():
+    for rewritten, repaired in ((700, 1100), (320, 1100), (1200, 360)):
+        cluster = Cluster()
+        cluster.write(50, 'A', '1')
+        cluster.change('B', 51, x='1')
+        cluster.write(300, 'A', '2')
+        cluster.call(rewritten, 'B', 'write', key='x', value='1')
+        cluster.change('A', repaired, x='1')
+        divergence, = monitor(cluster, 1500)['divergences']
+        is_about(divergence['to'] - divergence['from'], repaired - 301)
+
+
 def the_scenario_sets_the_threshold():
     file = save(text_of(standby_read(None).lines(600), scenario={'monitor': {'threshold': '0.1s'}}))
     cli('monitor', file, '--fail-on-alert', status=3)
@@ -601,5 +643,6 @@ sys.exit(run_claims('/recorded-runs', [
     missing_samples_decide_nothing, an_interrupted_run_keeps_its_last_states,
     silence_is_not_lag, lost_writes, a_new_leader_may_apply_late, split_brain,
     a_returning_primary_does_not_date_the_failover, one_poll_can_show_two_primaries,
-    the_scenario_sets_the_threshold,
+    a_paused_primary_serves_a_waiting_request, a_primary_that_is_promoted_again_is_not_deposed,
+    a_rewritten_value_still_diverges, the_scenario_sets_the_threshold,
 ]))
