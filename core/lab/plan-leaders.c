@@ -34,7 +34,7 @@ add_promotion (QuoLabWalk *walk, const QuoEvent *event, const QuoJson *verb, gui
   QuoLabStep step = { .kind = QUO_LAB_PROMOTE, .node = (int) node, .action = "promote" };
 
   if (walk->real_leader >= 0)
-    walk->is_stray[walk->real_leader] = TRUE;
+    walk->is_stray[walk->real_leader] = walk->was_deposed[walk->real_leader] = TRUE;
   walk->is_stray[node] = FALSE;
   walk->real_leader = (int) node;
   return check_promotion (walk, verb, node) && quo_lab_walk_add_fault (walk, event, step);
@@ -210,7 +210,7 @@ quo_lab_walk_compare_roles (QuoLabWalk *walk, guint node)
   QuoPlanner *planner = walk->planner;
 
   if (!quo_planner_has_own_elections (planner) && planner->plan.database->kind != QUO_LAB_MONGODB
-      && (int) node != walk->real_leader && !walk->is_down[node]
+      && walk->was_deposed[node] && (int) node != walk->real_leader && !walk->is_down[node]
       && walk->is_stray[node] != walk->is_leading[node])
     quo_planner_differ (planner,
                         _ ("A client sends a request to the former primary %s, which steps down at "

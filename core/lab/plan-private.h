@@ -46,9 +46,10 @@ typedef struct
   QuoLabNetwork network;
   gboolean is_down[QUO_LAB_NODES_MAX];
   gboolean is_paused[QUO_LAB_NODES_MAX];
-  gboolean is_leading[QUO_LAB_NODES_MAX]; /* also TRUE for a deposed leader */
-  gboolean is_stray[QUO_LAB_NODES_MAX];   /* a former primary that the real run has not demoted */
-  int leader;                             /* the node that was elected last, or -1 */
+  gboolean is_leading[QUO_LAB_NODES_MAX];  /* also TRUE for a deposed leader */
+  gboolean was_deposed[QUO_LAB_NODES_MAX]; /* in the real run */
+  gboolean is_stray[QUO_LAB_NODES_MAX];    /* a former primary that the real run has not demoted */
+  int leader;                              /* the node that was elected last, or -1 */
   int real_leader;          /* the node that the plan promoted last, or else the leader */
   guint promotion;          /* the index of a PROMOTE step that has not taken effect yet, or 0 */
   gboolean may_differ;      /* the real servers may have elected another leader */

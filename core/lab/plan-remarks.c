@@ -189,6 +189,10 @@ remark_on_failover (QuoPlanner *self)
 {
   QuoLabDatabaseKind kind = self->plan.database->kind;
 
+  if (quo_planner_has_step (self, QUO_LAB_RESTART) || quo_planner_has_step (self, QUO_LAB_PROMOTE))
+    quo_planner_approximate (self, _ ("The simulation does not model the database's own procedures "
+                                      "for restart and promotion. Real servers can catch up and "
+                                      "resume service earlier or later than simulated ones."));
   if (quo_planner_setting_is (self, "failover", "sentinel"))
     quo_planner_remark (self,
                         _ ("Sentinel suspects a server after 1 s without a response. A former "

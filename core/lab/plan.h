@@ -92,7 +92,7 @@ typedef struct
   GPtrArray *remarks; /* sentences that say what is approximated or ignored */
   /* The remarks that make the simulation a different experiment, which predicts nothing. */
   GString *differences;
-  /* The remarks on timing that can explain a result other than the predicted one. */
+  /* The remarks that can explain a result other than the predicted one. */
   GString *approximations;
 } QuoLabPlan;
 

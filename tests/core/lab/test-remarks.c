@@ -140,6 +140,10 @@ static const Case cases[] = {
                                "'700ms', 'do': 'promote', "
                                "'node': 'B'}, {'at': '1500ms', 'do': 'read', 'node': 'A'}"),
     DIFFERENT, "paused primary" },
+  { "restart", POSTGRESQL SCRIPT ("{'at': '1s', 'do': 'crash', 'node': 'B', 'lasts': '1s'}"),
+    APPROXIMATE, "own procedures" },
+  { "promotion", POSTGRESQL SCRIPT ("{'at': '1s', 'do': 'promote', 'node': 'B'}"), APPROXIMATE,
+    "own procedures" },
   { "initial-state", POSTGRESQL "'initial': {'A': {'epoch': 3}}, " ONE_WRITE, DIFFERENT,
     "“initial”" },
   { "fallback-that-answers",
