@@ -204,6 +204,17 @@ is_unconfirmed (const QuoPolls *self, const QuoPolledWrite *write)
          && quo_polled_state_settled (primary, write->value->key) < write->invoked;
 }
 
+/* Whether the newest primary is down at the end, while an earlier one still serves @write. */
+static gboolean
+outlives_successor (const QuoPolls *self, const QuoPolledWrite *write)
+{
+  const QuoPolledState *state = last_state (self, write->node);
+
+  return self->nodes[last_primary (self)].is_down && state != NULL && state->is_final
+         && state->is_primary
+         && quo_polled_state_settled (state, write->value->key) >= write->invoked;
+}
+
 /* Returns when a sighting, from the index @first on, proves that the primary lacks @write. There
  * must be such a sighting. Also sets the time at which the write vanished. */
 static QuoTime
@@ -238,11 +249,12 @@ judge (const QuoPolls *self, QuoPolledWrite *write, const GArray *sightings, con
                             || last_state (self, write->node)->held.to < write->invoked);
   if (write->is_undecided)
     return;
-  if (oldest[i] < write->invoked)
+  if (oldest[i] < write->invoked && !outlives_successor (self, write))
     write->discarded = find_absence (write, sightings, i);
-  else if (write->value->writes->len > 1 && oldest[first] < write->invoked)
+  else if (oldest[i] < write->invoked
+           || (write->value->writes->len > 1 && oldest[first] < write->invoked))
     {
-      /* The value came back, either from this write or from another one. */
+      /* The write may yet survive, or its value came back from this write or from another one. */
       find_absence (write, sightings, first);
       write->is_undecided = TRUE;
     }

@@ -562,6 +562,16 @@ def split_brain():
     same([each['missing-versions'] for each in report['replicas']], [1, 0])
 
 
+def a_write_may_outlive_the_new_primary():
+    cluster = Cluster()
+    cluster.write(100, 'A', '1')
+    cluster.change('B', 200, role='primary', epoch=2)
+    same(kinds(monitor(cluster, 1000)), ['lost-write'])
+    cluster.crash('B', 400)
+    report = monitor(cluster, 1000)
+    same((kinds(report), report['undecided-writes']), ([], 1))
+
+
 def one_poll_can_show_two_primaries():
     def poll(time, node, role, epoch):
         return {'type': 'sample', 'time': time * MS, 'asked': time * MS - 1, 'node': node,
@@ -643,6 +653,7 @@ sys.exit(run_claims('/recorded-runs', [
     missing_samples_decide_nothing, an_interrupted_run_keeps_its_last_states,
     silence_is_not_lag, lost_writes, a_new_leader_may_apply_late, split_brain,
     a_returning_primary_does_not_date_the_failover, one_poll_can_show_two_primaries,
+    a_write_may_outlive_the_new_primary,
     a_paused_primary_serves_a_waiting_request, a_primary_that_is_promoted_again_is_not_deposed,
     a_rewritten_value_still_diverges, the_scenario_sets_the_threshold,
 ]))
