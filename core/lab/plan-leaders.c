@@ -145,6 +145,15 @@ add_failover (QuoLabWalk *walk, const QuoEvent *event)
     }
   if ((int) event->node == walk->real_leader)
     return TRUE;
+  /* A simulated primary that restarts starts an election even if failover is manual. */
+  if (quo_planner_option_is (walk->planner, "fail-over", "manual"))
+    {
+      quo_planner_differ (walk->planner,
+                          _ ("The simulation elects %s without a scripted promotion. Failover is "
+                             "manual, so the real run does not promote that node."),
+                          walk->planner->plan.nodes[event->node]);
+      return TRUE;
+    }
   quo_planner_remark (walk->planner, _ ("The simulation fails over automatically. The real run "
                                         "promotes the same node with an explicit command."));
   return add_promotion (walk, event, NULL, event->node);

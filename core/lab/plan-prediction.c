@@ -106,6 +106,10 @@ compare_postgresql (QuoPlanner *self)
   expect_acknowledgements (self, n_backups, is_local ? commit : names);
   expect (self, "execution-time", quo_lab_plan_setting (&self->plan, "recovery_min_apply_delay"),
           describe (self, "recovery_min_apply_delay"));
+  if (quo_lab_plan_number (&self->plan, "recovery_min_apply_delay") > 0)
+    quo_planner_approximate (self, _ ("PostgreSQL delays the replay of each commit from its own "
+                                      "commit time. In the simulation, the delays of consecutive "
+                                      "writes add up."));
   if (n_backups > 0)
     {
       gboolean is_applied = quo_planner_setting_is (self, "synchronous_commit", "remote_apply");

@@ -45,7 +45,7 @@ static const Case cases[] = {
   { "equal-delays",
     EXPERIMENT ("postgresql", "'recovery_min_apply_delay': '0.2s'")
       BACKUPS (MANUAL ", 'replication': 'asynchronous', 'execution-time': '200ms'") ABC ONE_WRITE,
-    HARMLESS, NULL },
+    APPROXIMATE, "add up" },
   { "wait-1-as-majority",
     EXPERIMENT ("redis", "'wait': 1")
       BACKUPS (MANUAL ", 'replication': 'majority', 'visibility': 'immediate'") ABC ONE_WRITE,
@@ -144,6 +144,11 @@ static const Case cases[] = {
     APPROXIMATE, "own procedures" },
   { "promotion", POSTGRESQL SCRIPT ("{'at': '1s', 'do': 'promote', 'node': 'B'}"), APPROXIMATE,
     "own procedures" },
+  { "restart-of-a-deposed-primary",
+    POSTGRESQL SCRIPT ("{'at': '1s', 'do': 'isolate', 'node': 'A'}, {'at': '1100ms', 'do': "
+                       "'promote', 'node': 'B'}, {'at': '2s', 'do': 'crash', 'node': 'A', "
+                       "'lasts': '100ms'}"),
+    DIFFERENT, "elects A without" },
   { "initial-state", POSTGRESQL "'initial': {'A': {'epoch': 3}}, " ONE_WRITE, DIFFERENT,
     "“initial”" },
   { "fallback-that-answers",
