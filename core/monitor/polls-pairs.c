@@ -124,10 +124,13 @@ compare_pair (const QuoPolls *self, guint one, guint other, CompareFunc compare,
       const QuoPolledState *a = QUO_POLLED_STATE (self, one, i);
       const QuoPolledState *b = QUO_POLLED_STATE (self, other, k);
       Finding finding = compare (self, a, b);
+      gboolean is_older = quo_polled_state_is_older (a, b);
 
-      if (finding == FINDING_ABSENT)
+      /* Promoting the deposed primary again starts another period. */
+      if (finding == FINDING_ABSENT
+          || (compare == compare_roles && is_older != (open.deposed == one)))
         close_spell (&open, spells);
-      else if (finding == FINDING_CERTAIN && quo_polled_state_is_older (a, b))
+      if (finding == FINDING_CERTAIN && is_older)
         extend_spell (&open, one, a, other, b);
       else if (finding == FINDING_CERTAIN)
         extend_spell (&open, other, b, one, a);

@@ -572,6 +572,15 @@ def a_write_may_outlive_the_new_primary():
     same((kinds(report), report['undecided-writes']), ([], 1))
 
 
+def periods_with_two_leaders_do_not_nest():
+    cluster = Cluster()
+    cluster.change('B', 200, role='primary', epoch=2)
+    cluster.change('A', 400, epoch=3)
+    cluster.write(600, 'B', '1')
+    first, second = monitor(cluster, 1000)['leader-overlaps']
+    same((first['deposed'], second['deposed'], first['to'] <= second['from']), ('A', 'B', True))
+
+
 def one_poll_can_show_two_primaries():
     def poll(time, node, role, epoch):
         return {'type': 'sample', 'time': time * MS, 'asked': time * MS - 1, 'node': node,
@@ -653,7 +662,7 @@ sys.exit(run_claims('/recorded-runs', [
     missing_samples_decide_nothing, an_interrupted_run_keeps_its_last_states,
     silence_is_not_lag, lost_writes, a_new_leader_may_apply_late, split_brain,
     a_returning_primary_does_not_date_the_failover, one_poll_can_show_two_primaries,
-    a_write_may_outlive_the_new_primary,
+    a_write_may_outlive_the_new_primary, periods_with_two_leaders_do_not_nest,
     a_paused_primary_serves_a_waiting_request, a_primary_that_is_promoted_again_is_not_deposed,
     a_rewritten_value_still_diverges, the_scenario_sets_the_threshold,
 ]))
