@@ -40,7 +40,7 @@ typedef struct
 {
   const QuoLabPlan *plan;
   QuoEtcdClient *client;
-  Status known; /* the first sample of the latest term */
+  Status known; /* the first sample of the latest term, or a later one without leadership */
 } Connection;
 
 /* The gateway writes a 64-bit number as a string, and omits a field that is zero. */
@@ -357,7 +357,8 @@ etcd_sample (gpointer connection, gint64 deadline, QuoLabSample *sample)
     return FALSE;
 
   status = parse_status (response);
-  if (status.term != self->known.term || self->known.leader == 0)
+  /* A member that does not lead its applied term can never lead that term later. */
+  if (status.term != self->known.term || status.leader != status.id)
     self->known = status;
   sample->role = role_of (status, self->known);
   sample->epoch = status.term;

@@ -144,6 +144,8 @@ def members_survive_every_fault(setup):
         {'do': 'heal'}, fault('crash', 'A'), write('A', 'refused', 'y'), elect('B'),
         fault('restart', 'A'), fault('pause', 'C'), write('B', '2'), fault('resume', 'C'),
     ])
+    leaders = {(line['epoch'], line['node']) for line in lines if line.get('role') == 'primary'}
+    same(len(dict(leaders)), len(leaders))
     first, refused, last = (line['type'] for line in responses(lines, 'write'))
     same((refused, responses(lines, 'write')[1]['request']), ('fail', 'unsent'))
     states = {line['node']: line.get('values') for line in lines if line['type'] == 'sample'}
