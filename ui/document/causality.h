@@ -21,10 +21,11 @@ QuoCausality quo_causality_compare (QuoTrace *trace,
                                     guint32   a,
                                     guint32   b);
 
-/* The messages of a client's operation: given its call or its return. */QuoCausality quo_causality_in_run  (QuoRun   *run,
+QuoCausality quo_causality_in_run  (QuoRun   *run,
                                     guint32   a,
                                     guint32   b);
 
+/* The messages of a client's operation: given its call or its return. */
 guint32  quo_causality_request (QuoTrace *trace,
                                 guint32   event);
 guint32  quo_causality_answer  (QuoTrace *trace,
