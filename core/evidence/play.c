@@ -53,16 +53,18 @@ find_links (const QuoEvidence *self,
     {
       guint from = QUO_LANE (self, QUO_ITEM (self, i)->lane)->participant;
       guint to = QUO_LANE (self, QUO_ITEM (self, i)->to)->participant;
-      guint home = QUO_LANE (self, QUO_ITEM (self, i)->lane)->home;
       guint both[] = { from * n + to, to * n + from };
 
       if (QUO_ITEM (self, i)->kind != QUO_EVENT_SEND || to >= n || to == from)
         continue;
       if (from >= n)
-        config->clients[from - n].home = home > 0 ? home - 1 : to;
+        config->clients[from - n].home = to;
       else
         g_array_append_vals (links, both, 2);
     }
+  for (guint i = 0; i < self->lanes->len; i++)
+    if (QUO_LANE (self, i)->home > 0)
+      config->clients[QUO_LANE (self, i)->participant - n].home = QUO_LANE (self, i)->home - 1;
   /* Servers replicate with messages that a recording does not have. */
   if (self->info.recording != NULL)
     return;

@@ -330,6 +330,9 @@ describe (Reader *self)
   quo_evidence_remark (evidence, _ ("Roles, lag and divergence come from polling each server about "
                                     "every 20 ms, and have that resolution. Messages between "
                                     "servers are not recorded."));
+  if (g_str_equal (info->database, "etcd") || g_str_equal (info->database, "mongodb"))
+    quo_evidence_remark (evidence, _ ("The term shown for a member is that of the last log entry "
+                                      "that it applied. It may have voted in a later term."));
 }
 
 static gpointer

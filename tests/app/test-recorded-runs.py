@@ -322,6 +322,17 @@ def a_client_is_drawn_at_its_declared_node():
     at_a, at_b = (picture(clients=[{'id': name, 'at': node} for name in ('alice', 'bob')])
                   for node in 'AB')
     assert picture() == at_a != at_b
+    # Only alice sends a request.
+    assert picture(clients=[{'id': 'bob', 'at': 'B'}]) != at_a
+
+
+def a_skipped_interval_keeps_its_leader():
+    cluster = Cluster()
+    cluster.write(100, 'A', '1')
+    cluster.change('A', 1900, role='silent')
+    cluster.change('B', 2000, role='primary', epoch=2)
+    cli('export', record(cluster, 2100), '--view=sequence', '-osequence.svg')
+    assert 'no leader' not in Path('sequence.svg').read_text(encoding='utf-8')
 
 
 def a_group_of_clients_is_named():
@@ -654,7 +665,7 @@ sys.exit(run_claims('/recorded-runs', [
     history_and_title, transactions, outcomes, every_run_is_checked, incomplete_runs_do_not_pass,
     errors_are_located, faults_and_roles, an_answer_implies_a_restart, exports_keep_the_verdict,
     a_cut_does_not_heal_a_partition, a_group_of_clients_is_named,
-    a_client_is_drawn_at_its_declared_node,
+    a_client_is_drawn_at_its_declared_node, a_skipped_interval_keeps_its_leader,
     only_a_response_is_drawn, clients_are_cut_off, a_gap_qualifies_the_label_of_a_lane,
     simultaneous_changes_raise_nothing, lag_is_in_writes_and_time, lag_under_load,
     a_paused_replica_lags, a_paused_primary_lags_and_does_not_lead,

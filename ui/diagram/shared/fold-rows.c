@@ -64,6 +64,18 @@ is_headless (QuoFold *self,
   return TRUE;
 }
 
+/* Whether nobody leads from @from until @event. A change of role need not have a row. */
+static gboolean
+stays_headless (QuoFold *self,
+                QuoTime  from,
+                guint32  event)
+{
+  for (; is_headless (self, event); event--)
+    if (event == 0 || quo_trace_time (self->trace, event - 1) <= from)
+      return TRUE;
+  return FALSE;
+}
+
 static void
 add_row (Builder     *builder,
          guint32      event,
@@ -196,7 +208,8 @@ end_quiet (Builder *builder,
       QuoQuiet quiet = { .from = builder->time, .to = time,
                          .ends_in_fault = has_fault (self, event, time, FALSE) &&
                                           quo_fold_is_within (self, event),
-                         .is_headless = is_long && own == event && is_headless (self, event) };
+                         .is_headless = is_long && own == event
+                                        && stays_headless (self, builder->time, event) };
 
       quo_fold_count (self, MIN (builder->uncounted, event), own, event, &quiet);
       add_line (builder, after_moment (builder, own, event), &quiet);
