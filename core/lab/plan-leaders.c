@@ -96,7 +96,10 @@ quo_lab_walk_request_promotion (QuoLabWalk *walk, const QuoEvent *event)
   const QuoJson *verb = quo_json_get (quo_planner_action (planner, action->script_index), "do");
   gint64 node = g_str_equal (quo_json_text (verb), "transfer") ? event->values[0] : event->node;
 
-  if (node < 0 || node >= planner->plan.n_nodes || walk->is_down[node] || walk->is_paused[node])
+  if (node < 0 || node >= planner->plan.n_nodes)
+    return quo_planner_refuse (planner, verb,
+                               _ ("in a real run, “transfer” needs “to” to name a server"));
+  if (walk->is_down[node] || walk->is_paused[node])
     return quo_planner_refuse (planner, verb, _ ("“%s” cannot promote a node that is not running"),
                                quo_json_text (verb));
 

@@ -169,6 +169,9 @@ static const Case refused[] = {
     ETCD SCRIPT (ELECT_A ", {'at': '1s', 'do': 'pause', 'node': 'B'}, {'at': '2s', 'do': "
                          "'transfer', 'node': 'A', 'to': 'B'}"),
     "/script/3/do", "not running" },
+  { "transfer-without-a-target",
+    ETCD SCRIPT (ELECT_A ", {'at': '2s', 'do': 'transfer', 'node': 'A'}"), "/script/2/do",
+    "needs “to”" },
   { "ordinary-scenario", ASYNCHRONOUS ABC ONE_WRITE, "", "not an experiment" },
 };
 
