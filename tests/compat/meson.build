@@ -34,7 +34,7 @@ if desktop_enabled
       executable ('test-compat-' + name, 'test-' + name + '.c', dependencies: window_dep),
       depends: compiled_settings_schema,
       suite: 'compat',
-      env: test_env,
+      env: window_env,
       protocol: 'tap',
       timeout: test_timeout,
     )
