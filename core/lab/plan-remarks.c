@@ -89,6 +89,19 @@ has_remote_request (const QuoPlanner *self)
   return FALSE;
 }
 
+/* Whether a simulated message can overtake an earlier one after a change of latency. */
+static gboolean
+can_overtake (QuoPlanner *self)
+{
+  const QuoJson *fifo = quo_planner_find (self, "network", "fifo");
+  guint n_latencies = 0;
+
+  quo_each (const QuoLabStep, step, self->steps)
+    n_latencies += step->kind == QUO_LAB_LATENCY;
+
+  return n_latencies > 1 && (fifo == NULL || !quo_json_truth (fifo));
+}
+
 static void
 remark_on_network (QuoPlanner *self)
 {
@@ -109,6 +122,9 @@ remark_on_network (QuoPlanner *self)
     quo_planner_approximate (self, _ ("Real clients reach every server without added latency."));
   if (ignored->len > 0)
     quo_planner_approximate (self, _ ("The real network ignores these keys: %s."), ignored->str);
+  if (can_overtake (self))
+    quo_planner_approximate (self, _ ("A real link keeps its data in order when its latency falls. "
+                                      "Simulated messages can overtake unless “fifo” is set."));
   if (self->config->network.neighbours != NULL)
     quo_planner_approximate (self,
                              _ ("Every real server can connect to every other server, whatever "

@@ -149,6 +149,11 @@ static const Case cases[] = {
                        "'promote', 'node': 'B'}, {'at': '2s', 'do': 'crash', 'node': 'A', "
                        "'lasts': '100ms'}"),
     DIFFERENT, "elects A without" },
+  { "latency-spike",
+    POSTGRESQL SCRIPT (
+      "{'at': '1s', 'do': 'set-link', 'from': 'A', 'to': 'B', 'latency': '900ms'}, {'at': "
+      "'1100ms', 'do': 'set-link', 'from': 'A', 'to': 'B', 'latency': '1ms'}"),
+    APPROXIMATE, "can overtake" },
   { "initial-state", POSTGRESQL "'initial': {'A': {'epoch': 3}}, " ONE_WRITE, DIFFERENT,
     "“initial”" },
   { "fallback-that-answers",
