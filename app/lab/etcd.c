@@ -36,9 +36,17 @@ typedef struct
   guint64 term;   /* of the last applied entry */
 } Status;
 
+/* The pollers share this. */
+typedef struct
+{
+  GMutex mutex;
+  GArray *claims; /* Status: the first member that was seen to lead each term */
+} State;
+
 typedef struct
 {
   const QuoLabPlan *plan;
+  State *state;
   QuoEtcdClient *client;
   Status known; /* the first sample of the latest term, or a later one without leadership */
 } Connection;
@@ -221,6 +229,11 @@ etcd_start (QuoLabCluster *cluster, GError **error)
 {
   const QuoLabPlan *plan = quo_lab_cluster_plan (cluster);
   g_autoptr (GString) members = g_string_new (NULL);
+  State *state = g_new0 (State, 1);
+
+  g_mutex_init (&state->mutex);
+  state->claims = g_array_new (FALSE, FALSE, sizeof (Status));
+  quo_lab_cluster_set_state (cluster, state);
 
   for (guint node = 0; node < plan->n_nodes; node++)
     {
@@ -240,6 +253,15 @@ etcd_start (QuoLabCluster *cluster, GError **error)
          && await_members (cluster, all_can_serve, error);
 }
 
+static void
+etcd_finish (QuoLabCluster *cluster)
+{
+  g_autofree State *state = quo_lab_cluster_state (cluster);
+
+  g_array_unref (state->claims);
+  g_mutex_clear (&state->mutex);
+}
+
 /* A killed member leaves its client socket behind, and etcd does not replace that file. */
 static void
 etcd_prepare_restart (QuoLabCluster *cluster, guint node)
@@ -257,6 +279,7 @@ etcd_connect (QuoLabCluster *cluster,
   Connection *self = g_new0 (Connection, 1);
 
   self->plan = quo_lab_cluster_plan (cluster);
+  self->state = quo_lab_cluster_state (cluster);
   self->client = open_client (cluster, node);
   return self;
 }
@@ -330,13 +353,28 @@ store_values (const QuoLabPlan *plan, const QuoJson *rows, char **values)
     }
 }
 
+/* A member can take over before a poll has seen it follow, but each term has only one leader. */
+static gboolean
+claim_term (State *state, Status status)
+{
+  g_autoptr (GMutexLocker) locker = g_mutex_locker_new (&state->mutex);
+
+  for (guint i = 0; i < state->claims->len; i++)
+    if (g_array_index (state->claims, Status, i).term == status.term)
+      return g_array_index (state->claims, Status, i).id == status.id;
+  g_array_append_val (state->claims, status);
+  return TRUE;
+}
+
 /* A new leader reports its predecessor's term until it has applied an entry of its own. It has no
  * role meanwhile, because one term would otherwise appear to have two leaders. */
 static QuoLabRole
-role_of (Status status, Status known)
+role_of (Connection *self, Status status)
 {
   if (status.leader == status.id)
-    return known.leader == status.id ? QUO_LAB_ROLE_PRIMARY : QUO_LAB_ROLE_UNKNOWN;
+    return self->known.leader == status.id && claim_term (self->state, status)
+             ? QUO_LAB_ROLE_PRIMARY
+             : QUO_LAB_ROLE_UNKNOWN;
   return status.leader != 0 ? QUO_LAB_ROLE_BACKUP : QUO_LAB_ROLE_UNKNOWN;
 }
 
@@ -360,7 +398,7 @@ etcd_sample (gpointer connection, gint64 deadline, QuoLabSample *sample)
   /* A member that does not lead its applied term can never lead that term later. */
   if (status.term != self->known.term || status.leader != status.id)
     self->known = status;
-  sample->role = role_of (status, self->known);
+  sample->role = role_of (self, status);
   sample->epoch = status.term;
   sample->position = get_number (quo_json_get (range, "header"), "revision");
   store_values (self->plan, quo_json_get (range, "kvs"), sample->values);
@@ -376,6 +414,7 @@ etcd_has_elections (QuoLabCluster *cluster G_GNUC_UNUSED)
 const QuoLabAdapter quo_lab_etcd = {
   .id = "etcd",
   .start = etcd_start,
+  .finish = etcd_finish,
   .connect = etcd_connect,
   .disconnect = etcd_disconnect,
   .execute = etcd_execute,
