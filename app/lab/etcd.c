@@ -421,7 +421,7 @@ const QuoLabAdapter quo_lab_etcd = {
   .sample = etcd_sample,
   .promote = etcd_promote,
   .prepare_restart = etcd_prepare_restart,
-  /* A member serves no request after its start until it has committed an entry. */
   .has_elections = etcd_has_elections,
+  /* A member serves no request after its start until it has committed an entry. */
   .can_respond = quo_election_reaches_majority,
 };
