@@ -15,6 +15,7 @@ cc = meson.get_compiler ('c')
 add_project_arguments (
   cc.get_supported_arguments (
     '-ffp-contract=off',
+    '-fno-semantic-interposition',
     '-fno-strict-aliasing',
     '-Wno-unused-parameter',
     '-Wno-missing-field-initializers',
@@ -97,6 +98,7 @@ foreach name, path : {
   include_args += {name: ['-I' + root]}
 endforeach
 
+subdir ('build-aux/pch')
 subdir ('core')
 subdir ('ui')
 subdir ('data')

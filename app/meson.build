@@ -83,7 +83,7 @@ quorate_cli = executable (
   'shipped.c',
   app_resources,
   c_args: app_args,
-  dependencies: [advise_dep, explore_dep, diagram_dep, export_dep, gio_dep, input_dep, lab_dep],
+  dependencies: [advise_dep, diagram_dep, export_dep, gio_dep, input_dep, lab_dep, pch['glib']],
   install: true,
 )
 
@@ -95,7 +95,7 @@ if desktop_enabled
     'shipped.c',
     app_resources,
     c_args: app_args,
-    dependencies: window_dep,
+    dependencies: [window_dep, pch['gtk']],
     win_subsystem: 'windows',
     install: true,
   )

@@ -47,6 +47,7 @@ test_env.set ('QUORATE_LAB', meson.project_build_root () / 'app' / 'lab' / 'quor
 test_env.set ('QUORATE_TEST_PYTHON', find_program ('/usr/bin/python3', 'python3').full_path ())
 test_env.set ('QUORATE_LOCALE_DIR', meson.project_build_root () / 'po')
 
+subdir ('linking')
 subdir ('common')
 subdir ('core')
 subdir ('data')

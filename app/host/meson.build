@@ -30,7 +30,7 @@ quorate_host = executable (
   'quorate-host',
   host_sources,
   c_args: host_args,
-  dependencies: extern_dep,
+  dependencies: [extern_dep, pch['gnu']],
   install: true,
   install_dir: host_dir,
 )

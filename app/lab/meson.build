@@ -14,7 +14,7 @@ lab_runner_lib = static_library (
   'sockets.c',
   'supervisor.c',
   c_args: '-D_GNU_SOURCE',
-  dependencies: [gio_dep, lab_dep],
+  dependencies: [gio_dep, lab_dep, pch['gnu']],
 )
 
 lab_runner_dep = declare_dependency (
@@ -30,7 +30,7 @@ lab_program_sources = files (
   'main.c',
 )
 lab_program_args = app_args
-lab_program_deps = [lab_runner_dep]
+lab_program_deps = [lab_runner_dep, pch['gnu']]
 
 # Each adapter has the name of its feature option, its client library and its sources.
 lab_adapters = {

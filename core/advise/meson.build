@@ -30,7 +30,7 @@ advise_lib = static_library (
   'strategy.c',
   'tuning.c',
   c_args: include_args['advise'],
-  dependencies: [explore_dep],
+  dependencies: [explore_dep, pch['glib']],
   implicit_include_directories: false,
 )
 

@@ -57,7 +57,7 @@ check_lib = static_library (
   'quo-check',
   check_sources,
   c_args: include_args['check'],
-  dependencies: [history_dep],
+  dependencies: [history_dep, pch['glib']],
   implicit_include_directories: false,
 )
 

@@ -10,7 +10,7 @@ clock_lib = static_library (
   'quorate-clock',
   clock_sources,
   c_args: include_args['clock'],
-  dependencies: [base_dep],
+  dependencies: [base_dep, pch['glib']],
   implicit_include_directories: false,
 )
 

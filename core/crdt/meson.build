@@ -11,7 +11,7 @@ crdt_lib = static_library (
   'quorate-crdt',
   crdt_sources,
   c_args: include_args['crdt'],
-  dependencies: [base_dep, clock_dep],
+  dependencies: [base_dep, clock_dep, pch['glib']],
   implicit_include_directories: false,
 )
 

@@ -43,7 +43,7 @@ evidence_lib = static_library (
   'tlc.c',
   'variants.c',
   c_args: include_args['evidence'],
-  dependencies: [history_dep, protocol_dep, json_glib_dep],
+  dependencies: [history_dep, protocol_dep, json_glib_dep, pch['glib']],
   implicit_include_directories: false,
 )
 

@@ -31,7 +31,7 @@ explore_lib = static_library (
   'totals.c',
   'variant.c',
   c_args: include_args['explore'],
-  dependencies: [run_dep],
+  dependencies: [run_dep, pch['glib']],
   implicit_include_directories: false,
 )
 

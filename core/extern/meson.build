@@ -22,7 +22,7 @@ extern_lib = static_library (
     '-D_GNU_SOURCE',
     '-DQUO_HOST_PATH="@0@"'.format (host_dir / 'quorate-host'),
   ],
-  dependencies: [base_dep, gio_dep],
+  dependencies: [base_dep, gio_dep, pch['gnu']],
   implicit_include_directories: false,
 )
 

@@ -5,7 +5,7 @@ find_lib = static_library (
   'known.c',
   'match.c',
   c_args: include_args['find'],
-  dependencies: [history_dep, sim_dep],
+  dependencies: [history_dep, sim_dep, pch['glib']],
   implicit_include_directories: false,
 )
 

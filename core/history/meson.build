@@ -31,7 +31,7 @@ history_lib = static_library (
   'quo-history',
   history_sources,
   c_args: include_args['history'],
-  dependencies: [base_dep, json_dep],
+  dependencies: [base_dep, json_dep, pch['glib']],
   implicit_include_directories: false,
 )
 

@@ -5,7 +5,7 @@ input_lib = static_library (
   'loader.c',
   'outline.c',
   c_args: include_args['input'],
-  dependencies: [advise_dep],
+  dependencies: [advise_dep, pch['glib']],
   implicit_include_directories: false,
 )
 

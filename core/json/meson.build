@@ -13,7 +13,7 @@ json_lib = static_library (
   'quo-json',
   json_sources,
   c_args: include_args['json'],
-  dependencies: [base_dep],
+  dependencies: [base_dep, pch['glib']],
   implicit_include_directories: false,
 )
 

@@ -20,7 +20,7 @@ lab_lib = static_library (
   'session.c',
   'summary.c',
   c_args: [include_args['lab'], '-DQUO_LAB_PATH="@0@"'.format (host_dir / 'quorate-lab')],
-  dependencies: [run_dep],
+  dependencies: [run_dep, pch['glib']],
   implicit_include_directories: false,
 )
 

@@ -22,7 +22,7 @@ monitor_lib = static_library (
   'store-fates.c',
   'versions.c',
   c_args: include_args['monitor'],
-  dependencies: [history_dep, sim_dep],
+  dependencies: [history_dep, sim_dep, pch['glib']],
   implicit_include_directories: false,
 )
 

@@ -50,7 +50,7 @@ protocol_lib = static_library (
   'quo-protocol',
   protocol_sources,
   c_args: include_args['protocol'],
-  dependencies: [crdt_dep, sim_dep],
+  dependencies: [crdt_dep, sim_dep, pch['glib']],
   implicit_include_directories: false,
 )
 

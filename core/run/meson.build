@@ -28,7 +28,7 @@ run_lib = static_library (
   'why.c',
   'workload-coverage.c',
   c_args: [include_args['run'], '-DQUO_VERSION="@0@"'.format (meson.project_version ())],
-  dependencies: [evidence_dep, scenario_dep],
+  dependencies: [evidence_dep, scenario_dep, pch['glib']],
   implicit_include_directories: false,
 )
 

@@ -74,7 +74,7 @@ scenario_lib = static_library (
     include_args['scenario'],
     '-DQUO_VERSION="@0@"'.format (meson.project_version ()),
   ],
-  dependencies: [check_dep, monitor_dep, protocol_dep, json_dep, json_glib_dep],
+  dependencies: [check_dep, monitor_dep, protocol_dep, json_dep, json_glib_dep, pch['glib']],
   implicit_include_directories: false,
 )
 

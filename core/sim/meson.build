@@ -61,7 +61,7 @@ sim_lib = static_library (
   'quo-sim',
   sim_sources,
   c_args: include_args['sim'],
-  dependencies: [base_dep, clock_dep, extern_dep, json_dep, threads_dep],
+  dependencies: [base_dep, clock_dep, extern_dep, json_dep, threads_dep, pch['glib']],
   implicit_include_directories: false,
 )
 

@@ -112,7 +112,7 @@ diagram_lib = static_library (
   'states/timeline.c',
   'states/triggers.c',
   c_args: include_args['diagram'],
-  dependencies: [advise_dep, find_dep, run_dep, scene_dep, math_dep],
+  dependencies: [advise_dep, find_dep, run_dep, scene_dep, math_dep, pch['glib']],
   implicit_include_directories: false,
 )
 

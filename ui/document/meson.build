@@ -27,7 +27,7 @@ document_lib = static_library (
   'quorate-document',
   document_sources,
   c_args: include_args['document'],
-  dependencies: [find_dep, input_dep, lab_dep, gio_dep, gobject_dep],
+  dependencies: [find_dep, input_dep, lab_dep, gio_dep, gobject_dep, pch['glib']],
   implicit_include_directories: false,
 )
 

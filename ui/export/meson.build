@@ -14,7 +14,7 @@ export_lib = static_library (
   'png.c',
   player_resources,
   c_args: include_args['export'] + ['-I' + meson.current_build_dir ()],
-  dependencies: [base_dep, diagram_dep, cairo_pdf_dep],
+  dependencies: [base_dep, diagram_dep, cairo_pdf_dep, pch['glib']],
   implicit_include_directories: false,
 )
 

@@ -20,7 +20,7 @@ scene_lib = static_library (
   'theme.c',
   'words.c',
   c_args: include_args['scene'],
-  dependencies: [gio_dep, pangocairo_dep, math_dep],
+  dependencies: [gio_dep, pangocairo_dep, math_dep, pch['glib']],
   implicit_include_directories: false,
 )
 

@@ -31,7 +31,7 @@ widget_lib = static_library (
   'time-marks.c',
   'tone.c',
   c_args: include_args['widget'],
-  dependencies: [document_dep, diagram_dep, gtk_dep],
+  dependencies: [document_dep, diagram_dep, gtk_dep, pch['gtk']],
   implicit_include_directories: false,
 )
 

@@ -110,7 +110,7 @@ window_lib = static_library (
       get_option ('prefix') / get_option ('datadir') / 'quorate',
     ),
   ],
-  dependencies: [widget_dep, export_dep, gtk_dep],
+  dependencies: [widget_dep, export_dep, gtk_dep, pch['gtk']],
   implicit_include_directories: false,
 )
 

@@ -43,7 +43,7 @@ acknowledge (QuoNode *node,
 }
 
 static void
-truncate (QuoNode *node,
+drop_log (QuoNode *node,
           QuoRaft *self,
           gint64   index)
 {
@@ -86,7 +86,7 @@ take_entries (QuoNode          *node,
         {
           if (quo_raft_log_term (&self->log, index) == row->term)
             continue;
-          truncate (node, self, index);
+          drop_log (node, self, index);
         }
       g_assert (index == self->log.length + 1);
       quo_raft_log_append (node, &self->log, row);
@@ -97,7 +97,7 @@ take_entries (QuoNode          *node,
 
   if (quo_node_has_fault (node, FAULT_TRUNCATE_WITHOUT_CONFLICT)
       && index >= self->log.base && index < self->log.length)
-    truncate (node, self, index + 1);
+    drop_log (node, self, index + 1);
 
   return has_new;
 }

@@ -1,0 +1,46 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+# Hundreds of test programs would each link their own copy of the layers. Below tests/, a layer's
+# dependency instead names a shared library that contains it, and a precompiled header. The
+# programs that are installed stay linked statically.
+groups = [
+  [
+    'core',
+    'glib',
+    [
+      'base', 'json', 'history', 'check', 'clock', 'crdt', 'extern', 'sim', 'find', 'monitor',
+      'protocol', 'evidence', 'scenario', 'run', 'lab', 'explore', 'advise', 'input',
+    ],
+    [gio_dep, json_glib_dep, math_dep, threads_dep],
+  ],
+  ['drawing', 'glib', ['scene', 'diagram', 'export', 'document'], [cairo_pdf_dep, pangocairo_dep]],
+]
+if desktop_enabled
+  groups += [['window', 'gtk', ['widget', 'window'], [gtk_dep]]]
+endif
+
+shared_layers = []
+system_deps = []
+foreach group : groups
+  objects = []
+  foreach layer : group[2]
+    objects += get_variable (layer + '_lib').extract_all_objects (recursive: false)
+  endforeach
+  system_deps += group[3]
+  shared_layers += shared_library (
+    'quorate-' + group[0],
+    objects: objects,
+    link_with: shared_layers,
+    link_args: cc.get_supported_link_arguments ('-Wl,-Bsymbolic-functions'),
+    dependencies: system_deps,
+  )
+  foreach layer : group[2]
+    headers = get_variable (layer + '_dep').partial_dependency (compile_args: true, includes: true)
+    set_variable (
+      layer + '_dep',
+      declare_dependency (
+        link_with: shared_layers,
+        dependencies: [headers, pch[group[1]], system_deps],
+      ),
+    )
+  endforeach
+endforeach
