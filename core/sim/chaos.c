@@ -2,6 +2,7 @@
 
 /* Random faults: each kind a Poisson process with dice of its own. */
 
+#include "sim/outside.h"
 #include "sim/sim-private.h"
 
 enum
@@ -67,6 +68,15 @@ n_listed (const QuoChaos *chaos)
   return chaos->nodes != NULL ? chaos->nodes->len : 0;
 }
 
+/* In recording format 1, the list only says where a fault starts: a loss or a partition
+ * affects all nodes, and a cut needs two listed nodes. */
+static guint
+n_affected (const QuoSim   *self,
+            const QuoChaos *chaos)
+{
+  return quo_cluster_is_format_1 (&self->cluster) ? 0 : n_listed (chaos);
+}
+
 static guint
 pick (QuoSim *self,
       guint   index,
@@ -89,14 +99,15 @@ split (QuoSim *self,
        guint   index)
 {
   const QuoChaos *chaos = chaos_at (self, index);
-  guint n = n_listed (chaos) > 0 ? n_listed (chaos) : self->n_nodes;
+  guint n_own = n_affected (self, chaos);
+  guint n = n_own > 0 ? n_own : self->n_nodes;
   guint32 *groups = g_new0 (guint32, self->n_participants);
   guint64 bits = draw (self, index, DRAW_OTHER);
   guint n_away = 0;
 
   for (guint i = 0; i < n; i++)
     {
-      guint node = n_listed (chaos) > 0 ? g_array_index (chaos->nodes, guint, i) : i;
+      guint node = n_own > 0 ? g_array_index (chaos->nodes, guint, i) : i;
 
       groups[node] = quo_random_at (bits, node) & 1;
     }
@@ -155,7 +166,7 @@ cut_link (QuoSim *self,
           guint   index,
           guint   from)
 {
-  guint to = n_listed (chaos_at (self, index)) == 1
+  guint to = n_affected (self, chaos_at (self, index)) == 1
              ? (guint) quo_bounded (draw (self, index, DRAW_OTHER), self->n_nodes)
              : pick (self, index, DRAW_OTHER);
 
@@ -173,11 +184,11 @@ begin_loss (QuoSim *self,
             guint   index)
 {
   const QuoChaos *chaos = chaos_at (self, index);
+  guint n = n_affected (self, chaos);
 
-  for (guint i = 0; i < MAX (1, n_listed (chaos)); i++)
+  for (guint i = 0; i < MAX (1, n); i++)
     {
-      guint node = n_listed (chaos) > 0 ? g_array_index (chaos->nodes, guint, i)
-                                        : QUO_ALL_NODES;
+      guint node = n > 0 ? g_array_index (chaos->nodes, guint, i) : QUO_ALL_NODES;
 
       quo_network_set_loss (self, node, chaos->amount, QUO_NO_EVENT);
       plan_end (self, index, (QuoEffect) { QUO_ACTION_LOSS, node });
