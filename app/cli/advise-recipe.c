@@ -156,7 +156,8 @@ add_setting (JsonBuilder *builder, const QuoSetting *setting)
   quo_cli_json_text (builder, "remark", setting->remark);
   add_flags (builder, "covers", setting->covers, quo_covers_ids);
   add_guarantees (builder, &setting->gives);
-  quo_cli_json_text (builder, "default", setting->by_default);
+  quo_cli_json_text (builder, "default", setting->is_default ? "yes" : "no");
+  quo_cli_json_text (builder, "default-detail", setting->by_default);
   quo_cli_json_text (builder, "cost", setting->cost);
   quo_cli_json_text (builder, "caveat", setting->caveat);
   quo_cli_json_text (builder, "version", setting->version);
@@ -181,6 +182,16 @@ main_guarantee (const QuoAdvice *advice)
   return model_id ((QuoModel) g_bit_nth_lsf (models, -1));
 }
 
+static gboolean
+needs_no_setting (const QuoRecipe *recipe)
+{
+  for (guint i = 0; recipe->settings[i] != NULL; i++)
+    if (!recipe->settings[i]->is_default)
+      return FALSE;
+
+  return TRUE;
+}
+
 /* Adds the members of the advice to an open object. */
 void
 quo_advise_recipe_json (JsonBuilder *builder, const QuoAdvice *advice)
@@ -190,7 +201,7 @@ quo_advise_recipe_json (JsonBuilder *builder, const QuoAdvice *advice)
     const char *name;
     glong offset;
   } joined[] = {
-    { "default", G_STRUCT_OFFSET (QuoSetting, by_default) },
+    { "default-detail", G_STRUCT_OFFSET (QuoSetting, by_default) },
     { "cost", G_STRUCT_OFFSET (QuoSetting, cost) },
     { "caveat", G_STRUCT_OFFSET (QuoSetting, caveat) },
     { "version", G_STRUCT_OFFSET (QuoSetting, version) },
@@ -211,6 +222,7 @@ quo_advise_recipe_json (JsonBuilder *builder, const QuoAdvice *advice)
   quo_cli_json_text (builder, "remark", recipe->summary);
   quo_cli_json_text (builder, "guarantee", main_guarantee (advice));
   add_guarantees (builder, &recipe->gives);
+  quo_cli_json_text (builder, "default", needs_no_setting (recipe) ? "yes" : "no");
   for (guint i = 0; i < G_N_ELEMENTS (joined); i++)
     {
       g_autofree char *text = quo_recipe_join (recipe, joined[i].offset, FALSE);

@@ -96,6 +96,7 @@ static const QuoFileKey setting_keys[] = {
   { "allowed", QUO_JSON_STRING, FALSE },
   { "uses", QUO_JSON_OBJECT, FALSE },
   { "default", QUO_JSON_STRING, TRUE },
+  { "is-default", QUO_JSON_BOOL, FALSE },
   { "cost", QUO_JSON_STRING, TRUE },
   { "caveat", QUO_JSON_STRING, TRUE },
   { "title", QUO_JSON_STRING, TRUE },
@@ -225,6 +226,23 @@ read_texts (const QuoReading    *reading,
 }
 
 static gboolean
+read_default (const QuoReading *reading,
+              const QuoJson    *object,
+              QuoSetting       *setting)
+{
+  const QuoJson *flag = quo_json_get (object, "is-default");
+  gboolean is_yes = g_str_equal (setting->by_default, "yes");
+
+  if ((flag == NULL) != (is_yes || g_str_equal (setting->by_default, "no")))
+    return quo_reading_fail (reading, quo_json_get (object, "default"),
+                             _("expected either “yes” or “no”, or another text together with "
+                               "“is-default”"));
+  setting->is_default = flag != NULL ? quo_json_truth (flag) : is_yes;
+
+  return TRUE;
+}
+
+static gboolean
 read_setting (const QuoReading *reading,
               const QuoJson    *values,
               const QuoJson    *object,
@@ -267,6 +285,7 @@ read_setting (const QuoReading *reading,
 
   return read_texts (reading, quo_json_get (object, "sources"), &setting->sources)
          && read_texts (reading, quo_json_get (object, "experiments"), &setting->experiments)
+         && read_default (reading, object, setting)
          && read_guarantees (reading, object, setting);
 }
 

@@ -95,7 +95,8 @@ typedef struct
   const char         *version;  /* of the text that was read */
   QuoCovers           covers;
   QuoGuarantees       gives;
-  const char         *by_default; /* whether it is the default */
+  const char         *by_default; /* whether it is the default, with any conditions */
+  gboolean            is_default; /* everything that it sets is the default */
   const char         *cost;
   const char         *caveat;
   const char         *title;   /* of the source */

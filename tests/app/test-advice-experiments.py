@@ -35,10 +35,11 @@ CODE = {
     'mongodb': {
         ('w', '1'): 'w: 1',
         ('w', 'majority'): 'w: "majority"|w=majority',
-        ('readConcern', 'majority'): 'readConcernLevel=majority',
+        ('readConcern', 'majority'): r'readConcernLevel=majority|readConcern\("majority"\)',
         ('readConcern', 'linearizable'): r'readConcern\("linearizable"\)',
         ('causalConsistency', 'false'): r'\A(?!.*causalConsistency)',
-        ('causalConsistency', 'true'): 'causalConsistency: true',
+        ('causalConsistency', 'true'): (r'causalConsistency: true }\).*writeConcern: { w: "majority" }'
+                                        r'.*readConcern\("majority"\)'),
     },
 }
 

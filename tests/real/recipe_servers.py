@@ -258,6 +258,7 @@ class Etcd(Cluster):
         self.has_example_revisions = True
 
     def execute(self, code, language, name):
+        self.has_example_revisions &= name not in ('put', 'lock', 'whole')
         if name in self.FIRST_LINES:
             process = self.spawn('sh', '-c', f'exec {code}')
             if not process.stdout.readline().startswith(self.FIRST_LINES[name]):
@@ -318,6 +319,7 @@ class Redis(Cluster):
         if not replies or re.search(r'\(error\)|Invalid argument|^Error|Could not connect',
                                     replies, re.MULTILINE):
             raise Rejected(replies)
+        return replies
 
     def reset(self):
         self.send('primary', 'CONFIG SET min-replicas-to-write 0\nFLUSHALL\nMSET k 1 a 5 b 5')
@@ -338,8 +340,10 @@ class Redis(Cluster):
             tls-cert-file bus.crt
             tls-ca-cert-file bus.crt
         """)
-        self.send('cluster', code)
-        self.stop(process)
+        try:
+            return self.send('cluster', code)
+        finally:
+            self.stop(process)
 
     def execute(self, code, language, name):
         if language == 'redis.conf':
@@ -363,11 +367,13 @@ class MongoDB(Cluster):
 
     programs = ('mongod', 'mongosh')
     EXAMPLE_HOSTS = 'mongodb://h1,h2,h3/?'
+    OPERATIONS = 'db.c.updateOne({ _id: 5 }, { $set: { v: 2 } })\ndb.c.find({ _id: 5 })'
     OFFLINE = {'enableTelemetry': False, 'telemetryEndpoint': '', 'updateURL': '',
                'snippetIndexSourceURLs': ''}
 
     def start(self):
         self.version = re.search(r'v([\d.]+)', self.call('mongod', '--version'))[1]
+        self.server_logs = []
         self.hosts = [f'{HOST}:{self.launch(f"n{i}")}' for i in range(3)]
         self.call('mkdir', '-p', '.mongodb/mongosh')
         self.write('.mongodb/mongosh/config', json.dumps(self.OFFLINE))
@@ -389,11 +395,12 @@ class MongoDB(Cluster):
         self.call('mkdir', node)
         log = self.logs[self.serve(
             'mongod', '--replSet=rs0', f'--bind_ip={HOST}', f'--port={port}', f'--dbpath={node}',
-            '--nounixsocket', '--wiredTigerCacheSizeGB=0.25', '--oplogSize=16',
+            '--nounixsocket', '--wiredTigerCacheSizeGB=0.25', '--oplogSize=16', '--slowms=-1',
             f'--keyFile={self.write(f"{node}.key", self.secret)}',
             '--setParameter=enableLocalhostAuthBypass=false',
             '--setParameter=diagnosticDataCollectionEnabled=false')]
         self.wait_until(lambda: 'Waiting for connections' in log.read_text(), node)
+        self.server_logs.append(log)
         return port
 
     def connect(self, hosts, options):
@@ -421,10 +428,7 @@ class MongoDB(Cluster):
         if language == 'uri':
             assert code.startswith(self.EXAMPLE_HOSTS), code
             self.connect(self.hosts, code.removeprefix(self.EXAMPLE_HOSTS))
-            code = 'db.c.updateOne({ _id: 5 }, { $set: { v: 2 } })\ndb.c.find({ _id: 5 })'
+            code = self.OPERATIONS
         if name == 'snapshot-read':
             self.wait_until(lambda: time.time() > self.created + 12, 'data that is 10 s old')
         self.send(code)
-
-
-CLUSTERS = {'postgresql': PostgreSQL, 'etcd': Etcd, 'redis': Redis, 'mongodb': MongoDB}

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: LGPL-2.1-or-later
-"""Executes the code that "quorate-cli advise" prints on real servers.
+"""Executes the code that "quorate-cli advise" prints on real servers, and checks its effect.
 
 Usage: test-recipes.py [DATABASE...] (default: postgresql etcd redis)
 """
@@ -13,7 +13,8 @@ import sys
 from pathlib import Path
 
 import tap
-from recipe_servers import CLUSTERS, Rejected, find_program
+from recipe_effects import CLUSTERS, EFFECTS
+from recipe_servers import Rejected, find_program
 
 DATA = Path(os.environ['QUORATE_DATA_DIR'])
 TABLE = {database['id']: database for database
@@ -49,6 +50,44 @@ MISTAKES = {
         ('max-staleness', '=90', '=10', 'maxStalenessSeconds'),
     ],
 }
+
+# A setting, a part of its code, and a replacement that the server accepts but that has another
+# effect.
+SILENT_MISTAKES = {
+    'postgresql': [
+        ('serializable', 'BEGIN ISOLATION LEVEL SERIALIZABLE;',
+         "BEGIN;\nSET default_transaction_isolation = 'serializable';"),
+        ('local-commit', 'COMMIT;', 'RESET synchronous_commit;\nCOMMIT;'),
+        ('write-and-lsn', 'COMMIT;\nSELECT pg_current_wal_lsn();',
+         'SELECT pg_current_wal_lsn();\nCOMMIT;'),
+        ('commit-on', 'synchronous_standby_names', '# synchronous_standby_names'),
+        ('remote-apply', 'FIRST 2', 'FIRST 1'),
+    ],
+    'etcd': [
+        ('linearizable-read', '=l', '=s'),
+        ('transaction', 'mod("account/b") = "6"\n', ''),
+    ],
+    'redis': [
+        ('wait', '\nWAIT 1 1000', ''),
+        ('transaction', 'WATCH a b', 'WATCH a'),
+        ('limit-loss', '\nCONFIG REWRITE', ''),
+        ('appendfsync', 'appendonly yes\n', ''),
+    ],
+    'mongodb': [
+        ('causal-session', '.readConcern("majority")', ''),
+        ('causal-session', ', { writeConcern: { w: "majority" } }', ''),
+        ('causal-session', 'true', 'false'),
+        ('snapshot-transaction', 'session.getDatabase("app")', 'db'),
+        ('majority-concerns', 'readConcernLevel=majority&', ''),
+    ],
+}
+
+# Quorate 0.2.0 printed this code. mongosh applies a session's concerns only to transactions.
+CONCERNS_ON_THE_SESSION = '''const session = db.getMongo().startSession({ causalConsistency: true,
+  readConcern: { level: "majority" }, writeConcern: { w: "majority" } });
+const c = session.getDatabase("app").getCollection("c");
+c.updateOne({ _id: 5 }, { $set: { v: 2 } });
+c.find({ _id: 5 });'''
 
 running = {}
 exercised = set()
@@ -147,6 +186,44 @@ def recipe_is_accepted(database, name):
     check_mark(database, recipe, rejection(database, steps) or rejection(database, [whole]), text)
 
 
+def wrong_effects(cluster, database, setting, **further):
+    """Returns each fact that differs from the expected one, with the value that was observed."""
+    facts = cluster.observe(setting['setting'], setting['language'], setting['id'])
+    expected = {**EFFECTS[database][setting['id']], **further}
+    return {key: facts.get(key) for key in expected if facts.get(key) != expected[key]}
+
+
+def setting_takes_effect(database, name):
+    setting, _ = printed_setting(database, name)
+    tap.same(wrong_effects(cluster_of(database), database, setting), {})
+
+
+def recipe_takes_effect(database, name):
+    """Each step has its effect after the earlier steps."""
+    recipe, _ = printed_recipe(database, name)
+    cluster = cluster_of(database)
+    for step in {recipe[step]['id']: recipe[step] for step in STEPS if step in recipe}.values():
+        further = {}
+        if database == 'postgresql' and step['id'] == recipe['write']['id']:
+            further['waits-for-standby'] = recipe['durability'] == 'survives-failover'
+        tap.same(wrong_effects(cluster, database, step, **further), {})
+
+
+def silent_mistakes_are_detected(database):
+    for name, right, wrong in SILENT_MISTAKES[database]:
+        setting, _ = printed_setting(database, name)
+        assert right in setting['setting'], f'{name} does not contain {right}'
+        broken = {**setting, 'setting': setting['setting'].replace(right, wrong)}
+        tap.same(rejection(database, [broken]), None)
+        assert wrong_effects(cluster_of(database), database, broken), broken['setting']
+
+
+def concerns_on_the_session_are_detected(database):
+    setting = {**printed_setting(database, 'causal-session')[0], 'setting': CONCERNS_ON_THE_SESSION}
+    tap.same(wrong_effects(cluster_of(database), database, setting),
+             {'operations': ['update primary w=1', 'find primary local afterClusterTime']})
+
+
 def broken_code_is_rejected(database):
     for name, right, wrong, expected in MISTAKES[database]:
         setting, _ = printed_setting(database, name)
@@ -168,7 +245,12 @@ def verified_settings_were_exercised(database):
 def claims_of(database):
     return [*((recipe_is_accepted, database, row['id']) for row in TABLE[database]['recipes']),
             *((setting_is_accepted, database, row['id']) for row in TABLE[database]['settings']),
+            *((recipe_takes_effect, database, row['id']) for row in TABLE[database]['recipes']),
+            *((setting_takes_effect, database, row['id']) for row in TABLE[database]['settings']
+              if 'verified' in row),
             (broken_code_is_rejected, database),
+            (silent_mistakes_are_detected, database),
+            *([(concerns_on_the_session_are_detected, database)] if database == 'mongodb' else []),
             (verified_settings_were_exercised, database)]
 
 

@@ -110,6 +110,7 @@ wrong_values_are_refused_with_their_place (void)
     { "\"isolation\": \"serializable\"", "\"isolaton\": \"serializable\"", "“isolation”" },
     { "\"read\": \"standby-read\"", "\"read\": \"standby-reed\"", "did you mean “standby-read”?" },
     { "\"read\": \"write-then-get\"", "\"read\": \"set\"", "does not cover" },
+    { "\"default\": \"no\"", "\"default\": \"sometimes\"", "“is-default”" },
   };
   g_autofree char *path = data_path ("advise/databases.json");
   g_autofree char *text = NULL;
