@@ -128,6 +128,19 @@ quo_scenario_recording_format (QuoScenario *self)
 }
 
 /**
+ * quo_scenario_replays_format_1:
+ * @self: a scenario
+ *
+ * Returns: whether its runs replay a recording in format 1 instead of starting a program
+ */
+gboolean
+quo_scenario_replays_format_1 (QuoScenario *self)
+{
+  return quo_scenario_has_programs (self) && self->command == NULL
+         && saved (self, "recording") != NULL && quo_scenario_recording_format (self) == 1;
+}
+
+/**
  * quo_scenario_open_programs:
  * @self: a scenario whose nodes are programs
  *

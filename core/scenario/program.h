@@ -22,5 +22,6 @@ const char * const *quo_scenario_command       (QuoScenario        *self);
 char               *quo_scenario_program_name  (QuoScenario        *self);
 QuoExtern          *quo_scenario_open_programs (QuoScenario        *self);
 guint               quo_scenario_recording_format (QuoScenario     *self);
+gboolean            quo_scenario_replays_format_1 (QuoScenario     *self);
 
 G_END_DECLS

@@ -4,6 +4,7 @@
 
 #include "scenario/reader/reader-private.h"
 
+#include "scenario/program.h"
 #include "sim/conditions.h"
 #include "sim/initial-disk.h"
 
@@ -409,6 +410,10 @@ static void
 check_rows (QuoReader    *reader,
             const GArray *sources)
 {
+  /* The recorded program met the values exactly as they are written. */
+  if (quo_scenario_replays_format_1 (reader->scenario))
+    return;
+
   g_autofree const char **reasons = quo_initial_scan (reader->config, reader->config->initial,
                                                       NULL, NULL);
 

@@ -8,6 +8,7 @@
 #include "sim/parts.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 /* The writes of operation 7 are 700, 701, ... */
 #define VALUES_AN_OPERATION 100
@@ -122,6 +123,31 @@ add_generated_parts (Asking  *self,
     }
 }
 
+/* In recording format 1, quotation marks are ordinary characters of a key or a value. */
+static GPtrArray *
+parse_parts (QuoCluster *cluster,
+             const char *text)
+{
+  if (!quo_cluster_is_format_1 (cluster) || strchr (text, '"') == NULL)
+    return quo_parts_parse_lists (text);
+
+  g_auto (GStrv) items = g_strsplit (text, ",", -1);
+  g_autoptr (GString) quoted = g_string_new (NULL);
+
+  for (guint i = 0; items[i] != NULL; i++)
+    {
+      g_auto (GStrv) words = g_strsplit (g_strstrip (items[i]), " ", -1);
+
+      for (guint k = 0; words[k] != NULL; k++)
+        {
+          g_string_append (quoted, k > 0 ? " " : i > 0 ? ", " : "");
+          quo_parts_append_word (quoted, words[k]);
+        }
+    }
+
+  return quo_parts_parse_lists (quoted->str);
+}
+
 /* A single read or write is a transaction of one part. */
 static void
 ask_transaction (Asking *self)
@@ -132,7 +158,7 @@ ask_transaction (Asking *self)
     .key = (char *) quo_cluster_text (self->cluster, op->key),
     .value = (char *) quo_cluster_text (self->cluster, op->value),
   };
-  g_autoptr (GPtrArray) parts = quo_parts_parse_lists (single.value);
+  g_autoptr (GPtrArray) parts = parse_parts (self->cluster, single.value);
   g_autoptr (GString) text = g_string_new (NULL);
   QuoJson *txn = quo_json_new_array ();
   gint64 number = self->number * VALUES_AN_OPERATION;
