@@ -57,6 +57,7 @@ quorate_cli = executable (
   'cli/outcomes.c',
   'cli/output.c',
   'cli/overrides.c',
+  'cli/part-0.2.0.c',
   'cli/part.c',
   'cli/picture.c',
   'cli/program.c',

@@ -16,6 +16,7 @@ static struct
   char *within_text;
   char *versions_text;
   QuoOverrides bounds;
+  QuoScenario *original;
 } given;
 
 const GOptionEntry quo_cli_scenario_options[] = {
@@ -130,6 +131,13 @@ with_setting (QuoScenario *scenario, const char *setting, GError **error)
   return quo_scenario_with_value (scenario, path, equals + 1, error);
 }
 
+/* Returns the scenario that was overridden last, as its file has it. */
+QuoScenario *
+quo_cli_original (void)
+{
+  return given.original;
+}
+
 /* Returns @scenario with --set, --seed and --program applied. A command that declares --set
  * itself passes its values as @settings. */
 QuoScenario *
@@ -137,6 +145,8 @@ quo_cli_override (QuoScenario *scenario, char **settings, GError **error)
 {
   g_autoptr (QuoScenario) result = quo_scenario_ref (scenario);
 
+  g_clear_pointer (&given.original, quo_scenario_unref);
+  given.original = quo_scenario_ref (scenario);
   for (char **each = settings != NULL ? settings : given.settings; each != NULL && *each != NULL;
        each++)
     {

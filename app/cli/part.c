@@ -6,6 +6,8 @@
 #include "base/digest.h"
 #include "json/members.h"
 #include "json/scan.h"
+#include "overrides.h"
+#include "part-0.2.0.h"
 #include "scenario/program.h"
 #include "warnings.h"
 
@@ -48,11 +50,16 @@ quo_part_parse (const char *text,
   return FALSE;
 }
 
+/* Version 0.1.0 hashed the whole scenario, and its --set left "saved-with" as the file had it. */
 static char *
 unversioned_digest (QuoScenario *scenario,
                     const char  *options)
 {
-  g_autofree char *json = quo_scenario_to_tidy_json (scenario);
+  g_autofree char *record = quo_scenario_value_json (quo_cli_original (), "saved-with");
+  g_autoptr (QuoScenario) restored =
+    record != NULL ? quo_scenario_with_value_json (scenario, "saved-with", record, NULL)
+                   : quo_scenario_without_value (scenario, "saved-with", NULL);
+  g_autofree char *json = quo_scenario_to_tidy_json (restored != NULL ? restored : scenario);
   QuoDigest digest;
 
   quo_digest_init (&digest);
@@ -72,17 +79,28 @@ digest_member (QuoDigest     *digest,
   quo_digest_add_u64 (digest, value != NULL ? quo_json_hash (value) : 0);
 }
 
-/* Covers what determines the runs and their verdicts, and no prose. */
+/* Covers what determines the runs and their verdicts, and no prose. Parts store this digest, so
+ * a key that a later release adds to scenarios counts only where it is used. */
 static char *
 work_digest (QuoScenario *scenario,
              const char  *options)
 {
+  static const char * const first_keys[] = {
+    "seed", "until", "limits", "protocol", "options", "fault", "nodes", "network", "disk",
+    "capacity", "services", "clients", "initial", "script", "chaos", "ending", NULL
+  };
   const QuoJson *root = quo_scenario_json (scenario);
   QuoDigest digest;
 
   quo_digest_init (&digest);
+  for (guint i = 0; first_keys[i] != NULL; i++)
+    digest_member (&digest, root, first_keys[i]);
   for (const QuoKey *key = quo_form_other_run.keys; key->name != NULL; key++)
-    digest_member (&digest, root, key->name);
+    if (!g_strv_contains (first_keys, key->name) && quo_json_get (root, key->name) != NULL)
+      {
+        quo_digest_add_string (&digest, key->name);
+        digest_member (&digest, root, key->name);
+      }
   digest_member (&digest, root, "monitor");
   digest_member (&digest, root, "expect");
   digest_member (&digest, quo_json_get (root, "task"), "solved");
@@ -118,9 +136,36 @@ digest_word (QuoDigest   *digest,
   return TRUE;
 }
 
-/* Fails if a file of the scenario's program cannot be read. */
+/* Returns NULL unless @file is a bundled scenario. */
+static char *
+request_digest (const char  *file,
+                char       **settings,
+                const char  *options)
+{
+  g_autofree char *path = quo_shipped_find (file);
+  g_autofree char *name = g_path_get_basename (path);
+  g_autofree char *folder_path = quo_shipped_path ("scenarios");
+  g_autoptr (GFile) found = g_file_new_for_path (path);
+  g_autoptr (GFile) folder = g_file_new_for_path (folder_path);
+  QuoDigest digest;
+
+  if (g_str_equal (file, "-") || !g_file_has_prefix (found, folder))
+    return NULL;
+  quo_digest_init (&digest);
+  quo_digest_add_string (&digest, name);
+  for (guint i = 0; settings != NULL && settings[i] != NULL; i++)
+    quo_digest_add_string (&digest, settings[i]);
+  quo_digest_add_string (&digest, options);
+
+  return quo_digest_finish_hex (&digest);
+}
+
+/* @scenario was loaded from @file with @settings, which may be NULL. Fails if a file of the
+ * scenario's program cannot be read. */
 gboolean
 quo_part_key_init (QuoPartKey   *self,
+                   const char   *file,
+                   char        **settings,
                    QuoScenario  *scenario,
                    const char   *options,
                    GError      **error)
@@ -135,6 +180,7 @@ quo_part_key_init (QuoPartKey   *self,
   self->program = command != NULL ? quo_digest_finish_hex (&digest) : NULL;
   self->work = work_digest (scenario, options);
   self->unversioned = unversioned_digest (scenario, options);
+  self->request = request_digest (file, settings, options);
 
   return TRUE;
 }
@@ -145,6 +191,7 @@ quo_part_key_clear (QuoPartKey *self)
   g_free (self->work);
   g_free (self->unversioned);
   g_free (self->program);
+  g_free (self->request);
 }
 
 /* Prints the part, and takes @content. */
@@ -165,6 +212,8 @@ quo_part_write (QuoJobPart        part,
   json_object_set_string_member (object, "of", key->work);
   if (key->program != NULL)
     json_object_set_string_member (object, "program", key->program);
+  if (key->request != NULL)
+    json_object_set_string_member (object, "request", key->request);
   json_object_set_boolean_member (object, "partial", is_partial);
   json_object_set_member (object, "content", content);
   json_node_take_object (root, object);
@@ -210,6 +259,13 @@ fail (GError     **error,
   return FALSE;
 }
 
+/* Whether it is unknown which version or which scenario produced @file. */
+gboolean
+quo_part_is_unverified (const QuoPartFile *file)
+{
+  return !file->is_versioned || !file->matches_key;
+}
+
 /* Sets @error and returns FALSE. */
 gboolean
 quo_part_malformed (const QuoPartFile  *file,
@@ -227,6 +283,33 @@ quo_part_mismatch (const QuoPartFile  *file,
                         "different options"), file->name);
 }
 
+/* Returns NULL for an unversioned part. */
+static const char *
+version_of (const QuoPartFile *file)
+{
+  return file->is_versioned ? quo_json_get_text (file->root, "version") : NULL;
+}
+
+/* Whether a change to the bundled scenario can explain that @file is for other work than @key.
+ * Users cannot keep such a scenario unchanged, as they can their own. */
+static gboolean
+may_have_changed (const QuoPartFile *file,
+                  const QuoPartKey  *key)
+{
+  g_autofree char *work = NULL;
+
+  if (key->request == NULL || g_strcmp0 (version_of (file), QUORATE_VERSION) == 0)
+    return FALSE;
+  /* Its digest covers the narration and other texts. */
+  if (!file->is_versioned)
+    return TRUE;
+  if (!g_str_equal (version_of (file), "0.2.0"))
+    return g_strcmp0 (quo_json_get_text (file->root, "request"), key->request) == 0;
+  work = work_digest (quo_cli_original (), QUO_PART_0_2_0_OPTIONS);
+
+  return !quo_part_was_bundled_with_0_2_0 (work);
+}
+
 /* The format is checked first, since a newer one may have other members. */
 static gboolean
 check_version (const QuoPartFile  *file,
@@ -241,9 +324,6 @@ check_version (const QuoPartFile  *file,
                  file->name, format);
   if (format == 0 || version == NULL)
     return quo_part_malformed (file, error);
-  if (strcmp (version, QUORATE_VERSION) != 0)
-    return fail (error, _("%s: this part was produced by Quorate %s and cannot be joined by "
-                          "version %s"), file->name, version, QUORATE_VERSION);
 
   return TRUE;
 }
@@ -268,7 +348,7 @@ read_header (QuoPartFile       *file,
       || file->place.part == 0)
     return quo_part_malformed (file, error);
   file->matches_key = g_str_equal (work, file->is_versioned ? key->work : key->unversioned);
-  if (file->is_versioned && !file->matches_key)
+  if (file->is_versioned && !file->matches_key && !may_have_changed (file, key))
     return quo_part_mismatch (file, error);
   if (file->is_versioned && g_strcmp0 (quo_json_get_text (root, "program"), key->program) != 0)
     return fail (error, _("%s: this part was produced with a different program or different "
@@ -319,6 +399,10 @@ check_fit (const QuoPartFile  *file,
   if (file->is_versioned != first->is_versioned)
     return fail (error, _("%s and %s were produced by different versions of Quorate"),
                  first->name, file->name);
+  if (g_strcmp0 (version_of (file), version_of (first)) != 0)
+    return fail (error, _("%s was produced by Quorate %s and %s by Quorate %s, but all parts must "
+                          "come from one version"),
+                 first->name, version_of (first), file->name, version_of (file));
   if (!g_str_equal (quo_json_get_text (file->root, "of"), quo_json_get_text (first->root, "of")))
     return quo_part_mismatch (file->matches_key ? first : file, error);
   if (file->place.n_parts != parts->len)
@@ -358,20 +442,32 @@ check_complete (GPtrArray  *parts,
                   list->str, parts->len);
 }
 
-static gboolean
-is_bundled (const char *scenario)
+static void
+warn_of_origin (const QuoPartFile *first,
+                const char        *scenario)
 {
-  g_autofree char *path = quo_shipped_find (scenario);
-  g_autofree char *folder_path = quo_shipped_path ("scenarios");
-  g_autoptr (GFile) file = g_file_new_for_path (path);
-  g_autoptr (GFile) folder = g_file_new_for_path (folder_path);
+  if (!first->is_versioned)
+    quo_cli_file_warning ("unversioned-parts", NULL,
+                          _("these part files do not record the Quorate version or the program "
+                            "that produced them. They also do not record undecided runs, and they "
+                            "may count unmet seed-specific expectations as failures"));
+  else if (!g_str_equal (version_of (first), QUORATE_VERSION))
+    {
+      g_autofree char *message =
+        g_strdup_printf (_("these part files contain the results of Quorate %s, which may differ "
+                           "from those of this version"), version_of (first));
 
-  return !g_str_equal (scenario, "-") && g_file_has_prefix (file, folder);
+      quo_cli_file_warning ("parts-of-other-version", NULL, message);
+    }
+  if (!first->matches_key)
+    quo_cli_file_warning ("unverified-scenario", scenario,
+                          _("bundled scenarios change between versions, so Quorate cannot verify "
+                            "that these part files were produced with the same scenario, options "
+                            "and expectations"));
 }
 
 /* @files are the scenario and its parts. Returns a QuoPartFile for each part, in their order.
- * Fails if a part is missing, repeated or has another @key. The key of an unversioned part
- * covers texts that change between releases, so a bundled scenario cannot be held to it. */
+ * Fails if a part is missing, repeated, from another release than the rest, or for other work. */
 GPtrArray *
 quo_part_read (char             **files,
                const QuoPartKey  *key,
@@ -394,23 +490,14 @@ quo_part_read (char             **files,
       index = file->place.part - 1;
       parts->pdata[index] = g_steal_pointer (&file);
     }
-  if (!first->matches_key && !is_bundled (files[0]))
+  if (!first->matches_key && !may_have_changed (first, key))
     {
       quo_part_mismatch (first, error);
       return NULL;
     }
   if (!check_complete (parts, error))
     return NULL;
-  if (!first->is_versioned)
-    quo_cli_file_warning ("unversioned-parts", NULL,
-                          _("these part files do not record the Quorate version or the program "
-                            "that produced them. They also do not record undecided runs, and they "
-                            "may count unmet seed-specific expectations as failures"));
-  if (!first->matches_key)
-    quo_cli_file_warning ("unverified-scenario", files[0],
-                          _("bundled scenarios change between versions, so Quorate cannot verify "
-                            "that these part files were produced with the same scenario, options "
-                            "and expectations"));
+  warn_of_origin (first, files[0]);
 
   return g_steal_pointer (&parts);
 }

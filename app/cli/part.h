@@ -22,6 +22,7 @@ typedef struct
   char *work;        /* digest of the options, and of what the scenario runs and tests */
   char *unversioned; /* digest of the options and the whole scenario */
   char *program;     /* digest of the program, or NULL */
+  char *request;     /* digest of the options and a bundled scenario's name, or NULL */
 } QuoPartKey;
 
 typedef struct
@@ -29,7 +30,7 @@ typedef struct
   const char    *name;
   QuoJobPart     place;
   gboolean       is_versioned;
-  gboolean       matches_key; /* FALSE only for an unversioned part of a bundled scenario */
+  gboolean       matches_key; /* FALSE only if a bundled scenario may have changed since */
   gboolean       is_partial;
   QuoJson       *root;
   const QuoJson *content;
@@ -39,6 +40,8 @@ gboolean     quo_part_parse     (const char         *text,
                                  gboolean            is_joining,
                                  QuoJobPart         *ret_part);
 gboolean     quo_part_key_init  (QuoPartKey         *self,
+                                 const char         *file,
+                                 char              **settings,
                                  QuoScenario        *scenario,
                                  const char         *options,
                                  GError            **error);
@@ -55,6 +58,7 @@ gboolean     quo_part_holds     (const QuoJson      *value,
 gboolean     quo_part_count     (const QuoJson      *value,
                                  guint               max,
                                  guint              *ret_count);
+gboolean     quo_part_is_unverified (const QuoPartFile *file);
 gboolean     quo_part_malformed (const QuoPartFile  *file,
                                  GError            **error);
 gboolean     quo_part_mismatch  (const QuoPartFile  *file,

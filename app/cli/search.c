@@ -77,6 +77,8 @@ parse_time (const char *text,
 
 static gboolean
 make_key (const QuoSearchPlan  *plan,
+          const char           *file,
+          char                **settings,
           QuoPartKey           *ret_key,
           GError              **error)
 {
@@ -84,40 +86,36 @@ make_key (const QuoSearchPlan  *plan,
     "%s %u %" G_GUINT64_FORMAT " %u", plan->only != NULL ? plan->only : "",
     plan->failures, plan->seed, plan->n_runs);
 
-  return quo_part_key_init (ret_key, plan->scenario, options, error);
+  return quo_part_key_init (ret_key, file, settings, plan->scenario, options, error);
 }
 
 static QuoExit
 join_parts (const QuoSearchPlan  *plan,
+            const QuoPartKey     *key,
             QuoSearchReport      *report,
             char                **files)
 {
   g_auto (QuoSearchResult) found = { 0 };
-  g_auto (QuoPartKey) key = { 0 };
-  g_autoptr (GPtrArray) parts = NULL;
   g_autoptr (GError) error = NULL;
+  g_autoptr (GPtrArray) parts = quo_part_read (files, key, &error);
 
-  if (make_key (plan, &key, &error))
-    parts = quo_part_read (files, &key, &error);
   if (parts == NULL || !quo_search_join (parts, plan, &found, &error))
     return quo_cli_fail (error);
   report->is_partial = found.scenario == NULL && found.n_runs < plan->n_runs;
-  report->is_unverified = !((const QuoPartFile *) parts->pdata[0])->is_versioned;
+  report->is_unverified = quo_part_is_unverified (parts->pdata[0]);
 
   return quo_search_print (report, &found);
 }
 
 static QuoExit
 search (const QuoSearchPlan *plan,
+        const QuoPartKey    *key,
         Watch               *watch,
         QuoSearchReport     *report)
 {
   g_auto (QuoSearchResult) found = { 0 };
-  g_auto (QuoPartKey) key = { 0 };
   g_autoptr (GError) error = NULL;
 
-  if (plan->n_parts > 0 && !make_key (plan, &key, &error))
-    return quo_cli_fail (error);
   report->is_partial = !quo_search (plan, watch->is_cancelled, show_progress, watch, &found,
                                     &error);
   quo_cli_progress_end ();
@@ -137,7 +135,7 @@ search (const QuoSearchPlan *plan,
     g_printerr (_("quorate-cli: warning: part %u has no runs, because runs are assigned in "
                   "blocks of %u; raise --runs or use fewer parts\n"),
                 plan->part, (guint) QUO_SEARCH_PIECE);
-  quo_part_write ((QuoJobPart) { plan->part, plan->n_parts }, &key, report->is_partial,
+  quo_part_write ((QuoJobPart) { plan->part, plan->n_parts }, key, report->is_partial,
                   quo_search_part_content (&found));
 
   return QUO_EXIT_OK;
@@ -234,6 +232,7 @@ search_files (const Options  *o,
 {
   static const char * const formats[] = { "text", "json", NULL };
   g_autoptr (QuoScenario) scenario = NULL;
+  g_auto (QuoPartKey) key = { 0 };
   g_autoptr (GError) error = NULL;
   QuoSearchPlan plan = {
     .only = o->only, .seed = (guint64) o->seed, .n_runs = (guint) o->n_runs,
@@ -259,13 +258,15 @@ search_files (const Options  *o,
   plan.part = part.part;
   plan.n_parts = part.n_parts;
   report.is_json = g_str_equal (formats[format], "json");
+  if ((o->is_joining || plan.n_parts > 0) && !make_key (&plan, files[0], o->settings, &key, &error))
+    return quo_cli_fail (error);
   if (o->is_joining)
-    return join_parts (&plan, &report, files);
+    return join_parts (&plan, &key, &report, files);
 
   watch.is_cancelled = quo_cli_catch_interrupts ();
 
   return o->is_every_order ? try_orders (&plan, (guint) o->n_steps, &watch, &report)
-                           : search (&plan, &watch, &report);
+                           : search (&plan, &key, &watch, &report);
 }
 
 QuoExit

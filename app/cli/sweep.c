@@ -294,7 +294,7 @@ make_key (QuoScenario          *base,
       g_string_append_printf (options, "\n%s=%s", quo_grid_path (self->grid, i),
                               quo_grid_value (self->grid, row, i));
 
-  return quo_part_key_init (ret_key, base, options->str, error);
+  return quo_part_key_init (ret_key, self->file, NULL, base, options->str, error);
 }
 
 /* Does one part and prints its runs; what they say is judged when all are joined. */
@@ -335,7 +335,7 @@ join_parts (QuoSweep              *self,
     parts = quo_part_read (files, &key, error);
   if (parts == NULL)
     return FALSE;
-  self->is_unverified = !((const QuoPartFile *) parts->pdata[0])->is_versioned;
+  self->is_unverified = quo_part_is_unverified (parts->pdata[0]);
   self->has_unknown_goals = !((const QuoPartFile *) parts->pdata[0])->matches_key;
 
   return quo_sweep_tell_parts (parts, plan, add_trial, self, error);
@@ -493,6 +493,7 @@ sweep_files (const Options  *o,
     return quo_cli_usage ("--set: %s", error->message);
   warn_of_overridden (o->settings);
 
+  self.file = files[0];
   scenario = quo_cli_load (files[0], NULL, &error);
   if (scenario == NULL || !quo_cli_can_vary (scenario, &error))
     return quo_cli_fail (error);

@@ -30,6 +30,7 @@ typedef struct
 /* What was asked for, and what came of it. */
 typedef struct
 {
+  const char  *file;
   QuoGrid     *grid;
   char       **measures;
   guint        n_measures;
@@ -46,7 +47,7 @@ typedef struct
   QuoTotals    totals;
   guint        n_cut_short;       /* including runs that failed before the limit */
   gboolean     is_partial;        /* it was interrupted */
-  gboolean     is_unverified;     /* it was joined from parts without a version */
+  gboolean     is_unverified;     /* it was joined from parts whose origin is unknown */
   gboolean     has_unknown_goals; /* those parts are of an earlier edition of the scenario */
 } QuoSweep;
 
