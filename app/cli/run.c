@@ -436,6 +436,35 @@ write_why (QuoRun      *run,
   json_builder_end_array (json);
 }
 
+/* Scripts compare these ids, whereas the status's text may be reworded. */
+static const char *
+status_id (QuoRun *run)
+{
+  switch (quo_run_status (run))
+    {
+    case QUO_SIM_MORE:
+      return "default-end";
+    case QUO_SIM_QUIET:
+      return "no-events";
+    case QUO_SIM_DONE:
+      return quo_run_is_cut_short (run) ? "time-limit" : "end";
+    case QUO_SIM_EVENTS:
+      return "event-limit";
+    case QUO_SIM_BYTES:
+      return "memory-limit";
+    case QUO_SIM_NAMES:
+      return "name-limit";
+    case QUO_SIM_PROGRAM:
+      return "program-needed";
+    case QUO_SIM_RUNAWAY:
+      return "runaway-program";
+    case QUO_SIM_CANCELLED:
+      return "cancelled";
+    default:
+      g_assert_not_reached ();
+    }
+}
+
 static void
 write_json (QuoRun        *run,
             const Listing *listing,
@@ -451,6 +480,7 @@ write_json (QuoRun        *run,
   quo_cli_json_int (json, "seed", scenario != NULL ? (gint64) quo_scenario_seed (scenario) : 1);
   quo_cli_json_int (json, "end", quo_run_end (run));
   quo_cli_json_text (json, "status", quo_run_status_text (run));
+  quo_cli_json_text (json, "status-id", status_id (run));
   quo_cli_json_bool (json, "cut-short", quo_run_is_cut_short (run));
   quo_cli_json_text (json, "digest", digest);
   quo_cli_json_begin_object (json, "counts");

@@ -131,6 +131,9 @@ add_pattern (JsonBuilder *builder,
         continue;
       quo_cli_json_begin_object (builder, quo_cost_spec ((QuoCost) c)->id);
       quo_cli_json_double (builder, "mean", mean);
+      /* One run gives no estimate of the spread, but a share lies between 0 and 1. */
+      if (isnan (margin) && g_str_equal (quo_cost_spec ((QuoCost) c)->unit, "share"))
+        margin = MAX (mean, 1 - mean);
       if (!isnan (margin))
         quo_cli_json_double (builder, "margin", margin);
       quo_cli_json_text (builder, "unit", quo_cost_spec ((QuoCost) c)->unit);
