@@ -38,7 +38,7 @@ CODE = {
         ('readConcern', 'majority'): r'readConcernLevel=majority|readConcern\("majority"\)',
         ('readConcern', 'linearizable'): r'readConcern\("linearizable"\)',
         ('causalConsistency', 'false'): r'\A(?!.*causalConsistency)',
-        ('causalConsistency', 'true'): (r'causalConsistency: true }\).*writeConcern: { w: "majority" }'
+        ('causalConsistency', 'true'): (r'causalConsistency: true }\).*w: "majority"'
                                         r'.*readConcern\("majority"\)'),
     },
 }

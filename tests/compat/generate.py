@@ -23,6 +23,8 @@ SETTINGS = {
     'left-view': 'states', 'right-view': 'logs', 'side-panel-visible': 'false',
     'inspector-visible': 'false', 'theme': 'dark', 'motion': 'reduced', 'speed': '0.5',
     'stop-at-violation': 'false', 'recent-folder': 'file:///scenarios',
+    'completed-lessons': "['raft-election']", 'current-lesson': 'raft-leader-crash',
+    'current-lesson-step': '2',
     'recent-program': './node', 'export-format': 'pdf', 'export-scale': '4.0',
 }
 
@@ -48,13 +50,14 @@ def record_outcomes(release, workspace):
 
 def write_file(release, workspace, line):
     command, _, output = line.partition(' > ')
-    before = set(workspace.directory.iterdir())
+    name = output or re.search(r' (?:-o|--save) (\S+)', command)[1]
+    if (release / 'files' / name).exists():
+        return
     done = workspace.call(command)
     assert done.returncode in (0, 3), f'{command}: {done.stderr}'
     if output:
         (workspace.directory / output).write_text(done.stdout, encoding='utf-8')
-    [written] = set(workspace.directory.iterdir()) - before
-    shutil.copyfile(written, release / 'files' / written.name)
+    shutil.copyfile(workspace.directory / name, release / 'files' / name)
 
 
 def record_interface(release, workspace):
@@ -120,11 +123,11 @@ def main():
                               (arguments.release, arguments.source, arguments.build))
     app_id = next(build.glob('data/*.gschema.xml')).name.removesuffix('.gschema.xml')
 
-    shutil.rmtree(release / 'files', ignore_errors=True)
-    (release / 'files').mkdir()
+    (release / 'files').mkdir(exist_ok=True)
     archive_bundled_files(release, source / 'data')
     with tempfile.TemporaryDirectory() as directory:
         workspace = Workspace(release, source, build, Path(directory))
+        shutil.copy(source / 'tests/core/extern/node.py', directory)
         record_interface(release, workspace)
         record_outcomes(release, workspace)
         write_settings(release, workspace, app_id)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
-foreach release : ['816006e', '2ebdc53']
+foreach release : ['816006e', '2ebdc53', '0a43d3d0']
   foreach part : ['interface', 'scenarios']
     test (
       release + '-' + part,
@@ -14,7 +14,7 @@ foreach release : ['816006e', '2ebdc53']
   endforeach
 endforeach
 
-foreach name : ['digests', 'recordings']
+foreach name : ['digests', 'parts', 'recordings', 'values']
   test (
     name,
     find_program ('test-' + name + '.py'),
@@ -31,7 +31,11 @@ if desktop_enabled
   foreach name : ['journal', 'settings']
     test (
       name,
-      executable ('test-compat-' + name, 'test-' + name + '.c', dependencies: window_dep),
+      executable (
+        'test-compat-' + name,
+        'test-' + name + '.c',
+        dependencies: [window_dep, identity_dep],
+      ),
       depends: compiled_settings_schema,
       suite: 'compat',
       env: window_env,

@@ -12,17 +12,33 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 
-# JSON keys whose values are identifiers, and those whose values a stored file must reproduce.
-IDENTIFIER_KEYS = {'database', 'invariant', 'measure', 'model', 'protocol', 'question', 'unit'}
+# Every string in JSON must keep its value, except under the keys that the manual lists as text.
+PROSE_KEYS = set(re.findall('`([^`]+)`', re.search(
+    r'^These JSON keys hold such text:.*?\n\n',
+    (HERE.parents[1] / 'data/help/output-formats.md').read_text(encoding='utf-8'), re.M | re.S)[0]))
+# These hold data that a correction may change, or that depends on the machine.
+DATA_KEYS = {'digest', 'file', 'recorded', 'saved', 'scenario', 'setting', 'verified'}
+# These hold text in one place and identifiers in another.
+MIXED_KEYS = {'note', 'status'}
+# JSON keys whose values a stored file must reproduce.
 REPLAY_KEYS = {'digest', 'met', 'n-operations', 'name', 'seed'}
 
 JSON_TYPES = {dict: 'object', list: 'array', str: 'string', int: 'number', float: 'number',
               bool: 'boolean'}
 
 
+def is_enumerated(path, value):
+    keys = path.replace('[]', '').split('.')
+    if keys[-1] in MIXED_KEYS:
+        return ' ' not in value
+    return keys[-1] not in PROSE_KEYS | DATA_KEYS and not {'answers', 'scenario'} & set(keys)
+
+
 def json_facts(node, is_replay=False, path=''):
     if node is not None:
         yield f'{path}:{JSON_TYPES[type(node)]}'
+    if isinstance(node, str) and is_enumerated(path, node):
+        yield f'{path}={json.dumps(node, ensure_ascii=False)[1:-1]}'
     if isinstance(node, list):
         for element in node:
             yield from json_facts(element, is_replay, path + '[]')
@@ -30,7 +46,7 @@ def json_facts(node, is_replay=False, path=''):
         if is_replay and 'model' in node and node.get('verdict') in ('holds', 'violated'):
             yield f'{node["model"]} {node["verdict"]}'
         for key, value in node.items():
-            if key in IDENTIFIER_KEYS or is_replay and key in REPLAY_KEYS:
+            if is_replay and key in REPLAY_KEYS:
                 yield f'{path}.{key}={value}'
             # All measures have the same keys, so record those once.
             if path == '.measures' or path.startswith('.patterns'):
@@ -76,6 +92,7 @@ EXTRACTORS = {
     'status': lambda text: [],
     'json': lambda text: json_facts(json.loads(text)),
     'replay': lambda text: json_facts(json.loads(text), is_replay=True),
+    'digest': lambda text: [f'.digest={json.loads(text)["digest"]}'],
     'tsv': tsv_facts,
     'metric': lambda text: re.findall(r'^(\w\S*) ', text, re.M),
     'words': lambda text: re.findall(r'^\S+', text, re.M),

@@ -15,6 +15,7 @@ from release import HERE, Workspace
 
 RELEASE, PART, BUILD = sys.argv[1:]
 SOURCE = HERE.parents[1]
+VERSIONS = {'816006e': '0.1.0', '2ebdc53': '0.1.0', '0a43d3d0': '0.2.0'}
 
 # Most digests of this release changed before digests were promised to be stable.
 OUTCOMES_ONLY = '816006e'
@@ -27,6 +28,27 @@ REPLACED = {'.digest=1a25895d65c44e59a6cbefc85be89fe5': '.digest=638fdd600d47fd9
 CORRECTED = {'replay check counter.jsonl -f json':
              {'bounded-versions holds': 'bounded-versions violated'}}
 
+# Values of 2ebdc53 that belonged to results which the upgrade notes of 0.2.0 correct.
+WITHDRAWN = {'2ebdc53': {
+    # Expectations on fields, metrics and results were all reported as undecided.
+    'json run ': {'.expectations[].verdict=undecided'},
+    # More models are decided, and impossible reads are rejected first.
+    'replay check counter.jsonl': {'.models[].verdict=holds', '.models[].reason=no-order',
+                                   '.models[].reason=stale-read'},
+    'replay check siblings.jsonl': {'.models[].reason=not-defined'},
+    # Advice is a recipe that uses every answer, and no longer one setting.
+    'replay advise strategies/e-commerce': {'.data[].lacks[]=keeps-both'},
+    'json advise fresh one-by-one': {
+        f'.settings[].guarantee={name}' for name in
+        ('bounded-staleness', 'past-snapshot', 'read-committed', 'strict-serializable')},
+    'json advise fresh one-by-one -d redis': {'.settings[].default=yes'},
+    # The spectrum's figures changed, and with them the comparison with the textbook.
+    'json spectrum --seeds 2 --format': {'.patterns.*.*.*=unknown'},
+}}
+
+# A recipe's `default` is only yes or no. Its other texts moved to `default-detail`.
+DETAILED_DEFAULT = re.compile(r'\.(data|settings)\[\][^=]*\.default=(?!(yes|no)$)')
+
 # Obsolete names that `describe` omits. 816006e/commands.txt tests that files may still use them.
 UNLISTED = {'names describe causal-store': {'join'},
             'names describe quorum-store': {'last-stamp', 'stamp'}}
@@ -38,12 +60,13 @@ def read_table(name):
 
 
 def announced_names():
-    """Names in backticks in the upgrade notes, except in notes about another release."""
+    """Names in backticks in later upgrade notes, except in notes about another release."""
     news = (SOURCE / 'NEWS.md').read_text(encoding='utf-8')
+    news = news[:news.index(f'\n## {VERSIONS[RELEASE]}\n')]
     names = set()
     for notes in re.findall(r'^### Upgrade notes\n(.*?)(?=^#{1,3} |\Z)', news, re.M | re.S):
         for section in notes.split('\n#### '):
-            heading = re.match(r'From .*\b([0-9a-f]{7})\b', section)
+            heading = re.match(r'From .*\b([0-9a-f]{7,8})\b', section)
             if heading is None or heading[1] == RELEASE:
                 names.update(re.findall('`([^`]+)`', section))
     return names
@@ -53,6 +76,9 @@ def preserves(probe):
     facts, errors = workspace.observe(probe)
     replaced = {**REPLACED, **CORRECTED.get(probe, {})}
     expected = {replaced.get(fact, fact) for fact in recorded[probe]}
+    expected = {fact for fact in expected if not DETAILED_DEFAULT.match(fact)}
+    for start, values in WITHDRAWN.get(RELEASE, {}).items():
+        expected -= values if probe.startswith(start) else set()
     missing = sorted(expected - facts - UNLISTED.get(probe, set()))
     assert not missing, f'missing: {missing}\n{errors}'
 

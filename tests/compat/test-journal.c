@@ -31,11 +31,11 @@ read_file (const char *path)
 }
 
 static char *
-read_fixture (const char *kind)
+read_fixture (const char *release, const char *kind)
 {
   g_autofree char *name = g_strconcat (kind, ".journal", NULL);
 
-  return read_file (g_test_get_filename (G_TEST_DIST, "compat", "2ebdc53", "files", name, NULL));
+  return read_file (g_test_get_filename (G_TEST_DIST, "compat", release, "files", name, NULL));
 }
 
 /* Writes the files that a killed program leaves, and returns the journal's path. */
@@ -61,10 +61,10 @@ read_key (const char *path, const char *key)
 }
 
 static void
-is_recovered_and_versioned (gconstpointer kind)
+assert_recovered_and_versioned (const char *release, const char *kind)
 {
   g_autofree char *folder = quo_journal_folder ();
-  g_autofree char *text = read_fixture (kind);
+  g_autofree char *text = read_fixture (release, kind);
   g_autofree char *path = leave_journal (folder, "old", text);
   g_autofree char *before = read_key (path, kind);
   g_autofree char *uri_before = read_key (path, "file");
@@ -84,6 +84,18 @@ is_recovered_and_versioned (gconstpointer kind)
   g_assert_cmpstr (version, ==, "1");
   g_assert_cmpstr (after, ==, before);
   g_assert_cmpstr (uri_after, ==, uri_before);
+}
+
+static void
+scenario_is_recovered (gconstpointer release)
+{
+  assert_recovered_and_versioned (release, "scenario");
+}
+
+static void
+strategy_is_recovered (gconstpointer release)
+{
+  assert_recovered_and_versioned (release, "strategy");
 }
 
 static void
@@ -129,7 +141,7 @@ window_reports_then_offers_the_rest (void)
     }
 
   g_autofree char *folder = quo_journal_folder ();
-  g_autofree char *text = read_fixture ("scenario");
+  g_autofree char *text = read_fixture ("2ebdc53", "scenario");
   g_autofree char *path = leave_journal (folder, "newer", unreadable[0].text);
   GtkWindow *parent = GTK_WINDOW (gtk_window_new ());
   g_autoptr (QuoRecovery) recovery = NULL;
@@ -147,10 +159,14 @@ int
 main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, G_TEST_OPTION_ISOLATE_DIRS, NULL);
-  g_test_add_data_func ("/compat/journal/scenario-is-recovered", "scenario",
-                        is_recovered_and_versioned);
-  g_test_add_data_func ("/compat/journal/strategy-is-recovered", "strategy",
-                        is_recovered_and_versioned);
+  g_test_add_data_func ("/compat/journal/2ebdc53/scenario-is-recovered", "2ebdc53",
+                        scenario_is_recovered);
+  g_test_add_data_func ("/compat/journal/2ebdc53/strategy-is-recovered", "2ebdc53",
+                        strategy_is_recovered);
+  g_test_add_data_func ("/compat/journal/0a43d3d0/scenario-is-recovered", "0a43d3d0",
+                        scenario_is_recovered);
+  g_test_add_data_func ("/compat/journal/0a43d3d0/strategy-is-recovered", "0a43d3d0",
+                        strategy_is_recovered);
   g_test_add_func ("/compat/journal/unreadable-is-reported-and-kept",
                    unreadable_is_reported_and_kept);
   g_test_add_func ("/compat/journal/window-reports-then-offers-the-rest",

@@ -4,6 +4,8 @@
 
 #include "window/common/settings.h"
 
+#include "identity.h"
+
 #include <glib/gstdio.h>
 
 #define GROUP "quorate"
@@ -88,6 +90,35 @@ test_release (gconstpointer release)
     }
 }
 
+/* Since 0.2.0, the settings have their present path. The schema must still accept each value. */
+static void
+test_versioned_release (gconstpointer release)
+{
+  const char *path
+    = g_test_get_filename (G_TEST_DIST, "compat", release, "files", "settings.ini", NULL);
+  g_autoptr (GKeyFile) before = g_key_file_new ();
+  g_autofree char *stored = NULL;
+
+  if (!enter_subprocess ())
+    return;
+  g_assert_true (g_file_get_contents (path, &stored, NULL, NULL));
+  g_assert_true (g_key_file_load_from_file (before, path, G_KEY_FILE_NONE, NULL));
+  g_key_file_unref (start_with (stored));
+
+  g_autoptr (GSettings) settings = g_settings_new (QUO_APPLICATION_ID);
+  g_auto (GStrv) keys = g_key_file_get_keys (before, GROUP, NULL, NULL);
+
+  g_assert_cmpuint (g_strv_length (keys), >=, 21);
+  for (guint i = 0; keys[i] != NULL; i++)
+    {
+      g_autofree char *expected = g_key_file_get_value (before, GROUP, keys[i], NULL);
+      g_autoptr (GVariant) value = g_settings_get_value (settings, keys[i]);
+      g_autofree char *found = g_variant_print (value, FALSE);
+
+      g_assert_cmpstr (found, ==, expected);
+    }
+}
+
 static void
 test_case (gconstpointer data)
 {
@@ -109,6 +140,7 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, G_TEST_OPTION_ISOLATE_DIRS, NULL);
   g_test_add_data_func ("/compat/settings/816006e-is-migrated", "816006e", test_release);
   g_test_add_data_func ("/compat/settings/2ebdc53-is-migrated", "2ebdc53", test_release);
+  g_test_add_data_func ("/compat/settings/0a43d3d0-is-kept", "0a43d3d0", test_versioned_release);
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
     {
       g_autofree char *path = g_strconcat ("/compat/settings/", cases[i].name, NULL);
