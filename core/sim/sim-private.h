@@ -2,6 +2,7 @@
 #pragma once
 
 #include "base/random.h"
+#include "sim/caps-private.h"
 #include "sim/misses-private.h"
 #include "sim/queue.h"
 #include "sim/replay.h"
@@ -134,6 +135,7 @@ typedef struct
 struct _QuoCluster
 {
   QuoSim *sim;
+  QuoCaps caps;
 };
 
 typedef struct
