@@ -27,7 +27,11 @@ test_env.set ('GSETTINGS_BACKEND', 'memory')
 test_env.set ('GSETTINGS_SCHEMA_DIR', meson.project_build_root () / 'data')
 test_env.set ('GIO_USE_VFS', 'local')
 test_env.set ('GDK_BACKEND', 'x11')
-test_env.set ('GDK_DEBUG', 'gl-disable')
+# GTK 4.16 replaced the first setting with the second, and warns about a value that it does not know.
+if desktop_enabled and gtk_dep.version ().version_compare ('< 4.16')
+  test_env.set ('GDK_DEBUG', 'gl-disable')
+endif
+test_env.set ('GDK_DISABLE', 'gl')
 test_env.set ('GSK_RENDERER', 'cairo')
 test_env.set ('GTK_A11Y', 'test')
 test_env.set ('FONTCONFIG_FILE', meson.current_source_dir () / 'fonts.conf')
