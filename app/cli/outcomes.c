@@ -2,6 +2,7 @@
 
 #include "outcomes.h"
 
+#include "sim/caps.h"
 #include "sim/conditions.h"
 #include "json/members.h"
 
@@ -127,6 +128,48 @@ nothing_checked_text (void)
             "models.");
 }
 
+static const char *
+invariant_id (QuoRun *run, guint invariant)
+{
+  return quo_trace_declaration (quo_run_trace (run))->invariants[invariant].id;
+}
+
+/* An expectation on an invariant decides about it, and may expect the violation. */
+static gboolean
+has_expectation (QuoRun *run, guint invariant)
+{
+  for (guint i = 0; i < quo_run_n_outcomes (run); i++)
+    if (g_strcmp0 (expectation_member (run, i, "invariant"), invariant_id (run, invariant)) == 0)
+      return TRUE;
+
+  return FALSE;
+}
+
+static gboolean
+has_failed (QuoRun *run)
+{
+  QuoSim *sim = quo_run_sim (run);
+
+  for (guint i = 0; i < quo_run_n_outcomes (run); i++)
+    if (!quo_run_outcome (run, i)->is_met && !quo_run_outcome (run, i)->is_undecided)
+      return TRUE;
+  for (guint i = 0; i < quo_sim_n_violations (sim); i++)
+    if (!has_expectation (run, quo_sim_violation (sim, i)->invariant))
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Returns an invariant that was not checked throughout @run, with the reason. Returns NULL if
+ * there is none, or if something has failed. */
+char *
+quo_cli_unchecked_invariant (QuoRun *run)
+{
+  g_autofree char *text = quo_sim_describe_undecided (quo_run_sim (run), QUO_ALL_INVARIANTS);
+
+  return text != NULL && !has_failed (run) ? g_steal_pointer (&text) : NULL;
+}
+
 /* Whether an expectation of a complete run is undecided, and nothing has failed. */
 gboolean
 quo_cli_is_undecided (QuoRun *run)
@@ -150,6 +193,7 @@ static char *
 describe_result (QuoRun *run)
 {
   g_autofree char *finding = quo_run_finding (run, NULL);
+  g_autofree char *unchecked = quo_cli_unchecked_invariant (run);
   guint n_met = 0;
   guint n_violated = 0;
 
@@ -160,6 +204,8 @@ describe_result (QuoRun *run)
       n_met += outcome->is_met && !outcome->is_skipped;
       n_violated += outcome->verdict == QUO_VERDICT_VIOLATED;
     }
+  if (unchecked != NULL)
+    return g_strdup_printf (_ ("Inconclusive: %s"), unchecked);
   if (finding != NULL)
     return g_strdup_printf (_ ("Failed: %s"), finding);
   if (quo_run_status (run) == QUO_SIM_RUNAWAY)
@@ -271,6 +317,24 @@ verdict_of (const QuoOutcome *outcome)
   return outcome->is_met ? QUO_VERDICT_HOLDS : QUO_VERDICT_VIOLATED;
 }
 
+static void
+add_undecided_invariants (JsonBuilder *json, QuoRun *run)
+{
+  quo_cli_json_begin_array (json, "undecided-invariants");
+  for (guint i = 0; quo_run_sim (run) != NULL && i < count_invariants (run); i++)
+    {
+      g_autofree char *reason = quo_sim_explain_undecided (quo_run_sim (run), i);
+
+      if (reason == NULL)
+        continue;
+      json_builder_begin_object (json);
+      quo_cli_json_text (json, "invariant", invariant_id (run, i));
+      quo_cli_json_text (json, "text", reason);
+      json_builder_end_object (json);
+    }
+  json_builder_end_array (json);
+}
+
 void
 quo_cli_json_outcomes (JsonBuilder *json, QuoRun *run)
 {
@@ -304,6 +368,7 @@ quo_cli_json_outcomes (JsonBuilder *json, QuoRun *run)
     }
   json_builder_end_array (json);
   quo_cli_json_bool (json, "checked", is_anything_checked (run));
+  add_undecided_invariants (json, run);
 }
 
 static void
@@ -341,16 +406,15 @@ add_expectation_case (QuoJunit *junit, QuoRun *run, guint nth)
 static void
 add_invariant_case (QuoJunit *junit, QuoRun *run, guint invariant)
 {
-  const char *id = quo_trace_declaration (quo_run_trace (run))->invariants[invariant].id;
-  g_autofree char *name = g_strconcat ("invariant ", id, NULL);
+  g_autofree char *name = g_strconcat ("invariant ", invariant_id (run, invariant), NULL);
   QuoJunitCase test = { .name = name, .type = "violated" };
   QuoSim *sim = quo_run_sim (run);
   g_autofree char *disabled = quo_invariant_unmet_condition (quo_sim_get_config (sim), invariant);
+  g_autofree char *undecided = quo_sim_explain_undecided (sim, invariant);
 
-  /* An expectation on the invariant has its own case, and may expect the violation. */
-  for (guint i = 0; i < quo_run_n_outcomes (run); i++)
-    if (g_strcmp0 (expectation_member (run, i, "invariant"), id) == 0)
-      return;
+  /* The expectation has its own case. */
+  if (has_expectation (run, invariant))
+    return;
   for (guint i = 0; i < quo_sim_n_violations (sim) && test.message == NULL; i++)
     if (quo_sim_violation (sim, i)->invariant == invariant)
       {
@@ -362,11 +426,11 @@ add_invariant_case (QuoJunit *junit, QuoRun *run, guint invariant)
       test.result = QUO_JUNIT_SKIPPED;
       test.message = disabled;
     }
-  if (test.message == NULL && quo_run_is_cut_short (run))
+  if (test.message == NULL && (undecided != NULL || quo_run_is_cut_short (run)))
     {
       test.result = QUO_JUNIT_ERROR;
       test.type = "undecided";
-      test.message = _ ("Incomplete: the run was cut short");
+      test.message = undecided != NULL ? undecided : _ ("Incomplete: the run was cut short");
     }
   quo_junit_add (junit, &test);
 }

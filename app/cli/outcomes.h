@@ -10,6 +10,7 @@ G_BEGIN_DECLS
 char *quo_cli_verdict_scope (const QuoVerdict *verdict);
 void quo_cli_print_assumptions (const QuoVerdict *verdict);
 void quo_cli_json_basis (JsonBuilder *json, const QuoVerdict *verdict);
+char *quo_cli_unchecked_invariant (QuoRun *run);
 gboolean quo_cli_is_undecided (QuoRun *run);
 void quo_cli_print_result (QuoRun *run);
 void quo_cli_print_outcome (const QuoOutcome *outcome);

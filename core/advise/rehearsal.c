@@ -7,6 +7,7 @@
 #include "advise/spectrum-private.h"
 #include "json/members.h"
 #include "run/verdicts.h"
+#include "sim/caps.h"
 
 #include <glib/gi18n-lib.h>
 #include <json-glib/json-glib.h>
@@ -120,6 +121,11 @@ check_model (Note     *self,
       g_free (self->finding);
       self->finding = quo_run_finding (run, NULL);
       self->verdict = self->finding == NULL ? QUO_VERDICT_HOLDS : QUO_VERDICT_VIOLATED;
+      if (self->finding != NULL)
+        return;
+      self->finding = quo_sim_describe_undecided (quo_run_sim (run), QUO_ALL_INVARIANTS);
+      if (self->finding != NULL)
+        self->verdict = QUO_VERDICT_UNDECIDED;
       return;
     }
   if (self->model < 0)

@@ -6,6 +6,7 @@
 #include "json/members.h"
 #include "run/history.h"
 #include "scenario/program.h"
+#include "sim/caps.h"
 #include "sim/conditions.h"
 #include "sim/describe.h"
 
@@ -579,6 +580,15 @@ quo_goals_judge (const QuoGoals *self,
   return breach;
 }
 
+/* Returns an invariant among the goals that was not checked throughout @run, with the reason;
+ * or NULL. */
+char *
+quo_goals_describe_undecided (const QuoGoals *self,
+                              QuoRun         *run)
+{
+  return quo_sim_describe_undecided (quo_run_sim (run), self->invariants);
+}
+
 /* Classifies a run that was not cancelled. Sets @ret_breach if it failed, and
  * @ret_reason if it is undecided or reached a limit; otherwise they are NULL. */
 QuoTrialResult
@@ -596,6 +606,8 @@ quo_goals_test (const QuoGoals  *self,
 
   if (quo_goals_is_empty (self))
     *ret_reason = g_strdup (_("the scenario has no guarantee or invariant to test"));
+  if (*ret_reason == NULL)
+    *ret_reason = quo_goals_describe_undecided (self, run);
   for (guint i = 0; i < quo_run_n_outcomes (run) && *ret_reason == NULL; i++)
     if (expectation_result (self, run, i) == QUO_TRIAL_UNDECIDED)
       {

@@ -64,6 +64,8 @@ char      *quo_goals_title       (const QuoGoals  *self,
 
 QuoScenario   *quo_goals_apply   (const QuoGoals  *self,
                                   QuoScenario     *scenario);
+char          *quo_goals_describe_undecided (const QuoGoals *self,
+                                             QuoRun         *run);
 QuoTrialResult quo_goals_test    (const QuoGoals  *self,
                                   QuoRun          *run,
                                   QuoBreach      **ret_breach,

@@ -51,6 +51,7 @@ typedef struct
   QuoMap                 by_past; /* State.past to the state in @reached */
   QuoTotals             *totals;   /* points into the result */
   QuoMap                 decided;  /* indices of the models that some run decided */
+  char                  *unchecked; /* an invariant that was undecided in some run, or NULL */
   guint                  n_runs_left; /* when the current step began */
   gboolean               is_exhausted; /* the step needs more runs than are left */
   guint                  n_steps;
@@ -65,6 +66,7 @@ typedef struct
 {
   QuoTrialResult  result;
   char           *reason;
+  gboolean        is_unchecked; /* @reason is about an invariant */
 } RunResult;
 
 /* The states that follow from one state. */
@@ -274,7 +276,7 @@ reach (const Orders        *self,
     quo_variant_new (self->base, steps, "until", quo_json_new_time (MAX (now, 1)));
   g_autoptr (QuoRun) run = NULL;
   g_autoptr (QuoBreach) breach = NULL;
-  RunResult tested;
+  RunResult tested = { 0 };
   State *state;
 
   g_assert (scenario != NULL);
@@ -286,6 +288,12 @@ reach (const Orders        *self,
   if (quo_run_status (run) == QUO_SIM_CANCELLED)
     return NULL;
   tested.result = quo_goals_test (self->goals, run, &breach, &tested.reason);
+  if (tested.result == QUO_TRIAL_UNDECIDED)
+    {
+      g_autofree char *unchecked = quo_goals_describe_undecided (self->goals, run);
+
+      tested.is_unchecked = unchecked != NULL;
+    }
   g_array_append_val (piece->runs, tested);
   for (guint i = 0; i < quo_run_n_outcomes (run); i++)
     if (!quo_run_outcome (run, i)->is_undecided)
@@ -405,6 +413,8 @@ count_runs (Orders *self,
       if (self->is_exhausted)
         return FALSE;
       quo_totals_add (self->totals, run->result, 1, run->reason);
+      if (run->is_unchecked && self->unchecked == NULL)
+        self->unchecked = g_strdup (run->reason);
     }
   for (guint i = 0; i < quo_scenario_n_expectations (self->base); i++)
     if (quo_map_contains (&piece->decided, i))
@@ -568,6 +578,7 @@ orders_clear (Orders *self)
 {
   g_clear_pointer (&self->states, g_ptr_array_unref);
   quo_map_clear (&self->decided);
+  g_free (self->unchecked);
   g_clear_pointer (&self->goals, quo_goals_free);
   g_clear_pointer (&self->config, quo_sim_config_unref);
   g_clear_pointer (&self->base, quo_scenario_unref);
@@ -632,8 +643,10 @@ settle_undecided (Orders              *self,
   if (groups[QUO_CHECKLIST_INVARIANTS].length + groups[QUO_CHECKLIST_TESTED].length == 0)
     return;
 
-  if (groups[QUO_CHECKLIST_UNTESTED].length + groups[QUO_CHECKLIST_DISABLED].length > 0
-      && self->found == NULL && totals->counts[QUO_TRIAL_CUT_SHORT] == 0)
+  if (self->unchecked != NULL)
+    reason = g_strdup (self->unchecked);
+  else if (groups[QUO_CHECKLIST_UNTESTED].length + groups[QUO_CHECKLIST_DISABLED].length > 0
+           && self->found == NULL && totals->counts[QUO_TRIAL_CUT_SHORT] == 0)
     reason = find_undecidable (self, is_cancelled);
   g_free (totals->reasons[QUO_TRIAL_UNDECIDED]);
   totals->reasons[QUO_TRIAL_UNDECIDED] = reason;

@@ -7,6 +7,7 @@
 #include "run/run-private.h"
 #include "run/workload-coverage.h"
 
+#include "sim/caps.h"
 #include "sim/conditions.h"
 #include "sim/describe.h"
 
@@ -81,6 +82,8 @@ judge_invariant (QuoRun               *self,
   if (n == 0)
     outcome->finding = quo_invariant_unmet_condition (quo_sim_get_config (self->sim),
                                                       (guint) expectation->what);
+  if (outcome->finding == NULL)
+    outcome->finding = quo_sim_explain_undecided (self->sim, (guint) expectation->what);
   if (outcome->finding == NULL)
     outcome->finding = quo_run_explain_untested (self, expectation->id);
   outcome->is_undecided = n == 0 && outcome->finding != NULL;

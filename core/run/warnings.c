@@ -3,6 +3,7 @@
 #include "run/warnings.h"
 
 #include "base/each.h"
+#include "sim/caps.h"
 #include "sim/misses.h"
 
 #include <float.h>
@@ -109,13 +110,26 @@ add_short_wait (GPtrArray *warnings, QuoRun *run)
   quo_warnings_add (warnings, scenario, "short-wait", ending, message);
 }
 
+static void
+add_caps (GPtrArray *warnings, QuoRun *run)
+{
+  QuoScenario *scenario = quo_run_scenario (run);
+  const QuoJson *root = quo_scenario_json (scenario);
+  const QuoJson *protocol = quo_json_get (root, "protocol");
+  g_autofree char *message = quo_sim_describe_caps (quo_run_sim (run));
+
+  if (message != NULL)
+    quo_warnings_add (warnings, scenario, "protocol-limit", protocol != NULL ? protocol : root,
+                      message);
+}
+
 /**
  * quo_run_warnings:
  * @self: a run; an imported one has no warnings
  *
- * Adds the actions and faults that have not taken effect, overloaded clients and premature
- * final reads to quo_scenario_warnings(). They are omitted if the run was cut short, which is
- * reported separately.
+ * Adds the protocol's limits that were reached, the actions and faults that have not taken effect,
+ * overloaded clients and premature final reads to quo_scenario_warnings(). All but the limits are
+ * omitted if the run was cut short, which is reported separately.
  *
  * Returns: (transfer full) (element-type QuoWarning): the warnings, in the order of the file
  */
@@ -127,7 +141,10 @@ quo_run_warnings (QuoRun *self)
   QuoScenario *scenario = quo_run_scenario (self);
   GPtrArray *warnings = scenario != NULL ? quo_scenario_warnings (scenario) : quo_warnings_new ();
 
-  if (scenario == NULL || quo_run_is_cut_short (self) || quo_run_status (self) == QUO_SIM_CANCELLED)
+  if (scenario == NULL)
+    return warnings;
+  add_caps (warnings, self);
+  if (quo_run_is_cut_short (self) || quo_run_status (self) == QUO_SIM_CANCELLED)
     return warnings;
 
   g_autoptr (GArray) misses = quo_sim_misses (quo_run_sim (self));

@@ -44,7 +44,7 @@ quo_values_sized (const gint64 *values,
 }
 
 /* These give the fields of a message as a struct, and its rows as an array of
- * structs. The struct has a gint64 for each declared value, in the declared order. */
+ * structs. @Type is the struct that QUO_MEMBER () names in the message's declaration. */
 #define quo_message_as(message, Type) \
   ((const Type *) quo_values_sized ((message)->fields, (message)->n_fields, \
                                     sizeof (Type)))
@@ -100,6 +100,9 @@ typedef struct
   void (*clear_ghost) (gpointer ghost);
   /* As size (), for what the ghost owns. Required along with clear_ghost (). */
   gsize (*ghost_bytes) (gconstpointer ghost, gsize n_nodes);
+  /* Optional: the part of the ghost in which @node caches what restart () derives from its disk.
+   * The cache survives crashes and only saves time: a run must be the same without it. */
+  gpointer (*recovery_cache) (gpointer ghost, guint node);
   /* Whether the node has to have what others have of @key; 0 when it is about all that
    * a node keeps. Of the others only those count that have it by chance. NULL: every
    * node keeps everything. */
@@ -165,6 +168,9 @@ const char     *quo_node_label         (const QuoNode *self,
 
 /* Call from command () when the node rejects the command; the user gets a warning. */
 void            quo_node_reject_command (QuoNode      *self);
+/* Call when a declared cap takes effect; the user gets a warning. */
+void            quo_node_reach_cap     (QuoNode       *self,
+                                        guint          cap);
 
 /* Time: the node's own clock, with its offset and drift. */
 QuoTime         quo_node_now           (const QuoNode *self);
@@ -263,6 +269,7 @@ gint64          quo_node_cell          (QuoNode       *self,
 const QuoTable *quo_node_table         (QuoNode       *self,
                                         guint          field);
 void            quo_node_set_up        (QuoNode       *self);
+gpointer        quo_node_recovery_cache (QuoNode      *self);
 gboolean        quo_node_has_first_disk (QuoNode      *self);
 void            quo_node_sync          (QuoNode       *self,
                                         guint          write,
@@ -312,24 +319,31 @@ void            quo_node_note_counted  (QuoNode       *self,
             void *: QUO_N_IN_ARRAY (__VA_ARGS__), \
             default: QUO_N_IN_STRUCT (__VA_ARGS__))
 
+/* The number of members of a message's struct, or 0 for NULL. An array of gint64 would depend
+ * on the order of the fields, so it does not compile. */
+#define QUO_N_IN_PAYLOAD(...) \
+  (QUO_IN_STRUCT \
+   | sizeof *_Generic ((__VA_ARGS__), void *: "", gint64 *: 0, const gint64 *: 0, \
+                       default: (__VA_ARGS__)) / (sizeof (gint64)))
+
 /*
  * These take the address of a struct with a gint64 for each declared value:
  *
  *   quo_node_send (node, to, MESSAGE_VOTE, &(Vote) { .term = term, .granted = TRUE });
  *
- * They also take an array of gint64, and NULL where nothing is declared. A struct of
- * another size or too short an array is refused with a critical message, because
- * what lies behind it in memory must not get into a run.
+ * They take NULL where nothing is declared. Notes and the rows of a field may also be
+ * arrays of gint64. A struct of another size or too short an array is refused with a
+ * critical message, because what lies behind it in memory must not get into a run.
  */
 #define quo_node_send(self, to, message, ...) \
   quo_node_send_counted (self, to, message, __VA_ARGS__, \
-                         QUO_N_VALUES (__VA_ARGS__))
+                         QUO_N_IN_PAYLOAD (__VA_ARGS__))
 #define quo_node_send_others(self, message, ...) \
   quo_node_send_others_counted (self, message, __VA_ARGS__, \
-                                QUO_N_VALUES (__VA_ARGS__))
+                                QUO_N_IN_PAYLOAD (__VA_ARGS__))
 #define quo_node_send_rows(self, to, message, fields, rows, n_rows) \
-  quo_node_send_rows_counted (self, to, message, fields, QUO_N_VALUES (fields), \
-                              rows, QUO_N_VALUES (rows), n_rows)
+  quo_node_send_rows_counted (self, to, message, fields, QUO_N_IN_PAYLOAD (fields), \
+                              rows, QUO_N_IN_PAYLOAD (rows), n_rows)
 #define quo_node_set_row(self, field, key, ...) \
   quo_node_set_row_counted (self, field, key, __VA_ARGS__, \
                             QUO_N_VALUES (__VA_ARGS__))
@@ -376,6 +390,12 @@ guint64         quo_cluster_n_syncs    (const QuoCluster *self,
 void            quo_cluster_sample     (QuoCluster       *self,
                                         guint             measure,
                                         double            value);
+void            quo_cluster_reach_cap  (QuoCluster       *self,
+                                        guint             node,
+                                        guint             cap);
+void            quo_cluster_skip_check (QuoCluster       *self,
+                                        guint             invariant,
+                                        const char       *reason);
 void            quo_cluster_violate    (QuoCluster       *self,
                                         guint             invariant,
                                         const char       *format,

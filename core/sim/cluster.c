@@ -197,6 +197,18 @@ quo_cluster_n_syncs (const QuoCluster *self,
 }
 
 /**
+ * quo_node_recovery_cache:
+ * @self: a node of a protocol that defines recovery_cache ()
+ *
+ * Returns: (transfer none): the node's own part of the ghost state
+ */
+gpointer
+quo_node_recovery_cache (QuoNode *self)
+{
+  return self->sim->behaviour->recovery_cache (self->sim->ghost, self->index);
+}
+
+/**
  * quo_cluster_sample:
  * @self: a cluster
  * @measure: index of a declared measure

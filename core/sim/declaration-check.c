@@ -7,6 +7,7 @@
  * without looking. So the tables are looked at once, when the protocol is registered.
  */
 
+#include "sim/caps-private.h"
 #include "sim/option.h"
 #include "sim/parts.h"
 #include "sim/trace.h"
@@ -14,9 +15,8 @@
 #include <string.h>
 
 /* What fits a bit mask or a byte of the engine. */
-#define FAULTS_MAX     64
-#define INVARIANTS_MAX 32
-#define KINDS_MAX      250
+#define FAULTS_MAX 64
+#define KINDS_MAX  250
 
 typedef struct
 {
@@ -260,6 +260,32 @@ check_fields (Check *self)
     }
 }
 
+/* The columns must be all members of one struct. */
+static void
+check_payload (Check           *self,
+               const char      *message,
+               const QuoColumn *columns,
+               guint            max)
+{
+  const QuoColumn *first = NULL;
+  gsize n = 0;
+
+  for (const QuoColumn *column = columns; column < columns + max; column++)
+    {
+      if (column->id == NULL)
+        continue;
+      if (n++ == 0)
+        first = column;
+      if (column->payload == NULL)
+        wrong (self, "%s: \"%s\" is not declared with QUO_MEMBER ()", message, column->id);
+      else if (first->payload != NULL && !g_str_equal (column->payload, first->payload))
+        wrong (self, "%s: \"%s\" is a member of %s, not of %s", message, column->id,
+               column->payload, first->payload);
+    }
+  if (first != NULL && first->payload != NULL && first->payload_size != n * sizeof (gint64))
+    wrong (self, "%s: a member of %s is not declared", message, first->payload);
+}
+
 static void
 check_messages (Check *self)
 {
@@ -269,6 +295,10 @@ check_messages (Check *self)
   for (guint i = 0; i < n; i++)
     {
       const QuoMessageSpec *m = &d->messages[i];
+
+      check_payload (self, m->id, m->fields, QUO_MAX_MESSAGE_FIELDS);
+      check_payload (self, m->id, m->row, QUO_MAX_COLUMNS);
+
       guint n_fields = check_columns (self, m->id, m->fields, QUO_MAX_MESSAGE_FIELDS);
       guint n_row = check_columns (self, m->id, m->row, QUO_MAX_COLUMNS);
       gboolean has_epoch = m->epoch == NULL;
@@ -281,7 +311,8 @@ check_messages (Check *self)
         wrong (self, "message \"%s\" has no field \"%s\" for its colour", m->id,
                m->epoch);
       if (m->row_use == QUO_USE_STAMP
-          && (n_row < 2 || m->row[0].type != QUO_TYPE_NODE))
+          && (n_row < 2 || m->row[0].type != QUO_TYPE_NODE
+              || g_strcmp0 (m->row[1].id, "count") != 0))
         wrong (self, "the rows of message \"%s\" are no stamp", m->id);
     }
 }
@@ -414,9 +445,12 @@ check_rest (Check *self)
   for (guint i = 0; i < n; i++)
     check_summary (self, "fault", d->faults[i].id, d->faults[i].summary);
   n = check_ids (self, "invariant", d->invariants, sizeof *d->invariants,
-                 INVARIANTS_MAX);
+                 QUO_INVARIANTS_MAX);
   for (guint i = 0; i < n; i++)
     check_summary (self, "invariant", d->invariants[i].id, d->invariants[i].summary);
+  n = check_ids (self, "cap", d->caps, sizeof *d->caps, QUO_CAPS_MAX);
+  for (guint i = 0; i < n; i++)
+    check_summary (self, "cap", d->caps[i].id, d->caps[i].effect);
   n = check_ids (self, "measure", d->measures, sizeof *d->measures, G_MAXUINT);
   for (guint i = 0; i < n; i++)
     {

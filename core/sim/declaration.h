@@ -13,6 +13,7 @@
 #include "base/time.h"
 
 #include <glib.h>
+#include <stddef.h>
 
 G_BEGIN_DECLS
 
@@ -87,7 +88,34 @@ typedef struct
   /* Optional: for each of @values, a phrase marked with N_() that replaces it in the labels of
    * notes and messages. In a column of names, @values then lists the reserved names. */
   const char * const *labels;
+  /* Set by QUO_MEMBER (): the struct that has this column as a member, and its size. */
+  const char         *payload;
+  gsize               payload_size;
 } QuoColumn;
+
+/*
+ * The fields of a message, and each of its rows, are a struct of gint64 members:
+ *
+ *   typedef struct QUO_PAYLOAD { gint64 term, last_index; } RequestVote;
+ *
+ *   .fields = { QUO_MEMBER (RequestVote, term, "term", QUO_TYPE_INT),
+ *               QUO_MEMBER (RequestVote, last_index, "last-index", QUO_TYPE_INT) }
+ *
+ * The struct alone defines the layout. QUO_MEMBER () puts a column at the position of its
+ * member, and QUO_PAYLOAD makes GCC warn about initializers that depend on the order.
+ * Registration refuses a message whose columns do not cover exactly one struct.
+ */
+#if g_macro__has_attribute (designated_init)
+#define QUO_PAYLOAD __attribute__ ((designated_init))
+#else
+#define QUO_PAYLOAD
+#endif
+
+#define QUO_MEMBER(Type, member, ...) \
+  [offsetof (Type, member) / sizeof (gint64)] = { \
+    __VA_ARGS__, .payload = #Type, \
+    .payload_size = _Generic (((Type *) NULL)->member, gint64: sizeof (Type)) \
+  }
 
 typedef struct
 {
@@ -139,7 +167,7 @@ typedef struct
   const char *summary;
   gboolean    is_reply; /* drawn hollow and dashed */
   const char *epoch;    /* id of the field that picks the colour, or NULL */
-  QuoColumn   fields[QUO_MAX_MESSAGE_FIELDS];
+  QuoColumn   fields[QUO_MAX_MESSAGE_FIELDS]; /* QUO_MEMBER () of each, also in @row */
   QuoColumn   row[QUO_MAX_COLUMNS]; /* of the repeated part, if any */
   QuoUse      row_use;  /* QUO_USE_STAMP: rows are (node, count) */
   QuoRoutine  routine;
@@ -236,6 +264,18 @@ typedef struct
    * invariant is not checked, or NULL. */
   char     *(*explain_unchecked) (const QuoSimConfig *config);
 } QuoInvariantSpec;
+
+/* A built-in limit on what a node stores or queues. A node that reaches it calls
+ * quo_node_reach_cap (), and the run gets a warning. data/help/limits.md lists them all. */
+typedef struct
+{
+  const char *id;     /* "open-sagas" */
+  guint64     value;
+  const char *effect; /* a clause: "further sagas are not started" */
+  /* 1 << invariant for each that the limit itself could violate. They are undecided once the
+   * limit is reached, unless they were violated before. */
+  guint32     invariants;
+} QuoCapSpec;
 
 typedef struct
 {
@@ -356,6 +396,7 @@ typedef struct
   gsize                    options_size;
   const QuoFaultSpec      *faults;
   const QuoInvariantSpec  *invariants;
+  const QuoCapSpec        *caps;
   const QuoMeasureSpec    *measures;
   const QuoReplicaSpec    *replicas; /* NULL: nodes keep no copies of the same */
   /* Ids that an earlier release declared. Scenarios may still use them and get a

@@ -3,6 +3,7 @@ sim_sources = files (
   'action.c',
   'adopt.c',
   'capacity.c',
+  'caps.c',
   'chaos.c',
   'client-attempt.c',
   'client-fallback-plan.c',

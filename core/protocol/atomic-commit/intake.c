@@ -8,10 +8,6 @@
  * so that a restarted coordinator never gives a number out twice. */
 #define BLOCK 100
 
-/* This many transactions may wait for numbers. Further clients are told to come
- * back. */
-#define QUEUED_MAX 256
-
 /**
  * quo_commit_remember:
  * @transaction: a transaction of this site
@@ -128,10 +124,13 @@ admit (QuoNode              *node,
       return;
     }
 
-  if (self->queued->len < QUEUED_MAX)
+  if (self->queued->len < QUO_COMMIT_QUEUED_MAX)
     g_array_append_val (self->queued, *begin);
   else
-    quo_commit_turn_away (node, self, begin);
+    {
+      quo_node_reach_cap (node, QUO_COMMIT_CAP_QUEUED);
+      quo_commit_turn_away (node, self, begin);
+    }
   if (!self->is_reserving)
     quo_commit_reserve (node, self);
 }

@@ -21,6 +21,19 @@ G_BEGIN_DECLS
 
 #define QUO_DEADLINES_MAX 4
 
+/* This many transactions may wait for numbers. Further clients are told to come back. */
+#define QUO_COMMIT_QUEUED_MAX 256
+
+/* The table of caps of every commit protocol begins with QUO_COMMIT_CAPS. */
+enum
+{
+  QUO_COMMIT_CAP_QUEUED,
+  QUO_COMMIT_N_CAPS
+};
+
+#define QUO_COMMIT_CAPS \
+  { "queued-transactions", QUO_COMMIT_QUEUED_MAX, N_("a transaction was refused as busy") }
+
 enum { COMMAND_BEGIN, COMMAND_REFUSE };
 
 typedef enum
@@ -61,13 +74,13 @@ typedef struct { QUO_COMMIT_MEMBERS } QuoCommitTransaction;
 typedef struct { gint64 record, transaction, client, serial; } QuoCommitRecord;
 
 /* Many messages and notes name only a transaction. */
-typedef struct { gint64 transaction; } QuoCommitAbout;
+typedef struct QUO_PAYLOAD { gint64 transaction; } QuoCommitAbout;
 
 /* Each decision has these positions in the declaration. */
 typedef struct { guint phase, record, note; } QuoCommitEnding;
 
 /* PREPARE and the note of a beginning have these fields. */
-typedef struct { gint64 transaction, key, value; } QuoCommitWrite;
+typedef struct QUO_PAYLOAD { gint64 transaction, key, value; } QuoCommitWrite;
 
 /* A roll has a mark for each node, such as its vote. Zeroed memory is an empty roll. */
 typedef struct
@@ -173,6 +186,10 @@ quo_commit_is_coordinator (const QuoNode *node)
 }
 
 /* Every message begins with its transaction. */
+#define QUO_COMMIT_ASSERT_MESSAGE(Type) G_STATIC_ASSERT (offsetof (Type, transaction) == 0)
+
+QUO_COMMIT_ASSERT_MESSAGE (QuoCommitWrite);
+
 static inline gint64
 quo_commit_id_of (const QuoMessage *message)
 {

@@ -121,32 +121,34 @@ static const QuoMessageSpec messages[] = {
   [MESSAGE_UPDATE]
     = { "UPDATE", "UPDATE {key}={value} #{sequence}",
         N_("A write, sent once and not acknowledged"), FALSE, NULL,
-        { { "key", QUO_TYPE_NAME },
-          { "value", QUO_TYPE_NAME },
-          { "sequence", QUO_TYPE_INT },
-          { "date", QUO_TYPE_TIME } } },
+        { QUO_MEMBER (Update, key, "key", QUO_TYPE_NAME),
+          QUO_MEMBER (Update, value, "value", QUO_TYPE_NAME),
+          QUO_MEMBER (Update, sequence, "sequence", QUO_TYPE_INT),
+          QUO_MEMBER (Update, date, "date", QUO_TYPE_TIME) } },
   [MESSAGE_INVALIDATE]
     = { "INVALIDATE", "INVALIDATE {key}",
         N_("Invalidates the cached entry of a changed key; sent once"), FALSE, NULL,
-        { { "key", QUO_TYPE_NAME }, { "sequence", QUO_TYPE_INT } } },
+        { QUO_MEMBER (Invalidate, key, "key", QUO_TYPE_NAME),
+          QUO_MEMBER (Invalidate, sequence, "sequence", QUO_TYPE_INT) } },
   [MESSAGE_FETCH]
     = { "FETCH", "FETCH {key}", N_("A cache requests a key from the origin"), FALSE, NULL,
-        { { "key", QUO_TYPE_NAME }, { "fetch", QUO_TYPE_INT } } },
+        { QUO_MEMBER (Fetch, key, "key", QUO_TYPE_NAME),
+          QUO_MEMBER (Fetch, fetch, "fetch", QUO_TYPE_INT) } },
   [MESSAGE_VALUE]
     = { "VALUE", "VALUE {key}={value} #{sequence}",
         N_("The origin's value, with a timestamp from the origin's clock"), TRUE, NULL,
-        { { "key", QUO_TYPE_NAME },
-          { "sequence", QUO_TYPE_INT },
-          { "date", QUO_TYPE_TIME },
-          { "fetch", QUO_TYPE_INT },
-          { "value", QUO_TYPE_NAME } } },
+        { QUO_MEMBER (Value, key, "key", QUO_TYPE_NAME),
+          QUO_MEMBER (Value, sequence, "sequence", QUO_TYPE_INT),
+          QUO_MEMBER (Value, date, "date", QUO_TYPE_TIME),
+          QUO_MEMBER (Value, fetch, "fetch", QUO_TYPE_INT),
+          QUO_MEMBER (Value, value, "value", QUO_TYPE_NAME) } },
   [MESSAGE_NOTHING]
     = { "NOTHING", "NOTHING {key}", N_("The origin does not have the key"), TRUE,
         NULL,
-        { { "key", QUO_TYPE_NAME },
-          { "sequence", QUO_TYPE_INT },
-          { "date", QUO_TYPE_TIME },
-          { "fetch", QUO_TYPE_INT } } },
+        { QUO_MEMBER (Nothing, key, "key", QUO_TYPE_NAME),
+          QUO_MEMBER (Nothing, sequence, "sequence", QUO_TYPE_INT),
+          QUO_MEMBER (Nothing, date, "date", QUO_TYPE_TIME),
+          QUO_MEMBER (Nothing, fetch, "fetch", QUO_TYPE_INT) } },
   { NULL },
 };
 
@@ -307,6 +309,19 @@ static const QuoInvariantSpec invariants[] = {
         N_("Every value that a read returns was written to that key"),
         "Bailis and Ghodsi, Eventual Consistency Today, ACM Queue 11(3), 2013: that "
         "copies converge does not say to what" },
+  { NULL },
+};
+
+static const QuoCapSpec caps[] = {
+  [CAP_WAITING]
+    = { "waiting-operations", QUO_CACHE_WAIT_MAX,
+        N_("an operation was refused as busy, or a refresh was skipped") },
+  [CAP_SEEN]
+    = { "tracked-keys", QUO_CACHE_SEEN_MAX,
+        N_("values of further keys were not stored") },
+  [CAP_KEYS]
+    = { "origin-keys", QUO_CACHE_KEYS_MAX,
+        N_("writes to further keys failed") },
   { NULL },
 };
 
@@ -511,6 +526,7 @@ const QuoProtocol quo_best_effort = {
     .options_size = sizeof (QuoCacheOptions),
     .faults = faults,
     .invariants = invariants,
+    .caps = caps,
     .measures = measures,
     .replicas = replicas,
   },

@@ -69,12 +69,12 @@ enum
   MESSAGE_NOTHING
 };
 
-typedef struct { gint64 key, fetch; } Fetch;
-typedef struct { gint64 key, sequence, date, fetch, value; } Value;
-typedef struct { gint64 key, sequence, date, fetch; } Nothing;
+typedef struct QUO_PAYLOAD { gint64 key, fetch; } Fetch;
+typedef struct QUO_PAYLOAD { gint64 key, sequence, date, fetch, value; } Value;
+typedef struct QUO_PAYLOAD { gint64 key, sequence, date, fetch; } Nothing;
 
-typedef struct { gint64 key, value, sequence, date; } Update;
-typedef struct { gint64 key, sequence; } Invalidate;
+typedef struct QUO_PAYLOAD { gint64 key, value, sequence, date; } Update;
+typedef struct QUO_PAYLOAD { gint64 key, sequence; } Invalidate;
 
 enum
 {
@@ -122,6 +122,13 @@ enum
   INVARIANT_NEWEST_WINS,
   INVARIANT_LEASE_RESPECTED,
   INVARIANT_NOTHING_INVENTED
+};
+
+enum
+{
+  CAP_WAITING,
+  CAP_SEEN,
+  CAP_KEYS
 };
 
 enum

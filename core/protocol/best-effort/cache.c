@@ -182,7 +182,10 @@ quo_cache_is_new (QuoNode               *node,
   gint64 newest = quo_map_get (&self->seen, pair);
 
   if (!is_known && self->seen.len >= QUO_CACHE_SEEN_MAX)
-    return FALSE;
+    {
+      quo_node_reach_cap (node, CAP_SEEN);
+      return FALSE;
+    }
   if (quo_cache_options (node)->order == ORDER_NEWEST
       && !quo_node_has_fault (node, FAULT_APPLY_OUT_OF_ORDER) && is_known
       && (is_fill ? version->sequence < newest : version->sequence <= newest))

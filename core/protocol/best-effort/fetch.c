@@ -55,7 +55,10 @@ ask (QuoNode  *node,
   g_assert (quo_cache_is_cache (quo_node_role (node)));
 
   if (self->fetches->len >= QUO_CACHE_WAIT_MAX)
-    return 0;
+    {
+      quo_node_reach_cap (node, CAP_WAITING);
+      return 0;
+    }
 
   self->last_fetch = fetch.id;
   g_array_append_val (self->fetches, fetch);
@@ -82,6 +85,7 @@ await (QuoNode        *node,
     reader->fetch = ask (node, self, reader->key);
   if (reader->fetch == 0)
     {
+      quo_node_reach_cap (node, CAP_WAITING);
       quo_node_reply (node, (guint) reader->client, reader->serial,
                       QUO_STATUS_BUSY, 0);
       return;
@@ -225,6 +229,18 @@ keep (QuoNode               *node,
   });
 }
 
+/* A NOTHING is a VALUE without a value. */
+static Value
+read_answer (const QuoMessage *message)
+{
+  if (message->kind == MESSAGE_VALUE)
+    return *quo_message_as (message, Value);
+
+  const Nothing *m = quo_message_as (message, Nothing);
+
+  return (Value) { .key = m->key, .sequence = m->sequence, .date = m->date, .fetch = m->fetch };
+}
+
 /* A value under a voided lease goes to its readers, but is not kept (Nishtala et al.
  * 2013, section 3.2.1). The answer to a fetch that has timed out is ignored. */
 void
@@ -232,10 +248,9 @@ quo_cache_filled (QuoNode          *node,
                   QuoCache         *self,
                   const QuoMessage *message)
 {
-  /* A VALUE is a NOTHING with one more field. */
-  const Nothing *m = (const Nothing *) message->fields;
-  gint64 value = message->kind == MESSAGE_VALUE
-                 ? quo_message_as (message, Value)->value : 0;
+  const Value answer = read_answer (message);
+  const Value *m = &answer;
+  gint64 value = m->value;
   QuoCacheVersion version = { m->key, value, message->from, m->sequence };
   const QuoCacheCopy *copy;
   QuoCacheFetch fetch;

@@ -117,6 +117,7 @@ quo_cache_write (QuoNode     *node,
     return;
   if (self->waiting.len >= QUO_CACHE_WAIT_MAX)
     {
+      quo_node_reach_cap (node, CAP_WAITING);
       quo_node_reply (node, op->client, op->serial, QUO_STATUS_BUSY, 0);
       return;
     }
@@ -125,6 +126,8 @@ quo_cache_write (QuoNode     *node,
       && quo_table_get (quo_node_table (node, FIELD_DISK), op->key) == NULL
       : !quo_cache_is_new (node, self, &write.version, FALSE))
     {
+      if (quo_node_role (node) == ROLE_ORIGIN)
+        quo_node_reach_cap (node, CAP_KEYS);
       quo_node_reply (node, op->client, op->serial, QUO_STATUS_FAILED, 0);
       return;
     }

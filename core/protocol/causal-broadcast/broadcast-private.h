@@ -85,17 +85,17 @@ enum
   MESSAGE_REQUEST
 };
 
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 message, origin, count, key, value, kind, request, stable;
 } Cbcast;
-typedef struct { gint64 process, count; } CbcastItem;
-typedef struct { gint64 number; } SetsOrder;
-typedef struct { gint64 origin, count; } SetsOrderItem;
-typedef struct { gint64 round, delivered; } Status;
-typedef struct { gint64 process, delivered, has, stable; } StatusItem;
-typedef struct { gint64 delivered; } Request;
-typedef struct { gint64 origin, first, last; } RequestItem;
+typedef struct QUO_PAYLOAD { gint64 process, count; } CbcastItem;
+typedef struct QUO_PAYLOAD { gint64 number; } SetsOrder;
+typedef struct QUO_PAYLOAD { gint64 origin, count; } SetsOrderItem;
+typedef struct QUO_PAYLOAD { gint64 round, delivered; } Status;
+typedef struct QUO_PAYLOAD { gint64 process, delivered, has, stable; } StatusItem;
+typedef struct QUO_PAYLOAD { gint64 delivered; } Request;
+typedef struct QUO_PAYLOAD { gint64 origin, first, last; } RequestItem;
 
 enum
 {
@@ -158,6 +158,11 @@ enum
   INVARIANT_NO_CREATION,
   INVARIANT_CLOCK,
   INVARIANT_STABILITY
+};
+
+enum
+{
+  CAP_VALUE
 };
 
 enum

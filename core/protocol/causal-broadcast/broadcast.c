@@ -216,7 +216,7 @@ quo_broadcast_send (QuoNode                *node,
 
   for (guint k = 0; k < item->stamp.n_entries; k++)
     if (item->stamp.entries[k] > 0)
-      rows[n_rows++] = (CbcastItem) { k, item->stamp.entries[k] };
+      rows[n_rows++] = (CbcastItem) { .process = k, .count = item->stamp.entries[k] };
   g_assert (to != self->index);
   quo_node_send_rows (node, to, message, &fields, rows, n_rows);
 }

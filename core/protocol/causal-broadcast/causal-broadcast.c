@@ -115,58 +115,64 @@ static const QuoFieldSpec fields[] = {
 };
 
 #define CAST_FIELDS \
-  { { "message", QUO_TYPE_NAME }, \
-    { "origin", QUO_TYPE_NODE }, \
-    { "count", QUO_TYPE_INT }, \
-    { "key", QUO_TYPE_NAME }, \
-    { "value", QUO_TYPE_NAME }, \
-    { "kind", QUO_TYPE_ENUM, kind_names }, \
-    { "request", QUO_TYPE_NAME }, \
-    { "stable", QUO_TYPE_INT } }
+  { QUO_MEMBER (Cbcast, message, "message", QUO_TYPE_NAME), \
+    QUO_MEMBER (Cbcast, origin, "origin", QUO_TYPE_NODE), \
+    QUO_MEMBER (Cbcast, count, "count", QUO_TYPE_INT), \
+    QUO_MEMBER (Cbcast, key, "key", QUO_TYPE_NAME), \
+    QUO_MEMBER (Cbcast, value, "value", QUO_TYPE_NAME), \
+    QUO_MEMBER (Cbcast, kind, "kind", QUO_TYPE_ENUM, kind_names), \
+    QUO_MEMBER (Cbcast, request, "request", QUO_TYPE_NAME), \
+    QUO_MEMBER (Cbcast, stable, "stable", QUO_TYPE_INT) }
 
 static const QuoReplicaSpec replicas[] = {
   { .field = "clock" },
   { NULL }
 };
 
+#define CBCAST_ITEM_FIELDS \
+  { QUO_MEMBER (CbcastItem, process, "process", QUO_TYPE_NODE), \
+    QUO_MEMBER (CbcastItem, count, "count", QUO_TYPE_INT) }
+
 static const QuoMessageSpec messages[] = {
   [MESSAGE_CBCAST]
     = { "CBCAST", "{message} {value}",
         N_("A broadcast message with its vector timestamp"), FALSE, NULL,
         CAST_FIELDS,
-        { { "process", QUO_TYPE_NODE }, { "count", QUO_TYPE_INT } },
+        CBCAST_ITEM_FIELDS,
         QUO_USE_STAMP },
   [MESSAGE_RETRANSMIT]
     = { "RETRANSMIT", "resend {message} {value}",
         N_("A message retransmitted to a process that is missing it"), FALSE, NULL,
         CAST_FIELDS,
-        { { "process", QUO_TYPE_NODE }, { "count", QUO_TYPE_INT } },
+        CBCAST_ITEM_FIELDS,
         QUO_USE_STAMP },
   [MESSAGE_SETS_ORDER]
     = { "SETS-ORDER", "order from #{number}",
         N_("The sequencer assigns consecutive sequence numbers to messages (total order "
            "only)"), FALSE, NULL,
-        { { "number", QUO_TYPE_INT } },
-        { { "origin", QUO_TYPE_NODE }, { "count", QUO_TYPE_INT } } },
+        { QUO_MEMBER (SetsOrder, number, "number", QUO_TYPE_INT) },
+        { QUO_MEMBER (SetsOrderItem, origin, "origin", QUO_TYPE_NODE),
+          QUO_MEMBER (SetsOrderItem, count, "count", QUO_TYPE_INT) } },
   [MESSAGE_STATUS]
     = { "STATUS", "status {round}",
         N_("Reports which messages the sender has received from each process, and "
            "which messages are stable"), TRUE, NULL,
-        { { "round", QUO_TYPE_INT }, { "delivered", QUO_TYPE_INT } },
-        { { "process", QUO_TYPE_NODE },
-          { "delivered", QUO_TYPE_INT },
-          { "has", QUO_TYPE_INT },
-          { "stable", QUO_TYPE_INT } },
+        { QUO_MEMBER (Status, round, "round", QUO_TYPE_INT),
+          QUO_MEMBER (Status, delivered, "delivered", QUO_TYPE_INT) },
+        { QUO_MEMBER (StatusItem, process, "process", QUO_TYPE_NODE),
+          QUO_MEMBER (StatusItem, delivered, "delivered", QUO_TYPE_INT),
+          QUO_MEMBER (StatusItem, has, "has", QUO_TYPE_INT),
+          QUO_MEMBER (StatusItem, stable, "stable", QUO_TYPE_INT) },
         /* Translators: a plural noun that labels a collapsed group of status messages in a
          * diagram. */
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("reports") },
   [MESSAGE_REQUEST]
     = { "REQUEST", "request missing",
         N_("Requests missing messages or sequence numbers"), TRUE, NULL,
-        { { "delivered", QUO_TYPE_INT } },
-        { { "origin", QUO_TYPE_NODE },
-          { "first", QUO_TYPE_INT },
-          { "last", QUO_TYPE_INT } } },
+        { QUO_MEMBER (Request, delivered, "delivered", QUO_TYPE_INT) },
+        { QUO_MEMBER (RequestItem, origin, "origin", QUO_TYPE_NODE),
+          QUO_MEMBER (RequestItem, first, "first", QUO_TYPE_INT),
+          QUO_MEMBER (RequestItem, last, "last", QUO_TYPE_INT) } },
   { NULL },
 };
 
@@ -350,6 +356,13 @@ static const QuoInvariantSpec invariants[] = {
         N_("A process discards a message only after every process has delivered it"),
         "Birman, Schiper and Stephenson 1991, message stability",
         .needs = "recovery!=off" },
+  { NULL },
+};
+
+static const QuoCapSpec caps[] = {
+  [CAP_VALUE]
+    = { "list-bytes", VALUE_MAX,
+        N_("an append failed") },
   { NULL },
 };
 
@@ -593,8 +606,11 @@ append_fits (QuoNode     *node,
   g_autoptr (GString) list = g_string_new (quo_node_text (node, old));
 
   quo_result_append (list, quo_node_text (node, op->value), ",");
+  if (old == 0 || list->len <= VALUE_MAX)
+    return TRUE;
+  quo_node_reach_cap (node, CAP_VALUE);
 
-  return old == 0 || list->len <= VALUE_MAX;
+  return FALSE;
 }
 
 /* A client's operation becomes one message here, however often the client asks. */
@@ -702,6 +718,7 @@ const QuoProtocol quo_causal_broadcast = {
     .options_size = sizeof (QuoBroadcastOptions),
     .faults = faults,
     .invariants = invariants,
+    .caps = caps,
     .measures = measures,
     .replicas = replicas,
   },

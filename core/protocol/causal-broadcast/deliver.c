@@ -46,7 +46,7 @@ send_number (QuoNode                *node,
              QuoBroadcast           *self,
              const QuoBroadcastItem *item)
 {
-  const SetsOrderItem row = { item->origin, item->count };
+  const SetsOrderItem row = { .origin = item->origin, .count = item->count };
 
   for (guint i = 0; i < self->n_nodes; i++)
     if (i != self->index)

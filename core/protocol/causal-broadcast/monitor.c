@@ -225,7 +225,11 @@ check_total (QuoCluster             *cluster,
 
   /* The order was made total amid the run, so there is nothing to compare with. */
   if (nth > self->sequence->len)
-    return;
+    {
+      quo_cluster_skip_check (cluster, INVARIANT_TOTAL,
+                              N_("messages were delivered before the order became total"));
+      return;
+    }
   if (nth == self->sequence->len)
     g_array_append_val (self->sequence, which);
   first = &g_array_index (self->sequence, Which, nth);

@@ -197,7 +197,7 @@ ask_for (QuoNode      *node,
          gint64        last)
 {
   const Request fields = { .delivered = self->n_delivered };
-  const RequestItem row = { origin, first, last };
+  const RequestItem row = { .origin = origin, .first = first, .last = last };
   guint to = whom_to_ask (self, origin);
 
   if (to != self->index)
@@ -286,7 +286,7 @@ resend_numbers (QuoNode      *node,
     {
       const QuoBroadcastItem *item = g_ptr_array_index (self->log, i - 1);
 
-      rows[n_rows++] = (SetsOrderItem) { item->origin, item->count };
+      rows[n_rows++] = (SetsOrderItem) { .origin = item->origin, .count = item->count };
     }
   if (n_rows > 0)
     quo_node_send_rows (node, to, MESSAGE_SETS_ORDER,

@@ -109,21 +109,21 @@ enum
   MESSAGE_OUT
 };
 
-typedef struct { gint64 client, serial, key, value, clock; } PutAfter;
-typedef struct
+typedef struct QUO_PAYLOAD { gint64 client, serial, key, value, clock; } PutAfter;
+typedef struct QUO_PAYLOAD
 {
   gint64 client, serial, key, counter, node, answer, repeated;
 } PutReply;
-typedef struct { gint64 client, serial, round, key, counter, node; } GetByVersion;
-typedef struct
+typedef struct QUO_PAYLOAD { gint64 client, serial, round, key, counter, node; } GetByVersion;
+typedef struct QUO_PAYLOAD
 {
   gint64 client, serial, round, key, value, counter, node, answer;
 } GetReply;
-typedef struct { gint64 key, value, counter, node, previous; } Replicate;
-typedef struct { gint64 key, counter, node; } Replicated;
-typedef struct { gint64 key, counter, node, for_counter, for_node; } DepCheck;
-typedef struct { gint64 key, counter, node, for_counter, for_node; } DepReply;
-typedef struct { gint64 counter; } Checkpoint;
+typedef struct QUO_PAYLOAD { gint64 key, value, counter, node, previous; } Replicate;
+typedef struct QUO_PAYLOAD { gint64 key, counter, node; } Replicated;
+typedef struct QUO_PAYLOAD { gint64 key, counter, node, for_counter, for_node; } DepCheck;
+typedef struct QUO_PAYLOAD { gint64 key, counter, node, for_counter, for_node; } DepReply;
+typedef struct QUO_PAYLOAD { gint64 counter; } Checkpoint;
 
 enum
 {
@@ -189,6 +189,21 @@ enum
   INVARIANT_VERSION_ORDER,
   INVARIANT_VISIBLE_KEPT
 };
+
+enum
+{
+  CAP_OUTBOX,
+  CAP_WAITING,
+  CAP_ASKERS,
+  CAP_READERS,
+  CAP_CONTEXT,
+  CAP_DEPS,
+  CAP_KEYS,
+  CAP_ATTEMPTS
+};
+
+/* A transaction that was too slow this many times is given back to its client. */
+#define ATTEMPTS_MAX 4
 
 enum
 {
@@ -280,7 +295,7 @@ typedef struct
 } QuoCausalDep;
 
 /* Messages carry dependencies as such rows. */
-typedef struct { gint64 key, counter, node, kind; } DepItem;
+typedef struct QUO_PAYLOAD { gint64 key, counter, node, kind; } DepItem;
 
 /* A record is a version that this node keeps. */
 typedef struct

@@ -130,9 +130,11 @@ static const QuoFieldSpec fields[] = {
   { NULL },
 };
 
-#define DEPENDENCY_ROW                                                        \
-  { { "key", QUO_TYPE_NAME }, VERSION_COLUMNS,                               \
-    { "kind", QUO_TYPE_ENUM, dep_names } }
+#define DEPENDENCY_ROW \
+  { QUO_MEMBER (DepItem, key, "key", QUO_TYPE_NAME), \
+    QUO_MEMBER (DepItem, counter, "counter", QUO_TYPE_INT), \
+    QUO_MEMBER (DepItem, node, "node", QUO_TYPE_NODE), \
+    QUO_MEMBER (DepItem, kind, "kind", QUO_TYPE_ENUM, dep_names) }
 
 static const QuoReplicaSpec replicas[] = {
   { .field = "store", .order = { "counter", "node" } },
@@ -144,63 +146,88 @@ static const QuoMessageSpec messages[] = {
     = { "PUT_AFTER", "put_after {key} = {value}|put_after {key} = {value}, deps: {#}",
         N_("The client library sends a write and its dependencies to the node that stores the key"),
         FALSE, NULL,
-        { { "client", QUO_TYPE_NODE }, { "serial", QUO_TYPE_INT },
-          { "key", QUO_TYPE_NAME }, { "value", QUO_TYPE_NAME },
-          { "clock", QUO_TYPE_INT } },
+        { QUO_MEMBER (PutAfter, client, "client", QUO_TYPE_NODE),
+          QUO_MEMBER (PutAfter, serial, "serial", QUO_TYPE_INT),
+          QUO_MEMBER (PutAfter, key, "key", QUO_TYPE_NAME),
+          QUO_MEMBER (PutAfter, value, "value", QUO_TYPE_NAME),
+          QUO_MEMBER (PutAfter, clock, "clock", QUO_TYPE_INT) },
         DEPENDENCY_ROW },
   [MESSAGE_PUT_REPLY]
     = { "PUT_REPLY", "{key}: version {counter}@{node}",
         N_("Confirms that the write is visible in the local data centre and returns "
            "its version"), TRUE, NULL,
-        { { "client", QUO_TYPE_NODE }, { "serial", QUO_TYPE_INT },
-          { "key", QUO_TYPE_NAME }, VERSION_COLUMNS,
-          { "answer", QUO_TYPE_ENUM, answer_names },
-          { "repeated", QUO_TYPE_BOOL } },
+        { QUO_MEMBER (PutReply, client, "client", QUO_TYPE_NODE),
+          QUO_MEMBER (PutReply, serial, "serial", QUO_TYPE_INT),
+          QUO_MEMBER (PutReply, key, "key", QUO_TYPE_NAME),
+          QUO_MEMBER (PutReply, counter, "counter", QUO_TYPE_INT),
+          QUO_MEMBER (PutReply, node, "node", QUO_TYPE_NODE),
+          QUO_MEMBER (PutReply, answer, "answer", QUO_TYPE_ENUM, answer_names),
+          QUO_MEMBER (PutReply, repeated, "repeated", QUO_TYPE_BOOL) },
         DEPENDENCY_ROW },
   [MESSAGE_GET_BY_VERSION]
     = { "GET_BY_VERSION", "get {key}",
         N_("Requests the latest version of a key. The second round of a transaction requests "
            "a specific version"),
         FALSE, NULL,
-        { { "client", QUO_TYPE_NODE }, { "serial", QUO_TYPE_INT },
-          { "round", QUO_TYPE_INT }, { "key", QUO_TYPE_NAME }, VERSION_COLUMNS } },
+        { QUO_MEMBER (GetByVersion, client, "client", QUO_TYPE_NODE),
+          QUO_MEMBER (GetByVersion, serial, "serial", QUO_TYPE_INT),
+          QUO_MEMBER (GetByVersion, round, "round", QUO_TYPE_INT),
+          QUO_MEMBER (GetByVersion, key, "key", QUO_TYPE_NAME),
+          QUO_MEMBER (GetByVersion, counter, "counter", QUO_TYPE_INT),
+          QUO_MEMBER (GetByVersion, node, "node", QUO_TYPE_NODE) } },
   [MESSAGE_GET_REPLY]
     = { "GET_REPLY", "{key}: {value}",
         N_("Returns a value with its version and dependencies"), TRUE, NULL,
-        { { "client", QUO_TYPE_NODE }, { "serial", QUO_TYPE_INT },
-          { "round", QUO_TYPE_INT }, { "key", QUO_TYPE_NAME },
-          { "value", QUO_TYPE_NAME }, VERSION_COLUMNS,
-          { "answer", QUO_TYPE_ENUM, answer_names } },
+        { QUO_MEMBER (GetReply, client, "client", QUO_TYPE_NODE),
+          QUO_MEMBER (GetReply, serial, "serial", QUO_TYPE_INT),
+          QUO_MEMBER (GetReply, round, "round", QUO_TYPE_INT),
+          QUO_MEMBER (GetReply, key, "key", QUO_TYPE_NAME),
+          QUO_MEMBER (GetReply, value, "value", QUO_TYPE_NAME),
+          QUO_MEMBER (GetReply, counter, "counter", QUO_TYPE_INT),
+          QUO_MEMBER (GetReply, node, "node", QUO_TYPE_NODE),
+          QUO_MEMBER (GetReply, answer, "answer", QUO_TYPE_ENUM, answer_names) },
         DEPENDENCY_ROW },
   [MESSAGE_REPLICATE]
     = { "REPLICATE", "{key} = {value}|{key} = {value}, deps: {#}",
         N_("Replicates a write to the node that stores the key in another data centre (put_after "
            "with a version)"),
         FALSE, NULL,
-        { { "key", QUO_TYPE_NAME }, { "value", QUO_TYPE_NAME }, VERSION_COLUMNS,
-          { "previous", QUO_TYPE_INT } },
+        { QUO_MEMBER (Replicate, key, "key", QUO_TYPE_NAME),
+          QUO_MEMBER (Replicate, value, "value", QUO_TYPE_NAME),
+          QUO_MEMBER (Replicate, counter, "counter", QUO_TYPE_INT),
+          QUO_MEMBER (Replicate, node, "node", QUO_TYPE_NODE),
+          QUO_MEMBER (Replicate, previous, "previous", QUO_TYPE_INT) },
         DEPENDENCY_ROW },
   [MESSAGE_REPLICATED]
     = { "REPLICATED", "stored {key} {counter}",
         N_("Confirms that the write, or a later write to the same key, is visible in "
            "the remote data centre"), TRUE, NULL,
-        { { "key", QUO_TYPE_NAME }, VERSION_COLUMNS } },
+        { QUO_MEMBER (Replicated, key, "key", QUO_TYPE_NAME),
+          QUO_MEMBER (Replicated, counter, "counter", QUO_TYPE_INT),
+          QUO_MEMBER (Replicated, node, "node", QUO_TYPE_NODE) } },
   [MESSAGE_DEP_CHECK]
     = { "DEP_CHECK", "dep_check {key}",
         N_("Dependency check; the reply is sent once the given version is visible in the data "
            "centre"),
         FALSE, NULL,
-        { { "key", QUO_TYPE_NAME }, VERSION_COLUMNS,
-          { "for-counter", QUO_TYPE_INT }, { "for-node", QUO_TYPE_NODE } } },
+        { QUO_MEMBER (DepCheck, key, "key", QUO_TYPE_NAME),
+          QUO_MEMBER (DepCheck, counter, "counter", QUO_TYPE_INT),
+          QUO_MEMBER (DepCheck, node, "node", QUO_TYPE_NODE),
+          QUO_MEMBER (DepCheck, for_counter, "for-counter", QUO_TYPE_INT),
+          QUO_MEMBER (DepCheck, for_node, "for-node", QUO_TYPE_NODE) } },
   [MESSAGE_DEP_REPLY]
     = { "DEP_REPLY", "dep_ok {key}", N_("Confirms that the dependency is satisfied"), TRUE, NULL,
-        { { "key", QUO_TYPE_NAME }, VERSION_COLUMNS,
-          { "for-counter", QUO_TYPE_INT }, { "for-node", QUO_TYPE_NODE } } },
+        { QUO_MEMBER (DepReply, key, "key", QUO_TYPE_NAME),
+          QUO_MEMBER (DepReply, counter, "counter", QUO_TYPE_INT),
+          QUO_MEMBER (DepReply, node, "node", QUO_TYPE_NODE),
+          QUO_MEMBER (DepReply, for_counter, "for-counter", QUO_TYPE_INT),
+          QUO_MEMBER (DepReply, for_node, "for-node", QUO_TYPE_NODE) } },
   [MESSAGE_CHECKPOINT]
     = { "CHECKPOINT", "stable up to {counter}",
         N_("Announces which of the sender's writes are stable. A write is stable once it has been "
            "visible in all data centres for longer than the transaction time limit"),
-        FALSE, NULL, { { "counter", QUO_TYPE_INT } },
+        FALSE, NULL,
+        { QUO_MEMBER (Checkpoint, counter, "counter", QUO_TYPE_INT) },
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("checkpoints") },
   [MESSAGE_OUT]
     = { "OUT", "out", N_("The sender has lost its disk and no longer serves requests"),
@@ -393,6 +420,34 @@ static const QuoInvariantSpec invariants[] = {
   { NULL },
 };
 
+static const QuoCapSpec caps[] = {
+  [CAP_OUTBOX]
+    = { "unreplicated-writes", QUO_CAUSAL_OUTBOX_MAX,
+        N_("a write was refused as busy") },
+  [CAP_WAITING]
+    = { "waiting-writes", QUO_CAUSAL_WAITING_MAX,
+        N_("a remote write was dropped and had to be resent") },
+  [CAP_ASKERS]
+    = { "waiting-checks", QUO_CAUSAL_ASKERS_MAX,
+        N_("a dependency check was dropped and had to be resent") },
+  [CAP_READERS]
+    = { "waiting-reads", QUO_CAUSAL_READERS_MAX,
+        N_("a read was refused as busy") },
+  [CAP_CONTEXT]
+    = { "context-entries", QUO_CAUSAL_CONTEXT_MAX,
+        N_("an operation did not succeed") },
+  [CAP_DEPS]
+    = { "dependencies", QUO_CAUSAL_DEPS_MAX,
+        N_("a write was refused") },
+  [CAP_KEYS]
+    = { "transaction-keys", QUO_CAUSAL_KEYS_MAX,
+        N_("a transaction failed") },
+  [CAP_ATTEMPTS]
+    = { "transaction-attempts", ATTEMPTS_MAX,
+        N_("a transaction was refused as busy") },
+  { NULL },
+};
+
 static const QuoMeasureSpec measures[] = {
   [MEASURE_VISIBILITY_DELAY]
     = { "visibility-delay", "ns",
@@ -508,6 +563,7 @@ const QuoProtocol quo_causal_store = {
     .options_size = sizeof (QuoCausalOptions),
     .faults = faults,
     .invariants = invariants,
+    .caps = caps,
     .measures = measures,
     .replicas = replicas,
     .retired_writes = (const char * const[]) { "join", NULL },

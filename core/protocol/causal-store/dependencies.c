@@ -158,7 +158,10 @@ quo_causal_depend (QuoNode          *node,
 
   prune (node, self, session, deps);
   if (session->context->len >= QUO_CAUSAL_CONTEXT_MAX)
-    return FALSE;
+    {
+      quo_node_reach_cap (node, CAP_CONTEXT);
+      return FALSE;
+    }
 
   g_assert (quo_causal_counter (version) >= 1);
   entry.row = ++self->next_entry;
@@ -259,6 +262,8 @@ quo_causal_dependencies (QuoNode          *node,
         add_further (self, further, entry->deps);
     }
   g_array_append_vals (deps, further->data, further->len);
+  if (deps->len > QUO_CAUSAL_DEPS_MAX)
+    quo_node_reach_cap (node, CAP_DEPS);
 
   return deps->len <= QUO_CAUSAL_DEPS_MAX ? g_steal_pointer (&deps) : NULL;
 }

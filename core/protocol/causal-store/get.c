@@ -60,7 +60,7 @@ reply_get (QuoNode               *node,
     self->got (node, self, &answered, answer, value, deps);
   else
     quo_causal_send_deps (node, read->from, MESSAGE_GET_REPLY, &fields,
-                          QUO_N_VALUES (&fields), deps);
+                          QUO_N_IN_PAYLOAD (&fields), deps);
 }
 
 /* With the option "block" a read waits while a newer version of its key waits. */
@@ -111,6 +111,7 @@ block (QuoNode             *node,
     }
   if (self->readers->len >= QUO_CAUSAL_READERS_MAX)
     {
+      quo_node_reach_cap (node, CAP_READERS);
       reply_get (node, self, read, ANSWER_BUSY, NULL);
       return;
     }

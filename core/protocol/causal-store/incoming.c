@@ -285,9 +285,13 @@ quo_causal_arrived (QuoNode          *node,
       acknowledge (node, message->from, m->key, version);
       return;
     }
-  if (find_waiting (self, version) != NULL
-      || !has_room (self, quo_causal_origin (version), m->previous))
+  if (find_waiting (self, version) != NULL)
     return;
+  if (!has_room (self, quo_causal_origin (version), m->previous))
+    {
+      quo_node_reach_cap (node, CAP_WAITING);
+      return;
+    }
 
   QuoCausalWaiting *waiting = take_in (node, self, message);
   begin_checks (node, self, waiting);
@@ -335,6 +339,8 @@ quo_causal_asked (QuoNode          *node,
       return;
   if (self->askers->len < QUO_CAUSAL_ASKERS_MAX)
     g_array_append_val (self->askers, asker);
+  else
+    quo_node_reach_cap (node, CAP_ASKERS);
 }
 
 /* Commits a version and wakes all that waited for it. The record may be freed. */

@@ -46,7 +46,7 @@ send_put (QuoNode          *node,
                     deps);
   else
     quo_causal_send_deps (node, keeper, MESSAGE_PUT_AFTER, &fields,
-                          QUO_N_VALUES (&fields), deps);
+                          QUO_N_IN_PAYLOAD (&fields), deps);
 }
 
 static void

@@ -24,7 +24,7 @@ reply_put (QuoNode            *node,
     self->was_put (node, self, put, answer, deps);
   else
     quo_causal_send_deps (node, put->from, MESSAGE_PUT_REPLY, &fields,
-                          QUO_N_VALUES (&fields), deps);
+                          QUO_N_IN_PAYLOAD (&fields), deps);
 }
 
 static QuoCausalPut *
@@ -156,6 +156,7 @@ quo_causal_put (QuoNode            *node,
     return;
   if (self->n_owed >= QUO_CAUSAL_OUTBOX_MAX)
     {
+      quo_node_reach_cap (node, CAP_OUTBOX);
       reply_put (node, self, put, key, ANSWER_BUSY);
       return;
     }

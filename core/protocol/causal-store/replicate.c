@@ -61,7 +61,7 @@ send (QuoNode         *node,
   parcel->is_sent = TRUE;
   parcel->sent_at = quo_node_now (node);
   quo_causal_send_deps (node, parcel->to, MESSAGE_REPLICATE, &fields,
-                        QUO_N_VALUES (&fields), record->deps);
+                        QUO_N_IN_PAYLOAD (&fields), record->deps);
 }
 
 void

@@ -80,12 +80,12 @@ quo_causal_send_deps (QuoNode       *node,
       const QuoCausalDep *dep = &g_array_index (deps, QuoCausalDep, i);
 
       rows[i] = (DepItem) {
-        dep->key, quo_causal_counter (dep->version), quo_causal_origin (dep->version),
-        dep->kind
+        .key = dep->key, .counter = quo_causal_counter (dep->version),
+        .node = quo_causal_origin (dep->version), .kind = dep->kind
       };
     }
   quo_node_send_rows_counted (node, to, message, fields, n_fields, rows,
-                              QUO_N_VALUES (rows), n);
+                              QUO_N_IN_PAYLOAD (rows), n);
 }
 
 /* Nothing needs to depend on a stable version: see checkpoint.c. */

@@ -12,9 +12,6 @@
 
 #include "protocol/causal-store/causal-private.h"
 
-/* A transaction that was too slow this many times is given back to its client. */
-#define ATTEMPTS_MAX 4
-
 static void
 item_clear (gpointer item)
 {
@@ -57,6 +54,8 @@ quo_causal_parse_keys (QuoNode          *node,
   for (guint i = 0; words[i] != NULL; i++)
     if (words[i][0] != '\0')
       quo_causal_add_item (request, quo_node_intern (node, words[i]));
+  if (request->items->len > QUO_CAUSAL_KEYS_MAX)
+    quo_node_reach_cap (node, CAP_KEYS);
 
   return request->items->len > 0 && request->items->len <= QUO_CAUSAL_KEYS_MAX;
 }
@@ -72,6 +71,7 @@ quo_causal_transaction_begin (QuoNode          *node,
 
   if (request->n_begun++ >= ATTEMPTS_MAX)
     {
+      quo_node_reach_cap (node, CAP_ATTEMPTS);
       quo_causal_answer (node, session, QUO_STATUS_BUSY, 0);
       return;
     }

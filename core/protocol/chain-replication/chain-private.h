@@ -57,7 +57,7 @@ enum
 };
 
 typedef struct { gint64 server, place; } ChainRow;
-typedef struct { gint64 key, value, client, serial; } HistoryRow;
+typedef struct QUO_PAYLOAD { gint64 key, value, client, serial; } HistoryRow;
 typedef struct { gint64 value, version; } StoreRow; /* the dirty values have it too */
 
 enum
@@ -74,19 +74,19 @@ enum
   MESSAGE_HISTORY
 };
 
-typedef struct { gint64 epoch, index, key, value, client, serial; } Update;
-typedef struct { gint64 epoch, index; } Ack;
-typedef struct { gint64 epoch, index; } Resume;
-typedef struct { gint64 epoch, key, client, serial; } VersionQuery;
-typedef struct { gint64 epoch, key, version, client, serial; } Version;
-typedef struct { gint64 epoch, sent_at, complete; } Heartbeat;
-typedef struct { gint64 epoch, asked_at; } Lease;
-typedef struct
+typedef struct QUO_PAYLOAD { gint64 epoch, index, key, value, client, serial; } Update;
+typedef struct QUO_PAYLOAD { gint64 epoch, index; } Ack;
+typedef struct QUO_PAYLOAD { gint64 epoch, index; } Resume;
+typedef struct QUO_PAYLOAD { gint64 epoch, key, client, serial; } VersionQuery;
+typedef struct QUO_PAYLOAD { gint64 epoch, key, version, client, serial; } Version;
+typedef struct QUO_PAYLOAD { gint64 epoch, sent_at, complete; } Heartbeat;
+typedef struct QUO_PAYLOAD { gint64 epoch, asked_at; } Lease;
+typedef struct QUO_PAYLOAD
 {
   gint64 epoch, predecessor, successor, head, tail, member, place;
 } Configure;
-typedef struct { gint64 epoch, index; } Join;
-typedef struct { gint64 epoch, first, last; } History;
+typedef struct QUO_PAYLOAD { gint64 epoch, index; } Join;
+typedef struct QUO_PAYLOAD { gint64 epoch, first, last; } History;
 
 enum
 {
@@ -131,6 +131,13 @@ enum
   INVARIANT_READ_COMMITTED,
   INVARIANT_READ_LATEST
 };
+
+enum
+{
+  CAP_EARLY
+};
+
+#define EARLY_MAX 256
 
 enum
 {

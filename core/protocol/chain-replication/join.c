@@ -86,7 +86,10 @@ quo_chain_on_join (QuoNode          *node,
       const QuoChainUpdate *update = quo_chain_update (self, i);
 
       rows[i - first] =
-        (HistoryRow) { update->key, update->value, update->client, update->serial };
+        (HistoryRow) {
+          .key = update->key, .value = update->value, .client = update->client,
+          .serial = update->serial
+        };
     }
   quo_node_send_rows (node, message->from, MESSAGE_HISTORY, &fields, rows,
                       (guint) MAX (0, end - first + 1));

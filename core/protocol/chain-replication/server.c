@@ -4,8 +4,6 @@
 
 #include "protocol/chain-replication/chain-private.h"
 
-#define EARLY_MAX 256
-
 static void
 send_ack (QuoNode  *node,
           QuoChain *self)
@@ -48,7 +46,9 @@ append (QuoNode      *node,
         QuoChain     *self,
         const Update *m)
 {
-  quo_chain_append (node, self, &(HistoryRow) { m->key, m->value, m->client, m->serial });
+  quo_chain_append (node, self, &(HistoryRow) {
+    .key = m->key, .value = m->value, .client = m->client, .serial = m->serial
+  });
 }
 
 void
@@ -76,6 +76,8 @@ quo_chain_on_update (QuoNode          *node,
     {
       if (self->early.len < EARLY_MAX)
         *(Update *) quo_map_ensure (&self->early, index, sizeof *m) = *m;
+      else
+        quo_node_reach_cap (node, CAP_EARLY);
       return;
     }
 
@@ -217,7 +219,9 @@ quo_chain_take_write (QuoNode     *node,
                       QuoChain    *self,
                       const QuoOp *op)
 {
-  HistoryRow update = { op->key, op->value, op->client, op->serial };
+  HistoryRow update = {
+    .key = op->key, .value = op->value, .client = op->client, .serial = op->serial
+  };
   gint64 known = quo_map_get (&self->sessions, op->client);
 
   g_assert (self->is_complete);

@@ -70,12 +70,14 @@ static const QuoMessageSpec messages[] = {
   [MESSAGE_TRANSFER]
     = { "Transfer", "Transfer {amount}", N_("Transfers money to a neighbour"),
         FALSE, NULL,
-        { { "number", QUO_TYPE_INT }, { "amount", QUO_TYPE_INT } } },
+        { QUO_MEMBER (Packet, number, "number", QUO_TYPE_INT),
+          QUO_MEMBER (Packet, value, "amount", QUO_TYPE_INT) } },
   [MESSAGE_MARKER]
     = { "Marker", "Marker {snapshot}",
         N_("Marker that separates the messages sent before a snapshot from those sent after it"),
         FALSE, "snapshot",
-        { { "number", QUO_TYPE_INT }, { "snapshot", QUO_TYPE_INT } } },
+        { QUO_MEMBER (Packet, number, "number", QUO_TYPE_INT),
+          QUO_MEMBER (Packet, value, "snapshot", QUO_TYPE_INT) } },
   { NULL },
 };
 

@@ -14,7 +14,7 @@ quo_snapshot_send (QuoNode  *node,
                    guint     message,
                    gint64    value)
 {
-  Packet packet = { quo_map_get (&self->n_sent, to) + 1, value };
+  Packet packet = { .number = quo_map_get (&self->n_sent, to) + 1, .value = value };
 
   g_assert (value > 0);
   quo_map_set (&self->n_sent, to, packet.number);

@@ -34,7 +34,7 @@ typedef struct
 
 /* Both messages are numbered along their channel. The value is the amount of a
  * Transfer, or the snapshot of a Marker. */
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 number;
   gint64 value;

@@ -18,7 +18,9 @@ quo_gossip_digest (QuoNode   *node,
   guint n = 0;
 
   quo_gossip_each (entry, self)
-    rows[n++] = (DigestItem) { entry->key, entry->counter, entry->origin };
+    rows[n++] = (DigestItem) {
+      .key = entry->key, .counter = entry->counter, .origin = entry->origin
+    };
   quo_node_send_rows (node, to, MESSAGE_DIGEST, NULL, rows, n);
 }
 

@@ -44,10 +44,10 @@ enum
   N_MESSAGES
 };
 
-typedef struct { gint64 key, counter, origin, knew; } Feedback;
-typedef struct { gint64 level; } Tree;
-typedef struct { gint64 key; } WantItem;
-typedef struct { gint64 place, hash; } TreeItem;
+typedef struct QUO_PAYLOAD { gint64 key, counter, origin, knew; } Feedback;
+typedef struct QUO_PAYLOAD { gint64 level; } Tree;
+typedef struct QUO_PAYLOAD { gint64 key; } WantItem;
+typedef struct QUO_PAYLOAD { gint64 place, hash; } TreeItem;
 
 enum
 {
@@ -191,12 +191,13 @@ typedef enum
 
 /* Push, Reply and Mail carry updates: the first in their fields, the others as rows.
  * Feedback does the same. */
-typedef struct { gint64 key, value, counter, origin; } Update;
+typedef struct QUO_PAYLOAD { gint64 key, value, counter, origin; } Update;
 
 /* These are the rows of Digest and Leaves. An empty leaf has one row without a key. */
-typedef struct { gint64 key, counter, origin; } DigestItem;
+typedef struct QUO_PAYLOAD { gint64 key, counter, origin; } DigestItem;
+G_STATIC_ASSERT (offsetof (DigestItem, key) == 0); /* for quo_keys_below () */
 
-typedef struct { gint64 place, key, counter, origin; } LeavesItem;
+typedef struct QUO_PAYLOAD { gint64 place, key, counter, origin; } LeavesItem;
 
 /* An entry is the newest version of a key that the site knows. */
 typedef struct
@@ -288,7 +289,9 @@ quo_gossip_next (QuoGossip      *self,
 static inline Update
 quo_gossip_update_of (const QuoGossipEntry *entry)
 {
-  return (Update) { entry->key, entry->value, entry->counter, entry->origin };
+  return (Update) {
+    .key = entry->key, .value = entry->value, .counter = entry->counter, .origin = entry->origin
+  };
 }
 
 static inline const QuoGossipOptions *

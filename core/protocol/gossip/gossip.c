@@ -100,16 +100,16 @@ static const QuoFieldSpec fields[] = {
 };
 
 #define UPDATE_COLUMNS \
-  { { "key", QUO_TYPE_NAME }, \
-    { "value", QUO_TYPE_NAME }, \
-    { "counter", QUO_TYPE_INT }, \
-    { "origin", QUO_TYPE_NODE } }
+  { QUO_MEMBER (Update, key, "key", QUO_TYPE_NAME), \
+    QUO_MEMBER (Update, value, "value", QUO_TYPE_NAME), \
+    QUO_MEMBER (Update, counter, "counter", QUO_TYPE_INT), \
+    QUO_MEMBER (Update, origin, "origin", QUO_TYPE_NODE) }
 
 #define FEEDBACK_COLUMNS \
-  { { "key", QUO_TYPE_NAME }, \
-    { "counter", QUO_TYPE_INT }, \
-    { "origin", QUO_TYPE_NODE }, \
-    { "knew", QUO_TYPE_ENUM, knew_names, .labels = knew_labels } }
+  { QUO_MEMBER (Feedback, key, "key", QUO_TYPE_NAME), \
+    QUO_MEMBER (Feedback, counter, "counter", QUO_TYPE_INT), \
+    QUO_MEMBER (Feedback, origin, "origin", QUO_TYPE_NODE), \
+    QUO_MEMBER (Feedback, knew, "knew", QUO_TYPE_ENUM, knew_names, .labels = knew_labels) }
 
 static const QuoReplicaSpec replicas[] = {
   { .field = "data", .order = { "counter", "origin" } },
@@ -148,15 +148,16 @@ static const QuoMessageSpec messages[] = {
   [MESSAGE_DIGEST] = {
     "Digest", "Digest, empty|Digest, keys: {#}",
     N_("The version of each key, without the values"), FALSE, NULL, { { NULL } },
-    { { "key", QUO_TYPE_NAME },
-      { "counter", QUO_TYPE_INT },
-      { "origin", QUO_TYPE_NODE } },
+    { QUO_MEMBER (DigestItem, key, "key", QUO_TYPE_NAME),
+      QUO_MEMBER (DigestItem, counter, "counter", QUO_TYPE_INT),
+      QUO_MEMBER (DigestItem, origin, "origin", QUO_TYPE_NODE) },
     .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("digests")
   },
   [MESSAGE_WANT] = {
     "Want", "Want {#}", N_("Requests the keys for which the receiver has a newer "
                            "version"), TRUE, NULL,
-    { { NULL } }, { { "key", QUO_TYPE_NAME } },
+    { { NULL } },
+    { QUO_MEMBER (WantItem, key, "key", QUO_TYPE_NAME) },
     .routine = QUO_ROUTINE_ANSWER
   },
   [MESSAGE_MAIL] = {
@@ -167,18 +168,19 @@ static const QuoMessageSpec messages[] = {
   [MESSAGE_TREE] = {
     "Tree", "Tree, level {level}|Tree, level {level}: {#}",
     N_("Child hashes of the Merkle tree nodes that differ between two sites"), FALSE, NULL,
-    { { "level", QUO_TYPE_INT } },
-    { { "place", QUO_TYPE_INT }, { "hash", QUO_TYPE_INT } },
+    { QUO_MEMBER (Tree, level, "level", QUO_TYPE_INT) },
+    { QUO_MEMBER (TreeItem, place, "place", QUO_TYPE_INT),
+      QUO_MEMBER (TreeItem, hash, "hash", QUO_TYPE_INT) },
     .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("Merkle trees")
   },
   [MESSAGE_LEAVES] = {
     "Leaves", "Leaves|Leaves, keys: {#}",
     N_("Key versions in the Merkle tree leaves that differ between two sites"), TRUE, NULL,
     { { NULL } },
-    { { "place", QUO_TYPE_INT },
-      { "key", QUO_TYPE_NAME },
-      { "counter", QUO_TYPE_INT },
-      { "origin", QUO_TYPE_NODE } },
+    { QUO_MEMBER (LeavesItem, place, "place", QUO_TYPE_INT),
+      QUO_MEMBER (LeavesItem, key, "key", QUO_TYPE_NAME),
+      QUO_MEMBER (LeavesItem, counter, "counter", QUO_TYPE_INT),
+      QUO_MEMBER (LeavesItem, origin, "origin", QUO_TYPE_NODE) },
     .routine = QUO_ROUTINE_ANSWER
   },
   { NULL }
@@ -402,7 +404,8 @@ restart (QuoNode  *node,
   quo_each_row (OwnRow, columns, key, quo_node_table (node, FIELD_OWN))
     {
       const Update row = {
-        key, columns->value, columns->counter, quo_node_index (node)
+        .key = key, .value = columns->value, .counter = columns->counter,
+        .origin = quo_node_index (node)
       };
 
       quo_gossip_merge (node, state, &row, TRUE);

@@ -66,7 +66,7 @@ quo_gossip_tree (QuoNode   *node,
                  guint      to)
 {
   guint64 hashes[N_HASHES];
-  TreeItem root = { 0 };
+  TreeItem root = { .place = 0 };
 
   hash_all (self, hashes);
   root.hash = (gint64) (hashes[0] & HASH_MASK);
@@ -86,7 +86,9 @@ send_leaves (QuoNode      *node,
   quo_gossip_each (entry, self)
     {
       guint leaf = quo_gossip_leaf (entry->key);
-      LeavesItem row = { leaf, entry->key, entry->counter, entry->origin };
+      LeavesItem row = {
+        .place = leaf, .key = entry->key, .counter = entry->counter, .origin = entry->origin
+      };
 
       if (!differs[leaf])
         continue;
@@ -134,7 +136,9 @@ quo_gossip_descend (QuoNode          *node,
 
   for (guint i = 0; i < n_places * BRANCHES; i++)
     if (differs[i / BRANCHES])
-      below[n++] = (TreeItem) { i, hashes[level_start[level + 1] + i] & HASH_MASK };
+      below[n++] = (TreeItem) {
+        .place = i, .hash = hashes[level_start[level + 1] + i] & HASH_MASK
+      };
   if (n > 0)
     quo_node_send_rows (node, tree->from, MESSAGE_TREE,
                         &(Tree) { .level = level + 1 }, below, n);
@@ -157,7 +161,9 @@ quo_gossip_leaves (QuoNode          *node,
       g_assert (leaf->place >= 0 && leaf->place < N_LEAVES);
       is_covered[leaf->place] = TRUE;
       if (leaf->key != QUO_GOSSIP_NOTHING)
-        rows[n++] = (DigestItem) { leaf->key, leaf->counter, leaf->origin };
+        rows[n++] = (DigestItem) {
+          .key = leaf->key, .counter = leaf->counter, .origin = leaf->origin
+        };
     }
   if (options->mode != QUO_GOSSIP_MODE_PULL)
     quo_gossip_give (node, self, leaves->from, rows, n, is_covered);

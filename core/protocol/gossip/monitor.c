@@ -8,10 +8,6 @@
 
 #include <glib/gi18n-lib.h>
 
-/* The monitor watches at most so many versions, and so many pairs of site and key. */
-#define MAX_VERSIONS (1u << 20)
-#define MAX_CELLS    (1u << 24)
-
 /* This is a site's latest version of a key. The counter is 0 if there is none. */
 typedef struct
 {
@@ -30,8 +26,6 @@ seen_of (QuoGossipGhost *self,
 
   if (column == NULL)
     {
-      if (self->n_cells + n_nodes > MAX_CELLS)
-        return NULL;
       self->n_cells += n_nodes;
       column = g_new0 (Seen, n_nodes);
       quo_map_insert (&self->columns, key, column);
@@ -69,8 +63,7 @@ watch_version (QuoCluster           *cluster,
                          quo_cluster_label (cluster, entry->origin),
                          quo_cluster_text (cluster, entry->key),
                          quo_cluster_label (cluster, entry->origin));
-  if (self->versions.len < MAX_VERSIONS)
-    quo_map_set (&self->versions, version, entry->value);
+  quo_map_set (&self->versions, version, entry->value);
 }
 
 static void
@@ -80,9 +73,6 @@ watch_order (QuoCluster           *cluster,
              const QuoGossipEntry *entry)
 {
   Seen *seen = seen_of (self, quo_cluster_n_nodes (cluster), entry->key, node);
-
-  if (seen == NULL)
-    return;
 
   if (entry->counter < seen->counter
       || (entry->counter == seen->counter && entry->origin < seen->origin))
@@ -152,14 +142,16 @@ measure (QuoCluster           *cluster,
 static void
 check_useful (QuoCluster      *cluster,
               const QuoGossip *state,
-              guint            node)
+              guint            node,
+              guint32          key)
 {
-  /* With several rumors the step does not say which of them was useful. */
-  if (quo_gossip_n_entries (state) == 1 && state->first.n_wasted > 0)
+  const QuoGossipEntry *entry = quo_gossip_find (state, key);
+
+  if (entry != NULL && entry->n_wasted > 0)
     quo_cluster_violate (cluster, INVARIANT_USEFUL_RESETS,
                          _("%s infected another site but did not reset its count of unnecessary "
                            "contacts, which is still %u"), quo_cluster_label (cluster, node),
-                         state->first.n_wasted);
+                         entry->n_wasted);
 }
 
 /* A node that is down has forgotten everything. */
@@ -187,7 +179,7 @@ quo_gossip_check (QuoCluster *cluster,
     if (fact->kind == FACT_SENT)
       self->n_sent = (guint64) ((gint64) self->n_sent + fact->n_updates);
     else if (fact->kind == FACT_USEFUL)
-      check_useful (cluster, quo_cluster_state (cluster, node), node);
+      check_useful (cluster, quo_cluster_state (cluster, node), node, fact->entry.key);
     else if (fact->kind == FACT_LEFT_NEWER)
       quo_cluster_violate (cluster, INVARIANT_NEWER_TAKEN,
                            _("%s received a newer version but kept its older version"),

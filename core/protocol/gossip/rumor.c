@@ -60,7 +60,7 @@ static void
 reset (QuoNode        *node,
        QuoGossipEntry *entry)
 {
-  quo_node_tell (node, &(QuoGossipFact) { FACT_USEFUL });
+  quo_node_tell (node, &(QuoGossipFact) { FACT_USEFUL, .entry = *entry });
   if (quo_node_has_fault (node, FAULT_FORGET_RESET))
     return;
 

@@ -11,7 +11,10 @@ publish (QuoNode                *node,
          QuoGossip              *self,
          const QuoGossipPending *update)
 {
-  Update row = { update->key, update->value, update->counter, quo_node_index (node) };
+  Update row = {
+    .key = update->key, .value = update->value, .counter = update->counter,
+    .origin = quo_node_index (node)
+  };
   WritesNote note = { .key = row.key, .value = row.value, .counter = row.counter };
 
   quo_node_note (node,

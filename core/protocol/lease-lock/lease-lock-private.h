@@ -75,36 +75,36 @@ typedef struct
 } Options;
 
 /* The time of asking is on the worker's clock. The server only sends it back. */
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 asked_at;
 } Acquire;
 
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 token;
   gint64 asked_at;
 } Renew;
 
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 token;
   gint64 asked_at;
   gint64 duration;
 } Grant;
 
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 token;
 } Token;
 
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 token;
   gint64 value;
 } Access;
 
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 token;
   gint64 fence;

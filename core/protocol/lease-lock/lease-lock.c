@@ -82,56 +82,63 @@ static const QuoFieldSpec fields[] = {
   { NULL },
 };
 
+#define GRANT_FIELDS \
+  { QUO_MEMBER (Grant, token, "token", QUO_TYPE_INT), \
+    QUO_MEMBER (Grant, asked_at, "asked-at", QUO_TYPE_TIME), \
+    QUO_MEMBER (Grant, duration, "duration", QUO_TYPE_DURATION) }
+
+#define ACCESS_FIELDS \
+  { QUO_MEMBER (Access, token, "token", QUO_TYPE_INT), \
+    QUO_MEMBER (Access, value, "value", QUO_TYPE_INT) }
+
 static const QuoMessageSpec messages[] = {
   [MESSAGE_ACQUIRE]
     = { "Acquire", "Acquire", N_("A worker requests the lock"), FALSE, NULL,
-        { { "asked-at", QUO_TYPE_TIME } },
+        { QUO_MEMBER (Acquire, asked_at, "asked-at", QUO_TYPE_TIME) },
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("lock requests") },
   [MESSAGE_GRANT]
     = { "Grant", "Grant token {token}", N_("Grants the lock to the worker for one lease term"),
         TRUE, "token",
-        { { "token", QUO_TYPE_INT },
-          { "asked-at", QUO_TYPE_TIME },
-          { "duration", QUO_TYPE_DURATION } } },
+        GRANT_FIELDS },
   [MESSAGE_BUSY]
     = { "Busy", "Busy", N_("The lock is already held"), TRUE,
         .routine = QUO_ROUTINE_ANSWER },
   [MESSAGE_RENEW]
     = { "Renew", "Renew token {token}", N_("The holder requests a lease renewal"),
         FALSE, "token",
-        { { "token", QUO_TYPE_INT }, { "asked-at", QUO_TYPE_TIME } },
+        { QUO_MEMBER (Renew, token, "token", QUO_TYPE_INT),
+          QUO_MEMBER (Renew, asked_at, "asked-at", QUO_TYPE_TIME) },
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("renewals") },
   [MESSAGE_RENEWED]
     = { "Renewed", "Renewed", N_("Grants the lock to the worker for one lease term"),
         TRUE, "token",
-        { { "token", QUO_TYPE_INT },
-          { "asked-at", QUO_TYPE_TIME },
-          { "duration", QUO_TYPE_DURATION } },
+        GRANT_FIELDS,
         .routine = QUO_ROUTINE_ANSWER },
   [MESSAGE_RELEASE]
     = { "Release", "Release token {token}", N_("The holder releases the lock"),
         FALSE, "token",
-        { { "token", QUO_TYPE_INT } } },
+        { QUO_MEMBER (Token, token, "token", QUO_TYPE_INT) } },
   [MESSAGE_READ]
     = { "Read", "Read, token {token}", N_("A worker reads the counter"),
         FALSE, "token",
-        { { "token", QUO_TYPE_INT } } },
+        { QUO_MEMBER (Token, token, "token", QUO_TYPE_INT) } },
   [MESSAGE_VALUE]
     = { "Value", "Value {value}", N_("The stored counter"), TRUE, "token",
-        { { "token", QUO_TYPE_INT }, { "value", QUO_TYPE_INT } } },
+        ACCESS_FIELDS },
   [MESSAGE_WRITE]
     = { "Write", "Write {value}, token {token}", N_("A worker sets the counter"),
         FALSE, "token",
-        { { "token", QUO_TYPE_INT }, { "value", QUO_TYPE_INT } } },
+        ACCESS_FIELDS },
   [MESSAGE_WRITTEN]
     = { "Written", "Written {value}", N_("The storage node confirms that the counter is on "
                                          "disk"), TRUE, "token",
-        { { "token", QUO_TYPE_INT }, { "value", QUO_TYPE_INT } } },
+        ACCESS_FIELDS },
   [MESSAGE_REFUSED]
     = { "Refused", "Refused token {token}",
         N_("The storage node rejects a request because it has seen a higher fencing "
            "token"), TRUE, "token",
-        { { "token", QUO_TYPE_INT }, { "fence", QUO_TYPE_INT } } },
+        { QUO_MEMBER (Refusal, token, "token", QUO_TYPE_INT),
+          QUO_MEMBER (Refusal, fence, "fence", QUO_TYPE_INT) } },
   { NULL },
 };
 
@@ -163,11 +170,13 @@ static const QuoNoteSpec notes[] = {
     = { "fenced", N_("rejects token {token}"),
         N_("The storage node rejects a request because it has seen a higher fencing "
            "token"), QUO_TONE_WARN, TRUE,
-        { { "token", QUO_TYPE_INT }, { "fence", QUO_TYPE_INT } } },
+        { QUO_MEMBER (Refusal, token, "token", QUO_TYPE_INT),
+          QUO_MEMBER (Refusal, fence, "fence", QUO_TYPE_INT) } },
   [NOTE_STORED]
     = { "stored", N_("stores {value}"),
         N_("A worker sets the counter"), QUO_TONE_GOOD, TRUE,
-        { { "token", QUO_TYPE_INT }, { "value", QUO_TYPE_INT } } },
+        { QUO_MEMBER (Access, token, "token", QUO_TYPE_INT),
+          QUO_MEMBER (Access, value, "value", QUO_TYPE_INT) } },
   { NULL },
 };
 

@@ -60,7 +60,9 @@ acquire (QuoNode       *node,
     }
 
   g_assert (quo_node_get (node, FIELD_HOLDER) == QUO_NO_NODE);
-  answer.grant = (Grant) { MAX (token, 0) + 1, request->asked_at, options->lease };
+  answer.grant = (Grant) {
+    .token = MAX (token, 0) + 1, .asked_at = request->asked_at, .duration = options->lease
+  };
   quo_node_set (node, FIELD_TOKEN, answer.grant.token);
   quo_node_set (node, FIELD_HOLDER, from);
   hold_for_a_term (node, self);
@@ -98,7 +100,8 @@ quo_lease_server_receive (QuoNode          *node,
         break;
       hold_for_a_term (node, self);
       quo_node_send (node, message->from, MESSAGE_RENEWED,
-                     &(Grant) { renew->token, renew->asked_at, options->lease });
+                     &(Grant) { .token = renew->token, .asked_at = renew->asked_at,
+                                .duration = options->lease });
       break;
     case MESSAGE_RELEASE:
       /* A late Release must not free the lock of the next holder. */
@@ -127,6 +130,6 @@ quo_lease_server_expire (QuoNode *node,
 
   g_assert (quo_node_index (node) == NODE_SERVER);
   unlock (node);
-  quo_node_note (node, NOTE_EXPIRED, &(Token) { quo_node_get (node, FIELD_TOKEN) });
+  quo_node_note (node, NOTE_EXPIRED, &(Token) { .token = quo_node_get (node, FIELD_TOKEN) });
   quo_node_tell (node, &(Fact) { FACT_EXPIRED });
 }

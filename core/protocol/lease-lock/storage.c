@@ -19,7 +19,7 @@ passes_fence (QuoNode *node,
               gint64   token)
 {
   const Options *options = quo_node_options (node);
-  Refusal refusal = { token, quo_node_get (node, FIELD_TOKEN) };
+  Refusal refusal = { .token = token, .fence = quo_node_get (node, FIELD_TOKEN) };
 
   g_assert (quo_node_index (node) == NODE_STORAGE && from >= NODE_FIRST_WORKER);
   g_assert (token > 0);
@@ -44,7 +44,7 @@ quo_lease_storage_read (QuoNode *node,
                         gint64   token)
 {
   Answer answer = {
-    from, MESSAGE_VALUE, .access = { token, quo_node_get (node, FIELD_COUNTER) }
+    from, MESSAGE_VALUE, .access = { .token = token, .value = quo_node_get (node, FIELD_COUNTER) }
   };
 
   if (quo_node_has_fault (node, FAULT_FENCE_WRITES_ONLY)
@@ -65,7 +65,7 @@ quo_lease_storage_write (QuoNode      *node,
       if (!passes_fence (node, from, access->token))
         return;
       quo_node_set (node, FIELD_COUNTER, access->value);
-      quo_node_set_row (node, FIELD_WRITERS, from, &(Token) { access->token });
+      quo_node_set_row (node, FIELD_WRITERS, from, &(Token) { .token = access->token });
       quo_node_note (node, NOTE_STORED, access);
       quo_node_tell (node, &(Fact) { FACT_WRITTEN, access->token });
     }

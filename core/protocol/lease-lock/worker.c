@@ -41,11 +41,13 @@ ask (QuoNode *node,
   quo_node_set_timer (node, TIMER_RETRY, options->retry_interval);
   if (role == ROLE_WAITING)
     quo_node_send (node, NODE_SERVER, MESSAGE_ACQUIRE,
-                   &(Acquire) { quo_node_now (node) });
+                   &(Acquire) { .asked_at = quo_node_now (node) });
   else if (role == ROLE_READING)
-    quo_node_send (node, NODE_STORAGE, MESSAGE_READ, &(Token) { token });
+    quo_node_send (node, NODE_STORAGE, MESSAGE_READ, &(Token) { .token = token });
   else
-    quo_node_send (node, NODE_STORAGE, MESSAGE_WRITE, &(Access) { token, read + 1 });
+    quo_node_send (node, NODE_STORAGE, MESSAGE_WRITE, &(Access) {
+      .token = token, .value = read + 1
+    });
 }
 
 void
@@ -131,7 +133,7 @@ release (QuoNode *node,
     return;
 
   quo_lease_worker_rest (node);
-  quo_node_send (node, NODE_SERVER, MESSAGE_RELEASE, &(Token) { token });
+  quo_node_send (node, NODE_SERVER, MESSAGE_RELEASE, &(Token) { .token = token });
 }
 
 void
@@ -183,12 +185,12 @@ quo_lease_worker_timeout (QuoNode *node,
   else if (timer == TIMER_RENEW && is_holding (node))
     {
       quo_node_send (node, NODE_SERVER, MESSAGE_RENEW,
-                     &(Renew) { token, quo_node_now (node) });
+                     &(Renew) { .token = token, .asked_at = quo_node_now (node) });
       quo_node_set_timer (node, TIMER_RENEW, options->lease / 3);
     }
   else if (timer == TIMER_EXPIRY && is_holding (node))
     {
       quo_lease_worker_rest (node);
-      quo_node_note (node, NOTE_EXPIRED, &(Token) { token });
+      quo_node_note (node, NOTE_EXPIRED, &(Token) { .token = token });
     }
 }

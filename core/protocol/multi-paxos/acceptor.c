@@ -59,7 +59,7 @@ send_promise (QuoNode      *node,
               const Answer *answer)
 {
   g_autoptr (GArray) votes = quo_multi_paxos_votes (node, answer->slots.first);
-  Ballot promise = { answer->slots.ballot };
+  Ballot promise = { .ballot = answer->slots.ballot };
 
   g_assert (answer->to != quo_node_index (node) && answer->slots.first > 0);
 
@@ -112,7 +112,7 @@ quo_multi_paxos_on_prepare (QuoNode       *node,
                             guint          from,
                             const Prepare *prepare)
 {
-  Ballot promised = { quo_node_get (node, FIELD_BALLOT) };
+  Ballot promised = { .ballot = quo_node_get (node, FIELD_BALLOT) };
 
   if (prepare->ballot < promised.ballot)
     {
@@ -122,7 +122,8 @@ quo_multi_paxos_on_prepare (QuoNode       *node,
 
   if (prepare->ballot > promised.ballot)
     quo_multi_paxos_join (node, self, ROLE_FOLLOWER, prepare->ballot, QUO_NO_NODE);
-  store (node, WRITE_PROMISE, &(Answer) { from, { prepare->ballot, prepare->first } });
+  store (node, WRITE_PROMISE,
+         &(Answer) { from, { .ballot = prepare->ballot, .first = prepare->first } });
 }
 
 void
@@ -164,8 +165,10 @@ quo_multi_paxos_on_accept (QuoNode          *node,
 {
   const Accept *accept = quo_message_as (message, Accept);
   const Entry *entries = quo_message_rows (message, Entry);
-  Ballot promised = { quo_node_get (node, FIELD_BALLOT) };
-  Answer answer = { message->from, { accept->ballot, accept->first, message->n_rows } };
+  Ballot promised = { .ballot = quo_node_get (node, FIELD_BALLOT) };
+  Answer answer = {
+    message->from, { .ballot = accept->ballot, .first = accept->first, .count = message->n_rows }
+  };
   gboolean is_careless = quo_node_has_fault (node, FAULT_BREAK_PROMISE)
                          && quo_node_role (node) != ROLE_LEADER;
 
@@ -181,7 +184,10 @@ quo_multi_paxos_on_accept (QuoNode          *node,
     quo_multi_paxos_join (node, self, ROLE_FOLLOWER, accept->ballot, (int) message->from);
   for (guint i = 0; i < message->n_rows; i++)
     quo_multi_paxos_vote (node,
-                          &(Vote) { accept->first + i, accept->ballot, entries[i] });
+                          &(Vote) {
+                            .slot = accept->first + i, .ballot = accept->ballot,
+                            .entry = entries[i]
+                          });
   answer.slots.missing = learn_from (node, accept);
   store (node, WRITE_VOTE, &answer);
 }

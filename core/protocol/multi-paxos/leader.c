@@ -52,7 +52,10 @@ propose (QuoNode     *node,
   g_assert (slot > quo_node_get (node, FIELD_COMMIT));
   quo_multi_paxos_tell (node, QUO_TALLY_PROPOSED, slot, entry);
   quo_multi_paxos_vote (node,
-                        &(Vote) { slot, quo_node_get (node, FIELD_BALLOT), *entry });
+                        &(Vote) {
+                          .slot = slot, .ballot = quo_node_get (node, FIELD_BALLOT),
+                          .entry = *entry
+                        });
 }
 
 /* The leader writes its own votes while the others are asked for theirs. */
@@ -62,7 +65,8 @@ ask_for_votes (QuoNode *node,
                gint64   last)
 {
   Answer own = {
-    quo_node_index (node), { quo_node_get (node, FIELD_BALLOT), first, last - first + 1 }
+    quo_node_index (node),
+    { .ballot = quo_node_get (node, FIELD_BALLOT), .first = first, .count = last - first + 1 }
   };
 
   g_assert (own.slots.count >= 0);
@@ -81,7 +85,7 @@ lead (QuoNode *node,
       Leader  *self)
 {
   const Options *options = quo_node_options (node);
-  Entry no_op = { quo_node_intern (node, "no-op"), QUO_NO_NODE, 0 };
+  Entry no_op = { .command = quo_node_intern (node, "no-op"), .client = QUO_NO_NODE, .serial = 0 };
   gint64 first = quo_node_get (node, FIELD_COMMIT) + 1;
 
   g_assert (quo_node_role (node) == ROLE_CANDIDATE && self->voters.len == 0);
@@ -161,7 +165,7 @@ quo_multi_paxos_prepare (QuoNode *node,
                          Leader  *self,
                          gint64   ballot)
 {
-  Prepare prepare = { ballot, quo_node_get (node, FIELD_COMMIT) + 1 };
+  Prepare prepare = { .ballot = ballot, .first = quo_node_get (node, FIELD_COMMIT) + 1 };
   g_autoptr (GArray) own = NULL;
 
   if (!is_in (node, ROLE_CANDIDATE, ballot))
@@ -270,6 +274,9 @@ quo_multi_paxos_submit (QuoNode     *node,
 
   quo_map_set (&self->waiting, op->client, op->serial);
   propose (node, ++self->last,
-           &(Entry) { quo_multi_paxos_encode (node, op), op->client, op->serial });
+           &(Entry) {
+             .command = quo_multi_paxos_encode (node, op), .client = op->client,
+             .serial = op->serial
+           });
   ask_for_votes (node, self->last, self->last);
 }

@@ -60,7 +60,7 @@ typedef struct
 } Options;
 
 /* This is a row of the log. */
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 command;
   gint64 client;
@@ -68,7 +68,7 @@ typedef struct
 } Entry;
 
 /* This is a row of a Promise. */
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 slot;
   gint64 ballot;
@@ -76,26 +76,26 @@ typedef struct
 } Vote;
 
 /* Promise and Reject carry only a ballot. */
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 ballot;
 } Ballot;
 
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 ballot;
   gint64 first;
 } Prepare;
 
 /* The rows of an Accept are the entries from the slot @first on. */
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 ballot;
   gint64 first;
   gint64 commit;
 } Accept;
 
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 ballot;
   gint64 first;

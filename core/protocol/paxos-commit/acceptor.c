@@ -16,7 +16,7 @@ write_then_answer (QuoNode                   *node,
                    QuoPaxosCommitWrite        write,
                    gint64                     ballot)
 {
-  Ballot answer = { transaction->id, ballot };
+  Ballot answer = { .transaction = transaction->id, .ballot = ballot };
 
   g_assert (ballot >= transaction->promised);
 
@@ -50,7 +50,9 @@ quo_paxos_commit_on_1a (QuoNode             *node,
     {
       if (m->ballot < transaction->promised)
         quo_paxos_commit_post (node, state, message->from, MESSAGE_REJECT,
-                               (Ballot) { m->transaction, transaction->promised },
+                               (Ballot) {
+                                 .transaction = m->transaction, .ballot = transaction->promised
+                               },
                                NULL, 0);
       return;
     }
@@ -120,7 +122,9 @@ quo_paxos_commit_on_2a (QuoNode             *node,
     {
       if (m->ballot > 0)
         quo_paxos_commit_post (node, state, message->from, MESSAGE_REJECT,
-                               (Ballot) { m->transaction, transaction->promised },
+                               (Ballot) {
+                                 .transaction = m->transaction, .ballot = transaction->promised
+                               },
                                NULL, 0);
       return;
     }
@@ -158,11 +162,12 @@ answer_1a (QuoNode                   *node,
   for (guint i = 0; transaction->accepted != NULL && i < n_nodes; i++)
     if (transaction->accepted[i].ballot >= 0)
       rows[n++] = (Report) {
-        i, transaction->accepted[i].ballot, transaction->accepted[i].value
+        .manager = i, .ballot = transaction->accepted[i].ballot,
+        .value = transaction->accepted[i].value
       };
 
   quo_paxos_commit_post (node, state, leader, MESSAGE_PHASE_1B,
-                         (Ballot) { transaction->id, ballot }, rows, n);
+                         (Ballot) { .transaction = transaction->id, .ballot = ballot }, rows, n);
 }
 
 /* The acceptor tells the leader its votes (phase 2b). The faster variant tells every
@@ -178,7 +183,7 @@ answer_2a (QuoNode                   *node,
   guint leader = ballot == 0 ? layout.leader : (guint) (ballot % n_nodes);
   gboolean is_to_all = ballot == 0
                        && quo_paxos_commit_options (node)->variant == VARIANT_FASTER;
-  Ballot fields = { transaction->id, ballot };
+  Ballot fields = { .transaction = transaction->id, .ballot = ballot };
   g_autofree Proposal *rows = g_new (Proposal, n_nodes);
   guint n = 0;
 
@@ -189,7 +194,7 @@ answer_2a (QuoNode                   *node,
       {
         gint64 value = transaction->accepted[i].value;
 
-        rows[n++] = (Proposal) { i, value };
+        rows[n++] = (Proposal) { .manager = i, .value = value };
         quo_node_tell (node, &(QuoCommitFact) {
           QUO_COMMIT_FACT_ACCEPTED, transaction->id, i, ballot, value
         });

@@ -104,7 +104,9 @@ take_over (QuoNode                   *node,
 
   for (guint i = 0; i <= 2 * layout.n_faults; i++)
     quo_paxos_commit_post (node, state, quo_paxos_commit_nth_acceptor (&layout, i),
-                           MESSAGE_PHASE_1A, (Ballot) { id, ballot }, NULL, 0);
+                           MESSAGE_PHASE_1A, (Ballot) {
+                             .transaction = id, .ballot = ballot
+                           }, NULL, 0);
 }
 
 /* No outcome has come. The node may not decide, but it may ask the acceptors. */
@@ -183,7 +185,7 @@ propose (QuoNode                   *node,
       else if (is_ignoring)
         best->value = VALUE_ABORTED;
       best->ballot = ballot;
-      rows[i] = (Proposal) { i, best->value };
+      rows[i] = (Proposal) { .manager = i, .value = best->value };
     }
 
   transaction->stage = STAGE_2;
@@ -191,7 +193,9 @@ propose (QuoNode                   *node,
   quo_paxos_commit_show (node, state, transaction);
   for (guint i = 0; i <= 2 * layout.n_faults; i++)
     quo_paxos_commit_post (node, state, quo_paxos_commit_nth_acceptor (&layout, i),
-                           MESSAGE_PHASE_2A, (Ballot) { transaction->id, ballot },
+                           MESSAGE_PHASE_2A, (Ballot) {
+                             .transaction = transaction->id, .ballot = ballot
+                           },
                            rows, n_managers);
 }
 

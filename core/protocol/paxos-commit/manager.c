@@ -17,14 +17,16 @@ propose (QuoNode                   *node,
          QuoPaxosCommitValue        value)
 {
   QuoPaxosCommitLayout layout = quo_paxos_commit_node_layout (node);
-  Proposal vote = { quo_node_index (node), value };
+  Proposal vote = { .manager = quo_node_index (node), .value = value };
 
   g_assert (transaction->phase
             == (value == VALUE_PREPARED ? PHASE_PREPARED : PHASE_ABORTED));
 
   for (guint i = 0; i <= layout.n_faults; i++)
     quo_paxos_commit_post (node, state, quo_paxos_commit_nth_acceptor (&layout, i),
-                           MESSAGE_PHASE_2A, (Ballot) { transaction->id, 0 }, &vote,
+                           MESSAGE_PHASE_2A, (Ballot) {
+                             .transaction = transaction->id, .ballot = 0
+                           }, &vote,
                            1);
 }
 

@@ -151,12 +151,13 @@ typedef struct
 } QuoPaxosCommitAccepted;
 
 /* 1A, 1B, 2A, 2B and REJECT have these fields. */
-typedef struct { gint64 transaction, ballot; } Ballot;
+typedef struct QUO_PAYLOAD { gint64 transaction, ballot; } Ballot;
+QUO_COMMIT_ASSERT_MESSAGE (Ballot);
 
 /* These are the rows of 1B, and those of 2A and 2B. */
-typedef struct { gint64 manager, ballot, value; } Report;
+typedef struct QUO_PAYLOAD { gint64 manager, ballot, value; } Report;
 
-typedef struct { gint64 manager, value; } Proposal;
+typedef struct QUO_PAYLOAD { gint64 manager, value; } Proposal;
 
 typedef struct
 {

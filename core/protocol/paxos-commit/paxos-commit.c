@@ -145,52 +145,62 @@ static const QuoFieldSpec fields[] = {
   { NULL },
 };
 
+#define BALLOT_FIELDS \
+  { QUO_MEMBER (Ballot, transaction, "transaction", QUO_TYPE_INT), \
+    QUO_MEMBER (Ballot, ballot, "ballot", QUO_TYPE_INT) }
+
+#define PROPOSAL_FIELDS \
+  { QUO_MEMBER (Proposal, manager, "manager", QUO_TYPE_NODE), \
+    QUO_MEMBER (Proposal, value, "value", QUO_TYPE_ENUM, value_names) }
+
 static const QuoMessageSpec messages[] = {
   [MESSAGE_PREPARE]
     = { "PREPARE", "PREPARE {transaction}",
         N_("The leader asks a resource manager to vote on a write"), FALSE, NULL,
-        { { "transaction", QUO_TYPE_INT }, { "key", QUO_TYPE_NAME },
-          { "value", QUO_TYPE_NAME } } },
+        { QUO_MEMBER (QuoCommitWrite, transaction, "transaction", QUO_TYPE_INT),
+          QUO_MEMBER (QuoCommitWrite, key, "key", QUO_TYPE_NAME),
+          QUO_MEMBER (QuoCommitWrite, value, "value", QUO_TYPE_NAME) } },
   [MESSAGE_PHASE_1A]
     = { "1A", "1A {transaction}, ballot {ballot}",
         N_("Phase 1a: a new leader requests promises from the acceptors"), FALSE, NULL,
-        { { "transaction", QUO_TYPE_INT }, { "ballot", QUO_TYPE_INT } } },
+        BALLOT_FIELDS },
   [MESSAGE_PHASE_1B]
     = { "1B", "1B {transaction}: {#} accepted",
         N_("Phase 1b: the acceptor promises and reports the values that it has accepted"),
         TRUE, NULL,
-        { { "transaction", QUO_TYPE_INT }, { "ballot", QUO_TYPE_INT } },
-        { { "manager", QUO_TYPE_NODE }, { "ballot", QUO_TYPE_INT },
-          { "value", QUO_TYPE_ENUM, value_names } } },
+        BALLOT_FIELDS,
+        { QUO_MEMBER (Report, manager, "manager", QUO_TYPE_NODE),
+          QUO_MEMBER (Report, ballot, "ballot", QUO_TYPE_INT),
+          QUO_MEMBER (Report, value, "value", QUO_TYPE_ENUM, value_names) } },
   [MESSAGE_PHASE_2A]
     = { "2A", "2A {transaction}, ballot {ballot}",
         N_("Phase 2a: in ballot 0, a resource manager proposes its own vote. In later ballots, a "
            "leader proposes values for all Paxos instances"),
         FALSE, NULL,
-        { { "transaction", QUO_TYPE_INT }, { "ballot", QUO_TYPE_INT } },
-        { { "manager", QUO_TYPE_NODE },
-          { "value", QUO_TYPE_ENUM, value_names } } },
+        BALLOT_FIELDS,
+        PROPOSAL_FIELDS },
   [MESSAGE_PHASE_2B]
     = { "2B", "2B {transaction}, ballot {ballot}",
         N_("Phase 2b: the acceptor reports its accepted values for all resource managers in one "
            "message"),
         TRUE, NULL,
-        { { "transaction", QUO_TYPE_INT }, { "ballot", QUO_TYPE_INT } },
-        { { "manager", QUO_TYPE_NODE },
-          { "value", QUO_TYPE_ENUM, value_names } } },
+        BALLOT_FIELDS,
+        PROPOSAL_FIELDS },
   [MESSAGE_REJECT]
     = { "REJECT", "REJECT {transaction}, ballot {ballot}",
         N_("The acceptor has promised a higher ballot to another leader"),
         TRUE, NULL,
-        { { "transaction", QUO_TYPE_INT }, { "ballot", QUO_TYPE_INT } } },
+        BALLOT_FIELDS },
   [MESSAGE_COMMIT]
     = { "COMMIT", "COMMIT {transaction}", N_("The transaction commits because every Paxos "
                                              "instance chose Prepared"),
-        FALSE, NULL, { { "transaction", QUO_TYPE_INT } } },
+        FALSE, NULL,
+        { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) } },
   [MESSAGE_ABORT]
     = { "ABORT", "ABORT {transaction}", N_("The transaction aborts because a Paxos instance "
                                            "chose Aborted"),
-        FALSE, NULL, { { "transaction", QUO_TYPE_INT } } },
+        FALSE, NULL,
+        { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) } },
   { NULL },
 };
 
@@ -224,8 +234,9 @@ static const QuoNoteSpec notes[] = {
   [NOTE_BEGIN]
     = { "begin", N_("begins T{transaction}: {key} = {value}"),
         N_("A transaction begins"), QUO_TONE_INFO, TRUE,
-        { { "transaction", QUO_TYPE_INT }, { "key", QUO_TYPE_NAME },
-          { "value", QUO_TYPE_NAME } } },
+        { QUO_MEMBER (QuoCommitWrite, transaction, "transaction", QUO_TYPE_INT),
+          QUO_MEMBER (QuoCommitWrite, key, "key", QUO_TYPE_NAME),
+          QUO_MEMBER (QuoCommitWrite, value, "value", QUO_TYPE_NAME) } },
   [NOTE_COMMIT]
     = { "commit", N_("commits T{transaction}"), N_("The node commits"),
         QUO_TONE_GOOD, TRUE, { { "transaction", QUO_TYPE_INT } } },
@@ -337,6 +348,11 @@ static const QuoInvariantSpec invariants[] = {
     = { "consistency",
         N_("At most one value is chosen in each resource manager's Paxos instance"),
         "Lamport 2001, section 2.1" },
+  { NULL },
+};
+
+static const QuoCapSpec caps[] = {
+  QUO_COMMIT_CAPS,
   { NULL },
 };
 
@@ -551,6 +567,7 @@ const QuoProtocol quo_paxos_commit = {
     .options_size = sizeof (QuoPaxosCommitOptions),
     .faults = faults,
     .invariants = invariants,
+    .caps = caps,
     .measures = measures,
   },
   .behaviour = {

@@ -123,14 +123,16 @@ quo_paxos_commit_post (QuoNode               *node,
   gsize row_size = kind == MESSAGE_PHASE_1B ? sizeof (Report) : sizeof (Proposal);
   QuoMessage own = {
     .kind = kind, .from = to, .n_fields = 2,
-    .fields = { ballot.transaction, ballot.ballot },
     .n_columns = row_size / sizeof (gint64), .n_rows = n_rows, .rows = rows
   };
 
   g_assert (kind != MESSAGE_PHASE_2A || n_rows > 0);
 
+  memcpy (own.fields, &ballot, sizeof ballot);
   if (to == quo_node_index (node))
     state->receive (node, state, &own);
+  else if (kind == MESSAGE_PHASE_1B)
+    quo_node_send_rows (node, to, kind, &ballot, (const Report *) rows, n_rows);
   else
-    quo_node_send_rows (node, to, kind, &ballot, own.rows, n_rows);
+    quo_node_send_rows (node, to, kind, &ballot, (const Proposal *) rows, n_rows);
 }

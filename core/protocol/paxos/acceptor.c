@@ -18,7 +18,7 @@ quo_synod_answer (QuoNode      *node,
     return;
 
   if (write == WRITE_VOTE)
-    quo_node_send (node, answer->to, MESSAGE_ACCEPTED, &(Ballot) { ballot });
+    quo_node_send (node, answer->to, MESSAGE_ACCEPTED, &(Ballot) { .ballot = ballot });
   else
     quo_node_send (node, answer->to, MESSAGE_PROMISE, &answer->promise);
 }
@@ -44,7 +44,7 @@ rejects (QuoNode *node,
   gint64 promised = quo_node_get (node, FIELD_PROMISED);
 
   if (ballot < promised && from != quo_node_index (node))
-    quo_node_send (node, from, MESSAGE_REJECT, &(Ballot) { promised });
+    quo_node_send (node, from, MESSAGE_REJECT, &(Ballot) { .ballot = promised });
 
   return ballot < promised;
 }
@@ -87,5 +87,5 @@ quo_synod_on_accept (QuoNode        *node,
     quo_node_set (node, FIELD_PROMISED, proposal->ballot);
   quo_node_set (node, FIELD_ACCEPTED_IN, proposal->ballot);
   quo_node_set (node, FIELD_ACCEPTED, proposal->value);
-  store (node, WRITE_VOTE, &(Answer) { from, { proposal->ballot } });
+  store (node, WRITE_VOTE, &(Answer) { from, { .ballot = proposal->ballot } });
 }

@@ -79,30 +79,31 @@ static const QuoMessageSpec messages[] = {
   [MESSAGE_PREPARE]
     = { "Prepare", "Prepare b={ballot}",
         N_("Phase 1a: a proposer requests a promise"), FALSE, "ballot",
-        { { "ballot", QUO_TYPE_INT } } },
+        { QUO_MEMBER (Ballot, ballot, "ballot", QUO_TYPE_INT) } },
   [MESSAGE_PROMISE]
     = { "Promise", "Promise b={ballot} {value}",
         N_("Phase 1b: an acceptor promises and reports the proposals that it has accepted"),
         TRUE, "ballot",
-        { { "ballot", QUO_TYPE_INT },
-          { "accepted-in", QUO_TYPE_INT },
-          { "value", QUO_TYPE_NAME } } },
+        { QUO_MEMBER (Promise, ballot, "ballot", QUO_TYPE_INT),
+          QUO_MEMBER (Promise, accepted_in, "accepted-in", QUO_TYPE_INT),
+          QUO_MEMBER (Promise, value, "value", QUO_TYPE_NAME) } },
   [MESSAGE_ACCEPT]
     = { "Accept", "Accept b={ballot} {value}",
         N_("Phase 2a: a proposer asks the acceptors to accept a value"), FALSE, "ballot",
-        { { "ballot", QUO_TYPE_INT }, { "value", QUO_TYPE_NAME } } },
+        { QUO_MEMBER (Proposal, ballot, "ballot", QUO_TYPE_INT),
+          QUO_MEMBER (Proposal, value, "value", QUO_TYPE_NAME) } },
   [MESSAGE_ACCEPTED]
     = { "Accepted", "Accepted b={ballot}", N_("Phase 2b: an acceptor has accepted the proposal"),
         TRUE, "ballot",
-        { { "ballot", QUO_TYPE_INT } } },
+        { QUO_MEMBER (Ballot, ballot, "ballot", QUO_TYPE_INT) } },
   [MESSAGE_REJECT]
     = { "Reject", "Reject b={ballot}",
         N_("The acceptor rejects a request because it has promised a higher ballot"), TRUE, "ballot",
-        { { "ballot", QUO_TYPE_INT } } },
+        { QUO_MEMBER (Ballot, ballot, "ballot", QUO_TYPE_INT) } },
   [MESSAGE_CHOSEN]
     = { "Chosen", "Chosen {value}", N_("A learner announces the chosen value"),
         FALSE, NULL,
-        { { "value", QUO_TYPE_NAME } } },
+        { QUO_MEMBER (Chosen, value, "value", QUO_TYPE_NAME) } },
   [MESSAGE_ASK]
     = { "Ask", "Ask", N_("A learner asks whether a value is chosen"),
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("queries") },
@@ -125,7 +126,8 @@ static const QuoNoteSpec notes[] = {
   [NOTE_ADOPTED]
     = { "adopted", N_("adopts {value}"),
         N_("A proposer adopts a value that may already have been chosen"), QUO_TONE_INFO, TRUE,
-        { { "ballot", QUO_TYPE_INT }, { "value", QUO_TYPE_NAME } } },
+        { QUO_MEMBER (Proposal, ballot, "ballot", QUO_TYPE_INT),
+          QUO_MEMBER (Proposal, value, "value", QUO_TYPE_NAME) } },
   [NOTE_LEARNED]
     = { "learned", N_("learns {value}"), N_("A node learns the chosen value"),
         QUO_TONE_GOOD, TRUE,
@@ -245,7 +247,7 @@ receive (QuoNode          *node,
          gpointer          state,
          const QuoMessage *message)
 {
-  Chosen chosen = { quo_node_get (node, FIELD_CHOSEN) };
+  Chosen chosen = { .value = quo_node_get (node, FIELD_CHOSEN) };
   guint from = message->from;
 
   switch (message->kind)

@@ -93,7 +93,7 @@ quo_synod_prepare (QuoNode *node,
 
   quo_node_tell (node, &(QuoTallyFact) { FACT_PREPARED, ballot });
   quo_synod_on_prepare (node, quo_node_index (node), ballot);
-  quo_node_send_others (node, MESSAGE_PREPARE, &(Ballot) { ballot });
+  quo_node_send_others (node, MESSAGE_PREPARE, &(Ballot) { .ballot = ballot });
 }
 
 /* Phase 2a: the reported value with the highest ballot may be chosen already, so the
@@ -137,7 +137,7 @@ quo_synod_on_promise (QuoNode       *node,
 
   if (promise->accepted_in > self->highest.ballot
       && (self->highest.ballot == 0 || !quo_node_has_fault (node, FAULT_FIRST_ACCEPTED)))
-    self->highest = (Proposal) { promise->accepted_in, promise->value };
+    self->highest = (Proposal) { .ballot = promise->accepted_in, .value = promise->value };
   self->voters |= QUO_BALLOT_VOTER (from);
   if (quo_ballot_is_quorum (self->voters, options->prepare_quorum,
                             quo_node_n_nodes (node)))
@@ -168,7 +168,7 @@ quo_synod_on_accepted (QuoNode  *node,
                        gint64    ballot)
 {
   const Options *options = quo_node_options (node);
-  Chosen chosen = { quo_node_get (node, FIELD_PROPOSAL) };
+  Chosen chosen = { .value = quo_node_get (node, FIELD_PROPOSAL) };
 
   if (quo_node_has_fault (node, FAULT_COUNT_OLD_VOTES))
     ballot = quo_node_get (node, FIELD_TRIED);

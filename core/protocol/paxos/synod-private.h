@@ -60,25 +60,25 @@ typedef struct
 } Options;
 
 /* Prepare, Accepted and Reject carry only a ballot. */
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 ballot;
 } Ballot;
 
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 ballot;
   gint64 accepted_in;
   gint64 value;
 } Promise;
 
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 ballot;
   gint64 value;
 } Proposal;
 
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 value;
 } Chosen;

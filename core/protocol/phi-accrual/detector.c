@@ -206,7 +206,9 @@ quo_phi_beat (QuoNode  *node,
               Detector *self)
 {
   const Options *options = quo_node_options (node);
-  Heartbeat heartbeat = { quo_node_get (node, FIELD_INCARNATION), ++self->n_sent };
+  Heartbeat heartbeat = {
+    .incarnation = quo_node_get (node, FIELD_INCARNATION), .number = ++self->n_sent
+  };
 
   g_assert (heartbeat.incarnation >= 1);
   for (guint i = 0; i < quo_node_n_neighbours (node); i++)

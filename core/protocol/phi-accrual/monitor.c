@@ -139,7 +139,7 @@ quo_phi_check (QuoCluster *cluster,
                                    sizeof *link);
 
       if (fact->kind == FACT_WATCHED)
-        *link = (Link) { { 0 }, fact->now, options->heartbeat_interval };
+        *link = (Link) { .heard_at = fact->now, .longest_gap = options->heartbeat_interval };
       else if (fact->kind == FACT_HEARD)
         heard (cluster, link, node, fact);
       else if (fact->kind == FACT_JUDGED)

@@ -40,7 +40,7 @@ typedef struct
   QuoTime acceptable_pause;
 } Options;
 
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 incarnation;
   gint64 number;

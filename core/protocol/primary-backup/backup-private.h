@@ -78,22 +78,22 @@ enum
   MESSAGE_DONE
 };
 
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 epoch, index, previous_epoch, entry_epoch, key, value, client, serial,
          ordered_at, start, commit, refused;
 } Replicate;
-typedef struct { gint64 epoch, status, index, heartbeat_at; } Ack;
-typedef struct
+typedef struct QUO_PAYLOAD { gint64 epoch, status, index, heartbeat_at; } Ack;
+typedef struct QUO_PAYLOAD
 {
   gint64 epoch, index, index_epoch, start, commit, sent_at;
 } Heartbeat;
-typedef struct { gint64 epoch, index; } Commit;
-typedef struct { gint64 epoch; } TakeOver;
-typedef struct { gint64 epoch, log_epoch, index; } Position;
-typedef struct { gint64 epoch; } StandIn;
-typedef struct { gint64 conditional, key, value, expected, client, serial; } Forward;
-typedef struct { gint64 client, serial, status, index; } Done;
+typedef struct QUO_PAYLOAD { gint64 epoch, index; } Commit;
+typedef struct QUO_PAYLOAD { gint64 epoch; } TakeOver;
+typedef struct QUO_PAYLOAD { gint64 epoch, log_epoch, index; } Position;
+typedef struct QUO_PAYLOAD { gint64 epoch; } StandIn;
+typedef struct QUO_PAYLOAD { gint64 conditional, key, value, expected, client, serial; } Forward;
+typedef struct QUO_PAYLOAD { gint64 client, serial, status, index; } Done;
 
 enum
 {
@@ -154,6 +154,14 @@ enum
   INVARIANT_ACKNOWLEDGED_KEPT,
   INVARIANT_EPOCH_FORWARD
 };
+
+enum
+{
+  CAP_EARLY
+};
+
+/* This many entries may wait for earlier ones. Further entries are sent again later. */
+#define EARLY_MAX 256
 
 enum
 {

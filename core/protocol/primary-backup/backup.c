@@ -4,9 +4,6 @@
 
 #include "protocol/primary-backup/backup-private.h"
 
-/* This many entries may wait for earlier ones. Further entries are sent again later. */
-#define EARLY_MAX 256
-
 /* Every message shows that its primary is alive. Returns whether the message counts. */
 static gboolean
 follow (QuoNode   *node,
@@ -176,13 +173,16 @@ commit_up_to (QuoNode   *node,
 
 /* An entry that overtook the one before it waits for that. */
 static void
-keep_early (QuoBackup       *self,
+keep_early (QuoNode         *node,
+            QuoBackup       *self,
             const Replicate *m)
 {
   g_assert (m->index > quo_backup_length (self) + 1);
 
   if (self->early.len < EARLY_MAX)
     *(Replicate *) quo_map_ensure (&self->early, m->index, sizeof *m) = *m;
+  else
+    quo_node_reach_cap (node, CAP_EARLY);
 }
 
 /* Puts in an entry whose predecessors are there. Returns whether the log changed. */
@@ -247,7 +247,7 @@ quo_backup_on_replicate (QuoNode          *node,
     index = MIN (index, quo_backup_length (self) + 1);
   else if (index > quo_backup_length (self) + 1)
     {
-      keep_early (self, m);
+      keep_early (node, self, m);
       return;
     }
   else if (!matches (node, self, message, index - 1, m->previous_epoch))

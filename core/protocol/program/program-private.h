@@ -113,13 +113,13 @@ typedef struct
 } Options;
 
 /* Both messages have these fields. A node that forwards a request keeps its "src". */
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 type, src, term, body;
 } Envelope;
 
 /* A service that is not a node runs beside its caller, which sends these messages to itself. */
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 service, type, src, body;
 } ServiceEnvelope;

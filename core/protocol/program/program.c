@@ -54,12 +54,16 @@ static const QuoFieldSpec fields[] = {
 };
 
 #define ENVELOPE \
-  { { "type", QUO_TYPE_NAME }, { "src", QUO_TYPE_NAME }, { "term", QUO_TYPE_INT }, \
-    { "body", QUO_TYPE_NAME, .is_body = TRUE } }
+  { QUO_MEMBER (Envelope, type, "type", QUO_TYPE_NAME), \
+    QUO_MEMBER (Envelope, src, "src", QUO_TYPE_NAME), \
+    QUO_MEMBER (Envelope, term, "term", QUO_TYPE_INT), \
+    QUO_MEMBER (Envelope, body, "body", QUO_TYPE_NAME, .is_body = TRUE) }
 
 #define SERVICE_ENVELOPE \
-  { { "service", QUO_TYPE_NAME }, { "type", QUO_TYPE_NAME }, { "src", QUO_TYPE_NAME }, \
-    { "body", QUO_TYPE_NAME, .is_body = TRUE } }
+  { QUO_MEMBER (ServiceEnvelope, service, "service", QUO_TYPE_NAME), \
+    QUO_MEMBER (ServiceEnvelope, type, "type", QUO_TYPE_NAME), \
+    QUO_MEMBER (ServiceEnvelope, src, "src", QUO_TYPE_NAME), \
+    QUO_MEMBER (ServiceEnvelope, body, "body", QUO_TYPE_NAME, .is_body = TRUE) }
 
 static const QuoMessageSpec messages[] = {
   { .id = "Message", .label = "{body}", .epoch = "term", .fields = ENVELOPE,

@@ -69,7 +69,9 @@ quo_quorum_compare_with_neighbour (QuoNode   *node,
       if (!share (node, key, (guint) other)
           || !quo_quorum_is_settled (node, self, key))
         continue;
-      rows[n++] = (DigestItem) { key, row->stamp, row->node, row->version };
+      rows[n++] = (DigestItem) {
+        .key = key, .stamp = row->stamp, .writer = row->node, .version = row->version
+      };
     }
   self->cursor = last < n_rows ? range.to : 0;
   quo_node_send_rows (node, (guint) other, MESSAGE_DIGEST, &range, rows, n);
@@ -94,7 +96,9 @@ compare_row (QuoNode               *node,
              int                    if_siblings)
 {
   /* The values of a scenario's "initial" have no stamps, and count as equal. */
-  QuoQuorumRecord theirs = { mine->value, row->stamp, row->writer, row->version };
+  QuoQuorumRecord theirs = {
+    .value = mine->value, .stamp = row->stamp, .node = row->writer, .version = row->version
+  };
 
   if (quo_quorum_options (node)->conflicts == CONFLICTS_SIBLINGS)
     return mine->version != row->version ? if_siblings : 0;

@@ -536,7 +536,10 @@ put (QuoNode          *node,
   if (op->kind == QUO_OP_REMOVE)
     quo_versions_drop (versions, &context);
   else if (!quo_versions_put (versions, index, &context, op->value, &request->dot))
-    return FALSE;
+    {
+      quo_node_reach_cap (node, CAP_SIBLINGS);
+      return FALSE;
+    }
   quo_quorum_encode (node, versions, MAX (1, quo_node_now (node)),
                      &request->record);
   quo_node_tell (node, &(QuoQuorumFact) {

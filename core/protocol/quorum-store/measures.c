@@ -7,9 +7,6 @@
 
 #include <glib/gi18n-lib.h>
 
-/* A larger cluster has no figure for t-visibility. */
-#define MAX_PARTS 64
-
 /* Walks @commits backwards from @position over those acknowledged by @time. Returns
  * NULL at the end. */
 static const QuoQuorumCommit *
@@ -53,6 +50,8 @@ begin_operation (QuoCluster          *cluster,
   guint position = seen->begun->len;
   const QuoQuorumCommit *newest;
 
+  if (fact->kind == FACT_BEGAN_READ && n_nodes > MAX_PARTS && !quo_quorum_is_siblings (&world))
+    quo_cluster_reach_cap (cluster, node, CAP_PARTS);
   watch->start = quo_cluster_now (cluster);
   watch->n_parts = n_parts;
   g_free (quo_map_steal (&self->watches, watch_id (node, fact->id)));

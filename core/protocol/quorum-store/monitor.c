@@ -9,10 +9,6 @@
 #include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
-/* The monitor watches at most so many copies, and so many names. */
-#define MAX_CELLS  (1u << 23)
-#define MAX_VALUES (1u << 22)
-
 /* A stamp and its writer, or a dot, are the name of one write. */
 typedef struct
 {
@@ -62,7 +58,7 @@ seen_of (QuoCluster     *cluster,
   guint n_nodes = quo_cluster_n_nodes (cluster);
   QuoQuorumSeen *seen = quo_map_lookup (&self->keys, key);
 
-  if (seen != NULL || self->n_cells + n_nodes > MAX_CELLS)
+  if (seen != NULL)
     return seen;
 
   self->n_cells += n_nodes;
@@ -129,8 +125,6 @@ check_name (QuoCluster     *cluster,
 
   if (known == NULL)
     {
-      if (self->values.len >= MAX_VALUES)
-        return;
       known = g_memdup2 (name, sizeof *name);
       quo_map_insert (&self->values, key_of (name), known);
       if (!known->is_shown)
@@ -385,8 +379,6 @@ look_at (QuoCluster          *cluster,
       return;
     }
   seen = seen_of (cluster, self, fact->key);
-  if (seen == NULL)
-    return;
 
   switch (fact->kind)
     {

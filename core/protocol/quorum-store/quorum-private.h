@@ -41,11 +41,11 @@ typedef enum
   N_MESSAGES
 } QuoQuorumMessage;
 
-typedef struct { gint64 request; } WriteAck;
-typedef struct { gint64 request, key; } Read;
-typedef struct { gint64 hint; } HandoffAck;
-typedef struct { gint64 from, to; } Digest;
-typedef struct { gint64 key; } WantItem;
+typedef struct QUO_PAYLOAD { gint64 request; } WriteAck;
+typedef struct QUO_PAYLOAD { gint64 request, key; } Read;
+typedef struct QUO_PAYLOAD { gint64 hint; } HandoffAck;
+typedef struct QUO_PAYLOAD { gint64 from, to; } Digest;
+typedef struct QUO_PAYLOAD { gint64 key; } WantItem;
 
 typedef enum
 {
@@ -108,6 +108,16 @@ typedef enum
   INVARIANT_ONE_VALUE,
   INVARIANT_SIBLINGS_KEPT
 } QuoQuorumInvariant;
+
+enum
+{
+  CAP_SIBLINGS,
+  CAP_MERGE,
+  CAP_PARTS
+};
+
+/* A larger cluster has no figure for t-visibility. */
+#define MAX_PARTS 64
 
 typedef enum
 {
@@ -191,7 +201,7 @@ typedef struct
 
 /* A record is a replica's state of one key, and a row of its store. An unknown key
  * has QUO_QUORUM_NOTHING. A tombstone has no value, but a stamp or a version. */
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 value;   /* interned; siblings are joined into one text */
   gint64 stamp;   /* last writer wins: the client's clock; siblings: the time of the
@@ -200,7 +210,7 @@ typedef struct
   gint64 version; /* siblings: their dots and context, interned */
 } QuoQuorumRecord;
 
-#define QUO_QUORUM_NOTHING { 0, 0, QUO_NO_NODE, 0 }
+#define QUO_QUORUM_NOTHING { .node = QUO_NO_NODE }
 
 /* Both nodes and the monitor need texts and options. One of these two is set. */
 typedef struct
@@ -211,14 +221,14 @@ typedef struct
 
 /* Write, ReadReply, Repair and Handoff have these fields. The request of a Handoff is
  * its hint. */
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64          request;
   gint64          key;
   QuoQuorumRecord record;
 } Keyed;
 
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64          request;
   gint64          stands_for;
@@ -228,7 +238,8 @@ typedef struct
 
 typedef struct { gint64 stands_for, key, value, version; } HintsRow;
 
-typedef struct { gint64 key, stamp, writer, version; } DigestItem;
+typedef struct QUO_PAYLOAD { gint64 key, stamp, writer, version; } DigestItem;
+G_STATIC_ASSERT (offsetof (DigestItem, key) == 0); /* for quo_keys_below () */
 
 /* A coordinator knows this of each node that it has asked. */
 typedef struct

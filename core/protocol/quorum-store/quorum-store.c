@@ -47,10 +47,6 @@ static const char * const role_names[] = {
   "replica", "proxy", "coordinating", NULL,
 };
 
-#define RECORD                                                                \
-  { "value", QUO_TYPE_NAME }, { "stamp", QUO_TYPE_DURATION },                 \
-  { "writer", QUO_TYPE_NODE }, { "version", QUO_TYPE_NAME }
-
 static const QuoFieldSpec fields[] = {
   [FIELD_ROLE]
     = { "role", N_("Whether the node is coordinating a client request"),
@@ -59,7 +55,11 @@ static const QuoFieldSpec fields[] = {
   [FIELD_STORE]
     = { "store", N_("The replica's data; an entry without a value is a tombstone"),
         QUO_SHAPE_MAP, QUO_STORAGE_DURABLE, QUO_USE_STORE,
-        { "key", QUO_TYPE_NAME }, { RECORD } },
+        { "key", QUO_TYPE_NAME },
+        { QUO_MEMBER (QuoQuorumRecord, value, "value", QUO_TYPE_NAME),
+          QUO_MEMBER (QuoQuorumRecord, stamp, "stamp", QUO_TYPE_DURATION),
+          QUO_MEMBER (QuoQuorumRecord, node, "writer", QUO_TYPE_NODE),
+          QUO_MEMBER (QuoQuorumRecord, version, "version", QUO_TYPE_NAME) } },
   [FIELD_HINTS]
     = { "hints", N_("Hints: writes stored for replicas that did not respond"),
         QUO_SHAPE_MAP, QUO_STORAGE_DURABLE, QUO_USE_PLAIN,
@@ -89,49 +89,74 @@ static const QuoReplicaSpec replicas[] = {
   { NULL }
 };
 
+#define KEYED_FIELDS \
+  { QUO_MEMBER (Keyed, request, "request", QUO_TYPE_INT), \
+    QUO_MEMBER (Keyed, key, "key", QUO_TYPE_NAME), \
+    QUO_MEMBER (Keyed, record.value, "value", QUO_TYPE_NAME), \
+    QUO_MEMBER (Keyed, record.stamp, "stamp", QUO_TYPE_DURATION), \
+    QUO_MEMBER (Keyed, record.node, "writer", QUO_TYPE_NODE), \
+    QUO_MEMBER (Keyed, record.version, "version", QUO_TYPE_NAME) }
+
 static const QuoMessageSpec messages[] = {
   [MESSAGE_WRITE]
     = { "Write", "Write {key} {value}",
         N_("The coordinator sends a new version to a replica"), FALSE, NULL,
-        { { "request", QUO_TYPE_INT }, { "key", QUO_TYPE_NAME }, RECORD } },
+        KEYED_FIELDS },
   [MESSAGE_WRITE_ACK]
     = { "WriteAck", "WriteAck", N_("The version is on the replica's disk"),
-        TRUE, NULL, { { "request", QUO_TYPE_INT } } },
+        TRUE, NULL,
+        { QUO_MEMBER (WriteAck, request, "request", QUO_TYPE_INT) } },
   [MESSAGE_READ]
     = { "Read", "Read {key}", N_("The coordinator requests a replica's version"),
         FALSE, NULL,
-        { { "request", QUO_TYPE_INT }, { "key", QUO_TYPE_NAME } } },
+        { QUO_MEMBER (Read, request, "request", QUO_TYPE_INT),
+          QUO_MEMBER (Read, key, "key", QUO_TYPE_NAME) } },
   [MESSAGE_READ_REPLY]
     = { "ReadReply", "ReadReply {key} {value}", N_("The replica's version"),
         TRUE, NULL,
-        { { "request", QUO_TYPE_INT }, { "key", QUO_TYPE_NAME }, RECORD } },
+        KEYED_FIELDS },
   [MESSAGE_REPAIR]
     = { "Repair", "Repair {key} {value}",
         N_("Sends a newer version to a stale replica"), FALSE, NULL,
-        { { "request", QUO_TYPE_INT }, { "key", QUO_TYPE_NAME }, RECORD } },
+        KEYED_FIELDS },
   [MESSAGE_HINT]
     = { "Hint", "Hint for {for}: {key} {value}",
         N_("A write sent to a fallback node in place of an unreachable replica"), FALSE, NULL,
-        { { "request", QUO_TYPE_INT }, { "for", QUO_TYPE_NODE },
-          { "key", QUO_TYPE_NAME }, RECORD } },
+        { QUO_MEMBER (Hint, request, "request", QUO_TYPE_INT),
+          QUO_MEMBER (Hint, stands_for, "for", QUO_TYPE_NODE),
+          QUO_MEMBER (Hint, key, "key", QUO_TYPE_NAME),
+          QUO_MEMBER (Hint, record.value, "value", QUO_TYPE_NAME),
+          QUO_MEMBER (Hint, record.stamp, "stamp", QUO_TYPE_DURATION),
+          QUO_MEMBER (Hint, record.node, "writer", QUO_TYPE_NODE),
+          QUO_MEMBER (Hint, record.version, "version", QUO_TYPE_NAME) } },
   [MESSAGE_HANDOFF]
     = { "Handoff", "Handoff {key} {value}",
         N_("Hinted handoff: delivers a stored write to its intended replica"), FALSE, NULL,
-        { { "hint", QUO_TYPE_INT }, { "key", QUO_TYPE_NAME }, RECORD } },
+        { QUO_MEMBER (Keyed, request, "hint", QUO_TYPE_INT),
+          QUO_MEMBER (Keyed, key, "key", QUO_TYPE_NAME),
+          QUO_MEMBER (Keyed, record.value, "value", QUO_TYPE_NAME),
+          QUO_MEMBER (Keyed, record.stamp, "stamp", QUO_TYPE_DURATION),
+          QUO_MEMBER (Keyed, record.node, "writer", QUO_TYPE_NODE),
+          QUO_MEMBER (Keyed, record.version, "version", QUO_TYPE_NAME) } },
   [MESSAGE_HANDOFF_ACK]
     = { "HandoffAck", "HandoffAck", N_("The hint is on the replica's disk"),
-        TRUE, NULL, { { "hint", QUO_TYPE_INT } } },
+        TRUE, NULL,
+        { QUO_MEMBER (HandoffAck, hint, "hint", QUO_TYPE_INT) } },
   [MESSAGE_DIGEST]
     = { "Digest", "Digest, keys: {#}",
         N_("Anti-entropy: the versions of some keys"), FALSE, NULL,
-        { { "from", QUO_TYPE_INT }, { "to", QUO_TYPE_INT } },
-        { { "key", QUO_TYPE_NAME }, { "stamp", QUO_TYPE_DURATION },
-          { "writer", QUO_TYPE_NODE }, { "version", QUO_TYPE_NAME } },
+        { QUO_MEMBER (Digest, from, "from", QUO_TYPE_INT),
+          QUO_MEMBER (Digest, to, "to", QUO_TYPE_INT) },
+        { QUO_MEMBER (DigestItem, key, "key", QUO_TYPE_NAME),
+          QUO_MEMBER (DigestItem, stamp, "stamp", QUO_TYPE_DURATION),
+          QUO_MEMBER (DigestItem, writer, "writer", QUO_TYPE_NODE),
+          QUO_MEMBER (DigestItem, version, "version", QUO_TYPE_NAME) },
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("digests") },
   [MESSAGE_WANT]
     = { "Want", "Want {#}", N_("Anti-entropy: requests the keys for which the receiver has newer "
                                "versions"),
-        TRUE, NULL, { { NULL } }, { { "key", QUO_TYPE_NAME } },
+        TRUE, NULL, { { NULL } },
+        { QUO_MEMBER (WantItem, key, "key", QUO_TYPE_NAME) },
         .routine = QUO_ROUTINE_ANSWER },
   { NULL },
 };
@@ -357,6 +382,20 @@ static const QuoInvariantSpec invariants[] = {
         N_("A write replaces only values that its client had read"),
         "Preguiça et al. 2010",
         .needs = "conflicts=siblings" },
+  { NULL },
+};
+
+static const QuoCapSpec caps[] = {
+  [CAP_SIBLINGS]
+    = { "siblings", QUO_VERSIONS_MAX,
+        N_("a write failed") },
+  [CAP_MERGE]
+    = { "merged-siblings", QUO_VERSIONS_MAX,
+        N_("a received version was not merged"),
+        1 << INVARIANT_WRITE_QUORUM | 1 << INVARIANT_OVERLAP | 1 << INVARIANT_READ_ORDER },
+  [CAP_PARTS]
+    = { "visibility-nodes", MAX_PARTS,
+        N_("“t-visibility” was not measured") },
   { NULL },
 };
 
@@ -592,6 +631,7 @@ const QuoProtocol quo_quorum_store = {
     .options_size = sizeof (QuoQuorumOptions),
     .faults = faults,
     .invariants = invariants,
+    .caps = caps,
     .measures = measures,
     .replicas = replicas,
     .retired_writes = (const char * const[]) { "stamp", NULL },

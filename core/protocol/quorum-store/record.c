@@ -338,7 +338,10 @@ quo_quorum_merge (QuoNode               *node,
   g_autoptr (QuoVersions) mine = quo_quorum_decode (&world, self);
   g_autoptr (QuoVersions) theirs = quo_quorum_decode (&world, other);
   if (!quo_versions_sync (mine, theirs))
-    return FALSE;
+    {
+      quo_node_reach_cap (node, CAP_MERGE);
+      return FALSE;
+    }
   quo_quorum_encode (node, mine, MAX (self->stamp, other->stamp), self);
 
   return TRUE;

@@ -14,10 +14,6 @@
 
 #include "protocol/raft/raft-private.h"
 
-/* No value is longer. Each state of a list is interned, so a list without a limit would
- * take memory with the square of its length. */
-#define VALUE_MAX 4096
-
 static inline gboolean
 is_plain_char (char c)
 {
@@ -101,7 +97,10 @@ quo_raft_command_encode (QuoNode     *node,
 
   if (strlen (quo_node_text (node, op->key)) > VALUE_MAX || strlen (value) > VALUE_MAX
       || strlen (quo_node_text (node, op->expected)) > VALUE_MAX)
-    return 0;
+    {
+      quo_node_reach_cap (node, CAP_VALUE);
+      return 0;
+    }
 
   g_autoptr (GString) text = g_string_sized_new (48);
   quo_raft_put_word (text, quo_node_text (node, op->key));

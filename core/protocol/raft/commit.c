@@ -63,7 +63,10 @@ execute (QuoNode              *node,
                                                            quo_node_text (node, command->value));
 
         if (list == NULL)
-          return QUO_STATUS_FAILED;
+          {
+            quo_node_reach_cap (node, CAP_VALUE);
+            return QUO_STATUS_FAILED;
+          }
         value = quo_node_intern (node, list);
       }
       break;

@@ -64,8 +64,8 @@ enum
   FIELD_SNAPSHOT
 };
 
-typedef struct { gint64 term, command, client, serial; } LogRow;
-typedef struct { gint64 client, serial, key, value; } SnapshotRow;
+typedef struct QUO_PAYLOAD { gint64 term, command, client, serial; } LogRow;
+typedef struct QUO_PAYLOAD { gint64 client, serial, key, value; } SnapshotRow;
 
 enum
 {
@@ -80,24 +80,24 @@ enum
   MESSAGE_INSTALL_SNAPSHOT_REPLY
 };
 
-typedef struct { gint64 term, last_index, last_term, transfer; } RequestVote;
-typedef struct { gint64 term, granted; } RequestVoteReply;
-typedef struct { gint64 term, prev_index, prev_term, commit, round; } AppendEntries;
-typedef struct
+typedef struct QUO_PAYLOAD { gint64 term, last_index, last_term, transfer; } RequestVote;
+typedef struct QUO_PAYLOAD { gint64 term, granted; } RequestVoteReply;
+typedef struct QUO_PAYLOAD { gint64 term, prev_index, prev_term, commit, round; } AppendEntries;
+typedef struct QUO_PAYLOAD
 {
   gint64 term, success;
   gint64 index;           /* the logs match up to here, or this was rejected */
   gint64 hint, hint_term; /* a rejection says where the logs may agree */
   gint64 round;
 } AppendEntriesReply;
-typedef struct { gint64 term, last_index, last_term; } PreVote;
-typedef struct { gint64 term, granted; } PreVoteReply;
-typedef struct { gint64 term; } TimeoutNow;
-typedef struct
+typedef struct QUO_PAYLOAD { gint64 term, last_index, last_term; } PreVote;
+typedef struct QUO_PAYLOAD { gint64 term, granted; } PreVoteReply;
+typedef struct QUO_PAYLOAD { gint64 term; } TimeoutNow;
+typedef struct QUO_PAYLOAD
 {
   gint64 term, last_index, last_term, members, digest, round;
 } InstallSnapshot;
-typedef struct { gint64 term, index, round; } InstallSnapshotReply;
+typedef struct QUO_PAYLOAD { gint64 term, index, round; } InstallSnapshotReply;
 
 enum
 {
@@ -199,6 +199,15 @@ enum
   INVARIANT_SAME_STATE,
   INVARIANT_READ_LATEST
 };
+
+enum
+{
+  CAP_VALUE
+};
+
+/* No value is longer. Each state of a list is interned, so a list without a limit would
+ * take memory with the square of its length. */
+#define VALUE_MAX 4096
 
 enum
 {

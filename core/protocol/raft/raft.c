@@ -118,10 +118,10 @@ static const QuoFieldSpec fields[] = {
   [FIELD_LOG] = {
     "log", N_("Log entries, each with its command and term"), QUO_SHAPE_LOG,
     QUO_STORAGE_DURABLE, QUO_USE_LOG, { "index", QUO_TYPE_INT },
-    { { "term", QUO_TYPE_INT },
-      { "command", QUO_TYPE_NAME },
-      { "client", QUO_TYPE_NODE },
-      { "serial", QUO_TYPE_INT } }, 0
+    { QUO_MEMBER (LogRow, term, "term", QUO_TYPE_INT),
+      QUO_MEMBER (LogRow, command, "command", QUO_TYPE_NAME),
+      QUO_MEMBER (LogRow, client, "client", QUO_TYPE_NODE),
+      QUO_MEMBER (LogRow, serial, "serial", QUO_TYPE_INT) }, 0
   },
   [FIELD_COMMIT_INDEX] = {
     "commit-index", N_("Index of the highest log entry known to be committed"), QUO_SHAPE_SCALAR,
@@ -189,10 +189,10 @@ static const QuoFieldSpec fields[] = {
   [FIELD_SNAPSHOT] = {
     "snapshot", N_("Snapshot of the store and of the cached responses to clients"),
     QUO_SHAPE_MAP, QUO_STORAGE_DURABLE, QUO_USE_PLAIN, { "row", QUO_TYPE_INT },
-    { { "client", QUO_TYPE_NODE },
-      { "serial", QUO_TYPE_INT },
-      { "key", QUO_TYPE_NAME },
-      { "value", QUO_TYPE_NAME } }, 0
+    { QUO_MEMBER (SnapshotRow, client, "client", QUO_TYPE_NODE),
+      QUO_MEMBER (SnapshotRow, serial, "serial", QUO_TYPE_INT),
+      QUO_MEMBER (SnapshotRow, key, "key", QUO_TYPE_NAME),
+      QUO_MEMBER (SnapshotRow, value, "value", QUO_TYPE_NAME) }, 0
   },
   { NULL }
 };
@@ -207,84 +207,85 @@ static const QuoMessageSpec messages[] = {
   [MESSAGE_REQUEST_VOTE] = {
     "RequestVote", "RequestVote t={term} last={last-index}/{last-term}",
     N_("A candidate requests a vote"), FALSE, "term",
-    { { "term", QUO_TYPE_INT },
-      { "last-index", QUO_TYPE_INT },
-      { "last-term", QUO_TYPE_INT },
-      { "transfer", QUO_TYPE_BOOL } }
+    { QUO_MEMBER (RequestVote, term, "term", QUO_TYPE_INT),
+      QUO_MEMBER (RequestVote, last_index, "last-index", QUO_TYPE_INT),
+      QUO_MEMBER (RequestVote, last_term, "last-term", QUO_TYPE_INT),
+      QUO_MEMBER (RequestVote, transfer, "transfer", QUO_TYPE_BOOL) }
   },
   [MESSAGE_REQUEST_VOTE_REPLY] = {
     "RequestVoteReply", "vote {granted} t={term}",
     N_("Grants or denies a vote"), TRUE, "term",
-    { { "term", QUO_TYPE_INT },
-      { "granted", QUO_TYPE_ENUM, refused_granted } }
+    { QUO_MEMBER (RequestVoteReply, term, "term", QUO_TYPE_INT),
+      QUO_MEMBER (RequestVoteReply, granted, "granted", QUO_TYPE_ENUM, refused_granted) }
   },
   [MESSAGE_APPEND_ENTRIES] = {
     "AppendEntries",
     "heartbeat t={term}|"
     "AppendEntries t={term} prev={prev-index}/{prev-term} +{#}",
     N_("Replicates the leader's log entries, or serves as a heartbeat when empty"), FALSE, "term",
-    { { "term", QUO_TYPE_INT },
-      { "prev-index", QUO_TYPE_INT },
-      { "prev-term", QUO_TYPE_INT },
-      { "commit", QUO_TYPE_INT },
-      { "round", QUO_TYPE_INT } },
-    { { "term", QUO_TYPE_INT },
-      { "command", QUO_TYPE_NAME },
-      { "client", QUO_TYPE_NODE },
-      { "serial", QUO_TYPE_INT } },
+    { QUO_MEMBER (AppendEntries, term, "term", QUO_TYPE_INT),
+      QUO_MEMBER (AppendEntries, prev_index, "prev-index", QUO_TYPE_INT),
+      QUO_MEMBER (AppendEntries, prev_term, "prev-term", QUO_TYPE_INT),
+      QUO_MEMBER (AppendEntries, commit, "commit", QUO_TYPE_INT),
+      QUO_MEMBER (AppendEntries, round, "round", QUO_TYPE_INT) },
+    { QUO_MEMBER (LogRow, term, "term", QUO_TYPE_INT),
+      QUO_MEMBER (LogRow, command, "command", QUO_TYPE_NAME),
+      QUO_MEMBER (LogRow, client, "client", QUO_TYPE_NODE),
+      QUO_MEMBER (LogRow, serial, "serial", QUO_TYPE_INT) },
     .routine = QUO_ROUTINE_EMPTY, .rounds = N_("heartbeats")
   },
   [MESSAGE_APPEND_ENTRIES_REPLY] = {
     "AppendEntriesReply", "{success}, index {index}, term {term}",
     N_("Reports either the follower's match index or a log mismatch"), TRUE, "term",
-    { { "term", QUO_TYPE_INT },
-      { "success", QUO_TYPE_ENUM, mismatch_ok, .labels = mismatch_ack },
-      { "index", QUO_TYPE_INT },
-      { "hint", QUO_TYPE_INT },
-      { "hint-term", QUO_TYPE_INT },
-      { "round", QUO_TYPE_INT } },
+    { QUO_MEMBER (AppendEntriesReply, term, "term", QUO_TYPE_INT),
+      QUO_MEMBER (AppendEntriesReply, success, "success", QUO_TYPE_ENUM, mismatch_ok,
+                  .labels = mismatch_ack),
+      QUO_MEMBER (AppendEntriesReply, index, "index", QUO_TYPE_INT),
+      QUO_MEMBER (AppendEntriesReply, hint, "hint", QUO_TYPE_INT),
+      QUO_MEMBER (AppendEntriesReply, hint_term, "hint-term", QUO_TYPE_INT),
+      QUO_MEMBER (AppendEntriesReply, round, "round", QUO_TYPE_INT) },
     .routine = QUO_ROUTINE_ANSWER
   },
   [MESSAGE_PRE_VOTE] = {
     "PreVote", "PreVote t={term} last={last-index}/{last-term}",
     N_("Asks whether the receiver would grant its vote in the given term"), FALSE, "term",
-    { { "term", QUO_TYPE_INT },
-      { "last-index", QUO_TYPE_INT },
-      { "last-term", QUO_TYPE_INT } }
+    { QUO_MEMBER (PreVote, term, "term", QUO_TYPE_INT),
+      QUO_MEMBER (PreVote, last_index, "last-index", QUO_TYPE_INT),
+      QUO_MEMBER (PreVote, last_term, "last-term", QUO_TYPE_INT) }
   },
   [MESSAGE_PRE_VOTE_REPLY] = {
     "PreVoteReply", "pre-vote {granted} t={term}",
     N_("Grants or denies a pre-vote, which is not binding"), TRUE, "term",
-    { { "term", QUO_TYPE_INT },
-      { "granted", QUO_TYPE_ENUM, refused_granted } }
+    { QUO_MEMBER (PreVoteReply, term, "term", QUO_TYPE_INT),
+      QUO_MEMBER (PreVoteReply, granted, "granted", QUO_TYPE_ENUM, refused_granted) }
   },
   [MESSAGE_TIMEOUT_NOW] = {
     "TimeoutNow", "TimeoutNow t={term}",
     N_("Leadership transfer: tells the receiver to start an election immediately"), FALSE, "term",
-    { { "term", QUO_TYPE_INT } }
+    { QUO_MEMBER (TimeoutNow, term, "term", QUO_TYPE_INT) }
   },
   [MESSAGE_INSTALL_SNAPSHOT] = {
     "InstallSnapshot", "InstallSnapshot t={term} last={last-index}/{last-term}",
     N_("Sends the leader's snapshot to a follower because the entries that the follower needs have "
        "been compacted"),
     FALSE, "term",
-    { { "term", QUO_TYPE_INT },
-      { "last-index", QUO_TYPE_INT },
-      { "last-term", QUO_TYPE_INT },
-      { "members", QUO_TYPE_NAME },
-      { "digest", QUO_TYPE_INT },
-      { "round", QUO_TYPE_INT } },
-    { { "client", QUO_TYPE_NODE },
-      { "serial", QUO_TYPE_INT },
-      { "key", QUO_TYPE_NAME },
-      { "value", QUO_TYPE_NAME } }
+    { QUO_MEMBER (InstallSnapshot, term, "term", QUO_TYPE_INT),
+      QUO_MEMBER (InstallSnapshot, last_index, "last-index", QUO_TYPE_INT),
+      QUO_MEMBER (InstallSnapshot, last_term, "last-term", QUO_TYPE_INT),
+      QUO_MEMBER (InstallSnapshot, members, "members", QUO_TYPE_NAME),
+      QUO_MEMBER (InstallSnapshot, digest, "digest", QUO_TYPE_INT),
+      QUO_MEMBER (InstallSnapshot, round, "round", QUO_TYPE_INT) },
+    { QUO_MEMBER (SnapshotRow, client, "client", QUO_TYPE_NODE),
+      QUO_MEMBER (SnapshotRow, serial, "serial", QUO_TYPE_INT),
+      QUO_MEMBER (SnapshotRow, key, "key", QUO_TYPE_NAME),
+      QUO_MEMBER (SnapshotRow, value, "value", QUO_TYPE_NAME) }
   },
   [MESSAGE_INSTALL_SNAPSHOT_REPLY] = {
     "InstallSnapshotReply", "installed {index} t={term}",
     N_("Reports the follower's match index after it has installed a snapshot"), TRUE, "term",
-    { { "term", QUO_TYPE_INT },
-      { "index", QUO_TYPE_INT },
-      { "round", QUO_TYPE_INT } }
+    { QUO_MEMBER (InstallSnapshotReply, term, "term", QUO_TYPE_INT),
+      QUO_MEMBER (InstallSnapshotReply, index, "index", QUO_TYPE_INT),
+      QUO_MEMBER (InstallSnapshotReply, round, "round", QUO_TYPE_INT) }
   },
   { NULL }
 };
@@ -613,6 +614,13 @@ static const QuoInvariantSpec invariants[] = {
   { NULL }
 };
 
+static const QuoCapSpec caps[] = {
+  [CAP_VALUE]
+    = { "value-bytes", VALUE_MAX,
+        N_("an operation failed") },
+  { NULL },
+};
+
 static const QuoMeasureSpec measures[] = {
   [MEASURE_LEADER_REPLACEMENT] = {
     "leader-replacement", "ns", N_("Time from a leader's crash until every live server has heard "
@@ -821,6 +829,7 @@ const QuoProtocol quo_raft = {
     .options_size = sizeof (QuoRaftOptions),
     .faults = faults,
     .invariants = invariants,
+    .caps = caps,
     .measures = measures,
     .replicas = replicas,
   },

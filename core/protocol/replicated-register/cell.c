@@ -209,7 +209,8 @@ merge_dots (QuoNode                 *node,
 
   if (quo_node_has_fault (node, FAULT_KEYED_BY_VALUE))
     rest = without_equal_values (cell->store, other->store);
-  quo_dot_store_merge (cell->store, rest != NULL ? rest : other->store, &is_changed);
+  if (!quo_dot_store_merge (cell->store, rest != NULL ? rest : other->store, &is_changed))
+    quo_node_reach_cap (node, CAP_MERGE);
 
   return take_bans (cell, other) || is_changed;
 }

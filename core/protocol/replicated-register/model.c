@@ -6,60 +6,111 @@
 
 #include "protocol/replicated-register/replicated-private.h"
 
+#include "base/keys.h"
+
 #include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
-/* The model compares every pair of updates. A key with more updates than this is
- * only compared between replicas. */
-#define PAIRS_MAX 160
-
-static GPtrArray *
-known_updates (const GArray *updates,
-               const GArray *seen)
+/* What one node's copy of a set should contain. */
+typedef struct
 {
-  GPtrArray *known = g_ptr_array_sized_new (updates->len);
+  GArray *seen;     /* the updates that this reflects */
+  QuoMap  elements; /* element -> the order of the oldest update that keeps it there */
+} ExpectedSet;
 
-  quo_each (QuoReplicatedUpdate, update, updates)
-    if (quo_replicated_covers (seen, update))
-      g_ptr_array_add (known, update);
+static void
+expected_set_free (gpointer data)
+{
+  ExpectedSet *self = data;
 
-  return known;
+  g_array_unref (self->seen);
+  quo_map_clear (&self->elements);
+  g_free (self);
 }
 
-/* Returns whether a known update saw @update and so replaces it. In a set both must
- * be about the same element. */
-static gboolean
-is_replaced (const GPtrArray           *known,
-             const QuoReplicatedUpdate *update,
-             gboolean                   is_set)
+void
+quo_replicated_clear_model (QuoReplicatedGhost *self)
 {
-  quo_each_pointer (const QuoReplicatedUpdate, other, known)
-    if ((!is_set || other->value == update->value)
-        && quo_replicated_covers (other->saw, update))
-      return TRUE;
+  quo_map_clear_full (&self->keys, (GDestroyNotify) quo_replicated_history_free);
+  quo_map_clear_full (&self->elements, (GDestroyNotify) quo_replicated_history_free);
+  quo_map_clear_full (&self->sets, expected_set_free);
+  quo_map_clear (&self->writes);
+}
 
-  return FALSE;
+static gint64
+write_id (gint64          key,
+          gint64          value,
+          const QuoStamp *stamp)
+{
+  return quo_keys_hash (quo_keys_hash (key, value, stamp->replica), stamp->time, stamp->counter);
+}
+
+static QuoReplicatedUpdate *
+add_update (QuoReplicatedGhost        *self,
+            QuoMap                    *histories,
+            gint64                     id,
+            const QuoReplicatedUpdate *update,
+            const GArray              *saw)
+{
+  if (!quo_map_contains (histories, id))
+    quo_map_insert (histories, id, quo_replicated_history_new ());
+
+  QuoReplicatedUpdate *added
+    = quo_replicated_history_add (quo_map_lookup (histories, id), update, saw);
+
+  self->n_kept_bytes += sizeof *added + QUO_CONTAINER_BYTES + quo_array_bytes (added->replaced);
+
+  return added;
+}
+
+/* Records an update of @key that replaces those in @saw. In a set, an update replaces only
+ * updates of the same element. */
+void
+quo_replicated_record (QuoCluster                *cluster,
+                       QuoReplicatedGhost        *self,
+                       gint64                     key,
+                       const QuoReplicatedUpdate *update,
+                       const GArray              *saw)
+{
+  const QuoReplicatedOptions *options = quo_cluster_options (cluster);
+  QuoReplicatedUpdate *added = add_update (self, &self->keys, key, update, saw);
+
+  self->types |= 1u << options->type;
+  if (options->type == QUO_REPLICATED_OR_SET || options->type == QUO_REPLICATED_RW_SET)
+    add_update (self, &self->elements, quo_map_pair (key, update->value), update, saw);
+  if (options->type != QUO_REPLICATED_LWW)
+    return;
+
+  gint64 id = write_id (key, update->value, &update->stamp);
+
+  added->alike = quo_map_lookup (&self->writes, id);
+  quo_map_insert (&self->writes, id, added);
 }
 
 static void
-check_register (QuoCluster              *cluster,
-                const QuoMap            *inherited,
-                guint                    node,
-                const QuoReplicatedCell *cell,
-                const GPtrArray         *known)
+check_register (QuoCluster                 *cluster,
+                const QuoReplicatedGhost   *self,
+                guint                       node,
+                const QuoReplicatedCell    *cell,
+                const QuoReplicatedHistory *history)
 {
+  const QuoMap *inherited = &self->inherited;
+  const GArray *seen = self->views[node].seen;
   gboolean is_known = FALSE;
 
-  if (known->len == 0 && cell->lww.value == 0)
+  if (cell->lww.value == 0 && !quo_replicated_history_is_known (history, seen))
     return;
 
-  quo_each_pointer (const QuoReplicatedUpdate, update, known)
+  g_autoptr (GArray) replaced = quo_replicated_history_replaced (history, seen);
+  gint64 id = write_id (cell->key, cell->lww.value, &cell->lww.stamp);
+
+  for (const QuoReplicatedUpdate *update = quo_map_lookup (&self->writes, id); update != NULL;
+       update = update->alike)
     {
-      if (update->value != cell->lww.value
-          || quo_stamp_compare (&update->stamp, &cell->lww.stamp) != 0)
+      if (!quo_replicated_covers (seen, update))
         continue;
       is_known = TRUE;
-      if (!is_replaced (known, update, FALSE))
+      if (!quo_replicated_covers (replaced, update))
         return;
     }
 
@@ -84,13 +135,10 @@ check_counter (QuoCluster              *cluster,
                const QuoMap            *inherited,
                guint                    node,
                const QuoReplicatedCell *cell,
-               const GPtrArray         *known)
+               __int128                 sum)
 {
   gint64 value = quo_counter_value (cell->counter);
-  __int128 sum = 0;
 
-  quo_each_pointer (const QuoReplicatedUpdate, update, known)
-    sum += update->value;
   for (guint i = 0; inherited->len > 0 && i < quo_counter_n (cell->counter); i++)
     {
       const QuoCount *count = quo_counter_nth (cell->counter, i);
@@ -134,17 +182,17 @@ check_siblings (QuoCluster              *cluster,
                 const QuoMap            *inherited,
                 guint                    node,
                 const QuoReplicatedCell *cell,
-                const GPtrArray         *known)
+                const GPtrArray         *standing)
 {
   g_autoptr (GArray) values = g_array_new (FALSE, FALSE, sizeof (gint64));
 
   for (guint i = 0; i < quo_dot_store_n (cell->store); i++)
     g_array_append_val (values, quo_dot_store_nth (cell->store, i)->value);
-  quo_each_pointer (const QuoReplicatedUpdate, update, known)
+  quo_each_pointer (const QuoReplicatedUpdate, update, standing)
     {
       int j = quo_replicated_index_of (values, update->value);
 
-      if (update->kind == QUO_OP_REMOVE || is_replaced (known, update, FALSE))
+      if (update->kind == QUO_OP_REMOVE)
         continue;
       if (j >= 0)
         g_array_remove_index (values, j);
@@ -156,23 +204,87 @@ check_siblings (QuoCluster              *cluster,
       tell (cluster, node, cell->key, *value, FALSE);
 }
 
-static gboolean
-should_contain (const GPtrArray *known,
-                gint64           element,
-                gboolean         is_remove_wins)
+/* Returns the oldest update that keeps an element in the set, or NULL if it should be absent. */
+static const QuoReplicatedUpdate *
+find_addition (const QuoReplicatedHistory *element,
+               const GArray               *seen,
+               gboolean                    is_remove_wins)
 {
-  gboolean is_there = FALSE;
+  g_autoptr (GPtrArray) standing = quo_replicated_history_standing (element, seen);
+  const QuoReplicatedUpdate *addition = NULL;
 
-  quo_each_pointer (const QuoReplicatedUpdate, update, known)
+  quo_each_pointer (const QuoReplicatedUpdate, update, standing)
     {
-      if (update->value != element || is_replaced (known, update, TRUE))
-        continue;
       if (update->kind == QUO_OP_REMOVE && is_remove_wins)
-        return FALSE;
-      is_there = is_there || update->kind != QUO_OP_REMOVE;
+        return NULL;
+      if (update->kind != QUO_OP_REMOVE && addition == NULL)
+        addition = update;
     }
 
-  return is_there;
+  return addition;
+}
+
+/* Only the elements whose updates the node has learned or forgotten since the last check can
+ * change. */
+static const QuoMap *
+expect_elements (QuoReplicatedGhost *self,
+                 guint               node,
+                 gint64              key,
+                 gboolean            is_remove_wins)
+{
+  const GArray *seen = self->views[node].seen;
+  ExpectedSet *set = quo_map_ensure (&self->sets, quo_map_pair (node, key), sizeof *set);
+
+  if (set->seen == NULL)
+    set->seen = quo_replicated_seen_new ();
+
+  g_autoptr (GPtrArray) changed
+    = quo_replicated_history_between (quo_map_lookup (&self->keys, key), set->seen, seen);
+
+  self->n_kept_bytes -= quo_array_bytes (set->seen) + quo_map_bytes (&set->elements);
+  quo_each_pointer (const QuoReplicatedUpdate, update, changed)
+    {
+      const QuoReplicatedUpdate *addition = find_addition (
+        quo_map_lookup (&self->elements, quo_map_pair (key, update->value)), seen, is_remove_wins);
+
+      if (addition != NULL)
+        quo_map_set (&set->elements, update->value, addition->order);
+      else
+        quo_map_remove (&set->elements, update->value);
+    }
+  g_array_set_size (set->seen, 0);
+  quo_replicated_seen_merge (set->seen, seen);
+  self->n_kept_bytes += quo_array_bytes (set->seen) + quo_map_bytes (&set->elements);
+
+  return &set->elements;
+}
+
+/* Reports the lost element with the oldest addition. @elements is sorted. */
+static void
+tell_missing (QuoCluster   *cluster,
+              const QuoMap *inherited,
+              guint         node,
+              gint64        key,
+              const GArray *elements,
+              const QuoMap *expected)
+{
+  gint64 element, order;
+  gint64 missing = 0;
+  gint64 oldest = G_MAXINT64;
+
+  for (guint at = 0; quo_map_next (expected, &at, &element, &order);)
+    {
+      guint i = quo_keys_below (elements->data, elements->len, sizeof element, element);
+
+      if (order < oldest && (i == elements->len || g_array_index (elements, gint64, i) != element)
+          && !quo_map_contains (inherited, quo_map_pair (key, element)))
+        {
+          missing = element;
+          oldest = order;
+        }
+    }
+  if (oldest != G_MAXINT64)
+    tell (cluster, node, key, missing, TRUE);
 }
 
 static void
@@ -180,23 +292,31 @@ check_set (QuoCluster              *cluster,
            const QuoMap            *inherited,
            guint                    node,
            const QuoReplicatedCell *cell,
-           const GPtrArray         *known,
-           gboolean                 is_remove_wins)
+           const QuoMap            *expected)
 {
   g_autoptr (GArray) elements = quo_set_elements (cell->store);
 
-  quo_each_pointer (const QuoReplicatedUpdate, update, known)
-    if (!quo_set_contains (cell->store, update->value)
-        && should_contain (known, update->value, is_remove_wins)
-        && !quo_map_contains (inherited, quo_map_pair (cell->key, update->value)))
-      {
-        tell (cluster, node, cell->key, update->value, TRUE);
-        return;
-      }
+  tell_missing (cluster, inherited, node, cell->key, elements, expected);
   quo_each (const gint64, element, elements)
-    if (!should_contain (known, *element, is_remove_wins)
+    if (!quo_map_contains (expected, *element)
         && !quo_map_contains (inherited, quo_map_pair (cell->key, *element)))
       tell (cluster, node, cell->key, *element, FALSE);
+}
+
+/* Updates of several @types have no defined result. */
+static void
+skip_checks (QuoCluster *cluster,
+             guint       types)
+{
+  static const char reason[] = N_("the data type was changed after the first update");
+  const guint counters = 1 << QUO_REPLICATED_G_COUNTER | 1 << QUO_REPLICATED_PN_COUNTER;
+
+  if ((types & counters) != 0)
+    quo_cluster_skip_check (cluster, INVARIANT_COUNTER, reason);
+  if ((types & ~counters) == 0)
+    return;
+  quo_cluster_skip_check (cluster, INVARIANT_NO_LOST_WRITE, reason);
+  quo_cluster_skip_check (cluster, INVARIANT_NO_RESURFACING, reason);
 }
 
 void
@@ -208,32 +328,37 @@ quo_replicated_check_model (QuoCluster         *cluster,
   const QuoReplicatedOptions *options = quo_cluster_options (cluster);
   const QuoReplicatedCell *cell =
     quo_replicated_find (quo_cluster_state (cluster, node), key);
-  const GArray *updates = quo_map_lookup (&self->keys, key);
-  QuoReplicatedForm form = quo_replicated_form (options);
+  const QuoReplicatedHistory *history = quo_map_lookup (&self->keys, key);
+  const GArray *seen = self->views[node].seen;
+  g_autoptr (GPtrArray) standing = NULL;
 
-  if (cell == NULL || updates == NULL
-      || updates->len > (form == QUO_REPLICATED_DOTS ? PAIRS_MAX
-                                                     : QUO_REPLICATED_WATCHED_MAX))
+  if (cell == NULL || history == NULL)
     return;
+  if (self->types != 1u << options->type)
+    {
+      skip_checks (cluster, self->types | 1u << options->type);
+      return;
+    }
 
-  g_autoptr (GPtrArray) known = known_updates (updates, self->views[node].seen);
   switch ((QuoReplicatedType) options->type)
     {
     case QUO_REPLICATED_LWW:
-      check_register (cluster, &self->inherited, node, cell, known);
+      check_register (cluster, self, node, cell, history);
       break;
     case QUO_REPLICATED_MV:
-      check_siblings (cluster, &self->inherited, node, cell, known);
+      standing = quo_replicated_history_standing (history, seen);
+      check_siblings (cluster, &self->inherited, node, cell, standing);
       break;
     case QUO_REPLICATED_G_COUNTER:
     case QUO_REPLICATED_PN_COUNTER:
-      check_counter (cluster, &self->inherited, node, cell, known);
+      check_counter (cluster, &self->inherited, node, cell,
+                     quo_replicated_history_sum (history, seen));
       break;
     case QUO_REPLICATED_OR_SET:
     case QUO_REPLICATED_RW_SET:
     default:
-      check_set (cluster, &self->inherited, node, cell, known,
-                 options->type == QUO_REPLICATED_RW_SET);
+      check_set (cluster, &self->inherited, node, cell,
+                 expect_elements (self, node, key, options->type == QUO_REPLICATED_RW_SET));
       break;
     }
 }

@@ -10,9 +10,6 @@
 
 #include <glib/gi18n-lib.h>
 
-/* A node is compared with so many others after each of its steps. */
-#define COMPARED_MAX 64
-
 /* A node knew of these updates when it began to write a change to disk. */
 typedef struct
 {
@@ -20,27 +17,10 @@ typedef struct
   GArray *seen;
 } QuoReplicatedMoment;
 
-static GArray *
-seen_new (void)
-{
-  return g_array_new (FALSE, TRUE, sizeof (guint));
-}
-
 static gsize
 seen_bytes (const GArray *self)
 {
   return QUO_CONTAINER_BYTES + self->len * sizeof (guint);
-}
-
-static void
-seen_merge (GArray       *self,
-            const GArray *other)
-{
-  if (other->len > self->len)
-    g_array_set_size (self, other->len);
-  for (guint i = 0; i < other->len; i++)
-    g_array_index (self, guint, i) = MAX (g_array_index (self, guint, i),
-                                          g_array_index (other, guint, i));
 }
 
 static gboolean
@@ -56,16 +36,6 @@ seen_equal (const GArray *a,
 }
 
 static void
-free_updates (gpointer data)
-{
-  GArray *updates = data;
-
-  quo_each (QuoReplicatedUpdate, update, updates)
-    g_array_unref (update->saw);
-  g_array_unref (updates);
-}
-
-static void
 init (QuoReplicatedGhost *self,
       guint               n_nodes)
 {
@@ -74,8 +44,8 @@ init (QuoReplicatedGhost *self,
   for (guint i = 0; i < n_nodes; i++)
     {
       self->views[i].run = -1;
-      self->views[i].seen = seen_new ();
-      self->views[i].durable = seen_new ();
+      self->views[i].seen = quo_replicated_seen_new ();
+      self->views[i].durable = quo_replicated_seen_new ();
     }
   self->runs = g_array_new (FALSE, FALSE, sizeof (guint));
   self->last_update = QUO_TIME_NEVER;
@@ -136,7 +106,7 @@ watch_start (QuoReplicatedView   *view,
   if (state->cells->len == 0)
     {
       g_array_unref (view->durable);
-      view->durable = seen_new ();
+      view->durable = quo_replicated_seen_new ();
     }
   g_array_unref (view->seen);
   view->seen = g_array_copy (view->durable);
@@ -163,33 +133,17 @@ watch_disk (QuoReplicatedView   *view,
     pop_moment (view, TRUE);
 }
 
-static GArray *
-updates_of (QuoReplicatedGhost *self,
-            gint64              key)
-{
-  GArray *updates = quo_map_lookup (&self->keys, key);
-
-  if (updates == NULL)
-    {
-      updates = g_array_new (FALSE, TRUE, sizeof (QuoReplicatedUpdate));
-      quo_map_insert (&self->keys, key, updates);
-    }
-
-  return updates;
-}
-
 /* A writer who is given the key's siblings replaces them and all that they replaced. */
 static GArray *
 given (QuoReplicatedGhost *self,
        const GArray       *seen,
        gint64              key)
 {
-  const GArray *updates = updates_of (self, key);
-  GArray *all = g_array_copy ((GArray *) seen);
+  const QuoReplicatedHistory *history = quo_map_lookup (&self->keys, key);
+  GArray *all = history != NULL ? quo_replicated_history_replaced (history, seen)
+                                : quo_replicated_seen_new ();
 
-  quo_each (const QuoReplicatedUpdate, update, updates)
-    if (quo_replicated_covers (seen, update))
-      seen_merge (all, update->saw);
+  quo_replicated_seen_merge (all, seen);
 
   return all;
 }
@@ -210,7 +164,7 @@ replaced_by (QuoCluster              *cluster,
 
   GArray *known = quo_map_lookup (&self->contexts, context);
 
-  return known != NULL ? g_array_ref (known) : seen_new ();
+  return known != NULL ? g_array_ref (known) : quo_replicated_seen_new ();
 }
 
 static void
@@ -219,9 +173,9 @@ watch_update (QuoCluster              *cluster,
               QuoReplicatedView       *view,
               const QuoReplicatedFact *fact)
 {
-  GArray *updates = updates_of (self, fact->key);
+  g_autoptr (GArray) saw = replaced_by (cluster, self, fact, view->seen);
   QuoReplicatedUpdate update = {
-    .kind = fact->op, .value = fact->value, .stamp = fact->stamp
+    .kind = fact->op, .value = fact->value, .stamp = fact->stamp, .order = self->n_updates++
   };
 
   self->last_update = quo_cluster_now (cluster);
@@ -232,12 +186,7 @@ watch_update (QuoCluster              *cluster,
     }
   update.run = (guint) view->run;
   update.nth = ++g_array_index (self->runs, guint, update.run);
-  if (updates->len <= QUO_REPLICATED_WATCHED_MAX)
-    {
-      update.saw = replaced_by (cluster, self, fact, view->seen);
-      g_array_append_val (updates, update);
-      self->n_kept_bytes += sizeof update + seen_bytes (update.saw);
-    }
+  quo_replicated_record (cluster, self, fact->key, &update, saw);
   if (view->seen->len <= update.run)
     g_array_set_size (view->seen, update.run + 1);
   g_assert (g_array_index (view->seen, guint, update.run) == update.nth - 1);
@@ -259,13 +208,46 @@ watch_context (QuoReplicatedGhost      *self,
 }
 
 static void
-check_convergence (QuoCluster               *cluster,
-                   const QuoReplicatedGhost *self,
-                   guint                     node)
+move_member (QuoMap *groups,
+             gint64 *group,
+             gint64  new_group)
+{
+  if (*group == new_group)
+    return;
+  if (*group != 0 && --*quo_map_find (groups, *group) == 0)
+    quo_map_remove (groups, *group);
+  quo_map_set (groups, new_group, quo_map_get (groups, new_group) + 1);
+  *group = new_group;
+}
+
+/* The nodes of a group know the same updates. Those of a subgroup also show the same values. */
+static void
+regroup (QuoReplicatedGhost *self,
+         QuoReplicatedView  *view)
+{
+  guint64 hash = 0;
+
+  for (guint i = 0; i < view->seen->len; i++)
+    if (g_array_index (view->seen, guint, i) > 0)
+      hash += quo_mix64 ((guint64) quo_map_pair (i, g_array_index (view->seen, guint, i)));
+  move_member (&self->groups, &view->group, quo_keys_hash ((gint64) hash, 0, 1) | 1);
+  move_member (&self->groups, &view->subgroup,
+               quo_keys_hash ((gint64) hash, (gint64) view->hash, 2) | 1);
+}
+
+static void
+check_convergence (QuoCluster         *cluster,
+                   QuoReplicatedGhost *self,
+                   guint               node)
 {
   const QuoReplicated *state = quo_cluster_state (cluster, node);
+  const QuoReplicatedView *view = &self->views[node];
 
-  for (guint i = 1; i < self->n_views && i <= COMPARED_MAX; i++)
+  if (self->has_diverged
+      || quo_map_get (&self->groups, view->group) == quo_map_get (&self->groups, view->subgroup))
+    return;
+
+  for (guint i = 1; i < self->n_views; i++)
     {
       guint other = (node + i) % self->n_views;
       const QuoReplicated *there = quo_cluster_state (cluster, other);
@@ -284,6 +266,7 @@ check_convergence (QuoCluster               *cluster,
 
           if (x == NULL || y == NULL || x->shown == y->shown)
             continue;
+          self->has_diverged = TRUE;
           quo_cluster_violate (cluster, INVARIANT_CONVERGENCE,
                                _("%s and %s have received the same updates to %s but return "
                                  "different values: “%s” and “%s”"),
@@ -306,7 +289,7 @@ watch_merge (QuoReplicatedGhost      *self,
   const GArray *seen = quo_map_lookup (&self->moments, sent);
 
   if (seen != NULL)
-    seen_merge (view->seen, seen);
+    quo_replicated_seen_merge (view->seen, seen);
 }
 
 void
@@ -317,6 +300,7 @@ quo_replicated_check (QuoCluster *cluster,
   QuoReplicatedGhost *self = ghost;
   const QuoReplicated *state = quo_cluster_state (cluster, node);
   gboolean is_touched = FALSE;
+  gboolean is_new_session;
   QuoReplicatedView *view;
 
   if (self->views == NULL)
@@ -324,6 +308,7 @@ quo_replicated_check (QuoCluster *cluster,
   view = &self->views[node];
   if (state != NULL && view->session == 0 && state->cells->len > 0)
     inherit (self, view, state);
+  is_new_session = state != NULL && state->session != view->session;
   if (state != NULL)
     watch_start (view, state);
   quo_each_fact (QuoReplicatedFact, fact, cluster)
@@ -341,6 +326,8 @@ quo_replicated_check (QuoCluster *cluster,
   if (state == NULL)
     return;
   watch_disk (view, state);
+  if (is_touched || is_new_session || !state->is_ready)
+    regroup (self, view);
   if (!is_touched && state->n_changes + state->n_on_disk > 0)
     return;
 
@@ -373,7 +360,8 @@ quo_replicated_clear_ghost (gpointer ghost)
   quo_map_clear_full (&self->moments, (GDestroyNotify) g_array_unref);
   quo_map_clear_full (&self->contexts, (GDestroyNotify) g_array_unref);
   quo_map_clear (&self->inherited);
-  quo_map_clear_full (&self->keys, free_updates);
+  quo_map_clear (&self->groups);
+  quo_replicated_clear_model (self);
 }
 
 gsize
@@ -384,5 +372,8 @@ quo_replicated_ghost_bytes (gconstpointer ghost,
 
   return n_nodes * (sizeof (QuoReplicatedView) + 2 * QUO_CONTAINER_BYTES) + self->n_kept_bytes
          + quo_map_bytes (&self->moments) + quo_map_bytes (&self->contexts)
-         + quo_map_blocks_bytes (&self->keys, QUO_CONTAINER_BYTES);
+         + quo_map_bytes (&self->groups) + quo_map_bytes (&self->writes)
+         + quo_map_blocks_bytes (&self->keys, 2 * QUO_CONTAINER_BYTES)
+         + quo_map_blocks_bytes (&self->elements, 2 * QUO_CONTAINER_BYTES)
+         + quo_map_blocks_bytes (&self->sets, 2 * QUO_CONTAINER_BYTES);
 }

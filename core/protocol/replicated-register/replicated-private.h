@@ -6,6 +6,7 @@
 #include "crdt/register.h"
 #include "crdt/set.h"
 #include "protocol/protocol.h"
+#include "protocol/replicated-register/history.h"
 
 G_BEGIN_DECLS
 
@@ -28,9 +29,9 @@ enum
 };
 
 typedef struct { gint64 value, siblings; } StoreRow;
-typedef struct { gint64 key, value, time, counter, writer, life; } RegistersRow;
-typedef struct { gint64 key, replica, life, up, down; } CountsRow;
-typedef struct { gint64 key, replica, life, number, value, mark; } DotsRow;
+typedef struct QUO_PAYLOAD { gint64 key, value, time, counter, writer, life; } RegistersRow;
+typedef struct QUO_PAYLOAD { gint64 key, replica, life, up, down; } CountsRow;
+typedef struct QUO_PAYLOAD { gint64 key, replica, life, number, value, mark; } DotsRow;
 
 /* Each QuoReplicatedForm has two messages, in its order: a whole state and a delta. */
 enum
@@ -47,8 +48,7 @@ enum
   N_MESSAGES
 };
 
-typedef struct { gint64 session, upto; } NothingNew;
-typedef struct { gint64 session, upto; } Ack;
+typedef struct QUO_PAYLOAD { gint64 session, upto; } Ack;
 
 enum
 {
@@ -92,6 +92,13 @@ enum
 
 enum
 {
+  CAP_DOTS,
+  CAP_MERGE,
+  CAP_COUNT
+};
+
+enum
+{
   MEASURE_CONVERGENCE_TIME,
   MEASURE_DIVERGENT,
   MEASURE_MESSAGES,
@@ -106,10 +113,19 @@ enum
 };
 
 /* Every state and delta begins with these fields; its first row follows them. */
-typedef struct { gint64 session, since, upto; } Head;
+typedef struct QUO_PAYLOAD { gint64 session, since, upto; } Head;
 
 /* The rows of all forms begin alike. */
 typedef struct { gint64 key; } Row;
+
+typedef struct QUO_PAYLOAD { Head head; RegistersRow first; } Registers;
+typedef struct QUO_PAYLOAD { Head head; CountsRow first; } Counts;
+typedef struct QUO_PAYLOAD { Head head; DotsRow first; } Dots;
+
+/* Code that handles all forms relies on these positions. */
+G_STATIC_ASSERT (offsetof (Registers, first.key) == sizeof (Head));
+G_STATIC_ASSERT (offsetof (Counts, first.key) == sizeof (Head));
+G_STATIC_ASSERT (offsetof (Dots, first.key) == sizeof (Head));
 
 typedef enum
 {
@@ -260,19 +276,6 @@ typedef enum
   QUO_REPLICATED_BANNED
 } QuoReplicatedMark;
 
-#define QUO_REPLICATED_WATCHED_MAX 4096
-
-/* The monitor knows this of an update. */
-typedef struct
-{
-  guint     run; /* a node from one start to the next */
-  guint     nth; /* counts the run's updates, from 1 */
-  QuoOpKind kind;
-  gint64    value;
-  QuoStamp  stamp;
-  GArray   *saw; /* guint by run: the updates that this one may replace */
-} QuoReplicatedUpdate;
-
 /* The monitor knows this of a node. */
 typedef struct
 {
@@ -283,6 +286,8 @@ typedef struct
   GQueue  on_way;   /* QuoReplicatedMoment: the writes that have not ended */
   gint64  n_asked;
   guint64 hash;     /* covers all that the node shows */
+  gint64  group;    /* hash of @seen, as counted in QuoReplicatedGhost.groups; 0: none */
+  gint64  subgroup; /* hash of @seen and @hash, likewise */
 } QuoReplicatedView;
 
 typedef struct
@@ -292,9 +297,16 @@ typedef struct
   GArray            *runs;        /* guint: the number of updates in each run */
   QuoMap             moments;     /* (node, session, change) -> seen */
   QuoMap             contexts;    /* (key, context) -> seen */
-  QuoMap             keys;        /* key -> array of QuoReplicatedUpdate */
+  QuoMap             keys;        /* key -> QuoReplicatedHistory */
+  QuoMap             elements;    /* (key, element of a set) -> QuoReplicatedHistory */
+  QuoMap             writes;      /* (key, value, stamp) -> a register's latest such update */
+  QuoMap             sets;        /* (node, key) -> what the set should contain (model.c) */
+  QuoMap             groups;      /* group or subgroup -> the number of its nodes */
+  guint              n_updates;
+  guint              types;       /* 1 << QuoReplicatedType of each update */
+  gboolean           has_diverged;
   QuoMap   inherited;   /* (key, value) of the initial state; (key, replica) in counters */
-  gsize    n_kept_bytes; /* of the values of moments, contexts and keys */
+  gsize    n_kept_bytes; /* of the values of the maps */
   QuoTime            last_update; /* QUO_TIME_NEVER: none */
   QuoTime            equal_since; /* QUO_TIME_NEVER: not now */
   guint64            n_bytes;
@@ -304,15 +316,6 @@ static inline const QuoReplicatedOptions *
 quo_replicated_options (const QuoNode *node)
 {
   return quo_node_options (node);
-}
-
-/* Returns whether the update is among those that @seen counts, by run. */
-static inline gboolean
-quo_replicated_covers (const GArray              *seen,
-                       const QuoReplicatedUpdate *update)
-{
-  return update->run < seen->len
-         && g_array_index (seen, guint, update->run) >= update->nth;
 }
 
 /* cell.c */
@@ -338,6 +341,12 @@ void quo_replicated_show_role (QuoNode             *node,
                                const QuoReplicated *self);
 
 /* model.c */
+void quo_replicated_record      (QuoCluster                *cluster,
+                                 QuoReplicatedGhost        *self,
+                                 gint64                     key,
+                                 const QuoReplicatedUpdate *update,
+                                 const GArray              *saw);
+void quo_replicated_clear_model (QuoReplicatedGhost *self);
 void quo_replicated_check_model (QuoCluster         *cluster,
                                  QuoReplicatedGhost *self,
                                  guint               node,

@@ -51,28 +51,29 @@ static const QuoTransitionSpec transitions[] = {
   { NULL }
 };
 
-#define REGISTER_COLUMNS \
-  { "key", QUO_TYPE_NAME }, \
-    { "value", QUO_TYPE_NAME }, \
-    { "time", QUO_TYPE_DURATION }, \
-    { "counter", QUO_TYPE_INT }, \
-    { "writer", QUO_TYPE_NODE }, \
-    { "life", QUO_TYPE_INT }
+/* @path leads from @Type to a row; it is empty if @Type is the row. */
+#define REGISTER_COLUMNS(Type, path) \
+  QUO_MEMBER (Type, path key, "key", QUO_TYPE_NAME), \
+  QUO_MEMBER (Type, path value, "value", QUO_TYPE_NAME), \
+  QUO_MEMBER (Type, path time, "time", QUO_TYPE_DURATION), \
+  QUO_MEMBER (Type, path counter, "counter", QUO_TYPE_INT), \
+  QUO_MEMBER (Type, path writer, "writer", QUO_TYPE_NODE), \
+  QUO_MEMBER (Type, path life, "life", QUO_TYPE_INT)
 
-#define COUNT_COLUMNS \
-  { "key", QUO_TYPE_NAME }, \
-    { "replica", QUO_TYPE_NODE }, \
-    { "life", QUO_TYPE_INT }, \
-    { "up", QUO_TYPE_INT }, \
-    { "down", QUO_TYPE_INT }
+#define COUNT_COLUMNS(Type, path) \
+  QUO_MEMBER (Type, path key, "key", QUO_TYPE_NAME), \
+  QUO_MEMBER (Type, path replica, "replica", QUO_TYPE_NODE), \
+  QUO_MEMBER (Type, path life, "life", QUO_TYPE_INT), \
+  QUO_MEMBER (Type, path up, "up", QUO_TYPE_INT), \
+  QUO_MEMBER (Type, path down, "down", QUO_TYPE_INT)
 
-#define DOT_COLUMNS \
-  { "key", QUO_TYPE_NAME }, \
-    { "replica", QUO_TYPE_NODE }, \
-    { "life", QUO_TYPE_INT }, \
-    { "number", QUO_TYPE_INT }, \
-    { "value", QUO_TYPE_NAME }, \
-    { "mark", QUO_TYPE_ENUM, mark_names }
+#define DOT_COLUMNS(Type, path) \
+  QUO_MEMBER (Type, path key, "key", QUO_TYPE_NAME), \
+  QUO_MEMBER (Type, path replica, "replica", QUO_TYPE_NODE), \
+  QUO_MEMBER (Type, path life, "life", QUO_TYPE_INT), \
+  QUO_MEMBER (Type, path number, "number", QUO_TYPE_INT), \
+  QUO_MEMBER (Type, path value, "value", QUO_TYPE_NAME), \
+  QUO_MEMBER (Type, path mark, "mark", QUO_TYPE_ENUM, mark_names)
 
 static const QuoFieldSpec fields[] = {
   [FIELD_ROLE] = {
@@ -88,18 +89,18 @@ static const QuoFieldSpec fields[] = {
   [FIELD_REGISTERS] = {
     "registers", N_("The latest write to each key, with its timestamp"), QUO_SHAPE_MAP,
     QUO_STORAGE_DURABLE, QUO_USE_PLAIN, { "row", QUO_TYPE_NAME },
-    { REGISTER_COLUMNS }, 0
+    { REGISTER_COLUMNS (RegistersRow, ) }, 0
   },
   [FIELD_COUNTS] = {
     "counts", N_("Each replica's contribution to the counters, as known to this replica"),
     QUO_SHAPE_MAP, QUO_STORAGE_DURABLE, QUO_USE_PLAIN, { "row", QUO_TYPE_NAME },
-    { COUNT_COLUMNS }, 0
+    { COUNT_COLUMNS (CountsRow, ) }, 0
   },
   [FIELD_DOTS] = {
     "dots", N_("Values and removals, each tagged with a dot (a unique update ID), and the causal "
                "context that lists the updates observed so far"), QUO_SHAPE_MAP,
     QUO_STORAGE_DURABLE, QUO_USE_PLAIN, { "row", QUO_TYPE_NAME },
-    { DOT_COLUMNS }, 0
+    { DOT_COLUMNS (DotsRow, ) }, 0
   },
   [FIELD_LIFE] = {
     "life", N_("Generation number that makes the replica ID unique across restarts; -1 if not "
@@ -116,13 +117,14 @@ static const QuoFieldSpec fields[] = {
   { NULL }
 };
 
-#define HEAD \
-  { "session", QUO_TYPE_INT }, \
-    { "since", QUO_TYPE_INT }, \
-    { "upto", QUO_TYPE_INT }
+#define HEAD(Type) \
+  QUO_MEMBER (Type, head.session, "session", QUO_TYPE_INT), \
+  QUO_MEMBER (Type, head.since, "since", QUO_TYPE_INT), \
+  QUO_MEMBER (Type, head.upto, "upto", QUO_TYPE_INT)
 
 #define ANSWER_FIELDS \
-  { { "session", QUO_TYPE_INT }, { "upto", QUO_TYPE_INT } }
+  { QUO_MEMBER (Ack, session, "session", QUO_TYPE_INT), \
+    QUO_MEMBER (Ack, upto, "upto", QUO_TYPE_INT) }
 
 /* The option "type" decides which one of these fields has rows. */
 static const QuoReplicaSpec replicas[] = {
@@ -137,7 +139,8 @@ static const QuoMessageSpec messages[] = {
   [MESSAGE_REGISTERS] = {
     "Registers", "state {key}={value}|state {key}={value} +{#}",
     N_("Full state: all registers with their timestamps"), FALSE, NULL,
-    { HEAD, REGISTER_COLUMNS }, { REGISTER_COLUMNS },
+    { HEAD (Registers), REGISTER_COLUMNS (Registers, first.) },
+    { REGISTER_COLUMNS (RegistersRow, ) },
     /* Translators: a plural noun that labels a collapsed group of full-state messages in a
      * diagram. */
     .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("states")
@@ -145,35 +148,40 @@ static const QuoMessageSpec messages[] = {
   [MESSAGE_REGISTERS_DELTA] = {
     "RegistersDelta", "delta {key}={value}|delta {key}={value} +{#}",
     N_("Delta: the registers that the receiver has not acknowledged"), FALSE, NULL,
-    { HEAD, REGISTER_COLUMNS }, { REGISTER_COLUMNS },
+    { HEAD (Registers), REGISTER_COLUMNS (Registers, first.) },
+    { REGISTER_COLUMNS (RegistersRow, ) },
     .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("deltas")
   },
   [MESSAGE_COUNTS] = {
     "Counts", "state {key}: {replica} +{up} −{down}|"
               "state {key}: {replica} +{up} −{down}, {#} more",
     N_("Full state: each replica's increments and decrements for all counters"), FALSE, NULL,
-    { HEAD, COUNT_COLUMNS }, { COUNT_COLUMNS },
+    { HEAD (Counts), COUNT_COLUMNS (Counts, first.) },
+    { COUNT_COLUMNS (CountsRow, ) },
     .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("states")
   },
   [MESSAGE_COUNTS_DELTA] = {
     "CountsDelta", "delta {key}: {replica} +{up} −{down}|"
                    "delta {key}: {replica} +{up} −{down}, {#} more",
     N_("Delta: the counts that the receiver has not acknowledged"), FALSE, NULL,
-    { HEAD, COUNT_COLUMNS }, { COUNT_COLUMNS },
+    { HEAD (Counts), COUNT_COLUMNS (Counts, first.) },
+    { COUNT_COLUMNS (CountsRow, ) },
     .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("deltas")
   },
   [MESSAGE_DOTS] = {
     "Dots", "state {key}: {value} {replica}.{number}|"
             "state {key}: {value} {replica}.{number} +{#}",
     N_("Full state: all values with their dots, and the causal context"), FALSE, NULL,
-    { HEAD, DOT_COLUMNS }, { DOT_COLUMNS },
+    { HEAD (Dots), DOT_COLUMNS (Dots, first.) },
+    { DOT_COLUMNS (DotsRow, ) },
     .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("states")
   },
   [MESSAGE_DOTS_DELTA] = {
     "DotsDelta", "delta {key}: {value} {replica}.{number}|"
                  "delta {key}: {value} {replica}.{number} +{#}",
     N_("Delta: the values and removals that the receiver has not acknowledged"), FALSE, NULL,
-    { HEAD, DOT_COLUMNS }, { DOT_COLUMNS },
+    { HEAD (Dots), DOT_COLUMNS (Dots, first.) },
+    { DOT_COLUMNS (DotsRow, ) },
     .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("deltas")
   },
   [MESSAGE_NOTHING_NEW] = {
@@ -319,6 +327,21 @@ static const QuoInvariantSpec invariants[] = {
   { NULL }
 };
 
+static const QuoCapSpec caps[] = {
+  [CAP_DOTS]
+    = { "tagged-values", QUO_DOTS_MAX,
+        N_("an update failed") },
+  [CAP_MERGE]
+    = { "merged-values", QUO_DOTS_MAX,
+        N_("a received state was not merged"),
+        1 << INVARIANT_CONVERGENCE | 1 << INVARIANT_NO_LOST_WRITE
+        | 1 << INVARIANT_NO_RESURFACING },
+  [CAP_COUNT]
+    = { "count", G_MAXINT64,
+        N_("an update of a counter failed") },
+  { NULL },
+};
+
 static const QuoMeasureSpec measures[] = {
   [MEASURE_CONVERGENCE_TIME] = {
     "convergence-time", "ns", N_("Time from the last update until all live nodes converge. No "
@@ -454,6 +477,7 @@ const QuoProtocol quo_replicated_register = {
     .options_size = sizeof (QuoReplicatedOptions),
     .faults = faults,
     .invariants = invariants,
+    .caps = caps,
     .measures = measures,
     .replicas = replicas,
   },

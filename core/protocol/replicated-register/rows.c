@@ -27,7 +27,10 @@ add_dot (QuoNode           *node,
          GArray            *rows)
 {
   guint n = quo_node_n_nodes (node);
-  DotsRow row = { key, dot.node_index % n, dot.node_index / n, dot.n, value, mark };
+  DotsRow row = {
+    .key = key, .replica = dot.node_index % n, .life = dot.node_index / n, .number = dot.n,
+    .value = value, .mark = mark
+  };
 
   g_assert (dot.n > 0 || mark == QUO_REPLICATED_BANNED);
   g_array_append_val (rows, row);
@@ -70,7 +73,8 @@ encode_counts (QuoNode                 *node,
     {
       const QuoCount *count = quo_counter_nth (cell->counter, i);
       CountsRow row = {
-        cell->key, count->replica % n, count->replica / n, count->up, count->down
+        .key = cell->key, .replica = count->replica % n, .life = count->replica / n,
+        .up = count->up, .down = count->down
       };
 
       g_array_append_val (rows, row);
@@ -96,8 +100,8 @@ quo_replicated_encode (QuoNode            *node,
       {
         const QuoStamp *stamp = &cells[i]->lww.stamp;
         RegistersRow row = {
-          cells[i]->key, cells[i]->lww.value, stamp->time, stamp->counter,
-          stamp->replica % n, stamp->replica / n
+          .key = cells[i]->key, .value = cells[i]->lww.value, .time = stamp->time,
+          .counter = stamp->counter, .writer = stamp->replica % n, .life = stamp->replica / n
         };
 
         g_array_append_val (rows, row);

@@ -122,7 +122,7 @@ send_cells (QuoNode       *node,
 
   QuoReplicatedParcel parcel = {
     to, 2 * quo_replicated_form_at (node) + (since >= 0),
-    { self->session, since, self->n_changes }, g_steal_pointer (&rows)
+    { .session = self->session, .since = since, .upto = self->n_changes }, g_steal_pointer (&rows)
   };
   g_array_append_val (self->parcels, parcel);
   quo_replicated_post (node, self);
@@ -196,8 +196,8 @@ quo_replicated_follows (QuoNode          *node,
   gboolean is_empty = message->kind == MESSAGE_NOTHING_NEW;
   QuoReplicatedPeer *peer = peer_of (self, message->from);
   const Head *head = (const Head *) message->fields;
-  gint64 session = head->session;
-  gint64 since = is_empty ? quo_message_as (message, NothingNew)->upto : head->since;
+  gint64 session = is_empty ? quo_message_as (message, Ack)->session : head->session;
+  gint64 since = is_empty ? quo_message_as (message, Ack)->upto : head->since;
 
   /* In state mode a delta is left over from before the option changed. The next
    * state will make up for it. */

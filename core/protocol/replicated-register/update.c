@@ -4,6 +4,18 @@
 
 #include "protocol/replicated-register/replicated-private.h"
 
+/* The data types refuse an update only if it exceeds a cap. Returns @is_taken. */
+static gboolean
+fits (QuoNode  *node,
+      guint     cap,
+      gboolean  is_taken)
+{
+  if (!is_taken)
+    quo_node_reach_cap (node, cap);
+
+  return is_taken;
+}
+
 /* A node has one Lamport or hybrid clock for all registers, so a write comes after
  * all that it has read. A wall clock only has to pass the register's own stamp. */
 static QuoStamp
@@ -102,8 +114,9 @@ update_register (QuoNode           *node,
       return TRUE;
     }
 
-  return quo_mv_register_write (cell->store, replica, read, *ret_value,
-                                delta->store);
+  return fits (node, CAP_DOTS,
+               quo_mv_register_write (cell->store, replica, read, *ret_value,
+                                      delta->store));
 }
 
 static gboolean
@@ -124,12 +137,14 @@ update_counter (QuoNode           *node,
     {
       *ret_value = -amount;
       return quo_replicated_options (node)->type == QUO_REPLICATED_PN_COUNTER
-             && quo_counter_subtract (cell->counter, replica, amount, delta->counter);
+             && fits (node, CAP_COUNT,
+                      quo_counter_subtract (cell->counter, replica, amount, delta->counter));
     }
   *ret_value = amount;
 
   return op->kind == QUO_OP_ADD
-         && quo_counter_add (cell->counter, replica, amount, delta->counter);
+         && fits (node, CAP_COUNT,
+                  quo_counter_add (cell->counter, replica, amount, delta->counter));
 }
 
 static gboolean
@@ -150,7 +165,8 @@ update_set (QuoNode           *node,
     {
       if (ban >= 0)
         g_array_remove_index (cell->banned, (guint) ban);
-      return quo_set_add (cell->store, replica, op->value, delta->store);
+      return fits (node, CAP_DOTS,
+                   quo_set_add (cell->store, replica, op->value, delta->store));
     }
   if (op->kind != QUO_OP_REMOVE)
     return FALSE;
@@ -162,10 +178,11 @@ update_set (QuoNode           *node,
     }
 
   /* A removal takes only the tags seen here (Shapiro et al. 2011, section 3.3.5). */
-  return quo_set_remove (cell->store,
-                         options->type == QUO_REPLICATED_OR_SET
-                           ? QUO_SET_ADD_WINS : QUO_SET_REMOVE_WINS,
-                         replica, op->value, delta->store);
+  return fits (node, CAP_DOTS,
+               quo_set_remove (cell->store,
+                               options->type == QUO_REPLICATED_OR_SET
+                                 ? QUO_SET_ADD_WINS : QUO_SET_REMOVE_WINS,
+                               replica, op->value, delta->store));
 }
 
 static gint64

@@ -4,9 +4,6 @@
 
 #include "protocol/saga/saga-private.h"
 
-/* No saga begins while this many are open. */
-#define OPEN_SAGAS_MAX 256
-
 /* This is a row of the open sagas. A saga has no tries while its log is being
  * written. */
 typedef struct
@@ -87,7 +84,7 @@ quo_saga_act (QuoNode *node,
       quo_node_remove_row (node, FIELD_OPEN, id);
       watch (node);
       quo_node_note (node, is_completed ? NOTE_COMPLETED : NOTE_COMPENSATED,
-                     &(About) { id });
+                     &(About) { .saga = id });
       quo_node_tell (node,
                      &(Fact) { is_completed ? FACT_COMPLETED : FACT_COMPENSATED, id });
       return;
@@ -101,9 +98,9 @@ quo_saga_act (QuoNode *node,
   watch (node);
   if (saga.state == SAGA_RUNNING)
     quo_node_send (node, (guint) saga.step, MESSAGE_BOOK,
-                   &(Book) { id, saga.refused_by == saga.step });
+                   &(Book) { .saga = id, .must_fail = saga.refused_by == saga.step });
   else
-    quo_node_send (node, (guint) saga.step, MESSAGE_CANCEL, &(About) { id });
+    quo_node_send (node, (guint) saga.step, MESSAGE_CANCEL, &(About) { .saga = id });
 }
 
 /* Every move is in the log before any service hears of it (section 4). */
@@ -138,6 +135,7 @@ quo_saga_begin (QuoNode *node,
   if (quo_table_n_rows (quo_node_table (node, FIELD_OPEN)) >= OPEN_SAGAS_MAX
       || id >= G_MAXINT32)
     {
+      quo_node_reach_cap (node, CAP_OPEN_SAGAS);
       quo_node_note (node, NOTE_OVERLOADED, NULL);
       return;
     }
@@ -178,7 +176,7 @@ give_up (QuoNode *node,
   saga.state = SAGA_COMPENSATING;
   if (quo_node_has_fault (node, FAULT_SILENCE_IS_REFUSAL))
     saga.step--;
-  quo_node_note (node, NOTE_ABANDONED, &(About) { id });
+  quo_node_note (node, NOTE_ABANDONED, &(About) { .saga = id });
   move (node, id, saga);
 }
 

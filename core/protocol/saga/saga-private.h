@@ -19,6 +19,14 @@ enum { INVARIANT_ALL_OR_NOTHING, INVARIANT_STEP_ORDER, INVARIANT_AT_MOST_ONCE };
 
 enum
 {
+  CAP_OPEN_SAGAS
+};
+
+/* No saga begins while this many are open. */
+#define OPEN_SAGAS_MAX 256
+
+enum
+{
   FIELD_ROLE,
   FIELD_SAGAS,
   FIELD_OPEN,
@@ -84,14 +92,14 @@ typedef struct
   gint64 refused_by;
 } Saga;
 
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 saga;
   gint64 must_fail;
 } Book;
 
 /* All other messages, and all notes, only name their saga. */
-typedef struct
+typedef struct QUO_PAYLOAD
 {
   gint64 saga;
 } About;

@@ -86,21 +86,22 @@ static const QuoMessageSpec messages[] = {
   [MESSAGE_BOOK]
     = { "Book", "Book {saga}", N_("The orchestrator requests a step"),
         FALSE, "saga",
-        { { "saga", QUO_TYPE_INT }, { "must-fail", QUO_TYPE_BOOL } } },
+        { QUO_MEMBER (Book, saga, "saga", QUO_TYPE_INT),
+          QUO_MEMBER (Book, must_fail, "must-fail", QUO_TYPE_BOOL) } },
   [MESSAGE_BOOKED]
     = { "Booked", "Booked {saga}", N_("The step is committed"), TRUE, "saga",
-        { { "saga", QUO_TYPE_INT } } },
+        { QUO_MEMBER (About, saga, "saga", QUO_TYPE_INT) } },
   [MESSAGE_REFUSED]
     = { "Refused", "Refused {saga}", N_("The step is rejected and has no effect"), TRUE, "saga",
-        { { "saga", QUO_TYPE_INT } } },
+        { QUO_MEMBER (About, saga, "saga", QUO_TYPE_INT) } },
   [MESSAGE_CANCEL]
     = { "Cancel", "Cancel {saga}", N_("The orchestrator requests a compensation"),
         FALSE, "saga",
-        { { "saga", QUO_TYPE_INT } } },
+        { QUO_MEMBER (About, saga, "saga", QUO_TYPE_INT) } },
   [MESSAGE_CANCELLED]
     = { "Cancelled", "Cancelled {saga}", N_("The compensation is committed"),
         TRUE, "saga",
-        { { "saga", QUO_TYPE_INT } } },
+        { QUO_MEMBER (About, saga, "saga", QUO_TYPE_INT) } },
   { NULL },
 };
 
@@ -217,6 +218,13 @@ static const QuoInvariantSpec invariants[] = {
     = { "at-most-once",
         N_("A step takes effect at most once, and is compensated only if it took effect"),
         "Helland 2012" },
+  { NULL },
+};
+
+static const QuoCapSpec caps[] = {
+  [CAP_OPEN_SAGAS]
+    = { "open-sagas", OPEN_SAGAS_MAX,
+        N_("a further saga was not started") },
   { NULL },
 };
 
@@ -347,6 +355,7 @@ const QuoProtocol quo_saga = {
     .options_size = sizeof (Options),
     .faults = faults,
     .invariants = invariants,
+    .caps = caps,
     .measures = measures,
   },
   .behaviour = {

@@ -22,7 +22,7 @@ add_units (QuoNode *node,
                     (gint64[]) { quo_node_cell (node, FIELD_BOOKINGS, saga, 0) + units });
   quo_node_set (node, FIELD_BOOKED, quo_node_get (node, FIELD_BOOKED) + units);
   quo_saga_service_show (node);
-  quo_node_note (node, units > 0 ? NOTE_BOOKED : NOTE_CANCELLED, &(About) { saga });
+  quo_node_note (node, units > 0 ? NOTE_BOOKED : NOTE_CANCELLED, &(About) { .saga = saga });
   quo_node_tell (node, &(Fact) { units > 0 ? FACT_BOOKED : FACT_CANCELLED, saga });
 }
 
@@ -33,7 +33,7 @@ commit (QuoNode *node,
         gint64   step,
         guint    message)
 {
-  Answer answer = { message, { saga } };
+  Answer answer = { message, { .saga = saga } };
 
   g_assert ((message == MESSAGE_BOOKED) == (step == STEP_DONE));
 

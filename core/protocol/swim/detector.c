@@ -18,7 +18,7 @@ send_ping (QuoNode *node,
   };
 
   g_assert (to != self->index && self->life > 0);
-  quo_swim_send (node, self, to, MESSAGE_PING, &fields, QUO_N_VALUES (&fields));
+  quo_swim_send (node, self, to, MESSAGE_PING, &fields, QUO_N_IN_PAYLOAD (&fields));
 }
 
 static void
@@ -34,7 +34,7 @@ send_ack (QuoNode       *node,
     .incarnation = (gint64) quo_swim_incarnation (record)
   };
 
-  quo_swim_send (node, self, to, MESSAGE_ACK, &fields, QUO_N_VALUES (&fields));
+  quo_swim_send (node, self, to, MESSAGE_ACK, &fields, QUO_N_IN_PAYLOAD (&fields));
 }
 
 static guint32
@@ -170,7 +170,7 @@ quo_swim_ask_others (QuoNode *node,
         continue;
       chosen[n++] = one;
       quo_swim_send (node, self, one, MESSAGE_PING_REQ, &fields,
-                     QUO_N_VALUES (&fields));
+                     QUO_N_IN_PAYLOAD (&fields));
     }
 }
 
@@ -206,7 +206,10 @@ quo_swim_asked (QuoNode          *node,
       return;
     }
   if (self->relays->len == QUO_SWIM_RELAYS_MAX)
-    g_array_remove_index (self->relays, 0);
+    {
+      quo_node_reach_cap (node, CAP_RELAYS);
+      g_array_remove_index (self->relays, 0);
+    }
 
   QuoSwimRelay relay = {
     .number = next_number (self), .target = (guint32) m->target, .asker = message->from,
@@ -244,7 +247,9 @@ quo_swim_acked (QuoNode          *node,
                 const QuoMessage *message)
 {
   const Ack *m = quo_message_as (message, Ack);
-  const NewsItem row = { m->target, STATUS_ALIVE, m->incarnation, m->life };
+  const NewsItem row = {
+    .member = m->target, .status = STATUS_ALIVE, .incarnation = m->incarnation, .life = m->life
+  };
   QuoSwimRecord record = quo_swim_read_row (&row, self->n_nodes);
 
   quo_swim_take_news (node, self, message);

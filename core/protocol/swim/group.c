@@ -14,7 +14,10 @@ quo_swim_init (QuoNode *node,
   self->target = QUO_NO_NODE;
   self->last_answered = QUO_NO_NODE;
   if (self->index >= self->n_nodes)
-    return;
+    {
+      quo_node_reach_cap (node, CAP_MEMBERS);
+      return;
+    }
 
   self->records = g_new0 (QuoSwimRecord, self->n_nodes);
   self->order = g_new0 (guint32, self->n_nodes);
@@ -352,7 +355,9 @@ quo_swim_take_sender (QuoNode *node,
                       gint64   life,
                       gint64   incarnation)
 {
-  const NewsItem row = { from, STATUS_ALIVE, incarnation, life };
+  const NewsItem row = {
+    .member = from, .status = STATUS_ALIVE, .incarnation = incarnation, .life = life
+  };
 
   quo_swim_apply (node, self, from, quo_swim_read_row (&row, self->n_nodes), FALSE,
                   TRUE);

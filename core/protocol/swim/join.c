@@ -163,7 +163,7 @@ send_join (QuoNode *node,
   };
 
   g_assert (to != self->index);
-  quo_swim_send (node, self, to, MESSAGE_JOIN, &fields, QUO_N_VALUES (&fields));
+  quo_swim_send (node, self, to, MESSAGE_JOIN, &fields, QUO_N_IN_PAYLOAD (&fields));
 }
 
 /* Asks one node in each period until one answers. The seeds and the known members

@@ -104,8 +104,8 @@ quo_swim_row_of (guint         member,
   g_assert (quo_swim_life (record) > 0);
 
   return (NewsItem) {
-    member, quo_swim_status (record), (gint64) quo_swim_incarnation (record),
-    quo_swim_life (record)
+    .member = member, .status = quo_swim_status (record),
+    .incarnation = (gint64) quo_swim_incarnation (record), .life = quo_swim_life (record)
   };
 }
 

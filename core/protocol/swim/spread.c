@@ -124,7 +124,7 @@ quo_swim_send (QuoNode       *node,
   if (options->dissemination == SPREAD_PIGGYBACK)
     n += piggyback (node, self, rows + n);
   quo_node_send_rows_counted (node, to, kind, fields, n_fields, rows,
-                              QUO_N_VALUES (rows), n);
+                              QUO_N_IN_PAYLOAD (rows), n);
 }
 
 /* The basic protocol tells everybody at once (Das et al. 2002, section 3.2). */

@@ -77,10 +77,10 @@ enum
   N_MESSAGES
 };
 
-typedef struct { gint64 number, life, incarnation; } Ping;
-typedef struct { gint64 number, target, life, incarnation; } Ack;
-typedef struct { gint64 number, target, life, incarnation; } PingReq;
-typedef struct { gint64 life, incarnation; } Join;
+typedef struct QUO_PAYLOAD { gint64 number, life, incarnation; } Ping;
+typedef struct QUO_PAYLOAD { gint64 number, target, life, incarnation; } Ack;
+typedef struct QUO_PAYLOAD { gint64 number, target, life, incarnation; } PingReq;
+typedef struct QUO_PAYLOAD { gint64 life, incarnation; } Join;
 
 enum
 {
@@ -146,6 +146,12 @@ enum
 
 enum
 {
+  CAP_MEMBERS,
+  CAP_RELAYS
+};
+
+enum
+{
   MEASURE_FIRST_DETECTION,
   MEASURE_FIRST_CONFIRM,
   MEASURE_DISSEMINATION,
@@ -207,7 +213,7 @@ typedef struct
 typedef guint64 QuoSwimRecord;
 
 /* Every message has rows like this one. */
-typedef struct { gint64 member, status, incarnation, life; } NewsItem;
+typedef struct QUO_PAYLOAD { gint64 member, status, incarnation, life; } NewsItem;
 
 /* News is a record that is still passed on. */
 typedef struct

@@ -105,35 +105,35 @@ static const QuoFieldSpec fields[] = {
 };
 
 #define NEWS \
-  { { "member", QUO_TYPE_NODE }, \
-    { "status", QUO_TYPE_ENUM, status_names }, \
-    { "incarnation", QUO_TYPE_INT }, \
-    { "life", QUO_TYPE_INT } }
+  { QUO_MEMBER (NewsItem, member, "member", QUO_TYPE_NODE), \
+    QUO_MEMBER (NewsItem, status, "status", QUO_TYPE_ENUM, status_names), \
+    QUO_MEMBER (NewsItem, incarnation, "incarnation", QUO_TYPE_INT), \
+    QUO_MEMBER (NewsItem, life, "life", QUO_TYPE_INT) }
 
 static const QuoMessageSpec messages[] = {
   [MESSAGE_PING]
     = { "ping", "ping|ping +{#}",
         N_("Probes a member and carries piggybacked membership updates"), FALSE, NULL,
-        { { "number", QUO_TYPE_INT },
-          { "life", QUO_TYPE_INT },
-          { "incarnation", QUO_TYPE_INT } }, NEWS,
+        { QUO_MEMBER (Ping, number, "number", QUO_TYPE_INT),
+          QUO_MEMBER (Ping, life, "life", QUO_TYPE_INT),
+          QUO_MEMBER (Ping, incarnation, "incarnation", QUO_TYPE_INT) }, NEWS,
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("pings") },
   [MESSAGE_ACK]
     = { "ack", "ack for {target}|ack for {target} +{#}",
         N_("Confirms that the target is alive, directly or through an indirect probe"),
         TRUE, NULL,
-        { { "number", QUO_TYPE_INT },
-          { "target", QUO_TYPE_NODE },
-          { "life", QUO_TYPE_INT },
-          { "incarnation", QUO_TYPE_INT } }, NEWS,
+        { QUO_MEMBER (Ack, number, "number", QUO_TYPE_INT),
+          QUO_MEMBER (Ack, target, "target", QUO_TYPE_NODE),
+          QUO_MEMBER (Ack, life, "life", QUO_TYPE_INT),
+          QUO_MEMBER (Ack, incarnation, "incarnation", QUO_TYPE_INT) }, NEWS,
         .routine = QUO_ROUTINE_ANSWER },
   [MESSAGE_PING_REQ]
     = { "ping-req", "ping-req {target}|ping-req {target} +{#}",
         N_("Requests an indirect probe of a target that has not responded"), FALSE, NULL,
-        { { "number", QUO_TYPE_INT },
-          { "target", QUO_TYPE_NODE },
-          { "life", QUO_TYPE_INT },
-          { "incarnation", QUO_TYPE_INT } }, NEWS },
+        { QUO_MEMBER (PingReq, number, "number", QUO_TYPE_INT),
+          QUO_MEMBER (PingReq, target, "target", QUO_TYPE_NODE),
+          QUO_MEMBER (PingReq, life, "life", QUO_TYPE_INT),
+          QUO_MEMBER (PingReq, incarnation, "incarnation", QUO_TYPE_INT) }, NEWS },
   [MESSAGE_UPDATE]
     = { "update", "update",
         N_("A membership update that is multicast to all members"), FALSE, NULL,
@@ -142,7 +142,8 @@ static const QuoMessageSpec messages[] = {
     = { "join", "join|join +{#}",
         N_("Requests to join the group. A node that does not know its generation number also asks "
            "for its previous identity"), FALSE, NULL,
-        { { "life", QUO_TYPE_INT }, { "incarnation", QUO_TYPE_INT } }, NEWS },
+        { QUO_MEMBER (Join, life, "life", QUO_TYPE_INT),
+          QUO_MEMBER (Join, incarnation, "incarnation", QUO_TYPE_INT) }, NEWS },
   [MESSAGE_MEMBERS]
     = { "members", "members: {#}",
         N_("The sender's complete membership list"), TRUE, NULL,
@@ -328,6 +329,16 @@ static const QuoInvariantSpec invariants[] = {
     = { "new-identity",
         N_("A restarted node never reuses a generation, unless its disk was lost"),
         "Gupta et al. 2001" },
+  { NULL },
+};
+
+static const QuoCapSpec caps[] = {
+  [CAP_MEMBERS]
+    = { "members", QUO_SWIM_MEMBERS_MAX,
+        N_("the further nodes took no part") },
+  [CAP_RELAYS]
+    = { "relayed-pings", QUO_SWIM_RELAYS_MAX,
+        N_("the oldest relayed ping was forgotten") },
   { NULL },
 };
 
@@ -520,6 +531,7 @@ const QuoProtocol quo_swim = {
     .options_size = sizeof (QuoSwimOptions),
     .faults = faults,
     .invariants = invariants,
+    .caps = caps,
     .measures = measures,
     .epidemic = epidemic,
   },

@@ -164,64 +164,75 @@ static const QuoFieldSpec fields[] = {
   { NULL },
 };
 
+#define ATTEMPT_FIELDS \
+  { QUO_MEMBER (Attempt, transaction, "transaction", QUO_TYPE_INT), \
+    QUO_MEMBER (Attempt, attempt, "attempt", QUO_TYPE_INT) }
+
 static const QuoMessageSpec messages[] = {
   [MESSAGE_PREPARE]
     = { "PREPARE", "PREPARE {transaction}",
         N_("The coordinator requests a vote on a write"),
         FALSE, NULL,
-        { { "transaction", QUO_TYPE_INT }, { "key", QUO_TYPE_NAME },
-          { "value", QUO_TYPE_NAME } } },
+        { QUO_MEMBER (QuoCommitWrite, transaction, "transaction", QUO_TYPE_INT),
+          QUO_MEMBER (QuoCommitWrite, key, "key", QUO_TYPE_NAME),
+          QUO_MEMBER (QuoCommitWrite, value, "value", QUO_TYPE_NAME) } },
   [MESSAGE_YES]
     = { "YES", "YES {transaction}", N_("The participant can commit"),
-        TRUE, NULL, { { "transaction", QUO_TYPE_INT } } },
+        TRUE, NULL,
+        { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) } },
   [MESSAGE_NO]
     = { "NO", "NO {transaction}", N_("The participant has aborted"),
-        TRUE, NULL, { { "transaction", QUO_TYPE_INT } } },
+        TRUE, NULL,
+        { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) } },
   [MESSAGE_PRECOMMIT]
     = { "PRE-COMMIT", "PRE-COMMIT {transaction}",
         N_("Announces that all participants have voted YES. The transaction will commit unless "
            "every node in the precommit state fails"),
         FALSE, NULL,
-        { { "transaction", QUO_TYPE_INT }, { "attempt", QUO_TYPE_INT } } },
+        ATTEMPT_FIELDS },
   [MESSAGE_ACK]
     = { "ACK", "ACK {transaction}",
         N_("The participant has persisted its precommit record"), TRUE, NULL,
-        { { "transaction", QUO_TYPE_INT }, { "attempt", QUO_TYPE_INT } } },
+        ATTEMPT_FIELDS },
   [MESSAGE_COMMIT]
     = { "COMMIT", "COMMIT {transaction}", N_("The decision: commit"), FALSE, NULL,
-        { { "transaction", QUO_TYPE_INT }, { "attempt", QUO_TYPE_INT } } },
+        ATTEMPT_FIELDS },
   [MESSAGE_ABORT]
     = { "ABORT", "ABORT {transaction}", N_("The decision: abort"), FALSE, NULL,
-        { { "transaction", QUO_TYPE_INT }, { "attempt", QUO_TYPE_INT } } },
+        ATTEMPT_FIELDS },
   [MESSAGE_DONE]
     = { "DONE", "DONE {transaction}",
         N_("Final acknowledgement: the participant has persisted the decision"),
-        TRUE, NULL, { { "transaction", QUO_TYPE_INT } } },
+        TRUE, NULL,
+        { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) } },
   [MESSAGE_ELECTED]
     = { "ELECTED", "ELECTED {transaction}",
         N_("Elects the receiver as backup coordinator because the previous coordinator "
            "is unresponsive"), FALSE, NULL,
-        { { "transaction", QUO_TYPE_INT }, { "attempt", QUO_TYPE_INT } } },
+        ATTEMPT_FIELDS },
   [MESSAGE_STATE_REQUEST]
     = { "STATE-REQUEST", "STATE? {transaction}",
         N_("The backup coordinator requests the participants' states"), FALSE, NULL,
-        { { "transaction", QUO_TYPE_INT }, { "attempt", QUO_TYPE_INT } } },
+        ATTEMPT_FIELDS },
   [MESSAGE_STATE]
     = { "STATE", "STATE {transaction}: {state}",
         N_("Reports the sender's transaction state and whether the sender has restarted"),
         TRUE, NULL,
-        { { "transaction", QUO_TYPE_INT }, { "attempt", QUO_TYPE_INT },
-          { "state", QUO_TYPE_ENUM, report_names, .labels = state_labels } } },
+        { QUO_MEMBER (State, transaction, "transaction", QUO_TYPE_INT),
+          QUO_MEMBER (State, attempt, "attempt", QUO_TYPE_INT),
+          QUO_MEMBER (State, state, "state", QUO_TYPE_ENUM, report_names,
+                      .labels = state_labels) } },
   [MESSAGE_DECISION_REQUEST]
     = { "DECISION-REQUEST", "DECISION? {transaction}",
         N_("A restarted node requests the outcome of a transaction"),
-        FALSE, NULL, { { "transaction", QUO_TYPE_INT } },
+        FALSE, NULL,
+        { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) },
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("queries") },
   [MESSAGE_DECISION]
     = { "DECISION", "DECISION {transaction}: {outcome}",
         N_("Returns the outcome of a transaction to the requesting node"), TRUE, NULL,
-        { { "transaction", QUO_TYPE_INT },
-          { "outcome", QUO_TYPE_ENUM, outcome_names } },
+        { QUO_MEMBER (Decision, transaction, "transaction", QUO_TYPE_INT),
+          QUO_MEMBER (Decision, outcome, "outcome", QUO_TYPE_ENUM, outcome_names) },
         .routine = QUO_ROUTINE_ANSWER },
   { NULL },
 };
@@ -262,8 +273,9 @@ static const QuoNoteSpec notes[] = {
   [NOTE_BEGIN]
     = { "begin", N_("begins T{transaction}: {key} = {value}"),
         N_("A transaction begins"), QUO_TONE_INFO, TRUE,
-        { { "transaction", QUO_TYPE_INT }, { "key", QUO_TYPE_NAME },
-          { "value", QUO_TYPE_NAME } } },
+        { QUO_MEMBER (QuoCommitWrite, transaction, "transaction", QUO_TYPE_INT),
+          QUO_MEMBER (QuoCommitWrite, key, "key", QUO_TYPE_NAME),
+          QUO_MEMBER (QuoCommitWrite, value, "value", QUO_TYPE_NAME) } },
   [NOTE_COMMIT]
     = { "commit", N_("commits T{transaction}"), N_("The node commits"),
         QUO_TONE_GOOD, TRUE, { { "transaction", QUO_TYPE_INT } } },
@@ -382,6 +394,11 @@ static const QuoInvariantSpec invariants[] = {
   { NULL },
 };
 
+static const QuoCapSpec caps[] = {
+  QUO_COMMIT_CAPS,
+  { NULL },
+};
+
 static const QuoMeasureSpec measures[] = {
   [QUO_COMMIT_MEASURE_BLOCKING_WINDOW]
     = { "blocking-window", "ns",
@@ -481,6 +498,7 @@ const QuoProtocol quo_three_phase_commit = {
     .options_size = sizeof (Quo3pcOptions),
     .faults = faults,
     .invariants = invariants,
+    .caps = caps,
     .measures = measures,
   },
   .behaviour = {

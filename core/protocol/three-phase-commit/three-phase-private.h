@@ -62,8 +62,10 @@ typedef enum
   N_MESSAGES
 } Quo3pcMessage;
 
-typedef struct { gint64 transaction, attempt, state; } State;
-typedef struct { gint64 transaction, outcome; } Decision;
+typedef struct QUO_PAYLOAD { gint64 transaction, attempt, state; } State;
+typedef struct QUO_PAYLOAD { gint64 transaction, outcome; } Decision;
+QUO_COMMIT_ASSERT_MESSAGE (State);
+QUO_COMMIT_ASSERT_MESSAGE (Decision);
 
 enum
 {
@@ -155,7 +157,8 @@ enum
 };
 
 /* PRE-COMMIT, ACK, COMMIT, ABORT, ELECTED and STATE-REQUEST have these fields. */
-typedef struct { gint64 transaction, attempt; } Attempt;
+typedef struct QUO_PAYLOAD { gint64 transaction, attempt; } Attempt;
+QUO_COMMIT_ASSERT_MESSAGE (Attempt);
 
 typedef struct
 {

@@ -11,8 +11,6 @@
 
 #include "protocol/two-phase-commit/two-phase-private.h"
 
-#define QUESTIONS_MAX 256
-
 static gboolean
 is_reader (const QuoNode *node)
 {
@@ -87,7 +85,10 @@ receive_fetch (QuoNode          *node,
   if (answer (node, state, &question))
     return;
   if (state->questions->len == QUESTIONS_MAX)
-    g_array_remove_index (state->questions, 0);
+    {
+      quo_node_reach_cap (node, CAP_QUESTIONS);
+      g_array_remove_index (state->questions, 0);
+    }
   g_array_append_val (state->questions, question);
 }
 

@@ -129,51 +129,61 @@ static const QuoMessageSpec messages[] = {
     = { "PREPARE", "PREPARE {transaction}",
         N_("The coordinator requests a vote on a write"),
         FALSE, NULL,
-        { { "transaction", QUO_TYPE_INT }, { "key", QUO_TYPE_NAME },
-          { "value", QUO_TYPE_NAME } } },
+        { QUO_MEMBER (QuoCommitWrite, transaction, "transaction", QUO_TYPE_INT),
+          QUO_MEMBER (QuoCommitWrite, key, "key", QUO_TYPE_NAME),
+          QUO_MEMBER (QuoCommitWrite, value, "value", QUO_TYPE_NAME) } },
   [MESSAGE_YES]
     = { "YES", "YES {transaction}",
         N_("The participant is prepared and can no longer abort unilaterally"),
-        TRUE, NULL, { { "transaction", QUO_TYPE_INT } } },
+        TRUE, NULL,
+        { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) } },
   [MESSAGE_NO]
     = { "NO", "NO {transaction}", N_("The participant has aborted"),
-        TRUE, NULL, { { "transaction", QUO_TYPE_INT } } },
+        TRUE, NULL,
+        { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) } },
   [MESSAGE_READ]
     = { "READ", "READ {transaction}",
         N_("The participant is read-only and does not need the decision"),
-        TRUE, NULL, { { "transaction", QUO_TYPE_INT } } },
+        TRUE, NULL,
+        { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) } },
   [MESSAGE_COMMIT]
     = { "COMMIT", "COMMIT {transaction}", N_("The decision: commit"),
-        FALSE, NULL, { { "transaction", QUO_TYPE_INT } } },
+        FALSE, NULL,
+        { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) } },
   [MESSAGE_ABORT]
     = { "ABORT", "ABORT {transaction}", N_("The decision: abort"),
-        FALSE, NULL, { { "transaction", QUO_TYPE_INT } } },
+        FALSE, NULL,
+        { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) } },
   [MESSAGE_ACK]
     = { "ACK", "ACK {transaction}",
         N_("The decision is on the participant's disk"),
-        TRUE, NULL, { { "transaction", QUO_TYPE_INT } } },
+        TRUE, NULL,
+        { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) } },
   [MESSAGE_DECISION_REQUEST]
     = { "DECISION-REQUEST", "DECISION? {transaction}",
         N_("A participant in doubt requests the outcome"),
-        FALSE, NULL, { { "transaction", QUO_TYPE_INT } },
+        FALSE, NULL,
+        { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) },
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("queries") },
   [MESSAGE_DECISION]
     = { "DECISION", "DECISION {transaction}: {outcome}",
         N_("Returns the outcome of a transaction to the requesting node"),
         TRUE, NULL,
-        { { "transaction", QUO_TYPE_INT },
-          { "outcome", QUO_TYPE_ENUM, outcome_names } },
+        { QUO_MEMBER (Decision, transaction, "transaction", QUO_TYPE_INT),
+          QUO_MEMBER (Decision, outcome, "outcome", QUO_TYPE_ENUM, outcome_names) },
         .routine = QUO_ROUTINE_ANSWER },
   [MESSAGE_FETCH]
     = { "FETCH", "FETCH {transaction}: {keys}",
         N_("The coordinator reads keys on behalf of a transaction"),
         FALSE, NULL,
-        { { "transaction", QUO_TYPE_INT }, { "keys", QUO_TYPE_NAME } } },
+        { QUO_MEMBER (Fetch, transaction, "transaction", QUO_TYPE_INT),
+          QUO_MEMBER (Fetch, keys, "keys", QUO_TYPE_NAME) } },
   [MESSAGE_VALUES]
     = { "VALUES", "VALUES {transaction}: {values}",
         N_("The participant's committed values for the requested keys"),
         TRUE, NULL,
-        { { "transaction", QUO_TYPE_INT }, { "values", QUO_TYPE_NAME } } },
+        { QUO_MEMBER (Values, transaction, "transaction", QUO_TYPE_INT),
+          QUO_MEMBER (Values, values, "values", QUO_TYPE_NAME) } },
   { NULL },
 };
 
@@ -213,8 +223,9 @@ static const QuoNoteSpec notes[] = {
   [NOTE_BEGIN]
     = { "begin", N_("begins T{transaction}: {key} = {value}"),
         N_("A transaction begins"), QUO_TONE_INFO, TRUE,
-        { { "transaction", QUO_TYPE_INT }, { "key", QUO_TYPE_NAME },
-          { "value", QUO_TYPE_NAME } } },
+        { QUO_MEMBER (QuoCommitWrite, transaction, "transaction", QUO_TYPE_INT),
+          QUO_MEMBER (QuoCommitWrite, key, "key", QUO_TYPE_NAME),
+          QUO_MEMBER (QuoCommitWrite, value, "value", QUO_TYPE_NAME) } },
   [NOTE_COMMIT]
     = { "commit", N_("commits T{transaction}"), N_("The node commits"),
         QUO_TONE_GOOD, TRUE, { { "transaction", QUO_TYPE_INT } } },
@@ -350,6 +361,14 @@ static const QuoInvariantSpec invariants[] = {
   [INVARIANT_LOCKS]
     = { "locks", N_("A participant in doubt holds its locks, even after a crash"),
         "Mohan, Lindsay and Obermarck 1986, section 2" },
+  { NULL },
+};
+
+static const QuoCapSpec caps[] = {
+  QUO_COMMIT_CAPS,
+  [CAP_QUESTIONS]
+    = { "waiting-fetches", QUESTIONS_MAX,
+        N_("the oldest request for locked keys was dropped") },
   { NULL },
 };
 
@@ -495,6 +514,7 @@ const QuoProtocol quo_two_phase_commit = {
     .options_size = sizeof (Quo2pcOptions),
     .faults = faults,
     .invariants = invariants,
+    .caps = caps,
     .measures = measures,
   },
   .behaviour = {

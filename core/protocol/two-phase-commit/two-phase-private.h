@@ -79,9 +79,19 @@ typedef enum
   N_MESSAGES
 } Quo2pcMessage;
 
-typedef struct { gint64 transaction, outcome; } Decision;
-typedef struct { gint64 transaction, keys; } Fetch;
-typedef struct { gint64 transaction, values; } Values;
+enum
+{
+  CAP_QUESTIONS = QUO_COMMIT_N_CAPS
+};
+
+#define QUESTIONS_MAX 256
+
+typedef struct QUO_PAYLOAD { gint64 transaction, outcome; } Decision;
+typedef struct QUO_PAYLOAD { gint64 transaction, keys; } Fetch;
+typedef struct QUO_PAYLOAD { gint64 transaction, values; } Values;
+QUO_COMMIT_ASSERT_MESSAGE (Decision);
+QUO_COMMIT_ASSERT_MESSAGE (Fetch);
+QUO_COMMIT_ASSERT_MESSAGE (Values);
 
 enum
 {

@@ -47,8 +47,8 @@ typedef enum
   MESSAGE_STAMPED
 } QuoClocksMessage;
 
-typedef struct { gint64 lamport, number, name, hybrid, hybrid_counter; } Stamped;
-typedef struct { gint64 process, count, updates, value; } StampedItem;
+typedef struct QUO_PAYLOAD { gint64 lamport, number, name, hybrid, hybrid_counter; } Stamped;
+typedef struct QUO_PAYLOAD { gint64 process, count, updates, value; } StampedItem;
 
 typedef enum
 {
@@ -107,6 +107,11 @@ typedef enum
   INVARIANT_HYBRID_BOUND,
   INVARIANT_SIBLINGS
 } QuoClocksInvariant;
+
+enum
+{
+  CAP_SIBLINGS
+};
 
 typedef enum
 {

@@ -57,6 +57,7 @@ do_update (QuoNode        *node,
 
   if (!quo_clocks_may_update (node, self, is_blind))
     {
+      quo_node_reach_cap (node, CAP_SIBLINGS);
       quo_node_note (node, NOTE_REFUSED, &fields);
       return;
     }

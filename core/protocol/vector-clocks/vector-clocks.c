@@ -99,15 +99,15 @@ static const QuoMessageSpec messages[] = {
     = { "Message", "{[]} {name}",
         N_("Carries the timestamps of the send event and the sender's values"),
         FALSE, NULL,
-        { { "lamport", QUO_TYPE_INT },
-          { "number", QUO_TYPE_INT },
-          { "name", QUO_TYPE_NAME },
-          { "hybrid", QUO_TYPE_DURATION },
-          { "hybrid-counter", QUO_TYPE_INT } },
-        { { "process", QUO_TYPE_NODE },
-          { "count", QUO_TYPE_INT },
-          { "updates", QUO_TYPE_INT },
-          { "value", QUO_TYPE_NAME } },
+        { QUO_MEMBER (Stamped, lamport, "lamport", QUO_TYPE_INT),
+          QUO_MEMBER (Stamped, number, "number", QUO_TYPE_INT),
+          QUO_MEMBER (Stamped, name, "name", QUO_TYPE_NAME),
+          QUO_MEMBER (Stamped, hybrid, "hybrid", QUO_TYPE_DURATION),
+          QUO_MEMBER (Stamped, hybrid_counter, "hybrid-counter", QUO_TYPE_INT) },
+        { QUO_MEMBER (StampedItem, process, "process", QUO_TYPE_NODE),
+          QUO_MEMBER (StampedItem, count, "count", QUO_TYPE_INT),
+          QUO_MEMBER (StampedItem, updates, "updates", QUO_TYPE_INT),
+          QUO_MEMBER (StampedItem, value, "value", QUO_TYPE_NAME) },
         QUO_USE_STAMP },
   { NULL },
 };
@@ -252,6 +252,13 @@ static const QuoInvariantSpec invariants[] = {
   { NULL },
 };
 
+static const QuoCapSpec caps[] = {
+  [CAP_SIBLINGS]
+    = { "siblings", QUO_VERSIONS_MAX,
+        N_("a blind update was refused; each process has an equal share of the limit") },
+  { NULL },
+};
+
 static const QuoMeasureSpec measures[] = {
   [MEASURE_EVENTS]
     = { "events", "events", N_("Local events, sends and receives") },
@@ -306,6 +313,7 @@ const QuoProtocol quo_vector_clocks = {
     .options_size = sizeof (QuoClocksOptions),
     .faults = faults,
     .invariants = invariants,
+    .caps = caps,
     .measures = measures,
   },
   .behaviour = {

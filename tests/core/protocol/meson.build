@@ -12,11 +12,13 @@ token_ring = files ('token-ring.c')
 
 foreach name, deps : {
   'any-script': [test_common],
+  'caps': [protocol_dep],
   'conditions': [test_common, sketch],
   'growth': [test_common, sketch],
   'initial': [test_common, sketch],
   'misses': [test_common, sketch],
   'operations': [protocol_dep],
+  'payloads': [protocol_dep],
   'token-ring': [test_common],
   'token-ring-scenario': [run_dep],
   'values': [test_common, sketch],

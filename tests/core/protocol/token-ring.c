@@ -52,9 +52,11 @@ static const QuoFieldSpec fields[] = {
   { NULL },
 };
 
+typedef struct QUO_PAYLOAD { gint64 lap; } Token;
+
 static const QuoMessageSpec messages[] = {
   { "Token", "token {lap}", "The right to speak", FALSE, "lap",
-    { { "lap", QUO_TYPE_INT } } },
+    { QUO_MEMBER (Token, lap, "lap", QUO_TYPE_INT) } },
   { NULL },
 };
 
@@ -167,7 +169,7 @@ receive (QuoNode          *node,
 {
   RingState *self = state;
   const RingOptions *o = quo_node_options (node);
-  gint64 lap = message->fields[0];
+  gint64 lap = quo_message_as (message, Token)->lap;
   gint64 count[QUO_MAX_COLUMNS] = { lap };
   gint64 row[QUO_MAX_COLUMNS] = { lap, quo_node_now (node) };
 
@@ -196,11 +198,10 @@ timeout (QuoNode  *node,
 {
   RingState *self = state;
   guint next = (quo_node_index (node) + 1) % quo_node_n_nodes (node);
-  gint64 token[QUO_MAX_MESSAGE_FIELDS] = { self->lap };
 
   quo_node_set (node, FIELD_ROLE, ROLE_IDLE);
   quo_node_set (node, FIELD_DEADLINE, QUO_TIME_NEVER);
-  quo_node_send (node, next, MESSAGE_TOKEN, token);
+  quo_node_send (node, next, MESSAGE_TOKEN, &(Token) { .lap = self->lap });
 }
 
 static void

@@ -48,10 +48,13 @@ static const QuoFieldSpec fields[] = {
   { NULL }
 };
 
+typedef struct QUO_PAYLOAD { gint64 round; } Ping;
+
 static const QuoMessageSpec messages[] = {
   { "Ping", "Ping {round}", "Are you there", FALSE, NULL,
-    { { "round", QUO_TYPE_INT } } },
-  { "Pong", "Pong {round}", "I am", TRUE, NULL, { { "round", QUO_TYPE_INT } } },
+    { QUO_MEMBER (Ping, round, "round", QUO_TYPE_INT) } },
+  { "Pong", "Pong {round}", "I am", TRUE, NULL,
+    { QUO_MEMBER (Ping, round, "round", QUO_TYPE_INT) } },
   { NULL }
 };
 
@@ -140,7 +143,7 @@ toy_receive (QuoNode          *node,
   if (message->kind == MESSAGE_PING)
     {
       quo_node_set (node, FIELD_SEEN, quo_node_get (node, FIELD_SEEN) + 1);
-      quo_node_send (node, message->from, MESSAGE_PONG, message->fields);
+      quo_node_send (node, message->from, MESSAGE_PONG, quo_message_as (message, Ping));
     }
 }
 
@@ -158,7 +161,7 @@ toy_timeout (QuoNode  *node,
   toy->round++;
   for (guint i = 0; i < quo_node_n_neighbours (node); i++)
     quo_node_send (node, quo_node_neighbour (node, i), MESSAGE_PING,
-                   &toy->round);
+                   &(Ping) { .round = toy->round });
   quo_node_set_timer (node, TIMER_PING, o->interval);
 }
 

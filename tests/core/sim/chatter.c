@@ -31,10 +31,14 @@ static const QuoFieldSpec fields[] = {
   { NULL }
 };
 
+typedef struct QUO_PAYLOAD { gint64 number; } Say;
+typedef struct QUO_PAYLOAD { gint64 a, b; } SayItem;
+
 static const QuoMessageSpec messages[] = {
   { .id = "Say", .label = "nothing {number}|Say {number} +{#}",
-    .fields = { { "number", QUO_TYPE_INT } },
-    .row = { { "a", QUO_TYPE_INT }, { "b", QUO_TYPE_INT } } },
+    .fields = { QUO_MEMBER (Say, number, "number", QUO_TYPE_INT) },
+    .row = { QUO_MEMBER (SayItem, a, "a", QUO_TYPE_INT),
+             QUO_MEMBER (SayItem, b, "b", QUO_TYPE_INT) } },
   { NULL }
 };
 
@@ -128,11 +132,11 @@ static void
 say (QuoNode *node,
      gint64   number)
 {
-  gint64 rows[6] = { number, 1, number, 2, number, 3 };
+  SayItem rows[] = { { .a = number, .b = 1 }, { .a = number, .b = 2 }, { .a = number, .b = 3 } };
   guint to = (guint) quo_node_random_below (node, 1, quo_node_n_neighbours (node));
 
-  quo_node_send_rows (node, quo_node_neighbour (node, to), CHATTER_SAY, &number,
-                      rows, (guint) number % 4);
+  quo_node_send_rows (node, quo_node_neighbour (node, to), CHATTER_SAY,
+                      &(Say) { .number = number }, rows, (guint) number % 4);
 }
 
 static void
@@ -156,17 +160,18 @@ receive (QuoNode          *node,
 {
   const ChatterOptions *o = quo_node_options (node);
   State *self = state;
-  gint64 row[] = { message->from, message->fields[0] };
-  gint64 seen[] = { message->fields[0], quo_node_deadline (node, 0) };
+  gint64 number = quo_message_as (message, Say)->number;
+  gint64 row[] = { message->from, number };
+  gint64 seen[] = { number, quo_node_deadline (node, 0) };
 
   for (guint i = 0; i < message->n_rows; i++)
     {
-      g_assert_cmpint (message->rows[2 * i], ==, message->fields[0]);
-      g_assert_cmpint (message->rows[2 * i + 1], ==, i + 1);
+      g_assert_cmpint (quo_message_rows (message, SayItem)[i].a, ==, number);
+      g_assert_cmpint (quo_message_rows (message, SayItem)[i].b, ==, i + 1);
     }
 
   /* Every seventh number makes the node forget its last two. */
-  if (message->fields[0] % 7 == 0 && self->n_logged > 2)
+  if (number % 7 == 0 && self->n_logged > 2)
     {
       quo_node_truncate (node, CHATTER_LOG, self->n_logged - 1);
       self->n_logged -= 2;
@@ -176,8 +181,8 @@ receive (QuoNode          *node,
   quo_node_set_row (node, CHATTER_SEEN, message->from, seen);
   if (self->n_logged % o->batch == 0)
     quo_node_sync (node, 0, self->n_logged);
-  if (message->fields[0] > 0 && message->fields[0] % 5 == 0)
-    quo_node_wake_after (node, CHATTER_ECHO, QUO_MILLISECOND, -message->fields[0]);
+  if (number > 0 && number % 5 == 0)
+    quo_node_wake_after (node, CHATTER_ECHO, QUO_MILLISECOND, -number);
 }
 
 static void
@@ -199,7 +204,7 @@ command (QuoNode      *node,
 {
   for (guint i = 0; i < quo_node_n_nodes (node); i++)
     if (i != quo_node_index (node))
-      quo_node_send_rows (node, i, CHATTER_SAY, args, NULL, 0);
+      quo_node_send_rows (node, i, CHATTER_SAY, &(Say) { .number = args[0] }, NULL, 0);
 }
 
 static void

@@ -27,6 +27,9 @@ typedef struct
 static const char * const role_names[] = { "idle", "busy", NULL };
 static const char * const sources[] = { "nobody", NULL };
 
+typedef struct QUO_PAYLOAD { gint64 what, turn; } Do;
+typedef struct QUO_PAYLOAD { gint64 more; } DoItem;
+
 static const Tables right = {
   .roles = { { "idle", "Does nothing" }, { "busy", "Does something" }, { NULL } },
   .transitions = { { "work", 0, 1 }, { NULL } },
@@ -39,8 +42,10 @@ static const Tables right = {
   },
   .messages = {
     { .id = "Do", .label = "Do {what} +{#}", .summary = "Asks for something",
-      .epoch = "turn", .fields = { { "what", QUO_TYPE_NAME }, { "turn", QUO_TYPE_INT } },
-      .row = { { "more", QUO_TYPE_NAME } } },
+      .epoch = "turn",
+      .fields = { QUO_MEMBER (Do, what, "what", QUO_TYPE_NAME),
+                  QUO_MEMBER (Do, turn, "turn", QUO_TYPE_INT) },
+      .row = { QUO_MEMBER (DoItem, more, "more", QUO_TYPE_NAME) } },
     { .id = "Done", .label = "Done", .summary = "Says so", .is_reply = TRUE },
     { NULL }
   },

@@ -10,10 +10,14 @@ static const QuoFieldSpec fields[] = {
   { NULL }
 };
 
+typedef struct { gint64 a; } Single;
+typedef struct QUO_PAYLOAD { gint64 a, b; } Pair;
+typedef struct { gint64 a, b, c; } Triple;
+
 static const QuoMessageSpec messages[] = {
   { .id = "Pair", .label = "Pair", .summary = "",
-    .fields = { { "a", QUO_TYPE_INT }, { "b", QUO_TYPE_INT } },
-    .row = { { "c", QUO_TYPE_INT }, { "d", QUO_TYPE_INT } } },
+    .fields = { QUO_MEMBER (Pair, a, "a", QUO_TYPE_INT), QUO_MEMBER (Pair, b, "b", QUO_TYPE_INT) },
+    .row = { QUO_MEMBER (Pair, a, "c", QUO_TYPE_INT), QUO_MEMBER (Pair, b, "d", QUO_TYPE_INT) } },
   { .id = "Bare", .label = "Bare", .summary = "" },
   { NULL }
 };
@@ -25,9 +29,6 @@ static const QuoNoteSpec notes[] = {
 };
 
 static const QuoWriteSpec writes[] = { { "write", "", TRUE }, { NULL } };
-
-typedef struct { gint64 a, b; } Pair;
-typedef struct { gint64 a, b, c; } Triple;
 
 static const QuoDeclaration declaration = {
   .id = "lengths",
@@ -67,21 +68,20 @@ start_short (QuoNode  *node,
              gpointer  state)
 {
   const gint64 one[] = { 1 };
-  const gint64 two[] = { 1, 2 };
-  const gint64 three[] = { 1, 2, 3 };
+  const Pair *two = &(Pair) { .a = 1, .b = 2 };
 
   if (quo_node_index (node) != 0)
     return;
 
   g_test_expect_message ("quorate", G_LOG_LEVEL_CRITICAL,
                          "lengths: Pair takes 2 values, but 1 were given");
-  quo_node_send (node, 1, 0, one);
+  quo_node_send (node, 1, 0, &(Single) { 1 });
   g_test_expect_message ("quorate", G_LOG_LEVEL_CRITICAL,
                          "lengths: Pair takes 2 values, but 0 were given");
   quo_node_send (node, 1, 0, NULL);
   g_test_expect_message ("quorate", G_LOG_LEVEL_CRITICAL,
-                         "lengths: Pair takes 4 values, but 3 were given");
-  quo_node_send_rows (node, 1, 0, two, three, 2);
+                         "lengths: Pair takes 2 values, but 1 were given");
+  quo_node_send_rows (node, 1, 0, two, &(Single) { 1 }, 1);
   g_test_expect_message ("quorate", G_LOG_LEVEL_CRITICAL,
                          "lengths: two takes 2 values, but 1 were given");
   quo_node_note (node, 0, one);
@@ -114,14 +114,14 @@ static void
 start_whole (QuoNode  *node,
              gpointer  state)
 {
-  const gint64 two[] = { 1, 2 };
-  const gint64 buffer[QUO_MAX_MESSAGE_FIELDS] = { 3, 4 };
-  const gint64 *pointer = buffer;
+  const Pair two = { .a = 1, .b = 2 };
+  const Pair buffer[6] = { { .a = 3, .b = 4 } };
+  const Pair *pointer = buffer;
 
   if (quo_node_index (node) != 0)
     return;
 
-  quo_node_send (node, 1, 0, two);
+  quo_node_send (node, 1, 0, &two);
   quo_node_send (node, 1, 0, pointer);
   quo_node_send (node, 1, 1, NULL);
   quo_node_send_rows (node, 1, 0, buffer, buffer, 3);
