@@ -45,6 +45,7 @@ sim_sources = files (
   'queue.c',
   'replay.c',
   'result.c',
+  'row-cache.c',
   'segment.c',
   'sim-read.c',
   'sim.c',

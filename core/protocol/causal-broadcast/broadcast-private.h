@@ -26,6 +26,7 @@
 #include "protocol/loops.h"
 #include "clock/vector.h"
 #include "protocol/protocol.h"
+#include "sim/row-cache.h"
 
 G_BEGIN_DECLS
 
@@ -254,7 +255,9 @@ typedef struct
   QuoTime              held_at; /* DELIVERED */
 } QuoBroadcastFact;
 
-typedef struct
+typedef struct _QuoBroadcast QuoBroadcast;
+
+struct _QuoBroadcast
 {
   guint           index;
   guint           n_nodes;
@@ -282,7 +285,21 @@ typedef struct
   gint64          wanted_length;
   gint64          n_rounds;
   gboolean        is_asked;     /* some peer needs a STATUS */
-} QuoBroadcast;
+
+  /* After a restart, the first items of @log, and their entries of @where and @requests, belong
+   * to the recovery cache. They keep their stamps even when they are stable. */
+  const QuoBroadcast *restored; /* or NULL */
+  guint               n_restored;
+};
+
+/* What the restarts of a process have derived from the beginning of its log. */
+typedef struct
+{
+  QuoBroadcast state; /* after delivering these rows */
+  QuoRowCache  store;
+  guint        n_rows;
+  gsize       *n_bytes; /* the total of all processes */
+} QuoBroadcastCache;
 
 typedef struct
 {
@@ -293,6 +310,8 @@ typedef struct
   gsize      n_broadcasts;
   gsize      n_deliveries;
   gsize      n_entries; /* of all vectors */
+  QuoMap     caches;     /* QuoBroadcastCache, by node */
+  gsize      n_cache_bytes;
 } QuoBroadcastGhost;
 
 static inline const QuoBroadcastOptions *
@@ -307,7 +326,24 @@ quo_broadcast_index_of (const QuoBroadcast *self,
                         guint               origin,
                         gint64              count)
 {
-  return (guint) quo_map_get (&self->where, quo_map_pair (origin, count));
+  gint64 index = quo_map_get (&self->where, quo_map_pair (origin, count));
+
+  if (index == 0 && self->restored != NULL)
+    index = quo_map_get (&self->restored->where, quo_map_pair (origin, count));
+
+  return (guint) index;
+}
+
+/* Returns the position in the log of a request's first message, -1 if that is in the outbox, or
+ * 0 if there is none. */
+static inline gint64
+quo_broadcast_index_of_request (const QuoBroadcast *self,
+                                gint64              request)
+{
+  gint64 index = quo_map_get (&self->requests, request);
+
+  return index == 0 && self->restored != NULL ? quo_map_get (&self->restored->requests, request)
+                                              : index;
 }
 
 typedef void QuoBroadcastHandler (QuoNode          *node,
@@ -391,6 +427,7 @@ const QuoBroadcastNumber *quo_broadcast_find_number  (const QuoBroadcast *self,
 /* deliver.c */
 void quo_broadcast_apply   (QuoNode                *node,
                             QuoBroadcast           *self,
+                            QuoRowCache            *cache,
                             const QuoBroadcastItem *item);
 void quo_broadcast_count   (QuoBroadcast           *self,
                             guint                   origin);
@@ -401,10 +438,12 @@ void quo_broadcast_settle  (QuoNode                *node,
                             QuoBroadcast           *self);
 
 /* restore.c */
+void quo_broadcast_cache_clear (QuoBroadcastCache *self);
 void quo_broadcast_restore (QuoNode      *node,
                             QuoBroadcast *self);
 
 /* monitor.c */
+gpointer quo_broadcast_recovery_cache (gpointer ghost, guint node);
 void quo_broadcast_check       (QuoCluster *cluster,
                                 gpointer    ghost,
                                 guint       node);

@@ -60,7 +60,7 @@ quo_broadcast_init (QuoNode      *node,
 {
   self->index = quo_node_index (node);
   self->n_nodes = quo_node_n_nodes (node);
-  self->log = g_ptr_array_new_with_free_func (quo_broadcast_item_free);
+  self->log = g_ptr_array_new ();
   self->outbox = g_ptr_array_new_with_free_func (quo_broadcast_item_free);
   self->held = g_ptr_array_new_with_free_func (quo_broadcast_item_free);
   self->numbers = g_array_new (FALSE, FALSE, sizeof (QuoBroadcastNumber));
@@ -80,6 +80,8 @@ quo_broadcast_clear (gpointer state)
   quo_vector_clock_clear (&self->had_told);
   quo_map_clear_full (&self->known, known_free);
   quo_map_clear (&self->where);
+  for (guint i = self->n_restored; self->log != NULL && i < self->log->len; i++)
+    quo_broadcast_item_free (self->log->pdata[i]);
   g_clear_pointer (&self->log, g_ptr_array_unref);
   g_clear_pointer (&self->outbox, g_ptr_array_unref);
   g_clear_pointer (&self->held, g_ptr_array_unref);
@@ -280,7 +282,7 @@ quo_broadcast_enter (QuoBroadcast     *self,
     quo_vector_clock_tick (&self->clock, item->origin);
 
   /* A client may ask two processes for one operation. Only the first message counts. */
-  if (item->request != 0 && quo_map_get (&self->requests, item->request) <= 0)
+  if (item->request != 0 && quo_broadcast_index_of_request (self, item->request) <= 0)
     quo_map_set (&self->requests, item->request, index);
 }
 

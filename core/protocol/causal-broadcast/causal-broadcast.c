@@ -419,6 +419,7 @@ size (gconstpointer state)
 
   return 7 * stamp + (self->known.len + n_stamped) * stamp
          + quo_pointers_bytes (self->log, sizeof (QuoBroadcastItem))
+         - self->n_restored * sizeof (QuoBroadcastItem)
          + quo_pointers_bytes (self->outbox, sizeof (QuoBroadcastItem))
          + quo_pointers_bytes (self->held, sizeof (QuoBroadcastItem) + stamp)
          + quo_array_bytes (self->numbers) + quo_map_bytes (&self->requests)
@@ -501,6 +502,8 @@ restart (QuoNode  *node,
   const StoppedNote note = { .process = quo_node_index (node) };
 
   quo_broadcast_init (node, self);
+  if (!quo_node_get (node, FIELD_JOINED))
+    quo_broadcast_cache_clear (quo_node_recovery_cache (node));
   if (quo_node_get (node, FIELD_JOINED))
     {
       quo_broadcast_restore (node, self);
@@ -623,7 +626,7 @@ take_write (QuoNode      *node,
                                            quo_node_label (node, op->client),
                                            op->serial);
   gint64 request = quo_node_intern (node, text);
-  int known = quo_map_get (&self->requests, request);
+  gint64 known = quo_broadcast_index_of_request (self, request);
 
   g_assert (known >= -1 && known <= (gint64) self->log->len);
 
@@ -740,5 +743,6 @@ const QuoProtocol quo_causal_broadcast = {
     .finish = quo_broadcast_finish,
     .clear_ghost = quo_broadcast_clear_ghost,
     .ghost_bytes = quo_broadcast_ghost_bytes,
+    .recovery_cache = quo_broadcast_recovery_cache,
   },
 };

@@ -15,13 +15,14 @@
 void
 quo_broadcast_apply (QuoNode                *node,
                      QuoBroadcast           *self,
+                     QuoRowCache            *cache,
                      const QuoBroadcastItem *item)
 {
   if (item->kind == KIND_TELL)
     return;
   if (item->request != 0 && !quo_node_has_fault (node, FAULT_DUPLICATE))
     {
-      gint64 first = quo_map_get (&self->requests, item->request);
+      gint64 first = quo_broadcast_index_of_request (self, item->request);
 
       g_assert (first >= 1 && first <= self->n_delivered);
       if (g_ptr_array_index (self->log, first - 1) != item)
@@ -38,7 +39,7 @@ quo_broadcast_apply (QuoNode                *node,
       quo_result_append (list, quo_node_text (node, item->value), ",");
       row.value = quo_node_intern (node, list->str);
     }
-  quo_node_set_row (node, FIELD_STORE, item->key, &row);
+  quo_row_cache_set (cache, node, FIELD_STORE, item->key, &row);
 }
 
 static void
@@ -96,7 +97,7 @@ quo_broadcast_deliver (QuoNode          *node,
 
   quo_broadcast_add_fact (node, FACT_DELIVERED, item, 0);
   quo_node_note (node, NOTE_DELIVER, &note);
-  quo_broadcast_apply (node, self, item);
+  quo_broadcast_apply (node, self, NULL, item);
   if (item->serial > 0)
     quo_node_reply (node, item->client, item->serial, QUO_STATUS_OK, 0);
   /* The sequencer tells all others its own order of delivery (Birman, Schiper and

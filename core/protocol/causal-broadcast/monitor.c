@@ -494,6 +494,25 @@ quo_broadcast_finish (QuoCluster *cluster,
   quo_cluster_sample (cluster, MEASURE_DIVERGENT, count_divergent (cluster, self));
 }
 
+gpointer
+quo_broadcast_recovery_cache (gpointer ghost,
+                              guint    node)
+{
+  QuoBroadcastGhost *self = ghost;
+  QuoBroadcastCache *cache = quo_map_ensure (&self->caches, node, sizeof *cache);
+
+  cache->n_bytes = &self->n_cache_bytes;
+
+  return cache;
+}
+
+static void
+cache_free (gpointer cache)
+{
+  quo_broadcast_cache_clear (cache);
+  g_free (cache);
+}
+
 void
 quo_broadcast_clear_ghost (gpointer ghost)
 {
@@ -501,6 +520,7 @@ quo_broadcast_clear_ghost (gpointer ghost)
 
   g_clear_pointer (&self->processes, g_ptr_array_unref);
   g_clear_pointer (&self->sequence, g_array_unref);
+  quo_map_clear_full (&self->caches, cache_free);
 }
 
 gsize
@@ -512,5 +532,6 @@ quo_broadcast_ghost_bytes (gconstpointer ghost,
 
   return n_nodes * (sizeof (Process) + QUO_CONTAINER_BYTES) + quo_array_bytes (self->sequence)
          + self->n_broadcasts * (sizeof (Told) + slot)
-         + self->n_deliveries * (sizeof (Which) + slot) + self->n_entries * sizeof (gint64);
+         + self->n_deliveries * (sizeof (Which) + slot) + self->n_entries * sizeof (gint64)
+         + quo_map_blocks_bytes (&self->caches, sizeof (QuoBroadcastCache)) + self->n_cache_bytes;
 }

@@ -42,12 +42,14 @@ quo_broadcast_learn_stable (QuoNode      *node,
   if (count <= old)
     return;
 
+  if (self->restored != NULL)
+    old = MAX (old, quo_vector_clock_get (&self->restored->delivered, origin));
   for (gint64 i = old + 1; i <= count; i++)
     {
       guint index = quo_broadcast_index_of (self, origin, i);
       QuoBroadcastItem *item;
 
-      if (index == 0)
+      if (index <= self->n_restored)
         continue;
       item = g_ptr_array_index (self->log, index - 1);
       g_assert (item->origin == origin && item->count == i);
@@ -263,6 +265,9 @@ resend (QuoNode      *node,
                                           : NULL;
       else if (origin == self->index && i <= self->n_told)
         item = quo_broadcast_find (self->outbox, origin, i);
+      if (index > 0 && index <= self->n_restored
+          && i <= quo_vector_clock_get (&self->stable, origin))
+        continue;
       if (item != NULL && item->stamp.n_entries > 0)
         quo_broadcast_send (node, self, item, MESSAGE_RETRANSMIT, to);
     }

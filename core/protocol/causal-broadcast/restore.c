@@ -62,23 +62,75 @@ read_item (QuoNode      *node,
   return item;
 }
 
+static gsize
+cache_bytes (const QuoBroadcastCache *self)
+{
+  const QuoBroadcast *state = &self->state;
+
+  return quo_pointers_bytes (state->log,
+                             sizeof (QuoBroadcastItem) + state->n_nodes * sizeof (gint64))
+         + quo_map_bytes (&state->where) + quo_map_bytes (&state->requests)
+         + quo_row_cache_bytes (&self->store);
+}
+
+void
+quo_broadcast_cache_clear (QuoBroadcastCache *self)
+{
+  *self->n_bytes -= cache_bytes (self);
+  quo_broadcast_clear (&self->state);
+  quo_row_cache_clear (&self->store);
+  *self = (QuoBroadcastCache) { .n_bytes = self->n_bytes };
+}
+
+/* Delivers the rows that the log has gained since the last restart. */
+static void
+extend_cache (QuoNode           *node,
+              QuoBroadcastCache *cache)
+{
+  const QuoTable *log = quo_node_table (node, FIELD_LOG);
+  QuoBroadcast *state = &cache->state;
+
+  *cache->n_bytes -= cache_bytes (cache);
+  if (state->log == NULL)
+    quo_broadcast_init (node, state);
+  for (; cache->n_rows < quo_table_n_rows (log); cache->n_rows++)
+    {
+      gint64 index;
+      QuoBroadcastItem *item
+        = read_item (node, (const LogRow *) quo_table_nth (log, cache->n_rows, &index));
+
+      if (item == NULL)
+        continue;
+      quo_broadcast_enter (state, item);
+      state->n_delivered++;
+      quo_broadcast_count (state, item->origin);
+      quo_broadcast_apply (node, state, &cache->store, item);
+      if (item->origin == state->index)
+        state->n_own = MAX (state->n_own, item->count);
+    }
+  *cache->n_bytes += cache_bytes (cache);
+}
+
 static void
 restore_log (QuoNode      *node,
              QuoBroadcast *self)
 {
-  quo_each_row (LogRow, row, index, quo_node_table (node, FIELD_LOG))
-    {
-      QuoBroadcastItem *item = read_item (node, row);
+  QuoBroadcastCache *cache = quo_node_recovery_cache (node);
+  const QuoBroadcast *restored = &cache->state;
 
-      if (item == NULL)
-        continue;
-      quo_broadcast_enter (self, item);
-      self->n_delivered++;
-      quo_broadcast_count (self, item->origin);
-      quo_broadcast_apply (node, self, item);
-      if (item->origin == self->index)
-        self->n_own = MAX (self->n_own, item->count);
-    }
+  /* The log only grows, unless a row named no message: then the next delivery replaced a row. */
+  if (cache->n_rows != restored->n_delivered)
+    quo_broadcast_cache_clear (cache);
+  quo_row_cache_restore (&cache->store, node);
+  extend_cache (node, cache);
+
+  self->restored = restored;
+  self->n_restored = restored->log->len;
+  g_ptr_array_extend (self->log, restored->log, NULL, NULL);
+  quo_vector_clock_copy (&self->clock, &restored->clock);
+  quo_vector_clock_copy (&self->delivered, &restored->delivered);
+  self->n_delivered = restored->n_delivered;
+  self->n_own = restored->n_own;
   quo_node_set (node, FIELD_DELIVERED, self->n_delivered);
 }
 
@@ -94,7 +146,7 @@ restore_outbox (QuoNode      *node,
         continue;
       g_ptr_array_add (self->outbox, item);
       self->n_own = MAX (self->n_own, item->count);
-      if (item->request != 0 && !quo_map_contains (&self->requests, item->request))
+      if (item->request != 0 && quo_broadcast_index_of_request (self, item->request) == 0)
         quo_map_set (&self->requests, item->request, -1);
     }
 }

@@ -130,7 +130,13 @@ void
 quo_multi_paxos_vote (QuoNode    *node,
                       const Vote *vote)
 {
+  Replayed *replayed = quo_node_recovery_cache (node);
+
   g_assert (vote->slot > 0 && vote->ballot <= quo_node_get (node, FIELD_BALLOT));
+  /* Only a lost disk elsewhere or an injected bug can replace a chosen entry. */
+  if (vote->slot <= replayed->n_slots
+      && memcmp (quo_multi_paxos_entry (node, vote->slot), &vote->entry, sizeof (Entry)) != 0)
+    quo_multi_paxos_forget_replay (replayed);
   quo_node_set_row (node, FIELD_LOG, vote->slot, &vote->entry);
   quo_node_set_row (node, FIELD_ACCEPTED_IN, vote->slot, &vote->ballot);
 }

@@ -66,6 +66,7 @@ quo_multi_paxos_encode (QuoNode     *node,
 
 static Session
 execute (QuoNode     *node,
+         QuoRowCache *cache,
          const Entry *entry)
 {
   Session result = { entry->serial, QUO_STATUS_OK, 0 };
@@ -84,8 +85,8 @@ execute (QuoNode     *node,
   else if (n == N_WORDS_CAS && old != quo_node_intern (node, words[4]))
     result = (Session) { entry->serial, QUO_STATUS_FAILED, old };
   else
-    quo_node_set_row (node, FIELD_STORE, key,
-                      (gint64[]) { quo_node_intern (node, words[2]) });
+    quo_row_cache_set (cache, node, FIELD_STORE, key,
+                       (gint64[]) { quo_node_intern (node, words[2]) });
 
   return result;
 }
@@ -93,6 +94,7 @@ execute (QuoNode     *node,
 /* A request that is tried again can be chosen in two slots. Only the first counts. */
 static void
 apply (QuoNode     *node,
+       QuoRowCache *cache,
        gint64       slot,
        const Entry *entry)
 {
@@ -103,10 +105,10 @@ apply (QuoNode     *node,
       && !quo_node_has_fault (node, FAULT_NO_SESSIONS))
     return;
 
-  result = execute (node, entry);
+  result = execute (node, cache, entry);
   if (entry->serial <= 0)
     return;
-  quo_node_set_row (node, FIELD_SESSIONS, entry->client, &result);
+  quo_row_cache_set (cache, node, FIELD_SESSIONS, entry->client, &result);
   quo_multi_paxos_tell (node, FACT_APPLIED, slot, entry);
 }
 
@@ -136,22 +138,35 @@ quo_multi_paxos_learn (QuoNode *node,
   g_assert (entry != NULL && slot == quo_node_get (node, FIELD_COMMIT) + 1);
   quo_node_set (node, FIELD_COMMIT, slot);
   quo_multi_paxos_tell (node, QUO_TALLY_LEARNED, slot, entry);
-  apply (node, slot, entry);
+  apply (node, NULL, slot, entry);
+}
+
+void
+quo_multi_paxos_forget_replay (Replayed *self)
+{
+  quo_row_cache_clear (&self->rows);
+  self->n_slots = 0;
 }
 
 /* Builds the store again from the disk. */
 void
 quo_multi_paxos_replay (QuoNode *node)
 {
-  gint64 slot = 1;
+  Replayed *replayed = quo_node_recovery_cache (node);
+  gint64 slot;
 
-  for (; slot <= quo_node_get (node, FIELD_COMMIT); slot++)
+  /* The node has lost its disk. */
+  if (quo_node_get (node, FIELD_COMMIT) < replayed->n_slots)
+    quo_multi_paxos_forget_replay (replayed);
+  quo_row_cache_restore (&replayed->rows, node);
+  for (slot = replayed->n_slots + 1; slot <= quo_node_get (node, FIELD_COMMIT); slot++)
     {
       const Entry *entry = quo_multi_paxos_entry (node, slot);
 
       if (entry == NULL)
         break;
-      apply (node, slot, entry);
+      apply (node, &replayed->rows, slot, entry);
     }
+  replayed->n_slots = slot - 1;
   quo_node_set (node, FIELD_COMMIT, slot - 1);
 }

@@ -51,6 +51,20 @@ quo_multi_paxos_finish (QuoCluster *cluster,
   quo_cluster_sample (cluster, MEASURE_ELECTIONS, self->n_elections);
 }
 
+gpointer
+quo_multi_paxos_recovery_cache (gpointer ghost,
+                                guint    node)
+{
+  return quo_map_ensure (&((Ghost *) ghost)->replayed, node, sizeof (Replayed));
+}
+
+static void
+replayed_free (gpointer replayed)
+{
+  quo_multi_paxos_forget_replay (replayed);
+  g_free (replayed);
+}
+
 void
 quo_multi_paxos_clear_ghost (gpointer ghost)
 {
@@ -58,6 +72,7 @@ quo_multi_paxos_clear_ghost (gpointer ghost)
 
   quo_tally_clear (&self->tally);
   quo_map_clear (&self->applied);
+  quo_map_clear_full (&self->replayed, replayed_free);
 }
 
 gsize
@@ -65,6 +80,14 @@ quo_multi_paxos_ghost_bytes (gconstpointer ghost,
                              gsize         n_nodes)
 {
   const Ghost *self = ghost;
+  gsize bytes = quo_tally_bytes (&self->tally) + quo_map_bytes (&self->applied);
 
-  return quo_tally_bytes (&self->tally) + quo_map_bytes (&self->applied);
+  for (guint i = 0; i < n_nodes; i++)
+    {
+      const Replayed *replayed = quo_map_lookup (&self->replayed, i);
+
+      bytes += replayed != NULL ? quo_row_cache_bytes (&replayed->rows) : 0;
+    }
+
+  return bytes;
 }

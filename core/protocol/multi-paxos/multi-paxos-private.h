@@ -6,6 +6,7 @@
 
 #include "protocol/paxos/ballot.h"
 #include "protocol/paxos/tally.h"
+#include "sim/row-cache.h"
 
 enum { INVARIANT_APPLIED_ONCE = QUO_TALLY_N_INVARIANTS };
 enum { FACT_APPLIED = QUO_TALLY_N_KINDS, FACT_ELECTED };
@@ -128,14 +129,23 @@ typedef struct
   QuoMap  waiting;  /* the serial that each client waits for */
 } Leader;
 
+/* What a node's restarts have derived from the beginning of its log. */
+typedef struct
+{
+  QuoRowCache rows;
+  gint64      n_slots;
+} Replayed;
+
 typedef struct
 {
   QuoTally tally;
+  QuoMap   replayed; /* Replayed, by node */
   QuoMap   applied; /* the slot in which each request took effect */
   guint    n_elections;
 } Ghost;
 
 /* log.c */
+void quo_multi_paxos_forget_replay (Replayed *self);
 const Entry *quo_multi_paxos_entry       (QuoNode *node,
                                           gint64   slot);
 void         quo_multi_paxos_tell        (QuoNode     *node,
@@ -196,6 +206,7 @@ void         quo_multi_paxos_submit      (QuoNode     *node,
                                           const QuoOp *op);
 
 /* monitor.c */
+gpointer quo_multi_paxos_recovery_cache (gpointer ghost, guint node);
 void         quo_multi_paxos_check       (QuoCluster *cluster,
                                           gpointer    ghost,
                                           guint       node);

@@ -396,5 +396,6 @@ const QuoProtocol quo_multi_paxos = {
     .finish = quo_multi_paxos_finish,
     .clear_ghost = quo_multi_paxos_clear_ghost,
     .ghost_bytes = quo_multi_paxos_ghost_bytes,
+    .recovery_cache = quo_multi_paxos_recovery_cache,
   },
 };
