@@ -13,6 +13,7 @@
 #include "interrupt.h"
 #include "check-limits.h"
 #include "outcomes.h"
+#include "run/traits.h"
 #include "run/verdicts.h"
 
 #include <json-glib/json-glib.h>
@@ -266,10 +267,9 @@ check_whole_run (QuoRun          *run,
 {
   QuoExit status = check_run (run, name, report, options);
   QuoExit limit = quo_report_limit (report, run);
-  const QuoEvidenceInfo *info = quo_run_evidence (run);
 
   /* If a server refuses every operation, all models hold vacuously. */
-  if (status == QUO_EXIT_OK && info != NULL && info->recording != NULL && !has_success (run))
+  if (status == QUO_EXIT_OK && quo_run_database (run, NULL) != NULL && !has_success (run))
     {
       g_autofree char *plain = quo_cli_plain (name);
 
@@ -321,10 +321,13 @@ check_runs (QuoRun          *first,
     json_builder_end_array (report->json);
   if (options->run <= n_runs)
     return QUO_EXIT_INPUT;
+
+  const char *version = NULL;
+  const char *database = quo_run_database (first, &version);
+
   if (report->json == NULL && report->junit == NULL)
     quo_cli_line (_("Runs recorded on %s %s: %u (violated %u, undecided %u)"),
-                  quo_run_evidence (first)->recording->name,
-                  quo_run_evidence (first)->recording->version, n_runs, n_violated, n_undecided);
+                  database, version, n_runs, n_violated, n_undecided);
 
   return n_violated > 0 ? QUO_EXIT_UNEXPECTED : n_undecided > 0 ? QUO_EXIT_CUT_SHORT : QUO_EXIT_OK;
 }
@@ -354,8 +357,7 @@ check_file (const char       *file,
     }
   if (quo_cli_n_runs (run) > 1)
     return check_runs (run, name, report, &options, error);
-  if (quo_run_evidence (run) != NULL && quo_run_evidence (run)->recording == NULL
-      && quo_history_operations (quo_run_history (run))->n == 0)
+  if (quo_run_is_foreign_trace (run) && quo_history_operations (quo_run_history (run))->n == 0)
     {
       g_set_error (error, QUO_HISTORY_ERROR, QUO_HISTORY_ERROR_FORM,
                    _("%s: the trace has no client operations to check; the manual "

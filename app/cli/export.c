@@ -6,9 +6,8 @@
 #include "picture.h"
 
 #include "base/error.h"
-#include "export/animation.h"
+#include "export/request.h"
 #include "run/record.h"
-#include "scenario/program.h"
 
 #include <stdio.h>
 
@@ -78,18 +77,6 @@ find_view (QuoRun     *run,
   return NULL;
 }
 
-/* Sizes that go by a name: a slide as projectors have it, paper at 96 px an inch. */
-static const struct
-{
-  const char *name;
-  int         width;
-  int         height;
-} sizes[] = {
-  { "slide", 1600, 900 },
-  { "a4", 794, 1123 },
-  { "a4-landscape", 1123, 794 },
-};
-
 static gboolean
 parse_size (const Options *options,
             QuoPicture    *picture)
@@ -100,16 +87,9 @@ parse_size (const Options *options,
   char rest;
 
   if (text == NULL && options->is_paged)
-    text = sizes[0].name;
-  if (text == NULL)
+    text = "slide";
+  if (text == NULL || quo_export_set_page (picture, text))
     return TRUE;
-  for (guint i = 0; i < G_N_ELEMENTS (sizes); i++)
-    if (g_str_equal (text, sizes[i].name))
-      {
-        picture->width = sizes[i].width;
-        picture->height = sizes[i].height;
-        return TRUE;
-      }
   if (sscanf (text, "%dx%d%c", &width, &height, &rest) != 2 || width < 1
       || height < 1 || width > 32767 || height > 32767)
     {
@@ -328,21 +308,19 @@ choose_only (QuoRun      *run,
 
 /* Tells on standard error what the picture leaves out. */
 static void
-say_what_is_left_out (QuoDiagram       *diagram,
-                      const QuoPicture *picture,
-                      GPtrArray        *scenes)
+say_what_is_left_out (const QuoPicture      *picture,
+                      const QuoExportResult *result)
 {
-  g_autofree char *tally = quo_picture_tally (diagram, picture);
-  QuoScene *first = scenes->pdata[0];
+  const char *tally = result->tally;
 
-  if (quo_picture_is_overview (first))
+  if (result->is_overview)
     g_printerr ("%s\n", _("The run is too large for one image, so an overview was drawn; use "
                           "--from and --to to select a time range"));
   else if (tally != NULL)
     g_printerr (picture->only != NULL ? "%s\n" : _("%s; use --all to draw everything\n"), tally);
-  if (picture->is_whole && quo_scene_get_scale (first) < 1)
+  if (picture->is_whole && result->scale < 1)
     g_printerr (_("The diagram was scaled to %.0f %% to fit on one page; use --pages "
-                  "to split it\n"), 100 * quo_scene_get_scale (first));
+                  "to split it\n"), 100 * result->scale);
 }
 
 static void
@@ -392,91 +370,39 @@ show_progress (double   done,
   quo_cli_progress (_("Drawing"), done);
 }
 
-static char **
-write_files (QuoDiagram        *diagram,
-             QuoMetrics        *metrics,
-             const Options     *options,
-             const QuoPicture  *picture,
-             QuoExportOptions  *export,
-             GError           **error)
-{
-  g_autoptr (GPtrArray) scenes = NULL;
-  char **paths = NULL;
-
-  if (options->animation.kind != QUO_ANIMATION_NONE)
-    {
-      export->progress = show_progress;
-      paths = quo_animation_to_file (&options->animation, diagram, picture, metrics, export,
-                                     options->output, error);
-      quo_cli_progress_end ();
-      return paths;
-    }
-  scenes = quo_export_draw (diagram, picture, options->is_paged, metrics, error);
-  if (scenes != NULL)
-    paths = quo_export_scenes_to_file (scenes, export, options->output, error);
-  if (paths != NULL)
-    say_what_is_left_out (diagram, picture, scenes);
-
-  return paths;
-}
-
-/* Checking every model can take long, and the history of most programs shows none. */
-static gboolean
-needs_verdicts (const QuoDiagramClass *klass,
-                QuoRun                *run)
-{
-  return klass->shows_verdicts
-         && !(g_str_equal (klass->id, "history")
-              && quo_scenario_promises_no_model (quo_run_scenario (run)));
-}
-
 static QuoExit
-draw (QuoRun                *run,
-      const char            *file,
-      const Options         *options,
-      QuoPicture            *picture,
-      QuoExportOptions      *export)
+draw (QuoExportRequest *request,
+      const char       *file,
+      const Options    *options)
 {
-  const QuoDiagramClass *klass = find_view (run, options->view);
-  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  QuoRun *run = request->run;
   g_autoptr (QuoFind) only = NULL;
-  g_autoptr (QuoDiagram) diagram = NULL;
+  g_autoptr (QuoExportResult) result = NULL;
   g_autoptr (GError) error = NULL;
-  g_autofree char *seed = NULL;
-  g_autofree char *time = NULL;
   g_autofree char *source = g_filename_display_basename (file);
-  g_auto (GStrv) paths = NULL;
 
-  if (klass == NULL || !select_things (run, options, picture)
+  request->view = find_view (run, options->view);
+  if (request->view == NULL || !select_things (run, options, &request->picture)
       || !choose_only (run, options->only, &only))
     return QUO_EXIT_USAGE;
-  picture->only = only;
+  request->picture.only = only;
+  request->source = source;
+  request->is_paged = options->is_paged;
+  request->animation = options->animation;
+  request->path = options->output;
+  if (options->animation.kind != QUO_ANIMATION_NONE)
+    request->options.progress = show_progress;
 
-  if (needs_verdicts (klass, run) || picture->model > 0)
-    {
-      g_autoptr (QuoVerdicts) verdicts = quo_verdicts_new (run, 0, NULL);
-
-      quo_run_set_verdicts (run, verdicts);
-    }
-  diagram = quo_diagram_new (klass, run, metrics);
-  picture->title = quo_run_title (run);
-  picture->subtitle = quo_run_summary (run);
-  if (quo_run_scenario (run) != NULL)
-    seed = g_strdup_printf ("%" G_GUINT64_FORMAT, quo_scenario_seed (quo_run_scenario (run)));
-  time = quo_time_format (picture->is_whole ? quo_run_end (run) : picture->time);
-  export->info = (QuoPictureInfo) {
-    .title = quo_run_title (run),
-    .caption = quo_run_summary (run),
-    .seed = seed,
-    .time = time,
-    .source = source,
-  };
-  paths = write_files (diagram, metrics, options, picture, export, &error);
-  if (paths == NULL)
+  result = quo_export (request, &error);
+  quo_cli_progress_end ();
+  if (result == NULL)
     return quo_cli_fail (error);
-  say_what_is_ignored (run, klass, options, export);
-  for (guint i = 0; paths[i] != NULL && !quo_cli_is_stdout (options->output); i++)
-    quo_cli_line ("%s", paths[i]);
+  say_what_is_left_out (&request->picture, result);
+  say_what_is_ignored (run, request->view, options, &request->options);
+  if (result->warning != NULL && !quo_cli_is_stdout (options->output))
+    g_printerr ("%s\n", result->warning);
+  for (guint i = 0; result->paths[i] != NULL && !quo_cli_is_stdout (options->output); i++)
+    quo_cli_line ("%s", result->paths[i]);
 
   return quo_cli_limit (run);
 }
@@ -540,20 +466,20 @@ quo_command_export (int    argc,
   g_auto (Options) options = { .scale = 1 };
   g_autoptr (QuoRun) run = NULL;
   g_autoptr (GError) error = NULL;
-  QuoExportOptions export = { .sink = &quo_cli_sink };
-  QuoPicture picture = { 0 };
+  QuoExportRequest request = { .options.sink = &quo_cli_sink };
   QuoExit status;
 
   if (!read_arguments (&options, &argc, &argv, &status))
     return status;
   if (argc != 2)
     return quo_cli_usage ("%s", _("“export” requires exactly one file"));
-  if (!parse_options (&options, &picture, &export))
+  if (!parse_options (&options, &request.picture, &request.options))
     return QUO_EXIT_USAGE;
 
   run = quo_cli_load_run (argv[1], QUO_INPUT_RUNNABLE, &error);
   if (run == NULL)
     return quo_cli_refuse (error);
+  request.run = run;
 
-  return draw (run, argv[1], &options, &picture, &export);
+  return draw (&request, argv[1], &options);
 }

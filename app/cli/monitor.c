@@ -7,6 +7,7 @@
 #include "json.h"
 #include "monitor/leaders.h"
 #include "reading.h"
+#include "run/traits.h"
 
 #include <json-glib/json-glib.h>
 #include <string.h>
@@ -650,8 +651,7 @@ find_worst_run (QuoRun  *first,
       if (run == NULL)
         return NULL;
       report_init (&report, run, threshold);
-      is_open = report.unchecked.n_undecided > 0
-                || quo_run_evidence (run)->recording->is_interrupted;
+      is_open = report.unchecked.n_undecided > 0 || quo_run_is_interrupted (run);
       if (count_alerts (&report) > 0 ? n_alerting++ == 0 : is_open && n_open++ + n_alerting == 0)
         {
           quo_run_unref (worst);

@@ -5,6 +5,7 @@
 #include "base/each.h"
 #include "base/error.h"
 #include "overrides.h"
+#include "run/traits.h"
 
 #define SECTIONS_LISTED 10
 
@@ -150,15 +151,17 @@ tell (const char *before,
 }
 
 static void
-tell_what_was_read (const QuoEvidenceInfo *info)
+tell_what_was_read (QuoRun *run)
 {
+  const QuoEvidenceInfo *info = quo_run_evidence (run);
   g_autofree char *resume = g_strdup_printf ("%" G_GINT64_FORMAT, info->resume);
 
   for (guint i = 0; i < info->remarks->len; i++)
     tell ("", info->remarks->pdata[i]);
   if (info->resume > 0)
     g_printerr (_("Use --resume %s to read the next chunk.\n"), resume);
-  if (info->sections->len < 2 || options.section > 0 || (reads_all_runs && info->recording != NULL))
+  if (info->sections->len < 2 || options.section > 0
+      || (reads_all_runs && quo_run_n_repetitions (run) > 0))
     return;
   g_printerr ("%s\n", _("Use --section to select one of:"));
   for (guint i = 0; i < MIN (info->sections->len, SECTIONS_LISTED); i++)
@@ -194,10 +197,7 @@ quo_cli_read_all_runs (void)
 guint
 quo_cli_n_runs (QuoRun *first)
 {
-  const QuoEvidenceInfo *info = first != NULL ? quo_run_evidence (first) : NULL;
-
-  return reads_all_runs && options.section == 0 && info != NULL && info->recording != NULL
-           ? info->sections->len : 1;
+  return reads_all_runs && options.section == 0 ? MAX (quo_run_n_repetitions (first), 1) : 1;
 }
 
 /* Returns: (transfer full) (nullable): run @number, counted from 1, of the input of @first */
@@ -311,7 +311,7 @@ quo_cli_read (const char    *file,
     return NULL;
 
   if (loaded->kind == QUO_INPUT_TRACE)
-    tell_what_was_read (quo_run_evidence (loaded->run));
+    tell_what_was_read (loaded->run);
   if (loaded->kind == QUO_INPUT_SCENARIO)
     {
       g_autoptr (QuoScenario) original = loaded->scenario;

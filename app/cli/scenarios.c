@@ -83,7 +83,7 @@ quo_cli_load_run (const char    *file,
 
   if (loaded == NULL)
     return NULL;
-  run = loaded->run != NULL ? quo_run_ref (loaded->run)
+  run = loaded->run != NULL ? g_steal_pointer (&loaded->run)
                             : quo_cli_simulate (loaded->scenario, file);
   warnings = quo_run_warnings (run);
   quo_cli_warnings (warnings);

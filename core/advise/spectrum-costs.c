@@ -43,11 +43,12 @@ read_sides (Reader         *self,
 {
   guint n_nodes = quo_trace_n_nodes (quo_run_trace (self->run));
   g_autofree guint *sizes = g_new0 (guint, event->n_rows + 1);
+  g_autofree gint64 *rows = quo_event_rows (event);
 
   for (guint i = 0; i < n_nodes && i < event->n_rows; i++)
-    sizes[MIN ((guint) event->rows[i * event->row_width], event->n_rows)]++;
+    sizes[MIN ((guint) rows[i * event->row_width], event->n_rows)]++;
   for (guint i = 0; i < event->n_rows; i++)
-    self->is_small[i] = 2 * sizes[MIN ((guint) event->rows[i * event->row_width], event->n_rows)]
+    self->is_small[i] = 2 * sizes[MIN ((guint) rows[i * event->row_width], event->n_rows)]
                         < n_nodes;
 }
 

@@ -2,11 +2,12 @@
 #include "base/quantile.h"
 
 #include <math.h>
+#include <stdlib.h>
 
 struct _QuoSamples
 {
-  GArray  *values;     /* of double; sorted on demand */
-  gboolean is_sorted;
+  GArray  *values;     /* of double, in the order of their addition */
+  double  *sorted;     /* atomic: a copy that the first quantile makes, or NULL */
   double   sum;
   double   sum_lost;   /* what rounding took from the sum (Neumaier) */
   double   mean;       /* running mean and squares (Welford) */
@@ -26,7 +27,6 @@ quo_samples_new (void)
   QuoSamples *self = g_new0 (QuoSamples, 1);
 
   self->values = g_array_new (FALSE, FALSE, sizeof (double));
-  self->is_sorted = TRUE;
   return self;
 }
 
@@ -40,6 +40,7 @@ quo_samples_free (QuoSamples *self)
   g_return_if_fail (self != NULL);
 
   g_array_unref (self->values);
+  g_free (self->sorted);
   g_free (self);
 }
 
@@ -64,7 +65,7 @@ quo_samples_add (QuoSamples *self,
   self->sum = sum;
 
   g_array_append_val (self->values, value);
-  self->is_sorted = self->values->len == 1;
+  g_clear_pointer (&self->sorted, g_free);
 
   double step = value - self->mean;
 
@@ -109,8 +110,7 @@ quo_samples_get_n (const QuoSamples *self)
  * @self: the samples
  * @nth: one of them
  *
- * Returns: its value: in the order of addition until a quantile is asked for, then
- *   in that of size
+ * Returns: its value: in the order of addition
  */
 double
 quo_samples_get_value (const QuoSamples *self,
@@ -176,6 +176,21 @@ compare_doubles (gconstpointer a,
   return (x > y) - (x < y);
 }
 
+/* Several threads may ask at once. One copy wins. */
+static const double *
+sorted_values (QuoSamples *self)
+{
+  double *sorted = g_atomic_pointer_get (&self->sorted);
+
+  if (sorted != NULL)
+    return sorted;
+  sorted = g_memdup2 (self->values->data, self->values->len * sizeof (double));
+  qsort (sorted, self->values->len, sizeof (double), compare_doubles);
+  if (!g_atomic_pointer_compare_and_exchange (&self->sorted, NULL, sorted))
+    g_free (sorted);
+  return g_atomic_pointer_get (&self->sorted);
+}
+
 /**
  * quo_samples_get_quantile:
  * @self: the samples, which this sorts
@@ -198,17 +213,12 @@ quo_samples_get_quantile (QuoSamples *self,
   if (self->values->len == 0)
     return NAN;
 
-  if (!self->is_sorted)
-    {
-      g_array_sort (self->values, compare_doubles);
-      self->is_sorted = TRUE;
-    }
-
+  const double *sorted = sorted_values (self);
   double position = p * (self->values->len - 1);
   guint below = (guint) position;
   guint above = MIN (below + 1, self->values->len - 1);
-  double low = g_array_index (self->values, double, below);
-  double high = g_array_index (self->values, double, above);
+  double low = sorted[below];
+  double high = sorted[above];
 
   return low + (high - low) * (position - below);
 }

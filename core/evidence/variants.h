@@ -18,7 +18,7 @@ typedef enum
   QUO_DOUBT_BRANCHES,  /* the trace's own history has all branches, and is not checked */
   QUO_DOUBT_TRUNCATED, /* operations may be missing; there are no variants */
   QUO_N_DOUBTS
-} QuoDoubt;
+} QuoVariantDoubt;
 
 /* The id of the assumption that records each doubt in a history and in its exports. */
 extern const char *const quo_doubt_ids[QUO_N_DOUBTS];
@@ -35,7 +35,7 @@ typedef struct
 
 typedef struct
 {
-  QuoDoubt doubt;
+  QuoVariantDoubt doubt;
   GArray *items;         /* QuoTraceVariant */
   gboolean lacks_groups; /* there were too many to list */
   gboolean lacks_orders; /* the same, within a group */

@@ -113,13 +113,14 @@ static guint64
 hash_content (const QuoEvent *event)
 {
   guint64 hash = quo_mix64 ((guint64) event->kind << 32 | event->what);
+  g_autofree gint64 *rows = quo_event_rows (event);
 
   if (event->kind == QUO_EVENT_DELIVER || event->kind == QUO_EVENT_SEND)
     hash = quo_mix64 (hash ^ (event->kind == QUO_EVENT_SEND ? event->node : event->to));
   for (guint i = 0; i < event->n_values; i++)
     hash = quo_mix64 (hash + (guint64) event->values[i]);
   for (guint i = 0; i < event->n_rows * event->row_width; i++)
-    hash = quo_mix64 (hash + (guint64) event->rows[i]);
+    hash = quo_mix64 (hash + (guint64) rows[i]);
 
   return hash;
 }

@@ -26,7 +26,7 @@ typedef struct
   guint        part;      /* from 1: only every n_parts-th piece, from this one on */
   guint        n_parts;   /* 0: undivided */
   gboolean     is_raw;    /* what is found is not made smaller, and has no finding */
-  gint        *is_shrinking; /* (nullable): set atomically when a schedule is found */
+  volatile gint *is_shrinking; /* (nullable): set atomically when a schedule is found */
 } QuoSearchPlan;
 
 typedef struct

@@ -172,8 +172,11 @@ fits_message (const QuoFind     *self,
 
   if (fits_columns (self, term, spec->fields, event->values, event->n_values))
     return TRUE;
+
+  g_autofree gint64 *rows = quo_event_rows (event);
+
   for (guint i = 0; i < event->n_rows; i++)
-    if (fits_columns (self, term, spec->row, event->rows + i * event->row_width,
+    if (fits_columns (self, term, spec->row, rows + i * event->row_width,
                       event->row_width))
       return TRUE;
 

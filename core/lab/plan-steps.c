@@ -35,8 +35,10 @@ change_network (QuoLabWalk *walk, const QuoEvent *event)
 
   if (event->what == QUO_LINKS_PARTITION)
     {
+      g_autofree gint64 *rows = quo_event_rows (event);
+
       for (guint i = 0; i < walk->planner->plan.n_nodes + walk->planner->plan.n_clients; i++)
-        walk->network.groups[i] = event->rows[i];
+        walk->network.groups[i] = rows[i];
       return action != NULL && action->kind == QUO_ACTION_ISOLATE ? "isolate" : "partition";
     }
   if (event->what == QUO_LINKS_HEAL)

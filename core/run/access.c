@@ -37,20 +37,6 @@ quo_run_trace (QuoRun *self)
 }
 
 /**
- * quo_run_replay:
- * @self: a run
- *
- * Returns: (transfer none) (nullable): the states that it went through
- */
-QuoReplay *
-quo_run_replay (QuoRun *self)
-{
-  g_return_val_if_fail (self != NULL, NULL);
-
-  return self->replay;
-}
-
-/**
  * quo_run_sim:
  * @self: a run
  *

@@ -165,8 +165,11 @@ carries_write (const Search *self,
 
   quo_trace_read (self->trace, send, &message);
   spec = quo_declaration_message (quo_trace_declaration (self->trace), message.what);
+
+  g_autofree gint64 *rows = quo_event_rows (&message);
+
   for (guint i = 0; i < message.n_rows; i++)
-    if (names_write (self, spec->row, message.rows + i * message.row_width, message.row_width))
+    if (names_write (self, spec->row, rows + i * message.row_width, message.row_width))
       return TRUE;
 
   /* The response to a read propagates the write only if its receiver stores the value. */

@@ -105,7 +105,8 @@ check_model (QuoRun               *self,
   if (model == QUO_MODEL_BOUNDED_TIME && !self->overrides.has_within)
     options.staleness = expectation->check.staleness;
   if (model == QUO_MODEL_EVENTUAL && !self->overrides.has_within)
-    quo_run_convergence_bounds (self, expectation, &options.quiet, &options.final_reads);
+    quo_run_convergence_bounds (self, quo_run_history (self),
+                              expectation, &options.quiet, &options.final_reads);
   if (model == QUO_MODEL_BOUNDED_VERSIONS && !self->overrides.has_versions)
     options.n_versions = expectation->check.n_versions;
 
@@ -458,6 +459,8 @@ judge_field (QuoRun               *self,
   Field field;
 
   field_init (&field, self, expectation);
+  if (self->replay == NULL)
+    self->replay = quo_run_new_replay (self);
   quo_replay_seek_time (self->replay,
                         MIN (expectation->at, quo_run_end (self)));
   outcome->is_met = TRUE;

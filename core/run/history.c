@@ -486,8 +486,9 @@ quo_strictest_expectation (QuoScenario *scenario,
 
 /* Returns the scenario's bound for @model, and records any others as an assumption. */
 static gint64
-adopt_bound (QuoRun   *self,
-             QuoModel  model)
+adopt_bound (QuoRun     *self,
+             QuoHistory *history,
+             QuoModel    model)
 {
   g_autoptr (GList) sorted = list_expectations (self->scenario, model);
   gint64 chosen = sorted != NULL ? bound_of (choose_expectation (sorted)) : QUO_NO_BOUND;
@@ -510,7 +511,7 @@ adopt_bound (QuoRun   *self,
         _("Other bounds that the scenario declares for %s: %s."), quo_model_spec (model)->id,
         others->str);
 
-      quo_history_assume (self->history, quo_other_bounds_ids[model], text);
+      quo_history_assume (history, quo_other_bounds_ids[model], text);
     }
 
   return chosen;
@@ -518,10 +519,11 @@ adopt_bound (QuoRun   *self,
 
 /* Whether the scenario's ending has issued final reads, with no update invoked since it began. */
 static gboolean
-has_final_reads (QuoRun *self)
+has_final_reads (QuoRun     *self,
+                 QuoHistory *history)
 {
   const QuoSimConfig *config = quo_sim_get_config (self->sim);
-  const QuoOperations *o = quo_history_operations (self->history);
+  const QuoOperations *o = quo_history_operations (history);
   gboolean has_read = FALSE;
 
   for (guint32 i = 0; i < o->n; i++)
@@ -540,6 +542,7 @@ has_final_reads (QuoRun *self)
  * its own. @expectation may be NULL. */
 void
 quo_run_convergence_bounds (QuoRun               *self,
+                            QuoHistory           *history,
                             const QuoExpectation *expectation,
                             QuoTime              *ret_quiet,
                             QuoTime              *ret_final_reads)
@@ -549,50 +552,53 @@ quo_run_convergence_bounds (QuoRun               *self,
   *ret_quiet = expectation != NULL ? expectation->check.quiet : QUO_NO_BOUND;
   *ret_final_reads = QUO_NO_BOUND;
   if ((expectation != NULL && quo_json_get (expectation->json, "within") != NULL)
-      || !has_final_reads (self))
+      || !has_final_reads (self, history))
     return;
   *ret_quiet = config->ending_wait;
   *ret_final_reads = config->ending + config->ending_wait;
 }
 
 static void
-adopt_scenario (QuoRun *self)
+adopt_scenario (QuoRun     *self,
+                QuoHistory *history)
 {
   g_autoptr (GList) eventual = list_expectations (self->scenario, QUO_MODEL_EVENTUAL);
   QuoBounds bounds;
 
-  bounds.staleness = adopt_bound (self, QUO_MODEL_BOUNDED_TIME);
-  bounds.n_versions = adopt_bound (self, QUO_MODEL_BOUNDED_VERSIONS);
-  adopt_bound (self, QUO_MODEL_EVENTUAL);
-  quo_run_convergence_bounds (self, eventual != NULL ? choose_expectation (eventual) : NULL,
+  bounds.staleness = adopt_bound (self, history, QUO_MODEL_BOUNDED_TIME);
+  bounds.n_versions = adopt_bound (self, history, QUO_MODEL_BOUNDED_VERSIONS);
+  adopt_bound (self, history, QUO_MODEL_EVENTUAL);
+  quo_run_convergence_bounds (self, history,
+                              eventual != NULL ? choose_expectation (eventual) : NULL,
                               &bounds.quiet, &bounds.final_reads);
-  quo_history_set_bounds (self->history, &bounds);
+  quo_history_set_bounds (history, &bounds);
   if (quo_run_is_cut_short (self))
-    quo_history_assume (self->history, "cut-short",
+    quo_history_assume (history, "cut-short",
                         _("The run was cut short, so later operations are missing."));
 }
 
 /* Stores the overrides in the history, so that an exported history keeps them. */
 void
-quo_run_apply_overrides (QuoRun *self)
+quo_run_apply_overrides (QuoRun     *self,
+                         QuoHistory *history)
 {
-  QuoBounds bounds = *quo_history_bounds (self->history);
+  QuoBounds bounds = *quo_history_bounds (history);
 
   if (self->overrides.has_within)
     {
       bounds.staleness = bounds.quiet = self->overrides.within;
       bounds.final_reads = QUO_NO_BOUND;
-      quo_history_retract (self->history, quo_other_bounds_ids[QUO_MODEL_BOUNDED_TIME]);
-      quo_history_retract (self->history, quo_other_bounds_ids[QUO_MODEL_EVENTUAL]);
+      quo_history_retract (history, quo_other_bounds_ids[QUO_MODEL_BOUNDED_TIME]);
+      quo_history_retract (history, quo_other_bounds_ids[QUO_MODEL_EVENTUAL]);
     }
   if (self->overrides.has_versions)
     {
       bounds.n_versions = self->overrides.n_versions;
-      quo_history_retract (self->history, quo_other_bounds_ids[QUO_MODEL_BOUNDED_VERSIONS]);
+      quo_history_retract (history, quo_other_bounds_ids[QUO_MODEL_BOUNDED_VERSIONS]);
     }
-  quo_history_set_bounds (self->history, &bounds);
+  quo_history_set_bounds (history, &bounds);
   if (self->overrides.initial != NULL)
-    quo_history_override_initial (self->history, self->overrides.initial);
+    quo_history_override_initial (history, self->overrides.initial);
 }
 
 /**
@@ -606,19 +612,21 @@ quo_run_history (QuoRun *self)
 {
   g_return_val_if_fail (self != NULL, NULL);
 
-  if (self->history != NULL)
-    return self->history;
+  if (!quo_once_enter (&self->history))
+    return quo_once_get (&self->history);
 
   g_auto (QuoSemantics) semantics;
+  QuoHistory *history;
 
   quo_semantics_init (&semantics, self->sim, self->evidence);
-  self->history = build_history (quo_sim_trace (self->sim), &semantics);
+  history = build_history (quo_sim_trace (self->sim), &semantics);
   if (self->evidence != NULL)
-    quo_evidence_set_initial (self->evidence, self->history);
+    quo_evidence_set_initial (self->evidence, history);
   if (self->scenario != NULL)
-    adopt_scenario (self);
-  quo_run_apply_overrides (self);
-  quo_history_take_semantics (self->history, quo_semantics_to_json (&semantics, self->history));
+    adopt_scenario (self, history);
+  quo_run_apply_overrides (self, history);
+  quo_history_take_semantics (history, quo_semantics_to_json (&semantics, history));
+  quo_once_leave (&self->history, history);
 
-  return self->history;
+  return history;
 }

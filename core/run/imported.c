@@ -4,19 +4,6 @@
 
 #include "run/run-private.h"
 
-/* Returns: (transfer full): a finished run without content */
-QuoRun *
-quo_run_alloc (void)
-{
-  QuoRun *self = g_new0 (QuoRun, 1);
-
-  g_atomic_ref_count_init (&self->ref_count);
-  self->status = QUO_SIM_DONE;
-  self->outcomes = g_array_new (FALSE, TRUE, sizeof (QuoOutcome));
-
-  return self;
-}
-
 /**
  * quo_run_new_from_evidence:
  * @evidence: (transfer full) (nullable): another tool's trace
@@ -38,8 +25,6 @@ quo_run_new_from_evidence (QuoEvidence *evidence)
   config->until = quo_evidence_info (evidence)->end;
   self->sim = quo_sim_new (config);
   quo_evidence_play (evidence, self->sim);
-  self->replay = quo_replay_new (quo_sim_trace (self->sim));
-  quo_replay_prepare (self->replay, NULL);
   quo_sim_finish (self->sim);
 
   return self;
@@ -60,7 +45,7 @@ quo_run_new_from_history (QuoHistory *history, const char *title)
   const QuoOperations *o = quo_history_operations (history);
   QuoRun *self = quo_run_alloc ();
 
-  self->history = quo_history_ref (history);
+  self->history.value = quo_history_ref (history);
   self->title = g_strdup (title);
   self->history_end = 1;
   for (guint32 i = 0; i < o->n; i++)

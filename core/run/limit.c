@@ -5,6 +5,7 @@
 #include "run/run.h"
 
 #include "extern/extern.h"
+#include "run/traits.h"
 #include "scenario/reader/reader-private.h"
 #include "run/run-private.h"
 
@@ -34,9 +35,8 @@ quo_run_limit_text (QuoRun *self)
 
   g_return_val_if_fail (self != NULL, NULL);
 
-  if (self->evidence != NULL && quo_evidence_info (self->evidence)->recording != NULL)
-    return quo_evidence_info (self->evidence)->recording->is_interrupted
-             ? g_strdup (_("the recording of this run was interrupted")) : NULL;
+  if (quo_run_is_interrupted (self))
+    return g_strdup (_("the recording of this run was interrupted"));
   if (self->scenario == NULL && quo_history_assumes (quo_run_history (self), "cut-short"))
     return g_strdup (_("this file was exported from an incomplete run"));
   if (!quo_run_is_cut_short (self))

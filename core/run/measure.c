@@ -6,6 +6,7 @@
 
 #include "json/members.h"
 #include "json/print.h"
+#include "run/traits.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -20,13 +21,6 @@ enum
   READ_STALENESS,
   RESPONSE_TIME
 };
-
-void
-quo_run_forget_figures (QuoRun *self)
-{
-  for (guint i = 0; i < QUO_N_GENERAL; i++)
-    g_clear_pointer (&self->figures[i], quo_samples_free);
-}
 
 static void
 measure (QuoRun     *self,
@@ -55,13 +49,15 @@ figure (QuoRun *self,
                             which == READ_LATENCY ? QUO_OP_READ : QUO_OP_WRITE);
   if (which == RESPONSE_TIME)
     return quo_sim_response_times (self->sim);
-  if (self->figures[which] == NULL)
+  if (quo_once_enter (&self->figures[which]))
     {
-      self->figures[which] = quo_samples_new ();
-      measure (self, which, self->figures[which]);
+      QuoSamples *samples = quo_samples_new ();
+
+      measure (self, which, samples);
+      quo_once_leave (&self->figures[which], samples);
     }
 
-  return self->figures[which];
+  return quo_once_get (&self->figures[which]);
 }
 
 /**
@@ -97,28 +93,6 @@ quo_amount_text (double      value,
 }
 
 /**
- * quo_run_monitor:
- * @self: a run
- *
- * Returns: (transfer none) (nullable): how far its replicas are behind, as far as the run
- *   goes; %NULL when the protocol keeps no replicas
- */
-QuoMonitor *
-quo_run_monitor (QuoRun *self)
-{
-  g_return_val_if_fail (self != NULL, NULL);
-
-  if (self->sim == NULL)
-    return NULL;
-  if (self->monitor == NULL)
-    self->monitor = quo_monitor_new (self->sim);
-  else
-    quo_monitor_extend (self->monitor);
-
-  return self->monitor;
-}
-
-/**
  * quo_run_lag_threshold:
  * @self: a run
  *
@@ -127,8 +101,7 @@ quo_run_monitor (QuoRun *self)
 QuoTime
 quo_run_lag_threshold (QuoRun *self)
 {
-  const QuoEvidenceInfo *info = quo_run_evidence (self);
-  const char *text = info != NULL && info->recording != NULL ? info->recording->scenario : NULL;
+  const char *text = quo_run_recorded_scenario (self);
   g_autoptr (QuoJson) recorded = text != NULL ? quo_json_from_line (text) : NULL;
 
   if (self->scenario != NULL)

@@ -130,7 +130,7 @@ judge (QuoRun *self, guint nth, QuoOutcome *outcome)
   outcome->caption = caption_outcome (expectation, outcome);
 }
 
-/* Judges all expectations again. This moves the replay. */
+/* Judges all expectations again. */
 void
 quo_run_judge (QuoRun *self)
 {
@@ -142,4 +142,5 @@ quo_run_judge (QuoRun *self)
   g_array_set_size (self->outcomes, self->scenario->expect->len);
   for (guint i = 0; i < self->outcomes->len; i++)
     judge (self, i, &g_array_index (self->outcomes, QuoOutcome, i));
+  g_clear_pointer (&self->replay, quo_replay_free);
 }

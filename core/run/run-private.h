@@ -7,34 +7,50 @@
 
 G_BEGIN_DECLS
 
+/* Something that a run computes on first use. */
+typedef struct
+{
+  gpointer  value; /* atomic; NULL until it is computed */
+  GRecMutex lock;  /* held while it is computed */
+} QuoOnce;
+
 struct _QuoRun
 {
   gatomicrefcount     ref_count;
+  gint                n_holds;  /* atomic; see quo_run_hold() */
   QuoScenario        *scenario; /* or NULL */
   QuoSim             *sim;      /* holds the trace; or NULL */
-  QuoReplay          *replay;
+  QuoReplay          *replay;   /* only while expectations are evaluated */
   QuoSimStatus        status;
   QuoTime             horizon;  /* how far it was asked to go */
   GArray             *outcomes; /* QuoOutcome */
-  QuoSamples         *figures[QUO_N_GENERAL];
   guint64             provisional; /* bit mask of the declared metrics sampled at the end */
-  QuoMonitor         *monitor;  /* NULL: not asked for yet, or no replicas */
-  QuoHistory         *history;  /* NULL: not asked for yet */
-  QuoVerdicts        *verdicts; /* NULL: not judged yet */
   QuoOverrides        overrides; /* its text is interned */
   QuoEvidence        *evidence; /* what the trace was read from, or NULL */
   char               *title;    /* of a run without a scenario */
   QuoTime             history_end; /* of a run without a trace */
+
+  QuoOnce             history;   /* QuoHistory */
+  QuoOnce             monitor;   /* QuoMonitor */
+  QuoOnce             keyframes; /* QuoReplay, which readers copy and never move */
+  QuoOnce             preview;   /* QuoVerdicts, found with a small budget */
+  QuoOnce             verdicts;  /* QuoVerdicts */
+  QuoOnce             figures[QUO_N_GENERAL]; /* QuoSamples */
 };
 
-/* imported.c */
+/* derived.c */
+gpointer   quo_once_get           (QuoOnce              *self);
+gboolean   quo_once_enter         (QuoOnce              *self);
+void       quo_once_leave         (QuoOnce              *self,
+                                   gpointer              value);
 QuoRun    *quo_run_alloc          (void);
-
-/* measure.c */
-void       quo_run_forget_figures (QuoRun               *self);
+void       quo_run_forget_verdicts (QuoRun              *self);
+void       quo_run_follow_trace   (QuoRun               *self);
+void       quo_run_clear_derived  (QuoRun               *self);
 
 /* history.c */
-void       quo_run_apply_overrides (QuoRun              *self);
+void       quo_run_apply_overrides (QuoRun              *self,
+                                    QuoHistory          *history);
 
 /* finality.c */
 void       quo_run_finish         (QuoRun               *self);
@@ -60,6 +76,7 @@ gboolean   quo_run_counts         (QuoRun               *self,
                                    guint32               event);
 
 void quo_run_convergence_bounds (QuoRun               *self,
+                                 QuoHistory           *history,
                                  const QuoExpectation *expectation,
                                  QuoTime              *ret_quiet,
                                  QuoTime              *ret_final_reads);

@@ -101,7 +101,7 @@ simulate (QuoRun              *self,
  * @user_data: for @progress
  *
  * Simulates @scenario and judges what was expected of it. To be called from any
- * thread; what comes back is to be used by one thread at a time.
+ * thread.
  *
  * Returns: (transfer full): the run: when it was cancelled, as far as it got and
  *   with no outcomes
@@ -132,49 +132,14 @@ quo_run_new (QuoScenario         *scenario,
   self->sim = quo_sim_new (config);
   simulate (self, 0, is_cancelled, progress, user_data);
 
-  self->replay = quo_replay_new (quo_sim_trace (self->sim));
-  if (self->status == QUO_SIM_CANCELLED
-      || !quo_replay_prepare (self->replay, is_cancelled))
-    {
-      self->status = QUO_SIM_CANCELLED;
-      return self;
-    }
+  if (self->status == QUO_SIM_CANCELLED)
+    return self;
   /* A caller that gives @until may extend the run, so it is not finished yet. */
   if (is_over (self) || until == QUO_TIME_NEVER)
     quo_run_finish (self);
   quo_run_judge (self);
 
   return self;
-}
-
-/**
- * quo_run_repeat:
- * @self: a run, which another thread may be using
- * @until: as for quo_run_new(), like the remaining arguments
- *
- * Returns: (transfer full): an equal run that shares no mutable state with @self
- */
-QuoRun *
-quo_run_repeat (QuoRun              *self,
-                QuoTime              until,
-                const volatile gint *is_cancelled,
-                QuoProgressFunc      progress,
-                gpointer             user_data)
-{
-  QuoRun *copy;
-
-  g_return_val_if_fail (self != NULL, NULL);
-
-  /* The shared history already has the overrides. */
-  if (self->sim == NULL)
-    return quo_run_new_from_history (self->history, self->title);
-
-  copy = self->scenario != NULL
-           ? quo_run_new (self->scenario, until, is_cancelled, progress, user_data)
-           : quo_run_new_from_evidence (quo_evidence_ref (self->evidence));
-  quo_run_set_overrides (copy, &self->overrides);
-
-  return copy;
 }
 
 /**
@@ -205,17 +170,55 @@ quo_run_unref (QuoRun *self)
   if (!g_atomic_ref_count_dec (&self->ref_count))
     return;
 
-  quo_run_forget_figures (self);
-  g_clear_pointer (&self->history, quo_history_unref);
-  g_clear_pointer (&self->monitor, quo_monitor_free);
-  g_clear_pointer (&self->verdicts, quo_verdicts_unref);
+  quo_run_clear_derived (self);
   g_array_unref (self->outcomes);
-  g_clear_pointer (&self->replay, quo_replay_free);
   g_clear_pointer (&self->sim, quo_sim_free);
   g_clear_pointer (&self->scenario, quo_scenario_unref);
   g_clear_pointer (&self->evidence, quo_evidence_unref);
   g_free (self->title);
   g_free (self);
+}
+
+/**
+ * quo_run_hold:
+ * @self: a run
+ *
+ * Takes a reference for another thread. The run is not extended until that reference is
+ * released. Call this on the thread that extends the run.
+ *
+ * Returns: (transfer full): @self, for quo_run_release()
+ */
+QuoRun *
+quo_run_hold (QuoRun *self)
+{
+  g_atomic_int_inc (&self->n_holds);
+
+  return quo_run_ref (self);
+}
+
+/**
+ * quo_run_release:
+ * @self: (transfer full): a reference from quo_run_hold(); any thread may release it
+ */
+void
+quo_run_release (QuoRun *self)
+{
+  g_return_if_fail (quo_run_is_held (self));
+
+  g_atomic_int_add (&self->n_holds, -1);
+  quo_run_unref (self);
+}
+
+/**
+ * quo_run_is_held:
+ * @self: a run
+ *
+ * Returns: whether another thread may be reading it, so that it cannot be extended
+ */
+gboolean
+quo_run_is_held (QuoRun *self)
+{
+  return g_atomic_int_get (&self->n_holds) > 0;
 }
 
 /**
@@ -225,7 +228,7 @@ quo_run_unref (QuoRun *self)
  * @n_events_max: about how many events may be added; 0: no limit
  *
  * Goes on where the run stopped; what has happened does not change. A run that
- * was cancelled cannot go on.
+ * was cancelled or is held cannot go on.
  *
  * Returns: whether the run got further
  */
@@ -241,22 +244,17 @@ quo_run_extend (QuoRun  *self,
 
   end = quo_run_end (self);
   length = quo_run_n_events (self);
-  if (self->status != QUO_SIM_MORE || until <= end)
+  if (self->status != QUO_SIM_MORE || until <= end || quo_run_is_held (self))
     return FALSE;
 
   self->horizon = MIN (until, MIN (self->scenario->until,
                                    self->scenario->time_limit));
   simulate (self, n_events_max, NULL, NULL, NULL);
-  quo_run_forget_figures (self);
-  g_clear_pointer (&self->history, quo_history_unref);
   if (is_over (self))
-    {
-      guint32 position = quo_replay_position (self->replay);
-
-      quo_run_finish (self);
-      quo_run_judge (self);
-      quo_replay_seek (self->replay, position);
-    }
+    quo_run_finish (self);
+  quo_run_follow_trace (self);
+  if (is_over (self))
+    quo_run_judge (self);
 
   return quo_run_end (self) > end
          || quo_run_n_events (self) > length;

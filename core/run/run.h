@@ -5,6 +5,10 @@
  * A run has a history, and optionally a trace and a scenario. A simulation has all three,
  * another tool's trace has no scenario, and a recorded history has only the history.
  * Callers ask for the part that they need, and get NULL if the run lacks it.
+ *
+ * A finished run does not change, and any number of threads may read it. It computes its
+ * history, monitor, metrics, keyframes and verdicts on first use, each once. Only a run that can
+ * still be extended has to be held while another thread reads it: see quo_run_hold().
  */
 
 #include "check/check.h"
@@ -48,24 +52,24 @@ QuoRun           *quo_run_new          (QuoScenario         *scenario,
 QuoRun           *quo_run_new_from_history (QuoHistory      *history,
                                         const char          *title);
 QuoRun           *quo_run_new_from_evidence (QuoEvidence    *evidence);
-QuoRun           *quo_run_repeat       (QuoRun              *self,
-                                        QuoTime              until,
-                                        const volatile gint *is_cancelled,
-                                        QuoProgressFunc      progress,
-                                        gpointer             user_data);
 QuoTime           quo_run_planned_end  (QuoScenario         *scenario);
 QuoRun           *quo_run_ref          (QuoRun              *self);
 void              quo_run_unref        (QuoRun              *self);
 gboolean          quo_run_extend       (QuoRun              *self,
                                         QuoTime              until,
                                         guint64              n_events_max);
+QuoRun           *quo_run_hold         (QuoRun              *self);
+void              quo_run_release      (QuoRun              *self);
+gboolean          quo_run_is_held      (QuoRun              *self);
 const char       *quo_run_title        (QuoRun              *self);
 const char       *quo_run_summary      (QuoRun              *self);
 guint32           quo_run_n_events     (QuoRun              *self);
 const QuoEvidenceInfo *quo_run_evidence (QuoRun             *self);
 QuoScenario      *quo_run_scenario     (QuoRun              *self);
 QuoTrace         *quo_run_trace        (QuoRun              *self);
-QuoReplay        *quo_run_replay       (QuoRun              *self);
+QuoReplay        *quo_run_new_replay   (QuoRun              *self);
+void              quo_run_prepare_replay (QuoRun            *self,
+                                        const volatile gint *is_cancelled);
 QuoSim           *quo_run_sim          (QuoRun              *self);
 QuoSimStatus      quo_run_status       (QuoRun              *self);
 const char       *quo_run_status_text  (QuoRun              *self);

@@ -129,8 +129,6 @@ answer_for_all (QuoRun *self, const QuoVerdictQuery *query, QuoVerdict *ret_verd
  * @models: a QUO_MODEL_BIT() for each model
  * @options: (nullable): default: those of quo_run_check_options()
  * @ret_verdicts: (out) (transfer full): the verdict of each of @models; %NULL for the others
- *
- * May be called from any thread once quo_run_history() has been called.
  */
 void
 quo_run_check_models (QuoRun *self,

@@ -233,7 +233,7 @@ apply_assumptions (QuoRun *self, QuoVerdict **verdict)
 {
   static const struct
   {
-    QuoDoubt doubt;
+    QuoVariantDoubt doubt;
     QuoReason reason;
     const char *sentence;
   } exports[] = {
@@ -248,7 +248,7 @@ apply_assumptions (QuoRun *self, QuoVerdict **verdict)
   };
   QuoHistory *history = quo_run_history (self);
   QuoModel model = (*verdict)->model;
-  QuoDoubt own
+  QuoVariantDoubt own
     = self->evidence != NULL ? quo_evidence_variants (self->evidence)->doubt : QUO_DOUBT_NONE;
 
   for (gsize i = 0; i < G_N_ELEMENTS (exports); i++)

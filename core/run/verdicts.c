@@ -114,8 +114,8 @@ watch (const volatile gint *is_cancelled,
  *   memory limits
  * @is_cancelled: (nullable): ends it early; what is left is undecided
  *
- * Judges every model that speaks of such operations. It may be called from any thread
- * once quo_run_history() was.
+ * Judges every model that speaks of such operations. Most callers want quo_run_verdicts(),
+ * which does this once.
  *
  * Returns: (transfer full): the verdicts
  */
@@ -471,61 +471,4 @@ quo_verdicts_with_violation (QuoVerdicts *self,
   other->judgements[model] = judgement_ref (self->violations[model]->pdata[nth]);
 
   return other;
-}
-
-/**
- * quo_run_verdicts:
- * @self: a run
- *
- * Returns: (transfer none) (nullable): the verdicts given to quo_run_set_verdicts();
- *   after the run was extended they cover only its beginning
- */
-QuoVerdicts *
-quo_run_verdicts (QuoRun *self)
-{
-  g_return_val_if_fail (self != NULL, NULL);
-
-  return self->verdicts;
-}
-
-/**
- * quo_run_set_verdicts:
- * @self: a run
- * @verdicts: (nullable): shared by all that show the run
- */
-void
-quo_run_set_verdicts (QuoRun      *self,
-                      QuoVerdicts *verdicts)
-{
-  g_return_if_fail (self != NULL);
-
-  if (verdicts != NULL)
-    quo_verdicts_ref (verdicts);
-  g_clear_pointer (&self->verdicts, quo_verdicts_unref);
-  self->verdicts = verdicts;
-}
-
-/**
- * quo_run_set_overrides:
- * @self: a run that no other thread uses
- * @overrides: replace the bounds and initial values of its scenario or file
- *
- * Judges the expectations again and drops quo_run_verdicts(). The simulation is unaffected.
- */
-void
-quo_run_set_overrides (QuoRun             *self,
-                       const QuoOverrides *overrides)
-{
-  g_return_if_fail (self != NULL && overrides != NULL);
-
-  if (!overrides->has_within && !overrides->has_versions && overrides->initial == NULL)
-    return;
-
-  self->overrides = *overrides;
-  self->overrides.initial = g_intern_string (overrides->initial);
-  if (self->history != NULL)
-    quo_run_apply_overrides (self);
-  quo_run_set_verdicts (self, NULL);
-  if (self->scenario != NULL && self->outcomes->len > 0)
-    quo_run_judge (self);
 }

@@ -67,10 +67,13 @@ QuoVerdicts      *quo_verdicts_with_violation (QuoVerdicts       *self,
                                                QuoModel           model,
                                                guint              nth);
 
-/* Those that a run keeps for all who show it. */
+/* The run's own verdicts. */
 QuoVerdicts      *quo_run_verdicts          (QuoRun              *self);
-void              quo_run_set_verdicts      (QuoRun              *self,
-                                             QuoVerdicts         *verdicts);
+QuoVerdicts      *quo_run_check_all         (QuoRun              *self,
+                                             const volatile gint *is_cancelled,
+                                             volatile gint       *progress);
+void              quo_run_preview_verdicts  (QuoRun              *self);
+QuoVerdicts      *quo_run_known_verdicts    (QuoRun              *self);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoVerdicts, quo_verdicts_unref)
 

@@ -99,8 +99,11 @@ find_cut (Chain   *self,
       if (quo_trace_kind (self->trace, i) != QUO_EVENT_LINKS)
         continue;
       quo_trace_read (self->trace, i, &links);
+
+      g_autofree gint64 *rows = quo_event_rows (&links);
+
       if (links.what == QUO_LINKS_PARTITION && links.n_rows > MAX (from, to)
-          && links.rows[from] != links.rows[to])
+          && rows[from] != rows[to])
         return i;
       if (links.what == QUO_LINKS_CUT && links.values[0] == from && links.values[1] == to)
         return i;

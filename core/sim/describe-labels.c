@@ -215,9 +215,12 @@ append_vector (QuoTrace *trace, const QuoEvent *send, GString *out)
       g_string_append (out, "[…]");
       return;
     }
+
+  g_autofree gint64 *rows = quo_event_rows (send);
+
   for (guint i = 0; i < send->n_rows; i++)
     {
-      const gint64 *row = &send->rows[(gsize) i * send->row_width];
+      const gint64 *row = &rows[(gsize) i * send->row_width];
 
       if (row[0] >= 0 && row[0] < n)
         counts[row[0]] = MAX (counts[row[0]], row[1]);

@@ -120,11 +120,12 @@ describe_links (QuoTrace       *trace,
       {
         guint n_nodes = quo_trace_n_nodes (trace);
         gint64 last = 0;
+        g_autofree gint64 *rows = quo_event_rows (event);
 
         /* Translators: a noun. The groups of nodes follow, as in “partition A | B, C”. */
         g_string_append (out, _("partition "));
         for (guint i = 0; i < event->n_rows; i++)
-          last = MAX (last, event->rows[i]);
+          last = MAX (last, rows[i]);
         for (gint64 group = 0; group <= last; group++)
           {
             gboolean is_first = TRUE;
@@ -134,7 +135,7 @@ describe_links (QuoTrace       *trace,
               g_string_append (out, " | ");
             /* Clients are named only in a group that has no node. */
             for (guint i = 0; i < event->n_rows && out->len < 200; i++)
-              if (event->rows[i] == group && (i < n_nodes || !has_node))
+              if (rows[i] == group && (i < n_nodes || !has_node))
                 {
                   has_node |= i < n_nodes;
                   if (!is_first)

@@ -4,6 +4,23 @@
 
 #include "sim/sim-private.h"
 
+/* Returns the rows of @message, which are valid until the next message is handed over. */
+static const gint64 *
+decode_rows (QuoSim         *self,
+             const QuoEvent *message)
+{
+  gsize n = (gsize) message->n_rows * message->row_width;
+
+  if (n > self->received_capacity)
+    {
+      self->received_capacity = MAX (n, 2 * self->received_capacity);
+      self->received_rows = g_renew (gint64, self->received_rows, self->received_capacity);
+    }
+  quo_event_decode_rows (message, self->received_rows);
+
+  return self->received_rows;
+}
+
 /**
  * quo_network_hand_over:
  * @self: a simulation
@@ -52,7 +69,7 @@ quo_network_hand_over (QuoSim         *self,
       received.n_rows = message->n_rows;
       received.n_fields = message->n_values;
       received.n_columns = self->trace->n_row_columns[message->what];
-      received.rows = message->rows;
+      received.rows = decode_rows (self, message);
       for (guint i = 0; i < message->n_values; i++)
         received.fields[i] = message->values[i];
       self->behaviour->receive (node, quo_sim_state (self, to), &received);

@@ -7,6 +7,8 @@
  * tables in a block share their rows in the same way. A keyframe costs what
  * changed since the one before, and the next one comes when as many bytes of
  * trace have gone by: keyframes stay a small part of the trace.
+ *
+ * Copies of a replay share its keyframes, also between threads. Nothing that is shared changes.
  */
 
 #include "sim/replay.h"
@@ -24,7 +26,7 @@
 
 typedef struct
 {
-  guint      ref_count;
+  _Atomic guint ref_count;
   guint8    *lives;
   guint32   *last_events;
   gint64    *scalars; /* [node][field slot] */
@@ -33,7 +35,7 @@ typedef struct
 
 typedef struct
 {
-  guint    ref_count;
+  _Atomic guint ref_count;
   guint32 *groups; /* of each participant, or NULL: no partition */
   GArray  *cuts;   /* guint64: from << 32 | to */
 } Links;
@@ -135,7 +137,7 @@ own_block (QuoReplay *self,
                         * (4 + quo_table_n_rows (shared->tables[i]) / 128);
       }
   self->copied += block_size (self);
-  shared->ref_count--;
+  block_unref (self, shared);
   self->now.blocks[index] = block;
 
   return block;
@@ -242,6 +244,26 @@ quo_replay_new (QuoTrace *trace)
 }
 
 /**
+ * quo_replay_copy:
+ * @self: a replay that no thread is moving
+ *
+ * Returns: (transfer full): a replay before the first event, which shares the keyframes of @self
+ */
+QuoReplay *
+quo_replay_copy (const QuoReplay *self)
+{
+  QuoReplay *copy = quo_replay_new (self->trace);
+
+  g_array_set_size (copy->frames, self->frames->len);
+  for (guint i = 0; i < self->frames->len; i++)
+    frame_copy (copy, &g_array_index (self->frames, Frame, i),
+                &g_array_index (copy->frames, Frame, i));
+  copy->next_frame = self->next_frame;
+
+  return copy;
+}
+
+/**
  * quo_replay_free:
  * @self: (transfer full): a replay
  *
@@ -345,10 +367,14 @@ change_links (QuoReplay *self,
   switch ((QuoLinksChange) e.what)
     {
     case QUO_LINKS_PARTITION:
-      g_free (links->groups);
-      links->groups = g_new (guint32, n);
-      for (guint i = 0; i < n; i++)
-        links->groups[i] = (guint32) e.rows[i];
+      {
+        g_autofree gint64 *groups = quo_event_rows (&e);
+
+        g_free (links->groups);
+        links->groups = g_new (guint32, n);
+        for (guint i = 0; i < n; i++)
+          links->groups[i] = (guint32) groups[i];
+      }
       break;
     case QUO_LINKS_CUT:
     case QUO_LINKS_RESTORE:

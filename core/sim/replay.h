@@ -18,6 +18,7 @@ typedef enum
 } QuoLife;
 
 QuoReplay      *quo_replay_new         (QuoTrace        *trace);
+QuoReplay      *quo_replay_copy        (const QuoReplay *self);
 void            quo_replay_free        (QuoReplay       *self);
 QuoTrace       *quo_replay_trace       (QuoReplay       *self);
 gboolean        quo_replay_prepare     (QuoReplay       *self,

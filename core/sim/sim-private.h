@@ -306,6 +306,8 @@ struct _QuoSim
   const QuoBehaviour   *behaviour;
   gpointer              options;
   QuoTrace             *trace;
+  gint64             *received_rows; /* of the message that is being handed over */
+  gsize               received_capacity;
   QuoQueue             *queue;
   QuoTime               now;
   guint32               step; /* the event that runs, cause of what it does */

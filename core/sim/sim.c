@@ -296,6 +296,7 @@ quo_sim_free (QuoSim *self)
   quo_queue_free (self->queue);
   quo_trace_unref (self->trace);
   quo_sim_config_unref (self->config);
+  g_free (self->received_rows);
   g_free (self);
 }
 

@@ -2,15 +2,16 @@
 
 #include "sim/table.h"
 
+#include <stdatomic.h>
 #include <string.h>
 
 #define CHUNK_ROWS 128
 
-/* Keys first, then the rows, each n_columns wide. Shared while ref_count > 1:
- * tables of one run live on one thread, so plain counts do. */
+/* Keys first, then the rows, each n_columns wide. Shared while ref_count > 1,
+ * possibly between threads. */
 typedef struct
 {
-  guint  ref_count;
+  _Atomic guint ref_count;
   guint  n_rows;
   gint64 keys[CHUNK_ROWS];
   gint64 cells[];
@@ -24,9 +25,9 @@ struct _QuoTable
   guint   capacity;
   Chunk **chunks;
   gsize   written; /* bytes that copies had to part with */
-  /* Where the last reader by position was: a chunk and the rows before it. */
-  guint   seen_chunk;
-  guint   seen_rows;
+  /* Where the last reader by position was: a chunk << 32 | the rows before it. Readers on
+   * several threads may update it. */
+  _Atomic guint64 seen;
 };
 
 static gsize
@@ -167,18 +168,23 @@ own_chunk (QuoTable *self,
   memcpy (copy->keys, chunk->keys, chunk->n_rows * sizeof (gint64));
   memcpy (copy->cells, chunk->cells,
           chunk->n_rows * self->n_columns * sizeof (gint64));
-  chunk->ref_count--;
+  chunk_unref (chunk);
   self->chunks[index] = copy;
 
   return copy;
+}
+
+static inline guint64
+get_seen (const QuoTable *self)
+{
+  return atomic_load_explicit (&((QuoTable *) self)->seen, memory_order_relaxed);
 }
 
 /* The rows before the chunk are not what they were. */
 static void
 forget_seen (QuoTable *self)
 {
-  self->seen_chunk = 0;
-  self->seen_rows = 0;
+  atomic_store_explicit (&self->seen, 0, memory_order_relaxed);
 }
 
 /* Finds the chunk that has the row at *position, and looks no farther than @chunk.
@@ -190,18 +196,15 @@ rows_before (const QuoTable *self,
              guint           chunk)
 {
   QuoTable *memory = (QuoTable *) self;
-  guint index = 0;
-  guint n = 0;
+  guint64 seen = get_seen (self);
+  guint index = (guint) (seen >> 32);
+  guint n = (guint32) seen;
 
-  if (chunk >= self->seen_chunk && *position >= self->seen_rows)
-    {
-      index = self->seen_chunk;
-      n = self->seen_rows;
-    }
+  if (chunk < index || *position < n)
+    index = n = 0;
   while (index < chunk && *position - n >= self->chunks[index]->n_rows)
     n += self->chunks[index++]->n_rows;
-  memory->seen_chunk = index;
-  memory->seen_rows = n;
+  atomic_store_explicit (&memory->seen, (guint64) index << 32 | n, memory_order_relaxed);
   *position -= n;
 
   return index;
@@ -221,7 +224,7 @@ insert_chunk (QuoTable *self,
            (self->n_chunks - index) * sizeof (Chunk *));
   self->chunks[index] = chunk;
   self->n_chunks++;
-  if (index <= self->seen_chunk)
+  if (index <= get_seen (self) >> 32)
     forget_seen (self);
 }
 
@@ -355,7 +358,7 @@ quo_table_set (QuoTable     *self,
       chunk->keys[row] = key;
       chunk->n_rows++;
       self->n_rows++;
-      if (index < self->seen_chunk)
+      if (index < get_seen (self) >> 32)
         forget_seen (self);
     }
   if (width > 0)

@@ -61,7 +61,6 @@ struct _QuoTrace
   guint8                n_row_columns[256];
   guint8                n_note_fields[256];
   guint8                n_command_fields[256];
-  GArray               *rows;
 
   /* trace-annotations.c */
   GPtrArray            *violation_texts; /* NULL before the first violation */

@@ -2,41 +2,13 @@
 
 /* Decoding: an event's values, its message, the changes behind them. */
 
-#include "sim/trace-read.h"
-
 #include "sim/trace-private.h"
 
-/* Where this thread decodes rows; NULL: in the trace's own array. */
-static GPrivate own_rows = G_PRIVATE_INIT ((GDestroyNotify) g_array_unref);
-
-/**
- * quo_trace_read_apart:
- *
- * Lets the calling thread read traces that another thread reads at the same time. Nobody
- * may append to them meanwhile. On this thread the rows of an event are then good until
- * the next event of any trace is read.
- */
-void
-quo_trace_read_apart (void)
+/* The payload moves as the trace grows, so an event keeps an offset into it. */
+static inline const guint8 *
+rows_payload (const QuoEvent *event)
 {
-  g_private_replace (&own_rows, g_array_new (FALSE, FALSE, sizeof (gint64)));
-}
-
-static const gint64 *
-read_rows (QuoTrace      *self,
-           const guint8 **next,
-           guint          n_values)
-{
-  GArray *rows = g_private_get (&own_rows);
-
-  if (rows == NULL)
-    rows = self->rows;
-  if (rows->len < n_values)
-    g_array_set_size (rows, n_values);
-  for (guint i = 0; i < n_values; i++)
-    g_array_index (rows, gint64, i) = quo_read_varint (next);
-
-  return (const gint64 *) rows->data;
+  return ((const QuoSegment *) event->rows_segment)->payload;
 }
 
 /* A send's payload: receiver, kind, fields, and rows when the kind has any. */
@@ -46,7 +18,6 @@ read_message (QuoTrace      *self,
               QuoEvent      *ret_event)
 {
   guint width;
-  guint n;
 
   ret_event->to = (guint) quo_read_varint (next);
   ret_event->what = (guint) quo_read_varint (next) & 0xff;
@@ -59,9 +30,8 @@ read_message (QuoTrace      *self,
   if (width == 0)
     return;
 
-  n = (guint) quo_read_varint (next);
-  ret_event->n_rows = n;
-  ret_event->rows = read_rows (self, next, n * width);
+  ret_event->n_rows = (guint) quo_read_varint (next);
+  ret_event->rows_offset = (guint32) (*next - rows_payload (ret_event));
 }
 
 static void
@@ -73,6 +43,7 @@ read_send_of (QuoTrace *self,
   const guint8 *next = segment->payload
                        + segment->offsets[send & QUO_SEGMENT_MASK];
 
+  ret_event->rows_segment = segment;
   read_message (self, &next, ret_event);
   ret_event->to = segment->nodes[send & QUO_SEGMENT_MASK];
 }
@@ -99,7 +70,7 @@ read_links (QuoTrace      *self,
     case QUO_LINKS_PARTITION:
       ret_event->n_rows = self->n_nodes + self->n_clients;
       ret_event->row_width = 1;
-      ret_event->rows = read_rows (self, next, ret_event->n_rows);
+      ret_event->rows_offset = (guint32) (*next - rows_payload (ret_event));
       break;
     case QUO_LINKS_HEAL:
     default:
@@ -148,7 +119,6 @@ n_values (const QuoTrace *self,
     }
 }
 
-/* Reads the values and leaves *next at the first change. */
 static void
 read_payload (QuoTrace      *self,
               const guint8 **next,
@@ -199,8 +169,7 @@ read_payload (QuoTrace      *self,
  * quo_trace_read:
  * @self: a trace
  * @event: an index below its length
- * @ret_event: (out caller-allocates): the event; its rows belong to @self and are
- *   good until the next call, on any thread
+ * @ret_event: (out caller-allocates): the event
  *
  * Of a delivery and a loss the values are those of the message.
  */
@@ -224,8 +193,43 @@ quo_trace_read (QuoTrace *self,
   ret_event->n_values = 0;
   ret_event->n_rows = 0;
   ret_event->row_width = 0;
-  ret_event->rows = NULL;
+  ret_event->rows_segment = segment;
+  ret_event->rows_offset = 0;
   read_payload (self, &next, ret_event);
+}
+
+/**
+ * quo_event_decode_rows:
+ * @self: an event of a trace that still exists
+ * @ret_rows: (out caller-allocates): n_rows times row_width values
+ *
+ * Each reader decodes into a buffer of its own, so any number of threads can read a trace.
+ */
+void
+quo_event_decode_rows (const QuoEvent *self,
+                       gint64         *ret_rows)
+{
+  gsize n = (gsize) self->n_rows * self->row_width;
+  const guint8 *next = n > 0 ? rows_payload (self) + self->rows_offset : NULL;
+
+  for (gsize i = 0; i < n; i++)
+    ret_rows[i] = quo_read_varint (&next);
+}
+
+/**
+ * quo_event_rows:
+ * @self: an event of a trace that still exists
+ *
+ * Returns: (transfer full) (nullable): what quo_event_decode_rows() gives; %NULL without rows
+ */
+gint64 *
+quo_event_rows (const QuoEvent *self)
+{
+  gint64 *rows = g_new (gint64, (gsize) self->n_rows * self->row_width);
+
+  quo_event_decode_rows (self, rows);
+
+  return rows;
 }
 
 static void

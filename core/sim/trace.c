@@ -74,7 +74,6 @@ quo_trace_new (const QuoDeclaration *declaration,
   self->names = quo_names_ref (names);
   self->n_nodes = n_nodes;
   self->n_clients = n_clients;
-  self->rows = g_array_new (FALSE, FALSE, sizeof (gint64));
   measure_layouts (self);
 
   return self;
@@ -115,7 +114,6 @@ quo_trace_unref (QuoTrace *self)
   g_free (self->labels);
   g_free (self->prefix);
   quo_names_unref (self->names);
-  g_array_unref (self->rows);
   g_clear_pointer (&self->violation_texts, g_ptr_array_unref);
   quo_map_clear (&self->reads);
   g_free (self);

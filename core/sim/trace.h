@@ -105,7 +105,8 @@ typedef struct
   gint64       values[QUO_MAX_MESSAGE_FIELDS];
   guint        n_rows;   /* SEND and DELIVER: the message's rows */
   guint        row_width;
-  const gint64 *rows;    /* n_rows times row_width, until the next read */
+  gconstpointer rows_segment; /* where quo_event_rows() finds them */
+  guint32      rows_offset;
 } QuoEvent;
 
 /* INVOKE: values are serial, key, value, expected; RETURN: serial, value;
@@ -196,6 +197,9 @@ guint32               quo_trace_peer          (QuoTrace             *self,
 void                  quo_trace_read          (QuoTrace             *self,
                                                guint32               event,
                                                QuoEvent             *ret_event);
+gint64               *quo_event_rows          (const QuoEvent       *self);
+void                  quo_event_decode_rows   (const QuoEvent       *self,
+                                               gint64               *ret_rows);
 void                  quo_trace_changes       (QuoTrace             *self,
                                                guint32               event,
                                                QuoChangeReader      *ret_reader);

@@ -16,7 +16,7 @@ print_verdicts (const char *path)
   quo_document_wait (document);
   quo_document_wait_for_verdicts (document);
 
-  QuoVerdicts *verdicts = quo_run_verdicts (quo_document_run (document));
+  QuoVerdicts *verdicts = quo_document_verdicts (document);
 
   for (QuoModel model = 0; verdicts != NULL && model < QUO_N_MODELS; model++)
     {

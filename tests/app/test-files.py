@@ -93,6 +93,26 @@ def numbered_files_are_checked_before_any_is_written():
         same(cli('export', 'plain.json', *export, '-', status=1).out, '')
 
 
+def shorter_export_names_the_files_that_it_leaves():
+    def frames(rate, name):
+        return cli('export', 'plain.json', '--view', 'network', '--frames', '--duration', '1s',
+                   '--rate', str(rate), '-o', name)
+
+    os.mkdir('left')
+    for other in ('a+b-final.svg', 'a+b-1.png', 'aab-9.svg', 'a+b-12345.svg'):
+        Path('left', other).write_text('mine')
+    same(frames(6, 'left/a+b.svg').err, '')
+    same(frames(6, 'left/a+b.svg').err, '')
+    last = Path('left/a+b-7.svg').read_bytes()
+    contains(frames(5, 'left/a+b.svg').err, '“a+b-7.svg” is not part of this export')
+    contains(frames(2, 'left/a+b.svg').err, '4 files, “a+b-4.svg” to “a+b-7.svg”')
+    contains(frames(10, 'left/a+b.svg').err, '7 files, “a+b-1.svg” to “a+b-7.svg”')
+    one_page = cli('export', 'plain.json', '--view', 'network', '--pages', '-o', 'left/a+b.svg')
+    contains(one_page.err, '18 files')
+    same(cli('export', 'plain.json', '--view', 'network', '-o', 'left/a+b.svg').err, '')
+    same(Path('left/a+b-7.svg').read_bytes(), last)
+
+
 def standard_output_has_only_the_file(command):
     words = [command, 'plain.json', '--set', 'title=Zürich', *WRITERS[command]]
     status = 3 if command == 'search' else 0
@@ -209,6 +229,7 @@ sys.exit(run_claims('/app/files', [
     *((input_is_never_overwritten, command) for command in WRITERS),
     bundled_scenario_is_an_input, program_and_its_files_are_inputs, parts_are_inputs,
     numbered_files_are_checked_before_any_is_written,
+    shorter_export_names_the_files_that_it_leaves,
     *((standard_output_has_only_the_file, command) for command in WRITERS),
     binary_formats_go_to_standard_output, output_may_be_a_pipe,
     *((pipe_is_read_like_a_file, command) for command in READERS),

@@ -4,6 +4,7 @@
  * 10^6 events: the replay's seek, the scene and the painting, each by itself. And the
  * picture of a whole sequence of 20,000 messages as SVG, from the run to the text. */
 
+#include "common/replay.h"
 #include "bench.h"
 
 #include "base/random.h"
@@ -71,7 +72,7 @@ frames (const char            *what,
       view.time = (QuoTime) quo_stream_bounded (&stream,
                                                 (guint64) quo_run_end (run));
       start = bench_now ();
-      quo_replay_seek_time (quo_run_replay (run), view.time);
+      quo_replay_seek_time (replay_of (run), view.time);
       sought = bench_now ();
       quo_diagram_follow (diagram, &view);
       quo_scene_clear (scene);

@@ -20,9 +20,6 @@ record (guint n_clients)
   g_autoptr (QuoHistory) history = quo_history_new (names);
   QuoValue key = quo_names_intern (names, "x");
   QuoValue value = quo_names_intern (names, "1");
-  QuoRun *run;
-  g_autoptr (QuoVerdicts) verdicts = NULL;
-  const volatile gint is_cancelled = TRUE;
 
   for (guint i = 0; i < n_clients; i++)
     {
@@ -42,11 +39,8 @@ record (guint n_clients)
         .result = i == 0 ? QUO_VALUE_NONE : value, .rank = 2 * i + 1,
         .time = time + QUO_MILLISECOND / 2 });
     }
-  run = quo_run_new_from_history (history, "bench");
-  verdicts = quo_verdicts_new (run, 1, &is_cancelled);
-  quo_run_set_verdicts (run, verdicts);
 
-  return run;
+  return quo_run_new_from_history (history, "bench");
 }
 
 static void
@@ -58,6 +52,8 @@ frames (QuoDiagram *diagram,
   g_autoptr (QuoScene) scene = quo_scene_new (metrics);
   cairo_surface_t *surface = cairo_image_surface_create (CAIRO_FORMAT_RGB24, 1920, 1080);
   const QuoTheme *theme = quo_theme_get (QUO_THEME_LIGHT);
+  const volatile gint is_cancelled = TRUE;
+  g_autoptr (QuoVerdicts) verdicts = quo_verdicts_new (quo_diagram_run (diagram), 1, &is_cancelled);
   double draw[N_FRAMES];
   double paint[N_FRAMES];
   g_autofree char *name = g_strdup_printf ("%u clients, zoom %g, scene", n_clients, zoom);
@@ -66,7 +62,7 @@ frames (QuoDiagram *diagram,
   for (guint i = 0; i < N_FRAMES; i++)
     {
       QuoView view = { .width = 1920, .height = 1080, .zoom = zoom, .is_folded = TRUE,
-                       .x = (zoom - 1) * 1800 * i / N_FRAMES };
+                       .x = (zoom - 1) * 1800 * i / N_FRAMES, .verdicts = verdicts };
       double begun = bench_thread ();
       cairo_t *cr;
 

@@ -44,10 +44,9 @@ wait_until_idle (void)
 }
 
 static void
-on_drawn (GObject *source, GAsyncResult *result, gpointer is_done)
+on_drawn (gpointer texture, const GError *error, gpointer is_done)
 {
-  g_autoptr (GdkTexture) texture = quo_preview_draw_finish (result, NULL);
-
+  g_clear_object (&texture);
   set_flag (is_done);
 }
 
@@ -55,7 +54,6 @@ on_drawn (GObject *source, GAsyncResult *result, gpointer is_done)
 static void
 show_eager_gallery (QuoGallery *gallery)
 {
-  g_autoptr (GCancellable) cancellable = g_cancellable_new ();
   g_autoptr (GPtrArray) items = g_ptr_array_new ();
   QuoCardList *cards = g_object_new (QUO_TYPE_CARD_LIST, NULL);
   GtkWindow *window = g_object_new (GTK_TYPE_WINDOW, "default-width", 1440, "default-height", 900,
@@ -69,10 +67,11 @@ show_eager_gallery (QuoGallery *gallery)
   for (guint i = 0; i < items->len; i++)
     {
       gboolean is_done = FALSE;
+      QuoJob *job = quo_preview_start (items->pdata[i], QUO_THEME_LIGHT, 2, on_drawn, &is_done);
 
-      quo_preview_draw_async (items->pdata[i], QUO_THEME_LIGHT, 2, cancellable, on_drawn, &is_done);
       while (!is_done)
         g_main_context_iteration (NULL, TRUE);
+      quo_job_stop (job);
     }
   gtk_window_destroy (window);
 }

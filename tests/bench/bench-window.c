@@ -165,7 +165,7 @@ use_run (guint nth, const char *only)
 
   STEP (quo_document_set_scenario (document, scenario, NULL));
   wait_for_frame ();
-  while (quo_run_verdicts (quo_document_run (document)) == NULL)
+  while (quo_document_verdicts (document) == NULL)
     wait_for_frame ();
   bench_print (runs[nth].name, quo_trace_length (quo_run_trace (quo_document_run (document))),
                "events");

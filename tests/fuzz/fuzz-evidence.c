@@ -91,14 +91,15 @@ check_notation (QuoRun      *run,
 
 /* The input's length chooses the view, so that an input always draws alike. */
 static void
-check_view (QuoRun *run,
-            gsize   length)
+check_view (QuoRun      *run,
+            QuoVerdicts *verdicts,
+            gsize        length)
 {
   static QuoMetrics *metrics = NULL;
   const QuoDiagramClass * const *views = quo_diagram_classes ();
   const QuoDiagramClass *view = views[length % g_strv_length ((char **) views)];
   QuoPicture picture = { .time = quo_run_end (run) / 2, .is_whole = length / 16 % 2,
-                         .is_folded = TRUE };
+                         .is_folded = TRUE, .verdicts = verdicts };
   g_autoptr (QuoDiagram) diagram = NULL;
   g_autoptr (QuoScene) scene = NULL;
 
@@ -153,8 +154,7 @@ quo_fuzz_target (const char *data,
   if (quo_trace_length (quo_run_trace (run)) > N_EVENTS_MAX)
     return;
   verdicts = quo_verdicts_new (run, N_STEPS_MAX, NULL);
-  quo_run_set_verdicts (run, verdicts);
   for (guint i = 0; i < QUO_N_NOTATIONS; i++)
     check_notation (run, (QuoNotation) i);
-  check_view (run, length);
+  check_view (run, verdicts, length);
 }

@@ -38,6 +38,7 @@ foreach group : groups
     set_variable (
       layer + '_dep',
       declare_dependency (
+        include_directories: '..',
         link_with: shared_layers,
         dependencies: [headers, pch[group[1]], system_deps],
       ),

@@ -107,18 +107,18 @@ complete (QuoDiagram    *self,
           const QuoView *view)
 {
   QuoView full = *view;
+  QuoVerdicts *verdicts = view->model > 0 ? quo_view_verdicts (view, self->run) : NULL;
 
-  if (self->problems != NULL &&
-      (self->model != view->model || self->verdicts != quo_run_verdicts (self->run)))
+  if (self->problems != NULL && (self->model != view->model || self->verdicts != verdicts))
     forget_problems (self);
   /* A search that was made for another run is ignored. */
   if (!has_find (self, view))
     full.find = NULL;
   if (full.problems == NULL && self->problems == NULL)
     {
-      self->problems = quo_problems_new_for_model (self->run, (int) view->model - 1);
+      self->problems = quo_problems_new_for_model (self->run, verdicts, (int) view->model - 1);
       self->model = view->model;
-      self->verdicts = quo_run_verdicts (self->run);
+      self->verdicts = verdicts;
       if (self->verdicts != NULL)
         quo_verdicts_ref (self->verdicts);
     }
@@ -131,8 +131,7 @@ complete (QuoDiagram    *self,
  * quo_diagram_prepare:
  * @view: what is folded, opened and looked for in the frames to come
  *
- * Goes through the trace now, so that those frames need not. Another thread may use the
- * run meanwhile: see quo_trace_read_apart().
+ * Goes through the trace now, so that those frames need not.
  */
 void
 quo_diagram_prepare (QuoDiagram    *self,

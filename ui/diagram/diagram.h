@@ -39,6 +39,8 @@ typedef struct
   QuoFind           *find;            /* its matches are highlighted; or NULL */
   gboolean           is_only;         /* only the matches are drawn */
   guint              model;           /* explained QuoModel + 1; 0: the run's own */
+  QuoVerdicts       *verdicts;        /* NULL: the run's own; see quo_view_verdicts() */
+  gboolean           never_checks;    /* without @verdicts none are drawn, so nothing blocks */
   /* The problems to call out. NULL stands for those of the run. */
   const QuoProblems *problems;
   gboolean           is_to_scale;     /* sequence: true slopes; else even spacing */
@@ -61,6 +63,14 @@ static inline double
 quo_view_zoom (const QuoView *view)
 {
   return view->zoom > 0 ? view->zoom : 1;
+}
+
+/* The verdicts to draw, or NULL. The first call for a run may check its whole history. */
+static inline QuoVerdicts *
+quo_view_verdicts (const QuoView *view,
+                   QuoRun        *run)
+{
+  return view->verdicts != NULL || view->never_checks ? view->verdicts : quo_run_verdicts (run);
 }
 
 /* A stretch of the time axis, in content px. */
@@ -88,16 +98,17 @@ struct _QuoDiagramClass
   const char *id;      /* "sequence" */
   const char *title;   /* "Sequence", marked for translation */
   const char *summary;
-  gboolean    shows_verdicts; /* those of quo_run_verdicts() */
   gboolean    fills;          /* at zoom 1 all of time fills the width */
   gboolean    has_lifelines;  /* lifelines and arrow heads can be dragged */
   /* Whether this run has anything to show in it. */
   gboolean  (*is_offered) (QuoRun *run);
+  /* Whether it draws verdicts even if no model is selected. NULL: never. */
+  gboolean  (*shows_verdicts) (QuoRun *run);
   /* The run and the metrics outlive the result, which needs no references to them. */
   gpointer  (*create)     (QuoRun *run, QuoMetrics *metrics);
   void      (*destroy)    (gpointer self);
   /* Reads the whole trace ahead of the first frame; may be NULL. Like create (), it may run
-   * on another thread, so it must not use the run's replay or verdicts. */
+   * on another thread. */
   void      (*prepare)    (gpointer self, const QuoView *view);
   /* Natural size of the whole content at the given zoom, px. */
   void      (*extent)     (gpointer self, const QuoView *view,

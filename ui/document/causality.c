@@ -2,6 +2,8 @@
 
 #include "document/causality.h"
 
+#include "run/traits.h"
+
 /* A walk over more events than this would hold up a frame. */
 #define WALK_MAX 5000000
 
@@ -96,10 +98,9 @@ call_of (QuoTrace *trace, guint32 event)
 QuoCausality
 quo_causality_in_run (QuoRun *run, guint32 a, guint32 b)
 {
-  const QuoEvidenceInfo *info = quo_run_evidence (run);
   QuoCausality order = quo_causality_compare (quo_run_trace (run), a, b);
 
-  return order == QUO_CAUSALITY_CONCURRENT && info != NULL && info->recording != NULL
+  return order == QUO_CAUSALITY_CONCURRENT && quo_run_has_unobserved_messages (run)
            ? QUO_CAUSALITY_UNRECORDED
            : order;
 }

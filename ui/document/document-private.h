@@ -3,25 +3,21 @@
 
 #include "document/disk-file.h"
 #include "document/document.h"
+#include "document/job.h"
 #include "document/storyline.h"
-#include "document/worker.h"
 #include "history/reader.h"
 
 G_BEGIN_DECLS
 
-/* As many operations are judged before a run is first shown; a few ms. */
-#define QUO_JUDGED_AT_ONCE 2000
-#define QUO_STEPS_AT_ONCE  100000
-
-QuoWorker *quo_simulation_start (QuoScenario   *scenario,
-                                 QuoTime        until,
-                                 QuoWorkerDone  done,
-                                 gpointer       user_data);
-QuoWorker *quo_judging_start    (QuoRun        *run,
-                                 QuoVerdicts   *known,
-                                 QuoModel       model,
-                                 QuoWorkerDone  done,
-                                 gpointer       user_data);
+QuoJob *quo_simulation_start (QuoScenario *scenario,
+                              QuoTime      until,
+                              QuoJobDone   done,
+                              gpointer     user_data);
+QuoJob *quo_judging_start    (QuoRun      *run,
+                              QuoVerdicts *known,
+                              QuoModel     model,
+                              QuoJobDone   done,
+                              gpointer     user_data);
 
 /* How far ahead of the time shown a scenario without an end is simulated. */
 #define QUO_AHEAD (2 * QUO_SECOND)
@@ -31,8 +27,9 @@ struct _QuoDocument
   QuoDraft parent_instance;
 
   QuoRun *run;
+  QuoReplay *replay;     /* of @run; NULL until it is needed */
   QuoScenario *shown;    /* what @run is a run of */
-  QuoWorker *job;
+  QuoJob *job;
   char *find_words;      /* what a person looks for; or NULL */
   QuoFind *find;         /* the same for @run; NULL where it makes no sense */
   GArray *found;         /* of guint32: events, or operations of a recorded history */
@@ -40,20 +37,19 @@ struct _QuoDocument
   guint find_source;
   int find_direction;    /* of a step that waits for the search to end; or 0 */
   gboolean shows_only;   /* views leave out what was not found */
-  GTask *reading;        /* of a large history; or NULL */
+  QuoJob *reading;       /* of a large history; or NULL */
   GFile *source;         /* what was read, if it cannot be saved to; or NULL */
   QuoConventions conventions; /* that it was read with */
-  guint progress_source;
   double progress;       /* 0: nothing to show yet */
 
   QuoTime time;
   QuoTime ahead;
   guint extend_source;
-  guint n_holds; /* threads of views that read the run */
   guint64 selection;
   guint64 second_selection;
 
-  QuoWorker *judge;       /* NULL: nothing is being judged */
+  QuoVerdicts *verdicts; /* those that are shown; or NULL */
+  QuoJob *judge;         /* NULL: nothing is being judged */
   guint32 n_judged;      /* events of the run when it was last judged */
   guint model;           /* QuoModel + 1 that a person asked about, or 0 */
   guint32 culprit;       /* of the violation that a person chose; or QUO_NO_OPERATION */
@@ -103,10 +99,10 @@ void     quo_document_find_again       (QuoDocument *self);
 void     quo_document_end_find         (QuoDocument *self);
 void     quo_document_find_on          (QuoDocument *self);
 void     quo_document_watch_progress   (QuoDocument *self);
-void     quo_document_cancel_reading   (QuoDocument *self);
 void     quo_document_stop_reading     (QuoDocument *self);
-double   quo_document_reading_progress (QuoDocument *self);
 double   quo_document_judging_progress (QuoDocument *self);
+void     quo_document_set_verdicts     (QuoDocument *self,
+                                        QuoVerdicts *verdicts);
 void     quo_document_stop_judging     (QuoDocument *self);
 void     quo_document_extend_soon      (QuoDocument *self);
 void     quo_document_play_on          (QuoDocument *self,

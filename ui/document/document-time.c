@@ -7,6 +7,17 @@
 
 /* One slice of simulating ahead: well below a frame at a million events a second. */
 #define SLICE_EVENTS 4000
+#define HELD_RETRY_MS 20
+
+static gboolean
+on_retry (gpointer user_data)
+{
+  QuoDocument *self = user_data;
+
+  self->extend_source = 0;
+  quo_document_extend_soon (self);
+  return G_SOURCE_REMOVE;
+}
 
 static gboolean
 on_extend (gpointer user_data)
@@ -17,10 +28,15 @@ on_extend (gpointer user_data)
   guint32 length = quo_run_n_events (self->run);
   QuoTime end = quo_run_end (self->run);
 
-  if (end >= target || self->n_holds > 0 || quo_run_status (self->run) != QUO_SIM_MORE)
+  if (end >= target || quo_run_status (self->run) != QUO_SIM_MORE)
     {
       self->extend_source = 0;
       quo_document_judge (self);
+      return G_SOURCE_REMOVE;
+    }
+  if (quo_run_is_held (self->run))
+    {
+      self->extend_source = g_timeout_add (HELD_RETRY_MS, on_retry, self);
       return G_SOURCE_REMOVE;
     }
 
@@ -39,7 +55,7 @@ void
 quo_document_extend_soon (QuoDocument *self)
 {
   if (self->run == NULL || self->job != NULL || self->extend_source != 0
-      || self->n_holds > 0 || quo_run_status (self->run) != QUO_SIM_MORE
+      || quo_run_status (self->run) != QUO_SIM_MORE
       || quo_document_scenario (self) == NULL
       || !quo_document_is_endless (quo_document_scenario (self))
       || quo_run_end (self->run) >= self->time + self->ahead)
@@ -50,7 +66,7 @@ quo_document_extend_soon (QuoDocument *self)
   if (self->judge != NULL)
     {
       if (quo_run_end (self->run) < self->time + self->ahead / 4)
-        quo_worker_cancel (self->judge);
+        quo_job_cancel (self->judge);
       return;
     }
 
@@ -237,31 +253,20 @@ quo_document_select_second (QuoDocument *self, guint64 thing)
 }
 
 /**
- * quo_document_hold_run:
- * @self: a document
+ * quo_document_replay:
  *
- * The run does not grow until quo_document_release_run() was called as often, so that
- * another thread may read it.
+ * Returns: (transfer none) (nullable): the state at the time shown; %NULL without a trace
  */
-void
-quo_document_hold_run (QuoDocument *self)
+QuoReplay *
+quo_document_replay (QuoDocument *self)
 {
-  g_return_if_fail (QUO_IS_DOCUMENT (self));
+  g_return_val_if_fail (QUO_IS_DOCUMENT (self), NULL);
 
-  self->n_holds++;
-}
-
-/**
- * quo_document_release_run:
- * @self: a document whose run is held
- */
-void
-quo_document_release_run (QuoDocument *self)
-{
-  g_return_if_fail (QUO_IS_DOCUMENT (self) && self->n_holds > 0);
-
-  self->n_holds--;
-  quo_document_extend_soon (self);
+  if (self->replay == NULL && self->run != NULL)
+    self->replay = quo_run_new_replay (self->run);
+  if (self->replay != NULL)
+    quo_replay_seek_time (self->replay, self->time);
+  return self->replay;
 }
 
 /**

@@ -12,11 +12,41 @@
 
 static void look_for_more (QuoDocument *self);
 
-static void
-set_verdicts (QuoDocument *self, QuoVerdicts *verdicts)
+void
+quo_document_set_verdicts (QuoDocument *self, QuoVerdicts *verdicts)
 {
-  quo_run_set_verdicts (self->run, verdicts);
+  g_autoptr (QuoVerdicts) old = self->verdicts;
+
+  self->verdicts = verdicts != NULL ? quo_verdicts_ref (verdicts) : NULL;
   quo_document_notify (self, QUO_DOCUMENT_VERDICTS);
+}
+
+/**
+ * quo_document_verdicts:
+ *
+ * Never waits for a check. The verdicts may be a preview, the partial result of a cancelled check,
+ * or cover only the beginning of an endless run.
+ *
+ * Returns: (transfer none) (nullable): the verdicts to show; %NULL until there are any
+ */
+QuoVerdicts *
+quo_document_verdicts (QuoDocument *self)
+{
+  g_return_val_if_fail (QUO_IS_DOCUMENT (self), NULL);
+  return self->verdicts;
+}
+
+/**
+ * quo_document_has_chosen_violation:
+ *
+ * Returns: whether quo_document_show_violation() has chosen one of the model's violations
+ */
+gboolean
+quo_document_has_chosen_violation (QuoDocument *self)
+{
+  const QuoVerdict *verdict = quo_document_verdict (self);
+
+  return verdict != NULL && self->culprit != QUO_NO_OPERATION && verdict->culprit == self->culprit;
 }
 
 /* Takes all violations of a model. The one that a person chose stays chosen. */
@@ -35,7 +65,7 @@ on_more (gpointer result, const GError *unused, gpointer user_data)
         g_clear_pointer (&chosen, quo_verdicts_unref);
         chosen = quo_verdicts_with_violation (verdicts, model, i);
       }
-  set_verdicts (self, chosen);
+  quo_document_set_verdicts (self, chosen);
   /* A person may have asked about another model meanwhile. */
   look_for_more (self);
   quo_document_extend_soon (self);
@@ -50,9 +80,9 @@ look_for_more (QuoDocument *self)
 
   if (self->judge != NULL || self->model == 0 || verdict == NULL
       || verdict->kind != QUO_VERDICT_VIOLATED
-      || quo_verdicts_n_violations (quo_run_verdicts (self->run), verdict->model) > 0)
+      || quo_verdicts_n_violations (self->verdicts, verdict->model) > 0)
     return;
-  self->judge = quo_judging_start (self->run, quo_run_verdicts (self->run),
+  self->judge = quo_judging_start (self->run, self->verdicts,
                                    verdict->model, on_more, self);
   quo_document_watch_progress (self);
 }
@@ -62,11 +92,11 @@ on_judged (gpointer result, const GError *unused, gpointer user_data)
 {
   QuoDocument *self = user_data;
   g_autoptr (QuoVerdicts) verdicts = result;
-  gboolean is_cancelled = g_atomic_int_get (quo_worker_is_cancelled (self->judge));
+  gboolean is_cancelled = quo_job_is_cancelled (self->judge);
 
   quo_document_stop_judging (self);
   self->n_judged = quo_run_n_events (self->run);
-  set_verdicts (self, verdicts);
+  quo_document_set_verdicts (self, verdicts);
   if (!is_cancelled)
     look_for_more (self);
   quo_document_extend_soon (self);
@@ -80,7 +110,7 @@ quo_document_judge (QuoDocument *self)
     return;
 
   guint32 length = quo_run_n_events (self->run);
-  QuoVerdicts *verdicts = quo_run_verdicts (self->run);
+  QuoVerdicts *verdicts = self->verdicts;
   gboolean is_over = quo_run_status (self->run) != QUO_SIM_MORE;
 
   if (verdicts != NULL
@@ -97,7 +127,7 @@ quo_document_stop_judging (QuoDocument *self)
 {
   if (self->judge == NULL)
     return;
-  g_clear_pointer (&self->judge, quo_worker_stop);
+  g_clear_pointer (&self->judge, quo_job_stop);
   quo_document_watch_progress (self);
 }
 
@@ -114,7 +144,7 @@ quo_document_checked_model (QuoDocument *self)
 
   if (self->judge == NULL || quo_document_is_running (self))
     return -1;
-  stage = g_atomic_int_get (quo_worker_stage (self->judge));
+  stage = quo_job_progress (self->judge)->stage;
   if (stage > 0)
     return stage - 1;
 
@@ -197,8 +227,7 @@ quo_document_verdict (QuoDocument *self)
 {
   g_return_val_if_fail (QUO_IS_DOCUMENT (self), NULL);
 
-  QuoVerdicts *verdicts
-    = self->run != NULL ? quo_run_verdicts (self->run) : NULL;
+  QuoVerdicts *verdicts = self->verdicts;
 
   if (verdicts == NULL
       || (self->model == 0 && quo_scenario_promises_no_model (quo_run_scenario (self->run))))
@@ -260,8 +289,7 @@ quo_document_n_violations (QuoDocument *self)
 
   const QuoVerdict *verdict = quo_document_verdict (self);
 
-  return verdict != NULL ? quo_verdicts_n_violations (quo_run_verdicts (self->run),
-                                                      verdict->model)
+  return verdict != NULL ? quo_verdicts_n_violations (self->verdicts, verdict->model)
                          : 0;
 }
 
@@ -277,7 +305,7 @@ quo_document_shown_violation (QuoDocument *self)
   guint n_violations = quo_document_n_violations (self);
 
   for (guint i = 0; i < n_violations; i++)
-    if (quo_verdicts_violation (quo_run_verdicts (self->run), verdict->model, i)
+    if (quo_verdicts_violation (self->verdicts, verdict->model, i)
         == verdict)
       return (int) i;
   return -1;
@@ -300,7 +328,7 @@ quo_document_nth_violation (QuoDocument *self,
   g_return_val_if_fail (nth < quo_document_n_violations (self), FALSE);
 
   return locate (self,
-                 quo_verdicts_violation (quo_run_verdicts (self->run),
+                 quo_verdicts_violation (self->verdicts,
                                          quo_document_verdict (self)->model, nth),
                  ret_time, ret_thing);
 }
@@ -318,10 +346,10 @@ quo_document_show_violation (QuoDocument *self, guint nth)
 
   QuoModel model = quo_document_verdict (self)->model;
   g_autoptr (QuoVerdicts) verdicts
-    = quo_verdicts_with_violation (quo_run_verdicts (self->run), model, nth);
+    = quo_verdicts_with_violation (self->verdicts, model, nth);
 
   self->culprit = quo_verdicts_get (verdicts, model)->culprit;
-  set_verdicts (self, verdicts);
+  quo_document_set_verdicts (self, verdicts);
   quo_document_explain (self);
 }
 
@@ -380,7 +408,7 @@ quo_document_model_to_test (QuoDocument *self)
       || (verdict->kind != QUO_VERDICT_HOLDS && !expects_violation (self->run, verdict->model)))
     return quo_model_spec (verdict->model)->id;
   for (QuoModel model = 0; model < QUO_N_MODELS; model++)
-    if (quo_verdicts_is_strongest (quo_run_verdicts (self->run), model))
+    if (quo_verdicts_is_strongest (self->verdicts, model))
       return quo_model_spec (model)->id;
   return NULL;
 }

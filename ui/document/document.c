@@ -98,13 +98,16 @@ show_run (QuoDocument *self, QuoRun *run)
   g_autoptr (QuoRun) old = g_steal_pointer (&self->run);
 
   self->run = quo_run_ref (run);
+  g_clear_pointer (&self->replay, quo_replay_free);
+  g_clear_pointer (&self->verdicts, quo_verdicts_unref);
+  quo_run_prepare_replay (run, NULL);
   quo_document_set_shown (self, quo_document_scenario (self));
   quo_document_compare_story (self);
   g_object_freeze_notify (G_OBJECT (self));
   quo_document_stop_judging (self);
-  self->n_judged = quo_run_verdicts (run) != NULL ? quo_run_n_events (run) : 0;
   quo_document_notify (self, QUO_DOCUMENT_RUN);
-  quo_document_notify (self, QUO_DOCUMENT_VERDICTS);
+  quo_document_set_verdicts (self, quo_run_known_verdicts (run));
+  self->n_judged = self->verdicts != NULL ? quo_run_n_events (run) : 0;
   quo_document_find_again (self);
   quo_document_select (self, first);
   quo_document_select_second (self, second);
@@ -125,29 +128,34 @@ set_progress (QuoDocument *self, double progress)
   quo_document_notify (self, QUO_DOCUMENT_PROGRESS);
 }
 
-static gboolean
-on_progress_tick (gpointer user_data)
+/* The job whose progress is shown, or NULL. */
+static QuoJob *
+foremost_job (QuoDocument *self)
+{
+  if (self->reading != NULL || self->job != NULL)
+    return self->reading != NULL ? self->reading : self->job;
+  /* A run without an end is checked again and again while it plays. */
+  return self->judge != NULL && quo_run_status (self->run) != QUO_SIM_MORE ? self->judge : NULL;
+}
+
+static void
+on_progress (const QuoProgress *progress, gpointer user_data)
 {
   QuoDocument *self = user_data;
-  double progress = self->reading != NULL ? quo_document_reading_progress (self)
-                    : self->job != NULL   ? quo_worker_progress (self->job)
-                                          : quo_document_judging_progress (self);
+  QuoJob *job = foremost_job (self);
 
-  set_progress (self, MAX (progress, 0.001));
-  return G_SOURCE_CONTINUE;
+  if (job != NULL)
+    set_progress (self, MAX (job == self->judge ? quo_document_judging_progress (self)
+                                                : quo_job_progress (job)->fraction, 0.001));
 }
 
 /* To be called whenever long work begins or ends. */
 void
 quo_document_watch_progress (QuoDocument *self)
 {
-  g_clear_handle_id (&self->progress_source, g_source_remove);
   set_progress (self, 0);
-  if (self->job != NULL || self->reading != NULL)
-    self->progress_source = g_timeout_add (PATIENCE_MS, on_progress_tick, self);
-  /* A run without an end is checked again and again while it plays. */
-  else if (self->judge != NULL && quo_run_status (self->run) != QUO_SIM_MORE)
-    self->progress_source = g_timeout_add (PATIENCE_MS, on_progress_tick, self);
+  if (foremost_job (self) != NULL)
+    quo_job_watch (foremost_job (self), PATIENCE_MS, on_progress);
 }
 
 static void
@@ -156,7 +164,7 @@ end_job (QuoDocument *self)
   if (self->job == NULL)
     return;
 
-  g_clear_pointer (&self->job, quo_worker_stop);
+  g_clear_pointer (&self->job, quo_job_stop);
   quo_document_watch_progress (self);
   quo_document_notify (self, QUO_DOCUMENT_IS_RUNNING);
 }
@@ -165,7 +173,7 @@ static void
 on_job_done (gpointer result, const GError *unused, gpointer user_data)
 {
   g_autoptr (QuoDocument) self = g_object_ref (user_data);
-  gboolean is_cancelled = g_atomic_int_get (quo_worker_is_cancelled (self->job));
+  gboolean is_cancelled = quo_job_is_cancelled (self->job);
   g_autoptr (QuoRun) made = result;
 
   end_job (self);
@@ -198,7 +206,7 @@ on_told (gpointer result, const GError *unused, gpointer user_data)
   g_autoptr (QuoDocument) self = g_object_ref (user_data);
   g_autoptr (QuoRun) run = result;
 
-  if (run != NULL && !g_atomic_int_get (quo_worker_is_cancelled (self->job)))
+  if (run != NULL && !quo_job_is_cancelled (self->job))
     self->told = quo_storyline_new (run);
   else
     g_clear_pointer (&self->told_scenario, quo_scenario_unref);
@@ -218,7 +226,7 @@ quo_document_start_job (QuoDocument *self)
                     ? MAX (FIRST_HORIZON, self->time + QUO_AHEAD)
                     : quo_scenario_until (scenario);
 
-  g_clear_pointer (&self->job, quo_worker_stop);
+  g_clear_pointer (&self->job, quo_job_stop);
   g_clear_handle_id (&self->extend_source, g_source_remove);
 
   self->job
@@ -242,9 +250,11 @@ take_in (QuoDocument *self,
   end_job (self);
   g_clear_handle_id (&self->extend_source, g_source_remove);
   /* The run of another scenario must not stay in sight under this one's name. */
-  g_clear_pointer (&self->run, quo_run_unref);
-  quo_document_find_again (self);
   quo_document_stop_judging (self);
+  g_clear_pointer (&self->run, quo_run_unref);
+  g_clear_pointer (&self->replay, quo_replay_free);
+  g_clear_pointer (&self->verdicts, quo_verdicts_unref);
+  quo_document_find_again (self);
   quo_document_set_model (self, 0);
   quo_document_set_shown (self, NULL);
   quo_document_forget_story (self);
@@ -358,8 +368,7 @@ quo_document_get_property (GObject *object,
       g_value_set_uint (value, self->model);
       break;
     case QUO_DOCUMENT_VERDICTS:
-      g_value_set_pointer (value, self->run != NULL ? quo_run_verdicts (self->run)
-                                                    : NULL);
+      g_value_set_pointer (value, self->verdicts);
       break;
     default:
       G_OBJECT_WARN_INVALID_PROPERTY_ID (object, id, pspec);
@@ -398,11 +407,12 @@ quo_document_dispose (GObject *object)
   quo_document_end_find (self);
   g_clear_pointer (&self->found, g_array_unref);
   quo_document_stop_reading (self);
-  g_clear_pointer (&self->job, quo_worker_stop);
+  g_clear_pointer (&self->job, quo_job_stop);
   quo_document_stop_judging (self);
-  g_clear_handle_id (&self->progress_source, g_source_remove);
   g_clear_handle_id (&self->extend_source, g_source_remove);
   g_clear_pointer (&self->run, quo_run_unref);
+  g_clear_pointer (&self->replay, quo_replay_free);
+  g_clear_pointer (&self->verdicts, quo_verdicts_unref);
   g_clear_pointer (&self->shown, quo_scenario_unref);
   g_clear_pointer (&self->told, quo_storyline_free);
   g_clear_pointer (&self->now, quo_storyline_free);
@@ -607,11 +617,11 @@ quo_document_cancel (QuoDocument *self)
 {
   g_return_if_fail (QUO_IS_DOCUMENT (self));
   if (self->reading != NULL)
-    quo_document_cancel_reading (self);
+    quo_job_cancel (self->reading);
   else if (self->job != NULL)
-    quo_worker_cancel (self->job);
+    quo_job_cancel (self->job);
   else if (self->judge != NULL)
-    quo_worker_cancel (self->judge);
+    quo_job_cancel (self->judge);
 }
 
 /**

@@ -207,7 +207,8 @@ quo_document_is_modified (QuoDocument *self)
   return quo_draft_is_modified (QUO_DRAFT (self));
 }
 
-void quo_document_hold_run    (QuoDocument *self);
-void quo_document_release_run (QuoDocument *self);
+QuoReplay   *quo_document_replay               (QuoDocument *self);
+QuoVerdicts *quo_document_verdicts             (QuoDocument *self);
+gboolean     quo_document_has_chosen_violation (QuoDocument *self);
 
 G_END_DECLS

@@ -3,6 +3,7 @@
 #include "document/journal.h"
 
 #include "base/file.h"
+#include "document/job.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -50,7 +51,7 @@ struct _QuoJournal
   GMutex mutex; /* held while the journal's file is written or removed */
   gboolean is_ended;  /* guarded by @mutex */
   gboolean is_kept;   /* there is a file, or will be one */
-  gboolean is_busy;   /* a thread is writing */
+  QuoJob *job;        /* while a thread is writing */
   gboolean is_late;   /* the document has changed since the thread began */
   gboolean has_failed;
 };
@@ -58,6 +59,7 @@ struct _QuoJournal
 /* What the thread writes; without content it removes the file. */
 typedef struct
 {
+  QuoJournal *journal;
   const QuoContentKind *kind;
   gpointer content;
   char *uri;
@@ -76,6 +78,7 @@ entry_free (gpointer data)
 
   if (entry->content != NULL)
     entry->kind->unref (entry->content);
+  g_object_unref (entry->journal);
   g_free (entry->uri);
   g_free (entry->known);
   g_free (entry->unapplied_text);
@@ -185,37 +188,31 @@ write_entry (QuoJournal *self, const Entry *entry, GError **error)
   return quo_file_replace (path, data, length, error);
 }
 
-static void
-work (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
+static gpointer
+work (QuoJob *job, gpointer input, GError **error)
 {
-  QuoJournal *self = source;
-  const Entry *entry = data;
-  GError *error = NULL;
+  const Entry *entry = input;
+  QuoJournal *self = entry->journal;
 
   g_mutex_lock (&self->mutex);
   if (!self->is_ended && entry->content != NULL)
-    write_entry (self, entry, &error);
+    write_entry (self, entry, error);
   else if (!self->is_ended)
     remove_files (self);
   g_mutex_unlock (&self->mutex);
-
-  if (error != NULL)
-    g_task_return_error (task, error);
-  else
-    g_task_return_boolean (task, TRUE);
+  return NULL;
 }
 
 static void update (QuoJournal *self);
 
 static void
-on_written (GObject *source, GAsyncResult *result, gpointer user_data)
+on_written (gpointer result, const GError *error, gpointer user_data)
 {
-  QuoJournal *self = QUO_JOURNAL (source);
-  g_autoptr (GError) error = NULL;
+  QuoJournal *self = user_data;
   gboolean had_failed = self->has_failed;
 
-  self->is_busy = FALSE;
-  self->has_failed = !g_task_propagate_boolean (G_TASK (result), &error);
+  g_clear_pointer (&self->job, quo_job_stop);
+  self->has_failed = error != NULL;
   if (self->has_failed && !had_failed)
     g_signal_emit (self, failed_signal, 0, error);
   if (self->is_late)
@@ -229,14 +226,13 @@ update (QuoJournal *self)
 {
   if (self->draft == NULL)
     return;
-  self->is_late = self->is_busy;
-  if (self->is_busy)
+  self->is_late = self->job != NULL;
+  if (self->job != NULL)
     return;
 
   const char *unapplied_text = quo_draft_unapplied_text (self->draft);
   gboolean is_modified = quo_draft_is_modified (self->draft) || unapplied_text != NULL;
   GFile *file = quo_draft_file (self->draft);
-  g_autoptr (GTask) task = NULL;
   Entry *entry = NULL;
 
   if (!is_modified && !self->is_kept)
@@ -254,10 +250,8 @@ update (QuoJournal *self)
                        : NULL;
     }
   self->is_kept = is_modified;
-  self->is_busy = TRUE;
-  task = g_task_new (self, NULL, on_written, NULL);
-  g_task_set_task_data (task, entry, entry_free);
-  g_task_run_in_thread (task, work);
+  entry->journal = g_object_ref (self);
+  self->job = quo_job_start (work, entry, entry_free, NULL, on_written, self);
 }
 
 /* Notes a save before it happens. If the program is killed just after the save, the
@@ -619,7 +613,7 @@ quo_journal_wait (QuoJournal *self)
 
   g_autoptr (GMainContext) context = g_main_context_ref_thread_default ();
 
-  while (self->is_busy)
+  while (self->job != NULL)
     g_main_context_iteration (context, TRUE);
 }
 

@@ -2,6 +2,7 @@
 
 #include "document/kept-runs.h"
 
+#include "document/job.h"
 #include "run/lifelines.h"
 
 #include <glib/gi18n-lib.h>
@@ -25,7 +26,7 @@ G_DEFINE_FINAL_TYPE (QuoKeptRuns, quo_kept_runs, G_TYPE_OBJECT)
 static guint changed_signal;
 
 static gpointer
-unref_run (gpointer run)
+unref_run (QuoJob *job, gpointer run, GError **error)
 {
   quo_run_unref (run);
   return NULL;
@@ -34,7 +35,7 @@ unref_run (gpointer run)
 static gboolean
 unref_on_thread (gpointer run)
 {
-  g_thread_unref (g_thread_new ("quorate-free", unref_run, run));
+  quo_job_stop (quo_job_start (unref_run, run, NULL, NULL, NULL, NULL));
   return G_SOURCE_REMOVE;
 }
 

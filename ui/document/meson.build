@@ -10,17 +10,17 @@ document_sources = files (
   'document-verdicts.c',
   'document.c',
   'draft.c',
-  'jobs.c',
+  'job.c',
   'journal.c',
   'kept-runs.c',
   'player.c',
   'reading.c',
+  'run-jobs.c',
   'script.c',
   'search-job.c',
   'seeds.c',
   'storyline.c',
   'trial.c',
-  'worker.c',
 )
 
 document_lib = static_library (

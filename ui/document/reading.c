@@ -15,8 +15,7 @@ typedef struct
   char *parser;
   char *delimiter;
   QuoEvidenceOptions options;
-  volatile gint is_cancelled;
-  gint progress; /* atomic, in thousandths */
+  QuoLoaded *loaded; /* the result */
 } Reading;
 
 static void
@@ -26,15 +25,10 @@ reading_free (gpointer data)
 
   g_object_unref (self->file);
   g_clear_pointer (&self->loader, quo_loader_free);
+  g_clear_pointer (&self->loaded, quo_loaded_free);
   g_free (self->parser);
   g_free (self->delimiter);
   g_free (self);
-}
-
-static void
-on_read (double done, gpointer user_data)
-{
-  g_atomic_int_set (&((Reading *) user_data)->progress, (gint) (done * 1000));
 }
 
 static QuoLoaded *
@@ -45,21 +39,22 @@ read_runnable (QuoLoader *loader, const QuoEvidenceOptions *options, GError **er
   return quo_loader_read (loader, options, error);
 }
 
-static void
-work (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
+/* Returns @input, which holds the result. */
+static gpointer
+work (QuoJob *job, gpointer input, GError **error)
 {
-  Reading *self = data;
-  GError *error = NULL;
+  Reading *self = input;
 
+  self->options.reading = (QuoReadingOptions) { .conventions = self->options.reading.conventions,
+                                                .is_cancelled = quo_job_cancel_flag (job),
+                                                .progress = quo_job_report_fraction,
+                                                .user_data = job };
   if (self->loader == NULL)
-    self->loader = quo_loader_open (g_file_peek_path (self->file), &self->options, &error);
-
-  QuoLoaded *loaded = read_runnable (self->loader, &self->options, &error);
-
-  if (loaded == NULL)
-    g_task_return_error (task, error);
-  else
-    g_task_return_pointer (task, loaded, (GDestroyNotify) quo_loaded_free);
+    self->loader = quo_loader_open (g_file_peek_path (self->file), &self->options, error);
+  self->loaded = read_runnable (self->loader, &self->options, error);
+  if (self->loaded != NULL && self->loaded->run != NULL)
+    quo_run_prepare_replay (self->loaded->run, quo_job_cancel_flag (job));
+  return self;
 }
 
 /* The document gets no file to save to, so Save asks for a name. */
@@ -76,20 +71,15 @@ show_loaded (QuoDocument *self, const QuoLoaded *loaded, GFile *file,
 }
 
 static void
-on_done (GObject *object, GAsyncResult *result, gpointer user_data)
+on_done (gpointer result, const GError *error, gpointer user_data)
 {
-  QuoDocument *self = QUO_DOCUMENT (object);
-  g_autoptr (GError) error = NULL;
-  const Reading *reading = g_task_get_task_data (G_TASK (result));
-  g_autoptr (QuoLoaded) loaded = g_task_propagate_pointer (G_TASK (result), &error);
+  g_autoptr (QuoDocument) self = g_object_ref (user_data);
+  const Reading *reading = result;
 
-  /* Something else was opened meanwhile. */
-  if (self->reading != G_TASK (result))
-    return;
-  if (loaded != NULL)
-    show_loaded (self, loaded, reading->file, &reading->options);
+  if (reading->loaded != NULL)
+    show_loaded (self, reading->loaded, reading->file, &reading->options);
   quo_document_stop_reading (self);
-  if (loaded == NULL && !g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
+  if (reading->loaded == NULL && !g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
     g_signal_emit (self, quo_document_signals[QUO_DOCUMENT_FAILED], 0, error);
 }
 
@@ -119,12 +109,7 @@ start_reading (QuoDocument *self,
   reading->options = *options;
   reading->options.parser = reading->parser = g_strdup (options->parser);
   reading->options.delimiter = reading->delimiter = g_strdup (options->delimiter);
-  reading->options.reading = (QuoReadingOptions) { .conventions = options->reading.conventions,
-                                                   .is_cancelled = &reading->is_cancelled,
-                                                   .progress = on_read, .user_data = reading };
-  self->reading = g_task_new (self, NULL, on_done, NULL);
-  g_task_set_task_data (self->reading, reading, reading_free);
-  g_task_run_in_thread (self->reading, work);
+  self->reading = quo_job_start (work, reading, reading_free, NULL, on_done, self);
   quo_document_watch_progress (self);
   quo_document_notify (self, QUO_DOCUMENT_IS_RUNNING);
   return TRUE;
@@ -253,6 +238,17 @@ quo_document_set_conventions (QuoDocument *self, const QuoConventions *conventio
                                    error);
 }
 
+/**
+ * quo_document_source:
+ *
+ * Returns: (transfer none) (nullable): the file that is open, even if it cannot be saved to
+ */
+GFile *
+quo_document_source (QuoDocument *self)
+{
+  return quo_document_file (self) != NULL ? quo_document_file (self) : self->source;
+}
+
 /* Whether loading @source, which may be a folder, reads @file. */
 static gboolean
 is_read_from (GFile *source, GFile *file)
@@ -289,32 +285,15 @@ quo_draft_can_export (QuoDraft *self, const char *path, GError **error)
   return FALSE;
 }
 
-void
-quo_document_cancel_reading (QuoDocument *self)
-{
-  Reading *reading = g_task_get_task_data (self->reading);
-
-  g_atomic_int_set (&reading->is_cancelled, TRUE);
-}
-
 /* Cancels the reading and ignores its result. */
 void
 quo_document_stop_reading (QuoDocument *self)
 {
   if (self->reading == NULL)
     return;
-  quo_document_cancel_reading (self);
-  g_clear_object (&self->reading);
+  g_clear_pointer (&self->reading, quo_job_stop);
   quo_document_watch_progress (self);
   quo_document_notify (self, QUO_DOCUMENT_IS_RUNNING);
-}
-
-double
-quo_document_reading_progress (QuoDocument *self)
-{
-  Reading *reading = g_task_get_task_data (self->reading);
-
-  return g_atomic_int_get (&reading->progress) / 1000.0;
 }
 
 /**

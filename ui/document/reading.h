@@ -28,4 +28,6 @@ gboolean quo_draft_can_export     (QuoDraft                 *self,
                                    const char               *path,
                                    GError                  **error);
 
+GFile *quo_document_source (QuoDocument *self);
+
 G_END_DECLS

@@ -18,15 +18,13 @@ static guint
 number_of (QuoRun *run, const QuoEvent *send, QuoTime time)
 {
   QuoTrace *trace = quo_run_trace (run);
-  QuoReplay *replay = quo_run_replay (run);
-  guint32 position = quo_replay_position (replay);
+  g_autoptr (QuoReplay) replay = quo_run_new_replay (run);
   guint32 n_before = time > 0 ? quo_trace_find (trace, time - 1) : 0;
   g_autoptr (GArray) sends = g_array_new (FALSE, FALSE, sizeof (guint32));
   guint nth = 1;
 
   quo_replay_seek (replay, n_before);
   quo_replay_in_flight (replay, sends);
-  quo_replay_seek (replay, position);
   for (guint32 i = n_before; i < send->index; i++)
     if (quo_trace_kind (trace, i) == QUO_EVENT_SEND)
       g_array_append_val (sends, i);

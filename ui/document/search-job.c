@@ -9,56 +9,22 @@
 
 #include <glib/gi18n-lib.h>
 
-struct _QuoSearchJob
+typedef struct
 {
   QuoScenario *scenario;
   char *only;
   guint n_steps;
-  gint is_stopped; /* atomic, as are the following */
-  gint is_shrinking;
-  gint n_runs_done;
-  gint n_steps_done;
-};
-
-/**
- * quo_search_job_new:
- * @only: (nullable): an invariant or a model that alone is to hold
- * @model: (nullable): without @only, a model to test besides the guarantees
- * @n_steps: how far every order is followed; 0: faults are drawn instead
- *
- * Returns: (transfer full): a search that has not begun
- */
-QuoSearchJob *
-quo_search_job_new (QuoScenario *scenario, const char *only, const char *model, guint n_steps)
-{
-  QuoSearchJob *self = g_atomic_rc_box_new0 (QuoSearchJob);
-  g_autoptr (QuoGoals) goals = quo_goals_new_sweep (scenario, model);
-
-  self->scenario = quo_goals_apply (goals, scenario);
-  self->only = g_strdup (only);
-  self->n_steps = n_steps;
-  return self;
-}
-
-QuoSearchJob *
-quo_search_job_ref (QuoSearchJob *self)
-{
-  return g_atomic_rc_box_acquire (self);
-}
+  QuoJob *job; /* its stage is 1 while a counterexample is minimized */
+} Search;
 
 static void
-job_clear (gpointer data)
+search_free (gpointer data)
 {
-  QuoSearchJob *self = data;
+  Search *self = data;
 
   quo_scenario_unref (self->scenario);
   g_free (self->only);
-}
-
-void
-quo_search_job_unref (QuoSearchJob *self)
-{
-  g_atomic_rc_box_release_full (self, job_clear);
+  g_free (self);
 }
 
 void
@@ -106,21 +72,23 @@ add_notes (QuoSearchJobResult *result,
 static void
 on_runs (guint n_done, guint n_total, gpointer user_data)
 {
-  QuoSearchJob *self = user_data;
+  Search *self = user_data;
+  g_autofree char *text = g_strdup_printf (_ ("Run %'u of %'u"), n_done, (guint) QUO_SEARCH_RUNS);
 
-  g_atomic_int_set (&self->n_runs_done, (gint) n_done);
+  quo_job_report ((double) n_done / QUO_SEARCH_RUNS, text, self->job);
 }
 
 static char *
-draw_faults (QuoSearchJob *self, QuoSearchJobResult *result)
+draw_faults (Search *self, QuoSearchJobResult *result)
 {
   const QuoSearchPlan plan = { .scenario = self->scenario, .only = self->only, .seed = 1,
-                               .n_runs = QUO_SEARCH_RUNS, .is_shrinking = &self->is_shrinking };
+                               .n_runs = QUO_SEARCH_RUNS,
+                               .is_shrinking = quo_job_stage (self->job) };
   g_auto (QuoSearchResult) found = { 0 };
   g_autoptr (GError) error = NULL;
   guint n;
 
-  quo_search (&plan, &self->is_stopped, on_runs, self, &found, &error);
+  quo_search (&plan, quo_job_cancel_flag (self->job), on_runs, self, &found, &error);
   add_notes (result, found.warning, &found.totals, &found.checklist);
   n = found.totals.counts[QUO_TRIAL_PASSED] + found.totals.counts[QUO_TRIAL_UNDECIDED];
   if (error != NULL)
@@ -144,20 +112,22 @@ draw_faults (QuoSearchJob *self, QuoSearchJobResult *result)
 static void
 on_steps (guint n_steps, guint n_runs, gpointer user_data)
 {
-  QuoSearchJob *self = user_data;
+  Search *self = user_data;
+  g_autofree char *text = g_strdup_printf (_ ("Step %u of %u, run %'u"),
+                                           MIN (n_steps + 1, self->n_steps), self->n_steps, n_runs);
 
-  g_atomic_int_set (&self->n_steps_done, (gint) n_steps);
-  g_atomic_int_set (&self->n_runs_done, (gint) n_runs);
+  quo_job_report ((double) n_steps / self->n_steps, text, self->job);
 }
 
 static char *
-try_orders (QuoSearchJob *self, QuoSearchJobResult *result)
+try_orders (Search *self, QuoSearchJobResult *result)
 {
   const QuoOrdersPlan plan = { .scenario = self->scenario, .only = self->only,
                                .n_steps = self->n_steps, .n_runs = QUO_ORDERS_RUNS };
   g_auto (QuoOrdersResult) tried = { 0 };
   g_autoptr (GError) error = NULL;
-  gboolean is_whole = quo_try_orders (&plan, &self->is_stopped, on_steps, self, &tried, &error);
+  gboolean is_whole
+    = quo_try_orders (&plan, quo_job_cancel_flag (self->job), on_steps, self, &tried, &error);
 
   add_notes (result, tried.warning, &tried.totals, &tried.checklist);
   if (error != NULL)
@@ -180,54 +150,59 @@ try_orders (QuoSearchJob *self, QuoSearchJobResult *result)
   return g_strconcat (held, ". ", _ ("Longer interleavings were not fully explored."), NULL);
 }
 
-/**
- * quo_search_job_run:
- *
- * Searches on all cores, which may take minutes. It finds what the command line finds.
- *
- * Returns: (transfer full): what came of it, also when it was stopped
- */
-QuoSearchJobResult *
-quo_search_job_run (QuoSearchJob *self)
+/* Searches on all cores, which may take minutes. It finds what the command line finds. */
+static gpointer
+search (QuoJob *job, gpointer input, GError **error)
 {
+  Search *self = input;
   QuoSearchJobResult *result = g_new0 (QuoSearchJobResult, 1);
 
+  self->job = job;
+  if (self->n_steps > 0)
+    on_steps (0, 0, self);
+  else
+    on_runs (0, 0, self);
   result->text = self->n_steps > 0 ? try_orders (self, result) : draw_faults (self, result);
   return result;
 }
 
 /**
- * quo_search_job_stop:
+ * quo_search_job_start:
+ * @only: (nullable): an invariant or a model that alone is to hold
+ * @model: (nullable): without @only, a model to test besides the guarantees
+ * @n_steps: how far every order is followed; 0: faults are drawn instead
+ * @done: gets a #QuoSearchJobResult, also after cancellation
  *
- * Lets quo_search_job_run() return soon, with what it has.
+ * Returns: (transfer full): the job
  */
-void
-quo_search_job_stop (QuoSearchJob *self)
+QuoJob *
+quo_search_job_start (QuoScenario *scenario,
+                      const char *only,
+                      const char *model,
+                      guint n_steps,
+                      QuoJobDone done,
+                      gpointer user_data)
 {
-  g_atomic_int_set (&self->is_stopped, TRUE);
+  Search *self = g_new (Search, 1);
+  g_autoptr (QuoGoals) goals = quo_goals_new_sweep (scenario, model);
+
+  *self = (Search){ quo_goals_apply (goals, scenario), g_strdup (only), n_steps };
+  return quo_job_start (search, self, search_free, (GDestroyNotify) quo_search_job_result_free,
+                        done, user_data);
 }
 
 /**
- * quo_search_job_progress:
+ * quo_search_job_describe:
+ * @progress: of a search
  * @ret_fraction: (out): the part that is done, 0 to 1; negative when nobody can tell
  *
- * Returns: (transfer full): what it is doing
+ * Returns: (transfer none): what the search is doing
  */
-char *
-quo_search_job_progress (QuoSearchJob *self, double *ret_fraction)
+const char *
+quo_search_job_describe (const QuoProgress *progress, double *ret_fraction)
 {
-  guint n_runs = (guint) g_atomic_int_get (&self->n_runs_done);
-  guint n_steps = (guint) g_atomic_int_get (&self->n_steps_done);
-
-  *ret_fraction = -1;
-  if (g_atomic_int_get (&self->is_shrinking))
-    return g_strdup (_ ("Violation found. Minimizing the fault schedule…"));
-  if (self->n_steps == 0)
-    {
-      *ret_fraction = (double) n_runs / QUO_SEARCH_RUNS;
-      return g_strdup_printf (_ ("Run %'u of %'u"), n_runs, (guint) QUO_SEARCH_RUNS);
-    }
-  *ret_fraction = (double) n_steps / self->n_steps;
-  return g_strdup_printf (_ ("Step %u of %u, run %'u"), MIN (n_steps + 1, self->n_steps),
-                          self->n_steps, n_runs);
+  *ret_fraction = progress->stage > 0 ? -1 : progress->fraction;
+  if (progress->stage > 0)
+    return _ ("Violation found. Minimizing the fault schedule…");
+  return progress->text != NULL ? progress->text : "";
 }

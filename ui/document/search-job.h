@@ -1,14 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* A search for what breaks a scenario, and what is said of it. One thread does it,
- * while another may ask how far it is, or stop it. */
+/* A search for what breaks a scenario, as a background job. */
 
+#include "document/job.h"
 #include "scenario/scenario.h"
 
 G_BEGIN_DECLS
-
-typedef struct _QuoSearchJob QuoSearchJob;
 
 typedef struct
 {
@@ -19,16 +17,14 @@ typedef struct
   guint32 event; /* to blame in its run */
 } QuoSearchJobResult;
 
-QuoSearchJob       *quo_search_job_new         (QuoScenario        *scenario,
-                                                const char         *only,
-                                                const char         *model,
-                                                guint               n_steps);
-QuoSearchJob       *quo_search_job_ref         (QuoSearchJob       *self);
-void                quo_search_job_unref       (QuoSearchJob       *self);
-QuoSearchJobResult *quo_search_job_run         (QuoSearchJob       *self);
-void                quo_search_job_stop        (QuoSearchJob       *self);
-char               *quo_search_job_progress    (QuoSearchJob       *self,
-                                                double             *ret_fraction);
-void                quo_search_job_result_free (QuoSearchJobResult *self);
+QuoJob     *quo_search_job_start       (QuoScenario        *scenario,
+                                        const char         *only,
+                                        const char         *model,
+                                        guint               n_steps,
+                                        QuoJobDone          done,
+                                        gpointer            user_data);
+const char *quo_search_job_describe    (const QuoProgress  *progress,
+                                        double             *ret_fraction);
+void        quo_search_job_result_free (QuoSearchJobResult *self);
 
 G_END_DECLS

@@ -2,28 +2,24 @@
 
 #include "document/seeds.h"
 
+#include "document/job.h"
 #include "explore/explore.h"
 #include "explore/goals.h"
 
 #include <math.h>
 
-/* Shared by the object and the thread; each holds a reference. */
+/* Often enough to see the seeds come. */
+#define UPDATE_INTERVAL_MS 40
+
+/* Shared by the object and the job; each holds a reference. */
 typedef struct
 {
-  gatomicrefcount ref_count;
   QuoScenario *scenario;
   char *model;
   char **measures;
   guint64 first_seed;
   guint n_seeds;
-  volatile gint is_cancelled;
-  GMainContext *context;
-  QuoSeeds *owner; /* of the main thread; NULL: nobody waits any more */
-
-  GMutex mutex;
-  GPtrArray *fresh;     /* QuoSeed, not handed over yet; guarded by @mutex */
-  gboolean is_told;     /* a handover is pending; guarded by @mutex */
-  gboolean is_finished; /* guarded by @mutex */
+  GAsyncQueue *fresh; /* QuoSeed, not handed over yet */
 } Work;
 
 struct _QuoSeeds
@@ -31,10 +27,10 @@ struct _QuoSeeds
   GObject parent_instance;
 
   Work *work;
+  QuoJob *job; /* NULL once it has ended */
   GPtrArray *seeds; /* QuoSeed, in the order of their numbers */
   QuoTotals totals;
   QuoChecklist checklist;
-  gboolean is_running;
 };
 
 G_DEFINE_FINAL_TYPE (QuoSeeds, quo_seeds, G_TYPE_OBJECT)
@@ -55,58 +51,53 @@ seed_free (gpointer data)
 }
 
 static void
-work_unref (gpointer data)
+work_clear (gpointer data)
 {
   Work *self = data;
 
-  if (!g_atomic_ref_count_dec (&self->ref_count))
-    return;
   quo_scenario_unref (self->scenario);
   g_free (self->model);
   g_strfreev (self->measures);
-  g_main_context_unref (self->context);
-  g_ptr_array_unref (self->fresh);
-  g_mutex_clear (&self->mutex);
-  g_free (self);
+  g_async_queue_unref (self->fresh);
 }
 
-/* In the main thread: takes over what the other one has made. */
-static gboolean
-hand_over (gpointer user_data)
+static void
+work_unref (gpointer data)
 {
-  Work *work = user_data;
-  QuoSeeds *self = work->owner;
+  g_rc_box_release_full (data, work_clear);
+}
 
-  if (self == NULL)
-    return G_SOURCE_REMOVE;
-  g_mutex_lock (&work->mutex);
-  for (guint i = 0; i < work->fresh->len; i++)
+/* Takes over the seeds that the job has finished. Returns whether there were any. */
+static gboolean
+take_seeds (QuoSeeds *self)
+{
+  guint n_before = self->seeds->len;
+  QuoSeed *seed;
+
+  while ((seed = g_async_queue_try_pop (self->work->fresh)) != NULL)
     {
-      QuoSeed *seed = work->fresh->pdata[i];
-
       quo_totals_add (&self->totals, seed->result, 1, seed->reason);
       self->totals.n_writes_only += seed->is_writes_only;
       g_ptr_array_add (self->seeds, seed);
     }
-  g_ptr_array_set_free_func (work->fresh, NULL);
-  g_ptr_array_set_size (work->fresh, 0);
-  g_ptr_array_set_free_func (work->fresh, seed_free);
-  work->is_told = FALSE;
-  self->is_running = !work->is_finished;
-  g_mutex_unlock (&work->mutex);
-
-  g_signal_emit (self, changed_signal, 0);
-  return G_SOURCE_REMOVE;
+  return self->seeds->len > n_before;
 }
 
 static void
-tell (Work *work)
+on_progress (const QuoProgress *progress, gpointer self)
 {
-  g_autoptr (GSource) source = g_idle_source_new ();
+  if (take_seeds (self))
+    g_signal_emit (self, changed_signal, 0);
+}
 
-  g_atomic_ref_count_inc (&work->ref_count);
-  g_source_set_callback (source, hand_over, work, work_unref);
-  g_source_attach (source, work->context);
+static void
+on_done (gpointer result, const GError *error, gpointer user_data)
+{
+  QuoSeeds *self = user_data;
+
+  take_seeds (self);
+  g_clear_pointer (&self->job, quo_job_stop);
+  g_signal_emit (self, changed_signal, 0);
 }
 
 static void
@@ -130,30 +121,13 @@ on_trial (const QuoTrial *trial, gpointer user_data)
                         ? quo_samples_get_max (trial->samples[i])
                         : NAN;
 
-  g_mutex_lock (&work->mutex);
-  g_ptr_array_add (work->fresh, seed);
-  g_mutex_unlock (&work->mutex);
-}
-
-/* Called many times a second: often enough to see the seeds come. */
-static void
-on_progress (guint n_done, guint n_total, gpointer user_data)
-{
-  Work *work = user_data;
-  gboolean is_due;
-
-  g_mutex_lock (&work->mutex);
-  is_due = work->fresh->len > 0 && !work->is_told;
-  work->is_told |= is_due;
-  g_mutex_unlock (&work->mutex);
-  if (is_due)
-    tell (work);
+  g_async_queue_push (work->fresh, seed);
 }
 
 static gpointer
-explore (gpointer user_data)
+explore (QuoJob *job, gpointer input, GError **error)
 {
-  Work *work = user_data;
+  Work *work = input;
   QuoExplorePlan plan = {
     .scenarios = &work->scenario,
     .n_scenarios = 1,
@@ -163,12 +137,7 @@ explore (gpointer user_data)
     .model = work->model,
   };
 
-  quo_explore (&plan, &work->is_cancelled, on_trial, on_progress, work);
-  g_mutex_lock (&work->mutex);
-  work->is_finished = TRUE;
-  g_mutex_unlock (&work->mutex);
-  tell (work);
-  work_unref (work);
+  quo_explore (&plan, quo_job_cancel_flag (job), on_trial, NULL, work);
   return NULL;
 }
 
@@ -177,11 +146,7 @@ quo_seeds_dispose (GObject *object)
 {
   QuoSeeds *self = QUO_SEEDS (object);
 
-  if (self->work != NULL)
-    {
-      self->work->owner = NULL;
-      g_atomic_int_set (&self->work->is_cancelled, TRUE);
-    }
+  g_clear_pointer (&self->job, quo_job_stop);
   g_clear_pointer (&self->work, work_unref);
   G_OBJECT_CLASS (quo_seeds_parent_class)->dispose (object);
 }
@@ -232,24 +197,19 @@ quo_seeds_new (QuoScenario *scenario,
                guint n_seeds)
 {
   QuoSeeds *self = g_object_new (QUO_TYPE_SEEDS, NULL);
-  Work *work = g_new0 (Work, 1);
+  Work *work = g_rc_box_new0 (Work);
   g_autoptr (QuoGoals) goals = quo_goals_new_sweep (scenario, model);
 
   quo_goals_list (goals, scenario, &self->checklist);
-  g_atomic_ref_count_init (&work->ref_count);
-  g_atomic_ref_count_inc (&work->ref_count);
   work->scenario = quo_scenario_ref (scenario);
   work->model = g_strdup (model);
   work->measures = g_strdupv ((char **) measures);
   work->first_seed = first_seed;
   work->n_seeds = n_seeds;
-  work->context = g_main_context_ref_thread_default ();
-  work->owner = self;
-  work->fresh = g_ptr_array_new_with_free_func (seed_free);
-  g_mutex_init (&work->mutex);
+  work->fresh = g_async_queue_new_full (seed_free);
   self->work = work;
-  self->is_running = TRUE;
-  g_thread_unref (g_thread_new ("quorate-seeds", explore, work));
+  self->job = quo_job_start (explore, g_rc_box_acquire (work), work_unref, NULL, on_done, self);
+  quo_job_watch (self->job, UPDATE_INTERVAL_MS, on_progress);
   return self;
 }
 
@@ -343,7 +303,7 @@ quo_seeds_find (QuoSeeds *self, guint64 seed)
 gboolean
 quo_seeds_is_running (QuoSeeds *self)
 {
-  return self->is_running;
+  return self->job != NULL;
 }
 
 /**
@@ -354,5 +314,6 @@ quo_seeds_is_running (QuoSeeds *self)
 void
 quo_seeds_cancel (QuoSeeds *self)
 {
-  g_atomic_int_set (&self->work->is_cancelled, TRUE);
+  if (self->job != NULL)
+    quo_job_cancel (self->job);
 }

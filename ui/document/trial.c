@@ -3,6 +3,7 @@
 #include "document/trial.h"
 
 #include "base/file.h"
+#include "document/job.h"
 #include "lab/session.h"
 
 #include <errno.h>
@@ -15,17 +16,9 @@ struct _QuoLabTrial
   GObject parent_instance;
 
   QuoLabTrialStatus status;
-  GTask *task; /* NULL unless the trial is busy */
-  guint progress_source;
+  QuoJob *job;               /* NULL unless the trial is busy */
   GApplication *application; /* held while the trial is busy */
 };
-
-/* The thread owns @status until the task returns, except for the progress, which @lock guards. */
-typedef struct
-{
-  QuoLabTrialStatus status;
-  GMutex lock;
-} Job;
 
 G_DEFINE_FINAL_TYPE (QuoLabTrial, quo_lab_trial, G_TYPE_OBJECT)
 
@@ -43,25 +36,10 @@ status_clear (QuoLabTrialStatus *status)
 }
 
 static void
-job_free (gpointer data)
+status_free (gpointer status)
 {
-  Job *job = data;
-
-  status_clear (&job->status);
-  g_mutex_clear (&job->lock);
-  g_free (job);
-}
-
-static void
-report_progress (double fraction, const char *text, gpointer user_data)
-{
-  Job *job = user_data;
-
-  g_mutex_lock (&job->lock);
-  job->status.fraction = fraction;
-  g_free (job->status.activity);
-  job->status.activity = g_strdup (text);
-  g_mutex_unlock (&job->lock);
+  status_clear (status);
+  g_free (status);
 }
 
 static gboolean
@@ -101,15 +79,16 @@ keep_recording (GBytes *recording, const char *database, GError **error)
   return write_recording (recording, path, error) ? g_steal_pointer (&path) : NULL;
 }
 
-static void
-work (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
+/* Fills in the status @input, and returns it. */
+static gpointer
+work (QuoJob *job, gpointer input, GError **unused)
 {
-  Job *job = data;
-  QuoLabTrialStatus *status = &job->status;
+  QuoLabTrialStatus *status = input;
+  GCancellable *cancellable = quo_job_cancellable (job);
 
   if (status->is_new)
     {
-      quo_lab_record (status->scenario, status->n_runs, report_progress, job, cancellable,
+      quo_lab_record (status->scenario, status->n_runs, quo_job_report, job, cancellable,
                       &status->recording, &status->error);
       if (status->recording != NULL)
         status->path
@@ -126,7 +105,7 @@ work (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
     {
       GError *error = NULL;
 
-      report_progress (1, _ ("Checking the runs…"), job);
+      quo_job_report (1, _ ("Checking the runs…"), job);
       status->summary = quo_lab_summary_new (status->path != NULL ? status->path : _ ("Recording"),
                                              status->recording, &error);
       if (error != NULL)
@@ -135,21 +114,20 @@ work (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
           status->error = error;
         }
     }
-  g_task_return_boolean (task, TRUE);
+  return status;
 }
 
 static void
-on_done (GObject *object, GAsyncResult *result, gpointer user_data)
+on_done (gpointer result, const GError *unused, gpointer user_data)
 {
-  QuoLabTrial *self = QUO_LAB_TRIAL (object);
-  Job *job = g_task_get_task_data (G_TASK (result));
+  g_autoptr (QuoLabTrial) self = user_data;
   QuoLabTrialStatus *status = &self->status;
+  QuoLabTrialStatus *finished = result;
 
   status_clear (status);
-  *status = job->status;
-  job->status = (QuoLabTrialStatus){ 0 };
-  g_clear_handle_id (&self->progress_source, g_source_remove);
-  g_clear_object (&self->task);
+  *status = *finished;
+  *finished = (QuoLabTrialStatus){ 0 };
+  g_clear_pointer (&self->job, quo_job_stop);
 
   if (status->summary != NULL)
     status->state = QUO_LAB_TRIAL_DONE;
@@ -164,46 +142,38 @@ on_done (GObject *object, GAsyncResult *result, gpointer user_data)
   g_signal_emit_by_name (self, "changed");
 }
 
-static gboolean
-poll_progress (gpointer user_data)
+static void
+on_progress (const QuoProgress *progress, gpointer user_data)
 {
   QuoLabTrial *self = user_data;
-  Job *job = g_task_get_task_data (self->task);
 
-  g_mutex_lock (&job->lock);
-  self->status.fraction = job->status.fraction;
+  self->status.fraction = progress->fraction;
   g_free (self->status.activity);
-  self->status.activity = g_strdup (job->status.activity);
-  g_mutex_unlock (&job->lock);
+  self->status.activity = g_strdup (progress->text);
   g_signal_emit_by_name (self, "progress");
-  return G_SOURCE_CONTINUE;
 }
 
 /* Reads @path, or records @scenario if @path is NULL. Either may belong to the old status. */
 static void
 start (QuoLabTrial *self, QuoScenario *scenario, const char *path, guint n_runs)
 {
-  g_autoptr (GCancellable) cancellable = g_cancellable_new ();
-  Job *job = g_new0 (Job, 1);
+  QuoLabTrialStatus *input = g_new0 (QuoLabTrialStatus, 1);
 
-  g_mutex_init (&job->lock);
-  job->status.n_runs = n_runs;
-  job->status.is_new = path == NULL;
-  job->status.path = g_strdup (path);
-  job->status.scenario = scenario != NULL ? quo_scenario_ref (scenario) : NULL;
+  input->n_runs = n_runs;
+  input->is_new = path == NULL;
+  input->path = g_strdup (path);
+  input->scenario = scenario != NULL ? quo_scenario_ref (scenario) : NULL;
 
   status_clear (&self->status);
-  self->status.is_new = job->status.is_new;
-  self->status.state = job->status.is_new ? QUO_LAB_TRIAL_RECORDING : QUO_LAB_TRIAL_READING;
+  self->status.is_new = input->is_new;
+  self->status.state = input->is_new ? QUO_LAB_TRIAL_RECORDING : QUO_LAB_TRIAL_READING;
   self->status.scenario = scenario != NULL ? quo_scenario_ref (scenario) : NULL;
-  self->progress_source = g_timeout_add (PROGRESS_INTERVAL_MS, poll_progress, self);
   /* The finished runs must be saved even if the last window closes. */
   self->application = g_application_get_default ();
   if (self->application != NULL)
     g_application_hold (self->application);
-  self->task = g_task_new (self, cancellable, on_done, NULL);
-  g_task_set_task_data (self->task, job, job_free);
-  g_task_run_in_thread (self->task, work);
+  self->job = quo_job_start (work, input, status_free, NULL, on_done, g_object_ref (self));
+  quo_job_watch (self->job, PROGRESS_INTERVAL_MS, on_progress);
   g_signal_emit_by_name (self, "changed");
 }
 
@@ -261,7 +231,7 @@ quo_lab_trial_status (QuoLabTrial *self)
 gboolean
 quo_lab_trial_is_busy (QuoLabTrial *self)
 {
-  return self->task != NULL;
+  return self->job != NULL;
 }
 
 /**
@@ -307,10 +277,10 @@ quo_lab_trial_read (QuoLabTrial *self, const char *path, QuoScenario *scenario)
 void
 quo_lab_trial_cancel (QuoLabTrial *self)
 {
-  if (self->task == NULL)
+  if (self->job == NULL)
     return;
   self->status.is_cancelling = TRUE;
-  g_cancellable_cancel (g_task_get_cancellable (self->task));
+  quo_job_cancel (self->job);
   g_signal_emit_by_name (self, "progress");
 }
 

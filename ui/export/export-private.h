@@ -20,4 +20,8 @@ gboolean quo_export_write_file    (const char              *path,
                                    GBytes                  *bytes,
                                    GError                 **error);
 
+/* leftovers.c */
+char    *quo_export_describe_leftovers (const char         *path,
+                                        char              **written);
+
 G_END_DECLS

@@ -10,6 +10,7 @@
 
 #include "base/error.h"
 #include "diagram/shared/fold.h"
+#include "run/traits.h"
 #include "sim/describe.h"
 
 #include <glib/gi18n-lib.h>
@@ -61,7 +62,7 @@ typedef struct
   guint         n_left_out;
   gboolean      is_all;
   const QuoEvidenceInfo *diagram; /* a Mermaid diagram that is written whole; or NULL */
-  gboolean      is_recording;
+  gboolean      has_polled_roles;
 } Writer;
 
 static void
@@ -231,7 +232,7 @@ put_event (Writer  *self,
         put_wide_note (self, text->str);
     }
   /* A crash resets the role, but the node is in none. The note of a poll names the role itself. */
-  if (event.kind != QUO_EVENT_CRASH && !(self->is_recording && event.kind == QUO_EVENT_NOTE))
+  if (event.kind != QUO_EVENT_CRASH && !(self->has_polled_roles && event.kind == QUO_EVENT_NOTE))
     put_role (self, &event);
 }
 
@@ -307,7 +308,7 @@ write_sequence (QuoRun                   *run,
       writer.diagram = info;
       writer.is_all = TRUE;
     }
-  writer.is_recording = info != NULL && info->recording != NULL;
+  writer.has_polled_roles = quo_run_has_polled_roles (run);
   quo_fold_keep (fold, options->only);
   quo_fold_limit (fold, options->from, options->to);
   use (&writer, 0);

@@ -5,7 +5,6 @@
 
 #include "widget/diagram-view-private.h"
 
-#include "sim/trace-read.h"
 #include "widget/tone.h"
 
 #include <glib/gi18n-lib.h>
@@ -13,74 +12,72 @@
 /* So many events are laid out in about 4 ms. */
 #define EVENTS_AT_ONCE 20000
 
-struct _QuoLayoutJob
+typedef struct
 {
-  QuoDiagramView *owner; /* of the main thread; NULL: nobody waits any more */
-  QuoDocument *document; /* of the main thread; its run is held */
-  GThread *thread;
-  gboolean follows;
-
   const QuoDiagramClass *klass;
   QuoRun *run;
   QuoMetrics *metrics;
   QuoView view;
+  gboolean follows;
   QuoDiagram *diagram;
-};
+} Layout;
 
-static gboolean
-hand_over (gpointer data)
+static void
+layout_free (gpointer data)
 {
-  QuoLayoutJob *job = data;
+  Layout *layout = data;
 
-  if (job->owner != NULL)
-    quo_diagram_view_await_layout (job->owner);
-  g_clear_pointer (&job->thread, g_thread_unref);
-  g_clear_pointer (&job->diagram, quo_diagram_free);
-  g_clear_pointer (&job->view.opened, g_array_unref);
-  g_clear_pointer (&job->view.find, quo_find_unref);
-  quo_metrics_unref (job->metrics);
-  quo_run_unref (job->run);
-  quo_document_release_run (job->document);
-  g_object_unref (job->document);
-  g_free (job);
-  return G_SOURCE_REMOVE;
+  g_clear_pointer (&layout->diagram, quo_diagram_free);
+  g_clear_pointer (&layout->view.opened, g_array_unref);
+  g_clear_pointer (&layout->view.find, quo_find_unref);
+  g_clear_pointer (&layout->view.verdicts, quo_verdicts_unref);
+  quo_metrics_unref (layout->metrics);
+  quo_run_release (layout->run);
+  g_free (layout);
 }
 
+/* Returns @input, which holds the diagram. */
 static gpointer
-work (gpointer data)
+work (QuoJob *job, gpointer input, GError **error)
 {
-  QuoLayoutJob *job = data;
+  Layout *layout = input;
 
-  quo_trace_read_apart ();
-  if (job->diagram == NULL)
-    job->diagram = quo_diagram_new (job->klass, job->run, job->metrics);
-  quo_diagram_prepare (job->diagram, &job->view);
-  g_idle_add_full (G_PRIORITY_DEFAULT, hand_over, job, NULL);
-  return NULL;
+  if (layout->diagram == NULL)
+    layout->diagram = quo_diagram_new (layout->klass, layout->run, layout->metrics);
+  quo_diagram_prepare (layout->diagram, &layout->view);
+  return layout;
+}
+
+static void
+on_done (gpointer result, const GError *error, gpointer user_data)
+{
+  QuoDiagramView *self = user_data;
+  Layout *layout = result;
+
+  g_clear_pointer (&self->job, quo_job_stop);
+  self->diagram = g_steal_pointer (&layout->diagram);
+  quo_diagram_view_settle (self, layout->follows);
 }
 
 static void
 start (QuoDiagramView *self, QuoRun *run, gboolean follows)
 {
-  QuoLayoutJob *job = g_new (QuoLayoutJob, 1);
+  Layout *layout = g_new (Layout, 1);
 
-  /* Made here, since this thread may ask for them too. */
-  quo_run_history (run);
-  quo_run_monitor (run);
   quo_scene_clear (self->scene);
-  *job = (QuoLayoutJob){
-    .owner = self, .follows = follows, .klass = self->klass, .run = quo_run_ref (run),
+  *layout = (Layout){
+    .follows = follows, .klass = self->klass, .run = quo_run_hold (run),
     .metrics = quo_metrics_ref (self->metrics), .view = self->view,
-    .diagram = g_steal_pointer (&self->diagram), .document = g_object_ref (self->document),
+    .diagram = g_steal_pointer (&self->diagram),
   };
-  quo_document_hold_run (self->document);
-  if (job->view.opened != NULL)
-    g_array_ref (job->view.opened);
-  if (job->view.find != NULL)
-    quo_find_ref (job->view.find);
-  self->job = job;
+  if (layout->view.opened != NULL)
+    g_array_ref (layout->view.opened);
+  if (layout->view.find != NULL)
+    quo_find_ref (layout->view.find);
+  if (layout->view.verdicts != NULL)
+    quo_verdicts_ref (layout->view.verdicts);
   self->grip.thing = 0;
-  job->thread = g_thread_new ("quorate-layout", work, job);
+  self->job = quo_job_start (work, layout, layout_free, NULL, on_done, self);
   quo_diagram_view_invalidate (self);
 }
 
@@ -109,14 +106,8 @@ quo_diagram_view_lay_out (QuoDiagramView *self, gboolean follows)
 void
 quo_diagram_view_await_layout (QuoDiagramView *self)
 {
-  QuoLayoutJob *job = g_steal_pointer (&self->job);
-
-  if (job == NULL)
-    return;
-  g_thread_join (g_steal_pointer (&job->thread));
-  job->owner = NULL;
-  self->diagram = g_steal_pointer (&job->diagram);
-  quo_diagram_view_settle (self, job->follows);
+  if (self->job != NULL)
+    quo_job_wait (self->job);
 }
 
 /* Abandons the layout. Its thread keeps the metrics, so the view gets new ones. */
@@ -125,8 +116,7 @@ quo_diagram_view_drop_layout (QuoDiagramView *self)
 {
   if (self->job == NULL)
     return;
-  self->job->owner = NULL;
-  self->job = NULL;
+  g_clear_pointer (&self->job, quo_job_stop);
   quo_scene_unref (self->scene);
   quo_metrics_unref (self->metrics);
   self->metrics = quo_metrics_new (NULL);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
+#include "document/job.h"
 #include "widget/diagram-view.h"
 #include "widget/mosaic.h"
 
@@ -18,8 +19,6 @@ typedef struct
   guint64 other; /* whose place the lifeline would take */
 } QuoGrip;
 
-typedef struct _QuoLayoutJob QuoLayoutJob;
-
 struct _QuoDiagramView
 {
   GtkWidget parent_instance;
@@ -27,7 +26,7 @@ struct _QuoDiagramView
   QuoDocument *document;
   const QuoDiagramClass *klass;
   QuoDiagram *diagram;   /* of the document's run; NULL without one */
-  QuoLayoutJob *job;     /* has the diagram and the metrics while it goes on; or NULL */
+  QuoJob *job;     /* has the diagram and the metrics while it goes on; or NULL */
   QuoMetrics *metrics;
   QuoScene *scene;
   QuoView view;

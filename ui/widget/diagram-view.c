@@ -192,12 +192,22 @@ quo_diagram_view_settle (QuoDiagramView *self, gboolean follows)
 }
 
 static void
+adopt_verdicts (QuoDiagramView *self)
+{
+  g_autoptr (QuoVerdicts) old = self->view.verdicts;
+  QuoVerdicts *verdicts = self->document != NULL ? quo_document_verdicts (self->document) : NULL;
+
+  self->view.verdicts = verdicts != NULL ? quo_verdicts_ref (verdicts) : NULL;
+}
+
+static void
 make_diagram (QuoDiagramView *self)
 {
   QuoRun *run
     = self->document != NULL ? quo_document_run (self->document) : NULL;
 
   g_clear_pointer (&self->diagram, quo_diagram_free);
+  adopt_verdicts (self);
   /* The story is left out if it does not fit this run. */
   self->view.is_bare = run != NULL && !quo_document_is_told (self->document);
   self->view.hovered = 0;
@@ -257,6 +267,7 @@ static void
 on_verdicts (QuoDiagramView *self)
 {
   self->view.model = quo_document_model (self->document);
+  adopt_verdicts (self);
   quo_diagram_view_invalidate (self);
   quo_diagram_view_scroll_to (self, self->view.x, self->view.y);
 }
@@ -447,6 +458,7 @@ quo_diagram_view_dispose (GObject *object)
   quo_diagram_view_drop_layout (self);
   g_clear_pointer (&self->compared, quo_run_unref);
   g_clear_pointer (&self->view.find, quo_find_unref);
+  g_clear_pointer (&self->view.verdicts, quo_verdicts_unref);
   g_clear_pointer (&self->view.opened, g_array_unref);
   g_clear_pointer (&self->diagram, quo_diagram_free);
   g_clear_pointer (&self->scene, quo_scene_unref);
@@ -518,6 +530,7 @@ quo_diagram_view_init (QuoDiagramView *self)
   self->view.is_to_scale = TRUE;
   self->view.is_folded = TRUE;
   self->view.has_buttons = TRUE;
+  self->view.never_checks = TRUE;
   self->is_fitted = TRUE;
   gtk_widget_set_focusable (GTK_WIDGET (self), TRUE);
   gtk_widget_set_has_tooltip (GTK_WIDGET (self), TRUE);

@@ -68,6 +68,7 @@ quo_stage_scene (QuoStage *self, double *ret_scale)
   view.hovered = 0;
   view.is_bare = view.is_presented = view.is_picture = TRUE;
   view.has_buttons = FALSE;
+  view.verdicts = run != NULL ? quo_document_verdicts (self->document) : NULL;
   *ret_scale = scale;
   quo_scene_clear (self->scene);
   quo_scene_set_size (self->scene, view.width, view.height);

@@ -121,14 +121,14 @@ add_timers (GMenu *menu, const QuoDeclaration *declaration, const char *name)
 }
 
 static void
-add_node (GMenu *menu, QuoRun *run, guint node, const char *name)
+add_node (GMenu *menu, QuoRun *run, QuoReplay *replay, guint node, const char *name)
 {
   const QuoDeclaration *declaration
     = quo_trace_declaration (quo_run_trace (run));
   GMenu *more = g_menu_new ();
   JsonObject *skew = act_on ("skew", "node", name);
 
-  add_life (menu, quo_run_replay (run), node, name);
+  add_life (menu, replay, node, name);
   add_operations (menu, run, "node", name);
 
   add_timers (more, declaration, name);
@@ -368,7 +368,7 @@ quo_thing_menu_new (QuoDocument *document, guint64 thing)
 
   QuoRun *run = quo_document_run (document);
   QuoScenario *scenario = quo_run_scenario (run);
-  QuoReplay *replay = quo_run_replay (run);
+  QuoReplay *replay = quo_document_replay (document);
   guint64 index = quo_thing_index (thing);
   GMenu *menu = g_menu_new ();
 
@@ -378,7 +378,6 @@ quo_thing_menu_new (QuoDocument *document, guint64 thing)
   guint n_nodes = quo_scenario_n_nodes (scenario);
   guint n_participants = n_nodes + quo_scenario_n_clients (scenario);
 
-  quo_replay_seek_time (replay, quo_document_time (document));
   switch (quo_thing_kind (thing))
     {
     case QUO_THING_PARTICIPANT:
@@ -387,7 +386,7 @@ quo_thing_menu_new (QuoDocument *document, guint64 thing)
           g_autofree char *name = quo_scenario_participant (scenario, index);
 
           if (index < n_nodes)
-            add_node (menu, run, index, name);
+            add_node (menu, run, replay, index, name);
           else
             add_operations (menu, run, "client", name);
         }
@@ -489,12 +488,11 @@ quo_group_menu_new (QuoDocument *document, GArray *nodes)
   g_return_val_if_fail (nodes != NULL && nodes->len > 0, NULL);
 
   QuoScenario *scenario = quo_document_scenario (document);
-  QuoReplay *replay = quo_run_replay (quo_document_run (document));
+  QuoReplay *replay = quo_document_replay (document);
   GMenu *menu = g_menu_new ();
   GMenu *section = g_menu_new ();
   g_autofree char *names = list_names (scenario, nodes);
 
-  quo_replay_seek_time (replay, quo_document_time (document));
   for (guint i = 0; i < G_N_ELEMENTS (actions); i++)
     {
       g_autoptr (GArray) able = g_array_new (FALSE, FALSE, sizeof (guint));

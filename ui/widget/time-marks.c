@@ -4,6 +4,7 @@
 
 #include "check/explanation.h"
 #include "base/error.h"
+#include "run/traits.h"
 #include "sim/describe.h"
 #include "sim/display-names.h"
 #include "widget/names.h"
@@ -196,7 +197,7 @@ collect_verdict (Marks *self)
   for (guint i = 0; i < n_violations; i++)
     if (quo_document_nth_violation (self->document, i, &time, NULL))
       {
-        QuoVerdicts *verdicts = quo_run_verdicts (quo_document_run (self->document));
+        QuoVerdicts *verdicts = quo_document_verdicts (self->document);
         g_autofree char *own
           = quo_violation_title (quo_verdicts_violation (verdicts, verdict->model, i));
 
@@ -286,13 +287,11 @@ quo_time_marks_new (QuoDocument *document)
   collect_actions (&self);
   if (quo_document_run (document) != NULL && quo_run_trace (quo_document_run (document)) != NULL)
     {
-      const QuoEvidenceInfo *info = quo_run_evidence (quo_document_run (document));
-
       collect_violations (&self);
       collect_verdict (&self);
       collect_progress (&self);
       collect_alerts (&self);
-      if (info != NULL && info->recording != NULL)
+      if (quo_run_has_unscripted_faults (quo_document_run (document)))
         collect_recorded (&self);
       else
         collect_notes (&self);

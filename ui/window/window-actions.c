@@ -508,6 +508,12 @@ on_exported (GSimpleAction *action, GVariant *parameter, gpointer user_data)
     quo_window_confirm_export (user_data, paths);
 }
 
+static void
+on_export_warning (GSimpleAction *action, GVariant *parameter, gpointer user_data)
+{
+  quo_window_warn_of_export (user_data, g_variant_get_string (parameter, NULL));
+}
+
 static const GActionEntry entries[] = {
   { "play", on_play },
   { "step-back", on_step_back },
@@ -550,6 +556,7 @@ static const GActionEntry entries[] = {
   { "only", on_only, "s" },
   { "export", on_export, "s" },
   { "exported", on_exported, "aay" },
+  { "export-warning", on_export_warning, "s" },
 };
 
 static gboolean

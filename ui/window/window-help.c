@@ -4,6 +4,7 @@
 
 #include "window/window-private.h"
 
+#include "run/traits.h"
 #include "scenario/program.h"
 #include "window/common/help.h"
 #include "window/panels/search-panel.h"
@@ -32,7 +33,8 @@ page_for_scenario (QuoWindow *self)
   if (form != NULL && gtk_widget_get_mapped (form))
     return g_strdup ("scenario");
   if (evidence != NULL)
-    return g_strdup (evidence->recording != NULL ? "real-databases" : "importing-traces");
+    return g_strdup (quo_run_is_foreign_trace (quo_document_run (self->document))
+                       ? "importing-traces" : "real-databases");
   if (quo_scenario_has_programs (quo_document_scenario (self->document)))
     return g_strdup ("programs");
   return g_strconcat ("view-", quo_pane_view (quo_run_page_active_pane (self->page)), NULL);

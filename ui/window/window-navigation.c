@@ -285,7 +285,7 @@ void
 quo_window_show_verdict (QuoWindow *self)
 {
   QuoRun *run = quo_document_run (self->document);
-  QuoVerdicts *verdicts = run != NULL ? quo_run_verdicts (run) : NULL;
+  QuoVerdicts *verdicts = quo_document_verdicts (self->document);
 
   if (!self->is_showing || verdicts == NULL)
     return;

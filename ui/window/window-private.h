@@ -151,6 +151,8 @@ void                  quo_window_add_layout_actions     (QuoWindow    *self);
 void                  quo_window_update_header          (QuoWindow    *self);
 void                  quo_window_confirm_export         (QuoWindow    *self,
                                                          const char * const *paths);
+void                  quo_window_warn_of_export         (QuoWindow    *self,
+                                                         const char   *warning);
 void                  quo_window_add_speech             (QuoWindow    *self);
 void                  quo_window_update_actions         (QuoWindow    *self);
 void                  quo_window_fill_recent            (QuoWindow    *self);

@@ -6,6 +6,7 @@
 
 #include "document/reading.h"
 #include "lab/session.h"
+#include "run/traits.h"
 #include "widget/names.h"
 #include "window/common/file-chooser.h"
 #include "window/common/shipped.h"
@@ -31,10 +32,10 @@ visible_experiment (QuoWindow *self)
 static const QuoEvidenceInfo *
 visible_recording (QuoWindow *self)
 {
-  const QuoEvidenceInfo *info = quo_document_evidence (self->document);
+  QuoRun *run = quo_document_run (self->document);
 
-  return quo_window_place (self) == QUO_PLACE_PAGE && info != NULL && info->recording != NULL
-           ? info
+  return quo_window_place (self) == QUO_PLACE_PAGE && quo_run_database (run, NULL) != NULL
+           ? quo_run_evidence (run)
            : NULL;
 }
 
@@ -243,6 +244,8 @@ describe (QuoWindow *self, const QuoLabDatabase *database)
 {
   const QuoEvidenceInfo *info = visible_recording (self);
   const QuoLabTrialStatus *status = quo_lab_trial_status (self->trial);
+  const char *version = NULL;
+  const char *name = quo_run_database (quo_document_run (self->document), &version);
 
   if (self->presentation != NULL)
     return NULL;
@@ -250,9 +253,8 @@ describe (QuoWindow *self, const QuoLabDatabase *database)
     return g_strdup (quo_lab_trial_outcome (self->trial));
   if (info != NULL)
     /* Translators: "This is a recorded run on PostgreSQL 15.18 (run 2 of 5)." */
-    return g_strdup_printf (_ ("This is a recorded run on %s %s (run %u of %u)."),
-                            info->recording->name, info->recording->version,
-                            MAX (info->options.section, 1), MAX (info->sections->len, 1));
+    return g_strdup_printf (_ ("This is a recorded run on %s %s (run %u of %u)."), name,
+                            version, MAX (info->options.section, 1), MAX (info->sections->len, 1));
   if (quo_window_place (self) == QUO_PLACE_TRIAL && status->summary != NULL && !status->is_new)
     return g_strdup_printf (_ ("These runs were recorded earlier on %s %s. No server is running."),
                             status->summary->name, status->summary->version);

@@ -477,6 +477,16 @@ quo_window_confirm_export (QuoWindow *self, const char *const *paths)
   show_banner (self, GTK_MESSAGE_INFO, text);
 }
 
+/* Adds @warning to the confirmation of an export. */
+void
+quo_window_warn_of_export (QuoWindow *self, const char *warning)
+{
+  g_autofree char *text
+    = g_strconcat (gtk_label_get_text (self->banner_label), "\n", warning, NULL);
+
+  show_banner (self, GTK_MESSAGE_WARNING, text);
+}
+
 /**
  * quo_window_show_error:
  * @message: what went wrong and where

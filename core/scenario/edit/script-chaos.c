@@ -32,15 +32,16 @@ partition (QuoTrace       *trace,
   QuoJson *action = action_at (event->time, "partition");
   QuoJson *groups = quo_json_new_array ();
   gint64 last = 0;
+  g_autofree gint64 *rows = quo_event_rows (event);
 
   for (guint i = 0; i < quo_trace_n_nodes (trace); i++)
-    last = MAX (last, event->rows[i]);
+    last = MAX (last, rows[i]);
   for (gint64 g = 0; g <= last; g++)
     {
       QuoJson *group = quo_json_new_array ();
 
       for (guint i = 0; i < quo_trace_n_nodes (trace); i++)
-        if (event->rows[i] == g)
+        if (rows[i] == g)
           quo_json_append (group, participant (trace, i));
       if (quo_json_length (group) > 0)
         quo_json_append (groups, group);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "common/replay.h"
 #include "fixture.h"
 
 #include "../check/corpus.h"
@@ -32,8 +33,8 @@ activations_nest (void)
 
   for (guint ms = 0; ms < 50; ms++)
     {
-      quo_replay_seek_time (quo_run_replay (run), ms * QUO_MILLISECOND);
-      g_assert_cmpint (quo_replay_scalar (quo_run_replay (run), 1, 0), ==, ms >= 18 && ms < 40);
+      quo_replay_seek_time (replay_of (run), ms * QUO_MILLISECOND);
+      g_assert_cmpint (quo_replay_scalar (replay_of (run), 1, 0), ==, ms >= 18 && ms < 40);
     }
 }
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "common/replay.h"
 #include "fixture.h"
 
 enum { INTERNAL = 1, SERVER, CLIENT, PRODUCER, CONSUMER };
@@ -65,7 +66,7 @@ many_calls_find_the_skew (void)
                 arrival + 5 + skews[!from], "");
     }
   run = run_text (text->str, NULL);
-  replay = quo_run_replay (run);
+  replay = replay_of (run);
   quo_replay_seek_time (replay, 0);
   g_assert_cmpuint (n_delivered (run), ==, 2000);
   g_assert_cmpint (quo_replay_scalar (replay, 1, 1), ==, skews[1] * QUO_MILLISECOND);

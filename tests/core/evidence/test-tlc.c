@@ -2,6 +2,7 @@
 
 /* TLC wrote the samples. What is expected is what it printed beside them. */
 
+#include "common/replay.h"
 #include "fixture.h"
 
 static const char *
@@ -14,10 +15,10 @@ value_at (QuoRun     *run,
   const QuoTable *table;
   guint node;
 
-  quo_replay_seek_time (quo_run_replay (run), (state - 1) * 10 * QUO_MILLISECOND);
+  quo_replay_seek_time (replay_of (run), (state - 1) * 10 * QUO_MILLISECOND);
   g_assert_true (g_ptr_array_find_with_equal_func (quo_run_evidence (run)->lanes, lane,
                                                    g_str_equal, &node));
-  table = quo_replay_table (quo_run_replay (run), node, 0);
+  table = quo_replay_table (replay_of (run), node, 0);
   for (guint i = 0; i < quo_table_n_rows (table); i++)
     {
       gint64 key;

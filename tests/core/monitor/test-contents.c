@@ -3,6 +3,7 @@
 /* Runs every protocol with replicas under chaos, and compares the monitor with the replayed
  * stores. */
 
+#include "common/replay.h"
 #include "common/scenario-fixture.h"
 #include "protocol/protocol.h"
 
@@ -65,7 +66,7 @@ run_chaos (const Setup *setup, guint seed, gboolean loses_disks)
 static gboolean
 differs_on (QuoRun *run, guint store, gint64 key)
 {
-  QuoReplay *replay = quo_run_replay (run);
+  QuoReplay *replay = replay_of (run);
   gint64 first = -1;
 
   for (guint i = 0; i < N_NODES; i++)
@@ -93,7 +94,7 @@ stores_differ (QuoRun *run)
 
   for (guint i = 0; i < N_NODES; i++)
     {
-      const QuoTable *table = quo_replay_table (quo_run_replay (run), i, store);
+      const QuoTable *table = quo_replay_table (replay_of (run), i, store);
       gint64 key;
 
       for (guint k = 0; table != NULL && k < quo_table_n_rows (table); k++)
@@ -120,7 +121,7 @@ compare_run (QuoRun *run, guint counts[2])
         continue;
       while (nth < n && spells[nth].to <= now)
         nth++;
-      quo_replay_seek (quo_run_replay (run), i + 1);
+      quo_replay_seek (replay_of (run), i + 1);
 
       gboolean is_reported = nth < n && spells[nth].from <= now;
 

@@ -4,6 +4,7 @@
  * the client operations and the values that the nodes store at the end. */
 
 #include "base/each.h"
+#include "common/replay.h"
 #include "common/scenario-fixture.h"
 #include "protocol/protocol.h"
 
@@ -139,14 +140,14 @@ scalar (const Oracle *self, guint node, QuoUse use)
 {
   int field = quo_declaration_find_use (self->declaration, use);
 
-  return field >= 0 ? quo_replay_scalar (quo_run_replay (self->run), node, (guint) field) : 0;
+  return field >= 0 ? quo_replay_scalar (replay_of (self->run), node, (guint) field) : 0;
 }
 
 static gboolean
 all_are_up (QuoRun *run)
 {
   for (guint i = 0; i < N_NODES; i++)
-    if (quo_replay_life (quo_run_replay (run), i) != QUO_LIFE_UP)
+    if (quo_replay_life (replay_of (run), i) != QUO_LIFE_UP)
       return FALSE;
 
   return TRUE;
@@ -176,7 +177,7 @@ find_leader (const Oracle *self)
 static gboolean
 has_applied_log (const Oracle *self, guint node)
 {
-  QuoReplay *replay = quo_run_replay (self->run);
+  QuoReplay *replay = replay_of (self->run);
   int position = quo_declaration_find_field (self->declaration, self->declaration->replicas->field);
   int field = quo_declaration_find_use (self->declaration, QUO_USE_LOG);
   const QuoTable *log = quo_replay_table (replay, node, (guint) field);
@@ -190,7 +191,7 @@ static gint64
 stored (const Oracle *self, guint node, gint64 key)
 {
   guint store = (guint) quo_declaration_find_use (self->declaration, QUO_USE_STORE);
-  const QuoTable *table = quo_replay_table (quo_run_replay (self->run), node, store);
+  const QuoTable *table = quo_replay_table (replay_of (self->run), node, store);
   const gint64 *row = table != NULL ? quo_table_get (table, key) : NULL;
 
   return row != NULL ? row[0] : 0;
@@ -246,7 +247,7 @@ any_copy (const Oracle *self,
   for (guint i = 0; i < N_NODES; i++)
     {
       const QuoTable *hints
-        = field >= 0 ? quo_replay_table (quo_run_replay (self->run), i, (guint) field) : NULL;
+        = field >= 0 ? quo_replay_table (replay_of (self->run), i, (guint) field) : NULL;
 
       if (quo_sim_is_keeper (quo_run_sim (self->run), i, write->key)
           && test (self, stored (self, i, write->key), write))
@@ -338,7 +339,7 @@ test_chaos (gconstpointer data)
       QuoTrace *trace = quo_run_trace (run);
       Oracle oracle = { run, trace, quo_trace_declaration (trace), writes, -1 };
 
-      quo_replay_seek (quo_run_replay (run), quo_trace_length (trace));
+      quo_replay_seek (replay_of (run), quo_trace_length (trace));
       /* The store of a node that is down does not show what it will recover. */
       if (!all_are_up (run))
         continue;

@@ -3,6 +3,7 @@
 /* The lag of replicas, against latencies that are known and against its definition,
  * worked out from the nodes' states without any of the monitor's short cuts. */
 
+#include "common/replay.h"
 #include "common/scenario-fixture.h"
 #include "monitor/monitor.h"
 #include "run/run.h"
@@ -268,7 +269,7 @@ compare_run (QuoRun     *run,
              guint       b)
 {
   QuoTrace *trace = quo_run_trace (run);
-  QuoReplay *replay = quo_run_replay (run);
+  QuoReplay *replay = replay_of (run);
   guint f = (guint) quo_declaration_find_field (quo_trace_declaration (trace), field);
   g_autoptr (GArray) seen = g_array_new (FALSE, FALSE, sizeof (Seen));
   guint n_behind = 0;

@@ -6,6 +6,7 @@ foreach name : [
   'labels',
   'record',
   'run',
+  'sharing',
   'task',
   'values',
   'verdict-service',
@@ -14,7 +15,7 @@ foreach name : [
 ]
   test (
     name,
-    executable ('test-run-' + name, 'test-' + name + '.c', dependencies: [toy]),
+    executable ('test-run-' + name, 'test-' + name + '.c', dependencies: [toy, test_common]),
     suite: 'run',
     env: test_env,
     protocol: 'tap',

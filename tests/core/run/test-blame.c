@@ -2,6 +2,7 @@
 
 /* Who is to blame, held against what the shipped scenarios' own stories say. */
 
+#include "common/replay.h"
 #include "common/scenario-fixture.h"
 #include "run/blame.h"
 
@@ -108,8 +109,11 @@ contains (QuoTrace   *trace,
   for (guint i = 0; i < e.n_values; i++)
     if (mentions (trace, &spec->fields[i], e.values[i], value))
       return TRUE;
+
+  g_autofree gint64 *rows = quo_event_rows (&e);
+
   for (guint i = 0; i < e.n_rows * e.row_width; i++)
-    if (mentions (trace, &spec->row[i % e.row_width], e.rows[i], value))
+    if (mentions (trace, &spec->row[i % e.row_width], rows[i], value))
       return TRUE;
 
   return FALSE;
@@ -127,8 +131,8 @@ stores (QuoRun         *run,
   const QuoTable *table;
   const gint64 *row;
 
-  quo_replay_seek_time (quo_run_replay (run), time - 1);
-  table = quo_replay_table (quo_run_replay (run), node, (guint) store);
+  quo_replay_seek_time (replay_of (run), time - 1);
+  table = quo_replay_table (replay_of (run), node, (guint) store);
   row = table != NULL ? quo_table_get (table, write->values[1]) : NULL;
 
   return row != NULL && row[0] == write->values[2];

@@ -50,8 +50,11 @@ isolating_a_node_leaves_other_sides_as_they_are (void)
       if (quo_trace_kind (trace, i) != QUO_EVENT_LINKS)
         continue;
       quo_trace_read (trace, i, &event);
+
+      g_autofree gint64 *rows = quo_event_rows (&event);
+
       for (guint k = 0; k < 5; k++)
-        g_assert_cmpint (event.rows[k], ==, sides[n][k]);
+        g_assert_cmpint (rows[k], ==, sides[n][k]);
       n++;
     }
   g_assert_cmpuint (n, ==, 3);

@@ -226,7 +226,7 @@ check_shipped (const char  *name,
                QuoMetrics  *metrics)
 {
   g_autoptr(QuoRun) run = quo_run_new (scenario, QUO_TIME_NEVER, NULL, NULL, NULL);
-  g_autoptr(QuoProblems) problems = quo_problems_new_for_model (run, -1);
+  g_autoptr(QuoProblems) problems = quo_problems_new_for_model (run, NULL, -1);
   g_autoptr(QuoDiagram) diagram = quo_diagram_new (quo_diagram_class_find ("sequence"), run,
                                                    metrics);
   QuoPicture slide = { .width = 1600, .height = 900, .is_whole = TRUE, .is_folded = TRUE };

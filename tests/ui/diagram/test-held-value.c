@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "common/replay.h"
 #include "fixture.h"
 
 /* Alice's write reaches the backups after 100 ms and waits for nobody. */
@@ -116,7 +117,8 @@ replicas_without_rows_are_not_asked_for_one (void)
 
   g_assert_cmpuint (count_texts ("network", run, 1400 * QUO_MILLISECOND, "x = 1"), ==, 3);
   g_assert_cmpuint (count_texts ("network", run, 2 * QUO_SECOND, "x = 1"), ==, 2);
-  const QuoTable *table = quo_replay_table (quo_run_replay (run), 0, (guint) store);
+  quo_replay_seek_time (replay_of (run), 2 * QUO_SECOND);
+  const QuoTable *table = quo_replay_table (replay_of (run), 0, (guint) store);
   g_assert_nonnull (table);
   g_assert_cmpuint (quo_table_n_rows (table), ==, 0);
 }

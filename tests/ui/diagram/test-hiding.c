@@ -348,10 +348,6 @@ static void
 models_wait_for_their_operations (void)
 {
   g_autoptr (QuoRun) run = fixture_run (local_reads);
-  g_autoptr (QuoVerdicts) verdicts = quo_verdicts_new (run, 0, NULL);
-
-  quo_run_set_verdicts (run, verdicts);
-
   g_autoptr (QuoDiagram) diagram = fixture_diagram ("models", run);
   guint n_held = count_verdicts (diagram, 0, FALSE, ": holds");
 
@@ -483,10 +479,6 @@ static void
 history_zooms_to_the_violation (void)
 {
   g_autoptr (QuoRun) run = fixture_run (local_reads);
-  g_autoptr (QuoVerdicts) verdicts = quo_verdicts_new (run, 0, NULL);
-
-  quo_run_set_verdicts (run, verdicts);
-
   g_autoptr (QuoDiagram) diagram = fixture_diagram ("history", run);
   QuoView view = { .width = 900, .height = 600, .zoom = 1, .is_folded = TRUE, .has_buttons = TRUE };
   g_autoptr (QuoScene) before = fixture_draw (diagram, &view);

@@ -43,8 +43,6 @@ record (const Row *rows,
             .time = time * QUO_MILLISECOND });
       }
   QuoRun *run = quo_run_new_from_history (history, "test");
-  g_autoptr(QuoVerdicts) verdicts = quo_verdicts_new (run, 0, NULL);
-  quo_run_set_verdicts (run, verdicts);
   return run;
 }
 
@@ -227,8 +225,6 @@ test_crowd (void)
         .time = i * QUO_MILLISECOND + 500 });
     }
   g_autoptr(QuoRun) run = quo_run_new_from_history (history, "test");
-  g_autoptr(QuoVerdicts) verdicts = quo_verdicts_new (run, 0, NULL);
-  quo_run_set_verdicts (run, verdicts);
   g_autoptr(QuoDiagram) diagram = fixture_diagram ("history", run);
   g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
   QuoBox box;
@@ -302,9 +298,7 @@ test_numbers (void)
       "      \"value\": \"1\" },"
       "    { \"at\": \"1.5s\", \"do\": \"read\", \"client\": \"alice\", \"key\": \"x\" } ] }";
   g_autoptr(QuoRun) run = fixture_run (json);
-  g_autoptr(QuoVerdicts) verdicts = quo_verdicts_new (run, 0, NULL);
-  quo_run_set_verdicts (run, verdicts);
-  const QuoVerdict *verdict = quo_verdicts_get (verdicts, QUO_MODEL_LINEARIZABLE);
+  const QuoVerdict *verdict = quo_verdicts_get (quo_run_verdicts (run), QUO_MODEL_LINEARIZABLE);
   g_autoptr(QuoDiagram) history = fixture_diagram ("history", run);
   g_autoptr(QuoDiagram) sequence = fixture_diagram ("sequence", run);
   QuoView seen = view;
@@ -335,8 +329,6 @@ static void
 adjoining_operations_share_a_label (void)
 {
   g_autoptr(QuoRun) run = fixture_shipped ("causal-store-torn-read");
-  g_autoptr(QuoVerdicts) verdicts = quo_verdicts_new (run, 0, NULL);
-  quo_run_set_verdicts (run, verdicts);
   g_autoptr(QuoDiagram) diagram = fixture_diagram ("history", run);
   QuoView seen = view;
   seen.width = 650;
@@ -463,8 +455,6 @@ record_ring (guint n)
                             (i + 1) % n, i % n);
   g_autoptr(QuoHistory) history = quo_history_read ("ring", text->str, text->len, NULL, NULL);
   QuoRun *run = quo_run_new_from_history (history, "ring");
-  g_autoptr(QuoVerdicts) verdicts = quo_verdicts_new (run, 0, NULL);
-  quo_run_set_verdicts (run, verdicts);
   return run;
 }
 

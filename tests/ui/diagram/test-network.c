@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "common/replay.h"
 #include "diagram/diagram.h"
 
 #include "apart.h"
@@ -131,7 +132,7 @@ static int
 leader_at (Fixture *fixture,
            QuoTime  time)
 {
-  QuoReplay *replay = quo_run_replay (fixture->run);
+  QuoReplay *replay = replay_of (fixture->run);
   const QuoDeclaration *d = quo_trace_declaration (fixture->trace);
   int role = quo_declaration_find_use (d, QUO_USE_ROLE);
 

@@ -226,7 +226,7 @@ stretch_shows_what_happens_in_it (void)
       g_autoptr(QuoDiagram) diagram = fixture_diagram (views[i / 2], run);
       QuoPicture picture = { .width = i % 2 * 1600, .height = i % 2 * 900, .is_whole = TRUE,
                              .is_folded = TRUE, .from = 290 * QUO_MILLISECOND,
-                             .to = 320 * QUO_MILLISECOND };
+                             .to = 320 * QUO_MILLISECOND, .never_checks = TRUE };
       g_autoptr(QuoScene) scene = i % 2 ? quo_picture_draw_page (diagram, &picture, metrics)
                                         : quo_picture_draw (diagram, &picture, metrics);
       g_autofree char *words = quo_scene_to_words (scene);

@@ -39,7 +39,7 @@ static const QuoView panes[] = {
 static GHashTable *runs; /* by path */
 
 static QuoRun *
-load_run (const char *path, gboolean needs_verdicts)
+load_run (const char *path)
 {
   QuoRun *run = g_hash_table_lookup (runs, path);
 
@@ -51,12 +51,6 @@ load_run (const char *path, gboolean needs_verdicts)
       g_assert_no_error (error);
       run = scenario_run (scenario);
       g_hash_table_insert (runs, g_strdup (path), run);
-    }
-  if (needs_verdicts && quo_run_verdicts (run) == NULL)
-    {
-      g_autoptr (QuoVerdicts) verdicts = quo_verdicts_new (run, 0, NULL);
-
-      quo_run_set_verdicts (run, verdicts);
     }
   return run;
 }
@@ -163,7 +157,7 @@ view_is_legible (gconstpointer data)
       if (only != NULL && !g_pattern_match_simple (only, name))
         continue;
 
-      QuoRun *run = load_run (paths->pdata[i], klass->shows_verdicts);
+      QuoRun *run = load_run (paths->pdata[i]);
 
       if (!klass->is_offered (run))
         continue;

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "common/replay.h"
 #include "diagram/spread/mean-field.h"
 #include "diagram/spread/spread-private.h"
 
@@ -40,7 +41,7 @@ count_knowers (QuoRun *run,
                QuoTime time)
 {
   QuoTrace *trace = quo_run_trace (run);
-  QuoReplay *replay = quo_run_replay (run);
+  QuoReplay *replay = replay_of (run);
   int field = quo_declaration_find_use (quo_trace_declaration (trace), QUO_USE_KNOWS);
   guint n = 0;
 
@@ -322,7 +323,7 @@ who_told_had_known (void)
 {
   g_autoptr(QuoRun) run = gossip_with_crashes (30);
   g_autoptr(QuoRounds) rounds = quo_rounds_new (run);
-  QuoReplay *replay = quo_run_replay (run);
+  QuoReplay *replay = replay_of (run);
   guint knows = (guint) quo_declaration_find_use (quo_trace_declaration (rounds->trace),
                                                   QUO_USE_KNOWS);
 

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "common/replay.h"
 #include "diagram/shared/census.h"
 #include "diagram/shared/trace-index.h"
 
@@ -58,7 +59,7 @@ every_live_node_is_inside_its_state (void)
     {
       QuoView view = view_at (time, 800, 600);
       g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
-      QuoReplay *replay = quo_run_replay (run);
+      QuoReplay *replay = replay_of (run);
       quo_replay_seek_time (replay, time);
       for (guint node = 0; node < quo_trace_n_nodes (trace); node++)
         {
@@ -101,7 +102,7 @@ census_counts_what_the_replay_shows (void)
 {
   g_autoptr(QuoRun) run = fixture_raft ();
   QuoTrace *trace = quo_run_trace (run);
-  QuoReplay *replay = quo_run_replay (run);
+  QuoReplay *replay = replay_of (run);
   QuoPalette palette;
   quo_palette_init (&palette, quo_trace_declaration (trace));
   QuoCensusSpec spec = { .field = palette.role, .n_classes = (guint) palette.n_roles,
@@ -147,7 +148,7 @@ taken_transitions_are_counted (void)
   g_autoptr(QuoRun) run = fixture_raft ();
   g_autoptr(QuoDiagram) diagram = fixture_diagram ("states", run);
   QuoTrace *trace = quo_run_trace (run);
-  QuoReplay *replay = quo_run_replay (run);
+  QuoReplay *replay = replay_of (run);
   QuoPalette palette;
   guint n_elected = 0;
 

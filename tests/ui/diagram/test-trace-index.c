@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "common/replay.h"
 #include "diagram/shared/trace-index.h"
 
 #include "fixture.h"
@@ -88,7 +89,7 @@ spans_say_what_the_replay_says (void)
 {
   g_autoptr(QuoRun) run = fixture_raft ();
   QuoTrace *trace = quo_run_trace (run);
-  QuoReplay *replay = quo_run_replay (run);
+  QuoReplay *replay = replay_of (run);
   g_autoptr(QuoTraceIndex) index = quo_trace_index_new (trace);
   const QuoPalette *palette = quo_trace_index_palette (index);
   guint n_checked = 0;

@@ -5,6 +5,7 @@ foreach name : [
   'document',
   'draft',
   'find',
+  'job',
   'kept-runs',
   'journal',
   'player',

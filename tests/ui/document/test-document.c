@@ -331,17 +331,17 @@ held_run_does_not_grow (void)
 {
   g_autoptr (QuoDocument) document = document_of (ENDLESS);
   QuoTime first = quo_document_end (document);
+  QuoRun *held = quo_run_hold (quo_document_run (document));
 
   quo_document_set_time (document, first);
-  quo_document_hold_run (document);
   do
     quo_document_wait_for_verdicts (document);
   while (g_main_context_iteration (NULL, FALSE));
   g_assert_cmpint (quo_document_end (document), ==, first);
 
-  quo_document_release_run (document);
-  while (g_main_context_iteration (NULL, FALSE))
-    continue;
+  quo_run_release (held);
+  while (quo_document_end (document) == first)
+    g_main_context_iteration (NULL, TRUE);
   g_assert_cmpint (quo_document_end (document), >, first);
 }
 

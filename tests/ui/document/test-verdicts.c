@@ -39,13 +39,13 @@ static void
 growing_run_is_judged_again (void)
 {
   g_autoptr (QuoDocument) document = document_of (STALE (""));
-  QuoVerdicts *first = quo_run_verdicts (quo_document_run (document));
+  QuoVerdicts *first = quo_document_verdicts (document);
   QuoTime end = quo_document_end (document);
 
   g_assert_nonnull (first);
   quo_verdicts_ref (first);
   quo_document_set_time (document, end);
-  while (quo_run_verdicts (quo_document_run (document)) == first)
+  while (quo_document_verdicts (document) == first)
     g_main_context_iteration (NULL, TRUE);
   g_assert_cmpint (quo_document_end (document), >, end);
   quo_verdicts_unref (first);

@@ -2,6 +2,7 @@
 foreach name : [
   'export',
   'notation',
+  'sharing',
   'shipped',
 ]
   test (

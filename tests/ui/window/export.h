@@ -5,10 +5,24 @@
 
 #include "wait.h"
 
-static inline void
-keep_result (GObject *source, GAsyncResult *result, gpointer ret_result)
+typedef struct
 {
-  *(GAsyncResult **) ret_result = g_object_ref (result);
+  gboolean is_done;
+  GBytes *bytes;
+  GError **error;
+} Exported;
+
+static inline void
+keep_export (gpointer data, const GError *error, gpointer user_data)
+{
+  Exported *exported = user_data;
+  g_autoptr (QuoExportResult) result = data;
+
+  exported->is_done = TRUE;
+  if (result != NULL)
+    exported->bytes = g_steal_pointer (&result->bytes);
+  else
+    g_propagate_error (exported->error, g_error_copy (error));
 }
 
 /* Makes a picture as the dialog does, and waits for it. */
@@ -18,12 +32,12 @@ export_picture (QuoDocument *document,
                 const QuoPictureChoice *choice,
                 GError **error)
 {
-  g_autoptr (GAsyncResult) result = NULL;
-  GBytes *bytes = NULL;
+  Exported exported = { .error = error };
+  QuoJob *job = quo_export_start (document, view, choice, NULL, keep_export, &exported, error);
 
-  g_object_unref (
-    quo_export_picture_async (document, view, choice, NULL, NULL, keep_result, &result));
-  wait_while (result == NULL);
-  quo_export_picture_finish (result, &bytes, NULL, NULL, error);
-  return bytes;
+  if (job == NULL)
+    return NULL;
+  wait_while (!exported.is_done);
+  quo_job_stop (job);
+  return exported.bytes;
 }

@@ -52,6 +52,16 @@ foreach name : [
   )
 endforeach
 
+test (
+  'exporting',
+  executable ('test-window-exporting', 'test-exporting.c', dependencies: window_dep),
+  args: quorate_cli,
+  suite: 'window',
+  env: window_env,
+  protocol: 'tap',
+  timeout: test_timeout,
+)
+
 # Every shipped scenario in every view: one program would take longer than all the rest.
 test_scenarios = executable (
   'test-window-scenarios',

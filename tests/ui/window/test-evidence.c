@@ -269,7 +269,7 @@ linearizability (Fixture *fixture)
   quo_document_wait (fixture->document);
   quo_document_wait_for_verdicts (fixture->document);
   settle ();
-  return quo_verdicts_get (quo_run_verdicts (quo_document_run (fixture->document)),
+  return quo_verdicts_get (quo_document_verdicts (fixture->document),
                            QUO_MODEL_LINEARIZABLE)->kind;
 }
 
@@ -344,7 +344,7 @@ long_check_shows_progress_and_is_cancelled (Fixture *fixture, gconstpointer data
   do_action (fixture, "win.cancel");
   quo_document_wait_for_verdicts (fixture->document);
 
-  verdicts = quo_run_verdicts (quo_document_run (fixture->document));
+  verdicts = quo_document_verdicts (fixture->document);
   for (QuoModel model = 0; model < QUO_N_MODELS; model++)
     was_cancelled |= quo_verdicts_get (verdicts, model) != NULL
                      && strstr (quo_verdicts_get (verdicts, model)->sentence, "cancelled") != NULL;

@@ -23,7 +23,7 @@ open_file (Fixture *fixture, GFile *file)
 {
   g_assert_true (quo_window_open (fixture->window, file));
   quo_document_wait (fixture->document);
-  wait_until (quo_run_verdicts (quo_document_run (fixture->document)) != NULL);
+  wait_until (quo_document_verdicts (fixture->document) != NULL);
   settle ();
   return quo_document_run (fixture->document);
 }
@@ -95,7 +95,7 @@ pipe_does_not_block_the_window (Fixture *fixture, gconstpointer data)
   g_assert_cmpint (write (ends[1], STALE_READ, strlen (STALE_READ)), >, 0);
   close (ends[1]);
   quo_document_wait (fixture->document);
-  wait_until (quo_run_verdicts (quo_document_run (fixture->document)) != NULL);
+  wait_until (quo_document_verdicts (fixture->document) != NULL);
   assert_stale_read (quo_document_run (fixture->document));
   close (ends[0]);
 }

@@ -10,6 +10,12 @@
 #include "window/run/program-dialog.h"
 #include "window/window-private.h"
 
+static void
+keep_result (GObject *source, GAsyncResult *result, gpointer ret_result)
+{
+  *(GAsyncResult **) ret_result = g_object_ref (result);
+}
+
 /* Copies, and pastes as another widget would. */
 static void
 copy (Fixture *fixture, const char *action, GType type, GValue *ret_value)

@@ -133,7 +133,7 @@ menu_crashes_and_restarts_a_node (Fixture *fixture, gconstpointer data)
 
   quo_document_set_time (fixture->document, QUO_SECOND);
   choose (fixture, node, "_Crash");
-  replay = quo_run_replay (quo_document_run (fixture->document));
+  replay = quo_document_replay (fixture->document);
   quo_replay_seek_time (replay, QUO_SECOND);
   g_assert_cmpint (quo_replay_life (replay, 1), ==, QUO_LIFE_DOWN);
 
@@ -143,7 +143,7 @@ menu_crashes_and_restarts_a_node (Fixture *fixture, gconstpointer data)
   g_assert_null (nothing);
   quo_document_set_time (fixture->document, 1500 * QUO_MILLISECOND);
   choose (fixture, node, "Res_tart");
-  replay = quo_run_replay (quo_document_run (fixture->document));
+  replay = quo_document_replay (fixture->document);
   quo_replay_seek_time (replay, 1600 * QUO_MILLISECOND);
   g_assert_cmpint (quo_replay_life (replay, 1), ==, QUO_LIFE_UP);
 
@@ -153,7 +153,7 @@ menu_crashes_and_restarts_a_node (Fixture *fixture, gconstpointer data)
   g_assert_false (quo_document_is_modified (fixture->document));
   do_action (fixture, "win.redo");
   quo_document_wait (fixture->document);
-  replay = quo_run_replay (quo_document_run (fixture->document));
+  replay = quo_document_replay (fixture->document);
   quo_replay_seek_time (replay, QUO_SECOND);
   g_assert_cmpint (quo_replay_life (replay, 1), ==, QUO_LIFE_DOWN);
 }
@@ -195,13 +195,13 @@ menu_cuts_and_restores_a_link (Fixture *fixture, gconstpointer data)
 
   quo_document_set_time (fixture->document, QUO_SECOND);
   choose (fixture, link, "_Cut");
-  replay = quo_run_replay (quo_document_run (fixture->document));
+  replay = quo_document_replay (fixture->document);
   quo_replay_seek_time (replay, QUO_SECOND);
   g_assert_true (quo_replay_is_cut (replay, 0, 2));
   g_assert_true (quo_replay_is_cut (replay, 2, 0));
   quo_document_set_time (fixture->document, 1200 * QUO_MILLISECOND);
   choose (fixture, link, "_Restore");
-  replay = quo_run_replay (quo_document_run (fixture->document));
+  replay = quo_document_replay (fixture->document);
   quo_replay_seek_time (replay, 1200 * QUO_MILLISECOND);
   g_assert_false (quo_replay_is_cut (replay, 0, 2));
 }
@@ -238,7 +238,7 @@ lasso_parts_its_nodes_from_the_rest (Fixture *fixture, gconstpointer data)
                                              "win.act", "s", g_variant_get_string (target, NULL)));
   g_assert_null (quo_window_error (fixture->window));
   quo_document_wait (fixture->document);
-  replay = quo_run_replay (quo_document_run (fixture->document));
+  replay = quo_document_replay (fixture->document);
   quo_replay_seek_time (replay, QUO_SECOND);
   g_assert_true (quo_replay_is_cut (replay, 0, 2));
   g_assert_false (quo_replay_is_cut (replay, 0, 1));

@@ -41,6 +41,7 @@ typedef struct
 typedef struct
 {
   QuoRun        *run;
+  QuoReplay     *replay;
   QuoMetrics    *metrics;
   QuoTraceIndex *index;      /* of the trace */
   QuoHistory    *history;    /* NULL: the run was extended */

@@ -14,6 +14,7 @@
 #include "diagram/shared/cursor.h"
 #include "evidence/variants.h"
 #include "history/origin.h"
+#include "scenario/program.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -150,6 +151,7 @@ history_create (QuoRun     *run,
   QuoHistoryDiagram *self = g_new0 (QuoHistoryDiagram, 1);
 
   self->run = run;
+  self->replay = quo_run_new_replay (run);
   self->metrics = metrics;
   self->labeler = quo_labeler_new ();
   self->labels = quo_labels_new (metrics, self->labeler);
@@ -164,6 +166,7 @@ history_destroy (gpointer data)
 {
   QuoHistoryDiagram *self = data;
 
+  quo_replay_free (self->replay);
   forget_history (self);
   quo_labels_free (self->labels);
   quo_labeler_free (self->labeler);
@@ -445,6 +448,13 @@ stack_parts (QuoHistoryFrame *frame)
   frame->height = frame->map_y + map_height + QUO_HISTORY_MARGIN;
 }
 
+/* Checking every model can take long, and most programs promise none. */
+static gboolean
+history_shows_verdicts (QuoRun *run)
+{
+  return !quo_scenario_promises_no_model (quo_run_scenario (run));
+}
+
 static void
 frame_init (QuoHistoryFrame   *frame,
             QuoHistoryDiagram *self,
@@ -453,8 +463,10 @@ frame_init (QuoHistoryFrame   *frame,
   read_history (self);
   *frame = (QuoHistoryFrame) {
     .self = self, .view = view, .o = quo_history_operations (self->history),
-    .verdicts = quo_run_verdicts (self->run), .model = -1, .axis = self->axis,
+    .verdicts = view->verdicts, .model = -1, .axis = self->axis,
   };
+  if (view->model > 0 || history_shows_verdicts (self->run))
+    frame->verdicts = quo_view_verdicts (view, self->run);
   if (self->check != NULL && (view->model == 0 || self->has_requests))
     show_workload_check (frame);
   else if (frame->verdicts != NULL)
@@ -780,7 +792,7 @@ const QuoDiagramClass quo_history_diagram = {
   .id = "history",
   .title = N_("History"),
   .summary = N_("Client operations, their results and the consistency models they satisfy"),
-  .shows_verdicts = TRUE,
+  .shows_verdicts = history_shows_verdicts,
   .fills = TRUE,
   .is_offered = history_is_offered,
   .create = history_create,

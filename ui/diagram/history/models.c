@@ -575,7 +575,7 @@ static QuoModelMap
 models_map (Models        *self,
             const QuoView *view)
 {
-  QuoVerdicts *verdicts = quo_run_verdicts (self->run);
+  QuoVerdicts *verdicts = quo_view_verdicts (view, self->run);
   double width = view->width > 0 ? view->width : NATURAL;
 
   return (QuoModelMap) {
@@ -685,11 +685,17 @@ models_draw (gpointer       data,
                    map.width);
 }
 
+static gboolean
+models_show_verdicts (QuoRun *run)
+{
+  return TRUE;
+}
+
 const QuoDiagramClass quo_models_diagram = {
   .id = "models",
   .title = N_("Models"),
   .summary = N_("The hierarchy of consistency models, with the verdict for each"),
-  .shows_verdicts = TRUE,
+  .shows_verdicts = models_show_verdicts,
   .fills = TRUE,
   .is_offered = models_is_offered,
   .create = models_create,

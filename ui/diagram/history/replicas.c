@@ -101,7 +101,7 @@ static void
 draw_values (QuoHistoryFrame *frame, const QuoHeldValue *held, guint node, GPtrArray *values)
 {
   QuoTrace *trace = quo_run_trace (frame->self->run);
-  QuoReplay *replay = quo_run_replay (frame->self->run);
+  QuoReplay *replay = frame->self->replay;
   double left = quo_history_x (frame, frame->axis.from), y = replica_y (frame, node);
   double right = frame->view->width - QUO_HISTORY_MARGIN;
   guint32 first = quo_trace_find (trace, frame->axis.from);
@@ -229,7 +229,7 @@ quo_history_draw_replicas (QuoHistoryFrame *frame)
   QuoHeldValue held;
   char buffer[32];
 
-  quo_held_value_look (&held, self->index, self->run, &view);
+  quo_held_value_look (&held, self->index, self->replay, &view);
   for (guint i = 0; i < frame->n_replicas; i++)
     quo_history_draw_name (frame, replica_y (frame, frame->replicas[i]),
                            quo_trace_label (trace, frame->replicas[i], buffer), FALSE,

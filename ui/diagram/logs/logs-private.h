@@ -31,6 +31,7 @@ typedef struct
 typedef struct
 {
   QuoRun        *run;
+  QuoReplay     *replay;
   QuoTrace      *trace;
   QuoMetrics    *metrics;
   QuoPalette     palette;

@@ -51,6 +51,7 @@ logs_new (QuoRun     *run,
   QuoLogs *self = g_new0 (QuoLogs, 1);
 
   self->run = run;
+  self->replay = quo_run_new_replay (run);
   self->trace = quo_run_trace (run);
   self->metrics = metrics;
   quo_palette_init (&self->palette, quo_trace_declaration (self->trace));
@@ -80,6 +81,7 @@ logs_destroy (gpointer data)
 {
   QuoLogs *self = data;
 
+  quo_replay_free (self->replay);
   quo_log_writes_free (self->writes);
   g_free (self);
 }
@@ -179,7 +181,7 @@ logs_follow (gpointer  data,
              QuoView  *view)
 {
   QuoLogs *self = data;
-  QuoReplay *replay = quo_run_replay (self->run);
+  QuoReplay *replay = self->replay;
   double body = view->height - HEAD_HEIGHT - FOOT_HEIGHT, row = row_height (self, view);
   gint64 last = G_MININT64;
 
@@ -458,7 +460,7 @@ draw_table (QuoLogs       *self,
   if (nth == (tiles->n_nodes < self->n_nodes ? tiles->n - 1 : 0))
     draw_legend (&frame);
   frame.time = view->is_whole ? quo_run_end (self->run) : view->time;
-  frame.replay = quo_run_replay (self->run);
+  frame.replay = self->replay;
   quo_replay_seek_time (frame.replay, frame.time);
   g_autofree QuoLogsRow *rows = g_new0 (QuoLogsRow, frame.last_row - frame.first_row + 1);
   frame.rows = rows;

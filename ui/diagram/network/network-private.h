@@ -32,6 +32,7 @@ G_BEGIN_DECLS
 typedef struct
 {
   QuoRun        *run;
+  QuoReplay     *replay;
   QuoTrace      *trace;
   QuoMetrics    *metrics;
   QuoTraceIndex *index;

@@ -43,6 +43,7 @@ network_create (QuoRun     *run,
   QuoNetworkView *self = g_new0 (QuoNetworkView, 1);
 
   self->run = run;
+  self->replay = quo_run_new_replay (run);
   self->trace = quo_run_trace (run);
   self->metrics = metrics;
   self->index = quo_trace_index_new (self->trace);
@@ -77,6 +78,7 @@ network_destroy (gpointer data)
 {
   QuoNetworkView *self = data;
 
+  quo_replay_free (self->replay);
   quo_rounds_free (self->rounds);
   quo_labels_free (self->labels);
   g_array_unref (self->sends);
@@ -374,7 +376,7 @@ network_draw (gpointer       data,
     .self = self,
     .view = view,
     .scene = scene,
-    .replay = quo_run_replay (self->run),
+    .replay = self->replay,
     .palette = quo_trace_index_palette (self->index),
     .time = view->time,
   };

@@ -36,6 +36,8 @@ quo_picture_view (QuoDiagram       *diagram,
     .selected = picture->selected,
     .selected_second = picture->selected_second,
     .model = picture->model,
+    .verdicts = picture->verdicts,
+    .never_checks = picture->never_checks,
     .find = picture->only,
     .is_only = picture->only != NULL,
   };

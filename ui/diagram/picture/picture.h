@@ -26,6 +26,8 @@ typedef struct
   guint64     selected_second;   /* compared with it */
   QuoFind    *only;              /* only what fits is drawn, or NULL */
   guint       model;             /* QuoModel + 1, whose verdict is explained; 0: the run's own */
+  QuoVerdicts *verdicts;         /* NULL: the run's own */
+  gboolean    never_checks;      /* as in QuoView */
   QuoTime     from;              /* only what happens from here ... */
   QuoTime     to;                /* ... to here; 0: to the end */
   const char *title;             /* of a page, or NULL */

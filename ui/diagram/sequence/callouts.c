@@ -669,10 +669,10 @@ void
 quo_sequence_draw_numbers (QuoSequenceFrame *frame)
 {
   QuoSequence *self = frame->self;
-  QuoVerdicts *verdicts = quo_run_verdicts (self->run);
   guint model = frame->view->model;
+  QuoVerdicts *verdicts = model > 0 ? quo_view_verdicts (frame->view, self->run) : NULL;
 
-  if (verdicts == NULL || model == 0)
+  if (verdicts == NULL)
     return;
   const QuoVerdict *verdict = quo_verdicts_get (verdicts, (QuoModel) (model - 1));
   if (verdict == NULL || verdict->kind != QUO_VERDICT_VIOLATED)

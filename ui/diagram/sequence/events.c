@@ -4,6 +4,8 @@
 
 #include "diagram/sequence/sequence-private.h"
 
+#include "run/traits.h"
+
 #include <string.h>
 
 /* At most this many causes of a selected event are highlighted. */
@@ -228,7 +230,6 @@ draw_link_change (QuoSequenceFrame *frame,
 void
 quo_sequence_draw_events (QuoSequenceFrame *frame)
 {
-  const QuoEvidenceInfo *info = quo_run_evidence (frame->self->run);
 
   for (guint32 i = quo_sequence_skip_crowd (frame, frame->from); i < frame->to;
        i = quo_sequence_skip_crowd (frame, i + 1))
@@ -239,7 +240,7 @@ quo_sequence_draw_events (QuoSequenceFrame *frame)
           draw_event (frame, i);
         break;
       case QUO_EVENT_LINKS:
-        if (info != NULL && info->recording != NULL && quo_rows_shows (&frame->rows, i))
+        if (quo_run_has_unscripted_faults (frame->self->run) && quo_rows_shows (&frame->rows, i))
           draw_link_change (frame, i);
         break;
       case QUO_EVENT_NOTE:

@@ -164,10 +164,9 @@ holds_any (QuoSequenceFrame *frame, const QuoHeldValue *held)
   for (guint c = frame->column_from; held->field >= 0 && c < frame->column_to; c++)
     {
       guint node = self->participant_at[c];
-      const QuoTable *table
-        = node < quo_trace_n_nodes (self->trace)
-            ? quo_replay_table (quo_run_replay (self->run), node, (guint) held->field)
-            : NULL;
+      const QuoTable *table = node < quo_trace_n_nodes (self->trace)
+                                ? quo_replay_table (self->replay, node, (guint) held->field)
+                                : NULL;
 
       if (table != NULL && quo_table_get (table, held->key) != NULL)
         return TRUE;
@@ -188,7 +187,7 @@ quo_sequence_draw_heads (QuoSequenceFrame *frame)
   QuoHeldValue held = { .field = -1 };
 
   if (has_values)
-    quo_held_value_look (&held, self->index, self->run, view);
+    quo_held_value_look (&held, self->index, self->replay, view);
   if (view->hides_future)
     has_values = holds_any (frame, &held);
   quo_scene_add_rectangle (frame->scene, QUO_PEN (.style = QUO_STYLE_HEAD, .paint = QUO_PAINT_WASH),
@@ -206,8 +205,8 @@ quo_sequence_draw_heads (QuoSequenceFrame *frame)
       if (is_node && !view->is_whole)
         head.span = quo_trace_index_span_at (self->index, head.participant, n_events);
       if (is_node && has_values)
-        value = quo_held_value_fit (&held, quo_run_replay (self->run), head.participant,
-                                    self->metrics, QUO_FONT_SMALL, head.room - 4);
+        value = quo_held_value_fit (&held, self->replay, head.participant, self->metrics,
+                                    QUO_FONT_SMALL, head.room - 4);
       head.value = value;
       head.has_second_line = is_node && has_values;
       quo_scene_set_layer (frame->scene,

@@ -44,6 +44,7 @@ enum
 typedef struct
 {
   QuoRun        *run;
+  QuoReplay     *replay;
   QuoTrace      *trace;
   QuoMetrics    *metrics;
   QuoTraceIndex *index;

@@ -40,6 +40,7 @@ sequence_create (QuoRun     *run,
   QuoSequence *self = g_new0 (QuoSequence, 1);
 
   self->run = run;
+  self->replay = quo_run_new_replay (run);
   self->trace = quo_run_trace (run);
   self->metrics = metrics;
   self->index = quo_trace_index_new (self->trace);
@@ -65,6 +66,7 @@ sequence_destroy (gpointer data)
 {
   QuoSequence *self = data;
 
+  quo_replay_free (self->replay);
   g_string_chunk_free (self->texts);
   g_array_unref (self->callouts);
   quo_problems_unref (self->gaps_problems);
@@ -162,7 +164,7 @@ find_pins (QuoSequence   *self,
            const QuoView *view)
 {
   QuoScenario *scenario = quo_run_scenario (self->run);
-  QuoVerdicts *verdicts = view->model > 0 ? quo_run_verdicts (self->run) : NULL;
+  QuoVerdicts *verdicts = view->model > 0 ? quo_view_verdicts (view, self->run) : NULL;
   const QuoVerdict *verdict
     = verdicts != NULL ? quo_verdicts_get (verdicts, (QuoModel) (view->model - 1)) : NULL;
   GArray *pins = g_array_new (FALSE, FALSE, sizeof (QuoTime));

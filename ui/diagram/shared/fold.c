@@ -145,13 +145,15 @@ say_the_same (QuoTrace *trace,
   QuoEvent a, b;
 
   quo_trace_read (trace, one, &a);
-  /* Rows stay only until the next read. */
-  g_autofree gint64 *rows = g_memdup2 (a.rows, a.n_rows * a.row_width * sizeof (gint64));
   quo_trace_read (trace, other, &b);
-  return a.n_values == b.n_values && a.n_rows == b.n_rows &&
-         memcmp (a.values, b.values, a.n_values * sizeof (gint64)) == 0 &&
-         (a.n_rows == 0 ||
-          memcmp (rows, b.rows, a.n_rows * a.row_width * sizeof (gint64)) == 0);
+  if (a.n_values != b.n_values || a.n_rows != b.n_rows || a.row_width != b.row_width ||
+      memcmp (a.values, b.values, a.n_values * sizeof (gint64)) != 0)
+    return FALSE;
+
+  g_autofree gint64 *a_rows = quo_event_rows (&a);
+  g_autofree gint64 *b_rows = quo_event_rows (&b);
+
+  return a.n_rows == 0 || memcmp (a_rows, b_rows, a.n_rows * a.row_width * sizeof (gint64)) == 0;
 }
 
 /* Of equal messages that are lost in a row on one link, only the first is drawn. */

@@ -111,14 +111,14 @@ quo_held_value_has_room (QuoTrace      *trace,
 void
 quo_held_value_look (QuoHeldValue  *self,
                      QuoTraceIndex *index,
-                     QuoRun        *run,
+                     QuoReplay     *replay,
                      const QuoView *view)
 {
   *self = (QuoHeldValue) { .field = -1 };
-  if (!quo_held_value_has_room (quo_run_trace (run), view))
+  if (!quo_held_value_has_room (quo_replay_trace (replay), view))
     return;
-  quo_replay_seek_time (quo_run_replay (run), view->time);
-  quo_held_value_init (self, index, quo_run_replay (run), view);
+  quo_replay_seek_time (replay, view->time);
+  quo_held_value_init (self, index, replay, view);
 }
 
 /**

@@ -19,7 +19,7 @@ gboolean  quo_held_value_has_room (QuoTrace           *trace,
                                    const QuoView      *view);
 void      quo_held_value_look     (QuoHeldValue       *self,
                                    QuoTraceIndex      *index,
-                                   QuoRun             *run,
+                                   QuoReplay          *replay,
                                    const QuoView      *view);
 void      quo_held_value_init     (QuoHeldValue       *self,
                                    QuoTraceIndex      *index,

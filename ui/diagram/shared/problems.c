@@ -284,21 +284,23 @@ add_anomalies (QuoProblems *self,
 /**
  * quo_problems_new_for_model:
  * @run: a run
- * @model: whose verdict counts too, where the run has one; -1: none
+ * @verdicts: (nullable): of @run
+ * @model: whose verdict counts too; -1: none
  *
  * Returns: (transfer full): as quo_problems_new(), and what breaks @model; then, as
  *   warnings, the other answers that a single copy could not have given
  */
 QuoProblems *
-quo_problems_new_for_model (QuoRun *run,
-                            int     model)
+quo_problems_new_for_model (QuoRun      *run,
+                            QuoVerdicts *verdicts,
+                            int          model)
 {
   QuoProblems *self = quo_problems_new (run);
 
   if (quo_run_trace (run) == NULL)
     return self;
-  if (model >= 0 && quo_run_verdicts (run) != NULL)
-    add_verdict (self, run, quo_run_verdicts (run), (QuoModel) model);
+  if (model >= 0 && verdicts != NULL)
+    add_verdict (self, run, verdicts, (QuoModel) model);
 
   /* A program answers to the checks of its workload alone. */
   if (quo_scenario_has_programs (quo_run_scenario (run)))

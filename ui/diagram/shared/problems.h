@@ -25,6 +25,7 @@ typedef struct _QuoProblems QuoProblems;
 
 QuoProblems      *quo_problems_new           (QuoRun            *run);
 QuoProblems      *quo_problems_new_for_model (QuoRun            *run,
+                                              QuoVerdicts       *verdicts,
                                               int                model);
 QuoProblems      *quo_problems_ref           (QuoProblems       *self);
 void              quo_problems_unref         (QuoProblems       *self);

@@ -221,7 +221,7 @@ draw_held_value (QuoSpaceFrame      *frame,
                  double              y)
 {
   QuoSpaceTime *self = frame->self;
-  g_autofree char *value = quo_held_value_fit (held, quo_run_replay (self->run), node,
+  g_autofree char *value = quo_held_value_fit (held, self->replay, node,
                                                self->metrics, QUO_FONT_SMALL,
                                                self->gutter - 14);
 
@@ -274,7 +274,7 @@ quo_space_draw_names (QuoSpaceFrame *frame)
   QuoHeldValue held = { .field = -1 };
 
   if (has_values)
-    quo_held_value_look (&held, self->index, self->run, frame->view);
+    quo_held_value_look (&held, self->index, self->replay, frame->view);
   quo_scene_push_clip (frame->scene, 0, frame->head, self->gutter, height - frame->head);
   quo_scene_add_rectangle (frame->scene,
                            QUO_PEN (.style = QUO_STYLE_HEAD, .paint = QUO_PAINT_WASH),

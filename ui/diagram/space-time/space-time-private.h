@@ -50,6 +50,7 @@ typedef struct
 typedef struct
 {
   QuoRun        *run;
+  QuoReplay     *replay;
   QuoTrace      *trace;
   QuoMetrics    *metrics;
   QuoTraceIndex *index;

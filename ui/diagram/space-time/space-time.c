@@ -109,6 +109,7 @@ space_create (QuoRun     *run,
   QuoSpaceTime *self = g_new0 (QuoSpaceTime, 1);
 
   self->run = run;
+  self->replay = quo_run_new_replay (run);
   self->trace = quo_run_trace (run);
   self->metrics = metrics;
   self->index = quo_trace_index_new (self->trace);
@@ -143,6 +144,7 @@ space_destroy (gpointer data)
 {
   QuoSpaceTime *self = data;
 
+  quo_replay_free (self->replay);
   g_array_unref (self->arrows);
   g_array_unref (self->claimed);
   g_hash_table_unref (self->vectors);

@@ -23,6 +23,7 @@ typedef struct
 struct _QuoStamps
 {
   QuoRun    *run;
+  QuoReplay *replay;
   QuoTrace  *trace;
   guint      n;         /* participants */
   int        stamp;     /* fields of the protocol; -1: none */
@@ -65,7 +66,7 @@ read_scalar (QuoStamps *self,
              guint32    event,
              int        field)
 {
-  QuoReplay *replay = quo_run_replay (self->run);
+  QuoReplay *replay = self->replay;
 
   quo_replay_seek (replay, event + 1);
   return quo_replay_scalar (replay, quo_trace_node (self->trace, event), (guint) field);
@@ -114,6 +115,7 @@ quo_stamps_new (QuoRun *run)
 
   QuoStamps *self = g_new0 (QuoStamps, 1);
   self->run = quo_run_ref (run);
+  self->replay = quo_run_new_replay (run);
   self->trace = quo_trace_ref (quo_run_trace (run));
   self->n = quo_trace_n_nodes (self->trace) + quo_trace_n_clients (self->trace);
   const QuoDeclaration *declaration = quo_trace_declaration (self->trace);
@@ -156,6 +158,7 @@ quo_stamps_free (QuoStamps *self)
   g_free (self->receipts);
   g_free (self->last_tick);
   quo_trace_unref (self->trace);
+  quo_replay_free (self->replay);
   quo_run_unref (self->run);
   g_free (self);
 }
@@ -293,13 +296,15 @@ get_own (QuoStamps *self,
   if (read.kind == QUO_EVENT_SEND && read.row_width == 2 &&
       quo_declaration_message (declaration, read.what)->row_use == QUO_USE_STAMP)
     {
+      g_autofree gint64 *rows = quo_event_rows (&read);
+
       for (guint i = 0; i < read.n_rows; i++)
-        set_entry (self, read.rows[2 * i], read.rows[2 * i + 1], ret_counts);
+        set_entry (self, rows[2 * i], rows[2 * i + 1], ret_counts);
       return TRUE;
     }
   if (node >= quo_trace_n_nodes (self->trace))
     return FALSE;
-  QuoReplay *replay = quo_run_replay (self->run);
+  QuoReplay *replay = self->replay;
   quo_replay_seek (replay, event + 1);
   const QuoTable *table = quo_replay_table (replay, node, (guint) self->stamp);
   for (guint i = 0; table != NULL && i < quo_table_n_rows (table); i++)

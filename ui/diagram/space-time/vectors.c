@@ -25,7 +25,7 @@ quo_space_process_tint (guint node)
 static void
 read_clock (QuoSpaceTime *self, guint node, guint32 n_events, gint64 *ret_counts)
 {
-  QuoReplay *replay = quo_run_replay (self->run);
+  QuoReplay *replay = self->replay;
 
   quo_replay_seek (replay, n_events);
 
@@ -97,9 +97,12 @@ quo_space_message_vector (QuoSpaceTime *self, guint32 send, QuoSpaceVector *ret_
   if (quo_declaration_message (quo_trace_declaration (self->trace), event.what)->row_use
       != QUO_USE_STAMP)
     return FALSE;
+
+  g_autofree gint64 *rows = quo_event_rows (&event);
+
   for (gsize i = 0; i < event.n_rows; i++)
     {
-      const gint64 *row = &event.rows[i * event.row_width];
+      const gint64 *row = &rows[i * event.row_width];
 
       if (row[0] >= 0 && row[0] < self->n_cells)
         counts[row[0]] = MAX (counts[row[0]], row[1]);

@@ -33,7 +33,7 @@ add_value (QuoTrace *trace, int field, const gint64 *row, const char *dot, GStri
 static char **
 describe_version (QuoSpaceTime *self, const Fields *fields, guint32 event)
 {
-  QuoReplay *replay = quo_run_replay (self->run);
+  QuoReplay *replay = self->replay;
   guint node = quo_trace_node (self->trace, event), n = 0;
   g_autoptr (GString) vector = g_string_new (NULL), values = g_string_new (NULL);
   g_autoptr (GString) dot = g_string_new (NULL);

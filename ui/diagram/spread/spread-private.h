@@ -27,6 +27,7 @@ typedef struct
 typedef struct
 {
   QuoRun *run;
+  QuoReplay *replay;
   QuoTrace *trace;
   QuoMetrics *metrics;
   QuoTraceIndex *index;

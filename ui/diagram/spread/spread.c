@@ -119,6 +119,7 @@ spread_create (QuoRun *run, QuoMetrics *metrics)
   QuoSpread *self = g_new0 (QuoSpread, 1);
 
   self->run = run;
+  self->replay = quo_run_new_replay (run);
   self->trace = quo_run_trace (run);
   self->metrics = metrics;
   self->index = quo_trace_index_new (self->trace);
@@ -174,6 +175,7 @@ spread_destroy (gpointer data)
 {
   QuoSpread *self = data;
 
+  quo_replay_free (self->replay);
   forget_deliveries (self);
   g_array_unref (self->places);
   g_free (self->theory);
@@ -226,7 +228,7 @@ static void
 draw_head (QuoSpreadFrame *frame)
 {
   QuoSpread *self = frame->self;
-  QuoReplay *replay = quo_run_replay (self->run);
+  QuoReplay *replay = self->replay;
   guint n_down = 0;
 
   quo_replay_seek_time (replay, frame->time);
@@ -321,7 +323,7 @@ spread_draw (gpointer data, const QuoView *view, QuoScene *scene)
   shown.is_whole = FALSE;
   frame.n_reached = quo_rounds_n_reached (self->rounds, frame.time);
   if (self->n_nodes <= QUO_SPREAD_VALUES_MAX && !self->rounds->updates->is_inferred)
-    quo_held_value_look (&frame.held, self->index, self->run, &shown);
+    quo_held_value_look (&frame.held, self->index, self->replay, &shown);
   quo_rounds_hold (self->rounds, &frame.held);
 
   quo_scene_push_clip (scene, 0, 0, view->width, view->height);

@@ -51,8 +51,8 @@ write_name (const Tree *tree, guint node, QuoStyle style, QuoPoint at)
   if (self->n_nodes > QUO_SPREAD_VALUES_MAX || tree->row < 2 * tree->radius + 16)
     return;
 
-  g_autofree char *value = quo_held_value_fit (&frame->held, quo_run_replay (self->run), node,
-                                               self->metrics, QUO_FONT_SMALL, tree->slot - 6);
+  g_autofree char *value = quo_held_value_fit (&frame->held, self->replay, node, self->metrics,
+                                               QUO_FONT_SMALL, tree->slot - 6);
 
   if (value != NULL)
     quo_glyph_text (frame->scene,
@@ -308,7 +308,7 @@ static guint
 count_missed (QuoSpreadFrame *frame, guint *ret_n_down)
 {
   QuoSpread *self = frame->self;
-  QuoReplay *replay = quo_run_replay (self->run);
+  QuoReplay *replay = self->replay;
   guint n = 0;
 
   quo_replay_seek_time (replay, frame->time);

@@ -163,9 +163,11 @@ quo_updates_is_carried (const QuoUpdates *self, const QuoUpdate *update, const Q
     return spec->row[0].id == NULL || message->n_rows > 0;
   if (matches (self, update, spec->fields, message->values, message->n_values))
     return TRUE;
+
+  g_autofree gint64 *rows = quo_event_rows (message);
+
   for (gsize i = 0; i < message->n_rows; i++)
-    if (matches (self, update, spec->row, message->rows + i * message->row_width,
-                 message->row_width))
+    if (matches (self, update, spec->row, rows + i * message->row_width, message->row_width))
       return TRUE;
   return FALSE;
 }

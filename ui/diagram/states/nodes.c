@@ -120,7 +120,7 @@ static guint
 node_tint (const QuoStatesFrame *frame,
            guint                 node)
 {
-  QuoReplay *replay = quo_run_replay (frame->self->run);
+  QuoReplay *replay = frame->self->replay;
   const QuoPalette *palette = frame->palette;
   gint64 epoch = palette->epoch >= 0
                    ? quo_replay_scalar (replay, node, (guint) palette->epoch) : 0;
@@ -135,7 +135,7 @@ static guint
 state_of (const QuoStatesFrame *frame,
           guint                 node)
 {
-  QuoReplay *replay = quo_run_replay (frame->self->run);
+  QuoReplay *replay = frame->self->replay;
 
   if (quo_replay_life (replay, node) == QUO_LIFE_DOWN)
     return frame->self->n_states;
@@ -149,7 +149,7 @@ node_title (const QuoStatesFrame *frame,
             guint                 state)
 {
   QuoStatesView *self = frame->self;
-  QuoReplay *replay = quo_run_replay (self->run);
+  QuoReplay *replay = self->replay;
   g_autoptr(GString) text = g_string_new (NULL);
   char buffer[32];
 
@@ -178,7 +178,7 @@ node_pen (const QuoStatesFrame *frame,
           guint                 node,
           guint                 state)
 {
-  QuoReplay *replay = quo_run_replay (frame->self->run);
+  QuoReplay *replay = frame->self->replay;
   QuoPen pen = { .style = QUO_STYLE_NODE, .tint = node_tint (frame, node),
                  .paint = QUO_PAINT_SOFT, .width = 1.6f };
 
@@ -198,7 +198,7 @@ draw_chip (QuoStatesFrame *frame,
            const QuoBox   *box)
 {
   QuoStatesView *self = frame->self;
-  QuoReplay *replay = quo_run_replay (self->run);
+  QuoReplay *replay = self->replay;
   g_autofree char *title = node_title (frame, node, state);
   QuoPen pen = node_pen (frame, node, state);
   gboolean is_solid = pen.style == QUO_STYLE_SOLID;
@@ -279,7 +279,7 @@ name_leader (QuoStatesFrame *frame,
 
   if (frame->palette->epoch >= 0 && !frame->palette->declaration->has_programs)
     quo_palette_epoch_text (frame->palette, self->trace,
-                            quo_replay_scalar (quo_run_replay (self->run), node,
+                            quo_replay_scalar (self->replay, node,
                                                (guint) frame->palette->epoch),
                             g_string_append (text, ", "));
   quo_glyph_fit (frame->scene, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL_STRONG), x,
@@ -415,7 +415,7 @@ void
 quo_states_draw_boxes (QuoStatesFrame *frame)
 {
   if (frame->self->n_nodes <= QUO_STATES_DOTS_MAX)
-    quo_replay_seek (quo_run_replay (frame->self->run), frame->n_events);
+    quo_replay_seek (frame->self->replay, frame->n_events);
   for (guint s = 0; s < frame->self->n_states; s++)
     draw_box (frame, s);
 }

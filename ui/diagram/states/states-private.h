@@ -96,6 +96,7 @@ typedef struct
 typedef struct
 {
   QuoRun          *run;
+  QuoReplay       *replay;
   QuoTrace        *trace;
   QuoMetrics      *metrics;
   QuoTraceIndex   *index;

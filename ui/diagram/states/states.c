@@ -45,6 +45,7 @@ states_create (QuoRun     *run,
   QuoStatesView *self = g_new0 (QuoStatesView, 1);
 
   self->run = run;
+  self->replay = quo_run_new_replay (run);
   self->trace = quo_run_trace (run);
   self->metrics = metrics;
   self->index = quo_trace_index_new (self->trace);
@@ -76,6 +77,7 @@ states_destroy (gpointer data)
 {
   QuoStatesView *self = data;
 
+  quo_replay_free (self->replay);
   g_array_unref (self->grids);
   g_array_unref (self->votes);
   g_array_unref (self->firings);
@@ -169,7 +171,7 @@ frame_init (QuoStatesFrame *frame,
   shown.is_whole = FALSE;
   frame->held = (QuoHeldValue) { .field = -1 };
   if (self->n_nodes <= QUO_STATES_DOTS_MAX)
-    quo_held_value_look (&frame->held, self->index, self->run, &shown);
+    quo_held_value_look (&frame->held, self->index, self->replay, &shown);
 }
 
 /* Draws the machine's panel and its legend. Many nodes get a summary of their values too. */
@@ -208,7 +210,7 @@ draw_panel (QuoStatesFrame *frame)
     }
 
   g_autofree char *text = frame->self->n_nodes > QUO_STATES_NAMES_MAX
-    ? quo_held_value_summary (&frame->held, quo_run_replay (frame->self->run)) : NULL;
+    ? quo_held_value_summary (&frame->held, frame->self->replay) : NULL;
 
   quo_scene_set_layer (scene, QUO_LAYER_MOVING);
   if (text != NULL)

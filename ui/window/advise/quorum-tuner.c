@@ -3,7 +3,7 @@
 #include "window/advise/quorum-tuner.h"
 
 #include "advise/tuning.h"
-#include "document/worker.h"
+#include "document/job.h"
 #include "widget/names.h"
 #include "widget/parts.h"
 #include "window/common/shipped.h"
@@ -32,7 +32,7 @@ struct _QuoQuorumTuner
   GtkWidget *text;    /* what the numbers give */
   GtkWidget *rule;
 
-  QuoWorker *work;      /* NULL: nothing is being measured */
+  QuoJob *work;      /* NULL: nothing is being measured */
   GArray *measured[QUO_TUNING_REPLICAS_MAX + 1]; /* of QuoTuned, by N; or NULL */
   gboolean is_filling;
 };
@@ -134,7 +134,7 @@ show_figures (QuoQuorumTuner *self)
 }
 
 static gpointer
-measure (QuoWorker *work, gpointer input, GError **error)
+measure (QuoJob *work, gpointer input, GError **error)
 {
   guint n = GPOINTER_TO_UINT (input);
   g_autofree char *path = quo_data_path ("advise/patterns.json");
@@ -142,7 +142,7 @@ measure (QuoWorker *work, gpointer input, GError **error)
 
   quo_spectrum_load_init (&load);
   load.n_nodes = MAX (load.n_nodes, n);
-  return quo_tuning_measure (path, &load, n, SEEDS, quo_worker_is_cancelled (work), NULL,
+  return quo_tuning_measure (path, &load, n, SEEDS, quo_job_cancel_flag (work), NULL,
                              error);
 }
 
@@ -153,7 +153,7 @@ on_measured (gpointer result, const GError *error, gpointer user_data)
   GArray *all = result;
   guint n = 0;
 
-  g_clear_pointer (&self->work, quo_worker_stop);
+  g_clear_pointer (&self->work, quo_job_stop);
   if (all == NULL)
     {
       gtk_label_set_text (GTK_LABEL (self->text),
@@ -184,11 +184,11 @@ on_changed (QuoQuorumTuner *self)
       g_signal_emit (self, measured_signal, 0);
       return;
     }
-  g_clear_pointer (&self->work, quo_worker_stop);
+  g_clear_pointer (&self->work, quo_job_stop);
   /* Measuring is costly, so it waits until the tuner is visible. */
   if (gtk_widget_get_mapped (GTK_WIDGET (self)))
-    self->work = quo_worker_start (measure, GUINT_TO_POINTER (n), NULL,
-                                   (GDestroyNotify) g_array_unref, on_measured, self);
+    self->work = quo_job_start (measure, GUINT_TO_POINTER (n), NULL,
+                                (GDestroyNotify) g_array_unref, on_measured, self);
 }
 
 static void
@@ -203,7 +203,7 @@ quo_quorum_tuner_dispose (GObject *object)
 {
   QuoQuorumTuner *self = QUO_QUORUM_TUNER (object);
 
-  g_clear_pointer (&self->work, quo_worker_stop);
+  g_clear_pointer (&self->work, quo_job_stop);
   for (guint i = 0; i < G_N_ELEMENTS (self->measured); i++)
     g_clear_pointer (&self->measured[i], g_array_unref);
   g_clear_pointer (&self->box, gtk_widget_unparent);

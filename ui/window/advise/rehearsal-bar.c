@@ -2,7 +2,7 @@
 
 #include "window/advise/rehearsal-bar.h"
 
-#include "document/worker.h"
+#include "document/job.h"
 #include "widget/names.h"
 #include "widget/parts.h"
 #include "window/common/shipped.h"
@@ -25,8 +25,7 @@ struct _QuoRehearsalBar
 
   QuoStrategy *strategy;  /* what was run last, or is being run */
   QuoRehearsals *results; /* NULL: nothing was run yet */
-  QuoWorker *work;          /* NULL: nothing is being run */
-  guint tick;
+  QuoJob *work;          /* NULL: nothing is being run */
 };
 
 enum
@@ -41,22 +40,20 @@ static guint signals[N_SIGNALS];
 G_DEFINE_FINAL_TYPE (QuoRehearsalBar, quo_rehearsal_bar, GTK_TYPE_WIDGET)
 
 static gpointer
-rehearse (QuoWorker *work, gpointer input, GError **error)
+rehearse (QuoJob *work, gpointer input, GError **error)
 {
   g_autofree char *folder = quo_data_path (".");
 
-  return quo_rehearsals_new (folder, input, SEEDS, NULL, quo_worker_is_cancelled (work),
-                             quo_worker_tell, work, error);
+  return quo_rehearsals_new (folder, input, SEEDS, NULL, quo_job_cancel_flag (work),
+                             quo_job_report_count, work, error);
 }
 
-static gboolean
-on_tick (gpointer data)
+static void
+on_progress (const QuoProgress *progress, gpointer data)
 {
   QuoRehearsalBar *self = data;
 
-  gtk_progress_bar_set_fraction (GTK_PROGRESS_BAR (self->progress),
-                                 quo_worker_progress (self->work));
-  return G_SOURCE_CONTINUE;
+  gtk_progress_bar_set_fraction (GTK_PROGRESS_BAR (self->progress), progress->fraction);
 }
 
 static void
@@ -70,8 +67,7 @@ show_work (QuoRehearsalBar *self, gboolean is_running)
 static void
 stop (QuoRehearsalBar *self)
 {
-  g_clear_pointer (&self->work, quo_worker_stop);
-  g_clear_handle_id (&self->tick, g_source_remove);
+  g_clear_pointer (&self->work, quo_job_stop);
   show_work (self, FALSE);
 }
 
@@ -127,8 +123,7 @@ quo_rehearsal_bar_dispose (GObject *object)
 {
   QuoRehearsalBar *self = QUO_REHEARSAL_BAR (object);
 
-  g_clear_pointer (&self->work, quo_worker_stop);
-  g_clear_handle_id (&self->tick, g_source_remove);
+  g_clear_pointer (&self->work, quo_job_stop);
   g_clear_pointer (&self->box, gtk_widget_unparent);
   g_clear_pointer (&self->results, quo_rehearsals_free);
   g_clear_pointer (&self->strategy, quo_strategy_unref);
@@ -194,10 +189,10 @@ quo_rehearsal_bar_run (QuoRehearsalBar *self, QuoStrategy *strategy)
   gtk_label_set_text (GTK_LABEL (self->sum), "");
   gtk_progress_bar_set_fraction (GTK_PROGRESS_BAR (self->progress), 0);
   show_work (self, TRUE);
-  self->work = quo_worker_start (rehearse, quo_strategy_ref (strategy),
-                                 (GDestroyNotify) quo_strategy_unref,
-                                 (GDestroyNotify) quo_rehearsals_free, on_ran, self);
-  self->tick = g_timeout_add (TICK_MS, on_tick, self);
+  self->work = quo_job_start (rehearse, quo_strategy_ref (strategy),
+                              (GDestroyNotify) quo_strategy_unref,
+                              (GDestroyNotify) quo_rehearsals_free, on_ran, self);
+  quo_job_watch (self->work, TICK_MS, on_progress);
 }
 
 /* Hides the count of kept promises unless it is about @strategy. */

@@ -4,7 +4,7 @@
 
 #include "advise/spectrum.h"
 #include "diagram/cost/cost.h"
-#include "document/worker.h"
+#include "document/job.h"
 #include "widget/drawing.h"
 #include "widget/names.h"
 #include "widget/parts.h"
@@ -72,7 +72,7 @@ struct _QuoSpectrumPage
   QuoScenario *scenario; /* that is open, or NULL */
   QuoScene *picture;
   Shared *shared;        /* what is shown, or NULL */
-  QuoWorker *work;         /* NULL: nothing is being measured */
+  QuoJob *work;         /* NULL: nothing is being measured */
   guint n_seeds;         /* that are shown */
   gint64 begun_at;       /* µs */
   guint timer;
@@ -139,7 +139,7 @@ draw (QuoSpectrum *spectrum, QuoMetrics *metrics, double width, gboolean has_hea
 
 /* On the thread. */
 static gpointer
-measure (QuoWorker *work, gpointer data, GError **error)
+measure (QuoJob *work, gpointer data, GError **error)
 {
   Input *input = data;
   g_autofree char *path = quo_data_path ("advise/patterns.json");
@@ -156,7 +156,7 @@ measure (QuoWorker *work, gpointer data, GError **error)
   if (spectrum == NULL
       || (input->n_seeds > 0
           && !quo_spectrum_measure (spectrum, input->n_seeds,
-                                    quo_worker_is_cancelled (work), NULL, NULL)))
+                                    quo_job_cancel_flag (work), NULL, NULL)))
     return NULL;
   output = g_new0 (Output, 1);
   output->scene = draw (spectrum, metrics, g_atomic_int_get (&input->shared->width), FALSE);
@@ -188,7 +188,7 @@ go_on (QuoSpectrumPage *self, guint n_seeds)
   input->theme = self->theme;
   input->scale = quo_drawing_get_scale (self->drawing);
   self->work
-    = quo_worker_start (measure, input, input_free, output_free, on_measured, self);
+    = quo_job_start (measure, input, input_free, output_free, on_measured, self);
 }
 
 /* The picture for export is drawn after the first figures are shown. That must happen
@@ -239,7 +239,7 @@ on_measured (gpointer result, const GError *error, gpointer user_data)
   gboolean has_more = output != NULL && output->n_seeds > self->n_seeds;
   gboolean is_done = FALSE;
 
-  g_clear_pointer (&self->work, quo_worker_stop);
+  g_clear_pointer (&self->work, quo_job_stop);
   gtk_widget_set_visible (self->problem, error != NULL);
   if (output == NULL)
     {
@@ -290,7 +290,7 @@ on_timer (gpointer data)
   QuoSpectrumPage *self = data;
 
   self->timer = 0;
-  g_clear_pointer (&self->work, quo_worker_stop);
+  g_clear_pointer (&self->work, quo_job_stop);
   g_clear_pointer (&self->shared, shared_unref);
   self->shared = g_atomic_rc_box_new0 (Shared);
   tell_width (self);
@@ -308,7 +308,7 @@ begin (QuoSpectrumPage *self, guint patience)
   if (self->is_filling)
     return;
   /* Otherwise its result would be taken for the new figures. */
-  g_clear_pointer (&self->work, quo_worker_stop);
+  g_clear_pointer (&self->work, quo_job_stop);
   gtk_widget_set_opacity (GTK_WIDGET (self->drawing), 0.4);
   g_clear_handle_id (&self->timer, g_source_remove);
   self->timer = g_timeout_add (patience, on_timer, self);
@@ -406,7 +406,7 @@ quo_spectrum_page_dispose (GObject *object)
 {
   QuoSpectrumPage *self = QUO_SPECTRUM_PAGE (object);
 
-  g_clear_pointer (&self->work, quo_worker_stop);
+  g_clear_pointer (&self->work, quo_job_stop);
   g_clear_handle_id (&self->timer, g_source_remove);
   self->is_filling = TRUE;
   g_clear_pointer (&self->box, gtk_widget_unparent);

@@ -5,7 +5,7 @@
 #include "window/editor/cluster-private.h"
 
 #include "base/quantile.h"
-#include "document/worker.h"
+#include "document/job.h"
 #include "explore/meaning.h"
 #include "scenario/program.h"
 #include "widget/names.h"
@@ -18,7 +18,7 @@ typedef struct
 {
   QuoDocument *document; /* not owned */
   GtkWidget *rows;
-  QuoWorker *work;
+  QuoJob *work;
   gboolean is_trying;
   QuoMeaning *tried;               /* or NULL */
   QuoContradiction *contradiction; /* or NULL */
@@ -197,26 +197,26 @@ fill (Meaning *self)
 }
 
 static gpointer
-find_contradiction (QuoWorker *work, gpointer scenario, GError **error)
+find_contradiction (QuoJob *work, gpointer scenario, GError **error)
 {
-  return quo_contradiction_find (scenario, quo_worker_is_cancelled (work));
+  return quo_contradiction_find (scenario, quo_job_cancel_flag (work));
 }
 
 static gpointer
-try_crashes (QuoWorker *work, gpointer scenario, GError **error)
+try_crashes (QuoJob *work, gpointer scenario, GError **error)
 {
-  return quo_meaning_new (scenario, quo_worker_is_cancelled (work));
+  return quo_meaning_new (scenario, quo_job_cancel_flag (work));
 }
 
 static void
-start (Meaning *self, QuoWorkerFunc func, GDestroyNotify free_result, QuoWorkerDone done)
+start (Meaning *self, QuoJobFunc func, GDestroyNotify free_result, QuoJobDone done)
 {
   QuoScenario *scenario = quo_run_scenario (quo_document_run (self->document));
 
-  g_clear_pointer (&self->work, quo_worker_stop);
+  g_clear_pointer (&self->work, quo_job_stop);
   self->work
-    = quo_worker_start (func, quo_scenario_ref (scenario),
-                        (GDestroyNotify) quo_scenario_unref, free_result, done, self);
+    = quo_job_start (func, quo_scenario_ref (scenario),
+                     (GDestroyNotify) quo_scenario_unref, free_result, done, self);
 }
 
 static void
@@ -242,7 +242,7 @@ on_tried (gpointer result, const GError *error, gpointer user_data)
 static void
 forget (Meaning *self)
 {
-  g_clear_pointer (&self->work, quo_worker_stop);
+  g_clear_pointer (&self->work, quo_job_stop);
   g_clear_pointer (&self->tried, quo_meaning_free);
   g_clear_pointer (&self->contradiction, quo_contradiction_free);
 }

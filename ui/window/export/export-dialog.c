@@ -44,11 +44,9 @@ struct _QuoExportDialog
   QuoSettings *settings;
   GtkNativeDialog *chooser;
 
-  GCancellable *previewing; /* NULL: no preview is being made */
-  GCancellable *exporting;  /* NULL: no picture is being made */
-  GCancellable *copying;    /* NULL: nothing was copied */
-  GTask *task;              /* the picture that is being made */
-  guint tick;
+  QuoJob *previewing; /* NULL: no preview is being made */
+  QuoJob *exporting;  /* NULL: no picture is being made */
+  QuoJob *copying;    /* NULL: nothing is being copied */
 };
 
 G_DEFINE_FINAL_TYPE (QuoExportDialog, quo_export_dialog, GTK_TYPE_WINDOW)
@@ -103,6 +101,8 @@ get_choice (QuoExportDialog *self)
   guint extent = formats[row].animation != QUO_ANIMATION_NONE
                    ? EXTENT_WHOLE
                    : gtk_drop_down_get_selected (self->extent);
+  g_autofree char *end
+    = self->document != NULL ? quo_time_format_short (quo_document_end (self->document), 6) : NULL;
 
   return (QuoPictureChoice){
     .format = formats[row].format,
@@ -110,13 +110,13 @@ get_choice (QuoExportDialog *self)
     .scale = gtk_spin_button_get_value (self->scale),
     .theme = gtk_drop_down_get_selected (self->theme),
     .is_whole = extent != EXTENT_IN_SIGHT,
-    .page = extent == EXTENT_SLIDES  ? QUO_PAGE_SLIDE
-            : extent == EXTENT_PAGES ? QUO_PAGE_A4
-                                     : QUO_PAGE_NONE,
+    .page = extent == EXTENT_SLIDES ? "slide" : extent == EXTENT_PAGES ? "a4" : NULL,
     .has_selection = gtk_check_button_get_active (self->selection),
     .has_all_lifelines = gtk_check_button_get_active (self->lifelines),
     .from = get_time (self->from, 0),
-    .to = get_time (self->to, 0),
+    /* The entry shows the end rounded, which could cut off the last events. */
+    .to = g_strcmp0 (gtk_editable_get_text (GTK_EDITABLE (self->to)), end) == 0
+            ? 0 : get_time (self->to, 0),
     .title = gtk_editable_get_text (GTK_EDITABLE (self->heading)),
     .subtitle = gtk_editable_get_text (GTK_EDITABLE (self->subheading)),
   };
@@ -129,7 +129,7 @@ is_too_long_to_measure (QuoExportDialog *self)
   QuoDiagram *diagram = quo_diagram_view_diagram (self->view);
   QuoPictureChoice choice = get_choice (self);
 
-  return choice.is_whole && choice.page == QUO_PAGE_NONE && diagram != NULL
+  return choice.is_whole && choice.page == NULL && diagram != NULL
          && quo_run_n_events (quo_diagram_run (diagram))
               > EVENTS_MAX;
 }
@@ -140,27 +140,18 @@ get_size (QuoExportDialog *self, double *ret_width, double *ret_height)
   const QuoView *view = quo_diagram_view_view (self->view);
   QuoPictureChoice choice = get_choice (self);
   QuoDiagram *diagram = quo_diagram_view_diagram (self->view);
+  QuoPicture picture = quo_export_picture (self->view, &choice);
 
+  picture.verdicts = view->verdicts;
+  picture.never_checks = TRUE;
   *ret_width = view->width;
   *ret_height = view->height;
   if (choice.animation.kind != QUO_ANIMATION_NONE)
     *ret_width = QUO_FRAME_WIDTH, *ret_height = QUO_FRAME_HEIGHT;
-  else if (choice.page != QUO_PAGE_NONE)
-    {
-      *ret_width = quo_page_sizes[choice.page].width;
-      *ret_height = quo_page_sizes[choice.page].height;
-    }
-  else if (choice.is_whole && diagram != NULL
-           && !is_too_long_to_measure (self))
-    quo_picture_extent (diagram,
-                        &(QuoPicture){ .is_whole = TRUE,
-                                       .is_bare = view->is_bare,
-                                       .is_folded = view->is_folded,
-                                       .opened = view->opened,
-                                       .from = choice.from,
-                                       .to = choice.to,
-                                       .is_to_scale = view->is_to_scale },
-                        ret_width, ret_height);
+  else if (choice.page != NULL)
+    *ret_width = picture.width, *ret_height = picture.height;
+  else if (choice.is_whole && diagram != NULL && !is_too_long_to_measure (self))
+    quo_picture_extent (diagram, &picture, ret_width, ret_height);
 }
 
 static void
@@ -170,29 +161,31 @@ say (QuoExportDialog *self, const char *text, gboolean is_error)
   quo_set_css_class (GTK_WIDGET (self->note), "tone-bad", is_error);
 }
 
+/* Replaces the job in @slot with a new export. */
 static void
-stop (GCancellable **cancellable)
+start (QuoExportDialog *self,
+       QuoJob **slot,
+       const QuoPictureChoice *choice,
+       const char *path,
+       QuoJobDone done)
 {
-  if (*cancellable != NULL)
-    g_cancellable_cancel (*cancellable);
-  g_clear_object (cancellable);
+  g_autoptr (GError) error = NULL;
+
+  g_clear_pointer (slot, quo_job_stop);
+  *slot = quo_export_start (self->document, self->view, choice, path, done, self, &error);
+  if (*slot == NULL)
+    done (NULL, error, self);
 }
 
 static void
-on_preview (GObject *source, GAsyncResult *result, gpointer user_data)
+on_preview (gpointer data, const GError *error, gpointer user_data)
 {
-  g_autoptr (QuoExportDialog) self = user_data;
-  g_autoptr (GError) error = NULL;
-  g_autoptr (GBytes) bytes = NULL;
-  g_autoptr (GdkTexture) texture = NULL;
+  QuoExportDialog *self = user_data;
+  g_autoptr (QuoExportResult) result = data;
+  g_autoptr (GdkTexture) texture
+    = result != NULL ? gdk_texture_new_from_bytes (result->bytes, NULL) : NULL;
 
-  /* Another choice, or the end of the dialog, has made it useless. */
-  if (!quo_export_picture_finish (result, &bytes, NULL, NULL, &error)
-      && g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
-    return;
-  g_clear_object (&self->previewing);
-  if (bytes != NULL)
-    texture = gdk_texture_new_from_bytes (bytes, NULL);
+  g_clear_pointer (&self->previewing, quo_job_stop);
   quo_thumbnail_set_texture (self->preview, texture);
   if (error != NULL)
     say (self, error->message, TRUE);
@@ -212,10 +205,9 @@ on_changed (QuoExportDialog *self)
   QuoPictureChoice choice = get_choice (self);
   gboolean is_moving = choice.animation.kind != QUO_ANIMATION_NONE;
   gboolean has_title
-    = choice.page != QUO_PAGE_NONE || choice.animation.kind == QUO_ANIMATION_PAGE;
+    = choice.page != NULL || choice.animation.kind == QUO_ANIMATION_PAGE;
   double width = 0, height = 0;
   g_autofree char *size = NULL;
-  g_autoptr (GTask) task = NULL;
 
   if (self->view == NULL)
     return;
@@ -228,7 +220,7 @@ on_changed (QuoExportDialog *self)
   show_row (GTK_WIDGET (self->heading), has_title);
   show_row (GTK_WIDGET (self->subheading), has_title);
   gtk_widget_set_visible (GTK_WIDGET (self->lifelines),
-                          choice.page != QUO_PAGE_NONE);
+                          choice.page != NULL);
   size = choice.animation.kind == QUO_ANIMATION_FRAMES
            ? g_strdup_printf (_ ("%.0f files of %.0f × %.0f pixels"),
                               choice.animation.duration_s * QUO_ANIMATION_RATE + 1,
@@ -250,28 +242,23 @@ on_changed (QuoExportDialog *self)
                              PREVIEW_HEIGHT / MAX (height, 1))
                           * 2,
                         0.02, 2);
-  stop (&self->previewing);
-  self->previewing = g_cancellable_new ();
-  task = quo_export_picture_async (self->document, self->view, &choice, NULL,
-                                   self->previewing, on_preview,
-                                   g_object_ref (self));
+  start (self, &self->previewing, &choice, NULL, on_preview);
 }
 
 static void
-on_copied (GObject *source, GAsyncResult *result, gpointer user_data)
+on_copied (gpointer data, const GError *error, gpointer user_data)
 {
-  g_autoptr (QuoExportDialog) self = user_data;
-  g_autoptr (GError) error = NULL;
-  g_autoptr (GBytes) bytes = NULL;
+  QuoExportDialog *self = user_data;
+  g_autoptr (QuoExportResult) result = data;
   g_autoptr (GdkContentProvider) provider = NULL;
 
-  if (!quo_export_picture_finish (result, &bytes, NULL, NULL, &error))
+  g_clear_pointer (&self->copying, quo_job_stop);
+  if (result == NULL)
     {
-      if (!g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
-        say (self, error->message, TRUE);
+      say (self, error->message, TRUE);
       return;
     }
-  provider = gdk_content_provider_new_for_bytes ("image/png", bytes);
+  provider = gdk_content_provider_new_for_bytes ("image/png", result->bytes);
   gdk_clipboard_set_content (gtk_widget_get_clipboard (GTK_WIDGET (self)),
                              provider);
   say (self, _ ("Image copied to the clipboard."), FALSE);
@@ -281,56 +268,38 @@ static void
 on_copy (QuoExportDialog *self)
 {
   QuoPictureChoice choice = get_choice (self);
-  g_autoptr (GTask) task = NULL;
 
   choice.format = QUO_EXPORT_PNG;
-  stop (&self->copying);
-  self->copying = g_cancellable_new ();
-  task = quo_export_picture_async (self->document, self->view, &choice, NULL,
-                                   self->copying, on_copied,
-                                   g_object_ref (self));
+  start (self, &self->copying, &choice, NULL, on_copied);
 }
 
-static gboolean
-on_tick (gpointer user_data)
+static void
+on_progress (const QuoProgress *progress, gpointer user_data)
 {
   QuoExportDialog *self = user_data;
 
   gtk_widget_set_visible (GTK_WIDGET (self->progress), TRUE);
-  gtk_progress_bar_set_fraction (self->progress,
-                                 quo_export_picture_progress (self->task));
-  return G_SOURCE_CONTINUE;
-}
-
-static void
-set_busy (QuoExportDialog *self, GTask *task)
-{
-  g_clear_handle_id (&self->tick, g_source_remove);
-  g_set_object (&self->task, task);
-  gtk_widget_set_sensitive (self->export_button, task == NULL);
-  if (task != NULL)
-    self->tick = g_timeout_add (200, on_tick, self);
+  if (progress->fraction > 0)
+    gtk_progress_bar_set_fraction (self->progress, progress->fraction);
   else
-    gtk_widget_set_visible (GTK_WIDGET (self->progress), FALSE);
+    gtk_progress_bar_pulse (self->progress);
 }
 
 static void
-on_written (GObject *source, GAsyncResult *result, gpointer user_data)
+on_written (gpointer data, const GError *error, gpointer user_data)
 {
-  g_autoptr (QuoExportDialog) self = user_data;
-  g_autoptr (GError) error = NULL;
-  g_auto (GStrv) written = NULL;
+  g_autoptr (QuoExportDialog) self = g_object_ref (user_data);
+  g_autoptr (QuoExportResult) result = data;
   QuoPictureChoice choice = get_choice (self);
 
-  if (!quo_export_picture_finish (result, NULL, &written, NULL, &error))
+  g_clear_pointer (&self->exporting, quo_job_stop);
+  gtk_widget_set_sensitive (self->export_button, TRUE);
+  gtk_widget_set_visible (GTK_WIDGET (self->progress), FALSE);
+  if (result == NULL)
     {
-      if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
-        return;
-      set_busy (self, NULL);
       say (self, error->message, TRUE);
       return;
     }
-  set_busy (self, NULL);
   quo_settings_set_string (self->settings, "export-format",
                            formats[gtk_drop_down_get_selected (self->format)].setting);
   quo_settings_set_double (self->settings, "export-scale", choice.scale);
@@ -342,7 +311,9 @@ on_written (GObject *source, GAsyncResult *result, gpointer user_data)
   if (parent == NULL)
     return;
   gtk_window_present (parent);
-  gtk_widget_activate_action (GTK_WIDGET (parent), "win.exported", "^aay", written);
+  gtk_widget_activate_action (GTK_WIDGET (parent), "win.exported", "^aay", result->paths);
+  if (result->warning != NULL)
+    gtk_widget_activate_action (GTK_WIDGET (parent), "win.export-warning", "s", result->warning);
 }
 
 /* Returns whether the suffix names a format that can hold what was chosen. */
@@ -362,16 +333,14 @@ static void
 write_picture (QuoExportDialog *self, const char *path)
 {
   QuoPictureChoice choice = get_choice (self);
-  g_autoptr (GTask) task = NULL;
 
   if (!follow_suffix (&choice, path))
     choice = get_choice (self);
-  stop (&self->exporting);
-  self->exporting = g_cancellable_new ();
-  task = quo_export_picture_async (self->document, self->view, &choice, path,
-                                   self->exporting, on_written,
-                                   g_object_ref (self));
-  set_busy (self, task);
+  start (self, &self->exporting, &choice, path, on_written);
+  if (self->exporting == NULL)
+    return;
+  gtk_widget_set_sensitive (self->export_button, FALSE);
+  quo_job_watch (self->exporting, 200, on_progress);
 }
 
 static void on_export (QuoExportDialog *self);
@@ -439,7 +408,7 @@ needs_folder (QuoExportDialog *self)
 
   return g_file_test ("/.flatpak-info", G_FILE_TEST_EXISTS)
          && (choice.animation.kind == QUO_ANIMATION_FRAMES
-             || (choice.page != QUO_PAGE_NONE && choice.format != QUO_EXPORT_PDF));
+             || (choice.page != NULL && choice.format != QUO_EXPORT_PDF));
 }
 
 static void
@@ -460,17 +429,21 @@ on_export (QuoExportDialog *self)
                          self, NULL);
 }
 
-/* Running tasks hold references, which delay dispose. So they are cancelled here, when
- * the dialog closes. */
+static void
+stop_jobs (QuoExportDialog *self)
+{
+  g_clear_pointer (&self->previewing, quo_job_stop);
+  g_clear_pointer (&self->exporting, quo_job_stop);
+  g_clear_pointer (&self->copying, quo_job_stop);
+}
+
+/* Other references can delay dispose, so the jobs are stopped here, when the dialog closes. */
 static void
 quo_export_dialog_unrealize (GtkWidget *widget)
 {
   QuoExportDialog *self = QUO_EXPORT_DIALOG (widget);
 
-  stop (&self->previewing);
-  stop (&self->exporting);
-  stop (&self->copying);
-  g_clear_handle_id (&self->tick, g_source_remove);
+  stop_jobs (self);
   GTK_WIDGET_CLASS (quo_export_dialog_parent_class)->unrealize (widget);
   /* GTK does this only in dispose, and the parent may be gone by then. */
   gtk_window_set_transient_for (GTK_WINDOW (self), NULL);
@@ -481,11 +454,7 @@ quo_export_dialog_dispose (GObject *object)
 {
   QuoExportDialog *self = QUO_EXPORT_DIALOG (object);
 
-  stop (&self->previewing);
-  stop (&self->exporting);
-  stop (&self->copying);
-  g_clear_handle_id (&self->tick, g_source_remove);
-  g_clear_object (&self->task);
+  stop_jobs (self);
   g_clear_object (&self->chooser);
   g_clear_object (&self->document);
   g_clear_object (&self->view);
@@ -544,7 +513,10 @@ fill_in (QuoExportDialog *self, QuoDocument *document, QuoDiagramView *view)
   QuoRun *run = quo_document_run (document);
   QuoTime from = 0;
   QuoTime to = 0;
-  g_autofree char *title = NULL;
+  QuoScenario *scenario = quo_document_scenario (document);
+  const char *title = scenario != NULL ? quo_scenario_title (scenario)
+                      : run != NULL    ? quo_run_title (run)
+                                       : NULL;
   g_autofree char *begin = NULL;
   g_autofree char *end = NULL;
 
@@ -554,10 +526,9 @@ fill_in (QuoExportDialog *self, QuoDocument *document, QuoDiagramView *view)
     to = quo_document_end (document);
   end = quo_time_format_short (to, 6);
   gtk_spin_button_set_value (self->duration, quo_animation_duration (to - from));
-  g_object_get (document, "title", &title, NULL);
   gtk_editable_set_text (GTK_EDITABLE (self->from), begin);
   gtk_editable_set_text (GTK_EDITABLE (self->to), end);
-  gtk_editable_set_text (GTK_EDITABLE (self->heading), title);
+  gtk_editable_set_text (GTK_EDITABLE (self->heading), title != NULL ? title : "");
   gtk_editable_set_text (GTK_EDITABLE (self->subheading),
                          run != NULL && quo_run_summary (run) != NULL ? quo_run_summary (run) : "");
 }

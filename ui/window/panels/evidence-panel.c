@@ -3,6 +3,7 @@
 #include "window/panels/evidence-panel.h"
 
 #include "base/error.h"
+#include "run/traits.h"
 #include "widget/names.h"
 #include "widget/parts.h"
 #include "window/editor/cluster-text.h"
@@ -33,6 +34,13 @@ static const QuoEvidenceInfo *
 info_of (QuoEvidencePanel *self)
 {
   return quo_document_evidence (self->document);
+}
+
+/* The run that info_of() describes. The document shows it only after this panel is filled. */
+static QuoRun *
+run_of (QuoEvidencePanel *self)
+{
+  return quo_draft_content (QUO_DRAFT (self->document));
 }
 
 /* Another diagram of the text keeps what was edited. */
@@ -155,7 +163,7 @@ add_sections (QuoEvidencePanel *self, const QuoEvidenceInfo *info)
     {
       g_autofree char *name = quo_shorten_text (info->sections->pdata[i], 18);
 
-      gtk_string_list_take (items, info->recording != NULL
+      gtk_string_list_take (items, quo_run_n_repetitions (run_of (self)) > 0
                                      ? g_steal_pointer (&name)
                                      : g_strdup_printf ("%u  %s", i + 1, name));
     }
@@ -223,16 +231,17 @@ static void
 add_remarks (QuoEvidencePanel *self, const QuoEvidenceInfo *info)
 {
   GtkWidget *box = self->facts;
+  QuoRun *run = run_of (self);
   guint n = info->remarks->len;
 
-  if (info->recording != NULL && n > 0)
+  if (quo_run_database (run, NULL) != NULL && n > 0)
     {
       g_autofree char *title = g_strdup_printf (ngettext ("%u remark", "%u remarks", n), n);
 
       box = gtk_box_new (GTK_ORIENTATION_VERTICAL, 8);
       /* The remark about an interruption qualifies the verdicts. */
       quo_box_add (self->facts, g_object_new (GTK_TYPE_EXPANDER, "label", title, "child", box,
-                                              "expanded", info->recording->is_interrupted, NULL));
+                                              "expanded", quo_run_is_interrupted (run), NULL));
     }
   for (guint i = 0; i < n; i++)
     quo_box_add (box, quo_paragraph_new (info->remarks->pdata[i], NULL));

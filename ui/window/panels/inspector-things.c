@@ -346,7 +346,7 @@ fill_node (QuoInspector *self, QuoReplay *replay, guint node)
 static void
 fill_participant (QuoInspector *self, QuoRun *run, guint participant)
 {
-  QuoReplay *replay = quo_run_replay (run);
+  QuoReplay *replay = quo_document_replay (self->document);
   QuoTrace *trace = quo_run_trace (run);
   guint n_nodes = quo_trace_n_nodes (trace);
   guint32 last = QUO_NO_EVENT;
@@ -514,7 +514,7 @@ static void
 fill_link (QuoInspector *self, QuoRun *run, guint from, guint to)
 {
   QuoTrace *trace = quo_run_trace (run);
-  QuoReplay *replay = quo_run_replay (run);
+  QuoReplay *replay = quo_document_replay (self->document);
   guint n = quo_trace_n_nodes (trace) + quo_trace_n_clients (trace);
   g_autoptr (GArray) sends = g_array_new (FALSE, FALSE, sizeof (guint32));
   guint n_there = 0;
@@ -576,7 +576,7 @@ fill_role (QuoInspector *self, QuoRun *run, guint role)
     {
       char buffer[32];
 
-      if (quo_replay_scalar (quo_run_replay (run), i, field) == role)
+      if (quo_replay_scalar (quo_document_replay (self->document), i, field) == role)
         g_string_append_printf (who, "%s%s", who->len > 0 ? ", " : "",
                                 quo_trace_label (trace, i, buffer));
     }
@@ -613,7 +613,7 @@ has_operations_to_come (QuoInspector *self, QuoTrace *trace)
 static void
 fill_model (QuoInspector *self, QuoRun *run, guint model)
 {
-  QuoVerdicts *verdicts = quo_run_verdicts (run);
+  QuoVerdicts *verdicts = quo_document_verdicts (self->document);
   const QuoVerdict *verdict = NULL;
   const QuoBlame *blame = NULL;
 
@@ -658,7 +658,7 @@ fill_action (QuoInspector *self, QuoScenario *scenario, guint nth)
 void
 quo_inspector_fill_overview (QuoInspector *self)
 {
-  QuoReplay *replay = quo_run_replay (quo_document_run (self->document));
+  QuoReplay *replay = quo_document_replay (self->document);
   QuoTrace *trace = quo_replay_trace (replay);
   const QuoDeclaration *declaration = quo_trace_declaration (trace);
   int role = quo_declaration_find_use (declaration, QUO_USE_ROLE);

@@ -381,7 +381,7 @@ fill_actions (QuoInspector *self)
       && quo_thing_kind (thing) != QUO_THING_ROLE
       && quo_thing_kind (thing) != QUO_THING_TRANSITION)
     {
-      QuoReplay *replay = quo_run_replay (run);
+      QuoReplay *replay = quo_document_replay (self->document);
       guint from = quo_thing_link_from (index), to = quo_thing_link_to (index);
       gboolean is_node = quo_thing_kind (thing) == QUO_THING_PARTICIPANT
                          && index < quo_trace_n_nodes (quo_run_trace (run));
@@ -454,7 +454,6 @@ update (QuoInspector *self)
   quo_inspector_begin (self);
   if (has_trace)
     {
-      quo_replay_seek_time (quo_run_replay (run), time);
       if (is_empty)
         quo_inspector_fill_overview (self);
       else

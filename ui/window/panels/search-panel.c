@@ -3,7 +3,7 @@
 #include "window/panels/search-panel.h"
 
 #include "document/search-job.h"
-#include "document/worker.h"
+#include "document/job.h"
 #include "explore/orders.h"
 #include "run/lifelines.h"
 #include "sim/display-names.h"
@@ -32,9 +32,7 @@ struct _QuoSearchPanel
   QuoDocument *document;
   QuoScenario *scenario; /* that is searched */
   GPtrArray *goals;      /* ids in the order of the drop-down; the first two are NULL */
-  QuoSearchJob *job;         /* while one goes on */
-  QuoWorker *work;
-  guint tick;
+  QuoJob *job;           /* while a search runs */
   QuoSearchJobResult *result;
 };
 
@@ -43,27 +41,22 @@ G_DEFINE_FINAL_TYPE (QuoSearchPanel, quo_search_panel, GTK_TYPE_BOX)
 static void
 forget (QuoSearchPanel *self)
 {
-  if (self->job != NULL)
-    quo_search_job_stop (self->job);
-  g_clear_pointer (&self->job, quo_search_job_unref);
-  g_clear_pointer (&self->work, quo_worker_stop);
+  g_clear_pointer (&self->job, quo_job_stop);
   g_clear_pointer (&self->result, quo_search_job_result_free);
-  g_clear_handle_id (&self->tick, g_source_remove);
 }
 
-static gboolean
-show_progress (gpointer user_data)
+static void
+show_progress (const QuoProgress *progress, gpointer user_data)
 {
   QuoSearchPanel *self = user_data;
   double fraction = 0;
-  g_autofree char *text = quo_search_job_progress (self->job, &fraction);
+  const char *text = quo_search_job_describe (progress, &fraction);
 
   gtk_label_set_text (GTK_LABEL (self->status), text);
   if (fraction < 0)
     gtk_progress_bar_pulse (GTK_PROGRESS_BAR (self->bar));
   else
     gtk_progress_bar_set_fraction (GTK_PROGRESS_BAR (self->bar), fraction);
-  return G_SOURCE_CONTINUE;
 }
 
 /* Progress takes the place of the buttons, so it is in sight where they were. */
@@ -94,12 +87,6 @@ on_open (QuoSearchPanel *self)
                               self->result->event);
 }
 
-static gpointer
-search (QuoWorker *work, gpointer job, GError **error)
-{
-  return quo_search_job_run (job);
-}
-
 static void
 on_done (gpointer result, const GError *error, gpointer user_data)
 {
@@ -122,15 +109,12 @@ begin (QuoSearchPanel *self, GtkWidget *button, guint n_steps)
     return;
   forget (self);
   self->pressed = button;
-  self->job = quo_search_job_new (self->scenario, self->goals->pdata[choice],
-                                  choice == 0 ? quo_document_model_to_test (self->document) : NULL,
-                                  n_steps);
-  self->work
-    = quo_worker_start (search, quo_search_job_ref (self->job),
-                        (GDestroyNotify) quo_search_job_unref,
-                        (GDestroyNotify) quo_search_job_result_free, on_done, self);
-  self->tick = g_timeout_add (TICK_MS, show_progress, self);
-  show_progress (self);
+  self->job
+    = quo_search_job_start (self->scenario, self->goals->pdata[choice],
+                            choice == 0 ? quo_document_model_to_test (self->document) : NULL,
+                            n_steps, on_done, self);
+  quo_job_watch (self->job, TICK_MS, show_progress);
+  show_progress (quo_job_progress (self->job), self);
   update (self);
   gtk_widget_grab_focus (self->stop_button);
 }
@@ -152,7 +136,7 @@ static void
 on_stop (QuoSearchPanel *self)
 {
   if (self->job != NULL)
-    quo_search_job_stop (self->job);
+    quo_job_cancel (self->job);
 }
 
 static void

@@ -479,7 +479,7 @@ offer_models (QuoSeedsPanel *self)
 {
   const char *tested = quo_document_model_to_test (self->document);
   QuoRun *run = quo_document_run (self->document);
-  QuoVerdicts *verdicts = run != NULL ? quo_run_verdicts (run) : NULL;
+  QuoVerdicts *verdicts = quo_document_verdicts (self->document);
   g_autoptr (GtkStringList) names = gtk_string_list_new (NULL);
   guint selected = 0, n = 0;
   guint32 offered = 0;

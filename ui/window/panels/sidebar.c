@@ -382,7 +382,7 @@ add_model (QuoSidebar *self, const QuoVerdict *verdict, guint focused)
     { "✗", "tone-bad", N_ ("violated") },
     { "?", "muted", N_ ("undecided") },
   };
-  QuoVerdicts *verdicts = quo_run_verdicts (quo_document_run (self->document));
+  QuoVerdicts *verdicts = quo_document_verdicts (self->document);
   const char *finding = verdict->kind != QUO_VERDICT_HOLDS ? verdict->sentence
                         : quo_verdicts_is_strongest (verdicts, verdict->model)
                           ? _ ("strongest satisfied")
@@ -424,7 +424,7 @@ static void
 fill_models (QuoSidebar *self)
 {
   QuoRun *run = quo_document_run (self->document);
-  QuoVerdicts *verdicts = run != NULL ? quo_run_verdicts (run) : NULL;
+  QuoVerdicts *verdicts = quo_document_verdicts (self->document);
   gboolean has_any
     = verdicts != NULL && quo_history_operations (quo_run_history (run))->n > 0;
   GtkWidget *focus = quo_child_with_focus (GTK_WIDGET (self->models));

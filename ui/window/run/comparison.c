@@ -278,7 +278,8 @@ attach_verdicts (GtkGrid *grid, QuoRun *const runs[2], int *row)
 {
   static const char *const words[] = { N_ ("holds"), N_ ("violated"), N_ ("undecided") };
   static const char *const tones[] = { "tone-good", "tone-bad", "muted" };
-  QuoVerdicts *verdicts[2] = { quo_run_verdicts (runs[0]), quo_run_verdicts (runs[1]) };
+  QuoVerdicts *verdicts[2]
+    = { quo_run_known_verdicts (runs[0]), quo_run_known_verdicts (runs[1]) };
 
   if (verdicts[0] == NULL || verdicts[1] == NULL
       || quo_history_operations (quo_run_history (runs[0]))->n == 0)

@@ -78,7 +78,7 @@ fill (QuoConventionsBar *self)
                                 || quo_history_conventions (quo_run_history (run))->choice[i] != 0);
     }
   self->is_filling = FALSE;
-  show_warning (self, find_warning (quo_run_verdicts (run)));
+  show_warning (self, find_warning (quo_document_verdicts (self->document)));
 }
 
 static QuoConventions

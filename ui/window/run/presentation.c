@@ -98,11 +98,10 @@ on_clicked (QuoPresentation *self, guint64 thing)
       || node >= quo_trace_n_nodes (quo_run_trace (run)))
     return;
 
-  QuoReplay *replay = quo_run_replay (run);
+  QuoReplay *replay = quo_document_replay (self->document);
   g_autofree char *id = quo_scenario_participant (
     quo_document_scenario (self->document), (guint) node);
 
-  quo_replay_seek_time (replay, quo_document_time (self->document));
   action = json_object_new ();
   json_object_set_string_member (
     action, "do",

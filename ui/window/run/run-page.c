@@ -4,6 +4,7 @@
 #include "window/run/conventions-bar.h"
 #include "window/run/run-page-private.h"
 
+#include "run/traits.h"
 #include "scenario/view.h"
 #include "widget/names.h"
 #include "widget/parts.h"
@@ -256,7 +257,7 @@ on_run (QuoRunPage *self)
   gboolean lacked_trace = self->lacks_trace;
   gboolean lacks_trace = run != NULL && quo_run_trace (run) == NULL;
   const QuoEvidenceInfo *evidence = quo_document_evidence (self->document);
-  gboolean has_free_text = evidence != NULL && evidence->recording == NULL;
+  gboolean has_free_text = quo_run_is_foreign_trace (run);
 
   if (run != NULL && quo_run_scenario (run) == NULL)
     quo_run_page_set_layout (self, QUO_LAYOUT_SCENARIO);

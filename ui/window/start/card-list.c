@@ -33,7 +33,7 @@ struct _QuoCardList
   QuoThemeKind theme;
   GHashTable *textures;          /* by item; NULL for one that could not be drawn */
   const QuoGalleryItem *drawing; /* its thumbnail is being drawn, or NULL */
-  GCancellable *cancellable;     /* of that job */
+  QuoJob *job;                   /* that draws it */
 };
 
 G_DEFINE_FINAL_TYPE (QuoCardList, quo_card_list, GTK_TYPE_BOX)
@@ -60,15 +60,10 @@ update_cards (QuoCardList *self)
 static void draw_next (GtkWidget *widget);
 
 static void
-on_drawn (GObject *source, GAsyncResult *result, gpointer user_data)
+on_drawn (gpointer texture, const GError *error, gpointer user_data)
 {
   QuoCardList *self = user_data;
-  g_autoptr (GError) error = NULL;
-  GdkTexture *texture = quo_preview_draw_finish (result, &error);
 
-  /* The list may have been destroyed. */
-  if (g_error_matches (error, G_IO_ERROR, G_IO_ERROR_CANCELLED))
-    return;
   g_hash_table_insert (self->textures, (gpointer) self->drawing, texture);
   quo_card_list_stop (self);
   update_cards (self);
@@ -99,9 +94,8 @@ draw_next (GtkWidget *widget)
           || !is_in_view (self, GTK_WIDGET (card->thumbnail)))
         continue;
       self->drawing = card->item;
-      self->cancellable = g_cancellable_new ();
-      quo_preview_draw_async (card->item, self->theme, gtk_widget_get_scale_factor (widget),
-                              self->cancellable, on_drawn, self);
+      self->job = quo_preview_start (card->item, self->theme, gtk_widget_get_scale_factor (widget),
+                                     on_drawn, self);
     }
 }
 
@@ -246,8 +240,7 @@ quo_card_list_stop (QuoCardList *self)
 {
   g_return_if_fail (QUO_IS_CARD_LIST (self));
 
-  g_cancellable_cancel (self->cancellable);
-  g_clear_object (&self->cancellable);
+  g_clear_pointer (&self->job, quo_job_stop);
   self->drawing = NULL;
 }
 

@@ -20,7 +20,6 @@ typedef struct
   gboolean is_strategy;
   QuoThemeKind theme;
   int scale;
-  gint is_cancelled; /* atomic */
 } Request;
 
 static void
@@ -64,7 +63,7 @@ choose_view (QuoScenario *scenario, QuoRun *run, QuoTime *ret_time)
 }
 
 static GdkTexture *
-draw_scenario (Request *request, QuoMetrics *metrics, GError **error)
+draw_scenario (QuoJob *job, Request *request, QuoMetrics *metrics, GError **error)
 {
   g_autoptr (QuoScenario) scenario = quo_load_scenario (request->path, error);
 
@@ -76,13 +75,14 @@ draw_scenario (Request *request, QuoMetrics *metrics, GError **error)
   QuoTime until = quo_scenario_until (scenario);
   g_autoptr (QuoRun) run = quo_run_new (bare != NULL ? bare : scenario,
                                         until > 0 && until != QUO_TIME_NEVER ? until : HORIZON,
-                                        &request->is_cancelled, NULL, NULL);
+                                        quo_job_cancel_flag (job), NULL, NULL);
 
-  if (run == NULL || g_atomic_int_get (&request->is_cancelled))
+  if (run == NULL || quo_job_is_cancelled (job))
     return NULL;
 
-  QuoPicture picture
-    = { .width = QUO_THUMBNAIL_WIDTH / ZOOM, .height = QUO_THUMBNAIL_HEIGHT / ZOOM };
+  QuoPicture picture = { .width = QUO_THUMBNAIL_WIDTH / ZOOM,
+                         .height = QUO_THUMBNAIL_HEIGHT / ZOOM,
+                         .never_checks = TRUE };
   const QuoDiagramClass *klass = choose_view (scenario, run, &picture.time);
   g_autoptr (QuoDiagram) diagram = quo_diagram_new (klass, run, metrics);
   g_autoptr (QuoScene) scene = quo_picture_draw (diagram, &picture, metrics);
@@ -104,58 +104,33 @@ draw_strategy (Request *request, QuoMetrics *metrics, GError **error)
                      QUO_THUMBNAIL_HEIGHT / quo_scene_get_height (scene)));
 }
 
-static void
-on_cancelled (GCancellable *cancellable, Request *request)
+static gpointer
+work (QuoJob *job, gpointer input, GError **error)
 {
-  g_atomic_int_set (&request->is_cancelled, TRUE);
-}
-
-static void
-work (GTask *task, gpointer source, gpointer data, GCancellable *cancellable)
-{
-  Request *request = data;
-  gulong handler = g_cancellable_connect (cancellable, G_CALLBACK (on_cancelled), request, NULL);
+  Request *request = input;
   g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
-  GError *error = NULL;
-  GdkTexture *texture = request->is_strategy ? draw_strategy (request, metrics, &error)
-                                             : draw_scenario (request, metrics, &error);
 
-  g_cancellable_disconnect (cancellable, handler);
-  if (error != NULL)
-    g_task_return_error (task, error);
-  else
-    g_task_return_pointer (task, texture, texture != NULL ? g_object_unref : NULL);
+  return request->is_strategy ? draw_strategy (request, metrics, error)
+                              : draw_scenario (job, request, metrics, error);
 }
 
 /**
- * quo_preview_draw_async:
+ * quo_preview_start:
  * @item: need not outlive the call
  * @scale: device pixels per logical pixel
+ * @done: gets the thumbnail as a #GdkTexture, or %NULL if it could not be drawn
+ *
+ * Returns: (transfer full): the job
  */
-void
-quo_preview_draw_async (const QuoGalleryItem *item,
-                        QuoThemeKind theme,
-                        int scale,
-                        GCancellable *cancellable,
-                        GAsyncReadyCallback callback,
-                        gpointer user_data)
+QuoJob *
+quo_preview_start (const QuoGalleryItem *item,
+                   QuoThemeKind theme,
+                   int scale,
+                   QuoJobDone done,
+                   gpointer user_data)
 {
-  g_autoptr (GTask) task = g_task_new (NULL, cancellable, callback, user_data);
   Request *request = g_new (Request, 1);
 
-  *request = (Request){ g_file_get_path (item->file), item->protocol == NULL, theme, scale, FALSE };
-  g_task_set_task_data (task, request, request_free);
-  g_task_run_in_thread (task, work);
-}
-
-/**
- * quo_preview_draw_finish:
- *
- * Returns: (transfer full) (nullable): the thumbnail; %NULL if it could not be drawn, or with
- *   %G_IO_ERROR_CANCELLED
- */
-GdkTexture *
-quo_preview_draw_finish (GAsyncResult *result, GError **error)
-{
-  return g_task_propagate_pointer (G_TASK (result), error);
+  *request = (Request){ g_file_get_path (item->file), item->protocol == NULL, theme, scale };
+  return quo_job_start (work, request, request_free, g_object_unref, done, user_data);
 }

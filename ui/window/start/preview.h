@@ -3,6 +3,7 @@
 
 /* Simulates a bundled scenario in a worker thread, and draws its thumbnail. */
 
+#include "document/job.h"
 #include "scene/theme.h"
 #include "window/start/gallery.h"
 
@@ -10,12 +11,10 @@
 
 G_BEGIN_DECLS
 
-void quo_preview_draw_async (const QuoGalleryItem *item,
-                             QuoThemeKind theme,
-                             int scale,
-                             GCancellable *cancellable,
-                             GAsyncReadyCallback callback,
-                             gpointer user_data);
-GdkTexture *quo_preview_draw_finish (GAsyncResult *result, GError **error);
+QuoJob *quo_preview_start (const QuoGalleryItem *item,
+                           QuoThemeKind theme,
+                           int scale,
+                           QuoJobDone done,
+                           gpointer user_data);
 
 G_END_DECLS

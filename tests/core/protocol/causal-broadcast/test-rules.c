@@ -121,8 +121,11 @@ test_stamp (void)
       if (quo_trace_kind (quo_sim_trace (sim), i) != QUO_EVENT_SEND)
         continue;
       quo_trace_read (quo_sim_trace (sim), i, &event);
+
+      g_autofree gint64 *rows = quo_event_rows (&event);
+
       for (guint row = 0; row < event.n_rows; row++)
-        stamp[event.rows[2 * row]] = event.rows[2 * row + 1];
+        stamp[rows[2 * row]] = rows[2 * row + 1];
       g_assert_cmpmem (stamp, sizeof stamp, expected[nth / 3], sizeof stamp);
       nth++;
     }

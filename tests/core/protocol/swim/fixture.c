@@ -136,9 +136,12 @@ sent_of (QuoSim     *sim,
       one.to = event.to;
       for (guint j = 0; j < MIN (event.n_values, G_N_ELEMENTS (one.fields)); j++)
         one.fields[j] = event.values[j];
+
+      g_autofree gint64 *rows = quo_event_rows (&event);
+
       one.n_rows = MIN (event.n_rows, G_N_ELEMENTS (one.rows));
       for (guint j = 0; j < one.n_rows * ROW_COLUMNS; j++)
-        one.rows[j / ROW_COLUMNS][j % ROW_COLUMNS] = event.rows[j];
+        one.rows[j / ROW_COLUMNS][j % ROW_COLUMNS] = rows[j];
       g_array_append_val (all, one);
     }
 

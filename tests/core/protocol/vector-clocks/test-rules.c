@@ -292,13 +292,15 @@ test_message_stamp (void)
       if (event.kind != QUO_EVENT_SEND || event.node != 0)
         continue;
 
+      g_autofree gint64 *rows = quo_event_rows (&event);
+
       /* Process 2 sent as its second event, process 0 sends as its own second. */
       g_assert_cmpuint (event.n_rows, ==, 2);
       g_assert_cmpuint (event.row_width, ==, 4);
-      g_assert_cmpint (event.rows[0], ==, 0);
-      g_assert_cmpint (event.rows[1], ==, 2);
-      g_assert_cmpint (event.rows[4], ==, 2);
-      g_assert_cmpint (event.rows[5], ==, 2);
+      g_assert_cmpint (rows[0], ==, 0);
+      g_assert_cmpint (rows[1], ==, 2);
+      g_assert_cmpint (rows[4], ==, 2);
+      g_assert_cmpint (rows[5], ==, 2);
       g_assert_cmpint (event.values[0], ==, 4);
       n_seen++;
     }

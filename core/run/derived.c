@@ -1,0 +1,163 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What a run derives from its trace on first use, and how threads share it. */
+
+#include "run/run-private.h"
+
+/* Returns the value, or NULL if it has not been computed. Never blocks. */
+gpointer
+quo_once_get (QuoOnce *self)
+{
+  return g_atomic_pointer_get (&self->value);
+}
+
+/* Returns TRUE if the caller has to compute the value and then call quo_once_leave(). Waits for a
+ * thread that is computing it. */
+gboolean
+quo_once_enter (QuoOnce *self)
+{
+  if (quo_once_get (self) != NULL)
+    return FALSE;
+  g_rec_mutex_lock (&self->lock);
+  if (quo_once_get (self) == NULL)
+    return TRUE;
+  g_rec_mutex_unlock (&self->lock);
+  return FALSE;
+}
+
+/* Publishes @value. After NULL, the next caller tries again. */
+void
+quo_once_leave (QuoOnce *self, gpointer value)
+{
+  g_atomic_pointer_set (&self->value, value);
+  g_rec_mutex_unlock (&self->lock);
+}
+
+static void
+forget (QuoOnce *self, GDestroyNotify destroy)
+{
+  if (self->value != NULL)
+    destroy (g_steal_pointer (&self->value));
+}
+
+static void
+for_each_lock (QuoRun *self, void (*func) (GRecMutex *))
+{
+  QuoOnce *parts[]
+    = { &self->history, &self->monitor, &self->keyframes, &self->preview, &self->verdicts };
+
+  for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
+    func (&parts[i]->lock);
+  for (guint i = 0; i < QUO_N_GENERAL; i++)
+    func (&self->figures[i].lock);
+}
+
+/* Returns: (transfer full): a finished run without content */
+QuoRun *
+quo_run_alloc (void)
+{
+  QuoRun *self = g_new0 (QuoRun, 1);
+
+  g_atomic_ref_count_init (&self->ref_count);
+  self->status = QUO_SIM_DONE;
+  self->outcomes = g_array_new (FALSE, TRUE, sizeof (QuoOutcome));
+  for_each_lock (self, g_rec_mutex_init);
+  return self;
+}
+
+void
+quo_run_forget_verdicts (QuoRun *self)
+{
+  forget (&self->preview, (GDestroyNotify) quo_verdicts_unref);
+  forget (&self->verdicts, (GDestroyNotify) quo_verdicts_unref);
+}
+
+/* Drops the parts that cannot be continued when the trace grows. */
+static void
+forget_summaries (QuoRun *self)
+{
+  quo_run_forget_verdicts (self);
+  forget (&self->history, (GDestroyNotify) quo_history_unref);
+  for (guint i = 0; i < QUO_N_GENERAL; i++)
+    forget (&self->figures[i], (GDestroyNotify) quo_samples_free);
+}
+
+/* To be called after the trace has grown. */
+void
+quo_run_follow_trace (QuoRun *self)
+{
+  forget_summaries (self);
+  if (self->monitor.value != NULL)
+    quo_monitor_extend (self->monitor.value);
+  if (self->keyframes.value != NULL)
+    quo_replay_seek (self->keyframes.value, G_MAXUINT32);
+}
+
+void
+quo_run_clear_derived (QuoRun *self)
+{
+  forget_summaries (self);
+  forget (&self->monitor, (GDestroyNotify) quo_monitor_free);
+  forget (&self->keyframes, (GDestroyNotify) quo_replay_free);
+  for_each_lock (self, g_rec_mutex_clear);
+}
+
+/**
+ * quo_run_prepare_replay:
+ * @self: a run
+ * @is_cancelled: (nullable): stops when it is not zero
+ *
+ * Goes through the trace once and keeps its keyframes, so that every seek in a later
+ * quo_run_new_replay() is short.
+ */
+void
+quo_run_prepare_replay (QuoRun *self, const volatile gint *is_cancelled)
+{
+  g_return_if_fail (self != NULL);
+
+  if (self->sim == NULL || !quo_once_enter (&self->keyframes))
+    return;
+
+  g_autoptr (QuoReplay) replay = quo_replay_new (quo_sim_trace (self->sim));
+  gboolean is_complete = quo_replay_prepare (replay, is_cancelled);
+
+  quo_once_leave (&self->keyframes, is_complete ? g_steal_pointer (&replay) : NULL);
+}
+
+/**
+ * quo_run_new_replay:
+ * @self: a run
+ *
+ * A replay has a position, so each reader needs its own. They share the run's keyframes.
+ *
+ * Returns: (transfer full) (nullable): the state before the first event; %NULL without a trace
+ */
+QuoReplay *
+quo_run_new_replay (QuoRun *self)
+{
+  g_return_val_if_fail (self != NULL, NULL);
+
+  const QuoReplay *keyframes = quo_once_get (&self->keyframes);
+
+  if (self->sim == NULL)
+    return NULL;
+  return keyframes != NULL ? quo_replay_copy (keyframes)
+                           : quo_replay_new (quo_sim_trace (self->sim));
+}
+
+/**
+ * quo_run_monitor:
+ * @self: a run
+ *
+ * Returns: (transfer none) (nullable): how far its replicas are behind, as far as the run
+ *   goes; %NULL when the protocol keeps no replicas
+ */
+QuoMonitor *
+quo_run_monitor (QuoRun *self)
+{
+  g_return_val_if_fail (self != NULL, NULL);
+
+  if (self->sim != NULL && quo_once_enter (&self->monitor))
+    quo_once_leave (&self->monitor, quo_monitor_new (self->sim));
+  return quo_once_get (&self->monitor);
+}

@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The work that a document gives to threads: simulating and judging. */
+
+#include "document/document-private.h"
+
+typedef struct
+{
+  QuoScenario *scenario;
+  QuoTime until;
+} Simulation;
+
+static void
+simulation_free (gpointer data)
+{
+  Simulation *self = data;
+
+  quo_scenario_unref (self->scenario);
+  g_free (self);
+}
+
+static void
+on_progress (QuoTime done, QuoTime total, gpointer job)
+{
+  quo_job_report_fraction (total > 0 ? (double) done / (double) total : 0, job);
+}
+
+static gpointer
+simulate (QuoJob *job, gpointer input, GError **error)
+{
+  const Simulation *self = input;
+  QuoRun *run
+    = quo_run_new (self->scenario, self->until, quo_job_cancel_flag (job), on_progress, job);
+
+  if (run == NULL || quo_job_is_cancelled (job))
+    return run;
+  /* Otherwise the first seek and the marks on the time line would hold up a frame. */
+  quo_run_prepare_replay (run, quo_job_cancel_flag (job));
+  quo_run_monitor (run);
+  /* A run of usual size is shown together with its verdicts. */
+  if (!quo_job_is_cancelled (job))
+    quo_run_preview_verdicts (run);
+  return run;
+}
+
+/* Simulates up to @until ns, or to the scenario's end. @done gets a QuoRun or NULL. */
+QuoJob *
+quo_simulation_start (QuoScenario *scenario, QuoTime until, QuoJobDone done, gpointer user_data)
+{
+  Simulation *self = g_new (Simulation, 1);
+
+  *self = (Simulation){ quo_scenario_ref (scenario), until };
+  return quo_job_start (simulate, self, simulation_free, (GDestroyNotify) quo_run_unref, done,
+                        user_data);
+}
+
+typedef struct
+{
+  QuoRun *run;
+  QuoVerdicts *known;
+  QuoModel model;
+} Judging;
+
+static void
+judging_free (gpointer data)
+{
+  Judging *self = data;
+
+  g_clear_pointer (&self->known, quo_verdicts_unref);
+  quo_run_release (self->run);
+  g_free (self);
+}
+
+static gpointer
+judge (QuoJob *job, gpointer input, GError **error)
+{
+  const Judging *self = input;
+  const volatile gint *is_cancelled = quo_job_cancel_flag (job);
+
+  if (self->known == NULL)
+    return quo_run_check_all (self->run, is_cancelled, quo_job_stage (job));
+  return quo_verdicts_find_violations (self->known, self->run, self->model, is_cancelled);
+}
+
+/* Judges what the clients saw. With @known verdicts, it looks for all answers that break
+ * @model instead. @done gets the QuoVerdicts. */
+QuoJob *
+quo_judging_start (QuoRun *run,
+                   QuoVerdicts *known,
+                   QuoModel model,
+                   QuoJobDone done,
+                   gpointer user_data)
+{
+  Judging *self = g_new (Judging, 1);
+
+  self->run = quo_run_hold (run);
+  self->known = known != NULL ? quo_verdicts_ref (known) : NULL;
+  self->model = model;
+  return quo_job_start (judge, self, judging_free, (GDestroyNotify) quo_verdicts_unref, done,
+                        user_data);
+}

@@ -1,0 +1,66 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Finds the numbered files that an earlier, longer export left beside the new ones. */
+
+#include "export/export-private.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+/* Matches the names that an export to @name can write: pages or frames, and strips of pages. */
+static GRegex *
+numbered_names (const char *name)
+{
+  const char *dot = strrchr (name, '.');
+  g_autofree char *stem = g_strndup (name, dot != NULL ? (gsize) (dot - name) : strlen (name));
+  g_autofree char *escaped_stem = g_regex_escape_string (stem, -1);
+  g_autofree char *escaped_suffix = g_regex_escape_string (dot != NULL ? dot : "", -1);
+  g_autofree char *pattern
+    = g_strdup_printf ("^%s(-[0-9]{1,4}){1,2}%s$", escaped_stem, escaped_suffix);
+
+  return g_regex_new (pattern, G_REGEX_DOLLAR_ENDONLY, 0, NULL);
+}
+
+static int
+compare_names (gconstpointer a, gconstpointer b)
+{
+  return strcmp (*(char *const *) a, *(char *const *) b);
+}
+
+/* Returns a warning about the files that are numbered like an export to @path but are not among
+ * @written, or NULL if there are none. */
+char *
+quo_export_describe_leftovers (const char *path, char **written)
+{
+  g_autofree char *folder = g_path_get_dirname (path);
+  g_autofree char *name = g_filename_display_basename (path);
+  g_autoptr (GRegex) regex = numbered_names (name);
+  g_autoptr (GHashTable) own = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
+  g_autoptr (GPtrArray) others = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GDir) dir = g_dir_open (folder, 0, NULL);
+  const char *entry;
+
+  for (guint i = 0; written[i] != NULL; i++)
+    g_hash_table_add (own, g_path_get_basename (written[i]));
+  while (dir != NULL && (entry = g_dir_read_name (dir)) != NULL)
+    {
+      g_autofree char *shown = g_filename_display_name (entry);
+
+      if (!g_hash_table_contains (own, entry) && g_regex_match (regex, shown, 0, NULL))
+        g_ptr_array_add (others, g_steal_pointer (&shown));
+    }
+  if (others->len == 0)
+    return NULL;
+  g_ptr_array_sort (others, compare_names);
+
+  const char *first = others->pdata[0];
+  const char *last = others->pdata[others->len - 1];
+
+  if (others->len == 1)
+    return g_strdup_printf (_ ("“%s” is not part of this export and was left unchanged"), first);
+  return g_strdup_printf (
+    ngettext ("%u file, “%s” to “%s”, is not part of this export and was left unchanged",
+              "%u files, “%s” to “%s”, are not part of this export and were left unchanged",
+              others->len),
+    others->len, first, last);
+}

@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The export of a view of a run. The window and the command line both make this request. */
+
+#include "export/animation.h"
+
+G_BEGIN_DECLS
+
+typedef struct
+{
+  QuoRun *run;
+  const QuoDiagramClass *view;
+  QuoScenario *positions; /* a later version of the scenario, for its node positions; or NULL */
+  const char *source;     /* the name of the input file, or NULL */
+  QuoPicture picture;     /* a NULL title or subtitle stands for that of the run */
+  QuoScene *scene;        /* drawn already at picture.time, and only to be written; or NULL */
+  gboolean is_paged;
+  QuoAnimation animation;
+  QuoExportOptions options; /* the request fills in their info */
+  const char *path;         /* NULL: into memory, where an animation is its poster */
+} QuoExportRequest;
+
+typedef struct
+{
+  char **paths;         /* the files that were written; NULL without a path */
+  GBytes *bytes;        /* NULL with a path */
+  char *warning;        /* about numbered files of an earlier export, or NULL */
+  char *tally;          /* what a still picture leaves out, or NULL */
+  gboolean is_overview; /* the run was too large for its details to be drawn */
+  double scale;         /* below 1 if the diagram was shrunk to fit a page */
+} QuoExportResult;
+
+gboolean quo_export_set_page (QuoPicture *picture, const char *name);
+QuoExportResult *quo_export (const QuoExportRequest *request, GError **error);
+void quo_export_result_free (QuoExportResult *self);
+
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoExportResult, quo_export_result_free)
+
+G_END_DECLS
