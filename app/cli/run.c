@@ -610,6 +610,7 @@ report_run (QuoRun          *run,
             const QuoReport *report)
 {
   g_autofree char *finding = quo_run_finding (run, NULL);
+  g_autofree char *unchecked = quo_cli_unchecked_invariant (run);
   QuoExit status;
 
   if (report->json != NULL)
@@ -620,7 +621,7 @@ report_run (QuoRun          *run,
     print_text (run, listing);
   status = quo_report_limit (report, run);
 
-  if (listing->is_undecided)
+  if (listing->is_undecided || unchecked != NULL)
     return QUO_EXIT_CUT_SHORT;
 
   return finding == NULL ? status : QUO_EXIT_UNEXPECTED;

@@ -110,8 +110,9 @@ quo_cli_report_misses (guint n_total)
       json_object_set_int_member (object, "runs", n_runs);
       if (!g_hash_table_add (printed, (gpointer) pointer))
         continue;
-      /* These two are about something that did take effect. */
-      if (g_str_equal (id, "overload") || g_str_equal (id, "short-wait"))
+      /* These are about something that did take effect. */
+      if (g_str_equal (id, "overload") || g_str_equal (id, "short-wait")
+          || g_str_equal (id, "protocol-limit"))
         g_printerr (g_dngettext (NULL, "quorate-cli: %s caused a warning in %u of %u run\n",
                                  "quorate-cli: %s caused a warning in %u of %u runs\n", n_total),
                     pointer, n_runs, n_total);

@@ -19,7 +19,7 @@ endforeach
 
 foreach name : ['advice-experiments', 'brute-force', 'bundled-experiments', 'checking', 'claims',
                 'explanations', 'exploration', 'files', 'histories', 'inconclusive', 'large',
-                'presets', 'monitoring', 'pairs', 'reports', 'recorded-runs',
+                'presets', 'monitoring', 'pairs', 'protocol-limits', 'reports', 'recorded-runs',
                 'recovery', 'results', 'trace-fidelity', 'traces', 'wording']
   test (
     name,

@@ -4,6 +4,7 @@
 
 #include "document/job.h"
 #include "run/lifelines.h"
+#include "sim/caps.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -141,6 +142,8 @@ on_run (QuoKeptRuns *self)
       kept->has_failed = kept->finding != NULL;
       if (!kept->has_failed)
         kept->finding = quo_run_limit_text (run);
+      if (kept->finding == NULL)
+        kept->finding = quo_sim_describe_undecided (quo_run_sim (run), QUO_ALL_INVARIANTS);
     }
   keep_within_bounds (self);
   g_signal_emit (self, changed_signal, 0);

@@ -4,6 +4,7 @@
 
 #include "diagram/history/requests.h"
 #include "scenario/program.h"
+#include "sim/caps.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -121,6 +122,11 @@ quo_workload_check_new (QuoRun *run, QuoHistory *history)
       if (outcome->is_undecided)
         return check_new (QUO_VERDICT_UNDECIDED, g_strdup (outcome->caption), outcome->finding);
     }
+
+  g_autofree char *unchecked = quo_sim_describe_undecided (quo_run_sim (run), QUO_ALL_INVARIANTS);
+
+  if (unchecked != NULL)
+    return check_new (QUO_VERDICT_UNDECIDED, g_strdup (_ ("An invariant is undecided")), unchecked);
   return check_new (QUO_VERDICT_HOLDS, g_strdup (_ ("The workload's invariants hold")),
                     _ ("This workload does not require a consistency model."));
 }

@@ -11,7 +11,8 @@
 
 #define MISSING_SHOWN 8
 #define DELTA_MAX     5
-/* With more possible totals than this, only the lowest and the highest are compared. */
+/* With more possible totals than this, a total between the lowest and the highest may be
+ * undecided. */
 #define TOTALS_MAX    20000
 
 static void
@@ -178,7 +179,8 @@ ask_counter (Asking *self)
 
 /* Whether some of @deltas add up to @rest. */
 static gboolean
-is_sum_of_some (const GArray *deltas,
+is_sum_of_some (QuoCluster   *cluster,
+                const GArray *deltas,
                 gint64        rest)
 {
   g_autoptr (GArray) sums = g_array_new (FALSE, TRUE, sizeof (gint64));
@@ -195,6 +197,9 @@ is_sum_of_some (const GArray *deltas,
           g_array_append_val (sums, sum);
         quo_map_set (&known, sum, TRUE);
       }
+  if (sums->len > TOTALS_MAX && !quo_map_contains (&known, rest))
+    quo_cluster_skip_check (cluster, INVARIANT_POSSIBLE_TOTAL,
+                            N_("the indeterminate additions allow too many totals"));
 
   return sums->len > TOTALS_MAX || quo_map_contains (&known, rest);
 }
@@ -229,7 +234,7 @@ judge_total (Hearing *self,
         }
     }
   if (total >= certain + below && total <= certain + above
-      && is_sum_of_some (unknown, total - certain))
+      && is_sum_of_some (self->cluster, unknown, total - certain))
     return;
   quo_hearing_reject (self, INVARIANT_POSSIBLE_TOTAL,
                       unknown->len > 0
