@@ -4,6 +4,9 @@
 
 #include "sim/sim-private.h"
 
+/* Above this many cached values, a restart records only the final rows in the trace. */
+#define TRACED_VALUES_MAX 16384
+
 /**
  * quo_row_cache_set_counted:
  * @self: (nullable): a cache that remembers the row
@@ -64,7 +67,8 @@ trace_changes (const QuoRowCache *self, QuoTrace *trace)
  * @self: a cache
  * @node: a node that is restarting
  *
- * Has the same effect on the node and on the trace as setting all cached rows again.
+ * Has the same effect on the node and on the trace as setting all cached rows again, except
+ * that the trace omits the overwritten rows of a large cache.
  */
 void
 quo_row_cache_restore (const QuoRowCache *self, QuoNode *node)
@@ -72,7 +76,10 @@ quo_row_cache_restore (const QuoRowCache *self, QuoNode *node)
   if (self->changes == NULL)
     return;
 
-  trace_changes (self, node->sim->trace);
+  gboolean is_compacted = self->changes->len > TRACED_VALUES_MAX;
+
+  if (!is_compacted)
+    trace_changes (self, node->sim->trace);
   for (guint field = 0; field < QUO_MAX_FIELDS; field++)
     for (guint i = 0; self->tables[field] != NULL && i < quo_table_n_rows (self->tables[field]);
          i++)
@@ -80,7 +87,10 @@ quo_row_cache_restore (const QuoRowCache *self, QuoNode *node)
         gint64 key = 0;
         const gint64 *columns = quo_table_nth (self->tables[field], i, &key);
 
-        quo_table_set (quo_node_kept_table (node, field), key, columns);
+        if (is_compacted)
+          quo_node_set_row (node, field, key, columns);
+        else
+          quo_table_set (quo_node_kept_table (node, field), key, columns);
       }
 }
 
