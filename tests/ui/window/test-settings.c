@@ -53,6 +53,16 @@ works_without_the_schema (void)
   g_test_trap_assert_passed ();
 }
 
+static void
+width_outside_the_range_is_not_stored (void)
+{
+  QuoSettings *settings = quo_settings_get_default ();
+
+  quo_settings_set_int (settings, "inspector-width", 300);
+  quo_settings_set_int (settings, "inspector-width", 2500);
+  g_assert_cmpint (quo_settings_get_int (settings, "inspector-width"), ==, 300);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -62,5 +72,7 @@ main (int argc, char **argv)
                    works_without_the_schema);
   g_test_add_func ("/ui/window/settings/remembers-what-is-set",
                    remembers_what_is_set);
+  g_test_add_func ("/ui/window/settings/width-outside-the-range-is-not-stored",
+                   width_outside_the_range_is_not_stored);
   return g_test_run ();
 }

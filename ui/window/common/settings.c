@@ -192,6 +192,17 @@ get_value (QuoSettings *self, const char *key)
   return g_variant_ref (g_hash_table_lookup (self->values, key));
 }
 
+static gboolean
+is_in_range (GSettings *settings, const char *name, GVariant *value)
+{
+  g_autoptr (GSettingsSchema) schema = NULL;
+  g_autoptr (GSettingsSchemaKey) key = NULL;
+
+  g_object_get (settings, "settings-schema", &schema, NULL);
+  key = g_settings_schema_get_key (schema, name);
+  return g_settings_schema_key_range_check (key, value);
+}
+
 static void
 set_value (QuoSettings *self, const char *key, GVariant *value)
 {
@@ -203,7 +214,9 @@ set_value (QuoSettings *self, const char *key, GVariant *value)
     return;
   if (self->settings != NULL)
     {
-      g_settings_set_value (self->settings, key, owned);
+      /* A panel can be narrower or wider than the schema allows. Its previous size is kept. */
+      if (is_in_range (self->settings, key, owned))
+        g_settings_set_value (self->settings, key, owned);
       return;
     }
   if (!g_hash_table_lookup_extended (self->values, key, &known, NULL))
