@@ -41,4 +41,35 @@ def restarts_keep_the_digest(protocol, setting):
     same(report['digest'], DIGESTS[protocol, setting])
 
 
-sys.exit(run_claims('/app/recovery', [(restarts_keep_the_digest, *run) for run in DIGESTS]))
+def lost_booking_is_found_at_another_crash():
+    Path('saga.json').write_text(json.dumps({
+        'quorate': 1, 'protocol': 'saga', 'nodes': 3, 'until': '2s',
+        'options': {'sagas': 1, 'refusals': 0},
+        'script': [{'at': '1s', 'do': 'lose-disk', 'node': 'n3', 'lasts': '100ms'},
+                   {'at': '1.5s', 'do': 'crash', 'node': 'n2'}],
+    }), encoding='utf-8')
+    violation, = cli('run', 'saga.json', '-fjson', status=3).json['violations']
+    same([violation['invariant'], violation['time']], ['all-or-nothing', 1500 * 10**6])
+
+
+def long_log_is_restored(protocol):
+    """The key "first" is written once, before thousands of other writes and two restarts."""
+    Path('long.json').write_text(json.dumps({
+        'quorate': 1, 'protocol': protocol, 'nodes': 3, 'until': '110s',
+        'network': {'latency': '1ms'}, 'disk': {'sync': '1ms'}, 'clients': [{'id': 'c'}],
+        'script': [{'at': '1s', 'do': 'write', 'key': 'first', 'value': 'a'},
+                   {'at': '2s', 'every': '20ms', 'until': '100s', 'do': 'write', 'key': 'x',
+                    'value': 'b'},
+                   {'at': '102s', 'do': 'write', 'key': 'x', 'value': 'c'},
+                   {'at': '104s', 'every': '2s', 'until': '107s', 'do': 'crash', 'node': 'n2',
+                    'lasts': '100ms'}],
+        'expect': [{'node': 'n2', 'field': 'store', 'key': 'first', 'is': 'a'},
+                   {'node': 'n2', 'field': 'store', 'key': 'x', 'is': 'c'}],
+    }), encoding='utf-8')
+    same(cli('run', 'long.json', '-fjson').json['counts']['restart'], 2)
+
+
+sys.exit(run_claims('/app/recovery', [
+    *((restarts_keep_the_digest, *run) for run in DIGESTS), lost_booking_is_found_at_another_crash,
+    (long_log_is_restored, 'multi-paxos'), (long_log_is_restored, 'causal-broadcast'),
+]))

@@ -479,6 +479,7 @@ struct _QuoCausal
   gboolean         *is_out;     /* by node */
   gint64            clock;
   GPtrArray        *records;    /* QuoCausalRecord, in the order of their rows */
+  gint64            settled_row; /* the records up to this row have no dependencies left */
   QuoMap            by_version; /* to QuoCausalRecord */
   QuoMap            cells;      /* key to a GPtrArray of its versions, oldest first */
   GPtrArray        *waiting;    /* QuoCausalWaiting, as they came */

@@ -72,6 +72,26 @@ quo_causal_checkpoint (QuoNode   *node,
   quo_causal_advance_stable (node, self);
 }
 
+static void
+forget_stable_deps (QuoNode   *node,
+                    QuoCausal *self)
+{
+  QuoCausalRecord **records = (QuoCausalRecord **) self->records->pdata;
+  guint first = self->records->len;
+  gboolean is_settled = TRUE;
+
+  while (first > 0 && records[first - 1]->row > self->settled_row)
+    first--;
+  for (guint i = first; i < self->records->len; i++)
+    {
+      if (quo_causal_is_stable (self, records[i]->version) && records[i]->deps->len > 0)
+        quo_causal_forget_deps (node, records[i]);
+      is_settled = is_settled && records[i]->deps->len == 0;
+      if (is_settled)
+        self->settled_row = records[i]->row;
+    }
+}
+
 /* The versions of @origin up to @counter have become stable. */
 void
 quo_causal_learn_stable (QuoNode   *node,
@@ -90,7 +110,5 @@ quo_causal_learn_stable (QuoNode   *node,
   /* COPS-CD keeps the dependencies, because they also say what a version overwrites. */
   if (quo_causal_options (node)->mode == MODE_COPS_CD)
     return;
-  quo_each_pointer (QuoCausalRecord, record, self->records)
-    if (quo_causal_is_stable (self, record->version) && record->deps->len > 0)
-      quo_causal_forget_deps (node, record);
+  forget_stable_deps (node, self);
 }

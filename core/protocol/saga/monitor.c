@@ -4,6 +4,8 @@
 
 #include "protocol/saga/saga-private.h"
 
+#include "base/random.h"
+
 #include <glib/gi18n-lib.h>
 #include <inttypes.h>
 
@@ -77,6 +79,36 @@ follow (QuoCluster *cluster,
   check_saga (cluster, self, fact->saga);
 }
 
+/* Adds a change of a saga's units to a checksum of bookings. */
+static gint64
+add_to_checksum (gint64 checksum,
+                 gint64 saga,
+                 gint64 units)
+{
+  return (gint64) ((guint64) checksum + quo_mix64 ((guint64) saga) * (guint64) units);
+}
+
+/* Returns whether any bookings have changed without a fact that says so. */
+static gboolean
+has_rolled_back (QuoCluster *cluster,
+                 Ghost      *self)
+{
+  gboolean has_changed = FALSE;
+
+  for (guint i = NODE_FIRST_SERVICE; i < quo_cluster_n_nodes (cluster); i++)
+    {
+      const QuoTable *bookings = quo_cluster_table (cluster, i, FIELD_BOOKINGS);
+      gint64 checksum = 0;
+
+      quo_each_row (gint64, units, saga, bookings)
+        checksum = add_to_checksum (checksum, saga, *units);
+      has_changed = has_changed || checksum != quo_map_get (&self->checksums, i);
+      quo_map_set (&self->checksums, i, checksum);
+    }
+
+  return has_changed;
+}
+
 void
 quo_saga_check (QuoCluster *cluster,
                 gpointer    ghost,
@@ -87,10 +119,16 @@ quo_saga_check (QuoCluster *cluster,
   gint64 saga;
 
   quo_each_fact (Fact, fact, cluster)
-    follow (cluster, self, node, fact);
+    {
+      follow (cluster, self, node, fact);
+      if (fact->kind == FACT_BOOKED || fact->kind == FACT_CANCELLED)
+        quo_map_set (&self->checksums, node,
+                     add_to_checksum (quo_map_get (&self->checksums, node), fact->saga,
+                                      fact->kind == FACT_BOOKED ? 1 : -1));
+    }
 
   /* A crash can take back the bookings of any saga. */
-  if (!quo_cluster_is_up (cluster, node))
+  if (!quo_cluster_is_up (cluster, node) && has_rolled_back (cluster, self))
     while (quo_map_next (&self->begun_at, &position, &saga, NULL))
       check_saga (cluster, self, saga);
 }
@@ -121,6 +159,7 @@ quo_saga_clear_ghost (gpointer ghost)
   quo_map_clear (&self->begun_at);
   quo_map_clear (&self->booked_at);
   quo_map_clear (&self->ended);
+  quo_map_clear (&self->checksums);
 }
 
 gsize

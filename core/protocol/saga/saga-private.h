@@ -122,6 +122,7 @@ typedef struct
   QuoMap begun_at;  /* by saga */
   QuoMap booked_at; /* by saga and service */
   QuoMap ended;     /* by saga: the units that it must have at each service */
+  QuoMap checksums; /* by node: of the bookings that the monitor has checked */
   guint  n_completed;
 } Ghost;
 
