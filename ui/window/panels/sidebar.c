@@ -196,7 +196,7 @@ make_action_row (QuoScenario *scenario, guint nth, QuoTime end)
 {
   GtkWidget *row = gtk_list_box_row_new ();
   GtkWidget *box = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 8);
-  GtkWidget *stack = gtk_stack_new ();
+  GtkWidget *overlay = gtk_overlay_new ();
   GtkWidget *buttons = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 0);
   GtkEventController *keys = gtk_event_controller_key_new ();
   GtkGesture *click = gtk_gesture_click_new ();
@@ -214,24 +214,26 @@ make_action_row (QuoScenario *scenario, guint nth, QuoTime end)
   gtk_widget_add_css_class (when, "small");
   gtk_label_set_xalign (GTK_LABEL (when), 1);
 
-  /* The buttons take the time's place while the pointer is over the row. */
+  /* The style sheet shows the buttons in place of the time while the row has the pointer or the
+   * focus. Both stay mapped: unmapping a widget under the pointer changes the row's state again. */
   gtk_box_append (GTK_BOX (buttons),
                   make_row_button (row, "document-edit-symbolic", _ ("Edit"),
                                    G_CALLBACK (on_edit)));
   gtk_box_append (GTK_BOX (buttons),
                   make_row_button (row, "edit-delete-symbolic", _ ("Delete"),
                                    G_CALLBACK (on_delete)));
-  gtk_stack_set_hhomogeneous (GTK_STACK (stack), TRUE);
   gtk_widget_set_halign (buttons, GTK_ALIGN_END);
-  gtk_stack_add_titled (GTK_STACK (stack), when, "time", _ ("Time"));
-  gtk_stack_add_titled (GTK_STACK (stack), buttons, "buttons", _ ("Edit the action"));
+  gtk_widget_add_css_class (when, "row-time");
+  gtk_widget_add_css_class (buttons, "row-buttons");
+  gtk_overlay_set_child (GTK_OVERLAY (overlay), when);
+  gtk_overlay_add_overlay (GTK_OVERLAY (overlay), buttons);
+  gtk_overlay_set_measure_overlay (GTK_OVERLAY (overlay), buttons, TRUE);
 
   gtk_box_append (GTK_BOX (box), make_switch (row, scenario, nth));
   gtk_box_append (GTK_BOX (box), label);
-  gtk_box_append (GTK_BOX (box), stack);
+  gtk_box_append (GTK_BOX (box), overlay);
   gtk_list_box_row_set_child (GTK_LIST_BOX_ROW (row), box);
   quo_set_index (row, nth);
-  g_object_set_data (G_OBJECT (row), "quo-stack", stack);
   gtk_accessible_update_property (GTK_ACCESSIBLE (row),
                                   GTK_ACCESSIBLE_PROPERTY_LABEL, text,
                                   GTK_ACCESSIBLE_PROPERTY_DESCRIPTION,
@@ -242,18 +244,6 @@ make_action_row (QuoScenario *scenario, guint nth, QuoTime end)
   g_signal_connect (click, "pressed", G_CALLBACK (on_row_pressed), row);
   gtk_widget_add_controller (row, GTK_EVENT_CONTROLLER (click));
   return row;
-}
-
-static void
-on_row_state (GtkWidget *row, GtkStateFlags before, gpointer user_data)
-{
-  GtkStack *stack = g_object_get_data (G_OBJECT (row), "quo-stack");
-  gboolean is_hot = (gtk_widget_get_state_flags (row)
-                     & (GTK_STATE_FLAG_PRELIGHT | GTK_STATE_FLAG_FOCUS_WITHIN
-                        | GTK_STATE_FLAG_FOCUSED))
-                    != 0;
-
-  gtk_stack_set_visible_child_name (stack, is_hot ? "buttons" : "time");
 }
 
 static int
@@ -285,8 +275,6 @@ fill_script (QuoSidebar *self)
       GtkWidget *row = make_action_row (scenario, order[i],
                                         quo_document_end (self->document));
 
-      g_signal_connect (row, "state-flags-changed", G_CALLBACK (on_row_state),
-                        NULL);
       gtk_list_box_append (self->script, row);
       if (order[i] == focused)
         gtk_widget_grab_focus (row);
