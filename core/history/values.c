@@ -119,7 +119,10 @@ print_members (const QuoJson *json, gboolean is_set, GString *out)
     g_ptr_array_sort (members, compare_texts);
   g_string_append (out, is_map ? "{" : "[");
   for (guint i = 0; i < members->len; i++)
-    g_string_append (g_string_append (out, i > 0 ? "," : ""), members->pdata[i]);
+    {
+      g_string_append (out, i > 0 ? "," : "");
+      g_string_append (out, members->pdata[i]);
+    }
   g_string_append (out, is_map ? "}" : "]");
 }
 
