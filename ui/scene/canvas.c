@@ -6,6 +6,7 @@
 
 #include "scene/canvas.h"
 
+#include "scene/painter-private.h"
 #include "scene/scene-private.h"
 
 #include <math.h>
@@ -35,6 +36,7 @@ struct _QuoCanvas
   int n_columns;
   int n_rows;
   Plane planes[2];
+  cairo_surface_t *scratch; /* as large as a plane */
   gboolean is_blank;
 };
 
@@ -172,12 +174,26 @@ clip_to (cairo_t *cr, const cairo_region_t *region)
 }
 
 static void
+copy_region (cairo_surface_t *from, cairo_surface_t *to, const cairo_region_t *region)
+{
+  cairo_t *cr = cairo_create (to);
+
+  clip_to (cr, region);
+  cairo_set_source_surface (cr, from, 0, 0);
+  cairo_paint (cr);
+  cairo_destroy (cr);
+}
+
+/* Under any clip, cairo 1.18 crops a text to extents that ignore its subpixel position, and loses
+ * a column of pixels. So texts are not clipped to @damage, but only @damage is kept. */
+static void
 paint_plane (QuoCanvas *self, Plane *plane, QuoScene *scene, const cairo_region_t *damage)
 {
   g_autoptr (GArray) items = g_array_new (FALSE, FALSE, sizeof (QuoItem));
   QuoColor ground = quo_theme_get_rule (self->theme, QUO_STYLE_BACKGROUND)->wash;
   QuoScene part = *scene;
-  cairo_t *cr = cairo_create (plane->image);
+  cairo_t *cr = cairo_create (self->scratch);
+  cairo_t *text_cr = cairo_create (self->scratch);
 
   for (guint i = 0; i < scene->items->len; i++)
     {
@@ -199,8 +215,11 @@ paint_plane (QuoCanvas *self, Plane *plane, QuoScene *scene, const cairo_region_
     cairo_set_source_surface (cr, plane[-1].image, 0, 0);
   cairo_paint (cr);
   cairo_scale (cr, self->scale, self->scale);
-  quo_painter_paint (&part, cr, self->theme, plane->layers, NULL);
+  cairo_scale (text_cr, self->scale, self->scale);
+  quo_painter_paint_with (&part, cr, text_cr, self->theme, plane->layers, NULL);
+  cairo_destroy (text_cr);
   cairo_destroy (cr);
+  copy_region (self->scratch, plane->image, damage);
 }
 
 /**
@@ -229,6 +248,7 @@ quo_canvas_new (int width, int height, double scale, const QuoTheme *theme)
   };
   for (guint i = 0; i < G_N_ELEMENTS (self->planes); i++)
     self->planes[i].image = cairo_image_surface_create (CAIRO_FORMAT_RGB24, width, height);
+  self->scratch = cairo_image_surface_create (CAIRO_FORMAT_RGB24, width, height);
   return self;
 }
 
@@ -244,6 +264,7 @@ quo_canvas_free (QuoCanvas *self)
       cairo_surface_destroy (self->planes[i].image);
       g_free (self->planes[i].hashes);
     }
+  cairo_surface_destroy (self->scratch);
   g_free (self);
 }
 

@@ -2,7 +2,7 @@
 
 /* Paints a scene with cairo. */
 
-#include "scene/painter.h"
+#include "scene/painter-private.h"
 
 #include <math.h>
 
@@ -17,6 +17,7 @@ typedef struct
 {
   QuoScene *scene;
   cairo_t *cr;
+  cairo_t *text_cr;    /* for texts; or NULL */
   const QuoTheme *theme;
   QuoColor color;      /* what the source is set to */
   double scale_x;      /* device px per scene px; 0 when turned or skewed */
@@ -513,6 +514,19 @@ set_clip (Painter *self,
 }
 
 static void
+paint_text_apart (const Painter *self,
+                  const QuoItem *item,
+                  QuoPoint       at)
+{
+  Painter apart
+    = { .scene = self->scene, .cr = self->text_cr, .theme = self->theme, .color.alpha = -1 };
+
+  set_clip (&apart, item->clip);
+  paint_text (&apart, item, at);
+  set_clip (&apart, 0);
+}
+
+static void
 paint_item (Painter       *self,
             const QuoItem *item)
 {
@@ -550,7 +564,10 @@ paint_item (Painter       *self,
       paint_mark (self, item, p);
       break;
     case QUO_PRIMITIVE_TEXT:
-      paint_text (self, item, p[0]);
+      if (self->text_cr != NULL)
+        paint_text_apart (self, item, p[0]);
+      else
+        paint_text (self, item, p[0]);
       break;
     default:
       break;
@@ -597,10 +614,22 @@ quo_painter_paint (QuoScene       *scene,
                    QuoLayers       layers,
                    const QuoBox   *visible)
 {
+  quo_painter_paint_with (scene, cr, NULL, theme, layers, visible);
+}
+
+/* Does the same, but paints texts with @text_cr, which differs from @cr only in its clip. */
+void
+quo_painter_paint_with (QuoScene       *scene,
+                        cairo_t        *cr,
+                        cairo_t        *text_cr,
+                        const QuoTheme *theme,
+                        QuoLayers       layers,
+                        const QuoBox   *visible)
+{
   g_return_if_fail (scene != NULL && cr != NULL && theme != NULL);
 
   Painter self
-    = { .scene = scene, .cr = cr, .theme = theme, .color.alpha = -1 };
+    = { .scene = scene, .cr = cr, .text_cr = text_cr, .theme = theme, .color.alpha = -1 };
   find_scale (&self);
   cairo_save (cr);
   cairo_new_path (cr);
