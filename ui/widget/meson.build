@@ -30,6 +30,7 @@ widget_lib = static_library (
   'thumbnail.c',
   'time-marks.c',
   'tone.c',
+  'wrap-layout.c',
   c_args: include_args['widget'],
   dependencies: [document_dep, diagram_dep, gtk_dep, pch['gtk']],
   implicit_include_directories: false,

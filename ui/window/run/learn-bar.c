@@ -6,6 +6,7 @@
 #include "widget/parts.h"
 #include "widget/step-track.h"
 #include "widget/text-size.h"
+#include "widget/wrap-layout.h"
 #include "window/run/transport.h"
 
 #include <glib/gi18n-lib.h>
@@ -151,6 +152,7 @@ quo_learn_bar_class_init (QuoLearnBarClass *klass)
 
   G_OBJECT_CLASS (klass)->dispose = quo_learn_bar_dispose;
   g_type_ensure (QUO_TYPE_STORY_STRIP);
+  gtk_widget_class_set_layout_manager_type (widget_class, QUO_TYPE_WRAP_LAYOUT);
   gtk_widget_class_set_template_from_resource (widget_class,
                                                "/io/github/quorate/Quorate/run/learn-bar.ui");
   gtk_widget_class_bind_template_child (widget_class, QuoLearnBar, box);

@@ -9,6 +9,7 @@
 #include "widget/names.h"
 #include "widget/parts.h"
 #include "widget/text-size.h"
+#include "widget/wrap-layout.h"
 #include "window/common/shipped.h"
 
 #include <glib/gi18n-lib.h>
@@ -323,6 +324,7 @@ quo_run_page_class_init (QuoRunPageClass *klass)
   g_type_ensure (QUO_TYPE_LEARN_BAR);
   g_type_ensure (QUO_TYPE_TRANSPORT);
   g_type_ensure (QUO_TYPE_RUNS_STRIP);
+  gtk_widget_class_set_layout_manager_type (widget_class, QUO_TYPE_WRAP_LAYOUT);
   gtk_widget_class_set_template_from_resource (
     widget_class, "/io/github/quorate/Quorate/run/run-page.ui");
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, box);
