@@ -14,16 +14,26 @@ G_DECLARE_FINAL_TYPE (QuoKeptRuns, quo_kept_runs, QUO, KEPT_RUNS, GObject)
  * it is wanted. The one that is shown is always there. */
 #define QUO_KEPT_RUNS_BYTES (256 * 1024 * 1024)
 
+/* What a run is marked with. Of several results, the last in this order counts. */
+typedef enum
+{
+  QUO_KEPT_PASSED,
+  QUO_KEPT_UNCHECKED, /* its history has no verdicts yet */
+  QUO_KEPT_UNDECIDED,
+  QUO_KEPT_EXPECTED, /* something is violated, as the scenario expects */
+  QUO_KEPT_FAILED
+} QuoKeptResult;
+
 typedef struct
 {
   char *name;            /* "Pause A for 1 s", or that of the scenario as it was opened */
   QuoScenario *scenario;
   QuoRun *run;           /* NULL: to be made again */
-  char *finding;         /* what went wrong first, or the limit that it reached; or NULL */
-  gboolean has_failed;
+  QuoKeptResult result;  /* of its invariants, its expectations and the displayed model */
+  char *finding;         /* the reason for @result, or NULL */
 } QuoKeptRun;
 
-/* Signal: "changed", when there is another one or another one is shown. */
+/* Signal: "changed", when there is another one, another one is shown, or a result changes. */
 
 QuoKeptRuns      *quo_kept_runs_new     (QuoDocument *document);
 guint             quo_kept_runs_n       (QuoKeptRuns *self);

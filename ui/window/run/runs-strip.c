@@ -50,6 +50,15 @@ on_chip (GtkButton *button, QuoRunsStrip *self)
 static GtkWidget *
 make_chip (QuoRunsStrip *self, guint nth)
 {
+  static const struct
+  {
+    const char *sign;
+    const char *css_class;
+  } looks[] = {
+    [QUO_KEPT_PASSED] = { "✓", "tone-good" },    [QUO_KEPT_UNCHECKED] = { "…", "muted" },
+    [QUO_KEPT_UNDECIDED] = { "?", "tone-warn" }, [QUO_KEPT_EXPECTED] = { "✗", "muted" },
+    [QUO_KEPT_FAILED] = { "✗", "tone-bad" },
+  };
   const QuoKeptRun *kept = quo_kept_runs_get (self->runs, nth);
   gboolean is_current = (int) nth == quo_kept_runs_current (self->runs);
   gboolean is_other = self->comparison != NULL && (int) nth == self->other;
@@ -57,13 +66,17 @@ make_chip (QuoRunsStrip *self, guint nth)
                        : is_current             ? "A  "
                        : is_other               ? "B  "
                                                 : "";
-  g_autofree char *text = g_strdup_printf (
-    "%s%s %s", letter, kept->has_failed ? "✗" : kept->finding != NULL ? "?" : "✓", kept->name);
+  /* TRANSLATORS: a run whose scenario expects a violation: "Original run (expected)" */
+  g_autofree char *name = kept->result == QUO_KEPT_EXPECTED
+                            ? g_strdup_printf (_ ("%s (expected)"), kept->name)
+                            : g_strdup (kept->name);
+  g_autofree char *text = g_strdup_printf ("%s%s %s", letter, looks[kept->result].sign, name);
   GtkWidget *label = gtk_label_new (text);
   GtkWidget *chip = gtk_button_new ();
-  const char *finding
-    = kept->finding != NULL ? kept->finding : _ ("all checks passed");
-  g_autofree char *tooltip = g_strdup_printf ("%s: %s", kept->name, finding);
+  const char *finding = kept->finding != NULL              ? kept->finding
+                        : kept->result == QUO_KEPT_PASSED ? _ ("all checks passed")
+                                                          : _ ("not known yet");
+  g_autofree char *tooltip = g_strdup_printf ("%s: %s", name, finding);
 
   gtk_label_set_ellipsize (GTK_LABEL (label), PANGO_ELLIPSIZE_END);
   gtk_label_set_max_width_chars (GTK_LABEL (label), NAME_CHARS);
@@ -71,9 +84,7 @@ make_chip (QuoRunsStrip *self, guint nth)
   gtk_widget_add_css_class (chip, "chip");
   if (is_current || is_other)
     gtk_widget_add_css_class (chip, "shown");
-  gtk_widget_add_css_class (label, kept->has_failed        ? "tone-bad"
-                                   : kept->finding != NULL ? "tone-warn"
-                                                           : "tone-good");
+  gtk_widget_add_css_class (label, looks[kept->result].css_class);
   gtk_widget_set_tooltip_text (chip, tooltip);
   gtk_accessible_update_property (GTK_ACCESSIBLE (chip), GTK_ACCESSIBLE_PROPERTY_LABEL,
                                   tooltip, GTK_ACCESSIBLE_PROPERTY_DESCRIPTION,
