@@ -90,9 +90,9 @@ quo_spectrum_figure (QuoSpectrum *self,
  * @pattern: a pattern
  * @nth_model: index into quo_spectrum_models
  *
- * Returns: (transfer full): how many of the decided runs violated the model, as "3 of 40". If none
- *   did, it says whether the pattern rules that out. An asterisk refers to the footnote in
- *   quo_spectrum_workload().
+ * Returns: (transfer full): "violated in 3 of 40", counting the decided runs. Without a violation
+ *   it is "guaranteed" if the pattern rules one out, and otherwise "held in 40 of 40". An asterisk
+ *   refers to the footnote in quo_spectrum_workload().
  */
 char *
 quo_spectrum_violations (QuoSpectrum *self,
@@ -107,11 +107,15 @@ quo_spectrum_violations (QuoSpectrum *self,
   if (quo_spectrum_problem (self, pattern) != NULL)
     return g_strdup ("–");
   if (n_violated > 0)
-    text = g_strdup_printf (_("%u of %u"), n_violated, n);
+    /* TRANSLATORS: a consistency model was violated in so many runs */
+    text = g_strdup_printf (_("violated in %u of %u"), n_violated, n);
   else if (!is_void && quo_pattern_guarantees (pattern, quo_spectrum_models[nth_model]))
-    text = g_strdup (_("impossible"));
+    text = g_strdup (_("guaranteed"));
+  else if (n > 0)
+    /* TRANSLATORS: a consistency model held in so many runs */
+    text = g_strdup_printf (_("held in %u of %u"), n, n);
   else
-    text = g_strdup (n > 0 ? _("not observed") : _("undecided"));
+    text = g_strdup (_("undecided"));
 
   return g_strconcat (text, is_void ? "*" : "", NULL);
 }

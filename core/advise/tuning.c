@@ -183,7 +183,7 @@ quo_tuned_stale_text (const QuoTuned *self,
   if (self->old > 0)
     return g_strdup_printf (self->old < 0.1 ? "%.2g %%" : "%.0f %%", 100 * self->old);
 
-  return g_strdup (self->reads + self->writes > n_replicas ? _("impossible") : _("not observed"));
+  return g_strdup (self->reads + self->writes > n_replicas ? _("never stale") : _("not observed"));
 }
 
 /**

@@ -166,7 +166,7 @@ guarantees_hold_at_every_extreme (void)
           {
             g_autofree char *text = quo_spectrum_violations (self, p, m);
 
-            g_assert_cmpint (g_str_equal (text, "impossible"), ==,
+            g_assert_cmpint (g_str_equal (text, "guaranteed"), ==,
                              quo_pattern_guarantees (p, quo_spectrum_models[m]));
           }
     }

@@ -116,18 +116,22 @@ violations_are_counted (void)
 {
   g_autoptr (QuoSpectrum) spectrum = NULL;
   g_autoptr (QuoScene) scene = draw (QUO_COST_WIDTH, &spectrum);
-  guint n_impossible = 0, n_cells = 0;
+  guint n_guaranteed = 0, n_violated = 0, n_held = 0, n_expected = 0;
 
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
     {
       const char *text = quo_scene_get_text (scene, i);
 
-      n_impossible += g_strcmp0 (text, "impossible") == 0;
-      n_cells += text != NULL && (g_str_has_suffix (text, " of 2")
-                                  || g_str_equal (text, "not observed"));
+      n_guaranteed += g_strcmp0 (text, "guaranteed") == 0;
+      n_violated += text != NULL && g_pattern_match_simple ("violated in ? of 2", text);
+      n_held += g_strcmp0 (text, "held in 2 of 2") == 0;
     }
-  g_assert_cmpuint (n_impossible, ==, 6 + 5 + 4 + 1 + 1);
-  g_assert_cmpuint (n_impossible + n_cells, ==, 6 * 6);
+  for (guint p = 0; p < QUO_N_PATTERNS; p++)
+    for (guint m = 0; m < QUO_SPECTRUM_N_MODELS; m++)
+      n_expected += quo_spectrum_n_violated (spectrum, (QuoPattern) p, m) > 0;
+  g_assert_cmpuint (n_guaranteed, ==, 6 + 5 + 4 + 1 + 1);
+  g_assert_cmpuint (n_violated, ==, n_expected);
+  g_assert_cmpuint (n_guaranteed + n_violated + n_held, ==, 6 * 6);
 }
 
 int

@@ -129,8 +129,8 @@ pattern_opens_with_its_definition (Fixture *fixture, gconstpointer data)
   /* One run has no interval; several have. */
   wait_while (quo_spectrum_page_n_seeds (page) < 3);
   g_assert_true (has_text (words, "±"));
-  g_assert_true (has_text (words, "Linearizable violated"));
-  g_assert_true (has_text (words, "impossible"));
+  g_assert_false (has_text (words, "Linearizable violated"));
+  g_assert_true (has_text (words, "guaranteed"));
   gtk_popover_popdown (GTK_POPOVER (gtk_widget_get_ancestor (words, GTK_TYPE_POPOVER)));
   settle ();
 }
@@ -158,6 +158,42 @@ click_on_a_mark_opens_that_operation (Fixture *fixture, gconstpointer data)
   g_assert_cmpint (quo_window_place (fixture->window), ==, QUO_PLACE_SPECTRUM);
 }
 
+static graphene_point_t
+place_of (gpointer widget, gpointer page)
+{
+  graphene_rect_t box;
+
+  g_assert_true (gtk_widget_compute_bounds (widget, page, &box));
+  return box.origin;
+}
+
+static void
+headings_stay_above_their_columns (Fixture *fixture, gconstpointer data)
+{
+  gtk_window_set_default_size (GTK_WINDOW (fixture->window), 1024, 600);
+
+  QuoSpectrumPage *page = open_spectrum (fixture);
+  GtkWidget *head = quo_spectrum_page_head (page, QUO_PATTERN_WEAK);
+  GtkWidget *drawing = find_widget (GTK_WIDGET (page), QUO_TYPE_DRAWING);
+  GtkScrollable *viewport = GTK_SCROLLABLE (gtk_widget_get_parent (drawing));
+
+  wait_until (gtk_widget_get_width (GTK_WIDGET (page)) <= 1024);
+  wait_for_frames (fixture, 3);
+
+  graphene_point_t head_from = place_of (head, page), from = place_of (drawing, page);
+
+  gtk_adjustment_set_value (gtk_scrollable_get_hadjustment (viewport), G_MAXINT);
+  gtk_adjustment_set_value (gtk_scrollable_get_vadjustment (viewport), G_MAXINT);
+  wait_for_frames (fixture, 3);
+
+  graphene_point_t head_to = place_of (head, page), to = place_of (drawing, page);
+
+  g_assert_cmpfloat (to.y, <, from.y - 100);
+  g_assert_cmpfloat (to.x, <, from.x - 100);
+  g_assert_cmpfloat (head_to.y, ==, head_from.y);
+  g_assert_cmpfloat_with_epsilon (head_to.x - head_from.x, to.x - from.x, 1);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -166,6 +202,7 @@ main (int argc, char **argv)
     { "open-scenario-can-be-the-workload", open_scenario_can_be_the_workload },
     { "view-spectrum-measures-the-open-scenario",
       view_spectrum_measures_the_open_scenario },
+    { "headings-stay-above-their-columns", headings_stay_above_their_columns },
     { "pattern-opens-with-its-definition", pattern_opens_with_its_definition },
     { "click-on-a-mark-opens-that-operation", click_on_a_mark_opens_that_operation },
   };

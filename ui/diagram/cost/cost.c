@@ -180,13 +180,16 @@ draw_violations (const QuoCostFrame *frame,
 {
   for (guint m = 0; m < QUO_SPECTRUM_N_MODELS; m++, y += ROW_HEIGHT + MARGIN_LINE)
     {
-      draw_row (frame, y, _(quo_model_spec (quo_spectrum_models[m])->title), _("runs violating"));
+      draw_row (frame, y, _(quo_model_spec (quo_spectrum_models[m])->title), _("runs"));
       for (guint p = 0; p < QUO_N_PATTERNS; p++)
         {
           g_autofree char *text = quo_spectrum_violations (frame->spectrum, (QuoPattern) p, m);
+          gboolean is_violated = quo_spectrum_n_violated (frame->spectrum, (QuoPattern) p, m) > 0;
+          QuoBox first = { quo_cost_column_x (frame, p), y, frame->column + 6, 14 };
 
-          draw_within (frame, QUO_PEN (.style = QUO_STYLE_TEXT), quo_cost_column_x (frame, p), y,
-                       text, frame->column + 6);
+          quo_wrap_draw (frame->scene,
+                         QUO_PEN (.style = is_violated ? QUO_STYLE_BAD : QUO_STYLE_TEXT), text,
+                         first, 2);
         }
     }
 
@@ -342,7 +345,7 @@ say_table (const QuoCostFrame *frame)
   quo_scene_say (frame->scene, line->str);
   for (guint m = 0; m < QUO_SPECTRUM_N_MODELS; m++)
     {
-      g_string_printf (line, _("Runs violating %s"), quo_model_spec (quo_spectrum_models[m])->id);
+      g_string_assign (line, _(quo_model_spec (quo_spectrum_models[m])->title));
       for (QuoPattern p = 0; p < QUO_N_PATTERNS; p++)
         {
           g_autofree char *text = quo_spectrum_violations (frame->spectrum, p, m);

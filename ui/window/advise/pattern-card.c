@@ -116,13 +116,8 @@ make_figures (QuoPatternCard *self)
     self->figures[c]
       = add_figure (grid, (int) c, _ (quo_cost_spec ((QuoCost) c)->title));
   for (guint m = 0; m < QUO_SPECTRUM_N_MODELS; m++)
-    {
-      /* TRANSLATORS: %s is a consistency model; beside it stands in how many runs */
-      g_autofree char *title = g_strdup_printf (
-        _ ("%s violated"), _ (quo_model_spec (quo_spectrum_models[m])->title));
-
-      self->models[m] = add_figure (grid, (int) (QUO_N_COSTS + m), title);
-    }
+    self->models[m] = add_figure (grid, (int) (QUO_N_COSTS + m),
+                                  _ (quo_model_spec (quo_spectrum_models[m])->title));
   gtk_scrolled_window_set_policy (GTK_SCROLLED_WINDOW (scroller), GTK_POLICY_NEVER,
                                   GTK_POLICY_AUTOMATIC);
   gtk_scrolled_window_set_propagate_natural_height (GTK_SCROLLED_WINDOW (scroller), TRUE);

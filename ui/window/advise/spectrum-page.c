@@ -376,6 +376,7 @@ on_card (QuoPatternCard *card, QuoSpectrumPage *self)
 static void
 place_heads (QuoSpectrumPage *self)
 {
+  gtk_widget_set_size_request (self->heads, (int) (self->width * quo_text_scale ()), -1);
   for (guint p = 0; p < QUO_N_PATTERNS; p++)
     {
       double column = 0, scale = quo_text_scale ();
@@ -460,6 +461,22 @@ make_side (QuoSpectrumPage *self)
   return scroller;
 }
 
+/* The headings stay in sight, and only scroll sideways with their columns. */
+static GtkWidget *
+make_heads (QuoSpectrumPage *self)
+{
+  GtkScrolledWindow *scroller = GTK_SCROLLED_WINDOW (gtk_scrolled_window_new ());
+
+  self->heads = gtk_fixed_new ();
+  gtk_widget_add_css_class (self->heads, "pattern-heads");
+  gtk_scrolled_window_set_policy (scroller, GTK_POLICY_EXTERNAL, GTK_POLICY_NEVER);
+  gtk_scrolled_window_set_child (scroller, self->heads);
+  g_object_bind_property (gtk_scrolled_window_get_hadjustment (GTK_SCROLLED_WINDOW (self->main)),
+                          "value", gtk_scrolled_window_get_hadjustment (scroller), "value",
+                          G_BINDING_BIDIRECTIONAL);
+  return GTK_WIDGET (scroller);
+}
+
 static void
 quo_spectrum_page_init (QuoSpectrumPage *self)
 {
@@ -469,15 +486,17 @@ quo_spectrum_page_init (QuoSpectrumPage *self)
   self->box = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 0);
   gtk_widget_set_parent (self->box, GTK_WIDGET (self));
   quo_box_add (self->box, make_side (self));
-  self->main = quo_box_add (self->box, gtk_scrolled_window_new ());
-  gtk_widget_set_hexpand (self->main, TRUE);
-  gtk_scrolled_window_set_child (GTK_SCROLLED_WINDOW (self->main), content);
+  quo_box_add (self->box, content);
   self->problem = quo_box_add (content, quo_paragraph_new (NULL, "warning-text"));
   gtk_widget_set_visible (self->problem, FALSE);
-  self->heads = quo_box_add (content, gtk_fixed_new ());
-  gtk_widget_add_css_class (self->heads, "pattern-heads");
-  self->drawing = QUO_DRAWING (
-    quo_box_add (content, quo_drawing_new (_ ("What consistency costs"))));
+  self->main = gtk_scrolled_window_new ();
+  quo_box_add (content, make_heads (self));
+  quo_box_add (content, self->main);
+  gtk_widget_set_hexpand (self->main, TRUE);
+  gtk_widget_set_vexpand (self->main, TRUE);
+  self->drawing = QUO_DRAWING (quo_drawing_new (_ ("What consistency costs")));
+  gtk_scrolled_window_set_child (GTK_SCROLLED_WINDOW (self->main), GTK_WIDGET (self->drawing));
+  gtk_widget_set_valign (GTK_WIDGET (self->drawing), GTK_ALIGN_START);
   gtk_widget_set_halign (GTK_WIDGET (self->drawing), GTK_ALIGN_START);
   g_signal_connect_swapped (self->drawing, "clicked", G_CALLBACK (on_mark), self);
   quo_after_each_frame (GTK_WIDGET (self), follow_width);
