@@ -44,8 +44,11 @@ name_node (QuoNetworkFrame    *frame,
   QuoNetworkView *self = frame->self;
   char buffer[32];
   double x, y, away = frame->radius + (state->is_leading ? 13 : 3);
+  const char *name = quo_trace_label (self->trace, node, buffer);
+  g_autofree char *stale = state->is_stale && state->life == QUO_LIFE_UP
+                             ? g_strdup_printf ("%s, %s", name, _("stale")) : NULL;
   QuoLabel label = {
-    .text = quo_trace_label (self->trace, node, buffer),
+    .text = stale != NULL ? stale : name,
     .style = state->life == QUO_LIFE_UP ? QUO_STYLE_TEXT : QUO_STYLE_TEXT_MUTED,
     .font = QUO_FONT_STRONG, .id = quo_thing_id (QUO_THING_PARTICIPANT, node)
   };

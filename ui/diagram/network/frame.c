@@ -66,6 +66,7 @@ quo_network_state (const QuoNetworkFrame *frame,
       frame->self->rounds->place_of[node] < frame->n_reached)
     state.contact = quo_rounds_contact (frame->self->rounds, frame->self->rounds->place_of[node]);
   state.is_leading = quo_palette_is_leading (palette, state.role);
+  state.is_stale = state.is_leading && palette->epoch >= 0 && state.epoch < frame->latest_epoch;
   return state;
 }
 

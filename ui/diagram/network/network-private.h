@@ -60,6 +60,7 @@ typedef struct
   gint64   epoch;
   guint    tint;
   gboolean is_leading;
+  gboolean is_stale; /* it leads, but a later epoch has had a leader */
   gboolean knows;
   const QuoContact *contact; /* by which it heard the rumor, or NULL */
 } QuoNodeState;
@@ -77,7 +78,7 @@ typedef struct
   QuoTime           time;
   QuoPoint         *clients;      /* where their pills are centred; view px */
   float            *client_width;
-  gint64            latest_epoch; /* of any node */
+  gint64            latest_epoch; /* in which a node has led so far */
   QuoHeldValue      held;
   gboolean          has_cuts;
   gboolean          has_clients;  /* there is room for them */

@@ -396,6 +396,8 @@ network_draw (gpointer       data,
       frame.n_reached = quo_rounds_n_reached (self->rounds, frame.time);
     }
   quo_replay_seek_time (frame.replay, frame.time);
+  frame.latest_epoch
+    = quo_trace_index_led_epoch (self->index, quo_replay_position (frame.replay));
   quo_network_draw_regions (&frame);
   quo_network_draw_links (&frame);
   draw_moving (&frame);

@@ -19,6 +19,16 @@
 #define VECTOR_MAX 8 /* entries, as in the labels of messages */
 #define LOOK_BACK   4096 /* operations that are looked through for a client's latest */
 
+static char *
+stale_text (const QuoNetworkFrame *frame,
+            const char            *role)
+{
+  const QuoPalette *palette = frame->palette;
+
+  return g_strdup_printf (_("%s, stale %s"), role,
+                          quo_declared_name (palette->declaration->fields[palette->epoch].id));
+}
+
 /**
  * quo_network_describe_node:
  * @out: gets "A: leader, term 2"
@@ -31,6 +41,7 @@ quo_network_describe_node (const QuoNetworkFrame *frame,
 {
   char buffer[32];
   const char *role = quo_palette_role_id (frame->palette, state->role);
+  g_autofree char *stale = state->is_stale ? stale_text (frame, role) : NULL;
 
   g_string_append (out, quo_trace_label (frame->self->trace, node, buffer));
   if (state->life == QUO_LIFE_DOWN)
@@ -38,7 +49,7 @@ quo_network_describe_node (const QuoNetworkFrame *frame,
   else if (state->life == QUO_LIFE_PAUSED)
     g_string_append (out, _(": paused"));
   else if (role != NULL)
-    g_string_append_printf (out, ": %s", role);
+    g_string_append_printf (out, ": %s", stale != NULL ? stale : role);
   if (frame->palette->epoch >= 0)
     {
       g_string_append (out, ", ");
@@ -119,9 +130,8 @@ role_text (QuoNetworkFrame    *frame,
 
   if (role == NULL || palette->epoch < 0)
     return is_inside ? NULL : g_strdup (role);
-  if (state->is_leading && state->epoch < frame->latest_epoch)
-    return g_strdup_printf (_("%s, stale %s"), role,
-                            quo_declared_name (fields[palette->epoch].id));
+  if (state->is_stale)
+    return stale_text (frame, role);
 
   /* An epoch that is too long even for a large circle is told here. */
   g_autofree char *inside = quo_network_epoch_text (frame, node, state, 2 * frame->radius - 16);
@@ -183,7 +193,15 @@ ask_for_role (QuoNetworkFrame    *frame,
     { (float) (x - r), is_high ? above : below },
     { (float) (x + r - width), is_high ? above : below },
   };
-  quo_labels_try (frame->self->labels, &label, spots, G_N_ELEMENTS (spots));
+  if (quo_labels_try (frame->self->labels, &label, spots, G_N_ELEMENTS (spots))
+      || !state->is_stale || state->life != QUO_LIFE_UP)
+    return;
+  /* Without its label, a stale leader would look like the current one. */
+  label.text = _("stale");
+  width = quo_labels_width (frame->self->labels, &label);
+  quo_labels_put (frame->self->labels, &label,
+                  &(QuoBox) { (float) (x - width / 2), (float) (y + r - 6), (float) width,
+                              (float) height });
 }
 
 static gboolean
@@ -202,15 +220,10 @@ void
 quo_network_block_nodes (QuoNetworkFrame *frame)
 {
   QuoNetworkView *self = frame->self;
-  frame->latest_epoch = 0;
   for (guint i = 0; i < self->n_nodes; i++)
     {
       double x, y;
       quo_network_node_at (frame, i, &x, &y);
-      if (frame->palette->epoch >= 0)
-        frame->latest_epoch = MAX (frame->latest_epoch,
-                                   quo_replay_scalar (frame->replay, i,
-                                                      frame->palette->epoch));
       double r = frame->radius + 5;
 
       if (quo_network_state (frame, i).is_leading)
@@ -230,14 +243,15 @@ quo_network_block_nodes (QuoNetworkFrame *frame)
       if (!isnan (frame->clients[i].x))
         quo_labeler_block (self->labeler, &box);
     }
-  for (guint i = 0; frame->radius >= QUO_NETWORK_FULL_RADIUS && i < self->n_nodes; i++)
+  for (guint i = 0; i < self->n_nodes; i++)
     {
       double x, y;
       quo_network_node_at (frame, i, &x, &y);
       if (!is_in_sight (frame, x, y))
         continue;
       QuoNodeState state = quo_network_state (frame, i);
-      ask_for_role (frame, i, &state, x, y);
+      if (frame->radius >= QUO_NETWORK_FULL_RADIUS || (state.is_stale && frame->has_names))
+        ask_for_role (frame, i, &state, x, y);
     }
 }
 

@@ -535,6 +535,43 @@ quo_trace_index_span_at (QuoTraceIndex *self,
   return n > 0 ? spans[n - 1] : initial_span (self, 0);
 }
 
+/**
+ * quo_trace_index_led_epoch:
+ * @n_events: only what these events did is asked for
+ *
+ * A leader still counts after it has crashed or stepped down, unless it has lost its epoch, as
+ * with its disk. A candidate does not count.
+ *
+ * Returns: the latest epoch that has had a leader, or %G_MININT64
+ */
+gint64
+quo_trace_index_led_epoch (QuoTraceIndex *self,
+                           guint32        n_events)
+{
+  const QuoPalette *palette = quo_trace_index_palette (self);
+  gint64 latest = G_MININT64;
+
+  for (guint node = 0; palette->epoch >= 0 && node < quo_trace_n_nodes (self->trace); node++)
+    {
+      guint n = 0;
+      const QuoRoleSpan *spans = quo_trace_index_spans (self, node, n_events, &n);
+
+      n = quo_count_before (spans, n, sizeof *spans, n_events);
+      for (guint i = n; i-- > 0 && spans[i].epoch > latest;)
+        {
+          if (i + 1 < n && spans[i].epoch > spans[i + 1].epoch)
+            break;
+          /* A leader that steps down may adopt the new epoch before it gives up its role. */
+          if (i + 1 < n && quo_trace_time (self->trace, spans[i].event)
+                             == quo_trace_time (self->trace, spans[i + 1].event))
+            continue;
+          if (quo_palette_is_leading (palette, spans[i].role))
+            latest = spans[i].epoch;
+        }
+    }
+  return latest;
+}
+
 /* The share of its way, 0 to 1, after which a lost message is drawn to end. It is long
  * enough to show whom the message was meant for. */
 double

@@ -65,6 +65,8 @@ const QuoRoleSpan *quo_trace_index_spans          (QuoTraceIndex  *self,
 QuoRoleSpan        quo_trace_index_span_at        (QuoTraceIndex  *self,
                                                    guint           node,
                                                    guint32         n_events);
+gint64             quo_trace_index_led_epoch      (QuoTraceIndex  *self,
+                                                   guint32         n_events);
 double             quo_trace_index_lost_at        (QuoTraceIndex  *self,
                                                    const QuoEvent *loss);
 
