@@ -48,6 +48,7 @@ window_lib = static_library (
   'export/export-task.c',
   'panels/basis-panel.c',
   'panels/evidence-panel.c',
+  'panels/inspector-operation.c',
   'panels/inspector-things.c',
   'panels/inspector.c',
   'panels/json-tree.c',

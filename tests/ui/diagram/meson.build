@@ -21,6 +21,7 @@ foreach name : [
   'history',
   'lessons',
   'logs',
+  'marks',
   'models',
   'monitor',
   'network',

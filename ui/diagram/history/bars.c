@@ -17,9 +17,6 @@
 #include <math.h>
 
 #define MERGED      3.0  /* px between calls: nearer ones are a strip */
-#define BUCKET      4.0  /* px of a strip that are counted together */
-#define STRIP       12.0 /* its height */
-#define SHADES      4
 #define PADDING     10.0 /* of a text inside its bar */
 #define NAME_ROOM   14.0
 #define BADGE       9.0
@@ -180,8 +177,6 @@ short_text (const QuoHistoryFrame *frame,
     default:
       add_action (frame->self, operation, text);
     }
-  if (o->outcome[operation] == QUO_OUTCOME_REFUSED)
-    g_string_append (text, " ✗");
   if (has_fallback)
     add_fallback (frame, operation, text);
   if (quo_history_node (history, operation) != NULL)
@@ -321,7 +316,10 @@ draw_bar (QuoHistoryFrame *frame,
   gboolean hollow = is_read (frame, operation);
   QuoEvent fallback;
   gboolean has_fallback = !is_open && read_fallback (frame, operation, &fallback);
-  QuoStyle style = has_fallback ? QUO_STYLE_WARN
+  QuoOperationOutcome outcome = quo_history_shown_outcome (frame, operation);
+  QuoBox inside = quo_history_label_box (frame, operation, *box);
+  QuoStyle style = has_fallback || outcome == QUO_OUTCOME_UNKNOWN ? QUO_STYLE_WARN
+                   : outcome == QUO_OUTCOME_REFUSED ? QUO_STYLE_NODE_DOWN
                    : hollow ? QUO_STYLE_CLIENT : QUO_STYLE_INFO;
   g_autofree char *title = long_text (frame, operation);
   g_autofree char *text = NULL;
@@ -334,6 +332,8 @@ draw_bar (QuoHistoryFrame *frame,
                            box->x, box->y, box->width, box->height, is_open ? 0 : 4);
   if (is_open)
     draw_outline (frame, box, QUO_PEN (.style = style, .dash = QUO_DASH_DASHED));
+  quo_history_draw_sign (frame, operation, box,
+                         outcome == QUO_OUTCOME_REFUSED ? QUO_STYLE_TEXT : style);
   if (id == frame->view->selected)
     quo_scene_add_rectangle (frame->scene,
                              QUO_PEN (.style = QUO_STYLE_SELECTION,
@@ -350,60 +350,11 @@ draw_bar (QuoHistoryFrame *frame,
           label_fallback (frame, &fallback, box, id);
         }
       label_bar (frame, (QuoLabel) { .text = text, .font = QUO_FONT_SMALL, .id = id, .title = title,
-                                     .style = hollow ? QUO_STYLE_TEXT : QUO_STYLE_INFO },
-                 box, room);
+                                     .style = hollow || outcome != QUO_OUTCOME_OK
+                                                ? QUO_STYLE_TEXT : QUO_STYLE_INFO },
+                 &inside, room);
     }
   quo_scene_end_group (frame->scene);
-}
-
-/* Draws a piece of a strip. A higher @shade stands for more operations. */
-static void
-draw_strip (QuoHistoryFrame *frame,
-            double           from,
-            double           to,
-            double           y,
-            guint            shade)
-{
-  quo_scene_add_rectangle (frame->scene,
-                           QUO_PEN (.style = QUO_STYLE_INFO, .paint = QUO_PAINT_FILL,
-                                    .opacity = (0.25f + 0.75f * (float) shade / SHADES)),
-                           from, y - STRIP / 2, to - from, STRIP, 0);
-}
-
-static guint
-shade_of (guint32 n)
-{
-  guint shade = 1;
-
-  for (; n > 4 && shade < SHADES; n /= 8)
-    shade++;
-  return shade;
-}
-
-typedef struct
-{
-  double from;
-  double to;
-  guint  shade; /* 0: nothing yet */
-} Strip;
-
-/* Neighbours of one shade are one rectangle. */
-static void
-extend_strip (QuoHistoryFrame *frame,
-              Strip           *strip,
-              double           from,
-              double           to,
-              double           y,
-              guint            shade)
-{
-  if (strip->shade == shade && from - strip->to < 0.5)
-    {
-      strip->to = to;
-      return;
-    }
-  if (strip->shade > 0)
-    draw_strip (frame, strip->from, strip->to, y, strip->shade);
-  *strip = (Strip) { from, to, shade };
 }
 
 static QuoTime
@@ -427,7 +378,7 @@ draw_lane (QuoHistoryFrame *frame,
   guint32 lane = g_array_index (frame->shown, guint32, row), end = self->starts[lane + 1];
   double y = frame->lanes_y + (row + 0.5) * frame->lane_height - frame->view->y;
   guint32 at = quo_history_first (self, lane, 0, time_at (frame, self->gutter));
-  Strip strip = { 0 };
+  QuoStrips strips = { .index = &self->by_lane, .y = y };
 
   /* An operation that began left of the view may reach into it. */
   at -= at > self->starts[lane];
@@ -444,12 +395,13 @@ draw_lane (QuoHistoryFrame *frame,
         break;
       if (next - x < MERGED)
         {
-          guint32 after = quo_history_first (self, lane, at + 1, time_at (frame, x + BUCKET));
+          guint32 after
+            = quo_history_first (self, lane, at + 1, time_at (frame, x + QUO_HISTORY_BUCKET));
           /* The last operation of a burst may be long. It keeps its bar then. */
           if (after > at + 1 && quo_history_bar (frame, self->operations[after - 1], &box)
-              && box.width > 3 * BUCKET)
+              && box.width > 3 * QUO_HISTORY_BUCKET)
             after--;
-          extend_strip (frame, &strip, x, x + BUCKET, y, shade_of (after - at));
+          quo_strips_add (&strips, frame, x, at, after);
           at = after;
           continue;
         }
@@ -461,7 +413,7 @@ draw_lane (QuoHistoryFrame *frame,
         }
       at++;
     }
-  extend_strip (frame, &strip, 0, 0, y, 0);
+  quo_strips_finish (&strips, frame);
 }
 
 static gboolean
@@ -501,13 +453,13 @@ draw_others (QuoHistoryFrame *frame)
   g_autofree char *name
     = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u more client", "%u more clients",
                                     frame->n_hidden), frame->n_hidden);
-  Strip strip = { 0 };
+  QuoStrips strips = { .index = &frame->self->by_call, .y = y };
   guint32 low = 0;
 
   quo_history_draw_name (frame, y, name, FALSE, 0);
-  for (double x = frame->self->gutter; x < frame->view->width; x += BUCKET)
+  for (double x = frame->self->gutter; x < frame->view->width; x += QUO_HISTORY_BUCKET)
     {
-      QuoTime until = time_at (frame, x + BUCKET);
+      QuoTime until = time_at (frame, x + QUO_HISTORY_BUCKET);
       guint32 from = low, high = frame->o->n;
       if (frame->view->hides_future)
         until = MIN (until, frame->view->time + 1);
@@ -519,10 +471,9 @@ draw_others (QuoHistoryFrame *frame)
           else
             high = middle;
         }
-      if (low > from)
-        extend_strip (frame, &strip, x, x + BUCKET, y, shade_of (low - from));
+      quo_strips_add (&strips, frame, x, from, low);
     }
-  extend_strip (frame, &strip, 0, 0, y, 0);
+  quo_strips_finish (&strips, frame);
 }
 
 /* Draws all operations but those that are to blame. */
@@ -628,6 +579,15 @@ blamed_text (QuoHistoryFrame *frame,
   return g_string_free (all, FALSE);
 }
 
+/* In a violation, only a write that succeeded is filled. */
+static gboolean
+is_hollow (const QuoHistoryFrame *frame,
+           guint32                operation)
+{
+  return is_read (frame, operation)
+         || quo_history_shown_outcome (frame, operation) != QUO_OUTCOME_OK;
+}
+
 /* Asks for a label inside the bar, else behind, beneath, before or above it. */
 static void
 label_blamed (QuoHistoryFrame *frame,
@@ -641,7 +601,7 @@ label_blamed (QuoHistoryFrame *frame,
   g_autofree char *text = quo_metrics_fit (self->metrics, font, 0, whole,
                                            frame->view->width - self->gutter - 8);
   QuoLabel label = { .text = text, .font = font, .title = title,
-                     .style = is_read (frame, operation) ? QUO_STYLE_BAD : QUO_STYLE_INVERSE,
+                     .style = is_hollow (frame, operation) ? QUO_STYLE_BAD : QUO_STYLE_INVERSE,
                      .id = quo_history_thing (frame, operation) };
   guint group = (guint) quo_history_number (frame, operation);
   float width = (float) quo_labels_width (self->labels, &label);
@@ -654,8 +614,9 @@ label_blamed (QuoHistoryFrame *frame,
     { box->x + BADGE + 2, box->y - height - 5 }, { x, below + height + 2 },
     { box->x - width - BADGE - 4, box->y - height - 5 }, { x, box->y - height - BADGE - 5 },
   };
+  QuoBox inside = quo_history_label_box (frame, operation, *box);
 
-  if (label_inside (frame, label, box, QUO_HISTORY_PRIORITY_BLAMED + 1))
+  if (label_inside (frame, label, &inside, QUO_HISTORY_PRIORITY_BLAMED + 1))
     {
       quo_labeler_group (self->labeler, group, 0);
       quo_labeler_insist (self->labeler);
@@ -674,7 +635,7 @@ draw_blamed_bar (QuoHistoryFrame *frame,
                  guint32          operation,
                  const QuoBox    *box)
 {
-  gboolean hollow = is_read (frame, operation);
+  gboolean hollow = is_hollow (frame, operation);
   gboolean is_selected = quo_history_thing (frame, operation) == frame->view->selected;
 
   quo_scene_add_rectangle (frame->scene,
@@ -692,6 +653,7 @@ draw_blamed_bar (QuoHistoryFrame *frame,
                              QUO_PEN (.style = QUO_STYLE_BAD, .paint = QUO_PAINT_STROKE,
                                       .width = 2),
                              box->x, box->y, box->width, box->height, 4);
+  quo_history_draw_sign (frame, operation, box, QUO_STYLE_BAD);
 }
 
 /* Draws the fewest operations that break the model, numbered, above all others. */

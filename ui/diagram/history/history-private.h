@@ -13,6 +13,7 @@ G_BEGIN_DECLS
 
 #define QUO_HISTORY_MARGIN 14.0
 #define QUO_HISTORY_BAR    26.0 /* height of an operation, px */
+#define QUO_HISTORY_BUCKET 4.0  /* px of a strip that are counted together */
 #define QUO_HISTORY_AXIS   28.0 /* height of the time axis */
 #define QUO_HISTORY_END    24.0 /* room after the last operation */
 #define QUO_HISTORY_FEW    8    /* operations that are legible without zooming */
@@ -38,6 +39,13 @@ typedef struct
   QuoTime idle_cut;  /* how much of it the axis leaves out; or 0 */
 } QuoHistoryAxis;
 
+/* The places of the operations that did not succeed, in ascending order. */
+typedef struct
+{
+  GArray *failed;  /* guint32 */
+  GArray *unknown; /* guint32 */
+} QuoOutcomeIndex;
+
 typedef struct
 {
   QuoRun        *run;
@@ -51,6 +59,8 @@ typedef struct
   guint32       *lane_of;    /* process to lane */
   guint32       *starts;     /* by lane, and the end of the last */
   guint32       *operations; /* lane by lane, each in the order of its calls */
+  QuoOutcomeIndex by_lane;   /* places in @operations */
+  QuoOutcomeIndex by_call;   /* places in @history */
   GArray        *faults;     /* QuoNemesisFault, of a history file */
   QuoWorkloadCheck *check;   /* of a program; or NULL */
   QuoHistoryAxis axis;       /* of the whole history */
@@ -138,6 +148,20 @@ gboolean quo_history_bar    (const QuoHistoryFrame *frame,
                              guint32                operation,
                              QuoBox                *ret_box);
 
+/* outcomes.c */
+void quo_outcome_index_init (QuoOutcomeIndex *self, const QuoOperations *o, const guint32 *order);
+void quo_outcome_index_clear (QuoOutcomeIndex *self);
+guint32 quo_outcome_index_count (const QuoOutcomeIndex *self,
+                                 QuoOperationOutcome outcome,
+                                 guint32 from,
+                                 guint32 to);
+QuoOperationOutcome quo_history_shown_outcome (const QuoHistoryFrame *frame, guint32 operation);
+QuoBox quo_history_label_box (const QuoHistoryFrame *frame, guint32 operation, QuoBox bar);
+void quo_history_draw_sign (QuoHistoryFrame *frame,
+                            guint32 operation,
+                            const QuoBox *bar,
+                            QuoStyle style);
+
 /* reason.c */
 void   quo_history_draw_order  (QuoHistoryFrame *frame);
 double quo_history_add_button  (QuoHistoryFrame *frame,
@@ -152,5 +176,23 @@ void   quo_history_draw_card   (QuoHistoryFrame *frame);
 /* replicas.c */
 void quo_history_choose_replicas (QuoHistoryFrame *frame);
 void quo_history_draw_replicas   (QuoHistoryFrame *frame);
+
+/* strips.c */
+typedef struct
+{
+  double from;
+  double to;
+  guint shade; /* 0: nothing yet */
+} QuoStripPiece;
+
+typedef struct
+{
+  const QuoOutcomeIndex *index;
+  double y;                                      /* of the middle of the lane */
+  QuoStripPiece pieces[QUO_OUTCOME_UNKNOWN + 1]; /* the last of each outcome, not drawn yet */
+} QuoStrips;
+
+void quo_strips_add (QuoStrips *self, QuoHistoryFrame *frame, double x, guint32 first, guint32 end);
+void quo_strips_finish (QuoStrips *self, QuoHistoryFrame *frame);
 
 G_END_DECLS

@@ -53,6 +53,8 @@ forget_history (QuoHistoryDiagram *self)
   g_clear_pointer (&self->lane_of, g_free);
   g_clear_pointer (&self->starts, g_free);
   g_clear_pointer (&self->operations, g_free);
+  quo_outcome_index_clear (&self->by_lane);
+  quo_outcome_index_clear (&self->by_call);
 }
 
 /* Sorts the operations by process; within each they stay in the order of calls. */
@@ -123,6 +125,8 @@ read_history (QuoHistoryDiagram *self)
                                      : quo_history_ref (quo_run_history (self->run));
   const QuoOperations *o = quo_history_operations (self->history);
   sort_into_lanes (self, o);
+  quo_outcome_index_init (&self->by_lane, o, self->operations);
+  quo_outcome_index_init (&self->by_call, o, NULL);
   self->faults = quo_history_faults (self->history);
   self->check = quo_workload_check_new (self->run, self->history);
   self->has_times = FALSE;

@@ -56,6 +56,9 @@ void quo_inspector_end     (QuoInspector *self);
 
 void quo_inspector_fill    (QuoInspector *self);
 void quo_inspector_fill_overview (QuoInspector *self);
+const char *quo_inspector_fill_operation (QuoInspector *self,
+                                          QuoHistory   *history,
+                                          guint64       index);
 gboolean quo_inspector_hides_event (QuoInspector *self,
                                     guint64       thing);
 

@@ -435,7 +435,8 @@ update (QuoInspector *self)
   guint64 thing = quo_document_selection (self->document);
   QuoRun *run = quo_document_run (self->document);
   gboolean has_trace = run != NULL && quo_run_trace (run) != NULL;
-  gboolean is_empty = thing == 0 || !has_trace;
+  gboolean is_operation = run != NULL && quo_thing_kind (thing) == QUO_THING_OPERATION;
+  gboolean is_empty = !is_operation && (thing == 0 || !has_trace);
   QuoTime time = quo_document_time (self->document);
   g_autofree char *now
     = quo_clock_text_fixed_in (self->document, time, FALSE);
@@ -452,7 +453,10 @@ update (QuoInspector *self)
   gtk_label_set_text (GTK_LABEL (self->hint), hint_text (self->document));
   gtk_widget_set_visible (GTK_WIDGET (self->hint), is_empty);
   quo_inspector_begin (self);
-  if (has_trace)
+  if (is_operation)
+    gtk_label_set_text (self->title, quo_inspector_fill_operation (self, quo_run_history (run),
+                                                                   quo_thing_index (thing)));
+  else if (has_trace)
     {
       if (is_empty)
         quo_inspector_fill_overview (self);

@@ -172,7 +172,9 @@ on_activated (QuoDiagramView *view, guint64 thing, QuoRunPage *self)
 {
   g_autoptr (QuoDocument) document = NULL;
 
-  if (self->layout == QUO_LAYOUT_SCENARIO
+  /* The Scenario page has the inspector, unless it shows an imported history. */
+  if ((self->layout == QUO_LAYOUT_SCENARIO
+       && !(self->lacks_trace && quo_thing_kind (thing) == QUO_THING_OPERATION))
       || (self->layout == QUO_LAYOUT_LEARN && quo_story_strip_is_asking (self->story)))
     return FALSE;
   g_object_get (view, "document", &document, NULL);
