@@ -6,6 +6,8 @@
 
 #include "wait.h"
 
+#define REST_FRAMES 3
+
 static guint n_actions;
 
 /* Keys, clicks, drags and stretches of scrolling so far. */
@@ -21,22 +23,35 @@ on_painted (guint *n_frames)
   ++*n_frames;
 }
 
-/* Lets the program take all events that were sent, and lay out what came of them. */
-void
-hands_rest (gpointer widget)
+/* GDK holds a motion back until this signal, so the frame after it is the last one needed. */
+static void
+on_flushed (guint *n_frames)
+{
+  *n_frames = MAX (*n_frames, REST_FRAMES - 1);
+}
+
+static void
+rest (gpointer widget, gboolean is_brief)
 {
   g_autoptr (GtkWidget) window = g_object_ref (GTK_WIDGET (gtk_widget_get_root (widget)));
   g_autoptr (GdkFrameClock) clock = g_object_ref (gtk_widget_get_frame_clock (window));
   guint n_frames = 0;
-  gulong handler
-    = g_signal_connect_swapped (clock, "after-paint", G_CALLBACK (on_painted), &n_frames);
 
+  g_signal_connect_swapped (clock, "after-paint", G_CALLBACK (on_painted), &n_frames);
+  if (is_brief)
+    g_signal_connect_swapped (clock, "flush-events", G_CALLBACK (on_flushed), &n_frames);
   gdk_display_sync (gdk_display_get_default ());
   gdk_frame_clock_begin_updating (clock);
-  wait_while (n_frames < 3 && gtk_widget_get_mapped (window));
+  wait_while (n_frames < REST_FRAMES && gtk_widget_get_mapped (window));
   gdk_frame_clock_end_updating (clock);
-  if (g_signal_handler_is_connected (clock, handler))
-    g_signal_handler_disconnect (clock, handler);
+  g_signal_handlers_disconnect_by_data (clock, &n_frames);
+}
+
+/* Lets the program take all events that were sent, and lay out what came of them. */
+void
+hands_rest (gpointer widget)
+{
+  rest (widget, FALSE);
 }
 
 static void G_GNUC_PRINTF (2, 3)
@@ -79,6 +94,36 @@ hands_hover (gpointer widget)
   move (widget, gtk_widget_get_width (widget) / 2.0, gtk_widget_get_height (widget) / 2.0);
 }
 
+/* One step of a slow movement: the program sees it, and draws one frame. */
+void
+hands_glide (gpointer widget, double x, double y)
+{
+  GtkNative *native = gtk_widget_get_native (widget);
+  double left = 0, top = 0;
+
+  gtk_native_get_surface_transform (native, &left, &top);
+  g_assert_true (gtk_widget_translate_coordinates (widget, GTK_WIDGET (native), x, y, &x, &y));
+
+  Display *display = gdk_x11_display_get_xdisplay (gdk_display_get_default ());
+
+  XWarpPointer (display, None, xid_of (widget), 0, 0, 0, 0, (int) (left + x), (int) (top + y));
+  rest (widget, TRUE);
+}
+
+/* Runs a @command of xdotool wherever the pointer and the focus are. @window must outlive it. */
+void
+hands_send (gpointer window, const char *command)
+{
+  send_events (window, "%s", command);
+}
+
+/* Without a window manager nobody else gives a window the focus. */
+void
+hands_focus (gpointer window)
+{
+  send_events (window, "windowfocus %lu", xid_of (window));
+}
+
 /* The first label on the screen that begins with @text, or NULL. */
 GtkWidget *
 hands_find (gpointer root, const char *text)
@@ -95,12 +140,11 @@ hands_find (gpointer root, const char *text)
   return found;
 }
 
-/* Without a window manager nobody else gives a window the focus. */
 void
 hands_press (gpointer window, const char *key)
 {
   n_actions++;
-  send_events (window, "windowfocus %lu", xid_of (window));
+  hands_focus (window);
   send_events (window, "key %s", key);
 }
 

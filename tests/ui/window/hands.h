@@ -13,6 +13,12 @@ GtkWidget *hands_find      (gpointer    root,
 void       hands_press     (gpointer    window,
                             const char *key);
 void       hands_hover     (gpointer    widget);
+void       hands_glide     (gpointer    widget,
+                            double      x,
+                            double      y);
+void       hands_send      (gpointer    window,
+                            const char *command);
+void       hands_focus     (gpointer    window);
 void       hands_click     (gpointer    widget);
 void       hands_click_at  (gpointer    widget,
                             int         button,

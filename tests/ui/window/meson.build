@@ -84,7 +84,14 @@ endforeach
 gtk_x11_dep = dependency ('gtk4-x11', required: false)
 xvfb_run = find_program ('xvfb-run', required: false)
 if gtk_x11_dep.found () and xvfb_run.found ()
-  foreach name, display : {'course': '760', 'layouts': '750', 'loop': '700'}
+  x11_dep = dependency ('x11')
+  foreach name, display : {
+    'course': '760',
+    'layouts': '750',
+    'loop': '700',
+    'pointer': '770',
+    'random-input': '780',
+  }
     test (
       name,
       xvfb_run,
@@ -94,7 +101,7 @@ if gtk_x11_dep.found () and xvfb_run.found ()
           'test-window-' + name,
           'hands.c',
           'test-' + name + '.c',
-          dependencies: [window_dep, gtk_x11_dep],
+          dependencies: [window_dep, gtk_x11_dep, x11_dep, test_common],
         ),
       ],
       suite: 'window',
