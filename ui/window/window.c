@@ -11,6 +11,8 @@
 #include "window/run/program-banner.h"
 #include "window/window-private.h"
 
+#include "window/common/file-chooser.h"
+
 #include <glib/gi18n-lib.h>
 
 /* How long a run is played by default. */
@@ -272,7 +274,7 @@ quo_window_dispose (GObject *object)
       g_clear_object (&self->journals[i]);
       g_clear_object (&self->drafts[i]);
     }
-  g_clear_object (&self->chooser);
+  quo_file_chooser_dismiss (&self->chooser);
   g_clear_object (&self->trial);
   g_clear_object (&self->player);
   g_clear_pointer (&self->opened_path, g_free);

@@ -3,6 +3,7 @@
 /* What a person made is not lost, whatever is pressed in whatever order. */
 
 #include "window/common/alert.h"
+#include "window/common/file-chooser.h"
 #include "window/export/export-dialog.h"
 #include "window/start/recent-files.h"
 #include "window/start/recovery-dialog.h"
@@ -72,7 +73,7 @@ other_programs_change_is_asked_about (Fixture *fixture, gconstpointer data)
   name = gtk_file_chooser_get_current_name (
     GTK_FILE_CHOOSER (fixture->window->chooser));
   g_assert_cmpstr (name, ==, "three 2.quorate.json");
-  g_clear_object (&fixture->window->chooser);
+  quo_file_chooser_dismiss (&fixture->window->chooser);
   assert_holds (fixture->file, FOREIGN);
 
   /* Reload, and then undo: both versions can be looked at. */
@@ -201,7 +202,7 @@ examples_stay_as_they_are (Fixture *fixture, gconstpointer data)
       edit (fixture);
       do_action (fixture, "win.save");
       g_assert_nonnull (fixture->window->chooser);
-      g_clear_object (&fixture->window->chooser);
+      quo_file_chooser_dismiss (&fixture->window->chooser);
       assert_holds (file, text);
       /* Nor when its name is chosen in the dialog. */
       g_assert_false (quo_window_save_to (fixture->window, file));
@@ -244,7 +245,7 @@ added_suffix_overwrites_nothing_unasked (Fixture *fixture, gconstpointer data)
   /* Cancel leads back to the choice of a name. */
   answer (fixture, 0);
   g_assert_nonnull (fixture->window->chooser);
-  g_clear_object (&fixture->window->chooser);
+  quo_file_chooser_dismiss (&fixture->window->chooser);
   assert_holds (there, "precious");
 
   quo_window_save_chosen (fixture->window, typed, intent);
@@ -500,6 +501,33 @@ window_that_reads_a_large_history_is_taken (Fixture *fixture, gconstpointer data
   gtk_window_destroy (GTK_WINDOW (window));
 }
 
+static gboolean
+has_unplaced_path_button (void)
+{
+  g_autoptr (GList) widgets = g_hash_table_get_keys (living_widgets);
+
+  for (GList *l = widgets; l != NULL; l = l->next)
+    if (g_object_is_floating (l->data) && is_path_bar_button (l->data))
+      return TRUE;
+  return FALSE;
+}
+
+/* The chooser's path bar looks up one folder after another, and has only got to the first. */
+static void
+chooser_is_cancelled_while_it_loads (Fixture *fixture, gconstpointer data)
+{
+  do_action (fixture, "win.save-as");
+  wait_until (has_unplaced_path_button ());
+
+  g_autoptr (GList) windows = gtk_window_list_toplevels ();
+
+  for (GList *l = windows; l != NULL; l = l->next)
+    if (GTK_IS_FILE_CHOOSER (l->data) && gtk_widget_get_visible (l->data))
+      gtk_dialog_response (l->data, GTK_RESPONSE_CANCEL);
+  g_assert_null (fixture->window->chooser);
+  wait_for_frames (fixture, 10);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -517,6 +545,7 @@ main (int argc, char **argv)
       exported_picture_replaces_nothing_unasked },
     { "window-closes-while-its-picture-is-written",
       window_closes_while_its_picture_is_written },
+    { "chooser-is-cancelled-while-it-loads", chooser_is_cancelled_while_it_loads },
     { "file-is-open-in-one-window", file_is_open_in_one_window },
     { "missing-file-keeps-none-from-opening",
       missing_file_keeps_none_from_opening },

@@ -248,6 +248,8 @@ a_verdict_leads_to_a_failing_seed (Fixture *fixture, gconstpointer data)
   g_assert_true (graphene_rect_equal (&before, &after));
 
   click_label (fixture, "Scenario");
+  g_assert_nonnull (hands_find (window, "✗ Seed"));
+  g_assert_nonnull (hands_find (window, "✓ Original run"));
   click_label (fixture, "Compare");
   g_assert_nonnull (hands_find (window, "Run A: Seed"));
   g_assert_nonnull (hands_find (window, "Run B: Original run"));

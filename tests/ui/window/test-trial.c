@@ -2,6 +2,7 @@
 
 /* Experiments on real servers, with lab-stand-in.py in the place of quorate-lab. */
 
+#include "window/common/file-chooser.h"
 #include "window/common/shipped.h"
 #include "window/editor/cluster-text.h"
 #include "window/panels/inspector.h"
@@ -381,7 +382,7 @@ recording_that_cannot_be_kept_is_not_lost_silently (Fixture *fixture, gconstpoin
 
   click (find_button (page_of (fixture), "Save Recording As…"));
   g_assert_nonnull (fixture->window->chooser);
-  g_clear_object (&fixture->window->chooser);
+  quo_file_chooser_dismiss (&fixture->window->chooser);
   g_assert_true (quo_lab_trial_save (fixture->window->trial, copy, NULL));
   g_assert_false (shows (page_of (fixture), "could not be saved"));
   open_file (fixture, g_file_new_for_path (copy));

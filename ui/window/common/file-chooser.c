@@ -4,6 +4,9 @@
 
 #include <glib/gi18n-lib.h>
 
+/* How long a dismissed dialog is kept, s. */
+#define LINGER 30
+
 typedef struct
 {
   GtkNativeDialog **slot;
@@ -26,13 +29,41 @@ static void
 on_response (GtkNativeDialog *dialog, int response, Waiting *self)
 {
   /* The callback may open the next dialog. */
-  g_autoptr (GtkNativeDialog) own = g_steal_pointer (self->slot);
+  GtkNativeDialog *own = g_steal_pointer (self->slot);
   g_autoptr (GFile) file = response == GTK_RESPONSE_ACCEPT
                              ? gtk_file_chooser_get_file (GTK_FILE_CHOOSER (own))
                              : NULL;
 
   if (file != NULL)
     self->chosen (file, self->user_data);
+  quo_file_chooser_dismiss (&own);
+}
+
+static gboolean
+on_lingered (gpointer dialog)
+{
+  g_object_unref (dialog);
+  return G_SOURCE_REMOVE;
+}
+
+/**
+ * quo_file_chooser_dismiss:
+ * @slot: holds a dialog, or %NULL; is cleared
+ *
+ * Closes the dialog without an answer. It is only freed later: if GTK 4.18's path bar is destroyed
+ * while it still looks up its folders, the next result makes it use freed memory.
+ */
+void
+quo_file_chooser_dismiss (GtkNativeDialog **slot)
+{
+  GtkNativeDialog *dialog = g_steal_pointer (slot);
+
+  if (dialog == NULL)
+    return;
+  g_signal_handlers_disconnect_matched (dialog, G_SIGNAL_MATCH_FUNC, 0, 0, NULL, on_response, NULL);
+  gtk_native_dialog_hide (dialog);
+  gtk_native_dialog_set_transient_for (dialog, NULL);
+  g_timeout_add_seconds (LINGER, on_lingered, dialog);
 }
 
 /**
@@ -65,7 +96,7 @@ quo_file_chooser_new (GtkWindow *parent,
 /**
  * quo_file_chooser_show:
  * @self: (transfer full): is dropped if @slot already holds a dialog
- * @slot: holds the dialog until it is answered; its owner clears it in dispose
+ * @slot: holds the dialog until it is answered; its owner dismisses it in dispose
  * @chosen: is not called if the person cancels
  * @destroy: (nullable): frees @user_data
  */

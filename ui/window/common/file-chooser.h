@@ -19,5 +19,6 @@ void                  quo_file_chooser_show (GtkFileChooserNative  *self,
                                              QuoFileChosenFunc      chosen,
                                              gpointer               user_data,
                                              GDestroyNotify         destroy);
+void                  quo_file_chooser_dismiss (GtkNativeDialog   **slot);
 
 G_END_DECLS

@@ -110,7 +110,7 @@ quo_program_dialog_dispose (GObject *object)
 {
   QuoProgramDialog *self = QUO_PROGRAM_DIALOG (object);
 
-  g_clear_object (&self->chooser);
+  quo_file_chooser_dismiss (&self->chooser);
   g_clear_object (&self->document);
   G_OBJECT_CLASS (quo_program_dialog_parent_class)->dispose (object);
 }
