@@ -6,9 +6,9 @@
 
 #include <string.h>
 
-#define ISOLATED_MINORITY                                                                          \
-  "{\"quorate\": 1, \"protocol\": \"raft\", \"seed\": 5, \"until\": \"4s\","                       \
-  " \"nodes\": [\"A\", \"B\", \"C\", \"D\", \"E\"],"                                               \
+#define ISOLATED_MINORITY                                                    \
+  "{\"quorate\": 1, \"protocol\": \"raft\", \"seed\": 5, \"until\": \"4s\"," \
+  " \"nodes\": [\"A\", \"B\", \"C\", \"D\", \"E\"],"                         \
   " \"script\": [{\"at\": \"1s\", \"do\": \"isolate\", \"node\": \"@follower\"}]}"
 
 /* The only lane of a history begins above this, and the verdict below. */
@@ -56,8 +56,9 @@ count_stale_leaders (QuoRun *run, double width, double height)
       if (time % (100 * QUO_MILLISECOND) != 0)
         continue;
 
-      g_autoptr (QuoScene) scene = fixture_draw (
-        diagram, &(QuoView){ .width = width, .height = height, .zoom = 1, .time = time });
+      g_autoptr (QuoScene) scene
+        = fixture_draw (diagram,
+                        &(QuoView){ .width = width, .height = height, .zoom = 1, .time = time });
 
       for (guint node = 0; node < n_nodes; node++)
         {
@@ -75,7 +76,7 @@ superseded_leader_is_stale (void)
 {
   g_autoptr (QuoRun) run = fixture_shipped ("raft-partitioned-leader");
 
-  for (double width = 160; width < 900; width += 135)
+  for (int width = 160; width < 900; width += 135)
     g_assert_cmpuint (count_stale_leaders (run, width, 40 + width), >, 0);
 }
 
@@ -98,8 +99,9 @@ draw_history (QuoOperationOutcome outcome, guint32 n, double width)
   for (guint32 i = 0; i < n; i++)
     {
       QuoTime time = i * (QUO_SECOND / n);
-      guint32 operation = quo_history_call (
-        history, &(QuoCall){ .kind = QUO_OPERATION_TRANSACTION, .rank = 2 * i, .time = time });
+      guint32 operation = quo_history_call (history, &(QuoCall){ .kind = QUO_OPERATION_TRANSACTION,
+                                                                 .rank = 2 * i,
+                                                                 .time = time });
 
       quo_history_add_part (history, QUO_OPERATION_APPEND, quo_names_intern (names, "x"),
                             quo_names_intern (names, "1"), QUO_VALUE_NONE);

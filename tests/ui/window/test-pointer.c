@@ -100,8 +100,8 @@ cross_view (GtkWidget *view)
   gboolean was_hovered = FALSE;
 
   for (int step = 0; step < n_steps; step++)
-    was_hovered |= point_at (view, width * (ABS (step % 16 - 8) + 0.5) / 9,
-                             height * (step + 0.5) / n_steps);
+    was_hovered
+      |= point_at (view, width * (ABS (step % 16 - 8) + 0.5) / 9, height * (step + 0.5) / n_steps);
   return was_hovered;
 }
 

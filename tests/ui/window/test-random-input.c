@@ -9,18 +9,18 @@
 
 /* These end the test's window, or reach files, programs or servers outside it. */
 static const char *const avoided_actions[] = {
-  "app.about", "app.new-window", "app.quit", "win.close", "win.export*", "win.help",
-  "win.open",  "win.save*",      "win.try*", "window.*",
+  "app.about", "app.new-window", "app.quit",  "win.close", "win.export*",
+  "win.help",  "win.open",       "win.save*", "win.try*",  "window.*",
 };
 
 /* In a menu, a letter could be the mnemonic of an avoided action. */
 static const char *const menu_keys[] = { "Escape", "Escape", "Down", "Up", "Tab", "Return" };
 static const char *const keys[] = {
-  "Escape", "Tab",    "Tab",   "shift+Tab", "Return", "space",       "Down",   "Up",     "Left",
-  "Right",  "Home",   "End",   "Page_Down", "plus",   "shift+Right", "minus",  "0",      "7",
-  "n",      "p",      "v",     "o",         "Delete", "BackSpace",   "Menu",   "F2",     "F3",
-  "F4",     "F6",     "F9",    "F11",       "alt+1",  "alt+2",       "alt+3",  "ctrl+z", "ctrl+y",
-  "ctrl+f", "ctrl+k",
+  "Escape", "Tab",   "Tab",    "shift+Tab", "Return",    "space",  "Down",        "Up",
+  "Left",   "Right", "Home",   "End",       "Page_Down", "plus",   "shift+Right", "minus",
+  "0",      "7",     "n",      "p",         "v",         "o",      "Delete",      "BackSpace",
+  "Menu",   "F2",    "F3",     "F4",        "F6",        "F9",     "F11",         "alt+1",
+  "alt+2",  "alt+3", "ctrl+z", "ctrl+y",    "ctrl+f",    "ctrl+k",
 };
 
 static gboolean
@@ -91,9 +91,10 @@ choose_point (GRand *random, GtkWidget *front)
       || !gtk_widget_compute_bounds (leaves->pdata[g_rand_int (random) % leaves->len], front, &box)
       || !graphene_rect_intersection (&box, &all, &box))
     box = all;
-  return GRAPHENE_POINT_INIT (
-    (float) (int) (box.origin.x + g_rand_double (random) * box.size.width),
-    (float) (int) (box.origin.y + g_rand_double (random) * box.size.height));
+  return GRAPHENE_POINT_INIT ((float) (int) (box.origin.x
+                                             + g_rand_double (random) * box.size.width),
+                              (float) (int) (box.origin.y
+                                             + g_rand_double (random) * box.size.height));
 }
 
 /* Returns FALSE if the widget has gone meanwhile. */
@@ -110,8 +111,8 @@ static void
 use_pointer (Fixture *fixture, GRand *random, GtkWidget *front)
 {
   static const char *const commands[] = {
-    NULL,        "click 1", "click 1", "click 1",     "click --repeat 2 --delay 20 1",
-    "click 3",   "click 4", "click 5", "mousedown 1", "keydown shift click 1 keyup shift",
+    NULL,      "click 1", "click 1", "click 1",     "click --repeat 2 --delay 20 1",
+    "click 3", "click 4", "click 5", "mousedown 1", "keydown shift click 1 keyup shift",
   };
   const char *command = commands[g_rand_int (random) % G_N_ELEMENTS (commands)];
   graphene_point_t at = choose_point (random, front);

@@ -88,8 +88,8 @@ quo_history_draw_sign (QuoHistoryFrame *frame, guint32 operation, const QuoBox *
     quo_scene_add_mark (frame->scene, QUO_PEN (.style = style, .width = 1.8F), QUO_MARK_CROSS, x, y,
                         SIGN, 0);
   else if (outcome == QUO_OUTCOME_UNKNOWN)
-    quo_scene_add_text (
-      frame->scene,
-      QUO_PEN (.style = style, .font = QUO_FONT_SMALL_STRONG, .align = QUO_ALIGN_MIDDLE), x, y + 4,
-      "?");
+    quo_scene_add_text (frame->scene,
+                        QUO_PEN (.style = style, .font = QUO_FONT_SMALL_STRONG,
+                                 .align = QUO_ALIGN_MIDDLE),
+                        x, y + 4, "?");
 }

@@ -46,8 +46,9 @@ add_steps (QuoInspector *self, QuoHistory *history, guint32 operation)
   if (n <= STEPS_MAX)
     return;
 
-  g_autofree char *rest = g_strdup_printf (
-    ngettext ("%u more operation", "%u more operations", n - STEPS_MAX), n - STEPS_MAX);
+  g_autofree char *rest
+    = g_strdup_printf (ngettext ("%u more operation", "%u more operations", n - STEPS_MAX),
+                       n - STEPS_MAX);
 
   quo_inspector_text (self, rest, "muted");
 }

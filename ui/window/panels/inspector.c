@@ -21,6 +21,7 @@
 #define POPOVER_ACTIONS 4
 #define POPOVER_WIDTH  290
 #define POPOVER_HEIGHT 420
+#define POPOVER_CHARS  30
 /* The end of a log is what changes; this many entries of it are shown. */
 #define LOG_CELLS_MAX 12
 
@@ -47,6 +48,12 @@ put_line (QuoInspector *self, const char *kind, GtkWidget *line)
                                 gtk_widget_get_prev_sibling (self->cursor));
   else
     gtk_box_append (self->lines, line);
+}
+
+static gboolean
+is_in_popover (QuoInspector *self)
+{
+  return GTK_IS_POPOVER (gtk_widget_get_native (GTK_WIDGET (self)));
 }
 
 static GtkWidget *
@@ -169,7 +176,8 @@ quo_inspector_text (QuoInspector *self, const char *text, const char *css_class)
   if (line == NULL)
     {
       line = make_label (0);
-      gtk_label_set_max_width_chars (GTK_LABEL (line), 1);
+      /* A popover is as tall as its texts are at this width. */
+      gtk_label_set_max_width_chars (GTK_LABEL (line), is_in_popover (self) ? POPOVER_CHARS : 1);
       quo_label_wrap (line, 4);
       gtk_label_set_selectable (GTK_LABEL (line), TRUE);
       /* Else the label takes the focus from the diagram when it is made. */
@@ -410,7 +418,7 @@ fill_actions (QuoInspector *self)
 
       add_buttons (self, menu);
     }
-  while (GTK_IS_POPOVER (gtk_widget_get_native (GTK_WIDGET (self)))
+  while (is_in_popover (self)
          && (extra = gtk_flow_box_get_child_at_index (GTK_FLOW_BOX (self->actions),
                                                       POPOVER_ACTIONS)) != NULL)
     gtk_flow_box_remove (GTK_FLOW_BOX (self->actions), GTK_WIDGET (extra));
