@@ -11,8 +11,9 @@
   " \"nodes\": [\"A\", \"B\", \"C\", \"D\", \"E\"],"                         \
   " \"script\": [{\"at\": \"1s\", \"do\": \"isolate\", \"node\": \"@follower\"}]}"
 
-/* The only lane of a history begins above this, and the verdict below. */
-#define LANE_END 80
+/* These tell the bars of the only lane from the cards below it, px. */
+#define LANE_END       80
+#define BAR_HEIGHT_MAX 32
 
 static gboolean
 is_called_stale (QuoScene *scene, guint node)
@@ -125,7 +126,8 @@ count_shapes (QuoScene *scene, QuoPrimitive primitive, QuoStyle style)
 
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
     n += quo_scene_get_primitive (scene, i) == primitive && quo_scene_get_style (scene, i) == style
-         && quo_scene_get_bounds (scene, i).y < LANE_END;
+         && quo_scene_get_bounds (scene, i).y < LANE_END
+         && quo_scene_get_bounds (scene, i).height < BAR_HEIGHT_MAX;
   return n;
 }
 
