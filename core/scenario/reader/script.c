@@ -538,25 +538,37 @@ make_option_blocks (QuoReader *reader)
   return TRUE;
 }
 
+/* Returns the first unused key in the chain of hashes that starts at @hash, so that equal actions
+ * get different random streams. @used maps each key to the last used key of its chain. */
+static guint64
+take_draw_key (GHashTable *used,
+               guint64     hash)
+{
+  guint64 *last = g_hash_table_lookup (used, &hash);
+
+  if (last != NULL)
+    {
+      while (g_hash_table_contains (used, last))
+        *last = quo_mix64 (*last + 1);
+      hash = *last;
+    }
+  g_hash_table_insert (used, g_memdup2 (&hash, sizeof hash), g_memdup2 (&hash, sizeof hash));
+
+  return hash;
+}
+
 gboolean
 quo_reader_script (QuoReader *reader)
 {
   const QuoJson *script = quo_json_get (reader->scenario->root, "script");
-  g_autoptr (GHashTable) seen = g_hash_table_new_full (g_int64_hash,
-                                                       g_int64_equal, g_free,
-                                                       NULL);
+  g_autoptr (GHashTable) used = g_hash_table_new_full (g_int64_hash, g_int64_equal, g_free, g_free);
 
   for (guint i = 0; i < quo_json_length (script); i++)
     {
       Item item = { quo_json_nth (script, i), i, 0 };
-      /* An action's random stream depends on its content, not on its place in the script. */
-      guint64 hash = quo_json_hash (item.json);
 
-      /* Two equal actions get different streams. */
-      while (g_hash_table_contains (seen, &hash))
-        hash = quo_mix64 (hash + 1);
-      g_hash_table_add (seen, g_memdup2 (&hash, sizeof hash));
-      item.draw_key = hash;
+      /* An action's random stream depends on its content, not on its place in the script. */
+      item.draw_key = take_draw_key (used, quo_json_hash (item.json));
       if (!read_item (reader, &item))
         return FALSE;
     }
