@@ -23,6 +23,8 @@
 #define EVENT_BYTES      32
 /* Keyframes may cost a quarter of the trace. */
 #define KEYFRAME_SHARE   4
+/* The copy of a table without its list of chunks, including the allocator's headers. */
+#define TABLE_BYTES      80
 
 typedef struct
 {
@@ -133,8 +135,8 @@ own_block (QuoReplay *self,
     if (shared->tables[i] != NULL)
       {
         block->tables[i] = quo_table_copy (shared->tables[i]);
-        self->copied += sizeof (gpointer)
-                        * (4 + quo_table_n_rows (shared->tables[i]) / 128);
+        self->copied += TABLE_BYTES
+                        + sizeof (gpointer) * (quo_table_n_rows (shared->tables[i]) / 128);
       }
   self->copied += block_size (self);
   block_unref (self, shared);
@@ -234,8 +236,11 @@ quo_replay_new (QuoTrace *trace)
   self->block_nodes = MIN (BLOCK_NODES, n_nodes);
   self->n_blocks = (n_nodes + self->block_nodes - 1) / self->block_nodes;
   self->now.blocks = g_new (Block *, self->n_blocks);
-  for (guint i = 0; i < self->n_blocks; i++)
-    self->now.blocks[i] = block_new (self);
+  /* All nodes are equal before the first event, so they share one block. */
+  self->now.blocks[0] = block_new (self);
+  self->now.blocks[0]->ref_count = self->n_blocks;
+  for (guint i = 1; i < self->n_blocks; i++)
+    self->now.blocks[i] = self->now.blocks[0];
   self->now.links = links_copy (NULL, 0);
   self->frames = g_array_new (FALSE, FALSE, sizeof (Frame));
   self->next_frame = 0;
@@ -313,7 +318,7 @@ apply_change (QuoReplay       *self,
 
   table = &block->tables[at * self->n_tables + slot];
   if (*table == NULL)
-    *table = quo_table_new (self->trace->fields[change->field].n_columns);
+    *table = quo_table_new_compact (self->trace->fields[change->field].n_columns);
   switch (change->kind)
     {
     case QUO_CHANGE_ROW:
@@ -398,6 +403,9 @@ change_links (QuoReplay *self,
       break;
     }
 
+  if (self->now.links->ref_count > 1)
+    self->copied += (links->groups != NULL ? n * sizeof (guint32) : 0)
+                    + links->cuts->len * sizeof (guint64);
   links_unref (self->now.links);
   self->now.links = links;
 }

@@ -12,14 +12,17 @@
 typedef struct
 {
   _Atomic guint ref_count;
-  guint  n_rows;
-  gint64 keys[CHUNK_ROWS];
-  gint64 cells[];
+  guint8 n_rows;
+  guint8 n_columns;
+  guint8 capacity; /* below CHUNK_ROWS only in the sole chunk of a compact table */
+  guint8 first;    /* unused rows at the front, from which a log is compacted */
+  gint64 data[];
 } Chunk;
 
 struct _QuoTable
 {
-  guint   n_columns;
+  guint16 n_columns;
+  guint16 first_capacity; /* rows */
   guint   n_rows;
   guint   n_chunks;
   guint   capacity;
@@ -31,9 +34,22 @@ struct _QuoTable
 };
 
 static gsize
-chunk_size (const QuoTable *self)
+chunk_size (const QuoTable *self,
+            guint           capacity)
 {
-  return sizeof (Chunk) + CHUNK_ROWS * self->n_columns * sizeof (gint64);
+  return sizeof (Chunk) + (gsize) capacity * (1 + self->n_columns) * sizeof (gint64);
+}
+
+static inline gint64 *
+keys_of (const Chunk *chunk)
+{
+  return (gint64 *) chunk->data + chunk->first;
+}
+
+static inline gint64 *
+cells_of (const Chunk *chunk)
+{
+  return (gint64 *) chunk->data + chunk->capacity + chunk->first * chunk->n_columns;
 }
 
 static void
@@ -55,6 +71,25 @@ quo_table_new (guint n_columns)
   QuoTable *self = g_new0 (QuoTable, 1);
 
   self->n_columns = n_columns;
+  self->first_capacity = CHUNK_ROWS;
+
+  return self;
+}
+
+/**
+ * quo_table_new_compact:
+ * @n_columns: as for quo_table_new()
+ *
+ * A compact table starts with room for one row. Its rows move whenever it grows.
+ *
+ * Returns: (transfer full): a table without rows
+ */
+QuoTable *
+quo_table_new_compact (guint n_columns)
+{
+  QuoTable *self = quo_table_new (n_columns);
+
+  self->first_capacity = 1;
 
   return self;
 }
@@ -73,6 +108,7 @@ quo_table_copy (const QuoTable *self)
   QuoTable *copy = g_new0 (QuoTable, 1);
 
   copy->n_columns = self->n_columns;
+  copy->first_capacity = self->first_capacity;
   copy->n_rows = self->n_rows;
   copy->n_chunks = self->n_chunks;
   copy->capacity = self->n_chunks;
@@ -120,7 +156,7 @@ quo_table_n_rows (const QuoTable *self)
  * quo_table_written:
  * @self: a table
  *
- * Returns: bytes of shared chunks that this table has copied in order to write
+ * Returns: bytes of shared chunks that this table has copied in order to write, or has dropped
  */
 gsize
 quo_table_written (const QuoTable *self)
@@ -137,41 +173,59 @@ quo_table_written (const QuoTable *self)
 gsize
 quo_table_bytes (const QuoTable *self)
 {
-  return self->n_chunks * chunk_size (self);
+  return self->n_chunks > 0 ? self->n_chunks * chunk_size (self, self->chunks[0]->capacity) : 0;
 }
 
 static Chunk *
-chunk_new (QuoTable *self)
+chunk_new (QuoTable *self,
+           guint     capacity)
 {
-  Chunk *chunk = g_malloc (chunk_size (self));
+  Chunk *chunk = g_malloc (chunk_size (self, capacity));
 
   chunk->ref_count = 1;
   chunk->n_rows = 0;
+  chunk->n_columns = self->n_columns;
+  chunk->capacity = capacity;
+  chunk->first = 0;
 
   return chunk;
 }
 
-/* A chunk that nobody else sees. */
+static void
+release_chunk (QuoTable *self,
+               Chunk    *chunk)
+{
+  if (chunk->ref_count > 1)
+    self->written += chunk_size (self, chunk->capacity);
+  chunk_unref (chunk);
+}
+
+/* Replaces a chunk with an unshared copy that has room for @capacity rows. */
 static Chunk *
+replace_chunk (QuoTable *self,
+               guint     index,
+               guint     capacity)
+{
+  Chunk *chunk = self->chunks[index];
+  Chunk *copy = chunk_new (self, capacity);
+
+  copy->n_rows = chunk->n_rows;
+  memcpy (keys_of (copy), keys_of (chunk), chunk->n_rows * sizeof (gint64));
+  memcpy (cells_of (copy), cells_of (chunk), chunk->n_rows * self->n_columns * sizeof (gint64));
+  release_chunk (self, chunk);
+  self->chunks[index] = copy;
+
+  return copy;
+}
+
+/* A chunk that nobody else sees. */
+static inline Chunk *
 own_chunk (QuoTable *self,
            guint     index)
 {
   Chunk *chunk = self->chunks[index];
-  Chunk *copy;
 
-  if (chunk->ref_count == 1)
-    return chunk;
-
-  copy = chunk_new (self);
-  self->written += chunk_size (self);
-  copy->n_rows = chunk->n_rows;
-  memcpy (copy->keys, chunk->keys, chunk->n_rows * sizeof (gint64));
-  memcpy (copy->cells, chunk->cells,
-          chunk->n_rows * self->n_columns * sizeof (gint64));
-  chunk_unref (chunk);
-  self->chunks[index] = copy;
-
-  return copy;
+  return chunk->ref_count == 1 ? chunk : replace_chunk (self, index, chunk->capacity);
 }
 
 static inline guint64
@@ -217,7 +271,7 @@ insert_chunk (QuoTable *self,
 {
   if (self->n_chunks == self->capacity)
     {
-      self->capacity = MAX (4, 2 * self->capacity);
+      self->capacity = MAX (2, 2 * self->capacity);
       self->chunks = g_renew (Chunk *, self->chunks, self->capacity);
     }
   memmove (self->chunks + index + 1, self->chunks + index,
@@ -232,14 +286,14 @@ static void
 drop_chunk (QuoTable *self,
             guint     index)
 {
-  chunk_unref (self->chunks[index]);
+  release_chunk (self, self->chunks[index]);
   memmove (self->chunks + index, self->chunks + index + 1,
            (self->n_chunks - index - 1) * sizeof (Chunk *));
   self->n_chunks--;
 }
 
 /* The last chunk that begins at or before the key: 0 when none does. */
-static guint
+static inline guint
 chunk_for (const QuoTable *self,
            gint64          key)
 {
@@ -250,44 +304,56 @@ chunk_for (const QuoTable *self,
   if (high <= 1)
     return 0;
   /* Logs grow at the end and are read there. */
-  if (self->chunks[high - 1]->keys[0] <= key)
+  if (keys_of (self->chunks[high - 1])[0] <= key)
     return high - 1;
 
-  while (low < high)
-    {
-      guint middle = (low + high) / 2;
+  /* The keys of a log are consecutive, and its chunks are full. */
+  guint64 guess = ((guint64) key - (guint64) keys_of (self->chunks[0])[0]) / CHUNK_ROWS;
 
-      if (self->chunks[middle]->keys[0] <= key)
-        low = middle + 1;
-      else
-        high = middle;
-    }
+  if (guess < high - 1 && keys_of (self->chunks[guess])[0] <= key
+      && key < keys_of (self->chunks[guess + 1])[0])
+    return (guint) guess;
 
-  return low > 0 ? low - 1 : 0;
+  /* Without a branch on the comparison, which is unpredictable. */
+  for (guint n = high; n > 1; n -= n / 2)
+    low = keys_of (self->chunks[low + n / 2])[0] <= key ? low + n / 2 : low;
+
+  return low;
 }
 
 /* The first row of the chunk whose key is not below the key. */
-static guint
+static inline guint
 row_for (const Chunk *chunk,
          gint64       key)
 {
   guint low = 0;
   guint high = chunk->n_rows;
 
-  if (high > 0 && chunk->keys[high - 1] < key)
+  if (high == 0 || keys_of (chunk)[high - 1] < key)
     return high;
 
-  while (low < high)
-    {
-      guint middle = (low + high) / 2;
+  /* The keys of a log are consecutive. */
+  guint64 guess = (guint64) key - (guint64) keys_of (chunk)[0];
 
-      if (chunk->keys[middle] < key)
-        low = middle + 1;
-      else
-        high = middle;
-    }
+  if (guess < high && keys_of (chunk)[guess] == key)
+    return (guint) guess;
+
+  for (guint n = high; n > 1; n -= n / 2)
+    low = keys_of (chunk)[low + n / 2 - 1] < key ? low + n / 2 : low;
 
   return low;
+}
+
+/* Moves the rows to the front, so that the unused ones are at the end. */
+static void
+shift_to_front (Chunk *chunk)
+{
+  const gint64 *keys = keys_of (chunk);
+  const gint64 *cells = cells_of (chunk);
+
+  chunk->first = 0;
+  memmove (keys_of (chunk), keys, chunk->n_rows * sizeof (gint64));
+  memmove (cells_of (chunk), cells, (gsize) chunk->n_rows * chunk->n_columns * sizeof (gint64));
 }
 
 /* Makes room in a full chunk: a row at the end opens a new one, as in a log that
@@ -298,12 +364,12 @@ split (QuoTable *self,
        guint    *row)
 {
   Chunk *full = self->chunks[index];
-  Chunk *rest = chunk_new (self);
+  Chunk *rest = chunk_new (self, CHUNK_ROWS);
   guint n_kept = *row == CHUNK_ROWS ? CHUNK_ROWS : CHUNK_ROWS / 2;
   guint n_moved = CHUNK_ROWS - n_kept;
 
-  memcpy (rest->keys, full->keys + n_kept, n_moved * sizeof (gint64));
-  memcpy (rest->cells, full->cells + n_kept * self->n_columns,
+  memcpy (keys_of (rest), keys_of (full) + n_kept, n_moved * sizeof (gint64));
+  memcpy (cells_of (rest), cells_of (full) + n_kept * self->n_columns,
           n_moved * self->n_columns * sizeof (gint64));
   rest->n_rows = n_moved;
   full->n_rows = n_kept;
@@ -335,34 +401,41 @@ quo_table_set (QuoTable     *self,
   guint row;
 
   if (self->n_chunks == 0)
-    insert_chunk (self, 0, chunk_new (self));
+    insert_chunk (self, 0, chunk_new (self, self->first_capacity));
 
   index = chunk_for (self, key);
   chunk = own_chunk (self, index);
   row = row_for (chunk, key);
-  if (row == chunk->n_rows || chunk->keys[row] != key)
+  if (row == chunk->n_rows || keys_of (chunk)[row] != key)
     {
       if (chunk->n_rows == CHUNK_ROWS)
         {
           index = split (self, index, &row);
           chunk = self->chunks[index];
         }
+      else if (chunk->n_rows == chunk->capacity)
+        chunk = replace_chunk (self, index, 2 * chunk->capacity);
+      else if (chunk->first + chunk->n_rows == chunk->capacity)
+        shift_to_front (chunk);
       if (row < chunk->n_rows)
         {
-          memmove (chunk->keys + row + 1, chunk->keys + row,
+          memmove (keys_of (chunk) + row + 1, keys_of (chunk) + row,
                    (chunk->n_rows - row) * sizeof (gint64));
-          memmove (chunk->cells + (row + 1) * self->n_columns,
-                   chunk->cells + row * self->n_columns,
+          memmove (cells_of (chunk) + (row + 1) * self->n_columns,
+                   cells_of (chunk) + row * self->n_columns,
                    (chunk->n_rows - row) * width);
         }
-      chunk->keys[row] = key;
+      keys_of (chunk)[row] = key;
       chunk->n_rows++;
       self->n_rows++;
       if (index < get_seen (self) >> 32)
         forget_seen (self);
     }
-  if (width > 0)
-    memcpy (chunk->cells + row * self->n_columns, columns, width);
+
+  gint64 *cells = cells_of (chunk) + row * self->n_columns;
+
+  for (guint i = 0; i < self->n_columns; i++)
+    cells[i] = columns[i];
 }
 
 /**
@@ -386,7 +459,7 @@ quo_table_remove (QuoTable *self,
 
   index = chunk_for (self, key);
   row = row_for (self->chunks[index], key);
-  if (row == self->chunks[index]->n_rows || self->chunks[index]->keys[row] != key)
+  if (row == self->chunks[index]->n_rows || keys_of (self->chunks[index])[row] != key)
     return FALSE;
 
   self->n_rows--;
@@ -399,10 +472,15 @@ quo_table_remove (QuoTable *self,
 
   chunk = own_chunk (self, index);
   chunk->n_rows--;
-  memmove (chunk->keys + row, chunk->keys + row + 1,
+  if (row == 0)
+    {
+      chunk->first++;
+      return TRUE;
+    }
+  memmove (keys_of (chunk) + row, keys_of (chunk) + row + 1,
            (chunk->n_rows - row) * sizeof (gint64));
-  memmove (chunk->cells + row * self->n_columns,
-           chunk->cells + (row + 1) * self->n_columns,
+  memmove (cells_of (chunk) + row * self->n_columns,
+           cells_of (chunk) + (row + 1) * self->n_columns,
            (chunk->n_rows - row) * width);
 
   return TRUE;
@@ -473,10 +551,10 @@ quo_table_get (const QuoTable *self,
 
   chunk = self->chunks[chunk_for (self, key)];
   row = row_for (chunk, key);
-  if (row == chunk->n_rows || chunk->keys[row] != key)
+  if (row == chunk->n_rows || keys_of (chunk)[row] != key)
     return NULL;
 
-  return chunk->cells + row * self->n_columns;
+  return cells_of (chunk) + row * self->n_columns;
 }
 
 /**
@@ -501,9 +579,9 @@ quo_table_nth (const QuoTable *self,
 
   index = rows_before (self, &position, self->n_chunks - 1);
   if (ret_key != NULL)
-    *ret_key = self->chunks[index]->keys[position];
+    *ret_key = keys_of (self->chunks[index])[position];
 
-  return self->chunks[index]->cells + position * self->n_columns;
+  return cells_of (self->chunks[index]) + position * self->n_columns;
 }
 
 /**
@@ -545,7 +623,7 @@ quo_table_last (const QuoTable *self,
     return FALSE;
 
   chunk = self->chunks[self->n_chunks - 1];
-  *ret_key = chunk->keys[chunk->n_rows - 1];
+  *ret_key = keys_of (chunk)[chunk->n_rows - 1];
 
   return TRUE;
 }

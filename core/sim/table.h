@@ -15,6 +15,7 @@ G_BEGIN_DECLS
 typedef struct _QuoTable QuoTable;
 
 QuoTable     *quo_table_new      (guint           n_columns);
+QuoTable     *quo_table_new_compact (guint        n_columns);
 QuoTable     *quo_table_copy     (const QuoTable *self);
 void          quo_table_free     (QuoTable       *self);
 guint         quo_table_n_rows   (const QuoTable *self);

@@ -203,6 +203,57 @@ a_copy_of_a_long_log_is_short (void)
   g_assert_cmpuint (quo_table_n_rows (log), ==, 100000);
 }
 
+/* The log grows at its end and is compacted at its front, while a copy keeps an earlier state. */
+static void
+a_compacted_log_keeps_its_rows (gconstpointer is_compact)
+{
+  g_autoptr (QuoTable) table = is_compact ? quo_table_new_compact (2) : quo_table_new (2);
+  g_autoptr (QuoTable) copy = quo_table_copy (table);
+  g_autofree Model *model = g_new0 (Model, 1);
+  g_autofree Model *copied = g_new0 (Model, 1);
+  QuoStream stream = { 6, 0 };
+  gint64 first = 0;
+
+  for (gint64 key = 0; key < N_KEYS; key++)
+    {
+      gint64 row[2] = { -key, (gint64) quo_stream_next (&stream) };
+      gint64 length_max = 1 + key / 7 % 300;
+
+      quo_table_set (table, key, row);
+      model->is_there[key] = TRUE;
+      memcpy (model->cells[key], row, sizeof row);
+      for (; key - first >= length_max; first++)
+        {
+          g_assert_true (quo_table_remove (table, first));
+          model->is_there[first] = FALSE;
+        }
+      probe (table, model, &stream);
+      if (key % 61 != 0)
+        continue;
+      assert_equal (table, model);
+      assert_equal (copy, copied);
+      quo_table_free (copy);
+      copy = quo_table_copy (table);
+      *copied = *model;
+    }
+  for (guint i = 0; i < 2000; i++)
+    change (table, model, &stream);
+  assert_equal (table, model);
+  assert_equal (copy, copied);
+}
+
+static void
+a_compact_table_is_at_least_half_full (void)
+{
+  g_autoptr (QuoTable) table = quo_table_new_compact (1);
+
+  for (gint64 n = 1; n <= 300; n++)
+    {
+      quo_table_set (table, n, &n);
+      g_assert_cmpuint (quo_table_bytes (table), <=, 2 * n * 2 * sizeof (gint64));
+    }
+}
+
 int
 main (int   argc,
       char *argv[])
@@ -215,6 +266,12 @@ main (int   argc,
                    a_copy_does_not_see_later_writes);
   g_test_add_func ("/core/sim/table/a-copy-of-a-long-log-is-short",
                    a_copy_of_a_long_log_is_short);
+  g_test_add_data_func ("/core/sim/table/a-compacted-log-keeps-its-rows/plain", NULL,
+                        a_compacted_log_keeps_its_rows);
+  g_test_add_data_func ("/core/sim/table/a-compacted-log-keeps-its-rows/compact",
+                        GINT_TO_POINTER (TRUE), a_compacted_log_keeps_its_rows);
+  g_test_add_func ("/core/sim/table/a-compact-table-is-at-least-half-full",
+                   a_compact_table_is_at_least_half_full);
 
   return g_test_run ();
 }
