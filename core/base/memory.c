@@ -2,6 +2,13 @@
 
 #include "base/memory.h"
 
+#include <string.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#ifdef __GLIBC__
+#include <malloc.h>
+#endif
 #if __has_include (<sys/mman.h>)
 #include <sys/mman.h>
 #endif
@@ -33,4 +40,39 @@ quo_memory_new (gsize size,
     }
 #endif
   return g_aligned_alloc (1, size, CACHE_LINE);
+}
+
+/**
+ * quo_memory_resident:
+ *
+ * Returns: the resident memory of the process in bytes; its peak on a system without /proc
+ */
+double
+quo_memory_resident (void)
+{
+  g_autofree char *text = NULL;
+  struct rusage usage = { 0 };
+
+  if (g_file_get_contents ("/proc/self/statm", &text, NULL, NULL) && strchr (text, ' ') != NULL)
+    return g_ascii_strtod (strchr (text, ' '), NULL) * (double) sysconf (_SC_PAGESIZE);
+  getrusage (RUSAGE_SELF, &usage);
+
+#ifdef __APPLE__
+  return (double) usage.ru_maxrss;
+#else
+  return (double) usage.ru_maxrss * 1024;
+#endif
+}
+
+/**
+ * quo_memory_trim:
+ *
+ * Returns freed memory to the system, if the C library can do so.
+ */
+void
+quo_memory_trim (void)
+{
+#ifdef __GLIBC__
+  malloc_trim (0);
+#endif
 }

@@ -7,7 +7,9 @@ G_BEGIN_DECLS
 
 #define QUO_HUGE_PAGE ((gsize) 2 << 20)
 
-gpointer quo_memory_new (gsize size,
-                         gsize huge_size);
+gpointer quo_memory_new      (gsize size,
+                              gsize huge_size);
+double   quo_memory_resident (void);
+void     quo_memory_trim     (void);
 
 G_END_DECLS

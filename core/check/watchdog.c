@@ -2,9 +2,7 @@
 
 #include "check/watchdog.h"
 
-#include <string.h>
-#include <sys/resource.h>
-#include <unistd.h>
+#include "base/memory.h"
 
 #define POLL_US 10000
 
@@ -18,24 +16,6 @@ struct _QuoWatchdog
   GThread *thread;
 };
 
-/* Without /proc, the peak has to stand in for the current size. */
-static double
-resident_bytes (void)
-{
-  g_autofree char *text = NULL;
-  struct rusage usage = { 0 };
-
-  if (g_file_get_contents ("/proc/self/statm", &text, NULL, NULL) && strchr (text, ' ') != NULL)
-    return g_ascii_strtod (strchr (text, ' '), NULL) * (double) sysconf (_SC_PAGESIZE);
-  getrusage (RUSAGE_SELF, &usage);
-
-#ifdef __APPLE__
-  return (double) usage.ru_maxrss;
-#else
-  return (double) usage.ru_maxrss * 1024;
-#endif
-}
-
 /**
  * quo_limits_start:
  * @self: limits, which count from now on
@@ -44,7 +24,7 @@ void
 quo_limits_start (QuoLimits *self)
 {
   self->start_us = g_get_monotonic_time ();
-  self->n_bytes_before = resident_bytes ();
+  self->n_bytes_before = quo_memory_resident ();
 }
 
 static void
@@ -55,7 +35,7 @@ inspect (QuoWatchdog *self)
   if (self->poll != NULL
       && !self->poll ((double) elapsed / (double) self->limits.time, self->user_data))
     g_atomic_int_set (&self->stop, TRUE);
-  else if (resident_bytes () - self->limits.n_bytes_before > self->limits.n_bytes)
+  else if (quo_memory_resident () - self->limits.n_bytes_before > self->limits.n_bytes)
     g_atomic_int_set (&self->stop, QUO_STOP_MEMORY_LIMIT);
   else if (elapsed >= self->limits.time)
     g_atomic_int_set (&self->stop, QUO_STOP_TIME_LIMIT);

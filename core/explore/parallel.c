@@ -2,6 +2,8 @@
 
 #include "explore/parallel.h"
 
+#include "sim/budget.h"
+
 /* At most this many results wait for their turn behind a slow piece. */
 #define AHEAD_MAX 1024
 
@@ -15,6 +17,7 @@ typedef struct
   gpointer              user_data;
   const volatile gint  *is_cancelled;
   guint                 n_total;
+  QuoBudget            *budget;
 
   gint                  is_over;          /* atomic */
   guint                 n_begun;          /* atomic */
@@ -82,9 +85,11 @@ make_results (gpointer data)
         wait_for (self, TRUE, index);
       if (is_over (self))
         return NULL;
+      quo_budget_enter (self->budget);
       g_atomic_pointer_set (&self->ready[index % AHEAD_MAX],
                             self->work->make (index, &self->is_over,
                                               self->user_data));
+      quo_budget_leave ();
       g_atomic_int_inc (&self->n_done);
       wake (self);
     }
@@ -130,9 +135,10 @@ quo_parallel_do (const QuoParallelWork *work,
                  const volatile gint   *is_cancelled,
                  gpointer               user_data)
 {
+  g_autoptr (QuoBudget) budget = quo_budget_new ();
   Crew self = {
     .work = work, .user_data = user_data, .is_cancelled = is_cancelled,
-    .n_total = n_total
+    .n_total = n_total, .budget = budget
   };
   g_autofree GThread **threads = NULL;
 

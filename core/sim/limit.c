@@ -5,6 +5,7 @@
 #include "sim/sim-private.h"
 
 #include "extern/extern.h"
+#include "sim/budget.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -19,6 +20,12 @@
 
 /* Clients are counted once in this many items per client. */
 #define ITEMS_PER_CLIENT 64
+
+/* One step can allocate this much for each node, as a vector clock or a monitor's row does. */
+#define STEP_BYTES_PER_NODE 128
+
+/* Between two regular looks, a run may exceed its limit by this much plus an eighth. */
+#define OVERSHOOT_BYTES ((guint64) 4 << 20)
 
 /* A waiting operation takes a task, a link of its list and the name of a value. */
 #define WAITING_BYTES (sizeof (QuoClientTask) + sizeof (GList) + 56)
@@ -229,6 +236,40 @@ quo_sim_bytes (QuoSim *self)
          + self->clients_bytes + ghost_bytes (self);
 }
 
+static guint64
+overshoot_limit (const QuoSim *self)
+{
+  guint64 limit = MIN (self->config->max_bytes, G_MAXINT64);
+
+  return limit + limit / 8 + OVERSHOOT_BYTES;
+}
+
+/* @bytes is the current count, and below overshoot_limit(). */
+static void
+plan_overshoot_look (QuoSim *self,
+                     gsize   bytes)
+{
+  guint64 step_bytes = (guint64) STEP_BYTES_PER_NODE * self->n_participants;
+
+  self->overshoot_due = self->n_items + 1 + (overshoot_limit (self) - bytes) / step_bytes;
+}
+
+/* With many nodes, the steps between two regular looks can allocate several times the limit. */
+gboolean
+quo_sim_overshoots (QuoSim *self)
+{
+  quo_sim_count_state (self);
+
+  gsize bytes = quo_sim_bytes (self);
+
+  quo_budget_charge (bytes, self->config->max_bytes);
+  self->is_out_of_memory = bytes >= overshoot_limit (self);
+  if (!self->is_out_of_memory)
+    plan_overshoot_look (self, bytes);
+
+  return self->is_out_of_memory;
+}
+
 /* Brings the counts up to date. The next look is due early if the trace alone takes a
  * quarter of what is left. */
 gboolean
@@ -243,11 +284,15 @@ quo_sim_exceeds_memory (QuoSim *self)
 
   gsize bytes = quo_sim_bytes (self);
 
+  quo_budget_charge (bytes, self->config->max_bytes);
   self->is_out_of_memory = bytes >= self->config->max_bytes;
-  if (!self->is_out_of_memory)
-    self->trace_due = quo_trace_bytes (self->trace) + (self->config->max_bytes - bytes) / 4;
+  if (self->is_out_of_memory)
+    return TRUE;
 
-  return self->is_out_of_memory;
+  self->trace_due = quo_trace_bytes (self->trace) + (self->config->max_bytes - bytes) / 4;
+  plan_overshoot_look (self, bytes);
+
+  return FALSE;
 }
 
 /**

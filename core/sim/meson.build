@@ -2,6 +2,7 @@
 sim_sources = files (
   'action.c',
   'adopt.c',
+  'budget.c',
   'capacity.c',
   'caps.c',
   'chaos.c',

@@ -314,6 +314,7 @@ struct _QuoSim
   guint64               n_items; /* that came due */
   guint                 look_every; /* items between looks at the limits */
   guint                 n_started; /* nodes */
+  gboolean              is_observed; /* see quo_budget_notify() */
   gboolean              is_started;
   gboolean              is_finished;
   gboolean              lacks_program;
@@ -358,6 +359,7 @@ struct _QuoSim
   gsize                 clients_bytes;
   guint64               clients_due; /* n_items at which they are counted again */
   gsize                 trace_due;   /* size of the trace that forces a look at memory */
+  guint64               overshoot_due; /* n_items at which quo_sim_overshoots() is called */
   gboolean              is_out_of_memory;
 
   QuoPool               wakes;
@@ -400,6 +402,8 @@ struct _QuoSim
   QuoMap                known_keys; /* the same, to look up */
   QuoMap                key_names;  /* the number of a workload's key -> its name */
   GArray               *traps;    /* QuoTrap */
+  GArray               *in_flight; /* guint32: the sends that the last trap found in flight */
+  guint32               n_scanned; /* events that traps have searched for sends */
   GHashTable           *tampered; /* send -> QuoTamper */
   GArray               *effects;  /* QuoEffect */
   guint                 n_down;
@@ -507,6 +511,7 @@ void         quo_sim_note_step       (QuoSim              *self,
                                       guint                node);
 void         quo_sim_count_state     (QuoSim              *self);
 gboolean     quo_sim_exceeds_memory  (QuoSim              *self);
+gboolean     quo_sim_overshoots      (QuoSim              *self);
 QuoSimStatus quo_sim_status_at_limit (QuoSim              *self,
                                       const volatile gint *is_cancelled);
 

@@ -5,6 +5,7 @@
 #include "sim/sim-private.h"
 
 #include "base/memory.h"
+#include "sim/budget.h"
 #include "sim/outside.h"
 
 #include <stdlib.h>
@@ -260,6 +261,8 @@ quo_sim_free (QuoSim *self)
   if (self == NULL)
     return;
 
+  if (self->is_observed)
+    quo_budget_notify (self->config->max_bytes, FALSE);
   if (self->clients != NULL)
     {
       quo_lines_clear (self);
@@ -366,6 +369,9 @@ start (QuoSim              *self,
 {
   QuoSimStatus status = QUO_SIM_MORE;
 
+  if (!self->is_observed)
+    quo_budget_notify (self->config->max_bytes, TRUE);
+  self->is_observed = TRUE;
   if (self->nodes == NULL)
     {
       status = quo_sim_status_at_limit (self, is_cancelled);
@@ -439,6 +445,8 @@ quo_sim_run (QuoSim              *self,
       if (++self->n_items % self->look_every != 0)
         {
           if (has_trace_jumped (self) && quo_sim_exceeds_memory (self))
+            return QUO_SIM_BYTES;
+          if (self->n_items >= self->overshoot_due && quo_sim_overshoots (self))
             return QUO_SIM_BYTES;
           continue;
         }

@@ -6,6 +6,7 @@ chatter_lib = static_library (
 )
 foreach name : [
   'action',
+  'budget',
   'client',
   'declaration',
   'fallback',

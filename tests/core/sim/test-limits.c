@@ -146,6 +146,41 @@ what_nodes_take_at_their_start_counts (void)
 }
 
 static void
+set_a_timer (QuoNode  *node,
+             gpointer  state)
+{
+  quo_node_set_timer (node, 0, QUO_SECOND);
+}
+
+static void
+take_a_mebibyte_later (QuoNode  *node,
+                       gpointer  state,
+                       guint     timer,
+                       gint64    arg)
+{
+  take_a_mebibyte (node, state);
+}
+
+/* The 256 steps until the first regular look would take 256 MiB. */
+static void
+steps_among_many_nodes_do_not_overshoot (void)
+{
+  static const QuoBehaviour greedy = {
+    .state_size = 16, .start = set_a_timer, .timeout = take_a_mebibyte_later,
+    .clear = give_back, .size = size,
+  };
+  g_autoptr (QuoSimConfig) config = chatter_config (10000, 2);
+  g_autoptr (QuoSim) sim = NULL;
+
+  config->behaviour = &greedy;
+  config->max_bytes = 32 << 20;
+  sim = quo_sim_new (config);
+  g_assert_cmpint (quo_sim_run (sim, QUO_TIME_NEVER, 0, NULL), ==, QUO_SIM_BYTES);
+  g_assert_cmpuint (quo_sim_bytes (sim), <, 48 << 20);
+  g_assert_cmpint (quo_sim_run (sim, QUO_TIME_NEVER, 0, NULL), ==, QUO_SIM_BYTES);
+}
+
+static void
 the_first_events_count (void)
 {
   g_autoptr (QuoSimConfig) config = chatter_config (5000, 2);
@@ -185,6 +220,8 @@ main (int    argc,
                    a_run_stops_before_its_texts_run_out);
   g_test_add_func ("/core/sim/limits/what-nodes-take-at-their-start-counts",
                    what_nodes_take_at_their_start_counts);
+  g_test_add_func ("/core/sim/limits/steps-among-many-nodes-do-not-overshoot",
+                   steps_among_many_nodes_do_not_overshoot);
   g_test_add_func ("/core/sim/limits/the-first-events-count", the_first_events_count);
   g_test_add_func ("/core/sim/limits/too-many-nodes-do-not-even-start",
                    too_many_nodes_do_not_even_start);
