@@ -39,6 +39,9 @@ settle (QuoSim     *sim,
         QuoJournal *journal,
         guint       n)
 {
+  g_assert (journal->n_dead + n <= journal->entries->len);
+  g_assert (sim->disk_bytes >= n * sizeof (QuoUndo));
+
   sim->disk_bytes -= n * sizeof (QuoUndo);
   journal->base += n;
   journal->n_dead += n;
@@ -71,6 +74,8 @@ quo_disk_note_scalar (QuoNode *node,
                       gint64   old)
 {
   QuoUndo undo = { (guint8) field, TRUE, 0, { old } };
+
+  g_assert (node->sim->disk_fields >> field & 1);
 
   note (node, &undo);
 }
@@ -115,6 +120,8 @@ begin_write (QuoNode  *self,
   };
   guint64 key;
   QuoTime delay;
+
+  g_assert (self->life == QUO_LIFE_UP);
 
   if (disk->writes != NULL && disk->writes[write] != NULL)
     cost = disk->writes[write];
@@ -191,6 +198,9 @@ take_item (QuoSim     *sim,
 
   if (held == NULL || held->number > last)
     return NULL;
+  /* Items are numbered consecutively, and leave in that order. */
+  g_assert (held->number + journal->held.length - 1 == journal->n_held);
+  g_assert (sim->disk_bytes >= held->size);
   g_queue_pop_head_link (&journal->held);
   sim->disk_bytes -= held->size;
 
@@ -260,9 +270,14 @@ quo_disk_synced (QuoSim           *sim,
   QuoHeld *held;
   guint64 n_durable;
 
+  /* A pause defers the completion of a write, and a crash cancels it. */
+  g_assert (node->life == QUO_LIFE_UP);
+  g_assert (pending->incarnation == quo_sim_record (sim, pending->node)->incarnation);
+  g_assert (pending->mark <= journal->base + n_open (journal));
+
   /* Another write may have reached beyond this one's mark already. */
   n_durable = pending->mark > journal->base ? pending->mark - journal->base : 0;
-  settle (sim, journal, (guint) MIN (n_durable, n_open (journal)));
+  settle (sim, journal, (guint) n_durable);
 
   sim->step = quo_sim_append (sim, QUO_EVENT_SYNC, pending->node, pending->cause);
   quo_trace_put (sim->trace, pending->what);
@@ -305,7 +320,10 @@ undo (QuoNode       *node,
     }
   else
     {
-      quo_table_remove (table, entry->key);
+      /* Later changes have been undone, so the row that this change added is there. */
+      gboolean was_added = quo_table_remove (table, entry->key);
+
+      g_assert (was_added);
     }
   quo_trace_put_change (sim->trace, &change);
 }
@@ -323,6 +341,11 @@ quo_disk_crash (QuoNode *node)
   QuoSim *sim = node->sim;
   const QuoFieldSpec *fields = sim->declaration->fields;
   QuoJournal *journal = sim->journals[node->index];
+
+  /* The trace attributes the undone changes to its latest event. */
+  g_assert (quo_trace_kind (sim->trace, quo_trace_length (sim->trace) - 1) == QUO_EVENT_CRASH);
+  /* Nodes crash only between steps, when no instant write is pending. */
+  g_assert (node->life == QUO_LIFE_DOWN && sim->instant->len == 0);
 
   for (guint i = 0; i < sim->n_fields; i++)
     {

@@ -35,6 +35,8 @@ quo_network_hand_over (QuoSim         *self,
   guint to = message->to;
   QuoNode *node;
 
+  g_assert (quo_trace_cause (self->trace, self->step) == message->index);
+
   if (to >= self->n_nodes)
     {
       quo_client_receive (self, to - self->n_nodes, message);
@@ -44,6 +46,8 @@ quo_network_hand_over (QuoSim         *self,
   node = quo_sim_node (self, to);
   if (message->what == QUO_MESSAGE_REQUEST)
     {
+      g_assert (message->node >= self->n_nodes);
+
       QuoOp op = {
         .client = message->node,
         .kind = (QuoOpKind) message->values[0],
@@ -108,6 +112,10 @@ quo_network_arrive (QuoSim         *self,
 {
   guint32 send = message->index;
   guint32 event = quo_sim_append (self, QUO_EVENT_DELIVER, message->to, send);
+
+  g_assert (message->kind == QUO_EVENT_SEND && message->time <= self->now);
+  /* A message for a paused node waits, and one for a crashed node is lost. */
+  g_assert (message->to >= self->n_nodes || quo_sim_node (self, message->to)->life == QUO_LIFE_UP);
 
   if (quo_trace_peer (self->trace, send) == QUO_NO_EVENT)
     quo_trace_set_peer (self->trace, send, event);

@@ -166,6 +166,7 @@ quo_network_init (QuoSim *self)
   self->rules = g_array_new (FALSE, FALSE, sizeof (QuoLinkRules));
   merge_rules (&base, &network->base);
   g_array_append_val (self->rules, base);
+  self->in_flight = g_array_new (FALSE, FALSE, sizeof (guint32));
   self->link_seed = quo_stream_key (self->config->seed, QUO_STREAM_LINK, 0, 0);
   if (n <= QUO_DENSE_PARTICIPANTS)
     {
@@ -196,6 +197,7 @@ void
 quo_network_clear (QuoSim *self)
 {
   g_array_unref (self->rules);
+  g_array_unref (self->in_flight);
   g_clear_pointer (&self->cuts, g_hash_table_unref);
   g_clear_pointer (&self->sparse_rules, g_hash_table_unref);
   g_clear_pointer (&self->sparse_links, g_hash_table_unref);
@@ -320,6 +322,23 @@ is_in_flight (QuoSim  *self,
   return end.what == QUO_LOSS_DROPPED;
 }
 
+/* A message that has ended is never in flight again, so each event is examined only until then. */
+static void
+update_in_flight (QuoSim *self)
+{
+  GArray *sends = self->in_flight;
+  guint n_kept = 0;
+
+  for (guint i = 0; i < sends->len; i++)
+    if (is_in_flight (self, g_array_index (sends, guint32, i)))
+      g_array_index (sends, guint32, n_kept++) = g_array_index (sends, guint32, i);
+  g_array_set_size (sends, n_kept);
+  for (; self->n_scanned < quo_trace_length (self->trace); self->n_scanned++)
+    if (quo_trace_kind (self->trace, self->n_scanned) == QUO_EVENT_SEND
+        && is_in_flight (self, self->n_scanned))
+      g_array_append_val (sends, self->n_scanned);
+}
+
 /**
  * quo_network_trap:
  * @self: a simulation
@@ -332,23 +351,20 @@ void
 quo_network_trap (QuoSim        *self,
                   const QuoTrap *trap)
 {
-  guint32 length = quo_trace_length (self->trace);
   QuoTrap rest = *trap;
 
-  for (guint32 i = 0; i < length; i++)
+  update_in_flight (self);
+  for (guint i = 0; i < self->in_flight->len; i++)
     {
       QuoEvent send;
 
-      if (quo_trace_kind (self->trace, i) != QUO_EVENT_SEND
-          || !is_in_flight (self, i))
-        continue;
-      quo_trace_read (self->trace, i, &send);
+      quo_trace_read (self->trace, g_array_index (self->in_flight, guint32, i), &send);
       if (!matches (&rest.match, send.what, send.node, send.to))
         continue;
       if (--rest.match.nth == 0)
         {
           self->outcomes.actions[rest.action] = QUO_MISS_NONE;
-          spring (self, &rest, i);
+          spring (self, &rest, send.index);
           return;
         }
     }
@@ -366,14 +382,15 @@ check_traps (QuoSim *self,
              guint32 send)
 {
   gboolean is_dropped = FALSE;
+  guint n_waiting = 0;
 
-  for (guint i = 0; i < self->traps->len; )
+  for (guint i = 0; i < self->traps->len; i++)
     {
       QuoTrap *trap = &g_array_index (self->traps, QuoTrap, i);
 
       if (!matches (&trap->match, kind, from, to) || --trap->match.nth > 0)
         {
-          i++;
+          g_array_index (self->traps, QuoTrap, n_waiting++) = *trap;
           continue;
         }
       self->outcomes.actions[trap->action] = QUO_MISS_NONE;
@@ -381,8 +398,8 @@ check_traps (QuoSim *self,
         is_dropped = TRUE;
       else
         spring (self, trap, send);
-      g_array_remove_index (self->traps, i);
     }
+  g_array_set_size (self->traps, n_waiting);
   if (is_dropped)
     quo_queue_push (self->queue, self->now, send,
                     QUO_DUE (QUO_DUE_LOSE, QUO_LOSS_DROPPED));
@@ -470,6 +487,10 @@ quo_network_transmit (QuoSim  *self,
   double loss;
   QuoTime time;
 
+  g_assert (from < self->n_participants && to < self->n_participants);
+  /* Only a running process sends. */
+  g_assert (from >= self->n_nodes || quo_sim_node (self, from)->life == QUO_LIFE_UP);
+
   self->figures[QUO_FIGURE_SENT]++;
   self->n_sent[kind]++;
   if (self->links != NULL)
@@ -498,6 +519,7 @@ quo_network_transmit (QuoSim  *self,
 
   time = arrival (self, rules, link, kind,
                   quo_random_at (key, index + DRAW_LATENCY), n_words);
+  g_assert (time >= self->now);
   /* A program reaches the implicit services through this link, and those are reliable. */
   if (G_UNLIKELY (from == to) && self->has_current_programs)
     {
@@ -574,6 +596,8 @@ quo_network_cut (QuoSim   *self,
 {
   guint64 pair = QUO_PAIR (from, to);
 
+  g_assert (from < self->n_participants && to < self->n_participants);
+
   if (self->cuts == NULL)
     self->cuts = g_hash_table_new_full (g_int64_hash, g_int64_equal, g_free, NULL);
   if (is_cut)
@@ -603,6 +627,9 @@ quo_network_set_loss (QuoSim  *self,
                       double   share,
                       guint32  cause)
 {
+  g_assert (node == QUO_ALL_NODES || node < self->n_nodes);
+  g_assert (share >= 0 && share <= 1);
+
   quo_sim_append (self, QUO_EVENT_LINKS, G_MAXUINT, cause);
   quo_trace_put (self->trace, node == QUO_ALL_NODES ? QUO_LINKS_LOSS : QUO_LINKS_NODE_LOSS);
   quo_trace_put (self->trace, (gint64) (share * 1e6 + .5));
@@ -658,10 +685,14 @@ quo_network_lose (QuoSim  *self,
     return;
 
   quo_trace_read (self->trace, send, &message);
+  g_assert (message.kind == QUO_EVENT_SEND && message.time <= self->now);
+  g_assert (reason != QUO_LOSS_DOWN || quo_sim_node (self, message.to)->life == QUO_LIFE_DOWN);
   event = quo_sim_append (self, QUO_EVENT_LOSE, message.to, send);
   quo_trace_put (self->trace, reason);
   quo_trace_set_peer (self->trace, send, event);
   self->figures[QUO_FIGURE_LOST]++;
+  /* A message is lost at most once. */
+  g_assert (self->figures[QUO_FIGURE_LOST] <= self->figures[QUO_FIGURE_SENT]);
 }
 
 /**
