@@ -13,6 +13,7 @@ base_sources = files (
   'names.c',
   'quantile.c',
   'random.c',
+  'sort.c',
   'time.c',
 )
 

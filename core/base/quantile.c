@@ -1,8 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "base/quantile.h"
 
+#include "base/sort.h"
+
 #include <math.h>
-#include <stdlib.h>
 
 struct _QuoSamples
 {
@@ -166,16 +167,6 @@ quo_samples_get_deviation (const QuoSamples *self)
   return sqrt (self->squares / (self->values->len - 1));
 }
 
-static int
-compare_doubles (gconstpointer a,
-                 gconstpointer b)
-{
-  double x = *(const double *) a;
-  double y = *(const double *) b;
-
-  return (x > y) - (x < y);
-}
-
 /* Several threads may ask at once. One copy wins. */
 static const double *
 sorted_values (QuoSamples *self)
@@ -185,7 +176,7 @@ sorted_values (QuoSamples *self)
   if (sorted != NULL)
     return sorted;
   sorted = g_memdup2 (self->values->data, self->values->len * sizeof (double));
-  qsort (sorted, self->values->len, sizeof (double), compare_doubles);
+  quo_sort_doubles (sorted, self->values->len);
   if (!g_atomic_pointer_compare_and_exchange (&self->sorted, NULL, sorted))
     g_free (sorted);
   return g_atomic_pointer_get (&self->sorted);
@@ -199,7 +190,7 @@ sorted_values (QuoSamples *self)
  * Interpolates linearly between the two samples around position p (n - 1),
  * counted from 0: type 7 of Hyndman and Fan 1996, as R and NumPy do.
  *
- * Complexity: O(n log n) for the first call after an addition, then O(1).
+ * Complexity: O(n) for the first call after an addition, then O(1).
  *
  * Returns: the quantile; NaN of no samples
  */

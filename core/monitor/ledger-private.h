@@ -10,7 +10,6 @@ G_BEGIN_DECLS
 typedef struct
 {
   QuoTable *entries;      /* the hash, request and epoch of the entry that counts at each index */
-  QuoMap n_entries;       /* by request */
   QuoMap revoked;         /* by request: the last event in which an entry of it was superseded */
   gboolean has_lost_disk; /* on any node, so epochs may have started again */
 } QuoLedger;
@@ -20,6 +19,6 @@ void quo_ledger_clear (QuoLedger *self);
 gboolean
 quo_ledger_apply (QuoLedger *self, gint64 index, const gint64 *entry, gint64 epoch, guint32 event);
 gint64 quo_ledger_epoch (const QuoLedger *self, gint64 index);
-guint32 quo_ledger_revoked_at (const QuoLedger *self, gint64 request);
+void quo_ledger_find_revoked (const QuoLedger *self, QuoMap *ret_events);
 
 G_END_DECLS

@@ -27,14 +27,7 @@ void
 quo_ledger_clear (QuoLedger *self)
 {
   quo_table_free (self->entries);
-  quo_map_clear (&self->n_entries);
   quo_map_clear (&self->revoked);
-}
-
-static void
-count (QuoLedger *self, gint64 request, int step)
-{
-  quo_map_set (&self->n_entries, request, quo_map_get (&self->n_entries, request) + step);
 }
 
 /* Records that the leader of @epoch has applied @entry, which is a hash and a request. Returns
@@ -54,22 +47,30 @@ quo_ledger_apply (QuoLedger *self, gint64 index, const gint64 *entry, gint64 epo
           return FALSE;
         }
       quo_map_set (&self->revoked, old[COLUMN_REQUEST], event);
-      count (self, old[COLUMN_REQUEST], -1);
     }
-  count (self, entry[COLUMN_REQUEST], 1);
   quo_table_set (self->entries, index,
                  (gint64[]){ entry[COLUMN_HASH], entry[COLUMN_REQUEST], epoch });
 
   return TRUE;
 }
 
-/* Returns the event in which the request's last applied entry was superseded, or 0. */
-guint32
-quo_ledger_revoked_at (const QuoLedger *self, gint64 request)
+/* Maps each request that has no entry left to the event in which its last one was superseded. */
+void
+quo_ledger_find_revoked (const QuoLedger *self, QuoMap *ret_events)
 {
-  return quo_map_get (&self->n_entries, request) > 0
-           ? 0
-           : (guint32) quo_map_get (&self->revoked, request);
+  gint64 request, event, last = 0;
+  guint position = 0;
+
+  while (quo_map_next (&self->revoked, &position, &request, &event))
+    quo_map_set (ret_events, request, event);
+  quo_table_last (self->entries, &last);
+  for (gint64 index = 1; ret_events->len > 0 && index <= last; index++)
+    {
+      const gint64 *entry = quo_table_get (self->entries, index);
+
+      if (entry != NULL)
+        quo_map_remove (ret_events, entry[COLUMN_REQUEST]);
+    }
 }
 
 /* Returns the epoch in which the entry at @index was applied. The entry must exist. */

@@ -33,12 +33,12 @@ typedef struct
 
 typedef struct
 {
-  GArray *values; /* QuoStoredValue */
-  QuoMap indices; /* key and value to index + 1 */
-  GArray *stored; /* guint: indices, in the order in which replicas first stored them */
-  GArray *edges;  /* from each value to those that it overwrote */
-  QuoMap has_edge;
-  QuoMap by_call; /* the invocation of a write to the index of its value */
+  GArray *values;  /* QuoStoredValue */
+  QuoMap indices;  /* key and value to index + 1 */
+  GArray *stored;  /* guint: indices, in the order in which replicas first stored them */
+  GArray *edges;   /* from each value to those that it overwrote */
+  QuoMap has_edge; /* every edge, except perhaps the latest one from each value */
+  QuoMap by_call;  /* the invocation of a write to the index of its value */
 } QuoLineage;
 
 void quo_lineage_init (QuoLineage *self);

@@ -77,8 +77,19 @@ add_edge (QuoLineage *self, guint from, guint to)
   QuoStoredValue *value = &g_array_index (self->values, QuoStoredValue, to);
   Edge edge = { from, value->first_edge };
 
-  if (from == to || !quo_map_set (&self->has_edge, quo_map_pair (from, to), TRUE))
+  if (from == to)
     return;
+  /* Most values overwrite the same value on every replica, and need no entry in the map. */
+  if (value->first_edge > 0)
+    {
+      guint latest = g_array_index (self->edges, Edge, value->first_edge - 1).overwritten;
+
+      if (latest == from)
+        return;
+      quo_map_set (&self->has_edge, quo_map_pair (latest, to), TRUE);
+      if (quo_map_contains (&self->has_edge, quo_map_pair (from, to)))
+        return;
+    }
   g_array_append_val (self->edges, edge);
   value->first_edge = self->edges->len;
 }

@@ -100,11 +100,16 @@ quo_monitor_judge_by_logs (QuoMonitor *monitor, GArray *writes)
   const QuoNodeLog *leader = quo_logs_find_leader (logs);
   g_auto (QuoMap) anywhere = { 0 };
   g_auto (QuoMap) at_leader = { 0 };
+  g_auto (QuoMap) revoked = { 0 };
+  g_auto (QuoMap) last_drops = { 0 };
 
   /* A consensus protocol that is intact recovers each committed entry under the next leader. */
   gboolean is_intact
     = logs->log_epoch_field < 0 && logs->disk_lost == 0 && quo_sim_n_violations (monitor->sim) == 0;
 
+  quo_ledger_find_revoked (&logs->ledger, &revoked);
+  quo_each (const QuoDrop, drop, logs->drops)
+    quo_map_set (&last_drops, drop->request, drop->event);
   for (guint i = 0; i < logs->n_nodes; i++)
     add_requests (logs, &logs->nodes[i], FALSE, &anywhere);
   if (leader != NULL)
@@ -112,10 +117,10 @@ quo_monitor_judge_by_logs (QuoMonitor *monitor, GArray *writes)
   quo_each (QuoWrite, write, writes)
     {
       guint32 fate = (guint32) quo_map_get (&anywhere, write->request);
-      guint32 dropped = (guint32) quo_map_get (&logs->dropped, write->request);
+      guint32 dropped = (guint32) quo_map_get (&last_drops, write->request);
       gboolean is_at_leader = quo_map_get (&at_leader, write->request) == KEPT;
 
-      write->lost_at = quo_ledger_revoked_at (&logs->ledger, write->request);
+      write->lost_at = (guint32) quo_map_get (&revoked, write->request);
       if (write->lost_at != 0)
         write->fate = is_at_leader ? QUO_FATE_UNDECIDED : QUO_FATE_LOST;
       else if (fate != KEPT)

@@ -30,6 +30,13 @@ typedef struct
   gint64 request;
 } QuoConflict;
 
+/* A node has dropped a log entry of the request. */
+typedef struct
+{
+  gint64 request;
+  guint32 event;
+} QuoDrop;
+
 /* A split brain that has not ended. */
 typedef struct
 {
@@ -54,9 +61,9 @@ typedef struct
   const QuoNodeLog *successor; /* the leader that took over without a new epoch, or NULL */
   QuoLedger ledger;            /* empty if there is a trunk */
   gboolean has_new_limits;     /* a result of quo_logs_valid_limit() may have changed */
-  QuoMap updates;              /* the requests that are not reads */
-  QuoMap dropped;    /* by request: the last event in which a node dropped an entry of it */
-  guint32 disk_lost; /* the last event in which a node lost its disk, or 0 */
+  QuoMap updates;              /* the requests that are not reads, as a bit set in words of 64 */
+  GArray *drops;               /* QuoDrop, by event */
+  guint32 disk_lost;           /* the last event in which a node lost its disk, or 0 */
 
   gint64 leader_epoch; /* the highest that any leader has had */
   guint32 settled;     /* a leader has applied everything that was committed by this event */
@@ -77,6 +84,7 @@ int quo_monitor_find_column (const QuoFieldSpec *field, const char *id);
 
 QuoLogs *quo_logs_new (const QuoDeclaration *declaration, guint n_nodes);
 void quo_logs_free (QuoLogs *self);
+void quo_logs_add_update (QuoLogs *self, gint64 request);
 void quo_logs_change (QuoLogs *self, guint node, const QuoChange *change, guint32 event);
 void quo_logs_install (QuoLogs *self, guint node, guint sender);
 void quo_logs_crash (QuoLogs *self, guint node);

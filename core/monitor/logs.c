@@ -68,6 +68,7 @@ quo_logs_new (const QuoDeclaration *declaration, guint n_nodes)
     self->nodes[i] = (QuoNodeLog){ .entries = quo_table_new (2), .applied = quo_table_new (3) };
   self->leaders = g_array_new (FALSE, FALSE, sizeof (guint));
   self->trunk = g_array_new (FALSE, FALSE, sizeof (gint64));
+  self->drops = g_array_new (FALSE, FALSE, sizeof (QuoDrop));
   self->probe_node = G_MAXUINT;
   self->split_brains = g_array_new (FALSE, FALSE, sizeof (QuoSafetyAlert));
   self->open_splits = g_array_new (FALSE, FALSE, sizeof (QuoOpenSplit));
@@ -91,7 +92,7 @@ quo_logs_free (QuoLogs *self)
   g_array_unref (self->trunk);
   quo_ledger_clear (&self->ledger);
   quo_map_clear (&self->updates);
-  quo_map_clear (&self->dropped);
+  g_array_unref (self->drops);
   g_array_unref (self->split_brains);
   g_array_unref (self->conflicts);
   quo_each (QuoOpenSplit, split, self->open_splits)
@@ -144,7 +145,7 @@ note_dropped (QuoLogs *self, const QuoTable *entries, gint64 first, gint64 last,
       const gint64 *entry = quo_table_get (entries, index);
 
       if (entry != NULL)
-        quo_map_set (&self->dropped, entry[1], event);
+        g_array_append_vals (self->drops, &(QuoDrop){ entry[1], event }, 1);
     }
 }
 
@@ -247,6 +248,22 @@ quo_logs_count_writes (const QuoLogs *self, guint node, gint64 position)
   return count_writes (&self->nodes[node], position);
 }
 
+/* The serial numbers of a client are consecutive, so a bit set is small enough for the cache. */
+void
+quo_logs_add_update (QuoLogs *self, gint64 request)
+{
+  guint64 word = (guint64) quo_map_get (&self->updates, request >> 6);
+
+  quo_map_set (&self->updates, request >> 6,
+               (gint64) (word | G_GUINT64_CONSTANT (1) << (request & 63)));
+}
+
+static gboolean
+is_update (const QuoLogs *self, gint64 request)
+{
+  return ((guint64) quo_map_get (&self->updates, request >> 6) >> (request & 63) & 1) != 0;
+}
+
 /* @entry is NULL if it is unknown. */
 static void
 set_applied (const QuoLogs *self, QuoNodeLog *log, gint64 index, const gint64 *entry)
@@ -254,7 +271,7 @@ set_applied (const QuoLogs *self, QuoNodeLog *log, gint64 index, const gint64 *e
   gint64 row[]
     = { entry != NULL ? entry[0] : 0, entry != NULL ? entry[1] : 0, count_writes (log, index - 1) };
 
-  if (entry != NULL && quo_map_contains (&self->updates, entry[1]))
+  if (entry != NULL && is_update (self, entry[1]))
     row[2]++;
   quo_table_set (log->applied, index, row);
 }
@@ -518,9 +535,12 @@ watch_survivor (QuoLogs *self, guint32 event)
 void
 quo_logs_watch_leaders (QuoLogs *self, guint32 event, QuoTime now)
 {
-  quo_logs_watch_overlaps (self, now);
-  watch_split_brain (self, now);
-  quo_logs_watch_conflicts (self);
+  if (self->leaders->len > 1 || self->open_overlaps->len > 0 || self->open_splits->len > 0)
+    {
+      quo_logs_watch_overlaps (self, now);
+      watch_split_brain (self, now);
+      quo_logs_watch_conflicts (self);
+    }
   watch_progress (self, event);
   watch_survivor (self, event);
 }

@@ -556,8 +556,7 @@ read_event (QuoMonitor *self,
 {
   QuoEventKind kind = quo_trace_kind (self->trace, event);
   guint node = quo_trace_node (self->trace, event);
-  QuoTime now = quo_trace_time (self->trace, event);
-  gboolean has_changed = kind >= QUO_EVENT_CRASH;
+  gboolean changes_store = FALSE;
   gboolean is_cleared = FALSE;
   QuoChangeReader reader;
   QuoChange change;
@@ -573,9 +572,14 @@ read_event (QuoMonitor *self,
     }
 
   quo_trace_changes (self->trace, event, &reader);
+  if (kind < QUO_EVENT_CRASH && reader.next >= reader.end)
+    return;
+
+  QuoTime now = reader.time;
+
   while (quo_change_reader_next (&reader, &change))
     {
-      has_changed = TRUE;
+      changes_store |= (int) change.field == self->store;
       is_cleared |= (int) change.field == self->store && change.kind >= QUO_CHANGE_TRUNCATE;
       if (self->logs != NULL)
         quo_logs_change (self->logs, node, &change, event);
@@ -584,12 +588,10 @@ read_event (QuoMonitor *self,
       apply_limits (self, now);
       change_lag (self, kind, node, &change, now);
     }
-  if (!has_changed)
-    return;
-
   if (is_cleared)
     install_snapshot (self, node, event);
-  quo_monitor_change_store (self, node, event);
+  if (changes_store || kind == QUO_EVENT_DISK_LOST || self->origins.applied->len > 0)
+    quo_monitor_change_store (self, node, event);
   quo_monitor_measure_recency (self, node);
   if (has_trunk (self))
     follow_trunk (self, node, event);

@@ -47,7 +47,7 @@ quo_monitor_add_call (QuoMonitor *self, guint32 call)
   g_array_append_val (self->calls, call);
   quo_trace_read (self->trace, call, &invoke);
   if (self->logs != NULL && invoke.what != QUO_OP_READ)
-    quo_map_set (&self->logs->updates, quo_map_pair (invoke.node, invoke.values[0]), TRUE);
+    quo_logs_add_update (self->logs, quo_map_pair (invoke.node, invoke.values[0]));
   if (self->logs == NULL
       && (invoke.what == QUO_OP_WRITE || invoke.what == QUO_OP_CAS || invoke.what == QUO_OP_REMOVE))
     quo_lineage_add_write (&self->lineage, invoke.values[1],

@@ -108,5 +108,6 @@ quo_monitor_measure_recency (QuoMonitor *self, guint node)
         measure (self, key, ensure_item (self, key->name), i);
       key->is_touched = key->has_new_set = FALSE;
     }
-  g_ptr_array_set_size (self->contents.touched, 0);
+  if (self->contents.touched->len > 0)
+    g_ptr_array_set_size (self->contents.touched, 0);
 }

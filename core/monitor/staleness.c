@@ -141,8 +141,6 @@ quo_monitor_read_ages (QuoHistory *history)
   for (guint32 i = 0; i < o->n; i++)
     {
       Write read = { o->key[i], o->result[i], o->end[i], QUO_RANK_NEVER, 0, 0 };
-      guint at = lower_bound (values, &read, compare_values);
-      const Write *seen = at < values->len ? &g_array_index (values, Write, at) : NULL;
       QuoTime age = 0;
 
       ages[i] = -1;
@@ -150,6 +148,10 @@ quo_monitor_read_ages (QuoHistory *history)
           || o->result[i] == QUO_VALUE_UNKNOWN || (o->result[i] & QUO_VALUE_LIST) != 0
           || quo_history_object (history, o->key[i]) != QUO_OBJECT_REGISTER)
         continue;
+
+      guint at = lower_bound (values, &read, compare_values);
+      const Write *seen = at < values->len ? &g_array_index (values, Write, at) : NULL;
+
       if (seen != NULL && (seen->key != read.key || seen->value != read.value))
         seen = NULL;
       /* A value that nobody had written yet is the initial one. */

@@ -621,13 +621,20 @@ digest_segment (const QuoSegment *segment,
                 guint32           n,
                 QuoDigest        *digest)
 {
+  /* The digest is much faster on large blocks. */
+  guint64 words[3 * 256];
+  gsize n_words = 0;
+
   for (guint32 i = 0; i < n; i++)
     {
-      quo_digest_add_u64 (digest, (guint64) segment->times[i]);
-      quo_digest_add_u64 (digest, (guint64) segment->nodes[i] << 32
-                                  | segment->causes[i]);
-      quo_digest_add_u64 (digest, (guint64) segment->offsets[i] << 8
-                                  | segment->kinds[i]);
+      words[n_words++] = GUINT64_TO_LE ((guint64) segment->times[i]);
+      words[n_words++] = GUINT64_TO_LE ((guint64) segment->nodes[i] << 32 | segment->causes[i]);
+      words[n_words++] = GUINT64_TO_LE ((guint64) segment->offsets[i] << 8 | segment->kinds[i]);
+      if (n_words == G_N_ELEMENTS (words) || i + 1 == n)
+        {
+          quo_digest_add_bytes (digest, words, n_words * sizeof *words);
+          n_words = 0;
+        }
     }
   quo_digest_add_u64 (digest, segment->payload_length);
   quo_digest_add_bytes (digest, segment->payload, segment->payload_length);

@@ -9,6 +9,7 @@ foreach name : [
   'names',
   'quantile',
   'random',
+  'sort',
   'time',
 ]
   test (
