@@ -23,12 +23,6 @@ n_expectations (const QuoScenario *self)
   return self->expect->len - self->n_goals;
 }
 
-static guint32
-hash_fact (const QuoExpectation *fact)
-{
-  return (guint32) quo_json_hash (fact->json);
-}
-
 /* Maps the hash of each recorded fact to the hexadecimal hash of its run's inputs. */
 static GHashTable *
 read_record (const QuoJson *root)
@@ -65,6 +59,7 @@ quo_facts_init (const QuoReader *reader)
           = g_str_equal (scope, "seed") ? QUO_EXPECT_SCOPE_SEED : QUO_EXPECT_SCOPE_GUARANTEE;
       if (expectation->scope != QUO_EXPECT_SCOPE_SEED)
         continue;
+      expectation->hash = (guint32) quo_json_hash (expectation->json);
       if (recorded == NULL)
         {
           recorded = read_record (self->root);
@@ -72,7 +67,7 @@ quo_facts_init (const QuoReader *reader)
         }
 
       const char *inputs
-        = g_hash_table_lookup (recorded, GUINT_TO_POINTER (hash_fact (expectation)));
+        = g_hash_table_lookup (recorded, GUINT_TO_POINTER (expectation->hash));
 
       expectation->written_for
         = inputs != NULL ? g_ascii_strtoull (inputs, NULL, 16) : self->inputs_hash;
@@ -90,13 +85,13 @@ quo_facts_inherit (QuoScenario *self, QuoScenario *original)
       QuoExpectation *fact = get_fact (original, i);
 
       if (fact != NULL)
-        g_hash_table_insert (old_facts, GUINT_TO_POINTER (hash_fact (fact)), fact);
+        g_hash_table_insert (old_facts, GUINT_TO_POINTER (fact->hash), fact);
     }
   for (guint i = 0; i < n_expectations (self); i++)
     {
       QuoExpectation *fact = get_fact (self, i);
       const QuoExpectation *old
-        = fact != NULL ? g_hash_table_lookup (old_facts, GUINT_TO_POINTER (hash_fact (fact)))
+        = fact != NULL ? g_hash_table_lookup (old_facts, GUINT_TO_POINTER (fact->hash))
                        : NULL;
 
       if (old != NULL)
@@ -135,7 +130,7 @@ quo_facts_to_record (QuoScenario *self)
       g_autofree char *inputs = g_strdup_printf ("%016" G_GINT64_MODIFIER "x", fact->written_for);
       const char *others = quo_json_get_text (record, inputs);
       g_autofree char *hashes
-        = g_strdup_printf ("%s %08x", others != NULL ? others : "", hash_fact (fact));
+        = g_strdup_printf ("%s %08x", others != NULL ? others : "", fact->hash);
 
       quo_json_replace (&record, inputs, quo_json_new_string (g_strchug (hashes)));
     }

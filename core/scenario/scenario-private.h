@@ -29,6 +29,7 @@ typedef struct
   const QuoJson *json;
   QuoExpectScope scope;
   gboolean       is_retired; /* its field no longer exists, so it cannot be checked */
+  guint32        hash;      /* of a fact: of its JSON */
   guint64        written_for; /* of a fact: the inputs_hash of the run that it describes */
   const char    *id;        /* of the invariant, model, measure or field */
   int            what;      /* its index, a QuoModel, -1: a general measure */
@@ -103,6 +104,7 @@ struct _QuoScenario
   guint              n_goals;  /* how many of them are the task's */
   GArray            *asked;    /* QuoExpectation: the right events of each step, or
                                 * empty ones */
+  gint               has_no_warnings; /* atomic; FALSE until that is known */
   QuoTask            task;     /* text NULL: there is none */
 };
 

@@ -174,7 +174,8 @@ gboolean
 quo_reader_read_all (QuoReader *reader)
 {
   return quo_reader_check_format (reader) && find_protocol (reader) && refuse_command (reader)
-         && quo_reader_check (reader, &quo_form_scenario, reader->scenario->root)
+         && (reader->has_valid_form
+             || quo_reader_check (reader, &quo_form_scenario, reader->scenario->root))
          && read_head (reader) && quo_reader_cluster (reader) && quo_reader_lifelines (reader)
          && read_config (reader, FALSE) && quo_reader_story (reader)
          && quo_reader_expect (reader) && quo_reader_task (reader) && quo_reader_experiment (reader);
@@ -213,17 +214,16 @@ quo_scenario_references (QuoScenario *self)
   return references;
 }
 
-/* @name is the file's name in messages. The scenario keeps the canonical form of @root. */
-QuoScenario *
-quo_scenario_new_from_tree (const char  *name,
-                            QuoJson     *root,
-                            GError     **error)
+static QuoScenario *
+read_tree (const char  *name,
+           QuoJson     *root,
+           gboolean     has_valid_form,
+           GError     **error)
 {
-  g_return_val_if_fail (name != NULL && root != NULL, NULL);
-
-  g_autoptr (QuoJson) canonical = quo_canonical_scenario (root);
+  g_autoptr (QuoJson) canonical = has_valid_form ? quo_json_ref (root)
+                                                 : quo_canonical_scenario (root);
   g_autoptr (QuoScenario) self = quo_scenario_alloc (name, canonical);
-  QuoReader reader = { .scenario = self, .error = error };
+  QuoReader reader = { .scenario = self, .has_valid_form = has_valid_form, .error = error };
   gboolean is_right = (canonical == root || quo_reader_check_duplicates (&reader, canonical))
                       && quo_reader_read_all (&reader);
 
@@ -237,6 +237,17 @@ quo_scenario_new_from_tree (const char  *name,
   return is_right ? g_steal_pointer (&self) : NULL;
 }
 
+/* @name is the file's name in messages. The scenario keeps the canonical form of @root. */
+QuoScenario *
+quo_scenario_new_from_tree (const char  *name,
+                            QuoJson     *root,
+                            GError     **error)
+{
+  g_return_val_if_fail (name != NULL && root != NULL, NULL);
+
+  return read_tree (name, root, FALSE, error);
+}
+
 static void
 source_unref (QuoSource *self)
 {
@@ -248,18 +259,14 @@ source_unref (QuoSource *self)
   g_free (self);
 }
 
-/* Reads the edited tree @root. The result keeps the source text and the command of
- * @self. */
-QuoScenario *
-quo_scenario_new_from_edit (QuoScenario  *self,
-                            QuoJson      *root,
-                            GError      **error)
+static QuoScenario *
+read_edit (QuoScenario  *self,
+           QuoJson      *root,
+           gboolean      has_valid_form,
+           GError      **error)
 {
-  QuoScenario *scenario;
+  QuoScenario *scenario = read_tree (self->name, root, has_valid_form, error);
 
-  g_return_val_if_fail (self != NULL && root != NULL, NULL);
-
-  scenario = quo_scenario_new_from_tree (self->name, root, error);
   if (scenario == NULL)
     return NULL;
   scenario->command = g_strdupv (self->command);
@@ -269,6 +276,46 @@ quo_scenario_new_from_edit (QuoScenario  *self,
       g_atomic_ref_count_inc (&self->source->ref_count);
       scenario->source = self->source;
     }
+
+  return scenario;
+}
+
+/* Reads the edited tree @root. The result keeps the source text and the command of
+ * @self. */
+QuoScenario *
+quo_scenario_new_from_edit (QuoScenario  *self,
+                            QuoJson      *root,
+                            GError      **error)
+{
+  g_return_val_if_fail (self != NULL && root != NULL, NULL);
+
+  return read_edit (self, root, FALSE, error);
+}
+
+/**
+ * quo_scenario_with_seed:
+ * @self: a scenario
+ * @seed: any
+ *
+ * Returns: (transfer full): the new scenario
+ */
+QuoScenario *
+quo_scenario_with_seed (QuoScenario *self,
+                        guint64      seed)
+{
+  char spelling[24];
+
+  g_return_val_if_fail (self != NULL, NULL);
+
+  g_snprintf (spelling, sizeof spelling, "%" G_GUINT64_FORMAT, seed);
+
+  g_autoptr (QuoJson) root = quo_json_with (self->root, "seed", quo_json_new_number (spelling));
+
+  /* A sweep calls this for every run. No seed can invalidate the form, or cause a warning. */
+  QuoScenario *scenario = read_edit (self, root, TRUE, NULL);
+
+  if (scenario != NULL)
+    scenario->has_no_warnings = g_atomic_int_get (&self->has_no_warnings);
 
   return scenario;
 }

@@ -271,29 +271,6 @@ quo_scenario_with_position (QuoScenario *self,
 }
 
 /**
- * quo_scenario_with_seed:
- * @self: a scenario
- * @seed: any
- *
- * Returns: (transfer full): the new scenario
- */
-QuoScenario *
-quo_scenario_with_seed (QuoScenario *self,
-                        guint64      seed)
-{
-  char spelling[24];
-
-  g_return_val_if_fail (self != NULL, NULL);
-
-  g_snprintf (spelling, sizeof spelling, "%" G_GUINT64_FORMAT, seed);
-
-  return quo_scenario_with_root (self,
-                    quo_json_with (self->root, "seed",
-                                   quo_json_new_number (spelling)),
-                    NULL);
-}
-
-/**
  * quo_scenario_action_json:
  * @self: a scenario
  * @nth: an action of its script

@@ -17,8 +17,11 @@ quo_scenario_warnings (QuoScenario *self)
 {
   g_return_val_if_fail (self != NULL, NULL);
 
+  if (g_atomic_int_get (&self->has_no_warnings))
+    return quo_warnings_new ();
+
   g_autoptr (QuoScenario) copy = quo_scenario_alloc (self->name, self->root);
-  QuoReader reader = { .scenario = copy, .warnings = quo_warnings_new () };
+  QuoReader reader = { .scenario = copy, .has_valid_form = TRUE, .warnings = quo_warnings_new () };
 
   quo_reader_read_all (&reader);
   quo_lint_cluster (&reader);
@@ -26,6 +29,7 @@ quo_scenario_warnings (QuoScenario *self)
   quo_lint_faults (&reader);
   quo_lint_expectations (&reader);
   quo_sim_config_unref (reader.config);
+  g_atomic_int_set (&self->has_no_warnings, reader.warnings->len == 0);
 
   return reader.warnings;
 }

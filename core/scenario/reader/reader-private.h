@@ -15,6 +15,7 @@ typedef struct
   const QuoProtocol *protocol; /* NULL until it is known */
   QuoSimConfig      *config;   /* while that is made */
   QuoNames          *names;
+  gboolean           has_valid_form; /* the tree is canonical, and its form was checked */
   gboolean           is_closed; /* names are looked up, not added */
   GHashTable        *references; /* collects the names of nodes and clients, or NULL */
   GPtrArray         *warnings; /* collects QuoWarning, or NULL */
