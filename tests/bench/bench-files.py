@@ -3,12 +3,12 @@
 """Measures "quorate-cli check" from file to verdict on the histories of workloads.py."""
 
 import argparse
-import os
 import subprocess
 import sys
 import tempfile
 from pathlib import Path
 
+import usage
 import workloads
 
 N_RUNS = 3
@@ -16,20 +16,12 @@ STATUSES = {'holds': 0, 'violated': 3}
 
 
 def measure(command):
-    """Returns the exit status, and the lowest CPU seconds and peak MiB of several runs.
-
-    Linux counts this script's own memory, about 15 MiB, as the least that a child can use.
-    """
-    usages = []
-    for _ in range(N_RUNS):
-        with subprocess.Popen(command, stdout=subprocess.DEVNULL) as child:
-            _, status, usage = os.wait4(child.pid, 0)
-            child.returncode = os.waitstatus_to_exitcode(status)
-        usages.append(usage)
-        if child.returncode not in STATUSES.values():
-            break
-    return (child.returncode, min(usage.ru_utime + usage.ru_stime for usage in usages),
-            min(usage.ru_maxrss for usage in usages) / 1024)
+    """Returns the exit status, and the lowest CPU seconds and peak MiB of several runs."""
+    results = [usage.measure(command)]
+    while len(results) < N_RUNS and results[-1].status in STATUSES.values():
+        results.append(usage.measure(command))
+    return (results[-1].status, min(result.seconds for result in results),
+            min(result.n_bytes for result in results) / 2**20)
 
 
 def report(name, path, options):
