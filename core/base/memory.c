@@ -43,6 +43,26 @@ quo_memory_new (gsize size,
 }
 
 /**
+ * quo_memory_peak:
+ *
+ * Returns: the highest resident memory of the process so far, in bytes. It starts at that of the
+ *   parent process.
+ */
+double
+quo_memory_peak (void)
+{
+  struct rusage usage = { 0 };
+
+  getrusage (RUSAGE_SELF, &usage);
+
+#ifdef __APPLE__
+  return (double) usage.ru_maxrss;
+#else
+  return (double) usage.ru_maxrss * 1024;
+#endif
+}
+
+/**
  * quo_memory_resident:
  *
  * Returns: the resident memory of the process in bytes; its peak on a system without /proc
@@ -51,17 +71,11 @@ double
 quo_memory_resident (void)
 {
   g_autofree char *text = NULL;
-  struct rusage usage = { 0 };
 
   if (g_file_get_contents ("/proc/self/statm", &text, NULL, NULL) && strchr (text, ' ') != NULL)
     return g_ascii_strtod (strchr (text, ' '), NULL) * (double) sysconf (_SC_PAGESIZE);
-  getrusage (RUSAGE_SELF, &usage);
 
-#ifdef __APPLE__
-  return (double) usage.ru_maxrss;
-#else
-  return (double) usage.ru_maxrss * 1024;
-#endif
+  return quo_memory_peak ();
 }
 
 /**
