@@ -418,6 +418,7 @@ struct _QuoSim
   GArray               *violations;
   guint32               violated; /* bit mask of invariants already reported */
 
+  GRecMutex             arrivals_lock; /* threads that read a finished run share the cache */
   GHashTable           *arrivals;
   guint32               arrivals_length;
 };

@@ -168,6 +168,7 @@ quo_sim_arrival (QuoSim  *self,
 {
   const QuoTime *time;
 
+  g_rec_mutex_lock (&self->arrivals_lock);
   if (self->arrivals == NULL
       || self->arrivals_length != quo_trace_length (self->trace))
     {
@@ -177,6 +178,7 @@ quo_sim_arrival (QuoSim  *self,
       quo_queue_each (self->queue, note_arrival, self->arrivals);
     }
   time = g_hash_table_lookup (self->arrivals, GUINT_TO_POINTER (send));
+  g_rec_mutex_unlock (&self->arrivals_lock);
 
   return time != NULL ? *time : quo_trace_end (self->trace);
 }

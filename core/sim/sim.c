@@ -179,6 +179,7 @@ quo_sim_new (QuoSimConfig *config)
   g_return_val_if_fail (config != NULL, NULL);
 
   self = g_new0 (QuoSim, 1);
+  g_rec_mutex_init (&self->arrivals_lock);
   self->cluster.sim = self;
   self->config = quo_sim_config_ref (config);
   self->declaration = config->declaration;
@@ -274,6 +275,7 @@ quo_sim_free (QuoSim *self)
   g_array_unref (self->syncs.items);
   g_clear_pointer (&self->deferred, g_hash_table_unref);
   g_clear_pointer (&self->arrivals, g_hash_table_unref);
+  g_rec_mutex_clear (&self->arrivals_lock);
   for (guint i = 0; i < self->violations->len; i++)
     g_free (g_array_index (self->violations, QuoViolation, i).text);
   g_array_unref (self->violations);
