@@ -81,7 +81,7 @@ foreach name, path : {
   'monitor': 'core/monitor',
   'scenario': 'core/scenario',
   'run': 'core/run',
-  'lab': 'core/lab',
+  'experiment': 'core/experiment',
   'explore': 'core/explore',
   'advise': 'core/advise',
   'input': 'core/input',

@@ -24,7 +24,7 @@ if has_host
 endif
 
 if host_machine.system () == 'linux'
-  subdir ('lab')
+  subdir ('experiment')
 endif
 
 quorate_cli = executable (
@@ -84,7 +84,7 @@ quorate_cli = executable (
   'shipped.c',
   app_resources,
   c_args: app_args,
-  dependencies: [advise_dep, diagram_dep, export_dep, gio_dep, input_dep, lab_dep, pch['glib']],
+  dependencies: [advise_dep, experiment_dep, export_dep, gio_dep, input_dep, pch['glib']],
   install: true,
 )
 

@@ -37,7 +37,7 @@ quo_places_set_up (void)
       g_setenv ("QUORATE_HELP_DIR", QUORATE_BUILD_DIR "/data/help", FALSE);
       g_setenv ("QUORATE_LOCALE_DIR", QUORATE_BUILD_DIR "/po", FALSE);
       g_setenv ("QUORATE_HOST", QUORATE_BUILD_DIR "/app/host/quorate-host", FALSE);
-      g_setenv ("QUORATE_LAB", QUORATE_BUILD_DIR "/app/lab/quorate-lab", FALSE);
+      g_setenv ("QUORATE_LAB", QUORATE_BUILD_DIR "/app/experiment/quorate-lab", FALSE);
       g_setenv ("GSETTINGS_SCHEMA_DIR", QUORATE_BUILD_DIR "/data", FALSE);
     }
 

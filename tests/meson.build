@@ -47,7 +47,7 @@ test_env.set ('XDG_STATE_HOME', test_home / 'state')
 test_env.set ('QUORATE_DATA_DIR', meson.project_source_root () / 'data')
 test_env.set ('QUORATE_HELP_DIR', meson.project_build_root () / 'data' / 'help')
 test_env.set ('QUORATE_HOST', meson.project_build_root () / 'app' / 'host' / 'quorate-host')
-test_env.set ('QUORATE_LAB', meson.project_build_root () / 'app' / 'lab' / 'quorate-lab')
+test_env.set ('QUORATE_LAB', meson.project_build_root () / 'app' / 'experiment' / 'quorate-lab')
 test_env.set ('QUORATE_TEST_PYTHON', find_program ('/usr/bin/python3', 'python3').full_path ())
 test_env.set ('QUORATE_LOCALE_DIR', meson.project_build_root () / 'po')
 

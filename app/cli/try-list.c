@@ -5,8 +5,8 @@
 #include "try-print.h"
 
 #include "base/each.h"
+#include "experiment/session.h"
 #include "json.h"
-#include "lab/session.h"
 
 #include <string.h>
 
@@ -16,7 +16,7 @@ typedef struct
 {
   char *name;
   QuoScenario *scenario;
-  QuoLabExperiment experiment;
+  QuoExperiment experiment;
 } Entry;
 
 static void
@@ -49,7 +49,7 @@ load_entries (GError **error)
 
       if (scenario == NULL)
         return NULL;
-      if (!quo_lab_experiment_of (scenario, &entry.experiment))
+      if (!quo_experiment_of (scenario, &entry.experiment))
         continue;
       entry.name = g_strdup (names[i] + strlen (FOLDER));
       entry.scenario = g_steal_pointer (&scenario);
@@ -60,7 +60,7 @@ load_entries (GError **error)
 }
 
 static void
-print_database (const QuoLabDatabase *database, const GError *problem, GArray *entries)
+print_database (const QuoExperimentDatabase *database, const GError *problem, GArray *entries)
 {
   g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
   g_auto (GStrv) cells = NULL;
@@ -85,7 +85,7 @@ print_database (const QuoLabDatabase *database, const GError *problem, GArray *e
 
 static void
 add_database (JsonBuilder *json,
-              const QuoLabDatabase *database,
+              const QuoExperimentDatabase *database,
               const GError *problem,
               GArray *entries)
 {
@@ -102,7 +102,7 @@ add_database (JsonBuilder *json,
         json_builder_begin_object (json);
         quo_cli_json_text (json, "name", entry->name);
         quo_cli_json_text (json, "title", quo_scenario_title (entry->scenario));
-        quo_cli_json_text (json, "anomaly", quo_lab_anomaly_id (entry->experiment.anomaly));
+        quo_cli_json_text (json, "anomaly", quo_experiment_anomaly_id (entry->experiment.anomaly));
         json_builder_end_object (json);
       }
   json_builder_end_array (json);
@@ -119,12 +119,12 @@ quo_cli_list_experiments (gboolean is_json)
   if (entries == NULL)
     return quo_cli_fail (error);
   json = is_json ? quo_cli_json_new_list ("databases") : NULL;
-  for (guint kind = 0; kind < QUO_LAB_N_DATABASES; kind++)
+  for (guint kind = 0; kind < QUO_EXPERIMENT_N_DATABASES; kind++)
     {
-      const QuoLabDatabase *database = quo_lab_database (kind);
+      const QuoExperimentDatabase *database = quo_experiment_database (kind);
       g_autoptr (GError) problem = NULL;
 
-      quo_lab_check_installed (database, &problem);
+      quo_experiment_check_installed (database, &problem);
       if (is_json)
         add_database (json, database, problem, entries);
       else

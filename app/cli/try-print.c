@@ -18,7 +18,7 @@ print_paragraph (const char *text, guint indent)
 }
 
 static void
-print_setup (const QuoLabSummary *summary)
+print_setup (const QuoExperimentSummary *summary)
 {
   quo_cli_line ("%s", "");
   if (*quo_scenario_title (summary->scenario) != '\0')
@@ -42,7 +42,7 @@ print_responses (const GPtrArray *responses)
 
   g_strv_builder_add_many (builder, "", _ ("client"), _ ("node"), _ ("request"), _ ("real"),
                            _ ("simulated"), NULL);
-  quo_each_pointer (const QuoLabResponse, response, responses)
+  quo_each_pointer (const QuoExperimentResponse, response, responses)
     {
       g_autofree char *request = quo_shorten_text (response->request, QUO_SHOWN_VALUE);
       g_autofree char *real = quo_shorten_text (response->real, QUO_SHOWN_VALUE);
@@ -53,20 +53,20 @@ print_responses (const GPtrArray *responses)
     }
   cells = g_strv_builder_end (builder);
   quo_cli_table (cells, 6, 6, 1);
-  quo_each_pointer (const QuoLabResponse, response, responses)
+  quo_each_pointer (const QuoExperimentResponse, response, responses)
     if (*response->error != '\0')
       quo_cli_line ("    %s, %s: %s", response->client, response->request, response->error);
 }
 
 static gboolean
-has_same_responses (const QuoLabResult *a, const QuoLabResult *b)
+has_same_responses (const QuoExperimentResult *a, const QuoExperimentResult *b)
 {
   if (a->responses->len != b->responses->len)
     return FALSE;
   for (guint i = 0; i < a->responses->len; i++)
     {
-      const QuoLabResponse *x = a->responses->pdata[i];
-      const QuoLabResponse *y = b->responses->pdata[i];
+      const QuoExperimentResponse *x = a->responses->pdata[i];
+      const QuoExperimentResponse *y = b->responses->pdata[i];
 
       if (!g_str_equal (x->request, y->request) || !g_str_equal (x->real, y->real)
           || !g_str_equal (x->node, y->node) || !g_str_equal (x->error, y->error))
@@ -77,9 +77,9 @@ has_same_responses (const QuoLabResult *a, const QuoLabResult *b)
 }
 
 static void
-print_run (const QuoLabSummary *summary, guint nth)
+print_run (const QuoExperimentSummary *summary, guint nth)
 {
-  const QuoLabResult *result = summary->runs->pdata[nth];
+  const QuoExperimentResult *result = summary->runs->pdata[nth];
   guint n_alerts = result->alerts->len;
   guint first = 0;
 
@@ -109,7 +109,7 @@ print_run (const QuoLabSummary *summary, guint nth)
 }
 
 void
-quo_cli_print_trial (const QuoLabSummary *summary, gboolean is_recorded)
+quo_cli_print_experiment (const QuoExperimentSummary *summary, gboolean is_recorded)
 {
   quo_cli_line ("%s", summary->headline);
   if (is_recorded)
@@ -130,9 +130,9 @@ add_sentences (JsonBuilder *json, const char *name, const GPtrArray *sentences)
 }
 
 static void
-add_result (JsonBuilder *json, const QuoLabResult *result)
+add_result (JsonBuilder *json, const QuoExperimentResult *result)
 {
-  quo_cli_json_text (json, "result", quo_lab_finding_ids[result->finding]);
+  quo_cli_json_text (json, "result", quo_experiment_finding_ids[result->finding]);
   quo_cli_json_text (json, "verdict", quo_verdict_ids[result->verdict->kind]);
   quo_cli_json_text (json, "message", result->detail);
   add_sentences (json, "alerts", result->alerts);
@@ -149,13 +149,13 @@ add_runs (JsonBuilder *json, const GPtrArray *runs)
   quo_cli_json_begin_array (json, "runs");
   for (guint i = 0; i < runs->len; i++)
     {
-      const QuoLabResult *result = runs->pdata[i];
+      const QuoExperimentResult *result = runs->pdata[i];
 
       json_builder_begin_object (json);
       quo_cli_json_int (json, "run", i + 1);
       add_result (json, result);
       quo_cli_json_begin_array (json, "responses");
-      quo_each_pointer (const QuoLabResponse, response, result->responses)
+      quo_each_pointer (const QuoExperimentResponse, response, result->responses)
         {
           json_builder_begin_object (json);
           quo_cli_json_text (json, "client", response->client);
@@ -174,7 +174,7 @@ add_runs (JsonBuilder *json, const GPtrArray *runs)
 }
 
 void
-quo_cli_print_trial_json (const QuoLabSummary *summary, gboolean is_recorded)
+quo_cli_print_experiment_json (const QuoExperimentSummary *summary, gboolean is_recorded)
 {
   g_autoptr (JsonBuilder) json = json_builder_new ();
 
@@ -187,9 +187,9 @@ quo_cli_print_trial_json (const QuoLabSummary *summary, gboolean is_recorded)
   quo_cli_json_bool (json, "from-recording", is_recorded);
   quo_cli_json_text (json, "anomaly", summary->anomaly);
   quo_cli_json_text (json, "model", quo_model_spec (summary->model)->id);
-  for (guint i = 0; i < QUO_LAB_N_FINDINGS; i++)
-    quo_cli_json_int (json, quo_lab_finding_ids[i], summary->counts[i]);
-  quo_cli_json_text (json, "agreement", quo_lab_agreement_ids[summary->agreement]);
+  for (guint i = 0; i < QUO_EXPERIMENT_N_FINDINGS; i++)
+    quo_cli_json_int (json, quo_experiment_finding_ids[i], summary->counts[i]);
+  quo_cli_json_text (json, "agreement", quo_experiment_agreement_ids[summary->agreement]);
   quo_cli_json_text (json, "prediction", summary->prediction);
   quo_cli_json_begin_object (json, "simulation");
   add_result (json, summary->simulation);

@@ -4,13 +4,13 @@
 /* The reports of "try". */
 
 #include "cli.h"
-#include "lab/summary.h"
+#include "experiment/summary.h"
 
 G_BEGIN_DECLS
 
 /* @is_recorded says that the runs come from a file, and were not made by this command. */
-void quo_cli_print_trial (const QuoLabSummary *summary, gboolean is_recorded);
-void quo_cli_print_trial_json (const QuoLabSummary *summary, gboolean is_recorded);
+void quo_cli_print_experiment (const QuoExperimentSummary *summary, gboolean is_recorded);
+void quo_cli_print_experiment_json (const QuoExperimentSummary *summary, gboolean is_recorded);
 
 /* try-list.c */
 QuoExit quo_cli_list_experiments (gboolean is_json);

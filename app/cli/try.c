@@ -3,8 +3,8 @@
 /* Runs an experiment on real servers, or reports a recording of such runs. */
 
 #include "base/file.h"
+#include "experiment/session.h"
 #include "interrupt.h"
-#include "lab/session.h"
 #include "overrides.h"
 #include "reading.h"
 #include "scenario/warnings.h"
@@ -43,18 +43,18 @@ report (const Options *options, const char *name, GBytes *recording, gboolean is
 {
   g_autoptr (GError) save_error = NULL;
   g_autoptr (GError) error = NULL;
-  g_autoptr (QuoLabSummary) summary = NULL;
+  g_autoptr (QuoExperimentSummary) summary = NULL;
 
   if (options->output != NULL)
     quo_cli_output (options->output, g_bytes_get_data (recording, NULL),
                     g_bytes_get_size (recording), &save_error);
-  summary = quo_lab_summary_new (name, recording, &error);
+  summary = quo_experiment_summary_new (name, recording, &error);
   if (summary == NULL)
     return quo_cli_fail (error);
   if (options->is_json)
-    quo_cli_print_trial_json (summary, is_recorded);
+    quo_cli_print_experiment_json (summary, is_recorded);
   else
-    quo_cli_print_trial (summary, is_recorded);
+    quo_cli_print_experiment (summary, is_recorded);
 
   if (!is_recorded && summary->runs->len < options->n_runs)
     g_printerr (g_dngettext (GETTEXT_PACKAGE,
@@ -64,10 +64,10 @@ report (const Options *options, const char *name, GBytes *recording, gboolean is
                 summary->runs->len, options->n_runs);
   if (save_error != NULL)
     return quo_cli_fail (save_error);
-  if (summary->counts[QUO_LAB_INCONCLUSIVE] == summary->runs->len)
+  if (summary->counts[QUO_EXPERIMENT_INCONCLUSIVE] == summary->runs->len)
     return QUO_EXIT_CUT_SHORT;
 
-  return summary->agreement == QUO_LAB_DISAGREES ? QUO_EXIT_UNEXPECTED : QUO_EXIT_OK;
+  return summary->agreement == QUO_EXPERIMENT_DISAGREES ? QUO_EXIT_UNEXPECTED : QUO_EXIT_OK;
 }
 
 static char *
@@ -75,7 +75,7 @@ find_recording (QuoScenario *scenario)
 {
   g_autofree char *folder = quo_shipped_path ("scenarios");
 
-  return quo_lab_bundled_recording (folder, scenario);
+  return quo_experiment_bundled_recording (folder, scenario);
 }
 
 static QuoExit
@@ -106,8 +106,8 @@ on_progress (double fraction, const char *text, gpointer cancellable)
 static QuoExit
 fail_to_record (const char *file, QuoScenario *scenario, const GError *error)
 {
-  gboolean is_missing
-    = error->domain == QUO_LAB_SESSION_ERROR && error->code != QUO_LAB_SESSION_ERROR_FAILED;
+  gboolean is_missing = error->domain == QUO_EXPERIMENT_SESSION_ERROR
+                        && error->code != QUO_EXPERIMENT_SESSION_ERROR_FAILED;
   g_autofree char *path = is_missing ? find_recording (scenario) : NULL;
   g_autofree char *plain = quo_cli_plain (file);
   QuoExit status = quo_cli_fail (error);
@@ -150,8 +150,8 @@ record (const Options *options, const char *file, QuoScenario *scenario)
     return quo_cli_fail (error);
 
   quo_cli_catch_interrupts ();
-  quo_lab_record (scenario, options->n_runs, on_progress, cancellable, cancellable, &recording,
-                  &error);
+  quo_experiment_record (scenario, options->n_runs, on_progress, cancellable, cancellable,
+                         &recording, &error);
   quo_cli_progress_end ();
   quo_cli_release_interrupts ();
   if (recording != NULL)
@@ -178,7 +178,7 @@ try_scenario (const Options *options, const char *file, QuoLoader *loader)
     return quo_cli_refuse (error);
   warnings = quo_scenario_warnings (scenario);
   quo_cli_warnings (warnings);
-  if (quo_lab_database_of (scenario) == NULL)
+  if (quo_experiment_database_of (scenario) == NULL)
     {
       g_set_error (&error, QUO_SCENARIO_ERROR, QUO_SCENARIO_ERROR_MISSING,
                    _ ("%s is not an experiment, because it has no “experiment” key. "
@@ -222,8 +222,8 @@ dispatch (Options *options, int argc, char **argv)
   if (argc > 2)
     return quo_cli_usage ("%s", _ ("“try” takes at most one experiment"));
   if (options->runs != NULL
-      && !g_ascii_string_to_unsigned (options->runs, 10, 1, QUO_LAB_RUNS_MAX, &n_runs, NULL))
-    return quo_cli_usage (_ ("--runs must be an integer from 1 to %d"), QUO_LAB_RUNS_MAX);
+      && !g_ascii_string_to_unsigned (options->runs, 10, 1, QUO_EXPERIMENT_RUNS_MAX, &n_runs, NULL))
+    return quo_cli_usage (_ ("--runs must be an integer from 1 to %d"), QUO_EXPERIMENT_RUNS_MAX);
   if (options->wants_recorded && (options->runs != NULL || quo_cli_scenario_option () != NULL))
     return quo_cli_usage (_ ("%s cannot be used with a recording"),
                           options->runs != NULL ? "--runs" : quo_cli_scenario_option ());

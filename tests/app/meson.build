@@ -162,5 +162,5 @@ if has_host
 endif
 
 if is_variable ('quorate_lab')
-  subdir ('lab')
+  subdir ('experiment')
 endif

@@ -13,7 +13,7 @@ from pathlib import Path
 from command import DATA, PROGRAM, cli, contains, run_claims, write_variant
 from tap import same
 
-os.environ['QUORATE_LAB'] = str(Path(__file__).resolve().with_name('fake-lab.py'))
+os.environ['QUORATE_LAB'] = str(Path(__file__).resolve().with_name('fake-runner.py'))
 
 BUNDLED = DATA / 'scenarios/experiments/postgresql-async-standby'
 WORDS = ['try', 'mine.json', '--runs', '5', '-o', 'out.jsonl']

@@ -14,7 +14,7 @@ from pathlib import Path
 from command import PROGRAM, cli, contains, run_claims
 from tap import same
 
-os.environ['QUORATE_LAB'] = str(Path(__file__).resolve().with_name('fake-lab.py'))
+os.environ['QUORATE_LAB'] = str(Path(__file__).resolve().with_name('fake-runner.py'))
 
 MS = 1000000
 STANDBY = {
@@ -426,7 +426,7 @@ def abort_counts_only_beside_a_conflicting_commit():
     same(result_of(first + transaction(90, 'bob', 'y', 'fail'), SKEW), 'inconclusive')
 
 
-def options_reach_the_lab():
+def options_reach_the_runner():
     attempt(STALE, STALE, words=['--seed', '7', '--set', 'network.latency=200ms'])
     request = json.loads(Path('request.json').read_bytes())
     same((request['arguments'], request['scenario']['seed'], request['scenario']['network']),
@@ -480,7 +480,7 @@ def list_says_which_servers_are_installed():
          {'postgresql': True, 'etcd': False, 'redis': True, 'mongodb': True})
 
 
-def failure_of_the_lab_gives_one_error():
+def failure_of_the_runner_gives_one_error():
     for lines, code, message in (
             ([{'type': 'error', 'message': 'The disk is full'}], 1, 'The disk is full'),
             (['garbage'], 0, 'quorate-lab wrote a line that is not a JSON object'),
@@ -491,7 +491,7 @@ def failure_of_the_lab_gives_one_error():
         assert not Path('out.jsonl').exists()
 
 
-def mistakes_are_refused_before_the_lab_starts():
+def mistakes_are_refused_before_the_runner_starts():
     prepare(scenario={**STANDBY, 'network': {'loss': 0.5}})
     contains(cli('try', 'mine.json', status=1).err, 'mine.json:', '“loss”')
     prepare()
@@ -526,7 +526,7 @@ sys.exit(run_claims('try', [
     unmodelled_setting_gives_no_prediction, inconclusive_runs_are_counted_separately,
     vacuous_run_is_inconclusive, interrupted_run_is_inconclusive,
     long_history_needs_half_of_its_operations, another_anomaly_is_not_counted,
-    abort_counts_only_beside_a_conflicting_commit, options_reach_the_lab,
+    abort_counts_only_beside_a_conflicting_commit, options_reach_the_runner,
     saved_recording_gives_the_same_report, missing_software_names_its_package,
     damaged_recording_gives_one_error, anomaly_that_the_model_allows_is_not_denied,
     lost_write_needs_more_than_a_stale_read, lost_write_follows_the_monitor,
@@ -539,6 +539,6 @@ sys.exit(run_claims('try', [
     lost_blind_write_is_not_denied,
     long_delay_is_reported, missing_prediction_has_its_true_reason,
     approximation_is_not_reported_as_a_disagreement, conclusion_warns_if_most_operations_failed,
-    list_says_which_servers_are_installed, failure_of_the_lab_gives_one_error,
-    mistakes_are_refused_before_the_lab_starts, interrupt_waits_for_the_cleanup,
+    list_says_which_servers_are_installed, failure_of_the_runner_gives_one_error,
+    mistakes_are_refused_before_the_runner_starts, interrupt_waits_for_the_cleanup,
 ]))

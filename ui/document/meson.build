@@ -10,6 +10,7 @@ document_sources = files (
   'document-verdicts.c',
   'document.c',
   'draft.c',
+  'experiment-task.c',
   'job.c',
   'journal.c',
   'kept-runs.c',
@@ -20,19 +21,18 @@ document_sources = files (
   'search-job.c',
   'seeds.c',
   'storyline.c',
-  'trial.c',
 )
 
 document_lib = static_library (
   'quorate-document',
   document_sources,
   c_args: include_args['document'],
-  dependencies: [find_dep, input_dep, lab_dep, gio_dep, gobject_dep, pch['glib']],
+  dependencies: [find_dep, input_dep, experiment_dep, gio_dep, gobject_dep, pch['glib']],
   implicit_include_directories: false,
 )
 
 document_dep = declare_dependency (
   compile_args: include_args['document'],
   link_with: document_lib,
-  dependencies: [find_dep, input_dep, lab_dep, gio_dep, gobject_dep],
+  dependencies: [find_dep, input_dep, experiment_dep, gio_dep, gobject_dep],
 )

@@ -698,7 +698,7 @@ quo_window_update_actions (QuoWindow *self)
   QuoPlace place = quo_window_place (self);
   QuoDraft *draft = quo_window_draft (self);
   gboolean is_page = place == QUO_PLACE_PAGE;
-  gboolean has_drawing = !is_page && place != QUO_PLACE_START && place != QUO_PLACE_TRIAL;
+  gboolean has_drawing = !is_page && place != QUO_PLACE_START && place != QUO_PLACE_EXPERIMENT;
   gboolean has_run = is_page && quo_document_run (self->document) != NULL;
   gboolean has_trace = has_run && quo_run_trace (quo_document_run (self->document)) != NULL;
   QuoScenario *scenario = is_page ? quo_document_scenario (self->document) : NULL;
@@ -724,10 +724,10 @@ quo_window_update_actions (QuoWindow *self)
   quo_window_enable (self, "copy-text", has_run || has_drawing);
   quo_window_enable (self, "script-chaos",
                      has_run && has_scenario && quo_scenario_has_chaos (scenario));
-  /* The diagrams of a trial must not act on the open scenario. */
-  quo_window_enable (self, "add-client", place != QUO_PLACE_TRIAL);
-  quo_window_enable (self, "story-step", place != QUO_PLACE_TRIAL);
-  quo_window_update_trial (self);
+  /* The diagrams of an experiment must not act on the open scenario. */
+  quo_window_enable (self, "add-client", place != QUO_PLACE_EXPERIMENT);
+  quo_window_enable (self, "story-step", place != QUO_PLACE_EXPERIMENT);
+  quo_window_update_experiment (self);
   quo_window_update_header (self);
   gtk_widget_set_visible (self->export_button, is_page || has_drawing);
   set_export_menu (self, has_drawing ? self->drawing_menu : self->export_menu);

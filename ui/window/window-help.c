@@ -52,7 +52,7 @@ page_in_use (QuoWindow *self)
       return g_strdup ("choosing");
     case QUO_PLACE_STRATEGY:
       return g_strdup ("strategy");
-    case QUO_PLACE_TRIAL:
+    case QUO_PLACE_EXPERIMENT:
       return g_strdup ("real-databases");
     default:
       return g_strdup ("first-steps");

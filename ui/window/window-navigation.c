@@ -21,7 +21,7 @@ static const struct
   [QUO_PLACE_GUIDE] = { "guide", N_ ("Back to the Questions") },
   [QUO_PLACE_STRATEGY] = { "strategy", N_ ("Back to the Strategy") },
   [QUO_PLACE_SPECTRUM] = { "spectrum", N_ ("Back to the Cost Comparison") },
-  [QUO_PLACE_TRIAL] = { "trial", N_ ("Back to the Experiment") },
+  [QUO_PLACE_EXPERIMENT] = { "experiment", N_ ("Back to the Experiment") },
 };
 
 G_STATIC_ASSERT (G_N_ELEMENTS (places) == QUO_N_PLACES);
@@ -106,11 +106,11 @@ make_place (QuoWindow *self, QuoPlace place)
       gtk_stack_add_named (self->stack, GTK_WIDGET (self->spectrum_page),
                            places[place].name);
     }
-  else if (place == QUO_PLACE_TRIAL && self->trial_page == NULL)
+  else if (place == QUO_PLACE_EXPERIMENT && self->experiment_page == NULL)
     {
-      self->trial_page = quo_trial_page_new (self->trial);
-      quo_trial_page_set_theme (self->trial_page, theme);
-      gtk_stack_add_named (self->stack, GTK_WIDGET (self->trial_page), places[place].name);
+      self->experiment_page = quo_experiment_page_new (self->experiment);
+      quo_experiment_page_set_theme (self->experiment_page, theme);
+      gtk_stack_add_named (self->stack, GTK_WIDGET (self->experiment_page), places[place].name);
     }
 }
 
@@ -235,7 +235,7 @@ quo_window_update_title (QuoWindow *self)
   QuoDraft *draft = quo_window_draft (self);
   gboolean has_draft = (place == QUO_PLACE_PAGE || place == QUO_PLACE_STRATEGY)
                        && quo_draft_content (draft) != NULL;
-  QuoScenario *tried = quo_lab_trial_status (self->trial)->scenario;
+  QuoScenario *tried = quo_experiment_task_status (self->experiment)->scenario;
   g_autofree char *title = NULL;
   g_autofree char *subtitle = NULL;
 
@@ -251,7 +251,7 @@ quo_window_update_title (QuoWindow *self)
                    ? describe_scenario (quo_draft_content (draft))
                    : g_strdup (quo_run_summary (quo_draft_content (draft)));
     }
-  else if (place == QUO_PLACE_TRIAL && tried != NULL)
+  else if (place == QUO_PLACE_EXPERIMENT && tried != NULL)
     {
       title = g_strdup (*quo_scenario_title (tried) != '\0' ? quo_scenario_title (tried) : _ ("Untitled scenario"));
       subtitle = g_strdup (_ ("Real servers and simulation"));

@@ -5,8 +5,8 @@
 #include "window/advise/spectrum-page.h"
 #include "window/advise/strategy-page.h"
 #include "window/run/presentation.h"
-#include "window/trial/trial-bar.h"
-#include "window/trial/trial-page.h"
+#include "window/experiment/experiment-bar.h"
+#include "window/experiment/experiment-page.h"
 #include "window/window.h"
 
 G_BEGIN_DECLS
@@ -19,7 +19,7 @@ typedef enum
   QUO_PLACE_GUIDE,
   QUO_PLACE_STRATEGY, /* the open strategy */
   QUO_PLACE_SPECTRUM, /* what consistency costs */
-  QUO_PLACE_TRIAL,    /* an experiment on real servers */
+  QUO_PLACE_EXPERIMENT,    /* an experiment on real servers */
   QUO_N_PLACES
 } QuoPlace;
 
@@ -41,7 +41,7 @@ struct _QuoWindow
   QuoGuidePage *guide_page;       /* NULL until it is wanted */
   QuoStrategyPage *strategy_page; /* the same */
   QuoSpectrumPage *spectrum_page; /* the same */
-  QuoTrialPage *trial_page;       /* the same */
+  QuoExperimentPage *experiment_page;       /* the same */
   GtkInfoBar *banner;
   GtkLabel *banner_label;
   GtkLabel *title_label;
@@ -56,7 +56,7 @@ struct _QuoWindow
   GMenuModel *recent_menu;
   GMenuModel *export_menu;
   GMenuModel *drawing_menu;
-  GMenuModel *trial_menu;
+  GMenuModel *experiment_menu;
 
   QuoSettings *settings;
   QuoAppearance *appearance;
@@ -68,9 +68,9 @@ struct _QuoWindow
   QuoJournal *journals[QUO_N_DRAFTS];
   GtkWidget *program_banner;
   GtkWidget *disk_banners[QUO_N_DRAFTS];
-  QuoLabTrial *trial;
-  QuoTrialBar *trial_bar;
-  gboolean has_unseen_trial;   /* the trial changed while another page was shown */
+  QuoExperimentTask *experiment;
+  QuoExperimentBar *experiment_bar;
+  gboolean has_unseen_experiment;   /* the experiment changed while another page was shown */
   gboolean may_lose_recording; /* the user was warned that it could not be saved */
 
   guint origins[QUO_N_PLACES];    /* where Back leads: a #QuoPlace + 1, or 0 */
@@ -120,9 +120,9 @@ void     quo_window_update_title     (QuoWindow   *self);
 QuoDraft *quo_window_draft           (QuoWindow   *self);
 void     quo_window_add_place_actions (QuoWindow  *self);
 void     quo_window_add_course_actions (QuoWindow *self);
-void     quo_window_add_trial_actions (QuoWindow  *self);
-void     quo_window_update_trial     (QuoWindow   *self);
-gboolean quo_window_may_drop_trial   (QuoWindow   *self);
+void     quo_window_add_experiment_page_actions (QuoWindow  *self);
+void     quo_window_update_experiment     (QuoWindow   *self);
+gboolean quo_window_may_drop_experiment   (QuoWindow   *self);
 gboolean quo_window_check_unapplied_text (QuoWindow *self);
 void     quo_window_enable           (QuoWindow   *self,
                                       const char  *action,

@@ -32,8 +32,8 @@ on_theme (QuoWindow *self)
     quo_spectrum_page_set_theme (self->spectrum_page, theme);
   if (self->strategy_page != NULL)
     quo_strategy_page_set_theme (self->strategy_page, theme);
-  if (self->trial_page != NULL)
-    quo_trial_page_set_theme (self->trial_page, theme);
+  if (self->experiment_page != NULL)
+    quo_experiment_page_set_theme (self->experiment_page, theme);
   if (self->presentation != NULL)
     quo_stage_set_theme (quo_presentation_stage (self->presentation), theme);
   /* The gallery's pictures have the theme painted into them. */
@@ -216,7 +216,7 @@ quo_window_close_request (GtkWindow *window)
         quo_window_ask_about_changes (self, intent);
         return TRUE;
       }
-  if (!quo_window_may_drop_trial (self))
+  if (!quo_window_may_drop_experiment (self))
     return TRUE;
 
   gtk_window_get_default_size (window, &width, &height);
@@ -228,8 +228,8 @@ quo_window_close_request (GtkWindow *window)
       quo_settings_set_int (self->settings, "window-height", height);
     }
   quo_start_page_stop (self->start_page);
-  /* A remaining reference can delay the disposal, and a busy trial keeps the application alive. */
-  quo_lab_trial_cancel (self->trial);
+  /* A remaining reference can delay disposal, and a busy experiment keeps the application alive. */
+  quo_experiment_task_cancel (self->experiment);
   return GTK_WINDOW_CLASS (quo_window_parent_class)->close_request (window);
 }
 
@@ -261,10 +261,10 @@ quo_window_dispose (GObject *object)
     g_signal_handlers_disconnect_by_data (self->settings, self);
   if (self->appearance != NULL)
     g_signal_handlers_disconnect_by_data (self->appearance, self);
-  if (self->trial != NULL)
+  if (self->experiment != NULL)
     {
-      g_signal_handlers_disconnect_by_data (self->trial, self);
-      quo_lab_trial_cancel (self->trial);
+      g_signal_handlers_disconnect_by_data (self->experiment, self);
+      quo_experiment_task_cancel (self->experiment);
     }
   /* The window closes normally, so no changes need to be recovered. */
   for (guint i = 0; i < QUO_N_DRAFTS; i++)
@@ -275,7 +275,7 @@ quo_window_dispose (GObject *object)
       g_clear_object (&self->drafts[i]);
     }
   quo_file_chooser_dismiss (&self->chooser);
-  g_clear_object (&self->trial);
+  g_clear_object (&self->experiment);
   g_clear_object (&self->player);
   g_clear_pointer (&self->opened_path, g_free);
   g_clear_pointer (&self->history_path, g_free);
@@ -316,7 +316,7 @@ quo_window_class_init (QuoWindowClass *klass)
   gtk_widget_class_bind_template_child (widget_class, QuoWindow, recent_menu);
   gtk_widget_class_bind_template_child (widget_class, QuoWindow, export_menu);
   gtk_widget_class_bind_template_child (widget_class, QuoWindow, drawing_menu);
-  gtk_widget_class_bind_template_child (widget_class, QuoWindow, trial_menu);
+  gtk_widget_class_bind_template_child (widget_class, QuoWindow, experiment_menu);
   gtk_widget_class_bind_template_callback (widget_class, on_banner_response);
   gtk_widget_class_bind_template_callback (widget_class,
                                            quo_window_fill_recent);
@@ -432,7 +432,7 @@ quo_window_new (GtkApplication *application,
   quo_window_add_help_action (self);
   quo_window_add_speech (self);
   quo_window_add_place_actions (self);
-  quo_window_add_trial_actions (self);
+  quo_window_add_experiment_page_actions (self);
   for (guint i = 0; i < QUO_N_DRAFTS; i++)
     {
       self->disk_banners[i] = quo_disk_banner_new (self->drafts[i]);
@@ -546,7 +546,7 @@ quo_window_is_empty (QuoWindow *self)
     if (quo_draft_content (self->drafts[i]) != NULL)
       return FALSE;
   return !quo_document_is_reading (self->document)
-         && quo_lab_trial_status (self->trial)->state == QUO_LAB_TRIAL_EMPTY;
+         && quo_experiment_task_status (self->experiment)->state == QUO_EXPERIMENT_TASK_EMPTY;
 }
 
 /**

@@ -2,8 +2,8 @@
 
 #include "window/advise/recipe-view.h"
 
+#include "experiment/databases.h"
 #include "input/loader.h"
-#include "lab/databases.h"
 #include "widget/names.h"
 #include "widget/parts.h"
 #include "window/common/shipped.h"
@@ -69,7 +69,8 @@ add_experiment (GtkWidget *box, const char *name)
   g_autofree char *bundled = g_strconcat ("experiments/", name, NULL);
   g_autoptr (GFile) file = quo_bundled_file (bundled);
   g_autoptr (QuoScenario) scenario = quo_load_scenario (g_file_peek_path (file), NULL);
-  const QuoLabDatabase *database = scenario != NULL ? quo_lab_database_of (scenario) : NULL;
+  const QuoExperimentDatabase *database
+    = scenario != NULL ? quo_experiment_database_of (scenario) : NULL;
 
   if (database == NULL)
     return;

@@ -1,0 +1,34 @@
+# SPDX-License-Identifier: LGPL-2.1-or-later
+experiment_lib = static_library (
+  'quo-experiment',
+  'anomalies-instances.c',
+  'anomalies.c',
+  'databases.c',
+  'plan-latency.c',
+  'plan-leaders.c',
+  'plan-operations.c',
+  'plan-prediction.c',
+  'plan-refusals.c',
+  'plan-remarks.c',
+  'plan-steps.c',
+  'plan-walk.c',
+  'plan.c',
+  'planner.c',
+  'process.c',
+  'responses.c',
+  'result.c',
+  'session.c',
+  'summary.c',
+  c_args: [
+    include_args['experiment'],
+    '-DQUO_EXPERIMENT_PATH="@0@"'.format (host_dir / 'quorate-lab'),
+  ],
+  dependencies: [run_dep, pch['glib']],
+  implicit_include_directories: false,
+)
+
+experiment_dep = declare_dependency (
+  link_with: experiment_lib,
+  compile_args: include_args['experiment'],
+  dependencies: [run_dep],
+)
