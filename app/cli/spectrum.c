@@ -45,7 +45,7 @@ print_figures (QuoSpectrum *spectrum)
   for (guint m = 0; m < QUO_SPECTRUM_N_MODELS; m++)
     {
       g_ptr_array_add (cells, g_strdup_printf (
-        _("Runs violating %s"), quo_model_spec (quo_spectrum_models[m])->id));
+        _("Consistency: %s"), quo_model_spec (quo_spectrum_models[m])->id));
       for (guint p = 0; p < QUO_N_PATTERNS; p++)
         g_ptr_array_add (cells, quo_spectrum_violations (spectrum, (QuoPattern) p, m));
     }

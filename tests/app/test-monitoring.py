@@ -325,8 +325,8 @@ def text_is_titled_and_short():
 def patterns_keep_their_guarantees(file, *words, n_converging=5):
     text = cli('spectrum', file, '--seeds=2', *words).out
     assert 'not measured:' not in text
-    same([line.count('impossible') for line in text.splitlines()
-          if line.startswith('Runs violating')], [1, 2, 3, 3, 3, n_converging])
+    same([line.count('guaranteed') for line in text.splitlines()
+          if line.startswith('Consistency:')], [1, 2, 3, 3, 3, n_converging])
 
 
 def spectrum_ignores_fallbacks():
@@ -379,7 +379,7 @@ def access(at, client, value=None):
 
 
 def violations(text, model):
-    row, = (line for line in text.splitlines() if line.startswith(f'Runs violating {model}'))
+    row, = (line for line in text.splitlines() if line.startswith(f'Consistency: {model}'))
     return re.split(' {2,}', row)[1:]
 
 
@@ -387,8 +387,8 @@ def lost_disk_voids_every_guarantee():
     text, _ = spectrum_of([access('1s', 'a', 1), access('1500ms', 'a'),
                            {'at': '2s', 'do': 'lose-disk', 'node': '@all', 'lasts': '100ms'},
                            access('7s', 'a')])
-    same(violations(text, 'linearizable')[:2], ['2 of 2*', '2 of 2'])
-    assert 'impossible' not in text
+    same(violations(text, 'linearizable')[:2], ['violated in 2 of 2*', 'violated in 2 of 2'])
+    assert 'guaranteed' not in text
     contains(' '.join(text.split()), 'assumes that no disk is lost')
 
 
@@ -398,8 +398,8 @@ def permanent_crash_voids_only_convergence():
               access('2100ms', 'a', 2), access('7s', 'b'), access('8s', 'c')]
     crash = {'at': '2800ms', 'do': 'crash', 'node': 'A'}
     text, _ = spectrum_of([*script, crash])
-    same(violations(text, 'eventual')[:3], ['impossible', 'impossible', '2 of 2*'])
-    same(violations(text, 'causal')[2], 'impossible')
+    same(violations(text, 'eventual')[:3], ['guaranteed', 'guaranteed', 'violated in 2 of 2*'])
+    same(violations(text, 'causal')[2], 'guaranteed')
     assert '*' not in spectrum_of([*script, {**crash, 'lasts': '1s'}])[0]
 
 
@@ -735,7 +735,7 @@ def spectrum_concludes_first():
     text = ' '.join(cli('spectrum', '--seeds=2', '--set=replicas=3').out.split())
     assert text.index('median write') < text.index('replicas: 3') < text.index('Read latency')
     rows = cli('spectrum', '--quorum=3', '--seeds=1').out.splitlines()[1:4]
-    same([row.count('impossible') for row in rows], [1, 2, 3])
+    same([row.count('never stale') for row in rows], [1, 2, 3])
     contains(rows[0], 'not observed')
 
 
