@@ -52,6 +52,7 @@ quorate_cli = executable (
   'cli/maelstrom-options.c',
   'cli/maelstrom-scenario.c',
   'cli/main.c',
+  'cli/memory-guard.c',
   'cli/monitor.c',
   'cli/options.c',
   'cli/outcomes.c',

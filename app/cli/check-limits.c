@@ -4,10 +4,14 @@
 
 #include "cli.h"
 #include "interrupt.h"
+#include "memory-guard.h"
 #include "reading.h"
 #include "scenario/reader/reader-private.h"
 
 #define N_THREADS_MAX 1024
+
+/* A check stops only at its next step, so it gets less than all of a run's spare memory. */
+#define SPARE_SHARE 0.75
 
 /* @time and @memory are NULL for the defaults. Returns FALSE after reporting an invalid value. */
 gboolean
@@ -16,7 +20,7 @@ quo_cli_parse_limits (const char *time,
                       int n_threads,
                       QuoCheckLimits *ret_limits)
 {
-  QuoCheckLimits limits = { QUO_LIMITS_DEFAULT, time != NULL, (guint) n_threads };
+  QuoCheckLimits limits = { QUO_LIMITS_DEFAULT, time != NULL, (guint) n_threads, memory != NULL };
 
   if (time != NULL && (!quo_time_parse (time, &limits.total.time, NULL) || limits.total.time <= 0))
     quo_cli_usage (_ ("--time-limit must be a positive time such as 30s, not “%s”"), time);
@@ -34,6 +38,17 @@ quo_cli_parse_limits (const char *time,
   return FALSE;
 }
 
+/* A check that reaches its own limit keeps its verdicts, unlike one that the guard stops. */
+static void
+restart_after_simulation (QuoCheckLimits *limits)
+{
+  if (limits->has_memory_limit)
+    quo_cli_allow_memory (limits->total.n_bytes / SPARE_SHARE);
+  else
+    limits->total.n_bytes = MIN (limits->total.n_bytes, SPARE_SHARE * quo_cli_spare_memory ());
+  quo_limits_start (&limits->total);
+}
+
 /* Starts @limits and loads @file within them. A simulation has limits of its own, so @limits start
  * again after it. @ret_exit is set if the result is NULL. */
 QuoRun *
@@ -49,7 +64,7 @@ quo_cli_load_within (const char *file, QuoCheckLimits *limits, QuoExit *ret_exit
   run = quo_cli_load_run (file, QUO_INPUT_RUNNABLE, error);
   quo_cli_read_until (NULL);
   if (run != NULL && quo_run_scenario (run) != NULL)
-    quo_limits_start (&limits->total);
+    restart_after_simulation (limits);
 
   *ret_exit = QUO_EXIT_INPUT;
   stop = g_atomic_int_get (quo_watchdog_flag (watchdog));

@@ -14,6 +14,7 @@ typedef struct
   QuoLimits total;        /* for reading, checking and explaining one file */
   gboolean uses_all_time; /* searches go on beyond the step limit */
   guint n_threads;
+  gboolean has_memory_limit; /* the user gave one, so it adds to that of a scenario */
 } QuoCheckLimits;
 
 gboolean quo_cli_parse_limits (const char *time,

@@ -6,6 +6,7 @@
 
 #include "base/error.h"
 #include "complete.h"
+#include "memory-guard.h"
 #include "places.h"
 
 #include <string.h>
@@ -121,6 +122,7 @@ main (int   argc,
 {
   quo_places_set_up ();
   quo_cli_open ();
+  quo_cli_guard_memory ();
 
   return quo_cli_close (run_command (argc, argv));
 }

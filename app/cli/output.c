@@ -261,10 +261,11 @@ quo_cli_table (char  **cells,
 
   for (guint i = 0; cells[i] != NULL; i++)
     {
-      char *plain = quo_cli_plain (cells[i]);
+      g_autofree char *plain = quo_cli_plain (cells[i]);
 
+      /* A copy, because the buffer of a GString is many times as large as a cell. */
       g_free (cells[i]);
-      cells[i] = plain;
+      cells[i] = g_strdup (plain);
     }
   for (guint i = 0; cells[i] != NULL; i++)
     widths[i % n_columns] = MAX (widths[i % n_columns],

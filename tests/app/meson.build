@@ -20,7 +20,7 @@ endforeach
 foreach name : ['advice-experiments', 'brute-force', 'bundled-experiments', 'checking', 'claims',
                 'explanations', 'exploration', 'files', 'histories', 'inconclusive', 'large',
                 'presets', 'monitoring', 'pairs', 'protocol-limits', 'reports', 'recorded-runs',
-                'recovery', 'results', 'trace-fidelity', 'traces', 'wording']
+                'recovery', 'resources', 'results', 'trace-fidelity', 'traces', 'wording']
   test (
     name,
     find_program ('test-' + name + '.py'),
