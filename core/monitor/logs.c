@@ -192,11 +192,12 @@ set_request (QuoLogs *self, QuoNodeLog *log, const QuoChange *change)
 static void
 validate (QuoLogs *self, QuoNodeLog *log, gint64 index)
 {
+  if (index > log->n_valid + 1)
+    return;
+
   gboolean was_limited = quo_table_get (log->applied, log->n_valid + 1) != NULL;
   const gint64 *own;
 
-  if (index > log->n_valid + 1)
-    return;
   for (log->n_valid = index - 1; (own = quo_table_get (log->applied, log->n_valid + 1)) != NULL;
        log->n_valid++)
     {
@@ -527,7 +528,7 @@ watch_survivor (QuoLogs *self, guint32 event)
   guint node = g_array_index (self->leaders, guint, 0);
   const QuoNodeLog *log = &self->nodes[node];
 
-  if (quo_logs_valid_limit (self, node) < log->position
+  if (log->n_valid < log->position && quo_logs_valid_limit (self, node) < log->position
       && quo_ledger_epoch (&self->ledger, log->n_valid + 1) <= log->epoch)
     update_ledger (self, log, G_MAXINT64, event);
 }

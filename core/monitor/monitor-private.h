@@ -99,6 +99,7 @@ struct _QuoMonitor
   guint32       position;
   QuoLagSource  sources[QUO_SOURCES_MAX];
   guint         n_sources;
+  guint64       lag_fields; /* bit mask of the fields that the sources name */
   QuoReplica   *replicas;
   GPtrArray    *items;
   GPtrArray    *losses;  /* QuoLagItem with has_lost */

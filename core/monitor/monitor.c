@@ -47,6 +47,19 @@ source_init (QuoLagSource         *source,
     source->by_key = g_hash_table_new (g_int64_hash, g_int64_equal);
 }
 
+static guint64
+source_fields (const QuoLagSource *source)
+{
+  const int fields[] = { (int) source->field, source->log, source->members };
+  guint64 mask = 0;
+
+  for (guint i = 0; i < G_N_ELEMENTS (fields); i++)
+    if (fields[i] >= 0)
+      mask |= G_GUINT64_CONSTANT (1) << fields[i];
+
+  return mask;
+}
+
 /* A recorded run is complete, and what one poll shows depends on the later ones. */
 static void
 read_polls (QuoMonitor *self)
@@ -105,6 +118,7 @@ quo_monitor_new (QuoSim *sim)
       g_assert (self->n_sources < QUO_SOURCES_MAX);
       source_init (&self->sources[self->n_sources], declaration,
                    &declaration->replicas[self->n_sources]);
+      self->lag_fields |= source_fields (&self->sources[self->n_sources]);
       self->n_sources++;
     }
   self->replicas = g_new0 (QuoReplica, MAX (1, self->n_nodes));
@@ -207,12 +221,16 @@ static gint64
 valid_position (const QuoMonitor *self,
                 guint             node)
 {
-  return MIN (self->replicas[node].position, quo_logs_valid_limit (self->logs, node));
+  gint64 limit = quo_logs_valid_limit (self->logs, node);
+
+  return MIN (self->replicas[node].position, limit);
 }
 
 static void
 prune (QuoMonitor *self)
 {
+  if (self->losses->len == 0)
+    return;
   for (guint i = 0; i < self->losses->len; i++)
     quo_item_prune (self, g_ptr_array_index (self->losses, i));
   g_ptr_array_set_size (self->losses, 0);
@@ -301,7 +319,7 @@ move_whole (QuoMonitor      *self,
 }
 
 /* A node that has applied a replaced entry lacks the replacement, and all entries after it. */
-static void
+static inline void
 apply_limits (QuoMonitor *self,
               QuoTime     now)
 {
@@ -586,7 +604,8 @@ read_event (QuoMonitor *self,
       else
         quo_monitor_list_applied (self, node, &change, event);
       apply_limits (self, now);
-      change_lag (self, kind, node, &change, now);
+      if (self->lag_fields >> change.field & 1)
+        change_lag (self, kind, node, &change, now);
     }
   if (is_cleared)
     install_snapshot (self, node, event);
@@ -611,7 +630,8 @@ read_event (QuoMonitor *self,
       quo_contents_set_absent (&self->contents, changed, replica->is_away || replica->is_out,
                                event);
     }
-  g_array_set_size (self->dirty, 0);
+  if (self->dirty->len > 0)
+    g_array_set_size (self->dirty, 0);
   note_divergence (self, now);
 }
 

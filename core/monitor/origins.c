@@ -315,7 +315,8 @@ quo_monitor_change_store (QuoMonitor *self, guint node, guint32 event)
     }
   if (kind != QUO_EVENT_CRASH)
     pass_applied (self, node, self->origins.applied->len, event);
-  g_array_set_size (self->origins.applied, 0);
+  if (self->origins.applied->len > 0)
+    g_array_set_size (self->origins.applied, 0);
   self->origins.next = 0;
 }
 

@@ -10,16 +10,13 @@
 
 #include <string.h>
 
-static QuoJournal *
+static inline QuoJournal *
 journal_of (QuoNode *node)
 {
   QuoJournal **journal = &node->sim->journals[node->index];
 
   if (*journal == NULL)
-    {
-      *journal = g_new0 (QuoJournal, 1);
-      (*journal)->entries = g_array_new (FALSE, FALSE, sizeof (QuoUndo));
-    }
+    *journal = g_new0 (QuoJournal, 1);
 
   return *journal;
 }
@@ -28,7 +25,7 @@ journal_of (QuoNode *node)
 static guint
 n_open (const QuoJournal *journal)
 {
-  return journal->entries->len - journal->n_dead;
+  return journal->n_entries - journal->n_dead;
 }
 
 /* The oldest open changes need no taking back any more. They go from the array
@@ -39,18 +36,18 @@ settle (QuoSim     *sim,
         QuoJournal *journal,
         guint       n)
 {
-  g_assert (journal->n_dead + n <= journal->entries->len);
+  g_assert (journal->n_dead + n <= journal->n_entries);
   g_assert (sim->disk_bytes >= n * sizeof (QuoUndo));
 
   sim->disk_bytes -= n * sizeof (QuoUndo);
   journal->base += n;
   journal->n_dead += n;
-  if (n_open (journal) == 0)
-    g_array_set_size (journal->entries, 0);
-  else if (journal->n_dead >= n_open (journal))
-    g_array_remove_range (journal->entries, 0, journal->n_dead);
-  else
+  if (journal->n_dead < n_open (journal))
     return;
+  if (n_open (journal) > 0)
+    memmove (journal->entries, journal->entries + journal->n_dead,
+             n_open (journal) * sizeof (QuoUndo));
+  journal->n_entries = n_open (journal);
   journal->n_dead = 0;
 }
 
@@ -58,7 +55,14 @@ static void
 note (QuoNode       *node,
       const QuoUndo *undo)
 {
-  g_array_append_vals (journal_of (node)->entries, undo, 1);
+  QuoJournal *journal = journal_of (node);
+
+  if (journal->n_entries == journal->capacity)
+    {
+      journal->capacity = MAX (1, 2 * journal->capacity);
+      journal->entries = g_renew (QuoUndo, journal->entries, journal->capacity);
+    }
+  journal->entries[journal->n_entries++] = *undo;
   node->sim->disk_bytes += sizeof (QuoUndo);
 }
 
@@ -97,9 +101,8 @@ quo_disk_note_row (QuoNode      *node,
 
   if (!(node->sim->disk_fields >> field & 1))
     return;
-  if (old != NULL)
-    memcpy (undo.old, old,
-            node->sim->trace->fields[field].n_columns * sizeof (gint64));
+  for (guint i = 0; old != NULL && i < node->sim->trace->fields[field].n_columns; i++)
+    undo.old[i] = old[i];
   note (node, &undo);
 }
 
@@ -360,8 +363,8 @@ quo_disk_crash (QuoNode *node)
   if (journal == NULL)
     return;
   quo_disk_drop_items (sim, journal);
-  for (guint i = journal->entries->len; i > journal->n_dead; i--)
-    undo (node, &g_array_index (journal->entries, QuoUndo, i - 1));
+  for (guint i = journal->n_entries; i > journal->n_dead; i--)
+    undo (node, &journal->entries[i - 1]);
   settle (sim, journal, n_open (journal));
 }
 

@@ -92,7 +92,9 @@ typedef struct
 {
   GQueue  held;    /* QuoHeld, the oldest first */
   gint64  n_held;  /* since the run began */
-  GArray *entries; /* QuoUndo */
+  QuoUndo *entries;
+  guint   n_entries;
+  guint   capacity;
   guint   n_dead;  /* of them, at the front, are durable */
   guint64 base;    /* entries that are durable, gone from the array or not */
 } QuoJournal;

@@ -232,7 +232,7 @@ free_state (QuoSim *self)
         self->behaviour->clear (quo_sim_state (self, i));
       if (self->journals[i] != NULL)
         {
-          g_array_unref (self->journals[i]->entries);
+          g_free (self->journals[i]->entries);
           quo_disk_drop_items (self, self->journals[i]);
           g_free (self->journals[i]);
         }

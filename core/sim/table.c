@@ -434,7 +434,7 @@ quo_table_set (QuoTable     *self,
 
   gint64 *cells = cells_of (chunk) + row * self->n_columns;
 
-  for (guint i = 0; i < self->n_columns; i++)
+  for (gsize i = 0; i < width / sizeof *cells; i++)
     cells[i] = columns[i];
 }
 
@@ -549,7 +549,12 @@ quo_table_get (const QuoTable *self,
   if (self == NULL || self->n_chunks == 0)
     return NULL;
 
-  chunk = self->chunks[chunk_for (self, key)];
+  /* Most lookups in a log are of its last rows, or just beyond them. */
+  chunk = self->chunks[self->n_chunks - 1];
+  if (key > keys_of (chunk)[chunk->n_rows - 1])
+    return NULL;
+  if (key < keys_of (chunk)[0])
+    chunk = self->chunks[chunk_for (self, key)];
   row = row_for (chunk, key);
   if (row == chunk->n_rows || keys_of (chunk)[row] != key)
     return NULL;

@@ -95,13 +95,38 @@ static inline gint64
 quo_read_varint (const guint8 **next)
 {
   const guint8 *p = *next;
-  guint64 bits = *p & 0x7f;
+  guint64 bits = *p++;
 
-  for (guint shift = 7; *p++ & 0x80; shift += 7)
-    bits |= (guint64) (*p & 0x7f) << shift;
+  if (bits >= 0x80)
+    {
+      guint shift = 7;
+      guint64 byte;
+
+      bits &= 0x7f;
+      do
+        {
+          byte = *p++;
+          bits |= (byte & 0x7f) << shift;
+          shift += 7;
+        }
+      while (byte >= 0x80);
+    }
   *next = p;
 
   return quo_unzigzag (bits);
+}
+
+/* The cursor is a local variable, because the stores could alias *@next. */
+static inline void
+quo_read_varints (const guint8 **next,
+                  gint64        *ret_values,
+                  gsize          n)
+{
+  const guint8 *p = *next;
+
+  for (gsize i = 0; i < n; i++)
+    ret_values[i] = quo_read_varint (&p);
+  *next = p;
 }
 
 static inline void

@@ -22,8 +22,7 @@ read_message (QuoTrace      *self,
   ret_event->to = (guint) quo_read_varint (next);
   ret_event->what = (guint) quo_read_varint (next) & 0xff;
   ret_event->n_values = self->n_message_fields[ret_event->what];
-  for (guint i = 0; i < ret_event->n_values; i++)
-    ret_event->values[i] = quo_read_varint (next);
+  quo_read_varints (next, ret_event->values, ret_event->n_values);
 
   width = self->n_row_columns[ret_event->what];
   ret_event->row_width = width;
@@ -85,8 +84,7 @@ read_values (const guint8 **next,
 {
   ret_event->what = (guint) quo_read_varint (next);
   ret_event->n_values = n;
-  for (guint i = 0; i < n; i++)
-    ret_event->values[i] = quo_read_varint (next);
+  quo_read_varints (next, ret_event->values, n);
 }
 
 /* How many values follow what, for kinds in which that is fixed. */
@@ -359,10 +357,9 @@ quo_change_reader_next (QuoChangeReader *self,
       break;
     case QUO_CHANGE_ROW:
       ret_change->key = quo_read_varint (&self->next);
-      for (guint i = 0; i < layout->n_columns; i++)
-        ret_change->columns[i] = absolute (layout, i,
-                                           quo_read_varint (&self->next),
-                                           self->time);
+      quo_read_varints (&self->next, ret_change->columns, layout->n_columns);
+      for (guint i = 0; layout->times >> i != 0; i++)
+        ret_change->columns[i] = absolute (layout, i, ret_change->columns[i], self->time);
       break;
     case QUO_CHANGE_REMOVE:
     case QUO_CHANGE_TRUNCATE:

@@ -388,7 +388,9 @@ void
 quo_trace_put_change (QuoTrace        *self,
                       const QuoChange *change)
 {
-  const QuoFieldLayout *layout = &self->fields[change->field];
+  /* Copies, because the stores into the payload could alias the originals. */
+  const QuoFieldLayout layout = self->fields[change->field];
+  const QuoTime time = self->end;
   QuoSegment *segment = self->last;
   guint8 *next = make_room (segment, 2 + QUO_MAX_COLUMNS);
 
@@ -396,13 +398,12 @@ quo_trace_put_change (QuoTrace        *self,
   switch (change->kind)
     {
     case QUO_CHANGE_SET:
-      next = write_varint (next, relative (layout, 0, change->value, self->end));
+      next = write_varint (next, relative (&layout, 0, change->value, time));
       break;
     case QUO_CHANGE_ROW:
       next = write_varint (next, change->key);
-      for (guint i = 0; i < layout->n_columns; i++)
-        next = write_varint (next,
-                       relative (layout, i, change->columns[i], self->end));
+      for (guint i = 0; i < layout.n_columns; i++)
+        next = write_varint (next, relative (&layout, i, change->columns[i], time));
       break;
     case QUO_CHANGE_REMOVE:
     case QUO_CHANGE_TRUNCATE:
