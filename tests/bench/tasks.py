@@ -24,7 +24,7 @@ RAFT = {
 }
 
 GOSSIP = {
-    'quorate': 1, 'protocol': 'gossip', 'nodes': 100000, 'until': '35s',
+    'quorate': 1, 'protocol': 'gossip', 'nodes': {'count': 100000}, 'until': '35s',
     'options': {'stop': 'never'},
     'script': [{'at': '0s', 'do': 'update', 'node': 'n1', 'key': 'x', 'value': '1'}],
 }
