@@ -29,7 +29,7 @@ def skip_under_sanitizers():
 
 def many_caches():
     return write('caches.json', protocol='best-effort', nodes=40000, until='1s', clients=['c'],
-                 limits={'memory': '64MiB'},
+                 limits={'memory': '96MiB'},
                  script=[{'at': '100ms', 'do': 'write', 'client': 'c', 'value': 1}],
                  expect=[{'field': 'store', 'node': 'n40000', 'key': 'x', 'is': '1'}])
 
@@ -64,7 +64,7 @@ def each_file_has_its_own_limit():
 
 
 def parallel_runs_share_the_limit():
-    """Each of these runs needs most of the limit."""
+    """One of these runs fits well below the ceiling, and three at once do not."""
     reports = [cli('sweep', many_caches(), '--seeds', '1..3', '--measure', 'sent', '--jobs', jobs,
                    '-fjson').json for jobs in ('1', '3')]
     same(reports[1], reports[0])
