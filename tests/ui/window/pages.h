@@ -29,6 +29,7 @@ static const Page pages[] = {
   { "strategy", NULL, "../data/strategies/e-commerce.strategy.json", NULL },
   { "costs", NULL, NULL, "win.spectrum" },
   { "experiment", "experiments/postgresql-async-standby", NULL, "win.view-recorded" },
+  { "presentation", "raft-partitioned-leader", NULL, "win.present" },
 };
 
 static inline gboolean

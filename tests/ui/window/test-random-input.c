@@ -175,10 +175,11 @@ play (Fixture *fixture, guint32 seed)
 {
   static const int sizes[][2] = { { 1366, 768 }, { 1024, 600 }, { 683, 768 } };
   const Page *page = &pages[seed % G_N_ELEMENTS (pages)];
+  const int *size = sizes[(seed + seed / G_N_ELEMENTS (pages)) % G_N_ELEMENTS (sizes)];
   g_autoptr (GRand) random = g_rand_new_with_seed (seed);
 
   g_test_message ("%s, seed %u", page->name, seed);
-  resize_window (fixture, sizes[seed % 3][0], sizes[seed % 3][1]);
+  resize_window (fixture, size[0], size[1]);
   show_page (fixture, page);
   for (guint i = 0; i < sample_size (15, 50); i++)
     {
@@ -226,12 +227,35 @@ every_page_survives_any_size (Fixture *fixture, gconstpointer data)
     }
 }
 
+static void
+every_dialog_opens_without_a_warning (Fixture *fixture, gconstpointer data)
+{
+  static const char *const actions[] = {
+    "win.new",         "win.ask('{}')", "win.export::active", "win.show-help-overlay",
+    "app.preferences", "app.about",
+  };
+  GtkWidget *window = GTK_WIDGET (fixture->window);
+
+  for (guint i = 0; i < G_N_ELEMENTS (actions); i++)
+    {
+      g_test_message ("%s", actions[i]);
+      show_page (fixture, &(Page){ .action = actions[i] });
+      wait_until (find_front (window) != window);
+
+      GtkWidget *dialog = find_front (window);
+
+      hands_rest (dialog);
+      gtk_window_close (GTK_WINDOW (dialog));
+    }
+}
+
 int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
     { "every-page-survives-random-input", every_page_survives_random_input },
     { "every-page-survives-any-size", every_page_survives_any_size },
+    { "every-dialog-opens-without-a-warning", every_dialog_opens_without_a_warning },
   };
 
   if (!has_xdotool ())
