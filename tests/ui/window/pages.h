@@ -32,18 +32,6 @@ static const Page pages[] = {
   { "presentation", "raft-partitioned-leader", NULL, "win.present" },
 };
 
-static inline gboolean
-sample_is_full (void)
-{
-  return g_strcmp0 (g_getenv ("QUORATE_FULL"), "1") == 0;
-}
-
-static inline guint
-sample_size (guint n_sample, guint n_full)
-{
-  return sample_is_full () ? n_full : n_sample;
-}
-
 static inline void
 resize_window (Fixture *fixture, int width, int height)
 {

@@ -3,6 +3,8 @@
 /* Moves the real pointer slowly over every list, row and view of every page. A crash, a critical
  * or a warning fails the test. The targets come from the widget tree, so new ones are covered. */
 
+#include "common/sample.h"
+
 #include "pages.h"
 
 /* By default the pointer crosses each part of this many rows of a list, and enters the others. */

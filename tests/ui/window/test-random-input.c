@@ -3,6 +3,8 @@
 /* Random pointer motion, clicks and keys on every page. A crash, a critical or a warning fails the
  * test. The seeds are fixed; QUORATE_INPUT_SEED=N chooses another first one. */
 
+#include "common/sample.h"
+
 #include "pages.h"
 
 /* These end the test's window, or reach files, programs or servers outside it. */
