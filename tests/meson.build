@@ -20,6 +20,16 @@ test_timeout = get_option ('b_sanitize') == 'none' ? 900 : 1800
 bench_timeout = 4 * 3600
 
 test_env = environment ()
+
+# The scripts' "env python3" may otherwise find a wrapper, such as pyenv's, that takes ten times as
+# long to start.
+test_python = find_program ('/usr/bin/python3', 'python3').full_path ()
+if test_python == '/usr/bin/python3'
+  run_command ('mkdir', '-p', test_home / 'bin', check: true)
+  run_command ('ln', '-sf', test_python, test_home / 'bin' / 'python3', check: true)
+  test_env.prepend ('PATH', test_home / 'bin')
+endif
+
 test_env.set ('G_TEST_SRCDIR', meson.current_source_dir ())
 test_env.set ('G_TEST_BUILDDIR', meson.current_build_dir ())
 test_env.set ('G_DEBUG', 'fatal-criticals')
@@ -48,7 +58,7 @@ test_env.set ('QUORATE_DATA_DIR', meson.project_source_root () / 'data')
 test_env.set ('QUORATE_HELP_DIR', meson.project_build_root () / 'data' / 'help')
 test_env.set ('QUORATE_HOST', meson.project_build_root () / 'app' / 'host' / 'quorate-host')
 test_env.set ('QUORATE_LAB', meson.project_build_root () / 'app' / 'experiment' / 'quorate-lab')
-test_env.set ('QUORATE_TEST_PYTHON', find_program ('/usr/bin/python3', 'python3').full_path ())
+test_env.set ('QUORATE_TEST_PYTHON', test_python)
 test_env.set ('QUORATE_LOCALE_DIR', meson.project_build_root () / 'po')
 
 subdir ('linking')

@@ -1,12 +1,31 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 """Runs claims that are written in Python, and reports them as GLib's tests do."""
 
+import os
 import subprocess
 import traceback
+
+# By default, a slow test checks a fixed sample of its inputs. common/sample.h does the same for C.
+IS_FULL = os.environ.get('QUORATE_FULL') == '1'
 
 
 class Skip(Exception):
     """The claim cannot be tried on this machine."""
+
+
+def sample_size(n_sample, n_full):
+    """For generated inputs: returns how many seeds or rounds to run."""
+    return n_full if IS_FULL else n_sample
+
+
+def sample(items, step):
+    """For a list of inputs: selects the first, and every step-th after it."""
+    return list(items)[::1 if IS_FULL else step]
+
+
+def full_only(*claims):
+    """Leaves slow claims out of the default sample."""
+    return claims if IS_FULL else ()
 
 
 def same(found, expected):

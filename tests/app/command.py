@@ -57,12 +57,12 @@ def write_variant(name, original, **changes):
     return name
 
 
-def run_claims(name, claims):
+def run_claims(name, claims, sample_step=1):
     """Runs the claims in a temporary folder that has a copy of the cases."""
     with tempfile.TemporaryDirectory() as folder:
         for case in CASES.iterdir():
             shutil.copyfile(case, Path(folder, case.name.replace('.quorate.json', '.json')))
         os.chdir(folder)
-        status = tap.run(name, claims)
+        status = tap.run(name, tap.sample(claims, sample_step))
         os.chdir(CASES)
     return status

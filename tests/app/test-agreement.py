@@ -14,10 +14,10 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 from command import DATA, cli, run_claims, verdicts, write_variant
-from tap import call, same
+from tap import call, same, sample, sample_size
 
 DOCUMENT = os.path.abspath(sys.argv[1])
-FIRST_SEED, N_SEEDS = map(int, sys.argv[2:] or (1, 36))
+FIRST_SEED, N_SEEDS = map(int, sys.argv[2:] or (1, sample_size(12, 36)))
 ANY_VERDICT = (0, 3, 4)
 MODELS = {each['title']: each['id'] for each in cli('describe', 'models', '-fjson').json['models']}
 AWKWARD = [
@@ -181,6 +181,6 @@ def generated(seed):
 
 
 sys.exit(run_claims('/app/agreement', [
-    *((bundled, each['name']) for each in cli('list', '-fjson').json['scenarios']),
+    *((bundled, each['name']) for each in sample(cli('list', '-fjson').json['scenarios'], 23)),
     *((generated, seed) for seed in range(FIRST_SEED, FIRST_SEED + N_SEEDS)),
 ]))

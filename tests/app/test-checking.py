@@ -9,7 +9,7 @@ import sys
 from pathlib import Path
 
 from command import cli, contains, run_claims, verdicts, write_variant
-from tap import same
+from tap import same, sample_size
 
 STALENESS = ('-m', 'bounded-staleness', '-m', 'bounded-versions')
 
@@ -74,7 +74,7 @@ def repeated_appends_count_separately():
 
 def counter_reads_are_subset_sums():
     rng = random.Random(1)
-    for _ in range(60):
+    for _ in range(sample_size(12, 60)):
         amounts = [rng.randint(-9, 12) for _ in range(4)]
         sums = {sum(some) for n in range(5) for some in itertools.combinations(amounts, n)}
         result = rng.randint(min(sums) - 1, max(sums) + 1)
@@ -188,4 +188,4 @@ sys.exit(run_claims('/app/checking', [
     initial_value_applies_and_is_exported, unused_initial_value_is_reported,
     strictest_bound_wins_in_any_order, exports_of_an_incomplete_run_stay_incomplete,
     incomplete_run_has_no_final_reads, monotonic_reads_does_not_order_writes_of_different_clients,
-]))
+], sample_step=2))

@@ -13,9 +13,9 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from command import cli, run_claims
-from tap import same
+from tap import same, sample_size
 
-N_HISTORIES = int(os.environ.get('QUORATE_N_HISTORIES', '80'))
+N_HISTORIES = int(os.environ.get('QUORATE_N_HISTORIES', sample_size(20, 80)))
 REAL_TIME = ('linearizable', 'bounded-staleness', 'bounded-versions', 'eventual')
 MODELS = REAL_TIME + ('sequential', 'causal', 'pram', 'read-your-writes', 'monotonic-reads',
                       'monotonic-writes', 'writes-follow-reads')

@@ -2,6 +2,7 @@
 
 /* Runs, pictures, and what is wrong with files, arguments and output. */
 
+#include "../common/sample.h"
 #include "cli.h"
 
 static void
@@ -516,6 +517,8 @@ every_shipped_scenario_is_as_expected (void)
 
       /* tests/papers runs those, some of which take a minute. Workloads need a program. */
       if (g_str_has_prefix (name, "papers/") || g_str_has_prefix (name, "programs/"))
+        continue;
+      if (!sample_has (i, 12))
         continue;
       call (&r, "run", name, NULL);
       if (r.status != 0)

@@ -10,9 +10,9 @@ import sys
 from pathlib import Path
 
 from command import cli, contains, run_claims
-from tap import same
+from tap import same, sample_size
 
-N_RANDOM = 80
+N_RANDOM = sample_size(20, 80)
 
 
 def write(events, name='history.jsonl'):

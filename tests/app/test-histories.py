@@ -7,6 +7,7 @@ import shutil
 import sys
 from pathlib import Path
 
+import tap
 from command import cli, contains, run_claims
 from tap import same
 
@@ -341,7 +342,7 @@ def no_cut_of_a_correct_history_is_a_violation():
                    serial(':enqueue 31; :enqueue 3; :dequeue nil => 31'),
                    serial(':write 1; :write 255'),
                    serial(':write 1') + '; 1 :invoke :cas [1 2]; 1 :fail :cas [1 2] :timeout'):
-        for n_cut in range(10):
+        for n_cut in tap.sample(range(10), 4):
             file = unterminated(events[:len(events) - n_cut])
             kept = Path(file).read_text(encoding='utf-8')
             if kept.count('[') > kept.count(']'):
@@ -505,4 +506,4 @@ if __name__ == '__main__':
         a_completion_must_match_its_invocation,
         initial_balances_are_checked_or_inferred,
         messages_name_their_cause,
-    ]))
+    ], sample_step=2))

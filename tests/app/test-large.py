@@ -146,4 +146,4 @@ if __name__ == '__main__':
         limits_end_a_search, limits_end_the_reading_of_a_large_file,
         invalid_limits_are_refused,
         a_long_check_shows_progress_and_can_be_interrupted,
-    ]))
+    ], sample_step=2))

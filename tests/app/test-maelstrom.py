@@ -322,14 +322,14 @@ def search_warns_of_an_oversized_recording():
 sys.exit(run_claims('/app/maelstrom', [
     has_the_defaults_of_maelstrom, options_reach_the_scenario, refuses_by_name,
     examples_of_the_help_pass, a_failure_is_saved_and_replays, reports_traffic_and_latency,
-    partitions_have_the_shapes_of_jepsen, too_many_partitions_are_refused,
+    partitions_have_the_shapes_of_jepsen,
     *[(a_test_without_requests_is_undecided, workload) for workload in WORKLOADS],
     a_check_without_evidence_is_undecided,
-    *[(periodic_gossip_is_no_storm, period) for period in (10, 25, 30)],
     *[(stage_matches_its_command_line, stage) for stage in STAGES],
     search_spares_clients_unless_asked, search_skips_performance_targets,
     shrinking_keeps_the_workload, shrinking_keeps_an_option_that_selects_the_failure,
     many_runs_warn_if_they_may_not_repeat, pictures_explain_the_failed_check,
     picture_marks_both_requests_for_an_id, kafka_violation_names_its_key_and_requests,
-    search_warns_of_an_oversized_recording,
-]))
+    *tap.full_only(too_many_partitions_are_refused, search_warns_of_an_oversized_recording,
+                   *[(periodic_gossip_is_no_storm, period) for period in (10, 25, 30)]),
+], sample_step=2))

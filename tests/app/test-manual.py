@@ -137,11 +137,12 @@ def code_is_that_of_a_tested_protocol():
 tap.run('/app/manual', [
     every_key_has_an_example, every_view_has_a_page, links_lead_somewhere,
     links_into_the_repository_lead_somewhere, code_is_that_of_a_tested_protocol,
-    search_finds_standard_terms, glossary_names_a_scenario_for_each_term,
+    *tap.full_only(search_finds_standard_terms), glossary_names_a_scenario_for_each_term,
     index_lists_every_page, pages_are_readable_without_cmark,
     *((scenario_runs_as_expected, page, number + 1)
       for page in PAGES for number in range(len(blocks(page, 'scenario')))),
     *((commands_succeed, page) for page in PAGES
       # test-tutorial.py follows the tutorial.
-      if blocks(page, r'(?:commands|exit=\d)') and page != 'gossip-glomers'),
+      if blocks(page, r'(?:commands|exit=\d)') and page != 'gossip-glomers'
+      and (page != 'command-line' or tap.IS_FULL)),
 ])

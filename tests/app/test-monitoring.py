@@ -9,10 +9,11 @@ import sys
 from pathlib import Path
 
 from command import DATA, cli, contains, run_claims, verdicts, write_variant
-from tap import same
+from tap import same, sample_size
 
 SECOND = 10**9
-N_SEEDS = 24
+N_SEEDS_FULL = 24
+N_SEEDS = sample_size(4, N_SEEDS_FULL)
 
 
 def monitor(file, *words):
@@ -257,7 +258,10 @@ def overlapping_faults(protocol, options, seed, is_unique):
 
 def repeated_values_lose_the_same_writes(protocol, **options):
     total = 0
-    for seed in range(N_SEEDS):
+    for seed in range(N_SEEDS_FULL):
+        # Losses are rare in some protocols, so the sample continues until it has one.
+        if seed >= N_SEEDS and total > 0:
+            break
         lost, n_undecided = overlapping_faults(protocol, options, seed, True)
         # After a lost disk, a write can remain in the log of a node other than the leader.
         if protocol not in ('raft', 'chain-replication'):
@@ -804,4 +808,4 @@ sys.exit(run_claims('monitoring', [
      'bob read 2 from x and then 1, which is older'),
     (violation_is_explained, 'pg-write-skew-repeatable-read.jsonl', 'repeatable-read',
      'REPEATABLE READ is snapshot isolation'),
-]))
+], sample_step=2))

@@ -8,7 +8,7 @@ import sys
 from pathlib import Path
 
 from command import DATA, cli, run_claims
-from tap import same
+from tap import same, sample
 
 PROSE = ('title', 'summary', 'tags', 'story', 'expect', 'ignore-warnings')
 
@@ -172,6 +172,6 @@ def every_prevention_is_listed():
 
 sys.exit(run_claims('pairs', [
     every_prevention_is_listed, money_is_lost_on_a_linearizable_store,
-    *((differs_only_as_credited, *pair) for pair in pairs()),
+    *((differs_only_as_credited, *pair) for pair in sample(pairs(), 4)),
     *((settings_decide, *pair) for pair in RELATED),
 ]))

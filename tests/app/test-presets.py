@@ -448,4 +448,4 @@ if __name__ == '__main__':
         retries_stay_on_the_route, each_operation_has_its_level, bad_routes_and_levels_are_refused,
         overlapping_levels_read_the_latest_write, raft_loses_only_unflushed_entries,
         retried_write_takes_effect_twice, advise_takes_seed_and_set,
-    ]))
+    ], sample_step=2))

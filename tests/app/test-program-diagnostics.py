@@ -11,7 +11,7 @@ import tempfile
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1]))
-from tap import Skip, call, run, same  # noqa: E402
+from tap import IS_FULL, Skip, call, full_only, run, same, sample  # noqa: E402
 
 CLI, NODE = (str(Path(argument).resolve()) for argument in sys.argv[1:3])
 PYTHON = [os.environ['QUORATE_TEST_PYTHON'], '-S']
@@ -276,9 +276,10 @@ def unavailable():
 with tempfile.TemporaryDirectory() as folder:
     os.chdir(folder)
     sys.exit(run('/app/program-diagnostics', [unavailable] if not has_virtual_time() else [
-        *[(only_the_fitting_hint_is_given, fault) for fault in list(HINTS)[:7]],
+        *[(only_the_fitting_hint_is_given, fault) for fault in list(HINTS)[:7]
+          if IS_FULL or fault != 'busy-loop'],
         unflushed_responses_get_a_hint,
-        *[(malformed_line_is_explained, case) for case in MALFORMED],
+        *[(malformed_line_is_explained, case) for case in sample(MALFORMED, 3)],
         message_may_have_an_id,
         history_view_shows_a_failed_echo_check,
         missed_availability_names_a_request,
@@ -293,12 +294,11 @@ with tempfile.TemporaryDirectory() as folder:
         each_node_has_a_log_file,
         *[(relative_path_is_named, path)
           for path in ['module.py', 'peers.json', 'classes', 'go.mod']],
-        (storm_is_stopped, '100ms'),
         (storm_is_stopped, '0ms'),
         timer_storm_is_stopped,
-        rebounding_gossip_is_stopped,
         retries_during_a_partition_are_no_storm,
-        flooding_25_nodes_is_no_storm,
+        *full_only((storm_is_stopped, '100ms'), rebounding_gossip_is_stopped,
+                   flooding_25_nodes_is_no_storm),
         *[(constant_reply_id_gets_a_hint, workload) for workload in ['echo', 'g-set']],
         *[(unusable_log_directory_keeps_the_verdict, command) for command in ['run', 'test']],
     ]))

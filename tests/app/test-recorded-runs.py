@@ -676,4 +676,4 @@ sys.exit(run_claims('/recorded-runs', [
     a_write_may_outlive_the_new_primary, periods_with_two_leaders_do_not_nest,
     a_paused_primary_serves_a_waiting_request, a_primary_that_is_promoted_again_is_not_deposed,
     a_rewritten_value_still_diverges, the_scenario_sets_the_threshold,
-]))
+], sample_step=2))

@@ -185,4 +185,4 @@ sys.exit(run_claims('/app/reports', [
     failure_is_captioned_with_what_happened, fact_about_another_seed_is_skipped,
     run_does_not_pass_recorded_data, every_command_warns, validate_accepts_every_kind,
     list_has_every_bundled_scenario, describe_has_the_names_of_the_text,
-]))
+], sample_step=2))

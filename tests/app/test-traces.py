@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 
 from command import cli, contains, run_claims
-from tap import same
+from tap import same, sample_size
 
 HERE = Path(__file__).resolve().parent
 FOLDERS = HERE / 'traces', HERE.parent / 'core' / 'evidence' / 'samples'
@@ -159,7 +159,7 @@ def parallel_branches_agree_with_brute_force():
 
     rng = random.Random(1)
     found = set()
-    for _ in range(40):
+    for _ in range(sample_size(10, 40)):
         branches = [[(rng.choice(('read', 'write')), rng.randrange(3)) for _ in range(2)]
                     for _ in range(3)]
         holds = False
@@ -389,4 +389,4 @@ if __name__ == '__main__':
         tool_mode_has_a_section_for_each_counterexample,
         pictures_have_whole_labels_and_step_numbers,
         plantuml_keeps_text_and_frames,
-    ]))
+    ], sample_step=2))

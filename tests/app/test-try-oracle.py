@@ -16,8 +16,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from command import cli, run_claims
+from tap import sample_size
 
-N_RUNS = 100
+N_RUNS = sample_size(30, 100)
 MS = 1000000
 CLIENTS = 'a', 'b', 'c', 'd'
 SERIALIZABLE = ('repeatable-read', 'serializable', 'strong-session-serializable',

@@ -541,4 +541,4 @@ sys.exit(run_claims('try', [
     approximation_is_not_reported_as_a_disagreement, conclusion_warns_if_most_operations_failed,
     list_says_which_servers_are_installed, failure_of_the_runner_gives_one_error,
     mistakes_are_refused_before_the_runner_starts, interrupt_waits_for_the_cleanup,
-]))
+], sample_step=3))

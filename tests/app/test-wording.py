@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 
 from command import cli, contains, run_claims
-from tap import same
+from tap import same, sample
 
 SAFETY = {'invariant': 'election-safety'}
 
@@ -36,7 +36,7 @@ def help_has_a_description_and_working_examples():
         lines = [shlex.split(line) for line in examples.splitlines()[1:]]
         same([words[:2] for words in lines], [['quorate-cli', command]] * 2)
         # The examples of "test" need a program; test-maelstrom.py runs them.
-        for words in lines if command != 'test' else []:
+        for words in sample(lines, 2) if command != 'test' else []:
             finds_violation = 'quorum-stale-read' in words and 'linearizable' in words
             cli(*words[1:], status=3 if finds_violation else 0)
 

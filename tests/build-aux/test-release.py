@@ -107,6 +107,6 @@ def flatpak_has_neither_network_nor_files():
 
 tap.run('/build-aux/release', [
     is_a_tag_a_tarball_and_notes, flatpak_has_neither_network_nor_files,
-    *((refuses, flaw) for flaw in FLAWS),
+    *((refuses, flaw) for flaw in tap.sample(FLAWS, 3)),
     *((recipe_is_read_by, name) for name in ['dpkg-parsechangelog', 'rpmspec', 'bash', 'ruby']),
 ])

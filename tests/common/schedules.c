@@ -3,6 +3,7 @@
 #include "schedules.h"
 
 #include "protocol/protocol.h"
+#include "sample.h"
 #include "sim-fixture.h"
 #include "sim/option.h"
 
@@ -121,7 +122,8 @@ schedules_seed (void)
  * schedules_n:
  * @n_ordinary: schedules of one property when nobody says how many
  *
- * Returns: how many it plays: its share of those asked for, at least one
+ * Returns: how many it plays: its share of those asked for, at least one. The default sample
+ *   keeps enough schedules for the assertions on their tallies.
  */
 guint
 schedules_n (guint n_ordinary)
@@ -129,7 +131,7 @@ schedules_n (guint n_ordinary)
   guint64 n;
 
   if (n_asked == 0)
-    return n_ordinary;
+    return sample_size (MIN (n_ordinary, MAX (n_ordinary / 16, SCHEDULES_N_TELLING)), n_ordinary);
   n = ((guint64) n_asked * n_ordinary + n_whole - 1) / n_whole;
 
   return (guint) MAX (n, 1);
@@ -216,25 +218,13 @@ play_all (Work *work)
     g_thread_join (others[i]);
 }
 
-/**
- * schedules_check:
- * @n_ordinary: how many when nobody says how many
- * @check: plays one
- * @data: for @check
- * @ret_tallies: (out) (array fixed-size=SCHEDULES_N_TALLIES): what @check added up
- *
- * Plays schedules one after the other, or on several threads at once, and fails the
- * test with the seed of each that fails.
- *
- * Returns: how many were played, 0 when one failed: then sums say nothing
- */
-guint
-schedules_check (guint          n_ordinary,
-                 ScheduleCheck  check,
-                 gconstpointer  data,
-                 double        *ret_tallies)
+static guint
+check_first (guint          n,
+             ScheduleCheck  check,
+             gconstpointer  data,
+             double        *ret_tallies)
 {
-  Work work = { .check = check, .data = data, .n = schedules_n (n_ordinary) };
+  Work work = { .check = check, .data = data, .n = n };
   gint64 began = g_get_monotonic_time ();
 
   g_mutex_init (&work.lock);
@@ -268,6 +258,27 @@ schedules_check (guint          n_ordinary,
 }
 
 /**
+ * schedules_check:
+ * @n_ordinary: how many when nobody says how many
+ * @check: plays one
+ * @data: for @check
+ * @ret_tallies: (out) (array fixed-size=SCHEDULES_N_TALLIES): what @check added up
+ *
+ * Plays schedules one after the other, or on several threads at once, and fails the
+ * test with the seed of each that fails.
+ *
+ * Returns: how many were played, 0 when one failed: then sums say nothing
+ */
+guint
+schedules_check (guint          n_ordinary,
+                 ScheduleCheck  check,
+                 gconstpointer  data,
+                 double        *ret_tallies)
+{
+  return check_first (schedules_n (n_ordinary), check, data, ret_tallies);
+}
+
+/**
  * schedules_check_some:
  * @n_ordinary: how many when nobody says how many
  * @check: plays one, and adds 1 to the first sum where @what is to be seen
@@ -286,6 +297,9 @@ schedules_check_some (guint          n_ordinary,
   double tallies[SCHEDULES_N_TALLIES];
   guint n = schedules_check (n_ordinary, check, data, tallies);
 
+  /* The default sample may be too small to contain it. */
+  if (n_asked == 0 && n > 0 && n < n_ordinary && tallies[0] == 0)
+    n = check_first (n_ordinary, check, data, tallies);
   g_test_message ("%g of %u %s", tallies[0], n, what);
   if (n >= SCHEDULES_N_TELLING)
     g_assert_cmpfloat (tallies[0], >, 0);

@@ -95,4 +95,5 @@ with tempfile.TemporaryDirectory() as directory:
     table, claim = {'interface': ('interface.tsv', preserves),
                     'scenarios': ('outcomes.tsv', is_unchanged_or_announced)}[PART]
     recorded = read_table(table)
-    tap.run(f'/compat/{RELEASE}', [(claim, row) for row in recorded])
+    rows = tap.sample(recorded, 12 if PART == 'scenarios' else 3)
+    tap.run(f'/compat/{RELEASE}', [(claim, row) for row in rows])

@@ -6,6 +6,7 @@
  * is, and a fault more changes only what follows from it.
  */
 
+#include "common/sample.h"
 #include "common/scenario-fixture.h"
 #include "scenario/scenario.h"
 #include "sim/describe.h"
@@ -247,7 +248,7 @@ main (int    argc,
   g_autoptr (GPtrArray) paths = NULL;
 
   g_test_init (&argc, &argv, NULL);
-  paths = scenario_paths ("scenarios");
+  paths = sample_array (scenario_paths ("scenarios"), 10);
   for (guint i = 0; i < paths->len; i++)
     {
       const char *path = g_ptr_array_index (paths, i);

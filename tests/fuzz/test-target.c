@@ -5,8 +5,10 @@
  * input, and the scenarios that ship with a few of their values changed.
  * --mutants N plays more of these, --first N others. With --traces, the samples of other
  * tools' traces are changed instead, and with --histories those of history files.
+ * Without QUORATE_FULL=1, only a sample of the files is changed.
  */
 
+#include "../common/sample.h"
 #include "mutate.h"
 #include "target.h"
 
@@ -91,7 +93,8 @@ compare_names (gconstpointer a,
 static void
 add_folder (const char       *folder,
             const char       *claim,
-            GTestDataFunc     func)
+            GTestDataFunc     func,
+            guint             sample_step)
 {
   g_autoptr (GError) error = NULL;
   g_autoptr (GDir) dir = g_dir_open (folder, 0, &error);
@@ -102,6 +105,7 @@ add_folder (const char       *folder,
   while ((name = g_dir_read_name (dir)) != NULL)
     g_ptr_array_add (names, g_strdup (name));
   g_ptr_array_sort (names, compare_names);
+  sample_array (names, sample_step);
 
   for (guint i = 0; i < names->len; i++)
     {
@@ -141,8 +145,9 @@ main (int   argc,
             : takes_traces
             ? g_test_build_filename (G_TEST_DIST, "core", "evidence", "samples", NULL)
             : g_build_filename (g_getenv ("QUORATE_DATA_DIR"), "scenarios", NULL);
-  add_folder (corpus, "recorded-input-keeps-every-promise", test_file);
-  add_folder (shipped, "changed-scenario-keeps-every-promise", test_mutants);
+  add_folder (corpus, "recorded-input-keeps-every-promise", test_file, 1);
+  add_folder (shipped, "changed-scenario-keeps-every-promise", test_mutants,
+              takes_traces ? 3 : 13);
 
   return g_test_run ();
 }

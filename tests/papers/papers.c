@@ -14,6 +14,8 @@ papers_init (int    *argc,
 {
   g_test_init (argc, argv, NULL);
   is_full = *argc > 1 && g_str_equal ((*argv)[1], "full");
+  if (is_full)
+    g_setenv ("QUORATE_FULL", "1", TRUE);
 }
 
 /**

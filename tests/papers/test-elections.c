@@ -16,6 +16,7 @@
  * second round and the third.
  */
 
+#include "../common/sample.h"
 #include "papers.h"
 
 #include <math.h>
@@ -262,7 +263,8 @@ main (int    argc,
       g_autofree char *path = g_strdup_printf (
         "/papers/elections/replacement/%s-takes-as-long-as-published", lines[i].claim);
 
-      g_test_add_data_func (path, &lines[i], test_line);
+      if (sample_has (i, 3))
+        g_test_add_data_func (path, &lines[i], test_line);
     }
   g_test_add_func ("/papers/elections/replacement/150-150-takes-ten-seconds-and-more",
                    test_no_randomness);
@@ -272,7 +274,8 @@ main (int    argc,
         "/papers/elections/split-vote/%s-of-the-range-is-as-probable-as-published",
         splits[i].claim);
 
-      g_test_add_data_func (path, &splits[i], test_split);
+      if (sample_has (i, 3))
+        g_test_add_data_func (path, &splits[i], test_split);
     }
 
   return g_test_run ();

@@ -11,6 +11,7 @@
  * argument "full" there are some thousand runs, and nothing to give or take.
  */
 
+#include "../common/sample.h"
 #include "papers.h"
 
 #include <math.h>
@@ -175,14 +176,16 @@ main (int   argc,
       g_autofree char *path = g_strdup_printf ("/papers/epidemics/%s-as-published",
                                                rows[i].name);
 
-      g_test_add_data_func (path, &rows[i], test_row);
+      if (sample_has (i, 4))
+        g_test_add_data_func (path, &rows[i], test_row);
     }
   for (guint i = 0; i < G_N_ELEMENTS (all_rows); i++)
     {
       g_autofree char *path = g_strdup_printf ("/papers/epidemics/%s-as-published",
                                                all_rows[i].name);
 
-      g_test_add_data_func (path, GUINT_TO_POINTER (i), test_all_row);
+      if (sample_has (i, 4))
+        g_test_add_data_func (path, GUINT_TO_POINTER (i), test_all_row);
     }
 
   return g_test_run ();

@@ -13,6 +13,7 @@
  * the crashes, and a thousand members are tried too.
  */
 
+#include "../common/sample.h"
 #include "papers.h"
 
 #include <math.h>
@@ -197,7 +198,7 @@ main (int    argc,
   guint n_sizes;
 
   papers_init (&argc, &argv);
-  n_sizes = papers_is_full () ? G_N_ELEMENTS (sizes) : N_SIZES_SMALL;
+  n_sizes = papers_is_full () ? G_N_ELEMENTS (sizes) : sample_size (1, N_SIZES_SMALL);
   for (guint i = 0; i < n_sizes; i++)
     {
       add ("first-detection-is-as-derived-in-groups", &sizes[i], test_first_detection);

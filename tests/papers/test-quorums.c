@@ -13,6 +13,7 @@
  * argument "full" the figures themselves have to, over up to 4,000,000 reads.
  */
 
+#include "../common/sample.h"
 #include "papers.h"
 
 #include <math.h>
@@ -251,7 +252,8 @@ add_rows (const Table *table)
         = g_strdup_printf ("/papers/quorums/%s/r%s-w%s-is-as-published",
                            table->name, row->read_quorum, row->write_quorum);
 
-      g_test_add_data_func (path, row, test_row);
+      if (sample_has (i, 6))
+        g_test_add_data_func (path, row, test_row);
     }
 }
 

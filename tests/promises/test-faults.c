@@ -10,6 +10,7 @@
 
 #include "promises.h"
 
+#include "common/sample.h"
 #include "common/schedules.h"
 
 #define N_TRIES_MAX 200
@@ -147,7 +148,8 @@ main (int    argc,
 
   rows = promises_load ("faults.json");
   for (guint i = 0; i < json_array_get_length (rows); i++)
-    if (!json_object_has_member (json_array_get_object_element (rows, i), "unnoticed"))
+    if (!json_object_has_member (json_array_get_object_element (rows, i), "unnoticed")
+        && (is_full || sample_has (i, 3)))
       add_row (json_array_get_object_element (rows, i));
   g_test_add_data_func ("/promises/faults/every-declared-fault-is-there", rows,
                         test_all_faults);

@@ -9,9 +9,10 @@
 
 #include "promises.h"
 
+#include "common/sample.h"
 #include "common/schedules.h"
 
-#define N_SCHEDULES 30
+#define N_SCHEDULES sample_size (5, 30)
 /* What is not promised shows within so many. */
 #define N_TRIES_MAX 300
 

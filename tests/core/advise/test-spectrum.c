@@ -4,6 +4,7 @@
  * answer on the smaller side, and a write that all see needs a majority. */
 
 #include "advise/spectrum.h"
+#include "common/sample.h"
 #include "common/scenario-fixture.h"
 
 #include <math.h>
@@ -398,8 +399,9 @@ main (int   argc,
 
   g_test_add_data_func ("/core/advise/spectrum/adjacent-models-differ", spectrum,
                         adjacent_models_differ);
-  g_test_add_func ("/core/advise/spectrum/guarantees-hold-at-every-extreme",
-                   guarantees_hold_at_every_extreme);
+  if (sample_is_full ())
+    g_test_add_func ("/core/advise/spectrum/guarantees-hold-at-every-extreme",
+                     guarantees_hold_at_every_extreme);
   g_test_add_func ("/core/advise/spectrum/loss-spares-local-requests", loss_spares_local_requests);
   g_test_add_func ("/core/advise/spectrum/timeouts-follow-the-round-trip",
                    timeouts_follow_the_round_trip);

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "../../common/sample.h"
 #include "base/error.h"
 #include "base/time.h"
 
@@ -145,7 +146,7 @@ test_format_short (void)
 static void
 test_round_trip (void)
 {
-  for (guint i = 0; i < 100000; i++)
+  for (guint i = 0; i < sample_size (10000, 100000); i++)
     {
       guint64 bits = (guint64) g_test_rand_int () << 32 | (guint32) g_test_rand_int ();
       gint64 time = (gint64) (bits >> (3 + bits % 58)) % QUO_TIME_MAX;
@@ -172,7 +173,7 @@ test_noise (void)
 {
   static const char letters[] = "00123459..--/smhdunsi \xc2\xb5\xce\xbc";
 
-  for (guint i = 0; i < 200000; i++)
+  for (guint i = 0; i < sample_size (20000, 200000); i++)
     {
       char text[64] = "";
       guint n = (guint) g_test_rand_int_range (0, i % 50 + 2);
@@ -256,7 +257,7 @@ static void
 test_rate_is_nearest (void)
 {
   /* g_ascii_strtod() is libc's, which rounds correctly. */
-  for (guint i = 0; i < 100000; i++)
+  for (guint i = 0; i < sample_size (10000, 100000); i++)
     {
       guint64 digits = ((guint64) g_test_rand_int () << 32 | (guint32) g_test_rand_int ()) >>
                        g_test_rand_int_range (5, 60);

@@ -5,12 +5,13 @@
  * --histories=N of each shape, 2000 unless told.
  */
 
+#include "../../common/sample.h"
 #include "definitions.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-static guint n_histories = 2000;
+static guint n_histories;
 
 static const HistoryShape shapes[] = {
   { 6, 3, 1, FALSE, FALSE, FALSE, 0.5 },
@@ -297,6 +298,7 @@ main (int    argc,
       char **argv)
 {
   g_test_init (&argc, &argv, NULL);
+  n_histories = sample_size (300, 2000);
   for (int i = 1; i < argc; i++)
     if (g_str_has_prefix (argv[i], "--histories="))
       n_histories = (guint) atoi (argv[i] + strlen ("--histories="));

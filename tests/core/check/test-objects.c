@@ -6,6 +6,7 @@
  * told.
  */
 
+#include "../../common/sample.h"
 #include "check/check.h"
 
 #include <stdlib.h>
@@ -14,7 +15,7 @@
 #define N_OPERATIONS 6
 #define N_CLIENTS    3
 
-static guint n_histories = 2000;
+static guint n_histories;
 
 /* What is there: elements in order; of a counter how many, of a lock who holds it. */
 typedef struct
@@ -445,6 +446,7 @@ main (int    argc,
       char **argv)
 {
   g_test_init (&argc, &argv, NULL);
+  n_histories = sample_size (300, 2000);
   for (int i = 1; i < argc; i++)
     if (g_str_has_prefix (argv[i], "--histories="))
       n_histories = (guint) atoi (argv[i] + strlen ("--histories="));

@@ -4,6 +4,7 @@
 
 #include "explore/orders.h"
 
+#include "common/sample.h"
 #include "common/scenario-fixture.h"
 #include "run/run.h"
 
@@ -101,9 +102,9 @@ shortest_order_that_breaks_something_is_found (void)
   g_assert_cmpuint (quo_run_n_outcomes (run), ==, 1);
   g_assert_true (quo_run_is_as_expected (run));
 
-  g_assert_true (try_orders (mended, 6, 0, &none));
+  g_assert_true (try_orders (mended, sample_size (4, 6), 0, &none));
   g_assert_null (none.scenario);
-  g_assert_cmpuint (none.n_steps, ==, 6);
+  g_assert_cmpuint (none.n_steps, ==, sample_size (4, 6));
 }
 
 /* A sends twice to B and twice to C. Each FIFO link halves the 4! orders. */

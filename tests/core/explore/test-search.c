@@ -2,6 +2,7 @@
 
 #include "explore/search.h"
 
+#include "common/sample.h"
 #include "common/scenario-fixture.h"
 #include "explore/shrink.h"
 #include "run/run.h"
@@ -232,8 +233,9 @@ main (int   argc,
                    test_other_expectations);
   g_test_add_func ("/core/explore/search/found-faults-are-why-an-expectation-fails",
                    test_expected_result);
-  g_test_add_func ("/core/explore/search/operations-that-only-affect-timing-are-removed",
-                   test_timing_operations);
+  if (sample_is_full ())
+    g_test_add_func ("/core/explore/search/operations-that-only-affect-timing-are-removed",
+                     test_timing_operations);
 
   return g_test_run ();
 }

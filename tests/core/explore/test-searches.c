@@ -10,6 +10,7 @@
 
 #include "explore/search.h"
 
+#include "common/sample.h"
 #include "common/scenario-fixture.h"
 #include "run/run.h"
 
@@ -182,7 +183,9 @@ add_row (JsonObject *row,
   JsonArray *faults = json_object_get_array_member (row, "faults");
   const char *protocol = json_object_get_string_member (
     json_object_get_object_member (row, "scenario"), "protocol");
-  gboolean is_sample = g_hash_table_add (known, g_strdup (protocol));
+  static guint n_protocols;
+  gboolean is_sample = g_hash_table_add (known, g_strdup (protocol))
+                       && sample_has (n_protocols++, 3);
 
   for (guint i = 0; i < json_array_get_length (faults); i++)
     {

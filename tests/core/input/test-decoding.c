@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "../../common/sample.h"
 #include "base/file.h"
 #include "input/loader.h"
 
@@ -323,7 +324,8 @@ main (int argc, char **argv)
   g_test_add_func ("/core/input/only-plain-files-can-be-overwritten", test_overwriting);
   g_test_add_func ("/core/input/resume-covers-a-gzipped-pipe", test_resume_on_pipe);
   g_test_add_func ("/core/input/waiting-for-a-pipe-can-be-cancelled", test_cancel_idle_pipe);
-  g_test_add_func ("/core/input/special-paths-name-the-cause", test_special_paths);
+  if (sample_is_full ())
+    g_test_add_func ("/core/input/special-paths-name-the-cause", test_special_paths);
 
   int status = g_test_run ();
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "../../common/sample.h"
 #include "json/scan.h"
 
 #include <string.h>
@@ -271,8 +272,8 @@ main (int    argc,
                    test_places);
   g_test_add_func ("/core/json/scan/nesting-ends-at-64", test_nesting);
   g_test_add_func ("/core/json/scan/size-ends-at-64-mib", test_size);
-  g_test_add_func ("/core/json/scan/number-of-values-has-a-limit",
-                   test_n_values);
+  if (sample_is_full ())
+    g_test_add_func ("/core/json/scan/number-of-values-has-a-limit", test_n_values);
   g_test_add_func ("/core/json/scan/finds-a-duplicate-among-many",
                    test_many_keys);
   g_test_add_func ("/core/json/scan/every-truncation-is-an-error",

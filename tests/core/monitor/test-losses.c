@@ -5,10 +5,11 @@
 
 #include "base/each.h"
 #include "common/replay.h"
+#include "common/sample.h"
 #include "common/scenario-fixture.h"
 #include "protocol/protocol.h"
 
-#define N_SEEDS  (g_test_slow () ? 3000 : 70)
+#define N_SEEDS  (g_test_slow () ? 3000 : sample_size (25, 70))
 #define N_NODES  4
 #define N_WRITES 24
 #define N_KEYS   6

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "../../common/sample.h"
 #include "sketch.h"
 
 #ifdef __GLIBC__
@@ -49,7 +50,7 @@ test_limit (gconstpointer data)
   g_assert_true (protocol->behaviour.clear == NULL || protocol->behaviour.size != NULL);
   g_assert_true (protocol->behaviour.clear_ghost == NULL
                  || protocol->behaviour.ghost_bytes != NULL);
-  for (guint n_nodes = 3; n_nodes <= 30; n_nodes *= 10)
+  for (guint n_nodes = 3; n_nodes <= sample_size (3, 30); n_nodes *= 10)
     {
       QuoRun *run = sketch_run (sketch_parse (
         id,
@@ -108,7 +109,7 @@ test_linear (void)
     { "paxos-commit", "", "{'at': '1s', 'do': 'isolate', 'node': 'n1'}" },
   };
 
-  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+  for (guint i = 0; i < sample_size (2, G_N_ELEMENTS (cases)); i++)
     {
       g_autoptr (QuoRun) once = run_for (cases[i][0], cases[i][1], cases[i][2], 200);
       g_autoptr (QuoRun) twice = run_for (cases[i][0], cases[i][1], cases[i][2], 400);

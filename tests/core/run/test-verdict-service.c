@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "../../common/sample.h"
 #include "agreement.h"
 
 #define PATH "/core/run/verdict-service/"
@@ -281,7 +282,7 @@ test_hierarchy (void)
 {
   g_autoptr (GRand) rand = g_rand_new_with_seed (1);
 
-  for (int i = 0; i < (g_test_thorough () ? 20000 : 800); i++)
+  for (int i = 0; i < (g_test_thorough () ? 20000 : (int) sample_size (160, 800)); i++)
     {
       g_autoptr (QuoRun) run = random_run (rand, i % 4 * 2);
 

@@ -5,6 +5,7 @@
  * and no others, in texts of every style and in all scenarios that ship.
  */
 
+#include "common/sample.h"
 #include "common/scenario-fixture.h"
 #include "json/scan.h"
 #include "scenario/scenario.h"
@@ -347,23 +348,17 @@ test_paragraph (void)
 static void
 add_shipped (const char *folder)
 {
-  g_autofree char *path = g_test_build_filename (G_TEST_DIST, "..", "data", folder,
-                                                 NULL);
-  g_autoptr (GDir) dir = g_dir_open (path, 0, NULL);
+  g_autoptr (GPtrArray) paths = sample_array (scenario_paths (folder), 8);
 
-  g_assert_nonnull (dir);
-  for (const char *name = g_dir_read_name (dir); name != NULL;
-       name = g_dir_read_name (dir))
-    if (g_str_has_suffix (name, QUO_SCENARIO_SUFFIX))
-      {
-        g_autofree char *test
-          = g_strdup_printf ("/core/scenario/layout/edit-changes-its-own-lines/%.*s",
-                             (int) (strlen (name) - strlen (QUO_SCENARIO_SUFFIX)),
-                             name);
+  for (guint i = 0; i < paths->len; i++)
+    {
+      g_autofree char *name = g_path_get_basename (paths->pdata[i]);
+      g_autofree char *test
+        = g_strdup_printf ("/core/scenario/layout/edit-changes-its-own-lines/%.*s",
+                           (int) (strlen (name) - strlen (QUO_SCENARIO_SUFFIX)), name);
 
-        g_test_add_data_func_full (test, g_build_filename (path, name, NULL),
-                                   test_shipped, g_free);
-      }
+      g_test_add_data_func_full (test, g_strdup (paths->pdata[i]), test_shipped, g_free);
+    }
 }
 
 int

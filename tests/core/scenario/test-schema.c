@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "../../common/sample.h"
 #include "json/scan.h"
 #include "scenario/scenario.h"
 #include "scenario/schema.h"
@@ -305,6 +306,7 @@ print (const QuoJson *value,
 
 typedef struct
 {
+  guint n_offered;
   guint n;
   guint n_taken;
   guint n_refused; /* by both */
@@ -322,6 +324,8 @@ compare (const QuoJson *root,
   g_autoptr (QuoScenario) scenario = NULL;
   gboolean is_taken;
 
+  if (!is_wrong_key && !sample_has (tally->n_offered++, 7))
+    return;
   print (root, text);
   scenario = quo_scenario_new_from_data ("s", text->str, text->len, &error);
   is_taken = is_valid (schema_root, root);
@@ -438,7 +442,7 @@ test_drift (void)
   mutate (NULL, whole, &tally);
   g_test_message ("%u changes, %u taken, %u refused by both, %u wrong keys",
                   tally.n, tally.n_taken, tally.n_refused, tally.n_wrong_keys);
-  g_assert_cmpuint (tally.n_taken, >, 200);
+  g_assert_cmpuint (tally.n_taken, >, sample_size (20, 200));
   g_assert_cmpuint (tally.n_wrong_keys, >, 50);
   /* The rest needs more than one value to judge: names, order, sums. */
   g_assert_cmpuint (tally.n_refused, >, (tally.n - tally.n_taken) * 3 / 4);

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "common/sample.h"
 #include "common/scenario-fixture.h"
 #include "run/warnings.h"
 
@@ -109,7 +110,7 @@ test_bundled (void)
 
   for (guint f = 0; f < G_N_ELEMENTS (folders); f++)
     {
-      g_autoptr (GPtrArray) paths = scenario_paths (folders[f]);
+      g_autoptr (GPtrArray) paths = sample_array (scenario_paths (folders[f]), 6);
 
       for (guint i = 0; i < paths->len; i++)
         {

@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "../../common/sample.h"
 #include "diagram/picture/picture.h"
 #include "diagram/shared/problems.h"
 
@@ -254,7 +255,7 @@ check_shipped (const char  *name,
 static void
 shipped_boxes_are_whole_and_cover_nothing (void)
 {
-  g_autoptr(GPtrArray) paths = scenario_paths ("scenarios");
+  g_autoptr(GPtrArray) paths = sample_array (scenario_paths ("scenarios"), 7);
   g_autoptr(QuoMetrics) metrics = quo_metrics_new (NULL);
   guint n = 0;
 
@@ -264,7 +265,7 @@ shipped_boxes_are_whole_and_cover_nothing (void)
 
       n += check_shipped (paths->pdata[i], scenario, metrics);
     }
-  g_assert_cmpuint (n, >, 500);
+  g_assert_cmpuint (n, >, sample_size (70, 500));
 }
 
 /* The write needs 300 ms to get to B. The first read there is old, the second is not. */

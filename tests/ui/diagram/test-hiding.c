@@ -3,6 +3,7 @@
 /* What the views leave out: filtered events, repeated rounds, the future, and the operations
  * outside a violation. */
 
+#include "../../common/sample.h"
 #include "fixture.h"
 
 #include "diagram/picture/picture.h"
@@ -124,7 +125,7 @@ filter_keeps_the_roles (void)
   g_autoptr (QuoReplay) replay = quo_replay_new (quo_run_trace (run));
   guint n_leaderless = 0;
 
-  for (guint i = 0; i < 10; i++)
+  for (guint i = 0; i < sample_size (3, 10); i++)
     {
       g_autofree char *words
         = i > 1 ? random_filter () : g_strdup (i == 0 ? "lost" : "kind:RequestVote from:S2");
@@ -224,7 +225,7 @@ filter_keeps_the_roles_in (gconstpointer id)
   g_autoptr (QuoDiagram) diagram = fixture_diagram (id, run);
   g_autoptr (QuoReplay) replay = quo_replay_new (quo_run_trace (run));
 
-  for (guint i = 0; i < 6; i++)
+  for (guint i = 0; i < sample_size (2, 6); i++)
     {
       g_autofree char *words
         = i > 1 ? random_filter () : g_strdup (i == 0 ? "lost" : "kind:RequestVote from:S2");

@@ -10,6 +10,7 @@
 
 #include "scene-check.h"
 
+#include "common/sample.h"
 #include "common/scenario-fixture.h"
 #include "export/export.h"
 
@@ -149,6 +150,8 @@ view_is_legible (gconstpointer data)
   const char *only = g_getenv ("QUORATE_SCENARIOS");
   guint n_drawn = 0;
 
+  if (only == NULL)
+    sample_array (paths, 10);
   for (guint i = 0; i < paths->len; i++)
     {
       g_autofree char *name = g_path_get_basename (paths->pdata[i]);

@@ -7,6 +7,7 @@
 
 #include "export/export.h"
 
+#include "common/sample.h"
 #include "common/scenario-fixture.h"
 
 #include <string.h>
@@ -97,12 +98,12 @@ check_scenario (const char *path,
 static void
 every_run_fits_on_pages (void)
 {
-  g_autoptr(GPtrArray) paths = scenario_paths ("scenarios");
+  g_autoptr(GPtrArray) paths = sample_array (scenario_paths ("scenarios"), 9);
   guint n_small = 0;
 
   for (guint i = 0; i < paths->len; i++)
     check_scenario (paths->pdata[i], &n_small);
-  g_assert_cmpuint (n_small, >, 50);
+  g_assert_cmpuint (n_small, >, sample_size (5, 50));
 }
 
 /* A thousand lifelines at full size are more than anybody's viewer shows. */

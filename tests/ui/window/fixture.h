@@ -7,6 +7,7 @@
 
 #include <string.h>
 
+#include "../../common/sample.h"
 #include "leaks.h"
 #include "wait.h"
 
@@ -214,7 +215,11 @@ typedef struct
 {
   const char *claim;
   void (*test) (Fixture *fixture, gconstpointer data);
+  gboolean is_full_only;
 } Claim;
+
+/* Leaves a slow claim out of the default sample. */
+#define FULL_ONLY TRUE
 
 /* Without a display there is nothing to test, and the suite is told so. */
 static inline int
@@ -238,6 +243,8 @@ run_claims (int argc, char **argv, const char *folder, const Claim *claims,
     {
       g_autofree char *path = g_strconcat (folder, claims[i].claim, NULL);
 
+      if (claims[i].is_full_only && !sample_is_full ())
+        continue;
       g_test_add (path, Fixture, NULL, set_up, claims[i].test, tear_down);
     }
   status = g_test_run ();

@@ -78,12 +78,15 @@ static void
 click_on_any_end_goes_there (Fixture *fixture, gconstpointer data)
 {
   QuoQuestionnaire *way = open_guide (fixture);
+  guint n_pairs = 0;
 
   for (guint from = 0; from < QUO_N_ENDS; from++)
     for (guint step = 1; step < QUO_N_ENDS; step += 5)
       {
         guint to = (from + step) % QUO_N_ENDS;
 
+        if (!sample_has (n_pairs++, 16))
+          continue;
         quo_questionnaire_go_to (way, (QuoEnd) from);
         click (find_button (GTK_WIDGET (way), quo_end_spec ((QuoEnd) to)->title));
         g_assert_cmpint (end_of (way), ==, to);
@@ -161,7 +164,7 @@ every_example_opens_with_its_verdict (Fixture *fixture, gconstpointer data)
       {
         const QuoShowing *scene = &quo_end_spec ((QuoEnd) e)->scenes[s];
 
-        if (scene->scenario == NULL)
+        if (scene->scenario == NULL || !sample_has (e * QUO_N_STEPS + s, 7))
           continue;
         g_test_message ("%s", scene->scenario);
         open_guide (fixture);
@@ -263,14 +266,15 @@ main (int argc, char **argv)
 {
   static const Claim claims[] = {
     { "clicks-lead-to-a-model-and-back", clicks_lead_to_a_model_and_back },
-    { "keys-alone-lead-to-a-model", keys_alone_lead_to_a_model },
+    { "keys-alone-lead-to-a-model", keys_alone_lead_to_a_model, FULL_ONLY },
     { "click-on-any-end-goes-there", click_on_any_end_goes_there },
-    { "settings-are-copied-as-they-are-shown", settings_are_copied_as_they_are_shown },
-    { "recipe-follows-the-answers-that-are-shown", recipe_follows_the_answers_that_are_shown },
+    { "settings-are-copied-as-they-are-shown", settings_are_copied_as_they_are_shown, FULL_ONLY },
+    { "recipe-follows-the-answers-that-are-shown",
+      recipe_follows_the_answers_that_are_shown, FULL_ONLY },
     { "every-example-opens-with-its-verdict", every_example_opens_with_its_verdict },
-    { "picture-of-the-way-is-exported", picture_of_the_way_is_exported },
+    { "picture-of-the-way-is-exported", picture_of_the_way_is_exported, FULL_ONLY },
     { "moved-quorums-change-the-chance-of-an-old-read",
-      moved_quorums_change_the_chance_of_an_old_read },
+      moved_quorums_change_the_chance_of_an_old_read, FULL_ONLY },
   };
 
   return run_claims (argc, argv, "/ui/window/choose/", claims, G_N_ELEMENTS (claims));

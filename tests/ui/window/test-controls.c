@@ -297,15 +297,15 @@ int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
-    { "folded-pane-comes-back-as-wide", folded_pane_comes_back_as_wide },
+    { "folded-pane-comes-back-as-wide", folded_pane_comes_back_as_wide, FULL_ONLY },
     { "time-marks-a-row-and-selects-none", time_marks_a_row_and_selects_none },
-    { "side-panels-can-be-widened", side_panels_can_be_widened },
+    { "side-panels-can-be-widened", side_panels_can_be_widened, FULL_ONLY },
     { "search-for-actions-leaves-those-that-match",
       search_for_actions_leaves_those_that_match },
     { "space-plays-after-a-click-on-a-button",
       space_plays_after_a_click_on_a_button },
-    { "last-view-used-is-the-active-one", last_view_used_is_the_active_one },
-    { "menu-of-several-nodes-names-them", menu_of_several_nodes_names_them },
+    { "last-view-used-is-the-active-one", last_view_used_is_the_active_one, FULL_ONLY },
+    { "menu-of-several-nodes-names-them", menu_of_several_nodes_names_them, FULL_ONLY },
     { "idle-window-asks-for-no-frames", idle_window_asks_for_no_frames },
     { "node-offers-only-operations-of-its-protocol",
       node_offers_only_operations_of_its_protocol },

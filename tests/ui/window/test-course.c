@@ -379,23 +379,24 @@ int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
-    { "progress-is-saved-and-resumed", progress_is_saved_and_resumed },
-    { "chapter-index-and-search-lead-to-scenarios", chapter_index_and_search_lead_to_scenarios },
+    { "progress-is-saved-and-resumed", progress_is_saved_and_resumed, FULL_ONLY },
+    { "chapter-index-and-search-lead-to-scenarios", chapter_index_and_search_lead_to_scenarios,
+      FULL_ONLY },
     { "hint-blocks-a-commit", hint_blocks_a_commit },
-    { "hint-keeps-replicas-apart", hint_keeps_replicas_apart },
-    { "hint-loses-a-write", hint_loses_a_write },
-    { "hint-causes-a-stale-read", hint_causes_a_stale_read },
-    { "hint-stops-the-cluster", hint_stops_the_cluster },
+    { "hint-keeps-replicas-apart", hint_keeps_replicas_apart, FULL_ONLY },
+    { "hint-loses-a-write", hint_loses_a_write, FULL_ONLY },
+    { "hint-causes-a-stale-read", hint_causes_a_stale_read, FULL_ONLY },
+    { "hint-stops-the-cluster", hint_stops_the_cluster, FULL_ONLY },
     { "feedback-names-only-the-unmet-conditions", feedback_names_only_the_unmet_conditions },
     { "cutting-off-the-client-does-not-stop-the-cluster",
-      cutting_off_the_client_does_not_stop_the_cluster },
+      cutting_off_the_client_does_not_stop_the_cluster, FULL_ONLY },
     { "a-shown-solution-is-neither-progress-nor-worth-saving",
       a_shown_solution_is_neither_progress_nor_worth_saving },
     { "a-jump-into-a-question-stops-where-it-is-asked",
-      a_jump_into_a_question_stops_where_it_is_asked },
-    { "an-empty-progress-bar-is-thin", an_empty_progress_bar_is_thin },
+      a_jump_into_a_question_stops_where_it_is_asked, FULL_ONLY },
+    { "an-empty-progress-bar-is-thin", an_empty_progress_bar_is_thin, FULL_ONLY },
     { "saved-and-imported-files-are-recent-and-can-be-opened",
-      saved_and_imported_files_are_recent_and_can_be_opened },
+      saved_and_imported_files_are_recent_and_can_be_opened, FULL_ONLY },
   };
   g_autofree char *xdotool = g_find_program_in_path ("xdotool");
 

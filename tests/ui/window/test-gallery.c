@@ -198,7 +198,7 @@ main (int argc, char **argv)
     { "search-ranks-the-right-scenario-first", search_ranks_the_right_scenario_first },
     { "search-finds-other-names", search_finds_other_names },
     { "every-lesson-is-narrated-within-its-run", every_lesson_is_narrated_within_its_run },
-    { "only-visible-thumbnails-are-drawn", only_visible_thumbnails_are_drawn },
+    { "only-visible-thumbnails-are-drawn", only_visible_thumbnails_are_drawn, FULL_ONLY },
   };
 
   return run_claims (argc, argv, "/ui/window/gallery/", claims, G_N_ELEMENTS (claims));

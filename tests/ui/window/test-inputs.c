@@ -238,12 +238,12 @@ main (int argc, char **argv)
     { "save-does-not-target-a-gzipped-file", save_does_not_target_a_gzipped_file },
     { "pipe-does-not-block-the-window", pipe_does_not_block_the_window },
     { "export-does-not-overwrite-the-input", export_does_not_overwrite_the_input },
-    { "export-does-not-overwrite-a-store", export_does_not_overwrite_a_store },
-    { "export-does-not-overwrite-a-strategy", export_does_not_overwrite_a_strategy },
-    { "inspector-has-room-after-a-history", inspector_has_room_after_a_history },
+    { "export-does-not-overwrite-a-store", export_does_not_overwrite_a_store, FULL_ONLY },
+    { "export-does-not-overwrite-a-strategy", export_does_not_overwrite_a_strategy, FULL_ONLY },
+    { "inspector-has-room-after-a-history", inspector_has_room_after_a_history, FULL_ONLY },
     { "run-cut-short-is-not-a-pass", run_cut_short_is_not_a_pass },
     { "sidebar-reports-what-was-checked", sidebar_reports_what_was_checked },
-    { "actions-accept-missing-parts", actions_accept_missing_parts },
+    { "actions-accept-missing-parts", actions_accept_missing_parts, FULL_ONLY },
   };
 
   return run_claims (argc, argv, "/ui/window/inputs/", claims, G_N_ELEMENTS (claims));

@@ -388,19 +388,19 @@ int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
-    { "every-template-instantiates", every_template_instantiates },
+    { "every-template-instantiates", every_template_instantiates, FULL_ONLY },
     { "pictures-are-what-their-formats-say",
-      pictures_are_what_their_formats_say },
+      pictures_are_what_their_formats_say, FULL_ONLY },
     { "everything-can-be-selected", everything_can_be_selected },
     { "hidden-pane-hands-over-the-focus", hidden_pane_hands_over_the_focus },
     { "every-view-can-be-shown", every_view_can_be_shown },
     { "view-that-is-not-offered-gives-way",
       view_that_is_not_offered_gives_way },
-    { "every-control-of-the-form-has-a-name", every_control_of_the_form_has_a_name },
+    { "every-control-of-the-form-has-a-name", every_control_of_the_form_has_a_name, FULL_ONLY },
     { "every-control-has-a-name-and-says-what-is-chosen", every_control_has_a_name },
     { "every-control-that-helps-to-choose-has-a-name",
-      every_control_that_helps_to_choose_has_a_name },
-    { "theme-changes-at-once", theme_changes_at_once },
+      every_control_that_helps_to_choose_has_a_name, FULL_ONLY },
+    { "theme-changes-at-once", theme_changes_at_once, FULL_ONLY },
     { "still-layer-outlives-a-frame", still_layer_outlives_a_frame },
   };
 

@@ -268,10 +268,11 @@ main (int argc, char **argv)
   static const Claim claims[] = {
     { "from-new-to-the-picture-of-a-fault", from_new_to_the_picture_of_a_fault },
     { "a-dragged-head-arrives-where-it-is-dropped", a_dragged_head_arrives_where_it_is_dropped },
-    { "a-held-message-waits-until-it-is-released", a_held_message_waits_until_it_is_released },
-    { "an-action-is-moved-and-switched-off", an_action_is_moved_and_switched_off },
-    { "a-lifeline-is-moved-and-folded-away", a_lifeline_is_moved_and_folded_away },
-    { "a-search-stops-and-orders-are-counted", a_search_stops_and_orders_are_counted },
+    { "a-held-message-waits-until-it-is-released",
+      a_held_message_waits_until_it_is_released, FULL_ONLY },
+    { "an-action-is-moved-and-switched-off", an_action_is_moved_and_switched_off, FULL_ONLY },
+    { "a-lifeline-is-moved-and-folded-away", a_lifeline_is_moved_and_folded_away, FULL_ONLY },
+    { "a-search-stops-and-orders-are-counted", a_search_stops_and_orders_are_counted, FULL_ONLY },
     { "the-event-list-leads-to-what-was-found", the_event_list_leads_to_what_was_found },
   };
   g_autofree char *xdotool = g_find_program_in_path ("xdotool");

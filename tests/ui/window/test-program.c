@@ -188,7 +188,7 @@ main (int    argc,
     { "sidebar-leads-with-the-failed-check", sidebar_leads_with_the_failed_check },
     { "run-that-may-not-repeat-is-reported", run_that_may_not_repeat_is_reported },
     { "recording-that-is-too-large-is-reported",
-      recording_that_is_too_large_is_reported },
+      recording_that_is_too_large_is_reported, FULL_ONLY },
   };
 
   return run_claims (argc, argv, "/ui/window/program/", claims, G_N_ELEMENTS (claims));

@@ -7,6 +7,7 @@
  *   test-window-reader PROGRAM
  */
 
+#include "../../common/sample.h"
 #include "identity.h"
 #include "diagram/diagram.h"
 
@@ -466,7 +467,8 @@ main (int argc, char **argv)
               set_up, every_step_tells_the_event_and_the_time, tear_down);
   g_test_add ("/ui/window/reader/moved-time-tells-the-new-state", Reader, argv[1], set_up,
               moved_time_tells_the_new_state, tear_down);
-  g_test_add ("/ui/window/reader/walk-goes-on-past-the-edge-of-the-view", Reader, argv[1],
-              set_up, walk_goes_on_past_the_edge_of_the_view, tear_down);
+  if (sample_is_full ())
+    g_test_add ("/ui/window/reader/walk-goes-on-past-the-edge-of-the-view", Reader, argv[1],
+                set_up, walk_goes_on_past_the_edge_of_the_view, tear_down);
   return g_test_run ();
 }

@@ -10,6 +10,7 @@
  * machine may break.
  */
 
+#include "../../common/sample.h"
 #include "identity.h"
 #include "scenario/scenario.h"
 
@@ -49,7 +50,7 @@ typedef struct
   gint64 worst;   /* the age of the oldest change that was lost, µs */
 } Drive;
 
-static guint n_kills = 4;
+static guint n_kills;
 static char *display;
 
 static GVariant *
@@ -458,6 +459,7 @@ main (int argc, char **argv)
       return 0;
     }
   display = g_strdup (g_getenv ("DISPLAY"));
+  n_kills = sample_size (1, 4);
   if (argc > 2 && g_str_has_prefix (argv[2], "--kills="))
     n_kills = (guint) g_ascii_strtoull (argv[2] + strlen ("--kills="), NULL, 10);
   g_test_add_data_func ("/ui/window/recovery/killed-program-loses-nothing",

@@ -133,6 +133,7 @@ every_shipped_scenario_can_be_looked_into (Fixture *fixture, gconstpointer data)
   g_autoptr (GPtrArray) names = list_scenarios (folder);
 
   g_assert_cmpuint (names->len, >, 50);
+  sample_array (names, 34);
   for (guint i = 0; i < names->len; i++)
     {
       const char *name = g_ptr_array_index (names, i);

@@ -229,14 +229,14 @@ main (int argc, char **argv)
   static const Claim claims[] = {
     { "a-failing-seed-opens-where-it-fails", a_failing_seed_opens_where_it_fails },
     { "marks-say-what-each-seed-gives", marks_say_what_each_seed_gives },
-    { "another-script-takes-the-marks-away", another_script_takes_the_marks_away },
+    { "another-script-takes-the-marks-away", another_script_takes_the_marks_away, FULL_ONLY },
     { "another-end-forgets-the-seeds", another_end_forgets_the_seeds },
     { "the-displayed-model-is-tested-and-facts-are-not",
-      the_displayed_model_is_tested_and_facts_are_not },
-    { "a-failed-seed-keeps-the-tested-model", a_failed_seed_keeps_the_tested_model },
+      the_displayed_model_is_tested_and_facts_are_not, FULL_ONLY },
+    { "a-failed-seed-keeps-the-tested-model", a_failed_seed_keeps_the_tested_model, FULL_ONLY },
     { "an-expected-violation-fails-no-seed", an_expected_violation_fails_no_seed },
-    { "search-tests-the-displayed-model", search_tests_the_displayed_model },
-    { "undecided-seeds-neither-pass-nor-fail", undecided_seeds_neither_pass_nor_fail },
+    { "search-tests-the-displayed-model", search_tests_the_displayed_model, FULL_ONLY },
+    { "undecided-seeds-neither-pass-nor-fail", undecided_seeds_neither_pass_nor_fail, FULL_ONLY },
   };
 
   return run_claims (argc, argv, "/ui/window/seeds/", claims, G_N_ELEMENTS (claims));

@@ -199,11 +199,11 @@ main (int argc, char **argv)
 {
   static const Claim claims[] = {
     { "shorter-way-makes-one-order-cheap", shorter_way_makes_one_order_cheap },
-    { "open-scenario-can-be-the-workload", open_scenario_can_be_the_workload },
+    { "open-scenario-can-be-the-workload", open_scenario_can_be_the_workload, FULL_ONLY },
     { "view-spectrum-measures-the-open-scenario",
       view_spectrum_measures_the_open_scenario },
     { "headings-stay-above-their-columns", headings_stay_above_their_columns },
-    { "pattern-opens-with-its-definition", pattern_opens_with_its_definition },
+    { "pattern-opens-with-its-definition", pattern_opens_with_its_definition, FULL_ONLY },
     { "click-on-a-mark-opens-that-operation", click_on_a_mark_opens_that_operation },
   };
 

@@ -359,16 +359,17 @@ main (int argc, char **argv)
   const Claim claims[] = {
     { "time-that-moves-tells-the-new-state", time_that_moves_tells_the_new_state },
     { "every-step-speaks-of-its-event-and-time", every_step_speaks_of_its_event_and_time },
-    { "walk-goes-by-time-to-the-end-of-the-run", walk_goes_by_time_to_the_end_of_the_run },
-    { "two-events-can-be-compared-by-keyboard", two_events_can_be_compared_by_keyboard },
-    { "folded-line-opens-by-keyboard", folded_line_opens_by_keyboard },
-    { "drag-along-the-times-chooses-a-stretch", drag_along_the_times_chooses_a_stretch },
+    { "walk-goes-by-time-to-the-end-of-the-run",
+      walk_goes_by_time_to_the_end_of_the_run, FULL_ONLY },
+    { "two-events-can-be-compared-by-keyboard", two_events_can_be_compared_by_keyboard, FULL_ONLY },
+    { "folded-line-opens-by-keyboard", folded_line_opens_by_keyboard, FULL_ONLY },
+    { "drag-along-the-times-chooses-a-stretch", drag_along_the_times_chooses_a_stretch, FULL_ONLY },
     { "chooser-says-what-is-chosen", chooser_says_what_is_chosen },
     { "diagrams-follow-the-size-of-text", diagrams_follow_the_size_of_text },
-    { "node-moves-by-keyboard", node_moves_by_keyboard },
+    { "node-moves-by-keyboard", node_moves_by_keyboard, FULL_ONLY },
     { "every-view-is-walked-by-keyboard", every_view_is_walked_by_keyboard },
     { "drawing-is-walked-by-keyboard", drawing_is_walked_by_keyboard },
-    { "large-text-fits-800-by-600", large_text_fits_800_by_600 },
+    { "large-text-fits-800-by-600", large_text_fits_800_by_600, FULL_ONLY },
     { "window-fits-800-by-600", window_fits_800_by_600 },
   };
 

@@ -280,17 +280,17 @@ main (int argc, char **argv)
 {
   static const Claim claims[] = {
     { "edits-are-undone-and-saved", edits_are_undone_and_saved },
-    { "keys-alone-edit-a-strategy", keys_alone_edit_a_strategy },
+    { "keys-alone-edit-a-strategy", keys_alone_edit_a_strategy, FULL_ONLY },
     { "unknown-data-is-asked-about-and-strong-till-then",
-      unknown_data_is_asked_about_and_strong_till_then },
-    { "settings-are-those-of-the-database", settings_are_those_of_the_database },
+      unknown_data_is_asked_about_and_strong_till_then, FULL_ONLY },
+    { "settings-are-those-of-the-database", settings_are_those_of_the_database, FULL_ONLY },
     { "run-says-of-each-promise-whether-it-held",
       run_says_of_each_promise_whether_it_held },
-    { "unsaved-strategy-keeps-the-window-open", unsaved_strategy_keeps_the_window_open },
-    { "unsaved-strategy-is-recovered", unsaved_strategy_is_recovered },
+    { "unsaved-strategy-keeps-the-window-open", unsaved_strategy_keeps_the_window_open, FULL_ONLY },
+    { "unsaved-strategy-is-recovered", unsaved_strategy_is_recovered, FULL_ONLY },
     { "parts-stand-side-by-side-where-there-is-room",
       parts_stand_side_by_side_where_there_is_room },
-    { "guide-adds-to-the-strategy", guide_adds_to_the_strategy },
+    { "guide-adds-to-the-strategy", guide_adds_to_the_strategy, FULL_ONLY },
     { "shipped-strategies-are-in-the-gallery", shipped_strategies_are_in_the_gallery },
   };
 

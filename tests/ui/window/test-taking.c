@@ -275,11 +275,11 @@ main (int argc, char **argv)
   static const Claim claims[] = {
     { "views-are-copied-as-picture-and-text", views_are_copied },
     { "spread-is-copied-as-picture-and-text", spread_is_copied },
-    { "strategy-is-copied-card-by-card", strategy_is_copied },
-    { "costs-are-copied-as-a-table", costs_are_copied },
+    { "strategy-is-copied-card-by-card", strategy_is_copied, FULL_ONLY },
+    { "costs-are-copied-as-a-table", costs_are_copied, FULL_ONLY },
     { "whole-recorded-history-has-its-verdict", whole_recorded_history_has_its_verdict },
     { "dialog-writes-animations", dialog_writes_animations },
-    { "manual-opens-at-what-is-in-use", manual_opens_at_what_is_in_use },
+    { "manual-opens-at-what-is-in-use", manual_opens_at_what_is_in_use, FULL_ONLY },
     { "copying-does-not-cancel-an-export", copying_does_not_cancel_an_export },
   };
 

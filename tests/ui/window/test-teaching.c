@@ -248,13 +248,13 @@ main (int argc, char **argv)
   static const Claim claims[] = {
     { "clicked-node-is-the-answer", clicked_node_is_the_answer },
     { "chosen-answer-is-judged", chosen_answer_is_judged },
-    { "clicked-event-is-the-answer", clicked_event_is_the_answer },
+    { "clicked-event-is-the-answer", clicked_event_is_the_answer, FULL_ONLY },
     { "question-hides-the-future", question_hides_the_future },
     { "question-without-its-answer-is-not-asked",
       question_without_its_answer_is_not_asked },
     { "presentation-shows-values-and-tries-what-if",
       presentation_shows_values_and_tries_what_if },
-    { "another-page-ends-the-presentation", another_page_ends_the_presentation },
+    { "another-page-ends-the-presentation", another_page_ends_the_presentation, FULL_ONLY },
     { "saving-leaves-a-closed-story-closed", saving_leaves_a_closed_story_closed },
   };
 

@@ -168,7 +168,7 @@ main (int argc, char **argv)
 {
   static const Claim claims[] = {
     { "json-is-recovered", json_is_recovered },
-    { "mermaid-is-recovered", mermaid_is_recovered },
+    { "mermaid-is-recovered", mermaid_is_recovered, FULL_ONLY },
     { "discarded-text-is-not-offered", discarded_text_is_not_offered },
     { "opening-a-file-does-not-strand-the-text", opening_a_file_does_not_strand_the_text },
     { "recovery-dialog-shows-its-whole-warning", recovery_dialog_shows_its_whole_warning },

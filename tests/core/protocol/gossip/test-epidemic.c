@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+#include "../../../common/sample.h"
 #include "fixture.h"
 
 #include <math.h>
@@ -65,13 +66,13 @@ mean_cycles_to_all (const char *mode,
 static void
 test_push_reaches_all (void)
 {
-  mean_cycles_to_all ("push", 1000, 40, 18.1);
+  mean_cycles_to_all ("push", 1000, sample_size (10, 40), 18.1);
 }
 
 static void
 test_push_pull_reaches_all (void)
 {
-  double both = mean_cycles_to_all ("push-pull", 1000, 40, 9.14);
+  double both = mean_cycles_to_all ("push-pull", 1000, sample_size (10, 40), 9.14);
 
   g_assert_cmpfloat (both, <, 18.1 / 1.8);
 }

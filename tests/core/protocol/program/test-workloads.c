@@ -2,6 +2,7 @@
 
 /* Right programs pass each workload, wrong ones are caught, and all runs repeat. */
 
+#include "common/sample.h"
 #include "common/scenario-fixture.h"
 #include "explore/search.h"
 #include "fixture.h"
@@ -86,7 +87,7 @@ static void
 check_search (QuoScenario *scenario)
 {
   QuoSearchPlan plan = { .scenario = scenario, .seed = 1, .n_threads = 1,
-                         .n_runs = g_test_thorough () ? 100 : 4 };
+                         .n_runs = g_test_thorough () ? 100 : sample_size (1, 4) };
   g_auto (QuoSearchResult) found = { 0 };
   g_autoptr (GError) error = NULL;
 
@@ -110,6 +111,7 @@ test_case (gconstpointer data)
                                                  is_python ? python : compiled);
   g_autoptr (QuoRun) run = NULL;
   g_autofree char *finding = NULL;
+  guint n_runs = g_test_thorough () ? 50 : is_python ? 2 : sample_size (3, 50);
 
   if (skip_without_virtual_time ())
     return;
@@ -137,7 +139,7 @@ test_case (gconstpointer data)
   if (g_str_has_suffix (self->mistake, "-kv"))
     check_store (run, g_str_equal (self->mistake, "seq-kv"));
 
-  for (guint i = 1; i < (is_python && !g_test_thorough () ? 2 : 50); i++)
+  for (guint i = 1; i < n_runs; i++)
     {
       g_autoptr (QuoRun) again = scenario_run (scenario);
 
@@ -156,7 +158,9 @@ main (int    argc,
         "/core/program/%s/%s/%s-always-%s", cases[i].program, cases[i].workload,
         cases[i].mistake, cases[i].finding != NULL ? "fails" : "passes");
 
-      g_test_add_data_func (name, &cases[i], test_case);
+      /* The sample has every case of the C program, and a third of the Python program's. */
+      if (!g_str_has_suffix (cases[i].program, ".py") || sample_has (i, 3))
+        g_test_add_data_func (name, &cases[i], test_case);
     }
 
   return g_test_run ();
