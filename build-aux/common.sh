@@ -99,6 +99,16 @@ command chromium/chromium-browser chromium      chromium               chromium
 NEEDS
 }
 
+bare_needs ()
+{
+  cat << 'NEEDS'
+command debootstrap         debootstrap         debootstrap            debootstrap
+file /usr/share/keyrings/debian-archive-keyring.* debian-archive-keyring debian-keyring debian-archive-keyring
+command unshare             util-linux          util-linux             util-linux
+command git                 git                 git                    git
+NEEDS
+}
+
 fuzz_needs ()
 {
   cat << 'NEEDS'
@@ -375,12 +385,31 @@ configure ()
     || die "could not configure $build"
 }
 
+# configure_tests FOLDER DESKTOP [OPTION]...
+#
+# -O1 -g1 compiles much faster than -O2 -g, and still gives backtraces with line numbers.
+configure_tests ()
+{
+  configure "$@" -Doptimization=1 -Ddebug=false -Dc_args=-g1 -Dtests=true
+}
+
 # compile FOLDER [FILE]...: all of it, or what the files need.
 compile ()
 {
   say "Building $1"
   "$(command -v ninja || command -v ninja-build)" -C "$@" >&2 \
     || die "could not build $1"
+}
+
+# Prints the warnings of Meson, the compiler and the linker in the given logs of start and check.
+# Those of the package manager and of the programs that were built are left out.
+build_warnings ()
+{
+  awk '
+    FNR == 1 || /^(Installing (missing|optional) packages|No display found|Testing \/)/ { on = 0 }
+    /^(Configuring|Building) \// { on = 1 }
+    on && /(^|[^A-Za-z])(warning|WARNING|DEPRECATION):/
+  ' "$@"
 }
 
 # Runs the tests of a build folder under a display and a session bus of their
@@ -391,10 +420,15 @@ run_suite ()
 {
   build=$1
   shift
+  sample=
   case " $* " in
     *' --suite=real '* | *' --suite real '*) ;;
-    *) set -- --no-suite=real "$@" ;;
+    *)
+      set -- --no-suite=real "$@"
+      [ "${QUORATE_FULL-}" = 1 ] || sample=yes
+      ;;
   esac
+  say "Testing $build"
   logs=$build/meson-logs
   runtime=$(mktemp -d)
   chmod 700 "$runtime"
@@ -412,29 +446,43 @@ run_suite ()
     < /dev/null || status=$?
 
   rm -rf "$runtime"
-  "$(system_python)" "$source/build-aux/summarise-tests" \
+  "$(system_python)" "$source/build-aux/summarise-tests" ${sample:+--sample} \
     --status "$status" "$logs"/testlog*.junit.xml "$logs"/testlog*.json
 }
 
-# Looks at the tests in the build folder $1 whose programs are below tests/core or
-# tests/fuzz. With "suite" as $2 it prints the options that choose them, and with
-# "program" the targets that they need.
+# core_tests FOLDER WHAT [--suite SUITE | TEST]...
+#
+# Looks at the tests whose programs are below tests/core or tests/fuzz. With "suite" as WHAT it
+# prints the options that choose them, and with "program" the targets that the selected ones need.
 core_tests ()
 {
   meson introspect "$1" --tests --targets | "$(system_python)" -c '
-import json, os, sys
+import argparse, fnmatch, json, os, sys
 
-build, what = sys.argv[1:]
+build, what = sys.argv[1:3]
+parser = argparse.ArgumentParser ()
+parser.add_argument ("--suite", action="append", default=[])
+chosen, others = parser.parse_known_args (sys.argv[3:])
+# With other options of meson, a word may be a value instead of a name.
+names = [] if any (word.startswith ("-") for word in others) else others
+
+def matches (values, patterns):
+  return not patterns or any (fnmatch.fnmatch (v.split (":")[-1], p.split (":")[-1] or "*")
+                              for v in values for p in patterns)
+
 known = json.load (sys.stdin)
 core = [t for t in known["tests"]
         if "/tests/core/" in t["cmd"][0] or "/tests/fuzz/" in t["cmd"][0]]
 if what == "suite":
   print (*sorted ({"--suite=" + s.split (":")[-1] for t in core for s in t["suite"]}))
 else:
+  core = [t for t in core if matches (t["suite"], chosen.suite) and matches ([t["name"]], names)]
+  if not core:
+    sys.exit ("error: no test of the core matches " + " ".join (others or chosen.suite))
   needed = {d for t in core for d in t["depends"]}
   files = {f for t in known["targets"] if t["id"] in needed for f in t["filename"]}
   print (*sorted (os.path.relpath (f, build) for f in files))
-' "$1" "$2"
+' "$@"
 }
 
 # Builds and runs the tests of the core, or the named ones, and nothing else.
@@ -448,7 +496,8 @@ run_core_tests ()
     *' --suite'*) ;;
     *) set -- $(core_tests "$build" suite) "$@" ;;
   esac
-  # shellcheck disable=SC2046
-  compile "$build" $(core_tests "$build" program)
+  targets=$(core_tests "$build" program "$@") || exit 1
+  # shellcheck disable=SC2086
+  compile "$build" $targets
   run_suite "$build" "$@"
 }

@@ -52,6 +52,7 @@ test (
 )
 
 foreach name, args : {
+  'check': [],
   'start': [quorate_cli],
   'timeouts': [meson.project_build_root (), test_timeout.to_string ()],
 }
@@ -65,3 +66,12 @@ foreach name, args : {
     timeout: test_timeout,
   )
 endforeach
+
+test (
+  'sample',
+  executable ('test-sample', 'test-sample.c', dependencies: glib_dep),
+  env: test_env,
+  protocol: 'tap',
+  suite: 'build-aux',
+  timeout: test_timeout,
+)
