@@ -38,11 +38,13 @@ struct _QuoRun
   QuoOnce             figures[QUO_N_GENERAL]; /* QuoSamples */
 };
 
-/* derived.c */
+/* once.c */
 gpointer   quo_once_get           (QuoOnce              *self);
 gboolean   quo_once_enter         (QuoOnce              *self);
 void       quo_once_leave         (QuoOnce              *self,
                                    gpointer              value);
+
+/* derived.c */
 QuoRun    *quo_run_alloc          (void);
 void       quo_run_forget_verdicts (QuoRun              *self);
 void       quo_run_follow_trace   (QuoRun               *self);

@@ -56,6 +56,7 @@ scenario_sources = files (
   'reader/units.c',
   'reader/version.c',
   'reader/workload.c',
+  'recording-format.c',
   'scenario.c',
   'task.c',
   'text/preset.c',

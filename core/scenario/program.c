@@ -114,33 +114,6 @@ quo_scenario_program_name (QuoScenario *self)
 }
 
 /**
- * quo_scenario_recording_format:
- * @self: a scenario that has a recording
- *
- * Returns: the format version of the recording
- */
-guint
-quo_scenario_recording_format (QuoScenario *self)
-{
-  gint64 format;
-
-  return quo_json_int (saved (self, "recording-format"), &format) ? (guint) format : 1;
-}
-
-/**
- * quo_scenario_replays_format_1:
- * @self: a scenario
- *
- * Returns: whether its runs replay a recording in format 1 instead of starting a program
- */
-gboolean
-quo_scenario_replays_format_1 (QuoScenario *self)
-{
-  return quo_scenario_has_programs (self) && self->command == NULL
-         && saved (self, "recording") != NULL && quo_scenario_recording_format (self) == 1;
-}
-
-/**
  * quo_scenario_open_programs:
  * @self: a scenario whose nodes are programs
  *
