@@ -70,12 +70,25 @@ add_notes (QuoSearchJobResult *result,
 }
 
 static void
+report (const Search *self, QuoJob *job, guint n_steps, guint n_runs)
+{
+  g_autofree char *text
+    = self->n_steps > 0
+        ? g_strdup_printf (_ ("Step %u of %u, run %'u"), MIN (n_steps + 1, self->n_steps),
+                           self->n_steps, n_runs)
+        : g_strdup_printf (_ ("Run %'u of %'u"), n_runs, (guint) QUO_SEARCH_RUNS);
+
+  quo_job_report (self->n_steps > 0 ? (double) n_steps / self->n_steps
+                                    : (double) n_runs / QUO_SEARCH_RUNS,
+                  text, job);
+}
+
+static void
 on_runs (guint n_done, guint n_total, gpointer user_data)
 {
   Search *self = user_data;
-  g_autofree char *text = g_strdup_printf (_ ("Run %'u of %'u"), n_done, (guint) QUO_SEARCH_RUNS);
 
-  quo_job_report ((double) n_done / QUO_SEARCH_RUNS, text, self->job);
+  report (self, self->job, 0, n_done);
 }
 
 static char *
@@ -113,10 +126,8 @@ static void
 on_steps (guint n_steps, guint n_runs, gpointer user_data)
 {
   Search *self = user_data;
-  g_autofree char *text = g_strdup_printf (_ ("Step %u of %u, run %'u"),
-                                           MIN (n_steps + 1, self->n_steps), self->n_steps, n_runs);
 
-  quo_job_report ((double) n_steps / self->n_steps, text, self->job);
+  report (self, self->job, n_steps, n_runs);
 }
 
 static char *
@@ -158,10 +169,6 @@ search (QuoJob *job, gpointer input, GError **error)
   QuoSearchJobResult *result = g_new0 (QuoSearchJobResult, 1);
 
   self->job = job;
-  if (self->n_steps > 0)
-    on_steps (0, 0, self);
-  else
-    on_runs (0, 0, self);
   result->text = self->n_steps > 0 ? try_orders (self, result) : draw_faults (self, result);
   return result;
 }
@@ -187,8 +194,12 @@ quo_search_job_start (QuoScenario *scenario,
   g_autoptr (QuoGoals) goals = quo_goals_new_sweep (scenario, model);
 
   *self = (Search){ quo_goals_apply (goals, scenario), g_strdup (only), n_steps };
-  return quo_job_start (search, self, search_free, (GDestroyNotify) quo_search_job_result_free,
-                        done, user_data);
+
+  QuoJob *job = quo_job_start (search, self, search_free,
+                               (GDestroyNotify) quo_search_job_result_free, done, user_data);
+
+  report (self, job, 0, 0);
+  return job;
 }
 
 /**
