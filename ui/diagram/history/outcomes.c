@@ -69,7 +69,8 @@ quo_history_label_box (const QuoHistoryFrame *frame, guint32 operation, QuoBox b
     {
       float room = MIN (SIGN_ROOM, bar.width);
 
-      bar.x += room;
+      /* The sign of a short bar sticks out of it. */
+      bar.x += MAX (room, (room + SIGN) / 2);
       bar.width -= room;
     }
   return bar;
@@ -84,6 +85,9 @@ quo_history_draw_sign (QuoHistoryFrame *frame, guint32 operation, const QuoBox *
                   bar->x + bar->width - MIN (bar->width, SIGN_ROOM) / 2);
   double y = bar->y + bar->height / 2;
 
+  if (outcome != QUO_OUTCOME_OK)
+    quo_labeler_block (frame->self->labeler,
+                       &(QuoBox){ (float) x - SIGN / 2, (float) y - SIGN / 2, SIGN, SIGN });
   if (outcome == QUO_OUTCOME_REFUSED)
     quo_scene_add_mark (frame->scene, QUO_PEN (.style = style, .width = 1.8F), QUO_MARK_CROSS, x, y,
                         SIGN, 0);

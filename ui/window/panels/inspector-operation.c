@@ -19,7 +19,7 @@ static const struct
   const char *css_class;
 } outcomes[] = {
   [QUO_OUTCOME_OK] = { N_ ("succeeded"), NULL, NULL },
-  [QUO_OUTCOME_REFUSED] = { N_ ("failed"), N_ ("It had no effect."), "tone-bad" },
+  [QUO_OUTCOME_REFUSED] = { N_ ("failed"), N_ ("It should have had no effect."), "tone-bad" },
   [QUO_OUTCOME_UNKNOWN]
   = { N_ ("indeterminate"), N_ ("It may or may not have taken effect."), "tone-warn" },
 };
