@@ -11,8 +11,6 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
-/* How far a scenario without an end is simulated before it is first shown. */
-#define FIRST_HORIZON (4 * QUO_SECOND)
 /* Work that is over sooner shows no progress, ms. */
 #define PATIENCE_MS 200
 
@@ -223,7 +221,7 @@ quo_document_start_job (QuoDocument *self)
   QuoScenario *scenario
     = is_told ? quo_document_scenario (self) : self->told_scenario;
   QuoTime until = quo_document_is_endless (scenario)
-                    ? MAX (FIRST_HORIZON, self->time + QUO_AHEAD)
+                    ? MAX (quo_run_planned_end (scenario), self->time + QUO_AHEAD)
                     : quo_scenario_until (scenario);
 
   g_clear_pointer (&self->job, quo_job_stop);

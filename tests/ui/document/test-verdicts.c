@@ -36,6 +36,21 @@ usual_run_has_its_verdicts_at_once (void)
 }
 
 static void
+endless_run_covers_its_script (void)
+{
+  g_autofree char *json = g_strdelimit (
+    g_strdup ("{ 'quorate': 1, 'protocol': 'quorum-store', 'nodes': ['A', 'B', 'C'],"
+              "  'options': { 'read-quorum': 1, 'write-quorum': 1 },"
+              "  'clients': [{ 'id': 'alice', 'at': 'A' }, { 'id': 'bob', 'at': 'C' }], 'script': ["
+              "  { 'at': '1s', 'do': 'partition', 'groups': [['A', 'B'], ['C']] },"
+              "  { 'at': '2s', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 2 },"
+              "  { 'at': '40s', 'do': 'read', 'client': 'bob', 'key': 'x' }] }"), "'", '"');
+  g_autoptr (QuoDocument) document = document_of (json);
+
+  g_assert_cmpuint (quo_document_verdict (document)->kind, ==, QUO_VERDICT_VIOLATED);
+}
+
+static void
 growing_run_is_judged_again (void)
 {
   g_autoptr (QuoDocument) document = document_of (STALE (""));
@@ -191,6 +206,8 @@ main (int argc, char **argv)
   g_test_init (&argc, &argv, NULL);
   g_test_add_func ("/ui/document/verdicts/usual-run-has-its-verdicts-at-once",
                    usual_run_has_its_verdicts_at_once);
+  g_test_add_func ("/ui/document/verdicts/endless-run-covers-its-script",
+                   endless_run_covers_its_script);
   g_test_add_func ("/ui/document/verdicts/growing-run-is-judged-again",
                    growing_run_is_judged_again);
   g_test_add_func ("/ui/document/verdicts/play-stops-at-the-wrong-answer-once",

@@ -330,11 +330,13 @@ offer_measures (QuoSeedsPanel *self, QuoRun *run)
   gtk_drop_down_set_model (self->measures, G_LIST_MODEL (names));
 }
 
-/* A scenario without an end is tried as far as it has been looked at. */
+/* A scenario without an end is tried as far as the command line goes, or as far as it has been
+ * looked at. */
 static QuoScenario *
 with_end (QuoScenario *scenario, QuoRun *run)
 {
-  g_autofree char *end = g_strdup_printf ("%" G_GINT64_FORMAT "ns", quo_run_end (run));
+  g_autofree char *end = g_strdup_printf ("%" G_GINT64_FORMAT "ns",
+                                          MAX (quo_run_end (run), quo_run_planned_end (scenario)));
   QuoScenario *ended = NULL;
 
   if (quo_document_is_endless (scenario))
