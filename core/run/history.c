@@ -572,7 +572,7 @@ adopt_scenario (QuoRun     *self,
                               eventual != NULL ? choose_expectation (eventual) : NULL,
                               &bounds.quiet, &bounds.final_reads);
   quo_history_set_bounds (history, &bounds);
-  if (quo_run_is_cut_short (self))
+  if (quo_run_is_cut_short (self) || self->status == QUO_SIM_CANCELLED)
     quo_history_assume (history, "cut-short",
                         _("The run was cut short, so later operations are missing."));
 }

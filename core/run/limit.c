@@ -39,6 +39,8 @@ quo_run_limit_text (QuoRun *self)
     return g_strdup (_("the recording of this run was interrupted"));
   if (self->scenario == NULL && quo_history_assumes (quo_run_history (self), "cut-short"))
     return g_strdup (_("this file was exported from an incomplete run"));
+  if (self->status == QUO_SIM_CANCELLED)
+    return g_strdup (_("the simulation was cancelled"));
   if (!quo_run_is_cut_short (self))
     return NULL;
 

@@ -121,7 +121,7 @@ on_run (QuoWindow *self)
   self->is_fresh &= quo_run_status (run) == QUO_SIM_PROGRAM;
   quo_window_show_verdict (self);
   /* A program that was not chosen has a banner of its own. */
-  if (quo_sim_status_is_limit (quo_run_status (run))
+  if ((quo_sim_status_is_limit (quo_run_status (run)) || quo_run_status (run) == QUO_SIM_CANCELLED)
       && (quo_run_status (run) != QUO_SIM_PROGRAM
           || quo_scenario_command (quo_run_scenario (run)) != NULL))
     {

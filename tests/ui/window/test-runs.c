@@ -56,6 +56,9 @@ two_runs_share_one_clock (Fixture *fixture, gconstpointer data)
   quo_document_set_time (other, 300 * QUO_MILLISECOND);
   g_assert_cmpint (quo_document_time (fixture->document), ==, 300 * QUO_MILLISECOND);
 
+  quo_document_set_model (fixture->document, QUO_MODEL_SEQUENTIAL + 1);
+  g_assert_cmpuint (quo_document_model (other), ==, QUO_MODEL_SEQUENTIAL + 1);
+
   /* They part where the node crashes. */
   press_button (GTK_WIDGET (fixture->window), "First Difference");
   g_assert_cmpint (quo_document_time (fixture->document), ==, QUO_SECOND);
@@ -71,6 +74,18 @@ two_runs_share_one_clock (Fixture *fixture, gconstpointer data)
   g_object_get (quo_pane_diagram_view (second), "document", &other, NULL);
   g_assert_true (other == fixture->document);
   g_object_unref (other);
+}
+
+static void
+cancelled_run_is_called_partial (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GFile) file = write_file (
+    fixture, "long.json", "{\"quorate\": 1, \"protocol\": \"raft\", \"nodes\": 5, \"until\": \"99h\"}");
+
+  g_assert_true (quo_window_open (fixture->window, file));
+  quo_document_cancel (fixture->document);
+  quo_document_wait (fixture->document);
+  g_assert_true (shows (fixture->window, "the simulation was cancelled. The partial run is shown."));
 }
 
 static void
@@ -92,6 +107,7 @@ int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
+    { "cancelled-run-is-called-partial", cancelled_run_is_called_partial },
     { "a-change-adds-a-chip-that-leads-back", a_change_adds_a_chip_that_leads_back },
     { "two-runs-share-one-clock", two_runs_share_one_clock },
     { "nothing-is-done-to-a-run-that-is-compared-with",

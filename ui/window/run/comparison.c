@@ -60,6 +60,12 @@ on_run (QuoComparison *self)
 }
 
 static void
+on_model (QuoComparison *self)
+{
+  quo_document_set_model (self->other, quo_document_model (self->document));
+}
+
+static void
 quo_comparison_dispose (GObject *object)
 {
   QuoComparison *self = QUO_COMPARISON (object);
@@ -139,6 +145,8 @@ quo_comparison_new (QuoDocument *document, const QuoKeptRun *other, QuoPane *pan
   self->pane = g_object_ref (pane);
   self->other = quo_document_new ();
   quo_document_show (self->other, other->scenario, other->run, other->name);
+  on_model (self);
+  g_signal_connect_swapped (document, "notify::model", G_CALLBACK (on_model), self);
   g_signal_connect_swapped (document, "notify::time", G_CALLBACK (on_time), self);
   g_signal_connect_swapped (document, "notify::run", G_CALLBACK (on_run), self);
   g_signal_connect_swapped (self->other, "notify::time", G_CALLBACK (on_other_time),
