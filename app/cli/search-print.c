@@ -163,7 +163,8 @@ print_orders_verdict (const QuoSearchReport *report, const QuoOrdersResult *resu
   else if (report->is_partial)
     g_printerr (_ ("Partial result: stopped after step %u of %u\n"), result->n_steps, depth);
 
-  return text == NULL || report->is_partial ? QUO_EXIT_CUT_SHORT : QUO_EXIT_OK;
+  return text == NULL || report->is_partial || result->has_undecided_invariant ? QUO_EXIT_CUT_SHORT
+                                                                               : QUO_EXIT_OK;
 }
 
 QuoExit

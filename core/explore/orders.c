@@ -716,6 +716,7 @@ quo_try_orders (const QuoOrdersPlan    *plan,
   settle_undecided (&self, &ret_result->checklist, is_cancelled);
   ret_result->n_different += self.states->len;
   ret_result->n_steps = self.n_steps;
+  ret_result->has_undecided_invariant = self.unchecked != NULL;
   ret_result->n_runs = quo_totals_n_runs (self.totals);
   ret_result->scenario = g_steal_pointer (&self.found);
   ret_result->finding = g_steal_pointer (&self.finding);
@@ -741,6 +742,10 @@ quo_orders_result_held (const QuoOrdersResult *self)
     return NULL;
   if (self->totals.counts[QUO_TRIAL_PASSED] == 0)
     return NULL;
+  if (self->has_undecided_invariant)
+    return g_strdup_printf (_("No violation found, but an invariant is undecided in some "
+                              "interleavings (interleavings explored: %s, depth: %u, distinct: %u)"),
+                            n_orders, self->n_steps, self->n_different);
   if (self->checklist.groups[QUO_CHECKLIST_UNTESTED].length == 0)
     return g_strdup_printf (
       _("Holds in all interleavings (interleavings explored: %s, depth: %u, distinct: %u)"),

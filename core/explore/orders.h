@@ -31,6 +31,7 @@ typedef struct
   guint64      n_orders;    /* of so many steps, or that ended before */
   guint        n_different; /* of these, when steps of different nodes may change places */
   guint        n_runs;
+  gboolean     has_undecided_invariant; /* in at least one order */
   QuoTotals    totals;       /* a run is a prefix of an order */
   QuoChecklist checklist;
 } QuoOrdersResult;

@@ -158,7 +158,8 @@ def interleavings_count_it_as_undecided():
                     script=[act(0, 'write', **by('alice', '1')),
                             act(100, 'set-option', option='type', value='multi-value'),
                             act(100, 'write', **by('alice', '2'))])
-    result = cli('search', file, '--every-order', '--depth=2')
+    result = cli('search', file, '--every-order', '--depth=2', status=4)
+    assert 'hold' not in result.out.lower(), result.out
     contains(result.err, 'runs undecided: no-lost-write is undecided')
 
 
