@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
 #include "batch.h"
+#include "memory-guard.h"
 
 #include "warnings.h"
 
@@ -115,8 +116,11 @@ process_files (char **files, const QuoReport *report, QuoBatchFunc process, gcon
     {
       if (has_headings)
         quo_cli_line ("==> %s <==", files[i]);
+      if (files[1] != NULL)
+        quo_cli_guard_file (files[i]);
       statuses[i] = process_file (files[i], report, process, options);
       status = more_severe (status, statuses[i]);
+      quo_cli_keep_status (status);
       if (has_headings)
         g_print ("\n");
     }

@@ -60,6 +60,8 @@ static struct
   double extra_bytes;     /* see quo_cli_allow_memory() */
   double earlier_peak;    /* when there was last no simulation */
   double sampled_ceiling; /* at the time of the last sample */
+  char *file;             /* that is being processed, or NULL */
+  gint earlier_status;    /* atomic; see quo_cli_keep_status() */
 } guard;
 
 /* It is prepared in advance, because printing it must not allocate. */
@@ -78,6 +80,15 @@ spare_bytes (void)
   return guard.n_simulations > 0 ? ceiling () - MARGIN_BYTES - quo_memory_resident () : INFINITY;
 }
 
+/* Every other failure is more severe than a limit. */
+static int
+exit_status (void)
+{
+  int earlier = g_atomic_int_get (&guard.earlier_status);
+
+  return earlier != QUO_EXIT_OK ? earlier : QUO_EXIT_CUT_SHORT;
+}
+
 static G_NORETURN void
 exit_at_ceiling (void)
 {
@@ -87,7 +98,9 @@ exit_at_ceiling (void)
   g_printerr (_ ("quorate-cli: stopped at %.0f MB of memory, the most that a run with a limit of "
                  "%s may use with its results; raise “memory” under “limits” in the scenario\n"),
               ceiling () / 1e6, limit);
-  _exit (QUO_EXIT_CUT_SHORT);
+  if (guard.file != NULL)
+    g_printerr (_ ("quorate-cli: %s and any later files have no complete result\n"), guard.file);
+  _exit (exit_status ());
 }
 
 static gpointer
@@ -145,7 +158,7 @@ exit_exhausted (void)
 {
   G_GNUC_UNUSED gssize n = write (STDERR_FILENO, exhaustion_message, strlen (exhaustion_message));
 
-  _exit (QUO_EXIT_CUT_SHORT);
+  _exit (exit_status ());
 }
 
 /* GLib reports a failed allocation, including that of a thread's stack, as a fatal error. */
@@ -229,4 +242,34 @@ quo_cli_spare_memory (void)
   g_mutex_unlock (&guard.lock);
 
   return MAX (spare, 0);
+}
+
+/* Names the file of a batch that the message at the ceiling is about. */
+void
+quo_cli_guard_file (const char *file)
+{
+  g_mutex_lock (&guard.lock);
+  g_free (guard.file);
+  guard.file = quo_cli_plain (file);
+  g_mutex_unlock (&guard.lock);
+}
+
+/* Records a failure that running out of memory later must not hide. The lowest one is kept. */
+void
+quo_cli_keep_status (int status)
+{
+  int earlier = g_atomic_int_get (&guard.earlier_status);
+
+  if (status != QUO_EXIT_OK && (earlier == QUO_EXIT_OK || status < earlier))
+    g_atomic_int_set (&guard.earlier_status, status);
+}
+
+/* Ends the process now if it has exceeded the ceiling between two samples. */
+void
+quo_cli_enforce_ceiling (void)
+{
+  g_mutex_lock (&guard.lock);
+  if (guard.n_simulations > 0 && quo_memory_peak () > MAX (ceiling (), guard.earlier_peak))
+    exit_at_ceiling ();
+  g_mutex_unlock (&guard.lock);
 }

@@ -3,6 +3,7 @@
 /* The command "run": it simulates a scenario and reports what happened. */
 
 #include "run.h"
+#include "memory-guard.h"
 
 #include "find/find.h"
 #include "outcomes.h"
@@ -613,6 +614,16 @@ report_run (QuoRun          *run,
   g_autofree char *unchecked = quo_cli_unchecked_invariant (run);
   QuoExit status;
 
+  /* The metrics can exceed the memory ceiling, which must neither hide a failure nor follow the
+   * word "Passed". */
+  if (finding != NULL && !listing->is_undecided && unchecked == NULL)
+    quo_cli_keep_status (QUO_EXIT_UNEXPECTED);
+  else if (report->junit == NULL)
+    {
+      quo_run_monitor (run);
+      quo_run_history (run);
+      quo_cli_enforce_ceiling ();
+    }
   if (report->json != NULL)
     write_json (run, listing, report->json);
   else if (report->junit != NULL)

@@ -63,6 +63,16 @@ def each_file_has_its_own_limit():
     contains(cli('run', many_caches(), many_replicas('24MiB'), status=4).err, '24MiB')
 
 
+def ceiling_neither_hides_a_failure_nor_follows_a_pass():
+    skip_under_sanitizers()
+    failing = write('failing.json', protocol='raft', nodes=3, until='1s',
+                    expect=[{'measure': 'sent', 'is': 0}])
+    for format in ('text', 'json'):
+        result = cli('run', failing, many_replicas('24MiB'), '-f', format, status=3)
+        contains(result.err, 'replicas.json and any later files')
+    same(cli('run', many_replicas('24MiB'), status=4).out, '')
+
+
 def parallel_runs_share_the_limit():
     """One of these runs fits well below the ceiling, and three at once do not."""
     reports = [cli('sweep', many_caches(), '--seeds', '1..3', '--measure', 'sent', '--jobs', jobs,
@@ -96,7 +106,7 @@ sys.exit(run_claims('/app/resources', [
     (many_nodes_fit_within_their_limit, 'export', '--view=network', '-o-'),
     *((results_count_towards_the_limit, command) for command in ('run', 'monitor')),
     higher_limit_admits_the_results, each_file_has_its_own_limit, parallel_runs_share_the_limit,
-    failed_allocation_exits_with_4,
+    ceiling_neither_hides_a_failure_nor_follows_a_pass, failed_allocation_exits_with_4,
     (repeated_actions_keep_their_digest, 'write', '2f7ea705fe7fbce3e971466028f3ec4f'),
     (repeated_actions_keep_their_digest, 'drop', 'd95fe37438699c7758fe5c53778eaef0'),
 ]))
