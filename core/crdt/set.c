@@ -158,15 +158,25 @@ quo_set_elements (const QuoDotStore *self)
   g_return_val_if_fail (self != NULL, NULL);
 
   GArray *all = g_array_new (FALSE, FALSE, sizeof (gint64));
+  g_autoptr (GArray) removed = g_array_new (FALSE, FALSE, sizeof (gint64));
   guint n = 0;
 
   for (guint i = 0; i < quo_dot_store_n (self); i++)
-    if (quo_set_contains (self, quo_dot_store_nth (self, i)->value))
-      g_array_append_val (all, quo_dot_store_nth (self, i)->value);
+    {
+      const QuoDotted *entry = quo_dot_store_nth (self, i);
+
+      g_array_append_val (entry->is_remove ? removed : all, entry->value);
+    }
   g_array_sort (all, compare_elements);
+  g_array_sort (removed, compare_elements);
   for (guint i = 0; i < all->len; i++)
-    if (i == 0 || g_array_index (all, gint64, i) != g_array_index (all, gint64, n - 1))
-      g_array_index (all, gint64, n++) = g_array_index (all, gint64, i);
+    {
+      gint64 element = g_array_index (all, gint64, i);
+
+      if ((n == 0 || element != g_array_index (all, gint64, n - 1))
+          && !g_array_binary_search (removed, &element, compare_elements, NULL))
+        g_array_index (all, gint64, n++) = element;
+    }
   g_array_set_size (all, n);
 
   return all;
