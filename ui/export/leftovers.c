@@ -7,6 +7,8 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#define NAMES_LISTED 4
+
 /* Matches the names that an export to @name can write: pages or frames, and strips of pages. */
 static GRegex *
 numbered_names (const char *name)
@@ -21,10 +23,15 @@ numbered_names (const char *name)
   return g_regex_new (pattern, G_REGEX_DOLLAR_ENDONLY, 0, NULL);
 }
 
+/* Shorter names come first, so that numbers are in order. */
 static int
 compare_names (gconstpointer a, gconstpointer b)
 {
-  return strcmp (*(char *const *) a, *(char *const *) b);
+  const char *one = *(char *const *) a;
+  const char *other = *(char *const *) b;
+
+  return strlen (one) != strlen (other) ? (int) strlen (one) - (int) strlen (other)
+                                        : strcmp (one, other);
 }
 
 /* Returns a warning about the files that are numbered like an export to @path but are not among
@@ -53,14 +60,15 @@ quo_export_describe_leftovers (const char *path, char **written)
     return NULL;
   g_ptr_array_sort (others, compare_names);
 
-  const char *first = others->pdata[0];
-  const char *last = others->pdata[others->len - 1];
+  g_autoptr (GString) list = g_string_new (others->pdata[0]);
 
-  if (others->len == 1)
-    return g_strdup_printf (_ ("“%s” is not part of this export and was left unchanged"), first);
+  for (guint i = 1; i < MIN (others->len, NAMES_LISTED); i++)
+    g_string_append_printf (list, ", %s", (char *) others->pdata[i]);
+  if (others->len > NAMES_LISTED)
+    g_string_append (list, ", …");
   return g_strdup_printf (
-    ngettext ("%u file, “%s” to “%s”, is not part of this export and was left unchanged",
-              "%u files, “%s” to “%s”, are not part of this export and were left unchanged",
+    ngettext ("%u numbered file is not part of this export and was left unchanged: %s",
+              "%u numbered files are not part of this export and were left unchanged: %s",
               others->len),
-    others->len, first, last);
+    others->len, list->str);
 }

@@ -166,7 +166,7 @@ earlier_pages_are_reported_and_kept (Fixture *fixture, gconstpointer data)
   g_autofree char *path = g_build_filename (fixture->folder, "page.svg", NULL);
 
   export_from_dialog (fixture, SLIDES, path);
-  g_assert_true (shows (fixture->window, "“page-99.svg” is not part of this export"));
+  g_assert_true (shows (fixture->window, "was left unchanged: page-99.svg"));
   g_assert_true (g_file_query_exists (earlier, NULL));
 }
 
