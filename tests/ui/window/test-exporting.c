@@ -8,7 +8,7 @@
 #include "window/window-private.h"
 
 #define STALE                                                                              \
-  "{ 'quorate': 1, 'protocol': 'quorum-store',"                             \
+  "{ 'quorate': 1, 'protocol': 'quorum-store',"                                            \
   "  'options': { 'read-quorum': 1, 'write-quorum': 1 }, 'nodes': ['A', 'B', 'C'],"        \
   "  'clients': [{ 'id': 'alice', 'at': 'A' }, { 'id': 'bob', 'at': 'C' }],"               \
   "  'script': [{ 'at': '1s', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 1 }," \
