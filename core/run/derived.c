@@ -11,31 +11,6 @@ forget (QuoOnce *self, GDestroyNotify destroy)
     destroy (g_steal_pointer (&self->value));
 }
 
-static void
-for_each_lock (QuoRun *self, void (*func) (GRecMutex *))
-{
-  QuoOnce *parts[]
-    = { &self->history, &self->monitor, &self->keyframes, &self->preview, &self->verdicts };
-
-  for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
-    func (&parts[i]->lock);
-  for (guint i = 0; i < QUO_N_GENERAL; i++)
-    func (&self->figures[i].lock);
-}
-
-/* Returns: (transfer full): a finished run without content */
-QuoRun *
-quo_run_alloc (void)
-{
-  QuoRun *self = g_new0 (QuoRun, 1);
-
-  g_atomic_ref_count_init (&self->ref_count);
-  self->status = QUO_SIM_DONE;
-  self->outcomes = g_array_new (FALSE, TRUE, sizeof (QuoOutcome));
-  for_each_lock (self, g_rec_mutex_init);
-  return self;
-}
-
 void
 quo_run_forget_verdicts (QuoRun *self)
 {
@@ -70,7 +45,7 @@ quo_run_clear_derived (QuoRun *self)
   forget_summaries (self);
   forget (&self->monitor, (GDestroyNotify) quo_monitor_free);
   forget (&self->keyframes, (GDestroyNotify) quo_replay_free);
-  for_each_lock (self, g_rec_mutex_clear);
+  quo_run_for_each_lock (self, g_rec_mutex_clear);
 }
 
 /**

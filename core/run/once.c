@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Values that the first of several threads computes. */
+/* A run's slots for values that the first of several threads computes. */
 
 #include "run/run-private.h"
 
@@ -31,4 +31,29 @@ quo_once_leave (QuoOnce *self, gpointer value)
 {
   g_atomic_pointer_set (&self->value, value);
   g_rec_mutex_unlock (&self->lock);
+}
+
+void
+quo_run_for_each_lock (QuoRun *self, void (*func) (GRecMutex *))
+{
+  QuoOnce *parts[]
+    = { &self->history, &self->monitor, &self->keyframes, &self->preview, &self->verdicts };
+
+  for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
+    func (&parts[i]->lock);
+  for (guint i = 0; i < QUO_N_GENERAL; i++)
+    func (&self->figures[i].lock);
+}
+
+/* Returns: (transfer full): a finished run without content */
+QuoRun *
+quo_run_alloc (void)
+{
+  QuoRun *self = g_new0 (QuoRun, 1);
+
+  g_atomic_ref_count_init (&self->ref_count);
+  self->status = QUO_SIM_DONE;
+  self->outcomes = g_array_new (FALSE, TRUE, sizeof (QuoOutcome));
+  quo_run_for_each_lock (self, g_rec_mutex_init);
+  return self;
 }

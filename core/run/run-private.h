@@ -43,9 +43,11 @@ gpointer   quo_once_get           (QuoOnce              *self);
 gboolean   quo_once_enter         (QuoOnce              *self);
 void       quo_once_leave         (QuoOnce              *self,
                                    gpointer              value);
+void       quo_run_for_each_lock  (QuoRun               *self,
+                                   void                (*func) (GRecMutex *));
+QuoRun    *quo_run_alloc          (void);
 
 /* derived.c */
-QuoRun    *quo_run_alloc          (void);
 void       quo_run_forget_verdicts (QuoRun              *self);
 void       quo_run_follow_trace   (QuoRun               *self);
 void       quo_run_clear_derived  (QuoRun               *self);
