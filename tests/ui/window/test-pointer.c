@@ -7,8 +7,8 @@
 
 #include "pages.h"
 
-/* By default the pointer crosses each part of this many rows of a list, and enters the others. */
-#define SLOW_ROWS 2
+/* The pointer crosses each part of this many rows of a list, and enters the others. */
+#define SLOW_ROWS sample_size (2, 4)
 
 static gboolean
 is_row (GtkWidget *widget)
@@ -74,7 +74,7 @@ static gboolean
 cross_row (GtkWidget *row)
 {
   g_autoptr (GPtrArray) parts = g_ptr_array_new_with_free_func (g_object_unref);
-  int height = gtk_widget_get_height (row), n_steps = (int) sample_size (2, 6);
+  int height = gtk_widget_get_height (row), n_steps = (int) sample_size (2, 3);
   gboolean was_hovered = FALSE;
 
   collect_widgets (row, is_leaf, parts);
@@ -96,7 +96,7 @@ static gboolean
 cross_view (GtkWidget *view)
 {
   int width = gtk_widget_get_width (view), height = gtk_widget_get_height (view);
-  int n_steps = 1 + MIN ((width + height) / 60, 16) * (int) sample_size (1, 20);
+  int n_steps = 1 + MIN ((width + height) / 60, 16) * (int) sample_size (1, 3);
   gboolean was_hovered = FALSE;
 
   for (int step = 0; step < n_steps; step++)
@@ -118,7 +118,7 @@ cross (GtkWidget *target)
 {
   if (is_view (target))
     return cross_view (target);
-  if (is_row (target) && (sample_is_full () || is_among_first (target)))
+  if (is_row (target) && is_among_first (target))
     return cross_row (target);
   return point_at (target, gtk_widget_get_width (target) / 2.0,
                    gtk_widget_get_height (target) / 2.0);

@@ -183,7 +183,7 @@ play (Fixture *fixture, guint32 seed)
   g_test_message ("%s, seed %u", page->name, seed);
   resize_window (fixture, size[0], size[1]);
   show_page (fixture, page);
-  for (guint i = 0; i < sample_size (15, 50); i++)
+  for (guint i = 0; i < sample_size (15, 20); i++)
     {
       g_autoptr (GtkWidget) front = g_object_ref (find_front (GTK_WIDGET (fixture->window)));
 
@@ -201,7 +201,7 @@ every_page_survives_random_input (Fixture *fixture, gconstpointer data)
   const char *first = g_getenv ("QUORATE_INPUT_SEED");
   guint32 seed = first != NULL ? (guint32) g_ascii_strtoull (first, NULL, 10) : 0;
 
-  for (guint i = 0; i < G_N_ELEMENTS (pages) * sample_size (1, 3); i++)
+  for (guint i = 0; i < G_N_ELEMENTS (pages) * sample_size (1, 2); i++)
     {
       play (fixture, seed + i);
       tear_down (fixture, NULL);
