@@ -27,3 +27,12 @@ test (
   protocol: 'tap',
   timeout: test_timeout,
 )
+
+test (
+  'tsc',
+  executable ('test-extern-tsc', 'test-tsc.c', dependencies: extern_dep),
+  suite: 'extern',
+  env: test_env,
+  protocol: 'tap',
+  timeout: test_timeout,
+)
