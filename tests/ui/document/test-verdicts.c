@@ -59,9 +59,11 @@ growing_run_is_judged_again (void)
 
   g_assert_nonnull (first);
   quo_verdicts_ref (first);
-  quo_document_set_time (document, end);
   while (quo_document_verdicts (document) == first)
-    g_main_context_iteration (NULL, TRUE);
+    {
+      quo_document_set_time (document, quo_document_end (document));
+      g_main_context_iteration (NULL, TRUE);
+    }
   g_assert_cmpint (quo_document_end (document), >, end);
   quo_verdicts_unref (first);
 }
