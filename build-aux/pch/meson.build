@@ -19,7 +19,7 @@ foreach name, variant : {
   flags = variant['flags'] + ['-pthread']
   owner = static_library (
     name + '-pch',
-    'empty.c',
+    fs.replace_suffix (variant['header'], '.c'),
     c_args: flags,
     c_pch: 'headers' / variant['header'],
     dependencies: library,

@@ -1,3 +1,3 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 /* Meson precompiles a header only for a target that has a source file. */
-typedef int QuoEmpty;
+#include "headers/glib-pch.h"
