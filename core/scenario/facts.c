@@ -66,8 +66,7 @@ quo_facts_init (const QuoReader *reader)
           self->inputs_hash = quo_reader_hash_inputs (reader);
         }
 
-      const char *inputs
-        = g_hash_table_lookup (recorded, GUINT_TO_POINTER (expectation->hash));
+      const char *inputs = g_hash_table_lookup (recorded, GUINT_TO_POINTER (expectation->hash));
 
       expectation->written_for
         = inputs != NULL ? g_ascii_strtoull (inputs, NULL, 16) : self->inputs_hash;
@@ -91,8 +90,7 @@ quo_facts_inherit (QuoScenario *self, QuoScenario *original)
     {
       QuoExpectation *fact = get_fact (self, i);
       const QuoExpectation *old
-        = fact != NULL ? g_hash_table_lookup (old_facts, GUINT_TO_POINTER (fact->hash))
-                       : NULL;
+        = fact != NULL ? g_hash_table_lookup (old_facts, GUINT_TO_POINTER (fact->hash)) : NULL;
 
       if (old != NULL)
         fact->written_for = old->written_for;
