@@ -37,8 +37,8 @@ prepare ()
 # The value of the option $2 in the project's build folder.
 option ()
 {
-  tr '{' '\n' < "$1/_build/meson-info/intro-buildoptions.json" \
-    | sed -n "s/.*\"name\": \"$2\", \"value\": \"\([a-z]*\)\".*/\1/p"
+  meson introspect --buildoptions "$1/_build" \
+    | tr '{' '\n' | sed -n "s/.*\"name\": \"$2\", \"value\": \"\([a-z]*\)\".*/\1/p"
 }
 
 number=0
