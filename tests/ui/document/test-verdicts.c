@@ -62,7 +62,9 @@ growing_run_is_judged_again (void)
   while (quo_document_verdicts (document) == first)
     {
       quo_document_set_time (document, quo_document_end (document));
-      g_main_context_iteration (NULL, TRUE);
+      while (g_main_context_iteration (NULL, FALSE))
+        continue;
+      quo_document_wait_for_verdicts (document);
     }
   g_assert_cmpint (quo_document_end (document), >, end);
   quo_verdicts_unref (first);
