@@ -89,7 +89,8 @@ collect_actions (Marks *self)
       QuoTone tone = quo_tone_of_action (quo_scenario_action_id (scenario, i));
 
       /* Durable fields before the start are no moment of the run. */
-      if (g_strcmp0 (quo_scenario_action_id (scenario, i), "initial") == 0)
+      if (g_strcmp0 (quo_scenario_action_id (scenario, i), "initial") == 0
+          || quo_scenario_action_time (scenario, i) > quo_document_end (self->document))
         continue;
 
       gboolean is_off = quo_scenario_action_is_off (scenario, i);

@@ -77,6 +77,7 @@ struct _QuoWindow
   gboolean is_showing;            /* the next run is to show its verdict ... */
   const char *invariant;          /* ... on this, or NULL: on a consistency model */
   guint32 event;                  /* ... or this event, when it is not 0 */
+  char *partial_text;     /* the banner about the partial run that is shown, or NULL */
   gboolean is_fresh;      /* the next run is the first of its file */
   gboolean may_lose[QUO_N_DRAFTS]; /* a person said that changes may be lost */
   QuoPresentation *presentation; /* while there is one */

@@ -90,6 +90,28 @@ on_file (QuoWindow *self)
     self->is_fresh = TRUE;
 }
 
+/* Shows a banner for as long as the run is a partial one. */
+static void
+announce_partial_run (QuoWindow *self, QuoRun *run)
+{
+  QuoSimStatus status = quo_run_status (run);
+
+  if (self->partial_text != NULL && g_strcmp0 (quo_window_error (self), self->partial_text) == 0)
+    quo_window_show_error (self, "");
+  g_clear_pointer (&self->partial_text, g_free);
+  /* A program that was not chosen has a banner of its own. */
+  if ((!quo_run_is_cut_short (run) && status != QUO_SIM_CANCELLED)
+      || (status == QUO_SIM_PROGRAM && quo_scenario_command (quo_run_scenario (run)) == NULL))
+    return;
+
+  g_autofree char *end = quo_time_format_short (quo_run_end (run), 4);
+  g_autofree char *limit = quo_run_limit_text (run);
+
+  self->partial_text
+    = g_strdup_printf (_ ("The run was stopped at %s: %s. The partial run is shown."), end, limit);
+  quo_window_show_error (self, self->partial_text);
+}
+
 /* A run that hit a limit is shown as far as it goes, with a message. */
 static void
 on_run (QuoWindow *self)
@@ -120,19 +142,7 @@ on_run (QuoWindow *self)
     }
   self->is_fresh &= quo_run_status (run) == QUO_SIM_PROGRAM;
   quo_window_show_verdict (self);
-  /* A program that was not chosen has a banner of its own. */
-  if ((quo_sim_status_is_limit (quo_run_status (run)) || quo_run_status (run) == QUO_SIM_CANCELLED)
-      && (quo_run_status (run) != QUO_SIM_PROGRAM
-          || quo_scenario_command (quo_run_scenario (run)) != NULL))
-    {
-      g_autofree char *end = quo_time_format_short (quo_run_end (run), 4);
-      g_autofree char *limit = quo_run_limit_text (run);
-      g_autofree char *text = g_strdup_printf (
-        _ ("The run was stopped at %s: %s. The partial run is shown."), end,
-        limit);
-
-      quo_window_show_error (self, text);
-    }
+  announce_partial_run (self, run);
 }
 
 /* A history that was cancelled, or wrong, leaves nothing to look at. */
@@ -276,6 +286,7 @@ quo_window_dispose (GObject *object)
     }
   quo_file_chooser_dismiss (&self->chooser);
   g_clear_object (&self->experiment);
+  g_clear_pointer (&self->partial_text, g_free);
   g_clear_object (&self->player);
   g_clear_pointer (&self->opened_path, g_free);
   g_clear_pointer (&self->history_path, g_free);

@@ -3,6 +3,7 @@
 #include "window/run/runs-strip.h"
 
 #include "fixture.h"
+#include "widget/time-marks.h"
 
 static GtkWidget *
 find_strip (Fixture *fixture)
@@ -89,6 +90,28 @@ cancelled_run_is_called_partial (Fixture *fixture, gconstpointer data)
 }
 
 static void
+time_limit_is_announced_until_it_is_lifted (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (QuoScenario) whole = quo_scenario_ref (quo_document_scenario (fixture->document));
+  g_autoptr (QuoScenario) cut
+    = quo_scenario_with_value (whole, "/limits", "{\"time\": \"400ms\"}", NULL);
+
+  quo_document_set_scenario (fixture->document, cut, NULL);
+  quo_document_wait (fixture->document);
+  g_assert_nonnull (strstr (quo_window_error (fixture->window), "The partial run is shown."));
+
+  /* The script's write is due at 500 ms. */
+  g_autoptr (GArray) marks = quo_time_marks_new (fixture->document);
+
+  for (guint i = 0; i < marks->len; i++)
+    g_assert_cmpint (g_array_index (marks, QuoTimeMark, i).action, ==, -1);
+
+  quo_document_set_scenario (fixture->document, whole, NULL);
+  quo_document_wait (fixture->document);
+  g_assert_null (quo_window_error (fixture->window));
+}
+
+static void
 nothing_is_done_to_a_run_that_is_compared_with (Fixture *fixture, gconstpointer data)
 {
   QuoPane *second = quo_run_page_pane (quo_window_page (fixture->window), 1);
@@ -107,6 +130,7 @@ int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
+    { "time-limit-is-announced-until-it-is-lifted", time_limit_is_announced_until_it_is_lifted },
     { "cancelled-run-is-called-partial", cancelled_run_is_called_partial },
     { "a-change-adds-a-chip-that-leads-back", a_change_adds_a_chip_that_leads_back },
     { "two-runs-share-one-clock", two_runs_share_one_clock },

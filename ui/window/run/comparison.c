@@ -280,7 +280,7 @@ attach_outcomes (GtkGrid *grid, QuoRun *const runs[2], int *row)
     }
 }
 
-/* The models that are the strongest to hold in either run. */
+/* The main model, and those that are the strongest to hold in either run. */
 static void
 attach_verdicts (GtkGrid *grid, QuoRun *const runs[2], int *row)
 {
@@ -294,7 +294,8 @@ attach_verdicts (GtkGrid *grid, QuoRun *const runs[2], int *row)
     return;
   for (QuoModel model = 0; model < QUO_N_MODELS; model++)
     {
-      if (!quo_verdicts_is_strongest (verdicts[0], model)
+      if (model != quo_verdicts_model (verdicts[0])
+          && !quo_verdicts_is_strongest (verdicts[0], model)
           && !quo_verdicts_is_strongest (verdicts[1], model))
         continue;
       attach (grid, 0, *row, _ (quo_model_spec (model)->title), NULL);
