@@ -43,6 +43,7 @@ void
 quo_run_clear_derived (QuoRun *self)
 {
   forget_summaries (self);
+  g_clear_pointer (&self->late_names, quo_names_unref);
   forget (&self->monitor, (GDestroyNotify) quo_monitor_free);
   forget (&self->keyframes, (GDestroyNotify) quo_replay_free);
   quo_run_for_each_lock (self, g_rec_mutex_clear);
@@ -89,21 +90,4 @@ quo_run_new_replay (QuoRun *self)
     return NULL;
   return keyframes != NULL ? quo_replay_copy (keyframes)
                            : quo_replay_new (quo_sim_trace (self->sim));
-}
-
-/**
- * quo_run_monitor:
- * @self: a run
- *
- * Returns: (transfer none) (nullable): how far its replicas are behind, as far as the run
- *   goes; %NULL when the protocol keeps no replicas
- */
-QuoMonitor *
-quo_run_monitor (QuoRun *self)
-{
-  g_return_val_if_fail (self != NULL, NULL);
-
-  if (self->sim != NULL && quo_once_enter (&self->monitor))
-    quo_once_leave (&self->monitor, quo_monitor_new (self->sim));
-  return quo_once_get (&self->monitor);
 }

@@ -21,6 +21,7 @@ typedef struct
 {
   QuoTrace   *trace;
   QuoHistory *history;
+  QuoNames   *late_names; /* see intern_part(); or NULL */
   guint       n_nodes;
   QuoValueDecoder  decoder;
   guint       n_opaque; /* transactions that were left out */
@@ -84,15 +85,19 @@ take_parts (Reader         *self,
     }
 }
 
-/* The digests of stored runs cover the keys and values of transactions, so these also go
- * into the name table of the trace. */
+/* While expectations are evaluated, the keys and values of transactions also go into the name
+ * table of the trace, because stored digests cover them. Afterwards the trace must not change, so
+ * the names that it lacks are listed in @late_names. */
 static QuoValue
 intern_part (Reader     *self,
              const char *text)
 {
-  quo_names_intern (quo_trace_names (self->trace), text);
+  QuoNames *names = quo_trace_names (self->trace);
 
-  return quo_history_lookup (self->history, text);
+  if (quo_names_lookup (names, text) == 0)
+    quo_names_intern (self->late_names != NULL ? self->late_names : names, text);
+
+  return quo_history_intern (self->history, text);
 }
 
 /* A transaction in a form of the protocol's own is left out. */
@@ -351,7 +356,8 @@ read_history (Reader             *self,
 
 static QuoHistory *
 build_history (QuoTrace           *trace,
-               const QuoSemantics *semantics)
+               const QuoSemantics *semantics,
+               QuoNames           *late_names)
 {
   const QuoDeclaration *declaration = quo_trace_declaration (trace);
   guint n_clients = quo_trace_n_clients (trace);
@@ -361,6 +367,7 @@ build_history (QuoTrace           *trace,
     .trace = trace,
     .n_nodes = quo_trace_n_nodes (trace),
     .history = quo_history_new (quo_trace_names (trace)),
+    .late_names = late_names,
     .open = open,
     .due = due,
     .has_lists = declaration->has_programs || declaration->has_free_text,
@@ -409,7 +416,7 @@ quo_sim_history (QuoSim *sim)
 
   quo_semantics_init (&semantics, sim, NULL);
 
-  return build_history (quo_sim_trace (sim), &semantics);
+  return build_history (quo_sim_trace (sim), &semantics, NULL);
 }
 
 const char * const quo_other_bounds_ids[QUO_N_MODELS] = {
@@ -619,7 +626,9 @@ quo_run_history (QuoRun *self)
   QuoHistory *history;
 
   quo_semantics_init (&semantics, self->sim, self->evidence);
-  history = build_history (quo_sim_trace (self->sim), &semantics);
+  g_clear_pointer (&self->late_names, quo_names_unref);
+  self->late_names = self->is_evaluating ? NULL : quo_names_new ();
+  history = build_history (quo_sim_trace (self->sim), &semantics, self->late_names);
   if (self->evidence != NULL)
     quo_evidence_set_initial (self->evidence, history);
   if (self->scenario != NULL)

@@ -3,6 +3,7 @@
 /* Runs that are not simulated. */
 
 #include "run/run-private.h"
+#include "run/traits.h"
 
 /**
  * quo_run_new_from_evidence:
@@ -26,6 +27,9 @@ quo_run_new_from_evidence (QuoEvidence *evidence)
   self->sim = quo_sim_new (config);
   quo_evidence_play (evidence, self->sim);
   quo_sim_finish (self->sim);
+  /* The monitor of polled replicas adds names to the trace, so it cannot wait for a reader. */
+  if (quo_run_has_polled_roles (self))
+    quo_run_monitor (self);
 
   return self;
 }

@@ -93,6 +93,23 @@ quo_amount_text (double      value,
 }
 
 /**
+ * quo_run_monitor:
+ * @self: a run
+ *
+ * Returns: (transfer none) (nullable): how far its replicas are behind, as far as the run
+ *   goes; %NULL when the protocol keeps no replicas
+ */
+QuoMonitor *
+quo_run_monitor (QuoRun *self)
+{
+  g_return_val_if_fail (self != NULL, NULL);
+
+  if (self->sim != NULL && quo_once_enter (&self->monitor))
+    quo_once_leave (&self->monitor, quo_monitor_new (self->sim));
+  return quo_once_get (&self->monitor);
+}
+
+/**
  * quo_run_lag_threshold:
  * @self: a run
  *

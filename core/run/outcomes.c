@@ -140,7 +140,9 @@ quo_run_judge (QuoRun *self)
   if (self->status == QUO_SIM_PROGRAM)
     return;
   g_array_set_size (self->outcomes, self->scenario->expect->len);
+  self->is_evaluating = TRUE;
   for (guint i = 0; i < self->outcomes->len; i++)
     judge (self, i, &g_array_index (self->outcomes, QuoOutcome, i));
+  self->is_evaluating = FALSE;
   g_clear_pointer (&self->replay, quo_replay_free);
 }

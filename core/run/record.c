@@ -11,6 +11,7 @@
 #include "json/scan.h"
 #include "scenario/program.h"
 #include "run/record-private.h"
+#include "run/run-private.h"
 #include "scenario/scenario-private.h"
 
 #include <glib/gi18n-lib.h>
@@ -55,6 +56,18 @@ is_digest_comparable (QuoRun *run)
 {
   return g_strcmp0 (recorded (quo_run_scenario (run), "version"), "0.1.0") != 0
          || quo_sim_n_violations (quo_run_sim (run)) == 0;
+}
+
+/* Before 0.3.0, building the history could add names to the trace, and the window always did that
+ * before it saved the digest. */
+static gboolean
+matches_digest_after_history (QuoRun *run)
+{
+  quo_run_history (run);
+
+  g_autofree char *digest = quo_trace_digest_with (quo_run_trace (run), run->late_names);
+
+  return strcmp (digest, recorded (quo_run_scenario (run), "run")) == 0;
 }
 
 /* Returns what the program did in @run, or NULL if none ran. */
@@ -220,7 +233,8 @@ quo_record_check (QuoRun *run)
     return NULL;
 
   digest = is_digest_comparable (run) ? run_digest (run) : NULL;
-  if (digest == NULL || strcmp (digest, recorded (scenario, "run")) == 0)
+  if (digest == NULL || strcmp (digest, recorded (scenario, "run")) == 0
+      || matches_digest_after_history (run))
     return NULL;
 
   meaning = quo_record_scenario_digest (scenario);

@@ -21,6 +21,8 @@ struct _QuoRun
   QuoScenario        *scenario; /* or NULL */
   QuoSim             *sim;      /* holds the trace; or NULL */
   QuoReplay          *replay;   /* only while expectations are evaluated */
+  gboolean            is_evaluating;
+  QuoNames           *late_names; /* of the history, which the trace lacks; or NULL */
   QuoSimStatus        status;
   QuoTime             horizon;  /* how far it was asked to go */
   GArray             *outcomes; /* QuoOutcome */

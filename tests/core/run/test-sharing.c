@@ -4,6 +4,7 @@
 
 #include "common/scenario-fixture.h"
 #include "common/threads.h"
+#include "run/record.h"
 #include "run/verdicts.h"
 
 /* Long enough for several keyframes, and for logs of several chunks. */
@@ -12,6 +13,10 @@
   "  'clients': [{ 'id': 'alice', 'at': 'A', 'workload': { 'think': '5ms' } }],"   \
   "  'script': [{ 'at': '5s', 'do': 'partition', 'groups': [['A'], ['B', 'C']] }," \
   "             { 'at': '9s', 'do': 'heal' }] }"
+#define UNHEARD                                                                                  \
+  "{ 'quorate': 1, 'protocol': 'two-phase-commit', 'until': '1s', 'nodes': 3, 'clients': ['c']," \
+  "  'script': [{ 'at': '0ms', 'do': 'crash', 'node': '@all' },"                                 \
+  "             { 'at': '1ms', 'do': 'transaction', 'client': 'c', 'value': 'write k 7' }] }"
 #define ENDLESS "{ 'quorate': 1, 'protocol': 'raft', 'nodes': ['A', 'B', 'C'] }"
 
 static QuoScenario *
@@ -178,6 +183,33 @@ cancelled_check_is_not_kept (void)
   g_assert_nonnull (quo_run_known_verdicts (run));
 }
 
+/* No node hears of this transaction, so only its history names its key and value. The digests are
+ * those of release 0.2.0, before and after it built the history. */
+static void
+reading_does_not_change_the_digest (void)
+{
+  g_autoptr (QuoScenario) scenario = parse (UNHEARD);
+  g_autoptr (QuoRun) run = scenario_run (scenario);
+
+  g_free (read_everything (run));
+
+  g_autofree char *digest = quo_trace_digest (quo_run_trace (run));
+  g_autoptr (QuoScenario) saved = quo_record_add (scenario, run, NULL);
+
+  g_assert_cmpstr (digest, ==, "0669acabe6eb7792c04b2e7ec0c85344");
+  for (guint i = 0; i < 2; i++)
+    {
+      const char *stored
+        = i == 0 ? "\"7b628bcaba50e6a8e024b0ffad0a22a7\"" : "\"0123456789abcdef0123456789abcdef\"";
+      g_autoptr (QuoScenario) old
+        = quo_scenario_with_value (saved, "/saved-with/run", stored, NULL);
+      g_autoptr (QuoRun) again = scenario_run (old);
+      g_autofree char *warning = quo_record_check (again);
+
+      g_assert_cmpint (warning != NULL, ==, i == 1);
+    }
+}
+
 static void
 held_run_is_not_extended (void)
 {
@@ -214,6 +246,8 @@ main (int argc, char **argv)
                         readers_agree_with_a_private_run);
   g_test_add_func ("/core/run/sharing/parts-are-computed-once", parts_are_computed_once);
   g_test_add_func ("/core/run/sharing/cancelled-check-is-not-kept", cancelled_check_is_not_kept);
+  g_test_add_func ("/core/run/sharing/reading-does-not-change-the-digest",
+                   reading_does_not_change_the_digest);
   g_test_add_func ("/core/run/sharing/held-run-is-not-extended", held_run_is_not_extended);
   return g_test_run ();
 }
