@@ -96,7 +96,8 @@ announce_partial_run (QuoWindow *self, QuoRun *run)
 {
   QuoSimStatus status = quo_run_status (run);
 
-  if (self->partial_text != NULL && g_strcmp0 (quo_window_error (self), self->partial_text) == 0)
+  if (self->partial_text != NULL
+      && strstr (gtk_label_get_text (self->banner_label), self->partial_text) != NULL)
     quo_window_show_error (self, "");
   g_clear_pointer (&self->partial_text, g_free);
   /* A program that was not chosen has a banner of its own. */
@@ -488,6 +489,8 @@ quo_window_confirm_export (QuoWindow *self, const char *const *paths)
                                           "Exported %u files, starting with %s", n), n, path);
 
   show_banner (self, GTK_MESSAGE_INFO, text);
+  if (self->partial_text != NULL && quo_window_place (self) == QUO_PLACE_PAGE)
+    quo_window_warn_of_export (self, self->partial_text);
 }
 
 /* Adds @warning to the confirmation of an export. */
