@@ -4,10 +4,12 @@
 # use its result through pch[VARIANT]. GCC finds NAME.h.gch on the include path.
 pch = {}
 pic_flags = host_machine.system () == 'windows' ? [] : ['-fPIC']
+# The test build compiles the widgets without optimization, because their time is spent in GTK.
+gtk_flags = get_option ('optimization') == '1' ? ['-O0'] : []
 foreach name, variant : {
   'glib': {'header': 'glib-pch.h', 'library': gio_dep, 'flags': []},
   'gnu': {'header': 'glib-pch.h', 'library': gio_dep, 'flags': ['-D_GNU_SOURCE']},
-  'gtk': {'header': 'gtk-pch.h', 'library': gtk_dep, 'flags': []},
+  'gtk': {'header': 'gtk-pch.h', 'library': gtk_dep, 'flags': gtk_flags},
 }
   library = variant['library']
   pch += {name: declare_dependency ()}

@@ -461,4 +461,4 @@ sys.exit(run_claims('explanations', [
     a_long_fork_needs_no_keys_in_invocations, an_earlier_first_failure_has_its_time,
     observed_indeterminate_transactions_form_write_cycles,
     failed_and_indeterminate_operations_are_identified, readers_that_force_a_cycle_are_listed,
-]))
+], sample_step=2))

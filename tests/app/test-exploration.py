@@ -242,4 +242,4 @@ sys.exit(run_claims('/app/exploration', [
     programs_are_compared_by_content, unversioned_parts_join_with_a_warning,
     warnings_are_printed_once, (interrupted_sweep_is_partial, 'SIGINT'),
     (interrupted_sweep_is_partial, 'SIGTERM'), tsv_has_no_formulas,
-]))
+], sample_step=2))

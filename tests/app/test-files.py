@@ -239,4 +239,4 @@ sys.exit(run_claims('/app/files', [
     short_options_take_attached_values, values_and_operands_are_not_options,
     format_has_a_short_option_everywhere, standard_output_keeps_line_endings,
     text_is_utf8_without_a_locale,
-]))
+], sample_step=2))

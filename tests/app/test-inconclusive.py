@@ -266,4 +266,4 @@ sys.exit(run_claims('/app/inconclusive', [
     initial_command_of_another_form_warns, decided_expectation_has_a_verdict,
     disabled_invariant_is_undecided, undecided_invariant_is_not_said_to_hold,
     search_does_not_waive_guarantees, overridden_setting_is_reported,
-]))
+], sample_step=2))

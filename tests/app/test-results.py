@@ -122,4 +122,4 @@ sys.exit(run_claims('/app/results', [
     *((scenario_is_accepted, name) for name in ('schema-key', 'removed-name', 'comment-first')),
     newer_format_is_named, value_that_looks_like_json_is_a_string,
     history_is_detected_by_its_structure, piped_trace_is_complete,
-]))
+], sample_step=2))

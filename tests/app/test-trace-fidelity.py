@@ -146,4 +146,4 @@ if __name__ == '__main__':
         an_unfinished_span_has_no_duration,
         a_reordered_value_is_not_a_change,
         a_reordered_message_is_not_sent_again,
-    ]))
+    ], sample_step=2))

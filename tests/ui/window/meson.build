@@ -101,7 +101,7 @@ if gtk_x11_dep.found () and xvfb_run.found ()
           'test-window-' + name,
           'hands.c',
           'test-' + name + '.c',
-          dependencies: [window_dep, gtk_x11_dep, x11_dep, test_common],
+          dependencies: [window_dep, gtk_x11_dep, x11_dep],
         ),
       ],
       suite: 'window',

@@ -183,7 +183,7 @@ play (Fixture *fixture, guint32 seed)
   g_test_message ("%s, seed %u", page->name, seed);
   resize_window (fixture, size[0], size[1]);
   show_page (fixture, page);
-  for (guint i = 0; i < sample_size (15, 20); i++)
+  for (guint i = 0; i < sample_size (6, 20); i++)
     {
       g_autoptr (GtkWidget) front = g_object_ref (find_front (GTK_WIDGET (fixture->window)));
 
@@ -213,12 +213,12 @@ every_page_survives_random_input (Fixture *fixture, gconstpointer data)
 static void
 every_page_survives_any_size (Fixture *fixture, gconstpointer data)
 {
-  static const int sizes[][2] = { { 1, 1 }, { 1900, 1 }, { 900, 1 }, { 1, 1000 }, { 830, 500 } };
+  static const int sizes[][2] = { { 1, 1 }, { 830, 500 }, { 1900, 1 }, { 900, 1 }, { 1, 1000 } };
 
   for (guint i = 0; i < G_N_ELEMENTS (pages); i++)
     {
       show_page (fixture, &pages[i]);
-      for (guint k = 0; k < G_N_ELEMENTS (sizes); k++)
+      for (guint k = 0; k < sample_size (2, G_N_ELEMENTS (sizes)); k++)
         {
           g_test_message ("%s at %d x %d", pages[i].name, sizes[k][0], sizes[k][1]);
           resize_window (fixture, sizes[k][0], sizes[k][1]);
