@@ -493,12 +493,13 @@ quo_window_confirm_export (QuoWindow *self, const char *const *paths)
     quo_window_warn_of_export (self, self->partial_text);
 }
 
-/* Adds @warning to the confirmation of an export. */
+/* Adds @warning to the confirmation of an export. With a line break, GTK 4.8's info bar reports
+ * inconsistent heights. */
 void
 quo_window_warn_of_export (QuoWindow *self, const char *warning)
 {
   g_autofree char *text
-    = g_strconcat (gtk_label_get_text (self->banner_label), "\n", warning, NULL);
+    = g_strconcat (gtk_label_get_text (self->banner_label), " · ", warning, NULL);
 
   show_banner (self, GTK_MESSAGE_WARNING, text);
 }
