@@ -200,6 +200,22 @@ show_message_opens_the_messages_beside_the_history (Fixture *fixture,
 }
 
 static void
+reads_in_transactions_are_counted (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GFile) file
+    = write_file (fixture, "one.quorate.json",
+                  "{\"quorate\": 1, \"protocol\": \"two-phase-commit\", \"until\": \"1s\","
+                  " \"nodes\": 3, \"clients\": [\"c\"], \"script\": [{\"at\": \"1ms\", \"client\":"
+                  " \"c\", \"do\": \"transaction\", \"value\": \"read a, read b, write a 5\"}]}");
+
+  g_assert_true (quo_window_open (fixture->window, file));
+  quo_document_wait_for_verdicts (fixture->document);
+  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.page", "s", "verdicts");
+  wait_for_frames (fixture, 2);
+  g_assert_true (shows (fixture->window, "1 operation (2 reads)"));
+}
+
+static void
 history_without_clients_offers_some (Fixture *fixture, gconstpointer data)
 {
   QuoRunPage *page = quo_window_page (fixture->window);
@@ -227,6 +243,7 @@ int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
+    { "reads-in-transactions-are-counted", reads_in_transactions_are_counted },
     { "time-line-marks-each-wrong-answer", time_line_marks_each_wrong_answer },
     { "verdict-leads-to-the-wrong-answer", verdict_leads_to_the_wrong_answer },
     { "violations-are-stepped-through", violations_are_stepped_through },

@@ -29,10 +29,13 @@ describe_history (QuoHistory *history)
 {
   const QuoOperations *operations = quo_history_operations (history);
   guint n_clients = quo_history_n_processes (history);
+  const QuoParts *parts = quo_history_parts (history);
   guint n_reads = 0;
 
   for (guint32 i = 0; i < operations->n; i++)
     n_reads += operations->kind[i] == QUO_OPERATION_READ;
+  for (guint32 i = 0; i < parts->n; i++)
+    n_reads += parts->kind[i] == QUO_OPERATION_READ;
 
   g_autofree char *all
     = g_strdup_printf (ngettext ("%u operation", "%u operations", operations->n), operations->n);
