@@ -215,12 +215,12 @@ every_page_survives_random_input (Fixture *fixture, gconstpointer data)
 static void
 every_page_survives_any_size (Fixture *fixture, gconstpointer data)
 {
-  static const int sizes[][2] = { { 1, 1 }, { 830, 500 }, { 1900, 1 }, { 900, 1 }, { 1, 1000 } };
+  static const int sizes[][2] = { { 1, 1 }, { 1900, 1 }, { 900, 1 }, { 1, 1000 }, { 830, 500 } };
 
   for (guint i = 0; i < G_N_ELEMENTS (pages); i++)
     {
       show_page (fixture, &pages[i]);
-      for (guint k = 0; k < sample_size (2, G_N_ELEMENTS (sizes)); k++)
+      for (guint k = 0; k < G_N_ELEMENTS (sizes); k += sample_size (4, 1))
         {
           g_test_message ("%s at %d x %d", pages[i].name, sizes[k][0], sizes[k][1]);
           resize_window (fixture, sizes[k][0], sizes[k][1]);
