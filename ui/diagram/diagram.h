@@ -11,8 +11,10 @@
 
 #include "diagram/shared/problems.h"
 #include "find/find.h"
+#include "run/relevance.h"
 #include "run/run.h"
 #include "run/verdicts.h"
+#include "scenario/figure-parts.h"
 #include "scene/metrics.h"
 #include "scene/scene.h"
 #include "sim/thing.h"
@@ -43,6 +45,9 @@ typedef struct
   gboolean           never_checks;    /* without @verdicts none are drawn, so nothing blocks */
   /* The problems to call out. NULL stands for those of the run. */
   const QuoProblems *problems;
+  QuoRelevance      *focus;           /* the levels of events; NULL: the run's own */
+  QuoLevel           lowest;          /* messages below this level are counted, not drawn */
+  guint              hidden;          /* of QuoFigurePart */
   gboolean           is_to_scale;     /* sequence: true slopes; else even spacing */
   gboolean           is_folded;       /* routine messages are counted, not drawn */
   GArray            *opened;          /* of guint32, as in quo_fold_open(); or NULL */
@@ -63,6 +68,20 @@ static inline double
 quo_view_zoom (const QuoView *view)
 {
   return view->zoom > 0 ? view->zoom : 1;
+}
+
+static inline gboolean
+quo_view_shows (const QuoView *view,
+                QuoFigurePart  part)
+{
+  return (view->hidden & part) == 0;
+}
+
+static inline QuoRelevance *
+quo_view_relevance (const QuoView *view,
+                    QuoRun        *run)
+{
+  return view->focus != NULL ? view->focus : quo_run_relevance (run);
 }
 
 /* The verdicts to draw, or NULL. The first call for a run may check its whole history. */

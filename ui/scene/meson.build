@@ -11,6 +11,7 @@ scene_lib = static_library (
   'reel.c',
   'scene-dump.c',
   'scene-find.c',
+  'scene-omissions.c',
   'scene-query.c',
   'scene.c',
   'sprite.c',

@@ -62,6 +62,7 @@ struct _QuoScene
   GArray          *clip_stack; /* of guint32 */
   GString         *strings;
   GString         *words;      /* see quo_scene_say() */
+  GPtrArray       *omissions;  /* ends with NULL; NULL without any */
   guint32          title;
   guint32          group;
   guint32          clip;

@@ -91,6 +91,11 @@ void         quo_scene_set_title     (QuoScene        *self,
                                       const char      *title);
 const char  *quo_scene_get_title     (QuoScene        *self);
 
+/* What did not fit. An export prints each as a warning. */
+void         quo_scene_add_omission  (QuoScene        *self,
+                                      const char      *text);
+const char * const *quo_scene_get_omissions (QuoScene *self);
+
 char        *quo_text_clean          (const char      *text);
 
 /* State that what is added next takes */

@@ -32,6 +32,8 @@ typedef struct
   QuoTime     to;                /* ... to here; 0: to the end */
   const char *title;             /* of a page, or NULL */
   const char *subtitle;
+  guint       hidden;            /* of QuoFigurePart */
+  double      text_size;         /* of the smallest text, px; 0: the natural size */
 } QuoPicture;
 
 void       quo_picture_extent      (QuoDiagram       *diagram,

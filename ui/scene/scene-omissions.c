@@ -1,0 +1,37 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What a layout had no room for. */
+
+#include "scene/scene-private.h"
+
+/**
+ * quo_scene_add_omission:
+ * @text: a translated clause, such as "3 message labels do not fit"
+ */
+void
+quo_scene_add_omission (QuoScene *self, const char *text)
+{
+  g_return_if_fail (self != NULL && text != NULL);
+
+  if (g_strv_contains (quo_scene_get_omissions (self), text))
+    return;
+  if (self->omissions == NULL)
+    {
+      self->omissions = g_ptr_array_new_with_free_func (g_free);
+      g_ptr_array_add (self->omissions, NULL);
+    }
+  g_ptr_array_insert (self->omissions, (int) self->omissions->len - 1, g_strdup (text));
+}
+
+/**
+ * quo_scene_get_omissions:
+ *
+ * Returns: (transfer none) (array zero-terminated=1): each omission once, in the order added
+ */
+const char *const *
+quo_scene_get_omissions (QuoScene *self)
+{
+  static const char *const none[] = { NULL };
+
+  return self->omissions != NULL ? (const char *const *) self->omissions->pdata : none;
+}
