@@ -473,3 +473,37 @@ quo_diagram_extended (QuoDiagram *self)
   if (self->klass->extended != NULL)
     self->klass->extended (self->self);
 }
+
+/**
+ * quo_diagram_legend:
+ * @scene: gets the legend that the panels of a figure share
+ *
+ * Returns: its height in px; 0 if the diagram draws no separate legend
+ */
+double
+quo_diagram_legend (QuoDiagram    *self,
+                    const QuoView *view,
+                    QuoScene      *scene)
+{
+  g_return_val_if_fail (self != NULL && view != NULL && scene != NULL, 0);
+
+  QuoView full = complete (self, view);
+  return self->klass->legend != NULL ? self->klass->legend (self->self, &full, scene) : 0;
+}
+
+/**
+ * quo_diagram_row_names:
+ * @scene: gets the names that a row of panels shares
+ *
+ * Returns: their width in px; 0 if each panel draws its own
+ */
+double
+quo_diagram_row_names (QuoDiagram    *self,
+                       const QuoView *view,
+                       QuoScene      *scene)
+{
+  g_return_val_if_fail (self != NULL && view != NULL && scene != NULL, 0);
+
+  QuoView full = complete (self, view);
+  return self->klass->row_names != NULL ? self->klass->row_names (self->self, &full, scene) : 0;
+}

@@ -61,6 +61,9 @@ typedef struct
   gboolean           is_presented;    /* for a projector: names, values, answers */
   gboolean           has_buttons;     /* buttons are drawn, as in the window */
   gboolean           hides_future;    /* nothing after @time is drawn, listed or selectable */
+  const QuoTime     *panels;          /* the times of all panels of a figure, or NULL */
+  guint              n_panels;
+  guint              panel;           /* the index of this one; its time is @time */
 } QuoView;
 
 /* A zoom of 0 counts as 1. */
@@ -155,6 +158,12 @@ struct _QuoDiagramClass
   guint64   (*walk)       (gpointer self, QuoView *view, QuoWalk walk);
   /* The run was extended: the trace has grown. */
   void      (*extended)   (gpointer self);
+  /* Draws the legend that all panels share, from (0, 0) and at most view->width wide. Returns
+   * its height. NULL: the last panel draws the legend itself. */
+  double    (*legend)     (gpointer self, const QuoView *view, QuoScene *scene);
+  /* Draws the row names that stand left of a row of panels, from (0, 0), for panels of the size
+   * of @view. Returns their width. NULL: each panel has its own names. */
+  double    (*row_names)  (gpointer self, const QuoView *view, QuoScene *scene);
 };
 
 const QuoDiagramClass * const *quo_diagram_classes  (void);
@@ -208,6 +217,12 @@ guint64                quo_diagram_walk             (QuoDiagram            *self
                                                      QuoView               *view,
                                                      QuoWalk                walk);
 void                   quo_diagram_extended         (QuoDiagram            *self);
+double                 quo_diagram_legend           (QuoDiagram            *self,
+                                                     const QuoView         *view,
+                                                     QuoScene              *scene);
+double                 quo_diagram_row_names        (QuoDiagram            *self,
+                                                     const QuoView         *view,
+                                                     QuoScene              *scene);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoDiagram, quo_diagram_free)
 
