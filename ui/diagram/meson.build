@@ -7,6 +7,7 @@ diagram_lib = static_library (
   'cost/charts.c',
   'cost/cost.c',
   'diagram.c',
+  'figure/choice.c',
   'history/bars.c',
   'history/cycle.c',
   'history/edges.c',

@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The default figure of a run: which view shows it best, and what it concludes. */
+
+#include "diagram/picture/picture.h"
+
+G_BEGIN_DECLS
+
+const QuoDiagramClass *quo_figure_choose (QuoRun *run, QuoPicture *picture);
+char *quo_figure_conclusion (QuoRun *run, const QuoPicture *picture);
+
+G_END_DECLS
