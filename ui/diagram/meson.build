@@ -82,6 +82,7 @@ diagram_lib = static_library (
   'shared/selection.c',
   'shared/trace-index.c',
   'shared/wrap.c',
+  'shared/writers.c',
   'space-time/cards.c',
   'space-time/cones.c',
   'space-time/events.c',

@@ -129,7 +129,7 @@ typedef enum
 } QuoMark;
 
 /* Tints are 1 to QUO_N_TINTS, larger ones wrap around; 0 is the style's own. */
-#define QUO_N_TINTS 8
+#define QUO_N_TINTS 10
 
 /* The tints of QUO_STYLE_ROUND. Text on the first half is inverse, and plain on the rest. */
 #define QUO_N_SHADES 24

@@ -52,10 +52,10 @@ struct _QuoTheme
   QuoColor tint_texts[QUO_N_TINTS];
 };
 
-/* The tints were searched for around orange, blue, purple and green so that the least
- * distance between any two is as large as can be, seen with normal, red-blind,
- * green-blind and blue-blind eyes alike, and each stands out from the background.
- * tests/ui/scene/test-theme.c computes both. */
+/* The tints are orange, blue, purple, green, brown, teal, magenta, indigo, olive and sky blue.
+ * Any two differ for normal, red-blind, green-blind and blue-blind eyes, each stands out from the
+ * background, and none resembles the red of a wrong result. tests/ui/scene/test-theme.c computes
+ * all three properties. */
 static const ThemeData theme_data[QUO_N_THEMES] = {
   {
     .kind = QUO_THEME_LIGHT,
@@ -73,8 +73,8 @@ static const ThemeData theme_data[QUO_N_THEMES] = {
       [ROLE_INFO] = 0x0072b2, [ROLE_PAST] = 0x0c64ad,
       [ROLE_FUTURE] = 0xc2187f,
     },
-    .tints = { 0xd7700a, 0x0c64ad, 0x9d76ad, 0x009044,
-               0x53100d, 0x388eea, 0xaf360c, 0x80326f },
+    .tints = { 0xd7700a, 0x0c64ad, 0x9d76ad, 0x009044, 0x4b390d,
+               0x005445, 0x97007d, 0x3b2b9d, 0x586400, 0x0084ff },
   },
   {
     .kind = QUO_THEME_DARK,
@@ -93,8 +93,8 @@ static const ThemeData theme_data[QUO_N_THEMES] = {
       [ROLE_INFO] = 0x5cb3ea, [ROLE_PAST] = 0x5cb3ea,
       [ROLE_FUTURE] = 0xff7fc8,
     },
-    .tints = { 0xffb136, 0x4c9afe, 0xc894d0, 0x4cdf7a,
-               0x78817a, 0xb8f8ff, 0xdf542b, 0xadc7ae },
+    .tints = { 0xffb136, 0x4c9afe, 0xc894d0, 0x4cdf7a, 0x9c8450,
+               0x018f88, 0xcb4fc4, 0x736dff, 0xe8fa6c, 0x96eaff },
   },
   {
     .kind = QUO_THEME_HIGH_CONTRAST,
@@ -112,8 +112,8 @@ static const ThemeData theme_data[QUO_N_THEMES] = {
       [ROLE_INFO] = 0x004c99, [ROLE_PAST] = 0x004c99,
       [ROLE_FUTURE] = 0x8f005a,
     },
-    .tints = { 0x993b0a, 0x0603fc, 0x7925cc, 0x005c4c,
-               0x561a04, 0x8c318e, 0x05007b, 0x380040 },
+    .tints = { 0x7f4d03, 0x0004fc, 0x7624ce, 0x046634, 0x1c1300,
+               0x053e46, 0x8c1778, 0x06007b, 0x2f3a00, 0x114da6 },
   },
   {
     .kind = QUO_THEME_HIGH_CONTRAST_DARK,
@@ -132,8 +132,8 @@ static const ThemeData theme_data[QUO_N_THEMES] = {
       [ROLE_INFO] = 0x8fd0ff, [ROLE_PAST] = 0x8fd0ff,
       [ROLE_FUTURE] = 0xff9ad8,
     },
-    .tints = { 0xcd8900, 0x6b91f8, 0xa78ea1, 0x30e3a1,
-               0xfb635d, 0xb1b8f4, 0xfed671, 0xabff01 },
+    .tints = { 0xf0a003, 0x6995ff, 0xb583c9, 0x3bf17f, 0xbf9b50,
+               0x10c1ba, 0xfe39f3, 0xb4c0ff, 0xdcff31, 0x98edff },
   },
 };
 

@@ -38,6 +38,7 @@ foreach name : [
   'trace-index',
   'views',
   'wrap',
+  'writers',
 ]
   test (
     name,

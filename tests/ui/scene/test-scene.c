@@ -48,7 +48,7 @@ test_dump (Fixture       *fixture,
   quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_LINK, .width = 1.25f),
                       0, 1, -2.5, 1.0 / 3);
   quo_scene_begin_group (scene, QUO_STYLE_NODE, 7, "node A");
-  quo_scene_add_ellipse (scene, QUO_PEN (.style = QUO_STYLE_NODE, .tint = 9), 1,
+  quo_scene_add_ellipse (scene, QUO_PEN (.style = QUO_STYLE_NODE, .tint = 11), 1,
                          2, 3, 4);
   quo_scene_begin_group (scene, QUO_STYLE_TEXT, 0, NULL);
   quo_scene_add_printf (scene, QUO_PEN (.font = QUO_FONT_MONO), 5, 6, "%u é",

@@ -171,6 +171,24 @@ test_tints_differ (void)
     }
 }
 
+/* In CIELAB, reds and pinks have hue angles from about -20 to 55 degrees. */
+static void
+test_tints_are_not_red (void)
+{
+  for (guint kind = 0; kind < QUO_N_THEMES; kind++)
+    for (guint tint = 1; tint <= QUO_N_TINTS; tint++)
+      {
+        const QuoTheme *theme = quo_theme_get (kind);
+        Triple one = lab_seen_by (quo_theme_get_tint (theme, tint), 0);
+        Triple bad = lab_seen_by (quo_theme_get_ink (theme, QUO_STYLE_BAD, 0), 0);
+        double hue = atan2 (one.v[2], one.v[1]) * 180 / G_PI;
+
+        g_assert_true (hue < -20 || hue > 55);
+        g_assert_cmpfloat (hypot (hypot (one.v[0] - bad.v[0], one.v[1] - bad.v[1]),
+                                  one.v[2] - bad.v[2]), >=, 25);
+      }
+}
+
 /* What is painted where a colour with its alpha lies over an opaque one. */
 static QuoColor
 under (QuoColor veil, QuoColor color)
@@ -325,6 +343,7 @@ main (int   argc,
   g_test_add_func ("/ui/scene/theme/tints-stand-out", test_tint_contrast);
   g_test_add_func ("/ui/scene/theme/tints-differ-for-all-eyes",
                    test_tints_differ);
+  g_test_add_func ("/ui/scene/theme/no-tint-is-red", test_tints_are_not_red);
   g_test_add_func ("/ui/scene/theme/the-future-can-be-read", test_future);
   g_test_add_func ("/ui/scene/theme/good-warn-and-bad-differ-for-the-green-blind",
                    test_verdicts);

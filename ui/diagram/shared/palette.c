@@ -6,6 +6,8 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+#define N_EPOCH_TINTS 5
+
 /**
  * quo_palette_init:
  *
@@ -31,23 +33,22 @@ quo_palette_init (QuoPalette           *self,
  * quo_palette_epoch_tint:
  * @epoch: a term or a ballot
  *
- * Neighbouring epochs get hues far apart, and none gets the red of what is lost or
- * violated.
+ * Epochs cycle through the first five tints. The others are kept for writers (writers.h).
  *
  * Returns: a tint; neutral before the first epoch
  */
 guint
 quo_palette_epoch_tint (gint64 epoch)
 {
-  static const guint8 cycle[] = { 1, 2, 3, 4, 5, 8, 6 };
-
   if (epoch <= 0)
     return QUO_TINT_NEUTRAL;
-  return cycle[(guint64) (epoch - 1) % G_N_ELEMENTS (cycle)];
+  return 1 + (guint) ((epoch - 1) % N_EPOCH_TINTS);
 }
 
 /**
  * quo_palette_tone_tint:
+ *
+ * A role such as "aborted" is not a wrong result, so its tint is not red.
  *
  * Returns: the tint for what has @tone where a tint is wanted and not a style
  */
@@ -63,7 +64,7 @@ quo_palette_tone_tint (QuoTone tone)
     case QUO_TONE_WARN:
       return 1;
     case QUO_TONE_BAD:
-      return 7;
+      return 3;
     case QUO_TONE_NEUTRAL:
     default:
       return QUO_TINT_NEUTRAL;

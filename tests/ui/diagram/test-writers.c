@@ -1,0 +1,105 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "fixture.h"
+
+#include "diagram/shared/writers.h"
+
+static void
+values_take_their_writers_tint (void)
+{
+  g_autoptr (QuoRun) run = fixture_run (
+    "{ \"quorate\": 1, \"protocol\": \"raft\", \"until\": \"3s\", \"nodes\": 3,"
+    "  \"clients\": [{\"id\": \"ann\"}, {\"id\": \"bob\"}, {\"id\": \"eve\"}], \"script\": ["
+    "  {\"at\": \"1s\", \"do\": \"write\", \"client\": \"ann\", \"key\": \"x\", \"value\": \"a\"},"
+    "  {\"at\": \"1s\", \"do\": \"write\", \"client\": \"bob\", \"key\": \"y\", \"value\": \"a\"},"
+    "  {\"at\": \"2s\", \"do\": \"write\", \"client\": \"ann\", \"key\": \"x\", \"value\": \"b\"},"
+    "  {\"at\": \"2s\", \"do\": \"write\", \"client\": \"bob\", \"key\": \"x\", \"value\": \"b\"},"
+    "  {\"at\": \"2s\", \"do\": \"read\", \"client\": \"eve\", \"key\": \"x\"}] }");
+  g_autoptr (QuoWriters) writers = quo_writers_new (run);
+  QuoHistory *history = quo_run_history (run);
+  guint ann = quo_writers_client_tint (writers, 0), bob = quo_writers_client_tint (writers, 1);
+
+  g_assert_cmpuint (ann, !=, QUO_TINT_NEUTRAL);
+  g_assert_cmpuint (bob, !=, QUO_TINT_NEUTRAL);
+  g_assert_cmpuint (ann, !=, bob);
+  g_assert_cmpuint (quo_writers_client_tint (writers, 2), ==, QUO_TINT_NEUTRAL);
+  g_assert_cmpuint (quo_writers_text_tint (writers, "x", "a"), ==, ann);
+  g_assert_cmpuint (quo_writers_text_tint (writers, "y", "a"), ==, bob);
+  g_assert_cmpuint (quo_writers_text_tint (writers, "x", "b"), ==, QUO_TINT_NEUTRAL);
+  g_assert_cmpuint (quo_writers_text_tint (writers, "y", "b"), ==, QUO_TINT_NEUTRAL);
+  g_assert_cmpuint (quo_writers_history_tint (writers, quo_history_lookup (history, "y"),
+                                              quo_history_lookup (history, "a")),
+                    ==, bob);
+}
+
+static void
+no_writer_has_the_tint_of_a_term (void)
+{
+  g_autoptr (GString) clients = g_string_new (NULL);
+  g_autoptr (GString) script = g_string_new (NULL);
+
+  for (guint i = 0; i < 12; i++)
+    {
+      g_string_append_printf (clients, "%s{\"id\": \"c%u\"}", i > 0 ? "," : "", i);
+      g_string_append_printf (script,
+                              "%s{\"at\": \"1ms\", \"do\": \"write\", \"client\": \"c%u\","
+                              " \"value\": \"%u\"}",
+                              i > 0 ? "," : "", i, i);
+    }
+
+  g_autofree char *json
+    = g_strdup_printf ("{ \"quorate\": 1, \"protocol\": \"raft\", \"until\": \"2ms\", \"nodes\": 3,"
+                       "  \"clients\": [%s], \"script\": [%s] }",
+                       clients->str, script->str);
+  g_autoptr (QuoRun) run = fixture_run (json);
+  g_autoptr (QuoWriters) writers = quo_writers_new (run);
+
+  for (guint client = 0; client < 12; client++)
+    for (gint64 term = 0; term < 30; term++)
+      g_assert_cmpuint (quo_writers_client_tint (writers, client), !=,
+                        quo_palette_epoch_tint (term));
+}
+
+static void
+a_history_has_writers_and_a_neutral_initial_value (void)
+{
+  g_autoptr (QuoNames) names = quo_names_new ();
+  g_autoptr (QuoHistory) history = quo_history_new (names);
+  QuoValue key = quo_history_intern (history, "x");
+  QuoValue values[] = { quo_history_intern (history, "0"), quo_history_intern (history, "1") };
+
+  quo_history_set_initial (history, values[0]);
+  for (guint32 i = 0; i < 2; i++)
+    {
+      QuoCall call = { .process = quo_history_add_process (history, i == 0 ? "p" : "q"),
+                       .kind = QUO_OPERATION_WRITE,
+                       .key = key,
+                       .argument = values[i],
+                       .rank = i,
+                       .event = QUO_NO_EVENT };
+
+      quo_history_call (history, &call);
+    }
+
+  g_autoptr (QuoRun) run = quo_run_new_from_history (history, "test");
+  g_autoptr (QuoWriters) writers = quo_writers_new (run);
+
+  g_assert_cmpuint (quo_writers_text_tint (writers, "x", "0"), ==, QUO_TINT_NEUTRAL);
+  g_assert_cmpuint (quo_writers_history_tint (writers, key, QUO_VALUE_UNKNOWN), ==,
+                    QUO_TINT_NEUTRAL);
+  g_assert_cmpuint (quo_writers_client_tint (writers, 1), !=, QUO_TINT_NEUTRAL);
+  g_assert_cmpuint (quo_writers_history_tint (writers, key, values[1]), ==,
+                    quo_writers_client_tint (writers, 1));
+}
+
+int
+main (int argc, char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+  g_test_add_func ("/ui/diagram/writers/values-take-their-writers-tint",
+                   values_take_their_writers_tint);
+  g_test_add_func ("/ui/diagram/writers/no-writer-has-the-tint-of-a-term",
+                   no_writer_has_the_tint_of_a_term);
+  g_test_add_func ("/ui/diagram/writers/a-history-has-writers-and-a-neutral-initial-value",
+                   a_history_has_writers_and_a_neutral_initial_value);
+  return g_test_run ();
+}
