@@ -8,6 +8,8 @@
  */
 
 #include "sim/caps-private.h"
+#include "sim/label.h"
+#include "sim/machines.h"
 #include "sim/option.h"
 #include "sim/parts.h"
 #include "sim/trace.h"
@@ -17,6 +19,7 @@
 /* What fits a bit mask or a byte of the engine. */
 #define FAULTS_MAX 64
 #define KINDS_MAX  250
+#define MACHINES_MAX 32
 
 typedef struct
 {
@@ -160,6 +163,22 @@ check_label (Check           *self,
 }
 
 static void
+check_cases (Check              *self,
+             const char         *owner,
+             const QuoLabelCase *cases,
+             const QuoColumn    *columns,
+             guint               n_columns,
+             gboolean            has_rows)
+{
+  for (const QuoLabelCase *each = cases; each != NULL && each->when != NULL; each++)
+    {
+      if (!quo_label_condition_is_valid (each->when, columns, n_columns))
+        wrong (self, "%s: the condition \"%s\" names an unknown field or value", owner, each->when);
+      check_label (self, owner, each->label, columns, n_columns, has_rows);
+    }
+}
+
+static void
 check_roles (Check *self)
 {
   const QuoDeclaration *d = self->declaration;
@@ -171,6 +190,28 @@ check_roles (Check *self)
     if (t->from < 0 || t->to < 0 || (guint) t->from >= n || (guint) t->to >= n)
       wrong (self, "transition \"%s\" leads from or to a role that is not there",
              t->id);
+}
+
+static void
+check_machines (Check *self)
+{
+  const QuoDeclaration *d = self->declaration;
+  guint n = check_ids (self, "machine", d->machines, sizeof *d->machines, MACHINES_MAX);
+
+  if ((n > 0) != (d->machine_of != NULL))
+    wrong (self, "machines and machine_of must be declared together");
+  for (guint i = 0; i < n; i++)
+    if (!quo_machine_has_role (d, i, (guint) d->machines[i].initial))
+      wrong (self, "machine \"%s\" does not have its initial role", d->machines[i].id);
+  for (guint role = 0; n > 0 && role < quo_declaration_n_roles (d); role++)
+    {
+      gboolean is_used = FALSE;
+
+      for (guint i = 0; i < n; i++)
+        is_used |= quo_machine_has_role (d, i, role);
+      if (!is_used)
+        wrong (self, "role \"%s\" belongs to no machine", d->roles[role].id);
+    }
 }
 
 /* What a view makes of a field decides which shape it has. */
@@ -305,6 +346,7 @@ check_messages (Check *self)
 
       check_summary (self, "message", m->id, m->summary);
       check_label (self, m->id, m->label, m->fields, n_fields, n_row > 0);
+      check_cases (self, m->id, m->cases, m->fields, n_fields, n_row > 0);
       for (guint k = 0; k < n_fields; k++)
         has_epoch = has_epoch || g_strcmp0 (m->fields[k].id, m->epoch) == 0;
       if (!has_epoch)
@@ -330,6 +372,7 @@ check_notes (Check *self)
 
       check_summary (self, "note", note->id, note->summary);
       check_label (self, note->id, note->label, note->fields, n_fields, FALSE);
+      check_cases (self, note->id, note->cases, note->fields, n_fields, FALSE);
     }
 
   n = check_ids (self, "command", d->commands, sizeof *d->commands, KINDS_MAX);
@@ -483,6 +526,7 @@ quo_declaration_mistake (const QuoDeclaration *self)
   if (self->ops >= QUO_TAKES_PARTS << 1)
     wrong (&check, "it takes operations that there are not");
   check_roles (&check);
+  check_machines (&check);
   check_fields (&check);
   check_messages (&check);
   check_notes (&check);

@@ -2,6 +2,8 @@
 
 #include "sim/declaration.h"
 
+#include "sim/label.h"
+
 #include <glib/gi18n-lib.h>
 
 const char * const quo_op_names[] = {
@@ -20,6 +22,8 @@ const char * const quo_status_names[] = {
 const char * const quo_fallback_names[] = {
   "none", "cache", "any", "local", "hedge", NULL
 };
+
+static const QuoLabelCase reply_cases[] = { { "status!=ok", NULL, TRUE }, { NULL } };
 
 static const QuoMessageSpec request_spec = {
   .id = "Request",
@@ -54,6 +58,7 @@ static const QuoMessageSpec reply_spec = {
   .label = "{status} {value}",
   .summary = N_("A node responds to a client"),
   .is_reply = TRUE,
+  .cases = reply_cases,
   .fields = {
     { "status", QUO_TYPE_ENUM, quo_status_names },
     { "serial", QUO_TYPE_INT },
@@ -67,6 +72,7 @@ static const QuoMessageSpec reply_with_context_spec = {
   .label = "{status} {value}",
   .summary = N_("A node responds to a client"),
   .is_reply = TRUE,
+  .cases = reply_cases,
   .fields = {
     { "status", QUO_TYPE_ENUM, quo_status_names },
     { "serial", QUO_TYPE_INT },
@@ -95,6 +101,7 @@ static const QuoMessageSpec reply_with_body_spec = {
   .label = "{body}",
   .summary = N_("A node responds to a client"),
   .is_reply = TRUE,
+  .cases = reply_cases,
   .fields = {
     { "status", QUO_TYPE_ENUM, quo_status_names },
     { "serial", QUO_TYPE_INT },

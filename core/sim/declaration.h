@@ -131,7 +131,16 @@ typedef struct
   int         from; /* index of a role */
   int         to;
   const char *needs; /* it is possible only under these options, as in QuoOptionSpec */
+  guint32     machines; /* 1 << machine for each that takes it; 0: all that have both roles */
 } QuoTransitionSpec;
+
+/* The state machine of one kind of node, in a protocol that has several. See sim/machines.h. */
+typedef struct
+{
+  const char *id;      /* "coordinator" */
+  guint32     roles;   /* 1 << role for each of its states */
+  int         initial; /* the role that such a node has once it has started */
+} QuoMachineSpec;
 
 typedef struct
 {
@@ -157,13 +166,13 @@ typedef enum
   QUO_ROUTINE_ANSWER = 1 << 2  /* what it answers was routine */
 } QuoRoutine;
 
+/* See sim/label.h, which also defines the syntax of labels. */
+typedef struct _QuoLabelCase QuoLabelCase;
+
 typedef struct
 {
   const char *id;      /* "AppendEntries" */
-  const char *label;   /* "AppendEntries t={term} +{#}": {field}, {#} rows,
-                          * {[]} the rows as a vector clock;
-                        * "heartbeat|AppendEntries +{#}": the first part when
-                        * there are no rows */
+  const char *label;   /* "RequestVote (term {term})", unless one of @cases applies */
   const char *summary;
   gboolean    is_reply; /* drawn hollow and dashed */
   const char *epoch;    /* id of the field that picks the colour, or NULL */
@@ -173,6 +182,9 @@ typedef struct
   QuoRoutine  routine;
   const char *rounds;   /* "heartbeats": what many are called; NULL: answers, which
                          * are not named beside what they answer */
+  const QuoLabelCase *cases; /* QUO_CASES (): labels that depend on the content; or NULL */
+  const char *item;     /* the label of one row, for {*}: "{key} = {value}" */
+  gboolean    is_refusal; /* it always denies a request; otherwise see @cases */
 } QuoMessageSpec;
 
 typedef struct
@@ -199,6 +211,7 @@ typedef struct
   gboolean    is_notable; /* shift and arrow stop here */
   QuoColumn   fields[QUO_MAX_COLUMNS];
   gboolean    is_vote;    /* the node grants its vote in an election */
+  const QuoLabelCase *cases; /* as in QuoMessageSpec */
 } QuoNoteSpec;
 
 /* An action of the script that this protocol alone understands: the file says
@@ -406,6 +419,10 @@ typedef struct
 
   /* Required with a QUO_USE_KNOWS field if the update spreads in rounds; otherwise NULL. */
   QuoEpidemic (*epidemic) (gconstpointer options);
+
+  /* Both NULL if all nodes run the same state machine. */
+  const QuoMachineSpec *machines;
+  guint (*machine_of) (gconstpointer options, guint node, guint n_nodes);
 } QuoDeclaration;
 
 /* Messages that every protocol has: what clients send and are sent. */

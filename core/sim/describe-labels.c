@@ -5,6 +5,7 @@
 #include "sim/describe.h"
 
 #include "base/error.h"
+#include "sim/label.h"
 #include "sim/trace-annotations.h"
 #include "json/print.h"
 
@@ -300,6 +301,40 @@ quo_describe_message (QuoTrace *trace, const QuoEvent *send, GString *out)
   fill_label (trace, bar != NULL ? bar + 1 : label, spec->fields, send, out);
   if (is_empty_read_reply (trace, send))
     g_string_append_printf (out, " %s", _ ("(empty)"));
+}
+
+/**
+ * quo_describe_message_parts:
+ * @send: a send or a delivery
+ * @head: where the name of a request or the outcome of a reply is added
+ * @detail: where what the message carries is added, if anything
+ */
+void
+quo_describe_message_parts (QuoTrace *trace, const QuoEvent *send, GString *head, GString *detail)
+{
+  g_autoptr (GString) label = g_string_new (NULL);
+
+  quo_describe_message (trace, send, label);
+
+  gsize end = quo_trace_declaration (trace)->has_free_text ? label->len : strcspn (label->str, " ");
+
+  g_string_append_len (head, label->str, (gssize) end);
+  g_string_append (detail, label->str + MIN (end + 1, label->len));
+}
+
+/**
+ * quo_message_is_refusal:
+ * @send: a send or a delivery
+ *
+ * Returns: whether the message denies a request, as a refused vote or a redirect does
+ */
+gboolean
+quo_message_is_refusal (QuoTrace *trace, const QuoEvent *send)
+{
+  const QuoMessageSpec *spec = quo_declaration_message (quo_trace_declaration (trace), send->what);
+  const QuoLabelCase *found = quo_label_case_find (trace, spec->cases, spec->fields, send);
+
+  return spec->is_refusal || (found != NULL && found->is_refusal);
 }
 
 /**

@@ -53,6 +53,30 @@ static const QuoRoleSpec roles[] = {
   { NULL },
 };
 
+enum { MACHINE_CACHE, MACHINE_ORIGIN, MACHINE_PEER };
+
+static const QuoMachineSpec machines[] = {
+  [MACHINE_CACHE] = {
+    N_("cache"),
+    1 << ROLE_EMPTY | 1 << ROLE_FRESH | 1 << ROLE_FETCHING | 1 << ROLE_STALE,
+    ROLE_EMPTY
+  },
+  [MACHINE_ORIGIN] = { N_("origin server"), 1 << ROLE_ORIGIN, ROLE_ORIGIN },
+  [MACHINE_PEER] = { N_("peer"), 1 << ROLE_PEER, ROLE_PEER },
+  { NULL },
+};
+
+static guint
+machine_of (gconstpointer options, guint node, guint n_nodes)
+{
+  const QuoCacheOptions *chosen = options;
+  guint origin = (guint) chosen->origin < n_nodes ? (guint) chosen->origin : 0;
+
+  if (chosen->writers == WRITERS_ANY)
+    return MACHINE_PEER;
+  return node == origin ? MACHINE_ORIGIN : MACHINE_CACHE;
+}
+
 static const QuoTransitionSpec transitions[] = {
   /* Translators: a state transition. The node starts as the origin server. */
   { N_("origin"), ROLE_EMPTY, ROLE_ORIGIN },
@@ -517,6 +541,8 @@ const QuoProtocol quo_best_effort = {
            | QUO_TAKES (QUO_OP_REMOVE),
     .roles = roles,
     .transitions = transitions,
+    .machines = machines,
+    .machine_of = machine_of,
     .fields = fields,
     .messages = messages,
     .timers = timers,

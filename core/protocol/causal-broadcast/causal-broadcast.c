@@ -43,6 +43,31 @@ static const QuoRoleSpec roles[] = {
   { NULL },
 };
 
+enum { MACHINE_PROCESS, MACHINE_SEQUENCER };
+
+static const QuoMachineSpec machines[] = {
+  [MACHINE_PROCESS] = {
+    N_("process"),
+    1 << ROLE_RUNNING | 1 << ROLE_HOLDING | 1 << ROLE_STOPPED,
+    ROLE_RUNNING
+  },
+  [MACHINE_SEQUENCER] = {
+    N_("sequencer"),
+    1 << ROLE_SEQUENCER | 1 << ROLE_STOPPED,
+    ROLE_SEQUENCER
+  },
+  { NULL },
+};
+
+static guint
+machine_of (gconstpointer options, guint node, guint n_nodes)
+{
+  const QuoBroadcastOptions *chosen = options;
+  guint sequencer = (guint) chosen->sequencer < n_nodes ? (guint) chosen->sequencer : 0;
+
+  return chosen->order == ORDER_TOTAL && node == sequencer ? MACHINE_SEQUENCER : MACHINE_PROCESS;
+}
+
 static const QuoTransitionSpec transitions[] = {
   { N_("message arrives early"), ROLE_RUNNING, ROLE_HOLDING },
   { N_("dependencies arrive"), ROLE_HOLDING, ROLE_RUNNING },
@@ -711,6 +736,8 @@ const QuoProtocol quo_causal_broadcast = {
            | QUO_TAKES (QUO_OP_APPEND),
     .roles = roles,
     .transitions = transitions,
+    .machines = machines,
+    .machine_of = machine_of,
     .fields = fields,
     .messages = messages,
     .timers = timers,

@@ -4,6 +4,7 @@
 
 #include "protocol/causal-store/ghost-private.h"
 #include "protocol/registry-private.h"
+#include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -163,7 +164,8 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (PutReply, node, "node", QUO_TYPE_NODE),
           QUO_MEMBER (PutReply, answer, "answer", QUO_TYPE_ENUM, answer_names),
           QUO_MEMBER (PutReply, repeated, "repeated", QUO_TYPE_BOOL) },
-        DEPENDENCY_ROW },
+        DEPENDENCY_ROW,
+        .cases = QUO_CASES ({ "answer!=ok", NULL, TRUE }) },
   [MESSAGE_GET_BY_VERSION]
     = { "GET_BY_VERSION", "get {key}",
         N_("Requests the latest version of a key. The second round of a transaction requests "
@@ -186,7 +188,8 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (GetReply, counter, "counter", QUO_TYPE_INT),
           QUO_MEMBER (GetReply, node, "node", QUO_TYPE_NODE),
           QUO_MEMBER (GetReply, answer, "answer", QUO_TYPE_ENUM, answer_names) },
-        DEPENDENCY_ROW },
+        DEPENDENCY_ROW,
+        .cases = QUO_CASES ({ "answer!=ok", NULL, TRUE }) },
   [MESSAGE_REPLICATE]
     = { "REPLICATE", "{key} = {value}|{key} = {value}, deps: {#}",
         N_("Replicates a write to the node that stores the key in another data centre (put_after "
@@ -231,7 +234,8 @@ static const QuoMessageSpec messages[] = {
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("checkpoints") },
   [MESSAGE_OUT]
     = { "OUT", "out", N_("The sender has lost its disk and no longer serves requests"),
-        TRUE, NULL },
+        TRUE, NULL,
+        .is_refusal = TRUE },
   { NULL },
 };
 

@@ -38,6 +38,25 @@ static const QuoRoleSpec roles[] = {
   { NULL },
 };
 
+enum { MACHINE_SERVER, MACHINE_MASTER };
+
+static const QuoMachineSpec machines[] = {
+  [MACHINE_SERVER] = {
+    N_("server"),
+    1 << ROLE_SPARE | 1 << ROLE_HEAD | 1 << ROLE_MIDDLE | 1 << ROLE_TAIL
+    | 1 << ROLE_SINGLE,
+    ROLE_SPARE
+  },
+  [MACHINE_MASTER] = { N_("master"), 1 << ROLE_MASTER, ROLE_MASTER },
+  { NULL },
+};
+
+static guint
+machine_of (gconstpointer options, guint node, guint n_nodes)
+{
+  return node == quo_chain_master_of (options, n_nodes) ? MACHINE_MASTER : MACHINE_SERVER;
+}
+
 static const QuoTransitionSpec transitions[] = {
   { N_("first in the chain"), ROLE_SPARE, ROLE_HEAD },
   /* Translators: a state transition. The server takes a position in the middle of the chain. */
@@ -528,6 +547,8 @@ const QuoProtocol quo_chain_replication = {
     .ops = QUO_TAKES (QUO_OP_READ) | QUO_TAKES (QUO_OP_WRITE),
     .roles = roles,
     .transitions = transitions,
+    .machines = machines,
+    .machine_of = machine_of,
     .fields = fields,
     .messages = messages,
     .timers = timers,

@@ -143,7 +143,8 @@ static const QuoMessageSpec messages[] = {
   },
   [MESSAGE_REFUSE] = {
     "Refuse", "Refuse", N_("The site has reached its connection limit for this cycle"), TRUE,
-    .routine = QUO_ROUTINE_ANSWER
+    .routine = QUO_ROUTINE_ANSWER,
+    .is_refusal = TRUE
   },
   [MESSAGE_DIGEST] = {
     "Digest", "Digest, empty|Digest, keys: {#}",

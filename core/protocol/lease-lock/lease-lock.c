@@ -37,6 +37,28 @@ static const QuoRoleSpec roles[] = {
   { NULL },
 };
 
+enum { MACHINE_WORKER, MACHINE_SERVER, MACHINE_STORAGE };
+
+static const QuoMachineSpec machines[] = {
+  [MACHINE_WORKER] = {
+    N_("worker"),
+    1 << ROLE_IDLE | 1 << ROLE_WAITING | 1 << ROLE_READING | 1 << ROLE_WORKING
+    | 1 << ROLE_WRITING,
+    ROLE_IDLE
+  },
+  [MACHINE_SERVER] = { N_("lock server"), 1 << ROLE_FREE | 1 << ROLE_LOCKED, ROLE_FREE },
+  [MACHINE_STORAGE] = { N_("storage"), 1 << ROLE_STORAGE, ROLE_STORAGE },
+  { NULL },
+};
+
+static guint
+machine_of (gconstpointer options, guint node, guint n_nodes)
+{
+  if (node >= NODE_FIRST_WORKER)
+    return MACHINE_WORKER;
+  return node == NODE_SERVER ? MACHINE_SERVER : MACHINE_STORAGE;
+}
+
 static const QuoTransitionSpec transitions[] = {
   { N_("requests lock"), ROLE_IDLE, ROLE_WAITING },
   { N_("granted"), ROLE_WAITING, ROLE_READING },
@@ -102,7 +124,8 @@ static const QuoMessageSpec messages[] = {
         GRANT_FIELDS },
   [MESSAGE_BUSY]
     = { "Busy", "Busy", N_("The lock is already held"), TRUE,
-        .routine = QUO_ROUTINE_ANSWER },
+        .routine = QUO_ROUTINE_ANSWER,
+        .is_refusal = TRUE },
   [MESSAGE_RENEW]
     = { "Renew", "Renew token {token}", N_("The holder requests a lease renewal"),
         FALSE, "token",
@@ -138,7 +161,8 @@ static const QuoMessageSpec messages[] = {
         N_("The storage node rejects a request because it has seen a higher fencing "
            "token"), TRUE, "token",
         { QUO_MEMBER (Refusal, token, "token", QUO_TYPE_INT),
-          QUO_MEMBER (Refusal, fence, "fence", QUO_TYPE_INT) } },
+          QUO_MEMBER (Refusal, fence, "fence", QUO_TYPE_INT) },
+        .is_refusal = TRUE },
   { NULL },
 };
 
@@ -348,6 +372,8 @@ const QuoProtocol quo_lease_lock = {
     .sources = sources,
     .roles = roles,
     .transitions = transitions,
+    .machines = machines,
+    .machine_of = machine_of,
     .fields = fields,
     .messages = messages,
     .timers = timers,

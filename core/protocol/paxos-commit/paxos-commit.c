@@ -46,6 +46,27 @@ static const QuoRoleSpec roles[] = {
   { NULL },
 };
 
+enum { MACHINE_MANAGER, MACHINE_ACCEPTOR };
+
+static const QuoMachineSpec machines[] = {
+  [MACHINE_MANAGER] = {
+    N_("resource manager"),
+    1 << ROLE_WORKING | 1 << ROLE_PREPARED | 1 << ROLE_COMMITTED | 1 << ROLE_ABORTED
+    | 1 << ROLE_LEADING,
+    ROLE_WORKING
+  },
+  [MACHINE_ACCEPTOR] = { N_("acceptor"), 1 << ROLE_ACCEPTOR, ROLE_ACCEPTOR },
+  { NULL },
+};
+
+static guint
+machine_of (gconstpointer options, guint node, guint n_nodes)
+{
+  QuoPaxosCommitLayout layout = quo_paxos_commit_layout (options, n_nodes);
+
+  return quo_paxos_commit_is_manager (&layout, node) ? MACHINE_MANAGER : MACHINE_ACCEPTOR;
+}
+
 static const QuoTransitionSpec transitions[] = {
   { N_("vote YES"), ROLE_WORKING, ROLE_PREPARED },
   { N_("vote NO"), ROLE_WORKING, ROLE_ABORTED },
@@ -190,7 +211,8 @@ static const QuoMessageSpec messages[] = {
     = { "REJECT", "REJECT {transaction}, ballot {ballot}",
         N_("The acceptor has promised a higher ballot to another leader"),
         TRUE, NULL,
-        BALLOT_FIELDS },
+        BALLOT_FIELDS,
+        .is_refusal = TRUE },
   [MESSAGE_COMMIT]
     = { "COMMIT", "COMMIT {transaction}", N_("The transaction commits because every Paxos "
                                              "instance chose Prepared"),
@@ -557,6 +579,8 @@ const QuoProtocol quo_paxos_commit = {
            | QUO_TAKES (QUO_OP_TRANSACTION),
     .roles = roles,
     .transitions = transitions,
+    .machines = machines,
+    .machine_of = machine_of,
     .fields = fields,
     .messages = messages,
     .timers = timers,

@@ -99,7 +99,8 @@ static const QuoMessageSpec messages[] = {
   [MESSAGE_REJECT]
     = { "Reject", "Reject b={ballot}",
         N_("The acceptor rejects a request because it has promised a higher ballot"), TRUE, "ballot",
-        { QUO_MEMBER (Ballot, ballot, "ballot", QUO_TYPE_INT) } },
+        { QUO_MEMBER (Ballot, ballot, "ballot", QUO_TYPE_INT) },
+        .is_refusal = TRUE },
   [MESSAGE_CHOSEN]
     = { "Chosen", "Chosen {value}", N_("A learner announces the chosen value"),
         FALSE, NULL,

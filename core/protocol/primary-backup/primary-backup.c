@@ -3,6 +3,7 @@
 /* This file declares primary-backup replication and hands each event to its rule. */
 
 #include "protocol/primary-backup/backup-private.h"
+#include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -164,7 +165,8 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (Ack, status, "status", QUO_TYPE_ENUM, ack_names),
           QUO_MEMBER (Ack, index, "index", QUO_TYPE_INT),
           QUO_MEMBER (Ack, heartbeat_at, "heartbeat-at", QUO_TYPE_TIME) },
-        .routine = QUO_ROUTINE_ANSWER },
+        .routine = QUO_ROUTINE_ANSWER,
+        .cases = QUO_CASES ({ "status!=ack", NULL, TRUE }) },
   [MESSAGE_HEARTBEAT]
     = { "HEARTBEAT", "heartbeat {index}",
         N_("The primary reports that it is alive and sends the length of its log"), FALSE, "epoch",
@@ -211,7 +213,8 @@ static const QuoMessageSpec messages[] = {
         { QUO_MEMBER (Done, client, "client", QUO_TYPE_NODE),
           QUO_MEMBER (Done, serial, "serial", QUO_TYPE_INT),
           QUO_MEMBER (Done, status, "status", QUO_TYPE_ENUM, status_names),
-          QUO_MEMBER (Done, index, "index", QUO_TYPE_INT) } },
+          QUO_MEMBER (Done, index, "index", QUO_TYPE_INT) },
+        .cases = QUO_CASES ({ "status=failed", NULL, TRUE }) },
   { NULL },
 };
 

@@ -32,6 +32,20 @@ static const QuoRoleSpec roles[] = {
   { NULL },
 };
 
+enum { MACHINE_REPLICA, MACHINE_PROXY };
+
+static const QuoMachineSpec machines[] = {
+  [MACHINE_REPLICA] = { N_("replica"), 1 << ROLE_REPLICA | 1 << ROLE_COORDINATING, ROLE_REPLICA },
+  [MACHINE_PROXY] = { N_("proxy"), 1 << ROLE_PROXY | 1 << ROLE_COORDINATING, ROLE_PROXY },
+  { NULL },
+};
+
+static guint
+machine_of (gconstpointer options, guint node, guint n_nodes)
+{
+  return node < quo_quorum_n_data (options, n_nodes) ? MACHINE_REPLICA : MACHINE_PROXY;
+}
+
 static const QuoTransitionSpec transitions[] = {
   { N_("request"), ROLE_REPLICA, ROLE_COORDINATING },
   /* Translators: a state transition. The request reaches its quorum or times out. */
@@ -622,6 +636,8 @@ const QuoProtocol quo_quorum_store = {
     .has_context = TRUE,
     .roles = roles,
     .transitions = transitions,
+    .machines = machines,
+    .machine_of = machine_of,
     .fields = fields,
     .messages = messages,
     .timers = timers,

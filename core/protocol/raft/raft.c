@@ -3,6 +3,7 @@
 /* This file declares Raft and hands each event to its rule. */
 
 #include "protocol/raft/ghost-private.h"
+#include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -216,7 +217,8 @@ static const QuoMessageSpec messages[] = {
     "RequestVoteReply", "vote {granted} t={term}",
     N_("Grants or denies a vote"), TRUE, "term",
     { QUO_MEMBER (RequestVoteReply, term, "term", QUO_TYPE_INT),
-      QUO_MEMBER (RequestVoteReply, granted, "granted", QUO_TYPE_ENUM, refused_granted) }
+      QUO_MEMBER (RequestVoteReply, granted, "granted", QUO_TYPE_ENUM, refused_granted) },
+    .cases = QUO_CASES ({ "granted=refused", NULL, TRUE })
   },
   [MESSAGE_APPEND_ENTRIES] = {
     "AppendEntries",
@@ -244,7 +246,8 @@ static const QuoMessageSpec messages[] = {
       QUO_MEMBER (AppendEntriesReply, hint, "hint", QUO_TYPE_INT),
       QUO_MEMBER (AppendEntriesReply, hint_term, "hint-term", QUO_TYPE_INT),
       QUO_MEMBER (AppendEntriesReply, round, "round", QUO_TYPE_INT) },
-    .routine = QUO_ROUTINE_ANSWER
+    .routine = QUO_ROUTINE_ANSWER,
+    .cases = QUO_CASES ({ "success=mismatch", NULL, TRUE })
   },
   [MESSAGE_PRE_VOTE] = {
     "PreVote", "PreVote t={term} last={last-index}/{last-term}",
@@ -257,7 +260,8 @@ static const QuoMessageSpec messages[] = {
     "PreVoteReply", "pre-vote {granted} t={term}",
     N_("Grants or denies a pre-vote, which is not binding"), TRUE, "term",
     { QUO_MEMBER (PreVoteReply, term, "term", QUO_TYPE_INT),
-      QUO_MEMBER (PreVoteReply, granted, "granted", QUO_TYPE_ENUM, refused_granted) }
+      QUO_MEMBER (PreVoteReply, granted, "granted", QUO_TYPE_ENUM, refused_granted) },
+    .cases = QUO_CASES ({ "granted=refused", NULL, TRUE })
   },
   [MESSAGE_TIMEOUT_NOW] = {
     "TimeoutNow", "TimeoutNow t={term}",

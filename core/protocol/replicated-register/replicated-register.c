@@ -200,7 +200,8 @@ static const QuoMessageSpec messages[] = {
     "Behind", "gap after {upto}",
     N_("Reports that deltas are missing, and identifies the last change that was "
        "received"), TRUE, NULL, ANSWER_FIELDS,
-    .routine = QUO_ROUTINE_ANSWER
+    .routine = QUO_ROUTINE_ANSWER,
+    .is_refusal = TRUE
   },
   { NULL }
 };

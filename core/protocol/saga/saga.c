@@ -36,6 +36,24 @@ static const QuoRoleSpec roles[] = {
   { NULL },
 };
 
+enum { MACHINE_ORCHESTRATOR, MACHINE_SERVICE };
+
+static const QuoMachineSpec machines[] = {
+  [MACHINE_ORCHESTRATOR] = {
+    N_("orchestrator"),
+    1 << ROLE_IDLE | 1 << ROLE_RUNNING | 1 << ROLE_COMPENSATING,
+    ROLE_IDLE
+  },
+  [MACHINE_SERVICE] = { N_("service"), 1 << ROLE_IDLE | 1 << ROLE_BOOKED, ROLE_IDLE },
+  { NULL },
+};
+
+static guint
+machine_of (gconstpointer options, guint node, guint n_nodes)
+{
+  return node == NODE_ORCHESTRATOR ? MACHINE_ORCHESTRATOR : MACHINE_SERVICE;
+}
+
 static const QuoTransitionSpec transitions[] = {
   { N_("saga begins"), ROLE_IDLE, ROLE_RUNNING },
   { N_("last step done"), ROLE_RUNNING, ROLE_IDLE },
@@ -93,7 +111,8 @@ static const QuoMessageSpec messages[] = {
         { QUO_MEMBER (About, saga, "saga", QUO_TYPE_INT) } },
   [MESSAGE_REFUSED]
     = { "Refused", "Refused {saga}", N_("The step is rejected and has no effect"), TRUE, "saga",
-        { QUO_MEMBER (About, saga, "saga", QUO_TYPE_INT) } },
+        { QUO_MEMBER (About, saga, "saga", QUO_TYPE_INT) },
+        .is_refusal = TRUE },
   [MESSAGE_CANCEL]
     = { "Cancel", "Cancel {saga}", N_("The orchestrator requests a compensation"),
         FALSE, "saga",
@@ -345,6 +364,8 @@ const QuoProtocol quo_saga = {
     .sources = sources,
     .roles = roles,
     .transitions = transitions,
+    .machines = machines,
+    .machine_of = machine_of,
     .fields = fields,
     .messages = messages,
     .timers = timers,

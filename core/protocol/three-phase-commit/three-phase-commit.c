@@ -52,20 +52,43 @@ static const QuoRoleSpec roles[] = {
   { NULL },
 };
 
+enum { MACHINE_COORDINATOR, MACHINE_PARTICIPANT };
+
+static const QuoMachineSpec machines[] = {
+  [MACHINE_COORDINATOR] = {
+    N_("coordinator"),
+    1 << ROLE_INITIAL | 1 << ROLE_WAIT | 1 << ROLE_PRECOMMIT | 1 << ROLE_COMMITTED
+    | 1 << ROLE_ABORTED | 1 << ROLE_RECOVERING,
+    ROLE_INITIAL
+  },
+  [MACHINE_PARTICIPANT] = {
+    N_("participant"),
+    1 << ROLE_INITIAL | 1 << ROLE_WAIT | 1 << ROLE_PRECOMMIT | 1 << ROLE_COMMITTED
+    | 1 << ROLE_ABORTED | 1 << ROLE_BACKUP | 1 << ROLE_RECOVERING,
+    ROLE_INITIAL
+  },
+  { NULL },
+};
+
+static guint
+machine_of (gconstpointer options, guint node, guint n_nodes)
+{
+  return node == quo_commit_coordinator_of (options, n_nodes) ? MACHINE_COORDINATOR
+                                                              : MACHINE_PARTICIPANT;
+}
+
 static const QuoTransitionSpec transitions[] = {
-  /* Translators: a state transition. The coordinator begins a transaction, or a participant votes
-   * YES. */
-  { N_("begin or vote YES"), ROLE_INITIAL, ROLE_WAIT },
+  { N_("begin"), ROLE_INITIAL, ROLE_WAIT, .machines = 1 << MACHINE_COORDINATOR },
+  { N_("vote YES"), ROLE_INITIAL, ROLE_WAIT, .machines = 1 << MACHINE_PARTICIPANT },
   { N_("vote NO"), ROLE_INITIAL, ROLE_ABORTED },
-  /* Translators: a state transition. The coordinator receives all YES votes, or a participant
-   * receives PRE-COMMIT. */
-  { N_("all vote YES, or PRE-COMMIT"), ROLE_WAIT, ROLE_PRECOMMIT },
+  { N_("all YES"), ROLE_WAIT, ROLE_PRECOMMIT, .machines = 1 << MACHINE_COORDINATOR },
+  { N_("PRE-COMMIT"), ROLE_WAIT, ROLE_PRECOMMIT, .machines = 1 << MACHINE_PARTICIPANT },
   /* Translators: a state transition. The node receives a NO vote or times out. */
-  { N_("NO vote or timeout"), ROLE_WAIT, ROLE_ABORTED },
-  /* Translators: a state transition. The coordinator receives all ACK messages, or a participant
-   * receives COMMIT. */
-  { N_("all ACK, COMMIT"), ROLE_PRECOMMIT,
-    ROLE_COMMITTED },
+  { N_("NO vote or timeout"), ROLE_WAIT, ROLE_ABORTED, .machines = 1 << MACHINE_COORDINATOR },
+  { N_("ABORT"), ROLE_WAIT, ROLE_ABORTED, .machines = 1 << MACHINE_PARTICIPANT },
+  /* Translators: a state transition. All participants have acknowledged PRE-COMMIT. */
+  { N_("all ACK"), ROLE_PRECOMMIT, ROLE_COMMITTED, .machines = 1 << MACHINE_COORDINATOR },
+  { N_("COMMIT"), ROLE_PRECOMMIT, ROLE_COMMITTED, .machines = 1 << MACHINE_PARTICIPANT },
   { N_("ABORT"), ROLE_PRECOMMIT, ROLE_ABORTED },
   { N_("COMMIT"), ROLE_WAIT, ROLE_COMMITTED },
   { N_("elected"), ROLE_WAIT, ROLE_BACKUP },
@@ -183,7 +206,8 @@ static const QuoMessageSpec messages[] = {
   [MESSAGE_NO]
     = { "NO", "NO {transaction}", N_("The participant has aborted"),
         TRUE, NULL,
-        { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) } },
+        { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) },
+        .is_refusal = TRUE },
   [MESSAGE_PRECOMMIT]
     = { "PRE-COMMIT", "PRE-COMMIT {transaction}",
         N_("Announces that all participants have voted YES. The transaction will commit unless "
@@ -488,6 +512,8 @@ const QuoProtocol quo_three_phase_commit = {
            | QUO_TAKES (QUO_OP_TRANSACTION),
     .roles = roles,
     .transitions = transitions,
+    .machines = machines,
+    .machine_of = machine_of,
     .fields = fields,
     .messages = messages,
     .timers = timers,

@@ -38,6 +38,29 @@ static const QuoRoleSpec roles[] = {
   { NULL },
 };
 
+enum { MACHINE_COORDINATOR, MACHINE_PARTICIPANT };
+
+static const QuoMachineSpec machines[] = {
+  [MACHINE_COORDINATOR] = {
+    N_("coordinator"),
+    1 << ROLE_INIT | 1 << ROLE_WAIT | 1 << ROLE_COMMITTED | 1 << ROLE_ABORTED,
+    ROLE_INIT
+  },
+  [MACHINE_PARTICIPANT] = {
+    N_("participant"),
+    1 << ROLE_WORKING | 1 << ROLE_PREPARED | 1 << ROLE_COMMITTED | 1 << ROLE_ABORTED,
+    ROLE_WORKING
+  },
+  { NULL },
+};
+
+static guint
+machine_of (gconstpointer options, guint node, guint n_nodes)
+{
+  return node == quo_commit_coordinator_of (options, n_nodes) ? MACHINE_COORDINATOR
+                                                              : MACHINE_PARTICIPANT;
+}
+
 static const QuoTransitionSpec transitions[] = {
   { N_("begin"), ROLE_INIT, ROLE_WAIT },
   /* Translators: a state transition. All participants have voted YES. */
@@ -140,7 +163,8 @@ static const QuoMessageSpec messages[] = {
   [MESSAGE_NO]
     = { "NO", "NO {transaction}", N_("The participant has aborted"),
         TRUE, NULL,
-        { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) } },
+        { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) },
+        .is_refusal = TRUE },
   [MESSAGE_READ]
     = { "READ", "READ {transaction}",
         N_("The participant is read-only and does not need the decision"),
@@ -504,6 +528,8 @@ const QuoProtocol quo_two_phase_commit = {
            | QUO_TAKES (QUO_OP_TRANSACTION) | QUO_TAKES_PARTS,
     .roles = roles,
     .transitions = transitions,
+    .machines = machines,
+    .machine_of = machine_of,
     .fields = fields,
     .messages = messages,
     .timers = timers,
