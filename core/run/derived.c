@@ -2,6 +2,7 @@
 
 /* What a run derives from its trace on first use, and how threads share it. */
 
+#include "run/relevance.h"
 #include "run/run-private.h"
 
 static void
@@ -46,6 +47,7 @@ quo_run_clear_derived (QuoRun *self)
   g_clear_pointer (&self->late_names, quo_names_unref);
   forget (&self->monitor, (GDestroyNotify) quo_monitor_free);
   forget (&self->keyframes, (GDestroyNotify) quo_replay_free);
+  forget (&self->relevance, (GDestroyNotify) quo_relevance_unref);
   quo_run_for_each_lock (self, g_rec_mutex_clear);
 }
 

@@ -5,6 +5,7 @@
 #include "run/run-private.h"
 
 #include "base/error.h"
+#include "run/problems.h"
 #include "scenario/reader/reader-private.h"
 #include "sim/describe.h"
 
@@ -145,4 +146,65 @@ quo_run_judge (QuoRun *self)
     judge (self, i, &g_array_index (self->outcomes, QuoOutcome, i));
   self->is_evaluating = FALSE;
   g_clear_pointer (&self->replay, quo_replay_free);
+}
+
+/**
+ * quo_run_n_outcomes:
+ * @self: a run
+ *
+ * Returns: how many expectations were judged
+ */
+guint
+quo_run_n_outcomes (QuoRun *self)
+{
+  g_return_val_if_fail (self != NULL, 0);
+
+  /* A cancelled run has no outcomes, nor has one without a scenario. */
+  return self->outcomes->len > 0 ? self->outcomes->len - self->scenario->n_goals : 0;
+}
+
+/**
+ * quo_run_outcome:
+ * @self: a run
+ * @nth: an expectation, in the scenario's order
+ *
+ * Returns: (transfer none): what became of it
+ */
+const QuoOutcome *
+quo_run_outcome (QuoRun *self, guint nth)
+{
+  g_return_val_if_fail (self != NULL && nth < self->outcomes->len, NULL);
+
+  return &g_array_index (self->outcomes, QuoOutcome, nth);
+}
+
+/**
+ * quo_run_model:
+ * @self: a run
+ *
+ * Of the models that the scenario expects to hold or to be violated, this is the first that is
+ * violated, or else the first. By default, a picture marks no violation of an unexpected model.
+ *
+ * Returns: the #QuoModel that the run is about, or -1 if no model is expected
+ */
+int
+quo_run_model (QuoRun *self)
+{
+  g_return_val_if_fail (self != NULL, -1);
+
+  int first = -1;
+
+  for (guint i = 0; self->scenario != NULL && i < quo_scenario_n_expectations (self->scenario); i++)
+    {
+      const QuoExpectation *expectation = quo_scenario_expectation (self->scenario, i);
+
+      if (expectation->kind != QUO_EXPECT_MODEL)
+        continue;
+      if (i < quo_run_n_outcomes (self)
+          && quo_run_outcome (self, i)->verdict == QUO_VERDICT_VIOLATED)
+        return expectation->what;
+      if (first < 0)
+        first = expectation->what;
+    }
+  return first;
 }

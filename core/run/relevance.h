@@ -37,10 +37,12 @@ QuoRelevance *quo_run_relevance (QuoRun *run);
 QuoRelevance *quo_relevance_new_for_step (QuoRun *run, guint step);
 QuoRelevance *quo_relevance_new_for_filter (QuoRun *run, QuoFind *filter);
 QuoRelevance *quo_relevance_new_for_problems (QuoRun *run, const QuoProblems *problems);
+QuoRelevance *quo_relevance_new_for_violation (QuoRun *run, const QuoProblems *problems);
 QuoRelevance *quo_relevance_new_for_events (QuoRun *run);
 QuoRelevance *quo_relevance_ref (QuoRelevance *self);
 void quo_relevance_unref (QuoRelevance *self);
 void quo_relevance_raise (QuoRelevance *self, guint32 event, QuoLevel level);
+void quo_relevance_raise_with_causes (QuoRelevance *self, guint32 event);
 
 QuoLevel quo_relevance_level (QuoRelevance *self, guint32 event);
 gboolean quo_relevance_is_periodic (QuoRelevance *self, guint32 send);

@@ -37,6 +37,7 @@ struct _QuoRun
   QuoOnce             keyframes; /* QuoReplay, which readers copy and never move */
   QuoOnce             preview;   /* QuoVerdicts, found with a small budget */
   QuoOnce             verdicts;  /* QuoVerdicts */
+  QuoOnce             relevance; /* QuoRelevance */
   QuoOnce             figures[QUO_N_GENERAL]; /* QuoSamples */
 };
 
@@ -53,6 +54,10 @@ QuoRun    *quo_run_alloc          (void);
 void       quo_run_forget_verdicts (QuoRun              *self);
 void       quo_run_follow_trace   (QuoRun               *self);
 void       quo_run_clear_derived  (QuoRun               *self);
+
+/* run-relevance.c */
+void       quo_run_follow_relevance (QuoRun             *self,
+                                     gboolean            has_new_problems);
 
 /* history.c */
 void       quo_run_apply_overrides (QuoRun              *self,

@@ -239,6 +239,7 @@ quo_run_extend (QuoRun  *self,
 {
   QuoTime end;
   guint32 length;
+  guint n_violations;
 
   g_return_val_if_fail (self != NULL, FALSE);
 
@@ -247,6 +248,7 @@ quo_run_extend (QuoRun  *self,
   if (self->status != QUO_SIM_MORE || until <= end || quo_run_is_held (self))
     return FALSE;
 
+  n_violations = quo_sim_n_violations (self->sim);
   self->horizon = MIN (until, MIN (self->scenario->until,
                                    self->scenario->time_limit));
   simulate (self, n_events_max, NULL, NULL, NULL);
@@ -255,6 +257,8 @@ quo_run_extend (QuoRun  *self,
   quo_run_follow_trace (self);
   if (is_over (self))
     quo_run_judge (self);
+  quo_run_follow_relevance (self, is_over (self)
+                                  || quo_sim_n_violations (self->sim) > n_violations);
 
   return quo_run_end (self) > end
          || quo_run_n_events (self) > length;
@@ -275,37 +279,6 @@ quo_run_status_text (QuoRun *self)
     return N_("stopped at the limit on time");
 
   return quo_sim_status_text (self->status);
-}
-
-/**
- * quo_run_n_outcomes:
- * @self: a run
- *
- * Returns: how many expectations were judged
- */
-guint
-quo_run_n_outcomes (QuoRun *self)
-{
-  g_return_val_if_fail (self != NULL, 0);
-
-  /* A cancelled run has no outcomes, nor has one without a scenario. */
-  return self->outcomes->len > 0 ? self->outcomes->len - self->scenario->n_goals : 0;
-}
-
-/**
- * quo_run_outcome:
- * @self: a run
- * @nth: an expectation, in the scenario's order
- *
- * Returns: (transfer none): what became of it
- */
-const QuoOutcome *
-quo_run_outcome (QuoRun *self,
-                 guint   nth)
-{
-  g_return_val_if_fail (self != NULL && nth < self->outcomes->len, NULL);
-
-  return &g_array_index (self->outcomes, QuoOutcome, nth);
 }
 
 /**

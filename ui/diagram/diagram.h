@@ -9,7 +9,7 @@
  * changes what is drawn.
  */
 
-#include "diagram/shared/problems.h"
+#include "diagram/shared/problem-style.h"
 #include "find/find.h"
 #include "run/relevance.h"
 #include "run/run.h"

@@ -77,7 +77,6 @@ diagram_lib = static_library (
   'shared/lookup.c',
   'shared/moment.c',
   'shared/palette.c',
-  'shared/problems.c',
   'shared/rows.c',
   'shared/selection.c',
   'shared/trace-index.c',

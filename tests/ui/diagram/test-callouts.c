@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "../../common/sample.h"
 #include "diagram/picture/picture.h"
-#include "diagram/shared/problems.h"
+#include "run/problems.h"
 
 #include "fixture.h"
 

@@ -345,11 +345,11 @@ describe_operation (QuoNetworkFrame *frame,
     ? quo_problems_answer (frame->view->problems, invoke) : NULL;
   if (problem != NULL)
     {
-      if (problem->style == QUO_STYLE_BAD)
+      if (quo_problem_style (problem) == QUO_STYLE_BAD)
         g_string_append_printf (out, " ✕ %s", problem->title);
       else
         g_string_append_printf (out, " (%s)", problem->mark);
-      return problem->style;
+      return quo_problem_style (problem);
     }
   return event.what == QUO_STATUS_OK ? QUO_STYLE_GOOD :
          event.what == QUO_STATUS_UNKNOWN ? QUO_STYLE_WARN : QUO_STYLE_BAD;

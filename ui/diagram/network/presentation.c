@@ -85,7 +85,7 @@ told_mark (QuoNetworkFrame *frame,
   *ret_style = QUO_STYLE_INFO;
   if (back == NULL)
     return g_strdup (_("… waiting"));
-  *ret_style = problem != NULL ? problem->style : QUO_STYLE_BAD;
+  *ret_style = problem != NULL ? quo_problem_style (problem) : QUO_STYLE_BAD;
   if (*ret_style == QUO_STYLE_WARN)
     return g_strdup (_("! stale"));
   if (problem != NULL)

@@ -209,12 +209,12 @@ quo_sequence_add_callouts (QuoSequence   *self,
     {
       const QuoProblem *problem = quo_problems_nth (view->problems, i);
       /* Where room is short, the mark beside the answer is enough of a warning. */
-      if ((problem->style != QUO_STYLE_BAD && self->gaps_margin <= 0) ||
+      if ((problem->is_warning && self->gaps_margin <= 0) ||
           is_common (self, problem->title))
         continue;
       QuoStop *stop = g_new0 (QuoStop, 1);
       *stop = (QuoStop) { .title = problem->title, .event = problem->event,
-                          .text = problem->text, .style = problem->style };
+                          .text = problem->text, .style = quo_problem_style (problem) };
       break_lines (self, stop);
       if (self->gaps_margin > 0 || self->gaps_row < QUO_SEQUENCE_LABEL_ROW)
         quo_sequence_add_stop (self, stop, quo_trace_time (self->trace, stop->event), 0);

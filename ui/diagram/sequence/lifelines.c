@@ -299,7 +299,7 @@ short_mark (QuoSequenceFrame *frame,
 {
   GArray *callouts = frame->self->callouts;
 
-  for (guint i = 0; problem->style == QUO_STYLE_BAD && i < callouts->len; i++)
+  for (guint i = 0; quo_problem_style (problem) == QUO_STYLE_BAD && i < callouts->len; i++)
     if (g_array_index (callouts, QuoCallout, i).stop->event == problem->event)
       /* Translators: marks a response that violates a model or an invariant. */
       return _("violation");
@@ -336,7 +336,7 @@ draw_operation (QuoSequenceFrame *frame,
       style = describe_end (frame, &event, outcome);
       if (problem != NULL)
         {
-          style = problem->style;
+          style = quo_problem_style (problem);
           /* A fallback keeps its source and age in the label. */
           if (event.cause != QUO_NO_EVENT &&
               quo_trace_kind (self->trace, event.cause) == QUO_EVENT_FALLBACK)

@@ -204,7 +204,7 @@ draw_message (QuoSequenceFrame *frame,
   const QuoProblem *problem = quo_problems_answer (frame->view->problems, send);
   if (problem != NULL && !arrow.is_in_flight && !arrow.is_duplicate)
     {
-      arrow.style = problem->style;
+      arrow.style = quo_problem_style (problem);
       arrow.tint = QUO_TINT_NEUTRAL;
     }
   QuoPen *pen = &(QuoPen) { .style = arrow.style, .tint = arrow.tint, .head = arrow.head,

@@ -256,7 +256,7 @@ mark_answer (QuoSpaceFrame    *frame,
              const Slope      *slope,
              QuoPen           *pen)
 {
-  QuoLabel label = { .text = problem->mark, .style = problem->style,
+  QuoLabel label = { .text = problem->mark, .style = quo_problem_style (problem),
                      .font = QUO_FONT_SMALL_STRONG, .id = pen->id };
   float width = (float) quo_metrics_get_width (frame->self->metrics, label.font, 0,
                                                label.text);
@@ -264,7 +264,7 @@ mark_answer (QuoSpaceFrame    *frame,
   QuoLabelSpot spots[] = { { x - width / 2, y - 26 }, { x + 8, y + 6 },
                            { x - width, y - 26 }, { x - width / 2, y - 38 } };
 
-  pen->style = problem->style;
+  pen->style = quo_problem_style (problem);
   pen->tint = QUO_TINT_NEUTRAL;
   quo_labels_add (frame->self->labels, 85, &label, spots, G_N_ELEMENTS (spots), 0);
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
-#include "diagram/shared/problems.h"
+#include "run/problems.h"
 
 #include "check/explanation.h"
 #include "monitor/monitor.h"
@@ -20,6 +20,9 @@
 #define STEPS_MAX    20000
 #define SEARCHES_MAX 12
 
+/* Of a larger counterexample, only the last operations are related to the problem. */
+#define RELATED_OPERATIONS_MAX 12
+
 struct _QuoProblems
 {
   gatomicrefcount  ref_count;
@@ -36,6 +39,7 @@ problem_free (gpointer data)
   g_free (self->title);
   g_free (self->mark);
   g_free (self->text);
+  g_array_unref (self->related);
   g_free (self);
 }
 
@@ -120,24 +124,95 @@ find_answer (QuoTrace   *trace,
     problem->reply = quo_trace_cause (trace, cause);
 }
 
+static QuoProblem *
+last_problem (QuoProblems *self)
+{
+  return self->all->pdata[self->all->len - 1];
+}
+
 static void
-add_violations (QuoProblems *self)
+relate (QuoProblems *self,
+        QuoProblem  *problem,
+        guint32      event)
+{
+  if (event < quo_trace_length (self->trace))
+    g_array_append_val (problem->related, event);
+}
+
+static void
+relate_blame (QuoProblems    *self,
+              QuoProblem     *problem,
+              const QuoBlame *blame)
+{
+  for (guint i = 0; blame != NULL && i < blame->events->len; i++)
+    relate (self, problem, g_array_index (blame->events, guint32, i));
+}
+
+static void
+relate_operations (QuoProblems         *self,
+                   QuoProblem          *problem,
+                   const QuoOperations *o,
+                   const QuoVerdict    *verdict)
+{
+  guint32 n = verdict->n_operations;
+
+  for (guint32 i = n - MIN (n, RELATED_OPERATIONS_MAX); i < n; i++)
+    if (verdict->operations[i] < o->n)
+      relate (self, problem, o->call_event[verdict->operations[i]]);
+}
+
+static void
+add_cause (QuoProblems    *self,
+           const QuoBlame *blame)
+{
+  quo_problems_add (self, g_array_index (blame->events, guint32, 0), _("Cause"), blame->sentence);
+  last_problem (self)->is_cause = TRUE;
+  relate_blame (self, last_problem (self), blame);
+}
+
+static void
+add_violations (QuoProblems *self,
+                QuoRun      *run)
 {
   const QuoDeclaration *d = quo_trace_declaration (self->trace);
-  guint32 length = quo_trace_length (self->trace);
+  QuoSim *sim = quo_run_sim (run);
 
-  for (guint32 i = 0; i < length; i++)
+  for (guint i = 0; i < quo_sim_n_violations (sim); i++)
     {
-      QuoEvent event;
-      if (quo_trace_kind (self->trace, i) != QUO_EVENT_VIOLATION)
-        continue;
-      quo_trace_read (self->trace, i, &event);
-      g_autofree char *title = g_strdup_printf (_("%s violated"),
-                                                quo_display_name (
-                                                  d->invariants[event.what].id));
-      quo_problems_add (self, i, title,
-                        quo_trace_violation_text (self->trace, &event));
+      const QuoViolation *violation = quo_sim_violation (sim, i);
+      g_autofree char *title = g_strdup_printf (
+        _("%s violated"), quo_display_name (d->invariants[violation->invariant].id));
+
+      quo_problems_add (self, violation->event, title, violation->text);
+      relate (self, last_problem (self), violation->missed);
     }
+  for (guint i = 0; i < quo_sim_n_violations (sim); i++)
+    {
+      g_autoptr(QuoBlame) blame = quo_run_blame_violation (run, quo_sim_violation (sim, i));
+
+      if (blame != NULL)
+        add_cause (self, blame);
+    }
+}
+
+static void
+add_outcome (QuoProblems      *self,
+             QuoRun           *run,
+             const QuoOutcome *outcome)
+{
+  /* Invariants have their own event in the trace. */
+  if (outcome->verdict != QUO_VERDICT_VIOLATED || outcome->finding == NULL ||
+      outcome->event >= quo_trace_length (self->trace) ||
+      quo_trace_kind (self->trace, outcome->event) == QUO_EVENT_VIOLATION)
+    return;
+  quo_problems_add (self, outcome->event, outcome->caption, outcome->finding);
+  if (outcome->check == NULL)
+    return;
+
+  g_autoptr(QuoBlame) blame = quo_run_blame (run, outcome->check);
+  relate_operations (self, last_problem (self), quo_history_operations (quo_run_history (run)),
+                     outcome->check);
+  relate_blame (self, last_problem (self), blame);
 }
 
 /**
@@ -159,26 +234,9 @@ quo_problems_new (QuoRun *run)
   if (quo_run_trace (run) == NULL)
     return self;
   self->trace = quo_trace_ref (quo_run_trace (run));
-  if (quo_sim_n_violations (quo_run_sim (run)) > 0)
-    add_violations (self);
-  for (guint i = 0; i < quo_sim_n_violations (quo_run_sim (run)); i++)
-    {
-      g_autoptr(QuoBlame) blame = quo_run_blame_violation (
-        run, quo_sim_violation (quo_run_sim (run), i));
-
-      if (blame != NULL)
-        quo_problems_add (self, g_array_index (blame->events, guint32, 0), _("Cause"),
-                          blame->sentence);
-    }
+  add_violations (self, run);
   for (guint i = 0; i < quo_run_n_outcomes (run); i++)
-    {
-      const QuoOutcome *outcome = quo_run_outcome (run, i);
-      /* Invariants have their own event in the trace. */
-      if (outcome->verdict == QUO_VERDICT_VIOLATED && outcome->finding != NULL &&
-          outcome->event < quo_trace_length (self->trace) &&
-          quo_trace_kind (self->trace, outcome->event) != QUO_EVENT_VIOLATION)
-        quo_problems_add (self, outcome->event, outcome->caption, outcome->finding);
-    }
+    add_outcome (self, run, quo_run_outcome (run, i));
   return self;
 }
 
@@ -201,10 +259,12 @@ add_verdict (QuoProblems *self,
   g_autofree char *title = quo_violation_title (verdict);
   /* The scenario's own expectation has said it already. */
   if (quo_problems_answer (self, call) == NULL)
-    quo_problems_add (self, end != QUO_NO_EVENT ? end : call, title, verdict->sentence);
+    {
+      quo_problems_add (self, end != QUO_NO_EVENT ? end : call, title, verdict->sentence);
+      relate_operations (self, last_problem (self), o, verdict);
+    }
   if (blame != NULL && blame->events->len > 0)
-    quo_problems_add (self, g_array_index (blame->events, guint32, 0), _("Cause"),
-                      blame->sentence);
+    add_cause (self, blame);
 }
 
 /* Marks an answer that breaks no promise of the scenario, unless it has a mark already. */
@@ -222,8 +282,8 @@ add_warning (QuoProblems         *self,
     return;
   quo_problems_add (self, o->return_event[operation], title, text);
 
-  QuoProblem *problem = self->all->pdata[self->all->len - 1];
-  problem->style = QUO_STYLE_WARN;
+  QuoProblem *problem = last_problem (self);
+  problem->is_warning = TRUE;
   g_free (problem->mark);
   problem->mark = g_strdup (mark);
 }
@@ -281,6 +341,12 @@ add_anomalies (QuoProblems *self,
     }
 }
 
+static gboolean
+is_weaker_model (int model)
+{
+  return model >= 0 && model != QUO_MODEL_LINEARIZABLE && model != QUO_MODEL_STRICT_SERIALIZABLE;
+}
+
 /**
  * quo_problems_new_for_model:
  * @run: a run
@@ -309,7 +375,9 @@ quo_problems_new_for_model (QuoRun      *run,
   QuoHistory *history = quo_run_history (run);
   if (quo_history_operations (history)->n <= AGED_MAX)
     add_old_answers (self, history);
-  if (quo_history_operations (history)->n <= SEARCHED_MAX)
+  /* A run that is about a weaker model is not measured against the strongest. */
+  if (quo_history_operations (history)->n <= SEARCHED_MAX &&
+      !is_weaker_model (model >= 0 ? model : quo_run_model (run)))
     add_anomalies (self, run);
   return self;
 }
@@ -363,7 +431,8 @@ quo_problems_add (QuoProblems *self,
   QuoProblem *problem = g_new (QuoProblem, 1);
   *problem = (QuoProblem) { .event = event, .invoke = QUO_NO_EVENT,
                             .reply = QUO_NO_EVENT, .title = g_strdup (title),
-                            .text = g_strdup (text), .style = QUO_STYLE_BAD };
+                            .text = g_strdup (text),
+                            .related = g_array_new (FALSE, FALSE, sizeof (guint32)) };
   /* Translators: a client's answer breaks a promise, which is named. */
   problem->mark = g_strdup_printf (_("incorrect result: %s"), title);
   find_answer (self->trace, problem);

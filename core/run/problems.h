@@ -6,7 +6,6 @@
 
 #include "run/run.h"
 #include "run/verdicts.h"
-#include "scene/scene.h"
 
 G_BEGIN_DECLS
 
@@ -18,10 +17,14 @@ typedef struct
   char     *title;  /* "read-latest violated" */
   char     *text;   /* the reason, as a sentence */
   char     *mark;   /* stands beside the answer: "old by 20 ms" */
-  QuoStyle  style;  /* bad: a promise is broken; warn: the scenario made no such promise */
+  gboolean  is_warning; /* the scenario does not promise what the answer lacks */
+  gboolean  is_cause;   /* it is the cause of another problem, and not wrong itself */
+  GArray   *related;    /* guint32: the other operations of the violation, and its causes */
 } QuoProblem;
 
 typedef struct _QuoProblems QuoProblems;
+
+int               quo_run_model              (QuoRun            *self);
 
 QuoProblems      *quo_problems_new           (QuoRun            *run);
 QuoProblems      *quo_problems_new_for_model (QuoRun            *run,
