@@ -172,4 +172,9 @@ gboolean quo_events_check_type (QuoEventFile *file,
 /* reader.c */
 QuoHistory *quo_events_build (QuoEventFile *file);
 
+/* threads.c */
+void quo_events_find_threads (const QuoEventFile *file,
+                              QuoHistory *history,
+                              const guint32 *operation_of);
+
 G_END_DECLS

@@ -6,6 +6,14 @@
 
 G_BEGIN_DECLS
 
+#define QUO_NO_THREAD G_MAXUINT32
+
+typedef struct
+{
+  guint32 first;  /* the first process of the same thread */
+  guint32 thread; /* its number, or QUO_NO_THREAD */
+} QuoThreadMember;
+
 /* The values that a history owns. A history selected from another one shares them. */
 typedef struct
 {
@@ -15,6 +23,7 @@ typedef struct
   QuoNames *texts;  /* (nullable): see quo_history_intern() */
   GArray *origins;  /* (nullable): QuoOrigin, by rank */
   GArray *nemesis;  /* (nullable): QuoNemesisEvent */
+  GArray *threads;  /* (nullable): QuoThreadMember, by process */
   QuoConventions conventions;
 } QuoValueStore;
 

@@ -20,6 +20,7 @@ history_sources = files (
   'reading.c',
   'terms.c',
   'texts.c',
+  'threads.c',
   'truncation.c',
   'types.c',
   'values.c',

@@ -507,6 +507,7 @@ build_history (QuoEventFile *file, gboolean collisions[2])
   for (guint32 i = 0; file->header != NULL && i < history->operations.n; i++)
     read_extensions (&self, i);
   report_conventions (&self);
+  quo_events_find_threads (file, history, operation_of);
   collisions[0] = self.keys.has_collision;
   collisions[1] = self.values.has_collision;
 

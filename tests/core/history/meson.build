@@ -2,6 +2,7 @@
 foreach name : [
   'history',
   'reader',
+  'threads',
 ]
   test (
     name,
