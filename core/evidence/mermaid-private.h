@@ -12,6 +12,33 @@ typedef struct
   QuoJsonPlace place;
 } QuoMermaidAnnotation;
 
+/* mermaid-delays.c: messages that arrive after later statements. */
+typedef struct _QuoMermaidDelays QuoMermaidDelays;
+
+/* A response annotation that waits for a delayed message. */
+typedef struct
+{
+  QuoStatement statement;
+  QuoJsonPlace place;
+  char        *markup;
+} QuoMermaidResponse;
+
+gboolean quo_mermaid_is_directive (const char *comment);
+gboolean quo_mermaid_refuse_delay (QuoInput *input, QuoJsonPlace place);
+QuoMermaidDelays *quo_mermaid_delays_new (QuoEvidence *evidence, GHashTable *annotations);
+void quo_mermaid_delays_free (QuoMermaidDelays *self);
+gboolean quo_mermaid_delays_read (QuoMermaidDelays *self, const char *comment);
+void quo_mermaid_delays_add_arrival (QuoMermaidDelays *self, guint32 item);
+gboolean quo_mermaid_delays_count (QuoMermaidDelays *self, QuoStatementKind kind);
+gboolean quo_mermaid_delays_hold (QuoMermaidDelays *self,
+                                  const QuoStatement *statement,
+                                  const char *text,
+                                  const char *markup);
+gboolean quo_mermaid_delays_release (QuoMermaidDelays *self, QuoMermaidResponse *ret_response);
+gboolean quo_mermaid_delays_finish (QuoMermaidDelays *self);
+
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoMermaidDelays, quo_mermaid_delays_free)
+
 gboolean quo_mermaid_read_statements (QuoEvidence *evidence,
                                       const char  *end);
 gunichar quo_mermaid_entity          (const char  *name);

@@ -3,6 +3,7 @@
 /*
  * The statements of a Mermaid sequence diagram. Each one that is drawn takes one tick.
  * Blocks are played once, branch after branch, with a note where each begins and ends.
+ * mermaid-delays.c moves the arrivals of delayed messages, and
  * mermaid-paths.c derives the histories that are checked.
  */
 
@@ -44,6 +45,7 @@ typedef struct
   double       increment;
   gboolean     is_numbered;
   QuoJsonPlace misplaced; /* the first invocation that is the text of a message */
+  QuoMermaidDelays *delays;
 } Reader;
 
 static QuoJsonPlace
@@ -145,7 +147,8 @@ add_statement (Reader       *self,
   if (statement->kind == QUO_STATEMENT_MESSAGE && self->is_numbered)
     g_string_printf (text, "%s. ", g_ascii_formatd (number, sizeof number, "%g", self->number));
   statement->text = quo_evidence_keep (self->evidence, g_string_append (text, words)->str);
-  statement->line = self->input->place.line;
+  if (statement->line == 0)
+    statement->line = self->input->place.line;
   statement->time = (statements->len + 1) * QUO_TICK;
   g_array_append_val (statements, *statement);
   if (statement->word == NULL)
@@ -186,9 +189,11 @@ add_message (Reader             *self,
 
   say (self, send, strstr (arrow, "--") != NULL ? QUO_SENT_REPLY : QUO_SENT_MESSAGE,
        statement->text, statement);
-  quo_evidence_add (self->evidence,
-                    strpbrk (arrow, "xX") != NULL ? QUO_EVENT_LOSE : QUO_EVENT_DELIVER,
-                    to, statement->time + QUO_TICK * 4 / 5, send);
+  quo_mermaid_delays_add_arrival (
+    self->delays,
+    quo_evidence_add (self->evidence,
+                      strpbrk (arrow, "xX") != NULL ? QUO_EVENT_LOSE : QUO_EVENT_DELIVER,
+                      to, statement->time + QUO_TICK * 4 / 5, send));
 }
 
 static void
@@ -202,6 +207,9 @@ note_misplaced_annotation (Reader     *self,
       && !said.is_vague && strchr (markup, '=') != NULL)
     self->misplaced = place_of (self, markup);
 }
+
+static gboolean count_statement (Reader           *self,
+                                 QuoStatementKind  kind);
 
 static gboolean
 read_message (Reader *self)
@@ -237,7 +245,8 @@ read_message (Reader *self)
     add_message (self, &statement, 1, arrow);
   self->number += self->increment;
 
-  return name == sign || activate (self, *sign == '+' ? to : from, *sign == '+' ? 1 : -1, sign);
+  return (name == sign || activate (self, *sign == '+' ? to : from, *sign == '+' ? 1 : -1, sign))
+         && count_statement (self, QUO_STATEMENT_MESSAGE);
 }
 
 static gboolean
@@ -275,11 +284,11 @@ annotation_free (gpointer data)
 static gboolean
 add_note_or_operation (Reader             *self,
                        const QuoStatement *statement,
-                       const char         *markup)
+                       const char         *markup,
+                       QuoJsonPlace        place)
 {
   QuoEvidence *evidence = self->evidence;
   QuoLane *lane = QUO_LANE (evidence, statement->ends[0]);
-  QuoJsonPlace place = self->input->place;
   QuoJsonPlace stray_return = lane->stray_return;
   QuoSaid said = { 0 };
 
@@ -303,6 +312,28 @@ add_note_or_operation (Reader             *self,
   return TRUE;
 }
 
+/* Lets delayed messages arrive, and adds the responses that waited for them. */
+static gboolean
+count_statement (Reader           *self,
+                 QuoStatementKind  kind)
+{
+  QuoMermaidResponse response;
+
+  if (self->input->error != NULL || !quo_mermaid_delays_count (self->delays, kind))
+    return FALSE;
+  while (quo_mermaid_delays_release (self->delays, &response))
+    {
+      g_autofree char *markup = response.markup;
+
+      response.statement.line = response.place.line;
+      add_statement (self, &response.statement, markup);
+      if (!add_note_or_operation (self, &response.statement, markup, response.place))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
 /* A note over two participants is an event of the first. */
 static gboolean
 read_note (Reader     *self,
@@ -310,6 +341,7 @@ read_note (Reader     *self,
            const char *rest)
 {
   g_autoptr (GMatchInfo) match = NULL;
+  g_autofree char *text = NULL;
   QuoStatement statement;
   int start, end, lane, last;
   const char *other;
@@ -328,9 +360,13 @@ read_note (Reader     *self,
   if (g_ascii_tolower (*rest) != 'o')
     statement.kind = g_ascii_tolower (*rest) == 'l' ? QUO_STATEMENT_NOTE_LEFT
                                                     : QUO_STATEMENT_NOTE_RIGHT;
+  text = plain (self, rest + end + 1);
+  if (quo_mermaid_delays_hold (self->delays, &statement, text, rest + end + 1))
+    return count_statement (self, statement.kind);
   add_statement (self, &statement, rest + end + 1);
 
-  return add_note_or_operation (self, &statement, rest + end + 1);
+  return add_note_or_operation (self, &statement, rest + end + 1, self->input->place)
+         && count_statement (self, statement.kind);
 }
 
 static gboolean
@@ -357,10 +393,11 @@ read_block (Reader     *self,
 
   g_array_append_val (self->blocks, block);
   self->n_branching += !is_decoration (word) && !g_str_equal (word, "loop");
-  if (!is_decoration (word))
-    add_statement (self, &(QuoStatement) { QUO_STATEMENT_BEGIN, word }, rest);
+  if (is_decoration (word))
+    return TRUE;
+  add_statement (self, &(QuoStatement) { QUO_STATEMENT_BEGIN, word }, rest);
 
-  return TRUE;
+  return count_statement (self, QUO_STATEMENT_BEGIN);
 }
 
 static const Block *
@@ -383,7 +420,7 @@ read_branch (Reader     *self,
                            _("“%s” is allowed only inside “%s” blocks"), word, owner);
   add_statement (self, &(QuoStatement) { QUO_STATEMENT_BRANCH, word }, rest);
 
-  return TRUE;
+  return count_statement (self, QUO_STATEMENT_BRANCH);
 }
 
 static gboolean
@@ -394,7 +431,11 @@ read_end (Reader     *self,
   if (innermost (self) == NULL)
     return quo_input_fail (self->input, self->input->place, _("no block is open here"));
   if (!is_decoration (innermost (self)->word))
-    add_statement (self, &(QuoStatement) { QUO_STATEMENT_END, word }, innermost (self)->word);
+    {
+      add_statement (self, &(QuoStatement) { QUO_STATEMENT_END, word }, innermost (self)->word);
+      if (!count_statement (self, QUO_STATEMENT_END))
+        return FALSE;
+    }
   g_array_set_size (self->blocks, self->blocks->len - 1);
 
   return TRUE;
@@ -465,6 +506,10 @@ read_statement (Reader *self)
   gsize length = strcspn (p, SPACE ":{");
   const char *rest = p + length + strspn (p + length, SPACE);
 
+  /* Mermaid takes the rest of a line for text, even after "%%". */
+  for (const char *mark = p; (mark = strstr (mark, "%%")) != NULL; mark += strspn (mark, "%"))
+    if (quo_mermaid_is_directive (mark))
+      return quo_mermaid_refuse_delay (self->input, place_of (self, mark));
   self->evidence->info.n_kept = ++self->evidence->info.n_records;
   for (guint i = 0; i < G_N_ELEMENTS (words); i++)
     if (strlen (words[i].word) == length && g_ascii_strncasecmp (p, words[i].word, length) == 0
@@ -542,15 +587,18 @@ read_all (Reader     *self,
         return quo_input_fail (input, input->place, _("this line is longer than %u KiB"),
                                STATEMENT_BYTES_MAX >> 10);
       self->statement = statement = copy_statement (quo_input_text (input), length);
-      if (*statement != '#' && *statement != '%' && !read_statement (self))
+      if (*statement == '%' ? !quo_mermaid_delays_read (self->delays, statement)
+                            : *statement != '#' && !read_statement (self))
         return FALSE;
       quo_input_skip (input, length);
     }
   g_array_set_size (self->evidence->info.statements, self->n_played);
 
-  return innermost (self) == NULL
-         || quo_input_fail (input, innermost (self)->place, _("this “%s” has no matching “end”"),
-                            innermost (self)->word);
+  if (innermost (self) != NULL)
+    return quo_input_fail (input, innermost (self)->place, _("this “%s” has no matching “end”"),
+                           innermost (self)->word);
+
+  return quo_mermaid_delays_finish (self->delays);
 }
 
 static GRegex *
@@ -573,8 +621,10 @@ quo_mermaid_read_statements (QuoEvidence *evidence,
   g_autoptr (GArray) blocks = g_array_new (FALSE, FALSE, sizeof (Block));
   g_autofree guint *n_active = g_new0 (guint, QUO_LANES_MAX);
   g_autoptr (GHashTable) annotations = g_hash_table_new_full (NULL, NULL, NULL, annotation_free);
+  g_autoptr (QuoMermaidDelays) delays = quo_mermaid_delays_new (evidence, annotations);
   Reader reader = { evidence, evidence->input, arrow, markup, declaration, note, blocks,
-                    annotations, 0, n_active, .lane = -1, .number = 1, .increment = 1 };
+                    annotations, 0, n_active, .lane = -1, .number = 1, .increment = 1,
+                    .delays = delays };
 
   evidence->info.step = QUO_TICK;
   if (!read_all (&reader, end))

@@ -244,6 +244,9 @@ quo_mermaid_read (QuoEvidence *evidence)
 
   chosen = &g_array_index (diagrams, Diagram, MAX (*section, 1) - 1);
   kind = kind_of (chosen);
+  for (const char *line = chosen->start; line < chosen->kind; line = behind (line, chosen->kind, "\n"))
+    if (line[strspn (line, " \t")] == '%' && quo_mermaid_is_directive (line + strspn (line, " \t")))
+      return quo_mermaid_refuse_delay (input, quo_input_place (input, line));
   quo_input_skip (input, (gsize) (chosen->kind - text));
   if (!g_str_equal (kind, KIND))
     return refuse (input, kind);

@@ -6,6 +6,7 @@ evidence_lib = static_library (
   'evidence.c',
   'input-json.c',
   'input.c',
+  'mermaid-delays.c',
   'mermaid-entities.c',
   'mermaid-paths.c',
   'mermaid-statements.c',

@@ -111,6 +111,96 @@ pasted_text_is_read (void)
   assert_events (run, QUO_EVENT_SEND, "20 A: d to B\n");
 }
 
+#define AFTER(n) "%% quorate: arrives after " #n "\n"
+
+static void
+delayed_message_is_overtaken (void)
+{
+  g_autoptr (QuoRun) run
+    = run_text (HEAD "A->>C: m1\n  " AFTER (2) "A->>B: m2\nB->>C: m3\nC->>A: m4\n", NULL);
+
+  assert_events (run, QUO_EVENT_SEND,
+                 "10 A: m1 to C\n20 A: m2 to B\n30 B: m3 to C\n40 C: m4 to A\n");
+  assert_events (run, QUO_EVENT_DELIVER,
+                 "28 B: m2 from A\n38 C: m3 from B\n39 C: m1 from A\n48 A: m4 from C\n");
+}
+
+static void
+block_counts_as_one_statement (void)
+{
+  g_autoptr (QuoRun) run = run_text (
+    HEAD "A->>+B: m1\n%% Quorate draws this race\n" AFTER (2) "alt\nA->>C: m2\n" AFTER (1)
+    "note over A: n\nelse\nA->>C: m3\nend\nrect red\nactivate A\nA->>C: m4\nend\n", NULL);
+
+  assert_events (run, QUO_EVENT_DELIVER,
+                 "49 C: m2 from A\n68 C: m3 from A\n88 C: m4 from A\n89 B: m1 from A\n");
+}
+
+static void
+bad_delays_have_their_line (void)
+{
+  static const struct
+  {
+    const char *text, *error;
+  } cases[] = {
+    { HEAD "alt\nA->>B: 1\n" AFTER (2) "A->>B: 2\nelse\nA->>B: 3\nend\n",
+      "f:4:1: this delay leaves its block by 1 statement" },
+    { HEAD "loop\nA->>B: 1\n" AFTER (2) "end\nA->>B: 2\nA->>B: 3\n",
+      "f:4:1: this delay leaves its block by 2 statements" },
+    { HEAD "par\nA->>B: 1\n" AFTER (1) "and\nA->>B: 2\nend\n", "f:4:1: *leaves its block*" },
+    { HEAD "A->>B: 1\n" AFTER (2) "A->>B: 2\n", "f:3:1: *passes the end of the diagram*" },
+    { HEAD AFTER (1) "A->>B: 1\n", "f:2:1: *directly after its message" },
+    { AFTER (1) HEAD "A->>B: 1\n", "f:1:1: *directly after its message" },
+    { HEAD "A->>B: 1\nnote over A: n\n" AFTER (1) "A->>B: 2\n", "f:4:1: *directly after*" },
+    { HEAD "A->>B: 1\nopt\n" AFTER (1) "A->>B: 2\nend\n", "f:4:1: *directly after*" },
+    { HEAD "A->>B: 1 " AFTER (1) "A->>B: 2\n", "f:2:10: *on a line of its own*" },
+    { HEAD "A->>B: 1\n" AFTER (1) AFTER (1) "A->>B: 2\n", "f:4:1: *already has a delay" },
+    { HEAD "A->>B: 1\n" AFTER (0), "f:3:1: expected a number of statements*0*" },
+    { HEAD "A->>B: 1\n" AFTER (-1), "f:3:1: expected a number*" },
+    { HEAD "A->>B: 1\n" AFTER (1.5), "f:3:1: expected a number*" },
+    { HEAD "A->>B: 1\n" AFTER (two), "f:3:1: expected a number*two*" },
+    { HEAD "A->>B: 1\n" AFTER (99999999999), "f:3:1: expected a number*" },
+    { HEAD "A->>B: 1\n%% quorate: arives after 1\n", "f:3:1: expected “%% quorate: arrives*" },
+    { HEAD "A->>B: 1\n%% quorate arrives after 1\n", "f:3:1: expected “%% quorate: arrives*" },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    assert_refused (cases[i].text, NULL, cases[i].error);
+}
+
+#define WRITE "note over A: invoke write key=x value=1\nA->>S: put\n"
+#define READ "note over B: invoke read key=x initial=0\nnote over B: return ok result=0\n"
+
+/* The read of the old value is legal only while the write has not returned. */
+static void
+operation_returns_when_its_response_arrives (void)
+{
+  static const struct
+  {
+    const char *text;
+    int verdict;
+  } cases[] = {
+    { HEAD WRITE "S-->>A: ok\nnote over A: return ok\n" READ, QUO_VERDICT_VIOLATED },
+    { HEAD WRITE "S-->>A: ok\n" AFTER (1) "note over A: return ok\n" READ, QUO_VERDICT_VIOLATED },
+    { HEAD WRITE "S-->>A: ok\n" AFTER (2) "note over A: return ok\n" READ, QUO_VERDICT_HOLDS },
+    { HEAD WRITE "S-->>A: ok\n" AFTER (2) READ "note over A: return ok\n", QUO_VERDICT_HOLDS },
+    /* One acknowledgement has arrived, so the client need not wait for the other. */
+    { HEAD WRITE "R-->>A: ok\nS-->>A: ok\n" AFTER (3) "note over A: return ok\n" READ,
+      QUO_VERDICT_VIOLATED },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr (QuoRun) run = run_text (cases[i].text, NULL);
+
+      g_assert_cmpint (verdict_of (run, "linearizable"), ==, cases[i].verdict);
+    }
+  assert_refused (HEAD WRITE "S-->>A: ok\n" AFTER (2) "note over A: return ok\n" WRITE, NULL,
+                  "f:7:1: this client is still waiting for the message that line 5 delays");
+  assert_refused (HEAD WRITE "S-->>A: ok\n" AFTER (1) "opt\nnote over A: return ok\nend\n", NULL,
+                  "f:7:1: this client is still waiting*");
+}
+
 int
 main (int    argc,
       char **argv)
@@ -130,6 +220,14 @@ main (int    argc,
                    transactions_may_append);
   g_test_add_func ("/core/evidence/mermaid/pasted-text-is-read",
                    pasted_text_is_read);
+  g_test_add_func ("/core/evidence/mermaid/delayed-message-is-overtaken",
+                   delayed_message_is_overtaken);
+  g_test_add_func ("/core/evidence/mermaid/block-counts-as-one-statement",
+                   block_counts_as_one_statement);
+  g_test_add_func ("/core/evidence/mermaid/bad-delays-have-their-line",
+                   bad_delays_have_their_line);
+  g_test_add_func ("/core/evidence/mermaid/operation-returns-when-its-response-arrives",
+                   operation_returns_when_its_response_arrives);
 
   return g_test_run ();
 }
