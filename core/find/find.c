@@ -10,7 +10,7 @@
 #include <string.h>
 
 #define WORDS_MAX 64
-/* An error message lists at most this many names. */
+/* An error message lists at most this many participants. */
 #define LISTED_MAX 12
 
 G_DEFINE_QUARK (quo-find-error-quark, quo_find_error)
@@ -121,28 +121,28 @@ read_word (const char **text,
   return FALSE;
 }
 
-/* "no “tem” here; did you mean “term”?", or what there is. */
+/* Suggests the nearest name, and lists the valid ones unless there are more than @n_listed_max. */
 static void
 refuse (GError      **error,
         QuoFindError  code,
         const char   *problem,
         const char   *value,
-        GPtrArray    *known)
+        GPtrArray    *known,
+        guint         n_listed_max)
 {
   g_autofree char *quoted = quo_quote_value (value);
   g_autofree char *what = g_strdup_printf (problem, quoted);
   const char *nearest = quo_nearest_name (value, (const char * const *) known->pdata);
   g_autofree char *all = NULL;
 
-  if (nearest != NULL)
-    {
-      g_set_error (error, QUO_FIND_ERROR, code, _("%s; did you mean “%s”?"), what,
-                   nearest);
-      return;
-    }
-  if (known->len - 1 <= LISTED_MAX)
+  if (known->len > 1 && known->len - 1 <= n_listed_max)
     all = g_strjoinv (", ", (char **) known->pdata);
-  if (all != NULL && *all != 0)
+  if (nearest != NULL && all != NULL)
+    g_set_error (error, QUO_FIND_ERROR, code, _("%s; did you mean “%s”? Valid choices: %s"), what,
+                 nearest, all);
+  else if (nearest != NULL)
+    g_set_error (error, QUO_FIND_ERROR, code, _("%s; did you mean “%s”?"), what, nearest);
+  else if (all != NULL)
     g_set_error (error, QUO_FIND_ERROR, code, _("%s; valid choices: %s"), what, all);
   else
     g_set_error_literal (error, QUO_FIND_ERROR, code, what);
@@ -175,7 +175,8 @@ mean_who (QuoFind      *self,
       has_any |= term->is_meant[i];
     }
   if (!has_any)
-    refuse (error, QUO_FIND_ERROR_VALUE, _("unknown node or client %s"), word->value, who);
+    refuse (error, QUO_FIND_ERROR_VALUE, _("unknown node or client %s"), word->value, who,
+            LISTED_MAX);
 
   return has_any;
 }
@@ -198,7 +199,7 @@ check_field (QuoFind      *self,
         g_ptr_array_add (fields, (gpointer) fixed[i]);
       g_ptr_array_add (fields, NULL);
       refuse (error, QUO_FIND_ERROR_NAME, _("unknown field %s"), word->name,
-              fields);
+              fields, G_MAXUINT);
       return FALSE;
     }
   if (!term->has_number && !term->has_time && strcmp (term->value, "never") != 0
@@ -211,7 +212,8 @@ check_field (QuoFind      *self,
   values = quo_find_known_values (self, term->name);
   if (values == NULL || term->order != QUO_FIND_IS || fits_any (term, values))
     return TRUE;
-  refuse (error, QUO_FIND_ERROR_VALUE, _("this field never has the value %s"), word->value, values);
+  refuse (error, QUO_FIND_ERROR_VALUE, _("this field never has the value %s"), word->value, values,
+          G_MAXUINT);
 
   return FALSE;
 }
@@ -270,7 +272,7 @@ check_named (QuoFind      *self,
       if (fits_any (term, kinds))
         return TRUE;
       refuse (error, QUO_FIND_ERROR_VALUE, _("unknown event kind %s"),
-              word->value, kinds);
+              word->value, kinds, G_MAXUINT);
       return FALSE;
     case QUO_FIND_FROM:
     case QUO_FIND_TO:

@@ -15,6 +15,7 @@ run_lib = static_library (
   'lifelines.c',
   'limit.c',
   'measure.c',
+  'narration.c',
   'omitted.c',
   'once.c',
   'outcomes.c',

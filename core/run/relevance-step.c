@@ -1,38 +1,410 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The levels of a narration step. */
+/*
+ * The levels of a narration step. Its interval reaches from the previous step to its own time.
+ *
+ * The step's “focus” names its subject. Without one, the subject is chosen among the messages of
+ * the interval that are from or to a participant that the step looks at.
+ */
 
+#include "run/narration.h"
 #include "run/relevance-private.h"
+#include "scenario/focus.h"
+
+/* Whole exchanges are taken, the latest first, while they have at most this many arrows. A
+ * fan-out counts as one, because its arrows share a label. */
+#define ARROWS_MAX 8
+
+/* A fan-out with more messages than this is not completed. */
+#define FAN_OUT_MAX 8
+
+typedef struct
+{
+  QuoRelevance *levels; /* the result */
+  QuoMarks *marks;
+  QuoTrace *trace;
+  QuoNarration narration;
+  GArray *spans; /* guint32, ascending: the sends and invocations that overlap the interval */
+  QuoMap chosen; /* those sends that the rule proposes */
+} Step;
+
+static void
+step_clear (Step *self)
+{
+  quo_narration_clear (&self->narration);
+  g_array_unref (self->spans);
+  quo_map_clear (&self->chosen);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Step, step_clear)
+
+static guint32
+span_at (const Step *self, guint nth)
+{
+  return g_array_index (self->spans, guint32, nth);
+}
+
+static void
+add_spans (Step *self, guint32 from, guint32 to)
+{
+  for (guint32 i = from; i < to; i++)
+    {
+      QuoEventKind kind = quo_trace_kind (self->trace, i);
+
+      if ((kind == QUO_EVENT_SEND || kind == QUO_EVENT_INVOKE)
+          && quo_trace_peer (self->trace, i) >= self->narration.first)
+        g_array_append_val (self->spans, i);
+    }
+}
+
+/* Of the time before the interval, only blocks with a message still in flight are read. */
+static void
+find_spans (Step *self)
+{
+  guint32 first = self->narration.first;
+
+  for (guint64 i = 0; i < first; i += 1 << QUO_BLOCK_BITS)
+    {
+      const QuoMarkBlock *block = &self->marks->blocks[i >> QUO_BLOCK_BITS];
+
+      if (block->n_open > 0 || block->last_end >= first)
+        add_spans (self, (guint32) i, (guint32) MIN (i + (1 << QUO_BLOCK_BITS), first));
+    }
+  add_spans (self, first, self->narration.end);
+}
+
+static gboolean
+is_send (const Step *self, guint32 event)
+{
+  return quo_trace_kind (self->trace, event) == QUO_EVENT_SEND;
+}
+
+static gboolean
+is_looked_at (const Step *self, guint participant)
+{
+  return participant == G_MAXUINT || self->narration.is_looked_at[participant];
+}
+
+static gboolean
+is_client_message (const Step *self, const QuoEvent *send)
+{
+  return send->node >= self->marks->n_nodes || send->to >= self->marks->n_nodes;
+}
+
+static QuoLevel
+own_level (const Step *self, guint32 event)
+{
+  return quo_relevance_level (self->levels->own, event);
+}
+
+static gboolean
+is_subject (const Step *self, guint32 event)
+{
+  return quo_map_get (&self->levels->raised, event) == QUO_LEVEL_SUBJECT;
+}
+
+/* A client's message is shown with its operation. */
+static void
+raise_message (Step *self, guint32 send)
+{
+  guint32 root = self->marks->roots[send];
+  QuoEvent message;
+
+  quo_trace_read (self->trace, send, &message);
+  quo_relevance_raise (self->levels, send, QUO_LEVEL_SUBJECT);
+  if (is_client_message (self, &message) && quo_trace_kind (self->trace, root) == QUO_EVENT_INVOKE)
+    quo_relevance_raise (self->levels, root, QUO_LEVEL_SUBJECT);
+}
+
+/* Faults, notes and the like keep their level where the step looks. */
+static void
+raise_other_events (Step *self)
+{
+  for (guint32 i = self->narration.first; i < self->narration.end; i++)
+    if (quo_marks_owner (self->marks, i) == i && !is_send (self, i)
+        && quo_trace_kind (self->trace, i) != QUO_EVENT_INVOKE
+        && is_looked_at (self, quo_trace_node (self->trace, i))
+        && own_level (self, i) == QUO_LEVEL_SUBJECT)
+      quo_relevance_raise (self->levels, i, QUO_LEVEL_SUBJECT);
+}
+
+static gboolean
+matches_any (GPtrArray *filters, guint32 event)
+{
+  for (guint i = 0; i < filters->len; i++)
+    if (quo_find_matches (filters->pdata[i], event))
+      return TRUE;
+  return FALSE;
+}
+
+/* A message matches as it is sent. An operation brings its requests and responses. */
+static void
+apply_focus (Step *self, GPtrArray *filters)
+{
+  g_auto (QuoMap) operations = { 0 };
+
+  for (guint i = 0; i < self->spans->len; i++)
+    {
+      guint32 span = span_at (self, i);
+      guint32 end = quo_trace_peer (self->trace, span);
+      QuoEvent event;
+
+      quo_trace_read (self->trace, span, &event);
+      if (event.kind == QUO_EVENT_SEND)
+        {
+          if (matches_any (filters, span)
+              || (is_client_message (self, &event)
+                  && quo_map_contains (&operations, self->marks->roots[span])))
+            raise_message (self, span);
+        }
+      else if (matches_any (filters, span)
+               || (end < self->narration.end && matches_any (filters, end)))
+        {
+          quo_map_set (&operations, span, TRUE);
+          quo_relevance_raise (self->levels, span, QUO_LEVEL_SUBJECT);
+        }
+    }
+  for (guint32 i = self->narration.first; i < self->narration.end; i++)
+    if (quo_marks_owner (self->marks, i) == i && !is_send (self, i) && matches_any (filters, i))
+      quo_relevance_raise (self->levels, i, QUO_LEVEL_SUBJECT);
+}
+
+/* Reads a span if it is a message that concerns the step. */
+static gboolean
+read_message (const Step *self, guint nth, QuoEvent *ret_send)
+{
+  if (!is_send (self, span_at (self, nth)))
+    return FALSE;
+  quo_trace_read (self->trace, span_at (self, nth), ret_send);
+  return is_looked_at (self, ret_send->node) || is_looked_at (self, ret_send->to);
+}
+
+static gboolean
+is_chosen (const Step *self, guint32 send)
+{
+  return send != QUO_NO_EVENT && quo_map_contains (&self->chosen, send);
+}
+
+static void
+choose (Step *self, guint32 send)
+{
+  quo_map_set (&self->chosen, send, TRUE);
+}
+
+static void
+choose_run_subject (Step *self)
+{
+  QuoEvent send;
+
+  for (guint i = 0; i < self->spans->len; i++)
+    if (own_level (self, span_at (self, i)) == QUO_LEVEL_SUBJECT && read_message (self, i, &send))
+      choose (self, send.index);
+}
+
+/* A workload client that the step names has its latest operation, if none is news. */
+static void
+choose_operations (Step *self)
+{
+  g_auto (QuoMap) latest = { 0 }; /* client to exchange; QUO_NO_EVENT: it has a subject */
+  QuoEvent send;
+
+  for (guint i = 0; i < self->spans->len; i++)
+    if (read_message (self, i, &send) && is_client_message (self, &send))
+      {
+        guint client = MAX (send.node, send.to);
+
+        if (is_looked_at (self, client) && quo_map_get (&latest, client) != QUO_NO_EVENT)
+          quo_map_set (&latest, client,
+                       is_chosen (self, send.index) ? QUO_NO_EVENT : self->marks->roots[send.index]);
+      }
+  for (guint i = 0; latest.len > 0 && i < self->spans->len; i++)
+    if (read_message (self, i, &send) && is_client_message (self, &send)
+        && quo_map_get (&latest, MAX (send.node, send.to)) == self->marks->roots[send.index])
+      choose (self, send.index);
+}
+
+/* Each kind that the text names has its latest message, if none is news. */
+static void
+choose_named_kinds (Step *self, QuoMap *pinned)
+{
+  guint32 latest[G_N_ELEMENTS (self->narration.is_kind_named)] = { 0 };
+  QuoEvent send;
+
+  for (guint i = 0; i < self->spans->len; i++)
+    if (read_message (self, i, &send) && self->narration.is_kind_named[send.what]
+        && (is_chosen (self, send.index) || !is_chosen (self, latest[send.what])))
+      latest[send.what] = send.index;
+  for (guint kind = 0; kind < G_N_ELEMENTS (latest); kind++)
+    if (latest[kind] != 0)
+      {
+        choose (self, latest[kind]);
+        quo_map_set (pinned, self->marks->roots[latest[kind]], TRUE);
+      }
+}
+
+/* Adds the rest of a small fan-out from a participant that the step looks at. */
+static void
+complete_fan_out (Step *self, const QuoEvent *send)
+{
+  guint32 step = quo_trace_step (self->trace, send->index);
+  guint32 siblings[FAN_OUT_MAX];
+  guint n = 0;
+
+  for (guint32 i = step + 1; i < self->narration.end && quo_trace_step (self->trace, i) == step; i++)
+    {
+      QuoEvent other;
+
+      quo_trace_read (self->trace, i, &other);
+      if (other.kind != QUO_EVENT_SEND || other.what != send->what)
+        continue;
+      if (n == FAN_OUT_MAX)
+        return;
+      siblings[n++] = i;
+    }
+  for (guint i = 0; i < n; i++)
+    choose (self, siblings[i]);
+}
+
+static void
+complete_exchanges (Step *self)
+{
+  QuoEvent send;
+
+  for (guint i = 0; i < self->spans->len; i++)
+    if (is_chosen (self, span_at (self, i)) && read_message (self, i, &send)
+        && is_looked_at (self, send.node))
+      complete_fan_out (self, &send);
+  /* A participant that the step looks at answers, or is answered by another such participant. */
+  for (guint i = 0; i < self->spans->len; i++)
+    if (read_message (self, i, &send) && is_looked_at (self, send.node)
+        && is_looked_at (self, send.to) && !quo_relevance_is_periodic (self->levels, send.index)
+        && is_chosen (self, quo_marks_trigger (self->marks, send.index)))
+      choose (self, send.index);
+}
+
+/* Without news, the step is about the latest exchange that is at least context. */
+static void
+choose_context (Step *self)
+{
+  guint32 root = QUO_NO_EVENT;
+  QuoEvent send;
+
+  for (guint i = self->spans->len; i-- > 0;)
+    if (own_level (self, span_at (self, i)) == QUO_LEVEL_CONTEXT && read_message (self, i, &send)
+        && !quo_relevance_is_periodic (self->levels, send.index)
+        && (root == QUO_NO_EVENT || root == self->marks->roots[send.index]))
+      {
+        root = self->marks->roots[send.index];
+        choose (self, send.index);
+      }
+}
+
+/* Returns the number of arrows of each exchange. */
+static QuoMap
+measure_exchanges (const Step *self)
+{
+  g_auto (QuoMap) steps = { 0 };
+  QuoMap sizes = { 0 };
+
+  for (guint i = 0; i < self->spans->len; i++)
+    {
+      guint32 send = span_at (self, i);
+      guint32 root = self->marks->roots[send];
+
+      if (is_chosen (self, send) && quo_map_set (&steps, quo_trace_step (self->trace, send), TRUE))
+        quo_map_set (&sizes, root, quo_map_get (&sizes, root) + 1);
+    }
+  return sizes;
+}
+
+/* Takes the exchanges in @taken, and then the latest ones while they fit. */
+static void
+take_exchanges (Step *self, QuoMap *taken)
+{
+  g_auto (QuoMap) sizes = measure_exchanges (self);
+  gboolean is_full = FALSE;
+  gint64 n_arrows = 0;
+
+  for (guint i = self->spans->len; i-- > 0;)
+    {
+      guint32 send = span_at (self, i);
+      guint32 root = self->marks->roots[send];
+
+      if (!is_chosen (self, send))
+        continue;
+      if (!quo_map_contains (taken, root))
+        {
+          is_full |= n_arrows > 0 && n_arrows + quo_map_get (&sizes, root) > ARROWS_MAX;
+          if (is_full)
+            {
+              quo_relevance_raise (self->levels, send, QUO_LEVEL_CONTEXT);
+              continue;
+            }
+          n_arrows += quo_map_get (&sizes, root);
+          quo_map_set (taken, root, TRUE);
+        }
+      raise_message (self, send);
+    }
+}
+
+static void
+apply_rule (Step *self)
+{
+  g_auto (QuoMap) pinned = { 0 };
+
+  choose_run_subject (self);
+  choose_operations (self);
+  choose_named_kinds (self, &pinned);
+  if (self->chosen.len == 0)
+    choose_context (self);
+  complete_exchanges (self);
+  take_exchanges (self, &pinned);
+  /* An operation that still waits has no message in the interval. */
+  for (guint i = 0; i < self->spans->len; i++)
+    {
+      guint32 span = span_at (self, i);
+
+      if (!is_send (self, span) && !is_subject (self, span)
+          && quo_trace_peer (self->trace, span) >= self->narration.end
+          && is_looked_at (self, quo_trace_node (self->trace, span))
+          && own_level (self, span) == QUO_LEVEL_SUBJECT)
+        quo_relevance_raise (self->levels, span, QUO_LEVEL_SUBJECT);
+    }
+}
 
 /**
  * quo_relevance_new_for_step:
- * @run: a run
- * @step: a narration step of its scenario, from 0
+ * @run: a run of a scenario
+ * @step: a narration step, from 0
  *
- * Returns: (transfer full): a set whose subject is the run's subject since the previous step, at
- *   the participants that the step looks at; the rest of the run's subject is context
+ * The subject is among the events since the previous step, and the messages and operations that
+ * were in progress then. The rest of the run's subject is context. If the run has not reached the
+ * step, the set covers the events so far.
+ *
+ * Complexity: linear in the events of the step's interval.
+ *
+ * Returns: (transfer full): the step's levels
  */
 QuoRelevance *
 quo_relevance_new_for_step (QuoRun *run, guint step)
 {
   g_return_val_if_fail (run != NULL && step < quo_scenario_n_story (quo_run_scenario (run)), NULL);
 
-  QuoScenario *scenario = quo_run_scenario (run);
-  const QuoStoryStep *told = quo_scenario_story (scenario, step);
+  QuoRelevance *levels = quo_relevance_derive (quo_run_relevance (run), QUO_LEVEL_CONTEXT);
   QuoTrace *trace = quo_run_trace (run);
-  QuoRelevance *self = quo_relevance_derive (quo_run_relevance (run), QUO_LEVEL_CONTEXT);
-  guint32 first = step > 0 ? quo_trace_find (trace, quo_scenario_story (scenario, step - 1)->at) : 0;
-  guint32 end = quo_trace_find (trace, told->at);
+  g_autoptr (GPtrArray) focus = quo_scenario_focus (quo_run_scenario (run), step, trace);
+  g_auto (Step) self = { .levels = levels,
+                         .marks = levels->marks,
+                         .trace = trace,
+                         .spans = g_array_new (FALSE, FALSE, sizeof (guint32)) };
 
-  for (guint32 i = first; i < end; i++)
-    {
-      guint node = quo_trace_node (trace, i);
-      char buffer[32];
+  quo_narration_init (&self.narration, run, step);
+  find_spans (&self);
+  if (focus != NULL)
+    apply_focus (&self, focus);
+  else
+    apply_rule (&self);
+  raise_other_events (&self);
 
-      if (quo_relevance_level (self->own, i) == QUO_LEVEL_SUBJECT
-          && (told->look_at[0] == NULL || node == G_MAXUINT
-              || g_strv_contains (told->look_at, quo_trace_label (trace, node, buffer))))
-        quo_relevance_raise (self, i, QUO_LEVEL_SUBJECT);
-    }
-  return self;
+  return levels;
 }

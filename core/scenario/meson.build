@@ -16,6 +16,7 @@ scenario_sources = files (
   'edit/script-chaos.c',
   'edit/script-workload.c',
   'facts.c',
+  'focus.c',
   'form/canonical.c',
   'form/experiment.c',
   'form/form.c',
@@ -75,14 +76,16 @@ scenario_lib = static_library (
     include_args['scenario'],
     '-DQUO_VERSION="@0@"'.format (meson.project_version ()),
   ],
-  dependencies: [check_dep, monitor_dep, protocol_dep, json_dep, json_glib_dep, pch['glib']],
+  dependencies: [
+    check_dep, find_dep, monitor_dep, protocol_dep, json_dep, json_glib_dep, pch['glib'],
+  ],
   implicit_include_directories: false,
 )
 
 scenario_dep = declare_dependency (
   link_with: scenario_lib,
   compile_args: include_args['scenario'],
-  dependencies: [check_dep, monitor_dep, protocol_dep, json_dep, json_glib_dep],
+  dependencies: [check_dep, find_dep, monitor_dep, protocol_dep, json_dep, json_glib_dep],
 )
 
 # The folder data installs what it makes.

@@ -2,6 +2,7 @@
 
 /* Renames or removes a node, a client or a region, wherever the scenario names it. */
 
+#include "scenario/focus.h"
 #include "scenario/scenario-private.h"
 
 #include <glib/gi18n-lib.h>
@@ -12,6 +13,7 @@ typedef struct
   GHashTable *references; /* see quo_scenario_references() */
   const char *old_name;
   const char *new_name;   /* NULL: it goes */
+  const QuoDeclaration *declaration;
 } Change;
 
 /* These characters separate the names in a text that lists nodes. */
@@ -88,7 +90,7 @@ can_do_without (const char *key)
 {
   static const char * const keys[] = {
     "at", "look-at", "roaming", "centre", "ask", "order", "folded", "read-from", "write-to",
-    NULL
+    "focus", NULL
   };
 
   return g_strv_contains (keys, key);
@@ -123,6 +125,41 @@ change_items (const Change  *change,
   return is_same ? quo_json_ref (array) : NULL;
 }
 
+/* Like change_items(), for the filters of a narration step. */
+static QuoJson *
+change_focus (const Change  *change,
+              const QuoJson *focus)
+{
+  g_autoptr (QuoJson) changed = quo_json_new_array ();
+  gboolean is_same = TRUE;
+
+  quo_json_set_span (changed, quo_json_span (focus));
+  quo_json_set_place (changed, quo_json_place (focus));
+  for (guint i = 0; i < quo_json_length (focus); i++)
+    {
+      const QuoJson *filter = quo_json_nth (focus, i);
+      g_autofree char *text = quo_focus_rename (quo_json_text (filter), change->declaration,
+                                                change->old_name, change->new_name);
+      gboolean is_kept = g_strcmp0 (text, quo_json_text (filter)) == 0;
+
+      is_same = is_same && is_kept;
+      if (text != NULL)
+        quo_json_append (changed, is_kept ? quo_json_ref (filter) : quo_json_new_string (text));
+    }
+  if (is_same)
+    return quo_json_ref (focus);
+
+  return quo_json_length (changed) > 0 ? g_steal_pointer (&changed) : NULL;
+}
+
+static gboolean
+is_focus (const QuoJson *object,
+          const char    *key)
+{
+  return strcmp (key, "focus") == 0 && quo_json_get (object, "text") != NULL
+         && quo_json_kind (quo_json_get (object, key)) == QUO_JSON_ARRAY;
+}
+
 static QuoJson *
 change_members (const Change  *change,
                 const QuoJson *object,
@@ -140,6 +177,8 @@ change_members (const Change  *change,
       gboolean is_named = has_name (change, key, key);
       QuoJson *other = is_named && change->new_name == NULL
                          ? NULL
+                       : is_focus (object, key)
+                         ? change_focus (change, member)
                          : change_value (change, member, strcmp (key, "options") == 0);
 
       is_same = is_same && other == member && !is_named;
@@ -216,7 +255,7 @@ change_all (QuoScenario  *self,
             GError      **error)
 {
   g_autoptr (GHashTable) references = quo_scenario_references (self);
-  Change change = { references, old_name, new_name };
+  Change change = { references, old_name, new_name, &self->protocol->declaration };
   QuoJson *root = quo_json_ref (self->root);
 
   for (guint i = 0; i < quo_json_length (self->root); i++)
@@ -267,7 +306,7 @@ with_listed_nodes (QuoScenario  *self,
  * @error: return location, in the domain %QUO_SCENARIO_ERROR
  *
  * All that names it follows: script, links, clients, expectations, the nodes that the
- * story looks at, positions. What the story says in words stays.
+ * story looks at or focuses on, positions. What the story says in words stays.
  *
  * Returns: (transfer full) (nullable): the new scenario, or %NULL if the name is taken
  *   or not valid

@@ -60,10 +60,16 @@ static const QuoForm view_form = {
 static const QuoForm look_at_form = {
   .kind = QUO_FORM_ARRAY, .item = QUO_FORM_KEYWORD (SELECTOR), .expected = N_("an array of names"),
 };
+static const QuoForm focus_form = {
+  .kind = QUO_FORM_ARRAY, .item = &quo_form_text, .n_max = 64,
+  .expected = N_("an array of filters, such as “kind:AppendEntries from:S1”"),
+};
 static const QuoKey story_keys[] = {
   { "at", &quo_form_time, REQ, N_("time of the narration step") },
   { "text", &quo_form_text, REQ, N_("narration text") },
   { "look-at", &look_at_form, OPT, N_("nodes and clients to highlight") },
+  { "focus", &focus_form, OPT,
+    N_("filters for the messages and operations that the step is about") },
   { "show", &view_form, OPT, N_("view to show") },
   { "ask", &quo_form_ask, OPT, N_("expected answer, which turns the narration step into a "
                                   "question") },

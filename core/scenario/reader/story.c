@@ -2,6 +2,7 @@
 
 /* "story" and "task": what a viewer is told, is asked, and has to bring about. */
 
+#include "find/find.h"
 #include "scenario/reader/reader-private.h"
 #include "scenario/view.h"
 
@@ -164,10 +165,61 @@ check_view (QuoReader     *reader,
                           quo_json_text (view), offered->str);
 }
 
+/* Returns a trace without events that has the scenario's protocol and participants. */
+static QuoTrace *
+new_empty_trace (QuoReader *reader)
+{
+  QuoScenario *scenario = reader->scenario;
+  g_autoptr (QuoNames) names = quo_names_new ();
+  QuoTrace *trace = quo_trace_new (&reader->protocol->declaration, names, scenario->n_nodes,
+                                   scenario->clients->len);
+
+  quo_trace_set_prefix (trace, scenario->prefix);
+  for (guint i = scenario->prefix != NULL ? scenario->n_nodes : 0;
+       i < scenario->n_nodes + scenario->clients->len; i++)
+    {
+      g_autofree char *name = quo_scenario_participant (scenario, i);
+
+      quo_trace_set_label (trace, i, name);
+    }
+
+  return trace;
+}
+
+/* @trace is made on first use. */
+static gboolean
+check_focus (QuoReader     *reader,
+             const QuoJson *focus,
+             QuoTrace     **trace)
+{
+  for (guint i = 0; i < quo_json_length (focus); i++)
+    {
+      const QuoJson *value = quo_json_nth (focus, i);
+      const char *text = quo_json_text (value);
+      g_autoptr (GError) error = NULL;
+
+      if (text[strspn (text, " \t\n\r\f")] == '\0')
+        return quo_reader_fail (reader, QUO_SCENARIO_ERROR_RANGE, value,
+                                _("a filter must not be empty; “\"focus\": []” selects no "
+                                  "message"));
+      if (*trace == NULL)
+        *trace = new_empty_trace (reader);
+
+      g_autoptr (QuoFind) filter = quo_find_new (text, *trace, NULL, &error);
+
+      if (filter == NULL)
+        return quo_reader_fail (reader, QUO_SCENARIO_ERROR_UNKNOWN, value,
+                                _("invalid filter. %s"), error->message);
+    }
+
+  return TRUE;
+}
+
 gboolean
 quo_reader_story (QuoReader *reader)
 {
   const QuoJson *story = quo_json_get (reader->scenario->root, "story");
+  g_autoptr (QuoTrace) trace = NULL;
 
   for (guint i = 0; i < quo_json_length (story); i++)
     {
@@ -181,7 +233,8 @@ quo_reader_story (QuoReader *reader)
         .show = quo_reader_text (value, "show", NULL),
       };
 
-      if (!check_view (reader, quo_json_get (value, "show")))
+      if (!check_view (reader, quo_json_get (value, "show"))
+          || !check_focus (reader, quo_json_get (value, "focus"), &trace))
         return FALSE;
       for (guint k = 0; k < n; k++)
         {

@@ -1,0 +1,138 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "run/narration.h"
+
+#include "scenario/focus.h"
+
+#include <string.h>
+
+static gboolean
+is_word_byte (char c)
+{
+  return g_ascii_isalnum (c) || c == '_';
+}
+
+/* Whether @text has the first @length bytes of @word as a word, or its plural. Case is ignored. */
+static gboolean
+has_word (const char *text, const char *word, gsize length)
+{
+  for (const char *p = text; *p != '\0'; p++)
+    if ((p == text || !is_word_byte (p[-1])) && g_ascii_strncasecmp (p, word, length) == 0
+        && !is_word_byte (p[length + (p[length] == 's')]))
+      return TRUE;
+  return FALSE;
+}
+
+/* A name of one letter could be an article, so it counts only inside a sentence and in its own
+ * case. */
+static gboolean
+has_name (const char *text, const char *name)
+{
+  if (name[0] == '\0' || name[1] != '\0')
+    return has_word (text, name, strlen (name));
+  for (const char *p = strchr (text, *name); p != NULL; p = strchr (p + 1, *name))
+    if (g_ascii_isupper (*p) && p - text >= 2 && p[-1] == ' ' && strchr (".?!:", p[-2]) == NULL
+        && !is_word_byte (p[1]))
+      return TRUE;
+  return FALSE;
+}
+
+/* Marks the nodes that have a role at @time. */
+static void
+look_at_role (QuoNarration *self, QuoRun *run, int role, QuoTime time)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  int field = quo_declaration_find_use (quo_trace_declaration (trace), QUO_USE_ROLE);
+  g_autoptr (QuoReplay) replay = quo_run_new_replay (run);
+
+  quo_replay_seek_time (replay, time);
+  for (guint i = 0; i < quo_trace_n_nodes (trace); i++)
+    self->is_looked_at[i] |= quo_replay_scalar (replay, i, (guint) field) == role;
+}
+
+static void
+look_at (QuoNarration *self, QuoRun *run, const char *name, QuoTime time)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  int participant = quo_scenario_find (quo_run_scenario (run), name);
+  int role = *name == '@' ? quo_declaration_find_role (quo_trace_declaration (trace), name + 1) : -1;
+
+  if (participant >= 0)
+    self->is_looked_at[participant] = TRUE;
+  else if (role >= 0)
+    look_at_role (self, run, role, time);
+  else
+    memset (self->is_looked_at, TRUE, quo_trace_n_nodes (trace));
+}
+
+/* A kind is named by its id, or by what the protocol calls its rounds: “heartbeat”. */
+static void
+find_named_kinds (QuoNarration *self, const QuoDeclaration *declaration, const char *text)
+{
+  for (guint i = 0; i < quo_declaration_n_messages (declaration); i++)
+    {
+      const QuoMessageSpec *spec = &declaration->messages[i];
+
+      self->is_kind_named[i]
+        = has_word (text, spec->id, strlen (spec->id))
+          || (spec->rounds != NULL
+              && has_word (text, spec->rounds,
+                           strlen (spec->rounds) - (g_str_has_suffix (spec->rounds, "s") ? 1 : 0)));
+    }
+}
+
+/* Steps need not be in order, and steps at the same time share an interval. */
+static QuoTime
+find_previous_time (QuoScenario *scenario, QuoTime time)
+{
+  QuoTime previous = -1;
+
+  for (guint i = 0; i < quo_scenario_n_story (scenario); i++)
+    if (quo_scenario_story (scenario, i)->at < time)
+      previous = MAX (previous, quo_scenario_story (scenario, i)->at);
+  return previous;
+}
+
+/**
+ * quo_narration_init:
+ * @self: (out caller-allocates): to be cleared with quo_narration_clear()
+ * @run: a run of a scenario
+ * @step: a narration step, from 0
+ *
+ * Names are looked for in the untranslated text, so the result is the same in every language.
+ */
+void
+quo_narration_init (QuoNarration *self, QuoRun *run, guint step)
+{
+  QuoScenario *scenario = quo_run_scenario (run);
+  QuoTrace *trace = quo_run_trace (run);
+  const QuoStoryStep *told = quo_scenario_story (scenario, step);
+  const char *text = quo_scenario_untranslated_step (scenario, step);
+  guint n = quo_trace_n_nodes (trace) + quo_trace_n_clients (trace);
+
+  *self = (QuoNarration){
+    .first = quo_trace_find (trace, find_previous_time (scenario, told->at)),
+    .end = quo_trace_find (trace, told->at),
+    .is_looked_at = g_new0 (guint8, n),
+  };
+  for (guint i = 0; i < n; i++)
+    {
+      char buffer[32];
+
+      self->is_looked_at[i]
+        = told->look_at[0] == NULL || has_name (text, quo_trace_label (trace, i, buffer));
+    }
+  for (guint i = 0; told->look_at[i] != NULL; i++)
+    look_at (self, run, told->look_at[i], told->at);
+  find_named_kinds (self, quo_trace_declaration (trace), text);
+}
+
+/**
+ * quo_narration_clear:
+ * @self: from quo_narration_init(), or zeros
+ */
+void
+quo_narration_clear (QuoNarration *self)
+{
+  g_clear_pointer (&self->is_looked_at, g_free);
+}

@@ -1,0 +1,158 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "scenario/focus.h"
+
+#include "scenario/scenario-private.h"
+
+#include <string.h>
+
+static const QuoJson *
+step_json (QuoScenario *self, guint step)
+{
+  return quo_json_nth (quo_json_get (self->root, "story"), step);
+}
+
+/**
+ * quo_scenario_focus:
+ * @self: a scenario
+ * @step: a narration step, from 0
+ * @trace: the trace of a run of @self
+ *
+ * Returns: (transfer full) (nullable) (element-type QuoFind): the step's filters; %NULL if it has
+ *   no “focus”. An empty array says that the step is about no message.
+ */
+GPtrArray *
+quo_scenario_focus (QuoScenario *self, guint step, QuoTrace *trace)
+{
+  g_return_val_if_fail (self != NULL && step < self->story->len && trace != NULL, NULL);
+
+  const QuoJson *focus = quo_json_get (step_json (self, step), "focus");
+
+  if (focus == NULL)
+    return NULL;
+
+  GPtrArray *filters = g_ptr_array_new_with_free_func ((GDestroyNotify) quo_find_unref);
+
+  for (guint i = 0; i < quo_json_length (focus); i++)
+    {
+      QuoFind *filter = quo_find_new (quo_json_text (quo_json_nth (focus, i)), trace, NULL, NULL);
+
+      /* The reader has checked the filter against the same protocol and participants. */
+      g_return_val_if_fail (filter != NULL, filters);
+      g_ptr_array_add (filters, filter);
+    }
+  return filters;
+}
+
+/**
+ * quo_scenario_untranslated_step:
+ * @self: a scenario
+ * @step: a narration step, from 0
+ *
+ * Returns: (transfer none): its text as the file has it, whatever the user's language
+ */
+const char *
+quo_scenario_untranslated_step (QuoScenario *self, guint step)
+{
+  g_return_val_if_fail (self != NULL && step < self->story->len, "");
+
+  return quo_json_get_text (step_json (self, step), "text");
+}
+
+static gboolean
+has_node_column (const QuoColumn *columns, guint n_max, const char *id)
+{
+  for (guint i = 0; i < quo_columns_count (columns, n_max); i++)
+    if (columns[i].type == QUO_TYPE_NODE && g_ascii_strcasecmp (columns[i].id, id) == 0)
+      return TRUE;
+  return FALSE;
+}
+
+/* Whether the value after “@name:” is a participant. */
+static gboolean
+takes_participant (const QuoDeclaration *declaration, const char *name)
+{
+  static const char *const names[] = { "from", "to", "at", "client" };
+  const QuoMessageSpec *reply = quo_declaration_message (declaration, QUO_MESSAGE_REPLY);
+
+  for (guint i = 0; i < G_N_ELEMENTS (names); i++)
+    if (g_ascii_strcasecmp (name, names[i]) == 0)
+      return TRUE;
+  for (guint i = 0; i < quo_declaration_n_messages (declaration); i++)
+    if (has_node_column (declaration->messages[i].fields, QUO_MAX_MESSAGE_FIELDS, name)
+        || has_node_column (declaration->messages[i].row, QUO_MAX_COLUMNS, name))
+      return TRUE;
+  for (guint i = 0; declaration->notes != NULL && declaration->notes[i].id != NULL; i++)
+    if (has_node_column (declaration->notes[i].fields, QUO_MAX_COLUMNS, name))
+      return TRUE;
+  return has_node_column (reply->fields, QUO_MAX_MESSAGE_FIELDS, name);
+}
+
+/* Returns the length of the term at @text, which ends at a space outside of quotation marks. */
+static gsize
+term_length (const char *text)
+{
+  gboolean is_quoted = FALSE;
+  gsize n = 0;
+
+  for (; text[n] != '\0' && (is_quoted || !g_ascii_isspace (text[n])); n++)
+    is_quoted ^= text[n] == '"';
+  return n;
+}
+
+/* Returns the length of “from:” if @term is “from:@participant” or the like, and otherwise 0. */
+static gsize
+match_term (const char *term, const QuoDeclaration *declaration, const char *participant)
+{
+  const char *begin = term + (*term == '-');
+  const char *colon = strchr (begin, ':');
+
+  if (colon == NULL)
+    return 0;
+
+  g_autofree char *name = g_strndup (begin, (gsize) (colon - begin));
+  g_auto (GStrv) pieces = g_strsplit (colon + 1, "\"", -1);
+  g_autofree char *value = g_strjoinv ("", pieces);
+  g_autofree char *found = g_utf8_casefold (value, -1);
+  g_autofree char *wanted = g_utf8_casefold (participant, -1);
+
+  return g_str_equal (found, wanted) && takes_participant (declaration, name)
+           ? (gsize) (colon + 1 - term)
+           : 0;
+}
+
+/**
+ * quo_focus_rename:
+ * @filter: a valid filter
+ * @declaration: the protocol that it is written for
+ * @old_name: a node or client
+ * @new_name: (nullable): its new name; %NULL if it is removed
+ *
+ * Returns: (transfer full) (nullable): the filter after the change; %NULL if it needs the removed
+ *   participant, or had no other term
+ */
+char *
+quo_focus_rename (const char *filter, const QuoDeclaration *declaration, const char *old_name,
+                  const char *new_name)
+{
+  g_autoptr (GString) changed = g_string_new (NULL);
+
+  g_return_val_if_fail (filter != NULL && declaration != NULL && old_name != NULL, NULL);
+
+  while (*filter != '\0')
+    {
+      g_autofree char *term = g_strndup (filter, MAX (term_length (filter), 1));
+      gsize n_kept = match_term (term, declaration, old_name);
+
+      filter += strlen (term);
+      if (n_kept == 0)
+        g_string_append (changed, term);
+      else if (new_name != NULL)
+        g_string_append_printf (changed, "%.*s%s", (int) n_kept, term, new_name);
+      else if (*term != '-')
+        return NULL;
+      else
+        filter += strspn (filter, " ");
+    }
+  return *g_strchomp (changed->str) != '\0' ? g_strdup (changed->str) : NULL;
+}
