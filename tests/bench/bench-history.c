@@ -61,7 +61,7 @@ frames (QuoDiagram *diagram,
 
   for (guint i = 0; i < N_FRAMES; i++)
     {
-      QuoView view = { .width = 1920, .height = 1080, .zoom = zoom, .is_folded = TRUE,
+      QuoView view = { .width = 1920, .height = 1080, .zoom = zoom, .lowest = QUO_LEVEL_CONTEXT,
                        .x = (zoom - 1) * 1800 * i / N_FRAMES, .verdicts = verdicts };
       double begun = bench_thread ();
       cairo_t *cr;

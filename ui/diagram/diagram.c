@@ -14,6 +14,9 @@ struct _QuoDiagram
   QuoProblems           *problems; /* the run's own; NULL until they are looked for */
   guint                  model;    /* QuoView.model that the problems are for */
   QuoVerdicts           *verdicts; /* the verdicts that the problems are for */
+  QuoRelevance          *blamed;   /* the run's levels with those problems; or NULL */
+  QuoFind               *filter;   /* that was applied last; or NULL */
+  QuoRelevance          *matches;  /* its levels */
 };
 
 /* Returns TRUE for all that has a trace: for diagrams that show something of every run. */
@@ -65,6 +68,14 @@ forget_problems (QuoDiagram *self)
 {
   g_clear_pointer (&self->problems, quo_problems_unref);
   g_clear_pointer (&self->verdicts, quo_verdicts_unref);
+  g_clear_pointer (&self->blamed, quo_relevance_unref);
+}
+
+static void
+forget_filter (QuoDiagram *self)
+{
+  g_clear_pointer (&self->matches, quo_relevance_unref);
+  g_clear_pointer (&self->filter, quo_find_unref);
 }
 
 static gboolean
@@ -101,7 +112,34 @@ has_find (QuoDiagram    *self,
                                                             : NULL);
 }
 
-/* Returns a copy of @view in which the run's own problems are filled in. */
+/* Returns the levels that rows are laid out by: those of the filter, of the caller, of the
+ * selected model or of the run. */
+static QuoRelevance *
+find_focus (QuoDiagram    *self,
+            const QuoView *view)
+{
+  if (self->klass->rows == NULL || quo_run_trace (self->run) == NULL ||
+      (!view->is_whole && quo_run_n_events (self->run) > QUO_ROWS_FOLDED_MAX))
+    return view->focus;
+  if (quo_view_is_filtered (view))
+    {
+      if (self->filter != view->find)
+        {
+          forget_filter (self);
+          self->filter = quo_find_ref (view->find);
+          self->matches = quo_relevance_new_for_filter (self->run, view->find);
+        }
+      return self->matches;
+    }
+  if (view->focus != NULL || view->model == 0 || view->problems != self->problems ||
+      quo_problems_count (self->problems) == 0)
+    return quo_view_relevance (view, self->run);
+  if (self->blamed == NULL)
+    self->blamed = quo_relevance_new_for_problems (self->run, self->problems);
+  return self->blamed;
+}
+
+/* Returns a copy of @view in which the problems and the focus are filled in. */
 static QuoView
 complete (QuoDiagram    *self,
           const QuoView *view)
@@ -112,8 +150,11 @@ complete (QuoDiagram    *self,
   if (self->problems != NULL && (self->model != view->model || self->verdicts != verdicts))
     forget_problems (self);
   /* A search that was made for another run is ignored. */
-  if (!has_find (self, view))
-    full.find = NULL;
+  if (view->find != NULL && !has_find (self, view))
+    {
+      full.find = NULL;
+      full.lowest = MIN (full.lowest, QUO_LEVEL_CONTEXT);
+    }
   if (full.problems == NULL && self->problems == NULL)
     {
       self->problems = quo_problems_new_for_model (self->run, verdicts, (int) view->model - 1);
@@ -124,12 +165,13 @@ complete (QuoDiagram    *self,
     }
   if (full.problems == NULL)
     full.problems = self->problems;
+  full.focus = find_focus (self, &full);
   return full;
 }
 
 /**
  * quo_diagram_prepare:
- * @view: what is folded, opened and looked for in the frames to come
+ * @view: what is drawn, expanded and searched for in the frames to come
  *
  * Goes through the trace now, so that those frames need not.
  */
@@ -137,12 +179,11 @@ void
 quo_diagram_prepare (QuoDiagram    *self,
                      const QuoView *view)
 {
-  QuoView full = *view;
+  if (self->klass->prepare == NULL)
+    return;
 
-  if (!has_find (self, view))
-    full.find = NULL;
-  if (self->klass->prepare != NULL)
-    self->klass->prepare (self->self, &full);
+  QuoView full = complete (self, view);
+  self->klass->prepare (self->self, &full);
 }
 
 /**
@@ -156,6 +197,7 @@ quo_diagram_free (QuoDiagram *self)
     return;
   self->klass->destroy (self->self);
   forget_problems (self);
+  forget_filter (self);
   g_clear_pointer (&self->arranged, quo_scenario_unref);
   quo_metrics_unref (self->metrics);
   quo_run_unref (self->run);
@@ -226,7 +268,7 @@ quo_diagram_draw (QuoDiagram    *self,
   quo_scene_set_size (scene, view->width, view->height);
   QuoView full = complete (self, view);
   self->klass->draw (self->self, &full, scene);
-  if (full.find != NULL && full.is_only)
+  if (quo_view_is_filtered (&full))
     quo_scene_keep (scene, is_kept, full.find);
   else if (full.find != NULL)
     quo_scene_light (scene, QUO_STYLE_WARN, is_found, full.find);
@@ -429,7 +471,7 @@ quo_diagram_cut (QuoDiagram    *self,
  * quo_diagram_tally:
  *
  * Returns: (transfer full) (nullable): what is left out of the part that @view shows, as
- *   "13 of 197 messages drawn, 184 folded"; %NULL when nothing is
+ *   a footnote; %NULL when nothing is, or if the view hides counts
  */
 char *
 quo_diagram_tally (QuoDiagram    *self,
@@ -438,7 +480,9 @@ quo_diagram_tally (QuoDiagram    *self,
   g_return_val_if_fail (self != NULL && view != NULL, NULL);
 
   QuoView full = complete (self, view);
-  return self->klass->tally != NULL ? self->klass->tally (self->self, &full) : NULL;
+  if (self->klass->tally == NULL || !quo_view_shows (view, QUO_FIGURE_COUNTS))
+    return NULL;
+  return self->klass->tally (self->self, &full);
 }
 
 /**
@@ -470,6 +514,7 @@ quo_diagram_extended (QuoDiagram *self)
   g_return_if_fail (self != NULL);
 
   forget_problems (self);
+  forget_filter (self);
   if (self->klass->extended != NULL)
     self->klass->extended (self->self);
 }

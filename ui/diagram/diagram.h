@@ -38,8 +38,8 @@ typedef struct
   guint64            selected;        /* a thing, or 0 */
   guint64            selected_second; /* to compare with, or 0 */
   guint64            hovered;
-  QuoFind           *find;            /* its matches are highlighted; or NULL */
-  gboolean           is_only;         /* only the matches are drawn */
+  GArray            *emphasized;      /* of guint: participants to look at; or NULL */
+  QuoFind           *find;            /* highlights, or see quo_view_is_filtered(); or NULL */
   guint              model;           /* explained QuoModel + 1; 0: the run's own */
   QuoVerdicts       *verdicts;        /* NULL: the run's own; see quo_view_verdicts() */
   gboolean           never_checks;    /* without @verdicts none are drawn, so nothing blocks */
@@ -49,12 +49,11 @@ typedef struct
   QuoLevel           lowest;          /* messages below this level are counted, not drawn */
   guint              hidden;          /* of QuoFigurePart */
   gboolean           is_to_scale;     /* sequence: true slopes; else even spacing */
-  gboolean           is_folded;       /* routine messages are counted, not drawn */
-  GArray            *opened;          /* of guint32, as in quo_fold_open(); or NULL */
+  GArray            *expanded;        /* of guint32: the counts that are expanded; or NULL */
   gboolean           is_whole;        /* export: everything, no veil after the time */
   QuoTime            from;            /* the time range of a picture; both 0: the whole run */
   QuoTime            to;
-  gboolean           is_lean;         /* a crowded sequence omits idle participants */
+  gboolean           has_all_lifelines; /* a crowded picture keeps idle participants too */
   gboolean           is_bare;         /* the story is left out */
   gboolean           is_overview;     /* all lifelines are in sight, however many they are */
   gboolean           is_picture;      /* nobody can click on it */
@@ -78,6 +77,23 @@ quo_view_shows (const QuoView *view,
                 QuoFigurePart  part)
 {
   return (view->hidden & part) == 0;
+}
+
+/* Whether only the matches of the search are drawn. They are the subject then. */
+static inline gboolean
+quo_view_is_filtered (const QuoView *view)
+{
+  return view->find != NULL && view->lowest == QUO_LEVEL_SUBJECT;
+}
+
+static inline gboolean
+quo_view_emphasizes (const QuoView *view,
+                     guint          participant)
+{
+  for (guint i = 0; view->emphasized != NULL && i < view->emphasized->len; i++)
+    if (g_array_index (view->emphasized, guint, i) == participant)
+      return TRUE;
+  return FALSE;
 }
 
 static inline QuoRelevance *

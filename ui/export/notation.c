@@ -294,7 +294,12 @@ write_sequence (QuoRun                   *run,
   g_autofree char *title = quo_shorten_text (quo_run_title (run),
                                              QUO_SHOWN_VALUE);
   g_autoptr (QuoTraceIndex) index = quo_trace_index_new (trace);
-  g_autoptr (QuoFold) fold = quo_fold_new (trace, index);
+  g_autoptr (QuoRelevance) relevance = options->only != NULL
+                                         ? quo_relevance_new_for_filter (run, options->only)
+                                         : quo_relevance_ref (quo_run_relevance (run));
+  g_autoptr (QuoFold) fold = quo_fold_new (index, &(QuoFoldOptions) {
+    .relevance = relevance, .lowest = QUO_LEVEL_CONTEXT, .from = options->from, .to = options->to,
+    .is_filter = options->only != NULL, .has_counts = options->only == NULL });
   g_autoptr (GString) head = g_string_new (NULL);
   g_autoptr (GString) body = g_string_new (NULL);
   g_autofree guint8 *is_used = g_new0 (guint8, n);
@@ -309,8 +314,6 @@ write_sequence (QuoRun                   *run,
       writer.is_all = TRUE;
     }
   writer.has_polled_roles = quo_run_has_polled_roles (run);
-  quo_fold_keep (fold, options->only);
-  quo_fold_limit (fold, options->from, options->to);
   use (&writer, 0);
   put_events (&writer, options);
   if (*g_strstrip (title) != '\0')

@@ -24,6 +24,7 @@ typedef struct
   float    turns;
   guint    group;  /* 0: none */
   guint    family; /* 0: none */
+  guint32  owner;  /* 0: none */
   guint32  first_spot;
   guint32  n_spots;
   guint32  index;
@@ -43,6 +44,7 @@ typedef struct
 {
   guint32  obstacle;
   gboolean is_line;
+  guint32  owner; /* of a line; 0: none */
   guint32  next; /* in the same cell; NONE ends */
 } Entry;
 
@@ -56,6 +58,7 @@ struct _QuoLabeler
   GArray *groups;    /* of gboolean: whether a label of the group is placed */
   GArray *entries;   /* of Entry */
   guint32 *cells;    /* first entry of each */
+  guint32 owner;     /* of what is added next */
   guint n_cells;
   guint columns;
   guint rows;
@@ -117,6 +120,7 @@ quo_labeler_clear (QuoLabeler   *self,
   g_return_if_fail (self != NULL && area != NULL);
 
   self->area = *area;
+  self->owner = 0;
   g_array_set_size (self->labels, 0);
   g_array_set_size (self->order, 0);
   g_array_set_size (self->spots, 0);
@@ -222,7 +226,8 @@ add_obstacle (QuoLabeler *self,
     for (guint column = range.left; column <= range.right; column++)
       {
         guint32 *cell = &self->cells[row * self->columns + column];
-        Entry entry = { .obstacle = obstacle, .is_line = is_line, .next = *cell };
+        Entry entry = { .obstacle = obstacle, .is_line = is_line,
+                        .owner = is_line ? self->owner : 0, .next = *cell };
         *cell = self->entries->len;
         g_array_append_val (self->entries, entry);
       }
@@ -277,7 +282,8 @@ quo_labeler_block_line (QuoLabeler *self,
 static gboolean
 is_free (QuoLabeler  *self,
          const Shape *shape,
-         gboolean     ignores_lines)
+         gboolean     ignores_lines,
+         guint32      owner)
 {
   const QuoBox *box = &shape->bounds;
 
@@ -294,7 +300,8 @@ is_free (QuoLabeler  *self,
         {
           const Entry *entry = &g_array_index (self->entries, Entry, e);
           const Shape *other = &g_array_index (self->obstacles, Shape, entry->obstacle);
-          if (!(ignores_lines && entry->is_line) && shapes_overlap (other, shape))
+          if (!(ignores_lines && entry->is_line) && (owner == 0 || owner != entry->owner)
+              && shapes_overlap (other, shape))
             return FALSE;
           e = entry->next;
         }
@@ -314,7 +321,7 @@ quo_labeler_is_free (QuoLabeler   *self,
   g_return_val_if_fail (self != NULL && box != NULL, FALSE);
 
   Shape shape = make_shape (*box, 0);
-  return is_free (self, &shape, FALSE);
+  return is_free (self, &shape, FALSE, 0);
 }
 
 /**
@@ -345,6 +352,7 @@ quo_labeler_add (QuoLabeler         *self,
     .width = (float) width,
     .height = (float) height,
     .shift_max = (float) shift_max,
+    .owner = self->owner,
     .first_spot = self->spots->len,
     .n_spots = n_spots,
     .index = self->labels->len,
@@ -413,7 +421,7 @@ try_box (QuoLabeler *self,
 {
   QuoBox box = { x, y, label->width, label->height };
   Shape shape = make_shape (box, label->turns);
-  if (!is_free (self, &shape, ignores_lines))
+  if (!is_free (self, &shape, ignores_lines, label->owner))
     return FALSE;
 
   label->box = box;
@@ -506,4 +514,45 @@ quo_labeler_get (QuoLabeler *self,
   if (found->is_placed)
     *ret_box = found->box;
   return found->is_placed;
+}
+
+/**
+ * quo_labeler_set_owner:
+ * @owner: any number, or 0 for none
+ *
+ * The lines and labels that are added next belong to @owner. A label may cover the lines of its
+ * own owner.
+ */
+void
+quo_labeler_set_owner (QuoLabeler *self,
+                       guint32     owner)
+{
+  g_return_if_fail (self != NULL);
+
+  self->owner = owner;
+}
+
+/**
+ * quo_labeler_give_up:
+ * @label: one that found no place
+ *
+ * Returns: whether the reader misses it: its best spot is centered in the area, and no other label
+ *   of its group was placed or given up
+ */
+gboolean
+quo_labeler_give_up (QuoLabeler *self,
+                     guint       label)
+{
+  g_return_val_if_fail (self != NULL && label < self->labels->len, FALSE);
+
+  const Label *found = &g_array_index (self->labels, Label, label);
+  const QuoLabelSpot *spot = &g_array_index (self->spots, QuoLabelSpot, found->first_spot);
+  QuoBox middle = { spot->x, spot->y + found->height / 2, found->width, 0.01f };
+
+  if (!quo_boxes_overlap (&middle, &self->area)
+      || (found->group != 0 && g_array_index (self->groups, gboolean, found->group)))
+    return FALSE;
+  if (found->group != 0)
+    g_array_index (self->groups, gboolean, found->group) = TRUE;
+  return TRUE;
 }

@@ -46,6 +46,10 @@ void        quo_labeler_turn       (QuoLabeler         *self,
 void        quo_labeler_group      (QuoLabeler         *self,
                                     guint               group,
                                     guint               family);
+void        quo_labeler_set_owner  (QuoLabeler         *self,
+                                    guint32             owner);
+gboolean    quo_labeler_give_up    (QuoLabeler         *self,
+                                    guint               label);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoLabeler, quo_labeler_free)
 

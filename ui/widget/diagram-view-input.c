@@ -640,7 +640,7 @@ press_plain (QuoDiagramView *self, guint keyval)
       quo_document_select_second (self->document, 0);
       return TRUE;
     case GDK_KEY_f:
-      quo_diagram_view_set_folded (self, !self->view.is_folded);
+      quo_diagram_view_set_folded (self, !self->is_folded);
       return TRUE;
     case GDK_KEY_Return:
     case GDK_KEY_KP_Enter:

@@ -28,7 +28,8 @@ layout_free (gpointer data)
   Layout *layout = data;
 
   g_clear_pointer (&layout->diagram, quo_diagram_free);
-  g_clear_pointer (&layout->view.opened, g_array_unref);
+  g_clear_pointer (&layout->view.expanded, g_array_unref);
+  g_clear_pointer (&layout->view.focus, quo_relevance_unref);
   g_clear_pointer (&layout->view.find, quo_find_unref);
   g_clear_pointer (&layout->view.verdicts, quo_verdicts_unref);
   quo_metrics_unref (layout->metrics);
@@ -70,8 +71,11 @@ start (QuoDiagramView *self, QuoRun *run, gboolean follows)
     .metrics = quo_metrics_ref (self->metrics), .view = self->view,
     .diagram = g_steal_pointer (&self->diagram),
   };
-  if (layout->view.opened != NULL)
-    g_array_ref (layout->view.opened);
+  if (layout->view.expanded != NULL)
+    g_array_ref (layout->view.expanded);
+  layout->view.emphasized = NULL;
+  if (layout->view.focus != NULL)
+    quo_relevance_ref (layout->view.focus);
   if (layout->view.find != NULL)
     quo_find_ref (layout->view.find);
   if (layout->view.verdicts != NULL)

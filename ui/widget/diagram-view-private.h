@@ -31,6 +31,7 @@ struct _QuoDiagramView
   QuoScene *scene;
   QuoView view;
   QuoThemeKind theme;
+  gboolean is_folded;    /* routine messages are counted, not drawn */
 
   QuoTime stretch_from;  /* what a picture of the whole run shows of it; */
   QuoTime stretch_to;    /* 0: up to the end */

@@ -86,8 +86,8 @@ describe_focused (QuoDiagramView *self)
 
   quo_diagram_view_ensure_scene (self);
   thing = quo_scene_get_id_label (self->scene, self->focused);
-  for (guint i = 0; self->view.opened != NULL && i < self->view.opened->len; i++)
-    is_open |= g_array_index (self->view.opened, guint32, i) == event;
+  for (guint i = 0; self->view.expanded != NULL && i < self->view.expanded->len; i++)
+    is_open |= g_array_index (self->view.expanded, guint32, i) == event;
   return g_strdup_printf (is_open ? _ ("%s, %s, expanded; press Enter to collapse")
                                   : _ ("%s, %s, collapsed; press Enter to expand"),
                           time, thing != NULL ? thing : "");

@@ -220,8 +220,10 @@ make_diagram (QuoDiagramView *self)
 static void
 on_run (QuoDiagramView *self)
 {
-  /* The opened lines belong to the previous run. */
-  g_clear_pointer (&self->view.opened, g_array_unref);
+  /* These belong to the previous run. */
+  g_clear_pointer (&self->view.focus, quo_relevance_unref);
+  g_clear_pointer (&self->view.emphasized, g_array_unref);
+  g_clear_pointer (&self->view.expanded, g_array_unref);
   make_diagram (self);
 }
 
@@ -273,18 +275,28 @@ on_verdicts (QuoDiagramView *self)
 }
 
 static void
+choose_lowest (QuoDiagramView *self)
+{
+  gboolean is_filtered
+    = self->view.find != NULL && self->document != NULL && quo_document_shows_only (self->document);
+
+  self->view.lowest = is_filtered       ? QUO_LEVEL_SUBJECT
+                      : self->is_folded ? QUO_LEVEL_CONTEXT
+                                        : QUO_LEVEL_ROUTINE;
+}
+
+static void
 on_find (QuoDiagramView *self)
 {
-  gboolean is_only = quo_document_shows_only (self->document);
   g_autoptr (QuoFind) old = self->view.find;
   QuoFind *find = quo_document_find (self->document);
-  QuoFind *kept = self->view.is_only ? old : NULL;
+  QuoFind *kept = quo_view_is_filtered (&self->view) ? old : NULL;
 
   self->view.find = find != NULL ? quo_find_ref (find) : NULL;
-  self->view.is_only = is_only;
+  choose_lowest (self);
   quo_diagram_view_invalidate (self);
   /* With less to show, everything has another place. */
-  if (kept != (is_only ? find : NULL))
+  if (kept != (quo_view_is_filtered (&self->view) ? find : NULL))
     quo_diagram_view_lay_out (self, TRUE);
 }
 
@@ -395,7 +407,7 @@ quo_diagram_view_get_property (GObject *object,
       g_value_set_double (value, self->view.zoom);
       break;
     case PROP_FOLDED:
-      g_value_set_boolean (value, self->view.is_folded);
+      g_value_set_boolean (value, self->is_folded);
       break;
     case PROP_HADJUSTMENT:
     case PROP_VADJUSTMENT:
@@ -459,7 +471,9 @@ quo_diagram_view_dispose (GObject *object)
   g_clear_pointer (&self->compared, quo_run_unref);
   g_clear_pointer (&self->view.find, quo_find_unref);
   g_clear_pointer (&self->view.verdicts, quo_verdicts_unref);
-  g_clear_pointer (&self->view.opened, g_array_unref);
+  g_clear_pointer (&self->view.focus, quo_relevance_unref);
+  g_clear_pointer (&self->view.emphasized, g_array_unref);
+  g_clear_pointer (&self->view.expanded, g_array_unref);
   g_clear_pointer (&self->diagram, quo_diagram_free);
   g_clear_pointer (&self->scene, quo_scene_unref);
   g_clear_pointer (&self->told, g_free);
@@ -528,7 +542,8 @@ quo_diagram_view_init (QuoDiagramView *self)
   self->scale = quo_text_scale ();
   self->view.zoom = 1;
   self->view.is_to_scale = TRUE;
-  self->view.is_folded = TRUE;
+  self->is_folded = TRUE;
+  self->view.lowest = QUO_LEVEL_CONTEXT;
   self->view.has_buttons = TRUE;
   self->view.never_checks = TRUE;
   self->is_fitted = TRUE;
@@ -716,50 +731,19 @@ quo_diagram_view_hide_future (QuoDiagramView *self, gboolean hides_future)
 
 /**
  * quo_diagram_view_set_folded:
- * @is_folded: whether routine messages and idle time are counted instead of drawn
+ * @is_folded: whether routine messages are counted instead of drawn
  */
 void
 quo_diagram_view_set_folded (QuoDiagramView *self, gboolean is_folded)
 {
   g_return_if_fail (QUO_IS_DIAGRAM_VIEW (self));
 
-  if (self->view.is_folded == is_folded)
+  if (self->is_folded == is_folded)
     return;
-  self->view.is_folded = is_folded;
+  self->is_folded = is_folded;
+  choose_lowest (self);
   quo_diagram_view_lay_out (self, TRUE);
   g_object_notify_by_pspec (G_OBJECT (self), props[PROP_FOLDED]);
-}
-
-/**
- * quo_diagram_view_toggle_quiet:
- * @event: the first message that a quiet line stands for
- *
- * Draws the messages of the line below it, or folds them again.
- */
-void
-quo_diagram_view_toggle_quiet (QuoDiagramView *self, guint32 event)
-{
-  g_return_if_fail (QUO_IS_DIAGRAM_VIEW (self));
-
-  GArray *opened = g_array_new (FALSE, FALSE, sizeof (guint32));
-  gboolean was_open = FALSE;
-
-  /* A picture that is being made may still use the old one. */
-  for (guint i = 0; self->view.opened != NULL && i < self->view.opened->len; i++)
-    {
-      guint32 other = g_array_index (self->view.opened, guint32, i);
-
-      if (other == event)
-        was_open = TRUE;
-      else
-        g_array_append_val (opened, other);
-    }
-  if (!was_open)
-    g_array_append_val (opened, event);
-  g_clear_pointer (&self->view.opened, g_array_unref);
-  self->view.opened = opened;
-  self->view.hovered = 0;
-  quo_diagram_view_lay_out (self, FALSE);
 }
 
 /**

@@ -39,6 +39,10 @@ void                   quo_diagram_view_set_to_scale  (QuoDiagramView        *se
                                                        gboolean               is_to_scale);
 void                   quo_diagram_view_set_folded    (QuoDiagramView        *self,
                                                        gboolean               is_folded);
+void                   quo_diagram_view_set_focus     (QuoDiagramView        *self,
+                                                       QuoRelevance          *focus);
+void                   quo_diagram_view_emphasize     (QuoDiagramView        *self,
+                                                       GArray                *participants);
 void                   quo_diagram_view_hide_future   (QuoDiagramView        *self,
                                                        gboolean               hides_future);
 void                   quo_diagram_view_show_popover  (QuoDiagramView        *self,

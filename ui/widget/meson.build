@@ -5,6 +5,7 @@ widget_lib = static_library (
   'cells.c',
   'clock-text.c',
   'diagram-view-compare.c',
+  'diagram-view-focus.c',
   'diagram-view-grip.c',
   'diagram-view-input.c',
   'diagram-view-layout.c',

@@ -81,7 +81,8 @@ check_counts (QuoRun *run, QuoFold *fold, const QuoPicture *picture)
     {
       QuoEventKind kind = quo_trace_kind (trace, i);
 
-      if ((kind == QUO_EVENT_SEND || kind == QUO_EVENT_LOSE) && is_sent_within (trace, i, picture))
+      if ((kind == QUO_EVENT_SEND || kind == QUO_EVENT_LOSE) && is_sent_within (trace, i, picture)
+          && !quo_is_duplicate (trace, i))
         n_folded[kind == QUO_EVENT_LOSE] += !quo_fold_shows (fold, i);
     }
   for (guint i = 0; i < quo_fold_n_rows (fold); i++)
@@ -95,17 +96,12 @@ check_counts (QuoRun *run, QuoFold *fold, const QuoPicture *picture)
       end = quiet->end;
       n_counted[0] += quiet->n_messages;
       n_counted[1] += quiet->n_lost;
-
-      g_autofree char *text = quo_fold_quiet_text (fold, row);
-
-      g_assert_cmpint (strstr (text, " since ") != NULL, ==,
-                       quo_trace_time (trace, quiet->first) < quiet->from);
     }
   expect_equal (run, "folded messages", n_counted[0], n_folded[0]);
   expect_equal (run, "folded losses", n_counted[1], n_folded[1]);
 }
 
-/* The law holds for the whole run, with repeats collapsed, with opened lines, and in a range. */
+/* The law holds for the whole run, with expanded counts, and in a range. */
 static void
 every_message_is_drawn_or_counted_once (void)
 {
@@ -113,8 +109,8 @@ every_message_is_drawn_or_counted_once (void)
     {
       QuoRun *run = runs->pdata[i];
       g_autoptr (QuoTraceIndex) index = quo_trace_index_new (quo_run_trace (run));
-      g_autoptr (QuoFold) fold = quo_fold_new (quo_run_trace (run), index);
-      g_autoptr (GArray) pins = g_array_new (FALSE, FALSE, sizeof (QuoTime));
+      QuoFoldOptions options = { quo_run_relevance (run), QUO_LEVEL_CONTEXT, .has_counts = TRUE };
+      g_autoptr (QuoFold) fold = quo_fold_new (index, &options);
       g_autoptr (GArray) opened = g_array_new (FALSE, FALSE, sizeof (guint32));
       QuoPicture whole = { 0 };
       QuoPicture part = { .from = quo_run_end (run) / 7, .to = quo_run_end (run) * 3 / 5 };
@@ -123,13 +119,13 @@ every_message_is_drawn_or_counted_once (void)
       for (guint row = 0, n = 0; row < quo_fold_n_rows (fold) && opened->len < 8; row++)
         if (quo_fold_row (fold, row)->kind == QUO_FOLD_QUIET && n++ % 2 == 0)
           g_array_append_vals (opened, &quo_fold_row (fold, row)->event, 1);
-      quo_fold_open (fold, opened);
+      options.expanded = opened;
+      quo_fold_update (fold, &options);
       check_counts (run, fold, &whole);
-      quo_fold_open (fold, NULL);
-      quo_fold_collapse (fold, pins);
-      check_counts (run, fold, &whole);
-      quo_fold_collapse (fold, NULL);
-      quo_fold_limit (fold, part.from, part.to);
+      options.expanded = NULL;
+      options.from = part.from;
+      options.to = part.to;
+      quo_fold_update (fold, &options);
       check_counts (run, fold, &part);
     }
 }
@@ -140,9 +136,12 @@ check_losses (QuoRun *run, QuoDiagram *diagram, const QuoPicture *picture)
   QuoTrace *trace = quo_run_trace (run);
   g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
   g_autoptr (QuoScene) scene = quo_picture_draw (diagram, picture, metrics);
-  g_autoptr (GHashTable) lines = g_hash_table_new (NULL, NULL);
+  g_autofree char *note = quo_picture_tally (diagram, picture);
   g_autofree guint8 *is_drawn = g_new0 (guint8, quo_trace_length (trace));
-  guint n_shown = 0, n_lost = 0;
+  const char *footnote = note != NULL ? note : "";
+  guint n_shown = number_in (footnote, "(\\d+) \\w+ lost"), n_lost = 0, n_sent = 0;
+  guint n_known = number_in (footnote, "(\\d+) periodic")
+                  + number_in (footnote, "(\\d+) (?:other|routine|message)");
 
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
     {
@@ -151,18 +150,22 @@ check_losses (QuoRun *run, QuoDiagram *diagram, const QuoPicture *picture)
       if (quo_thing_kind (id) == QUO_THING_EVENT
           && quo_scene_get_primitive (scene, i) != QUO_PRIMITIVE_TEXT)
         is_drawn[quo_thing_index (id)] = TRUE;
-      if (quo_thing_kind (id) == QUO_THING_QUIET
-          && g_hash_table_add (lines, GUINT_TO_POINTER ((guint) quo_thing_index (id))))
-        n_shown
-          += number_in (quo_scene_get_id_label (scene, id), "(\\d+) (?:message|response)s? lost");
+      g_assert_cmpint (quo_thing_kind (id), !=, QUO_THING_QUIET);
     }
   for (guint32 i = 0; i < quo_trace_length (trace); i++)
-    if (quo_trace_kind (trace, i) == QUO_EVENT_LOSE && is_sent_within (trace, i, picture))
+    if (quo_trace_kind (trace, i) == QUO_EVENT_SEND && is_sent_within (trace, i, picture))
+      {
+        n_sent++;
+        n_known += is_drawn[i];
+      }
+    else if (quo_trace_kind (trace, i) == QUO_EVENT_LOSE && is_sent_within (trace, i, picture)
+             && !quo_is_duplicate (trace, i))
       {
         n_lost++;
         n_shown += is_drawn[quo_trace_cause (trace, i)];
       }
   expect_equal (run, picture->to > 0 ? "losses in a range" : "losses", n_shown, n_lost);
+  expect_equal (run, picture->to > 0 ? "messages in a range" : "messages", n_known, n_sent);
 }
 
 static void

@@ -107,7 +107,8 @@ callout_covers_no_message (void)
   for (guint i = 0; i < 3; i++)
     {
       QuoView view = { .width = 620, .height = 0, .zoom = 1, .is_whole = TRUE,
-                       .is_folded = i == 1, .is_to_scale = i == 2 };
+                       .lowest = i == 1 ? QUO_LEVEL_CONTEXT : QUO_LEVEL_ROUTINE,
+                       .is_to_scale = i == 2 };
       double width;
       quo_diagram_extent (diagram, &view, &width, &view.height);
       g_autofree char *scene = fixture_draw_text (diagram, &view);
@@ -124,7 +125,7 @@ wrong_answer_is_not_drawn_like_a_right_one (void)
   g_autoptr(QuoProblems) problems = quo_problems_new (run);
   g_autoptr(QuoDiagram) diagram = fixture_diagram ("sequence", run);
   QuoView view = { .width = 1000, .height = 1400, .zoom = 1, .is_whole = TRUE,
-                   .is_folded = TRUE };
+                   .lowest = QUO_LEVEL_CONTEXT };
   g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
   guint n_right = 0, n_wrong = 0;
 
@@ -164,7 +165,7 @@ problem_from_elsewhere_is_called_out (void)
   quo_problems_add (problems, quo_trace_peer (trace, invoke), "not linearizable",
                     "it returned before it was asked for");
   QuoView view = { .width = 900, .height = 3000, .zoom = 1, .is_whole = TRUE,
-                   .is_folded = TRUE, .problems = problems };
+                   .lowest = QUO_LEVEL_CONTEXT, .problems = problems };
   g_autofree char *scene = fixture_draw_text (diagram, &view);
   g_assert_cmpuint (fixture_count (scene, "text bad .*\"not linearizable\""), ==, 1);
   g_assert_cmpuint (fixture_count (scene, "text bad .*\"violation\""), ==, 1);
@@ -210,7 +211,8 @@ check_panes (const char *name,
   for (guint i = 0; i < 3; i++)
     {
       QuoView view = { .width = i == 0 ? 1800 : 480, .height = 700, .zoom = 1, .time = time,
-                       .is_folded = i < 2, .is_to_scale = i == 2 };
+                       .lowest = i < 2 ? QUO_LEVEL_CONTEXT : QUO_LEVEL_ROUTINE,
+                       .is_to_scale = i == 2 };
       quo_diagram_follow (diagram, &view);
       g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
       g_autofree char *text = quo_scene_to_text (scene);
@@ -286,7 +288,7 @@ old_answer_is_marked_without_an_expectation (void)
   for (guint i = 0; i < G_N_ELEMENTS (views); i++)
     {
       g_autoptr(QuoDiagram) diagram = fixture_diagram (views[i], run);
-      QuoView view = { .width = 1600, .height = 1200, .zoom = 1, .is_folded = TRUE,
+      QuoView view = { .width = 1600, .height = 1200, .zoom = 1, .lowest = QUO_LEVEL_CONTEXT,
                        .time = QUO_SECOND / 9 };
       g_autofree char *scene = fixture_draw_text (diagram, &view);
       g_assert_cmpuint (fixture_count (scene, "text warn .*stale by 8[0-9.]+.ms"), ==, 1);

@@ -42,7 +42,7 @@ play (QuoDiagram *diagram, QuoMetrics *metrics, gboolean hides_future)
   g_autoptr (QuoCanvas) canvas = quo_canvas_new (WIDTH, HEIGHT, 1, theme);
   g_autoptr (QuoScene) scene = quo_scene_new (metrics);
   QuoTime end = quo_run_end (quo_diagram_run (diagram));
-  QuoView view = { .width = WIDTH, .height = HEIGHT, .is_folded = TRUE };
+  QuoView view = { .width = WIDTH, .height = HEIGHT, .lowest = QUO_LEVEL_CONTEXT };
 
   view.hides_future = hides_future;
   for (guint i = 0; i < N_FRAMES; i++)

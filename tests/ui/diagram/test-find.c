@@ -4,7 +4,7 @@
 #include <string.h>
 
 static const QuoView view = { .width = 1000, .height = 12000, .zoom = 1, .is_whole = TRUE,
-                              .is_folded = TRUE };
+                              .lowest = QUO_LEVEL_CONTEXT };
 
 static QuoFind *
 look_for (QuoRun     *run,
@@ -49,8 +49,8 @@ test_only (void)
     {
       QuoView only = view;
       only.find = find;
-      only.is_only = TRUE;
-      only.is_folded = i < G_N_ELEMENTS (ids);
+      only.lowest = QUO_LEVEL_SUBJECT;
+      only.is_to_scale = only.is_picture = i >= G_N_ELEMENTS (ids);
       if (i % 2 == 1)
         only.width = 12000, only.height = 900;
       g_autoptr(QuoDiagram) diagram = fixture_diagram (ids[i % 2], run);
@@ -67,7 +67,7 @@ test_only (void)
             g_assert_true (is_meant);
         }
       g_assert_cmpuint (n, >, 0);
-      if (only.is_folded)
+      if (!only.is_to_scale)
         g_assert_cmpuint (g_hash_table_size (messages), ==, n);
     }
 }

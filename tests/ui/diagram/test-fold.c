@@ -13,6 +13,40 @@ typedef struct
   QuoFold       *fold;
 } Fixture;
 
+static QuoFoldOptions
+options_of (QuoRun *run)
+{
+  return (QuoFoldOptions) { quo_run_relevance (run), QUO_LEVEL_CONTEXT, .has_counts = TRUE };
+}
+
+static QuoFold *
+fold_of (QuoRun        *run,
+         QuoTraceIndex *index)
+{
+  QuoFoldOptions options = options_of (run);
+
+  return quo_fold_new (index, &options);
+}
+
+static void
+expand (Fixture *fixture,
+        GArray  *expanded)
+{
+  QuoFoldOptions options = options_of (fixture->run);
+
+  options.expanded = expanded;
+  quo_fold_update (fixture->fold, &options);
+}
+
+static guint
+n_messages_folded (Fixture *fixture)
+{
+  QuoOmitted omitted;
+
+  quo_fold_count (fixture->fold, 0, G_MAXUINT32, &omitted);
+  return omitted.n_periodic + omitted.n_other;
+}
+
 static void
 set_up (Fixture       *fixture,
         gconstpointer  data)
@@ -20,7 +54,7 @@ set_up (Fixture       *fixture,
   fixture->run = fixture_raft ();
   fixture->trace = quo_run_trace (fixture->run);
   fixture->index = quo_trace_index_new (fixture->trace);
-  fixture->fold = quo_fold_new (fixture->trace, fixture->index);
+  fixture->fold = fold_of (fixture->run, fixture->index);
 }
 
 static void
@@ -32,62 +66,48 @@ tear_down (Fixture       *fixture,
   quo_run_unref (fixture->run);
 }
 
-static gboolean
-is_kind (const QuoEvent *send,
-         const char     *id,
-         QuoTrace       *trace)
-{
-  return strcmp (quo_declaration_message (quo_trace_declaration (trace),
-                                          send->what)->id, id) == 0;
-}
-
 static void
-entries_are_drawn_until_they_are_lost_again (Fixture       *fixture,
-                                             gconstpointer  data)
+events_are_drawn_by_their_level (Fixture       *fixture,
+                                 gconstpointer  data)
 {
-  guint n_drawn = 0, n_folded = 0;
+  QuoRelevance *relevance = quo_run_relevance (fixture->run);
+  guint n[QUO_LEVEL_SUBJECT + 1] = { 0 };
 
   for (guint32 i = 0; i < quo_trace_length (fixture->trace); i++)
     {
-      QuoEvent send;
+      QuoLevel level = quo_relevance_level (relevance, i);
+
+      g_assert_cmpint (quo_fold_level (fixture->fold, i), >=, level);
       if (quo_trace_kind (fixture->trace, i) != QUO_EVENT_SEND)
         continue;
-      quo_trace_read (fixture->trace, i, &send);
-      if (!is_kind (&send, "AppendEntries", fixture->trace) || send.n_rows == 0)
-        continue;
-      gboolean is_lost = send.peer != QUO_NO_EVENT &&
-                         quo_trace_kind (fixture->trace, send.peer) == QUO_EVENT_LOSE;
-      if (!is_lost)
-        g_assert_true (quo_fold_shows (fixture->fold, i));
-      n_drawn += quo_fold_shows (fixture->fold, i);
-      n_folded += !quo_fold_shows (fixture->fold, i);
+      g_assert_cmpint (quo_fold_shows (fixture->fold, i), ==, level > QUO_LEVEL_ROUTINE);
+      n[level]++;
     }
-  g_assert_cmpuint (n_drawn, >, 10);
-  g_assert_cmpuint (n_folded, >, 0);
+  for (guint i = 0; i < G_N_ELEMENTS (n); i++)
+    g_assert_cmpuint (n[i], >, 0);
 }
 
 static void
-what_is_notable_is_always_drawn (Fixture       *fixture,
-                                 gconstpointer  data)
+a_picture_has_no_rows_for_counts (Fixture       *fixture,
+                                  gconstpointer  data)
 {
-  guint n = 0;
+  QuoView view = { .is_picture = TRUE, .lowest = QUO_LEVEL_CONTEXT,
+                   .focus = quo_run_relevance (fixture->run) };
+  guint n_before = quo_fold_n_rows (fixture->fold);
+  QuoRows rows;
 
-  for (guint32 i = 0; i < quo_trace_length (fixture->trace); i++)
-    if (quo_trace_is_notable (fixture->trace, i) &&
-        quo_trace_kind (fixture->trace, i) != QUO_EVENT_START)
-      {
-        n++;
-        if (!quo_fold_shows (fixture->fold, i))
-          g_error ("event %u is notable and folded", i);
-      }
-  g_assert_cmpuint (n, >, 20);
+  quo_rows_make (&rows, fixture->index, &fixture->fold, &view, 20, 20);
+  g_assert_cmpuint (quo_rows_count (&rows), <, n_before);
+  for (guint32 row = 0; row < quo_rows_count (&rows); row++)
+    g_assert_false (quo_rows_is_quiet (&rows, row));
 }
 
 static void
 nothing_goes_without_being_counted (Fixture       *fixture,
                                     gconstpointer  data)
 {
-  guint n_sent = 0, n_drawn = 0, n_folded;
+  guint n_sent = 0, n_drawn = 0, n_folded = n_messages_folded (fixture);
+  QuoOmitted omitted;
 
   for (guint32 i = 0; i < quo_trace_length (fixture->trace); i++)
     if (quo_trace_kind (fixture->trace, i) == QUO_EVENT_SEND)
@@ -95,7 +115,7 @@ nothing_goes_without_being_counted (Fixture       *fixture,
         n_sent++;
         n_drawn += quo_fold_shows (fixture->fold, i);
       }
-  guint n = quo_fold_n_messages (fixture->fold, 0, G_MAXUINT32, &n_folded);
+  guint n = quo_fold_count (fixture->fold, 0, G_MAXUINT32, &omitted);
   g_assert_cmpuint (n, ==, n_sent);
   g_assert_cmpuint (n_folded, ==, n_sent - n_drawn);
   g_assert_cmpuint (n_folded, >, n_sent / 2);
@@ -112,15 +132,6 @@ rows_stand_in_the_order_of_time (Fixture       *fixture,
       g_assert_cmpfloat (row->y, >, before->y);
       g_assert_cmpuint (row->event, >=, before->event);
     }
-}
-
-static guint
-n_messages_folded (Fixture *fixture)
-{
-  guint n_folded;
-
-  quo_fold_n_messages (fixture->fold, 0, G_MAXUINT32, &n_folded);
-  return n_folded;
 }
 
 static void
@@ -140,7 +151,7 @@ an_opened_line_shows_all_that_it_counted (Fixture       *fixture,
         continue;
       guint n_counted = quo_fold_quiet (fixture->fold, row)->n_messages;
       g_array_append_val (opened, event);
-      quo_fold_open (fixture->fold, opened);
+      expand (fixture, opened);
       g_assert_cmpuint (n_messages_folded (fixture), ==, n_folded - n_counted);
       g_assert_cmpuint (quo_fold_n_rows (fixture->fold), >, n_rows);
       /* The line stays, to be folded again. Messages of short pauses add rows above it. */
@@ -155,7 +166,7 @@ an_opened_line_shows_all_that_it_counted (Fixture       *fixture,
         g_assert_cmpuint (quo_fold_row_of (fixture->fold, event), ==, line + 1);
       rows_stand_in_the_order_of_time (fixture, data);
 
-      quo_fold_open (fixture->fold, NULL);
+      expand (fixture, NULL);
       g_assert_cmpuint (quo_fold_n_rows (fixture->fold), ==, n_rows);
       n_opened++;
     }
@@ -178,7 +189,8 @@ time_passes_each_moment_in_turn (Fixture       *fixture,
       QuoTime time = quo_trace_time (fixture->trace, row->event);
       double y = quo_rows_row_y (&rows, i);
       g_assert_cmpfloat (quo_rows_time_y (&rows, time - 1000), <, y);
-      g_assert_cmpfloat_with_epsilon (quo_rows_time_y (&rows, time), y, 0.01);
+      if (quo_rows_row_time (&rows, i + 1) > time)
+        g_assert_cmpfloat_with_epsilon (quo_rows_time_y (&rows, time), y, 0.01);
     }
 }
 
@@ -196,7 +208,7 @@ an_extended_run_is_folded_like_a_whole_one (void)
   g_autoptr(QuoRun) run = fixture_run_until (json, 50 * QUO_MILLISECOND);
   QuoTrace *trace = quo_run_trace (run);
   g_autoptr(QuoTraceIndex) index = quo_trace_index_new (trace);
-  g_autoptr(QuoFold) fold = quo_fold_new (trace, index);
+  g_autoptr(QuoFold) fold = fold_of (run, index);
 
   for (guint i = 1; i < 60; i++)
     {
@@ -204,7 +216,7 @@ an_extended_run_is_folded_like_a_whole_one (void)
       quo_trace_index_extend (index);
       quo_fold_extend (fold);
     }
-  g_autoptr(QuoFold) whole = quo_fold_new (trace, index);
+  g_autoptr(QuoFold) whole = fold_of (run, index);
   g_assert_cmpuint (quo_trace_length (trace), >, 400);
   for (guint32 i = 0; i < quo_trace_length (trace); i++)
     if (quo_fold_shows (fold, i) != quo_fold_shows (whole, i))
@@ -223,7 +235,7 @@ no_arrow_ends_in_a_quiet_line (void)
     "  \"script\": [ { \"at\": \"3s\", \"do\": \"crash\", \"node\": \"n3\" } ] }");
   QuoTrace *trace = quo_run_trace (run);
   g_autoptr(QuoTraceIndex) index = quo_trace_index_new (trace);
-  g_autoptr(QuoFold) fold = quo_fold_new (trace, index);
+  g_autoptr(QuoFold) fold = fold_of (run, index);
   guint n = 0;
 
   for (guint32 i = 0; i < quo_trace_length (trace); i++)
@@ -244,9 +256,8 @@ main (int   argc,
   g_test_init (&argc, &argv, NULL);
 #define ADD(name, function) \
   g_test_add ("/ui/diagram/fold/" name, Fixture, NULL, set_up, function, tear_down)
-  ADD ("entries-are-drawn-until-they-are-lost-again",
-       entries_are_drawn_until_they_are_lost_again);
-  ADD ("what-is-notable-is-always-drawn", what_is_notable_is_always_drawn);
+  ADD ("events-are-drawn-by-their-level", events_are_drawn_by_their_level);
+  ADD ("a-picture-has-no-rows-for-counts", a_picture_has_no_rows_for_counts);
   ADD ("nothing-goes-without-being-counted", nothing_goes_without_being_counted);
   ADD ("rows-stand-in-the-order-of-time", rows_stand_in_the_order_of_time);
   ADD ("time-passes-each-moment-in-turn", time_passes_each_moment_in_turn);

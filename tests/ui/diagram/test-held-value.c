@@ -30,7 +30,7 @@ count_texts (const char *id,
 {
   g_autoptr(QuoDiagram) diagram = fixture_diagram (id, run);
   QuoView view = { .width = 900, .height = 640, .zoom = 1, .time = time,
-                   .is_folded = TRUE };
+                   .lowest = QUO_LEVEL_CONTEXT };
   g_autofree char *scene = fixture_draw_text (diagram, &view);
   g_autofree char *pattern = g_strdup_printf ("^ *text .*\"%s\"", text);
 

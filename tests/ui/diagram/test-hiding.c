@@ -132,10 +132,9 @@ filter_keeps_the_roles (void)
       g_autoptr (QuoFind) find = quo_find_new (words, quo_run_trace (run), NULL, NULL);
       QuoView view = { .width = 900,
                        .height = 9000,
-                       .is_folded = TRUE,
+                       .lowest = QUO_LEVEL_SUBJECT,
                        .is_bare = TRUE,
-                       .find = find,
-                       .is_only = TRUE };
+                       .find = find };
 
       g_test_message ("filter: %s", words);
       g_assert_nonnull (find);
@@ -231,7 +230,7 @@ filter_keeps_the_roles_in (gconstpointer id)
         = i > 1 ? random_filter () : g_strdup (i == 0 ? "lost" : "kind:RequestVote from:S2");
       g_autoptr (QuoFind) find = quo_find_new (words, quo_run_trace (run), NULL, NULL);
       QuoView view = {
-        .width = 1200, .height = 700, .zoom = 1, .is_folded = TRUE, .find = find, .is_only = TRUE
+        .width = 1200, .height = 700, .zoom = 1, .lowest = QUO_LEVEL_SUBJECT, .find = find
       };
 
       g_test_message ("filter: %s", words);
@@ -262,7 +261,7 @@ filter_keeps_the_state (void)
       g_autoptr (QuoScene) all = fixture_draw (diagram, &view);
 
       view.find = find;
-      view.is_only = TRUE;
+      view.lowest = QUO_LEVEL_SUBJECT;
 
       g_autoptr (QuoScene) filtered = fixture_draw (diagram, &view);
 
@@ -451,7 +450,7 @@ future_is_hidden (void)
     {
       g_autoptr (QuoDiagram) diagram = fixture_diagram (i == 0 ? "sequence" : "history", run);
       QuoView view
-        = { .width = 680, .height = 580, .zoom = 1, .is_folded = TRUE, .hides_future = TRUE };
+        = { .width = 680, .height = 580, .zoom = 1, .lowest = QUO_LEVEL_CONTEXT, .hides_future = TRUE };
 
       for (; view.time < quo_run_end (run); view.time += 17 * QUO_MILLISECOND)
         {
@@ -481,7 +480,7 @@ history_zooms_to_the_violation (void)
 {
   g_autoptr (QuoRun) run = fixture_run (local_reads);
   g_autoptr (QuoDiagram) diagram = fixture_diagram ("history", run);
-  QuoView view = { .width = 900, .height = 600, .zoom = 1, .is_folded = TRUE, .has_buttons = TRUE };
+  QuoView view = { .width = 900, .height = 600, .zoom = 1, .lowest = QUO_LEVEL_CONTEXT, .has_buttons = TRUE };
   g_autoptr (QuoScene) before = fixture_draw (diagram, &view);
 
   g_assert_cmpuint (count_operations (run, before), >, 30);
@@ -509,7 +508,7 @@ history_zooms_to_the_violation (void)
 
   g_autoptr (GArray) opened = g_array_new (FALSE, FALSE, sizeof (guint32));
 
-  view.opened = g_array_append_vals (opened, &(guint32){ QUO_MODEL_LINEARIZABLE }, 1);
+  view.expanded = g_array_append_vals (opened, &(guint32){ QUO_MODEL_LINEARIZABLE }, 1);
 
   g_autoptr (QuoScene) after = fixture_draw (diagram, &view);
 

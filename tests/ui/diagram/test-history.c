@@ -59,7 +59,7 @@ operation (guint n)
 }
 
 static const QuoView view = { .width = 900, .height = 700, .zoom = 1, .is_whole = TRUE,
-                              .is_folded = TRUE };
+                              .lowest = QUO_LEVEL_CONTEXT };
 
 static gboolean
 has_text (QuoScene   *scene,
@@ -468,7 +468,7 @@ test_cycle (void)
 
       for (double width = 420; width < 1400; width += 160)
         {
-          QuoView chosen = { .width = width, .height = 2000, .zoom = 1, .is_folded = TRUE,
+          QuoView chosen = { .width = width, .height = 2000, .zoom = 1, .lowest = QUO_LEVEL_CONTEXT,
                              .model = QUO_MODEL_SERIALIZABLE + 1 };
           g_autoptr(QuoScene) scene = fixture_draw (diagram, &chosen);
           QuoBox cards[7];

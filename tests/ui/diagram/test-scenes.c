@@ -86,7 +86,8 @@ check_pane (const View *view,
   double width, height;
 
   pane.zoom = 1;
-  pane.is_folded = pane.is_to_scale = pane.has_buttons = TRUE;
+  pane.lowest = QUO_LEVEL_CONTEXT;
+  pane.is_to_scale = pane.has_buttons = TRUE;
   quo_diagram_follow (diagram, &pane);
   quo_diagram_extent (diagram, &pane, &width, &height);
   quo_diagram_draw (diagram, &pane, scene);

@@ -397,7 +397,7 @@ no_time_is_written_twice (void)
   for (guint i = 0; i < G_N_ELEMENTS (views); i++)
     {
       g_autoptr(QuoDiagram) diagram = fixture_diagram (views[i], run);
-      QuoView view = { .width = 900, .height = 600, .zoom = 1, .is_folded = TRUE,
+      QuoView view = { .width = 900, .height = 600, .zoom = 1, .lowest = QUO_LEVEL_CONTEXT,
                        .time = QUO_SECOND };
       g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
       g_autoptr(GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
@@ -447,7 +447,7 @@ time_line_passes_a_step_at_its_time (void)
   for (guint i = 2; i < 2 * quo_scenario_n_story (scenario); i++)
     {
       gboolean is_early = i % 2;
-      QuoView view = { .width = 600, .height = 3000, .is_folded = TRUE,
+      QuoView view = { .width = 600, .height = 3000, .lowest = QUO_LEVEL_CONTEXT,
                        .time = quo_scenario_story (scenario, i / 2)->at - is_early };
       g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
       guint step, veil = 0;

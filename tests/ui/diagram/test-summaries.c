@@ -45,39 +45,36 @@ run_crowded (guint seed)
     "'script': [{ 'at': '700ms', 'do': 'crash', 'node': '@leader', 'lasts': '700ms' }]");
 }
 
-/* Checks the heartbeats and the losses after a fault. Returns the number of the latter. */
+/* Checks the text of a count against the trace, and returns the number of losses. */
 static guint
-check_band (QuoTrace *trace, QuoFold *fold, const QuoQuiet *quiet)
+check_count (QuoTrace *trace, QuoFold *fold, const QuoFoldRow *row)
 {
-  guint n_heartbeats = 0, n_named = 0, n_later = 0;
-  guint32 step = QUO_NO_EVENT;
+  const QuoQuiet *quiet = quo_fold_quiet (fold, row);
+  g_autofree char *text = quo_fold_quiet_text (fold, row);
+  guint n_hidden = 0, n_lost = 0;
 
   for (guint32 i = quiet->first; i < quiet->end; i++)
     {
-      QuoEvent send;
+      guint32 peer = quo_trace_peer (trace, i);
 
-      quo_trace_read (trace, i, &send);
-      if (send.kind != QUO_EVENT_SEND || quo_fold_shows (fold, i))
+      if (quo_trace_kind (trace, i) != QUO_EVENT_SEND || quo_fold_shows (fold, i))
         continue;
-      n_later += send.peer != QUO_NO_EVENT && quo_trace_kind (trace, send.peer) == QUO_EVENT_LOSE
-                 && quo_trace_time (trace, send.peer) >= quiet->to;
-      if (quo_declaration_message (quo_trace_declaration (trace), send.what)->rounds == NULL
-          || send.n_rows > 0)
-        continue;
-      n_heartbeats += send.cause != step;
-      step = send.cause;
+      n_hidden++;
+      n_lost += peer != QUO_NO_EVENT && quo_trace_kind (trace, peer) == QUO_EVENT_LOSE;
     }
-  for (guint i = 0; i < QUO_FOLD_NAMES_MAX; i++)
-    n_named += g_strcmp0 (quiet->names[i], "heartbeats") == 0 ? quiet->n_rounds[i] : 0;
-  g_assert_cmpuint (n_named, ==, n_heartbeats);
-  g_assert_cmpuint (quiet->n_lost_later, ==, quiet->ends_in_fault ? n_later : 0);
-  return quiet->n_lost_later;
+
+  g_autofree char *lost = n_lost > 0 ? g_strdup_printf (", %u lost", n_lost) : g_strdup ("");
+  g_autofree char *expected
+    = g_strdup_printf ("%u routine message%s%s", n_hidden, n_hidden > 1 ? "s" : "", lost);
+
+  g_assert_cmpstr (text, ==, expected);
+  return n_lost;
 }
 
 static void
-heartbeats_carry_no_entries (void)
+counts_match_the_trace (void)
 {
-  guint n_later = 0;
+  guint n_lost = 0;
 
   for (guint i = 0; i < 3 * N_SEEDS; i++)
     {
@@ -85,14 +82,14 @@ heartbeats_carry_no_entries (void)
                                  ? run_crowded (i / 3 + 1)
                                  : run_partitioned (i % 3 == 0 ? "raft" : "multi-paxos", i / 3 + 1);
       g_autoptr (QuoTraceIndex) index = quo_trace_index_new (quo_run_trace (run));
-      g_autoptr (QuoFold) fold = quo_fold_new (quo_run_trace (run), index);
+      QuoFoldOptions options = { quo_run_relevance (run), QUO_LEVEL_CONTEXT, .has_counts = TRUE };
+      g_autoptr (QuoFold) fold = quo_fold_new (index, &options);
 
       for (guint row = 0; row < quo_fold_n_rows (fold); row++)
         if (quo_fold_row (fold, row)->kind == QUO_FOLD_QUIET)
-          n_later += check_band (quo_run_trace (run), fold,
-                                 quo_fold_quiet (fold, quo_fold_row (fold, row)));
+          n_lost += check_count (quo_run_trace (run), fold, quo_fold_row (fold, row));
     }
-  g_assert_cmpuint (n_later, >, 0);
+  g_assert_cmpuint (n_lost, >, 0);
 }
 
 /* Returns the first note from @from on that matches @glob. */
@@ -205,12 +202,19 @@ a_lesson_draws_narrated_messages (void)
 {
   g_autoptr (QuoRun) run = fixture_shipped ("two-phase-commit-coordinator-crash");
   g_autoptr (QuoDiagram) diagram = fixture_diagram ("sequence", run);
-  g_autoptr (QuoScene) scene = fixture_draw (diagram, &(QuoView){ .width = 680,
-                                                                  .height = 900,
-                                                                  .zoom = 1,
-                                                                  .time = 600 * QUO_MILLISECOND,
-                                                                  .is_folded = TRUE,
-                                                                  .hides_future = TRUE });
+  QuoView view = { .width = 680,
+                   .height = 900,
+                   .zoom = 1,
+                   .time = 600 * QUO_MILLISECOND,
+                   .lowest = QUO_LEVEL_CONTEXT,
+                   .hides_future = TRUE };
+  guint step = 0;
+
+  while (quo_scenario_story (quo_run_scenario (run), step)->at < view.time)
+    step++;
+
+  g_autoptr (QuoRelevance) focus = view.focus = quo_relevance_new_for_step (run, step);
+  g_autoptr (QuoScene) scene = fixture_draw (diagram, &view);
 
   fixture_find_text (scene, "DECISION-REQUEST*");
 }
@@ -219,8 +223,8 @@ int
 main (int argc, char *argv[])
 {
   g_test_init (&argc, &argv, NULL);
-  g_test_add_func ("/ui/diagram/summaries/heartbeats-carry-no-entries",
-                   heartbeats_carry_no_entries);
+  g_test_add_func ("/ui/diagram/summaries/counts-match-the-trace",
+                   counts_match_the_trace);
   g_test_add_func ("/ui/diagram/summaries/elections-end-with-the-victory",
                    elections_end_with_the_victory);
   g_test_add_func ("/ui/diagram/summaries/a-paused-leader-leaves-a-vacancy",

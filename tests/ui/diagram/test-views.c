@@ -39,7 +39,7 @@ lines_strike_through_no_text (void)
   for (guint v = 0; v < G_N_ELEMENTS (views); v++)
     {
       g_autoptr(QuoDiagram) diagram = fixture_diagram (views[v], run);
-      QuoView view = { .width = 600, .height = 600, .is_folded = TRUE };
+      QuoView view = { .width = 600, .height = 600, .lowest = QUO_LEVEL_CONTEXT };
       guint n = 0;
 
       for (; view.time <= 3 * QUO_SECOND; view.time += QUO_SECOND / 8)
@@ -64,7 +64,7 @@ extended_run_is_drawn_like_a_new_one (void)
     " 'script': [{'at': '150ms', 'do': 'write', 'node': 'A', 'value': 1}]}", QUO_SECOND / 10);
   g_autoptr(QuoDiagram) sequence = fixture_diagram ("sequence", run);
   g_autoptr(QuoDiagram) space_time = fixture_diagram ("space-time", run);
-  QuoView view = { .width = 900, .height = 600, .is_folded = TRUE };
+  QuoView view = { .width = 900, .height = 600, .lowest = QUO_LEVEL_CONTEXT };
 
   for (guint i = 0; i < 200; i++)
     {

@@ -70,7 +70,7 @@ draw_fault (QuoHistoryFrame *frame, guint32 from, guint32 to, double *last_x)
   /* A fault is a state, which a filter does not hide. */
   draw_bar (frame, quo_trace_time (trace, from),
             to != QUO_NO_EVENT ? quo_trace_time (trace, to) : QUO_TIME_NEVER,
-            frame->view->is_only ? 0 : quo_thing_id (QUO_THING_EVENT, from), text->str, last_x);
+            quo_view_is_filtered (frame->view) ? 0 : quo_thing_id (QUO_THING_EVENT, from), text->str, last_x);
 }
 
 /* Appends JSON without its quotes, and sets as {a,b}. */

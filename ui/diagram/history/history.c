@@ -208,7 +208,7 @@ choose_lanes (QuoHistoryFrame *frame)
   guint32 n = 0;
 
   frame->shown = g_array_new (FALSE, FALSE, sizeof (guint32));
-  if (frame->is_zoomed || (frame->view->is_folded && self->n_lanes > LANES_FOLDED))
+  if (frame->is_zoomed || (frame->view->lowest > QUO_LEVEL_ROUTINE && self->n_lanes > LANES_FOLDED))
     {
       for (guint32 i = 0; frame->verdict != NULL && i < frame->verdict->n_operations; i++)
         {
@@ -388,12 +388,12 @@ zooms_to_violation (const QuoHistoryFrame *frame)
   const QuoView *view = frame->view;
   guint32 selected = quo_history_find_selected (frame);
 
-  if (frame->verdict == NULL || frame->verdict->n_operations == 0 || !view->is_folded ||
+  if (frame->verdict == NULL || frame->verdict->n_operations == 0 || view->lowest == QUO_LEVEL_ROUTINE ||
       view->find != NULL || view->from > 0 || view->to > 0 ||
       (selected != QUO_NO_OPERATION && quo_history_number (frame, selected) == 0))
     return FALSE;
-  for (guint i = 0; view->opened != NULL && i < view->opened->len; i++)
-    if (g_array_index (view->opened, guint32, i) == (guint32) frame->model)
+  for (guint i = 0; view->expanded != NULL && i < view->expanded->len; i++)
+    if (g_array_index (view->expanded, guint32, i) == (guint32) frame->model)
       return FALSE;
   return view->model > 0 ||
          (view->is_picture && view->is_whole && (frame->o->n > QUO_HISTORY_FEW || frame->has_cycle));
@@ -632,7 +632,7 @@ draw_timeline (QuoHistoryFrame *frame)
                        MAX (view->height, 1));
   quo_history_draw_faults (frame);
   /* A filter may hide one end of an arrow. */
-  if (!view->is_only)
+  if (!quo_view_is_filtered (view))
     quo_history_draw_edges (frame);
   quo_history_draw_blamed (frame);
   quo_history_draw_selected (frame);

@@ -313,9 +313,9 @@ add_zoom (QuoHistoryFrame *frame,
   const QuoView *view = frame->view;
   gboolean is_opened = FALSE;
 
-  for (guint i = 0; view->opened != NULL && i < view->opened->len; i++)
-    is_opened |= g_array_index (view->opened, guint32, i) == (guint32) frame->model;
-  if (!has_buttons (frame) || !view->is_folded || view->find != NULL ||
+  for (guint i = 0; view->expanded != NULL && i < view->expanded->len; i++)
+    is_opened |= g_array_index (view->expanded, guint32, i) == (guint32) frame->model;
+  if (!has_buttons (frame) || view->lowest == QUO_LEVEL_ROUTINE || view->find != NULL ||
       frame->verdict->n_operations == 0 || frame->check != NULL)
     return;
   quo_history_add_button (

@@ -315,7 +315,7 @@ draw_cell (QuoLogsFrame *frame,
   guint tint = self->schema.epoch >= 0
                  ? quo_palette_epoch_tint (cell->columns[self->schema.epoch]) : 0;
   /* A cell is state, which a filter of events must not hide. */
-  guint64 id = cell->event != QUO_NO_EVENT && !frame->view->is_only
+  guint64 id = cell->event != QUO_NO_EVENT && !quo_view_is_filtered (frame->view)
                  ? quo_thing_id (QUO_THING_EVENT, cell->event)
                  : quo_thing_id (QUO_THING_PARTICIPANT, cell->node);
 

@@ -82,7 +82,6 @@ lay_out (Pages  *self,
   self->head += self->n_lines * self->line + 8;
   self->view = quo_picture_view (self->diagram, picture);
   self->view.is_bare = TRUE;
-  self->view.is_lean = !picture->has_all_lifelines;
   self->view.width = MAX (self->width - 2 * MARGIN, 1);
   self->view.height = MAX (self->height - self->head - FOOT_HEIGHT, 1);
   find_strip (self);
@@ -143,7 +142,8 @@ static void
 lay_out_overview (Pages *self)
 {
   lay_out (self, quo_picture_natural_scale (self->picture));
-  self->view.is_folded = self->view.is_lean = FALSE;
+  if (!quo_view_is_filtered (&self->view))
+    self->view.lowest = QUO_LEVEL_ROUTINE;
   self->view.is_to_scale = self->view.is_overview = TRUE;
   for (guint i = 0; i < SHRINK_STEPS; i++)
     {

@@ -488,8 +488,8 @@ block_arrows (QuoSequenceFrame *frame)
       guint32 send = g_array_index (crossing, guint32, i);
       block_arrow (frame, send, quo_trace_peer (trace, send));
     }
-  for (guint32 i = quo_sequence_skip_crowd (frame, frame->from); i < frame->to;
-       i = quo_sequence_skip_crowd (frame, i + 1))
+  for (guint32 i = quo_sequence_next (frame, frame->from); i < frame->to;
+       i = quo_sequence_next (frame, i + 1))
     if (quo_trace_kind (trace, i) == QUO_EVENT_SEND)
       block_arrow (frame, i, quo_trace_peer (trace, i));
     else if (quo_trace_kind (trace, i) == QUO_EVENT_DELIVER)

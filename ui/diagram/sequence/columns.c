@@ -10,6 +10,8 @@
 
 /* Lifelines that stand closer are crowded, px. */
 #define FREE_SPACING 80.0
+/* More lifelines are crowded at any width. */
+#define FREE_COLUMNS 12
 
 /* Every participant has a column, except an operator without operations. */
 static gboolean
@@ -145,12 +147,14 @@ quo_sequence_order_columns (QuoSequence   *self,
 {
   guint n_nodes = quo_trace_n_nodes (self->trace);
   guint n_all = n_nodes + quo_trace_n_clients (self->trace);
-  gboolean is_lean = view != NULL && view->is_lean && self->sketch == NULL &&
-                     n_all * FREE_SPACING > view->width;
+  gboolean is_lean = view != NULL && view->is_picture && view->is_whole && !view->is_overview &&
+                     !view->has_all_lifelines && self->sketch == NULL && fold != NULL &&
+                     (n_all > FREE_COLUMNS || (view->width > 0 && n_all * FREE_SPACING > view->width));
   guint n_waiting = view != NULL && view->hides_future && self->sketch == NULL
                       ? count_waiting (self, view->time) : 0;
 
-  if (self->has_columns && self->is_lean == is_lean && self->n_waiting == n_waiting)
+  if (self->has_columns && self->is_lean == is_lean && self->n_waiting == n_waiting &&
+      (!is_lean || self->lean_openings == quo_fold_n_openings (fold)))
     return;
 
   g_autofree guint8 *parts = is_lean ? find_parts (self, fold) : NULL;
@@ -162,6 +166,7 @@ quo_sequence_order_columns (QuoSequence   *self,
     }
   self->has_columns = TRUE;
   self->is_lean = is_lean;
+  self->lean_openings = quo_fold_n_openings (fold);
   self->n_waiting = n_waiting;
   self->gaps_width = -1;
   self->n = self->n_hidden = 0;

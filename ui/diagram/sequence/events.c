@@ -231,8 +231,8 @@ void
 quo_sequence_draw_events (QuoSequenceFrame *frame)
 {
 
-  for (guint32 i = quo_sequence_skip_crowd (frame, frame->from); i < frame->to;
-       i = quo_sequence_skip_crowd (frame, i + 1))
+  for (guint32 i = quo_sequence_next (frame, frame->from); i < frame->to;
+       i = quo_sequence_next (frame, i + 1))
     switch (quo_trace_kind (frame->self->trace, i))
       {
       case QUO_EVENT_SEND:

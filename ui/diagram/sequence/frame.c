@@ -18,6 +18,19 @@ quo_sequence_skip_crowd (const QuoSequenceFrame *frame,
   return n > 0 ? MAX (g_array_index (crowds, QuoCrowd, n - 1).to, event) : event;
 }
 
+/* Returns the first event from @event on that is drawn by itself. */
+guint32
+quo_sequence_next (const QuoSequenceFrame *frame,
+                   guint32                 event)
+{
+  for (guint32 before = QUO_NO_EVENT; event != before;)
+    {
+      before = event;
+      event = quo_sequence_skip_crowd (frame, quo_rows_next_shown (&frame->rows, event));
+    }
+  return event;
+}
+
 /* Returns where the lifeline of @participant stands, view px. */
 double
 quo_sequence_x (const QuoSequenceFrame *frame,
@@ -41,9 +54,8 @@ quo_sequence_y (const QuoSequenceFrame *frame,
       && event + 1 < quo_trace_length (trace)
       && quo_trace_time (trace, event + 1) == quo_trace_time (trace, event))
     event++;
-  /* Any other event without a row stands between the rows, at its time. */
-  else if ((kind == QUO_EVENT_TIMEOUT || kind == QUO_EVENT_SYNC
-            || !quo_rows_shows (&frame->rows, event)) && !frame->rows.is_sketch)
+  /* Any other one stands between the rows, at its time. */
+  else if ((kind == QUO_EVENT_TIMEOUT || kind == QUO_EVENT_SYNC) && !frame->rows.is_sketch)
     return quo_rows_time_y (&frame->rows, quo_trace_time (trace, event)) - frame->view->y;
   return quo_rows_event_y (&frame->rows, event) - frame->view->y;
 }

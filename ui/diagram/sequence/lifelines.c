@@ -143,7 +143,7 @@ label_stretch (QuoSequenceFrame  *frame,
     return;
 
   /* A filter hides the notes, but not the roles. */
-  gboolean is_filtered = frame->view->is_only && frame->view->find != NULL;
+  gboolean is_filtered = quo_view_is_filtered (frame->view);
   if ((!is_filtered && is_noted (frame, stretch->span.event)) || palette->declaration->has_free_text)
     return;
 

@@ -266,8 +266,8 @@ quo_sequence_draw_messages (QuoSequenceFrame *frame)
     }
 
   guint32 end = frame->to + MIN (COPIES_AHEAD, frame->n_past - frame->to);
-  for (guint32 i = quo_sequence_skip_crowd (frame, frame->from); i < end;
-       i = quo_sequence_skip_crowd (frame, i + 1))
+  for (guint32 i = quo_sequence_next (frame, frame->from); i < end;
+       i = quo_sequence_next (frame, i + 1))
     {
       if (i < frame->to && quo_trace_kind (trace, i) == QUO_EVENT_SEND)
         draw_message (frame, i, quo_trace_peer (trace, i));

@@ -57,6 +57,7 @@ typedef struct
   guint          n_folded;       /* participants that the scenario folds away */
   gboolean       has_columns;    /* FALSE: they have to be chosen again */
   gboolean       is_lean;        /* idle participants are left out */
+  guint          lean_openings;  /* see quo_fold_n_openings() */
   guint          n_waiting;      /* clients that are hidden because they have not acted yet */
   QuoTime       *first_calls;    /* by client; NULL until it is needed */
   guint         *participant_at; /* by column */
@@ -190,6 +191,10 @@ void  quo_sequence_order_columns (QuoSequence      *self,
 char *quo_sequence_add_hidden    (QuoSequence      *self,
                                   char             *tally);
 
+/* counts.c */
+void quo_sequence_block_counts (QuoSequenceFrame *frame);
+void quo_sequence_draw_counts  (QuoSequenceFrame *frame);
+
 /* events.c */
 void quo_sequence_draw_events (QuoSequenceFrame *frame);
 void quo_sequence_light       (gpointer          data,
@@ -198,6 +203,8 @@ void quo_sequence_light       (gpointer          data,
 
 /* frame.c */
 guint32  quo_sequence_skip_crowd   (const QuoSequenceFrame *frame,
+                                    guint32                 event);
+guint32  quo_sequence_next         (const QuoSequenceFrame *frame,
                                     guint32                 event);
 double   quo_sequence_x            (const QuoSequenceFrame *frame,
                                     guint                   participant);
@@ -246,10 +253,6 @@ gboolean quo_sequence_arrow         (const QuoSequenceFrame *frame,
                                      QuoArrow               *ret_arrow);
 void     quo_sequence_draw_messages (QuoSequenceFrame       *frame);
 void     quo_sequence_draw_density  (QuoSequenceFrame       *frame);
-
-/* quiet.c */
-void quo_sequence_block_quiet (QuoSequenceFrame *frame);
-void quo_sequence_draw_quiet  (QuoSequenceFrame *frame);
 
 /* stops.c */
 void quo_sequence_break_stops (QuoSequence      *self,

@@ -158,65 +158,19 @@ column_spacing (QuoSequence   *self,
   return CLAMP (fair, least, MAX (view->is_bare ? fair : most, least));
 }
 
-/* The times that a step, a callout or a verdict refers to. Their rounds are not collapsed. */
-static GArray *
-find_pins (QuoSequence   *self,
-           const QuoView *view)
-{
-  QuoScenario *scenario = quo_run_scenario (self->run);
-  QuoVerdicts *verdicts = view->model > 0 ? quo_view_verdicts (view, self->run) : NULL;
-  const QuoVerdict *verdict
-    = verdicts != NULL ? quo_verdicts_get (verdicts, (QuoModel) (view->model - 1)) : NULL;
-  GArray *pins = g_array_new (FALSE, FALSE, sizeof (QuoTime));
-  guint64 selected[] = { view->selected, view->selected_second };
-
-  for (guint i = 0; self->is_told && i < quo_scenario_n_story (scenario); i++)
-    g_array_append_vals (pins, &quo_scenario_story (scenario, i)->at, 1);
-  for (guint i = 0; view->problems != NULL && i < quo_problems_count (view->problems); i++)
-    {
-      QuoTime time = quo_trace_time (self->trace, quo_problems_nth (view->problems, i)->event);
-      g_array_append_val (pins, time);
-    }
-  for (guint32 i = 0; verdict != NULL && i < verdict->n_operations; i++)
-    g_array_append_vals (pins, quo_history_operations (quo_run_history (self->run))->called_at
-                               + verdict->operations[i], 1);
-  for (guint i = 0; i < G_N_ELEMENTS (selected); i++)
-    if (quo_thing_kind (selected[i]) == QUO_THING_EVENT &&
-        quo_thing_index (selected[i]) < quo_trace_length (self->trace))
-      {
-        QuoTime time = quo_trace_time (self->trace, (guint32) quo_thing_index (selected[i]));
-        g_array_append_val (pins, time);
-      }
-  return pins;
-}
-
 static void
 lay_out_rows (gpointer       data,
               const QuoView *view,
               QuoRows       *ret_rows)
 {
   QuoSequence *self = data;
-  /* Only the picture of a whole run collapses repeated rounds: playback has to show them. */
-  gboolean hides_repeats = view->is_picture && view->is_whole && view->from <= 0 && view->to <= 0 &&
-                           (view->opened == NULL || view->opened->len == 0);
-  g_autoptr(GArray) pins = hides_repeats ? find_pins (self, view) : NULL;
 
   quo_rows_make (ret_rows, self->index, &self->fold, view,
                  view->hides_future && self->sketch == NULL ? LESSON_ROW : ROW_HEIGHT,
                  FLIGHT_HEIGHT);
-  if (ret_rows->fold != NULL)
-    {
-      QuoScenario *scenario = quo_run_scenario (self->run);
-      /* A lesson does not show the summary row of a pause until the pause is over. */
-      gboolean is_lesson = view->hides_future && !view->is_bare && self->is_told &&
-                           quo_scenario_n_story (scenario) > 0;
-
-      quo_fold_narrate (ret_rows->fold, is_lesson ? scenario : NULL);
-      quo_fold_collapse (ret_rows->fold, pins);
-    }
   ret_rows->start = HEAD_HEIGHT + TOP_ROOM;
   quo_sequence_order_columns (self, view, ret_rows->fold);
-  if (self->sketch != NULL && !view->is_overview && !(view->is_only && view->find != NULL))
+  if (self->sketch != NULL && !view->is_overview && !quo_view_is_filtered (view))
     {
       quo_sketch_lay_out (self->sketch,
                           column_spacing (self, view) / MIN (quo_view_zoom (view), 1), ROW_HEIGHT);
@@ -473,10 +427,9 @@ sequence_draw (gpointer       data,
   if (!frame.rows.is_sketch)
     quo_sequence_draw_ticks (&frame);
   quo_sequence_block_stops (&frame);
-  quo_sequence_block_quiet (&frame);
+  quo_sequence_block_counts (&frame);
   quo_sequence_place_callouts (&frame);
   quo_sequence_draw_lifelines (&frame);
-  quo_sequence_draw_quiet (&frame);
   if (self->crowds->len > 0 && frame.spacing >= QUO_CROWD_SPACING)
     quo_sequence_draw_density (&frame);
   if (!frame.is_dense)
@@ -487,6 +440,7 @@ sequence_draw (gpointer       data,
     quo_sequence_draw_statements (&frame);
   else if (!frame.is_dense)
     quo_sequence_draw_events (&frame);
+  quo_sequence_draw_counts (&frame);
   quo_sequence_draw_stops (&frame);
   quo_sequence_draw_callouts (&frame);
   quo_sequence_draw_legend (&frame);

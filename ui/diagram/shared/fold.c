@@ -1,285 +1,194 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Which events have a place in the rows. */
+
 #include "diagram/shared/fold-private.h"
+
+#include "diagram/shared/lookup.h"
 
 #include <string.h>
 
-/* A chain of causes is followed for at most this many steps. */
-#define CHAIN_MAX 64
-
-/* Returns a bit for each field whose change deserves a row. The store counts only if there
- * is no log. */
-static guint64
-find_watched (const QuoPalette *palette)
+static gboolean
+is_arrival (QuoEventKind kind)
 {
-  const QuoFieldSpec *fields = palette->declaration->fields;
-  gboolean has_log = FALSE;
-  guint64 watched = 0;
-
-  for (guint i = 0; fields != NULL && fields[i].id != NULL; i++)
-    has_log |= fields[i].use == QUO_USE_LOG;
-  for (guint i = 0; fields != NULL && fields[i].id != NULL; i++)
-    switch (fields[i].use)
-      {
-      case QUO_USE_ROLE:
-      case QUO_USE_EPOCH:
-      case QUO_USE_KNOWS:
-      case QUO_USE_LOG:
-        watched |= G_GUINT64_CONSTANT (1) << i;
-        break;
-      case QUO_USE_STORE:
-        if (!has_log)
-          watched |= G_GUINT64_CONSTANT (1) << i;
-        break;
-      default:
-        break;
-      }
-  return watched;
+  return kind == QUO_EVENT_DELIVER || kind == QUO_EVENT_LOSE;
 }
 
-/* The step that an event is part of. */
-static guint32
-step_of (QuoTrace *trace,
-         guint32   event)
-{
-  switch (quo_trace_kind (trace, event))
-    {
-    case QUO_EVENT_SEND:
-    case QUO_EVENT_NOTE:
-    case QUO_EVENT_VIOLATION:
-      return quo_trace_cause (trace, event);
-    default:
-      return event;
-    }
-}
-
-/* The message whose arrival led to a step, directly or through disk writes. */
-static guint32
-message_before (QuoTrace *trace,
-                guint32   step)
-{
-  for (guint i = 0; step != QUO_NO_EVENT && i < CHAIN_MAX; i++)
-    {
-      QuoEventKind kind = quo_trace_kind (trace, step);
-      if (kind == QUO_EVENT_DELIVER)
-        return quo_trace_cause (trace, step);
-      if (kind != QUO_EVENT_SYNC)
-        break;
-      step = step_of (trace, quo_trace_cause (trace, step));
-    }
-  return QUO_NO_EVENT;
-}
-
-/* Shows a step and the messages that led to it, so that no effect lacks its cause. */
 static void
-show_step (QuoFold *self,
-           guint32  step)
+raise_mark (QuoFold *self,
+            guint32  event,
+            guint8   mark)
+{
+  if (event < self->marks->len)
+    self->marks->data[event] = MAX (self->marks->data[event], mark);
+}
+
+static void
+mark_levels (QuoFold *self)
+{
+  guint32 length = quo_trace_length (self->trace);
+
+  g_byte_array_set_size (self->marks, length);
+  for (guint32 i = 0; i < length; i++)
+    {
+      QuoLevel level = quo_relevance_level (self->options.relevance, i);
+
+      self->marks->data[i] = level < self->options.lowest ? 0 : level + 1;
+    }
+}
+
+/* Draws the messages of an open count, and the operations and notes among them. */
+static void
+open_quiet (QuoFold  *self,
+            QuoQuiet *quiet)
+{
+  quiet->is_open = TRUE;
+  for (guint32 i = quiet->first; i < quiet->end; i++)
+    {
+      QuoEventKind kind = quo_trace_kind (self->trace, i);
+
+      if (self->marks->data[i] == 0 &&
+          (kind == QUO_EVENT_SEND || kind == QUO_EVENT_INVOKE || kind == QUO_EVENT_NOTE))
+        self->marks->data[i] = QUO_LEVEL_ROUTINE + 1;
+    }
+}
+
+/* A message and an operation are drawn with both of their ends, and a timer with its message. */
+static void
+mark_ends (QuoFold *self)
 {
   guint8 *marks = self->marks->data;
 
-  for (guint i = 0; step != QUO_NO_EVENT && i < CHAIN_MAX; i++)
-    {
-      QuoEventKind kind = quo_trace_kind (self->trace, step);
-      marks[step] = QUO_MARK_SHOWN;
-      if (kind != QUO_EVENT_DELIVER && kind != QUO_EVENT_SYNC)
-        return;
-      guint32 cause = quo_trace_cause (self->trace, step);
-      if (cause == QUO_NO_EVENT)
-        return;
-      if (kind == QUO_EVENT_DELIVER)
-        {
-          if (marks[cause] == QUO_MARK_SHOWN)
-            return;
-          marks[cause] = QUO_MARK_SHOWN;
-        }
-      step = step_of (self->trace, cause);
-    }
-}
-
-static guint8
-judge_message (QuoFold        *self,
-               const QuoEvent *send)
-{
-  const QuoMessageSpec *spec;
-
-  if (send->what >= QUO_MESSAGE_REQUEST)
-    return QUO_MARK_SHOWN;
-  spec = quo_declaration_message (self->palette->declaration, send->what);
-  if (spec->routine == QUO_ROUTINE_NEVER ||
-      ((spec->routine & QUO_ROUTINE_EMPTY) != 0 && send->n_rows > 0))
-    return QUO_MARK_SHOWN;
-  if ((spec->routine & QUO_ROUTINE_ANSWER) == 0)
-    return QUO_MARK_ROUTINE;
-
-  guint32 asked = message_before (self->trace, send->cause);
-  return asked == QUO_NO_EVENT ? QUO_MARK_OTHER : self->marks->data[asked];
-}
-
-static gboolean
-changes_much (QuoFold *self,
-              guint32  event)
-{
-  QuoChangeReader reader;
-  QuoChange change;
-
-  if (self->watched == 0)
-    return FALSE;
-  quo_trace_changes (self->trace, event, &reader);
-  while (quo_change_reader_next (&reader, &change))
-    if ((self->watched >> change.field & 1) != 0)
-      return TRUE;
-  return FALSE;
-}
-
-/* One kind of message from one participant to another. */
-static gint64
-link_key (const QuoEvent *send)
-{
-  return (gint64) send->node << 36 | (gint64) send->to << 8 | send->what;
-}
-
-static gboolean
-say_the_same (QuoTrace *trace,
-              guint32   one,
-              guint32   other)
-{
-  QuoEvent a, b;
-
-  quo_trace_read (trace, one, &a);
-  quo_trace_read (trace, other, &b);
-  if (a.n_values != b.n_values || a.n_rows != b.n_rows || a.row_width != b.row_width ||
-      memcmp (a.values, b.values, a.n_values * sizeof (gint64)) != 0)
-    return FALSE;
-
-  g_autofree gint64 *a_rows = quo_event_rows (&a);
-  g_autofree gint64 *b_rows = quo_event_rows (&b);
-
-  return a.n_rows == 0 || memcmp (a_rows, b_rows, a.n_rows * a.row_width * sizeof (gint64)) == 0;
-}
-
-/* Of equal messages that are lost in a row on one link, only the first is drawn. */
-static void
-note_outcome (QuoFold *self,
-              guint32  arrival)
-{
-  gboolean is_lost = quo_trace_kind (self->trace, arrival) == QUO_EVENT_LOSE;
-  guint32 index = quo_trace_cause (self->trace, arrival);
-  QuoEvent send;
-
-  if (index == QUO_NO_EVENT || (!is_lost && self->losses.len == 0))
-    return;
-  quo_trace_read (self->trace, index, &send);
-  if (send.what >= QUO_MESSAGE_REQUEST)
-    return;
-  gint64 key = link_key (&send);
-  const gint64 *before = quo_map_find (&self->losses, key);
-  if (!is_lost)
-    {
-      quo_map_remove (&self->losses, key);
-      return;
-    }
-  const QuoMessageSpec *spec = quo_declaration_message (self->palette->declaration,
-                                                        send.what);
-  /* A lost heartbeat is no reason to hide the loss of a message that carries data. */
-  if (self->marks->data[index] == QUO_MARK_ROUTINE)
-    return;
-  if (self->marks->data[index] == QUO_MARK_SHOWN && before != NULL &&
-      (spec->routine != QUO_ROUTINE_NEVER ||
-       say_the_same (self->trace, (guint32) *before, index)))
-    self->marks->data[index] = QUO_MARK_OTHER;
-  quo_map_set (&self->losses, key, index);
-}
-
-static guint8
-judge (QuoFold *self,
-       guint32  index)
-{
-  QuoEvent event;
-  guint8 mark;
-
-  switch (quo_trace_kind (self->trace, index))
-    {
-    case QUO_EVENT_SEND:
-      quo_trace_read (self->trace, index, &event);
-      mark = judge_message (self, &event);
-      if (mark >= QUO_MARK_ROUTINE)
-        return mark;
-      /* A timer is shown only if its message is, and that may still be folded as a repeated
-       * loss. */
-      if (event.cause != QUO_NO_EVENT &&
-          quo_trace_kind (self->trace, event.cause) != QUO_EVENT_TIMEOUT)
-        show_step (self, event.cause);
-      return QUO_MARK_SHOWN;
-    case QUO_EVENT_NOTE:
-      quo_trace_read (self->trace, index, &event);
-      if (!self->palette->declaration->notes[event.what].is_notable)
-        return QUO_MARK_HIDDEN;
-      show_step (self, event.cause);
-      return QUO_MARK_SHOWN;
-    case QUO_EVENT_DELIVER:
-    case QUO_EVENT_LOSE:
-      note_outcome (self, index);
-      return QUO_MARK_HIDDEN;
-    /* show_step () shows these if they have an effect. */
-    case QUO_EVENT_START:
-    case QUO_EVENT_TIMEOUT:
-    case QUO_EVENT_SYNC:
-      return QUO_MARK_HIDDEN;
-    case QUO_EVENT_RETURN:
-    case QUO_EVENT_FALLBACK:
-    case QUO_EVENT_VIOLATION:
-      quo_trace_read (self->trace, index, &event);
-      if (event.cause != QUO_NO_EVENT)
-        show_step (self, event.cause);
-      return QUO_MARK_SHOWN;
-    default:
-      return QUO_MARK_SHOWN;
-    }
-}
-
-/* A message is found by its arrival too. */
-static void
-mark_found (QuoFold *self)
-{
-  guint32 length = self->judged->len;
-
-  g_byte_array_unref (self->marks);
-  self->marks = g_byte_array_new ();
-  g_byte_array_set_size (self->marks, length);
-  memset (self->marks->data, QUO_MARK_HIDDEN, length);
-  for (guint32 i = 0; i < length; i++)
+  for (guint32 i = 0; i < self->marks->len; i++)
     {
       QuoEventKind kind = quo_trace_kind (self->trace, i);
-      guint32 drawn = kind == QUO_EVENT_DELIVER || kind == QUO_EVENT_LOSE
-                        ? quo_trace_cause (self->trace, i) : i;
-      if (self->marks->data[drawn] == QUO_MARK_HIDDEN && quo_find_matches (self->only, i))
-        self->marks->data[drawn] = QUO_MARK_SHOWN;
+
+      if (is_arrival (kind) && quo_trace_cause (self->trace, i) != QUO_NO_EVENT)
+        marks[i] = marks[quo_trace_cause (self->trace, i)];
+      else if (kind == QUO_EVENT_INVOKE && !self->options.is_filter &&
+               quo_trace_peer (self->trace, i) < self->marks->len)
+        {
+          guint32 end = quo_trace_peer (self->trace, i);
+
+          marks[i] = marks[end] = MAX (marks[i], marks[end]);
+        }
+      else if (kind == QUO_EVENT_SEND && marks[i] != 0 && !self->options.is_filter)
+        {
+          guint32 step = quo_trace_cause (self->trace, i);
+
+          if (step != QUO_NO_EVENT && quo_trace_kind (self->trace, step) == QUO_EVENT_TIMEOUT)
+            raise_mark (self, step, QUO_LEVEL_ROUTINE + 1);
+        }
     }
+}
+
+static void
+list_shown (QuoFold *self)
+{
+  mark_ends (self);
+  g_array_set_size (self->shown, 0);
+  for (guint32 i = 0; i < self->marks->len; i++)
+    if (self->marks->data[i] != 0)
+      g_array_append_val (self->shown, i);
+}
+
+/* Returns whether any count is open. The run may have changed since it was expanded. */
+static gboolean
+open_quiets (QuoFold *self)
+{
+  const GArray *expanded = self->options.expanded;
+  gboolean has_any = FALSE;
+
+  for (guint i = 0; expanded != NULL && i < expanded->len; i++)
+    {
+      guint32 event = g_array_index (expanded, guint32, i);
+      guint n = quo_count_before (self->quiets->data, self->quiets->len, sizeof (QuoQuiet), event);
+
+      if (n == self->quiets->len || g_array_index (self->quiets, QuoQuiet, n).event != event)
+        continue;
+      open_quiet (self, &g_array_index (self->quiets, QuoQuiet, n));
+      has_any = TRUE;
+    }
+  return has_any;
+}
+
+/**
+ * quo_fold_extend:
+ *
+ * Takes in what was appended to the trace, after its index. The level of an earlier event may
+ * have risen.
+ *
+ * Complexity: O(events)
+ */
+void
+quo_fold_extend (QuoFold *self)
+{
+  g_return_if_fail (self != NULL);
+
+  self->n_openings++;
+  mark_levels (self);
+  list_shown (self);
+  g_array_set_size (self->quiets, 0);
+  if (self->options.has_counts)
+    quo_fold_find_quiets (self);
+  if (open_quiets (self))
+    list_shown (self);
+  quo_fold_lay_out (self);
+}
+
+static void
+clear_options (QuoFoldOptions *options)
+{
+  g_clear_pointer (&options->relevance, quo_relevance_unref);
+  g_clear_pointer (&options->expanded, g_array_unref);
+}
+
+/**
+ * quo_fold_update:
+ * @options: is copied, with references
+ *
+ * Complexity: O(events) if @options have changed.
+ */
+void
+quo_fold_update (QuoFold              *self,
+                 const QuoFoldOptions *options)
+{
+  g_return_if_fail (self != NULL && options != NULL && options->relevance != NULL);
+
+  QuoFoldOptions old = self->options;
+
+  if (old.relevance == options->relevance && old.lowest == options->lowest &&
+      old.from == options->from && old.to == options->to && old.is_filter == options->is_filter &&
+      old.has_counts == options->has_counts && old.expanded == options->expanded)
+    return;
+  self->options = *options;
+  quo_relevance_ref (options->relevance);
+  if (options->expanded != NULL)
+    g_array_ref (options->expanded);
+  clear_options (&old);
+  quo_fold_extend (self);
 }
 
 /**
  * quo_fold_new:
- * @trace: kept
- * @index: of @trace; has to stay, and to be extended first
+ * @index: must outlive the result
  *
- * Returns: (transfer full): what of @trace is drawn and what is counted
+ * Returns: (transfer full): the rows of the trace of @index
  */
 QuoFold *
-quo_fold_new (QuoTrace      *trace,
-              QuoTraceIndex *index)
+quo_fold_new (QuoTraceIndex        *index,
+              const QuoFoldOptions *options)
 {
-  g_return_val_if_fail (trace != NULL && index != NULL, NULL);
+  g_return_val_if_fail (index != NULL && options != NULL, NULL);
 
   QuoFold *self = g_new0 (QuoFold, 1);
-  self->trace = quo_trace_ref (trace);
+  self->trace = quo_trace_ref (quo_trace_index_trace (index));
   self->index = index;
-  self->palette = quo_trace_index_palette (index);
   self->marks = g_byte_array_new ();
-  self->judged = g_byte_array_ref (self->marks);
+  self->shown = g_array_new (FALSE, FALSE, sizeof (guint32));
   self->rows = g_array_new (FALSE, FALSE, sizeof (QuoFoldRow));
   self->quiets = g_array_new (FALSE, FALSE, sizeof (QuoQuiet));
-  self->ranges = g_array_new (FALSE, FALSE, sizeof (QuoFoldRange));
-  self->watched = find_watched (self->palette);
-  quo_fold_extend (self);
+  quo_fold_update (self, options);
   return self;
 }
 
@@ -292,165 +201,113 @@ quo_fold_free (QuoFold *self)
 {
   if (self == NULL)
     return;
-  quo_map_clear (&self->losses);
-  g_clear_pointer (&self->opened, g_array_unref);
-  g_clear_pointer (&self->pins, g_array_unref);
-  g_clear_pointer (&self->narrated, quo_scenario_unref);
-  g_array_unref (self->ranges);
+  clear_options (&self->options);
   g_array_unref (self->quiets);
   g_array_unref (self->rows);
+  g_array_unref (self->shown);
   g_byte_array_unref (self->marks);
-  g_byte_array_unref (self->judged);
-  g_clear_pointer (&self->only, quo_find_unref);
   quo_trace_unref (self->trace);
   g_free (self);
 }
 
-/**
- * quo_fold_extend:
- *
- * Takes in what was appended to the trace. A message that was counted so far may
- * turn out to have changed something, and has a row from now on.
- *
- * Complexity: O(new events), and O(rows) to place the rows anew.
- */
-void
-quo_fold_extend (QuoFold *self)
+/* Returns a number that changes whenever the rows do. @self may be NULL. */
+guint
+quo_fold_n_openings (QuoFold *self)
 {
-  g_return_if_fail (self != NULL);
+  return self != NULL ? self->n_openings : 0;
+}
 
-  g_byte_array_unref (self->marks);
-  self->marks = g_byte_array_ref (self->judged);
-  guint32 from = self->marks->len, length = quo_trace_length (self->trace);
-  g_byte_array_set_size (self->marks, length);
-  for (guint32 i = from; i < length; i++)
+/* Whether only the matches of a filter are drawn. */
+gboolean
+quo_fold_is_only (QuoFold *self)
+{
+  return self->options.is_filter;
+}
+
+/* Whether only the messages of a time range are counted. */
+gboolean
+quo_fold_is_limited (QuoFold *self)
+{
+  return self->options.from > 0 || self->options.to > 0;
+}
+
+gboolean
+quo_fold_is_within (QuoFold *self,
+                    guint32  event)
+{
+  QuoTime time = quo_trace_time (self->trace, event);
+
+  return time >= self->options.from && (self->options.to <= 0 || time <= self->options.to);
+}
+
+gboolean
+quo_fold_shows (QuoFold *self,
+                guint32  event)
+{
+  return event < self->marks->len && self->marks->data[event] != 0;
+}
+
+/* Returns the level at which @event is drawn. It is routine if the event is not drawn. */
+QuoLevel
+quo_fold_level (QuoFold *self,
+                guint32  event)
+{
+  return quo_fold_shows (self, event) ? self->marks->data[event] - 1 : QUO_LEVEL_ROUTINE;
+}
+
+static guint
+count_shown_before (QuoFold *self,
+                    guint32  event)
+{
+  return quo_count_before (self->shown->data, self->shown->len, sizeof (guint32), event);
+}
+
+/* Returns the first drawn event from @event on, or a number beyond the trace. */
+guint32
+quo_fold_next_shown (QuoFold *self,
+                     guint32  event)
+{
+  if (event >= self->marks->len || self->marks->data[event] != 0)
+    return event;
+
+  guint n = count_shown_before (self, event);
+
+  return n < self->shown->len ? g_array_index (self->shown, guint32, n) : self->marks->len;
+}
+
+/* Returns how many of the events from @from to before @to are drawn. */
+guint32
+quo_fold_n_shown (QuoFold *self,
+                  guint32  from,
+                  guint32  to)
+{
+  return count_shown_before (self, MAX (from, to)) - count_shown_before (self, from);
+}
+
+/**
+ * quo_fold_count:
+ * @from: the first event
+ * @to: the event after the last
+ * @ret_omitted: (out): the messages that are not drawn
+ *
+ * Returns: how many messages were sent, within the time range
+ */
+guint
+quo_fold_count (QuoFold    *self,
+                guint32     from,
+                guint32     to,
+                QuoOmitted *ret_omitted)
+{
+  guint n = 0;
+
+  *ret_omitted = (QuoOmitted) { 0 };
+  for (guint32 i = from; i < MIN (to, self->marks->len); i++)
     {
-      self->marks->data[i] = QUO_MARK_HIDDEN;
-      self->marks->data[i] = judge (self, i);
-      if (quo_trace_kind (self->trace, i) != QUO_EVENT_START && changes_much (self, i))
-        show_step (self, step_of (self->trace, i));
+      if (quo_trace_kind (self->trace, i) != QUO_EVENT_SEND || !quo_fold_is_within (self, i))
+        continue;
+      n++;
+      if (self->marks->data[i] == 0)
+        quo_omitted_add (ret_omitted, self->options.relevance, i);
     }
-  if (self->only != NULL)
-    mark_found (self);
-  else if (self->narrated != NULL)
-    quo_fold_mark_narrated (self);
-  quo_fold_lay_out (self);
-  if (self->only != NULL || self->pins == NULL)
-    return;
-  g_byte_array_unref (self->marks);
-  self->marks = g_byte_array_append (g_byte_array_new (), self->judged->data, length);
-  quo_fold_mark_repeats (self);
-  quo_fold_lay_out (self);
-}
-
-/**
- * quo_fold_collapse:
- * @pins: (nullable) (element-type QuoTime): times whose rounds stay; %NULL keeps all rounds
- *
- * Counts repeated rounds instead of drawing them.
- *
- * Complexity: O(events) when @pins has changed.
- */
-void
-quo_fold_collapse (QuoFold *self,
-                   GArray  *pins)
-{
-  g_return_if_fail (self != NULL);
-
-  if (pins == NULL || self->pins == NULL
-        ? pins == self->pins
-        : pins->len == self->pins->len &&
-          (pins->len == 0 ||
-           memcmp (pins->data, self->pins->data, pins->len * sizeof (QuoTime)) == 0))
-    return;
-  g_clear_pointer (&self->pins, g_array_unref);
-  self->pins = pins != NULL ? g_array_ref (pins) : NULL;
-  self->n_openings++;
-  quo_fold_extend (self);
-}
-
-/**
- * quo_fold_keep:
- * @only: (nullable): what alone is drawn; everything else is left out, and not counted
- *   either
- *
- * Complexity: O(events) when it is not the same as before.
- */
-void
-quo_fold_keep (QuoFold *self,
-               QuoFind *only)
-{
-  g_return_if_fail (self != NULL);
-
-  if (self->only == only)
-    return;
-  g_clear_pointer (&self->only, quo_find_unref);
-  self->only = only != NULL ? quo_find_ref (only) : NULL;
-  self->n_openings++;
-  quo_fold_extend (self);
-}
-
-/**
- * quo_fold_limit:
- * @to: inclusive; 0 for the end of the run
- *
- * Counts only the messages that are sent from @from to @to.
- *
- * Complexity: O(events) when the range has changed.
- */
-void
-quo_fold_limit (QuoFold *self,
-                QuoTime  from,
-                QuoTime  to)
-{
-  g_return_if_fail (self != NULL);
-
-  if (self->from == from && self->to == to)
-    return;
-  self->from = from;
-  self->to = to;
-  self->n_openings++;
-  quo_fold_extend (self);
-}
-
-/**
- * quo_fold_open:
- * @opened: (nullable) (element-type guint32): the first messages of the quiet lines that
- *   are open; is not changed as long as anybody holds it
- *
- * Draws what these lines stand for below them. Does nothing when they are open already.
- *
- * Complexity: O(events) when something has changed.
- */
-void
-quo_fold_open (QuoFold *self,
-               GArray  *opened)
-{
-  g_return_if_fail (self != NULL);
-
-  if (self->opened == opened)
-    return;
-  g_clear_pointer (&self->opened, g_array_unref);
-  self->opened = opened != NULL ? g_array_ref (opened) : NULL;
-  self->n_openings++;
-  quo_fold_lay_out (self);
-}
-
-/**
- * quo_fold_narrate:
- * @scenario: (nullable): the scenario whose narration is shown
- *
- * Draws the last exchange of messages before each narration step, even if it is routine.
- *
- * Complexity: O(events) when @scenario has changed.
- */
-void
-quo_fold_narrate (QuoFold *self, QuoScenario *scenario)
-{
-  if (self->narrated == scenario)
-    return;
-  g_clear_pointer (&self->narrated, quo_scenario_unref);
-  self->narrated = scenario != NULL ? quo_scenario_ref (scenario) : NULL;
-  self->n_openings++;
-  quo_fold_extend (self);
+  return n;
 }

@@ -2,111 +2,92 @@
 #pragma once
 
 /*
- * What of a run is drawn one by one, and what is only counted.
+ * The rows of a diagram that draws only the events of some levels of relevance.
  *
- * Protocols declare which messages are routine. Those that changed nothing are
- * folded: a run of them becomes one quiet line, and a stretch without any message
- * a marked break. Everything else has a row of its own.
- *
- * One byte for each event, and one entry for each row.
+ * Each moment with a drawn event has a row. Other messages are counted. In a picture they take no
+ * room, and in the window each run of them has a row for a count that can be expanded.
  */
 
 #include "diagram/shared/trace-index.h"
-#include "find/find.h"
-#include "scenario/scenario.h"
+#include "run/relevance.h"
 
 G_BEGIN_DECLS
 
-/* A quiet line has arrows for this many participants. */
-#define QUO_FOLD_PARTICIPANTS_MAX 64
-/* Kinds of rounds that a quiet line tells apart. */
-#define QUO_FOLD_NAMES_MAX 3
-
 typedef enum
 {
-  QUO_FOLD_MOMENT, /* what happens at one time, drawn whole */
-  QUO_FOLD_QUIET,  /* routine messages, counted */
-  QUO_FOLD_IDLE    /* nothing at all */
+  QUO_FOLD_MOMENT, /* what happens at one time */
+  QUO_FOLD_QUIET   /* a count of messages */
 } QuoFoldKind;
 
 typedef struct
 {
-  guint32     event; /* its first event; for an idle row, the next event */
+  guint32     event; /* its first event */
   QuoFoldKind kind;
   double      y;     /* from the first row, in heights of a row */
-  guint       quiet; /* index of what a quiet or idle row stands for */
+  guint       quiet; /* index of its count */
 } QuoFoldRow;
 
-/* A stretch of time in which nothing changed. Its line counts every folded message since the
- * line before, including those that were sent between closely spaced moments. */
+/* The count of a pause. It covers every message that is not drawn since the count before. */
 typedef struct
 {
-  QuoTime     from;
-  QuoTime     to;
-  const char *names[QUO_FOLD_NAMES_MAX]; /* "heartbeats", as declared; or NULL */
-  guint       n_rounds[QUO_FOLD_NAMES_MAX];
-  guint       n_others;                  /* messages of further kinds */
-  const char *answer;                    /* kind of all answers; NULL if they differ */
-  guint       n_answers;
-  guint       n_messages;                /* answers included; 0: idle */
-  guint       n_lost;
-  guint       n_lost_answers;
-  guint       n_lost_later;              /* of those, after the fault that ends the stretch */
-  guint       n_duplicates;
-  guint       n_repeats;                 /* rounds like one that is drawn above */
-  guint       tint;                      /* of the first in the stretch */
-  guint64     senders;                   /* bit i: participant i sent a round in the stretch */
-  guint64     receivers;                 /* bit i: such a round was for participant i */
-  gboolean    is_headless;               /* the stretch is idle, and the cluster lacks a leader */
-  gboolean    ends_in_fault;
-  gboolean    is_open;                   /* its messages are drawn */
-  guint32     first;                     /* its first message */
-  guint32     end;                       /* the event after its last message */
+  guint32  event;      /* the first after the moment above; it identifies the count */
+  guint32  first;      /* its first message */
+  guint32  end;        /* the first event of the moment below */
+  QuoTime  from;       /* the times of those two moments */
+  QuoTime  to;
+  guint    n_messages;
+  guint    n_lost;
+  gboolean is_open;    /* its messages are drawn */
 } QuoQuiet;
+
+typedef struct
+{
+  QuoRelevance *relevance;  /* its levels may change only when the trace grows */
+  QuoLevel      lowest;     /* that is drawn */
+  QuoTime       from;       /* only messages that are sent in this range are counted */
+  QuoTime       to;         /* inclusive; 0: the end of the run */
+  gboolean      is_filter;  /* the subject is exactly what the user asked for */
+  gboolean      has_counts;
+  GArray       *expanded;   /* QuoQuiet.event of the open counts, or NULL; must not change */
+} QuoFoldOptions;
 
 typedef struct _QuoFold QuoFold;
 
-QuoFold          *quo_fold_new        (QuoTrace         *trace,
-                                       QuoTraceIndex    *index);
-void              quo_fold_free       (QuoFold          *self);
-void              quo_fold_extend     (QuoFold          *self);
+QuoFold          *quo_fold_new        (QuoTraceIndex        *index,
+                                       const QuoFoldOptions *options);
+void              quo_fold_free       (QuoFold              *self);
+void              quo_fold_extend     (QuoFold              *self);
+void              quo_fold_update     (QuoFold              *self,
+                                       const QuoFoldOptions *options);
+guint             quo_fold_n_openings (QuoFold              *self);
 
-void              quo_fold_open       (QuoFold          *self,
-                                       GArray           *opened);
-gboolean          quo_fold_is_only    (QuoFold          *self);
-void              quo_fold_keep       (QuoFold          *self,
-                                       QuoFind          *only);
-void              quo_fold_collapse   (QuoFold          *self,
-                                       GArray           *pins);
-void              quo_fold_narrate    (QuoFold          *self,
-                                       QuoScenario      *scenario);
-void              quo_fold_limit      (QuoFold          *self,
-                                       QuoTime           from,
-                                       QuoTime           to);
-gboolean          quo_fold_is_limited (QuoFold          *self);
-gboolean          quo_fold_is_within  (QuoFold          *self,
-                                       guint32           event);
-guint             quo_fold_n_openings (QuoFold          *self);
-gboolean          quo_fold_shows      (QuoFold          *self,
-                                       guint32           event);
-guint             quo_fold_n_messages (QuoFold          *self,
-                                       guint32           from,
-                                       guint32           to,
-                                       guint            *ret_n_folded);
-guint32           quo_fold_n_shown    (QuoFold          *self,
-                                       guint32           from,
-                                       guint32           to);
-guint             quo_fold_n_rows     (QuoFold          *self);
-const QuoFoldRow *quo_fold_row        (QuoFold          *self,
-                                       guint             row);
-guint             quo_fold_row_of     (QuoFold          *self,
-                                       guint32           event);
-const QuoQuiet   *quo_fold_quiet      (QuoFold          *self,
-                                       const QuoFoldRow *row);
-char             *quo_fold_quiet_text (QuoFold          *self,
-                                       const QuoFoldRow *row);
-char             *quo_fold_quiet_brief (QuoFold          *self,
-                                        const QuoFoldRow *row);
+gboolean          quo_fold_is_only    (QuoFold              *self);
+gboolean          quo_fold_is_limited (QuoFold              *self);
+gboolean          quo_fold_is_within  (QuoFold              *self,
+                                       guint32               event);
+gboolean          quo_fold_shows      (QuoFold              *self,
+                                       guint32               event);
+QuoLevel          quo_fold_level      (QuoFold              *self,
+                                       guint32               event);
+guint32           quo_fold_next_shown (QuoFold              *self,
+                                       guint32               event);
+guint32           quo_fold_n_shown    (QuoFold              *self,
+                                       guint32               from,
+                                       guint32               to);
+guint             quo_fold_count      (QuoFold              *self,
+                                       guint32               from,
+                                       guint32               to,
+                                       QuoOmitted           *ret_omitted);
+
+guint             quo_fold_n_rows     (QuoFold              *self);
+const QuoFoldRow *quo_fold_row        (QuoFold              *self,
+                                       guint                 row);
+guint             quo_fold_row_of     (QuoFold              *self,
+                                       guint32               event);
+const QuoQuiet   *quo_fold_quiet      (QuoFold              *self,
+                                       const QuoFoldRow     *row);
+char             *quo_fold_quiet_text (QuoFold              *self,
+                                       const QuoFoldRow     *row);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoFold, quo_fold_free)
 

@@ -3,7 +3,12 @@
 
 #include "scene/quad.h"
 
+#include <glib/gi18n-lib.h>
 #include <math.h>
+#include <string.h>
+
+/* An omission quotes at most this many labels. */
+#define QUOTED_MAX 3
 
 typedef struct
 {
@@ -14,6 +19,7 @@ typedef struct
   const char *short_text; /* or NULL */
   guint       first_spot; /* of the short text */
   guint       n_spots;
+  gboolean    is_dropped; /* it is in sight, and neither it nor an alternative is drawn */
 } Entry;
 
 struct _QuoLabels
@@ -77,15 +83,35 @@ double
 quo_labels_width (QuoLabels      *self,
                   const QuoLabel *label)
 {
-  return ceil (quo_metrics_get_width (self->metrics, label->font, 0, label->text)) + 2;
+  if (strchr (label->text, '\n') == NULL)
+    return ceil (quo_metrics_get_width (self->metrics, label->font, 0, label->text)) + 2;
+
+  g_auto(GStrv) lines = g_strsplit (label->text, "\n", -1);
+  double width = 0;
+
+  for (guint i = 0; lines[i] != NULL; i++)
+    width = MAX (width, quo_metrics_get_width (self->metrics, label->font, 0, lines[i]));
+  return ceil (width) + 2;
 }
 
-/* The height of a label's box, px. */
+/* The height of one line, px. */
 double
 quo_labels_height (QuoLabels *self,
                    QuoFont    font)
 {
   return ceil (quo_metrics_get_height (self->metrics, font, 0));
+}
+
+/* The height of a label's box, px. */
+double
+quo_labels_measure_height (QuoLabels      *self,
+                           const QuoLabel *label)
+{
+  double line = quo_labels_height (self, label->font), height = line;
+
+  for (const char *c = strchr (label->text, '\n'); c != NULL; c = strchr (c + 1, '\n'))
+    height += line + label->leading;
+  return height;
 }
 
 static void
@@ -113,7 +139,7 @@ quo_labels_add (QuoLabels          *self,
                 double              shift_max)
 {
   guint number = quo_labeler_add (self->labeler, priority, quo_labels_width (self, label),
-                                  quo_labels_height (self, label->font), spots, n_spots,
+                                  quo_labels_measure_height (self, label), spots, n_spots,
                                   shift_max);
 
   quo_labeler_turn (self->labeler, label->turns);
@@ -153,7 +179,7 @@ find_free (QuoLabels          *self,
            QuoBox             *ret_box)
 {
   float width = (float) quo_labels_width (self, label);
-  float height = (float) quo_labels_height (self, label->font);
+  float height = (float) quo_labels_measure_height (self, label);
 
   for (guint i = 0; i < n_spots; i++)
     {
@@ -203,7 +229,81 @@ place (QuoLabels *self,
   return TRUE;
 }
 
-/* Ends the frame: places the labels, and draws those that found a place. */
+static void
+draw_line (QuoLabels   *self,
+           QuoScene    *scene,
+           const Entry *entry,
+           const char  *text,
+           guint        nth)
+{
+  const QuoLabel *label = &entry->label;
+  const QuoBox *box = &entry->box;
+  double x = box->x + 1, y = box->y + quo_metrics_get_ascent (self->metrics, label->font, 0)
+                             + nth * (quo_labels_height (self, label->font) + label->leading);
+
+  if (label->align != QUO_ALIGN_START)
+    x += (box->width - 2 - quo_metrics_get_width (self->metrics, label->font, 0, text))
+         / (label->align == QUO_ALIGN_MIDDLE ? 2 : 1);
+
+  QuoPoint center = { box->x + box->width / 2, box->y + box->height / 2 };
+  QuoPoint start = quo_quad_from_box ((QuoBox) { (float) x, (float) y }, center,
+                                      label->turns).corners[0];
+
+  quo_scene_add_text (scene,
+                      QUO_PEN (.style = label->style, .tint = label->tint, .font = label->font,
+                               .id = label->id, .title = label->title, .plate = !label->is_bare,
+                               .turns = label->turns),
+                      start.x, start.y, text);
+}
+
+static void
+draw_entry (QuoLabels   *self,
+            QuoScene    *scene,
+            const Entry *entry)
+{
+  if (strchr (entry->label.text, '\n') == NULL)
+    {
+      draw_line (self, scene, entry, entry->label.text, 0);
+      return;
+    }
+
+  g_auto(GStrv) lines = g_strsplit (entry->label.text, "\n", -1);
+
+  for (guint i = 0; lines[i] != NULL; i++)
+    draw_line (self, scene, entry, lines[i], i);
+}
+
+static void
+report_dropped (QuoLabels *self,
+                QuoScene  *scene)
+{
+  g_autoptr(GString) quoted = g_string_new (NULL);
+  guint n = 0;
+
+  for (guint i = 0; i < self->entries->len; i++)
+    {
+      const Entry *entry = &g_array_index (self->entries, Entry, i);
+
+      if (!entry->is_dropped)
+        continue;
+      if (n < QUOTED_MAX)
+        g_string_append_printf (quoted, "%s“%s”", n > 0 ? ", " : "", entry->label.text);
+      else if (n == QUOTED_MAX)
+        g_string_append (quoted, ", …");
+      n++;
+    }
+  if (n == 0)
+    return;
+
+  g_autofree char *text = g_strdup_printf (ngettext ("%u label does not fit: %s",
+                                                     "%u labels do not fit: %s", n),
+                                           n, g_strdelimit (quoted->str, "\n", ' '));
+
+  quo_scene_add_omission (scene, text);
+}
+
+/* Ends the frame: places the labels, draws those that found a place, and reports the others as
+ * an omission of @scene. */
 void
 quo_labels_draw (QuoLabels *self,
                  QuoScene  *scene)
@@ -212,21 +312,24 @@ quo_labels_draw (QuoLabels *self,
   for (guint i = 0; i < self->entries->len; i++)
     {
       Entry *entry = &g_array_index (self->entries, Entry, i);
-      const QuoLabel *label = &entry->label;
-      double ascent = quo_metrics_get_ascent (self->metrics, label->font, 0);
 
-      if (!place (self, entry))
-        continue;
-
-      const QuoBox *box = &entry->box;
-      QuoPoint center = { box->x + box->width / 2, box->y + box->height / 2 };
-      QuoPoint start = quo_quad_from_box ((QuoBox) { box->x + 1, box->y + ascent }, center,
-                                          label->turns).corners[0];
-
-      quo_scene_add_text (scene,
-                          QUO_PEN (.style = label->style, .tint = label->tint,
-                                   .font = label->font, .id = label->id, .title = label->title,
-                                   .plate = !label->is_bare, .turns = label->turns),
-                          start.x, start.y, label->text);
+      if (place (self, entry))
+        draw_entry (self, scene, entry);
+      else if (!entry->label.is_optional)
+        entry->is_dropped = quo_labeler_give_up (self->labeler, entry->number);
     }
+  report_dropped (self, scene);
+}
+
+/**
+ * quo_labels_list_dropped:
+ * @ret_ids: (element-type guint64): gets the id of each label that quo_labels_draw() reported
+ */
+void
+quo_labels_list_dropped (QuoLabels *self,
+                         GArray    *ret_ids)
+{
+  for (guint i = 0; i < self->entries->len; i++)
+    if (g_array_index (self->entries, Entry, i).is_dropped)
+      g_array_append_vals (ret_ids, &g_array_index (self->entries, Entry, i).label.id, 1);
 }

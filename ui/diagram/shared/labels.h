@@ -12,7 +12,7 @@ G_BEGIN_DECLS
 
 typedef struct
 {
-  const char *text;
+  const char *text;  /* may have several lines */
   QuoStyle    style;
   guint       tint;
   QuoFont     font;
@@ -20,6 +20,9 @@ typedef struct
   const char *title; /* or NULL */
   gboolean    is_bare; /* it stands on a filled shape, and has no plate */
   float       turns; /* quo_labels_add() only: rotation about its center */
+  gboolean    is_optional; /* dropping it is no omission */
+  QuoAlign    align; /* of several lines */
+  float       leading; /* additional room between its lines, px */
 } QuoLabel;
 
 typedef struct _QuoLabels QuoLabels;
@@ -34,6 +37,8 @@ double     quo_labels_width     (QuoLabels          *self,
                                  const QuoLabel     *label);
 double     quo_labels_height    (QuoLabels          *self,
                                  QuoFont             font);
+double     quo_labels_measure_height (QuoLabels      *self,
+                                 const QuoLabel     *label);
 void       quo_labels_add       (QuoLabels          *self,
                                  int                 priority,
                                  const QuoLabel     *label,
@@ -51,6 +56,8 @@ gboolean   quo_labels_try       (QuoLabels          *self,
                                  const QuoLabel     *label,
                                  const QuoLabelSpot *spots,
                                  guint               n_spots);
+void       quo_labels_list_dropped (QuoLabels       *self,
+                                 GArray             *ret_ids);
 void       quo_labels_draw      (QuoLabels          *self,
                                  QuoScene           *scene);
 

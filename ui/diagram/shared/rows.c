@@ -4,14 +4,10 @@
 #include <glib/gi18n-lib.h>
 #include <math.h>
 
-/* Folding a longer run takes too long for a window. */
-#define FOLD_EVENTS_MAX 4000000
-/* Half the room of a quiet line, px. */
-#define QUIET_HALF 16.0
-
 /**
  * quo_rows_make:
  * @fold: (inout): the diagram's fold. It is made when a view first needs it.
+ * @view: without a focus, everything is drawn. A picture has counts only if some are expanded.
  * @row_px: the height of a row at zoom 1
  * @flight_px: the length of a typical message at zoom 1, when time is to scale
  *
@@ -30,17 +26,30 @@ quo_rows_make (QuoRows        *self,
   *self = (QuoRows) {
     .trace = quo_trace_index_trace (index),
     .index = index,
+    .relevance = view->focus,
     .is_to_scale = view->is_to_scale,
     .ns_per_px = quo_trace_index_typical_flight (index) / (flight_px * zoom),
     .row_height = row_px * zoom,
   };
-  if (!view->is_folded || (!view->is_whole && quo_trace_length (self->trace) > FOLD_EVENTS_MAX))
+  if (view->lowest == QUO_LEVEL_ROUTINE || view->focus == NULL ||
+      (view->is_picture && view->is_to_scale && quo_view_is_filtered (view)) ||
+      (!view->is_whole && quo_trace_length (self->trace) > QUO_ROWS_FOLDED_MAX))
     return;
+
+  QuoFoldOptions options = {
+    .relevance = view->focus,
+    .lowest = view->lowest,
+    .from = view->from,
+    .to = view->to,
+    .is_filter = quo_view_is_filtered (view),
+    .has_counts = !quo_view_is_filtered (view) && quo_view_shows (view, QUO_FIGURE_COUNTS) &&
+                  (!view->is_picture || (view->expanded != NULL && view->expanded->len > 0)),
+    .expanded = view->expanded,
+  };
+
   if (*fold == NULL)
-    *fold = quo_fold_new (self->trace, index);
-  quo_fold_keep (*fold, view->is_only ? view->find : NULL);
-  quo_fold_limit (*fold, view->from, view->to);
-  quo_fold_open (*fold, view->opened);
+    *fold = quo_fold_new (index, &options);
+  quo_fold_update (*fold, &options);
   self->fold = *fold;
   self->is_to_scale = FALSE;
 }
@@ -66,7 +75,25 @@ quo_rows_shows (const QuoRows *self,
   return self->fold == NULL || quo_fold_shows (self->fold, event);
 }
 
-/* Whether @row is a quiet line or a break. */
+/* Returns how strongly @event is drawn. Without levels, everything is subject. */
+QuoLevel
+quo_rows_level (const QuoRows *self,
+                guint32        event)
+{
+  if (self->fold != NULL)
+    return quo_fold_level (self->fold, event);
+  return self->relevance != NULL ? quo_relevance_level (self->relevance, event) : QUO_LEVEL_SUBJECT;
+}
+
+/* Returns the first drawn event from @event on, or a number beyond the trace. */
+guint32
+quo_rows_next_shown (const QuoRows *self,
+                     guint32        event)
+{
+  return self->fold != NULL ? quo_fold_next_shown (self->fold, event) : event;
+}
+
+/* Whether @row holds a count. */
 gboolean
 quo_rows_is_quiet (const QuoRows *self,
                    guint32        row)
@@ -243,7 +270,15 @@ quo_rows_event_y (const QuoRows *self,
 {
   if (self->is_to_scale)
     return self->start + quo_trace_time (self->trace, event) / self->ns_per_px;
-  return quo_rows_row_y (self, quo_rows_of_event (self, event));
+
+  guint32 row = quo_rows_of_event (self, event);
+  QuoTime time = quo_trace_time (self->trace, event);
+
+  /* An event without a row stands between the rows, at its time. */
+  if (self->fold != NULL && (row >= quo_rows_count (self) || quo_rows_is_quiet (self, row) ||
+                             quo_rows_row_time (self, row) != time))
+    return quo_rows_time_y (self, time);
+  return quo_rows_row_y (self, row);
 }
 
 /* In a folded diagram, time runs evenly from one drawn moment to the next. */
@@ -493,37 +528,45 @@ quo_rows_cut (const QuoRows *self,
   return best;
 }
 
+static gboolean
+is_row_within (const QuoRows *self,
+               guint32        row)
+{
+  return quo_fold_is_within (self->fold, MIN (quo_rows_event_of (self, row),
+                                              quo_trace_length (self->trace) - 1));
+}
+
 /**
  * quo_rows_tally:
  * @from: content px
  * @to: content px
  *
- * Returns: (transfer full) (nullable): how many messages of those between the two are
- *   drawn, as a sentence; %NULL when all are
+ * Returns: (transfer full) (nullable): a footnote that counts the messages between the two
+ *   that are not drawn; %NULL when all are
  */
 char *
 quo_rows_tally (const QuoRows *self,
                 double         from,
                 double         to)
 {
-  guint n_folded;
+  QuoOmitted omitted;
 
   if (self->fold == NULL)
     return NULL;
   guint32 first = quo_rows_row_at (self, from), end = quo_rows_row_at (self, to);
-  if (quo_fold_is_limited (self->fold))
-    {
-      first = 0;
-      end = quo_rows_count (self);
-    }
+  guint32 n_rows = quo_rows_count (self);
+  /* A time range is counted whole, unless this is one of its pages. */
+  if (first > 0 && !is_row_within (self, first - 1))
+    first = 0;
+  if (end < n_rows && !is_row_within (self, end))
+    end = n_rows;
   /* What is counted before the first row belongs to the beginning. */
-  guint n = quo_fold_n_messages (self->fold, first == 0 ? 0 : quo_rows_event_of (self, first),
-                                 quo_rows_event_of (self, end), &n_folded);
+  guint n = quo_fold_count (self->fold, first == 0 ? 0 : quo_rows_event_of (self, first),
+                            quo_rows_event_of (self, end), &omitted);
+  guint n_omitted = omitted.n_periodic + omitted.n_other;
   if (quo_fold_is_only (self->fold))
-    return g_strdup_printf (_("messages matching the filter: %u of %u"), n - n_folded, n);
-  return n_folded == 0 ? NULL
-                       : g_strdup_printf (_("messages shown: %u of %u (%u collapsed)"),
-                                          n - n_folded, n, n_folded);
+    return g_strdup_printf (_("messages matching the filter: %u of %u"), n - n_omitted, n);
+  return n_omitted > 0 ? quo_omitted_text (&omitted) : NULL;
 }
 
 /* Keeps the moments before @from and after @to out of @strip. */
@@ -563,14 +606,6 @@ quo_rows_narrow (const QuoRows *self,
     strip->to = MAX (quo_rows_time_y (self, to) + margin, strip->from + 2 * margin);
   if (self->fold != NULL && quo_fold_is_limited (self->fold) && !self->is_sketch)
     exclude_neighbours (self, from, to, strip);
-  /* Every quiet line counts messages of the range, even if its middle lies outside. */
-  for (guint i = 0; self->fold != NULL && quo_fold_is_limited (self->fold) &&
-                    i < quo_fold_n_rows (self->fold); i++)
-    if (quo_fold_row (self->fold, i)->kind == QUO_FOLD_QUIET)
-      {
-        strip->from = MIN (strip->from, quo_rows_row_y (self, i) - MAX (margin, QUIET_HALF));
-        strip->to = MAX (strip->to, quo_rows_row_y (self, i) + MAX (margin, QUIET_HALF));
-      }
 }
 
 /* The smallest difference that the times beside the rows show. They have at most six

@@ -12,6 +12,9 @@
 
 G_BEGIN_DECLS
 
+/* In the window, a longer run has a row for every moment. Choosing would take too long. */
+#define QUO_ROWS_FOLDED_MAX 4000000
+
 /* Room kept free before the first row at or after a moment. */
 typedef struct
 {
@@ -27,6 +30,7 @@ struct _QuoRows
   QuoTrace      *trace;
   QuoTraceIndex *index;
   QuoFold       *fold;  /* NULL: every moment has a row */
+  QuoRelevance  *relevance; /* or NULL */
   gboolean       is_to_scale;
   gboolean       is_sketch; /* what a row shows stands above it */
   double         ns_per_px;
@@ -45,6 +49,10 @@ void      quo_rows_make       (QuoRows        *self,
                                double          row_px,
                                double          flight_px);
 gboolean  quo_rows_shows      (const QuoRows  *self,
+                               guint32         event);
+QuoLevel  quo_rows_level      (const QuoRows  *self,
+                               guint32         event);
+guint32   quo_rows_next_shown (const QuoRows  *self,
                                guint32         event);
 gboolean  quo_rows_is_quiet   (const QuoRows  *self,
                                guint32         row);

@@ -211,11 +211,6 @@ quo_space_draw_quiet (QuoSpaceFrame *frame)
                                                    ? QUO_STYLE_HEAD : QUO_STYLE_BACKGROUND,
                                         .paint = QUO_PAINT_WASH),
                                x - QUIET_WIDTH / 2, frame->head, QUIET_WIDTH, height, 0);
-      if (quiet->kind == QUO_FOLD_IDLE)
-        {
-          quo_axis_draw_wave (frame->scene, x - QUIET_WIDTH / 2, frame->head, height, TRUE);
-          quo_axis_draw_wave (frame->scene, x + QUIET_WIDTH / 2, frame->head, height, TRUE);
-        }
       quo_scene_end_group (frame->scene);
       label_quiet (frame, text, x);
     }

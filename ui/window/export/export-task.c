@@ -86,7 +86,7 @@ quo_export_picture (QuoDiagramView *widget, const QuoPictureChoice *choice)
     .time = view->time,
     .is_whole = choice->is_whole,
     .is_bare = view->is_bare,
-    .is_folded = view->is_folded,
+    .is_folded = view->lowest > QUO_LEVEL_ROUTINE,
     .is_to_scale = view->is_to_scale,
     .selected = choice->has_selection ? view->selected : 0,
     .selected_second = choice->has_selection ? view->selected_second : 0,
@@ -95,7 +95,7 @@ quo_export_picture (QuoDiagramView *widget, const QuoPictureChoice *choice)
     .subtitle = choice->subtitle,
     .from = choice->from,
     .to = choice->to,
-    .opened = view->opened,
+    .opened = view->expanded,
     .has_all_lifelines = choice->has_all_lifelines,
   };
 
@@ -138,7 +138,7 @@ export_new (QuoDocument *document,
   picture->subtitle = keep_text (self, picture->subtitle);
   if (picture->opened != NULL)
     g_array_ref (picture->opened);
-  if (view->find != NULL && view->is_only)
+  if (quo_view_is_filtered (view))
     self->only = keep_text (self, quo_find_words (view->find));
   g_object_get (widget, "document", &drawn, NULL);
   g_object_get (drawn, "scenario", &self->request.positions, NULL);

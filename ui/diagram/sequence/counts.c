@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The counts of routine messages in the window. A click expands or collapses one. */
+
+#include "diagram/sequence/sequence-private.h"
+
+#include <glib/gi18n-lib.h>
+
+/* Px. */
+#define HEIGHT  20.0
+#define CHEVRON 24.0 /* the room before the text */
+#define PADDING 11.0
+
+typedef void (*CountFunc) (QuoSequenceFrame *frame,
+                           const QuoFoldRow *row,
+                           const char *text,
+                           const QuoBox *box);
+
+/* Calls @func for each count in sight. */
+static void
+for_each_count (QuoSequenceFrame *frame, CountFunc func)
+{
+  QuoFold *fold = frame->rows.fold;
+  const QuoView *view = frame->view;
+
+  if (fold == NULL || !frame->has_labels)
+    return;
+  for (guint i = MAX (quo_rows_row_at (&frame->rows, view->y), 1) - 1; i < quo_fold_n_rows (fold);
+       i++)
+    {
+      const QuoFoldRow *row = quo_fold_row (fold, i);
+      double y = quo_rows_row_y (&frame->rows, i) - view->y;
+
+      if (y - HEIGHT > view->height || (view->hides_future && y > frame->now - HEIGHT))
+        break;
+      if (row->kind != QUO_FOLD_QUIET)
+        continue;
+
+      const QuoQuiet *quiet = quo_fold_quiet (fold, row);
+      /* The number would reveal how long the pause lasts. */
+      gboolean is_unfinished = view->hides_future && quiet->to > view->time;
+
+      if ((is_unfinished && quiet->first >= frame->n_past) || (view->is_picture && !quiet->is_open))
+        continue;
+
+      g_autofree char *text
+        = is_unfinished ? g_strdup (_ ("routine messages")) : quo_fold_quiet_text (fold, row);
+      double width
+        = CHEVRON + quo_metrics_get_width (frame->self->metrics, QUO_FONT_SMALL, 0, text) + PADDING;
+      double middle = (frame->gutter + view->width - frame->margin) / 2;
+
+      func (frame, row, text,
+            &(QuoBox){ (float) (middle - width / 2), (float) (y - HEIGHT / 2), (float) width,
+                       (float) HEIGHT });
+    }
+}
+
+static void
+block_count (QuoSequenceFrame *frame, const QuoFoldRow *row, const char *text, const QuoBox *box)
+{
+  quo_labeler_block (frame->self->labeler, box);
+}
+
+static void
+draw_count (QuoSequenceFrame *frame, const QuoFoldRow *row, const char *text, const QuoBox *box)
+{
+  guint64 id = quo_thing_id (QUO_THING_QUIET, row->event);
+  QuoStyle style = frame->view->hovered == id ? QUO_STYLE_TEXT : QUO_STYLE_TEXT_MUTED;
+  float x = box->x + 13, y = box->y + box->height / 2;
+  QuoPoint right[] = { { x - 2, y - 4 }, { x + 2, y }, { x - 2, y + 4 } };
+  QuoPoint down[] = { { x - 4, y - 2 }, { x, y + 2 }, { x + 4, y - 2 } };
+
+  quo_scene_begin_group (frame->scene, QUO_STYLE_HEAD, id, text);
+  quo_scene_add_rectangle (frame->scene, QUO_PEN (.style = QUO_STYLE_HEAD, .paint = QUO_PAINT_WASH),
+                           box->x, box->y, box->width, box->height, box->height / 2);
+  quo_scene_add_polyline (frame->scene, QUO_PEN (.style = style, .width = 1.5F),
+                          quo_fold_quiet (frame->rows.fold, row)->is_open ? down : right, 3);
+  quo_scene_add_text (frame->scene, QUO_PEN (.style = style, .font = QUO_FONT_SMALL),
+                      box->x + CHEVRON, y + 4, text);
+  quo_scene_end_group (frame->scene);
+}
+
+/* Keeps labels off the counts. */
+void
+quo_sequence_block_counts (QuoSequenceFrame *frame)
+{
+  for_each_count (frame, block_count);
+}
+
+void
+quo_sequence_draw_counts (QuoSequenceFrame *frame)
+{
+  for_each_count (frame, draw_count);
+}

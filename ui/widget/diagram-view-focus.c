@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What a diagram view draws attention to. */
+
+#include "widget/diagram-view-private.h"
+
+/**
+ * quo_diagram_view_toggle_quiet:
+ * @event: the index of a count's thing
+ *
+ * Expands a count of routine messages, or collapses it again.
+ */
+void
+quo_diagram_view_toggle_quiet (QuoDiagramView *self, guint32 event)
+{
+  g_return_if_fail (QUO_IS_DIAGRAM_VIEW (self));
+
+  GArray *expanded = g_array_new (FALSE, FALSE, sizeof (guint32));
+  gboolean was_open = FALSE;
+
+  /* A picture that is being made may still use the old one. */
+  for (guint i = 0; self->view.expanded != NULL && i < self->view.expanded->len; i++)
+    {
+      guint32 other = g_array_index (self->view.expanded, guint32, i);
+
+      if (other == event)
+        was_open = TRUE;
+      else
+        g_array_append_val (expanded, other);
+    }
+  if (!was_open)
+    g_array_append_val (expanded, event);
+  g_clear_pointer (&self->view.expanded, g_array_unref);
+  self->view.expanded = expanded;
+  self->view.hovered = 0;
+  quo_diagram_view_lay_out (self, FALSE);
+}
+
+/**
+ * quo_diagram_view_set_focus:
+ * @focus: (nullable): levels of the events of the document's run; %NULL for the run's own
+ *
+ * The focus lasts until the document has another run.
+ */
+void
+quo_diagram_view_set_focus (QuoDiagramView *self, QuoRelevance *focus)
+{
+  g_return_if_fail (QUO_IS_DIAGRAM_VIEW (self));
+
+  if (self->view.focus == focus)
+    return;
+  g_clear_pointer (&self->view.focus, quo_relevance_unref);
+  self->view.focus = focus != NULL ? quo_relevance_ref (focus) : NULL;
+  quo_diagram_view_lay_out (self, TRUE);
+}
+
+/**
+ * quo_diagram_view_emphasize:
+ * @participants: (nullable) (element-type guint): is kept, and must not change
+ *
+ * The emphasis lasts until the document has another run.
+ */
+void
+quo_diagram_view_emphasize (QuoDiagramView *self, GArray *participants)
+{
+  g_return_if_fail (QUO_IS_DIAGRAM_VIEW (self));
+
+  if (self->view.emphasized == participants)
+    return;
+  g_clear_pointer (&self->view.emphasized, g_array_unref);
+  self->view.emphasized = participants != NULL ? g_array_ref (participants) : NULL;
+  quo_diagram_view_invalidate (self);
+}
