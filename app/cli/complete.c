@@ -11,6 +11,7 @@
 #include "advise/guide.h"
 #include "advise/spectrum.h"
 #include "diagram/diagram.h"
+#include "scenario/figures.h"
 #include "scenario/form.h"
 #include "scene/theme.h"
 
@@ -22,6 +23,7 @@ typedef struct
   const char *word;            /* as far as it is typed */
   const char *rest;            /* its end, which is completed */
   const QuoProtocol *protocol; /* of the scenario on the line, or NULL */
+  QuoScenario *scenario;       /* that scenario, or NULL */
   GHashTable *offered;
 } Line;
 
@@ -160,6 +162,24 @@ offer_failures (Line line)
 }
 
 static void
+offer_parts (Line line)
+{
+  skip_past (&line, ",");
+  offer_all (&line, quo_figure_part_ids);
+}
+
+static void
+offer_figures (Line *self)
+{
+  for (guint i = 0; i < quo_scenario_n_figures (self->scenario); i++)
+    {
+      QuoFigureSpec figure = quo_scenario_figure (self->scenario, i);
+
+      offer (self, figure.name, figure.title);
+    }
+}
+
+static void
 offer_test_value (Line        line,
                   const char *option)
 {
@@ -196,6 +216,10 @@ offer_value (Line               *self,
   else if (g_str_equal (option, "view"))
     for (const QuoDiagramClass * const *view = quo_diagram_classes (); *view != NULL; view++)
       offer (self, (*view)->id, (*view)->summary);
+  else if (g_str_equal (option, "hide"))
+    offer_parts (*self);
+  else if (g_str_equal (option, "figure"))
+    offer_figures (self);
   else if (g_str_equal (option, "theme"))
     for (guint i = 0; i < QUO_N_THEMES; i++)
       offer (self, quo_theme_kind_to_name (i), NULL);
@@ -283,19 +307,17 @@ find_option (GArray     *options,
   return NULL;
 }
 
-static const QuoProtocol *
-find_protocol (GArray  *options,
+static QuoScenario *
+find_scenario (GArray  *options,
                char   **words)
 {
   for (guint i = 1; words[i + 1] != NULL; i++)
     if (words[i][0] != '-' && find_option (options, words[i - 1]) == NULL)
       {
         g_autofree char *path = quo_shipped_find (words[i]);
-        /* Reading a pipe would block the shell. */
-        g_autoptr (QuoScenario) scenario
-          = g_file_test (path, G_FILE_TEST_IS_REGULAR) ? quo_load_scenario (path, NULL) : NULL;
 
-        return scenario != NULL ? quo_scenario_protocol (scenario) : NULL;
+        /* Reading a pipe would block the shell. */
+        return g_file_test (path, G_FILE_TEST_IS_REGULAR) ? quo_load_scenario (path, NULL) : NULL;
       }
 
   return NULL;
@@ -307,6 +329,7 @@ complete_command (Line              *self,
                   char             **words)
 {
   g_autoptr (GArray) options = quo_cli_options_of (command);
+  g_autoptr (QuoScenario) scenario = find_scenario (options, words);
   g_autofree char *name = g_strndup (self->word, strcspn (self->word, "="));
   const GOptionEntry *entry = find_option (options, words[g_strv_length (words) - 2]);
 
@@ -315,7 +338,8 @@ complete_command (Line              *self,
       entry = find_option (options, name);
       self->rest += entry != NULL ? strlen (name) + 1 : 0;
     }
-  self->protocol = find_protocol (options, words);
+  self->scenario = scenario;
+  self->protocol = scenario != NULL ? quo_scenario_protocol (scenario) : NULL;
   if (entry != NULL)
     offer_value (self, entry);
   else if (self->word[0] != '-')

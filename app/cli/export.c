@@ -9,12 +9,16 @@
 #include "export/request.h"
 #include "run/record.h"
 
-#include <stdio.h>
-
 typedef struct
 {
   char    *view;
-  char    *at;
+  char    *figure;
+  char   **at;
+  char   **hide;
+  char    *title;
+  char    *caption;
+  char    *text_size;
+  gboolean is_transparent;
   char    *theme;
   char    *format;
   char    *size;
@@ -39,7 +43,12 @@ static void
 options_clear (Options *self)
 {
   g_free (self->view);
-  g_free (self->at);
+  g_free (self->figure);
+  g_strfreev (self->at);
+  g_strfreev (self->hide);
+  g_free (self->title);
+  g_free (self->caption);
+  g_free (self->text_size);
   g_free (self->theme);
   g_free (self->format);
   g_free (self->size);
@@ -55,50 +64,79 @@ options_clear (Options *self)
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Options, options_clear)
 
-static const QuoDiagramClass *
-find_view (QuoRun     *run,
-           const char *id)
+static gboolean
+check_view (QuoRun     *run,
+            const char *id)
 {
   const QuoDiagramClass * const *classes = quo_diagram_classes ();
+  const QuoDiagramClass *figure = quo_diagram_class_find ("figure");
+  const QuoDiagramClass *wanted = id != NULL ? quo_diagram_class_find (id) : NULL;
   g_autoptr (GPtrArray) ids = g_ptr_array_new ();
   g_autofree char *all = NULL;
 
+  if (id == NULL || (wanted != NULL && wanted->is_offered (run)))
+    return TRUE;
   for (guint i = 0; classes[i] != NULL; i++)
     if (classes[i]->is_offered (run))
-      {
-        if (g_str_equal (classes[i]->id, id))
-          return classes[i];
-        g_ptr_array_add (ids, (gpointer) classes[i]->id);
-      }
+      g_ptr_array_add (ids, (gpointer) classes[i]->id);
+  if (figure != NULL && figure->is_offered (run))
+    g_ptr_array_add (ids, (gpointer) figure->id);
   g_ptr_array_add (ids, NULL);
   all = g_strjoinv (", ", (char **) ids->pdata);
   quo_cli_usage (_("--view must be one of %s, not “%s”"), all, id);
 
-  return NULL;
+  return FALSE;
 }
+
+/* The parsers below change only what was given, so that options override a stored figure. */
 
 static gboolean
 parse_size (const Options *options,
-            QuoPicture    *picture)
+            QuoFigureSpec     *figure)
 {
   const char *text = options->size;
-  int width;
-  int height;
-  char rest;
+  char *end = NULL;
 
-  if (text == NULL && options->is_paged)
+  if (text == NULL && options->is_paged && figure->width <= 0)
     text = "slide";
-  if (text == NULL || quo_export_set_page (picture, text))
-    return TRUE;
-  if (sscanf (text, "%dx%d%c", &width, &height, &rest) != 2 || width < 1
-      || height < 1 || width > 32767 || height > 32767)
+  if (text != NULL && !quo_figure_size_parse (text, &figure->width, &figure->height))
     {
       quo_cli_usage (_("--size must be WIDTHxHEIGHT in pixels (such as 1200x800), slide, "
                        "a4 or a4-landscape, not “%s”"), text);
       return FALSE;
     }
-  picture->width = width;
-  picture->height = height;
+  if (options->text_size == NULL)
+    return TRUE;
+  figure->text_size = g_ascii_strtod (options->text_size, &end);
+  if ((*end == '\0' || g_str_equal (end, "px")) && figure->text_size >= QUO_TEXT_SIZE_MIN
+      && figure->text_size <= QUO_TEXT_SIZE_MAX)
+    return TRUE;
+  quo_cli_usage (_("--text-size must be a number of pixels from %d to %d, not “%s”"),
+                 QUO_TEXT_SIZE_MIN, QUO_TEXT_SIZE_MAX, options->text_size);
+
+  return FALSE;
+}
+
+static gboolean
+parse_at (char      **at,
+          QuoFigureSpec  *figure)
+{
+  g_autofree char *joined = g_strjoinv (",", at);
+  g_auto (GStrv) times = g_strsplit (joined, ",", -1);
+
+  if (g_strv_length (times) < 1 || g_strv_length (times) > QUO_FIGURE_PANELS_MAX)
+    {
+      quo_cli_usage (_("--at takes from 1 to %d times"), QUO_FIGURE_PANELS_MAX);
+      return FALSE;
+    }
+  figure->from = figure->to = 0;
+  figure->n_times = g_strv_length (times);
+  for (guint i = 0; times[i] != NULL; i++)
+    {
+      figure->captions[i] = NULL;
+      if (!quo_cli_time ("--at", g_strstrip (times[i]), &figure->times[i]))
+        return FALSE;
+    }
 
   return TRUE;
 }
@@ -106,19 +144,22 @@ parse_size (const Options *options,
 /* Parses the times to draw, and refuses combinations that make no sense. */
 static gboolean
 parse_times (const Options *options,
-             QuoPicture    *picture)
+             QuoFigureSpec     *figure)
 {
-  if (!quo_cli_time ("--at", options->at, &picture->time)
-      || !quo_cli_time ("--from", options->from, &picture->from)
-      || !quo_cli_time ("--to", options->to, &picture->to))
+  gboolean is_range = options->from != NULL || options->to != NULL || options->is_paged;
+
+  if ((options->at != NULL && !parse_at (options->at, figure))
+      || !quo_cli_time ("--from", options->from, &figure->from)
+      || !quo_cli_time ("--to", options->to, &figure->to))
     return FALSE;
-  if (options->at != NULL && (options->from != NULL || options->to != NULL
-                              || options->is_paged))
+  if (options->at != NULL && is_range)
     {
       quo_cli_usage ("%s", _("--at cannot be combined with --from, --to or --pages"));
       return FALSE;
     }
-  if (options->to != NULL && picture->to <= picture->from)
+  if (is_range)
+    figure->n_times = 0;
+  if ((options->to != NULL || figure->to > 0) && figure->to <= figure->from)
     {
       quo_cli_usage ("%s", _("--to must be later than --from"));
       return FALSE;
@@ -128,8 +169,8 @@ parse_times (const Options *options,
 }
 
 static gboolean
-parse_theme (const char       *name,
-             QuoExportOptions *export)
+parse_theme (const char *name,
+             QuoFigureSpec  *figure)
 {
   QuoThemeKind kind;
 
@@ -141,7 +182,30 @@ parse_theme (const char       *name,
                        "high-contrast-dark, not “%s”"), name);
       return FALSE;
     }
-  export->theme = quo_theme_get (kind);
+  figure->theme = name;
+
+  return TRUE;
+}
+
+static gboolean
+parse_parts (const Options *options,
+             QuoFigureSpec     *figure)
+{
+  g_autofree char *parts = options->hide != NULL ? g_strjoinv (",", options->hide) : NULL;
+  g_autoptr (GError) error = NULL;
+
+  if (options->title != NULL)
+    {
+      figure->title = options->title;
+      figure->hidden &= ~(guint) QUO_FIGURE_TITLE;
+    }
+  if (parts != NULL && !quo_figure_parts_parse (parts, &figure->hidden, &error))
+    {
+      quo_cli_usage ("--hide: %s", error->message);
+      return FALSE;
+    }
+  if (options->caption != NULL || (parts != NULL && (figure->hidden & QUO_FIGURE_NARRATION) != 0))
+    figure->caption = options->caption;
 
   return TRUE;
 }
@@ -188,28 +252,46 @@ parse_animation (Options         *options,
 
 static gboolean
 parse_model (const Options *options,
-             QuoPicture    *picture)
+             QuoFigureSpec     *figure)
 {
-  int model = quo_model_find (options->model);
+  if (options->model == NULL)
+    return TRUE;
+  figure->model = (guint) (quo_model_find (options->model) + 1);
+  if (figure->model == 0)
+    quo_cli_usage (_("unknown consistency model “%s”"), options->model);
 
-  if (options->model != NULL && model < 0)
-    {
-      quo_cli_usage (_("unknown consistency model “%s”"), options->model);
-      return FALSE;
-    }
-  picture->model = (guint) (model + 1);
-
-  return TRUE;
+  return figure->model > 0;
 }
 
 static gboolean
+parse_figure (const Options *options,
+              QuoFigureSpec     *figure)
+{
+  if (options->view != NULL)
+    figure->view = options->view;
+  if (options->only != NULL)
+    figure->only = options->only;
+  figure->is_all |= options->is_all;
+  figure->is_to_scale |= options->is_to_scale;
+  figure->is_transparent |= options->is_transparent;
+  if (options->animation.kind != QUO_ANIMATION_NONE)
+    figure->n_times = 0;
+
+  return parse_model (options, figure) && parse_times (options, figure)
+         && parse_size (options, figure) && parse_theme (options->theme, figure)
+         && parse_parts (options, figure);
+}
+
+/* Refuses bad options before the input is simulated. */
+static gboolean
 parse_options (Options          *options,
-               QuoPicture       *picture,
                QuoExportOptions *export)
 {
-  if (options->view == NULL || options->output == NULL)
+  QuoFigureSpec figure = { 0 };
+
+  if (options->output == NULL)
     {
-      quo_cli_usage ("%s", _("“export” requires --view and -o"));
+      quo_cli_usage ("%s", _("“export” requires -o"));
       return FALSE;
     }
   if (!(options->scale >= 0.01 && options->scale <= 100))
@@ -217,19 +299,30 @@ parse_options (Options          *options,
       quo_cli_usage ("%s", _("--scale must be a number from 0.01 to 100"));
       return FALSE;
     }
-  picture->is_whole = options->at == NULL;
-  picture->is_to_scale = options->is_to_scale;
-  picture->is_folded = !options->is_all && !options->is_to_scale;
-  picture->has_all_lifelines = options->is_all;
   export->scale = options->scale;
 
-  return parse_model (options, picture)
-         && parse_times (options, picture)
-         && parse_size (options, picture)
-         && parse_theme (options->theme, export)
+  return parse_figure (options, &figure)
          && (is_page (options)
              || quo_cli_picture_format (options->format, options->output, &export->format))
          && parse_animation (options, export->format);
+}
+
+/* The stored figure, if one is named, with the options applied to it. */
+static gboolean
+choose_figure (QuoRun        *run,
+               const Options *options,
+               QuoFigureSpec     *figure)
+{
+  g_autoptr (GError) error = NULL;
+
+  if (options->figure != NULL
+      && !quo_scenario_find_figure (quo_run_scenario (run), options->figure, figure, &error))
+    {
+      quo_cli_usage ("--figure: %s", error->message);
+      return FALSE;
+    }
+
+  return parse_figure (options, figure) && check_view (run, figure->view);
 }
 
 /* Finds an event by its number, or a participant by its name. */
@@ -313,6 +406,8 @@ say_what_is_left_out (const QuoPicture      *picture,
 {
   const char *tally = result->tally;
 
+  for (guint i = 0; !result->is_overview && result->omissions[i] != NULL; i++)
+    g_printerr (_("quorate-cli: warning: %s\n"), result->omissions[i]);
   if (result->is_overview)
     g_printerr ("%s\n", _("The run is too large for one image, so an overview was drawn; use "
                           "--from and --to to select a time range"));
@@ -341,17 +436,20 @@ say_what_is_ignored (QuoRun                 *run,
 {
   static const char * const without_events[] = { "models", "monitor", NULL };
   static const char * const with_model[] = { "sequence", "history", "models", "network",
-                                             "space-time", NULL };
+                                             "space-time", "figure", NULL };
   g_autoptr (QuoScenario) narrated = quo_record_told (quo_run_scenario (run));
   gboolean is_still = options->animation.kind == QUO_ANIMATION_NONE;
+  gboolean is_figure = g_str_equal (klass->id, "figure");
+  gboolean has_time_axis = klass->strip != NULL || is_figure;
 
-  if (narrated != NULL && (!is_still || g_str_equal (klass->id, "sequence")))
+  if (narrated != NULL && (!is_still || is_figure || options->at != NULL
+                           || g_str_equal (klass->id, "sequence")))
     g_printerr ("%s\n", _("The narration was omitted because it was written for a different seed "
                           "or different settings"));
-  if (is_still && klass->strip == NULL && (options->from != NULL || options->to != NULL))
+  if (is_still && !has_time_axis && (options->from != NULL || options->to != NULL))
     g_printerr (_("--from and --to have no effect on a still image of the %s view; use --at or "
                   "--animate\n"), klass->id);
-  warn_of_option (options->is_all && klass->strip == NULL, "--all", klass);
+  warn_of_option (options->is_all && !has_time_axis, "--all", klass);
   warn_of_option (options->is_to_scale && klass->rows == NULL, "--to-scale", klass);
   warn_of_option (options->only != NULL && g_strv_contains (without_events, klass->id), "--only",
                   klass);
@@ -361,6 +459,18 @@ say_what_is_ignored (QuoRun                 *run,
                   klass);
   if (options->scale != 1 && (export->format != QUO_EXPORT_PNG || is_page (options)))
     g_printerr ("%s\n", _("--scale has an effect only on PNG output"));
+}
+
+static void
+warn_of_late_times (QuoRun          *run,
+                    const QuoFigureSpec *figure)
+{
+  g_autofree char *end = quo_time_format_short (quo_run_end (run), 6);
+
+  for (guint i = 0; figure->n_times > 1 && i < figure->n_times; i++)
+    if (figure->times[i] > quo_run_end (run))
+      g_printerr (_("quorate-cli: warning: panel (%c) is after the end of the run at %s\n"),
+                  'a' + (int) i, end);
 }
 
 static void
@@ -380,9 +490,12 @@ draw (QuoExportRequest *request,
   g_autoptr (QuoExportResult) result = NULL;
   g_autoptr (GError) error = NULL;
   g_autofree char *source = g_filename_display_basename (file);
+  QuoFigureSpec figure = { 0 };
 
-  request->view = find_view (run, options->view);
-  if (request->view == NULL || !select_things (run, options, &request->picture)
+  if (!choose_figure (run, options, &figure))
+    return QUO_EXIT_USAGE;
+  quo_export_request_set_figure (request, &figure);
+  if (!select_things (run, options, &request->picture)
       || !choose_only (run, options->only, &only))
     return QUO_EXIT_USAGE;
   request->picture.only = only;
@@ -398,7 +511,8 @@ draw (QuoExportRequest *request,
   if (result == NULL)
     return quo_cli_fail (error);
   say_what_is_left_out (&request->picture, result);
-  say_what_is_ignored (run, request->view, options, &request->options);
+  say_what_is_ignored (run, result->view, options, &request->options);
+  warn_of_late_times (run, &figure);
   if (result->warning != NULL && !quo_cli_is_stdout (options->output))
     g_printerr ("%s\n", result->warning);
   for (guint i = 0; result->paths[i] != NULL && !quo_cli_is_stdout (options->output); i++)
@@ -415,9 +529,22 @@ read_arguments (Options   *options,
 {
   const GOptionEntry entries[] = {
     { "view", 0, 0, G_OPTION_ARG_STRING, &options->view,
-      N_("View to draw (see the “views” command)"), "VIEW" },
-    { "at", 0, 0, G_OPTION_ARG_STRING, &options->at,
-      N_("Point in time to show, such as 1.5s (default: the whole run)"), "TIME" },
+      N_("View to draw (default: the one that shows the run best; see “views”)"), "VIEW" },
+    { "figure", 0, 0, G_OPTION_ARG_STRING, &options->figure,
+      N_("Draw a figure that the scenario stores; other options override it"), "NAME" },
+    { "at", 0, 0, G_OPTION_ARG_STRING_ARRAY, &options->at,
+      N_("Time to show, such as 1.5s; several times give panels (default: the whole run)"),
+      "TIMES" },
+    { "title", 0, 0, G_OPTION_ARG_STRING, &options->title, N_("Title of the figure"), "TEXT" },
+    { "caption", 0, 0, G_OPTION_ARG_STRING, &options->caption,
+      N_("Sentence below the title"), "TEXT" },
+    { "hide", 0, 0, G_OPTION_ARG_STRING_ARRAY, &options->hide,
+      N_("Leave out title, legend, axis, narration, cards, models, verdict, lamport, vectors or "
+         "counts"), "PARTS" },
+    { "text-size", 0, 0, G_OPTION_ARG_STRING, &options->text_size,
+      N_("Size of the smallest text, in pixels"), "PX" },
+    { "transparent", 0, 0, G_OPTION_ARG_NONE, &options->is_transparent,
+      N_("Leave out the background"), NULL },
     { "scale", 0, 0, G_OPTION_ARG_DOUBLE, &options->scale,
       N_("Scale factor for PNG output (default: 1)"), "S" },
     { "size", 0, 0, G_OPTION_ARG_STRING, &options->size,
@@ -438,7 +565,7 @@ read_arguments (Options   *options,
     { "to", 0, 0, G_OPTION_ARG_STRING, &options->to,
       N_("End of the time range to draw"), "TIME" },
     { "all", 0, 0, G_OPTION_ARG_NONE, &options->is_all,
-      N_("Draw every heartbeat, repeated round and operation instead of collapsing them"), NULL },
+      N_("Draw every message and operation instead of counting the routine ones"), NULL },
     { "theme", 0, 0, G_OPTION_ARG_STRING, &options->theme,
       N_("Colour theme: light, dark, high-contrast or high-contrast-dark"), "THEME" },
     { "to-scale", 0, 0, G_OPTION_ARG_NONE, &options->is_to_scale,
@@ -448,7 +575,7 @@ read_arguments (Options   *options,
     { "select", 0, 0, G_OPTION_ARG_STRING_ARRAY, &options->selected,
       N_("Highlight a node or an event (by number); use twice to compare two events"), "ITEM" },
     { "model", 'm', 0, G_OPTION_ARG_STRING, &options->model,
-      N_("History view: consistency model to explain"), "MODEL" },
+      N_("Consistency model to explain"), "MODEL" },
     { "only", 0, 0, G_OPTION_ARG_STRING, &options->only,
       N_("Draw only events that match a filter, such as “kind:AppendEntries lost”"), "FILTER" },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &options->output,
@@ -456,7 +583,7 @@ read_arguments (Options   *options,
     { NULL }
   };
 
-  return quo_cli_parse ("export FILE --view VIEW -o OUT", entries, argc, argv, ret_status);
+  return quo_cli_parse ("export FILE -o OUT", entries, argc, argv, ret_status);
 }
 
 QuoExit
@@ -473,7 +600,7 @@ quo_command_export (int    argc,
     return status;
   if (argc != 2)
     return quo_cli_usage ("%s", _("“export” requires exactly one file"));
-  if (!parse_options (&options, &request.picture, &request.options))
+  if (!parse_options (&options, &request.options))
     return QUO_EXIT_USAGE;
 
   run = quo_cli_load_run (argv[1], QUO_INPUT_RUNNABLE, &error);

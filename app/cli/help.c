@@ -17,9 +17,9 @@ static const Help pages[] = {
         "the result, followed by event counts and metrics."),
     { "run raft-leader-crash", "run raft-split-vote --seed 42 --events notable" } },
   { "export",
-    N_ ("Draw one view of a scenario, trace or history as an SVG, PNG or PDF file, or as an "
-        "animated HTML page."),
-    { "export raft-split-vote --view sequence -o election.svg",
+    N_ ("Draw a scenario, trace or history as an SVG, PNG or PDF figure, or as an animated "
+        "HTML page."),
+    { "export raft-stale-read -o stale-read.png",
       "export raft-leader-crash --view network --at 1.2s -o cluster.png" } },
   { "convert",
     N_ ("Convert a run to a text format that other tools can read: a Mermaid or PlantUML "

@@ -59,7 +59,8 @@ static void
 forget_protocol (QuoJson **scenario)
 {
   static const char * const keys[] = {
-    "options", "fault", "expect", "story", "task", "lifelines", "initial", "saved-with"
+    "options", "fault", "expect", "story", "task", "lifelines", "initial", "saved-with",
+    "figures"
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)

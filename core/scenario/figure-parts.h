@@ -21,4 +21,12 @@ typedef enum
   QUO_FIGURE_COUNTS = 1 << 9 /* of omitted messages and of transitions */
 } QuoFigurePart;
 
+#define QUO_N_FIGURE_PARTS 10
+
+/* The id of the part 1 << i is at i. Ends with NULL. */
+extern const char *const quo_figure_part_ids[];
+
+const char *quo_figure_part_id (QuoFigurePart part);
+gboolean quo_figure_parts_parse (const char *text, guint *ret_parts, GError **error);
+
 G_END_DECLS

@@ -178,7 +178,8 @@ quo_reader_read_all (QuoReader *reader)
              || quo_reader_check (reader, &quo_form_scenario, reader->scenario->root))
          && read_head (reader) && quo_reader_cluster (reader) && quo_reader_lifelines (reader)
          && read_config (reader, FALSE) && quo_reader_story (reader)
-         && quo_reader_expect (reader) && quo_reader_task (reader) && quo_reader_experiment (reader);
+         && quo_reader_expect (reader) && quo_reader_task (reader) && quo_reader_experiment (reader)
+         && quo_reader_figures (reader);
 }
 
 static void

@@ -29,4 +29,6 @@ gboolean quo_diagram_is_always_offered (QuoRun *run);
 gboolean quo_diagram_has_trace_view (QuoRun     *run,
                                      const char *id);
 
+QuoMetrics *quo_diagram_metrics (QuoDiagram *self);
+
 G_END_DECLS

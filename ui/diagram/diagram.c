@@ -230,6 +230,12 @@ quo_diagram_run (QuoDiagram *self)
   return self->run;
 }
 
+QuoMetrics *
+quo_diagram_metrics (QuoDiagram *self)
+{
+  return self->metrics;
+}
+
 /**
  * quo_diagram_extent:
  * @view: its size, zoom and spacing count, its offset does not; a size of 0 asks

@@ -199,8 +199,12 @@ put_page (Film *self)
        /* TRANSLATORS: the tag of your language in HTML, as "de" or "pt-BR" */
        C_ ("language tag", "en"), color_scheme (self), title);
   put_resource (self, "style", "/quorate/player.css");
-  put (self, "</head>\n<body dir=\"auto\">\n<h1>%s</h1>\n<p>%s</p>\n", title,
-       info->caption != NULL ? info->caption : "");
+  put (self, "</head>\n<body dir=\"auto\">\n");
+  if (self->stretch.title != NULL && *self->stretch.title != '\0'
+      && (self->stretch.hidden & QUO_FIGURE_TITLE) == 0)
+    put (self, "<h1>%s</h1>\n", self->stretch.title);
+  if (self->stretch.subtitle != NULL && *self->stretch.subtitle != '\0')
+    put (self, "<p>%s</p>\n", self->stretch.subtitle);
   open_picture (self, 0);
   put (self, "</svg>\n");
   put_controls (self);

@@ -4,6 +4,8 @@
 
 #include "export/export.h"
 
+#include "run/traits.h"
+
 #include <glib/gi18n-lib.h>
 
 /* A whole run that would have more px than this is fitted on a slide, unless a person has
@@ -12,8 +14,20 @@
 /* Hundreds of lifelines make a strip, which wrapping the time axis does not shorten. */
 #define STRIP_LENGTH   6000
 #define STRIP_RATIO    6
+/* Coordinates are floats, which are no longer exact to a pixel far beyond this. */
+#define VECTOR_LENGTH_MAX 4e6
+/* An SVG file takes about 100 bytes for each event. */
+#define VECTOR_EVENTS_MAX 1000000
 #define SLIDE_WIDTH    1600
 #define SLIDE_HEIGHT   900
+
+/* The size of an SVG file depends on its events, and not on its area. */
+static gboolean
+is_unlimited (QuoDiagram       *diagram,
+              const QuoPicture *picture)
+{
+  return picture->is_vector && quo_run_n_events (quo_diagram_run (diagram)) <= VECTOR_EVENTS_MAX;
+}
 
 static gboolean
 needs_slide (QuoDiagram       *diagram,
@@ -24,6 +38,9 @@ needs_slide (QuoDiagram       *diagram,
   if (!picture->is_whole || !picture->is_folded || picture->width > 0 || picture->height > 0)
     return FALSE;
   quo_picture_extent (diagram, picture, &width, &height);
+  /* Every message of an imported diagram is there on purpose. */
+  if (is_unlimited (diagram, picture) && quo_run_is_foreign_trace (quo_diagram_run (diagram)))
+    return MAX (width, height) > MAX (STRIP_LENGTH, STRIP_RATIO * MIN (width, height));
   return width * height > USUAL_AREA_MAX
          || MAX (width, height) > MAX (STRIP_LENGTH, STRIP_RATIO * MIN (width, height));
 }
@@ -39,6 +56,18 @@ is_small_enough (QuoDiagram        *diagram,
   if (width <= QUO_EXPORT_LENGTH_MAX && height <= QUO_EXPORT_LENGTH_MAX
       && width * height <= QUO_EXPORT_AREA_MAX)
     return TRUE;
+  if (is_unlimited (diagram, picture) && MAX (width, height) <= VECTOR_LENGTH_MAX)
+    return TRUE;
+  if (picture->is_vector)
+    {
+      g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_SIZE,
+                   _ ("The image would be %.0f × %.0f px with %u events, but the limits of SVG "
+                      "are %.0f px per side and %u events. Split it into pages, choose a time "
+                      "range or set a smaller size"),
+                   width, height, quo_run_n_events (quo_diagram_run (diagram)), VECTOR_LENGTH_MAX,
+                   VECTOR_EVENTS_MAX);
+      return FALSE;
+    }
   g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_SIZE,
                _ ("The image would be %.0f × %.0f px, but the limits are %.0f px per side and "
                   "%.0f megapixels. Split it into pages, choose a time range or set a smaller "
@@ -77,19 +106,20 @@ quo_export_draw (QuoDiagram        *diagram,
       return pages;
     }
 
+  g_autoptr (GPtrArray) scenes = g_ptr_array_new_with_free_func ((GDestroyNotify) quo_scene_unref);
   QuoPicture slide = *picture;
+
   slide.width = SLIDE_WIDTH;
   slide.height = SLIDE_HEIGHT;
-  if (needs_slide (diagram, picture))
-    picture = &slide;
-
-  gboolean has_size = picture->width > 0 && picture->height > 0;
-  if (!has_size && !is_small_enough (diagram, picture, error))
+  if (picture->n_panels > 1)
+    g_ptr_array_add (scenes, quo_picture_draw_panels (diagram, picture, metrics));
+  else if (picture->width > 0 && picture->height > 0)
+    g_ptr_array_add (scenes, quo_picture_draw_page (diagram, picture, metrics));
+  else if (needs_slide (diagram, picture))
+    g_ptr_array_add (scenes, quo_picture_draw_page (diagram, &slide, metrics));
+  else if (is_small_enough (diagram, picture, error))
+    g_ptr_array_add (scenes, quo_picture_draw (diagram, picture, metrics));
+  else
     return NULL;
-  GPtrArray *scenes
-    = g_ptr_array_new_with_free_func ((GDestroyNotify) quo_scene_unref);
-  g_ptr_array_add (scenes, has_size && picture->is_whole
-                             ? quo_picture_draw_page (diagram, picture, metrics)
-                             : quo_picture_draw (diagram, picture, metrics));
-  return scenes;
+  return g_steal_pointer (&scenes);
 }

@@ -8,6 +8,7 @@
 
 #include "base/file.h"
 #include "export/png-private.h"
+#include "scene/finish.h"
 #include "scene/painter.h"
 
 /* cairo's own limit for the side of a picture */
@@ -95,10 +96,11 @@ paint_part (QuoScene               *scene,
             const QuoBox           *part)
 {
   const QuoTheme *theme = theme_of (options);
-  QuoColor color = quo_theme_get_rule (theme, QUO_STYLE_BACKGROUND)->wash;
+  QuoColor color = quo_scene_get_background (scene, theme);
 
   cairo_set_source_rgb (cr, color.red, color.green, color.blue);
-  cairo_paint (cr);
+  if (!quo_scene_is_transparent (scene))
+    cairo_paint (cr);
   cairo_scale (cr, scale, scale);
   cairo_translate (cr, -part->x, -part->y);
   quo_painter_paint (scene, cr, theme, QUO_LAYERS_ALL, part);
@@ -179,7 +181,9 @@ draw_strip (QuoScene                *scene,
   };
 
   cairo_surface_t *surface
-    = cairo_image_surface_create (CAIRO_FORMAT_RGB24, width, height);
+    = cairo_image_surface_create (quo_scene_is_transparent (scene) ? CAIRO_FORMAT_ARGB32
+                                                                   : CAIRO_FORMAT_RGB24,
+                                  width, height);
   cairo_t *cr = cairo_create (surface);
   paint_part (scene, options, cr, strips->scale, &part);
   cairo_status_t status = cairo_status (cr);

@@ -8,6 +8,7 @@ player_resources = import ('gnome').compile_resources (
 export_lib = static_library (
   'quo-export',
   'animation.c',
+  'defaults.c',
   'draw.c',
   'export.c',
   'leftovers.c',

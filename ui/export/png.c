@@ -84,16 +84,18 @@ append_text (GByteArray *png,
 static void
 append_header (GByteArray *png,
                int         width,
-               int         height)
+               int         height,
+               gboolean    has_alpha)
 {
   g_autoptr (GByteArray) header = g_byte_array_new ();
 
   g_byte_array_append (png, (const guint8 *) "\x89PNG\r\n\x1a\n", 8);
   append_number (header, (guint32) width);
   append_number (header, (guint32) height);
-  /* 8 bits a sample, red, green and blue, the one compression, the one set of filters,
-   * not interlaced */
-  g_byte_array_append (header, (const guint8 *) "\x08\x02\0\0\0", 5);
+  /* 8 bits a sample, red, green, blue and perhaps alpha, the one compression, the one set of
+   * filters, not interlaced */
+  g_byte_array_append (header, (const guint8 *) (has_alpha ? "\x08\x06\0\0\0" : "\x08\x02\0\0\0"),
+                       5);
   append_chunk (png, "IHDR", header->data, header->len);
 }
 
@@ -115,6 +117,34 @@ append_row (GByteArray    *rows,
       *to++ = (guint8) (pixels[x] >> 8);
       *to++ = (guint8) pixels[x];
     }
+}
+
+/* Cairo multiplies colours by their alpha, and PNG does not. */
+static void
+append_row_with_alpha (GByteArray    *rows,
+                       const guint32 *pixels,
+                       int            width)
+{
+  guint start = rows->len;
+  guint8 *to;
+
+  g_byte_array_set_size (rows, start + 1 + 4 * (guint) width);
+  to = rows->data + start;
+  *to++ = 0;
+  for (int x = 0; x < width; x++)
+    {
+      guint32 alpha = pixels[x] >> 24;
+
+      for (int shift = 16; shift >= 0; shift -= 8)
+        *to++ = alpha > 0 ? (guint8) (((pixels[x] >> shift & 0xff) * 255 + alpha / 2) / alpha) : 0;
+      *to++ = (guint8) alpha;
+    }
+}
+
+static gboolean
+has_alpha (cairo_surface_t *surface)
+{
+  return cairo_image_surface_get_format (surface) == CAIRO_FORMAT_ARGB32;
 }
 
 static gboolean
@@ -162,7 +192,12 @@ append_pixels (GByteArray      *png,
 
   for (int y = 0; y < height; y++)
     {
-      append_row (rows, (const guint32 *) (data + (gsize) y * (gsize) stride), width);
+      const guint32 *pixels = (const guint32 *) (data + (gsize) y * (gsize) stride);
+
+      if (has_alpha (surface))
+        append_row_with_alpha (rows, pixels, width);
+      else
+        append_row (rows, pixels, width);
       if ((rows->len >= BLOCK_SIZE || y == height - 1)
           && !append_compressed (png, compressor, rows, y == height - 1))
         return FALSE;
@@ -172,7 +207,7 @@ append_pixels (GByteArray      *png,
 
 /*< private >
  * quo_png_encode:
- * @surface: an image in CAIRO_FORMAT_RGB24
+ * @surface: an image in CAIRO_FORMAT_RGB24 or CAIRO_FORMAT_ARGB32
  * @title: what the picture shows
  *
  * Returns: (transfer full) (nullable): the surface as a PNG file with @info in it, or
@@ -195,11 +230,11 @@ quo_png_encode (cairo_surface_t      *surface,
   g_autoptr (GByteArray) png = g_byte_array_new ();
 
   g_return_val_if_fail (cairo_image_surface_get_format (surface)
-                          == CAIRO_FORMAT_RGB24, NULL);
+                          == CAIRO_FORMAT_RGB24 || has_alpha (surface), NULL);
 
   cairo_surface_flush (surface);
   append_header (png, cairo_image_surface_get_width (surface),
-                 cairo_image_surface_get_height (surface));
+                 cairo_image_surface_get_height (surface), has_alpha (surface));
   for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
     if (texts[i].text != NULL && *texts[i].text != '\0')
       append_text (png, texts[i].keyword, texts[i].text);

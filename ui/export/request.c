@@ -2,38 +2,68 @@
 
 #include "export/request.h"
 
+#include "export/defaults-private.h"
 #include "export/export-private.h"
+#include "scene/finish.h"
 
-/* A slide as projectors have it, and paper at 96 px per inch. */
-static const struct
-{
-  const char *name;
-  int width;
-  int height;
-} pages[] = {
-  { "slide", 1600, 900 },
-  { "a4", 794, 1123 },
-  { "a4-landscape", 1123, 794 },
-};
+#include <glib/gi18n-lib.h>
 
 /**
  * quo_export_set_page:
  * @picture: gets the size of the page
- * @name: "slide", "a4" or "a4-landscape"
+ * @name: as for quo_figure_size_parse()
  *
  * Returns: whether a page has that name
  */
 gboolean
 quo_export_set_page (QuoPicture *picture, const char *name)
 {
-  for (guint i = 0; i < G_N_ELEMENTS (pages); i++)
-    if (g_str_equal (name, pages[i].name))
-      {
-        picture->width = pages[i].width;
-        picture->height = pages[i].height;
-        return TRUE;
-      }
-  return FALSE;
+  return quo_figure_size_parse (name, &picture->width, &picture->height);
+}
+
+/**
+ * quo_export_request_set_figure:
+ * @self: a request that has its run
+ * @figure: a stored figure, or the same settings from elsewhere; its texts are borrowed
+ *
+ * Sets the view, the picture and the filter, and the theme if the figure has one.
+ */
+void
+quo_export_request_set_figure (QuoExportRequest *self, const QuoFigureSpec *figure)
+{
+  QuoPicture *picture = &self->picture;
+  QuoThemeKind theme;
+
+  self->view = figure->view != NULL ? quo_diagram_class_find (figure->view) : NULL;
+  self->filter = figure->only;
+  if (figure->theme != NULL && quo_theme_kind_by_name (figure->theme, &theme))
+    self->options.theme = quo_theme_get (theme);
+  *picture = (QuoPicture){
+    .width = figure->width,
+    .height = figure->height,
+    .time = figure->times[0],
+    .is_whole = figure->n_times == 0,
+    .is_to_scale = figure->is_to_scale,
+    .is_folded = !figure->is_all && !figure->is_to_scale,
+    .has_all_lifelines = figure->is_all,
+    .model = figure->model,
+    .from = figure->from,
+    .to = figure->to,
+    .title = figure->title,
+    .subtitle = figure->caption,
+    .hidden = figure->hidden,
+    .text_size = figure->text_size,
+    .is_transparent = figure->is_transparent,
+    .n_panels = figure->n_times > 1 ? figure->n_times : 0,
+  };
+  for (guint i = 0; i < figure->n_times; i++)
+    {
+      picture->panels[i] = figure->times[i];
+      picture->captions[i] = figure->captions[i];
+    }
+  if (figure->n_times == 1 && figure->caption == NULL
+      && (figure->hidden & QUO_FIGURE_NARRATION) == 0)
+    picture->subtitle = figure->captions[0];
 }
 
 void
@@ -43,6 +73,7 @@ quo_export_result_free (QuoExportResult *self)
   g_clear_pointer (&self->bytes, g_bytes_unref);
   g_free (self->warning);
   g_free (self->tally);
+  g_strfreev (self->omissions);
   g_free (self);
 }
 
@@ -58,7 +89,7 @@ check_ahead (const QuoExportRequest *self, GError **error)
 {
   GCancellable *cancellable = self->options.cancellable;
   gboolean is_needed
-    = self->picture.model > 0
+    = self->picture.model > 0 || self->view == NULL
       || (self->view->shows_verdicts != NULL && self->view->shows_verdicts (self->run));
 
   if (cancellable != NULL && is_needed && self->picture.verdicts == NULL)
@@ -88,11 +119,38 @@ write_scenes (const QuoExportRequest *self,
               QuoExportResult *result,
               GError **error)
 {
+  QuoScene *first = scenes->pdata[0];
+
+  result->width = quo_scene_get_width (first) * quo_scene_get_scale (first);
+  result->height = quo_scene_get_height (first) * quo_scene_get_scale (first);
   if (self->path == NULL)
     result->bytes = quo_export_scene_to_bytes (scenes->pdata[0], &self->options, error);
   else
     result->paths = quo_export_scenes_to_file (scenes, &self->options, self->path, error);
   return result->bytes != NULL || result->paths != NULL;
+}
+
+/* Collects what the pages leave out, and gives them their background. */
+static void
+finish_pages (const QuoExportRequest *self, GPtrArray *scenes, QuoExportResult *result)
+{
+  const QuoPicture *picture = &self->picture;
+  g_autoptr (QuoScene) all = quo_scene_new (quo_scene_get_metrics (scenes->pdata[0]));
+  gboolean is_page = picture->width > 0 && scenes->len == 1;
+  gboolean is_complete
+    = is_page && picture->is_whole && picture->from <= 0 && picture->to <= 0 && !result->is_overview;
+
+  for (guint i = 0; i < scenes->len; i++)
+    {
+      QuoScene *scene = scenes->pdata[i];
+
+      quo_scene_check_texts (scene, is_complete);
+      for (const char *const *text = quo_scene_get_omissions (scene); *text != NULL; text++)
+        quo_scene_add_omission (all, *text);
+      quo_picture_set_background (picture, scene);
+    }
+  g_strfreev (result->omissions);
+  result->omissions = g_strdupv ((char **) quo_scene_get_omissions (all));
 }
 
 static gboolean
@@ -120,9 +178,12 @@ draw_and_write (const QuoExportRequest *self, QuoExportResult *result, GError **
   scenes = quo_export_draw (diagram, &self->picture, self->is_paged, metrics, error);
   if (scenes == NULL)
     return FALSE;
-  result->tally = quo_picture_tally (diagram, &self->picture);
+  if (self->picture.n_panels < 2)
+    result->tally = quo_picture_tally (diagram, &self->picture);
   result->is_overview = quo_picture_is_overview (scenes->pdata[0]);
-  result->scale = quo_scene_get_scale (scenes->pdata[0]);
+  if (self->picture.text_size <= 0)
+    result->scale = quo_scene_get_scale (scenes->pdata[0]);
+  finish_pages (self, scenes, result);
   return write_scenes (self, scenes, result, error);
 }
 
@@ -133,6 +194,20 @@ is_numbered (const QuoExportRequest *self, char **paths)
   return paths != NULL
          && (paths[1] != NULL || self->animation.kind == QUO_ANIMATION_FRAMES
              || (self->is_paged && self->options.format != QUO_EXPORT_PDF));
+}
+
+/* Returns the request's filter, or NULL with @error set. */
+static QuoFind *
+compile_filter (const QuoExportRequest *self, GError **error)
+{
+  QuoTrace *trace = quo_run_trace (self->run);
+  QuoFind *find = trace != NULL ? quo_find_new (self->filter, trace, NULL, error)
+                                : quo_find_new_for_history (
+                                    self->filter, quo_run_history (self->run), NULL, error);
+
+  if (find == NULL)
+    g_prefix_error (error, _ ("filter “%s”: "), self->filter);
+  return find;
 }
 
 /**
@@ -146,7 +221,7 @@ is_numbered (const QuoExportRequest *self, char **paths)
 QuoExportResult *
 quo_export (const QuoExportRequest *request, GError **error)
 {
-  g_return_val_if_fail (request != NULL && request->run != NULL && request->view != NULL, NULL);
+  g_return_val_if_fail (request != NULL && request->run != NULL, NULL);
 
   QuoExportRequest self = *request;
   QuoScenario *scenario = quo_run_scenario (self.run);
@@ -157,21 +232,33 @@ quo_export (const QuoExportRequest *request, GError **error)
                             : NULL;
   g_autofree char *time
     = quo_time_format (self.picture.is_whole ? quo_run_end (self.run) : self.picture.time);
+  g_autoptr (GStringChunk) texts = g_string_chunk_new (256);
+  g_autoptr (QuoFind) only = NULL;
 
-  if (self.picture.title == NULL)
-    self.picture.title = quo_run_title (self.run);
-  if (self.picture.subtitle == NULL)
-    self.picture.subtitle = quo_run_summary (self.run);
+  if (self.filter != NULL && self.picture.only == NULL)
+    {
+      self.picture.only = only = compile_filter (&self, error);
+      if (only == NULL)
+        return NULL;
+    }
+  if (drawn == NULL && !check_ahead (&self, error))
+    return NULL;
+  quo_export_fill_in (&self, texts);
   self.options.info = (QuoPictureInfo){
     .title = self.picture.title,
-    .caption = self.picture.subtitle,
+    .caption = request->picture.subtitle != NULL ? request->picture.subtitle
+                                                 : quo_run_summary (self.run),
     .seed = seed,
     .time = time,
     .source = self.source,
   };
   result->scale = 1;
+  result->view = self.view;
+  result->omissions = g_new0 (char *, 1);
+  if (drawn != NULL)
+    quo_picture_set_background (&self.picture, self.scene);
   if (drawn != NULL ? !write_scenes (&self, drawn, result, error)
-                    : !check_ahead (&self, error) || !draw_and_write (&self, result, error))
+                    : !draw_and_write (&self, result, error))
     return NULL;
   if (is_numbered (&self, result->paths))
     result->warning = quo_export_describe_leftovers (self.path, result->paths);

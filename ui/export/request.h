@@ -10,10 +10,11 @@ G_BEGIN_DECLS
 typedef struct
 {
   QuoRun *run;
-  const QuoDiagramClass *view;
+  const QuoDiagramClass *view; /* NULL: the view that suits the run and the request */
   QuoScenario *positions; /* a later version of the scenario, for its node positions; or NULL */
   const char *source;     /* the name of the input file, or NULL */
   QuoPicture picture;     /* a NULL title or subtitle stands for that of the run */
+  const char *filter;     /* the words of picture.only, if that is NULL; or NULL */
   QuoScene *scene;        /* drawn already at picture.time, and only to be written; or NULL */
   gboolean is_paged;
   QuoAnimation animation;
@@ -29,9 +30,14 @@ typedef struct
   char *tally;          /* what a still picture leaves out, or NULL */
   gboolean is_overview; /* the run was too large for its details to be drawn */
   double scale;         /* below 1 if the diagram was shrunk to fit a page */
+  char **omissions;     /* what did not fit, as warnings; never NULL */
+  const QuoDiagramClass *view; /* that was drawn */
+  double width;                /* of the first page or the poster, px before options.scale */
+  double height;
 } QuoExportResult;
 
 gboolean quo_export_set_page (QuoPicture *picture, const char *name);
+void quo_export_request_set_figure (QuoExportRequest *self, const QuoFigureSpec *figure);
 QuoExportResult *quo_export (const QuoExportRequest *request, GError **error);
 void quo_export_result_free (QuoExportResult *self);
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 scene_lib = static_library (
   'quo-scene',
+  'background.c',
   'canvas.c',
   'direction.c',
   'geometry.c',
@@ -9,9 +10,11 @@ scene_lib = static_library (
   'painter.c',
   'quad.c',
   'reel.c',
+  'scene-append.c',
   'scene-dump.c',
   'scene-find.c',
   'scene-omissions.c',
+  'scene-proof.c',
   'scene-query.c',
   'scene.c',
   'sprite.c',

@@ -6,6 +6,7 @@
 
 #include <math.h>
 
+#include "scene/background-private.h"
 #include "scene/geometry-private.h"
 #include "scene/metrics-private.h"
 #include "scene/sprite-private.h"
@@ -129,7 +130,7 @@ inside_color (Painter       *self,
     return quo_theme_get_ink (self->theme, item->style, item->tint);
   if (inside == QUO_INSIDE_SOFT)
     return quo_theme_get_soft (self->theme, item->style, item->tint);
-  return quo_theme_get_rule (self->theme, item->style)->wash;
+  return quo_scene_get_wash (self->scene, self->theme, item->style);
 }
 
 /* Fills and strokes the current path as the item says. */
@@ -466,7 +467,7 @@ paint_text (Painter       *self,
       QuoBox box = quo_scene_text_box (self->scene, item);
 
       set_color (self,
-                 quo_theme_get_rule (self->theme, QUO_STYLE_BACKGROUND)->wash,
+                 quo_scene_get_wash (self->scene, self->theme, QUO_STYLE_BACKGROUND),
                  PLATE_ALPHA * item->opacity);
       cairo_rectangle (self->cr, box.x - 2, box.y, box.width + 4, box.height);
       cairo_fill (self->cr);

@@ -70,6 +70,8 @@ struct _QuoScene
   double           width;
   double           height;
   double           scale;
+  gboolean         is_paper;       /* see quo_scene_use_paper() */
+  gboolean         is_transparent;
 };
 
 #define quo_scene_item(scene, index) \

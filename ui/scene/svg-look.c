@@ -2,6 +2,7 @@
 
 /* The styles of a scene as the classes of an SVG file. */
 
+#include "scene/background-private.h"
 #include "scene/metrics-private.h"
 #include "scene/svg-private.h"
 
@@ -129,7 +130,6 @@ put_look_colors (QuoSvg         *self,
                  const QuoLook  *look,
                  const QuoTheme *theme)
 {
-  const QuoStyleRule *rule = quo_theme_get_rule (theme, look->style);
   QuoColor ink = quo_theme_get_ink (theme, look->style, look->tint);
   if (look->size > 0)
     {
@@ -137,13 +137,13 @@ put_look_colors (QuoSvg         *self,
                  quo_theme_get_text (theme, look->style, look->tint));
       if (look->plate)
         put_color (self, "stroke",
-                   quo_theme_get_rule (theme, QUO_STYLE_BACKGROUND)->wash);
+                   quo_scene_get_wash (self->scene, theme, QUO_STYLE_BACKGROUND));
       return;
     }
   if (look->is_head || look->inside == QUO_INSIDE_INK)
     put_color (self, "fill", ink);
   else if (look->inside == QUO_INSIDE_WASH)
-    put_color (self, "fill", rule->wash);
+    put_color (self, "fill", quo_scene_get_wash (self->scene, theme, look->style));
   else if (look->inside == QUO_INSIDE_SOFT)
     put_color (self, "fill",
                quo_theme_get_soft (theme, look->style, look->tint));

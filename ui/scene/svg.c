@@ -619,10 +619,13 @@ quo_svg_put_content (QuoSvg *self)
       put_attribute (self, "height", clip->height);
       put (self, "/></clipPath>\n");
     }
-  put (self, "<rect class=\"background a0\"");
-  put_attribute (self, "width", scene->width);
-  put_attribute (self, "height", scene->height);
-  put (self, "/>\n");
+  if (!scene->is_transparent)
+    {
+      put (self, "<rect class=\"background a0\"");
+      put_attribute (self, "width", scene->width);
+      put_attribute (self, "height", scene->height);
+      put (self, "/>\n");
+    }
   for (guint layer = 0; layer < QUO_N_LAYERS; layer++)
     put_layer (self, layer);
 }

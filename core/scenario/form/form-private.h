@@ -40,6 +40,7 @@ extern const QuoForm quo_form_script;
 extern const QuoForm quo_form_selectors;
 extern const QuoForm quo_form_chaos;
 extern const QuoForm quo_form_story;
+extern const QuoForm quo_form_figures;
 extern const QuoForm quo_form_expect;
 extern const QuoForm quo_form_count_of;
 extern const QuoForm quo_form_ask;

@@ -586,6 +586,7 @@ static const QuoKey scenario_keys[] = {
   { "monitor", &monitor_form, OPT, N_("alert settings for replication lag") },
   { "lifelines", &lifelines_form, OPT, N_("layout of the lifelines in the sequence diagram") },
   { "story", &quo_form_story, OPT, N_("narration steps that guide the viewer through the run") },
+  { "figures", &quo_form_figures, OPT, N_("named figures that “export --figure” draws") },
   { "expect", &quo_form_expect, OPT, N_("expectations that the run must meet") },
   { "task", &quo_form_task, OPT, N_("an exercise for the viewer to solve") },
   { "ignore-warnings", &quo_form_names, OPT,

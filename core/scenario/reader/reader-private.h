@@ -195,6 +195,14 @@ gboolean         quo_reader_expect       (QuoReader            *reader);
 /* story.c */
 gboolean quo_reader_task  (QuoReader *reader);
 gboolean quo_reader_story (QuoReader *reader);
+gboolean quo_reader_view  (QuoReader     *reader,
+                           const QuoJson *view);
+gboolean quo_reader_filter (QuoReader     *reader,
+                            const QuoJson *value,
+                            QuoTrace     **trace);
+
+/* figures.c */
+gboolean quo_reader_figures (QuoReader *reader);
 
 /* experiment.c */
 gboolean quo_reader_experiment (QuoReader *reader);

@@ -145,9 +145,9 @@ quo_reader_task (QuoReader *reader)
   return TRUE;
 }
 
-static gboolean
-check_view (QuoReader     *reader,
-            const QuoJson *view)
+gboolean
+quo_reader_view (QuoReader     *reader,
+                 const QuoJson *view)
 {
   const QuoDeclaration *declaration = &reader->protocol->declaration;
   g_autoptr (GString) offered = g_string_new (NULL);
@@ -186,7 +186,23 @@ new_empty_trace (QuoReader *reader)
   return trace;
 }
 
-/* @trace is made on first use. */
+/* Checks a filter against the protocol and the participants. @trace is made on first use. */
+gboolean
+quo_reader_filter (QuoReader     *reader,
+                   const QuoJson *value,
+                   QuoTrace     **trace)
+{
+  g_autoptr (GError) error = NULL;
+
+  if (*trace == NULL)
+    *trace = new_empty_trace (reader);
+
+  g_autoptr (QuoFind) filter = quo_find_new (quo_json_text (value), *trace, NULL, &error);
+
+  return filter != NULL || quo_reader_fail (reader, QUO_SCENARIO_ERROR_UNKNOWN, value,
+                                            _("invalid filter. %s"), error->message);
+}
+
 static gboolean
 check_focus (QuoReader     *reader,
              const QuoJson *focus,
@@ -196,20 +212,13 @@ check_focus (QuoReader     *reader,
     {
       const QuoJson *value = quo_json_nth (focus, i);
       const char *text = quo_json_text (value);
-      g_autoptr (GError) error = NULL;
 
       if (text[strspn (text, " \t\n\r\f")] == '\0')
         return quo_reader_fail (reader, QUO_SCENARIO_ERROR_RANGE, value,
                                 _("a filter must not be empty; “\"focus\": []” selects no "
                                   "message"));
-      if (*trace == NULL)
-        *trace = new_empty_trace (reader);
-
-      g_autoptr (QuoFind) filter = quo_find_new (text, *trace, NULL, &error);
-
-      if (filter == NULL)
-        return quo_reader_fail (reader, QUO_SCENARIO_ERROR_UNKNOWN, value,
-                                _("invalid filter. %s"), error->message);
+      if (!quo_reader_filter (reader, value, trace))
+        return FALSE;
     }
 
   return TRUE;
@@ -233,7 +242,7 @@ quo_reader_story (QuoReader *reader)
         .show = quo_reader_text (value, "show", NULL),
       };
 
-      if (!check_view (reader, quo_json_get (value, "show"))
+      if (!quo_reader_view (reader, quo_json_get (value, "show"))
           || !check_focus (reader, quo_json_get (value, "focus"), &trace))
         return FALSE;
       for (guint k = 0; k < n; k++)

@@ -210,7 +210,7 @@ add_scenario_fields (List *list)
   /* The window has no fields for these parts. */
   static const char * const left_out[] = {
     "$schema", "quorate", "saved-with", "recording", "task", "lifelines", "ignore-warnings",
-    "preset", "experiment", NULL
+    "preset", "experiment", "figures", NULL
   };
 
   for (const QuoVariant *action = quo_form_action.variants; action->name != NULL; action++)

@@ -305,7 +305,7 @@ quo_writer_begins_paragraph (const char *key)
 {
   static const char * const keys[] = {
     "protocol", "nodes", "clients", "initial", "script", "chaos", "story",
-    "expect", "task", NULL
+    "figures", "expect", "task", NULL
   };
 
   return g_strv_contains (keys, key);
@@ -366,7 +366,7 @@ is_always_broken (const QuoForm *form)
   return form == &quo_form_scenario || form == &quo_form_script
          || form == &quo_form_chaos || form == &quo_form_story
          || form == &quo_form_expect || form == &quo_form_clients
-         || form == &quo_form_task;
+         || form == &quo_form_task || form == &quo_form_figures;
 }
 
 /* Counts the characters of the last line. */

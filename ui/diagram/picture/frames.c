@@ -16,6 +16,7 @@ struct _QuoFrames
 {
   QuoDiagram *diagram;
   QuoMetrics *metrics;
+  QuoPicture  picture;
   QuoView     view;     /* stays where the last frame left it */
   QuoTime     from;
   QuoTime     to;
@@ -91,6 +92,7 @@ quo_frames_new (QuoDiagram       *diagram,
   *self = (QuoFrames) {
     .diagram = diagram,
     .metrics = metrics,
+    .picture = *picture,
     .view = quo_picture_view (diagram, picture),
     .from = picture->from,
     .to = picture->to,
@@ -102,7 +104,9 @@ quo_frames_new (QuoDiagram       *diagram,
   self->view.is_whole = FALSE;
   self->view.is_bare = TRUE;
   self->view.width = (picture->width > 0 ? picture->width : QUO_FRAME_WIDTH) / self->scale;
-  for (guint i = 0; other == NULL && !picture->is_bare && i < quo_scenario_n_story (scenario); i++)
+  gboolean is_narrated
+    = other == NULL && !picture->is_bare && quo_view_shows (&self->view, QUO_FIGURE_NARRATION);
+  for (guint i = 0; is_narrated && i < quo_scenario_n_story (scenario); i++)
     {
       const QuoStoryStep *step = quo_scenario_story (scenario, i);
 
@@ -200,5 +204,6 @@ quo_frames_draw (QuoFrames *self,
   draw_foot (self, nth, scene);
   quo_scene_set_size (scene, self->view.width, self->view.height + self->foot);
   quo_scene_set_scale (scene, self->scale);
+  quo_picture_set_background (&self->picture, scene);
   return scene;
 }

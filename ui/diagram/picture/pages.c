@@ -10,20 +10,20 @@
 
 #include "diagram/picture/picture-private.h"
 
+#include "diagram/picture/sheet.h"
+#include "diagram/shared/moment.h"
 #include "diagram/shared/palette.h"
-#include "diagram/shared/wrap.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
 
-#define MARGIN         20.0
-#define TITLE_SIZE     20.0
-#define SUBTITLE_LINES 4      /* on a slide; a sheet of paper is higher */
-#define FOOT_HEIGHT    26.0
-
 /* Rows may stand this much closer, or farther apart, to fill one page. */
 #define ZOOM_MIN       0.8
 #define ZOOM_MAX       1.5
+#define SINGLE_ZOOM_MAX 2.5
+
+/* A small diagram is enlarged by at most this factor. */
+#define GROWTH_MAX     1.4
 
 /* Steps in which a picture is made smaller until all is on it. */
 #define SHRINK_STEPS   12
@@ -37,24 +37,32 @@ typedef struct
   QuoDiagram        *diagram;
   const QuoPicture  *picture;
   QuoMetrics        *metrics;
+  gboolean           is_paged;
+  char              *footnote; /* that the layout has room for; or NULL */
   double             scale; /* px of the page for each of the layout */
-  double             width; /* of the page, in px of the layout */
-  double             height;
-  char             **lines; /* of the subtitle */
-  guint              n_lines;
-  double             line;  /* height of one */
-  double             head;  /* height of the texts above the diagram */
+  double             height; /* of the page, in px of the layout */
+  QuoSheet           sheet;
   QuoView            view;  /* has the size left for the diagram */
   gboolean           has_strip;
   QuoStrip           strip;
   double             room;  /* for the strip on one page */
+  gboolean           is_excerpt; /* only a part of the strip fits */
 } Pages;
+
+static void
+pages_clear (Pages *self)
+{
+  g_clear_pointer (&self->footnote, g_free);
+  quo_sheet_clear (&self->sheet);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Pages, pages_clear)
 
 static void
 find_strip (Pages *self)
 {
-  self->has_strip = quo_diagram_strip (self->diagram, &self->view, self->picture->from,
-                                       self->picture->to, &self->strip);
+  self->has_strip = quo_diagram_strip (self->diagram, &self->view, self->view.from,
+                                       self->view.to, &self->strip);
   if (self->has_strip)
     self->room = MAX ((self->strip.is_sideways ? self->view.width : self->view.height)
                       - self->strip.head, 40);
@@ -66,41 +74,71 @@ lay_out (Pages  *self,
 {
   const QuoPicture *picture = self->picture;
 
+  /* The frame keeps its size when the diagram shrinks. */
+  double unit = MAX (quo_picture_natural_scale (picture) / scale, 1);
+  double width = picture->width / scale;
+
   self->scale = scale;
-  self->width = picture->width / scale;
   self->height = picture->height / scale;
-  self->line = ceil (quo_metrics_get_height (self->metrics, QUO_FONT_BODY, 0));
-  self->head = picture->title != NULL ? MARGIN + TITLE_SIZE + 6 : MARGIN;
-  g_clear_pointer (&self->lines, g_strfreev);
-  self->n_lines = 0;
-  if (picture->subtitle != NULL && picture->subtitle[0] != '\0')
-    self->lines = quo_wrap_text (self->metrics, QUO_FONT_BODY, picture->subtitle,
-                                 MAX (self->width - 2 * MARGIN, 1),
-                                 self->height > self->width ? 2 * SUBTITLE_LINES
-                                                            : SUBTITLE_LINES,
-                                 &self->n_lines);
-  self->head += self->n_lines * self->line + 8;
+  quo_sheet_clear (&self->sheet);
+  quo_sheet_init (&self->sheet, picture, self->metrics,
+                  (QuoBox) { 0, 0, (float) width, (float) self->height }, unit);
+  self->sheet.width = width;
   self->view = quo_picture_view (self->diagram, picture);
   self->view.is_bare = TRUE;
-  self->view.width = MAX (self->width - 2 * MARGIN, 1);
-  self->view.height = MAX (self->height - self->head - FOOT_HEIGHT, 1);
+  self->view.width = MAX (width - 2 * self->sheet.margin, 1);
+  self->view.height = MAX (self->height - self->sheet.head
+                           - quo_sheet_foot (&self->sheet, self->footnote), 1);
+  /* A view that counts as cropped does not choose an excerpt by itself. */
+  self->view.full_width = self->is_paged ? self->view.width : 0;
   find_strip (self);
+}
+
+/* Returns the share of the diagram that fits the page across the time axis, or in both
+ * directions if there is none. */
+static double
+share_across (Pages *self)
+{
+  double width, height;
+
+  quo_diagram_extent (self->diagram, &self->view, &width, &height);
+  if (!self->has_strip)
+    return self->picture->is_whole ? MIN (self->view.width / width, self->view.height / height) : 1;
+  return self->strip.is_sideways ? self->view.height / height : self->view.width / width;
+}
+
+static gboolean
+may_scale (const Pages *self)
+{
+  return self->picture->text_size <= 0;
 }
 
 /* Scales the layout down until it fits the page across the time axis. */
 static void
 fit_across (Pages *self)
 {
-  for (guint i = 0; self->has_strip && i < 4; i++)
+  for (guint i = 0; self->has_strip && may_scale (self) && i < 4; i++)
     {
-      double width, height;
-      quo_diagram_extent (self->diagram, &self->view, &width, &height);
-      double ratio = self->strip.is_sideways ? self->view.height / height
-                                             : self->view.width / width;
+      double ratio = share_across (self);
       if (ratio > 1 - 1e-3)
         return;
       lay_out (self, self->scale * MAX (ratio, 0.3));
     }
+}
+
+/* Enlarges a diagram that is smaller than the page in both directions. */
+static void
+grow (Pages *self)
+{
+  QuoView natural = self->view;
+  double width, height;
+
+  natural.width = natural.height = 0;
+  quo_diagram_extent (self->diagram, &natural, &width, &height);
+
+  double ratio = 0.9 * MIN (self->view.width / width, self->view.height / height);
+  if (ratio > 1.05)
+    lay_out (self, self->scale * MIN (ratio, GROWTH_MAX));
 }
 
 /* Zooms a little in or out, if the run then fills exactly one page. */
@@ -115,7 +153,7 @@ fill_page (Pages *self)
         return;
       if (zoom < ZOOM_MIN)
         break;
-      self->view.zoom = MIN (zoom * (i > 0 ? 0.99 : 1), ZOOM_MAX);
+      self->view.zoom = MIN (zoom * (i > 0 ? 0.99 : 1), self->is_paged ? ZOOM_MAX : SINGLE_ZOOM_MAX);
       find_strip (self);
     }
   if (self->strip.to - self->strip.from <= self->room)
@@ -129,8 +167,12 @@ static void
 lay_out_readable (Pages *self)
 {
   lay_out (self, quo_picture_natural_scale (self->picture));
+  if (may_scale (self) && self->picture->is_whole && !self->is_paged)
+    grow (self);
   fit_across (self);
-  if (self->has_strip)
+  if (!self->picture->is_whole)
+    quo_diagram_follow (self->diagram, &self->view);
+  else if (self->has_strip)
     fill_page (self);
   else
     quo_picture_fit (self->diagram, &self->view);
@@ -153,32 +195,106 @@ lay_out_overview (Pages *self)
   find_strip (self);
 }
 
+/* Narrows the strip to one page: the one with the run's finding, or else the first. */
 static void
-draw_texts (Pages    *self,
-            QuoScene *scene,
-            guint     page,
-            guint     n_pages)
+choose_excerpt (Pages *self)
 {
-  const QuoPicture *picture = self->picture;
-  double y = MARGIN + TITLE_SIZE - 4;
+  QuoRun *run = quo_diagram_run (self->diagram);
+  guint32 event = QUO_NO_EVENT;
+  g_autofree char *finding = quo_run_trace (run) != NULL ? quo_run_finding (run, &event) : NULL;
+  double from = self->strip.from;
+  QuoStrip rest;
 
-  if (picture->title != NULL)
+  if (finding != NULL && event != QUO_NO_EVENT &&
+      quo_diagram_strip (self->diagram, &self->view, quo_trace_time (quo_run_trace (run), event),
+                         0, &rest))
+    from = CLAMP (rest.from - 0.7 * self->room, from, self->strip.to - self->room);
+  if (from > self->strip.from)
+    self->strip.from = quo_diagram_cut (self->diagram, &self->view, from, from + 0.15 * self->room);
+  from = self->strip.from;
+  if (from + self->room < self->strip.to)
+    self->strip.to = quo_diagram_cut (self->diagram, &self->view, from + 0.85 * self->room,
+                                      from + self->room);
+  self->is_excerpt = TRUE;
+}
+
+/* Lays out everything for one page. Text of a given size never shrinks. */
+static void
+lay_out_single (Pages *self)
+{
+  self->is_excerpt = FALSE;
+  lay_out_readable (self);
+  for (guint i = 0; self->has_strip && self->picture->is_whole && i < SHRINK_STEPS; i++)
     {
-      g_autofree char *title = quo_metrics_fit (self->metrics, QUO_FONT_TITLE, TITLE_SIZE,
-                                                picture->title, self->width - 2 * MARGIN);
-      quo_scene_add_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT_STRONG,
-                                          .font = QUO_FONT_TITLE, .size = TITLE_SIZE),
-                          MARGIN, y, title);
-      y += 6;
+      double length = self->strip.to - self->strip.from;
+      if (length <= self->room + 0.5 || (length <= 1.1 * self->room &&
+                                         quo_diagram_class (self->diagram)->fills))
+        break;
+      if (!may_scale (self))
+        {
+          choose_excerpt (self);
+          return;
+        }
+      /* Scaling changes the layout, so the scale is found in several steps. */
+      lay_out (self, self->scale * CLAMP (self->room / length, 0.2, 0.97));
     }
-  for (guint i = 0; i < self->n_lines; i++)
-    quo_scene_add_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED), MARGIN,
-                        y + (i + 1) * self->line - 2, self->lines[i]);
-  if (n_pages > 1)
-    quo_scene_add_printf (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED,
-                                          .font = QUO_FONT_SMALL, .align = QUO_ALIGN_END),
-                          self->width - MARGIN, self->height - 10, _("Page %u of %u"),
-                          page + 1, n_pages);
+  if (self->scale < SCALE_MIN && may_scale (self) && self->picture->is_whole)
+    lay_out_overview (self);
+}
+
+/* Returns the view of the strip's part between @from and @to. */
+static QuoView
+crop (Pages  *self,
+      double  from,
+      double  to)
+{
+  QuoView view = self->view;
+  QuoStrip part = self->strip;
+
+  part.from = from;
+  part.to = to;
+  if (self->has_strip && self->picture->is_whole)
+    quo_picture_crop (self->diagram, self->picture, &part, &view);
+  return view;
+}
+
+/* Returns a sentence if only a part of the diagram is on the page, or else NULL. */
+static char *
+describe_excerpt (Pages *self)
+{
+  QuoRun *run = quo_diagram_run (self->diagram);
+
+  if (self->is_excerpt && quo_diagram_class (self->diagram)->rows != NULL)
+    {
+      g_autofree char *from = quo_moment_text (
+        run, quo_diagram_time_at (self->diagram, &self->view, self->strip.from), 3);
+      g_autofree char *to = quo_moment_text (
+        run, quo_diagram_time_at (self->diagram, &self->view, self->strip.to), 3);
+
+      return g_strdup_printf (_("Only the part from %s to %s fits at this text size."), from, to);
+    }
+  if (self->is_excerpt || (!self->view.is_overview && share_across (self) < 0.98))
+    return g_strdup (_("Only a part of the diagram fits at this text size."));
+  return NULL;
+}
+
+static char *
+describe_foot (Pages         *self,
+               const QuoView *view)
+{
+  if (view->is_overview)
+    return g_strdup (_(OVERVIEW_TEXT));
+
+  g_autofree char *excerpt = describe_excerpt (self);
+  g_autofree char *footnote = quo_picture_footnote (self->diagram, view);
+  g_autofree char *text = quo_picture_join (excerpt, footnote);
+
+  if (view->is_whole || self->has_strip || !quo_view_shows (view, QUO_FIGURE_AXIS))
+    return g_steal_pointer (&text);
+
+  g_autofree char *time = quo_moment_text (quo_diagram_run (self->diagram), view->time, 6);
+  g_autofree char *state = g_strdup_printf (_("State at %s."), time);
+  return quo_picture_join (state, text);
 }
 
 /* An overview has no labels, so its foot says what the colours of the lifelines mean. */
@@ -187,10 +303,10 @@ draw_roles (Pages    *self,
             QuoScene *scene)
 {
   QuoTrace *trace = quo_run_trace (quo_diagram_run (self->diagram));
-  double x = self->width - MARGIN, y = self->height - 10;
+  double x = self->sheet.width - self->sheet.margin, y = self->height - 0.6 * self->sheet.gap - 3;
   QuoPalette palette;
 
-  if (trace == NULL)
+  if (trace == NULL || !quo_view_shows (&self->view, QUO_FIGURE_LEGEND))
     return;
   quo_palette_init (&palette, quo_trace_declaration (trace));
   for (int role = palette.n_roles - 1; palette.epoch < 0 && role >= 0; role--)
@@ -217,26 +333,28 @@ draw_page (Pages  *self,
            guint   n_pages)
 {
   QuoScene *scene = quo_scene_new (self->metrics);
-  QuoView view = self->view;
-  g_autofree char *tally = NULL;
+  QuoView view = crop (self, from, to);
+  g_autofree char *excerpt = describe_excerpt (self);
+  g_autofree char *footnote = describe_foot (self, &view);
 
-  QuoStrip part = self->strip;
-  part.from = from;
-  part.to = to;
-  if (self->has_strip)
-    quo_picture_crop (self->diagram, self->picture, &part, &view);
+  if (excerpt != NULL || !view.is_whole)
+    quo_scene_push_clip (scene, 0, 0, view.width, view.height);
   quo_diagram_draw (self->diagram, &view, scene);
-  tally = view.is_overview ? g_strdup (_(OVERVIEW_TEXT))
-                           : quo_diagram_tally (self->diagram, &view);
-  quo_scene_shift (scene, MARGIN, self->head);
-  draw_texts (self, scene, page, n_pages);
+  if (excerpt != NULL || !view.is_whole)
+    quo_scene_pop_clip (scene);
+  if (excerpt != NULL || view.is_overview)
+    quo_scene_add_omission (scene, view.is_overview ? footnote : excerpt);
+  quo_scene_shift (scene, self->sheet.margin, self->sheet.head);
+  if (n_pages > 1)
+    {
+      g_autofree char *number = g_strdup_printf (_("Page %u of %u"), page + 1, n_pages);
+      g_autofree char *rest = g_steal_pointer (&footnote);
+
+      footnote = quo_picture_join (number, rest);
+    }
+  quo_sheet_draw (&self->sheet, scene, self->height, footnote);
   if (view.is_overview)
     draw_roles (self, scene);
-  if (tally != NULL)
-    quo_scene_add_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED,
-                                        .font = QUO_FONT_SMALL),
-                        MARGIN, self->height - 10, tally);
-  quo_scene_set_size (scene, self->width, self->height);
   quo_scene_set_scale (scene, self->scale);
   return scene;
 }
@@ -247,7 +365,7 @@ draw_page (Pages  *self,
  *
  * Lays out all that is wanted for one page of that size. Where it does not fit with
  * text that can be read well, everything is drawn smaller; where it could not be read at
- * all, the page is an overview.
+ * all, the page is an overview. With a text size, it shows the part that fits instead.
  *
  * Returns: (transfer full): the scene
  */
@@ -259,21 +377,21 @@ quo_picture_draw_page (QuoDiagram       *diagram,
   g_return_val_if_fail (diagram != NULL && picture != NULL && metrics != NULL, NULL);
   g_return_val_if_fail (picture->width > 0 && picture->height > 0, NULL);
 
-  Pages self = { .diagram = diagram, .picture = picture, .metrics = metrics };
-  lay_out_readable (&self);
-  for (guint i = 0; self.has_strip && i < SHRINK_STEPS; i++)
+  g_auto(Pages) self = { .diagram = diagram, .picture = picture, .metrics = metrics };
+
+  /* The footnote depends on the layout, and the layout on the height of the footnote. */
+  for (guint i = 0; i < 3; i++)
     {
-      double length = self.strip.to - self.strip.from;
-      if (length <= self.room)
+      lay_out_single (&self);
+
+      QuoView view = crop (&self, self.strip.from, self.strip.to);
+      g_autofree char *footnote = describe_foot (&self, &view);
+      if (quo_sheet_foot (&self.sheet, footnote) <= quo_sheet_foot (&self.sheet, self.footnote))
         break;
-      /* Scaling changes the layout, so the scale is found in several steps. */
-      lay_out (&self, self.scale * CLAMP (self.room / length, 0.2, 0.97));
+      g_free (self.footnote);
+      self.footnote = g_steal_pointer (&footnote);
     }
-  if (self.scale < SCALE_MIN)
-    lay_out_overview (&self);
-  QuoScene *scene = draw_page (&self, self.strip.from, self.strip.to, 0, 1);
-  g_strfreev (self.lines);
-  return scene;
+  return draw_page (&self, self.strip.from, self.strip.to, 0, 1);
 }
 
 /* Draws one page. A cut seldom falls at the page's end, so the rows are spread to fill
@@ -344,9 +462,23 @@ quo_picture_draw_pages (QuoDiagram       *diagram,
   g_return_val_if_fail (diagram != NULL && picture != NULL && metrics != NULL, NULL);
   g_return_val_if_fail (picture->width > 0 && picture->height > 0, NULL);
 
-  Pages self = { .diagram = diagram, .picture = picture, .metrics = metrics };
+  if (quo_diagram_class (diagram)->strip == NULL)
+    {
+      GPtrArray *one = g_ptr_array_new_with_free_func ((GDestroyNotify) quo_scene_unref);
+
+      g_ptr_array_add (one, quo_picture_draw_page (diagram, picture, metrics));
+      *ret_n_pages = 1;
+      return one;
+    }
+
+  /* No page has a longer footnote than the whole run. */
+  g_autofree char *tally = quo_picture_tally (diagram, picture);
+  g_autofree char *number = g_strdup_printf (_("Page %u of %u"), QUO_PICTURE_PAGES_MAX,
+                                             QUO_PICTURE_PAGES_MAX);
+  g_auto(Pages) self = { .diagram = diagram, .picture = picture, .metrics = metrics,
+                         .is_paged = TRUE, .footnote = quo_picture_join (number, tally) };
   lay_out_readable (&self);
-  if (self.scale < SCALE_MIN)
+  if (self.scale < SCALE_MIN && may_scale (&self))
     lay_out_overview (&self);
 
   double length = self.strip.to - self.strip.from;
@@ -363,7 +495,6 @@ quo_picture_draw_pages (QuoDiagram       *diagram,
                                            g_array_index (cuts, double, i + 1), i,
                                            cuts->len - 1));
     }
-  g_strfreev (self.lines);
   return g_steal_pointer (&pages);
 }
 
@@ -376,8 +507,5 @@ quo_picture_draw_pages (QuoDiagram       *diagram,
 gboolean
 quo_picture_is_overview (QuoScene *page)
 {
-  guint n = quo_scene_get_n_items (page);
-
-  return n > 0 && quo_scene_get_primitive (page, n - 1) == QUO_PRIMITIVE_TEXT &&
-         g_str_equal (quo_scene_get_text (page, n - 1), _(OVERVIEW_TEXT));
+  return g_strv_contains (quo_scene_get_omissions (page), _(OVERVIEW_TEXT));
 }

@@ -15,5 +15,9 @@ void    quo_picture_crop          (QuoDiagram       *diagram,
                                    const QuoPicture *picture,
                                    const QuoStrip   *strip,
                                    QuoView          *view);
+char   *quo_picture_footnote      (QuoDiagram       *diagram,
+                                   const QuoView    *view);
+char   *quo_picture_join          (const char       *first,
+                                   const char       *second);
 
 G_END_DECLS

@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "diagram/picture/picture-private.h"
 
+#include "diagram/classes-private.h"
+#include "diagram/picture/sheet.h"
+#include "run/record.h"
+#include "scene/finish.h"
+
 #include <glib/gi18n-lib.h>
 #include <math.h>
 
@@ -15,7 +20,8 @@
 #define STRIP_LENGTH 2400.0
 #define STRIP_RATIO  3.6
 
-#define TITLE_HEIGHT 34.0
+/* Of a typical title and footnote. */
+#define FRAME_HEIGHT 60.0
 
 /* Returns how a diagram is looked at for @picture; its size is still to be set. */
 QuoView
@@ -154,7 +160,7 @@ find_bands (QuoDiagram       *diagram,
 
   double along = ret_strip->is_sideways ? view->width : view->height;
   double across = ret_strip->is_sideways ? view->height : view->width;
-  if (along + TITLE_HEIGHT <= MAX (STRIP_LENGTH, STRIP_RATIO * across))
+  if (along + FRAME_HEIGHT <= MAX (STRIP_LENGTH, STRIP_RATIO * across))
     return NULL;
 
   /* The result is about half as wide again as it is high. */
@@ -209,29 +215,62 @@ draw_bands (QuoDiagram       *diagram,
   return size;
 }
 
-/* A picture at its natural size has room for its title. */
-static double
-title_height (const QuoPicture *picture)
-{
-  return picture->title != NULL && picture->width <= 0 && picture->height <= 0 ? TITLE_HEIGHT : 0;
-}
-
-/* A time range crops the operations of a history, but does not change what is checked. */
-static char *
-title_text (QuoDiagram       *diagram,
-            const QuoPicture *picture)
-{
-  if (picture->is_whole && (picture->from > 0 || picture->to > 0) &&
-      g_str_equal (quo_diagram_class (diagram)->id, "history"))
-    return g_strdup_printf (_("%s (excerpt; verdicts cover the whole history)"), picture->title);
-  return g_strdup (picture->title);
-}
-
 /* Picture px per layout px. A slide needs larger text than a window of the same size. */
 double
 quo_picture_natural_scale (const QuoPicture *picture)
 {
+  if (picture->text_size > 0)
+    return picture->text_size / QUO_PICTURE_SMALL_TEXT;
   return MAX (MIN (picture->width / SLIDE_WIDTH, picture->height / SLIDE_HEIGHT), 1);
+}
+
+/* Returns the footnote of @view, or NULL. */
+char *
+quo_picture_footnote (QuoDiagram    *diagram,
+                      const QuoView *view)
+{
+  const QuoDiagramClass *klass = quo_diagram_class (diagram);
+  g_autofree char *tally
+    = quo_view_shows (view, QUO_FIGURE_COUNTS) ? quo_diagram_tally (diagram, view) : NULL;
+
+  /* A time range crops the operations of a history, but does not change what is checked. */
+  if ((view->from <= 0 && view->to <= 0) || !g_str_equal (klass->id, "history") ||
+      !quo_view_shows (view, QUO_FIGURE_VERDICT))
+    return g_steal_pointer (&tally);
+  return quo_picture_join (tally, _("This is an excerpt; verdicts cover the whole history."));
+}
+
+/* Joins two sentences, either of which may be NULL. */
+char *
+quo_picture_join (const char *first,
+                  const char *second)
+{
+  if (first == NULL || second == NULL)
+    return g_strdup (first != NULL ? first : second);
+  return g_strconcat (first, g_str_has_suffix (first, ".") ? " " : ". ", second, NULL);
+}
+
+/* Draws a picture at its natural size into @scene, unless that is NULL. Returns its size in
+ * layout px. */
+static QuoBox
+draw_natural (QuoDiagram       *diagram,
+              const QuoPicture *picture,
+              QuoMetrics       *metrics,
+              QuoScene         *scene)
+{
+  QuoView view = find_view (diagram, picture);
+  QuoBox size = draw_bands (diagram, picture, &view, scene);
+  g_autofree char *footnote = quo_picture_footnote (diagram, &view);
+  g_auto(QuoSheet) sheet = { 0 };
+
+  quo_sheet_init (&sheet, picture, metrics, (QuoBox) { .width = size.width }, 1);
+  sheet.head = ceil (sheet.head);
+  size.height += sheet.head + (footnote != NULL ? ceil (quo_sheet_foot (&sheet, footnote)) : 0);
+  if (scene == NULL)
+    return size;
+  quo_scene_shift (scene, 0, sheet.head);
+  quo_sheet_draw (&sheet, scene, size.height, footnote);
+  return size;
 }
 
 /**
@@ -248,10 +287,18 @@ quo_picture_extent (QuoDiagram       *diagram,
   g_return_if_fail (diagram != NULL && picture != NULL);
   g_return_if_fail (ret_width != NULL && ret_height != NULL);
 
-  QuoView view = find_view (diagram, picture);
-  QuoBox size = draw_bands (diagram, picture, &view, NULL);
-  *ret_width = size.width;
-  *ret_height = size.height + title_height (picture);
+  if (picture->width > 0 || picture->height > 0)
+    {
+      QuoView view = find_view (diagram, picture);
+
+      *ret_width = view.width;
+      *ret_height = view.height;
+      return;
+    }
+
+  QuoBox size = draw_natural (diagram, picture, quo_diagram_metrics (diagram), NULL);
+  *ret_width = size.width * quo_picture_natural_scale (picture);
+  *ret_height = size.height * quo_picture_natural_scale (picture);
 }
 
 /**
@@ -277,8 +324,9 @@ quo_picture_tally (QuoDiagram       *diagram,
  * @picture: what is wanted of it
  * @metrics: what texts are measured with
  *
- * Without a size the whole content is drawn at its natural one. With a size and
- * is_whole, the content is made to fit; else the part around the time shown is drawn.
+ * Without a size the whole content is drawn at its natural one, in a frame. With a size there
+ * is no frame. With is_whole, the content is then made to fit; else the part around the time
+ * shown is drawn.
  *
  * Returns: (transfer full): the scene, with its size set
  */
@@ -289,25 +337,60 @@ quo_picture_draw (QuoDiagram       *diagram,
 {
   g_return_val_if_fail (diagram != NULL && picture != NULL && metrics != NULL, NULL);
 
-  double scale = picture->is_whole ? 1 : quo_picture_natural_scale (picture);
+  gboolean has_size = picture->width > 0 || picture->height > 0;
+  double scale = picture->is_whole && has_size ? 1 : quo_picture_natural_scale (picture);
+  QuoScene *scene = quo_scene_new (metrics);
   QuoPicture laid = *picture;
+
   laid.width /= scale;
   laid.height /= scale;
-  QuoView view = find_view (diagram, &laid);
-  QuoScene *scene = quo_scene_new (metrics);
-  QuoBox size = draw_bands (diagram, picture, &view, scene);
-  if (title_height (picture) > 0)
+  if (has_size)
     {
-      g_autofree char *full = title_text (diagram, picture);
-      g_autofree char *title = quo_metrics_fit (metrics, QUO_FONT_TITLE, 0, full, size.width - 28);
-      quo_scene_shift (scene, 0, TITLE_HEIGHT);
-      quo_scene_set_layer (scene, QUO_LAYER_STILL);
-      quo_scene_add_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT_STRONG, .font = QUO_FONT_TITLE),
-                          14, TITLE_HEIGHT - 11, title);
+      QuoView view = find_view (diagram, &laid);
+      quo_diagram_draw (diagram, &view, scene);
     }
-  if (picture->width <= 0 && picture->height <= 0)
-    quo_scene_set_size (scene, size.width, size.height + title_height (picture));
-  if (scale > 1)
-    quo_scene_set_scale (scene, scale);
+  else
+    draw_natural (diagram, picture, metrics, scene);
+  quo_scene_set_scale (scene, scale);
   return scene;
+}
+
+/**
+ * quo_picture_set_background:
+ * @scene: a finished scene
+ *
+ * Puts the scene on paper, or makes it transparent if @picture asks for that.
+ */
+void
+quo_picture_set_background (const QuoPicture *picture,
+                            QuoScene         *scene)
+{
+  quo_scene_use_paper (scene);
+  if (picture->is_transparent)
+    quo_scene_remove_background (scene);
+}
+
+/**
+ * quo_picture_step:
+ *
+ * Returns: (transfer none) (nullable): the narration step that is in force at @time; %NULL
+ *   before the first, or if the narration was written for another run
+ */
+const QuoStoryStep *
+quo_picture_step (const QuoPicture *picture,
+                  QuoRun           *run,
+                  QuoTime           time)
+{
+  QuoScenario *scenario = quo_run_scenario (run);
+  g_autoptr(QuoScenario) other = quo_record_told (scenario);
+  const QuoStoryStep *found = NULL;
+
+  for (guint i = 0; other == NULL && !picture->is_bare && i < quo_scenario_n_story (scenario); i++)
+    {
+      const QuoStoryStep *step = quo_scenario_story (scenario, i);
+
+      if (step->at <= time && (found == NULL || step->at >= found->at))
+        found = step;
+    }
+  return found;
 }

@@ -5,11 +5,19 @@
  * pages of that size as it takes. */
 
 #include "diagram/diagram.h"
+#include "scenario/figures.h"
 
 G_BEGIN_DECLS
 
 /* At most this many pages are drawn. */
 #define QUO_PICTURE_PAGES_MAX 200
+
+/* The default figure, px. */
+#define QUO_PICTURE_WIDTH     1280
+#define QUO_PICTURE_HEIGHT    720
+#define QUO_PICTURE_TEXT_SIZE 14
+/* The smallest text of a layout, px. */
+#define QUO_PICTURE_SMALL_TEXT 11.0
 
 typedef struct
 {
@@ -30,10 +38,15 @@ typedef struct
   gboolean    never_checks;      /* as in QuoView */
   QuoTime     from;              /* only what happens from here ... */
   QuoTime     to;                /* ... to here; 0: to the end */
-  const char *title;             /* of a page, or NULL */
-  const char *subtitle;
+  const char *title;             /* NULL or empty: none */
+  const char *subtitle;          /* the sentence below the title; NULL or empty: none */
   guint       hidden;            /* of QuoFigurePart */
   double      text_size;         /* of the smallest text, px; 0: the natural size */
+  gboolean    is_transparent;
+  gboolean    is_vector;         /* it is written as SVG, which has no pixel limits */
+  guint       n_panels;          /* 0, or at least 2; @time and @is_whole are then ignored */
+  QuoTime     panels[QUO_FIGURE_PANELS_MAX];
+  const char *captions[QUO_FIGURE_PANELS_MAX]; /* of the panels; NULL: the narration */
 } QuoPicture;
 
 void       quo_picture_extent      (QuoDiagram       *diagram,
@@ -52,6 +65,14 @@ GPtrArray *quo_picture_draw_pages  (QuoDiagram       *diagram,
                                     const QuoPicture *picture,
                                     QuoMetrics       *metrics,
                                     guint            *ret_n_pages);
+QuoScene  *quo_picture_draw_panels (QuoDiagram       *diagram,
+                                    const QuoPicture *picture,
+                                    QuoMetrics       *metrics);
 gboolean   quo_picture_is_overview (QuoScene         *page);
+void       quo_picture_set_background (const QuoPicture *picture,
+                                       QuoScene         *scene);
+const QuoStoryStep *quo_picture_step  (const QuoPicture *picture,
+                                       QuoRun           *run,
+                                       QuoTime           time);
 
 G_END_DECLS

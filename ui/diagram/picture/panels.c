@@ -1,0 +1,308 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* One run at several times: the panels (a), (b), (c) under one title and with one legend. */
+
+#include "diagram/picture/picture-private.h"
+#include "diagram/picture/sheet.h"
+#include "diagram/shared/moment.h"
+#include "diagram/shared/wrap.h"
+#include "scene/finish.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+#include <string.h>
+
+#define GAP          7.0
+#define PAD          10.0
+#define LABEL_HEIGHT 30.0
+#define LABEL_SIZE   15.0f
+#define LINE_HEIGHT  17.0
+#define LEGEND_GAP   12.0
+#define LINES_MAX    8
+
+/* The size that a view with a time axis needs along that axis, px. */
+#define STRIP_WIDTH  900.0
+#define STRIP_HEIGHT 300.0
+
+typedef struct
+{
+  QuoDiagram *diagram;
+  const QuoPicture *picture;
+  QuoMetrics *metrics;
+  QuoView view;  /* of a panel; it has the size of the diagram in it */
+  double width;  /* of the grid, with the row names */
+  double names;  /* width of the row names */
+  double need_width; /* the smallest size at which a panel is complete */
+  double need_height;
+  guint n_columns;
+  guint n_rows;
+  double caption_height;
+  guint n_lines;
+} Grid;
+
+static const char *
+caption_of (const Grid *self, guint nth)
+{
+  const QuoPicture *picture = self->picture;
+
+  if ((picture->hidden & QUO_FIGURE_NARRATION) != 0)
+    return "";
+  if (picture->captions[nth] != NULL)
+    return picture->captions[nth];
+
+  QuoRun *run = quo_diagram_run (self->diagram);
+  const QuoStoryStep *step = quo_picture_step (picture, run, picture->panels[nth]);
+
+  return step != NULL ? step->text : "";
+}
+
+static char **
+wrap_caption (const Grid *self, guint nth, guint n_lines_max)
+{
+  guint n;
+
+  return quo_wrap_text (self->metrics, QUO_FONT_BODY, caption_of (self, nth), self->view.width,
+                        n_lines_max, &n);
+}
+
+static void
+find_need (Grid *self)
+{
+  QuoStrip strip;
+  double width;
+
+  quo_diagram_extent (self->diagram, &self->view, &self->need_width, &self->need_height);
+  if (!quo_diagram_strip (self->diagram, &self->view, 0, 0, &strip))
+    return;
+  if (!strip.is_sideways)
+    {
+      self->need_height = STRIP_HEIGHT;
+      return;
+    }
+
+  QuoView wide = self->view;
+
+  wide.width = self->need_width = STRIP_WIDTH;
+  quo_diagram_extent (self->diagram, &wide, &width, &self->need_height);
+}
+
+/* The height of a card without its diagram. */
+static double
+card_frame (const Grid *self)
+{
+  return LABEL_HEIGHT + self->caption_height + PAD;
+}
+
+/* Arranges the panels in @n_columns, and returns the share of their needed size that they get. */
+static double
+arrange (Grid *self, guint n_columns, double height)
+{
+  guint n = self->picture->n_panels;
+
+  self->n_columns = n_columns;
+  self->n_rows = (n + n_columns - 1) / n_columns;
+  self->view.width = MAX ((self->width - self->names + GAP) / n_columns - GAP - 2 * PAD, 1);
+  self->n_lines = 0;
+  for (guint i = 0; i < n; i++)
+    {
+      g_auto (GStrv) lines = wrap_caption (self, i, LINES_MAX);
+
+      self->n_lines = MAX (self->n_lines, g_strv_length (lines));
+    }
+  self->caption_height = self->n_lines > 0 ? self->n_lines * LINE_HEIGHT + PAD / 2 : 0;
+
+  double room = (height + GAP) / self->n_rows - GAP - card_frame (self);
+
+  self->view.height = MAX (room, 1);
+  return MIN (self->view.width / self->need_width, room / self->need_height);
+}
+
+/* Chooses the grid with the fewest rows in which the panels fit, or else the one in which they
+ * come closest. Returns its height, which exceeds @height only if the sheet @may_grow. */
+static double
+choose_grid (Grid *self, double height, gboolean may_grow)
+{
+  guint n = self->picture->n_panels, best = 1;
+  double best_share = -INFINITY;
+
+  for (guint n_rows = 1; n_rows <= n && best_share < 1; n_rows++)
+    {
+      guint n_columns = (n + n_rows - 1) / n_rows;
+      double share = arrange (self, n_columns, height);
+
+      if (may_grow)
+        share = self->view.width / self->need_width;
+      if (share > best_share)
+        {
+          best = n_columns;
+          best_share = share;
+        }
+    }
+  arrange (self, best, height);
+  if (!may_grow || self->view.height >= self->need_height)
+    return height;
+  self->view.height = MIN (self->need_height, QUO_PICTURE_HEIGHT);
+  return self->n_rows * (self->view.height + card_frame (self) + GAP) - GAP;
+}
+
+static QuoView
+view_of (const Grid *self, guint nth)
+{
+  QuoView view = self->view;
+
+  view.panel = nth;
+  view.time = self->picture->panels[nth];
+  if (nth + 1 == self->picture->n_panels && quo_diagram_class (self->diagram)->legend == NULL)
+    view.hidden = (view.hidden & ~(guint) QUO_FIGURE_LEGEND)
+                  | (self->picture->hidden & QUO_FIGURE_LEGEND);
+  quo_diagram_follow (self->diagram, &view);
+  return view;
+}
+
+static void
+draw_card (const Grid *self, guint nth, QuoScene *scene, QuoPoint corner)
+{
+  QuoRun *run = quo_diagram_run (self->diagram);
+  g_autofree char *time = quo_moment_text (run, self->picture->panels[nth], 6);
+  g_auto (GStrv) lines = wrap_caption (self, nth, MAX (self->n_lines, 1));
+  double x = corner.x + PAD, baseline = corner.y + 22;
+  double top = corner.y + LABEL_HEIGHT + self->view.height + PAD / 2;
+
+  if (!self->picture->is_transparent)
+    quo_scene_add_rectangle (
+      scene, QUO_PEN (.style = QUO_STYLE_HEAD, .paint = QUO_PAINT_WASH, .opacity = 0.5f), corner.x,
+      corner.y, self->view.width + 2 * PAD, self->view.height + card_frame (self), 6);
+  quo_scene_add_printf (
+    scene, QUO_PEN (.style = QUO_STYLE_TEXT_STRONG, .font = QUO_FONT_TITLE, .size = LABEL_SIZE), x,
+    baseline, "(%c)", 'a' + (int) nth);
+  if ((self->picture->hidden & QUO_FIGURE_AXIS) == 0)
+    quo_scene_add_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL),
+                        x + 30, baseline, time);
+  for (guint i = 0; lines[i] != NULL; i++)
+    quo_wrap_line (scene,
+                   QUO_PEN (.style = QUO_STYLE_TEXT,
+                            .title = strstr (lines[i], "…") != NULL ? caption_of (self, nth) : NULL),
+                   lines[i], (QuoPoint){ (float) x, (float) (top + (i + 1) * LINE_HEIGHT - 4) },
+                   self->view.width);
+}
+
+static void
+draw_panel (const Grid *self, guint nth, QuoScene *scene, QuoPoint origin)
+{
+  guint column = nth % self->n_columns, row = nth / self->n_columns;
+  double x = origin.x + self->names + column * (self->view.width + 2 * PAD + GAP);
+  double y = origin.y + row * (self->view.height + card_frame (self) + GAP);
+  g_autoptr (QuoScene) body = quo_scene_new (self->metrics);
+  QuoView view = view_of (self, nth);
+
+  draw_card (self, nth, scene, (QuoPoint){ (float) x, (float) y });
+  quo_scene_push_clip (body, -PAD, 0, view.width + 2 * PAD, view.height);
+  quo_diagram_draw (self->diagram, &view, body);
+  quo_scene_pop_clip (body);
+  quo_scene_append (scene, body, x + PAD, y + LABEL_HEIGHT);
+  if (column > 0)
+    return;
+
+  g_autoptr (QuoScene) names = quo_scene_new (self->metrics);
+
+  quo_diagram_row_names (self->diagram, &view, names);
+  quo_scene_append (scene, names, origin.x, y + LABEL_HEIGHT);
+}
+
+/* A view that scrolls across its time axis hides participants. */
+static void
+report_overflow (const Grid *self, QuoScene *scene)
+{
+  QuoStrip strip = { 0 };
+  gboolean has_strip = quo_diagram_strip (self->diagram, &self->view, 0, 0, &strip);
+  double width, height;
+
+  quo_diagram_extent (self->diagram, &self->view, &width, &height);
+  if ((!(has_strip && strip.is_sideways) && width > self->view.width + 2 * PAD)
+      || (!(has_strip && !strip.is_sideways) && height > self->view.height + PAD))
+    quo_scene_add_omission (scene, _ ("Each panel shows only a part of the diagram."));
+}
+
+static void
+grid_init (Grid *self, QuoDiagram *diagram, const QuoPicture *picture, QuoMetrics *metrics)
+{
+  QuoPicture moment = *picture;
+
+  moment.is_whole = FALSE;
+  moment.time = picture->panels[0];
+  *self = (Grid){ .diagram = diagram,
+                  .picture = picture,
+                  .metrics = metrics,
+                  .view = quo_picture_view (diagram, &moment) };
+  self->view.panels = picture->panels;
+  self->view.n_panels = picture->n_panels;
+  self->view.hidden |= QUO_FIGURE_LEGEND | QUO_FIGURE_NARRATION | QUO_FIGURE_TITLE;
+  self->view.is_bare = TRUE;
+  self->view.hides_future = quo_diagram_class (diagram)->strip != NULL;
+  find_need (self);
+
+  g_autoptr (QuoScene) unused = quo_scene_new (metrics);
+  QuoView sized = self->view;
+
+  sized.width = self->need_width;
+  sized.height = self->need_height;
+  self->names = quo_diagram_row_names (diagram, &sized, unused);
+}
+
+/* Returns the height that the legend takes below the grid. */
+static double
+draw_legend (const Grid *self, QuoScene *scene)
+{
+  QuoView view = self->view;
+
+  if ((self->picture->hidden & QUO_FIGURE_LEGEND) != 0)
+    return 0;
+  view.hidden = self->picture->hidden;
+  view.width = self->width;
+  view.height = self->need_height;
+
+  double height = quo_diagram_legend (self->diagram, &view, scene);
+
+  return height > 0 ? height + LEGEND_GAP : 0;
+}
+
+/**
+ * quo_picture_draw_panels:
+ * @picture: with at least two panels. Without a size, it gets that of the default figure, and
+ *   becomes higher if the panels need that.
+ *
+ * Returns: (transfer full): the scene
+ */
+QuoScene *
+quo_picture_draw_panels (QuoDiagram *diagram, const QuoPicture *picture, QuoMetrics *metrics)
+{
+  g_return_val_if_fail (diagram != NULL && picture != NULL && metrics != NULL, NULL);
+  g_return_val_if_fail (picture->n_panels >= 2 && picture->n_panels <= QUO_FIGURE_PANELS_MAX, NULL);
+
+  gboolean has_size = picture->width > 0 && picture->height > 0;
+  double scale = has_size || picture->text_size > 0
+                   ? quo_picture_natural_scale (picture)
+                   : QUO_PICTURE_TEXT_SIZE / QUO_PICTURE_SMALL_TEXT;
+  double width = (has_size ? picture->width : QUO_PICTURE_WIDTH) / scale;
+  double height = (has_size ? picture->height : QUO_PICTURE_HEIGHT) / scale;
+  g_autoptr (QuoScene) legend = quo_scene_new (metrics);
+  g_auto (QuoSheet) sheet = { 0 };
+  QuoScene *scene = quo_scene_new (metrics);
+  Grid grid;
+
+  quo_sheet_init (&sheet, picture, metrics, (QuoBox){ 0, 0, (float) width, (float) height }, 1);
+  sheet.width = width;
+  grid_init (&grid, diagram, picture, metrics);
+  grid.width = MAX (width - 2 * sheet.margin, 1);
+
+  double frame = sheet.head + draw_legend (&grid, legend) + quo_sheet_foot (&sheet, NULL);
+  double body = choose_grid (&grid, height - frame, !has_size);
+
+  for (guint i = 0; i < picture->n_panels; i++)
+    draw_panel (&grid, i, scene, (QuoPoint){ (float) sheet.margin, (float) sheet.head });
+  report_overflow (&grid, scene);
+  quo_scene_append (scene, legend, sheet.margin, sheet.head + body + LEGEND_GAP);
+  quo_sheet_draw (&sheet, scene, round ((frame + body) * scale) / scale, NULL);
+  quo_scene_set_scale (scene, scale);
+  return scene;
+}

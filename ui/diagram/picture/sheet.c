@@ -1,0 +1,150 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "diagram/picture/sheet.h"
+
+#include "diagram/shared/wrap.h"
+
+#include <string.h>
+
+#define MARGIN     31.0
+#define GAP        24.0
+#define TITLE_SIZE 20.5
+/* A smaller page, or a picture at its natural size, has a compact frame. */
+#define ROOMY_WIDTH        760.0
+#define ROOMY_HEIGHT       440.0
+#define COMPACT_MARGIN     14.0
+#define COMPACT_GAP        8.0
+#define COMPACT_TITLE_SIZE 16.0
+
+#define SENTENCE_SIZE 13.0
+#define LINE_SPACING  1.3
+#define BODY_GAP      10.0
+
+#define TITLE_LINES_MAX    2
+#define SENTENCE_LINES_MAX 4
+#define FOOTNOTE_LINES_MAX 3
+
+static char **
+wrap (const QuoSheet *self, QuoFont font, double size, const char *text, guint n_lines_max)
+{
+  double room = MAX (self->width - 2 * self->margin, 1);
+  guint n;
+
+  return quo_wrap_text (self->metrics, font, text != NULL ? text : "",
+                        room * quo_metrics_get_size (self->metrics, font) / size, n_lines_max, &n);
+}
+
+static double
+height_of (char **lines, double size)
+{
+  return g_strv_length (lines) * size * LINE_SPACING;
+}
+
+/* Lays out the texts above the diagram. The height of @size is 0 for a picture that is as high as
+ * its content. */
+void
+quo_sheet_init (QuoSheet *self,
+                const QuoPicture *picture,
+                QuoMetrics *metrics,
+                QuoBox size,
+                double unit)
+{
+  gboolean is_roomy = size.width >= ROOMY_WIDTH * unit && size.height >= ROOMY_HEIGHT * unit;
+  const char *title = (picture->hidden & QUO_FIGURE_TITLE) == 0 ? picture->title : NULL;
+
+  *self = (QuoSheet){
+    .metrics = metrics,
+    .picture = picture,
+    .width = size.width,
+    .unit = unit,
+    .margin = unit * (is_roomy ? MARGIN : COMPACT_MARGIN),
+    .gap = unit * (is_roomy ? GAP : COMPACT_GAP),
+    .title_size = unit * (is_roomy ? TITLE_SIZE : COMPACT_TITLE_SIZE),
+  };
+
+  /* A smaller title is better than a second line. */
+  double width = quo_metrics_get_width (metrics, QUO_FONT_TITLE, self->title_size,
+                                        title != NULL ? title : "");
+  double part = 0.995 * (self->width - 2 * self->margin) / MAX (width, 1);
+
+  self->title_size = MAX (self->title_size * MIN (part, 1), unit * COMPACT_TITLE_SIZE);
+  self->title_lines = wrap (self, QUO_FONT_TITLE, self->title_size, title, TITLE_LINES_MAX);
+  self->sentence_lines
+    = wrap (self, QUO_FONT_BODY, unit * SENTENCE_SIZE, picture->subtitle, SENTENCE_LINES_MAX);
+
+  double texts = height_of (self->title_lines, self->title_size)
+                 + height_of (self->sentence_lines, unit * SENTENCE_SIZE);
+
+  if (texts > 0)
+    self->head = self->gap + texts + unit * BODY_GAP * (is_roomy ? 1.4 : 0.5);
+  else
+    self->head = size.height > 0 ? self->gap * 0.6 : 0;
+}
+
+void
+quo_sheet_clear (QuoSheet *self)
+{
+  g_clear_pointer (&self->title_lines, g_strfreev);
+  g_clear_pointer (&self->sentence_lines, g_strfreev);
+}
+
+static char **
+wrap_footnote (const QuoSheet *self, const char *footnote)
+{
+  return wrap (self, QUO_FONT_SMALL, self->unit * QUO_PICTURE_SMALL_TEXT, footnote,
+               FOOTNOTE_LINES_MAX);
+}
+
+/* Returns the distance from the diagram to the bottom edge. @footnote may be NULL. */
+double
+quo_sheet_foot (const QuoSheet *self, const char *footnote)
+{
+  g_auto (GStrv) lines = wrap_footnote (self, footnote);
+  double text = height_of (lines, self->unit * QUO_PICTURE_SMALL_TEXT);
+
+  return self->gap * 0.6 + (text > 0 ? text + self->unit * BODY_GAP * 0.6 : 0);
+}
+
+/* Returns the bottom of the last line. */
+static double
+draw_lines (const QuoSheet *self,
+            QuoScene *scene,
+            QuoPen pen,
+            char **lines,
+            const char *text,
+            double top)
+{
+  for (guint i = 0; lines[i] != NULL; i++)
+    {
+      /* The full text tells the author's ellipsis from one that shortens it. */
+      pen.title = strstr (lines[i], "…") != NULL ? text : NULL;
+      quo_wrap_line (scene, &pen, lines[i],
+                     (QuoPoint){ (float) self->margin, (float) (top + pen.size) },
+                     self->width - 2 * self->margin);
+      top += pen.size * LINE_SPACING;
+    }
+  return top;
+}
+
+/* Draws the frame, and gives @scene the size of the sheet. */
+void
+quo_sheet_draw (const QuoSheet *self, QuoScene *scene, double height, const char *footnote)
+{
+  g_auto (GStrv) lines = wrap_footnote (self, footnote);
+  QuoPen title
+    = { .style = QUO_STYLE_TEXT_STRONG, .font = QUO_FONT_TITLE, .size = (float) self->title_size };
+  QuoPen sentence = { .style = QUO_STYLE_TEXT_MUTED, .size = (float) (self->unit * SENTENCE_SIZE) };
+  QuoPen small = { .style = QUO_STYLE_TEXT_MUTED,
+                   .font = QUO_FONT_SMALL,
+                   .size = (float) (self->unit * QUO_PICTURE_SMALL_TEXT) };
+
+  quo_scene_set_layer (scene, QUO_LAYER_STILL);
+
+  double y = draw_lines (self, scene, title, self->title_lines, self->picture->title, self->gap);
+
+  draw_lines (self, scene, sentence, self->sentence_lines, self->picture->subtitle,
+              y + 2 * self->unit);
+  draw_lines (self, scene, small, lines, footnote,
+              height - self->gap * 0.6 - height_of (lines, small.size));
+  quo_scene_set_size (scene, self->width, height);
+}

@@ -1,0 +1,36 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The frame of a picture: a title and a sentence above the diagram, and a footnote below it. */
+
+#include "diagram/picture/picture.h"
+
+G_BEGIN_DECLS
+
+/* Sizes are in layout px. */
+typedef struct
+{
+  QuoMetrics *metrics;
+  const QuoPicture *picture;
+  double width;
+  double unit;   /* layout px for each px of the frame's own sizes */
+  double margin; /* left and right of the texts */
+  double gap;    /* above the first text and below the last */
+  double title_size;
+  char **title_lines;
+  char **sentence_lines;
+  double head; /* from the top edge to the diagram */
+} QuoSheet;
+
+void quo_sheet_init (QuoSheet *self,
+                     const QuoPicture *picture,
+                     QuoMetrics *metrics,
+                     QuoBox size,
+                     double unit);
+void quo_sheet_clear (QuoSheet *self);
+double quo_sheet_foot (const QuoSheet *self, const char *footnote);
+void quo_sheet_draw (const QuoSheet *self, QuoScene *scene, double height, const char *footnote);
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoSheet, quo_sheet_clear)
+
+G_END_DECLS

@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "export/request.h"
+
+G_BEGIN_DECLS
+
+void quo_export_fill_in (QuoExportRequest *request, GStringChunk *texts);
+
+G_END_DECLS

@@ -1,0 +1,248 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Fills in what a request leaves open: the view, the size, the title and the sentence. */
+
+#include "export/defaults-private.h"
+
+#include "diagram/figure/figure.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+/* Panels of logs have a row for each node. */
+#define LOG_NODES_MAX 9
+
+static gboolean
+is_moving (const QuoExportRequest *self)
+{
+  return self->animation.kind != QUO_ANIMATION_NONE;
+}
+
+static gboolean
+is_moment (const QuoExportRequest *self)
+{
+  return !self->picture.is_whole && self->picture.n_panels < 2;
+}
+
+/* Returns the first of @ids that the run offers. */
+static const QuoDiagramClass *
+first_offered (QuoRun *run, const char *const *ids)
+{
+  for (guint i = 0; ids[i] != NULL; i++)
+    if (quo_diagram_class_find (ids[i])->is_offered (run))
+      return quo_diagram_class_find (ids[i]);
+  return quo_diagram_class_find ("history");
+}
+
+#define FIRST_OFFERED(run, ...) first_offered ((run), (const char *const[]){ __VA_ARGS__, NULL })
+
+static guint
+count_log_entries (QuoReplay *replay, guint field, QuoTime time)
+{
+  guint n = 0;
+
+  quo_replay_seek_time (replay, time);
+  for (guint node = 0; node < quo_trace_n_nodes (quo_replay_trace (replay)); node++)
+    {
+      const QuoTable *log = quo_replay_table (replay, node, field);
+
+      n += log != NULL ? quo_table_n_rows (log) : 0;
+    }
+  return n;
+}
+
+/* Whether the nodes have replicated logs that grow or shrink from panel to panel. */
+static gboolean
+logs_change (QuoRun *run, const QuoPicture *picture)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  int field = quo_declaration_find_use (quo_trace_declaration (trace), QUO_USE_LOG);
+
+  if (field < 0 || quo_trace_n_nodes (trace) > LOG_NODES_MAX)
+    return FALSE;
+
+  g_autoptr (QuoReplay) replay = quo_run_new_replay (run);
+  guint n = count_log_entries (replay, (guint) field, picture->panels[0]);
+
+  for (guint i = 1; i < picture->n_panels; i++)
+    if (count_log_entries (replay, (guint) field, picture->panels[i]) != n)
+      return TRUE;
+  return FALSE;
+}
+
+/* For animations, panels and single moments. Only a simulation knows the state of its nodes. */
+static const QuoDiagramClass *
+choose_state_view (const QuoExportRequest *self)
+{
+  QuoRun *run = self->run;
+  const QuoStoryStep *step
+    = is_moment (self) ? quo_picture_step (&self->picture, run, self->picture.time) : NULL;
+
+  if (quo_run_scenario (run) == NULL)
+    return FIRST_OFFERED (run, "sequence");
+  if (step != NULL && step->show != NULL)
+    return FIRST_OFFERED (run, step->show, "network");
+  if (self->picture.n_panels > 1 && logs_change (run, &self->picture))
+    return FIRST_OFFERED (run, "logs", "network");
+  return FIRST_OFFERED (run, "network");
+}
+
+/* Whether the request asks for more than one figure can show. */
+static gboolean
+wants_everything (const QuoExportRequest *self)
+{
+  return self->is_paged || !self->picture.is_folded || self->picture.is_to_scale;
+}
+
+static const QuoDiagramClass *
+choose_view (QuoExportRequest *self)
+{
+  if (is_moving (self) || is_moment (self) || self->picture.n_panels > 1)
+    return choose_state_view (self);
+  if (self->picture.selected != 0)
+    return FIRST_OFFERED (self->run, "space-time", "sequence");
+  if (wants_everything (self))
+    return FIRST_OFFERED (self->run, "sequence");
+  return quo_figure_choose (self->run, &self->picture);
+}
+
+/* The text of a figure grows with its page, as on a projected slide. */
+static void
+set_figure_size (QuoPicture *picture)
+{
+  gboolean has_size = picture->width > 0 && picture->height > 0;
+  double width = has_size ? picture->width : QUO_PICTURE_WIDTH;
+  double height = has_size ? picture->height : QUO_PICTURE_HEIGHT;
+  double growth = MIN (width / QUO_PICTURE_WIDTH, MAX (height / QUO_PICTURE_HEIGHT, 1));
+
+  if (picture->text_size <= 0)
+    picture->text_size = MAX (QUO_PICTURE_TEXT_SIZE * growth, QUO_PICTURE_SMALL_TEXT);
+  /* Panels find their own height. */
+  if (picture->n_panels > 1)
+    return;
+  picture->width = width;
+  picture->height = height;
+}
+
+/* Returns the title that the input gives itself, or NULL. Without one, a run is named after its
+ * file or folder. */
+static const char *
+own_title (QuoRun *run)
+{
+  const QuoEvidenceInfo *info = quo_run_evidence (run);
+  const char *title = quo_run_title (run);
+
+  if (title == NULL || *title == '\0' || (quo_run_scenario (run) == NULL && info == NULL))
+    return NULL;
+  if (quo_run_scenario (run) != NULL)
+    return title;
+
+  g_autofree char *file = g_path_get_basename (info->name);
+
+  return info->options.is_folder || g_str_equal (title, file) ? NULL : title;
+}
+
+static char *
+describe_run (QuoRun *run)
+{
+  QuoTrace *trace = quo_run_trace (run);
+
+  if (trace == NULL)
+    {
+      guint n = quo_history_operations (quo_run_history (run))->n;
+
+      return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "History of %u operation",
+                                           "History of %u operations", n),
+                              n);
+    }
+  if (quo_run_scenario (run) != NULL)
+    return g_strdup (_ (quo_trace_declaration (trace)->title));
+
+  guint n = quo_trace_n_nodes (trace) + quo_trace_n_clients (trace);
+
+  return g_strdup_printf (
+    g_dngettext (GETTEXT_PACKAGE, "Trace of %u participant", "Trace of %u participants", n), n);
+}
+
+/* A sentence ends at a full stop that a capital letter follows. */
+static char *
+first_sentence (const char *text)
+{
+  for (const char *at = text; *at != '\0'; at = g_utf8_next_char (at))
+    {
+      if (g_str_has_prefix (at, "。"))
+        return g_strndup (text, (gsize) (at - text) + strlen ("。"));
+      if (strchr (".?!", *at) != NULL && at[1] == ' '
+          && g_unichar_isupper (g_utf8_get_char (at + 2)))
+        return g_strndup (text, (gsize) (at - text) + 1);
+    }
+  return g_strdup (text);
+}
+
+/* @hidden has only the parts that the author hides, not those that the choice of view added. */
+static char *
+find_sentence (const QuoExportRequest *self, gboolean is_figure, guint hidden)
+{
+  const QuoPicture *picture = &self->picture;
+  QuoScenario *scenario = quo_run_scenario (self->run);
+  const char *summary = scenario != NULL ? quo_scenario_summary (scenario) : NULL;
+  gboolean is_narrated = (hidden & QUO_FIGURE_NARRATION) == 0;
+
+  if (is_moving (self))
+    return g_strdup (is_narrated ? quo_run_summary (self->run) : NULL);
+  if (picture->width <= 0 && picture->n_panels < 2)
+    return NULL;
+  if (is_moment (self))
+    {
+      const QuoStoryStep *step = quo_picture_step (picture, self->run, picture->time);
+
+      return g_strdup (is_narrated && step != NULL ? step->text : NULL);
+    }
+  if (is_figure && picture->n_panels < 2)
+    {
+      /* The summary may give the verdict away too. */
+      if ((hidden & QUO_FIGURE_VERDICT) != 0)
+        return NULL;
+
+      char *conclusion = quo_figure_conclusion (self->run, picture);
+
+      if (conclusion != NULL)
+        return conclusion;
+    }
+  return is_narrated && summary != NULL ? first_sentence (summary) : NULL;
+}
+
+static const char *
+keep (GStringChunk *texts, char *text)
+{
+  g_autofree char *owned = text;
+
+  return owned != NULL ? g_string_chunk_insert (texts, owned) : NULL;
+}
+
+/* Afterwards @request has a view, and a NULL title or subtitle means none. @texts owns the new
+ * texts. */
+void
+quo_export_fill_in (QuoExportRequest *request, GStringChunk *texts)
+{
+  QuoPicture *picture = &request->picture;
+  guint hidden = picture->hidden;
+  gboolean is_chosen = request->view == NULL;
+  gboolean is_figure = is_chosen ? !wants_everything (request)
+                                 : request->view == quo_diagram_class_find ("figure");
+
+  if (is_figure && !is_moving (request) && request->scene == NULL)
+    set_figure_size (picture);
+  if (is_chosen)
+    request->view = choose_view (request);
+  if (picture->title == NULL)
+    picture->title = own_title (request->run);
+  if (picture->title == NULL && (is_figure || is_moving (request)))
+    picture->title = keep (texts, describe_run (request->run));
+  if (picture->subtitle == NULL && request->scene == NULL)
+    picture->subtitle = keep (texts, find_sentence (request, is_figure, hidden));
+  picture->is_vector = request->options.format == QUO_EXPORT_SVG;
+  /* Without a background, colours that follow the viewer's preference may be invisible. */
+  if (picture->is_transparent && request->options.theme == NULL)
+    request->options.theme = quo_theme_get (QUO_THEME_LIGHT);
+}

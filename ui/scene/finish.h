@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The last steps of a scene that becomes a picture: composition, background and proofreading. */
+
+#include "scene/scene.h"
+#include "scene/theme.h"
+
+G_BEGIN_DECLS
+
+void quo_scene_append (QuoScene *self, QuoScene *part, double x, double y);
+void quo_scene_use_paper (QuoScene *self);
+QuoColor quo_scene_get_background (QuoScene *self, const QuoTheme *theme);
+void quo_scene_remove_background (QuoScene *self);
+gboolean quo_scene_is_transparent (QuoScene *self);
+void quo_scene_check_texts (QuoScene *self, gboolean is_complete);
+
+G_END_DECLS

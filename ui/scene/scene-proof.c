@@ -1,0 +1,120 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Finds the texts that a reader cannot read in full, whichever layout drew them. */
+
+#include "scene/finish.h"
+#include "scene/scene-private.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+/* Widths ignore kerning, and the box of a line is higher than its letters. */
+#define SLACK_X 2.0f
+#define SLACK_Y 3.5f
+
+typedef struct
+{
+  guint n;
+  const char *example;
+} Tally;
+
+static void
+count (Tally *tally, const char *text)
+{
+  if (tally->n++ == 0)
+    tally->example = text;
+}
+
+/* An ellipsis after a space is punctuation. So is one that the text's tooltip has too. */
+static gboolean
+is_shortened (QuoScene *self, guint index, const char *text)
+{
+  const char *ellipsis = strstr (text, "…");
+  const char *label = quo_scene_get_label (self, index);
+
+  return ellipsis != NULL && ellipsis > text && ellipsis[-1] != ' '
+         && (label == text || strstr (label, text) == NULL);
+}
+
+/* The part of the picture in which @item can be seen. */
+static QuoBox
+window_of (QuoScene *self, const QuoItem *item)
+{
+  QuoBox box = { 0, 0, (float) self->width, (float) self->height };
+
+  if (item->clip == 0)
+    return box;
+
+  const QuoBox *clip = quo_scene_clip (self, item->clip);
+  float left = MAX (clip->x, 0), top = MAX (clip->y, 0);
+
+  return (QuoBox){ left, top, MIN (clip->x + clip->width, box.width) - left,
+                   MIN (clip->y + clip->height, box.height) - top };
+}
+
+static gboolean
+contains (const QuoBox *outer, const QuoBox *inner)
+{
+  return inner->x >= outer->x && inner->x + inner->width <= outer->x + outer->width
+         && inner->y >= outer->y && inner->y + inner->height <= outer->y + outer->height;
+}
+
+static void
+report (QuoScene *self, const Tally *shortened, const Tally *cut)
+{
+  g_autofree char *first = NULL;
+  g_autofree char *second = NULL;
+
+  if (shortened->n > 0)
+    first = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u text is shortened: “%s”",
+                                          "%u texts are shortened, such as “%s”", shortened->n),
+                             shortened->n, shortened->example);
+  if (cut->n > 0)
+    second = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u text is cut off: “%s”",
+                                           "%u texts are cut off, such as “%s”", cut->n),
+                              cut->n, cut->example);
+  if (first != NULL)
+    quo_scene_add_omission (self, first);
+  if (second != NULL)
+    quo_scene_add_omission (self, second);
+}
+
+/**
+ * quo_scene_check_texts:
+ * @is_complete: the scene is meant to show all of its content, so a text that is entirely out of
+ *   sight is missing. In an excerpt, it belongs to another part.
+ *
+ * Adds an omission for texts with an ellipsis, and one for texts that cross the edge of the
+ * scene or of their clip.
+ */
+void
+quo_scene_check_texts (QuoScene *self, gboolean is_complete)
+{
+  g_return_if_fail (self != NULL);
+
+  Tally shortened = { 0 }, cut = { 0 };
+
+  for (guint i = 0; i < self->items->len; i++)
+    {
+      QuoItem *item = quo_scene_item (self, i);
+
+      if (item->primitive != QUO_PRIMITIVE_TEXT || item->text == 0)
+        continue;
+      quo_scene_measure (self, item);
+
+      const char *text = quo_scene_string (self, item->text);
+      QuoBox window = window_of (self, item);
+      QuoBox ink = { item->left + SLACK_X, item->top + SLACK_Y,
+                     item->right - item->left - 2 * SLACK_X,
+                     item->bottom - item->top - 2 * SLACK_Y };
+
+      if (contains (&window, &ink))
+        {
+          if (is_shortened (self, i, text))
+            count (&shortened, text);
+        }
+      else if (is_complete || quo_boxes_overlap (&window, &ink))
+        count (&cut, text);
+    }
+  report (self, &shortened, &cut);
+}
