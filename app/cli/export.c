@@ -412,7 +412,7 @@ say_what_is_left_out (const QuoPicture      *picture,
     g_printerr ("%s\n", _("The run is too large for one image, so an overview was drawn; use "
                           "--from and --to to select a time range"));
   else if (tally != NULL)
-    g_printerr (picture->only != NULL ? "%s\n" : _("%s; use --all to draw everything\n"), tally);
+    g_printerr (picture->only != NULL ? "%s\n" : _("%s Use --all to draw everything.\n"), tally);
   if (picture->is_whole && result->scale < 1)
     g_printerr (_("The diagram was scaled to %.0f %% to fit on one page; use --pages "
                   "to split it\n"), 100 * result->scale);
