@@ -24,11 +24,28 @@ add_row (GtkGrid *grid, int *row, const char *name, char *value)
   gtk_grid_attach (grid, label, 1, (*row)++, 1, 1);
 }
 
+/* Counts the clients that issued an operation. A write of the initial state has no client. */
+static guint
+count_active_clients (QuoHistory *history)
+{
+  const QuoOperations *operations = quo_history_operations (history);
+  g_autofree gboolean *is_active = g_new0 (gboolean, quo_history_n_processes (history) + 1);
+  guint n = 0;
+
+  for (guint32 i = 0; i < operations->n; i++)
+    if (operations->call_event[i] != QUO_NO_EVENT && !is_active[operations->process[i]])
+      {
+        is_active[operations->process[i]] = TRUE;
+        n++;
+      }
+  return n;
+}
+
 static char *
 describe_history (QuoHistory *history)
 {
   const QuoOperations *operations = quo_history_operations (history);
-  guint n_clients = quo_history_n_processes (history);
+  guint n_clients = count_active_clients (history);
   const QuoParts *parts = quo_history_parts (history);
   guint n_reads = 0;
 
