@@ -257,6 +257,13 @@ compare_times (gconstpointer a, gconstpointer b, gpointer scenario)
   return *(const guint *) a < *(const guint *) b ? -1 : 1;
 }
 
+/* The lists are filled before the run exists, and its length selects the unit of their times. */
+static QuoTime
+expected_end (QuoSidebar *self)
+{
+  return quo_run_planned_end (quo_document_scenario (self->document));
+}
+
 static void
 fill_script (QuoSidebar *self)
 {
@@ -272,8 +279,7 @@ fill_script (QuoSidebar *self)
   g_qsort_with_data (order, n_actions, sizeof *order, compare_times, scenario);
   for (guint i = 0; i < n_actions && i < ROWS_MAX; i++)
     {
-      GtkWidget *row = make_action_row (scenario, order[i],
-                                        quo_document_end (self->document));
+      GtkWidget *row = make_action_row (scenario, order[i], expected_end (self));
 
       gtk_list_box_append (self->script, row);
       if (order[i] == focused)
@@ -482,8 +488,7 @@ fill_story (QuoSidebar *self)
       GtkWidget *box = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 8);
       g_autofree char *number = g_strdup_printf ("%u", i + 1);
       g_autofree char *time
-        = quo_clock_text (quo_document_story_time (self->document, i),
-                          quo_document_end (self->document));
+        = quo_clock_text (quo_document_story_time (self->document, i), expected_end (self));
       GtkWidget *count = make_label (number, "muted");
       GtkWidget *label = make_label (step->text, NULL);
       GtkWidget *when = make_label (time, "muted");
