@@ -689,3 +689,16 @@ quo_seeds_panel_set_theme (QuoSeedsPanel *self, QuoThemeKind theme)
 
   quo_seed_map_set_theme (self->map, theme);
 }
+
+/**
+ * quo_seeds_panel_set_compact:
+ * @is_compact: whether the reasons get only one line; their tooltip has the rest
+ */
+void
+quo_seeds_panel_set_compact (QuoSeedsPanel *self, gboolean is_compact)
+{
+  g_return_if_fail (QUO_IS_SEEDS_PANEL (self));
+
+  gtk_label_set_wrap (self->reasons, !is_compact);
+  gtk_label_set_ellipsize (self->reasons, is_compact ? PANGO_ELLIPSIZE_END : PANGO_ELLIPSIZE_NONE);
+}
