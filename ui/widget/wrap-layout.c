@@ -8,6 +8,8 @@
 struct _QuoWrapLayout
 {
   GtkLayoutManager parent_instance;
+
+  gboolean is_allocating;
 };
 
 G_DEFINE_FINAL_TYPE (QuoWrapLayout, quo_wrap_layout, GTK_TYPE_LAYOUT_MANAGER)
@@ -49,10 +51,14 @@ quo_wrap_layout_allocate (GtkLayoutManager *manager,
                           int height,
                           int baseline)
 {
+  QuoWrapLayout *self = QUO_WRAP_LAYOUT (manager);
+
+  self->is_allocating = TRUE;
   for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL;
        child = gtk_widget_get_next_sibling (child))
     if (gtk_widget_should_layout (child))
       gtk_widget_allocate (child, width, height, -1, NULL);
+  self->is_allocating = FALSE;
 }
 
 static void
@@ -65,4 +71,28 @@ quo_wrap_layout_class_init (QuoWrapLayoutClass *klass)
 static void
 quo_wrap_layout_init (QuoWrapLayout *self)
 {
+}
+
+static void
+on_divider_moved (GtkWidget *paned, GParamSpec *pspec, QuoWrapLayout *self)
+{
+  if (!self->is_allocating)
+    gtk_widget_queue_resize (paned);
+}
+
+/**
+ * quo_wrap_layout_watch_paned:
+ * @paned: a descendant of the layout's widget
+ *
+ * Allocates all ancestors of @paned again whenever its divider moves.
+ *
+ * GtkPaned asks only for its own allocation, so GTK skips its ancestors. A GtkScrolledWindow with
+ * a scrollbar queues a resize while it gets a new size. GTK 4.8 then leaves the skipped ancestors
+ * marked as unallocated, and does not draw them if a widget above them was allocated in that frame.
+ */
+void
+quo_wrap_layout_watch_paned (QuoWrapLayout *self, GtkPaned *paned)
+{
+  g_return_if_fail (QUO_IS_WRAP_LAYOUT (self) && GTK_IS_PANED (paned));
+  g_signal_connect_object (paned, "notify::position", G_CALLBACK (on_divider_moved), self, 0);
 }

@@ -17,4 +17,6 @@ G_BEGIN_DECLS
 #define QUO_TYPE_WRAP_LAYOUT (quo_wrap_layout_get_type ())
 G_DECLARE_FINAL_TYPE (QuoWrapLayout, quo_wrap_layout, QUO, WRAP_LAYOUT, GtkLayoutManager)
 
+void quo_wrap_layout_watch_paned (QuoWrapLayout *self, GtkPaned *paned);
+
 G_END_DECLS

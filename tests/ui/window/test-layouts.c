@@ -439,6 +439,41 @@ the_inspector_lists_roles_until_something_is_selected (Fixture *fixture, gconstp
   g_assert_cmpstr (gtk_label_get_text (GTK_LABEL (name)), ==, "S2");
 }
 
+static void
+idle_clients_are_not_counted (Fixture *fixture, gconstpointer data)
+{
+  open_text (fixture, "{'quorate': 1, 'protocol': 'raft', 'nodes': ['A', 'B', 'C'],"
+                      " 'clients': [{'id': 'idle', 'at': 'A'}, {'id': 'bob', 'at': 'B'}],"
+                      " 'script': [{'at': '1s', 'do': 'write', 'client': 'bob', 'value': 1},"
+                      "            {'at': '2s', 'do': 'read', 'client': 'bob'}]}");
+  /* The scenario has no "until", so its script was listed before the run had a length. */
+  g_assert_nonnull (hands_find (fixture->window, "1.00 s"));
+  click_label (fixture, "Linearizable");
+  g_assert_nonnull (hands_find (fixture->window, "2 operations (1 read) by 1 client"));
+}
+
+/* A diagram with a scrollbar gets a new width in the frame that also allocates an outer widget.
+ * GTK warns if it then finds a widget without an allocation. */
+static void
+dividers_move_in_one_frame (Fixture *fixture, gconstpointer data)
+{
+  GtkWidget *sides = find_widget (GTK_WIDGET (quo_window_page (fixture->window)), GTK_TYPE_PANED);
+  GtkWidget *split = gtk_widget_get_ancestor (GTK_WIDGET (view_at (fixture, 0)), GTK_TYPE_PANED);
+
+  open_bundled (fixture, "raft-partitioned-leader");
+  quo_document_set_time (fixture->document, quo_document_end (fixture->document));
+  rest (fixture);
+  for (int i = 0; i < 4; i++)
+    {
+      int position = i % 2 == 0 ? 1080 : 400;
+
+      gtk_paned_set_position (GTK_PANED (sides), 230 + i);
+      gtk_paned_set_position (GTK_PANED (split), position);
+      rest (fixture);
+      g_assert_cmpint (gtk_widget_get_width (GTK_WIDGET (view_at (fixture, 0))), ==, position);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -460,6 +495,8 @@ main (int argc, char **argv)
       the_window_closes_with_the_pointer_on_a_popover },
     { "the-inspector-lists-roles-until-something-is-selected",
       the_inspector_lists_roles_until_something_is_selected, FULL_ONLY },
+    { "idle-clients-are-not-counted", idle_clients_are_not_counted },
+    { "dividers-move-in-one-frame", dividers_move_in_one_frame },
     { "a-key-opens-a-menu-that-has-scrolled-away", a_key_opens_a_menu_that_has_scrolled_away },
   };
   g_autofree char *xdotool = g_find_program_in_path ("xdotool");

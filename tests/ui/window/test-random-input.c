@@ -183,9 +183,7 @@ play (Fixture *fixture, guint32 seed)
   g_test_message ("%s, seed %u", page->name, seed);
   resize_window (fixture, size[0], size[1]);
   show_page (fixture, page);
-  /* Known fault: with GTK 4.8, the 16th input of seed 2 opens a popover in the Learn layout and
-   * causes "Trying to snapshot GtkBox without a current allocation". Raise 15 to reproduce it. */
-  for (guint i = 0; i < sample_size (6, 15); i++)
+  for (guint i = 0; i < sample_size (6, 20); i++)
     {
       g_autoptr (GtkWidget) front = g_object_ref (find_front (GTK_WIDGET (fixture->window)));
 
@@ -203,7 +201,7 @@ every_page_survives_random_input (Fixture *fixture, gconstpointer data)
   const char *first = g_getenv ("QUORATE_INPUT_SEED");
   guint32 seed = first != NULL ? (guint32) g_ascii_strtoull (first, NULL, 10) : 0;
 
-  for (guint i = 0; i < G_N_ELEMENTS (pages); i++)
+  for (guint i = 0; i < G_N_ELEMENTS (pages) * sample_size (1, 2); i++)
     {
       play (fixture, seed + i);
       tear_down (fixture, NULL);
