@@ -474,6 +474,27 @@ dividers_move_in_one_frame (Fixture *fixture, gconstpointer data)
     }
 }
 
+static void
+a_hidden_divider_cannot_be_dragged (Fixture *fixture, gconstpointer data)
+{
+  GtkWidget *sides = find_widget (GTK_WIDGET (quo_window_page (fixture->window)), GTK_TYPE_PANED);
+
+  open_text (fixture, LOCAL_READ);
+  rest (fixture);
+
+  int position = gtk_paned_get_position (GTK_PANED (sides));
+
+  hands_press (fixture->window, "F9");
+  hands_drag (sides, position, 60, position + 60, 60);
+  hands_release (sides);
+  g_assert_cmpint (gtk_paned_get_position (GTK_PANED (sides)), ==, position);
+  hands_press (fixture->window, "F9");
+  hands_drag (sides, position, 60, position + 60, 60);
+  hands_release (sides);
+  g_assert_cmpint (gtk_paned_get_position (GTK_PANED (sides)), >, position + 50);
+  gtk_paned_set_position (GTK_PANED (sides), position);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -497,6 +518,7 @@ main (int argc, char **argv)
       the_inspector_lists_roles_until_something_is_selected, FULL_ONLY },
     { "idle-clients-are-not-counted", idle_clients_are_not_counted },
     { "dividers-move-in-one-frame", dividers_move_in_one_frame },
+    { "a-hidden-divider-cannot-be-dragged", a_hidden_divider_cannot_be_dragged },
     { "a-key-opens-a-menu-that-has-scrolled-away", a_key_opens_a_menu_that_has_scrolled_away },
   };
   g_autofree char *xdotool = g_find_program_in_path ("xdotool");

@@ -5,6 +5,7 @@
 #include "window/run/run-page-private.h"
 
 #include "widget/parts.h"
+#include "widget/wrap-layout.h"
 
 /* Narrower pages have no room for a side panel, px at the usual size of text. */
 #define INSPECTOR_ROOM 1000
@@ -112,4 +113,38 @@ quo_run_page_set_pane_visible (QuoRunPage *self, QuoPane *pane, gboolean is_visi
   if (!is_visible && quo_child_with_focus (GTK_WIDGET (pane)) != NULL)
     gtk_widget_grab_focus (GTK_WIDGET (quo_pane_diagram_view (other)));
   gtk_widget_set_visible (GTK_WIDGET (pane), is_visible);
+}
+
+/* A GtkPaned with a hidden child still captures clicks and drags where its handle last was. */
+static void
+update_gestures (GtkPaned *paned)
+{
+  g_autoptr (GListModel) controllers = gtk_widget_observe_controllers (GTK_WIDGET (paned));
+  gboolean has_handle = gtk_widget_get_visible (gtk_paned_get_start_child (paned))
+                        && gtk_widget_get_visible (gtk_paned_get_end_child (paned));
+
+  for (guint i = 0; i < g_list_model_get_n_items (controllers); i++)
+    {
+      g_autoptr (GtkEventController) controller = g_list_model_get_item (controllers, i);
+
+      if (GTK_IS_GESTURE_DRAG (controller))
+        gtk_event_controller_set_propagation_phase (controller, has_handle ? GTK_PHASE_CAPTURE
+                                                                           : GTK_PHASE_NONE);
+    }
+}
+
+void
+quo_run_page_init_dividers (QuoRunPage *self)
+{
+  GtkLayoutManager *layout = gtk_widget_get_layout_manager (GTK_WIDGET (self));
+  GtkPaned *paneds[] = { self->sides, self->end_side, self->split };
+
+  for (guint i = 0; i < G_N_ELEMENTS (paneds); i++)
+    {
+      quo_wrap_layout_watch_paned (QUO_WRAP_LAYOUT (layout), paneds[i]);
+      g_signal_connect_object (gtk_paned_get_start_child (paneds[i]), "notify::visible",
+                               G_CALLBACK (update_gestures), paneds[i], G_CONNECT_SWAPPED);
+      g_signal_connect_object (gtk_paned_get_end_child (paneds[i]), "notify::visible",
+                               G_CALLBACK (update_gestures), paneds[i], G_CONNECT_SWAPPED);
+    }
 }

@@ -63,6 +63,7 @@ struct _QuoRunPage
   gboolean lacks_trace; /* a history alone: there is nothing to play or to change */
 };
 
+void quo_run_page_init_dividers (QuoRunPage *self);
 void quo_run_page_init_layouts (QuoRunPage *self);
 void quo_run_page_show_bars (QuoRunPage *self);
 void quo_run_page_show_panels (QuoRunPage *self);

@@ -379,12 +379,8 @@ watch_use (QuoRunPage *self, QuoPane *pane, GCallback used)
 static void
 quo_run_page_init (QuoRunPage *self)
 {
-  QuoWrapLayout *layout = QUO_WRAP_LAYOUT (gtk_widget_get_layout_manager (GTK_WIDGET (self)));
-
   gtk_widget_init_template (GTK_WIDGET (self));
-  quo_wrap_layout_watch_paned (layout, self->sides);
-  quo_wrap_layout_watch_paned (layout, self->end_side);
-  quo_wrap_layout_watch_paned (layout, self->split);
+  quo_run_page_init_dividers (self);
   self->story = quo_learn_bar_story (self->bar);
   self->shows_sidebar = self->shows_inspector = TRUE;
   self->text_scale = 1;
