@@ -14,6 +14,7 @@ G_BEGIN_DECLS
 /* Up to this many lifelines, an important label may cover an arrow. */
 #define QUO_FEW_LIFELINES 8
 
+extern const QuoDiagramClass quo_figure_diagram;
 extern const QuoDiagramClass quo_history_diagram;
 extern const QuoDiagramClass quo_logs_diagram;
 extern const QuoDiagramClass quo_models_diagram;

@@ -46,5 +46,6 @@ quo_diagram_class_find (const char *id)
   for (guint i = 0; classes[i] != NULL; i++)
     if (strcmp (classes[i]->id, id) == 0)
       return classes[i];
-  return NULL;
+  /* The figure is only exported, so no menu of views lists it. */
+  return strcmp (id, quo_figure_diagram.id) == 0 ? &quo_figure_diagram : NULL;
 }

@@ -1,18 +1,103 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
+/* Picks the view that shows a run best. */
+
 #include "diagram/figure/figure.h"
 
 #include "diagram/classes-private.h"
+#include "diagram/figure/sentences.h"
+#include "run/traits.h"
+#include "scenario/program.h"
 
+/* A larger cluster does not fit into lanes. */
+#define LANES_MAX 12
+
+static guint
+count_steps_showing (QuoRun *run, const char *id)
+{
+  QuoScenario *scenario = quo_run_scenario (run);
+  guint n = 0;
+
+  for (guint i = 0; quo_figure_is_narrated (run) && i < quo_scenario_n_story (scenario); i++)
+    n += g_strcmp0 (quo_scenario_story (scenario, i)->show, id) == 0 ? 1 : 0;
+  return n;
+}
+
+/* Whether the point of the run is its logical clocks. */
+static gboolean
+is_about_clocks (QuoRun *run)
+{
+  QuoTrace *trace = quo_run_trace (run);
+
+  if (quo_declaration_find_use (quo_trace_declaration (trace), QUO_USE_STAMP) < 0
+      || !quo_space_time_diagram.is_offered (run))
+    return FALSE;
+  return quo_trace_n_clients (trace) == 0
+         && count_steps_showing (run, "space-time") >= count_steps_showing (run, "sequence");
+}
+
+/* A cycle of transactions lies in what they read and wrote, and not in any message. */
+static gboolean
+has_cycle (QuoRun *run, const QuoPicture *picture)
+{
+  if (picture->model > 0)
+    {
+      const QuoVerdict *verdict = quo_verdicts_get (
+        picture->verdicts != NULL ? picture->verdicts : quo_run_verdicts (run), picture->model - 1);
+
+      return verdict != NULL && verdict->n_edges > 0
+             && quo_model_spec (verdict->model)->scope == QUO_SCOPE_TRANSACTIONS;
+    }
+  for (guint i = 0; i < quo_run_n_outcomes (run); i++)
+    {
+      const QuoVerdict *verdict = quo_run_outcome (run, i)->check;
+
+      if (verdict != NULL && verdict->kind == QUO_VERDICT_VIOLATED)
+        return verdict->n_edges > 0
+               && quo_model_spec (verdict->model)->scope == QUO_SCOPE_TRANSACTIONS;
+    }
+  return FALSE;
+}
+
+static const QuoDiagramClass *
+choose_view (QuoRun *run, QuoPicture *picture)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  const QuoEvidenceInfo *info = quo_run_evidence (run);
+
+  if (trace == NULL || quo_run_has_unobserved_messages (run))
+    return &quo_history_diagram;
+  if (info != NULL && info->statements != NULL)
+    return &quo_sequence_diagram;
+  if (is_about_clocks (run))
+    return &quo_space_time_diagram;
+  if (info == NULL && has_cycle (run, picture))
+    {
+      if (picture->model == 0)
+        picture->model = (guint) quo_run_model (run) + 1;
+      return &quo_history_diagram;
+    }
+  if (quo_trace_n_nodes (trace) > LANES_MAX && quo_spread_diagram.is_offered (run))
+    return &quo_spread_diagram;
+  if (quo_trace_n_nodes (trace) > LANES_MAX && quo_states_diagram.is_offered (run))
+    return &quo_states_diagram;
+  return &quo_figure_diagram;
+}
+
+/**
+ * quo_figure_choose:
+ * @picture: (inout): gets the parts to hide, and the model to explain
+ *
+ * Returns: the view for the default figure of @run
+ */
 const QuoDiagramClass *
 quo_figure_choose (QuoRun *run, QuoPicture *picture)
 {
-  picture->hidden |= QUO_FIGURE_MODELS | QUO_FIGURE_CARDS;
-  return quo_run_trace (run) == NULL ? &quo_history_diagram : &quo_sequence_diagram;
-}
+  g_return_val_if_fail (run != NULL && picture != NULL, NULL);
 
-char *
-quo_figure_conclusion (QuoRun *run, const QuoPicture *picture)
-{
-  return picture->is_bare ? NULL : g_strdup (quo_run_summary (run));
+  const QuoDiagramClass *klass = choose_view (run, picture);
+
+  if (klass == &quo_history_diagram || klass == &quo_space_time_diagram)
+    picture->hidden |= QUO_FIGURE_MODELS | QUO_FIGURE_CARDS;
+  return klass;
 }

@@ -1,0 +1,265 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Draws the phases, lanes, arrows and labels of a figure. */
+
+#include "diagram/figure/layout.h"
+
+#include "diagram/shared/glyphs.h"
+#include "diagram/shared/wrap.h"
+#include "sim/describe.h"
+
+#include <glib/gi18n-lib.h>
+
+/* The space between two phases, and between a phase's edge and the ends of the lanes, px. */
+#define SEAM  3.0
+#define INSET 4.0
+
+#define CONTEXT_OPACITY 0.35f
+
+static void
+draw_phase (QuoFigureLayout *self, QuoScene *scene, guint nth)
+{
+  const QuoFigurePhase *phase = QUO_FIGURE_PHASE (self, nth);
+  double left = QUO_FIGURE_X (self, phase->start), right = QUO_FIGURE_X (self, phase->stop);
+  gboolean is_wrong = phase->is_wrong && !self->story->problem->is_warning;
+  QuoStyle style = is_wrong ? QUO_STYLE_BAD : QUO_STYLE_TEXT;
+  double width = right - left - QUO_FIGURE_INDENT - 9;
+  double line = self->font == QUO_FONT_BODY ? 16.5 : 14;
+  g_autofree char *number = g_strdup_printf ("%u", nth + 1);
+  guint n;
+  g_auto (GStrv) lines
+    = quo_wrap_text (self->story->metrics, self->font, phase->text, width, self->n_lines, &n);
+
+  quo_scene_add_rectangle (scene,
+                           QUO_PEN (.style = is_wrong ? QUO_STYLE_BAD : QUO_STYLE_HEAD,
+                                    .paint = QUO_PAINT_WASH, .opacity = 0.5f),
+                           left, 0, right - left - (nth + 1 < self->phases->len ? SEAM : 0),
+                           self->area.y + self->area.height, 7);
+  quo_scene_add_ellipse (scene, QUO_PEN (.style = style, .paint = QUO_PAINT_FILL), left + 15, 16, 9, 9);
+  quo_glyph_text (scene,
+                  QUO_PEN (.style = QUO_STYLE_INVERSE, .font = QUO_FONT_SMALL_STRONG,
+                           .align = QUO_ALIGN_MIDDLE),
+                  left + 15, 16, number);
+  for (guint i = 0; i < n; i++)
+    quo_wrap_line (scene, QUO_PEN (.style = style, .font = self->font), lines[i],
+                   quo_glyph_point (left + QUO_FIGURE_INDENT, 20.4 + i * line), width);
+}
+
+static double
+lane_x (const QuoFigureLayout *self, guint moment)
+{
+  return CLAMP (QUO_FIGURE_X (self, moment), self->area.x + INSET,
+                self->area.x + self->area.width - INSET);
+}
+
+static void
+draw_lanes (QuoFigureLayout *self, QuoScene *scene)
+{
+  QuoTrace *trace = self->story->trace;
+
+  for (guint lane = 0; lane < self->participants->len; lane++)
+    {
+      guint participant = g_array_index (self->participants, guint, lane);
+      double y = QUO_FIGURE_Y (self, lane);
+      char buffer[32];
+
+      quo_glyph_fit (scene,
+                     QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_STRONG, .align = QUO_ALIGN_END,
+                              .id = quo_thing_id (QUO_THING_PARTICIPANT, participant)),
+                     self->area.x - 9, y, quo_trace_label (trace, participant, buffer),
+                     self->area.x - 9);
+      if (participant >= quo_trace_n_nodes (trace))
+        quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_AXIS, .width = 1.5f),
+                            lane_x (self, 0), y, lane_x (self, self->moments->len - 1), y);
+    }
+}
+
+static void
+draw_outage (QuoFigureLayout *self, QuoScene *scene, const QuoFigureBand *band)
+{
+  double left = lane_x (self, band->start), right = lane_x (self, band->end);
+  double y = QUO_FIGURE_Y (self, band->lane), x = left;
+
+  if (band->start > 0)
+    {
+      quo_scene_add_ellipse (scene, QUO_PEN (.style = QUO_STYLE_BAD, .width = 1.2f), left, y, 9, 9);
+      quo_scene_add_mark (scene, QUO_PEN (.style = QUO_STYLE_BAD, .width = 1.8f), QUO_MARK_CROSS,
+                          left, y, 8, 0);
+      x += 14;
+    }
+  if (right - left >= band->width - 14)
+    x += 4 + quo_glyph_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL),
+                             x, y, band->text);
+  if (x < right)
+    quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_NODE_DOWN, .width = 1.1f), x, y, right, y);
+}
+
+static QuoPen
+band_pen (const QuoFigureBand *band)
+{
+  QuoPen pen = { .style = QUO_STYLE_STRIP, .tint = band->tint, .width = 1.2f };
+
+  switch (band->kind)
+    {
+    case QUO_BAND_PLAIN:
+      pen.paint = QUO_PAINT_FILL;
+      pen.opacity = band->tint != QUO_TINT_NEUTRAL ? 0.45f : 0.35f;
+      break;
+    case QUO_BAND_LEADING:
+      pen.style = QUO_STYLE_SOLID;
+      pen.paint = QUO_PAINT_FILL;
+      break;
+    case QUO_BAND_PAUSED:
+      pen.style = QUO_STYLE_NODE_PAUSED;
+      break;
+    case QUO_BAND_OPERATION:
+      pen.style = band->is_wrong ? QUO_STYLE_BAD : QUO_STYLE_CLIENT;
+      pen.tint = band->is_wrong ? QUO_TINT_NEUTRAL : band->tint;
+      pen.dash = band->is_uncertain ? QUO_DASH_DASHED : QUO_DASH_SOLID;
+      pen.id = quo_thing_id (QUO_THING_EVENT, band->event);
+      break;
+    case QUO_BAND_NAMED:
+    case QUO_BAND_DOWN:
+    default:
+      break;
+    }
+  return pen;
+}
+
+static void
+draw_band (QuoFigureLayout *self, QuoScene *scene, const QuoFigureBand *band)
+{
+  gboolean is_operation = band->kind == QUO_BAND_OPERATION;
+  double left = lane_x (self, band->start) - (is_operation ? 3 : 0);
+  double right = lane_x (self, band->end) + (is_operation ? 3 : 0);
+  double y = QUO_FIGURE_Y (self, band->lane), reach = quo_figure_band_reach (band);
+  QuoPen pen = band_pen (band);
+  QuoPen text = { .style = pen.style, .tint = pen.tint, .font = QUO_FONT_SMALL_STRONG, .id = pen.id };
+
+  quo_scene_add_rectangle (scene, &pen, left, y - reach, right - left, 2 * reach, is_operation ? 4 : 0);
+  if (band->text == NULL)
+    return;
+  if (right - left < band->width - 12)
+    quo_scene_add_omission (scene, _ ("short-lived roles are not named"));
+  else if (band->kind == QUO_BAND_LEADING)
+    {
+      text.style = QUO_STYLE_INVERSE;
+      text.tint = QUO_TINT_NEUTRAL;
+      quo_glyph_crown (scene, QUO_STYLE_INVERSE, 0, quo_glyph_point (left + 11, y), 12);
+      quo_glyph_text (scene, &text, left + 21, y, band->text);
+    }
+  else
+    {
+      text.align = QUO_ALIGN_MIDDLE;
+      quo_glyph_text (scene, &text,
+                      is_operation ? (left + right) / 2 : left + MIN (band->width, right - left) / 2, y,
+                      band->text);
+    }
+}
+
+static void
+draw_arrow (QuoFigureLayout *self, QuoScene *scene, const QuoFigureArrow *arrow)
+{
+  QuoEvent send;
+
+  quo_trace_read (self->story->trace, arrow->send, &send);
+
+  g_autofree char *title = quo_describe_send (self->story->trace, &send, send.peer);
+  QuoPen pen = {
+    .style = arrow->is_wrong ? QUO_STYLE_BAD : QUO_STYLE_MESSAGE,
+    .tint = arrow->is_wrong ? QUO_TINT_NEUTRAL : arrow->tint,
+    .dash = arrow->is_reply ? QUO_DASH_DASHED : QUO_DASH_SOLID,
+    .head = arrow->is_lost   ? QUO_HEAD_CROSS
+            : arrow->is_open ? QUO_HEAD_OPEN
+                             : QUO_HEAD_FILLED,
+    .width = arrow->is_context ? 0.9f
+             : arrow->is_wrong ? 1.8f
+             : arrow->is_reply ? 1.15f
+                               : 1.4f,
+    .opacity = arrow->is_context ? CONTEXT_OPACITY : 1,
+    .id = quo_thing_id (QUO_THING_EVENT, arrow->send),
+    .title = title,
+  };
+
+  quo_scene_add_line (scene, &pen, arrow->tail.x, arrow->tail.y, arrow->head.x, arrow->head.y);
+}
+
+static void
+draw_label (QuoFigureLayout *self, QuoScene *scene, const QuoFigureLabel *label)
+{
+  double x = label->box.x + label->box.width / 2, y = label->box.y + QUO_FIGURE_LINE / 2;
+  QuoPen pen = {
+    .style = label->is_inverse ? QUO_STYLE_INVERSE : label->style,
+    .tint = label->is_inverse ? QUO_TINT_NEUTRAL : label->tint,
+    .font = label->is_strong ? QUO_FONT_SMALL_STRONG : QUO_FONT_SMALL,
+    .align = QUO_ALIGN_MIDDLE,
+    .plate = label->has_plate,
+    .id = quo_thing_id (QUO_THING_EVENT, label->event),
+  };
+
+  if (label->anchor == QUO_ANCHOR_EVENT)
+    {
+      const QuoFigureBand *band = quo_figure_band_at (self, label->lane, label->moment);
+      double at = QUO_FIGURE_X (self, label->moment), lane = QUO_FIGURE_Y (self, label->lane);
+
+      /* On a named band, the dot moves to the edge, clear of the name. */
+      if (!label->is_inverse && quo_figure_band_reach (band) == QUO_FIGURE_BAR)
+        lane += y < lane ? -QUO_FIGURE_BAR : QUO_FIGURE_BAR;
+      quo_scene_add_ellipse (scene, QUO_PEN (.style = pen.style, .paint = QUO_PAINT_FILL), at, lane,
+                             3, 3);
+    }
+  quo_glyph_text (scene, &pen, x, y, label->is_stacked ? label->head : label->line);
+  if (label->anchor == QUO_ANCHOR_ARROWS)
+    pen.font = QUO_FONT_SMALL;
+  if (label->is_stacked)
+    quo_glyph_text (scene, &pen, x, y + QUO_FIGURE_LINE, label->detail);
+}
+
+static void
+report_omissions (QuoFigureLayout *self, QuoScene *scene)
+{
+  g_autofree char *unplaced = g_strdup_printf (
+    ngettext ("%u label does not fit", "%u labels do not fit", self->n_unplaced), self->n_unplaced);
+
+  if (self->n_unplaced > 0)
+    quo_scene_add_omission (scene, unplaced);
+  else if (!self->fits)
+    quo_scene_add_omission (scene, _ ("the figure is too small for the run"));
+  if (self->is_shortened)
+    quo_scene_add_omission (scene, _ ("some captions have only their first sentence"));
+}
+
+void
+quo_figure_draw (QuoFigureLayout *self, QuoScene *scene)
+{
+  for (guint i = 0; i < self->phases->len; i++)
+    draw_phase (self, scene, i);
+  draw_lanes (self, scene);
+  for (guint i = 0; i < self->cuts->len; i++)
+    {
+      const QuoFigureCut *cut = QUO_FIGURE_CUT (self, i);
+      double y = quo_figure_gap_y (self, cut->lane);
+
+      quo_scene_add_line (scene,
+                          QUO_PEN (.style = QUO_STYLE_WARN, .dash = QUO_DASH_DASHED, .width = 1.5f),
+                          lane_x (self, cut->start), y, lane_x (self, cut->end), y);
+    }
+  /* Arrows pass behind the names of roles and operations. */
+  for (guint layer = 0; layer < 2; layer++)
+    {
+      for (guint i = 0; i < self->bands->len; i++)
+        if (QUO_FIGURE_BAND (self, i)->kind != QUO_BAND_DOWN
+            && (QUO_FIGURE_BAND (self, i)->kind == QUO_BAND_PLAIN) == (layer == 0))
+          draw_band (self, scene, QUO_FIGURE_BAND (self, i));
+      for (guint i = 0; layer == 0 && i < self->arrows->len; i++)
+        draw_arrow (self, scene, QUO_FIGURE_ARROW (self, i));
+    }
+  for (guint i = 0; i < self->bands->len; i++)
+    if (QUO_FIGURE_BAND (self, i)->kind == QUO_BAND_DOWN)
+      draw_outage (self, scene, QUO_FIGURE_BAND (self, i));
+  for (guint i = 0; i < self->labels->len; i++)
+    if (QUO_FIGURE_LABEL (self, i)->is_placed)
+      draw_label (self, scene, QUO_FIGURE_LABEL (self, i));
+  quo_figure_draw_margins (self, scene);
+  report_omissions (self, scene);
+}

@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Look-ups that all parts of a figure's layout share. */
+
+#include "diagram/figure/layout.h"
+
+#include <math.h>
+
+double
+quo_figure_text_width (const QuoFigureLayout *self, QuoFont font, const char *text)
+{
+  return ceil (quo_metrics_get_width (self->story->metrics, font, 0, text));
+}
+
+/* Takes @text, and returns a copy that lives as long as the figure. */
+const char *
+quo_figure_keep (QuoFigureLayout *self, char *text)
+{
+  const char *kept = g_string_chunk_insert_const (self->texts, g_strdelimit (text, "\n\t", ' '));
+
+  g_free (text);
+  return kept;
+}
+
+guint
+quo_figure_lane (const QuoFigureLayout *self, guint participant)
+{
+  for (guint lane = 0; lane < self->participants->len; lane++)
+    if (g_array_index (self->participants, guint, lane) == participant)
+      return lane;
+  return QUO_FIGURE_NONE;
+}
+
+/* Events outside the drawn period get its left or right edge. */
+guint
+quo_figure_moment (const QuoFigureLayout *self, guint32 event)
+{
+  if (event < self->first)
+    return 0;
+
+  guint32 step = event < self->end ? quo_story_moment (self->story, event) : QUO_NO_EVENT;
+
+  for (guint i = 0; step != QUO_NO_EVENT && i < self->moments->len; i++)
+    if (QUO_FIGURE_MOMENT (self, i)->event != QUO_NO_EVENT
+        && QUO_FIGURE_MOMENT (self, i)->event >= step)
+      return i;
+  return self->moments->len - 1;
+}
+
+/* Returns the distance from the middle of a lane to the edge of @band, which may be NULL. */
+double
+quo_figure_band_reach (const QuoFigureBand *band)
+{
+  if (band == NULL || band->kind == QUO_BAND_DOWN)
+    return 1;
+  return band->kind == QUO_BAND_PLAIN ? 2.5 : QUO_FIGURE_BAR;
+}
+
+/* Returns the thickest band that touches @moment, or NULL. */
+const QuoFigureBand *
+quo_figure_band_at (const QuoFigureLayout *self, guint lane, guint moment)
+{
+  const QuoFigureBand *found = NULL;
+
+  for (guint i = 0; i < self->bands->len; i++)
+    {
+      const QuoFigureBand *band = QUO_FIGURE_BAND (self, i);
+
+      if (band->lane == lane && band->start <= moment && moment <= band->end
+          && quo_figure_band_reach (band) >= quo_figure_band_reach (found))
+        found = band;
+    }
+  return found;
+}
+
+/* Returns the middle of the space below @lane. */
+double
+quo_figure_gap_y (const QuoFigureLayout *self, guint lane)
+{
+  double below
+    = lane + 1 < self->ys->len ? QUO_FIGURE_Y (self, lane + 1) : QUO_FIGURE_Y (self, lane) + 36;
+
+  return (QUO_FIGURE_Y (self, lane) + below) / 2;
+}
+
+QuoFigureLabel *
+quo_figure_add_label (QuoFigureLayout *self, const QuoFigureLabel *label)
+{
+  QuoFigureLabel copy = *label;
+  QuoFont font = label->is_strong ? QUO_FONT_SMALL_STRONG : QUO_FONT_SMALL;
+
+  if (copy.line == NULL)
+    copy.line = copy.head;
+  copy.widths[0] = copy.widths[1] = quo_figure_text_width (self, font, copy.line);
+  if (copy.detail != NULL)
+    copy.widths[1] = MAX (quo_figure_text_width (self, font, copy.head),
+                          quo_figure_text_width (self, QUO_FONT_SMALL, copy.detail));
+  g_array_append_val (self->labels, copy);
+  return QUO_FIGURE_LABEL (self, self->labels->len - 1);
+}

@@ -1,0 +1,336 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Turns the picked events into the arrows, operations and labels of a figure. */
+
+#include "diagram/figure/layout.h"
+
+#include "diagram/figure/sentences.h"
+#include "diagram/shared/wrap.h"
+#include "sim/describe.h"
+
+#include <glib/gi18n-lib.h>
+
+/* Longer texts are shortened, px. */
+#define OPERATION_WIDTH_MAX 420.0
+#define LABEL_WIDTH_MAX     250.0
+
+/* A label of an event that is wider than this may take two lines. */
+#define ONE_LINE_WIDTH 110.0
+
+static const char *
+keep_fitted (QuoFigureLayout *self, const char *text, double width)
+{
+  return quo_figure_keep (
+    self, quo_metrics_fit (self->story->metrics, QUO_FONT_SMALL_STRONG, 0, text, width));
+}
+
+static gboolean
+is_wrong (const QuoFigureLayout *self, guint32 event)
+{
+  const QuoProblem *problem = self->story->problem;
+
+  return problem != NULL && !problem->is_warning
+         && (event == problem->invoke || event == problem->reply);
+}
+
+static void
+add_operation (QuoFigureLayout *self, const QuoEvent *call)
+{
+  QuoTrace *trace = self->story->trace;
+  guint32 end = call->peer < self->end ? call->peer : QUO_NO_EVENT;
+  g_autofree char *text = quo_figure_operation_label (trace, call->index, end);
+  QuoEvent result = { .what = QUO_STATUS_UNKNOWN };
+  QuoFigureBand band = {
+    .kind = QUO_BAND_OPERATION,
+    .event = call->index,
+    .lane = quo_figure_lane (self, call->node),
+    .start = quo_figure_moment (self, call->index),
+    .end = quo_figure_moment (self, end),
+    .text = keep_fitted (self, text, OPERATION_WIDTH_MAX),
+    .is_wrong = is_wrong (self, call->index),
+  };
+
+  if (end != QUO_NO_EVENT)
+    quo_trace_read (trace, end, &result);
+  band.is_uncertain = result.what != QUO_STATUS_OK;
+  band.width = quo_figure_text_width (self, QUO_FONT_SMALL_STRONG, band.text) + 8;
+  g_array_append_val (self->bands, band);
+}
+
+/* Whether the bar of an operation says what @send carries. */
+static gboolean
+belongs_to_bar (const QuoFigureLayout *self, const QuoEvent *send)
+{
+  const QuoStory *story = self->story;
+  guint32 call = quo_relevance_exchange (story->levels, send->index);
+
+  if (quo_trace_kind (story->trace, call) != QUO_EVENT_INVOKE)
+    return FALSE;
+  if (send->what == QUO_MESSAGE_REQUEST)
+    return quo_story_moment (story, send->index) == call;
+
+  guint32 end = quo_trace_peer (story->trace, call);
+
+  return send->what == QUO_MESSAGE_REPLY && end < self->end
+         && quo_story_moment (story, end) == send->peer;
+}
+
+static guint
+phase_of (const QuoFigureLayout *self, guint moment)
+{
+  guint nth = 0;
+
+  while (nth + 1 < self->phases->len && QUO_FIGURE_PHASE (self, nth)->stop < moment)
+    nth++;
+  return nth;
+}
+
+/* Identical arrows share a label: those of one fan-out, the replies to it, and repetitions on
+ * one link within a phase. */
+static guint
+find_shared_label (const QuoFigureLayout *self, const QuoFigureArrow *arrow, const char *line)
+{
+  QuoRelevance *levels = self->story->levels;
+
+  for (guint i = self->arrows->len; i-- > 0;)
+    {
+      const QuoFigureArrow *other = QUO_FIGURE_ARROW (self, i);
+
+      if (other->label == QUO_FIGURE_NONE || QUO_FIGURE_LABEL (self, other->label)->line != line)
+        continue;
+      if (other->start == arrow->start
+          || (other->from == arrow->from && other->to == arrow->to && i + 1 == self->arrows->len
+              && phase_of (self, other->start) == phase_of (self, arrow->start))
+          || (other->to == arrow->to && other->from != arrow->from && arrow->start <= other->end + 1
+              && quo_relevance_exchange (levels, other->send)
+                   == quo_relevance_exchange (levels, arrow->send)))
+        return other->label;
+    }
+  return QUO_FIGURE_NONE;
+}
+
+static void
+label_arrow (QuoFigureLayout *self, QuoFigureArrow *arrow, const QuoEvent *send)
+{
+  QuoTrace *trace = self->story->trace;
+  g_autoptr (GString) head = g_string_new (NULL), detail = g_string_new (NULL);
+  g_autoptr (GString) line = g_string_new (NULL);
+
+  if (send->what == QUO_MESSAGE_REQUEST
+      && quo_trace_kind (trace, quo_relevance_exchange (self->story->levels, send->index))
+           == QUO_EVENT_INVOKE)
+    {
+      /* Translators: a noun; a client sends its request again. */
+      g_string_assign (head, C_ ("arrow", "retry"));
+      g_string_assign (line, head->str);
+    }
+  else
+    {
+      quo_describe_message_parts (trace, send, head, detail);
+      quo_describe_message (trace, send, line);
+    }
+
+  QuoFigureLabel label = {
+    .anchor = QUO_ANCHOR_ARROWS,
+    .event = send->index,
+    .head = keep_fitted (self, head->str, LABEL_WIDTH_MAX),
+    .detail = detail->len > 0 ? keep_fitted (self, detail->str, LABEL_WIDTH_MAX) : NULL,
+    .line = keep_fitted (self, line->str, 2 * LABEL_WIDTH_MAX),
+    .style = QUO_STYLE_TEXT,
+    .tint = arrow->tint,
+    .is_strong = !arrow->is_reply || quo_message_is_refusal (trace, send),
+  };
+
+  arrow->label = find_shared_label (self, arrow, label.line);
+  if (arrow->label != QUO_FIGURE_NONE)
+    return;
+  arrow->label = self->labels->len;
+  quo_figure_add_label (self, &label);
+}
+
+static void
+add_arrow (QuoFigureLayout *self, const QuoEvent *send, QuoLevel level)
+{
+  const QuoStory *story = self->story;
+  QuoFigureArrow arrow = {
+    .send = send->index,
+    .from = quo_figure_lane (self, send->node),
+    .to = quo_figure_lane (self, send->to),
+    .start = quo_figure_moment (self, send->index),
+    .end = quo_figure_moment (self, send->peer),
+    .label = QUO_FIGURE_NONE,
+    .is_context = level < QUO_LEVEL_SUBJECT,
+    .is_reply = quo_declaration_message (story->palette->declaration, send->what)->is_reply,
+    .is_open = send->peer >= self->end,
+    .is_wrong = is_wrong (self, send->index),
+  };
+
+  arrow.is_lost = !arrow.is_open && quo_trace_kind (story->trace, send->peer) == QUO_EVENT_LOSE;
+  if (!arrow.is_reply)
+    arrow.tint = quo_palette_message_tint (story->palette, send);
+  if (!arrow.is_context && !belongs_to_bar (self, send))
+    label_arrow (self, &arrow, send);
+  g_array_append_val (self->arrows, arrow);
+}
+
+static gboolean
+has_dot (const QuoFigureLayout *self, guint lane, guint moment)
+{
+  for (guint i = 0; i < self->labels->len; i++)
+    if (QUO_FIGURE_LABEL (self, i)->anchor == QUO_ANCHOR_EVENT
+        && QUO_FIGURE_LABEL (self, i)->lane == lane && QUO_FIGURE_LABEL (self, i)->moment == moment)
+      return TRUE;
+  return FALSE;
+}
+
+static gboolean
+begins_role (const QuoFigureLayout *self, guint lane, guint moment)
+{
+  for (guint i = 0; i < self->bands->len; i++)
+    if (QUO_FIGURE_BAND (self, i)->lane == lane && QUO_FIGURE_BAND (self, i)->start == moment
+        && QUO_FIGURE_BAND (self, i)->text != NULL)
+      return TRUE;
+  return FALSE;
+}
+
+static void
+add_dot (QuoFigureLayout *self, QuoFigureLabel *label, const char *text)
+{
+  g_auto (GStrv) lines
+    = quo_wrap_in_two (self->story->metrics, QUO_FONT_SMALL, text, ONE_LINE_WIDTH);
+
+  label->anchor = QUO_ANCHOR_EVENT;
+  label->line = keep_fitted (self, text, 2 * LABEL_WIDTH_MAX);
+  label->head = keep_fitted (self, lines[0], LABEL_WIDTH_MAX);
+  label->detail = lines[1] != NULL ? keep_fitted (self, lines[1], LABEL_WIDTH_MAX) : NULL;
+  quo_figure_add_label (self, label);
+}
+
+/* Faults, violations and warnings are always labelled, and other events where there is room. */
+static void
+add_event (QuoFigureLayout *self, const QuoEvent *event)
+{
+  QuoTone tone = event->kind == QUO_EVENT_NOTE
+                   ? self->story->palette->declaration->notes[event->what].tone
+                   : QUO_TONE_NEUTRAL;
+  gboolean is_violation = event->kind == QUO_EVENT_VIOLATION;
+  gboolean is_fault = quo_story_is_fault (self->story, event->index);
+  QuoFigureLabel label = {
+    .event = event->index,
+    .lane = quo_figure_lane (self, event->node),
+    .moment = quo_figure_moment (self, event->index),
+    .style = is_violation                                       ? QUO_STYLE_BAD
+             : is_fault || tone == QUO_TONE_WARN || tone == QUO_TONE_BAD ? QUO_STYLE_WARN
+                                                                         : QUO_STYLE_TEXT_MUTED,
+    .is_strong = is_violation,
+    .is_optional = !is_violation && !is_fault,
+  };
+
+  if (label.lane == QUO_FIGURE_NONE
+      || (label.is_optional
+          && (has_dot (self, label.lane, label.moment) || begins_role (self, label.lane, label.moment))))
+    return;
+
+  g_autofree char *text = quo_figure_event_label (self->story->trace, event->index);
+
+  add_dot (self, &label, text);
+}
+
+/* Returns "x = 2" if the step at @moment changes one row of a node's store, or else NULL. */
+static char *
+find_stored (const QuoFigureLayout *self, guint32 step, int store)
+{
+  QuoTrace *trace = self->story->trace;
+  QuoChange change, stored = { 0 };
+  guint n = 0;
+
+  for (guint32 i = step; i < self->end && quo_story_moment (self->story, i) == step; i++)
+    {
+      QuoChangeReader reader;
+
+      for (quo_trace_changes (trace, i, &reader); quo_change_reader_next (&reader, &change);)
+        if (change.field == (guint) store && (n == 0 || change.key != stored.key || n++ == 0))
+          {
+            stored = change;
+            n++;
+          }
+    }
+  if (n != 1 || stored.kind != QUO_CHANGE_ROW)
+    return NULL;
+
+  g_autoptr (GString) key = g_string_new (NULL), value = g_string_new (NULL);
+
+  quo_describe_name (trace, stored.key, key);
+  quo_describe_value (trace, &self->story->palette->declaration->fields[store].columns[0],
+                      stored.columns[0], value);
+  /* Translators: a node changes a key to a value. */
+  return value->len > 0 ? g_strdup_printf (_ ("stores %s = %s"), key->str, value->str) : NULL;
+}
+
+/* Without a log whose commits are noted, what a replica stores shows whether a write arrived. */
+static void
+add_stored_values (QuoFigureLayout *self)
+{
+  const QuoDeclaration *declaration = self->story->palette->declaration;
+  int store = quo_declaration_find_use (declaration, QUO_USE_STORE);
+
+  if (store < 0 || declaration->fields[store].key.type != QUO_TYPE_NAME
+      || quo_declaration_find_use (declaration, QUO_USE_LOG) >= 0)
+    return;
+  for (guint i = 0; i < self->moments->len; i++)
+    {
+      guint32 step = QUO_FIGURE_MOMENT (self, i)->event;
+      g_autofree char *text = step != QUO_NO_EVENT ? find_stored (self, step, store) : NULL;
+
+      if (text == NULL)
+        continue;
+
+      QuoFigureLabel label = {
+        .event = step,
+        .lane = quo_figure_lane (self, quo_trace_node (self->story->trace, step)),
+        .moment = i,
+        .style = QUO_STYLE_TEXT_MUTED,
+        .is_optional = TRUE,
+      };
+
+      if (label.lane != QUO_FIGURE_NONE && !has_dot (self, label.lane, i))
+        add_dot (self, &label, text);
+    }
+}
+
+void
+quo_figure_add_items (QuoFigureLayout *self, GArray *picks)
+{
+  for (guint i = 0; i < picks->len; i++)
+    {
+      const QuoPick *pick = &g_array_index (picks, QuoPick, i);
+      QuoEvent event;
+
+      quo_trace_read (self->story->trace, pick->event, &event);
+      switch (event.kind)
+        {
+        case QUO_EVENT_SEND:
+          add_arrow (self, &event, pick->level);
+          break;
+        case QUO_EVENT_INVOKE:
+          add_operation (self, &event);
+          break;
+        case QUO_EVENT_NOTE:
+        case QUO_EVENT_TIMEOUT:
+        case QUO_EVENT_COMMAND:
+        case QUO_EVENT_RESTART:
+        case QUO_EVENT_SKEW:
+        case QUO_EVENT_DISK_LOST:
+        case QUO_EVENT_BREAKER:
+          add_event (self, &event);
+          break;
+        case QUO_EVENT_VIOLATION:
+          if (self->story->problem != NULL && self->story->problem->event == event.index)
+            add_event (self, &event);
+          break;
+        default:
+          break;
+        }
+    }
+  add_stored_values (self);
+}

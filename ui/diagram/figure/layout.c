@@ -1,0 +1,309 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Lays out one selection of events and captions, and says whether it fits. */
+
+#include "diagram/figure/layout.h"
+
+#include "diagram/shared/lookup.h"
+
+#include <math.h>
+
+/* The distance between lanes, px. */
+#define LANE_MIN  31.0
+#define LANE_GOOD 42.0
+#define LANE_MAX  104.0
+
+/* More than this is a heap, even if it fits. The numbers are for an area of a slide's size. */
+#define SLIDE_AREA  (965.0 * 470.0)
+#define ARROWS_MAX  46
+#define LABELS_MAX  20
+#define MOMENTS_MAX 160
+
+#define CAPTION_LINES_MAX 5
+#define NAME_WIDTH_MAX    150.0
+
+static int
+compare_picks (gconstpointer a, gconstpointer b)
+{
+  const QuoPick *one = a, *other = b;
+
+  if (one->event != other->event)
+    return one->event < other->event ? -1 : 1;
+  return (int) other->level - (int) one->level;
+}
+
+/* Returns each picked event once, in order, with its highest level. */
+static GArray *
+sort_picks (const QuoSelection *selection)
+{
+  GArray *picks = g_array_copy (selection->picks);
+  guint n = 0;
+
+  g_array_sort (picks, compare_picks);
+  for (guint i = 0; i < picks->len; i++)
+    if (n == 0 || g_array_index (picks, QuoPick, n - 1).event != g_array_index (picks, QuoPick, i).event)
+      g_array_index (picks, QuoPick, n++) = g_array_index (picks, QuoPick, i);
+  return g_array_set_size (picks, n);
+}
+
+static guint32
+peer_of (const QuoFigureLayout *self, guint32 event)
+{
+  QuoEventKind kind = quo_trace_kind (self->story->trace, event);
+
+  return kind == QUO_EVENT_SEND || kind == QUO_EVENT_INVOKE
+           ? quo_trace_peer (self->story->trace, event)
+           : QUO_NO_EVENT;
+}
+
+/* The period runs from the first pick to the last chosen beat, and on until the picks are
+ * complete. It does not reach into a beat that is left out just to end an operation. */
+static void
+find_period (QuoFigureLayout *self, const QuoSelection *selection, GArray *picks)
+{
+  const QuoStory *story = self->story;
+  guint32 limit = story->end;
+
+  self->first = story->end;
+  for (guint i = 0; i < story->beats->len; i++)
+    if (selection->captions[i] != QUO_CAPTION_NONE)
+      {
+        self->first = MIN (self->first, quo_story_beat (story, i)->end);
+        self->end = quo_story_beat (story, i)->end;
+        limit = i + 1 < story->beats->len ? quo_story_beat (story, i + 1)->end : story->end;
+      }
+  for (guint i = 0; i < picks->len; i++)
+    {
+      guint32 event = g_array_index (picks, QuoPick, i).event, peer = peer_of (self, event);
+      gboolean is_send = quo_trace_kind (story->trace, event) == QUO_EVENT_SEND;
+
+      self->first = MIN (self->first, quo_story_moment (story, event));
+      self->end = MAX (self->end, (peer < (is_send ? story->end : limit) ? peer : event) + 1);
+    }
+  while (self->end > 0 && self->end < story->end && quo_story_moment (story, self->end) < self->end)
+    self->end++;
+  self->first = MIN (self->first, self->end);
+}
+
+static void
+add_step (const QuoFigureLayout *self, GArray *steps, guint32 event)
+{
+  guint32 step = event < self->end ? quo_story_moment (self->story, event) : QUO_NO_EVENT;
+
+  if (step >= self->first && step < self->end)
+    g_array_append_val (steps, step);
+}
+
+static int
+compare_steps (gconstpointer a, gconstpointer b)
+{
+  guint32 one = *(const guint32 *) a, other = *(const guint32 *) b;
+
+  return one < other ? -1 : one > other;
+}
+
+/* Returns the steps that need a position: those of the picks, of roles and of links. */
+static GArray *
+find_steps (const QuoFigureLayout *self, GArray *picks)
+{
+  const QuoStory *story = self->story;
+  GArray *steps = g_array_new (FALSE, FALSE, sizeof (guint32));
+  guint n;
+  const guint32 *changes = quo_trace_index_marks (story->index, QUO_EVENT_LINKS, &n);
+
+  for (guint i = quo_count_before (changes, n, sizeof *changes, self->first);
+       i < n && changes[i] < self->end; i++)
+    add_step (self, steps, changes[i]);
+  for (guint i = 0; i < picks->len; i++)
+    {
+      guint32 event = g_array_index (picks, QuoPick, i).event;
+
+      add_step (self, steps, event);
+      add_step (self, steps, peer_of (self, event));
+    }
+  for (guint lane = 0; lane < self->participants->len; lane++)
+    {
+      const QuoRoleSpan *spans = quo_trace_index_spans (
+        story->index, g_array_index (self->participants, guint, lane), self->end, &n);
+
+      for (guint i = quo_count_before (spans, n, sizeof *spans, self->first);
+           i < n && spans[i].event < self->end; i++)
+        if (quo_trace_kind (story->trace, quo_story_moment (story, spans[i].event))
+            != QUO_EVENT_START)
+          add_step (self, steps, spans[i].event);
+    }
+  g_array_sort (steps, compare_steps);
+  return steps;
+}
+
+static guint
+add_moment (QuoFigureLayout *self, guint32 event)
+{
+  QuoFigureMoment moment = { .event = event };
+
+  g_array_append_val (self->moments, moment);
+  return self->moments->len - 1;
+}
+
+/* Whether a step only ends an arrow or an operation that began before @border. A caption that
+ * tells of a message also covers its arrival. */
+static gboolean
+only_arrives (const QuoFigureLayout *self, GArray *picks, guint32 step, guint32 border)
+{
+  QuoTrace *trace = self->story->trace;
+  QuoEventKind kind = quo_trace_kind (trace, step);
+  gboolean ends_pick = FALSE;
+
+  if (kind != QUO_EVENT_DELIVER && kind != QUO_EVENT_LOSE)
+    return FALSE;
+  for (guint i = 0; i < picks->len; i++)
+    {
+      guint32 event = g_array_index (picks, QuoPick, i).event;
+
+      if (quo_story_moment (self->story, event) == step)
+        return FALSE;
+      ends_pick |= event < border && event == quo_trace_cause (trace, step);
+    }
+  return ends_pick
+         && quo_trace_time (trace, step) - quo_trace_time (trace, quo_trace_cause (trace, step))
+              <= 3 * quo_trace_index_typical_flight (self->story->index);
+}
+
+static void
+add_moments (QuoFigureLayout *self, GArray *picks)
+{
+  g_autoptr (GArray) steps = find_steps (self, picks);
+  const guint32 *all = (const guint32 *) (gpointer) steps->data;
+  guint border = add_moment (self, QUO_NO_EVENT), next = 0;
+
+  for (guint nth = 0; nth < MAX (self->phases->len, 1); nth++)
+    {
+      QuoFigurePhase *phase = nth < self->phases->len ? QUO_FIGURE_PHASE (self, nth) : NULL;
+      guint32 end = nth + 1 < self->phases->len ? phase->end : QUO_NO_EVENT;
+
+      for (; next < steps->len && (all[next] < end || only_arrives (self, picks, all[next], end));
+           next++)
+        if (next == 0 || all[next] != all[next - 1])
+          add_moment (self, all[next]);
+      if (phase != NULL)
+        phase->start = border;
+      border = add_moment (self, QUO_NO_EVENT);
+      if (phase != NULL)
+        phase->stop = border;
+    }
+}
+
+static double
+caption_line (const QuoFigureLayout *self)
+{
+  return self->font == QUO_FONT_BODY ? 16.5 : 14;
+}
+
+/* Divides the height among the captions, the lanes and the foot. Returns the distance between
+ * lanes. */
+static double
+place_lanes (QuoFigureLayout *self, const QuoSelection *selection)
+{
+  const QuoView *view = self->story->view;
+  guint n = self->participants->len;
+  double bottom = view->height - quo_figure_foot_height (view), gutter = 0;
+  double spare = bottom - 20 - LANE_GOOD * (n + 0.2);
+
+  self->font = selection->font;
+  self->n_lines = selection->n_lines > 0
+                    ? selection->n_lines
+                    : (guint) CLAMP (floor (spare / caption_line (self)), 3, CAPTION_LINES_MAX);
+  for (guint lane = 0; lane < n; lane++)
+    {
+      char buffer[32];
+      const char *name
+        = quo_trace_label (self->story->trace, g_array_index (self->participants, guint, lane), buffer);
+
+      gutter = MAX (gutter, MIN (quo_figure_text_width (self, QUO_FONT_STRONG, name), NAME_WIDTH_MAX));
+    }
+
+  double top = self->phases->len > 0 ? 14 + self->n_lines * caption_line (self) : 0;
+  double spacing = MIN ((bottom - top) / (n + 0.2), LANE_MAX);
+
+  self->area = (QuoBox){ (float) gutter + 11, (float) top, (float) (view->width - gutter - 11),
+                         (float) (bottom - top) };
+  for (guint lane = 0; lane < n; lane++)
+    {
+      double y = round ((top + bottom) / 2 + (lane - (n - 1) / 2.0) * spacing);
+
+      g_array_append_val (self->ys, y);
+    }
+  return spacing;
+}
+
+static gboolean
+is_crowded (const QuoFigureLayout *self)
+{
+  double share = MAX (self->story->view->width * self->story->view->height / SLIDE_AREA, 1);
+  guint n_labels = 0;
+
+  for (guint i = 0; i < self->labels->len; i++)
+    n_labels += QUO_FIGURE_LABEL (self, i)->is_optional ? 0 : 1;
+  return self->arrows->len > ARROWS_MAX * share || n_labels > LABELS_MAX * share
+         || self->moments->len > MOMENTS_MAX * share;
+}
+
+/**
+ * quo_figure_lay_out:
+ * @is_forced: whether the layout is completed even if it does not fit
+ *
+ * Returns: (transfer full): a figure that can be drawn if it fits or @is_forced
+ */
+QuoFigureLayout *
+quo_figure_lay_out (QuoStory *story, const QuoSelection *selection, gboolean is_forced)
+{
+  QuoFigureLayout *self = g_new0 (QuoFigureLayout, 1);
+  g_autoptr (GArray) picks = sort_picks (selection);
+  double height = story->view->height - quo_figure_foot_height (story->view) - 56;
+
+  self->story = story;
+  self->texts = g_string_chunk_new (1024);
+  self->participants = g_array_new (FALSE, FALSE, sizeof (guint));
+  self->ys = g_array_new (FALSE, FALSE, sizeof (double));
+  self->moments = g_array_new (FALSE, FALSE, sizeof (QuoFigureMoment));
+  self->arrows = g_array_new (FALSE, FALSE, sizeof (QuoFigureArrow));
+  self->bands = g_array_new (FALSE, FALSE, sizeof (QuoFigureBand));
+  self->cuts = g_array_new (FALSE, FALSE, sizeof (QuoFigureCut));
+  self->labels = g_array_new (FALSE, FALSE, sizeof (QuoFigureLabel));
+  self->phases = g_array_new (FALSE, FALSE, sizeof (QuoFigurePhase));
+
+  find_period (self, selection, picks);
+  self->fits = quo_figure_choose_lanes (self, picks, (guint) MAX (height / LANE_MIN, 2));
+  if (!self->fits && !is_forced)
+    return self;
+  quo_figure_add_phases (self, selection);
+  add_moments (self, picks);
+  self->fits &= !is_crowded (self);
+  if (!self->fits && !is_forced)
+    return self;
+  quo_figure_add_roles (self);
+  quo_figure_add_cuts (self);
+  quo_figure_add_items (self, picks);
+  self->fits &= place_lanes (self, selection) >= (selection->n_lines > 3 ? LANE_GOOD : LANE_MIN - 2);
+  self->fits &= quo_figure_measure (self) <= self->area.width && !is_crowded (self);
+  if (!self->fits && !is_forced)
+    return self;
+  quo_figure_place_labels (self);
+  self->fits &= self->n_unplaced == 0;
+  return self;
+}
+
+void
+quo_figure_layout_free (QuoFigureLayout *self)
+{
+  g_string_chunk_free (self->texts);
+  g_array_unref (self->participants);
+  g_array_unref (self->ys);
+  g_array_unref (self->moments);
+  g_array_unref (self->arrows);
+  g_array_unref (self->bands);
+  g_array_unref (self->cuts);
+  g_array_unref (self->labels);
+  g_array_unref (self->phases);
+  g_free (self);
+}

@@ -1,0 +1,219 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/*
+ * A figure with time from left to right. Its horizontal positions are moments: the drawn steps
+ * and the borders of the phases, in order but not to scale.
+ */
+
+#include "diagram/figure/story.h"
+
+G_BEGIN_DECLS
+
+#define QUO_FIGURE_NONE G_MAXUINT
+
+/* Half the height of an operation or of a named role, and the height of a line of small text. */
+#define QUO_FIGURE_BAR  9.0
+#define QUO_FIGURE_LINE 13.0
+
+/* Where a phase's caption begins, after its number. */
+#define QUO_FIGURE_INDENT 30.0
+
+typedef enum
+{
+  QUO_CAPTION_NONE,
+  QUO_CAPTION_BRIEF,
+  QUO_CAPTION_FULL
+} QuoCaption;
+
+typedef struct
+{
+  guint32 event;
+  QuoLevel level;
+} QuoPick;
+
+/* What a figure is to show. */
+typedef struct
+{
+  GArray *picks;    /* of QuoPick; an event may occur twice */
+  guint8 *captions; /* a QuoCaption for each beat */
+  QuoFont font;     /* of the captions */
+  guint n_lines;    /* 0: as many as the lanes leave room for */
+} QuoSelection;
+
+typedef struct
+{
+  guint32 send;
+  guint from; /* lanes */
+  guint to;
+  guint start; /* moments */
+  guint end;
+  guint label; /* or QUO_FIGURE_NONE */
+  guint tint;
+  gboolean is_context;
+  gboolean is_reply;
+  gboolean is_lost;
+  gboolean is_open; /* it arrives after the figure's end */
+  gboolean is_wrong;
+  QuoPoint tail;
+  QuoPoint head;
+} QuoFigureArrow;
+
+typedef enum
+{
+  QUO_BAND_PLAIN,
+  QUO_BAND_NAMED,
+  QUO_BAND_LEADING,
+  QUO_BAND_PAUSED,
+  QUO_BAND_DOWN,
+  QUO_BAND_OPERATION
+} QuoBandKind;
+
+/* A stretch of a lane: a role, an outage or an operation. */
+typedef struct
+{
+  QuoBandKind kind;
+  guint32 event;
+  guint lane;
+  guint start;
+  guint end;
+  guint tint;
+  const char *text; /* or NULL */
+  double width;     /* that the text needs */
+  gboolean is_wrong;
+  gboolean is_uncertain; /* an operation that did not succeed */
+} QuoFigureBand;
+
+/* A partition or a cut link, drawn below a lane. */
+typedef struct
+{
+  guint lane;
+  guint start;
+  guint end;
+} QuoFigureCut;
+
+typedef enum
+{
+  QUO_ANCHOR_ARROWS, /* those that name the label */
+  QUO_ANCHOR_EVENT,  /* a dot on a lane */
+  QUO_ANCHOR_GAP     /* a place below a lane */
+} QuoAnchorKind;
+
+typedef struct
+{
+  QuoAnchorKind anchor;
+  guint32 event;
+  guint lane;
+  guint moment;
+  const char *head;
+  const char *detail; /* or NULL */
+  const char *line;   /* both on one line */
+  QuoStyle style;
+  guint tint;
+  gboolean is_strong;
+  gboolean is_optional;
+  double widths[2]; /* on one line, and on two */
+
+  gboolean is_placed;
+  gboolean is_stacked;
+  gboolean is_inverse; /* it lies on a filled band */
+  gboolean has_plate;
+  QuoBox box;
+} QuoFigureLabel;
+
+typedef struct
+{
+  guint32 end; /* the event after its last one */
+  guint start; /* moments */
+  guint stop;
+  const char *text;
+  gboolean is_wrong;
+} QuoFigurePhase;
+
+typedef struct
+{
+  guint32 event; /* QUO_NO_EVENT: the border of a phase */
+  double gap;    /* the least distance from the moment before */
+  double extra;  /* added to it for labels */
+  double x;
+} QuoFigureMoment;
+
+typedef struct
+{
+  QuoStory *story;
+  GStringChunk *texts;
+  guint32 first; /* the drawn period has the events from here to @end */
+  guint32 end;
+  GArray *participants; /* of guint, by lane */
+  GArray *ys;           /* of double, by lane */
+  GArray *moments;
+  GArray *arrows;
+  GArray *bands;
+  GArray *cuts;
+  GArray *labels;
+  GArray *phases;
+  QuoFont font;  /* of the captions */
+  guint n_lines;
+  gboolean is_excerpt;
+  gboolean is_shortened; /* a caption lacks its later sentences */
+  guint n_lanes_omitted; /* nodes */
+  guint n_unplaced;      /* labels that are not optional */
+  QuoBox area;           /* of the lanes, below the captions */
+  gboolean fits;
+} QuoFigureLayout;
+
+#define QUO_FIGURE_ARROW(self, i)  (&g_array_index ((self)->arrows, QuoFigureArrow, (i)))
+#define QUO_FIGURE_BAND(self, i)   (&g_array_index ((self)->bands, QuoFigureBand, (i)))
+#define QUO_FIGURE_CUT(self, i)    (&g_array_index ((self)->cuts, QuoFigureCut, (i)))
+#define QUO_FIGURE_LABEL(self, i)  (&g_array_index ((self)->labels, QuoFigureLabel, (i)))
+#define QUO_FIGURE_MOMENT(self, i) (&g_array_index ((self)->moments, QuoFigureMoment, (i)))
+#define QUO_FIGURE_PHASE(self, i)  (&g_array_index ((self)->phases, QuoFigurePhase, (i)))
+#define QUO_FIGURE_X(self, i)      (QUO_FIGURE_MOMENT (self, i)->x)
+#define QUO_FIGURE_Y(self, lane)   (g_array_index ((self)->ys, double, (lane)))
+
+/* frame.c */
+double quo_figure_text_width (const QuoFigureLayout *self, QuoFont font, const char *text);
+const char *quo_figure_keep (QuoFigureLayout *self, char *text);
+guint quo_figure_lane (const QuoFigureLayout *self, guint participant);
+guint quo_figure_moment (const QuoFigureLayout *self, guint32 event);
+const QuoFigureBand *quo_figure_band_at (const QuoFigureLayout *self, guint lane, guint moment);
+double quo_figure_band_reach (const QuoFigureBand *band);
+double quo_figure_gap_y (const QuoFigureLayout *self, guint lane);
+QuoFigureLabel *quo_figure_add_label (QuoFigureLayout *self, const QuoFigureLabel *label);
+
+/* lanes.c */
+gboolean quo_figure_choose_lanes (QuoFigureLayout *self, GArray *picks, guint n_max);
+void quo_figure_add_roles (QuoFigureLayout *self);
+void quo_figure_add_cuts (QuoFigureLayout *self);
+
+/* phases.c */
+void quo_figure_add_phases (QuoFigureLayout *self, const QuoSelection *selection);
+double quo_figure_caption_width (const QuoFigureLayout *self, const QuoFigurePhase *phase);
+
+/* items.c */
+void quo_figure_add_items (QuoFigureLayout *self, GArray *picks);
+
+/* spacing.c */
+double quo_figure_measure (QuoFigureLayout *self);
+gboolean quo_figure_stretch (QuoFigureLayout *self);
+
+/* placing.c */
+void quo_figure_place_labels (QuoFigureLayout *self);
+
+/* layout.c */
+QuoFigureLayout *quo_figure_lay_out (QuoStory *story, const QuoSelection *selection, gboolean is_forced);
+void quo_figure_layout_free (QuoFigureLayout *self);
+
+/* selection.c */
+QuoFigureLayout *quo_figure_select (QuoStory *story);
+
+/* draw.c */
+void quo_figure_draw (QuoFigureLayout *self, QuoScene *scene);
+
+/* margins.c */
+double quo_figure_foot_height (const QuoView *view);
+void quo_figure_draw_margins (QuoFigureLayout *self, QuoScene *scene);
+
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoFigureLayout, quo_figure_layout_free)
+
+G_END_DECLS

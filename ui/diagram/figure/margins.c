@@ -1,0 +1,190 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What stands below the lanes of a figure: the time axis, the footnote and the legend. */
+
+#include "diagram/figure/layout.h"
+
+#include "diagram/shared/glyphs.h"
+#include "diagram/shared/wrap.h"
+#include "sim/trace-annotations.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+
+#define AXIS_HEIGHT 29.0
+#define FOOT_HEIGHT 30.0
+
+static gboolean
+has_foot (const QuoView *view)
+{
+  return quo_view_shows (view, QUO_FIGURE_COUNTS) || quo_view_shows (view, QUO_FIGURE_LEGEND);
+}
+
+double
+quo_figure_foot_height (const QuoView *view)
+{
+  return (quo_view_shows (view, QUO_FIGURE_AXIS) ? AXIS_HEIGHT : 2) + (has_foot (view) ? FOOT_HEIGHT : 0);
+}
+
+static void
+draw_break (QuoScene *scene, double x, double y)
+{
+  for (int side = -1; side <= 1; side += 2)
+    quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_LINK), x + 2 * side - 2, y + 3.5,
+                        x + 2 * side + 2, y - 3.5);
+}
+
+/* A time is written where a phase begins and after each pause, which breaks the axis. */
+static void
+draw_axis (QuoFigureLayout *self, QuoScene *scene)
+{
+  QuoTrace *trace = self->story->trace;
+  QuoTime flight = quo_trace_index_typical_flight (self->story->index), before = -1;
+  double y = self->area.y + self->area.height + 7, start = self->area.x + 4, taken = 0;
+  g_autofree char *written = NULL;
+
+  for (guint i = 1, last = 0; i < self->moments->len; i++)
+    {
+      if (QUO_FIGURE_MOMENT (self, i)->event == QUO_NO_EVENT)
+        continue;
+
+      QuoTime time = quo_trace_time (trace, QUO_FIGURE_MOMENT (self, i)->event);
+      double x = QUO_FIGURE_X (self, i), middle = (QUO_FIGURE_X (self, last) + x) / 2;
+      gboolean is_paused = before >= 0 && time - before > 6 * flight;
+      g_autofree char *text = quo_trace_time_text (trace, time, time < QUO_SECOND ? 3 : 4);
+      double width = quo_glyph_width (scene, QUO_FONT_SMALL, text);
+      double at = MIN (x, self->story->view->width - width / 2);
+
+      if (is_paused && middle - 2 > start + 4)
+        {
+          quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_LINK), start, y, middle - 2, y);
+          draw_break (scene, middle, y);
+          start = middle + 2;
+        }
+      if ((is_paused || last + 1 < i || before < 0 || x - taken > 150) && at - width / 2 >= taken
+          && g_strcmp0 (text, written) != 0)
+        {
+          quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_LINK), x, y, x, y + 4);
+          quo_glyph_text (scene,
+                          QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL,
+                                   .align = QUO_ALIGN_MIDDLE),
+                          at, y + 13, text);
+          taken = at + width / 2 + 12;
+          g_free (written);
+          written = g_steal_pointer (&text);
+        }
+      before = time;
+      last = i;
+    }
+  quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_LINK), start, y,
+                      self->area.x + self->area.width - 4, y);
+}
+
+/* Draws one entry to the left of @x, and returns where the next one ends. */
+static double
+draw_entry (QuoScene *scene, const QuoPen *pen, const char *text, double x, double y)
+{
+  x -= quo_glyph_text (
+    scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL, .align = QUO_ALIGN_END), x,
+    y, text);
+  quo_scene_add_line (scene, pen, x - 30, y, x - (pen->head == QUO_HEAD_CROSS ? 9 : 6), y);
+  return x - 44;
+}
+
+/* Explains the kinds of arrows that the figure has. Returns the width that is left. */
+static double
+draw_legend (QuoFigureLayout *self, QuoScene *scene, double y)
+{
+  gboolean has_lost = FALSE, has_context = FALSE, has_reply = FALSE;
+  double x = self->story->view->width;
+  QuoPen pen = { .style = QUO_STYLE_MESSAGE, .head = QUO_HEAD_FILLED, .width = 1.2f };
+
+  for (guint i = 0; i < self->arrows->len; i++)
+    {
+      has_lost |= QUO_FIGURE_ARROW (self, i)->is_lost;
+      has_context |= QUO_FIGURE_ARROW (self, i)->is_context;
+      has_reply |= QUO_FIGURE_ARROW (self, i)->is_reply;
+    }
+  if (has_lost)
+    x = draw_entry (scene, QUO_PEN (.style = pen.style, .head = QUO_HEAD_CROSS, .width = pen.width),
+                    C_ ("loss", "lost"), x, y);
+  if (has_context)
+    x = draw_entry (scene, QUO_PEN (.style = pen.style, .head = pen.head, .width = 0.9f, .opacity = 0.35f),
+                    C_ ("legend", "context"), x, y);
+  if (has_reply)
+    {
+      pen.dash = QUO_DASH_DASHED;
+      x = draw_entry (scene, &pen, C_ ("legend", "response"), x, y);
+    }
+  return x;
+}
+
+static void
+add_sentence (GString *text, char *sentence)
+{
+  if (sentence != NULL)
+    g_string_append_printf (text, "%s%s", text->len > 0 ? " " : "", sentence);
+  g_free (sentence);
+}
+
+static char *
+omitted_text (QuoFigureLayout *self)
+{
+  const QuoStory *story = self->story;
+  QuoOmitted omitted = { 0 };
+  guint next = 0;
+
+  for (guint32 i = self->is_excerpt ? self->first : story->first;
+       i < (self->is_excerpt ? self->end : story->end); i++)
+    if (next < self->arrows->len && QUO_FIGURE_ARROW (self, next)->send == i)
+      next++;
+    else if (quo_trace_kind (story->trace, i) == QUO_EVENT_SEND)
+      quo_omitted_add (&omitted, story->levels, i);
+  return omitted.n_periodic + omitted.n_other > 0 ? quo_omitted_text (&omitted) : NULL;
+}
+
+static char *
+footnote_text (QuoFigureLayout *self)
+{
+  QuoTrace *trace = self->story->trace;
+  GString *text = g_string_new (NULL);
+
+  if (self->is_excerpt && self->first < self->end)
+    {
+      g_autofree char *from = quo_trace_time_text (trace, quo_trace_time (trace, self->first), 3);
+      g_autofree char *to = quo_trace_time_text (trace, quo_trace_time (trace, self->end - 1), 3);
+      g_autofree char *end = quo_trace_time_text (trace, quo_run_end (self->story->run), 3);
+
+      add_sentence (text, g_strdup_printf (_ ("Excerpt from %s to %s; the run ends at %s."), from, to, end));
+    }
+  add_sentence (text, omitted_text (self));
+  if (self->n_lanes_omitted > 0)
+    add_sentence (text, g_strdup_printf (ngettext ("%u more node is not drawn.",
+                                                   "%u more nodes are not drawn.", self->n_lanes_omitted),
+                                         self->n_lanes_omitted));
+  if (quo_trace_step_length (trace) == 0)
+    add_sentence (text, g_strdup (_ ("Time is not to scale.")));
+  return g_string_free (text, FALSE);
+}
+
+void
+quo_figure_draw_margins (QuoFigureLayout *self, QuoScene *scene)
+{
+  const QuoView *view = self->story->view;
+  double y = view->height - 8, width = view->width;
+
+  if (quo_view_shows (view, QUO_FIGURE_AXIS) && quo_trace_step_length (self->story->trace) == 0)
+    draw_axis (self, scene);
+  if (quo_view_shows (view, QUO_FIGURE_LEGEND))
+    width = draw_legend (self, scene, y);
+  if (!quo_view_shows (view, QUO_FIGURE_COUNTS))
+    return;
+
+  g_autofree char *text = footnote_text (self);
+  guint n;
+  g_auto (GStrv) lines = quo_wrap_text (self->story->metrics, QUO_FONT_SMALL, text, MAX (width, 1), 2, &n);
+
+  for (guint i = 0; i < n; i++)
+    quo_wrap_line (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL), lines[i],
+                   quo_glyph_point (0, y + 4 - (n - 1 - i) * 14.0), width);
+}

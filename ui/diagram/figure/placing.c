@@ -1,0 +1,403 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Finds a place for each label of a figure, and widens the figure where a label has none. */
+
+#include "diagram/figure/layout.h"
+
+#include "diagram/shared/glyphs.h"
+
+#include <math.h>
+
+#define NO_PLACE G_MAXDOUBLE
+
+/* The distance of a label from its arrow, and the least distance from other arrows, px. */
+#define NEAR 4.0
+#define FAR  9.0
+
+#define WIDENINGS_MAX 14
+
+typedef struct
+{
+  QuoFigureLayout *figure;
+  GArray *boxes; /* of QuoBox, which no label may cover */
+  guint index;
+  QuoFigureLabel *label;
+  gboolean is_stacked;
+  double width;
+  double height;
+  double cost; /* of the best place so far */
+} Search;
+
+static QuoBox
+grow (QuoBox box, double x, double y)
+{
+  return quo_glyph_box (box.x - x, box.y - y, box.width + 2 * x, box.height + 2 * y);
+}
+
+static double
+x_at (const QuoFigureArrow *arrow, double y)
+{
+  double share = (y - arrow->tail.y) / (arrow->head.y - arrow->tail.y);
+
+  return arrow->tail.x + CLAMP (share, 0, 1) * (arrow->head.x - arrow->tail.x);
+}
+
+static gboolean
+touches (const QuoFigureArrow *arrow, const QuoBox *box)
+{
+  double top = box->y, bottom = box->y + box->height;
+
+  if (arrow->head.x < box->x || arrow->tail.x > box->x + box->width
+      || MAX (arrow->tail.y, arrow->head.y) < top || MIN (arrow->tail.y, arrow->head.y) > bottom)
+    return FALSE;
+  if (arrow->tail.y == arrow->head.y)
+    return TRUE;
+
+  double one = x_at (arrow, top), other = x_at (arrow, bottom);
+
+  return MAX (one, other) >= box->x && MIN (one, other) <= box->x + box->width;
+}
+
+/* A label may hide a piece of a faint arrow, and should be nearer to its own than to others. */
+static double
+arrow_cost (const Search *self, QuoBox box, gboolean *ret_has_plate)
+{
+  QuoBox tight = grow (box, 1.5, 0), wide = grow (box, FAR, 3);
+  double cost = 0;
+
+  for (guint i = 0; i < self->figure->arrows->len; i++)
+    {
+      const QuoFigureArrow *arrow = QUO_FIGURE_ARROW (self->figure, i);
+
+      if (!touches (arrow, &wide))
+        continue;
+      if (touches (arrow, &tight))
+        {
+          if (!arrow->is_context)
+            return NO_PLACE;
+          *ret_has_plate = TRUE;
+          cost += 30;
+        }
+      else if (arrow->label != self->index && !arrow->is_context
+               && self->label->anchor == QUO_ANCHOR_ARROWS)
+        cost += 22;
+    }
+  return cost;
+}
+
+static void
+try_at (Search *self, double x, double y, double cost)
+{
+  const QuoBox *area = &self->figure->area;
+  QuoBox box = quo_glyph_box (x, y, self->width, self->height), padded = grow (box, 3, 0);
+  gboolean has_plate = FALSE;
+
+  if (cost >= self->cost || x < area->x + 2 || x + self->width > area->x + area->width - 2
+      || y < area->y || y + self->height > area->y + area->height)
+    return;
+  for (guint i = 0; i < self->boxes->len; i++)
+    if (quo_boxes_overlap (&padded, &g_array_index (self->boxes, QuoBox, i)))
+      return;
+  cost += arrow_cost (self, box, &has_plate);
+  if (cost >= self->cost)
+    return;
+  self->cost = cost;
+  self->label->box = box;
+  self->label->is_stacked = self->is_stacked;
+  self->label->is_inverse = FALSE;
+  self->label->has_plate = has_plate;
+}
+
+static void
+try_beside (Search *self, const QuoFigureArrow *arrow, double y, double cost)
+{
+  double middle = y + self->height / 2;
+  double one = x_at (arrow, y), other = x_at (arrow, y + self->height);
+
+  if (middle < MIN (arrow->tail.y, arrow->head.y) - 2
+      || middle > MAX (arrow->tail.y, arrow->head.y) + 2)
+    return;
+  /* Beside a shallow arrow, only a corner of the label is near it. */
+  cost += fabs (one - other) / 8;
+  try_at (self, MAX (one, other) + NEAR, y, cost);
+  try_at (self, MIN (one, other) - NEAR - self->width, y, cost + 1);
+}
+
+/* Tries the space between two lanes: its middle, its top and its bottom. */
+static void
+try_gap (Search *self, const QuoFigureArrow *arrow, guint lane)
+{
+  double top = QUO_FIGURE_Y (self->figure, lane);
+  double bottom = QUO_FIGURE_Y (self->figure, lane + 1) - self->height;
+
+  try_beside (self, arrow, (top + bottom) / 2, 0);
+  for (double inset = 3.5; inset < (bottom - top) / 2; inset += 6.5)
+    {
+      try_beside (self, arrow, top + inset, 2);
+      try_beside (self, arrow, bottom - inset, 2);
+    }
+}
+
+/* Tries the far side of the lane at one end of an arrow. */
+static void
+try_beyond (Search *self, guint lane, guint moment, gboolean is_below, double cost)
+{
+  double reach = quo_figure_band_reach (quo_figure_band_at (self->figure, lane, moment)) + 2.5;
+  double x = QUO_FIGURE_X (self->figure, moment), y = QUO_FIGURE_Y (self->figure, lane);
+
+  y = is_below ? y + reach : y - reach - self->height;
+  try_at (self, x - self->width / 2, y, cost);
+  try_at (self, x - 8, y, cost + 3);
+  try_at (self, x + 8 - self->width, y, cost + 3);
+}
+
+static void
+try_arrows (Search *self)
+{
+  for (guint i = 0; i < self->figure->arrows->len; i++)
+    {
+      const QuoFigureArrow *arrow = QUO_FIGURE_ARROW (self->figure, i);
+
+      if (arrow->label != self->index)
+        continue;
+      for (guint lane = MIN (arrow->from, arrow->to); lane < MAX (arrow->from, arrow->to); lane++)
+        try_gap (self, arrow, lane);
+      if (arrow->from == arrow->to)
+        try_at (self, (arrow->tail.x + arrow->head.x - self->width) / 2, arrow->tail.y + 5, 0);
+      else if (arrow->is_lost)
+        {
+          try_at (self, arrow->head.x + 9, arrow->head.y - self->height / 2, 3);
+          try_at (self, arrow->head.x + 9,
+                  arrow->head.y + (arrow->to > arrow->from ? -2 - self->height : 2), 3);
+        }
+      else if (!arrow->is_open)
+        try_beyond (self, arrow->to, arrow->end, arrow->to > arrow->from, arrow->is_reply ? 50 : 16);
+      try_beyond (self, arrow->from, arrow->start, arrow->to < arrow->from, 26);
+    }
+}
+
+/* A wide band has room for a label after its own name. */
+static void
+try_inside (Search *self)
+{
+  QuoFigureLayout *figure = self->figure;
+  const QuoFigureBand *band = quo_figure_band_at (figure, self->label->lane, self->label->moment);
+  double x = QUO_FIGURE_X (figure, self->label->moment) + 7;
+  QuoBox box = quo_glyph_box (x, QUO_FIGURE_Y (figure, self->label->lane) - self->height / 2,
+                              self->width, self->height);
+
+  if (band == NULL || band->kind != QUO_BAND_LEADING || self->label->style == QUO_STYLE_BAD
+      || x - 8 < QUO_FIGURE_X (figure, band->start) + band->width
+      || x + self->width + 6 > QUO_FIGURE_X (figure, band->end))
+    return;
+  for (guint i = 0; i < figure->labels->len; i++)
+    {
+      QuoBox other = grow (QUO_FIGURE_LABEL (figure, i)->box, 14, 0);
+
+      if (QUO_FIGURE_LABEL (figure, i)->is_placed && quo_boxes_overlap (&box, &other))
+        return;
+    }
+  self->cost = -1;
+  self->label->box = box;
+  self->label->is_inverse = TRUE;
+  self->label->is_stacked = self->label->has_plate = FALSE;
+}
+
+static void
+try_event (Search *self)
+{
+  const QuoFigureLabel *label = self->label;
+  double reach = quo_figure_band_reach (quo_figure_band_at (self->figure, label->lane, label->moment));
+  double x = QUO_FIGURE_X (self->figure, label->moment);
+
+  if (!self->is_stacked)
+    try_inside (self);
+  for (guint side = 0; side < 2; side++)
+    {
+      double y = QUO_FIGURE_Y (self->figure, label->lane)
+                 + (side == 0 ? -reach - 2.5 - self->height : reach + 2.5);
+
+      try_at (self, x - 4, y, side);
+      try_at (self, x - self->width / 2, y, 2.0 + side);
+      try_at (self, x + 4 - self->width, y, 4.0 + side);
+      try_at (self, x + 9, y, 6.0 + side);
+      try_at (self, x - 9 - self->width, y, 8.0 + side);
+    }
+}
+
+/* The name of a partition may slide along its line. */
+static void
+try_line (Search *self)
+{
+  const QuoFigureLabel *label = self->label;
+  double x = QUO_FIGURE_X (self->figure, label->moment) + 3, end = x + 24;
+  double y = quo_figure_gap_y (self->figure, label->lane);
+
+  for (guint i = 0; i < self->figure->cuts->len; i++)
+    if (QUO_FIGURE_CUT (self->figure, i)->start == label->moment)
+      end = MAX (end, QUO_FIGURE_X (self->figure, QUO_FIGURE_CUT (self->figure, i)->end) - self->width);
+  try_at (self, x - 8 - self->width, y - self->height / 2, 12);
+  for (double shift = 0; x + shift <= end; shift += 8)
+    {
+      try_at (self, x + shift + 3, y - self->height / 2, shift / 2);
+      try_at (self, x + shift, y - 1.5 - self->height, shift / 2 + 1);
+      try_at (self, x + shift, y + 1.5, shift / 2 + 2);
+    }
+}
+
+static void
+block (GArray *boxes, double left, double right, double y, double reach)
+{
+  QuoBox box = quo_glyph_box (left, y - reach, right - left, 2 * reach);
+
+  g_array_append_val (boxes, box);
+}
+
+static GArray *
+find_obstacles (const QuoFigureLayout *self)
+{
+  GArray *boxes = g_array_new (FALSE, FALSE, sizeof (QuoBox));
+
+  for (guint lane = 0; lane < self->ys->len; lane++)
+    block (boxes, self->area.x, self->area.x + self->area.width, QUO_FIGURE_Y (self, lane), 2.5);
+  for (guint i = 0; i < self->bands->len; i++)
+    {
+      const QuoFigureBand *band = QUO_FIGURE_BAND (self, i);
+      double left = QUO_FIGURE_X (self, band->start);
+
+      if (band->kind == QUO_BAND_DOWN)
+        block (boxes, left - 9, left + band->width, QUO_FIGURE_Y (self, band->lane), QUO_FIGURE_BAR);
+      else if (band->kind != QUO_BAND_PLAIN)
+        block (boxes, left - 3, QUO_FIGURE_X (self, band->end) + 3, QUO_FIGURE_Y (self, band->lane),
+               QUO_FIGURE_BAR + 0.5);
+    }
+  for (guint i = 0; i < self->cuts->len; i++)
+    block (boxes, QUO_FIGURE_X (self, QUO_FIGURE_CUT (self, i)->start),
+           QUO_FIGURE_X (self, QUO_FIGURE_CUT (self, i)->end),
+           quo_figure_gap_y (self, QUO_FIGURE_CUT (self, i)->lane), 1);
+  for (guint i = 0; i < self->arrows->len; i++)
+    {
+      QuoPoint head = QUO_FIGURE_ARROW (self, i)->head;
+
+      if (QUO_FIGURE_ARROW (self, i)->is_lost)
+        block (boxes, head.x - 4, head.x + 4, head.y, 4);
+    }
+  return boxes;
+}
+
+static void
+place (Search *self, guint index)
+{
+  QuoFigureLabel *label = QUO_FIGURE_LABEL (self->figure, index);
+
+  self->index = index;
+  self->label = label;
+  self->cost = NO_PLACE;
+  for (int form = label->detail != NULL ? 1 : 0; form >= 0; form--)
+    {
+      self->is_stacked = form == 1;
+      self->width = label->widths[form];
+      self->height = (form + 1) * QUO_FIGURE_LINE;
+      if (label->anchor == QUO_ANCHOR_ARROWS)
+        try_arrows (self);
+      else if (label->anchor == QUO_ANCHOR_EVENT)
+        try_event (self);
+      else
+        try_line (self);
+    }
+  label->is_placed = self->cost != NO_PLACE;
+  if (label->is_placed)
+    g_array_append_val (self->boxes, label->box);
+}
+
+/* Places the labels that are optional or those that are not. Returns the first that has no place,
+ * or QUO_FIGURE_NONE. */
+static guint
+place_all (QuoFigureLayout *self, gboolean with_optional)
+{
+  g_autoptr (GArray) boxes = find_obstacles (self);
+  Search search = { .figure = self, .boxes = boxes };
+  guint unplaced = QUO_FIGURE_NONE;
+
+  self->n_unplaced = 0;
+  for (guint i = 0; i < self->labels->len; i++)
+    QUO_FIGURE_LABEL (self, i)->is_placed = FALSE;
+  /* Labels of events have the fewest places, and those of partitions the most. */
+  for (guint turn = 0; turn < (with_optional ? 4u : 3u); turn++)
+    for (guint i = 0; i < self->labels->len; i++)
+      {
+        const QuoFigureLabel *label = QUO_FIGURE_LABEL (self, i);
+
+        if (turn != (label->is_optional                   ? 3
+                     : label->anchor == QUO_ANCHOR_EVENT  ? 0
+                     : label->anchor == QUO_ANCHOR_ARROWS ? 1
+                                                          : 2))
+          continue;
+        place (&search, i);
+        if (!label->is_placed && !label->is_optional && self->n_unplaced++ == 0)
+          unplaced = i;
+      }
+  return unplaced;
+}
+
+/* Returns the first and the last moment that a label belongs to. */
+static void
+find_span (const QuoFigureLayout *self, guint index, guint span[2])
+{
+  const QuoFigureLabel *label = QUO_FIGURE_LABEL (self, index);
+
+  span[0] = label->anchor == QUO_ANCHOR_ARROWS ? QUO_FIGURE_NONE : label->moment;
+  span[1] = label->anchor == QUO_ANCHOR_ARROWS ? 0 : label->moment;
+  for (guint i = 0; i < self->arrows->len; i++)
+    if (QUO_FIGURE_ARROW (self, i)->label == index)
+      {
+        span[0] = MIN (span[0], QUO_FIGURE_ARROW (self, i)->start);
+        span[1] = MAX (span[1], QUO_FIGURE_ARROW (self, i)->end);
+      }
+}
+
+/* Adds room before or after one end of what a label belongs to. Returns FALSE if that helps
+ * nowhere. */
+static gboolean
+widen (QuoFigureLayout *self, guint index)
+{
+  guint n_before = self->n_unplaced, span[2];
+
+  find_span (self, index, span);
+
+  const guint moments[] = { span[1] + 1, span[0], span[0] + 1, span[1] };
+
+  for (guint size = 1; size <= 3; size++)
+    for (guint i = 0; i < G_N_ELEMENTS (moments); i++)
+      {
+        double room = (QUO_FIGURE_LABEL (self, index)->widths[1] + 12) * size / 3;
+
+        if (moments[i] == 0 || moments[i] >= self->moments->len)
+          continue;
+        QUO_FIGURE_MOMENT (self, moments[i])->extra += room;
+        if (quo_figure_stretch (self))
+          {
+            place_all (self, FALSE);
+            if (self->n_unplaced <= n_before && QUO_FIGURE_LABEL (self, index)->is_placed)
+              return TRUE;
+          }
+        QUO_FIGURE_MOMENT (self, moments[i])->extra -= room;
+      }
+  return FALSE;
+}
+
+void
+quo_figure_place_labels (QuoFigureLayout *self)
+{
+  for (guint round = 0; round < WIDENINGS_MAX; round++)
+    {
+      quo_figure_stretch (self);
+
+      guint unplaced = place_all (self, FALSE);
+
+      if (unplaced == QUO_FIGURE_NONE || !widen (self, unplaced))
+        break;
+    }
+  quo_figure_stretch (self);
+  place_all (self, TRUE);
+}

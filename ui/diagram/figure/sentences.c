@@ -1,0 +1,226 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "diagram/figure/sentences.h"
+
+#include "run/record.h"
+#include "scenario/program.h"
+#include "sim/describe.h"
+#include "sim/display-names.h"
+
+#include <glib/gi18n-lib.h>
+#include <pango/pango.h>
+
+/* Whether the scenario's summary and narration describe this very run. Those of a program's
+ * workload describe a task. */
+gboolean
+quo_figure_is_narrated (QuoRun *run)
+{
+  QuoScenario *scenario = quo_run_scenario (run);
+
+  if (scenario == NULL || quo_scenario_has_programs (scenario))
+    return FALSE;
+
+  g_autoptr (QuoScenario) original = quo_record_told (scenario);
+
+  return original == NULL;
+}
+
+/* Splits at the sentence boundaries of Unicode (UAX #29). */
+char **
+quo_figure_split_sentences (const char *text)
+{
+  g_autofree char *valid = g_utf8_make_valid (text, -1);
+  int n = (int) g_utf8_strlen (valid, -1);
+  g_autofree PangoLogAttr *attrs = g_new0 (PangoLogAttr, (gsize) n + 1);
+  g_autoptr (GStrvBuilder) sentences = g_strv_builder_new ();
+  const char *start = valid, *at = valid;
+
+  pango_get_log_attrs (valid, -1, -1, pango_language_from_string ("und"), attrs, n + 1);
+  for (int i = 1; i <= n; i++)
+    {
+      at = g_utf8_next_char (at);
+      if (i < n && !attrs[i].is_sentence_boundary)
+        continue;
+
+      g_autofree char *sentence = g_strstrip (g_strndup (start, (gsize) (at - start)));
+
+      if (*sentence != '\0')
+        g_strv_builder_add (sentences, sentence);
+      start = at;
+    }
+  return g_strv_builder_end (sentences);
+}
+
+static char *
+describe (QuoTrace *trace, const QuoEvent *event)
+{
+  GString *text = g_string_new (NULL);
+
+  quo_describe_event (trace, event, text);
+  return g_string_free (text, FALSE);
+}
+
+static char *
+name_text (QuoTrace *trace, gint64 name)
+{
+  GString *text = g_string_new (NULL);
+
+  quo_describe_name (trace, name, text);
+  return g_string_free (text, FALSE);
+}
+
+/* Returns "write x = 1", "read x → 1" or "write x = 2 (failed)". @end is the operation's
+ * return, or QUO_NO_EVENT while it is pending. */
+char *
+quo_figure_operation_label (QuoTrace *trace, guint32 invoke, guint32 end)
+{
+  QuoEvent call, result;
+
+  quo_trace_read (trace, invoke, &call);
+
+  g_autofree char *request = describe (trace, &call);
+
+  if (end == QUO_NO_EVENT)
+    /* Translators: %s is an operation, such as “write x = 1”. */
+    return g_strdup_printf (_ ("%s (pending)"), request);
+  quo_trace_read (trace, end, &result);
+  if (result.what == QUO_STATUS_UNKNOWN)
+    /* Translators: %s is an operation, such as “write x = 1”. */
+    return g_strdup_printf (_ ("%s (outcome unknown)"), request);
+  if (result.what != QUO_STATUS_OK)
+    {
+      g_autofree char *status = describe (trace, &result);
+
+      return g_strdup_printf ("%s (%s)", request, status);
+    }
+  if (call.what != QUO_OP_READ && (call.what != QUO_OP_TRANSACTION || result.values[1] == 0))
+    return g_steal_pointer (&request);
+
+  g_autofree char *value
+    = result.values[1] != 0 ? name_text (trace, result.values[1]) : g_strdup (_ ("(empty)"));
+
+  if (result.cause == QUO_NO_EVENT || quo_trace_kind (trace, result.cause) != QUO_EVENT_FALLBACK)
+    return g_strdup_printf ("%s → %s", request, value);
+  quo_trace_read (trace, result.cause, &result);
+  return g_strdup_printf ("%s → %s (%s)", request, value,
+                          quo_declared_name (quo_fallback_names[result.what]));
+}
+
+/* Returns "leader, term 2". */
+char *
+quo_figure_role_label (QuoTrace *trace, const QuoPalette *palette, gint64 role, gint64 epoch)
+{
+  GString *text = g_string_new (quo_palette_role_id (palette, role));
+
+  if (palette->epoch >= 0 && epoch > 0 && quo_palette_is_leading (palette, role))
+    {
+      g_string_append (text, ", ");
+      quo_palette_epoch_text (palette, trace, epoch, text);
+    }
+  return g_string_free (text, FALSE);
+}
+
+/* Returns what is written beside the dot of an event. */
+char *
+quo_figure_event_label (QuoTrace *trace, guint32 index)
+{
+  QuoEvent event;
+
+  quo_trace_read (trace, index, &event);
+  if (event.kind == QUO_EVENT_VIOLATION)
+    return g_strdup_printf (
+      _ ("%s violated"),
+      quo_display_name (quo_trace_declaration (trace)->invariants[event.what].id));
+  if (event.kind == QUO_EVENT_RESTART)
+    return g_strdup (_ ("restarts"));
+  return describe (trace, &event);
+}
+
+static char *
+operation_sentence (QuoTrace *trace, const QuoEvent *call, const char *client)
+{
+  QuoEvent result = { .what = QUO_STATUS_UNKNOWN };
+
+  if (call->peer != QUO_NO_EVENT)
+    quo_trace_read (trace, call->peer, &result);
+
+  g_autofree char *request = describe (trace, call);
+  g_autofree char *key = name_text (trace, call->values[1]);
+  g_autofree char *value
+    = name_text (trace, call->what == QUO_OP_READ ? result.values[1] : call->values[2]);
+
+  if (result.what == QUO_STATUS_UNKNOWN)
+    /* Translators: a client, and an operation such as “write x = 1”. */
+    return g_strdup_printf (_ ("%s does not learn the outcome of “%s”."), client, request);
+  if (result.what != QUO_STATUS_OK)
+    /* Translators: an operation such as “write x = 1”, and a client. */
+    return g_strdup_printf (_ ("“%s” fails for %s."), request, client);
+  if (call->what == QUO_OP_READ && result.values[1] == 0)
+    /* Translators: a client and a key. */
+    return g_strdup_printf (_ ("%s reads no value for %s."), client, key);
+  if (call->what == QUO_OP_READ && *key != '\0')
+    /* Translators: a client, a key and a value. */
+    return g_strdup_printf (_ ("%s reads %s = %s."), client, key, value);
+  if (call->what == QUO_OP_WRITE && *key != '\0' && *value != '\0')
+    /* Translators: a client, a key and a value. */
+    return g_strdup_printf (_ ("%s writes %s = %s."), client, key, value);
+
+  g_autofree char *label = quo_figure_operation_label (trace, call->index, call->peer);
+
+  /* Translators: a client, and an operation such as “add cart = milk”. */
+  return g_strdup_printf (_ ("%s completes “%s”."), client, label);
+}
+
+static char *
+links_sentence (QuoTrace *trace, const QuoEvent *event)
+{
+  g_autofree char *text = describe (trace, event);
+
+  if (event->what == QUO_LINKS_HEAL)
+    return g_strdup (_ ("The network heals."));
+  /* Translators: %s is a change such as “partition A | B, C” or “cut link from A to B”. */
+  return g_strdup_printf (_ ("Network: %s."), text);
+}
+
+/* Returns a caption for one event of a run without narration. */
+char *
+quo_figure_event_sentence (QuoTrace *trace, guint32 index)
+{
+  char buffers[2][32];
+  QuoEvent event;
+
+  quo_trace_read (trace, index, &event);
+  if (event.kind == QUO_EVENT_LINKS)
+    return links_sentence (trace, &event);
+
+  gboolean has_node = event.node < quo_trace_n_nodes (trace) + quo_trace_n_clients (trace);
+  const char *who = has_node ? quo_trace_label (trace, event.node, buffers[0]) : NULL;
+  g_autoptr (GString) message = g_string_new (NULL);
+  g_autofree char *label = NULL;
+
+  switch (who != NULL ? event.kind : QUO_N_EVENT_KINDS)
+    {
+    case QUO_EVENT_INVOKE:
+      return operation_sentence (trace, &event, who);
+    case QUO_EVENT_CRASH:
+      return g_strdup_printf (_ ("%s crashes."), who);
+    case QUO_EVENT_RESTART:
+      return g_strdup_printf (_ ("%s restarts."), who);
+    case QUO_EVENT_PAUSE:
+      return g_strdup_printf (_ ("%s pauses."), who);
+    case QUO_EVENT_RESUME:
+      return g_strdup_printf (_ ("%s resumes."), who);
+    case QUO_EVENT_DISK_LOST:
+      return g_strdup_printf (_ ("%s loses its disk."), who);
+    case QUO_EVENT_SEND:
+      quo_describe_message (trace, &event, message);
+      /* Translators: the sender, a message and the receiver. */
+      return g_strdup_printf (_ ("%s sends “%s” to %s."), who, message->str,
+                              quo_trace_label (trace, event.to, buffers[1]));
+    default:
+      label = quo_figure_event_label (trace, index);
+      /* Translators: a node and what happens there, as in “S1: starts election.” */
+      return who != NULL ? g_strdup_printf (C_ ("caption", "%s: %s."), who, label)
+                         : g_strconcat (label, ".", NULL);
+    }
+}

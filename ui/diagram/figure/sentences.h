@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The words of a figure that no author wrote. All results are translated and newly allocated. */
+
+#include "diagram/shared/palette.h"
+#include "run/run.h"
+
+G_BEGIN_DECLS
+
+gboolean quo_figure_is_narrated (QuoRun *run);
+char **quo_figure_split_sentences (const char *text);
+char *quo_figure_operation_label (QuoTrace *trace, guint32 invoke, guint32 end);
+char *
+quo_figure_role_label (QuoTrace *trace, const QuoPalette *palette, gint64 role, gint64 epoch);
+char *quo_figure_event_label (QuoTrace *trace, guint32 event);
+char *quo_figure_event_sentence (QuoTrace *trace, guint32 event);
+
+G_END_DECLS

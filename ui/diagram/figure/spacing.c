@@ -1,0 +1,233 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Gives the moments of a figure their horizontal positions, and the arrows their ends. */
+
+#include "diagram/figure/layout.h"
+
+#include <math.h>
+
+/* The least distances, px: after a phase's border, between steps on one lane and on different
+ * lanes, and across a pause. */
+#define BORDER_GAP 12.0
+#define LANE_GAP   7.0
+#define STEP_GAP   2.5
+#define PAUSE_GAP  14.0
+
+/* An arrow keeps this distance from the events of the lanes that it crosses. */
+#define CLEARANCE 4.5
+
+/* With more roles than this, short ones get no room for their names. */
+#define NAMED_BANDS_MAX 28
+
+typedef struct
+{
+  guint from;
+  guint to;
+  double distance;
+} Pair;
+
+static void
+require (GArray *pairs, guint from, guint to, double distance)
+{
+  Pair pair = { from, to, distance };
+
+  if (from < to)
+    g_array_append_val (pairs, pair);
+}
+
+static int
+compare_pairs (gconstpointer a, gconstpointer b)
+{
+  const Pair *one = a, *other = b;
+
+  return (int) (one->to - one->from) - (int) (other->to - other->from);
+}
+
+static double
+least_gap (const QuoFigureLayout *self, guint moment)
+{
+  QuoTrace *trace = self->story->trace;
+  guint32 before = QUO_FIGURE_MOMENT (self, moment - 1)->event;
+  guint32 event = QUO_FIGURE_MOMENT (self, moment)->event;
+
+  if (before == QUO_NO_EVENT || event == QUO_NO_EVENT)
+    return BORDER_GAP;
+  if (quo_trace_time (trace, event) - quo_trace_time (trace, before)
+      > 4 * quo_trace_index_typical_flight (self->story->index))
+    return PAUSE_GAP;
+  return quo_trace_node (trace, before) == quo_trace_node (trace, event) ? LANE_GAP : STEP_GAP;
+}
+
+static double
+arrow_length (const QuoFigureLayout *self, const QuoFigureArrow *arrow)
+{
+  guint n_lanes = MAX (arrow->from, arrow->to) - MIN (arrow->from, arrow->to);
+
+  if (arrow->is_lost || arrow->is_open)
+    return 16;
+  return (arrow->label == QUO_FIGURE_NONE && !arrow->is_context ? 5 : 18) + 4.0 * n_lanes;
+}
+
+static GArray *
+find_pairs (QuoFigureLayout *self)
+{
+  GArray *pairs = g_array_new (FALSE, FALSE, sizeof (Pair));
+  guint n_named = 0;
+
+  for (guint i = 0; i < self->arrows->len; i++)
+    require (pairs, QUO_FIGURE_ARROW (self, i)->start, QUO_FIGURE_ARROW (self, i)->end,
+             arrow_length (self, QUO_FIGURE_ARROW (self, i)));
+  for (guint i = 0; i < self->bands->len; i++)
+    n_named += QUO_FIGURE_BAND (self, i)->kind == QUO_BAND_NAMED ? 1 : 0;
+  for (guint i = 0; i < self->bands->len; i++)
+    {
+      const QuoFigureBand *band = QUO_FIGURE_BAND (self, i);
+
+      if (band->kind != QUO_BAND_NAMED || n_named <= NAMED_BANDS_MAX)
+        require (pairs, band->start, band->end, band->width);
+      /* The bars of one client do not touch. */
+      for (guint j = 0; band->kind == QUO_BAND_OPERATION && j < i; j++)
+        if (QUO_FIGURE_BAND (self, j)->lane == band->lane)
+          require (pairs, QUO_FIGURE_BAND (self, j)->end, band->start, 14);
+    }
+  for (guint i = 0; i < self->phases->len; i++)
+    require (pairs, QUO_FIGURE_PHASE (self, i)->start, QUO_FIGURE_PHASE (self, i)->stop,
+             quo_figure_caption_width (self, QUO_FIGURE_PHASE (self, i)));
+  g_array_sort (pairs, compare_pairs);
+  return pairs;
+}
+
+/* Finds the least distances between moments, and returns their sum. Short stretches are widened
+ * first, so that the longer ones around them profit. */
+double
+quo_figure_measure (QuoFigureLayout *self)
+{
+  g_autoptr (GArray) pairs = find_pairs (self);
+  double total = 0;
+
+  for (guint i = 1; i < self->moments->len; i++)
+    QUO_FIGURE_MOMENT (self, i)->gap = least_gap (self, i);
+  for (guint i = 0; i < pairs->len; i++)
+    {
+      const Pair *pair = &g_array_index (pairs, Pair, i);
+      double length = 0;
+
+      for (guint m = pair->from + 1; m <= pair->to; m++)
+        length += QUO_FIGURE_MOMENT (self, m)->gap;
+      for (guint m = pair->from + 1; length < pair->distance && m <= pair->to; m++)
+        QUO_FIGURE_MOMENT (self, m)->gap *= pair->distance / length;
+    }
+  for (guint i = 1; i < self->moments->len; i++)
+    total += QUO_FIGURE_MOMENT (self, i)->gap;
+  return total;
+}
+
+/* A lost message ends at the first partition in its way, or else short of its receiver. */
+static double
+lost_y (const QuoFigureLayout *self, const QuoFigureArrow *arrow, double from, double to)
+{
+  double y = to - copysign (MIN (fabs (to - from) * 0.4, 13), to - from);
+  QuoEvent loss;
+
+  quo_trace_read (self->story->trace, quo_trace_peer (self->story->trace, arrow->send), &loss);
+  for (guint i = 0; loss.what == QUO_LOSS_CUT && i < self->cuts->len; i++)
+    {
+      const QuoFigureCut *cut = QUO_FIGURE_CUT (self, i);
+      double line = quo_figure_gap_y (self, cut->lane);
+
+      if (cut->start <= arrow->end && arrow->end <= cut->end && (line - from) * (line - y) <= 0)
+        y = line;
+    }
+  return y;
+}
+
+static void
+aim (const QuoFigureLayout *self, QuoFigureArrow *arrow)
+{
+  double sign = arrow->to >= arrow->from ? 1 : -1;
+  double from = QUO_FIGURE_Y (self, arrow->from)
+                + sign * quo_figure_band_reach (quo_figure_band_at (self, arrow->from, arrow->start));
+  double to = QUO_FIGURE_Y (self, arrow->to)
+              - sign * quo_figure_band_reach (quo_figure_band_at (self, arrow->to, arrow->end));
+
+  /* A message to oneself runs just below the lane. */
+  if (arrow->from == arrow->to)
+    to = from = from + 5;
+  else if (arrow->is_open)
+    to = from + 0.6 * (to - from);
+  else if (arrow->is_lost)
+    to = lost_y (self, arrow, from, to);
+  arrow->tail = (QuoPoint){ (float) QUO_FIGURE_X (self, arrow->start), (float) from };
+  arrow->head = (QuoPoint){ (float) QUO_FIGURE_X (self, arrow->end), (float) to };
+}
+
+/* Returns by how much arrows pass too close to the event at @moment on @lane. */
+static double
+measure_crowding (const QuoFigureLayout *self, guint lane, double x)
+{
+  double y = QUO_FIGURE_Y (self, lane), sum = 0;
+
+  for (guint i = 0; i < self->arrows->len; i++)
+    {
+      const QuoFigureArrow *arrow = QUO_FIGURE_ARROW (self, i);
+
+      if (arrow->from == lane || arrow->to == lane || (arrow->tail.y - y) * (arrow->head.y - y) >= 0)
+        continue;
+
+      double share = (y - arrow->tail.y) / (arrow->head.y - arrow->tail.y);
+      double distance = fabs (arrow->tail.x + share * (arrow->head.x - arrow->tail.x) - x);
+
+      sum += MAX (CLEARANCE - distance, 0);
+    }
+  return sum;
+}
+
+/* Moves each step a little, within its neighbours, where an arrow would pass through it. */
+static void
+dodge_arrows (QuoFigureLayout *self)
+{
+  for (guint m = 1; m + 1 < self->moments->len; m++)
+    {
+      QuoFigureMoment *moment = QUO_FIGURE_MOMENT (self, m);
+      guint lane = moment->event == QUO_NO_EVENT
+                     ? QUO_FIGURE_NONE
+                     : quo_figure_lane (self, quo_trace_node (self->story->trace, moment->event));
+      double start = moment->x;
+      double least = lane != QUO_FIGURE_NONE ? measure_crowding (self, lane, start) : 0;
+
+      for (int step = 1; step <= 12 && least > 0; step++)
+        {
+          double x = start + (step % 2 != 0 ? 1.5 : -1.5) * ((step + 1) / 2);
+          double crowding = measure_crowding (self, lane, x);
+
+          if (x >= QUO_FIGURE_X (self, m - 1) && x <= QUO_FIGURE_X (self, m + 1) && crowding < least)
+            {
+              least = crowding;
+              moment->x = x;
+            }
+        }
+      for (guint i = 0; moment->x != start && i < self->arrows->len; i++)
+        if (QUO_FIGURE_ARROW (self, i)->start == m || QUO_FIGURE_ARROW (self, i)->end == m)
+          aim (self, QUO_FIGURE_ARROW (self, i));
+    }
+}
+
+/* Spreads the moments over the figure's width. Returns FALSE if they had to be squeezed. */
+gboolean
+quo_figure_stretch (QuoFigureLayout *self)
+{
+  double total = 0;
+
+  for (guint i = 1; i < self->moments->len; i++)
+    total += QUO_FIGURE_MOMENT (self, i)->gap + QUO_FIGURE_MOMENT (self, i)->extra;
+  QUO_FIGURE_X (self, 0) = self->area.x;
+  for (guint i = 1; i < self->moments->len; i++)
+    QUO_FIGURE_X (self, i) = QUO_FIGURE_X (self, i - 1)
+                             + (QUO_FIGURE_MOMENT (self, i)->gap + QUO_FIGURE_MOMENT (self, i)->extra)
+                                 * self->area.width / total;
+  for (guint i = 0; i < self->arrows->len; i++)
+    aim (self, QUO_FIGURE_ARROW (self, i));
+  dodge_arrows (self);
+  dodge_arrows (self);
+  return total <= self->area.width;
+}

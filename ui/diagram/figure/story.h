@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* A run as a sequence of beats. Each beat has a caption and the events that the caption is about. */
+
+#include "diagram/diagram.h"
+#include "diagram/shared/trace-index.h"
+
+G_BEGIN_DECLS
+
+typedef struct
+{
+  guint32 end; /* the event after its last one */
+  char *text;
+  char *brief;    /* the first sentence of @text */
+  GArray *events; /* of guint32 */
+  gboolean is_fault;
+  gboolean is_essential; /* it has an operation or the cause of the violation */
+  gboolean is_wrong;     /* it has the wrong result */
+} QuoBeat;
+
+typedef struct
+{
+  QuoRun *run;
+  QuoTrace *trace;
+  QuoTraceIndex *index;
+  const QuoPalette *palette;
+  QuoMetrics *metrics;
+  const QuoView *view;
+  QuoRelevance *levels;
+  const QuoProblem *problem; /* the violation that is shown, or NULL */
+  guint32 first;             /* the events of the view's time range */
+  guint32 end;
+  GArray *subject;   /* of guint32: the subject events in that range */
+  GArray *essential; /* of guint32: the violation's operations and its cause */
+  GArray *beats;     /* of QuoBeat */
+  guint decisive;    /* an index of @beats, unless they are empty */
+  gboolean is_narrated;
+  GHashTable *widths; /* caches the narrowest column of each caption */
+} QuoStory;
+
+void quo_story_init (QuoStory *self,
+                     QuoRun *run,
+                     QuoTraceIndex *index,
+                     QuoMetrics *metrics,
+                     const QuoView *view);
+void quo_story_clear (QuoStory *self);
+guint32 quo_story_anchor (const QuoStory *self, guint32 event);
+guint32 quo_story_moment (const QuoStory *self, guint32 event);
+gboolean quo_story_is_fault (const QuoStory *self, guint32 event);
+
+static inline QuoBeat *
+quo_story_beat (const QuoStory *self, guint nth)
+{
+  return &g_array_index (self->beats, QuoBeat, nth);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoStory, quo_story_clear)
+
+G_END_DECLS
