@@ -443,7 +443,7 @@ say_what_is_ignored (QuoRun                 *run,
   gboolean has_time_axis = klass->strip != NULL || is_figure;
 
   if (narrated != NULL && (!is_still || is_figure || options->at != NULL
-                           || g_str_equal (klass->id, "sequence")))
+                           || options->figure != NULL || g_str_equal (klass->id, "sequence")))
     g_printerr ("%s\n", _("The narration was omitted because it was written for a different seed "
                           "or different settings"));
   if (is_still && !has_time_axis && (options->from != NULL || options->to != NULL))

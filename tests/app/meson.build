@@ -18,8 +18,9 @@ foreach name : ['cli', 'cli-evidence', 'cli-explore', 'cli-judge']
 endforeach
 
 foreach name : ['advice-experiments', 'brute-force', 'bundled-experiments', 'checking', 'claims',
-                'explanations', 'exploration', 'files', 'histories', 'inconclusive', 'large',
-                'presets', 'monitoring', 'pairs', 'protocol-limits', 'reports', 'recorded-runs',
+                'explanations', 'exploration', 'figure-options', 'files', 'histories',
+                'inconclusive', 'large', 'presets',
+                'monitoring', 'pairs', 'protocol-limits', 'reports', 'recorded-runs',
                 'recovery', 'resources', 'results', 'trace-fidelity', 'traces', 'wording']
   test (
     name,

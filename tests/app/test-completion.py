@@ -31,6 +31,8 @@ TYPED = {
     'search raft-election --faults cra\t': 'search|raft-election|--faults|crash',
     'search raft-election --faults=crash,par\t': 'search|raft-election|--faults=crash,partition',
     'spectrum --set rou\t9ms': 'spectrum|--set|round-trip=9ms',
+    'export raft-figure-8 --figure ov\t--hide title,leg\t':
+        'export|raft-figure-8|--figure|overwritten|--hide|title,legend',
     'export my\t--view=seq\t-o my\t': 'export|my own.json|--view=sequence|-o|my own.json',
 }
 STAND_IN = f"""#!/bin/sh

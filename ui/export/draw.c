@@ -31,13 +31,12 @@ is_unlimited (QuoDiagram       *diagram,
 
 static gboolean
 needs_slide (QuoDiagram       *diagram,
-             const QuoPicture *picture)
+             const QuoPicture *picture,
+             double            width,
+             double            height)
 {
-  double width, height;
-
   if (!picture->is_whole || !picture->is_folded || picture->width > 0 || picture->height > 0)
     return FALSE;
-  quo_picture_extent (diagram, picture, &width, &height);
   /* Every message of an imported diagram is there on purpose. */
   if (is_unlimited (diagram, picture) && quo_run_is_foreign_trace (quo_diagram_run (diagram)))
     return MAX (width, height) > MAX (STRIP_LENGTH, STRIP_RATIO * MIN (width, height));
@@ -48,11 +47,10 @@ needs_slide (QuoDiagram       *diagram,
 static gboolean
 is_small_enough (QuoDiagram        *diagram,
                  const QuoPicture  *picture,
+                 double             width,
+                 double             height,
                  GError           **error)
 {
-  double width, height;
-
-  quo_picture_extent (diagram, picture, &width, &height);
   if (width <= QUO_EXPORT_LENGTH_MAX && height <= QUO_EXPORT_LENGTH_MAX
       && width * height <= QUO_EXPORT_AREA_MAX)
     return TRUE;
@@ -108,16 +106,19 @@ quo_export_draw (QuoDiagram        *diagram,
 
   g_autoptr (GPtrArray) scenes = g_ptr_array_new_with_free_func ((GDestroyNotify) quo_scene_unref);
   QuoPicture slide = *picture;
+  double width = picture->width, height = picture->height;
 
+  if (picture->n_panels < 2 && (width <= 0 || height <= 0))
+    quo_picture_extent (diagram, picture, &width, &height);
   slide.width = SLIDE_WIDTH;
   slide.height = SLIDE_HEIGHT;
   if (picture->n_panels > 1)
     g_ptr_array_add (scenes, quo_picture_draw_panels (diagram, picture, metrics));
   else if (picture->width > 0 && picture->height > 0)
     g_ptr_array_add (scenes, quo_picture_draw_page (diagram, picture, metrics));
-  else if (needs_slide (diagram, picture))
+  else if (needs_slide (diagram, picture, width, height))
     g_ptr_array_add (scenes, quo_picture_draw_page (diagram, &slide, metrics));
-  else if (is_small_enough (diagram, picture, error))
+  else if (is_small_enough (diagram, picture, width, height, error))
     g_ptr_array_add (scenes, quo_picture_draw (diagram, picture, metrics));
   else
     return NULL;

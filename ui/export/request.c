@@ -4,9 +4,13 @@
 
 #include "export/defaults-private.h"
 #include "export/export-private.h"
+#include "run/record.h"
 #include "scene/finish.h"
 
 #include <glib/gi18n-lib.h>
+
+/* The omissions of further pages are only counted. */
+#define FAULTY_PAGES_MAX 5
 
 /**
  * quo_export_set_page:
@@ -26,12 +30,14 @@ quo_export_set_page (QuoPicture *picture, const char *name)
  * @self: a request that has its run
  * @figure: a stored figure, or the same settings from elsewhere; its texts are borrowed
  *
- * Sets the view, the picture and the filter, and the theme if the figure has one.
+ * Sets the view, the picture and the filter, and the theme if the figure has one. Like the
+ * narration, the captions of its times are left out if the scenario now runs differently.
  */
 void
 quo_export_request_set_figure (QuoExportRequest *self, const QuoFigureSpec *figure)
 {
   QuoPicture *picture = &self->picture;
+  g_autoptr (QuoScenario) narrated = quo_record_told (quo_run_scenario (self->run));
   QuoThemeKind theme;
 
   self->view = figure->view != NULL ? quo_diagram_class_find (figure->view) : NULL;
@@ -59,11 +65,11 @@ quo_export_request_set_figure (QuoExportRequest *self, const QuoFigureSpec *figu
   for (guint i = 0; i < figure->n_times; i++)
     {
       picture->panels[i] = figure->times[i];
-      picture->captions[i] = figure->captions[i];
+      picture->captions[i] = narrated == NULL ? figure->captions[i] : NULL;
     }
   if (figure->n_times == 1 && figure->caption == NULL
       && (figure->hidden & QUO_FIGURE_NARRATION) == 0)
-    picture->subtitle = figure->captions[0];
+    picture->subtitle = picture->captions[0];
 }
 
 void
@@ -135,22 +141,38 @@ static void
 finish_pages (const QuoExportRequest *self, GPtrArray *scenes, QuoExportResult *result)
 {
   const QuoPicture *picture = &self->picture;
-  g_autoptr (QuoScene) all = quo_scene_new (quo_scene_get_metrics (scenes->pdata[0]));
-  gboolean is_page = picture->width > 0 && scenes->len == 1;
-  gboolean is_complete
-    = is_page && picture->is_whole && picture->from <= 0 && picture->to <= 0 && !result->is_overview;
+  g_autoptr (GStrvBuilder) all = g_strv_builder_new ();
+  gboolean is_complete = picture->width > 0 && scenes->len == 1 && picture->is_whole
+                         && picture->from <= 0 && picture->to <= 0 && !result->is_overview;
+  guint n_faulty = 0;
 
   for (guint i = 0; i < scenes->len; i++)
     {
       QuoScene *scene = scenes->pdata[i];
 
-      quo_scene_check_texts (scene, is_complete);
-      for (const char *const *text = quo_scene_get_omissions (scene); *text != NULL; text++)
-        quo_scene_add_omission (all, *text);
+      /* A view that has reported an omission may well have drawn more than fits. */
+      quo_scene_check_texts (scene, is_complete && quo_scene_get_omissions (scene)[0] == NULL);
       quo_picture_set_background (picture, scene);
+
+      const char *const *texts = quo_scene_get_omissions (scene);
+
+      n_faulty += texts[0] != NULL;
+      for (guint k = 0; n_faulty <= FAULTY_PAGES_MAX && texts[k] != NULL; k++)
+        {
+          g_autofree char *placed = g_strdup_printf (_ ("page %u: %s"), i + 1, texts[k]);
+
+          g_strv_builder_add (all, scenes->len > 1 ? placed : texts[k]);
+        }
+    }
+  if (n_faulty > FAULTY_PAGES_MAX)
+    {
+      g_autofree char *more
+        = g_strdup_printf (_ ("further pages with omissions: %u"), n_faulty - FAULTY_PAGES_MAX);
+
+      g_strv_builder_add (all, more);
     }
   g_strfreev (result->omissions);
-  result->omissions = g_strdupv ((char **) quo_scene_get_omissions (all));
+  result->omissions = g_strv_builder_end (all);
 }
 
 static gboolean
@@ -178,8 +200,8 @@ draw_and_write (const QuoExportRequest *self, QuoExportResult *result, GError **
   scenes = quo_export_draw (diagram, &self->picture, self->is_paged, metrics, error);
   if (scenes == NULL)
     return FALSE;
-  if (self->picture.n_panels < 2)
-    result->tally = quo_picture_tally (diagram, &self->picture);
+  result->tally = scenes->len > 1 ? quo_picture_tally (diagram, &self->picture)
+                                  : g_strdup (quo_scene_get_tally (scenes->pdata[0]));
   result->is_overview = quo_picture_is_overview (scenes->pdata[0]);
   if (self->picture.text_size <= 0)
     result->scale = quo_scene_get_scale (scenes->pdata[0]);

@@ -2,6 +2,7 @@
 
 /* What a layout had no room for. */
 
+#include "scene/finish.h"
 #include "scene/scene-private.h"
 
 /**
@@ -34,4 +35,26 @@ quo_scene_get_omissions (QuoScene *self)
   static const char *const none[] = { NULL };
 
   return self->omissions != NULL ? (const char *const *) self->omissions->pdata : none;
+}
+
+/**
+ * quo_scene_set_tally:
+ * @text: (nullable): a sentence that counts what the scene leaves out on purpose
+ */
+void
+quo_scene_set_tally (QuoScene *self, const char *text)
+{
+  g_free (self->tally);
+  self->tally = g_strdup (text);
+}
+
+/**
+ * quo_scene_get_tally:
+ *
+ * Returns: (transfer none) (nullable): the text of quo_scene_set_tally()
+ */
+const char *
+quo_scene_get_tally (QuoScene *self)
+{
+  return self->tally;
 }

@@ -63,6 +63,7 @@ struct _QuoScene
   GString         *strings;
   GString         *words;      /* see quo_scene_say() */
   GPtrArray       *omissions;  /* ends with NULL; NULL without any */
+  char            *tally;      /* see quo_scene_set_tally() */
   guint32          title;
   guint32          group;
   guint32          clip;

@@ -74,6 +74,7 @@ quo_scene_unref (QuoScene *self)
   g_string_free (self->strings, TRUE);
   g_string_free (self->words, TRUE);
   g_clear_pointer (&self->omissions, g_ptr_array_unref);
+  g_clear_pointer (&self->tally, g_free);
   quo_metrics_unref (self->metrics);
   g_free (self);
 }
@@ -99,6 +100,7 @@ quo_scene_clear (QuoScene *self)
   g_string_append_c (self->strings, '\0');
   g_string_truncate (self->words, 0);
   g_clear_pointer (&self->omissions, g_ptr_array_unref);
+  g_clear_pointer (&self->tally, g_free);
   self->title = 0;
   self->group = 0;
   self->clip = 0;

@@ -3,6 +3,7 @@ rsvg_dep = dependency ('librsvg-2.0', version: '>= 2.46', required: false)
 rsvg_args = rsvg_dep.found () ? ['-DHAVE_RSVG'] : []
 
 foreach name : [
+  'finish',
   'labeler',
   'metrics',
   'painter',

@@ -170,12 +170,12 @@ lay_out_readable (Pages *self)
   if (may_scale (self) && self->picture->is_whole && !self->is_paged)
     grow (self);
   fit_across (self);
+  if (self->has_strip)
+    fill_page (self);
+  else if (self->picture->is_whole)
+    quo_picture_fit (self->diagram, &self->view);
   if (!self->picture->is_whole)
     quo_diagram_follow (self->diagram, &self->view);
-  else if (self->has_strip)
-    fill_page (self);
-  else
-    quo_picture_fit (self->diagram, &self->view);
 }
 
 /* The whole stretch to scale on one page. Lifelines and rows move together, while titles,
@@ -195,17 +195,20 @@ lay_out_overview (Pages *self)
   find_strip (self);
 }
 
-/* Narrows the strip to one page: the one with the run's finding, or else the first. */
+/* Narrows the strip to one page: the one with the run's first problem, or else the first. */
 static void
 choose_excerpt (Pages *self)
 {
   QuoRun *run = quo_diagram_run (self->diagram);
-  guint32 event = QUO_NO_EVENT;
-  g_autofree char *finding = quo_run_trace (run) != NULL ? quo_run_finding (run, &event) : NULL;
+  QuoVerdicts *verdicts = self->view.model > 0 ? quo_view_verdicts (&self->view, run) : NULL;
+  g_autoptr(QuoProblems) problems
+    = quo_problems_new_for_model (run, verdicts, (int) self->view.model - 1);
+  guint32 event
+    = quo_problems_count (problems) > 0 ? quo_problems_nth (problems, 0)->event : QUO_NO_EVENT;
   double from = self->strip.from;
   QuoStrip rest;
 
-  if (finding != NULL && event != QUO_NO_EVENT &&
+  if (quo_run_trace (run) != NULL && event != QUO_NO_EVENT &&
       quo_diagram_strip (self->diagram, &self->view, quo_trace_time (quo_run_trace (run), event),
                          0, &rest))
     from = CLAMP (rest.from - 0.7 * self->room, from, self->strip.to - self->room);
@@ -280,13 +283,14 @@ describe_excerpt (Pages *self)
 
 static char *
 describe_foot (Pages         *self,
-               const QuoView *view)
+               const QuoView *view,
+               QuoScene      *scene)
 {
   if (view->is_overview)
     return g_strdup (_(OVERVIEW_TEXT));
 
   g_autofree char *excerpt = describe_excerpt (self);
-  g_autofree char *footnote = quo_picture_footnote (self->diagram, view);
+  g_autofree char *footnote = quo_picture_footnote (self->diagram, view, scene);
   g_autofree char *text = quo_picture_join (excerpt, footnote);
 
   if (view->is_whole || self->has_strip || !quo_view_shows (view, QUO_FIGURE_AXIS))
@@ -335,7 +339,7 @@ draw_page (Pages  *self,
   QuoScene *scene = quo_scene_new (self->metrics);
   QuoView view = crop (self, from, to);
   g_autofree char *excerpt = describe_excerpt (self);
-  g_autofree char *footnote = describe_foot (self, &view);
+  g_autofree char *footnote = describe_foot (self, &view, scene);
 
   if (excerpt != NULL || !view.is_whole)
     quo_scene_push_clip (scene, 0, 0, view.width, view.height);
@@ -385,7 +389,7 @@ quo_picture_draw_page (QuoDiagram       *diagram,
       lay_out_single (&self);
 
       QuoView view = crop (&self, self.strip.from, self.strip.to);
-      g_autofree char *footnote = describe_foot (&self, &view);
+      g_autofree char *footnote = describe_foot (&self, &view, NULL);
       if (quo_sheet_foot (&self.sheet, footnote) <= quo_sheet_foot (&self.sheet, self.footnote))
         break;
       g_free (self.footnote);

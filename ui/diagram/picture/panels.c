@@ -47,7 +47,7 @@ caption_of (const Grid *self, guint nth)
 
   if ((picture->hidden & QUO_FIGURE_NARRATION) != 0)
     return "";
-  if (picture->captions[nth] != NULL)
+  if (picture->captions[nth] != NULL && !picture->is_bare)
     return picture->captions[nth];
 
   QuoRun *run = quo_diagram_run (self->diagram);
@@ -159,11 +159,23 @@ view_of (const Grid *self, guint nth)
   return view;
 }
 
+/* The start of the run has the unit of the other panels. */
+static char *
+describe_time (const Grid *self, guint nth)
+{
+  QuoRun *run = quo_diagram_run (self->diagram);
+  const QuoTime *times = self->picture->panels;
+
+  if (times[nth] == 0 && times[self->picture->n_panels - 1] < QUO_SECOND
+      && !quo_moment_is_step (run))
+    return g_strdup ("0 ms");
+  return quo_moment_text (run, times[nth], 6);
+}
+
 static void
 draw_card (const Grid *self, guint nth, QuoScene *scene, QuoPoint corner)
 {
-  QuoRun *run = quo_diagram_run (self->diagram);
-  g_autofree char *time = quo_moment_text (run, self->picture->panels[nth], 6);
+  g_autofree char *time = describe_time (self, nth);
   g_auto (GStrv) lines = wrap_caption (self, nth, MAX (self->n_lines, 1));
   double x = corner.x + PAD, baseline = corner.y + 22;
   double top = corner.y + LABEL_HEIGHT + self->view.height + PAD / 2;

@@ -16,7 +16,8 @@ void    quo_picture_crop          (QuoDiagram       *diagram,
                                    const QuoStrip   *strip,
                                    QuoView          *view);
 char   *quo_picture_footnote      (QuoDiagram       *diagram,
-                                   const QuoView    *view);
+                                   const QuoView    *view,
+                                   QuoScene         *scene);
 char   *quo_picture_join          (const char       *first,
                                    const char       *second);
 

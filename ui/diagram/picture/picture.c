@@ -224,15 +224,18 @@ quo_picture_natural_scale (const QuoPicture *picture)
   return MAX (MIN (picture->width / SLIDE_WIDTH, picture->height / SLIDE_HEIGHT), 1);
 }
 
-/* Returns the footnote of @view, or NULL. */
+/* Returns the footnote of @view, or NULL. @scene gets the tally, unless it is NULL. */
 char *
 quo_picture_footnote (QuoDiagram    *diagram,
-                      const QuoView *view)
+                      const QuoView *view,
+                      QuoScene      *scene)
 {
   const QuoDiagramClass *klass = quo_diagram_class (diagram);
   g_autofree char *tally
     = quo_view_shows (view, QUO_FIGURE_COUNTS) ? quo_diagram_tally (diagram, view) : NULL;
 
+  if (scene != NULL)
+    quo_scene_set_tally (scene, tally);
   /* A time range crops the operations of a history, but does not change what is checked. */
   if ((view->from <= 0 && view->to <= 0) || !g_str_equal (klass->id, "history") ||
       !quo_view_shows (view, QUO_FIGURE_VERDICT))
@@ -260,7 +263,7 @@ draw_natural (QuoDiagram       *diagram,
 {
   QuoView view = find_view (diagram, picture);
   QuoBox size = draw_bands (diagram, picture, &view, scene);
-  g_autofree char *footnote = quo_picture_footnote (diagram, &view);
+  g_autofree char *footnote = quo_picture_footnote (diagram, &view, scene);
   g_auto(QuoSheet) sheet = { 0 };
 
   quo_sheet_init (&sheet, picture, metrics, (QuoBox) { .width = size.width }, 1);

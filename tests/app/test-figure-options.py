@@ -1,0 +1,250 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The options of "export" that control a figure: its frame, size, background, panels and name."""
+
+import json
+import re
+import struct
+import sys
+import zlib
+from pathlib import Path
+from xml.etree import ElementTree
+
+import tap
+from command import DATA, cli, contains, run_claims, write_variant
+
+SVG = '{http://www.w3.org/2000/svg}'
+PARTS = 'title, legend, axis, narration, cards, models, verdict, lamport, vectors, counts'
+FIGURE_8 = DATA / 'scenarios' / 'raft-figure-8.quorate.json'
+TIMES = '0ms,61ms,191ms,480ms'
+
+
+class Picture:
+    def __init__(self, *words, **options):
+        result = cli('export', *words, '-o', '-', **options)
+        self.source, self.err = result.out, result.err
+        self.root = ElementTree.fromstring(result.bytes)
+        self.size = tuple(round(float(self.root.get(side))) for side in ('width', 'height'))
+        self.scale = float(self.root.get('width')) / float(self.root.get('viewBox').split()[2])
+        self.elements = list(self.root.iter(SVG + 'text'))
+        self.texts = [(text[0].tail if len(text) else text.text) or '' for text in self.elements]
+        self.words = ' '.join(self.texts)
+        self.smallest = self.scale * min(map(float, re.findall(r'font-size:([\d.]+)', self.source)))
+
+    def place(self, text):
+        element = self.elements[self.texts.index(text)]
+        return float(element.get('x')) * self.scale, float(element.get('y')) * self.scale
+
+
+def mermaid(name, n_messages, head=''):
+    lines = [f'P{i % 5}->>P{(i + 1 + i // 5 % 4) % 5}: m{i}' for i in range(n_messages)]
+    Path(name).write_text('\n'.join(['sequenceDiagram', head, *lines]), encoding='utf-8')
+    return name
+
+
+def default_figure_is_a_slide(source):
+    picture = Picture(source)
+    tap.same(picture.size, (1280, 720))
+    assert picture.smallest > 13.99, picture.smallest
+
+
+def text_follows_the_page_and_the_option():
+    assert abs(Picture('two-phase-commit', '--size=1920x1080').smallest - 21) < 0.1
+    assert abs(Picture('two-phase-commit', '--text-size=17').smallest - 17) < 0.1
+    natural = Picture('two-phase-commit', '--view=sequence')
+    doubled = Picture('two-phase-commit', '--view=sequence', '--text-size=22')
+    tap.same(doubled.size, tuple(2 * side for side in natural.size))
+
+
+def title_and_caption_can_be_replaced_and_hidden():
+    title = 'Two-phase commit: all participants vote YES'
+    assert title in Picture('two-phase-commit').texts
+    assert title not in Picture('two-phase-commit', '--hide=title').texts
+    own = Picture('two-phase-commit', '--title=Wait…', '--caption=All vote.')
+    assert title not in own.texts and own.place('Wait…')[1] < own.place('All vote.')[1] < 100
+    assert 'Wait' not in own.err, own.err
+    titled = Picture('two-phase-commit', '--view=network')
+    assert Picture('two-phase-commit', '--view=network', '--hide=title').size[1] < titled.size[1]
+
+
+def long_caption_is_wrapped_or_reported():
+    caption = ' '.join(f'word{i}' for i in range(30))
+    contains(Picture('two-phase-commit', '--caption', caption).words, caption)
+    contains(Picture('two-phase-commit', '--caption', caption * 9).err, 'warning', 'shortened')
+
+
+def file_name_is_no_title():
+    for words in ((), ('--view=sequence',), ('--view=sequence', '--size=slide')):
+        assert 'secret' not in Picture(mermaid('secret.mmd', 3), *words).words
+    assert 'stale-read' not in Picture('stale-read.edn').words
+    assert 'Checkout' in Picture(mermaid('titled.mmd', 3, 'title Checkout')).texts
+
+
+def short_diagram_uses_its_page():
+    picture = Picture(mermaid('short.mmd', 5), '--view=sequence', '--size=1280x720')
+    assert picture.place('m4')[1] > 0.65 * 720, picture.place('m4')
+    assert picture.smallest > 14
+
+
+def fixed_text_shows_a_part_and_says_so():
+    words = mermaid('long.mmd', 60), '--view=sequence', '--size=1280x720'
+    part = Picture(*words, '--text-size=14')
+    assert part.smallest > 13.99 and 'm0' in part.texts and 'm59' not in part.texts
+    contains(part.words, 'Only the part from')
+    contains(part.err, 'warning: Only the part from')
+    stale = Picture('raft-stale-read', *words[1:], '--text-size=14')
+    assert re.search(r'from 1\.\d+ s to', stale.words), stale.words
+
+
+def moment_on_a_page_has_its_whole_narration():
+    step = json.loads(FIGURE_8.read_bytes())['story'][2]
+    for words in ((), ('--view=sequence', '--size=slide')):
+        contains(Picture('raft-figure-8', '--at', step['at'], *words).words, step['text'])
+    assert step['text'][:20] not in Picture('raft-figure-8', '--at', step['at'],
+                                            '--hide=narration').words
+
+
+def corner_of_png(*words):
+    data = cli('export', 'two-phase-commit', *words, '-f', 'png', '-o', '-').bytes
+    at, pixels = 8, b''
+    while at < len(data):
+        length, kind = struct.unpack_from('>I4s', data, at)
+        pixels += data[at + 8:at + 8 + length] if kind == b'IDAT' else b''
+        at += length + 12
+    return tuple(zlib.decompress(pixels)[1:{2: 4, 6: 5}[data[25]]])
+
+
+def background_is_white_or_absent():
+    tap.same(corner_of_png(), (255, 255, 255))
+    tap.same(corner_of_png('--transparent'), (0, 0, 0, 0))
+    assert max(corner_of_png('--theme=dark')) < 64
+    opaque = Picture('two-phase-commit', '--view=sequence').source
+    clear = Picture('two-phase-commit', '--view=sequence', '--transparent').source
+    for mark in ('class="background', 'paint-order', 'prefers-color-scheme'):
+        assert mark in opaque and mark not in clear, mark
+
+
+def panels_are_lettered_and_captioned(view):
+    picture = Picture('raft-figure-8', '--at', TIMES, '--view', view)
+    places = [picture.place(f'({letter})')[::-1] for letter in 'abcd']
+    tap.same(places, sorted(set(places)))
+    story = {step['at']: step['text'] for step in json.loads(FIGURE_8.read_bytes())['story']}
+    for time in TIMES.split(','):
+        assert time.replace('ms', ' ms') in picture.texts
+        contains(picture.words, story[time])
+    assert picture.smallest > 13.99
+
+
+def panels_of_changing_logs_stand_in_one_row():
+    picture = Picture('raft-figure-8', '--at', TIMES)
+    tap.same((picture.size, picture.err), ((1280, 720), ''))
+    tap.same(len({picture.place(f'({letter})')[1] for letter in 'abcd'}), 1)
+    tap.same(picture.texts.count('S3'), 1)
+    tap.same(picture.source, Picture('raft-figure-8', '--view=logs', '--at=0ms', '--at=61ms',
+                                     '--at=191ms,480ms').source)
+    bare = Picture('raft-figure-8', '--at', TIMES, '--hide=narration,axis')
+    assert '61 ms' not in bare.texts and 'appends' not in bare.words
+
+
+def other_outputs_need_no_view():
+    source = mermaid('many.mmd', 60)
+    assert {f'm{i}' for i in range(60)} <= set(Picture(source, '--all').texts)
+    pages = cli('export', source, '--pages', '-o', 'page.svg').out.split()
+    assert len(pages) > 1 and '>m59<' in Path(pages[-1]).read_text(encoding='utf-8')
+    for each in ('two-phase-commit', source, 'stale-read.edn'):
+        cli('export', each, '--duration=1s', '--rate=2', '--title=Film', '-o', 'film.html')
+        contains(Path('film.html').read_text(encoding='utf-8'), '<h1>Film</h1>', 'id="reel"')
+
+
+def svg_has_no_pixel_limit():
+    source = mermaid('huge.mmd', 20000)
+    for words in ((), ('--all',)):
+        out = cli('export', source, '--view=sequence', *words, '-o', '-').out
+        tap.same(len(set(re.findall(r'>(m\d+)</text>', out))), 20000)
+    contains(cli('export', source, '--view=sequence', '--all', '-o', 'huge.png', status=1).err,
+             'megapixels')
+
+
+def stored(*figures):
+    return write_variant('stored.json', FIGURE_8, figures=figures)
+
+
+def stored_figure_equals_its_options(figure, words):
+    source = stored({'name': 'other'}, {'name': 'own', **figure})
+    tap.same(Picture(source, '--figure=own').source, Picture(source, *words.split()).source)
+
+
+def options_override_a_stored_figure():
+    picture = Picture('raft-figure-8', '--figure=overwritten')
+    contains(picture.words, 'S1 has replicated entry 2, from term 2, only to S2.')
+    changed = Picture('raft-figure-8', '--figure=overwritten', '--title=Mine', '--at=0ms,61ms')
+    assert 'Mine' in changed.texts and '(c)' not in changed.texts
+    assert 'from term 2, only' not in changed.words
+    source = stored({'name': 'bare', 'title': 'Shown', 'hide': ['title']})
+    assert 'Shown' not in Picture(source, '--figure=bare').texts
+    assert 'Shown' in Picture(source, '--figure=bare', '--hide=').texts
+    other = Picture('raft-figure-8', '--figure=overwritten', '--seed=7')
+    assert 'only to S2' not in other.words and 'narration was omitted' in other.err
+
+
+def bad_option_is_refused(words, message):
+    contains(cli('export', *words.split(), '-o', 'no.png', status=2).err, message)
+    assert not Path('no.png').exists()
+
+
+def bad_figure_is_located(figure, pointer, message):
+    result = cli('validate', stored({'name': 'good'}, {'name': 'bad', **figure}), status=1)
+    assert re.search(rf'stored\.json:1:\d+: /figures/1/{pointer}', result.out + result.err), \
+        result.out + result.err
+    contains(result.out + result.err, message)
+
+
+def every_view_and_theme_can_be_stored():
+    for key in ('view', 'theme'):
+        offered = re.findall(r'^\S+', cli('--complete', 'export', '--' + key, '').out, re.M)
+        result = cli('validate', stored({'name': 'bad', key: 'zzzzzzzzzzzz'}), status=1)
+        contains(result.out + result.err, *offered)
+
+
+def figures_do_not_change_the_run():
+    def digest(source):
+        return cli('run', source, '--format=json').json['digest']
+    tap.same(digest(stored({'name': 'a', 'only': 'key:unheard-of'})), digest(stored()))
+
+
+sys.exit(run_claims('/app/figure-options', [
+    *((default_figure_is_a_slide, source) for source in ('two-phase-commit', 'stale-read.edn')),
+    text_follows_the_page_and_the_option, title_and_caption_can_be_replaced_and_hidden,
+    long_caption_is_wrapped_or_reported, file_name_is_no_title, short_diagram_uses_its_page,
+    fixed_text_shows_a_part_and_says_so, moment_on_a_page_has_its_whole_narration,
+    background_is_white_or_absent,
+    *((panels_are_lettered_and_captioned, view)
+      for view in ('logs', 'network', 'sequence', 'space-time', 'states', 'history')),
+    panels_of_changing_logs_stand_in_one_row, other_outputs_need_no_view, svg_has_no_pixel_limit,
+    (stored_figure_equals_its_options, {}, ''),
+    (stored_figure_equals_its_options,
+     {'view': 'sequence', 'from': '100ms', 'to': '200ms', 'only': 'kind:RequestVote',
+      'hide': ['axis', 'counts'], 'size': 'a4', 'text-size': 13, 'theme': 'dark',
+      'transparent': True, 'title': 'T', 'caption': 'C', 'model': 'linearizable'},
+     '--view=sequence --from=100ms --to=200ms --only=kind:RequestVote --hide=axis --hide=counts '
+     '--size=a4 --text-size=13 --theme=dark --transparent --title=T --caption=C -m linearizable'),
+    (stored_figure_equals_its_options, {'at': '61ms'}, '--at=61ms'),
+    (stored_figure_equals_its_options, {'all': True, 'to-scale': True}, '--all --to-scale'),
+    options_override_a_stored_figure,
+    (bad_option_is_refused, 'raft-figure-8 --hide=title,legnd', '“legnd”; valid parts: ' + PARTS),
+    (bad_option_is_refused, 'raft-figure-8 --figure=x', 'valid figures: overwritten'),
+    (bad_option_is_refused, 'stale-read.edn --figure=x', 'stores no “figures”'),
+    (bad_option_is_refused, 'raft-figure-8 --text-size=nan', 'from 6 to 96'),
+    (bad_option_is_refused, 'raft-figure-8 --at=1ms,,2ms', '--at'),
+    (bad_option_is_refused, 'raft-figure-8 --at=' + ','.join(['1ms'] * 13), '1 to 12 times'),
+    (bad_figure_is_located, {'name': 'good'}, 'name', 'already named'),
+    (bad_figure_is_located, {'view': 'spread'}, 'view', 'available views'),
+    (bad_figure_is_located, {'hide': ['title', 'zzzzzz']}, 'hide/1', 'lamport'),
+    (bad_figure_is_located, {'at': '1ms', 'to': '2ms'}, 'at', 'cannot be combined'),
+    (bad_figure_is_located, {'from': '2ms', 'to': '2ms'}, 'to', 'later than'),
+    (bad_figure_is_located, {'at': ['1ms', '2ms'], 'captions': ['a']}, 'captions', 'each time'),
+    (bad_figure_is_located, {'size': '0x5'}, 'size', 'WIDTHxHEIGHT'),
+    (bad_figure_is_located, {'only': 'kind:Nonsense'}, 'only', 'invalid filter'),
+    (bad_figure_is_located, {'model': 'linearisable!'}, 'model', 'linearizable'),
+    every_view_and_theme_can_be_stored, figures_do_not_change_the_run,
+]))
