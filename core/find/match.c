@@ -5,6 +5,7 @@
 #include "find/find-private.h"
 
 #include "sim/describe.h"
+#include "sim/former-labels.h"
 
 #include <string.h>
 
@@ -318,7 +319,7 @@ is_lost (const QuoFind  *self,
              && quo_trace_kind (self->trace, event->peer) == QUO_EVENT_LOSE);
 }
 
-/* Matches the text that a list of events shows: "A: AppendEntries t=3 to B". */
+/* Matches the text that a list of events shows: "A: RequestVote (term 3) to B". */
 static gboolean
 says (const QuoFind     *self,
       const QuoFindTerm *term,
@@ -330,9 +331,14 @@ says (const QuoFind     *self,
   if (event->node != G_MAXUINT)
     g_string_append_printf (text, "%s: ",
                             quo_trace_label (self->trace, event->node, buffer));
+
+  gsize start = text->len;
+
   quo_describe_event (self->trace, event, text);
 
-  return has_text (text->str, term->value);
+  return has_text (text->str, term->value)
+         || (quo_describe_former (self->trace, event, g_string_truncate (text, start))
+             && has_text (text->str, term->value));
 }
 
 static gboolean

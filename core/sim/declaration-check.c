@@ -8,7 +8,7 @@
  */
 
 #include "sim/caps-private.h"
-#include "sim/label.h"
+#include "sim/label-private.h"
 #include "sim/machines.h"
 #include "sim/option.h"
 #include "sim/parts.h"
@@ -130,7 +130,7 @@ check_columns (Check           *self,
   return n;
 }
 
-/* Each {name} of a label is one of the columns, and {#} the number of rows. */
+/* Each {name} of a label is one of the columns, or stands for the rows. */
 static void
 check_label (Check           *self,
              const char      *owner,
@@ -153,9 +153,16 @@ check_label (Check           *self,
           return;
         }
       name = g_strndup (open + 1, (gsize) (end - open) - 1);
-      is_known = has_rows && (g_str_equal (name, "#") || g_str_equal (name, "[]"));
-      for (guint i = 0; i < n_columns; i++)
-        is_known = is_known || g_strcmp0 (columns[i].id, name) == 0;
+      is_known = has_rows && (g_str_equal (name, "#") || g_str_equal (name, "[]")
+                              || g_str_equal (name, "*"));
+      if (g_str_has_suffix (name, ":list"))
+        *strchr (name, ':') = '\0';
+
+      gsize length = strcspn (name, "=");
+      const char *second = name[length] == '=' ? name + length + 1 : name;
+
+      is_known |= quo_label_find_column (columns, n_columns, name, length) >= 0
+                  && quo_label_find_column (columns, n_columns, second, strlen (second)) >= 0;
       if (!is_known)
         wrong (self, "%s: the label names \"%s\", which is no field", owner, name);
       open = strchr (end, '{');
@@ -174,6 +181,8 @@ check_cases (Check              *self,
     {
       if (!quo_label_condition_is_valid (each->when, columns, n_columns))
         wrong (self, "%s: the condition \"%s\" names an unknown field or value", owner, each->when);
+      if (each->label == NULL)
+        wrong (self, "%s: the case \"%s\" has no label", owner, each->when);
       check_label (self, owner, each->label, columns, n_columns, has_rows);
     }
 }
@@ -347,6 +356,13 @@ check_messages (Check *self)
       check_summary (self, "message", m->id, m->summary);
       check_label (self, m->id, m->label, m->fields, n_fields, n_row > 0);
       check_cases (self, m->id, m->cases, m->fields, n_fields, n_row > 0);
+      check_label (self, m->id, m->item, m->row, n_row, FALSE);
+      for (const QuoLabelCase *each = m->cases; each != NULL && each->when != NULL; each++)
+        {
+          check_cases (self, m->id, each->rows, m->row, n_row, FALSE);
+          if (each->has_row_in_fields)
+            check_cases (self, m->id, each->rows, m->fields, n_fields, FALSE);
+        }
       for (guint k = 0; k < n_fields; k++)
         has_epoch = has_epoch || g_strcmp0 (m->fields[k].id, m->epoch) == 0;
       if (!has_epoch)

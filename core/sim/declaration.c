@@ -23,11 +23,27 @@ const char * const quo_fallback_names[] = {
   "none", "cache", "any", "local", "hedge", NULL
 };
 
-static const QuoLabelCase reply_cases[] = { { "status!=ok", NULL, TRUE }, { NULL } };
+static const QuoLabelCase request_cases[] = {
+  { "op=transaction", "{op} {key} ({value:list})" },
+  { "op=compare-and-set", "{op} ({key}: {expected} → {value})" },
+  { "key=", "{op} ({value})" },
+  { "value=", "{op} ({key})" },
+  { "op=add", "add ({value} to {key})" },
+  { "op=append", "append ({value} to {key})" },
+  { "op=remove", "remove ({value} from {key})" },
+  { NULL },
+};
+
+static const QuoLabelCase reply_cases[] = {
+  { "status=redirect ask!=-1", "{status} (ask {ask})", TRUE },
+  { "status!=ok", "{status} ({value:list})", TRUE },
+  { NULL },
+};
 
 static const QuoMessageSpec request_spec = {
   .id = "Request",
-  .label = "{op} {key} {value}",
+  .label = "{op} ({key} = {value})",
+  .cases = request_cases,
   .summary = N_("A client requests an operation"),
   .fields = {
     { "op", QUO_TYPE_ENUM, quo_op_names },
@@ -40,7 +56,8 @@ static const QuoMessageSpec request_spec = {
 
 static const QuoMessageSpec request_with_context_spec = {
   .id = "Request",
-  .label = "{op} {key} {value}",
+  .label = "{op} ({key} = {value})",
+  .cases = request_cases,
   .summary = N_("A client requests an operation"),
   .fields = {
     { "op", QUO_TYPE_ENUM, quo_op_names },
@@ -55,7 +72,7 @@ static const QuoMessageSpec request_with_context_spec = {
 
 static const QuoMessageSpec reply_spec = {
   .id = "Reply",
-  .label = "{status} {value}",
+  .label = "{status} ({value:list})",
   .summary = N_("A node responds to a client"),
   .is_reply = TRUE,
   .cases = reply_cases,
@@ -69,7 +86,7 @@ static const QuoMessageSpec reply_spec = {
 
 static const QuoMessageSpec reply_with_context_spec = {
   .id = "Reply",
-  .label = "{status} {value}",
+  .label = "{status} ({value:list})",
   .summary = N_("A node responds to a client"),
   .is_reply = TRUE,
   .cases = reply_cases,
@@ -84,7 +101,6 @@ static const QuoMessageSpec reply_with_context_spec = {
 
 static const QuoMessageSpec request_with_body_spec = {
   .id = "Request",
-  .label = "{body}",
   .summary = N_("A client requests an operation"),
   .fields = {
     { "op", QUO_TYPE_ENUM, quo_op_names },
@@ -98,10 +114,8 @@ static const QuoMessageSpec request_with_body_spec = {
 
 static const QuoMessageSpec reply_with_body_spec = {
   .id = "Reply",
-  .label = "{body}",
   .summary = N_("A node responds to a client"),
   .is_reply = TRUE,
-  .cases = reply_cases,
   .fields = {
     { "status", QUO_TYPE_ENUM, quo_status_names },
     { "serial", QUO_TYPE_INT },

@@ -4,6 +4,7 @@
 
 #include "base/error.h"
 #include "sim/display-names.h"
+#include "sim/label-private.h"
 #include "sim/trace-annotations.h"
 
 #include <glib/gi18n-lib.h>
@@ -16,7 +17,7 @@ static const char * const kind_ids[QUO_N_EVENT_KINDS] = {
 };
 
 static const char * const loss_texts[QUO_N_LOSSES] = {
-  NC_("loss", "lost"), NC_("loss", "link down"), NC_("loss", "receiver down"),
+  NC_("loss", "lost"), NC_("loss", "blocked by partition"), NC_("loss", "receiver down"),
   NC_("loss", "dropped")
 };
 
@@ -74,7 +75,18 @@ tell_of (const char *words,
   g_string_append_printf (out, words, name->str);
 }
 
-/* An answer is only a status and a value: “failed to bob” would say something else. */
+/* Returns whether the label of a request ends like “add milk to cart”. */
+static gboolean
+has_preposition (QuoTrace       *trace,
+                 const QuoEvent *send)
+{
+  return send->what == QUO_MESSAGE_REQUEST && !quo_trace_declaration (trace)->has_programs
+         && send->values[3] != 0
+         && (send->values[0] == QUO_OP_ADD || send->values[0] == QUO_OP_REMOVE
+             || send->values[0] == QUO_OP_APPEND);
+}
+
+/* Quotes a label that a following “to bob” would change, such as “failed”. */
 static void
 name_message (QuoTrace       *trace,
               const QuoEvent *send,
@@ -82,14 +94,16 @@ name_message (QuoTrace       *trace,
 {
   g_autoptr (GString) label = NULL;
 
-  if (send->what != QUO_MESSAGE_REPLY)
+  if (send->what != QUO_MESSAGE_REPLY && !has_preposition (trace, send))
     {
       quo_describe_message (trace, send, out);
       return;
     }
   label = g_string_new (NULL);
   quo_describe_message (trace, send, label);
-  g_string_append_printf (out, _("response “%s”"), label->str);
+  g_string_append_printf (out,
+                          send->what == QUO_MESSAGE_REPLY ? _("response “%s”") : _("request “%s”"),
+                          label->str);
 }
 
 static void
@@ -104,7 +118,7 @@ describe_loss (QuoTrace       *trace,
   tell_of (_(" from %s"), trace, send.node, out);
   tell_of (_(" to %s"), trace, send.to, out);
   g_string_append (out, ": ");
-  if (event->what == QUO_LOSS_CUT || event->what == QUO_LOSS_DOWN)
+  if (event->what == QUO_LOSS_DOWN)
     g_string_append_printf (out, "%s, ", quo_describe_loss (QUO_LOSS_DROPPED));
   g_string_append (out, quo_describe_loss (event->what));
 }
@@ -316,16 +330,7 @@ describe_operation (QuoTrace       *trace,
     }
   if (event->kind == QUO_EVENT_INVOKE)
     {
-      g_string_append_printf (out, "%s ", quo_declared_name (quo_op_names[event->what]));
-      quo_describe_name (trace, event->values[1], out);
-      if (event->what == QUO_OP_CAS)
-        {
-          describe_operand (trace, " ", event->values[3], out);
-          describe_operand (trace, " → ", event->values[2], out);
-        }
-      else if (event->values[2] != 0)
-        describe_operand (trace, event->what == QUO_OP_TRANSACTION && event->values[1] == 0
-                                 ? "" : " = ", event->values[2], out);
+      quo_label_operation (trace, event, out);
       return;
     }
 

@@ -8,6 +8,7 @@
 #include "sim/difference.h"
 
 #include "sim/describe.h"
+#include "sim/former-labels.h"
 
 #include <string.h>
 
@@ -39,6 +40,9 @@ say_the_same (QuoTrace       *one,
 
   quo_describe_event (one, first, here);
   quo_describe_event (other, second, there);
+  /* The former texts have the terms and indices that labels leave out. */
+  quo_describe_former (one, first, here);
+  quo_describe_former (other, second, there);
 
   return g_string_equal (here, there);
 }

@@ -1,29 +1,36 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Evaluates the conditions that choose among the labels of a message or note. */
+/* Evaluates the conditions that choose among the labels of a message, a row or a note. */
 
-#include "sim/label.h"
+#include "sim/label-private.h"
 
 #include <string.h>
 
+#define UNKNOWN   (-1)
+#define ROW_COUNT (-2)
+
 typedef struct
 {
-  int column; /* ROW_COUNT or an index */
+  int column; /* an index, UNKNOWN or ROW_COUNT */
   gboolean is_negated;
   const char *value;
   gsize length; /* of @value */
 } Term;
 
-enum
-{
-  UNKNOWN = -2,
-  ROW_COUNT = -1
-};
-
 static gboolean
 equals (const char *text, const char *slice, gsize length)
 {
   return strncmp (text, slice, length) == 0 && text[length] == '\0';
+}
+
+/* Returns the index of the column whose id is the @length bytes at @id, or -1. */
+int
+quo_label_find_column (const QuoColumn *columns, guint n_columns, const char *id, gsize length)
+{
+  for (guint i = 0; i < n_columns; i++)
+    if (columns[i].id != NULL && equals (columns[i].id, id, length))
+      return (int) i;
+  return UNKNOWN;
 }
 
 /* Returns the start of the next term. */
@@ -33,11 +40,9 @@ parse_term (const char *text, const QuoColumn *columns, guint n_columns, Term *r
   gsize length = strcspn (text, "!=");
   const char *value = text + length + strspn (text + length, "!=");
 
-  *ret_term = (Term) { *text == '#' ? ROW_COUNT : UNKNOWN, text[length] == '!', value,
-                       strcspn (value, " ") };
-  for (guint i = 0; i < n_columns; i++)
-    if (columns[i].id != NULL && equals (columns[i].id, text, length))
-      ret_term->column = (int) i;
+  *ret_term
+    = (Term) { *text == '#' ? ROW_COUNT : quo_label_find_column (columns, n_columns, text, length),
+               text[length] == '!', value, strcspn (value, " ") };
   return value + ret_term->length + strspn (value + ret_term->length, " ");
 }
 
@@ -47,59 +52,50 @@ parse_value (const Term *term, const QuoColumn *column, gint64 *ret_value)
 {
   char *end;
 
-  if (column != NULL && column->type == QUO_TYPE_ENUM)
-    {
-      for (*ret_value = 0; column->values != NULL && column->values[*ret_value] != NULL;
-           ++*ret_value)
-        if (equals (column->values[*ret_value], term->value, term->length))
-          return TRUE;
-    }
+  if (column != NULL && column->type == QUO_TYPE_ENUM && column->values != NULL)
+    for (*ret_value = 0; column->values[*ret_value] != NULL; ++*ret_value)
+      if (equals (column->values[*ret_value], term->value, term->length))
+        return TRUE;
   *ret_value = g_ascii_strtoll (term->value, &end, 10);
   return term->length > 0 && end == term->value + term->length;
 }
 
 static gboolean
-is_equal (QuoTrace *trace, const Term *term, const QuoColumn *columns, const QuoEvent *event)
+is_equal (const Term *term, const QuoLabelValues *values)
 {
-  const QuoColumn *column = term->column >= 0 ? &columns[term->column] : NULL;
-  gint64 actual = column != NULL ? event->values[term->column] : event->n_rows;
+  const QuoColumn *column = term->column >= 0 ? &values->columns[term->column] : NULL;
+  gint64 actual = column != NULL ? values->values[term->column] : values->event->n_rows;
   gint64 wanted;
 
-  if (column != NULL && column->type == QUO_TYPE_NAME)
-    return equals (quo_names_get (quo_trace_names (trace), (guint32) MAX (actual, 0)), term->value,
-                   term->length);
-  return parse_value (term, column, &wanted) && actual == wanted;
+  if (*term->value == '$')
+    {
+      int other = quo_label_find_column (values->columns, values->n_values, term->value + 1,
+                                         term->length - 1);
+
+      return other >= 0 && actual == values->values[other];
+    }
+  if (column == NULL || column->type != QUO_TYPE_NAME)
+    return parse_value (term, column, &wanted) && actual == wanted;
+
+  const char *name = quo_names_get (quo_trace_names (values->trace), (guint32) MAX (actual, 0));
+
+  return term->length > 0 && term->value[term->length - 1] == '*'
+           ? strncmp (name, term->value, term->length - 1) == 0
+           : equals (name, term->value, term->length);
 }
 
-/**
- * quo_label_case_find:
- * @cases: (nullable): the cases of a message or note
- * @columns: its fields
- * @event: a send, a delivery or a note
- *
- * Returns: (transfer none) (nullable): the first case that applies to @event
- */
-const QuoLabelCase *
-quo_label_case_find (QuoTrace *trace,
-                     const QuoLabelCase *cases,
-                     const QuoColumn *columns,
-                     const QuoEvent *event)
+gboolean
+quo_label_condition_holds (const char *when, const QuoLabelValues *values)
 {
-  for (const QuoLabelCase *each = cases; each != NULL && each->when != NULL; each++)
+  while (*when != '\0')
     {
-      gboolean holds = TRUE;
+      Term term;
 
-      for (const char *at = each->when; holds && *at != '\0';)
-        {
-          Term term;
-
-          at = parse_term (at, columns, event->n_values, &term);
-          holds = term.column != UNKNOWN && is_equal (trace, &term, columns, event) != term.is_negated;
-        }
-      if (holds)
-        return each;
+      when = parse_term (when, values->columns, values->n_values, &term);
+      if (term.column == UNKNOWN || is_equal (&term, values) == term.is_negated)
+        return FALSE;
     }
-  return NULL;
+  return TRUE;
 }
 
 /* Returns whether each term of @when names a column and a value that it can have. */
@@ -112,12 +108,15 @@ quo_label_condition_is_valid (const char *when, const QuoColumn *columns, guint 
       gint64 value;
 
       when = parse_term (when, columns, n_columns, &term);
-      if (term.column == UNKNOWN)
-        return FALSE;
 
       const QuoColumn *column = term.column >= 0 ? &columns[term.column] : NULL;
+      gboolean has_value
+        = *term.value == '$'
+            ? quo_label_find_column (columns, n_columns, term.value + 1, term.length - 1) >= 0
+            : (column != NULL && column->type == QUO_TYPE_NAME)
+                || parse_value (&term, column, &value);
 
-      if ((column == NULL || column->type != QUO_TYPE_NAME) && !parse_value (&term, column, &value))
+      if (term.column == UNKNOWN || !has_value)
         return FALSE;
     }
   return TRUE;

@@ -7,32 +7,37 @@
  * A label is a template. That of a message has the form "head (detail)" or "head". The head names
  * a request or the outcome of a reply, and the detail says what the message carries.
  *
- *   {term}  the value of that field
- *   {#}     the number of rows
- *   {*}     the rows, each formatted by QuoMessageSpec.item: "x = 2 and 3 more"
- *   {[]}    the rows as a vector clock
+ *   {term}         the value of that field
+ *   {values:list}  a field that holds the parts or the result of a transaction
+ *   {key=value}    a list of keys and one of their values, as pairs
+ *   {#}            the number of rows
+ *   {*}            the rows, as many as fit: "x = 2 and 3 more"
+ *   {[]}           the rows as a vector clock
  */
 
 #include "sim/trace.h"
 
 G_BEGIN_DECLS
 
+/* Characters of a detail. Lists are summarized to fit, but a value is not cut. */
+#define QUO_DETAIL_MAX 28
+
 struct _QuoLabelCase
 {
   /* Terms that must all hold, separated by spaces: "granted=refused", "#=1 first!=0". A value is
-   * a number, the id of an enumerated value, or a name. "" always holds. */
+   * a number, the id of an enumerated value, or a name, which may end in "*". "$last" is the
+   * value of that field. The empty condition always holds. */
   const char *when;
-  const char *label; /* NULL keeps the declared label */
+  const char *label;
   gboolean is_refusal;
+  /* Replaces QuoMessageSpec.item. A row to which none of these applies is left out, and the case
+   * itself applies only if a row remains. */
+  const QuoLabelCase *rows;
+  gboolean has_row_in_fields; /* the first row travels in the fields of the same names */
+  gboolean must_fit;          /* the case applies only if its whole detail fits */
 };
 
 /* The first case that applies wins. */
 #define QUO_CASES(...) ((const QuoLabelCase[]) { __VA_ARGS__, { NULL } })
-
-const QuoLabelCase *quo_label_case_find (QuoTrace *trace,
-                                         const QuoLabelCase *cases,
-                                         const QuoColumn *columns,
-                                         const QuoEvent *event);
-gboolean quo_label_condition_is_valid (const char *when, const QuoColumn *columns, guint n_columns);
 
 G_END_DECLS

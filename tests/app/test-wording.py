@@ -152,7 +152,7 @@ def timeout_is_blamed_on_its_own_request():
     for event, request in ((48, 'write cart = milk at 100 ms'), (56, 'read cart at 500 ms')):
         contains(why(event), request)
         assert 'partition' not in why(event), why(event)
-    contains(why(51), '“Write cart milk, tea” from A did not reach C', 'partition')
+    contains(why(51), '“Write (cart = milk, tea at 300 ms)” from A did not reach C', 'partition')
 
 
 def events_are_self_explanatory():
@@ -160,8 +160,8 @@ def events_are_self_explanatory():
         return cli('run', file, '--events=all').out
 
     swap = {'at': '1s', 'do': 'compare-and-set', 'client': 'alice', 'expected': 100, 'value': 20}
-    contains(events(scenario(script=[swap])), 'compare-and-set x 100 → 20')
-    contains(events('quorum-strict'), 'from A to C: dropped, link down')
+    contains(events(scenario(script=[swap])), 'compare-and-set x: 100 → 20')
+    contains(events('quorum-strict'), 'from A to C: blocked by partition')
     contains(events(scenario(protocol='two-phase-commit', nodes={'count': 3})), 'commits T1')
     contains(events(scenario(protocol='swim', nodes={'count': 3}, clients=[], script=[
         {'at': '1s', 'do': 'crash', 'node': 'n2', 'lasts': '100ms'}])), 'generation on disk')

@@ -68,6 +68,7 @@ test (
 foreach name : [
   'cases',
   'lists',
+  'message-labels',
   'names',
   'scenarios',
   'sentences',

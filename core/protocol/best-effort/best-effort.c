@@ -5,6 +5,7 @@
 #include "protocol/best-effort/cache-private.h"
 #include "protocol/registry-private.h"
 #include "sim/initial-disk.h"
+#include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -143,31 +144,35 @@ static const QuoReplicaSpec replicas[] = {
 
 static const QuoMessageSpec messages[] = {
   [MESSAGE_UPDATE]
-    = { "UPDATE", "UPDATE {key}={value} #{sequence}",
+    = { "UPDATE", "UPDATE ({key} = {value})",
         N_("A write, sent once and not acknowledged"), FALSE, NULL,
         { QUO_MEMBER (Update, key, "key", QUO_TYPE_NAME),
           QUO_MEMBER (Update, value, "value", QUO_TYPE_NAME),
           QUO_MEMBER (Update, sequence, "sequence", QUO_TYPE_INT),
-          QUO_MEMBER (Update, date, "date", QUO_TYPE_TIME) } },
+          QUO_MEMBER (Update, date, "date", QUO_TYPE_TIME) },
+        .cases = QUO_CASES (
+          { "", "UPDATE ({key} = {value}, version {sequence})", .must_fit = TRUE }) },
   [MESSAGE_INVALIDATE]
-    = { "INVALIDATE", "INVALIDATE {key}",
+    = { "INVALIDATE", "INVALIDATE ({key})",
         N_("Invalidates the cached entry of a changed key; sent once"), FALSE, NULL,
         { QUO_MEMBER (Invalidate, key, "key", QUO_TYPE_NAME),
           QUO_MEMBER (Invalidate, sequence, "sequence", QUO_TYPE_INT) } },
   [MESSAGE_FETCH]
-    = { "FETCH", "FETCH {key}", N_("A cache requests a key from the origin"), FALSE, NULL,
+    = { "FETCH", "FETCH ({key})", N_("A cache requests a key from the origin"), FALSE, NULL,
         { QUO_MEMBER (Fetch, key, "key", QUO_TYPE_NAME),
           QUO_MEMBER (Fetch, fetch, "fetch", QUO_TYPE_INT) } },
   [MESSAGE_VALUE]
-    = { "VALUE", "VALUE {key}={value} #{sequence}",
+    = { "VALUE", "value ({key} = {value})",
         N_("The origin's value, with a timestamp from the origin's clock"), TRUE, NULL,
         { QUO_MEMBER (Value, key, "key", QUO_TYPE_NAME),
           QUO_MEMBER (Value, sequence, "sequence", QUO_TYPE_INT),
           QUO_MEMBER (Value, date, "date", QUO_TYPE_TIME),
           QUO_MEMBER (Value, fetch, "fetch", QUO_TYPE_INT),
-          QUO_MEMBER (Value, value, "value", QUO_TYPE_NAME) } },
+          QUO_MEMBER (Value, value, "value", QUO_TYPE_NAME) },
+        .cases = QUO_CASES (
+          { "", "value ({key} = {value}, version {sequence})", .must_fit = TRUE }) },
   [MESSAGE_NOTHING]
-    = { "NOTHING", "NOTHING {key}", N_("The origin does not have the key"), TRUE,
+    = { "NOTHING", "not found ({key})", N_("The origin does not have the key"), TRUE,
         NULL,
         { QUO_MEMBER (Nothing, key, "key", QUO_TYPE_NAME),
           QUO_MEMBER (Nothing, sequence, "sequence", QUO_TYPE_INT),
@@ -202,13 +207,14 @@ static const QuoNoteSpec notes[] = {
   [NOTE_IGNORED]
     /* Translators: a diagram label. A node discards an outdated update with this sequence
      * number. */
-    = { "ignored", N_("drops stale #{sequence}"),
+    = { "ignored", N_("drops stale {key} = {value}"),
         N_("An update arrives after a newer update from the same writer"),
         QUO_TONE_GOOD, TRUE,
         { { "key", QUO_TYPE_NAME },
           { "value", QUO_TYPE_NAME },
           { "sequence", QUO_TYPE_INT },
-          { "newest", QUO_TYPE_INT } } },
+          { "newest", QUO_TYPE_INT } },
+        .cases = QUO_CASES ({ "value=", N_("drops stale version {sequence} of {key}") }) },
   [NOTE_LEASE_VOID]
     = { "lease-void", N_("does not cache {value}: lease invalidated"),
         N_("A fetched value arrives after its key was invalidated during the fetch"),

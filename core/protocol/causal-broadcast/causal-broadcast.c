@@ -6,6 +6,7 @@
 #include "protocol/registry-private.h"
 
 #include "base/exact.h"
+#include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -158,28 +159,42 @@ static const QuoReplicaSpec replicas[] = {
   { QUO_MEMBER (CbcastItem, process, "process", QUO_TYPE_NODE), \
     QUO_MEMBER (CbcastItem, count, "count", QUO_TYPE_INT) }
 
+static const QuoLabelCase missing_rows[] = {
+  { "first=$last", "{origin}:{first}" },
+  { "last!=0", "{origin}:{first} to {origin}:{last}" },
+  { NULL },
+};
+
 static const QuoMessageSpec messages[] = {
   [MESSAGE_CBCAST]
-    = { "CBCAST", "{message} {value}",
+    = { "CBCAST", "message {message} ({key} = {value})",
         N_("A broadcast message with its vector timestamp"), FALSE, NULL,
         CAST_FIELDS,
         CBCAST_ITEM_FIELDS,
-        QUO_USE_STAMP },
+        QUO_USE_STAMP,
+        .cases = QUO_CASES (
+          { "kind=tell", "message {message} ({value})" },
+          { "kind=append", "message {message} (append {value} to {key})" }) },
   [MESSAGE_RETRANSMIT]
-    = { "RETRANSMIT", "resend {message} {value}",
+    = { "RETRANSMIT", "resend {message} ({key} = {value})",
         N_("A message retransmitted to a process that is missing it"), FALSE, NULL,
         CAST_FIELDS,
         CBCAST_ITEM_FIELDS,
-        QUO_USE_STAMP },
+        QUO_USE_STAMP,
+        .cases = QUO_CASES (
+          { "kind=tell", "resend {message} ({value})" },
+          { "kind=append", "resend {message} (append {value} to {key})" }) },
   [MESSAGE_SETS_ORDER]
-    = { "SETS-ORDER", "order from #{number}",
+    = { "SETS-ORDER", "order (from number {number}: {*})",
         N_("The sequencer assigns consecutive sequence numbers to messages (total order "
            "only)"), FALSE, NULL,
         { QUO_MEMBER (SetsOrder, number, "number", QUO_TYPE_INT) },
         { QUO_MEMBER (SetsOrderItem, origin, "origin", QUO_TYPE_NODE),
-          QUO_MEMBER (SetsOrderItem, count, "count", QUO_TYPE_INT) } },
+          QUO_MEMBER (SetsOrderItem, count, "count", QUO_TYPE_INT) },
+        .item = "{origin}:{count}",
+        .cases = QUO_CASES ({ "#=1", "order ({*} is number {number})" }) },
   [MESSAGE_STATUS]
-    = { "STATUS", "status {round}",
+    = { "STATUS", "status (has no messages)",
         N_("Reports which messages the sender has received from each process, and "
            "which messages are stable"), TRUE, NULL,
         { QUO_MEMBER (Status, round, "round", QUO_TYPE_INT),
@@ -190,14 +205,17 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (StatusItem, stable, "stable", QUO_TYPE_INT) },
         /* Translators: a plural noun that labels a collapsed group of status messages in a
          * diagram. */
-        .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("reports") },
+        .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("reports"),
+        .cases = QUO_CASES (
+          { "", "status (has up to {*})", .rows = QUO_CASES ({ "has!=0", "{process}:{has}" }) }) },
   [MESSAGE_REQUEST]
-    = { "REQUEST", "request missing",
+    = { "REQUEST", "request missing (order after number {delivered})",
         N_("Requests missing messages or sequence numbers"), TRUE, NULL,
         { QUO_MEMBER (Request, delivered, "delivered", QUO_TYPE_INT) },
         { QUO_MEMBER (RequestItem, origin, "origin", QUO_TYPE_NODE),
           QUO_MEMBER (RequestItem, first, "first", QUO_TYPE_INT),
-          QUO_MEMBER (RequestItem, last, "last", QUO_TYPE_INT) } },
+          QUO_MEMBER (RequestItem, last, "last", QUO_TYPE_INT) },
+        .cases = QUO_CASES ({ "", "request missing ({*})", .rows = missing_rows }) },
   { NULL },
 };
 

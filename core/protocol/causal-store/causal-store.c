@@ -19,6 +19,7 @@ static const char * const sources[] = {
 };
 
 static const char * const role_names[] = { "settled", "waiting", "out", NULL };
+static const char * const role_labels[] = { N_("nothing held back"), N_("waiting"), N_("out") };
 static const char * const mode_names[] = { "cops", "cops-gt", "cops-cd", NULL };
 static const char * const read_names[] = { "at-once", "block", NULL };
 static const char * const dep_names[] = {
@@ -28,7 +29,7 @@ static const char * const answer_names[] = { "ok", "busy", "gone", NULL };
 
 static const QuoRoleSpec roles[] = {
   [ROLE_SETTLED]
-    = { "settled", N_("All received writes are visible"), QUO_TONE_GOOD, FALSE },
+    = { "settled", N_("All received writes are visible"), QUO_TONE_NEUTRAL, FALSE },
   [ROLE_WAITING]
     = { "waiting", N_("The node holds back remote writes until their dependencies are visible, "
                       "and continues to serve requests"),
@@ -52,7 +53,7 @@ static const QuoFieldSpec fields[] = {
   [FIELD_ROLE]
     = { "role", N_("Whether any remote writes are waiting for their dependencies"),
         QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_ROLE, { NULL },
-        { { "role", QUO_TYPE_ENUM, role_names } }, ROLE_SETTLED },
+        { { "role", QUO_TYPE_ENUM, role_names, .labels = role_labels } }, ROLE_SETTLED },
   [FIELD_MEMBER]
     = { "member", N_("Durable marker that the node uses to detect disk loss"),
         QUO_SHAPE_SCALAR, QUO_STORAGE_DURABLE, QUO_USE_PLAIN, { NULL },
@@ -142,9 +143,19 @@ static const QuoReplicaSpec replicas[] = {
   { NULL }
 };
 
+static const QuoLabelCase dependency_versions[] = {
+  { "kind!=further", "{key} version {counter}" },
+  { NULL },
+};
+
+static const QuoLabelCase dependency_keys[] = {
+  { "kind!=further", "{key}" },
+  { NULL },
+};
+
 static const QuoMessageSpec messages[] = {
   [MESSAGE_PUT_AFTER]
-    = { "PUT_AFTER", "put_after {key} = {value}|put_after {key} = {value}, deps: {#}",
+    = { "PUT_AFTER", "put_after ({key} = {value})",
         N_("The client library sends a write and its dependencies to the node that stores the key"),
         FALSE, NULL,
         { QUO_MEMBER (PutAfter, client, "client", QUO_TYPE_NODE),
@@ -152,9 +163,13 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (PutAfter, key, "key", QUO_TYPE_NAME),
           QUO_MEMBER (PutAfter, value, "value", QUO_TYPE_NAME),
           QUO_MEMBER (PutAfter, clock, "clock", QUO_TYPE_INT) },
-        DEPENDENCY_ROW },
+        DEPENDENCY_ROW,
+        .cases = QUO_CASES (
+          { "", "put_after ({key} = {value}, after {*})",
+            .rows = dependency_versions, .must_fit = TRUE },
+          { "", "put_after ({key} = {value}, after {*})", .rows = dependency_keys }) },
   [MESSAGE_PUT_REPLY]
-    = { "PUT_REPLY", "{key}: version {counter}@{node}",
+    = { "PUT_REPLY", "stored ({key}, version {counter})",
         N_("Confirms that the write is visible in the local data centre and returns "
            "its version"), TRUE, NULL,
         { QUO_MEMBER (PutReply, client, "client", QUO_TYPE_NODE),
@@ -165,9 +180,9 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (PutReply, answer, "answer", QUO_TYPE_ENUM, answer_names),
           QUO_MEMBER (PutReply, repeated, "repeated", QUO_TYPE_BOOL) },
         DEPENDENCY_ROW,
-        .cases = QUO_CASES ({ "answer!=ok", NULL, TRUE }) },
+        .cases = QUO_CASES ({ "answer!=ok", "busy ({key})", .is_refusal = TRUE }) },
   [MESSAGE_GET_BY_VERSION]
-    = { "GET_BY_VERSION", "get {key}",
+    = { "GET_BY_VERSION", "get ({key}, version {counter})",
         N_("Requests the latest version of a key. The second round of a transaction requests "
            "a specific version"),
         FALSE, NULL,
@@ -176,9 +191,10 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (GetByVersion, round, "round", QUO_TYPE_INT),
           QUO_MEMBER (GetByVersion, key, "key", QUO_TYPE_NAME),
           QUO_MEMBER (GetByVersion, counter, "counter", QUO_TYPE_INT),
-          QUO_MEMBER (GetByVersion, node, "node", QUO_TYPE_NODE) } },
+          QUO_MEMBER (GetByVersion, node, "node", QUO_TYPE_NODE) },
+        .cases = QUO_CASES ({ "counter=0", "get ({key})" }) },
   [MESSAGE_GET_REPLY]
-    = { "GET_REPLY", "{key}: {value}",
+    = { "GET_REPLY", "value ({key} = {value})",
         N_("Returns a value with its version and dependencies"), TRUE, NULL,
         { QUO_MEMBER (GetReply, client, "client", QUO_TYPE_NODE),
           QUO_MEMBER (GetReply, serial, "serial", QUO_TYPE_INT),
@@ -189,9 +205,12 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (GetReply, node, "node", QUO_TYPE_NODE),
           QUO_MEMBER (GetReply, answer, "answer", QUO_TYPE_ENUM, answer_names) },
         DEPENDENCY_ROW,
-        .cases = QUO_CASES ({ "answer!=ok", NULL, TRUE }) },
+        .cases = QUO_CASES (
+          { "answer=busy", "busy ({key})", .is_refusal = TRUE },
+          { "answer=gone", "version discarded ({key})", .is_refusal = TRUE },
+          { "value=", "not found ({key})" }) },
   [MESSAGE_REPLICATE]
-    = { "REPLICATE", "{key} = {value}|{key} = {value}, deps: {#}",
+    = { "REPLICATE", "replicate ({key} = {value})",
         N_("Replicates a write to the node that stores the key in another data centre (put_after "
            "with a version)"),
         FALSE, NULL,
@@ -200,16 +219,20 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (Replicate, counter, "counter", QUO_TYPE_INT),
           QUO_MEMBER (Replicate, node, "node", QUO_TYPE_NODE),
           QUO_MEMBER (Replicate, previous, "previous", QUO_TYPE_INT) },
-        DEPENDENCY_ROW },
+        DEPENDENCY_ROW,
+        .cases = QUO_CASES (
+          { "", "replicate ({key} = {value}, after {*})",
+            .rows = dependency_versions, .must_fit = TRUE },
+          { "", "replicate ({key} = {value}, after {*})", .rows = dependency_keys }) },
   [MESSAGE_REPLICATED]
-    = { "REPLICATED", "stored {key} {counter}",
+    = { "REPLICATED", "ack ({key}, version {counter})",
         N_("Confirms that the write, or a later write to the same key, is visible in "
            "the remote data centre"), TRUE, NULL,
         { QUO_MEMBER (Replicated, key, "key", QUO_TYPE_NAME),
           QUO_MEMBER (Replicated, counter, "counter", QUO_TYPE_INT),
           QUO_MEMBER (Replicated, node, "node", QUO_TYPE_NODE) } },
   [MESSAGE_DEP_CHECK]
-    = { "DEP_CHECK", "dep_check {key}",
+    = { "DEP_CHECK", "dependency check ({key}, version {counter})",
         N_("Dependency check; the reply is sent once the given version is visible in the data "
            "centre"),
         FALSE, NULL,
@@ -219,21 +242,22 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (DepCheck, for_counter, "for-counter", QUO_TYPE_INT),
           QUO_MEMBER (DepCheck, for_node, "for-node", QUO_TYPE_NODE) } },
   [MESSAGE_DEP_REPLY]
-    = { "DEP_REPLY", "dep_ok {key}", N_("Confirms that the dependency is satisfied"), TRUE, NULL,
+    = { "DEP_REPLY", "dependency met ({key}, version {counter})",
+        N_("Confirms that the dependency is satisfied"), TRUE, NULL,
         { QUO_MEMBER (DepReply, key, "key", QUO_TYPE_NAME),
           QUO_MEMBER (DepReply, counter, "counter", QUO_TYPE_INT),
           QUO_MEMBER (DepReply, node, "node", QUO_TYPE_NODE),
           QUO_MEMBER (DepReply, for_counter, "for-counter", QUO_TYPE_INT),
           QUO_MEMBER (DepReply, for_node, "for-node", QUO_TYPE_NODE) } },
   [MESSAGE_CHECKPOINT]
-    = { "CHECKPOINT", "stable up to {counter}",
+    = { "CHECKPOINT", "checkpoint (stable up to version {counter})",
         N_("Announces which of the sender's writes are stable. A write is stable once it has been "
            "visible in all data centres for longer than the transaction time limit"),
         FALSE, NULL,
         { QUO_MEMBER (Checkpoint, counter, "counter", QUO_TYPE_INT) },
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("checkpoints") },
   [MESSAGE_OUT]
-    = { "OUT", "out", N_("The sender has lost its disk and no longer serves requests"),
+    = { "OUT", "out of service", N_("The sender has lost its disk and no longer serves requests"),
         TRUE, NULL,
         .is_refusal = TRUE },
   { NULL },
@@ -263,7 +287,7 @@ static const QuoWriteSpec writes[] = {
 
 static const QuoNoteSpec notes[] = {
   [NOTE_COMMITTED]
-    = { "committed", N_("{key} = {value}, version {counter}"),
+    = { "committed", N_("stores {key} = {value}, version {counter}"),
         N_("A write is visible in its own data centre"), QUO_TONE_GOOD, TRUE,
         { { "key", QUO_TYPE_NAME }, { "value", QUO_TYPE_NAME },
           { "counter", QUO_TYPE_INT } } },

@@ -3,6 +3,7 @@
 /* This file declares chain replication and hands each event to its rule. */
 
 #include "protocol/chain-replication/chain-private.h"
+#include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -144,7 +145,7 @@ static const QuoReplicaSpec replicas[] = {
 
 static const QuoMessageSpec messages[] = {
   [MESSAGE_UPDATE]
-    = { "UPDATE", "UPDATE {index}: {key} = {value}",
+    = { "UPDATE", "UPDATE ({key} = {value}, index {index})",
         N_("A write that propagates towards the tail"), FALSE, "epoch",
         { QUO_MEMBER (Update, epoch, "epoch", QUO_TYPE_INT),
           QUO_MEMBER (Update, index, "index", QUO_TYPE_INT),
@@ -153,24 +154,25 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (Update, client, "client", QUO_TYPE_NODE),
           QUO_MEMBER (Update, serial, "serial", QUO_TYPE_INT) } },
   [MESSAGE_ACK]
-    = { "ACK", "ACK {index}", N_("The tail has received all updates up to this index"),
+    = { "ACK", "ack (up to index {index})",
+        N_("The tail has received all updates up to this index"),
         TRUE, "epoch",
         { QUO_MEMBER (Ack, epoch, "epoch", QUO_TYPE_INT),
           QUO_MEMBER (Ack, index, "index", QUO_TYPE_INT) } },
   [MESSAGE_RESUME]
-    = { "RESUME", "RESUME after {index}",
+    = { "RESUME", "RESUME (after index {index})",
         N_("A new successor reports the last update that it has received"), FALSE, "epoch",
         { QUO_MEMBER (Resume, epoch, "epoch", QUO_TYPE_INT),
           QUO_MEMBER (Resume, index, "index", QUO_TYPE_INT) } },
   [MESSAGE_VERSION_QUERY]
-    = { "VERSION-QUERY", "VERSION? {key}",
+    = { "VERSION-QUERY", "version query ({key})",
         N_("CRAQ: asks the tail for the committed version of a dirty key"), FALSE, "epoch",
         { QUO_MEMBER (VersionQuery, epoch, "epoch", QUO_TYPE_INT),
           QUO_MEMBER (VersionQuery, key, "key", QUO_TYPE_NAME),
           QUO_MEMBER (VersionQuery, client, "client", QUO_TYPE_NODE),
           QUO_MEMBER (VersionQuery, serial, "serial", QUO_TYPE_INT) } },
   [MESSAGE_VERSION]
-    = { "VERSION", "VERSION {key}: {version}",
+    = { "VERSION", "committed version ({key}, version {version})",
         N_("CRAQ: the tail returns the committed version of a key"), TRUE, "epoch",
         { QUO_MEMBER (Version, epoch, "epoch", QUO_TYPE_INT),
           QUO_MEMBER (Version, key, "key", QUO_TYPE_NAME),
@@ -185,14 +187,15 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (Heartbeat, complete, "complete", QUO_TYPE_BOOL) },
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("heartbeats") },
   [MESSAGE_LEASE]
-    = { "LEASE", "lease", N_("The master grants a lease, and promises not to remove the server "
+    = { "LEASE", "lease granted",
+        N_("The master grants a lease, and promises not to remove the server "
                              "from the chain until the lease expires"),
         TRUE, "epoch",
         { QUO_MEMBER (Lease, epoch, "epoch", QUO_TYPE_INT),
           QUO_MEMBER (Lease, asked_at, "asked-at", QUO_TYPE_TIME) },
         .routine = QUO_ROUTINE_ANSWER },
   [MESSAGE_CONFIGURE]
-    = { "CONFIGURE", "CONFIGURE {epoch}: {head} to {tail}",
+    = { "CONFIGURE", "CONFIGURE (epoch {epoch}: head {head}, tail {tail})",
         N_("The configuration of the chain and the receiver's position in it"), FALSE, "epoch",
         { QUO_MEMBER (Configure, epoch, "epoch", QUO_TYPE_INT),
           QUO_MEMBER (Configure, predecessor, "predecessor", QUO_TYPE_NODE),
@@ -200,14 +203,15 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (Configure, head, "head", QUO_TYPE_NODE),
           QUO_MEMBER (Configure, tail, "tail", QUO_TYPE_NODE),
           QUO_MEMBER (Configure, member, "member", QUO_TYPE_BOOL),
-          QUO_MEMBER (Configure, place, "place", QUO_TYPE_INT) } },
+          QUO_MEMBER (Configure, place, "place", QUO_TYPE_INT) },
+        .cases = QUO_CASES ({ "member=0", "CONFIGURE (epoch {epoch}: not in the chain)" }) },
   [MESSAGE_JOIN]
-    = { "JOIN", "JOIN after {index}",
+    = { "JOIN", "JOIN (after index {index})",
         N_("A rejoining server reports the last update that it has received"), FALSE, "epoch",
         { QUO_MEMBER (Join, epoch, "epoch", QUO_TYPE_INT),
           QUO_MEMBER (Join, index, "index", QUO_TYPE_INT) } },
   [MESSAGE_HISTORY]
-    = { "HISTORY", "HISTORY {first}: {#} of {last}",
+    = { "HISTORY", "history ({*})",
         N_("Transfers part of the update history to a rejoining server"), TRUE, "epoch",
         { QUO_MEMBER (History, epoch, "epoch", QUO_TYPE_INT),
           QUO_MEMBER (History, first, "first", QUO_TYPE_INT),
@@ -215,7 +219,9 @@ static const QuoMessageSpec messages[] = {
         { QUO_MEMBER (HistoryRow, key, "key", QUO_TYPE_NAME),
           QUO_MEMBER (HistoryRow, value, "value", QUO_TYPE_NAME),
           QUO_MEMBER (HistoryRow, client, "client", QUO_TYPE_NODE),
-          QUO_MEMBER (HistoryRow, serial, "serial", QUO_TYPE_INT) } },
+          QUO_MEMBER (HistoryRow, serial, "serial", QUO_TYPE_INT) },
+        .item = "{key} = {value}",
+        .cases = QUO_CASES ({ "#=0", "history (no updates)" }) },
   { NULL },
 };
 
@@ -247,7 +253,7 @@ static const QuoNoteSpec notes[] = {
         N_("The master removes an unresponsive server from the chain"),
         QUO_TONE_WARN, TRUE, { { "server", QUO_TYPE_NODE } } },
   [NOTE_COMMIT]
-    = { "commit", N_("commits {index}: {key} = {value}"),
+    = { "commit", N_("commits {key} = {value}"),
         N_("The update has reached the tail"), QUO_TONE_GOOD, TRUE,
         { { "index", QUO_TYPE_INT },
           { "key", QUO_TYPE_NAME },

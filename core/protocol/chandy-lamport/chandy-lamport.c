@@ -68,12 +68,12 @@ static const QuoFieldSpec fields[] = {
 
 static const QuoMessageSpec messages[] = {
   [MESSAGE_TRANSFER]
-    = { "Transfer", "Transfer {amount}", N_("Transfers money to a neighbour"),
+    = { "Transfer", "Transfer (amount {amount})", N_("Transfers money to a neighbour"),
         FALSE, NULL,
         { QUO_MEMBER (Packet, number, "number", QUO_TYPE_INT),
           QUO_MEMBER (Packet, value, "amount", QUO_TYPE_INT) } },
   [MESSAGE_MARKER]
-    = { "Marker", "Marker {snapshot}",
+    = { "Marker", "Marker (snapshot {snapshot})",
         N_("Marker that separates the messages sent before a snapshot from those sent after it"),
         FALSE, "snapshot",
         { QUO_MEMBER (Packet, number, "number", QUO_TYPE_INT),
@@ -91,17 +91,17 @@ static const QuoTimerSpec timers[] = {
 static const QuoNoteSpec notes[] = {
   [NOTE_RECORDED]
     /* Translators: a diagram label. A node records its account balance in a snapshot. */
-    = { "recorded", N_("records {amount}"),
+    = { "recorded", N_("records a balance of {amount}"),
         N_("A node records its own state"), QUO_TONE_INFO, TRUE,
         { { "snapshot", QUO_TYPE_INT }, { "amount", QUO_TYPE_INT } } },
   [NOTE_CAUGHT]
-    = { "caught", N_("{amount} in transit"),
+    = { "caught", N_("records {amount} in transit"),
         N_("A transfer that crosses the cut is recorded as channel state"), QUO_TONE_WARN, TRUE,
         { { "snapshot", QUO_TYPE_INT }, { "amount", QUO_TYPE_INT } } },
   [NOTE_FINISHED]
     /* Translators: a diagram label. A node has finished its snapshot, with this account balance and
      * this amount in transit. */
-    = { "finished", N_("recorded: {balance} + {in-transit}"),
+    = { "finished", N_("has recorded a balance of {balance}, and {in-transit} in transit"),
         N_("A marker has arrived on every incoming channel"), QUO_TONE_GOOD, TRUE,
         { { "snapshot", QUO_TYPE_INT },
           { "balance", QUO_TYPE_INT },

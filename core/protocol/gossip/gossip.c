@@ -4,6 +4,7 @@
 
 #include "protocol/gossip/gossip-private.h"
 #include "sim/initial-disk.h"
+#include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -116,19 +117,42 @@ static const QuoReplicaSpec replicas[] = {
   { NULL }
 };
 
+static const QuoLabelCase versioned_updates[] = {
+  { "value=", "tombstone for {key}" },
+  { "", "{key} = {value}, version {counter}" },
+  { NULL },
+};
+
+static const QuoLabelCase updates[] = {
+  { "value=", "tombstone for {key}" },
+  { "", "{key} = {value}" },
+  { NULL },
+};
+
+static const QuoLabelCase versions[] = {
+  { "key!=", "{key} version {counter}" },
+  { NULL },
+};
+
 static const QuoMessageSpec messages[] = {
   [MESSAGE_PUSH] = {
-    "Push", "Push {key}={value}|Push {key}={value} +{#}",
+    "Push", "Push",
     N_("Pushes updates to a selected site"), FALSE, NULL,
     UPDATE_COLUMNS, UPDATE_COLUMNS,
     /* Translators: a plural noun that labels a collapsed group of push messages in a diagram. */
-    .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("pushes")
+    .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("pushes"),
+    .cases = QUO_CASES (
+      { "#=0", "Push ({*})",
+        .rows = versioned_updates, .has_row_in_fields = TRUE, .must_fit = TRUE },
+      { "", "Push ({*})", .rows = updates, .has_row_in_fields = TRUE })
   },
   [MESSAGE_FEEDBACK] = {
-    "Feedback", "{knew}|{knew} +{#}",
+    "Feedback", "{knew} ({key})",
     N_("Reports whether a pushed update was already known"), TRUE, NULL,
     FEEDBACK_COLUMNS, FEEDBACK_COLUMNS,
-    .routine = QUO_ROUTINE_ANSWER
+    .routine = QUO_ROUTINE_ANSWER,
+    .item = "{knew}: {key}",
+    .cases = QUO_CASES ({ "#!=0", "feedback ({*})", .has_row_in_fields = TRUE })
   },
   [MESSAGE_PULL] = {
     "Pull", "Pull", N_("Requests updates from a selected site"), FALSE,
@@ -136,53 +160,66 @@ static const QuoMessageSpec messages[] = {
     .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("pulls")
   },
   [MESSAGE_REPLY] = {
-    "Reply", "Reply {key}={value}|Reply {key}={value} +{#}",
+    "Reply", "Reply",
     N_("Returns updates to the requesting site"), TRUE, NULL,
     UPDATE_COLUMNS, UPDATE_COLUMNS,
-    .routine = QUO_ROUTINE_ANSWER
+    .routine = QUO_ROUTINE_ANSWER,
+    .cases = QUO_CASES (
+      { "#=0", "Reply ({*})",
+        .rows = versioned_updates, .has_row_in_fields = TRUE, .must_fit = TRUE },
+      { "", "Reply ({*})", .rows = updates, .has_row_in_fields = TRUE })
   },
   [MESSAGE_REFUSE] = {
-    "Refuse", "Refuse", N_("The site has reached its connection limit for this cycle"), TRUE,
+    "Refuse", "connection refused",
+    N_("The site has reached its connection limit for this cycle"), TRUE,
     .routine = QUO_ROUTINE_ANSWER,
     .is_refusal = TRUE
   },
   [MESSAGE_DIGEST] = {
-    "Digest", "Digest, empty|Digest, keys: {#}",
+    "Digest", "Digest (no keys)",
     N_("The version of each key, without the values"), FALSE, NULL, { { NULL } },
     { QUO_MEMBER (DigestItem, key, "key", QUO_TYPE_NAME),
       QUO_MEMBER (DigestItem, counter, "counter", QUO_TYPE_INT),
       QUO_MEMBER (DigestItem, origin, "origin", QUO_TYPE_NODE) },
-    .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("digests")
+    .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("digests"),
+    .cases = QUO_CASES ({ "", "Digest ({*})", .rows = versions })
   },
   [MESSAGE_WANT] = {
-    "Want", "Want {#}", N_("Requests the keys for which the receiver has a newer "
+    "Want", "Want ({*})", N_("Requests the keys for which the receiver has a newer "
                            "version"), TRUE, NULL,
     { { NULL } },
     { QUO_MEMBER (WantItem, key, "key", QUO_TYPE_NAME) },
-    .routine = QUO_ROUTINE_ANSWER
+    .routine = QUO_ROUTINE_ANSWER,
+    .item = "{key}"
   },
   [MESSAGE_MAIL] = {
-    "Mail", "Mail {key}={value}|Mail {key}={value} +{#}",
+    "Mail", "Mail",
     N_("Direct mail: sends a local update to a neighbour immediately"), FALSE, NULL,
-    UPDATE_COLUMNS, UPDATE_COLUMNS
+    UPDATE_COLUMNS, UPDATE_COLUMNS,
+    .cases = QUO_CASES (
+      { "#=0", "Mail ({*})",
+        .rows = versioned_updates, .has_row_in_fields = TRUE, .must_fit = TRUE },
+      { "", "Mail ({*})", .rows = updates, .has_row_in_fields = TRUE })
   },
   [MESSAGE_TREE] = {
-    "Tree", "Tree, level {level}|Tree, level {level}: {#}",
+    "Tree", "Merkle tree ({#} hashes at level {level})",
     N_("Child hashes of the Merkle tree nodes that differ between two sites"), FALSE, NULL,
     { QUO_MEMBER (Tree, level, "level", QUO_TYPE_INT) },
     { QUO_MEMBER (TreeItem, place, "place", QUO_TYPE_INT),
       QUO_MEMBER (TreeItem, hash, "hash", QUO_TYPE_INT) },
-    .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("Merkle trees")
+    .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("Merkle trees"),
+    .cases = QUO_CASES ({ "level=0", "Merkle tree (root hash)" })
   },
   [MESSAGE_LEAVES] = {
-    "Leaves", "Leaves|Leaves, keys: {#}",
+    "Leaves", "Merkle leaves (no keys)",
     N_("Key versions in the Merkle tree leaves that differ between two sites"), TRUE, NULL,
     { { NULL } },
     { QUO_MEMBER (LeavesItem, place, "place", QUO_TYPE_INT),
       QUO_MEMBER (LeavesItem, key, "key", QUO_TYPE_NAME),
       QUO_MEMBER (LeavesItem, counter, "counter", QUO_TYPE_INT),
       QUO_MEMBER (LeavesItem, origin, "origin", QUO_TYPE_NODE) },
-    .routine = QUO_ROUTINE_ANSWER
+    .routine = QUO_ROUTINE_ANSWER,
+    .cases = QUO_CASES ({ "", "Merkle leaves ({*})", .rows = versions })
   },
   { NULL }
 };

@@ -119,45 +119,48 @@ static const QuoMessageSpec messages[] = {
         { QUO_MEMBER (Acquire, asked_at, "asked-at", QUO_TYPE_TIME) },
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("lock requests") },
   [MESSAGE_GRANT]
-    = { "Grant", "Grant token {token}", N_("Grants the lock to the worker for one lease term"),
+    = { "Grant", "lock granted (token {token})",
+        N_("Grants the lock to the worker for one lease term"),
         TRUE, "token",
         GRANT_FIELDS },
   [MESSAGE_BUSY]
-    = { "Busy", "Busy", N_("The lock is already held"), TRUE,
+    = { "Busy", "lock busy", N_("The lock is already held"), TRUE,
         .routine = QUO_ROUTINE_ANSWER,
         .is_refusal = TRUE },
   [MESSAGE_RENEW]
-    = { "Renew", "Renew token {token}", N_("The holder requests a lease renewal"),
+    = { "Renew", "Renew (token {token})", N_("The holder requests a lease renewal"),
         FALSE, "token",
         { QUO_MEMBER (Renew, token, "token", QUO_TYPE_INT),
           QUO_MEMBER (Renew, asked_at, "asked-at", QUO_TYPE_TIME) },
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("renewals") },
   [MESSAGE_RENEWED]
-    = { "Renewed", "Renewed", N_("Grants the lock to the worker for one lease term"),
+    = { "Renewed", "lease renewed (token {token})",
+        N_("Grants the lock to the worker for one lease term"),
         TRUE, "token",
         GRANT_FIELDS,
         .routine = QUO_ROUTINE_ANSWER },
   [MESSAGE_RELEASE]
-    = { "Release", "Release token {token}", N_("The holder releases the lock"),
+    = { "Release", "Release (token {token})", N_("The holder releases the lock"),
         FALSE, "token",
         { QUO_MEMBER (Token, token, "token", QUO_TYPE_INT) } },
   [MESSAGE_READ]
-    = { "Read", "Read, token {token}", N_("A worker reads the counter"),
+    = { "Read", "Read (token {token})", N_("A worker reads the counter"),
         FALSE, "token",
         { QUO_MEMBER (Token, token, "token", QUO_TYPE_INT) } },
   [MESSAGE_VALUE]
-    = { "Value", "Value {value}", N_("The stored counter"), TRUE, "token",
+    = { "Value", "value (counter = {value})", N_("The stored counter"), TRUE, "token",
         ACCESS_FIELDS },
   [MESSAGE_WRITE]
-    = { "Write", "Write {value}, token {token}", N_("A worker sets the counter"),
+    = { "Write", "Write (counter = {value}, token {token})", N_("A worker sets the counter"),
         FALSE, "token",
         ACCESS_FIELDS },
   [MESSAGE_WRITTEN]
-    = { "Written", "Written {value}", N_("The storage node confirms that the counter is on "
+    = { "Written", "written (counter = {value})",
+        N_("The storage node confirms that the counter is on "
                                          "disk"), TRUE, "token",
         ACCESS_FIELDS },
   [MESSAGE_REFUSED]
-    = { "Refused", "Refused token {token}",
+    = { "Refused", "access refused (token {token} is below {fence})",
         N_("The storage node rejects a request because it has seen a higher fencing "
            "token"), TRUE, "token",
         { QUO_MEMBER (Refusal, token, "token", QUO_TYPE_INT),
@@ -187,7 +190,7 @@ static const QuoWriteSpec writes[] = {
 
 static const QuoNoteSpec notes[] = {
   [NOTE_EXPIRED]
-    = { "expired", N_("lease {token} expires"),
+    = { "expired", N_("the lease with token {token} expires"),
         N_("The lease expires according to this node's clock"), QUO_TONE_WARN, TRUE,
         { { "token", QUO_TYPE_INT } } },
   [NOTE_FENCED]
@@ -197,7 +200,7 @@ static const QuoNoteSpec notes[] = {
         { QUO_MEMBER (Refusal, token, "token", QUO_TYPE_INT),
           QUO_MEMBER (Refusal, fence, "fence", QUO_TYPE_INT) } },
   [NOTE_STORED]
-    = { "stored", N_("stores {value}"),
+    = { "stored", N_("stores counter = {value}"),
         N_("A worker sets the counter"), QUO_TONE_GOOD, TRUE,
         { QUO_MEMBER (Access, token, "token", QUO_TYPE_INT),
           QUO_MEMBER (Access, value, "value", QUO_TYPE_INT) } },

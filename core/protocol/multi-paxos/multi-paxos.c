@@ -3,6 +3,7 @@
 /* This file declares Multi-Paxos and hands each event to its rule. */
 
 #include "protocol/multi-paxos/multi-paxos-private.h"
+#include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -88,12 +89,12 @@ static const QuoReplicaSpec replicas[] = {
 
 static const QuoMessageSpec messages[] = {
   [MESSAGE_PREPARE]
-    = { "Prepare", "Prepare b={ballot} from {first}",
+    = { "Prepare", "Prepare (ballot {ballot}, from slot {first})",
         N_("Phase 1a: a proposer requests a promise"), FALSE, "ballot",
         { QUO_MEMBER (Prepare, ballot, "ballot", QUO_TYPE_INT),
           QUO_MEMBER (Prepare, first, "first", QUO_TYPE_INT) } },
   [MESSAGE_PROMISE]
-    = { "Promise", "Promise b={ballot}|Promise b={ballot} +{#}",
+    = { "Promise", "Promise (ballot {ballot}; {*})",
         N_("Phase 1b: an acceptor promises and reports the proposals that it has accepted"),
         TRUE, "ballot",
         { QUO_MEMBER (Ballot, ballot, "ballot", QUO_TYPE_INT) },
@@ -101,9 +102,11 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (Vote, ballot, "ballot", QUO_TYPE_INT),
           QUO_MEMBER (Vote, entry.command, "command", QUO_TYPE_NAME),
           QUO_MEMBER (Vote, entry.client, "client", QUO_TYPE_NODE),
-          QUO_MEMBER (Vote, entry.serial, "serial", QUO_TYPE_INT) } },
+          QUO_MEMBER (Vote, entry.serial, "serial", QUO_TYPE_INT) },
+        .item = "slot {slot}: {command}",
+        .cases = QUO_CASES ({ "#=0", "Promise (ballot {ballot})" }) },
   [MESSAGE_ACCEPT]
-    = { "Accept", "heartbeat|Accept b={ballot} slot {first} +{#}",
+    = { "Accept", "Accept (ballot {ballot}, {#} slots from {first})",
         N_("Phase 2a: a proposer asks the acceptors to accept a value"), FALSE, "ballot",
         { QUO_MEMBER (Accept, ballot, "ballot", QUO_TYPE_INT),
           QUO_MEMBER (Accept, first, "first", QUO_TYPE_INT),
@@ -111,17 +114,25 @@ static const QuoMessageSpec messages[] = {
         { QUO_MEMBER (Entry, command, "command", QUO_TYPE_NAME),
           QUO_MEMBER (Entry, client, "client", QUO_TYPE_NODE),
           QUO_MEMBER (Entry, serial, "serial", QUO_TYPE_INT) },
-        .routine = QUO_ROUTINE_EMPTY, .rounds = N_("heartbeats") },
+        .routine = QUO_ROUTINE_EMPTY, .rounds = N_("heartbeats"),
+        .item = "{command}",
+        .cases = QUO_CASES (
+          { "#=0", "heartbeat (ballot {ballot})" },
+          { "#=1", "Accept (ballot {ballot}, slot {first}: {*})" }) },
   [MESSAGE_ACCEPTED]
-    = { "Accepted", "Accepted slot {first} +{count}",
+    = { "Accepted", "Accepted (ballot {ballot}, {count} slots from {first})",
         N_("Phase 2b: an acceptor has accepted the proposal"), TRUE, "ballot",
         { QUO_MEMBER (Accepted, ballot, "ballot", QUO_TYPE_INT),
           QUO_MEMBER (Accepted, first, "first", QUO_TYPE_INT),
           QUO_MEMBER (Accepted, count, "count", QUO_TYPE_INT),
           QUO_MEMBER (Accepted, missing, "missing", QUO_TYPE_INT) },
-        .routine = QUO_ROUTINE_ANSWER },
+        .routine = QUO_ROUTINE_ANSWER,
+        .cases = QUO_CASES (
+          { "count=0 missing!=0", "ack (slot {missing} is missing)" },
+          { "count=0", "ack (ballot {ballot})" },
+          { "count=1", "Accepted (ballot {ballot}, slot {first})" }) },
   [MESSAGE_REJECT]
-    = { "Reject", "Reject b={ballot}",
+    = { "Reject", "rejected (has promised ballot {ballot})",
         N_("The acceptor rejects a request because it has promised a higher ballot"), TRUE, "ballot",
         { QUO_MEMBER (Ballot, ballot, "ballot", QUO_TYPE_INT) },
         .is_refusal = TRUE },
@@ -145,16 +156,16 @@ static const QuoNoteSpec notes[] = {
   [NOTE_ADOPTED]
     /* Translators: a diagram label. A Paxos proposer adopts the value already accepted for this log
      * slot. */
-    = { "adopted", N_("adopts slot {slot}"),
+    = { "adopted", N_("adopts {command} for slot {slot}"),
         N_("A proposer adopts a value that may already have been chosen"), QUO_TONE_INFO, TRUE,
         { { "slot", QUO_TYPE_INT }, { "command", QUO_TYPE_NAME } } },
   [NOTE_FILLED]
     /* Translators: a diagram label. A leader fills an empty log slot with a no-op. */
-    = { "filled", N_("fills slot {slot}"),
+    = { "filled", N_("fills slot {slot} with a no-op"),
         N_("A new leader fills a gap in the log with a no-op"), QUO_TONE_WARN, TRUE,
         { { "slot", QUO_TYPE_INT }, { "command", QUO_TYPE_NAME } } },
   [NOTE_COMMIT]
-    = { "commit", N_("commits slot {slot}"),
+    = { "commit", N_("commits {command} in slot {slot}"),
         N_("A slot and all earlier slots are chosen"), QUO_TONE_GOOD, TRUE,
         { { "slot", QUO_TYPE_INT }, { "command", QUO_TYPE_NAME } } },
   { NULL },

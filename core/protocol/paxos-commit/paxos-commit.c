@@ -4,6 +4,7 @@
 
 #include "protocol/paxos-commit/paxos-commit-private.h"
 #include "sim/initial-disk.h"
+#include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -174,52 +175,73 @@ static const QuoFieldSpec fields[] = {
   { QUO_MEMBER (Proposal, manager, "manager", QUO_TYPE_NODE), \
     QUO_MEMBER (Proposal, value, "value", QUO_TYPE_ENUM, value_names) }
 
+static const QuoLabelCase aborted_votes[] = {
+  { "value=aborted", "{manager} {value}" },
+  { NULL },
+};
+
 static const QuoMessageSpec messages[] = {
   [MESSAGE_PREPARE]
-    = { "PREPARE", "PREPARE {transaction}",
+    = { "PREPARE", "PREPARE (T{transaction}: {key} = {value})",
         N_("The leader asks a resource manager to vote on a write"), FALSE, NULL,
         { QUO_MEMBER (QuoCommitWrite, transaction, "transaction", QUO_TYPE_INT),
           QUO_MEMBER (QuoCommitWrite, key, "key", QUO_TYPE_NAME),
-          QUO_MEMBER (QuoCommitWrite, value, "value", QUO_TYPE_NAME) } },
+          QUO_MEMBER (QuoCommitWrite, value, "value", QUO_TYPE_NAME) },
+        .cases = QUO_CASES (
+          { "key=", "PREPARE (T{transaction})" },
+          { "value=", "PREPARE (T{transaction})" }) },
   [MESSAGE_PHASE_1A]
-    = { "1A", "1A {transaction}, ballot {ballot}",
+    = { "1A", "phase 1a (T{transaction}, ballot {ballot})",
         N_("Phase 1a: a new leader requests promises from the acceptors"), FALSE, NULL,
         BALLOT_FIELDS },
   [MESSAGE_PHASE_1B]
-    = { "1B", "1B {transaction}: {#} accepted",
+    = { "1B", "phase 1b (T{transaction}: {*})",
         N_("Phase 1b: the acceptor promises and reports the values that it has accepted"),
         TRUE, NULL,
         BALLOT_FIELDS,
         { QUO_MEMBER (Report, manager, "manager", QUO_TYPE_NODE),
           QUO_MEMBER (Report, ballot, "ballot", QUO_TYPE_INT),
-          QUO_MEMBER (Report, value, "value", QUO_TYPE_ENUM, value_names) } },
+          QUO_MEMBER (Report, value, "value", QUO_TYPE_ENUM, value_names) },
+        .item = "{manager} {value}",
+        .cases = QUO_CASES (
+          { "#=0", "phase 1b (T{transaction}: nothing accepted)" },
+          { "", "phase 1b (T{transaction}: {*})", .must_fit = TRUE },
+          { "", "phase 1b (T{transaction}: {*})", .rows = aborted_votes }) },
   [MESSAGE_PHASE_2A]
-    = { "2A", "2A {transaction}, ballot {ballot}",
+    = { "2A", "phase 2a (T{transaction}, ballot {ballot}: all prepared)",
         N_("Phase 2a: in ballot 0, a resource manager proposes its own vote. In later ballots, a "
            "leader proposes values for all Paxos instances"),
         FALSE, NULL,
         BALLOT_FIELDS,
-        PROPOSAL_FIELDS },
+        PROPOSAL_FIELDS,
+        .item = "{manager} {value}",
+        .cases = QUO_CASES (
+          { "ballot=0", "phase 2a (T{transaction}: {*})",
+            .is_refusal = TRUE, .rows = aborted_votes },
+          { "ballot=0", "phase 2a (T{transaction}: {*})" },
+          { "", "phase 2a (T{transaction}, ballot {ballot}: {*})", .rows = aborted_votes }) },
   [MESSAGE_PHASE_2B]
-    = { "2B", "2B {transaction}, ballot {ballot}",
+    = { "2B", "phase 2b (T{transaction}: {*} prepared)",
         N_("Phase 2b: the acceptor reports its accepted values for all resource managers in one "
            "message"),
         TRUE, NULL,
         BALLOT_FIELDS,
-        PROPOSAL_FIELDS },
+        PROPOSAL_FIELDS,
+        .item = "{manager}",
+        .cases = QUO_CASES ({ "", "phase 2b (T{transaction}: {*})", .rows = aborted_votes }) },
   [MESSAGE_REJECT]
-    = { "REJECT", "REJECT {transaction}, ballot {ballot}",
+    = { "REJECT", "rejected (T{transaction}, promised ballot {ballot})",
         N_("The acceptor has promised a higher ballot to another leader"),
         TRUE, NULL,
         BALLOT_FIELDS,
         .is_refusal = TRUE },
   [MESSAGE_COMMIT]
-    = { "COMMIT", "COMMIT {transaction}", N_("The transaction commits because every Paxos "
+    = { "COMMIT", "COMMIT (T{transaction})", N_("The transaction commits because every Paxos "
                                              "instance chose Prepared"),
         FALSE, NULL,
         { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) } },
   [MESSAGE_ABORT]
-    = { "ABORT", "ABORT {transaction}", N_("The transaction aborts because a Paxos instance "
+    = { "ABORT", "ABORT (T{transaction})", N_("The transaction aborts because a Paxos instance "
                                            "chose Aborted"),
         FALSE, NULL,
         { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) } },

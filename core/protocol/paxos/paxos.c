@@ -4,6 +4,7 @@
 
 #include "protocol/paxos/synod-private.h"
 #include "sim/initial-disk.h"
+#include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -77,32 +78,34 @@ static const QuoFieldSpec fields[] = {
 
 static const QuoMessageSpec messages[] = {
   [MESSAGE_PREPARE]
-    = { "Prepare", "Prepare b={ballot}",
+    = { "Prepare", "Prepare (ballot {ballot})",
         N_("Phase 1a: a proposer requests a promise"), FALSE, "ballot",
         { QUO_MEMBER (Ballot, ballot, "ballot", QUO_TYPE_INT) } },
   [MESSAGE_PROMISE]
-    = { "Promise", "Promise b={ballot} {value}",
+    = { "Promise", "Promise (ballot {ballot}; {value} from ballot {accepted-in})",
         N_("Phase 1b: an acceptor promises and reports the proposals that it has accepted"),
         TRUE, "ballot",
         { QUO_MEMBER (Promise, ballot, "ballot", QUO_TYPE_INT),
           QUO_MEMBER (Promise, accepted_in, "accepted-in", QUO_TYPE_INT),
-          QUO_MEMBER (Promise, value, "value", QUO_TYPE_NAME) } },
+          QUO_MEMBER (Promise, value, "value", QUO_TYPE_NAME) },
+        .cases = QUO_CASES ({ "value=", "Promise (ballot {ballot})" }) },
   [MESSAGE_ACCEPT]
-    = { "Accept", "Accept b={ballot} {value}",
+    = { "Accept", "Accept (ballot {ballot}, value {value})",
         N_("Phase 2a: a proposer asks the acceptors to accept a value"), FALSE, "ballot",
         { QUO_MEMBER (Proposal, ballot, "ballot", QUO_TYPE_INT),
           QUO_MEMBER (Proposal, value, "value", QUO_TYPE_NAME) } },
   [MESSAGE_ACCEPTED]
-    = { "Accepted", "Accepted b={ballot}", N_("Phase 2b: an acceptor has accepted the proposal"),
+    = { "Accepted", "Accepted (ballot {ballot})",
+        N_("Phase 2b: an acceptor has accepted the proposal"),
         TRUE, "ballot",
         { QUO_MEMBER (Ballot, ballot, "ballot", QUO_TYPE_INT) } },
   [MESSAGE_REJECT]
-    = { "Reject", "Reject b={ballot}",
+    = { "Reject", "rejected (has promised ballot {ballot})",
         N_("The acceptor rejects a request because it has promised a higher ballot"), TRUE, "ballot",
         { QUO_MEMBER (Ballot, ballot, "ballot", QUO_TYPE_INT) },
         .is_refusal = TRUE },
   [MESSAGE_CHOSEN]
-    = { "Chosen", "Chosen {value}", N_("A learner announces the chosen value"),
+    = { "Chosen", "Chosen (value {value})", N_("A learner announces the chosen value"),
         FALSE, NULL,
         { QUO_MEMBER (Chosen, value, "value", QUO_TYPE_NAME) } },
   [MESSAGE_ASK]

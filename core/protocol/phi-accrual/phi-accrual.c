@@ -57,7 +57,7 @@ static const QuoFieldSpec fields[] = {
 
 static const QuoMessageSpec messages[] = {
   [MESSAGE_HEARTBEAT]
-    = { "Heartbeat", "heartbeat {number}", N_("The sender is alive"), FALSE, NULL,
+    = { "Heartbeat", "heartbeat (number {number})", N_("The sender is alive"), FALSE, NULL,
         { QUO_MEMBER (Heartbeat, incarnation, "incarnation", QUO_TYPE_INT),
           QUO_MEMBER (Heartbeat, number, "number", QUO_TYPE_INT) },
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("heartbeats") },

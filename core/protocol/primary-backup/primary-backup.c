@@ -143,7 +143,7 @@ static const QuoReplicaSpec replicas[] = {
 
 static const QuoMessageSpec messages[] = {
   [MESSAGE_REPLICATE]
-    = { "REPLICATE", "REPLICATE {index}: {key} = {value}",
+    = { "REPLICATE", "REPLICATE ({key} = {value}, index {index})",
         N_("An entry of the primary's log"), FALSE, "epoch",
         { QUO_MEMBER (Replicate, epoch, "epoch", QUO_TYPE_INT),
           QUO_MEMBER (Replicate, index, "index", QUO_TYPE_INT),
@@ -156,9 +156,12 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (Replicate, ordered_at, "ordered-at", QUO_TYPE_TIME),
           QUO_MEMBER (Replicate, start, "start", QUO_TYPE_INT),
           QUO_MEMBER (Replicate, commit, "commit", QUO_TYPE_INT),
-          QUO_MEMBER (Replicate, refused, "refused", QUO_TYPE_BOOL) } },
+          QUO_MEMBER (Replicate, refused, "refused", QUO_TYPE_BOOL) },
+        .cases = QUO_CASES (
+          { "refused=1", "REPLICATE (no-op, index {index})" },
+          { "key=", "REPLICATE (no-op, index {index})" }) },
   [MESSAGE_ACK]
-    = { "ACK", "{status} {index}",
+    = { "ACK", "ack (up to index {index})",
         N_("A backup acknowledges the log up to an index, reports a gap, or reports a "
            "later epoch"), TRUE, "epoch",
         { QUO_MEMBER (Ack, epoch, "epoch", QUO_TYPE_INT),
@@ -166,9 +169,11 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (Ack, index, "index", QUO_TYPE_INT),
           QUO_MEMBER (Ack, heartbeat_at, "heartbeat-at", QUO_TYPE_TIME) },
         .routine = QUO_ROUTINE_ANSWER,
-        .cases = QUO_CASES ({ "status!=ack", NULL, TRUE }) },
+        .cases = QUO_CASES (
+          { "status=refused", "refused (has seen epoch {epoch})", .is_refusal = TRUE },
+          { "status!=ack", "entries missing (after index {index})", .is_refusal = TRUE }) },
   [MESSAGE_HEARTBEAT]
-    = { "HEARTBEAT", "heartbeat {index}",
+    = { "HEARTBEAT", "heartbeat (log ends at index {index})",
         N_("The primary reports that it is alive and sends the length of its log"), FALSE, "epoch",
         { QUO_MEMBER (Heartbeat, epoch, "epoch", QUO_TYPE_INT),
           QUO_MEMBER (Heartbeat, index, "index", QUO_TYPE_INT),
@@ -178,17 +183,17 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (Heartbeat, sent_at, "sent-at", QUO_TYPE_TIME) },
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("heartbeats") },
   [MESSAGE_COMMIT]
-    = { "COMMIT", "COMMIT {index}",
+    = { "COMMIT", "COMMIT (up to index {index})",
         N_("Entries up to this index are committed and can be applied"), FALSE, "epoch",
         { QUO_MEMBER (Commit, epoch, "epoch", QUO_TYPE_INT),
           QUO_MEMBER (Commit, index, "index", QUO_TYPE_INT) } },
   [MESSAGE_TAKE_OVER]
-    = { "TAKE-OVER", "TAKE-OVER epoch {epoch}",
+    = { "TAKE-OVER", "TAKE-OVER (epoch {epoch})",
         N_("Requests the receiver's log position and a promise to reject older epochs"),
         FALSE, "epoch",
         { QUO_MEMBER (TakeOver, epoch, "epoch", QUO_TYPE_INT) } },
   [MESSAGE_POSITION]
-    = { "POSITION", "POSITION {log-epoch}/{index}",
+    = { "POSITION", "log position (index {index} of epoch {log-epoch})",
         N_("Promises to reject older epochs and reports the sender's log position"), TRUE, "epoch",
         { QUO_MEMBER (Position, epoch, "epoch", QUO_TYPE_INT),
           QUO_MEMBER (Position, log_epoch, "log-epoch", QUO_TYPE_INT),
@@ -198,23 +203,24 @@ static const QuoMessageSpec messages[] = {
         N_("Tells the node with the most up-to-date log to take over"), FALSE, "epoch",
         { QUO_MEMBER (StandIn, epoch, "epoch", QUO_TYPE_INT) } },
   [MESSAGE_FORWARD]
-    = { "FORWARD", "FORWARD {key} = {value}",
+    = { "FORWARD", "FORWARD ({key} = {value})",
         N_("A client's write, forwarded to the primary"), FALSE, NULL,
         { QUO_MEMBER (Forward, conditional, "conditional", QUO_TYPE_BOOL),
           QUO_MEMBER (Forward, key, "key", QUO_TYPE_NAME),
           QUO_MEMBER (Forward, value, "value", QUO_TYPE_NAME),
           QUO_MEMBER (Forward, expected, "expected", QUO_TYPE_NAME),
           QUO_MEMBER (Forward, client, "client", QUO_TYPE_NODE),
-          QUO_MEMBER (Forward, serial, "serial", QUO_TYPE_INT) } },
+          QUO_MEMBER (Forward, serial, "serial", QUO_TYPE_INT) },
+        .cases = QUO_CASES ({ "conditional=1", "FORWARD ({key}: {expected} → {value})" }) },
   [MESSAGE_DONE]
-    = { "DONE", "DONE {index}: {status}",
+    = { "DONE", "write done (index {index})",
         N_("The result of a forwarded write. The node that forwarded the write applies it and then "
            "responds to the client"), TRUE, NULL,
         { QUO_MEMBER (Done, client, "client", QUO_TYPE_NODE),
           QUO_MEMBER (Done, serial, "serial", QUO_TYPE_INT),
           QUO_MEMBER (Done, status, "status", QUO_TYPE_ENUM, status_names),
           QUO_MEMBER (Done, index, "index", QUO_TYPE_INT) },
-        .cases = QUO_CASES ({ "status=failed", NULL, TRUE }) },
+        .cases = QUO_CASES ({ "status=failed", "write failed", .is_refusal = TRUE }) },
   { NULL },
 };
 

@@ -66,14 +66,14 @@ static const QuoFieldSpec fields[] = {
     QUO_MEMBER (ServiceEnvelope, body, "body", QUO_TYPE_NAME, .is_body = TRUE) }
 
 static const QuoMessageSpec messages[] = {
-  { .id = "Message", .label = "{body}", .epoch = "term", .fields = ENVELOPE,
+  { .id = "Message", .epoch = "term", .fields = ENVELOPE,
     .summary = N_("A message that a program sends to another node") },
-  { .id = "Response", .label = "{body}", .epoch = "term", .fields = ENVELOPE,
+  { .id = "Response", .epoch = "term", .fields = ENVELOPE,
     .summary = N_("A reply between nodes: a message with an “in_reply_to” field"),
     .is_reply = TRUE },
-  { .id = "ServiceRequest", .label = "{body} ({service})", .fields = SERVICE_ENVELOPE,
+  { .id = "ServiceRequest", .label = "at {service}", .fields = SERVICE_ENVELOPE,
     .summary = N_("A request to a service that is not a node of the scenario") },
-  { .id = "ServiceResponse", .label = "{body} ({service})", .fields = SERVICE_ENVELOPE,
+  { .id = "ServiceResponse", .label = "at {service}", .fields = SERVICE_ENVELOPE,
     .summary = N_("A response from a service that is not a node of the scenario"),
     .is_reply = TRUE },
   { NULL }

@@ -4,6 +4,7 @@
 
 #include "protocol/quorum-store/quorum-private.h"
 #include "protocol/registry-private.h"
+#include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -111,30 +112,46 @@ static const QuoReplicaSpec replicas[] = {
     QUO_MEMBER (Keyed, record.node, "writer", QUO_TYPE_NODE), \
     QUO_MEMBER (Keyed, record.version, "version", QUO_TYPE_NAME) }
 
+static const QuoLabelCase versions[] = {
+  { "stamp!=0", "{key} at {stamp}" },
+  { "", "version of {key}" },
+  { NULL },
+};
+
 static const QuoMessageSpec messages[] = {
   [MESSAGE_WRITE]
-    = { "Write", "Write {key} {value}",
+    = { "Write", "Write ({key} = {value})",
         N_("The coordinator sends a new version to a replica"), FALSE, NULL,
-        KEYED_FIELDS },
+        KEYED_FIELDS,
+        .cases = QUO_CASES (
+          { "value=", "Write (tombstone for {key})" },
+          { "stamp!=0", "Write ({key} = {value} at {stamp})" }) },
   [MESSAGE_WRITE_ACK]
-    = { "WriteAck", "WriteAck", N_("The version is on the replica's disk"),
+    = { "WriteAck", "ack", N_("The version is on the replica's disk"),
         TRUE, NULL,
         { QUO_MEMBER (WriteAck, request, "request", QUO_TYPE_INT) } },
   [MESSAGE_READ]
-    = { "Read", "Read {key}", N_("The coordinator requests a replica's version"),
+    = { "Read", "Read ({key})", N_("The coordinator requests a replica's version"),
         FALSE, NULL,
         { QUO_MEMBER (Read, request, "request", QUO_TYPE_INT),
           QUO_MEMBER (Read, key, "key", QUO_TYPE_NAME) } },
   [MESSAGE_READ_REPLY]
-    = { "ReadReply", "ReadReply {key} {value}", N_("The replica's version"),
+    = { "ReadReply", "value ({key} = {value})", N_("The replica's version"),
         TRUE, NULL,
-        KEYED_FIELDS },
+        KEYED_FIELDS,
+        .cases = QUO_CASES (
+          { "value= stamp=0 version=", "not found ({key})" },
+          { "value=", "value (tombstone for {key})" },
+          { "stamp!=0", "value ({key} = {value} at {stamp})" }) },
   [MESSAGE_REPAIR]
-    = { "Repair", "Repair {key} {value}",
+    = { "Repair", "Repair ({key} = {value})",
         N_("Sends a newer version to a stale replica"), FALSE, NULL,
-        KEYED_FIELDS },
+        KEYED_FIELDS,
+        .cases = QUO_CASES (
+          { "value=", "Repair (tombstone for {key})" },
+          { "stamp!=0", "Repair ({key} = {value} at {stamp})" }) },
   [MESSAGE_HINT]
-    = { "Hint", "Hint for {for}: {key} {value}",
+    = { "Hint", "Hint for {for} ({key} = {value})",
         N_("A write sent to a fallback node in place of an unreachable replica"), FALSE, NULL,
         { QUO_MEMBER (Hint, request, "request", QUO_TYPE_INT),
           QUO_MEMBER (Hint, stands_for, "for", QUO_TYPE_NODE),
@@ -142,22 +159,28 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (Hint, record.value, "value", QUO_TYPE_NAME),
           QUO_MEMBER (Hint, record.stamp, "stamp", QUO_TYPE_DURATION),
           QUO_MEMBER (Hint, record.node, "writer", QUO_TYPE_NODE),
-          QUO_MEMBER (Hint, record.version, "version", QUO_TYPE_NAME) } },
+          QUO_MEMBER (Hint, record.version, "version", QUO_TYPE_NAME) },
+        .cases = QUO_CASES (
+          { "value=", "Hint for {for} (tombstone for {key})" },
+          { "stamp!=0", "Hint for {for} ({key} = {value} at {stamp})" }) },
   [MESSAGE_HANDOFF]
-    = { "Handoff", "Handoff {key} {value}",
+    = { "Handoff", "Handoff ({key} = {value})",
         N_("Hinted handoff: delivers a stored write to its intended replica"), FALSE, NULL,
         { QUO_MEMBER (Keyed, request, "hint", QUO_TYPE_INT),
           QUO_MEMBER (Keyed, key, "key", QUO_TYPE_NAME),
           QUO_MEMBER (Keyed, record.value, "value", QUO_TYPE_NAME),
           QUO_MEMBER (Keyed, record.stamp, "stamp", QUO_TYPE_DURATION),
           QUO_MEMBER (Keyed, record.node, "writer", QUO_TYPE_NODE),
-          QUO_MEMBER (Keyed, record.version, "version", QUO_TYPE_NAME) } },
+          QUO_MEMBER (Keyed, record.version, "version", QUO_TYPE_NAME) },
+        .cases = QUO_CASES (
+          { "value=", "Handoff (tombstone for {key})" },
+          { "stamp!=0", "Handoff ({key} = {value} at {stamp})" }) },
   [MESSAGE_HANDOFF_ACK]
-    = { "HandoffAck", "HandoffAck", N_("The hint is on the replica's disk"),
+    = { "HandoffAck", "handoff ack", N_("The hint is on the replica's disk"),
         TRUE, NULL,
         { QUO_MEMBER (HandoffAck, hint, "hint", QUO_TYPE_INT) } },
   [MESSAGE_DIGEST]
-    = { "Digest", "Digest, keys: {#}",
+    = { "Digest", "Digest (no keys)",
         N_("Anti-entropy: the versions of some keys"), FALSE, NULL,
         { QUO_MEMBER (Digest, from, "from", QUO_TYPE_INT),
           QUO_MEMBER (Digest, to, "to", QUO_TYPE_INT) },
@@ -165,13 +188,15 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (DigestItem, stamp, "stamp", QUO_TYPE_DURATION),
           QUO_MEMBER (DigestItem, writer, "writer", QUO_TYPE_NODE),
           QUO_MEMBER (DigestItem, version, "version", QUO_TYPE_NAME) },
-        .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("digests") },
+        .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("digests"),
+        .cases = QUO_CASES ({ "", "Digest ({*})", .rows = versions }) },
   [MESSAGE_WANT]
-    = { "Want", "Want {#}", N_("Anti-entropy: requests the keys for which the receiver has newer "
+    = { "Want", "Want ({*})", N_("Anti-entropy: requests the keys for which the receiver has newer "
                                "versions"),
         TRUE, NULL, { { NULL } },
         { QUO_MEMBER (WantItem, key, "key", QUO_TYPE_NAME) },
-        .routine = QUO_ROUTINE_ANSWER },
+        .routine = QUO_ROUTINE_ANSWER,
+        .item = "{key}" },
   { NULL },
 };
 

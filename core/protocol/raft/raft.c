@@ -204,9 +204,16 @@ static const QuoReplicaSpec replicas[] = {
   { NULL }
 };
 
+/* An entry of an initial log may have no command. */
+static const QuoLabelCase entries[] = {
+  { "command=[*", "configuration {command}" },
+  { "command!=", "{command}" },
+  { NULL },
+};
+
 static const QuoMessageSpec messages[] = {
   [MESSAGE_REQUEST_VOTE] = {
-    "RequestVote", "RequestVote t={term} last={last-index}/{last-term}",
+    "RequestVote", "RequestVote (term {term})",
     N_("A candidate requests a vote"), FALSE, "term",
     { QUO_MEMBER (RequestVote, term, "term", QUO_TYPE_INT),
       QUO_MEMBER (RequestVote, last_index, "last-index", QUO_TYPE_INT),
@@ -214,16 +221,15 @@ static const QuoMessageSpec messages[] = {
       QUO_MEMBER (RequestVote, transfer, "transfer", QUO_TYPE_BOOL) }
   },
   [MESSAGE_REQUEST_VOTE_REPLY] = {
-    "RequestVoteReply", "vote {granted} t={term}",
+    "RequestVoteReply", "vote granted (term {term})",
     N_("Grants or denies a vote"), TRUE, "term",
     { QUO_MEMBER (RequestVoteReply, term, "term", QUO_TYPE_INT),
       QUO_MEMBER (RequestVoteReply, granted, "granted", QUO_TYPE_ENUM, refused_granted) },
-    .cases = QUO_CASES ({ "granted=refused", NULL, TRUE })
+    .cases = QUO_CASES ({ "granted=refused", "vote refused (term {term})", .is_refusal = TRUE })
   },
   [MESSAGE_APPEND_ENTRIES] = {
     "AppendEntries",
-    "heartbeat t={term}|"
-    "AppendEntries t={term} prev={prev-index}/{prev-term} +{#}",
+    "AppendEntries ({#} entries after index {prev-index})",
     N_("Replicates the leader's log entries, or serves as a heartbeat when empty"), FALSE, "term",
     { QUO_MEMBER (AppendEntries, term, "term", QUO_TYPE_INT),
       QUO_MEMBER (AppendEntries, prev_index, "prev-index", QUO_TYPE_INT),
@@ -234,10 +240,14 @@ static const QuoMessageSpec messages[] = {
       QUO_MEMBER (LogRow, command, "command", QUO_TYPE_NAME),
       QUO_MEMBER (LogRow, client, "client", QUO_TYPE_NODE),
       QUO_MEMBER (LogRow, serial, "serial", QUO_TYPE_INT) },
-    .routine = QUO_ROUTINE_EMPTY, .rounds = N_("heartbeats")
+    .routine = QUO_ROUTINE_EMPTY, .rounds = N_("heartbeats"),
+    .cases = QUO_CASES (
+      { "#=0", "heartbeat (term {term})" },
+      { "#=1", "AppendEntries ({*})", .rows = entries },
+      { "#=1", "AppendEntries (1 entry after index {prev-index})" })
   },
   [MESSAGE_APPEND_ENTRIES_REPLY] = {
-    "AppendEntriesReply", "{success}, index {index}, term {term}",
+    "AppendEntriesReply", "ack (up to index {index})",
     N_("Reports either the follower's match index or a log mismatch"), TRUE, "term",
     { QUO_MEMBER (AppendEntriesReply, term, "term", QUO_TYPE_INT),
       QUO_MEMBER (AppendEntriesReply, success, "success", QUO_TYPE_ENUM, mismatch_ok,
@@ -247,29 +257,32 @@ static const QuoMessageSpec messages[] = {
       QUO_MEMBER (AppendEntriesReply, hint_term, "hint-term", QUO_TYPE_INT),
       QUO_MEMBER (AppendEntriesReply, round, "round", QUO_TYPE_INT) },
     .routine = QUO_ROUTINE_ANSWER,
-    .cases = QUO_CASES ({ "success=mismatch", NULL, TRUE })
+    .cases = QUO_CASES (
+      { "success=mismatch", "append refused (term {term}, at index {index})",
+        .is_refusal = TRUE })
   },
   [MESSAGE_PRE_VOTE] = {
-    "PreVote", "PreVote t={term} last={last-index}/{last-term}",
+    "PreVote", "PreVote (term {term})",
     N_("Asks whether the receiver would grant its vote in the given term"), FALSE, "term",
     { QUO_MEMBER (PreVote, term, "term", QUO_TYPE_INT),
       QUO_MEMBER (PreVote, last_index, "last-index", QUO_TYPE_INT),
       QUO_MEMBER (PreVote, last_term, "last-term", QUO_TYPE_INT) }
   },
   [MESSAGE_PRE_VOTE_REPLY] = {
-    "PreVoteReply", "pre-vote {granted} t={term}",
+    "PreVoteReply", "pre-vote granted (term {term})",
     N_("Grants or denies a pre-vote, which is not binding"), TRUE, "term",
     { QUO_MEMBER (PreVoteReply, term, "term", QUO_TYPE_INT),
       QUO_MEMBER (PreVoteReply, granted, "granted", QUO_TYPE_ENUM, refused_granted) },
-    .cases = QUO_CASES ({ "granted=refused", NULL, TRUE })
+    .cases = QUO_CASES (
+      { "granted=refused", "pre-vote refused (term {term})", .is_refusal = TRUE })
   },
   [MESSAGE_TIMEOUT_NOW] = {
-    "TimeoutNow", "TimeoutNow t={term}",
+    "TimeoutNow", "TimeoutNow (term {term})",
     N_("Leadership transfer: tells the receiver to start an election immediately"), FALSE, "term",
     { QUO_MEMBER (TimeoutNow, term, "term", QUO_TYPE_INT) }
   },
   [MESSAGE_INSTALL_SNAPSHOT] = {
-    "InstallSnapshot", "InstallSnapshot t={term} last={last-index}/{last-term}",
+    "InstallSnapshot", "InstallSnapshot (up to index {last-index})",
     N_("Sends the leader's snapshot to a follower because the entries that the follower needs have "
        "been compacted"),
     FALSE, "term",
@@ -285,11 +298,12 @@ static const QuoMessageSpec messages[] = {
       QUO_MEMBER (SnapshotRow, value, "value", QUO_TYPE_NAME) }
   },
   [MESSAGE_INSTALL_SNAPSHOT_REPLY] = {
-    "InstallSnapshotReply", "installed {index} t={term}",
+    "InstallSnapshotReply", "snapshot installed (up to index {index})",
     N_("Reports the follower's match index after it has installed a snapshot"), TRUE, "term",
     { QUO_MEMBER (InstallSnapshotReply, term, "term", QUO_TYPE_INT),
       QUO_MEMBER (InstallSnapshotReply, index, "index", QUO_TYPE_INT),
-      QUO_MEMBER (InstallSnapshotReply, round, "round", QUO_TYPE_INT) }
+      QUO_MEMBER (InstallSnapshotReply, round, "round", QUO_TYPE_INT) },
+    .cases = QUO_CASES ({ "index=0", "snapshot refused (term {term})", .is_refusal = TRUE })
   },
   { NULL }
 };
@@ -355,13 +369,17 @@ static const QuoNoteSpec notes[] = {
       { "reason", QUO_TYPE_ENUM, refusals, .labels = refusal_labels } }
   },
   [NOTE_COMMIT] = {
-    "commit", N_("commits {index}: {command}"),
+    "commit", N_("commits {command}"),
     N_("A majority has the entry on disk"), QUO_TONE_GOOD, TRUE,
     { { "index", QUO_TYPE_INT },
-      { "command", QUO_TYPE_NAME } }
+      { "command", QUO_TYPE_NAME } },
+    .cases = QUO_CASES (
+      { "command=", N_("commits index {index}") },
+      { "command=no-op", N_("commits a no-op") },
+      { "command=[*", N_("commits configuration {command}") })
   },
   [NOTE_COMMIT_UP_TO] = {
-    "commit-up-to", N_("commits up to {index}"),
+    "commit-up-to", N_("commits up to index {index}"),
     N_("Several entries commit at once because a majority has them on disk"), QUO_TONE_GOOD, TRUE,
     { { "index", QUO_TYPE_INT } }
   },
@@ -389,12 +407,12 @@ static const QuoNoteSpec notes[] = {
     { { "reason", QUO_TYPE_ENUM, objections, .labels = objection_labels } }
   },
   [NOTE_SNAPSHOT] = {
-    "snapshot", N_("compacts its log up to {index}"),
+    "snapshot", N_("compacts its log up to index {index}"),
     N_("A snapshot replaces the applied log entries"), QUO_TONE_NEUTRAL,
     FALSE, { { "index", QUO_TYPE_INT } }
   },
   [NOTE_INSTALLS] = {
-    "installs", N_("installs the leader's snapshot up to {index}"),
+    "installs", N_("installs the leader's snapshot up to index {index}"),
     N_("A follower installs a snapshot received from the leader"), QUO_TONE_INFO, TRUE,
     { { "index", QUO_TYPE_INT } }
   },

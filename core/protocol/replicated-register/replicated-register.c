@@ -3,6 +3,7 @@
 /* This file declares the replicated data types and hands each event to its rule. */
 
 #include "protocol/replicated-register/replicated-private.h"
+#include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -17,6 +18,7 @@ static const char * const sources[] = {
 };
 
 static const char * const role_names[] = { "empty", "settled", "siblings", NULL };
+static const char * const role_labels[] = { N_("empty"), N_("no siblings"), N_("siblings") };
 static const char * const type_names[] = {
   "last-writer-wins", "multi-value", "g-counter", "pn-counter", "or-set", "rw-set",
   NULL
@@ -33,7 +35,7 @@ static const QuoRoleSpec roles[] = {
     "empty", N_("The replica has not received any update"), QUO_TONE_NEUTRAL, FALSE
   },
   [ROLE_SETTLED] = {
-    "settled", N_("The replica has a single value for each key"), QUO_TONE_GOOD, FALSE
+    "settled", N_("The replica has a single value for each key"), QUO_TONE_NEUTRAL, FALSE
   },
   [ROLE_SIBLINGS] = {
     "siblings", N_("The replica has concurrent values (siblings) for a key, which a client must "
@@ -79,7 +81,7 @@ static const QuoFieldSpec fields[] = {
   [FIELD_ROLE] = {
     "role", N_("Whether the replica has concurrent values"), QUO_SHAPE_SCALAR,
     QUO_STORAGE_VOLATILE, QUO_USE_ROLE, { NULL },
-    { { "role", QUO_TYPE_ENUM, role_names } }, ROLE_EMPTY
+    { { "role", QUO_TYPE_ENUM, role_names, .labels = role_labels } }, ROLE_EMPTY
   },
   [FIELD_STORE] = {
     "store", N_("The values that reads return at this replica"), QUO_SHAPE_MAP,
@@ -135,54 +137,107 @@ static const QuoReplicaSpec replicas[] = {
   { NULL }
 };
 
+/* A Lamport timestamp has no time, and a hybrid one has both parts. */
+static const QuoLabelCase registers[] = {
+  { "time=0", "{key} = {value} at time {counter}" },
+  { "counter=0", "{key} = {value} at {time}" },
+  { "", "{key} = {value} at ({time}, {counter})" },
+  { NULL },
+};
+
+static const QuoLabelCase counts[] = {
+  { "down=0", "{key}: {replica} = {up}" },
+  { "", "{key}: {replica} = {up} − {down}" },
+  { NULL },
+};
+
+static const QuoLabelCase named_dots[] = {
+  { "mark=value", "{key}: {value} (dot {replica}:{number})" },
+  { "mark=removal", "{key}: {value} removed (dot {replica}:{number})" },
+  { "mark=gone", "{key}: {value} removed" },
+  { NULL },
+};
+
+static const QuoLabelCase short_dots[] = {
+  { "mark=value", "{key}: {value} ({replica}:{number})" },
+  { "mark=removal", "{key}: {value} removed ({replica}:{number})" },
+  { "mark=gone", "{key}: {value} removed" },
+  { NULL },
+};
+
+static const QuoLabelCase undotted_values[] = {
+  { "mark=value", "{key}: {value}" },
+  { "mark=removal", "{key}: {value} removed" },
+  { "mark=gone", "{key}: {value} removed" },
+  { NULL },
+};
+
+/* The causal context. Without values, it says that they were removed. */
+static const QuoLabelCase context_dots[] = {
+  { "mark=seen", "{key}: dot {replica}:{number}" },
+  { "number=1", "{key}: dot {replica}:1" },
+  { "", "{key}: dots up to {replica}:{number}" },
+  { NULL },
+};
+
 static const QuoMessageSpec messages[] = {
   [MESSAGE_REGISTERS] = {
-    "Registers", "state {key}={value}|state {key}={value} +{#}",
+    "Registers", "state",
     N_("Full state: all registers with their timestamps"), FALSE, NULL,
     { HEAD (Registers), REGISTER_COLUMNS (Registers, first.) },
     { REGISTER_COLUMNS (RegistersRow, ) },
     /* Translators: a plural noun that labels a collapsed group of full-state messages in a
      * diagram. */
-    .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("states")
+    .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("states"),
+    .cases = QUO_CASES ({ "", "state ({*})", .rows = registers, .has_row_in_fields = TRUE })
   },
   [MESSAGE_REGISTERS_DELTA] = {
-    "RegistersDelta", "delta {key}={value}|delta {key}={value} +{#}",
+    "RegistersDelta", "delta",
     N_("Delta: the registers that the receiver has not acknowledged"), FALSE, NULL,
     { HEAD (Registers), REGISTER_COLUMNS (Registers, first.) },
     { REGISTER_COLUMNS (RegistersRow, ) },
-    .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("deltas")
+    .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("deltas"),
+    .cases = QUO_CASES ({ "", "delta ({*})", .rows = registers, .has_row_in_fields = TRUE })
   },
   [MESSAGE_COUNTS] = {
-    "Counts", "state {key}: {replica} +{up} −{down}|"
-              "state {key}: {replica} +{up} −{down}, {#} more",
+    "Counts", "state",
     N_("Full state: each replica's increments and decrements for all counters"), FALSE, NULL,
     { HEAD (Counts), COUNT_COLUMNS (Counts, first.) },
     { COUNT_COLUMNS (CountsRow, ) },
-    .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("states")
+    .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("states"),
+    .cases = QUO_CASES ({ "", "state ({*})", .rows = counts, .has_row_in_fields = TRUE })
   },
   [MESSAGE_COUNTS_DELTA] = {
-    "CountsDelta", "delta {key}: {replica} +{up} −{down}|"
-                   "delta {key}: {replica} +{up} −{down}, {#} more",
+    "CountsDelta", "delta",
     N_("Delta: the counts that the receiver has not acknowledged"), FALSE, NULL,
     { HEAD (Counts), COUNT_COLUMNS (Counts, first.) },
     { COUNT_COLUMNS (CountsRow, ) },
-    .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("deltas")
+    .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("deltas"),
+    .cases = QUO_CASES ({ "", "delta ({*})", .rows = counts, .has_row_in_fields = TRUE })
   },
   [MESSAGE_DOTS] = {
-    "Dots", "state {key}: {value} {replica}.{number}|"
-            "state {key}: {value} {replica}.{number} +{#}",
+    "Dots", "state",
     N_("Full state: all values with their dots, and the causal context"), FALSE, NULL,
     { HEAD (Dots), DOT_COLUMNS (Dots, first.) },
     { DOT_COLUMNS (DotsRow, ) },
-    .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("states")
+    .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("states"),
+    .cases = QUO_CASES (
+      { "", "state ({*})", .rows = named_dots, .has_row_in_fields = TRUE, .must_fit = TRUE },
+      { "", "state ({*})", .rows = short_dots, .has_row_in_fields = TRUE, .must_fit = TRUE },
+      { "", "state ({*})", .rows = undotted_values, .has_row_in_fields = TRUE },
+      { "", "state ({*} removed)", .rows = context_dots, .has_row_in_fields = TRUE })
   },
   [MESSAGE_DOTS_DELTA] = {
-    "DotsDelta", "delta {key}: {value} {replica}.{number}|"
-                 "delta {key}: {value} {replica}.{number} +{#}",
+    "DotsDelta", "delta",
     N_("Delta: the values and removals that the receiver has not acknowledged"), FALSE, NULL,
     { HEAD (Dots), DOT_COLUMNS (Dots, first.) },
     { DOT_COLUMNS (DotsRow, ) },
-    .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("deltas")
+    .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("deltas"),
+    .cases = QUO_CASES (
+      { "", "delta ({*})", .rows = named_dots, .has_row_in_fields = TRUE, .must_fit = TRUE },
+      { "", "delta ({*})", .rows = short_dots, .has_row_in_fields = TRUE, .must_fit = TRUE },
+      { "", "delta ({*})", .rows = undotted_values, .has_row_in_fields = TRUE },
+      { "", "delta ({*} removed)", .rows = context_dots, .has_row_in_fields = TRUE })
   },
   [MESSAGE_NOTHING_NEW] = {
     "NothingNew", "empty delta",
@@ -192,12 +247,13 @@ static const QuoMessageSpec messages[] = {
     .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("empty deltas")
   },
   [MESSAGE_ACK] = {
-    "Ack", "Ack {upto}", N_("Acknowledges all changes up to this sequence number"), TRUE, NULL,
+    "Ack", "ack (up to change {upto})",
+    N_("Acknowledges all changes up to this sequence number"), TRUE, NULL,
     ANSWER_FIELDS,
     .routine = QUO_ROUTINE_ANSWER
   },
   [MESSAGE_BEHIND] = {
-    "Behind", "gap after {upto}",
+    "Behind", "deltas missing (after change {upto})",
     N_("Reports that deltas are missing, and identifies the last change that was "
        "received"), TRUE, NULL, ANSWER_FIELDS,
     .routine = QUO_ROUTINE_ANSWER,
@@ -218,7 +274,7 @@ static const QuoWriteSpec writes[] = {
 
 static const QuoNoteSpec notes[] = {
   [NOTE_UPDATES] = {
-    "updates", "{key}={value}", N_("The replica applies a client's update locally"),
+    "updates", N_("now has {key} = {value}"), N_("The replica applies a client's update locally"),
     QUO_TONE_INFO, TRUE, { { "key", QUO_TYPE_NAME }, { "value", QUO_TYPE_NAME } }
   },
   [NOTE_SIBLINGS] = {

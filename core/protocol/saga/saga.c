@@ -102,23 +102,24 @@ static const QuoFieldSpec fields[] = {
 
 static const QuoMessageSpec messages[] = {
   [MESSAGE_BOOK]
-    = { "Book", "Book {saga}", N_("The orchestrator requests a step"),
+    = { "Book", "Book (saga {saga})", N_("The orchestrator requests a step"),
         FALSE, "saga",
         { QUO_MEMBER (Book, saga, "saga", QUO_TYPE_INT),
           QUO_MEMBER (Book, must_fail, "must-fail", QUO_TYPE_BOOL) } },
   [MESSAGE_BOOKED]
-    = { "Booked", "Booked {saga}", N_("The step is committed"), TRUE, "saga",
+    = { "Booked", "booked (saga {saga})", N_("The step is committed"), TRUE, "saga",
         { QUO_MEMBER (About, saga, "saga", QUO_TYPE_INT) } },
   [MESSAGE_REFUSED]
-    = { "Refused", "Refused {saga}", N_("The step is rejected and has no effect"), TRUE, "saga",
+    = { "Refused", "booking refused (saga {saga})",
+        N_("The step is rejected and has no effect"), TRUE, "saga",
         { QUO_MEMBER (About, saga, "saga", QUO_TYPE_INT) },
         .is_refusal = TRUE },
   [MESSAGE_CANCEL]
-    = { "Cancel", "Cancel {saga}", N_("The orchestrator requests a compensation"),
+    = { "Cancel", "Cancel (saga {saga})", N_("The orchestrator requests a compensation"),
         FALSE, "saga",
         { QUO_MEMBER (About, saga, "saga", QUO_TYPE_INT) } },
   [MESSAGE_CANCELLED]
-    = { "Cancelled", "Cancelled {saga}", N_("The compensation is committed"),
+    = { "Cancelled", "cancelled (saga {saga})", N_("The compensation is committed"),
         TRUE, "saga",
         { QUO_MEMBER (About, saga, "saga", QUO_TYPE_INT) } },
   { NULL },

@@ -5,6 +5,7 @@
 #include "protocol/registry-private.h"
 #include "protocol/swim/swim-private.h"
 #include "sim/initial-disk.h"
+#include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -110,44 +111,59 @@ static const QuoFieldSpec fields[] = {
     QUO_MEMBER (NewsItem, incarnation, "incarnation", QUO_TYPE_INT), \
     QUO_MEMBER (NewsItem, life, "life", QUO_TYPE_INT) }
 
+static const QuoLabelCase news[] = {
+  { "status=Alive incarnation!=0", "{member} alive (incarnation {incarnation})" },
+  { "status=Alive", "{member} alive" },
+  { "status=Suspect", "{member} suspected" },
+  { "status=Confirm", "{member} failed" },
+  { "", "{member} left" },
+  { NULL },
+};
+
 static const QuoMessageSpec messages[] = {
   [MESSAGE_PING]
-    = { "ping", "ping|ping +{#}",
+    = { "ping", "ping",
         N_("Probes a member and carries piggybacked membership updates"), FALSE, NULL,
         { QUO_MEMBER (Ping, number, "number", QUO_TYPE_INT),
           QUO_MEMBER (Ping, life, "life", QUO_TYPE_INT),
           QUO_MEMBER (Ping, incarnation, "incarnation", QUO_TYPE_INT) }, NEWS,
-        .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("pings") },
+        .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("pings"),
+        .cases = QUO_CASES ({ "", "ping ({*})", .rows = news }) },
   [MESSAGE_ACK]
-    = { "ack", "ack for {target}|ack for {target} +{#}",
+    = { "ack", "ack for {target}",
         N_("Confirms that the target is alive, directly or through an indirect probe"),
         TRUE, NULL,
         { QUO_MEMBER (Ack, number, "number", QUO_TYPE_INT),
           QUO_MEMBER (Ack, target, "target", QUO_TYPE_NODE),
           QUO_MEMBER (Ack, life, "life", QUO_TYPE_INT),
           QUO_MEMBER (Ack, incarnation, "incarnation", QUO_TYPE_INT) }, NEWS,
-        .routine = QUO_ROUTINE_ANSWER },
+        .routine = QUO_ROUTINE_ANSWER,
+        .cases = QUO_CASES ({ "", "ack for {target} ({*})", .rows = news }) },
   [MESSAGE_PING_REQ]
-    = { "ping-req", "ping-req {target}|ping-req {target} +{#}",
+    = { "ping-req", "ping-req for {target}",
         N_("Requests an indirect probe of a target that has not responded"), FALSE, NULL,
         { QUO_MEMBER (PingReq, number, "number", QUO_TYPE_INT),
           QUO_MEMBER (PingReq, target, "target", QUO_TYPE_NODE),
           QUO_MEMBER (PingReq, life, "life", QUO_TYPE_INT),
-          QUO_MEMBER (PingReq, incarnation, "incarnation", QUO_TYPE_INT) }, NEWS },
+          QUO_MEMBER (PingReq, incarnation, "incarnation", QUO_TYPE_INT) }, NEWS,
+        .cases = QUO_CASES ({ "", "ping-req for {target} ({*})", .rows = news }) },
   [MESSAGE_UPDATE]
     = { "update", "update",
         N_("A membership update that is multicast to all members"), FALSE, NULL,
-        { { NULL } }, NEWS },
+        { { NULL } }, NEWS,
+        .cases = QUO_CASES ({ "", "update ({*})", .rows = news }) },
   [MESSAGE_JOIN]
-    = { "join", "join|join +{#}",
+    = { "join", "join",
         N_("Requests to join the group. A node that does not know its generation number also asks "
            "for its previous identity"), FALSE, NULL,
         { QUO_MEMBER (Join, life, "life", QUO_TYPE_INT),
-          QUO_MEMBER (Join, incarnation, "incarnation", QUO_TYPE_INT) }, NEWS },
+          QUO_MEMBER (Join, incarnation, "incarnation", QUO_TYPE_INT) }, NEWS,
+        .cases = QUO_CASES ({ "", "join ({*})", .rows = news }) },
   [MESSAGE_MEMBERS]
-    = { "members", "members: {#}",
+    = { "members", "members",
         N_("The sender's complete membership list"), TRUE, NULL,
-        { { NULL } }, NEWS },
+        { { NULL } }, NEWS,
+        .cases = QUO_CASES ({ "", "members ({*})", .rows = news }) },
   { NULL },
 };
 

@@ -4,6 +4,7 @@
 
 #include "protocol/three-phase-commit/three-phase-private.h"
 #include "sim/initial-disk.h"
+#include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -193,53 +194,56 @@ static const QuoFieldSpec fields[] = {
 
 static const QuoMessageSpec messages[] = {
   [MESSAGE_PREPARE]
-    = { "PREPARE", "PREPARE {transaction}",
+    = { "PREPARE", "PREPARE (T{transaction}: {key} = {value})",
         N_("The coordinator requests a vote on a write"),
         FALSE, NULL,
         { QUO_MEMBER (QuoCommitWrite, transaction, "transaction", QUO_TYPE_INT),
           QUO_MEMBER (QuoCommitWrite, key, "key", QUO_TYPE_NAME),
-          QUO_MEMBER (QuoCommitWrite, value, "value", QUO_TYPE_NAME) } },
+          QUO_MEMBER (QuoCommitWrite, value, "value", QUO_TYPE_NAME) },
+        .cases = QUO_CASES (
+          { "key=", "PREPARE (T{transaction})" },
+          { "value=", "PREPARE (T{transaction})" }) },
   [MESSAGE_YES]
-    = { "YES", "YES {transaction}", N_("The participant can commit"),
+    = { "YES", "vote YES (T{transaction})", N_("The participant can commit"),
         TRUE, NULL,
         { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) } },
   [MESSAGE_NO]
-    = { "NO", "NO {transaction}", N_("The participant has aborted"),
+    = { "NO", "vote NO (T{transaction})", N_("The participant has aborted"),
         TRUE, NULL,
         { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) },
         .is_refusal = TRUE },
   [MESSAGE_PRECOMMIT]
-    = { "PRE-COMMIT", "PRE-COMMIT {transaction}",
+    = { "PRE-COMMIT", "PRE-COMMIT (T{transaction})",
         N_("Announces that all participants have voted YES. The transaction will commit unless "
            "every node in the precommit state fails"),
         FALSE, NULL,
         ATTEMPT_FIELDS },
   [MESSAGE_ACK]
-    = { "ACK", "ACK {transaction}",
+    = { "ACK", "ack (T{transaction})",
         N_("The participant has persisted its precommit record"), TRUE, NULL,
         ATTEMPT_FIELDS },
   [MESSAGE_COMMIT]
-    = { "COMMIT", "COMMIT {transaction}", N_("The decision: commit"), FALSE, NULL,
+    = { "COMMIT", "COMMIT (T{transaction})", N_("The decision: commit"), FALSE, NULL,
         ATTEMPT_FIELDS },
   [MESSAGE_ABORT]
-    = { "ABORT", "ABORT {transaction}", N_("The decision: abort"), FALSE, NULL,
+    = { "ABORT", "ABORT (T{transaction})", N_("The decision: abort"), FALSE, NULL,
         ATTEMPT_FIELDS },
   [MESSAGE_DONE]
-    = { "DONE", "DONE {transaction}",
+    = { "DONE", "done (T{transaction})",
         N_("Final acknowledgement: the participant has persisted the decision"),
         TRUE, NULL,
         { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) } },
   [MESSAGE_ELECTED]
-    = { "ELECTED", "ELECTED {transaction}",
+    = { "ELECTED", "ELECTED (backup coordinator of T{transaction})",
         N_("Elects the receiver as backup coordinator because the previous coordinator "
            "is unresponsive"), FALSE, NULL,
         ATTEMPT_FIELDS },
   [MESSAGE_STATE_REQUEST]
-    = { "STATE-REQUEST", "STATE? {transaction}",
+    = { "STATE-REQUEST", "state request (T{transaction})",
         N_("The backup coordinator requests the participants' states"), FALSE, NULL,
         ATTEMPT_FIELDS },
   [MESSAGE_STATE]
-    = { "STATE", "STATE {transaction}: {state}",
+    = { "STATE", "state (T{transaction}: {state})",
         N_("Reports the sender's transaction state and whether the sender has restarted"),
         TRUE, NULL,
         { QUO_MEMBER (State, transaction, "transaction", QUO_TYPE_INT),
@@ -247,13 +251,13 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (State, state, "state", QUO_TYPE_ENUM, report_names,
                       .labels = state_labels) } },
   [MESSAGE_DECISION_REQUEST]
-    = { "DECISION-REQUEST", "DECISION? {transaction}",
+    = { "DECISION-REQUEST", "decision request (T{transaction})",
         N_("A restarted node requests the outcome of a transaction"),
         FALSE, NULL,
         { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) },
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("queries") },
   [MESSAGE_DECISION]
-    = { "DECISION", "DECISION {transaction}: {outcome}",
+    = { "DECISION", "decision ({outcome} T{transaction})",
         N_("Returns the outcome of a transaction to the requesting node"), TRUE, NULL,
         { QUO_MEMBER (Decision, transaction, "transaction", QUO_TYPE_INT),
           QUO_MEMBER (Decision, outcome, "outcome", QUO_TYPE_ENUM, outcome_names) },

@@ -4,6 +4,7 @@
 
 #include "protocol/two-phase-commit/two-phase-private.h"
 #include "sim/initial-disk.h"
+#include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -149,61 +150,64 @@ static const QuoFieldSpec fields[] = {
 
 static const QuoMessageSpec messages[] = {
   [MESSAGE_PREPARE]
-    = { "PREPARE", "PREPARE {transaction}",
+    = { "PREPARE", "PREPARE (T{transaction}: {key=value})",
         N_("The coordinator requests a vote on a write"),
         FALSE, NULL,
         { QUO_MEMBER (QuoCommitWrite, transaction, "transaction", QUO_TYPE_INT),
           QUO_MEMBER (QuoCommitWrite, key, "key", QUO_TYPE_NAME),
-          QUO_MEMBER (QuoCommitWrite, value, "value", QUO_TYPE_NAME) } },
+          QUO_MEMBER (QuoCommitWrite, value, "value", QUO_TYPE_NAME) },
+        .cases = QUO_CASES (
+          { "key=", "PREPARE (T{transaction})" },
+          { "value=", "PREPARE (T{transaction})" }) },
   [MESSAGE_YES]
-    = { "YES", "YES {transaction}",
+    = { "YES", "vote YES (T{transaction})",
         N_("The participant is prepared and can no longer abort unilaterally"),
         TRUE, NULL,
         { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) } },
   [MESSAGE_NO]
-    = { "NO", "NO {transaction}", N_("The participant has aborted"),
+    = { "NO", "vote NO (T{transaction})", N_("The participant has aborted"),
         TRUE, NULL,
         { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) },
         .is_refusal = TRUE },
   [MESSAGE_READ]
-    = { "READ", "READ {transaction}",
+    = { "READ", "vote read-only (T{transaction})",
         N_("The participant is read-only and does not need the decision"),
         TRUE, NULL,
         { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) } },
   [MESSAGE_COMMIT]
-    = { "COMMIT", "COMMIT {transaction}", N_("The decision: commit"),
+    = { "COMMIT", "COMMIT (T{transaction})", N_("The decision: commit"),
         FALSE, NULL,
         { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) } },
   [MESSAGE_ABORT]
-    = { "ABORT", "ABORT {transaction}", N_("The decision: abort"),
+    = { "ABORT", "ABORT (T{transaction})", N_("The decision: abort"),
         FALSE, NULL,
         { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) } },
   [MESSAGE_ACK]
-    = { "ACK", "ACK {transaction}",
+    = { "ACK", "ack (T{transaction})",
         N_("The decision is on the participant's disk"),
         TRUE, NULL,
         { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) } },
   [MESSAGE_DECISION_REQUEST]
-    = { "DECISION-REQUEST", "DECISION? {transaction}",
+    = { "DECISION-REQUEST", "decision request (T{transaction})",
         N_("A participant in doubt requests the outcome"),
         FALSE, NULL,
         { QUO_MEMBER (QuoCommitAbout, transaction, "transaction", QUO_TYPE_INT) },
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("queries") },
   [MESSAGE_DECISION]
-    = { "DECISION", "DECISION {transaction}: {outcome}",
+    = { "DECISION", "decision ({outcome} T{transaction})",
         N_("Returns the outcome of a transaction to the requesting node"),
         TRUE, NULL,
         { QUO_MEMBER (Decision, transaction, "transaction", QUO_TYPE_INT),
           QUO_MEMBER (Decision, outcome, "outcome", QUO_TYPE_ENUM, outcome_names) },
         .routine = QUO_ROUTINE_ANSWER },
   [MESSAGE_FETCH]
-    = { "FETCH", "FETCH {transaction}: {keys}",
+    = { "FETCH", "FETCH (T{transaction}: {keys})",
         N_("The coordinator reads keys on behalf of a transaction"),
         FALSE, NULL,
         { QUO_MEMBER (Fetch, transaction, "transaction", QUO_TYPE_INT),
           QUO_MEMBER (Fetch, keys, "keys", QUO_TYPE_NAME) } },
   [MESSAGE_VALUES]
-    = { "VALUES", "VALUES {transaction}: {values}",
+    = { "VALUES", "values (T{transaction}: {values:list})",
         N_("The participant's committed values for the requested keys"),
         TRUE, NULL,
         { QUO_MEMBER (Values, transaction, "transaction", QUO_TYPE_INT),
@@ -278,7 +282,7 @@ static const QuoNoteSpec notes[] = {
         QUO_TONE_WARN, FALSE, { { "coordinator", QUO_TYPE_NODE } } },
   [NOTE_EXECUTE]
     /* Translators: a diagram label, as in “begins T1: read x, write y 1”. */
-    = { "execute", N_("begins T{transaction}: {parts}"),
+    = { "execute", N_("begins T{transaction}: {parts:list}"),
         N_("A transaction with several reads and writes begins"), QUO_TONE_INFO, TRUE,
         { { "transaction", QUO_TYPE_INT }, { "parts", QUO_TYPE_NAME } } },
   [NOTE_DEADLOCK]

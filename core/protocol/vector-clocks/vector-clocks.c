@@ -4,6 +4,7 @@
 
 #include "protocol/registry-private.h"
 #include "protocol/vector-clocks/clocks-private.h"
+#include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -108,7 +109,9 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (StampedItem, count, "count", QUO_TYPE_INT),
           QUO_MEMBER (StampedItem, updates, "updates", QUO_TYPE_INT),
           QUO_MEMBER (StampedItem, value, "value", QUO_TYPE_NAME) },
-        QUO_USE_STAMP },
+        QUO_USE_STAMP,
+        .cases = QUO_CASES (
+          { "", "{[]} {name} ({*})", .rows = QUO_CASES ({ "value!=", "{value}" }) }) },
   { NULL },
 };
 

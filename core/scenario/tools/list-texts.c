@@ -11,6 +11,7 @@
 
 #include "protocol/protocol.h"
 #include "sim/describe.h"
+#include "sim/label.h"
 
 #include <json-glib/json-glib.h>
 #include <stdlib.h>
@@ -85,7 +86,7 @@ add_columns (List *list, const QuoProtocol *protocol, const QuoColumn *columns, 
     }
 }
 
-/* Whether a label has a word of the language: “RequestVote t={term}” has none. */
+/* Whether a label has a word of the language: “AppendEntries ({*})” has none. */
 static gboolean
 has_words (const char *label)
 {
@@ -98,23 +99,36 @@ has_words (const char *label)
       if (g_ascii_islower (*at)
           && (n > 0 || at == label || !(g_ascii_isalnum (at[-1]) || at[-1] == '_')))
         n++;
-      else if (n > 2 && *at != '=' && *at != '_')
+      else if (n > 1 && *at != '=' && *at != '_')
         return TRUE;
       else
         n = 0;
     }
-  return n > 2;
+  return n > 1;
+}
+
+static void
+add_label (List *list, const QuoProtocol *protocol, const char *text)
+{
+  Entry *label = text != NULL && has_words (text) ? add_text (list, "message", text) : NULL;
+
+  if (label != NULL && label->places->len == 0)
+    g_string_append_printf (label->places,
+                            "#. %s. Do not translate text in braces. Keep a final “ (…)”.\n",
+                            protocol->declaration.id);
 }
 
 static void
 add_message (List *list, const QuoProtocol *protocol, const QuoMessageSpec *message)
 {
-  Entry *label = message->label != NULL && has_words (message->label)
-                   ? add_text (list, "message", message->label) : NULL;
-
-  if (label != NULL && label->places->len == 0)
-    g_string_append_printf (label->places, "#. %s. Do not translate text in braces.\n",
-                            protocol->declaration.id);
+  add_label (list, protocol, message->label);
+  add_label (list, protocol, message->item);
+  for (const QuoLabelCase *each = message->cases; each != NULL && each->when != NULL; each++)
+    {
+      add_label (list, protocol, each->label);
+      for (const QuoLabelCase *row = each->rows; row != NULL && row->when != NULL; row++)
+        add_label (list, protocol, row->label);
+    }
   add_columns (list, protocol, message->fields, QUO_MAX_MESSAGE_FIELDS);
   add_columns (list, protocol, message->row, QUO_MAX_COLUMNS);
 }

@@ -2,6 +2,8 @@
 
 #include "chatter.h"
 
+#include "sim/label.h"
+
 static const char * const role_names[] = { "quiet", "loud", NULL };
 
 static const QuoRoleSpec roles[] = {
@@ -35,7 +37,8 @@ typedef struct QUO_PAYLOAD { gint64 number; } Say;
 typedef struct QUO_PAYLOAD { gint64 a, b; } SayItem;
 
 static const QuoMessageSpec messages[] = {
-  { .id = "Say", .label = "nothing {number}|Say {number} +{#}",
+  { .id = "Say", .label = "Say {number} +{#}",
+    .cases = QUO_CASES ({ "#=0", "nothing {number}" }),
     .fields = { QUO_MEMBER (Say, number, "number", QUO_TYPE_INT) },
     .row = { QUO_MEMBER (SayItem, a, "a", QUO_TYPE_INT),
              QUO_MEMBER (SayItem, b, "b", QUO_TYPE_INT) } },

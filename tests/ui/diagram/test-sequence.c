@@ -63,7 +63,7 @@ lost_message_ends_in_a_cross (Fixture       *fixture,
       g_assert_cmpint (quo_trace_kind (fixture->trace, send), ==, QUO_EVENT_SEND);
       g_assert_cmpint (quo_trace_kind (fixture->trace, quo_trace_peer (fixture->trace, send)),
                        ==, QUO_EVENT_LOSE);
-      g_assert_true (g_str_has_suffix (quo_scene_get_label (items, i), ", link down"));
+      g_assert_true (g_str_has_suffix (quo_scene_get_label (items, i), ", blocked by partition"));
       n_lost++;
     }
   g_assert_cmpuint (n_lost, >, 3);

@@ -83,7 +83,7 @@ test_shown (void)
   run = scenario_run (scenario);
   g_assert_true (quo_run_is_as_expected (run));
   sends = list_events (run, QUO_EVENT_SEND, QUO_TIME_NEVER, QUO_SECOND);
-  assert_has (sends, "echo echo=\"Please echo ");
+  assert_has (sends, "echo (echo = Please echo ");
 }
 
 static void

@@ -1,0 +1,277 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Chooses and expands the label of a message, an operation or a note. */
+
+#include "sim/label-private.h"
+
+#include "sim/describe.h"
+#include "sim/trace-annotations.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+#define UNLIMITED G_MAXINT32
+
+typedef struct
+{
+  const QuoMessageSpec *spec;
+  QuoLabelValues fields;
+  glong room; /* for the detail */
+} Message;
+
+static Message
+message_of (QuoTrace *trace, const QuoEvent *send)
+{
+  const QuoMessageSpec *spec = quo_declaration_message (quo_trace_declaration (trace), send->what);
+
+  return (Message) { spec, { trace, send, spec->fields, send->values, send->n_values },
+                     QUO_DETAIL_MAX };
+}
+
+static const char *
+translate (const char *label)
+{
+  return g_dpgettext2 (GETTEXT_PACKAGE, "message", label);
+}
+
+/* Returns the JSON of a program's message, or NULL. */
+static const char *
+find_body (const Message *self)
+{
+  for (guint i = 0; i < self->fields.n_values; i++)
+    if (self->spec->fields[i].is_body)
+      return quo_names_get (quo_trace_names (self->fields.trace),
+                            (guint32) MAX (self->fields.values[i], 0));
+  return NULL;
+}
+
+static const QuoLabelCase *
+find_case (const QuoLabelCase *cases, const QuoLabelValues *values)
+{
+  for (; cases != NULL && cases->when != NULL; cases++)
+    if (quo_label_condition_holds (cases->when, values))
+      return cases;
+  return NULL;
+}
+
+static void
+add_row (QuoLabelList *list, const QuoLabelCase *cases, const QuoLabelValues *row)
+{
+  const QuoLabelCase *found = find_case (cases, row);
+
+  if (found == NULL)
+    return;
+
+  GString *item = quo_label_list_wants (list) ? g_string_new (NULL) : NULL;
+
+  if (item != NULL)
+    quo_label_fill (translate (found->label), row, NULL, UNLIMITED, item);
+  quo_label_list_take (list, item != NULL ? g_string_free (item, FALSE) : NULL);
+}
+
+static void
+list_rows (const Message *self, const QuoLabelCase *choice, QuoLabelList *ret_list)
+{
+  const QuoLabelCase every_row[] = { { "", self->spec->item }, { NULL } };
+  const QuoLabelCase *cases = choice->rows != NULL ? choice->rows : every_row;
+  const QuoEvent *send = self->fields.event;
+
+  if (cases->label == NULL)
+    return;
+  if (choice->has_row_in_fields)
+    add_row (ret_list, cases, &self->fields);
+
+  g_autofree gint64 *rows = quo_event_rows (send);
+
+  for (guint i = 0; i < send->n_rows; i++)
+    add_row (ret_list, cases,
+             &(QuoLabelValues) { self->fields.trace, send, self->spec->row,
+                                 &rows[(gsize) i * send->row_width], send->row_width });
+}
+
+/* Returns FALSE, and adds nothing, if @choice turns out not to apply. */
+static gboolean
+fill_parts (const Message *self, const QuoLabelCase *choice, GString *head, GString *detail)
+{
+  g_auto (QuoLabelList) rows = { 0 };
+  g_autofree char *label = g_strdup (translate (choice->label));
+  char *open = g_str_has_suffix (label, ")") ? strstr (label, " (") : NULL;
+  gsize start = detail->len;
+
+  if (choice->rows != NULL || strstr (label, "{*}") != NULL)
+    list_rows (self, choice, &rows);
+  if (choice->rows != NULL && rows.n == 0)
+    return FALSE;
+  if (open != NULL)
+    {
+      label[strlen (label) - 1] = '\0';
+      *open = '\0';
+      quo_label_fill (open + 2, &self->fields, &rows, choice->must_fit ? UNLIMITED : self->room,
+                      detail);
+    }
+  if (choice->must_fit && g_utf8_strlen (detail->str + start, -1) > self->room)
+    {
+      g_string_truncate (detail, start);
+      return FALSE;
+    }
+  quo_label_fill (label, &self->fields, &rows, self->room, head);
+  return TRUE;
+}
+
+static void
+describe_parts (const Message *self, GString *head, GString *detail)
+{
+  const QuoMessageSpec *spec = self->spec;
+
+  for (const QuoLabelCase *choice = find_case (spec->cases, &self->fields); choice != NULL;
+       choice = find_case (choice + 1, &self->fields))
+    if (fill_parts (self, choice, head, detail))
+      return;
+  fill_parts (self, &(QuoLabelCase) { "", spec->label != NULL ? spec->label : spec->id }, head,
+              detail);
+}
+
+/* The values of a reply begin with its status, serial and result. Any result of a read is a
+ * value, even if it looks like that of a transaction. */
+static gboolean
+describe_read_reply (QuoTrace *trace, const QuoEvent *reply, GString *head, GString *detail)
+{
+  guint client = reply->kind == QUO_EVENT_DELIVER ? reply->node : reply->to;
+
+  if (reply->what != QUO_MESSAGE_REPLY || reply->values[0] != QUO_STATUS_OK
+      || !quo_trace_is_read (trace, client, reply->values[1]))
+    return FALSE;
+
+  g_autoptr (GString) value = g_string_new (NULL);
+
+  g_string_append (head, quo_declared_name (quo_status_names[QUO_STATUS_OK]));
+  quo_describe_name (trace, reply->values[2], value);
+  if (value->len == 0)
+    g_string_append (detail, C_ ("result of a read", "empty"));
+  else
+    /* Translators: what a read returns, as in “value 1”. */
+    g_string_append_printf (detail, _ ("value %s"), value->str);
+  return TRUE;
+}
+
+/**
+ * quo_describe_message_parts:
+ * @send: a send or a delivery
+ * @head: where the name of a request or the outcome of a reply is added: "vote refused"
+ * @detail: where what the message carries is added, if anything: "x = 2"
+ */
+void
+quo_describe_message_parts (QuoTrace *trace, const QuoEvent *send, GString *head, GString *detail)
+{
+  Message message = message_of (trace, send);
+  const char *body = find_body (&message);
+
+  if (body != NULL)
+    {
+      /* The label of a program's message follows its type. */
+      quo_label_body (body, head, detail);
+      if (message.spec->label != NULL)
+        quo_label_fill (translate (message.spec->label), &message.fields, NULL, UNLIMITED,
+                        g_string_append_c (head, ' '));
+    }
+  else if (!describe_read_reply (trace, send, head, detail))
+    describe_parts (&message, head, detail);
+}
+
+/* The object of a client's request follows its verb. */
+static void
+append_object (gint64 operation, const GString *detail, GString *out)
+{
+  if (detail->len > 0)
+    g_string_append_printf (out, operation == QUO_OP_TRANSACTION ? ": %s" : " %s", detail->str);
+}
+
+/**
+ * quo_describe_message:
+ * @send: a send or a delivery
+ * @out: where the whole label is added: "AppendEntries (x = 2)"
+ */
+void
+quo_describe_message (QuoTrace *trace, const QuoEvent *send, GString *out)
+{
+  g_autoptr (GString) detail = g_string_new (NULL);
+
+  quo_describe_message_parts (trace, send, out, detail);
+  if (send->what == QUO_MESSAGE_REQUEST && !quo_trace_declaration (trace)->has_programs)
+    append_object (send->values[0], detail, out);
+  else if (detail->len > 0)
+    g_string_append_printf (out, " (%s)", detail->str);
+}
+
+/**
+ * quo_describe_message_kind:
+ * @send: a send or a delivery
+ *
+ * Returns: (transfer full): the head of its label
+ */
+char *
+quo_describe_message_kind (QuoTrace *trace, const QuoEvent *send)
+{
+  g_autoptr (GString) detail = g_string_new (NULL);
+  GString *head = g_string_new (NULL);
+
+  quo_describe_message_parts (trace, send, head, detail);
+  return g_string_free (head, FALSE);
+}
+
+/**
+ * quo_message_is_refusal:
+ * @send: a send or a delivery
+ *
+ * Returns: whether the message denies a request, as a refused vote or a redirect does
+ */
+gboolean
+quo_message_is_refusal (QuoTrace *trace, const QuoEvent *send)
+{
+  Message message = message_of (trace, send);
+
+  if (quo_trace_declaration (trace)->has_programs && find_body (&message) != NULL)
+    return quo_label_body_is_refusal (find_body (&message));
+  for (const QuoLabelCase *each = message.spec->cases; each != NULL && each->when != NULL; each++)
+    if (each->is_refusal && quo_label_condition_holds (each->when, &message.fields))
+      {
+        g_auto (QuoLabelList) rows = { 0 };
+
+        if (each->rows != NULL)
+          list_rows (&message, each, &rows);
+        if (each->rows == NULL || rows.n > 0)
+          return TRUE;
+      }
+  return message.spec->is_refusal;
+}
+
+/* An operation reads like the request for it, but a transaction lists all its parts. */
+void
+quo_label_operation (QuoTrace *trace, const QuoEvent *invoke, GString *out)
+{
+  static const QuoDeclaration plain = { 0 };
+  const QuoMessageSpec *spec = quo_declaration_message (&plain, QUO_MESSAGE_REQUEST);
+  const gint64 values[]
+    = { invoke->what, invoke->values[0], invoke->values[1], invoke->values[2], invoke->values[3] };
+  Message request = { spec, { trace, invoke, spec->fields, values, G_N_ELEMENTS (values) },
+                      UNLIMITED };
+  g_autoptr (GString) detail = g_string_new (NULL);
+
+  describe_parts (&request, out, detail);
+  append_object (invoke->what, detail, out);
+}
+
+/**
+ * quo_describe_note:
+ * @out: where the text of @note is added
+ */
+void
+quo_describe_note (QuoTrace *trace, const QuoEvent *note, GString *out)
+{
+  const QuoNoteSpec *spec = &quo_trace_declaration (trace)->notes[note->what];
+  QuoLabelValues fields = { trace, note, spec->fields, note->values, note->n_values };
+  const QuoLabelCase *found = find_case (spec->cases, &fields);
+  const char *label = found != NULL ? found->label : spec->label;
+
+  quo_label_fill (label != NULL ? _ (label) : spec->id, &fields, NULL, UNLIMITED, out);
+}
