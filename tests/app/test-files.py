@@ -82,7 +82,7 @@ def parts_are_inputs():
 
 
 def numbered_files_are_checked_before_any_is_written():
-    for stem, options in (('page', ['--pages']),
+    for stem, options in (('page', ['--pages', '--all']),
                           ('frame', ['--frames', '--duration', '1s', '--rate', '3'])):
         export = ['--view', 'sequence', *options, '-o']
         first, *_, last = cli('export', 'plain.json', *export, stem + '.svg').out.split()

@@ -113,16 +113,20 @@ may_scale (const Pages *self)
   return self->picture->text_size <= 0;
 }
 
-/* Scales the layout down until it fits the page across the time axis. */
+/* Scales the layout down until it fits the page across the time axis. A diagram without one
+ * zooms out first, which keeps the size of its text. */
 static void
 fit_across (Pages *self)
 {
-  for (guint i = 0; self->has_strip && may_scale (self) && i < 4; i++)
+  for (guint i = 0;; i++)
     {
-      double ratio = share_across (self);
-      if (ratio > 1 - 1e-3)
+      if (!self->has_strip && self->picture->is_whole)
+        quo_picture_fit (self->diagram, &self->view);
+
+      double ratio = may_scale (self) && i < SHRINK_STEPS ? share_across (self) : 1;
+      if (ratio > 1 - 1e-3 || (!self->has_strip && self->scale < SCALE_MIN))
         return;
-      lay_out (self, self->scale * MAX (ratio, 0.3));
+      lay_out (self, self->scale * CLAMP (ratio, 0.3, i < 2 ? 1 : 0.98));
     }
 }
 
@@ -172,8 +176,6 @@ lay_out_readable (Pages *self)
   fit_across (self);
   if (self->has_strip)
     fill_page (self);
-  else if (self->picture->is_whole)
-    quo_picture_fit (self->diagram, &self->view);
   if (!self->picture->is_whole)
     quo_diagram_follow (self->diagram, &self->view);
 }
@@ -241,7 +243,7 @@ lay_out_single (Pages *self)
       /* Scaling changes the layout, so the scale is found in several steps. */
       lay_out (self, self->scale * CLAMP (self->room / length, 0.2, 0.97));
     }
-  if (self->scale < SCALE_MIN && may_scale (self) && self->picture->is_whole)
+  if (self->scale < SCALE_MIN && may_scale (self) && self->picture->is_whole && self->has_strip)
     lay_out_overview (self);
 }
 
