@@ -4,6 +4,9 @@
 
 #include "scenario/scenario-private.h"
 
+/* A partition after this many events does not affect the order. */
+#define PARTITION_REACH 200000
+
 static GArray *
 read_list (QuoScenario *scenario,
            const char  *key)
@@ -67,19 +70,87 @@ place_of (GArray *list,
   return place;
 }
 
+/* Returns each participant's side in the first partition that separates nodes, or NULL. */
+static gint64 *
+find_sides (QuoTrace *trace)
+{
+  guint n_nodes = quo_trace_n_nodes (trace);
+
+  for (guint32 i = 0; i < MIN (quo_trace_length (trace), PARTITION_REACH); i++)
+    {
+      QuoEvent event;
+
+      if (quo_trace_kind (trace, i) != QUO_EVENT_LINKS)
+        continue;
+      quo_trace_read (trace, i, &event);
+      if (event.what != QUO_LINKS_PARTITION || event.n_rows < n_nodes + quo_trace_n_clients (trace))
+        continue;
+
+      g_autofree gint64 *sides = quo_event_rows (&event);
+
+      for (guint node = 1; node < n_nodes; node++)
+        if (sides[node] != sides[0])
+          return g_steal_pointer (&sides);
+    }
+  return NULL;
+}
+
+/* Returns the node that @client stands before; @n_nodes if it stands after the last. */
+static guint
+place_client (const gint64 *sides,
+              guint         n_nodes,
+              guint         client,
+              gboolean      is_left)
+{
+  if (sides == NULL || sides[client] == sides[is_left ? 0 : n_nodes - 1])
+    return is_left ? 0 : n_nodes;
+  if (sides[client] == sides[is_left ? n_nodes - 1 : 0])
+    return is_left ? n_nodes : 0;
+  for (guint node = 0; node < n_nodes; node++)
+    if (sides[node] == sides[client])
+      return node;
+  return is_left ? 0 : n_nodes;
+}
+
+/* Appends the nodes in their order, and the clients around and between them. */
+static void
+add_default_order (QuoRun *run,
+                   GArray *wanted)
+{
+  const QuoSimConfig *config = quo_sim_get_config (quo_run_sim (run));
+  QuoTrace *trace = quo_run_trace (run);
+  guint n_nodes = quo_trace_n_nodes (trace), n_clients = quo_trace_n_clients (trace);
+  g_autofree gint64 *sides = n_clients > 0 ? find_sides (trace) : NULL;
+  g_autofree guint *places = g_new (guint, n_clients + 1);
+
+  for (guint c = 0; c < n_clients; c++)
+    places[c] = place_client (sides, n_nodes, n_nodes + c,
+                              c >= config->n_clients || config->clients[c].home < (n_nodes + 1) / 2);
+  for (guint node = 0; node <= n_nodes; node++)
+    {
+      gboolean has_clients = sides != NULL || node == 0 || node == n_nodes;
+
+      for (guint c = n_nodes; has_clients && c < n_nodes + n_clients; c++)
+        if (places[c - n_nodes] == node)
+          g_array_append_val (wanted, c);
+      if (node < n_nodes)
+        g_array_append_val (wanted, node);
+    }
+}
+
 /**
  * quo_lifelines_order:
  * @run: a run with a trace
  *
  * Those that the scenario or the trace file names come first. Other clients stand on the side
- * of the node that they are next to, so that their messages are short.
+ * of the node that they are next to, so that their messages are short. If the run has a
+ * partition, they stand on their own side of the first one.
  *
  * Returns: (transfer full) (element-type guint): every participant, from the left
  */
 GArray *
 quo_lifelines_order (QuoRun *run)
 {
-  const QuoSimConfig *config = quo_sim_get_config (quo_run_sim (run));
   guint n_nodes = quo_trace_n_nodes (quo_run_trace (run));
   guint n_all = n_nodes + quo_trace_n_clients (quo_run_trace (run));
   g_autoptr (GArray) wanted = read_list (quo_run_scenario (run), "order");
@@ -91,12 +162,7 @@ quo_lifelines_order (QuoRun *run)
     if (g_ptr_array_find_with_equal_func (info->lanes, info->declared->pdata[i], g_str_equal,
                                           &lane))
       g_array_append_val (wanted, lane);
-  for (guint c = n_nodes; c < n_all; c++)
-    if (c - n_nodes >= config->n_clients
-        || config->clients[c - n_nodes].home < (n_nodes + 1) / 2)
-      g_array_append_val (wanted, c);
-  for (guint i = 0; i < n_all; i++)
-    g_array_append_val (wanted, i);
+  add_default_order (run, wanted);
   for (guint i = 0; i < wanted->len; i++)
     {
       guint participant = g_array_index (wanted, guint, i);

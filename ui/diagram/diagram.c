@@ -2,7 +2,11 @@
 #include "diagram/classes-private.h"
 
 #include "diagram/shared/rows.h"
+#include "scenario/focus.h"
 #include "scenario/view.h"
+
+/* In a longer run, the narration does not affect the levels of the whole run. */
+#define TOLD_EVENTS_MAX 100000
 
 struct _QuoDiagram
 {
@@ -15,6 +19,7 @@ struct _QuoDiagram
   guint                  model;    /* QuoView.model that the problems are for */
   QuoVerdicts           *verdicts; /* the verdicts that the problems are for */
   QuoRelevance          *blamed;   /* the run's levels with those problems; or NULL */
+  gboolean               is_told;  /* and with what the narration names */
   QuoFind               *filter;   /* that was applied last; or NULL */
   QuoRelevance          *matches;  /* its levels */
 };
@@ -112,8 +117,41 @@ has_find (QuoDiagram    *self,
                                                             : NULL);
 }
 
-/* Returns the levels that rows are laid out by: those of the filter, of the caller, of the
- * selected model or of the run. */
+/* Whether @view has the whole narration beside the run, which must then show what it names. */
+static gboolean
+tells_story (QuoDiagram    *self,
+             const QuoView *view)
+{
+  QuoScenario *scenario = quo_run_scenario (self->run);
+
+  return scenario != NULL && quo_scenario_n_story (scenario) > 0 && !view->is_bare &&
+         !view->hides_future && quo_view_shows (view, QUO_FIGURE_NARRATION) &&
+         quo_run_n_events (self->run) <= TOLD_EVENTS_MAX;
+}
+
+/* Adds to @levels the subject of each narration step that has a “focus”. */
+static void
+raise_named (QuoDiagram   *self,
+             QuoRelevance *levels)
+{
+  QuoScenario *scenario = quo_run_scenario (self->run);
+  QuoTrace *trace = quo_run_trace (self->run);
+
+  for (guint nth = 0; nth < quo_scenario_n_story (scenario); nth++)
+    {
+      g_autoptr(GPtrArray) filters = quo_scenario_focus (scenario, nth, trace);
+      g_autoptr(QuoRelevance) step = filters != NULL ? quo_relevance_new_for_step (self->run, nth)
+                                                     : NULL;
+      guint32 end = quo_trace_find (trace, quo_scenario_story (scenario, nth)->at);
+
+      for (guint32 i = 0; step != NULL && i < end; i++)
+        if (quo_relevance_level (step, i) == QUO_LEVEL_SUBJECT)
+          quo_relevance_raise (levels, i, QUO_LEVEL_SUBJECT);
+    }
+}
+
+/* Returns the levels that rows are laid out by: those of the filter, of the caller, or of the
+ * run with its narration and the selected model. */
 static QuoRelevance *
 find_focus (QuoDiagram    *self,
             const QuoView *view)
@@ -131,11 +169,20 @@ find_focus (QuoDiagram    *self,
         }
       return self->matches;
     }
-  if (view->focus != NULL || view->model == 0 || view->problems != self->problems ||
-      quo_problems_count (self->problems) == 0)
+
+  gboolean is_told = tells_story (self, view);
+
+  if (view->focus != NULL || view->problems != self->problems ||
+      (!is_told && (view->model == 0 || quo_problems_count (self->problems) == 0)))
     return quo_view_relevance (view, self->run);
-  if (self->blamed == NULL)
-    self->blamed = quo_relevance_new_for_problems (self->run, self->problems);
+  if (self->blamed == NULL || self->is_told != is_told)
+    {
+      g_clear_pointer (&self->blamed, quo_relevance_unref);
+      self->blamed = quo_relevance_new_for_problems (self->run, self->problems);
+      self->is_told = is_told;
+      if (is_told)
+        raise_named (self, self->blamed);
+    }
   return self->blamed;
 }
 

@@ -145,5 +145,19 @@ fixture_find_text (QuoScene   *scene,
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
     if (g_pattern_match_simple (glob, quo_scene_get_text (scene, i)))
       return quo_scene_get_bounds (scene, i);
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    {
+      g_autoptr(GString) text = g_string_new (quo_scene_get_text (scene, i));
+      guint64 id = quo_scene_get_id (scene, i);
+
+      /* The lines of a label follow each other. */
+      for (guint next = i + 1; !g_pattern_match_simple (glob, text->str) && id != 0 &&
+                               text->len > 0 && next < quo_scene_get_n_items (scene) &&
+                               quo_scene_get_id (scene, next) == id &&
+                               *quo_scene_get_text (scene, next) != '\0'; next++)
+        g_string_append_printf (text, " %s", quo_scene_get_text (scene, next));
+      if (g_pattern_match_simple (glob, text->str))
+        return quo_scene_get_bounds (scene, i);
+    }
   g_error ("no text matches “%s”", glob);
 }

@@ -16,6 +16,9 @@
 /* A shorter part of an arrow, at the edge of a pane, has no room for a label, px. */
 #define ARROW_MIN 40
 
+/* A shared label is at most this far above or below an arrow, px. */
+#define LABEL_REACH 200
+
 void
 shot_check_node_names (const Shot *shot)
 {
@@ -28,21 +31,61 @@ shot_check_node_names (const Shot *shot)
     shot_require_text (shot, quo_trace_label (trace, node, buffer));
 }
 
-/* Returns the kind of the request that the item belongs to, or -1. */
-static int
-request_kind (const Shot *shot, guint item)
+/* Returns the message that the item belongs to, or QUO_NO_EVENT. */
+static guint32
+message_of (const Shot *shot, guint item)
+{
+  guint64 id = quo_scene_get_id (shot->scene, item);
+  guint32 event = (guint32) quo_thing_index (id);
+
+  return quo_thing_kind (id) == QUO_THING_EVENT
+             && quo_trace_kind (quo_run_trace (shot->run), event) == QUO_EVENT_SEND
+           ? event
+           : QUO_NO_EVENT;
+}
+
+static GString *
+describe (const Shot *shot, guint32 send)
+{
+  GString *text = g_string_new (NULL);
+  QuoEvent event;
+
+  quo_trace_read (quo_run_trace (shot->run), send, &event);
+  quo_describe_message (quo_run_trace (shot->run), &event, text);
+  return text;
+}
+
+/* Whether the arrow has a label, or shares that of a nearby message with the same contents. An
+ * operation labels its own arrows. */
+static gboolean
+has_label (const Shot *shot, guint arrow)
 {
   QuoTrace *trace = quo_run_trace (shot->run);
-  guint64 id = quo_scene_get_id (shot->scene, item);
-  QuoEvent send;
+  guint32 send = message_of (shot, arrow);
+  g_autoptr (GString) text = describe (shot, send);
+  QuoBox reach = quo_scene_get_bounds (shot->scene, arrow);
+  QuoEvent event;
 
-  if (quo_thing_kind (id) != QUO_THING_EVENT)
-    return -1;
-  quo_trace_read (trace, (guint32) quo_thing_index (id), &send);
-  if (send.kind != QUO_EVENT_SEND
-      || quo_declaration_message (quo_trace_declaration (trace), send.what)->is_reply)
-    return -1;
-  return (int) send.what;
+  quo_trace_read (trace, send, &event);
+  for (guint i = 0; i < quo_scene_get_n_items (shot->scene); i++)
+    {
+      guint32 other = message_of (shot, i);
+
+      if (quo_scene_get_primitive (shot->scene, i) != QUO_PRIMITIVE_TEXT || other == QUO_NO_EVENT)
+        continue;
+      if (other == send)
+        return TRUE;
+
+      g_autoptr (GString) other_text = describe (shot, other);
+      QuoBox box = quo_scene_get_bounds (shot->scene, i);
+      gboolean is_near = quo_trace_cause (trace, other) == event.cause
+                         || (box.y > reach.y - LABEL_REACH
+                             && box.y < reach.y + reach.height + LABEL_REACH);
+
+      if (event.what < QUO_MESSAGE_REQUEST && is_near && g_string_equal (text, other_text))
+        return TRUE;
+    }
+  return FALSE;
 }
 
 static gboolean
@@ -56,28 +99,26 @@ is_whole_arrow (const Shot *shot, guint item)
          && head.y + 20 < quo_scene_get_height (shot->scene) && box.width >= ARROW_MIN;
 }
 
-/* Every kind of request that has an arrow is named at least once. */
+/* Every arrow of the subject is labelled, and an export drops nothing. */
 void
 shot_check_sequence (const Shot *shot)
 {
-  const QuoDeclaration *declaration = quo_trace_declaration (quo_run_trace (shot->run));
-  gboolean is_drawn[QUO_MESSAGE_REPLY] = { 0 }, is_named[QUO_MESSAGE_REPLY] = { 0 };
-
   if (quo_picture_is_overview (shot->scene))
     return;
   shot_check_node_names (shot);
+  if (quo_trace_n_nodes (quo_run_trace (shot->run)) > NAMED_NODES_MAX)
+    return;
   for (guint i = 0; i < quo_scene_get_n_items (shot->scene); i++)
     {
-      int kind = request_kind (shot, i);
+      guint32 send = message_of (shot, i);
 
-      if (kind < 0)
-        continue;
-      is_named[kind] |= quo_scene_get_primitive (shot->scene, i) == QUO_PRIMITIVE_TEXT;
-      is_drawn[kind] |= is_whole_arrow (shot, i);
+      if (send != QUO_NO_EVENT && is_whole_arrow (shot, i)
+          && quo_relevance_level (quo_run_relevance (shot->run), send) == QUO_LEVEL_SUBJECT
+          && !has_label (shot, i))
+        shot_fail (shot, "no label for “%s”", quo_scene_get_label (shot->scene, i));
     }
-  for (guint kind = 0; kind < G_N_ELEMENTS (is_drawn); kind++)
-    if (is_drawn[kind] && !is_named[kind])
-      shot_fail (shot, "no arrow is labelled %s", quo_declaration_message (declaration, kind)->id);
+  if (shot->view == NULL && quo_scene_get_omissions (shot->scene)[0] != NULL)
+    shot_fail (shot, "%s", quo_scene_get_omissions (shot->scene)[0]);
 }
 
 static void

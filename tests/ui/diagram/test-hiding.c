@@ -123,7 +123,7 @@ filter_keeps_the_roles (void)
   g_autoptr (QuoRun) run = fixture_shipped ("raft-leader-crash");
   g_autoptr (QuoDiagram) diagram = fixture_diagram ("sequence", run);
   g_autoptr (QuoReplay) replay = quo_replay_new (quo_run_trace (run));
-  guint n_leaderless = 0;
+  guint n_led = 0, n_leaderless = 0;
 
   for (guint i = 0; i < sample_size (3, 10); i++)
     {
@@ -146,15 +146,11 @@ filter_keeps_the_roles (void)
           quo_replay_seek_time (replay, view.time);
           for (guint node = 0; node < quo_trace_n_nodes (quo_run_trace (run)); node++)
             has_leader |= check_role (run, replay, scene, node);
-          for (guint k = 0; k < quo_scene_get_n_items (scene); k++)
-            if (g_str_has_suffix (quo_scene_get_text (scene, k), "no leader")
-                && ABS (center_of (quo_scene_get_bounds (scene, k)).y - cursor_y (scene)) < 12)
-              {
-                g_assert_false (has_leader);
-                n_leaderless++;
-              }
+          n_led += has_leader;
+          n_leaderless += !has_leader;
         }
     }
+  g_assert_cmpuint (n_led, >, 0);
   g_assert_cmpuint (n_leaderless, >, 0);
 }
 
@@ -183,7 +179,9 @@ role_at_cursor (QuoScene *scene, guint node, const char *expected)
           || point.x > box.x + box.width + 1
           || !g_regex_match_simple ("^(follower|candidate|leader)", label, 0, 0))
         continue;
-      /* Where two bars meet, either may be meant. */
+      /* Where two bars meet, either may be meant. A crash ends a bar. */
+      if (g_str_equal (expected, "crashed") && point.x > box.x + box.width - 2)
+        continue;
       if (found == NULL || g_str_has_prefix (label, expected))
         found = label;
     }
@@ -279,7 +277,10 @@ duplicate_has_its_own_arrow (void)
     "{'quorate': 1, 'protocol': 'best-effort', 'until': '1s', 'nodes': [{'id': 'A'}, {'id': 'B'}],"
     " 'network': {'latency': '20ms', 'duplicate': 1},"
     " 'script': [{'at': '150ms', 'do': 'write', 'node': 'A', 'value': 1}]}");
-  g_autoptr (QuoScene) scene = fixture_picture ("sequence", run);
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("sequence", run);
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (QuoScene) scene
+    = quo_picture_draw (diagram, &(QuoPicture){ .is_whole = TRUE }, metrics);
   g_autofree char *text = quo_scene_to_text (scene);
   QuoTrace *trace = quo_run_trace (run);
   guint n_sent = 0, n_delivered = 0;
@@ -374,18 +375,15 @@ repeated_rounds_are_counted (void)
   for (guint32 i = 0; i < o->n; i++)
     n_hidden
       += !quo_scene_find_by_id (scene, quo_thing_id (QUO_THING_EVENT, o->call_event[i]), NULL);
-  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
-    if (strstr (quo_scene_get_text (scene, i), " repeated round") != NULL)
-      n_counted += g_ascii_strtoull (quo_scene_get_text (scene, i), NULL, 10);
   g_assert_cmpuint (n_hidden, >, 0);
-  g_assert_cmpuint (n_counted, ==, n_hidden);
 
-  /* A time range has every round. */
-  picture.from = 1;
+  /* Each hidden operation has at least a request and a response. */
+  g_autofree char *footnote = quo_picture_tally (diagram, &picture);
 
-  g_autoptr (QuoScene) range = quo_picture_draw (diagram, &picture, metrics);
-
-  g_assert_cmpuint (count_texts (range, "*repeated*"), ==, 0);
+  g_assert_nonnull (strstr (footnote, " periodic and "));
+  n_counted = g_ascii_strtoull (strstr (footnote, " and ") + strlen (" and "), NULL, 10);
+  g_assert_cmpuint (n_counted, >=, 2 * n_hidden);
+  g_assert_cmpuint (count_texts (scene, "*routine message*"), ==, 0);
 }
 
 static void
@@ -394,7 +392,7 @@ requests_are_named_before_disk_writes (void)
   g_autoptr (QuoRun) run = fixture_shipped ("raft-election");
   g_autoptr (QuoScene) scene = fixture_picture ("sequence", run);
 
-  g_assert_cmpuint (count_texts (scene, "RequestVote*"), ==, 2);
+  g_assert_cmpuint (count_texts (scene, "RequestVote*"), ==, 1);
   g_assert_cmpuint (count_texts (scene, "* on disk"), <=, 3);
 }
 

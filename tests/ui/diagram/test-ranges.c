@@ -109,7 +109,7 @@ a_range_omits_earlier_events (void)
 }
 
 static void
-lost_responses_are_named (void)
+lost_responses_are_counted (void)
 {
   g_autoptr (QuoRun) run = run_text (
     "{ 'quorate': 1, 'protocol': 'raft', 'until': '400ms',"
@@ -118,9 +118,11 @@ lost_responses_are_named (void)
     "    { 'at': '200ms', 'do': 'cut', 'from': 'C', 'to': 'A', 'one-way': true }] }");
   g_autoptr (QuoScene) scene = fixture_picture ("sequence", run);
 
-  /* Only messages from the follower C to the leader are lost. */
-  fixture_find_text (scene, "heartbeats × 4, 4 responses lost");
-  g_assert_false (has_text (scene, "*message* lost*"));
+  /* Four responses from the follower C to the leader are lost. The first is drawn. */
+  g_autofree char *text = quo_scene_to_text (scene);
+
+  g_assert_cmpuint (fixture_count (text, "^mark message-lost cross .* C to A"), ==, 1);
+  fixture_find_text (scene, "Not drawn*periodic messages, of which 3 were lost.");
 }
 
 static void
@@ -218,7 +220,7 @@ main (int argc, char *argv[])
                    the_strip_explains_many_ballots);
   g_test_add_func ("/ui/diagram/ranges/the-network-says-what-it-omits",
                    the_network_says_what_it_omits);
-  g_test_add_func ("/ui/diagram/ranges/lost-responses-are-named", lost_responses_are_named);
+  g_test_add_func ("/ui/diagram/ranges/lost-responses-are-counted", lost_responses_are_counted);
   g_test_add_func ("/ui/diagram/ranges/a-range-omits-earlier-events", a_range_omits_earlier_events);
   g_test_add_func ("/ui/diagram/ranges/a-range-has-no-current-role", a_range_has_no_current_role);
   g_test_add_func ("/ui/diagram/ranges/a-history-excerpt-names-the-scope-of-its-verdicts",

@@ -49,15 +49,17 @@ lost_message_ends_in_a_cross (Fixture       *fixture,
   g_autofree char *scene = fixture_draw_text (fixture->diagram, &view);
   guint n_lost = 0;
 
-  g_assert_cmpuint (fixture_count (scene, "^line message-lost .*head=cross"), >, 3);
-  g_assert_cmpuint (fixture_count (scene, "^line message-lost .*head=(filled|open)"), ==, 0);
+  g_assert_cmpuint (fixture_count (scene, "^mark message-lost cross"), >, 3);
+  /* Only the cross is red. */
+  g_assert_cmpuint (fixture_count (scene, "^(line|text) message-lost "), ==, 0);
+  g_assert_cmpuint (fixture_count (scene, "^line .*head=(filled|open).*, link down"), ==, 0);
   /* Every one of them is a message that the trace lost, and says why. */
   g_autoptr(QuoScene) items = fixture_draw (fixture->diagram, &view);
   for (guint i = 0; i < quo_scene_get_n_items (items); i++)
     {
       guint64 id = quo_scene_get_id (items, i);
       if (quo_scene_get_style (items, i) != QUO_STYLE_MESSAGE_LOST ||
-          quo_scene_get_primitive (items, i) != QUO_PRIMITIVE_LINE)
+          quo_scene_get_primitive (items, i) != QUO_PRIMITIVE_MARK)
         continue;
       guint32 send = (guint32) quo_thing_index (id);
       g_assert_cmpint (quo_trace_kind (fixture->trace, send), ==, QUO_EVENT_SEND);
@@ -158,6 +160,7 @@ slope_is_the_time_under_way (Fixture       *fixture,
       double x1, y1, x2, y2;
       const char *id = strstr (lines[i], " id=");
       if (id == NULL ||
+          strstr (lines[i], "head=") == NULL ||
           sscanf (lines[i], "line message %lf,%lf %lf,%lf", &x1, &y1, &x2, &y2) != 4)
         continue;
       guint64 thing = g_ascii_strtoull (id + 4, NULL, 10);
@@ -202,7 +205,7 @@ crash_and_pause_are_marked (Fixture       *fixture,
   g_assert_cmpuint (fixture_count (scene, "^mark bad cross .*D: crash"), ==, 1);
   g_assert_cmpuint (fixture_count (scene, "^line node-down .*dash=dotted"), ==, 1);
   g_assert_cmpuint (fixture_count (scene, "^line node-paused "), >, 5);
-  g_assert_cmpuint (fixture_count (scene, "^text bad .*\"crash D\""), ==, 1);
+  g_assert_cmpuint (fixture_count (scene, "^text text-strong .*\"crash D\""), ==, 1);
 }
 
 static void

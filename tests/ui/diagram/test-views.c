@@ -178,7 +178,7 @@ static void
 messages_of_short_pauses_are_counted (void)
 {
   assert_picture_has ("sequence", "two-phase-commit-coordinator-crash",
-                      "queries × 3 since 0.54? s, 3 messages lost");
+                      "Not drawn*messages, of which * were lost.");
 }
 
 /* Each collapsed message goes to the crashed coordinator, the leftmost node. */
@@ -186,22 +186,34 @@ static void
 collapsed_messages_point_at_their_receiver (void)
 {
   g_autoptr(QuoRun) run = fixture_shipped ("two-phase-commit-coordinator-crash");
-  g_autoptr(QuoScene) scene = fixture_picture ("sequence", run);
-  QuoBox line = fixture_find_text (scene, "queries × 6*");
+  g_autoptr(QuoDiagram) diagram = fixture_diagram ("sequence", run);
+  g_autoptr(GArray) expanded = g_array_new (FALSE, FALSE, sizeof (guint32));
+  QuoView view = { .width = 900, .height = 3000, .lowest = QUO_LEVEL_CONTEXT };
+  g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
+  QuoBox count = fixture_find_text (scene, "* routine messages, * lost");
+  guint64 id = 0;
   guint n = 0;
 
-  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+  g_assert_true (quo_scene_hit (scene, count.x + 5, count.y + 5, 0, &id));
+  g_assert_cmpint (quo_thing_kind (id), ==, QUO_THING_QUIET);
+  view.expanded = g_array_append_vals (expanded, &(guint32) { (guint32) quo_thing_index (id) }, 1);
+
+  g_autoptr(QuoScene) open = fixture_draw (diagram, &view);
+
+  for (guint i = 0; i < quo_scene_get_n_items (open); i++)
     {
       QuoPoint from, to;
 
-      if (quo_scene_get_style (scene, i) != QUO_STYLE_MESSAGE ||
-          !quo_scene_get_ends (scene, i, &from, &to) || from.y < line.y ||
-          from.y > line.y + line.height)
+      if (quo_scene_get_style (open, i) != QUO_STYLE_MESSAGE ||
+          !quo_scene_get_ends (open, i, &from, &to) ||
+          quo_scene_find_by_id (scene, quo_scene_get_id (open, i), NULL) ||
+          !g_str_has_suffix (quo_scene_get_label (open, i), " down"))
         continue;
       g_assert_cmpfloat (to.x, <, from.x);
       n++;
     }
-  g_assert_cmpuint (n, ==, 3);
+  g_assert_cmpuint (n, ==, g_ascii_strtoull (strrchr (quo_scene_get_id_label (scene, id), ',') + 1,
+                                             NULL, 10));
 }
 
 /* The values are those of the lesson's narration. */

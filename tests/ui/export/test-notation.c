@@ -26,7 +26,7 @@ folded_mermaid_fits_a_page (void)
   g_autofree char *folded = quo_notation_write (raft, QUO_NOTATION_MERMAID, NULL, NULL);
   g_autofree char *cut = quo_notation_write (crowd, QUO_NOTATION_MERMAID, NULL, NULL);
 
-  assert_matches (folded, "*: leader\n*heartbeats × *: crash\n*: leader\n*");
+  assert_matches (folded, "*: leader\n* routine messages*: crash\n*: leader\n*");
   assert_matches (cut, "*Lines omitted: *");
   g_assert_cmpuint (strlen (cut), <, 50000);
 }

@@ -237,7 +237,7 @@ folded_line_opens_by_keyboard (Fixture *fixture, gconstpointer data)
   press (GTK_WIDGET (view), GDK_KEY_Return, 0);
   g_autofree char *opened = told (GTK_WIDGET (view), GTK_ACCESSIBLE_PROPERTY_LABEL);
 
-  g_assert_nonnull (strstr (folded, "heartbeats"));
+  g_assert_nonnull (strstr (folded, "routine messages"));
   g_assert_nonnull (strstr (folded, "Enter to expand"));
   g_assert_nonnull (strstr (opened, "Enter to collapse"));
   g_assert_cmpuint (quo_scene_get_n_items (quo_diagram_view_scene (view)), >, n_before);

@@ -11,6 +11,7 @@
 
 #include "diagram/shared/wrap.h"
 
+#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 
@@ -61,7 +62,7 @@ static void
 break_lines (QuoSequence *self,
              QuoStop     *stop)
 {
-  double width = self->gaps_margin > 0 ? self->gaps_margin - 2 * APART - 2 * PAD : TEXT_WIDTH;
+  double width = self->shape.margin > 0 ? self->shape.margin - 2 * APART - 2 * PAD : TEXT_WIDTH;
   g_autoptr(GStrvBuilder) lines = g_strv_builder_new ();
   g_auto(GStrv) title = quo_wrap_text (self->metrics, QUO_FONT_SMALL_STRONG,
                                        stop->title != NULL ? stop->title : "", width,
@@ -88,7 +89,7 @@ is_looked_at (QuoSequence        *self,
          g_strv_contains (step->look_at, quo_trace_label (self->trace, participant, buffer));
 }
 
-/* The event that a step narrates: the latest that is drawn at a participant that the step looks
+/* The event that a step narrates: the latest of the subject at a participant that the step looks
  * at, since the step before. A notable event shortly before that one is preferred. */
 static guint32
 find_subject (QuoSequence   *self,
@@ -109,10 +110,8 @@ find_subject (QuoSequence   *self,
       if (time <= since ||
           (latest != QUO_NO_EVENT && time < quo_trace_time (self->trace, latest) - 2 * flight))
         break;
-      /* What follows a collapsed round is not about the round before it. */
-      if (kind == QUO_EVENT_RETURN && !quo_rows_shows (rows, i))
-        break;
-      if (kind == QUO_EVENT_START || kind == QUO_EVENT_SYNC || !quo_rows_shows (rows, i) ||
+      if (kind == QUO_EVENT_START || kind == QUO_EVENT_SYNC || kind == QUO_EVENT_LOSE ||
+          (rows->fold != NULL && quo_rows_level (rows, i) != QUO_LEVEL_SUBJECT) ||
           !is_looked_at (self, step, quo_trace_node (self->trace, i)))
         continue;
       if (quo_trace_is_notable (self->trace, i))
@@ -135,7 +134,7 @@ quo_sequence_add_story (QuoSequence   *self,
   QuoStop *stop = g_new0 (QuoStop, 1);
   *stop = (QuoStop) { .is_story = TRUE, .nth = nth, .text = step->text,
                       .style = QUO_STYLE_NOTE, .event = QUO_NO_EVENT };
-  if (self->gaps_margin > 0)
+  if (self->shape.margin > 0)
     {
       break_lines (self, stop);
       /* Under a filter, the nearest event that is drawn may have nothing to do with the step. */
@@ -145,7 +144,7 @@ quo_sequence_add_story (QuoSequence   *self,
   quo_sequence_add_stop (self, stop,
                          stop->event != QUO_NO_EVENT ? quo_trace_time (self->trace, stop->event)
                                                      : step->at,
-                         self->gaps_margin > 0 || self->gaps_to_scale ? 0 : STEP_ROOM);
+                         self->shape.margin > 0 || self->shape.is_to_scale ? 0 : STEP_ROOM);
 }
 
 static gboolean
@@ -203,20 +202,20 @@ quo_sequence_add_callouts (QuoSequence   *self,
                            const QuoView *view,
                            const QuoRows *rows)
 {
-  guint n = view->problems != NULL ? quo_problems_count (view->problems) : 0;
+  guint n = quo_sequence_problems (view) != NULL ? quo_problems_count (view->problems) : 0;
 
   for (guint i = 0, n_added = 0; i < n && n_added < CALLOUTS_MAX; i++)
     {
       const QuoProblem *problem = quo_problems_nth (view->problems, i);
       /* Where room is short, the mark beside the answer is enough of a warning. */
-      if ((problem->is_warning && self->gaps_margin <= 0) ||
+      if ((problem->is_warning && self->shape.margin <= 0) ||
           is_common (self, problem->title))
         continue;
       QuoStop *stop = g_new0 (QuoStop, 1);
       *stop = (QuoStop) { .title = problem->title, .event = problem->event,
                           .text = problem->text, .style = quo_problem_style (problem) };
       break_lines (self, stop);
-      if (self->gaps_margin > 0 || self->gaps_row < QUO_SEQUENCE_LABEL_ROW)
+      if (self->shape.margin > 0 || self->shape.row < QUO_SEQUENCE_LABEL_ROW)
         quo_sequence_add_stop (self, stop, quo_trace_time (self->trace, stop->event), 0);
       else
         quo_sequence_add_stop (self, stop, find_calm (rows, stop->event),
@@ -225,11 +224,12 @@ quo_sequence_add_callouts (QuoSequence   *self,
     }
 }
 
-/* Stacks the boxes in the margin. Rows move down so that each box stays beside its
- * moment. */
+/* Stacks the boxes in the margin. If @moves_rows, rows move down so that each box stays beside
+ * its moment. */
 void
 quo_sequence_spread_margin (QuoSequence *self,
-                            QuoRows     *rows)
+                            QuoRows     *rows,
+                            gboolean     moves_rows)
 {
   double free_from = -G_MAXDOUBLE, before = 0;
   guint32 row = G_MAXUINT32;
@@ -242,8 +242,8 @@ quo_sequence_spread_margin (QuoSequence *self,
       if (stop->text != NULL)
         {
           double y = quo_rows_gap_y (rows, gap);
-          gap->size = rows->is_to_scale || gap->row == row ? 0
-                                                           : MAX (free_from - y - DRIFT, 0);
+          if (moves_rows)
+            gap->size = rows->is_to_scale || gap->row == row ? 0 : MAX (free_from - y - DRIFT, 0);
           stop->top = MAX (y + gap->size - APART, free_from);
           free_from = stop->top + box_height (self, stop) + APART;
           row = gap->row;
@@ -267,7 +267,7 @@ quo_sequence_boxes_height (QuoSequence   *self,
 {
   double height = 0;
 
-  for (guint i = 0; i < self->gaps->len && self->gaps_margin > 0; i++)
+  for (guint i = 0; i < self->gaps->len && self->shape.margin > 0; i++)
     {
       const QuoGap *gap = &g_array_index (self->gaps, QuoGap, i);
       const QuoStop *stop = g_ptr_array_index (self->stops, gap->what);
@@ -334,6 +334,55 @@ keep_on_page (QuoSequenceFrame *frame)
     }
 }
 
+/* Drops the earliest boxes of a picture that has no room for all of them. */
+static void
+drop_excess (QuoSequenceFrame *frame)
+{
+  GArray *callouts = frame->self->callouts;
+  double room = frame->view->height - frame->head - 4 + APART;
+  guint n = callouts->len;
+
+  for (; n > 0; n--)
+    {
+      room -= g_array_index (callouts, QuoCallout, n - 1).box.height + APART;
+      if (room < 0)
+        break;
+    }
+  if (n == 0)
+    return;
+
+  g_autofree char *text = g_strdup_printf (ngettext ("%u note in the margin does not fit",
+                                                     "%u notes in the margin do not fit", n), n);
+
+  quo_scene_add_omission (frame->scene, text);
+  g_array_remove_range (callouts, 0, n);
+}
+
+/* Whether the box of @callout belongs to this frame. A picture of one moment tells the story up
+ * to that moment, and always has its current step. */
+static gboolean
+has_box (const QuoSequenceFrame *frame,
+         const QuoCallout       *callout)
+{
+  const QuoView *view = frame->view;
+  const QuoStop *stop = callout->stop;
+  QuoScenario *scenario = quo_run_scenario (frame->self->run);
+
+  if (!view->is_whole && !view->is_picture)
+    return callout->box.y <= view->height && callout->box.y + callout->box.height >= frame->head;
+  if (!view->is_whole && stop->is_story)
+    {
+      if (quo_scenario_story (scenario, stop->nth)->at > view->time)
+        return FALSE;
+      if (stop->nth + 1 == quo_scenario_n_story (scenario) ||
+          quo_scenario_story (scenario, stop->nth + 1)->at > view->time)
+        return TRUE;
+    }
+  else if (!view->is_whole && quo_trace_time (frame->self->trace, stop->event) > view->time)
+    return FALSE;
+  return callout->y >= frame->head && callout->y <= view->height;
+}
+
 static void
 place_in_margin (QuoSequenceFrame *frame)
 {
@@ -358,12 +407,12 @@ place_in_margin (QuoSequenceFrame *frame)
                                                : quo_trace_node (self->trace, stop->event);
       if (quo_sequence_sees_column (frame, node))
         callout.x = quo_sequence_x (frame, node);
-      if (view->is_whole ? callout.y >= frame->head && callout.y <= view->height
-                         : callout.box.y <= view->height &&
-                           callout.box.y + callout.box.height >= frame->head)
+      if (has_box (frame, &callout))
         g_array_append_val (self->callouts, callout);
     }
-  if (view->is_whole)
+  if (view->is_picture)
+    drop_excess (frame);
+  if (view->is_whole || view->is_picture)
     keep_on_page (frame);
 }
 
@@ -471,7 +520,11 @@ block_arrow (QuoSequenceFrame *frame,
 
   if (send != QUO_NO_EVENT && quo_trace_kind (frame->self->trace, send) == QUO_EVENT_SEND &&
       quo_rows_shows (&frame->rows, send) && quo_sequence_arrow (frame, send, arrival, &arrow))
-    quo_labeler_block_line (frame->self->labeler, arrow.x1, arrow.y1, arrow.x2, arrow.y2, 2);
+    {
+      quo_labeler_set_owner (frame->self->labeler, send + 1);
+      quo_labeler_block_line (frame->self->labeler, arrow.x1, arrow.y1, arrow.x2, arrow.y2, 2);
+      quo_labeler_set_owner (frame->self->labeler, 0);
+    }
 }
 
 /* Blocks the arrows ahead of drawing them, so that callouts can avoid them. This includes
@@ -669,7 +722,7 @@ void
 quo_sequence_draw_numbers (QuoSequenceFrame *frame)
 {
   QuoSequence *self = frame->self;
-  guint model = frame->view->model;
+  guint model = quo_view_shows (frame->view, QUO_FIGURE_VERDICT) ? frame->view->model : 0;
   QuoVerdicts *verdicts = model > 0 ? quo_view_verdicts (frame->view, self->run) : NULL;
 
   if (verdicts == NULL)

@@ -4,12 +4,34 @@
 
 #include "diagram/sequence/sequence-private.h"
 
+#include "diagram/shared/wrap.h"
 #include "run/traits.h"
 
 #include <string.h>
 
 /* At most this many causes of a selected event are highlighted. */
 #define CHAIN_MAX 4096
+
+/* A note is broken into at most this many lines, which are at least this wide, px. */
+#define NOTE_LINES_MAX 8
+#define NOTE_WIDTH_MIN 96.0
+
+/* Breaks a note so that it stays between two lifelines. A protocol's own notes are short, and
+ * take two lines at most. */
+static char *
+break_note (QuoSequenceFrame *frame,
+            QuoFont           font,
+            const char       *text)
+{
+  const QuoDeclaration *declaration = quo_trace_declaration (frame->self->trace);
+  QuoMetrics *metrics = frame->self->metrics;
+  double room = MAX (frame->spacing - 2 * QUO_SEQUENCE_STRIP - 8, NOTE_WIDTH_MIN);
+  g_auto(GStrv) lines = declaration->has_free_text || declaration->has_programs
+                          ? quo_wrap_strictly (metrics, font, text, room, NOTE_LINES_MAX)
+                          : quo_wrap_in_two (metrics, font, text, room);
+
+  return g_strjoinv ("\n", lines);
+}
 
 static void
 draw_mark (QuoSequenceFrame *frame,
@@ -21,6 +43,7 @@ draw_mark (QuoSequenceFrame *frame,
 {
   QuoSequence *self = frame->self;
   gboolean is_notable = priority >= QUO_PRIORITY_NOTABLE;
+  gboolean is_faint = quo_sequence_is_faint (frame, event->index);
   QuoFont font = is_notable ? frame->strong_font : frame->font;
   g_autoptr(GString) text = quo_sequence_event_text (self, event);
   g_autoptr(GString) title = g_string_new (NULL);
@@ -33,27 +56,31 @@ draw_mark (QuoSequenceFrame *frame,
                    quo_trace_label (self->trace, event->node, buffer), text->str);
   quo_scene_add_mark (frame->scene,
                       QUO_PEN (.style = style, .paint = QUO_PAINT_FILL, .id = id,
-                               .title = title->str),
+                               .title = title->str, .opacity = is_faint ? QUO_SEQUENCE_FAINT : 1),
                       mark, x, y, size, 0);
-  if (priority == 0 || !frame->has_labels)
+  if (priority == 0 || is_faint || !frame->has_labels)
     return;
   QuoBox box = { (float) (x - size / 2), (float) (y - size / 2), (float) size,
                  (float) size };
   quo_labeler_block (self->labeler, &box);
-  double room = MAX (x - frame->gutter, frame->view->width - frame->margin - x) - 16;
-  g_autofree char *shown = quo_trace_declaration (self->trace)->has_free_text
-    ? quo_metrics_fit (self->metrics, font, 0, text->str, MAX (room, 160))
-    : g_strdup (text->str);
-  QuoLabel label = { .text = shown, .style = style, .font = font, .id = id };
-  quo_sequence_label_beside (frame, priority, &label, x, y, QUO_SEQUENCE_STRIP + 5);
-  if (is_notable && (self->n <= QUO_FEW_LIFELINES || priority == QUO_PRIORITY_ROLE))
+  gboolean is_needed = (is_notable || event->kind == QUO_EVENT_NOTE) &&
+                       quo_sequence_is_subject (frame, event->index);
+  g_autofree char *shown = break_note (frame, font, text->str);
+  QuoLabel label = { .text = shown, .style = style, .font = font, .id = id,
+                     .is_optional = !is_needed };
+  if (frame->trial != QUO_TRIAL_NONE && !is_needed)
+    return;
+  quo_sequence_label_beside (frame, is_needed ? MAX (priority, QUO_PRIORITY_CRAMPED + 1)
+                                              : MIN (priority, QUO_PRIORITY_SHORTENED - 1),
+                             &label, x, y, QUO_SEQUENCE_STRIP + 5);
+  if (is_needed && frame->trial != QUO_TRIAL_STRICT)
     quo_labeler_insist (self->labeler);
   /* One label explains all disk writes of a kind. */
   if (event->kind == QUO_EVENT_SYNC)
     quo_labeler_group (self->labeler, quo_sequence_group (frame, "disk %u", event->what), 0);
 }
 
-/* Whether a timer caused another event. */
+/* Whether a timer or a disk write caused another event. */
 static gboolean
 has_effect (QuoTrace *trace,
             guint32   event)
@@ -61,27 +88,44 @@ has_effect (QuoTrace *trace,
   return event + 1 < quo_trace_length (trace) && quo_trace_cause (trace, event + 1) == event;
 }
 
-/* Whether a visible note of the step of @command already shows its argument, as "thinks" does
- * for "local thinks". A note says more than a command without arguments. */
+/* Whether a label of an effect of @command says as much as its own would: a note with the same verb
+ * or argument, as "thinks" for "local thinks", or the name of the only message that it sends. A
+ * note says more than a command without arguments. */
 static gboolean
-is_named_by_note (QuoSequenceFrame *frame,
+is_named_by_step (QuoSequenceFrame *frame,
                   const QuoEvent   *command)
 {
   QuoTrace *trace = frame->self->trace;
+  g_autoptr(GString) text = quo_sequence_event_text (frame->self, command);
+  gsize verb = strcspn (text->str, " ");
+  guint n_sent = 0;
+  gboolean is_sent = FALSE;
 
   for (guint32 i = command->index + 1;
-       i < frame->to && quo_trace_step (trace, i) == quo_trace_step (trace, command->index); i++)
-    if (quo_trace_kind (trace, i) == QUO_EVENT_NOTE && quo_rows_shows (&frame->rows, i))
-      {
-        QuoEvent note;
+       i < frame->to && quo_trace_time (trace, i) == command->time &&
+       quo_trace_node (trace, i) == command->node && quo_trace_kind (trace, i) != command->kind; i++)
+    {
+      QuoEvent effect;
 
-        quo_trace_read (trace, i, &note);
-        g_autoptr(GString) name = quo_sequence_event_text (frame->self, &note);
-        g_autoptr(GString) text = quo_sequence_event_text (frame->self, command);
-        g_string_prepend_c (name, ' ');
-        return strchr (text->str, ' ') == NULL || g_str_has_suffix (text->str, name->str);
-      }
-  return FALSE;
+      quo_trace_read (trace, i, &effect);
+      n_sent += effect.kind == QUO_EVENT_SEND;
+      if ((effect.kind != QUO_EVENT_NOTE && (effect.kind != QUO_EVENT_SEND || n_sent > 1)) ||
+          !quo_sequence_is_subject (frame, i))
+        continue;
+
+      g_autoptr(GString) name = quo_sequence_event_text (frame->self, &effect);
+      g_autoptr(GString) detail = g_string_new (NULL);
+
+      if (effect.kind == QUO_EVENT_SEND)
+        {
+          quo_describe_message_parts (trace, &effect, g_string_truncate (name, 0), detail);
+          is_sent = strstr (text->str, name->str) != NULL;
+        }
+      else if (text->str[verb] == '\0' || strncmp (text->str, name->str, verb) == 0 ||
+               g_str_has_suffix (text->str, g_string_prepend_c (name, ' ')->str))
+        return TRUE;
+    }
+  return is_sent && n_sent == 1;
 }
 
 /* Whether the node of @note takes another role at that time, in a protocol with elections. */
@@ -118,7 +162,8 @@ draw_event (QuoSequenceFrame *frame,
     case QUO_EVENT_NOTE:
       {
         const QuoNoteSpec *spec = &d->notes[event.what];
-        draw_mark (frame, &event, QUO_MARK_DOT, quo_palette_tone_style (spec->tone), 8,
+        QuoStyle style = quo_palette_tone_style (spec->tone);
+        draw_mark (frame, &event, QUO_MARK_DOT, style == QUO_STYLE_BAD ? QUO_STYLE_WARN : style, 8,
                    !spec->is_notable                      ? QUO_PRIORITY_DETAIL
                    : is_role_change (frame->self, &event) ? QUO_PRIORITY_ROLE
                                                           : QUO_PRIORITY_NOTABLE);
@@ -134,21 +179,22 @@ draw_event (QuoSequenceFrame *frame,
     case QUO_EVENT_TIMEOUT:
       if (has_effect (trace, index))
         draw_mark (frame, &event, QUO_MARK_DOT, QUO_STYLE_TEXT_MUTED, 5,
-                   quo_trace_is_notable (trace, index) ? QUO_PRIORITY_LOSS
+                   quo_trace_is_notable (trace, index) ? QUO_PRIORITY_SHORTENED
                    : event.node >= quo_trace_n_nodes (trace) ? QUO_PRIORITY_DETAIL : 0);
       break;
     case QUO_EVENT_SYNC:
       if (!frame->view->hides_future)
-        draw_mark (frame, &event, QUO_MARK_SQUARE, QUO_STYLE_TEXT_MUTED, 5, QUO_PRIORITY_DISK);
+        draw_mark (frame, &event, QUO_MARK_SQUARE, QUO_STYLE_TEXT_MUTED, 5,
+                   has_effect (trace, index) && quo_trace_kind (trace, index + 1) == QUO_EVENT_NOTE
+                     && quo_rows_shows (&frame->rows, index + 1) ? 0 : QUO_PRIORITY_DISK);
       break;
     case QUO_EVENT_COMMAND:
       draw_mark (frame, &event, QUO_MARK_DIAMOND, QUO_STYLE_INFO, 10,
-                 is_named_by_note (frame, &event) ? 0 : QUO_PRIORITY_NOTABLE);
+                 is_named_by_step (frame, &event) ? 0 : QUO_PRIORITY_NOTABLE);
       break;
     case QUO_EVENT_BREAKER:
       draw_mark (frame, &event, QUO_MARK_DIAMOND,
-                 event.what == QUO_BREAKER_OPENS ? QUO_STYLE_BAD
-                 : event.what == QUO_BREAKER_CLOSES ? QUO_STYLE_GOOD : QUO_STYLE_WARN,
+                 event.what == QUO_BREAKER_CLOSES ? QUO_STYLE_GOOD : QUO_STYLE_WARN,
                  10, QUO_PRIORITY_FAULT);
       break;
     /* An imported operation may have no request and no answer that name it. */
@@ -158,7 +204,8 @@ draw_event (QuoSequenceFrame *frame,
         draw_mark (frame, &event, QUO_MARK_DOT, QUO_STYLE_TEXT, 4, QUO_PRIORITY_DETAIL);
       break;
     case QUO_EVENT_VIOLATION:
-      draw_mark (frame, &event, QUO_MARK_DIAMOND, QUO_STYLE_BAD, 12, 0);
+      if (quo_view_shows (frame->view, QUO_FIGURE_VERDICT))
+        draw_mark (frame, &event, QUO_MARK_DIAMOND, QUO_STYLE_BAD, 12, 0);
       break;
     default:
       break;
@@ -202,14 +249,14 @@ draw_link_change (QuoSequenceFrame *frame,
       quo_trace_read (self->trace, i, &event);
       quo_describe_event (self->trace, &event, i > index ? g_string_append (text, "; ") : text);
       if (event.what == QUO_LINKS_PARTITION || event.what == QUO_LINKS_CUT)
-        style = QUO_STYLE_BAD;
+        style = QUO_STYLE_TEXT_STRONG;
       kinds |= 1u << event.what;
     }
   quo_scene_add_line (frame->scene,
                       QUO_PEN (.style = style, .width = 2, .dash = QUO_DASH_DASHED, .id = id,
                                .title = text->str),
                       left - 16, y, right + 16, y);
-  if (!frame->has_labels)
+  if (!frame->has_labels || quo_sequence_is_faint (frame, index))
     return;
 
   if (kinds == 1u << QUO_LINKS_CUT || kinds == 1u << QUO_LINKS_RESTORE)
@@ -268,6 +315,9 @@ light_event (QuoSequenceFrame *frame,
   QuoSequence *self = frame->self;
   guint64 id = quo_thing_id (QUO_THING_EVENT, event);
 
+  /* A cause that is only counted has no place among the rows. */
+  if (style == QUO_STYLE_PAST && !quo_rows_shows (&frame->rows, event))
+    return;
   if (quo_trace_kind (self->trace, event) == QUO_EVENT_SEND)
     {
       QuoArrow arrow;
@@ -293,16 +343,18 @@ light_event (QuoSequenceFrame *frame,
 
 static void
 light_participant (QuoSequenceFrame *frame,
-                   guint             participant)
+                   guint             participant,
+                   gboolean          is_emphasis)
 {
   if (!quo_sequence_sees_column (frame, participant))
     return;
-  double width = MIN (frame->spacing - 4, 44);
+  double width = MIN (frame->spacing - 4, is_emphasis ? 22 : 44);
   quo_scene_add_rectangle (frame->scene,
-                           QUO_PEN (.style = QUO_STYLE_SELECTION, .opacity = 0.14f,
-                                    .paint = QUO_PAINT_FILL),
+                           QUO_PEN (.style = is_emphasis ? QUO_STYLE_ACCENT : QUO_STYLE_SELECTION,
+                                    .opacity = is_emphasis ? 0.1f : 0.14f, .paint = QUO_PAINT_FILL),
                            quo_sequence_x (frame, participant) - width / 2, frame->head,
-                           width, frame->view->height - frame->head, 4);
+                           width, MAX ((is_emphasis ? frame->bottom : frame->view->height)
+                                       - frame->head, 1), 4);
 }
 
 void
@@ -315,7 +367,7 @@ quo_sequence_light (gpointer data,
   guint64 index = quo_thing_index (thing);
 
   if (quo_thing_kind (thing) == QUO_THING_PARTICIPANT)
-    light_participant (frame, (guint) MIN (index, G_MAXUINT));
+    light_participant (frame, (guint) MIN (index, G_MAXUINT), style == QUO_STYLE_ACCENT);
   if (quo_thing_kind (thing) != QUO_THING_EVENT || index >= frame->n_past)
     return;
   guint32 event = (guint32) index;

@@ -72,6 +72,25 @@ quo_sequence_sees_column (const QuoSequenceFrame *frame,
   return column >= frame->column_from && column < frame->column_to;
 }
 
+/* Whether @event must be labelled: it is subject, and in the time range of the picture. */
+gboolean
+quo_sequence_is_subject (const QuoSequenceFrame *frame,
+                         guint32                 event)
+{
+  QuoTime time = quo_trace_time (frame->self->trace, event);
+
+  return quo_rows_level (&frame->rows, event) == QUO_LEVEL_SUBJECT && time >= frame->view->from &&
+         (frame->view->to <= 0 || time <= frame->view->to);
+}
+
+/* Whether @event is only context. If everything is drawn, nothing is faint. */
+gboolean
+quo_sequence_is_faint (const QuoSequenceFrame *frame,
+                       guint32                 event)
+{
+  return frame->rows.fold != NULL && quo_rows_level (&frame->rows, event) == QUO_LEVEL_CONTEXT;
+}
+
 /**
  * quo_sequence_label_beside:
  * @x: a point that the label belongs to
@@ -89,7 +108,7 @@ quo_sequence_label_beside (QuoSequenceFrame *frame,
                            double            away)
 {
   double width = quo_labels_width (frame->self->labels, label);
-  double height = quo_labels_height (frame->self->labels, label->font);
+  double height = quo_labels_measure_height (frame->self->labels, label);
   float right = (float) (x + away), left = (float) (x - away - width);
   float middle = (float) (y - height / 2);
   float above = (float) (y - height - 1), below = (float) (y + 1);
@@ -107,7 +126,11 @@ quo_sequence_label_beside (QuoSequenceFrame *frame,
   /* A long change of role may have to clear the marks on the other lifelines. */
   if (priority == QUO_PRIORITY_ROLE)
     spots[n++] = spots[6];
-  quo_labels_add (frame->self->labels, priority, label, spots, n, height * 1.5);
+  /* A label that does not fit on the right moves along the left. */
+  if (x + away + width > frame->view->width - frame->margin && has_left)
+    spots[0] = spots[3];
+  quo_labels_add (frame->self->labels, priority, label, spots, n,
+                  1.5 * quo_labels_height (frame->self->labels, label->font));
 }
 
 /**
@@ -148,4 +171,15 @@ quo_sequence_group (QuoSequenceFrame *frame,
       g_hash_table_insert (groups, g_steal_pointer (&key), GUINT_TO_POINTER (group));
     }
   return group;
+}
+
+/* Returns the tint of a client that writes. Any other participant is neutral. */
+guint
+quo_sequence_client_tint (QuoSequence *self,
+                          guint        participant)
+{
+  guint n_nodes = quo_trace_n_nodes (self->trace);
+
+  return participant >= n_nodes ? quo_writers_client_tint (self->writers, participant - n_nodes)
+                                : QUO_TINT_NEUTRAL;
 }

@@ -10,6 +10,7 @@
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
+#include <string.h>
 
 /* Narrower columns have small names without a background, px. */
 #define BADGE_SPACING 40.0
@@ -55,6 +56,14 @@ draw_badge (QuoSequenceFrame *frame, const Head *head, gboolean is_leading, doub
     pen = (QuoPen){ .style = QUO_STYLE_ACCENT, .tint = tint, .paint = QUO_PAINT_FILL };
   else if (head->span.role >= 0 || head->span.epoch != 0)
     pen.tint = tint;
+  else
+    pen.tint = quo_sequence_client_tint (frame->self, head->participant);
+  if (quo_view_emphasizes (frame->view, head->participant) && !is_leading)
+    {
+      pen.style = pen.style == QUO_STYLE_PANEL ? QUO_STYLE_ACCENT : pen.style;
+      pen.paint = pen.style == QUO_STYLE_ACCENT ? QUO_PAINT_SOFT : pen.paint;
+      pen.width = 2;
+    }
   pen.id = quo_thing_id (QUO_THING_PARTICIPANT, head->participant);
   quo_scene_add_rectangle (frame->scene, &pen,
                            quo_sequence_x (frame, head->participant) - width / 2,
@@ -207,7 +216,10 @@ quo_sequence_draw_heads (QuoSequenceFrame *frame)
       if (is_node && has_values)
         value = quo_held_value_fit (&held, self->replay, head.participant, self->metrics,
                                     QUO_FONT_SMALL, head.room - 4);
-      head.value = value;
+      /* A value with a gap in it is harder to read than none. */
+      head.value = value != NULL && strstr (value, "…") == NULL ? value : NULL;
+      if (value != head.value && view->is_picture)
+        quo_scene_add_omission (frame->scene, _ ("the values of the nodes do not fit"));
       head.has_second_line = is_node && has_values;
       quo_scene_set_layer (frame->scene,
                            is_node && !view->is_whole ? QUO_LAYER_MOVING : QUO_LAYER_STILL);
@@ -228,13 +240,18 @@ quo_sequence_draw_legend (QuoSequenceFrame *frame)
     const char *text;
   } entries[] = {
     { QUO_STYLE_WARN, QUO_HEAD_FILLED, N_ ("duplicate") },
+    { QUO_STYLE_MESSAGE, QUO_HEAD_FILLED, N_ ("context") },
     { QUO_STYLE_MESSAGE_LOST, QUO_HEAD_CROSS, N_ ("lost") },
     { QUO_STYLE_MESSAGE_REPLY, QUO_HEAD_OPEN, N_ ("response") },
     { QUO_STYLE_MESSAGE, QUO_HEAD_FILLED, N_ ("request") },
   };
   double x = frame->view->width - frame->margin - 14, y = frame->view->height - 14;
+  gboolean has_kinds = frame->has_duplicates || frame->has_context
+                       || frame->has_style[QUO_STYLE_MESSAGE_LOST]
+                       || frame->has_style[QUO_STYLE_MESSAGE_REPLY];
 
-  if (frame->bottom > y - 14 || !frame->has_labels
+  if (!has_kinds || frame->bottom > y - 14
+      || !frame->has_labels || !quo_view_shows (frame->view, QUO_FIGURE_LEGEND)
       || quo_trace_declaration (frame->self->trace)->has_free_text)
     return;
   for (guint i = 0; i < G_N_ELEMENTS (entries); i++)
@@ -243,7 +260,9 @@ quo_sequence_draw_legend (QuoSequenceFrame *frame)
       double width = quo_metrics_get_width (frame->self->metrics, frame->font, 0, text);
       QuoBox box = { (float) (x - width - LEGEND_ARROW - 8), (float) y - 10,
                      (float) (width + LEGEND_ARROW + 8), 20 };
-      gboolean is_drawn = i == 0 ? frame->has_duplicates : frame->has_style[entries[i].style];
+      gboolean is_drawn = i == 0   ? frame->has_duplicates
+                          : i == 1 ? frame->has_context
+                                   : frame->has_style[entries[i].style];
 
       if (!is_drawn || !quo_labeler_is_free (frame->self->labeler, &box))
         continue;
@@ -254,6 +273,7 @@ quo_sequence_draw_legend (QuoSequenceFrame *frame)
 
       quo_scene_add_line (frame->scene,
                           QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .head = entries[i].head,
+                                   .opacity = i == 1 ? QUO_SEQUENCE_FAINT : 1,
                                    .dash = i == 0 ? QUO_DASH_DOTTED : rule->dash),
                           box.x, y, box.x + LEGEND_ARROW, y);
       quo_scene_add_text (frame->scene,

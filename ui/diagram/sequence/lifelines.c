@@ -12,6 +12,9 @@
 /* The notes of a step are looked for this many events around a change of role. */
 #define NOTE_REACH 12
 
+/* A change that is not drawn as an event is marked only if it lasts this long, px. */
+#define CHANGE_MIN 12.0
+
 /* A node between two changes, in view px. */
 typedef struct
 {
@@ -117,7 +120,8 @@ is_noted (QuoSequenceFrame *frame,
           quo_trace_time (trace, i) != time)
         continue;
       quo_trace_read (trace, i, &note);
-      if (notes[note.what].is_notable)
+      if (notes[note.what].is_notable && quo_rows_shows (&frame->rows, i) &&
+          !quo_sequence_is_faint (frame, i))
         return TRUE;
     }
   return FALSE;
@@ -170,12 +174,14 @@ label_stretch (QuoSequenceFrame  *frame,
     .tint = quo_palette_node_tint (palette, stretch->span.role, stretch->span.epoch),
     .font = is_initial ? frame->font : frame->strong_font,
     .id = is_filtered ? 0 : quo_thing_id (QUO_THING_EVENT, stretch->span.event),
+    .is_optional = is_initial ||
+                   (!is_filtered && !quo_sequence_is_subject (frame, stretch->span.event)),
   };
   if (label.tint == QUO_TINT_NEUTRAL)
     label.style = QUO_STYLE_TEXT_MUTED;
-  quo_sequence_label_beside (frame, is_initial ? QUO_PRIORITY_DETAIL : QUO_PRIORITY_ROLE, &label,
-                             stretch->x, stretch->top + 3, QUO_SEQUENCE_STRIP + 4);
-  if (!is_initial && (self->n <= QUO_FEW_LIFELINES || palette->epoch >= 0))
+  quo_sequence_label_beside (frame, label.is_optional ? QUO_PRIORITY_DETAIL : QUO_PRIORITY_ROLE,
+                             &label, stretch->x, stretch->top + 3, QUO_SEQUENCE_STRIP + 4);
+  if (!label.is_optional)
     quo_labeler_insist (self->labeler);
 }
 
@@ -199,10 +205,11 @@ mark_life (QuoSequenceFrame  *frame,
   title = g_strdup_printf ("%s: %s", quo_trace_label (self->trace, event.node, buffer),
                            quo_event_kind_name (event.kind));
   QuoLabel label = { .text = quo_event_kind_name (event.kind), .style = QUO_STYLE_GOOD,
-                     .font = QUO_FONT_SMALL_STRONG, .id = id };
+                     .font = QUO_FONT_SMALL_STRONG, .id = id,
+                     .is_optional = !quo_sequence_is_subject (frame, event.index) };
   if (stretch->span.life == QUO_LIFE_DOWN)
     {
-      label.style = QUO_STYLE_BAD;
+      label.style = QUO_STYLE_TEXT_STRONG;
       quo_scene_add_mark (frame->scene,
                           QUO_PEN (.style = QUO_STYLE_BAD, .width = 2.4f, .id = id,
                                    .title = title),
@@ -225,7 +232,7 @@ mark_life (QuoSequenceFrame  *frame,
   /* The line of the script's action has the text already. */
   gboolean is_told = event.cause != QUO_NO_EVENT &&
                      quo_trace_kind (self->trace, event.cause) == QUO_EVENT_ACTION;
-  if (!frame->is_dense && !is_told)
+  if (!frame->is_dense && !is_told && quo_rows_shows (&frame->rows, event.index))
     quo_sequence_label_beside (frame, QUO_PRIORITY_FAULT, &label, stretch->x, y, 11);
 }
 
@@ -256,8 +263,12 @@ draw_node (QuoSequenceFrame *frame,
     {
       gboolean is_last = next >= n || spans[next].event >= frame->to;
       stretch.bottom = is_last ? frame->bottom : quo_sequence_y (frame, spans[next].event);
-      draw_stretch (frame, &stretch);
-      if (!is_first || low > 0)
+      /* A change that lasts less than a pixel gives its room to the next one. */
+      gboolean is_visible = is_last || stretch.bottom - stretch.top >= 0.5;
+      if (is_visible)
+        draw_stretch (frame, &stretch);
+      if ((!is_first || low > 0) && (quo_rows_shows (&frame->rows, stretch.span.event) ||
+                                     is_last || stretch.bottom - stretch.top >= CHANGE_MIN))
         {
           label_stretch (frame, &stretch, before);
           mark_life (frame, &stretch, before);
@@ -267,7 +278,7 @@ draw_node (QuoSequenceFrame *frame,
       is_first = FALSE;
       before = next > 0 ? &spans[next - 1] : NULL;
       stretch.span = spans[next];
-      stretch.top = stretch.bottom;
+      stretch.top = is_visible ? stretch.bottom : stretch.top;
       next++;
     }
 }
@@ -287,9 +298,9 @@ describe_end (QuoSequenceFrame *frame,
       return QUO_STYLE_WARN;
     }
   if (end->what == QUO_STATUS_OK)
-    return QUO_STYLE_GOOD;
+    return QUO_STYLE_CLIENT;
   g_string_append (out, quo_declared_name (quo_status_names[end->what]));
-  return end->what == QUO_STATUS_UNKNOWN ? QUO_STYLE_WARN : QUO_STYLE_BAD;
+  return QUO_STYLE_WARN;
 }
 
 /* The reason stands beside the answer unless a callout in sight gives it. */
@@ -322,7 +333,7 @@ draw_operation (QuoSequenceFrame *frame,
   if (bottom < frame->head || top > frame->view->height)
     return;
 
-  const QuoProblem *problem = quo_problems_answer (frame->view->problems, invoke);
+  const QuoProblem *problem = quo_sequence_answer (frame->view, invoke);
   QuoStyle style = QUO_STYLE_CLIENT;
   g_autoptr(GString) title = g_string_new (NULL);
   g_autoptr(GString) outcome = g_string_new (NULL);
@@ -350,19 +361,24 @@ draw_operation (QuoSequenceFrame *frame,
       quo_describe_event (self->trace, &event, title);
     }
   double x = quo_sequence_x (frame, event.node);
-  if (outcome->len > 0 && event.time >= frame->view->from)
+  gboolean is_faint = problem == NULL && quo_sequence_is_faint (frame, invoke);
+  if (outcome->len > 0 && event.time >= frame->view->from && !is_faint)
     {
       QuoLabel label = { .text = outcome->str, .style = style,
                          .font = QUO_FONT_SMALL_STRONG,
-                         .id = quo_thing_id (QUO_THING_EVENT, invoke) };
+                         .id = quo_thing_id (QUO_THING_EVENT, invoke),
+                         .is_optional = !quo_sequence_is_subject (frame, end) };
       quo_sequence_label_beside (frame,
                                  problem != NULL ? QUO_PRIORITY_VIOLATION : QUO_PRIORITY_NOTABLE,
                                  &label, x, bottom - 2, QUO_SEQUENCE_STRIP + 4);
-      if (problem != NULL)
+      if (problem != NULL || !label.is_optional)
         quo_labeler_insist (self->labeler);
     }
   quo_scene_add_rectangle (frame->scene,
                            QUO_PEN (.style = style, .title = title->str,
+                                    .tint = style == QUO_STYLE_CLIENT
+                                              ? quo_sequence_client_tint (self, event.node) : 0,
+                                    .opacity = is_faint ? QUO_SEQUENCE_FAINT : 1,
                                     .paint = QUO_PAINT_SOFT,
                                     .id = quo_thing_id (QUO_THING_EVENT, invoke)),
                            x - QUO_SEQUENCE_STRIP, top, 2 * QUO_SEQUENCE_STRIP,

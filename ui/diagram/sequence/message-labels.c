@@ -3,11 +3,13 @@
 /*
  * The labels of messages, which run along their arrows.
  *
- * A broadcast is labelled once on each side of its sender, and so are the equal responses to it.
- * If no request of some kind finds a free place, one label of that kind may cover other arrows.
+ * The arrows of a broadcast share a label, and so do the responses to it, unless any of them
+ * differ. A label of the subject that finds no free place may cover other arrows.
  */
 
 #include "diagram/sequence/sequence-private.h"
+
+#include "diagram/shared/wrap.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -18,21 +20,50 @@
 /* A steeper arrow has a horizontal label. */
 #define SLOPE_MAX 1.2
 
-/* How many of the arrows that share a label are tried, and how many of one kind as a last resort. */
-#define CANDIDATES_MAX   3
-#define LAST_RESORTS_MAX 12
+/* How many of the arrows that share a label are tried. */
+#define CANDIDATES_MAX 4
+
+/* In a larger round, equal arrows share a label even if others differ. */
+#define SEPARATE_MAX 8
+
+/* Up to this many arrows in a round, and in a frame, tangled arrows have their own labels. */
+#define TANGLED_MAX 3
+#define COMPARED_MAX 200
+
+/* Responses that leave further apart do not share a label, in heights of a row. */
+#define SHARED_ROWS 5
+
+/* Between the two lines of a label that straddles its arrow, px. */
+#define STRADDLE 4
+
+/* The contents of a message are broken into at most this many lines of at least this width. */
+#define LINES_MAX 6
+#define WIDTH_MIN 120.0
 
 typedef struct
 {
   QuoArrow arrow;
   guint32 send;
-  const char *text; /* in the sequence's texts */
-  const char *name; /* a shorter text, or the same */
-  int priority;
-  guint group;  /* the arrows that share a label */
-  guint family; /* the requests of one kind; 0 for a response */
+  guint64 round;    /* the requests of one step, or the responses to them */
+  const char *text; /* these three are unique in the sequence's texts */
+  const char *head;
+  const char *detail;
+  gboolean is_subject;
+  gboolean is_refusal;
   gboolean is_for_client;
+  gboolean is_tangled; /* an arrow of another round runs beside or across it */
 } Candidate;
+
+/* The arrows that share a label, the longest first. */
+typedef struct
+{
+  const Candidate *members[CANDIDATES_MAX];
+  guint n;
+  guint number; /* for quo_labeler_group() */
+  guint short_number;
+  gboolean is_subject;
+  gboolean is_delivered; /* any of them */
+} Group;
 
 typedef struct
 {
@@ -46,7 +77,7 @@ static Spots
 spots_for (QuoSequenceFrame *frame, const QuoLabel *label)
 {
   return (Spots){ .width = (float) quo_labels_width (frame->self->labels, label),
-                  .height = (float) quo_labels_height (frame->self->labels, label->font) };
+                  .height = (float) quo_labels_measure_height (frame->self->labels, label) };
 }
 
 static void
@@ -57,23 +88,23 @@ add_centered (Spots *spots, double x, double y)
       = (QuoLabelSpot){ (float) x - spots->width / 2, (float) y - spots->height / 2 };
 }
 
-/* Adds places above the arrow, then below it. The best is between the two lifelines at the end
- * where the arrows of a broadcast are furthest apart. */
+/* Adds places above the arrow and then below it, or on it. The best is between the two lifelines
+ * at the end where the arrows of a broadcast are furthest apart. */
 static void
-add_along (Spots *spots, const QuoArrow *arrow, double spacing)
+add_along (Spots *spots, const QuoArrow *arrow, double spacing, gboolean is_on_it)
 {
   double dx = arrow->x2 - arrow->x1, dy = arrow->y2 - arrow->y1, length = hypot (dx, dy);
   double column = MIN (spacing / fabs (dx), 1), margin = (spots->width / 2 + 2) / length;
   double shares[]
     = { 1 - column / 2, 1 - margin - 6 / length, 1 - 1.5 * column, 0.5, 0.65, 0.35, margin };
-  double lift = (spots->height / 2 + 1.5) / length * (dx > 0 ? 1 : -1);
+  double lift = (is_on_it ? 0 : spots->height / 2 + 1.5) / length * (dx > 0 ? 1 : -1);
 
-  for (int side = 1; side >= -1 && margin <= 0.5; side -= 2)
+  for (int side = 1; side >= (is_on_it ? 1 : -1) && margin <= 0.5; side -= 2)
     for (guint i = 0; i < G_N_ELEMENTS (shares); i++)
       {
         double share = CLAMP (shares[i], margin, 1 - margin);
 
-        if (arrow->head == QUO_HEAD_OPEN)
+        if (arrow->style == QUO_STYLE_MESSAGE_REPLY)
           share = 1 - share;
         add_centered (spots, arrow->x1 + share * dx + side * lift * dy,
                       arrow->y1 + share * dy - side * lift * dx);
@@ -96,16 +127,28 @@ add_beside (Spots *spots, const QuoArrow *arrow)
 static void
 add_across (Spots *spots, const QuoArrow *arrow)
 {
-  static const double lifts[] = { -0.7, 0.7, 0, -1.6, 1.6 };
-  static const double shifts[] = { 0, -0.65, 0.65, -1.1 };
+  static const double lifts[] = { -0.7, 0.7, 0 };
+  static const double shifts[] = { 0, -0.3, 0.3, -0.6, 0.6 };
   static const double shares[] = { 0.5, 1, 0 };
 
-  for (guint i = 0; i < G_N_ELEMENTS (lifts); i++)
-    for (guint j = 0; j < G_N_ELEMENTS (shares); j++)
+  for (guint j = 0; j < G_N_ELEMENTS (shares); j++)
+    for (guint i = 0; i < G_N_ELEMENTS (lifts); i++)
       for (guint k = 0; k < G_N_ELEMENTS (shifts); k++)
         add_centered (spots,
                       arrow->x1 + shares[j] * (arrow->x2 - arrow->x1) + shifts[k] * spots->width,
                       arrow->y1 + shares[j] * (arrow->y2 - arrow->y1) + lifts[i] * spots->height);
+}
+
+/* In line with the arrow, beyond its head or behind its tail. */
+static void
+add_at_ends (Spots *spots, const QuoArrow *arrow)
+{
+  double away = (spots->width / 2 + 2 * QUO_SEQUENCE_STRIP + 6) * (arrow->x2 > arrow->x1 ? 1 : -1);
+
+  if (arrow->style == QUO_STYLE_MESSAGE_REPLY)
+    add_centered (spots, arrow->x1 - away, arrow->y1);
+  else
+    add_centered (spots, arrow->x2 + away, arrow->y2);
 }
 
 /* Below the cross of a lost message, beyond it and above it. */
@@ -122,98 +165,289 @@ add_at_cross (Spots *spots, const QuoArrow *arrow)
                   arrow->y2 + (i < 2 ? below : -below - 1));
 }
 
-static QuoLabel
-label_of (QuoSequenceFrame *frame, const Candidate *candidate, const char *text)
+static gboolean
+ask_at (QuoSequenceFrame *frame, int priority, const QuoLabel *label, const Spots *spots)
 {
-  return (QuoLabel){ .text = text,
-                     .style = candidate->arrow.style,
-                     .tint = candidate->arrow.tint,
-                     .font = frame->font,
-                     .id = quo_thing_id (QUO_THING_EVENT, candidate->send) };
+  if (spots->n > 0)
+    quo_labels_add (frame->self->labels, priority, label, spots->at, spots->n, 0);
+  return spots->n > 0;
 }
 
-/* Asks for a place at the arrow. Returns FALSE if the text is too long for it. */
-static gboolean
-ask (QuoSequenceFrame *frame, const Candidate *candidate, const char *text, int priority)
+/* Asks for a place along @arrow. Two lines straddle it. Returns FALSE if the arrow is too short. */
+gboolean
+quo_sequence_label_along (QuoSequenceFrame *frame,
+                          int priority,
+                          QuoLabel label,
+                          const QuoArrow *arrow)
 {
-  const QuoArrow *arrow = &candidate->arrow;
   double dx = arrow->x2 - arrow->x1, dy = arrow->y2 - arrow->y1;
-  QuoLabel label = label_of (frame, candidate, text);
+  const char *second = strchr (label.text, '\n');
+  gboolean is_sloped = !arrow->is_loop && dy < SLOPE_MAX * fabs (dx);
+  gboolean straddles = is_sloped && second != NULL && strchr (second + 1, '\n') == NULL;
+
+  label.leading = straddles ? STRADDLE : 0;
+  label.align = arrow->is_loop ? QUO_ALIGN_START : QUO_ALIGN_MIDDLE;
+
   Spots spots = spots_for (frame, &label);
 
   if (arrow->is_loop)
     add_centered (&spots, arrow->x1 + QUO_SEQUENCE_LOOP + 5 + spots.width / 2, arrow->y1 + dy / 2);
-  else if (arrow->is_lost)
-    add_at_cross (&spots, arrow);
-  else if (dy >= SLOPE_MAX * fabs (dx))
+  else if (!is_sloped)
     add_beside (&spots, arrow);
   else
     {
-      add_along (&spots, arrow, frame->spacing);
+      add_along (&spots, arrow, frame->spacing, straddles);
       label.turns = (float) (atan (dy / dx) / (2 * G_PI));
     }
-  if (spots.n > 0)
-    quo_labels_add (frame->self->labels, priority, &label, spots.at, spots.n, 0);
-  return spots.n > 0;
+  return ask_at (frame, priority, &label, &spots);
 }
 
-/* Asks for places that may cover arrows, until a label of @group is placed. */
+typedef enum
+{
+  PLACE_ALONG,
+  PLACE_END,   /* horizontal, at an end of the arrow */
+  PLACE_ACROSS /* horizontal, over the arrow */
+} Place;
+
+/* Asks for a place at each arrow of @group, as alternatives. */
 static void
-insist (QuoSequenceFrame *frame, const Candidate *candidate, int priority, guint group)
+ask (QuoSequenceFrame *frame, const Group *group, const char *text, Place place, int priority)
 {
   QuoLabeler *labeler = frame->self->labeler;
-  QuoLabel label = label_of (frame, candidate, candidate->name);
-  Spots spots = spots_for (frame, &label);
-  /* The label counts for both the arrow and its family, so that neither gets a second one. */
-  guint other = group == candidate->family ? candidate->group : candidate->family;
+  gboolean is_short = priority == QUO_PRIORITY_SHORTENED;
 
-  if (ask (frame, candidate, candidate->name, priority))
+  for (guint i = 0; i < group->n && text != NULL; i++)
     {
-      quo_labeler_group (labeler, group, other);
-      quo_labeler_insist (labeler);
-    }
-  add_across (&spots, &candidate->arrow);
-  quo_labels_add (frame->self->labels, priority - 1, &label, spots.at, spots.n, 0);
-  quo_labeler_group (labeler, group, other);
-  quo_labeler_insist (labeler);
-}
+      const Candidate *member = group->members[i];
+      const QuoArrow *arrow = &member->arrow;
+      gboolean is_marked
+        = arrow->style != QUO_STYLE_MESSAGE && arrow->style != QUO_STYLE_MESSAGE_REPLY;
+      QuoLabel label = {
+        .text = text,
+        .style = is_marked ? arrow->style : arrow->is_faint ? QUO_STYLE_TEXT_MUTED : QUO_STYLE_TEXT,
+        .tint = member->is_for_client ? arrow->tint : QUO_TINT_NEUTRAL,
+        .font = frame->font,
+        .align = QUO_ALIGN_MIDDLE,
+        .id = quo_thing_id (QUO_THING_EVENT, member->send),
+        /* A picture of everything promises every label. */
+        .is_optional = is_short || (!group->is_subject && frame->rows.fold != NULL),
+      };
+      Spots spots = place == PLACE_ALONG ? (Spots){ .n = 0 } : spots_for (frame, &label);
 
-static void
-label_group (QuoSequenceFrame *frame, const Candidate *candidates, guint n)
-{
-  QuoLabeler *labeler = frame->self->labeler;
-  const Candidate *first = &candidates[0];
-
-  for (guint i = 0; i < n; i++)
-    if (ask (frame, &candidates[i], first->text, first->priority))
-      quo_labeler_group (labeler, first->group, first->family);
-  for (guint i = 0; i < n && first->name != first->text; i++)
-    if (ask (frame, &candidates[i], first->name, first->priority))
-      quo_labeler_group (labeler, first->group, first->family);
-  if (first->arrow.is_lost
-      && ask (frame, first, quo_describe_loss (first->arrow.loss), QUO_PRIORITY_LOSS))
-    {
-      quo_labeler_group (labeler, first->group, 0);
-      if (frame->self->n <= QUO_FEW_LIFELINES)
+      if (place == PLACE_END && arrow->is_lost)
+        add_at_cross (&spots, arrow);
+      else if (place == PLACE_END && !arrow->is_loop)
+        add_at_ends (&spots, arrow);
+      else if (place == PLACE_ACROSS)
+        add_across (&spots, arrow);
+      quo_labeler_set_owner (labeler, place == PLACE_ALONG ? member->send + 1 : 0);
+      if (place == PLACE_ALONG ? !quo_sequence_label_along (frame, priority, label, arrow)
+                               : !ask_at (frame, priority, &label, &spots))
+        continue;
+      quo_labeler_group (labeler, is_short ? group->short_number : group->number,
+                         group->short_number);
+      if (priority == QUO_PRIORITY_CRAMPED || is_short)
         quo_labeler_insist (labeler);
     }
-  /* Each operation and result is different, so one label cannot stand for the others. */
-  else if (first->is_for_client || first->arrow.is_duplicate
-           || quo_trace_declaration (frame->self->trace)->has_free_text)
-    insist (frame, first, first->priority - 1, first->group);
+  quo_labeler_set_owner (labeler, 0);
 }
 
-/* By group, then the longest arrow first. */
+/* Returns the label in several lines, or NULL if it cannot be broken. */
+static char *
+break_label (QuoSequenceFrame *frame, const char *head, const char *detail, double width)
+{
+  QuoMetrics *metrics = frame->self->metrics;
+  g_auto (GStrv) lines = quo_wrap_strictly (metrics, frame->font, *detail != '\0' ? detail : head,
+                                            MAX (width, WIDTH_MIN), LINES_MAX);
+
+  if (*detail == '\0' && g_strv_length (lines) < 2)
+    {
+      g_strfreev (lines);
+      lines = quo_wrap_in_two (metrics, frame->font, head, width);
+    }
+
+  g_autofree char *rest = g_strjoinv ("\n", lines);
+
+  if (*detail != '\0')
+    return g_strconcat (head, "\n", rest, NULL);
+  return strchr (rest, '\n') != NULL ? g_steal_pointer (&rest) : NULL;
+}
+
+/* Appends to @text what became of the messages of @group, unless they simply arrived. */
+static char *
+add_fate (const Group *group, const char *text)
+{
+  const QuoArrow *arrow = &group->members[0]->arrow;
+  const char *fate = arrow->is_duplicate    ? _ ("duplicate")
+                     : !group->is_delivered ? quo_describe_loss (arrow->loss)
+                                            : NULL;
+
+  if (fate == NULL)
+    return g_strdup (text);
+  return *text == '\0' ? g_strdup (fate) : g_strdup_printf ("%s, %s", text, fate);
+}
+
+static void
+label_group (QuoSequenceFrame *frame, Group *group)
+{
+  const Candidate *first = group->members[0];
+  const QuoArrow *arrow = &first->arrow;
+  g_autofree char *text = add_fate (group, first->text);
+
+  group->number = quo_sequence_group (frame, "%u %d", first->send, arrow->is_duplicate);
+  group->short_number = quo_sequence_group (frame, "%u %d short", first->send, arrow->is_duplicate);
+  if (!group->is_subject && !frame->view->is_picture)
+    {
+      ask (frame, group, text, arrow->is_lost ? PLACE_END : PLACE_ALONG, QUO_PRIORITY_ROUTINE);
+      ask (frame, group, first->head != first->text ? first->head : NULL, PLACE_ALONG,
+           QUO_PRIORITY_ROUTINE);
+      return;
+    }
+
+  g_autofree char *detail = add_fate (group, first->detail);
+  g_autofree char *lines
+    = break_label (frame, first->head, detail, fabs (arrow->x2 - arrow->x1) - 12);
+  int priority = !group->is_subject              ? QUO_PRIORITY_ROUTINE
+                 : arrow->style == QUO_STYLE_BAD ? QUO_PRIORITY_FAULT
+                                                 : QUO_PRIORITY_MESSAGE;
+  QuoLabels *labels = frame->self->labels;
+  guint n_labels = quo_labels_count (labels);
+
+  ask (frame, group, text, PLACE_ALONG, priority);
+  ask (frame, group, lines, PLACE_ALONG, priority);
+  /* At its end, a label could be taken for that of the next arrow. More room is better. */
+  if (frame->trial == QUO_TRIAL_STRICT && !arrow->is_lost && quo_labels_count (labels) > n_labels)
+    return;
+  ask (frame, group, lines != NULL && !arrow->is_lost ? lines : text, PLACE_END, priority - 1);
+  ask (frame, group, arrow->is_lost ? lines : NULL, PLACE_END, priority - 1);
+  if (!group->is_subject || frame->trial == QUO_TRIAL_STRICT)
+    return;
+  ask (frame, group, lines != NULL ? lines : text, PLACE_ACROSS, QUO_PRIORITY_CRAMPED + 1);
+  ask (frame, group, text, PLACE_ALONG, QUO_PRIORITY_CRAMPED);
+  ask (frame, group, lines, PLACE_ALONG, QUO_PRIORITY_CRAMPED);
+  ask (frame, group, lines, PLACE_ACROSS, QUO_PRIORITY_CRAMPED);
+  ask (frame, group, text, PLACE_ACROSS, QUO_PRIORITY_CRAMPED);
+  if (frame->trial != QUO_TRIAL_NONE || strcmp (first->head, text) == 0)
+    return;
+  ask (frame, group, first->head, PLACE_ALONG, QUO_PRIORITY_SHORTENED);
+  ask (frame, group, first->head, PLACE_ACROSS, QUO_PRIORITY_SHORTENED);
+}
+
+/* A delivered arrow is better for a label than a lost one, and a long one than a short one. */
+static double
+rate (const Candidate *candidate)
+{
+  const QuoArrow *arrow = &candidate->arrow;
+
+  return fabs (arrow->x2 - arrow->x1) + (arrow->is_lost ? 0 : 1e6);
+}
+
+static void
+add_member (Group *group, const Candidate *candidate)
+{
+  guint place = MIN (group->n, CANDIDATES_MAX - 1);
+
+  group->is_subject |= candidate->is_subject;
+  group->is_delivered |= !candidate->arrow.is_lost;
+  if (group->n == CANDIDATES_MAX && rate (candidate) <= rate (group->members[place]))
+    return;
+  group->n = place + 1;
+  for (; place > 0 && rate (group->members[place - 1]) < rate (candidate); place--)
+    group->members[place] = group->members[place - 1];
+  group->members[place] = candidate;
+}
+
+/* Whether @other can do with the label of @first. In a round that @is_mixed, an arrow without a
+ * label could be taken for any of the others. */
+static gboolean
+can_share (const QuoSequenceFrame *frame,
+           const Candidate *first,
+           const Candidate *other,
+           gboolean is_mixed,
+           guint n)
+{
+  if (other->text != first->text
+      || other->arrow.y1 - first->arrow.y1 > SHARED_ROWS * frame->rows.row_height)
+    return FALSE;
+  if ((first->arrow.is_lost && other->arrow.is_lost) || first->arrow.is_faint
+      || other->arrow.is_faint)
+    return TRUE;
+  /* Zoomed in, every arrow has room for a label of its own. */
+  if ((is_mixed && n <= SEPARATE_MAX) || (frame->view->zoom > 1.6 && !frame->view->is_picture))
+    return FALSE;
+  return n > TANGLED_MAX || first->arrow.is_lost || other->arrow.is_lost
+         || (!first->is_tangled && !other->is_tangled);
+}
+
+/* Labels the @n arrows of one round, which are sorted by their texts. */
+static void
+label_round (QuoSequenceFrame *frame, const Candidate *all, guint n)
+{
+  gboolean has_subject = FALSE, is_mixed = FALSE, is_split = FALSE;
+  const char *text = NULL;
+
+  for (guint i = 0; i < n; i++)
+    {
+      has_subject |= all[i].is_subject;
+      is_split |= all[i].is_refusal != all[0].is_refusal;
+      if (all[i].arrow.is_faint)
+        continue;
+      is_mixed |= text != NULL && text != all[i].text;
+      text = all[i].text;
+    }
+  /* If some refuse and others agree, even a faint arrow must not pass for its opposite. */
+  is_split &= has_subject;
+  for (guint first = 0, end = 0; first < n; first = end)
+    {
+      Group group = { .n = 0 };
+
+      while (all[first].arrow.is_faint && first + 1 < n && all[first + 1].text == all[first].text)
+        first++;
+      for (end = first;
+           end < n && (end == first || can_share (frame, &all[first], &all[end], is_mixed, n));
+           end++)
+        if (!all[end].arrow.is_faint || (is_split && end == first))
+          add_member (&group, &all[end]);
+      if (group.n > 0 && (group.is_subject || is_split || frame->trial == QUO_TRIAL_NONE))
+        label_group (frame, &group);
+    }
+}
+
+static QuoBox
+box_of (const QuoArrow *arrow)
+{
+  return (QuoBox){ (float) MIN (arrow->x1, arrow->x2), (float) arrow->y1 + 2,
+                   (float) fabs (arrow->x2 - arrow->x1), (float) (arrow->y2 - arrow->y1) - 4 };
+}
+
+static void
+find_tangles (Candidate *all, guint n)
+{
+  for (guint i = 0; i < n && n <= COMPARED_MAX; i++)
+    {
+      QuoBox box = box_of (&all[i].arrow);
+
+      for (guint k = 0; k < n && !all[i].is_tangled; k++)
+        {
+          QuoBox other = box_of (&all[k].arrow);
+
+          all[i].is_tangled = all[k].is_subject && all[k].round >> 2 != all[i].round >> 2
+                              && all[k].arrow.style == all[i].arrow.style
+                              && all[k].text != all[i].text && quo_boxes_overlap (&box, &other);
+        }
+    }
+}
+
 static int
 compare_candidates (gconstpointer a, gconstpointer b)
 {
   const Candidate *one = a, *other = b;
-  double width = fabs (one->arrow.x2 - one->arrow.x1);
-  double other_width = fabs (other->arrow.x2 - other->arrow.x1);
 
-  if (one->group != other->group)
-    return one->group < other->group ? -1 : 1;
-  return (width < other_width) - (width > other_width);
+  if (one->round != other->round)
+    return one->round < other->round ? -1 : 1;
+  if (one->text != other->text)
+    return strcmp (one->text, other->text);
+  return (one->send > other->send) - (one->send < other->send);
 }
 
 /* Asks for the labels of the arrows that were collected in this frame. */
@@ -225,20 +459,14 @@ quo_sequence_label_messages (QuoSequenceFrame *frame)
   if (candidates == NULL)
     return;
   g_array_sort (candidates, compare_candidates);
-
-  g_autofree guint *n_tried = g_new0 (guint, g_hash_table_size (frame->self->groups) + 1);
-
+  find_tangles ((Candidate *) candidates->data, candidates->len);
   for (guint first = 0, end = 0; first < candidates->len; first = end)
     {
       const Candidate *all = &g_array_index (candidates, Candidate, 0);
 
-      while (end < candidates->len && all[end].group == all[first].group)
+      while (end < candidates->len && all[end].round == all[first].round)
         end++;
-      label_group (frame, &all[first], MIN (end - first, CANDIDATES_MAX));
-      for (guint i = first; i < MIN (end, first + CANDIDATES_MAX); i++)
-        if (all[i].family != 0 && all[i].arrow.y2 > frame->head
-            && n_tried[all[i].family]++ < LAST_RESORTS_MAX)
-          insist (frame, &all[i], QUO_PRIORITY_REQUEST - 3, all[i].family);
+      label_round (frame, &all[first], end - first);
     }
   g_array_set_size (candidates, 0);
 }
@@ -257,68 +485,43 @@ round_of (QuoTrace *trace, const QuoEvent *send, gboolean is_reply)
   return quo_trace_cause (trace, quo_trace_cause (trace, step));
 }
 
-/* Sets the full text of the label, and the shorter one. */
-static void
-name_candidate (QuoSequenceFrame *frame,
-                Candidate *candidate,
-                const QuoEvent *send,
-                const char *kind)
-{
-  QuoSequence *self = frame->self;
-  const QuoDeclaration *declaration = quo_trace_declaration (self->trace);
-  const QuoArrow *arrow = &candidate->arrow;
-  g_autoptr (GString) text = g_string_new (NULL);
-  g_autofree char *name = NULL;
-
-  quo_describe_message (self->trace, send, text);
-  if ((send->what >= QUO_MESSAGE_REQUEST && !declaration->has_programs)
-      || (arrow->head == QUO_HEAD_OPEN && !declaration->has_free_text && strlen (kind) > text->len))
-    name = g_strdup (text->str);
-  else if (declaration->has_free_text)
-    name = quo_metrics_fit (self->metrics, frame->font, 0, text->str,
-                            MAX (fabs (arrow->x2 - arrow->x1), frame->spacing) - 24);
-  else
-    name = g_strdup (kind);
-  if (arrow->is_lost)
-    g_string_printf (text, "%s, %s", name, quo_describe_loss (arrow->loss));
-  else if (arrow->is_duplicate)
-    g_string_printf (text, _ ("%s, duplicate"), name);
-  candidate->text = g_string_chunk_insert_const (self->texts, text->str);
-  candidate->name
-    = g_string_chunk_insert_const (self->texts,
-                                   arrow->is_duplicate && !arrow->is_lost ? _ ("duplicate") : name);
-}
-
 /* Remembers an arrow for quo_sequence_label_messages(). */
 void
-quo_sequence_collect_message (QuoSequenceFrame *frame,
-                              const QuoEvent *send,
-                              const QuoArrow *arrow,
-                              gboolean is_routine)
+quo_sequence_collect_message (QuoSequenceFrame *frame, const QuoEvent *send, const QuoArrow *arrow)
 {
   QuoSequence *self = frame->self;
-  gboolean is_reply
-    = quo_declaration_message (quo_trace_declaration (self->trace), send->what)->is_reply;
-  g_autofree char *kind = quo_describe_message_kind (self->trace, send);
-  Candidate candidate
-    = { .arrow = *arrow, .send = send->index, .is_for_client = send->what >= QUO_MESSAGE_REQUEST };
+  const QuoMessageSpec *spec
+    = quo_declaration_message (quo_trace_declaration (self->trace), send->what);
+  gboolean is_reply = spec->is_reply;
+  g_autoptr (GString) text = g_string_new (NULL);
+  g_autoptr (GString) head = g_string_new (NULL);
+  g_autoptr (GString) detail = g_string_new (NULL);
 
-  name_candidate (frame, &candidate, send, kind);
-  candidate.priority = arrow->is_duplicate || arrow->style == QUO_STYLE_BAD ? QUO_PRIORITY_FAULT
-                       : is_routine && !arrow->is_lost                      ? QUO_PRIORITY_ROUTINE
-                       : !is_reply                                          ? QUO_PRIORITY_REQUEST
-                       : arrow->is_lost || candidate.is_for_client          ? QUO_PRIORITY_LOSS
-                                                                            : QUO_PRIORITY_RESPONSE;
+  quo_describe_message (self->trace, send, text);
+  quo_describe_message_parts (self->trace, send, head, detail);
+  if (spec->row_use == QUO_USE_STAMP && !quo_view_shows (frame->view, QUO_FIGURE_VECTORS))
+    {
+      g_string_assign (text, head->str);
+      g_string_truncate (detail, 0);
+    }
 
-  /* Zoomed in, every arrow has room for a label of its own. */
-  gboolean is_alone = frame->view->zoom > 1.6 || arrow->is_lost || arrow->is_duplicate;
+  Candidate candidate = {
+    .arrow = *arrow,
+    .send = send->index,
+    .text = g_string_chunk_insert_const (self->texts, text->str),
+    .head = g_string_chunk_insert_const (self->texts, head->str),
+    .detail = g_string_chunk_insert_const (self->texts, detail->str),
+    .is_subject = quo_sequence_is_subject (frame, send->index),
+    .is_refusal = quo_message_is_refusal (self->trace, send),
+    .is_for_client = send->what >= QUO_MESSAGE_REQUEST,
+  };
+  guint32 round = round_of (self->trace, send, is_reply);
 
-  candidate.group
-    = quo_sequence_group (frame, "%u %d %d %s",
-                          is_alone ? send->index : round_of (self->trace, send, is_reply), is_alone,
-                          arrow->x2 > arrow->x1, candidate.text);
-  if (!is_reply && !arrow->is_duplicate)
-    candidate.family = quo_sequence_group (frame, "request %s", kind);
+  /* An operation labels its own arrows, and so does a duplicate. */
+  if (candidate.is_for_client || arrow->is_duplicate || round == QUO_NO_EVENT)
+    candidate.round = (guint64) send->index << 2 | (arrow->is_duplicate ? 3 : 2);
+  else
+    candidate.round = (guint64) round << 2 | (is_reply ? 1 : 0);
   if (self->candidates == NULL)
     self->candidates = g_array_new (FALSE, FALSE, sizeof (Candidate));
   g_array_append_val (self->candidates, candidate);

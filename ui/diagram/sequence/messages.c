@@ -4,6 +4,7 @@
 
 #include "diagram/sequence/sequence-private.h"
 
+#include "diagram/shared/lookup.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -13,6 +14,8 @@
 #define DENSITY_RECTS  3000
 #define DENSITY_SAMPLE 48
 #define COPIES_AHEAD   256 /* events below the view that are searched for duplicates */
+#define INVOKES_BEHIND 64  /* operations that are searched for the one that a response ends */
+#define CROSS_SIZE     9.0
 #define COPY_SAG       14.0
 
 static void
@@ -26,13 +29,13 @@ end_lost (const QuoSequenceFrame *frame,
   quo_trace_read (trace, arrival, &loss);
   arrow->is_lost = TRUE;
   arrow->loss = loss.what;
-  arrow->style = QUO_STYLE_MESSAGE_LOST;
-  arrow->tint = QUO_TINT_NEUTRAL;
   arrow->head = QUO_HEAD_CROSS;
   if (frame->rows.is_sketch)
     return;
   double share = quo_trace_index_lost_at (frame->self->index, &loss);
-  double way = arrow->x2 - arrow->x1;
+  double way = arrow->x2 - arrow->x1, wall;
+  if (loss.what == QUO_LOSS_CUT && quo_sequence_hit_wall (frame, arrival, arrow, &wall))
+    share = (wall - arrow->x1) / way;
   /* A message that is lost at once still gets a slope. */
   if (arrow->y2 - arrow->y1 < 4)
     arrow->y2 = arrow->y1 + MAX (4, 0.8 * (frame->rows.is_to_scale
@@ -57,6 +60,38 @@ end_in_flight (const QuoSequenceFrame *frame,
   arrow->y2 = whole.y1 + (whole.y2 - whole.y1) * share;
   arrow->head = QUO_HEAD_DOT;
   arrow->is_in_flight = TRUE;
+}
+
+/* The arrows of an operation take its client's colour, but a response with a value takes the
+ * colour of the value's writer. */
+static guint
+operation_tint (const QuoSequenceFrame *frame,
+                const QuoEvent         *send)
+{
+  QuoSequence *self = frame->self;
+  guint32 end = send->peer + 1;
+  guint n;
+  const guint32 *invokes = quo_trace_index_marks (self->index, QUO_EVENT_INVOKE, &n);
+
+  if (send->what == QUO_MESSAGE_REQUEST)
+    return quo_sequence_client_tint (self, send->node);
+  if (send->peer == QUO_NO_EVENT || end >= quo_trace_length (self->trace) ||
+      quo_trace_kind (self->trace, end) != QUO_EVENT_RETURN)
+    return QUO_TINT_NEUTRAL;
+  n = quo_count_before (invokes, n, sizeof *invokes, end);
+  for (guint i = n; i-- > 0 && n - i < INVOKES_BEHIND;)
+    if (quo_trace_peer (self->trace, invokes[i]) == end)
+      {
+        QuoEvent call, result;
+
+        quo_trace_read (self->trace, invokes[i], &call);
+        quo_trace_read (self->trace, end, &result);
+        if (call.what != QUO_OP_READ)
+          return quo_sequence_client_tint (self, send->to);
+        if (result.what == QUO_STATUS_OK)
+          return quo_writers_trace_tint (self->writers, call.values[1], result.values[1]);
+      }
+  return QUO_TINT_NEUTRAL;
 }
 
 /**
@@ -94,7 +129,9 @@ quo_sequence_arrow (const QuoSequenceFrame *frame,
     .y1 = quo_sequence_y (frame, send),
     .style = spec->is_reply ? QUO_STYLE_MESSAGE_REPLY : QUO_STYLE_MESSAGE,
     .head = spec->is_reply ? QUO_HEAD_OPEN : QUO_HEAD_FILLED,
-    .tint = spec->is_reply ? QUO_TINT_NEUTRAL : quo_palette_message_tint (palette, &event),
+    .tint = event.what >= QUO_MESSAGE_REQUEST ? operation_tint (frame, &event)
+            : spec->is_reply ? QUO_TINT_NEUTRAL : quo_palette_message_tint (palette, &event),
+    .is_faint = quo_sequence_is_faint (frame, send),
     .is_duplicate = arrival != QUO_NO_EVENT && arrival != event.peer,
     .is_loop = event.node == event.to,
   };
@@ -125,15 +162,21 @@ quo_sequence_arrow (const QuoSequenceFrame *frame,
   return arrow.y2 >= frame->head - 12 && arrow.y1 <= frame->view->height + 12;
 }
 
+/* Keeps other labels off the arrow of @send. A faint arrow gives way to them. */
 static void
 block_arrow (QuoLabeler     *labeler,
+             guint32         send,
              const QuoArrow *arrow)
 {
   QuoBox cross = { (float) arrow->x2 - 6, (float) arrow->y2 - 6, 12, 12 };
 
-  quo_labeler_block_line (labeler, arrow->x1, arrow->y1, arrow->x2, arrow->y2, 1);
   if (arrow->is_lost)
     quo_labeler_block (labeler, &cross);
+  if (arrow->is_faint)
+    return;
+  quo_labeler_set_owner (labeler, send + 1);
+  quo_labeler_block_line (labeler, arrow->x1, arrow->y1, arrow->x2, arrow->y2, 1);
+  quo_labeler_set_owner (labeler, 0);
 }
 
 static void
@@ -182,6 +225,44 @@ is_routine (QuoSequence    *self,
 }
 
 static void
+paint_message (QuoSequenceFrame *frame,
+               const QuoEvent   *send,
+               guint32           arrival,
+               const QuoArrow   *arrow,
+               gboolean          has_details)
+{
+  g_autofree char *sent = quo_describe_send (frame->self->trace, send,
+                                             arrow->is_in_flight ? QUO_NO_EVENT : arrival);
+  g_autofree char *title = arrow->is_duplicate ? g_strdup_printf (_("%s, duplicate"), sent)
+                                               : g_steal_pointer (&sent);
+  QuoPen pen = { .style = arrow->style, .tint = arrow->tint,
+                 .head = arrow->is_lost ? QUO_HEAD_NONE : arrow->head,
+                 .id = quo_thing_id (QUO_THING_EVENT, send->index), .title = title };
+
+  if (arrival == QUO_NO_EVENT || arrow->is_duplicate)
+    pen.dash = QUO_DASH_DOTTED;
+  /* Zoomed out, dashes cannot be told from lines. */
+  else if (!has_details || (frame->is_light && arrow->style == QUO_STYLE_MESSAGE_REPLY))
+    {
+      pen.dash = QUO_DASH_SOLID;
+      pen.width = 1;
+      pen.head = has_details ? pen.head : QUO_HEAD_NONE;
+      pen.opacity = has_details ? 0.6f : arrow->style == QUO_STYLE_MESSAGE_REPLY ? 0.45f : 0.9f;
+    }
+  if (arrow->is_faint)
+    {
+      pen.width = 1;
+      pen.opacity = QUO_SEQUENCE_FAINT;
+    }
+  add_arrow (frame, arrow, &pen);
+  if (arrow->is_lost && frame->rows.row_height > 3)
+    quo_scene_add_mark (frame->scene,
+                        QUO_PEN (.style = QUO_STYLE_MESSAGE_LOST, .id = pen.id, .title = title,
+                                 .opacity = arrow->is_faint ? QUO_SEQUENCE_FAINT : 1),
+                        QUO_MARK_CROSS, arrow->x2, arrow->y2, CROSS_SIZE, 0);
+}
+
+static void
 draw_message (QuoSequenceFrame *frame,
               guint32           send,
               guint32           arrival)
@@ -194,42 +275,22 @@ draw_message (QuoSequenceFrame *frame,
     return;
   QuoEvent event;
   quo_trace_read (self->trace, send, &event);
-  g_autofree char *sent = quo_describe_send (self->trace, &event,
-                                             arrow.is_in_flight ? QUO_NO_EVENT : arrival);
-  g_autofree char *title = arrow.is_duplicate ? g_strdup_printf (_("%s, duplicate"), sent)
-                                              : g_steal_pointer (&sent);
   gboolean has_details = frame->has_labels &&
                          (frame->has_routine || !is_routine (self, &event));
   /* A wrong answer must not look like a right one. */
-  const QuoProblem *problem = quo_problems_answer (frame->view->problems, send);
+  const QuoProblem *problem = quo_sequence_answer (frame->view, send);
   if (problem != NULL && !arrow.is_in_flight && !arrow.is_duplicate)
     {
       arrow.style = quo_problem_style (problem);
       arrow.tint = QUO_TINT_NEUTRAL;
     }
-  QuoPen *pen = &(QuoPen) { .style = arrow.style, .tint = arrow.tint, .head = arrow.head,
-                            .id = quo_thing_id (QUO_THING_EVENT, send), .title = title };
-  if (arrival == QUO_NO_EVENT || arrow.is_duplicate)
-    pen->dash = QUO_DASH_DOTTED;
-  else if (has_details && frame->is_light && arrow.style == QUO_STYLE_MESSAGE_REPLY)
-    {
-      pen->dash = QUO_DASH_SOLID;
-      pen->width = 1;
-      pen->opacity = 0.6f;
-    }
-  /* Zoomed out, dashes cannot be told from lines. */
-  else if (!has_details)
-    {
-      pen->dash = QUO_DASH_SOLID;
-      pen->width = 1;
-      pen->head = arrow.is_lost && frame->rows.row_height > 3 ? arrow.head
-                                                              : QUO_HEAD_NONE;
-      pen->opacity = arrow.style == QUO_STYLE_MESSAGE_REPLY ? 0.45f : 0.9f;
-    }
-  add_arrow (frame, &arrow, pen);
+  if (frame->trial == QUO_TRIAL_NONE)
+    paint_message (frame, &event, arrival, &arrow, has_details);
   frame->has_style[arrow.style] = TRUE;
+  frame->has_style[QUO_STYLE_MESSAGE_LOST] |= arrow.is_lost;
   frame->has_duplicates |= arrow.is_duplicate;
-  if (!has_details || frame->rows.is_sketch)
+  frame->has_context |= arrow.is_faint;
+  if (!has_details || (frame->rows.is_sketch && self->sketch->n_delayed == 0))
     return;
   /* The label of a duplicate follows the middle of its curve. */
   if (arrow.is_duplicate && !arrow.is_lost)
@@ -237,16 +298,10 @@ draw_message (QuoSequenceFrame *frame,
       arrow.y1 += 0.75 * COPY_SAG;
       arrow.y2 += 0.75 * COPY_SAG;
     }
-  /* Labels of imported traces may cover an arrow, since they carry all the meaning.
-   * Its head stays free. */
-  if (!quo_trace_declaration (self->trace)->has_free_text)
-    block_arrow (self->labeler, &arrow);
-  else
-    quo_labeler_block (self->labeler,
-                       &(QuoBox) { (float) arrow.x2 - 6, (float) arrow.y2 - 5, 12, 5 });
-  if ((!arrow.is_in_flight || fabs (arrow.x2 - arrow.x1) > 1)
-      && !quo_sequence_labels_senders (self))
-    quo_sequence_collect_message (frame, &event, &arrow, is_routine (self, &event));
+  block_arrow (self->labeler, send, &arrow);
+  if ((!arrow.is_in_flight || fabs (arrow.x2 - arrow.x1) > 1 || arrow.is_loop)
+      && !frame->rows.is_sketch && !quo_sequence_labels_senders (self))
+    quo_sequence_collect_message (frame, &event, &arrow);
 }
 
 /* Draws every message that is in sight one by one, those included that were sent above it,

@@ -7,6 +7,7 @@
 #include "diagram/shared/labels.h"
 #include "diagram/shared/moment.h"
 #include "diagram/shared/rows.h"
+#include "diagram/shared/writers.h"
 #include "sim/describe.h"
 
 G_BEGIN_DECLS
@@ -26,20 +27,43 @@ G_BEGIN_DECLS
 /* Width of a message to oneself, px. */
 #define QUO_SEQUENCE_LOOP 26.0
 
+/* The opacity of what is only context. */
+#define QUO_SEQUENCE_FAINT 0.35f
+
 /* Labels of a higher priority are placed first. */
 enum
 {
   QUO_PRIORITY_DISK = 5,
   QUO_PRIORITY_ROUTINE = 12,
   QUO_PRIORITY_DETAIL = 35,
-  QUO_PRIORITY_RESPONSE = 40,
-  QUO_PRIORITY_LOSS = 60,
-  QUO_PRIORITY_REQUEST = 70,
+  QUO_PRIORITY_SHORTENED = 50, /* a message's name without its contents */
+  QUO_PRIORITY_CRAMPED = 60,   /* a message's label that covers other arrows */
+  QUO_PRIORITY_MESSAGE = 70,
   QUO_PRIORITY_NOTABLE = 75,
   QUO_PRIORITY_ROLE = 80,
   QUO_PRIORITY_FAULT = 90,
   QUO_PRIORITY_VIOLATION = 95
 };
+
+/* What the gaps and the distances of the rows depend on. */
+typedef struct
+{
+  double        width;       /* < 0: they have to be made again */
+  double        height;      /* that the rows should fill, or 0 */
+  double        margin;
+  double        row;         /* height of a row */
+  QuoTime       from;
+  QuoTime       to;
+  guint         hidden;
+  guint         openings;    /* see quo_fold_n_openings() */
+  gboolean      is_to_scale;
+  gboolean      is_picture;
+  gboolean      is_sketch;
+  gboolean      is_lesson;
+  gboolean      has_story;
+  QuoProblems  *problems;    /* owned */
+  QuoRelevance *focus;       /* owned */
+} QuoSequenceShape;
 
 typedef struct
 {
@@ -48,6 +72,7 @@ typedef struct
   QuoTrace      *trace;
   QuoMetrics    *metrics;
   QuoTraceIndex *index;
+  QuoWriters    *writers;
   gboolean       is_told;        /* the story was written for this run */
   QuoFold       *fold;           /* NULL until it is asked for */
   QuoSketch     *sketch;         /* NULL unless the run is a Mermaid diagram */
@@ -63,16 +88,11 @@ typedef struct
   guint         *participant_at; /* by column */
   guint         *column_of;      /* by participant; G_MAXUINT: none */
 
-  /* The gaps between the rows, and the settings that they were made for. QuoGap.what is an
-   * index into stops. */
-  double         gaps_width;     /* < 0: they have to be made again */
-  double         gaps_margin;
-  double         gaps_row;       /* height of a row */
-  gboolean       gaps_to_scale;
-  gboolean       gaps_folded;
-  guint          gaps_openings;
-  QuoProblems   *gaps_problems;
-  gboolean       gaps_story;
+  /* The gaps between the rows, and the shape that they were made for. QuoGap.what is an index
+   * into stops. */
+  QuoSequenceShape shape;
+  GArray        *steps;          /* of double: between the rows at zoom 1; empty: unknown */
+  GArray        *offsets;        /* of double, see QuoRows; empty: the default */
   double         story_end;      /* of the last box in the margin, content px */
   GArray        *gaps;           /* of QuoGap */
   GPtrArray     *stops;          /* of QuoStop */
@@ -83,6 +103,7 @@ typedef struct
   GArray        *crossing;       /* of guint32 */
   GArray        *crowds;         /* of QuoCrowd */
   GArray        *callouts;       /* of QuoCallout */
+  GArray        *walls;          /* of QuoWall */
   GArray        *candidates;     /* arrows that ask for labels; or NULL */
   GHashTable    *groups;         /* see quo_sequence_group() */
   GStringChunk  *texts;
@@ -94,6 +115,22 @@ typedef struct
   guint32 from;
   guint32 to;
 } QuoCrowd;
+
+/* The border between two sides of a partition. */
+typedef struct
+{
+  guint32 from; /* events */
+  guint32 to;
+  double  x;    /* view px */
+} QuoWall;
+
+/* A trial places the labels of the whole diagram, to find the rows that need more room. */
+typedef enum
+{
+  QUO_TRIAL_NONE,
+  QUO_TRIAL_STRICT, /* no label may cover an arrow */
+  QUO_TRIAL_LENIENT
+} QuoTrial;
 
 /* What a gap is for: an action of the script, a step of the story, or a callout. */
 typedef struct
@@ -125,6 +162,7 @@ typedef struct
   const QuoView *view;
   QuoScene      *scene;
   QuoRows        rows;
+  QuoTrial       trial;
   double         gutter;              /* left of the first column */
   double         spacing;             /* of columns */
   double         head;                /* height of the heads */
@@ -139,6 +177,7 @@ typedef struct
   QuoFont        strong_font;
   gboolean       has_style[QUO_N_STYLES]; /* of the arrows drawn so far */
   gboolean       has_duplicates;
+  gboolean       has_context;
   double         bottom;              /* where the lifelines end, view px */
   gboolean       is_dense;            /* everything in sight is crowded */
   gboolean       has_labels;
@@ -155,11 +194,27 @@ typedef struct
   QuoHead  head;
   guint    tint;
   gboolean is_lost;
+  gboolean is_faint;
   gboolean is_loop;
   gboolean is_duplicate;
   gboolean is_in_flight; /* it ends at the time shown */
   QuoLoss  loss;
 } QuoArrow;
+
+/* The problems to mark, or NULL. */
+static inline const QuoProblems *
+quo_sequence_problems (const QuoView *view)
+{
+  return quo_view_shows (view, QUO_FIGURE_VERDICT) ? view->problems : NULL;
+}
+
+/* The problem whose wrong answer is @event, or NULL. */
+static inline const QuoProblem *
+quo_sequence_answer (const QuoView *view,
+                     guint32        event)
+{
+  return quo_sequence_problems (view) != NULL ? quo_problems_answer (view->problems, event) : NULL;
+}
 
 /* callouts.c */
 void quo_sequence_add_story      (QuoSequence      *self,
@@ -169,7 +224,8 @@ void quo_sequence_add_callouts   (QuoSequence      *self,
                                   const QuoView    *view,
                                   const QuoRows    *rows);
 void quo_sequence_spread_margin  (QuoSequence      *self,
-                                  QuoRows          *rows);
+                                  QuoRows          *rows,
+                                  gboolean          moves_rows);
 void quo_sequence_widen_strip    (QuoSequence      *self,
                                   const QuoView    *view,
                                   const QuoRows    *rows,
@@ -212,6 +268,12 @@ double   quo_sequence_y            (const QuoSequenceFrame *frame,
                                     guint32                 event);
 gboolean quo_sequence_sees_column  (const QuoSequenceFrame *frame,
                                     guint                   participant);
+gboolean quo_sequence_is_subject   (const QuoSequenceFrame *frame,
+                                    guint32                 event);
+gboolean quo_sequence_is_faint     (const QuoSequenceFrame *frame,
+                                    guint32                 event);
+guint    quo_sequence_client_tint  (QuoSequence            *self,
+                                    guint                   participant);
 void     quo_sequence_label_beside (QuoSequenceFrame       *frame,
                                     int                     priority,
                                     const QuoLabel         *label,
@@ -239,8 +301,11 @@ double   quo_sequence_wordy_spacing  (QuoSequence       *self);
 /* message-labels.c */
 void quo_sequence_collect_message (QuoSequenceFrame *frame,
                                    const QuoEvent   *send,
-                                   const QuoArrow   *arrow,
-                                   gboolean          is_routine);
+                                   const QuoArrow   *arrow);
+gboolean quo_sequence_label_along (QuoSequenceFrame *frame,
+                                   int               priority,
+                                   QuoLabel          label,
+                                   const QuoArrow   *arrow);
 void quo_sequence_label_messages  (QuoSequenceFrame *frame);
 
 /* lifelines.c */
@@ -254,11 +319,32 @@ gboolean quo_sequence_arrow         (const QuoSequenceFrame *frame,
 void     quo_sequence_draw_messages (QuoSequenceFrame       *frame);
 void     quo_sequence_draw_density  (QuoSequenceFrame       *frame);
 
+/* partitions.c */
+void     quo_sequence_find_walls (QuoSequenceFrame       *frame);
+void     quo_sequence_draw_walls (QuoSequenceFrame       *frame);
+gboolean quo_sequence_hit_wall   (const QuoSequenceFrame *frame,
+                                  guint32                 event,
+                                  const QuoArrow         *arrow,
+                                  double                 *ret_x);
+
+/* sequence.c */
+double quo_sequence_end        (QuoSequence   *self,
+                                const QuoView *view,
+                                const QuoRows *rows);
+void   quo_sequence_try_labels (QuoSequence   *self,
+                                const QuoView *view,
+                                const QuoRows *rows,
+                                QuoTrial       trial,
+                                GArray        *ret_dropped);
+
+/* spacing.c */
+void quo_sequence_space_rows (QuoSequence   *self,
+                              const QuoView *view,
+                              QuoRows       *rows);
+
 /* stops.c */
-void quo_sequence_break_stops (QuoSequence      *self,
+void quo_sequence_make_stops  (QuoSequence      *self,
                                const QuoView    *view,
-                               double            margin,
-                               gboolean          has_story,
                                QuoRows          *rows);
 void quo_sequence_block_stops (QuoSequenceFrame *frame);
 void quo_sequence_draw_stops  (QuoSequenceFrame *frame);

@@ -18,6 +18,7 @@
 #define PAD         QUO_SKETCH_PAD
 #define APART       12.0 /* between statements, and beside a lifeline */
 #define OVERHANG    24.0 /* of a note beyond its lifelines */
+#define LATE_HEIGHT 22.0 /* above the arrival of a delayed message */
 #define LOOP_HEIGHT 16.0 /* of a message to oneself */
 
 static double
@@ -62,7 +63,8 @@ break_text (QuoSketch *self,
   g_strfreev (piece->lines);
   piece->lines = g_strv_builder_end (all);
   piece->height = MAX (g_strv_length (piece->lines), 1) * self->line_height;
-  return widest (self, piece->lines);
+  piece->width = widest (self, piece->lines);
+  return piece->width;
 }
 
 /* Returns: how many columns wide the text of a message or a note may be */
@@ -138,14 +140,31 @@ place_sideways (QuoSketch *self)
     }
 }
 
-/* The first row is the start. A message has two rows, which are level unless it loops. */
+/* Places the rows before @end that only have an arrival, and returns where they end. */
+static double
+place_arrivals (QuoSketch *self,
+                guint32    row,
+                guint32    end,
+                double     y,
+                double     row_height)
+{
+  for (; row < end; row++)
+    {
+      y += self->is_late[row] ? LATE_HEIGHT : 0;
+      self->offsets[row] = y / row_height;
+    }
+  return y;
+}
+
+/* The first row is the start. A message has two rows, which are level unless it loops or is
+ * delayed. */
 static void
 place_downwards (QuoSketch *self,
                  double     row_height)
 {
   double y = -2 * APART;
+  guint32 row = 0;
 
-  self->offsets[0] = y / row_height;
   for (QuoPiece *piece = self->pieces; piece < self->pieces + self->n_pieces; piece++)
     {
       QuoStatementKind kind = piece->statement->kind;
@@ -156,12 +175,13 @@ place_downwards (QuoSketch *self,
           break_text (self, piece, frame->right - frame->left - frame->tab - 2 * PAD);
           piece->height += PAD;
         }
-      y += APART + piece->height;
+      y = place_arrivals (self, row, piece->row, y, row_height) + APART + piece->height;
       self->offsets[piece->row] = y / row_height;
       if (kind == QUO_STATEMENT_MESSAGE && piece->first == piece->last)
         y += LOOP_HEIGHT;
-      self->offsets[piece->row + 1] = y / row_height;
+      row = piece->row + 1;
     }
+  y = place_arrivals (self, row, self->n_rows, y, row_height);
   self->offsets[self->n_rows] = (y + APART) / row_height;
 }
 
@@ -224,6 +244,27 @@ match_blocks (QuoSketch *self)
     }
 }
 
+static void
+find_delays (QuoSketch     *self,
+             QuoTraceIndex *index)
+{
+  QuoTrace *trace = quo_trace_index_trace (index);
+
+  self->is_late = g_new0 (gboolean, self->n_rows + 1);
+  for (guint i = 0; i < self->n_pieces; i++)
+    {
+      QuoPiece *piece = &self->pieces[i];
+      guint32 arrival = piece->statement->kind == QUO_STATEMENT_MESSAGE
+                          ? quo_trace_peer (trace, piece->event) : QUO_NO_EVENT;
+
+      piece->arrival_row = arrival != QUO_NO_EVENT ? quo_trace_index_row (index, arrival)
+                                                   : piece->row;
+      piece->is_delayed = i + 1 < self->n_pieces && piece[1].row < piece->arrival_row;
+      self->is_late[piece->arrival_row] |= piece->is_delayed;
+      self->n_delayed += piece->is_delayed;
+    }
+}
+
 /* @column_of has a column for every participant.
  * Returns: (transfer full) (nullable): NULL unless @run is a Mermaid diagram */
 QuoSketch *
@@ -249,8 +290,9 @@ quo_sketch_new (QuoRun        *run,
       guint one = column_of[statement->ends[0]], other = column_of[statement->ends[1]];
 
       self->pieces[i] = (QuoPiece) { statement, event, quo_trace_index_row (index, event),
-                                     MIN (one, other), MAX (one, other) };
+                                     .first = MIN (one, other), .last = MAX (one, other) };
     }
+  find_delays (self, index);
   for (guint i = 0; i < info->lanes->len; i++)
     self->wanted = MAX (self->wanted,
                         text_width (self, QUO_FONT_STRONG, info->lanes->pdata[i]) + APART);
@@ -265,6 +307,7 @@ quo_sketch_free (QuoSketch *self)
   for (guint i = 0; i < self->n_pieces; i++)
     g_strfreev (self->pieces[i].lines);
   g_free (self->pieces);
+  g_free (self->is_late);
   g_free (self->offsets);
   g_free (self);
 }

@@ -3,7 +3,8 @@
 
 /*
  * A Mermaid diagram has an order but no times. So it is drawn as a sketch, in the way its
- * author saw it: level arrows, whole texts, notes in boxes and blocks in frames.
+ * author saw it: level arrows, whole texts, notes in boxes and blocks in frames. Only a message
+ * that arrives after later statements has a sloped arrow.
  *
  * Sizes are px of the sketch, which shrinks as a whole when the view is zoomed out.
  */
@@ -25,11 +26,14 @@ struct _QuoPiece
   const QuoStatement *statement;
   guint32             event;
   guint32             row;
+  guint32             arrival_row; /* of a message, else the same as row */
+  gboolean            is_delayed;  /* it arrives after a later statement */
   guint               first;   /* columns */
   guint               last;
   char              **lines;
   double              left;    /* from the left edge of the first column */
   double              right;
+  double              width;   /* of its widest line */
   double              height;
   QuoPiece           *block;   /* the beginning of the block around it, or NULL */
 
@@ -44,6 +48,8 @@ typedef struct
   QuoMetrics *metrics;
   QuoPiece   *pieces;
   guint       n_pieces;
+  guint       n_delayed;
+  gboolean   *is_late;  /* by row: a delayed message arrives */
   guint       n_columns;
   guint32     n_rows;
   double     *offsets; /* see QuoRows */

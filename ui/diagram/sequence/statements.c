@@ -4,7 +4,12 @@
 
 #include "diagram/sequence/sequence-private.h"
 
+#include <math.h>
+
 #define PAD QUO_SKETCH_PAD
+
+/* A text moves aside in such steps to let a sloped arrow pass, px. */
+#define SHIFT 8.0
 
 /* Draws one piece. Its coordinates are px of the sketch, with y from the piece's top. */
 typedef struct
@@ -59,6 +64,60 @@ draw_lines (const Brush *brush,
                brush->piece->lines[i]);
 }
 
+/* Returns the middle of the text of a level arrow, moved off a lifeline and out of the way of
+ * sloped arrows. */
+static double
+find_middle (const Brush *brush)
+{
+  const QuoPiece *piece = brush->piece;
+  const QuoSketch *sketch = brush->frame->self->sketch;
+  double middle = (piece->left + piece->right) / 2, width = piece->width + PAD;
+  double reach = ((piece->last - piece->first) * sketch->spacing - width) / 2 - PAD;
+  double start = middle;
+
+  /* The gap on the sender's side is the better one. */
+  if (reach > 0 && (piece->last - piece->first) % 2 == 0 && width + 2 * PAD <= sketch->spacing)
+    start += (brush->frame->self->column_of[piece->statement->ends[0]] == piece->first ? -0.5 : 0.5)
+             * sketch->spacing;
+  for (guint i = 0; sketch->n_delayed > 0 && i / 2 * SHIFT <= 2 * reach; i++)
+    {
+      double x = start + (i % 2 == 0 ? SHIFT : -SHIFT) * floor (i / 2.0);
+      QuoPoint corner = point (brush, x - width / 2, 0);
+      QuoBox box = { corner.x, corner.y, (float) (width * brush->scale),
+                     (float) ((piece->height - PAD) * brush->scale) };
+
+      if (fabs (x - middle) <= reach && quo_labeler_is_free (brush->frame->self->labeler, &box))
+        return x;
+    }
+  return start;
+}
+
+/* The text of a delayed message runs along its arrow. Failing that, it stands above the tail,
+ * where its row has room for it. */
+static void
+label_delayed (const Brush    *brush,
+               const QuoArrow *arrow)
+{
+  QuoSequenceFrame *frame = brush->frame;
+  QuoSequence *self = frame->self;
+  g_autofree char *text = g_strjoinv ("\n", brush->piece->lines);
+  QuoLabel label = { .text = text, .style = QUO_STYLE_TEXT, .id = brush->id };
+  guint group = quo_sequence_group (frame, "%u", brush->piece->event);
+  double width = quo_labels_width (self->labels, &label);
+  QuoLabelSpot spot = { (float) (arrow->x2 >= arrow->x1 ? arrow->x1 + PAD
+                                                        : arrow->x1 - PAD - width),
+                        (float) brush->top };
+
+  quo_labeler_set_owner (self->labeler, brush->piece->event + 1);
+  if (quo_sequence_label_along (frame, QUO_PRIORITY_MESSAGE, label, arrow))
+    quo_labeler_group (self->labeler, group, 0);
+  quo_labeler_set_owner (self->labeler, 0);
+  spot.x = (float) MAX (MIN (spot.x, frame->view->width - width), 0);
+  quo_labels_add (self->labels, QUO_PRIORITY_CRAMPED, &label, &spot, 1, PAD);
+  quo_labeler_group (self->labeler, group, 0);
+  quo_labeler_insist (self->labeler);
+}
+
 /* A dot runs along the arrow while the message is under way. */
 static void
 draw_message (const Brush *brush)
@@ -68,13 +127,21 @@ draw_message (const Brush *brush)
   guint32 arrival = quo_trace_peer (frame->self->trace, piece->event);
   double done = (double) (frame->view->time - piece->statement->time)
                 / (quo_trace_time (frame->self->trace, arrival) - piece->statement->time);
+  gboolean is_moving = done >= 0 && done < 1 && !frame->view->is_whole;
   QuoArrow arrow;
+  gboolean has_arrow = (is_moving || piece->is_delayed) &&
+                       quo_sequence_arrow (frame, piece->event, arrival, &arrow);
 
-  draw_lines (brush, (QuoPen) { .align = QUO_ALIGN_MIDDLE, .plate = TRUE },
-              (piece->left + piece->right) / 2, 0);
-  if (done < 0 || done >= 1 || frame->view->is_whole ||
-      !quo_sequence_arrow (frame, piece->event, arrival, &arrow))
+  if (has_arrow && piece->is_delayed && brush->scale >= 1 && piece->width > 0)
+    label_delayed (brush, &arrow);
+  else
+    draw_lines (brush, (QuoPen) { .align = QUO_ALIGN_MIDDLE, .plate = TRUE }, find_middle (brush),
+                0);
+  if (!is_moving || !has_arrow || arrow.is_in_flight)
     return;
+  /* The dot of a sloped arrow stays on the line of the time shown. */
+  if (piece->is_delayed)
+    done = CLAMP ((frame->now - arrow.y1) / (arrow.y2 - arrow.y1), 0, 1);
   quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
   quo_scene_add_mark (frame->scene,
                       QUO_PEN (.style = QUO_STYLE_ACCENT, .paint = QUO_PAINT_FILL,
@@ -143,14 +210,19 @@ draw_piece (const Brush *brush,
 {
   const QuoStatement *statement = brush->piece->statement;
   QuoTrace *trace = brush->frame->self->trace;
-  g_autoptr(GString) title = g_string_new (NULL);
   QuoEvent event;
+
+  if (statement->kind == QUO_STATEMENT_MESSAGE)
+    {
+      draw_message (brush);
+      return;
+    }
+
+  g_autoptr(GString) title = g_string_new (NULL);
 
   quo_trace_read (trace, brush->piece->event, &event);
   quo_describe_event (trace, &event, title);
-  if (statement->kind == QUO_STATEMENT_MESSAGE)
-    draw_message (brush);
-  else if (statement->word == NULL)
+  if (statement->word == NULL)
     draw_note (brush, title->str);
   else if (statement->kind == QUO_STATEMENT_BRANCH)
     draw_heading (brush, brush->piece->block, title->str);
@@ -171,7 +243,7 @@ quo_sequence_draw_statements (QuoSequenceFrame *frame)
     {
       const QuoPiece *end = piece->end != NULL ? piece->end : piece;
       double top = quo_rows_row_y (&frame->rows, piece->row) - piece->height * scale;
-      double bottom = quo_rows_row_y (&frame->rows, end->row) - frame->view->y;
+      double bottom = quo_rows_row_y (&frame->rows, end->arrival_row) - frame->view->y;
       Brush brush = { frame, piece, scale, frame->gutter - frame->view->x, top - frame->view->y,
                       quo_thing_id (QUO_THING_EVENT, piece->event) };
 

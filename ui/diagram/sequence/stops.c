@@ -20,19 +20,14 @@ stop_free (gpointer data)
   g_free (stop);
 }
 
-/* The style tells whether an action repairs, breaks or only changes the cluster. */
+/* A fault or a repair stands out among the actions. Red is kept for wrong results. */
 static QuoStyle
 action_style (const char *id)
 {
-  static const char * const mending[] = { "heal", "restart", "resume", "restore", NULL };
-  static const char * const breaking[] = { "crash", "pause", "partition", "isolate",
-                                           "cut", "drop", "lose-disk", NULL };
+  static const char * const faults[] = { "heal", "restart", "resume", "restore", "crash", "pause",
+                                         "partition", "isolate", "cut", "drop", "lose-disk", NULL };
 
-  if (id != NULL && g_strv_contains (mending, id))
-    return QUO_STYLE_GOOD;
-  if (id != NULL && g_strv_contains (breaking, id))
-    return QUO_STYLE_BAD;
-  return QUO_STYLE_INFO;
+  return id != NULL && g_strv_contains (faults, id) ? QUO_STYLE_TEXT_STRONG : QUO_STYLE_TEXT_MUTED;
 }
 
 /* An operation is drawn as its request, and needs no line. */
@@ -47,7 +42,8 @@ is_operation (const char *id)
 
 static void
 add_action (QuoSequence *self,
-            guint32      event)
+            guint32      event,
+            guint        n_times)
 {
   QuoScenario *scenario = quo_run_scenario (self->run);
   QuoEvent action;
@@ -57,18 +53,20 @@ add_action (QuoSequence *self,
   if (event + 1 < quo_trace_length (self->trace) &&
       quo_trace_kind (self->trace, event + 1) == QUO_EVENT_COMMAND)
     return;
-  if (action.what >= quo_scenario_n_actions (scenario))
-    return;
   const char *id = quo_scenario_action_id (scenario, action.what);
   if (is_operation (id))
     return;
   QuoStop *stop = g_new0 (QuoStop, 1);
   *stop = (QuoStop) { .nth = action.what, .event = event, .style = action_style (id),
                       .n_lines = 1, .lines = g_new0 (char *, 2) };
-  stop->lines[0] = quo_scenario_action_text (scenario, action.what);
+  g_autofree char *text = quo_scenario_action_text (scenario, action.what);
+  /* Translators: follows an action that is repeated, as in “crash A (12 times)”. */
+  stop->lines[0] = n_times > 1 ? g_strdup_printf (ngettext ("%s (%u time)", "%s (%u times)",
+                                                            n_times), text, n_times)
+                               : g_steal_pointer (&text);
   /* Zoomed out it is only a line. */
   quo_sequence_add_stop (self, stop, action.time,
-            self->gaps_row >= QUO_SEQUENCE_LABEL_ROW ? ACTION_ROOM : 0);
+            self->shape.row >= QUO_SEQUENCE_LABEL_ROW ? ACTION_ROOM : 0);
 }
 
 static int
@@ -82,70 +80,56 @@ compare_gaps (gconstpointer a,
   return one->what < other->what ? -1 : one->what > other->what;
 }
 
+/* An action that repeats is announced once, where it first occurs in the time range. */
 static void
-make_stops (QuoSequence   *self,
-            const QuoView *view,
-            const QuoRows *rows)
+add_actions (QuoSequence   *self,
+             const QuoView *view)
+{
+  guint n, n_actions = quo_scenario_n_actions (quo_run_scenario (self->run));
+  const guint32 *events = quo_trace_index_marks (self->index, QUO_EVENT_ACTION, &n);
+  g_autofree guint *n_times = g_new0 (guint, n_actions + 1);
+  g_autofree guint32 *firsts = g_new0 (guint32, n_actions + 1);
+
+  for (guint i = 0; i < n; i++)
+    {
+      QuoEvent action;
+
+      quo_trace_read (self->trace, events[i], &action);
+      if (action.what < n_actions && action.time >= view->from &&
+          (view->to <= 0 || action.time <= view->to) && n_times[action.what]++ == 0)
+        firsts[action.what] = events[i];
+    }
+  for (guint i = 0; i < n_actions && self->stops->len < 2 * STOPS_MAX; i++)
+    if (n_times[i] > 0)
+      add_action (self, firsts[i], n_times[i]);
+}
+
+/**
+ * quo_sequence_make_stops:
+ * @rows: (inout): gets the gaps
+ *
+ * Makes room between the rows for the script's actions, the story and the callouts.
+ */
+void
+quo_sequence_make_stops (QuoSequence   *self,
+                         const QuoView *view,
+                         QuoRows       *rows)
 {
   QuoScenario *scenario = quo_run_scenario (self->run);
-  guint n;
 
   g_array_set_size (self->gaps, 0);
   g_ptr_array_set_free_func (self->stops, stop_free);
   g_ptr_array_set_size (self->stops, 0);
-  guint n_story = self->gaps_story ? quo_scenario_n_story (scenario) : 0;
+  guint n_story = self->shape.has_story ? quo_scenario_n_story (scenario) : 0;
   for (guint i = 0; i < n_story && i < STOPS_MAX; i++)
     quo_sequence_add_story (self, rows, i);
-  const guint32 *actions = quo_trace_index_marks (self->index, QUO_EVENT_ACTION, &n);
-  for (guint i = 0; i < n && i < STOPS_MAX; i++)
-    add_action (self, actions[i]);
+  if (scenario != NULL)
+    add_actions (self, view);
   quo_sequence_add_callouts (self, view, rows);
   g_array_sort (self->gaps, compare_gaps);
   quo_rows_prepare (rows, (QuoGap *) self->gaps->data, self->gaps->len);
-}
-
-/**
- * quo_sequence_break_stops:
- * @rows: (inout): how the rows stand but for the gaps, which are filled in
- *
- * Makes room between the rows for the script's actions and the story, anew only
- * when the view's shape or the trace is another.
- */
-void
-quo_sequence_break_stops (QuoSequence   *self,
-                          const QuoView *view,
-                          double         margin,
-                          gboolean       has_story,
-                          QuoRows       *rows)
-{
-  double width = MAX (view->width, 0);
-  gboolean is_same = self->gaps_width == width && self->gaps_margin == margin &&
-                     self->gaps_row == rows->row_height &&
-                     self->gaps_story == has_story &&
-                     self->gaps_to_scale == rows->is_to_scale &&
-                     self->gaps_folded == (rows->fold != NULL) &&
-                     self->gaps_openings == quo_fold_n_openings (rows->fold) &&
-                     self->gaps_problems == view->problems;
-
-  if (!is_same)
-    {
-      self->gaps_width = width;
-      self->gaps_margin = margin;
-      self->gaps_row = rows->row_height;
-      self->gaps_story = has_story;
-      self->gaps_to_scale = rows->is_to_scale;
-      self->gaps_folded = rows->fold != NULL;
-      self->gaps_openings = quo_fold_n_openings (rows->fold);
-      /* The old stops point into the old problems. */
-      G_GNUC_UNUSED g_autoptr(QuoProblems) before = g_steal_pointer (&self->gaps_problems);
-      if (view->problems != NULL)
-        self->gaps_problems = quo_problems_ref ((QuoProblems *) view->problems);
-      make_stops (self, view, rows);
-    }
   rows->gaps = (const QuoGap *) self->gaps->data;
   rows->n_gaps = self->gaps->len;
-  if (!is_same && margin > 0)
-    quo_sequence_spread_margin (self, rows);
 }
 
 static void
@@ -223,7 +207,7 @@ draw_action (QuoSequenceFrame *frame,
   width = ceil (quo_metrics_get_width (self->metrics, QUO_FONT_SMALL_STRONG, 0, text)) + 2;
   quo_scene_add_line (frame->scene,
                       QUO_PEN (.style = stop->style, .id = id, .title = stop->lines[0],
-                               .opacity = 0.75f),
+                               .opacity = 0.4f),
                       frame->gutter, line, frame->view->width - frame->margin, line);
   if (!frame->has_labels)
     return;
@@ -296,6 +280,9 @@ draw_story_line (QuoSequenceFrame *frame,
   g_autofree char *text = g_strdup_printf (_("Step %u"), stop->nth + 1);
   QuoLabel label = { .text = text, .style = QUO_STYLE_NOTE, .font = QUO_FONT_SMALL_STRONG,
                      .id = quo_thing_id (QUO_THING_STEP, stop->nth) };
+
+  if (frame->view->is_picture)
+    quo_scene_add_omission (frame->scene, _("the picture is too narrow for the narration"));
 
   quo_scene_add_line (frame->scene,
                       QUO_PEN (.style = QUO_STYLE_NOTE, .dash = QUO_DASH_DOTTED,

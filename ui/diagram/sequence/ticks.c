@@ -12,6 +12,9 @@
 #define MOMENT_ROOM 34.0
 #define BREAK_ROOM  15.0
 
+/* Moments that are further apart have a pause between them, in heights of a row. */
+#define PAUSE_ROWS 1.25
+
 /**
  * quo_sequence_draw_tick:
  * @step: how fine the times on this axis are
@@ -41,7 +44,7 @@ draw_tick (QuoSequenceFrame *frame,
       g_strlcpy (text, name, sizeof text);
     }
   quo_scene_add_line (frame->scene, QUO_PEN (.style = QUO_STYLE_GRID),
-                      0, y, frame->view->width, y);
+                      0, y, frame->view->width - frame->margin, y);
   /* A picture cannot be scrolled to a time that the heads would cut. */
   if (frame->view->is_whole && y - 14 < frame->head)
     return;
@@ -79,6 +82,7 @@ draw_times (QuoSequenceFrame *frame,
           is_first = TRUE;
           continue;
         }
+      is_first |= i > 0 && row->y - quo_fold_row (fold, i - 1)->y > PAUSE_ROWS;
       if (y < frame->head || y - last < (is_first ? BREAK_ROOM : MOMENT_ROOM))
         continue;
       last = y;

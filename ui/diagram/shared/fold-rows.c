@@ -29,7 +29,8 @@ typedef struct
 {
   double  y;
   double  tick_y;    /* its vector clock advanced */
-  double  arrival_y; /* a message of the subject arrived */
+  double  note_y;    /* it made a note */
+  double  arrival_y; /* a message arrived */
   guint32 arrived;   /* the send of that message */
 } Last;
 
@@ -252,7 +253,7 @@ say_the_same (QuoTrace *trace,
 }
 
 /* Simultaneous events of one participant share a row, unless its vector clock counts each, or
- * they are arrivals of different messages, whose arrows and labels must be told apart. */
+ * they are notes or arrivals of different messages, whose labels must be told apart. */
 static void
 separate (Builder *builder,
           guint32  event,
@@ -265,9 +266,11 @@ separate (Builder *builder,
                      (kind == QUO_EVENT_DELIVER || kind == QUO_EVENT_COMMAND);
   gboolean is_labelled = kind == QUO_EVENT_DELIVER && send != QUO_NO_EVENT &&
                          builder->n_participants <= SEPARATED_MAX &&
-                         quo_fold_level (self, event) == QUO_LEVEL_SUBJECT;
+                         quo_fold_level (self, event) > QUO_LEVEL_ROUTINE;
+  gboolean is_note = kind == QUO_EVENT_NOTE && quo_trace_index_palette (self->index)->stamp < 0 &&
+                     quo_fold_level (self, event) == QUO_LEVEL_SUBJECT;
 
-  if ((is_tick && last->tick_y == builder->y) ||
+  if ((is_tick && last->tick_y == builder->y) || (is_note && last->note_y == builder->y) ||
       (is_labelled && last->arrival_y == builder->y &&
        !say_the_same (self->trace, last->arrived, send)))
     {
@@ -277,6 +280,8 @@ separate (Builder *builder,
   last->y = builder->y;
   if (is_tick)
     last->tick_y = builder->y;
+  if (is_note)
+    last->note_y = builder->y;
   if (is_labelled)
     {
       last->arrival_y = builder->y;
@@ -292,7 +297,7 @@ quo_fold_lay_out (QuoFold *self)
   Builder builder = { .self = self, .n_participants = n, .last = last, .time = -1 };
 
   for (guint i = 0; i < n; i++)
-    last[i] = (Last) { -1, -1, -1, QUO_NO_EVENT };
+    last[i] = (Last) { -1, -1, -1, -1, QUO_NO_EVENT };
   g_array_set_size (self->rows, 0);
   for (guint32 i = next_with_row (self, 0); i < self->marks->len; i = next_with_row (self, i + 1))
     {
