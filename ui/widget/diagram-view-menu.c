@@ -91,6 +91,8 @@ quo_diagram_view_show_selection_menu (QuoDiagramView *self)
  * quo_diagram_view_show_popover:
  * @popover: (transfer floating): destroyed when it closes
  * @thing: what it points to
+ *
+ * If the window has room beside the view, the popover opens there and leaves the diagram visible.
  */
 void
 quo_diagram_view_show_popover (QuoDiagramView *self, GtkPopover *popover, guint64 thing)
@@ -104,10 +106,20 @@ quo_diagram_view_show_popover (QuoDiagramView *self, GtkPopover *popover, guint6
   if (!gtk_widget_compute_bounds (GTK_WIDGET (self), root, &bounds))
     bounds = GRAPHENE_RECT_INIT (0, 0, 0, 0);
 
-  double middle = bounds.origin.x + (box.x + box.width / 2) * self->scale;
+  double left = bounds.origin.x;
+  double right = gtk_widget_get_width (root) - left - bounds.size.width;
+  double middle = left + (box.x + box.width / 2) * self->scale;
+  gboolean is_right = 2 * middle < gtk_widget_get_width (root);
+  int width = 0;
 
-  gtk_popover_set_position (popover, 2 * middle < gtk_widget_get_width (root) ? GTK_POS_RIGHT
-                                                                              : GTK_POS_LEFT);
+  gtk_widget_get_size_request (gtk_popover_get_child (popover), &width, NULL);
+  if (MAX (left, right) > width)
+    {
+      is_right = right > left;
+      box.x = 0;
+      box.width = (float) self->view.width;
+    }
+  gtk_popover_set_position (popover, is_right ? GTK_POS_RIGHT : GTK_POS_LEFT);
   pop_up (self, GTK_WIDGET (popover), box);
 }
 
