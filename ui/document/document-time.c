@@ -4,6 +4,7 @@
 
 #include "document/causality.h"
 #include "document/document-private.h"
+#include "run/problems.h"
 
 /* One slice of simulating ahead: well below a frame at a million events a second. */
 #define SLICE_EVENTS 4000
@@ -142,16 +143,50 @@ quo_document_end (QuoDocument *self)
   return 0;
 }
 
+typedef struct
+{
+  QuoTrace *trace;
+  QuoRelevance *own; /* NULL: every event is a stop */
+  QuoRelevance *focus;
+  QuoLevel lowest;
+} Stops;
+
+static gboolean
+is_stop (const Stops *stops, guint32 event)
+{
+  if (stops->own == NULL)
+    return TRUE;
+  if (stops->lowest == QUO_LEVEL_SUBJECT && !quo_trace_is_notable (stops->trace, event))
+    return FALSE;
+  return quo_relevance_level (stops->own, event) >= stops->lowest
+         || (stops->focus != NULL && quo_relevance_level (stops->focus, event) >= stops->lowest);
+}
+
+/* Returns the run's levels, with the violation of the selected model as a further subject. */
+static QuoRelevance *
+ref_levels (QuoDocument *self)
+{
+  if (self->model == 0)
+    return quo_relevance_ref (quo_run_relevance (self->run));
+
+  g_autoptr (QuoProblems) problems
+    = quo_problems_new_for_model (self->run, self->verdicts, (int) self->model - 1);
+
+  return quo_relevance_new_for_problems (self->run, problems);
+}
+
 /**
  * quo_document_step:
  * @direction: 1 for later, -1 for earlier
- * @to_notable: skip what is not worth a stop
+ * @lowest: events below this level are skipped. Of the subject, only outcomes such as faults,
+ *   role changes and responses are stops, and not the messages that caused them.
+ * @focus: (nullable): further levels; an event has the higher of its two
  *
  * Moves to the next moment at which something happens. Events of one moment are
  * one step: they have no order that a person could see.
  */
 void
-quo_document_step (QuoDocument *self, int direction, gboolean to_notable)
+quo_document_step (QuoDocument *self, int direction, QuoLevel lowest, QuoRelevance *focus)
 {
   g_return_if_fail (QUO_IS_DOCUMENT (self));
   if (self->run == NULL || quo_run_trace (self->run) == NULL)
@@ -159,12 +194,13 @@ quo_document_step (QuoDocument *self, int direction, gboolean to_notable)
 
   QuoTrace *trace = quo_run_trace (self->run);
   guint32 length = quo_trace_length (trace);
+  g_autoptr (QuoRelevance) own = lowest > QUO_LEVEL_ROUTINE ? ref_levels (self) : NULL;
+  const Stops stops = { trace, own, focus, lowest };
 
   if (direction > 0)
     {
       for (guint32 i = quo_trace_find (trace, self->time); i < length; i++)
-        if (quo_trace_time (trace, i) > self->time
-            && (!to_notable || quo_trace_is_notable (trace, i)))
+        if (quo_trace_time (trace, i) > self->time && is_stop (&stops, i))
           {
             quo_document_set_time (self, quo_trace_time (trace, i));
             return;
@@ -174,8 +210,7 @@ quo_document_step (QuoDocument *self, int direction, gboolean to_notable)
     }
 
   for (guint32 i = quo_trace_find (trace, self->time); i > 0; i--)
-    if (quo_trace_time (trace, i - 1) < self->time
-        && (!to_notable || quo_trace_is_notable (trace, i - 1)))
+    if (quo_trace_time (trace, i - 1) < self->time && is_stop (&stops, i - 1))
       {
         quo_document_set_time (self, quo_trace_time (trace, i - 1));
         return;

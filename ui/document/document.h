@@ -9,6 +9,7 @@
 #include "document/draft.h"
 #include "find/find.h"
 #include "input/loader.h"
+#include "run/relevance.h"
 #include "run/run.h"
 #include "run/verdicts.h"
 #include "sim/thing.h"
@@ -116,7 +117,8 @@ void    quo_document_set_time         (QuoDocument *self,
 QuoTime quo_document_end              (QuoDocument *self);
 void    quo_document_step             (QuoDocument *self,
                                        int          direction,
-                                       gboolean     to_notable);
+                                       QuoLevel     lowest,
+                                       QuoRelevance *focus);
 guint64 quo_document_selection        (QuoDocument *self);
 void    quo_document_select           (QuoDocument *self,
                                        guint64      thing);

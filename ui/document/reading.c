@@ -53,7 +53,10 @@ work (QuoJob *job, gpointer input, GError **error)
     self->loader = quo_loader_open (g_file_peek_path (self->file), &self->options, error);
   self->loaded = read_runnable (self->loader, &self->options, error);
   if (self->loaded != NULL && self->loaded->run != NULL)
-    quo_run_prepare_replay (self->loaded->run, quo_job_cancel_flag (job));
+    {
+      quo_run_prepare_replay (self->loaded->run, quo_job_cancel_flag (job));
+      quo_run_relevance (self->loaded->run);
+    }
   return self;
 }
 

@@ -105,7 +105,7 @@ add_accelerators (GtkApplication *application)
     { "win.close", { "<Primary>w" } },
     { "win.undo", { "<Primary>z" } },
     { "win.redo", { "<Shift><Primary>z", "<Primary>y" } },
-    { "win.export('active')", { "<Primary>e" } },
+    { "win.export('figure')", { "<Primary>e" } },
     { "win.copy-picture", { "<Shift><Primary>c" } },
     { "win.copy-text", { "<Shift><Primary>t" } },
     { "win.ask('{}')", { "<Primary>k" } },

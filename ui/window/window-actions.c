@@ -29,8 +29,13 @@ on_play (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 static void
 step (QuoWindow *self, int direction, gboolean is_notable)
 {
+  QuoPane *pane = quo_run_page_active_pane (self->page);
+  const QuoView *view = quo_diagram_view_view (quo_pane_diagram_view (pane));
+
   quo_player_pause (self->player);
-  quo_document_step (self->document, direction, is_notable);
+  quo_document_step (self->document, direction,
+                     is_notable ? QUO_LEVEL_SUBJECT : MIN (view->lowest, QUO_LEVEL_CONTEXT),
+                     view->focus);
 }
 
 static void
@@ -495,8 +500,12 @@ on_export (GSimpleAction *action, GVariant *parameter, gpointer user_data)
       return;
     }
   quo_player_pause (self->player);
-  quo_export_dialog_present (GTK_WINDOW (self), self->document,
-                             quo_pane_diagram_view (pane), self->settings);
+
+  QuoExportDialog *dialog = quo_export_dialog_present (
+    GTK_WINDOW (self), self->document, quo_pane_diagram_view (pane), self->settings);
+
+  if (g_str_equal (which, "figure"))
+    quo_export_dialog_select_figure (dialog);
 }
 
 static void

@@ -253,13 +253,13 @@ steps_stop_at_every_moment (void)
   g_assert_cmpuint (times->len, >, 50);
   for (guint i = 0; i < times->len; i++)
     {
-      quo_document_step (document, 1, FALSE);
+      quo_document_step (document, 1, QUO_LEVEL_ROUTINE, NULL);
       g_assert_cmpint (quo_document_time (document), ==,
                        g_array_index (times, QuoTime, i));
     }
   for (guint i = times->len - 1; i > 0; i--)
     {
-      quo_document_step (document, -1, FALSE);
+      quo_document_step (document, -1, QUO_LEVEL_ROUTINE, NULL);
       g_assert_cmpint (quo_document_time (document), ==,
                        g_array_index (times, QuoTime, i - 1));
     }
@@ -278,7 +278,7 @@ notable_steps_stop_at_notable_events (void)
       gboolean is_notable = FALSE;
       guint32 end = 0;
 
-      quo_document_step (document, 1, TRUE);
+      quo_document_step (document, 1, QUO_LEVEL_SUBJECT, NULL);
       if (quo_document_time (document) == before
           || quo_document_time (document) == quo_document_end (document))
         break;
@@ -292,6 +292,30 @@ notable_steps_stop_at_notable_events (void)
       n_steps++;
     }
   g_assert_cmpuint (n_steps, >, 0);
+}
+
+/* After the write at 500 ms has been committed, the cluster only exchanges heartbeats. */
+static void
+steps_skip_routine_events (void)
+{
+  g_autoptr (QuoDocument) document = document_of (RAFT);
+  QuoRun *run = quo_document_run (document);
+  guint32 heartbeat = quo_trace_find (quo_run_trace (run), 1500 * QUO_MILLISECOND);
+  g_autoptr (QuoRelevance) focus = quo_relevance_new_for_events (run);
+
+  quo_document_set_time (document, QUO_SECOND);
+  quo_document_step (document, 1, QUO_LEVEL_CONTEXT, NULL);
+  g_assert_cmpint (quo_document_time (document), ==, 2 * QUO_SECOND);
+  quo_document_step (document, -1, QUO_LEVEL_CONTEXT, NULL);
+  g_assert_cmpint (quo_document_time (document), >, 500 * QUO_MILLISECOND);
+  g_assert_cmpint (quo_document_time (document), <, QUO_SECOND);
+
+  while (quo_trace_kind (quo_run_trace (run), heartbeat) != QUO_EVENT_SEND)
+    heartbeat++;
+  quo_relevance_raise (focus, heartbeat, QUO_LEVEL_SUBJECT);
+  quo_document_step (document, 1, QUO_LEVEL_CONTEXT, focus);
+  g_assert_cmpint (quo_document_time (document), ==,
+                   quo_trace_time (quo_run_trace (run), heartbeat));
 }
 
 static void
@@ -549,6 +573,7 @@ main (int argc, char **argv)
     { "what-is-saved-opens-again", what_is_saved_opens_again },
     { "failed-save-keeps-the-old-file", failed_save_keeps_the_old_file },
     { "steps-stop-at-every-moment", steps_stop_at_every_moment },
+    { "steps-skip-routine-events", steps_skip_routine_events },
     { "notable-steps-stop-at-notable-events",
       notable_steps_stop_at_notable_events },
     { "time-stays-within-the-run", time_stays_within_the_run },

@@ -19,6 +19,7 @@ foreach name : [
   'experiment',
   'files',
   'finding',
+  'focus',
   'gallery',
   'german',
   'inputs',

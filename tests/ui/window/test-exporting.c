@@ -32,44 +32,107 @@ active_pane (Fixture *fixture)
   return quo_run_page_active_pane (quo_window_page (fixture->window));
 }
 
+static gpointer
+control (QuoExportDialog *dialog, const char *id)
+{
+  return gtk_widget_get_template_child (GTK_WIDGET (dialog), QUO_TYPE_EXPORT_DIALOG, id);
+}
+
 static void
 choose (QuoExportDialog *dialog, const char *list, guint row)
 {
-  GObject *child
-    = gtk_widget_get_template_child (GTK_WIDGET (dialog), QUO_TYPE_EXPORT_DIALOG, list);
+  gtk_drop_down_set_selected (control (dialog, list), row);
+}
 
-  gtk_drop_down_set_selected (GTK_DROP_DOWN (child), row);
+static void
+type (QuoExportDialog *dialog, const char *entry, const char *text)
+{
+  gtk_editable_set_text (control (dialog, entry), text);
+}
+
+/* Returns: (transfer full): the dialog that the action opens for @target */
+static QuoExportDialog *
+open_dialog (Fixture *fixture, const char *target)
+{
+  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.export", "s", target);
+
+  g_autoptr (GList) windows = gtk_window_list_toplevels ();
+
+  for (GList *l = windows; l != NULL; l = l->next)
+    if (QUO_IS_EXPORT_DIALOG (l->data) && gtk_widget_get_visible (l->data))
+      return g_object_ref (l->data);
+  g_assert_not_reached ();
+}
+
+static void
+save (QuoExportDialog *dialog, const char *path)
+{
+  quo_export_dialog_save (dialog, path);
+  wait_while (gtk_widget_get_visible (GTK_WIDGET (dialog)));
 }
 
 static void
 export_from_dialog (Fixture *fixture, guint extent, const char *path)
 {
-  g_autoptr (QuoExportDialog) dialog
-    = g_object_ref (quo_export_dialog_present (GTK_WINDOW (fixture->window), fixture->document,
-                                               quo_pane_diagram_view (active_pane (fixture)),
-                                               quo_settings_get_default ()));
+  g_autoptr (QuoExportDialog) dialog = open_dialog (fixture, "active");
 
   choose (dialog, "extent", extent);
-  choose (dialog, "theme", QUO_THEME_LIGHT);
-  quo_export_dialog_save (dialog, path);
-  wait_while (gtk_widget_get_visible (GTK_WIDGET (dialog)));
+  save (dialog, path);
+}
+
+/* @options are split as by a shell. */
+static char *
+run_cli (GFile *input, const char *options, char **ret_warnings)
+{
+  g_autoptr (GError) error = NULL;
+  g_autofree char *program = g_shell_quote (cli);
+  g_autofree char *path = g_shell_quote (g_file_peek_path (input));
+  g_autofree char *command = g_strdup_printf ("%s export %s --theme=light --format=svg -o - %s",
+                                              program, path, options);
+  g_autofree char *warnings = NULL;
+  char *svg = NULL;
+  int status = 0;
+
+  g_spawn_command_line_sync (command, &svg, &warnings, &status, &error);
+  g_assert_no_error (error);
+  g_assert_cmpint (status, ==, 0);
+  if (ret_warnings != NULL)
+    *ret_warnings = g_steal_pointer (&warnings);
+  return svg;
 }
 
 static char *
 export_from_cli (GFile *input, const char *view, const char *model)
 {
-  g_autoptr (GError) error = NULL;
-  g_autoptr (GSubprocess) process
-    = g_subprocess_new (G_SUBPROCESS_FLAGS_STDOUT_PIPE | G_SUBPROCESS_FLAGS_STDERR_SILENCE, &error,
-                        cli, "export", g_file_peek_path (input), "--view", view, "--theme=light",
-                        "--format=svg", "--output=-", model != NULL ? "--model" : NULL, model,
-                        NULL);
-  char *svg = NULL;
+  g_autofree char *options = g_strconcat ("--view ", view, model != NULL ? " --model " : NULL,
+                                          model, NULL);
 
-  g_assert_no_error (error);
-  g_assert_true (g_subprocess_communicate_utf8 (process, NULL, NULL, &svg, NULL, NULL));
-  g_assert_true (g_subprocess_get_successful (process));
-  return svg;
+  return run_cli (input, options, NULL);
+}
+
+static void
+assert_same_lines (const char *found, const char *expected)
+{
+  g_auto (GStrv) found_lines = g_strsplit (found, "\n", -1);
+  g_auto (GStrv) expected_lines = g_strsplit (expected, "\n", -1);
+
+  for (guint i = 0; found_lines[i] != NULL || expected_lines[i] != NULL; i++)
+    g_assert_cmpstr (found_lines[i], ==, expected_lines[i]);
+}
+
+/* Saves and closes @dialog. Returns: (transfer full): the picture, which is the same in both */
+static char *
+compare (Fixture *fixture, QuoExportDialog *dialog, GFile *file, const char *options)
+{
+  g_autofree char *path = g_build_filename (fixture->folder, "figure.svg", NULL);
+  g_autofree char *expected = run_cli (file, options, NULL);
+  char *found = NULL;
+
+  save (dialog, path);
+  g_object_unref (dialog);
+  g_assert_true (g_file_get_contents (path, &found, NULL, NULL));
+  assert_same_lines (found, expected);
+  return found;
 }
 
 static void
@@ -81,6 +144,16 @@ open_file (Fixture *fixture, GFile *file, const char *model)
   if (model != NULL)
     quo_document_set_model (fixture->document, (guint) quo_model_find (model) + 1);
   quo_document_wait_for_verdicts (fixture->document);
+}
+
+static GFile *
+open_bundled (Fixture *fixture, const char *id)
+{
+  g_autofree char *name = g_strconcat (id, QUO_SCENARIO_SUFFIX, NULL);
+  GFile *file = g_file_new_build_filename (g_getenv ("QUORATE_DATA_DIR"), "scenarios", name, NULL);
+
+  open_file (fixture, file, NULL);
+  return file;
 }
 
 /* Returns: (transfer full): the picture, which is the same in both */
@@ -95,13 +168,8 @@ compare_view (Fixture *fixture, GFile *file, const char *view, const char *model
   wait_for_frames (fixture, 2);
   export_from_dialog (fixture, WHOLE, path);
   g_assert_true (g_file_get_contents (path, &found, NULL, NULL));
-
-  g_auto (GStrv) found_lines = g_strsplit (found, "\n", -1);
-  g_auto (GStrv) expected_lines = g_strsplit (expected, "\n", -1);
-
   g_test_message ("%s: %s", g_file_peek_path (file), view);
-  for (guint i = 0; found_lines[i] != NULL || expected_lines[i] != NULL; i++)
-    g_assert_cmpstr (found_lines[i], ==, expected_lines[i]);
+  assert_same_lines (found, expected);
   return found;
 }
 
@@ -115,11 +183,8 @@ every_view_is_the_same (Fixture *fixture, gconstpointer data)
 
   for (guint i = 0; i < G_N_ELEMENTS (names); i++)
     {
-      g_autofree char *name = g_strconcat (names[i], QUO_SCENARIO_SUFFIX, NULL);
-      g_autoptr (GFile) file
-        = g_file_new_build_filename (g_getenv ("QUORATE_DATA_DIR"), "scenarios", name, NULL);
+      g_autoptr (GFile) file = open_bundled (fixture, names[i]);
 
-      open_file (fixture, file, NULL);
       for (guint k = 0; views[k] != NULL; k++)
         if (views[k]->is_offered (quo_document_run (fixture->document))
             && g_hash_table_add (compared, (gpointer) views[k]))
@@ -170,6 +235,152 @@ earlier_pages_are_reported_and_kept (Fixture *fixture, gconstpointer data)
   g_assert_true (g_file_query_exists (earlier, NULL));
 }
 
+static GtkWidget *
+find_part (QuoExportDialog *dialog, const char *label)
+{
+  for (GtkWidget *child = gtk_widget_get_first_child (control (dialog, "parts")); child != NULL;
+       child = gtk_widget_get_next_sibling (child))
+    if (shows (child, label))
+      return gtk_widget_get_first_child (child);
+  return NULL;
+}
+
+static void
+default_figure_is_the_same (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GFile) file = open_bundled (fixture, "raft-stale-read");
+  g_autoptr (GFile) history = write_file (fixture, "thin-air.txt", HISTORY);
+
+  g_free (compare (fixture, open_dialog (fixture, "figure"), file, ""));
+  open_file (fixture, history, NULL);
+  g_free (compare (fixture, open_dialog (fixture, "figure"), history, ""));
+}
+
+static void
+controls_match_the_options (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GFile) file = open_bundled (fixture, "raft-stale-read");
+  QuoExportDialog *dialog = open_dialog (fixture, "figure");
+
+  wait_until (find_part (dialog, "Legend") != NULL);
+  g_assert_null (find_part (dialog, "Vector clocks"));
+  gtk_check_button_set_active (GTK_CHECK_BUTTON (find_part (dialog, "Legend")), FALSE);
+  gtk_check_button_set_active (control (dialog, "transparent"), TRUE);
+  type (dialog, "heading", "Two leaders");
+  type (dialog, "subheading", "One is wrong.");
+  type (dialog, "text_size", "16");
+  type (dialog, "from", "0.7 s");
+  type (dialog, "to", "1.7s");
+
+  g_autofree char *svg = compare (fixture, dialog, file,
+                                  "--hide legend --transparent --title 'Two leaders' --caption "
+                                  "'One is wrong.' --text-size 16 --from 0.7s --to 1.7s");
+
+  g_assert_nonnull (strstr (svg, "One is wrong."));
+
+  dialog = open_dialog (fixture, "figure");
+  type (dialog, "times", "100ms, 0.9 s,1.6s");
+
+  g_autofree char *panels = compare (fixture, dialog, file, "--at 100ms,900ms,1.6s");
+
+  g_assert_nonnull (strstr (panels, "(c)"));
+}
+
+static void
+stored_figure_is_the_same (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GFile) file = open_bundled (fixture, "raft-figure-8");
+  QuoExportDialog *dialog = open_dialog (fixture, "figure");
+
+  choose (dialog, "source", 1);
+  g_assert_true (shows (control (dialog, "source"), "overwritten"));
+  g_free (compare (fixture, dialog, file, "--figure overwritten"));
+
+  /* Its settings do not stay behind. */
+  dialog = open_dialog (fixture, "figure");
+  choose (dialog, "source", 1);
+  choose (dialog, "source", 0);
+  g_free (compare (fixture, dialog, file, ""));
+}
+
+static void
+preview_warns_as_the_command_does (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GFile) file = open_bundled (fixture, "raft-stale-read");
+  g_autoptr (QuoExportDialog) dialog = open_dialog (fixture, "figure");
+  g_autofree char *printed = NULL;
+
+  g_free (run_cli (file, "--text-size 40", &printed));
+
+  const char *first = strstr (printed, "warning: ");
+
+  g_assert_nonnull (first);
+  first += strlen ("warning: x");
+
+  g_autofree char *warning = g_strndup (first, strcspn (first, "\n"));
+
+  type (dialog, "text_size", "40");
+  wait_until (shows (dialog, warning));
+  g_assert_true (shows (dialog, "1280 × 720"));
+  type (dialog, "text_size", "");
+  type (dialog, "times", "1s, 1min");
+  wait_until (shows (dialog, "after the end of the run at 2.5 s"));
+  gtk_window_destroy (GTK_WINDOW (dialog));
+}
+
+static void
+invalid_entries_are_refused (Fixture *fixture, gconstpointer data)
+{
+  static const char *const cases[][3] = {
+    { "from", "soon", "is not a time" },
+    { "from", "-1s", "negative" },
+    { "to", "0s", "later than the start" },
+    { "times", "1s, 2", "is not a time" },
+    { "times", "1s,1s,1s,1s,1s,1s,1s,1s,1s,1s,1s,1s,1s", "at most 12 panels" },
+    { "text_size", "5", "from 6 to 96" },
+    { "text_size", "12pt", "from 6 to 96" },
+    { "text_size", "nan", "from 6 to 96" },
+  };
+  g_autoptr (QuoExportDialog) dialog = open_dialog (fixture, "figure");
+  g_autofree char *path = g_build_filename (fixture->folder, "refused.svg", NULL);
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      type (dialog, cases[i][0], cases[i][1]);
+      g_assert_false (gtk_widget_get_sensitive (control (dialog, "export_button")));
+      quo_export_dialog_save (dialog, path);
+      g_assert_true (shows (dialog, cases[i][2]));
+      g_assert_true (gtk_widget_has_css_class (control (dialog, cases[i][0]), "error"));
+      type (dialog, cases[i][0], "");
+      g_assert_true (gtk_widget_get_sensitive (control (dialog, "export_button")));
+    }
+  g_assert_false (g_file_test (path, G_FILE_TEST_EXISTS));
+  gtk_window_destroy (GTK_WINDOW (dialog));
+}
+
+static void
+dialog_fits_its_window (Fixture *fixture, gconstpointer data)
+{
+  static const int sizes[][2] = { { 1366, 768 }, { 1024, 600 } };
+  GtkWidget *window = GTK_WIDGET (fixture->window);
+
+  for (guint i = 0; i < G_N_ELEMENTS (sizes); i++)
+    {
+      gtk_window_set_default_size (GTK_WINDOW (window), sizes[i][0], sizes[i][1]);
+      wait_until (ABS (gtk_widget_get_width (window) - sizes[i][0]) <= 20);
+
+      g_autoptr (QuoExportDialog) dialog = open_dialog (fixture, "active");
+      GtkRequisition size;
+
+      choose (dialog, "extent", SLIDES);
+      choose (dialog, "format", 0);
+      gtk_widget_get_preferred_size (GTK_WIDGET (dialog), NULL, &size);
+      g_assert_cmpint (size.width, <=, sizes[i][0]);
+      g_assert_cmpint (size.height, <=, sizes[i][1]);
+      gtk_window_destroy (GTK_WINDOW (dialog));
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -177,6 +388,12 @@ main (int argc, char **argv)
     { "every-view-is-the-same", every_view_is_the_same },
     { "selected-model-is-drawn", selected_model_is_drawn },
     { "imported-history-is-the-same", imported_history_is_the_same },
+    { "default-figure-is-the-same", default_figure_is_the_same },
+    { "controls-match-the-options", controls_match_the_options },
+    { "stored-figure-is-the-same", stored_figure_is_the_same },
+    { "preview-warns-as-the-command-does", preview_warns_as_the_command_does },
+    { "invalid-entries-are-refused", invalid_entries_are_refused },
+    { "dialog-fits-its-window", dialog_fits_its_window },
     { "earlier-pages-are-reported-and-kept", earlier_pages_are_reported_and_kept },
   };
 

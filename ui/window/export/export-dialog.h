@@ -16,6 +16,7 @@ QuoExportDialog *quo_export_dialog_present (GtkWindow       *parent,
                                             QuoDiagramView  *view,
                                             QuoSettings     *settings);
 
+void             quo_export_dialog_select_figure (QuoExportDialog *self);
 void             quo_export_dialog_save     (QuoExportDialog *self,
                                              const char      *path);
 

@@ -9,12 +9,20 @@
 
 #include <glib/gi18n-lib.h>
 
+#define ALL_PARTS ((1u << QUO_N_FIGURE_PARTS) - 1)
+/* A longer run is not drawn once for each part. */
+#define PROBED_EVENTS_MAX 20000
+/* A picture of any size can be painted at this scale. */
+#define TINY_SCALE 0.02
+
 /* A request, and the owner of everything that it refers to. */
 typedef struct
 {
   QuoExportRequest request;
   GStringChunk *texts;
-  const char *only; /* the words of the filter, or NULL; a QuoFind belongs to one thread */
+  int width; /* that a preview fits into, px */
+  int height;
+  guint parts; /* of QuoFigurePart, that a scene in sight has */
 } Export;
 
 static void
@@ -39,17 +47,21 @@ keep_text (Export *self, const char *text)
 
 /* What is in sight, drawn once more, with what is selected if that is wanted. */
 static QuoScene *
-draw_in_sight (QuoDiagramView *widget, gboolean has_selection)
+draw_in_sight (QuoDiagramView *widget, gboolean has_selection, guint hidden)
 {
   g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
   QuoScene *scene = quo_scene_new (metrics);
   QuoView view = *quo_diagram_view_view (widget);
 
   view.hovered = 0;
+  view.hidden = hidden;
   view.is_picture = TRUE;
   view.has_buttons = FALSE;
   if (!has_selection)
-    view.selected = view.selected_second = 0;
+    {
+      view.selected = view.selected_second = 0;
+      view.emphasized = NULL;
+    }
   quo_diagram_draw (quo_diagram_view_diagram (widget), &view, scene);
   return scene;
 }
@@ -70,38 +82,58 @@ shows_something (QuoDiagramView *widget)
 QuoScene *
 quo_export_in_sight (QuoDiagramView *widget)
 {
-  return shows_something (widget) ? draw_in_sight (widget, FALSE) : NULL;
+  return shows_something (widget) ? draw_in_sight (widget, FALSE, 0) : NULL;
 }
 
 /**
- * quo_export_picture:
+ * quo_export_is_in_sight:
  *
- * Returns: the picture of @widget that @choice asks for; its pointers belong to them
+ * Returns: whether @choice asks for what @widget shows, at its size and without a title
  */
-QuoPicture
-quo_export_picture (QuoDiagramView *widget, const QuoPictureChoice *choice)
+gboolean
+quo_export_is_in_sight (QuoDiagramView *widget, const QuoPictureChoice *choice)
+{
+  const char *view = choice->figure.view;
+
+  return !choice->is_whole && !choice->is_figure
+         && (view == NULL || g_str_equal (view, quo_diagram_view_diagram_class (widget)->id));
+}
+
+static void
+keep_texts (Export *self)
+{
+  QuoPicture *picture = &self->request.picture;
+
+  self->request.filter = keep_text (self, self->request.filter);
+  picture->title = keep_text (self, picture->title);
+  picture->subtitle = keep_text (self, picture->subtitle);
+  for (guint i = 0; i < QUO_FIGURE_PANELS_MAX; i++)
+    picture->captions[i] = keep_text (self, picture->captions[i]);
+}
+
+/* A view is exported as the widget is set to draw it. */
+static void
+follow_widget (QuoExportRequest *request, QuoDiagramView *widget, const QuoPictureChoice *choice)
 {
   const QuoView *view = quo_diagram_view_view (widget);
-  QuoPicture picture = {
-    .time = view->time,
-    .is_whole = choice->is_whole,
-    .is_bare = view->is_bare,
-    .is_folded = view->lowest > QUO_LEVEL_ROUTINE,
-    .is_to_scale = view->is_to_scale,
-    .selected = choice->has_selection ? view->selected : 0,
-    .selected_second = choice->has_selection ? view->selected_second : 0,
-    .model = view->model,
-    .title = choice->title,
-    .subtitle = choice->subtitle,
-    .from = choice->from,
-    .to = choice->to,
-    .opened = view->expanded,
-    .has_all_lifelines = choice->has_all_lifelines,
-  };
+  QuoPicture *picture = &request->picture;
 
+  if (request->view == NULL)
+    request->view = quo_diagram_view_diagram_class (widget);
+  if (quo_view_is_filtered (view))
+    request->filter = quo_find_words (view->find);
+  if (!choice->is_whole)
+    {
+      picture->is_whole = FALSE;
+      picture->time = view->time;
+    }
+  picture->is_folded = view->lowest > QUO_LEVEL_ROUTINE;
+  picture->is_to_scale = view->is_to_scale && !picture->is_folded;
+  picture->has_all_lifelines = choice->has_all_lifelines;
+  if (view->expanded != NULL && request->view == quo_diagram_view_diagram_class (widget))
+    picture->opened = g_array_ref (view->expanded);
   if (choice->page != NULL)
-    quo_export_set_page (&picture, choice->page);
-  return picture;
+    quo_export_set_page (picture, choice->page);
 }
 
 static Export *
@@ -110,7 +142,6 @@ export_new (QuoDocument *document,
             const QuoPictureChoice *choice,
             const char *path)
 {
-  QuoDiagram *diagram = quo_diagram_view_diagram (widget);
   const QuoView *view = quo_diagram_view_view (widget);
   GFile *file = quo_document_source (document);
   g_autofree char *source = file != NULL ? g_filename_display_basename (g_file_peek_path (file))
@@ -121,27 +152,30 @@ export_new (QuoDocument *document,
 
   self->texts = g_string_chunk_new (256);
   self->request = (QuoExportRequest){
-    .run = quo_run_hold (quo_diagram_run (diagram)),
-    .view = quo_diagram_class (diagram),
+    .run = quo_run_hold (quo_diagram_run (quo_diagram_view_diagram (widget))),
     .source = keep_text (self, source),
-    .picture = quo_export_picture (widget, choice),
-    .scene = choice->is_whole ? NULL : draw_in_sight (widget, choice->has_selection),
     .is_paged = choice->page != NULL,
     .animation = choice->animation,
-    .options = { .format = choice->format,
-                 .scale = choice->scale,
-                 .theme = quo_theme_get (choice->theme) },
+    .options = { .format = choice->format, .scale = choice->scale },
     .path = keep_text (self, path),
   };
+  quo_export_request_set_figure (&self->request, &choice->figure);
+  if (!choice->is_figure)
+    follow_widget (&self->request, widget, choice);
+  if (quo_export_is_in_sight (widget, choice))
+    self->request.scene = draw_in_sight (widget, choice->has_selection, picture->hidden);
+  keep_texts (self);
+  self->request.options.theme = quo_theme_get (choice->theme);
   self->request.options.agreed_path = self->request.path;
-  picture->title = keep_text (self, picture->title);
-  picture->subtitle = keep_text (self, picture->subtitle);
-  if (picture->opened != NULL)
-    g_array_ref (picture->opened);
-  if (quo_view_is_filtered (view))
-    self->only = keep_text (self, quo_find_words (view->find));
+  picture->is_bare = view->is_bare;
+  picture->selected = choice->has_selection ? view->selected : 0;
+  picture->selected_second = choice->has_selection ? view->selected_second : 0;
   g_object_get (widget, "document", &drawn, NULL);
   g_object_get (drawn, "scenario", &self->request.positions, NULL);
+  /* A stored figure names its own model. */
+  if (choice->figure.name != NULL)
+    return self;
+  picture->model = view->model;
   if (quo_document_has_chosen_violation (drawn))
     picture->verdicts = quo_verdicts_ref (quo_document_verdicts (drawn));
   return self;
@@ -150,20 +184,23 @@ export_new (QuoDocument *document,
 static gpointer
 work (QuoJob *job, gpointer input, GError **error)
 {
-  const Export *self = input;
-  QuoExportRequest request = self->request;
-  QuoRun *run = request.run;
-  g_autoptr (QuoFind) only
-    = self->only == NULL ? NULL
-      : quo_run_trace (run) == NULL
-        ? quo_find_new_for_history (self->only, quo_run_history (run), NULL, NULL)
-        : quo_find_new (self->only, quo_run_trace (run), NULL, NULL);
+  Export *self = input;
 
-  request.picture.only = only;
-  request.options.cancellable = quo_job_cancellable (job);
-  request.options.progress = quo_job_report_fraction;
-  request.options.user_data = job;
-  return quo_export (&request, error);
+  self->request.options.cancellable = quo_job_cancellable (job);
+  self->request.options.progress = quo_job_report_fraction;
+  self->request.options.user_data = job;
+  return quo_export (&self->request, error);
+}
+
+static gboolean
+can_export (QuoDiagramView *widget, const QuoPictureChoice *choice, GError **error)
+{
+  if (quo_diagram_view_diagram (widget) != NULL
+      && (shows_something (widget) || !quo_export_is_in_sight (widget, choice)))
+    return TRUE;
+  g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_SIZE,
+               _ ("Cannot export while the simulation is still running"));
+  return FALSE;
 }
 
 /**
@@ -188,14 +225,149 @@ quo_export_start (QuoDocument *document,
   g_return_val_if_fail (QUO_IS_DOCUMENT (document), NULL);
   g_return_val_if_fail (QUO_IS_DIAGRAM_VIEW (widget), NULL);
 
-  if (!shows_something (widget))
-    {
-      g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_SIZE,
-                   _ ("Cannot export while the simulation is still running"));
-      return NULL;
-    }
+  if (!can_export (widget, choice, error))
+    return NULL;
   if (path != NULL && !quo_draft_can_export (QUO_DRAFT (document), path, error))
     return NULL;
   return quo_job_start (work, export_new (document, widget, choice, path), export_free,
                         (GDestroyNotify) quo_export_result_free, done, user_data);
+}
+
+static double
+fitting_scale (const Export *self, double width, double height)
+{
+  return CLAMP (MIN (self->width / MAX (width, 1), self->height / MAX (height, 1)), TINY_SCALE, 2);
+}
+
+/* The size of a picture is known only after it has been drawn, so it may be drawn twice. */
+static gpointer
+preview (QuoJob *job, gpointer input, GError **error)
+{
+  Export *self = input;
+  QuoExportOptions *options = &self->request.options;
+  gboolean is_slide = self->request.view == NULL && self->request.picture.is_folded;
+
+  options->format = QUO_EXPORT_PNG;
+  options->scale
+    = is_slide ? fitting_scale (self, QUO_PICTURE_WIDTH, QUO_PICTURE_HEIGHT) : TINY_SCALE;
+
+  g_autoptr (QuoExportResult) result = work (job, self, error);
+
+  if (result == NULL || options->scale == fitting_scale (self, result->width, result->height))
+    return g_steal_pointer (&result);
+  options->scale = fitting_scale (self, result->width, result->height);
+  return work (job, self, error);
+}
+
+/**
+ * quo_export_preview:
+ * @width: that the PNG fits into, px
+ * @done: gets a #QuoExportResult with the size of the real picture, or an error
+ *
+ * Returns: (transfer full) (nullable): the job; %NULL with @error set if it cannot start
+ */
+QuoJob *
+quo_export_preview (QuoDocument *document,
+                    QuoDiagramView *widget,
+                    const QuoPictureChoice *choice,
+                    int width,
+                    int height,
+                    QuoJobDone done,
+                    gpointer user_data,
+                    GError **error)
+{
+  if (!can_export (widget, choice, error))
+    return NULL;
+
+  Export *self = export_new (document, widget, choice, NULL);
+
+  self->width = width;
+  self->height = height;
+  return quo_job_start (preview, self, export_free, (GDestroyNotify) quo_export_result_free, done,
+                        user_data);
+}
+
+static char *
+dump_in_sight (QuoDiagramView *widget, const QuoPictureChoice *choice, guint hidden)
+{
+  g_autoptr (QuoScene) scene = draw_in_sight (widget, choice->has_selection, hidden);
+
+  return quo_scene_to_text (scene);
+}
+
+static guint
+find_parts_in_sight (QuoDiagramView *widget, const QuoPictureChoice *choice)
+{
+  g_autofree char *all = dump_in_sight (widget, choice, 0);
+  guint parts = 0;
+
+  for (guint part = 1; part < ALL_PARTS; part <<= 1)
+    {
+      g_autofree char *without = dump_in_sight (widget, choice, part);
+
+      parts |= g_str_equal (all, without) ? 0 : part;
+    }
+  return parts;
+}
+
+static QuoExportResult *
+export_without (Export *self, QuoJob *job, guint hidden)
+{
+  self->request.options.format = QUO_EXPORT_SVG;
+  self->request.picture.hidden = hidden;
+  return work (job, self, NULL);
+}
+
+/* Returns @input's set of parts. */
+static gpointer
+find_parts (QuoJob *job, gpointer input, GError **error)
+{
+  Export *self = input;
+  QuoRun *run = self->request.run;
+
+  if (self->request.scene != NULL)
+    return &self->parts;
+
+  guint size = quo_run_trace (run) != NULL ? quo_run_n_events (run)
+                                           : quo_history_operations (quo_run_history (run))->n;
+  g_autoptr (QuoExportResult) all = size <= PROBED_EVENTS_MAX ? export_without (self, job, 0) : NULL;
+
+  self->parts = ALL_PARTS;
+  for (guint part = 1; all != NULL && part < ALL_PARTS && !quo_job_is_cancelled (job); part <<= 1)
+    {
+      g_autoptr (QuoExportResult) without = export_without (self, job, part);
+
+      if (without != NULL && g_bytes_equal (all->bytes, without->bytes))
+        self->parts &= ~part;
+    }
+  /* A web page shows its title and narration around the poster. */
+  if (self->request.animation.kind == QUO_ANIMATION_PAGE)
+    self->parts |= QUO_FIGURE_TITLE | QUO_FIGURE_NARRATION;
+  return &self->parts;
+}
+
+/**
+ * quo_export_find_parts:
+ * @done: gets a borrowed pointer to a guint, the set of #QuoFigurePart
+ *
+ * Finds the parts whose hiding changes the picture, by drawing it without each. For a long run,
+ * the result is every part.
+ *
+ * Returns: (transfer full) (nullable): the job; %NULL if there is nothing to draw
+ */
+QuoJob *
+quo_export_find_parts (QuoDocument *document,
+                       QuoDiagramView *widget,
+                       const QuoPictureChoice *choice,
+                       QuoJobDone done,
+                       gpointer user_data)
+{
+  if (!can_export (widget, choice, NULL))
+    return NULL;
+
+  Export *self = export_new (document, widget, choice, NULL);
+
+  if (self->request.scene != NULL)
+    self->parts = find_parts_in_sight (widget, choice);
+  return quo_job_start (find_parts, self, export_free, NULL, done, user_data);
 }

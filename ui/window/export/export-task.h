@@ -11,29 +11,40 @@ G_BEGIN_DECLS
 
 typedef struct
 {
+  QuoFigureSpec   figure;    /* without a view: the widget's, unless @is_figure */
+  gboolean        is_figure; /* the widget's filter, folding and spacing do not apply */
   QuoExportFormat format;
   double          scale;
   QuoThemeKind    theme;
-  gboolean        is_whole; /* all of the run, not just what the view shows */
+  gboolean        is_whole; /* all of the run or the figure's times, not what the widget shows */
   const char     *page;     /* of a whole run, as in quo_export_set_page(); NULL: one picture */
   gboolean        has_selection; /* lit as in the window, and compared */
   gboolean        has_all_lifelines; /* of pages; see QuoPicture */
-  QuoTime         from;     /* of a whole run only what is from here ... */
-  QuoTime         to;       /* ... to here; 0: to the end */
-  const char     *title;    /* of pages; NULL: the scenario's */
-  const char     *subtitle; /* of pages; NULL: the scenario's summary */
   QuoAnimation    animation; /* of a whole run; in memory it is its poster */
 } QuoPictureChoice;
 
-QuoScene  *quo_export_in_sight (QuoDiagramView         *widget);
-QuoPicture quo_export_picture  (QuoDiagramView         *widget,
-                                const QuoPictureChoice *choice);
-QuoJob    *quo_export_start    (QuoDocument            *document,
-                                QuoDiagramView         *widget,
-                                const QuoPictureChoice *choice,
-                                const char             *path,
-                                QuoJobDone              done,
-                                gpointer                user_data,
-                                GError                **error);
+QuoScene *quo_export_in_sight    (QuoDiagramView         *widget);
+gboolean  quo_export_is_in_sight (QuoDiagramView         *widget,
+                                  const QuoPictureChoice *choice);
+QuoJob   *quo_export_start       (QuoDocument            *document,
+                                  QuoDiagramView         *widget,
+                                  const QuoPictureChoice *choice,
+                                  const char             *path,
+                                  QuoJobDone              done,
+                                  gpointer                user_data,
+                                  GError                **error);
+QuoJob   *quo_export_preview     (QuoDocument            *document,
+                                  QuoDiagramView         *widget,
+                                  const QuoPictureChoice *choice,
+                                  int                     width,
+                                  int                     height,
+                                  QuoJobDone              done,
+                                  gpointer                user_data,
+                                  GError                **error);
+QuoJob   *quo_export_find_parts  (QuoDocument            *document,
+                                  QuoDiagramView         *widget,
+                                  const QuoPictureChoice *choice,
+                                  QuoJobDone              done,
+                                  gpointer                user_data);
 
 G_END_DECLS

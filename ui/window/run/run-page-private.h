@@ -47,6 +47,11 @@ struct _QuoRunPage
   QuoLayout tool;    /* the page of Investigate that was used last */
   char *covered;     /* the view that the Verdicts page replaced, or NULL */
   int followed_step; /* of the narration, whose view was shown last */
+  QuoRun *focused_run;    /* not owned: the run of the next two steps */
+  int focused_step;       /* whose levels the panes have, or -1 */
+  int emphasized_step;    /* whose participants they emphasize, or -1 */
+  QuoTime visited_time;   /* of the step that the user went to, until the time moves */
+  QuoTime explained_time; /* at which a model was selected, until the time moves */
   QuoTime left_time; /* shown when the form came */
   guint tick;
   gint64 frame_us; /* when playback last advanced */
@@ -64,6 +69,8 @@ struct _QuoRunPage
 };
 
 void quo_run_page_init_dividers (QuoRunPage *self);
+void quo_run_page_init_focus (QuoRunPage *self);
+void quo_run_page_focus_on_step (QuoRunPage *self);
 void quo_run_page_init_layouts (QuoRunPage *self);
 void quo_run_page_show_bars (QuoRunPage *self);
 void quo_run_page_show_panels (QuoRunPage *self);

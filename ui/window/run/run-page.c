@@ -446,6 +446,7 @@ quo_run_page_set_document (QuoRunPage *self,
   g_signal_connect_swapped (self->story, "asked", G_CALLBACK (on_asking), self);
   g_signal_connect (self, "layout-changed", G_CALLBACK (on_asking), NULL);
   quo_run_page_init_layouts (self);
+  quo_run_page_init_focus (self);
   quo_after_each_frame (GTK_WIDGET (self), follow_width);
 }
 
@@ -628,6 +629,7 @@ quo_run_page_show_step (QuoRunPage *self, guint step)
   quo_story_strip_show (self->story);
   quo_document_set_time (self->document,
                          quo_document_story_time (self->document, step));
+  quo_run_page_focus_on_step (self);
   self->is_choosing = TRUE;
   quo_run_page_show_view (self, shown->show);
   self->is_choosing = FALSE;

@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "window/export/export-dialog.h"
+
+#include "widget/thumbnail.h"
+
+G_BEGIN_DECLS
+
+/* The controls that apply to the present choice. Each is a property that the template binds. */
+typedef enum
+{
+  QUO_EXPORT_HAS_EXTENT,
+  QUO_EXPORT_HAS_RANGE,
+  QUO_EXPORT_HAS_TIMES,
+  QUO_EXPORT_HAS_TITLE,
+  QUO_EXPORT_HAS_TEXT_SIZE,
+  QUO_EXPORT_HAS_PAGES,
+  QUO_EXPORT_HAS_SCALE,
+  QUO_EXPORT_HAS_DURATION,
+  QUO_EXPORT_N_CONTROLS
+} QuoExportControl;
+
+struct _QuoExportDialog
+{
+  GtkWindow parent_instance;
+
+  QuoThumbnail *preview;
+  GtkLabel *note;
+  GtkLabel *warnings;
+  GtkProgressBar *progress;
+  GtkDropDown *source;
+  GtkDropDown *extent;
+  GtkEntry *from;
+  GtkEntry *to;
+  GtkEntry *times;
+  GtkEntry *heading;
+  GtkEntry *subheading;
+  GtkEntry *text_size;
+  GtkFlowBox *parts;
+  GtkCheckButton *lifelines;
+  GtkCheckButton *selection;
+  GtkCheckButton *transparent;
+  GtkDropDown *format;
+  GtkDropDown *theme;
+  GtkSpinButton *scale;
+  GtkSpinButton *duration;
+  GtkWidget *copy_button;
+  GtkWidget *export_button;
+
+  QuoDocument *document;
+  QuoDiagramView *view;
+  QuoSettings *settings;
+  QuoScenario *scenario; /* owns the texts of @figures; or NULL */
+  GArray *figures;       /* of QuoFigureSpec, by row of @source; NULL until the form is filled */
+  guint n_figures;       /* the rows that precede the views */
+  gboolean was_stored;   /* the controls were last set from a stored figure */
+  guint controls;        /* bits of QuoExportControl */
+  GtkNativeDialog *chooser;
+
+  guint preview_source;
+  gboolean are_parts_stale;
+  QuoJob *previewing; /* NULL: no preview is being made */
+  QuoJob *probing;    /* NULL: the parts are not being looked for */
+  QuoJob *exporting;  /* NULL: no picture is being made */
+  QuoJob *copying;    /* NULL: nothing is being copied */
+};
+
+void quo_export_form_fill (QuoExportDialog *self);
+void quo_export_form_show_source (QuoExportDialog *self);
+void quo_export_form_offer_parts (QuoExportDialog *self, guint parts);
+guint quo_export_form_controls (QuoExportDialog *self);
+gboolean quo_export_form_read (QuoExportDialog *self, QuoPictureChoice *ret_choice, GError **error);
+const char *quo_export_form_name (QuoExportDialog *self);
+const char *quo_export_form_suffix (QuoExportDialog *self);
+void quo_export_form_remember (QuoExportDialog *self);
+
+void quo_export_dialog_changed (QuoExportDialog *self);
+void quo_export_dialog_say (QuoExportDialog *self, const char *text, gboolean is_error);
+void quo_export_dialog_queue_preview (QuoExportDialog *self);
+void quo_export_dialog_stop_preview (QuoExportDialog *self);
+char *quo_export_dialog_list_warnings (QuoExportDialog *self,
+                                       const QuoExportResult *result,
+                                       const char *separator);
+
+G_END_DECLS

@@ -1,0 +1,414 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Translates between the export dialog's controls and the picture that they choose. */
+
+#include "window/export/export-dialog-private.h"
+
+#include "widget/parts.h"
+
+#include <glib/gi18n-lib.h>
+
+/* The rows of the list that says what a picture of a view shows. */
+enum
+{
+  EXTENT_IN_SIGHT,
+  EXTENT_WHOLE,
+  EXTENT_SLIDES,
+  EXTENT_PAGES
+};
+
+/* The rows of the list of formats. */
+static const struct
+{
+  const char *setting;
+  const char *suffix;
+  QuoExportFormat format;
+  QuoAnimationKind animation;
+} formats[] = {
+  { "png", "png", QUO_EXPORT_PNG },
+  { "svg", "svg", QUO_EXPORT_SVG },
+  { "pdf", "pdf", QUO_EXPORT_PDF },
+  { "animation", "svg", QUO_EXPORT_SVG, QUO_ANIMATION_SVG },
+  { "page", "html", QUO_EXPORT_SVG, QUO_ANIMATION_PAGE },
+  { "frames", "png", QUO_EXPORT_PNG, QUO_ANIMATION_FRAMES },
+};
+
+/* In the order of QuoFigurePart's bits. */
+static const char *const part_labels[] = {
+  N_ ("Title"),  N_ ("Legend"),  N_ ("Axis"),           N_ ("Narration"),     N_ ("Cards"),
+  N_ ("Models"), N_ ("Verdict"), N_ ("Lamport clocks"), N_ ("Vector clocks"), N_ ("Counts"),
+};
+
+G_STATIC_ASSERT (G_N_ELEMENTS (part_labels) == QUO_N_FIGURE_PARTS);
+
+static const QuoFigureSpec *
+get_source (QuoExportDialog *self)
+{
+  return &g_array_index (self->figures, QuoFigureSpec, gtk_drop_down_get_selected (self->source));
+}
+
+static gboolean
+is_figure (QuoExportDialog *self)
+{
+  return gtk_drop_down_get_selected (self->source) < self->n_figures;
+}
+
+static gboolean
+is_moving (QuoExportDialog *self)
+{
+  return formats[gtk_drop_down_get_selected (self->format)].animation != QUO_ANIMATION_NONE;
+}
+
+static guint
+get_extent (QuoExportDialog *self)
+{
+  return is_moving (self) || is_figure (self) ? EXTENT_WHOLE
+                                              : gtk_drop_down_get_selected (self->extent);
+}
+
+/* Returns NULL for an empty entry. */
+static const char *
+get_text (GtkEntry *entry)
+{
+  const char *text = gtk_editable_get_text (GTK_EDITABLE (entry));
+
+  return text[strspn (text, " ")] != '\0' ? text : NULL;
+}
+
+static GtkCheckButton *
+get_part_button (QuoExportDialog *self, guint nth)
+{
+  GtkFlowBoxChild *child = gtk_flow_box_get_child_at_index (self->parts, (int) nth);
+
+  return GTK_CHECK_BUTTON (gtk_flow_box_child_get_child (child));
+}
+
+/* Returns the set of QuoExportControl that apply. */
+guint
+quo_export_form_controls (QuoExportDialog *self)
+{
+  guint extent = get_extent (self);
+  const char *view = get_source (self)->view;
+  QuoPictureChoice choice = { .figure.view = view, .is_whole = extent != EXTENT_IN_SIGHT };
+  gboolean has_times = extent == EXTENT_WHOLE && !is_moving (self);
+  gboolean has_frame = !quo_export_is_in_sight (self->view, &choice);
+  gboolean has_axis
+    = is_figure (self) || is_moving (self) || quo_diagram_class_find (view)->strip != NULL;
+  const gboolean applies[QUO_EXPORT_N_CONTROLS] = {
+    [QUO_EXPORT_HAS_EXTENT] = !is_moving (self) && !is_figure (self),
+    [QUO_EXPORT_HAS_RANGE] = choice.is_whole && has_axis,
+    [QUO_EXPORT_HAS_TIMES] = has_times,
+    [QUO_EXPORT_HAS_TITLE] = has_frame,
+    [QUO_EXPORT_HAS_TEXT_SIZE] = has_frame && !is_moving (self),
+    [QUO_EXPORT_HAS_PAGES] = extent == EXTENT_SLIDES || extent == EXTENT_PAGES,
+    [QUO_EXPORT_HAS_SCALE]
+    = formats[gtk_drop_down_get_selected (self->format)].format == QUO_EXPORT_PNG,
+    [QUO_EXPORT_HAS_DURATION] = is_moving (self),
+  };
+  guint controls = 0;
+
+  for (guint i = 0; i < QUO_EXPORT_N_CONTROLS; i++)
+    controls |= applies[i] ? 1U << i : 0;
+  return controls;
+}
+
+/* Returns the text of @entry, or NULL if it is empty or does not apply. */
+static const char *
+read_entry (QuoExportDialog *self, GtkEntry *entry, QuoExportControl control)
+{
+  gtk_widget_remove_css_class (GTK_WIDGET (entry), "error");
+  return (self->controls & 1U << control) != 0 ? get_text (entry) : NULL;
+}
+
+static gboolean
+refuse (GtkEntry *entry, const char *message, GError **error)
+{
+  gtk_widget_add_css_class (GTK_WIDGET (entry), "error");
+  g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_INVALID_ARGUMENT, message);
+  return FALSE;
+}
+
+/* Accepts "1.5 s" as well as "1.5s". A NULL @text leaves the time 0. */
+static gboolean
+parse_time (GtkEntry *entry, const char *text, QuoTime *ret_time, GError **error)
+{
+  g_auto (GStrv) words = g_strsplit (text != NULL ? text : "0s", " ", -1);
+  g_autofree char *compact = g_strjoinv (NULL, words);
+  g_autoptr (GError) reason = NULL;
+
+  if (!quo_time_parse (compact, ret_time, &reason))
+    return refuse (entry, reason->message, error);
+  return *ret_time >= 0 || refuse (entry, _ ("A time cannot be negative"), error);
+}
+
+static gboolean
+read_range (QuoExportDialog *self, QuoFigureSpec *figure, GError **error)
+{
+  const char *from = read_entry (self, self->from, QUO_EXPORT_HAS_RANGE);
+  const char *to = read_entry (self, self->to, QUO_EXPORT_HAS_RANGE);
+
+  figure->from = figure->to = 0;
+  if (figure->n_times > 0)
+    return TRUE;
+  if (!parse_time (self->from, from, &figure->from, error)
+      || !parse_time (self->to, to, &figure->to, error))
+    return FALSE;
+  return to == NULL || figure->to > figure->from
+         || refuse (self->to, _ ("The end must be later than the start"), error);
+}
+
+/* A stored caption stays with its panel while the panel keeps its time. */
+static gboolean
+read_times (QuoExportDialog *self, QuoFigureSpec *figure, GError **error)
+{
+  const char *text = read_entry (self, self->times, QUO_EXPORT_HAS_TIMES);
+  g_auto (GStrv) times = g_strsplit (text != NULL ? text : "", ",", -1);
+  g_autofree char *too_many
+    = g_strdup_printf (_ ("A figure can have at most %d panels"), QUO_FIGURE_PANELS_MAX);
+
+  figure->n_times = 0;
+  for (guint i = 0; times[i] != NULL; i++)
+    {
+      guint n = figure->n_times;
+
+      if (*g_strstrip (times[i]) == '\0')
+        continue;
+      if (n == QUO_FIGURE_PANELS_MAX)
+        return refuse (self->times, too_many, error);
+      if (!parse_time (self->times, times[i], &figure->times[n], error))
+        return FALSE;
+      if (figure->times[n] != get_source (self)->times[n])
+        figure->captions[n] = NULL;
+      figure->n_times++;
+    }
+  return TRUE;
+}
+
+static gboolean
+read_text_size (QuoExportDialog *self, QuoFigureSpec *figure, GError **error)
+{
+  const char *text = read_entry (self, self->text_size, QUO_EXPORT_HAS_TEXT_SIZE);
+  g_autofree char *message
+    = g_strdup_printf (_ ("The text size must be a number of pixels from %d to %d"),
+                       QUO_TEXT_SIZE_MIN, QUO_TEXT_SIZE_MAX);
+  char *end = NULL;
+
+  figure->text_size = text != NULL ? g_strtod (text, &end) : 0;
+  if (text == NULL)
+    return TRUE;
+  end += strspn (end, " ");
+  return ((*end == '\0' || g_str_equal (end, "px")) && figure->text_size >= QUO_TEXT_SIZE_MIN
+          && figure->text_size <= QUO_TEXT_SIZE_MAX)
+         || refuse (self->text_size, message, error);
+}
+
+/* An empty entry stands for the automatic text, unless the stored text is empty too. */
+static const char *
+read_heading (QuoExportDialog *self, GtkEntry *entry, const char *stored)
+{
+  const char *text = read_entry (self, entry, QUO_EXPORT_HAS_TITLE);
+
+  return text == NULL && g_strcmp0 (stored, "") == 0 ? stored : text;
+}
+
+/* The texts of @ret_choice belong to the controls. An entry with an invalid value is marked. */
+gboolean
+quo_export_form_read (QuoExportDialog *self, QuoPictureChoice *ret_choice, GError **error)
+{
+  guint row = gtk_drop_down_get_selected (self->format);
+  guint extent = get_extent (self);
+  QuoFigureSpec *figure = &ret_choice->figure;
+
+  *ret_choice = (QuoPictureChoice){
+    .figure = *get_source (self),
+    .is_figure = is_figure (self),
+    .format = formats[row].format,
+    .animation = { formats[row].animation, gtk_spin_button_get_value (self->duration) },
+    .scale = gtk_spin_button_get_value (self->scale),
+    .theme = gtk_drop_down_get_selected (self->theme),
+    .is_whole = extent != EXTENT_IN_SIGHT,
+    .page = extent == EXTENT_SLIDES  ? "slide"
+            : extent == EXTENT_PAGES ? "a4"
+                                     : NULL,
+    .has_selection = gtk_check_button_get_active (self->selection),
+    .has_all_lifelines = extent > EXTENT_WHOLE && gtk_check_button_get_active (self->lifelines),
+  };
+  figure->title = read_heading (self, self->heading, figure->title);
+  figure->caption = read_heading (self, self->subheading, figure->caption);
+  figure->is_transparent = gtk_check_button_get_active (self->transparent);
+  figure->hidden = 0;
+  for (guint i = 0; i < QUO_N_FIGURE_PARTS; i++)
+    figure->hidden |= gtk_check_button_get_active (get_part_button (self, i)) ? 0 : 1U << i;
+  return read_times (self, figure, error) && read_range (self, figure, error)
+         && read_text_size (self, figure, error);
+}
+
+/* Shows the buttons of @parts, and of every part that is hidden. */
+void
+quo_export_form_offer_parts (QuoExportDialog *self, guint parts)
+{
+  gboolean has_any = FALSE;
+
+  for (guint i = 0; i < QUO_N_FIGURE_PARTS; i++)
+    {
+      GtkCheckButton *button = get_part_button (self, i);
+      gboolean is_offered = (parts & 1U << i) != 0 || !gtk_check_button_get_active (button);
+
+      gtk_widget_set_visible (gtk_widget_get_parent (GTK_WIDGET (button)), is_offered);
+      has_any |= is_offered;
+    }
+  gtk_widget_set_visible (GTK_WIDGET (self->parts), has_any);
+}
+
+static void
+set_text (GtkEntry *entry, const char *text)
+{
+  gtk_editable_set_text (GTK_EDITABLE (entry), text != NULL ? text : "");
+}
+
+static void
+set_time (GtkEntry *entry, QuoTime time)
+{
+  g_autofree char *text = time > 0 ? quo_time_format (time) : NULL;
+
+  set_text (entry, text);
+}
+
+static void
+set_controls (QuoExportDialog *self, const QuoFigureSpec *figure)
+{
+  g_autoptr (GString) times = g_string_new (NULL);
+  g_autofree char *size = figure->text_size > 0 ? g_strdup_printf ("%g", figure->text_size) : NULL;
+  QuoThemeKind theme = QUO_THEME_LIGHT;
+
+  for (guint i = 0; i < figure->n_times; i++)
+    {
+      g_autofree char *time = quo_time_format (figure->times[i]);
+
+      g_string_append_printf (times, i > 0 ? ", %s" : "%s", time);
+    }
+  set_text (self->times, times->str);
+  set_time (self->from, figure->from);
+  set_time (self->to, figure->to);
+  set_text (self->heading, figure->title);
+  set_text (self->subheading, figure->caption);
+  set_text (self->text_size, size);
+  for (guint i = 0; i < QUO_N_FIGURE_PARTS; i++)
+    gtk_check_button_set_active (get_part_button (self, i), (figure->hidden & 1U << i) == 0);
+  gtk_check_button_set_active (self->transparent, figure->is_transparent);
+  if (figure->theme != NULL)
+    quo_theme_kind_by_name (figure->theme, &theme);
+  gtk_drop_down_set_selected (self->theme, theme);
+}
+
+/* A stored figure brings its own settings. The others share those that the user has made. */
+void
+quo_export_form_show_source (QuoExportDialog *self)
+{
+  const QuoFigureSpec *figure = get_source (self);
+
+  if (figure->name != NULL || self->was_stored)
+    set_controls (self, figure);
+  self->was_stored = figure->name != NULL;
+}
+
+/* Lists the default figure, the stored figures and the views. Returns the widget's row. */
+static guint
+list_sources (QuoExportDialog *self, GArray *figures, GtkStringList *titles)
+{
+  QuoDiagram *diagram = quo_diagram_view_diagram (self->view);
+  guint row = 0;
+
+  g_array_set_size (figures, 1);
+  gtk_string_list_append (titles, _ ("Figure"));
+  for (guint i = 0; i < quo_scenario_n_figures (self->scenario); i++)
+    {
+      QuoFigureSpec figure = quo_scenario_figure (self->scenario, i);
+
+      g_array_append_val (figures, figure);
+      gtk_string_list_take (titles, g_strdup_printf (_ ("Figure “%s”"), figure.name));
+    }
+  self->n_figures = figures->len;
+  for (const QuoDiagramClass *const *klass = quo_diagram_classes (); *klass != NULL; klass++)
+    {
+      if (*klass == quo_diagram_view_diagram_class (self->view))
+        row = figures->len;
+      else if (diagram == NULL || !(*klass)->is_offered (quo_diagram_run (diagram)))
+        continue;
+      g_array_append_vals (figures, &(QuoFigureSpec){ .view = (*klass)->id }, 1);
+      gtk_string_list_append (titles, _ ((*klass)->title));
+    }
+  return row;
+}
+
+static void
+add_part_buttons (QuoExportDialog *self)
+{
+  for (guint i = 0; i < QUO_N_FIGURE_PARTS; i++)
+    {
+      GtkWidget *button = gtk_check_button_new_with_label (_ (part_labels[i]));
+
+      gtk_check_button_set_active (GTK_CHECK_BUTTON (button), TRUE);
+      g_signal_connect_swapped (button, "toggled", G_CALLBACK (quo_export_dialog_changed), self);
+      gtk_flow_box_insert (self->parts, button, -1);
+      gtk_widget_set_focusable (gtk_widget_get_parent (button), FALSE);
+      gtk_accessible_update_relation (GTK_ACCESSIBLE (gtk_widget_get_parent (button)),
+                                      GTK_ACCESSIBLE_RELATION_LABELLED_BY, button, NULL, -1);
+    }
+  quo_export_form_offer_parts (self, 0);
+}
+
+/* Sets the controls from the settings and from the view. */
+void
+quo_export_form_fill (QuoExportDialog *self)
+{
+  g_autofree char *format = quo_settings_get_string (self->settings, "export-format");
+  g_autoptr (GtkStringList) titles = gtk_string_list_new (NULL);
+  GArray *figures = g_array_new (FALSE, TRUE, sizeof (QuoFigureSpec));
+  guint row = list_sources (self, figures, titles);
+  QuoTime from = 0;
+  QuoTime to = 0;
+
+  gtk_drop_down_set_model (self->source, G_LIST_MODEL (titles));
+  gtk_drop_down_set_selected (self->source, row);
+  add_part_buttons (self);
+  for (guint i = 0; i < G_N_ELEMENTS (formats); i++)
+    if (g_str_equal (format, formats[i].setting))
+      gtk_drop_down_set_selected (self->format, i);
+  gtk_spin_button_set_value (self->scale, quo_settings_get_double (self->settings, "export-scale"));
+  /* Two events are selected to be compared, and the comparison is the picture. */
+  gtk_check_button_set_active (self->selection,
+                               quo_document_second_selection (self->document) != 0);
+  gtk_widget_set_visible (GTK_WIDGET (self->selection),
+                          quo_document_selection (self->document) != 0);
+  quo_diagram_view_get_stretch (self->view, &from, &to);
+  set_time (self->from, from);
+  set_time (self->to, to);
+  if (to <= 0)
+    to = quo_document_end (self->document);
+  gtk_spin_button_set_value (self->duration, quo_animation_duration (to - from));
+  self->figures = figures;
+}
+
+/* Returns a word for the name of the file. */
+const char *
+quo_export_form_name (QuoExportDialog *self)
+{
+  const QuoFigureSpec *figure = get_source (self);
+
+  return figure->name != NULL ? figure->name : figure->view != NULL ? figure->view : "figure";
+}
+
+const char *
+quo_export_form_suffix (QuoExportDialog *self)
+{
+  return formats[gtk_drop_down_get_selected (self->format)].suffix;
+}
+
+void
+quo_export_form_remember (QuoExportDialog *self)
+{
+  quo_settings_set_string (self->settings, "export-format",
+                           formats[gtk_drop_down_get_selected (self->format)].setting);
+  quo_settings_set_double (self->settings, "export-scale", gtk_spin_button_get_value (self->scale));
+}
