@@ -179,8 +179,9 @@ role_at_cursor (QuoScene *scene, guint node, const char *expected)
           || point.x > box.x + box.width + 1
           || !g_regex_match_simple ("^(follower|candidate|leader)", label, 0, 0))
         continue;
-      /* Where two bars meet, either may be meant. A crash ends a bar. */
-      if (g_str_equal (expected, "crashed") && point.x > box.x + box.width - 2)
+      /* Where two bars meet, either may be meant. The same holds at the ends of a crash. */
+      if (g_str_equal (expected, "crashed")
+          && (point.x < box.x + 2 || point.x > box.x + box.width - 2))
         continue;
       if (found == NULL || g_str_has_prefix (label, expected))
         found = label;

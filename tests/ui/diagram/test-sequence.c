@@ -489,7 +489,7 @@ routine_request_is_labelled_once (void)
   g_autoptr(QuoScene) scene = fixture_picture ("sequence", run);
   g_autofree char *text = quo_scene_to_text (scene);
 
-  g_assert_cmpuint (fixture_count (text, "^ *text.*\"DECISION(-REQUEST|\\? 1)\""), ==, 1);
+  g_assert_cmpuint (fixture_count (text, "^ *text.*\"decision request"), ==, 1);
 }
 
 int

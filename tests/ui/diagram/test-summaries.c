@@ -216,7 +216,7 @@ a_lesson_draws_narrated_messages (void)
   g_autoptr (QuoRelevance) focus = view.focus = quo_relevance_new_for_step (run, step);
   g_autoptr (QuoScene) scene = fixture_draw (diagram, &view);
 
-  fixture_find_text (scene, "DECISION-REQUEST*");
+  fixture_find_text (scene, "decision request*");
 }
 
 int

@@ -372,6 +372,9 @@ can_share (const QuoSequenceFrame *frame,
   if ((first->arrow.is_lost && other->arrow.is_lost) || first->arrow.is_faint
       || other->arrow.is_faint)
     return TRUE;
+  /* A lost response has no tail in common with the others. */
+  if (first->arrow.is_lost != other->arrow.is_lost && first->arrow.style == QUO_STYLE_MESSAGE_REPLY)
+    return FALSE;
   /* Zoomed in, every arrow has room for a label of its own. */
   if ((is_mixed && n <= SEPARATE_MAX) || (frame->view->zoom > 1.6 && !frame->view->is_picture))
     return FALSE;

@@ -162,7 +162,7 @@ quo_sequence_arrow (const QuoSequenceFrame *frame,
   return arrow.y2 >= frame->head - 12 && arrow.y1 <= frame->view->height + 12;
 }
 
-/* Keeps other labels off the arrow of @send. A faint arrow gives way to them. */
+/* Keeps other labels off the arrow of @send. */
 static void
 block_arrow (QuoLabeler     *labeler,
              guint32         send,
@@ -172,8 +172,6 @@ block_arrow (QuoLabeler     *labeler,
 
   if (arrow->is_lost)
     quo_labeler_block (labeler, &cross);
-  if (arrow->is_faint)
-    return;
   quo_labeler_set_owner (labeler, send + 1);
   quo_labeler_block_line (labeler, arrow->x1, arrow->y1, arrow->x2, arrow->y2, 1);
   quo_labeler_set_owner (labeler, 0);

@@ -23,8 +23,8 @@
 #define MARGIN_SPACING  84.0 /* least column width that allows a margin */
 #define TIGHT_SPACING   40.0 /* the same in a picture */
 #define SPACING         116.0
-#define SPACING_FEW     150.0 /* in a picture with up to five columns */
-#define SPACING_SOME    136.0 /* with up to eight */
+#define SPACING_FEW     176.0 /* in a picture with up to five columns */
+#define SPACING_SOME    144.0 /* with up to eight */
 #define NOTE_ROOM       84.0  /* for labels right of the last lifeline */
 #define SPACING_MAX     280.0
 #define ROW_HEIGHT      19.0
@@ -237,7 +237,7 @@ shape_rows (QuoSequence   *self,
     rows->offsets = (const double *) self->offsets->data;
 }
 
-/* Returns where the content ends, including its legend and its margin, px. */
+/* Returns where the rows and the legend end, px. */
 double
 quo_sequence_end (QuoSequence   *self,
                   const QuoView *view,
@@ -245,10 +245,24 @@ quo_sequence_end (QuoSequence   *self,
 {
   gboolean has_legend = quo_view_shows (view, QUO_FIGURE_LEGEND) &&
                         !quo_trace_declaration (self->trace)->has_free_text;
-  double end = quo_rows_end_y (rows)
-               + (!view->is_picture ? BOTTOM_ROOM : has_legend ? LEGEND_ROOM : RIGHT_ROOM);
 
-  return margin_width (self, view) > 0 ? MAX (end, self->story_end + 2) : end;
+  return quo_rows_end_y (rows)
+         + (!view->is_picture ? BOTTOM_ROOM : has_legend ? LEGEND_ROOM : RIGHT_ROOM);
+}
+
+/* Returns where the rows and the boxes in the margin end, px. */
+static double
+content_end (QuoSequence   *self,
+             const QuoView *view,
+             const QuoRows *rows)
+{
+  double end = quo_sequence_end (self, view, rows);
+
+  if (margin_width (self, view) <= 0)
+    return end;
+  /* A picture moves its last boxes up. */
+  return MAX (end, view->is_picture ? HEAD_HEIGHT + quo_sequence_boxes_height (self, view)
+                                    : self->story_end);
 }
 
 static void
@@ -291,7 +305,7 @@ sequence_extent (gpointer       data,
     width += quo_trace_declaration (self->trace)->has_free_text
                ? column_spacing (self, view) / 2 : NOTE_ROOM;
   *ret_width = MAX (width, view->width);
-  *ret_height = MAX (quo_sequence_end (self, view, &rows), view->height);
+  *ret_height = MAX (content_end (self, view, &rows), view->height);
 }
 
 static void
@@ -328,7 +342,7 @@ sequence_strip (gpointer       data,
   QuoRows rows;
 
   lay_out_rows (self, view, &rows);
-  double half = 0.8 * rows.row_height, end = quo_sequence_end (self, view, &rows);
+  double half = 0.8 * rows.row_height, end = content_end (self, view, &rows);
   *ret_strip = (QuoStrip) { .from = HEAD_HEIGHT, .to = end, .head = HEAD_HEIGHT,
                             .axis = gutter_width (self, view) };
   quo_rows_narrow (&rows, from, to, half, ret_strip);
@@ -564,7 +578,7 @@ quo_sequence_try_labels (QuoSequence   *self,
   whole.x = whole.y = 0;
   whole.width = MAX (view->width,
                      frame.gutter + self->n * frame.spacing + RIGHT_ROOM + frame.margin);
-  whole.height = quo_sequence_end (self, view, rows);
+  whole.height = content_end (self, view, rows);
   whole.time = quo_trace_end (self->trace);
   whole.is_whole = TRUE;
   frame.view = &whole;

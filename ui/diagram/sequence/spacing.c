@@ -13,8 +13,8 @@
 /* With more drawn events, the rows keep their default distances. Each trial draws them all. */
 #define PICTURE_EVENTS_MAX 2400
 #define WINDOW_EVENTS_MAX  600
-#define TRIALS_MAX         8
-#define STRICT_TRIALS      2
+#define STRICT_TRIALS      4
+#define LENIENT_TRIALS     6
 
 /* What a dropped label adds to the rows around it, in heights of a row. */
 #define FLIGHT_ROOM 0.7
@@ -228,15 +228,39 @@ lacks_room (Spacer *spacer, QuoTrial trial, double *room)
   return has_any;
 }
 
+/* Adds room until no label covers an arrow. Room that does not help is taken back. */
 static void
-make_room (Spacer *spacer, guint n_strict)
+untangle (Spacer *spacer)
 {
-  place_rows (spacer, 1);
-  for (guint i = 0; i < TRIALS_MAX; i++)
+  g_autofree double *added = g_new0 (double, spacer->n_rows + 1);
+
+  for (guint i = 0; i <= STRICT_TRIALS; i++)
     {
       g_autofree double *room = g_new0 (double, spacer->n_rows + 1);
 
-      if (!lacks_room (spacer, i < n_strict ? QUO_TRIAL_STRICT : QUO_TRIAL_LENIENT, room))
+      place_rows (spacer, 1);
+      if (!lacks_room (spacer, QUO_TRIAL_STRICT, room))
+        return;
+      for (guint32 row = 0; row <= spacer->n_rows; row++)
+        {
+          double change = i < STRICT_TRIALS || room[row] == 0 ? room[row] : room[row] - added[row];
+
+          spacer->steps[row] += change;
+          added[row] += change;
+        }
+    }
+}
+
+/* Adds room until every label of the subject has a place. */
+static void
+make_room (Spacer *spacer)
+{
+  place_rows (spacer, 1);
+  for (guint i = 0; i < LENIENT_TRIALS; i++)
+    {
+      g_autofree double *room = g_new0 (double, spacer->n_rows + 1);
+
+      if (!lacks_room (spacer, QUO_TRIAL_LENIENT, room))
         return;
       for (guint32 row = 0; row <= spacer->n_rows; row++)
         spacer->steps[row] += room[row];
@@ -262,7 +286,8 @@ make_natural_room (Spacer *spacer)
   view.zoom = 1;
   natural.view = &view;
   natural.rows = &rows;
-  make_room (&natural, STRICT_TRIALS);
+  untangle (&natural);
+  make_room (&natural);
   g_array_append_vals (steps, spacer->steps, spacer->n_rows + 1);
 }
 
@@ -338,7 +363,7 @@ quo_sequence_space_rows (QuoSequence *self, const QuoView *view, QuoRows *rows)
   make_natural_room (&spacer);
   /* Pages are laid out at many zooms, and the window while the user zooms. */
   if (quo_view_zoom (view) < 1 || (view->zoom > 1 && view->is_picture && view->full_width <= 0))
-    make_room (&spacer, 0);
+    make_room (&spacer);
   else
     place_rows (&spacer, 1);
   if (self->shape.height > 0)

@@ -267,7 +267,7 @@ separate (Builder *builder,
   gboolean is_labelled = kind == QUO_EVENT_DELIVER && send != QUO_NO_EVENT &&
                          builder->n_participants <= SEPARATED_MAX &&
                          quo_fold_level (self, event) > QUO_LEVEL_ROUTINE;
-  gboolean is_note = kind == QUO_EVENT_NOTE && quo_trace_index_palette (self->index)->stamp < 0 &&
+  gboolean is_note = kind == QUO_EVENT_NOTE && quo_trace_index_palette (self->index)->lamport < 0 &&
                      quo_fold_level (self, event) == QUO_LEVEL_SUBJECT;
 
   if ((is_tick && last->tick_y == builder->y) || (is_note && last->note_y == builder->y) ||
