@@ -82,6 +82,10 @@ static char *
 plain (Reader     *self,
        const char *text)
 {
+  /* All markup has one of these characters. */
+  if (strpbrk (text, "#<\t:") == NULL)
+    return g_strstrip (g_strdup (text));
+
   char *replaced = g_regex_replace_eval (self->markup, text, -1, 0, 0, replace_markup, NULL,
                                          NULL);
 

@@ -59,7 +59,7 @@ if desktop_enabled
   )
 endif
 
-foreach name : ['experiments', 'files', 'memory', 'scaling', 'traces']
+foreach name : ['experiments', 'files', 'memory', 'mscgen', 'scaling', 'traces']
   benchmark (
     name,
     find_program ('bench-' + name + '.py'),

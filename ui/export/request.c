@@ -6,6 +6,7 @@
 #include "export/export-private.h"
 #include "run/record.h"
 #include "scene/finish.h"
+#include "scene/metrics-standard.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -179,6 +180,10 @@ static gboolean
 draw_and_write (const QuoExportRequest *self, QuoExportResult *result, GError **error)
 {
   g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+
+  if (self->options.format == QUO_EXPORT_SVG)
+    quo_metrics_assume_standard_font (metrics);
+
   g_autoptr (QuoDiagram) diagram = quo_diagram_new (self->view, self->run, metrics);
   g_autoptr (GPtrArray) scenes = NULL;
 

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "scene/metrics-private.h"
+#include "scene/metrics-standard.h"
 #include "scene/sprite-private.h"
 
 #include <math.h>
@@ -47,6 +48,31 @@ static const struct
   [QUO_FONT_TITLE] = { 16, TRUE, FALSE },
 };
 
+/* The metrics of DejaVu Sans, in the font's own units. */
+#define STANDARD_EM     2048.0
+#define STANDARD_ASCENT 1901
+#define STANDARD_HEIGHT 2384
+
+/* From the space to the tilde, regular and bold. */
+static const guint16 standard_advances[2][95] = {
+  {
+    651, 821, 942, 1716, 1303, 1946, 1597, 563, 799, 799, 1024, 1716, 651, 739, 651, 690, 1303,
+    1303, 1303, 1303, 1303, 1303, 1303, 1303, 1303, 1303, 690, 690, 1716, 1716, 1716, 1087, 2048,
+    1401, 1405, 1430, 1577, 1294, 1178, 1587, 1540, 604, 604, 1343, 1141, 1767, 1532, 1612, 1235,
+    1612, 1423, 1300, 1251, 1499, 1401, 2025, 1403, 1251, 1403, 799, 690, 799, 1716, 1024, 1024,
+    1255, 1300, 1126, 1300, 1260, 721, 1300, 1298, 569, 569, 1186, 569, 1995, 1298, 1253, 1300,
+    1300, 842, 1067, 803, 1298, 1212, 1675, 1212, 1212, 1075, 1303, 690, 1303, 1716,
+  },
+  {
+    713, 934, 1067, 1716, 1425, 2052, 1786, 627, 936, 936, 1071, 1716, 778, 850, 778, 748, 1425,
+    1425, 1425, 1425, 1425, 1425, 1425, 1425, 1425, 1425, 819, 819, 1716, 1716, 1716, 1188, 2048,
+    1585, 1561, 1503, 1700, 1399, 1399, 1681, 1714, 762, 762, 1587, 1305, 2038, 1714, 1741, 1501,
+    1741, 1577, 1475, 1397, 1663, 1585, 2259, 1579, 1483, 1485, 936, 748, 936, 1716, 1024, 1024,
+    1382, 1466, 1214, 1466, 1389, 891, 1466, 1458, 702, 702, 1362, 702, 2134, 1458, 1407, 1466,
+    1466, 1010, 1219, 979, 1458, 1335, 1892, 1321, 1335, 1192, 1458, 748, 1458, 1716,
+  },
+};
+
 gboolean
 quo_font_is_bold (QuoFont font)
 {
@@ -92,6 +118,40 @@ quo_metrics_new (const char *family)
   QuoMetrics *self = g_new0 (QuoMetrics, 1);
   g_atomic_ref_count_init (&self->ref_count);
   self->family = g_strdup (family != NULL ? family : QUO_FONT_FAMILY);
+  self->layouts
+    = g_hash_table_new_full (hash_layout, equal_layouts, NULL, free_layout);
+  g_queue_init (&self->by_use);
+  return self;
+}
+
+/**
+ * quo_metrics_assume_standard_font:
+ *
+ * Measures ASCII text as DejaVu Sans, the first of the usual families, without asking which fonts
+ * are installed. This suits SVG, which another program displays, and saves loading the fonts.
+ */
+void
+quo_metrics_assume_standard_font (QuoMetrics *self)
+{
+  g_return_if_fail (self != NULL);
+
+  for (guint font = 0; font < QUO_N_FONTS; font++)
+    {
+      if (fonts[font].mono)
+        continue;
+      self->ascent[font] = STANDARD_ASCENT / STANDARD_EM;
+      self->height[font] = STANDARD_HEIGHT / STANDARD_EM;
+      for (guint i = 0; i < G_N_ELEMENTS (standard_advances[0]); i++)
+        self->ascii[font][' ' + i] = (float) (standard_advances[fonts[font].bold][i] / STANDARD_EM);
+    }
+}
+
+/* The fonts are loaded on first use. */
+static PangoContext *
+get_context (QuoMetrics *self)
+{
+  if (self->context != NULL)
+    return self->context;
   self->font_map = pango_cairo_font_map_new ();
   /* One px of text is one px of the scene. */
   pango_cairo_font_map_set_resolution (PANGO_CAIRO_FONT_MAP (self->font_map),
@@ -104,10 +164,7 @@ quo_metrics_new (const char *family)
   pango_cairo_context_set_font_options (self->context, options);
   cairo_font_options_destroy (options);
   pango_context_set_round_glyph_positions (self->context, FALSE);
-  self->layouts
-    = g_hash_table_new_full (hash_layout, equal_layouts, NULL, free_layout);
-  g_queue_init (&self->by_use);
-  return self;
+  return self->context;
 }
 
 /**
@@ -140,8 +197,8 @@ quo_metrics_unref (QuoMetrics *self)
   for (guint i = 0; i < QUO_N_FONTS; i++)
     g_clear_pointer (&self->advances[i], g_hash_table_unref);
   g_clear_pointer (&self->sprites, quo_sprites_free);
-  g_object_unref (self->context);
-  g_object_unref (self->font_map);
+  g_clear_object (&self->context);
+  g_clear_object (&self->font_map);
   g_free (self->family);
   g_free (self);
 }
@@ -204,7 +261,7 @@ make_layout (QuoMetrics *self,
              double      size,
              const char *text)
 {
-  PangoLayout *layout = pango_layout_new (self->context);
+  PangoLayout *layout = pango_layout_new (get_context (self));
   PangoFontDescription *description = describe_font (self, font, size);
   pango_layout_set_font_description (layout, description);
   pango_font_description_free (description);
@@ -401,6 +458,11 @@ quo_metrics_get_width (QuoMetrics *self,
   double sum = 0;
   for (const char *c = text; *c != '\0';)
     {
+      if ((guchar) *c < 128 && self->ascii[font][(guchar) *c] > 0)
+        {
+          sum += self->ascii[font][(guchar) *c++];
+          continue;
+        }
       /* Bytes that are no UTF-8 count as not simple: they are replaced when laid out. */
       gunichar character = (guchar) *c;
       if (character >= 128)

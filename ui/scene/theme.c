@@ -318,15 +318,14 @@ const QuoTheme *
 quo_theme_get (QuoThemeKind kind)
 {
   static QuoTheme themes[QUO_N_THEMES];
-  static gsize built;
+  static gsize built[QUO_N_THEMES];
 
   g_return_val_if_fail (kind < QUO_N_THEMES, NULL);
 
-  if (g_once_init_enter (&built))
+  if (g_once_init_enter (&built[kind]))
     {
-      for (guint i = 0; i < QUO_N_THEMES; i++)
-        build_theme (&themes[i], &theme_data[i]);
-      g_once_init_leave (&built, 1);
+      build_theme (&themes[kind], &theme_data[kind]);
+      g_once_init_leave (&built[kind], 1);
     }
   return &themes[kind];
 }

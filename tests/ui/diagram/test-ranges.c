@@ -118,11 +118,11 @@ lost_responses_are_counted (void)
     "    { 'at': '200ms', 'do': 'cut', 'from': 'C', 'to': 'A', 'one-way': true }] }");
   g_autoptr (QuoScene) scene = fixture_picture ("sequence", run);
 
-  /* Four responses from the follower C to the leader are lost. The first is drawn. */
+  /* Five responses from the follower C to the leader are lost. The first is drawn. */
   g_autofree char *text = quo_scene_to_text (scene);
 
-  g_assert_cmpuint (fixture_count (text, "^mark message-lost cross .* C to A"), ==, 1);
-  fixture_find_text (scene, "Not drawn*periodic messages, of which 3 were lost.");
+  g_assert_cmpuint (fixture_count (text, "^mark message-lost cross .* C: .* to A"), ==, 1);
+  fixture_find_text (scene, "Not drawn*periodic messages, of which 4 were lost.");
 }
 
 static void

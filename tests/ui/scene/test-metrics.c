@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "scene/metrics-private.h"
+#include "scene/metrics-standard.h"
 
 /* Pango's own answer, in a context of the test's making. */
 static double
@@ -121,6 +122,25 @@ test_cache (void)
                  != first);
 }
 
+static void
+test_standard (void)
+{
+  g_autoptr (QuoMetrics) loaded = quo_metrics_new (NULL);
+  g_autoptr (QuoMetrics) assumed = quo_metrics_new (NULL);
+
+  quo_metrics_assume_standard_font (assumed);
+  for (QuoFont font = 0; font < QUO_N_FONTS; font++)
+    {
+      g_assert_cmpfloat (quo_metrics_get_ascent (assumed, font, 0), ==,
+                         quo_metrics_get_ascent (loaded, font, 0));
+      g_assert_cmpfloat (quo_metrics_get_height (assumed, font, 0), ==,
+                         quo_metrics_get_height (loaded, font, 0));
+      for (char text[] = " é"; text[0] <= '~'; text[0]++)
+        g_assert_cmpfloat (quo_metrics_get_width (assumed, font, 0, text), ==,
+                           quo_metrics_get_width (loaded, font, 0, text));
+    }
+}
+
 int
 main (int   argc,
       char *argv[])
@@ -131,5 +151,6 @@ main (int   argc,
   g_test_add_func ("/ui/scene/metrics/fitted-text-fits", test_fit);
   g_test_add_func ("/ui/scene/metrics/cache-is-bounded-and-keeps-the-used",
                    test_cache);
+  g_test_add_func ("/ui/scene/metrics/standard-font-agrees-with-pango", test_standard);
   return g_test_run ();
 }

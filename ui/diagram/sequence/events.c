@@ -119,6 +119,7 @@ is_named_by_step (QuoSequenceFrame *frame,
       if (effect.kind == QUO_EVENT_SEND)
         {
           quo_describe_message_parts (trace, &effect, g_string_truncate (name, 0), detail);
+          quo_sequence_strip_vector (name);
           is_sent = strstr (text->str, name->str) != NULL;
         }
       else if (text->str[verb] == '\0' || strncmp (text->str, name->str, verb) == 0 ||

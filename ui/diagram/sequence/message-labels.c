@@ -488,6 +488,16 @@ round_of (QuoTrace *trace, const QuoEvent *send, gboolean is_reply)
   return quo_trace_cause (trace, quo_trace_cause (trace, step));
 }
 
+/* Removes a vector clock, such as "[1,0,2] ", from the start of a label that has more to say. */
+void
+quo_sequence_strip_vector (GString *label)
+{
+  gsize end = label->str[0] == '[' ? 1 + strspn (label->str + 1, "0123456789, ") : 0;
+
+  if (end > 0 && g_str_has_prefix (label->str + end, "] ") && label->len > end + 2)
+    g_string_erase (label, 0, (gssize) end + 2);
+}
+
 /* Remembers an arrow for quo_sequence_label_messages(). */
 void
 quo_sequence_collect_message (QuoSequenceFrame *frame, const QuoEvent *send, const QuoArrow *arrow)
@@ -504,8 +514,9 @@ quo_sequence_collect_message (QuoSequenceFrame *frame, const QuoEvent *send, con
   quo_describe_message_parts (self->trace, send, head, detail);
   if (spec->row_use == QUO_USE_STAMP && !quo_view_shows (frame->view, QUO_FIGURE_VECTORS))
     {
-      g_string_assign (text, head->str);
-      g_string_truncate (detail, 0);
+      quo_sequence_strip_vector (text);
+      quo_sequence_strip_vector (head);
+      quo_sequence_strip_vector (detail);
     }
 
   Candidate candidate = {

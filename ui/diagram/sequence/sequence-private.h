@@ -306,6 +306,7 @@ gboolean quo_sequence_label_along (QuoSequenceFrame *frame,
                                    int               priority,
                                    QuoLabel          label,
                                    const QuoArrow   *arrow);
+void quo_sequence_strip_vector    (GString          *label);
 void quo_sequence_label_messages  (QuoSequenceFrame *frame);
 
 /* lifelines.c */

@@ -7,6 +7,7 @@
 #include "diagram/shared/wrap.h"
 
 #include <math.h>
+#include <string.h>
 
 /* A longer diagram is drawn as a run is. Measuring all its texts would take too long. */
 #define STATEMENTS_MAX 5000
@@ -47,9 +48,30 @@ break_text (QuoSketch *self,
             double     room)
 {
   const QuoStatement *statement = piece->statement;
+
+  /* Most texts are one short line, which any room leaves as it is. */
+  if (piece->is_whole && piece->width <= MAX (room, OVERHANG))
+    {
+      piece->height = self->line_height;
+      return piece->width;
+    }
+
   g_autofree char *text = statement->word != NULL && *statement->text != '\0'
                           ? g_strdup_printf ("[%s]", statement->text)
                           : g_strdup (statement->text);
+
+  g_clear_pointer (&piece->lines, g_strfreev);
+  piece->is_whole = *text != '\0' && strchr (text, '\n') == NULL;
+  piece->width = piece->is_whole ? text_width (self, QUO_FONT_BODY, text) : 0;
+  piece->is_whole &= piece->width <= room;
+  if (piece->is_whole)
+    {
+      piece->lines = g_new0 (char *, 2);
+      piece->lines[0] = g_steal_pointer (&text);
+      piece->height = self->line_height;
+      return piece->width;
+    }
+
   g_auto(GStrv) given = g_strsplit (text, "\n", -1);
   g_autoptr(GStrvBuilder) all = g_strv_builder_new ();
 
@@ -60,7 +82,6 @@ break_text (QuoSketch *self,
 
       g_strv_builder_addv (all, (const char **) lines);
     }
-  g_strfreev (piece->lines);
   piece->lines = g_strv_builder_end (all);
   piece->height = MAX (g_strv_length (piece->lines), 1) * self->line_height;
   piece->width = widest (self, piece->lines);

@@ -31,6 +31,7 @@ struct _QuoPiece
   guint               first;   /* columns */
   guint               last;
   char              **lines;
+  gboolean            is_whole; /* its only line is all of its text */
   double              left;    /* from the left edge of the first column */
   double              right;
   double              width;   /* of its widest line */

@@ -12,7 +12,7 @@
 typedef struct
 {
   QuoTime end;  /* latest arrival of a message sent in this block */
-  QuoTime last; /* time of the last row before this block */
+  guint64 starts; /* bit i: event i of this block begins a row */
   guint32 rows; /* rows that began before this block */
 } QuoBlock;
 
@@ -92,11 +92,13 @@ index_event (QuoTraceIndex *self,
 
   if ((event & (BLOCK_EVENTS - 1)) == 0)
     {
-      QuoBlock block = { G_MININT64, self->last_row, self->n_rows };
+      QuoBlock block = { G_MININT64, 0, self->n_rows };
       g_array_append_val (self->blocks, block);
     }
   if (makes_row (kind) && (self->n_rows == 0 || time != self->last_row))
     {
+      g_array_index (self->blocks, QuoBlock, event >> BLOCK_BITS).starts
+        |= G_GUINT64_CONSTANT (1) << (event & (BLOCK_EVENTS - 1));
       self->n_rows++;
       self->last_row = time;
     }
@@ -216,21 +218,9 @@ quo_trace_index_row (QuoTraceIndex *self,
   if (event >= length)
     return self->n_rows;
 
-  guint32 first = event & ~(BLOCK_EVENTS - 1);
-  const QuoBlock *block = &g_array_index (self->blocks, QuoBlock, first >> BLOCK_BITS);
-  guint32 rows = block->rows;
-  QuoTime last = block->last;
-  for (guint32 i = first; i <= event; i++)
-    {
-      if (!makes_row (quo_trace_kind (self->trace, i)))
-        continue;
-      QuoTime time = quo_trace_time (self->trace, i);
-      if (rows == 0 || time != last)
-        {
-          rows++;
-          last = time;
-        }
-    }
+  const QuoBlock *block = &g_array_index (self->blocks, QuoBlock, event >> BLOCK_BITS);
+  guint64 until = block->starts << (BLOCK_EVENTS - 1 - (event & (BLOCK_EVENTS - 1)));
+  guint32 rows = block->rows + (guint32) __builtin_popcountll (until);
   return rows > 0 ? rows - 1 : 0;
 }
 
@@ -257,20 +247,10 @@ quo_trace_index_row_event (QuoTraceIndex *self,
         high = middle;
     }
   const QuoBlock *block = &g_array_index (self->blocks, QuoBlock, low);
-  guint32 rows = block->rows;
-  QuoTime last = block->last;
-  for (guint32 i = low << BLOCK_BITS; i < self->n_indexed; i++)
-    {
-      if (!makes_row (quo_trace_kind (self->trace, i)))
-        continue;
-      QuoTime time = quo_trace_time (self->trace, i);
-      if (rows > 0 && time == last)
-        continue;
-      if (rows++ == row)
-        return i;
-      last = time;
-    }
-  return self->n_indexed;
+  guint64 starts = block->starts;
+  for (guint32 i = block->rows; i < row; i++)
+    starts &= starts - 1;
+  return (low << BLOCK_BITS) + (guint32) __builtin_ctzll (starts);
 }
 
 static gboolean
