@@ -33,6 +33,7 @@ evidence_lib = static_library (
   'spans-identity.c',
   'spans-reader.c',
   'spans.c',
+  'tlc-changes.c',
   'tlc-itf.c',
   'tlc-lanes.c',
   'tlc-messages.c',

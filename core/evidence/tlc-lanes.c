@@ -33,6 +33,7 @@ typedef struct
   guint   lane;
   guint32 name;
   guint32 value;
+  guint32 change; /* in words; 0 for a pool */
 } Assignment;
 
 static const QuoJson *
@@ -223,7 +224,7 @@ assign (Behaviour     *self,
         const QuoJson *after)
 {
   g_autoptr (GString) text = NULL;
-  Assignment assignment;
+  Assignment assignment = { 0 };
 
   if (before != NULL && quo_tlc_equal (before, after))
     return;
@@ -232,6 +233,12 @@ assign (Behaviour     *self,
   assignment.lane = process >= 0 ? (guint) process : global_lane (self);
   assignment.name = quo_evidence_name (self->evidence, name);
   assignment.value = quo_evidence_name (self->evidence, text->str);
+  if (!quo_tlc_network_has (self->network, name))
+    {
+      g_autofree char *change = quo_tlc_describe_change (name, before, after);
+
+      assignment.change = quo_evidence_name (self->evidence, change);
+    }
   g_array_append_val (assignments, assignment);
 }
 
@@ -336,8 +343,8 @@ add_action (Behaviour        *self,
       const char *variable = quo_names_get (evidence->names, one->name);
 
       if ((int) one->lane == step->lane && !quo_tlc_network_has (self->network, variable))
-        g_string_append_printf (text, "%s%s = %s", n_shown++ == 0 ? " → " : ", ", variable,
-                                quo_names_get (evidence->names, one->value));
+        g_string_append_printf (text, "%s%s", n_shown++ == 0 ? " → " : ", ",
+                                quo_names_get (evidence->names, one->change));
       g_string_append_printf (details, "%s′", variable);
       if (g_hash_table_contains (self->local, variable))
         g_string_append_printf (details, "[%s]", quo_names_get (
@@ -377,7 +384,7 @@ add_effect (Behaviour *self,
         /* Translators: %s is the name of a variable. */
         g_string_append_printf (text, _("%s changed"), variable);
       else
-        g_string_append_printf (text, "%s = %s", variable, value);
+        g_string_append (text, quo_names_get (evidence->names, all[i].change));
     }
   quo_evidence_say (evidence, note, QUO_NOTED_EFFECT, text->str, details->str);
 }

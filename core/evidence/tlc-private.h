@@ -93,6 +93,9 @@ char          *quo_tlc_identity (const QuoJson     *value);
 gboolean       quo_tlc_equal    (const QuoJson     *one,
                                  const QuoJson     *other);
 
+/* tlc-changes.c */
+char *quo_tlc_describe_change (const char *name, const QuoJson *before, const QuoJson *after);
+
 /* tlc-pools.c */
 void     quo_tlc_message_unref (gpointer       self);
 gboolean quo_tlc_message_is    (const QuoTlcMessage *self,

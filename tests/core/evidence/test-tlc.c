@@ -148,6 +148,53 @@ every_chunk_of_a_counterexample_is_a_violation (void)
   assert_events (run, QUO_EVENT_VIOLATION, "*continues in the next chunk, up to state 3\n");
 }
 
+#define LONG "100, 200, 300, 400, 500, 600"
+
+static void
+labels_show_the_part_that_changed (void)
+{
+  static const struct
+  {
+    const char *before, *after, *label;
+  } cases[] = {
+    { "[n |-> 1, r |-> [a |-> 1, b |-> 2]]", "[r |-> [b |-> 3, a |-> 1], n |-> 1]", "v.r.b = 3" },
+    { "[n |-> 1, f |-> (7 :> 0 @@ 9 :> 0)]", "[n |-> 2, f |-> (7 :> 0 @@ 8 :> 1)]",
+      "v.n = 2, v.f[8] = 1, v.f[9] removed" },
+    { "{" LONG "}", "{700, " LONG "}", "v gains 700" },
+    { "{1}", "{1, 2}", "v = {1, 2}" },
+    { "<<" LONG ">>", "<<100, 200, 300, 401, 500, 600>>", "v[4] = 401" },
+    { "<<0, " LONG ">>", "<<" LONG ", 700>>", "v gains 700, v loses 0" },
+    { "<<" LONG ">>", "<<" LONG ", 600>>", "v gains 600" },
+    { "<<0, " LONG ">>", "<<" LONG ", 0>>", "v = ⟨" LONG ", 0⟩" },
+    { "{}", "{" LONG "}", "v gains 100, v gains 200, v gains 300, v gains 400 and 2 more" },
+    { "0", "[a |-> 1]", "v = [a ↦ 1]" },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *text = g_strdup_printf ("State 1: <Init>\n/\\ v = %s\n\n"
+                                               "State 2: <Step>\n/\\ v = %s\n",
+                                               cases[i].before, cases[i].after);
+      g_autofree char *expected = g_strdup_printf ("10 global: 2: Step → %s\n", cases[i].label);
+      g_autoptr (QuoRun) run = run_text (text, NULL);
+
+      assert_events (run, QUO_EVENT_NOTE, expected);
+    }
+}
+
+static void
+itf_labels_show_the_part_that_changed (void)
+{
+  g_autoptr (QuoRun) run = run_text (
+    "{\"#meta\": {\"format\": \"ITF\"}, \"vars\": [\"ledger\"], \"states\": ["
+    "{\"ledger\": {\"#map\": [[\"east\", {\"cash\": 100, \"reserve\": 5}],"
+    " [\"west\", {\"cash\": 100, \"reserve\": 5}]]}},"
+    "{\"ledger\": {\"#map\": [[\"east\", {\"cash\": 100, \"reserve\": 4}],"
+    " [\"west\", {\"cash\": 100, \"reserve\": 5}]]}}]}", NULL);
+
+  assert_events (run, QUO_EVENT_NOTE, "10 east: 1: Next → ledger.reserve = 4\n");
+}
+
 int
 main (int    argc,
       char **argv)
@@ -171,6 +218,10 @@ main (int    argc,
                    only_addressed_messages_need_no_receipt);
   g_test_add_func ("/core/evidence/tlc/every-chunk-of-a-counterexample-is-a-violation",
                    every_chunk_of_a_counterexample_is_a_violation);
+  g_test_add_func ("/core/evidence/tlc/labels-show-the-part-that-changed",
+                   labels_show_the_part_that_changed);
+  g_test_add_func ("/core/evidence/tlc/itf-labels-show-the-part-that-changed",
+                   itf_labels_show_the_part_that_changed);
 
   return g_test_run ();
 }
