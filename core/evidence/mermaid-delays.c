@@ -20,8 +20,6 @@
 #define SPACE  " \t"
 #define PREFIX "quorate"
 #define SYNTAX "%% quorate: arrives after N"
-/* Every statement visits all messages in flight. */
-#define IN_FLIGHT_MAX 1000
 
 /* The delivery or loss of one message. */
 typedef struct
@@ -34,8 +32,8 @@ typedef struct
 typedef struct
 {
   guint arrival;
-  guint depth; /* of its block */
-  guint n_left;
+  guint depth;        /* of its block */
+  guint due;          /* the count of that block at which the message arrives */
   QuoJsonPlace place; /* of the comment */
 } Delay;
 
@@ -43,11 +41,11 @@ struct _QuoMermaidDelays
 {
   QuoEvidence *evidence;
   GHashTable *annotations;
-  GArray *arrivals; /* Arrival, in the order of the statements */
-  GArray *delays;   /* Delay, of the messages in flight */
-  GArray *held;     /* QuoMermaidResponse */
-  GQueue released;  /* QuoMermaidResponse */
-  guint depth;
+  GArray *arrivals;  /* Arrival, in the order of the statements */
+  GSequence *delays; /* Delay, of the messages in flight: the next to arrive is first */
+  GArray *counts;    /* guint: the statements so far of the diagram and of each open block */
+  GArray *held;      /* QuoMermaidResponse */
+  GQueue released;   /* QuoMermaidResponse */
   gboolean follows_message;
 };
 
@@ -67,7 +65,8 @@ quo_mermaid_delays_new (QuoEvidence *evidence, GHashTable *annotations)
   self->evidence = evidence;
   self->annotations = annotations;
   self->arrivals = g_array_new (FALSE, FALSE, sizeof (Arrival));
-  self->delays = g_array_new (FALSE, FALSE, sizeof (Delay));
+  self->delays = g_sequence_new (g_free);
+  self->counts = g_array_set_size (g_array_new (FALSE, TRUE, sizeof (guint)), 1);
   self->held = g_array_new (FALSE, FALSE, sizeof (QuoMermaidResponse));
   return self;
 }
@@ -79,7 +78,8 @@ quo_mermaid_delays_free (QuoMermaidDelays *self)
     g_free (response->markup);
   g_queue_clear_full (&self->released, free_response);
   g_array_unref (self->held);
-  g_array_unref (self->delays);
+  g_array_unref (self->counts);
+  g_sequence_free (self->delays);
   g_array_unref (self->arrivals);
   g_free (self);
 }
@@ -88,6 +88,40 @@ static Arrival *
 arrival_at (const QuoMermaidDelays *self, guint index)
 {
   return &g_array_index (self->arrivals, Arrival, index);
+}
+
+static guint
+depth_of (const QuoMermaidDelays *self)
+{
+  return self->counts->len - 1;
+}
+
+static guint *
+count_at (const QuoMermaidDelays *self, guint depth)
+{
+  return &g_array_index (self->counts, guint, depth);
+}
+
+static int
+compare_delays (gconstpointer a, gconstpointer b, gpointer user_data)
+{
+  const Delay *one = a, *other = b;
+
+  if (one->depth != other->depth)
+    return one->depth > other->depth ? -1 : 1;
+  if (one->due != other->due)
+    return one->due < other->due ? -1 : 1;
+  return one->arrival < other->arrival ? -1 : one->arrival > other->arrival;
+}
+
+/* Returns the next delay to end, if the innermost block has one. */
+static const Delay *
+next_delay (const QuoMermaidDelays *self)
+{
+  GSequenceIter *first = g_sequence_get_begin_iter (self->delays);
+  const Delay *delay = g_sequence_iter_is_end (first) ? NULL : g_sequence_get (first);
+
+  return delay != NULL && delay->depth == depth_of (self) ? delay : NULL;
 }
 
 /* Returns what follows "%% quorate" in @comment, or NULL. */
@@ -148,8 +182,8 @@ parse_count (QuoInput *input, const char *comment)
 
   g_autofree char *found = quo_quote_value (rest);
 
-  return (guint) quo_input_fail (
-    input, input->place, _ ("expected a number of statements, 1 or more, found %s"), found);
+  return (guint) quo_input_fail (input, input->place,
+                                 _ ("expected a number of statements, 1 or more, found %s"), found);
 }
 
 /* Reads the comment at the input's place. A message in both directions is delayed in both. */
@@ -175,11 +209,13 @@ quo_mermaid_delays_read (QuoMermaidDelays *self, const char *comment)
       if (arrival_at (self, i)->is_in_flight)
         return quo_input_fail (input, input->place, _ ("this message already has a delay"));
       arrival_at (self, i)->is_in_flight = TRUE;
-      g_array_append_vals (self->delays, &(Delay) { i, self->depth, count, input->place }, 1);
+
+      Delay delay = { i, depth_of (self), *count_at (self, depth_of (self)) + count, input->place };
+
+      g_sequence_insert_sorted (self->delays, g_memdup2 (&delay, sizeof delay), compare_delays,
+                                NULL);
     }
-  return self->delays->len <= IN_FLIGHT_MAX
-         || quo_input_fail (input, input->place, _ ("at most %u messages may be in flight at once"),
-                            IN_FLIGHT_MAX);
+  return TRUE;
 }
 
 /* @item delivers or loses the message of the latest statement. */
@@ -187,7 +223,7 @@ void
 quo_mermaid_delays_add_arrival (QuoMermaidDelays *self, guint32 item)
 {
   g_array_append_vals (self->arrivals,
-                       &(Arrival) { self->evidence->info.statements->len - 1, item, FALSE }, 1);
+                       &(Arrival){ self->evidence->info.statements->len - 1, item, FALSE }, 1);
 }
 
 static gboolean
@@ -225,14 +261,16 @@ arrive (QuoMermaidDelays *self, Arrival *arrival)
 static gboolean
 refuse_excess (QuoMermaidDelays *self, const Delay *delay)
 {
+  guint n_left = delay->due - *count_at (self, delay->depth);
+
   return quo_input_fail (
     self->evidence->input, delay->place,
     delay->depth > 0
       ? g_dngettext (GETTEXT_PACKAGE, "this delay leaves its block by %u statement",
-                     "this delay leaves its block by %u statements", delay->n_left)
+                     "this delay leaves its block by %u statements", n_left)
       : g_dngettext (GETTEXT_PACKAGE, "this delay passes the end of the diagram by %u statement",
-                     "this delay passes the end of the diagram by %u statements", delay->n_left),
-    delay->n_left);
+                     "this delay passes the end of the diagram by %u statements", n_left),
+    n_left);
 }
 
 /* Tells of a statement that has been read, whether it was added or held. */
@@ -240,24 +278,20 @@ gboolean
 quo_mermaid_delays_count (QuoMermaidDelays *self, QuoStatementKind kind)
 {
   gboolean ends_branch = kind == QUO_STATEMENT_BRANCH || kind == QUO_STATEMENT_END;
-  guint n_kept = 0;
 
   self->follows_message = kind == QUO_STATEMENT_MESSAGE;
-  quo_each (const Delay, delay, self->delays)
-    if (ends_branch && delay->depth == self->depth)
-      return refuse_excess (self, delay);
-  self->depth += kind == QUO_STATEMENT_BEGIN;
-  self->depth -= kind == QUO_STATEMENT_END;
-  for (guint i = 0; i < self->delays->len; i++)
-    {
-      Delay delay = g_array_index (self->delays, Delay, i);
+  if (ends_branch && next_delay (self) != NULL)
+    return refuse_excess (self, next_delay (self));
+  if (kind == QUO_STATEMENT_BEGIN || kind == QUO_STATEMENT_END)
+    g_array_set_size (self->counts, self->counts->len + (kind == QUO_STATEMENT_BEGIN ? 1 : -1U));
 
-      if (delay.depth == self->depth && --delay.n_left == 0)
-        arrive (self, arrival_at (self, delay.arrival));
-      else
-        g_array_index (self->delays, Delay, n_kept++) = delay;
+  guint count = ++*count_at (self, depth_of (self));
+
+  for (const Delay *delay; (delay = next_delay (self)) != NULL && delay->due == count;)
+    {
+      arrive (self, arrival_at (self, delay->arrival));
+      g_sequence_remove (g_sequence_get_begin_iter (self->delays));
     }
-  g_array_set_size (self->delays, n_kept);
   return TRUE;
 }
 
@@ -298,18 +332,28 @@ awaits_message (const QuoMermaidDelays *self, guint lane)
   return FALSE;
 }
 
-/* Returns the delay of the first message in flight to @lane that the innermost block sent, or
- * else of any message in flight to it, or NULL. */
+/* Returns the delay of the next message to reach @lane, or NULL. */
 static const Delay *
 find_delay (const QuoMermaidDelays *self, guint lane)
 {
-  const Delay *found = NULL;
+  for (GSequenceIter *each = g_sequence_get_begin_iter (self->delays);
+       !g_sequence_iter_is_end (each); each = g_sequence_iter_next (each))
+    {
+      const Delay *delay = g_sequence_get (each);
 
-  quo_each (const Delay, delay, self->delays)
-    if (reaches (self, arrival_at (self, delay->arrival), lane)
-        && (found == NULL || delay->depth > found->depth))
-      found = delay;
-  return found;
+      if (reaches (self, arrival_at (self, delay->arrival), lane))
+        return delay;
+    }
+  return NULL;
+}
+
+static gboolean
+is_waiting (const QuoMermaidDelays *self, guint lane)
+{
+  quo_each (const QuoMermaidResponse, held, self->held)
+    if (held->statement.ends[0] == lane)
+      return TRUE;
+  return FALSE;
 }
 
 /**
@@ -328,26 +372,24 @@ quo_mermaid_delays_hold (QuoMermaidDelays *self,
 {
   QuoInput *input = self->evidence->input;
   guint lane = statement->ends[0];
-  const Delay *delay = find_delay (self, lane);
   g_auto (QuoSaid) said = { 0 };
 
-  if (delay == NULL || markup[strspn (markup, SPACE)] == '#' || !quo_said_parse (&said, text)
-      || said.problem != NULL)
+  if (g_sequence_is_empty (self->delays) || markup[strspn (markup, SPACE)] == '#'
+      || !quo_said_parse (&said, text) || said.problem != NULL)
     return FALSE;
-  quo_each (const QuoMermaidResponse, held, self->held)
-    if (held->statement.ends[0] == lane)
-      return !quo_input_fail (input, input->place,
-                              _ ("this client is still waiting for the message that line %u delays"),
-                              delay->place.line);
-  if (!said.is_return || g_strcmp0 (said.texts[QUO_SAID_STATUS], "ok") != 0
-      || !awaits_message (self, lane))
+
+  const Delay *delay = find_delay (self, lane);
+  gboolean is_success = said.is_return && g_strcmp0 (said.texts[QUO_SAID_STATUS], "ok") == 0;
+
+  if (delay == NULL || (!is_waiting (self, lane) && !(is_success && awaits_message (self, lane))))
     return FALSE;
-  if (delay->depth != self->depth)
-    return !quo_input_fail (input, input->place,
-                            _ ("this client is still waiting for the message that line %u delays"),
-                            delay->place.line);
-  g_array_append_vals (self->held,
-                       &(QuoMermaidResponse) { *statement, input->place, g_strdup (markup) }, 1);
+  if (is_waiting (self, lane) || delay->depth != depth_of (self))
+    quo_input_fail (input, input->place,
+                    _ ("this client is still waiting for the message that line %u delays"),
+                    delay->place.line);
+  else
+    g_array_append_vals (self->held,
+                         &(QuoMermaidResponse){ *statement, input->place, g_strdup (markup) }, 1);
   return TRUE;
 }
 
@@ -366,5 +408,5 @@ quo_mermaid_delays_release (QuoMermaidDelays *self, QuoMermaidResponse *ret_resp
 gboolean
 quo_mermaid_delays_finish (QuoMermaidDelays *self)
 {
-  return self->delays->len == 0 || refuse_excess (self, &g_array_index (self->delays, Delay, 0));
+  return next_delay (self) == NULL || refuse_excess (self, next_delay (self));
 }

@@ -14,6 +14,7 @@ export_lib = static_library (
   'leftovers.c',
   'notation.c',
   'png.c',
+  'races.c',
   'request.c',
   player_resources,
   c_args: include_args['export'] + ['-I' + meson.current_build_dir ()],

@@ -3,15 +3,17 @@
 /*
  * Sequence diagrams in Mermaid and PlantUML are folded as the sequence view folds them.
  * Neither notation has sloped arrows, so a message stands where it arrives: then what it
- * brings about follows it.
+ * brings about follows it. In Mermaid, it stands earlier if it is part of a race; see races.h.
  */
 
 #include "export/notation.h"
 
 #include "base/error.h"
 #include "diagram/shared/fold.h"
+#include "export/races.h"
 #include "run/traits.h"
 #include "sim/describe.h"
+#include "sim/machines.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -63,6 +65,9 @@ typedef struct
   gboolean      is_all;
   const QuoEvidenceInfo *diagram; /* a Mermaid diagram that is written whole; or NULL */
   gboolean      has_polled_roles;
+  QuoRaces     *races;    /* NULL in PlantUML */
+  gboolean      is_folded;
+  guint32       end;      /* the first event that is not written */
 } Writer;
 
 static void
@@ -123,8 +128,13 @@ put_line (Writer     *self,
           guint       other,
           const char *text)
 {
-  if (!self->is_all
-      && (self->n_lines++ >= LINES_MAX || self->head->len + self->body->len > BYTES_MAX))
+  gsize n_bytes = self->head->len + self->body->len
+                  + (self->races != NULL ? quo_races_n_early (self->races) * QUO_RACE_COMMENT_BYTES : 0);
+  gboolean is_left_out = !self->is_all && (self->n_lines++ >= LINES_MAX || n_bytes > BYTES_MAX);
+
+  if (self->races != NULL)
+    quo_races_count_line (self->races, !is_left_out);
+  if (is_left_out)
     {
       self->n_left_out++;
       return;
@@ -140,10 +150,31 @@ put_line (Writer     *self,
   g_string_append_c (self->body, '\n');
 }
 
+/* Writes the messages that @participant sent before @event. */
+static void
+put_earlier_sends (Writer  *self,
+                   guint    participant,
+                   guint32  event)
+{
+  if (self->races != NULL)
+    quo_races_flush (self->races, participant, quo_trace_time (self->trace, event));
+}
+
+static void
+put_note (Writer         *self,
+          const QuoEvent *event,
+          const char     *text)
+{
+  put_earlier_sends (self, event->node, event->index);
+  put_line (self, event->node, NULL, event->node, text);
+}
+
 static void
 put_wide_note (Writer     *self,
                const char *text)
 {
+  for (guint i = 0; self->races != NULL && i < self->n_participants; i++)
+    quo_races_flush (self->races, i, QUO_TIME_NEVER);
   put_line (self, 0, NULL, quo_trace_n_nodes (self->trace) - 1, text);
 }
 
@@ -171,6 +202,53 @@ put_message (Writer         *self,
 }
 
 static void
+put_race_line (guint32  index,
+               gboolean is_note,
+               gpointer user_data)
+{
+  Writer *self = user_data;
+  g_autoptr (GString) label = g_string_new (NULL);
+  g_autofree char *text = NULL;
+  QuoEvent end;
+
+  quo_trace_read (self->trace, index, &end);
+  if (!is_note)
+    {
+      put_message (self, &end);
+      return;
+    }
+  quo_describe_event (self->trace, &end, label);
+  /* Translators: %s is a message and its sender, as in “ack from S2”. */
+  text = g_strdup_printf (_("has received %s"), label->str);
+  put_line (self, end.node, NULL, end.node, text);
+}
+
+static gboolean
+shows (Writer  *self,
+       guint32  event)
+{
+  return event < self->end && (!self->is_folded || quo_fold_shows (self->fold, event));
+}
+
+/* @event is a send, a delivery or a loss. */
+static void
+put_traffic (Writer         *self,
+             const QuoEvent *event)
+{
+  if (event->kind == QUO_EVENT_SEND && event->peer == QUO_NO_EVENT)
+    {
+      put_earlier_sends (self, event->node, event->index);
+      put_message (self, event);
+    }
+  else if (event->kind != QUO_EVENT_SEND && self->races == NULL)
+    put_message (self, event);
+  else if (event->kind != QUO_EVENT_SEND)
+    quo_races_end_message (self->races, event->index);
+  else if (self->races != NULL && shows (self, event->peer))
+    quo_races_hold (self->races, event->index);
+}
+
+static void
 put_role (Writer         *self,
           const QuoEvent *event)
 {
@@ -181,8 +259,7 @@ put_role (Writer         *self,
   quo_trace_changes (self->trace, event->index, &reader);
   while (quo_change_reader_next (&reader, &change))
     if (declaration->fields[change.field].use == QUO_USE_ROLE)
-      put_line (self, event->node, NULL, event->node,
-                quo_declared_name (declaration->roles[change.value].id));
+      put_note (self, event, quo_declared_name (declaration->roles[change.value].id));
 }
 
 /* Returns: whether @event stands for the start, a branch or the end of a Mermaid block */
@@ -221,13 +298,13 @@ put_event (Writer  *self,
   if (event.kind == QUO_EVENT_START || event.kind == QUO_EVENT_ACTION || put_frame (self, &event))
     return;
   if (event.kind == QUO_EVENT_DELIVER || event.kind == QUO_EVENT_LOSE
-      || (event.kind == QUO_EVENT_SEND && event.peer == QUO_NO_EVENT))
-    put_message (self, &event);
-  else if (event.kind != QUO_EVENT_SEND && event.kind != QUO_EVENT_SYNC)
+      || event.kind == QUO_EVENT_SEND)
+    put_traffic (self, &event);
+  else if (event.kind != QUO_EVENT_SYNC)
     {
       quo_describe_event (self->trace, &event, text);
       if (event.node < self->n_participants)
-        put_line (self, event.node, NULL, event.node, text->str);
+        put_note (self, &event, text->str);
       else
         put_wide_note (self, text->str);
     }
@@ -261,11 +338,13 @@ put_events (Writer                   *self,
   gboolean is_folded = !self->is_all || options->only != NULL;
   guint nth = 0;
 
+  self->is_folded = is_folded;
+  self->end = to;
   for (guint32 i = from; i < to; i++)
     {
       if (is_folded)
         put_quiet_lines (self, i, &nth);
-      if (!is_folded || quo_fold_shows (self->fold, i))
+      if (shows (self, i))
         put_event (self, i);
       /* A filter hides events, but not the roles that they lead to. */
       else if (options->only != NULL && quo_trace_kind (self->trace, i) != QUO_EVENT_START
@@ -305,6 +384,8 @@ write_sequence (QuoRun                   *run,
   g_autofree guint8 *is_used = g_new0 (guint8, n);
   Writer writer = { syntax, trace, fold, n, is_used, head, body, .is_all = options->is_all };
   const QuoEvidenceInfo *info = quo_run_evidence (run);
+  g_autoptr (QuoRaces) races = syntax == &mermaid
+                               ? quo_races_new (trace, body, put_race_line, &writer) : NULL;
   GString *out = g_string_new (syntax->begin);
 
   if (info != NULL && info->diagram != NULL && options->from == 0 && options->to == 0
@@ -313,6 +394,7 @@ write_sequence (QuoRun                   *run,
       writer.diagram = info;
       writer.is_all = TRUE;
     }
+  writer.races = races;
   writer.has_polled_roles = quo_run_has_polled_roles (run);
   use (&writer, 0);
   put_events (&writer, options);
@@ -325,7 +407,11 @@ write_sequence (QuoRun                   *run,
   for (guint i = 0; i < n; i++)
     if (is_used[i])
       put_participant (&writer, i, out);
-  g_string_append_printf (out, "%s%s", body->str, syntax->end);
+  if (races != NULL)
+    quo_races_append_body (races, out);
+  else
+    g_string_append (out, body->str);
+  g_string_append (out, syntax->end);
 
   return g_string_free (out, FALSE);
 }
@@ -350,6 +436,61 @@ find_first_roles (QuoRun *run,
   return is_first;
 }
 
+static gboolean
+is_machine_run (QuoRun *run,
+                guint   machine)
+{
+  const QuoSimConfig *config = quo_sim_get_config (quo_run_sim (run));
+
+  for (guint node = 0; node < config->n_nodes; node++)
+    if (quo_machine_of_node (config, node) == machine)
+      return TRUE;
+
+  return FALSE;
+}
+
+/* Each of several machines is a composite state, and has states of its own. */
+static void
+put_machine (const QuoDeclaration *declaration,
+             guint                 machine,
+             const gboolean       *is_first,
+             GString              *out)
+{
+  const QuoMachineSpec *spec = declaration->machines != NULL ? &declaration->machines[machine]
+                                                             : NULL;
+  const char *indent = spec != NULL ? "        " : "    ";
+  g_autofree char *prefix = spec != NULL ? g_strdup_printf ("m%us", machine + 1) : g_strdup ("s");
+
+  if (spec != NULL)
+    {
+      put_text (g_string_append (out, "    state \""), &mermaid_states, _(spec->id));
+      g_string_append_printf (out, "\" as m%u {\n", machine + 1);
+    }
+  for (guint i = 0; i < quo_declaration_n_roles (declaration); i++)
+    {
+      if (!quo_machine_has_role (declaration, machine, i))
+        continue;
+      g_string_append_printf (out, "%s%s%u: ", indent, prefix, i + 1);
+      put_text (out, &mermaid_states, quo_declared_name (declaration->roles[i].id));
+      g_string_append_c (out, '\n');
+      if (spec != NULL ? (guint) spec->initial == i : is_first[i])
+        g_string_append_printf (out, "%s[*] --> %s%u\n", indent, prefix, i + 1);
+    }
+  for (guint i = 0; declaration->transitions != NULL && declaration->transitions[i].id != NULL; i++)
+    {
+      const QuoTransitionSpec *t = &declaration->transitions[i];
+
+      if (!quo_machine_has_transition (declaration, machine, i))
+        continue;
+      g_string_append_printf (out, "%s%s%d --> %s%d: ", indent, prefix, t->from + 1, prefix,
+                              t->to + 1);
+      put_text (out, &mermaid_states, _(t->id));
+      g_string_append_c (out, '\n');
+    }
+  if (spec != NULL)
+    g_string_append (out, "    }\n");
+}
+
 static char *
 write_states (QuoRun  *run,
               GError **error)
@@ -367,20 +508,9 @@ write_states (QuoRun  *run,
     }
   is_first = find_first_roles (run, (guint) field);
   out = g_string_new ("stateDiagram-v2\n");
-  for (guint i = 0; i < quo_declaration_n_roles (declaration); i++)
-    {
-      g_string_append_printf (out, "    s%u: ", i + 1);
-      put_text (out, &mermaid_states, quo_declared_name (declaration->roles[i].id));
-      g_string_append_c (out, '\n');
-      if (is_first[i])
-        g_string_append_printf (out, "    [*] --> s%u\n", i + 1);
-    }
-  for (const QuoTransitionSpec *t = declaration->transitions; t != NULL && t->id != NULL; t++)
-    {
-      g_string_append_printf (out, "    s%d --> s%d: ", t->from + 1, t->to + 1);
-      put_text (out, &mermaid_states, _(t->id));
-      g_string_append_c (out, '\n');
-    }
+  for (guint i = 0; i < MAX (quo_declaration_n_machines (declaration), 1); i++)
+    if (is_machine_run (run, i))
+      put_machine (declaration, i, is_first, out);
 
   return g_string_free (out, FALSE);
 }

@@ -3,6 +3,7 @@
 #include "../../core/evidence/fixture.h"
 
 #include "export/notation.h"
+#include "sim/describe.h"
 
 static void
 unfolded_mermaid_has_every_message (void)
@@ -67,6 +68,102 @@ states_are_those_of_raft (void)
                         "    s4: leader\n*s1 --> s3: *s3 --> s4: *s3 --> s1: *s4 --> s1: *");
 }
 
+static void
+overtaken_message_gets_a_delay (void)
+{
+  g_autoptr (QuoRun) run = run_text ("sequenceDiagram\nA->>C: m1\n%% quorate: arrives after 2\n"
+                                     "A->>B: m2\nB->>C: m3\nC->>A: m4\n", NULL);
+  /* A range keeps the diagram from being written as it was read. */
+  g_autofree char *text = quo_notation_write (run, QUO_NOTATION_MERMAID,
+                                              &(QuoNotationOptions) { .from = 1 }, NULL);
+
+  assert_matches (text, "*\n    p1->>p2: m1\n    %% quorate: arrives after 2\n    p1->>p3: m2\n"
+                        "    p3->>p2: m3\n    p2->>p1: m4\n");
+}
+
+static int
+compare_texts (gconstpointer a, gconstpointer b)
+{
+  return strcmp (*(char *const *) a, *(char *const *) b);
+}
+
+/* Lists what the participant called @name receives, in order, and between the arrivals what it
+ * sends. Those are sorted, because the messages of a fan-out may change places. */
+static char *
+list_traffic (QuoTrace *trace, const char *name)
+{
+  g_autoptr (GPtrArray) sent = g_ptr_array_new_with_free_func (g_free);
+  GString *out = g_string_new (NULL);
+  char buffer[32];
+
+  for (guint32 i = 0; i < quo_trace_length (trace); i++)
+    {
+      g_autoptr (GString) text = g_string_new (NULL);
+      QuoEvent event;
+
+      quo_trace_read (trace, i, &event);
+      if ((event.kind != QUO_EVENT_SEND && event.kind != QUO_EVENT_DELIVER)
+          || !g_str_equal (quo_trace_label (trace, event.node, buffer), name))
+        continue;
+      quo_describe_message (trace, &event, text);
+      if (event.kind == QUO_EVENT_SEND
+          && (event.peer == QUO_NO_EVENT || quo_trace_kind (trace, event.peer) == QUO_EVENT_LOSE))
+        continue;
+      if (g_str_has_suffix (text->str, ", in flight"))
+        continue;
+      g_string_append_printf (text, " with %s\n", quo_trace_label (trace, event.to, buffer));
+      if (event.kind == QUO_EVENT_SEND)
+        {
+          g_ptr_array_add (sent, g_strdup (text->str));
+          continue;
+        }
+      g_ptr_array_sort (sent, compare_texts);
+      for (guint k = 0; k < sent->len; k++)
+        g_string_append_printf (out, "sends %s", (char *) sent->pdata[k]);
+      g_ptr_array_set_size (sent, 0);
+      g_string_append_printf (out, "receives %s", text->str);
+    }
+  return g_string_free (out, FALSE);
+}
+
+static void
+races_are_read_back_in_their_order (void)
+{
+  static const char *const names[] = { "raft-split-vote", "raft-stale-read", "quorum-strict",
+                                       "best-effort-fill-race", "best-effort-out-of-order" };
+
+  for (guint i = 0; i < G_N_ELEMENTS (names); i++)
+    {
+      g_autoptr (QuoRun) run = run_shipped (names[i]);
+      g_autofree char *text = quo_notation_write (run, QUO_NOTATION_MERMAID,
+                                                  &(QuoNotationOptions) { .is_all = TRUE }, NULL);
+      g_autoptr (QuoRun) again = run_text (text, NULL);
+      QuoTrace *trace = quo_run_trace (run);
+      char buffer[32];
+
+      g_assert_nonnull (strstr (text, "%% quorate: arrives after"));
+      for (guint k = 0; k < quo_trace_n_nodes (trace) + quo_trace_n_clients (trace); k++)
+        {
+          g_autofree char *expected = list_traffic (trace, quo_trace_label (trace, k, buffer));
+          g_autofree char *found
+            = list_traffic (quo_run_trace (again), quo_trace_label (trace, k, buffer));
+
+          g_assert_cmpstr (found, ==, expected);
+        }
+    }
+}
+
+static void
+each_kind_of_node_has_its_own_states (void)
+{
+  g_autoptr (QuoRun) run = run_shipped ("two-phase-commit");
+  g_autofree char *text = quo_notation_write (run, QUO_NOTATION_MERMAID_STATES, NULL, NULL);
+
+  assert_matches (text, "*state \"coordinator\" as m1 {\n        m1s1: init\n*: all YES\n*    }\n"
+                        "    state \"participant\" as m2 {\n        m2s3: working\n*    }\n");
+  g_assert_null (strstr (strstr (text, "participant"), "begin"));
+}
+
 int
 main (int    argc,
       char **argv)
@@ -82,6 +179,12 @@ main (int    argc,
                    diagram_is_written_as_it_was_read);
   g_test_add_func ("/ui/export/notation/states-are-those-of-raft",
                    states_are_those_of_raft);
+  g_test_add_func ("/ui/export/notation/overtaken-message-gets-a-delay",
+                   overtaken_message_gets_a_delay);
+  g_test_add_func ("/ui/export/notation/races-are-read-back-in-their-order",
+                   races_are_read_back_in_their_order);
+  g_test_add_func ("/ui/export/notation/each-kind-of-node-has-its-own-states",
+                   each_kind_of_node_has_its_own_states);
 
   return g_test_run ();
 }
