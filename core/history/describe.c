@@ -65,7 +65,17 @@ describe_action (QuoHistory       *self,
                  QuoValue          result,
                  GString          *out)
 {
+  gboolean has_element = argument != QUO_VALUE_NONE
+                         && (kind == QUO_OPERATION_ADD || kind == QUO_OPERATION_REMOVE
+                             || kind == QUO_OPERATION_APPEND || kind == QUO_OPERATION_ENQUEUE);
+
   g_string_append (out, quo_operation_ids[kind]);
+  if (has_element)
+    {
+      quo_history_describe_value (self, argument, g_string_append_c (out, ' '));
+      if (key != QUO_VALUE_NONE)
+        g_string_append (out, kind == QUO_OPERATION_REMOVE ? " from" : " to");
+    }
   if (key != QUO_VALUE_NONE)
     {
       g_string_append_c (out, ' ');
@@ -83,17 +93,15 @@ describe_action (QuoHistory       *self,
       g_string_append (out, " := ");
       quo_history_describe_value (self, argument, out);
       break;
+    case QUO_OPERATION_INCREMENT:
+    case QUO_OPERATION_DECREMENT:
+      if (argument != QUO_VALUE_NONE)
+        quo_history_describe_value (self, argument, g_string_append (out, " by "));
+      break;
     case QUO_OPERATION_ADD:
     case QUO_OPERATION_REMOVE:
     case QUO_OPERATION_APPEND:
-    case QUO_OPERATION_INCREMENT:
-    case QUO_OPERATION_DECREMENT:
     case QUO_OPERATION_ENQUEUE:
-      if (argument == QUO_VALUE_NONE)
-        break;
-      g_string_append_c (out, ' ');
-      quo_history_describe_value (self, argument, out);
-      break;
     case QUO_OPERATION_DIFFERS:
     case QUO_OPERATION_ACQUIRE:
     case QUO_OPERATION_RELEASE:

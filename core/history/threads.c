@@ -130,7 +130,7 @@ member_of (QuoHistory *self, guint32 process)
 
   return threads != NULL && process < threads->len
            ? g_array_index (threads, QuoThreadMember, process)
-           : (QuoThreadMember) { process, QUO_NO_THREAD };
+           : (QuoThreadMember){ process, QUO_NO_THREAD };
 }
 
 /**

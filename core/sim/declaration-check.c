@@ -184,6 +184,7 @@ check_cases (Check              *self,
       if (each->label == NULL)
         wrong (self, "%s: the case \"%s\" has no label", owner, each->when);
       check_label (self, owner, each->label, columns, n_columns, has_rows);
+      check_label (self, owner, each->line, columns, n_columns, has_rows);
     }
 }
 

@@ -221,7 +221,7 @@ fill (QuoTrace *trace,
   g_auto (GStrv) forms = g_strsplit (label, "|", 2);
 
   quo_label_fill (forms[forms[1] != NULL && event->n_rows > 0],
-                  &(QuoLabelValues) { trace, event, columns, event->values, event->n_values }, NULL,
+                  &(QuoLabelValues){ trace, event, columns, event->values, event->n_values }, NULL,
                   0, out);
 }
 
@@ -234,7 +234,9 @@ describe_message (QuoTrace *trace, const QuoEvent *send, GString *out)
   gboolean is_reply = send->what == QUO_MESSAGE_REPLY;
 
   if (is_reply || send->what == QUO_MESSAGE_REQUEST)
-    label = declaration->has_programs ? "{body}" : is_reply ? "{status} {value}" : "{op} {key} {value}";
+    label = declaration->has_programs ? "{body}"
+            : is_reply                ? "{status} {value}"
+                                      : "{op} {key} {value}";
   g_string_append (out, is_reply ? "response “" : "");
   if (label != NULL)
     fill (trace, label, spec->fields, send, out);

@@ -103,9 +103,10 @@ quo_label_body (const char *line, GString *head, GString *detail)
     for (int rank = 0; rank < N_RANKS; rank++)
       for (guint i = 0; i < quo_json_length (body); i++)
         if (rank_member (quo_json_key (body, i), quo_json_nth (body, i)) == rank)
-          quo_label_list_take (&list, quo_label_list_wants (&list)
-                                        ? describe_member (quo_json_key (body, i), quo_json_nth (body, i))
-                                        : NULL);
+          quo_label_list_take (&list,
+                               quo_label_list_wants (&list)
+                                 ? describe_member (quo_json_key (body, i), quo_json_nth (body, i))
+                                 : NULL);
   quo_label_list_write (&list, QUO_DETAIL_MAX, detail);
 }
 

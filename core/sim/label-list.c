@@ -76,8 +76,10 @@ add_results (QuoLabelList *self, const char *text)
 
       gboolean is_absent = g_str_has_prefix (at, QUO_PARTS_NOTHING);
       g_autofree char *value = quo_result_take (&at, ", ");
-      g_autofree char *item = g_strdup_printf (
-        "%s = %s", key, is_absent && g_str_equal (value, QUO_PARTS_NOTHING) ? _ ("nothing") : value);
+      g_autofree char *item
+        = g_strdup_printf ("%s = %s", key,
+                           is_absent && g_str_equal (value, QUO_PARTS_NOTHING) ? _ ("nothing")
+                                                                               : value);
 
       quo_label_list_take (&found, quo_shorten_text (item, QUO_SHOWN_VALUE));
     }

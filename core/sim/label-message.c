@@ -17,6 +17,7 @@ typedef struct
   const QuoMessageSpec *spec;
   QuoLabelValues fields;
   glong room; /* for the detail */
+  gboolean is_one_line;
 } Message;
 
 static Message
@@ -24,8 +25,8 @@ message_of (QuoTrace *trace, const QuoEvent *send)
 {
   const QuoMessageSpec *spec = quo_declaration_message (quo_trace_declaration (trace), send->what);
 
-  return (Message) { spec, { trace, send, spec->fields, send->values, send->n_values },
-                     QUO_DETAIL_MAX };
+  return (
+    Message){ spec, { trace, send, spec->fields, send->values, send->n_values }, QUO_DETAIL_MAX };
 }
 
 static const char *
@@ -85,8 +86,8 @@ list_rows (const Message *self, const QuoLabelCase *choice, QuoLabelList *ret_li
 
   for (guint i = 0; i < send->n_rows; i++)
     add_row (ret_list, cases,
-             &(QuoLabelValues) { self->fields.trace, send, self->spec->row,
-                                 &rows[(gsize) i * send->row_width], send->row_width });
+             &(QuoLabelValues){ self->fields.trace, send, self->spec->row,
+                                &rows[(gsize) i * send->row_width], send->row_width });
 }
 
 /* Returns FALSE, and adds nothing, if @choice turns out not to apply. */
@@ -94,7 +95,8 @@ static gboolean
 fill_parts (const Message *self, const QuoLabelCase *choice, GString *head, GString *detail)
 {
   g_auto (QuoLabelList) rows = { 0 };
-  g_autofree char *label = g_strdup (translate (choice->label));
+  g_autofree char *label = g_strdup (
+    translate (self->is_one_line && choice->line != NULL ? choice->line : choice->label));
   char *open = g_str_has_suffix (label, ")") ? strstr (label, " (") : NULL;
   gsize start = detail->len;
 
@@ -127,7 +129,7 @@ describe_parts (const Message *self, GString *head, GString *detail)
        choice = find_case (choice + 1, &self->fields))
     if (fill_parts (self, choice, head, detail))
       return;
-  fill_parts (self, &(QuoLabelCase) { "", spec->label != NULL ? spec->label : spec->id }, head,
+  fill_parts (self, &(QuoLabelCase){ "", spec->label != NULL ? spec->label : spec->id }, head,
               detail);
 }
 
@@ -154,6 +156,23 @@ describe_read_reply (QuoTrace *trace, const QuoEvent *reply, GString *head, GStr
   return TRUE;
 }
 
+static void
+describe_message (const Message *self, GString *head, GString *detail)
+{
+  const char *body = find_body (self);
+
+  if (body != NULL)
+    {
+      /* The label of a program's message follows its type. */
+      quo_label_body (body, head, detail);
+      if (self->spec->label != NULL)
+        quo_label_fill (translate (self->spec->label), &self->fields, NULL, UNLIMITED,
+                        g_string_append_c (head, ' '));
+    }
+  else if (!describe_read_reply (self->fields.trace, self->fields.event, head, detail))
+    describe_parts (self, head, detail);
+}
+
 /**
  * quo_describe_message_parts:
  * @send: a send or a delivery
@@ -164,18 +183,8 @@ void
 quo_describe_message_parts (QuoTrace *trace, const QuoEvent *send, GString *head, GString *detail)
 {
   Message message = message_of (trace, send);
-  const char *body = find_body (&message);
 
-  if (body != NULL)
-    {
-      /* The label of a program's message follows its type. */
-      quo_label_body (body, head, detail);
-      if (message.spec->label != NULL)
-        quo_label_fill (translate (message.spec->label), &message.fields, NULL, UNLIMITED,
-                        g_string_append_c (head, ' '));
-    }
-  else if (!describe_read_reply (trace, send, head, detail))
-    describe_parts (&message, head, detail);
+  describe_message (&message, head, detail);
 }
 
 /* The object of a client's request follows its verb. */
@@ -195,8 +204,10 @@ void
 quo_describe_message (QuoTrace *trace, const QuoEvent *send, GString *out)
 {
   g_autoptr (GString) detail = g_string_new (NULL);
+  Message message = message_of (trace, send);
 
-  quo_describe_message_parts (trace, send, out, detail);
+  message.is_one_line = TRUE;
+  describe_message (&message, out, detail);
   if (send->what == QUO_MESSAGE_REQUEST && !quo_trace_declaration (trace)->has_programs)
     append_object (send->values[0], detail, out);
   else if (detail->len > 0)
@@ -253,8 +264,8 @@ quo_label_operation (QuoTrace *trace, const QuoEvent *invoke, GString *out)
   const QuoMessageSpec *spec = quo_declaration_message (&plain, QUO_MESSAGE_REQUEST);
   const gint64 values[]
     = { invoke->what, invoke->values[0], invoke->values[1], invoke->values[2], invoke->values[3] };
-  Message request = { spec, { trace, invoke, spec->fields, values, G_N_ELEMENTS (values) },
-                      UNLIMITED };
+  Message request
+    = { spec, { trace, invoke, spec->fields, values, G_N_ELEMENTS (values) }, UNLIMITED };
   g_autoptr (GString) detail = g_string_new (NULL);
 
   describe_parts (&request, out, detail);

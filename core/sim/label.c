@@ -41,8 +41,8 @@ parse_term (const char *text, const QuoColumn *columns, guint n_columns, Term *r
   const char *value = text + length + strspn (text + length, "!=");
 
   *ret_term
-    = (Term) { *text == '#' ? ROW_COUNT : quo_label_find_column (columns, n_columns, text, length),
-               text[length] == '!', value, strcspn (value, " ") };
+    = (Term){ *text == '#' ? ROW_COUNT : quo_label_find_column (columns, n_columns, text, length),
+              text[length] == '!', value, strcspn (value, " ") };
   return value + ret_term->length + strspn (value + ret_term->length, " ");
 }
 

@@ -35,9 +35,10 @@ struct _QuoLabelCase
   const QuoLabelCase *rows;
   gboolean has_row_in_fields; /* the first row travels in the fields of the same names */
   gboolean must_fit;          /* the case applies only if its whole detail fits */
+  const char *line;           /* replaces @label where head and detail are not drawn apart */
 };
 
 /* The first case that applies wins. */
-#define QUO_CASES(...) ((const QuoLabelCase[]) { __VA_ARGS__, { NULL } })
+#define QUO_CASES(...) ((const QuoLabelCase[]){ __VA_ARGS__, { NULL } })
 
 G_END_DECLS

@@ -15,7 +15,7 @@
 #define EVENTS_MAX 1500
 #define NODES_MAX  10
 /* A value is never cut, so a detail with a long one exceeds QUO_DETAIL_MAX. */
-#define DETAIL_MAX (2 * QUO_DETAIL_MAX)
+#define DETAIL_MAX (2L * QUO_DETAIL_MAX)
 
 /* Each kind of notation is a pattern for templates and for the texts that they give. */
 static const struct
@@ -108,7 +108,8 @@ check_message (const char *where, QuoTrace *trace, const QuoEvent *send, GHashTa
   quo_describe_message (trace, send, label);
   if (g_hash_table_contains (seen, label->str))
     {
-      g_assert_cmpint (GPOINTER_TO_INT (g_hash_table_lookup (seen, label->str)), ==, is_refusal + 1);
+      g_assert_cmpint (GPOINTER_TO_INT (g_hash_table_lookup (seen, label->str)), ==,
+                       is_refusal + 1);
       return;
     }
   g_hash_table_insert (seen, g_strdup (label->str), GINT_TO_POINTER (is_refusal + 1));
@@ -155,8 +156,9 @@ bundled_runs_use_words (void)
       if (quo_scenario_n_nodes (scenario) > NODES_MAX)
         continue;
 
-      g_autoptr (QuoRun) run = quo_run_new (
-        scenario, MIN (quo_scenario_until (scenario), 5 * QUO_SECOND), NULL, NULL, NULL);
+      g_autoptr (QuoRun) run
+        = quo_run_new (scenario, MIN (quo_scenario_until (scenario), 5 * QUO_SECOND), NULL, NULL,
+                       NULL);
       g_autoptr (GHashTable) seen = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL);
       QuoTrace *trace = quo_run_trace (run);
 

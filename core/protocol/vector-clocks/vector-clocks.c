@@ -95,9 +95,20 @@ static const QuoFieldSpec fields[] = {
   { NULL },
 };
 
+static const QuoLabelCase values[] = { { "value!=", "{value}" }, { NULL } };
+
+/* The vector is the detail, so that a picture can hide it. */
+static const QuoLabelCase message_cases[] = {
+  { "name=", "message: {*} ({[]})", .rows = values, .line = "{[]} ({*})" },
+  { "name=", "message ({[]})", .line = "{[]}" },
+  { "", "{name}: {*} ({[]})", .rows = values, .line = "{[]} {name} ({*})" },
+  { "", "{name} ({[]})", .line = "{[]} {name}" },
+  { NULL },
+};
+
 static const QuoMessageSpec messages[] = {
   [MESSAGE_STAMPED]
-    = { "Message", "{[]} {name}",
+    = { "Message", "{name} ({[]})",
         N_("Carries the timestamps of the send event and the sender's values"),
         FALSE, NULL,
         { QUO_MEMBER (Stamped, lamport, "lamport", QUO_TYPE_INT),
@@ -110,8 +121,7 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (StampedItem, updates, "updates", QUO_TYPE_INT),
           QUO_MEMBER (StampedItem, value, "value", QUO_TYPE_NAME) },
         QUO_USE_STAMP,
-        .cases = QUO_CASES (
-          { "", "{[]} {name} ({*})", .rows = QUO_CASES ({ "value!=", "{value}" }) }) },
+        .cases = message_cases },
   { NULL },
 };
 

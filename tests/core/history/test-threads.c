@@ -46,7 +46,7 @@ renumbered_process_keeps_its_thread (void)
         }
 
       g_autoptr (QuoHistory) history = read_text (text->str);
-      g_autoptr (QuoHistory) selection = quo_history_select (history, &(guint32) { 0 }, 1);
+      g_autoptr (QuoHistory) selection = quo_history_select (history, &(guint32){ 0 }, 1);
 
       g_assert_cmpuint (quo_history_n_processes (history), >, n_threads);
       for (guint32 i = 0; i < quo_history_n_processes (history); i++)
