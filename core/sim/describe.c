@@ -101,9 +101,8 @@ name_message (QuoTrace       *trace,
     }
   label = g_string_new (NULL);
   quo_describe_message (trace, send, label);
-  g_string_append_printf (out,
-                          send->what == QUO_MESSAGE_REPLY ? _("response “%s”") : _("request “%s”"),
-                          label->str);
+  g_string_append_printf (out, send->what == QUO_MESSAGE_REPLY ? _("response “%s”")
+                                                               : _("request “%s”"), label->str);
 }
 
 static void

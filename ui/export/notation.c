@@ -128,8 +128,8 @@ put_line (Writer     *self,
           guint       other,
           const char *text)
 {
-  gsize n_bytes = self->head->len + self->body->len
-                  + (self->races != NULL ? quo_races_n_early (self->races) * QUO_RACE_COMMENT_BYTES : 0);
+  gsize n_comments = self->races != NULL ? quo_races_n_early (self->races) : 0;
+  gsize n_bytes = self->head->len + self->body->len + n_comments * QUO_RACE_COMMENT_BYTES;
   gboolean is_left_out = !self->is_all && (self->n_lines++ >= LINES_MAX || n_bytes > BYTES_MAX);
 
   if (self->races != NULL)
