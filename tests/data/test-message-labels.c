@@ -238,7 +238,8 @@ participant_lacks_the_states_of_its_coordinator (void)
     if (quo_machine_has_transition (d, 1, i))
       g_string_append_printf (triggers, "%s; ", d->transitions[i].id);
   g_assert_cmpstr (triggers->str, ==,
-                   "vote YES; vote NO; COMMIT; ABORT; PREPARE; PREPARE; PREPARE; ");
+                   "vote YES; vote NO; COMMIT; ABORT; next transaction; next transaction; "
+                   "next transaction; ");
 }
 
 int

@@ -85,10 +85,10 @@ static const QuoTransitionSpec transitions[] = {
   { N_("all instances choose Prepared"), ROLE_LEADING,
     ROLE_COMMITTED },
   { N_("any instance chooses Aborted"), ROLE_LEADING, ROLE_ABORTED },
-  { N_("PREPARE"), ROLE_COMMITTED, ROLE_WORKING },
-  { N_("PREPARE"), ROLE_ABORTED, ROLE_WORKING },
-  { N_("PREPARE"), ROLE_PREPARED, ROLE_WORKING },
-  { N_("PREPARE"), ROLE_LEADING, ROLE_WORKING },
+  { N_("next transaction"), ROLE_COMMITTED, ROLE_WORKING },
+  { N_("next transaction"), ROLE_ABORTED, ROLE_WORKING },
+  { N_("next transaction"), ROLE_PREPARED, ROLE_WORKING },
+  { N_("next transaction"), ROLE_LEADING, ROLE_WORKING },
   { NULL },
 };
 

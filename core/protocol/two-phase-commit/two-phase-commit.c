@@ -67,15 +67,15 @@ static const QuoTransitionSpec transitions[] = {
   /* Translators: a state transition. All participants have voted YES. */
   { N_("all YES"), ROLE_WAIT, ROLE_COMMITTED },
   { N_("NO vote or timeout"), ROLE_WAIT, ROLE_ABORTED },
-  { N_("begin"), ROLE_COMMITTED, ROLE_WAIT },
-  { N_("begin"), ROLE_ABORTED, ROLE_WAIT },
+  { N_("next transaction"), ROLE_COMMITTED, ROLE_WAIT },
+  { N_("next transaction"), ROLE_ABORTED, ROLE_WAIT },
   { N_("vote YES"), ROLE_WORKING, ROLE_PREPARED },
   { N_("vote NO"), ROLE_WORKING, ROLE_ABORTED },
   { N_("COMMIT"), ROLE_PREPARED, ROLE_COMMITTED },
   { N_("ABORT"), ROLE_PREPARED, ROLE_ABORTED },
-  { N_("PREPARE"), ROLE_COMMITTED, ROLE_WORKING },
-  { N_("PREPARE"), ROLE_ABORTED, ROLE_WORKING },
-  { N_("PREPARE"), ROLE_PREPARED, ROLE_WORKING },
+  { N_("next transaction"), ROLE_COMMITTED, ROLE_WORKING },
+  { N_("next transaction"), ROLE_ABORTED, ROLE_WORKING },
+  { N_("next transaction"), ROLE_PREPARED, ROLE_WORKING },
   { NULL },
 };
 

@@ -109,7 +109,7 @@ count_pushes (QuoRun     *run,
 
         quo_trace_read (trace, quo_trace_cause (trace, i), &send);
         quo_describe_message (trace, &send, label);
-        n += g_str_has_suffix (label->str, value);
+        n += strstr (label->str, value) != NULL;
       }
   return n;
 }
@@ -124,7 +124,7 @@ each_update_has_its_own_rounds (void)
   g_autoptr(QuoDiagram) spread = fixture_diagram ("spread", run);
   g_autoptr(QuoDiagram) network = fixture_diagram ("network", run);
   g_autofree char *messages = g_strdup_printf ("19 useful, %u redundant",
-                                               count_pushes (run, "x=2") - 19);
+                                               count_pushes (run, "(x = 2,") - 19);
   const struct { QuoDiagram *diagram; guint ms; const char *text; } cases[] = {
     { spread, 15600, "1 of 20 nodes updated" },
     { spread, 15600, "n7 originated an update in round 0" },
