@@ -414,8 +414,11 @@ say_what_is_left_out (const QuoPicture      *picture,
   else if (tally != NULL)
     g_printerr (picture->only != NULL ? "%s\n" : _("%s Use --all to draw everything.\n"), tally);
   if (picture->is_whole && result->scale < 1)
-    g_printerr (_("The diagram was scaled to %.0f %% to fit on one page; use --pages "
-                  "to split it\n"), 100 * result->scale);
+    g_printerr (result->view->rows != NULL
+                  ? _("The diagram was scaled to %.0f %% to fit on one page; use --pages "
+                      "to split it\n")
+                  : _("The diagram was scaled to %.0f %% to fit on one page; choose a larger "
+                      "--size, or hide parts\n"), 100 * result->scale);
 }
 
 static void

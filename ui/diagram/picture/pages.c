@@ -30,6 +30,8 @@
 
 /* Nobody reads a page that is drawn smaller. It becomes an overview. */
 #define SCALE_MIN      0.4
+/* Up to this many pages, one of them explains more than an overview of all. */
+#define EXCERPT_PAGES_MAX 8
 #define OVERVIEW_TEXT  N_("Overview only: there are too many messages to show individually.")
 
 typedef struct
@@ -223,28 +225,40 @@ choose_excerpt (Pages *self)
   self->is_excerpt = TRUE;
 }
 
+/* Returns the length of the strip in pages. A diagram that fills its view is zoomed to it. */
+static double
+count_pages (const Pages *self)
+{
+  double length = self->strip.to - self->strip.from;
+
+  if (!self->has_strip || !self->picture->is_whole || length <= self->room + 0.5 ||
+      (length <= 1.1 * self->room && quo_diagram_class (self->diagram)->fills))
+    return 1;
+  return length / self->room;
+}
+
 /* Lays out everything for one page. Text of a given size never shrinks. */
 static void
 lay_out_single (Pages *self)
 {
   self->is_excerpt = FALSE;
   lay_out_readable (self);
-  for (guint i = 0; self->has_strip && self->picture->is_whole && i < SHRINK_STEPS; i++)
-    {
-      double length = self->strip.to - self->strip.from;
-      if (length <= self->room + 0.5 || (length <= 1.1 * self->room &&
-                                         quo_diagram_class (self->diagram)->fills))
-        break;
-      if (!may_scale (self))
-        {
-          choose_excerpt (self);
-          return;
-        }
-      /* Scaling changes the layout, so the scale is found in several steps. */
-      lay_out (self, self->scale * CLAMP (self->room / length, 0.2, 0.97));
-    }
+
+  gboolean is_short = self->scale >= 1 && self->picture->is_folded &&
+                      count_pages (self) <= EXCERPT_PAGES_MAX;
+
+  /* Scaling changes the layout, so the scale is found in several steps. */
+  for (guint i = 0; may_scale (self) && count_pages (self) > 1 && i < SHRINK_STEPS; i++)
+    lay_out (self, self->scale * CLAMP (1 / count_pages (self), 0.2, 0.97));
   if (self->scale < SCALE_MIN && may_scale (self) && self->picture->is_whole && self->has_strip)
-    lay_out_overview (self);
+    {
+      if (is_short)
+        lay_out_readable (self);
+      else
+        lay_out_overview (self);
+    }
+  if (count_pages (self) > 1 && !self->view.is_overview)
+    choose_excerpt (self);
 }
 
 /* Returns the view of the strip's part between @from and @to. */
@@ -371,7 +385,7 @@ draw_page (Pages  *self,
  *
  * Lays out all that is wanted for one page of that size. Where it does not fit with
  * text that can be read well, everything is drawn smaller; where it could not be read at
- * all, the page is an overview. With a text size, it shows the part that fits instead.
+ * all, the page is an excerpt or an overview. With a text size, it is always an excerpt.
  *
  * Returns: (transfer full): the scene
  */
