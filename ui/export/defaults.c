@@ -160,8 +160,9 @@ describe_run (QuoRun *run)
 
   guint n = quo_trace_n_nodes (trace) + quo_trace_n_clients (trace);
 
-  return g_strdup_printf (
-    g_dngettext (GETTEXT_PACKAGE, "Trace of %u participant", "Trace of %u participants", n), n);
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Trace of %u participant",
+                                       "Trace of %u participants", n),
+                          n);
 }
 
 /* A sentence ends at a full stop that a capital letter follows. */
@@ -228,8 +229,8 @@ quo_export_fill_in (QuoExportRequest *request, GStringChunk *texts)
   QuoPicture *picture = &request->picture;
   guint hidden = picture->hidden;
   gboolean is_chosen = request->view == NULL;
-  gboolean is_figure = is_chosen ? !wants_everything (request)
-                                 : request->view == quo_diagram_class_find ("figure");
+  gboolean is_figure
+    = is_chosen ? !wants_everything (request) : request->view == quo_diagram_class_find ("figure");
 
   if (is_figure && !is_moving (request) && request->scene == NULL)
     set_figure_size (picture);

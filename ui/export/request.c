@@ -228,9 +228,10 @@ static QuoFind *
 compile_filter (const QuoExportRequest *self, GError **error)
 {
   QuoTrace *trace = quo_run_trace (self->run);
-  QuoFind *find = trace != NULL ? quo_find_new (self->filter, trace, NULL, error)
-                                : quo_find_new_for_history (
-                                    self->filter, quo_run_history (self->run), NULL, error);
+  QuoFind *find
+    = trace != NULL
+        ? quo_find_new (self->filter, trace, NULL, error)
+        : quo_find_new_for_history (self->filter, quo_run_history (self->run), NULL, error);
 
   if (find == NULL)
     g_prefix_error (error, _ ("filter “%s”: "), self->filter);
@@ -262,6 +263,12 @@ quo_export (const QuoExportRequest *request, GError **error)
   g_autoptr (GStringChunk) texts = g_string_chunk_new (256);
   g_autoptr (QuoFind) only = NULL;
 
+  if (drawn == NULL && self.view != NULL && !self.view->is_offered (self.run))
+    {
+      g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_DRAW,
+                   _ ("The view “%s” has nothing to show for this run"), self.view->id);
+      return NULL;
+    }
   if (self.filter != NULL && self.picture.only == NULL)
     {
       self.picture.only = only = compile_filter (&self, error);
@@ -273,8 +280,8 @@ quo_export (const QuoExportRequest *request, GError **error)
   quo_export_fill_in (&self, texts);
   self.options.info = (QuoPictureInfo){
     .title = self.picture.title,
-    .caption = request->picture.subtitle != NULL ? request->picture.subtitle
-                                                 : quo_run_summary (self.run),
+    .caption
+    = request->picture.subtitle != NULL ? request->picture.subtitle : quo_run_summary (self.run),
     .seed = seed,
     .time = time,
     .source = self.source,

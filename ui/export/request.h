@@ -24,13 +24,13 @@ typedef struct
 
 typedef struct
 {
-  char **paths;         /* the files that were written; NULL without a path */
-  GBytes *bytes;        /* NULL with a path */
-  char *warning;        /* about numbered files of an earlier export, or NULL */
-  char *tally;          /* what a still picture leaves out, or NULL */
-  gboolean is_overview; /* the run was too large for its details to be drawn */
-  double scale;         /* below 1 if the diagram was shrunk to fit a page */
-  char **omissions;     /* what did not fit, as warnings; never NULL */
+  char **paths;                /* the files that were written; NULL without a path */
+  GBytes *bytes;               /* NULL with a path */
+  char *warning;               /* about numbered files of an earlier export, or NULL */
+  char *tally;                 /* what a still picture leaves out, or NULL */
+  gboolean is_overview;        /* the run was too large for its details to be drawn */
+  double scale;                /* below 1 if the diagram was shrunk to fit a page */
+  char **omissions;            /* what did not fit, as warnings; never NULL */
   const QuoDiagramClass *view; /* that was drawn */
   double width;                /* of the first page or the poster, px before options.scale */
   double height;

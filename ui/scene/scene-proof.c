@@ -104,9 +104,9 @@ quo_scene_check_texts (QuoScene *self, gboolean is_complete)
 
       const char *text = quo_scene_string (self, item->text);
       QuoBox window = window_of (self, item);
-      QuoBox ink = { item->left + SLACK_X, item->top + SLACK_Y,
-                     item->right - item->left - 2 * SLACK_X,
-                     item->bottom - item->top - 2 * SLACK_Y };
+      QuoBox ink
+        = { item->left + SLACK_X, item->top + SLACK_Y, item->right - item->left - 2 * SLACK_X,
+            item->bottom - item->top - 2 * SLACK_Y };
 
       if (contains (&window, &ink))
         {

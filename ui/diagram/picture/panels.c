@@ -29,9 +29,9 @@ typedef struct
   QuoDiagram *diagram;
   const QuoPicture *picture;
   QuoMetrics *metrics;
-  QuoView view;  /* of a panel; it has the size of the diagram in it */
-  double width;  /* of the grid, with the row names */
-  double names;  /* width of the row names */
+  QuoView view;      /* of a panel; it has the size of the diagram in it */
+  double width;      /* of the grid, with the row names */
+  double names;      /* width of the row names */
   double need_width; /* the smallest size at which a panel is complete */
   double need_height;
   guint n_columns;
@@ -153,8 +153,8 @@ view_of (const Grid *self, guint nth)
   view.panel = nth;
   view.time = self->picture->panels[nth];
   if (nth + 1 == self->picture->n_panels && quo_diagram_class (self->diagram)->legend == NULL)
-    view.hidden = (view.hidden & ~(guint) QUO_FIGURE_LEGEND)
-                  | (self->picture->hidden & QUO_FIGURE_LEGEND);
+    view.hidden
+      = (view.hidden & ~(guint) QUO_FIGURE_LEGEND) | (self->picture->hidden & QUO_FIGURE_LEGEND);
   quo_diagram_follow (self->diagram, &view);
   return view;
 }
@@ -181,19 +181,23 @@ draw_card (const Grid *self, guint nth, QuoScene *scene, QuoPoint corner)
   double top = corner.y + LABEL_HEIGHT + self->view.height + PAD / 2;
 
   if (!self->picture->is_transparent)
-    quo_scene_add_rectangle (
-      scene, QUO_PEN (.style = QUO_STYLE_HEAD, .paint = QUO_PAINT_WASH, .opacity = 0.5f), corner.x,
-      corner.y, self->view.width + 2 * PAD, self->view.height + card_frame (self), 6);
-  quo_scene_add_printf (
-    scene, QUO_PEN (.style = QUO_STYLE_TEXT_STRONG, .font = QUO_FONT_TITLE, .size = LABEL_SIZE), x,
-    baseline, "(%c)", 'a' + (int) nth);
+    quo_scene_add_rectangle (scene,
+                             QUO_PEN (.style = QUO_STYLE_HEAD, .paint = QUO_PAINT_WASH,
+                                      .opacity = 0.5f),
+                             corner.x, corner.y, self->view.width + 2 * PAD,
+                             self->view.height + card_frame (self), 6);
+  quo_scene_add_printf (scene,
+                        QUO_PEN (.style = QUO_STYLE_TEXT_STRONG, .font = QUO_FONT_TITLE,
+                                 .size = LABEL_SIZE),
+                        x, baseline, "(%c)", 'a' + (int) nth);
   if ((self->picture->hidden & QUO_FIGURE_AXIS) == 0)
     quo_scene_add_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL),
                         x + 30, baseline, time);
   for (guint i = 0; lines[i] != NULL; i++)
     quo_wrap_line (scene,
-                   QUO_PEN (.style = QUO_STYLE_TEXT,
-                            .title = strstr (lines[i], "…") != NULL ? caption_of (self, nth) : NULL),
+                   QUO_PEN (.style = QUO_STYLE_TEXT, .title = strstr (lines[i], "…") != NULL
+                                                                ? caption_of (self, nth)
+                                                                : NULL),
                    lines[i], (QuoPoint){ (float) x, (float) (top + (i + 1) * LINE_HEIGHT - 4) },
                    self->view.width);
 }

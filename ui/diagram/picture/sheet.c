@@ -63,8 +63,8 @@ quo_sheet_init (QuoSheet *self,
   };
 
   /* A smaller title is better than a second line. */
-  double width = quo_metrics_get_width (metrics, QUO_FONT_TITLE, self->title_size,
-                                        title != NULL ? title : "");
+  double width
+    = quo_metrics_get_width (metrics, QUO_FONT_TITLE, self->title_size, title != NULL ? title : "");
   double part = 0.995 * (self->width - 2 * self->margin) / MAX (width, 1);
 
   self->title_size = MAX (self->title_size * MIN (part, 1), unit * COMPACT_TITLE_SIZE);
