@@ -231,7 +231,7 @@ skewed_clocks_show_hybrid_timestamps (void)
 static void
 labels_are_words (void)
 {
-  assert_picture_has ("sequence", "vector-clocks-past-and-future", "send m1 to B");
+  assert_picture_has ("sequence", "vector-clocks-past-and-future", "*] m1");
   assert_picture_has ("sequence", "raft-leader-crash", "ack (up to index 2)");
   assert_picture_has ("logs", "raft-leader-crash", "read x*");
 }

@@ -16,8 +16,8 @@
 #define NOTE_LINES_MAX 8
 #define NOTE_WIDTH_MIN 96.0
 
-/* Breaks a note so that it stays between two lifelines. A protocol's own notes are short, and
- * take two lines at most. */
+/* Breaks a note so that it stays between two lifelines. Where these are very close, a protocol's
+ * own notes take two lines at most. */
 static char *
 break_note (QuoSequenceFrame *frame,
             QuoFont           font,
@@ -26,10 +26,16 @@ break_note (QuoSequenceFrame *frame,
   const QuoDeclaration *declaration = quo_trace_declaration (frame->self->trace);
   QuoMetrics *metrics = frame->self->metrics;
   double room = MAX (frame->spacing - 2 * QUO_SEQUENCE_STRIP - 8, NOTE_WIDTH_MIN);
-  g_auto(GStrv) lines = declaration->has_free_text || declaration->has_programs
-                          ? quo_wrap_strictly (metrics, font, text, room, NOTE_LINES_MAX)
-                          : quo_wrap_in_two (metrics, font, text, room);
+  g_auto(GStrv) lines = quo_wrap_in_two (metrics, font, text, room);
+  gboolean fits = TRUE;
 
+  for (guint i = 0; lines[i] != NULL; i++)
+    fits &= quo_metrics_get_width (metrics, font, 0, lines[i]) <= room;
+  if (!fits && (room > NOTE_WIDTH_MIN || declaration->has_free_text || declaration->has_programs))
+    {
+      g_strfreev (lines);
+      lines = quo_wrap_strictly (metrics, font, text, room, NOTE_LINES_MAX);
+    }
   return g_strjoinv ("\n", lines);
 }
 
@@ -89,7 +95,7 @@ has_effect (QuoTrace *trace,
 }
 
 /* Whether a label of an effect of @command says as much as its own would: a note with the same verb
- * or argument, as "thinks" for "local thinks", or the name of the only message that it sends. A
+ * or last argument, as "thinks" for "local thinks", or the name of the only message that it sends. A
  * note says more than a command without arguments. */
 static gboolean
 is_named_by_step (QuoSequenceFrame *frame,
@@ -123,7 +129,7 @@ is_named_by_step (QuoSequenceFrame *frame,
           is_sent = strstr (text->str, name->str) != NULL;
         }
       else if (text->str[verb] == '\0' || strncmp (text->str, name->str, verb) == 0 ||
-               g_str_has_suffix (text->str, g_string_prepend_c (name, ' ')->str))
+               strstr (g_string_prepend_c (name, ' ')->str, strrchr (text->str, ' ')) != NULL)
         return TRUE;
     }
   return is_sent && n_sent == 1;

@@ -30,6 +30,9 @@
 #define TANGLED_MAX 3
 #define COMPARED_MAX 200
 
+/* How many earlier events are searched for the start of a round. */
+#define ROUND_REACH 16
+
 /* Responses that leave further apart do not share a label, in heights of a row. */
 #define SHARED_ROWS 5
 
@@ -38,7 +41,7 @@
 
 /* The contents of a message are broken into at most this many lines of at least this width. */
 #define LINES_MAX 6
-#define WIDTH_MIN 120.0
+#define WIDTH_MIN 140.0
 
 typedef struct
 {
@@ -257,13 +260,16 @@ static char *
 break_label (QuoSequenceFrame *frame, const char *head, const char *detail, double width)
 {
   QuoMetrics *metrics = frame->self->metrics;
-  g_auto (GStrv) lines = quo_wrap_strictly (metrics, frame->font, *detail != '\0' ? detail : head,
-                                            MAX (width, WIDTH_MIN), LINES_MAX);
+  const char *text = *detail != '\0' ? detail : head;
+  g_auto (GStrv) lines = quo_wrap_strictly (metrics, frame->font, text, MAX (width, WIDTH_MIN),
+                                            LINES_MAX);
+  guint n_lines = g_strv_length (lines);
 
-  if (*detail == '\0' && g_strv_length (lines) < 2)
+  /* Two lines are balanced, and a name without contents is broken even if it is short. */
+  if (n_lines == 2 ? strchr (text, ' ') != NULL : n_lines == 1 && *detail == '\0')
     {
       g_strfreev (lines);
-      lines = quo_wrap_in_two (metrics, frame->font, head, width);
+      lines = quo_wrap_in_two (metrics, frame->font, text, width);
     }
 
   g_autofree char *rest = g_strjoinv ("\n", lines);
@@ -313,8 +319,11 @@ label_group (QuoSequenceFrame *frame, Group *group)
   QuoLabels *labels = frame->self->labels;
   guint n_labels = quo_labels_count (labels);
 
-  ask (frame, group, text, PLACE_ALONG, priority);
-  ask (frame, group, lines, PLACE_ALONG, priority);
+  /* Beside a steep arrow, a long line would reach far from it. */
+  gboolean is_steep = lines != NULL && arrow->y2 - arrow->y1 >= SLOPE_MAX * fabs (arrow->x2 - arrow->x1);
+
+  ask (frame, group, is_steep ? lines : text, PLACE_ALONG, priority);
+  ask (frame, group, is_steep ? text : lines, PLACE_ALONG, priority);
   /* At its end, a label could be taken for that of the next arrow. More room is better. */
   if (frame->trial == QUO_TRIAL_STRICT && !arrow->is_lost && quo_labels_count (labels) > n_labels)
     return;
@@ -474,11 +483,31 @@ quo_sequence_label_messages (QuoSequenceFrame *frame)
   g_array_set_size (candidates, 0);
 }
 
+/* Requests of one kind that leave a participant at the same time form one round, even if several
+ * steps sent them. Returns the first of those steps. */
+static guint32
+first_step (QuoTrace *trace, const QuoEvent *send)
+{
+  guint32 step = send->cause;
+
+  for (guint32 i = send->index;
+       i-- > 0 && send->index - i < ROUND_REACH && quo_trace_time (trace, i) == send->time;)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_SEND && quo_trace_node (trace, i) == send->node
+        && quo_trace_cause (trace, i) != step)
+      {
+        QuoEvent other;
+
+        quo_trace_read (trace, i, &other);
+        step = other.what == send->what ? other.cause : step;
+      }
+  return step;
+}
+
 /* The step that sent a request, or that sent the request which a response answers. */
 static guint32
 round_of (QuoTrace *trace, const QuoEvent *send, gboolean is_reply)
 {
-  guint32 step = send->cause;
+  guint32 step = is_reply ? send->cause : first_step (trace, send);
 
   while (is_reply && step != QUO_NO_EVENT && quo_trace_kind (trace, step) != QUO_EVENT_DELIVER
          && quo_trace_kind (trace, step) != QUO_EVENT_TIMEOUT)

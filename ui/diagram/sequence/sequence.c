@@ -586,6 +586,13 @@ quo_sequence_try_labels (QuoSequence   *self,
   frame_begin (&frame);
   draw_body (&frame);
   quo_labels_list_dropped (self->labels, ret_dropped);
+  if (whole.width <= view->width + 1 || trial == QUO_TRIAL_STRICT)
+    return;
+  /* A pane that scrolls sideways has less room for the labels at its edge. */
+  whole.width = view->width;
+  frame_begin (&frame);
+  draw_body (&frame);
+  quo_labels_list_dropped (self->labels, ret_dropped);
 }
 
 static void

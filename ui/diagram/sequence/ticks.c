@@ -46,7 +46,7 @@ draw_tick (QuoSequenceFrame *frame,
   quo_scene_add_line (frame->scene, QUO_PEN (.style = QUO_STYLE_GRID),
                       0, y, frame->view->width - frame->margin, y);
   /* A picture cannot be scrolled to a time that the heads would cut. */
-  if (frame->view->is_whole && y - 14 < frame->head)
+  if (frame->view->is_whole && (y - 14 < frame->head || y > frame->view->height))
     return;
   /* The same time is not written twice. */
   if (strcmp (text, frame->tick) == 0)

@@ -30,6 +30,7 @@ typedef struct
   double  y;
   double  tick_y;    /* its vector clock advanced */
   double  note_y;    /* it made a note */
+  double  command_y; /* it took a command */
   double  arrival_y; /* a message arrived */
   guint32 arrived;   /* the send of that message */
 } Last;
@@ -253,7 +254,7 @@ say_the_same (QuoTrace *trace,
 }
 
 /* Simultaneous events of one participant share a row, unless its vector clock counts each, or
- * they are notes or arrivals of different messages, whose labels must be told apart. */
+ * they are notes, commands or arrivals of different messages, which each have a label. */
 static void
 separate (Builder *builder,
           guint32  event,
@@ -271,6 +272,7 @@ separate (Builder *builder,
                      quo_fold_level (self, event) == QUO_LEVEL_SUBJECT;
 
   if ((is_tick && last->tick_y == builder->y) || (is_note && last->note_y == builder->y) ||
+      (kind == QUO_EVENT_COMMAND && last->command_y == builder->y) ||
       (is_labelled && last->arrival_y == builder->y &&
        !say_the_same (self->trace, last->arrived, send)))
     {
@@ -280,6 +282,8 @@ separate (Builder *builder,
   last->y = builder->y;
   if (is_tick)
     last->tick_y = builder->y;
+  if (kind == QUO_EVENT_COMMAND)
+    last->command_y = builder->y;
   if (is_note)
     last->note_y = builder->y;
   if (is_labelled)
@@ -297,7 +301,7 @@ quo_fold_lay_out (QuoFold *self)
   Builder builder = { .self = self, .n_participants = n, .last = last, .time = -1 };
 
   for (guint i = 0; i < n; i++)
-    last[i] = (Last) { -1, -1, -1, -1, QUO_NO_EVENT };
+    last[i] = (Last) { -1, -1, -1, -1, -1, QUO_NO_EVENT };
   g_array_set_size (self->rows, 0);
   for (guint32 i = next_with_row (self, 0); i < self->marks->len; i = next_with_row (self, i + 1))
     {

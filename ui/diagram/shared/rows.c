@@ -518,7 +518,7 @@ quo_rows_cut (const QuoRows *self,
       if (y > to)
         break;
       QuoTime wait = quo_rows_row_time (self, row) - quo_rows_row_time (self, row - 1);
-      double worth = MIN ((double) wait, enough) * (0.5 + (y - from) / MAX (to - from, 1));
+      double worth = MIN ((double) wait, enough) * (0.2 + (y - from) / MAX (to - from, 1));
       if (worth < most)
         continue;
       most = worth;
