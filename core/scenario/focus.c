@@ -132,7 +132,9 @@ match_term (const char *term, const QuoDeclaration *declaration, const char *par
  *   participant, or had no other term
  */
 char *
-quo_focus_rename (const char *filter, const QuoDeclaration *declaration, const char *old_name,
+quo_focus_rename (const char *filter,
+                  const QuoDeclaration *declaration,
+                  const char *old_name,
                   const char *new_name)
 {
   g_autoptr (GString) changed = g_string_new (NULL);
@@ -155,4 +157,39 @@ quo_focus_rename (const char *filter, const QuoDeclaration *declaration, const c
         filter += strspn (filter, " ");
     }
   return *g_strchomp (changed->str) != '\0' ? g_strdup (changed->str) : NULL;
+}
+
+/**
+ * quo_scenario_without_outdated_focus:
+ * @self: a scenario
+ * @root: an edited tree of @self
+ * @refusal: the error in @root
+ *
+ * Returns: (transfer full) (nullable): @root without the “focus” that @refusal is about; %NULL if
+ *   the error is elsewhere, or if the edit itself wrote that focus
+ */
+QuoJson *
+quo_scenario_without_outdated_focus (QuoScenario *self, const QuoJson *root, const GError *refusal)
+{
+  const QuoJson *story = quo_json_get (root, "story");
+  const QuoJson *old = quo_json_get (self->root, "story");
+  g_auto (GStrv) path = g_strsplit (quo_scenario_error_pointer (refusal), "/", 5);
+
+  if (g_strv_length (path) < 5 || !g_str_equal (path[1], "story")
+      || !g_str_equal (path[3], "focus"))
+    return NULL;
+
+  guint nth = (guint) g_ascii_strtoull (path[2], NULL, 10);
+  const QuoJson *step = quo_json_nth (story, nth);
+
+  for (guint i = 0; i < quo_json_length (old); i++)
+    {
+      const QuoJson *focus = quo_json_get (quo_json_nth (old, i), "focus");
+
+      if (focus != NULL && quo_json_equal (focus, quo_json_get (step, "focus")))
+        return quo_json_with (root, "story",
+                              quo_json_with_nth (story, nth, quo_json_without (step, "focus")));
+    }
+
+  return NULL;
 }

@@ -4,6 +4,7 @@
 
 #include "json/scan.h"
 #include "monitor/monitor.h"
+#include "scenario/focus.h"
 #include "scenario/form/canonical.h"
 #include "scenario/reader/reader-private.h"
 
@@ -282,7 +283,7 @@ read_edit (QuoScenario  *self,
 }
 
 /* Reads the edited tree @root. The result keeps the source text and the command of
- * @self. */
+ * @self. A focus only affects pictures, so it gives way to an edit that invalidates it. */
 QuoScenario *
 quo_scenario_new_from_edit (QuoScenario  *self,
                             QuoJson      *root,
@@ -290,7 +291,26 @@ quo_scenario_new_from_edit (QuoScenario  *self,
 {
   g_return_val_if_fail (self != NULL && root != NULL, NULL);
 
-  return read_edit (self, root, FALSE, error);
+  g_autoptr (QuoJson) edited = quo_json_ref (root);
+
+  for (;;)
+    {
+      g_autoptr (GError) refusal = NULL;
+      QuoScenario *scenario = read_edit (self, edited, FALSE, &refusal);
+
+      if (scenario != NULL)
+        return scenario;
+
+      QuoJson *less = quo_scenario_without_outdated_focus (self, edited, refusal);
+
+      if (less == NULL)
+        {
+          g_propagate_error (error, g_steal_pointer (&refusal));
+          return NULL;
+        }
+      quo_json_unref (edited);
+      edited = less;
+    }
 }
 
 /**

@@ -362,12 +362,6 @@ without_stranger (const QuoJson *root,
                           quo_json_with_nth (section, nth,
                                              quo_json_without (quo_json_nth (section, nth),
                                                                "workload")));
-  /* So does a narration step, without a focus on the messages of another protocol. */
-  if (strcmp (steps[1], "story") == 0 && steps[3] != NULL && g_str_has_prefix (steps[3], "focus"))
-    return quo_json_with (root, steps[1],
-                          quo_json_with_nth (section, nth,
-                                             quo_json_without (quo_json_nth (section, nth),
-                                                               "focus")));
   if (quo_json_length (section) == 1)
     return quo_json_without (root, steps[1]);
 

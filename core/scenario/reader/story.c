@@ -208,7 +208,8 @@ check_focus (QuoReader     *reader,
              const QuoJson *focus,
              QuoTrace     **trace)
 {
-  for (guint i = 0; i < quo_json_length (focus); i++)
+  /* A sweep reads the tree again for each seed, which no filter depends on. */
+  for (guint i = 0; !reader->has_valid_form && i < quo_json_length (focus); i++)
     {
       const QuoJson *value = quo_json_nth (focus, i);
       const char *text = quo_json_text (value);

@@ -13,6 +13,7 @@ foreach name : [
   'edit',
   'effects',
   'facts',
+  'focus',
   'layout',
   'path',
   'reader',
