@@ -55,7 +55,8 @@ look_at (QuoNarration *self, QuoRun *run, const char *name, QuoTime time)
 {
   QuoTrace *trace = quo_run_trace (run);
   int participant = quo_scenario_find (quo_run_scenario (run), name);
-  int role = *name == '@' ? quo_declaration_find_role (quo_trace_declaration (trace), name + 1) : -1;
+  int role
+    = *name == '@' ? quo_declaration_find_role (quo_trace_declaration (trace), name + 1) : -1;
 
   if (participant >= 0)
     self->is_looked_at[participant] = TRUE;

@@ -34,8 +34,9 @@ count_messages (const QuoOmitted *self)
   guint n = self->n_other > 0 ? self->n_other : self->n_periodic;
 
   if (self->n_other == 0)
-    return g_strdup_printf (
-      g_dngettext (GETTEXT_PACKAGE, "%u periodic message", "%u periodic messages", n), n);
+    return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u periodic message",
+                                         "%u periodic messages", n),
+                            n);
   if (self->n_periodic == 0)
     return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u message", "%u messages", n), n);
   return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u periodic and %u other message",
@@ -68,8 +69,9 @@ quo_omitted_text (const QuoOmitted *self)
   if (n == 1)
     /* Translators: %s is “1 message” or “1 periodic message”. */
     return g_strdup_printf (_ ("Not drawn in this period: %s, which was lost."), messages);
-  return g_strdup_printf (
-    g_dngettext (GETTEXT_PACKAGE, "Not drawn in this period: %s, of which %u was lost.",
-                 "Not drawn in this period: %s, of which %u were lost.", self->n_lost),
-    messages, self->n_lost);
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE,
+                                       "Not drawn in this period: %s, of which %u was lost.",
+                                       "Not drawn in this period: %s, of which %u were lost.",
+                                       self->n_lost),
+                          messages, self->n_lost);
 }

@@ -25,6 +25,7 @@ typedef struct
 {
   Hop hops[HOPS_MAX];
   guint n_hops;
+  gboolean may_repeat;
 } Path;
 
 /* Returns the event that holds the level of @event: an arrival has its send's, and a return its
@@ -32,16 +33,11 @@ typedef struct
 guint32
 quo_marks_owner (const QuoMarks *self, guint32 event)
 {
-  switch (quo_trace_kind (self->trace, event))
-    {
-    case QUO_EVENT_DELIVER:
-    case QUO_EVENT_LOSE:
-      return MIN (event, quo_trace_cause (self->trace, event));
-    case QUO_EVENT_RETURN:
-      return self->roots[event];
-    default:
-      return event;
-    }
+  QuoEventKind kind = quo_trace_kind (self->trace, event);
+
+  if (kind == QUO_EVENT_DELIVER || kind == QUO_EVENT_LOSE)
+    return quo_trace_cause (self->trace, event);
+  return kind == QUO_EVENT_RETURN ? self->roots[event] : event;
 }
 
 /* Returns the message whose delivery led to @event, directly or through disk writes; or
@@ -49,22 +45,17 @@ quo_marks_owner (const QuoMarks *self, guint32 event)
 guint32
 quo_marks_trigger (const QuoMarks *self, guint32 event)
 {
+  const guint effects = QUO_KINDS (SEND) | QUO_KINDS (NOTE) | QUO_KINDS (VIOLATION)
+                        | QUO_KINDS (SYNC) | QUO_KINDS (FALLBACK) | QUO_KINDS (RETURN);
+
   for (guint n = 0; event != QUO_NO_EVENT && n < HOPS_MAX; n++)
-    switch (quo_trace_kind (self->trace, event))
-      {
-      case QUO_EVENT_DELIVER:
-        return quo_trace_cause (self->trace, event);
-      case QUO_EVENT_SEND:
-      case QUO_EVENT_NOTE:
-      case QUO_EVENT_VIOLATION:
-      case QUO_EVENT_SYNC:
-      case QUO_EVENT_FALLBACK:
-      case QUO_EVENT_RETURN:
-        event = quo_trace_cause (self->trace, event);
-        break;
-      default:
-        return QUO_NO_EVENT;
-      }
+    {
+      QuoEventKind kind = quo_trace_kind (self->trace, event);
+
+      event = quo_trace_cause (self->trace, event);
+      if (!quo_kind_is_in (kind, effects))
+        return kind == QUO_EVENT_DELIVER ? event : QUO_NO_EVENT;
+    }
   return QUO_NO_EVENT;
 }
 
@@ -94,7 +85,8 @@ quo_levels_raise (const QuoLevels *self, guint32 event, QuoLevel level)
   if (self->sparse != NULL)
     quo_map_set (self->sparse, event, level);
   else
-    self->marks->bits[event] = (guint8) ((self->marks->bits[event] & ~QUO_MARK_LEVEL) | (int) level);
+    self->marks->bits[event]
+      = (guint8) ((self->marks->bits[event] & ~QUO_MARK_LEVEL) | (int) level);
 }
 
 /* Returns TRUE the first time for each step. */
@@ -174,7 +166,7 @@ raise_quorum (const QuoLevels *self, const QuoEvent *last)
 static gboolean
 add_hop (Path *path, const QuoEvent *send)
 {
-  for (guint i = 0; i < path->n_hops; i++)
+  for (guint i = 0; !path->may_repeat && i < path->n_hops; i++)
     if (path->hops[i].from == send->node && path->hops[i].to == send->to
         && path->hops[i].kind == send->what)
       return FALSE;
@@ -211,6 +203,8 @@ raise_path (const QuoLevels *self, guint32 send)
   Path path;
 
   path.n_hops = 0;
+  /* A program may ask one service many times, and any of the responses may be the wrong one. */
+  path.may_repeat = self->sparse != NULL && quo_trace_declaration (trace)->has_programs;
   for (; send != QUO_NO_EVENT; effect = send, send = quo_marks_trigger (self->marks, send))
     {
       gboolean is_known = get_level (self, send) == QUO_LEVEL_SUBJECT;

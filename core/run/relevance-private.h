@@ -12,10 +12,22 @@ enum
   QUO_MARK_LEVEL = 3,
   QUO_MARK_SCRIPTED = 1 << 2, /* its exchange begins in the script, and is not a repetition */
   QUO_MARK_WORKLOAD = 1 << 3, /* its exchange is any other operation */
-  QUO_MARK_PERIODIC = 1 << 4, /* of a send */
-  QUO_MARK_REFUSAL = 1 << 5,  /* of a send: the first refusal of its kind */
+  QUO_MARK_PERIODIC = 1 << 4, /* of a send; any other event has the mark of its trigger, if any */
+  QUO_MARK_ENDED = 1 << 5,    /* of a send or an invocation */
   QUO_MARK_FANNED = 1 << 6    /* of a step: its messages are at least context */
 };
+
+/* Sets of kinds of events. */
+#define QUO_KINDS(kind) (1U << QUO_EVENT_##kind)
+#define QUO_KINDS_FAULT                                                             \
+  (QUO_KINDS (CRASH) | QUO_KINDS (RESTART) | QUO_KINDS (PAUSE) | QUO_KINDS (RESUME) \
+   | QUO_KINDS (LINKS) | QUO_KINDS (SKEW) | QUO_KINDS (DISK_LOST))
+
+static inline gboolean
+quo_kind_is_in (QuoEventKind kind, guint kinds)
+{
+  return (kinds >> kind & 1) != 0;
+}
 
 /* A block has so many events. */
 #define QUO_BLOCK_BITS 10
@@ -72,6 +84,7 @@ QuoRule *quo_rule_new (QuoRun *run);
 void quo_rule_free (QuoRule *self);
 QuoMarks *quo_rule_marks (QuoRule *self);
 void quo_rule_extend (QuoRule *self);
+void quo_rule_explain_pending (QuoRule *self, const QuoLevels *levels);
 
 /* relevance.c */
 QuoRelevance *quo_relevance_new_own (QuoRun *run);

@@ -19,6 +19,8 @@
 #include "run/relevance-private.h"
 #include "run/traits.h"
 #include "sim/describe.h"
+#include "sim/label.h"
+#include "sim/trace-outline.h"
 
 #include <string.h>
 
@@ -27,6 +29,9 @@
 
 /* A recording has no script. A client with at most this many operations counts as scripted. */
 #define SCRIPTED_OPERATIONS_MAX 16
+
+/* Events that are outlined at once. */
+#define BATCH_EVENTS 256
 
 /* The kinds of news. */
 typedef enum
@@ -50,13 +55,23 @@ typedef struct
   gboolean is_scripted; /* all its operations are */
 } Client;
 
+/* A kind of message. */
+typedef struct
+{
+  QuoRoutine routine;
+  gboolean may_refuse;
+  gboolean has_accepted;
+  guint64 accepted; /* the signature of the last one that was no refusal */
+} MessageKind;
+
 struct _QuoRule
 {
   QuoMarks marks;
   QuoLevels levels;
   const QuoDeclaration *declaration;
-  gboolean is_authored; /* every event is the subject */
-  guint32 outcome_fields; /* bit mask of the fields whose changes are outcomes */
+  gboolean is_authored;  /* every event is the subject */
+  QuoOutlineQuery query; /* its fields are those whose changes are outcomes */
+  MessageKind kinds[256];
   Client *clients;
   gint64 *roles; /* by node */
 
@@ -163,18 +178,21 @@ find_client (const QuoRule *self, guint participant)
 static inline void
 join_exchange (QuoRule *self, guint32 event, guint32 other)
 {
+  const guint8 inherited = QUO_MARK_SCRIPTED | QUO_MARK_WORKLOAD | QUO_MARK_PERIODIC;
+  guint8 *bits = self->marks.bits;
+
   self->marks.roots[event] = self->marks.roots[other];
-  self->marks.bits[event] &= (guint8) ~(QUO_MARK_SCRIPTED | QUO_MARK_WORKLOAD);
-  self->marks.bits[event] |= self->marks.bits[other] & (QUO_MARK_SCRIPTED | QUO_MARK_WORKLOAD);
+  bits[event] = (guint8) ((bits[event] & ~inherited) | (bits[other] & inherited));
 }
 
-/* Begins an exchange. */
-static void
+static inline void
 begin_exchange (QuoRule *self, guint32 event, guint32 cause)
 {
   self->marks.roots[event] = event;
-  if (cause != QUO_NO_EVENT && quo_trace_kind (self->marks.trace, cause) == QUO_EVENT_ACTION)
-    self->marks.bits[event] |= self->marks.bits[cause] & QUO_MARK_SCRIPTED;
+  self->marks.bits[event] |= QUO_MARK_PERIODIC;
+  if (cause != QUO_NO_EVENT && has_mark (self, cause, QUO_MARK_SCRIPTED)
+      && quo_trace_kind (self->marks.trace, cause) == QUO_EVENT_ACTION)
+    self->marks.bits[event] |= QUO_MARK_SCRIPTED;
 }
 
 static inline void
@@ -188,7 +206,8 @@ close_span (QuoRule *self, guint32 begin, guint32 end)
 {
   QuoMarkBlock *block = &self->marks.blocks[begin >> QUO_BLOCK_BITS];
 
-  block->n_open -= quo_trace_peer (self->marks.trace, begin) == end;
+  block->n_open -= !has_mark (self, begin, QUO_MARK_ENDED);
+  self->marks.bits[begin] |= QUO_MARK_ENDED;
   block->last_end = end;
 }
 
@@ -285,17 +304,14 @@ judge_return (QuoRule *self, guint32 event)
     }
 }
 
-static gboolean
-is_periodic (const QuoRule *self, const QuoEvent *send, QuoRoutine routine)
+/* Until it is judged, a send has the mark of the message that it answers. */
+static inline gboolean
+is_periodic (const QuoRule *self, guint32 event, const QuoOutline *send)
 {
-  if (routine == QUO_ROUTINE_NEVER || ((routine & QUO_ROUTINE_EMPTY) && send->n_rows > 0))
-    return FALSE;
-  if (!(routine & QUO_ROUTINE_ANSWER))
-    return TRUE;
+  QuoRoutine routine = self->kinds[send->what].routine;
 
-  guint32 request = quo_marks_trigger (&self->marks, send->index);
-
-  return request == QUO_NO_EVENT || has_mark (self, request, QUO_MARK_PERIODIC);
+  return routine != QUO_ROUTINE_NEVER && !((routine & QUO_ROUTINE_EMPTY) && send->has_rows)
+         && (!(routine & QUO_ROUTINE_ANSWER) || has_mark (self, event, QUO_MARK_PERIODIC));
 }
 
 /* Adds a message's kind to a key. The messages of a program name their kind in a field. */
@@ -321,51 +337,81 @@ is_redirect (const QuoEvent *send)
 
 /* Clients are redirected after every change of leader, so only the first redirect is news. */
 static void
-judge_refusal (QuoRule *self, const QuoEvent *send)
+judge_refusal (QuoRule *self, guint32 event, const QuoOutline *outline)
 {
-  guint status = send->what == QUO_MESSAGE_REPLY ? (guint) send->values[0] : 0;
-  gint64 key = with_kind (self, send, make_key (NEWS_REFUSAL, status, 0, send->what));
-
-  if (!add (is_redirect (send) ? &self->turns : &self->seen, key))
-    return;
-  self->marks.bits[send->index] |= QUO_MARK_REFUSAL;
-  quo_levels_explain (&self->levels, send->index);
-}
-
-static void
-judge_send (QuoRule *self, guint32 event)
-{
+  MessageKind *kind = &self->kinds[outline->what];
   QuoEvent send;
 
   quo_trace_read (self->marks.trace, event, &send);
-  open_span (self, event);
-  /* A response belongs to its operation, even if another exchange completed that. */
-  if (send.what == QUO_MESSAGE_REPLY)
+  if (!quo_message_is_refusal (self->marks.trace, &send))
     {
-      const Client *client = find_client (self, send.to);
-
-      if (client != NULL && client->invoke != QUO_NO_EVENT && client->serial == send.values[1])
-        join_exchange (self, event, client->invoke);
+      kind->has_accepted = TRUE;
+      kind->accepted = outline->signature;
+      return;
     }
-  if (quo_message_is_refusal (self->marks.trace, &send))
-    judge_refusal (self, &send);
-  if (is_periodic (self, &send, quo_declaration_message (self->declaration, send.what)->routine))
+
+  guint status = send.what == QUO_MESSAGE_REPLY ? (guint) send.values[0] : 0;
+  gint64 key = with_kind (self, &send, make_key (NEWS_REFUSAL, status, 0, send.what));
+
+  if (add (is_redirect (&send) ? &self->turns : &self->seen, key))
+    quo_levels_explain (&self->levels, event);
+}
+
+/* A response belongs to its operation, even if another exchange completed that. */
+static void
+join_operation (QuoRule *self, guint32 event)
+{
+  QuoEvent reply;
+
+  quo_trace_read (self->marks.trace, event, &reply);
+
+  const Client *client = find_client (self, reply.to);
+
+  if (client != NULL && client->invoke != QUO_NO_EVENT && client->serial == reply.values[1])
+    join_exchange (self, event, client->invoke);
+}
+
+/* In a scripted exchange, messages of one kind with different contents count apart. */
+static void
+judge_first_on_link (QuoRule *self, guint32 event, const QuoOutline *outline)
+{
+  gboolean is_scripted = has_mark (self, event, QUO_MARK_SCRIPTED);
+  gint64 key = make_key (NEWS_MESSAGE, who (self, event, outline->node),
+                         who (self, event, outline->to), outline->what);
+
+  if (is_scripted || self->declaration->has_programs)
+    {
+      QuoEvent send;
+
+      quo_trace_read (self->marks.trace, event, &send);
+      key
+        = is_scripted ? mix_values (key, send.values, send.n_values) : with_kind (self, &send, key);
+    }
+  if (is_news (self, event, key))
+    quo_levels_raise (&self->levels, event, QUO_LEVEL_CONTEXT);
+  /* The script sends this message itself. */
+  if (is_scripted && outline->cause != QUO_NO_EVENT
+      && quo_trace_kind (self->marks.trace, outline->cause) == QUO_EVENT_COMMAND)
+    quo_levels_raise (&self->levels, event, QUO_LEVEL_SUBJECT);
+}
+
+static inline void
+judge_send (QuoRule *self, guint32 event, const QuoOutline *send)
+{
+  const MessageKind *kind = &self->kinds[send->what];
+
+  open_span (self, event);
+  if (send->what == QUO_MESSAGE_REPLY)
+    join_operation (self, event);
+  if (kind->may_refuse && !(kind->has_accepted && kind->accepted == send->signature))
+    judge_refusal (self, event, send);
+  if (is_periodic (self, event, send))
     {
       self->marks.bits[event] |= QUO_MARK_PERIODIC;
       return;
     }
-
-  gint64 key = make_key (NEWS_MESSAGE, who (self, event, send.node), who (self, event, send.to),
-                         send.what);
-
-  if (has_mark (self, event, QUO_MARK_SCRIPTED))
-    key = mix_values (key, send.values, send.n_values);
-  if (is_news (self, event, with_kind (self, &send, key)))
-    quo_levels_raise (&self->levels, event, QUO_LEVEL_CONTEXT);
-  /* The script sends this message itself. */
-  if (has_mark (self, event, QUO_MARK_SCRIPTED) && send.cause != QUO_NO_EVENT
-      && quo_trace_kind (self->marks.trace, send.cause) == QUO_EVENT_COMMAND)
-    quo_levels_raise (&self->levels, event, QUO_LEVEL_SUBJECT);
+  self->marks.bits[event] &= (guint8) ~QUO_MARK_PERIODIC;
+  judge_first_on_link (self, event, send);
 }
 
 static void
@@ -374,7 +420,7 @@ judge_loss (QuoRule *self, guint32 event, guint32 send)
   QuoTrace *trace = self->marks.trace;
   gboolean is_routine = has_mark (self, send, QUO_MARK_PERIODIC);
   gint64 key = make_key (NEWS_MESSAGE, who (self, event, quo_trace_node (trace, send)),
-                         who (self, event, quo_trace_node (trace, event)), is_routine);
+                         who (self, event, quo_trace_node (trace, event)), is_routine ? 1 : 0);
 
   if (!add (&self->lost, scope_key (self, event, key)))
     return;
@@ -474,7 +520,7 @@ judge_changes (QuoRule *self, guint32 event)
   quo_trace_changes (trace, event, &reader);
   while (quo_change_reader_next (&reader, &change))
     {
-      if (!(self->outcome_fields >> change.field & 1))
+      if (!(self->query.changed_fields >> change.field & 1))
         continue;
 
       guint node = quo_trace_node (trace, event);
@@ -492,83 +538,63 @@ judge_changes (QuoRule *self, guint32 event)
 }
 
 static gboolean
-begins_exchange (const QuoRule *self, guint32 event, QuoEventKind kind, guint32 cause)
+begins_exchange (const QuoRule *self, const QuoOutline *outline)
 {
-  QuoTrace *trace = self->marks.trace;
-
-  switch (kind)
-    {
-    case QUO_EVENT_SEND:
-    case QUO_EVENT_DELIVER:
-    case QUO_EVENT_LOSE:
-    case QUO_EVENT_SYNC:
-    case QUO_EVENT_NOTE:
-      return cause == QUO_NO_EVENT;
-    case QUO_EVENT_INVOKE:
-      return TRUE;
-    case QUO_EVENT_TIMEOUT:
-      /* A client's retry belongs to its operation. */
-      return cause == QUO_NO_EVENT || quo_trace_node (trace, event) < self->marks.n_nodes;
-    default:
-      return cause == QUO_NO_EVENT || quo_trace_kind (trace, cause) == QUO_EVENT_ACTION;
-    }
+  if (outline->cause == QUO_NO_EVENT || outline->kind == QUO_EVENT_INVOKE)
+    return TRUE;
+  /* A client's retry belongs to its operation. */
+  if (outline->kind == QUO_EVENT_TIMEOUT)
+    return outline->node < self->marks.n_nodes;
+  return quo_trace_kind (self->marks.trace, outline->cause) == QUO_EVENT_ACTION;
 }
 
 static void
-judge (QuoRule *self, guint32 event)
+judge_other (QuoRule *self, guint32 event, const QuoOutline *outline)
 {
-  QuoEventKind kind = quo_trace_kind (self->marks.trace, event);
-  guint32 cause = quo_trace_cause (self->marks.trace, event);
+  const guint occurrences = QUO_KINDS (NOTE) | QUO_KINDS (VIOLATION) | QUO_KINDS (COMMAND)
+                            | QUO_KINDS (PROGRESS) | QUO_KINDS (BREAKER) | QUO_KINDS (FALLBACK);
+  QuoEventKind kind = (QuoEventKind) outline->kind;
 
-  if (begins_exchange (self, event, kind, cause))
-    begin_exchange (self, event, cause);
-  else
-    join_exchange (self, event, cause);
-
-  switch (kind)
+  if (kind == QUO_EVENT_LOSE)
     {
-    case QUO_EVENT_SEND:
-      judge_send (self, event);
-      break;
-    case QUO_EVENT_DELIVER:
-      close_span (self, cause, event);
+      close_span (self, outline->cause, event);
+      judge_loss (self, event, outline->cause);
+    }
+  else if (kind == QUO_EVENT_ACTION)
+    judge_action (self, event);
+  else if (kind == QUO_EVENT_INVOKE)
+    judge_invoke (self, event);
+  else if (kind == QUO_EVENT_RETURN)
+    judge_return (self, event);
+  else if (quo_kind_is_in (kind, QUO_KINDS_FAULT))
+    judge_fault (self, event);
+  else if (quo_kind_is_in (kind, occurrences))
+    judge_occurrence (self, event);
+}
+
+/* Most events are sends and deliveries, so they take the shortest way. */
+static inline void
+judge (QuoRule *self, guint32 event, const QuoOutline *outline)
+{
+  gboolean is_message = outline->kind == QUO_EVENT_SEND || outline->kind == QUO_EVENT_DELIVER;
+
+  if (is_message ? outline->cause == QUO_NO_EVENT : begins_exchange (self, outline))
+    begin_exchange (self, event, outline->cause);
+  else
+    join_exchange (self, event, outline->cause);
+
+  if (outline->kind == QUO_EVENT_SEND)
+    judge_send (self, event, outline);
+  else if (outline->kind != QUO_EVENT_DELIVER)
+    judge_other (self, event, outline);
+  else
+    {
+      close_span (self, outline->cause, event);
       if (has_mark (self, event, QUO_MARK_SCRIPTED) || self->declaration->has_programs)
         judge_delivery (self, event);
-      break;
-    case QUO_EVENT_LOSE:
-      close_span (self, cause, event);
-      judge_loss (self, event, cause);
-      break;
-    case QUO_EVENT_ACTION:
-      judge_action (self, event);
-      break;
-    case QUO_EVENT_INVOKE:
-      judge_invoke (self, event);
-      break;
-    case QUO_EVENT_RETURN:
-      judge_return (self, event);
-      break;
-    case QUO_EVENT_CRASH:
-    case QUO_EVENT_RESTART:
-    case QUO_EVENT_PAUSE:
-    case QUO_EVENT_RESUME:
-    case QUO_EVENT_LINKS:
-    case QUO_EVENT_SKEW:
-    case QUO_EVENT_DISK_LOST:
-      judge_fault (self, event);
-      break;
-    case QUO_EVENT_NOTE:
-    case QUO_EVENT_VIOLATION:
-    case QUO_EVENT_COMMAND:
-    case QUO_EVENT_PROGRESS:
-    case QUO_EVENT_BREAKER:
-    case QUO_EVENT_FALLBACK:
-      judge_occurrence (self, event);
-      break;
-    default:
-      break;
     }
-  judge_changes (self, event);
+  if (outline->may_change)
+    judge_changes (self, event);
 }
 
 /* Memory doubles, so that many small extensions take linear time. */
@@ -601,10 +627,32 @@ quo_rule_extend (QuoRule *self)
     return;
   reserve (&self->marks, length);
   memset (self->marks.bits + first, self->is_authored ? QUO_LEVEL_SUBJECT : 0, length - first);
-  for (guint32 i = first; i < length; i++)
+  while (first < length)
     {
-      self->marks.length = i + 1;
-      judge (self, i);
+      QuoOutline outlines[BATCH_EVENTS];
+      guint n = MIN (length - first, BATCH_EVENTS);
+
+      quo_trace_outline (self->marks.trace, &self->query, first, n, outlines);
+      for (guint i = 0; i < n; i++)
+        {
+          self->marks.length = first + i + 1;
+          judge (self, first + i, &outlines[i]);
+        }
+      first += n;
+    }
+}
+
+/* At the end of a run, a scripted operation matters even if its request never arrived. */
+void
+quo_rule_explain_pending (QuoRule *self, const QuoLevels *levels)
+{
+  for (guint i = 0; i < quo_trace_n_clients (self->marks.trace); i++)
+    {
+      guint32 invoke = self->clients[i].invoke;
+
+      if (invoke != QUO_NO_EVENT && has_mark (self, invoke, QUO_MARK_SCRIPTED)
+          && !has_mark (self, invoke, QUO_MARK_ENDED))
+        quo_levels_explain (levels, invoke);
     }
 }
 
@@ -612,8 +660,8 @@ static guint32
 find_outcome_fields (const QuoDeclaration *declaration)
 {
   /* A store follows its log, so its changes add nothing. */
-  QuoUse data = quo_declaration_find_use (declaration, QUO_USE_LOG) >= 0 ? QUO_USE_LOG
-                                                                         : QUO_USE_STORE;
+  QuoUse data
+    = quo_declaration_find_use (declaration, QUO_USE_LOG) >= 0 ? QUO_USE_LOG : QUO_USE_STORE;
   guint32 fields = 0;
 
   for (guint i = 0; i < quo_declaration_n_fields (declaration); i++)
@@ -627,11 +675,33 @@ find_outcome_fields (const QuoDeclaration *declaration)
   return fields;
 }
 
+/* Whether a message refuses depends only on the values that the cases of its label test. */
+static void
+prepare_kind (QuoRule *self, guint what)
+{
+  const QuoMessageSpec *spec = quo_declaration_message (self->declaration, what);
+  guint n_columns = quo_columns_count (spec->fields, QUO_MAX_MESSAGE_FIELDS);
+  guint tested = 0;
+
+  self->kinds[what] = (MessageKind){ .routine = spec->routine, .may_refuse = spec->is_refusal };
+  for (const QuoLabelCase *each = spec->cases; each != NULL && each->when != NULL; each++)
+    {
+      for (guint i = 0; i < n_columns; i++)
+        if (strstr (each->when, spec->fields[i].id) != NULL)
+          tested |= 1U << i;
+      if (!each->is_refusal)
+        continue;
+      self->kinds[what].may_refuse = TRUE;
+      self->query.signed_columns[what] = (guint16) tested;
+    }
+}
+
 static void
 find_scripted_clients (QuoRule *self)
 {
   QuoTrace *trace = self->marks.trace;
-  g_autofree guint *n_operations = g_new0 (guint, self->marks.n_nodes + quo_trace_n_clients (trace));
+  g_autofree guint *n_operations
+    = g_new0 (guint, self->marks.n_nodes + quo_trace_n_clients (trace));
 
   for (guint32 i = 0; i < quo_trace_length (trace); i++)
     if (quo_trace_kind (trace, i) == QUO_EVENT_INVOKE)
@@ -658,7 +728,11 @@ quo_rule_new (QuoRun *run)
    * timestamp, the events themselves are what the run shows. */
   self->is_authored = quo_run_is_foreign_trace (run)
                       || quo_declaration_find_use (declaration, QUO_USE_LAMPORT) >= 0;
-  self->outcome_fields = find_outcome_fields (declaration);
+  self->query.changed_fields = find_outcome_fields (declaration);
+  for (guint i = 0; i < quo_declaration_n_messages (declaration); i++)
+    prepare_kind (self, i);
+  prepare_kind (self, QUO_MESSAGE_REQUEST);
+  prepare_kind (self, QUO_MESSAGE_REPLY);
   self->roles = g_new (gint64, self->marks.n_nodes);
   for (guint i = 0; i < self->marks.n_nodes; i++)
     self->roles[i] = role >= 0 ? declaration->fields[role].initial : 0;

@@ -18,6 +18,12 @@
 /* A fan-out with more messages than this is not completed. */
 #define FAN_OUT_MAX 8
 
+enum
+{
+  CHOSEN = 1,
+  CHOSEN_BY_NAME
+};
+
 typedef struct
 {
   QuoRelevance *levels; /* the result */
@@ -95,12 +101,6 @@ static QuoLevel
 own_level (const Step *self, guint32 event)
 {
   return quo_relevance_level (self->levels->own, event);
-}
-
-static gboolean
-is_subject (const Step *self, guint32 event)
-{
-  return quo_map_get (&self->levels->raised, event) == QUO_LEVEL_SUBJECT;
 }
 
 /* A client's message is shown with its operation. */
@@ -188,7 +188,8 @@ is_chosen (const Step *self, guint32 send)
 static void
 choose (Step *self, guint32 send)
 {
-  quo_map_set (&self->chosen, send, TRUE);
+  if (!is_chosen (self, send))
+    quo_map_set (&self->chosen, send, CHOSEN);
 }
 
 static void
@@ -215,7 +216,8 @@ choose_operations (Step *self)
 
         if (is_looked_at (self, client) && quo_map_get (&latest, client) != QUO_NO_EVENT)
           quo_map_set (&latest, client,
-                       is_chosen (self, send.index) ? QUO_NO_EVENT : self->marks->roots[send.index]);
+                       is_chosen (self, send.index) ? QUO_NO_EVENT
+                                                    : self->marks->roots[send.index]);
       }
   for (guint i = 0; latest.len > 0 && i < self->spans->len; i++)
     if (read_message (self, i, &send) && is_client_message (self, &send)
@@ -225,7 +227,7 @@ choose_operations (Step *self)
 
 /* Each kind that the text names has its latest message, if none is news. */
 static void
-choose_named_kinds (Step *self, QuoMap *pinned)
+choose_named_kinds (Step *self)
 {
   guint32 latest[G_N_ELEMENTS (self->narration.is_kind_named)] = { 0 };
   QuoEvent send;
@@ -236,10 +238,7 @@ choose_named_kinds (Step *self, QuoMap *pinned)
       latest[send.what] = send.index;
   for (guint kind = 0; kind < G_N_ELEMENTS (latest); kind++)
     if (latest[kind] != 0)
-      {
-        choose (self, latest[kind]);
-        quo_map_set (pinned, self->marks->roots[latest[kind]], TRUE);
-      }
+      quo_map_set (&self->chosen, latest[kind], CHOSEN_BY_NAME);
 }
 
 /* Adds the rest of a small fan-out from a participant that the step looks at. */
@@ -250,7 +249,8 @@ complete_fan_out (Step *self, const QuoEvent *send)
   guint32 siblings[FAN_OUT_MAX];
   guint n = 0;
 
-  for (guint32 i = step + 1; i < self->narration.end && quo_trace_step (self->trace, i) == step; i++)
+  for (guint32 i = step + 1; i < self->narration.end && quo_trace_step (self->trace, i) == step;
+       i++)
     {
       QuoEvent other;
 
@@ -274,7 +274,7 @@ complete_exchanges (Step *self)
     if (is_chosen (self, span_at (self, i)) && read_message (self, i, &send)
         && is_looked_at (self, send.node))
       complete_fan_out (self, &send);
-  /* A participant that the step looks at answers, or is answered by another such participant. */
+  /* Replies count between participants that the step looks at. */
   for (guint i = 0; i < self->spans->len; i++)
     if (read_message (self, i, &send) && is_looked_at (self, send.node)
         && is_looked_at (self, send.to) && !quo_relevance_is_periodic (self->levels, send.index)
@@ -299,73 +299,100 @@ choose_context (Step *self)
       }
 }
 
-/* Returns the number of arrows of each exchange. */
-static QuoMap
-measure_exchanges (const Step *self)
+/* The chosen messages with one root. */
+typedef struct
 {
-  g_auto (QuoMap) steps = { 0 };
-  QuoMap sizes = { 0 };
+  guint n_arrows;
+  guint32 last_end; /* when the last of them arrives */
+  gboolean is_named;
+  gboolean is_decided;
+  gboolean is_taken;
+} Exchange;
+
+static void
+measure_exchanges (const Step *self, QuoMap *exchanges)
+{
+  guint32 previous_step = QUO_NO_EVENT;
 
   for (guint i = 0; i < self->spans->len; i++)
     {
-      guint32 send = span_at (self, i);
-      guint32 root = self->marks->roots[send];
+      QuoEvent send;
 
-      if (is_chosen (self, send) && quo_map_set (&steps, quo_trace_step (self->trace, send), TRUE))
-        quo_map_set (&sizes, root, quo_map_get (&sizes, root) + 1);
+      if (!is_chosen (self, span_at (self, i)))
+        continue;
+      quo_trace_read (self->trace, span_at (self, i), &send);
+
+      Exchange *exchange
+        = quo_map_ensure (exchanges, self->marks->roots[send.index], sizeof (Exchange));
+      guint32 step = quo_trace_step (self->trace, send.index);
+
+      exchange->n_arrows += step != previous_step;
+      exchange->last_end = MAX (exchange->last_end, send.peer);
+      exchange->is_named |= quo_map_get (&self->chosen, send.index) == CHOSEN_BY_NAME;
+      previous_step = step;
     }
-  return sizes;
 }
 
-/* Takes the exchanges in @taken, and then the latest ones while they fit. */
-static void
-take_exchanges (Step *self, QuoMap *taken)
+/* Returns the last fault of the interval. Whatever was over by then led up to the step, but is
+ * not what it is about. */
+static guint32
+find_last_fault (const Step *self)
 {
-  g_auto (QuoMap) sizes = measure_exchanges (self);
-  gboolean is_full = FALSE;
-  gint64 n_arrows = 0;
+  for (guint32 i = self->narration.end; i-- > self->narration.first;)
+    if (quo_kind_is_in (quo_trace_kind (self->trace, i), QUO_KINDS_FAULT)
+        && own_level (self, i) == QUO_LEVEL_SUBJECT)
+      return i;
+  return 0;
+}
 
+/* Takes the exchanges that the text names, and the latest ones while they fit. */
+static void
+take_exchanges (Step *self)
+{
+  guint32 since = find_last_fault (self);
+  QuoMap exchanges = { 0 };
+  gboolean is_full = FALSE;
+  guint n_arrows = 0;
+
+  measure_exchanges (self, &exchanges);
   for (guint i = self->spans->len; i-- > 0;)
     {
       guint32 send = span_at (self, i);
-      guint32 root = self->marks->roots[send];
+      Exchange *exchange = quo_map_lookup (&exchanges, self->marks->roots[send]);
 
       if (!is_chosen (self, send))
         continue;
-      if (!quo_map_contains (taken, root))
+      if (!exchange->is_decided)
         {
-          is_full |= n_arrows > 0 && n_arrows + quo_map_get (&sizes, root) > ARROWS_MAX;
-          if (is_full)
-            {
-              quo_relevance_raise (self->levels, send, QUO_LEVEL_CONTEXT);
-              continue;
-            }
-          n_arrows += quo_map_get (&sizes, root);
-          quo_map_set (taken, root, TRUE);
+          is_full |= n_arrows > 0 && n_arrows + exchange->n_arrows > ARROWS_MAX;
+          exchange->is_decided = TRUE;
+          exchange->is_taken = exchange->is_named || (!is_full && exchange->last_end > since);
+          n_arrows += exchange->is_taken ? exchange->n_arrows : 0;
         }
-      raise_message (self, send);
+      if (exchange->is_taken)
+        raise_message (self, send);
+      else
+        quo_relevance_raise (self->levels, send, QUO_LEVEL_CONTEXT);
     }
+  quo_map_clear_full (&exchanges, g_free);
 }
 
 static void
 apply_rule (Step *self)
 {
-  g_auto (QuoMap) pinned = { 0 };
-
   choose_run_subject (self);
   choose_operations (self);
-  choose_named_kinds (self, &pinned);
+  choose_named_kinds (self);
   if (self->chosen.len == 0)
     choose_context (self);
   complete_exchanges (self);
-  take_exchanges (self, &pinned);
+  take_exchanges (self);
   /* An operation that still waits has no message in the interval. */
   for (guint i = 0; i < self->spans->len; i++)
     {
       guint32 span = span_at (self, i);
 
-      if (!is_send (self, span) && !is_subject (self, span)
-          && quo_trace_peer (self->trace, span) >= self->narration.end
+      if (!is_send (self, span) && quo_trace_peer (self->trace, span) >= self->narration.end
           && is_looked_at (self, quo_trace_node (self->trace, span))
           && own_level (self, span) == QUO_LEVEL_SUBJECT)
         quo_relevance_raise (self->levels, span, QUO_LEVEL_SUBJECT);

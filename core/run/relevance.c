@@ -166,8 +166,13 @@ quo_relevance_is_periodic (QuoRelevance *self, guint32 send)
 {
   g_return_val_if_fail (self != NULL, FALSE);
 
-  return has_event (self, send)
-         && (self->marks->bits[quo_marks_owner (self->marks, send)] & QUO_MARK_PERIODIC) != 0;
+  if (!has_event (self, send))
+    return FALSE;
+
+  guint32 owner = quo_marks_owner (self->marks, send);
+
+  return (self->marks->bits[owner] & QUO_MARK_PERIODIC) != 0
+         && quo_trace_kind (self->marks->trace, owner) == QUO_EVENT_SEND;
 }
 
 /**

@@ -42,6 +42,8 @@ add_own_problems (QuoRun *run, QuoRelevance *own)
   g_autoptr (QuoProblems) problems = quo_problems_new (run);
 
   explain_problems (own, problems);
+  if (own->rule != NULL && run->status != QUO_SIM_MORE)
+    quo_rule_explain_pending (own->rule, &(QuoLevels){ own->marks, &own->raised });
 }
 
 /**
@@ -109,8 +111,9 @@ QuoRelevance *
 quo_relevance_new_for_filter (QuoRun *run, QuoFind *filter)
 {
   g_return_val_if_fail (run != NULL && filter != NULL, NULL);
-  g_return_val_if_fail (
-    quo_run_trace (run) == NULL || quo_find_is_about (filter, quo_run_trace (run), NULL), NULL);
+  g_return_val_if_fail (quo_run_trace (run) == NULL
+                          || quo_find_is_about (filter, quo_run_trace (run), NULL),
+                        NULL);
 
   QuoRelevance *self = quo_relevance_new_for_events (run);
 

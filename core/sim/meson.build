@@ -60,6 +60,7 @@ sim_sources = files (
   'step.c',
   'table.c',
   'trace-annotations.c',
+  'trace-outline.c',
   'trace-read.c',
   'trace.c',
   'wake.c',

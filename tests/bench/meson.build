@@ -12,6 +12,7 @@ foreach name, deps : {
   'quorum': [test_common],
   'raft': [protocol_dep],
   'reader': [history_dep],
+  'relevance': [run_dep],
   'scene': [scene_dep],
   'swim': [protocol_dep],
   'transactions': [check_dep],

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "../../common/sample.h"
 #include "diagram/picture/picture.h"
-#include "run/problems.h"
+#include "diagram/shared/problem-style.h"
 
 #include "fixture.h"
 
@@ -133,6 +133,7 @@ wrong_answer_is_not_drawn_like_a_right_one (void)
   const QuoProblem *problem = quo_problems_nth (problems, 0);
   g_assert_cmpuint (problem->reply, !=, QUO_NO_EVENT);
   g_assert_true (quo_problems_answer (problems, problem->invoke) == problem);
+  g_assert_cmpint (quo_problem_style (problem), ==, QUO_STYLE_BAD);
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
     {
       guint64 id = quo_scene_get_id (scene, i);

@@ -3,7 +3,7 @@ if not has_host
   subdir_done ()
 endif
 
-foreach name : ['faults', 'verdicts', 'workloads']
+foreach name : ['causes', 'faults', 'verdicts', 'workloads']
   program = executable (
     'test-program-' + name,
     'test-' + name + '.c',

@@ -1,0 +1,121 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Decodes only what an outline needs. The payloads are those of trace-read.c. */
+
+#include "sim/trace-outline.h"
+
+#include "sim/trace-private.h"
+
+#define SIGNATURE_FACTOR G_GUINT64_CONSTANT (0x9e3779b97f4a7c15)
+
+/* Returns the end of the message. */
+static inline const guint8 *
+outline_send (const QuoTrace *self,
+              const QuoOutlineQuery *query,
+              const guint8 *next,
+              QuoOutline *outline)
+{
+  guint32 to = (guint32) quo_read_varint (&next);
+  guint8 what = (guint8) quo_read_varint (&next);
+  guint n_left = self->n_message_fields[what];
+  guint64 signature = 0;
+  guint n_rows = 0;
+
+  for (guint columns = query->signed_columns[what]; columns != 0; columns >>= 1, n_left--)
+    {
+      guint64 value = (guint64) quo_read_varint (&next);
+
+      if (columns & 1)
+        signature = (signature + value + 1) * SIGNATURE_FACTOR;
+    }
+  quo_skip_varints (&next, n_left);
+  if (self->n_row_columns[what] > 0)
+    {
+      n_rows = (guint) quo_read_varint (&next);
+      quo_skip_varints (&next, n_rows * self->n_row_columns[what]);
+    }
+  outline->to = to;
+  outline->what = what;
+  outline->has_rows = n_rows > 0;
+  outline->signature = signature + n_rows;
+  return next;
+}
+
+static inline gboolean
+changes_field (const QuoTrace *self, guint32 fields, const guint8 *next, const guint8 *end)
+{
+  while (next < end)
+    {
+      guint field = *next >> 3;
+      QuoChangeKind kind = (QuoChangeKind) (*next++ & 7);
+
+      if (fields >> field & 1)
+        return TRUE;
+      if (kind != QUO_CHANGE_CLEAR)
+        quo_skip_varints (&next, kind == QUO_CHANGE_ROW ? 1U + self->fields[field].n_columns : 1);
+    }
+  return FALSE;
+}
+
+/* The @n events lie in one segment. Its columns are copied, because the stores could alias them. */
+static void
+outline_segment (const QuoTrace *self,
+                 const QuoOutlineQuery *query,
+                 guint32 first,
+                 guint n,
+                 QuoOutline *outline)
+{
+  const QuoSegment segment = *quo_trace_segment (self, first);
+  const guint8 *last_end = quo_segment_end (self, &segment, first + n - 1);
+  const guint32 fields = query->changed_fields;
+  const guint32 last = (first + n - 1) & QUO_SEGMENT_MASK;
+
+  for (guint32 at = first & QUO_SEGMENT_MASK; at <= last; at++, outline++)
+    {
+      const guint8 *next = segment.payload + segment.offsets[at];
+      const guint8 *end = at < last ? segment.payload + segment.offsets[at + 1] : last_end;
+      guint8 kind = segment.kinds[at];
+
+      outline->node = segment.nodes[at];
+      outline->cause = segment.causes[at];
+      outline->kind = kind;
+      if (kind == QUO_EVENT_SEND)
+        next = outline_send (self, query, next, outline);
+      else if (kind == QUO_EVENT_TIMEOUT)
+        quo_skip_varints (&next, 2);
+      else if (kind != QUO_EVENT_DELIVER)
+        {
+          outline->may_change = next < end;
+          continue;
+        }
+      outline->may_change = (guint8) changes_field (self, fields, next, end);
+    }
+}
+
+/**
+ * quo_trace_outline:
+ * @self: a trace
+ * @query: what to look for
+ * @first: the first event
+ * @n: the number of events; the trace has them all
+ * @ret_outlines: (out caller-allocates) (array length=n): their outlines
+ *
+ * This is several times faster than quo_trace_read() and quo_trace_changes() for each event.
+ */
+void
+quo_trace_outline (QuoTrace *self,
+                   const QuoOutlineQuery *query,
+                   guint32 first,
+                   guint n,
+                   QuoOutline *ret_outlines)
+{
+  g_return_if_fail (self != NULL && query != NULL && (guint64) first + n <= self->length);
+
+  for (guint done = 0; done < n;)
+    {
+      guint n_next = MIN (n - done, QUO_SEGMENT_EVENTS - ((first + done) & QUO_SEGMENT_MASK));
+
+      outline_segment (self, query, first + done, n_next, ret_outlines + done);
+      done += n_next;
+    }
+}
