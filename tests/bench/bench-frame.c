@@ -182,7 +182,7 @@ long_logs (void)
       cairo_t *cr = cairo_create (surface);
       double start = bench_now ();
 
-      view.y = (height - view.height) * (i + 2) / (N_FRAMES + 2);
+      view.x = (width - view.width) * (i + 2) / (N_FRAMES + 2);
       quo_scene_clear (scene);
       quo_diagram_draw (diagram, &view, scene);
       if (i >= 0)

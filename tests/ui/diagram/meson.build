@@ -10,6 +10,7 @@ foreach name : [
   'axis',
   'callouts',
   'canvas',
+  'cluster-parts',
   'cones',
   'cost',
   'find',

@@ -7,28 +7,55 @@
 
 #define N_NODES 5
 
-/* The texts that stand exactly under a node's name, from top to bottom. */
-static char *
-read_column (QuoScene   *scene,
-             const char *name)
+static gboolean
+is_in_row (QuoScene   *scene,
+           guint       item,
+           const char *name)
 {
-  g_autoptr(GString) column = g_string_new (NULL);
-  float x = -1;
+  QuoBox head = fixture_find_text (scene, name), box = quo_scene_get_bounds (scene, item);
+
+  return box.x > head.x + head.width &&
+         ABS (box.y + box.height / 2 - head.y - head.height / 2) < 26;
+}
+
+/* The texts beside a node's name, from left to right. With @is_in_cell, only those of its cells. */
+static char *
+read_row (QuoScene   *scene,
+          const char *name,
+          gboolean    is_in_cell)
+{
+  GString *row = g_string_new (NULL);
 
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
-    if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT &&
-        strcmp (quo_scene_get_text (scene, i), name) == 0)
-      x = quo_scene_get_bounds (scene, i).x;
-  g_assert_cmpfloat (x, >=, 0);
+    if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT && is_in_row (scene, i, name) &&
+        (quo_scene_get_id (scene, i) != 0) == is_in_cell)
+      g_string_append_printf (row, "%s\n", quo_scene_get_text (scene, i));
+  return g_string_free (row, FALSE);
+}
+
+static void
+assert_row (QuoScene   *scene,
+            const char *name,
+            const char *cells,
+            const char *notes)
+{
+  g_autofree char *drawn = read_row (scene, name, TRUE), *beside = read_row (scene, name, FALSE);
+
+  g_assert_cmpstr (g_strchomp (g_strdelimit (drawn, "\n", ' ')), ==, cells);
+  g_assert_cmpstr (g_strchomp (g_strdelimit (beside, "\n", ' ')), ==, notes);
+}
+
+/* The number of cells beside a node's name that are marked as different. */
+static guint
+count_marked (QuoScene   *scene,
+              const char *name)
+{
+  guint n = 0;
+
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
-    {
-      if (quo_scene_get_primitive (scene, i) != QUO_PRIMITIVE_TEXT)
-        continue;
-      QuoBox box = quo_scene_get_bounds (scene, i);
-      if (ABS (box.x - x) < 0.5 && box.y > 40)
-        g_string_append_printf (column, "%s\n", quo_scene_get_text (scene, i));
-    }
-  return g_string_free (g_steal_pointer (&column), FALSE);
+    n += quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_MARK &&
+         quo_scene_get_style (scene, i) == QUO_STYLE_WARN && is_in_row (scene, i, name);
+  return n;
 }
 
 static char *
@@ -44,6 +71,7 @@ read_replay (QuoReplay *replay,
   const QuoTable *log = quo_replay_table (replay, node, (guint) field);
   for (guint i = 0; log != NULL && i < quo_table_n_rows (log); i++)
     {
+      g_string_append_printf (column, "%d\n", (int) quo_table_nth (log, i, NULL)[0]);
       quo_describe_name (trace, quo_table_nth (log, i, NULL)[1], column);
       g_string_append_c (column, '\n');
     }
@@ -65,11 +93,9 @@ logs_are_those_of_the_replay (void)
       g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
       for (guint node = 0; node < N_NODES; node++)
         {
-          g_autofree char *drawn = read_column (scene, names[node]);
+          g_autofree char *drawn = read_row (scene, names[node], TRUE);
           g_autofree char *held = read_replay (replay, node, time);
-          g_auto(GStrv) lines = g_strsplit (drawn, "◆ ", -1);
-          g_autofree char *plain = g_strjoinv ("", lines);
-          g_assert_cmpstr (plain, ==, held);
+          g_assert_cmpstr (drawn, ==, held);
           n_entries += strlen (held) > 0;
         }
     }
@@ -90,11 +116,12 @@ the_odd_entry_is_marked_and_no_other (void)
   QuoView view = { .width = 800, .height = 400, .zoom = 1, .time = 10 * QUO_MILLISECOND };
   g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
   g_autofree char *text = quo_scene_to_text (scene);
-  g_autofree char *odd = read_column (scene, "C");
 
-  g_assert_nonnull (strstr (odd, "◆"));
-  /* In its cell and in the legend. */
-  g_assert_cmpuint (fixture_count (text, "^ *text.*\"◆"), ==, 2);
+  g_assert_cmpuint (count_marked (scene, "A") + count_marked (scene, "B"), ==, 0);
+  g_assert_cmpuint (count_marked (scene, "C"), ==, 1);
+  /* Both entries of term 3 keep its colour, and no outline has another. */
+  g_assert_cmpuint (fixture_count (text, "^ *rectangle solid .*tint=3"), ==, 2);
+  g_assert_cmpuint (fixture_count (text, "^ *rectangle warn"), ==, 0);
 }
 
 static void
@@ -114,11 +141,13 @@ siblings_stand_apart_and_the_stale_replica_is_marked (void)
     "      \"value\": \"tea\" } ] }");
   g_autoptr(QuoDiagram) diagram = fixture_diagram ("logs", run);
   QuoView view = { .width = 800, .height = 300, .zoom = 1, .time = 300 * QUO_MILLISECOND };
-  g_autofree char *text = fixture_draw_text (diagram, &view);
+  g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
+  g_autofree char *text = quo_scene_to_text (scene);
 
-  g_assert_cmpuint (fixture_count (text, "^ *text.*\"milk\""), ==, 2);
+  g_assert_cmpuint (fixture_count (text, "^ *text.*\"milk\""), ==, 3);
   g_assert_cmpuint (fixture_count (text, "^ *text.*\"tea\""), ==, 2);
-  g_assert_cmpuint (fixture_count (text, "^ *text.*\"◆ milk\""), ==, 1);
+  g_assert_cmpuint (count_marked (scene, "A"), ==, 0);
+  g_assert_cmpuint (count_marked (scene, "C"), ==, 1);
   /* An operator before a value would negate it. */
   g_assert_null (strstr (text, "≠"));
 }
@@ -153,10 +182,10 @@ only_what_is_in_sight_is_drawn (void)
       double width, height;
 
       quo_diagram_extent (diagram, &view, &width, &height);
-      view.y = height / 2;
+      view.x = width / 2;
       g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
       g_autofree char *text = quo_scene_to_text (scene);
-      g_autofree char *middle = g_strdup_printf ("\"%u\"", lengths[i] / 2 + 8);
+      g_autofree char *middle = g_strdup_printf ("\"%u\"", lengths[i] / 2 + 10);
       g_assert_nonnull (strstr (text, middle));
       n_items[i] = quo_scene_get_n_items (scene);
     }
@@ -207,15 +236,97 @@ stores_show_what_logs_came_to (void)
   g_autoptr(QuoDiagram) diagram = fixture_diagram ("stores", run);
   QuoView view = { .width = 1000, .height = 800, .zoom = 1, .time = 5 * QUO_SECOND };
   g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
-  guint n_first = 0, n_second = 0;
+  g_autofree char *stale = read_row (scene, "C", TRUE), *fresh = read_row (scene, "A", TRUE);
 
-  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+  g_assert_cmpstr (stale, ==, "first\n");
+  g_assert_cmpstr (fresh, ==, "second\n");
+  g_assert_cmpuint (count_marked (scene, "C"), ==, 1);
+  g_assert_cmpuint (count_marked (scene, "A") + count_marked (scene, "B"), ==, 0);
+}
+
+/* Panels (a) to (d) of figure 8 in Ongaro and Ousterhout 2014. */
+static void
+panels_are_those_of_the_paper (void)
+{
+  static const char * const rows[][N_NODES][2] = {
+    { { "1 2", "" }, { "1 2", "" }, { "1", "" }, { "1", "" }, { "1", "" } },
+    { { "1 2", "crashed" }, { "1 2", "" }, { "1", "" }, { "1", "" }, { "1 3", "term 3" } },
+    { { "1 2", "term 4" }, { "1 2", "majority" }, { "1 2", "" }, { "1", "" },
+      { "1 3", "crashed" } },
+    { { "1 3", "was 2" }, { "1 3", "was 2" }, { "1 3", "was 2" }, { "1 3", "" },
+      { "1 3", "term 5" } },
+  };
+  static const QuoTime times[] = { 0, 61 * QUO_MILLISECOND, 191 * QUO_MILLISECOND,
+                                   480 * QUO_MILLISECOND };
+  g_autoptr(QuoRun) run = fixture_shipped ("raft-figure-8");
+  g_autoptr(QuoDiagram) diagram = fixture_diagram ("logs", run);
+  QuoView view = { .width = 205, .height = 300, .is_picture = TRUE, .hidden = QUO_FIGURE_LEGEND,
+                   .panels = times, .n_panels = G_N_ELEMENTS (times) };
+
+  for (view.panel = 0; view.panel < view.n_panels; view.panel++)
     {
-      n_first += g_strcmp0 (quo_scene_get_text (scene, i), "◆ first") == 0;
-      n_second += g_strcmp0 (quo_scene_get_text (scene, i), "second") == 0;
+      view.time = times[view.panel];
+
+      g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
+
+      quo_scene_shift (scene, 40, 0);
+      quo_diagram_row_names (diagram, &view, scene);
+      for (guint node = 0; node < N_NODES; node++)
+        assert_row (scene, (char[]) { 'S', (char) ('1' + node), '\0' }, rows[view.panel][node][0],
+                    rows[view.panel][node][1]);
     }
-  g_assert_cmpuint (n_first, ==, 1);
-  g_assert_cmpuint (n_second, ==, 2);
+}
+
+static guint
+count_omissions (QuoScene *scene)
+{
+  const char * const *omissions = quo_scene_get_omissions (scene);
+
+  return omissions != NULL ? g_strv_length ((char **) omissions) : 0;
+}
+
+/* Two nodes have 300 entries each. */
+static void
+a_picture_has_every_entry_or_says_so (void)
+{
+  g_autofree char *json = long_scenario (300);
+  g_autoptr(QuoRun) run = fixture_run (json);
+  g_autoptr(QuoDiagram) diagram = fixture_diagram ("logs", run);
+  QuoView view = { .is_picture = TRUE, .is_whole = TRUE, .hidden = QUO_FIGURE_LEGEND };
+
+  quo_diagram_extent (diagram, &view, &view.width, &view.height);
+  g_assert_cmpfloat (view.width, <, 3 * view.height);
+
+  g_autoptr(QuoScene) whole = fixture_draw (diagram, &view);
+  g_autofree char *text = quo_scene_to_text (whole);
+
+  g_assert_cmpuint (fixture_count (text, "^ *rectangle solid "), ==, 600);
+  g_assert_cmpuint (count_omissions (whole), ==, 0);
+  view.width = 500;
+  view.height = 200;
+
+  g_autoptr(QuoScene) small = fixture_draw (diagram, &view);
+  g_autofree char *part = quo_scene_to_text (small);
+  g_autofree char *warning = g_strdup_printf ("%u earlier log entries are not drawn.",
+                                              300 - fixture_count (part, "^ *rectangle solid ") / 2);
+
+  g_assert_cmpuint (count_omissions (small), ==, 1);
+  g_assert_cmpstr (quo_scene_get_omissions (small)[0], ==, warning);
+}
+
+static void
+the_end_of_a_long_log_is_followed (void)
+{
+  g_autofree char *json = long_scenario (300);
+  g_autoptr(QuoRun) run = fixture_run (json);
+  g_autoptr(QuoDiagram) diagram = fixture_diagram ("logs", run);
+  QuoView view = { .width = 600, .height = 400, .zoom = 1 };
+
+  quo_diagram_follow (diagram, &view);
+
+  g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
+
+  g_assert_cmpfloat (fixture_find_text (scene, "300").x, <, view.width);
 }
 
 int
@@ -232,5 +343,8 @@ main (int    argc,
   ADD ("only-what-is-in-sight-is-drawn", only_what_is_in_sight_is_drawn);
   ADD ("an-entry-stands-for-the-event-that-wrote-it",
        an_entry_stands_for_the_event_that_wrote_it);
+  ADD ("panels-are-those-of-the-paper", panels_are_those_of_the_paper);
+  ADD ("a-picture-has-every-entry-or-says-so", a_picture_has_every_entry_or_says_so);
+  ADD ("the-end-of-a-long-log-is-followed", the_end_of_a_long_log_is_followed);
   return g_test_run ();
 }

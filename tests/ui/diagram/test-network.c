@@ -189,7 +189,7 @@ down_and_paused_nodes_are_marked (Fixture       *fixture,
   g_autofree char *scene = fixture_draw_text (fixture->diagram, &view);
   g_assert_cmpuint (fixture_count (scene, "^ *ellipse node-down "), ==, 1);
   g_assert_cmpuint (fixture_count (scene, "^ *ellipse node-paused "), ==, 1);
-  g_assert_cmpuint (fixture_count (scene, "^text bad .*\"crashed\""), ==, 1);
+  g_assert_cmpuint (fixture_count (scene, "^text text-muted .*\"crashed\""), ==, 1);
   g_assert_cmpuint (fixture_count (scene, "^text warn .*\"paused\""), ==, 1);
   view.time = 3 * QUO_SECOND;
   g_autofree char *later = fixture_draw_text (fixture->diagram, &view);
@@ -243,8 +243,8 @@ partition_is_drawn_and_dated (Fixture       *fixture,
 
   view.time = 1500 * QUO_MILLISECOND;
   g_autofree char *scene = fixture_draw_text (fixture->diagram, &view);
-  g_assert_cmpuint (fixture_count (scene, "^curve bad "), ==, 1);
-  g_assert_cmpuint (fixture_count (scene, "^text bad .*\"partitioned at 1.00 s\""), ==, 1);
+  g_assert_cmpuint (fixture_count (scene, "^line warn .*partitioned"), ==, 1);
+  g_assert_cmpuint (fixture_count (scene, "^text warn .*\"partitioned at 1.00 s\""), ==, 1);
   /* A and B to C, D and E: six of ten links. */
   g_assert_cmpuint (fixture_count (scene, "^line link-cut "), ==, 6);
   g_assert_cmpuint (fixture_count (scene, "^line link .*id="), ==, 4);
@@ -276,10 +276,10 @@ client_says_what_it_is_doing (Fixture       *fixture,
 
   view.time = 601 * QUO_MILLISECOND;
   g_autofree char *during = fixture_draw_text (fixture->diagram, &view);
-  g_assert_cmpuint (fixture_count (during, "^text info .*\"write x = 1 …\""), ==, 1);
+  g_assert_cmpuint (fixture_count (during, "^text client .*\"write x = 1 …\".*tint=6"), ==, 1);
   view.time = 990 * QUO_MILLISECOND;
   g_autofree char *after = fixture_draw_text (fixture->diagram, &view);
-  g_assert_cmpuint (fixture_count (after, "^text good .*\"write x = 1 → ok\""), ==, 1);
+  g_assert_cmpuint (fixture_count (after, "^text client .*\"write x = 1 → ok\".*tint=6"), ==, 1);
 }
 
 static void
@@ -423,6 +423,149 @@ leader_logs_and_rings_are_also_presented (void)
     }
 }
 
+/* Returns the side of the line of the partition on which a point lies. */
+static gboolean
+is_left_of_partition (QuoScene *scene,
+                      double    x,
+                      double    y)
+{
+  QuoPoint from, to;
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (quo_scene_get_style (scene, i) == QUO_STYLE_WARN &&
+        quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_LINE &&
+        quo_scene_get_ends (scene, i, &from, &to))
+      return (to.x - from.x) * (y - from.y) < (to.y - from.y) * (x - from.x);
+  g_assert_not_reached ();
+}
+
+/* Alice is with S1, and Bob with S4. */
+static void
+clients_stay_on_their_side (void)
+{
+  static const char * const pairs[][2] = { { "alice", "S1" }, { "bob", "S4" } };
+  static const double sizes[][2] = { { 960, 480 }, { 760, 390 }, { 650, 590 }, { 429, 522 } };
+  g_autoptr(QuoRun) run = fixture_shipped ("raft-partitioned-leader");
+  g_autoptr(QuoDiagram) diagram = fixture_diagram ("network", run);
+
+  for (guint i = 0; i < 2 * G_N_ELEMENTS (sizes); i++)
+    {
+      QuoView view = { .width = sizes[i / 2][0], .height = sizes[i / 2][1], .zoom = 1,
+                       .time = 1250 * QUO_MILLISECOND, .is_presented = i % 2 };
+      g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
+
+      for (guint k = 0; k < 4 * G_N_ELEMENTS (pairs); k++)
+        {
+          QuoBox client = fixture_find_text (scene, pairs[k / 4][0]);
+          QuoBox node = fixture_find_text (scene, pairs[k / 4][1]);
+          double height = client.height + (view.is_presented ? 36 : 0);
+
+          g_assert_cmpint (is_left_of_partition (scene, client.x + k % 2 * client.width,
+                                                 client.y + k / 2 % 2 * height),
+                           ==, is_left_of_partition (scene, node.x, node.y));
+        }
+    }
+}
+
+/* Bob has removed the milk at B, behind a partition. */
+static void
+replicas_that_differ_are_marked (void)
+{
+  g_autoptr(QuoRun) run = fixture_shipped ("replicated-remove-unseen");
+  g_autoptr(QuoDiagram) diagram = fixture_diagram ("network", run);
+  QuoView view = { .width = 680, .height = 580, .zoom = 1, .time = 1401 * QUO_MILLISECOND,
+                   .hidden = QUO_FIGURE_LEGEND };
+  g_autofree char *apart = fixture_draw_text (diagram, &view);
+
+  view.time = 3500 * QUO_MILLISECOND;
+
+  g_autofree char *agreed = fixture_draw_text (diagram, &view);
+
+  g_assert_cmpuint (fixture_count (apart, "differs from other replicas"), ==, 1);
+  g_assert_cmpuint (fixture_count (apart, "settled"), ==, 0);
+  g_assert_cmpuint (fixture_count (agreed, "differs from other replicas"), ==, 0);
+}
+
+static void
+logs_show_the_entries_that_differ (void)
+{
+  g_autoptr(QuoRun) run = fixture_shipped ("causal-broadcast-on-arrival");
+  g_autoptr(QuoDiagram) diagram = fixture_diagram ("network", run);
+  QuoView view = { .width = 650, .height = 590, .zoom = 1, .time = 251 * QUO_MILLISECOND };
+  g_autofree char *text = fixture_draw_text (diagram, &view);
+
+  g_assert_cmpuint (fixture_count (text, "^text inverse .*\"(.: )?yes\""), ==, 3);
+  g_assert_cmpuint (fixture_count (text, "^text inverse .*\"(.: )?lunch\\?\""), ==, 3);
+}
+
+static void
+a_long_value_stands_beside_its_node (void)
+{
+  g_autoptr(QuoRun) run = fixture_shipped ("replicated-siblings");
+  g_autoptr(QuoScene) scene = fixture_picture ("network", run);
+  g_autofree char *text = quo_scene_to_text (scene);
+
+  g_assert_cmpuint (fixture_count (text, "^text .*\"list = bread, jam \\| milk, bread\""), ==, 3);
+  g_assert_cmpuint (fixture_count (text, "^ *text .*[a-z]…"), ==, 0);
+}
+
+/* Every message in flight is either drawn or counted, and a fan-out has one label. */
+static void
+messages_follow_their_relevance (void)
+{
+  g_autoptr(QuoRun) run = fixture_shipped ("raft-leader-crash");
+  g_autoptr(QuoDiagram) diagram = fixture_diagram ("network", run);
+  g_autoptr(QuoReplay) replay = quo_replay_new (quo_run_trace (run));
+  g_autoptr(GArray) sends = g_array_new (FALSE, FALSE, sizeof (guint32));
+  QuoView view = { .width = 900, .height = 600, .zoom = 1, .lowest = QUO_LEVEL_CONTEXT,
+                   .hidden = QUO_FIGURE_LEGEND };
+  guint n_counted = 0, n_shared = 0;
+
+  for (view.time = 0; view.time < 1500 * QUO_MILLISECOND; view.time += 7 * QUO_MILLISECOND)
+    {
+      g_autofree char *text = fixture_draw_text (diagram, &view);
+      guint n_routine = 0, n_subject = 0;
+
+      quo_replay_seek_time (replay, view.time);
+      quo_replay_in_flight (replay, sends);
+      for (guint i = 0; i < sends->len; i++)
+        {
+          QuoLevel level = quo_relevance_level (quo_run_relevance (run),
+                                                g_array_index (sends, guint32, i));
+
+          n_routine += level == QUO_LEVEL_ROUTINE;
+          n_subject += level == QUO_LEVEL_SUBJECT;
+        }
+
+      g_autofree char *count = g_strdup_printf ("\"%u routine message", n_routine);
+
+      g_assert_cmpuint (fixture_count (text, "^mark message(-reply)? "), ==, sends->len - n_routine);
+      g_assert_cmpuint (fixture_count (text, count), ==, n_routine > 0);
+      g_assert_cmpint (fixture_count (text, "^text text .*plate.*id=") > 0, >=, n_subject > 0);
+      n_counted += n_routine;
+      n_shared += fixture_count (text, "^text .*\"RequestVote.* ×[2-4]\"");
+    }
+  g_assert_cmpuint (n_counted, >, 0);
+  g_assert_cmpuint (n_shared, >, 0);
+}
+
+static void
+all_emphasized_participants_have_a_halo (void)
+{
+  g_autoptr(QuoRun) run = fixture_shipped ("raft-partitioned-leader");
+  g_autoptr(QuoDiagram) diagram = fixture_diagram ("network", run);
+  g_autoptr(GArray) emphasized = g_array_new (FALSE, FALSE, sizeof (guint));
+  QuoView view = { .width = 680, .height = 580, .zoom = 1, .time = QUO_SECOND,
+                   .emphasized = emphasized };
+
+  g_array_append_vals (emphasized, ((guint[]) { 0, 2, 5 }), 3);
+
+  g_autofree char *text = fixture_draw_text (diagram, &view);
+
+  g_assert_cmpuint (fixture_count (text, "^ellipse selection "), ==, 2);
+  g_assert_cmpuint (fixture_count (text, "^rectangle selection "), ==, 1);
+}
+
 int
 main (int   argc,
       char *argv[])
@@ -458,5 +601,17 @@ main (int   argc,
                    all_names_have_one_size);
   g_test_add_func ("/ui/diagram/network/leader-logs-and-rings-are-also-presented",
                    leader_logs_and_rings_are_also_presented);
+  g_test_add_func ("/ui/diagram/network/clients-stay-on-their-side",
+                   clients_stay_on_their_side);
+  g_test_add_func ("/ui/diagram/network/replicas-that-differ-are-marked",
+                   replicas_that_differ_are_marked);
+  g_test_add_func ("/ui/diagram/network/logs-show-the-entries-that-differ",
+                   logs_show_the_entries_that_differ);
+  g_test_add_func ("/ui/diagram/network/a-long-value-stands-beside-its-node",
+                   a_long_value_stands_beside_its_node);
+  g_test_add_func ("/ui/diagram/network/messages-follow-their-relevance",
+                   messages_follow_their_relevance);
+  g_test_add_func ("/ui/diagram/network/all-emphasized-participants-have-a-halo",
+                   all_emphasized_participants_have_a_halo);
   return g_test_run ();
 }

@@ -124,7 +124,7 @@ each_update_has_its_own_rounds (void)
   g_autoptr(QuoDiagram) spread = fixture_diagram ("spread", run);
   g_autoptr(QuoDiagram) network = fixture_diagram ("network", run);
   g_autofree char *messages = g_strdup_printf ("19 useful, %u redundant",
-                                               count_pushes (run, "(x = 2,") - 19);
+                                               count_pushes (run, "x = 2") - 19);
   const struct { QuoDiagram *diagram; guint ms; const char *text; } cases[] = {
     { spread, 15600, "1 of 20 nodes updated" },
     { spread, 15600, "n7 originated an update in round 0" },
@@ -267,7 +267,9 @@ static void
 a_grid_has_no_theory (void)
 {
   g_autoptr(QuoRun) run = fixture_shipped ("gossip-64");
-  g_autoptr(QuoScene) scene = fixture_picture ("spread", run);
+  g_autoptr(QuoDiagram) diagram = fixture_diagram ("spread", run);
+  QuoView view = { .width = 1200, .height = 780, .zoom = 1, .time = quo_run_end (run) };
+  g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
   g_autofree char *text = quo_scene_to_text (scene);
 
   g_assert_cmpuint (fixture_count (text, "curve-theory"), ==, 0);
@@ -278,7 +280,10 @@ static void
 unreached_nodes_are_named (void)
 {
   g_autoptr(QuoRun) run = gossip (40, "\"k\": 2", ", {'at': '0s', 'do': 'crash', 'node': 'n17'}");
-  g_autoptr(QuoScene) scene = fixture_picture ("spread", run);
+  g_autoptr(QuoDiagram) diagram = fixture_diagram ("spread", run);
+  QuoView view = { .width = 1200, .height = 780, .zoom = 1, .time = quo_run_end (run) };
+  g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
+  g_autoptr(QuoScene) picture = fixture_picture ("spread", run);
   g_autofree char *title = g_strdup_printf ("Never reached: %u",
                                             40 - count_knowers (run, quo_run_end (run)));
   QuoBox head = fixture_find_text (scene, title), node;
@@ -286,6 +291,33 @@ unreached_nodes_are_named (void)
   g_assert_true (quo_scene_get_id_bounds (scene, quo_thing_id (QUO_THING_PARTICIPANT, 16), &node));
   g_assert_cmpfloat (node.y, >, head.y);
   g_assert_cmpfloat (node.x, >, head.x - 10);
+  fixture_find_text (picture, "Never reached: * (*n17*)");
+}
+
+/* With every node in the tree, its dots would be less than a pixel apart. */
+static void
+a_slide_counts_the_nodes_of_large_rounds (void)
+{
+  g_autoptr(QuoRun) run = gossip (600, "\"stop\": \"never\"", "");
+  g_autoptr(QuoDiagram) diagram = fixture_diagram ("spread", run);
+  QuoView view = { .width = 965, .height = 470, .is_picture = TRUE, .is_whole = TRUE };
+  g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
+  guint n_drawn = 0, n_counted = 0;
+  QuoBox box;
+
+  for (guint node = 0; node < 600; node++)
+    if (quo_scene_get_id_bounds (scene, quo_thing_id (QUO_THING_PARTICIPANT, node), &box))
+      {
+        g_assert_cmpfloat (box.height, >=, 5);
+        n_drawn++;
+      }
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_RECTANGLE &&
+        quo_scene_get_style (scene, i) == QUO_STYLE_ROUND && quo_scene_get_id (scene, i) == 0 &&
+        quo_scene_get_label (scene, i) != NULL)
+      n_counted += (guint) g_ascii_strtoull (quo_scene_get_label (scene, i), NULL, 10);
+  g_assert_cmpuint (n_drawn, >, 10);
+  g_assert_cmpuint (n_drawn + n_counted, ==, count_knowers (run, quo_run_end (run)));
 }
 
 /* An arrow runs along its sender's row and then across rows, just before its receiver. */
@@ -467,5 +499,7 @@ main (int   argc,
                    arrows_never_cross);
   g_test_add_func ("/ui/diagram/spread/both-views-show-first-contacts-until-the-time",
                    both_views_show_first_contacts_until_the_time);
+  g_test_add_func ("/ui/diagram/spread/a-slide-counts-the-nodes-of-large-rounds",
+                   a_slide_counts_the_nodes_of_large_rounds);
   return g_test_run ();
 }

@@ -199,7 +199,8 @@ many_nodes_are_counted (void)
   g_autofree char *text = quo_scene_to_text (scene);
 
   g_assert_cmpuint (quo_scene_get_n_items (scene), <, 200);
-  g_assert_cmpuint (fixture_count (text, "\"3000\""), ==, 1);
+  /* In its state, and at the top of the strip. */
+  g_assert_cmpuint (fixture_count (text, "\"3000\""), ==, 2);
   g_assert_cmpuint (fixture_count (text, "^polygon .*susceptible"), ==, 1);
 }
 
@@ -302,7 +303,8 @@ a_reset_is_named_once (void)
   g_autofree char *text = quo_scene_to_text (scene);
 
   fixture_find_text (scene, "any state → initial: next transaction");
-  g_assert_cmpuint (fixture_count (text, "next transaction"), ==, 1);
+  /* Once for the coordinator, and once for the participants. */
+  g_assert_cmpuint (fixture_count (text, "next transaction"), ==, 2);
   fixture_find_text (scene, "partition");
   fixture_find_text (scene, "network heals");
 }
@@ -316,6 +318,97 @@ legend_names_only_ballots_that_occur (void)
 
   fixture_find_text (scene, "ballot 1");
   g_assert_cmpuint (fixture_count (text, "ballot 2"), ==, 0);
+}
+
+static void
+each_kind_of_node_has_its_own_machine (void)
+{
+  g_autoptr(QuoRun) run = fixture_shipped ("two-phase-commit");
+  g_autoptr(QuoDiagram) diagram = fixture_diagram ("states", run);
+  QuoView view = view_at (QUO_SECOND, 1300, 600);
+  g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
+  g_autofree char *text = quo_scene_to_text (scene);
+  double border = fixture_find_text (scene, "participant").x - 20;
+  QuoBox chip;
+
+  g_assert_cmpfloat (fixture_find_text (scene, "coordinator").x, <, border);
+  g_assert_cmpfloat (fixture_find_text (scene, "wait").x, <, border);
+  g_assert_cmpfloat (fixture_find_text (scene, "prepared").x, >, border);
+  g_assert_cmpuint (fixture_count (text, "^group state .*\"committed: "), ==, 2);
+  g_assert_cmpuint (fixture_count (text, "^(curve|polyline) text .*wait → committed.*taken 1 time"),
+                    ==, 1);
+  g_assert_cmpuint (fixture_count (text, "^(curve|polyline) text .*prepared → committed.*taken 3"),
+                    ==, 1);
+  g_assert_cmpuint (fixture_count (text, "prepared → working|committed → working"), ==, 0);
+  for (guint node = 0; node < 4; node++)
+    {
+      g_assert_true (quo_scene_get_id_bounds (scene, quo_thing_id (QUO_THING_PARTICIPANT, node),
+                                              &chip));
+      g_assert_cmpint (chip.x < border, ==, node == 0);
+    }
+}
+
+/* Figure 4 in Ongaro and Ousterhout 2014 has three states and five transitions. */
+static void
+the_machine_alone_does_not_depend_on_the_run (void)
+{
+  static const char * const names[] = { "raft-leader-crash", "raft-election" };
+  g_autofree char *first = NULL;
+
+  for (guint i = 0; i < G_N_ELEMENTS (names); i++)
+    {
+      g_autoptr(QuoRun) run = fixture_shipped (names[i]);
+      g_autoptr(QuoDiagram) diagram = fixture_diagram ("states", run);
+      QuoView view = { .width = 965, .height = 300, .is_picture = TRUE, .is_whole = TRUE,
+                       .hidden = QUO_FIGURE_COUNTS | QUO_FIGURE_CARDS };
+      g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
+      g_autofree char *text = quo_scene_to_text (scene);
+      g_autoptr(GString) words = g_string_new (NULL);
+
+      g_assert_cmpuint (fixture_count (text, "^(curve|polyline) text .* → "), ==, 5);
+      for (guint k = 0; k < quo_scene_get_n_items (scene); k++)
+        if (quo_scene_get_primitive (scene, k) == QUO_PRIMITIVE_TEXT)
+          g_string_append_printf (words, "%s|", quo_scene_get_text (scene, k));
+      g_assert_cmpuint (fixture_count (words->str, "×|S1|crash|taken"), ==, 0);
+      if (first == NULL)
+        first = g_strdup (words->str);
+      g_assert_cmpstr (words->str, ==, first);
+    }
+}
+
+static void
+restart_points_at_the_follower (void)
+{
+  g_autoptr(QuoRun) run = fixture_shipped ("raft-leader-crash");
+  g_autoptr(QuoScene) scene = fixture_picture ("states", run);
+  QuoPoint tail, head = { 0 };
+  QuoBox follower;
+
+  g_assert_true (quo_scene_get_id_bounds (scene, quo_thing_id (QUO_THING_ROLE, 0), &follower));
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_POLYLINE &&
+        g_strcmp0 (quo_scene_get_label (scene, i), "restart ×1") == 0)
+      g_assert_true (quo_scene_get_ends (scene, i, &tail, &head));
+  g_assert_cmpfloat_with_epsilon (head.y, follower.y + follower.height, 3);
+  g_assert_cmpfloat (head.x, >, follower.x);
+  g_assert_cmpfloat (head.x, <, follower.x + follower.width);
+}
+
+static void
+a_large_cluster_fits_a_slide (void)
+{
+  g_autoptr(QuoRun) run = fixture_shipped ("raft-101");
+  g_autoptr(QuoDiagram) diagram = fixture_diagram ("states", run);
+  QuoView view = { .width = 965, .height = 470, .is_picture = TRUE, .is_whole = TRUE };
+  g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
+  const char * const *omissions = quo_scene_get_omissions (scene);
+
+  g_assert_true (omissions == NULL || omissions[0] == NULL);
+  g_assert_cmpfloat (fixture_find_text (scene, "50 crashed").x, <,
+                     fixture_find_text (scene, "51 crashed").x);
+  fixture_find_text (scene, "majority: 51 nodes");
+  fixture_find_text (scene, "S1, term 1");
+  fixture_assert_texts_apart (scene, &view);
 }
 
 int
@@ -346,5 +439,13 @@ main (int   argc,
   g_test_add_func ("/ui/diagram/states/a-reset-is-named-once", a_reset_is_named_once);
   g_test_add_func ("/ui/diagram/states/legend-names-only-ballots-that-occur",
                    legend_names_only_ballots_that_occur);
+  g_test_add_func ("/ui/diagram/states/each-kind-of-node-has-its-own-machine",
+                   each_kind_of_node_has_its_own_machine);
+  g_test_add_func ("/ui/diagram/states/the-machine-alone-does-not-depend-on-the-run",
+                   the_machine_alone_does_not_depend_on_the_run);
+  g_test_add_func ("/ui/diagram/states/restart-points-at-the-follower",
+                   restart_points_at_the_follower);
+  g_test_add_func ("/ui/diagram/states/a-large-cluster-fits-a-slide",
+                   a_large_cluster_fits_a_slide);
   return g_test_run ();
 }

@@ -4,13 +4,19 @@
 /* The parts of the logs view: see logs.c. */
 
 #include "diagram/classes-private.h"
-#include "diagram/shared/palette.h"
+#include "diagram/shared/glyphs.h"
+#include "diagram/shared/signs.h"
+#include "diagram/shared/writers.h"
 #include "sim/replay.h"
 
 G_BEGIN_DECLS
 
 /* At most this many nodes are shown. */
 #define QUO_LOGS_NODES_MAX 1000
+/* The opacity of an entry that is not known to be committed. */
+#define QUO_LOGS_PALE 0.26F
+/* A lower cell has room for only one line of text, px. */
+#define QUO_LOGS_TWO_LINES 33.0
 
 typedef struct _QuoLogWrites QuoLogWrites;
 
@@ -28,6 +34,21 @@ typedef struct
   guint n_columns;
 } QuoLogsSchema;
 
+/* One of the different entries of a run. */
+typedef struct
+{
+  gint64 key;
+  gint64 columns[QUO_MAX_COLUMNS];
+} QuoLogSample;
+
+/* A log entry was replaced by another. */
+typedef struct
+{
+  guint32 event;
+  gint64  key;
+  gint64  epoch; /* of the old entry */
+} QuoOverwrite;
+
 typedef struct
 {
   QuoRun        *run;
@@ -35,39 +56,130 @@ typedef struct
   QuoTrace      *trace;
   QuoMetrics    *metrics;
   QuoPalette     palette;
+  QuoWriters    *writers;
   QuoLogsSchema  schema;
   gboolean       is_log;
+  gboolean       has_votes;
   guint          n_nodes;
   QuoLogWrites  *writes;
+  guint          n_measured; /* samples */
+  double         text_width; /* of the widest command, value or key, px */
+  gboolean       has_versions;
+  double         name_width;
 } QuoLogs;
 
-/* What the replicas have in one row. */
+/* The table has a row for each node, and a column for each place: a log index or a key. A picture
+ * may wrap it into tiles. Sizes are in px. */
+typedef struct
+{
+  guint    first_place; /* the places and nodes that are drawn */
+  guint    n_places;
+  guint    n_nodes;
+  guint    n_earlier;   /* places that a picture has no room for */
+  guint    n_later;
+  guint    tile_places;
+  guint    tile_nodes;
+  double   tile_width;
+  double   tile_height;
+  double   width;       /* of all tiles */
+  double   height;
+  double   gutter;      /* for the names */
+  double   head;        /* for the indexes or keys */
+  double   notes;       /* after the cells */
+  double   legend;
+  double   column;      /* distances between cells */
+  double   row;
+  double   cell;        /* the height of one */
+  double   scale;       /* of the texts in cells */
+  gboolean has_texts;   /* cells show commands or values */
+} QuoLogsLayout;
+
+/* What the replicas have in one place. */
 typedef struct
 {
   const gint64 *usual;       /* the committed or most frequent value; or NULL */
+  gboolean      is_held;     /* by any replica */
   gboolean      is_equal;    /* all replicas that have a value agree */
   gboolean      is_conflict; /* two entries are committed at the same place */
-} QuoLogsRow;
+} QuoLogsPlace;
 
+/* One tile, or the part of the table that a pane shows. */
 typedef struct
 {
-  QuoLogs       *self;
-  const QuoView *view;
-  QuoScene      *scene;
-  QuoReplay     *replay;
-  QuoTime        time;
-  double         gutter, head, bottom;  /* view px */
-  double         column, row;           /* their sizes */
-  double         size;                  /* of texts; 0: their own */
-  guint          first_node, last_node; /* in sight; the ends are exclusive */
-  guint          first_row, last_row;
-  QuoLogsRow    *rows;                  /* from first_row on */
+  QuoLogs             *self;
+  const QuoView       *view;
+  QuoScene            *scene;
+  const QuoLogsLayout *layout;
+  QuoBox               body;                    /* of the cells and notes, view px */
+  double               x, y;                    /* of place 0 and node 0, view px */
+  guint                first_node, last_node;   /* the ends are exclusive */
+  guint                first_place, last_place;
+  gboolean             has_notes;
+  QuoLogsPlace        *places;                  /* from first_place on */
 } QuoLogsFrame;
 
+static inline const QuoTable *
+quo_logs_table (const QuoLogs *self,
+                guint          node)
+{
+  return quo_replay_table (self->replay, node, (guint) self->schema.field);
+}
+
+static inline double
+quo_logs_row_y (const QuoLogsFrame *frame,
+                guint               node)
+{
+  return frame->y + (node + 0.5) * frame->layout->row;
+}
+
 /* cells.c */
-void quo_logs_compare    (QuoLogsFrame *frame);
 void quo_logs_draw_cells (QuoLogsFrame *frame,
                           guint         node);
+
+/* entries.c */
+gboolean quo_logs_is_same      (const QuoLogs *self,
+                                const gint64  *one,
+                                const gint64  *other);
+gboolean quo_logs_is_committed (const QuoLogs *self,
+                                guint          node,
+                                gint64         key);
+void     quo_logs_compare      (QuoLogsFrame  *frame);
+char    *quo_logs_key_text     (const QuoLogs *self,
+                                gint64         key);
+char    *quo_logs_value_text   (const QuoLogs *self,
+                                const gint64  *columns);
+char    *quo_logs_version_text (const QuoLogs *self,
+                                const gint64  *columns);
+void     quo_logs_describe     (const QuoLogs *self,
+                                gint64         key,
+                                const gint64  *columns,
+                                GString       *out);
+guint    quo_logs_value_tint   (const QuoLogs *self,
+                                gint64         key,
+                                const char    *text);
+void     quo_logs_measure      (QuoLogs       *self);
+
+/* layout.c */
+guint         quo_logs_row_end (const QuoLogs *self,
+                                guint          node);
+QuoLogsLayout quo_logs_lay_out (QuoLogs       *self,
+                                const QuoView *view);
+
+/* notes.c */
+const QuoOverwrite *quo_logs_overwrites    (const QuoLogs *self,
+                                            const QuoView *view,
+                                            guint          node,
+                                            guint         *ret_n);
+double              quo_logs_notes_width   (const QuoLogs *self,
+                                            const QuoView *view,
+                                            gboolean       is_stacked);
+void                quo_logs_draw_notes    (QuoLogsFrame  *frame);
+void                quo_logs_add_commit_signs (const QuoDeclaration *declaration,
+                                            const QuoLogsSchema  *schema,
+                                            QuoSigns             *signs);
+void                quo_logs_collect_signs (const QuoLogs *self,
+                                            const QuoView *view,
+                                            QuoSigns      *signs);
 
 /* schema.c */
 gboolean quo_logs_find_schema (QuoLogsSchema        *schema,
@@ -75,17 +187,22 @@ gboolean quo_logs_find_schema (QuoLogsSchema        *schema,
                                gboolean              wants_store);
 
 /* writes.c */
-QuoLogWrites *quo_log_writes_new    (QuoTrace     *trace,
-                                     guint         field,
-                                     guint         n_nodes);
-void          quo_log_writes_free   (QuoLogWrites *self);
-void          quo_log_writes_read   (QuoLogWrites *self);
-guint         quo_log_writes_n_rows (QuoLogWrites *self);
-gint64        quo_log_writes_key    (QuoLogWrites *self,
-                                     guint         row);
-guint32       quo_log_writes_event  (QuoLogWrites *self,
-                                     guint         node,
-                                     guint         row,
-                                     guint32       n_events);
+QuoLogWrites *quo_log_writes_new        (QuoTrace            *trace,
+                                         const QuoLogsSchema *schema,
+                                         guint                n_nodes);
+void          quo_log_writes_free       (QuoLogWrites        *self);
+void          quo_log_writes_read       (QuoLogWrites        *self);
+guint         quo_log_writes_n_places   (QuoLogWrites        *self);
+guint         quo_log_writes_n_keys     (QuoLogWrites        *self,
+                                         guint32              n_events);
+gint64        quo_log_writes_key        (QuoLogWrites        *self,
+                                         guint                place);
+guint32       quo_log_writes_event      (QuoLogWrites        *self,
+                                         guint                node,
+                                         guint                place,
+                                         guint32              n_events);
+const GArray *quo_log_writes_samples    (QuoLogWrites        *self);
+const GArray *quo_log_writes_overwrites (QuoLogWrites        *self,
+                                         guint                node);
 
 G_END_DECLS

@@ -5,6 +5,8 @@
 
 #include "diagram/network/network-private.h"
 
+#include "diagram/shared/selection.h"
+
 #include <math.h>
 
 #define ARROWS_MAX  250 /* the latest ones */
@@ -122,7 +124,7 @@ quo_network_draw_contacts (QuoNetworkFrame *frame)
   QuoNetworkView *self = frame->self;
   const QuoRounds *rounds = self->rounds;
   guint n = frame->n_reached;
-  guint64 selected = quo_thing_index (frame->view->selected);
+  guint64 selected = quo_selection_participant (frame->view);
   gboolean is_tangled = self->n_nodes > QUO_NETWORK_MESH_MAX && self->apart <= 0;
 
   for (guint place = n - MIN (n, ARROWS_MAX); place < n; place++)
@@ -143,8 +145,7 @@ quo_network_draw_contacts (QuoNetworkFrame *frame)
                                          : 1 });
     }
 
-  if (n == 0 || quo_thing_kind (frame->view->selected) != QUO_THING_PARTICIPANT
-      || selected >= self->n_nodes)
+  if (n == 0 || selected >= self->n_nodes)
     return;
   for (guint place = rounds->place_of[selected]; place < n;
        place = quo_rounds_contact (rounds, place)->parent)

@@ -84,6 +84,7 @@ quo_network_name_few (QuoNetworkFrame *frame)
     {
       QuoNodeState state = quo_network_state (frame, i);
       if (!state.is_leading && (state.life == QUO_LIFE_UP || n_down > NAMES_MAX) &&
+          !quo_view_emphasizes (frame->view, i) &&
           !names (sentence, quo_trace_label (self->trace, i, buffer)))
         continue;
       name_node (frame, i, &state);

@@ -16,7 +16,8 @@ typedef struct
 {
   char *text;
   QuoFont font;
-  gboolean is_tinted;
+  guint tint;
+  gboolean is_value;
 } Line;
 
 static gboolean
@@ -50,6 +51,7 @@ draw_deadline (QuoNetworkFrame *frame, guint node, guint tint, QuoPoint at, doub
 
   if (deadline <= frame->time || deadline > QUO_TIME_MAX)
     return;
+  quo_network_use_sign (frame, QUO_SIGN_RING);
   quo_scene_add_arc (frame->scene, QUO_PEN (.style = QUO_STYLE_AXIS, .width = width), at.x, at.y,
                      radius, 0, 1);
   quo_scene_add_arc (frame->scene,
@@ -111,7 +113,7 @@ quo_network_epoch_text (QuoNetworkFrame *frame, guint node, const QuoNodeState *
   /* Most programs have no terms. */
   if (palette->epoch >= 0 && (state->epoch != 0 || !palette->declaration->has_programs))
     quo_palette_epoch_text (palette, frame->self->trace, state->epoch, text);
-  else if (palette->lamport >= 0)
+  else if (palette->lamport >= 0 && quo_view_shows (frame->view, QUO_FIGURE_LAMPORT))
     g_string_printf (text, "%s %" G_GINT64_FORMAT,
                      quo_declared_name (palette->declaration->fields[palette->lamport].id),
                      quo_replay_scalar (frame->replay, node, (guint) palette->lamport));
@@ -132,7 +134,7 @@ quo_network_has_role_inside (const QuoNetworkFrame *frame, const QuoNodeState *s
   if (role != NULL && frame->radius >= QUO_NETWORK_FULL_RADIUS + 6 && is_contender (frame, state))
     return quo_glyph_width (frame->scene, QUO_FONT_SMALL, role) <= 2 * frame->radius - 5;
   return role != NULL && frame->radius >= QUO_NETWORK_ROLE_RADIUS && state->life == QUO_LIFE_UP
-         && frame->palette->stamp < 0
+         && (frame->palette->stamp < 0 || !quo_view_shows (frame->view, QUO_FIGURE_VECTORS))
          && quo_glyph_width (frame->scene, QUO_FONT_SMALL, role) <= 2 * frame->radius - 10;
 }
 
@@ -164,7 +166,9 @@ find_lines (QuoNetworkFrame *frame, guint node, const QuoNodeState *state, Line 
     return n;
 
   g_autofree char *value
-    = quo_held_value_fit (&frame->held, frame->replay, node, self->metrics, font, 2 * r - 10);
+    = node < QUO_NETWORK_ROLES_MAX && (frame->has_value_beside >> node & 1) != 0
+        ? NULL
+        : quo_held_value_fit (&frame->held, frame->replay, node, self->metrics, font, 2 * r - 10);
 
   if (value != NULL && frame->log_width > 0 && self->has_votes && g_str_has_suffix (value, "–"))
     g_clear_pointer (&value, g_free);
@@ -175,12 +179,48 @@ find_lines (QuoNetworkFrame *frame, guint node, const QuoNodeState *state, Line 
 
   if (quo_network_has_role_inside (frame, state))
     lines[n++] = (Line){ g_strdup (quo_palette_role_id (frame->palette, state->role)),
-                         QUO_FONT_SMALL, FALSE };
+                         QUO_FONT_SMALL };
   if (value != NULL)
-    lines[n++] = (Line){ g_steal_pointer (&value), font, FALSE };
+    lines[n++] = (Line){ g_steal_pointer (&value), font,
+                         quo_held_value_tint (&frame->held, frame->replay, node, self->writers),
+                         TRUE };
   if (epoch != NULL)
-    lines[n++] = (Line){ epoch, QUO_FONT_SMALL, TRUE };
+    lines[n++] = (Line){ epoch, QUO_FONT_SMALL, state->contact == NULL ? state->tint : 0 };
   return n;
+}
+
+/* On a filled disc, a value in its writer's colour needs a plate. */
+static void
+draw_line (QuoNetworkFrame *frame,
+           const Line *line,
+           QuoStyle style,
+           const QuoNodeState *state,
+           QuoPoint at)
+{
+  QuoPen pen = { .style = style, .font = line->font, .align = QUO_ALIGN_MIDDLE };
+  double width = quo_glyph_width (frame->scene, line->font, line->text) + 6;
+
+  if (line->is_value && line->tint != QUO_TINT_NEUTRAL)
+    pen.style = QUO_STYLE_TEXT;
+  if (line->is_value && line->tint != QUO_TINT_NEUTRAL
+      && (state->is_leading || state->contact != NULL))
+    quo_scene_add_rectangle (frame->scene,
+                             QUO_PEN (.style = QUO_STYLE_PANEL, .paint = QUO_PAINT_WASH),
+                             at.x - width / 2, at.y - 6.2, width, 12.4, 4);
+  pen.tint = pen.style == QUO_STYLE_TEXT ? line->tint : 0;
+  quo_glyph_text (frame->scene, &pen, at.x, at.y, line->text);
+}
+
+static void
+mark_difference (QuoNetworkFrame *frame, QuoPoint at)
+{
+  quo_network_use_sign (frame, QUO_SIGN_DIAMOND);
+  quo_scene_add_mark (frame->scene, QUO_PEN (.style = QUO_STYLE_PANEL, .paint = QUO_PAINT_WASH),
+                      QUO_MARK_DIAMOND, at.x, at.y, 20, 0);
+  quo_scene_add_mark (frame->scene,
+                      QUO_PEN (.style = QUO_STYLE_WARN, .paint = QUO_PAINT_FILL,
+                               .title = _ ("differs from other replicas")),
+                      QUO_MARK_DIAMOND, at.x, at.y, 15, 0);
 }
 
 void
@@ -193,6 +233,8 @@ quo_network_draw_disc (QuoNetworkFrame *frame, guint node, const QuoNodeState *s
   double height = n * LINE + (n > 1 ? 3 : 0), y = at.y - height / 2;
   char buffer[32];
 
+  if (is_crowned (state))
+    quo_network_use_sign (frame, QUO_SIGN_CROWN);
   if (is_crowned (state) && height + CROWN_HEIGHT + 10 <= 2 * r)
     {
       quo_glyph_crown (frame->scene, style, 0, quo_glyph_point (at.x, y - 2), 17);
@@ -203,6 +245,11 @@ quo_network_draw_disc (QuoNetworkFrame *frame, guint node, const QuoNodeState *s
                      quo_glyph_point (at.x, at.y - r - 5), 14);
   if (n == 0)
     return;
+  /* Where nodes vote, their logs show how they differ. */
+  if (r >= QUO_NETWORK_FULL_RADIUS && frame->self->n_nodes <= QUO_NETWORK_ROLES_MAX
+      && frame->self->rounds == NULL && !frame->self->has_votes
+      && quo_held_value_differs (&frame->held, frame->replay, node))
+    mark_difference (frame, quo_glyph_point (at.x + 0.72 * r, at.y - 0.72 * r));
 
   quo_glyph_fit (frame->scene,
                  QUO_PEN (.style = style, .font = name_font (frame, n), .align = QUO_ALIGN_MIDDLE),
@@ -210,12 +257,7 @@ quo_network_draw_disc (QuoNetworkFrame *frame, guint node, const QuoNodeState *s
                  2 * frame->radius - 2);
   for (guint i = 1; i < n; i++)
     {
-      gboolean is_tinted = lines[i].is_tinted && style == QUO_STYLE_TEXT && state->contact == NULL;
-
-      quo_glyph_text (frame->scene,
-                      QUO_PEN (.style = style, .font = lines[i].font, .align = QUO_ALIGN_MIDDLE,
-                               .tint = is_tinted ? state->tint : 0),
-                      at.x, y + 3 + (i + 0.5) * LINE, lines[i].text);
+      draw_line (frame, &lines[i], style, state, quo_glyph_point (at.x, y + 3 + (i + 0.5) * LINE));
       g_free (lines[i].text);
     }
 }

@@ -60,9 +60,11 @@ draw_dot (QuoNetworkFrame *frame,
     }
   quo_scene_add_mark (frame->scene, pen, QUO_MARK_DOT, x, y, MAX (2 * frame->radius, 2.4),
                       0);
-  if (state.is_leading)
-    quo_glyph_crown (frame->scene, QUO_STYLE_SOLID, state.tint,
-                     quo_glyph_point (x, y - frame->radius - 5), 14);
+  if (!state.is_leading)
+    return;
+  quo_network_use_sign (frame, QUO_SIGN_CROWN);
+  quo_glyph_crown (frame->scene, QUO_STYLE_SOLID, state.tint,
+                   quo_glyph_point (x, y - frame->radius - 5), 14);
 }
 
 static void

@@ -70,29 +70,19 @@ quo_network_state (const QuoNetworkFrame *frame,
   return state;
 }
 
-/**
- * quo_network_label_around:
- * @away: how far from the point the label has to stay, px
- *
- * Asks for a place above, below or beside a point.
- */
+/* Notes that the frame has a sign, which the legend of a picture then explains. */
 void
-quo_network_label_around (QuoNetworkFrame *frame,
-                          int              priority,
-                          const QuoLabel  *label,
-                          double           x,
-                          double           y,
-                          double           away)
+quo_network_use_sign (QuoNetworkFrame *frame,
+                      QuoSignShape     shape)
 {
-  double width = quo_labels_width (frame->self->labels, label);
-  double height = quo_labels_height (frame->self->labels, label->font);
-  float middle = (float) (x - width / 2), left = (float) (x - away - width);
-  float right = (float) (x + away), above = (float) (y - away - height);
-  float below = (float) (y + away), beside = (float) (y - height / 2);
-  QuoLabelSpot spots[] = {
-    { middle, above }, { middle, below }, { right, beside }, { left, beside },
-    { right, above }, { left, above }, { right, below }, { left, below },
-  };
+  frame->absent &= ~(1U << shape);
+}
 
-  quo_labels_add (frame->self->labels, priority, label, spots, G_N_ELEMENTS (spots), 0);
+/* Reports what a picture has no room for. */
+void
+quo_network_omit (const QuoNetworkFrame *frame,
+                  const char            *text)
+{
+  if (frame->view->is_picture)
+    quo_scene_add_omission (frame->scene, text);
 }

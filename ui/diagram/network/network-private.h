@@ -28,6 +28,8 @@ G_BEGIN_DECLS
 #define QUO_NETWORK_LOG_HEIGHT   25.0
 /* The opacity of a dot that has not heard a rumor. */
 #define QUO_NETWORK_PALE 0.35F
+/* At most this many groups of a partition get a line. */
+#define QUO_NETWORK_DIVIDES_MAX 6
 
 typedef struct
 {
@@ -50,7 +52,18 @@ typedef struct
   QuoRounds      *rounds;     /* NULL: the protocol spreads no rumor */
   QuoLogsSchema   log;        /* its commit field is -1 without a replicated log */
   gboolean        has_votes;
+  QuoWriters     *writers;
 } QuoNetworkView;
+
+/* A line between one group of a partition and the other nodes. A point is on the side of the
+ * group if x * cos + y * sin is less than @place. */
+typedef struct
+{
+  guint  group;
+  double cos;
+  double sin;
+  double place;
+} QuoDivide;
 
 /* What a node is at the time shown. */
 typedef struct
@@ -87,6 +100,11 @@ typedef struct
   double            log_width;   /* px; 0: logs are not drawn */
   guint             n_key_lines; /* of the legend */
   guint             n_reached;   /* nodes that the rumor has reached */
+  guint32           has_value_beside; /* a bit for each node whose value is too long for its disc */
+  guint             absent;           /* 1 << shape for each sign that a picture turned out to lack */
+  guint             n_groups;
+  guint             n_divides;
+  QuoDivide         divides[QUO_NETWORK_DIVIDES_MAX];
 } QuoNetworkFrame;
 
 /* contacts.c */
@@ -123,20 +141,21 @@ gboolean     quo_network_at           (const QuoNetworkFrame *frame,
                                        double                *ret_y);
 QuoNodeState quo_network_state        (const QuoNetworkFrame *frame,
                                        guint                  node);
-void         quo_network_label_around (QuoNetworkFrame       *frame,
-                                       int                    priority,
-                                       const QuoLabel        *label,
-                                       double                 x,
-                                       double                 y,
-                                       double                 away);
+void         quo_network_use_sign     (QuoNetworkFrame       *frame,
+                                       QuoSignShape           shape);
+void         quo_network_omit         (const QuoNetworkFrame *frame,
+                                       const char            *text);
 
 /* key.c */
-void         quo_network_draw_key        (QuoNetworkFrame       *frame);
+void         quo_network_collect_signs   (const QuoNetworkFrame *frame,
+                                          QuoSigns              *signs);
 
 /* links.c */
 void quo_network_draw_links    (QuoNetworkFrame *frame);
-void quo_network_draw_cuts     (QuoNetworkFrame *frame);
-void quo_network_draw_messages (QuoNetworkFrame *frame);
+gboolean quo_network_find_way  (const QuoNetworkFrame *frame,
+                                guint                  from,
+                                guint                  to,
+                                double                 points[4]);
 void quo_network_light_link    (QuoNetworkFrame *frame,
                                 guint            from,
                                 guint            to,
@@ -150,6 +169,11 @@ QuoBox       quo_network_log_box         (const QuoNetworkFrame *frame,
                                           guint                  node);
 void         quo_network_draw_log        (QuoNetworkFrame       *frame,
                                           guint                  node);
+
+/* messages.c */
+void  quo_network_draw_messages (QuoNetworkFrame *frame);
+guint quo_network_count_routine (QuoNetworkView  *self,
+                                 const QuoView   *view);
 
 /* nodes.c */
 void quo_network_describe_node   (const QuoNetworkFrame *frame,
@@ -165,6 +189,13 @@ gboolean     quo_network_find_room       (const QuoNetworkFrame *frame,
                                           QuoBox                *ret_box);
 void quo_network_draw_clients    (QuoNetworkFrame       *frame);
 void quo_network_draw_violations (QuoNetworkFrame       *frame);
+
+/* partition.c */
+void   quo_network_find_divides (QuoNetworkFrame       *frame);
+double quo_network_trespass     (const QuoNetworkFrame *frame,
+                                 guint                  client,
+                                 QuoBox                 box);
+void   quo_network_draw_cuts    (QuoNetworkFrame       *frame);
 
 /* places.c */
 void quo_network_find_places   (gpointer data, QuoScenario *scenario);

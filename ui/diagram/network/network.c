@@ -14,12 +14,13 @@
 #define NATURAL_HEIGHT  660.0
 #define RADIUS          44.0
 #define RADIUS_MAX      52.0
-#define LOG_WIDTH       170.0
+#define PANEL_WIDTH     400.0
+#define PANEL_HEIGHT    340.0
+#define LOG_WIDTH       206.0
 #define LOG_WIDTH_MIN   84.0
 #define RADIUS_MIN     1.2
 #define RADIUS_SQUEEZED 14.0
 #define NEAR_MAX       64 /* nodes whose distances are all measured */
-#define LEGEND_LINE     17.0
 #define SUMMARY_ROOM   16.0
 #define MEASURED_MAX   2000 /* nodes whose names are measured */
 
@@ -53,6 +54,7 @@ network_create (QuoRun     *run,
   self->x = g_new0 (double, MAX (self->n_nodes, 1));
   self->y = g_new0 (double, MAX (self->n_nodes, 1));
   self->labeler = quo_labeler_new ();
+  self->writers = quo_writers_new (run);
   self->sends = g_array_new (FALSE, FALSE, sizeof (guint32));
   self->labels = quo_labels_new (metrics, self->labeler);
   self->widest[QUO_FONT_SMALL] = find_widest (self, QUO_FONT_SMALL);
@@ -80,6 +82,7 @@ network_destroy (gpointer data)
 
   quo_replay_free (self->replay);
   quo_rounds_free (self->rounds);
+  quo_writers_free (self->writers);
   quo_labels_free (self->labels);
   g_array_unref (self->sends);
   quo_labeler_free (self->labeler);
@@ -97,15 +100,16 @@ network_extent (gpointer       data,
                 double        *ret_height)
 {
   double zoom = quo_view_zoom (view);
+  gboolean is_panel = view->n_panels > 1;
 
-  *ret_width = (view->width > 0 ? view->width : NATURAL_WIDTH) * zoom;
-  *ret_height = (view->height > 0 ? view->height : NATURAL_HEIGHT) * zoom;
+  *ret_width = (view->width > 0 ? view->width : is_panel ? PANEL_WIDTH : NATURAL_WIDTH) * zoom;
+  *ret_height = (view->height > 0 ? view->height : is_panel ? PANEL_HEIGHT : NATURAL_HEIGHT) * zoom;
 }
 
 static double
 key_height (const QuoNetworkFrame *frame)
 {
-  return frame->n_key_lines * LEGEND_LINE + 6;
+  return frame->n_key_lines * QUO_SIGNS_LINE + 6;
 }
 
 /* Finds the area for positions 0 to 1. It leaves room for labels and clients at the edge. */
@@ -147,8 +151,9 @@ frame_place (QuoNetworkFrame *frame,
 
   /* A slide is low, so its nodes take all of that height. */
   double first = 1, last = 0;
+  gboolean is_slide = frame->view->is_presented || frame->view->is_picture;
 
-  for (guint i = 0; frame->view->is_presented && i < frame->self->n_nodes; i++)
+  for (guint i = 0; is_slide && i < frame->self->n_nodes; i++)
     {
       first = MIN (first, frame->self->y[i]);
       last = MAX (last, frame->self->y[i]);
@@ -202,9 +207,9 @@ logs_collide (const QuoNetworkFrame *frame)
   return FALSE;
 }
 
-/* Chooses the radius of the nodes, and what there is room to show. */
+/* Chooses the radius of the nodes, and what there is room to show above the legend. */
 static void
-frame_measure (QuoNetworkFrame *frame)
+fit_nodes (QuoNetworkFrame *frame)
 {
   QuoNetworkView *self = frame->self;
   const QuoView *view = frame->view;
@@ -226,9 +231,9 @@ frame_measure (QuoNetworkFrame *frame)
   if (!frame->has_names)
     frame->radius = MIN (frame->radius, QUO_NETWORK_NAME_RADIUS);
   frame->has_summary = self->n_nodes > QUO_NETWORK_MESH_MAX && height > 200 && zoom <= 1
-                       && frame->radius < QUO_NETWORK_FULL_RADIUS;
-  if (view->height > 260 && view->width >= 260 && zoom <= 1)
-    frame->n_key_lines = view->width < 900 && view->height > 400 ? 2 : 1;
+                       && frame->radius < QUO_NETWORK_FULL_RADIUS
+                       && quo_view_shows (view, QUO_FIGURE_COUNTS);
+  frame->log_width = 0;
   if (self->log.commit >= 0 && self->n_nodes <= QUO_NETWORK_MESH_MAX && height >= 280)
     frame->log_width = MIN (LOG_WIDTH, 0.3 * width);
   frame_place (frame, width, height);
@@ -245,6 +250,47 @@ frame_measure (QuoNetworkFrame *frame)
     frame->log_width -= 12;
   if (frame->log_width < LOG_WIDTH_MIN)
     frame->log_width = 0;
+}
+
+static guint
+count_key_lines (const QuoNetworkFrame *frame)
+{
+  g_auto(QuoSigns) signs = { .n = 0 };
+
+  quo_network_collect_signs (frame, &signs);
+  return quo_signs_count_lines (&signs, frame->self->metrics, frame->view->width - 16);
+}
+
+/* A picture has as many lines of legend as its entries need. */
+static void
+frame_measure (QuoNetworkFrame *frame)
+{
+  const QuoView *view = frame->view;
+  gboolean has_key = quo_view_shows (view, QUO_FIGURE_LEGEND);
+
+  frame->palette = quo_trace_index_palette (frame->self->index);
+  if (has_key && view->height > 260 && view->width >= 260 && quo_view_zoom (view) <= 1)
+    frame->n_key_lines = view->width < 900 && view->height > 400 ? 2 : 1;
+  fit_nodes (frame);
+  if (!view->is_picture || frame->n_key_lines == 0 || count_key_lines (frame) == frame->n_key_lines)
+    return;
+  frame->n_key_lines = MIN (count_key_lines (frame), 3);
+  fit_nodes (frame);
+}
+
+static void
+draw_key (QuoNetworkFrame *frame)
+{
+  const QuoView *view = frame->view;
+  g_auto(QuoSigns) signs = { .n = 0 };
+  double height = frame->n_key_lines * QUO_SIGNS_LINE;
+
+  if (!quo_view_shows (view, QUO_FIGURE_LEGEND))
+    return;
+  quo_network_collect_signs (frame, &signs);
+  if (quo_signs_draw (&signs, frame->scene,
+                      quo_glyph_box (8, view->height - height - 3, view->width - 16, height)) > 0)
+    quo_network_omit (frame, _("There is no room for the whole legend."));
 }
 
 static void
@@ -267,14 +313,17 @@ light (gpointer data,
   if (index >= frame->self->n_nodes)
     {
       double width = frame->client_width[index - frame->self->n_nodes] + 8;
+      double half = frame->view->is_presented ? 21 : 17;
       quo_scene_add_rectangle (frame->scene,
                                QUO_PEN (.style = style, .paint = QUO_PAINT_STROKE,
                                         .id = thing),
-                               x - width / 2, y - 17, width, 34, 17);
+                               x - width / 2, y - half, width, 2 * half,
+                               frame->view->is_presented ? 8 : half);
       return;
     }
   /* A square: one more ring would look like leadership. */
-  double radius = frame->radius + (frame->radius < 6 ? 4 : 9);
+  double scale = quo_network_state (frame, (guint) index).is_leading ? QUO_NETWORK_LEADER_SCALE : 1;
+  double radius = frame->radius * scale + (frame->radius < 6 ? 4 : 7);
   quo_scene_add_rectangle (frame->scene,
                            QUO_PEN (.style = style, .paint = QUO_PAINT_STROKE, .id = thing),
                            x - radius, y - radius, 2 * radius, 2 * radius, radius / 4);
@@ -290,9 +339,11 @@ name_held_key (QuoNetworkFrame *frame)
   for (guint i = 0; frame->radius >= QUO_NETWORK_FULL_RADIUS && i < self->n_nodes; i++)
     {
       g_autofree char *full = quo_held_value_text (&frame->held, frame->replay, i, TRUE);
+      gboolean is_beside = i < QUO_NETWORK_ROLES_MAX && (frame->has_value_beside >> i & 1) != 0;
 
-      is_omitted |= full != NULL && quo_glyph_width (frame->scene, QUO_FONT_SMALL_STRONG, full)
-                                      > 2 * frame->radius - 10;
+      is_omitted |= full != NULL && !is_beside &&
+                    quo_glyph_width (frame->scene, QUO_FONT_SMALL_STRONG, full)
+                      > 2 * frame->radius - 10;
     }
   if (!is_omitted)
     return;
@@ -308,6 +359,54 @@ name_held_key (QuoNetworkFrame *frame)
   QuoLabelSpot spots[] = { { 12, 6 }, { right, 6 }, { 12, low }, { right, low } };
 
   quo_labels_add (self->labels, 90, &label, spots, G_N_ELEMENTS (spots), 0);
+}
+
+/* A halo lies behind each participant that the narration is about. */
+static void
+draw_halos (QuoNetworkFrame *frame)
+{
+  const GArray *emphasized = frame->view->emphasized;
+  QuoNetworkView *self = frame->self;
+  QuoPen pen = { .style = QUO_STYLE_SELECTION, .paint = QUO_PAINT_FILL, .opacity = 0.2f };
+
+  for (guint i = 0; emphasized != NULL && i < emphasized->len; i++)
+    {
+      guint who = g_array_index (emphasized, guint, i);
+      double x, y;
+
+      if (!quo_network_at (frame, who, &x, &y))
+        continue;
+      if (who >= self->n_nodes)
+        {
+          double width = frame->client_width[who - self->n_nodes] + 14;
+          double half = frame->view->is_presented ? 25 : 20;
+
+          quo_scene_add_rectangle (frame->scene, &pen, x - width / 2, y - half, width, 2 * half,
+                                   frame->view->is_presented ? 12 : half);
+          continue;
+        }
+
+      double scale = quo_network_state (frame, who).is_leading ? QUO_NETWORK_LEADER_SCALE : 1;
+      double radius = frame->radius * scale + CLAMP (0.35 * frame->radius, 5, 13);
+
+      quo_scene_add_ellipse (frame->scene, &pen, x, y, radius, radius);
+    }
+}
+
+static void
+report_omissions (QuoNetworkFrame *frame)
+{
+  QuoNetworkView *self = frame->self;
+  QuoScenario *scenario = quo_run_scenario (self->run);
+
+  if (self->n_nodes > QUO_NETWORK_MESH_MAX)
+    return;
+  if (self->log.commit >= 0 && frame->log_width <= 0)
+    quo_network_omit (frame, _("There is no room for the logs."));
+  if (frame->radius < QUO_NETWORK_FULL_RADIUS)
+    quo_network_omit (frame, _("The nodes are too small for their roles and values."));
+  if (frame->clients == NULL && scenario != NULL && quo_scenario_n_clients (scenario) > 0)
+    quo_network_omit (frame, _("There is no room for the clients."));
 }
 
 static void
@@ -331,11 +430,13 @@ draw_moving (QuoNetworkFrame *frame)
   if (frame->has_clients && frame->radius >= QUO_NETWORK_NAME_RADIUS)
     quo_network_place_clients (frame);
   quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
+  draw_halos (frame);
   if (frame->radius >= QUO_NETWORK_NAME_RADIUS)
     quo_network_block_nodes (frame);
   if (!frame->has_names)
     quo_network_name_few (frame);
-  quo_network_draw_violations (frame);
+  if (quo_view_shows (frame->view, QUO_FIGURE_VERDICT))
+    quo_network_draw_violations (frame);
   if (frame->has_cuts)
     quo_network_draw_cuts (frame);
   quo_network_draw_contacts (frame);
@@ -377,7 +478,6 @@ network_draw (gpointer       data,
     .view = view,
     .scene = scene,
     .replay = self->replay,
-    .palette = quo_trace_index_palette (self->index),
     .time = view->time,
   };
 
@@ -389,7 +489,11 @@ network_draw (gpointer       data,
   quo_labels_clear (self->labels, &area);
 
   quo_scene_set_layer (scene, QUO_LAYER_STILL);
-  quo_network_draw_key (&frame);
+  if (view->is_picture)
+    frame.absent = 1U << QUO_SIGN_RING | 1U << QUO_SIGN_DIAMOND | 1U << QUO_SIGN_CROWN
+                   | 1U << QUO_SIGN_TAG;
+  else
+    draw_key (&frame);
   if (self->rounds != NULL)
     {
       quo_rounds_choose (self->rounds, frame.time, view->selected);
@@ -398,12 +502,54 @@ network_draw (gpointer       data,
   quo_replay_seek_time (frame.replay, frame.time);
   frame.latest_epoch
     = quo_trace_index_led_epoch (self->index, quo_replay_position (frame.replay));
+  quo_network_find_divides (&frame);
   quo_network_draw_regions (&frame);
   quo_network_draw_links (&frame);
   draw_moving (&frame);
+  if (view->is_picture)
+    draw_key (&frame);
+  report_omissions (&frame);
   quo_selection_draw (view, scene, light, &frame);
   g_free (frame.clients);
   g_free (frame.client_width);
+}
+
+static char *
+network_tally (gpointer       data,
+               const QuoView *view)
+{
+  QuoNetworkView *self = data;
+
+  if (view->n_panels > 1)
+    return NULL;
+  quo_replay_seek_time (self->replay, view->time);
+
+  guint n = quo_network_count_routine (self, view);
+
+  if (n == 0)
+    return NULL;
+  return g_strdup_printf (ngettext ("Not drawn: %u routine message in flight.",
+                                    "Not drawn: %u routine messages in flight.", n), n);
+}
+
+static double
+network_legend (gpointer       data,
+                const QuoView *view,
+                QuoScene      *scene)
+{
+  QuoNetworkView *self = data;
+  QuoView panel = { .width = PANEL_WIDTH, .height = PANEL_HEIGHT, .is_picture = TRUE,
+                    .hidden = view->hidden | QUO_FIGURE_LEGEND };
+  QuoNetworkFrame frame = { .self = self, .view = &panel };
+  g_auto(QuoSigns) signs = { .n = 0 };
+
+  frame_measure (&frame);
+  quo_network_collect_signs (&frame, &signs);
+
+  double height = quo_signs_count_lines (&signs, self->metrics, view->width) * QUO_SIGNS_LINE;
+
+  quo_signs_draw (&signs, scene, quo_glyph_box (0, 0, view->width, height));
+  return height;
 }
 
 static gboolean
@@ -451,6 +597,8 @@ const QuoDiagramClass quo_network_diagram = {
   .destroy = network_destroy,
   .extent = network_extent,
   .draw = network_draw,
+  .tally = network_tally,
+  .legend = network_legend,
   .drag = network_drag,
   .arrange = quo_network_find_places,
   .extended = network_extended,

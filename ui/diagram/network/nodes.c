@@ -125,7 +125,8 @@ role_text (QuoNetworkFrame    *frame,
   gboolean is_inside = quo_network_has_role_inside (frame, state);
 
   /* A node in its initial role shows its vector stamp instead. */
-  if (palette->stamp >= 0 && (role == NULL || state->role == fields[palette->role].initial))
+  if (palette->stamp >= 0 && quo_view_shows (frame->view, QUO_FIGURE_VECTORS) &&
+      (role == NULL || state->role == fields[palette->role].initial))
     return stamp_text (frame, node);
 
   if (role == NULL || palette->epoch < 0)
@@ -142,6 +143,66 @@ role_text (QuoNetworkFrame    *frame,
   g_autofree char *epoch = quo_network_epoch_text (frame, node, state, G_MAXDOUBLE);
 
   return is_inside ? g_steal_pointer (&epoch) : g_strdup_printf ("%s, %s", role, epoch);
+}
+
+/* Puts a label next to a node, away from the middle, where the links and the messages are. */
+static gboolean
+label_node (QuoNetworkFrame    *frame,
+            guint               node,
+            const QuoNodeState *state,
+            const QuoLabel     *label)
+{
+  double r = frame->radius * (state->is_leading ? QUO_NETWORK_LEADER_SCALE : 1) + 3, x, y;
+  double width = quo_labels_width (frame->self->labels, label);
+  double height = quo_labels_height (frame->self->labels, label->font);
+  gboolean is_high = frame->self->n_nodes > 2 &&
+                     frame->self->y[node] < frame->self->middle - 0.12;
+
+  quo_network_node_at (frame, node, &x, &y);
+
+  double outwards = is_high ? -1 : 1, away = r + 7 + height / 2;
+  float outer = (float) (y + outwards * away - height / 2);
+  float inner = (float) (y - outwards * away - height / 2);
+  float farther = (float) (outer + outwards * (height + 2));
+  float middle = (float) CLAMP (x - width / 2, 3, MAX (frame->view->width - width - 3, 3));
+  QuoLabelSpot spots[] = {
+    { (float) (x - width / 2), outer },
+    { middle, outer },
+    { middle, farther },
+    { middle, inner },
+    { (float) (x + r + 5), (float) (y - height / 2) },
+    { (float) (x - r - 5 - width), (float) (y - height / 2) },
+    { (float) (x - r), outer },
+    { (float) (x + r - width), outer },
+  };
+
+  /* Beyond a log, a label would be too far from its node. */
+  if (frame->log_width > 0)
+    spots[2] = spots[3];
+  /* In a zoomed view, a label must leave the view with its node. */
+  if (quo_view_zoom (frame->view) > 1)
+    spots[1].x = spots[2].x = spots[3].x = spots[0].x;
+  return quo_labels_try (frame->self->labels, label, spots, G_N_ELEMENTS (spots));
+}
+
+/* Writes a value beside its node if it is too long for the disc. */
+static void
+ask_for_value (QuoNetworkFrame    *frame,
+               guint               node,
+               const QuoNodeState *state)
+{
+  g_autofree char *inside = quo_held_value_fit_whole (&frame->held, frame->replay, node,
+                                                      frame->self->metrics, QUO_FONT_SMALL_STRONG,
+                                                      2 * frame->radius - 10);
+  g_autofree char *text = quo_held_value_text (&frame->held, frame->replay, node, TRUE);
+  QuoLabel label = { .text = text, .style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL_STRONG,
+                     .tint = quo_held_value_tint (&frame->held, frame->replay, node,
+                                                  frame->self->writers),
+                     .id = quo_thing_id (QUO_THING_PARTICIPANT, node) };
+
+  if (inside == NULL && text != NULL && node < QUO_NETWORK_ROLES_MAX &&
+      label_node (frame, node, state, &label))
+    frame->has_value_beside |= 1U << node;
 }
 
 /* Writes the node's role or its version metadata beside it, if there is room. */
@@ -166,7 +227,7 @@ ask_for_role (QuoNetworkFrame    *frame,
   };
 
   if (state->life == QUO_LIFE_DOWN)
-    label = (QuoLabel) { .text = _("crashed"), .style = QUO_STYLE_BAD,
+    label = (QuoLabel) { .text = _("crashed"), .style = QUO_STYLE_TEXT_MUTED,
                          .font = QUO_FONT_SMALL_STRONG, .id = label.id };
   else if (state->life == QUO_LIFE_PAUSED)
     label = (QuoLabel) { .text = _("paused"), .style = QUO_STYLE_WARN,
@@ -179,26 +240,18 @@ ask_for_role (QuoNetworkFrame    *frame,
                          .id = label.id };
   if (label.style == QUO_STYLE_NODE && label.tint == QUO_TINT_NEUTRAL)
     label.style = QUO_STYLE_TEXT_MUTED;
-  double width = quo_labels_width (frame->self->labels, &label);
-  double height = quo_labels_height (frame->self->labels, label.font);
-  /* Away from the middle, where the links and the messages are. */
-  float below = (float) (y + r + 7), above = (float) (y - r - 7 - height);
-  gboolean is_high = frame->self->n_nodes > 2 &&
-                     frame->self->y[node] < frame->self->middle - 0.12;
-  QuoLabelSpot spots[] = {
-    { (float) (x - width / 2), is_high ? above : below },
-    { (float) (x - width / 2), is_high ? below : above },
-    { (float) (x + r + 5), (float) (y - height / 2) },
-    { (float) (x - r - 5 - width), (float) (y - height / 2) },
-    { (float) (x - r), is_high ? above : below },
-    { (float) (x + r - width), is_high ? above : below },
-  };
-  if (quo_labels_try (frame->self->labels, &label, spots, G_N_ELEMENTS (spots))
-      || !state->is_stale || state->life != QUO_LIFE_UP)
+  if (label_node (frame, node, state, &label))
     return;
+  if (!state->is_stale || state->life != QUO_LIFE_UP)
+    {
+      if (frame->self->n_nodes <= QUO_NETWORK_MESH_MAX)
+        quo_network_omit (frame, _("There is no room for the labels of some nodes."));
+      return;
+    }
   /* Without its label, a stale leader would look like the current one. */
   label.text = _("stale");
-  width = quo_labels_width (frame->self->labels, &label);
+  double width = quo_labels_width (frame->self->labels, &label);
+  double height = quo_labels_height (frame->self->labels, label.font);
   quo_labels_put (frame->self->labels, &label,
                   &(QuoBox) { (float) (x - width / 2), (float) (y + r - 6), (float) width,
                               (float) height });
@@ -250,6 +303,8 @@ quo_network_block_nodes (QuoNetworkFrame *frame)
       if (!is_in_sight (frame, x, y))
         continue;
       QuoNodeState state = quo_network_state (frame, i);
+      if (frame->radius >= QUO_NETWORK_FULL_RADIUS && frame->has_names)
+        ask_for_value (frame, i, &state);
       if (frame->radius >= QUO_NETWORK_FULL_RADIUS || (state.is_stale && frame->has_names))
         ask_for_role (frame, i, &state, x, y);
     }
@@ -341,7 +396,8 @@ describe_operation (QuoNetworkFrame *frame,
       g_string_append_c (out, ')');
       return QUO_STYLE_WARN;
     }
-  const QuoProblem *problem = frame->view->problems != NULL
+  const QuoProblem *problem = frame->view->problems != NULL &&
+                              quo_view_shows (frame->view, QUO_FIGURE_VERDICT)
     ? quo_problems_answer (frame->view->problems, invoke) : NULL;
   if (problem != NULL)
     {
@@ -351,8 +407,7 @@ describe_operation (QuoNetworkFrame *frame,
         g_string_append_printf (out, " (%s)", problem->mark);
       return quo_problem_style (problem);
     }
-  return event.what == QUO_STATUS_OK ? QUO_STYLE_GOOD :
-         event.what == QUO_STATUS_UNKNOWN ? QUO_STYLE_WARN : QUO_STYLE_BAD;
+  return event.what == QUO_STATUS_OK ? QUO_STYLE_GOOD : QUO_STYLE_WARN;
 }
 
 /* Finds a free box of @width px for the operation of a client that stands at @at. */
@@ -373,7 +428,8 @@ quo_network_find_room (const QuoNetworkFrame *frame,
                                   width, 24);
       else
         *ret_box = quo_glyph_box (lefts[i / 2 - 1], at.y - 12 + (i % 2 == 0 ? -30 : 30), width, 24);
-      if (quo_labeler_is_free (frame->self->labeler, ret_box))
+      if (quo_labeler_is_free (frame->self->labeler, ret_box) &&
+          quo_network_trespass (frame, client, *ret_box) <= 0)
         return TRUE;
     }
 
@@ -389,6 +445,24 @@ find_room (QuoNetworkFrame *frame,
   return quo_network_find_room (frame, client, frame->clients[client],
                                 quo_glyph_width (frame->scene, QUO_FONT_SMALL_STRONG, text) + 18,
                                 ret_box);
+}
+
+/* An update has the tint of its client, and a read that of the value that it has returned. */
+static guint
+operation_tint (QuoNetworkFrame *frame,
+                guint            client,
+                guint32          invoke)
+{
+  QuoTrace *trace = frame->self->trace;
+  QuoEvent call, end;
+
+  quo_trace_read (trace, invoke, &call);
+  if (call.what != QUO_OP_READ)
+    return quo_writers_client_tint (frame->self->writers, client);
+  if (call.peer == QUO_NO_EVENT || quo_trace_time (trace, call.peer) > frame->time)
+    return QUO_TINT_NEUTRAL;
+  quo_trace_read (trace, call.peer, &end);
+  return quo_writers_trace_tint (frame->self->writers, call.values[1], end.values[1]);
 }
 
 static void
@@ -407,15 +481,22 @@ draw_operation (QuoNetworkFrame *frame,
   for (guint i = 0; i < G_N_ELEMENTS (forms) && shown == NULL; i++)
     if (find_room (frame, client, forms[i], &box))
       shown = forms[i];
+  if (shown != text->str)
+    quo_network_omit (frame, _("There is no room for the whole operation of a client."));
   if (shown == NULL)
     return;
   guint64 id = quo_thing_id (QUO_THING_EVENT, invoke);
+  gboolean is_pending = style == QUO_STYLE_INFO, is_plain = is_pending || style == QUO_STYLE_GOOD;
+  guint tint = is_plain ? operation_tint (frame, client, invoke) : QUO_TINT_NEUTRAL;
+  style = is_plain ? QUO_STYLE_CLIENT : style;
   quo_scene_add_rectangle (frame->scene,
-                           QUO_PEN (.style = style, .paint = QUO_PAINT_SOFT, .id = id,
-                                    .title = text->str),
+                           QUO_PEN (.style = style, .tint = tint, .id = id, .title = text->str,
+                                    .paint = is_pending ? QUO_PAINT_AUTO : QUO_PAINT_SOFT,
+                                    .dash = is_pending ? QUO_DASH_DASHED : QUO_DASH_DEFAULT),
                            box.x, box.y, box.width, box.height, 4);
   quo_scene_add_text (frame->scene,
-                      QUO_PEN (.style = style, .font = QUO_FONT_SMALL_STRONG, .id = id),
+                      QUO_PEN (.style = style, .tint = tint, .font = QUO_FONT_SMALL_STRONG,
+                               .id = id),
                       box.x + 9, box.y + 16, shown);
   quo_labeler_block (frame->self->labeler, &box);
 }
@@ -448,14 +529,16 @@ quo_network_draw_clients (QuoNetworkFrame *frame)
           quo_network_present_client (frame, i, latest_operation (frame, self->n_nodes + i));
           continue;
         }
+      guint tint = quo_writers_client_tint (self->writers, i);
       quo_scene_begin_group (frame->scene, QUO_STYLE_CLIENT,
                              quo_thing_id (QUO_THING_PARTICIPANT, self->n_nodes + i),
                              label);
-      quo_scene_add_rectangle (frame->scene, QUO_PEN (.style = QUO_STYLE_CLIENT),
+      quo_scene_add_rectangle (frame->scene, QUO_PEN (.style = QUO_STYLE_CLIENT, .tint = tint),
                                x - width / 2, y - PILL_HEIGHT / 2, width, PILL_HEIGHT,
                                PILL_HEIGHT / 2);
       quo_scene_add_text (frame->scene,
-                          QUO_PEN (.style = QUO_STYLE_TEXT, .align = QUO_ALIGN_MIDDLE),
+                          QUO_PEN (.style = QUO_STYLE_TEXT, .tint = tint,
+                                   .align = QUO_ALIGN_MIDDLE),
                           x, y + 4.5, label);
       quo_scene_end_group (frame->scene);
     }
@@ -495,7 +578,8 @@ draw_violation (QuoNetworkFrame *frame,
     { 12, top }, { (float) (frame->view->width - width - 14), top },
     { 12, (float) frame->view->height - 60 - top },
   };
-  quo_labels_try (frame->self->labels, &label, spots, G_N_ELEMENTS (spots));
+  if (!quo_labels_try (frame->self->labels, &label, spots, G_N_ELEMENTS (spots)))
+    quo_network_omit (frame, _("There is no room for the label of a violation."));
   /* A client has only noticed it. The ring belongs to the node that answered. */
   if (event.node >= quo_trace_n_nodes (self->trace) && event.cause != QUO_NO_EVENT &&
       quo_trace_kind (self->trace, event.cause) == QUO_EVENT_DELIVER)

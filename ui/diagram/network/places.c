@@ -6,6 +6,7 @@
 
 #include "diagram/network/graph-layout.h"
 
+#include <glib/gi18n-lib.h>
 #include <math.h>
 #include <stdlib.h>
 
@@ -114,6 +115,11 @@ crowding (const QuoNetworkFrame *frame,
   /* Nodes, logs, the legend and the names of regions have their places already. */
   QuoBox box = quo_glyph_box (x - half, y - over, 2 * half, over + under);
 
+  double trespass = quo_network_trespass (frame, client, box);
+
+  /* On the wrong side of a partition, a client would seem to reach the wrong nodes. */
+  if (trespass > 0)
+    cost += 2000 + 40 * trespass;
   if (!quo_labeler_is_free (self->labeler, &box))
     cost += 600;
   else if (!frame->view->is_presented &&
@@ -149,6 +155,22 @@ covers_node (const QuoNetworkFrame *frame,
   return FALSE;
 }
 
+/* Returns the client's own node, or the first node on its side if a partition separates them. */
+static guint
+find_anchor (const QuoNetworkFrame *frame,
+             guint                  client)
+{
+  guint home = frame->self->config->clients[client].home;
+  guint group = quo_replay_group (frame->replay, frame->self->n_nodes + client);
+
+  if (frame->n_groups < 2 || quo_replay_group (frame->replay, home) == group)
+    return home;
+  for (guint node = 0; node < frame->self->n_nodes; node++)
+    if (quo_replay_group (frame->replay, node) == group)
+      return node;
+  return home;
+}
+
 /* Finds room for every client near its own node, away from the others. Of many clients, those
  * that would hide a node are not drawn. */
 void
@@ -177,8 +199,8 @@ quo_network_place_clients (QuoNetworkFrame *frame)
       frame->client_width[i] = (float) width;
       double x, y, best = G_MAXDOUBLE;
       QuoPoint place = { 0, 0 };
-      quo_network_node_at (frame, self->config->clients[i].home, &x, &y);
-      for (guint d = 0; d < 3 * DIRECTIONS; d++)
+      quo_network_node_at (frame, find_anchor (frame, i), &x, &y);
+      for (guint d = 0; d < (frame->n_groups > 1 ? 6 : 3) * DIRECTIONS; d++)
         {
           double angle = 2 * G_PI * (d + 0.5) / DIRECTIONS;
           double extra = 24.0 * (d / DIRECTIONS);
@@ -193,5 +215,7 @@ quo_network_place_clients (QuoNetworkFrame *frame)
         }
       if (n <= CLIENTS_FEW || !covers_node (frame, place, width))
         frame->clients[i] = place;
+      else
+        quo_network_omit (frame, _("There is no room for some of the clients."));
     }
 }

@@ -92,9 +92,9 @@ told_mark (QuoNetworkFrame *frame,
     return g_strdup (asked->what == QUO_OP_READ
                      && was_right_once (frame, asked, back->values[1]) ? _("✕ stale")
                                                                        : _("✕ wrong"));
+  *ret_style = QUO_STYLE_WARN;
   if (back->what == QUO_STATUS_FAILED)
     return g_strdup (_("✕ failed"));
-  *ret_style = QUO_STYLE_WARN;
   if (back->what != QUO_STATUS_OK)
     return g_strdup (_("? no reply"));
   *ret_style = QUO_STYLE_GOOD;
@@ -122,6 +122,7 @@ quo_network_present_client (QuoNetworkFrame *frame,
 
   quo_scene_add_text (frame->scene,
                       QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_STRONG,
+                               .tint = quo_writers_client_tint (self->writers, client),
                                .align = QUO_ALIGN_MIDDLE),
                       x, y - BOX_HEIGHT / 2 - 4,
                       quo_trace_label (trace, self->n_nodes + client, buffer));

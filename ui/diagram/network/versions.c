@@ -56,7 +56,7 @@ has_skew (const QuoNetworkFrame *frame)
   return FALSE;
 }
 
-/* Describes one row: "timestamp 6 s", "A: 1" or "milk (A.2)". Returns NULL for other rows. */
+/* Describes one row: "timestamp 6 s", "A: 1" or "milk (dot A:2)". Returns NULL for other rows. */
 static char *
 describe_row (const QuoNetworkFrame *frame, const QuoReplicaSpec *spec, int id, const gint64 *row)
 {
@@ -84,7 +84,7 @@ describe_row (const QuoNetworkFrame *frame, const QuoReplicaSpec *spec, int id, 
   if (mark >= 0)
     {
       quo_describe_name (trace, row[find_column (field, "value")], text);
-      g_string_append_printf (text, " (%s.%" G_GINT64_FORMAT ")", name, row[order]);
+      g_string_append_printf (text, " (dot %s:%" G_GINT64_FORMAT ")", name, row[order]);
     }
   else
     g_string_printf (text, "%s: %" G_GINT64_FORMAT, name, row[order]);

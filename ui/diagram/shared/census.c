@@ -53,7 +53,7 @@ quo_census_new (QuoTrace            *trace,
   const QuoFieldSpec *field = &quo_trace_declaration (trace)->fields[spec->field];
   self->trace = quo_trace_ref (trace);
   self->spec = *spec;
-  self->initial = class_of (self, field->initial);
+  self->initial = class_of (self, spec->members != NULL ? spec->initial : field->initial);
   self->is_volatile = field->storage == QUO_STORAGE_VOLATILE;
   self->classes = g_malloc (MAX (n_nodes, 1));
   memset (self->classes, self->initial, n_nodes);
@@ -61,7 +61,8 @@ quo_census_new (QuoTrace            *trace,
   self->moves = g_array_new (FALSE, FALSE, sizeof (QuoMove));
   self->n_counts = spec->n_classes + 1 + spec->n_classes * spec->n_classes;
   self->counts = g_new0 (guint, self->n_counts);
-  self->counts[self->initial] = n_nodes;
+  for (guint node = 0; node < n_nodes; node++)
+    self->counts[self->initial] += spec->members == NULL || spec->members[node] != 0;
   self->checkpoints = g_array_new (FALSE, FALSE, sizeof (guint));
   g_array_append_vals (self->checkpoints, self->counts, self->n_counts);
   return self;
@@ -151,7 +152,8 @@ read_event (QuoCensus *self,
   guint32 node = quo_trace_node (self->trace, event);
   QuoEventKind kind = quo_trace_kind (self->trace, event);
 
-  if (node >= quo_trace_n_nodes (self->trace))
+  if (node >= quo_trace_n_nodes (self->trace) ||
+      (self->spec.members != NULL && self->spec.members[node] == 0))
     return;
   if (kind == QUO_EVENT_CRASH || kind == QUO_EVENT_RESTART)
     read_life (self, event, node, kind);

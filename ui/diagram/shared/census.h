@@ -30,6 +30,10 @@ typedef struct
   guint32 loops;     /* bit c: class c may follow itself */
   guint32 starts;    /* bit c: entering class c at the start is a move */
   guint32 restarts;  /* the same at a restart */
+  /* Optional: only the nodes with a nonzero entry in @members are counted, and they
+   * begin in the class @initial. The array must outlive the census. */
+  const guint8 *members;
+  guint         initial;
 } QuoCensusSpec;
 
 typedef struct _QuoCensus QuoCensus;

@@ -257,26 +257,59 @@ quo_held_value_summary (const QuoHeldValue *self,
   return g_string_free (g_steal_pointer (&text), FALSE);
 }
 
-/* Shortens a text in its middle, so that values with the same beginning still differ. */
-static char *
-cut_middle (QuoMetrics *metrics,
-            QuoFont     font,
-            const char *text,
-            double      width)
+/* The row of @node, or NULL if it has none or is down. */
+static const gint64 *
+find_row (const QuoHeldValue *self,
+          QuoReplay          *replay,
+          guint               node)
 {
-  glong length = g_utf8_strlen (text, -1);
+  if (self->field < 0 || quo_replay_life (replay, node) == QUO_LIFE_DOWN)
+    return NULL;
 
-  for (glong kept = length - 1; kept >= 2; kept--)
+  const QuoTable *table = quo_replay_table (replay, node, (guint) self->field);
+
+  return table != NULL ? quo_table_get (table, self->key) : NULL;
+}
+
+/**
+ * quo_held_value_tint:
+ *
+ * Returns: the tint of the client that wrote the value of @node, or a neutral one
+ */
+guint
+quo_held_value_tint (const QuoHeldValue *self,
+                     QuoReplay          *replay,
+                     guint               node,
+                     QuoWriters         *writers)
+{
+  const gint64 *row = find_row (self, replay, node);
+
+  return row != NULL ? quo_writers_trace_tint (writers, self->key, row[0]) : QUO_TINT_NEUTRAL;
+}
+
+/**
+ * quo_held_value_differs:
+ *
+ * Nodes without the key do not count, because they need not be replicas of it.
+ *
+ * Returns: whether @node has a value that at most half of the live replicas have
+ */
+gboolean
+quo_held_value_differs (const QuoHeldValue *self,
+                        QuoReplay          *replay,
+                        guint               node)
+{
+  const gint64 *own = find_row (self, replay, node);
+  guint n_replicas = 0, n_same = 0;
+
+  for (guint i = 0; own != NULL && i < quo_trace_n_nodes (quo_replay_trace (replay)); i++)
     {
-      glong head = (kept + 1) / 2;
-      g_autofree char *start = g_utf8_substring (text, 0, head);
-      g_autofree char *end = g_utf8_substring (text, length - (kept - head), length);
-      g_autofree char *cut = g_strconcat (start, "…", end, NULL);
+      const gint64 *row = find_row (self, replay, i);
 
-      if (quo_metrics_get_width (metrics, font, 0, cut) <= width)
-        return g_steal_pointer (&cut);
+      n_replicas += row != NULL;
+      n_same += row != NULL && row[0] == own[0];
     }
-  return NULL;
+  return own != NULL && 2 * n_same <= n_replicas;
 }
 
 /* Returns "2 siblings", or NULL unless the store counts several values for the key. */
@@ -295,11 +328,35 @@ count_siblings (const QuoHeldValue *self,
 }
 
 /**
+ * quo_held_value_fit_whole:
+ * @width: that there is, px
+ *
+ * Returns: (transfer full) (nullable): "x = 1" or else "1"; %NULL if neither fits
+ */
+char *
+quo_held_value_fit_whole (const QuoHeldValue *self,
+                          QuoReplay          *replay,
+                          guint               node,
+                          QuoMetrics         *metrics,
+                          QuoFont             font,
+                          double              width)
+{
+  for (int with_key = TRUE; with_key >= FALSE; with_key--)
+    {
+      g_autofree char *text = quo_held_value_text (self, replay, node, with_key);
+
+      if (text == NULL || quo_metrics_get_width (metrics, font, 0, text) <= width)
+        return g_steal_pointer (&text);
+    }
+  return NULL;
+}
+
+/**
  * quo_held_value_fit:
  * @width: that there is, px
  *
  * Returns: (transfer full) (nullable): what @node holds in as many words as there is
- *   room for: "x = 1", "1", or the ends of a long value
+ *   room for: "x = 1", "1", "2 siblings", or the beginning of a long value
  */
 char *
 quo_held_value_fit (const QuoHeldValue *self,
@@ -309,15 +366,14 @@ quo_held_value_fit (const QuoHeldValue *self,
                     QuoFont             font,
                     double              width)
 {
-  g_autofree char *whole = quo_held_value_text (self, replay, node, TRUE);
+  char *whole = quo_held_value_fit_whole (self, replay, node, metrics, font, width);
+  g_autofree char *value = whole == NULL ? quo_held_value_text (self, replay, node, FALSE) : NULL;
 
-  if (whole == NULL || quo_metrics_get_width (metrics, font, 0, whole) <= width)
-    return g_steal_pointer (&whole);
-  g_autofree char *value = quo_held_value_text (self, replay, node, FALSE);
-  if (quo_metrics_get_width (metrics, font, 0, value) <= width)
-    return g_steal_pointer (&value);
+  if (value == NULL)
+    return whole;
   g_autofree char *count = count_siblings (self, replay, node);
   if (count != NULL && quo_metrics_get_width (metrics, font, 0, count) <= width)
     return g_steal_pointer (&count);
-  return cut_middle (metrics, font, value, width);
+  g_autofree char *start = quo_metrics_fit (metrics, font, 0, value, width);
+  return g_utf8_strlen (start, -1) > 1 ? g_steal_pointer (&start) : NULL;
 }

@@ -6,6 +6,7 @@
 
 #include "diagram/diagram.h"
 #include "diagram/shared/trace-index.h"
+#include "diagram/shared/writers.h"
 
 G_BEGIN_DECLS
 
@@ -35,6 +36,19 @@ char     *quo_held_value_fit      (const QuoHeldValue *self,
                                    QuoMetrics         *metrics,
                                    QuoFont             font,
                                    double              width);
+char     *quo_held_value_fit_whole (const QuoHeldValue *self,
+                                   QuoReplay          *replay,
+                                   guint               node,
+                                   QuoMetrics         *metrics,
+                                   QuoFont             font,
+                                   double              width);
+guint     quo_held_value_tint     (const QuoHeldValue *self,
+                                   QuoReplay          *replay,
+                                   guint               node,
+                                   QuoWriters         *writers);
+gboolean  quo_held_value_differs  (const QuoHeldValue *self,
+                                   QuoReplay          *replay,
+                                   guint               node);
 char     *quo_held_value_summary  (const QuoHeldValue *self,
                                    QuoReplay          *replay);
 

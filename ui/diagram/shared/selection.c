@@ -18,3 +18,31 @@ quo_selection_draw (const QuoView *view,
     light (frame, view->selected, QUO_STYLE_SELECTION);
   quo_scene_set_layer (scene, QUO_LAYER_STILL);
 }
+
+/* Calls @light for each emphasized participant that is not selected anyway. */
+void
+quo_selection_emphasize (const QuoView *view,
+                         QuoScene      *scene,
+                         QuoLightFunc   light,
+                         gpointer       frame)
+{
+  quo_scene_set_layer (scene, QUO_LAYER_OVERLAY);
+  for (guint i = 0; view->emphasized != NULL && i < view->emphasized->len; i++)
+    {
+      guint64 id = quo_thing_id (QUO_THING_PARTICIPANT, g_array_index (view->emphasized, guint, i));
+
+      if (id != view->selected)
+        light (frame, id, QUO_STYLE_SELECTION);
+    }
+  quo_scene_set_layer (scene, QUO_LAYER_STILL);
+}
+
+/* Returns the selected participant, or else the first emphasized one, or G_MAXUINT64. */
+guint64
+quo_selection_participant (const QuoView *view)
+{
+  if (quo_thing_kind (view->selected) == QUO_THING_PARTICIPANT)
+    return quo_thing_index (view->selected);
+  return view->emphasized != NULL && view->emphasized->len > 0
+           ? g_array_index (view->emphasized, guint, 0) : G_MAXUINT64;
+}

@@ -16,5 +16,10 @@ void quo_selection_draw (const QuoView *view,
                          QuoScene      *scene,
                          QuoLightFunc   light,
                          gpointer       frame);
+void quo_selection_emphasize (const QuoView *view,
+                              QuoScene      *scene,
+                              QuoLightFunc   light,
+                              gpointer       frame);
+guint64 quo_selection_participant (const QuoView *view);
 
 G_END_DECLS

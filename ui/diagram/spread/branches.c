@@ -5,9 +5,6 @@
 
 #include "diagram/spread/spread-private.h"
 
-/* Whole columns are placed as long as they have no more nodes than this. */
-#define PLACES_MAX 320
-
 typedef struct
 {
   int above; /* rows that the subtree takes beside its root's */
@@ -65,10 +62,10 @@ find_offsets (QuoSpread *self, QuoSpreadPlace *places, Reach *reaches, guint n)
     }
 }
 
-void
-quo_spread_place_tree (QuoSpread *self)
+/* Places the whole columns among the first @n contacts. */
+static void
+place_contacts (QuoSpread *self, guint n)
 {
-  guint n = MIN (self->rounds->contacts->len, PLACES_MAX);
   int n_rows = 0;
 
   while (n > 0 && n < self->rounds->contacts->len && column_of (self, n - 1) == column_of (self, n))
@@ -89,4 +86,13 @@ quo_spread_place_tree (QuoSpread *self)
         n_rows = places[i].row + reaches[i].below + 1;
     }
   self->n_rows = (guint) n_rows;
+}
+
+/* Places as many whole columns as fit into the rows. */
+void
+quo_spread_place_tree (QuoSpread *self)
+{
+  place_contacts (self, MIN (self->rounds->contacts->len, QUO_SPREAD_PLACES_MAX));
+  while (self->n_rows > self->rows_max && self->places->len > 0)
+    place_contacts (self, self->places->len - 1);
 }

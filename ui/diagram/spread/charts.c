@@ -71,6 +71,13 @@ static void
 add_key (Plot *plot, const QuoPen *pen, const char *text)
 {
   QuoScene *scene = plot->frame->scene;
+
+  if (!quo_view_shows (plot->frame->view, QUO_FIGURE_LEGEND))
+    {
+      plot->key.y = plot->card.y + (float) (QUO_CARD_HEAD - 14);
+      return;
+    }
+
   double sign = pen != NULL ? 21 : 0, left = plot->card.x + QUO_CARD_PAD;
   double right = plot->card.x + plot->card.width - 8, x = plot->key.x, y = plot->key.y;
   double width = quo_glyph_width (scene, QUO_FONT_SMALL, text);
@@ -109,17 +116,24 @@ draw_axis (Plot *plot, double top)
   g_autofree char *most = g_strdup_printf ("%u", self->n_nodes);
   double word = quo_glyph_width (scene, QUO_FONT_SMALL, _ ("round"));
   double left = plot->card.x + 12 + MAX (quo_glyph_width (scene, QUO_FONT_SMALL, most), word);
-  double bottom = plot->card.y + plot->card.height - 24;
+  gboolean has_axis = quo_view_shows (plot->frame->view, QUO_FIGURE_AXIS);
+  double bottom = plot->card.y + plot->card.height - (has_axis ? 24 : 12);
 
   plot->area = quo_glyph_box (left, top, plot->card.x + plot->card.width - 14 - left, bottom - top);
   plot->pitch = plot->area.width / (double) self->n_columns;
   if (plot->area.height < PLOT_MIN || plot->area.width < PLOT_MIN)
-    return FALSE;
+    {
+      if (plot->frame->view->is_picture)
+        quo_scene_add_omission (scene, _ ("There is no room for the charts."));
+      return FALSE;
+    }
 
   guint every = (guint) quo_axis_step (1 / plot->pitch, self->step > 1 ? 60 : 25);
 
   quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_AXIS), left, bottom,
                       left + plot->area.width, bottom);
+  if (!has_axis)
+    return TRUE;
   quo_glyph_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL),
                   plot->card.x + 7, bottom + 13, _ ("round"));
   for (guint column = plot->pitch >= 10 ? 0 : every; column < self->n_columns; column += every)
@@ -208,7 +222,7 @@ quo_spread_draw_curve (QuoSpreadFrame *frame, QuoBox card)
              quo_declared_name (quo_trace_declaration (self->trace)->roles[self->spreading].id));
   if (self->theory != NULL)
     add_key (&plot, &theory, _ ("mean-field theory, no faults"));
-  else
+  else if (!frame->view->is_picture)
     add_key (&plot, NULL, self->no_theory);
   if (!draw_axis (&plot, plot.key.y + 20))
     return;
@@ -253,6 +267,17 @@ draw_bar (Plot *plot, guint column, guint n, guint n_useful, guint most)
 }
 
 /* A message is useful if it is its receiver's first contact. */
+char *
+quo_spread_messages_text (const QuoSpreadFrame *frame)
+{
+  guint n = quo_spread_n_messages (frame->self, frame->time), n_useful = 0;
+
+  for (guint place = 0; place < frame->n_reached; place++)
+    n_useful += quo_rounds_contact (frame->self->rounds, place)->parent != G_MAXUINT;
+  return g_strdup_printf (_ ("Update messages: %u useful, %u redundant"), n_useful,
+                          n - MIN (n, n_useful));
+}
+
 void
 quo_spread_draw_messages (QuoSpreadFrame *frame, QuoBox card)
 {

@@ -15,6 +15,8 @@ G_BEGIN_DECLS
 #define QUO_SPREAD_VALUES_MAX 8
 /* More rounds than this share columns. */
 #define QUO_SPREAD_COLUMNS_MAX 120
+/* A pane places whole columns of the tree as long as they have no more nodes than this. */
+#define QUO_SPREAD_PLACES_MAX 320
 #define QUO_SPREAD_KINDS       256
 
 /* Where a contact stands in the tree. A column has a slot for each generation in it. */
@@ -32,6 +34,7 @@ typedef struct
   QuoMetrics *metrics;
   QuoTraceIndex *index;
   QuoRounds *rounds;
+  QuoWriters *writers;
   guint n_nodes;
   gsize prefix;  /* bytes that all names have in common before a number */
   double widest; /* of the names without them, px */
@@ -51,6 +54,7 @@ typedef struct
   const char *no_theory; /* the reason */
 
   GArray *places; /* of QuoSpreadPlace, for the first contacts */
+  guint rows_max; /* that the tree has room for */
   guint n_rows;
   guint n_tree_columns;
   guint first_slot[QUO_SPREAD_COLUMNS_MAX + 2];
@@ -85,11 +89,13 @@ void quo_spread_place_tree (QuoSpread *self);
 /* charts.c */
 guint quo_spread_n_messages (const QuoSpread *self, QuoTime time);
 guint quo_spread_n_spreading (const QuoSpread *self, QuoTime time);
+char *quo_spread_messages_text (const QuoSpreadFrame *frame);
 void quo_spread_draw_curve (QuoSpreadFrame *frame, QuoBox card);
 void quo_spread_draw_messages (QuoSpreadFrame *frame, QuoBox card);
 
 /* tree.c */
 void quo_spread_draw_tree (QuoSpreadFrame *frame, QuoBox card);
 void quo_spread_draw_unreached (QuoSpreadFrame *frame, QuoBox card);
+void quo_spread_draw_result (QuoSpreadFrame *frame, QuoBox card);
 
 G_END_DECLS

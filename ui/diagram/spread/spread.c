@@ -17,6 +17,11 @@
 #define NATURAL_WIDTH  1200.0
 #define NATURAL_HEIGHT 780.0
 #define NATURAL_LOW    540.0 /* for few nodes */
+#define PANEL_WIDTH    440.0
+#define PANEL_HEIGHT   280.0
+#define ROW_MIN        7.0 /* of the tree in a picture */
+#define TREE_FRAME     122.0 /* the height around the tree */
+#define RESULT_HEIGHT  74.0
 #define HEAD_HEIGHT    36.0
 #define MARGIN         10.0
 #define WIDE           470.0 /* has room for the charts beside the tree */
@@ -124,6 +129,8 @@ spread_create (QuoRun *run, QuoMetrics *metrics)
   self->metrics = metrics;
   self->index = quo_trace_index_new (self->trace);
   self->rounds = quo_rounds_new (run);
+  self->writers = quo_writers_new (run);
+  self->rows_max = G_MAXUINT;
   self->n_nodes = quo_trace_n_nodes (self->trace);
   self->places = g_array_new (FALSE, TRUE, sizeof (QuoSpreadPlace));
 
@@ -181,6 +188,7 @@ spread_destroy (gpointer data)
   g_free (self->theory);
   quo_census_free (self->roles);
   quo_rounds_free (self->rounds);
+  quo_writers_free (self->writers);
   quo_trace_index_free (self->index);
   g_free (self);
 }
@@ -193,10 +201,22 @@ spread_extent (gpointer data, const QuoView *view, double *ret_width, double *re
   choose_update (self, view);
 
   double zoom = MAX (quo_view_zoom (view), 1);
-  double natural = self->n_rows > 12 ? NATURAL_HEIGHT : NATURAL_LOW;
+  gboolean is_panel = view->n_panels > 1;
+  double natural = is_panel                           ? PANEL_HEIGHT
+                   : self->rounds->contacts->len > 24 ? NATURAL_HEIGHT
+                                                      : NATURAL_LOW;
 
-  *ret_width = (view->width > 0 ? view->width : NATURAL_WIDTH) * zoom;
+  *ret_width = (view->width > 0 ? view->width : is_panel ? PANEL_WIDTH : NATURAL_WIDTH) * zoom;
   *ret_height = (view->height > 0 ? view->height : natural) * zoom;
+
+  /* A picture cannot be zoomed, so rounds with too many nodes become bars. */
+  guint rows_max
+    = view->is_picture ? (guint) MAX ((*ret_height - TREE_FRAME) / ROW_MIN, 1) : G_MAXUINT;
+
+  if (rows_max == self->rows_max)
+    return;
+  self->rows_max = rows_max;
+  quo_spread_place_tree (self);
 }
 
 /* Accounts for the nodes that were reached but are not among the @n_updated. */
@@ -254,7 +274,8 @@ draw_head (QuoSpreadFrame *frame)
   if (n_down > 0)
     g_string_append_printf (text, _ (" · %u crashed"), n_down);
   if (frame->view->x <= 0 && frame->view->y <= 0)
-    quo_chart_draw_title (frame->scene, frame->view, title, text->str);
+    quo_chart_draw_title (frame->scene, frame->view, title,
+                          frame->view->n_panels > 1 ? "" : text->str);
 }
 
 /* Takes a card of @height px from the bottom of @rest. */
@@ -265,11 +286,43 @@ take (QuoBox *rest, double height)
   return quo_glyph_box (rest->x, rest->y + rest->height + MARGIN, rest->width, height);
 }
 
+/* The curve matters as much as the tree, and the numbers are summed up in one card. */
+static void
+draw_slide (QuoSpreadFrame *frame, QuoBox all)
+{
+  QuoBox side = all;
+  gboolean has_tree = frame->self->places->len == frame->self->rounds->contacts->len;
+
+  side.width = (has_tree ? 0.38F : 0.45F) * all.width;
+  all.width -= side.width + (float) MARGIN;
+  side.x += all.width + (float) MARGIN;
+  quo_spread_draw_tree (frame, all);
+  if (quo_view_shows (frame->view, QUO_FIGURE_VERDICT))
+    quo_spread_draw_result (frame, take (&side, RESULT_HEIGHT));
+  if (all.height >= 560 && quo_view_shows (frame->view, QUO_FIGURE_COUNTS))
+    quo_spread_draw_messages (frame, take (&side, 0.27 * all.height));
+  quo_spread_draw_curve (frame, side);
+}
+
 static void
 draw_cards (QuoSpreadFrame *frame, QuoBox all)
 {
+  const QuoView *view = frame->view;
+  gboolean has_cards = quo_view_shows (view, QUO_FIGURE_CARDS) && view->n_panels < 2;
   QuoBox side = all;
 
+  if (view->is_picture && has_cards && all.width >= WIDE + 130 && all.height >= 250)
+    {
+      draw_slide (frame, all);
+      return;
+    }
+  if (view->is_picture && has_cards)
+    quo_scene_add_omission (frame->scene, _ ("There is no room for the charts."));
+  if (view->is_picture || !has_cards)
+    {
+      quo_spread_draw_tree (frame, all);
+      return;
+    }
   if (all.width < WIDE)
     {
       if (all.height >= 330)
@@ -316,7 +369,11 @@ spread_draw (gpointer data, const QuoView *view, QuoScene *scene)
   double width = 0, height = 0;
 
   if (view->width < 120 || view->height < 140)
-    return;
+    {
+      if (view->is_picture)
+        quo_scene_add_omission (scene, _ ("The picture is too small for the spread view."));
+      return;
+    }
 
   spread_extent (self, view, &width, &height);
   shown.time = frame.time = time_shown (self, view);
@@ -327,9 +384,16 @@ spread_draw (gpointer data, const QuoView *view, QuoScene *scene)
   quo_rounds_hold (self->rounds, &frame.held);
 
   quo_scene_push_clip (scene, 0, 0, view->width, view->height);
-  draw_head (&frame);
-  draw_cards (&frame, quo_glyph_box (MARGIN - view->x, HEAD_HEIGHT - view->y, width - 2 * MARGIN,
-                                     height - HEAD_HEIGHT - MARGIN));
+  quo_replay_seek_time (self->replay, frame.time);
+
+  gboolean has_head = quo_view_shows (view, QUO_FIGURE_VERDICT);
+  double head = has_head ? HEAD_HEIGHT : MARGIN;
+
+  if (has_head)
+    draw_head (&frame);
+  draw_cards (&frame, quo_glyph_box (MARGIN - view->x, head - view->y, width - 2 * MARGIN,
+                                     height - head - MARGIN));
+  quo_selection_emphasize (view, scene, light, &frame);
   quo_selection_draw (view, scene, light, &frame);
   quo_scene_pop_clip (scene);
 }

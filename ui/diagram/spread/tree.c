@@ -4,6 +4,7 @@
 
 #include "diagram/spread/spread-private.h"
 
+#include "diagram/shared/selection.h"
 #include "diagram/shared/wrap.h"
 
 #include <glib/gi18n-lib.h>
@@ -13,6 +14,7 @@
 #define SLOT_MAX     150.0
 #define ROW_MAX      72.0
 #define NAMED_RADIUS 7.5
+#define NAMES_MAX    5 /* unreached nodes that a picture names */
 #define FADED        0.16F
 
 typedef struct
@@ -24,6 +26,7 @@ typedef struct
   double radius;
   double half; /* of the width of a node */
   gboolean has_names;
+  double head; /* for the numbers of the rounds */
 } Tree;
 
 static QuoPoint
@@ -57,6 +60,8 @@ write_name (const Tree *tree, guint node, QuoStyle style, QuoPoint at)
   if (value != NULL)
     quo_glyph_text (frame->scene,
                     QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL,
+                             .tint = quo_held_value_tint (&frame->held, self->replay, node,
+                                                          self->writers),
                              .align = QUO_ALIGN_MIDDLE),
                     at.x, at.y + tree->radius + 11, value);
 }
@@ -119,6 +124,22 @@ draw_contact (const Tree *tree, guint place)
   quo_scene_end_group (frame->scene);
 }
 
+/* Returns the number of nodes that the fullest column informs. */
+static guint
+count_fullest (const QuoSpread *self)
+{
+  guint most = 1, before = 0;
+
+  for (guint column = 0; column < self->n_tree_columns; column++)
+    {
+      guint after = quo_rounds_n_reached (self->rounds, quo_spread_column_end (self, column));
+
+      most = MAX (most, after - before);
+      before = after;
+    }
+  return most;
+}
+
 /* A column with too many nodes has a bar with their number. */
 static void
 draw_crowd (const Tree *tree, guint column, double x)
@@ -135,7 +156,7 @@ draw_crowd (const Tree *tree, guint column, double x)
     return;
 
   double room = tree->area.height - 40.0, y = tree->area.y + tree->area.height / 2;
-  double height = CLAMP (3 * room * (after - before) / frame->self->n_nodes, 1, room);
+  double height = MAX (room * (after - before) / count_fullest (frame->self), 1);
   g_autofree char *text = g_strdup_printf ("%u", after - before);
 
   quo_scene_add_rectangle (frame->scene,
@@ -143,11 +164,13 @@ draw_crowd (const Tree *tree, guint column, double x)
                                     .title = text,
                                     .tint = quo_rounds_shade (rounds, column * frame->self->step)),
                            x - 0.35 * tree->slot, y - height / 2, 0.7 * tree->slot, height, 2);
-  if (quo_glyph_width (frame->scene, QUO_FONT_SMALL, text) < tree->slot)
-    quo_glyph_text (frame->scene,
-                    QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL,
-                             .align = QUO_ALIGN_MIDDLE),
-                    x, y - height / 2 - 9, text);
+
+  QuoPen pen = { .style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL, .align = QUO_ALIGN_MIDDLE };
+
+  /* The curve has the same numbers. */
+  if (quo_glyph_width (frame->scene, pen.font, text) < tree->slot
+      && quo_view_shows (frame->view, QUO_FIGURE_COUNTS))
+    quo_glyph_text (frame->scene, &pen, x, y - height / 2 - 9, text);
 }
 
 static void
@@ -155,7 +178,7 @@ draw_columns (const Tree *tree)
 {
   QuoSpreadFrame *frame = tree->frame;
   QuoSpread *self = frame->self;
-  double top = tree->area.y - HEAD_HEIGHT, written = -G_MAXDOUBLE;
+  double top = tree->area.y - tree->head, written = -G_MAXDOUBLE;
 
   for (guint column = 0; column < self->n_tree_columns && self->rounds->contacts->len > 0; column++)
     {
@@ -173,8 +196,14 @@ draw_columns (const Tree *tree)
                            frame->view->hides_future ? QUO_LAYER_MOVING : QUO_LAYER_STILL);
       if (column % 2 == 1)
         quo_scene_add_rectangle (frame->scene,
-                                 QUO_PEN (.style = QUO_STYLE_BACKGROUND, .paint = QUO_PAINT_WASH),
-                                 left, top, width, HEAD_HEIGHT + tree->area.height, 5);
+                                 QUO_PEN (.style = QUO_STYLE_HEAD, .paint = QUO_PAINT_WASH,
+                                          .opacity = 0.5F),
+                                 left, top, width, tree->head + tree->area.height, 5);
+      if (tree->head <= 0)
+        {
+          draw_crowd (tree, column, x);
+          continue;
+        }
       quo_scene_add_rectangle (frame->scene,
                                QUO_PEN (.style = QUO_STYLE_ROUND, .paint = QUO_PAINT_FILL,
                                         .tint = quo_rounds_shade (self->rounds, round)),
@@ -197,10 +226,9 @@ draw_chain (const Tree *tree)
 {
   QuoSpreadFrame *frame = tree->frame;
   const QuoRounds *rounds = frame->self->rounds;
-  guint64 node = quo_thing_index (frame->view->selected);
+  guint64 node = quo_selection_participant (frame->view);
 
-  if (quo_thing_kind (frame->view->selected) != QUO_THING_PARTICIPANT
-      || node >= frame->self->n_nodes)
+  if (node >= frame->self->n_nodes)
     return;
   quo_scene_set_layer (frame->scene, QUO_LAYER_OVERLAY);
   for (guint place = rounds->place_of[node];
@@ -214,10 +242,15 @@ void
 quo_spread_draw_tree (QuoSpreadFrame *frame, QuoBox card)
 {
   QuoSpread *self = frame->self;
-  Tree tree = { .frame = frame };
-  double top = QUO_CARD_HEAD + HEAD_HEIGHT;
+  Tree tree
+    = { .frame = frame, .head = quo_view_shows (frame->view, QUO_FIGURE_AXIS) ? HEAD_HEIGHT : 0 };
+  gboolean has_bars = self->places->len < self->rounds->contacts->len;
+  double top = QUO_CARD_HEAD + tree.head;
 
-  quo_glyph_card (frame->scene, card, _ ("Who informed whom, by round"));
+  quo_glyph_card (frame->scene, card,
+                  has_bars && card.width > 440
+                    ? _ ("Who informed whom, then how many were informed, by round")
+                    : _ ("Who informed whom, by round"));
   tree.area
     = quo_glyph_box (card.x + 10, card.y + top, card.width - 20, MAX (card.height - top - 10, 1));
   tree.slot = MIN (tree.area.width / (double) self->first_slot[self->n_tree_columns], SLOT_MAX);
@@ -228,6 +261,8 @@ quo_spread_draw_tree (QuoSpreadFrame *frame, QuoBox card)
   tree.has_names = tree.radius >= NAMED_RADIUS && 2 * tree.half + 4 <= tree.slot;
   if (!tree.has_names)
     tree.half = tree.radius = CLAMP (tree.radius, 1.6, 6);
+  if (!tree.has_names && frame->view->is_picture && self->n_nodes <= 12)
+    quo_scene_add_omission (frame->scene, _ ("There is no room for the names of the nodes."));
   draw_columns (&tree);
 
   quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
@@ -351,15 +386,53 @@ conclude (QuoSpreadFrame *frame)
           / self->n_nodes);
 }
 
+static char *
+count_unreached (const QuoSpreadFrame *frame, gboolean is_final)
+{
+  guint n = frame->self->n_nodes - frame->n_reached;
+
+  if (n == 0)
+    return g_strdup (_ ("All nodes reached"));
+  return g_strdup_printf (is_final ? _ ("Never reached: %u") : _ ("Not yet reached: %u"), n);
+}
+
+/* Sums up the outcome and its cost for a picture. A few unreached nodes are named. */
+void
+quo_spread_draw_result (QuoSpreadFrame *frame, QuoBox card)
+{
+  QuoSpread *self = frame->self;
+  g_autofree char *conclusion = conclude (frame);
+  g_autofree char *count = count_unreached (frame, conclusion != NULL);
+  g_autofree char *messages = quo_spread_messages_text (frame);
+  g_autoptr (GString) title = g_string_new (count);
+  QuoPen pen = { .style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL };
+  double y = card.y + 39, room = card.width - 2 * QUO_CARD_PAD;
+  guint n = self->n_nodes - frame->n_reached, n_named = 0;
+  char buffer[32];
+
+  for (guint node = 0; node < self->n_nodes && n <= NAMES_MAX; node++)
+    if (self->rounds->place_of[node] >= frame->n_reached)
+      g_string_append_printf (title, "%s%s", n_named++ == 0 ? " (" : ", ",
+                              quo_trace_label (self->trace, node, buffer));
+  g_string_append (title, n_named > 0 ? ")" : "");
+  quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
+  quo_glyph_card (frame->scene, card,
+                  quo_glyph_width (frame->scene, QUO_FONT_STRONG, title->str) <= room ? title->str
+                                                                                      : count);
+  if (conclusion != NULL)
+    quo_glyph_fit (frame->scene, &pen, card.x + QUO_CARD_PAD, y, conclusion, room);
+  if (quo_view_shows (frame->view, QUO_FIGURE_COUNTS))
+    quo_glyph_fit (frame->scene, &pen, card.x + QUO_CARD_PAD, y + (conclusion != NULL ? 17 : 0),
+                   messages, room);
+  quo_scene_set_layer (frame->scene, QUO_LAYER_STILL);
+}
+
 void
 quo_spread_draw_unreached (QuoSpreadFrame *frame, QuoBox card)
 {
   guint n = frame->self->n_nodes - frame->n_reached;
   g_autofree char *conclusion = conclude (frame);
-  g_autofree char *title = n == 0 ? g_strdup (_ ("All nodes reached"))
-                                  : g_strdup_printf (conclusion != NULL ? _ ("Never reached: %u")
-                                                                        : _ ("Not yet reached: %u"),
-                                                     n);
+  g_autofree char *title = count_unreached (frame, conclusion != NULL);
   QuoBox area = quo_glyph_box (card.x + QUO_CARD_PAD - 2, card.y + QUO_CARD_HEAD,
                                card.width - 2 * QUO_CARD_PAD + 4, card.height - QUO_CARD_HEAD - 6);
 

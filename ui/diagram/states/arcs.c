@@ -17,7 +17,7 @@
 #define LINES_MAX    12
 #define LABEL_WIDTH  112.0  /* longer names are broken into two lines */
 #define LABEL_NARROW 72.0   /* and in a narrow view shorter ones as well */
-#define NARROW       560.0
+#define NARROW       540.0
 #define LIST_LINE    16.0
 #define LIST_GAP     34.0 /* has room for a count */
 
@@ -43,7 +43,8 @@ quo_states_light (QuoStatesFrame *frame)
   QuoTime glow = LIT_FLIGHTS * quo_trace_index_typical_flight (self->index);
   gboolean is_latest = TRUE;
 
-  for (guint i = frame->n_moves; i > 0 && frame->n_moves - i < LOOK_BACK; i--)
+  for (guint i = self->format.has_counts ? frame->n_moves : 0;
+       i > 0 && frame->n_moves - i < LOOK_BACK; i--)
     {
       const QuoMove *move = &moves[i - 1];
       QuoTime age = frame->time - quo_trace_time (self->trace, move->event);
@@ -67,13 +68,13 @@ times_taken (const QuoStatesFrame *frame,
   return frame->taken[arc->from * frame->self->n_states + arc->to];
 }
 
-/* How often the @nth transition of @arc has been taken; 0 without a @frame. */
+/* How often the @nth transition of @arc has been taken; 0 without a @frame or counts. */
 static guint
 times_triggered (const QuoStatesFrame *frame,
                  const QuoArc         *arc,
                  guint                 nth)
 {
-  if (frame == NULL)
+  if (frame == NULL || !frame->self->format.has_counts)
     return 0;
   return arc->n_specs > 1 ? quo_states_times_fired (frame, arc->specs[nth])
                           : times_taken (frame, arc);
@@ -99,8 +100,8 @@ arc_title (const QuoStatesFrame *frame,
   guint n = times_taken (frame, arc);
 
   g_string_append_printf (text, "%s → %s: ",
-                          quo_declared_name (quo_states_role (frame->self, arc->from)->id),
-                          quo_declared_name (quo_states_role (frame->self, arc->to)->id));
+                          quo_states_name (frame->self, arc->from),
+                          quo_states_name (frame->self, arc->to));
   for (guint i = 0; i < arc->n_specs; i++)
     g_string_append_printf (text, "%s%s", i > 0 ? _(" or ") : "",
                             _(declaration->transitions[arc->specs[i]].id));
@@ -121,19 +122,20 @@ break_line (QuoStatesView *self,
             guint          spec,
             guint          n_taken)
 {
+  QuoFont font = quo_states_font (self);
   guint first = label->n_lines;
-  double room = arc->room > 0 ? arc->room : self->laid_width < NARROW ? LABEL_NARROW : LABEL_WIDTH;
+  double room = arc->room > 0 ? arc->room : self->panel.width < NARROW ? LABEL_NARROW : LABEL_WIDTH;
   g_autofree char *text = g_strconcat (label->n_lines > 0 ? _("or ") : "", name, NULL);
-  g_auto(GStrv) lines = quo_wrap_in_two (self->metrics, QUO_FONT_SMALL, text, room);
+  g_auto(GStrv) lines = quo_wrap_in_two (self->metrics, font, text, room);
   gboolean is_wide = FALSE;
   guint n;
 
   for (guint i = 0; lines[i] != NULL; i++)
-    is_wide |= quo_metrics_get_width (self->metrics, QUO_FONT_SMALL, 0, lines[i]) > room;
+    is_wide |= quo_metrics_get_width (self->metrics, font, 0, lines[i]) > room;
   if (is_wide && arc->room > 0)
     {
       g_strfreev (lines);
-      lines = quo_wrap_text (self->metrics, QUO_FONT_SMALL, text, room, LINES_MAX, &n);
+      lines = quo_wrap_text (self->metrics, font, text, room, LINES_MAX, &n);
     }
 
   for (guint i = 0; lines[i] != NULL && label->n_lines < LINES_MAX - 1; i++)
@@ -144,7 +146,8 @@ break_line (QuoStatesView *self,
   /* The count gets a line of its own where the last line has no room for it. */
   const char *last = label->lines[label->n_lines - 1];
 
-  if (arc->room > 0 && quo_metrics_get_width (self->metrics, QUO_FONT_SMALL, 0, last) + 30 > room)
+  if (arc->room > 0 && self->format.has_counts &&
+      quo_metrics_get_width (self->metrics, font, 0, last) + 30 > room)
     label->lines[label->n_lines++] = g_strdup ("");
   for (guint i = first; i < label->n_lines; i++)
     {
@@ -161,6 +164,7 @@ fill_label (QuoStatesView        *self,
             ArcLabel             *label)
 {
   QuoMetrics *metrics = self->metrics;
+  QuoFont font = quo_states_font (self);
   const QuoTransitionSpec *specs = quo_trace_declaration (self->trace)->transitions;
 
   if (self->is_numbered && arc->is_declared)
@@ -174,16 +178,16 @@ fill_label (QuoStatesView        *self,
   if (!arc->is_declared)
     break_line (self, arc, label, _("not declared"), 0, times_triggered (frame, arc, 0));
 
-  label->height = label->n_lines * ceil (quo_metrics_get_height (metrics, QUO_FONT_SMALL, 0));
+  label->height = label->n_lines * ceil (quo_metrics_get_height (metrics, font, 0));
   for (guint i = 0; i < label->n_lines; i++)
     {
-      double width = quo_metrics_get_width (metrics, QUO_FONT_SMALL, 0, label->lines[i]);
+      double width = quo_metrics_get_width (metrics, font, 0, label->lines[i]);
       char most[24];
 
       /* Room for a count is always reserved, so that labels do not jump. */
       g_snprintf (most, sizeof most, "×%u", self->survey.n_moves >= 1000 ? self->survey.n_moves
                                                                          : MAX (label->count[i], 99));
-      if (label->is_last[i])
+      if (label->is_last[i] && self->format.has_counts)
         width += 4 + quo_metrics_get_width (metrics, QUO_FONT_SMALL_STRONG, 0, most);
       label->width = MAX (label->width, ceil (width));
     }
@@ -243,6 +247,12 @@ block_all (QuoStatesView *self)
       box.width += 10;
       box.height += 10;
       quo_labeler_block (self->labeler, &box);
+    }
+  if (self->has_restart_arc)
+    {
+      double x = quo_states_box (layout, 0).x + QUO_STATES_RESTART_INSET;
+
+      quo_labeler_block_line (self->labeler, x, layout->y[0], x, area.y + area.height, 6);
     }
   for (guint a = 0; a < layout->n_arcs; a++)
     for (guint i = 1; i < QUO_ARC_POINTS; i++)
@@ -342,10 +352,10 @@ draw_arc (QuoStatesFrame *frame,
   QuoPen pen = arc_pen (frame, arc);
 
   pen.title = title;
-  if (arc->is_declared && times_taken (frame, arc) > 0)
+  if (arc->is_declared && (times_taken (frame, arc) > 0 || !frame->self->format.has_counts))
     {
       pen.style = QUO_STYLE_TEXT;
-      pen.width = 1.9f;
+      pen.width = frame->self->format.has_counts ? 1.9f : 1.6f;
     }
   else if (arc->is_declared)
     pen.opacity = 0.65f;
@@ -367,8 +377,10 @@ draw_label (QuoStatesFrame *frame,
 {
   QuoMetrics *metrics = frame->self->metrics;
   const QuoArc *arc = &frame->self->layout.arcs[a];
+  QuoFont font = quo_states_font (frame->self);
+  gboolean has_counts = frame->self->format.has_counts;
   double line = label->height / label->n_lines;
-  double ascent = quo_metrics_get_ascent (metrics, QUO_FONT_SMALL, 0);
+  double ascent = quo_metrics_get_ascent (metrics, font, 0);
   gboolean is_lit = frame->lit[a] > 0.3 && !frame->view->is_whole;
 
   for (guint i = 0; i < label->n_lines; i++)
@@ -376,10 +388,10 @@ draw_label (QuoStatesFrame *frame,
       gboolean is_taken = label->count[i] > 0, is_last = label->is_last[i] && is_taken;
       QuoStyle style = !arc->is_declared ? QUO_STYLE_WARN
                        : is_lit && (is_taken || frame->self->is_numbered) ? QUO_STYLE_TRANSITION_LIT
-                       : is_taken ? QUO_STYLE_TEXT : QUO_STYLE_TEXT_MUTED;
+                       : is_taken || !has_counts ? QUO_STYLE_TEXT : QUO_STYLE_TEXT_MUTED;
       g_autofree char *times = g_strdup_printf ("×%u", label->count[i]);
       double count = quo_metrics_get_width (metrics, QUO_FONT_SMALL_STRONG, 0, times);
-      double width = quo_metrics_get_width (metrics, QUO_FONT_SMALL, 0, label->lines[i]);
+      double width = quo_metrics_get_width (metrics, font, 0, label->lines[i]);
       double x = box->x + (box->width - width - (is_last ? count + 4 : 0)) / 2;
       double y = box->y + i * line + ascent;
       guint64 id = arc->n_specs > 0
@@ -387,7 +399,7 @@ draw_label (QuoStatesFrame *frame,
                      : arc_id (frame, arc);
       if (width > 0)
         quo_scene_add_text (frame->scene,
-                            QUO_PEN (.style = style, .font = QUO_FONT_SMALL, .id = id,
+                            QUO_PEN (.style = style, .font = font, .id = id,
                                      .plate = frame->self->is_numbered),
                             x, y, label->lines[i]);
       if (is_last)
@@ -440,11 +452,11 @@ flow_list (QuoStatesView  *self,
       if (frame != NULL)
         {
           const QuoArc *arc = &self->layout.arcs[a];
-          guint n = times_taken (frame, arc);
+          gboolean is_dark = times_taken (frame, arc) > 0 || !self->format.has_counts;
           g_autofree char *line = list_entry (self, frame, a);
 
           quo_glyph_fit (frame->scene,
-                         QUO_PEN (.style = n > 0 ? QUO_STYLE_TEXT : QUO_STYLE_TEXT_MUTED,
+                         QUO_PEN (.style = is_dark ? QUO_STYLE_TEXT : QUO_STYLE_TEXT_MUTED,
                                   .font = QUO_FONT_SMALL, .id = arc_id (frame, arc)),
                          self->layout.left + x - frame->view->x,
                          self->layout.top + self->layout.height + 6 + y - frame->view->y, line,
@@ -461,6 +473,18 @@ double
 quo_states_list_height (QuoStatesView *self)
 {
   return self->is_numbered ? flow_list (self, NULL) : 0;
+}
+
+static void
+report_label (QuoStatesFrame *frame,
+              const QuoArc   *arc)
+{
+  g_autofree char *text
+    = g_strdup_printf (_("There is no room for the label of the transition from “%s” to “%s”."),
+                       quo_states_name (frame->self, arc->from),
+                       quo_states_name (frame->self, arc->to));
+
+  quo_scene_add_omission (frame->scene, text);
 }
 
 /* Draws the transitions as arrows with their names beside them. */
@@ -485,6 +509,8 @@ quo_states_draw_arcs (QuoStatesFrame *frame)
           box.y -= (float) frame->view->y;
           draw_label (frame, a, &labels[a], &box);
         }
+      else if (frame->view->is_picture)
+        report_label (frame, &self->layout.arcs[a]);
       clear_label (&labels[a]);
     }
   if (self->is_numbered)

@@ -13,7 +13,9 @@
 #define NAME_WIDTH_MAX 90.0
 #define SQUEEZED_MIN   44.0
 #define VOTES_MAX      200
-#define N_SAMPLES      160
+#define N_SAMPLES      320
+#define LANE           20.0
+#define OPERATIONS_MAX 16
 
 /* Returns the width of the labels at the left of the strip, px. */
 double
@@ -24,7 +26,8 @@ quo_states_names_width (const QuoStatesFrame *frame)
   char buffer[32];
 
   if (self->n_nodes > QUO_STATES_NAMES_MAX)
-    return quo_glyph_width (frame->scene, QUO_FONT_SMALL, "100 %");
+    return MAX (quo_glyph_width (frame->scene, QUO_FONT_SMALL, _ ("clients")),
+                quo_glyph_width (frame->scene, QUO_FONT_SMALL, _ ("leader")));
   for (guint node = 0; node < self->n_nodes; node++)
     width = MAX (width, quo_glyph_width (frame->scene, QUO_FONT_SMALL_STRONG,
                                          quo_trace_label (self->trace, node, buffer)));
@@ -250,14 +253,174 @@ draw_votes (QuoStrips *strip)
     }
 }
 
+static gboolean
+has_leader_lane (const QuoStatesView *self)
+{
+  return quo_states_candidates (quo_trace_index_palette (self->index), FALSE) != 0;
+}
+
+static gboolean
+has_client_lane (const QuoStatesView *self)
+{
+  guint n = 0;
+
+  quo_trace_index_marks (self->index, QUO_EVENT_INVOKE, &n);
+  return n > 0 && n <= OPERATIONS_MAX;
+}
+
+/* Returns the height of the lanes above the shares of a large cluster, px. */
+double
+quo_states_lanes_height (const QuoStatesView *self)
+{
+  return LANE * (has_leader_lane (self) + has_client_lane (self));
+}
+
+static void
+name_lane (QuoStrips *strip, double y, const char *text)
+{
+  quo_glyph_text (strip->frame->scene,
+                  QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL,
+                           .align = QUO_ALIGN_END),
+                  strip->rows.x - 8, y, text);
+}
+
+/* Writes @text at @x, unless it is wider than @room or another text is in the way. */
+static gboolean
+write_if_free (QuoStrips *strip, const QuoPen *pen, QuoPoint at, double room, const char *text)
+{
+  QuoBox box = quo_glyph_box (at.x, at.y - 6, quo_glyph_width (strip->frame->scene, pen->font, text),
+                              12);
+
+  if (box.width > room || !quo_labeler_is_free (strip->frame->self->labeler, &box))
+    return FALSE;
+  quo_labeler_block (strip->frame->self->labeler, &box);
+  quo_glyph_text (strip->frame->scene, pen, at.x, at.y, text);
+  return TRUE;
+}
+
+static void
+draw_leader (QuoStrips *strip, guint node, const QuoRoleSpan *span, QuoTime until, double y)
+{
+  QuoStatesView *self = strip->frame->self;
+  double from = quo_timeline_x (&strip->line, quo_trace_time (self->trace, span->event));
+  double to = quo_timeline_x (&strip->line, until);
+  char buffer[32];
+  g_autoptr (GString) text = g_string_new (quo_trace_label (self->trace, node, buffer));
+
+  quo_palette_epoch_text (strip->frame->palette, self->trace, span->epoch,
+                          g_string_append (text, ", "));
+  quo_scene_add_rectangle (strip->frame->scene,
+                           QUO_PEN (.style = QUO_STYLE_SOLID, .paint = QUO_PAINT_FILL,
+                                    .tint = quo_palette_epoch_tint (span->epoch),
+                                    .title = text->str),
+                           from, y - LANE / 2 + 2, MAX (to - from, 1), LANE - 4, 0);
+  write_if_free (strip, QUO_PEN (.style = QUO_STYLE_INVERSE, .font = QUO_FONT_SMALL_STRONG),
+                 quo_glyph_point (from + 6, y), to - from - 9, text->str);
+}
+
+/* One node among many is too small a share to be seen, so leaders have a lane of their own. */
+static void
+draw_leaders (QuoStrips *strip, double y)
+{
+  QuoStatesView *self = strip->frame->self;
+  guint32 end = quo_trace_find (self->trace, strip->until);
+
+  name_lane (strip, y, _ ("leader"));
+  for (guint node = 0; node < self->n_nodes; node++)
+    {
+      guint n = 0;
+      const QuoRoleSpan *spans = quo_trace_index_spans (self->index, node, end, &n);
+
+      for (guint i = 0; i < n && spans[i].event < end; i++)
+        if (spans[i].life == QUO_LIFE_UP
+            && quo_palette_is_leading (strip->frame->palette, spans[i].role))
+          draw_leader (strip, node, &spans[i],
+                       i + 1 < n && spans[i + 1].event < end
+                         ? quo_trace_time (self->trace, spans[i + 1].event)
+                         : strip->until,
+                       y);
+    }
+}
+
+/* The length of an operation's bar shows how long the cluster made it wait. */
+static void
+draw_operations (QuoStrips *strip, double y)
+{
+  QuoStatesView *self = strip->frame->self;
+  guint n_all = 0, n = quo_trace_index_marks_until (self->index, QUO_EVENT_INVOKE, strip->until);
+  const guint32 *invokes = quo_trace_index_marks (self->index, QUO_EVENT_INVOKE, &n_all);
+  QuoPen pen = { .style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL };
+  double right = strip->rows.x + strip->rows.width;
+  QuoEvent call;
+
+  name_lane (strip, y, _ ("clients"));
+  for (guint i = 0; i < n; i++)
+    {
+      g_autoptr (GString) text = g_string_new (NULL);
+
+      quo_trace_read (self->trace, invokes[i], &call);
+      quo_describe_event (self->trace, &call, text);
+
+      QuoTime end = call.peer != QUO_NO_EVENT ? quo_trace_time (self->trace, call.peer) : strip->until;
+      double from = quo_timeline_x (&strip->line, call.time);
+      double to = MAX (quo_timeline_x (&strip->line, MIN (end, strip->until)), from + 3);
+      double next = i + 1 < n
+                      ? quo_timeline_x (&strip->line, quo_trace_time (self->trace, invokes[i + 1]))
+                      : right;
+
+      quo_scene_add_rectangle (strip->frame->scene,
+                               QUO_PEN (.style = QUO_STYLE_CLIENT, .title = text->str,
+                                        .id = quo_thing_id (QUO_THING_EVENT, invokes[i])),
+                               from, y - LANE / 2 + 2, to - from, LANE - 4, 3);
+      if (!write_if_free (strip, &pen, quo_glyph_point (from + 5, y), MIN (to, next) - from - 8,
+                          text->str)
+          && !write_if_free (strip, &pen, quo_glyph_point (to + 4, y), next - to - 6, text->str)
+          && strip->frame->view->is_picture)
+        quo_scene_add_omission (strip->frame->scene,
+                                _ ("There is no room for the labels of some operations."));
+    }
+}
+
+/* Marks the number of crashed nodes that leaves exactly a majority. */
+static void
+draw_majority (QuoStrips *strip, QuoBox area)
+{
+  guint n = strip->frame->self->n_nodes, majority = n / 2 + 1;
+  double y = area.y + (double) area.height * majority / n;
+  g_autofree char *text = g_strdup_printf (_ ("majority: %u nodes"), majority);
+
+  quo_scene_add_line (strip->frame->scene,
+                      QUO_PEN (.style = QUO_STYLE_TEXT, .dash = QUO_DASH_DASHED, .width = 1),
+                      area.x, y, area.x + area.width, y);
+  write_if_free (strip, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL),
+                 quo_glyph_point (area.x + 6, y - 9), area.width, text);
+}
+
+/* Writes the number of crashed nodes into their area between two samples, if there is room. */
+static void
+count_crashed (QuoStrips *strip, guint n, QuoBox box)
+{
+  g_autofree char *text = g_strdup_printf (_ ("%u crashed"), n);
+  QuoPen pen = { .style = QUO_STYLE_INVERSE, .font = QUO_FONT_SMALL_STRONG };
+  double width = quo_glyph_width (strip->frame->scene, pen.font, text);
+
+  if (box.height < 15
+      || !write_if_free (strip, &pen,
+                         quo_glyph_point (box.x + (box.width - width) / 2, box.y + box.height / 2),
+                         box.width - 6, text))
+    return;
+  quo_scene_add_line (strip->frame->scene, QUO_PEN (.style = QUO_STYLE_INVERSE, .width = 1), box.x,
+                      box.y, box.x, box.y + box.height);
+}
+
 /* Stacks the roles. The initial role, which usually has most nodes, is on top. */
 static void
-draw_shares (QuoStrips *strip)
+draw_shares (QuoStrips *strip, QuoBox area)
 {
   QuoStatesView *self = strip->frame->self;
   guint counts[N_SAMPLES][QUO_CENSUS_CLASSES_MAX + 1], below[N_SAMPLES] = { 0 };
-  double x[N_SAMPLES], bottom = strip->rows.y + strip->rows.height;
-  double unit = strip->rows.height / (double) self->n_nodes;
+  double x[N_SAMPLES], bottom = area.y + area.height;
+  double unit = area.height / (double) self->n_nodes;
   QuoPoint points[2 * N_SAMPLES];
 
   for (guint i = 0; i < N_SAMPLES; i++)
@@ -279,10 +442,38 @@ draw_shares (QuoStrips *strip)
           below[i] += counts[i][self->role_of[s]];
           points[2 * N_SAMPLES - 1 - i] = quo_glyph_point (x[i], bottom - unit * below[i]);
         }
-      pen.title
-        = s < self->n_states ? quo_declared_name (quo_states_role (self, s)->id) : _ ("crashed");
+      pen.title = s < self->n_states ? quo_states_name (self, s) : _ ("crashed");
       quo_scene_add_polygon (strip->frame->scene, &pen, points, G_N_ELEMENTS (points));
     }
+  for (guint first = 0, last = 0; first < N_SAMPLES; first = ++last)
+    {
+      guint n = counts[first][self->n_roles];
+
+      while (last + 1 < N_SAMPLES && counts[last + 1][self->n_roles] == n)
+        last++;
+      count_crashed (strip, n, quo_glyph_box (x[first], bottom - unit * n, x[last] - x[first],
+                                              unit * n));
+    }
+}
+
+static void
+draw_cluster (QuoStrips *strip)
+{
+  QuoStatesView *self = strip->frame->self;
+  double lanes = quo_states_lanes_height (self);
+  QuoBox area = quo_glyph_box (strip->rows.x, strip->rows.y + lanes, strip->rows.width,
+                               strip->rows.height - lanes);
+  g_autofree char *all = g_strdup_printf ("%u", self->n_nodes);
+
+  if (has_client_lane (self))
+    draw_operations (strip, strip->rows.y + LANE / 2);
+  if (has_leader_lane (self))
+    draw_leaders (strip, area.y - LANE / 2);
+  draw_shares (strip, area);
+  if (has_leader_lane (self) && self->has_votes)
+    draw_majority (strip, area);
+  name_lane (strip, area.y + 6, all);
+  name_lane (strip, area.y + area.height - 5, "0");
 }
 
 void
@@ -295,9 +486,7 @@ quo_states_draw_bars (QuoStrips *strip)
 
   if (self->n_nodes > QUO_STATES_NAMES_MAX)
     {
-      draw_shares (strip);
-      quo_glyph_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL), left,
-                      strip->rows.y + 6, "100 %");
+      draw_cluster (strip);
       return;
     }
   for (guint node = 0; node < self->n_nodes; node++)

@@ -221,6 +221,10 @@ spread (QuoStatesLayout     *self,
   /* The distance of the boxes is limited, so that arcs stay short. */
   double step_x = self->box_width + MAX (GAP_X_MAX, 0.26 * self->width);
   double step_y = self->box_height + MAX (GAP_Y_MAX, 0.3 * self->height);
+  if (grid->has_half_columns)
+    step_x = MAX (step_x / 2, self->box_width + GAP_TIGHT);
+  if (grid->has_half_rows)
+    step_y = MAX (step_y / 2, self->box_height + GAP_TIGHT);
   if (n_columns > 1)
     step_x = MIN ((self->width - 2 * margin - self->box_width) / (n_columns - 1), step_x);
   if (n_rows > 1)
@@ -305,10 +309,13 @@ quo_states_place (QuoStatesLayout     *self,
 {
   g_return_val_if_fail (self != NULL && grid != NULL, FALSE);
 
-  double gap_x = self->is_tight ? GAP_TIGHT : GAP_X, gap_y = self->is_tight ? GAP_TIGHT : GAP_Y;
+  double gap_x = self->is_tight || grid->has_half_columns ? GAP_TIGHT : GAP_X;
+  double gap_y = self->is_tight || grid->has_half_rows ? GAP_TIGHT : GAP_Y;
+  guint columns = grid->has_half_columns ? (grid->columns + 1) / 2 : grid->columns;
+  guint rows = grid->has_half_rows ? (grid->rows + 1) / 2 : grid->rows;
 
-  if (self->width - 2 * margin < grid->columns * (self->box_width + gap_x) - gap_x ||
-      self->height - 2 * margin < grid->rows * (self->box_height + gap_y) - gap_y)
+  if (self->width - 2 * margin < columns * (self->box_width + gap_x) - gap_x ||
+      self->height - 2 * margin < rows * (self->box_height + gap_y) - gap_y)
     return FALSE;
   spread (self, grid, margin);
   return TRUE;

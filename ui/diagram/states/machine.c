@@ -53,7 +53,14 @@ quo_states_survey (QuoStatesView *self)
       if (move->is_move && !survey->is_taken[move->from][move->to])
         survey->is_taken[move->from][move->to] = has_changed = TRUE;
 
-      int trigger = move->is_move ? quo_states_find_trigger (self->trace, move) : -1;
+      if (quo_trace_kind (self->trace, move->event) == QUO_EVENT_RESTART)
+        {
+          has_changed |= survey->n_restarts++ == 0;
+          has_changed |= move->to != self->initial && !survey->is_recovered;
+          survey->is_recovered |= move->to != self->initial;
+        }
+
+      int trigger = move->is_move ? quo_states_find_trigger (self, move) : -1;
 
       if (trigger < 0)
         continue;
@@ -93,12 +100,12 @@ find_possible (QuoStatesView *self, guint n, gboolean *ret_is_possible)
 
       ret_is_possible[i]
         = self->survey.is_fired[i]
-          || (!is_further
+          || (!is_further && quo_states_has_transition (self, i)
               && (sim == NULL || quo_transition_is_possible (quo_sim_get_config (sim), i)));
       is_allowed[specs[i].from][specs[i].to] |= ret_is_possible[i];
     }
   for (guint i = 0; i < n; i++)
-    if (!is_allowed[specs[i].from][specs[i].to])
+    if (!is_allowed[specs[i].from][specs[i].to] && quo_states_has_transition (self, i))
       ret_is_possible[i] = self->survey.is_taken[specs[i].from][specs[i].to];
 }
 
@@ -185,7 +192,7 @@ quo_states_declare (QuoStatesView *self)
   for (guint s = 0; s < self->n_states; s++)
     self->is_source[s] = self->role_of[s] == self->initial || !is_entered[s];
   g_array_set_size (self->grids, 0);
-  self->laid_width = 0;
+  self->format.width = 0;
 }
 
 /* Returns a bit for each role that may follow itself. */
@@ -203,13 +210,14 @@ quo_states_loops (const QuoDeclaration *declaration)
 /* Returns a bit for each role to which a transition with @word in its trigger leads from the
  * initial role. */
 guint32
-quo_states_entries (const QuoPalette *palette, const char *word)
+quo_states_entries (const QuoStatesView *self, const char *word)
 {
-  const QuoDeclaration *declaration = palette->declaration;
+  const QuoDeclaration *declaration = quo_trace_declaration (self->trace);
   guint32 roles = 0;
 
   for (guint i = 0; i < count_transitions (declaration); i++)
-    if (declaration->transitions[i].from == declaration->fields[palette->role].initial
+    if ((guint) declaration->transitions[i].from == self->initial
+        && quo_states_has_transition (self, i)
         && strstr (declaration->transitions[i].id, word) != NULL)
       roles |= 1U << declaration->transitions[i].to;
   return roles;
@@ -241,4 +249,16 @@ quo_states_candidates (const QuoPalette *palette, gboolean with_earlier)
         }
     }
   return found;
+}
+
+/* Whether a node is in the initial role after a restart. A protocol may recover another role from
+ * its disk, so this needs either a restart in the run or a leader that must be elected again. */
+gboolean
+quo_states_restarts_anew (const QuoStatesView *self)
+{
+  const QuoPalette *palette = quo_trace_index_palette (self->index);
+
+  return palette->declaration->machines == NULL && !self->survey.is_recovered
+         && palette->declaration->fields[palette->role].storage == QUO_STORAGE_VOLATILE
+         && (self->survey.n_restarts > 0 || quo_states_candidates (palette, FALSE) != 0);
 }

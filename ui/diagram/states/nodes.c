@@ -19,7 +19,23 @@
 #define CHIP_GAP     5.0
 #define CHIP_MAX     92.0
 #define DOT_PITCH    11.0
-#define COUNT_HEIGHT 40.0
+#define COUNT_HEIGHT 36.0
+#define BARE_HEIGHT  44.0 /* of a state without nodes */
+
+/* Whether a state shows the number of its nodes instead of the nodes. */
+gboolean
+quo_states_are_counted (const QuoStatesView *self)
+{
+  return self->n_nodes > QUO_STATES_DOTS_MAX ||
+         (self->n_nodes > QUO_STATES_NAMES_MAX &&
+          (self->detail != QUO_DETAIL_ALL || self->format.is_picture));
+}
+
+static QuoFont
+name_font (const QuoStatesView *self)
+{
+  return quo_states_font (self) == QUO_FONT_BODY ? QUO_FONT_TITLE : QUO_FONT_STRONG;
+}
 
 static gboolean
 has_epochs (const QuoStatesView *self)
@@ -55,12 +71,14 @@ widest_chip (const QuoStatesView *self)
 
   if (has_epochs (self))
     quo_palette_epoch_text (quo_trace_index_palette (self->index), self->trace, 8, epoch);
+  if (has_values (self) && self->format.is_picture)
+    width = MAX (width, self->format.value_width + 8);
   width = MAX (width, quo_metrics_get_width (self->metrics, QUO_FONT_SMALL, 0, epoch->str) + 8);
   for (guint i = 0; i < self->n_nodes && i < QUO_STATES_NAMES_MAX; i++)
     width = MAX (width, 12 + quo_metrics_get_width (self->metrics, QUO_FONT_SMALL_STRONG, 0,
                                                     quo_trace_label (self->trace, i, buffer)));
 
-  return MIN (ceil (width), CHIP_MAX);
+  return MIN (ceil (width), self->format.is_picture ? 2 * CHIP_MAX : CHIP_MAX);
 }
 
 /* Returns the height of a box that is @box_width wide and holds @n nodes. */
@@ -71,7 +89,10 @@ box_height (const QuoStatesView *self,
 {
   double inner = box_width - 2 * PAD;
 
-  if (self->n_nodes > QUO_STATES_DOTS_MAX)
+  if (!self->format.has_nodes)
+    return name_font (self) == QUO_FONT_TITLE ? 1.3 * BARE_HEIGHT : BARE_HEIGHT;
+
+  if (quo_states_are_counted (self))
     return HEAD_HEIGHT + COUNT_HEIGHT;
 
   if (self->n_nodes > QUO_STATES_NAMES_MAX)
@@ -96,19 +117,21 @@ quo_states_size_boxes (QuoStatesView *self,
     {
       const QuoRoleSpec *role = quo_states_role (self, s);
       guint n = MIN (self->survey.most[self->role_of[s]], n_across);
-      double name = quo_metrics_get_width (self->metrics, QUO_FONT_STRONG, 0,
-                                           quo_declared_name (role->id));
+      double name = quo_metrics_get_width (self->metrics, name_font (self), 0,
+                                           quo_states_name (self, s));
       double inside = has_chips ? n * (widest_chip (self) + CHIP_GAP) - CHIP_GAP
                                 : (2 * n_across + 3) * DOT_PITCH;
 
-      name = MIN (ceil (name), 150) + (role->is_leading ? CROWN_ROOM + 4 : 0);
+      if (!self->format.has_nodes)
+        inside = name + (name_font (self) == QUO_FONT_TITLE ? 30 : 14);
+      name = MIN (ceil (name), 170) + (role->is_leading ? CROWN_ROOM + 4 : 0);
       layout->w[s] = MAX (MAX (name, inside), n_across > 3 ? 100 : 60) + 2 * PAD;
       layout->box_width = MAX (layout->box_width, layout->w[s]);
     }
 
   for (guint s = 0; s < self->n_states; s++)
     {
-      guint n = has_chips ? MAX (self->survey.most[self->role_of[s]], 1) : self->n_nodes;
+      guint n = has_chips ? MAX (self->survey.most[self->role_of[s]], 1) : self->n_members;
 
       if (are_equal)
         layout->w[s] = layout->box_width;
@@ -130,17 +153,22 @@ node_tint (const QuoStatesFrame *frame,
                                 epoch);
 }
 
-/* The state that @node is in, or that of those that are down. */
+/* The state that @node is in, that of those that are down, or G_MAXUINT if it runs another
+ * machine. */
 static guint
 state_of (const QuoStatesFrame *frame,
           guint                 node)
 {
   QuoReplay *replay = frame->self->replay;
 
+  if (frame->self->members != NULL && frame->self->members[node] == 0)
+    return G_MAXUINT;
   if (quo_replay_life (replay, node) == QUO_LIFE_DOWN)
     return frame->self->n_states;
   gint64 role = quo_replay_scalar (replay, node, (guint) frame->palette->role);
-  return frame->self->state_of[CLAMP (role, 0, (gint64) frame->self->n_roles - 1)];
+  guint state = frame->self->state_of[CLAMP (role, 0, (gint64) frame->self->n_roles - 1)];
+  /* A node that has not started yet has the default role of the protocol. */
+  return state != G_MAXUINT ? state : frame->self->state_of[frame->self->initial];
 }
 
 static char *
@@ -157,7 +185,7 @@ node_title (const QuoStatesFrame *frame,
   if (state == self->n_states)
     g_string_append (text, _("crashed"));
   else
-    g_string_append (text, quo_declared_name (quo_states_role (self, state)->id));
+    g_string_append (text, quo_states_name (self, state));
   if (quo_replay_life (replay, node) == QUO_LIFE_PAUSED)
     g_string_append (text, _(", paused"));
   if (frame->palette->epoch >= 0)
@@ -219,8 +247,13 @@ draw_chip (QuoStatesFrame *frame,
                  box->width - 6);
 
   text.font = QUO_FONT_SMALL;
+  text.tint = is_solid ? 0 : quo_held_value_tint (&frame->held, replay, node, self->writers);
   if (value != NULL)
     quo_glyph_text (frame->scene, &text, x, y + LINE_HEIGHT * (1 + has_epochs (self)), value);
+  if (value != NULL && quo_held_value_differs (&frame->held, replay, node))
+    quo_scene_add_mark (frame->scene, QUO_PEN (.style = QUO_STYLE_WARN, .paint = QUO_PAINT_FILL,
+                                               .title = _("differs from other replicas")),
+                        QUO_MARK_DIAMOND, box->x + box->width - 2, box->y + 2, 10, 0);
   if (has_epochs (self))
     {
       g_autoptr(GString) epoch = g_string_new (NULL);
@@ -324,6 +357,10 @@ quo_states_share_pen (const QuoStatesFrame *frame,
 
   guint tint = quo_palette_tone_tint (quo_states_role (frame->self, state)->tone);
 
+  /* Where terms have the first tints, roles take those that terms never have. */
+  if (frame->palette->epoch >= 0 && tint != QUO_TINT_NEUTRAL)
+    tint += QUO_N_TINTS / 2;
+
   return (QuoPen) { .style = QUO_STYLE_STRIP, .paint = QUO_PAINT_FILL, .tint = tint,
                     .opacity = tint == QUO_TINT_NEUTRAL ? 0.25f : 0.75f };
 }
@@ -334,7 +371,7 @@ draw_count (QuoStatesFrame *frame,
             const QuoBox   *box)
 {
   guint n = frame->population[state];
-  double share = (double) n / MAX (frame->self->n_nodes, 1);
+  double share = (double) n / MAX (frame->self->n_members, 1);
   QuoPen pen = quo_states_share_pen (frame, state);
 
   quo_scene_add_printf (frame->scene,
@@ -355,15 +392,43 @@ draw_inside (QuoStatesFrame *frame,
              const QuoBox   *box)
 {
   if (box->height < CHIP_HEIGHT || box->width < CHIP_HEIGHT)
-    return;
+    {
+      if (frame->view->is_picture)
+        quo_scene_add_omission (frame->scene, _("The states are too small to show their nodes."));
+      return;
+    }
   quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
-  if (frame->self->n_nodes > QUO_STATES_DOTS_MAX)
+  if (quo_states_are_counted (frame->self))
     draw_count (frame, state, box);
   else if (frame->self->n_nodes > QUO_STATES_NAMES_MAX)
     draw_dots (frame, state, box);
   else
     draw_chips (frame, state, box);
   quo_scene_set_layer (frame->scene, QUO_LAYER_STILL);
+}
+
+/* In a grid, the arrow is left out if a transition is in its way. */
+static void
+draw_start (QuoStatesFrame *frame,
+            guint           state)
+{
+  QuoStatesView *self = frame->self;
+  QuoBox box = quo_states_box (&self->layout, state);
+  double length = self->layout.is_row ? self->layout.start_room - 2 : 24;
+  QuoBox way = quo_glyph_box (box.x - length - 3, box.y + box.height / 2 - 4, length - 3, 8);
+
+  if (self->layout.is_row ? state != 0 : !quo_labeler_is_free (self->labeler, &way))
+    return;
+  box = quo_states_in_view (frame, box);
+  quo_scene_add_line (frame->scene,
+                      QUO_PEN (.style = QUO_STYLE_TEXT, .width = 1.6f, .head = QUO_HEAD_FILLED,
+                               .tail = QUO_HEAD_DOT, .title = _("initial state")),
+                      box.x - length, box.y + box.height / 2, box.x - 2, box.y + box.height / 2);
+  if (quo_glyph_width (frame->scene, quo_states_font (self), _("start")) + 8 < length)
+    quo_glyph_text (frame->scene,
+                    QUO_PEN (.style = QUO_STYLE_TEXT, .font = quo_states_font (self),
+                             .align = QUO_ALIGN_MIDDLE),
+                    box.x - length / 2 - 4, box.y + box.height / 2 - 14, _("start"));
 }
 
 static void
@@ -373,41 +438,43 @@ draw_box (QuoStatesFrame *frame,
   QuoStatesView *self = frame->self;
   const QuoRoleSpec *role = quo_states_role (self, state);
   QuoBox box = quo_states_in_view (frame, quo_states_box (&self->layout, state));
-  const char *name = quo_declared_name (role->id);
+  const char *name = quo_states_name (self, state);
   g_autofree char *title = g_strdup_printf ("%s: %s", name, _(role->summary));
   double crown = role->is_leading ? CROWN_ROOM + 4 : 0, x = box.x + (box.width + crown) / 2;
+  gboolean has_nodes = self->format.has_nodes;
+  double y = box.y + (has_nodes ? 15 : box.height / 2);
 
   quo_scene_set_layer (frame->scene, QUO_LAYER_STILL);
   quo_scene_begin_group (frame->scene, QUO_STYLE_STATE,
                          quo_thing_id (QUO_THING_ROLE, self->role_of[state]), title);
+  if (has_nodes)
+    quo_glyph_rectangle (frame->scene,
+                         QUO_PEN (.style = QUO_STYLE_BACKGROUND, .paint = QUO_PAINT_WASH), box, 10);
   quo_glyph_rectangle (frame->scene,
-                       QUO_PEN (.style = QUO_STYLE_BACKGROUND, .paint = QUO_PAINT_WASH), box, 10);
-  quo_glyph_rectangle (frame->scene,
-                       QUO_PEN (.style = QUO_STYLE_STATE, .paint = QUO_PAINT_STROKE), box, 10);
+                       QUO_PEN (.style = QUO_STYLE_STATE,
+                                .paint = has_nodes ? QUO_PAINT_STROKE : QUO_PAINT_SOFT,
+                                .tint = has_nodes ? 0 : quo_palette_tone_tint (role->tone)),
+                       box, has_nodes ? 10 : 14);
   if (box.height >= CHIP_HEIGHT)
     {
       double width = quo_glyph_fit (frame->scene,
-                                    QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_STRONG,
+                                    QUO_PEN (.style = QUO_STYLE_TEXT, .font = name_font (self),
                                              .align = QUO_ALIGN_MIDDLE),
-                                    x, box.y + 15, name, box.width - 6 - crown);
+                                    x, y, name, box.width - 6 - crown);
 
       if (role->is_leading)
-        quo_glyph_crown (frame->scene, QUO_STYLE_TEXT, 0,
-                         quo_glyph_point (x - width / 2 - 12, box.y + 15), 14);
+        quo_glyph_crown (frame->scene, QUO_STYLE_TEXT, 0, quo_glyph_point (x - width / 2 - 12, y),
+                         14);
     }
   quo_scene_end_group (frame->scene);
 
   QuoBox inside = quo_glyph_box (box.x + PAD, box.y + HEAD_HEIGHT, box.width - 2 * PAD,
                                  box.height - HEAD_HEIGHT);
 
-  draw_inside (frame, state, &inside);
-  if (!self->layout.is_row || state != 0 || self->role_of[state] != self->initial)
-    return;
-
-  quo_scene_add_line (frame->scene,
-                      QUO_PEN (.style = QUO_STYLE_TEXT, .width = 1.6f, .head = QUO_HEAD_FILLED,
-                               .tail = QUO_HEAD_DOT, .title = _("initial state")),
-                      box.x - 28, box.y + box.height / 2, box.x - 2, box.y + box.height / 2);
+  if (has_nodes)
+    draw_inside (frame, state, &inside);
+  if (self->role_of[state] == self->initial)
+    draw_start (frame, state);
 }
 
 /* Draws the states with those that are in them. */
@@ -420,7 +487,7 @@ quo_states_draw_boxes (QuoStatesFrame *frame)
     draw_box (frame, s);
 }
 
-/* Draws the crash or restart transition through three @points, and its count around @label. */
+/* Draws the crash or restart transition through three @points. Its label has @room px. */
 static void
 draw_life_arc (QuoStatesFrame *frame,
                QuoEventKind    kind,
@@ -428,18 +495,24 @@ draw_life_arc (QuoStatesFrame *frame,
                double          room)
 {
   guint n = quo_trace_index_marks_until (frame->self->index, kind, frame->time);
-  const char *name = kind == QUO_EVENT_CRASH ? _("crash") : _("restart");
-  g_autofree char *text = n > 0 ? g_strdup_printf ("%s ×%u", name, n) : g_strdup (name);
+  QuoStatesView *self = frame->self;
+  gboolean is_dark = n > 0 || !self->format.has_counts;
+  g_autofree char *name
+    = kind == QUO_EVENT_CRASH ? g_strdup (_("crash"))
+      : self->has_restart_arc || !quo_states_restarts_anew (self) ? g_strdup (_("restart"))
+      : g_strdup_printf (_("restart → %s"), quo_palette_role_id (frame->palette, self->initial));
+  g_autofree char *text = n > 0 && self->format.has_counts ? g_strdup_printf ("%s ×%u", name, n)
+                                                           : g_strdup (name);
   double x = (points[1].x + points[kind == QUO_EVENT_CRASH ? 2 : 0].x) / 2;
 
   quo_scene_add_polyline (frame->scene,
-                          QUO_PEN (.style = n > 0 ? QUO_STYLE_TEXT : QUO_STYLE_TRANSITION,
-                                   .width = n > 0 ? 1.9f : 0, .opacity = n > 0 ? 1 : 0.65f,
+                          QUO_PEN (.style = is_dark ? QUO_STYLE_TEXT : QUO_STYLE_TRANSITION,
+                                   .width = is_dark ? 1.9f : 0, .opacity = is_dark ? 1 : 0.65f,
                                    .head = QUO_HEAD_FILLED, .title = text),
                           points, 3);
   if (quo_glyph_width (frame->scene, QUO_FONT_SMALL, text) < room)
     quo_glyph_text (frame->scene,
-                    QUO_PEN (.style = n > 0 ? QUO_STYLE_TEXT : QUO_STYLE_TEXT_MUTED,
+                    QUO_PEN (.style = is_dark ? QUO_STYLE_TEXT : QUO_STYLE_TEXT_MUTED,
                              .font = QUO_FONT_SMALL, .align = QUO_ALIGN_MIDDLE),
                     x, points[1].y - 11, text);
 }
@@ -459,8 +532,16 @@ quo_states_draw_down (QuoStatesFrame *frame)
                               area.height - 10);
   double side = MIN ((area.width - width) / 2 - 14, 220), y = box.y + box.height / 2;
 
+  QuoPoint target = quo_glyph_point (box.x - side, area.y + 1);
+
   if (area.height <= 0)
     return;
+  if (self->has_restart_arc)
+    {
+      QuoBox initial = quo_states_in_view (frame, quo_states_box (&self->layout, 0));
+
+      target = quo_glyph_point (initial.x + QUO_STATES_RESTART_INSET, initial.y + initial.height + 2);
+    }
 
   quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
   draw_life_arc (frame, QUO_EVENT_CRASH,
@@ -468,12 +549,12 @@ quo_states_draw_down (QuoStatesFrame *frame)
                                 quo_glyph_point (box.x + width + side, y),
                                 quo_glyph_point (box.x + width + 2, y) }, side - 4);
   draw_life_arc (frame, QUO_EVENT_RESTART,
-                 (QuoPoint[]) { quo_glyph_point (box.x, y), quo_glyph_point (box.x - side, y),
-                                quo_glyph_point (box.x - side, area.y + 1) }, side - 4);
+                 (QuoPoint[]) { quo_glyph_point (box.x, y), quo_glyph_point (target.x, y), target },
+                 box.x - target.x - 4);
   quo_glyph_rectangle (frame->scene, QUO_PEN (.style = QUO_STYLE_NODE_DOWN, .width = 1.2f), box,
                        10);
   quo_glyph_text (frame->scene,
-                  QUO_PEN (.style = n > 0 ? QUO_STYLE_BAD : QUO_STYLE_TEXT_MUTED,
+                  QUO_PEN (.style = n > 0 ? QUO_STYLE_TEXT : QUO_STYLE_TEXT_MUTED,
                            .font = QUO_FONT_STRONG),
                   box.x + PAD + 2, y, _("crashed"));
 

@@ -1,22 +1,27 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Divides the view among the state machine, the crashed nodes and the strip of roles. The
+/* Divides the view among the state machines, the crashed nodes and the strip of roles. The
  * labels of transitions come first, then the strip, then the details of the nodes. */
 
 #include "diagram/states/states-private.h"
 
 #include <math.h>
 
-#define MARGIN        10.0
-#define INSET         12.0
-#define LOOP_MARGIN   36.0 /* arcs and loops reach out of the outermost boxes */
-#define LEGEND_HEIGHT 22.0
-#define GRID_MAX      5
-#define TINY          200.0 /* too little for more than the boxes */
+#define MARGIN 10.0
+#define INSET 12.0
+#define LOOP_MARGIN 36.0 /* arcs and loops reach out of the outermost boxes */
+#define HEAD_HEIGHT 22.0
+#define GRID_MAX 5
+#define TINY 200.0 /* too little for more than the boxes */
+#define STRETCH_MAX 1.5
 
 static void
 arrange (QuoStatesView *self)
 {
+  QuoStatesGrid layered[3];
+
+  if (quo_states_find_layers (&self->layout, self->state_of[self->initial], layered))
+    g_array_append_vals (self->grids, layered, G_N_ELEMENTS (layered));
   for (guint columns = 1; columns <= MIN (self->n_states, GRID_MAX); columns++)
     for (guint rows = 1; rows <= MIN (self->n_states, GRID_MAX); rows++)
       {
@@ -31,30 +36,32 @@ arrange (QuoStatesView *self)
       }
 }
 
-static double
-down_height (const QuoStatesView *self)
+/* Whether a line above the machine has its name, its reset transition or the legend. */
+static gboolean
+has_head (const QuoStatesView *self)
 {
-  if (!self->has_down || self->laid_height <= TINY)
-    return 0;
-  return MAX (quo_states_chip_height (self), 24) + 19;
+  const QuoStatesFormat *format = &self->format;
+
+  return self->machine >= 0 || self->reset != NULL
+         || (format->height > TINY
+             && (format->has_legend || (format->has_nodes && self->n_nodes > QUO_STATES_NAMES_MAX)));
 }
 
-/* Gives @strip px to the strip and the rest to the machine, whose arcs are reset. */
+/* Gives a machine its panel, and resets its arcs. */
 static void
-divide (QuoStatesView *self, double strip)
+assign_panel (QuoStatesView *self, QuoBox panel)
 {
   QuoStatesLayout *layout = &self->layout;
-  double width = MAX (self->laid_width - 2 * MARGIN, 60);
-  double legend = self->laid_height > TINY ? LEGEND_HEIGHT : 0;
-  double bottom = self->laid_height - MARGIN - (strip > 0 ? strip + MARGIN : 0);
+  double head = has_head (self) ? HEAD_HEIGHT : 0;
 
-  self->strip = quo_glyph_box (MARGIN, bottom + MARGIN, width, strip);
-  self->down = quo_glyph_box (MARGIN, bottom - down_height (self), width, down_height (self));
-  self->panel = quo_glyph_box (MARGIN, MARGIN, width, MAX (self->down.y - MARGIN, 60));
-  layout->left = MARGIN + INSET;
-  layout->top = MARGIN + legend;
-  layout->width = width - 2 * INSET;
-  layout->height = self->panel.height - legend - INSET / 2 - quo_states_list_height (self);
+  self->panel = panel;
+  self->has_restart_arc = FALSE;
+  layout->left = panel.x + INSET;
+  layout->top = panel.y + head;
+  layout->width = panel.width - 2 * INSET;
+  layout->height = panel.height - head - INSET / 2 - quo_states_list_height (self);
+  layout->start_room = quo_states_font (self) == QUO_FONT_BODY ? 62 : 30;
+  layout->stretch = 1;
   layout->is_row = FALSE;
   layout->is_tight = self->is_numbered;
   layout->n_arcs = self->n_declared;
@@ -65,37 +72,80 @@ divide (QuoStatesView *self, double strip)
     }
 }
 
-static gboolean
-try_row (QuoStatesView *self, gboolean has_strip, guint n_across)
+/* A machine with more states gets more room. */
+static double
+weight (const QuoStatesView *machine)
 {
-  double least = has_strip ? quo_states_strip_height (self, FALSE) : 0;
-  double most = has_strip ? quo_states_strip_height (self, TRUE) : 0;
+  return machine->n_states + 1;
+}
 
-  divide (self, least);
-  quo_states_size_boxes (self, n_across, FALSE);
+/* Gives @strip px to the strip, and the rest to the crashed nodes and the machines. */
+static void
+divide (QuoStates *self, double strip, gboolean is_stacked)
+{
+  QuoStatesView *all = self->all;
+  const QuoStatesFormat *format = &all->format;
+  double width = MAX (format->width - 2 * MARGIN, 60), total = 0;
+  /* Several machines share a legend above them. */
+  double top = MARGIN + (self->n_machines > 1 && format->has_legend ? 10 : 0);
+  double at = is_stacked ? top : MARGIN;
+  double bottom = format->height - MARGIN - (strip > 0 ? strip + MARGIN : 0);
+  double down
+    = format->has_down && format->height > TINY ? MAX (quo_states_chip_height (all), 24) + 19 : 0;
+  double height = MAX (bottom - down - top, 60);
+  double room = (is_stacked ? height : width) - (self->n_machines - 1) * MARGIN;
 
-  double spare = self->layout.height - quo_states_row_height (&self->layout);
+  all->strip = quo_glyph_box (MARGIN, bottom + MARGIN, width, strip);
+  all->down = quo_glyph_box (MARGIN, bottom - down, width, down);
+  for (guint i = 0; i < self->n_machines; i++)
+    total += weight (self->machines[i]);
+  for (guint i = 0; i < self->n_machines; i++)
+    {
+      double share = room * weight (self->machines[i]) / total;
 
-  if (spare < 0 || spare >= self->layout.height)
-    return FALSE;
-  divide (self, MIN (least + spare, most));
-  quo_states_place_row (&self->layout);
-  self->spare = MAX (spare - (most - least) - 30, 0);
-  return quo_states_try_labels (self) == self->n_declared;
+      assign_panel (self->machines[i], is_stacked ? quo_glyph_box (MARGIN, at, width, share)
+                                                  : quo_glyph_box (at, top, share, height));
+      at += share + MARGIN;
+    }
+}
+
+/* Lays out a machine in one row, and returns the height that is left, or -1 if it does not fit. */
+static double
+try_row (QuoStatesView *self)
+{
+  QuoStatesLayout *layout = &self->layout;
+
+  for (guint n_across = 5; n_across > 1 && !self->is_numbered; n_across--)
+    {
+      assign_panel (self, self->panel);
+      quo_states_size_boxes (self, n_across, !self->format.has_nodes);
+
+      double height = quo_states_row_height (layout);
+
+      if (height <= 0 || height > layout->height)
+        continue;
+      if (!self->format.has_nodes)
+        layout->stretch = MIN ((layout->height - layout->box_height) / (height - layout->box_height),
+                               STRETCH_MAX);
+      quo_states_place_row (layout);
+      self->has_restart_arc = self->down.height > 0 && self->role_of[0] == self->initial
+                              && self->n_states > 1 && quo_states_restarts_anew (self);
+      if (quo_states_try_labels (self) == self->n_declared)
+        return MAX (layout->height - quo_states_row_height (layout), 0);
+    }
+  return -1;
 }
 
 /* Chooses the grid that labels most arcs and has the simplest ones. Returns the number of
  * labels that are missing, or G_MAXUINT if the boxes do not fit. */
 static guint
-try_grids (QuoStatesView *self, gboolean has_strip, guint n_across)
+try_grids (QuoStatesView *self, guint n_across)
 {
   QuoStatesLayout *layout = &self->layout;
-  double strip = MAX (quo_states_strip_height (self, FALSE),
-                      MIN (quo_states_strip_height (self, TRUE), 0.3 * self->laid_height));
   double least = G_MAXDOUBLE;
   guint n_missing = G_MAXUINT;
 
-  divide (self, has_strip ? strip : 0);
+  assign_panel (self, self->panel);
   quo_states_size_boxes (self, n_across, TRUE);
   if (self->grids->len == 0)
     arrange (self);
@@ -106,11 +156,13 @@ try_grids (QuoStatesView *self, gboolean has_strip, guint n_across)
 
   for (guint i = 0; i < self->grids->len; i++)
     {
+      const QuoStatesGrid *grid = &g_array_index (self->grids, QuoStatesGrid, i);
+
       *layout = *empty;
-      if (!quo_states_place (layout, &g_array_index (self->grids, QuoStatesGrid, i), margin))
+      if (!quo_states_place (layout, grid, margin))
         continue;
 
-      double cost = quo_states_route (layout, 0);
+      double cost = quo_states_route (layout, 0) - grid->bonus;
       guint n = layout->n_arcs - quo_states_try_labels (self);
 
       if (cost + 1000.0 * n < least)
@@ -124,64 +176,158 @@ try_grids (QuoStatesView *self, gboolean has_strip, guint n_across)
   return n_missing;
 }
 
-/* Returns the number of labels that are missing, as try_grids() does. Later attempts give up
- * the details of the nodes, then the strip, and then the names beside the arcs. */
+/* Returns the number of labels that are missing, as try_grids() does. */
 static guint
-attempt (QuoStatesView *self, guint nth)
+fit_machine (QuoStatesView *self)
 {
-  gboolean has_strip = nth / QUO_N_DETAILS % 2 == 0;
+  guint most = self->n_members <= 3 ? self->n_members : MIN ((self->n_members + 1) / 2, 4);
+  guint least = G_MAXUINT, best = 1;
 
-  self->is_numbered = nth >= 2 * QUO_N_DETAILS;
-  self->detail = (QuoStatesDetail) (nth % QUO_N_DETAILS);
-  self->spare = 0;
-  if (has_strip && self->laid_width < QUO_STRIP_WIDTH_MIN)
-    return G_MAXUINT;
-  for (guint n_across = 5; n_across > 1 && !self->is_numbered; n_across--)
-    if (try_row (self, has_strip, n_across))
+  if (try_row (self) >= 0)
+    return 0;
+  if (!self->format.has_nodes || quo_states_are_counted (self))
+    most = MIN (most, 2);
+  /* Narrower boxes leave more room for the labels. */
+  for (guint n_across = most; n_across > 0; n_across--)
+    {
+      guint n_missing = try_grids (self, n_across);
+
+      if (n_missing == 0 || (n_across == 1 && n_missing <= least))
+        return n_missing;
+      if (n_missing < least)
+        best = n_across;
+      least = MIN (least, n_missing);
+    }
+  return try_grids (self, best);
+}
+
+/* Returns the height that is left if every machine is a row, or -1. */
+static double
+try_rows (QuoStates *self, double strip, gboolean is_stacked)
+{
+  double spare = G_MAXDOUBLE;
+
+  divide (self, strip, is_stacked);
+  for (guint i = 0; i < self->n_machines && spare >= 0; i++)
+    {
+      double left = try_row (self->machines[i]);
+
+      spare = MIN (spare, left);
+    }
+  return spare;
+}
+
+static guint
+fit_machines (QuoStates *self, gboolean has_strip, gboolean is_stacked, gboolean needs_rows)
+{
+  QuoStatesView *all = self->all;
+  double least = has_strip ? quo_states_strip_height (all, FALSE) : 0;
+  double most = has_strip ? quo_states_strip_height (all, TRUE) : 0;
+  double spare = try_rows (self, least, is_stacked);
+  guint n_missing = 0;
+
+  all->spare = 0;
+  if (spare >= 0)
+    {
+      /* The strip gets the height that the rows do not need. */
+      if (has_strip && try_rows (self, MIN (least + floor (spare), most), is_stacked) < 0)
+        try_rows (self, least, is_stacked);
+      all->spare = MAX (spare - (most - least) - 30, 0);
       return 0;
-  self->spare = 0;
+    }
+  if (needs_rows)
+    return G_MAXUINT;
+  divide (self, MAX (least, MIN (most, 0.3 * all->format.height)), is_stacked);
+  for (guint i = 0; i < self->n_machines && n_missing < G_MAXUINT; i++)
+    {
+      guint n = fit_machine (self->machines[i]);
 
-  guint n_missing = G_MAXUINT;
-
-  for (guint n_across = self->n_nodes <= 3 ? 3 : MIN ((self->n_nodes + 1) / 2, 4);
-       n_across > 0 && n_missing == G_MAXUINT; n_across--)
-    n_missing = try_grids (self, has_strip, n_across);
+      n_missing = n == G_MAXUINT ? n : n_missing + n;
+    }
   return n_missing;
 }
 
-/* Whether an attempt has the same chips as the one before it. */
-static gboolean
-is_repeated (QuoStatesView *self, guint nth)
+static void
+set_detail (QuoStates *self, QuoStatesDetail detail, gboolean is_numbered)
 {
-  if (nth % QUO_N_DETAILS == 0)
-    return FALSE;
-  self->detail = (QuoStatesDetail) (nth % QUO_N_DETAILS - 1);
+  for (guint i = 0; i <= self->n_machines; i++)
+    {
+      QuoStatesView *machine = i < self->n_machines ? self->machines[i] : self->all;
 
-  double before = quo_states_chip_height (self);
-
-  self->detail++;
-  return quo_states_chip_height (self) >= before;
+      machine->detail = detail;
+      machine->is_numbered = is_numbered;
+    }
 }
 
-/* Lays out the content for a size in px, unless that has been done. */
+/* Whether a level of detail gives the same boxes as the one before it. */
+static gboolean
+is_repeated (QuoStatesView *self, QuoStatesDetail detail)
+{
+  if (detail == QUO_DETAIL_ALL || !self->format.has_nodes)
+    return detail == QUO_DETAIL_NONE;
+  self->detail = (QuoStatesDetail) (detail - 1);
+
+  double before = quo_states_chip_height (self);
+  gboolean were_counted = quo_states_are_counted (self);
+
+  self->detail = detail;
+  return quo_states_chip_height (self) >= before && quo_states_are_counted (self) == were_counted;
+}
+
+/* Returns the number of labels that are missing, as try_grids() does. Later attempts give up the
+ * details of the nodes, then rows, the natural order of the panels, the strip, and finally the
+ * names beside the arcs. */
+static guint
+attempt (QuoStates *self, guint nth)
+{
+  const QuoStatesFormat *format = &self->all->format;
+  QuoStatesDetail detail = (QuoStatesDetail) (nth % QUO_N_DETAILS);
+  guint choices = nth / QUO_N_DETAILS;
+  gboolean needs_rows = (choices & 1) == 0, is_turned = (choices & 2) != 0;
+  gboolean has_strip = (choices & 4) == 0, is_numbered = (choices & 8) != 0;
+
+  if ((is_turned && self->n_machines == 1) || is_repeated (self->all, detail)
+      || (has_strip && (!format->has_strip || format->width < QUO_STRIP_WIDTH_MIN)))
+    return G_MAXUINT;
+  set_detail (self, detail, is_numbered);
+  return fit_machines (self, has_strip, (format->width < 1.05 * format->height) != is_turned,
+                       needs_rows);
+}
+
+static gboolean
+is_same_format (const QuoStatesFormat *one, const QuoStatesFormat *other)
+{
+  return one->width == other->width && one->height == other->height
+         && one->value_width == other->value_width && one->has_down == other->has_down
+         && one->has_nodes == other->has_nodes && one->has_counts == other->has_counts
+         && one->has_strip == other->has_strip && one->has_legend == other->has_legend
+         && one->is_picture == other->is_picture;
+}
+
+/* Lays out the content for @format, unless that has been done. */
 void
-quo_states_lay_out (QuoStatesView *self, double width, double height, gboolean has_down)
+quo_states_lay_out (QuoStates *self, const QuoStatesFormat *format)
 {
   guint best = 0, least = G_MAXUINT;
+  gboolean is_laid_out = TRUE;
 
-  if (self->laid_width == width && self->laid_height == height && self->has_down == has_down)
-    return;
-  self->laid_width = width;
-  self->laid_height = height;
-  self->has_down = has_down;
-
-  for (guint nth = 0; nth < 4 * QUO_N_DETAILS; nth++)
+  for (guint i = 0; i <= self->n_machines; i++)
     {
-      guint n_missing = is_repeated (self, nth) ? G_MAXUINT : attempt (self, nth);
+      QuoStatesView *machine = i < self->n_machines ? self->machines[i] : self->all;
+
+      is_laid_out &= is_same_format (&machine->format, format);
+      machine->format = *format;
+    }
+  if (is_laid_out)
+    return;
+
+  for (guint nth = 0; nth < 16 * QUO_N_DETAILS; nth++)
+    {
+      guint n_missing = attempt (self, nth);
 
       if (n_missing == 0)
         return;
-      if (n_missing < least && (self->is_numbered || height <= 2 * TINY))
+      if (n_missing < least && (self->all->is_numbered || format->height <= 2 * TINY))
         {
           least = n_missing;
           best = nth;
@@ -192,8 +338,12 @@ quo_states_lay_out (QuoStatesView *self, double width, double height, gboolean h
       attempt (self, best);
       return;
     }
-  self->is_numbered = height > 2 * TINY;
-  divide (self, 0);
-  quo_states_place_anyhow (&self->layout);
-  quo_states_route (&self->layout, 0);
+  set_detail (self, QUO_DETAIL_NONE, format->height > 2 * TINY);
+  divide (self, 0, format->width < format->height);
+  for (guint i = 0; i < self->n_machines; i++)
+    {
+      quo_states_size_boxes (self->machines[i], 1, TRUE);
+      quo_states_place_anyhow (&self->machines[i]->layout);
+      quo_states_route (&self->machines[i]->layout, 0);
+    }
 }

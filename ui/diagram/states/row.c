@@ -12,7 +12,6 @@
 #define DETOURS_MAX 3
 #define GAP_MIN     68.0
 #define GAP_MAX     230.0
-#define START_ROOM  30.0
 #define LEVEL       31.0 /* between two arcs that run around other states */
 #define LOOP_ROOM   52.0
 #define BEND        10.0
@@ -50,7 +49,7 @@ reach (const QuoStatesLayout *self, guint nth)
   for (guint i = 0; i < self->n_arcs; i++)
     if (span (&self->arcs[i]) == 0 && arc->to > arc->from)
       base = LOOP_ROOM - 16;
-  return base + LEVEL * level (self, nth);
+  return (base + LEVEL * level (self, nth)) * self->stretch;
 }
 
 static void
@@ -62,7 +61,7 @@ measure (const QuoStatesLayout *self, double *ret_above, double *ret_below)
       const QuoArc *arc = &self->arcs[i];
 
       if (span (arc) == 0)
-        *ret_above = MAX (*ret_above, LOOP_ROOM);
+        *ret_above = MAX (*ret_above, LOOP_ROOM * self->stretch);
       else if (span (arc) > 1 && arc->to > arc->from)
         *ret_above = MAX (*ret_above, reach (self, i) + 22);
       else if (span (arc) > 1)
@@ -73,7 +72,7 @@ measure (const QuoStatesLayout *self, double *ret_above, double *ret_below)
 static double
 free_width (const QuoStatesLayout *self)
 {
-  double width = self->width - START_ROOM;
+  double width = self->width - self->start_room;
 
   for (guint s = 0; s < self->n_states; s++)
     width -= self->w[s];
@@ -117,8 +116,9 @@ static void
 shape_loop (const QuoStatesLayout *self, QuoArc *arc)
 {
   double x = self->x[arc->from], y = self->y[0] - self->box_height / 2 - PAD;
-  QuoPoint shape[] = { quo_glyph_point (x - 20, y), quo_glyph_point (x - 26, y - 40),
-                       quo_glyph_point (x + 26, y - 40), quo_glyph_point (x + 20, y) };
+  double top = y - 40 * self->stretch, half = 26 * self->stretch;
+  QuoPoint shape[] = { quo_glyph_point (x - 20, y), quo_glyph_point (x - half, top),
+                       quo_glyph_point (x + half, top), quo_glyph_point (x + 20, y) };
 
   quo_states_shape (arc, shape);
   arc->room = 220;
@@ -162,7 +162,7 @@ quo_states_place_row (QuoStatesLayout *self)
 {
   double room = free_width (self), above = 0, below = 0;
   double gap = self->n_states > 1 ? MIN (room / (self->n_states - 1), GAP_MAX) : 0;
-  double x = self->left + START_ROOM + (room - gap * (self->n_states - 1)) / 2;
+  double x = self->left + self->start_room + (room - gap * (self->n_states - 1)) / 2;
 
   measure (self, &above, &below);
   for (guint s = 0; s < self->n_states; s++)

@@ -5,9 +5,11 @@
 #include "diagram/shared/census.h"
 #include "diagram/shared/glyphs.h"
 #include "diagram/shared/held-value.h"
+#include "diagram/shared/signs.h"
 #include "diagram/shared/trace-index.h"
 #include "diagram/states/timeline.h"
 #include "scene/labeler.h"
+#include "sim/machines.h"
 
 G_BEGIN_DECLS
 
@@ -26,7 +28,13 @@ G_BEGIN_DECLS
 /* A narrower view has no strip of roles, px. */
 #define QUO_STRIP_WIDTH_MIN 380
 
-/* What a chip shows below the node's name. */
+/* At most this many state machines are drawn. */
+#define QUO_STATES_MACHINES_MAX 4
+/* Where the restart transition meets the initial state, from its left edge, px. */
+#define QUO_STATES_RESTART_INSET 16.0
+
+/* What a chip shows below the node's name. With less than all details, many nodes are counted,
+ * and a machine without nodes has smaller texts. */
 typedef enum
 {
   QUO_DETAIL_ALL,   /* the epoch and the value */
@@ -64,6 +72,8 @@ typedef struct
   guint  n_arcs;
   QuoArc arcs[QUO_STATES_ARCS_MAX];
   double   w[QUO_STATES_MAX]; /* widths; in a grid all are box_width */
+  double   start_room;        /* for the arrow to the initial state of a row */
+  double   stretch;           /* of the distances above and below a row */
   gboolean is_row;
   gboolean is_tight; /* the labels of arcs are only numbers */
 } QuoStatesLayout;
@@ -74,6 +84,9 @@ typedef struct
   guint columns, rows;
   guint column[QUO_STATES_MAX];
   guint row[QUO_STATES_MAX];
+  gboolean has_half_columns; /* states in one row are at least two columns apart */
+  gboolean has_half_rows;
+  double bonus; /* for an order that is easy to read, in the units of quo_states_route() */
 } QuoStatesGrid;
 
 /* What the whole run does, by role. The class after the last role is that of crashed nodes. */
@@ -83,6 +96,8 @@ typedef struct
   guint    now[QUO_CENSUS_CLASSES_MAX + 1];
   guint    most[QUO_CENSUS_CLASSES_MAX + 1];
   gboolean is_taken[QUO_STATES_MAX][QUO_STATES_MAX];
+  guint    n_restarts;
+  gboolean is_recovered; /* a node has restarted in another role than the initial one */
   gboolean is_fired[QUO_STATES_TRANSITIONS_MAX]; /* by transition, of those in the firings */
 } QuoStatesSurvey;
 
@@ -93,8 +108,27 @@ typedef struct
   guint32 transition;
 } QuoFiring;
 
+/* What a layout depends on. */
 typedef struct
 {
+  double   width;
+  double   height;
+  double   value_width; /* of the widest value in a picture */
+  gboolean has_down;
+  gboolean has_nodes;  /* FALSE: only the machines are drawn */
+  gboolean has_counts; /* FALSE: nothing tells which transitions the run took */
+  gboolean has_strip;
+  gboolean has_legend;
+  gboolean is_picture;
+} QuoStatesFormat;
+
+/* The state machine of one kind of node, or that of all nodes. */
+typedef struct
+{
+  int              machine;   /* of the declaration; -1: all nodes */
+  guint8          *members;   /* by node; NULL: all */
+  guint            n_members;
+  QuoWriters      *writers;
   QuoRun          *run;
   QuoReplay       *replay;
   QuoTrace        *trace;
@@ -108,10 +142,9 @@ typedef struct
   GArray          *grids;      /* of QuoStatesGrid: the candidates */
   guint            n_declared; /* arcs that are declared, the first ones */
   const char      *reset;      /* leads from every state to the initial one; or NULL */
-  double           laid_width; /* what it was laid out for */
-  double           laid_height;
+  QuoStatesFormat  format;     /* what it was laid out for */
   QuoStatesDetail detail;
-  gboolean        has_down;
+  gboolean        has_restart_arc; /* it reaches the initial state */
   gboolean        is_numbered; /* arcs have numbers, and their names are listed below */
   double          spare;       /* height that the layout does not need, px */
   QuoBox          panel;       /* of the machine, content px */
@@ -131,6 +164,15 @@ typedef struct
   guint32         n_scanned;   /* events that were searched for votes */
   QuoLabeler      *labeler;
 } QuoStatesView;
+
+/* The view. The strip and the crashed nodes belong to @all, which is also the only machine unless
+ * the protocol declares several. */
+typedef struct
+{
+  QuoStatesView *all;
+  QuoStatesView *machines[QUO_STATES_MACHINES_MAX];
+  guint          n_machines;
+} QuoStates;
 
 typedef struct
 {
@@ -173,6 +215,29 @@ quo_states_role (const QuoStatesView *self,
   return &quo_trace_declaration (self->trace)->roles[self->role_of[state]];
 }
 
+static inline const char *
+quo_states_name (const QuoStatesView *self,
+                 guint                state)
+{
+  return quo_palette_role_id (quo_trace_index_palette (self->index), self->role_of[state]);
+}
+
+/* The font of the transitions. */
+static inline QuoFont
+quo_states_font (const QuoStatesView *self)
+{
+  return !self->format.has_nodes && self->detail == QUO_DETAIL_ALL ? QUO_FONT_BODY : QUO_FONT_SMALL;
+}
+
+static inline gboolean
+quo_states_has_transition (const QuoStatesView *self,
+                           guint                transition)
+{
+  return self->machine < 0
+         || quo_machine_has_transition (quo_trace_declaration (self->trace), (guint) self->machine,
+                                        transition);
+}
+
 static inline QuoBox
 quo_states_in_view (const QuoStatesFrame *frame,
                     QuoBox                box)
@@ -195,8 +260,14 @@ double   quo_states_row_y         (const QuoStrips       *strip,
                                    guint                  node);
 void     quo_states_draw_bars     (QuoStrips             *strip);
 
+double   quo_states_lanes_height  (const QuoStatesView   *self);
 QuoPen   quo_states_candidate_pen (const QuoStrips       *strip,
                                    guint                  role);
+
+/* layers.c */
+gboolean quo_states_find_layers  (const QuoStatesLayout *self,
+                                  guint                  initial,
+                                  QuoStatesGrid          ret_grids[3]);
 
 /* layout.c */
 QuoBox   quo_states_box          (const QuoStatesLayout *self,
@@ -220,12 +291,14 @@ QuoArc  *quo_states_arc           (QuoStatesLayout       *layout,
 gboolean quo_states_survey        (QuoStatesView         *self);
 void     quo_states_declare       (QuoStatesView         *self);
 guint32  quo_states_loops         (const QuoDeclaration  *declaration);
-guint32  quo_states_entries       (const QuoPalette      *palette,
+guint32  quo_states_entries       (const QuoStatesView   *self,
                                    const char            *word);
 guint32  quo_states_candidates    (const QuoPalette      *palette,
                                    gboolean               with_earlier);
+gboolean quo_states_restarts_anew (const QuoStatesView   *self);
 
 /* nodes.c */
+gboolean quo_states_are_counted   (const QuoStatesView   *self);
 double   quo_states_chip_height   (const QuoStatesView   *self);
 void     quo_states_size_boxes    (QuoStatesView         *self,
                                    guint                  n_across,
@@ -236,10 +309,8 @@ void     quo_states_draw_boxes    (QuoStatesFrame        *frame);
 void     quo_states_draw_down     (QuoStatesFrame        *frame);
 
 /* panes.c */
-void     quo_states_lay_out       (QuoStatesView         *self,
-                                   double                 width,
-                                   double                 height,
-                                   gboolean               has_down);
+void     quo_states_lay_out       (QuoStates             *self,
+                                   const QuoStatesFormat *format);
 
 /* row.c */
 double   quo_states_row_height    (const QuoStatesLayout *self);
@@ -251,7 +322,7 @@ double   quo_states_strip_height  (const QuoStatesView   *self,
 void     quo_states_draw_strip    (QuoStatesFrame        *frame);
 
 /* triggers.c */
-int      quo_states_find_trigger  (QuoTrace              *trace,
+int      quo_states_find_trigger  (const QuoStatesView   *self,
                                    const QuoMove         *move);
 guint    quo_states_times_fired   (const QuoStatesFrame  *frame,
                                    guint                  transition);

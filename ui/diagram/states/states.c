@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The declared state machine: who is where, what was taken and how often. */
+/* The declared state machines: who is where, what was taken and how often. */
 
 #include "diagram/states/states-private.h"
 
@@ -12,6 +12,9 @@
 
 #define NATURAL_WIDTH  1040.0
 #define NATURAL_HEIGHT 860.0
+#define NATURAL_LOW    480.0 /* without the strip */
+#define PANEL_WIDTH    520.0
+#define PANEL_HEIGHT   270.0
 
 static gboolean
 states_is_offered (QuoRun *run)
@@ -38,36 +41,98 @@ find_votes (QuoStatesView *self)
     }
 }
 
-static gpointer
-states_create (QuoRun     *run,
-               QuoMetrics *metrics)
+/* Completes a machine whose run, nodes and initial role are set. */
+static void
+read_machine (QuoStatesView *self)
 {
-  QuoStatesView *self = g_new0 (QuoStatesView, 1);
-
-  self->run = run;
-  self->replay = quo_run_new_replay (run);
-  self->trace = quo_run_trace (run);
-  self->metrics = metrics;
-  self->index = quo_trace_index_new (self->trace);
-  self->n_nodes = quo_trace_n_nodes (self->trace);
-  self->grids = g_array_new (FALSE, TRUE, sizeof (QuoStatesGrid));
-  self->votes = g_array_new (FALSE, FALSE, sizeof (guint32));
-  self->firings = g_array_new (FALSE, FALSE, sizeof (QuoFiring));
-  self->labeler = quo_labeler_new ();
-
   const QuoPalette *palette = quo_trace_index_palette (self->index);
   QuoCensusSpec spec = { .field = palette->role, .n_classes = (guint) palette->n_roles,
                          .epoch = palette->epoch,
                          .loops = quo_states_loops (palette->declaration),
-                         .starts = quo_states_entries (palette, ""),
-                         .restarts = quo_states_entries (palette, "restart") };
+                         .starts = quo_states_entries (self, ""),
+                         .restarts = quo_states_entries (self, "restart"),
+                         .members = self->members, .initial = self->initial };
 
+  self->grids = g_array_new (FALSE, TRUE, sizeof (QuoStatesGrid));
+  self->firings = g_array_new (FALSE, FALSE, sizeof (QuoFiring));
   self->n_roles = spec.n_classes;
-  self->initial = (guint) palette->declaration->fields[palette->role].initial;
   self->census = quo_census_new (self->trace, &spec);
   quo_states_survey (self);
   quo_states_declare (self);
-  find_votes (self);
+}
+
+static void
+free_machine (QuoStatesView *self)
+{
+  g_array_unref (self->grids);
+  g_array_unref (self->firings);
+  quo_census_free (self->census);
+  g_free (self->members);
+  g_free (self);
+}
+
+/* Adds a declared machine, unless it has no nodes or only one state. It borrows what does not
+ * depend on the machine from @self->all. */
+static void
+add_machine (QuoStates *self,
+             guint      nth)
+{
+  const QuoStatesView *all = self->all;
+  QuoSim *sim = quo_run_sim (all->run);
+  const QuoSimConfig *config = sim != NULL ? quo_sim_get_config (sim) : NULL;
+  QuoStatesView *machine = g_new0 (QuoStatesView, 1);
+
+  machine->machine = (int) nth;
+  machine->initial = (guint) quo_trace_declaration (all->trace)->machines[nth].initial;
+  machine->run = all->run;
+  machine->replay = all->replay;
+  machine->trace = all->trace;
+  machine->metrics = all->metrics;
+  machine->index = all->index;
+  machine->writers = all->writers;
+  machine->labeler = all->labeler;
+  machine->has_votes = all->has_votes;
+  machine->n_nodes = all->n_nodes;
+  machine->members = g_new0 (guint8, all->n_nodes + 1);
+  for (guint node = 0; node < all->n_nodes; node++)
+    {
+      machine->members[node] = quo_machine_of_node (config, node) == nth;
+      machine->n_members += machine->members[node];
+    }
+  read_machine (machine);
+  if (machine->n_members > 0 && machine->n_states > 1 && self->n_machines < QUO_STATES_MACHINES_MAX)
+    self->machines[self->n_machines++] = machine;
+  else
+    free_machine (machine);
+}
+
+static gpointer
+states_create (QuoRun     *run,
+               QuoMetrics *metrics)
+{
+  QuoStates *self = g_new0 (QuoStates, 1);
+  QuoStatesView *all = self->all = g_new0 (QuoStatesView, 1);
+
+  all->machine = -1;
+  all->run = run;
+  all->replay = quo_run_new_replay (run);
+  all->trace = quo_run_trace (run);
+  all->metrics = metrics;
+  all->index = quo_trace_index_new (all->trace);
+  all->writers = quo_writers_new (run);
+  all->n_nodes = all->n_members = quo_trace_n_nodes (all->trace);
+  all->votes = g_array_new (FALSE, FALSE, sizeof (guint32));
+  all->labeler = quo_labeler_new ();
+
+  const QuoPalette *palette = quo_trace_index_palette (all->index);
+
+  all->initial = (guint) palette->declaration->fields[palette->role].initial;
+  read_machine (all);
+  find_votes (all);
+  for (guint i = 0; i < quo_declaration_n_machines (palette->declaration); i++)
+    add_machine (self, i);
+  if (self->n_machines == 0)
+    self->machines[self->n_machines++] = all;
 
   return self;
 }
@@ -75,24 +140,89 @@ states_create (QuoRun     *run,
 static void
 states_destroy (gpointer data)
 {
-  QuoStatesView *self = data;
+  QuoStates *self = data;
+  QuoStatesView *all = self->all;
 
-  quo_replay_free (self->replay);
-  g_array_unref (self->grids);
-  g_array_unref (self->votes);
-  g_array_unref (self->firings);
-  quo_labeler_free (self->labeler);
-  quo_census_free (self->census);
-  quo_trace_index_free (self->index);
+  for (guint i = 0; i < self->n_machines; i++)
+    if (self->machines[i] != all)
+      free_machine (self->machines[i]);
+  quo_replay_free (all->replay);
+  g_array_unref (all->votes);
+  quo_labeler_free (all->labeler);
+  quo_writers_free (all->writers);
+  quo_trace_index_free (all->index);
+  free_machine (all);
   g_free (self);
 }
 
-/* While the future is hidden, the place for crashed nodes must not give a crash away. */
-static gboolean
-has_down (QuoStatesView *self,
-          const QuoView *view)
+/* Finds what the nodes hold at @time. */
+static QuoHeldValue
+look_at_values (QuoStatesView *self,
+                const QuoView *view,
+                QuoTime        time)
 {
-  return view->hides_future || self->survey.most[self->n_roles] > 0;
+  QuoHeldValue held = { .field = -1 };
+  QuoView shown = *view;
+
+  shown.time = time;
+  shown.is_whole = FALSE;
+  if (self->n_nodes <= QUO_STATES_DOTS_MAX)
+    quo_held_value_look (&held, self->index, self->replay, &shown);
+  return held;
+}
+
+/* A picture of the whole run shows its end. */
+static QuoTime
+time_shown (QuoStatesView *self,
+            const QuoView *view)
+{
+  return view->is_whole ? quo_run_end (self->run) : view->time;
+}
+
+/* Returns the width of the widest value in any panel of a picture. */
+static double
+measure_values (QuoStatesView *self,
+                const QuoView *view)
+{
+  double width = 0;
+
+  for (guint i = 0; i < MAX (view->n_panels, 1) && self->n_nodes <= QUO_STATES_NAMES_MAX; i++)
+    {
+      QuoHeldValue held = look_at_values (self, view, view->n_panels > 1 ? view->panels[i]
+                                                                         : time_shown (self, view));
+
+      for (guint node = 0; node < self->n_nodes; node++)
+        {
+          g_autofree char *text = quo_held_value_text (&held, self->replay, node, FALSE);
+
+          if (text != NULL)
+            width = MAX (width, quo_metrics_get_width (self->metrics, QUO_FONT_SMALL, 0, text));
+        }
+    }
+  return ceil (width);
+}
+
+/* While the future is hidden, the place for crashed nodes must not give a crash away. */
+static QuoStatesFormat
+find_format (QuoStatesView *self,
+             const QuoView *view,
+             double         width,
+             double         height)
+{
+  gboolean has_nodes = quo_view_shows (view, QUO_FIGURE_CARDS);
+  gboolean has_counts = quo_view_shows (view, QUO_FIGURE_COUNTS);
+
+  return (QuoStatesFormat) {
+    .width = width,
+    .height = height,
+    .value_width = view->is_picture ? measure_values (self, view) : 0,
+    .has_down = has_nodes && (view->hides_future || self->survey.most[self->n_roles] > 0),
+    .has_nodes = has_nodes,
+    .has_counts = has_counts,
+    .has_strip = has_nodes && quo_view_shows (view, QUO_FIGURE_AXIS) && view->n_panels < 2,
+    .has_legend = has_counts && quo_view_shows (view, QUO_FIGURE_LEGEND),
+    .is_picture = view->is_picture,
+  };
 }
 
 static void
@@ -101,27 +231,37 @@ states_extent (gpointer       data,
                double        *ret_width,
                double        *ret_height)
 {
-  QuoStatesView *self = data;
+  QuoStates *self = data;
   double zoom = MAX (quo_view_zoom (view), 1);
+  gboolean is_panel = view->n_panels > 1;
 
-  *ret_width = (view->width > 0 ? view->width : NATURAL_WIDTH) * zoom;
-  *ret_height = view->height * zoom;
-  if (view->height > 0)
+  *ret_width = (view->width > 0 ? view->width : is_panel ? PANEL_WIDTH : NATURAL_WIDTH) * zoom;
+  *ret_height = view->height > 0 ? view->height * zoom : PANEL_HEIGHT * self->n_machines;
+  if (view->height > 0 || is_panel)
     return;
 
-  quo_states_lay_out (self, *ret_width, NATURAL_HEIGHT, has_down (self, view));
-  *ret_height = NATURAL_HEIGHT - floor (self->spare);
+  QuoStatesFormat format = find_format (self->all, view, *ret_width, NATURAL_HEIGHT);
+
+  if (!format.has_strip)
+    format.height = NATURAL_LOW;
+  quo_states_lay_out (self, &format);
+  *ret_height = format.height - floor (self->all->spare);
 }
 
 static void
 states_extended (gpointer data)
 {
-  QuoStatesView *self = data;
+  QuoStates *self = data;
 
-  quo_trace_index_extend (self->index);
-  find_votes (self);
-  if (quo_states_survey (self))
-    quo_states_declare (self);
+  quo_trace_index_extend (self->all->index);
+  find_votes (self->all);
+  for (guint i = 0; i <= self->n_machines; i++)
+    {
+      QuoStatesView *machine = i < self->n_machines ? self->machines[i] : self->all;
+
+      if (quo_states_survey (machine))
+        quo_states_declare (machine);
+    }
 }
 
 /* Adds arcs for transitions that were taken but not declared. */
@@ -151,7 +291,7 @@ frame_init (QuoStatesFrame *frame,
     .view = view,
     .scene = scene,
     .palette = quo_trace_index_palette (self->index),
-    .time = view->is_whole ? quo_run_end (self->run) : view->time,
+    .time = time_shown (self, view),
   };
   frame->n_events = view->is_whole ? quo_trace_length (self->trace)
                                    : quo_trace_find (self->trace, view->time);
@@ -165,83 +305,143 @@ frame_init (QuoStatesFrame *frame,
     frame->population[s] = population[self->role_of[s]];
   for (guint i = 0; i < n * n; i++)
     frame->taken[i] = taken[self->role_of[i / n] * self->n_roles + self->role_of[i % n]];
-  /* A picture of the whole run shows its end. */
-  QuoView shown = *view;
-  shown.time = frame->time;
-  shown.is_whole = FALSE;
-  frame->held = (QuoHeldValue) { .field = -1 };
-  if (self->n_nodes <= QUO_STATES_DOTS_MAX)
-    quo_held_value_look (&frame->held, self->index, self->replay, &shown);
+  frame->held = look_at_values (self, view, frame->time);
 }
 
-/* Draws the machine's panel and its legend. Many nodes get a summary of their values too. */
 static void
-draw_panel (QuoStatesFrame *frame)
+collect_signs (QuoSigns *signs)
 {
-  QuoScene *scene = frame->scene;
-  QuoBox panel = quo_states_in_view (frame, frame->self->panel);
-  const char *texts[] = { _("not taken"), _("taken (× count)") };
-  double x = panel.x + panel.width - QUO_CARD_PAD, y = panel.y + 13;
+  quo_signs_add (signs, QUO_SIGN_LINE, QUO_PEN (.style = QUO_STYLE_TEXT, .width = 1.9f),
+                 _("taken (× count)"));
+  quo_signs_add (signs, QUO_SIGN_LINE, QUO_PEN (.style = QUO_STYLE_TRANSITION, .opacity = 0.65f),
+                 _("not taken"));
+}
 
-  quo_glyph_card (scene, panel, NULL);
-  for (guint i = 0; i < G_N_ELEMENTS (texts) && panel.width > 300 &&
-                    frame->self->layout.top > frame->self->panel.y; i++)
+/* Draws the legend at the right end of @room, and takes its width from it. */
+static gboolean
+draw_legend (QuoStatesFrame *frame,
+             QuoBox         *room)
+{
+  g_auto(QuoSigns) signs = { .n = 0 };
+  double width = 56;
+
+  collect_signs (&signs);
+  for (guint i = 0; i < signs.n; i++)
+    width += quo_glyph_width (frame->scene, QUO_FONT_SMALL, signs.signs[i].text);
+  if (width > room->width)
+    return FALSE;
+  room->width -= (float) width;
+  quo_signs_draw (&signs, frame->scene,
+                  quo_glyph_box (room->x + room->width, room->y, width, room->height));
+  return TRUE;
+}
+
+/* Writes a text at the left end of @room, and takes its width from it. */
+static void
+write_head (QuoStatesFrame *frame,
+            const QuoPen   *pen,
+            const char     *text,
+            QuoBox         *room)
+{
+  double width = quo_glyph_fit (frame->scene, pen, room->x, room->y + room->height / 2, text,
+                                room->width) + 14;
+
+  *room = quo_glyph_box (room->x + width, room->y, room->width - width, room->height);
+}
+
+/* Draws a machine's panel and the line above it. Many nodes get a summary of their values there.
+ * Returns whether that line has the legend. */
+static gboolean
+draw_panel (QuoStatesFrame *frame,
+            gboolean        wants_legend)
+{
+  QuoStatesView *self = frame->self;
+  QuoBox panel = quo_states_in_view (frame, self->panel);
+  QuoBox room = quo_glyph_box (panel.x + QUO_CARD_PAD, panel.y + 5, panel.width - 2 * QUO_CARD_PAD,
+                               QUO_SIGNS_LINE);
+
+  if (self->format.has_nodes || self->machine >= 0)
+    quo_glyph_card (frame->scene, panel, NULL);
+  if (self->layout.top <= self->panel.y)
+    return FALSE;
+  if (self->machine >= 0)
+    write_head (frame, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_STRONG),
+                _(frame->palette->declaration->machines[self->machine].id), &room);
+  if (self->reset != NULL)
     {
-      x -= quo_glyph_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL,
-                                           .align = QUO_ALIGN_END), x, y, texts[i]);
-      quo_scene_add_line (scene, QUO_PEN (.style = i > 0 ? QUO_STYLE_TEXT : QUO_STYLE_TRANSITION,
-                                          .width = i > 0 ? 1.9f : 0, .opacity = i > 0 ? 1 : 0.65f),
-                          x - 24, y, x - 6, y);
-      x -= 38;
+      g_autofree char *reset = g_strdup_printf (_("any state → %s: %s"),
+                                                quo_palette_role_id (frame->palette, self->initial),
+                                                _(self->reset));
+
+      write_head (frame, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL,
+                                  .title = reset), reset, &room);
     }
 
-  if (frame->self->reset != NULL && frame->self->layout.top > frame->self->panel.y)
-    {
-      g_autofree char *reset
-        = g_strdup_printf (_("any state → %s: %s"),
-                           quo_palette_role_id (frame->palette, frame->self->initial),
-                           _(frame->self->reset));
-      double width = MIN (quo_glyph_width (scene, QUO_FONT_SMALL, reset) + 1,
-                          x - panel.x - QUO_CARD_PAD);
+  gboolean has_legend = wants_legend && draw_legend (frame, &room);
+  g_autofree char *text = self->n_nodes > QUO_STATES_NAMES_MAX && self->format.has_nodes
+    ? quo_held_value_summary (&frame->held, self->replay) : NULL;
 
-      quo_glyph_fit (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL,
-                                     .title = reset), x - width, y, reset, width);
-      x -= width + 12;
-    }
-
-  g_autofree char *text = frame->self->n_nodes > QUO_STATES_NAMES_MAX
-    ? quo_held_value_summary (&frame->held, frame->self->replay) : NULL;
-
-  quo_scene_set_layer (scene, QUO_LAYER_MOVING);
+  quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
   if (text != NULL)
-    quo_glyph_fit (scene, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL_STRONG),
-                   panel.x + QUO_CARD_PAD, y, text, x - panel.x - QUO_CARD_PAD);
-  quo_scene_set_layer (scene, QUO_LAYER_STILL);
+    write_head (frame, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL_STRONG), text,
+                &room);
+  quo_scene_set_layer (frame->scene, QUO_LAYER_STILL);
+  return has_legend;
 }
 
 static void
-light (gpointer data,
-       guint64  thing,
-       QuoStyle style)
+light_box (QuoStatesFrame *frame,
+           guint64         thing,
+           QuoStyle        style,
+           QuoBox          box)
+{
+  quo_scene_add_rectangle (frame->scene,
+                           QUO_PEN (.style = style, .paint = QUO_PAINT_STROKE, .id = thing),
+                           box.x - 3, box.y - 3, box.width + 6, box.height + 6,
+                           MIN (MIN (box.height, box.width) / 2 + 3, 11));
+}
+
+static void
+light_in_machine (gpointer data,
+                  guint64  thing,
+                  QuoStyle style)
+{
+  QuoStatesFrame *frame = data;
+  QuoStatesView *self = frame->self;
+  guint64 index = quo_thing_index (thing);
+
+  if (quo_thing_kind (thing) == QUO_THING_TRANSITION)
+    quo_states_ring_arc (frame, (guint) MIN (index, G_MAXUINT), style);
+  else if (quo_thing_kind (thing) == QUO_THING_ROLE && index < self->n_roles &&
+           self->state_of[index] != G_MAXUINT)
+    light_box (frame, thing, style,
+               quo_states_in_view (frame, quo_states_box (&self->layout, self->state_of[index])));
+}
+
+static void
+light_node (gpointer data,
+            guint64  thing,
+            QuoStyle style)
 {
   QuoStatesFrame *frame = data;
   QuoBox box;
 
-  if (quo_thing_kind (thing) == QUO_THING_TRANSITION)
-    {
-      quo_states_ring_arc (frame, (guint) MIN (quo_thing_index (thing), G_MAXUINT), style);
-      return;
-    }
-  if ((quo_thing_kind (thing) != QUO_THING_PARTICIPANT &&
-       quo_thing_kind (thing) != QUO_THING_ROLE) ||
-      !quo_scene_get_id_bounds (frame->scene, thing, &box))
-    return;
-  quo_scene_add_rectangle (frame->scene,
-                           QUO_PEN (.style = style, .paint = QUO_PAINT_STROKE,
-                                    .id = thing),
-                           box.x - 3, box.y - 3, box.width + 6, box.height + 6,
-                           quo_thing_kind (thing) == QUO_THING_ROLE
-                             ? 12 : MIN (box.height, box.width) / 2 + 3);
+  if (quo_thing_kind (thing) == QUO_THING_PARTICIPANT &&
+      quo_scene_get_id_bounds (frame->scene, thing, &box))
+    light_box (frame, thing, style, box);
+}
+
+static void
+report_omissions (QuoStatesView *all,
+                  gboolean       lacks_legend,
+                  QuoScene      *scene)
+{
+  if (all->format.has_strip && all->strip.height <= 0)
+    quo_scene_add_omission (scene, _("There is no room for the roles over time."));
+  if (all->format.has_down && all->down.height <= 0)
+    quo_scene_add_omission (scene, _("There is no room for the crashed nodes."));
+  if (lacks_legend)
+    quo_scene_add_omission (scene, _("There is no room for the legend."));
 }
 
 static void
@@ -249,26 +449,59 @@ states_draw (gpointer       data,
              const QuoView *view,
              QuoScene      *scene)
 {
-  QuoStatesView *self = data;
-  QuoStatesFrame frame;
+  QuoStates *self = data;
+  QuoStatesFrame frame = { .self = NULL };
   double width, height;
 
   if (view->width < 1 || view->height < 1)
     return;
   states_extent (self, view, &width, &height);
-  quo_states_lay_out (self, width, height, has_down (self, view));
-  frame_init (&frame, self, view, scene);
-  add_undeclared (&frame);
-  quo_states_light (&frame);
 
+  QuoStatesFormat format = find_format (self->all, view, width, height);
+  gboolean wants_legend = format.has_legend;
+
+  quo_states_lay_out (self, &format);
   quo_scene_push_clip (scene, 0, 0, view->width, view->height);
-  draw_panel (&frame);
-  quo_states_draw_arcs (&frame);
-  quo_states_draw_boxes (&frame);
+  for (guint i = 0; i < self->n_machines; i++)
+    {
+      frame_init (&frame, self->machines[i], view, scene);
+      add_undeclared (&frame);
+      quo_states_light (&frame);
+      if (wants_legend && self->n_machines > 1)
+        {
+          QuoBox room = quo_states_in_view (&frame, quo_glyph_box (0, 1, width - 14, QUO_SIGNS_LINE));
+
+          wants_legend = !draw_legend (&frame, &room);
+        }
+      if (draw_panel (&frame, wants_legend))
+        wants_legend = FALSE;
+      quo_states_draw_arcs (&frame);
+      quo_states_draw_boxes (&frame);
+      quo_selection_draw (view, scene, light_in_machine, &frame);
+    }
+  if (frame.self != self->all)
+    frame_init (&frame, self->all, view, scene);
   quo_states_draw_down (&frame);
   quo_states_draw_strip (&frame);
-  quo_selection_draw (view, scene, light, &frame);
+  quo_selection_emphasize (view, scene, light_node, &frame);
+  quo_selection_draw (view, scene, light_node, &frame);
   quo_scene_pop_clip (scene);
+  if (view->is_picture)
+    report_omissions (self->all, wants_legend, scene);
+}
+
+static double
+states_legend (gpointer       data,
+               const QuoView *view,
+               QuoScene      *scene)
+{
+  g_auto(QuoSigns) signs = { .n = 0 };
+
+  if (!quo_view_shows (view, QUO_FIGURE_COUNTS))
+    return 0;
+  collect_signs (&signs);
+  quo_signs_draw (&signs, scene, quo_glyph_box (0, 0, view->width, QUO_SIGNS_LINE));
+  return QUO_SIGNS_LINE;
 }
 
 const QuoDiagramClass quo_states_diagram = {
@@ -281,4 +514,5 @@ const QuoDiagramClass quo_states_diagram = {
   .extent = states_extent,
   .draw = states_draw,
   .extended = states_extended,
+  .legend = states_legend,
 };

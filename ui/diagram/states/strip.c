@@ -13,12 +13,13 @@
 #include <glib/gi18n-lib.h>
 #include <math.h>
 
+#define CARD_HEAD      30.0
 #define NOTES_HEIGHT   20.0
 #define AXIS_HEIGHT    26.0
 #define VACANCY_HEIGHT 22.0
 #define NOTES_MAX      24
 #define LINKS_MAX      200
-#define EPOCHS_MAX     7
+#define EPOCHS_MAX     5
 #define LABELS_APART   80.0
 
 static guint32
@@ -35,7 +36,13 @@ leading_roles (const QuoStatesView *self)
 static double
 foot_height (const QuoStatesView *self)
 {
-  return AXIS_HEIGHT + (leading_roles (self) != 0 ? VACANCY_HEIGHT : 0);
+  g_autoptr (GArray) periods
+    = leading_roles (self) != 0 && self->format.is_picture
+        ? quo_timeline_vacancies (self->index, leading_roles (self), quo_run_end (self->run))
+        : NULL;
+  gboolean has_vacancies = periods != NULL ? periods->len > 0 : leading_roles (self) != 0;
+
+  return AXIS_HEIGHT + (has_vacancies ? VACANCY_HEIGHT : 0);
 }
 
 /* Returns the height of the strip with roomy rows, or the least with which it is readable. */
@@ -45,8 +52,8 @@ quo_states_strip_height (const QuoStatesView *self, gboolean is_roomy)
   double rows = is_roomy ? MIN (self->n_nodes * 36.0, 280) : self->n_nodes * 17.0;
 
   if (self->n_nodes > QUO_STATES_NAMES_MAX)
-    rows = is_roomy ? 160 : 60;
-  return QUO_CARD_HEAD + NOTES_HEIGHT + rows + foot_height (self);
+    rows = (is_roomy ? 220 : 56) + quo_states_lanes_height (self);
+  return CARD_HEAD + NOTES_HEIGHT + rows + foot_height (self);
 }
 
 /* Writes a text around @x, unless another is in the way. */
@@ -79,11 +86,12 @@ draw_lives (QuoStrips *strip, QuoEventKind kind)
   QuoStatesView *self = strip->frame->self;
   guint n_all = 0, n = quo_trace_index_marks_until (self->index, kind, strip->until);
   const guint32 *marks = quo_trace_index_marks (self->index, kind, &n_all);
-  QuoStyle style = kind == QUO_EVENT_CRASH ? QUO_STYLE_BAD : QUO_STYLE_TEXT;
+  QuoStyle style = QUO_STYLE_TEXT;
+  gboolean is_large = self->n_nodes > QUO_STATES_NAMES_MAX;
   char buffer[32];
 
   /* Events that are too close for a label each share one. */
-  for (guint first = 0, end = 0; first < n && n <= NOTES_MAX; first = end)
+  for (guint first = 0, end = 0; first < n && (n <= NOTES_MAX || is_large); first = end)
     {
       double x = event_x (strip, marks[first]), y = strip->rows.y - NOTES_HEIGHT / 2;
 
@@ -104,7 +112,7 @@ draw_lives (QuoStrips *strip, QuoEventKind kind)
       if (!annotate (strip, style, QUO_FONT_SMALL_STRONG, (x + event_x (strip, marks[end - 1])) / 2,
                      y, text))
         continue;
-      for (guint i = first; i < end; i++)
+      for (guint i = first; i < (n <= NOTES_MAX ? end : first + 1); i++)
         quo_scene_add_line (strip->frame->scene,
                             QUO_PEN (.style = style, .width = 1, .dash = QUO_DASH_DOTTED),
                             event_x (strip, marks[i]), y + 8, event_x (strip, marks[i]),
@@ -148,7 +156,7 @@ draw_links (QuoStrips *strip)
             break;
         }
 
-      QuoStyle style = is_healed ? QUO_STYLE_TEXT : QUO_STYLE_BAD;
+      QuoStyle style = is_healed ? QUO_STYLE_TEXT : QUO_STYLE_WARN;
       double x = quo_timeline_x (&strip->line, event.time), y = strip->rows.y - NOTES_HEIGHT / 2;
       g_autofree char *text
         = quo_describe_link_changes (self->trace, marks[i], marks[end - 1], end - i);
@@ -362,7 +370,11 @@ add_key (QuoStrips *strip, const QuoPen *pen, double radius, const char *text)
   double y = strip->card.y + 19;
 
   if (x < strip->key_left)
-    return;
+    {
+      if (strip->frame->view->is_picture)
+        quo_scene_add_omission (scene, _ ("There is no room for the whole legend."));
+      return;
+    }
   if (radius < 0)
     quo_scene_add_line (scene, pen, x + 8, y - 7, x + 8, y + 7);
   else if (pen != NULL)
@@ -405,7 +417,8 @@ draw_legend (QuoStrips *strip)
     {
       QuoPen pen = quo_states_share_pen (frame, s);
 
-      add_key (strip, &pen, 2, quo_declared_name (quo_states_role (self, s)->id));
+      if (self->survey.most[self->role_of[s]] > 0)
+        add_key (strip, &pen, 2, quo_states_name (self, s));
     }
   if (strip->last_epoch > EPOCHS_MAX)
     {
@@ -454,7 +467,7 @@ quo_states_draw_strip (QuoStatesFrame *frame)
                       .outlined = quo_states_candidates (frame->palette, TRUE),
                       .key_right = card.x + card.width - QUO_CARD_PAD };
   double left = card.x + QUO_CARD_PAD + quo_states_names_width (frame) + 12;
-  double top = QUO_CARD_HEAD + NOTES_HEIGHT;
+  double top = CARD_HEAD + NOTES_HEIGHT;
 
   if (card.height <= 0)
     return;
@@ -477,7 +490,8 @@ quo_states_draw_strip (QuoStatesFrame *frame)
   draw_lives (&strip, QUO_EVENT_RESTART);
   draw_vacancies (&strip);
   quo_states_draw_bars (&strip);
-  draw_legend (&strip);
+  if (quo_view_shows (frame->view, QUO_FIGURE_LEGEND))
+    draw_legend (&strip);
   quo_cursor_draw (frame->scene, frame->view, strip.rows,
                    quo_timeline_x (&strip.line, MIN (frame->time, strip.line.end)), TRUE);
   quo_scene_set_layer (frame->scene, QUO_LAYER_STILL);

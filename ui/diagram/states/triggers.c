@@ -33,8 +33,9 @@ is_noted (QuoTrace *trace, guint32 step, const char *trigger)
 /* Returns the transition that @move took, or -1 unless several connect its roles. That is the one
  * that a note of the step names. Otherwise a timer takes a timeout, and any other event does not. */
 int
-quo_states_find_trigger (QuoTrace *trace, const QuoMove *move)
+quo_states_find_trigger (const QuoStatesView *self, const QuoMove *move)
 {
+  QuoTrace *trace = self->trace;
   const QuoTransitionSpec *specs = quo_trace_declaration (trace)->transitions;
   guint32 step = quo_trace_step (trace, move->event);
   gboolean is_timer = quo_trace_kind (trace, step) == QUO_EVENT_TIMEOUT;
@@ -42,7 +43,8 @@ quo_states_find_trigger (QuoTrace *trace, const QuoMove *move)
 
   for (int i = 0; specs != NULL && specs[i].id != NULL && i < QUO_STATES_TRANSITIONS_MAX; i++)
     {
-      if (specs[i].from != move->from || specs[i].to != move->to)
+      if (specs[i].from != move->from || specs[i].to != move->to
+          || !quo_states_has_transition (self, (guint) i))
         continue;
 
       int score = is_noted (trace, step, specs[i].id)

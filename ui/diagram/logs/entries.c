@@ -1,0 +1,254 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What the entries of a log or a store say, and where the replicas differ. */
+
+#include "diagram/logs/logs-private.h"
+
+#include "sim/describe.h"
+#include "sim/display-names.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+#include <string.h>
+
+/* At most this many different values of one place are counted. */
+#define VARIANTS_MAX 8
+
+typedef struct
+{
+  const gint64 *columns;
+  guint         n;
+  gboolean      is_committed;
+} Variant;
+
+static const QuoFieldSpec *
+field_of (const QuoLogs *self)
+{
+  return &self->palette.declaration->fields[self->schema.field];
+}
+
+gboolean
+quo_logs_is_same (const QuoLogs *self,
+         const gint64  *one,
+         const gint64  *other)
+{
+  const QuoLogsSchema *schema = &self->schema;
+
+  if (self->is_log)
+    return memcmp (one, other, schema->n_columns * sizeof (gint64)) == 0;
+  for (guint i = 0; i < schema->n_order; i++)
+    if (one[schema->order[i]] != other[schema->order[i]])
+      return FALSE;
+  return one[schema->value] == other[schema->value];
+}
+
+gboolean
+quo_logs_is_committed (const QuoLogs *self, guint node, gint64 key)
+{
+  return self->is_log && key <= quo_replay_scalar (self->replay, node, (guint) self->schema.commit);
+}
+
+static void
+count_variant (const QuoLogs *self,
+               Variant       *variants,
+               guint         *n_variants,
+               const gint64  *columns,
+               gboolean       committed)
+{
+  guint i = 0;
+
+  while (i < *n_variants && !quo_logs_is_same (self, variants[i].columns, columns))
+    i++;
+  if (i == VARIANTS_MAX)
+    return;
+  if (i == *n_variants)
+    variants[(*n_variants)++] = (Variant) { .columns = columns };
+  variants[i].n++;
+  variants[i].is_committed |= committed;
+}
+
+/* The usual value is the committed one, or else the most frequent. A tie has none. */
+static QuoLogsPlace
+judge (const QuoLogs *self,
+       const Variant *variants,
+       guint          n_variants)
+{
+  const Variant *most = NULL;
+  guint n_committed = 0;
+  gboolean is_even = FALSE;
+
+  for (guint i = 0; i < n_variants; i++)
+    {
+      n_committed += self->is_log && variants[i].is_committed;
+      if (most == NULL || variants[i].n > most->n)
+        {
+          most = &variants[i];
+          is_even = FALSE;
+        }
+      else if (variants[i].n == most->n)
+        is_even = TRUE;
+    }
+  for (guint i = 0; n_committed == 1 && i < n_variants; i++)
+    if (variants[i].is_committed)
+      {
+        most = &variants[i];
+        is_even = FALSE;
+      }
+  return (QuoLogsPlace) {
+    .usual = most != NULL && !is_even && n_committed < 2 ? most->columns : NULL,
+    .is_held = n_variants > 0,
+    .is_equal = n_variants < 2,
+    .is_conflict = n_committed > 1,
+  };
+}
+
+/* Finds the places of @frame in which replicas differ, including replicas that are out of sight.
+ * A replica that lacks an entry does not differ: it is behind. */
+void
+quo_logs_compare (QuoLogsFrame *frame)
+{
+  QuoLogs *self = frame->self;
+
+  for (guint place = frame->first_place; place < frame->last_place; place++)
+    {
+      gint64 key = quo_log_writes_key (self->writes, place);
+      Variant variants[VARIANTS_MAX];
+      guint n_variants = 0;
+
+      for (guint node = 0; node < self->n_nodes; node++)
+        {
+          const QuoTable *table = quo_logs_table (self, node);
+          const gint64 *columns = table != NULL ? quo_table_get (table, key) : NULL;
+
+          if (columns != NULL)
+            count_variant (self, variants, &n_variants, columns,
+                           quo_logs_is_committed (self, node, key));
+        }
+      frame->places[place - frame->first_place] = judge (self, variants, n_variants);
+    }
+}
+
+char *
+quo_logs_key_text (const QuoLogs *self, gint64 key)
+{
+  GString *text = g_string_new (NULL);
+
+  quo_describe_value (self->trace, &field_of (self)->key, key, text);
+  return g_string_free (text, FALSE);
+}
+
+/* Returns the command of an entry, or the value of a key. An entry may have only its term. */
+char *
+quo_logs_value_text (const QuoLogs *self, const gint64 *columns)
+{
+  const QuoLogsSchema *schema = &self->schema;
+  const QuoFieldSpec *field = field_of (self);
+  GString *text = g_string_new (NULL);
+
+  if (schema->key >= 0 && columns[schema->key] != 0)
+    {
+      quo_describe_value (self->trace, &field->columns[schema->key], columns[schema->key], text);
+      g_string_append (text, " = ");
+    }
+
+  gsize length = text->len;
+
+  quo_describe_label (self->trace, &field->columns[schema->value], columns[schema->value], text);
+  if (text->len == length && schema->epoch < 0)
+    g_string_append (text, "–");
+  return g_string_free (text, FALSE);
+}
+
+/* Returns the version of a stored value, which may be empty. */
+char *
+quo_logs_version_text (const QuoLogs *self, const gint64 *columns)
+{
+  const QuoLogsSchema *schema = &self->schema;
+  GString *text = g_string_new (NULL);
+
+  for (guint i = 0; i < schema->n_order; i++)
+    {
+      const QuoColumn *column = &field_of (self)->columns[schema->order[i]];
+      gint64 value = columns[schema->order[i]];
+
+      if (column->type == QUO_TYPE_NODE ? value == QUO_NO_NODE
+                                        : value == 0 && column->type != QUO_TYPE_INT)
+        continue;
+      /* A single value is not a sibling, and several have a box each. */
+      if (g_str_equal (column->id, "siblings"))
+        continue;
+      if (text->len > 0)
+        g_string_append (text, " · ");
+      if (column->type == QUO_TYPE_INT)
+        g_string_append_printf (text, "%s ", quo_display_name (column->id));
+      quo_describe_value (self->trace, column, value, text);
+    }
+  return g_string_free (text, FALSE);
+}
+
+/* Describes an entry with all its columns, as in "5: x = 1, term 4". */
+void
+quo_logs_describe (const QuoLogs *self, gint64 key, const gint64 *columns, GString *out)
+{
+  const QuoFieldSpec *field = field_of (self);
+  g_autofree char *value = quo_logs_value_text (self, columns);
+
+  quo_describe_value (self->trace, &field->key, key, out);
+  g_string_append_printf (out, ": %s", value);
+  for (int i = 0; i < (int) self->schema.n_columns; i++)
+    {
+      if (i == self->schema.value || i == self->schema.key
+          || (columns[i] == 0 && field->columns[i].type == QUO_TYPE_NAME))
+        continue;
+      g_string_append_printf (out, "%s%s ", g_str_has_suffix (out->str, ": ") ? "" : ", ",
+                              quo_display_name (field->columns[i].id));
+      quo_describe_label (self->trace, &field->columns[i], columns[i], out);
+    }
+}
+
+/* Returns the tint of the client that wrote a value, or a command such as "x = 1". */
+guint
+quo_logs_value_tint (const QuoLogs *self, gint64 key, const char *text)
+{
+  const char *sign = strstr (text, " = ");
+
+  if (self->is_log && sign == NULL)
+    return QUO_TINT_NEUTRAL;
+
+  g_autofree char *name
+    = self->is_log ? g_strndup (text, (gsize) (sign - text)) : quo_logs_key_text (self, key);
+
+  return quo_writers_text_tint (self->writers, name, self->is_log ? sign + strlen (" = ") : text);
+}
+
+static void
+measure_text (QuoLogs *self, QuoFont font, const char *text)
+{
+  double width = quo_metrics_get_width (self->metrics, font, 0, text);
+
+  /* Each sibling has a box of its own. */
+  for (const char *bar = strchr (text, '|'); bar != NULL; bar = strchr (bar + 1, '|'))
+    width += 12;
+  self->text_width = MAX (self->text_width, ceil (width));
+}
+
+/* Measures the entries that have been read since the last call. */
+void
+quo_logs_measure (QuoLogs *self)
+{
+  const GArray *samples = quo_log_writes_samples (self->writes);
+
+  for (; self->n_measured < samples->len; self->n_measured++)
+    {
+      const QuoLogSample *sample = &g_array_index (samples, QuoLogSample, self->n_measured);
+      g_autofree char *value = quo_logs_value_text (self, sample->columns);
+      g_autofree char *version = quo_logs_version_text (self, sample->columns);
+      g_autofree char *key = quo_logs_key_text (self, sample->key);
+
+      measure_text (self, self->schema.epoch >= 0 ? QUO_FONT_SMALL : QUO_FONT_STRONG, value);
+      measure_text (self, QUO_FONT_SMALL, version);
+      if (!self->is_log)
+        measure_text (self, QUO_FONT_STRONG, key);
+      self->has_versions |= *version != '\0';
+    }
+}

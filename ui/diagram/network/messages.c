@@ -1,0 +1,421 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The messages in flight, and those just lost. The subject is labelled, context is faint, and
+ * routine messages are counted. */
+
+#include "diagram/network/network-private.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+
+#define MESSAGES_MAX 500 /* more are sampled */
+#define TAGS_MAX 100     /* more are dots, which are painted many times faster */
+#define LABELS_MAX 40    /* if every message is drawn, more have labels only as the subject */
+#define ANCHORS_MAX 6
+#define TRACE_BACK 4000  /* events that are looked through for recent losses */
+#define TRACE_AHEAD 4000 /* and for duplicates that are still to arrive */
+#define FAINT 0.35F
+
+/* One label for identical messages from one node or to one node. */
+typedef struct
+{
+  char *text;
+  char *head; /* a shorter text, or NULL */
+  QuoStyle style;
+  guint64 id;
+  guint from;
+  guint to;
+  guint n;
+  gboolean is_subject;
+  double away; /* from its messages, px */
+  QuoPoint anchors[ANCHORS_MAX];
+} Caption;
+
+typedef struct
+{
+  QuoNetworkFrame *frame;
+  QuoRelevance *relevance;
+  GArray *captions;
+  gboolean labels_all;
+} Traffic;
+
+static QuoTime
+arrival_time (QuoNetworkFrame *frame,
+              guint32          send,
+              guint32          peer)
+{
+  QuoTrace *trace = frame->self->trace;
+
+  if (peer != QUO_NO_EVENT)
+    return quo_trace_time (trace, peer);
+  QuoSim *sim = quo_run_sim (frame->self->run);
+  QuoTime planned = sim != NULL ? quo_sim_arrival (sim, send) : QUO_TIME_NEVER;
+  if (planned > QUO_TIME_MAX)
+    planned = quo_trace_time (trace, send)
+              + quo_trace_index_typical_flight (frame->self->index) * 2;
+  return planned;
+}
+
+/* How far on its way the message is, 0 to 1. */
+static double
+progress (QuoNetworkFrame *frame,
+          const QuoEvent  *send)
+{
+  QuoTrace *trace = frame->self->trace;
+  QuoTime end = arrival_time (frame, send->index, send->peer);
+  double share = 1;
+
+  if (send->peer != QUO_NO_EVENT && quo_trace_kind (trace, send->peer) == QUO_EVENT_LOSE)
+    {
+      QuoEvent loss;
+      quo_trace_read (trace, send->peer, &loss);
+      share = quo_trace_index_lost_at (frame->self->index, &loss);
+    }
+  if (end <= send->time)
+    return share;
+  return share * CLAMP ((double) (frame->time - send->time) / (double) (end - send->time),
+                        0, 1);
+}
+
+static void
+describe_message (QuoNetworkFrame *frame,
+                  const QuoEvent  *send,
+                  GString         *out)
+{
+  char from[32], to[32];
+
+  quo_describe_message (frame->self->trace, send, out);
+  g_string_append_printf (out, ", %s → %s",
+                          quo_trace_label (frame->self->trace, send->node, from),
+                          quo_trace_label (frame->self->trace, send->to, to));
+}
+
+/* A selected message counts as the subject. */
+static QuoLevel
+find_level (QuoRelevance *relevance, const QuoView *view, guint32 send)
+{
+  return view->selected == quo_thing_id (QUO_THING_EVENT, send)
+           ? QUO_LEVEL_SUBJECT
+           : quo_relevance_level (relevance, send);
+}
+
+static void
+clear_caption (gpointer data)
+{
+  Caption *caption = data;
+
+  g_free (caption->text);
+  g_free (caption->head);
+}
+
+/* Takes the texts of @caption. In a large cluster, all identical messages share a label. */
+static void
+add_caption (Traffic *self, Caption caption, QuoPoint at)
+{
+  gboolean is_large = self->frame->self->n_nodes > QUO_NETWORK_MESH_MAX;
+
+  for (guint i = 0; i < self->captions->len; i++)
+    {
+      Caption *other = &g_array_index (self->captions, Caption, i);
+
+      if (!g_str_equal (other->text, caption.text)
+          || (other->from != caption.from && other->to != caption.to && !is_large))
+        continue;
+      other->from = other->from == caption.from ? other->from : G_MAXUINT;
+      other->to = other->to == caption.to ? other->to : G_MAXUINT;
+      other->is_subject |= caption.is_subject;
+      if (other->n < ANCHORS_MAX)
+        other->anchors[other->n] = at;
+      other->n++;
+      clear_caption (&caption);
+      return;
+    }
+  caption.n = 1;
+  caption.anchors[0] = at;
+  g_array_append_val (self->captions, caption);
+}
+
+/* Lists the places around the messages of @caption, the nearest first. */
+static guint
+find_spots (const Caption *caption, double width, double height, QuoLabelSpot *ret_spots)
+{
+  static const int sides[][2]
+    = { { 0, -1 }, { 0, 1 }, { 1, 0 }, { -1, 0 }, { 1, -1 }, { -1, -1 }, { 1, 1 }, { -1, 1 } };
+  guint n = 0;
+
+  for (guint ring = 0; ring < (caption->is_subject ? 4U : 1U); ring++)
+    for (guint i = 0; i < MIN (caption->n, ANCHORS_MAX); i++)
+      for (guint k = 0; k < G_N_ELEMENTS (sides); k++)
+        {
+          double away = caption->away + 12.0 * ring;
+
+          ret_spots[n++] = (QuoLabelSpot){
+            (float) (caption->anchors[i].x + sides[k][0] * (away + width / 2) - width / 2),
+            (float) (caption->anchors[i].y + sides[k][1] * (away + height / 2) - height / 2)
+          };
+        }
+  return n;
+}
+
+static void
+ask_for_label (QuoNetworkFrame *frame, const Caption *caption)
+{
+  QuoLabels *labels = frame->self->labels;
+  g_autofree char *counted = g_strdup_printf ("%s ×%u", caption->text, caption->n);
+  gboolean has_count = caption->n > 1 && quo_view_shows (frame->view, QUO_FIGURE_COUNTS);
+  QuoLabel label = { .text = has_count ? counted : caption->text,
+                     .style = caption->style,
+                     .font = QUO_FONT_SMALL,
+                     .id = caption->id,
+                     .is_optional = !caption->is_subject };
+  double height = quo_labels_height (labels, label.font);
+  QuoLabelSpot spots[4 * 8 * ANCHORS_MAX];
+  guint n = find_spots (caption, quo_labels_width (labels, &label), height, spots);
+
+  quo_labels_add (labels, caption->is_subject ? 80 : 50, &label, spots, n, 0);
+  if (caption->head == NULL || *caption->head == '\0')
+    return;
+  label.text = caption->head;
+  n = find_spots (caption, quo_labels_width (labels, &label), height, spots);
+  quo_labels_add_short (labels, caption->head, spots, n);
+}
+
+static void
+caption_message (Traffic *self, const QuoEvent *send, Caption caption, QuoPoint at)
+{
+  GString *text = g_string_new (NULL), *head = g_string_new (NULL);
+  g_autoptr (GString) detail = g_string_new (NULL);
+
+  quo_describe_message (self->frame->self->trace, send, text);
+  quo_describe_message_parts (self->frame->self->trace, send, head, detail);
+  caption.text = g_string_free (text, FALSE);
+  caption.head = g_string_free (head, FALSE);
+  add_caption (self, caption, at);
+}
+
+static void
+draw_tag (QuoNetworkFrame *frame, const QuoPen *pen, QuoPoint at, double size, double turns)
+{
+  quo_network_use_sign (frame, QUO_SIGN_TAG);
+  if (frame->self->sends->len > TAGS_MAX && !frame->has_names)
+    quo_scene_add_ellipse (frame->scene, pen, at.x, at.y, size / 3, size / 3);
+  else
+    quo_scene_add_mark (frame->scene, pen, QUO_MARK_TAG, at.x, at.y, size, turns);
+  if (frame->view->selected == pen->id || frame->view->hovered == pen->id)
+    {
+      quo_scene_set_layer (frame->scene, QUO_LAYER_OVERLAY);
+      quo_scene_add_ellipse (frame->scene,
+                             QUO_PEN (.style = QUO_STYLE_SELECTION, .id = pen->id,
+                                      .paint = QUO_PAINT_STROKE),
+                             at.x, at.y, size, size);
+      quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
+    }
+
+  QuoBox box = quo_glyph_box (at.x - size / 2, at.y - size / 2, size, size);
+
+  if (pen->opacity <= 0)
+    quo_labeler_block (frame->self->labeler, &box);
+}
+
+/* @arrival tells the copies of a message apart. */
+static void
+draw_message (Traffic *self, guint32 index, guint32 arrival)
+{
+  QuoNetworkFrame *frame = self->frame;
+  QuoLevel level = find_level (self->relevance, frame->view, index);
+  QuoEvent send;
+  double way[4];
+
+  quo_trace_read (frame->self->trace, index, &send);
+  if (level < frame->view->lowest || !quo_network_find_way (frame, send.node, send.to, way))
+    return;
+
+  gboolean is_duplicate = arrival != send.peer;
+
+  send.peer = arrival;
+
+  /* A duplicate starts behind the original, which may arrive at the same time. */
+  double share = pow (progress (frame, &send), is_duplicate ? 1.7 : 1);
+  QuoPoint at
+    = quo_glyph_point (way[0] + (way[2] - way[0]) * share, way[1] + (way[3] - way[1]) * share);
+
+  if (at.x < -20 || at.y < -20 || at.x > frame->view->width + 20 || at.y > frame->view->height + 20)
+    return;
+
+  gboolean is_reply = quo_declaration_message (frame->palette->declaration, send.what)->is_reply;
+  gboolean is_faint = level < QUO_LEVEL_SUBJECT && frame->view->lowest > QUO_LEVEL_ROUTINE;
+  double size = frame->radius >= QUO_NETWORK_FULL_RADIUS + 4 ? 20
+                : frame->radius >= QUO_NETWORK_NAME_RADIUS   ? 13
+                                                             : 7;
+  g_autoptr (GString) title = g_string_new (NULL);
+
+  describe_message (frame, &send, title);
+  if (is_duplicate)
+    g_string_append_printf (title, ", %s", _ ("duplicate"));
+
+  QuoPen pen = { .style = is_duplicate ? QUO_STYLE_WARN
+                          : is_reply   ? QUO_STYLE_MESSAGE_REPLY
+                                       : QUO_STYLE_MESSAGE,
+                 .tint = is_duplicate ? 0 : quo_palette_message_tint (frame->palette, &send),
+                 .paint = is_reply ? QUO_PAINT_SOFT : QUO_PAINT_FILL,
+                 .dash = QUO_DASH_SOLID,
+                 .opacity = is_faint ? FAINT : 0,
+                 .id = quo_thing_id (QUO_THING_EVENT, index),
+                 .title = title->str };
+  Caption caption = { .style = is_duplicate ? QUO_STYLE_WARN : QUO_STYLE_TEXT,
+                      .id = pen.id,
+                      .from = send.node,
+                      .to = send.to,
+                      .is_subject = level == QUO_LEVEL_SUBJECT,
+                      .away = size / 2 + 4 };
+
+  draw_tag (frame, &pen, at, size, atan2 (way[3] - way[1], way[2] - way[0]) / (2 * G_PI));
+  caption.text = is_duplicate && !is_faint ? g_strdup (_ ("duplicate")) : NULL;
+  if (caption.text != NULL)
+    add_caption (self, caption, at);
+  else if (caption.is_subject || self->labels_all)
+    caption_message (self, &send, caption, at);
+}
+
+static void
+draw_loss (Traffic *self, guint32 index, QuoTime shown)
+{
+  QuoNetworkFrame *frame = self->frame;
+  QuoEvent loss, send;
+  double way[4];
+
+  quo_trace_read (frame->self->trace, index, &loss);
+  if (loss.cause == QUO_NO_EVENT)
+    return;
+  quo_trace_read (frame->self->trace, loss.cause, &send);
+
+  QuoLevel level = find_level (self->relevance, frame->view, send.index);
+
+  if (level < frame->view->lowest || !quo_network_find_way (frame, send.node, send.to, way))
+    return;
+
+  double share = quo_trace_index_lost_at (frame->self->index, &loss);
+  QuoPoint at
+    = quo_glyph_point (way[0] + (way[2] - way[0]) * share, way[1] + (way[3] - way[1]) * share);
+  double strength = CLAMP (1.25 - (double) (frame->time - loss.time) / (double) shown, 0.25, 1);
+  gboolean is_faint = level < QUO_LEVEL_SUBJECT && frame->view->lowest > QUO_LEVEL_ROUTINE;
+  guint64 id = quo_thing_id (QUO_THING_EVENT, send.index);
+  g_autoptr (GString) title = g_string_new (NULL);
+
+  describe_message (frame, &send, title);
+  g_string_append_printf (title, ", %s", quo_describe_loss (loss.what));
+  quo_scene_add_mark (frame->scene,
+                      QUO_PEN (.style = QUO_STYLE_MESSAGE_LOST, .width = 2, .id = id,
+                               .opacity = (float) (is_faint ? MIN (strength, FAINT) : strength),
+                               .title = title->str),
+                      QUO_MARK_CROSS, at.x, at.y, frame->radius >= QUO_NETWORK_FULL_RADIUS ? 12 : 7,
+                      0);
+  if (level < QUO_LEVEL_SUBJECT && !self->labels_all)
+    return;
+  g_string_truncate (title, 0);
+  quo_describe_message (frame->self->trace, &send, title);
+  add_caption (self,
+               (Caption){ .text = g_strdup_printf (_ ("lost: %s"), title->str),
+                          .head = g_strdup (_ ("lost")),
+                          .style = QUO_STYLE_TEXT_MUTED,
+                          .id = id,
+                          .from = send.node,
+                          .to = send.to,
+                          .is_subject = level == QUO_LEVEL_SUBJECT,
+                          .away = 9 },
+               at);
+}
+
+/* A cross stays a little where a message was lost. */
+static void
+draw_losses (Traffic *self)
+{
+  QuoNetworkFrame *frame = self->frame;
+  QuoTrace *trace = frame->self->trace;
+  QuoTime shown = 2 * quo_trace_index_typical_flight (frame->self->index);
+  guint32 now = quo_trace_find (trace, frame->time);
+
+  for (guint32 i = now;
+       i > now - MIN (now, TRACE_BACK) && frame->time - quo_trace_time (trace, i - 1) < shown; i--)
+    if (quo_trace_kind (trace, i - 1) == QUO_EVENT_LOSE)
+      draw_loss (self, i - 1, shown);
+}
+
+static void
+draw_duplicates (Traffic *self)
+{
+  QuoTrace *trace = self->frame->self->trace;
+  guint32 now = quo_trace_find (trace, self->frame->time);
+  guint32 end = now + MIN (quo_trace_length (trace) - now, TRACE_AHEAD);
+
+  for (guint32 i = now; i < end; i++)
+    if (quo_trace_cause (trace, i) < now && quo_is_duplicate (trace, i))
+      draw_message (self, quo_trace_cause (trace, i), i);
+}
+
+/* Lists the messages in flight that @view draws, at the time of the replay. Returns the number of
+ * the others. */
+guint
+quo_network_count_routine (QuoNetworkView *self, const QuoView *view)
+{
+  QuoRelevance *relevance = quo_view_relevance (view, self->run);
+  GArray *sends = self->sends;
+  guint n = 0;
+
+  quo_replay_in_flight (self->replay, sends);
+  for (guint i = 0; i < sends->len; i++)
+    if (find_level (relevance, view, g_array_index (sends, guint32, i)) >= view->lowest)
+      g_array_index (sends, guint32, n++) = g_array_index (sends, guint32, i);
+
+  guint n_routine = sends->len - n;
+
+  g_array_set_size (sends, n);
+  return n_routine;
+}
+
+/* A picture has this count in its footnote, unless it is one of several panels. */
+static void
+write_count (QuoNetworkFrame *frame, guint n)
+{
+  g_autofree char *text
+    = g_strdup_printf (ngettext ("%u routine message", "%u routine messages", n), n);
+  QuoLabel label = { .text = text, .style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL };
+  float right = (float) (frame->view->width - quo_labels_width (frame->self->labels, &label) - 12);
+  float low = (float) (frame->view->height - frame->n_key_lines * QUO_SIGNS_LINE - 28);
+  QuoLabelSpot spots[] = { { right, 6 }, { 12, 6 }, { right, low }, { 12, low } };
+
+  if (n > 0 && quo_view_shows (frame->view, QUO_FIGURE_COUNTS) && !frame->view->is_presented
+      && (!frame->view->is_picture || frame->view->n_panels > 1))
+    quo_labels_add (frame->self->labels, 20, &label, spots, G_N_ELEMENTS (spots), 0);
+}
+
+/* Draws the messages under way where they are, hollow when they are replies, and those just
+ * lost where they were lost. */
+void
+quo_network_draw_messages (QuoNetworkFrame *frame)
+{
+  GArray *sends = frame->self->sends;
+  guint n_routine = quo_network_count_routine (frame->self, frame->view);
+  g_autoptr (GArray) captions = g_array_new (FALSE, FALSE, sizeof (Caption));
+  Traffic traffic = { frame, quo_view_relevance (frame->view, frame->self->run), captions,
+                      frame->view->lowest == QUO_LEVEL_ROUTINE
+                        && frame->radius >= QUO_NETWORK_FULL_RADIUS && sends->len <= LABELS_MAX };
+  guint step = MAX ((sends->len + MESSAGES_MAX - 1) / MESSAGES_MAX, 1);
+
+  g_array_set_clear_func (captions, clear_caption);
+  draw_losses (&traffic);
+  for (guint i = 0; i < sends->len; i += step)
+    {
+      guint32 send = g_array_index (sends, guint32, i);
+
+      draw_message (&traffic, send, quo_trace_peer (frame->self->trace, send));
+    }
+  draw_duplicates (&traffic);
+  for (guint i = 0; i < MIN (captions->len, LABELS_MAX); i++)
+    ask_for_label (frame, &g_array_index (captions, Caption, i));
+  write_count (frame, n_routine);
+  if (step > 1)
+    quo_network_omit (frame, _ ("Only a sample of the messages in flight is drawn."));
+  if (captions->len > LABELS_MAX)
+    quo_network_omit (frame, _ ("There are too many messages in flight to label them all."));
+}

@@ -1,0 +1,229 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The lines between the groups of a partition, and the side on which a client belongs. */
+
+#include "diagram/network/network-private.h"
+
+#include "diagram/shared/axis.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+
+#define SIDES 48 /* directions in which a line between groups is sought */
+#define NODES_MAX 400
+#define CLEARANCE 6.0
+
+/* Finds the straight line that best separates @group from the other nodes. Returns the width
+ * of the gap. */
+static double
+find_gap (QuoNetworkFrame *frame,
+          guint            group,
+          double          *ret_angle,
+          double          *ret_place)
+{
+  guint n = frame->self->n_nodes;
+  double widest = 0;
+
+  for (guint s = 0; s < SIDES; s++)
+    {
+      double angle = 2 * G_PI * s / SIDES, c = cos (angle), d = sin (angle);
+      double inside = -G_MAXDOUBLE, outside = G_MAXDOUBLE;
+      for (guint i = 0; i < n; i++)
+        {
+          double x, y;
+          quo_network_node_at (frame, i, &x, &y);
+          double at = x * c + y * d;
+          if (quo_replay_group (frame->replay, i) == group)
+            inside = MAX (inside, at);
+          else
+            outside = MIN (outside, at);
+        }
+      /* Ties go to the first direction, so that the picture does not jump. */
+      if (outside - inside > widest + 1e-6)
+        {
+          widest = outside - inside;
+          *ret_angle = angle;
+          *ret_place = (inside + outside) / 2;
+        }
+    }
+  return widest;
+}
+
+static QuoTime
+cut_since (QuoNetworkFrame *frame)
+{
+  QuoTraceIndex *index = frame->self->index;
+  guint n, n_all;
+  const guint32 *links = quo_trace_index_marks (index, QUO_EVENT_LINKS, &n_all);
+  QuoTime since = frame->time;
+
+  n = quo_trace_index_marks_until (index, QUO_EVENT_LINKS, frame->time);
+  for (guint i = n; i > 0; i--)
+    {
+      QuoEvent event;
+      quo_trace_read (frame->self->trace, links[i - 1], &event);
+      if (event.what == QUO_LINKS_HEAL)
+        break;
+      if (event.what == QUO_LINKS_PARTITION || event.what == QUO_LINKS_CUT)
+        since = event.time;
+      if (event.what == QUO_LINKS_PARTITION)
+        break;
+    }
+  return since;
+}
+
+/* Finds a line for each group that a line can part from the others. Two groups share one. */
+void
+quo_network_find_divides (QuoNetworkFrame *frame)
+{
+  guint n = frame->self->n_nodes;
+
+  if (!quo_replay_has_cuts (frame->replay) || n > NODES_MAX)
+    return;
+  for (guint i = 0; i < n; i++)
+    frame->n_groups = MAX (frame->n_groups, quo_replay_group (frame->replay, i) + 1);
+  for (guint group = 0; group < MIN (frame->n_groups, QUO_NETWORK_DIVIDES_MAX); group++)
+    {
+      double angle = 0, place = 0, width = find_gap (frame, group, &angle, &place);
+      gboolean is_repeated = frame->n_divides > 0 && fabs (frame->divides[0].place + place) < 0.01;
+
+      if (width >= 2 * frame->radius + 10 && width < G_MAXFLOAT && !is_repeated)
+        frame->divides[frame->n_divides++] = (QuoDivide){ group, cos (angle), sin (angle), place };
+    }
+}
+
+/* Returns how much nearer @at is to a node of another group than to one of @group, px. */
+static double
+measure_strangers (const QuoNetworkFrame *frame, guint group, QuoPoint at)
+{
+  double own = G_MAXDOUBLE, other = G_MAXDOUBLE;
+
+  for (guint node = 0; node < frame->self->n_nodes; node++)
+    {
+      double x = 0, y = 0;
+
+      quo_network_node_at (frame, node, &x, &y);
+
+      double *nearest = quo_replay_group (frame->replay, node) == group ? &own : &other;
+
+      *nearest = MIN (*nearest, hypot (x - at.x, y - at.y));
+    }
+  return own < G_MAXDOUBLE ? MAX (own - other, 0) : 0;
+}
+
+/* Returns how far @box reaches into a side of the partition that is not that of @client, px. */
+double
+quo_network_trespass (const QuoNetworkFrame *frame, guint client, QuoBox box)
+{
+  if (frame->n_groups < 2)
+    return 0;
+
+  guint group = quo_replay_group (frame->replay, frame->self->n_nodes + client);
+  QuoPoint middle = { box.x + box.width / 2, box.y + box.height / 2 };
+  double depth = frame->n_divides == 0 ? measure_strangers (frame, group, middle) : 0;
+
+  for (guint i = 0; i < frame->n_divides; i++)
+    {
+      const QuoDivide *divide = &frame->divides[i];
+      double beyond = middle.x * divide->cos + middle.y * divide->sin - divide->place;
+      double reach = (fabs (divide->cos) * box.width + fabs (divide->sin) * box.height) / 2;
+
+      depth = MAX (depth, (divide->group == group ? beyond : -beyond) + reach + CLEARANCE);
+    }
+  return depth;
+}
+
+/* Narrows the range of t for which @start + t * @step is between @low and @high. */
+static void
+limit_range (double start, double step, double low, double high, double range[2])
+{
+  if (fabs (step) < 1e-9)
+    return;
+  range[0] = MAX (range[0], MIN ((low - start) / step, (high - start) / step));
+  range[1] = MIN (range[1], MAX ((low - start) / step, (high - start) / step));
+}
+
+/* The line reaches beyond the nodes, as far as the view allows. */
+static void
+find_ends (const QuoNetworkFrame *frame, const QuoDivide *divide, QuoPoint ret_ends[2])
+{
+  double range[] = { G_MAXDOUBLE, -G_MAXDOUBLE };
+  double x = divide->place * divide->cos, y = divide->place * divide->sin;
+
+  for (guint node = 0; node < frame->self->n_nodes; node++)
+    {
+      double node_x = 0, node_y = 0;
+
+      quo_network_node_at (frame, node, &node_x, &node_y);
+
+      double along = node_y * divide->cos - node_x * divide->sin;
+
+      range[0] = MIN (range[0], along - frame->radius - 40);
+      range[1] = MAX (range[1], along + frame->radius + 40);
+    }
+  limit_range (x, -divide->sin, 6, frame->view->width - 6, range);
+  limit_range (y, divide->cos, 6, frame->view->height - frame->n_key_lines * QUO_SIGNS_LINE - 10,
+               range);
+  for (guint i = 0; i < 2; i++)
+    {
+      double along = i == 0 ? range[0] : MAX (range[0], range[1]);
+
+      ret_ends[i] = quo_glyph_point (x - along * divide->sin, y + along * divide->cos);
+    }
+}
+
+/* Returns whether there was room for the label beside the line. */
+static gboolean
+label_divide (QuoNetworkFrame *frame, const QuoLabel *label, const QuoPoint ends[2])
+{
+  double width = quo_labels_width (frame->self->labels, label);
+  double height = quo_labels_height (frame->self->labels, label->font);
+  guint first = ends[1].x >= ends[0].x ? 1 : 0, n = 0;
+  QuoLabelSpot spots[4 * 6];
+
+  for (guint i = 0; i < 6; i++)
+    {
+      QuoPoint from = ends[(first + i) % 2], to = ends[(first + i + 1) % 2];
+      guint inwards = i / 2;
+      double x = from.x + 0.07 * inwards * (to.x - from.x);
+      double y = from.y + 0.07 * inwards * (to.y - from.y);
+
+      for (guint k = 0; k < 4; k++)
+        spots[n++] = (QuoLabelSpot){ (float) (k % 2 == 0 ? x + 5 : x - width - 5),
+                                     (float) (k < 2 ? y - height - 2 : y + 2) };
+    }
+  return quo_labels_try (frame->self->labels, label, spots, n);
+}
+
+/* Draws the lines of a partition, and says since when links are cut. */
+void
+quo_network_draw_cuts (QuoNetworkFrame *frame)
+{
+  char time[QUO_AXIS_TEXT];
+  gboolean is_labelled = FALSE;
+
+  if (frame->n_groups == 0)
+    return;
+  quo_axis_format (cut_since (frame), 10 * QUO_MILLISECOND, QUO_SECOND, time);
+
+  g_autofree char *text
+    = g_strdup_printf (frame->n_groups > 1 ? _ ("partitioned at %s") : _ ("link cut at %s"), time);
+  QuoLabel label = { .text = text, .style = QUO_STYLE_WARN, .font = QUO_FONT_SMALL_STRONG };
+  float right = (float) (frame->view->width - quo_labels_width (frame->self->labels, &label) - 12);
+  float low = (float) frame->view->height - 60;
+  QuoLabelSpot corners[] = { { 12, low }, { right, low }, { 12, 6 }, { right, 6 } };
+
+  for (guint i = 0; i < frame->n_divides; i++)
+    {
+      QuoPoint ends[2];
+
+      find_ends (frame, &frame->divides[i], ends);
+      quo_scene_add_line (frame->scene,
+                          QUO_PEN (.style = QUO_STYLE_WARN, .dash = QUO_DASH_DASHED, .width = 2.4F,
+                                   .title = text),
+                          ends[0].x, ends[0].y, ends[1].x, ends[1].y);
+      is_labelled = is_labelled || label_divide (frame, &label, ends);
+    }
+  if (!is_labelled && !quo_labels_try (frame->self->labels, &label, corners, G_N_ELEMENTS (corners)))
+    quo_network_omit (frame, _ ("There is no room for the label of the partition."));
+}
