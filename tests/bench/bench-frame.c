@@ -46,6 +46,7 @@ static void
 frames (const char            *what,
         QuoRun                *run,
         const QuoDiagramClass *klass,
+        QuoLevel               lowest,
         QuoMetrics            *metrics,
         cairo_surface_t       *surface)
 {
@@ -53,7 +54,8 @@ frames (const char            *what,
   double first = 0;
   g_autoptr (QuoDiagram) diagram = quo_diagram_new (klass, run, metrics);
   g_autoptr (QuoScene) scene = quo_scene_new (metrics);
-  g_autofree char *name = g_strdup_printf ("%s, %s", what, klass->id);
+  g_autofree char *name = g_strdup_printf ("%s, %s%s", what, klass->id,
+                                           lowest > QUO_LEVEL_ROUTINE ? " with counts" : "");
   const QuoTheme *theme = quo_theme_get (QUO_THEME_LIGHT);
   QuoStream stream = { 1, 0 };
   double seek[N_FRAMES];
@@ -63,7 +65,7 @@ frames (const char            *what,
 
   for (int i = -2; i < N_FRAMES; i++)
     {
-      QuoView view = { .width = 1920, .height = 1080, .zoom = 1 };
+      QuoView view = { .width = 1920, .height = 1080, .zoom = 1, .lowest = lowest };
       cairo_t *cr = cairo_create (surface);
       double start;
       double drawn;
@@ -114,7 +116,8 @@ all_diagrams (const char *what,
                "million events");
   for (guint i = 0; classes[i] != NULL; i++)
     if (classes[i]->is_offered (run))
-      frames (what, run, classes[i], metrics, surface);
+      frames (what, run, classes[i], QUO_LEVEL_ROUTINE, metrics, surface);
+  frames (what, run, quo_diagram_class_find ("sequence"), QUO_LEVEL_CONTEXT, metrics, surface);
   cairo_surface_destroy (surface);
 }
 

@@ -15,6 +15,7 @@
 #define DENSITY_SAMPLE 48
 #define COPIES_AHEAD   256 /* events below the view that are searched for duplicates */
 #define INVOKES_BEHIND 64  /* operations that are searched for the one that a response ends */
+#define SEEN_MIN       6.0 /* px of an arrow that must be in sight for it to have a label */
 #define CROSS_SIZE     9.0
 #define COPY_SAG       14.0
 
@@ -298,6 +299,7 @@ draw_message (QuoSequenceFrame *frame,
     }
   block_arrow (self->labeler, send, &arrow);
   if ((!arrow.is_in_flight || fabs (arrow.x2 - arrow.x1) > 1 || arrow.is_loop)
+      && arrow.y2 > frame->head + SEEN_MIN && arrow.y1 < frame->view->height - SEEN_MIN
       && !frame->rows.is_sketch && !quo_sequence_labels_senders (self))
     quo_sequence_collect_message (frame, &event, &arrow);
 }
