@@ -125,7 +125,8 @@ add_default_order (QuoRun *run,
 
   for (guint c = 0; c < n_clients; c++)
     places[c] = place_client (sides, n_nodes, n_nodes + c,
-                              c >= config->n_clients || config->clients[c].home < (n_nodes + 1) / 2);
+                              c >= config->n_clients
+                                || config->clients[c].home < (n_nodes + 1) / 2);
   for (guint node = 0; node <= n_nodes; node++)
     {
       gboolean has_clients = sides != NULL || node == 0 || node == n_nodes;

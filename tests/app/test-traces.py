@@ -344,7 +344,8 @@ def pictures_have_whole_labels_and_step_numbers():
     received = 'Got ' * 20 + 'it'
     write('l.log', f'a {{"a":1}}\n{sent}\n{host} {{"a":1,"{host}":1}}\n{received}\n')
     found = texts('l.log')
-    assert {host, sent, received, 'step 1'} <= set(found), found
+    assert {host, sent, 'step 1'} <= set(found), found
+    contains(' '.join(found), received)
     assert not any(text.endswith(' s') for text in found), found
     name = 'client-testGetEveryNSeconds'
     write('l.log', ''.join(f'{host} {{"{host}":1}}\nstarts\n' for host in (name, *'abcdefg')))

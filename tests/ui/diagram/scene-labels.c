@@ -78,9 +78,9 @@ has_label (const Shot *shot, guint arrow)
 
       g_autoptr (GString) other_text = describe (shot, other);
       QuoBox box = quo_scene_get_bounds (shot->scene, i);
-      gboolean is_near = quo_trace_cause (trace, other) == event.cause
-                         || (box.y > reach.y - LABEL_REACH
-                             && box.y < reach.y + reach.height + LABEL_REACH);
+      gboolean is_near
+        = quo_trace_cause (trace, other) == event.cause
+          || (box.y > reach.y - LABEL_REACH && box.y < reach.y + reach.height + LABEL_REACH);
 
       if (event.what < QUO_MESSAGE_REQUEST && is_near && g_string_equal (text, other_text))
         return TRUE;

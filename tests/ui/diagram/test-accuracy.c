@@ -139,8 +139,8 @@ check_losses (QuoRun *run, QuoDiagram *diagram, const QuoPicture *picture)
   g_autofree char *note = quo_picture_tally (diagram, picture);
   g_autofree guint8 *is_drawn = g_new0 (guint8, quo_trace_length (trace));
   const char *footnote = note != NULL ? note : "";
-  guint n_shown = number_in (footnote, "(\\d+) \\w+ lost")
-                  + (strstr (footnote, ", which was lost") != NULL);
+  guint n_shown
+    = number_in (footnote, "(\\d+) \\w+ lost") + (strstr (footnote, ", which was lost") != NULL);
   guint n_lost = 0, n_sent = 0;
   guint n_known = number_in (footnote, "(\\d+) periodic")
                   + number_in (footnote, "(\\d+) (?:other|routine|message)");

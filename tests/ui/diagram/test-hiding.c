@@ -130,11 +130,9 @@ filter_keeps_the_roles (void)
       g_autofree char *words
         = i > 1 ? random_filter () : g_strdup (i == 0 ? "lost" : "kind:RequestVote from:S2");
       g_autoptr (QuoFind) find = quo_find_new (words, quo_run_trace (run), NULL, NULL);
-      QuoView view = { .width = 900,
-                       .height = 9000,
-                       .lowest = QUO_LEVEL_SUBJECT,
-                       .is_bare = TRUE,
-                       .find = find };
+      QuoView view = {
+        .width = 900, .height = 9000, .lowest = QUO_LEVEL_SUBJECT, .is_bare = TRUE, .find = find
+      };
 
       g_test_message ("filter: %s", words);
       g_assert_nonnull (find);
@@ -228,9 +226,8 @@ filter_keeps_the_roles_in (gconstpointer id)
       g_autofree char *words
         = i > 1 ? random_filter () : g_strdup (i == 0 ? "lost" : "kind:RequestVote from:S2");
       g_autoptr (QuoFind) find = quo_find_new (words, quo_run_trace (run), NULL, NULL);
-      QuoView view = {
-        .width = 1200, .height = 700, .zoom = 1, .lowest = QUO_LEVEL_SUBJECT, .find = find
-      };
+      QuoView view
+        = { .width = 1200, .height = 700, .zoom = 1, .lowest = QUO_LEVEL_SUBJECT, .find = find };
 
       g_test_message ("filter: %s", words);
       for (view.time = 12 * QUO_MILLISECOND; view.time < quo_run_end (run);
@@ -448,8 +445,9 @@ future_is_hidden (void)
   for (guint i = 0; i < 2; i++)
     {
       g_autoptr (QuoDiagram) diagram = fixture_diagram (i == 0 ? "sequence" : "history", run);
-      QuoView view
-        = { .width = 680, .height = 580, .zoom = 1, .lowest = QUO_LEVEL_CONTEXT, .hides_future = TRUE };
+      QuoView view = {
+        .width = 680, .height = 580, .zoom = 1, .lowest = QUO_LEVEL_CONTEXT, .hides_future = TRUE
+      };
 
       for (; view.time < quo_run_end (run); view.time += 17 * QUO_MILLISECOND)
         {
@@ -479,7 +477,8 @@ history_zooms_to_the_violation (void)
 {
   g_autoptr (QuoRun) run = fixture_run (local_reads);
   g_autoptr (QuoDiagram) diagram = fixture_diagram ("history", run);
-  QuoView view = { .width = 900, .height = 600, .zoom = 1, .lowest = QUO_LEVEL_CONTEXT, .has_buttons = TRUE };
+  QuoView view
+    = { .width = 900, .height = 600, .zoom = 1, .lowest = QUO_LEVEL_CONTEXT, .has_buttons = TRUE };
   g_autoptr (QuoScene) before = fixture_draw (diagram, &view);
 
   g_assert_cmpuint (count_operations (run, before), >, 30);

@@ -255,7 +255,8 @@ a_moment_has_its_step_whole_and_unshaded (void)
 
   for (guint nth = 1; nth < quo_scenario_n_story (scenario); nth++)
     {
-      QuoView view = { .width = 1100, .height = 420, .time = quo_scenario_story (scenario, nth)->at };
+      QuoView view
+        = { .width = 1100, .height = 420, .time = quo_scenario_story (scenario, nth)->at };
       g_autoptr (QuoScene) scene = draw (run, view);
       guint n_boxes = 0;
 
@@ -341,8 +342,8 @@ every_participant_to_look_at_is_emphasized (void)
 {
   g_autoptr (QuoRun) run = fixture_shipped ("two-phase-commit");
   g_autoptr (GArray) participants = g_array_new (FALSE, FALSE, sizeof (guint));
-  QuoView view = { .width = 900,
-                   .emphasized = g_array_append_vals (participants, (guint[]){ 1, 3 }, 2) };
+  QuoView view
+    = { .width = 900, .emphasized = g_array_append_vals (participants, (guint[]){ 1, 3 }, 2) };
   g_autoptr (QuoScene) scene = draw (run, view);
   guint found = 0;
 

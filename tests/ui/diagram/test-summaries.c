@@ -223,8 +223,7 @@ int
 main (int argc, char *argv[])
 {
   g_test_init (&argc, &argv, NULL);
-  g_test_add_func ("/ui/diagram/summaries/counts-match-the-trace",
-                   counts_match_the_trace);
+  g_test_add_func ("/ui/diagram/summaries/counts-match-the-trace", counts_match_the_trace);
   g_test_add_func ("/ui/diagram/summaries/elections-end-with-the-victory",
                    elections_end_with_the_victory);
   g_test_add_func ("/ui/diagram/summaries/a-paused-leader-leaves-a-vacancy",

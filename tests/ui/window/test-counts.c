@@ -22,7 +22,8 @@ static Census
 take_census (QuoDiagramView *view)
 {
   QuoView whole = *quo_diagram_view_view (view);
-  g_autoptr (QuoScene) scene = quo_scene_new (quo_scene_get_metrics (quo_diagram_view_scene (view)));
+  g_autoptr (QuoScene) scene
+    = quo_scene_new (quo_scene_get_metrics (quo_diagram_view_scene (view)));
   Census census = { 0 };
 
   whole.y = 0;

@@ -149,7 +149,8 @@ quo_sequence_order_columns (QuoSequence   *self,
   guint n_all = n_nodes + quo_trace_n_clients (self->trace);
   gboolean is_lean = view != NULL && view->is_picture && view->is_whole && !view->is_overview &&
                      !view->has_all_lifelines && self->sketch == NULL && fold != NULL &&
-                     (n_all > FREE_COLUMNS || (view->width > 0 && n_all * FREE_SPACING > view->width));
+                     (n_all > FREE_COLUMNS ||
+                      (view->width > 0 && n_all * FREE_SPACING > view->width));
   guint n_waiting = view != NULL && view->hides_future && self->sketch == NULL
                       ? count_waiting (self, view->time) : 0;
 

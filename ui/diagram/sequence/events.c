@@ -95,8 +95,8 @@ has_effect (QuoTrace *trace,
 }
 
 /* Whether a label of an effect of @command says as much as its own would: a note with the same verb
- * or last argument, as "thinks" for "local thinks", or the name of the only message that it sends. A
- * note says more than a command without arguments. */
+ * or last argument, as "thinks" for "local thinks", or the name of its only message.
+ * A note says more than a command without arguments. */
 static gboolean
 is_named_by_step (QuoSequenceFrame *frame,
                   const QuoEvent   *command)
@@ -109,7 +109,8 @@ is_named_by_step (QuoSequenceFrame *frame,
 
   for (guint32 i = command->index + 1;
        i < frame->to && quo_trace_time (trace, i) == command->time &&
-       quo_trace_node (trace, i) == command->node && quo_trace_kind (trace, i) != command->kind; i++)
+       quo_trace_node (trace, i) == command->node && quo_trace_kind (trace, i) != command->kind;
+       i++)
     {
       QuoEvent effect;
 
@@ -125,7 +126,6 @@ is_named_by_step (QuoSequenceFrame *frame,
       if (effect.kind == QUO_EVENT_SEND)
         {
           quo_describe_message_parts (trace, &effect, g_string_truncate (name, 0), detail);
-          quo_sequence_strip_vector (name);
           is_sent = strstr (text->str, name->str) != NULL;
         }
       else if (text->str[verb] == '\0' || strncmp (text->str, name->str, verb) == 0 ||

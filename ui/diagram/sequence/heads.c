@@ -250,8 +250,8 @@ quo_sequence_draw_legend (QuoSequenceFrame *frame)
                        || frame->has_style[QUO_STYLE_MESSAGE_LOST]
                        || frame->has_style[QUO_STYLE_MESSAGE_REPLY];
 
-  if (!has_kinds || frame->bottom > y - 14
-      || !frame->has_labels || !quo_view_shows (frame->view, QUO_FIGURE_LEGEND)
+  if (!has_kinds || frame->bottom > y - 14 || !frame->has_labels
+      || !quo_view_shows (frame->view, QUO_FIGURE_LEGEND)
       || quo_trace_declaration (frame->self->trace)->has_free_text)
     return;
   for (guint i = 0; i < G_N_ELEMENTS (entries); i++)

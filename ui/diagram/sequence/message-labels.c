@@ -27,7 +27,7 @@
 #define SEPARATE_MAX 8
 
 /* Up to this many arrows in a round, and in a frame, tangled arrows have their own labels. */
-#define TANGLED_MAX 3
+#define TANGLED_MAX  3
 #define COMPARED_MAX 200
 
 /* How many earlier events are searched for the start of a round. */
@@ -212,44 +212,62 @@ typedef enum
   PLACE_ACROSS /* horizontal, over the arrow */
 } Place;
 
-/* Asks for a place at each arrow of @group, as alternatives. */
+static QuoLabel
+label_of (const QuoSequenceFrame *frame, const Candidate *member, const char *text)
+{
+  const QuoArrow *arrow = &member->arrow;
+  QuoStyle style = arrow->style;
+
+  if (style == QUO_STYLE_MESSAGE || style == QUO_STYLE_MESSAGE_REPLY)
+    style = arrow->is_faint ? QUO_STYLE_TEXT_MUTED : QUO_STYLE_TEXT;
+  return (QuoLabel){ .text = text,
+                     .style = style,
+                     .tint = member->is_for_client ? arrow->tint : QUO_TINT_NEUTRAL,
+                     .font = frame->font,
+                     .align = QUO_ALIGN_MIDDLE,
+                     .id = quo_thing_id (QUO_THING_EVENT, member->send) };
+}
+
+static gboolean
+ask_horizontal (QuoSequenceFrame *frame,
+                int priority,
+                const QuoLabel *label,
+                const QuoArrow *arrow,
+                Place place)
+{
+  Spots spots = spots_for (frame, label);
+
+  if (place == PLACE_ACROSS)
+    add_across (&spots, arrow);
+  else if (arrow->is_lost)
+    add_at_cross (&spots, arrow);
+  else if (!arrow->is_loop)
+    add_at_ends (&spots, arrow);
+  return ask_at (frame, priority, label, &spots);
+}
+
+/* Asks for a place at each arrow of @group, as alternatives. @text may be NULL. */
 static void
 ask (QuoSequenceFrame *frame, const Group *group, const char *text, Place place, int priority)
 {
   QuoLabeler *labeler = frame->self->labeler;
-  gboolean is_short = priority == QUO_PRIORITY_SHORTENED;
+  gboolean is_short = priority == QUO_PRIORITY_SHORTENED || priority == QUO_PRIORITY_NAME;
+  /* A picture of everything promises every label. */
+  gboolean is_optional = is_short || (!group->is_subject && frame->rows.fold != NULL);
 
   for (guint i = 0; i < group->n && text != NULL; i++)
     {
       const Candidate *member = group->members[i];
-      const QuoArrow *arrow = &member->arrow;
-      gboolean is_marked
-        = arrow->style != QUO_STYLE_MESSAGE && arrow->style != QUO_STYLE_MESSAGE_REPLY;
-      QuoLabel label = {
-        .text = text,
-        .style = is_marked ? arrow->style : arrow->is_faint ? QUO_STYLE_TEXT_MUTED : QUO_STYLE_TEXT,
-        .tint = member->is_for_client ? arrow->tint : QUO_TINT_NEUTRAL,
-        .font = frame->font,
-        .align = QUO_ALIGN_MIDDLE,
-        .id = quo_thing_id (QUO_THING_EVENT, member->send),
-        /* A picture of everything promises every label. */
-        .is_optional = is_short || (!group->is_subject && frame->rows.fold != NULL),
-      };
-      Spots spots = place == PLACE_ALONG ? (Spots){ .n = 0 } : spots_for (frame, &label);
+      QuoLabel label = label_of (frame, member, text);
 
-      if (place == PLACE_END && arrow->is_lost)
-        add_at_cross (&spots, arrow);
-      else if (place == PLACE_END && !arrow->is_loop)
-        add_at_ends (&spots, arrow);
-      else if (place == PLACE_ACROSS)
-        add_across (&spots, arrow);
+      label.is_optional = is_optional;
       quo_labeler_set_owner (labeler, place == PLACE_ALONG ? member->send + 1 : 0);
-      if (place == PLACE_ALONG ? !quo_sequence_label_along (frame, priority, label, arrow)
-                               : !ask_at (frame, priority, &label, &spots))
+      if (place == PLACE_ALONG ? !quo_sequence_label_along (frame, priority, label, &member->arrow)
+                               : !ask_horizontal (frame, priority, &label, &member->arrow, place))
         continue;
       quo_labeler_group (labeler, is_short ? group->short_number : group->number,
                          group->short_number);
-      if (priority == QUO_PRIORITY_CRAMPED || is_short)
+      if (priority == QUO_PRIORITY_CRAMPED || priority == QUO_PRIORITY_SHORTENED)
         quo_labeler_insist (labeler);
     }
   quo_labeler_set_owner (labeler, 0);
@@ -261,8 +279,8 @@ break_label (QuoSequenceFrame *frame, const char *head, const char *detail, doub
 {
   QuoMetrics *metrics = frame->self->metrics;
   const char *text = *detail != '\0' ? detail : head;
-  g_auto (GStrv) lines = quo_wrap_strictly (metrics, frame->font, text, MAX (width, WIDTH_MIN),
-                                            LINES_MAX);
+  g_auto (GStrv) lines
+    = quo_wrap_strictly (metrics, frame->font, text, MAX (width, WIDTH_MIN), LINES_MAX);
   guint n_lines = g_strv_length (lines);
 
   /* Two lines are balanced, and a name without contents is broken even if it is short. */
@@ -302,11 +320,12 @@ label_group (QuoSequenceFrame *frame, Group *group)
 
   group->number = quo_sequence_group (frame, "%u %d", first->send, arrow->is_duplicate);
   group->short_number = quo_sequence_group (frame, "%u %d short", first->send, arrow->is_duplicate);
-  if (!group->is_subject && !frame->view->is_picture)
+  if (!group->is_subject
+      && (!frame->view->is_picture || frame->to - frame->from > QUO_SEQUENCE_EVENTS_MAX))
     {
       ask (frame, group, text, arrow->is_lost ? PLACE_END : PLACE_ALONG, QUO_PRIORITY_ROUTINE);
-      ask (frame, group, first->head != first->text ? first->head : NULL, PLACE_ALONG,
-           QUO_PRIORITY_ROUTINE);
+      if (first->head != first->text)
+        ask (frame, group, first->head, PLACE_ALONG, QUO_PRIORITY_NAME);
       return;
     }
 
@@ -320,7 +339,8 @@ label_group (QuoSequenceFrame *frame, Group *group)
   guint n_labels = quo_labels_count (labels);
 
   /* Beside a steep arrow, a long line would reach far from it. */
-  gboolean is_steep = lines != NULL && arrow->y2 - arrow->y1 >= SLOPE_MAX * fabs (arrow->x2 - arrow->x1);
+  gboolean is_steep
+    = lines != NULL && arrow->y2 - arrow->y1 >= SLOPE_MAX * fabs (arrow->x2 - arrow->x1);
 
   ask (frame, group, is_steep ? lines : text, PLACE_ALONG, priority);
   ask (frame, group, is_steep ? text : lines, PLACE_ALONG, priority);
@@ -518,8 +538,8 @@ round_of (QuoTrace *trace, const QuoEvent *send, gboolean is_reply)
 }
 
 /* Removes a vector clock, such as "[1,0,2] ", from the start of a label that has more to say. */
-void
-quo_sequence_strip_vector (GString *label)
+static void
+strip_vector (GString *label)
 {
   gsize end = label->str[0] == '[' ? 1 + strspn (label->str + 1, "0123456789, ") : 0;
 
@@ -543,9 +563,9 @@ quo_sequence_collect_message (QuoSequenceFrame *frame, const QuoEvent *send, con
   quo_describe_message_parts (self->trace, send, head, detail);
   if (spec->row_use == QUO_USE_STAMP && !quo_view_shows (frame->view, QUO_FIGURE_VECTORS))
     {
-      quo_sequence_strip_vector (text);
-      quo_sequence_strip_vector (head);
-      quo_sequence_strip_vector (detail);
+      strip_vector (text);
+      if (g_string_equal (text, head))
+        g_string_truncate (detail, 0);
     }
 
   Candidate candidate = {

@@ -24,6 +24,12 @@ G_BEGIN_DECLS
 /* Half of the widest strip on a lifeline: where arrows begin and end. */
 #define QUO_SEQUENCE_STRIP 4.0
 
+/* Px. */
+#define QUO_SEQUENCE_HEAD_HEIGHT 34.0
+#define QUO_SEQUENCE_GUTTER      62.0 /* for the times */
+#define QUO_SEQUENCE_RIGHT_ROOM  14.0
+#define QUO_SEQUENCE_NOTE_ROOM   84.0 /* for labels right of the last lifeline */
+
 /* Width of a message to oneself, px. */
 #define QUO_SEQUENCE_LOOP 26.0
 
@@ -34,6 +40,7 @@ G_BEGIN_DECLS
 enum
 {
   QUO_PRIORITY_DISK = 5,
+  QUO_PRIORITY_NAME = 10,      /* only the name of a routine message */
   QUO_PRIORITY_ROUTINE = 12,
   QUO_PRIORITY_DETAIL = 35,
   QUO_PRIORITY_SHORTENED = 50, /* a message's name without its contents */
@@ -216,6 +223,19 @@ quo_sequence_answer (const QuoView *view,
   return quo_sequence_problems (view) != NULL ? quo_problems_answer (view->problems, event) : NULL;
 }
 
+/* body.c */
+QuoSequenceFrame quo_sequence_frame_new (QuoSequence   *self,
+                                         const QuoView *view,
+                                         const QuoRows *rows,
+                                         QuoScene      *scene);
+void quo_sequence_frame_begin (QuoSequenceFrame *frame);
+void quo_sequence_draw_body   (QuoSequenceFrame *frame);
+void quo_sequence_try_labels  (QuoSequence      *self,
+                               const QuoView    *view,
+                               const QuoRows    *rows,
+                               QuoTrial          trial,
+                               GArray           *ret_dropped);
+
 /* callouts.c */
 void quo_sequence_add_story      (QuoSequence      *self,
                                   const QuoRows    *rows,
@@ -306,7 +326,6 @@ gboolean quo_sequence_label_along (QuoSequenceFrame *frame,
                                    int               priority,
                                    QuoLabel          label,
                                    const QuoArrow   *arrow);
-void quo_sequence_strip_vector    (GString          *label);
 void quo_sequence_label_messages  (QuoSequenceFrame *frame);
 
 /* lifelines.c */
@@ -328,15 +347,21 @@ gboolean quo_sequence_hit_wall   (const QuoSequenceFrame *frame,
                                   const QuoArrow         *arrow,
                                   double                 *ret_x);
 
-/* sequence.c */
-double quo_sequence_end        (QuoSequence   *self,
-                                const QuoView *view,
-                                const QuoRows *rows);
-void   quo_sequence_try_labels (QuoSequence   *self,
-                                const QuoView *view,
-                                const QuoRows *rows,
-                                QuoTrial       trial,
-                                GArray        *ret_dropped);
+/* sizes.c */
+gboolean quo_sequence_has_story    (QuoSequence   *self,
+                                    const QuoView *view);
+double   quo_sequence_gutter       (QuoSequence   *self,
+                                    const QuoView *view);
+double   quo_sequence_margin       (QuoSequence   *self,
+                                    const QuoView *view);
+double   quo_sequence_column_width (QuoSequence   *self,
+                                    const QuoView *view);
+double   quo_sequence_end          (QuoSequence   *self,
+                                    const QuoView *view,
+                                    const QuoRows *rows);
+double   quo_sequence_content_end  (QuoSequence   *self,
+                                    const QuoView *view,
+                                    const QuoRows *rows);
 
 /* spacing.c */
 void quo_sequence_space_rows (QuoSequence   *self,

@@ -354,9 +354,9 @@ quo_sequence_space_rows (QuoSequence *self, const QuoView *view, QuoRows *rows)
 
   plain.n_gaps = 0;
   for (guint32 row = 0; row <= n; row++)
-    steps[row] = (quo_rows_row_y (&plain, row)
-                  - (row > 0 ? quo_rows_row_y (&plain, row - 1) : plain.start))
-                 / plain.row_height;
+    steps[row]
+      = (quo_rows_row_y (&plain, row) - (row > 0 ? quo_rows_row_y (&plain, row - 1) : plain.start))
+        / plain.row_height;
   g_array_set_size (self->offsets, n + 1);
   rows->offsets = (const double *) self->offsets->data;
   find_anchors (&spacer);

@@ -142,7 +142,8 @@ quo_fold_find_quiets (QuoFold *self)
       guint n_own = count_hidden (self, after, quiet.end, &quiet);
       QuoQuiet ended = quiet;
 
-      if (next == length ? quiet.n_messages > 0 : n_own > 0 && is_pause (self, quiet.from, quiet.to))
+      if (next == length ? quiet.n_messages > 0
+                         : n_own > 0 && is_pause (self, quiet.from, quiet.to))
         {
           g_array_append_val (self->quiets, ended);
           quiet = (QuoQuiet) { 0 };

@@ -1,0 +1,121 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The sizes of the parts of a sequence diagram. */
+
+#include "diagram/sequence/sequence-private.h"
+
+#define BOTTOM_ROOM    40.0
+#define LEGEND_ROOM    38.0 /* below the last row of a picture */
+#define MARGIN         224.0
+#define MARGIN_SPACING 84.0 /* least column width that allows a margin */
+#define TIGHT_SPACING  40.0 /* the same in a picture */
+#define SPACING        116.0
+#define SPACING_FEW    176.0 /* in a picture with up to five columns */
+#define SPACING_SOME   144.0 /* with up to eight */
+#define SPACING_MAX    280.0
+
+/* Whether there is a story, and the view is large enough to read it. */
+gboolean
+quo_sequence_has_story (QuoSequence *self, const QuoView *view)
+{
+  return quo_scenario_n_story (quo_run_scenario (self->run)) > 0 && self->is_told && !view->is_bare
+         && !view->hides_future && quo_view_shows (view, QUO_FIGURE_NARRATION)
+         && quo_view_zoom (view) >= 0.5 && (view->width <= 0 || view->width >= 320);
+}
+
+/* The room left of the columns: for the times, or for the frames of a sketch. */
+double
+quo_sequence_gutter (QuoSequence *self, const QuoView *view)
+{
+  return self->sketch != NULL || quo_view_shows (view, QUO_FIGURE_AXIS) ? QUO_SEQUENCE_GUTTER
+                                                                        : QUO_SEQUENCE_RIGHT_ROOM;
+}
+
+/* The room for the story and the callouts beside the columns, px. It is 0 if there are none, or
+ * if the view is too narrow. */
+double
+quo_sequence_margin (QuoSequence *self, const QuoView *view)
+{
+  gboolean has_callouts = quo_sequence_problems (view) != NULL
+                          && (quo_view_zoom (view) >= 0.5 || view->is_overview)
+                          && quo_problems_count (view->problems) > 0;
+
+  if (view->hides_future || (!has_callouts && !quo_sequence_has_story (self, view)))
+    return 0;
+  if (view->width <= 0 || (view->is_whole && view->is_bare))
+    return MARGIN;
+  double room = view->width - quo_sequence_gutter (self, view) - QUO_SEQUENCE_RIGHT_ROOM - MARGIN;
+  double spacing = !view->is_whole ? MARGIN_SPACING : self->n <= 100 ? TIGHT_SPACING : 20;
+  return room >= self->n * (self->sketch != NULL ? SPACING : spacing) ? MARGIN : 0;
+}
+
+static double
+natural_width (QuoSequence *self)
+{
+  if (self->sketch != NULL)
+    return self->sketch->wanted;
+  if (self->n <= 100 && quo_trace_declaration (self->trace)->has_free_text)
+    return quo_sequence_wordy_spacing (self);
+  if (self->n <= 8)
+    return self->n <= 5 ? SPACING_FEW : SPACING_SOME;
+  if (self->n <= 12)
+    return SPACING;
+  return self->n <= 100 ? 64 : 24;
+}
+
+/* Columns share the width, down to a minimum. Zooming out lowers that minimum. */
+double
+quo_sequence_column_width (QuoSequence *self, const QuoView *view)
+{
+  if (self->n == 0)
+    return SPACING;
+  if (view->width <= 0)
+    return natural_width (self);
+
+  double fair = (view->width - quo_sequence_gutter (self, view) - QUO_SEQUENCE_RIGHT_ROOM
+                 - quo_sequence_margin (self, view))
+                / self->n;
+  if (view->is_overview)
+    return MAX (fair, 1e-3);
+  /* Columns that are wide enough leave room for the notes of the last one. */
+  if (self->n <= 12 && !view->hides_future && self->sketch == NULL)
+    fair = MAX (fair - QUO_SEQUENCE_NOTE_ROOM / self->n, MIN (fair, SPACING));
+  double least = self->n <= 16 ? 62 : self->n <= 100 ? 40 : 20;
+  if (view->is_whole && quo_sequence_margin (self, view) > 0)
+    least = MIN (least, TIGHT_SPACING);
+  if (self->sketch != NULL)
+    least = SPACING;
+  least *= MIN (quo_view_zoom (view), 1);
+  double most = SPACING_MAX;
+  if (self->sketch == NULL && quo_trace_declaration (self->trace)->has_free_text)
+    most = MAX (most, quo_sequence_wordy_spacing (self));
+  /* Columns fill a page. In a window their width is limited. */
+  return CLAMP (fair, least, MAX (view->is_bare || view->is_picture ? fair : most, least));
+}
+
+/* Returns where the rows and the legend end, px. */
+double
+quo_sequence_end (QuoSequence *self, const QuoView *view, const QuoRows *rows)
+{
+  gboolean has_legend = quo_view_shows (view, QUO_FIGURE_LEGEND)
+                        && !quo_trace_declaration (self->trace)->has_free_text;
+
+  return quo_rows_end_y (rows)
+         + (!view->is_picture ? BOTTOM_ROOM
+            : has_legend      ? LEGEND_ROOM
+                              : QUO_SEQUENCE_RIGHT_ROOM);
+}
+
+/* Returns where the rows and the boxes in the margin end, px. */
+double
+quo_sequence_content_end (QuoSequence *self, const QuoView *view, const QuoRows *rows)
+{
+  double end = quo_sequence_end (self, view, rows);
+
+  if (quo_sequence_margin (self, view) <= 0)
+    return end;
+  /* A picture moves its last boxes up. */
+  return MAX (end, view->is_picture
+                     ? QUO_SEQUENCE_HEAD_HEIGHT + quo_sequence_boxes_height (self, view)
+                     : self->story_end);
+}
