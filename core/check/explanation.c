@@ -10,9 +10,13 @@
 #define N_KEYS_LISTED      20
 #define N_OPERATIONS_SHOWN 6
 
-/* Models whose title is an adjective. */
-static const char *
-noun_of (QuoModel model)
+/**
+ * quo_model_noun:
+ *
+ * Returns: the model's translated name as the subject of a sentence. Some titles are adjectives.
+ */
+const char *
+quo_model_noun (QuoModel model)
 {
   static const char *const nouns[][2] = {
     { "linearizable", N_ ("Linearizability") },
@@ -248,8 +252,8 @@ quo_explanation_new (QuoHistory *history, const QuoVerdict *verdict, const QuoCh
   QuoExplanation *self = g_new0 (QuoExplanation, 1);
 
   /* Translators: as in “Linearizability violated: stale read”. */
-  self->title = g_strdup_printf (_ ("%s violated: %s"), noun_of (verdict->model), label);
-  self->summary = g_strdup (skip_name (verdict->sentence, name.title));
+  self->title = g_strdup_printf (_ ("%s violated: %s"), quo_model_noun (verdict->model), label);
+  self->summary = g_strdup (quo_violation_reason (verdict));
   self->transactions = g_array_new (FALSE, FALSE, sizeof (guint32));
   self->dependencies = g_array_new (FALSE, FALSE, sizeof (QuoDependency));
   self->counts = g_array_new (FALSE, FALSE, sizeof (QuoAnomalyCount));
@@ -302,6 +306,18 @@ quo_violation_name (const QuoVerdict *verdict)
   return verdict->anomaly != NULL && !g_str_equal (verdict->anomaly, "no-order")
            ? quo_name_anomaly (verdict).name
            : NULL;
+}
+
+/**
+ * quo_violation_reason:
+ * @verdict: a violation
+ *
+ * Returns: (transfer none): its sentence without the name of the anomaly
+ */
+const char *
+quo_violation_reason (const QuoVerdict *verdict)
+{
+  return skip_name (verdict->sentence, quo_name_anomaly (verdict).title);
 }
 
 /**

@@ -65,6 +65,8 @@ typedef struct
 QuoExplanation *
 quo_explanation_new (QuoHistory *history, const QuoVerdict *verdict, const QuoCheckOptions *survey);
 void quo_explanation_free (QuoExplanation *self);
+const char *quo_model_noun (QuoModel model);
+const char *quo_violation_reason (const QuoVerdict *verdict);
 const char *quo_violation_name (const QuoVerdict *verdict);
 char *quo_violation_title (const QuoVerdict *verdict);
 char **quo_explanation_notes (const QuoExplanation *self, QuoHistory *history);

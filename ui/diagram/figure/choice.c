@@ -32,7 +32,7 @@ is_about_clocks (QuoRun *run)
   if (quo_declaration_find_use (quo_trace_declaration (trace), QUO_USE_STAMP) < 0
       || !quo_space_time_diagram.is_offered (run))
     return FALSE;
-  return quo_trace_n_clients (trace) == 0
+  return (quo_trace_n_clients (trace) == 0 || quo_run_evidence (run) != NULL)
          && count_steps_showing (run, "space-time") >= count_steps_showing (run, "sequence");
 }
 

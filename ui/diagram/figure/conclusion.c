@@ -7,13 +7,14 @@
 #include "check/explanation.h"
 #include "diagram/figure/sentences.h"
 #include "diagram/history/workload-check.h"
-#include "run/traits.h"
+#include "sim/caps.h"
+#include "sim/display-names.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
 /* The last sentence of a summary is too short to stand alone below this many characters. */
-#define SENTENCE_MIN 56
+#define SENTENCE_MIN 48
 
 /* A history that nobody asked about is checked only within these limits. */
 #define OPERATIONS_MAX 5000
@@ -41,7 +42,8 @@ quo_figure_problem (QuoRun *run, const QuoView *view)
 {
   const QuoVerdict *verdict = selected_verdict (run, view);
   const QuoProblem *best = NULL;
-  guint best_rank = quo_figure_is_narrated (run) || quo_run_model (run) >= 0 ? 1 : 0;
+  gboolean has_steps = quo_figure_is_narrated (run) && quo_scenario_n_story (quo_run_scenario (run)) > 0;
+  guint best_rank = has_steps || quo_run_model (run) >= 0 ? 1 : 0;
 
   if (verdict != NULL)
     {
@@ -80,9 +82,10 @@ explain (const char *title, const char *reason)
 
   gunichar last = g_utf8_get_char (g_utf8_prev_char (reason + strlen (reason)));
   gboolean has_stop = last == '.' || last == 0x3002;
+  gboolean is_sentence = has_stop && g_unichar_isupper (g_utf8_get_char (reason));
 
   /* Translators: a verdict and its reason, as in “Linearizability is violated: …”. */
-  g_autofree char *text = g_strdup_printf (strchr (reason, ':') != NULL && has_stop
+  g_autofree char *text = g_strdup_printf (is_sentence
                                              ? C_ ("verdict", "%s. %s")
                                              : C_ ("verdict", "%s: %s"),
                                            heading, reason);
@@ -93,7 +96,7 @@ explain (const char *title, const char *reason)
 static char *
 verdict_text (const QuoVerdict *verdict)
 {
-  const char *model = _ (quo_model_spec (verdict->model)->title);
+  const char *model = quo_model_noun (verdict->model);
 
   if (verdict->kind == QUO_VERDICT_HOLDS)
     /* Translators: %s is a consistency model. */
@@ -105,7 +108,22 @@ verdict_text (const QuoVerdict *verdict)
   g_autofree char *title = g_strdup_printf (
     verdict->kind == QUO_VERDICT_VIOLATED ? _ ("%s is violated") : _ ("%s is undecided"), model);
 
-  return explain (title, verdict->sentence);
+  return explain (title, verdict->kind == QUO_VERDICT_VIOLATED ? quo_violation_reason (verdict)
+                                                               : verdict->sentence);
+}
+
+/* Whether a sentence needs the one before it. */
+static gboolean
+refers_back (const char *sentence)
+{
+  /* Translators: the words with which a sentence begins that refers to the sentence before it,
+   * separated by “|”. List those of your language, each with the space that follows it. */
+  g_auto (GStrv) openers = g_strsplit (_ ("It |Its |This |That |These |They |Their |He |His |She |Her |Here|So |But "), "|", -1);
+
+  for (guint i = 0; openers[i] != NULL; i++)
+    if (*openers[i] != '\0' && g_str_has_prefix (sentence, openers[i]))
+      return TRUE;
+  return g_utf8_strlen (sentence, -1) < SENTENCE_MIN;
 }
 
 static char *
@@ -117,8 +135,7 @@ summary_text (QuoRun *run)
 
   if (n == 0)
     return NULL;
-  return g_strjoinv (" ", sentences + n - 1
-                            - (n > 1 && g_utf8_strlen (sentences[n - 1], -1) < SENTENCE_MIN));
+  return g_strjoinv (" ", sentences + n - (n > 1 && refers_back (sentences[n - 1]) ? 2 : 1));
 }
 
 static char *
@@ -133,7 +150,18 @@ problem_text (QuoRun *run, const QuoView *view)
     if (quo_run_outcome (run, i)->check != NULL && quo_run_outcome (run, i)->event == problem->event
         && quo_run_outcome (run, i)->check->kind == QUO_VERDICT_VIOLATED)
       return verdict_text (quo_run_outcome (run, i)->check);
-  return explain (problem->title, problem->text);
+  if (quo_trace_kind (quo_run_trace (run), problem->event) != QUO_EVENT_VIOLATION)
+    return explain (problem->title, problem->text);
+
+  QuoEvent violation;
+
+  quo_trace_read (quo_run_trace (run), problem->event, &violation);
+
+  g_autofree char *title = g_strdup_printf (
+    _ ("The invariant “%s” is violated"),
+    quo_display_name (quo_trace_declaration (quo_run_trace (run))->invariants[violation.what].id));
+
+  return explain (title, problem->text);
 }
 
 /* Returns the verdict on the model that the scenario expects, or else on the strongest if it
@@ -163,17 +191,17 @@ model_text (QuoRun *run)
   return verdict->kind == QUO_VERDICT_HOLDS && verdict->n_checked > 0 ? verdict_text (verdict) : NULL;
 }
 
-/* A run that was cut short has not shown that its invariants hold. */
 static char *
 invariants_text (QuoRun *run)
 {
-  const QuoInvariantSpec *invariants = quo_trace_declaration (quo_run_trace (run))->invariants;
+  const QuoDeclaration *declaration = quo_trace_declaration (quo_run_trace (run));
+  g_autofree char *undecided = quo_sim_describe_undecided (quo_run_sim (run), QUO_ALL_INVARIANTS);
 
-  if (quo_run_is_cut_short (run))
-    return quo_run_limit_text (run);
-  if (invariants == NULL || invariants[0].id == NULL || quo_sim_n_violations (quo_run_sim (run)) > 0)
+  /* Logical clocks are not what a reader doubts. */
+  if (declaration->invariants == NULL || declaration->invariants[0].id == NULL || undecided != NULL
+      || quo_sim_n_violations (quo_run_sim (run)) > 0 || quo_declaration_find_use (declaration, QUO_USE_STAMP) >= 0)
     return NULL;
-  return g_strdup (_ ("No invariant is found to be violated in this run."));
+  return g_strdup (_ ("This run violates none of the protocol's invariants."));
 }
 
 static char *
@@ -188,8 +216,8 @@ conclude_simulation (QuoRun *run, const QuoView *view)
   g_clear_pointer (&check, quo_workload_check_free);
   if (text == NULL && quo_figure_is_narrated (run))
     text = summary_text (run);
-  if (text == NULL && !quo_run_is_cut_short (run))
-    text = model_text (run);
+  if (text == NULL)
+    text = quo_run_is_cut_short (run) ? quo_run_limit_text (run) : model_text (run);
   return text != NULL ? text : invariants_text (run);
 }
 

@@ -21,20 +21,20 @@ draw_phase (QuoFigureLayout *self, QuoScene *scene, guint nth)
 {
   const QuoFigurePhase *phase = QUO_FIGURE_PHASE (self, nth);
   double left = QUO_FIGURE_X (self, phase->start), right = QUO_FIGURE_X (self, phase->stop);
-  gboolean is_wrong = phase->is_wrong && !self->story->problem->is_warning;
-  QuoStyle style = is_wrong ? QUO_STYLE_BAD : QUO_STYLE_TEXT;
+  QuoStyle style = phase->is_wrong ? quo_problem_style (self->story->problem) : QUO_STYLE_TEXT;
   double width = right - left - QUO_FIGURE_INDENT - 9;
   double line = self->font == QUO_FONT_BODY ? 16.5 : 14;
   g_autofree char *number = g_strdup_printf ("%u", nth + 1);
-  guint n;
-  g_auto (GStrv) lines
-    = quo_wrap_text (self->story->metrics, self->font, phase->text, width, self->n_lines, &n);
+  g_auto (GStrv) lines = quo_figure_wrap_caption (self, phase, width);
+  guint n = MIN (g_strv_length (lines), self->n_lines);
 
   quo_scene_add_rectangle (scene,
-                           QUO_PEN (.style = is_wrong ? QUO_STYLE_BAD : QUO_STYLE_HEAD,
+                           QUO_PEN (.style = phase->is_wrong ? style : QUO_STYLE_HEAD,
                                     .paint = QUO_PAINT_WASH, .opacity = 0.5f),
                            left, 0, right - left - (nth + 1 < self->phases->len ? SEAM : 0),
-                           self->area.y + self->area.height, 7);
+                           self->story->view->height - quo_figure_foot_height (self->story->view), 7);
+  if (lines[n] != NULL)
+    quo_scene_add_omission (scene, _ ("a caption is cut off"));
   quo_scene_add_ellipse (scene, QUO_PEN (.style = style, .paint = QUO_PAINT_FILL), left + 15, 16, 9, 9);
   quo_glyph_text (scene,
                   QUO_PEN (.style = QUO_STYLE_INVERSE, .font = QUO_FONT_SMALL_STRONG,
@@ -74,6 +74,24 @@ draw_lanes (QuoFigureLayout *self, QuoScene *scene)
     }
 }
 
+static gboolean
+is_crossed (const QuoFigureLayout *self, double left, double right, double y)
+{
+  for (guint i = 0; i < self->arrows->len; i++)
+    {
+      QuoPoint tail = QUO_FIGURE_ARROW (self, i)->tail, head = QUO_FIGURE_ARROW (self, i)->head;
+
+      if ((tail.y - y) * (head.y - y) < 0)
+        {
+          double x = tail.x + (head.x - tail.x) * (y - tail.y) / (head.y - tail.y);
+
+          if (x > left - 4 && x < right - 12)
+            return TRUE;
+        }
+    }
+  return FALSE;
+}
+
 static void
 draw_outage (QuoFigureLayout *self, QuoScene *scene, const QuoFigureBand *band)
 {
@@ -88,23 +106,19 @@ draw_outage (QuoFigureLayout *self, QuoScene *scene, const QuoFigureBand *band)
       x += 14;
     }
   if (right - left >= band->width - 14)
-    x += 4 + quo_glyph_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL),
+    x += 4 + quo_glyph_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL, .plate = is_crossed (self, x, left + band->width, y)),
                              x, y, band->text);
   if (x < right)
     quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_NODE_DOWN, .width = 1.1f), x, y, right, y);
 }
 
 static QuoPen
-band_pen (const QuoFigureBand *band)
+band_pen (const QuoFigureLayout *self, const QuoFigureBand *band)
 {
-  QuoPen pen = { .style = QUO_STYLE_STRIP, .tint = band->tint, .width = 1.2f };
+  QuoPen pen = { .style = QUO_STYLE_CLIENT, .tint = band->tint, .width = 1.2f };
 
   switch (band->kind)
     {
-    case QUO_BAND_PLAIN:
-      pen.paint = QUO_PAINT_FILL;
-      pen.opacity = band->tint != QUO_TINT_NEUTRAL ? 0.45f : 0.35f;
-      break;
     case QUO_BAND_LEADING:
       pen.style = QUO_STYLE_SOLID;
       pen.paint = QUO_PAINT_FILL;
@@ -113,11 +127,12 @@ band_pen (const QuoFigureBand *band)
       pen.style = QUO_STYLE_NODE_PAUSED;
       break;
     case QUO_BAND_OPERATION:
-      pen.style = band->is_wrong ? QUO_STYLE_BAD : QUO_STYLE_CLIENT;
+      pen.style = band->is_wrong ? quo_problem_style (self->story->problem) : QUO_STYLE_CLIENT;
       pen.tint = band->is_wrong ? QUO_TINT_NEUTRAL : band->tint;
       pen.dash = band->is_uncertain ? QUO_DASH_DASHED : QUO_DASH_SOLID;
       pen.id = quo_thing_id (QUO_THING_EVENT, band->event);
       break;
+    case QUO_BAND_PLAIN:
     case QUO_BAND_NAMED:
     case QUO_BAND_DOWN:
     default:
@@ -127,18 +142,29 @@ band_pen (const QuoFigureBand *band)
 }
 
 static void
+draw_thin_band (QuoFigureLayout *self, QuoScene *scene, const QuoFigureBand *band)
+{
+  double left = lane_x (self, band->start);
+
+  quo_scene_add_rectangle (scene,
+                           QUO_PEN (.style = QUO_STYLE_STRIP, .tint = band->tint, .paint = QUO_PAINT_FILL,
+                                    .opacity = band->tint != QUO_TINT_NEUTRAL ? 0.45f : 0.35f),
+                           left, QUO_FIGURE_Y (self, band->lane) - QUO_FIGURE_THIN,
+                           lane_x (self, band->end) - left, 2 * QUO_FIGURE_THIN, 0);
+}
+
+static void
 draw_band (QuoFigureLayout *self, QuoScene *scene, const QuoFigureBand *band)
 {
   gboolean is_operation = band->kind == QUO_BAND_OPERATION;
   double left = lane_x (self, band->start) - (is_operation ? 3 : 0);
-  double right = lane_x (self, band->end) + (is_operation ? 3 : 0);
-  double y = QUO_FIGURE_Y (self, band->lane), reach = quo_figure_band_reach (band);
-  QuoPen pen = band_pen (band);
+  double right = MIN (quo_figure_thick_end (self, band), lane_x (self, band->end)) + (is_operation ? 3 : 0);
+  double y = QUO_FIGURE_Y (self, band->lane);
+  QuoPen pen = band_pen (self, band);
   QuoPen text = { .style = pen.style, .tint = pen.tint, .font = QUO_FONT_SMALL_STRONG, .id = pen.id };
 
-  quo_scene_add_rectangle (scene, &pen, left, y - reach, right - left, 2 * reach, is_operation ? 4 : 0);
-  if (band->text == NULL)
-    return;
+  quo_scene_add_rectangle (scene, &pen, left, y - QUO_FIGURE_BAR, right - left, 2 * QUO_FIGURE_BAR,
+                           is_operation ? 4 : 0);
   if (right - left < band->width - 12)
     quo_scene_add_omission (scene, _ ("short-lived roles are not named"));
   else if (band->kind == QUO_BAND_LEADING)
@@ -151,9 +177,7 @@ draw_band (QuoFigureLayout *self, QuoScene *scene, const QuoFigureBand *band)
   else
     {
       text.align = QUO_ALIGN_MIDDLE;
-      quo_glyph_text (scene, &text,
-                      is_operation ? (left + right) / 2 : left + MIN (band->width, right - left) / 2, y,
-                      band->text);
+      quo_glyph_text (scene, &text, (left + right) / 2, y, band->text);
     }
 }
 
@@ -166,7 +190,7 @@ draw_arrow (QuoFigureLayout *self, QuoScene *scene, const QuoFigureArrow *arrow)
 
   g_autofree char *title = quo_describe_send (self->story->trace, &send, send.peer);
   QuoPen pen = {
-    .style = arrow->is_wrong ? QUO_STYLE_BAD : QUO_STYLE_MESSAGE,
+    .style = arrow->is_wrong ? quo_problem_style (self->story->problem) : QUO_STYLE_MESSAGE,
     .tint = arrow->is_wrong ? QUO_TINT_NEUTRAL : arrow->tint,
     .dash = arrow->is_reply ? QUO_DASH_DASHED : QUO_DASH_SOLID,
     .head = arrow->is_lost   ? QUO_HEAD_CROSS
@@ -197,22 +221,42 @@ draw_label (QuoFigureLayout *self, QuoScene *scene, const QuoFigureLabel *label)
     .id = quo_thing_id (QUO_THING_EVENT, label->event),
   };
 
+  if (label->has_leader)
+    quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_LINK, .dash = QUO_DASH_DOTTED),
+                        CLAMP (label->target.x, label->box.x - 1, label->box.x + label->box.width + 1),
+                        CLAMP (label->target.y, label->box.y, label->box.y + label->box.height),
+                        label->target.x, label->target.y);
   if (label->anchor == QUO_ANCHOR_EVENT)
     {
       const QuoFigureBand *band = quo_figure_band_at (self, label->lane, label->moment);
       double at = QUO_FIGURE_X (self, label->moment), lane = QUO_FIGURE_Y (self, label->lane);
 
       /* On a named band, the dot moves to the edge, clear of the name. */
-      if (!label->is_inverse && quo_figure_band_reach (band) == QUO_FIGURE_BAR)
+      if (!label->is_inverse && band != NULL)
         lane += y < lane ? -QUO_FIGURE_BAR : QUO_FIGURE_BAR;
       quo_scene_add_ellipse (scene, QUO_PEN (.style = pen.style, .paint = QUO_PAINT_FILL), at, lane,
                              3, 3);
     }
-  quo_glyph_text (scene, &pen, x, y, label->is_stacked ? label->head : label->line);
+  quo_glyph_text (scene, &pen, x, y, label->is_stacked || label->is_brief ? label->head : label->line);
   if (label->anchor == QUO_ANCHOR_ARROWS)
     pen.font = QUO_FONT_SMALL;
   if (label->is_stacked)
     quo_glyph_text (scene, &pen, x, y + QUO_FIGURE_LINE, label->detail);
+}
+
+static void
+draw_vacancy (QuoFigureLayout *self, QuoScene *scene)
+{
+  double ends[] = { QUO_FIGURE_X (self, self->vacancy.start), QUO_FIGURE_X (self, self->vacancy.end) };
+  double y = self->area.y + self->area.height + QUO_FIGURE_VACANCY / 2 - 2, middle = (ends[0] + ends[1]) / 2;
+  QuoPen pen = { .style = QUO_STYLE_WARN, .font = QUO_FONT_SMALL_STRONG, .align = QUO_ALIGN_MIDDLE };
+  double reach = quo_glyph_text (scene, &pen, middle, y, self->vacancy.text) / 2 + 4;
+
+  for (guint i = 0; i < G_N_ELEMENTS (ends); i++)
+    {
+      quo_scene_add_line (scene, &pen, ends[i], y - 4, ends[i], y + 4);
+      quo_scene_add_line (scene, &pen, ends[i], y, middle + (i == 0 ? -reach : reach), y);
+    }
 }
 
 static void
@@ -244,22 +288,23 @@ quo_figure_draw (QuoFigureLayout *self, QuoScene *scene)
                           QUO_PEN (.style = QUO_STYLE_WARN, .dash = QUO_DASH_DASHED, .width = 1.5f),
                           lane_x (self, cut->start), y, lane_x (self, cut->end), y);
     }
+  for (guint i = 0; i < self->bands->len; i++)
+    if (QUO_FIGURE_BAND (self, i)->kind <= QUO_BAND_NAMED)
+      draw_thin_band (self, scene, QUO_FIGURE_BAND (self, i));
   /* Arrows pass behind the names of roles and operations. */
-  for (guint layer = 0; layer < 2; layer++)
-    {
-      for (guint i = 0; i < self->bands->len; i++)
-        if (QUO_FIGURE_BAND (self, i)->kind != QUO_BAND_DOWN
-            && (QUO_FIGURE_BAND (self, i)->kind == QUO_BAND_PLAIN) == (layer == 0))
-          draw_band (self, scene, QUO_FIGURE_BAND (self, i));
-      for (guint i = 0; layer == 0 && i < self->arrows->len; i++)
-        draw_arrow (self, scene, QUO_FIGURE_ARROW (self, i));
-    }
+  for (guint i = 0; i < self->arrows->len; i++)
+    draw_arrow (self, scene, QUO_FIGURE_ARROW (self, i));
+  for (guint i = 0; i < self->bands->len; i++)
+    if (QUO_FIGURE_BAND (self, i)->kind != QUO_BAND_DOWN && QUO_FIGURE_BAND (self, i)->text != NULL)
+      draw_band (self, scene, QUO_FIGURE_BAND (self, i));
   for (guint i = 0; i < self->bands->len; i++)
     if (QUO_FIGURE_BAND (self, i)->kind == QUO_BAND_DOWN)
       draw_outage (self, scene, QUO_FIGURE_BAND (self, i));
   for (guint i = 0; i < self->labels->len; i++)
     if (QUO_FIGURE_LABEL (self, i)->is_placed)
       draw_label (self, scene, QUO_FIGURE_LABEL (self, i));
+  if (self->vacancy.text != NULL)
+    draw_vacancy (self, scene);
   quo_figure_draw_margins (self, scene);
   report_omissions (self, scene);
 }

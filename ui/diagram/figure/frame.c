@@ -47,30 +47,37 @@ quo_figure_moment (const QuoFigureLayout *self, guint32 event)
   return self->moments->len - 1;
 }
 
-/* Returns the distance from the middle of a lane to the edge of @band, which may be NULL. */
+/* Returns where the thick part of @band ends. A long role has a name tag and then a thin line. */
 double
-quo_figure_band_reach (const QuoFigureBand *band)
+quo_figure_thick_end (const QuoFigureLayout *self, const QuoFigureBand *band)
 {
-  if (band == NULL || band->kind == QUO_BAND_DOWN)
-    return 1;
-  return band->kind == QUO_BAND_PLAIN ? 2.5 : QUO_FIGURE_BAR;
+  double left = QUO_FIGURE_X (self, band->start), right = QUO_FIGURE_X (self, band->end);
+
+  if (band->kind == QUO_BAND_PLAIN || band->kind == QUO_BAND_DOWN)
+    return left - 1;
+  return band->kind == QUO_BAND_NAMED && right - left > band->width + 56 ? left + band->width + 4 : right;
 }
 
-/* Returns the thickest band that touches @moment, or NULL. */
+/* Returns the band that is thick at @moment, or NULL. */
 const QuoFigureBand *
 quo_figure_band_at (const QuoFigureLayout *self, guint lane, guint moment)
 {
-  const QuoFigureBand *found = NULL;
-
-  for (guint i = 0; i < self->bands->len; i++)
+  for (guint i = self->bands->len; i-- > 0;)
     {
       const QuoFigureBand *band = QUO_FIGURE_BAND (self, i);
 
       if (band->lane == lane && band->start <= moment && moment <= band->end
-          && quo_figure_band_reach (band) >= quo_figure_band_reach (found))
-        found = band;
+          && QUO_FIGURE_X (self, moment) <= quo_figure_thick_end (self, band))
+        return band;
     }
-  return found;
+  return NULL;
+}
+
+/* Returns the distance from the middle of a lane to its edge. */
+double
+quo_figure_reach (const QuoFigureLayout *self, guint lane, guint moment)
+{
+  return quo_figure_band_at (self, lane, moment) != NULL ? QUO_FIGURE_BAR : QUO_FIGURE_THIN;
 }
 
 /* Returns the middle of the space below @lane. */
@@ -91,7 +98,7 @@ quo_figure_add_label (QuoFigureLayout *self, const QuoFigureLabel *label)
 
   if (copy.line == NULL)
     copy.line = copy.head;
-  copy.widths[0] = copy.widths[1] = quo_figure_text_width (self, font, copy.line);
+  copy.widths[0] = copy.widths[1] = quo_figure_text_width (self, font, copy.is_brief ? copy.head : copy.line);
   if (copy.detail != NULL)
     copy.widths[1] = MAX (quo_figure_text_width (self, font, copy.head),
                           quo_figure_text_width (self, QUO_FONT_SMALL, copy.detail));

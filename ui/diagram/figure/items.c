@@ -5,10 +5,12 @@
 #include "diagram/figure/layout.h"
 
 #include "diagram/figure/sentences.h"
+#include "diagram/shared/lookup.h"
 #include "diagram/shared/wrap.h"
 #include "sim/describe.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 /* Longer texts are shortened, px. */
 #define OPERATION_WIDTH_MAX 420.0
@@ -29,8 +31,35 @@ is_wrong (const QuoFigureLayout *self, guint32 event)
 {
   const QuoProblem *problem = self->story->problem;
 
-  return problem != NULL && !problem->is_warning
-         && (event == problem->invoke || event == problem->reply);
+  return problem != NULL && (event == problem->invoke || event == problem->reply);
+}
+
+/* Returns the tint of the client that wrote what an operation writes or reads. */
+static guint
+operation_tint (const QuoFigureLayout *self, guint32 index)
+{
+  const QuoStory *story = self->story;
+  QuoEvent call, result;
+
+  quo_trace_read (story->trace, index, &call);
+  if (call.kind != QUO_EVENT_INVOKE)
+    return QUO_TINT_NEUTRAL;
+  if (call.what != QUO_OP_READ)
+    return quo_writers_client_tint (story->writers, call.node - quo_trace_n_nodes (story->trace));
+  if (call.peer >= self->end)
+    return QUO_TINT_NEUTRAL;
+  quo_trace_read (story->trace, call.peer, &result);
+  return quo_writers_trace_tint (story->writers, call.values[1], result.values[1]);
+}
+
+/* The messages that spread a write have its colour. */
+static guint
+write_tint (const QuoFigureLayout *self, guint32 root)
+{
+  QuoEvent call;
+
+  quo_trace_read (self->story->trace, root, &call);
+  return call.what != QUO_OP_READ ? operation_tint (self, root) : QUO_TINT_NEUTRAL;
 }
 
 static void
@@ -47,6 +76,7 @@ add_operation (QuoFigureLayout *self, const QuoEvent *call)
     .start = quo_figure_moment (self, call->index),
     .end = quo_figure_moment (self, end),
     .text = keep_fitted (self, text, OPERATION_WIDTH_MAX),
+    .tint = operation_tint (self, call->index),
     .is_wrong = is_wrong (self, call->index),
   };
 
@@ -85,13 +115,11 @@ phase_of (const QuoFigureLayout *self, guint moment)
   return nth;
 }
 
-/* Identical arrows share a label: those of one fan-out, the replies to it, and repetitions on
- * one link within a phase. */
+/* Identical arrows share a label: those under way together from or to one node, those of a relay, and
+ * repetitions on one link within a phase. */
 static guint
 find_shared_label (const QuoFigureLayout *self, const QuoFigureArrow *arrow, const char *line)
 {
-  QuoRelevance *levels = self->story->levels;
-
   for (guint i = self->arrows->len; i-- > 0;)
     {
       const QuoFigureArrow *other = QUO_FIGURE_ARROW (self, i);
@@ -101,12 +129,34 @@ find_shared_label (const QuoFigureLayout *self, const QuoFigureArrow *arrow, con
       if (other->start == arrow->start
           || (other->from == arrow->from && other->to == arrow->to && i + 1 == self->arrows->len
               && phase_of (self, other->start) == phase_of (self, arrow->start))
-          || (other->to == arrow->to && other->from != arrow->from && arrow->start <= other->end + 1
-              && quo_relevance_exchange (levels, other->send)
-                   == quo_relevance_exchange (levels, arrow->send)))
+          || (arrow->start <= other->end + 2
+              && ((other->to == arrow->to) != (other->from == arrow->from) || other->to == arrow->from)))
         return other->label;
     }
   return QUO_FIGURE_NONE;
+}
+
+/* A reply about a replicated log has only a term and an index, which repeat its request. */
+static gboolean
+carries_data (const QuoFigureLayout *self, const QuoEvent *send)
+{
+  const QuoMessageSpec *spec = quo_declaration_message (self->story->palette->declaration, send->what);
+
+  for (guint i = 0; i < send->n_values; i++)
+    if (spec->fields[i].type == QUO_TYPE_NAME && send->values[i] != 0)
+      return TRUE;
+  return send->n_rows > 0 || spec->epoch == NULL || quo_declaration_find_use (self->story->palette->declaration, QUO_USE_COMMIT) < 0;
+}
+
+/* Whether the answer to @request is used as that of a hedged request. */
+static gboolean
+is_hedged (const QuoFigureLayout *self, const QuoEvent *request)
+{
+  QuoTrace *trace = self->story->trace;
+  guint32 end = quo_trace_peer (trace, quo_relevance_exchange (self->story->levels, request->index));
+  QuoEvent fallback;
+
+  return end != QUO_NO_EVENT && quo_read_fallback (trace, end, &fallback) && fallback.what == QUO_FALLBACK_HEDGE;
 }
 
 static void
@@ -121,7 +171,7 @@ label_arrow (QuoFigureLayout *self, QuoFigureArrow *arrow, const QuoEvent *send)
            == QUO_EVENT_INVOKE)
     {
       /* Translators: a noun; a client sends its request again. */
-      g_string_assign (head, C_ ("arrow", "retry"));
+      g_string_assign (head, is_hedged (self, send) ? quo_declared_name (quo_fallback_names[QUO_FALLBACK_HEDGE]) : C_ ("arrow", "retry"));
       g_string_assign (line, head->str);
     }
   else
@@ -144,6 +194,11 @@ label_arrow (QuoFigureLayout *self, QuoFigureArrow *arrow, const QuoEvent *send)
   arrow->label = find_shared_label (self, arrow, label.line);
   if (arrow->label != QUO_FIGURE_NONE)
     return;
+  if (arrow->is_reply && !label.is_strong && !carries_data (self, send))
+    {
+      label.detail = NULL;
+      label.is_brief = TRUE;
+    }
   arrow->label = self->labels->len;
   quo_figure_add_label (self, &label);
 }
@@ -166,8 +221,10 @@ add_arrow (QuoFigureLayout *self, const QuoEvent *send, QuoLevel level)
   };
 
   arrow.is_lost = !arrow.is_open && quo_trace_kind (story->trace, send->peer) == QUO_EVENT_LOSE;
-  if (!arrow.is_reply)
+  if (!arrow.is_reply && story->palette->epoch >= 0)
     arrow.tint = quo_palette_message_tint (story->palette, send);
+  else if (!arrow.is_reply && send->what != QUO_MESSAGE_REQUEST)
+    arrow.tint = write_tint (self, quo_relevance_exchange (story->levels, send->index));
   if (!arrow.is_context && !belongs_to_bar (self, send))
     label_arrow (self, &arrow, send);
   g_array_append_val (self->arrows, arrow);
@@ -196,8 +253,8 @@ begins_role (const QuoFigureLayout *self, guint lane, guint moment)
 static void
 add_dot (QuoFigureLayout *self, QuoFigureLabel *label, const char *text)
 {
-  g_auto (GStrv) lines
-    = quo_wrap_in_two (self->story->metrics, QUO_FONT_SMALL, text, ONE_LINE_WIDTH);
+  g_autofree char *bound = quo_figure_bind_values (text);
+  g_auto (GStrv) lines = quo_wrap_in_two (self->story->metrics, QUO_FONT_SMALL, bound, ONE_LINE_WIDTH);
 
   label->anchor = QUO_ANCHOR_EVENT;
   label->line = keep_fitted (self, text, 2 * LABEL_WIDTH_MAX);
@@ -206,7 +263,17 @@ add_dot (QuoFigureLayout *self, QuoFigureLabel *label, const char *text)
   quo_figure_add_label (self, label);
 }
 
-/* Faults, violations and warnings are always labelled, and other events where there is room. */
+/* Whether a derived caption says what happens at @event. */
+static gboolean
+is_captioned (const QuoFigureLayout *self, guint32 event)
+{
+  for (guint i = 0; !self->story->is_narrated && i < self->story->beats->len; i++)
+    if (quo_story_beat (self->story, i)->events->len > 0 && g_array_index (quo_story_beat (self->story, i)->events, guint32, 0) == event)
+      return TRUE;
+  return FALSE;
+}
+
+/* Faults, violations and captioned events are always labelled, and others where there is room. */
 static void
 add_event (QuoFigureLayout *self, const QuoEvent *event)
 {
@@ -223,11 +290,11 @@ add_event (QuoFigureLayout *self, const QuoEvent *event)
              : is_fault || tone == QUO_TONE_WARN || tone == QUO_TONE_BAD ? QUO_STYLE_WARN
                                                                          : QUO_STYLE_TEXT_MUTED,
     .is_strong = is_violation,
-    .is_optional = !is_violation && !is_fault,
+    .is_optional = !is_violation && !is_fault && !is_captioned (self, event->index),
   };
 
   if (label.lane == QUO_FIGURE_NONE
-      || (label.is_optional
+      || (!is_violation && !is_fault
           && (has_dot (self, label.lane, label.moment) || begins_role (self, label.lane, label.moment))))
     return;
 
@@ -236,7 +303,25 @@ add_event (QuoFigureLayout *self, const QuoEvent *event)
   add_dot (self, &label, text);
 }
 
-/* Returns "x = 2" if the step at @moment changes one row of a node's store, or else NULL. */
+/* Whether no drawn arrow leads to @step, or its label has @value already. */
+static gboolean
+is_implied (const QuoFigureLayout *self, guint32 step, const char *value)
+{
+  QuoTrace *trace = self->story->trace;
+  g_autoptr (GString) label = g_string_new (NULL);
+  QuoEvent send;
+
+  for (guint i = 0; i < self->arrows->len; i++)
+    if (quo_trace_peer (trace, QUO_FIGURE_ARROW (self, i)->send) == step)
+      {
+        quo_trace_read (trace, QUO_FIGURE_ARROW (self, i)->send, &send);
+        quo_describe_message (trace, &send, label);
+        return strstr (label->str, value) != NULL;
+      }
+  return TRUE;
+}
+
+/* Returns "stores x = 2" if @step changes one row of a node's store, or else NULL. */
 static char *
 find_stored (const QuoFigureLayout *self, guint32 step, int store)
 {
@@ -264,10 +349,10 @@ find_stored (const QuoFigureLayout *self, guint32 step, int store)
   quo_describe_value (trace, &self->story->palette->declaration->fields[store].columns[0],
                       stored.columns[0], value);
   /* Translators: a node changes a key to a value. */
-  return value->len > 0 ? g_strdup_printf (_ ("stores %s = %s"), key->str, value->str) : NULL;
+  return !is_implied (self, step, value->str) ? g_strdup_printf (_ ("stores %s = %s"), key->str, value->str) : NULL;
 }
 
-/* Without a log whose commits are noted, what a replica stores shows whether a write arrived. */
+/* Without a log whose commits are noted, what a replica stores shows the result of a merge. */
 static void
 add_stored_values (QuoFigureLayout *self)
 {
@@ -298,6 +383,36 @@ add_stored_values (QuoFigureLayout *self)
     }
 }
 
+static void
+add_held_value (QuoFigureLayout *self, const QuoFigureArrow *reply)
+{
+  /* Translators: %s is a key and its value at a node, as in “holds x = 1”. */
+  g_autofree char *text = g_strdup_printf (_ ("holds %s"), self->story->held);
+  QuoFigureLabel label = {
+    .event = quo_story_moment (self->story, reply->send),
+    .lane = reply->from,
+    .moment = reply->start,
+    .style = QUO_STYLE_TEXT,
+    .is_strong = TRUE,
+    .is_optional = TRUE,
+  };
+
+  if (!has_dot (self, label.lane, label.moment))
+    add_dot (self, &label, text);
+}
+
+/* Whether an arrow shows what the pick @nth does. */
+static gboolean
+sends_at_once (const QuoFigureLayout *self, GArray *picks, guint nth)
+{
+  guint32 step = g_array_index (picks, QuoPick, nth).event;
+
+  for (guint i = nth + 1; i < picks->len; i++)
+    if (quo_trace_kind (self->story->trace, g_array_index (picks, QuoPick, i).event) == QUO_EVENT_SEND)
+      return quo_story_moment (self->story, g_array_index (picks, QuoPick, i).event) == step;
+  return FALSE;
+}
+
 void
 quo_figure_add_items (QuoFigureLayout *self, GArray *picks)
 {
@@ -315,9 +430,16 @@ quo_figure_add_items (QuoFigureLayout *self, GArray *picks)
         case QUO_EVENT_INVOKE:
           add_operation (self, &event);
           break;
-        case QUO_EVENT_NOTE:
-        case QUO_EVENT_TIMEOUT:
         case QUO_EVENT_COMMAND:
+          if (!sends_at_once (self, picks, i))
+            add_event (self, &event);
+          break;
+        case QUO_EVENT_TIMEOUT:
+          if (event.node < quo_trace_n_nodes (self->story->trace) && event.what != QUO_TIMER_REQUEST
+              && self->story->palette->declaration->timers[event.what].is_waiting)
+            add_event (self, &event);
+          break;
+        case QUO_EVENT_NOTE:
         case QUO_EVENT_RESTART:
         case QUO_EVENT_SKEW:
         case QUO_EVENT_DISK_LOST:
@@ -332,5 +454,8 @@ quo_figure_add_items (QuoFigureLayout *self, GArray *picks)
           break;
         }
     }
+  for (guint i = 0; self->story->held != NULL && i < self->arrows->len; i++)
+    if (QUO_FIGURE_ARROW (self, i)->send == self->story->problem->reply)
+      add_held_value (self, QUO_FIGURE_ARROW (self, i));
   add_stored_values (self);
 }

@@ -9,6 +9,7 @@
 #include "diagram/shared/lookup.h"
 #include "run/lifelines.h"
 #include "sim/describe.h"
+#include "sim/trace-annotations.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -110,8 +111,31 @@ quo_figure_choose_lanes (QuoFigureLayout *self, GArray *picks, guint n_max)
   return self->participants->len <= n_max;
 }
 
+/* Whether a node has a role only for a moment: while it writes to disk, or while it serves an
+ * operation that is not drawn. Such a role has a colour but no name. */
+static gboolean
+is_passing (const QuoFigureLayout *self, GArray *picks, const QuoRoleSpan *spans, guint n, guint i)
+{
+  const QuoStory *story = self->story;
+
+  if (i == 0 || i + 1 >= n || spans[i - 1].role != spans[i + 1].role || story->palette->epoch >= 0)
+    return FALSE;
+
+  guint32 start = quo_story_moment (story, spans[i].event), end = quo_story_moment (story, spans[i + 1].event);
+  guint32 cause = quo_trace_cause (story->trace, start);
+
+  if (quo_trace_kind (story->trace, quo_relevance_exchange (story->levels, start)) != QUO_EVENT_INVOKE)
+    return FALSE;
+  if (quo_trace_kind (story->trace, end) == QUO_EVENT_SYNC && !quo_palette_is_leading (story->palette, spans[i].role))
+    return TRUE;
+  for (guint j = 0; j < picks->len; j++)
+    if (g_array_index (picks, QuoPick, j).event == cause)
+      return FALSE;
+  return quo_trace_kind (story->trace, start) == QUO_EVENT_DELIVER;
+}
+
 static QuoFigureBand
-make_band (QuoFigureLayout *self, const QuoRoleSpan *span)
+make_band (QuoFigureLayout *self, const QuoRoleSpan *span, gboolean is_named)
 {
   const QuoPalette *palette = self->story->palette;
   QuoFigureBand band = {
@@ -125,6 +149,10 @@ make_band (QuoFigureLayout *self, const QuoRoleSpan *span)
       band.tint = QUO_TINT_NEUTRAL;
       band.text = span->life == QUO_LIFE_DOWN ? _ ("crashed") : _ ("paused");
     }
+  else if (self->hides_roles)
+    band.tint = QUO_TINT_NEUTRAL;
+  else if (!is_named)
+    return band;
   else if (quo_palette_role_id (palette, span->role) != NULL
            && (quo_palette_is_leading (palette, span->role)
                || span->role != palette->declaration->fields[palette->role].initial))
@@ -143,9 +171,9 @@ make_band (QuoFigureLayout *self, const QuoRoleSpan *span)
 
 /* Ends the lane's last band at @moment, and begins another unless it would look the same. */
 static void
-begin_band (QuoFigureLayout *self, guint lane, guint moment, const QuoRoleSpan *span)
+begin_band (QuoFigureLayout *self, guint lane, guint moment, const QuoRoleSpan *span, gboolean is_named)
 {
-  QuoFigureBand band = make_band (self, span);
+  QuoFigureBand band = make_band (self, span, is_named);
   QuoFigureBand *last = self->bands->len > 0 ? QUO_FIGURE_BAND (self, self->bands->len - 1) : NULL;
 
   if (last != NULL && last->lane == lane && last->start == moment)
@@ -168,8 +196,84 @@ begin_band (QuoFigureLayout *self, guint lane, guint moment, const QuoRoleSpan *
   g_array_append_val (self->bands, band);
 }
 
+/* A role needs no name if every node has it at the start, or if only its term changes. A name
+ * keeps clear of a crash's cross. */
+static void
+tidy_names (QuoFigureLayout *self)
+{
+  gboolean is_common = TRUE;
+  const char *text = NULL;
+
+  for (guint i = 0; i < self->bands->len; i++)
+    {
+      QuoFigureBand *band = QUO_FIGURE_BAND (self, i);
+
+      if (band->kind == QUO_BAND_DOWN && band->start > 0 && band[-1].text != NULL)
+        band[-1].width += 9;
+      if (band->start > 0 || band->kind == QUO_BAND_DOWN || band->kind == QUO_BAND_PAUSED)
+        continue;
+      is_common &= band->kind == QUO_BAND_NAMED && (text == NULL || band->text == text);
+      text = band->text;
+    }
+  for (guint i = self->bands->len; i-- > 0;)
+    {
+      QuoFigureBand *band = QUO_FIGURE_BAND (self, i);
+
+      if (band->kind == QUO_BAND_NAMED && (band->start == 0 ? is_common : band[-1].text == band->text))
+        {
+          band->kind = QUO_BAND_PLAIN;
+          band->text = NULL;
+          band->width = 0;
+        }
+    }
+}
+
+static gboolean
+is_led_after (const QuoFigureLayout *self, guint moment)
+{
+  for (guint i = 0; i < self->bands->len; i++)
+    if (QUO_FIGURE_BAND (self, i)->kind == QUO_BAND_LEADING && QUO_FIGURE_BAND (self, i)->start <= moment
+        && moment < QUO_FIGURE_BAND (self, i)->end)
+      return TRUE;
+  return FALSE;
+}
+
+/* Finds the first time between two leaders. A paused leader is still one. */
+static void
+find_vacancy (QuoFigureLayout *self)
+{
+  QuoTrace *trace = self->story->trace;
+  guint start = 1, end;
+
+  for (guint i = 0; i < self->bands->len; i++)
+    if (QUO_FIGURE_BAND (self, i)->kind == QUO_BAND_PAUSED)
+      return;
+  while (start < self->moments->len && (!is_led_after (self, start - 1) || is_led_after (self, start)))
+    start++;
+  for (end = start; end < self->moments->len && !is_led_after (self, end);)
+    end++;
+  if (end >= self->moments->len || self->story->palette->epoch < 0 || self->n_lanes_omitted > 0
+      || quo_trace_step_length (trace) > 0)
+    return;
+
+  gint64 role = 0;
+  g_autofree char *length
+    = quo_time_format_short (quo_trace_time (trace, QUO_FIGURE_MOMENT (self, end)->event)
+                               - quo_trace_time (trace, QUO_FIGURE_MOMENT (self, start)->event),
+                             3);
+
+  while (!quo_palette_is_leading (self->story->palette, role))
+    role++;
+  /* Translators: a role and a duration, as in “no leader for 216 ms”. */
+  self->vacancy.text = quo_figure_keep (
+    self, g_strdup_printf (_ ("no %s for %s"), quo_palette_role_id (self->story->palette, role), length));
+  self->vacancy.start = start;
+  self->vacancy.end = end;
+  self->vacancy.width = quo_figure_text_width (self, QUO_FONT_SMALL_STRONG, self->vacancy.text) + 20;
+}
+
 void
-quo_figure_add_roles (QuoFigureLayout *self)
+quo_figure_add_roles (QuoFigureLayout *self, GArray *picks)
 {
   QuoTraceIndex *index = self->story->index;
 
@@ -181,18 +285,20 @@ quo_figure_add_roles (QuoFigureLayout *self)
         continue;
 
       QuoRoleSpan before = quo_trace_index_span_at (index, node, self->first);
-      const QuoRoleSpan *spans = quo_trace_index_spans (index, node, self->end, &n);
+      const QuoRoleSpan *spans = quo_trace_index_spans (index, node, self->story->end, &n);
 
-      begin_band (self, lane, 0, &before);
+      begin_band (self, lane, 0, &before, TRUE);
       for (guint i = quo_count_before (spans, n, sizeof *spans, self->first);
            i < n && spans[i].event < self->end; i++)
         {
           guint32 step = quo_story_moment (self->story, spans[i].event);
           gboolean is_start = quo_trace_kind (self->story->trace, step) == QUO_EVENT_START;
 
-          begin_band (self, lane, is_start ? 0 : quo_figure_moment (self, step), &spans[i]);
+          begin_band (self, lane, is_start ? 0 : quo_figure_moment (self, step), &spans[i], !is_passing (self, picks, spans, n, i));
         }
     }
+  tidy_names (self);
+  find_vacancy (self);
 }
 
 static void
@@ -271,7 +377,7 @@ add_link_changes (QuoFigureLayout *self, guint nth, const QuoEvent *event)
   QuoEvent next;
 
   for (; read_link_change (self, nth + n, &next) && next.what == event->what
-         && next.time == event->time && next.cause == event->cause;
+         && next.time == event->time;
        n++)
     last = next.index;
   if (lane != QUO_FIGURE_NONE)

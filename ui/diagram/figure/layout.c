@@ -12,12 +12,20 @@
 #define LANE_MIN  31.0
 #define LANE_GOOD 42.0
 #define LANE_MAX  104.0
+#define CUT_ROOM  10.0
 
 /* More than this is a heap, even if it fits. The numbers are for an area of a slide's size. */
 #define SLIDE_AREA  (965.0 * 470.0)
-#define ARROWS_MAX  46
-#define LABELS_MAX  20
+#define ARROWS_MAX  44
+#define LABELS_MAX  17
+#define LEADERS_MAX 1
+#define BEATS_MAX 8
+#define LETTERS_MAX 420
 #define MOMENTS_MAX 160
+
+/* Changes of role that no drawn exchange explains. */
+#define FOREIGN_ROLES_MAX 24
+#define FOREIGN_TERMS_MAX 60
 
 #define CAPTION_LINES_MAX 5
 #define NAME_WIDTH_MAX    150.0
@@ -102,6 +110,34 @@ compare_steps (gconstpointer a, gconstpointer b)
   return one < other ? -1 : one > other;
 }
 
+/* Roles that change with every operation would fill the figure with the traces of operations
+ * that it leaves out. */
+static gboolean
+has_restless_roles (const QuoFigureLayout *self, GArray *picks)
+{
+  const QuoStory *story = self->story;
+  guint n_foreign = 0, n_max = story->palette->epoch >= 0 ? FOREIGN_TERMS_MAX : FOREIGN_ROLES_MAX;
+
+  for (guint lane = 0; lane < self->participants->len; lane++)
+    {
+      guint n;
+      const QuoRoleSpan *spans = quo_trace_index_spans (
+        story->index, g_array_index (self->participants, guint, lane), self->story->end, &n);
+
+      for (guint i = quo_count_before (spans, n, sizeof *spans, self->first);
+           i < n && spans[i].event < self->end && n_foreign <= n_max; i++)
+        {
+          guint32 root = quo_relevance_exchange (story->levels, spans[i].event);
+          gboolean is_drawn = quo_trace_time (story->trace, root) == 0;
+
+          for (guint j = 0; j < picks->len && !is_drawn; j++)
+            is_drawn = quo_relevance_exchange (story->levels, g_array_index (picks, QuoPick, j).event) == root;
+          n_foreign += is_drawn ? 0 : 1;
+        }
+    }
+  return n_foreign > n_max;
+}
+
 /* Returns the steps that need a position: those of the picks, of roles and of links. */
 static GArray *
 find_steps (const QuoFigureLayout *self, GArray *picks)
@@ -124,12 +160,13 @@ find_steps (const QuoFigureLayout *self, GArray *picks)
   for (guint lane = 0; lane < self->participants->len; lane++)
     {
       const QuoRoleSpan *spans = quo_trace_index_spans (
-        story->index, g_array_index (self->participants, guint, lane), self->end, &n);
+        story->index, g_array_index (self->participants, guint, lane), self->story->end, &n);
 
       for (guint i = quo_count_before (spans, n, sizeof *spans, self->first);
            i < n && spans[i].event < self->end; i++)
-        if (quo_trace_kind (story->trace, quo_story_moment (story, spans[i].event))
-            != QUO_EVENT_START)
+        if (self->hides_roles
+              ? spans[i].life != (i > 0 ? spans[i - 1].life : QUO_LIFE_UP)
+              : quo_trace_kind (story->trace, quo_story_moment (story, spans[i].event)) != QUO_EVENT_START)
           add_step (self, steps, spans[i].event);
     }
   g_array_sort (steps, compare_steps);
@@ -145,28 +182,68 @@ add_moment (QuoFigureLayout *self, guint32 event)
   return self->moments->len - 1;
 }
 
-/* Whether a step only ends an arrow or an operation that began before @border. A caption that
- * tells of a message also covers its arrival. */
-static gboolean
-only_arrives (const QuoFigureLayout *self, GArray *picks, guint32 step, guint32 border)
+/* Returns the first operation that the beats between two borders begin, or 0. */
+static guint32
+first_exchange (const QuoStory *story, guint32 border, guint32 next)
 {
-  QuoTrace *trace = self->story->trace;
-  QuoEventKind kind = quo_trace_kind (trace, step);
-  gboolean ends_pick = FALSE;
+  guint32 first = QUO_NO_EVENT;
 
-  if (kind != QUO_EVENT_DELIVER && kind != QUO_EVENT_LOSE)
+  for (guint i = 0; i < story->beats->len; i++)
+    {
+      const QuoBeat *beat = quo_story_beat (story, i);
+
+      for (guint j = 0; beat->end > border && beat->end <= next && j < beat->events->len; j++)
+        {
+          guint32 event = g_array_index (beat->events, guint32, j);
+
+          if (event >= border && quo_trace_kind (story->trace, event) == QUO_EVENT_INVOKE)
+            first = MIN (first, event);
+        }
+    }
+  return first != QUO_NO_EVENT ? first : 0;
+}
+
+/* Whether a step that comes after the narration's time still belongs to the phase before. A
+ * caption that tells of a message also covers its arrival, and what follows at once, up to the
+ * first event that the next caption tells of. */
+static gboolean
+continues_phase (const QuoFigureLayout *self, GArray *picks, guint nth, guint32 step, guint32 before)
+{
+  const QuoStory *story = self->story;
+  guint32 border = QUO_FIGURE_PHASE (self, nth)->end, next = QUO_FIGURE_PHASE (self, nth + 1)->end;
+  guint32 cause = quo_trace_cause (story->trace, step);
+  gboolean is_caused = FALSE, has_later = FALSE;
+
+  if (step < first_exchange (story, border, next) && quo_relevance_exchange (story->levels, step) < border
+      && quo_trace_kind (story->trace, step) != QUO_EVENT_TIMEOUT
+      && quo_trace_time (story->trace, step) - quo_trace_time (story->trace, before)
+           <= quo_trace_time (story->trace, first_exchange (story, border, next)) - quo_trace_time (story->trace, step)
+      && quo_trace_kind (story->trace, quo_relevance_exchange (story->levels, step)) == QUO_EVENT_INVOKE)
+    return TRUE;
+  if (quo_trace_time (story->trace, step) - quo_trace_time (story->trace, before)
+        > 3 * quo_trace_index_typical_flight (story->index)
+      || quo_story_is_fault (story, step) || quo_relevance_exchange (story->levels, step) >= border)
     return FALSE;
   for (guint i = 0; i < picks->len; i++)
     {
       guint32 event = g_array_index (picks, QuoPick, i).event;
 
-      if (quo_story_moment (self->story, event) == step)
-        return FALSE;
-      ends_pick |= event < border && event == quo_trace_cause (trace, step);
+      is_caused |= event == cause;
+      has_later |= event > step && event < next && quo_story_moment (story, event) != step;
     }
-  return ends_pick
-         && quo_trace_time (trace, step) - quo_trace_time (trace, quo_trace_cause (trace, step))
-              <= 3 * quo_trace_index_typical_flight (self->story->index);
+  for (guint i = 0; i < story->beats->len; i++)
+    {
+      const QuoBeat *beat = quo_story_beat (story, i);
+
+      for (guint j = 0; beat->end > border && beat->end <= next && j < beat->events->len; j++)
+        {
+          guint32 event = g_array_index (beat->events, guint32, j);
+
+          if (quo_story_moment (story, event) == step || (event == cause && !has_later))
+            return FALSE;
+        }
+    }
+  return has_later || (is_caused && step >= next);
 }
 
 static void
@@ -181,7 +258,10 @@ add_moments (QuoFigureLayout *self, GArray *picks)
       QuoFigurePhase *phase = nth < self->phases->len ? QUO_FIGURE_PHASE (self, nth) : NULL;
       guint32 end = nth + 1 < self->phases->len ? phase->end : QUO_NO_EVENT;
 
-      for (; next < steps->len && (all[next] < end || only_arrives (self, picks, all[next], end));
+      for (; next < steps->len
+             && (all[next] < end
+                 || (next > 0 && (all[next] == all[next - 1]
+                                  || continues_phase (self, picks, nth, all[next], all[next - 1]))));
            next++)
         if (next == 0 || all[next] != all[next - 1])
           add_moment (self, all[next]);
@@ -199,6 +279,22 @@ caption_line (const QuoFigureLayout *self)
   return self->font == QUO_FONT_BODY ? 16.5 : 14;
 }
 
+/* Returns how many of the gaps above @lane have a partition's line. */
+static guint
+count_cut_gaps (const QuoFigureLayout *self, guint lane)
+{
+  guint n = 0;
+
+  for (guint gap = 0; gap < lane; gap++)
+    for (guint i = 0; i < self->cuts->len; i++)
+      if (QUO_FIGURE_CUT (self, i)->lane == gap)
+        {
+          n++;
+          break;
+        }
+  return n;
+}
+
 /* Divides the height among the captions, the lanes and the foot. Returns the distance between
  * lanes. */
 static double
@@ -206,7 +302,8 @@ place_lanes (QuoFigureLayout *self, const QuoSelection *selection)
 {
   const QuoView *view = self->story->view;
   guint n = self->participants->len;
-  double bottom = view->height - quo_figure_foot_height (view), gutter = 0;
+  double bottom = view->height - quo_figure_foot_height (view) - (self->vacancy.text != NULL ? QUO_FIGURE_VACANCY : 0);
+  double gutter = 0;
   double spare = bottom - 20 - LANE_GOOD * (n + 0.2);
 
   self->font = selection->font;
@@ -223,13 +320,15 @@ place_lanes (QuoFigureLayout *self, const QuoSelection *selection)
     }
 
   double top = self->phases->len > 0 ? 14 + self->n_lines * caption_line (self) : 0;
-  double spacing = MIN ((bottom - top) / (n + 0.2), LANE_MAX);
+  guint n_cut = count_cut_gaps (self, n);
+  double spacing = MIN ((bottom - top - CUT_ROOM * n_cut) / (n + 0.2), LANE_MAX);
+  double first = (top + bottom - (n - 1) * spacing - CUT_ROOM * n_cut) / 2;
 
   self->area = (QuoBox){ (float) gutter + 11, (float) top, (float) (view->width - gutter - 11),
                          (float) (bottom - top) };
   for (guint lane = 0; lane < n; lane++)
     {
-      double y = round ((top + bottom) / 2 + (lane - (n - 1) / 2.0) * spacing);
+      double y = round (first + lane * spacing + CUT_ROOM * count_cut_gaps (self, lane));
 
       g_array_append_val (self->ys, y);
     }
@@ -241,11 +340,24 @@ is_crowded (const QuoFigureLayout *self)
 {
   double share = MAX (self->story->view->width * self->story->view->height / SLIDE_AREA, 1);
   guint n_labels = 0;
+  glong n_letters = 0;
 
+  for (guint i = 0; self->phases->len > 1 && i < self->phases->len; i++)
+    n_letters += g_utf8_strlen (QUO_FIGURE_PHASE (self, i)->text, -1);
   for (guint i = 0; i < self->labels->len; i++)
     n_labels += QUO_FIGURE_LABEL (self, i)->is_optional ? 0 : 1;
   return self->arrows->len > ARROWS_MAX * share || n_labels > LABELS_MAX * share
-         || self->moments->len > MOMENTS_MAX * share;
+         || self->moments->len > MOMENTS_MAX * share || n_letters > LETTERS_MAX * share;
+}
+
+static guint
+count_leaders (const QuoFigureLayout *self)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < self->labels->len; i++)
+    n += QUO_FIGURE_LABEL (self, i)->has_leader ? 1 : 0;
+  return n;
 }
 
 /**
@@ -276,12 +388,13 @@ quo_figure_lay_out (QuoStory *story, const QuoSelection *selection, gboolean is_
   self->fits = quo_figure_choose_lanes (self, picks, (guint) MAX (height / LANE_MIN, 2));
   if (!self->fits && !is_forced)
     return self;
-  quo_figure_add_phases (self, selection);
+  self->hides_roles = has_restless_roles (self, picks);
+  self->fits &= quo_figure_add_phases (self, selection) <= BEATS_MAX;
   add_moments (self, picks);
   self->fits &= !is_crowded (self);
   if (!self->fits && !is_forced)
     return self;
-  quo_figure_add_roles (self);
+  quo_figure_add_roles (self, picks);
   quo_figure_add_cuts (self);
   quo_figure_add_items (self, picks);
   self->fits &= place_lanes (self, selection) >= (selection->n_lines > 3 ? LANE_GOOD : LANE_MIN - 2);
@@ -289,7 +402,7 @@ quo_figure_lay_out (QuoStory *story, const QuoSelection *selection, gboolean is_
   if (!self->fits && !is_forced)
     return self;
   quo_figure_place_labels (self);
-  self->fits &= self->n_unplaced == 0;
+  self->fits &= self->n_unplaced == 0 && count_leaders (self) <= LEADERS_MAX;
   return self;
 }
 

@@ -12,9 +12,13 @@ G_BEGIN_DECLS
 
 #define QUO_FIGURE_NONE G_MAXUINT
 
-/* Half the height of an operation or of a named role, and the height of a line of small text. */
+/* Half the heights of a thick and of a thin band, and the height of a line of small text. */
 #define QUO_FIGURE_BAR  9.0
+#define QUO_FIGURE_THIN 2.25
 #define QUO_FIGURE_LINE 13.0
+
+/* The room below the lanes for a time without a leader. */
+#define QUO_FIGURE_VACANCY 16.0
 
 /* Where a phase's caption begins, after its number. */
 #define QUO_FIGURE_INDENT 30.0
@@ -112,12 +116,15 @@ typedef struct
   guint tint;
   gboolean is_strong;
   gboolean is_optional;
+  gboolean is_brief; /* only its head is written */
   double widths[2]; /* on one line, and on two */
 
   gboolean is_placed;
   gboolean is_stacked;
   gboolean is_inverse; /* it lies on a filled band */
   gboolean has_plate;
+  gboolean has_leader; /* a line to @target */
+  QuoPoint target;
   QuoBox box;
 } QuoFigureLabel;
 
@@ -128,6 +135,8 @@ typedef struct
   guint stop;
   const char *text;
   gboolean is_wrong;
+  gboolean is_silent; /* it ends with a fault */
+  gboolean is_remark; /* its caption tells of no event */
 } QuoFigurePhase;
 
 typedef struct
@@ -135,6 +144,7 @@ typedef struct
   guint32 event; /* QUO_NO_EVENT: the border of a phase */
   double gap;    /* the least distance from the moment before */
   double extra;  /* added to it for labels */
+  double give;   /* its share of further room, for each px of the gap */
   double x;
 } QuoFigureMoment;
 
@@ -152,9 +162,11 @@ typedef struct
   GArray *cuts;
   GArray *labels;
   GArray *phases;
+  QuoFigureBand vacancy; /* a time without a leader; it has no text if there is none */
   QuoFont font;  /* of the captions */
   guint n_lines;
   gboolean is_excerpt;
+  gboolean hides_roles;
   gboolean is_shortened; /* a caption lacks its later sentences */
   guint n_lanes_omitted; /* nodes */
   guint n_unplaced;      /* labels that are not optional */
@@ -177,17 +189,19 @@ const char *quo_figure_keep (QuoFigureLayout *self, char *text);
 guint quo_figure_lane (const QuoFigureLayout *self, guint participant);
 guint quo_figure_moment (const QuoFigureLayout *self, guint32 event);
 const QuoFigureBand *quo_figure_band_at (const QuoFigureLayout *self, guint lane, guint moment);
-double quo_figure_band_reach (const QuoFigureBand *band);
+double quo_figure_thick_end (const QuoFigureLayout *self, const QuoFigureBand *band);
+double quo_figure_reach (const QuoFigureLayout *self, guint lane, guint moment);
 double quo_figure_gap_y (const QuoFigureLayout *self, guint lane);
 QuoFigureLabel *quo_figure_add_label (QuoFigureLayout *self, const QuoFigureLabel *label);
 
 /* lanes.c */
 gboolean quo_figure_choose_lanes (QuoFigureLayout *self, GArray *picks, guint n_max);
-void quo_figure_add_roles (QuoFigureLayout *self);
+void quo_figure_add_roles (QuoFigureLayout *self, GArray *picks);
 void quo_figure_add_cuts (QuoFigureLayout *self);
 
 /* phases.c */
-void quo_figure_add_phases (QuoFigureLayout *self, const QuoSelection *selection);
+guint quo_figure_add_phases (QuoFigureLayout *self, const QuoSelection *selection);
+char **quo_figure_wrap_caption (const QuoFigureLayout *self, const QuoFigurePhase *phase, double width);
 double quo_figure_caption_width (const QuoFigureLayout *self, const QuoFigurePhase *phase);
 
 /* items.c */

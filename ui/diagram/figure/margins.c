@@ -40,7 +40,8 @@ draw_axis (QuoFigureLayout *self, QuoScene *scene)
 {
   QuoTrace *trace = self->story->trace;
   QuoTime flight = quo_trace_index_typical_flight (self->story->index), before = -1;
-  double y = self->area.y + self->area.height + 7, start = self->area.x + 4, taken = 0;
+  double y = self->story->view->height - quo_figure_foot_height (self->story->view) + 7;
+  double start = self->area.x + 4, taken = 0;
   g_autofree char *written = NULL;
 
   for (guint i = 1, last = 0; i < self->moments->len; i++)
@@ -134,13 +135,24 @@ omitted_text (QuoFigureLayout *self)
   QuoOmitted omitted = { 0 };
   guint next = 0;
 
-  for (guint32 i = self->is_excerpt ? self->first : story->first;
-       i < (self->is_excerpt ? self->end : story->end); i++)
+  for (guint32 i = self->first; i < self->end; i++)
     if (next < self->arrows->len && QUO_FIGURE_ARROW (self, next)->send == i)
       next++;
     else if (quo_trace_kind (story->trace, i) == QUO_EVENT_SEND)
       quo_omitted_add (&omitted, story->levels, i);
   return omitted.n_periodic + omitted.n_other > 0 ? quo_omitted_text (&omitted) : NULL;
+}
+
+/* Whether a caption or a message lies outside the drawn period. */
+static gboolean
+is_excerpt (QuoFigureLayout *self)
+{
+  QuoTrace *trace = self->story->trace;
+
+  for (guint32 i = 0; i < quo_trace_length (trace); i = i + 1 == self->first ? MAX (self->end, i + 1) : i + 1)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_SEND && (i < self->first || i >= self->end))
+      return TRUE;
+  return self->is_excerpt;
 }
 
 static char *
@@ -149,21 +161,28 @@ footnote_text (QuoFigureLayout *self)
   QuoTrace *trace = self->story->trace;
   GString *text = g_string_new (NULL);
 
-  if (self->is_excerpt && self->first < self->end)
+  if (is_excerpt (self))
     {
-      g_autofree char *from = quo_trace_time_text (trace, quo_trace_time (trace, self->first), 3);
-      g_autofree char *to = quo_trace_time_text (trace, quo_trace_time (trace, self->end - 1), 3);
+      guint32 last = MAX (self->end, 1) - 1;
+      g_autofree char *from = quo_trace_time_text (trace, quo_trace_time (trace, MIN (self->first, last)), 3);
+      g_autofree char *to = quo_trace_time_text (trace, quo_trace_time (trace, last), 3);
       g_autofree char *end = quo_trace_time_text (trace, quo_run_end (self->story->run), 3);
 
-      add_sentence (text, g_strdup_printf (_ ("Excerpt from %s to %s; the run ends at %s."), from, to, end));
+      gboolean has_axis = quo_view_shows (self->story->view, QUO_FIGURE_AXIS) && quo_trace_step_length (trace) == 0;
+
+      /* Translators: %s is a duration. */
+      add_sentence (text, has_axis ? g_strdup_printf (_ ("Excerpt of a %s run."), end)
+                                   : g_strdup_printf (_ ("Excerpt from %s to %s."), from, to));
     }
   add_sentence (text, omitted_text (self));
+  if (self->hides_roles)
+    add_sentence (text, g_strdup (_ ("Roles are not drawn.")));
   if (self->n_lanes_omitted > 0)
     add_sentence (text, g_strdup_printf (ngettext ("%u more node is not drawn.",
                                                    "%u more nodes are not drawn.", self->n_lanes_omitted),
                                          self->n_lanes_omitted));
   if (quo_trace_step_length (trace) == 0)
-    add_sentence (text, g_strdup (_ ("Time is not to scale.")));
+    add_sentence (text, g_strdup (_ ("Not to scale.")));
   return g_string_free (text, FALSE);
 }
 

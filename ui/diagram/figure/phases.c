@@ -14,14 +14,34 @@
 /* Two captions of this length or less share a phase even if there is room for both. */
 #define SHORT_CAPTIONS 44
 
-static guint
+/* So do these, if one of the phases would be empty. */
+#define LONG_CAPTIONS 190
+#define REMARKS_MAX   280
+
+/* Returns how reluctantly a phase is joined to the next. One that would be empty is joined first,
+ * and the wrong result keeps a phase to itself if it can. */
+static glong
 joined_length (QuoFigureLayout *self, guint nth)
 {
   const QuoFigurePhase *one = QUO_FIGURE_PHASE (self, nth), *other = QUO_FIGURE_PHASE (self, nth + 1);
+  glong length = g_utf8_strlen (one->text, -1) + g_utf8_strlen (other->text, -1);
 
-  /* The wrong result keeps a phase to itself if it can. */
-  return (guint) (g_utf8_strlen (one->text, -1) + g_utf8_strlen (other->text, -1))
-         + (one->is_wrong || other->is_wrong ? 1000 : 0);
+  if (one->is_wrong || other->is_wrong)
+    return length + 1000;
+  if (other->is_remark && length <= REMARKS_MAX)
+    return length - REMARKS_MAX;
+  return one->is_silent && length <= LONG_CAPTIONS ? length - LONG_CAPTIONS : length;
+}
+
+/* Whether a beat ends with a fault. */
+static gboolean
+is_silent (const QuoStory *story, const QuoBeat *beat)
+{
+  guint32 last = 0;
+
+  for (guint i = 0; i < beat->events->len; i++)
+    last = MAX (last, g_array_index (beat->events, guint32, i));
+  return beat->is_fault && quo_story_is_fault (story, last);
 }
 
 static gboolean
@@ -37,13 +57,19 @@ join_shortest (QuoFigureLayout *self, gboolean is_needed)
 
   QuoFigurePhase *one = QUO_FIGURE_PHASE (self, best), *other = QUO_FIGURE_PHASE (self, best + 1);
 
-  other->text = quo_figure_keep (self, g_strconcat (one->text, " ", other->text, NULL));
+  /* Derived captions are a list, with a line for each. */
+  g_autofree char *text = g_strconcat (one->text, self->story->is_narrated ? " " : "\n", other->text, NULL);
+
+  other->text = g_string_chunk_insert (self->texts, text);
   other->is_wrong |= one->is_wrong;
+  other->is_silent &= one->is_silent;
+  other->is_remark &= one->is_remark;
   g_array_remove_index (self->phases, best);
   return TRUE;
 }
 
-void
+/* Returns the number of beats that have a caption. */
+guint
 quo_figure_add_phases (QuoFigureLayout *self, const QuoSelection *selection)
 {
   const QuoStory *story = self->story;
@@ -56,6 +82,8 @@ quo_figure_add_phases (QuoFigureLayout *self, const QuoSelection *selection)
         .end = beat->end,
         .text = selection->captions[i] == QUO_CAPTION_FULL ? beat->text : beat->brief,
         .is_wrong = beat->is_wrong,
+        .is_remark = beat->events->len == 0,
+        .is_silent = is_silent (story, beat),
       };
 
       self->is_excerpt |= selection->captions[i] == QUO_CAPTION_NONE;
@@ -65,8 +93,32 @@ quo_figure_add_phases (QuoFigureLayout *self, const QuoSelection *selection)
       self->is_shortened |= !g_str_equal (phase.text, beat->text);
       g_array_append_val (self->phases, phase);
     }
-  while (self->phases->len > MIN (n_max, 3) && join_shortest (self, self->phases->len > n_max))
+
+  guint n_beats = self->phases->len;
+
+  while (self->phases->len > MIN (n_max, 2) && join_shortest (self, self->phases->len > n_max))
     continue;
+  return n_beats;
+}
+
+/* Returns the lines of a caption that is @width px wide. */
+char **
+quo_figure_wrap_caption (const QuoFigureLayout *self, const QuoFigurePhase *phase, double width)
+{
+  g_auto (GStrv) paragraphs = g_strsplit (phase->text, "\n", -1);
+  g_autoptr (GStrvBuilder) all = g_strv_builder_new ();
+  guint n;
+
+  /* A list that is too long for a line each runs on. */
+  if (g_strv_length (paragraphs) > self->n_lines)
+    return quo_wrap_text (self->story->metrics, self->font, phase->text, width, self->n_lines + 1, &n);
+  for (guint i = 0; paragraphs[i] != NULL; i++)
+    {
+      g_auto (GStrv) lines = quo_wrap_text (self->story->metrics, self->font, paragraphs[i], width, self->n_lines + 1, &n);
+
+      g_strv_builder_addv (all, (const char **) lines);
+    }
+  return g_strv_builder_end (all);
 }
 
 /* Returns the width of the narrowest phase in which the caption takes the figure's number of
@@ -79,14 +131,14 @@ quo_figure_caption_width (const QuoFigureLayout *self, const QuoFigurePhase *pha
 
   if (width == 0)
     {
-      double length = quo_figure_text_width (self, self->font, phase->text);
+      g_autofree char *line = g_strdelimit (g_strdup (phase->text), "\n", ' ');
+      double length = quo_figure_text_width (self, self->font, line);
 
       for (width = (guint) MAX (length * 1.05 / self->n_lines, MIN (length + 1, 72));
            width <= length; width += 4 + width / 32)
         {
-          guint n;
-          g_auto (GStrv) lines = quo_wrap_text (self->story->metrics, self->font, phase->text,
-                                                width, self->n_lines + 1, &n);
+          g_auto (GStrv) lines = quo_figure_wrap_caption (self, phase, width);
+          guint n = g_strv_length (lines);
           gboolean is_whole = n <= self->n_lines;
 
           for (guint i = 0; is_whole && i < n; i++)

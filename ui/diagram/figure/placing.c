@@ -14,6 +14,7 @@
 #define NEAR 4.0
 #define FAR  9.0
 
+#define LEADER_COST   100.0
 #define WIDENINGS_MAX 14
 
 typedef struct
@@ -62,14 +63,14 @@ touches (const QuoFigureArrow *arrow, const QuoBox *box)
 static double
 arrow_cost (const Search *self, QuoBox box, gboolean *ret_has_plate)
 {
-  QuoBox tight = grow (box, 1.5, 0), wide = grow (box, FAR, 3);
+  QuoBox tight = grow (box, 1.5, 0), wide = grow (box, FAR, 3), wider = grow (box, FAR, 8);
   double cost = 0;
 
   for (guint i = 0; i < self->figure->arrows->len; i++)
     {
       const QuoFigureArrow *arrow = QUO_FIGURE_ARROW (self->figure, i);
 
-      if (!touches (arrow, &wide))
+      if (!touches (arrow, arrow->is_lost ? &wider : &wide))
         continue;
       if (touches (arrow, &tight))
         {
@@ -80,7 +81,7 @@ arrow_cost (const Search *self, QuoBox box, gboolean *ret_has_plate)
         }
       else if (arrow->label != self->index && !arrow->is_context
                && self->label->anchor == QUO_ANCHOR_ARROWS)
-        cost += 22;
+        cost += 34;
     }
   return cost;
 }
@@ -92,6 +93,8 @@ try_at (Search *self, double x, double y, double cost)
   QuoBox box = quo_glyph_box (x, y, self->width, self->height), padded = grow (box, 3, 0);
   gboolean has_plate = FALSE;
 
+  /* The far end of a wide label is near other things. */
+  cost += self->width / 14;
   if (cost >= self->cost || x < area->x + 2 || x + self->width > area->x + area->width - 2
       || y < area->y || y + self->height > area->y + area->height)
     return;
@@ -106,6 +109,7 @@ try_at (Search *self, double x, double y, double cost)
   self->label->is_stacked = self->is_stacked;
   self->label->is_inverse = FALSE;
   self->label->has_plate = has_plate;
+  self->label->has_leader = FALSE;
 }
 
 static void
@@ -142,13 +146,29 @@ try_gap (Search *self, const QuoFigureArrow *arrow, guint lane)
 static void
 try_beyond (Search *self, guint lane, guint moment, gboolean is_below, double cost)
 {
-  double reach = quo_figure_band_reach (quo_figure_band_at (self->figure, lane, moment)) + 2.5;
+  double reach = quo_figure_reach (self->figure, lane, moment) + 2.5;
   double x = QUO_FIGURE_X (self->figure, moment), y = QUO_FIGURE_Y (self->figure, lane);
 
   y = is_below ? y + reach : y - reach - self->height;
   try_at (self, x - self->width / 2, y, cost);
   try_at (self, x - 8, y, cost + 3);
   try_at (self, x + 8 - self->width, y, cost + 3);
+}
+
+/* Tries the places around the cross of a lost message, on both sides of a partition's line. */
+static void
+try_cross (Search *self, const QuoFigureArrow *arrow)
+{
+  QuoPoint at = arrow->head;
+
+  try_at (self, at.x + 9, at.y - self->height / 2, 3);
+  for (guint side = 0; side < 2; side++)
+    {
+      double y = side == 0 ? at.y - 1.5 - self->height : at.y + 1.5;
+
+      try_at (self, at.x + 8, y, 4);
+      try_at (self, at.x - 8 - self->width, y, 5);
+    }
 }
 
 static void
@@ -165,11 +185,7 @@ try_arrows (Search *self)
       if (arrow->from == arrow->to)
         try_at (self, (arrow->tail.x + arrow->head.x - self->width) / 2, arrow->tail.y + 5, 0);
       else if (arrow->is_lost)
-        {
-          try_at (self, arrow->head.x + 9, arrow->head.y - self->height / 2, 3);
-          try_at (self, arrow->head.x + 9,
-                  arrow->head.y + (arrow->to > arrow->from ? -2 - self->height : 2), 3);
-        }
+        try_cross (self, arrow);
       else if (!arrow->is_open)
         try_beyond (self, arrow->to, arrow->end, arrow->to > arrow->from, arrow->is_reply ? 50 : 16);
       try_beyond (self, arrow->from, arrow->start, arrow->to < arrow->from, 26);
@@ -200,14 +216,14 @@ try_inside (Search *self)
   self->cost = -1;
   self->label->box = box;
   self->label->is_inverse = TRUE;
-  self->label->is_stacked = self->label->has_plate = FALSE;
+  self->label->is_stacked = self->label->has_plate = self->label->has_leader = FALSE;
 }
 
 static void
 try_event (Search *self)
 {
   const QuoFigureLabel *label = self->label;
-  double reach = quo_figure_band_reach (quo_figure_band_at (self->figure, label->lane, label->moment));
+  double reach = quo_figure_reach (self->figure, label->lane, label->moment);
   double x = QUO_FIGURE_X (self->figure, label->moment);
 
   if (!self->is_stacked)
@@ -245,6 +261,46 @@ try_line (Search *self)
     }
 }
 
+/* Tries places farther from @point, from which a thin line leads to it. */
+static void
+try_with_leader (Search *self, QuoPoint point)
+{
+  for (int row = -6; row <= 6; row++)
+    for (int column = -10; column <= 10; column++)
+      {
+        double dx = column * 9.0, dy = row * 6.5, before = self->cost;
+
+        try_at (self, point.x + dx - (dx < 0 ? self->width : dx == 0 ? self->width / 2 : 0),
+                point.y + dy - self->height / 2, LEADER_COST + hypot (dx, 1.5 * dy));
+        if (self->cost < before)
+          {
+            self->label->has_leader = TRUE;
+            self->label->target = point;
+          }
+      }
+}
+
+static void
+try_leaders (Search *self)
+{
+  const QuoFigureLayout *figure = self->figure;
+  const QuoFigureLabel *label = self->label;
+
+  if (label->anchor != QUO_ANCHOR_ARROWS)
+    try_with_leader (self, quo_glyph_point (QUO_FIGURE_X (figure, label->moment),
+                                            label->anchor == QUO_ANCHOR_GAP
+                                              ? quo_figure_gap_y (figure, label->lane)
+                                              : QUO_FIGURE_Y (figure, label->lane)));
+  for (guint i = 0; i < figure->arrows->len; i++)
+    {
+      const QuoFigureArrow *arrow = QUO_FIGURE_ARROW (figure, i);
+
+      if (arrow->label == self->index)
+        try_with_leader (self, quo_glyph_point (0.4 * arrow->tail.x + 0.6 * arrow->head.x,
+                                                0.4 * arrow->tail.y + 0.6 * arrow->head.y));
+    }
+}
+
 static void
 block (GArray *boxes, double left, double right, double y, double reach)
 {
@@ -268,7 +324,7 @@ find_obstacles (const QuoFigureLayout *self)
       if (band->kind == QUO_BAND_DOWN)
         block (boxes, left - 9, left + band->width, QUO_FIGURE_Y (self, band->lane), QUO_FIGURE_BAR);
       else if (band->kind != QUO_BAND_PLAIN)
-        block (boxes, left - 3, QUO_FIGURE_X (self, band->end) + 3, QUO_FIGURE_Y (self, band->lane),
+        block (boxes, left - 3, quo_figure_thick_end (self, band) + 3, QUO_FIGURE_Y (self, band->lane),
                QUO_FIGURE_BAR + 0.5);
     }
   for (guint i = 0; i < self->cuts->len; i++)
@@ -286,7 +342,7 @@ find_obstacles (const QuoFigureLayout *self)
 }
 
 static void
-place (Search *self, guint index)
+place (Search *self, guint index, gboolean may_lead)
 {
   QuoFigureLabel *label = QUO_FIGURE_LABEL (self->figure, index);
 
@@ -304,16 +360,22 @@ place (Search *self, guint index)
         try_event (self);
       else
         try_line (self);
+      if (may_lead && !label->is_optional && self->cost > LEADER_COST)
+        try_leaders (self);
     }
   label->is_placed = self->cost != NO_PLACE;
   if (label->is_placed)
-    g_array_append_val (self->boxes, label->box);
+    {
+      QuoBox taken = grow (label->box, 3, 2.5);
+
+      g_array_append_val (self->boxes, taken);
+    }
 }
 
-/* Places the labels that are optional or those that are not. Returns the first that has no place,
- * or QUO_FIGURE_NONE. */
+/* Returns the first label that has no place, or QUO_FIGURE_NONE. Only the final round has
+ * optional labels and leader lines. */
 static guint
-place_all (QuoFigureLayout *self, gboolean with_optional)
+place_all (QuoFigureLayout *self, gboolean is_final)
 {
   g_autoptr (GArray) boxes = find_obstacles (self);
   Search search = { .figure = self, .boxes = boxes };
@@ -323,7 +385,7 @@ place_all (QuoFigureLayout *self, gboolean with_optional)
   for (guint i = 0; i < self->labels->len; i++)
     QUO_FIGURE_LABEL (self, i)->is_placed = FALSE;
   /* Labels of events have the fewest places, and those of partitions the most. */
-  for (guint turn = 0; turn < (with_optional ? 4u : 3u); turn++)
+  for (guint turn = 0; turn < (is_final ? 4u : 3u); turn++)
     for (guint i = 0; i < self->labels->len; i++)
       {
         const QuoFigureLabel *label = QUO_FIGURE_LABEL (self, i);
@@ -333,7 +395,7 @@ place_all (QuoFigureLayout *self, gboolean with_optional)
                      : label->anchor == QUO_ANCHOR_ARROWS ? 1
                                                           : 2))
           continue;
-        place (&search, i);
+        place (&search, i, is_final);
         if (!label->is_placed && !label->is_optional && self->n_unplaced++ == 0)
           unplaced = i;
       }

@@ -25,6 +25,11 @@
 /* So many further exchanges are tried. */
 #define EXTRAS_MAX 10
 
+#define REMAINDER_MAX 4
+
+/* Captions are shortened to reach this many beats. */
+#define BEATS_MIN 4
+
 typedef struct
 {
   QuoStory *story;
@@ -32,6 +37,8 @@ typedef struct
   QuoFigureLayout *figure; /* of the last selection that fitted, or NULL */
   guint n_kept;      /* its picks */
   guint8 *kept;      /* its captions */
+  guint8 *is_tried;  /* by beat */
+  gboolean may_shorten; /* captions, to make room for another beat */
 } Chooser;
 
 static gboolean
@@ -96,6 +103,16 @@ pick_operation (Chooser *self, guint32 call)
     push (self, quo_trace_cause (story->trace, last), QUO_LEVEL_SUBJECT);
 }
 
+static gboolean
+says_the_same (QuoTrace *trace, const QuoEvent *one, const QuoEvent *other)
+{
+  g_autoptr (GString) first = g_string_new (NULL), second = g_string_new (NULL);
+
+  quo_describe_message (trace, one, first);
+  quo_describe_message (trace, other, second);
+  return g_string_equal (first, second);
+}
+
 /* A broadcast that is drawn to only some of its receivers would look like a different one. */
 static void
 pick_fan_out (Chooser *self, const QuoEvent *send)
@@ -114,7 +131,7 @@ pick_fan_out (Chooser *self, const QuoEvent *send)
         continue;
       quo_trace_read (trace, i, &other);
       if (other.what == send->what && other.to != send->to)
-        push (self, i, QUO_LEVEL_SUBJECT);
+        push (self, i, says_the_same (trace, send, &other) ? QUO_LEVEL_SUBJECT : QUO_LEVEL_CONTEXT);
       if (self->selection.picks->len - n_before >= FAN_OUT_MAX)
         {
           g_array_set_size (self->selection.picks, n_before);
@@ -156,7 +173,10 @@ pick_exchange (Chooser *self, guint32 event)
     {
       guint32 other = g_array_index (story->subject, guint32, i);
 
-      if (other >= root && quo_relevance_exchange (story->levels, other) == root)
+      if (other >= root && quo_relevance_exchange (story->levels, other) == root
+          && (quo_trace_kind (story->trace, other) != QUO_EVENT_SEND
+              || !quo_relevance_is_periodic (story->levels, other)
+              || quo_relevance_is_periodic (story->levels, event)))
         g_array_append_val (members, other);
     }
   for (guint i = 0; members->len <= EXCHANGE_MAX && i < members->len; i++)
@@ -214,39 +234,98 @@ shorten_captions (Chooser *self)
 }
 
 static void
-pick_beat (Chooser *self, guint nth, guint n_events, gboolean is_whole)
+pick_events (Chooser *self, guint nth, guint n_events)
 {
   const QuoBeat *beat = quo_story_beat (self->story, nth);
 
-  self->selection.captions[nth] = QUO_CAPTION_FULL;
+  if (self->kept[nth] == QUO_CAPTION_NONE)
+    self->selection.captions[nth] = QUO_CAPTION_FULL;
   for (guint i = beat->events->len - n_events; i < beat->events->len; i++)
-    {
-      pick (self, g_array_index (beat->events, guint32, i));
-      if (is_whole)
-        pick_exchange (self, g_array_index (beat->events, guint32, i));
-    }
+    pick (self, g_array_index (beat->events, guint32, i));
 }
 
-/* Tries a beat with whole exchanges, then with only the events that its caption is about. */
+static gboolean
+keep_somehow (Chooser *self)
+{
+  if (keep (self) || (self->may_shorten && shorten_captions (self) && keep (self)))
+    return TRUE;
+  undo (self);
+  return FALSE;
+}
+
+/* Picks the operations and faults of a beat. Returns FALSE if it has none. */
+static gboolean
+pick_outline (Chooser *self, guint nth)
+{
+  const QuoStory *story = self->story;
+  const QuoBeat *beat = quo_story_beat (story, nth);
+  gboolean has_any = FALSE;
+
+  for (guint i = 0; i < beat->events->len; i++)
+    {
+      guint32 event = g_array_index (beat->events, guint32, i);
+
+      if (quo_trace_kind (story->trace, event) != QUO_EVENT_INVOKE && !quo_story_is_fault (story, event))
+        continue;
+      pick (self, event);
+      has_any = TRUE;
+    }
+  if (has_any && self->kept[nth] == QUO_CAPTION_NONE)
+    self->selection.captions[nth] = QUO_CAPTION_FULL;
+  return has_any;
+}
+
+/* A message alone says little: its exchange shows what caused it and what it caused. */
+static void
+complete_beat (Chooser *self, guint nth)
+{
+  const QuoBeat *beat = quo_story_beat (self->story, nth);
+
+  for (guint i = 0; self->kept[nth] != QUO_CAPTION_NONE && i < beat->events->len; i++)
+    pick_exchange (self, g_array_index (beat->events, guint32, i));
+  keep_or_undo (self);
+}
+
+/* Tries a beat with all the events that its caption is about, and then with its outline. Returns
+ * whether it has a caption. */
 static gboolean
 add_beat (Chooser *self, guint nth)
 {
-  guint n_events = quo_story_beat (self->story, nth)->events->len, n_whole = 0;
-
-  if (self->kept[nth] != QUO_CAPTION_NONE)
-    return TRUE;
-  for (int is_whole = TRUE; is_whole >= FALSE; is_whole--)
+  if (!self->is_tried[nth])
     {
-      pick_beat (self, nth, n_events, is_whole);
-
-      gboolean is_new = is_whole || self->selection.picks->len < n_whole;
-
-      n_whole = self->selection.picks->len;
-      if (is_new && (keep (self) || (shorten_captions (self) && keep (self))))
-        return TRUE;
-      undo (self);
+      self->is_tried[nth] = TRUE;
+      pick_events (self, nth, quo_story_beat (self->story, nth)->events->len);
+      if (!keep_somehow (self) && pick_outline (self, nth))
+        keep_somehow (self);
+      /* Without narration, a beat is one event, and its messages go before further beats. */
+      if (!self->story->is_narrated && self->kept[nth] != QUO_CAPTION_NONE)
+        complete_beat (self, nth);
     }
-  return FALSE;
+  return self->kept[nth] != QUO_CAPTION_NONE;
+}
+
+/* The operations of the violation come before all else, the latest first. */
+static void
+add_operations (Chooser *self)
+{
+  const QuoStory *story = self->story;
+
+  for (guint nth = story->decisive + 1; nth-- > 0;)
+    {
+      const QuoBeat *beat = quo_story_beat (story, nth);
+
+      if (!beat->is_essential)
+        continue;
+      self->selection.captions[nth] = QUO_CAPTION_FULL;
+      for (guint i = 0; i < beat->events->len; i++)
+        {
+          guint32 event = g_array_index (beat->events, guint32, i);
+
+          if (quo_story_is_essential (story, event) && quo_trace_kind (story->trace, event) != QUO_EVENT_SEND)
+            pick (self, event);
+        }
+      keep_somehow (self);
+    }
 }
 
 /* The decisive beat is always drawn, if need be with only its last events. */
@@ -259,11 +338,34 @@ add_decisive (Chooser *self)
     return;
   for (guint n = quo_story_beat (self->story, nth)->events->len * 2 / 3; n > 0; n = n * 2 / 3)
     {
-      pick_beat (self, nth, n, FALSE);
+      pick_events (self, nth, n);
       if (keep_or_undo (self))
         return;
     }
-  pick_beat (self, nth, MIN (quo_story_beat (self->story, nth)->events->len, 1), FALSE);
+  if (self->figure == NULL)
+    pick_events (self, nth, MIN (quo_story_beat (self->story, nth)->events->len, 1));
+}
+
+/* Whether a drawn operation goes on after the beat @nth. */
+static gboolean
+is_unfinished (const Chooser *self, guint nth)
+{
+  for (guint i = 0; i < self->n_kept; i++)
+    {
+      guint32 event = g_array_index (self->selection.picks, QuoPick, i).event;
+
+      if (quo_trace_kind (self->story->trace, event) == QUO_EVENT_INVOKE
+          && quo_trace_peer (self->story->trace, event) >= quo_story_beat (self->story, nth)->end)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* A caption that tells of no event gives way to those that do. */
+static gboolean
+is_remark (const QuoStory *story, guint nth)
+{
+  return quo_story_beat (story, nth)->events->len == 0;
 }
 
 static void
@@ -273,20 +375,33 @@ add_beats (Chooser *self)
   guint first = story->decisive, last = story->decisive;
 
   for (guint i = story->decisive; i-- > 0;)
-    if (quo_story_beat (story, i)->is_essential && add_beat (self, i))
+    if (quo_story_beat (story, i)->is_essential && self->kept[i] != QUO_CAPTION_NONE)
       first = i;
   for (guint i = story->decisive; i-- > first;)
     if (quo_story_beat (story, i)->is_fault)
       add_beat (self, i);
   for (guint i = story->decisive; i-- > first;)
-    add_beat (self, i);
+    if (!is_remark (story, i))
+      add_beat (self, i);
   /* A violation is explained by what leads up to it, and a fault by what follows. */
-  while (story->problem == NULL && last + 1 < story->beats->len && add_beat (self, last + 1))
-    last++;
-  while (first > 0 && add_beat (self, first - 1))
-    first--;
-  while (story->problem != NULL && story->is_narrated && first == 0 && last + 1 < story->beats->len
-         && last < story->decisive + 1 && add_beat (self, last + 1))
+  for (; story->problem == NULL && last + 1 < story->beats->len; last++)
+    {
+      self->may_shorten = last - first + 1 < BEATS_MIN || is_unfinished (self, last);
+      if (!is_remark (story, last + 1) && !add_beat (self, last + 1))
+        break;
+    }
+  for (; first > 0; first--)
+    {
+      self->may_shorten = last - first + 1 < BEATS_MIN;
+      if (!is_remark (story, first - 1) && !add_beat (self, first - 1))
+        break;
+    }
+  self->may_shorten = FALSE;
+  for (guint i = last + 1; i-- > first;)
+    add_beat (self, i);
+  /* A broken invariant has consequences that clients see later. */
+  while (story->problem != NULL && (story->problem->invoke == QUO_NO_EVENT || first == last)
+         && last + 1 < MIN (story->beats->len, story->decisive + 3) && add_beat (self, last + 1))
     last++;
 }
 
@@ -301,29 +416,51 @@ restore_captions (Chooser *self)
       }
 }
 
-/* Completes the exchanges that are drawn in part, then adds others of the drawn period. */
+/* Whether an event makes its exchange worth drawing although no caption tells of it. A client's
+ * routine operation or a retransmission would only raise questions. */
+static gboolean
+stands_out (const QuoStory *story, guint32 event, guint32 root)
+{
+  if (quo_trace_kind (story->trace, root) == QUO_EVENT_INVOKE)
+    return quo_story_is_scripted_call (story, root);
+  return quo_trace_kind (story->trace, event) == QUO_EVENT_NOTE;
+}
+
+/* Completes the exchanges of the captions, from the decisive one outwards. Then adds the script's
+ * other operations in the drawn period, and other exchanges. */
 static void
 add_exchanges (Chooser *self)
 {
   const QuoStory *story = self->story;
   g_autoptr (GHashTable) tried = g_hash_table_new (NULL, NULL);
-  guint32 first = self->figure->first, end = self->figure->end;
-  guint n_tried = 0;
 
-  for (int is_drawn = TRUE; is_drawn >= FALSE; is_drawn--)
-    for (guint i = 0; i < story->subject->len && n_tried < EXTRAS_MAX; i++)
-      {
-        guint32 event = g_array_index (story->subject, guint32, i);
-        guint32 root = quo_relevance_exchange (story->levels, event);
+  for (guint distance = 0; distance < story->beats->len; distance++)
+    {
+      if (distance <= story->decisive)
+        complete_beat (self, story->decisive - distance);
+      if (distance > 0 && story->decisive + distance < story->beats->len)
+        complete_beat (self, story->decisive + distance);
+    }
 
-        if (event < first || event >= end || root < first
-            || is_picked (self, event, QUO_LEVEL_SUBJECT) != is_drawn
-            || !g_hash_table_add (tried, GUINT_TO_POINTER (root)))
-          continue;
+  guint32 first = self->figure->first, end = 0;
+
+  for (guint i = 0; i < story->beats->len; i++)
+    if (self->kept[i] != QUO_CAPTION_NONE)
+      end = quo_story_beat (story, i)->end;
+  for (guint i = 0; i < story->subject->len && g_hash_table_size (tried) < EXTRAS_MAX; i++)
+    {
+      guint32 event = g_array_index (story->subject, guint32, i);
+      guint32 root = quo_relevance_exchange (story->levels, event);
+
+      if (event >= end || root < first || is_picked (self, event, QUO_LEVEL_SUBJECT)
+          || !stands_out (story, event, root) || !g_hash_table_add (tried, GUINT_TO_POINTER (root)))
+        continue;
+      if (quo_story_is_scripted_call (story, root))
+        pick (self, root);
+      else
         pick_exchange (self, event);
-        n_tried += self->selection.picks->len > self->n_kept ? 1 : 0;
-        keep_or_undo (self);
-      }
+      keep_or_undo (self);
+    }
 }
 
 /* Adds the replies to drawn requests, and the requests of drawn replies. */
@@ -361,6 +498,26 @@ add_context (Chooser *self)
   keep_or_undo (self);
 }
 
+/* A few more arrows take less attention than a footnote that counts them. */
+static void
+add_remainder (Chooser *self)
+{
+  const QuoStory *story = self->story;
+  guint n = 0;
+
+  for (guint32 i = self->figure->first; i < self->figure->end && n <= REMAINDER_MAX; i++)
+    if (quo_trace_kind (story->trace, i) == QUO_EVENT_SEND && !is_picked (self, i, QUO_LEVEL_CONTEXT))
+      {
+        pick (self, i);
+        /* A periodic message is never drawn for its own sake. */
+        n += quo_relevance_level (story->levels, i) == QUO_LEVEL_ROUTINE || quo_relevance_is_periodic (story->levels, i) ? REMAINDER_MAX + 1 : 1;
+      }
+  if (n <= REMAINDER_MAX)
+    keep_or_undo (self);
+  else
+    undo (self);
+}
+
 /* Gives the captions the largest font and the fewest lines that fit. */
 static void
 enlarge_captions (Chooser *self)
@@ -390,20 +547,27 @@ quo_figure_select (QuoStory *story)
   g_autoptr (GArray) picks = g_array_new (FALSE, FALSE, sizeof (QuoPick));
   g_autofree guint8 *captions = g_new0 (guint8, story->beats->len + 1);
   g_autofree guint8 *kept = g_new0 (guint8, story->beats->len + 1);
+  g_autofree guint8 *is_tried = g_new0 (guint8, story->beats->len + 1);
   Chooser self = {
     .story = story,
     .selection = { .picks = picks, .captions = captions, .font = QUO_FONT_SMALL },
     .kept = kept,
+    .is_tried = is_tried,
+    .may_shorten = TRUE,
   };
 
   if (story->beats->len > 0)
-    add_decisive (&self);
+    {
+      add_operations (&self);
+      add_decisive (&self);
+    }
   if (self.figure == NULL)
     return quo_figure_lay_out (story, &self.selection, TRUE);
   add_beats (&self);
-  restore_captions (&self);
   add_exchanges (&self);
+  restore_captions (&self);
   add_context (&self);
+  add_remainder (&self);
   enlarge_captions (&self);
   return self.figure;
 }

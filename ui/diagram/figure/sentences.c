@@ -9,6 +9,7 @@
 
 #include <glib/gi18n-lib.h>
 #include <pango/pango.h>
+#include <string.h>
 
 /* Whether the scenario's summary and narration describe this very run. Those of a program's
  * workload describe a task. */
@@ -49,6 +50,16 @@ quo_figure_split_sentences (const char *text)
       start = at;
     }
   return g_strv_builder_end (sentences);
+}
+
+/* Returns @text with no-break spaces in "x = 1". */
+char *
+quo_figure_bind_values (const char *text)
+{
+  GString *bound = g_string_new (text);
+
+  g_string_replace (bound, " = ", "\u00a0=\u00a0", 0);
+  return g_string_free (bound, FALSE);
 }
 
 static char *
@@ -171,15 +182,58 @@ operation_sentence (QuoTrace *trace, const QuoEvent *call, const char *client)
   return g_strdup_printf (_ ("%s completes “%s”."), client, label);
 }
 
+/* Returns NULL unless the nodes form two groups. */
+static char *
+partition_sentence (QuoTrace *trace, const QuoEvent *event)
+{
+  g_autofree gint64 *groups = quo_event_rows (event);
+  g_autoptr (GString) one = g_string_new (NULL), other = g_string_new (NULL);
+  gint64 second = groups[0];
+
+  for (guint node = 0; node < quo_trace_n_nodes (trace); node++)
+    {
+      GString *side = groups[node] == groups[0] ? one : other;
+
+      if (side == other && second != groups[0] && second != groups[node])
+        return NULL;
+      second = side == other ? groups[node] : second;
+      g_string_append (side, side->len > 0 ? ", " : "");
+      quo_describe_participant (trace, node, side);
+    }
+  /* Translators: two lists of nodes. */
+  return other->len > 0 ? g_strdup_printf (_ ("A partition separates %s from %s."), one->str, other->str) : NULL;
+}
+
 static char *
 links_sentence (QuoTrace *trace, const QuoEvent *event)
 {
-  g_autofree char *text = describe (trace, event);
+  char *sentence = event->what == QUO_LINKS_PARTITION ? partition_sentence (trace, event) : NULL;
+  guint32 last = event->index;
 
+  if (sentence != NULL)
+    return sentence;
   if (event->what == QUO_LINKS_HEAL)
     return g_strdup (_ ("The network heals."));
-  /* Translators: %s is a change such as “partition A | B, C” or “cut link from A to B”. */
+  while (last + 1 < quo_trace_length (trace) && quo_trace_kind (trace, last + 1) == QUO_EVENT_LINKS
+         && quo_trace_time (trace, last + 1) == event->time)
+    last++;
+
+  gboolean has_link = event->what == QUO_LINKS_CUT || event->what == QUO_LINKS_RESTORE;
+  g_autofree char *text = has_link ? quo_describe_link_changes (trace, event->index, last, last - event->index + 1)
+                                   : describe (trace, event);
+
+  /* Translators: %s is a change such as “partition A | B | C” or “A ↔ B cut”. */
   return g_strdup_printf (_ ("Network: %s."), text);
+}
+
+/* Whether the label of a note begins with a verb of which its node is the subject. */
+static gboolean
+is_predicate (QuoTrace *trace, const QuoEvent *note)
+{
+  const char *label = quo_trace_declaration (trace)->notes[note->what].label;
+  gsize length = label != NULL ? strspn (label, "abcdefghijklmnopqrstuvwxyz") : 0;
+
+  return length > 1 && label[length - 1] == 's' && (label[length] == ' ' || label[length] == '\0');
 }
 
 /* Returns a caption for one event of a run without narration. */
@@ -219,7 +273,16 @@ quo_figure_event_sentence (QuoTrace *trace, guint32 index)
                               quo_trace_label (trace, event.to, buffers[1]));
     default:
       label = quo_figure_event_label (trace, index);
-      /* Translators: a node and what happens there, as in “S1: starts election.” */
+      if (who != NULL && event.kind == QUO_EVENT_NOTE && is_predicate (trace, &event))
+        /* Translators: a node and what it does, as in “S1 suspects S2.” */
+        return g_strdup_printf (C_ ("caption", "%s %s."), who, label);
+      if (who != NULL && event.kind == QUO_EVENT_COMMAND)
+        /* Translators: a node and a command of the script, such as “promote”. */
+        return g_strdup_printf (_ ("%s gets the command “%s”."), who, label);
+      if (event.kind == QUO_EVENT_VIOLATION)
+        return g_strdup_printf (_ ("This violates the invariant “%s”."),
+                                quo_display_name (quo_trace_declaration (trace)->invariants[event.what].id));
+      /* Translators: a node and what happens there, as in “S1: the lease expires.” */
       return who != NULL ? g_strdup_printf (C_ ("caption", "%s: %s."), who, label)
                          : g_strconcat (label, ".", NULL);
     }

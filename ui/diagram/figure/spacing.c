@@ -14,10 +14,9 @@
 #define PAUSE_GAP  14.0
 
 /* An arrow keeps this distance from the events of the lanes that it crosses. */
-#define CLEARANCE 4.5
+#define CLEARANCE 5.0
 
-/* With more roles than this, short ones get no room for their names. */
-#define NAMED_BANDS_MAX 28
+#define FLIGHT_GIVE 0.4
 
 typedef struct
 {
@@ -72,19 +71,15 @@ static GArray *
 find_pairs (QuoFigureLayout *self)
 {
   GArray *pairs = g_array_new (FALSE, FALSE, sizeof (Pair));
-  guint n_named = 0;
 
   for (guint i = 0; i < self->arrows->len; i++)
     require (pairs, QUO_FIGURE_ARROW (self, i)->start, QUO_FIGURE_ARROW (self, i)->end,
              arrow_length (self, QUO_FIGURE_ARROW (self, i)));
   for (guint i = 0; i < self->bands->len; i++)
-    n_named += QUO_FIGURE_BAND (self, i)->kind == QUO_BAND_NAMED ? 1 : 0;
-  for (guint i = 0; i < self->bands->len; i++)
     {
       const QuoFigureBand *band = QUO_FIGURE_BAND (self, i);
 
-      if (band->kind != QUO_BAND_NAMED || n_named <= NAMED_BANDS_MAX)
-        require (pairs, band->start, band->end, band->width);
+      require (pairs, band->start, band->end, band->width);
       /* The bars of one client do not touch. */
       for (guint j = 0; band->kind == QUO_BAND_OPERATION && j < i; j++)
         if (QUO_FIGURE_BAND (self, j)->lane == band->lane)
@@ -93,8 +88,22 @@ find_pairs (QuoFigureLayout *self)
   for (guint i = 0; i < self->phases->len; i++)
     require (pairs, QUO_FIGURE_PHASE (self, i)->start, QUO_FIGURE_PHASE (self, i)->stop,
              quo_figure_caption_width (self, QUO_FIGURE_PHASE (self, i)));
+  if (self->vacancy.text != NULL)
+    require (pairs, self->vacancy.start, self->vacancy.end, self->vacancy.width);
   g_array_sort (pairs, compare_pairs);
   return pairs;
+}
+
+/* Further room goes to the gaps between exchanges, so that arrows stay steep. */
+static void
+find_give (QuoFigureLayout *self)
+{
+  for (guint m = 1; m < self->moments->len; m++)
+    QUO_FIGURE_MOMENT (self, m)->give = m == 1 || m + 1 == self->moments->len ? FLIGHT_GIVE / 2 : 1;
+  for (guint i = 0; i < self->arrows->len; i++)
+    for (guint m = QUO_FIGURE_ARROW (self, i)->start + 1; m <= QUO_FIGURE_ARROW (self, i)->end; m++)
+      if (QUO_FIGURE_ARROW (self, i)->label != QUO_FIGURE_NONE)
+        QUO_FIGURE_MOMENT (self, m)->give = FLIGHT_GIVE;
 }
 
 /* Finds the least distances between moments, and returns their sum. Short stretches are widened
@@ -105,17 +114,21 @@ quo_figure_measure (QuoFigureLayout *self)
   g_autoptr (GArray) pairs = find_pairs (self);
   double total = 0;
 
+  find_give (self);
   for (guint i = 1; i < self->moments->len; i++)
     QUO_FIGURE_MOMENT (self, i)->gap = least_gap (self, i);
   for (guint i = 0; i < pairs->len; i++)
     {
       const Pair *pair = &g_array_index (pairs, Pair, i);
-      double length = 0;
+      double lack = pair->distance, give = 0;
 
       for (guint m = pair->from + 1; m <= pair->to; m++)
-        length += QUO_FIGURE_MOMENT (self, m)->gap;
-      for (guint m = pair->from + 1; length < pair->distance && m <= pair->to; m++)
-        QUO_FIGURE_MOMENT (self, m)->gap *= pair->distance / length;
+        {
+          lack -= QUO_FIGURE_MOMENT (self, m)->gap;
+          give += QUO_FIGURE_MOMENT (self, m)->gap * QUO_FIGURE_MOMENT (self, m)->give;
+        }
+      for (guint m = pair->from + 1; lack > 0 && m <= pair->to; m++)
+        QUO_FIGURE_MOMENT (self, m)->gap *= 1 + lack * QUO_FIGURE_MOMENT (self, m)->give / give;
     }
   for (guint i = 1; i < self->moments->len; i++)
     total += QUO_FIGURE_MOMENT (self, i)->gap;
@@ -146,9 +159,9 @@ aim (const QuoFigureLayout *self, QuoFigureArrow *arrow)
 {
   double sign = arrow->to >= arrow->from ? 1 : -1;
   double from = QUO_FIGURE_Y (self, arrow->from)
-                + sign * quo_figure_band_reach (quo_figure_band_at (self, arrow->from, arrow->start));
+                + sign * quo_figure_reach (self, arrow->from, arrow->start);
   double to = QUO_FIGURE_Y (self, arrow->to)
-              - sign * quo_figure_band_reach (quo_figure_band_at (self, arrow->to, arrow->end));
+              - sign * quo_figure_reach (self, arrow->to, arrow->end);
 
   /* A message to oneself runs just below the lane. */
   if (arrow->from == arrow->to)
@@ -161,25 +174,49 @@ aim (const QuoFigureLayout *self, QuoFigureArrow *arrow)
   arrow->head = (QuoPoint){ (float) QUO_FIGURE_X (self, arrow->end), (float) to };
 }
 
-/* Returns by how much arrows pass too close to the event at @moment on @lane. */
+/* Returns by how much the arrows of other moments pass too close to a point. */
 static double
-measure_crowding (const QuoFigureLayout *self, guint lane, double x)
+measure_crowding (const QuoFigureLayout *self, guint moment, double x, double y)
 {
-  double y = QUO_FIGURE_Y (self, lane), sum = 0;
+  double sum = 0;
 
   for (guint i = 0; i < self->arrows->len; i++)
     {
       const QuoFigureArrow *arrow = QUO_FIGURE_ARROW (self, i);
+      double dx = arrow->head.x - arrow->tail.x, dy = arrow->head.y - arrow->tail.y;
 
-      if (arrow->from == lane || arrow->to == lane || (arrow->tail.y - y) * (arrow->head.y - y) >= 0)
-        continue;
-
-      double share = (y - arrow->tail.y) / (arrow->head.y - arrow->tail.y);
-      double distance = fabs (arrow->tail.x + share * (arrow->head.x - arrow->tail.x) - x);
-
-      sum += MAX (CLEARANCE - distance, 0);
+      if (arrow->start != moment && arrow->end != moment && (arrow->tail.y - y) * (arrow->head.y - y) < 0)
+        sum += MAX (CLEARANCE - fabs ((x - arrow->tail.x) * dy - (y - arrow->tail.y) * dx) / hypot (dx, dy), 0);
     }
   return sum;
+}
+
+/* Returns the height of the event at @moment, or a negative number if it has none. */
+static double
+moment_y (const QuoFigureLayout *self, guint moment)
+{
+  guint32 event = QUO_FIGURE_MOMENT (self, moment)->event;
+  guint lane = event != QUO_NO_EVENT ? quo_figure_lane (self, quo_trace_node (self->story->trace, event)) : QUO_FIGURE_NONE;
+
+  for (guint i = 0; i < self->arrows->len; i++)
+    if (QUO_FIGURE_ARROW (self, i)->end == moment && QUO_FIGURE_ARROW (self, i)->is_lost)
+      return QUO_FIGURE_ARROW (self, i)->head.y;
+  return lane != QUO_FIGURE_NONE ? QUO_FIGURE_Y (self, lane) : -1;
+}
+
+/* Whether @moment can move to @x without passing a neighbour or squeezing a name. */
+static gboolean
+may_move (const QuoFigureLayout *self, guint moment, double x)
+{
+  for (guint i = 0; i < self->bands->len; i++)
+    {
+      const QuoFigureBand *band = QUO_FIGURE_BAND (self, i);
+
+      if ((band->start == moment && QUO_FIGURE_X (self, band->end) - x < band->width - 4)
+          || (band->end == moment && x - QUO_FIGURE_X (self, band->start) < band->width - 4))
+        return FALSE;
+    }
+  return x >= QUO_FIGURE_X (self, moment - 1) && x <= QUO_FIGURE_X (self, moment + 1);
 }
 
 /* Moves each step a little, within its neighbours, where an arrow would pass through it. */
@@ -189,18 +226,15 @@ dodge_arrows (QuoFigureLayout *self)
   for (guint m = 1; m + 1 < self->moments->len; m++)
     {
       QuoFigureMoment *moment = QUO_FIGURE_MOMENT (self, m);
-      guint lane = moment->event == QUO_NO_EVENT
-                     ? QUO_FIGURE_NONE
-                     : quo_figure_lane (self, quo_trace_node (self->story->trace, moment->event));
-      double start = moment->x;
-      double least = lane != QUO_FIGURE_NONE ? measure_crowding (self, lane, start) : 0;
+      double start = moment->x, y = moment_y (self, m);
+      double least = measure_crowding (self, m, start, y);
 
-      for (int step = 1; step <= 12 && least > 0; step++)
+      for (int step = 1; step <= 24 && least > 0; step++)
         {
           double x = start + (step % 2 != 0 ? 1.5 : -1.5) * ((step + 1) / 2);
-          double crowding = measure_crowding (self, lane, x);
+          double crowding = measure_crowding (self, m, x, y);
 
-          if (x >= QUO_FIGURE_X (self, m - 1) && x <= QUO_FIGURE_X (self, m + 1) && crowding < least)
+          if (crowding < least && may_move (self, m, x))
             {
               least = crowding;
               moment->x = x;

@@ -5,6 +5,7 @@
 
 #include "diagram/diagram.h"
 #include "diagram/shared/trace-index.h"
+#include "diagram/shared/writers.h"
 
 G_BEGIN_DECLS
 
@@ -14,7 +15,7 @@ typedef struct
   char *text;
   char *brief;    /* the first sentence of @text */
   GArray *events; /* of guint32 */
-  gboolean is_fault;
+  gboolean is_fault; /* or the loss of leadership */
   gboolean is_essential; /* it has an operation or the cause of the violation */
   gboolean is_wrong;     /* it has the wrong result */
 } QuoBeat;
@@ -28,7 +29,9 @@ typedef struct
   QuoMetrics *metrics;
   const QuoView *view;
   QuoRelevance *levels;
+  QuoWriters *writers;
   const QuoProblem *problem; /* the violation that is shown, or NULL */
+  char *held; /* "x = 1" at the node that gives the wrong answer to a read, or NULL */
   guint32 first;             /* the events of the view's time range */
   guint32 end;
   GArray *subject;   /* of guint32: the subject events in that range */
@@ -47,6 +50,8 @@ void quo_story_init (QuoStory *self,
 void quo_story_clear (QuoStory *self);
 guint32 quo_story_anchor (const QuoStory *self, guint32 event);
 guint32 quo_story_moment (const QuoStory *self, guint32 event);
+gboolean quo_story_is_scripted_call (const QuoStory *self, guint32 event);
+gboolean quo_story_is_essential (const QuoStory *self, guint32 event);
 gboolean quo_story_is_fault (const QuoStory *self, guint32 event);
 
 static inline QuoBeat *

@@ -1,0 +1,398 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The default figure: what "export FILE -o OUT" draws. */
+
+#include "apart.h"
+#include "fixture.h"
+
+#include "common/sample.h"
+#include "export/defaults-private.h"
+#include "scene/scene-private.h"
+#include "sim/describe.h"
+
+#include <math.h>
+#include <string.h>
+
+typedef struct
+{
+  QuoRun *run;
+  const QuoDiagramClass *view;
+  QuoScene *scene;
+  char *texts; /* each between line breaks, with plain spaces */
+  char *prose; /* the same on one line */
+} Figure;
+
+static void
+figure_clear (Figure *self)
+{
+  quo_run_unref (self->run);
+  quo_scene_unref (self->scene);
+  g_free (self->texts);
+  g_free (self->prose);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Figure, figure_clear)
+
+/* Takes @run. */
+static Figure
+draw (QuoRun *run, QuoPicture picture)
+{
+  QuoExportRequest request = { .run = run, .picture = picture };
+  g_autoptr (GStringChunk) kept = g_string_chunk_new (256);
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (GError) error = NULL;
+  GString *texts = g_string_new ("\n");
+
+  request.picture.is_whole = request.picture.is_folded = TRUE;
+  quo_export_fill_in (&request, kept);
+
+  g_autoptr (QuoDiagram) diagram = quo_diagram_new (request.view, run, metrics);
+  g_autoptr (GPtrArray) scenes = quo_export_draw (diagram, &request.picture, FALSE, metrics, &error);
+
+  g_assert_no_error (error);
+  for (guint i = 0; i < quo_scene_get_n_items (scenes->pdata[0]); i++)
+    if (quo_scene_get_primitive (scenes->pdata[0], i) == QUO_PRIMITIVE_TEXT)
+      g_string_append_printf (texts, "%s\n", quo_scene_get_text (scenes->pdata[0], i));
+  g_string_replace (texts, "\u00a0", " ", 0);
+
+  char *prose = g_strdelimit (g_strdup (texts->str), "\n", ' ');
+
+  return (Figure){ run, request.view, quo_scene_ref (scenes->pdata[0]), g_string_free (texts, FALSE), prose };
+}
+
+static QuoRun *
+run_text (const char *text)
+{
+  g_autofree char *json = g_strdup (text);
+
+  return fixture_run (g_strdelimit (json, "'", '"'));
+}
+
+static void
+assert_says (const Figure *self, const char *words)
+{
+  if (strstr (self->prose, words) == NULL)
+    g_error ("“%s” is missing from:%s", words, self->texts);
+}
+
+static void
+assert_omits (const Figure *self, const char *words)
+{
+  if (strstr (self->prose, words) != NULL)
+    g_error ("“%s” is in:%s", words, self->texts);
+}
+
+static guint32
+message_of (const Figure *self, guint item)
+{
+  guint64 id = quo_scene_get_id (self->scene, item);
+
+  return quo_scene_get_primitive (self->scene, item) == QUO_PRIMITIVE_LINE
+             && quo_thing_kind (id) == QUO_THING_EVENT
+             && quo_trace_kind (quo_run_trace (self->run), (guint32) quo_thing_index (id)) == QUO_EVENT_SEND
+           ? (guint32) quo_thing_index (id)
+           : QUO_NO_EVENT;
+}
+
+/* Whether a label belongs to a message that says the same as @send. */
+static gboolean
+is_labelled (const Figure *self, const QuoEvent *send)
+{
+  QuoTrace *trace = quo_run_trace (self->run);
+  g_autoptr (GString) wanted = g_string_new (NULL), label = g_string_new (NULL);
+
+  quo_describe_message (trace, send, wanted);
+  for (guint i = 0; i < quo_scene_get_n_items (self->scene); i++)
+    {
+      guint64 id = quo_scene_get_id (self->scene, i);
+      QuoEvent event;
+
+      if (quo_scene_get_primitive (self->scene, i) != QUO_PRIMITIVE_TEXT || quo_thing_kind (id) != QUO_THING_EVENT)
+        continue;
+      quo_trace_read (trace, (guint32) quo_thing_index (id), &event);
+      /* An operation labels the arrows between its client and the cluster. */
+      if (event.kind == QUO_EVENT_INVOKE && event.index < send->index
+          && (event.node == send->node || event.node == send->to) && send->index < event.peer)
+        return TRUE;
+      if (event.kind != QUO_EVENT_SEND)
+        continue;
+      quo_describe_message (trace, &event, g_string_truncate (label, 0));
+      if (g_string_equal (label, wanted))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static guint
+read_count (const char *prose, const char *pattern)
+{
+  g_autoptr (GRegex) regex = g_regex_new (pattern, 0, 0, NULL);
+  g_autoptr (GMatchInfo) match = NULL;
+  g_autofree char *number = g_regex_match (regex, prose, 0, &match) ? g_match_info_fetch (match, 1) : NULL;
+
+  return number != NULL ? (guint) g_ascii_strtoull (number, NULL, 10) : 0;
+}
+
+/* Every arrow at full strength has a label. Unless the figure says that it is an excerpt, its
+ * arrows and its footnote account for every message of the run. */
+static void
+check_messages (const Figure *self)
+{
+  QuoTrace *trace = quo_run_trace (self->run);
+  const char *note = strstr (self->prose, "Not drawn in this period:");
+  guint n_sent = 0, n_drawn = 0;
+  guint n_counted = note == NULL ? 0 : read_count (note, "(\\d+) periodic") + read_count (note, "(\\d+) (other )?message");
+
+  for (guint i = 0; i < quo_scene_get_n_items (self->scene); i++)
+    {
+      QuoEvent send;
+
+      if (message_of (self, i) == QUO_NO_EVENT)
+        continue;
+      n_drawn++;
+      quo_trace_read (trace, message_of (self, i), &send);
+      if (quo_scene_item (self->scene, i)->opacity > 0.9 && !is_labelled (self, &send))
+        g_error ("no label for %s", quo_scene_get_label (self->scene, i));
+    }
+  for (guint32 i = 0; i < quo_trace_length (trace); i++)
+    n_sent += quo_trace_kind (trace, i) == QUO_EVENT_SEND ? 1 : 0;
+  if (strstr (self->prose, "Excerpt ") == NULL)
+    g_assert_cmpuint (n_drawn + n_counted, ==, n_sent);
+  else
+    g_assert_cmpuint (n_drawn + n_counted, <=, n_sent);
+}
+
+static void
+check_slide (const Figure *self)
+{
+  double scale = quo_scene_get_scale (self->scene);
+  QuoView page = { .width = quo_scene_get_width (self->scene), .height = quo_scene_get_height (self->scene) };
+
+  g_assert_cmpfloat_with_epsilon (page.width * scale, 1280, 0.01);
+  g_assert_cmpfloat_with_epsilon (page.height * scale, 720, 0.01);
+  fixture_assert_texts_apart (self->scene, &page);
+  for (guint i = 0; i < quo_scene_get_n_items (self->scene); i++)
+    {
+      const QuoItem *item = quo_scene_item (self->scene, i);
+
+      if (quo_scene_get_primitive (self->scene, i) == QUO_PRIMITIVE_TEXT)
+        g_assert_cmpfloat (scale * (item->size > 0 ? item->size : quo_metrics_get_size (quo_scene_get_metrics (self->scene), item->font)), >=, 13.99);
+    }
+  for (const char *const *omission = quo_scene_get_omissions (self->scene); *omission != NULL; omission++)
+    g_assert_cmpstr (*omission, ==, "some captions have only their first sentence");
+  if (g_str_equal (self->view->id, "figure"))
+    check_messages (self);
+}
+
+static void
+bundled_scenario_fits_a_slide (gconstpointer path)
+{
+  g_autoptr (QuoScenario) scenario = quo_scenario_new_from_file (path, NULL);
+  g_auto (Figure) figure = draw (scenario_run (scenario), (QuoPicture){ 0 });
+
+  assert_says (&figure, quo_scenario_title (scenario));
+  check_slide (&figure);
+}
+
+/* Another seed makes the narration void, so the captions are derived. */
+static void
+reseeded_scenario_fits_a_slide (gconstpointer path)
+{
+  g_autoptr (QuoScenario) bundled = quo_scenario_new_from_file (path, NULL);
+  g_autoptr (QuoScenario) untold = quo_scenario_without_value (bundled, "story", NULL);
+  g_autoptr (QuoScenario) scenario = quo_scenario_with_seed (untold, 4711);
+  g_auto (Figure) figure = draw (scenario_run (scenario), (QuoPicture){ 0 });
+
+  check_slide (&figure);
+}
+
+static guint
+count_red_texts (const Figure *self, const char *words)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < quo_scene_get_n_items (self->scene); i++)
+    if (quo_scene_get_primitive (self->scene, i) == QUO_PRIMITIVE_TEXT
+        && quo_scene_get_style (self->scene, i) == QUO_STYLE_BAD
+        && strstr (quo_scene_get_text (self->scene, i), words) != NULL)
+      n++;
+  return n;
+}
+
+static void
+stale_read_has_its_operations (void)
+{
+  g_auto (Figure) figure = draw (fixture_shipped ("raft-stale-read"), (QuoPicture){ 0 });
+  const char *const lanes[] = { "alice", "S1", "S2", "partition", "S3", "S4", "S5", "bob" };
+  const char *const operations[] = { "write x = 1", "write x = 2", "read x → 1" };
+
+  assert_says (&figure, "Linearizability is violated: alice read 1 from x after bob had written 2.");
+  assert_says (&figure, "leader, term 1");
+  assert_says (&figure, "leader, term 2");
+  assert_says (&figure, "holds x = 1");
+  assert_says (&figure, "Excerpt of a 2.5 s run.");
+  for (guint i = 1; i < G_N_ELEMENTS (lanes); i++)
+    g_assert_cmpfloat (fixture_find_text (figure.scene, lanes[i - 1]).y, <, fixture_find_text (figure.scene, lanes[i]).y);
+  for (guint i = 1; i < G_N_ELEMENTS (operations); i++)
+    g_assert_cmpfloat (fixture_find_text (figure.scene, operations[i - 1]).x, <, fixture_find_text (figure.scene, operations[i]).x);
+  g_assert_cmpuint (count_red_texts (&figure, "read x → 1"), ==, 1);
+  g_assert_cmpuint (count_red_texts (&figure, "write x"), ==, 0);
+}
+
+/* S2 crashes at 1 s, and the scenario expects S1 to lead from 1216 ms. */
+static void
+failover_shows_the_time_without_a_leader (void)
+{
+  g_auto (Figure) figure = draw (fixture_shipped ("raft-leader-crash"), (QuoPicture){ 0 });
+
+  assert_says (&figure, "The client retries its request and notices only a delay.");
+  assert_says (&figure, "The leader S2 crashes.");
+  assert_says (&figure, "no leader for 216 ms");
+  assert_says (&figure, "read x → alice.2");
+  assert_says (&figure, "RequestVote");
+  g_assert_cmpuint (count_red_texts (&figure, ""), ==, 0);
+}
+
+static const char lost_update[]
+  = "{'quorate': 1, 'title': 'T', 'until': '1s', 'protocol': 'best-effort', 'nodes': ['A', 'B'],"
+    " 'clients': [{'id': 'ann', 'at': 'A'}, {'id': 'ben', 'at': 'B'}],"
+    " 'script': [{'at': '100ms', 'do': 'write', 'client': 'ann', 'key': 'x', 'value': '1'},"
+    "   {'at': '200ms', 'do': 'partition', 'groups': [['A'], ['B']]},"
+    "   {'at': '300ms', 'do': 'write', 'client': 'ann', 'key': 'x', 'value': '2'},"
+    "   {'at': '500ms', 'do': 'read', 'client': 'ben', 'key': 'x'}]%s}";
+
+static QuoRun *
+run_lost_update (const char *more)
+{
+  g_autofree char *text = g_strdup_printf (lost_update, more);
+
+  return run_text (text);
+}
+
+static void
+captions_are_derived_without_narration (void)
+{
+  g_auto (Figure) figure = draw (run_lost_update (""), (QuoPicture){ 0 });
+
+  assert_says (&figure, "A partition separates A from B.");
+  assert_says (&figure, "ann writes x = 2.");
+  assert_says (&figure, "ben reads x = 1.");
+  assert_says (&figure, "Stale read. A newer write was acknowledged");
+  g_assert_cmpuint (count_red_texts (&figure, ""), ==, 0);
+  check_slide (&figure);
+}
+
+static void
+red_needs_an_expected_or_selected_model (void)
+{
+  g_auto (Figure) expected = draw (run_lost_update (", 'expect': [{'model': 'linearizable'}]"), (QuoPicture){ 0 });
+  g_auto (Figure) selected = draw (run_lost_update (""), (QuoPicture){ .model = QUO_MODEL_LINEARIZABLE + 1 });
+  g_auto (Figure) weaker = draw (run_lost_update (""), (QuoPicture){ .model = QUO_MODEL_SEQUENTIAL + 1 });
+
+  g_assert_cmpuint (count_red_texts (&expected, "read x → 1"), ==, 1);
+  g_assert_cmpuint (count_red_texts (&selected, "read x → 1"), ==, 1);
+  assert_says (&selected, "Linearizability is violated: ben read 1 from x");
+  assert_says (&weaker, "Sequential consistency holds for the 3 operations");
+  g_assert_cmpuint (count_red_texts (&weaker, ""), ==, 0);
+}
+
+static void
+parts_can_be_hidden (void)
+{
+  const struct
+  {
+    QuoFigurePart part;
+    const char *words;
+  } parts[] = {
+    { QUO_FIGURE_NARRATION, "Alice writes" }, { QUO_FIGURE_AXIS, "600 ms" },
+    { QUO_FIGURE_LEGEND, "response" },        { QUO_FIGURE_COUNTS, "Not drawn" },
+    { QUO_FIGURE_VERDICT, "is violated" },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
+    {
+      g_auto (Figure) figure = draw (fixture_shipped ("raft-stale-read"), (QuoPicture){ .hidden = parts[i].part });
+
+      assert_omits (&figure, parts[i].words);
+      assert_says (&figure, parts[(i + 3) % G_N_ELEMENTS (parts)].words);
+      assert_says (&figure, "read x → 1");
+      g_assert_cmpint (count_red_texts (&figure, "") == 0, ==, parts[i].part == QUO_FIGURE_VERDICT);
+    }
+}
+
+static void
+range_and_filter_limit_the_figure (void)
+{
+  QuoRun *run = fixture_shipped ("raft-stale-read");
+  g_autoptr (QuoFind) votes = quo_find_new ("kind:RequestVote", quo_run_trace (run), NULL, NULL);
+  g_auto (Figure) filtered = draw (run, (QuoPicture){ .only = votes });
+  g_auto (Figure) ranged = draw (fixture_shipped ("raft-stale-read"), (QuoPicture){ .from = 700 * QUO_MILLISECOND, .to = QUO_SECOND });
+
+  assert_says (&filtered, "RequestVote");
+  assert_omits (&filtered, "AppendEntries");
+  assert_says (&ranged, "The majority side elects S3.");
+  assert_says (&ranged, "partition");
+  assert_omits (&ranged, "write x");
+  assert_omits (&ranged, "read x");
+}
+
+static void
+small_page_warns (void)
+{
+  for (guint width = 40; width <= 400; width += 120)
+    {
+      g_auto (Figure) figure = draw (fixture_shipped ("raft-stale-read"), (QuoPicture){ .width = width, .height = width / 2.0 });
+
+      g_assert_nonnull (quo_scene_get_omissions (figure.scene)[0]);
+    }
+}
+
+static void
+view_suits_the_run (void)
+{
+  const char *const cases[][2] = {
+    { "two-phase-commit", "figure" },
+    { "vector-clocks-abc", "space-time" },
+    { "gossip-64", "spread" },
+    { "two-phase-commit-write-skew", "history" },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_auto (Figure) figure = draw (fixture_shipped (cases[i][0]), (QuoPicture){ 0 });
+
+      g_assert_cmpstr (figure.view->id, ==, cases[i][1]);
+    }
+}
+
+int
+main (int argc, char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+
+  g_autoptr (GPtrArray) paths = scenario_paths ("scenarios");
+
+  g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/experiments"));
+  g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/papers"));
+  g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/presets"));
+  g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/programs"));
+  for (guint i = 0; i < paths->len; i++)
+    {
+      g_autoptr (QuoScenario) scenario = quo_scenario_new_from_file (paths->pdata[i], NULL);
+      gboolean is_large = quo_scenario_n_nodes (scenario) > 100;
+
+      if (!is_large || sample_has (i, 8))
+        scenario_add_case ("/figure/bundled", paths->pdata[i], "fits-a-slide", bundled_scenario_fits_a_slide);
+      if (!is_large && sample_has (i, 6))
+        scenario_add_case ("/figure/reseeded", paths->pdata[i], "fits-a-slide", reseeded_scenario_fits_a_slide);
+    }
+  g_test_add_func ("/figure/stale-read-has-its-operations", stale_read_has_its_operations);
+  g_test_add_func ("/figure/failover-shows-the-time-without-a-leader", failover_shows_the_time_without_a_leader);
+  g_test_add_func ("/figure/captions-are-derived-without-narration", captions_are_derived_without_narration);
+  g_test_add_func ("/figure/red-needs-an-expected-or-selected-model", red_needs_an_expected_or_selected_model);
+  g_test_add_func ("/figure/parts-can-be-hidden", parts_can_be_hidden);
+  g_test_add_func ("/figure/range-and-filter-limit-the-figure", range_and_filter_limit_the_figure);
+  g_test_add_func ("/figure/small-page-warns", small_page_warns);
+  g_test_add_func ("/figure/view-suits-the-run", view_suits_the_run);
+  return g_test_run ();
+}

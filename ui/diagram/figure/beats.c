@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The beats of a story, and the events that they are about. */
+
+#include "diagram/figure/story-private.h"
+
+#include "diagram/figure/sentences.h"
+
+/* Only so many events of a beat can be drawn. */
+#define BEAT_EVENTS_MAX 256
+
+/* Returns the event that stands for @event in a figure: the send of a message, the call of an
+ * operation, or @event itself. */
+guint32
+quo_story_anchor (const QuoStory *self, guint32 event)
+{
+  QuoEventKind kind = quo_trace_kind (self->trace, event);
+  guint32 cause = quo_trace_cause (self->trace, event);
+
+  if ((kind == QUO_EVENT_DELIVER || kind == QUO_EVENT_LOSE) && cause != QUO_NO_EVENT)
+    return cause;
+  return kind == QUO_EVENT_RETURN ? quo_relevance_exchange (self->levels, event) : event;
+}
+
+/* Returns the step during which @event happens. The events of one step share a position. */
+guint32
+quo_story_moment (const QuoStory *self, guint32 event)
+{
+  for (;;)
+    {
+      QuoEventKind kind = quo_trace_kind (self->trace, event);
+      guint32 cause = quo_trace_cause (self->trace, event);
+
+      if (cause == QUO_NO_EVENT
+          || (kind != QUO_EVENT_SEND && kind != QUO_EVENT_NOTE && kind != QUO_EVENT_VIOLATION
+              && kind != QUO_EVENT_RETURN && kind != QUO_EVENT_FALLBACK)
+          || quo_trace_node (self->trace, cause) != quo_trace_node (self->trace, event)
+          || quo_trace_time (self->trace, cause) != quo_trace_time (self->trace, event)
+          || (kind == QUO_EVENT_RETURN && quo_trace_kind (self->trace, cause) == QUO_EVENT_INVOKE))
+        return event;
+      event = cause;
+    }
+}
+
+gboolean
+quo_story_is_fault (const QuoStory *self, guint32 event)
+{
+  QuoEventKind kind = quo_trace_kind (self->trace, event);
+
+  return kind == QUO_EVENT_CRASH || kind == QUO_EVENT_RESTART || kind == QUO_EVENT_PAUSE
+         || kind == QUO_EVENT_RESUME || kind == QUO_EVENT_LINKS || kind == QUO_EVENT_SKEW
+         || kind == QUO_EVENT_DISK_LOST;
+}
+
+QuoBeat *
+quo_story_add_beat (QuoStory *self, guint32 end, const char *text)
+{
+  g_auto (GStrv) sentences = quo_figure_split_sentences (text);
+  QuoBeat beat = {
+    .end = end,
+    .text = quo_figure_bind_values (text),
+    .brief = quo_figure_bind_values (sentences[0] != NULL ? sentences[0] : text),
+    .events = g_array_new (FALSE, FALSE, sizeof (guint32)),
+  };
+
+  g_array_append_val (self->beats, beat);
+  return quo_story_beat (self, self->beats->len - 1);
+}
+
+void
+quo_story_add_event (QuoStory *self, QuoBeat *beat, guint32 event)
+{
+  guint32 anchor = quo_story_anchor (self, event);
+
+  if (beat->events->len == BEAT_EVENTS_MAX || anchor < self->first)
+    return;
+  for (guint i = 0; i < beat->events->len; i++)
+    if (g_array_index (beat->events, guint32, i) == anchor)
+      return;
+  g_array_append_val (beat->events, anchor);
+  beat->is_fault |= quo_story_is_fault (self, anchor);
+}
+
+gboolean
+quo_story_is_scripted_call (const QuoStory *self, guint32 event)
+{
+  guint32 cause = quo_trace_cause (self->trace, event);
+
+  return quo_trace_kind (self->trace, event) == QUO_EVENT_INVOKE && cause != QUO_NO_EVENT
+         && quo_trace_kind (self->trace, cause) == QUO_EVENT_ACTION;
+}
+
+gboolean
+quo_story_is_essential (const QuoStory *self, guint32 event)
+{
+  for (guint i = 0; i < self->essential->len; i++)
+    if (g_array_index (self->essential, guint32, i) == event)
+      return TRUE;
+  return FALSE;
+}

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "diagram/figure/story.h"
+
+G_BEGIN_DECLS
+
+/* beats.c */
+QuoBeat *quo_story_add_beat (QuoStory *self, guint32 end, const char *text);
+void quo_story_add_event (QuoStory *self, QuoBeat *beat, guint32 event);
+
+/* turning-points.c */
+guint32 quo_story_find_end (const QuoStory *self, guint32 anchor);
+gboolean quo_story_is_headline (const QuoStory *self, guint32 index);
+void quo_story_add_turning_points (QuoStory *self);
+
+G_END_DECLS

@@ -1,0 +1,252 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The beats of a run without narration: its faults, leaders, operations and warnings. */
+
+#include "diagram/figure/story-private.h"
+
+#include "diagram/figure/sentences.h"
+#include "diagram/shared/lookup.h"
+
+#include <glib/gi18n-lib.h>
+
+/* This many beats are kept on each side of the decisive event. */
+#define BEATS_AROUND 24
+
+/* An event that deserves a caption. */
+typedef struct
+{
+  guint32 end;
+  guint32 event;
+  gboolean is_leadership;
+} Headline;
+
+/* Returns the event after the one at which @anchor is complete. */
+guint32
+quo_story_find_end (const QuoStory *self, guint32 anchor)
+{
+  QuoEventKind kind = quo_trace_kind (self->trace, anchor);
+  guint32 peer = kind == QUO_EVENT_INVOKE || kind == QUO_EVENT_SEND
+                   ? quo_trace_peer (self->trace, anchor)
+                   : QUO_NO_EVENT;
+
+  return (peer < self->end ? peer : anchor) + 1;
+}
+
+gboolean
+quo_story_is_headline (const QuoStory *self, guint32 index)
+{
+  QuoEvent event;
+
+  quo_trace_read (self->trace, index, &event);
+  if (event.kind == QUO_EVENT_NOTE)
+    {
+      const QuoNoteSpec *note = &self->palette->declaration->notes[event.what];
+
+      return note->tone == QUO_TONE_WARN || note->tone == QUO_TONE_BAD
+             || (note->is_notable && quo_trace_n_clients (self->trace) == 0);
+    }
+  return quo_story_is_fault (self, index) || event.kind == QUO_EVENT_INVOKE
+         || event.kind == QUO_EVENT_VIOLATION || event.kind == QUO_EVENT_COMMAND
+         || event.kind == QUO_EVENT_BREAKER;
+}
+
+static void
+add_headline (const QuoStory *self, GArray *headlines, guint32 event, gboolean is_leadership)
+{
+  Headline headline = { quo_story_find_end (self, event), event, is_leadership };
+
+  g_array_append_val (headlines, headline);
+}
+
+static void
+add_leaderships (const QuoStory *self, GArray *headlines)
+{
+  for (guint node = 0; node < quo_trace_n_nodes (self->trace); node++)
+    {
+      guint n;
+      const QuoRoleSpan *spans = quo_trace_index_spans (self->index, node, self->end, &n);
+
+      for (guint i = 0; i < n; i++)
+        if (spans[i].event >= self->first && spans[i].event < self->end
+            && quo_trace_time (self->trace, spans[i].event) > 0
+            && spans[i].life == QUO_LIFE_UP
+            && (self->palette->epoch >= 0 || quo_trace_kind (self->trace, quo_relevance_exchange (self->levels, spans[i].event)) != QUO_EVENT_INVOKE)
+            && (i == 0 || spans[i - 1].life == QUO_LIFE_UP)
+            && quo_palette_is_leading (self->palette, spans[i].role)
+                 != (i > 0 && quo_palette_is_leading (self->palette, spans[i - 1].role)))
+          add_headline (self, headlines, spans[i].event, TRUE);
+    }
+}
+
+/* A run in which nothing stands out is told by the first message of each exchange. */
+static void
+add_exchanges (const QuoStory *self, GArray *headlines, QuoLevel lowest)
+{
+  g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
+
+  for (guint32 i = self->first; i < self->end && headlines->len < BEATS_AROUND; i++)
+    if (quo_trace_kind (self->trace, i) == QUO_EVENT_SEND
+        && quo_relevance_level (self->levels, i) >= lowest
+        && g_hash_table_add (seen, GUINT_TO_POINTER (quo_relevance_exchange (self->levels, i))))
+      add_headline (self, headlines, i, FALSE);
+}
+
+static int
+compare_headlines (gconstpointer a, gconstpointer b)
+{
+  const Headline *one = a, *other = b;
+
+  if (one->end != other->end)
+    return one->end < other->end ? -1 : 1;
+  return other->is_leadership - one->is_leadership;
+}
+
+/* Whether an operation is under way at a turning point. */
+static gboolean
+is_interrupted (const QuoStory *self, const QuoEvent *call)
+{
+  guint n;
+  const guint32 *turns = quo_relevance_turning_points (self->levels, &n);
+  guint next = quo_count_before (turns, n, sizeof *turns, call->index + 1);
+
+  return next < n && turns[next] < call->peer && quo_trace_kind (self->trace, turns[next]) != QUO_EVENT_INVOKE;
+}
+
+/* Between two faults, each kind of note is told once. So is each kind of a workload's operations,
+ * with each outcome; of those that succeed, only the ones before the first fault and the
+ * interrupted ones. */
+static gboolean
+is_news (const QuoStory *self, GHashTable *told, guint32 index)
+{
+  QuoEvent event, result = { .what = QUO_STATUS_UNKNOWN };
+
+  quo_trace_read (self->trace, index, &event);
+  if (quo_story_is_fault (self, index))
+    {
+      g_hash_table_remove_all (told);
+      g_hash_table_add (told, NULL);
+    }
+  if (event.kind == QUO_EVENT_NOTE)
+    return g_hash_table_add (told, GUINT_TO_POINTER (1u << 16 | event.what));
+  if (event.kind != QUO_EVENT_INVOKE || quo_story_is_scripted_call (self, index))
+    return TRUE;
+  if (event.peer != QUO_NO_EVENT)
+    quo_trace_read (self->trace, event.peer, &result);
+  if (result.what == QUO_STATUS_OK && !is_interrupted (self, &event) && g_hash_table_contains (told, NULL))
+    return FALSE;
+  return g_hash_table_add (told, GUINT_TO_POINTER (2u << 16 | event.what << 8 | result.what));
+}
+
+static GArray *
+find_headlines (const QuoStory *self)
+{
+  GArray *headlines = g_array_new (FALSE, FALSE, sizeof (Headline));
+  g_autoptr (GHashTable) told = g_hash_table_new (NULL, NULL);
+
+  for (guint i = 0; i < self->subject->len; i++)
+    {
+      guint32 event = g_array_index (self->subject, guint32, i);
+
+      if (quo_story_is_headline (self, event) && !quo_story_is_essential (self, event) && is_news (self, told, event))
+        add_headline (self, headlines, event, FALSE);
+    }
+  for (guint i = 0; i < self->essential->len; i++)
+    if (quo_story_is_headline (self, g_array_index (self->essential, guint32, i)))
+      add_headline (self, headlines, g_array_index (self->essential, guint32, i), FALSE);
+  add_leaderships (self, headlines);
+  if (headlines->len == 0)
+    add_exchanges (self, headlines, QUO_LEVEL_CONTEXT);
+  if (headlines->len == 0)
+    add_exchanges (self, headlines, QUO_LEVEL_ROUTINE);
+  g_array_sort (headlines, compare_headlines);
+  return headlines;
+}
+
+static gboolean
+is_deposed (const QuoStory *self, guint32 event)
+{
+  QuoRoleSpan span = quo_trace_index_span_at (self->index, quo_trace_node (self->trace, event), event + 1);
+
+  return !quo_palette_is_leading (self->palette, span.role);
+}
+
+static char *
+headline_text (const QuoStory *self, const Headline *headline)
+{
+  if (!headline->is_leadership)
+    return quo_figure_event_sentence (self->trace, headline->event);
+
+  guint node = quo_trace_node (self->trace, headline->event);
+  QuoRoleSpan span = quo_trace_index_span_at (self->index, node, headline->event + 1);
+  char buffer[32];
+
+  if (is_deposed (self, headline->event))
+    /* Translators: a node and a role, as in “S1 is no longer leader.” */
+    return g_strdup_printf (_ ("%s is no longer %s."), quo_trace_label (self->trace, node, buffer),
+                            quo_palette_role_id (self->palette, quo_trace_index_span_at (self->index, node, headline->event).role));
+  /* Translators: a node and a role, as in “S1 becomes leader.” */
+  return g_strdup_printf (_ ("%s becomes %s."), quo_trace_label (self->trace, node, buffer),
+                          quo_palette_role_id (self->palette, span.role));
+}
+
+/* Whether the beat before says the same: a note on a change of leader, or one more link of a
+ * cut. */
+static gboolean
+repeats (const QuoStory *self, const Headline *before, const Headline *headline)
+{
+  if (quo_trace_kind (self->trace, headline->event) == QUO_EVENT_NOTE)
+    return quo_story_moment (self, before->event) == quo_story_moment (self, headline->event);
+  return quo_trace_kind (self->trace, headline->event) == QUO_EVENT_LINKS
+         && quo_trace_kind (self->trace, before->event) == QUO_EVENT_LINKS
+         && quo_trace_time (self->trace, before->event)
+              == quo_trace_time (self->trace, headline->event);
+}
+
+static void
+extend_last_beat (QuoStory *self, guint32 end, const char *text)
+{
+  QuoBeat *beat = quo_story_beat (self, self->beats->len - 1);
+  g_autofree char *before = beat->text;
+
+  beat->end = end;
+  beat->text = g_strconcat (before, " ", text, NULL);
+}
+
+void
+quo_story_add_turning_points (QuoStory *self)
+{
+  g_autoptr (GArray) headlines = find_headlines (self);
+  const Headline *all = (const Headline *) (gpointer) headlines->data;
+  guint middle = 0;
+
+  if (self->problem != NULL)
+    while (middle < headlines->len && all[middle].end <= self->problem->event)
+      middle++;
+  else
+    while (middle < headlines->len && !quo_story_is_fault (self, all[middle].event))
+      middle++;
+  if (middle == headlines->len && self->problem == NULL)
+    middle = 0;
+  for (guint i = 0; i < headlines->len; i++)
+    {
+      if ((i + BEATS_AROUND < middle || i > middle + BEATS_AROUND)
+          && !quo_story_is_essential (self, all[i].event))
+        continue;
+      if (i > 0 && repeats (self, &all[i - 1], &all[i]))
+        continue;
+
+      g_autofree char *text = headline_text (self, &all[i]);
+
+      /* The events of one step have one position, and so one beat. */
+      if (self->beats->len > 0 && i > 0 && quo_story_beat (self, self->beats->len - 1)->end == all[i - 1].end
+          && quo_story_moment (self, all[i - 1].end - 1) == quo_story_moment (self, all[i].end - 1))
+        extend_last_beat (self, all[i].end, text);
+      else
+        quo_story_add_beat (self, all[i].end, text);
+
+      QuoBeat *beat = quo_story_beat (self, self->beats->len - 1);
+
+      quo_story_add_event (self, beat, all[i].event);
+      beat->is_fault |= all[i].is_leadership && is_deposed (self, all[i].event);
+    }
+}
