@@ -392,7 +392,8 @@ faults_stand_where_they_were (void)
   g_assert_cmpfloat_with_epsilon (fixture_find_text (scene, "cut link from n1 to n2").x,
                                   pause + 3 * half_second, 1);
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
-    if (quo_scene_get_style (scene, i) == QUO_STYLE_BAD
+    if (quo_scene_get_style (scene, i) == QUO_STYLE_WARN
+        && quo_scene_get_bounds (scene, i).height < 10
         && quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_RECTANGLE)
       {
         g_assert_cmpfloat_with_epsilon (quo_scene_get_bounds (scene, i).width, half_second, 3);
@@ -412,7 +413,7 @@ few_operations_make_a_small_picture (void)
   g_autofree char *text = quo_scene_to_text (scene);
 
   g_assert_cmpfloat (quo_scene_get_width (scene), <=, 1200);
-  fixture_find_text (scene, "x = 2");
+  fixture_find_text (scene, "write x = 2");
   g_assert_null (strstr (text, "Select the model"));
 }
 
@@ -437,7 +438,8 @@ long_operation_after_a_short_one_has_its_bar (void)
 {
   static const Row rows[] = { { 0, "1", FALSE, 0, 1 }, { 0, "2", FALSE, 2, 900 } };
   g_autoptr(QuoRun) run = record (rows, G_N_ELEMENTS (rows));
-  g_autoptr(QuoScene) scene = fixture_picture ("history", run);
+  g_autoptr(QuoDiagram) diagram = fixture_diagram ("history", run);
+  g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
 
   g_assert_true (has_text (scene, operation (1), "x = 2"));
 }

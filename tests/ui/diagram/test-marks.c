@@ -132,7 +132,7 @@ count_shapes (QuoScene *scene, QuoPrimitive primitive, QuoStyle style)
 }
 
 static void
-only_success_is_blue (void)
+each_outcome_has_its_style (void)
 {
   for (guint32 n = 1; n <= 10000; n *= 10)
     for (QuoOperationOutcome outcome = QUO_OUTCOME_OK; outcome <= QUO_OUTCOME_UNKNOWN; outcome++)
@@ -140,9 +140,10 @@ only_success_is_blue (void)
         g_autoptr (QuoScene) scene = draw_history (outcome, n, 600);
         guint n_grey = count_shapes (scene, QUO_PRIMITIVE_RECTANGLE, QUO_STYLE_NODE_DOWN)
                        + count_shapes (scene, QUO_PRIMITIVE_RECTANGLE, QUO_STYLE_TEXT_MUTED);
+        guint n_plain = count_shapes (scene, QUO_PRIMITIVE_RECTANGLE, QUO_STYLE_INFO)
+                        + count_shapes (scene, QUO_PRIMITIVE_RECTANGLE, QUO_STYLE_CLIENT);
 
-        g_assert_cmpint (count_shapes (scene, QUO_PRIMITIVE_RECTANGLE, QUO_STYLE_INFO) > 0, ==,
-                         outcome == QUO_OUTCOME_OK);
+        g_assert_cmpint (n_plain > 0, ==, outcome == QUO_OUTCOME_OK);
         g_assert_cmpint (n_grey > 0, ==, outcome == QUO_OUTCOME_REFUSED);
         g_assert_cmpint (count_shapes (scene, QUO_PRIMITIVE_RECTANGLE, QUO_STYLE_WARN) > 0, ==,
                          outcome == QUO_OUTCOME_UNKNOWN);
@@ -171,7 +172,7 @@ main (int argc, char **argv)
   g_test_add_func ("/ui/diagram/marks/superseded-leader-is-stale", superseded_leader_is_stale);
   g_test_add_func ("/ui/diagram/marks/candidates-make-no-leader-stale",
                    candidates_make_no_leader_stale);
-  g_test_add_func ("/ui/diagram/marks/only-success-is-blue", only_success_is_blue);
+  g_test_add_func ("/ui/diagram/marks/each-outcome-has-its-style", each_outcome_has_its_style);
   g_test_add_func ("/ui/diagram/marks/every-bar-has-its-sign", every_bar_has_its_sign);
   return g_test_run ();
 }

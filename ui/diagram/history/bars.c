@@ -8,9 +8,8 @@
 
 #include "diagram/history/history-private.h"
 
+#include "base/each.h"
 #include "diagram/shared/lookup.h"
-#include "check/explanation.h"
-#include "history/origin.h"
 #include "sim/describe.h"
 
 #include <glib/gi18n-lib.h>
@@ -21,214 +20,15 @@
 #define NAME_ROOM   14.0
 #define BADGE       9.0
 #define BADGE_PLACES 24
-#define VALUE_CHARS 24
 #define SELECTED_LEAST 6.0 /* px of a bar whose outline says that it is selected */
 #define WITH_CAPTIONS 50.0 /* px of a lane with room beneath its bars */
 
-static void
-add_value (QuoHistory *history,
-           QuoValue    value,
-           GString    *out)
+/* The free space beside a bar, px. */
+typedef struct
 {
-  g_autoptr(GString) text = g_string_new (NULL);
-
-  quo_history_describe_value (history, value, text);
-  if (g_utf8_strlen (text->str, -1) > VALUE_CHARS)
-    {
-      char *cut = g_utf8_offset_to_pointer (text->str, VALUE_CHARS - 1);
-      g_string_truncate (text, (gsize) (cut - text->str));
-      g_string_append (text, "…");
-    }
-  g_string_append (out, text->str);
-}
-
-/* Whether sentences name @key as in "key 3", so that it is not mistaken for a value. */
-static gboolean
-is_numeric_key (QuoHistory *history,
-                QuoValue    key)
-{
-  const char *text = (key & QUO_VALUE_LIST) == 0 ? quo_history_text (history, key) : NULL;
-
-  return text != NULL && g_ascii_isdigit (text[text[0] == '-']);
-}
-
-static void
-add_key (QuoHistory *history,
-         QuoValue    key,
-         GString    *out)
-{
-  g_autoptr(GString) text = g_string_new (NULL);
-
-  add_value (history, key, text);
-  g_string_append_printf (out, is_numeric_key (history, key) ? _("key %s") : "%s", text->str);
-}
-
-static void
-add_action (QuoHistoryDiagram *self,
-            guint32            operation,
-            GString           *out)
-{
-  QuoHistory *history = self->history;
-  const QuoOperations *o = quo_history_operations (history);
-  gboolean has_number = o->n_parts[operation] == 0 && is_numeric_key (history, o->key[operation]);
-  g_autofree char *steps = NULL;
-
-  if (self->has_requests)
-    {
-      quo_requests_describe (quo_run_trace (self->run), o->call_event[operation], out);
-      return;
-    }
-  for (guint32 i = 0; i < o->n_parts[operation]; i++)
-    has_number |= is_numeric_key (history,
-                                  quo_history_parts (history)->key[o->first_part[operation] + i]);
-  if (!has_number)
-    {
-      quo_history_describe (history, operation, out);
-      return;
-    }
-  steps = quo_describe_steps (history, operation);
-  g_string_append (out, steps);
-}
-
-/* Whether the client took the answer from a fallback, which is read then. */
-static gboolean
-read_fallback (const QuoHistoryFrame *frame,
-               guint32                operation,
-               QuoEvent              *ret_fallback)
-{
-  QuoTrace *trace = quo_run_trace (frame->self->run);
-  guint32 end = frame->o->return_event[operation];
-
-  return trace != NULL && end != QUO_NO_EVENT && quo_read_fallback (trace, end, ret_fallback);
-}
-
-/* "x → 10 (cache, up to 950 ms old)" */
-static void
-add_fallback (const QuoHistoryFrame *frame,
-              guint32                operation,
-              GString               *out)
-{
-  QuoEvent fallback;
-
-  if (!read_fallback (frame, operation, &fallback))
-    return;
-  g_string_append (out, " (");
-  quo_describe_fallback (quo_run_trace (frame->self->run), &fallback, out);
-  g_string_append_c (out, ')');
-}
-
-/* The text of a bar, as in "x = 2" or "x → 1". */
-static char *
-short_text (const QuoHistoryFrame *frame,
-            guint32                operation,
-            gboolean               has_fallback)
-{
-  QuoHistory *history = frame->self->history;
-  const QuoOperations *o = frame->o;
-  GString *text = g_string_new (NULL);
-
-  /* The result is still in the hidden future. */
-  if (o->end[operation] != QUO_RANK_NEVER && quo_history_is_open (frame, operation))
-    return g_string_free (g_string_append (text, "…"), FALSE);
-  /* A violation has room for the verbs. */
-  if (frame->is_zoomed && o->kind[operation] == QUO_OPERATION_READ)
-    g_string_printf (text, "%s ", _("read"));
-  else if (frame->is_zoomed && o->kind[operation] == QUO_OPERATION_WRITE)
-    g_string_printf (text, "%s ", _("write"));
-  else if (frame->is_zoomed && o->kind[operation] == QUO_OPERATION_CAS)
-    g_string_append (text, "CAS ");
-  switch ((QuoOperationKind) o->kind[operation])
-    {
-    case QUO_OPERATION_READ:
-    case QUO_OPERATION_WRITE:
-      /* A file with one register does not name it. */
-      if (o->key[operation] != QUO_VALUE_NONE)
-        {
-          add_key (history, o->key[operation], text);
-          g_string_append_c (text, ' ');
-        }
-      g_string_append (text, o->kind[operation] == QUO_OPERATION_READ ? "→ " : "= ");
-      add_value (history, o->kind[operation] == QUO_OPERATION_READ ? o->result[operation]
-                                                                   : o->argument[operation],
-                 text);
-      break;
-    case QUO_OPERATION_CAS:
-      if (o->key[operation] != QUO_VALUE_NONE)
-        {
-          add_key (history, o->key[operation], text);
-          g_string_append (text, ": ");
-        }
-      add_value (history, o->expected[operation], text);
-      g_string_append (text, " ⇒ ");
-      add_value (history, o->argument[operation], text);
-      break;
-    case QUO_OPERATION_DIFFERS:
-    case QUO_OPERATION_ADD:
-    case QUO_OPERATION_REMOVE:
-    case QUO_OPERATION_APPEND:
-    case QUO_OPERATION_INCREMENT:
-    case QUO_OPERATION_DECREMENT:
-    case QUO_OPERATION_ENQUEUE:
-    case QUO_OPERATION_DEQUEUE:
-    case QUO_OPERATION_ACQUIRE:
-    case QUO_OPERATION_RELEASE:
-    case QUO_OPERATION_TRANSACTION:
-    case QUO_N_OPERATION_KINDS:
-    default:
-      add_action (frame->self, operation, text);
-    }
-  if (has_fallback)
-    add_fallback (frame, operation, text);
-  if (quo_history_node (history, operation) != NULL)
-    g_string_append_printf (text, " @%s", quo_history_node (history, operation));
-  return g_string_free (text, FALSE);
-}
-
-/* The text for the tooltip and for screen readers. */
-static char *
-long_text (const QuoHistoryFrame *frame,
-           guint32                operation)
-{
-  const QuoOperations *o = frame->o;
-  int number = quo_history_number (frame, operation);
-  GString *text = g_string_new (quo_history_process_label (frame->self->history,
-                                                           o->process[operation]));
-
-  g_string_append (text, ": ");
-  if (o->end[operation] != QUO_RANK_NEVER && quo_history_is_open (frame, operation))
-    return g_string_free (g_string_append (text, _("operation in progress")), FALSE);
-  add_action (frame->self, operation, text);
-  if (o->outcome[operation] == QUO_OUTCOME_REFUSED)
-    g_string_append_printf (text, ", %s", _("failed"));
-  if (o->outcome[operation] == QUO_OUTCOME_UNKNOWN)
-    g_string_append_printf (text, ", %s", _("no response"));
-  add_fallback (frame, operation, text);
-  if (quo_history_node (frame->self->history, operation) != NULL)
-    g_string_append_printf (text, _(", node %s"),
-                            quo_history_node (frame->self->history, operation));
-  if (frame->self->has_times)
-    {
-      g_autofree char *from = quo_time_format_short (o->called_at[operation], 6);
-      g_string_append_printf (text, ", %s", from);
-      if (o->end[operation] != QUO_RANK_NEVER)
-        {
-          g_autofree char *to = quo_time_format_short (o->returned_at[operation], 6);
-          g_string_append_printf (text, " – %s", to);
-        }
-    }
-  if (number > 0)
-    g_string_append_printf (text, _(", operation %d of the violation"), number);
-  return g_string_free (text, FALSE);
-}
-
-static gboolean
-is_read (const QuoHistoryFrame *frame,
-         guint32                operation)
-{
-  return frame->o->kind[operation] == QUO_OPERATION_READ ||
-         frame->o->kind[operation] == QUO_OPERATION_DIFFERS ||
-         frame->o->kind[operation] == QUO_OPERATION_DEQUEUE;
-}
+  double before;
+  double behind;
+} Room;
 
 /* An operation that never returned is open on the right. */
 static void
@@ -254,7 +54,7 @@ label_inside (QuoHistoryFrame *frame,
 {
   QuoLabels *labels = frame->self->labels;
   double width = quo_labels_width (labels, &label);
-  double left = MAX (box->x, frame->self->gutter);
+  double left = MAX (box->x, frame->gutter);
   double right = MIN (box->x + box->width, frame->view->width - 2);
   QuoLabelSpot spot = { (left + right - width) / 2,
                         box->y + (box->height - quo_labels_height (labels, label.font)) / 2 };
@@ -266,23 +66,48 @@ label_inside (QuoHistoryFrame *frame,
   return TRUE;
 }
 
-/* Asks for a label inside a bar, or behind it up to @room. */
+/* Asks for a label inside a bar, or else behind, before or beneath it. A label stays nearer to its
+ * own bar than to the next one. */
 static void
 label_bar (QuoHistoryFrame *frame,
            QuoLabel         label,
-           const QuoBox    *box,
-           double           room)
+           const QuoBox    *bar,
+           const QuoBox    *inside,
+           const Room      *room)
 {
   QuoLabels *labels = frame->self->labels;
-  QuoLabelSpot spot = { box->x + box->width + 3,
-                        box->y + (box->height - quo_labels_height (labels, label.font)) / 2 };
+  g_auto(GStrv) steps = g_strsplit (label.text, "; ", -1);
+  g_autofree char *lines = g_strjoinv ("\n", steps);
+  QuoLabelSpot spots[4];
+  guint n = 0;
 
-  if (label_inside (frame, label, box, QUO_HISTORY_PRIORITY_OPERATION) ||
-      quo_labels_width (labels, &label) + 6 > room)
+  if (label_inside (frame, label, inside, QUO_HISTORY_PRIORITY_OPERATION))
     return;
-  label.style = QUO_STYLE_TEXT_MUTED;
+  /* The steps of a transaction get a line each, if the lane is high enough. */
+  if (quo_labels_width (labels, &label) + 6 > room->behind
+      && g_strv_length (steps) * quo_labels_height (labels, label.font) < frame->lane_height)
+    label.text = lines;
+
+  float width = (float) quo_labels_width (labels, &label);
+  float height = (float) quo_labels_measure_height (labels, &label);
+  float y = bar->y + (bar->height - height) / 2;
+  float x = MAX (MIN (bar->x + (bar->width - width) / 2, (float) frame->view->width - width - 3),
+                 (float) frame->gutter + 1);
+
+  if (width + 6 <= room->behind)
+    spots[n++] = (QuoLabelSpot) { inside->x + inside->width + 3, y };
+  if (2 * width + 12 <= room->before)
+    spots[n++] = (QuoLabelSpot) { bar->x - width - 3, y };
+  if (frame->lane_height >= bar->height + 2 * height - 4
+      && (width <= room->before + bar->width + room->behind || frame->o->n <= QUO_HISTORY_FEW))
+    {
+      spots[n++] = (QuoLabelSpot) { x, bar->y + bar->height + 1 };
+      spots[n++] = (QuoLabelSpot) { x, bar->y - height - 1 };
+    }
+  frame->n_unlabelled += n == 0;
   label.is_bare = TRUE;
-  quo_labels_add (labels, QUO_HISTORY_PRIORITY_OPERATION, &label, &spot, 1, 0);
+  if (n > 0)
+    quo_labels_add (labels, QUO_HISTORY_PRIORITY_OPERATION, &label, spots, n, 0);
 }
 
 /* Writes a fallback's source and age beneath a bar that is too short for them. */
@@ -305,55 +130,65 @@ label_fallback (QuoHistoryFrame *frame,
   quo_labels_add (frame->self->labels, QUO_HISTORY_PRIORITY_FAULT, &label, spots, 2, 0);
 }
 
-/* @room is the free space behind the bar, px. */
-static void
-draw_bar (QuoHistoryFrame *frame,
-          guint32          operation,
-          const QuoBox    *box,
-          double           room)
+/* Draws a bar without its label, and returns the pen for that. */
+static QuoPen
+draw_body (QuoHistoryFrame *frame,
+           guint32          operation,
+           const QuoBox    *box)
 {
   gboolean is_open = quo_history_is_open (frame, operation);
-  gboolean hollow = is_read (frame, operation);
-  QuoEvent fallback;
-  gboolean has_fallback = !is_open && read_fallback (frame, operation, &fallback);
-  QuoOperationOutcome outcome = quo_history_shown_outcome (frame, operation);
-  QuoBox inside = quo_history_label_box (frame, operation, *box);
-  QuoStyle style = has_fallback || outcome == QUO_OUTCOME_UNKNOWN ? QUO_STYLE_WARN
-                   : outcome == QUO_OUTCOME_REFUSED ? QUO_STYLE_NODE_DOWN
-                   : hollow ? QUO_STYLE_CLIENT : QUO_STYLE_INFO;
-  g_autofree char *title = long_text (frame, operation);
-  g_autofree char *text = NULL;
-  guint64 id = quo_history_thing (frame, operation);
+  QuoPen text, pen = quo_history_bar_pen (frame, operation, &text);
+  QuoPen fill = pen;
 
-  quo_scene_begin_group (frame->scene, style, id, title);
-  quo_scene_add_rectangle (frame->scene,
-                           QUO_PEN (.style = style, .paint = is_open ? QUO_PAINT_WASH
-                                                                     : QUO_PAINT_AUTO),
-                           box->x, box->y, box->width, box->height, is_open ? 0 : 4);
   if (is_open)
-    draw_outline (frame, box, QUO_PEN (.style = style, .dash = QUO_DASH_DASHED));
+    fill.paint = QUO_PAINT_WASH;
+  quo_scene_add_rectangle (frame->scene, &fill, box->x, box->y, box->width, box->height,
+                           is_open ? 0 : 4);
+  pen.dash = QUO_DASH_DASHED;
+  if (is_open)
+    draw_outline (frame, box, &pen);
   quo_history_draw_sign (frame, operation, box,
-                         outcome == QUO_OUTCOME_REFUSED ? QUO_STYLE_TEXT : style);
-  if (id == frame->view->selected)
+                         pen.style == QUO_STYLE_NODE_DOWN ? QUO_STYLE_TEXT : pen.style);
+  if (quo_history_thing (frame, operation) == frame->view->selected)
     quo_scene_add_rectangle (frame->scene,
                              QUO_PEN (.style = QUO_STYLE_SELECTION,
                                       .paint = QUO_PAINT_STROKE),
                              box->x - 3, box->y - 3, box->width + 6, box->height + 6, 6);
-  if (box->width + room > 18)
+  return text;
+}
+
+static void
+draw_bar (QuoHistoryFrame *frame,
+          guint32          operation,
+          const QuoBox    *box,
+          const Room      *room)
+{
+  QuoEvent fallback;
+  gboolean has_fallback = !quo_history_is_open (frame, operation)
+                          && quo_history_read_fallback (frame, operation, &fallback);
+  QuoBox inside = quo_history_label_box (frame, operation, *box);
+  g_autofree char *title = quo_history_long_text (frame, operation);
+  g_autofree char *text = NULL;
+  guint64 id = quo_history_thing (frame, operation);
+
+  quo_scene_begin_group (frame->scene, QUO_STYLE_CLIENT, id, title);
+  QuoPen pen = draw_body (frame, operation, box);
+  if (room->before + box->width + room->behind > 18)
     {
-      text = short_text (frame, operation, TRUE);
-      if (has_fallback && quo_metrics_get_width (frame->self->metrics, QUO_FONT_SMALL, 0,
-                                                 text) + PADDING > MAX (box->width, room))
+      text = quo_history_short_text (frame, operation, TRUE);
+      if (has_fallback && quo_metrics_get_width (frame->self->metrics, QUO_FONT_SMALL, 0, text)
+                          + PADDING > MAX (box->width, room->behind))
         {
           g_free (text);
-          text = short_text (frame, operation, FALSE);
+          text = quo_history_short_text (frame, operation, FALSE);
           label_fallback (frame, &fallback, box, id);
         }
       label_bar (frame, (QuoLabel) { .text = text, .font = QUO_FONT_SMALL, .id = id, .title = title,
-                                     .style = hollow || outcome != QUO_OUTCOME_OK
-                                                ? QUO_STYLE_TEXT : QUO_STYLE_INFO },
-                 &inside, room);
+                                     .style = pen.style, .tint = pen.tint },
+                 box, &inside, room);
     }
+  else
+    frame->n_unlabelled++;
   quo_scene_end_group (frame->scene);
 }
 
@@ -377,8 +212,9 @@ draw_lane (QuoHistoryFrame *frame,
   const QuoOperations *o = frame->o;
   guint32 lane = g_array_index (frame->shown, guint32, row), end = self->starts[lane + 1];
   double y = frame->lanes_y + (row + 0.5) * frame->lane_height - frame->view->y;
-  guint32 at = quo_history_first (self, lane, 0, time_at (frame, self->gutter));
+  guint32 at = quo_history_first (self, lane, 0, time_at (frame, frame->gutter));
   QuoStrips strips = { .index = &self->by_lane, .y = y };
+  double covered = frame->gutter;
 
   /* An operation that began left of the view may reach into it. */
   at -= at > self->starts[lane];
@@ -402,14 +238,18 @@ draw_lane (QuoHistoryFrame *frame,
               && box.width > 3 * QUO_HISTORY_BUCKET)
             after--;
           quo_strips_add (&strips, frame, x, at, after);
+          frame->n_unlabelled += after - at;
+          covered = x + QUO_HISTORY_BUCKET;
           at = after;
           continue;
         }
-      if (quo_history_number (frame, operation) == 0 &&
-          quo_history_bar (frame, operation, &box))
+      if (quo_history_bar (frame, operation, &box))
         {
           box.y -= (float) frame->view->y;
-          draw_bar (frame, operation, &box, next - box.x - box.width - 4);
+          if (!quo_history_is_involved (frame, operation))
+            draw_bar (frame, operation, &box,
+                      &(Room) { MAX (box.x - covered, 0), next - box.x - box.width - 4 });
+          covered = box.x + box.width;
         }
       at++;
     }
@@ -418,10 +258,10 @@ draw_lane (QuoHistoryFrame *frame,
 
 static gboolean
 has_part (QuoHistoryFrame *frame,
-          guint32          process)
+          guint32          lane)
 {
   for (guint32 i = 0; frame->verdict != NULL && i < frame->verdict->n_operations; i++)
-    if (frame->o->process[frame->verdict->operations[i]] == process)
+    if (quo_history_lane (frame, frame->verdict->operations[i]) == lane)
       return TRUE;
   return FALSE;
 }
@@ -436,7 +276,7 @@ quo_history_draw_name (QuoHistoryFrame *frame,
 {
   QuoFont font = is_strong ? QUO_FONT_STRONG : QUO_FONT_BODY;
   g_autofree char *text = quo_metrics_fit (frame->self->metrics, font, 0, name,
-                                           frame->self->gutter - NAME_ROOM - 4);
+                                           frame->gutter - NAME_ROOM - 4);
 
   quo_scene_add_text (frame->scene,
                       QUO_PEN (.style = is_strong ? QUO_STYLE_TEXT_STRONG : QUO_STYLE_TEXT,
@@ -457,7 +297,7 @@ draw_others (QuoHistoryFrame *frame)
   guint32 low = 0;
 
   quo_history_draw_name (frame, y, name, FALSE, 0);
-  for (double x = frame->self->gutter; x < frame->view->width; x += QUO_HISTORY_BUCKET)
+  for (double x = frame->gutter; x < frame->view->width; x += QUO_HISTORY_BUCKET)
     {
       QuoTime until = time_at (frame, x + QUO_HISTORY_BUCKET);
       guint32 from = low, high = frame->o->n;
@@ -487,20 +327,24 @@ quo_history_draw_lanes (QuoHistoryFrame *frame)
   for (guint32 row = 0; row < frame->shown->len; row++)
     {
       double top = frame->lanes_y + row * frame->lane_height - view->y;
-      guint32 process = self->lanes[g_array_index (frame->shown, guint32, row)];
+      double middle = top + frame->lane_height / 2;
+      guint32 lane = g_array_index (frame->shown, guint32, row);
       if (top > view->height || top + frame->lane_height < 0)
         continue;
-      if (row > 0)
+      g_autofree char *name = quo_history_lane_name (frame, lane);
+      quo_history_draw_name (
+        frame, middle, name, frame->excerpt != NULL || has_part (frame, lane),
+        trace == NULL ? 0 : quo_thing_id (QUO_THING_PARTICIPANT,
+                                          quo_trace_n_nodes (trace) + self->lanes[lane]));
+      if (frame->excerpt != NULL)
+        quo_scene_add_line (frame->scene, QUO_PEN (.style = QUO_STYLE_AXIS), frame->gutter, middle,
+                            view->width - NAME_ROOM, middle);
+      else if (row > 0)
         quo_scene_add_line (frame->scene, QUO_PEN (.style = QUO_STYLE_GRID), NAME_ROOM, top,
                             view->width - NAME_ROOM, top);
-      quo_history_draw_name (
-        frame, top + frame->lane_height / 2, quo_history_process_label (self->history, process),
-        has_part (frame, process),
-        trace == NULL
-          ? 0 : quo_thing_id (QUO_THING_PARTICIPANT, quo_trace_n_nodes (trace) + process));
-      if (frame->is_zoomed)
+      if (frame->is_zoomed || frame->excerpt != NULL)
         continue;
-      quo_scene_push_clip (frame->scene, self->gutter, top, view->width - self->gutter,
+      quo_scene_push_clip (frame->scene, frame->gutter, top, view->width - frame->gutter,
                            frame->lane_height);
       draw_lane (frame, row);
       quo_scene_pop_clip (frame->scene);
@@ -513,17 +357,19 @@ quo_history_draw_lanes (QuoHistoryFrame *frame)
 static void
 draw_number (QuoHistoryFrame *frame,
              const QuoBox    *box,
-             int              number)
+             guint32          operation)
 {
+  int number = quo_history_number (frame, operation);
+  QuoStyle style = operation == frame->verdict->culprit ? frame->wrong : QUO_STYLE_TEXT;
   QuoBox badge = { box->x - 2 - BADGE, box->y - 3 - BADGE, 2 * BADGE, 2 * BADGE };
 
-  for (guint i = 0; i < BADGE_PLACES; i++, badge.x += BADGE / 2)
+  for (guint i = 0; number > 0 && i < BADGE_PLACES; i++, badge.x += BADGE / 2)
     {
       if (!quo_labeler_is_free (frame->self->labeler, &badge))
         continue;
       quo_labeler_block (frame->self->labeler, &badge);
       quo_scene_add_ellipse (frame->scene,
-                             QUO_PEN (.style = QUO_STYLE_BAD, .paint = QUO_PAINT_FILL),
+                             QUO_PEN (.style = style, .paint = QUO_PAINT_FILL),
                              badge.x + BADGE, badge.y + BADGE, BADGE, BADGE);
       quo_scene_add_printf (frame->scene,
                             QUO_PEN (.style = QUO_STYLE_INVERSE, .font = QUO_FONT_SMALL_STRONG,
@@ -548,10 +394,10 @@ find_adjoining (QuoHistoryFrame *frame,
       guint32 next = verdict->operations[step > 0 ? i : verdict->n_operations - 1 - i];
 
       if ((step > 0 ? next <= operation : next >= operation)
-          || frame->o->process[next] != frame->o->process[operation])
+          || quo_history_lane (frame, next) != quo_history_lane (frame, operation))
         continue;
       return quo_history_bar (frame, operation, &own) && quo_history_bar (frame, next, &other)
-             && ABS (other.x - own.x) < 3 * BADGE && MIN (own.x, other.x) >= frame->self->gutter
+             && ABS (other.x - own.x) < 3 * BADGE && MIN (own.x, other.x) >= frame->gutter
              && MAX (own.x, other.x) <= frame->view->width
                ? next : QUO_NO_OPERATION;
     }
@@ -566,26 +412,17 @@ blamed_text (QuoHistoryFrame *frame,
   GString *all;
 
   if (find_adjoining (frame, operation, -1) == QUO_NO_OPERATION)
-    return short_text (frame, operation, TRUE);
+    return quo_history_short_text (frame, operation, TRUE);
   all = g_string_new (NULL);
   for (guint32 i = operation; i != QUO_NO_OPERATION; i = find_adjoining (frame, i, -1))
     {
-      g_autofree char *text = short_text (frame, i, TRUE);
+      g_autofree char *text = quo_history_short_text (frame, i, TRUE);
       g_autofree char *item = g_strdup_printf ("(%d) %s%s", quo_history_number (frame, i), text,
                                                all->len > 0 ? "; " : "");
 
       g_string_prepend (all, item);
     }
   return g_string_free (all, FALSE);
-}
-
-/* In a violation, only a write that succeeded is filled. */
-static gboolean
-is_hollow (const QuoHistoryFrame *frame,
-           guint32                operation)
-{
-  return is_read (frame, operation)
-         || quo_history_shown_outcome (frame, operation) != QUO_OUTCOME_OK;
 }
 
 /* Asks for a label inside the bar, else behind, beneath, before or above it. */
@@ -599,14 +436,15 @@ label_blamed (QuoHistoryFrame *frame,
   g_autofree char *whole = blamed_text (frame, operation);
   QuoFont font = frame->is_zoomed ? QUO_FONT_STRONG : QUO_FONT_SMALL_STRONG;
   g_autofree char *text = quo_metrics_fit (self->metrics, font, 0, whole,
-                                           frame->view->width - self->gutter - 8);
+                                           frame->view->width - frame->gutter - 8);
   QuoLabel label = { .text = text, .font = font, .title = title,
-                     .style = is_hollow (frame, operation) ? QUO_STYLE_BAD : QUO_STYLE_INVERSE,
+                     .style = operation == frame->verdict->culprit ? frame->wrong : QUO_STYLE_TEXT,
                      .id = quo_history_thing (frame, operation) };
-  guint group = (guint) quo_history_number (frame, operation);
+  guint group = 1 + quo_count_before (frame->verdict->operations, frame->verdict->n_operations,
+                                      sizeof (guint32), operation);
   float width = (float) quo_labels_width (self->labels, &label);
   float height = (float) quo_labels_height (self->labels, font);
-  float x = (float) MAX (MIN (box->x, frame->view->width - width - 3), self->gutter);
+  float x = (float) MAX (MIN (box->x, frame->view->width - width - 3), frame->gutter);
   float middle = box->y + (box->height - height) / 2, below = box->y + box->height + 5;
   float end = box->x + box->width;
   QuoLabelSpot spots[] = {
@@ -621,7 +459,6 @@ label_blamed (QuoHistoryFrame *frame,
       quo_labeler_group (self->labeler, group, 0);
       quo_labeler_insist (self->labeler);
     }
-  label.style = QUO_STYLE_BAD;
   /* Among other operations, a label that is further away would seem to belong to one of them. */
   gboolean is_alone = frame->is_zoomed || frame->o->n <= QUO_HISTORY_FEW;
   quo_labels_add (self->labels, QUO_HISTORY_PRIORITY_BLAMED, &label, spots,
@@ -630,30 +467,36 @@ label_blamed (QuoHistoryFrame *frame,
   quo_labeler_insist (self->labeler);
 }
 
-static void
-draw_blamed_bar (QuoHistoryFrame *frame,
-                 guint32          operation,
-                 const QuoBox    *box)
+/* Draws the bars of an excerpt, each with its label inside, and then their numbers. */
+void
+quo_history_draw_excerpt (QuoHistoryFrame *frame)
 {
-  gboolean hollow = is_hollow (frame, operation);
-  gboolean is_selected = quo_history_thing (frame, operation) == frame->view->selected;
+  const QuoExcerpt *excerpt = frame->excerpt;
 
-  quo_scene_add_rectangle (frame->scene,
-                           QUO_PEN (.style = is_selected ? QUO_STYLE_SELECTION : QUO_STYLE_BAD,
-                                    .paint = is_selected ? QUO_PAINT_AUTO : QUO_PAINT_WASH),
-                           box->x - 4, box->y - 4, box->width + 8, box->height + 8, 7);
-  quo_scene_add_rectangle (frame->scene,
-                           QUO_PEN (.style = hollow ? QUO_STYLE_PANEL : QUO_STYLE_BAD,
-                                    .paint = hollow ? QUO_PAINT_WASH : QUO_PAINT_FILL),
-                           box->x, box->y, box->width, box->height, 4);
-  if (quo_history_is_open (frame, operation))
-    draw_outline (frame, box, QUO_PEN (.style = QUO_STYLE_BAD, .dash = QUO_DASH_DASHED));
-  else
-    quo_scene_add_rectangle (frame->scene,
-                             QUO_PEN (.style = QUO_STYLE_BAD, .paint = QUO_PAINT_STROKE,
-                                      .width = 2),
-                             box->x, box->y, box->width, box->height, 4);
-  quo_history_draw_sign (frame, operation, box, QUO_STYLE_BAD);
+  for (guint pass = 0; pass < 3; pass++)
+    quo_each (const QuoExcerptBar, bar, excerpt->bars)
+      {
+        g_autofree char *title = quo_history_long_text (frame, bar->operation);
+        QuoBox box;
+
+        if (!quo_history_bar (frame, bar->operation, &box))
+          continue;
+        box.y -= (float) frame->view->y;
+        quo_scene_begin_group (frame->scene, QUO_STYLE_CLIENT,
+                               quo_history_thing (frame, bar->operation), title);
+        if (pass == 0)
+          {
+            QuoPen pen = draw_body (frame, bar->operation, &box);
+
+            quo_excerpt_draw_label (frame, bar, pen,
+                                    quo_history_label_box (frame, bar->operation, box));
+          }
+        else if (pass == 1 && quo_history_is_involved (frame, bar->operation))
+          draw_number (frame, &box, bar->operation);
+        else if (pass == 2)
+          quo_labeler_block (frame->self->labeler, &box);
+        quo_scene_end_group (frame->scene);
+      }
 }
 
 /* Draws the fewest operations that break the model, numbered, above all others. */
@@ -670,18 +513,18 @@ quo_history_draw_blamed (QuoHistoryFrame *frame)
         QuoBox box;
 
         if (!quo_history_bar (frame, operation, &box) ||
-            box.x + box.width < frame->self->gutter - 20 || box.x > frame->view->width)
+            box.x + box.width < frame->gutter - 20 || box.x > frame->view->width)
           continue;
         box.y -= (float) frame->view->y;
         box.width = MAX (box.width, 14);
 
-        g_autofree char *title = long_text (frame, operation);
-        quo_scene_begin_group (frame->scene, QUO_STYLE_BAD, quo_history_thing (frame, operation),
+        g_autofree char *title = quo_history_long_text (frame, operation);
+        quo_scene_begin_group (frame->scene, QUO_STYLE_CLIENT, quo_history_thing (frame, operation),
                                title);
         if (pass == 0)
-          draw_blamed_bar (frame, operation, &box);
+          draw_body (frame, operation, &box);
         else if (pass == 1)
-          draw_number (frame, &box, quo_history_number (frame, operation));
+          draw_number (frame, &box, operation);
         else
           {
             double y = box.y + box.height / 2;
@@ -696,27 +539,6 @@ quo_history_draw_blamed (QuoHistoryFrame *frame)
       }
 }
 
-/* The operation whose call is selected; calls are in order. */
-guint32
-quo_history_find_selected (const QuoHistoryFrame *frame)
-{
-  guint64 index = quo_thing_index (frame->view->selected);
-
-  if (quo_thing_kind (frame->view->selected) == QUO_THING_OPERATION)
-    return index < frame->o->n ? (guint32) index : QUO_NO_OPERATION;
-  if (quo_thing_kind (frame->view->selected) != QUO_THING_EVENT ||
-      quo_run_trace (frame->self->run) == NULL)
-    return QUO_NO_OPERATION;
-  /* Updates of the initial state come first, and have no event. */
-  guint low = 0;
-  while (low < frame->o->n && frame->o->call_event[low] == QUO_NO_EVENT)
-    low++;
-  if (low < frame->o->n)
-    low += quo_count_before (frame->o->call_event + low, frame->o->n - low, sizeof (guint32),
-                             index);
-  return low < frame->o->n && frame->o->call_event[low] == index ? low : QUO_NO_OPERATION;
-}
-
 /* Marks the selected operation where it is in a crowd that is drawn as a strip. */
 void
 quo_history_draw_selected (QuoHistoryFrame *frame)
@@ -725,7 +547,7 @@ quo_history_draw_selected (QuoHistoryFrame *frame)
   QuoBox box;
 
   if (operation == QUO_NO_OPERATION || !quo_history_bar (frame, operation, &box) ||
-      box.width > SELECTED_LEAST || quo_history_number (frame, operation) > 0)
+      box.width > SELECTED_LEAST || quo_history_is_involved (frame, operation))
     return;
   quo_scene_add_rectangle (frame->scene,
                            QUO_PEN (.style = QUO_STYLE_SELECTION, .paint = QUO_PAINT_FILL,

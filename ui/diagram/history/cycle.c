@@ -4,6 +4,7 @@
 
 #include "diagram/history/history-private.h"
 
+#include "diagram/shared/glyphs.h"
 #include "diagram/shared/wrap.h"
 
 #include <glib/gi18n-lib.h>
@@ -11,9 +12,7 @@
 #define PADDING        16.0
 #define LANE           44.0 /* beside the columns, for edges */
 #define CARD_WIDTH_MAX 270.0
-#define HEADER         32.0
-#define ROW            28.0
-#define ROW_GAP        60.0
+#define LEGEND_ROW     28.0
 #define COLUMN_GAP     130.0
 #define PILL_WIDTH     34.0
 #define PILL_HEIGHT    20.0
@@ -38,6 +37,23 @@ static const struct
   [QUO_EDGE_RW] = { "rw", N_ ("anti-dependency"), QUO_STYLE_BAD, 0 },
 };
 
+/* The size of the cards, px. */
+typedef struct
+{
+  double size; /* of their text */
+  double header;
+  double row;
+  double gap;   /* between two rows of cards */
+  guint n_rows; /* the most steps on a card */
+} Sizes;
+
+/* A picture takes the first that fits its height. */
+static const Sizes all_sizes[] = {
+  { 17, 48, 44, 96, N_ROWS_MAX }, { 15, 40, 34, 72, N_ROWS_MAX }, { 13, 32, 28, 60, N_ROWS_MAX },
+  { 13, 28, 24, 50, 3 },          { 12, 24, 20, 42, 2 },
+};
+static const Sizes *const natural_sizes = &all_sizes[2];
+
 typedef struct
 {
   QuoBox box;
@@ -52,6 +68,7 @@ typedef struct
   QuoHistoryFrame *frame;
   QuoScene *scene; /* NULL while measuring */
   QuoMetrics *metrics;
+  const Sizes *sizes; /* NULL: only the list fits */
   guint n;
   Card cards[QUO_HISTORY_CYCLE_MAX];
   QuoBox panel;
@@ -72,7 +89,7 @@ choose_steps (const Cycle *self, guint nth, Card *card)
   const QuoDependency *out = dependency_at (self, nth);
   guint32 in = dependency_at (self, nth + self->n - 1)->to_step;
   guint32 n = quo_count_steps (self->frame->self->history, out->edge.from);
-  guint n_others = n <= N_ROWS_MAX ? n : N_ROWS_MAX - 3;
+  guint n_others = n <= self->sizes->n_rows ? n : MAX (self->sizes->n_rows, 3) - 3;
 
   for (guint32 i = 0; i < n; i++)
     {
@@ -83,7 +100,8 @@ choose_steps (const Cycle *self, guint nth, Card *card)
       n_others -= !is_needed && n_others > 0;
     }
   card->n_hidden = n - card->n_rows;
-  card->box.height = (float) (HEADER + (card->n_rows + (card->n_hidden > 0)) * ROW + 4);
+  card->box.height
+    = (float) (self->sizes->header + (card->n_rows + (card->n_hidden > 0)) * self->sizes->row + 4);
 }
 
 /* T1 is at the top left. With an odd number of cards, the bottom one is centred. */
@@ -91,8 +109,10 @@ static double
 place_cards (Cycle *self)
 {
   double room = self->panel.width - 2 * (PADDING + LANE);
-  double gap = self->panel.width >= ROOMY ? COLUMN_GAP : PILL_WIDTH + 30;
-  double width = CLAMP ((room - gap) / 2, 40, CARD_WIDTH_MAX);
+  double gap = self->panel.width >= WIDE    ? 1.6 * COLUMN_GAP
+               : self->panel.width >= ROOMY ? COLUMN_GAP
+                                            : PILL_WIDTH + 30;
+  double width = CLAMP ((room - gap) / 2, 40, CARD_WIDTH_MAX * MAX (self->sizes->size / 13, 1));
   double spread = MIN (room - width, width + 2 * COLUMN_GAP);
   double left = self->panel.x + (self->panel.width - spread - width) / 2;
   double y = self->panel.y + PADDING;
@@ -111,20 +131,21 @@ place_cards (Cycle *self)
           pair[i]->box.width = (float) width;
           pair[i]->row_end = end;
         }
-      y = end + ROW_GAP;
+      y = end + self->sizes->gap;
     }
 
   return self->n == 2       ? y + 3 * LINE - PADDING
          : self->n % 2 == 0 ? y - PADDING
-                            : y - ROW_GAP + PADDING;
+                            : y - self->sizes->gap + PADDING;
 }
 
 /* Returns the baseline of the line after the text. */
 static double
 add_paragraph (const Cycle *self, const QuoPen *pen, const char *text, QuoBox first)
 {
+  double scale = pen->size > 0 ? pen->size / quo_metrics_get_size (self->metrics, pen->font) : 1;
   g_auto (GStrv) lines
-    = quo_wrap_strictly (self->metrics, pen->font, text, first.width, (guint) first.height);
+    = quo_wrap_strictly (self->metrics, pen->font, text, first.width / scale, (guint) first.height);
   double y = first.y;
 
   for (guint i = 0; lines[i] != NULL; i++)
@@ -167,6 +188,8 @@ add_legend (const Cycle *self)
   double left = self->panel.x + PADDING, x = left, y = self->legend_y + PILL_HEIGHT;
   guint kinds = 0;
 
+  if (!quo_view_shows (self->frame->view, QUO_FIGURE_LEGEND))
+    return self->legend_y;
   for (guint i = 0; i < self->n; i++)
     kinds |= 1U << dependency_at (self, i)->edge.kind;
   for (QuoEdgeKind kind = 0; kind < QUO_N_EDGE_KINDS; kind++)
@@ -180,7 +203,7 @@ add_legend (const Cycle *self)
       if (x > left && x + width > left + self->panel.width - 2 * PADDING)
         {
           x = left;
-          y += ROW;
+          y += LEGEND_ROW;
         }
       add_pill (self, kind, x + PILL_WIDTH / 2, y);
       add_paragraph (self, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL), name,
@@ -240,21 +263,67 @@ add_list (const Cycle *self)
   return y;
 }
 
-/* Returns the bottom of both panels. */
-static double
-lay_out (Cycle *self, QuoHistoryFrame *frame, double top, double width)
+static gboolean
+steps_fit (const Cycle *self)
 {
-  gboolean is_wide = width >= WIDE;
-  double gap = QUO_HISTORY_MARGIN / 2;
+  for (guint i = 0; i < self->n; i++)
+    for (guint row = 0; row < self->cards[i].n_rows; row++)
+      {
+        g_autofree char *text
+          = quo_describe_step (self->frame->self->history, dependency_at (self, i)->edge.from,
+                               self->cards[i].steps[row]);
+
+        if (quo_metrics_get_width (self->metrics, QUO_FONT_BODY, self->sizes->size, text)
+            > self->cards[i].box.width - 26)
+          return FALSE;
+      }
+  return TRUE;
+}
+
+/* A line for each dependency, for a cycle whose cards do not fit. Returns the bottom. */
+static double
+add_lines (const Cycle *self)
+{
+  double x = self->panel.x + PADDING, y = self->panel.y + PADDING + 12;
+
+  for (guint i = 0; i < self->n; i++)
+    {
+      const QuoDependency *each = dependency_at (self, i);
+      g_autofree char *text
+        = g_strdup_printf ("T%u → T%u: %s", each->from + 1, each->to + 1, each->sentence);
+
+      add_pill (self, each->edge.kind, x + PILL_WIDTH / 2, y - 4);
+      y = add_paragraph (self, QUO_PEN (.style = QUO_STYLE_TEXT), text,
+                         lines_at (x + PILL_WIDTH + 10, y,
+                                   self->panel.width - 2 * PADDING - PILL_WIDTH - 10, 2))
+          + 10;
+    }
+  return y - 10;
+}
+
+/* Lays the cycle out from @top, with its cards @offset px lower. Returns the height. */
+static double
+lay_out_with (Cycle *self, const Sizes *sizes, double top, double offset)
+{
+  QuoHistoryFrame *frame = self->frame;
+  double width = frame->width - 2 * QUO_HISTORY_MARGIN, gap = QUO_HISTORY_MARGIN / 2;
+  gboolean has_list = sizes != NULL && quo_view_shows (frame->view, QUO_FIGURE_CARDS);
+  gboolean is_wide = has_list && width >= WIDE;
 
   *self = (Cycle){
     .frame = frame,
     .metrics = frame->self->metrics,
-    .n = frame->explanation->dependencies->len,
-    .panel = { QUO_HISTORY_MARGIN, (float) top, (float) (width - is_wide * (LIST_WIDTH + gap)), 0 },
+    .sizes = sizes,
+    .n = quo_history_cycle_length (frame),
+    .panel = { QUO_HISTORY_MARGIN, (float) (top + offset),
+               (float) (width - is_wide * (LIST_WIDTH + gap)), 0 },
   };
-  self->legend_y = place_cards (self);
+  self->legend_y = (sizes != NULL ? place_cards (self) : add_lines (self)) + offset;
+  if (sizes != NULL)
+    self->panel.y = (float) top;
   self->panel.height = (float) (add_legend (self) - top);
+  if (!has_list)
+    return self->panel.height;
   self->list = is_wide ? (QuoBox){ (float) (QUO_HISTORY_MARGIN + width - LIST_WIDTH), (float) top,
                                    LIST_WIDTH, 0 }
                        : (QuoBox){ QUO_HISTORY_MARGIN, (float) (top + self->panel.height + gap),
@@ -266,17 +335,35 @@ lay_out (Cycle *self, QuoHistoryFrame *frame, double top, double width)
       self->panel.height = self->list.height = MAX (self->panel.height, self->list.height);
     }
 
-  return self->list.y + self->list.height;
+  return self->list.y + self->list.height - top;
+}
+
+/* Takes the largest cards that fit into @room px, and centres them. Returns the height. */
+static double
+lay_out (Cycle *self, QuoHistoryFrame *frame, double top, double room)
+{
+  self->frame = frame;
+  if (room <= 0)
+    return lay_out_with (self, natural_sizes, top, 0);
+  for (guint i = 0; i <= G_N_ELEMENTS (all_sizes); i++)
+    {
+      const Sizes *sizes = i < G_N_ELEMENTS (all_sizes) ? &all_sizes[i] : NULL;
+      double height = lay_out_with (self, sizes, top, 0);
+
+      if (sizes == NULL || (height <= room + 1 && (sizes >= natural_sizes || steps_fit (self))))
+        return lay_out_with (self, sizes, top, MAX (room - height, 0) / 2);
+    }
+  g_assert_not_reached ();
 }
 
 static double
-step_y (const Card *card, guint32 step)
+step_y (const Cycle *self, const Card *card, guint32 step)
 {
   for (guint i = 0; i < card->n_rows; i++)
     if (card->steps[i] == step)
-      return card->box.y + HEADER + i * ROW + (ROW - 4) / 2;
+      return card->box.y + self->sizes->header + i * self->sizes->row + (self->sizes->row - 4) / 2;
 
-  return card->box.y + HEADER / 2;
+  return card->box.y + self->sizes->header / 2;
 }
 
 static void
@@ -287,16 +374,19 @@ draw_step (const Cycle *self, guint nth, guint32 step)
   const QuoBox *box = &self->cards[nth].box;
   gboolean is_missed = (in->edge.kind == QUO_EDGE_RW && in->to_step == step)
                        || (out->edge.kind == QUO_EDGE_RW && out->from_step == step);
-  double y = step_y (&self->cards[nth], step);
+  double y = step_y (self, &self->cards[nth], step);
   g_autofree char *text = quo_describe_step (self->frame->self->history, out->edge.from, step);
 
   if (in->to_step == step || out->from_step == step)
     quo_scene_add_rectangle (self->scene,
                              QUO_PEN (.style = is_missed ? QUO_STYLE_BAD : QUO_STYLE_TEXT_MUTED,
                                       .paint = QUO_PAINT_FILL, .opacity = 0.12F),
-                             box->x + 6, y - (ROW - 4) / 2, box->width - 12, ROW - 4, 4);
-  add_paragraph (self, QUO_PEN (.style = QUO_STYLE_TEXT, .title = text), text,
-                 lines_at (box->x + 12, y + 5, box->width - 24, 1));
+                             box->x + 6, y - (self->sizes->row - 4) / 2, box->width - 12,
+                             self->sizes->row - 4, 4);
+  add_paragraph (self,
+                 QUO_PEN (.style = QUO_STYLE_TEXT, .size = (float) self->sizes->size,
+                          .title = text),
+                 text, lines_at (box->x + 12, y + 0.36 * self->sizes->size, box->width - 24, 1));
 }
 
 static void
@@ -312,6 +402,7 @@ draw_card (const Cycle *self, guint nth)
   g_autofree char *more = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u more operation",
                                                         "%u more operations", card->n_hidden),
                                            card->n_hidden);
+  double baseline = box->y + self->sizes->header / 2 + 0.36 * self->sizes->size;
   QuoPen muted = { .style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL };
 
   quo_scene_begin_group (self->scene, QUO_STYLE_CLIENT, id, title);
@@ -322,16 +413,18 @@ draw_card (const Cycle *self, guint nth)
                              QUO_PEN (.style = QUO_STYLE_SELECTION, .paint = QUO_PAINT_STROKE),
                              box->x - 3, box->y - 3, box->width + 6, box->height + 6, 10);
   quo_scene_add_text (self->scene,
-                      QUO_PEN (.style = QUO_STYLE_TEXT_STRONG, .font = QUO_FONT_STRONG),
-                      box->x + 12, box->y + 21, name);
+                      QUO_PEN (.style = QUO_STYLE_TEXT_STRONG, .font = QUO_FONT_STRONG,
+                               .size = (float) self->sizes->size),
+                      box->x + 12, baseline, name);
   for (guint i = 0; i < card->n_rows; i++)
     draw_step (self, nth, card->steps[i]);
   if (card->n_hidden > 0)
     add_paragraph (self, &muted, more,
-                   lines_at (box->x + 12, box->y + box->height - 14, box->width - 24, 1));
+                   lines_at (box->x + 12, box->y + box->height - self->sizes->row / 2,
+                             box->width - 24, 1));
   muted.align = QUO_ALIGN_END;
   add_paragraph (self, &muted, source,
-                 lines_at (box->x + box->width - 10, box->y + 21, box->width - 52, 1));
+                 lines_at (box->x + box->width - 10, baseline, box->width - 52, 1));
   quo_scene_end_group (self->scene);
 }
 
@@ -394,12 +487,13 @@ route_edge (const Cycle *self, guint nth, Route *route)
 {
   const Card *from = &self->cards[nth], *to = &self->cards[(nth + 1) % self->n];
   const QuoDependency *dependency = dependency_at (self, nth);
-  double y1 = step_y (from, dependency->from_step), y2 = step_y (to, dependency->to_step);
+  double y1 = step_y (self, from, dependency->from_step),
+         y2 = step_y (self, to, dependency->to_step);
   double offset = nth % 2 == 0 ? LANE - 8 : LANE - 20;
   double left = self->cards[0].box.x - offset;
   double right = self->cards[1].box.x + self->cards[1].box.width + offset;
   gboolean is_down = nth <= self->n / 2;
-  double x = is_down ? right : left, y = MIN (from->row_end, to->row_end) + ROW_GAP / 2;
+  double x = is_down ? right : left, y = MIN (from->row_end, to->row_end) + self->sizes->gap / 2;
 
   if (nth == 0 || (self->n > 2 && 2 * nth == self->n))
     {
@@ -416,7 +510,7 @@ route_edge (const Cycle *self, guint nth, Route *route)
   route->align = is_down ? QUO_ALIGN_END : QUO_ALIGN_START;
   if (self->n == 2)
     {
-      y = from->row_end + ROW_GAP - 4;
+      y = from->row_end + self->sizes->gap - 4;
       add_point (route, right, y);
       add_point (route, left, y);
       route->pill = (QuoPoint){ (float) (left + right) / 2, (float) y };
@@ -448,37 +542,50 @@ draw_edge (const Cycle *self, guint nth)
   add_pill (self, kind, route.pill.x, route.pill.y);
   if (self->panel.width >= ROOMY)
     add_paragraph (self,
-                   QUO_PEN (.style = pen.style, .tint = pen.tint, .font = QUO_FONT_SMALL,
+                   QUO_PEN (.style = pen.style, .tint = pen.tint,
+                            .font = self->sizes < natural_sizes ? QUO_FONT_BODY : QUO_FONT_SMALL,
                             .align = route.align),
                    label, route.label);
 }
 
+guint
+quo_history_cycle_length (const QuoHistoryFrame *frame)
+{
+  return frame->explanation->dependencies->len;
+}
+
+/* @room is the height to fill, or 0 for the natural one. */
 double
-quo_history_cycle_height (QuoHistoryFrame *frame, double width)
+quo_history_cycle_height (QuoHistoryFrame *frame, double room)
 {
   Cycle self;
 
-  return lay_out (&self, frame, 0, width);
+  return lay_out (&self, frame, 0, room);
 }
 
 void
 quo_history_draw_cycle (QuoHistoryFrame *frame)
 {
   Cycle self;
-  const QuoBox *panels[] = { &self.panel, &self.list };
 
-  lay_out (&self, frame, frame->axis_y - frame->view->y,
-           frame->view->width - 2 * QUO_HISTORY_MARGIN);
+  lay_out (&self, frame, frame->axis_y - frame->view->y, frame->cycle_room);
   self.scene = frame->scene;
-  for (guint i = 0; i < G_N_ELEMENTS (panels); i++)
-    quo_scene_add_rectangle (self.scene, QUO_PEN (.style = QUO_STYLE_PANEL), panels[i]->x,
-                             panels[i]->y, panels[i]->width, panels[i]->height, 6);
+  if (self.list.height > 0)
+    {
+      quo_glyph_rectangle (self.scene, QUO_PEN (.style = QUO_STYLE_PANEL), self.panel, 6);
+      quo_glyph_rectangle (self.scene, QUO_PEN (.style = QUO_STYLE_PANEL), self.list, 6);
+      add_list (&self);
+    }
+  add_legend (&self);
+  if (self.sizes == NULL)
+    {
+      add_lines (&self);
+      quo_scene_add_omission (self.scene, _ ("the transactions of the cycle do not fit, so only "
+                                             "their dependencies are listed"));
+      return;
+    }
   for (guint i = 0; i < self.n; i++)
     draw_card (&self, i);
   for (guint i = 0; i < self.n; i++)
     draw_edge (&self, i);
-  quo_scene_add_line (self.scene, QUO_PEN (.style = QUO_STYLE_GRID), self.panel.x, self.legend_y,
-                      self.panel.x + self.panel.width, self.legend_y);
-  add_legend (&self);
-  add_list (&self);
 }

@@ -137,18 +137,18 @@ draw_gap (QuoHistoryFrame *frame,
   text = frame->self->has_times ? g_strdup_printf (_("began %s after%s had ended"), gap,
                                                    number->str)
                                 : g_strdup_printf (_("began after%s had ended"), number->str);
-  quo_scene_begin_group (frame->scene, QUO_STYLE_BAD, 0, text);
+  quo_scene_begin_group (frame->scene, QUO_STYLE_TEXT, 0, text);
   quo_scene_add_rectangle (frame->scene,
-                           QUO_PEN (.style = QUO_STYLE_BAD, .paint = QUO_PAINT_FILL,
+                           QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .paint = QUO_PAINT_FILL,
                                     .opacity = 0.12f),
                            MIN (begin, end - 2), top, MAX (end - begin, 2), bottom - top, 0);
   if (end - begin > 16)
     quo_scene_add_line (frame->scene,
-                        QUO_PEN (.style = QUO_STYLE_BAD, .width = 1.8f,
+                        QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .width = 1.8f,
                                  .head = QUO_HEAD_FILLED), begin + 5, y, end - 1, y);
   quo_scene_end_group (frame->scene);
 
-  QuoLabel label = { .text = text, .style = QUO_STYLE_BAD, .font = QUO_FONT_SMALL_STRONG };
+  QuoLabel label = { .text = text, .style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL_STRONG };
   float width = (float) quo_labels_width (frame->self->labels, &label);
   float middle = (float) (begin + end - width) / 2, between = (float) (top + bottom) / 2 - 7;
   QuoLabelSpot spots[] = { { (float) end + 8, (float) y - 7 }, { middle, between },
@@ -163,10 +163,11 @@ draw_gap (QuoHistoryFrame *frame,
 static void
 label_edge (QuoHistoryFrame *frame,
             const QuoPoint   points[4],
+            QuoStyle         style,
             const char      *text)
 {
   static const float places[] = { 0.5f, 0.4f, 0.6f, 0.3f, 0.7f, 0.2f, 0.8f, 0.1f, 0.9f };
-  QuoLabel label = { .text = text, .style = QUO_STYLE_BAD, .font = QUO_FONT_SMALL };
+  QuoLabel label = { .text = text, .style = style, .font = QUO_FONT_SMALL };
   float width = (float) quo_labels_width (frame->self->labels, &label);
   float height = (float) quo_labels_height (frame->self->labels, label.font);
   QuoLabelSpot spots[3 * G_N_ELEMENTS (places)];
@@ -189,6 +190,7 @@ draw_edge (QuoHistoryFrame *frame,
            float            part)
 {
   g_autofree char *text = name_edge (frame, edge);
+  QuoStyle style = edge->kind == QUO_EDGE_RW ? frame->wrong : QUO_STYLE_TEXT_MUTED;
   QuoPoint points[4];
   QuoBox from, to;
 
@@ -205,12 +207,12 @@ draw_edge (QuoHistoryFrame *frame,
     }
   shape_edge (&from, &to, part, points);
   quo_scene_add_curve (frame->scene,
-                       QUO_PEN (.style = QUO_STYLE_BAD, .width = 1.8f, .title = text,
+                       QUO_PEN (.style = style, .width = 1.8f, .title = text,
                                 .dash = edge->kind == QUO_EDGE_RW ? QUO_DASH_DASHED
                                                                   : QUO_DASH_SOLID,
                                 .head = QUO_HEAD_FILLED),
                        points);
-  label_edge (frame, points, text);
+  label_edge (frame, points, style, text);
 }
 
 /* Draws why each operation of a violation would have to come before the next. That a read

@@ -11,53 +11,62 @@
 /* A bar is at least this wide, so that a fault without a duration is visible. */
 #define INSTANT 4.0
 
+/* What the bars of one frame have in common. */
+typedef struct
+{
+  const QuoHistoryFrame *frame;
+  QuoScene *scene; /* NULL while counting */
+  double last_x;   /* where the last label ends */
+  guint n;
+} Bars;
+
 /* Draws a fault from @from to @to, which may be QUO_TIME_NEVER. */
 static void
-draw_bar (QuoHistoryFrame *frame,
-          QuoTime from,
-          QuoTime to,
-          guint64 id,
-          const char *text,
-          double *last_x)
+draw_bar (Bars *bars, QuoTime from, QuoTime to, guint64 id, const char *text)
 {
+  const QuoHistoryFrame *frame = bars->frame;
   double start = quo_history_x (frame, from);
-  double left = MAX (start, frame->self->gutter);
-  double right
-    = to != QUO_TIME_NEVER ? quo_history_x (frame, to) : frame->view->width - QUO_HISTORY_END;
-  double y = frame->axis_y + QUO_HISTORY_AXIS - frame->view->y;
+  double left = MAX (start, frame->gutter);
+  double right = to != QUO_TIME_NEVER ? quo_history_x (frame, to) : frame->width - QUO_HISTORY_END;
+  double y = frame->axis_y + frame->axis_height - frame->view->y;
 
   if (frame->self->index == NULL)
     right = MAX (right, start + INSTANT);
-  right = MIN (right, frame->view->width - 4);
+  right = MIN (right, frame->width - 4);
   if (frame->view->hides_future)
     right = MIN (right, quo_history_x (frame, frame->view->time));
   if (right - left < 2)
     return;
-  quo_scene_begin_group (frame->scene, QUO_STYLE_BAD, id, text);
+  bars->n++;
+  if (bars->scene == NULL)
+    return;
+  quo_scene_begin_group (frame->scene, QUO_STYLE_WARN, id, text);
   quo_scene_add_rectangle (frame->scene,
-                           QUO_PEN (.style = QUO_STYLE_BAD, .paint = QUO_PAINT_FILL,
+                           QUO_PEN (.style = QUO_STYLE_WARN, .paint = QUO_PAINT_FILL,
                                     .opacity = 0.4f),
                            left, y, right - left, 5, 2);
-  double begin = MAX (left, *last_x + 10), room = frame->view->width - 8 - begin;
-  g_autofree char *shown = quo_metrics_fit (frame->self->metrics, QUO_FONT_SMALL, 0, text,
-                                            MIN (room, MAX (right - begin, 220)));
+  double begin = MAX (left, bars->last_x + 10), room = frame->view->width - 8 - begin;
+  g_autofree char *shown
+    = quo_metrics_fit (frame->self->metrics, QUO_FONT_SMALL, 0, text,
+                       MIN (room, MAX (right - begin, frame->view->is_picture ? 440 : 220)));
   if (room > 40 && begin < right)
     {
       guint item = quo_scene_add_text (frame->scene,
-                                       QUO_PEN (.style = QUO_STYLE_BAD, .font = QUO_FONT_SMALL),
+                                       QUO_PEN (.style = QUO_STYLE_WARN, .font = QUO_FONT_SMALL),
                                        begin, y + 18, shown);
       QuoBox box = quo_scene_get_bounds (frame->scene, item);
 
       quo_labeler_block (frame->self->labeler, &box);
-      *last_x = begin + quo_metrics_get_width (frame->self->metrics, QUO_FONT_SMALL, 0, shown);
+      bars->last_x = begin + quo_metrics_get_width (frame->self->metrics, QUO_FONT_SMALL, 0, shown);
     }
   quo_scene_end_group (frame->scene);
 }
 
 /* @from and @to are the events that begin and end the fault. */
 static void
-draw_fault (QuoHistoryFrame *frame, guint32 from, guint32 to, double *last_x)
+draw_fault (Bars *bars, guint32 from, guint32 to)
 {
+  const QuoHistoryFrame *frame = bars->frame;
   QuoTrace *trace = quo_run_trace (frame->self->run);
   g_autoptr (GString) text = g_string_new (NULL);
   char buffer[32];
@@ -68,9 +77,10 @@ draw_fault (QuoHistoryFrame *frame, guint32 from, guint32 to, double *last_x)
     g_string_printf (text, "%s: ", quo_trace_label (trace, event.node, buffer));
   quo_describe_event (trace, &event, text);
   /* A fault is a state, which a filter does not hide. */
-  draw_bar (frame, quo_trace_time (trace, from),
+  draw_bar (bars, quo_trace_time (trace, from),
             to != QUO_NO_EVENT ? quo_trace_time (trace, to) : QUO_TIME_NEVER,
-            quo_view_is_filtered (frame->view) ? 0 : quo_thing_id (QUO_THING_EVENT, from), text->str, last_x);
+            quo_view_is_filtered (frame->view) ? 0 : quo_thing_id (QUO_THING_EVENT, from),
+            text->str);
 }
 
 /* Appends JSON without its quotes, and sets as {a,b}. */
@@ -97,9 +107,9 @@ append_value (GString *text, const char *json)
 }
 
 static void
-draw_nemesis (QuoHistoryFrame *frame)
+draw_nemesis (Bars *bars)
 {
-  double last_x = -G_MAXDOUBLE;
+  const QuoHistoryFrame *frame = bars->frame;
 
   for (guint i = 0; i < frame->self->faults->len; i++)
     {
@@ -108,7 +118,7 @@ draw_nemesis (QuoHistoryFrame *frame)
 
       if (!g_str_equal (fault->event->value, "null"))
         append_value (g_string_append (text, ": "), fault->event->value);
-      draw_bar (frame, fault->from, fault->to, 0, text->str, &last_x);
+      draw_bar (bars, fault->from, fault->to, 0, text->str);
     }
 }
 
@@ -130,7 +140,7 @@ ends_fault (const QuoEvent *event, const QuoEvent *fault)
 
 /* The first event of @kind that ends @fault, or QUO_NO_EVENT. */
 static guint32
-find_end (QuoHistoryFrame *frame, QuoEventKind kind, const QuoEvent *fault)
+find_end (const QuoHistoryFrame *frame, QuoEventKind kind, const QuoEvent *fault)
 {
   guint n;
   const guint32 *marks = quo_trace_index_marks (frame->self->index, kind, &n);
@@ -153,8 +163,8 @@ typedef struct
   guint32 to;
 } Fault;
 
-void
-quo_history_draw_faults (QuoHistoryFrame *frame)
+static void
+draw_all (Bars *bars)
 {
   static const QuoEventKind kinds[][2] = {
     { QUO_EVENT_LINKS, QUO_EVENT_LINKS },
@@ -163,9 +173,9 @@ quo_history_draw_faults (QuoHistoryFrame *frame)
     { QUO_EVENT_BREAKER, QUO_EVENT_BREAKER },
   };
   g_autoptr (GArray) faults = g_array_new (FALSE, FALSE, sizeof (Fault));
-  double last_x = -G_MAXDOUBLE;
+  const QuoHistoryFrame *frame = bars->frame;
 
-  draw_nemesis (frame);
+  draw_nemesis (bars);
   if (frame->self->index == NULL)
     return;
   for (guint kind = 0; kind < G_N_ELEMENTS (kinds); kind++)
@@ -189,6 +199,21 @@ quo_history_draw_faults (QuoHistoryFrame *frame)
     }
   /* Each label stands behind the one before, so they are drawn in the order of time. */
   for (guint i = 0; i < faults->len; i++)
-    draw_fault (frame, g_array_index (faults, Fault, i).from, g_array_index (faults, Fault, i).to,
-                &last_x);
+    draw_fault (bars, g_array_index (faults, Fault, i).from, g_array_index (faults, Fault, i).to);
+}
+
+/* Returns the number of faults in sight. */
+guint
+quo_history_count_faults (const QuoHistoryFrame *frame)
+{
+  Bars bars = { .frame = frame };
+
+  draw_all (&bars);
+  return bars.n;
+}
+
+void
+quo_history_draw_faults (QuoHistoryFrame *frame)
+{
+  draw_all (&(Bars){ .frame = frame, .scene = frame->scene, .last_x = -G_MAXDOUBLE });
 }

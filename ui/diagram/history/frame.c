@@ -4,6 +4,7 @@
 
 #include "diagram/history/history-private.h"
 
+#include "base/each.h"
 #include "diagram/shared/lookup.h"
 
 /* The longest bar of an operation that never returned, px. */
@@ -50,11 +51,14 @@ quo_history_x (const QuoHistoryFrame *frame,
 {
   double passed = (double) (time - frame->axis.from);
 
+  if (frame->excerpt != NULL)
+    return frame->gutter + QUO_HISTORY_MARGIN + quo_excerpt_x (frame->excerpt, time)
+           - frame->view->x;
   if (frame->axis.idle_cut > 0 && time > frame->axis.idle_from)
     passed -= (double) frame->axis.idle_cut
               * MIN ((double) (time - frame->axis.idle_from)
                        / (double) (frame->axis.idle_to - frame->axis.idle_from), 1);
-  return frame->self->gutter + QUO_HISTORY_MARGIN + passed * frame->scale - frame->view->x;
+  return frame->gutter + QUO_HISTORY_MARGIN + passed * frame->scale - frame->view->x;
 }
 
 /* Returns the id of an operation; in a run that of its call, which other views show too. */
@@ -73,7 +77,7 @@ int
 quo_history_number (const QuoHistoryFrame *frame,
                     guint32                operation)
 {
-  const QuoVerdict *verdict = frame->verdict;
+  const QuoVerdict *verdict = frame->numbered != NULL ? frame->numbered : frame->verdict;
   guint n = verdict != NULL ? verdict->n_operations : 0;
 
   if (n == 0)
@@ -89,7 +93,26 @@ quo_history_number (const QuoHistoryFrame *frame,
   return at < n && verdict->operations[at] == operation ? (int) at + 1 : 0;
 }
 
-/* The next call of the same process, or the end of time. */
+/* Whether an operation is among those that explain the violation. */
+gboolean
+quo_history_is_involved (const QuoHistoryFrame *frame,
+                         guint32                operation)
+{
+  const QuoVerdict *verdict = frame->verdict;
+  guint n = verdict != NULL ? verdict->n_operations : 0;
+  guint at = n > 0 ? quo_count_before (verdict->operations, n, sizeof (guint32), operation) : 0;
+
+  return at < n && verdict->operations[at] == operation;
+}
+
+guint32
+quo_history_lane (const QuoHistoryFrame *frame,
+                  guint32                operation)
+{
+  return frame->self->lane_of[frame->o->process[operation]];
+}
+
+/* The next call of the same lane, or the end of time. */
 static QuoTime
 next_call (const QuoHistoryFrame *frame,
            guint32                operation)
@@ -122,15 +145,23 @@ quo_history_bar (const QuoHistoryFrame *frame,
                  guint32                operation,
                  QuoBox                *ret_box)
 {
-  guint32 lane = frame->self->lane_of[frame->o->process[operation]], row = 0;
+  const QuoExcerptBar *bar = frame->excerpt != NULL ? quo_excerpt_find (frame->excerpt, operation)
+                                                    : NULL;
+  guint32 lane = quo_history_lane (frame, operation), row = 0;
   double x = quo_history_x (frame, frame->o->called_at[operation]), end;
 
   while (row < frame->shown->len && g_array_index (frame->shown, guint32, row) != lane)
     row++;
-  if (row == frame->shown->len || (frame->is_zoomed && quo_history_number (frame, operation) == 0)
+  if (row == frame->shown->len || (frame->is_zoomed && !quo_history_is_involved (frame, operation))
+      || (frame->excerpt != NULL && bar == NULL)
       || (frame->view->hides_future && frame->o->called_at[operation] > frame->view->time))
     return FALSE;
-  if (frame->o->end[operation] != QUO_RANK_NEVER)
+  if (bar != NULL)
+    {
+      x = frame->gutter + QUO_HISTORY_MARGIN + bar->from - frame->view->x;
+      end = x + bar->to - bar->from;
+    }
+  else if (frame->o->end[operation] != QUO_RANK_NEVER)
     end = quo_history_x (frame, frame->o->returned_at[operation]);
   else
     {
@@ -139,12 +170,66 @@ quo_history_bar (const QuoHistoryFrame *frame,
       if (next != QUO_TIME_NEVER)
         end = MIN (end, quo_history_x (frame, next) - 2);
     }
-  if (frame->view->hides_future)
+  if (frame->view->hides_future && bar == NULL)
     end = MIN (end, quo_history_x (frame, frame->view->time));
   *ret_box = (QuoBox) {
     (float) x,
-    (float) (frame->lanes_y + (row + 0.5) * frame->lane_height - QUO_HISTORY_BAR / 2),
-    (float) MAX (end - x, 5), (float) QUO_HISTORY_BAR
+    (float) (frame->lanes_y + (row + 0.5) * frame->lane_height - frame->bar_height / 2),
+    (float) MAX (end - x, 5), (float) frame->bar_height
   };
   return TRUE;
+}
+
+/* The operation whose call is selected; calls are in order. */
+guint32
+quo_history_find_selected (const QuoHistoryFrame *frame)
+{
+  guint64 index = quo_thing_index (frame->view->selected);
+
+  if (quo_thing_kind (frame->view->selected) == QUO_THING_OPERATION)
+    return index < frame->o->n ? (guint32) index : QUO_NO_OPERATION;
+  if (quo_thing_kind (frame->view->selected) != QUO_THING_EVENT ||
+      quo_run_trace (frame->self->run) == NULL)
+    return QUO_NO_OPERATION;
+  /* Updates of the initial state come first, and have no event. */
+  guint low = 0;
+  while (low < frame->o->n && frame->o->call_event[low] == QUO_NO_EVENT)
+    low++;
+  if (low < frame->o->n)
+    low += quo_count_before (frame->o->call_event + low, frame->o->n - low, sizeof (guint32),
+                             index);
+  return low < frame->o->n && frame->o->call_event[low] == index ? low : QUO_NO_OPERATION;
+}
+
+/* Returns NULL if @operation is not in the excerpt. */
+const QuoExcerptBar *
+quo_excerpt_find (const QuoExcerpt *self, guint32 operation)
+{
+  const QuoExcerptBar *bars = (gconstpointer) self->bars->data;
+  guint at = quo_count_before (bars, self->bars->len, sizeof *bars, operation);
+
+  return at < self->bars->len && bars[at].operation == operation ? &bars[at] : NULL;
+}
+
+/* Interpolates between the knots, and continues at their mean scale beyond them. */
+double
+quo_excerpt_x (const QuoExcerpt *self, QuoTime time)
+{
+  const QuoExcerptKnot *first = (gconstpointer) self->knots->data, *last = first;
+
+  quo_each (const QuoExcerptKnot, knot, self->knots)
+    {
+      if (knot->is_open)
+        continue;
+      if (knot->time >= time && knot->time > last->time && time >= last->time)
+        return last->x
+               + (knot->x - last->x) * (double) (time - last->time)
+                   / (double) (knot->time - last->time);
+      last = knot;
+    }
+
+  double scale = MAX (last->x, 1) / (double) MAX (last->time - first->time, 1);
+  const QuoExcerptKnot *edge = time < first->time ? first : last;
+
+  return edge->x + scale * (double) (time - edge->time);
 }

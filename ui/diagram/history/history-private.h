@@ -7,6 +7,7 @@
 #include "diagram/history/workload-check.h"
 #include "diagram/shared/labels.h"
 #include "diagram/shared/trace-index.h"
+#include "diagram/shared/writers.h"
 #include "run/explanations.h"
 
 G_BEGIN_DECLS
@@ -55,20 +56,53 @@ typedef struct
   QuoHistory    *history;    /* NULL: the run was extended */
   gboolean       has_requests; /* @history comes from requests.c */
   guint32        n_lanes;
-  guint32       *lanes;      /* processes that did anything */
+  guint32       *lanes;      /* the first process of each thread that did anything */
   guint32       *lane_of;    /* process to lane */
   guint32       *starts;     /* by lane, and the end of the last */
   guint32       *operations; /* lane by lane, each in the order of its calls */
   QuoOutcomeIndex by_lane;   /* places in @operations */
   QuoOutcomeIndex by_call;   /* places in @history */
+  QuoWriters    *writers;
+  QuoScope       scope;
   GArray        *faults;     /* QuoNemesisFault, of a history file */
   QuoWorkloadCheck *check;   /* of a program; or NULL */
   QuoHistoryAxis axis;       /* of the whole history */
   gboolean       has_times;
-  double         gutter;
+  double         gutter;     /* that the longest name needs */
   QuoLabeler    *labeler;
   QuoLabels     *labels;
 } QuoHistoryDiagram;
+
+/* An operation of an excerpt. Positions are px from the start of the excerpt. */
+typedef struct
+{
+  guint32 operation;
+  char  **lines; /* of its label */
+  double  width; /* that the label needs */
+  double  from;
+  double  to;
+} QuoExcerptBar;
+
+/* The start or end of a bar, or an event of the cause. */
+typedef struct
+{
+  gint64   order;
+  QuoTime  time;
+  int      bar;     /* or -1 */
+  gboolean is_end;
+  gboolean is_open; /* the end of an operation without a response, which has no time */
+  double   x;
+} QuoExcerptKnot;
+
+/* A few operations, spaced so that each bar holds its label. */
+typedef struct
+{
+  GArray  *bars;  /* QuoExcerptBar, in the order of calls */
+  GArray  *knots; /* QuoExcerptKnot, from left to right */
+  double   size;  /* of the labels, px */
+  double   bar_height;
+  gboolean is_to_scale;
+} QuoExcerpt;
 
 typedef struct
 {
@@ -81,7 +115,15 @@ typedef struct
   const QuoBlame      *blame;
   const QuoWorkloadCheck *check;     /* if @verdict is that of the workload; or NULL */
   const QuoExplanation *explanation; /* of a violation, or NULL */
-  QuoVerdict           cropped;      /* stands in for a verdict with too many operations */
+  QuoVerdict           cropped;      /* the verdict with the operations that explain it */
+  GArray              *involved;     /* those operations, or NULL */
+  const QuoVerdict    *numbered;     /* whose operations have numbers; NULL: @verdict */
+  QuoStyle             wrong;        /* of the wrong result: red only if a promise is broken */
+  QuoExcerpt          *excerpt;      /* NULL: all operations are drawn, to scale */
+  gboolean             has_verbs;    /* "write x = 1" instead of "x = 1" */
+  gboolean             is_card_short;
+  guint                dropped;      /* of QuoFigurePart: a picture has no room for them */
+  guint                n_unlabelled;
   guint                n_violations; /* of the model; 0: not looked for */
   guint                nth;          /* the one that is explained */
   int                  model;        /* or -1 */
@@ -94,6 +136,13 @@ typedef struct
   QuoHistoryAxis       axis;
   guint                replicas[3];  /* the nodes that the cause involves */
   guint                n_replicas;
+  double               width;
+  double               gutter;
+  double               bar_height;
+  double               cycle_room;   /* 0: any height */
+  double               legend_height;
+  double               map_height;
+  double               axis_height;
   double               axis_y;
   double               replicas_y;
   double               lanes_end;
@@ -107,7 +156,6 @@ typedef struct
 } QuoHistoryFrame;
 
 /* bars.c */
-guint32 quo_history_find_selected (const QuoHistoryFrame *frame);
 void  quo_history_draw_name     (QuoHistoryFrame       *frame,
                                  double                 y,
                                  const char            *name,
@@ -115,11 +163,18 @@ void  quo_history_draw_name     (QuoHistoryFrame       *frame,
                                  guint64                id);
 void  quo_history_draw_lanes    (QuoHistoryFrame       *frame);
 void  quo_history_draw_blamed   (QuoHistoryFrame       *frame);
+void  quo_history_draw_excerpt  (QuoHistoryFrame       *frame);
 void  quo_history_draw_selected (QuoHistoryFrame       *frame);
+
+/* colors.c */
+gboolean quo_history_is_read (const QuoHistoryFrame *frame, guint32 operation);
+QuoPen quo_history_bar_pen (const QuoHistoryFrame *frame, guint32 operation, QuoPen *ret_text);
+guint quo_history_value_tint (const QuoHistoryFrame *frame, QuoValue key, QuoValue value);
 
 /* cycle.c */
 double quo_history_cycle_height (QuoHistoryFrame *frame,
-                                 double           width);
+                                 double           room);
+guint  quo_history_cycle_length (const QuoHistoryFrame *frame);
 void   quo_history_draw_cycle   (QuoHistoryFrame *frame);
 
 /* edges.c */
@@ -128,10 +183,32 @@ void quo_history_add_number (const QuoHistoryFrame *frame,
                              GString               *out);
 void quo_history_draw_edges (QuoHistoryFrame       *frame);
 
+/* excerpt.c */
+gboolean quo_excerpt_is_wanted (const QuoHistoryFrame *frame);
+gboolean quo_excerpt_may_omit (const QuoHistoryFrame *frame);
+QuoExcerpt *quo_excerpt_new (const QuoHistoryFrame *frame, double width, double height);
+void quo_excerpt_free (QuoExcerpt *self);
+void quo_excerpt_draw_label (QuoHistoryFrame *frame, const QuoExcerptBar *bar, QuoPen pen,
+                             QuoBox box);
+
 /* faults.c */
+guint quo_history_count_faults (const QuoHistoryFrame *frame);
 void quo_history_draw_faults (QuoHistoryFrame *frame);
 
+/* footer.c */
+double quo_history_legend_height (const QuoHistoryFrame *frame);
+void quo_history_draw_legend (QuoHistoryFrame *frame);
+char *quo_history_footnote (const QuoHistoryFrame *frame);
+void quo_history_report_omissions (QuoHistoryFrame *frame);
+
 /* frame.c */
+const QuoExcerptBar *quo_excerpt_find (const QuoExcerpt *self, guint32 operation);
+double quo_excerpt_x (const QuoExcerpt *self, QuoTime time);
+guint32  quo_history_find_selected (const QuoHistoryFrame *frame);
+guint32  quo_history_lane   (const QuoHistoryFrame *frame,
+                             guint32                operation);
+gboolean quo_history_is_involved (const QuoHistoryFrame *frame,
+                                  guint32                operation);
 guint32  quo_history_first  (QuoHistoryDiagram     *self,
                              guint32                lane,
                              guint32                from,
@@ -148,6 +225,19 @@ gboolean quo_history_bar    (const QuoHistoryFrame *frame,
                              guint32                operation,
                              QuoBox                *ret_box);
 
+/* layout.c */
+void quo_history_frame_init (QuoHistoryFrame *frame, QuoHistoryDiagram *self, const QuoView *view);
+void quo_history_frame_clear (QuoHistoryFrame *frame);
+double quo_history_content_width (const QuoHistoryFrame *frame);
+QuoModelMap quo_history_map (const QuoHistoryFrame *frame);
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoHistoryFrame, quo_history_frame_clear)
+
+/* order.c */
+gboolean quo_history_shows_order (const QuoHistoryFrame *frame);
+gboolean quo_history_order_is_in_real_time (const QuoHistoryFrame *frame);
+void quo_history_draw_order (QuoHistoryFrame *frame);
+
 /* outcomes.c */
 void quo_outcome_index_init (QuoOutcomeIndex *self, const QuoOperations *o, const guint32 *order);
 void quo_outcome_index_clear (QuoOutcomeIndex *self);
@@ -163,7 +253,6 @@ void quo_history_draw_sign (QuoHistoryFrame *frame,
                             QuoStyle style);
 
 /* reason.c */
-void   quo_history_draw_order  (QuoHistoryFrame *frame);
 double quo_history_add_button  (QuoHistoryFrame *frame,
                                 double           x,
                                 double           y,
@@ -194,5 +283,24 @@ typedef struct
 
 void quo_strips_add (QuoStrips *self, QuoHistoryFrame *frame, double x, guint32 first, guint32 end);
 void quo_strips_finish (QuoStrips *self, QuoHistoryFrame *frame);
+
+/* texts.c */
+char *quo_history_lane_name (const QuoHistoryFrame *frame, guint32 lane);
+gboolean quo_history_read_fallback (const QuoHistoryFrame *frame, guint32 operation,
+                                    QuoEvent *ret_fallback);
+char *quo_history_short_text (const QuoHistoryFrame *frame, guint32 operation,
+                              gboolean has_fallback);
+char *quo_history_long_text (const QuoHistoryFrame *frame, guint32 operation);
+
+/* time-axis.c */
+void quo_history_find_idle (QuoHistoryAxis *axis, const QuoOperations *o, const guint32 *operations,
+                            guint32 n);
+void quo_history_draw_axis (QuoHistoryFrame *frame);
+
+/* violation.c */
+gboolean quo_history_shows_verdicts (QuoRun *run);
+void quo_history_find_verdict (QuoHistoryFrame *frame);
+QuoHistoryAxis quo_history_violation_axis (const QuoHistoryFrame *frame);
+GArray *quo_history_rank_violation (const QuoHistoryFrame *frame, guint n_max);
 
 G_END_DECLS

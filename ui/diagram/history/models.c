@@ -12,9 +12,8 @@
 #include "diagram/history/models.h"
 
 #include "check/explanation.h"
-#include "diagram/classes-private.h"
-#include "diagram/history/requests.h"
 #include "diagram/shared/wrap.h"
+#include "sim/thing.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -27,8 +26,10 @@
 #define WIDE        760.0 /* from here on levels run to the right */
 #define BOX_WIDE    36.0 /* px high, for two lines */
 #define BOX_NARROW  44.0 /* for three */
-#define GAP         20.0  /* between levels: the arrows */
-#define SPACE       8.0   /* between boxes of a level */
+#define BOX_MOST    64.0
+#define GAP         20.0  /* between levels at the least: the arrows */
+#define SPACE       8.0   /* between boxes of a level at the least */
+#define EDGES_MAX   (QUO_N_MODELS * QUO_MAX_IMPLIED)
 #define SIGN        20.0
 #define ROOMY       96.0 /* px wide: a sign finds room beside the title */
 
@@ -44,7 +45,19 @@ typedef struct
   guint              n_places;
   guint              n_levels;
   guint              first_level[N_CLASSES + 1];
+  double             heading;                            /* its height */
+  double             box_height;
+  double             gap;                                /* between levels */
+  double             space;                              /* between the places of a wide map */
 } Layout;
+
+/* An implication. One that skips levels runs along a place that is free in all of them. */
+typedef struct
+{
+  guint from;
+  guint to;
+  int   track; /* that place; -1: the levels are adjacent */
+} Edge;
 
 static gboolean
 is_shown (const Layout *self,
@@ -148,6 +161,19 @@ lay_out (Layout            *self,
       self->model_at[i][k] = -1;
   find_levels (self);
   find_places (self);
+  /* A high box has room for a third line. */
+  gboolean is_high = map->height >= HEADING + CAPTION + self->n_places * 2 * BOX_WIDE;
+  self->heading = map->hides_title && (map->hides_legend || map->verdicts == NULL) ? 0 : HEADING;
+  self->box_height = self->is_wide ? BOX_WIDE : BOX_NARROW;
+  self->gap = self->is_wide ? CLAMP (map->width / self->n_levels - (is_high ? 122 : 146), GAP, 56)
+                            : GAP + 4;
+  self->space = SPACE;
+  if (!self->is_wide || map->height <= 0)
+    return;
+
+  double pitch = MAX ((map->height - self->heading - CAPTION) / self->n_places, BOX_WIDE + SPACE);
+  self->box_height = MIN (MAX (0.62 * pitch, BOX_WIDE), BOX_MOST);
+  self->space = pitch - self->box_height;
 }
 
 static guint
@@ -169,21 +195,22 @@ box_at (const Layout *self,
         guint         place)
 {
   const QuoModelMap *map = self->map;
-  double height = self->is_wide ? BOX_WIDE : BOX_NARROW;
+  double height = self->box_height;
   QuoBox box = { .height = (float) height };
 
   if (self->is_wide)
     {
-      double step = map->width / self->n_levels;
-      box.x = (float) (map->x + level * step + GAP / 2);
-      box.width = (float) (step - GAP);
-      box.y = (float) (map->y + HEADING + CAPTION + place * (height + SPACE));
+      double step = (map->width - 2 * SPACE + self->gap) / self->n_levels;
+      box.x = (float) (map->x + SPACE + level * step);
+      box.width = (float) (step - self->gap);
+      box.y = (float) (map->y + self->heading + CAPTION + (self->space - SPACE) / 2
+                       + place * (height + self->space));
       return box;
     }
   double step = (map->width - SPACE) / self->n_places;
   box.x = (float) (map->x + SPACE + place * step);
   box.width = (float) (step - SPACE);
-  box.y = (float) (map->y + HEADING + level * (height + GAP) +
+  box.y = (float) (map->y + self->heading + level * (height + self->gap) +
                    n_classes_until (self, level) * CAPTION);
   return box;
 }
@@ -201,7 +228,7 @@ quo_model_map_height (const QuoModelMap *self)
   lay_out (&layout, self, NULL);
   QuoBox last = box_at (&layout, layout.n_levels - 1,
                         layout.is_wide ? layout.n_places - 1 : 0);
-  return last.y + last.height + SPACE - self->y;
+  return last.y + last.height + (layout.space + SPACE) / 2 - self->y;
 }
 
 static const struct
@@ -245,12 +272,12 @@ draw_classes (const Layout *self,
         continue;
       QuoBox first = box_at (self, from, 0);
       QuoBox last = box_at (self, to - 1, self->n_places - 1);
-      double x = first.x - (self->is_wide ? GAP / 2 - 2 : SPACE);
-      double y = first.y - CAPTION;
-      double width = last.x + last.width + (self->is_wide ? GAP / 2 - 2 : SPACE) - x;
+      double side = self->is_wide ? self->gap / 2 - 2 : SPACE, inset = (self->space - SPACE) / 2;
+      double x = MAX (first.x - side, self->map->x), y = first.y - CAPTION - inset;
+      double width = MIN (last.x + last.width + side, self->map->x + self->map->width) - x;
       if (!is_caption)
         {
-          draw_ground (self, class, x, y, width, last.y + last.height + SPACE - y, 6);
+          draw_ground (self, class, x, y, width, last.y + last.height + SPACE + inset - y, 6);
           continue;
         }
       g_autofree char *caption = quo_metrics_fit (self->map->metrics, QUO_FONT_SMALL, 0,
@@ -276,58 +303,118 @@ is_free (const Layout *self,
   return TRUE;
 }
 
-/* From one box to another, with right angles, between the boxes on its way. */
-static void
-draw_arrow (const Layout *self,
+/* The free place that is nearest to both ends. If there is none, the edge passes the last one. */
+static int
+find_track (const Layout *self,
             guint         from,
             guint         to)
 {
-  QuoBox a = box_at (self, (guint) self->level[from], (guint) self->place[from]);
-  QuoBox b = box_at (self, (guint) self->level[to], (guint) self->place[to]);
-  /* Along u and v. */
-  double begin = self->is_wide ? a.x + a.width : a.y + a.height;
-  double end = self->is_wide ? b.x : b.y;
-  double start = self->is_wide ? a.y + a.height / 2 : a.x + a.width / 2;
-  double stop = self->is_wide ? b.y + b.height / 2 : b.x + b.width / 2;
-  double beside = self->is_wide ? a.y + a.height + SPACE / 2 : a.x + a.width + SPACE / 2;
-  double near_from = begin + GAP / 2, near_to = end - GAP / 2;
-  /* Between two classes, not through the caption of the second. */
-  if (!self->is_wide && n_classes_until (self, (guint) self->level[to]) >
-                        n_classes_until (self, (guint) self->level[to] - 1))
-    near_to = end - CAPTION - 5;
-  double u[6], v[6];
-  guint n = 0;
+  int best = (int) self->n_places, least = G_MAXINT;
 
-#define ADD(a_, b_) (u[n] = (a_), v[n++] = (b_))
-  ADD (begin, start);
-  if (is_free (self, self->level[from], self->level[to], self->place[from]))
+  for (int place = 0; place < (int) self->n_places; place++)
     {
-      ADD (near_to, start);
-      ADD (near_to, stop);
-    }
-  else if (is_free (self, self->level[from], self->level[to], self->place[to]))
-    {
-      ADD (near_from, start);
-      ADD (near_from, stop);
-    }
-  else
-    {
-      ADD (near_from, start);
-      ADD (near_from, beside);
-      ADD (near_to, beside);
-      ADD (near_to, stop);
-    }
-  ADD (end, stop);
-#undef ADD
+      int weight = self->place[to] > self->place[from] + 2 ? 3 : 1;
+      int distance = 2 * ABS (place - self->place[from]) + weight * ABS (place - self->place[to]);
 
-  QuoPoint points[6];
-  for (guint i = 0; i < n; i++)
-    points[i] = self->is_wide ? (QuoPoint) { (float) u[i], (float) v[i] }
-                              : (QuoPoint) { (float) v[i], (float) u[i] };
-  quo_scene_add_polyline (self->scene,
-                          QUO_PEN (.style = QUO_STYLE_MESSAGE, .width = 1,
-                                   .opacity = 0.7f, .head = QUO_HEAD_FILLED),
-                          points, n);
+      if (distance < least && is_free (self, self->level[from], self->level[to], place))
+        {
+          least = distance;
+          best = place;
+        }
+    }
+  return self->level[to] - self->level[from] > 1 ? best : -1;
+}
+
+/* Orders the edges at one side of a box, or along one track, so that few of them cross. */
+static int
+edge_key (const Layout *self,
+          const Edge   *edge,
+          guint         end)
+{
+  int from = self->place[edge->from], to = self->place[edge->to];
+  int track = edge->track >= 0 ? edge->track : end == 0 ? to : from;
+
+  return (track * QUO_N_MODELS + from) * QUO_N_MODELS + to;
+}
+
+/* Returns the position across the levels at which an edge leaves its box (@end 0), runs along its
+ * track (1) or arrives (2). No two edges share one. */
+static double
+find_port (const Layout *self,
+           const Edge   *edges,
+           guint         n_edges,
+           const Edge   *edge,
+           guint         end)
+{
+  int place = end == 0 ? self->place[edge->from] : end == 2 ? self->place[edge->to] : edge->track;
+  QuoBox box = box_at (self, 0, (guint) MIN (place, (int) self->n_places - 1));
+  double start = self->is_wide ? box.y : box.x, size = self->is_wide ? box.height : box.width;
+  guint n = 0, nth = 0;
+
+  for (const Edge *other = edges; other < edges + n_edges; other++)
+    if (end == 0 ? other->from == edge->from
+        : end == 2 ? other->to == edge->to
+        : other->track == edge->track && self->level[other->from] < self->level[edge->to] - 1
+          && self->level[edge->from] < self->level[other->to] - 1)
+      {
+        int order = edge_key (self, other, end) - edge_key (self, edge, end);
+
+        nth += order < 0 || (order == 0 && other < edge);
+        n++;
+      }
+  if (place == (int) self->n_places)
+    return start + size + SPACE * (nth + 1) / (n + 1);
+  return start + size / 2 + (nth - (n - 1) / 2.0) * MIN (size / n, 14);
+}
+
+/* Returns where a level begins or ends, along the direction of the levels. */
+static double
+level_edge (const Layout *self,
+            int           level,
+            gboolean      is_end)
+{
+  QuoBox box = box_at (self, (guint) level, 0);
+
+  return self->is_wide ? box.x + is_end * box.width : box.y + is_end * box.height;
+}
+
+static void
+draw_arrows (const Layout *self)
+{
+  Edge edges[EDGES_MAX];
+  guint n_edges = 0;
+
+  for (guint i = 0; i < QUO_N_MODELS; i++)
+    for (guint k = 0; is_shown (self, i) && k < quo_model_spec ((QuoModel) i)->n_implied; k++)
+      {
+        guint to = quo_model_spec ((QuoModel) i)->implied[k];
+
+        if (is_shown (self, to))
+          edges[n_edges++] = (Edge) { i, to, find_track (self, i, to) };
+      }
+  for (const Edge *edge = edges; edge < edges + n_edges; edge++)
+    {
+      int from = self->level[edge->from], to = self->level[edge->to];
+      double u[] = { level_edge (self, from, TRUE), level_edge (self, from + 1, FALSE) - 3,
+                     level_edge (self, to - 1, TRUE) + 3, level_edge (self, to, FALSE) - 1 };
+      QuoPoint points[G_N_ELEMENTS (u)];
+      guint n = 0;
+
+      for (guint i = 0; i < G_N_ELEMENTS (u); i++)
+        {
+          guint end = (i + 1) / 2;
+
+          if (end == 1 && edge->track < 0)
+            continue;
+          double v = find_port (self, edges, n_edges, edge, end);
+          points[n++] = self->is_wide ? (QuoPoint) { (float) u[i], (float) v }
+                                      : (QuoPoint) { (float) v, (float) u[i] };
+        }
+      quo_scene_add_polyline (self->scene,
+                              QUO_PEN (.style = QUO_STYLE_MESSAGE, .width = 1,
+                                       .head = QUO_HEAD_FILLED),
+                              points, n);
+    }
 }
 
 static const struct
@@ -359,10 +446,10 @@ draw_sign (QuoScene       *scene,
 }
 
 /* Whether @n operations, or all if @n is 0, are in the past. */
-static gboolean
-are_past (const QuoModelMap *map,
-          const guint32     *operations,
-          guint32            n)
+gboolean
+quo_model_map_is_past (const QuoModelMap *map,
+                       const guint32     *operations,
+                       guint32            n)
 {
   const QuoOperations *o = map->operations;
 
@@ -384,7 +471,7 @@ known_verdict (const QuoModelMap *map,
   const QuoVerdict *verdict
     = map->verdicts != NULL ? quo_verdicts_get (map->verdicts, (QuoModel) model) : NULL;
 
-  return verdict != NULL && are_past (map, verdict->operations, verdict->n_operations)
+  return verdict != NULL && quo_model_map_is_past (map, verdict->operations, verdict->n_operations)
            ? verdict : NULL;
 }
 
@@ -420,7 +507,7 @@ draw_title (const Layout *self,
   guint n;
   g_auto(GStrv) lines = quo_wrap_text (metrics, font,
                                        _(quo_model_spec ((QuoModel) model)->title),
-                                       box->width - sign - 3, self->is_wide ? 2 : 3, &n);
+                                       box->width - sign - 3, box->height < BOX_NARROW ? 2 : 3, &n);
   /* Bold letters are wider. The whole name matters more. */
   if (font != QUO_FONT_SMALL && g_str_has_suffix (lines[n - 1], "…"))
     {
@@ -436,6 +523,25 @@ draw_title (const Layout *self,
                         box->x + sign, y + i * height, lines[i]);
 }
 
+/**
+ * quo_model_is_promised:
+ *
+ * Returns: whether the scenario expects a verdict on @model. A file without a scenario is judged
+ *   by its default model.
+ */
+gboolean
+quo_model_is_promised (QuoRun      *run,
+                       QuoVerdicts *verdicts,
+                       QuoModel     model)
+{
+  if (quo_run_scenario (run) == NULL)
+    return model == quo_verdicts_model (verdicts);
+  for (guint i = 0; i < quo_run_n_outcomes (run); i++)
+    if (quo_run_outcome (run, i)->check != NULL && quo_run_outcome (run, i)->check->model == model)
+      return TRUE;
+  return FALSE;
+}
+
 static void
 draw_model (const Layout *self,
             guint         model)
@@ -447,8 +553,11 @@ draw_model (const Layout *self,
   QuoBox box = box_at (self, (guint) self->level[model], (guint) self->place[model]);
   g_autofree char *title = describe (verdict, model);
   QuoStyle style = verdict != NULL ? looks[verdict->kind].style : QUO_STYLE_CLIENT;
+  if (style == QUO_STYLE_BAD && !(self->map->is_chosen_by_user && self->map->chosen == (int) model)
+      && !quo_model_is_promised (self->map->run, verdicts, (QuoModel) model))
+    style = QUO_STYLE_TEXT_MUTED;
   QuoStyle text = is_strongest ? QUO_STYLE_INVERSE
-                  : verdict != NULL && verdict->kind == QUO_VERDICT_VIOLATED ? QUO_STYLE_BAD
+                  : verdict != NULL && verdict->kind == QUO_VERDICT_VIOLATED ? style
                   : QUO_STYLE_TEXT;
 
   quo_scene_begin_group (self->scene, style, quo_thing_id (QUO_THING_MODEL, model), title);
@@ -472,7 +581,8 @@ draw_model (const Layout *self,
                is_beside ? box.x + 10 : box.x + box.width - 9,
                is_beside ? box.y + box.height / 2 : box.y + 8);
   draw_title (self, model, &box, is_beside ? SIGN : verdict != NULL ? 5 : 8, text,
-              is_strongest && self->is_wide ? QUO_FONT_SMALL_STRONG : QUO_FONT_SMALL);
+              box.height > 54 && box.width > 116 ? QUO_FONT_BODY
+              : is_strongest && self->is_wide ? QUO_FONT_SMALL_STRONG : QUO_FONT_SMALL);
   quo_scene_end_group (self->scene);
 }
 
@@ -488,13 +598,13 @@ draw_heading (const Layout *self)
   for (guint i = 0; map->verdicts != NULL && i < G_N_ELEMENTS (looks); i++)
     signs += quo_metrics_get_width (map->metrics, QUO_FONT_SMALL, 0, _(looks[i].word)) + 34;
   /* In a narrow map the signs need the room. */
-  if (left + signs > right)
+  if (left + signs > right || map->hides_title)
     left = map->x - 20;
   else
     quo_scene_add_text (self->scene,
                         QUO_PEN (.style = QUO_STYLE_TEXT_STRONG, .font = QUO_FONT_STRONG),
                         map->x, y, title);
-  if (map->verdicts == NULL)
+  if (map->verdicts == NULL || map->hides_legend)
     return;
   for (int i = 3; i >= 0; i--)
     {
@@ -512,7 +622,9 @@ draw_heading (const Layout *self)
                                  QUO_PEN (.style = QUO_STYLE_GOOD, .paint = QUO_PAINT_FILL),
                                  right - 8, y - 9, 12, 10, 3);
       else
-        draw_sign (self->scene, (QuoVerdictKind) (i - 1), looks[i - 1].style, right, y - 4);
+        draw_sign (self->scene, (QuoVerdictKind) (i - 1),
+                   i - 1 == QUO_VERDICT_VIOLATED ? QUO_STYLE_TEXT_MUTED : looks[i - 1].style,
+                   right, y - 4);
       right -= 18;
     }
 }
@@ -532,174 +644,9 @@ quo_model_map_draw (const QuoModelMap *self,
   lay_out (&layout, self, scene);
   draw_heading (&layout);
   draw_classes (&layout, FALSE);
-  for (guint i = 0; i < QUO_N_MODELS; i++)
-    for (guint k = 0; is_shown (&layout, i) && k < quo_model_spec ((QuoModel) i)->n_implied;
-         k++)
-      if (is_shown (&layout, quo_model_spec ((QuoModel) i)->implied[k]))
-        draw_arrow (&layout, i, quo_model_spec ((QuoModel) i)->implied[k]);
+  draw_arrows (&layout);
   draw_classes (&layout, TRUE);
   for (guint i = 0; i < QUO_N_MODELS; i++)
     if (is_shown (&layout, i))
       draw_model (&layout, i);
 }
-
-/* The map as a view of its own. */
-
-#define MARGIN       14.0
-#define NATURAL      960.0
-
-typedef struct
-{
-  QuoRun     *run;
-  QuoMetrics *metrics;
-} Models;
-
-static gboolean
-models_is_offered (QuoRun *run)
-{
-  return quo_run_trace (run) == NULL
-         || (quo_trace_n_clients (quo_run_trace (run)) > 0 && !quo_requests_replace_history (run));
-}
-
-static gpointer
-models_create (QuoRun     *run,
-               QuoMetrics *metrics)
-{
-  Models *self = g_new (Models, 1);
-
-  *self = (Models) { run, metrics };
-  return self;
-}
-
-static QuoModelMap
-models_map (Models        *self,
-            const QuoView *view)
-{
-  QuoVerdicts *verdicts = quo_view_verdicts (view, self->run);
-  double width = view->width > 0 ? view->width : NATURAL;
-
-  return (QuoModelMap) {
-    .metrics = self->metrics,
-    .verdicts = verdicts,
-    .scope = verdicts != NULL ? quo_verdicts_scope (verdicts) : QUO_SCOPE_OPERATIONS,
-    .chosen = (int) view->model - 1,
-    .x = MARGIN - view->x,
-    .y = MARGIN - view->y,
-    .width = MAX (width - 2 * MARGIN, 240),
-    .operations = view->hides_future && verdicts != NULL
-                    ? quo_history_operations (quo_run_history (self->run)) : NULL,
-    .time = view->time,
-  };
-}
-
-static void
-add_note (const QuoModelMap *map,
-          const char        *text,
-          GPtrArray         *lines)
-{
-  guint n;
-  g_autofree char **wrapped = quo_wrap_text (map->metrics, QUO_FONT_SMALL, text, map->width,
-                                             QUO_BASIS_LINES_MAX, &n);
-
-  for (guint i = 0; i < n; i++)
-    g_ptr_array_add (lines, wrapped[i]);
-}
-
-/* The lines below the map: the coverage of the chosen model and of those with a bound, or
- * why they are undecided, and then the assumptions. */
-static GPtrArray *
-make_notes (const QuoModelMap *map)
-{
-  GPtrArray *lines = g_ptr_array_new_with_free_func (g_free);
-
-  if (map->verdicts == NULL)
-    return lines;
-  if (!are_past (map, NULL, 0))
-    {
-      add_note (map, _("A verdict appears once playback reaches the operations that determine it."),
-                lines);
-      return lines;
-    }
-
-  QuoModel usual = quo_verdicts_model (map->verdicts);
-  for (QuoModel model = 0; model < QUO_N_MODELS; model++)
-    {
-      const QuoVerdict *verdict = quo_verdicts_get (map->verdicts, model);
-      g_autofree char *bound = verdict != NULL ? quo_verdict_bound_text (verdict) : NULL;
-
-      if (verdict == NULL || (bound == NULL && model != usual && (int) model != map->chosen))
-        continue;
-      g_autofree char *coverage = quo_verdict_coverage_text (verdict);
-      g_autofree char *note = g_strconcat (
-        _(quo_model_spec (model)->title), ": ",
-        verdict->kind == QUO_VERDICT_UNDECIDED ? verdict->sentence : coverage,
-        bound != NULL ? "; " : NULL, bound, NULL);
-      add_note (map, note, lines);
-    }
-
-  g_autofree char *assumptions
-    = quo_verdict_assumptions_text (quo_verdicts_get (map->verdicts, usual));
-  if (assumptions != NULL)
-    add_note (map, assumptions, lines);
-  return lines;
-}
-
-/* The baseline of a line of notes, counted from 1, below the bottom of the map. */
-static double
-note_offset (const QuoModelMap *map,
-             guint              nth)
-{
-  return nth * (quo_metrics_get_height (map->metrics, QUO_FONT_SMALL, 0) + 3);
-}
-
-static void
-models_extent (gpointer       data,
-               const QuoView *view,
-               double        *ret_width,
-               double        *ret_height)
-{
-  QuoModelMap map = models_map (data, view);
-  g_autoptr(GPtrArray) notes = make_notes (&map);
-
-  *ret_width = map.width + 2 * MARGIN;
-  *ret_height = MAX (quo_model_map_height (&map) + note_offset (&map, notes->len) + 2 * MARGIN,
-                     view->height);
-}
-
-static void
-models_draw (gpointer       data,
-             const QuoView *view,
-             QuoScene      *scene)
-{
-  QuoModelMap map = models_map (data, view);
-  g_autoptr(GPtrArray) notes = make_notes (&map);
-
-  quo_scene_set_title (scene, _("Consistency models"));
-  quo_model_map_draw (&map, scene);
-
-  double bottom = map.y + quo_model_map_height (&map);
-  for (guint i = 0; i < notes->len; i++)
-    quo_wrap_line (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL),
-                   notes->pdata[i],
-                   (QuoPoint) { (float) map.x, (float) (bottom + note_offset (&map, i + 1)) },
-                   map.width);
-}
-
-static gboolean
-models_show_verdicts (QuoRun *run)
-{
-  return TRUE;
-}
-
-const QuoDiagramClass quo_models_diagram = {
-  .id = "models",
-  .title = N_("Models"),
-  .summary = N_("The hierarchy of consistency models, with the verdict for each"),
-  .shows_verdicts = models_show_verdicts,
-  .fills = TRUE,
-  .is_offered = models_is_offered,
-  .create = models_create,
-  .destroy = g_free,
-  .extent = models_extent,
-  .draw = models_draw,
-};

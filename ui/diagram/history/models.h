@@ -14,12 +14,17 @@ G_BEGIN_DECLS
 typedef struct
 {
   QuoMetrics  *metrics;
+  QuoRun      *run;      /* of @verdicts */
   QuoVerdicts *verdicts; /* NULL: not there yet */
   QuoScope     scope;
   int          chosen;   /* model that is explained, or -1 */
+  gboolean     is_chosen_by_user;
+  gboolean     hides_title;
+  gboolean     hides_legend;
   double       x;
   double       y;
   double       width;
+  double       height;   /* to fill; 0: the natural one */
   /* Unless it is NULL, verdicts that depend on operations after @time are left out. */
   const QuoOperations *operations;
   QuoTime              time;
@@ -28,5 +33,11 @@ typedef struct
 double quo_model_map_height (const QuoModelMap *self);
 void   quo_model_map_draw   (const QuoModelMap *self,
                              QuoScene          *scene);
+gboolean quo_model_map_is_past (const QuoModelMap *map,
+                                const guint32     *operations,
+                                guint32            n);
+gboolean quo_model_is_promised (QuoRun      *run,
+                                QuoVerdicts *verdicts,
+                                QuoModel     model);
 
 G_END_DECLS

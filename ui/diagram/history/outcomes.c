@@ -81,7 +81,7 @@ void
 quo_history_draw_sign (QuoHistoryFrame *frame, guint32 operation, const QuoBox *bar, QuoStyle style)
 {
   QuoOperationOutcome outcome = quo_history_shown_outcome (frame, operation);
-  double x = MIN (MAX (bar->x, frame->self->gutter) + SIGN_ROOM / 2 + 2,
+  double x = MIN (MAX (bar->x, frame->gutter) + SIGN_ROOM / 2 + 2,
                   bar->x + bar->width - MIN (bar->width, SIGN_ROOM) / 2);
   double y = bar->y + bar->height / 2;
 

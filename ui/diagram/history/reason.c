@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Why a history breaks a model: a sentence, and the cause. Why it keeps one: an order of
- * the operations. */
+/* Why a history breaks a model: a sentence, and the cause. */
 
 #include "diagram/history/history-private.h"
 
@@ -17,51 +16,6 @@
 #define BUTTON       24.0  /* its height */
 #define BUTTON_WIDTH 110.0 /* kept free beside the title */
 #define BUTTON_ROOM  9.0   /* px beside its text */
-#define ORDER_MAX    20000 /* operations of an order that is drawn */
-#define NUMBERED_MAX 60    /* points of it that have numbers */
-
-/* Draws the order that proves a model, when a person asked for the model. */
-void
-quo_history_draw_order (QuoHistoryFrame *frame)
-{
-  const QuoVerdict *verdict = frame->verdict;
-  QuoTime time = frame->axis.from;
-  QuoPoint last = { 0, 0 };
-
-  if (frame->view->model == 0 || verdict == NULL || verdict->kind != QUO_VERDICT_HOLDS ||
-      verdict->n_order > ORDER_MAX)
-    return;
-  for (guint32 i = 0; i < verdict->n_order; i++)
-    {
-      guint32 operation = verdict->order[i];
-      QuoBox box;
-      time = MAX (time, frame->o->called_at[operation]);
-      if (!quo_history_bar (frame, operation, &box) || box.x > frame->view->width ||
-          box.x + box.width < frame->self->gutter)
-        continue;
-      QuoPoint point = { CLAMP ((float) quo_history_x (frame, time), box.x + 3,
-                                MAX (box.x + box.width - 3, box.x + 3)),
-                         box.y + box.height + 1 - (float) frame->view->y };
-      if (last.x != 0 && verdict->n_order <= NUMBERED_MAX)
-        quo_scene_add_line (frame->scene,
-                            QUO_PEN (.style = QUO_STYLE_GOOD, .opacity = 0.45f,
-                                     .dash = QUO_DASH_DOTTED),
-                            last.x, last.y, point.x, point.y);
-      quo_scene_add_ellipse (frame->scene,
-                             QUO_PEN (.style = QUO_STYLE_GOOD, .paint = QUO_PAINT_FILL),
-                             point.x, point.y, 3, 3);
-      if (verdict->n_order <= NUMBERED_MAX)
-        {
-          g_autofree char *number = g_strdup_printf ("%u", i + 1);
-          QuoLabelSpot spots[] = { { point.x + 4, point.y }, { point.x - 16, point.y } };
-
-          quo_labels_add (frame->self->labels, QUO_HISTORY_PRIORITY_EDGE,
-                          &(QuoLabel) { .text = number, .style = QUO_STYLE_GOOD,
-                                        .font = QUO_FONT_SMALL, .is_bare = TRUE }, spots, 2, 0);
-        }
-      last = point;
-    }
-}
 
 static char *
 name_value (const QuoHistoryFrame *frame,
@@ -138,7 +92,8 @@ tell_more (const QuoHistoryFrame *frame)
 {
   if (frame->blame != NULL)
     return frame->blame->sentence;
-  if (frame->view->is_picture && frame->view->model == 0)
+  /* A picture has a legend instead. */
+  if (frame->view->is_picture)
     return NULL;
   if (frame->verdict->kind == QUO_VERDICT_HOLDS && frame->verdict->order != NULL)
     return frame->view->model != 0
@@ -202,7 +157,7 @@ G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Card, card_clear)
 static double
 text_width (const QuoHistoryFrame *frame)
 {
-  return MAX (frame->view->width > 0 ? frame->view->width : 1000, 200)
+  return MAX (frame->width, 200)
          - 2 * QUO_HISTORY_MARGIN - 2 * CARD_PADDING;
 }
 
@@ -232,6 +187,8 @@ card_init (Card                  *self,
   self->title = quo_wrap_text (metrics, QUO_FONT_TITLE, title,
                                width - 20 - (has_buttons (frame) ? BUTTON_WIDTH : 0), LINES_MAX,
                                &self->n_title);
+  if (frame->is_card_short)
+    return;
   self->notes = quo_wrap_text (metrics, QUO_FONT_BODY, notes, width, LINES_MAX, &self->n_notes);
   if (more != NULL)
     self->more = quo_wrap_text (metrics, QUO_FONT_BODY, more, width, LINES_MAX,
@@ -390,6 +347,8 @@ quo_history_draw_card (QuoHistoryFrame *frame)
   g_auto(Card) card = { 0 };
   g_autofree char *title = NULL;
 
+  if (frame->card_height == 0)
+    return;
   if (frame->verdict == NULL)
     {
       quo_scene_add_text (frame->scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED),
@@ -399,7 +358,7 @@ quo_history_draw_card (QuoHistoryFrame *frame)
     }
   card_init (&card, frame);
   QuoVerdictKind kind = frame->verdict->kind;
-  QuoStyle style = looks[kind].style;
+  QuoStyle style = kind == QUO_VERDICT_VIOLATED ? frame->wrong : looks[kind].style;
   title = tell_title (frame);
   quo_scene_begin_group (frame->scene, style,
                          frame->check != NULL

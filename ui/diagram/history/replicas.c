@@ -86,19 +86,21 @@ draw_band (QuoHistoryFrame *frame,
     quo_labels_add (frame->self->labels, QUO_HISTORY_PRIORITY_CAUSE, &label, spots, 2, 0);
 }
 
-/* Equal values have the same colour in all lanes. */
+/* Returns the tint of the operation that wrote what @node holds now. */
 static guint
-tint_of (GPtrArray *values, const char *value)
+find_tint (QuoHistoryFrame *frame, const QuoHeldValue *held, guint node)
 {
-  guint index = values->len;
+  QuoHistory *history = frame->self->history;
+  g_autofree char *value = quo_held_value_text (held, frame->self->replay, node, FALSE);
 
-  if (value != NULL && !g_ptr_array_find_with_equal_func (values, value, g_str_equal, &index))
-    g_ptr_array_add (values, g_strdup (value));
-  return index + 1;
+  if (value == NULL || frame->verdict->culprit >= frame->o->n)
+    return QUO_TINT_NEUTRAL;
+  return quo_history_value_tint (frame, frame->o->key[frame->verdict->culprit],
+                                 quo_history_lookup (history, value));
 }
 
 static void
-draw_values (QuoHistoryFrame *frame, const QuoHeldValue *held, guint node, GPtrArray *values)
+draw_values (QuoHistoryFrame *frame, const QuoHeldValue *held, guint node)
 {
   QuoTrace *trace = quo_run_trace (frame->self->run);
   QuoReplay *replay = frame->self->replay;
@@ -113,6 +115,7 @@ draw_values (QuoHistoryFrame *frame, const QuoHeldValue *held, guint node, GPtrA
   quo_replay_seek (replay, first);
 
   g_autofree char *value = quo_held_value_text (held, replay, node, TRUE);
+  guint tint = find_tint (frame, held, node);
 
   for (guint32 i = first; i < end && i - first < 2 * EVENTS_MAX; i++)
     {
@@ -129,12 +132,13 @@ draw_values (QuoHistoryFrame *frame, const QuoHeldValue *held, guint node, GPtrA
       if (g_strcmp0 (next, value) == 0)
         continue;
       if (x > left)
-        draw_band (frame, left, x, y, value, tint_of (values, value));
+        draw_band (frame, left, x, y, value, tint);
+      tint = find_tint (frame, held, node);
       left = x;
       g_free (value);
       value = g_steal_pointer (&next);
     }
-  draw_band (frame, left, right, y, value, tint_of (values, value));
+  draw_band (frame, left, right, y, value, tint);
 }
 
 /* Draws an arrow, with @text beside its middle. */
@@ -177,7 +181,7 @@ draw_message (QuoHistoryFrame *frame, guint32 arrival)
   if (is_lost)
     g_string_append_printf (text, ", %s", _ ("lost"));
   draw_arrow (frame,
-              QUO_PEN (.style = is_lost ? QUO_STYLE_MESSAGE_LOST : QUO_STYLE_INFO, .width = 1.8f,
+              QUO_PEN (.style = QUO_STYLE_MESSAGE, .width = 1.8f,
                        .head = is_lost ? QUO_HEAD_CROSS : QUO_HEAD_FILLED, .title = title,
                        .id = quo_thing_id (QUO_THING_EVENT, send.index)),
               (QuoPoint){ (float) quo_history_x (frame, send.time), (float) (from + edge) },
@@ -203,8 +207,10 @@ draw_response (QuoHistoryFrame *frame, guint32 send)
           || !quo_history_bar (frame, operation, &bar))
         continue;
       draw_arrow (frame,
-                  QUO_PEN (.style = QUO_STYLE_BAD, .width = 1.8f, .head = QUO_HEAD_FILLED,
-                           .tail = QUO_HEAD_DOT, .id = quo_thing_id (QUO_THING_EVENT, send)),
+                  QUO_PEN (.style = operation == frame->verdict->culprit ? frame->wrong
+                                                                         : QUO_STYLE_MESSAGE,
+                           .width = 1.8f, .head = QUO_HEAD_FILLED, .tail = QUO_HEAD_DOT,
+                           .id = quo_thing_id (QUO_THING_EVENT, send)),
                   (QuoPoint){ (float) quo_history_x (frame, quo_trace_time (trace, send)),
                               (float) (y - BAND_HEIGHT / 2) },
                   (QuoPoint){ bar.x + bar.width, bar.y + bar.height + 5 - (float) frame->view->y },
@@ -221,7 +227,6 @@ quo_history_draw_replicas (QuoHistoryFrame *frame)
   if (frame->n_replicas == 0)
     return;
 
-  g_autoptr (GPtrArray) values = g_ptr_array_new_with_free_func (g_free);
   const guint32 *events = &g_array_index (frame->blame->events, guint32, 0);
   guint32 operation
     = MIN (frame->verdict->culprit, frame->verdict->operations[frame->verdict->n_operations - 1]);
@@ -237,10 +242,10 @@ quo_history_draw_replicas (QuoHistoryFrame *frame)
   quo_scene_add_line (frame->scene, QUO_PEN (.style = QUO_STYLE_AXIS), QUO_HISTORY_MARGIN,
                       frame->replicas_y - frame->view->y, frame->view->width - QUO_HISTORY_MARGIN,
                       frame->replicas_y - frame->view->y);
-  quo_scene_push_clip (frame->scene, self->gutter, 0, frame->view->width - self->gutter,
+  quo_scene_push_clip (frame->scene, frame->gutter, 0, frame->view->width - frame->gutter,
                        frame->view->height);
   for (guint i = 0; held.field >= 0 && i < frame->n_replicas; i++)
-    draw_values (frame, &held, frame->replicas[i], values);
+    draw_values (frame, &held, frame->replicas[i]);
   if (quo_trace_kind (trace, events[0]) == QUO_EVENT_DELIVER
       || quo_trace_kind (trace, events[0]) == QUO_EVENT_LOSE)
     draw_message (frame, events[0]);

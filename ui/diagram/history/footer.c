@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What a picture says about itself: the legend, the footnote and the warnings. */
+
+#include "diagram/history/history-private.h"
+
+#include "base/each.h"
+#include "diagram/shared/glyphs.h"
+
+#include <glib/gi18n-lib.h>
+
+#define LEGEND_HEIGHT 22.0
+
+static gboolean
+has_outcome (const QuoHistoryFrame *frame, QuoOperationOutcome outcome)
+{
+  if (frame->excerpt != NULL)
+    {
+      quo_each (const QuoExcerptBar, bar, frame->excerpt->bars)
+        if (frame->o->outcome[bar->operation] == outcome)
+          return TRUE;
+      return FALSE;
+    }
+  return !frame->view->hides_future
+         && quo_outcome_index_count (&frame->self->by_call, outcome, 0, frame->o->n) > 0;
+}
+
+double
+quo_history_legend_height (const QuoHistoryFrame *frame)
+{
+  if (!frame->view->is_picture || !quo_view_shows (frame->view, QUO_FIGURE_LEGEND))
+    return 0;
+  return quo_history_shows_order (frame) || has_outcome (frame, QUO_OUTCOME_REFUSED)
+             || has_outcome (frame, QUO_OUTCOME_UNKNOWN)
+           ? LEGEND_HEIGHT
+           : 0;
+}
+
+/* Returns the x of the next entry. */
+static double
+add_entry (QuoHistoryFrame *frame, double x, double y, const char *text)
+{
+  return x + 36
+         + quo_glyph_fit (frame->scene,
+                          QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL), x + 11,
+                          y, text, frame->view->width - x - 14);
+}
+
+void
+quo_history_draw_legend (QuoHistoryFrame *frame)
+{
+  double x = frame->gutter + QUO_HISTORY_MARGIN + 4;
+  double y = frame->lanes_end + LEGEND_HEIGHT / 2 + 3 - frame->view->y;
+
+  if (frame->legend_height == 0)
+    return;
+  if (quo_history_shows_order (frame))
+    {
+      quo_scene_add_mark (frame->scene, QUO_PEN (.style = QUO_STYLE_GOOD, .paint = QUO_PAINT_FILL),
+                          QUO_MARK_DOT, x, y, 9, 0);
+      x = add_entry (frame, x, y,
+                     quo_history_order_is_in_real_time (frame)
+                       ? _ ("linearization point")
+                       : _ ("position in an order that explains all results"));
+    }
+  if (has_outcome (frame, QUO_OUTCOME_REFUSED))
+    {
+      quo_scene_add_mark (frame->scene, QUO_PEN (.style = QUO_STYLE_TEXT, .width = 1.8F),
+                          QUO_MARK_CROSS, x, y, 8, 0);
+      x = add_entry (frame, x, y, _ ("failed"));
+    }
+  if (has_outcome (frame, QUO_OUTCOME_UNKNOWN))
+    {
+      quo_glyph_text (frame->scene,
+                      QUO_PEN (.style = QUO_STYLE_WARN, .font = QUO_FONT_SMALL_STRONG,
+                               .align = QUO_ALIGN_MIDDLE),
+                      x, y, "?");
+      add_entry (frame, x, y, _ ("no response; may have taken effect"));
+    }
+}
+
+/* A counter's wrong total can be checked only with the updates that are not drawn. */
+static void
+add_counter_sum (const QuoHistoryFrame *frame, GString *out)
+{
+  QuoHistory *history = frame->self->history;
+  const QuoOperations *o = frame->o;
+  guint32 read = frame->verdict->culprit;
+  gint64 sum = 0;
+
+  if (read >= o->n || o->kind[read] != QUO_OPERATION_READ
+      || quo_history_object (history, o->key[read]) != QUO_OBJECT_COUNTER)
+    return;
+  for (guint32 i = 0; i < read; i++)
+    {
+      gboolean is_up = o->kind[i] == QUO_OPERATION_INCREMENT;
+      gint64 amount = 1;
+      QuoBox bar;
+
+      if ((!is_up && o->kind[i] != QUO_OPERATION_DECREMENT) || o->key[i] != o->key[read]
+          || o->outcome[i] != QUO_OUTCOME_OK || o->end[i] > o->call[read]
+          || quo_history_bar (frame, i, &bar))
+        continue;
+      if (o->argument[i] != QUO_VALUE_NONE
+          && !g_ascii_string_to_signed (quo_history_text (history, o->argument[i]), 10, G_MININT32,
+                                        G_MAXINT32, &amount, NULL))
+        return;
+      sum += is_up ? amount : -amount;
+    }
+
+  g_autofree char *text = g_strdup_printf ("%" G_GINT64_FORMAT, sum);
+
+  g_string_append_c (out, ' ');
+  g_string_append_printf (out,
+                          _ (
+                            "The other updates that completed before the wrong read add up to %s."),
+                          text);
+}
+
+/* Returns NULL if every operation is drawn. */
+char *
+quo_history_footnote (const QuoHistoryFrame *frame)
+{
+  const QuoExcerpt *excerpt = frame->excerpt;
+  g_autoptr (GString) text = g_string_new (NULL);
+  guint n = frame->o->n;
+
+  if (frame->shows_cycle)
+    n = quo_history_cycle_length (frame);
+  else if (excerpt != NULL)
+    n = excerpt->bars->len;
+  else if (frame->is_zoomed)
+    n = frame->verdict->n_operations;
+  if (n < frame->o->n && frame->is_zoomed)
+    {
+      g_string_printf (text, _ ("Operations shown: %u of %u, selected to explain the violation."),
+                       n, frame->o->n);
+      add_counter_sum (frame, text);
+    }
+  else if (n < frame->o->n)
+    g_string_printf (text,
+                     g_array_index (excerpt->bars, QuoExcerptBar, n - 1).operation == n - 1
+                       ? _ ("Operations shown: the first %u of %u.")
+                       : _ ("Operations shown: %u of %u."),
+                     n, frame->o->n);
+  if (text->len > 0 && excerpt != NULL && !excerpt->is_to_scale && frame->self->has_times)
+    g_string_append_printf (text, " %s", _ ("Time is not to scale."));
+  return text->len > 0 ? g_strdup (text->str) : NULL;
+}
+
+void
+quo_history_report_omissions (QuoHistoryFrame *frame)
+{
+  g_autofree char *labels
+    = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u operation has no room for its label",
+                                    "%u operations have no room for their labels",
+                                    frame->n_unlabelled),
+                       frame->n_unlabelled);
+
+  if (frame->n_unlabelled > 0)
+    quo_scene_add_omission (frame->scene, labels);
+  if ((frame->dropped & QUO_FIGURE_MODELS) != 0)
+    quo_scene_add_omission (frame->scene, _ ("the hierarchy of models does not fit"));
+  if ((frame->dropped & QUO_FIGURE_CARDS) != 0)
+    quo_scene_add_omission (frame->scene, _ ("the card with the verdict does not fit"));
+  else if (frame->is_card_short)
+    quo_scene_add_omission (frame->scene, _ ("the details of the verdict do not fit"));
+  if (frame->height > frame->view->height + QUO_HISTORY_MARGIN)
+    quo_scene_add_omission (frame->scene, _ ("the lowest lanes do not fit"));
+}

@@ -1,0 +1,219 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Operations in words. */
+
+#include "diagram/history/history-private.h"
+
+#include "base/each.h"
+#include "check/explanation.h"
+#include "diagram/shared/lookup.h"
+#include "history/origin.h"
+#include "history/threads.h"
+#include "sim/describe.h"
+
+#include <glib/gi18n-lib.h>
+
+#define VALUE_CHARS 24
+
+static void
+add_value (QuoHistory *history, QuoValue value, GString *out)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+  guint32 n = 0;
+
+  quo_history_describe_value (history, value, text);
+  if (value != QUO_VALUE_UNKNOWN && (value & QUO_VALUE_LIST) != 0)
+    quo_history_list (history, value, &n);
+  if (n > 1 && g_utf8_strlen (text->str, -1) > VALUE_CHARS)
+    g_string_printf (text, g_dngettext (GETTEXT_PACKAGE, "%u element", "%u elements", n), n);
+  else if (g_utf8_strlen (text->str, -1) > VALUE_CHARS)
+    {
+      char *cut = g_utf8_offset_to_pointer (text->str, VALUE_CHARS - 1);
+      g_string_truncate (text, (gsize) (cut - text->str));
+      g_string_append (text, "…");
+    }
+  g_string_append (out, text->str);
+}
+
+/* Whether sentences name @key as in "key 3", so that it is not mistaken for a value. */
+static gboolean
+is_numeric_key (QuoHistory *history, QuoValue key)
+{
+  const char *text = (key & QUO_VALUE_LIST) == 0 ? quo_history_text (history, key) : NULL;
+
+  return text != NULL && g_ascii_isdigit (text[text[0] == '-']);
+}
+
+static void
+add_key (QuoHistory *history, QuoValue key, GString *out)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  add_value (history, key, text);
+  g_string_append_printf (out, is_numeric_key (history, key) ? _ ("key %s") : "%s", text->str);
+}
+
+static void
+add_action (QuoHistoryDiagram *self, guint32 operation, GString *out)
+{
+  QuoHistory *history = self->history;
+  const QuoOperations *o = quo_history_operations (history);
+  gboolean has_number = o->n_parts[operation] == 0 && is_numeric_key (history, o->key[operation]);
+  g_autofree char *steps = NULL;
+
+  if (self->has_requests)
+    {
+      quo_requests_describe (quo_run_trace (self->run), o->call_event[operation], out);
+      return;
+    }
+  for (guint32 i = 0; i < o->n_parts[operation]; i++)
+    has_number
+      |= is_numeric_key (history, quo_history_parts (history)->key[o->first_part[operation] + i]);
+  if (!has_number)
+    {
+      quo_history_describe (history, operation, out);
+      return;
+    }
+  steps = quo_describe_steps (history, operation);
+  g_string_append (out, steps);
+}
+
+/* Whether the client took the answer from a fallback, which is read then. */
+gboolean
+quo_history_read_fallback (const QuoHistoryFrame *frame, guint32 operation, QuoEvent *ret_fallback)
+{
+  QuoTrace *trace = quo_run_trace (frame->self->run);
+  guint32 end = frame->o->return_event[operation];
+
+  return trace != NULL && end != QUO_NO_EVENT && quo_read_fallback (trace, end, ret_fallback);
+}
+
+/* "x → 10 (cache, up to 950 ms old)" */
+static void
+add_fallback (const QuoHistoryFrame *frame, guint32 operation, GString *out)
+{
+  QuoEvent fallback;
+
+  if (!quo_history_read_fallback (frame, operation, &fallback))
+    return;
+  g_string_append (out, " (");
+  quo_describe_fallback (quo_run_trace (frame->self->run), &fallback, out);
+  g_string_append_c (out, ')');
+}
+
+/* A read, a write or a compare-and-set. A file with one register does not name it. */
+static void
+add_access (const QuoHistoryFrame *frame, guint32 operation, GString *out)
+{
+  QuoHistory *history = frame->self->history;
+  const QuoOperations *o = frame->o;
+  gboolean is_read = o->kind[operation] == QUO_OPERATION_READ;
+  gboolean is_cas = o->kind[operation] == QUO_OPERATION_CAS;
+  gboolean has_key = o->key[operation] != QUO_VALUE_NONE;
+
+  if (frame->has_verbs)
+    g_string_append_printf (out, "%s ", is_cas ? "CAS" : is_read ? _ ("read") : _ ("write"));
+  if (has_key)
+    {
+      add_key (history, o->key[operation], out);
+      g_string_append (out, is_cas ? ": " : " ");
+    }
+  if (is_cas)
+    {
+      add_value (history, o->expected[operation], out);
+      g_string_append (out, " ⇒ ");
+    }
+  else if (is_read || has_key || !frame->has_verbs)
+    g_string_append (out, is_read ? "→ " : "= ");
+  add_value (history, is_read ? o->result[operation] : o->argument[operation], out);
+}
+
+/* The text of a bar, as in "x = 2" or "x → 1". */
+char *
+quo_history_short_text (const QuoHistoryFrame *frame, guint32 operation, gboolean has_fallback)
+{
+  QuoHistory *history = frame->self->history;
+  const QuoOperations *o = frame->o;
+  QuoOperationKind kind = o->kind[operation];
+  GString *text = g_string_new (NULL);
+
+  /* The result is still in the hidden future. */
+  if (o->end[operation] != QUO_RANK_NEVER && quo_history_is_open (frame, operation))
+    return g_string_free (g_string_append (text, "…"), FALSE);
+  if (kind == QUO_OPERATION_READ || kind == QUO_OPERATION_WRITE || kind == QUO_OPERATION_CAS)
+    add_access (frame, operation, text);
+  else
+    add_action (frame->self, operation, text);
+  if (has_fallback)
+    add_fallback (frame, operation, text);
+  if (quo_history_node (history, operation) != NULL)
+    g_string_append_printf (text, " @%s", quo_history_node (history, operation));
+  return g_string_free (text, FALSE);
+}
+
+/* The text for the tooltip and for screen readers. */
+char *
+quo_history_long_text (const QuoHistoryFrame *frame, guint32 operation)
+{
+  const QuoOperations *o = frame->o;
+  int number = quo_history_number (frame, operation);
+  GString *text
+    = g_string_new (quo_history_process_label (frame->self->history, o->process[operation]));
+
+  g_string_append (text, ": ");
+  if (o->end[operation] != QUO_RANK_NEVER && quo_history_is_open (frame, operation))
+    return g_string_free (g_string_append (text, _ ("operation in progress")), FALSE);
+  add_action (frame->self, operation, text);
+  if (o->outcome[operation] == QUO_OUTCOME_REFUSED)
+    g_string_append_printf (text, ", %s", _ ("failed"));
+  if (o->outcome[operation] == QUO_OUTCOME_UNKNOWN)
+    g_string_append_printf (text, ", %s", _ ("no response"));
+  add_fallback (frame, operation, text);
+  if (quo_history_node (frame->self->history, operation) != NULL)
+    g_string_append_printf (text, _ (", node %s"),
+                            quo_history_node (frame->self->history, operation));
+  if (frame->self->has_times)
+    {
+      g_autofree char *from = quo_time_format_short (o->called_at[operation], 6);
+      g_string_append_printf (text, ", %s", from);
+      if (o->end[operation] != QUO_RANK_NEVER)
+        {
+          g_autofree char *to = quo_time_format_short (o->returned_at[operation], 6);
+          g_string_append_printf (text, " – %s", to);
+        }
+    }
+  if (number > 0)
+    g_string_append_printf (text, _ (", operation %d of the violation"), number);
+  return g_string_free (text, FALSE);
+}
+
+/* An excerpt names the processes that it shows, as sentences do. Jepsen renumbers a process after
+ * an unknown outcome, so a lane may have several. */
+char *
+quo_history_lane_name (const QuoHistoryFrame *frame, guint32 lane)
+{
+  QuoHistory *history = frame->self->history;
+  guint32 first = G_MAXUINT32, last = G_MAXUINT32;
+  g_autoptr (GString) others = g_string_new (NULL);
+
+  if (frame->excerpt == NULL)
+    return quo_history_thread_label (history, frame->self->lanes[lane]);
+  quo_each (const QuoExcerptBar, bar, frame->excerpt->bars)
+    {
+      guint32 process = frame->o->process[bar->operation];
+
+      if (quo_history_lane (frame, bar->operation) != lane || process == last)
+        continue;
+      if (first == G_MAXUINT32)
+        first = process;
+      else
+        g_string_append_printf (others, ", %s", quo_history_process_label (history, process));
+      last = process;
+    }
+  if (others->len > 0 && frame->verdict != NULL && frame->verdict->n_operations == 0)
+    return quo_history_thread_label (history, frame->self->lanes[lane]);
+
+  g_autofree char *name = quo_history_process_text (history, first);
+
+  return g_strconcat (name, others->str, NULL);
+}

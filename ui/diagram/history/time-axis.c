@@ -1,0 +1,193 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The time axis above the lanes. */
+
+#include "diagram/history/history-private.h"
+
+#include "base/each.h"
+#include "diagram/shared/axis.h"
+#include "diagram/shared/glyphs.h"
+
+#include <glib/gi18n-lib.h>
+
+#define TICK_ROOM           86.0
+#define KNOT_ROOM           70.0
+#define IDLE_OPERATIONS_MAX 500
+
+/* Finds the longest pause between operations. If it dominates, the axis shortens it. */
+void
+quo_history_find_idle (QuoHistoryAxis *axis,
+                       const QuoOperations *o,
+                       const guint32 *operations, /* NULL: all */
+                       guint32 n)
+{
+  QuoTime busy = axis->from, longest = 0;
+
+  axis->idle_cut = 0;
+  for (guint32 nth = 0; nth < n && n <= IDLE_OPERATIONS_MAX; nth++)
+    {
+      guint32 i = operations != NULL ? operations[nth] : nth;
+
+      if (o->called_at[i] - busy > longest)
+        {
+          longest = o->called_at[i] - busy;
+          axis->idle_from = busy;
+          axis->idle_to = o->called_at[i];
+        }
+      busy = MAX (busy, o->end[i] != QUO_RANK_NEVER ? o->returned_at[i] : o->called_at[i]);
+    }
+  /* If the operations take no time, the pause is all that separates them. */
+  if (longest > (axis->to - axis->from) / 2 && longest < axis->to - axis->from)
+    axis->idle_cut = longest - (axis->to - axis->from - longest) / 4;
+}
+
+/* Tells how long the shortened idle time is. Returns the box of that text, or an empty one. */
+static QuoBox
+draw_idle (QuoHistoryFrame *frame)
+{
+  if (frame->axis.idle_cut == 0)
+    return (QuoBox){ 0 };
+
+  g_autofree char *idle = quo_time_format_short (frame->axis.idle_to - frame->axis.idle_from, 2);
+  double from = quo_history_x (frame, frame->axis.idle_from);
+  double to = quo_history_x (frame, frame->axis.idle_to);
+  const QuoPen *pen
+    = QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL, .align = QUO_ALIGN_MIDDLE);
+  guint text = quo_scene_add_printf (frame->scene, pen, (from + to) / 2,
+                                     frame->axis_y + 18 - frame->view->y, _ ("… %s …"), idle);
+
+  return quo_scene_get_bounds (frame->scene, text);
+}
+
+static void
+draw_scale (QuoHistoryFrame *frame)
+{
+  QuoHistoryDiagram *self = frame->self;
+  QuoScene *scene = frame->scene;
+  double top = frame->axis_y - frame->view->y, bottom = frame->lanes_end - frame->view->y;
+  QuoTime step = quo_axis_step (1 / frame->scale, TICK_ROOM);
+  QuoBox idle = draw_idle (frame);
+
+  QuoTime scrolled = (QuoTime) (MAX (frame->view->x - QUO_HISTORY_MARGIN, 0) / frame->scale);
+  for (QuoTime time = quo_axis_first (frame->axis.from + scrolled, step); time <= frame->axis.to;
+       time += step)
+    {
+      double x = quo_history_x (frame, time);
+      char text[QUO_AXIS_TEXT];
+      /* The idle time may hold billions of ticks. */
+      if (frame->axis.idle_cut > 0 && time > frame->axis.idle_from && time < frame->axis.idle_to)
+        {
+          time = quo_axis_first (frame->axis.idle_to, step) - step;
+          continue;
+        }
+      if (x < frame->gutter)
+        continue;
+      if (x > frame->view->width)
+        break;
+      quo_axis_format (time, step, frame->axis.to, text);
+      quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_GRID), x, top + QUO_HISTORY_AXIS, x,
+                          bottom);
+      double half = quo_metrics_get_width (self->metrics, QUO_FONT_SMALL, 0, text) / 2 + 3;
+      if (x + half < frame->view->width && (x + half < idle.x || x - half > idle.x + idle.width))
+        quo_scene_add_text (scene,
+                            QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL,
+                                     .align = QUO_ALIGN_MIDDLE),
+                            x, top + 18, text);
+    }
+}
+
+/* Returns the power of ten that tells the times of @ticks apart. */
+static QuoTime
+find_precision (const GPtrArray *ticks)
+{
+  QuoTime step = QUO_SECOND;
+
+  for (guint i = 1; i < ticks->len; i++)
+    {
+      const QuoExcerptKnot *one = ticks->pdata[i - 1], *other = ticks->pdata[i];
+
+      while (step > other->time - one->time)
+        step /= 10;
+    }
+  return step;
+}
+
+static char *
+format_tick (QuoTime time, QuoTime step)
+{
+  char text[QUO_AXIS_TEXT];
+  int digits = 1;
+
+  for (QuoTime rest = time / step; rest >= 10; rest /= 10)
+    digits++;
+  if (time < QUO_SECOND)
+    return quo_time_format_short (time, MAX (digits, 3));
+  quo_axis_format (time, MIN (step, QUO_SECOND / 100), time, text);
+  return g_strdup (text);
+}
+
+/* An excerpt need not be to scale, so its ticks stand where operations begin and end. */
+static void
+draw_knots (QuoHistoryFrame *frame)
+{
+  g_autoptr (GPtrArray) ticks = g_ptr_array_new ();
+  const QuoExcerptKnot *last = NULL;
+  double top = frame->axis_y - frame->view->y, covered = 0;
+
+  quo_each (QuoExcerptKnot, knot, frame->excerpt->knots)
+    if (!knot->is_open
+        && (last == NULL || (knot->x - last->x >= KNOT_ROOM && knot->time > last->time)))
+      {
+        g_ptr_array_add (ticks, knot);
+        last = knot;
+      }
+
+  QuoTime step = find_precision (ticks);
+
+  for (guint i = 0; i < ticks->len; i++)
+    {
+      const QuoExcerptKnot *knot = ticks->pdata[i];
+      g_autofree char *text = format_tick (knot->time, step);
+      double x = frame->gutter + QUO_HISTORY_MARGIN + knot->x - frame->view->x;
+      double width = quo_metrics_get_width (frame->self->metrics, QUO_FONT_SMALL, 0, text);
+      double left = MIN (x - width / 2, frame->view->width - width - 2);
+
+      if (x < frame->gutter || x > frame->view->width || left < covered)
+        continue;
+      covered = left + width + 8;
+      quo_scene_add_line (frame->scene, QUO_PEN (.style = QUO_STYLE_GRID), x,
+                          top + QUO_HISTORY_AXIS - 4, x, frame->lanes_end - frame->view->y);
+      quo_scene_add_text (frame->scene,
+                          QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL), left,
+                          top + 18, text);
+    }
+}
+
+/* A history without timestamps has only an order. */
+static void
+draw_direction (QuoHistoryFrame *frame)
+{
+  double x = frame->gutter + QUO_HISTORY_MARGIN, y = frame->axis_y + 14 - frame->view->y;
+  double right = frame->view->width - QUO_HISTORY_MARGIN;
+
+  x += 8
+       + quo_glyph_fit (frame->scene,
+                        QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL), x, y,
+                        _ ("in event order; the file has no timestamps"), right - x);
+  if (right - x > 2 * QUO_HISTORY_MARGIN)
+    quo_scene_add_line (frame->scene, QUO_PEN (.style = QUO_STYLE_LINK, .head = QUO_HEAD_FILLED), x,
+                        y, right, y);
+}
+
+void
+quo_history_draw_axis (QuoHistoryFrame *frame)
+{
+  if (frame->axis_height == 0)
+    return;
+  if (!frame->self->has_times)
+    draw_direction (frame);
+  else if (frame->excerpt != NULL)
+    draw_knots (frame);
+  else
+    draw_scale (frame);
+}
