@@ -190,12 +190,12 @@ assert_curves (const char *protocol,
     {
       g_autoptr(GArray) points = NULL;
 
-      if (!g_regex_match_simple ("^(line (axis|bad)|polyline curve) ", g_strchug (lines[i]), 0, 0))
+      if (!g_regex_match_simple ("^(line (axis|warn)|polyline curve) ", g_strchug (lines[i]), 0, 0))
         continue;
       points = parse_points (lines[i]);
       if (g_str_has_prefix (lines[i], "line axis"))
         zero = g_array_index (points, QuoPoint, 0).y;
-      else if (g_str_has_prefix (lines[i], "line bad"))
+      else if (g_str_has_prefix (lines[i], "line warn"))
         threshold = g_array_index (points, QuoPoint, 0).y;
       else
         assert_curve (run, node++, points, zero, zero - threshold);

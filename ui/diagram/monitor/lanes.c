@@ -189,7 +189,8 @@ draw_curve (QuoMonitorFrame *frame,
         break;
       quo_scene_push_clip (frame->scene, frame->chart.gutter, from,
                            frame->chart.edge - frame->chart.gutter, to - from);
-      QuoStyle style = part == 0 ? QUO_STYLE_CURVE : QUO_STYLE_BAD;
+      QuoStyle style = part == 0 || !quo_view_shows (frame->view, QUO_FIGURE_VERDICT)
+                       ? QUO_STYLE_CURVE : QUO_STYLE_BAD;
       quo_scene_add_polygon (frame->scene,
                              QUO_PEN (.style = style, .paint = QUO_PAINT_FILL,
                                       .opacity = is_jagged ? 0.7f : part == 0 ? 0.16f : 0.24f),
@@ -291,12 +292,12 @@ draw_ground (QuoMonitorFrame *frame,
       if (zero - y > GRID_ROOM - 2)
         quo_scene_add_text (frame->scene,
                             QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL,
-                                     .size = 9.5f, .align = QUO_ALIGN_END),
+                                     .align = QUO_ALIGN_END),
                             frame->chart.gutter - 8, y + 4, text);
     }
   if (self->threshold < frame->scale)
     quo_scene_add_line (frame->scene,
-                        QUO_PEN (.style = QUO_STYLE_BAD, .dash = QUO_DASH_DASHED,
+                        QUO_PEN (.style = QUO_STYLE_WARN, .dash = QUO_DASH_DASHED,
                                  .width = 1, .opacity = 0.75f),
                         frame->chart.gutter, lag_y (frame, lane, self->threshold),
                         frame->chart.edge, lag_y (frame, lane, self->threshold));
@@ -397,7 +398,7 @@ quo_monitor_draw_now (QuoMonitorFrame *frame)
       guint node = g_array_index (self->nodes, guint, i);
       const QuoLagPoint *point = quo_monitor_at (self->monitor, node, frame->time);
       QuoTime lag = quo_lag_point_lag (point, frame->time);
-      gboolean is_over = lag > self->threshold;
+      gboolean is_over = lag > self->threshold && quo_view_shows (frame->view, QUO_FIGURE_VERDICT);
       double y = lag_y (frame, i, 0) - 1;
       if (!is_in_sight (frame, i))
         continue;

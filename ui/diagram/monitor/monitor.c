@@ -43,20 +43,41 @@ has_overlaps (const QuoMonitorDiagram *self)
 
 /* Returns the height of the strips below the lanes. */
 static double
-strips_height (const QuoMonitorDiagram *self)
+strips_height (const QuoMonitorDiagram *self,
+               const QuoView           *view)
 {
   guint n = has_overlaps (self) ? 1 : 0;
 
   for (guint kind = 0; kind < QUO_N_ALERT_KINDS; kind++)
-    n += self->n_safety[kind] > 0 ? 1 : 0;
+    n += self->n_safety[kind] > 0 && quo_view_shows (view, QUO_FIGURE_VERDICT) ? 1 : 0;
   return STRIP_GAP + STRIP_HEIGHT + n * STRIP_PITCH;
+}
+
+/* The heading is this view's verdict. */
+static double
+head_height (const QuoView *view)
+{
+  return quo_view_shows (view, QUO_FIGURE_VERDICT) ? HEAD_HEIGHT : 4;
+}
+
+static double
+lanes_top (const QuoView *view)
+{
+  return head_height (view) + (quo_view_shows (view, QUO_FIGURE_LEGEND) ? LEGEND_HEIGHT : 6);
+}
+
+static double
+axis_height (const QuoView *view)
+{
+  return quo_view_shows (view, QUO_FIGURE_AXIS) ? AXIS_HEIGHT : 6;
 }
 
 /* Returns the height of everything but the lanes. */
 static double
-frame_height (const QuoMonitorDiagram *self)
+frame_height (const QuoMonitorDiagram *self,
+              const QuoView           *view)
 {
-  return HEAD_HEIGHT + LEGEND_HEIGHT + strips_height (self) + AXIS_HEIGHT;
+  return lanes_top (view) + strips_height (self, view) + axis_height (view);
 }
 
 static gboolean
@@ -149,16 +170,21 @@ monitor_extent (gpointer       data,
   double lane = (view->height > 0 ? LANE_LEAST : LANE_NATURAL) + LANE_GAP;
 
   *ret_width = quo_chart_width (view);
-  *ret_height = MAX (view->height, frame_height (self) + self->nodes->len * lane);
+  *ret_height = MAX (view->height, frame_height (self, view) + self->nodes->len * lane);
 }
 
 static QuoChart
 lay_out_chart (QuoMonitorDiagram *self,
                const QuoView     *view)
 {
-  return quo_chart_lay_out (view, 0, MAX (quo_trace_end (self->trace), 1),
-                            self->n_safety[QUO_ALERT_NO_CONVERGENCE] > 0 ? WIDE_GUTTER : GUTTER,
-                            RIGHT_ROOM);
+  double gutter = self->n_safety[QUO_ALERT_NO_CONVERGENCE] > 0 ? WIDE_GUTTER : GUTTER;
+  char buffer[32];
+
+  quo_each (const guint, node, self->nodes)
+    gutter = MAX (gutter, MIN (quo_metrics_get_width (self->metrics, QUO_FONT_SMALL_STRONG, 0,
+                                                      quo_trace_label (self->trace, *node, buffer))
+                               + 22, view->width / 4));
+  return quo_chart_lay_out (view, 0, MAX (quo_trace_end (self->trace), 1), gutter, RIGHT_ROOM);
 }
 
 static void
@@ -177,7 +203,7 @@ draw_axis (QuoMonitorFrame *frame)
   QuoTime end = quo_trace_end (self->trace);
   double ns_per_px = quo_chart_ns_per_px (&frame->chart);
   QuoTime step = quo_axis_step (ns_per_px, TICK_ROOM);
-  double y = frame->bottom + strips_height (self) + 3;
+  double y = frame->bottom + strips_height (self, frame->view) + 3;
   char text[QUO_AXIS_TEXT];
 
   for (QuoTime time = 0; time <= end; time += step)
@@ -392,8 +418,8 @@ draw_legend (QuoMonitorFrame *frame)
   g_autofree char *some = g_strdup_printf (_("showing the %u of %u replicas with the highest lag"),
                                            self->nodes->len, self->health.n_replicas);
   const char *texts[] = { _("lag: age of the oldest missing write"), alert, some };
-  guint n = self->nodes->len < self->health.n_replicas ? 3 : 2;
-  double x = 14, y = HEAD_HEIGHT + 8;
+  guint n = self->nodes->len < self->health.n_replicas && !frame->view->is_picture ? 3 : 2;
+  double x = 14, y = head_height (frame->view) + 8;
 
   for (guint i = 0; i < n; i++)
     {
@@ -404,7 +430,7 @@ draw_legend (QuoMonitorFrame *frame)
                                                room);
       if (i < 2)
         quo_scene_add_line (frame->scene,
-                            QUO_PEN (.style = i == 0 ? QUO_STYLE_CURVE : QUO_STYLE_BAD,
+                            QUO_PEN (.style = i == 0 ? QUO_STYLE_CURVE : QUO_STYLE_WARN,
                                      .dash = i == 0 ? QUO_DASH_SOLID : QUO_DASH_DASHED,
                                      .width = i == 0 ? 1.6f : 1.2f), x, y, x + 20, y);
       else
@@ -539,7 +565,7 @@ draw_cursor (QuoMonitorFrame *frame)
 {
   const QuoView *view = frame->view;
   QuoBox area = { frame->chart.gutter, frame->top, frame->chart.edge - frame->chart.gutter,
-                  frame->bottom + strips_height (frame->self) - frame->top };
+                  frame->bottom + strips_height (frame->self, view) - frame->top };
 
   quo_cursor_draw (frame->scene, view, area, quo_chart_x (&frame->chart, view->time), TRUE);
 }
@@ -552,12 +578,12 @@ place_lanes (QuoMonitorFrame *frame)
   double height = frame->view->height;
   guint n = MAX (self->nodes->len, 1);
 
-  frame->top = HEAD_HEIGHT + LEGEND_HEIGHT;
-  frame->pitch = CLAMP ((height - frame_height (self)) / n, LANE_LEAST + LANE_GAP,
-                        LANE_MOST + LANE_GAP);
+  frame->top = lanes_top (frame->view);
+  frame->pitch = CLAMP ((height - frame_height (self, frame->view)) / n, LANE_LEAST + LANE_GAP,
+                        frame->view->is_picture ? G_MAXDOUBLE : LANE_MOST + LANE_GAP);
   frame->height = frame->pitch - LANE_GAP;
   frame->first = frame->top - frame->view->y;
-  frame->bottom = MIN (height - strips_height (self) - AXIS_HEIGHT,
+  frame->bottom = MIN (height - strips_height (self, frame->view) - axis_height (frame->view),
                        frame->top + frame->pitch * n - LANE_GAP);
   frame->scale = MAX (self->health.worst + self->health.worst / 8, 1);
   /* The scale includes the threshold if the lag comes near it, or if there is no lag. */
@@ -574,16 +600,24 @@ monitor_draw (gpointer       data,
 
   frame.chart = lay_out_chart (data, view);
   if (frame.chart.edge < frame.chart.gutter + 40
-      || view->height < frame_height (data) + LANE_LEAST)
-    return;
+      || view->height < frame_height (data, view) + LANE_LEAST)
+    {
+      quo_scene_add_omission (scene, _("the diagram does not fit"));
+      return;
+    }
   frame.time = view->is_whole ? quo_run_end (frame.self->run) : view->time;
   frame.past_edge = view->hides_future ? CLAMP (quo_chart_x (&frame.chart, view->time),
                                                 frame.chart.gutter, frame.chart.edge)
                                        : frame.chart.edge;
   place_lanes (&frame);
-  draw_head (&frame);
-  draw_legend (&frame);
-  draw_axis (&frame);
+  if (frame.top + frame.pitch * frame.self->nodes->len - LANE_GAP > frame.bottom + 1)
+    quo_scene_add_omission (scene, _("the lowest lanes do not fit"));
+  if (quo_view_shows (view, QUO_FIGURE_VERDICT))
+    draw_head (&frame);
+  if (quo_view_shows (view, QUO_FIGURE_LEGEND))
+    draw_legend (&frame);
+  if (quo_view_shows (view, QUO_FIGURE_AXIS))
+    draw_axis (&frame);
   if (frame.self->nodes->len == 0)
     quo_scene_add_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED,
                                         .align = QUO_ALIGN_MIDDLE),
@@ -593,10 +627,23 @@ monitor_draw (gpointer       data,
   draw_differences (&frame);
   if (has_overlaps (frame.self))
     draw_overlaps (&frame);
-  draw_safety_alerts (&frame);
+  if (quo_view_shows (view, QUO_FIGURE_VERDICT))
+    draw_safety_alerts (&frame);
   draw_cursor (&frame);
   quo_monitor_draw_now (&frame);
   quo_selection_draw (view, scene, quo_monitor_light, &frame);
+}
+
+static char *
+monitor_tally (gpointer       data,
+               const QuoView *view)
+{
+  QuoMonitorDiagram *self = data;
+
+  if (self->nodes->len >= self->health.n_replicas)
+    return NULL;
+  return g_strdup_printf (_("Replicas shown: the %u of %u with the highest lag."), self->nodes->len,
+                          self->health.n_replicas);
 }
 
 const QuoDiagramClass quo_monitor_diagram = {
@@ -609,5 +656,6 @@ const QuoDiagramClass quo_monitor_diagram = {
   .extent = monitor_extent,
   .draw = monitor_draw,
   .follow = monitor_follow,
+  .tally = monitor_tally,
   .extended = monitor_extended,
 };
