@@ -37,6 +37,7 @@ foreach name : [
   'states',
   'strategy-map',
   'summaries',
+  'timelines',
   'trace-index',
   'views',
   'wrap',

@@ -266,8 +266,21 @@ lone_arrows_have_their_labels (void)
   g_autofree char *text = quo_scene_to_text (scene);
 
   g_assert_cmpuint (fixture_count (text, "^line message"), >, 10);
-  g_assert_cmpuint (fixture_count (text, "^text message"), ==,
-                    fixture_count (text, "^line message"));
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    {
+      guint64 id = quo_scene_get_id (scene, i);
+      QuoPoint tail, head;
+      gboolean has_label = quo_thing_kind (id) != QUO_THING_EVENT
+                           || !quo_scene_get_ends (scene, i, &tail, &head)
+                           || quo_relevance_level (quo_run_relevance (run),
+                                                   (guint32) quo_thing_index (id))
+                                < QUO_LEVEL_SUBJECT;
+
+      for (guint k = 0; k < quo_scene_get_n_items (scene); k++)
+        has_label |= quo_scene_get_id (scene, k) == id
+                     && quo_scene_get_primitive (scene, k) == QUO_PRIMITIVE_TEXT;
+      g_assert_true (has_label);
+    }
 }
 
 /* Reads the cells of an event or a message: "*" follows a filled entry, "+" an outlined one. */

@@ -86,6 +86,9 @@ quo_picture_crop (QuoDiagram       *diagram,
       view->height = MIN (length, view->height);
       return;
     }
+  /* The diagram has fitted itself to the view. */
+  if (part.from == part.head && part.to == view->width)
+    return;
   if (quo_diagram_class (diagram)->fills)
     {
       /* Margins do not grow with the zoom, so it takes a few steps. */

@@ -25,9 +25,10 @@ card_width (const QuoSpaceTime *self)
 double
 quo_space_cards_height (QuoSpaceTime *self, const QuoView *view)
 {
-  if (self->n_cells == 0 || quo_trace_index_palette (self->index)->lamport < 0
+  if (!quo_view_shows (view, QUO_FIGURE_CARDS | QUO_FIGURE_VECTORS) || self->n_cells == 0
+      || quo_trace_index_palette (self->index)->lamport < 0
       || (view->width > 0 && view->width < card_width (self) + 2 * GAP)
-      || (view->height > 0 && view->height < 90.0 * self->n + HEIGHT + 60))
+      || (view->height > 0 && view->height < 90.0 * self->lanes.n + HEIGHT + 60))
     return 0;
   return HEIGHT;
 }

@@ -1,23 +1,20 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The points and the messages of a space-time diagram. */
+/* The points of a space-time diagram. */
 
 #include "diagram/space-time/space-time-private.h"
 
+#include "base/each.h"
 #include "diagram/shared/moment.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
 #include <string.h>
 
-#define COPY_BEND    16.0
-#define CROSSING_MAX   500
 #define STAMPS_MAX     400
-#define RADIUS         4.0
 #define BAND_WIDTH     6.0
 #define DENSITY_SAMPLE 64
 #define DIM            0.3f
-#define LABEL_GAP      6.0 /* clears the steps by which the labeler blocks an arrow */
 #define REACH_SAME     0.75 /* px: points nearer than this are one */
 
 /* Returns how many events there are to be drawn; when there are very many, as many as there
@@ -32,7 +29,7 @@ quo_space_count (QuoSpaceFrame *frame)
     return quo_fold_n_shown (frame->rows.fold, frame->from, frame->to);
   if (frame->to - frame->from > QUO_SPACE_SCAN_MAX)
     return frame->to - frame->from;
-  if (frame->lane_to - frame->lane_from == self->n)
+  if (frame->lane_to - frame->lane_from == frame->lanes->n)
     return frame->to - frame->from;
   for (guint32 i = frame->from; i < frame->to; i++)
     n += quo_space_sees (frame, quo_trace_node (self->trace, i));
@@ -44,347 +41,6 @@ place_of (const QuoSpaceFrame *frame,
           guint32              event)
 {
   return quo_cones_place (frame->self->cones, event);
-}
-
-static gboolean
-is_at_or (QuoCone place,
-          QuoCone other)
-{
-  return place == QUO_CONE_SELF || place == other;
-}
-
-/* A message is in the past if its arrival is, and in the future if its sending is. */
-static void
-light_message (const QuoSpaceFrame *frame,
-               guint32              send,
-               guint32              arrival,
-               QuoPen              *pen)
-{
-  QuoTrace *trace = frame->self->trace;
-
-  if (frame->selected == QUO_NO_EVENT || frame->has_cells)
-    return;
-  gboolean is_received = arrival != QUO_NO_EVENT &&
-                         quo_trace_kind (trace, arrival) == QUO_EVENT_DELIVER;
-  if (is_received && is_at_or (place_of (frame, arrival), QUO_CONE_PAST))
-    {
-      pen->style = QUO_STYLE_PAST;
-      pen->tint = QUO_TINT_NEUTRAL;
-      pen->width = 2;
-    }
-  else if (is_at_or (place_of (frame, send), QUO_CONE_FUTURE))
-    {
-      pen->style = QUO_STYLE_FUTURE;
-      pen->tint = QUO_TINT_NEUTRAL;
-      pen->width = 2;
-    }
-  else
-    pen->opacity = DIM;
-}
-
-typedef struct
-{
-  double   x1, y1, x2, y2;
-  gboolean is_lost;
-  gboolean is_duplicate;
-  QuoLoss  loss;
-} Slope;
-
-static void
-end_lost (const QuoSpaceFrame *frame,
-          guint32              arrival,
-          Slope               *slope)
-{
-  QuoTrace *trace = frame->self->trace;
-  QuoEvent loss;
-
-  quo_trace_read (trace, arrival, &loss);
-  slope->is_lost = TRUE;
-  slope->loss = loss.what;
-  double share = quo_trace_index_lost_at (frame->self->index, &loss);
-  /* A message that is lost at once still gets a slope. */
-  if (slope->x2 - slope->x1 < 6)
-    slope->x2 = slope->x1 + MAX (10, 0.7 * share * (frame->rows.is_to_scale
-                                                      ? 40 : frame->rows.row_height));
-  slope->y2 = slope->y1 + (slope->y2 - slope->y1) * share;
-}
-
-/* Whether @event increments its process's own entry. */
-static gboolean
-is_tick (QuoSpaceTime *self,
-         guint32       event)
-{
-  QuoSpaceVector vector = quo_space_vector (self, event);
-
-  return vector.node < self->n_cells && vector.after[vector.node] > vector.before[vector.node];
-}
-
-static gboolean
-find_slope (const QuoSpaceFrame *frame,
-            const QuoEvent      *send,
-            guint32              arrival,
-            Slope               *slope)
-{
-  QuoSpaceTime *self = frame->self;
-  guint n_all = quo_trace_n_nodes (self->trace) + quo_trace_n_clients (self->trace);
-
-  if (send->node >= n_all || send->to >= n_all ||
-      self->lane_of[send->node] == G_MAXUINT || self->lane_of[send->to] == G_MAXUINT ||
-      (!quo_space_sees (frame, send->node) && !quo_space_sees (frame, send->to)))
-    return FALSE;
-  *slope = (Slope) {
-    .x1 = quo_space_x (frame, send->index), .y1 = quo_space_y (frame, send->node),
-    .y2 = quo_space_y (frame, send->to)
-  };
-  if (arrival == QUO_NO_EVENT)
-    {
-      slope->x2 = slope->x1 + 16;
-      slope->y2 = slope->y1 + (slope->y2 - slope->y1) * 0.4;
-      return TRUE;
-    }
-  slope->x2 = quo_space_x (frame, arrival);
-  slope->is_duplicate = quo_is_duplicate (self->trace, arrival);
-  if (quo_trace_kind (self->trace, arrival) == QUO_EVENT_LOSE)
-    end_lost (frame, arrival, slope);
-  else
-    {
-      /* The arrow stops at the rim of the point, so that its head can be seen. */
-      double length = hypot (slope->x2 - slope->x1, slope->y2 - slope->y1);
-      double radius = frame->has_cells && is_tick (self, arrival) ? QUO_SPACE_DISC + 1 : RADIUS;
-      double cut = length > 3 * radius ? (radius + 0.5) / length : 0;
-      slope->x2 -= (slope->x2 - slope->x1) * cut;
-      slope->y2 -= (slope->y2 - slope->y1) * cut;
-    }
-  return TRUE;
-}
-
-/* Ends a message that has not arrived yet at the time shown. */
-static void
-cut_slope (const QuoSpaceFrame *frame,
-           Slope               *slope)
-{
-  double share = CLAMP ((frame->now - slope->x1) / MAX (slope->x2 - slope->x1, 1), 0, 1);
-
-  slope->x2 = slope->x1 + (slope->x2 - slope->x1) * share;
-  slope->y2 = slope->y1 + (slope->y2 - slope->y1) * share;
-  slope->is_lost = FALSE;
-}
-
-/* Where along an arrow its label may stand, the best place first. */
-static const double shares[] = { 0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.14, 0.86 };
-
-/* Fills @spots with two spots for each share. */
-static void
-slope_spots (QuoSpaceTime   *self,
-             const Slope    *slope,
-             const QuoLabel *label,
-             QuoLabelSpot   *spots)
-{
-  double width = quo_labels_width (self->labels, label);
-  double height = quo_labels_height (self->labels, label->font);
-  double dx = slope->x2 - slope->x1, dy = slope->y2 - slope->y1;
-  double length = MAX (hypot (dx, dy), 1);
-  for (guint i = 0; i < G_N_ELEMENTS (shares); i++)
-    for (guint side = 0; side < 2; side++)
-      {
-        /* Right of the line first when it falls, left of it when it climbs. */
-        double sign = (side == 0) == (dy > 0) ? 1 : -1;
-        double nx = fabs (dy) / length, ny = (dy > 0 ? -1 : 1) * dx / length;
-        double reach = fabs (nx) * width / 2 + fabs (ny) * height / 2 + LABEL_GAP;
-        spots[2 * i + side].x = (float) (slope->x1 + dx * shares[i] + sign * nx * reach
-                                         - width / 2);
-        spots[2 * i + side].y = (float) (slope->y1 + dy * shares[i] + sign * ny * reach
-                                         - height / 2);
-      }
-}
-
-/* Asks for a label on either side of the arrow, as near its middle as possible. */
-static void
-label_slope (QuoSpaceFrame  *frame,
-             const QuoEvent *send,
-             const Slope    *slope,
-             const QuoPen   *pen)
-{
-  QuoSpaceTime *self = frame->self;
-  g_autoptr(GString) text = g_string_new (NULL);
-
-  if (pen->opacity > 0 && pen->opacity < 1)
-    return;
-  g_autofree char *kind = quo_space_message_name (self, send->index);
-
-  /* A message with a vector clock goes by the name that the script gave it. */
-  if (*kind == '\0' ||
-      quo_declaration_message (frame->palette->declaration, send->what)->row_use != QUO_USE_STAMP)
-    {
-      g_free (kind);
-      kind = quo_describe_message_kind (self->trace, send);
-    }
-  if (slope->is_lost)
-    g_string_append_printf (text, "%s, %s", kind, quo_describe_loss (slope->loss));
-  else if (slope->is_duplicate)
-    g_string_append_printf (text, _("%s, duplicate"), kind);
-  else
-    quo_describe_message (self->trace, send, text);
-  QuoLabel label = { .text = text->str, .style = pen->style, .tint = pen->tint,
-                     .font = QUO_FONT_SMALL, .id = pen->id };
-  QuoLabelSpot spots[2 * G_N_ELEMENTS (shares)];
-
-  guint family = quo_declaration_message (frame->palette->declaration, send->what)->is_reply ||
-                 send->what >= QUO_MESSAGE_REQUEST || slope->is_lost || slope->is_duplicate
-                 ? 0 : send->what + 1;
-
-  slope_spots (self, slope, &label, spots);
-  quo_labels_add (self->labels, slope->is_lost || slope->is_duplicate ? 45 : 20, &label, spots,
-                  G_N_ELEMENTS (spots), 0);
-  quo_labeler_group (self->labeler, 0, family);
-  label.text = slope->is_lost ? quo_describe_loss (slope->loss)
-               : slope->is_duplicate ? _("duplicate") : kind;
-  slope_spots (self, slope, &label, spots);
-  quo_labels_add_short (self->labels, label.text, spots, G_N_ELEMENTS (spots));
-  if (family == 0 || !frame->view->is_whole || frame->has_cells)
-    return;
-  /* If no request of this kind finds a free place, one label may cover other arrows. */
-  quo_labels_add (self->labels, 19, &label, spots, G_N_ELEMENTS (spots), 0);
-  quo_labeler_group (self->labeler, family, 0);
-  quo_labeler_insist (self->labeler);
-}
-
-/* A wrong or old answer must not look like a right one. */
-static void
-mark_answer (QuoSpaceFrame    *frame,
-             const QuoProblem *problem,
-             const Slope      *slope,
-             QuoPen           *pen)
-{
-  QuoLabel label = { .text = problem->mark, .style = quo_problem_style (problem),
-                     .font = QUO_FONT_SMALL_STRONG, .id = pen->id };
-  float width = (float) quo_metrics_get_width (frame->self->metrics, label.font, 0,
-                                               label.text);
-  float x = (float) slope->x2, y = (float) slope->y2;
-  QuoLabelSpot spots[] = { { x - width / 2, y - 26 }, { x + 8, y + 6 },
-                           { x - width, y - 26 }, { x - width / 2, y - 38 } };
-
-  pen->style = quo_problem_style (problem);
-  pen->tint = QUO_TINT_NEUTRAL;
-  quo_labels_add (frame->self->labels, 85, &label, spots, G_N_ELEMENTS (spots), 0);
-}
-
-/* A duplicate bends, because it may arrive together with the original. */
-static void
-add_duplicate (QuoSpaceFrame *frame,
-               const Slope   *slope,
-               QuoPen        *pen)
-{
-  double dx = (slope->x2 - slope->x1) / 3, dy = (slope->y2 - slope->y1) / 3;
-  QuoPoint curve[] = { quo_glyph_point (slope->x1, slope->y1),
-                       quo_glyph_point (slope->x1 + dx + COPY_BEND, slope->y1 + dy),
-                       quo_glyph_point (slope->x2 - dx + COPY_BEND, slope->y2 - dy),
-                       quo_glyph_point (slope->x2, slope->y2) };
-  g_autofree char *title = g_strdup_printf (_("%s, duplicate"), pen->title);
-
-  if (!slope->is_lost)
-    {
-      pen->style = QUO_STYLE_WARN;
-      pen->tint = QUO_TINT_NEUTRAL;
-    }
-  pen->dash = QUO_DASH_DOTTED;
-
-  QuoPen titled = *pen;
-
-  titled.title = title;
-  quo_scene_add_curve (frame->scene, &titled, curve);
-}
-
-static void
-draw_message (QuoSpaceFrame *frame,
-              guint32        send,
-              guint32        arrival)
-{
-  QuoSpaceTime *self = frame->self;
-  QuoEvent event;
-  Slope slope;
-
-  if (!quo_rows_shows (&frame->rows, send))
-    return;
-  quo_trace_read (self->trace, send, &event);
-  if (!find_slope (frame, &event, arrival, &slope) ||
-      slope.x2 < self->gutter || slope.x1 > frame->view->width)
-    return;
-  gboolean is_under_way = frame->view->hides_future && arrival != QUO_NO_EVENT &&
-                          quo_trace_time (self->trace, arrival) > frame->view->time;
-
-  if (is_under_way || (frame->view->hides_future && arrival == QUO_NO_EVENT))
-    cut_slope (frame, &slope);
-
-  const QuoMessageSpec *spec = quo_declaration_message (frame->palette->declaration,
-                                                        event.what);
-  g_autofree char *title = quo_describe_send (self->trace, &event,
-                                              is_under_way ? QUO_NO_EVENT : arrival);
-  QuoPen pen = {
-    .style = spec->is_reply ? QUO_STYLE_MESSAGE_REPLY : QUO_STYLE_MESSAGE,
-    .head = spec->is_reply ? QUO_HEAD_OPEN : QUO_HEAD_FILLED,
-    .tint = frame->has_cells && event.node < self->n_cells
-            ? quo_space_process_tint (event.node)
-            : quo_palette_message_tint (frame->palette, &event),
-    .id = quo_thing_id (QUO_THING_EVENT, send), .title = title
-  };
-  if (slope.is_lost)
-    {
-      pen.style = QUO_STYLE_MESSAGE_LOST;
-      pen.tint = QUO_TINT_NEUTRAL;
-      pen.head = QUO_HEAD_CROSS;
-    }
-  else if (arrival == QUO_NO_EVENT)
-    {
-      pen.head = QUO_HEAD_NONE;
-      pen.dash = QUO_DASH_DOTTED;
-    }
-  const QuoProblem *problem = quo_problems_answer (frame->view->problems, send);
-  if (problem != NULL && !is_under_way && !slope.is_duplicate)
-    mark_answer (frame, problem, &slope, &pen);
-  light_message (frame, send, arrival, &pen);
-  if (slope.is_duplicate)
-    add_duplicate (frame, &slope, &pen);
-  else
-    quo_scene_add_line (frame->scene, &pen, slope.x1, slope.y1, slope.x2, slope.y2);
-  quo_labeler_block_line (self->labeler, slope.x1, slope.y1, slope.x2, slope.y2, 1);
-  if (slope.is_lost)
-    {
-      QuoBox box = { (float) slope.x2 - 6, (float) slope.y2 - 6, 12, 12 };
-      quo_labeler_block (self->labeler, &box);
-    }
-
-  QuoSpaceArrow arrow = { send, quo_glyph_point (slope.x1, slope.y1),
-                          quo_glyph_point (slope.x2, slope.y2) };
-
-  if (frame->has_cells && spec->row_use == QUO_USE_STAMP && !slope.is_lost &&
-      !slope.is_duplicate)
-    g_array_append_val (self->arrows, arrow);
-  else
-    label_slope (frame, &event, &slope, &pen);
-}
-
-/* Draws every message that is in sight, those included that were sent before. */
-void
-quo_space_draw_messages (QuoSpaceFrame *frame)
-{
-  QuoSpaceTime *self = frame->self;
-  QuoTrace *trace = self->trace;
-
-  quo_trace_index_crossing (self->index, frame->from, self->crossing);
-  guint n = MIN (self->crossing->len, CROSSING_MAX);
-  for (guint i = self->crossing->len - n; i < self->crossing->len; i++)
-    {
-      guint32 send = g_array_index (self->crossing, guint32, i);
-      draw_message (frame, send, quo_trace_peer (trace, send));
-    }
-  for (guint32 i = frame->from; i < frame->to; i++)
-    {
-      if (quo_trace_kind (trace, i) == QUO_EVENT_SEND)
-        draw_message (frame, i, quo_trace_peer (trace, i));
-      else if (quo_is_duplicate (trace, i))
-        draw_message (frame, quo_trace_cause (trace, i), i);
-    }
 }
 
 static void
@@ -416,6 +72,8 @@ label_stamp (QuoSpaceFrame       *frame,
   QuoLabelSpot spots[] = {
     { (float) (x - width / 2), (float) (y + 7) },
     { (float) (x - width / 2), (float) (y - 21) },
+    { (float) (x + 3), (float) (y + 7) },
+    { (float) (x - width - 3), (float) (y + 7) },
   };
   QuoBox box = { spots[0].x, spots[0].y, (float) width,
                  (float) ceil (quo_metrics_get_height (self->metrics, font, 0)) };
@@ -424,6 +82,8 @@ label_stamp (QuoSpaceFrame       *frame,
   if (!has_room && (place != QUO_CONE_SELF || frame->has_cells))
     {
       quo_labels_add (frame->self->labels, 50, &label, spots, G_N_ELEMENTS (spots), 0);
+      if (frame->excerpt != NULL)
+        quo_labeler_insist (self->labeler);
       return;
     }
   quo_labels_put (self->labels, &label, &box);
@@ -458,6 +118,42 @@ is_ignored (QuoTrace            *trace,
   return !quo_change_reader_next (&reader, &change);
 }
 
+/* Asks for a place above or below an event, or beyond its stamp. */
+void
+quo_space_place_note (QuoSpaceFrame  *frame,
+                      const QuoLabel *label,
+                      QuoPoint        at,
+                      gboolean        has_disc,
+                      gboolean        is_notable)
+{
+  QuoSpaceTime *self = frame->self;
+  float width = (float) quo_labels_width (self->labels, label);
+  float height = (float) quo_labels_measure_height (self->labels, label);
+  float near = has_disc ? (float) QUO_SPACE_DISC + 3 : 7;
+  float far = frame->has_cells ? (float) (QUO_SPACE_DISC + 8 + QUO_SPACE_CELL) : 20;
+  const float lefts[] = { -width / 2, -3, 3 - width, near + 4, -near - 4 - width, near + 16,
+                          -near - 16 - width };
+  QuoLabelSpot spots[4 * G_N_ELEMENTS (lefts)];
+  gboolean has_room = frame->spacing > 2 * (far + height) - 14;
+  guint n = 0;
+
+  for (guint level = 0; level < (has_room ? 4 : 2); level++)
+    for (guint i = 0; i < G_N_ELEMENTS (lefts); i++)
+      {
+        float away = level >= 2 ? far : i >= 3 ? 4 : near;
+        float x = MAX (MIN (at.x + lefts[i], (float) frame->view->width - width - 3),
+                       (float) frame->lanes->gutter + 2);
+
+        if (frame->excerpt == NULL)
+          x = at.x + lefts[i];
+        spots[n++] = (QuoLabelSpot) { x, level % 2 == 0 ? at.y - away - height : at.y + away };
+      }
+  quo_labels_add (self->labels, is_notable ? 60 : 25, label, spots, n, 0);
+  if ((is_notable || (frame->excerpt != NULL && !label->is_optional))
+      && frame->lanes->n <= QUO_FEW_LIFELINES)
+    quo_labeler_insist (self->labeler);
+}
+
 static void
 label_note (QuoSpaceFrame       *frame,
             const QuoSpacePoint *point,
@@ -471,7 +167,7 @@ label_note (QuoSpaceFrame       *frame,
   static const QuoNoteSpec ignored = { .tone = QUO_TONE_WARN, .is_notable = TRUE };
   gboolean has_note = point->note != QUO_NO_EVENT;
 
-  if (!has_note && !is_ignored (self->trace, point))
+  if (has_note ? quo_space_is_faint (frame, point->note) : !is_ignored (self->trace, point))
     return;
   quo_trace_read (self->trace, has_note ? point->note : point->first, &note);
   const QuoNoteSpec *spec = has_note ? &frame->palette->declaration->notes[note.what] : &ignored;
@@ -484,21 +180,16 @@ label_note (QuoSpaceFrame       *frame,
     }
   if (name != NULL && repeats_name (self, note.node, text->str, name))
     return;
-  QuoLabel label = { .text = text->str, .style = quo_palette_tone_style (spec->tone),
-                     .font = QUO_FONT_SMALL,
-                     .id = quo_thing_id (QUO_THING_EVENT, note.index) };
-  double width = quo_metrics_get_width (self->metrics, label.font, 0, text->str) + 2;
-  float x = (float) point->x;
-  float left = x - (float) width / 2, away = name != NULL ? (float) QUO_SPACE_DISC - 4 : 0;
-  float above = (float) y - 21 - away, below = (float) y + 7 + away;
-  QuoLabelSpot spots[] = {
-    { left, above }, { x - 3, above }, { x - (float) width + 3, above }, { left, below },
-    { x - 3, below }, { left, above - 25 }, { left, below + 25 },
-  };
-  quo_labels_add (self->labels, spec->is_notable ? 60 : 25, &label, spots,
-                  G_N_ELEMENTS (spots) - (name != NULL ? 0 : 2), 0);
-  if (spec->is_notable && self->n <= QUO_FEW_LIFELINES)
-    quo_labeler_insist (self->labeler);
+
+  g_autofree char *lines = frame->excerpt != NULL ? quo_space_wrap (self, text->str)
+                                                  : g_strdup (text->str);
+  QuoLabel label = { .text = lines, .font = QUO_FONT_SMALL, .align = QUO_ALIGN_MIDDLE,
+                     .style = quo_palette_tone_style (spec->tone == QUO_TONE_BAD ? QUO_TONE_WARN
+                                                                                 : spec->tone),
+                     .id = quo_thing_id (QUO_THING_EVENT, note.index),
+                     .is_optional = quo_rows_level (&frame->rows, note.index) < QUO_LEVEL_SUBJECT };
+  quo_space_place_note (frame, &label, quo_glyph_point (point->x, y), name != NULL,
+                        spec->is_notable);
 }
 
 static char *
@@ -551,7 +242,7 @@ point_pen (const QuoSpaceFrame *frame,
     [QUO_CONE_SELF] = QUO_STYLE_SELECTION,
   };
 
-  if (frame->selected == QUO_NO_EVENT && frame->has_cells && node < frame->self->n_cells)
+  if (frame->selected == QUO_NO_EVENT && frame->has_colors && node < frame->self->n_cells)
     return (QuoPen) { .style = QUO_STYLE_SOLID, .tint = quo_space_process_tint (node),
                       .paint = QUO_PAINT_FILL };
 
@@ -597,18 +288,24 @@ draw_point (QuoSpaceFrame       *frame,
                        second != QUO_NO_EVENT && quo_trace_node (self->trace, second) == node;
   QuoSpaceVector vector = { 0 };
 
-  if (frame->has_cells)
+  if (frame->has_colors || (frame->excerpt != NULL && self->n_cells > 0))
     {
       vector = quo_space_vector (self, point->last);
       memcpy (vector.before, quo_space_vector (self, point->first).before, sizeof vector.before);
     }
 
+  gboolean has_text_stamp = !frame->has_colors && (frame->excerpt == NULL || self->n_cells == 0 ||
+                                                   quo_space_vector_has_changed (&vector));
   g_autofree char *title = point_title (self, point);
   g_autofree char *name = claim_disc (frame, &vector, x, y);
   QuoPen pen = point_pen (frame, place, node);
-  double r = name != NULL ? QUO_SPACE_DISC : RADIUS + (place == QUO_CONE_SELF);
+  double r = name != NULL ? QUO_SPACE_DISC
+                          : QUO_SPACE_DOT + (place == QUO_CONE_SELF || frame->has_colors);
   QuoBox box = quo_glyph_box (x - r - 1, y - r - 1, 2 * r + 2, 2 * r + 2);
 
+  if (quo_space_is_faint (frame, point->first) && quo_space_is_faint (frame, point->last)
+      && name == NULL)
+    pen.opacity = DIM;
   pen.title = title;
   pen.id = quo_thing_id (QUO_THING_EVENT, place == QUO_CONE_SELF ? frame->selected : point->first);
   quo_scene_add_ellipse (frame->scene, &pen, x, y, r, r);
@@ -627,9 +324,9 @@ draw_point (QuoSpaceFrame       *frame,
                            x, y, r + 4, r + 4);
 
   quo_labeler_block (self->labeler, &box);
-  if (frame->has_cells && quo_space_vector_has_changed (&vector))
+  if (frame->has_colors && quo_space_vector_has_changed (&vector))
     quo_space_draw_vector (frame, point, &vector);
-  else if (frame->n_seen <= STAMPS_MAX && (!frame->has_cells || place == QUO_CONE_SELF))
+  else if (frame->n_seen <= STAMPS_MAX && (place == QUO_CONE_SELF || has_text_stamp))
     label_stamp (frame, point, is_second ? QUO_CONE_SELF : place, y);
   quo_space_draw_version (frame, point);
   label_note (frame, point, y, name);
@@ -640,19 +337,17 @@ flush_point (QuoSpaceFrame *frame,
              QuoSpacePoint *point)
 {
   if (point->n > 0)
-    draw_point (frame, point);
+    g_array_append_vals (frame->self->points, point, 1);
   *point = (QuoSpacePoint) { .note = QUO_NO_EVENT };
 }
 
 static void
 add_to_point (QuoSpaceFrame *frame,
+              QuoSpacePoint *point,
               guint32        event,
               QuoEventKind   kind)
 {
   QuoSpaceTime *self = frame->self;
-  guint lane = self->lane_of[quo_trace_node (self->trace, event)];
-  QuoSpacePoint *point = &g_array_index (self->points, QuoSpacePoint,
-                                         lane - frame->lane_from);
   double x = quo_space_x (frame, event);
 
   if (point->n > 0 && fabs (x - point->x) > REACH_SAME)
@@ -678,28 +373,52 @@ add_to_point (QuoSpaceFrame *frame,
   point->note = event;
 }
 
-/* Draws what happened on the lifelines in sight, with its stamps; what one participant does
- * at one moment is one point. */
+static int
+compare_obstacles (gconstpointer one,
+                   gconstpointer other)
+{
+  const QuoPoint *a = one, *b = other;
+
+  return a->y != b->y ? (a->y > b->y) - (a->y < b->y) : (a->x > b->x) - (a->x < b->x);
+}
+
+/* Lists the points in sight. What one participant does at one moment is one point. */
 void
-quo_space_draw_points (QuoSpaceFrame *frame)
+quo_space_find_points (QuoSpaceFrame *frame)
 {
   QuoSpaceTime *self = frame->self;
   guint n_lanes = frame->lane_to - frame->lane_from;
+  g_autofree QuoSpacePoint *open = g_new (QuoSpacePoint, n_lanes + 1);
 
-  g_array_set_size (self->points, n_lanes);
+  g_array_set_size (self->points, 0);
+  g_array_set_size (self->obstacles, 0);
   for (guint i = 0; i < n_lanes; i++)
-    g_array_index (self->points, QuoSpacePoint, i)
-      = (QuoSpacePoint) { .note = QUO_NO_EVENT };
-  for (guint32 i = frame->from; i < frame->to; i++)
+    open[i] = (QuoSpacePoint) { .note = QUO_NO_EVENT };
+  for (guint32 i = frame->from; (i = quo_rows_next_shown (&frame->rows, i)) < frame->to; i++)
     {
       QuoEventKind kind = quo_trace_kind (self->trace, i);
-      if (quo_stamps_is_visible (kind) &&
-          quo_rows_shows (&frame->rows, i) &&
-          quo_space_sees (frame, quo_trace_node (self->trace, i)))
-        add_to_point (frame, i, kind);
+      guint node = quo_trace_node (self->trace, i);
+      if (quo_stamps_is_visible (kind) && quo_space_sees (frame, node))
+        add_to_point (frame, &open[frame->lanes->lane_of[node] - frame->lane_from], i, kind);
     }
   for (guint i = 0; i < n_lanes; i++)
-    flush_point (frame, &g_array_index (self->points, QuoSpacePoint, i));
+    flush_point (frame, &open[i]);
+  quo_each (const QuoSpacePoint, point, self->points)
+    {
+      guint node = quo_trace_node (self->trace, point->first);
+      QuoPoint at = quo_glyph_point (point->x, quo_space_y (frame, node));
+
+      g_array_append_val (self->obstacles, at);
+    }
+  g_array_sort (self->obstacles, compare_obstacles);
+}
+
+/* Draws what happened on the lifelines in sight, with its stamps. */
+void
+quo_space_draw_points (QuoSpaceFrame *frame)
+{
+  quo_each (const QuoSpacePoint, point, frame->self->points)
+    draw_point (frame, point);
 }
 
 /* How busy each lane is within one band, from a sample of its events. */
@@ -721,7 +440,7 @@ draw_band (QuoSpaceFrame *frame,
       guint node = quo_trace_node (self->trace, i);
       if (!quo_space_sees (frame, node))
         continue;
-      guint lane = self->lane_of[node] - frame->lane_from;
+      guint lane = frame->lanes->lane_of[node] - frame->lane_from;
       counts[lane]++;
       n_most = MAX (n_most, counts[lane]);
     }
@@ -731,7 +450,7 @@ draw_band (QuoSpaceFrame *frame,
         continue;
       double share = (double) counts[lane] / n_most;
       double height = MAX (MIN (frame->spacing - 3, 26) * share, 2);
-      double y = quo_space_y (frame, self->participant_at[lane + frame->lane_from]);
+      double y = quo_space_y (frame, frame->lanes->participant_at[lane + frame->lane_from]);
       quo_scene_add_rectangle (frame->scene,
                                QUO_PEN (.style = QUO_STYLE_MESSAGE,
                                         .paint = QUO_PAINT_FILL, .opacity = 0.45f),
@@ -752,7 +471,7 @@ quo_space_draw_density (QuoSpaceFrame *frame)
   while (n * (view->width / width) > 4000)
     width *= 2;
   guint32 from = frame->from;
-  for (double x = frame->self->gutter; x < frame->right; x += width)
+  for (double x = frame->lanes->gutter; x < frame->right; x += width)
     {
       guint32 to = quo_rows_event_at (&frame->rows, view->x + x + width);
       to = MIN (to, frame->to);

@@ -4,16 +4,98 @@
 
 #include "diagram/space-time/space-time-private.h"
 
-#define TEXTS_MAX 6400 /* stamps that are kept */
+#include "diagram/shared/lookup.h"
+#include "diagram/shared/wrap.h"
+
+#include <string.h>
+
+#define TEXTS_MAX  6400  /* stamps that are kept */
+#define OUTSIDE    24.0  /* px beyond the edge: where events outside an excerpt stand */
+#define WRAP_WIDTH 130.0
+#define WRAP_LINES 4
+
+/* Chooses the clocks that stamps omit. */
+void
+quo_space_hide (QuoSpaceTime *self,
+                guint         hidden)
+{
+  hidden &= QUO_FIGURE_LAMPORT | QUO_FIGURE_VECTORS;
+  if (hidden == self->hidden)
+    return;
+  self->hidden = hidden;
+  g_hash_table_remove_all (self->texts_of);
+  g_hash_table_remove_all (self->vectors);
+  g_array_set_size (self->offsets, 0);
+}
+
+/* Context is faint and has no label, unless everything is to be drawn. */
+gboolean
+quo_space_is_faint (const QuoSpaceFrame *frame,
+                    guint32              event)
+{
+  return frame->rows.fold != NULL && quo_rows_level (&frame->rows, event) == QUO_LEVEL_CONTEXT;
+}
+
+/* Breaks a long label into lines of about the same width. */
+char *
+quo_space_wrap (QuoSpaceTime *self,
+                const char   *text)
+{
+  double width = quo_metrics_get_width (self->metrics, QUO_FONT_SMALL, 0, text);
+  guint n;
+
+  if (width <= WRAP_WIDTH)
+    return g_strdup (text);
+
+  /* The best break is between the kind of a message and its contents. */
+  const char *contents = strstr (text, " (");
+  if (contents != NULL
+      && quo_metrics_get_width (self->metrics, QUO_FONT_SMALL, 0, contents) < 1.4 * WRAP_WIDTH
+      && width < 2.4 * WRAP_WIDTH)
+    return g_strdup_printf ("%.*s\n%s", (int) (contents - text), text, contents + 1);
+
+  g_auto(GStrv) words = g_strsplit (text, " ", -1);
+  double line = 0.5 * width + 44;
+  for (guint i = 0; words[i] != NULL; i++)
+    line = MAX (line, quo_metrics_get_width (self->metrics, QUO_FONT_SMALL, 0, words[i]) + 2);
+
+  g_auto(GStrv) lines = quo_wrap_text (self->metrics, QUO_FONT_SMALL, text,
+                                       MIN (line, 2 * WRAP_WIDTH),
+                                       WRAP_LINES, &n);
+  return g_strjoinv ("\n", lines);
+}
+
+static double
+excerpt_x (const QuoSpaceFrame *frame,
+           guint32              event)
+{
+  const QuoSpaceExcerpt *excerpt = frame->excerpt;
+  const QuoSpaceColumn *columns = (gconstpointer) excerpt->columns->data;
+  guint n = quo_count_before (columns, excerpt->columns->len, sizeof *columns, (guint64) event + 1);
+  QuoTrace *trace = frame->self->trace;
+  QuoTime time = quo_trace_time (trace, event);
+
+  if (event >= excerpt->to)
+    return frame->view->width + OUTSIDE;
+  /* A step that is not drawn stands with its effects. */
+  if (n < excerpt->columns->len && quo_trace_time (trace, columns[n].event) == time
+      && event >= excerpt->from && (n == 0 || quo_trace_time (trace, columns[n - 1].event) < time))
+    return columns[n].x;
+  return n > 0 ? columns[n - 1].x : frame->lanes->gutter - (event < excerpt->from ? OUTSIDE : 0);
+}
 
 /* Returns where @event stands, view px. */
 double
 quo_space_x (const QuoSpaceFrame *frame,
              guint32              event)
 {
-  /* A timer or a disk write has no row. It stands between the rows, by its time. */
+  if (frame->excerpt != NULL)
+    return excerpt_x (frame, event);
+  /* A timer or a disk write has no row, nor has an event that is only counted. It stands between
+   * the rows, by its time. */
   if (!frame->rows.is_to_scale &&
-      !quo_stamps_is_visible (quo_trace_kind (frame->self->trace, event)))
+      (!quo_stamps_is_visible (quo_trace_kind (frame->self->trace, event)) ||
+       !quo_rows_shows (&frame->rows, event)))
     return quo_rows_time_y (&frame->rows, quo_trace_time (frame->self->trace, event))
            - frame->view->x;
   return quo_rows_event_y (&frame->rows, event) - frame->view->x;
@@ -24,7 +106,7 @@ double
 quo_space_y (const QuoSpaceFrame *frame,
              guint                participant)
 {
-  guint lane = frame->self->lane_of[participant];
+  guint lane = frame->lanes->lane_of[participant];
 
   return frame->first_lane + lane * frame->spacing - frame->view->y;
 }
@@ -37,7 +119,7 @@ quo_space_sees (const QuoSpaceFrame *frame,
   if (participant >= quo_trace_n_nodes (frame->self->trace)
                      + quo_trace_n_clients (frame->self->trace))
     return FALSE;
-  guint lane = frame->self->lane_of[participant];
+  guint lane = frame->lanes->lane_of[participant];
   return lane >= frame->lane_from && lane < frame->lane_to;
 }
 
@@ -63,11 +145,12 @@ quo_space_stamp_text (QuoSpaceTime *self,
       g_string_chunk_clear (self->stamp_texts);
     }
   g_autofree char *vector = NULL;
-  if (quo_stamps_get (self->stamps, event, counts))
+  if ((self->hidden & QUO_FIGURE_VECTORS) == 0 && quo_stamps_get (self->stamps, event, counts))
     vector = quo_stamps_format (self->stamps, counts);
   const char *text = vector;
   g_autofree char *both = NULL;
-  if (quo_stamps_lamport (self->stamps, event, &lamport))
+  if ((self->hidden & QUO_FIGURE_LAMPORT) == 0 &&
+      quo_stamps_lamport (self->stamps, event, &lamport))
     text = both = g_strdup_printf ("%" G_GINT64_FORMAT " %s", lamport,
                                    vector != NULL ? vector : "");
   const char *kept = text != NULL ? g_string_chunk_insert (self->stamp_texts, text) : NULL;

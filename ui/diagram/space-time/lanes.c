@@ -6,6 +6,7 @@
 
 #include "diagram/shared/lookup.h"
 
+#include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define LIFE_MARK    12.0
@@ -34,7 +35,7 @@ draw_stretch (QuoSpaceFrame     *frame,
               double             right,
               double             y)
 {
-  double from = MAX (left, frame->self->gutter - 4);
+  double from = MAX (left, frame->lanes->gutter - 4);
   double to = MIN (right, frame->right);
 
   if (to <= from)
@@ -49,7 +50,7 @@ draw_stretch (QuoSpaceFrame     *frame,
     }
   QuoPen pen = { .style = QUO_STYLE_LIFELINE, .width = 1.2f,
                  .opacity = frame->spacing < QUO_CROWD_SPACING ? 0.06f : 1 };
-  if (frame->has_cells)
+  if (frame->has_colors)
     pen = (QuoPen) { .style = QUO_STYLE_SOLID, .width = 1.8f, .tint = frame->lane_tint };
   if (span->life == QUO_LIFE_PAUSED)
     pen = (QuoPen) { .style = QUO_STYLE_NODE_PAUSED, .dash = QUO_DASH_DASHED,
@@ -97,13 +98,15 @@ mark_life (QuoSpaceFrame     *frame,
   QuoBox box = { (float) (x - 7), (float) (y - 7), 14, 14 };
   quo_labeler_block (frame->self->labeler, &box);
   double width = quo_metrics_get_width (frame->self->metrics, QUO_FONT_SMALL, 0, kind) + 2;
-  QuoLabel label = { .text = kind, .style = styles[span->life],
+  QuoLabel label = { .text = kind,
+                     .style = span->life == QUO_LIFE_DOWN ? QUO_STYLE_TEXT : styles[span->life],
                      .font = QUO_FONT_SMALL, .id = id };
   QuoLabelSpot spots[] = {
     { (float) (x - width / 2), (float) (y - 24) }, { (float) (x + 8), (float) (y - 20) },
     { (float) (x - width / 2), (float) (y + 9) }, { (float) (x + 9), (float) (y - 7) },
   };
   quo_labels_add (frame->self->labels, 90, &label, spots, G_N_ELEMENTS (spots), 0);
+  quo_labeler_insist (frame->self->labeler);
 }
 
 /* Labels a change of role. */
@@ -133,7 +136,7 @@ label_role (QuoSpaceFrame     *frame,
     .text = text->str, .style = QUO_STYLE_STRIP,
     .tint = quo_palette_node_tint (palette, span->role, span->epoch),
     .font = is_leading ? QUO_FONT_SMALL_STRONG : QUO_FONT_SMALL,
-    .id = quo_thing_id (QUO_THING_EVENT, span->event)
+    .id = quo_thing_id (QUO_THING_EVENT, span->event), .is_optional = !is_leading
   };
   if (label.tint == QUO_TINT_NEUTRAL)
     label.style = QUO_STYLE_TEXT_MUTED;
@@ -143,6 +146,8 @@ label_role (QuoSpaceFrame     *frame,
   };
   quo_labels_add (frame->self->labels, is_leading ? 70 : 30, &label, spots,
                   G_N_ELEMENTS (spots), 0);
+  if (is_leading && frame->excerpt != NULL)
+    quo_labeler_insist (frame->self->labeler);
 }
 
 static void
@@ -154,9 +159,13 @@ draw_node (QuoSpaceFrame *frame,
   double y = quo_space_y (frame, node);
   guint next = quo_count_before (spans, n, sizeof *spans, frame->from);
   QuoRoleSpan span = quo_trace_index_span_at (frame->self->index, node, frame->from);
-  double left = next > 0 ? quo_space_x (frame, span.event)
+  double left = frame->excerpt != NULL ? frame->lanes->gutter
+                : next > 0 ? quo_space_x (frame, span.event)
                          : frame->rows.start - frame->view->x - 12;
 
+  /* An excerpt may begin after a node has become the leader. */
+  if (frame->excerpt != NULL && next > 0 && quo_palette_is_leading (frame->palette, span.role))
+    label_role (frame, &span, NULL, left, y);
   while (next < n && spans[next].event < frame->to)
     {
       double right = quo_space_x (frame, spans[next].event);
@@ -179,9 +188,9 @@ quo_space_draw_lanes (QuoSpaceFrame *frame)
 
   for (guint lane = frame->lane_from; lane < frame->lane_to; lane++)
     {
-      guint participant = self->participant_at[lane];
+      guint participant = frame->lanes->participant_at[lane];
       double y = quo_space_y (frame, participant);
-      quo_labeler_block_line (self->labeler, self->gutter, y, frame->right, y, 3);
+      quo_labeler_block_line (self->labeler, frame->lanes->gutter, y, frame->right, y, 3);
       frame->lane_tint = quo_space_process_tint (participant);
       if (participant < n_nodes)
         draw_node (frame, participant);
@@ -189,7 +198,7 @@ quo_space_draw_lanes (QuoSpaceFrame *frame)
         quo_scene_add_line (frame->scene,
                             QUO_PEN (.style = QUO_STYLE_LIFELINE, .width = 1,
                                      .dash = QUO_DASH_DASHED),
-                            self->gutter, y, frame->right, y);
+                            frame->lanes->gutter, y, frame->right, y);
     }
 }
 
@@ -209,7 +218,7 @@ draw_role_bar (QuoSpaceFrame *frame,
     pen = (QuoPen) { .style = QUO_STYLE_NODE_DOWN, .paint = QUO_PAINT_FILL };
   else if (tint == QUO_TINT_NEUTRAL)
     return;
-  quo_scene_add_rectangle (frame->scene, &pen, frame->self->gutter - width, y - height / 2,
+  quo_scene_add_rectangle (frame->scene, &pen, frame->lanes->gutter - width, y - height / 2,
                            width, height, 0);
 }
 
@@ -223,13 +232,13 @@ draw_held_value (QuoSpaceFrame      *frame,
   QuoSpaceTime *self = frame->self;
   g_autofree char *value = quo_held_value_fit (held, self->replay, node,
                                                self->metrics, QUO_FONT_SMALL,
-                                               self->gutter - 14);
+                                               frame->lanes->gutter - 14);
 
   if (value != NULL)
     quo_scene_add_text (frame->scene,
                         QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL,
                                  .align = QUO_ALIGN_END),
-                        self->gutter - 9, y, value);
+                        frame->lanes->gutter - 9, y, value);
 }
 
 /* Writes the name of a process on its colour. */
@@ -240,7 +249,7 @@ draw_badge (QuoSpaceFrame *frame,
             double         y)
 {
   double width = MAX (quo_glyph_width (frame->scene, QUO_FONT_STRONG, name) + 10, 24);
-  double x = frame->self->gutter - 5 - width;
+  double x = frame->lanes->gutter - 5 - width;
   char buffer[32];
 
   quo_scene_begin_group (frame->scene, QUO_STYLE_NODE, quo_thing_id (QUO_THING_PARTICIPANT, node),
@@ -269,37 +278,39 @@ quo_space_draw_names (QuoSpaceFrame *frame)
   guint every = (guint) MAX (ceil (letters / frame->spacing), 1);
   guint32 n_events = quo_trace_find (self->trace, frame->view->time);
   double height = frame->view->height - frame->foot;
-  gboolean has_values = frame->spacing >= VALUE_SPACING &&
+  gboolean has_values = frame->spacing >= VALUE_SPACING && !frame->view->is_whole &&
                         quo_held_value_has_room (self->trace, frame->view);
   QuoHeldValue held = { .field = -1 };
 
   if (has_values)
     quo_held_value_look (&held, self->index, self->replay, frame->view);
-  quo_scene_push_clip (frame->scene, 0, frame->head, self->gutter, height - frame->head);
-  quo_scene_add_rectangle (frame->scene,
-                           QUO_PEN (.style = QUO_STYLE_HEAD, .paint = QUO_PAINT_WASH),
-                           0, frame->head, self->gutter, height - frame->head, 0);
+  quo_scene_push_clip (frame->scene, 0, frame->head, frame->lanes->gutter, height - frame->head);
+  if (!frame->view->is_picture)
+    quo_scene_add_rectangle (frame->scene,
+                             QUO_PEN (.style = QUO_STYLE_HEAD, .paint = QUO_PAINT_WASH),
+                             0, frame->head, frame->lanes->gutter, height - frame->head, 0);
   for (guint lane = frame->lane_from; lane < frame->lane_to; lane++)
     {
-      guint participant = self->participant_at[lane];
+      guint participant = frame->lanes->participant_at[lane];
       double y = quo_space_y (frame, participant);
       char buffer[32];
-      if (lane % every != 0 || y < frame->head + 7 || y > height - 7)
+      if ((lane % every != 0 && !quo_view_emphasizes (frame->view, participant)) ||
+          y < frame->head + 7 || y > height - 7)
         continue;
       QuoFont font = participant >= n_nodes ? QUO_FONT_BODY
                      : frame->spacing < 20 ? QUO_FONT_SMALL : QUO_FONT_STRONG;
       const char *label = quo_trace_label (self->trace, participant, buffer);
       g_autofree char *text = quo_metrics_fit (self->metrics, font, 0, label,
-                                               self->gutter - 16);
+                                               frame->lanes->gutter - 16);
       quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
       /* A picture of a period has no current time, so only its lanes show the roles. */
       if (participant < n_nodes && !frame->view->is_whole)
         {
           draw_role_bar (frame, participant, n_events, y);
-          draw_held_value (frame, &held, participant, y + (frame->has_cells ? 16 : 11));
+          draw_held_value (frame, &held, participant, y + (frame->has_colors ? 16 : 11));
         }
       quo_scene_set_layer (frame->scene, QUO_LAYER_STILL);
-      if (frame->has_cells && participant < n_nodes)
+      if (frame->has_colors && participant < n_nodes)
         {
           draw_badge (frame, participant, text, has_values ? y - 9 : y);
           continue;
@@ -309,14 +320,13 @@ quo_space_draw_names (QuoSpaceFrame *frame)
                                    .align = QUO_ALIGN_END, .title = label,
                                    .id = quo_thing_id (QUO_THING_PARTICIPANT,
                                                        participant)),
-                          self->gutter - 9,
+                          frame->lanes->gutter - 9,
                           has_values && participant < n_nodes ? y - 2 : y + 4.5, text);
     }
   quo_scene_pop_clip (frame->scene);
-  quo_scene_add_line (frame->scene, QUO_PEN (.style = QUO_STYLE_HEAD), self->gutter,
-                      frame->head, self->gutter, height);
-  quo_scene_add_line (frame->scene, QUO_PEN (.style = QUO_STYLE_HEAD), 0, frame->head,
-                      frame->view->width, frame->head);
+  if (!frame->view->is_picture)
+    quo_scene_add_line (frame->scene, QUO_PEN (.style = QUO_STYLE_HEAD), frame->lanes->gutter,
+                        frame->head, frame->lanes->gutter, height);
 }
 
 /* A change of the network's cuts stands across all lifelines. */
@@ -333,13 +343,14 @@ draw_link_change (QuoSpaceFrame *frame,
   gboolean is_good = read.what == QUO_LINKS_HEAL || read.what == QUO_LINKS_RESTORE;
   quo_describe_event (self->trace, &read, text);
   guint64 id = quo_thing_id (QUO_THING_EVENT, event);
-  QuoStyle style = is_good ? QUO_STYLE_GOOD : QUO_STYLE_BAD;
+  QuoStyle style = is_good ? QUO_STYLE_GOOD : QUO_STYLE_WARN;
   quo_scene_add_line (frame->scene,
                       QUO_PEN (.style = style, .dash = QUO_DASH_DASHED, .width = 1.4f,
                                .id = id, .title = text->str),
                       x, frame->head, x, frame->view->height - frame->foot);
   g_autofree char *fitted = quo_metrics_fit (self->metrics, QUO_FONT_SMALL, 0, text->str,
-                                             CHANGE_WIDTH);
+                                             frame->view->is_picture ? 2 * CHANGE_WIDTH
+                                                                     : CHANGE_WIDTH);
   double width = quo_metrics_get_width (self->metrics, QUO_FONT_SMALL, 0, fitted) + 2;
   QuoLabel label = { .text = fitted, .style = style, .font = QUO_FONT_SMALL,
                      .id = id };
@@ -350,6 +361,7 @@ draw_link_change (QuoSpaceFrame *frame,
     { (float) x + 4, low }, { (float) (x - width - 4), low },
   };
   quo_labels_add (frame->self->labels, 80, &label, spots, G_N_ELEMENTS (spots), 0);
+  quo_labeler_insist (frame->self->labeler);
 }
 
 static void
@@ -371,16 +383,31 @@ draw_violation (QuoSpaceFrame *frame,
                       QUO_PEN (.style = QUO_STYLE_BAD, .paint = QUO_PAINT_FILL, .id = id,
                                .title = text->str),
                       QUO_MARK_DIAMOND, x, y, 15, 0);
+  /* The disc of an event would cover the mark. */
+  if (frame->has_cells)
+    quo_scene_add_ellipse (frame->scene,
+                           QUO_PEN (.style = QUO_STYLE_BAD, .paint = QUO_PAINT_STROKE, .width = 2,
+                                    .id = id, .title = text->str),
+                           x, y, QUO_SPACE_DISC + 3, QUO_SPACE_DISC + 3);
   const char *name = quo_declared_name (
     frame->palette->declaration->invariants[read.what].id);
-  double width = quo_metrics_get_width (self->metrics, QUO_FONT_SMALL_STRONG, 0, name) + 2;
-  QuoLabel label = { .text = name, .style = QUO_STYLE_BAD,
+  g_autofree char *broken = g_strdup_printf (_("%s violated"), name);
+  QuoLabel label = { .text = broken, .style = QUO_STYLE_BAD,
                      .font = QUO_FONT_SMALL_STRONG, .id = id };
-  QuoLabelSpot spots[] = {
-    { (float) (x - width / 2), (float) y - 24 }, { (float) x + 9, (float) y - 20 },
-    { (float) (x - width - 9), (float) y - 20 }, { (float) (x - width / 2), (float) y + 10 },
-  };
-  quo_labels_add (frame->self->labels, 95, &label, spots, G_N_ELEMENTS (spots), 0);
+  float width = (float) quo_labels_width (self->labels, &label);
+  float last = (float) frame->view->width - width - 3;
+  const float lefts[] = { (float) x - width / 2, (float) x + 16, (float) x - width - 16 };
+  const float tops[] = { -31, 17, -56, 42, -72, 58 };
+  QuoLabelSpot spots[G_N_ELEMENTS (lefts) * G_N_ELEMENTS (tops)];
+  guint n = 0;
+
+  /* The event may have a stamp on one side, and further violations. */
+  for (guint i = 0; i < G_N_ELEMENTS (tops); i++)
+    for (guint k = 0; k < G_N_ELEMENTS (lefts) && (i < 2 || ABS (tops[i]) < frame->spacing); k++)
+      spots[n++] = (QuoLabelSpot) { x < frame->view->width ? MIN (lefts[k], last) : lefts[k],
+                                    (float) y + tops[i] };
+  quo_labels_add (self->labels, 95, &label, spots, n, 0);
+  quo_labeler_insist (self->labeler);
 }
 
 static void
@@ -393,7 +420,8 @@ draw_marks (QuoSpaceFrame *frame,
   guint low = quo_count_before (marks, n, sizeof *marks, frame->from);
 
   for (guint i = low; i < n && marks[i] < frame->to && i - low < MARKS_MAX; i++)
-    draw (frame, marks[i]);
+    if (frame->excerpt == NULL || quo_rows_shows (&frame->rows, marks[i]))
+      draw (frame, marks[i]);
 }
 
 /* Draws changes of the links, and violations of invariants. */
@@ -401,7 +429,8 @@ void
 quo_space_draw_marks (QuoSpaceFrame *frame)
 {
   draw_marks (frame, QUO_EVENT_LINKS, draw_link_change);
-  draw_marks (frame, QUO_EVENT_VIOLATION, draw_violation);
+  if (quo_view_shows (frame->view, QUO_FIGURE_VERDICT))
+    draw_marks (frame, QUO_EVENT_VIOLATION, draw_violation);
 }
 
 /* Highlights a lane or a hovered event. draw_point () highlights selected events. */

@@ -35,15 +35,18 @@ legend_text (QuoSpaceTime  *self,
              const QuoView *view)
 {
   const QuoPalette *palette = quo_trace_index_palette (self->index);
-  gboolean has_stamps = quo_stamps_are_own (self->stamps) && palette->stamp >= 0;
+  gboolean has_stamps = quo_stamps_are_own (self->stamps) &&
+                        (self->hidden & QUO_FIGURE_VECTORS) == 0;
+  gboolean has_lamport = palette->lamport >= 0 && (self->hidden & QUO_FIGURE_LAMPORT) == 0;
   gboolean is_picture = view->is_picture || view->is_whole;
   gint64 counts[QUO_STAMPS_PARTICIPANTS_MAX];
 
   if (self->n_cells > 0 && g_hash_table_size (self->versions) > 0)
     return _("box: version vector and values; each value has a dot (write ID)");
   if (self->n_cells > 0)
-    return is_picture ? "" : _("select an event to see its causal past");
-  if (has_stamps && palette->lamport >= 0)
+    return is_picture ? (has_stamps || has_lamport ? "" : NULL)
+                      : _("select an event to see its causal past");
+  if (has_stamps && has_lamport)
     return is_picture
              ? _("number: Lamport timestamp · braces: vector clock")
              : _("number: Lamport timestamp · braces: vector clock · select an event to see its "
@@ -69,6 +72,8 @@ quo_space_foot_height (QuoSpaceTime  *self,
   gboolean has_one = event_of (self, view->selected) != QUO_NO_EVENT;
   gboolean has_two = has_one && event_of (self, view->selected_second) != QUO_NO_EVENT;
 
+  if (!quo_view_shows (view, QUO_FIGURE_LEGEND))
+    return quo_space_cards_height (self, view);
   if (!has_one && legend_text (self, view) == NULL)
     return 0;
   return quo_space_cards_height (self, view) + (has_two ? 2 * LINE + 10 : LINE + 6);
@@ -104,9 +109,11 @@ add_cell_entries (QuoSpaceFrame *frame,
                           quo_stamps_are_hybrid (frame->self->stamps)
                             ? _("(time, counter): hybrid timestamp")
                             : _("L: Lamport timestamp") };
-  guint n = frame->palette->lamport >= 0 && frame->selected == QUO_NO_EVENT ? 3 : 2;
+  guint n = frame->palette->lamport >= 0 && frame->selected == QUO_NO_EVENT
+            && (quo_view_shows (frame->view, QUO_FIGURE_LAMPORT)
+                || quo_stamps_are_hybrid (frame->self->stamps)) ? 3 : 2;
 
-  for (guint i = 0; i < n; i++)
+  for (guint i = frame->has_cells ? 0 : 2; i < n; i++)
     {
       double sign = i < 2 ? 17 : 0;
 
@@ -138,7 +145,7 @@ draw_legend (QuoSpaceFrame *frame,
                  _("causal future"), &x, y);
       add_entry (frame, QUO_PEN (.style = QUO_STYLE_EVENT), _("concurrent"), &x, y);
     }
-  if (frame->has_cells)
+  if (frame->has_colors)
     add_cell_entries (frame, &x, y);
   if (frame->selected == QUO_NO_EVENT && text != NULL && x + 120 < frame->view->width)
     quo_glyph_fit (frame->scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL),
@@ -268,10 +275,13 @@ quo_space_draw_foot (QuoSpaceFrame *frame)
 
   if (frame->foot <= 0)
     return;
-  quo_scene_add_rectangle (frame->scene,
-                           QUO_PEN (.style = QUO_STYLE_HEAD, .paint = QUO_PAINT_WASH),
-                           0, top, frame->view->width, frame->foot, 0);
+  if (!frame->view->is_picture)
+    quo_scene_add_rectangle (frame->scene,
+                             QUO_PEN (.style = QUO_STYLE_HEAD, .paint = QUO_PAINT_WASH),
+                             0, top, frame->view->width, frame->foot, 0);
   quo_space_draw_cards (frame, top);
+  if (!quo_view_shows (frame->view, QUO_FIGURE_LEGEND))
+    return;
   top += quo_space_cards_height (self, frame->view);
   draw_legend (frame, top + 3 + LINE / 2);
   if (frame->selected == QUO_NO_EVENT || second == QUO_NO_EVENT ||

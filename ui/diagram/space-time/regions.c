@@ -14,16 +14,16 @@ static double
 find_edge (QuoSpaceFrame *frame, guint lane, gboolean is_past)
 {
   QuoSpaceTime *self = frame->self;
-  guint node = self->participant_at[lane];
+  guint node = frame->lanes->participant_at[lane];
   guint32 event = is_past ? quo_cones_past (self->cones, node, frame->from)
                           : quo_cones_future (self->cones, node, frame->to);
   double margin = frame->rows.is_to_scale ? 2 : MIN (0.42 * frame->rows.row_height, 40);
 
   if (event == QUO_NO_EVENT)
-    return is_past ? self->gutter : frame->right;
+    return is_past ? frame->lanes->gutter : frame->right;
   if (event == frame->selected)
     margin = frame->has_cells ? QUO_SPACE_DISC / 2 : 0;
-  return CLAMP (quo_space_x (frame, event) + (is_past ? margin : -margin), self->gutter,
+  return CLAMP (quo_space_x (frame, event) + (is_past ? margin : -margin), frame->lanes->gutter,
                 frame->right);
 }
 
@@ -33,13 +33,13 @@ shade (QuoSpaceFrame *frame, gboolean is_past)
 {
   guint n = frame->lane_to - frame->lane_from;
   g_autofree QuoPoint *points = g_new0 (QuoPoint, n + 4);
-  double side = is_past ? frame->self->gutter : frame->right;
+  double side = is_past ? frame->lanes->gutter : frame->right;
   double bottom = frame->view->height - frame->foot;
 
   for (guint i = 0; i < n; i++)
     points[i + 1]
       = quo_glyph_point (find_edge (frame, frame->lane_from + i, is_past),
-                         quo_space_y (frame, frame->self->participant_at[frame->lane_from + i]));
+                         quo_space_y (frame, frame->lanes->participant_at[frame->lane_from + i]));
   points[0] = quo_glyph_point (points[1].x, frame->head);
   points[n + 1] = quo_glyph_point (points[n].x, bottom);
   points[n + 2] = quo_glyph_point (side, bottom);
@@ -59,7 +59,7 @@ name_region (QuoSpaceFrame *frame, guint nth, QuoStyle style, const char *text)
   for (guint end = 0; end < 2; end++)
     {
       guint lane = end == 0 ? frame->lane_from : frame->lane_to - 1;
-      double edges[] = { frame->self->gutter, find_edge (frame, lane, TRUE),
+      double edges[] = { frame->lanes->gutter, find_edge (frame, lane, TRUE),
                          find_edge (frame, lane, FALSE), MIN (frame->right, frame->view->width) };
       double x = (edges[nth] + edges[nth + 1] - width) / 2;
       double y = end == 0 ? frame->head + 13 : frame->view->height - frame->foot - 13;
@@ -85,7 +85,7 @@ quo_space_draw_regions (QuoSpaceFrame *frame)
 void
 quo_space_name_regions (QuoSpaceFrame *frame)
 {
-  if (frame->selected == QUO_NO_EVENT || frame->lane_to == frame->lane_from || !frame->has_cells)
+  if (frame->selected == QUO_NO_EVENT || frame->lane_to == frame->lane_from || !frame->has_colors)
     return;
   name_region (frame, 0, QUO_STYLE_PAST, _ ("Causal past"));
   name_region (frame, 1, QUO_STYLE_TEXT_MUTED, _ ("Concurrent"));

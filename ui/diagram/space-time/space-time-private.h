@@ -7,6 +7,7 @@
 #include "diagram/shared/held-value.h"
 #include "diagram/shared/labels.h"
 #include "diagram/shared/rows.h"
+#include "diagram/shared/writers.h"
 #include "diagram/space-time/cones.h"
 #include "diagram/space-time/stamps.h"
 #include "sim/describe.h"
@@ -27,6 +28,10 @@ G_BEGIN_DECLS
 /* The size of a cell, and the radius of an event that has cells, px. */
 #define QUO_SPACE_CELL 20.0
 #define QUO_SPACE_DISC 13.0
+/* The radius of any other event, px. */
+#define QUO_SPACE_DOT 4.0
+/* The height of the strip with the times, px. */
+#define QUO_SPACE_HEAD 28.0
 /* The height of the box with a version vector and its values, px. */
 #define QUO_SPACE_VERSION 32.0
 
@@ -39,13 +44,43 @@ typedef struct
   char   scalar[40]; /* the Lamport or hybrid timestamp; may be empty */
 } QuoSpaceVector;
 
-/* A message that is still to be labelled with its vector, view px. */
+/* A message, in view px. At the share t of its height, it is 4 t (1 - t) @bend right of a
+ * straight line. */
 typedef struct
 {
   guint32  send;
   QuoPoint from;
   QuoPoint to;
+  double   bend;
+  gboolean has_pill; /* its vector is still to be drawn on it */
 } QuoSpaceArrow;
+
+typedef struct
+{
+  guint  n;
+  guint *participant_at; /* by lane */
+  guint *lane_of;        /* by participant; G_MAXUINT: none */
+  double gutter;         /* width of the names */
+} QuoSpaceLanes;
+
+/* Events of an excerpt that share their time and their x. */
+typedef struct
+{
+  guint32 event; /* the first */
+  double  x;
+} QuoSpaceColumn;
+
+/* The interval that a picture has room for, spaced as its labels need. */
+typedef struct
+{
+  guint32       from;    /* events */
+  guint32       to;
+  GArray       *columns; /* of QuoSpaceColumn */
+  QuoSpaceLanes lanes;
+  guint         hidden;  /* of QuoFigurePart: the view's, and vectors that are too long */
+  gboolean      is_all;
+  double        length;  /* that the labels ask for, with margins, px */
+} QuoSpaceExcerpt;
 
 typedef struct
 {
@@ -62,13 +97,13 @@ typedef struct
   double         offsets_row;    /* px of a row that the stamps have room in */
   QuoCones      *cones;
   QuoStamps     *stamps;
-  guint          n;              /* lanes */
-  guint         *participant_at; /* by lane */
-  guint         *lane_of;        /* by participant; G_MAXUINT: none */
+  QuoWriters    *writers;
+  QuoSpaceLanes  lanes;
+  gboolean       labels_senders; /* a log describes the events that send, and not the messages */
+  guint          hidden;         /* the clocks that stamps omit; of QuoFigurePart */
   GArray        *acted;          /* of guint: nodes, in the order of their first events */
   guint8        *has_acted;      /* by node */
   guint32        n_ordered;      /* events that were looked at for it */
-  double         gutter;
 
   /* The stamps that were drawn, by event: they never change. */
   GHashTable    *texts_of;
@@ -78,7 +113,9 @@ typedef struct
   QuoLabeler    *labeler;
   QuoLabels     *labels;
   GArray        *crossing;       /* of guint32 */
-  GArray        *points;         /* of QuoSpacePoint, one a lane: not yet drawn */
+  GArray        *points;         /* of QuoSpacePoint */
+  GArray        *obstacles;      /* of QuoPoint: the same, by lane and from left to right */
+  GHashTable    *groups;         /* of the labels that arrows share */
   GArray        *claimed;     /* of QuoBox: see quo_space_claim() */
   GArray        *arrows;      /* of QuoSpaceArrow */
 
@@ -105,6 +142,8 @@ typedef struct
   const QuoView    *view;
   QuoScene         *scene;
   const QuoPalette *palette;
+  const QuoSpaceLanes   *lanes;
+  const QuoSpaceExcerpt *excerpt;        /* NULL: the rows place the events */
   QuoRows           rows;                /* along the time axis: y is x here */
   double            spacing;             /* of lanes */
   double            first_lane;          /* where it is, content px */
@@ -120,10 +159,18 @@ typedef struct
   guint32           selected;            /* QUO_NO_EVENT: nothing to compare with */
   char              tick[QUO_AXIS_TEXT]; /* the time that was written last */
   double            tick_end; /* its right edge */
-  gboolean          has_cells; /* there is room for them */
+  gboolean          has_colors; /* each process has its own */
+  gboolean          has_cells; /* vectors are shown, and there is room for them */
+  guint             n_unstamped; /* events whose vectors found no room */
   double            now;       /* where a hidden future begins, view px; or G_MAXDOUBLE */
   guint             lane_tint; /* of the lane that is being drawn */
 } QuoSpaceFrame;
+
+/* arrows.c */
+QuoPoint quo_space_arrow_point (const QuoSpaceArrow *arrow, double share);
+void quo_space_route_arrow (const QuoSpaceFrame *frame, QuoSpaceArrow *arrow);
+void quo_space_add_arrow (QuoSpaceFrame *frame, const QuoSpaceArrow *arrow, const QuoPen *pen);
+gboolean quo_space_covers_arrow (const QuoSpaceFrame *frame, QuoBox box, const QuoSpaceArrow *own);
 
 /* cards.c */
 double      quo_space_cards_height  (QuoSpaceTime        *self,
@@ -131,13 +178,36 @@ double      quo_space_cards_height  (QuoSpaceTime        *self,
 void        quo_space_draw_cards    (QuoSpaceFrame       *frame,
                                      double               top);
 
+/* draw.c */
+double quo_space_height (QuoSpaceTime *self, const QuoView *view, const QuoSpaceExcerpt *excerpt);
+guint quo_space_lanes_max (QuoSpaceTime *self, const QuoView *view);
+guint quo_space_draw (QuoSpaceTime *self, const QuoView *view, const QuoRows *rows,
+                     const QuoSpaceExcerpt *excerpt, QuoScene *scene);
+
 /* events.c */
 guint       quo_space_count         (QuoSpaceFrame *frame);
-void        quo_space_draw_messages (QuoSpaceFrame *frame);
+void        quo_space_find_points   (QuoSpaceFrame *frame);
+void        quo_space_place_note    (QuoSpaceFrame  *frame,
+                                     const QuoLabel *label,
+                                     QuoPoint        at,
+                                     gboolean        has_disc,
+                                     gboolean        is_notable);
 void        quo_space_draw_points   (QuoSpaceFrame *frame);
 void        quo_space_draw_density  (QuoSpaceFrame *frame);
 
+/* excerpt.c */
+QuoSpaceExcerpt *quo_space_excerpt_new (QuoSpaceTime *self, const QuoView *view,
+                                        const QuoRows *rows, guint lanes_max, guint columns_max);
+void quo_space_excerpt_free (QuoSpaceExcerpt *self);
+char *quo_space_excerpt_tally (QuoSpaceTime *self, const QuoView *view, const QuoRows *rows,
+                               const QuoSpaceExcerpt *excerpt);
+
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoSpaceExcerpt, quo_space_excerpt_free)
+
 /* frame.c */
+void     quo_space_hide (QuoSpaceTime *self, guint hidden);
+gboolean quo_space_is_faint (const QuoSpaceFrame *frame, guint32 event);
+char    *quo_space_wrap (QuoSpaceTime *self, const char *text);
 const char *quo_space_stamp_text    (QuoSpaceTime  *self,
                                      guint32        event);
 double   quo_space_x    (const QuoSpaceFrame *frame,
@@ -160,14 +230,24 @@ double quo_space_foot_height (QuoSpaceTime  *self,
                               const QuoView *view);
 void   quo_space_draw_foot   (QuoSpaceFrame *frame);
 
+/* messages.c */
+char *quo_space_message_label (QuoSpaceTime *self, const QuoEvent *send, gboolean may_wrap);
+void quo_space_draw_messages (QuoSpaceFrame *frame);
+void quo_space_label_pills (QuoSpaceFrame *frame);
+
 /* regions.c */
 void        quo_space_draw_regions  (QuoSpaceFrame       *frame);
 void        quo_space_name_regions  (QuoSpaceFrame       *frame);
 
 /* spacing.c */
+double quo_space_stamp_half (QuoSpaceTime *self,
+                             guint32       event);
 void quo_space_place_rows (QuoSpaceTime  *self,
                            QuoRows       *rows);
 void quo_space_draw_quiet (QuoSpaceFrame *frame);
+
+/* time-axis.c */
+void quo_space_draw_axis (QuoSpaceFrame *frame);
 
 /* vectors.c */
 guint          quo_space_process_tint       (guint                 node);
@@ -193,7 +273,13 @@ double         quo_space_draw_cells         (QuoSpaceFrame        *frame,
 void           quo_space_draw_vector        (QuoSpaceFrame        *frame,
                                              const QuoSpacePoint  *point,
                                              const QuoSpaceVector *vector);
-void           quo_space_draw_pills         (QuoSpaceFrame        *frame);
+gboolean       quo_space_draw_pill          (QuoSpaceFrame        *frame,
+                                             const QuoSpaceArrow  *arrow);
+gboolean       quo_space_claim_near         (QuoSpaceFrame        *frame,
+                                             QuoPoint              point,
+                                             const double         *aways,
+                                             guint                 n_aways,
+                                             QuoBox               *box);
 char          *quo_space_message_name       (QuoSpaceTime         *self,
                                              guint32               send);
 gboolean       quo_space_goes_above         (const QuoSpaceFrame  *frame,

@@ -28,9 +28,9 @@ typedef struct
 } Last;
 
 /* Half of the room that a point's stamp takes, px. */
-static double
-stamp_half (QuoSpaceTime *self,
-            guint32       event)
+double
+quo_space_stamp_half (QuoSpaceTime *self,
+                      guint32       event)
 {
   if (self->n_cells > 0)
     {
@@ -63,7 +63,7 @@ find_place (QuoSpaceTime  *self,
       guint node = quo_trace_node (self->trace, i);
       if (!quo_stamps_is_visible (kind) || node == G_MAXUINT || !quo_rows_shows (rows, i))
         continue;
-      double apart = (last[node].half + stamp_half (self, i)) / self->offsets_row;
+      double apart = (last[node].half + quo_space_stamp_half (self, i)) / self->offsets_row;
       if (last[node].x >= 0)
         x = MAX (x, last[node].x + MAX (apart, SAME_ROW));
       guint32 send = quo_trace_cause (self->trace, i);
@@ -85,7 +85,7 @@ note_places (QuoSpaceTime *self,
     {
       guint node = quo_trace_node (self->trace, i);
       if (quo_stamps_is_visible (quo_trace_kind (self->trace, i)) && node != G_MAXUINT)
-        last[node] = (Last) { x, stamp_half (self, i) };
+        last[node] = (Last) { x, quo_space_stamp_half (self, i) };
     }
 }
 
@@ -167,12 +167,12 @@ label_quiet (QuoSpaceFrame *frame,
   guint n = 0;
 
   /* The label of a band at the edge moves into the view. */
-  if (x > self->gutter && x < frame->view->width)
-    x = CLAMP (x, self->gutter + width / 2 + 3, frame->view->width - width / 2 - 3);
+  if (x > frame->lanes->gutter && x < frame->view->width)
+    x = CLAMP (x, frame->lanes->gutter + width / 2 + 3, frame->view->width - width / 2 - 3);
   for (guint lane = frame->lane_from; lane < frame->lane_to && n < G_N_ELEMENTS (spots);
        lane++)
     {
-      double y = quo_space_y (frame, self->participant_at[lane]);
+      double y = quo_space_y (frame, frame->lanes->participant_at[lane]);
       spots[n++] = (QuoLabelSpot) { (float) (x - width / 2),
                                     (float) (y + (frame->spacing - height) / 2) };
     }

@@ -10,6 +10,7 @@
 
 #define CELL_GAP        2.0
 #define SMALL_CELL      16.0
+#define NAME_WIDTH      110.0
 #define CACHED_MAX      50000
 #define NAME_LENGTH_MAX 1 /* of a process whose events are named after it */
 
@@ -63,7 +64,8 @@ quo_space_vector (QuoSpaceTime *self, guint32 event)
 
   g_autofree char *scalar = quo_stamps_scalar_text (self->stamps, event);
 
-  if (scalar != NULL)
+  if (scalar != NULL
+      && ((self->hidden & QUO_FIGURE_LAMPORT) == 0 || quo_stamps_are_hybrid (self->stamps)))
     g_strlcpy (vector.scalar, scalar, sizeof vector.scalar);
   g_hash_table_insert (self->vectors, GUINT_TO_POINTER (event), g_memdup2 (&vector, sizeof vector));
   return vector;
@@ -193,6 +195,8 @@ quo_space_stamp_width (QuoSpaceTime *self, const QuoSpaceVector *vector)
 {
   if (!quo_space_vector_has_changed (vector))
     return 0;
+  if ((self->hidden & QUO_FIGURE_VECTORS) != 0)
+    return ceil (quo_metrics_get_width (self->metrics, QUO_FONT_STRONG, 0, vector->scalar));
   return cells_width (self, vector, QUO_SPACE_CELL)
          + (*vector->scalar != '\0'
               ? 3 + ceil (quo_metrics_get_width (self->metrics, QUO_FONT_SMALL, 0, vector->scalar))
@@ -206,7 +210,7 @@ quo_space_claim (QuoSpaceFrame *frame, QuoBox box)
   GArray *claimed = frame->self->claimed;
 
   if (box.y < frame->head || box.y + box.height > frame->view->height - frame->foot
-      || box.x < frame->self->gutter || box.x + box.width > frame->view->width)
+      || box.x < frame->lanes->gutter || box.x + box.width > frame->view->width)
     return FALSE;
   for (guint i = 0; i < claimed->len; i++)
     if (quo_boxes_overlap (&box, &g_array_index (claimed, QuoBox, i)))
@@ -214,6 +218,33 @@ quo_space_claim (QuoSpaceFrame *frame, QuoBox box)
   g_array_append_val (claimed, box);
   quo_labeler_block (frame->self->labeler, &box);
   return TRUE;
+}
+
+/* Reserves a place for @box, whose size is set, at one of the vertical distances @aways from
+ * @point. It is centred, or moved sideways to keep clear of an arrow. */
+gboolean
+quo_space_claim_near (QuoSpaceFrame *frame,
+                      QuoPoint point,
+                      const double *aways,
+                      guint n_aways,
+                      QuoBox *box)
+{
+  static const double shifts[] = { 0, 0.5, -0.5, 1, -1 };
+  double reach = MAX (box->width / 2 - 6, 0);
+
+  for (guint may_cover = 0; may_cover < 2; may_cover++)
+    for (guint i = 0; i < n_aways * G_N_ELEMENTS (shifts); i++)
+      {
+        double x = point.x - box->width / 2 + shifts[i % G_N_ELEMENTS (shifts)] * reach;
+
+        box->x
+          = (float) MAX (MIN (x, frame->view->width - box->width - 1), frame->lanes->gutter + 1);
+        box->y = (float) (point.y + aways[i / G_N_ELEMENTS (shifts)] - box->height / 2);
+        if ((may_cover == 1 || !quo_space_covers_arrow (frame, *box, NULL))
+            && quo_space_claim (frame, *box))
+          return TRUE;
+      }
+  return FALSE;
 }
 
 /* A vector stands opposite the event's arrow, or else on the outer side of its lane. */
@@ -224,15 +255,15 @@ quo_space_goes_above (const QuoSpaceFrame *frame, const QuoSpacePoint *point, gu
   QuoEvent event;
 
   if (frame->spacing < 2 * (QUO_SPACE_DISC + QUO_SPACE_CELL) + 16)
-    return FALSE;
+    return frame->view->is_picture && frame->lanes->lane_of[node] == 0;
   for (guint32 i = point->first; i <= point->last; i++)
     {
       quo_trace_read (self->trace, i, &event);
       if (event.node == node && (event.kind == QUO_EVENT_SEND || event.kind == QUO_EVENT_DELIVER)
           && event.to < self->n_cells)
-        return self->lane_of[event.to] > self->lane_of[node];
+        return frame->lanes->lane_of[event.to] > frame->lanes->lane_of[node];
     }
-  return 2 * self->lane_of[node] + 1 < self->n;
+  return 2 * frame->lanes->lane_of[node] + 1 < frame->lanes->n;
 }
 
 /* Draws the vector of a point above or below it. */
@@ -242,33 +273,36 @@ quo_space_draw_vector (QuoSpaceFrame *frame,
                        const QuoSpaceVector *vector)
 {
   QuoSpaceTime *self = frame->self;
-  double width = quo_space_stamp_width (self, vector);
-  double away = QUO_SPACE_DISC + 6 + QUO_SPACE_CELL / 2;
-  double x = point->x - cells_width (self, vector, QUO_SPACE_CELL) / 2;
+  double away = (frame->has_cells ? QUO_SPACE_DISC : 0) + 6 + QUO_SPACE_CELL / 2;
+  QuoBox box = quo_glyph_box (0, 0, quo_space_stamp_width (self, vector), QUO_SPACE_CELL);
 
-  if (width <= 0 || point->x < self->gutter || point->x > frame->view->width)
+  if (box.width <= 0 || point->x < frame->lanes->gutter || point->x > frame->view->width)
     return;
-  x = MAX (MIN (x, frame->view->width - width - 1), self->gutter + 1);
   if (quo_space_goes_above (frame, point, vector->node))
     away = -away;
-  for (guint side = 0; side < 2; side++)
-    {
-      double y = quo_space_y (frame, vector->node) + (side == 0 ? away : -away);
 
-      if (!quo_space_claim (frame,
-                            quo_glyph_box (x, y - QUO_SPACE_CELL / 2, width, QUO_SPACE_CELL)))
-        continue;
-      quo_scene_begin_group (frame->scene, QUO_STYLE_EVENT,
-                             quo_thing_id (QUO_THING_EVENT, point->first),
-                             quo_space_stamp_text (self, point->last));
-      x = quo_space_draw_cells (frame, vector, x, y, QUO_SPACE_CELL);
-      if (*vector->scalar != '\0')
-        quo_scene_add_text (frame->scene,
-                            QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL), x + 3,
-                            y + 4, vector->scalar);
-      quo_scene_end_group (frame->scene);
+  /* The cells are centred on the event, and not the scalar behind them. */
+  double x
+    = point->x + (frame->has_cells ? box.width - cells_width (self, vector, box.height) : 0) / 2;
+
+  if (!quo_space_claim_near (frame, quo_glyph_point (x, quo_space_y (frame, vector->node)),
+                             (double[]){ away, -away }, 2, &box))
+    {
+      frame->n_unstamped++;
       return;
     }
+
+  double y = box.y + box.height / 2;
+
+  quo_scene_begin_group (frame->scene, QUO_STYLE_EVENT,
+                         quo_thing_id (QUO_THING_EVENT, point->first),
+                         quo_space_stamp_text (self, point->last));
+  x = frame->has_cells ? quo_space_draw_cells (frame, vector, box.x, y, box.height) + 3 : box.x;
+  quo_glyph_text (frame->scene,
+                  QUO_PEN (.style = frame->has_cells ? QUO_STYLE_TEXT_MUTED : QUO_STYLE_TEXT,
+                           .font = frame->has_cells ? QUO_FONT_SMALL : QUO_FONT_STRONG),
+                  x, y, vector->scalar);
+  quo_scene_end_group (frame->scene);
 }
 
 /* Returns the label of a message without the vector, which cells show instead. */
@@ -283,30 +317,47 @@ quo_space_message_name (QuoSpaceTime *self, guint32 send)
 
   const char *end = text->str[0] == '[' ? strchr (text->str, ']') : NULL;
 
-  return quo_metrics_fit (self->metrics, QUO_FONT_SMALL_STRONG, 0,
-                          end != NULL ? end + 1 + (end[1] == ' ') : text->str, 110);
+  const char *name = end != NULL ? end + 1 + (end[1] == ' ') : text->str;
+
+  /* A message without a name has only its contents, in parentheses. */
+  if (end != NULL && name[0] == '(' && g_str_has_suffix (name, ")"))
+    return g_strndup (name + 1, strlen (name) - 2);
+
+  /* A message may be named after its value: "red (red)". */
+  const char *value = strstr (name, " (");
+  gsize length = value != NULL ? (gsize) (value - name) : 0;
+
+  if (length > 0 && strlen (name) == 2 * length + 3 && strncmp (name, value + 2, length) == 0)
+    return g_strndup (name, length);
+  return g_strdup (name);
 }
 
 static gboolean
 draw_pill (QuoSpaceFrame *frame,
            const QuoSpaceArrow *arrow,
            const QuoSpaceVector *vector,
-           const char *name)
+           const char *name,
+           gboolean may_cover)
 {
-  static const double shares[] = { 0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82 };
+  static const double shares[]
+    = { 0.5, 0.44, 0.56, 0.38, 0.62, 0.32, 0.68, 0.26, 0.74, 0.2, 0.8, 0.15, 0.85, 0.1, 0.9 };
   const double height = SMALL_CELL + 7;
   double text = *name != '\0' ? quo_glyph_width (frame->scene, QUO_FONT_SMALL_STRONG, name) + 5 : 0;
   double width = text + cells_width (frame->self, vector, SMALL_CELL) + 10;
   guint sender = quo_trace_node (frame->self->trace, arrow->send);
 
-  for (guint i = 0; i < G_N_ELEMENTS (shares); i++)
+  /* The arrow passes through the middle of the pill, or else through either end. */
+  for (guint i = 0; i < 3 * G_N_ELEMENTS (shares); i++)
     {
-      double x = arrow->from.x + (arrow->to.x - arrow->from.x) * shares[i] - width / 2;
-      double y = arrow->from.y + (arrow->to.y - arrow->from.y) * shares[i];
+      QuoPoint at = quo_space_arrow_point (arrow, shares[i % G_N_ELEMENTS (shares)]);
+      gsize side = i / G_N_ELEMENTS (shares);
+      double x = at.x - (side == 0 ? width / 2 : side == 1 ? 8 : width - 8), y = at.y;
       QuoBox box = quo_glyph_box (x, y - height / 2, width, height);
 
       /* A vector on a lane would look like that of an event. */
-      if (fabs (remainder (y - quo_space_y (frame, sender), frame->spacing)) < height / 2 + 2
+      if (fabs (remainder (y - quo_space_y (frame, sender), frame->spacing))
+            < height / 2 + (frame->spacing > 90 ? 7 : 2)
+          || (!may_cover && quo_space_covers_arrow (frame, box, arrow))
           || !quo_space_claim (frame, box))
         continue;
       quo_scene_begin_group (frame->scene, QUO_STYLE_MESSAGE,
@@ -325,18 +376,17 @@ draw_pill (QuoSpaceFrame *frame,
   return FALSE;
 }
 
-/* Draws the vectors that messages carry, on their arrows, in the room that events have left. */
-void
-quo_space_draw_pills (QuoSpaceFrame *frame)
+/* Draws a message's name and vector on its arrow. Returns FALSE if there is no room. A picture
+ * would rather have a plain label than cover another arrow. */
+gboolean
+quo_space_draw_pill (QuoSpaceFrame *frame, const QuoSpaceArrow *arrow)
 {
-  for (guint i = 0; i < frame->self->arrows->len; i++)
-    {
-      const QuoSpaceArrow *arrow = &g_array_index (frame->self->arrows, QuoSpaceArrow, i);
-      g_autofree char *name = quo_space_message_name (frame->self, arrow->send);
-      QuoSpaceVector vector;
+  g_autofree char *whole = quo_space_message_name (frame->self, arrow->send);
+  g_autofree char *name = quo_metrics_fit (frame->self->metrics, QUO_FONT_SMALL_STRONG, 0, whole,
+                                           frame->view->is_picture ? 2 * NAME_WIDTH : NAME_WIDTH);
+  QuoSpaceVector vector;
 
-      if (quo_space_message_vector (frame->self, arrow->send, &vector)
-          && !draw_pill (frame, arrow, &vector, name))
-        draw_pill (frame, arrow, &vector, "");
-    }
+  return quo_space_message_vector (frame->self, arrow->send, &vector)
+         && (draw_pill (frame, arrow, &vector, name, FALSE)
+             || (!frame->view->is_picture && draw_pill (frame, arrow, &vector, name, TRUE)));
 }

@@ -134,38 +134,37 @@ quo_space_draw_version (QuoSpaceFrame *frame, const QuoSpacePoint *point)
   char **lines = find_lines (self, point->last);
   guint node = quo_trace_node (self->trace, point->last);
 
-  if (lines == NULL || point->x < self->gutter || point->x > frame->view->width)
+  if (lines == NULL || point->x < frame->lanes->gutter || point->x > frame->view->width)
     return;
 
-  const double near = QUO_SPACE_DISC + 6 + QUO_SPACE_VERSION / 2, far = near + QUO_SPACE_CELL + 2;
-  const double aways[] = { far, -near, -far };
-  double width = quo_space_version_width (self, point->last);
-  double x = MAX (MIN (point->x - width / 2, frame->view->width - width - 1), self->gutter + 1);
-  double side = quo_space_goes_above (frame, point, node) ? -1 : 1;
+  double near = (frame->has_cells ? QUO_SPACE_DISC : QUO_SPACE_DOT) + 6 + QUO_SPACE_VERSION / 2;
+  double side = quo_space_goes_above (frame, point, node) ? -1 : 1, far = near + QUO_SPACE_CELL + 2;
+  double aways[] = { side * near, side * far, -side * near, -side * far };
+  QuoBox box = quo_glyph_box (0, 0, quo_space_version_width (self, point->last), QUO_SPACE_VERSION);
 
-  for (guint i = 0; i < G_N_ELEMENTS (aways); i++)
+  /* A box belongs to the nearest lane. */
+  if (far > frame->spacing * 0.6 + 2 * PAD)
+    aways[1] = aways[3] = -side * near;
+  if (frame->has_colors
+      && quo_space_claim_near (frame, quo_glyph_point (point->x, quo_space_y (frame, node)), aways,
+                               G_N_ELEMENTS (aways), &box))
     {
-      double y = quo_space_y (frame, node) + side * aways[i];
-      QuoBox box = quo_glyph_box (x, y - QUO_SPACE_VERSION / 2, width, QUO_SPACE_VERSION);
+      double middle = box.y + box.height / 2;
 
-      /* A box belongs to the nearest lane. */
-      if (!frame->has_cells || fabs (aways[i]) > frame->spacing * 0.6 + 2 * PAD * (i == 0)
-          || !quo_space_claim (frame, box))
-        continue;
       quo_scene_begin_group (frame->scene, QUO_STYLE_EVENT,
                              quo_thing_id (QUO_THING_EVENT, point->first), NULL);
       quo_glyph_rectangle (frame->scene, QUO_PEN (.style = QUO_STYLE_PANEL), box, 5);
       quo_glyph_text (frame->scene,
                       QUO_PEN (.style = QUO_STYLE_TEXT, .tint = quo_space_process_tint (node),
                                .font = QUO_FONT_SMALL_STRONG),
-                      x + PAD, y - 7.5, lines[0]);
+                      box.x + PAD, middle - 7.5, lines[0]);
       quo_glyph_text (frame->scene, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL),
-                      x + PAD, y + 7.5, lines[1]);
+                      box.x + PAD, middle + 7.5, lines[1]);
       quo_scene_end_group (frame->scene);
       return;
     }
 
-  g_autofree char *text = g_strjoinv (" · ", lines);
+  g_autofree char *text = g_strjoin (" · ", lines[0], lines[1], NULL);
   QuoLabel label = { .text = text,
                      .style = QUO_STYLE_TEXT,
                      .font = QUO_FONT_SMALL,

@@ -1,0 +1,275 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Draws one frame of a space-time diagram. */
+
+#include "diagram/space-time/space-time-private.h"
+
+#include "base/each.h"
+#include "diagram/shared/cursor.h"
+#include "diagram/shared/selection.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+
+#define OUTER_ROOM          34.0 /* for the labels of the outer lanes */
+#define SPACING             82.0
+#define SPACING_MAX         150.0
+#define SPACING_PICTURE     260.0 /* the most in a picture */
+#define SPACING_LABELLED    42.0  /* the least in an excerpt */
+#define SPACING_LEAST       30.0
+#define SPACING_MANY        14.0
+#define SPACING_CROWD       9.0
+#define SPACING_CELLS       140.0
+#define SPACING_CELLS_LEAST 58.0
+#define CELLS_ROOM          66.0 /* above the first lane and below the last, for cells */
+#define CELLS_ROOM_LEAST    44.0
+#define LANES_FEW           16
+#define LANES_LABELLED      24 /* the most in an excerpt */
+
+static double
+head_height (const QuoView *view)
+{
+  return quo_view_shows (view, QUO_FIGURE_AXIS) ? QUO_SPACE_HEAD : 0;
+}
+
+/* Returns the room above the first lane, and below the last, px. */
+static double
+outer_room (QuoSpaceTime *self, const QuoView *view)
+{
+  gboolean is_high = view->height <= 0 || view->height >= 400;
+  gboolean has_cells = quo_view_shows (view, QUO_FIGURE_VECTORS);
+
+  if (self->labels_senders && view->is_picture && is_high)
+    return self->n_cells > 0 ? 2 * CELLS_ROOM_LEAST : CELLS_ROOM_LEAST;
+  if (self->n_cells == 0)
+    return OUTER_ROOM + (view->is_picture && is_high ? 8 : 0);
+  if (g_hash_table_size (self->versions) > 0 && (is_high || view->is_picture))
+    return CELLS_ROOM_LEAST + QUO_SPACE_VERSION + (has_cells ? 2 : -QUO_SPACE_CELL);
+  return is_high && (!view->is_picture || view->selected != 0) ? CELLS_ROOM : CELLS_ROOM_LEAST;
+}
+
+/* Returns the height of everything but the space between the lanes. */
+static double
+frame_height (QuoSpaceTime *self, const QuoView *view)
+{
+  return head_height (view) + 2 * outer_room (self, view) + quo_space_foot_height (self, view);
+}
+
+/* Returns how many lanes have room for labels between them. */
+guint
+quo_space_lanes_max (QuoSpaceTime *self, const QuoView *view)
+{
+  double room = MAX (view->height - frame_height (self, view), 0);
+
+  if (view->height <= 0)
+    return LANES_LABELLED;
+  return CLAMP ((guint) (room / SPACING_LABELLED + 1.01), QUO_SPACE_CELLS_MAX, LANES_LABELLED);
+}
+
+/* As high as there is room for, but never so low that lanes run together. */
+static double
+lane_spacing (QuoSpaceTime *self, const QuoView *view, const QuoSpaceExcerpt *excerpt)
+{
+  guint n = excerpt != NULL ? excerpt->lanes.n : self->lanes.n;
+  double least = n <= LANES_FEW ? SPACING_LEAST : n <= 100 ? SPACING_MANY : SPACING_CROWD;
+
+  if (self->n_cells > 0 && view->height <= 0)
+    return SPACING_CELLS;
+  if (self->n_cells > 0)
+    least = SPACING_CELLS_LEAST;
+  if (view->height <= 0)
+    return n <= 8 ? SPACING : MAX (least, excerpt != NULL ? SPACING_LABELLED : SPACING_MANY);
+  least
+    = view->is_overview || excerpt != NULL ? 1e-3 : MAX (least * MIN (quo_view_zoom (view), 1), 6);
+  return CLAMP ((view->height - frame_height (self, view)) / MAX (n - 1.0, 1), least,
+                view->is_picture ? SPACING_PICTURE : SPACING_MAX);
+}
+
+double
+quo_space_height (QuoSpaceTime *self, const QuoView *view, const QuoSpaceExcerpt *excerpt)
+{
+  guint n = excerpt != NULL ? excerpt->lanes.n : self->lanes.n;
+
+  return frame_height (self, view) + (MAX (n, 1) - 1) * lane_spacing (self, view, excerpt);
+}
+
+static void
+draw_cursor (QuoSpaceFrame *frame)
+{
+  const QuoView *view = frame->view;
+  QuoBox area
+    = quo_glyph_box (frame->lanes->gutter, frame->head, view->width - frame->lanes->gutter,
+                     view->height - frame->foot - frame->head);
+
+  quo_cursor_draw (frame->scene, view, area, quo_rows_time_y (&frame->rows, view->time) - view->x,
+                   TRUE);
+}
+
+static void
+find_lanes (QuoSpaceFrame *frame)
+{
+  const QuoView *view = frame->view;
+  double top = view->y - frame->first_lane;
+  double from = floor ((top + frame->head) / frame->spacing - 0.5);
+  double to = ceil ((top + view->height - frame->foot) / frame->spacing + 0.5);
+
+  frame->lane_from = (guint) CLAMP (from, 0, frame->lanes->n);
+  frame->lane_to = (guint) CLAMP (to, frame->lane_from, frame->lanes->n);
+}
+
+static void
+select_event (QuoSpaceFrame *frame)
+{
+  guint64 selected = frame->view->selected;
+  guint32 event = QUO_NO_EVENT;
+
+  if (quo_thing_kind (selected) == QUO_THING_EVENT)
+    event = (guint32) quo_thing_index (selected);
+  if (frame->view->hides_future && event >= quo_trace_find (frame->self->trace, frame->view->time))
+    event = QUO_NO_EVENT;
+  quo_cones_select (frame->self->cones, event);
+  frame->selected = quo_cones_event (frame->self->cones);
+}
+
+static void
+find_events (QuoSpaceFrame *frame)
+{
+  const QuoView *view = frame->view;
+
+  frame->now = G_MAXDOUBLE;
+  if (frame->excerpt != NULL)
+    {
+      frame->from = frame->excerpt->from;
+      frame->to = frame->excerpt->to;
+      frame->right = view->width - 8;
+      return;
+    }
+  frame->from = quo_rows_event_at (&frame->rows, view->x + frame->lanes->gutter - 8);
+  frame->to = quo_rows_event_at (&frame->rows, view->x + view->width + 8);
+  frame->right = MIN (quo_rows_end_y (&frame->rows) + 14 - view->x, view->width + 8);
+  if (view->hides_future)
+    {
+      frame->now = quo_rows_time_y (&frame->rows, view->time) - view->x;
+      frame->to = MIN (frame->to, quo_trace_find (frame->self->trace, view->time));
+      frame->from = MIN (frame->from, frame->to);
+    }
+  frame->n_seen = quo_space_count (frame);
+  /* A picture of the whole run may have more events, the longer it is. */
+  frame->is_dense = frame->n_seen > QUO_SPACE_EVENTS_MAX + (view->is_whole ? view->width / 4 : 0);
+}
+
+static void
+begin_frame (QuoSpaceFrame *frame)
+{
+  QuoSpaceTime *self = frame->self;
+  const QuoView *view = frame->view;
+  double spare = MAX (view->height - quo_space_height (self, view, frame->excerpt), 0);
+
+  /* Few lanes stand in the middle of a high view. */
+  frame->first_lane = frame->head + outer_room (self, view) + spare / 2;
+  find_lanes (frame);
+  find_events (frame);
+  frame->has_colors = self->n_cells > 0 && frame->spacing >= SPACING_CELLS_LEAST - 8
+                      && !frame->is_dense
+                      && (frame->excerpt != NULL || frame->rows.row_height >= QUO_SPACE_STAMP_ROW);
+  frame->has_cells = frame->has_colors && (self->hidden & QUO_FIGURE_VECTORS) == 0;
+  g_array_set_size (self->claimed, 0);
+  g_array_set_size (self->arrows, 0);
+  g_hash_table_remove_all (self->groups);
+  select_event (frame);
+
+  QuoBox area = quo_glyph_box (frame->lanes->gutter + 1, frame->head + 1,
+                               MAX (view->width - frame->lanes->gutter - 2, 1),
+                               MAX (view->height - frame->head - frame->foot - 2, 1));
+
+  quo_labels_clear (self->labels, &area);
+}
+
+static void
+report_omissions (QuoSpaceFrame *frame)
+{
+  QuoSpaceTime *self = frame->self;
+  const QuoView *view = frame->view;
+  g_autofree char *stamps
+    = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "the timestamp of %u event does not fit",
+                                    "the timestamps of %u events do not fit", frame->n_unstamped),
+                       frame->n_unstamped);
+
+  if (frame->n_unstamped > 0)
+    quo_scene_add_omission (frame->scene, stamps);
+  if (frame->is_dense)
+    quo_scene_add_omission (frame->scene, _ ("there are too many events to draw them one by one"));
+  if ((self->hidden & ~view->hidden) != 0)
+    quo_scene_add_omission (frame->scene, _ ("the vector clocks are too long to be drawn"));
+  if (frame->lane_to - frame->lane_from < frame->lanes->n)
+    quo_scene_add_omission (frame->scene, _ ("the lowest lanes do not fit"));
+  if (quo_space_cards_height (self, view)
+      < quo_space_cards_height (self, &(QuoView){ .hidden = view->hidden }))
+    quo_scene_add_omission (frame->scene, _ ("the cards do not fit"));
+}
+
+/* Returns the number of timestamps that found no room. */
+guint
+quo_space_draw (QuoSpaceTime *self,
+                const QuoView *view,
+                const QuoRows *rows,
+                const QuoSpaceExcerpt *excerpt,
+                QuoScene *scene)
+{
+  quo_space_hide (self, excerpt != NULL ? excerpt->hidden : view->hidden);
+
+  QuoSpaceFrame frame = {
+    .self = self,
+    .view = view,
+    .scene = scene,
+    .palette = quo_trace_index_palette (self->index),
+    .lanes = excerpt != NULL ? &excerpt->lanes : &self->lanes,
+    .excerpt = excerpt,
+    .rows = *rows,
+    .spacing = lane_spacing (self, view, excerpt),
+    .head = head_height (view),
+    .foot = quo_space_foot_height (self, view),
+  };
+  double gutter = frame.lanes->gutter;
+
+  if (view->width < gutter + 20 || view->height < 80)
+    {
+      quo_scene_add_omission (scene, _ ("the diagram does not fit"));
+      return 0;
+    }
+  begin_frame (&frame);
+  quo_scene_set_layer (scene, view->hides_future ? QUO_LAYER_MOVING : QUO_LAYER_STILL);
+  quo_space_draw_axis (&frame);
+  quo_scene_push_clip (scene, gutter, frame.head, view->width - gutter,
+                       MAX (view->height - frame.head - frame.foot, 0));
+  quo_space_draw_regions (&frame);
+  quo_space_draw_lanes (&frame);
+  if (excerpt == NULL)
+    quo_space_draw_quiet (&frame);
+  quo_space_draw_marks (&frame);
+  if (frame.is_dense && frame.spacing >= QUO_CROWD_SPACING)
+    quo_space_draw_density (&frame);
+  if (!frame.is_dense)
+    {
+      quo_space_find_points (&frame);
+      quo_space_draw_messages (&frame);
+      quo_space_draw_points (&frame);
+      quo_space_label_pills (&frame);
+      quo_space_name_regions (&frame);
+    }
+  quo_labels_draw (self->labels, scene);
+  if (excerpt == NULL)
+    draw_cursor (&frame);
+  quo_scene_set_layer (scene, QUO_LAYER_OVERLAY);
+  quo_each (const guint, participant, view->emphasized)
+    quo_space_light (&frame, quo_thing_id (QUO_THING_PARTICIPANT, *participant),
+                     QUO_STYLE_SELECTION);
+  quo_selection_draw (view, scene, quo_space_light, &frame);
+  quo_scene_pop_clip (scene);
+  quo_scene_set_layer (scene, QUO_LAYER_STILL);
+  quo_space_draw_names (&frame);
+  quo_space_draw_foot (&frame);
+  if (view->is_picture)
+    report_omissions (&frame);
+  return frame.n_unstamped;
+}

@@ -1,0 +1,557 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/*
+ * Lays out a picture by its labels. Events keep their order, and stand as far apart as their
+ * stamps, notes and messages need. If the run does not fit, the picture shows the interval that
+ * ends in its first problem, or else the one that begins with its first message.
+ */
+
+#include "diagram/space-time/space-time-private.h"
+
+#include "base/each.h"
+#include "diagram/shared/lookup.h"
+#include "diagram/shared/moment.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+
+#define ITEMS_MAX      700 /* events that are measured */
+#define ITEMS_BEFORE   500 /* of those, before a problem */
+#define COLUMN_GAP     6.0
+#define POINT_GAP      30.0
+#define FAINT_GAP      12.0
+#define FLIGHT         52.0
+#define FLIGHT_FAINT   20.0
+#define MARGIN         34.0 /* before the first column and after the last, at the least */
+#define TIGHTEST       0.55 /* of the room that labels ask for, if the whole run then fits */
+#define STAMP_TEXT_MAX 130.0
+#define PRELUDE_MAX    4 /* columns before the first message that are always kept */
+
+/* An event that is drawn, and the room that it needs, px. */
+typedef struct
+{
+  guint32 event;
+  guint column;
+  guint node; /* G_MAXUINT: it has no point */
+  guint peer; /* the other end of its message, or G_MAXUINT */
+  gboolean is_faint;
+  double stamp; /* half the width */
+  double note;  /* half the width */
+  double label; /* the width of its message's label */
+} Item;
+
+/* The latest point of a lane. */
+typedef struct
+{
+  double x;
+  double stamp;
+  double note;
+  double label_end; /* of the messages between this lane and the next */
+} Latest;
+
+typedef struct
+{
+  QuoSpaceTime *self;
+  const QuoView *view;
+  const QuoRows *rows;
+  guint n_all;   /* participants */
+  guint32 begin; /* the events of the view's time range */
+  guint32 end;
+  GArray *items;
+  GArray *columns; /* of guint: the first item of each, and then the number of items */
+  guint n_columns;
+  gboolean has_all;
+} Survey;
+
+static gboolean
+has_place (const Survey *survey, guint32 event)
+{
+  QuoEventKind kind = quo_trace_kind (survey->self->trace, event);
+
+  return quo_stamps_is_visible (kind) || kind == QUO_EVENT_LOSE || kind == QUO_EVENT_CRASH
+         || kind == QUO_EVENT_RESTART || kind == QUO_EVENT_PAUSE || kind == QUO_EVENT_RESUME
+         || kind == QUO_EVENT_LINKS || kind == QUO_EVENT_VIOLATION;
+}
+
+static guint
+with_lane (const Survey *survey, guint participant)
+{
+  return participant < survey->n_all && survey->self->lanes.lane_of[participant] != G_MAXUINT
+           ? participant
+           : G_MAXUINT;
+}
+
+static double
+text_width (QuoSpaceTime *self, const char *text)
+{
+  return quo_labels_width (self->labels, &(QuoLabel){ .text = text, .font = QUO_FONT_SMALL });
+}
+
+static Item
+measure (const Survey *survey, guint32 index)
+{
+  QuoSpaceTime *self = survey->self;
+  g_autoptr (GString) note = g_string_new (NULL);
+  g_autofree char *text = NULL;
+  QuoEvent event;
+
+  quo_trace_read (self->trace, index, &event);
+
+  Item item = { .event = index,
+                .node = event.kind == QUO_EVENT_LINKS ? G_MAXUINT : with_lane (survey, event.node),
+                .peer = G_MAXUINT,
+                .is_faint = survey->rows->fold != NULL
+                            && quo_rows_level (survey->rows, index) == QUO_LEVEL_CONTEXT };
+
+  if (event.kind == QUO_EVENT_SEND)
+    item.peer = with_lane (survey, event.to);
+  else if (event.kind == QUO_EVENT_DELIVER || event.kind == QUO_EVENT_LOSE)
+    item.peer
+      = with_lane (survey, quo_trace_node (self->trace, quo_trace_cause (self->trace, index)));
+  if (item.node != G_MAXUINT && quo_stamps_is_visible (event.kind))
+    item.stamp = quo_space_stamp_half (self, index);
+  if (item.node == G_MAXUINT || item.is_faint)
+    return item;
+  if (event.kind == QUO_EVENT_SEND)
+    {
+      text = quo_space_message_label (self, &event, TRUE);
+      if (self->labels_senders)
+        item.note = text_width (self, text) / 2 + 4;
+      else
+        item.label = text_width (self, text) + (item.stamp > 0 ? 7.0 * self->n_cells : 0);
+    }
+  else if (event.kind == QUO_EVENT_NOTE)
+    {
+      quo_describe_note (self->trace, &event, note);
+      text = quo_space_wrap (self, note->str);
+      item.note = text_width (self, text) / 2 + 4;
+    }
+  else if (!quo_stamps_is_visible (event.kind) && event.kind != QUO_EVENT_LOSE)
+    item.note = POINT_GAP;
+  return item;
+}
+
+/* A column ends with its moment, and before an event that depends on one of its own. */
+static gboolean
+begins_column (const Survey *survey, const Item *item)
+{
+  QuoTrace *trace = survey->self->trace;
+  QuoEventKind kind = quo_trace_kind (trace, item->event);
+
+  if (survey->columns->len == 0)
+    return TRUE;
+
+  guint first = g_array_index (survey->columns, guint, survey->columns->len - 1);
+  const Item *items = (gconstpointer) survey->items->data;
+
+  if (quo_trace_time (trace, item->event) != quo_trace_time (trace, items[first].event)
+      || (kind == QUO_EVENT_DELIVER && quo_trace_cause (trace, item->event) >= items[first].event))
+    return TRUE;
+  for (guint i = first; i < survey->items->len; i++)
+    if (items[i].node == item->node && items[i].stamp > 0 && item->stamp > 0
+        && quo_trace_step (trace, items[i].event) != quo_trace_step (trace, item->event))
+      return TRUE;
+  return FALSE;
+}
+
+static void
+list_items (Survey *survey, guint32 from)
+{
+  guint32 i = from;
+
+  g_array_set_size (survey->items, 0);
+  g_array_set_size (survey->columns, 0);
+  for (; (i = quo_rows_next_shown (survey->rows, i)) < survey->end; i++)
+    {
+      if (!has_place (survey, i))
+        continue;
+
+      Item item = measure (survey, i);
+
+      if (begins_column (survey, &item))
+        {
+          if (survey->items->len >= ITEMS_MAX)
+            break;
+          g_array_append_val (survey->columns, survey->items->len);
+        }
+      item.column = survey->columns->len - 1;
+      g_array_append_val (survey->items, item);
+    }
+  survey->has_all = from == survey->begin && i >= survey->end;
+  survey->n_columns = survey->columns->len;
+  g_array_append_val (survey->columns, survey->items->len);
+}
+
+static const Item *
+first_item (const Survey *survey, guint column)
+{
+  return &g_array_index (survey->items, Item, g_array_index (survey->columns, guint, column));
+}
+
+/* Returns the column of the last item at or before @event. */
+static guint
+column_of (const Survey *survey, guint32 event)
+{
+  guint n = quo_count_before (survey->items->data, survey->items->len, sizeof (Item),
+                              (guint64) event + 1);
+
+  return n > 0 ? g_array_index (survey->items, Item, n - 1).column : 0;
+}
+
+/* The upper end of a message. Its label stands below that lane. */
+static guint
+label_lane (const Survey *survey, const Item *item)
+{
+  const guint *lane_of = survey->self->lanes.lane_of;
+
+  return lane_of[item->node] < lane_of[item->peer] ? item->node : item->peer;
+}
+
+/* Returns the least x of an item. @xs has those of the columns from @first on. */
+static double
+find_x (const Survey *survey, const Item *item, const Latest *latest, const double *xs, guint first)
+{
+  QuoTrace *trace = survey->self->trace;
+  QuoEventKind kind = quo_trace_kind (trace, item->event);
+  const Latest *last = &latest[item->node];
+  /* Notes take turns above and below a lane, unless stamps take one of the sides. */
+  double notes = (last->note + item->note) * (last->stamp + item->stamp > 0 ? 0.9 : 0.62);
+  double x = last->x
+             + MAX (MAX (last->stamp + item->stamp, notes), item->is_faint ? FAINT_GAP : POINT_GAP);
+
+  if (kind == QUO_EVENT_LOSE)
+    x = 0;
+  if (item->peer == G_MAXUINT)
+    return x;
+  if (kind == QUO_EVENT_SEND)
+    return MAX (x, item->label > 0 ? latest[label_lane (survey, item)].label_end : 0);
+
+  guint32 send = quo_trace_cause (trace, item->event);
+  guint column = column_of (survey, send);
+  double sent = send >= first_item (survey, first)->event ? xs[column - first] : 0;
+
+  return column >= item->column ? x : MAX (x, sent + (item->is_faint ? FLIGHT_FAINT : FLIGHT));
+}
+
+/* Places the columns from @first to before @end, from 0. Returns the x of the last one. */
+static double
+place (const Survey *survey, guint first, guint end, double *xs)
+{
+  g_autofree Latest *latest = g_new (Latest, survey->n_all);
+  double x = -COLUMN_GAP;
+
+  for (guint i = 0; i < survey->n_all; i++)
+    latest[i] = (Latest){ .x = -G_MAXFLOAT };
+  for (guint column = first; column < end; column++)
+    {
+      const Item *from = first_item (survey, column), *to = first_item (survey, column + 1);
+
+      x += COLUMN_GAP;
+      for (const Item *item = from; item < to; item++)
+        if (item->node != G_MAXUINT)
+          x = MAX (x, find_x (survey, item, latest, xs, first));
+      xs[column - first] = x;
+      for (const Item *item = from; item < to; item++)
+        {
+          if (item->node == G_MAXUINT)
+            continue;
+
+          Latest *last = &latest[item->node];
+
+          if (last->x < x)
+            *last = (Latest){ .x = x, .label_end = last->label_end };
+          last->stamp = MAX (last->stamp, item->stamp);
+          last->note = MAX (last->note, item->note);
+          if (item->label > 0 && item->peer != G_MAXUINT)
+            latest[label_lane (survey, item)].label_end = x + 0.7 * item->label;
+        }
+    }
+  return MAX (x, 0);
+}
+
+/* Half the width of what stands at a column, but no less than a margin. */
+static double
+margin_of (const Survey *survey, guint column)
+{
+  double margin = MARGIN;
+
+  for (const Item *item = first_item (survey, column); item < first_item (survey, column + 1);
+       item++)
+    margin = MAX (margin, MAX (item->stamp, item->note) + 4);
+  return margin;
+}
+
+/* Marks the participants of some columns and those that are emphasized. Returns their number. */
+static guint
+find_participants (const Survey *survey, guint first, guint end, gboolean *is_wanted)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < survey->n_all; i++)
+    is_wanted[i] = with_lane (survey, i) == i && quo_view_emphasizes (survey->view, i);
+  for (const Item *item = first_item (survey, first); item < first_item (survey, end); item++)
+    {
+      if (item->node != G_MAXUINT)
+        is_wanted[item->node] = TRUE;
+      if (item->peer != G_MAXUINT)
+        is_wanted[item->peer] = TRUE;
+    }
+  for (guint i = 0; i < survey->n_all; i++)
+    n += is_wanted[i] ? 1 : 0;
+  return n;
+}
+
+static void
+choose_lanes (const Survey *survey, const gboolean *is_wanted, QuoSpaceLanes *lanes)
+{
+  QuoSpaceTime *self = survey->self;
+  double widest = 0;
+  char buffer[32];
+
+  lanes->n = 0;
+  for (guint i = 0; i < survey->n_all; i++)
+    lanes->lane_of[i] = G_MAXUINT;
+  for (guint lane = 0; lane < self->lanes.n; lane++)
+    {
+      guint participant = self->lanes.participant_at[lane];
+
+      if (is_wanted != NULL && !is_wanted[participant])
+        continue;
+      lanes->lane_of[participant] = lanes->n;
+      lanes->participant_at[lanes->n++] = participant;
+      widest
+        = MAX (widest, quo_metrics_get_width (self->metrics, QUO_FONT_STRONG, 0,
+                                              quo_trace_label (self->trace, participant, buffer)));
+    }
+  lanes->gutter = CLAMP (ceil (widest) + 22, 36, MAX (survey->view->width / 4, 36));
+}
+
+/* Makes @excerpt the columns from @first to before @end. Returns FALSE if they do not fit. */
+static gboolean
+try_columns (const Survey *survey,
+             guint first,
+             guint end,
+             guint lanes_max,
+             QuoSpaceExcerpt *excerpt)
+{
+  g_autofree gboolean *is_wanted = g_new (gboolean, survey->n_all);
+  g_autofree double *xs = g_new0 (double, end - first);
+  gboolean is_all = survey->has_all && end - first == survey->n_columns;
+
+  if (find_participants (survey, first, end, is_wanted) > lanes_max)
+    return FALSE;
+  /* Every process has a cell in each vector, and so a lane. */
+  choose_lanes (survey,
+                survey->self->lanes.n <= lanes_max && (is_all || survey->self->n_cells > 0)
+                  ? NULL
+                  : is_wanted,
+                &excerpt->lanes);
+
+  double length = place (survey, first, end, xs);
+  double left = excerpt->lanes.gutter + margin_of (survey, first);
+  double room = survey->view->width - left - margin_of (survey, end - 1);
+
+  if (length * (is_all ? TIGHTEST : 1) > room)
+    return FALSE;
+  excerpt->is_all = is_all;
+  excerpt->length = length + survey->view->width - room;
+  excerpt->from = first == 0 && survey->has_all ? survey->begin : first_item (survey, first)->event;
+  excerpt->to = end < survey->n_columns ? first_item (survey, end)->event
+                : survey->has_all       ? survey->end
+                                        : (first_item (survey, end) - 1)->event + 1;
+  g_array_set_size (excerpt->columns, 0);
+  for (guint i = first; i < end; i++)
+    {
+      QuoSpaceColumn column = { first_item (survey, i)->event,
+                                left + room * (length > 0 ? xs[i - first] / length : 0.5) };
+
+      g_array_append_val (excerpt->columns, column);
+    }
+  return TRUE;
+}
+
+/* Returns the event at which the first problem shows, or QUO_NO_EVENT. A broken promise counts
+ * more than a warning. */
+static guint32
+find_problem (const Survey *survey)
+{
+  const QuoProblems *problems = survey->view->problems;
+  const QuoProblem *best = NULL;
+
+  for (guint i = 0; i < quo_problems_count (problems); i++)
+    {
+      const QuoProblem *problem = quo_problems_nth (problems, i);
+
+      if (!problem->is_cause && problem->event >= survey->begin && problem->event < survey->end
+          && (best == NULL || (best->is_warning && !problem->is_warning)))
+        best = problem;
+    }
+  if (best != NULL && best->invoke != QUO_NO_EVENT
+      && quo_trace_peer (survey->self->trace, best->invoke) < survey->end)
+    return MAX (best->event, quo_trace_peer (survey->self->trace, best->invoke));
+  return best != NULL ? best->event : QUO_NO_EVENT;
+}
+
+/* Returns the sending of the first message that arrives. */
+static guint32
+find_first_message (const Survey *survey)
+{
+  for (guint32 i = survey->begin; (i = quo_rows_next_shown (survey->rows, i)) < survey->end; i++)
+    if (quo_trace_kind (survey->self->trace, i) == QUO_EVENT_DELIVER)
+      return MAX (quo_trace_cause (survey->self->trace, i), survey->begin);
+  return survey->begin;
+}
+
+/* Returns the event that is @n items before @event, or the first. */
+static guint32
+go_back (const Survey *survey, guint32 event, guint n)
+{
+  for (; event > survey->begin && n > 0; event--)
+    n -= quo_rows_shows (survey->rows, event - 1) && has_place (survey, event - 1) ? 1 : 0;
+  return event;
+}
+
+/* Vectors of many processes are text, which can be wider than everything else together. */
+static gboolean
+has_long_stamps (const Survey *survey)
+{
+  quo_each (const Item, item, survey->items)
+    if (survey->self->n_cells == 0 && 2 * item->stamp > STAMP_TEXT_MAX)
+      return TRUE;
+  return FALSE;
+}
+
+/* Grows an interval from the column @anchor: backwards from a problem, and then forwards. */
+static gboolean
+grow (const Survey *survey,
+      guint anchor,
+      gboolean is_problem,
+      guint lanes_max,
+      guint columns_max,
+      QuoSpaceExcerpt *excerpt)
+{
+  guint first = !is_problem && anchor <= PRELUDE_MAX ? 0 : anchor, end = first + 1;
+
+  if (survey->has_all && survey->n_columns <= columns_max
+      && try_columns (survey, 0, survey->n_columns, lanes_max, excerpt))
+    return TRUE;
+  while (is_problem && first > 0 && end - first < columns_max
+         && try_columns (survey, first - 1, end, lanes_max, excerpt))
+    first--;
+  while ((!is_problem || first == 0) && end < survey->n_columns && end - first < columns_max
+         && try_columns (survey, first, end + 1, lanes_max, excerpt))
+    end++;
+  while (!is_problem && end == survey->n_columns && first > 0 && end - first < columns_max
+         && try_columns (survey, first - 1, end, lanes_max, excerpt))
+    first--;
+  return end - first > 1 && try_columns (survey, first, end, lanes_max, excerpt);
+}
+
+/* Returns the interval that fits into the view's width, or NULL if not even two columns do. */
+QuoSpaceExcerpt *
+quo_space_excerpt_new (QuoSpaceTime *self,
+                       const QuoView *view,
+                       const QuoRows *rows,
+                       guint lanes_max,
+                       guint columns_max)
+{
+  g_autoptr (GArray) items = g_array_new (FALSE, FALSE, sizeof (Item));
+  g_autoptr (GArray) columns = g_array_new (FALSE, FALSE, sizeof (guint));
+  g_autoptr (QuoSpaceExcerpt) excerpt = g_new0 (QuoSpaceExcerpt, 1);
+  Survey survey = {
+    .self = self,
+    .view = view,
+    .rows = rows,
+    .n_all = quo_trace_n_nodes (self->trace) + quo_trace_n_clients (self->trace),
+    .begin = view->from > 0 ? quo_trace_find (self->trace, view->from - 1) : 0,
+    .end = view->to > 0 ? quo_trace_find (self->trace, view->to) : quo_trace_length (self->trace),
+    .items = items,
+    .columns = columns,
+  };
+  guint32 problem = find_problem (&survey);
+  guint32 anchor = problem != QUO_NO_EVENT ? problem : find_first_message (&survey);
+  guint32 from = go_back (&survey, anchor, ITEMS_BEFORE);
+
+  excerpt->columns = g_array_new (FALSE, FALSE, sizeof (QuoSpaceColumn));
+  excerpt->lanes.lane_of = g_new (guint, survey.n_all);
+  excerpt->lanes.participant_at = g_new (guint, survey.n_all);
+  excerpt->hidden = view->hidden;
+  quo_space_hide (self, excerpt->hidden);
+  list_items (&survey, from);
+  if (has_long_stamps (&survey))
+    {
+      excerpt->hidden |= QUO_FIGURE_VECTORS;
+      quo_space_hide (self, excerpt->hidden);
+      list_items (&survey, from);
+    }
+  if (survey.n_columns == 0
+      || !grow (&survey, column_of (&survey, anchor), problem != QUO_NO_EVENT, lanes_max,
+                columns_max, excerpt))
+    return NULL;
+  return g_steal_pointer (&excerpt);
+}
+
+void
+quo_space_excerpt_free (QuoSpaceExcerpt *self)
+{
+  g_array_unref (self->columns);
+  g_free (self->lanes.lane_of);
+  g_free (self->lanes.participant_at);
+  g_free (self);
+}
+
+static void
+add_sentence (GString *text, const char *sentence)
+{
+  if (sentence != NULL)
+    g_string_append_printf (text, "%s%s", text->len > 0 ? " " : "", sentence);
+}
+
+static char *
+describe_interval (QuoSpaceTime *self, const QuoSpaceExcerpt *excerpt)
+{
+  guint32 first = g_array_index (excerpt->columns, QuoSpaceColumn, 0).event;
+  guint32 last = g_array_index (excerpt->columns, QuoSpaceColumn, excerpt->columns->len - 1).event;
+  g_autofree char *from = quo_moment_text (self->run, quo_trace_time (self->trace, first), 4);
+  g_autofree char *to = quo_moment_text (self->run, quo_trace_time (self->trace, last), 4);
+  guint n = 0;
+
+  for (guint32 i = 0; i < quo_trace_length (self->trace); i++)
+    n += (i < excerpt->from || i >= excerpt->to)
+             && quo_trace_kind (self->trace, i) == QUO_EVENT_SEND
+           ? 1
+           : 0;
+  if (n == 0)
+    return g_strdup_printf (_ ("Only the interval from %s to %s is drawn."), from, to);
+  return g_strdup_printf (
+    g_dngettext (GETTEXT_PACKAGE,
+                 "Only the interval from %s to %s is drawn; %u message is sent outside it.",
+                 "Only the interval from %s to %s is drawn; %u messages are sent outside it.", n),
+    from, to, n);
+}
+
+/* Returns the footnote of an excerpt, or NULL if nothing is left out. */
+char *
+quo_space_excerpt_tally (QuoSpaceTime *self,
+                         const QuoView *view,
+                         const QuoRows *rows,
+                         const QuoSpaceExcerpt *excerpt)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+  g_autofree char *interval = excerpt->is_all ? NULL : describe_interval (self, excerpt);
+  g_autofree char *lanes
+    = g_strdup_printf (_ ("Participants shown: %u of %u."), excerpt->lanes.n, self->lanes.n);
+  QuoOmitted omitted = { 0 };
+
+  if (rows->fold != NULL)
+    quo_fold_count (rows->fold, excerpt->from, excerpt->to, &omitted);
+
+  g_autofree char *counted = quo_omitted_text (&omitted);
+
+  add_sentence (text, interval);
+  add_sentence (text, excerpt->lanes.n < self->lanes.n ? lanes : NULL);
+  add_sentence (text, counted);
+  if (text->len > 0 && quo_view_shows (view, QUO_FIGURE_AXIS) && !quo_moment_is_step (self->run))
+    add_sentence (text, _ ("Time is not to scale."));
+  return text->len > 0 ? g_strdup (text->str) : NULL;
+}
