@@ -146,6 +146,12 @@ def panels_of_changing_logs_stand_in_one_row():
     assert '61 ms' not in bare.texts and 'appends' not in bare.words
 
 
+def panels_count_what_they_leave_out():
+    words = 'raft-election', '--view=sequence', '--at=200ms,750ms'
+    contains(Picture(*words).words, 'Not drawn in this period')
+    assert 'Not drawn' not in Picture(*words, '--hide=counts').words
+
+
 def other_outputs_need_no_view():
     source = mermaid('many.mmd', 60)
     assert {f'm{i}' for i in range(60)} <= set(Picture(source, '--all').texts)
@@ -220,7 +226,8 @@ sys.exit(run_claims('/app/figure-options', [
     background_is_white_or_absent,
     *((panels_are_lettered_and_captioned, view)
       for view in ('logs', 'network', 'sequence', 'space-time', 'states', 'history')),
-    panels_of_changing_logs_stand_in_one_row, other_outputs_need_no_view, svg_has_no_pixel_limit,
+    panels_of_changing_logs_stand_in_one_row, panels_count_what_they_leave_out,
+    other_outputs_need_no_view, svg_has_no_pixel_limit,
     (stored_figure_equals_its_options, {}, ''),
     (stored_figure_equals_its_options,
      {'view': 'sequence', 'from': '100ms', 'to': '200ms', 'only': 'kind:RequestVote',

@@ -19,6 +19,8 @@
 #define LINE_HEIGHT  17.0
 #define LEGEND_GAP   12.0
 #define LINES_MAX    8
+#define TALLY_LINES  2
+#define TALLY_LINE   14.0
 
 /* The size that a view with a time axis needs along that axis, px. */
 #define STRIP_WIDTH  900.0
@@ -38,6 +40,7 @@ typedef struct
   guint n_rows;
   double caption_height;
   guint n_lines;
+  double tally_height; /* 0 if no panel leaves anything out */
 } Grid;
 
 static const char *
@@ -53,6 +56,10 @@ caption_of (const Grid *self, guint nth)
   QuoRun *run = quo_diagram_run (self->diagram);
   const QuoStoryStep *step = quo_picture_step (picture, run, picture->panels[nth]);
 
+  /* A step that lasts for several panels is told once. */
+  if (nth > 0 && picture->captions[nth - 1] == NULL
+      && step == quo_picture_step (picture, run, picture->panels[nth - 1]))
+    return "";
   return step != NULL ? step->text : "";
 }
 
@@ -68,29 +75,34 @@ wrap_caption (const Grid *self, guint nth, guint n_lines_max)
 static void
 find_need (Grid *self)
 {
-  QuoStrip strip;
-  double width;
+  QuoView view = self->view;
+  QuoStrip strip = { 0 };
+  gboolean has_strip = quo_diagram_strip (self->diagram, &view, 0, 0, &strip);
 
-  quo_diagram_extent (self->diagram, &self->view, &self->need_width, &self->need_height);
-  if (!quo_diagram_strip (self->diagram, &self->view, 0, 0, &strip))
-    return;
-  if (!strip.is_sideways)
+  /* Lifelines move as close together as they can. */
+  if (has_strip)
+    view.width = strip.is_sideways ? STRIP_WIDTH : 1;
+  for (guint i = 0; i < self->picture->n_panels; i++)
     {
-      self->need_height = STRIP_HEIGHT;
-      return;
+      double width, height;
+
+      view.panel = i;
+      view.time = self->picture->panels[i];
+      quo_diagram_extent (self->diagram, &view, &width, &height);
+      self->need_width = MAX (self->need_width, width);
+      self->need_height = MAX (self->need_height, height);
     }
-
-  QuoView wide = self->view;
-
-  wide.width = self->need_width = STRIP_WIDTH;
-  quo_diagram_extent (self->diagram, &wide, &width, &self->need_height);
+  if (has_strip && strip.is_sideways)
+    self->need_width = STRIP_WIDTH;
+  else if (has_strip)
+    self->need_height = STRIP_HEIGHT;
 }
 
 /* The height of a card without its diagram. */
 static double
 card_frame (const Grid *self)
 {
-  return LABEL_HEIGHT + self->caption_height + PAD;
+  return LABEL_HEIGHT + self->caption_height + self->tally_height + PAD;
 }
 
 /* Arranges the panels in @n_columns, and returns the share of their needed size that they get. */
@@ -159,6 +171,51 @@ view_of (const Grid *self, guint nth)
   return view;
 }
 
+/* Counts what a panel leaves out up to its time. Returns NULL if that is nothing. */
+static char *
+tally_of (const Grid *self, guint nth)
+{
+  QuoView view = view_of (self, nth);
+  QuoStrip past;
+
+  if (!quo_view_shows (&view, QUO_FIGURE_COUNTS))
+    return NULL;
+  if (quo_diagram_strip (self->diagram, &view, 0, MAX (view.time, 1), &past))
+    {
+      view.full_width = view.width;
+      if (past.is_sideways)
+        view.width = CLAMP (past.to - view.x, 1, view.width);
+      else
+        view.height = CLAMP (past.to - view.y, 1, view.height);
+    }
+  return quo_diagram_tally (self->diagram, &view);
+}
+
+static gboolean
+has_tally (const Grid *self)
+{
+  for (guint i = 0; i < self->picture->n_panels; i++)
+    {
+      g_autofree char *tally = tally_of (self, i);
+
+      if (tally != NULL)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static void
+draw_tally (const Grid *self, guint nth, QuoScene *scene, double x, double top)
+{
+  g_autofree char *tally = self->tally_height > 0 ? tally_of (self, nth) : NULL;
+  QuoBox first
+    = { (float) x, (float) (top + TALLY_LINE), (float) self->view.width, (float) TALLY_LINE };
+
+  if (tally != NULL)
+    quo_wrap_draw (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL), tally,
+                   first, TALLY_LINES);
+}
+
 /* The start of the run has the unit of the other panels. */
 static char *
 describe_time (const Grid *self, guint nth)
@@ -216,6 +273,7 @@ draw_panel (const Grid *self, guint nth, QuoScene *scene, QuoPoint origin)
   quo_diagram_draw (self->diagram, &view, body);
   quo_scene_pop_clip (body);
   quo_scene_append (scene, body, x + PAD, y + LABEL_HEIGHT);
+  draw_tally (self, nth, scene, x + PAD, y + LABEL_HEIGHT + view.height + self->caption_height);
   if (column > 0)
     return;
 
@@ -252,7 +310,8 @@ grid_init (Grid *self, QuoDiagram *diagram, const QuoPicture *picture, QuoMetric
                   .view = quo_picture_view (diagram, &moment) };
   self->view.panels = picture->panels;
   self->view.n_panels = picture->n_panels;
-  self->view.hidden |= QUO_FIGURE_LEGEND | QUO_FIGURE_NARRATION | QUO_FIGURE_TITLE;
+  self->view.hidden |= QUO_FIGURE_LEGEND | QUO_FIGURE_NARRATION | QUO_FIGURE_TITLE
+                       | QUO_FIGURE_CARDS | QUO_FIGURE_MODELS;
   self->view.is_bare = TRUE;
   self->view.hides_future = quo_diagram_class (diagram)->strip != NULL;
   find_need (self);
@@ -314,6 +373,11 @@ quo_picture_draw_panels (QuoDiagram *diagram, const QuoPicture *picture, QuoMetr
   double frame = sheet.head + draw_legend (&grid, legend) + quo_sheet_foot (&sheet, NULL);
   double body = choose_grid (&grid, height - frame, !has_size);
 
+  if (has_tally (&grid))
+    {
+      grid.tally_height = TALLY_LINES * TALLY_LINE;
+      body = choose_grid (&grid, height - frame, !has_size);
+    }
   for (guint i = 0; i < picture->n_panels; i++)
     draw_panel (&grid, i, scene, (QuoPoint){ (float) sheet.margin, (float) sheet.head });
   report_overflow (&grid, scene);
