@@ -162,6 +162,11 @@ def other_outputs_need_no_view():
         contains(Path('film.html').read_text(encoding='utf-8'), '<h1>Film</h1>', 'id="reel"')
 
 
+def animation_without_times_counts_steps():
+    picture = Picture(mermaid('steps.mmd', 9), '--animate', '--duration=1s', '--rate=2')
+    assert re.fullmatch(r'step \d', picture.texts[-1]), picture.texts[-1]
+
+
 def svg_has_no_pixel_limit():
     source = mermaid('huge.mmd', 20000)
     for words in ((), ('--all',)):
@@ -227,7 +232,7 @@ sys.exit(run_claims('/app/figure-options', [
     *((panels_are_lettered_and_captioned, view)
       for view in ('logs', 'network', 'sequence', 'space-time', 'states', 'history')),
     panels_of_changing_logs_stand_in_one_row, panels_count_what_they_leave_out,
-    other_outputs_need_no_view, svg_has_no_pixel_limit,
+    other_outputs_need_no_view, animation_without_times_counts_steps, svg_has_no_pixel_limit,
     (stored_figure_equals_its_options, {}, ''),
     (stored_figure_equals_its_options,
      {'view': 'sequence', 'from': '100ms', 'to': '200ms', 'only': 'kind:RequestVote',

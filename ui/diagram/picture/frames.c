@@ -2,6 +2,7 @@
 #include "diagram/picture/frames.h"
 
 #include "diagram/picture/picture-private.h"
+#include "diagram/shared/moment.h"
 #include "diagram/shared/wrap.h"
 #include "run/record.h"
 
@@ -163,6 +164,11 @@ draw_foot (QuoFrames *self,
   double top = self->view.height;
   double step_s = (double) (self->to - self->from) / (self->n_frames - 1) / QUO_SECOND;
   int n_decimals = (int) CLAMP (ceil (-log10 (step_s)), 3, 9);
+  QuoRun *run = quo_diagram_run (self->diagram);
+  g_autofree char *clock
+    = quo_moment_is_step (run)
+        ? quo_moment_text (run, self->view.time, 0)
+        : g_strdup_printf ("%.*f s", n_decimals, (double) self->view.time / QUO_SECOND);
   const char *text = "";
   g_auto (GStrv) lines = NULL;
   guint n_lines;
@@ -177,9 +183,8 @@ draw_foot (QuoFrames *self,
     quo_scene_add_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT), CLOCK_WIDTH,
                         top + 2 + (i + 1) * LINE_HEIGHT, lines[i]);
   /* The player of an animation takes the last text for the time. */
-  quo_scene_add_printf (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED), MARGIN,
-                        top + 2 + LINE_HEIGHT, "%.*f s", n_decimals,
-                        (double) self->view.time / QUO_SECOND);
+  quo_scene_add_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED), MARGIN,
+                      top + 2 + LINE_HEIGHT, clock);
 }
 
 /**
