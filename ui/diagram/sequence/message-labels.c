@@ -299,7 +299,7 @@ break_label (QuoSequenceFrame *frame, const char *head, const char *detail, doub
 
 /* Appends to @text what became of the messages of @group, unless they simply arrived. */
 static char *
-add_fate (const Group *group, const char *text)
+add_fate (const Group *group, const char *text, const char *separator)
 {
   const QuoArrow *arrow = &group->members[0]->arrow;
   const char *fate = arrow->is_duplicate    ? _ ("duplicate")
@@ -308,7 +308,7 @@ add_fate (const Group *group, const char *text)
 
   if (fate == NULL)
     return g_strdup (text);
-  return *text == '\0' ? g_strdup (fate) : g_strdup_printf ("%s, %s", text, fate);
+  return g_strconcat (text, separator, fate, NULL);
 }
 
 static void
@@ -316,7 +316,7 @@ label_group (QuoSequenceFrame *frame, Group *group)
 {
   const Candidate *first = group->members[0];
   const QuoArrow *arrow = &first->arrow;
-  g_autofree char *text = add_fate (group, first->text);
+  g_autofree char *text = add_fate (group, first->text, ", ");
 
   group->number = quo_sequence_group (frame, "%u %d", first->send, arrow->is_duplicate);
   group->short_number = quo_sequence_group (frame, "%u %d short", first->send, arrow->is_duplicate);
@@ -329,9 +329,10 @@ label_group (QuoSequenceFrame *frame, Group *group)
       return;
     }
 
-  g_autofree char *detail = add_fate (group, first->detail);
-  g_autofree char *lines
-    = break_label (frame, first->head, detail, fabs (arrow->x2 - arrow->x1) - 12);
+  g_autofree char *broken
+    = break_label (frame, first->head, first->detail, fabs (arrow->x2 - arrow->x1) - 12);
+  g_autofree char *whole = add_fate (group, broken != NULL ? broken : first->text, "\n");
+  const char *lines = strchr (whole, '\n') != NULL ? whole : NULL;
   int priority = !group->is_subject              ? QUO_PRIORITY_ROUTINE
                  : arrow->style == QUO_STYLE_BAD ? QUO_PRIORITY_FAULT
                                                  : QUO_PRIORITY_MESSAGE;
