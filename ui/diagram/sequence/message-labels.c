@@ -538,6 +538,13 @@ round_of (QuoTrace *trace, const QuoEvent *send, gboolean is_reply)
   return quo_trace_cause (trace, quo_trace_cause (trace, step));
 }
 
+/* The label of an arrow that has mostly scrolled away must not crowd out those in sight. */
+static gboolean
+is_leaving (const QuoSequenceFrame *frame, const QuoArrow *arrow)
+{
+  return !frame->view->is_picture && arrow->y2 - frame->head < frame->head - arrow->y1;
+}
+
 /* Removes a vector clock, such as "[1,0,2] ", from the start of a label that has more to say. */
 static void
 strip_vector (GString *label)
@@ -575,7 +582,7 @@ quo_sequence_collect_message (QuoSequenceFrame *frame, const QuoEvent *send, con
     .text = g_string_chunk_insert_const (self->texts, text->str),
     .head = g_string_chunk_insert_const (self->texts, head->str),
     .detail = g_string_chunk_insert_const (self->texts, detail->str),
-    .is_subject = quo_sequence_is_subject (frame, send->index),
+    .is_subject = quo_sequence_is_subject (frame, send->index) && !is_leaving (frame, arrow),
     .is_refusal = quo_message_is_refusal (self->trace, send),
     .is_for_client = send->what >= QUO_MESSAGE_REQUEST,
   };
