@@ -14,6 +14,7 @@
 #define CELL_MAX 68.0
 #define CELL_MIN 17.0
 #define CELL_SINGLE 26.0 /* wrapping is better than a smaller cell */
+#define CELL_PANE_MIN 22.0
 #define CELL_PANEL 32.0
 #define TEXT_MAX 150.0 /* a pane shortens a longer command */
 #define TEXT_PICTURE_MAX 330.0
@@ -269,19 +270,28 @@ lay_out_pane (const QuoLogs *self, const QuoView *view, QuoLogsLayout *layout)
   layout->n_places = quo_log_writes_n_places (self->writes);
   layout->tile_places = MAX (layout->n_places, 1);
   layout->tile_nodes = layout->n_nodes;
-  size_cells (self, layout, CLAMP (cell, CELL_SINGLE, CELL + 4),
-              CLAMP (self->text_width, 1, self->is_log ? TEXT_MAX : TEXT_PICTURE_MAX));
   layout->notes = quo_logs_notes_width (self, view, TRUE);
 
-  double wide = layout->column;
   double share = (width - layout->gutter - layout->notes) / layout->tile_places;
+
+  /* Smaller cells are better than a log that has to be scrolled. */
+  if (self->schema.epoch >= 0)
+    cell = MIN (cell, floor (share) - 3);
+  size_cells (self, layout, CLAMP (cell, CELL_PANE_MIN, CELL + 4),
+              CLAMP (self->text_width, 1, self->is_log ? TEXT_MAX : TEXT_PICTURE_MAX));
+
+  double wide = layout->column;
 
   if (self->schema.epoch >= 0 && share < wide)
     layout->column = share >= TEXT_MIN ? floor (share) : layout->cell + 3;
   layout->column = MAX (layout->column * zoom, 3);
   layout->has_texts = self->schema.epoch < 0 || layout->column >= MIN (wide, TEXT_MIN);
-  layout->cell = MAX (layout->cell * MIN (zoom, 1), 5);
-  layout->row = MAX (layout->row * MIN (zoom, 1), 6);
+
+  /* Cells grow in height until they have room for a second line. */
+  double growth = MIN (zoom, MAX (QUO_LOGS_TWO_LINES / layout->cell, 1));
+
+  layout->cell = MAX (round (layout->cell * growth), 5);
+  layout->row = MAX (MAX (layout->row, CELL_PANE_MIN + 8) * growth, 6);
   layout->scale = zoom < 1 ? 1 : layout->scale;
   measure_tiles (layout);
   layout->height += MARGIN;

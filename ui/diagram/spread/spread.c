@@ -271,6 +271,9 @@ draw_head (QuoSpreadFrame *frame)
     g_string_append_printf (text, _ ("by round %u · "),
                             quo_rounds_contact (self->rounds, frame->n_reached - 1)->round);
   g_string_append_printf (text, _ ("at %s"), time);
+  /* The time at which a whole run ends says nothing about the update. */
+  if (frame->view->is_whole && g_strrstr (text->str, " · ") != NULL)
+    g_string_truncate (text, (gsize) (g_strrstr (text->str, " · ") - text->str));
   if (n_down > 0)
     g_string_append_printf (text, _ (" · %u crashed"), n_down);
   if (frame->view->x <= 0 && frame->view->y <= 0)

@@ -155,8 +155,12 @@ draw_crowd (const Tree *tree, guint column, double x)
   if (before < frame->self->places->len || after <= before)
     return;
 
-  double room = tree->area.height - 40.0, y = tree->area.y + tree->area.height / 2;
-  double height = MAX (room * (after - before) / count_fullest (frame->self), 1);
+  guint most = count_fullest (frame->self);
+  g_autofree char *longest = g_strdup_printf ("%u", most);
+  double length = quo_glyph_width (frame->scene, QUO_FONT_SMALL, longest);
+  gboolean is_turned = length >= tree->slot;
+  double room = tree->area.height - 2 * (is_turned ? length + 6 : 20);
+  double y = tree->area.y + tree->area.height / 2, height = MAX (room * (after - before) / most, 1);
   g_autofree char *text = g_strdup_printf ("%u", after - before);
 
   quo_scene_add_rectangle (frame->scene,
@@ -167,10 +171,16 @@ draw_crowd (const Tree *tree, guint column, double x)
 
   QuoPen pen = { .style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL, .align = QUO_ALIGN_MIDDLE };
 
-  /* The curve has the same numbers. */
-  if (quo_glyph_width (frame->scene, pen.font, text) < tree->slot
-      && quo_view_shows (frame->view, QUO_FIGURE_COUNTS))
+  if (!quo_view_shows (frame->view, QUO_FIGURE_COUNTS))
+    return;
+  if (!is_turned)
     quo_glyph_text (frame->scene, &pen, x, y - height / 2 - 9, text);
+  else if (tree->slot >= 14)
+    quo_scene_add_text (frame->scene,
+                        QUO_PEN (.style = pen.style, .font = pen.font, .turns = -0.25F), x + 4,
+                        y - height / 2 - 4, text);
+  else if (frame->view->is_picture)
+    quo_scene_add_omission (frame->scene, _ ("There is no room for the numbers above the bars."));
 }
 
 static void

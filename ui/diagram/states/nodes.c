@@ -391,14 +391,19 @@ draw_inside (QuoStatesFrame *frame,
              guint           state,
              const QuoBox   *box)
 {
-  if (box->height < CHIP_HEIGHT || box->width < CHIP_HEIGHT)
-    {
-      if (frame->view->is_picture)
-        quo_scene_add_omission (frame->scene, _("The states are too small to show their nodes."));
-      return;
-    }
+  guint n = frame->population[state];
+
   quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
-  if (quo_states_are_counted (frame->self))
+  if (box_height (frame->self, box->width + 2 * PAD, n) > box->height + HEAD_HEIGHT + PAD - 3)
+    {
+      if (n > 0 && box->height >= LINE_HEIGHT)
+        quo_scene_add_printf (frame->scene, QUO_PEN (.style = QUO_STYLE_TEXT,
+                                                     .align = QUO_ALIGN_MIDDLE),
+                              box->x + box->width / 2, box->y + 10, "%u", n);
+      if (n > 0 && frame->view->is_picture)
+        quo_scene_add_omission (frame->scene, _("The states are too small to show their nodes."));
+    }
+  else if (quo_states_are_counted (frame->self))
     draw_count (frame, state, box);
   else if (frame->self->n_nodes > QUO_STATES_NAMES_MAX)
     draw_dots (frame, state, box);
