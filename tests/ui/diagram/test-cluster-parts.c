@@ -92,7 +92,8 @@ int
 main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
-  g_test_add_func ("/ui/diagram/cluster-parts/hidden-parts-are-not-drawn", hidden_parts_are_not_drawn);
+  g_test_add_func ("/ui/diagram/cluster-parts/hidden-parts-are-not-drawn",
+                   hidden_parts_are_not_drawn);
   g_test_add_func ("/ui/diagram/cluster-parts/a-slide-is-complete-and-a-thumbnail-is-reported",
                    a_slide_is_complete_and_a_thumbnail_is_reported);
   return g_test_run ();

@@ -307,8 +307,9 @@ a_picture_has_every_entry_or_says_so (void)
 
   g_autoptr(QuoScene) small = fixture_draw (diagram, &view);
   g_autofree char *part = quo_scene_to_text (small);
+  guint n_drawn = fixture_count (part, "^ *rectangle solid ") / 2;
   g_autofree char *warning = g_strdup_printf ("%u earlier log entries are not drawn.",
-                                              300 - fixture_count (part, "^ *rectangle solid ") / 2);
+                                              300 - n_drawn);
 
   g_assert_cmpuint (count_omissions (small), ==, 1);
   g_assert_cmpstr (quo_scene_get_omissions (small)[0], ==, warning);

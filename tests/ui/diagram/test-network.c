@@ -539,7 +539,8 @@ messages_follow_their_relevance (void)
 
       g_autofree char *count = g_strdup_printf ("\"%u routine message", n_routine);
 
-      g_assert_cmpuint (fixture_count (text, "^mark message(-reply)? "), ==, sends->len - n_routine);
+      g_assert_cmpuint (fixture_count (text, "^mark message(-reply)? "), ==,
+                        sends->len - n_routine);
       g_assert_cmpuint (fixture_count (text, count), ==, n_routine > 0);
       g_assert_cmpint (fixture_count (text, "^text text .*plate.*id=") > 0, >=, n_subject > 0);
       n_counted += n_routine;

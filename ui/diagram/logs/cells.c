@@ -12,7 +12,7 @@
 
 /* A smaller cell has no text, px. */
 #define TEXT_MIN 14.0
-#define PADDING 4.0
+#define PADDING  4.0
 /* A tooltip lists at most this many entries of one event. */
 #define TOLD_MAX 6
 
@@ -39,8 +39,8 @@ corner_radius (const QuoBox *box)
 static void
 draw_line (QuoLogsFrame *frame, const Cell *cell, QuoPen pen, double y, const char *text)
 {
-  g_autofree char *fitted = quo_metrics_fit (frame->self->metrics, pen.font, pen.size, text,
-                                             cell->box.width - PADDING);
+  g_autofree char *fitted
+    = quo_metrics_fit (frame->self->metrics, pen.font, pen.size, text, cell->box.width - PADDING);
 
   pen.align = QUO_ALIGN_MIDDLE;
   if (*fitted != '\0')
@@ -150,12 +150,12 @@ draw_cell (QuoLogsFrame *frame, const Cell *cell, const char *title)
   QuoLogs *self = frame->self;
   g_autofree char *value = quo_logs_value_text (self, cell->columns);
   double radius = corner_radius (&cell->box);
-  QuoPen pen = { .style = QUO_STYLE_SOLID,
-                 .paint = QUO_PAINT_FILL,
-                 .width = 1.2F,
-                 .tint = self->schema.epoch >= 0
-                           ? quo_palette_epoch_tint (cell->columns[self->schema.epoch])
-                           : quo_logs_value_tint (self, cell->key, value) };
+  QuoPen pen
+    = { .style = QUO_STYLE_SOLID,
+        .paint = QUO_PAINT_FILL,
+        .width = 1.2F,
+        .tint = self->schema.epoch >= 0 ? quo_palette_epoch_tint (cell->columns[self->schema.epoch])
+                                        : quo_logs_value_tint (self, cell->key, value) };
   /* A cell is state, which a filter of events must not hide. */
   guint64 id = cell->event != QUO_NO_EVENT && !quo_view_is_filtered (frame->view)
                  ? quo_thing_id (QUO_THING_EVENT, cell->event)
@@ -213,8 +213,9 @@ find_cell (QuoLogsFrame *frame, const QuoTable *table, guint node, guint place)
   if (cell.columns == NULL)
     return cell;
   cell.event = quo_log_writes_event (self->writes, node, place, quo_replay_position (self->replay));
-  cell.differs = !judged->is_equal
-                 && (judged->usual == NULL || !quo_logs_is_same (self, judged->usual, cell.columns));
+  cell.differs
+    = !judged->is_equal
+      && (judged->usual == NULL || !quo_logs_is_same (self, judged->usual, cell.columns));
   cell.is_contested = cell.differs && judged->is_conflict && cell.is_committed;
   return cell;
 }

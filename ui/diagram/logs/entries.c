@@ -17,8 +17,8 @@
 typedef struct
 {
   const gint64 *columns;
-  guint         n;
-  gboolean      is_committed;
+  guint n;
+  gboolean is_committed;
 } Variant;
 
 static const QuoFieldSpec *
@@ -28,9 +28,7 @@ field_of (const QuoLogs *self)
 }
 
 gboolean
-quo_logs_is_same (const QuoLogs *self,
-         const gint64  *one,
-         const gint64  *other)
+quo_logs_is_same (const QuoLogs *self, const gint64 *one, const gint64 *other)
 {
   const QuoLogsSchema *schema = &self->schema;
 
@@ -50,10 +48,10 @@ quo_logs_is_committed (const QuoLogs *self, guint node, gint64 key)
 
 static void
 count_variant (const QuoLogs *self,
-               Variant       *variants,
-               guint         *n_variants,
-               const gint64  *columns,
-               gboolean       committed)
+               Variant *variants,
+               guint *n_variants,
+               const gint64 *columns,
+               gboolean committed)
 {
   guint i = 0;
 
@@ -62,16 +60,14 @@ count_variant (const QuoLogs *self,
   if (i == VARIANTS_MAX)
     return;
   if (i == *n_variants)
-    variants[(*n_variants)++] = (Variant) { .columns = columns };
+    variants[(*n_variants)++] = (Variant){ .columns = columns };
   variants[i].n++;
   variants[i].is_committed |= committed;
 }
 
 /* The usual value is the committed one, or else the most frequent. A tie has none. */
 static QuoLogsPlace
-judge (const QuoLogs *self,
-       const Variant *variants,
-       guint          n_variants)
+judge (const QuoLogs *self, const Variant *variants, guint n_variants)
 {
   const Variant *most = NULL;
   guint n_committed = 0;
@@ -94,11 +90,14 @@ judge (const QuoLogs *self,
         most = &variants[i];
         is_even = FALSE;
       }
-  return (QuoLogsPlace) {
-    .usual = most != NULL && !is_even && n_committed < 2 ? most->columns : NULL,
+
+  /* Without terms, committed entries may differ only in their order, as those of a broadcast do. */
+  gboolean is_open = is_even || (n_committed > 1 && self->schema.epoch >= 0);
+
+  return (QuoLogsPlace){
+    .usual = most != NULL && !is_open ? most->columns : NULL,
     .is_held = n_variants > 0,
-    .is_equal = n_variants < 2,
-    .is_conflict = n_committed > 1,
+    .is_equal = n_variants<2, .is_conflict = n_committed> 1,
   };
 }
 

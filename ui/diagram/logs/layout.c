@@ -7,20 +7,20 @@
 
 #include <math.h>
 
-#define MARGIN 10.0
-#define TILE_GAP 16.0
-#define HEAD_HEIGHT 20.0
-#define CELL 42.0
-#define CELL_MAX 68.0
-#define CELL_MIN 17.0
-#define CELL_SINGLE 26.0 /* wrapping is better than a smaller cell */
-#define CELL_PANE_MIN 22.0
-#define CELL_PANEL 32.0
-#define TEXT_MAX 150.0 /* a pane shortens a longer command */
-#define TEXT_PICTURE_MAX 330.0
-#define TEXT_MIN 52.0
-#define NATURAL_WIDTH 1200.0
-#define NATURAL_HEIGHT 675.0
+#define MARGIN            10.0
+#define TILE_GAP          16.0
+#define HEAD_HEIGHT       20.0
+#define CELL              42.0
+#define CELL_MAX          68.0
+#define CELL_MIN          17.0
+#define CELL_SINGLE       26.0 /* wrapping is better than a smaller cell */
+#define CELL_PANE_MIN     22.0
+#define CELL_PANEL        32.0
+#define TEXT_MAX          150.0 /* a pane shortens a longer command */
+#define TEXT_PICTURE_MAX  330.0
+#define TEXT_MIN          52.0
+#define NATURAL_WIDTH     1200.0
+#define NATURAL_HEIGHT    675.0
 #define PANE_LEGEND_LINES 2
 
 /* What a picture has to fit. */
@@ -80,7 +80,7 @@ survey (Room *room, const QuoView *view)
 
   for (shown.panel = 0; shown.panel < MAX (view->n_panels, 1); shown.panel++)
     {
-      quo_replay_seek_time (self->replay, room->is_panel    ? view->panels[shown.panel]
+      quo_replay_seek_time (self->replay, room->is_panel   ? view->panels[shown.panel]
                                           : view->is_whole ? quo_run_end (self->run)
                                                            : view->time);
       for (guint node = 0; node < self->n_nodes; node++)
@@ -119,7 +119,8 @@ measure_tiles (QuoLogsLayout *layout)
   layout->tile_width = layout->gutter + layout->tile_places * layout->column + layout->notes;
   layout->tile_height = layout->head + layout->tile_nodes * layout->row;
   layout->width
-    = count_tiles (layout->n_nodes, layout->tile_nodes) * (layout->tile_width + TILE_GAP) - TILE_GAP;
+    = count_tiles (layout->n_nodes, layout->tile_nodes) * (layout->tile_width + TILE_GAP)
+      - TILE_GAP;
   layout->height
     = count_tiles (layout->n_places, layout->tile_places) * (layout->tile_height + TILE_GAP)
       - TILE_GAP;
@@ -177,16 +178,15 @@ cut_off (const Room *room, QuoLogsLayout *layout)
   double frame = layout->gutter + layout->notes + TILE_GAP;
   guint across = MIN (count_tiles (layout->n_nodes, layout->tile_nodes),
                       count_fitting (room->width + TILE_GAP, frame + layout->column));
-  guint down
-    = count_fitting (room->height + TILE_GAP,
-                     layout->head + layout->tile_nodes * layout->row + TILE_GAP);
+  guint down = count_fitting (room->height + TILE_GAP,
+                              layout->head + layout->tile_nodes * layout->row + TILE_GAP);
 
   if (room->is_panel)
     across = down = 1;
   layout->n_nodes = MIN (across * layout->tile_nodes, layout->n_nodes);
-  layout->tile_places = MIN (count_fitting ((room->width + TILE_GAP) / across - frame,
-                                            layout->column),
-                             layout->tile_places);
+  layout->tile_places
+    = MIN (count_fitting ((room->width + TILE_GAP) / across - frame, layout->column),
+           layout->tile_places);
 
   guint n_cut = layout->n_places - MIN (down * layout->tile_places, layout->n_places);
 

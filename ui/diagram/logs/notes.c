@@ -12,10 +12,10 @@
 #include <math.h>
 #include <string.h>
 
-#define INDENT 7.0
-#define SIGN 17.0
-#define LINE 14.0
-#define BRACKET 14.0
+#define INDENT     7.0
+#define SIGN       17.0
+#define LINE       14.0
+#define BRACKET    14.0
 #define EPOCHS_MAX 3 /* that a note lists */
 #define PANE_WIDTH 92.0
 
@@ -204,12 +204,12 @@ draw_status (QuoLogsFrame *frame, guint node, const char *text, QuoPoint at, dou
 
   if (is_leading (self, node))
     {
-      pen = (QuoPen){ .style = QUO_STYLE_TEXT,
-                      .font = QUO_FONT_SMALL_STRONG,
-                      .tint = quo_palette_node_tint (&self->palette,
-                                                     read_scalar (self, node, self->palette.role),
-                                                     read_scalar (self, node,
-                                                                  self->palette.epoch)) };
+      pen
+        = (QuoPen){ .style = QUO_STYLE_TEXT,
+                    .font = QUO_FONT_SMALL_STRONG,
+                    .tint = quo_palette_node_tint (&self->palette,
+                                                   read_scalar (self, node, self->palette.role),
+                                                   read_scalar (self, node, self->palette.epoch)) };
       quo_glyph_crown (frame->scene, QUO_STYLE_SOLID, pen.tint, sign, 14);
     }
   else if (life == QUO_LIFE_DOWN)
@@ -267,7 +267,8 @@ draw_majority (QuoLogsFrame *frame, const Majority *majority, guint node, double
   double top = quo_logs_row_y (frame, majority->first_node) - frame->layout->cell / 2;
   double bottom = quo_logs_row_y (frame, majority->end_node - 1) + frame->layout->cell / 2;
 
-  x = MAX (x, end_x (frame, majority->end_place) + INDENT + text_width (frame->self, _ ("majority")))
+  x = MAX (x,
+           end_x (frame, majority->end_place) + INDENT + text_width (frame->self, _ ("majority")))
       + 6;
   if (x + 2 > frame->body.x + frame->body.width)
     return;

@@ -178,12 +178,12 @@ find_lines (QuoNetworkFrame *frame, guint node, const QuoNodeState *state, Line 
                   : NULL;
 
   if (quo_network_has_role_inside (frame, state))
-    lines[n++] = (Line){ g_strdup (quo_palette_role_id (frame->palette, state->role)),
-                         QUO_FONT_SMALL };
+    lines[n++]
+      = (Line){ g_strdup (quo_palette_role_id (frame->palette, state->role)), QUO_FONT_SMALL };
   if (value != NULL)
-    lines[n++] = (Line){ g_steal_pointer (&value), font,
-                         quo_held_value_tint (&frame->held, frame->replay, node, self->writers),
-                         TRUE };
+    lines[n++]
+      = (Line){ g_steal_pointer (&value), font,
+                quo_held_value_tint (&frame->held, frame->replay, node, self->writers), TRUE };
   if (epoch != NULL)
     lines[n++] = (Line){ epoch, QUO_FONT_SMALL, state->contact == NULL ? state->tint : 0 };
   return n;

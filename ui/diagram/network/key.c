@@ -12,15 +12,17 @@ add_rumor (const QuoNetworkFrame *frame, QuoSigns *key)
   gboolean is_dot = frame->radius < QUO_NETWORK_NAME_RADIUS;
 
   quo_signs_add (key, QUO_SIGN_RAMP, QUO_PEN (.style = QUO_STYLE_ROUND, .paint = QUO_PAINT_FILL),
-       _ ("colour: round in which informed"));
+                 _ ("colour: round in which informed"));
   quo_signs_add (key, QUO_SIGN_LINE, QUO_PEN (.style = QUO_STYLE_MESSAGE, .head = QUO_HEAD_FILLED),
-       _ ("first contact"));
+                 _ ("first contact"));
   quo_signs_add (key, QUO_SIGN_DOT,
-       QUO_PEN (.style = QUO_STYLE_LINK, .paint = is_dot ? QUO_PAINT_FILL : QUO_PAINT_AUTO,
-                .opacity = is_dot ? QUO_NETWORK_PALE : 1),
-       _ ("not yet informed"));
+                 QUO_PEN (.style = QUO_STYLE_LINK,
+                          .paint = is_dot ? QUO_PAINT_FILL : QUO_PAINT_AUTO,
+                          .opacity = is_dot ? QUO_NETWORK_PALE : 1),
+                 _ ("not yet informed"));
   if (!is_dot)
-    quo_signs_add (key, QUO_SIGN_DOT, QUO_PEN (.style = QUO_STYLE_TEXT, .width = 2), _ ("still spreading"));
+    quo_signs_add (key, QUO_SIGN_DOT, QUO_PEN (.style = QUO_STYLE_TEXT, .width = 2),
+                   _ ("still spreading"));
 }
 
 static void
@@ -63,13 +65,13 @@ add_colours (const QuoNetworkFrame *frame, QuoSigns *key)
       for (int i = 0; i < palette->n_roles; i++)
         if (!is_pale || roles[i].tone != QUO_TONE_NEUTRAL)
           quo_signs_add (key, QUO_SIGN_DOT,
-               QUO_PEN (.style = QUO_STYLE_LINK, .paint = QUO_PAINT_FILL,
-                        .tint = quo_palette_tone_tint (roles[i].tone)),
-               quo_palette_role_id (palette, i));
+                         QUO_PEN (.style = QUO_STYLE_LINK, .paint = QUO_PAINT_FILL,
+                                  .tint = quo_palette_tone_tint (roles[i].tone)),
+                         quo_palette_role_id (palette, i));
     }
   if (palette->knows >= 0)
     quo_signs_add (key, QUO_SIGN_NONE, QUO_PEN (0),
-         is_pale ? _ ("pale: update not yet received") : _ ("filled: has the update"));
+                   is_pale ? _ ("pale: update not yet received") : _ ("filled: has the update"));
 }
 
 static gboolean
@@ -113,12 +115,13 @@ quo_network_collect_signs (const QuoNetworkFrame *frame, QuoSigns *key)
   for (int i = 0; i < palette->n_roles; i++)
     has_leading |= palette->declaration->roles[i].is_leading;
   if (has_leading && may_have (frame, QUO_SIGN_CROWN))
-    quo_signs_add (key, QUO_SIGN_CROWN, QUO_PEN (.style = QUO_STYLE_SOLID), frame->self->has_votes ? _ ("leader") : _ ("leading role"));
+    quo_signs_add (key, QUO_SIGN_CROWN, QUO_PEN (.style = QUO_STYLE_SOLID),
+                   frame->self->has_votes ? _ ("leader") : _ ("leading role"));
   if (is_large && may_have (frame, QUO_SIGN_TAG))
     {
-      quo_signs_add (key, QUO_SIGN_TAG, QUO_PEN (.style = QUO_STYLE_MESSAGE, .paint = QUO_PAINT_FILL),
-           _ ("request"));
-      quo_signs_add (key, QUO_SIGN_TAG, QUO_PEN (.style = QUO_STYLE_MESSAGE, .paint = QUO_PAINT_SOFT),
-           _ ("response"));
+      quo_signs_add (key, QUO_SIGN_TAG,
+                     QUO_PEN (.style = QUO_STYLE_MESSAGE, .paint = QUO_PAINT_FILL), _ ("request"));
+      quo_signs_add (key, QUO_SIGN_TAG,
+                     QUO_PEN (.style = QUO_STYLE_MESSAGE, .paint = QUO_PAINT_SOFT), _ ("response"));
     }
 }

@@ -9,12 +9,12 @@
 #include <math.h>
 
 #define MESSAGES_MAX 500 /* more are sampled */
-#define TAGS_MAX 100     /* more are dots, which are painted many times faster */
-#define LABELS_MAX 40    /* if every message is drawn, more have labels only as the subject */
-#define ANCHORS_MAX 6
-#define TRACE_BACK 4000  /* events that are looked through for recent losses */
-#define TRACE_AHEAD 4000 /* and for duplicates that are still to arrive */
-#define FAINT 0.35F
+#define TAGS_MAX     100 /* more are dots, which are painted many times faster */
+#define LABELS_MAX   40  /* if every message is drawn, more have labels only as the subject */
+#define ANCHORS_MAX  6
+#define TRACE_BACK   4000 /* events that are looked through for recent losses */
+#define TRACE_AHEAD  4000 /* and for duplicates that are still to arrive */
+#define FAINT        0.35F
 
 /* One label for identical messages from one node or to one node. */
 typedef struct
@@ -40,9 +40,7 @@ typedef struct
 } Traffic;
 
 static QuoTime
-arrival_time (QuoNetworkFrame *frame,
-              guint32          send,
-              guint32          peer)
+arrival_time (QuoNetworkFrame *frame, guint32 send, guint32 peer)
 {
   QuoTrace *trace = frame->self->trace;
 
@@ -51,15 +49,14 @@ arrival_time (QuoNetworkFrame *frame,
   QuoSim *sim = quo_run_sim (frame->self->run);
   QuoTime planned = sim != NULL ? quo_sim_arrival (sim, send) : QUO_TIME_NEVER;
   if (planned > QUO_TIME_MAX)
-    planned = quo_trace_time (trace, send)
-              + quo_trace_index_typical_flight (frame->self->index) * 2;
+    planned
+      = quo_trace_time (trace, send) + quo_trace_index_typical_flight (frame->self->index) * 2;
   return planned;
 }
 
 /* How far on its way the message is, 0 to 1. */
 static double
-progress (QuoNetworkFrame *frame,
-          const QuoEvent  *send)
+progress (QuoNetworkFrame *frame, const QuoEvent *send)
 {
   QuoTrace *trace = frame->self->trace;
   QuoTime end = arrival_time (frame, send->index, send->peer);
@@ -73,20 +70,16 @@ progress (QuoNetworkFrame *frame,
     }
   if (end <= send->time)
     return share;
-  return share * CLAMP ((double) (frame->time - send->time) / (double) (end - send->time),
-                        0, 1);
+  return share * CLAMP ((double) (frame->time - send->time) / (double) (end - send->time), 0, 1);
 }
 
 static void
-describe_message (QuoNetworkFrame *frame,
-                  const QuoEvent  *send,
-                  GString         *out)
+describe_message (QuoNetworkFrame *frame, const QuoEvent *send, GString *out)
 {
   char from[32], to[32];
 
   quo_describe_message (frame->self->trace, send, out);
-  g_string_append_printf (out, ", %s → %s",
-                          quo_trace_label (frame->self->trace, send->node, from),
+  g_string_append_printf (out, ", %s → %s", quo_trace_label (frame->self->trace, send->node, from),
                           quo_trace_label (frame->self->trace, send->to, to));
 }
 
@@ -384,9 +377,18 @@ write_count (QuoNetworkFrame *frame, guint n)
   float low = (float) (frame->view->height - frame->n_key_lines * QUO_SIGNS_LINE - 28);
   QuoLabelSpot spots[] = { { right, 6 }, { 12, 6 }, { right, low }, { 12, low } };
 
-  if (n > 0 && quo_view_shows (frame->view, QUO_FIGURE_COUNTS) && !frame->view->is_presented
-      && (!frame->view->is_picture || frame->view->n_panels > 1))
-    quo_labels_add (frame->self->labels, 20, &label, spots, G_N_ELEMENTS (spots), 0);
+  if (n == 0 || !quo_view_shows (frame->view, QUO_FIGURE_COUNTS) || frame->view->is_presented
+      || (frame->view->is_picture && frame->view->n_panels < 2))
+    return;
+
+  g_autofree char *brief = g_strdup_printf (_ ("%u routine"), n);
+
+  quo_labels_add (frame->self->labels, 20, &label, spots, G_N_ELEMENTS (spots), 0);
+  label.text = brief;
+  spots[0].x = spots[2].x
+    = (float) (frame->view->width - quo_labels_width (frame->self->labels, &label) - 4);
+  spots[1].x = spots[3].x = 4;
+  quo_labels_add_short (frame->self->labels, brief, spots, G_N_ELEMENTS (spots));
 }
 
 /* Draws the messages under way where they are, hollow when they are replies, and those just

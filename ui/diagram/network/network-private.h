@@ -101,7 +101,7 @@ typedef struct
   guint             n_key_lines; /* of the legend */
   guint             n_reached;   /* nodes that the rumor has reached */
   guint32           has_value_beside; /* a bit for each node whose value is too long for its disc */
-  guint             absent;           /* 1 << shape for each sign that a picture turned out to lack */
+  guint             absent;           /* 1 << shape for each sign that a picture lacks */
   guint             n_groups;
   guint             n_divides;
   QuoDivide         divides[QUO_NETWORK_DIVIDES_MAX];

@@ -9,17 +9,14 @@
 #include <glib/gi18n-lib.h>
 #include <math.h>
 
-#define SIDES 48 /* directions in which a line between groups is sought */
+#define SIDES     48 /* directions in which a line between groups is sought */
 #define NODES_MAX 400
 #define CLEARANCE 6.0
 
 /* Finds the straight line that best separates @group from the other nodes. Returns the width
  * of the gap. */
 static double
-find_gap (QuoNetworkFrame *frame,
-          guint            group,
-          double          *ret_angle,
-          double          *ret_place)
+find_gap (QuoNetworkFrame *frame, guint group, double *ret_angle, double *ret_place)
 {
   guint n = frame->self->n_nodes;
   double widest = 0;
@@ -224,6 +221,7 @@ quo_network_draw_cuts (QuoNetworkFrame *frame)
                           ends[0].x, ends[0].y, ends[1].x, ends[1].y);
       is_labelled = is_labelled || label_divide (frame, &label, ends);
     }
-  if (!is_labelled && !quo_labels_try (frame->self->labels, &label, corners, G_N_ELEMENTS (corners)))
+  if (!is_labelled
+      && !quo_labels_try (frame->self->labels, &label, corners, G_N_ELEMENTS (corners)))
     quo_network_omit (frame, _ ("There is no room for the label of the partition."));
 }

@@ -6,7 +6,7 @@
 
 #include <math.h>
 
-#define GAP 16.0
+#define GAP        16.0
 #define SIGN_WIDTH 19.0
 #define RAMP_STEPS 6
 

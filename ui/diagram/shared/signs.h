@@ -7,7 +7,7 @@
 
 G_BEGIN_DECLS
 
-#define QUO_SIGNS_MAX 32
+#define QUO_SIGNS_MAX  32
 #define QUO_SIGNS_LINE 17.0
 
 typedef enum

@@ -13,7 +13,7 @@
 struct _QuoWriters
 {
   QuoRun *run;
-  QuoTrace *trace;     /* NULL: the run is only a history */
+  QuoTrace *trace; /* NULL: the run is only a history */
   gboolean is_started;
   guint32 n_read;      /* events */
   GHashTable *writers; /* see make_entry(), to the client + 1 or NOBODY */
@@ -165,7 +165,11 @@ read_initial_values (QuoWriters *self)
 }
 
 static void
-read_operation (QuoWriters *self, guint process, QuoOperationKind kind, QuoValue key, QuoValue value)
+read_operation (QuoWriters *self,
+                guint process,
+                QuoOperationKind kind,
+                QuoValue key,
+                QuoValue value)
 {
   QuoHistory *history = quo_run_history (self->run);
 

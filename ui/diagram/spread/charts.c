@@ -117,7 +117,7 @@ draw_axis (Plot *plot, double top)
   double word = quo_glyph_width (scene, QUO_FONT_SMALL, _ ("round"));
   double left = plot->card.x + 12 + MAX (quo_glyph_width (scene, QUO_FONT_SMALL, most), word);
   gboolean has_axis = quo_view_shows (plot->frame->view, QUO_FIGURE_AXIS);
-  double bottom = plot->card.y + plot->card.height - (has_axis ? 24 : 12);
+  double bottom = plot->card.y + plot->card.height - (has_axis ? 24.0 : 12.0);
 
   plot->area = quo_glyph_box (left, top, plot->card.x + plot->card.width - 14 - left, bottom - top);
   plot->pitch = plot->area.width / (double) self->n_columns;

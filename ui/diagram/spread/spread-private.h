@@ -17,7 +17,7 @@ G_BEGIN_DECLS
 #define QUO_SPREAD_COLUMNS_MAX 120
 /* A pane places whole columns of the tree as long as they have no more nodes than this. */
 #define QUO_SPREAD_PLACES_MAX 320
-#define QUO_SPREAD_KINDS       256
+#define QUO_SPREAD_KINDS      256
 
 /* Where a contact stands in the tree. A column has a slot for each generation in it. */
 typedef struct

@@ -19,7 +19,7 @@
 #define NATURAL_LOW    540.0 /* for few nodes */
 #define PANEL_WIDTH    440.0
 #define PANEL_HEIGHT   280.0
-#define ROW_MIN        7.0 /* of the tree in a picture */
+#define ROW_MIN        7.0   /* of the tree in a picture */
 #define TREE_FRAME     122.0 /* the height around the tree */
 #define RESULT_HEIGHT  74.0
 #define HEAD_HEIGHT    36.0

@@ -288,8 +288,8 @@ name_lane (QuoStrips *strip, double y, const char *text)
 static gboolean
 write_if_free (QuoStrips *strip, const QuoPen *pen, QuoPoint at, double room, const char *text)
 {
-  QuoBox box = quo_glyph_box (at.x, at.y - 6, quo_glyph_width (strip->frame->scene, pen->font, text),
-                              12);
+  QuoBox box
+    = quo_glyph_box (at.x, at.y - 6, quo_glyph_width (strip->frame->scene, pen->font, text), 12);
 
   if (box.width > room || !quo_labeler_is_free (strip->frame->self->labeler, &box))
     return FALSE;
@@ -361,7 +361,8 @@ draw_operations (QuoStrips *strip, double y)
       quo_trace_read (self->trace, invokes[i], &call);
       quo_describe_event (self->trace, &call, text);
 
-      QuoTime end = call.peer != QUO_NO_EVENT ? quo_trace_time (self->trace, call.peer) : strip->until;
+      QuoTime end
+        = call.peer != QUO_NO_EVENT ? quo_trace_time (self->trace, call.peer) : strip->until;
       double from = quo_timeline_x (&strip->line, call.time);
       double to = MAX (quo_timeline_x (&strip->line, MIN (end, strip->until)), from + 3);
       double next = i + 1 < n
@@ -451,8 +452,8 @@ draw_shares (QuoStrips *strip, QuoBox area)
 
       while (last + 1 < N_SAMPLES && counts[last + 1][self->n_roles] == n)
         last++;
-      count_crashed (strip, n, quo_glyph_box (x[first], bottom - unit * n, x[last] - x[first],
-                                              unit * n));
+      count_crashed (strip, n,
+                     quo_glyph_box (x[first], bottom - unit * n, x[last] - x[first], unit * n));
     }
 }
 

@@ -6,7 +6,7 @@
 #include "diagram/states/states-private.h"
 
 #define LAYER_MAX 3 /* states */
-#define BONUS 120.0
+#define BONUS     120.0
 
 typedef struct
 {
@@ -76,7 +76,8 @@ gboolean
 quo_states_find_layers (const QuoStatesLayout *self, guint initial, QuoStatesGrid ret_grids[3])
 {
   Search search = { .layout = self };
-  guint layers[QUO_STATES_MAX] = { 0 }, sizes[QUO_STATES_MAX] = { 0 }, n_placed[QUO_STATES_MAX] = { 0 };
+  guint layers[QUO_STATES_MAX] = { 0 }, sizes[QUO_STATES_MAX] = { 0 },
+        n_placed[QUO_STATES_MAX] = { 0 };
   guint widest = 0;
 
   search_states (&search, initial);
@@ -91,10 +92,12 @@ quo_states_find_layers (const QuoStatesLayout *self, guint initial, QuoStatesGri
   if (search.n_finished < self->n_states || widest < 2 || widest > LAYER_MAX)
     return FALSE;
 
-  ret_grids[0]
-    = (QuoStatesGrid){ .columns = 2 * widest - 1, .rows = n_layers, .has_half_columns = TRUE, .bonus = BONUS };
-  ret_grids[1]
-    = (QuoStatesGrid){ .columns = n_layers, .rows = 2 * widest - 1, .has_half_rows = TRUE, .bonus = BONUS };
+  ret_grids[0] = (QuoStatesGrid){
+    .columns = 2 * widest - 1, .rows = n_layers, .has_half_columns = TRUE, .bonus = BONUS
+  };
+  ret_grids[1] = (QuoStatesGrid){
+    .columns = n_layers, .rows = 2 * widest - 1, .has_half_rows = TRUE, .bonus = BONUS
+  };
   ret_grids[2] = (QuoStatesGrid){ .columns = self->n_states, .rows = 1, .bonus = BONUS / 2 };
   for (guint s = 0; s < self->n_states; s++)
     {

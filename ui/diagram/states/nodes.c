@@ -545,7 +545,8 @@ quo_states_draw_down (QuoStatesFrame *frame)
     {
       QuoBox initial = quo_states_in_view (frame, quo_states_box (&self->layout, 0));
 
-      target = quo_glyph_point (initial.x + QUO_STATES_RESTART_INSET, initial.y + initial.height + 2);
+      target = quo_glyph_point (initial.x + QUO_STATES_RESTART_INSET,
+                                initial.y + initial.height + 2);
     }
 
   quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);

@@ -7,12 +7,12 @@
 
 #include <math.h>
 
-#define MARGIN 10.0
-#define INSET 12.0
+#define MARGIN      10.0
+#define INSET       12.0
 #define LOOP_MARGIN 36.0 /* arcs and loops reach out of the outermost boxes */
 #define HEAD_HEIGHT 22.0
-#define GRID_MAX 5
-#define TINY 200.0 /* too little for more than the boxes */
+#define GRID_MAX    5
+#define TINY        200.0 /* too little for more than the boxes */
 #define STRETCH_MAX 1.5
 
 static void
@@ -44,7 +44,8 @@ has_head (const QuoStatesView *self)
 
   return self->machine >= 0 || self->reset != NULL
          || (format->height > TINY
-             && (format->has_legend || (format->has_nodes && self->n_nodes > QUO_STATES_NAMES_MAX)));
+             && (format->has_legend
+                 || (format->has_nodes && self->n_nodes > QUO_STATES_NAMES_MAX)));
 }
 
 /* Gives a machine its panel, and resets its arcs. */
@@ -125,8 +126,9 @@ try_row (QuoStatesView *self)
       if (height <= 0 || height > layout->height)
         continue;
       if (!self->format.has_nodes)
-        layout->stretch = MIN ((layout->height - layout->box_height) / (height - layout->box_height),
-                               STRETCH_MAX);
+        layout->stretch
+          = MIN ((layout->height - layout->box_height) / (height - layout->box_height),
+                 STRETCH_MAX);
       quo_states_place_row (layout);
       self->has_restart_arc = self->down.height > 0 && self->role_of[0] == self->initial
                               && self->n_states > 1 && quo_states_restarts_anew (self);

@@ -13,7 +13,7 @@
 #define NATURAL_WIDTH  1040.0
 #define NATURAL_HEIGHT 860.0
 #define NATURAL_LOW    480.0 /* without the strip */
-#define PANEL_WIDTH    520.0
+#define PANEL_WIDTH    660.0
 #define PANEL_HEIGHT   270.0
 
 static gboolean
@@ -469,7 +469,8 @@ states_draw (gpointer       data,
       quo_states_light (&frame);
       if (wants_legend && self->n_machines > 1)
         {
-          QuoBox room = quo_states_in_view (&frame, quo_glyph_box (0, 1, width - 14, QUO_SIGNS_LINE));
+          QuoBox room = quo_states_in_view (&frame,
+                                            quo_glyph_box (0, 1, width - 14, QUO_SIGNS_LINE));
 
           wants_legend = !draw_legend (&frame, &room);
         }

@@ -31,7 +31,7 @@ is_noted (QuoTrace *trace, guint32 step, const char *trigger)
 }
 
 /* Returns the transition that @move took, or -1 unless several connect its roles. That is the one
- * that a note of the step names. Otherwise a timer takes a timeout, and any other event does not. */
+ * that a note of the step names. Otherwise a timer takes a timeout, and other events do not. */
 int
 quo_states_find_trigger (const QuoStatesView *self, const QuoMove *move)
 {
