@@ -137,11 +137,11 @@ the_network_says_what_it_omits (void)
 
   fixture_find_text (values, "values of key “reply”");
   fixture_find_text (early, "log");
-  g_assert_false (has_text (early, "log …"));
-  fixture_find_text (late, "log …");
+  g_assert_false (has_text (early, "…"));
+  fixture_find_text (late, "…");
 }
 
-/* The scenario takes no snapshot, so a log is whole exactly if its first cell has index 1. */
+/* The scenario takes no snapshot, so a log is cut exactly if its first cell has a later index. */
 static void
 only_a_cut_log_has_an_ellipsis (void)
 {
@@ -156,9 +156,15 @@ only_a_cut_log_has_an_ellipsis (void)
         if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT
             && g_str_has_prefix (quo_scene_get_text (scene, i), "log"))
           {
-            gboolean is_cut = g_ascii_strtoll (quo_scene_get_text (scene, i + 2), NULL, 10) > 1;
+            gboolean has_ellipsis = g_strcmp0 (quo_scene_get_text (scene, i + 1), "…") == 0;
+            guint first = i + 2;
 
-            g_assert_cmpstr (quo_scene_get_text (scene, i), ==, is_cut ? "log …" : "log");
+            while (quo_scene_get_primitive (scene, first) != QUO_PRIMITIVE_TEXT)
+              first++;
+
+            gboolean is_cut = g_ascii_strtoll (quo_scene_get_text (scene, first), NULL, 10) > 1;
+
+            g_assert_cmpint (has_ellipsis, ==, is_cut);
             n_cut += is_cut;
           }
     }

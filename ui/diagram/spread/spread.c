@@ -193,6 +193,19 @@ spread_destroy (gpointer data)
   g_free (self);
 }
 
+/* A picture cannot be zoomed, so rounds with too many nodes for @height px become bars. A pane has
+ * no such limit. */
+static void
+fit_tree (QuoSpread *self, double height)
+{
+  guint rows_max = (guint) CLAMP ((height - TREE_FRAME) / ROW_MIN, 1, G_MAXUINT);
+
+  if (rows_max == self->rows_max)
+    return;
+  self->rows_max = rows_max;
+  quo_spread_place_tree (self);
+}
+
 static void
 spread_extent (gpointer data, const QuoView *view, double *ret_width, double *ret_height)
 {
@@ -208,15 +221,6 @@ spread_extent (gpointer data, const QuoView *view, double *ret_width, double *re
 
   *ret_width = (view->width > 0 ? view->width : is_panel ? PANEL_WIDTH : NATURAL_WIDTH) * zoom;
   *ret_height = (view->height > 0 ? view->height : natural) * zoom;
-
-  /* A picture cannot be zoomed, so rounds with too many nodes become bars. */
-  guint rows_max
-    = view->is_picture ? (guint) MAX ((*ret_height - TREE_FRAME) / ROW_MIN, 1) : G_MAXUINT;
-
-  if (rows_max == self->rows_max)
-    return;
-  self->rows_max = rows_max;
-  quo_spread_place_tree (self);
 }
 
 /* Accounts for the nodes that were reached but are not among the @n_updated. */
@@ -307,6 +311,22 @@ draw_slide (QuoSpreadFrame *frame, QuoBox all)
   quo_spread_draw_curve (frame, side);
 }
 
+/* A narrow picture has the result and the curve below the tree, as far as they fit. */
+static void
+draw_column (QuoSpreadFrame *frame, QuoBox all)
+{
+  gboolean has_result = quo_view_shows (frame->view, QUO_FIGURE_VERDICT);
+
+  if (has_result && all.height >= 260)
+    quo_spread_draw_result (frame, take (&all, RESULT_HEIGHT));
+  if (all.height >= 340)
+    quo_spread_draw_curve (frame, take (&all, MIN (0.45 * all.height, 260)));
+  else
+    quo_scene_add_omission (frame->scene, _ ("There is no room for the charts."));
+  fit_tree (frame->self, all.height + HEAD_HEIGHT + MARGIN);
+  quo_spread_draw_tree (frame, all);
+}
+
 static void
 draw_cards (QuoSpreadFrame *frame, QuoBox all)
 {
@@ -320,8 +340,11 @@ draw_cards (QuoSpreadFrame *frame, QuoBox all)
       return;
     }
   if (view->is_picture && has_cards)
-    quo_scene_add_omission (frame->scene, _ ("There is no room for the charts."));
-  if (view->is_picture || !has_cards)
+    {
+      draw_column (frame, all);
+      return;
+    }
+  if (!has_cards)
     {
       quo_spread_draw_tree (frame, all);
       return;
@@ -379,6 +402,7 @@ spread_draw (gpointer data, const QuoView *view, QuoScene *scene)
     }
 
   spread_extent (self, view, &width, &height);
+  fit_tree (self, view->is_picture ? height : G_MAXDOUBLE);
   shown.time = frame.time = time_shown (self, view);
   shown.is_whole = FALSE;
   frame.n_reached = quo_rounds_n_reached (self->rounds, frame.time);
