@@ -46,6 +46,23 @@ quo_logs_is_committed (const QuoLogs *self, guint node, gint64 key)
   return self->is_log && key <= quo_replay_scalar (self->replay, node, (guint) self->schema.commit);
 }
 
+/* Returns the number of places up to the last entry of @node. */
+guint
+quo_logs_row_end (const QuoLogs *self, guint node)
+{
+  const QuoTable *table = quo_logs_table (self, node);
+  guint n_places = quo_log_writes_n_places (self->writes);
+  gint64 last = 0;
+
+  if (!self->is_log)
+    return quo_log_writes_n_keys (self->writes, quo_replay_position (self->replay));
+  if (n_places == 0)
+    return 0;
+  if (table == NULL || !quo_table_last (table, &last))
+    last = quo_replay_scalar (self->replay, node, (guint) self->schema.commit);
+  return (guint) CLAMP (last - quo_log_writes_key (self->writes, 0) + 1, 0, n_places);
+}
+
 static void
 count_variant (const QuoLogs *self,
                Variant *variants,

@@ -143,6 +143,8 @@ gboolean quo_logs_is_same      (const QuoLogs *self,
 gboolean quo_logs_is_committed (const QuoLogs *self,
                                 guint          node,
                                 gint64         key);
+guint    quo_logs_row_end      (const QuoLogs *self,
+                                guint          node);
 void     quo_logs_compare      (QuoLogsFrame  *frame);
 char    *quo_logs_key_text     (const QuoLogs *self,
                                 gint64         key);
@@ -160,8 +162,6 @@ guint    quo_logs_value_tint   (const QuoLogs *self,
 void     quo_logs_measure      (QuoLogs       *self);
 
 /* layout.c */
-guint         quo_logs_row_end (const QuoLogs *self,
-                                guint          node);
 QuoLogsLayout quo_logs_lay_out (QuoLogs       *self,
                                 const QuoView *view);
 

@@ -200,16 +200,30 @@ clear_label (ArcLabel *label)
     g_free (label->lines[i]);
 }
 
+/* Returns 1 if the label of @arc is best on its left, and -1 otherwise. Between two arcs that
+ * branch from one state, it could belong to either, so it goes to the outside. */
+static int
+find_side (const QuoStatesLayout *layout,
+           const QuoArc          *arc)
+{
+  const QuoPoint *from = &arc->points[0], *to = &arc->points[QUO_ARC_POINTS - 1];
+  double outwards = (from->x + to->x) / 2 - layout->left - layout->width / 2;
+
+  if (layout->is_row || arc->bow != 0 || arc->slide != 0 || fabs (outwards) < 1)
+    return arc->bow < 0 ? -1 : 1;
+  return outwards * (to->y - from->y) < 0 ? -1 : 1;
+}
+
 /* On either side of the arc and clear of it, from its middle outwards. */
 static guint
 arc_spots (const QuoArc   *arc,
            const ArcLabel *label,
+           int             first,
            QuoLabelSpot   *ret_spots)
 {
   static const int places[] = { 12, 11, 13, 10, 14, 9, 15, 8, 16, 6, 18, 4, 20 };
   static const double pads[] = { 3, 8, 15 };
   guint n = 0;
-  int first = arc->bow < 0 ? -1 : 1;
 
   for (guint p = 0; p < G_N_ELEMENTS (pads); p++)
     for (guint i = 0; i < G_N_ELEMENTS (places); i++)
@@ -278,7 +292,7 @@ place_labels (QuoStatesView        *self,
     {
       const QuoArc *arc = &layout->arcs[a];
       fill_label (self, frame, arc, &labels[a]);
-      guint n_spots = arc_spots (arc, &labels[a], spots);
+      guint n_spots = arc_spots (arc, &labels[a], find_side (layout, arc), spots);
 
       /* As a last resort, a number stands on its arc. */
       for (guint i = 4; self->is_numbered && i < QUO_ARC_POINTS - 4; i++)

@@ -209,7 +209,8 @@ find_format (QuoStatesView *self,
              double         width,
              double         height)
 {
-  gboolean has_nodes = quo_view_shows (view, QUO_FIGURE_CARDS);
+  /* Panels hide all cards, but they differ in little else than the places of the nodes. */
+  gboolean has_nodes = quo_view_shows (view, QUO_FIGURE_CARDS) || view->n_panels > 1;
   gboolean has_counts = quo_view_shows (view, QUO_FIGURE_COUNTS);
 
   return (QuoStatesFormat) {
