@@ -36,6 +36,26 @@ is_about_clocks (QuoRun *run)
          && count_steps_showing (run, "space-time") >= count_steps_showing (run, "sequence");
 }
 
+/* Whether a node changes its version vector. */
+static gboolean
+has_versions (QuoRun *run)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  int field = quo_declaration_find_field (quo_trace_declaration (trace), "versions");
+
+  for (guint32 i = 0; field >= 0 && i < quo_trace_length (trace); i++)
+    {
+      QuoChangeReader reader;
+      QuoChange change;
+
+      quo_trace_changes (trace, i, &reader);
+      while (quo_change_reader_next (&reader, &change))
+        if ((int) change.field == field && quo_trace_kind (trace, i) != QUO_EVENT_CRASH)
+          return TRUE;
+    }
+  return FALSE;
+}
+
 /* A cycle of transactions lies in what they read and wrote, and not in any message. */
 static gboolean
 has_cycle (QuoRun *run, const QuoPicture *picture)
@@ -99,5 +119,8 @@ quo_figure_choose (QuoRun *run, QuoPicture *picture)
 
   if (klass == &quo_history_diagram || klass == &quo_space_time_diagram)
     picture->hidden |= QUO_FIGURE_MODELS | QUO_FIGURE_CARDS;
+  /* One kind of clock is enough: version vectors if there are any, and else vector clocks. */
+  if (klass == &quo_space_time_diagram)
+    picture->hidden |= QUO_FIGURE_LAMPORT | (has_versions (run) ? QUO_FIGURE_VECTORS : 0);
   return klass;
 }

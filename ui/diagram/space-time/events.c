@@ -130,7 +130,8 @@ quo_space_place_note (QuoSpaceFrame  *frame,
   float width = (float) quo_labels_width (self->labels, label);
   float height = (float) quo_labels_measure_height (self->labels, label);
   float near = has_disc ? (float) QUO_SPACE_DISC + 3 : 7;
-  float far = frame->has_cells ? (float) (QUO_SPACE_DISC + 8 + QUO_SPACE_CELL) : 20;
+  float far = frame->has_cells ? (float) (QUO_SPACE_DISC + 8 + QUO_SPACE_CELL)
+              : frame->has_colors ? 34 : 20;
   const float lefts[] = { -width / 2, -3, 3 - width, near + 4, -near - 4 - width, near + 16,
                           -near - 16 - width };
   QuoLabelSpot spots[4 * G_N_ELEMENTS (lefts)];

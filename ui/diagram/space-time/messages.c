@@ -242,11 +242,14 @@ label_arrow (QuoSpaceFrame *frame,
       return;
     }
   find_spots (self, arrow, &label, spots);
-  /* The arrows of a broadcast among few processes may lie far apart, so each tries for a label. */
-  if (is_known && frame->has_colors)
+  /* The arrows of a broadcast may lie far apart, so each tries for a label if there is room. */
+  if (is_known
+      && (frame->has_colors
+          || (frame->excerpt != NULL && frame->excerpt->length < frame->view->width)))
     {
       label.is_optional = TRUE;
-      quo_labels_add (self->labels, 17, &label, spots, G_N_ELEMENTS (spots), 0);
+      quo_labels_add (self->labels, 20, &label, spots, G_N_ELEMENTS (spots), 0);
+      quo_labeler_group (self->labeler, 0, group);
       return;
     }
   quo_labels_add (self->labels, priority, &label, spots, G_N_ELEMENTS (spots), 0);

@@ -111,7 +111,8 @@ quo_space_draw_axis (QuoSpaceFrame *frame)
   if (frame->excerpt != NULL)
     {
       quo_each (const QuoSpaceColumn, column, frame->excerpt->columns)
-        draw_tick (frame, column->x, quo_trace_time (frame->self->trace, column->event), 0);
+        if (!quo_space_is_faint (frame, column->event))
+          draw_tick (frame, column->x, quo_trace_time (frame->self->trace, column->event), 0);
       return;
     }
   if (!frame->rows.is_to_scale)
