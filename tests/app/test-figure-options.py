@@ -167,6 +167,13 @@ def animation_without_times_counts_steps():
     assert re.fullmatch(r'step \d', picture.texts[-1]), picture.texts[-1]
 
 
+def figure_view_ends_at_the_time():
+    words = 'raft-stale-read', '--view=figure'
+    for times, n_reads in (('1.3s', 0), ('1.3s,1.7s', 1)):
+        tap.same(Picture(*words, '--at', times).texts.count('read x → 1'), n_reads)
+    contains(cli('export', *words, '-o', 'film.html', status=1).err, 'cannot be animated')
+
+
 def svg_has_no_pixel_limit():
     source = mermaid('huge.mmd', 20000)
     for words in ((), ('--all',)):
@@ -233,7 +240,7 @@ sys.exit(run_claims('/app/figure-options', [
       for view in ('logs', 'network', 'sequence', 'space-time', 'states', 'history')),
     panels_of_changing_logs_stand_in_one_row, panels_count_what_they_leave_out,
     other_outputs_need_no_view, animation_without_times_counts_steps, svg_has_no_pixel_limit,
-    (stored_figure_equals_its_options, {}, ''),
+    figure_view_ends_at_the_time, (stored_figure_equals_its_options, {}, ''),
     (stored_figure_equals_its_options,
      {'view': 'sequence', 'from': '100ms', 'to': '200ms', 'only': 'kind:RequestVote',
       'hide': ['axis', 'counts'], 'size': 'a4', 'text-size': 13, 'theme': 'dark',

@@ -242,6 +242,13 @@ quo_export_fill_in (QuoExportRequest *request, GStringChunk *texts)
     picture->title = keep (texts, describe_run (request->run));
   if (picture->subtitle == NULL && request->scene == NULL)
     picture->subtitle = keep (texts, find_sentence (request, is_figure, hidden));
+  /* The default figure has no current time. It draws the run up to the moment. */
+  if (is_moment (request) && request->view == quo_diagram_class_find ("figure"))
+    {
+      picture->is_whole = TRUE;
+      picture->from = 0;
+      picture->to = MAX (picture->time, 1);
+    }
   picture->is_vector = request->options.format == QUO_EXPORT_SVG;
   /* Without a background, colours that follow the viewer's preference may be invisible. */
   if (picture->is_transparent && request->options.theme == NULL)

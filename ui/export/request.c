@@ -223,6 +223,23 @@ is_numbered (const QuoExportRequest *self, char **paths)
              || (self->is_paged && self->options.format != QUO_EXPORT_PDF));
 }
 
+static gboolean
+check_view (const QuoExportRequest *self, GError **error)
+{
+  if (self->view == NULL)
+    return TRUE;
+  if (!self->view->is_offered (self->run))
+    g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_DRAW,
+                 _ ("The view “%s” has nothing to show for this run"), self->view->id);
+  else if (self->animation.kind != QUO_ANIMATION_NONE
+           && self->view == quo_diagram_class_find ("figure"))
+    g_set_error_literal (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_DRAW,
+                         _ ("The view “figure” cannot be animated; choose another view"));
+  else
+    return TRUE;
+  return FALSE;
+}
+
 /* Returns the request's filter, or NULL with @error set. */
 static QuoFind *
 compile_filter (const QuoExportRequest *self, GError **error)
@@ -263,12 +280,8 @@ quo_export (const QuoExportRequest *request, GError **error)
   g_autoptr (GStringChunk) texts = g_string_chunk_new (256);
   g_autoptr (QuoFind) only = NULL;
 
-  if (drawn == NULL && self.view != NULL && !self.view->is_offered (self.run))
-    {
-      g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_DRAW,
-                   _ ("The view “%s” has nothing to show for this run"), self.view->id);
-      return NULL;
-    }
+  if (drawn == NULL && !check_view (&self, error))
+    return NULL;
   if (self.filter != NULL && self.picture.only == NULL)
     {
       self.picture.only = only = compile_filter (&self, error);

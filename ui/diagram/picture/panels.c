@@ -167,6 +167,15 @@ view_of (const Grid *self, guint nth)
   if (nth + 1 == self->picture->n_panels && quo_diagram_class (self->diagram)->legend == NULL)
     view.hidden
       = (view.hidden & ~(guint) QUO_FIGURE_LEGEND) | (self->picture->hidden & QUO_FIGURE_LEGEND);
+  /* The default figure has no current time. It draws the period since the previous panel. */
+  if (quo_diagram_class (self->diagram) == quo_diagram_class_find ("figure"))
+    {
+      QuoTime previous = nth > 0 ? self->picture->panels[nth - 1] : 0;
+
+      view.is_whole = TRUE;
+      view.to = MAX (view.time, 1);
+      view.from = previous < view.to ? previous : 0;
+    }
   quo_diagram_follow (self->diagram, &view);
   return view;
 }
