@@ -142,6 +142,15 @@ crowd_is_drawn_as_an_overview (void)
       guint n_lifelines = 0;
 
       g_assert_cmpuint (scenes->len, ==, 1);
+      /* Without pages, the space-time view chooses an excerpt, and says so. */
+      if (i == 2)
+        {
+          g_autofree char *tally = quo_picture_tally (diagram, &picture);
+
+          g_assert_nonnull (strstr (tally, " of 1000"));
+          g_assert_false (quo_picture_is_overview (scenes->pdata[0]));
+          continue;
+        }
       g_assert_true (quo_picture_is_overview (scenes->pdata[0]));
       check_page ("gossip-1000", &pages[0], scenes->pdata[0], TRUE);
       for (guint k = 0; k < quo_scene_get_n_items (scenes->pdata[0]); k++)
