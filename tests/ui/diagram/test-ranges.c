@@ -87,7 +87,7 @@ a_history_excerpt_names_the_scope_of_its_verdicts (void)
   g_autoptr (QuoRun) run = fixture_shipped ("raft-stale-read");
   g_autoptr (QuoScene) scene = draw_range ("history", run, 10 * MS, 400 * MS);
 
-  fixture_find_text (scene, "Title (*whole history)");
+  fixture_find_text (scene, "*verdicts cover the whole history.");
 }
 
 static void
