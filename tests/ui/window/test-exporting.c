@@ -87,8 +87,8 @@ run_cli (GFile *input, const char *options, char **ret_warnings)
   g_autoptr (GError) error = NULL;
   g_autofree char *program = g_shell_quote (cli);
   g_autofree char *path = g_shell_quote (g_file_peek_path (input));
-  g_autofree char *command = g_strdup_printf ("%s export %s --theme=light --format=svg -o - %s",
-                                              program, path, options);
+  g_autofree char *command
+    = g_strdup_printf ("%s export %s --theme=light --format=svg -o - %s", program, path, options);
   g_autofree char *warnings = NULL;
   char *svg = NULL;
   int status = 0;
@@ -104,8 +104,8 @@ run_cli (GFile *input, const char *options, char **ret_warnings)
 static char *
 export_from_cli (GFile *input, const char *view, const char *model)
 {
-  g_autofree char *options = g_strconcat ("--view ", view, model != NULL ? " --model " : NULL,
-                                          model, NULL);
+  g_autofree char *options
+    = g_strconcat ("--view ", view, model != NULL ? " --model " : NULL, model, NULL);
 
   return run_cli (input, options, NULL);
 }
