@@ -89,6 +89,7 @@ each_step_has_its_own_subject (Fixture *fixture, gconstpointer data)
   open_narrated (fixture, "learn");
   do_action (fixture, "win.story-next");
   assert_emphasized (fixture, "*..*");
+  g_assert_cmpuint (quo_document_selection (fixture->document), ==, 0);
   g_assert_true (labels_write (fixture));
 
   do_action (fixture, "win.story-next");

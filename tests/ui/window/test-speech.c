@@ -60,6 +60,8 @@ every_step_speaks_of_its_event_and_time (Fixture *fixture, gconstpointer data)
     {
       g_autofree char *now = NULL;
 
+      /* The later steps also stop at routine events. */
+      quo_diagram_view_set_folded (QUO_DIAGRAM_VIEW (view), i < 5);
       do_action (fixture, "win.step-forward");
       now = told (view, GTK_ACCESSIBLE_PROPERTY_DESCRIPTION);
       g_assert_cmpstr (now, !=, last);

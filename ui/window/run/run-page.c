@@ -606,7 +606,7 @@ quo_run_page_show_beside (QuoRunPage *self, const char *view)
  * quo_run_page_show_step:
  * @step: of the story, from 0; past the end is the last
  *
- * Goes to the step's time, shows its view and selects what it looks at.
+ * Goes to the step's time, shows its view and directs the panes to its subject.
  */
 void
 quo_run_page_show_step (QuoRunPage *self, guint step)
@@ -633,8 +633,9 @@ quo_run_page_show_step (QuoRunPage *self, guint step)
   self->is_choosing = TRUE;
   quo_run_page_show_view (self, shown->show);
   self->is_choosing = FALSE;
-  /* What is selected must not give the answer away. */
-  if (shown->question.kind != QUO_ASK_NOTHING)
+  /* What is selected must not give the answer away. Learn has no inspector for a selection, which
+   * would only make one of the emphasized participants stand out. */
+  if (shown->question.kind != QUO_ASK_NOTHING || self->layout == QUO_LAYOUT_LEARN)
     quo_document_select (self->document, 0);
   else if (shown->look_at != NULL && shown->look_at[0] != NULL)
     {
