@@ -6,8 +6,8 @@
 
 #include "diagram/classes-private.h"
 #include "diagram/figure/sentences.h"
+#include "diagram/spread/rounds.h"
 #include "run/traits.h"
-#include "scenario/program.h"
 
 /* A larger cluster does not fit into lanes. */
 #define LANES_MAX 12
@@ -79,6 +79,20 @@ has_cycle (QuoRun *run, const QuoPicture *picture)
   return FALSE;
 }
 
+/* Whether an update reaches a second node. */
+static gboolean
+has_spread (QuoRun *run)
+{
+  if (!quo_spread_diagram.is_offered (run))
+    return FALSE;
+
+  QuoRounds *rounds = quo_rounds_new (run);
+  gboolean has_contacts = rounds->contacts->len > 1;
+
+  quo_rounds_free (rounds);
+  return has_contacts;
+}
+
 static const QuoDiagramClass *
 choose_view (QuoRun *run, QuoPicture *picture)
 {
@@ -97,7 +111,7 @@ choose_view (QuoRun *run, QuoPicture *picture)
         picture->model = (guint) quo_run_model (run) + 1;
       return &quo_history_diagram;
     }
-  if (quo_trace_n_nodes (trace) > LANES_MAX && quo_spread_diagram.is_offered (run))
+  if (quo_trace_n_nodes (trace) > LANES_MAX && has_spread (run))
     return &quo_spread_diagram;
   if (quo_trace_n_nodes (trace) > LANES_MAX && quo_states_diagram.is_offered (run))
     return &quo_states_diagram;

@@ -263,6 +263,16 @@ add_dot (QuoFigureLayout *self, QuoFigureLabel *label, const char *text)
   quo_figure_add_label (self, label);
 }
 
+/* A note that names no key or value would only repeat the role that begins with it. */
+static gboolean
+names_data (const QuoFigureLayout *self, const QuoEvent *event)
+{
+  for (guint i = 0; event->kind == QUO_EVENT_NOTE && i < event->n_values; i++)
+    if (self->story->palette->declaration->notes[event->what].fields[i].type == QUO_TYPE_NAME)
+      return TRUE;
+  return FALSE;
+}
+
 /* Whether a derived caption says what happens at @event. */
 static gboolean
 is_captioned (const QuoFigureLayout *self, guint32 event)
@@ -295,7 +305,7 @@ add_event (QuoFigureLayout *self, const QuoEvent *event)
 
   if (label.lane == QUO_FIGURE_NONE
       || (!is_violation && !is_fault
-          && (has_dot (self, label.lane, label.moment) || begins_role (self, label.lane, label.moment))))
+          && (has_dot (self, label.lane, label.moment) || (begins_role (self, label.lane, label.moment) && !names_data (self, event)))))
     return;
 
   g_autofree char *text = quo_figure_event_label (self->story->trace, event->index);
@@ -401,15 +411,20 @@ add_held_value (QuoFigureLayout *self, const QuoFigureArrow *reply)
     add_dot (self, &label, text);
 }
 
-/* Whether an arrow shows what the pick @nth does. */
+/* Whether an arrow or a note shows what the command of the pick @nth does. */
 static gboolean
-sends_at_once (const QuoFigureLayout *self, GArray *picks, guint nth)
+has_effect (const QuoFigureLayout *self, GArray *picks, guint nth)
 {
-  guint32 step = g_array_index (picks, QuoPick, nth).event;
+  guint32 command = g_array_index (picks, QuoPick, nth).event;
 
   for (guint i = nth + 1; i < picks->len; i++)
-    if (quo_trace_kind (self->story->trace, g_array_index (picks, QuoPick, i).event) == QUO_EVENT_SEND)
-      return quo_story_moment (self->story, g_array_index (picks, QuoPick, i).event) == step;
+    {
+      guint32 event = g_array_index (picks, QuoPick, i).event;
+
+      if (quo_relevance_exchange (self->story->levels, event) == command
+          && quo_trace_kind (self->story->trace, event) != QUO_EVENT_TIMEOUT)
+        return TRUE;
+    }
   return FALSE;
 }
 
@@ -431,7 +446,7 @@ quo_figure_add_items (QuoFigureLayout *self, GArray *picks)
           add_operation (self, &event);
           break;
         case QUO_EVENT_COMMAND:
-          if (!sends_at_once (self, picks, i))
+          if (!has_effect (self, picks, i))
             add_event (self, &event);
           break;
         case QUO_EVENT_TIMEOUT:

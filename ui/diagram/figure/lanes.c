@@ -196,7 +196,18 @@ begin_band (QuoFigureLayout *self, guint lane, guint moment, const QuoRoleSpan *
   g_array_append_val (self->bands, band);
 }
 
-/* A role needs no name if every node has it at the start, or if only its term changes. A name
+/* Whether only the term of a role changes, or a lane returns to a role without a colour. */
+static gboolean
+is_named_before (const QuoFigureLayout *self, guint nth)
+{
+  const QuoFigureBand *band = QUO_FIGURE_BAND (self, nth);
+
+  return band[-1].text == band->text
+         || (band->tint == QUO_TINT_NEUTRAL && band[-1].start > 0 && band[-2].text == band->text
+             && band[-1].kind == QUO_BAND_LEADING);
+}
+
+/* A role needs no name if every node has it at the start, or if it has been named. A name
  * keeps clear of a crash's cross. */
 static void
 tidy_names (QuoFigureLayout *self)
@@ -219,7 +230,7 @@ tidy_names (QuoFigureLayout *self)
     {
       QuoFigureBand *band = QUO_FIGURE_BAND (self, i);
 
-      if (band->kind == QUO_BAND_NAMED && (band->start == 0 ? is_common : band[-1].text == band->text))
+      if (band->kind == QUO_BAND_NAMED && (band->start == 0 ? is_common : is_named_before (self, i)))
         {
           band->kind = QUO_BAND_PLAIN;
           band->text = NULL;

@@ -11,7 +11,7 @@
 /* The distance between lanes, px. */
 #define LANE_MIN  31.0
 #define LANE_GOOD 42.0
-#define LANE_MAX  104.0
+#define LANE_MAX  140.0
 #define CUT_ROOM  10.0
 
 /* More than this is a heap, even if it fits. The numbers are for an area of a slide's size. */
@@ -214,6 +214,9 @@ continues_phase (const QuoFigureLayout *self, GArray *picks, guint nth, guint32 
   guint32 cause = quo_trace_cause (story->trace, step);
   gboolean is_caused = FALSE, has_later = FALSE;
 
+  if (quo_trace_kind (story->trace, step) == QUO_EVENT_SYNC && cause < border && cause >= self->first
+      && quo_story_moment (story, cause) == before)
+    return TRUE;
   if (step < first_exchange (story, border, next) && quo_relevance_exchange (story->levels, step) < border
       && quo_trace_kind (story->trace, step) != QUO_EVENT_TIMEOUT
       && quo_trace_time (story->trace, step) - quo_trace_time (story->trace, before)

@@ -188,7 +188,7 @@ try_arrows (Search *self)
         try_cross (self, arrow);
       else if (!arrow->is_open)
         try_beyond (self, arrow->to, arrow->end, arrow->to > arrow->from, arrow->is_reply ? 50 : 16);
-      try_beyond (self, arrow->from, arrow->start, arrow->to < arrow->from, 26);
+      try_beyond (self, arrow->from, arrow->start, arrow->to < arrow->from, 40);
     }
 }
 

@@ -25,7 +25,12 @@
 /* So many further exchanges are tried. */
 #define EXTRAS_MAX 10
 
+/* More messages of these kinds are not drawn one by one. */
 #define REMAINDER_MAX 4
+#define EFFECTS_MAX   10
+
+/* The effect of a message is looked for among this many events. */
+#define EFFECT_EVENTS_MAX 24
 
 /* Captions are shortened to reach this many beats. */
 #define BEATS_MIN 4
@@ -463,6 +468,60 @@ add_exchanges (Chooser *self)
     }
 }
 
+/* Whether the arrival of a message changes what its receiver stores, at once or with the next
+ * disk write. */
+static gboolean
+changes_store (const QuoStory *story, guint32 arrival, guint store)
+{
+  guint32 root = quo_relevance_exchange (story->levels, arrival);
+  guint node = quo_trace_node (story->trace, arrival);
+
+  for (guint32 i = arrival; i < story->end && i - arrival < EFFECT_EVENTS_MAX; i++)
+    {
+      QuoChangeReader reader;
+      QuoChange change;
+
+      if (quo_trace_node (story->trace, i) != node || quo_relevance_exchange (story->levels, i) != root)
+        continue;
+      if (i > arrival && quo_trace_kind (story->trace, i) == QUO_EVENT_DELIVER)
+        break;
+      for (quo_trace_changes (story->trace, i, &reader); quo_change_reader_next (&reader, &change);)
+        if (change.field == store)
+          return TRUE;
+    }
+  return FALSE;
+}
+
+/* Where replicas converge by periodic messages, the few that change a replica or come late are
+ * the story. */
+static void
+add_effects (Chooser *self)
+{
+  const QuoStory *story = self->story;
+  const QuoDeclaration *declaration = story->palette->declaration;
+  int store = quo_declaration_find_use (declaration, QUO_USE_STORE);
+  QuoTime late = 8 * quo_trace_index_typical_flight (story->index);
+  g_autoptr (GArray) sends = g_array_new (FALSE, FALSE, sizeof (guint32));
+
+  if (store < 0 || quo_declaration_find_use (declaration, QUO_USE_LOG) >= 0)
+    return;
+  for (guint32 i = self->figure->first; i < self->figure->end && sends->len <= EFFECTS_MAX; i++)
+    {
+      guint32 arrival = quo_trace_kind (story->trace, i) == QUO_EVENT_SEND ? quo_trace_peer (story->trace, i) : QUO_NO_EVENT;
+
+      if (arrival < self->figure->end && quo_trace_kind (story->trace, arrival) == QUO_EVENT_DELIVER
+          && quo_trace_kind (story->trace, quo_relevance_exchange (story->levels, i)) != QUO_EVENT_INVOKE
+          && (changes_store (story, arrival, (guint) store)
+              || quo_trace_time (story->trace, arrival) - quo_trace_time (story->trace, i) > late))
+        g_array_append_val (sends, i);
+    }
+  for (guint i = 0; sends->len <= EFFECTS_MAX && i < sends->len; i++)
+    {
+      push (self, g_array_index (sends, guint32, i), QUO_LEVEL_SUBJECT);
+      keep_or_undo (self);
+    }
+}
+
 /* Adds the replies to drawn requests, and the requests of drawn replies. */
 static void
 add_context (Chooser *self)
@@ -564,6 +623,7 @@ quo_figure_select (QuoStory *story)
   if (self.figure == NULL)
     return quo_figure_lay_out (story, &self.selection, TRUE);
   add_beats (&self);
+  add_effects (&self);
   add_exchanges (&self);
   restore_captions (&self);
   add_context (&self);

@@ -110,6 +110,9 @@ quo_figure_operation_label (QuoTrace *trace, guint32 invoke, guint32 end)
   g_autofree char *value
     = result.values[1] != 0 ? name_text (trace, result.values[1]) : g_strdup (_ ("(empty)"));
 
+  if (call.what == QUO_OP_TRANSACTION && strchr (value, '=') != NULL && !quo_trace_declaration (trace)->has_programs)
+    /* Translators: a transaction, and the values that it read, such as “x=1”. */
+    return g_strdup_printf (_ ("%s (saw %s)"), request, value);
   if (result.cause == QUO_NO_EVENT || quo_trace_kind (trace, result.cause) != QUO_EVENT_FALLBACK)
     return g_strdup_printf ("%s → %s", request, value);
   quo_trace_read (trace, result.cause, &result);

@@ -13,6 +13,9 @@
 /* A figure has room for only so many events of a violation. */
 #define ESSENTIAL_MAX 24
 
+/* A caption does not tell of more commands than this. */
+#define COMMANDS_MAX 4
+
 static gboolean
 mentions (const QuoBeat *beat, const char *word)
 {
@@ -44,7 +47,8 @@ is_mentioned (const QuoStory *self, const QuoBeat *beat, guint32 index)
 static void
 drop_prelude (const QuoStory *self, QuoBeat *beat, guint32 from)
 {
-  guint32 trigger = 0;
+  guint32 trigger = 0, last_command = 0;
+  guint n_commands = 0;
 
   for (guint i = 0; i < beat->events->len; i++)
     {
@@ -52,7 +56,14 @@ drop_prelude (const QuoStory *self, QuoBeat *beat, guint32 from)
 
       if (event >= from && (quo_story_is_fault (self, event) || quo_story_is_scripted_call (self, event)))
         trigger = MAX (trigger, event);
+      if (quo_trace_kind (self->trace, event) == QUO_EVENT_COMMAND)
+        {
+          last_command = MAX (last_command, event);
+          n_commands++;
+        }
     }
+  if (n_commands > COMMANDS_MAX)
+    trigger = MAX (trigger, last_command);
   for (guint i = beat->events->len; i-- > 0;)
     {
       guint32 event = g_array_index (beat->events, guint32, i);
