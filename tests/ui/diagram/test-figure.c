@@ -230,7 +230,7 @@ stale_read_has_its_operations (void)
   assert_says (&figure, "leader, term 1");
   assert_says (&figure, "leader, term 2");
   assert_says (&figure, "holds x = 1");
-  assert_says (&figure, "Excerpt of a 2.5 s run.");
+  assert_says (&figure, "Excerpt (whole run: 2.5 s).");
   for (guint i = 1; i < G_N_ELEMENTS (lanes); i++)
     g_assert_cmpfloat (fixture_find_text (figure.scene, lanes[i - 1]).y, <, fixture_find_text (figure.scene, lanes[i]).y);
   for (guint i = 1; i < G_N_ELEMENTS (operations); i++)

@@ -58,6 +58,7 @@ quo_story_add_beat (QuoStory *self, guint32 end, const char *text)
   g_auto (GStrv) sentences = quo_figure_split_sentences (text);
   QuoBeat beat = {
     .end = end,
+    .is_derived = TRUE,
     .text = quo_figure_bind_values (text),
     .brief = quo_figure_bind_values (sentences[0] != NULL ? sentences[0] : text),
     .events = g_array_new (FALSE, FALSE, sizeof (guint32)),

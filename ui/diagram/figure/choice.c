@@ -86,11 +86,9 @@ has_spread (QuoRun *run)
   if (!quo_spread_diagram.is_offered (run))
     return FALSE;
 
-  QuoRounds *rounds = quo_rounds_new (run);
-  gboolean has_contacts = rounds->contacts->len > 1;
+  g_autoptr (QuoRounds) rounds = quo_rounds_new (run);
 
-  quo_rounds_free (rounds);
-  return has_contacts;
+  return rounds->contacts->len > 1;
 }
 
 static const QuoDiagramClass *

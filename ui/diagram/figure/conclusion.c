@@ -118,7 +118,7 @@ refers_back (const char *sentence)
 {
   /* Translators: the words with which a sentence begins that refers to the sentence before it,
    * separated by “|”. List those of your language, each with the space that follows it. */
-  g_auto (GStrv) openers = g_strsplit (_ ("It |Its |This |That |These |They |Their |He |His |She |Her |Here|So |But "), "|", -1);
+  g_auto (GStrv) openers = g_strsplit (_ ("It |Its |This |That |These |Those |Only those |They |Their |He |His |She |Her |Here|So |But "), "|", -1);
 
   for (guint i = 0; openers[i] != NULL; i++)
     if (*openers[i] != '\0' && g_str_has_prefix (sentence, openers[i]))

@@ -171,7 +171,7 @@ footnote_text (QuoFigureLayout *self)
       gboolean has_axis = quo_view_shows (self->story->view, QUO_FIGURE_AXIS) && quo_trace_step_length (trace) == 0;
 
       /* Translators: %s is a duration. */
-      add_sentence (text, has_axis ? g_strdup_printf (_ ("Excerpt of a %s run."), end)
+      add_sentence (text, has_axis ? g_strdup_printf (_ ("Excerpt (whole run: %s)."), end)
                                    : g_strdup_printf (_ ("Excerpt from %s to %s."), from, to));
     }
   add_sentence (text, omitted_text (self));

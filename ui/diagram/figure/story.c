@@ -47,7 +47,7 @@ is_mentioned (const QuoStory *self, const QuoBeat *beat, guint32 index)
 static void
 drop_prelude (const QuoStory *self, QuoBeat *beat, guint32 from)
 {
-  guint32 trigger = 0, last_command = 0;
+  guint32 trigger = 0, first_command = QUO_NO_EVENT, last_command = 0;
   guint n_commands = 0;
 
   for (guint i = 0; i < beat->events->len; i++)
@@ -58,12 +58,13 @@ drop_prelude (const QuoStory *self, QuoBeat *beat, guint32 from)
         trigger = MAX (trigger, event);
       if (quo_trace_kind (self->trace, event) == QUO_EVENT_COMMAND)
         {
+          first_command = MIN (first_command, event);
           last_command = MAX (last_command, event);
           n_commands++;
         }
     }
-  if (n_commands > COMMANDS_MAX)
-    trigger = MAX (trigger, last_command);
+  if (n_commands > 0)
+    trigger = MAX (trigger, n_commands > COMMANDS_MAX ? last_command : first_command);
   for (guint i = beat->events->len; i-- > 0;)
     {
       guint32 event = g_array_index (beat->events, guint32, i);
@@ -97,6 +98,7 @@ add_narration (QuoStory *self)
       g_autoptr (GPtrArray) focus = quo_scenario_focus (scenario, nth, self->trace);
       QuoBeat *beat = quo_story_add_beat (self, end, step->text);
 
+      beat->is_derived = FALSE;
       g_array_set_size (in_flight, 0);
       if (from < quo_trace_length (self->trace))
         quo_trace_index_crossing (self->index, from, in_flight);
@@ -263,6 +265,41 @@ beat_of (const QuoStory *self, guint32 event)
   return beat_at (self, event);
 }
 
+/* Returns why the violation happened, or NULL. */
+static char *
+find_cause (const QuoStory *self)
+{
+  const QuoProblems *problems = self->view->problems;
+
+  for (guint i = 0; i < quo_run_n_outcomes (self->run); i++)
+    {
+      const QuoOutcome *outcome = quo_run_outcome (self->run, i);
+
+      if (outcome->check != NULL && outcome->event == self->problem->event)
+        {
+          g_autoptr (QuoBlame) blame = quo_run_blame (self->run, outcome->check);
+
+          return blame != NULL ? g_strdup (blame->sentence) : NULL;
+        }
+    }
+  /* A cause is listed right after its problem. */
+  for (guint i = 1; i < quo_problems_count (problems); i++)
+    if (quo_problems_nth (problems, i - 1) == self->problem && quo_problems_nth (problems, i)->is_cause)
+      return g_strdup (quo_problems_nth (problems, i)->text);
+  return NULL;
+}
+
+static void
+add_cause (const QuoStory *self, QuoBeat *beat)
+{
+  g_autofree char *cause = find_cause (self), *before = NULL;
+
+  if (cause == NULL)
+    return;
+  before = beat->text;
+  beat->text = g_strconcat (before, " ", cause, g_str_has_suffix (cause, ".") ? "" : ".", NULL);
+}
+
 /* The decisive beat has the violation, or else the first fault, loss or warning. */
 static void
 find_decisive (QuoStory *self)
@@ -283,6 +320,8 @@ find_decisive (QuoStory *self)
       if (call != QUO_NO_EVENT && call >= self->first)
         self->decisive = MAX (self->decisive, beat_of (self, call));
       quo_story_beat (self, self->decisive)->is_wrong = TRUE;
+      if (quo_story_beat (self, self->decisive)->is_derived)
+        add_cause (self, quo_story_beat (self, self->decisive));
       return;
     }
   while (self->decisive < self->beats->len
