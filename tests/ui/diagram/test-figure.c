@@ -47,7 +47,8 @@ draw (QuoRun *run, QuoPicture picture)
   quo_export_fill_in (&request, kept);
 
   g_autoptr (QuoDiagram) diagram = quo_diagram_new (request.view, run, metrics);
-  g_autoptr (GPtrArray) scenes = quo_export_draw (diagram, &request.picture, FALSE, metrics, &error);
+  g_autoptr (GPtrArray) scenes
+    = quo_export_draw (diagram, &request.picture, FALSE, metrics, &error);
 
   g_assert_no_error (error);
   for (guint i = 0; i < quo_scene_get_n_items (scenes->pdata[0]); i++)
@@ -57,7 +58,8 @@ draw (QuoRun *run, QuoPicture picture)
 
   char *prose = g_strdelimit (g_strdup (texts->str), "\n", ' ');
 
-  return (Figure){ run, request.view, quo_scene_ref (scenes->pdata[0]), g_string_free (texts, FALSE), prose };
+  return (Figure){ run, request.view, quo_scene_ref (scenes->pdata[0]),
+                   g_string_free (texts, FALSE), prose };
 }
 
 static QuoRun *
@@ -89,7 +91,8 @@ message_of (const Figure *self, guint item)
 
   return quo_scene_get_primitive (self->scene, item) == QUO_PRIMITIVE_LINE
              && quo_thing_kind (id) == QUO_THING_EVENT
-             && quo_trace_kind (quo_run_trace (self->run), (guint32) quo_thing_index (id)) == QUO_EVENT_SEND
+             && quo_trace_kind (quo_run_trace (self->run), (guint32) quo_thing_index (id))
+                  == QUO_EVENT_SEND
            ? (guint32) quo_thing_index (id)
            : QUO_NO_EVENT;
 }
@@ -107,7 +110,8 @@ is_labelled (const Figure *self, const QuoEvent *send)
       guint64 id = quo_scene_get_id (self->scene, i);
       QuoEvent event;
 
-      if (quo_scene_get_primitive (self->scene, i) != QUO_PRIMITIVE_TEXT || quo_thing_kind (id) != QUO_THING_EVENT)
+      if (quo_scene_get_primitive (self->scene, i) != QUO_PRIMITIVE_TEXT
+          || quo_thing_kind (id) != QUO_THING_EVENT)
         continue;
       quo_trace_read (trace, (guint32) quo_thing_index (id), &event);
       /* An operation labels the arrows between its client and the cluster. */
@@ -128,7 +132,8 @@ read_count (const char *prose, const char *pattern)
 {
   g_autoptr (GRegex) regex = g_regex_new (pattern, 0, 0, NULL);
   g_autoptr (GMatchInfo) match = NULL;
-  g_autofree char *number = g_regex_match (regex, prose, 0, &match) ? g_match_info_fetch (match, 1) : NULL;
+  g_autofree char *number
+    = g_regex_match (regex, prose, 0, &match) ? g_match_info_fetch (match, 1) : NULL;
 
   return number != NULL ? (guint) g_ascii_strtoull (number, NULL, 10) : 0;
 }
@@ -141,7 +146,9 @@ check_messages (const Figure *self)
   QuoTrace *trace = quo_run_trace (self->run);
   const char *note = strstr (self->prose, "Not drawn in this period:");
   guint n_sent = 0, n_drawn = 0;
-  guint n_counted = note == NULL ? 0 : read_count (note, "(\\d+) periodic") + read_count (note, "(\\d+) (other )?message");
+  guint n_counted = note == NULL ? 0
+                                 : read_count (note, "(\\d+) periodic")
+                                     + read_count (note, "(\\d+) (other )?message");
 
   for (guint i = 0; i < quo_scene_get_n_items (self->scene); i++)
     {
@@ -166,7 +173,8 @@ static void
 check_slide (const Figure *self)
 {
   double scale = quo_scene_get_scale (self->scene);
-  QuoView page = { .width = quo_scene_get_width (self->scene), .height = quo_scene_get_height (self->scene) };
+  QuoView page
+    = { .width = quo_scene_get_width (self->scene), .height = quo_scene_get_height (self->scene) };
 
   g_assert_cmpfloat_with_epsilon (page.width * scale, 1280, 0.01);
   g_assert_cmpfloat_with_epsilon (page.height * scale, 720, 0.01);
@@ -176,9 +184,15 @@ check_slide (const Figure *self)
       const QuoItem *item = quo_scene_item (self->scene, i);
 
       if (quo_scene_get_primitive (self->scene, i) == QUO_PRIMITIVE_TEXT)
-        g_assert_cmpfloat (scale * (item->size > 0 ? item->size : quo_metrics_get_size (quo_scene_get_metrics (self->scene), item->font)), >=, 13.99);
+        g_assert_cmpfloat (scale
+                             * (item->size > 0
+                                  ? item->size
+                                  : quo_metrics_get_size (quo_scene_get_metrics (self->scene),
+                                                          item->font)),
+                           >=, 13.99);
     }
-  for (const char *const *omission = quo_scene_get_omissions (self->scene); *omission != NULL; omission++)
+  for (const char *const *omission = quo_scene_get_omissions (self->scene); *omission != NULL;
+       omission++)
     g_assert_cmpstr (*omission, ==, "some captions have only their first sentence");
   if (g_str_equal (self->view->id, "figure"))
     check_messages (self);
@@ -226,15 +240,18 @@ stale_read_has_its_operations (void)
   const char *const lanes[] = { "alice", "S1", "S2", "partition", "S3", "S4", "S5", "bob" };
   const char *const operations[] = { "write x = 1", "write x = 2", "read x → 1" };
 
-  assert_says (&figure, "Linearizability is violated: alice read 1 from x after bob had written 2.");
+  assert_says (&figure,
+               "Linearizability is violated: alice read 1 from x after bob had written 2.");
   assert_says (&figure, "leader, term 1");
   assert_says (&figure, "leader, term 2");
   assert_says (&figure, "holds x = 1");
   assert_says (&figure, "Excerpt (whole run: 2.5 s).");
   for (guint i = 1; i < G_N_ELEMENTS (lanes); i++)
-    g_assert_cmpfloat (fixture_find_text (figure.scene, lanes[i - 1]).y, <, fixture_find_text (figure.scene, lanes[i]).y);
+    g_assert_cmpfloat (fixture_find_text (figure.scene, lanes[i - 1]).y, <,
+                       fixture_find_text (figure.scene, lanes[i]).y);
   for (guint i = 1; i < G_N_ELEMENTS (operations); i++)
-    g_assert_cmpfloat (fixture_find_text (figure.scene, operations[i - 1]).x, <, fixture_find_text (figure.scene, operations[i]).x);
+    g_assert_cmpfloat (fixture_find_text (figure.scene, operations[i - 1]).x, <,
+                       fixture_find_text (figure.scene, operations[i]).x);
   g_assert_cmpuint (count_red_texts (&figure, "read x → 1"), ==, 1);
   g_assert_cmpuint (count_red_texts (&figure, "write x"), ==, 0);
 }
@@ -285,9 +302,12 @@ captions_are_derived_without_narration (void)
 static void
 red_needs_an_expected_or_selected_model (void)
 {
-  g_auto (Figure) expected = draw (run_lost_update (", 'expect': [{'model': 'linearizable'}]"), (QuoPicture){ 0 });
-  g_auto (Figure) selected = draw (run_lost_update (""), (QuoPicture){ .model = QUO_MODEL_LINEARIZABLE + 1 });
-  g_auto (Figure) weaker = draw (run_lost_update (""), (QuoPicture){ .model = QUO_MODEL_SEQUENTIAL + 1 });
+  g_auto (Figure) expected
+    = draw (run_lost_update (", 'expect': [{'model': 'linearizable'}]"), (QuoPicture){ 0 });
+  g_auto (Figure) selected
+    = draw (run_lost_update (""), (QuoPicture){ .model = QUO_MODEL_LINEARIZABLE + 1 });
+  g_auto (Figure) weaker
+    = draw (run_lost_update (""), (QuoPicture){ .model = QUO_MODEL_SEQUENTIAL + 1 });
 
   g_assert_cmpuint (count_red_texts (&expected, "read x → 1"), ==, 1);
   g_assert_cmpuint (count_red_texts (&selected, "read x → 1"), ==, 1);
@@ -311,7 +331,8 @@ parts_can_be_hidden (void)
 
   for (guint i = 0; i < G_N_ELEMENTS (parts); i++)
     {
-      g_auto (Figure) figure = draw (fixture_shipped ("raft-stale-read"), (QuoPicture){ .hidden = parts[i].part });
+      g_auto (Figure) figure
+        = draw (fixture_shipped ("raft-stale-read"), (QuoPicture){ .hidden = parts[i].part });
 
       assert_omits (&figure, parts[i].words);
       assert_says (&figure, parts[(i + 3) % G_N_ELEMENTS (parts)].words);
@@ -326,7 +347,8 @@ range_and_filter_limit_the_figure (void)
   QuoRun *run = fixture_shipped ("raft-stale-read");
   g_autoptr (QuoFind) votes = quo_find_new ("kind:RequestVote", quo_run_trace (run), NULL, NULL);
   g_auto (Figure) filtered = draw (run, (QuoPicture){ .only = votes });
-  g_auto (Figure) ranged = draw (fixture_shipped ("raft-stale-read"), (QuoPicture){ .from = 700 * QUO_MILLISECOND, .to = QUO_SECOND });
+  g_auto (Figure) ranged = draw (fixture_shipped ("raft-stale-read"),
+                                 (QuoPicture){ .from = 700 * QUO_MILLISECOND, .to = QUO_SECOND });
 
   assert_says (&filtered, "RequestVote");
   assert_omits (&filtered, "AppendEntries");
@@ -341,7 +363,8 @@ small_page_warns (void)
 {
   for (guint width = 40; width <= 400; width += 120)
     {
-      g_auto (Figure) figure = draw (fixture_shipped ("raft-stale-read"), (QuoPicture){ .width = width, .height = width / 2.0 });
+      g_auto (Figure) figure = draw (fixture_shipped ("raft-stale-read"),
+                                     (QuoPicture){ .width = width, .height = width / 2.0 });
 
       g_assert_nonnull (quo_scene_get_omissions (figure.scene)[0]);
     }
@@ -382,14 +405,19 @@ main (int argc, char **argv)
       gboolean is_large = quo_scenario_n_nodes (scenario) > 100;
 
       if (!is_large || sample_has (i, 8))
-        scenario_add_case ("/figure/bundled", paths->pdata[i], "fits-a-slide", bundled_scenario_fits_a_slide);
+        scenario_add_case ("/figure/bundled", paths->pdata[i], "fits-a-slide",
+                           bundled_scenario_fits_a_slide);
       if (!is_large && sample_has (i, 6))
-        scenario_add_case ("/figure/reseeded", paths->pdata[i], "fits-a-slide", reseeded_scenario_fits_a_slide);
+        scenario_add_case ("/figure/reseeded", paths->pdata[i], "fits-a-slide",
+                           reseeded_scenario_fits_a_slide);
     }
   g_test_add_func ("/figure/stale-read-has-its-operations", stale_read_has_its_operations);
-  g_test_add_func ("/figure/failover-shows-the-time-without-a-leader", failover_shows_the_time_without_a_leader);
-  g_test_add_func ("/figure/captions-are-derived-without-narration", captions_are_derived_without_narration);
-  g_test_add_func ("/figure/red-needs-an-expected-or-selected-model", red_needs_an_expected_or_selected_model);
+  g_test_add_func ("/figure/failover-shows-the-time-without-a-leader",
+                   failover_shows_the_time_without_a_leader);
+  g_test_add_func ("/figure/captions-are-derived-without-narration",
+                   captions_are_derived_without_narration);
+  g_test_add_func ("/figure/red-needs-an-expected-or-selected-model",
+                   red_needs_an_expected_or_selected_model);
   g_test_add_func ("/figure/parts-can-be-hidden", parts_can_be_hidden);
   g_test_add_func ("/figure/range-and-filter-limit-the-figure", range_and_filter_limit_the_figure);
   g_test_add_func ("/figure/small-page-warns", small_page_warns);

@@ -62,8 +62,9 @@ has_cycle (QuoRun *run, const QuoPicture *picture)
 {
   if (picture->model > 0)
     {
-      const QuoVerdict *verdict = quo_verdicts_get (
-        picture->verdicts != NULL ? picture->verdicts : quo_run_verdicts (run), picture->model - 1);
+      const QuoVerdict *verdict
+        = quo_verdicts_get (picture->verdicts != NULL ? picture->verdicts : quo_run_verdicts (run),
+                            picture->model - 1);
 
       return verdict != NULL && verdict->n_edges > 0
              && quo_model_spec (verdict->model)->scope == QUO_SCOPE_TRANSACTIONS;

@@ -42,7 +42,8 @@ quo_figure_problem (QuoRun *run, const QuoView *view)
 {
   const QuoVerdict *verdict = selected_verdict (run, view);
   const QuoProblem *best = NULL;
-  gboolean has_steps = quo_figure_is_narrated (run) && quo_scenario_n_story (quo_run_scenario (run)) > 0;
+  gboolean has_steps
+    = quo_figure_is_narrated (run) && quo_scenario_n_story (quo_run_scenario (run)) > 0;
   guint best_rank = has_steps || quo_run_model (run) >= 0 ? 1 : 0;
 
   if (verdict != NULL)
@@ -85,10 +86,9 @@ explain (const char *title, const char *reason)
   gboolean is_sentence = has_stop && g_unichar_isupper (g_utf8_get_char (reason));
 
   /* Translators: a verdict and its reason, as in “Linearizability is violated: …”. */
-  g_autofree char *text = g_strdup_printf (is_sentence
-                                             ? C_ ("verdict", "%s. %s")
-                                             : C_ ("verdict", "%s: %s"),
-                                           heading, reason);
+  g_autofree char *text
+    = g_strdup_printf (is_sentence ? C_ ("verdict", "%s. %s") : C_ ("verdict", "%s: %s"), heading,
+                       reason);
 
   return g_strconcat (text, has_stop ? "" : ".", NULL);
 }
@@ -105,8 +105,10 @@ verdict_text (const QuoVerdict *verdict)
                                       verdict->n_checked),
                             model, verdict->n_checked);
 
-  g_autofree char *title = g_strdup_printf (
-    verdict->kind == QUO_VERDICT_VIOLATED ? _ ("%s is violated") : _ ("%s is undecided"), model);
+  g_autofree char *title
+    = g_strdup_printf (verdict->kind == QUO_VERDICT_VIOLATED ? _ ("%s is violated")
+                                                             : _ ("%s is undecided"),
+                       model);
 
   return explain (title, verdict->kind == QUO_VERDICT_VIOLATED ? quo_violation_reason (verdict)
                                                                : verdict->sentence);
@@ -118,7 +120,9 @@ refers_back (const char *sentence)
 {
   /* Translators: the words with which a sentence begins that refers to the sentence before it,
    * separated by “|”. List those of your language, each with the space that follows it. */
-  g_auto (GStrv) openers = g_strsplit (_ ("It |Its |This |That |These |Those |Only those |They |Their |He |His |She |Her |Here|So |But "), "|", -1);
+  g_auto (GStrv) openers = g_strsplit (_ ("It |Its |This |That |These |Those |Only those |They "
+                                          "|Their |He |His |She |Her |Here|So |But "),
+                                       "|", -1);
 
   for (guint i = 0; openers[i] != NULL; i++)
     if (*openers[i] != '\0' && g_str_has_prefix (sentence, openers[i]))
@@ -182,13 +186,14 @@ model_text (QuoRun *run)
   quo_run_check_options (run, &options);
   options.n_steps_max = STEPS_MAX;
 
-  g_autoptr (QuoVerdict) verdict = quo_run_check (run,
-                                                  quo_history_has_writing_transactions (history)
-                                                    ? QUO_MODEL_STRICT_SERIALIZABLE
-                                                    : QUO_MODEL_LINEARIZABLE,
-                                                  NULL, -1, &options);
+  g_autoptr (QuoVerdict) verdict
+    = quo_run_check (run,
+                     quo_history_has_writing_transactions (history) ? QUO_MODEL_STRICT_SERIALIZABLE
+                                                                    : QUO_MODEL_LINEARIZABLE,
+                     NULL, -1, &options);
 
-  return verdict->kind == QUO_VERDICT_HOLDS && verdict->n_checked > 0 ? verdict_text (verdict) : NULL;
+  return verdict->kind == QUO_VERDICT_HOLDS && verdict->n_checked > 0 ? verdict_text (verdict)
+                                                                      : NULL;
 }
 
 static char *
@@ -199,7 +204,8 @@ invariants_text (QuoRun *run)
 
   /* Logical clocks are not what a reader doubts. */
   if (declaration->invariants == NULL || declaration->invariants[0].id == NULL || undecided != NULL
-      || quo_sim_n_violations (quo_run_sim (run)) > 0 || quo_declaration_find_use (declaration, QUO_USE_STAMP) >= 0)
+      || quo_sim_n_violations (quo_run_sim (run)) > 0
+      || quo_declaration_find_use (declaration, QUO_USE_STAMP) >= 0)
     return NULL;
   return g_strdup (_ ("This run violates none of the protocol's invariants."));
 }

@@ -32,10 +32,12 @@ draw_phase (QuoFigureLayout *self, QuoScene *scene, guint nth)
                            QUO_PEN (.style = phase->is_wrong ? style : QUO_STYLE_HEAD,
                                     .paint = QUO_PAINT_WASH, .opacity = 0.5f),
                            left, 0, right - left - (nth + 1 < self->phases->len ? SEAM : 0),
-                           self->story->view->height - quo_figure_foot_height (self->story->view), 7);
+                           self->story->view->height - quo_figure_foot_height (self->story->view),
+                           7);
   if (lines[n] != NULL)
     quo_scene_add_omission (scene, _ ("a caption is cut off"));
-  quo_scene_add_ellipse (scene, QUO_PEN (.style = style, .paint = QUO_PAINT_FILL), left + 15, 16, 9, 9);
+  quo_scene_add_ellipse (scene, QUO_PEN (.style = style, .paint = QUO_PAINT_FILL), left + 15, 16, 9,
+                         9);
   quo_glyph_text (scene,
                   QUO_PEN (.style = QUO_STYLE_INVERSE, .font = QUO_FONT_SMALL_STRONG,
                            .align = QUO_ALIGN_MIDDLE),
@@ -64,7 +66,8 @@ draw_lanes (QuoFigureLayout *self, QuoScene *scene)
       char buffer[32];
 
       quo_glyph_fit (scene,
-                     QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_STRONG, .align = QUO_ALIGN_END,
+                     QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_STRONG,
+                              .align = QUO_ALIGN_END,
                               .id = quo_thing_id (QUO_THING_PARTICIPANT, participant)),
                      self->area.x - 9, y, quo_trace_label (trace, participant, buffer),
                      self->area.x - 9);
@@ -106,10 +109,14 @@ draw_outage (QuoFigureLayout *self, QuoScene *scene, const QuoFigureBand *band)
       x += 14;
     }
   if (right - left >= band->width - 14)
-    x += 4 + quo_glyph_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL, .plate = is_crossed (self, x, left + band->width, y)),
-                             x, y, band->text);
+    x += 4
+         + quo_glyph_text (scene,
+                           QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL,
+                                    .plate = is_crossed (self, x, left + band->width, y)),
+                           x, y, band->text);
   if (x < right)
-    quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_NODE_DOWN, .width = 1.1f), x, y, right, y);
+    quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_NODE_DOWN, .width = 1.1f), x, y, right,
+                        y);
 }
 
 static QuoPen
@@ -147,7 +154,8 @@ draw_thin_band (QuoFigureLayout *self, QuoScene *scene, const QuoFigureBand *ban
   double left = lane_x (self, band->start);
 
   quo_scene_add_rectangle (scene,
-                           QUO_PEN (.style = QUO_STYLE_STRIP, .tint = band->tint, .paint = QUO_PAINT_FILL,
+                           QUO_PEN (.style = QUO_STYLE_STRIP, .tint = band->tint,
+                                    .paint = QUO_PAINT_FILL,
                                     .opacity = band->tint != QUO_TINT_NEUTRAL ? 0.45f : 0.35f),
                            left, QUO_FIGURE_Y (self, band->lane) - QUO_FIGURE_THIN,
                            lane_x (self, band->end) - left, 2 * QUO_FIGURE_THIN, 0);
@@ -158,10 +166,12 @@ draw_band (QuoFigureLayout *self, QuoScene *scene, const QuoFigureBand *band)
 {
   gboolean is_operation = band->kind == QUO_BAND_OPERATION;
   double left = lane_x (self, band->start) - (is_operation ? 3 : 0);
-  double right = MIN (quo_figure_thick_end (self, band), lane_x (self, band->end)) + (is_operation ? 3 : 0);
+  double right
+    = MIN (quo_figure_thick_end (self, band), lane_x (self, band->end)) + (is_operation ? 3 : 0);
   double y = QUO_FIGURE_Y (self, band->lane);
   QuoPen pen = band_pen (self, band);
-  QuoPen text = { .style = pen.style, .tint = pen.tint, .font = QUO_FONT_SMALL_STRONG, .id = pen.id };
+  QuoPen text
+    = { .style = pen.style, .tint = pen.tint, .font = QUO_FONT_SMALL_STRONG, .id = pen.id };
 
   quo_scene_add_rectangle (scene, &pen, left, y - QUO_FIGURE_BAR, right - left, 2 * QUO_FIGURE_BAR,
                            is_operation ? 4 : 0);
@@ -223,7 +233,8 @@ draw_label (QuoFigureLayout *self, QuoScene *scene, const QuoFigureLabel *label)
 
   if (label->has_leader)
     quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_LINK, .dash = QUO_DASH_DOTTED),
-                        CLAMP (label->target.x, label->box.x - 1, label->box.x + label->box.width + 1),
+                        CLAMP (label->target.x, label->box.x - 1,
+                               label->box.x + label->box.width + 1),
                         CLAMP (label->target.y, label->box.y, label->box.y + label->box.height),
                         label->target.x, label->target.y);
   if (label->anchor == QUO_ANCHOR_EVENT)
@@ -237,7 +248,8 @@ draw_label (QuoFigureLayout *self, QuoScene *scene, const QuoFigureLabel *label)
       quo_scene_add_ellipse (scene, QUO_PEN (.style = pen.style, .paint = QUO_PAINT_FILL), at, lane,
                              3, 3);
     }
-  quo_glyph_text (scene, &pen, x, y, label->is_stacked || label->is_brief ? label->head : label->line);
+  quo_glyph_text (scene, &pen, x, y,
+                  label->is_stacked || label->is_brief ? label->head : label->line);
   if (label->anchor == QUO_ANCHOR_ARROWS)
     pen.font = QUO_FONT_SMALL;
   if (label->is_stacked)
@@ -247,9 +259,12 @@ draw_label (QuoFigureLayout *self, QuoScene *scene, const QuoFigureLabel *label)
 static void
 draw_vacancy (QuoFigureLayout *self, QuoScene *scene)
 {
-  double ends[] = { QUO_FIGURE_X (self, self->vacancy.start), QUO_FIGURE_X (self, self->vacancy.end) };
-  double y = self->area.y + self->area.height + QUO_FIGURE_VACANCY / 2 - 2, middle = (ends[0] + ends[1]) / 2;
-  QuoPen pen = { .style = QUO_STYLE_WARN, .font = QUO_FONT_SMALL_STRONG, .align = QUO_ALIGN_MIDDLE };
+  double ends[]
+    = { QUO_FIGURE_X (self, self->vacancy.start), QUO_FIGURE_X (self, self->vacancy.end) };
+  double y = self->area.y + self->area.height + QUO_FIGURE_VACANCY / 2 - 2,
+         middle = (ends[0] + ends[1]) / 2;
+  QuoPen pen
+    = { .style = QUO_STYLE_WARN, .font = QUO_FONT_SMALL_STRONG, .align = QUO_ALIGN_MIDDLE };
   double reach = quo_glyph_text (scene, &pen, middle, y, self->vacancy.text) / 2 + 4;
 
   for (guint i = 0; i < G_N_ELEMENTS (ends); i++)
@@ -262,8 +277,9 @@ draw_vacancy (QuoFigureLayout *self, QuoScene *scene)
 static void
 report_omissions (QuoFigureLayout *self, QuoScene *scene)
 {
-  g_autofree char *unplaced = g_strdup_printf (
-    ngettext ("%u label does not fit", "%u labels do not fit", self->n_unplaced), self->n_unplaced);
+  g_autofree char *unplaced
+    = g_strdup_printf (ngettext ("%u label does not fit", "%u labels do not fit", self->n_unplaced),
+                       self->n_unplaced);
 
   if (self->n_unplaced > 0)
     quo_scene_add_omission (scene, unplaced);

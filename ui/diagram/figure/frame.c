@@ -55,7 +55,8 @@ quo_figure_thick_end (const QuoFigureLayout *self, const QuoFigureBand *band)
 
   if (band->kind == QUO_BAND_PLAIN || band->kind == QUO_BAND_DOWN)
     return left - 1;
-  return band->kind == QUO_BAND_NAMED && right - left > band->width + 56 ? left + band->width + 4 : right;
+  return band->kind == QUO_BAND_NAMED && right - left > band->width + 56 ? left + band->width + 4
+                                                                         : right;
 }
 
 /* Returns the band that is thick at @moment, or NULL. */
@@ -98,7 +99,8 @@ quo_figure_add_label (QuoFigureLayout *self, const QuoFigureLabel *label)
 
   if (copy.line == NULL)
     copy.line = copy.head;
-  copy.widths[0] = copy.widths[1] = quo_figure_text_width (self, font, copy.is_brief ? copy.head : copy.line);
+  copy.widths[0] = copy.widths[1]
+    = quo_figure_text_width (self, font, copy.is_brief ? copy.head : copy.line);
   if (copy.detail != NULL)
     copy.widths[1] = MAX (quo_figure_text_width (self, font, copy.head),
                           quo_figure_text_width (self, QUO_FONT_SMALL, copy.detail));

@@ -22,8 +22,8 @@
 static const char *
 keep_fitted (QuoFigureLayout *self, const char *text, double width)
 {
-  return quo_figure_keep (
-    self, quo_metrics_fit (self->story->metrics, QUO_FONT_SMALL_STRONG, 0, text, width));
+  return quo_figure_keep (self, quo_metrics_fit (self->story->metrics, QUO_FONT_SMALL_STRONG, 0,
+                                                 text, width));
 }
 
 static gboolean
@@ -130,7 +130,8 @@ find_shared_label (const QuoFigureLayout *self, const QuoFigureArrow *arrow, con
           || (other->from == arrow->from && other->to == arrow->to && i + 1 == self->arrows->len
               && phase_of (self, other->start) == phase_of (self, arrow->start))
           || (arrow->start <= other->end + 2
-              && ((other->to == arrow->to) != (other->from == arrow->from) || other->to == arrow->from)))
+              && ((other->to == arrow->to) != (other->from == arrow->from)
+                  || other->to == arrow->from)))
         return other->label;
     }
   return QUO_FIGURE_NONE;
@@ -140,12 +141,14 @@ find_shared_label (const QuoFigureLayout *self, const QuoFigureArrow *arrow, con
 static gboolean
 carries_data (const QuoFigureLayout *self, const QuoEvent *send)
 {
-  const QuoMessageSpec *spec = quo_declaration_message (self->story->palette->declaration, send->what);
+  const QuoMessageSpec *spec
+    = quo_declaration_message (self->story->palette->declaration, send->what);
 
   for (guint i = 0; i < send->n_values; i++)
     if (spec->fields[i].type == QUO_TYPE_NAME && send->values[i] != 0)
       return TRUE;
-  return send->n_rows > 0 || spec->epoch == NULL || quo_declaration_find_use (self->story->palette->declaration, QUO_USE_COMMIT) < 0;
+  return send->n_rows > 0 || spec->epoch == NULL
+         || quo_declaration_find_use (self->story->palette->declaration, QUO_USE_COMMIT) < 0;
 }
 
 /* Whether the answer to @request is used as that of a hedged request. */
@@ -153,10 +156,12 @@ static gboolean
 is_hedged (const QuoFigureLayout *self, const QuoEvent *request)
 {
   QuoTrace *trace = self->story->trace;
-  guint32 end = quo_trace_peer (trace, quo_relevance_exchange (self->story->levels, request->index));
+  guint32 end
+    = quo_trace_peer (trace, quo_relevance_exchange (self->story->levels, request->index));
   QuoEvent fallback;
 
-  return end != QUO_NO_EVENT && quo_read_fallback (trace, end, &fallback) && fallback.what == QUO_FALLBACK_HEDGE;
+  return end != QUO_NO_EVENT && quo_read_fallback (trace, end, &fallback)
+         && fallback.what == QUO_FALLBACK_HEDGE;
 }
 
 static void
@@ -171,7 +176,9 @@ label_arrow (QuoFigureLayout *self, QuoFigureArrow *arrow, const QuoEvent *send)
            == QUO_EVENT_INVOKE)
     {
       /* Translators: a noun; a client sends its request again. */
-      g_string_assign (head, is_hedged (self, send) ? quo_declared_name (quo_fallback_names[QUO_FALLBACK_HEDGE]) : C_ ("arrow", "retry"));
+      g_string_assign (head, is_hedged (self, send)
+                               ? quo_declared_name (quo_fallback_names[QUO_FALLBACK_HEDGE])
+                               : C_ ("arrow", "retry"));
       g_string_assign (line, head->str);
     }
   else
@@ -254,7 +261,8 @@ static void
 add_dot (QuoFigureLayout *self, QuoFigureLabel *label, const char *text)
 {
   g_autofree char *bound = quo_figure_bind_values (text);
-  g_auto (GStrv) lines = quo_wrap_in_two (self->story->metrics, QUO_FONT_SMALL, bound, ONE_LINE_WIDTH);
+  g_auto (GStrv) lines
+    = quo_wrap_in_two (self->story->metrics, QUO_FONT_SMALL, bound, ONE_LINE_WIDTH);
 
   label->anchor = QUO_ANCHOR_EVENT;
   label->line = keep_fitted (self, text, 2 * LABEL_WIDTH_MAX);
@@ -278,7 +286,8 @@ static gboolean
 is_captioned (const QuoFigureLayout *self, guint32 event)
 {
   for (guint i = 0; !self->story->is_narrated && i < self->story->beats->len; i++)
-    if (quo_story_beat (self->story, i)->events->len > 0 && g_array_index (quo_story_beat (self->story, i)->events, guint32, 0) == event)
+    if (quo_story_beat (self->story, i)->events->len > 0
+        && g_array_index (quo_story_beat (self->story, i)->events, guint32, 0) == event)
       return TRUE;
   return FALSE;
 }
@@ -296,7 +305,7 @@ add_event (QuoFigureLayout *self, const QuoEvent *event)
     .event = event->index,
     .lane = quo_figure_lane (self, event->node),
     .moment = quo_figure_moment (self, event->index),
-    .style = is_violation                                       ? QUO_STYLE_BAD
+    .style = is_violation                                                ? QUO_STYLE_BAD
              : is_fault || tone == QUO_TONE_WARN || tone == QUO_TONE_BAD ? QUO_STYLE_WARN
                                                                          : QUO_STYLE_TEXT_MUTED,
     .is_strong = is_violation,
@@ -305,7 +314,8 @@ add_event (QuoFigureLayout *self, const QuoEvent *event)
 
   if (label.lane == QUO_FIGURE_NONE
       || (!is_violation && !is_fault
-          && (has_dot (self, label.lane, label.moment) || (begins_role (self, label.lane, label.moment) && !names_data (self, event)))))
+          && (has_dot (self, label.lane, label.moment)
+              || (begins_role (self, label.lane, label.moment) && !names_data (self, event)))))
     return;
 
   g_autofree char *text = quo_figure_event_label (self->story->trace, event->index);
@@ -359,7 +369,9 @@ find_stored (const QuoFigureLayout *self, guint32 step, int store)
   quo_describe_value (trace, &self->story->palette->declaration->fields[store].columns[0],
                       stored.columns[0], value);
   /* Translators: a node changes a key to a value. */
-  return !is_implied (self, step, value->str) ? g_strdup_printf (_ ("stores %s = %s"), key->str, value->str) : NULL;
+  return !is_implied (self, step, value->str)
+           ? g_strdup_printf (_ ("stores %s = %s"), key->str, value->str)
+           : NULL;
 }
 
 /* Without a log whose commits are noted, what a replica stores shows the result of a merge. */

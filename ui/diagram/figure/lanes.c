@@ -65,7 +65,8 @@ order_by_groups (QuoFigureLayout *self, const gint64 *groups)
         continue;
       /* Clients go to the outside: above the first group, and below the others. */
       for (guint j = 0; j < 2 * n; j++)
-        if (groups[all[j % n]] == groups[leader] && (all[j % n] >= n_nodes) == ((j < n) == is_first))
+        if (groups[all[j % n]] == groups[leader]
+            && (all[j % n] >= n_nodes) == ((j < n) == is_first))
           g_array_append_val (self->participants, all[j % n]);
     }
 }
@@ -121,12 +122,15 @@ is_passing (const QuoFigureLayout *self, GArray *picks, const QuoRoleSpan *spans
   if (i == 0 || i + 1 >= n || spans[i - 1].role != spans[i + 1].role || story->palette->epoch >= 0)
     return FALSE;
 
-  guint32 start = quo_story_moment (story, spans[i].event), end = quo_story_moment (story, spans[i + 1].event);
+  guint32 start = quo_story_moment (story, spans[i].event),
+          end = quo_story_moment (story, spans[i + 1].event);
   guint32 cause = quo_trace_cause (story->trace, start);
 
-  if (quo_trace_kind (story->trace, quo_relevance_exchange (story->levels, start)) != QUO_EVENT_INVOKE)
+  if (quo_trace_kind (story->trace, quo_relevance_exchange (story->levels, start))
+      != QUO_EVENT_INVOKE)
     return FALSE;
-  if (quo_trace_kind (story->trace, end) == QUO_EVENT_SYNC && !quo_palette_is_leading (story->palette, spans[i].role))
+  if (quo_trace_kind (story->trace, end) == QUO_EVENT_SYNC
+      && !quo_palette_is_leading (story->palette, spans[i].role))
     return TRUE;
   for (guint j = 0; j < picks->len; j++)
     if (g_array_index (picks, QuoPick, j).event == cause)
@@ -158,8 +162,8 @@ make_band (QuoFigureLayout *self, const QuoRoleSpan *span, gboolean is_named)
                || span->role != palette->declaration->fields[palette->role].initial))
     {
       band.kind = quo_palette_is_leading (palette, span->role) ? QUO_BAND_LEADING : QUO_BAND_NAMED;
-      band.text = quo_figure_keep (
-        self, quo_figure_role_label (self->story->trace, palette, span->role, span->epoch));
+      band.text = quo_figure_keep (self, quo_figure_role_label (self->story->trace, palette,
+                                                                span->role, span->epoch));
     }
   else if (palette->epoch < 0)
     band.tint = QUO_TINT_NEUTRAL;
@@ -171,7 +175,11 @@ make_band (QuoFigureLayout *self, const QuoRoleSpan *span, gboolean is_named)
 
 /* Ends the lane's last band at @moment, and begins another unless it would look the same. */
 static void
-begin_band (QuoFigureLayout *self, guint lane, guint moment, const QuoRoleSpan *span, gboolean is_named)
+begin_band (QuoFigureLayout *self,
+            guint lane,
+            guint moment,
+            const QuoRoleSpan *span,
+            gboolean is_named)
 {
   QuoFigureBand band = make_band (self, span, is_named);
   QuoFigureBand *last = self->bands->len > 0 ? QUO_FIGURE_BAND (self, self->bands->len - 1) : NULL;
@@ -186,8 +194,8 @@ begin_band (QuoFigureLayout *self, guint lane, guint moment, const QuoRoleSpan *
   band.end = self->moments->len - 1;
   if (last != NULL && last->lane == lane)
     {
-      gboolean is_same
-        = last->kind == band.kind && last->tint == band.tint && g_strcmp0 (last->text, band.text) == 0;
+      gboolean is_same = last->kind == band.kind && last->tint == band.tint
+                         && g_strcmp0 (last->text, band.text) == 0;
 
       last->end = is_same ? band.end : moment;
       if (is_same)
@@ -230,7 +238,8 @@ tidy_names (QuoFigureLayout *self)
     {
       QuoFigureBand *band = QUO_FIGURE_BAND (self, i);
 
-      if (band->kind == QUO_BAND_NAMED && (band->start == 0 ? is_common : is_named_before (self, i)))
+      if (band->kind == QUO_BAND_NAMED
+          && (band->start == 0 ? is_common : is_named_before (self, i)))
         {
           band->kind = QUO_BAND_PLAIN;
           band->text = NULL;
@@ -243,8 +252,8 @@ static gboolean
 is_led_after (const QuoFigureLayout *self, guint moment)
 {
   for (guint i = 0; i < self->bands->len; i++)
-    if (QUO_FIGURE_BAND (self, i)->kind == QUO_BAND_LEADING && QUO_FIGURE_BAND (self, i)->start <= moment
-        && moment < QUO_FIGURE_BAND (self, i)->end)
+    if (QUO_FIGURE_BAND (self, i)->kind == QUO_BAND_LEADING
+        && QUO_FIGURE_BAND (self, i)->start <= moment && moment < QUO_FIGURE_BAND (self, i)->end)
       return TRUE;
   return FALSE;
 }
@@ -259,7 +268,8 @@ find_vacancy (QuoFigureLayout *self)
   for (guint i = 0; i < self->bands->len; i++)
     if (QUO_FIGURE_BAND (self, i)->kind == QUO_BAND_PAUSED)
       return;
-  while (start < self->moments->len && (!is_led_after (self, start - 1) || is_led_after (self, start)))
+  while (start < self->moments->len
+         && (!is_led_after (self, start - 1) || is_led_after (self, start)))
     start++;
   for (end = start; end < self->moments->len && !is_led_after (self, end);)
     end++;
@@ -276,11 +286,14 @@ find_vacancy (QuoFigureLayout *self)
   while (!quo_palette_is_leading (self->story->palette, role))
     role++;
   /* Translators: a role and a duration, as in “no leader for 216 ms”. */
-  self->vacancy.text = quo_figure_keep (
-    self, g_strdup_printf (_ ("no %s for %s"), quo_palette_role_id (self->story->palette, role), length));
+  self->vacancy.text
+    = quo_figure_keep (self,
+                       g_strdup_printf (_ ("no %s for %s"),
+                                        quo_palette_role_id (self->story->palette, role), length));
   self->vacancy.start = start;
   self->vacancy.end = end;
-  self->vacancy.width = quo_figure_text_width (self, QUO_FONT_SMALL_STRONG, self->vacancy.text) + 20;
+  self->vacancy.width
+    = quo_figure_text_width (self, QUO_FONT_SMALL_STRONG, self->vacancy.text) + 20;
 }
 
 void
@@ -305,7 +318,8 @@ quo_figure_add_roles (QuoFigureLayout *self, GArray *picks)
           guint32 step = quo_story_moment (self->story, spans[i].event);
           gboolean is_start = quo_trace_kind (self->story->trace, step) == QUO_EVENT_START;
 
-          begin_band (self, lane, is_start ? 0 : quo_figure_moment (self, step), &spans[i], !is_passing (self, picks, spans, n, i));
+          begin_band (self, lane, is_start ? 0 : quo_figure_moment (self, step), &spans[i],
+                      !is_passing (self, picks, spans, n, i));
         }
     }
   tidy_names (self);
@@ -392,7 +406,8 @@ add_link_changes (QuoFigureLayout *self, guint nth, const QuoEvent *event)
        n++)
     last = next.index;
   if (lane != QUO_FIGURE_NONE)
-    label_gap (self, event, lane, quo_describe_link_changes (self->story->trace, event->index, last, n));
+    label_gap (self, event, lane,
+               quo_describe_link_changes (self->story->trace, event->index, last, n));
   return n;
 }
 

@@ -19,7 +19,7 @@
 #define ARROWS_MAX  44
 #define LABELS_MAX  17
 #define LEADERS_MAX 1
-#define BEATS_MAX 8
+#define BEATS_MAX   8
 #define LETTERS_MAX 420
 #define MOMENTS_MAX 160
 
@@ -49,7 +49,8 @@ sort_picks (const QuoSelection *selection)
 
   g_array_sort (picks, compare_picks);
   for (guint i = 0; i < picks->len; i++)
-    if (n == 0 || g_array_index (picks, QuoPick, n - 1).event != g_array_index (picks, QuoPick, i).event)
+    if (n == 0
+        || g_array_index (picks, QuoPick, n - 1).event != g_array_index (picks, QuoPick, i).event)
       g_array_index (picks, QuoPick, n++) = g_array_index (picks, QuoPick, i);
   return g_array_set_size (picks, n);
 }
@@ -121,8 +122,9 @@ has_restless_roles (const QuoFigureLayout *self, GArray *picks)
   for (guint lane = 0; lane < self->participants->len; lane++)
     {
       guint n;
-      const QuoRoleSpan *spans = quo_trace_index_spans (
-        story->index, g_array_index (self->participants, guint, lane), self->story->end, &n);
+      const QuoRoleSpan *spans
+        = quo_trace_index_spans (story->index, g_array_index (self->participants, guint, lane),
+                                 self->story->end, &n);
 
       for (guint i = quo_count_before (spans, n, sizeof *spans, self->first);
            i < n && spans[i].event < self->end && n_foreign <= n_max; i++)
@@ -131,7 +133,9 @@ has_restless_roles (const QuoFigureLayout *self, GArray *picks)
           gboolean is_drawn = quo_trace_time (story->trace, root) == 0;
 
           for (guint j = 0; j < picks->len && !is_drawn; j++)
-            is_drawn = quo_relevance_exchange (story->levels, g_array_index (picks, QuoPick, j).event) == root;
+            is_drawn
+              = quo_relevance_exchange (story->levels, g_array_index (picks, QuoPick, j).event)
+                == root;
           n_foreign += is_drawn ? 0 : 1;
         }
     }
@@ -159,14 +163,16 @@ find_steps (const QuoFigureLayout *self, GArray *picks)
     }
   for (guint lane = 0; lane < self->participants->len; lane++)
     {
-      const QuoRoleSpan *spans = quo_trace_index_spans (
-        story->index, g_array_index (self->participants, guint, lane), self->story->end, &n);
+      const QuoRoleSpan *spans
+        = quo_trace_index_spans (story->index, g_array_index (self->participants, guint, lane),
+                                 self->story->end, &n);
 
       for (guint i = quo_count_before (spans, n, sizeof *spans, self->first);
            i < n && spans[i].event < self->end; i++)
         if (self->hides_roles
               ? spans[i].life != (i > 0 ? spans[i - 1].life : QUO_LIFE_UP)
-              : quo_trace_kind (story->trace, quo_story_moment (story, spans[i].event)) != QUO_EVENT_START)
+              : quo_trace_kind (story->trace, quo_story_moment (story, spans[i].event))
+                  != QUO_EVENT_START)
           add_step (self, steps, spans[i].event);
     }
   g_array_sort (steps, compare_steps);
@@ -207,21 +213,28 @@ first_exchange (const QuoStory *story, guint32 border, guint32 next)
  * caption that tells of a message also covers its arrival, and what follows at once, up to the
  * first event that the next caption tells of. */
 static gboolean
-continues_phase (const QuoFigureLayout *self, GArray *picks, guint nth, guint32 step, guint32 before)
+continues_phase (const QuoFigureLayout *self,
+                 GArray *picks,
+                 guint nth,
+                 guint32 step,
+                 guint32 before)
 {
   const QuoStory *story = self->story;
   guint32 border = QUO_FIGURE_PHASE (self, nth)->end, next = QUO_FIGURE_PHASE (self, nth + 1)->end;
   guint32 cause = quo_trace_cause (story->trace, step);
   gboolean is_caused = FALSE, has_later = FALSE;
 
-  if (quo_trace_kind (story->trace, step) == QUO_EVENT_SYNC && cause < border && cause >= self->first
-      && quo_story_moment (story, cause) == before)
+  if (quo_trace_kind (story->trace, step) == QUO_EVENT_SYNC && cause < border
+      && cause >= self->first && quo_story_moment (story, cause) == before)
     return TRUE;
-  if (step < first_exchange (story, border, next) && quo_relevance_exchange (story->levels, step) < border
+  if (step < first_exchange (story, border, next)
+      && quo_relevance_exchange (story->levels, step) < border
       && quo_trace_kind (story->trace, step) != QUO_EVENT_TIMEOUT
       && quo_trace_time (story->trace, step) - quo_trace_time (story->trace, before)
-           <= quo_trace_time (story->trace, first_exchange (story, border, next)) - quo_trace_time (story->trace, step)
-      && quo_trace_kind (story->trace, quo_relevance_exchange (story->levels, step)) == QUO_EVENT_INVOKE)
+           <= quo_trace_time (story->trace, first_exchange (story, border, next))
+                - quo_trace_time (story->trace, step)
+      && quo_trace_kind (story->trace, quo_relevance_exchange (story->levels, step))
+           == QUO_EVENT_INVOKE)
     return TRUE;
   if (quo_trace_time (story->trace, step) - quo_trace_time (story->trace, before)
         > 3 * quo_trace_index_typical_flight (story->index)
@@ -263,8 +276,9 @@ add_moments (QuoFigureLayout *self, GArray *picks)
 
       for (; next < steps->len
              && (all[next] < end
-                 || (next > 0 && (all[next] == all[next - 1]
-                                  || continues_phase (self, picks, nth, all[next], all[next - 1]))));
+                 || (next > 0
+                     && (all[next] == all[next - 1]
+                         || continues_phase (self, picks, nth, all[next], all[next - 1]))));
            next++)
         if (next == 0 || all[next] != all[next - 1])
           add_moment (self, all[next]);
@@ -305,7 +319,8 @@ place_lanes (QuoFigureLayout *self, const QuoSelection *selection)
 {
   const QuoView *view = self->story->view;
   guint n = self->participants->len;
-  double bottom = view->height - quo_figure_foot_height (view) - (self->vacancy.text != NULL ? QUO_FIGURE_VACANCY : 0);
+  double bottom = view->height - quo_figure_foot_height (view)
+                  - (self->vacancy.text != NULL ? QUO_FIGURE_VACANCY : 0);
   double gutter = 0;
   double spare = bottom - 20 - LANE_GOOD * (n + 0.2);
 
@@ -316,10 +331,11 @@ place_lanes (QuoFigureLayout *self, const QuoSelection *selection)
   for (guint lane = 0; lane < n; lane++)
     {
       char buffer[32];
-      const char *name
-        = quo_trace_label (self->story->trace, g_array_index (self->participants, guint, lane), buffer);
+      const char *name = quo_trace_label (self->story->trace,
+                                          g_array_index (self->participants, guint, lane), buffer);
 
-      gutter = MAX (gutter, MIN (quo_figure_text_width (self, QUO_FONT_STRONG, name), NAME_WIDTH_MAX));
+      gutter
+        = MAX (gutter, MIN (quo_figure_text_width (self, QUO_FONT_STRONG, name), NAME_WIDTH_MAX));
     }
 
   double top = self->phases->len > 0 ? 14 + self->n_lines * caption_line (self) : 0;
@@ -400,7 +416,8 @@ quo_figure_lay_out (QuoStory *story, const QuoSelection *selection, gboolean is_
   quo_figure_add_roles (self, picks);
   quo_figure_add_cuts (self);
   quo_figure_add_items (self, picks);
-  self->fits &= place_lanes (self, selection) >= (selection->n_lines > 3 ? LANE_GOOD : LANE_MIN - 2);
+  self->fits
+    &= place_lanes (self, selection) >= (selection->n_lines > 3 ? LANE_GOOD : LANE_MIN - 2);
   self->fits &= quo_figure_measure (self) <= self->area.width && !is_crowded (self);
   if (!self->fits && !is_forced)
     return self;

@@ -117,7 +117,7 @@ typedef struct
   gboolean is_strong;
   gboolean is_optional;
   gboolean is_brief; /* only its head is written */
-  double widths[2]; /* on one line, and on two */
+  double widths[2];  /* on one line, and on two */
 
   gboolean is_placed;
   gboolean is_stacked;
@@ -163,7 +163,7 @@ typedef struct
   GArray *labels;
   GArray *phases;
   QuoFigureBand vacancy; /* a time without a leader; it has no text if there is none */
-  QuoFont font;  /* of the captions */
+  QuoFont font;          /* of the captions */
   guint n_lines;
   gboolean is_excerpt;
   gboolean hides_roles;
@@ -201,7 +201,8 @@ void quo_figure_add_cuts (QuoFigureLayout *self);
 
 /* phases.c */
 guint quo_figure_add_phases (QuoFigureLayout *self, const QuoSelection *selection);
-char **quo_figure_wrap_caption (const QuoFigureLayout *self, const QuoFigurePhase *phase, double width);
+char **
+quo_figure_wrap_caption (const QuoFigureLayout *self, const QuoFigurePhase *phase, double width);
 double quo_figure_caption_width (const QuoFigureLayout *self, const QuoFigurePhase *phase);
 
 /* items.c */
@@ -215,7 +216,8 @@ gboolean quo_figure_stretch (QuoFigureLayout *self);
 void quo_figure_place_labels (QuoFigureLayout *self);
 
 /* layout.c */
-QuoFigureLayout *quo_figure_lay_out (QuoStory *story, const QuoSelection *selection, gboolean is_forced);
+QuoFigureLayout *
+quo_figure_lay_out (QuoStory *story, const QuoSelection *selection, gboolean is_forced);
 void quo_figure_layout_free (QuoFigureLayout *self);
 
 /* selection.c */

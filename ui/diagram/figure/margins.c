@@ -23,7 +23,8 @@ has_foot (const QuoView *view)
 double
 quo_figure_foot_height (const QuoView *view)
 {
-  return (quo_view_shows (view, QUO_FIGURE_AXIS) ? AXIS_HEIGHT : 2) + (has_foot (view) ? FOOT_HEIGHT : 0);
+  return (quo_view_shows (view, QUO_FIGURE_AXIS) ? AXIS_HEIGHT : 2)
+         + (has_foot (view) ? FOOT_HEIGHT : 0);
 }
 
 static void
@@ -85,9 +86,10 @@ draw_axis (QuoFigureLayout *self, QuoScene *scene)
 static double
 draw_entry (QuoScene *scene, const QuoPen *pen, const char *text, double x, double y)
 {
-  x -= quo_glyph_text (
-    scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL, .align = QUO_ALIGN_END), x,
-    y, text);
+  x -= quo_glyph_text (scene,
+                       QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL,
+                                .align = QUO_ALIGN_END),
+                       x, y, text);
   quo_scene_add_line (scene, pen, x - 30, y, x - (pen->head == QUO_HEAD_CROSS ? 9 : 6), y);
   return x - 44;
 }
@@ -110,7 +112,8 @@ draw_legend (QuoFigureLayout *self, QuoScene *scene, double y)
     x = draw_entry (scene, QUO_PEN (.style = pen.style, .head = QUO_HEAD_CROSS, .width = pen.width),
                     C_ ("loss", "lost"), x, y);
   if (has_context)
-    x = draw_entry (scene, QUO_PEN (.style = pen.style, .head = pen.head, .width = 0.9f, .opacity = 0.35f),
+    x = draw_entry (scene,
+                    QUO_PEN (.style = pen.style, .head = pen.head, .width = 0.9f, .opacity = 0.35f),
                     C_ ("legend", "context"), x, y);
   if (has_reply)
     {
@@ -149,7 +152,8 @@ is_excerpt (QuoFigureLayout *self)
 {
   QuoTrace *trace = self->story->trace;
 
-  for (guint32 i = 0; i < quo_trace_length (trace); i = i + 1 == self->first ? MAX (self->end, i + 1) : i + 1)
+  for (guint32 i = 0; i < quo_trace_length (trace);
+       i = i + 1 == self->first ? MAX (self->end, i + 1) : i + 1)
     if (quo_trace_kind (trace, i) == QUO_EVENT_SEND && (i < self->first || i >= self->end))
       return TRUE;
   return self->is_excerpt;
@@ -164,11 +168,13 @@ footnote_text (QuoFigureLayout *self)
   if (is_excerpt (self))
     {
       guint32 last = MAX (self->end, 1) - 1;
-      g_autofree char *from = quo_trace_time_text (trace, quo_trace_time (trace, MIN (self->first, last)), 3);
+      g_autofree char *from
+        = quo_trace_time_text (trace, quo_trace_time (trace, MIN (self->first, last)), 3);
       g_autofree char *to = quo_trace_time_text (trace, quo_trace_time (trace, last), 3);
       g_autofree char *end = quo_trace_time_text (trace, quo_run_end (self->story->run), 3);
 
-      gboolean has_axis = quo_view_shows (self->story->view, QUO_FIGURE_AXIS) && quo_trace_step_length (trace) == 0;
+      gboolean has_axis
+        = quo_view_shows (self->story->view, QUO_FIGURE_AXIS) && quo_trace_step_length (trace) == 0;
 
       /* Translators: %s is a duration. */
       add_sentence (text, has_axis ? g_strdup_printf (_ ("Excerpt (whole run: %s)."), end)
@@ -178,9 +184,10 @@ footnote_text (QuoFigureLayout *self)
   if (self->hides_roles)
     add_sentence (text, g_strdup (_ ("Roles are not drawn.")));
   if (self->n_lanes_omitted > 0)
-    add_sentence (text, g_strdup_printf (ngettext ("%u more node is not drawn.",
-                                                   "%u more nodes are not drawn.", self->n_lanes_omitted),
-                                         self->n_lanes_omitted));
+    add_sentence (text,
+                  g_strdup_printf (ngettext ("%u more node is not drawn.",
+                                             "%u more nodes are not drawn.", self->n_lanes_omitted),
+                                   self->n_lanes_omitted));
   if (quo_trace_step_length (trace) == 0)
     add_sentence (text, g_strdup (_ ("Not to scale.")));
   return g_string_free (text, FALSE);
@@ -201,7 +208,8 @@ quo_figure_draw_margins (QuoFigureLayout *self, QuoScene *scene)
 
   g_autofree char *text = footnote_text (self);
   guint n;
-  g_auto (GStrv) lines = quo_wrap_text (self->story->metrics, QUO_FONT_SMALL, text, MAX (width, 1), 2, &n);
+  g_auto (GStrv) lines
+    = quo_wrap_text (self->story->metrics, QUO_FONT_SMALL, text, MAX (width, 1), 2, &n);
 
   for (guint i = 0; i < n; i++)
     quo_wrap_line (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL), lines[i],

@@ -23,7 +23,8 @@
 static glong
 joined_length (QuoFigureLayout *self, guint nth)
 {
-  const QuoFigurePhase *one = QUO_FIGURE_PHASE (self, nth), *other = QUO_FIGURE_PHASE (self, nth + 1);
+  const QuoFigurePhase *one = QUO_FIGURE_PHASE (self, nth),
+                       *other = QUO_FIGURE_PHASE (self, nth + 1);
   glong length = g_utf8_strlen (one->text, -1) + g_utf8_strlen (other->text, -1);
 
   if (one->is_wrong || other->is_wrong)
@@ -58,7 +59,8 @@ join_shortest (QuoFigureLayout *self, gboolean is_needed)
   QuoFigurePhase *one = QUO_FIGURE_PHASE (self, best), *other = QUO_FIGURE_PHASE (self, best + 1);
 
   /* Derived captions are a list, with a line for each. */
-  g_autofree char *text = g_strconcat (one->text, self->story->is_narrated ? " " : "\n", other->text, NULL);
+  g_autofree char *text
+    = g_strconcat (one->text, self->story->is_narrated ? " " : "\n", other->text, NULL);
 
   other->text = g_string_chunk_insert (self->texts, text);
   other->is_wrong |= one->is_wrong;
@@ -111,10 +113,12 @@ quo_figure_wrap_caption (const QuoFigureLayout *self, const QuoFigurePhase *phas
 
   /* A list that is too long for a line each runs on. */
   if (g_strv_length (paragraphs) > self->n_lines)
-    return quo_wrap_text (self->story->metrics, self->font, phase->text, width, self->n_lines + 1, &n);
+    return quo_wrap_text (self->story->metrics, self->font, phase->text, width, self->n_lines + 1,
+                          &n);
   for (guint i = 0; paragraphs[i] != NULL; i++)
     {
-      g_auto (GStrv) lines = quo_wrap_text (self->story->metrics, self->font, paragraphs[i], width, self->n_lines + 1, &n);
+      g_auto (GStrv) lines = quo_wrap_text (self->story->metrics, self->font, paragraphs[i], width,
+                                            self->n_lines + 1, &n);
 
       g_strv_builder_addv (all, (const char **) lines);
     }

@@ -187,7 +187,8 @@ try_arrows (Search *self)
       else if (arrow->is_lost)
         try_cross (self, arrow);
       else if (!arrow->is_open)
-        try_beyond (self, arrow->to, arrow->end, arrow->to > arrow->from, arrow->is_reply ? 50 : 16);
+        try_beyond (self, arrow->to, arrow->end, arrow->to > arrow->from,
+                    arrow->is_reply ? 50 : 16);
       try_beyond (self, arrow->from, arrow->start, arrow->to < arrow->from, 40);
     }
 }
@@ -251,7 +252,8 @@ try_line (Search *self)
 
   for (guint i = 0; i < self->figure->cuts->len; i++)
     if (QUO_FIGURE_CUT (self->figure, i)->start == label->moment)
-      end = MAX (end, QUO_FIGURE_X (self->figure, QUO_FIGURE_CUT (self->figure, i)->end) - self->width);
+      end = MAX (end,
+                 QUO_FIGURE_X (self->figure, QUO_FIGURE_CUT (self->figure, i)->end) - self->width);
   try_at (self, x - 8 - self->width, y - self->height / 2, 12);
   for (double shift = 0; x + shift <= end; shift += 8)
     {
@@ -270,7 +272,11 @@ try_with_leader (Search *self, QuoPoint point)
       {
         double dx = column * 9.0, dy = row * 6.5, before = self->cost;
 
-        try_at (self, point.x + dx - (dx < 0 ? self->width : dx == 0 ? self->width / 2 : 0),
+        try_at (self,
+                point.x + dx
+                  - (dx < 0    ? self->width
+                     : dx == 0 ? self->width / 2
+                               : 0),
                 point.y + dy - self->height / 2, LEADER_COST + hypot (dx, 1.5 * dy));
         if (self->cost < before)
           {
@@ -322,10 +328,11 @@ find_obstacles (const QuoFigureLayout *self)
       double left = QUO_FIGURE_X (self, band->start);
 
       if (band->kind == QUO_BAND_DOWN)
-        block (boxes, left - 9, left + band->width, QUO_FIGURE_Y (self, band->lane), QUO_FIGURE_BAR);
+        block (boxes, left - 9, left + band->width, QUO_FIGURE_Y (self, band->lane),
+               QUO_FIGURE_BAR);
       else if (band->kind != QUO_BAND_PLAIN)
-        block (boxes, left - 3, quo_figure_thick_end (self, band) + 3, QUO_FIGURE_Y (self, band->lane),
-               QUO_FIGURE_BAR + 0.5);
+        block (boxes, left - 3, quo_figure_thick_end (self, band) + 3,
+               QUO_FIGURE_Y (self, band->lane), QUO_FIGURE_BAR + 0.5);
     }
   for (guint i = 0; i < self->cuts->len; i++)
     block (boxes, QUO_FIGURE_X (self, QUO_FIGURE_CUT (self, i)->start),
@@ -390,10 +397,11 @@ place_all (QuoFigureLayout *self, gboolean is_final)
       {
         const QuoFigureLabel *label = QUO_FIGURE_LABEL (self, i);
 
-        if (turn != (label->is_optional                   ? 3
-                     : label->anchor == QUO_ANCHOR_EVENT  ? 0
-                     : label->anchor == QUO_ANCHOR_ARROWS ? 1
-                                                          : 2))
+        if (turn
+            != (label->is_optional                   ? 3
+                : label->anchor == QUO_ANCHOR_EVENT  ? 0
+                : label->anchor == QUO_ANCHOR_ARROWS ? 1
+                                                     : 2))
           continue;
         place (&search, i, is_final);
         if (!label->is_placed && !label->is_optional && self->n_unplaced++ == 0)

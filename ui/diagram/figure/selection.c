@@ -40,10 +40,10 @@ typedef struct
   QuoStory *story;
   QuoSelection selection;
   QuoFigureLayout *figure; /* of the last selection that fitted, or NULL */
-  guint n_kept;      /* its picks */
-  guint8 *kept;      /* its captions */
-  guint8 *is_tried;  /* by beat */
-  gboolean may_shorten; /* captions, to make room for another beat */
+  guint n_kept;            /* its picks */
+  guint8 *kept;            /* its captions */
+  guint8 *is_tried;        /* by beat */
+  gboolean may_shorten;    /* captions, to make room for another beat */
 } Chooser;
 
 static gboolean
@@ -126,8 +126,8 @@ pick_fan_out (Chooser *self, const QuoEvent *send)
   guint32 step = quo_story_moment (self->story, send->index);
   guint n_before = self->selection.picks->len;
 
-  for (guint32 i = step + 1; i < self->story->end && i - step < SEARCH_MAX
-                             && quo_trace_time (trace, i) == send->time;
+  for (guint32 i = step + 1;
+       i < self->story->end && i - step < SEARCH_MAX && quo_trace_time (trace, i) == send->time;
        i++)
     {
       QuoEvent other;
@@ -229,8 +229,10 @@ shorten_captions (Chooser *self)
   gboolean is_shorter = FALSE;
 
   for (guint i = 0; i < self->story->beats->len; i++)
-    if (self->selection.captions[i] == QUO_CAPTION_FULL && !quo_story_beat (self->story, i)->is_wrong
-        && !g_str_equal (quo_story_beat (self->story, i)->text, quo_story_beat (self->story, i)->brief))
+    if (self->selection.captions[i] == QUO_CAPTION_FULL
+        && !quo_story_beat (self->story, i)->is_wrong
+        && !g_str_equal (quo_story_beat (self->story, i)->text,
+                         quo_story_beat (self->story, i)->brief))
       {
         self->selection.captions[i] = QUO_CAPTION_BRIEF;
         is_shorter = TRUE;
@@ -270,7 +272,8 @@ pick_outline (Chooser *self, guint nth)
     {
       guint32 event = g_array_index (beat->events, guint32, i);
 
-      if (quo_trace_kind (story->trace, event) != QUO_EVENT_INVOKE && !quo_story_is_fault (story, event))
+      if (quo_trace_kind (story->trace, event) != QUO_EVENT_INVOKE
+          && !quo_story_is_fault (story, event))
         continue;
       pick (self, event);
       has_any = TRUE;
@@ -326,7 +329,8 @@ add_operations (Chooser *self)
         {
           guint32 event = g_array_index (beat->events, guint32, i);
 
-          if (quo_story_is_essential (story, event) && quo_trace_kind (story->trace, event) != QUO_EVENT_SEND)
+          if (quo_story_is_essential (story, event)
+              && quo_trace_kind (story->trace, event) != QUO_EVENT_SEND)
             pick (self, event);
         }
       keep_somehow (self);
@@ -481,7 +485,8 @@ changes_store (const QuoStory *story, guint32 arrival, guint store)
       QuoChangeReader reader;
       QuoChange change;
 
-      if (quo_trace_node (story->trace, i) != node || quo_relevance_exchange (story->levels, i) != root)
+      if (quo_trace_node (story->trace, i) != node
+          || quo_relevance_exchange (story->levels, i) != root)
         continue;
       if (i > arrival && quo_trace_kind (story->trace, i) == QUO_EVENT_DELIVER)
         break;
@@ -507,10 +512,13 @@ add_effects (Chooser *self)
     return;
   for (guint32 i = self->figure->first; i < self->figure->end && sends->len <= EFFECTS_MAX; i++)
     {
-      guint32 arrival = quo_trace_kind (story->trace, i) == QUO_EVENT_SEND ? quo_trace_peer (story->trace, i) : QUO_NO_EVENT;
+      guint32 arrival = quo_trace_kind (story->trace, i) == QUO_EVENT_SEND
+                          ? quo_trace_peer (story->trace, i)
+                          : QUO_NO_EVENT;
 
       if (arrival < self->figure->end && quo_trace_kind (story->trace, arrival) == QUO_EVENT_DELIVER
-          && quo_trace_kind (story->trace, quo_relevance_exchange (story->levels, i)) != QUO_EVENT_INVOKE
+          && quo_trace_kind (story->trace, quo_relevance_exchange (story->levels, i))
+               != QUO_EVENT_INVOKE
           && (changes_store (story, arrival, (guint) store)
               || quo_trace_time (story->trace, arrival) - quo_trace_time (story->trace, i) > late))
         g_array_append_val (sends, i);
@@ -565,11 +573,15 @@ add_remainder (Chooser *self)
   guint n = 0;
 
   for (guint32 i = self->figure->first; i < self->figure->end && n <= REMAINDER_MAX; i++)
-    if (quo_trace_kind (story->trace, i) == QUO_EVENT_SEND && !is_picked (self, i, QUO_LEVEL_CONTEXT))
+    if (quo_trace_kind (story->trace, i) == QUO_EVENT_SEND
+        && !is_picked (self, i, QUO_LEVEL_CONTEXT))
       {
         pick (self, i);
         /* A periodic message is never drawn for its own sake. */
-        n += quo_relevance_level (story->levels, i) == QUO_LEVEL_ROUTINE || quo_relevance_is_periodic (story->levels, i) ? REMAINDER_MAX + 1 : 1;
+        n += quo_relevance_level (story->levels, i) == QUO_LEVEL_ROUTINE
+                 || quo_relevance_is_periodic (story->levels, i)
+               ? REMAINDER_MAX + 1
+               : 1;
       }
   if (n <= REMAINDER_MAX)
     keep_or_undo (self);

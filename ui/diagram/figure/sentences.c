@@ -110,7 +110,8 @@ quo_figure_operation_label (QuoTrace *trace, guint32 invoke, guint32 end)
   g_autofree char *value
     = result.values[1] != 0 ? name_text (trace, result.values[1]) : g_strdup (_ ("(empty)"));
 
-  if (call.what == QUO_OP_TRANSACTION && strchr (value, '=') != NULL && !quo_trace_declaration (trace)->has_programs)
+  if (call.what == QUO_OP_TRANSACTION && strchr (value, '=') != NULL
+      && !quo_trace_declaration (trace)->has_programs)
     /* Translators: a transaction, and the values that it read, such as “x=1”. */
     return g_strdup_printf (_ ("%s (saw %s)"), request, value);
   if (result.cause == QUO_NO_EVENT || quo_trace_kind (trace, result.cause) != QUO_EVENT_FALLBACK)
@@ -142,9 +143,9 @@ quo_figure_event_label (QuoTrace *trace, guint32 index)
 
   quo_trace_read (trace, index, &event);
   if (event.kind == QUO_EVENT_VIOLATION)
-    return g_strdup_printf (
-      _ ("%s violated"),
-      quo_display_name (quo_trace_declaration (trace)->invariants[event.what].id));
+    return g_strdup_printf (_ ("%s violated"),
+                            quo_display_name (
+                              quo_trace_declaration (trace)->invariants[event.what].id));
   if (event.kind == QUO_EVENT_RESTART)
     return g_strdup (_ ("restarts"));
   return describe (trace, &event);
@@ -204,7 +205,9 @@ partition_sentence (QuoTrace *trace, const QuoEvent *event)
       quo_describe_participant (trace, node, side);
     }
   /* Translators: two lists of nodes. */
-  return other->len > 0 ? g_strdup_printf (_ ("A partition separates %s from %s."), one->str, other->str) : NULL;
+  return other->len > 0
+           ? g_strdup_printf (_ ("A partition separates %s from %s."), one->str, other->str)
+           : NULL;
 }
 
 static char *
@@ -222,8 +225,9 @@ links_sentence (QuoTrace *trace, const QuoEvent *event)
     last++;
 
   gboolean has_link = event->what == QUO_LINKS_CUT || event->what == QUO_LINKS_RESTORE;
-  g_autofree char *text = has_link ? quo_describe_link_changes (trace, event->index, last, last - event->index + 1)
-                                   : describe (trace, event);
+  g_autofree char *text
+    = has_link ? quo_describe_link_changes (trace, event->index, last, last - event->index + 1)
+               : describe (trace, event);
 
   /* Translators: %s is a change such as “partition A | B | C” or “A ↔ B cut”. */
   return g_strdup_printf (_ ("Network: %s."), text);
@@ -284,7 +288,8 @@ quo_figure_event_sentence (QuoTrace *trace, guint32 index)
         return g_strdup_printf (_ ("%s gets the command “%s”."), who, label);
       if (event.kind == QUO_EVENT_VIOLATION)
         return g_strdup_printf (_ ("This violates the invariant “%s”."),
-                                quo_display_name (quo_trace_declaration (trace)->invariants[event.what].id));
+                                quo_display_name (
+                                  quo_trace_declaration (trace)->invariants[event.what].id));
       /* Translators: a node and what happens there, as in “S1: the lease expires.” */
       return who != NULL ? g_strdup_printf (C_ ("caption", "%s: %s."), who, label)
                          : g_strconcat (label, ".", NULL);

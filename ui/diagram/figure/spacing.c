@@ -158,10 +158,10 @@ static void
 aim (const QuoFigureLayout *self, QuoFigureArrow *arrow)
 {
   double sign = arrow->to >= arrow->from ? 1 : -1;
-  double from = QUO_FIGURE_Y (self, arrow->from)
-                + sign * quo_figure_reach (self, arrow->from, arrow->start);
-  double to = QUO_FIGURE_Y (self, arrow->to)
-              - sign * quo_figure_reach (self, arrow->to, arrow->end);
+  double from
+    = QUO_FIGURE_Y (self, arrow->from) + sign * quo_figure_reach (self, arrow->from, arrow->start);
+  double to
+    = QUO_FIGURE_Y (self, arrow->to) - sign * quo_figure_reach (self, arrow->to, arrow->end);
 
   /* A message to oneself runs just below the lane. */
   if (arrow->from == arrow->to)
@@ -185,8 +185,11 @@ measure_crowding (const QuoFigureLayout *self, guint moment, double x, double y)
       const QuoFigureArrow *arrow = QUO_FIGURE_ARROW (self, i);
       double dx = arrow->head.x - arrow->tail.x, dy = arrow->head.y - arrow->tail.y;
 
-      if (arrow->start != moment && arrow->end != moment && (arrow->tail.y - y) * (arrow->head.y - y) < 0)
-        sum += MAX (CLEARANCE - fabs ((x - arrow->tail.x) * dy - (y - arrow->tail.y) * dx) / hypot (dx, dy), 0);
+      if (arrow->start != moment && arrow->end != moment
+          && (arrow->tail.y - y) * (arrow->head.y - y) < 0)
+        sum += MAX (CLEARANCE
+                      - fabs ((x - arrow->tail.x) * dy - (y - arrow->tail.y) * dx) / hypot (dx, dy),
+                    0);
     }
   return sum;
 }
@@ -196,7 +199,9 @@ static double
 moment_y (const QuoFigureLayout *self, guint moment)
 {
   guint32 event = QUO_FIGURE_MOMENT (self, moment)->event;
-  guint lane = event != QUO_NO_EVENT ? quo_figure_lane (self, quo_trace_node (self->story->trace, event)) : QUO_FIGURE_NONE;
+  guint lane = event != QUO_NO_EVENT
+                 ? quo_figure_lane (self, quo_trace_node (self->story->trace, event))
+                 : QUO_FIGURE_NONE;
 
   for (guint i = 0; i < self->arrows->len; i++)
     if (QUO_FIGURE_ARROW (self, i)->end == moment && QUO_FIGURE_ARROW (self, i)->is_lost)
@@ -256,9 +261,10 @@ quo_figure_stretch (QuoFigureLayout *self)
     total += QUO_FIGURE_MOMENT (self, i)->gap + QUO_FIGURE_MOMENT (self, i)->extra;
   QUO_FIGURE_X (self, 0) = self->area.x;
   for (guint i = 1; i < self->moments->len; i++)
-    QUO_FIGURE_X (self, i) = QUO_FIGURE_X (self, i - 1)
-                             + (QUO_FIGURE_MOMENT (self, i)->gap + QUO_FIGURE_MOMENT (self, i)->extra)
-                                 * self->area.width / total;
+    QUO_FIGURE_X (self, i)
+      = QUO_FIGURE_X (self, i - 1)
+        + (QUO_FIGURE_MOMENT (self, i)->gap + QUO_FIGURE_MOMENT (self, i)->extra) * self->area.width
+            / total;
   for (guint i = 0; i < self->arrows->len; i++)
     aim (self, QUO_FIGURE_ARROW (self, i));
   dodge_arrows (self);

@@ -54,7 +54,8 @@ drop_prelude (const QuoStory *self, QuoBeat *beat, guint32 from)
     {
       guint32 event = g_array_index (beat->events, guint32, i);
 
-      if (event >= from && (quo_story_is_fault (self, event) || quo_story_is_scripted_call (self, event)))
+      if (event >= from
+          && (quo_story_is_fault (self, event) || quo_story_is_scripted_call (self, event)))
         trigger = MAX (trigger, event);
       if (quo_trace_kind (self->trace, event) == QUO_EVENT_COMMAND)
         {
@@ -71,7 +72,8 @@ drop_prelude (const QuoStory *self, QuoBeat *beat, guint32 from)
       guint32 root = quo_relevance_exchange (self->levels, event);
       gboolean is_call = quo_story_is_scripted_call (self, root);
 
-      if (event < trigger && !quo_story_is_fault (self, event) && !(is_call && is_mentioned (self, beat, root)))
+      if (event < trigger && !quo_story_is_fault (self, event)
+          && !(is_call && is_mentioned (self, beat, root)))
         g_array_remove_index (beat->events, i);
     }
 }
@@ -108,7 +110,8 @@ add_narration (QuoStory *self)
           quo_story_add_event (self, beat, g_array_index (in_flight, guint32, i));
       for (guint32 i = from; i < end; i++)
         if (quo_relevance_level (levels, i) == QUO_LEVEL_SUBJECT
-            || ((quo_story_is_fault (self, i) || (focus == NULL && quo_story_is_scripted_call (self, i)))
+            || ((quo_story_is_fault (self, i)
+                 || (focus == NULL && quo_story_is_scripted_call (self, i)))
                 && quo_relevance_level (self->levels, i) == QUO_LEVEL_SUBJECT))
           quo_story_add_event (self, beat, i);
       if (focus == NULL)
@@ -143,7 +146,8 @@ find_held_value (const QuoStory *self)
   quo_held_value_init (&held, self->index, replay, &view);
 
   guint node = quo_trace_node (self->trace, self->problem->reply);
-  const QuoTable *store = held.field >= 0 ? quo_replay_table (replay, node, (guint) held.field) : NULL;
+  const QuoTable *store
+    = held.field >= 0 ? quo_replay_table (replay, node, (guint) held.field) : NULL;
 
   return call.what == QUO_OP_READ && store != NULL && quo_table_get (store, held.key) != NULL
            ? quo_held_value_text (&held, replay, node, TRUE)
@@ -249,7 +253,8 @@ complete_narration (QuoStory *self)
       guint32 event = g_array_index (missing, guint32, i);
       g_autofree char *text = quo_figure_event_sentence (self->trace, event);
 
-      quo_story_add_event (self, quo_story_add_beat (self, quo_story_find_end (self, event), text), event);
+      quo_story_add_event (self, quo_story_add_beat (self, quo_story_find_end (self, event), text),
+                           event);
     }
   g_array_sort (self->beats, compare_beats);
 }
@@ -284,7 +289,8 @@ find_cause (const QuoStory *self)
     }
   /* A cause is listed right after its problem. */
   for (guint i = 1; i < quo_problems_count (problems); i++)
-    if (quo_problems_nth (problems, i - 1) == self->problem && quo_problems_nth (problems, i)->is_cause)
+    if (quo_problems_nth (problems, i - 1) == self->problem
+        && quo_problems_nth (problems, i)->is_cause)
       return g_strdup (quo_problems_nth (problems, i)->text);
   return NULL;
 }

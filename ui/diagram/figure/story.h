@@ -13,10 +13,10 @@ typedef struct
 {
   guint32 end; /* the event after its last one */
   char *text;
-  char *brief;    /* the first sentence of @text */
-  GArray *events; /* of guint32 */
-  gboolean is_fault; /* or the loss of leadership */
-  gboolean is_derived; /* its caption is not an author's */
+  char *brief;           /* the first sentence of @text */
+  GArray *events;        /* of guint32 */
+  gboolean is_fault;     /* or the loss of leadership */
+  gboolean is_derived;   /* its caption is not an author's */
   gboolean is_essential; /* it has an operation or the cause of the violation */
   gboolean is_wrong;     /* it has the wrong result */
 } QuoBeat;
@@ -32,8 +32,8 @@ typedef struct
   QuoRelevance *levels;
   QuoWriters *writers;
   const QuoProblem *problem; /* the violation that is shown, or NULL */
-  char *held; /* "x = 1" at the node that gives the wrong answer to a read, or NULL */
-  guint32 first;             /* the events of the view's time range */
+  char *held;    /* "x = 1" at the node that gives the wrong answer to a read, or NULL */
+  guint32 first; /* the events of the view's time range */
   guint32 end;
   GArray *subject;   /* of guint32: the subject events in that range */
   GArray *essential; /* of guint32: the violation's operations and its cause */

@@ -68,9 +68,11 @@ add_leaderships (const QuoStory *self, GArray *headlines)
 
       for (guint i = 0; i < n; i++)
         if (spans[i].event >= self->first && spans[i].event < self->end
-            && quo_trace_time (self->trace, spans[i].event) > 0
-            && spans[i].life == QUO_LIFE_UP
-            && (self->palette->epoch >= 0 || quo_trace_kind (self->trace, quo_relevance_exchange (self->levels, spans[i].event)) != QUO_EVENT_INVOKE)
+            && quo_trace_time (self->trace, spans[i].event) > 0 && spans[i].life == QUO_LIFE_UP
+            && (self->palette->epoch >= 0
+                || quo_trace_kind (self->trace,
+                                   quo_relevance_exchange (self->levels, spans[i].event))
+                     != QUO_EVENT_INVOKE)
             && (i == 0 || spans[i - 1].life == QUO_LIFE_UP)
             && quo_palette_is_leading (self->palette, spans[i].role)
                  != (i > 0 && quo_palette_is_leading (self->palette, spans[i - 1].role)))
@@ -109,7 +111,8 @@ is_interrupted (const QuoStory *self, const QuoEvent *call)
   const guint32 *turns = quo_relevance_turning_points (self->levels, &n);
   guint next = quo_count_before (turns, n, sizeof *turns, call->index + 1);
 
-  return next < n && turns[next] < call->peer && quo_trace_kind (self->trace, turns[next]) != QUO_EVENT_INVOKE;
+  return next < n && turns[next] < call->peer
+         && quo_trace_kind (self->trace, turns[next]) != QUO_EVENT_INVOKE;
 }
 
 /* Between two faults, each kind of note is told once. So is each kind of a workload's operations,
@@ -132,7 +135,8 @@ is_news (const QuoStory *self, GHashTable *told, guint32 index)
     return TRUE;
   if (event.peer != QUO_NO_EVENT)
     quo_trace_read (self->trace, event.peer, &result);
-  if (result.what == QUO_STATUS_OK && !is_interrupted (self, &event) && g_hash_table_contains (told, NULL))
+  if (result.what == QUO_STATUS_OK && !is_interrupted (self, &event)
+      && g_hash_table_contains (told, NULL))
     return FALSE;
   return g_hash_table_add (told, GUINT_TO_POINTER (2u << 16 | event.what << 8 | result.what));
 }
@@ -147,7 +151,8 @@ find_headlines (const QuoStory *self)
     {
       guint32 event = g_array_index (self->subject, guint32, i);
 
-      if (quo_story_is_headline (self, event) && !quo_story_is_essential (self, event) && is_news (self, told, event))
+      if (quo_story_is_headline (self, event) && !quo_story_is_essential (self, event)
+          && is_news (self, told, event))
         add_headline (self, headlines, event, FALSE);
     }
   for (guint i = 0; i < self->essential->len; i++)
@@ -165,7 +170,8 @@ find_headlines (const QuoStory *self)
 static gboolean
 is_deposed (const QuoStory *self, guint32 event)
 {
-  QuoRoleSpan span = quo_trace_index_span_at (self->index, quo_trace_node (self->trace, event), event + 1);
+  QuoRoleSpan span
+    = quo_trace_index_span_at (self->index, quo_trace_node (self->trace, event), event + 1);
 
   return !quo_palette_is_leading (self->palette, span.role);
 }
@@ -182,8 +188,10 @@ headline_text (const QuoStory *self, const Headline *headline)
 
   if (is_deposed (self, headline->event))
     /* Translators: a node and a role, as in “S1 is no longer leader.” */
-    return g_strdup_printf (_ ("%s is no longer %s."), quo_trace_label (self->trace, node, buffer),
-                            quo_palette_role_id (self->palette, quo_trace_index_span_at (self->index, node, headline->event).role));
+    return g_strdup_printf (
+      _ ("%s is no longer %s."), quo_trace_label (self->trace, node, buffer),
+      quo_palette_role_id (self->palette,
+                           quo_trace_index_span_at (self->index, node, headline->event).role));
   /* Translators: a node and a role, as in “S1 becomes leader.” */
   return g_strdup_printf (_ ("%s becomes %s."), quo_trace_label (self->trace, node, buffer),
                           quo_palette_role_id (self->palette, span.role));
@@ -238,7 +246,8 @@ quo_story_add_turning_points (QuoStory *self)
       g_autofree char *text = headline_text (self, &all[i]);
 
       /* The events of one step have one position, and so one beat. */
-      if (self->beats->len > 0 && i > 0 && quo_story_beat (self, self->beats->len - 1)->end == all[i - 1].end
+      if (self->beats->len > 0 && i > 0
+          && quo_story_beat (self, self->beats->len - 1)->end == all[i - 1].end
           && quo_story_moment (self, all[i - 1].end - 1) == quo_story_moment (self, all[i].end - 1))
         extend_last_beat (self, all[i].end, text);
       else
