@@ -440,6 +440,24 @@ has_effect (const QuoFigureLayout *self, GArray *picks, guint nth)
   return FALSE;
 }
 
+/* Crashes, pauses and changes of links are drawn with the lanes. */
+static gboolean
+needs_dot (const QuoFigureLayout *self, GArray *picks, guint nth, const QuoEvent *event)
+{
+  const QuoStory *story = self->story;
+
+  if (event->kind == QUO_EVENT_COMMAND)
+    return !has_effect (self, picks, nth);
+  if (event->kind == QUO_EVENT_TIMEOUT)
+    return event->node < quo_trace_n_nodes (story->trace) && event->what != QUO_TIMER_REQUEST
+           && story->palette->declaration->timers[event->what].is_waiting;
+  if (event->kind == QUO_EVENT_VIOLATION)
+    return story->problem != NULL && story->problem->event == event->index;
+  return event->kind == QUO_EVENT_NOTE || event->kind == QUO_EVENT_RESTART
+         || event->kind == QUO_EVENT_SKEW || event->kind == QUO_EVENT_DISK_LOST
+         || event->kind == QUO_EVENT_BREAKER;
+}
+
 void
 quo_figure_add_items (QuoFigureLayout *self, GArray *picks)
 {
@@ -449,37 +467,12 @@ quo_figure_add_items (QuoFigureLayout *self, GArray *picks)
       QuoEvent event;
 
       quo_trace_read (self->story->trace, pick->event, &event);
-      switch (event.kind)
-        {
-        case QUO_EVENT_SEND:
-          add_arrow (self, &event, pick->level);
-          break;
-        case QUO_EVENT_INVOKE:
-          add_operation (self, &event);
-          break;
-        case QUO_EVENT_COMMAND:
-          if (!has_effect (self, picks, i))
-            add_event (self, &event);
-          break;
-        case QUO_EVENT_TIMEOUT:
-          if (event.node < quo_trace_n_nodes (self->story->trace) && event.what != QUO_TIMER_REQUEST
-              && self->story->palette->declaration->timers[event.what].is_waiting)
-            add_event (self, &event);
-          break;
-        case QUO_EVENT_NOTE:
-        case QUO_EVENT_RESTART:
-        case QUO_EVENT_SKEW:
-        case QUO_EVENT_DISK_LOST:
-        case QUO_EVENT_BREAKER:
-          add_event (self, &event);
-          break;
-        case QUO_EVENT_VIOLATION:
-          if (self->story->problem != NULL && self->story->problem->event == event.index)
-            add_event (self, &event);
-          break;
-        default:
-          break;
-        }
+      if (event.kind == QUO_EVENT_SEND)
+        add_arrow (self, &event, pick->level);
+      else if (event.kind == QUO_EVENT_INVOKE)
+        add_operation (self, &event);
+      else if (needs_dot (self, picks, i, &event))
+        add_event (self, &event);
     }
   for (guint i = 0; self->story->held != NULL && i < self->arrows->len; i++)
     if (QUO_FIGURE_ARROW (self, i)->send == self->story->problem->reply)

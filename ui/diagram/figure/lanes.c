@@ -153,10 +153,8 @@ make_band (QuoFigureLayout *self, const QuoRoleSpan *span, gboolean is_named)
       band.tint = QUO_TINT_NEUTRAL;
       band.text = span->life == QUO_LIFE_DOWN ? _ ("crashed") : _ ("paused");
     }
-  else if (self->hides_roles)
-    band.tint = QUO_TINT_NEUTRAL;
-  else if (!is_named)
-    return band;
+  else if (self->hides_roles || !is_named)
+    band.tint = self->hides_roles ? QUO_TINT_NEUTRAL : band.tint;
   else if (quo_palette_role_id (palette, span->role) != NULL
            && (quo_palette_is_leading (palette, span->role)
                || span->role != palette->declaration->fields[palette->role].initial))

@@ -366,7 +366,7 @@ is_crowded (const QuoFigureLayout *self)
   for (guint i = 0; i < self->labels->len; i++)
     n_labels += QUO_FIGURE_LABEL (self, i)->is_optional ? 0 : 1;
   return self->arrows->len > ARROWS_MAX * share || n_labels > LABELS_MAX * share
-         || self->moments->len > MOMENTS_MAX * share || n_letters > LETTERS_MAX * share;
+         || self->moments->len > MOMENTS_MAX * share || (double) n_letters > LETTERS_MAX * share;
 }
 
 static guint

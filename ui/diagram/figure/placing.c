@@ -135,8 +135,10 @@ try_gap (Search *self, const QuoFigureArrow *arrow, guint lane)
   double bottom = QUO_FIGURE_Y (self->figure, lane + 1) - self->height;
 
   try_beside (self, arrow, (top + bottom) / 2, 0);
-  for (double inset = 3.5; inset < (bottom - top) / 2; inset += 6.5)
+  for (guint i = 0; 3.5 + 6.5 * i < (bottom - top) / 2; i++)
     {
+      double inset = 3.5 + 6.5 * i;
+
       try_beside (self, arrow, top + inset, 2);
       try_beside (self, arrow, bottom - inset, 2);
     }
@@ -255,11 +257,11 @@ try_line (Search *self)
       end = MAX (end,
                  QUO_FIGURE_X (self->figure, QUO_FIGURE_CUT (self->figure, i)->end) - self->width);
   try_at (self, x - 8 - self->width, y - self->height / 2, 12);
-  for (double shift = 0; x + shift <= end; shift += 8)
+  for (guint shift = 0; x + shift <= end; shift += 8)
     {
-      try_at (self, x + shift + 3, y - self->height / 2, shift / 2);
-      try_at (self, x + shift, y - 1.5 - self->height, shift / 2 + 1);
-      try_at (self, x + shift, y + 1.5, shift / 2 + 2);
+      try_at (self, x + shift + 3, y - self->height / 2, shift / 2.0);
+      try_at (self, x + shift, y - 1.5 - self->height, shift / 2.0 + 1);
+      try_at (self, x + shift, y + 1.5, shift / 2.0 + 2);
     }
 }
 

@@ -155,12 +155,12 @@ pick (Chooser *self, guint32 index)
   quo_trace_read (story->trace, index, &event);
   if (event.kind == QUO_EVENT_INVOKE)
     pick_operation (self, index);
-  else if (event.kind == QUO_EVENT_START || event.kind == QUO_EVENT_ACTION
-           || event.kind == QUO_EVENT_SYNC || event.kind == QUO_EVENT_PROGRESS)
+  if (event.kind == QUO_EVENT_INVOKE || event.kind == QUO_EVENT_START
+      || event.kind == QUO_EVENT_ACTION || event.kind == QUO_EVENT_SYNC
+      || event.kind == QUO_EVENT_PROGRESS || !push (self, index, QUO_LEVEL_SUBJECT)
+      || event.kind != QUO_EVENT_SEND)
     return;
-  else if (!push (self, index, QUO_LEVEL_SUBJECT) || event.kind != QUO_EVENT_SEND)
-    return;
-  else if (!involves_client (&event))
+  if (!involves_client (&event))
     pick_fan_out (self, &event);
   else if (quo_trace_kind (story->trace, root) == QUO_EVENT_INVOKE)
     pick_operation (self, root);

@@ -243,55 +243,68 @@ is_predicate (QuoTrace *trace, const QuoEvent *note)
   return length > 1 && label[length - 1] == 's' && (label[length] == ' ' || label[length] == '\0');
 }
 
+/* Returns NULL unless @kind is a fault of a node. */
+static char *
+fault_sentence (QuoEventKind kind, const char *node)
+{
+  if (kind == QUO_EVENT_CRASH)
+    return g_strdup_printf (_ ("%s crashes."), node);
+  if (kind == QUO_EVENT_RESTART)
+    return g_strdup_printf (_ ("%s restarts."), node);
+  if (kind == QUO_EVENT_PAUSE)
+    return g_strdup_printf (_ ("%s pauses."), node);
+  if (kind == QUO_EVENT_RESUME)
+    return g_strdup_printf (_ ("%s resumes."), node);
+  return kind == QUO_EVENT_DISK_LOST ? g_strdup_printf (_ ("%s loses its disk."), node) : NULL;
+}
+
+static char *
+send_sentence (QuoTrace *trace, const QuoEvent *send, const char *sender)
+{
+  g_autoptr (GString) message = g_string_new (NULL);
+  char buffer[32];
+
+  quo_describe_message (trace, send, message);
+  /* Translators: the sender, a message and the receiver. */
+  return g_strdup_printf (_ ("%s sends “%s” to %s."), sender, message->str,
+                          quo_trace_label (trace, send->to, buffer));
+}
+
 /* Returns a caption for one event of a run without narration. */
 char *
 quo_figure_event_sentence (QuoTrace *trace, guint32 index)
 {
-  char buffers[2][32];
+  char buffer[32];
   QuoEvent event;
 
   quo_trace_read (trace, index, &event);
   if (event.kind == QUO_EVENT_LINKS)
     return links_sentence (trace, &event);
+  if (event.kind == QUO_EVENT_VIOLATION)
+    return g_strdup_printf (
+      _ ("This violates the invariant “%s”."),
+      quo_display_name (quo_trace_declaration (trace)->invariants[event.what].id));
 
-  gboolean has_node = event.node < quo_trace_n_nodes (trace) + quo_trace_n_clients (trace);
-  const char *who = has_node ? quo_trace_label (trace, event.node, buffers[0]) : NULL;
-  g_autoptr (GString) message = g_string_new (NULL);
-  g_autofree char *label = NULL;
+  g_autofree char *label = quo_figure_event_label (trace, index);
 
-  switch (who != NULL ? event.kind : QUO_N_EVENT_KINDS)
-    {
-    case QUO_EVENT_INVOKE:
-      return operation_sentence (trace, &event, who);
-    case QUO_EVENT_CRASH:
-      return g_strdup_printf (_ ("%s crashes."), who);
-    case QUO_EVENT_RESTART:
-      return g_strdup_printf (_ ("%s restarts."), who);
-    case QUO_EVENT_PAUSE:
-      return g_strdup_printf (_ ("%s pauses."), who);
-    case QUO_EVENT_RESUME:
-      return g_strdup_printf (_ ("%s resumes."), who);
-    case QUO_EVENT_DISK_LOST:
-      return g_strdup_printf (_ ("%s loses its disk."), who);
-    case QUO_EVENT_SEND:
-      quo_describe_message (trace, &event, message);
-      /* Translators: the sender, a message and the receiver. */
-      return g_strdup_printf (_ ("%s sends “%s” to %s."), who, message->str,
-                              quo_trace_label (trace, event.to, buffers[1]));
-    default:
-      label = quo_figure_event_label (trace, index);
-      if (who != NULL && event.kind == QUO_EVENT_NOTE && is_predicate (trace, &event))
-        /* Translators: a node and what it does, as in “S1 suspects S2.” */
-        return g_strdup_printf (C_ ("caption", "%s %s."), who, label);
-      if (who != NULL && event.kind == QUO_EVENT_COMMAND)
-        /* Translators: a node and a command of the script, such as “promote”. */
-        return g_strdup_printf (_ ("%s gets the command “%s”."), who, label);
-      if (event.kind == QUO_EVENT_VIOLATION)
-        return g_strdup_printf (_ ("This violates the invariant “%s”."),
-                                quo_display_name (
-                                  quo_trace_declaration (trace)->invariants[event.what].id));
-      /* Translators: a node and what happens there, as in “S1: the lease expires.” */
-      return who != NULL ? g_strdup_printf (C_ ("caption", "%s: %s."), who, label)
-                         : g_strconcat (label, ".", NULL);
-    }
+  if (event.node >= quo_trace_n_nodes (trace) + quo_trace_n_clients (trace))
+    return g_strconcat (label, ".", NULL);
+
+  const char *who = quo_trace_label (trace, event.node, buffer);
+  char *fault = fault_sentence (event.kind, who);
+
+  if (fault != NULL)
+    return fault;
+  if (event.kind == QUO_EVENT_INVOKE)
+    return operation_sentence (trace, &event, who);
+  if (event.kind == QUO_EVENT_SEND)
+    return send_sentence (trace, &event, who);
+  if (event.kind == QUO_EVENT_COMMAND)
+    /* Translators: a node and a command of the script, such as “promote”. */
+    return g_strdup_printf (_ ("%s gets the command “%s”."), who, label);
+  if (event.kind == QUO_EVENT_NOTE && is_predicate (trace, &event))
+    /* Translators: a node and what it does, as in “S1 suspects S2.” */
+    return g_strdup_printf (C_ ("caption", "%s %s."), who, label);
+  /* Translators: a node and what happens there, as in “S1: the lease expires.” */
+  return g_strdup_printf (C_ ("caption", "%s: %s."), who, label);
 }

@@ -13,7 +13,7 @@ char **quo_figure_split_sentences (const char *text);
 char *quo_figure_bind_values (const char *text);
 char *quo_figure_operation_label (QuoTrace *trace, guint32 invoke, guint32 end);
 char *quo_figure_role_label (QuoTrace *trace, const QuoPalette *palette, gint64 role, gint64 epoch);
-char *quo_figure_event_label (QuoTrace *trace, guint32 event);
-char *quo_figure_event_sentence (QuoTrace *trace, guint32 event);
+char *quo_figure_event_label (QuoTrace *trace, guint32 index);
+char *quo_figure_event_sentence (QuoTrace *trace, guint32 index);
 
 G_END_DECLS

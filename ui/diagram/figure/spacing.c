@@ -236,7 +236,7 @@ dodge_arrows (QuoFigureLayout *self)
 
       for (int step = 1; step <= 24 && least > 0; step++)
         {
-          double x = start + (step % 2 != 0 ? 1.5 : -1.5) * ((step + 1) / 2);
+          double x = start + (step % 2 != 0 ? 0.75 : -0.75) * step;
           double crowding = measure_crowding (self, m, x, y);
 
           if (crowding < least && may_move (self, m, x))
