@@ -72,7 +72,7 @@ check_view (QuoRun                *run,
   QuoPicture picture = {
     .is_whole = hash & 1,
     .is_to_scale = (hash >> 1) & 1,
-    .lowest = (hash & 6) == 4 ? QUO_LEVEL_CONTEXT : QUO_LEVEL_ROUTINE,
+    .is_folded = (hash & 6) == 4,
   };
 
   if (!picture.is_whole)
