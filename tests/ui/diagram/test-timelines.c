@@ -257,6 +257,22 @@ renumbered_process_keeps_its_lane (void)
 }
 
 static void
+untimed_transactions_hold_their_labels (void)
+{
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  for (guint i = 0; i < 4; i++)
+    add_operation (text, 0, "ok", "txn", "[[:w 250 1] [:w 251 2] [:w 252 3]]");
+
+  g_autoptr (QuoRun) run = read_history (text);
+  QuoView pane = { .width = 900, .height = 700, .zoom = 1 };
+  g_autoptr (QuoScene) scene = draw ("history", run, &pane, NULL);
+
+  fixture_assert_texts_apart (scene, &pane);
+  g_assert_cmpuint (count_texts (scene, "*252*"), ==, 4);
+}
+
+static void
 replica_names_are_whole (void)
 {
   g_autoptr (QuoRun) run = fixture_run (own_write);
@@ -513,5 +529,7 @@ main (int argc, char *argv[])
                    hidden_parts_give_their_space_back);
   g_test_add_func ("/ui/diagram/timelines/hierarchy-has-every-model-and-traceable-arrows",
                    hierarchy_has_every_model_and_traceable_arrows);
+  g_test_add_func ("/ui/diagram/timelines/untimed-transactions-hold-their-labels",
+                   untimed_transactions_hold_their_labels);
   return g_test_run ();
 }

@@ -46,7 +46,8 @@ typedef struct
   double height;
 } Candidates;
 
-/* A violation is an excerpt, and so is a picture of a whole run unless it is to be to scale. */
+/* A violation is an excerpt, and so is a picture of a whole run unless it is to be to scale. A
+ * file without timestamps has no scale to keep. */
 gboolean
 quo_excerpt_is_wanted (const QuoHistoryFrame *frame)
 {
@@ -54,7 +55,9 @@ quo_excerpt_is_wanted (const QuoHistoryFrame *frame)
 
   if (frame->shows_cycle || frame->o->n == 0 || (view->is_picture && view->is_to_scale))
     return FALSE;
-  return frame->is_zoomed || (view->is_picture && view->is_whole);
+  return frame->is_zoomed || (view->is_picture && view->is_whole)
+         || (!frame->self->has_times && frame->o->n <= OPERATIONS_MAX
+             && quo_run_trace (frame->self->run) == NULL);
 }
 
 /* Whoever asks for all operations or for a time range gets them, if need be without labels. */
@@ -65,8 +68,8 @@ quo_excerpt_may_omit (const QuoHistoryFrame *frame)
 
   if (frame->is_zoomed)
     return view->is_picture && frame->verdict->n_operations > QUO_HISTORY_FEW;
-  return view->lowest > QUO_LEVEL_ROUTINE && view->from <= 0 && view->to <= 0
-         && frame->o->n > QUO_HISTORY_FEW;
+  return view->is_picture && view->is_whole && view->lowest > QUO_LEVEL_ROUTINE && view->from <= 0
+         && view->to <= 0 && frame->o->n > QUO_HISTORY_FEW;
 }
 
 static gboolean

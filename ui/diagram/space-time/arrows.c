@@ -53,7 +53,8 @@ measure_contact (const QuoSpaceFrame *frame, const QuoSpaceArrow *arrow)
   for (guint lane = 0; lane * frame->spacing <= fabs (dy) + 0.5; lane++)
     {
       double share = lane * frame->spacing / fabs (dy);
-      double sine = fabs (dy) / hypot (dx + 4 * arrow->bend * (1 - 2 * share), dy);
+      double slant = dx + 4 * arrow->bend * (1 - 2 * share);
+      double sine = fabs (dy) / sqrt (slant * slant + dy * dy);
       gboolean is_end = lane == 0 || share > 0.999;
       QuoPoint at = quo_space_arrow_point (arrow, share);
       guint next = find_obstacle (obstacles, at);

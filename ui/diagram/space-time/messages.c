@@ -10,11 +10,12 @@
 #include <glib/gi18n-lib.h>
 #include <math.h>
 
-#define COPY_BEND    12.0
-#define CROSSING_MAX 500
-#define INVOKES_MAX  200 /* that are searched for the operation of a message */
-#define DIM          0.3F
-#define LABEL_GAP    4.0
+#define COPY_BEND       12.0
+#define CROSSING_MAX    500
+#define INVOKES_MAX     200 /* that are searched for the operation of a message */
+#define N_COARSE_SHARES 9
+#define DIM             0.3F
+#define LABEL_GAP       4.0
 
 static gboolean
 is_at_or (QuoCone place, QuoCone other)
@@ -136,16 +137,17 @@ static void
 find_spots (QuoSpaceTime *self,
             const QuoSpaceArrow *arrow,
             const QuoLabel *label,
-            QuoLabelSpot *spots)
+            QuoLabelSpot *spots,
+            guint n_spots)
 {
   double width = quo_labels_width (self->labels, label);
   double height = quo_labels_measure_height (self->labels, label);
 
-  for (guint i = 0; i < G_N_ELEMENTS (shares); i++)
+  for (guint i = 0; 2 * i < n_spots; i++)
     {
       QuoPoint at = quo_space_arrow_point (arrow, shares[i]);
       QuoPoint next = quo_space_arrow_point (arrow, shares[i] + 0.02);
-      double dx = next.x - at.x, dy = next.y - at.y, length = MAX (hypot (dx, dy), 0.01);
+      double dx = next.x - at.x, dy = next.y - at.y, length = MAX (sqrt (dx * dx + dy * dy), 0.01);
       double nx = fabs (dy) / length, ny = (dy > 0 ? -1 : 1) * dx / length;
       double reach = fabs (nx) * width / 2 + fabs (ny) * height / 2 + LABEL_GAP;
 
@@ -214,10 +216,12 @@ label_arrow (QuoSpaceFrame *frame,
 {
   QuoSpaceTime *self = frame->self;
   g_autofree char *contents = quo_space_message_label (self, send, frame->excerpt != NULL);
-  g_autofree char *name = quo_space_message_name (self, send->index);
-  gboolean is_named = *name != '\0'
-                      && quo_declaration_message (frame->palette->declaration, send->what)->row_use
-                           == QUO_USE_STAMP;
+  gboolean is_stamped
+    = quo_declaration_message (frame->palette->declaration, send->what)->row_use == QUO_USE_STAMP;
+  g_autofree char *name = is_stamped ? quo_space_message_name (self, send->index) : NULL;
+  gboolean is_named = name != NULL && *name != '\0';
+  /* A frame of the window has no time for the finer steps. */
+  guint n_spots = 2 * (frame->view->is_picture ? G_N_ELEMENTS (shares) : N_COARSE_SHARES);
   g_autofree char *text
     = fate == NULL ? g_strdup (contents)
                    : g_strconcat (is_named ? name : contents,
@@ -241,23 +245,23 @@ label_arrow (QuoSpaceFrame *frame,
         quo_space_place_note (frame, &label, arrow->from, frame->has_cells, FALSE);
       return;
     }
-  find_spots (self, arrow, &label, spots);
+  find_spots (self, arrow, &label, spots, n_spots);
   /* The arrows of a broadcast may lie far apart, so each tries for a label if there is room. */
   if (is_known
       && (frame->has_colors
           || (frame->excerpt != NULL && frame->excerpt->length < frame->view->width)))
     {
       label.is_optional = TRUE;
-      quo_labels_add (self->labels, 20, &label, spots, G_N_ELEMENTS (spots), 0);
+      quo_labels_add (self->labels, 20, &label, spots, n_spots, 0);
       quo_labeler_group (self->labeler, 0, group);
       return;
     }
-  quo_labels_add (self->labels, priority, &label, spots, G_N_ELEMENTS (spots), 0);
+  quo_labels_add (self->labels, priority, &label, spots, n_spots, 0);
   quo_labeler_group (self->labeler, group, 0);
   if (frame->view->is_whole && !label.is_optional)
     {
       /* If no arrow of the group finds a free place, its label may cover a line. */
-      quo_labels_add (self->labels, 19, &label, spots, G_N_ELEMENTS (spots), 0);
+      quo_labels_add (self->labels, 19, &label, spots, n_spots, 0);
       quo_labeler_group (self->labeler, group, 0);
       quo_labeler_insist (self->labeler);
     }
@@ -268,8 +272,8 @@ label_arrow (QuoSpaceFrame *frame,
 
   quo_describe_message_parts (self->trace, send, head, detail);
   label.text = fate != NULL ? fate : is_named ? name : head->str;
-  find_spots (self, arrow, &label, spots);
-  quo_labels_add_short (self->labels, label.text, spots, G_N_ELEMENTS (spots));
+  find_spots (self, arrow, &label, spots, n_spots);
+  quo_labels_add_short (self->labels, label.text, spots, n_spots);
 }
 
 /* A client's messages have the colour of the value that they write or return. */
