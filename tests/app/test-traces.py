@@ -350,7 +350,9 @@ def pictures_have_whole_labels_and_step_numbers():
     name = 'client-testGetEveryNSeconds'
     write('l.log', ''.join(f'{host} {{"{host}":1}}\nstarts\n' for host in (name, *'abcdefg')))
     assert name in ''.join(texts('l.log', '--size', 'slide'))
-    assert name in texts('l.log', view='space-time')
+    found = texts('l.log', view='space-time')
+    assert {name, 'step 1'} <= set(found), found
+    assert not any(text.endswith(' s') for text in found), found
     names = [f'{host} GET /api/v1/orders/by-customer/{i}' for i in range(14)]
     found = texts(write('s.json', ''.join(span(name, i + 1, i, i + 1)
                                           for i, name in enumerate(names))))

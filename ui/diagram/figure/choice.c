@@ -100,10 +100,10 @@ choose_view (QuoRun *run, QuoPicture *picture)
 
   if (trace == NULL || quo_run_has_unobserved_messages (run))
     return &quo_history_diagram;
-  if (info != NULL && info->statements != NULL)
-    return &quo_sequence_diagram;
   if (is_about_clocks (run))
     return &quo_space_time_diagram;
+  if (info != NULL && info->statements != NULL)
+    return &quo_sequence_diagram;
   if (info == NULL && has_cycle (run, picture))
     {
       if (picture->model == 0)

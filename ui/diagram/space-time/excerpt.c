@@ -323,7 +323,7 @@ choose_lanes (const Survey *survey, const gboolean *is_wanted, QuoSpaceLanes *la
         = MAX (widest, quo_metrics_get_width (self->metrics, QUO_FONT_STRONG, 0,
                                               quo_trace_label (self->trace, participant, buffer)));
     }
-  lanes->gutter = CLAMP (ceil (widest) + 22, 36, MAX (survey->view->width / 4, 36));
+  lanes->gutter = CLAMP (ceil (widest) + 22, 36, MAX (survey->view->width / 3, 36));
 }
 
 /* Makes @excerpt the columns from @first to before @end. Returns FALSE if they do not fit. */
