@@ -176,6 +176,17 @@ follow (QuoDiagramView *self)
   quo_diagram_view_scroll_to (self, wanted.x, wanted.y);
 }
 
+/* Whether the time shown is in sight, so that following it would not scroll. */
+static gboolean
+is_following (QuoDiagramView *self)
+{
+  QuoView wanted = self->view;
+
+  return self->diagram != NULL && !quo_diagram_view_is_map (self) && self->view.width > 0
+         && quo_diagram_follow (self->diagram, &wanted) && fabs (wanted.x - self->view.x) < 1
+         && fabs (wanted.y - self->view.y) < 1;
+}
+
 /* Fits, scrolls and redraws the view after the layout has changed. */
 void
 quo_diagram_view_settle (QuoDiagramView *self, gboolean follows)
@@ -268,10 +279,15 @@ on_selection (QuoDiagramView *self)
 static void
 on_verdicts (QuoDiagramView *self)
 {
+  gboolean follows
+    = self->view.model != quo_document_model (self->document) && is_following (self);
+
   self->view.model = quo_document_model (self->document);
   adopt_verdicts (self);
   quo_diagram_view_invalidate (self);
   quo_diagram_view_scroll_to (self, self->view.x, self->view.y);
+  if (follows)
+    follow (self);
 }
 
 static void
@@ -336,18 +352,20 @@ set_adjustment (QuoDiagramView *self, guint axis, GtkAdjustment *adjustment)
 static void
 resize (QuoDiagramView *self, int width, int height)
 {
-  gboolean is_first = self->view.width <= 0;
-
   if (width / self->scale == self->view.width
       && height / self->scale == self->view.height)
     return;
+
+  /* The height of a row depends on the width that its label has. */
+  gboolean follows = self->view.width <= 0 || is_following (self);
+
   self->view.width = width / self->scale;
   self->view.height = height / self->scale;
   quo_diagram_view_invalidate (self);
   if (self->is_fitted)
     fit (self);
   quo_diagram_view_scroll_to (self, self->view.x, self->view.y);
-  if (is_first)
+  if (follows)
     follow (self);
 }
 

@@ -17,6 +17,15 @@
   "           {'at': '480ms', 'text': 'The leader stays in touch.', 'look-at': ['B', 'C']," \
   "            'focus': ['kind:AppendEntries to:C']}]}"
 
+/* A long run, in which Alice gets a stale value at 4.331 s. */
+#define LOCAL_READS                                                                     \
+  "{'quorate': 1, 'seed': 5, 'until': '5s', 'protocol': 'raft',"                        \
+  " 'options': {'reads': 'local'}, 'nodes': ['A', 'B', 'C', 'D', 'E'],"                 \
+  " 'network': {'latency': '1ms'}, 'disk': {'sync': '1ms'},"                            \
+  " 'clients': [{'id': 'alice', 'at': 'A', 'workload': {'rate': '5/s', 'reads': 0.5}}," \
+  "             {'id': 'bob', 'at': 'E', 'workload': {'rate': '5/s', 'reads': 0.5}}],"  \
+  " 'script': [{'at': '2s', 'do': 'partition', 'groups': [['A', 'B']]}]}"
+
 static QuoDiagramView *
 view_at (Fixture *fixture, guint side)
 {
@@ -24,10 +33,10 @@ view_at (Fixture *fixture, guint side)
 }
 
 static void
-open_narrated (Fixture *fixture, const char *layout)
+open_text (Fixture *fixture, const char *text, const char *layout)
 {
-  g_autofree char *json = g_strdelimit (g_strdup (NARRATED), "'", '"');
-  g_autoptr (GFile) file = write_file (fixture, "narrated.quorate.json", json);
+  g_autofree char *json = g_strdelimit (g_strdup (text), "'", '"');
+  g_autoptr (GFile) file = write_file (fixture, "own.quorate.json", json);
 
   g_assert_true (quo_window_open (fixture->window, file));
   quo_document_wait_for_verdicts (fixture->document);
@@ -86,7 +95,7 @@ assert_emphasized (Fixture *fixture, const char *expected)
 static void
 each_step_has_its_own_subject (Fixture *fixture, gconstpointer data)
 {
-  open_narrated (fixture, "learn");
+  open_text (fixture, NARRATED, "learn");
   do_action (fixture, "win.story-next");
   assert_emphasized (fixture, "*..*");
   g_assert_cmpuint (quo_document_selection (fixture->document), ==, 0);
@@ -109,7 +118,7 @@ each_step_has_its_own_subject (Fixture *fixture, gconstpointer data)
 static void
 investigate_follows_a_step_until_the_time_moves (Fixture *fixture, gconstpointer data)
 {
-  open_narrated (fixture, "investigate");
+  open_text (fixture, NARRATED, "investigate");
   quo_document_set_time (fixture->document, 480 * MS);
   g_assert_true (labels_write (fixture));
   quo_run_page_show_step (quo_window_page (fixture->window), 1);
@@ -124,7 +133,7 @@ investigate_follows_a_step_until_the_time_moves (Fixture *fixture, gconstpointer
 static void
 a_selected_model_replaces_the_step (Fixture *fixture, gconstpointer data)
 {
-  open_narrated (fixture, "learn");
+  open_text (fixture, NARRATED, "learn");
   do_action (fixture, "win.story-next");
   g_assert_nonnull (quo_diagram_view_view (view_at (fixture, 1))->focus);
   quo_document_set_model (fixture->document, QUO_MODEL_LINEARIZABLE + 1);
@@ -138,7 +147,7 @@ the_focus_follows_an_edit (Fixture *fixture, gconstpointer data)
 {
   GtkWidget *window = GTK_WIDGET (fixture->window);
 
-  open_narrated (fixture, "learn");
+  open_text (fixture, NARRATED, "learn");
   quo_run_page_show_step (quo_window_page (fixture->window), 1);
   gtk_widget_activate_action (window, "win.act", "s", "{\"do\": \"crash\", \"node\": \"B\"}");
   quo_document_wait_for_verdicts (fixture->document);
@@ -159,7 +168,7 @@ details_open_beside_the_diagram (Fixture *fixture, gconstpointer data)
   QuoDiagramView *view = view_at (fixture, 1);
   GdkRectangle anchor;
 
-  open_narrated (fixture, "learn");
+  open_text (fixture, NARRATED, "learn");
   quo_run_page_show_step (quo_window_page (fixture->window), 0);
   g_signal_emit_by_name (view, "activated", quo_thing_id (QUO_THING_PARTICIPANT, 2),
                          &(gboolean){ FALSE });
@@ -172,6 +181,22 @@ details_open_beside_the_diagram (Fixture *fixture, gconstpointer data)
   gtk_popover_popdown (popover);
 }
 
+/* The Verdicts page selects the violation, and gives the panes other widths and views. */
+static void
+the_violation_stays_in_sight (Fixture *fixture, gconstpointer data)
+{
+  GtkWidget *window = GTK_WIDGET (fixture->window);
+
+  gtk_window_set_default_size (GTK_WINDOW (window), 1366, 768);
+  open_text (fixture, LOCAL_READS, "investigate");
+  gtk_widget_activate_action (window, "win.page", "s", "verdicts");
+  quo_document_explain (fixture->document);
+  wait_for_frames (fixture, 3);
+  gtk_widget_activate_action (window, "win.page", "s", "scenario");
+  wait_for_frames (fixture, 4);
+  g_assert_true (has_label (fixture, 4330 * MS, 4332 * MS));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -181,6 +206,7 @@ main (int argc, char **argv)
       investigate_follows_a_step_until_the_time_moves },
     { "a-selected-model-replaces-the-step", a_selected_model_replaces_the_step },
     { "the-focus-follows-an-edit", the_focus_follows_an_edit },
+    { "the-violation-stays-in-sight", the_violation_stays_in_sight },
     { "details-open-beside-the-diagram", details_open_beside_the_diagram },
   };
 
