@@ -28,7 +28,11 @@
   "  \"seed\": 3, \"until\": \"2s\","                                         \
   "  \"nodes\": [ { \"id\": \"A\" }, { \"id\": \"B\" }, { \"id\": \"C\" } ],"     \
   "  \"clients\": [ { \"id\": \"alice\", \"at\": \"A\","                      \
-  "                   \"workload\": { \"rate\": \"20/s\" } } ] }"
+  "                   \"workload\": { \"rate\": \"20/s\" } } ],"           \
+  "  \"script\": [ { \"at\": \"1.5s\", \"do\": \"write\", \"client\": \"alice\"," \
+  "                  \"value\": 1 },"                                         \
+  "                { \"at\": \"1.85s\", \"do\": \"write\", \"client\": \"alice\"," \
+  "                  \"value\": 2 } ] }"
 
 /* The window's two diagrams, as a new window shows them. */
 enum
