@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 # README.md lists the pages, each as "- [Title](name.md)".
 help_sources = ['README.md', 'manual.css', 'markup.py', 'search.js']
-help_sources += '../screenshots/watch-light.png'
+help_sources += ['../screenshots/figure.svg', '../screenshots/watch-light.png']
 help_pages = ['index.html', 'search.html']
 foreach line : fs.read ('README.md').split ('\n')
   if line.startswith ('- [')

@@ -60,7 +60,7 @@ if desktop_enabled
   )
 endif
 
-foreach name : ['experiments', 'files', 'memory', 'mscgen', 'scaling', 'traces']
+foreach name : ['experiments', 'figure', 'files', 'memory', 'mscgen', 'scaling', 'traces']
   benchmark (
     name,
     find_program ('bench-' + name + '.py'),
