@@ -22,6 +22,34 @@ is_in_both (guint64 thing, gpointer user_data)
                                  quo_run_trace (self->compared)) != QUO_NO_EVENT;
 }
 
+/* Returns the lower edge of the lanes, below which a diagram may have cards. */
+static double
+find_lanes_end (QuoDiagramView *self, double top)
+{
+  double end = top;
+
+  for (guint i = 0; i < quo_scene_get_n_items (self->scene); i++)
+    {
+      QuoThing kind = quo_thing_kind (quo_scene_get_id (self->scene, i));
+      QuoBox box = quo_scene_get_bounds (self->scene, i);
+
+      if (kind == QUO_THING_EVENT || kind == QUO_THING_OPERATION || kind == QUO_THING_PARTICIPANT)
+        end = MAX (end, box.y + box.height);
+    }
+  return MIN (end, self->view.height);
+}
+
+/* Whether a diagram that shows only a part of the run begins after the first difference. */
+static gboolean
+is_before_axis (QuoDiagramView *self)
+{
+  QuoStrip strip = { 0 };
+
+  return self->klass->fills
+         && quo_diagram_strip (self->diagram, &self->view, self->parting + 1, 0, &strip)
+         && strip.from <= strip.head;
+}
+
 void
 quo_diagram_view_mark_differences (QuoDiagramView *self)
 {
@@ -33,7 +61,7 @@ quo_diagram_view_mark_differences (QuoDiagramView *self)
   if (self->compared == NULL || self->diagram == NULL || view->width <= 0)
     return;
   quo_scene_fade (self->scene, is_in_both, self);
-  if (self->parting == QUO_TIME_NEVER
+  if (self->parting == QUO_TIME_NEVER || is_before_axis (self)
       || !quo_diagram_strip (self->diagram, view, self->parting, 0, &strip))
     return;
 
@@ -43,7 +71,8 @@ quo_diagram_view_mark_differences (QuoDiagramView *self)
     return;
   quo_scene_set_layer (self->scene, QUO_LAYER_OVERLAY);
   if (strip.is_sideways)
-    quo_scene_add_line (self->scene, &line, place, strip.axis, place, view->height);
+    quo_scene_add_line (self->scene, &line, place, strip.axis, place,
+                        find_lanes_end (self, strip.axis));
   else
     quo_scene_add_line (self->scene, &line, 0, place, view->width, place);
   text.align = strip.is_sideways ? QUO_ALIGN_START : QUO_ALIGN_END;

@@ -11,6 +11,16 @@ find_strip (Fixture *fixture)
   return find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_RUNS_STRIP);
 }
 
+static guint
+find_text (QuoScene *scene, const char *part)
+{
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT
+        && strstr (quo_scene_get_text (scene, i), part) != NULL)
+      return i;
+  g_error ("no text contains “%s”", part);
+}
+
 /* A node is down from one second on, in the run that comes second. */
 static void
 crash_a_node (Fixture *fixture)
@@ -68,6 +78,17 @@ two_runs_share_one_clock (Fixture *fixture, gconstpointer data)
     = quo_scene_to_text (quo_diagram_view_scene (quo_pane_diagram_view (second)));
 
   g_assert_nonnull (strstr (picture, "first difference"));
+
+  /* In the history, the line ends above the verdict. */
+  quo_pane_set_view (second, "history");
+  wait_for_frames (fixture, 3);
+
+  QuoScene *scene = quo_diagram_view_scene (quo_pane_diagram_view (second));
+  QuoBox line = quo_scene_get_bounds (scene, find_text (scene, "first difference") - 1);
+
+  g_assert_cmpfloat (line.height, >, 20);
+  g_assert_cmpfloat (line.y + line.height, <,
+                     quo_scene_get_bounds (scene, find_text (scene, ": holds")).y);
   g_object_unref (other);
 
   gtk_toggle_button_set_active (GTK_TOGGLE_BUTTON (find_button (strip, "Compare")),
