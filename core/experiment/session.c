@@ -4,6 +4,7 @@
 
 #include "experiment/plan.h"
 #include "experiment/process-private.h"
+#include "scenario/focus.h"
 #include "json/members.h"
 #include "json/scan.h"
 
@@ -230,7 +231,7 @@ quo_experiment_record (QuoScenario *scenario,
  * @scenario_folder: the folder of the bundled scenarios, which contains "experiments"
  *
  * Returns: (transfer full) (nullable): the path of the recording of @scenario; %NULL unless
- *   @scenario equals a bundled experiment
+ *   @scenario equals a bundled experiment, apart from its narration
  */
 char *
 quo_experiment_bundled_recording (const char *scenario_folder, QuoScenario *scenario)
@@ -251,7 +252,7 @@ quo_experiment_bundled_recording (const char *scenario_folder, QuoScenario *scen
       g_autofree char *path = g_build_filename (folder, name, NULL);
       g_autoptr (QuoScenario) bundled = quo_scenario_new_from_file (path, NULL);
 
-      if (bundled != NULL && quo_scenario_equal (bundled, scenario))
+      if (bundled != NULL && quo_scenario_equal_but_for_narration (bundled, scenario))
         return g_build_filename (folder, file, NULL);
     }
 

@@ -7,6 +7,7 @@
 
 #include "run/record-private.h"
 
+#include "scenario/focus.h"
 #include "scenario/form.h"
 #include "scenario/program.h"
 #include "run/record.h"
@@ -54,6 +55,19 @@ is_same (QuoScenario *one,
   return strcmp (first, second) == 0;
 }
 
+static gboolean
+has_narration (QuoScenario *scenario)
+{
+  return quo_scenario_n_story (scenario) > 0 || *quo_scenario_conclusion (scenario) != '\0';
+}
+
+/* Returns the key whose digest identifies the narration. */
+static const char *
+narration_key (QuoScenario *scenario)
+{
+  return quo_scenario_n_story (scenario) > 0 ? "story" : "conclusion";
+}
+
 /* Returns the member "told-of", which says how @told differs from @scenario. Returns
  * NULL if they run alike or have different stories. */
 QuoJson *
@@ -64,7 +78,7 @@ quo_told_difference (QuoScenario *scenario,
   g_autoptr (QuoJson) without = quo_json_new_array ();
   QuoJson *difference;
 
-  if (quo_scenario_n_story (scenario) == 0 || !is_same (scenario, told, "story"))
+  if (!has_narration (scenario) || !is_same (scenario, told, narration_key (scenario)))
     return NULL;
 
   for (const QuoKey *key = quo_form_other_run.keys; key->name != NULL; key++)
@@ -81,7 +95,7 @@ quo_told_difference (QuoScenario *scenario,
   if (quo_json_length (with) + quo_json_length (without) == 0)
     return NULL;
 
-  g_autofree char *story = quo_record_digest (scenario, "story");
+  g_autofree char *story = quo_record_digest (scenario, narration_key (scenario));
 
   difference = quo_json_new_object ();
   quo_json_add_text (difference, "story", story);
@@ -110,7 +124,7 @@ quo_record_told (QuoScenario *scenario)
                                       "told-of");
   const QuoJson *with = quo_json_get (told, "with");
   const QuoJson *without = quo_json_get (told, "without");
-  g_autofree char *story = quo_record_digest (scenario, "story");
+  g_autofree char *story = quo_record_digest (scenario, narration_key (scenario));
   QuoJson *root;
 
   if (told == NULL || g_strcmp0 (quo_json_get_text (told, "story"), story) != 0)
@@ -136,8 +150,7 @@ QuoScenario *
 quo_record_variant (QuoScenario *variant,
                     QuoScenario *original)
 {
-  if (variant == original || quo_scenario_n_story (variant) == 0
-      || quo_scenario_has_programs (variant))
+  if (variant == original || !has_narration (variant) || quo_scenario_has_programs (variant))
     return quo_scenario_ref (variant);
 
   g_autoptr (QuoScenario) told = quo_record_told (original);

@@ -1,13 +1,16 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The “focus” of a narration step: filters that name the events that the step is about. */
+/* What a scenario's narration is about: the “conclusion” of the run, and the “focus” of a step,
+ * whose filters name the step's events. */
 
 #include "find/find.h"
 #include "scenario/scenario.h"
 
 G_BEGIN_DECLS
 
+const char *quo_scenario_conclusion (QuoScenario *self);
+gboolean quo_scenario_equal_but_for_narration (QuoScenario *self, QuoScenario *other);
 GPtrArray *quo_scenario_focus (QuoScenario *self, guint step, QuoTrace *trace);
 const char *quo_scenario_untranslated_step (QuoScenario *self, guint step);
 QuoJson *

@@ -604,6 +604,20 @@ quo_scenario_summary (QuoScenario *self)
 }
 
 /**
+ * quo_scenario_conclusion:
+ * @self: a scenario
+ *
+ * Returns: (transfer none): the point of its run in one translated sentence, or ""
+ */
+const char *
+quo_scenario_conclusion (QuoScenario *self)
+{
+  g_return_val_if_fail (self != NULL, "");
+
+  return quo_reader_prose (self->root, "conclusion");
+}
+
+/**
  * quo_scenario_tags:
  * @self: a scenario
  *

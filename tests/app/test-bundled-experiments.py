@@ -13,7 +13,8 @@ from tap import same
 os.environ['QUORATE_LAB'] = '/nonexistent'
 
 FOLDER = DATA / 'scenarios' / 'experiments'
-PROSE = {'title', 'summary', 'tags', 'story', 'expect', 'ignore-warnings'}
+NARRATION = {'story', 'summary', 'conclusion', 'figures'}
+PROSE = {*NARRATION, 'title', 'tags', 'expect', 'ignore-warnings'}
 
 # An experiment, the setting that its "-prevented" counterpart credits, and the options of the
 # simulation that model this setting.
@@ -58,7 +59,10 @@ def every_experiment_is_listed():
 def recording_is_current_and_agrees(name):
     with (FOLDER / f'{name}.recording.jsonl').open(encoding='utf-8') as file:
         header = json.loads(file.readline())
-    assert header['scenario'] == load(name), 'the experiment has changed; record it again'
+    changed = changed_keys(header['scenario'], load(name))
+    # Without "until", the last narration step would determine the end of the run.
+    assert 'until' in header['scenario'] and changed <= NARRATION, \
+        'the experiment has changed; record it again'
     result = cli('try', name, '--recorded', '-fjson')
     report = result.json
     same(result.err, '')
@@ -98,6 +102,8 @@ def recording_is_offered_and_marked():
 def edited_experiment_has_no_recording():
     path = FOLDER / 'postgresql-async-standby.quorate.json'
     cli('try', write_variant('copy.json', path), '--recorded')
+    cli('try', write_variant('retold.json', path, summary='S.', conclusion='C.', story=[],
+                             figures=[{'name': 'a'}]), '--recorded')
     contains(cli('try', write_variant('edited.json', path, seed=99), '--recorded', status=2).err,
              'has no bundled recording')
 

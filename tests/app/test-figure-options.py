@@ -230,6 +230,26 @@ def figures_do_not_change_the_run():
     tap.same(digest(stored({'name': 'a', 'only': 'key:unheard-of'})), digest(stored()))
 
 
+def conclusion_stands_for_the_expected_run(name):
+    point = 'This is the point.'
+    original = DATA / 'scenarios' / f'{name}.quorate.json'
+    source = write_variant('concluded.json', original, conclusion=point)
+    assert point in Picture(source).texts
+    tap.same(*(cli('run', each, '-fjson').json['digest'] for each in (source, original)))
+    for option in ('--seed=77', '--hide=verdict'):
+        assert point not in Picture(source, option).words, option
+    source = write_variant('silent.json', original, conclusion=point, story=[])
+    assert point in Picture(source).texts
+    assert point not in Picture(source, '--seed=77').words
+
+
+def conclusion_hides_no_unexpected_violation():
+    source = write_variant('surprise.json', DATA / 'scenarios' / 'bully-partition.quorate.json',
+                           conclusion='All is well.', expect=[])
+    words = Picture(source).words
+    assert 'All is well.' not in words and 'is violated' in words, words
+
+
 sys.exit(run_claims('/app/figure-options', [
     *((default_figure_is_a_slide, source) for source in ('two-phase-commit', 'stale-read.edn')),
     text_follows_the_page_and_the_option, title_and_caption_can_be_replaced_and_hidden,
@@ -266,4 +286,7 @@ sys.exit(run_claims('/app/figure-options', [
     (bad_figure_is_located, {'only': 'kind:Nonsense'}, 'only', 'invalid filter'),
     (bad_figure_is_located, {'model': 'linearisable!'}, 'model', 'linearizable'),
     every_view_and_theme_can_be_stored, figures_do_not_change_the_run,
+    *((conclusion_stands_for_the_expected_run, name)
+      for name in ('two-phase-commit', 'bully-partition', 'best-effort-fill-race')),
+    conclusion_hides_no_unexpected_violation,
 ]))

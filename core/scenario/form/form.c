@@ -577,6 +577,8 @@ static const QuoKey scenario_keys[] = {
   { "quorate", &version_form, REQ, N_("format version; must be 1") },
   { "title", &title_form, OPT, N_("one-line title") },
   { "summary", &quo_form_text, OPT, N_("one-paragraph summary") },
+  { "conclusion", &quo_form_text, OPT,
+    N_("the point of the run in one sentence, shown under the title of the default figure") },
   { "tags", &quo_form_names, OPT, N_("search keywords") },
   { "preset", &quo_form_preset, OPT,
     N_("how the scenario relates to a real database; has no effect on the run") },

@@ -3,6 +3,7 @@
 /* A whole scenario as text, and as a file. */
 
 #include "base/file.h"
+#include "scenario/focus.h"
 #include "scenario/writer/writer-private.h"
 
 #include <glib/gi18n-lib.h>
@@ -70,6 +71,34 @@ quo_scenario_equal (QuoScenario *self,
   g_autoptr (QuoJson) others = quo_json_without (other->root, "saved-with");
 
   return quo_json_equal (own, others);
+}
+
+static QuoJson *
+without_narration (QuoScenario *self)
+{
+  static const char *const keys[] = { "story", "summary", "conclusion", "figures" };
+  QuoJson *root = quo_json_without (self->root, "saved-with");
+
+  for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
+    quo_json_replace (&root, keys[i], NULL);
+  return root;
+}
+
+/**
+ * quo_scenario_equal_but_for_narration:
+ *
+ * Like quo_scenario_equal(), but “story”, “summary”, “conclusion” and “figures” may differ. Without
+ * “until”, a late narration step prolongs the run, so the end times must be equal too.
+ */
+gboolean
+quo_scenario_equal_but_for_narration (QuoScenario *self, QuoScenario *other)
+{
+  g_return_val_if_fail (self != NULL && other != NULL, FALSE);
+
+  g_autoptr (QuoJson) own = without_narration (self);
+  g_autoptr (QuoJson) others = without_narration (other);
+
+  return quo_json_equal (own, others) && quo_scenario_until (self) == quo_scenario_until (other);
 }
 
 /**

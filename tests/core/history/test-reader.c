@@ -67,13 +67,13 @@ static const Case cases[] = {
     "{:process 0, :type :ok, :f :append, :key \"1\", :value \"x 0 y\"}\n"
     "{:process 1, :type :invoke, :f :get, :key \"1\", :value nil}\n"
     "{:process 1, :type :ok, :f :get, :key \"1\", :value \"x 0 y\"}\n",
-    "0 append 1 x 0 y (ok), 1 read 1 → x 0 y (ok)" },
+    "0 append x 0 y to 1 (ok), 1 read 1 → x 0 y (ok)" },
   { "elle-transactions",
     "[{\"type\":\":invoke\",\"process\":0,\"f\":\":txn\","
     "\"value\":[[\":append\",\"x\",1],[\":r\",\"x\",null]]},\n"
     " {\"type\":\":ok\",\"process\":0,\"f\":\":txn\","
     "\"value\":[[\":append\",\"x\",1],[\":r\",\"x\",[1]]]}]",
-    "0 append x 1; read x → [1] (ok)" },
+    "0 append 1 to x; read x → [1] (ok)" },
   { "transactions-that-do-not-say-so",
     "{:process 0 :type :invoke :value [[:w x 1] [:r y nil]]}\n"
     "{:process 0 :type :ok :value [[:w x 1] [:r y 2]]}",

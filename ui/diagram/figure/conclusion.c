@@ -7,6 +7,7 @@
 #include "check/explanation.h"
 #include "diagram/figure/sentences.h"
 #include "diagram/history/workload-check.h"
+#include "scenario/focus.h"
 #include "sim/caps.h"
 #include "sim/display-names.h"
 
@@ -133,6 +134,11 @@ refers_back (const char *sentence)
 static char *
 summary_text (QuoRun *run)
 {
+  const char *conclusion = quo_scenario_conclusion (quo_run_scenario (run));
+
+  if (*conclusion != '\0')
+    return g_strdup (conclusion);
+
   const char *summary = quo_scenario_summary (quo_run_scenario (run));
   g_auto (GStrv) sentences = quo_figure_split_sentences (summary != NULL ? summary : "");
   guint n = g_strv_length (sentences);
@@ -210,9 +216,32 @@ invariants_text (QuoRun *run)
   return g_strdup (_ ("This run violates none of the protocol's invariants."));
 }
 
+/* Whether the scenario's own conclusion may stand in for the run's problem, if there is one. */
+static gboolean
+is_as_expected (QuoRun *run, const QuoView *view)
+{
+  const QuoProblem *problem = quo_figure_problem (run, view);
+  gboolean is_expected = problem == NULL || problem->is_warning;
+
+  for (guint i = 0; i < quo_run_n_outcomes (run); i++)
+    {
+      const QuoOutcome *outcome = quo_run_outcome (run, i);
+
+      if (!outcome->is_met && !outcome->is_cut_short)
+        return FALSE;
+      if (outcome->is_met && !outcome->is_skipped && outcome->verdict == QUO_VERDICT_VIOLATED)
+        is_expected = TRUE;
+    }
+  return is_expected;
+}
+
 static char *
 conclude_simulation (QuoRun *run, const QuoView *view)
 {
+  if (*quo_scenario_conclusion (quo_run_scenario (run)) != '\0' && quo_figure_is_narrated (run)
+      && is_as_expected (run, view))
+    return summary_text (run);
+
   QuoWorkloadCheck *check = quo_workload_check_new (run, quo_run_history (run));
   char *text = problem_text (run, view);
 
@@ -230,8 +259,8 @@ conclude_simulation (QuoRun *run, const QuoView *view)
 /**
  * quo_figure_conclusion:
  *
- * The conclusion is a violation if there is one. Otherwise it is the end of the scenario's
- * summary, or the verdict.
+ * The conclusion is the scenario's own if the run goes as expected. Otherwise it is a violation if
+ * there is one, the end of the scenario's summary, or the verdict.
  *
  * Returns: (transfer full) (nullable): a translated sentence
  */

@@ -406,7 +406,7 @@ static void
 fill_title (QuoFormSection *self, gconstpointer data)
 {
   static const char *const shown[] = { "title", "summary", "until", "seed", NULL };
-  static const char *const later[] = { "tags", "limits", "monitor", "ending", NULL };
+  static const char *const later[] = { "conclusion", "tags", "limits", "monitor", "ending", NULL };
   QuoDocument *document = quo_form_section_document (self);
   const QuoKey *keys = quo_scenario_keys (quo_document_scenario (document), "");
   g_autoptr (GPtrArray) hidden = g_ptr_array_new ();
