@@ -5,6 +5,7 @@
 #include "export/defaults-private.h"
 
 #include "diagram/figure/figure.h"
+#include "run/record.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -142,6 +143,14 @@ own_title (QuoRun *run)
   return info->options.is_folder || g_str_equal (title, file) ? NULL : title;
 }
 
+static gboolean
+is_changed (QuoRun *run)
+{
+  g_autoptr (QuoScenario) original = quo_record_told (quo_run_scenario (run));
+
+  return original != NULL;
+}
+
 static char *
 describe_run (QuoRun *run)
 {
@@ -236,7 +245,8 @@ quo_export_fill_in (QuoExportRequest *request, GStringChunk *texts)
     set_figure_size (picture);
   if (is_chosen)
     request->view = choose_view (request);
-  if (picture->title == NULL)
+  /* A title may state an outcome that a changed run does not have. */
+  if (picture->title == NULL && !(is_figure && is_changed (request->run)))
     picture->title = own_title (request->run);
   if (picture->title == NULL && (is_figure || is_moving (request)))
     picture->title = keep (texts, describe_run (request->run));

@@ -85,6 +85,9 @@ quo_story_add_event (QuoStory *self, QuoBeat *beat, guint32 event)
 gboolean
 quo_story_is_scripted_call (const QuoStory *self, guint32 event)
 {
+  if (event == QUO_NO_EVENT)
+    return FALSE;
+
   guint32 cause = quo_trace_cause (self->trace, event);
 
   return quo_trace_kind (self->trace, event) == QUO_EVENT_INVOKE && cause != QUO_NO_EVENT
@@ -98,4 +101,14 @@ quo_story_is_essential (const QuoStory *self, guint32 event)
     if (g_array_index (self->essential, guint32, i) == event)
       return TRUE;
   return FALSE;
+}
+
+gboolean
+quo_story_mentions (const QuoBeat *beat, const char *word)
+{
+  g_autofree char *text = g_utf8_casefold (beat->text, -1), *folded = g_utf8_casefold (word, -1);
+  g_autofree char *escaped = g_regex_escape_string (folded, -1);
+  g_autofree char *pattern = g_strdup_printf ("(?<![a-z0-9])%s(?![a-z0-9])", escaped);
+
+  return *word != '\0' && g_regex_match_simple (pattern, text, 0, 0);
 }

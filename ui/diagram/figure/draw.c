@@ -63,14 +63,17 @@ draw_lanes (QuoFigureLayout *self, QuoScene *scene)
     {
       guint participant = g_array_index (self->participants, guint, lane);
       double y = QUO_FIGURE_Y (self, lane);
+      const char *kind = quo_figure_lane_kind (self, lane);
       char buffer[32];
 
       quo_glyph_fit (scene,
                      QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_STRONG,
                               .align = QUO_ALIGN_END,
                               .id = quo_thing_id (QUO_THING_PARTICIPANT, participant)),
-                     self->area.x - 9, y, quo_trace_label (trace, participant, buffer),
+                     self->area.x - 9, y - (kind != NULL ? 6 : 0), quo_trace_label (trace, participant, buffer),
                      self->area.x - 9);
+      if (kind != NULL)
+        quo_glyph_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL, .align = QUO_ALIGN_END), self->area.x - 9, y + 8, kind);
       if (participant >= quo_trace_n_nodes (trace))
         quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_AXIS, .width = 1.5f),
                             lane_x (self, 0), y, lane_x (self, self->moments->len - 1), y);
@@ -154,9 +157,9 @@ draw_thin_band (QuoFigureLayout *self, QuoScene *scene, const QuoFigureBand *ban
   double left = lane_x (self, band->start);
 
   quo_scene_add_rectangle (scene,
-                           QUO_PEN (.style = QUO_STYLE_STRIP, .tint = band->tint,
+                           QUO_PEN (.style = QUO_STYLE_STRIP, .tint = band->line_tint,
                                     .paint = QUO_PAINT_FILL,
-                                    .opacity = band->tint != QUO_TINT_NEUTRAL ? 0.45f : 0.35f),
+                                    .opacity = band->line_tint != QUO_TINT_NEUTRAL ? 0.45f : 0.35f),
                            left, QUO_FIGURE_Y (self, band->lane) - QUO_FIGURE_THIN,
                            lane_x (self, band->end) - left, 2 * QUO_FIGURE_THIN, 0);
 }
@@ -285,6 +288,8 @@ report_omissions (QuoFigureLayout *self, QuoScene *scene)
     quo_scene_add_omission (scene, unplaced);
   else if (!self->fits)
     quo_scene_add_omission (scene, _ ("the figure is too small for the run"));
+  if (quo_figure_lacks_operation (self))
+    quo_scene_add_omission (scene, _ ("some operations of the violation do not fit"));
   if (self->is_shortened)
     quo_scene_add_omission (scene, _ ("some captions have only their first sentence"));
 }
@@ -301,7 +306,7 @@ quo_figure_draw (QuoFigureLayout *self, QuoScene *scene)
       double y = quo_figure_gap_y (self, cut->lane);
 
       quo_scene_add_line (scene,
-                          QUO_PEN (.style = QUO_STYLE_WARN, .dash = QUO_DASH_DASHED, .width = 1.5f),
+                          QUO_PEN (.style = QUO_STYLE_WARN, .dash = cut->is_loss ? QUO_DASH_DOTTED : QUO_DASH_DASHED, .width = 1.5f),
                           lane_x (self, cut->start), y, lane_x (self, cut->end), y);
     }
   for (guint i = 0; i < self->bands->len; i++)

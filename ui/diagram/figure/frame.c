@@ -55,7 +55,7 @@ quo_figure_thick_end (const QuoFigureLayout *self, const QuoFigureBand *band)
 
   if (band->kind == QUO_BAND_PLAIN || band->kind == QUO_BAND_DOWN)
     return left - 1;
-  return band->kind == QUO_BAND_NAMED && right - left > band->width + 56 ? left + band->width + 4
+  return band->is_tag && right - left > band->width + 16 ? left + band->width + 4
                                                                          : right;
 }
 
@@ -106,4 +106,30 @@ quo_figure_add_label (QuoFigureLayout *self, const QuoFigureLabel *label)
                           quo_figure_text_width (self, QUO_FONT_SMALL, copy.detail));
   g_array_append_val (self->labels, copy);
   return QUO_FIGURE_LABEL (self, self->labels->len - 1);
+}
+
+/* Reads the change @nth of the links, unless it comes after the drawn period. */
+gboolean
+quo_figure_read_link_change (const QuoFigureLayout *self, guint nth, QuoEvent *ret_event)
+{
+  guint n;
+  const guint32 *changes = quo_trace_index_marks (self->story->index, QUO_EVENT_LINKS, &n);
+
+  if (nth >= n || changes[nth] >= self->end)
+    return FALSE;
+  quo_trace_read (self->story->trace, changes[nth], ret_event);
+  return TRUE;
+}
+
+/* Whether an operation of the violation is not drawn. */
+gboolean
+quo_figure_lacks_operation (const QuoFigureLayout *self)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < self->story->essential->len; i++)
+    n += quo_trace_kind (self->story->trace, g_array_index (self->story->essential, guint32, i)) == QUO_EVENT_INVOKE;
+  for (guint i = 0; i < self->bands->len; i++)
+    n -= QUO_FIGURE_BAND (self, i)->kind == QUO_BAND_OPERATION && quo_story_is_essential (self->story, QUO_FIGURE_BAND (self, i)->event);
+  return n > 0;
 }

@@ -10,10 +10,9 @@
 #include "sim/describe.h"
 
 #include <glib/gi18n-lib.h>
-#include <string.h>
 
 /* Longer texts are shortened, px. */
-#define OPERATION_WIDTH_MAX 420.0
+#define OPERATION_WIDTH_MAX 640.0
 #define LABEL_WIDTH_MAX     250.0
 
 /* A label of an event that is wider than this may take two lines. */
@@ -87,6 +86,34 @@ add_operation (QuoFigureLayout *self, const QuoEvent *call)
   g_array_append_val (self->bands, band);
 }
 
+/* A redirect is a detour, unless a caption tells of it. */
+static gboolean
+is_quiet_redirect (const QuoFigureLayout *self, guint32 index)
+{
+  const QuoStory *story = self->story;
+  QuoEvent send;
+
+  quo_trace_read (story->trace, index, &send);
+  if (send.what != QUO_MESSAGE_REPLY || send.values[0] != QUO_STATUS_REDIRECT)
+    return FALSE;
+  for (guint i = 0; i < self->phases->len; i++)
+    if (g_str_match_string (quo_declared_name (quo_status_names[QUO_STATUS_REDIRECT]), QUO_FIGURE_PHASE (self, i)->text, FALSE))
+      return FALSE;
+  return TRUE;
+}
+
+/* Whether @send is such a redirect, or the request that it answers. */
+static gboolean
+is_detour (const QuoFigureLayout *self, const QuoEvent *send)
+{
+  const QuoStory *story = self->story;
+
+  for (guint32 i = send->peer; send->what == QUO_MESSAGE_REQUEST && i < self->end && quo_story_moment (story, i) == send->peer; i++)
+    if (quo_trace_kind (story->trace, i) == QUO_EVENT_SEND && is_quiet_redirect (self, i))
+      return TRUE;
+  return is_quiet_redirect (self, send->index);
+}
+
 /* Whether the bar of an operation says what @send carries. */
 static gboolean
 belongs_to_bar (const QuoFigureLayout *self, const QuoEvent *send)
@@ -97,7 +124,12 @@ belongs_to_bar (const QuoFigureLayout *self, const QuoEvent *send)
   if (quo_trace_kind (story->trace, call) != QUO_EVENT_INVOKE)
     return FALSE;
   if (send->what == QUO_MESSAGE_REQUEST)
-    return quo_story_moment (story, send->index) == call;
+    {
+      guint32 step = quo_story_moment (story, send->index);
+
+      return step == call
+             || (quo_trace_kind (story->trace, step) == QUO_EVENT_DELIVER && is_quiet_redirect (self, quo_trace_cause (story->trace, step)));
+    }
 
   guint32 end = quo_trace_peer (story->trace, call);
 
@@ -210,6 +242,38 @@ label_arrow (QuoFigureLayout *self, QuoFigureArrow *arrow, const QuoEvent *send)
   quo_figure_add_label (self, &label);
 }
 
+/* Whether @send is to blame for a stale read, and was meant for the node that answered it. */
+static gboolean
+keeps_write_from_reader (const QuoFigureLayout *self, const QuoEvent *send)
+{
+  const QuoStory *story = self->story;
+
+  return story->missed < send->index && quo_story_is_essential (story, send->index)
+         && send->node < quo_trace_n_nodes (story->trace) && story->problem->reply != QUO_NO_EVENT
+         && send->to == quo_trace_node (story->trace, story->problem->reply);
+}
+
+static void
+label_missed_write (QuoFigureLayout *self, QuoFigureArrow *arrow, const QuoEvent *send)
+{
+  QuoTrace *trace = self->story->trace;
+  g_autoptr (GString) write = g_string_new (NULL);
+  char buffer[32];
+  QuoEvent call;
+
+  quo_trace_read (trace, self->story->missed, &call);
+  quo_describe_name (trace, call.values[1], write);
+  g_string_append (write, " = ");
+  quo_describe_name (trace, call.values[2], write);
+
+  /* Translators: a write such as “x = 2”, and a node. */
+  g_autofree char *text = g_strdup_printf (_ ("%s does not reach %s"), write->str, quo_trace_label (trace, send->to, buffer));
+
+  arrow->label = self->labels->len;
+  arrow->is_context = FALSE;
+  quo_figure_add_label (self, &(QuoFigureLabel){ .event = send->index, .head = keep_fitted (self, text, 2 * LABEL_WIDTH_MAX), .style = QUO_STYLE_WARN, .is_strong = TRUE });
+}
+
 static void
 add_arrow (QuoFigureLayout *self, const QuoEvent *send, QuoLevel level)
 {
@@ -221,7 +285,7 @@ add_arrow (QuoFigureLayout *self, const QuoEvent *send, QuoLevel level)
     .start = quo_figure_moment (self, send->index),
     .end = quo_figure_moment (self, send->peer),
     .label = QUO_FIGURE_NONE,
-    .is_context = level < QUO_LEVEL_SUBJECT,
+    .is_context = level < QUO_LEVEL_SUBJECT || is_detour (self, send),
     .is_reply = quo_declaration_message (story->palette->declaration, send->what)->is_reply,
     .is_open = send->peer >= self->end,
     .is_wrong = is_wrong (self, send->index),
@@ -232,7 +296,9 @@ add_arrow (QuoFigureLayout *self, const QuoEvent *send, QuoLevel level)
     arrow.tint = quo_palette_message_tint (story->palette, send);
   else if (!arrow.is_reply && send->what != QUO_MESSAGE_REQUEST)
     arrow.tint = write_tint (self, quo_relevance_exchange (story->levels, send->index));
-  if (!arrow.is_context && !belongs_to_bar (self, send))
+  if (arrow.is_lost && keeps_write_from_reader (self, send))
+    label_missed_write (self, &arrow, send);
+  else if (!arrow.is_context && !belongs_to_bar (self, send))
     label_arrow (self, &arrow, send);
   g_array_append_val (self->arrows, arrow);
 }
@@ -315,94 +381,12 @@ add_event (QuoFigureLayout *self, const QuoEvent *event)
   if (label.lane == QUO_FIGURE_NONE
       || (!is_violation && !is_fault
           && (has_dot (self, label.lane, label.moment)
-              || (begins_role (self, label.lane, label.moment) && !names_data (self, event)))))
+              || (begins_role (self, label.lane, label.moment) && (self->shows_values ? tone < QUO_TONE_WARN : !names_data (self, event))))))
     return;
 
   g_autofree char *text = quo_figure_event_label (self->story->trace, event->index);
 
   add_dot (self, &label, text);
-}
-
-/* Whether no drawn arrow leads to @step, or its label has @value already. */
-static gboolean
-is_implied (const QuoFigureLayout *self, guint32 step, const char *value)
-{
-  QuoTrace *trace = self->story->trace;
-  g_autoptr (GString) label = g_string_new (NULL);
-  QuoEvent send;
-
-  for (guint i = 0; i < self->arrows->len; i++)
-    if (quo_trace_peer (trace, QUO_FIGURE_ARROW (self, i)->send) == step)
-      {
-        quo_trace_read (trace, QUO_FIGURE_ARROW (self, i)->send, &send);
-        quo_describe_message (trace, &send, label);
-        return strstr (label->str, value) != NULL;
-      }
-  return TRUE;
-}
-
-/* Returns "stores x = 2" if @step changes one row of a node's store, or else NULL. */
-static char *
-find_stored (const QuoFigureLayout *self, guint32 step, int store)
-{
-  QuoTrace *trace = self->story->trace;
-  QuoChange change, stored = { 0 };
-  guint n = 0;
-
-  for (guint32 i = step; i < self->end && quo_story_moment (self->story, i) == step; i++)
-    {
-      QuoChangeReader reader;
-
-      for (quo_trace_changes (trace, i, &reader); quo_change_reader_next (&reader, &change);)
-        if (change.field == (guint) store && (n == 0 || change.key != stored.key || n++ == 0))
-          {
-            stored = change;
-            n++;
-          }
-    }
-  if (n != 1 || stored.kind != QUO_CHANGE_ROW)
-    return NULL;
-
-  g_autoptr (GString) key = g_string_new (NULL), value = g_string_new (NULL);
-
-  quo_describe_name (trace, stored.key, key);
-  quo_describe_value (trace, &self->story->palette->declaration->fields[store].columns[0],
-                      stored.columns[0], value);
-  /* Translators: a node changes a key to a value. */
-  return !is_implied (self, step, value->str)
-           ? g_strdup_printf (_ ("stores %s = %s"), key->str, value->str)
-           : NULL;
-}
-
-/* Without a log whose commits are noted, what a replica stores shows the result of a merge. */
-static void
-add_stored_values (QuoFigureLayout *self)
-{
-  const QuoDeclaration *declaration = self->story->palette->declaration;
-  int store = quo_declaration_find_use (declaration, QUO_USE_STORE);
-
-  if (store < 0 || declaration->fields[store].key.type != QUO_TYPE_NAME
-      || quo_declaration_find_use (declaration, QUO_USE_LOG) >= 0)
-    return;
-  for (guint i = 0; i < self->moments->len; i++)
-    {
-      guint32 step = QUO_FIGURE_MOMENT (self, i)->event;
-      g_autofree char *text = step != QUO_NO_EVENT ? find_stored (self, step, store) : NULL;
-
-      if (text == NULL)
-        continue;
-
-      QuoFigureLabel label = {
-        .event = step,
-        .lane = quo_figure_lane (self, quo_trace_node (self->story->trace, step)),
-        .moment = i,
-        .style = QUO_STYLE_TEXT_MUTED,
-        .is_optional = TRUE,
-      };
-
-      if (label.lane != QUO_FIGURE_NONE && !has_dot (self, label.lane, i))
-        add_dot (self, &label, text);
-    }
 }
 
 static void
@@ -419,6 +403,10 @@ add_held_value (QuoFigureLayout *self, const QuoFigureArrow *reply)
     .is_optional = TRUE,
   };
 
+  for (guint i = 0; self->shows_values && i < self->bands->len; i++)
+    if (QUO_FIGURE_BAND (self, i)->lane == label.lane && QUO_FIGURE_BAND (self, i)->start <= label.moment
+        && label.moment <= QUO_FIGURE_BAND (self, i)->end && QUO_FIGURE_BAND (self, i)->text != NULL)
+      return;
   if (!has_dot (self, label.lane, label.moment))
     add_dot (self, &label, text);
 }
@@ -477,5 +465,4 @@ quo_figure_add_items (QuoFigureLayout *self, GArray *picks)
   for (guint i = 0; self->story->held != NULL && i < self->arrows->len; i++)
     if (QUO_FIGURE_ARROW (self, i)->send == self->story->problem->reply)
       add_held_value (self, QUO_FIGURE_ARROW (self, i));
-  add_stored_values (self);
 }

@@ -17,8 +17,10 @@
 /* More than this is a heap, even if it fits. The numbers are for an area of a slide's size. */
 #define SLIDE_AREA  (965.0 * 470.0)
 #define ARROWS_MAX  44
-#define LABELS_MAX  17
+#define LABELS_MAX  15
 #define LEADERS_MAX 1
+#define AMBIGUOUS_MAX 2
+#define CROSSINGS_MAX 8
 #define BEATS_MAX   8
 #define LETTERS_MAX 420
 #define MOMENTS_MAX 160
@@ -65,6 +67,26 @@ peer_of (const QuoFigureLayout *self, guint32 event)
            : QUO_NO_EVENT;
 }
 
+/* A figure does not end while the nodes are taking up a role one after another. */
+static void
+finish_changes (QuoFigureLayout *self)
+{
+  const QuoStory *story = self->story;
+  guint32 end = self->end;
+
+  for (guint node = 0; end > 0 && node < MIN (quo_trace_n_nodes (story->trace), ARROWS_MAX); node++)
+    {
+      guint n;
+      const QuoRoleSpan *spans = quo_trace_index_spans (story->index, node, story->end, &n);
+      guint next = quo_count_before (spans, n, sizeof *spans, end);
+
+      if (next < n && spans[next].life == QUO_LIFE_UP
+          && quo_trace_time (story->trace, spans[next].event) - quo_trace_time (story->trace, end - 1)
+               <= 2 * quo_trace_index_typical_flight (story->index))
+        self->end = MAX (self->end, spans[next].event + 1);
+    }
+}
+
 /* The period runs from the first pick to the last chosen beat, and on until the picks are
  * complete. It does not reach into a beat that is left out just to end an operation. */
 static void
@@ -89,6 +111,7 @@ find_period (QuoFigureLayout *self, const QuoSelection *selection, GArray *picks
       self->first = MIN (self->first, quo_story_moment (story, event));
       self->end = MAX (self->end, (peer < (is_send ? story->end : limit) ? peer : event) + 1);
     }
+  finish_changes (self);
   while (self->end > 0 && self->end < story->end && quo_story_moment (story, self->end) < self->end)
     self->end++;
   self->first = MIN (self->first, self->end);
@@ -142,6 +165,21 @@ has_restless_roles (const QuoFigureLayout *self, GArray *picks)
   return n_foreign > n_max;
 }
 
+/* A node that logs its decisions has the role of its latest transaction. That is its state only
+ * as long as there is no other. */
+static gboolean
+has_one_transaction (const QuoFigureLayout *self)
+{
+  const QuoStory *story = self->story;
+  guint n = 0;
+
+  if (quo_declaration_find_use (story->palette->declaration, QUO_USE_LOG) < 0 || story->palette->stamp >= 0)
+    return FALSE;
+  for (guint32 i = 0; i < self->end && n < 2; i++)
+    n += quo_trace_kind (story->trace, i) == QUO_EVENT_INVOKE || quo_trace_kind (story->trace, i) == QUO_EVENT_COMMAND;
+  return n < 2;
+}
+
 /* Returns the steps that need a position: those of the picks, of roles and of links. */
 static GArray *
 find_steps (const QuoFigureLayout *self, GArray *picks)
@@ -175,6 +213,15 @@ find_steps (const QuoFigureLayout *self, GArray *picks)
                   != QUO_EVENT_START)
           add_step (self, steps, spans[i].event);
     }
+  for (guint i = 0; self->shows_values && i < story->values->len; i++)
+    {
+      const QuoStoredValue *value = &g_array_index (story->values, QuoStoredValue, i);
+
+      if (value->event >= self->first && value->event < self->end && quo_figure_lane (self, value->node) != QUO_FIGURE_NONE
+          && quo_trace_kind (story->trace, quo_story_moment (story, value->event)) != QUO_EVENT_START
+          && quo_figure_names_value (self, picks, i))
+        add_step (self, steps, value->event);
+    }
   g_array_sort (steps, compare_steps);
   return steps;
 }
@@ -188,7 +235,7 @@ add_moment (QuoFigureLayout *self, guint32 event)
   return self->moments->len - 1;
 }
 
-/* Returns the first operation that the beats between two borders begin, or 0. */
+/* Returns the first operation or fault that the beats between two borders begin, or 0. */
 static guint32
 first_exchange (const QuoStory *story, guint32 border, guint32 next)
 {
@@ -202,11 +249,30 @@ first_exchange (const QuoStory *story, guint32 border, guint32 next)
         {
           guint32 event = g_array_index (beat->events, guint32, j);
 
-          if (event >= border && quo_trace_kind (story->trace, event) == QUO_EVENT_INVOKE)
+          if (event >= border && (quo_trace_kind (story->trace, event) == QUO_EVENT_INVOKE || quo_story_is_fault (story, event)))
             first = MIN (first, event);
         }
     }
   return first != QUO_NO_EVENT ? first : 0;
+}
+
+/* Whether the beats between two borders tell of an event of @step. */
+static gboolean
+is_told (const QuoStory *story, guint32 border, guint32 next, guint32 step)
+{
+  for (guint i = 0; i < story->beats->len; i++)
+    {
+      const QuoBeat *beat = quo_story_beat (story, i);
+
+      for (guint j = 0; beat->end > border && beat->end <= next && j < beat->events->len; j++)
+        {
+          guint32 event = g_array_index (beat->events, guint32, j);
+
+          if (quo_story_moment (story, event) == step)
+            return TRUE;
+        }
+    }
+  return FALSE;
 }
 
 /* Whether a step that comes after the narration's time still belongs to the phase before. A
@@ -222,8 +288,12 @@ continues_phase (const QuoFigureLayout *self,
   const QuoStory *story = self->story;
   guint32 border = QUO_FIGURE_PHASE (self, nth)->end, next = QUO_FIGURE_PHASE (self, nth + 1)->end;
   guint32 cause = quo_trace_cause (story->trace, step);
-  gboolean is_caused = FALSE, has_later = FALSE;
+  gboolean has_later = FALSE;
 
+  if (step >= next)
+    return FALSE;
+  if (self->shows_values && step < first_exchange (story, border, next) && !is_told (story, border, next, step))
+    return TRUE;
   if (quo_trace_kind (story->trace, step) == QUO_EVENT_SYNC && cause < border
       && cause >= self->first && quo_story_moment (story, cause) == before)
     return TRUE;
@@ -244,22 +314,9 @@ continues_phase (const QuoFigureLayout *self,
     {
       guint32 event = g_array_index (picks, QuoPick, i).event;
 
-      is_caused |= event == cause;
       has_later |= event > step && event < next && quo_story_moment (story, event) != step;
     }
-  for (guint i = 0; i < story->beats->len; i++)
-    {
-      const QuoBeat *beat = quo_story_beat (story, i);
-
-      for (guint j = 0; beat->end > border && beat->end <= next && j < beat->events->len; j++)
-        {
-          guint32 event = g_array_index (beat->events, guint32, j);
-
-          if (quo_story_moment (story, event) == step || (event == cause && !has_later))
-            return FALSE;
-        }
-    }
-  return has_later || (is_caused && step >= next);
+  return has_later && !is_told (story, border, next, step);
 }
 
 static void
@@ -336,6 +393,8 @@ place_lanes (QuoFigureLayout *self, const QuoSelection *selection)
 
       gutter
         = MAX (gutter, MIN (quo_figure_text_width (self, QUO_FONT_STRONG, name), NAME_WIDTH_MAX));
+      if (quo_figure_lane_kind (self, lane) != NULL)
+        gutter = MAX (gutter, quo_figure_text_width (self, QUO_FONT_SMALL, quo_figure_lane_kind (self, lane)));
     }
 
   double top = self->phases->len > 0 ? 14 + self->n_lines * caption_line (self) : 0;
@@ -365,18 +424,40 @@ is_crowded (const QuoFigureLayout *self)
     n_letters += g_utf8_strlen (QUO_FIGURE_PHASE (self, i)->text, -1);
   for (guint i = 0; i < self->labels->len; i++)
     n_labels += QUO_FIGURE_LABEL (self, i)->is_optional ? 0 : 1;
-  return self->arrows->len > ARROWS_MAX * share || n_labels > LABELS_MAX * share
+  return self->arrows->len > ARROWS_MAX * share || n_labels > (LABELS_MAX - MAX ((int) self->participants->len - 5, 0)) * share
          || self->moments->len > MOMENTS_MAX * share || (double) n_letters > LETTERS_MAX * share;
 }
 
-static guint
-count_leaders (const QuoFigureLayout *self)
+static double
+side_of (const QuoFigureArrow *arrow, QuoPoint point)
 {
-  guint n = 0;
+  return (arrow->head.x - arrow->tail.x) * (point.y - arrow->tail.y) - (arrow->head.y - arrow->tail.y) * (point.x - arrow->tail.x);
+}
+
+/* Whether arrows of different labels cross too often, or labels are not clearly theirs. */
+static gboolean
+is_tangled (const QuoFigureLayout *self)
+{
+  double share = MAX (self->story->view->width * self->story->view->height / SLIDE_AREA, 1);
+  guint n_leaders = 0, n_ambiguous = 0, n_crossings = 0;
 
   for (guint i = 0; i < self->labels->len; i++)
-    n += QUO_FIGURE_LABEL (self, i)->has_leader ? 1 : 0;
-  return n;
+    {
+      n_leaders += QUO_FIGURE_LABEL (self, i)->has_leader ? 1 : 0;
+      n_ambiguous += QUO_FIGURE_LABEL (self, i)->is_ambiguous ? 1 : 0;
+    }
+  for (guint i = 0; i < self->arrows->len; i++)
+    for (guint j = 0; j < i; j++)
+      {
+        const QuoFigureArrow *one = QUO_FIGURE_ARROW (self, i), *other = QUO_FIGURE_ARROW (self, j);
+
+        if (!one->is_context && !other->is_context && one->label != other->label && one->start != other->start
+            && one->is_reply == other->is_reply
+            && side_of (one, other->tail) * side_of (one, other->head) < 0
+            && side_of (other, one->tail) * side_of (other, one->head) < 0)
+          n_crossings++;
+      }
+  return n_leaders > LEADERS_MAX || n_ambiguous > AMBIGUOUS_MAX * share || n_crossings > CROSSINGS_MAX * share;
 }
 
 /**
@@ -407,13 +488,14 @@ quo_figure_lay_out (QuoStory *story, const QuoSelection *selection, gboolean is_
   self->fits = quo_figure_choose_lanes (self, picks, (guint) MAX (height / LANE_MIN, 2));
   if (!self->fits && !is_forced)
     return self;
-  self->hides_roles = has_restless_roles (self, picks);
+  self->shows_values = story->n_keys > 0 && !has_one_transaction (self);
+  self->hides_roles = self->shows_values || has_restless_roles (self, picks);
   self->fits &= quo_figure_add_phases (self, selection) <= BEATS_MAX;
   add_moments (self, picks);
   self->fits &= !is_crowded (self);
   if (!self->fits && !is_forced)
     return self;
-  quo_figure_add_roles (self, picks);
+  quo_figure_add_bands (self, picks);
   quo_figure_add_cuts (self);
   quo_figure_add_items (self, picks);
   self->fits
@@ -422,7 +504,7 @@ quo_figure_lay_out (QuoStory *story, const QuoSelection *selection, gboolean is_
   if (!self->fits && !is_forced)
     return self;
   quo_figure_place_labels (self);
-  self->fits &= self->n_unplaced == 0 && count_leaders (self) <= LEADERS_MAX;
+  self->fits &= self->n_unplaced == 0 && !is_tangled (self);
   return self;
 }
 

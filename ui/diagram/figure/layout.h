@@ -85,15 +85,18 @@ typedef struct
   const char *text; /* or NULL */
   double width;     /* that the text needs */
   gboolean is_wrong;
+  gboolean is_tag; /* a thin line follows its text */
+  guint line_tint;
   gboolean is_uncertain; /* an operation that did not succeed */
 } QuoFigureBand;
 
-/* A partition or a cut link, drawn below a lane. */
+/* A partition or a time of message loss, drawn below a lane. */
 typedef struct
 {
   guint lane;
   guint start;
   guint end;
+  gboolean is_loss;
 } QuoFigureCut;
 
 typedef enum
@@ -123,6 +126,7 @@ typedef struct
   gboolean is_stacked;
   gboolean is_inverse; /* it lies on a filled band */
   gboolean has_plate;
+  gboolean is_ambiguous; /* another arrow is as near as its own */
   gboolean has_leader; /* a line to @target */
   QuoPoint target;
   QuoBox box;
@@ -167,6 +171,7 @@ typedef struct
   guint n_lines;
   gboolean is_excerpt;
   gboolean hides_roles;
+  gboolean shows_values; /* in place of roles */
   gboolean is_shortened; /* a caption lacks its later sentences */
   guint n_lanes_omitted; /* nodes */
   guint n_unplaced;      /* labels that are not optional */
@@ -192,11 +197,19 @@ const QuoFigureBand *quo_figure_band_at (const QuoFigureLayout *self, guint lane
 double quo_figure_thick_end (const QuoFigureLayout *self, const QuoFigureBand *band);
 double quo_figure_reach (const QuoFigureLayout *self, guint lane, guint moment);
 double quo_figure_gap_y (const QuoFigureLayout *self, guint lane);
+gboolean quo_figure_read_link_change (const QuoFigureLayout *self, guint nth, QuoEvent *ret_event);
+gboolean quo_figure_lacks_operation (const QuoFigureLayout *self);
 QuoFigureLabel *quo_figure_add_label (QuoFigureLayout *self, const QuoFigureLabel *label);
 
 /* lanes.c */
 gboolean quo_figure_choose_lanes (QuoFigureLayout *self, GArray *picks, guint n_max);
-void quo_figure_add_roles (QuoFigureLayout *self, GArray *picks);
+const char *quo_figure_lane_kind (const QuoFigureLayout *self, guint lane);
+
+/* bands.c */
+gboolean quo_figure_names_value (const QuoFigureLayout *self, GArray *picks, guint nth);
+void quo_figure_add_bands (QuoFigureLayout *self, GArray *picks);
+
+/* cuts.c */
 void quo_figure_add_cuts (QuoFigureLayout *self);
 
 /* phases.c */

@@ -181,7 +181,9 @@ footnote_text (QuoFigureLayout *self)
                                    : g_strdup_printf (_ ("Excerpt from %s to %s."), from, to));
     }
   add_sentence (text, omitted_text (self));
-  if (self->hides_roles)
+  if (quo_figure_lacks_operation (self))
+    add_sentence (text, g_strdup (_ ("Some operations of the violation are not drawn.")));
+  if (self->hides_roles && !self->shows_values)
     add_sentence (text, g_strdup (_ ("Roles are not drawn.")));
   if (self->n_lanes_omitted > 0)
     add_sentence (text,

@@ -14,6 +14,7 @@
 #define NEAR 4.0
 #define FAR  9.0
 
+#define FOREIGN_COST 34.0
 #define LEADER_COST   100.0
 #define WIDENINGS_MAX 14
 
@@ -21,6 +22,7 @@ typedef struct
 {
   QuoFigureLayout *figure;
   GArray *boxes; /* of QuoBox, which no label may cover */
+  gboolean is_final; /* poor places are better than none */
   guint index;
   QuoFigureLabel *label;
   gboolean is_stacked;
@@ -81,7 +83,7 @@ arrow_cost (const Search *self, QuoBox box, gboolean *ret_has_plate)
         }
       else if (arrow->label != self->index && !arrow->is_context
                && self->label->anchor == QUO_ANCHOR_ARROWS)
-        cost += 34;
+        cost += FOREIGN_COST;
     }
   return cost;
 }
@@ -101,9 +103,13 @@ try_at (Search *self, double x, double y, double cost)
   for (guint i = 0; i < self->boxes->len; i++)
     if (quo_boxes_overlap (&padded, &g_array_index (self->boxes, QuoBox, i)))
       return;
-  cost += arrow_cost (self, box, &has_plate);
+
+  double nearness = arrow_cost (self, box, &has_plate);
+
+  cost += nearness;
   if (cost >= self->cost)
     return;
+  self->label->is_ambiguous = nearness >= FOREIGN_COST && !has_plate;
   self->cost = cost;
   self->label->box = box;
   self->label->is_stacked = self->is_stacked;
@@ -176,11 +182,16 @@ try_cross (Search *self, const QuoFigureArrow *arrow)
 static void
 try_arrows (Search *self)
 {
+  gboolean has_arrival = FALSE;
+
+  /* A label beside a cross would say that all its arrows are lost. */
+  for (guint i = 0; i < self->figure->arrows->len; i++)
+    has_arrival |= QUO_FIGURE_ARROW (self->figure, i)->label == self->index && !QUO_FIGURE_ARROW (self->figure, i)->is_lost;
   for (guint i = 0; i < self->figure->arrows->len; i++)
     {
       const QuoFigureArrow *arrow = QUO_FIGURE_ARROW (self->figure, i);
 
-      if (arrow->label != self->index)
+      if (arrow->label != self->index || (arrow->is_lost && has_arrival))
         continue;
       for (guint lane = MIN (arrow->from, arrow->to); lane < MAX (arrow->from, arrow->to); lane++)
         try_gap (self, arrow, lane);
@@ -191,7 +202,8 @@ try_arrows (Search *self)
       else if (!arrow->is_open)
         try_beyond (self, arrow->to, arrow->end, arrow->to > arrow->from,
                     arrow->is_reply ? 50 : 16);
-      try_beyond (self, arrow->from, arrow->start, arrow->to < arrow->from, 40);
+      if (self->is_final || quo_figure_band_at (self->figure, arrow->from, arrow->start) == NULL)
+        try_beyond (self, arrow->from, arrow->start, arrow->to < arrow->from, 70);
     }
 }
 
@@ -351,7 +363,7 @@ find_obstacles (const QuoFigureLayout *self)
 }
 
 static void
-place (Search *self, guint index, gboolean may_lead)
+place (Search *self, guint index)
 {
   QuoFigureLabel *label = QUO_FIGURE_LABEL (self->figure, index);
 
@@ -369,7 +381,7 @@ place (Search *self, guint index, gboolean may_lead)
         try_event (self);
       else
         try_line (self);
-      if (may_lead && !label->is_optional && self->cost > LEADER_COST)
+      if (self->is_final && !label->is_optional && self->cost > LEADER_COST)
         try_leaders (self);
     }
   label->is_placed = self->cost != NO_PLACE;
@@ -387,12 +399,12 @@ static guint
 place_all (QuoFigureLayout *self, gboolean is_final)
 {
   g_autoptr (GArray) boxes = find_obstacles (self);
-  Search search = { .figure = self, .boxes = boxes };
+  Search search = { .figure = self, .boxes = boxes, .is_final = is_final };
   guint unplaced = QUO_FIGURE_NONE;
 
   self->n_unplaced = 0;
   for (guint i = 0; i < self->labels->len; i++)
-    QUO_FIGURE_LABEL (self, i)->is_placed = FALSE;
+    QUO_FIGURE_LABEL (self, i)->is_placed = QUO_FIGURE_LABEL (self, i)->is_ambiguous = FALSE;
   /* Labels of events have the fewest places, and those of partitions the most. */
   for (guint turn = 0; turn < (is_final ? 4u : 3u); turn++)
     for (guint i = 0; i < self->labels->len; i++)
@@ -405,7 +417,7 @@ place_all (QuoFigureLayout *self, gboolean is_final)
                 : label->anchor == QUO_ANCHOR_ARROWS ? 1
                                                      : 2))
           continue;
-        place (&search, i, is_final);
+        place (&search, i);
         if (!label->is_placed && !label->is_optional && self->n_unplaced++ == 0)
           unplaced = i;
       }

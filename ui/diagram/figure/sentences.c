@@ -143,7 +143,7 @@ quo_figure_event_label (QuoTrace *trace, guint32 index)
 
   quo_trace_read (trace, index, &event);
   if (event.kind == QUO_EVENT_VIOLATION)
-    return g_strdup_printf (_ ("%s violated"),
+    return g_strdup_printf (_ ("“%s” violated"),
                             quo_display_name (
                               quo_trace_declaration (trace)->invariants[event.what].id));
   if (event.kind == QUO_EVENT_RESTART)
@@ -160,7 +160,9 @@ operation_sentence (QuoTrace *trace, const QuoEvent *call, const char *client)
     quo_trace_read (trace, call->peer, &result);
 
   g_autofree char *request = describe (trace, call);
-  g_autofree char *key = name_text (trace, call->values[1]);
+  g_autofree char *name = name_text (trace, call->values[1]);
+  /* Translators: %s is a key that is a number. */
+  g_autofree char *key = g_ascii_isdigit (*name) ? g_strdup_printf (_ ("key %s"), name) : g_strdup (name);
   g_autofree char *value
     = name_text (trace, call->what == QUO_OP_READ ? result.values[1] : call->values[2]);
 
@@ -307,4 +309,20 @@ quo_figure_event_sentence (QuoTrace *trace, guint32 index)
     return g_strdup_printf (C_ ("caption", "%s %s."), who, label);
   /* Translators: a node and what happens there, as in “S1: the lease expires.” */
   return g_strdup_printf (C_ ("caption", "%s: %s."), who, label);
+}
+
+/* Without terms, a node with a store leads only while it coordinates an operation. */
+gboolean
+quo_figure_has_leaders (const QuoPalette *palette)
+{
+  return palette->epoch >= 0 || quo_declaration_find_use (palette->declaration, QUO_USE_STORE) < 0;
+}
+
+char *
+quo_figure_takeover_sentence (QuoTrace *trace, const QuoPalette *palette, guint32 event, gint64 role)
+{
+  char buffer[32];
+
+  /* Translators: a node and a role, as in “S1 becomes leader.” */
+  return g_strdup_printf (_ ("%s becomes %s."), quo_trace_label (trace, quo_trace_node (trace, event), buffer), quo_palette_role_id (palette, role));
 }

@@ -14,4 +14,11 @@ guint32 quo_story_find_end (const QuoStory *self, guint32 anchor);
 gboolean quo_story_is_headline (const QuoStory *self, guint32 index);
 void quo_story_add_turning_points (QuoStory *self);
 
+/* values.c */
+void quo_story_find_values (QuoStory *self);
+
+/* violation.c */
+void quo_story_find_violation (QuoStory *self);
+char *quo_story_find_cause (const QuoStory *self);
+
 G_END_DECLS

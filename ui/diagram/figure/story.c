@@ -4,27 +4,12 @@
 
 #include "diagram/figure/story-private.h"
 
-#include "diagram/figure/figure.h"
 #include "diagram/figure/sentences.h"
-#include "diagram/shared/held-value.h"
 #include "scenario/focus.h"
 #include "sim/describe.h"
 
-/* A figure has room for only so many events of a violation. */
-#define ESSENTIAL_MAX 24
-
 /* A caption does not tell of more commands than this. */
 #define COMMANDS_MAX 4
-
-static gboolean
-mentions (const QuoBeat *beat, const char *word)
-{
-  g_autofree char *text = g_utf8_casefold (beat->text, -1), *folded = g_utf8_casefold (word, -1);
-  g_autofree char *escaped = g_regex_escape_string (folded, -1);
-  g_autofree char *pattern = g_strdup_printf ("(?<![a-z0-9])%s(?![a-z0-9])", escaped);
-
-  return *word != '\0' && g_regex_match_simple (pattern, text, 0, 0);
-}
 
 /* Whether a caption tells of an operation that is not the last thing to happen in its step. */
 static gboolean
@@ -35,11 +20,15 @@ is_mentioned (const QuoStory *self, const QuoBeat *beat, guint32 index)
   QuoEvent call;
 
   quo_trace_read (self->trace, index, &call);
-  if (call.values[2] != 0)
-    return mentions (beat, quo_names_get (names, (guint32) call.values[2]))
-           || (mentions (beat, quo_trace_label (self->trace, call.node, buffer))
-               && mentions (beat, quo_names_get (names, (guint32) call.values[1])));
-  return mentions (beat, quo_trace_label (self->trace, call.node, buffer));
+  if (call.values[2] != 0 && quo_story_mentions (beat, quo_names_get (names, (guint32) call.values[2])))
+    return TRUE;
+  if (!quo_story_mentions (beat, quo_trace_label (self->trace, call.node, buffer)))
+    return FALSE;
+  /* A client's name alone stands for its last operation. */
+  for (guint32 i = index + 1; i < beat->end; i++)
+    if (quo_trace_kind (self->trace, i) == QUO_EVENT_INVOKE && quo_trace_node (self->trace, i) == call.node)
+      return quo_story_mentions (beat, quo_names_get (names, (guint32) call.values[1]));
+  return TRUE;
 }
 
 /* A step that does not name its subject is about the last thing that the script does in it, and
@@ -111,73 +100,13 @@ add_narration (QuoStory *self)
       for (guint32 i = from; i < end; i++)
         if (quo_relevance_level (levels, i) == QUO_LEVEL_SUBJECT
             || ((quo_story_is_fault (self, i)
-                 || (focus == NULL && quo_story_is_scripted_call (self, i)))
+                 || (quo_story_is_scripted_call (self, i) && (focus == NULL || is_mentioned (self, beat, i))))
                 && quo_relevance_level (self->levels, i) == QUO_LEVEL_SUBJECT))
           quo_story_add_event (self, beat, i);
       if (focus == NULL)
         drop_prelude (self, beat, from);
       from = MAX (from, end);
     }
-}
-
-static void
-add_essential (QuoStory *self, guint32 event)
-{
-  guint32 anchor = event < self->end ? quo_story_anchor (self, event) : QUO_NO_EVENT;
-
-  if (anchor >= self->first && anchor < self->end && !quo_story_is_essential (self, anchor))
-    g_array_append_val (self->essential, anchor);
-}
-
-static char *
-find_held_value (const QuoStory *self)
-{
-  QuoView view = { .selected = quo_thing_id (QUO_THING_EVENT, self->problem->invoke) };
-  QuoHeldValue held;
-  QuoEvent call;
-
-  if (self->problem->invoke == QUO_NO_EVENT || self->problem->reply == QUO_NO_EVENT)
-    return NULL;
-  quo_trace_read (self->trace, self->problem->invoke, &call);
-
-  g_autoptr (QuoReplay) replay = quo_run_new_replay (self->run);
-
-  quo_replay_seek (replay, self->problem->reply + 1);
-  quo_held_value_init (&held, self->index, replay, &view);
-
-  guint node = quo_trace_node (self->trace, self->problem->reply);
-  const QuoTable *store
-    = held.field >= 0 ? quo_replay_table (replay, node, (guint) held.field) : NULL;
-
-  return call.what == QUO_OP_READ && store != NULL && quo_table_get (store, held.key) != NULL
-           ? quo_held_value_text (&held, replay, node, TRUE)
-           : NULL;
-}
-
-static void
-find_violation (QuoStory *self)
-{
-  const QuoProblems *problems = self->view->problems;
-
-  if (!quo_view_shows (self->view, QUO_FIGURE_VERDICT))
-    return;
-  self->problem = quo_figure_problem (self->run, self->view);
-  if (self->problem != NULL
-      && (self->problem->event < self->first || self->problem->event >= self->end))
-    self->problem = NULL;
-  if (self->problem == NULL)
-    return;
-  self->held = find_held_value (self);
-  add_essential (self, self->problem->event);
-  add_essential (self, self->problem->invoke);
-  for (guint i = 0; i < self->problem->related->len && i < ESSENTIAL_MAX; i++)
-    add_essential (self, g_array_index (self->problem->related, guint32, i));
-  for (guint i = 0; i < quo_problems_count (problems); i++)
-    if (quo_problems_nth (problems, i)->is_cause)
-      {
-        add_essential (self, quo_problems_nth (problems, i)->event);
-        break;
-      }
 }
 
 static guint
@@ -270,35 +199,10 @@ beat_of (const QuoStory *self, guint32 event)
   return beat_at (self, event);
 }
 
-/* Returns why the violation happened, or NULL. */
-static char *
-find_cause (const QuoStory *self)
-{
-  const QuoProblems *problems = self->view->problems;
-
-  for (guint i = 0; i < quo_run_n_outcomes (self->run); i++)
-    {
-      const QuoOutcome *outcome = quo_run_outcome (self->run, i);
-
-      if (outcome->check != NULL && outcome->event == self->problem->event)
-        {
-          g_autoptr (QuoBlame) blame = quo_run_blame (self->run, outcome->check);
-
-          return blame != NULL ? g_strdup (blame->sentence) : NULL;
-        }
-    }
-  /* A cause is listed right after its problem. */
-  for (guint i = 1; i < quo_problems_count (problems); i++)
-    if (quo_problems_nth (problems, i - 1) == self->problem
-        && quo_problems_nth (problems, i)->is_cause)
-      return g_strdup (quo_problems_nth (problems, i)->text);
-  return NULL;
-}
-
 static void
 add_cause (const QuoStory *self, QuoBeat *beat)
 {
-  g_autofree char *cause = find_cause (self), *before = NULL;
+  g_autofree char *cause = quo_story_find_cause (self), *before = NULL;
 
   if (cause == NULL)
     return;
@@ -370,6 +274,9 @@ quo_story_init (QuoStory *self,
     .subject = g_array_new (FALSE, FALSE, sizeof (guint32)),
     .essential = g_array_new (FALSE, FALSE, sizeof (guint32)),
     .beats = g_array_new (FALSE, FALSE, sizeof (QuoBeat)),
+    .values = g_array_new (FALSE, FALSE, sizeof (QuoStoredValue)),
+    .texts = g_string_chunk_new (256),
+    .missed = QUO_NO_EVENT,
     .widths = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL),
   };
   g_array_set_clear_func (self->beats, clear_beat);
@@ -377,7 +284,7 @@ quo_story_init (QuoStory *self,
     if (quo_relevance_level (self->levels, i) == QUO_LEVEL_SUBJECT
         && quo_story_anchor (self, i) == i)
       g_array_append_val (self->subject, i);
-  find_violation (self);
+  quo_story_find_violation (self);
   if (quo_figure_is_narrated (run))
     add_narration (self);
   for (guint i = 0; i < self->beats->len; i++)
@@ -391,11 +298,14 @@ quo_story_init (QuoStory *self,
     quo_story_add_turning_points (self);
   if (self->beats->len > 0)
     find_decisive (self);
+  quo_story_find_values (self);
 }
 
 void
 quo_story_clear (QuoStory *self)
 {
+  g_clear_pointer (&self->values, g_array_unref);
+  g_clear_pointer (&self->texts, g_string_chunk_free);
   g_clear_pointer (&self->held, g_free);
   g_clear_pointer (&self->writers, quo_writers_free);
   g_clear_pointer (&self->subject, g_array_unref);

@@ -21,6 +21,16 @@ typedef struct
   gboolean is_wrong;     /* it has the wrong result */
 } QuoBeat;
 
+/* What a node holds for a key from an event on. */
+typedef struct
+{
+  guint32 event;
+  guint node;
+  guint key; /* below QuoStory.n_keys */
+  guint tint;
+  const char *text; /* "x = 1" */
+} QuoStoredValue;
+
 typedef struct
 {
   QuoRun *run;
@@ -40,6 +50,10 @@ typedef struct
   GArray *beats;     /* of QuoBeat */
   guint decisive;    /* an index of @beats, unless they are empty */
   gboolean is_narrated;
+  GArray *values; /* of QuoStoredValue, in order; empty if the lanes show roles */
+  guint n_keys;
+  GStringChunk *texts;
+  guint32 missed; /* the write that a stale read lacks, or QUO_NO_EVENT */
   GHashTable *widths; /* caches the narrowest column of each caption */
 } QuoStory;
 
@@ -53,6 +67,7 @@ guint32 quo_story_anchor (const QuoStory *self, guint32 event);
 guint32 quo_story_moment (const QuoStory *self, guint32 event);
 gboolean quo_story_is_scripted_call (const QuoStory *self, guint32 event);
 gboolean quo_story_is_essential (const QuoStory *self, guint32 event);
+gboolean quo_story_mentions (const QuoBeat *beat, const char *word);
 gboolean quo_story_is_fault (const QuoStory *self, guint32 event);
 
 static inline QuoBeat *

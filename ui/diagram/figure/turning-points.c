@@ -53,7 +53,10 @@ quo_story_is_headline (const QuoStory *self, guint32 index)
 static void
 add_headline (const QuoStory *self, GArray *headlines, guint32 event, gboolean is_leadership)
 {
-  Headline headline = { quo_story_find_end (self, event), event, is_leadership };
+  gboolean is_violation = quo_trace_kind (self->trace, event) == QUO_EVENT_VIOLATION;
+  /* A violation is told after the operation that shows it. */
+  guint32 call = is_violation && self->problem != NULL && self->problem->event == event ? self->problem->invoke : QUO_NO_EVENT;
+  Headline headline = { quo_story_find_end (self, call != QUO_NO_EVENT ? call : event), event, is_leadership };
 
   g_array_append_val (headlines, headline);
 }
@@ -61,6 +64,8 @@ add_headline (const QuoStory *self, GArray *headlines, guint32 event, gboolean i
 static void
 add_leaderships (const QuoStory *self, GArray *headlines)
 {
+  if (!quo_figure_has_leaders (self->palette))
+    return;
   for (guint node = 0; node < quo_trace_n_nodes (self->trace); node++)
     {
       guint n;
@@ -69,10 +74,6 @@ add_leaderships (const QuoStory *self, GArray *headlines)
       for (guint i = 0; i < n; i++)
         if (spans[i].event >= self->first && spans[i].event < self->end
             && quo_trace_time (self->trace, spans[i].event) > 0 && spans[i].life == QUO_LIFE_UP
-            && (self->palette->epoch >= 0
-                || quo_trace_kind (self->trace,
-                                   quo_relevance_exchange (self->levels, spans[i].event))
-                     != QUO_EVENT_INVOKE)
             && (i == 0 || spans[i - 1].life == QUO_LIFE_UP)
             && quo_palette_is_leading (self->palette, spans[i].role)
                  != (i > 0 && quo_palette_is_leading (self->palette, spans[i - 1].role)))
@@ -100,7 +101,9 @@ compare_headlines (gconstpointer a, gconstpointer b)
 
   if (one->end != other->end)
     return one->end < other->end ? -1 : 1;
-  return other->is_leadership - one->is_leadership;
+  if (one->is_leadership != other->is_leadership)
+    return other->is_leadership - one->is_leadership;
+  return one->event < other->event ? -1 : one->event > other->event;
 }
 
 /* Whether an operation is under way at a turning point. */
@@ -115,6 +118,45 @@ is_interrupted (const QuoStory *self, const QuoEvent *call)
          && quo_trace_kind (self->trace, turns[next]) != QUO_EVENT_INVOKE;
 }
 
+/* Whether the links change in one of two ways before @event. */
+static gboolean
+has_changed_links (const QuoStory *self, guint32 event, QuoLinksChange one, QuoLinksChange other)
+{
+  guint n;
+  const guint32 *changes = quo_trace_index_marks (self->index, QUO_EVENT_LINKS, &n);
+
+  for (guint i = 0; i < n && changes[i] < event; i++)
+    {
+      QuoEvent change;
+
+      quo_trace_read (self->trace, changes[i], &change);
+      if (change.what == one || change.what == other)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* An operation that a crash interrupts explains what follows, whatever its level. */
+static void
+add_interrupted (const QuoStory *self, GArray *headlines)
+{
+  guint n, n_headlines = headlines->len;
+  const guint32 *calls = quo_trace_index_marks (self->index, QUO_EVENT_INVOKE, &n);
+
+  for (guint i = 0; i < n_headlines && self->problem == NULL; i++)
+    {
+      guint32 fault = g_array_index (headlines, Headline, i).event;
+      guint next = quo_count_before (calls, n, sizeof *calls, fault);
+      gboolean is_told = next == 0 || quo_trace_kind (self->trace, fault) != QUO_EVENT_CRASH
+                         || calls[next - 1] < self->first || quo_trace_peer (self->trace, calls[next - 1]) < fault;
+
+      for (guint j = 0; j < headlines->len && !is_told; j++)
+        is_told = g_array_index (headlines, Headline, j).event == calls[next - 1];
+      if (!is_told)
+        add_headline (self, headlines, calls[next - 1], FALSE);
+    }
+}
+
 /* Between two faults, each kind of note is told once. So is each kind of a workload's operations,
  * with each outcome; of those that succeed, only the ones before the first fault and the
  * interrupted ones. */
@@ -124,6 +166,11 @@ is_news (const QuoStory *self, GHashTable *told, guint32 index)
   QuoEvent event, result = { .what = QUO_STATUS_UNKNOWN };
 
   quo_trace_read (self->trace, index, &event);
+  /* Message loss is told once, and a heal only after a cut. */
+  if (event.kind == QUO_EVENT_LINKS && event.what > QUO_LINKS_HEAL)
+    return event.values[0] > 0 && !has_changed_links (self, index, QUO_LINKS_LOSS, QUO_LINKS_NODE_LOSS);
+  if (event.kind == QUO_EVENT_LINKS && event.what == QUO_LINKS_HEAL)
+    return has_changed_links (self, index, QUO_LINKS_PARTITION, QUO_LINKS_CUT);
   if (quo_story_is_fault (self, index))
     {
       g_hash_table_remove_all (told);
@@ -133,6 +180,8 @@ is_news (const QuoStory *self, GHashTable *told, guint32 index)
     return g_hash_table_add (told, GUINT_TO_POINTER (1u << 16 | event.what));
   if (event.kind != QUO_EVENT_INVOKE || quo_story_is_scripted_call (self, index))
     return TRUE;
+  if (self->problem != NULL)
+    return FALSE;
   if (event.peer != QUO_NO_EVENT)
     quo_trace_read (self->trace, event.peer, &result);
   if (result.what == QUO_STATUS_OK && !is_interrupted (self, &event)
@@ -158,6 +207,7 @@ find_headlines (const QuoStory *self)
   for (guint i = 0; i < self->essential->len; i++)
     if (quo_story_is_headline (self, g_array_index (self->essential, guint32, i)))
       add_headline (self, headlines, g_array_index (self->essential, guint32, i), FALSE);
+  add_interrupted (self, headlines);
   add_leaderships (self, headlines);
   if (headlines->len == 0)
     add_exchanges (self, headlines, QUO_LEVEL_CONTEXT);
@@ -192,9 +242,7 @@ headline_text (const QuoStory *self, const Headline *headline)
       _ ("%s is no longer %s."), quo_trace_label (self->trace, node, buffer),
       quo_palette_role_id (self->palette,
                            quo_trace_index_span_at (self->index, node, headline->event).role));
-  /* Translators: a node and a role, as in “S1 becomes leader.” */
-  return g_strdup_printf (_ ("%s becomes %s."), quo_trace_label (self->trace, node, buffer),
-                          quo_palette_role_id (self->palette, span.role));
+  return quo_figure_takeover_sentence (self->trace, self->palette, headline->event, span.role);
 }
 
 /* Whether the beat before says the same: a note on a change of leader, or one more link of a

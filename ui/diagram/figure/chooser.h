@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* A selection that grows by trial: events are picked, and then kept or undone. */
+
+#include "diagram/figure/layout.h"
+
+G_BEGIN_DECLS
+
+typedef struct
+{
+  QuoStory *story;
+  QuoSelection selection;
+  QuoFigureLayout *figure; /* of the last selection that fitted, or NULL */
+  guint n_kept;            /* its picks */
+  guint8 *kept;            /* its captions */
+  guint8 *is_tried;        /* by beat */
+  gboolean may_shorten;    /* captions, to make room for another beat */
+} QuoChooser;
+
+/* picking.c */
+gboolean quo_chooser_is_picked (const QuoChooser *self, guint32 event, QuoLevel level);
+gboolean quo_chooser_push (QuoChooser *self, guint32 event, QuoLevel level);
+void quo_chooser_pick (QuoChooser *self, guint32 index);
+void quo_chooser_pick_exchange (QuoChooser *self, guint32 event);
+void quo_chooser_pick_causes (QuoChooser *self, guint32 event);
+void quo_chooser_undo (QuoChooser *self);
+gboolean quo_chooser_keep (QuoChooser *self);
+gboolean quo_chooser_keep_or_undo (QuoChooser *self);
+
+/* extras.c */
+void quo_chooser_complete_beat (QuoChooser *self, guint nth);
+void quo_chooser_add_extras (QuoChooser *self);
+void quo_chooser_add_background (QuoChooser *self);
+
+static inline gboolean
+quo_involves_client (const QuoEvent *send)
+{
+  return send->what == QUO_MESSAGE_REQUEST || send->what == QUO_MESSAGE_REPLY;
+}
+
+G_END_DECLS

@@ -1,0 +1,139 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The partitions, cut links and message loss of a figure. */
+
+#include "diagram/figure/layout.h"
+
+#include "diagram/figure/sentences.h"
+#include "sim/describe.h"
+
+#include <glib/gi18n-lib.h>
+
+static QuoFigureLabel *
+label_gap (QuoFigureLayout *self, const QuoEvent *event, guint lane, char *text)
+{
+  return quo_figure_add_label (self, &(QuoFigureLabel){
+                                .anchor = QUO_ANCHOR_GAP,
+                                .event = event->index,
+                                .lane = lane,
+                                .moment = quo_figure_moment (self, event->index),
+                                .head = quo_figure_keep (self, text),
+                                .style = QUO_STYLE_WARN,
+                                .is_strong = TRUE,
+                              });
+}
+
+/* Returns the first later change that ends @start, or QUO_NO_EVENT. */
+static guint32
+find_repair (const QuoFigureLayout *self, guint nth, const QuoEvent *start)
+{
+  QuoEvent event;
+
+  while (quo_figure_read_link_change (self, ++nth, &event))
+    {
+      gboolean is_same_link
+        = event.values[0] == start->values[0] && event.values[1] == start->values[1];
+
+      if (start->what == QUO_LINKS_PARTITION
+            ? event.what == QUO_LINKS_PARTITION || event.what == QUO_LINKS_HEAL
+          : start->what == QUO_LINKS_CUT
+            ? event.what == QUO_LINKS_HEAL || (event.what == QUO_LINKS_RESTORE && is_same_link)
+            : event.what == start->what
+                && (event.what == QUO_LINKS_LOSS || event.values[1] == start->values[1]))
+        return event.index;
+    }
+  return QUO_NO_EVENT;
+}
+
+/* A line lies between all neighbouring lanes of different groups. If that splits a group, the
+ * label lists the groups. */
+static void
+add_partition (QuoFigureLayout *self, const QuoEvent *event, guint32 repair)
+{
+  g_autofree gint64 *groups = quo_event_rows (event);
+  const guint *lanes = (const guint *) (gpointer) self->participants->data;
+  guint n_before = self->cuts->len;
+  gboolean is_split = FALSE;
+
+  for (guint lane = 0; lane + 1 < self->participants->len; lane++)
+    {
+      QuoFigureCut cut
+        = { lane, quo_figure_moment (self, event->index), quo_figure_moment (self, repair) };
+
+      if (groups[lanes[lane]] == groups[lanes[lane + 1]])
+        continue;
+      for (guint above = 0; above < lane; above++)
+        is_split |= groups[lanes[above]] == groups[lanes[lane + 1]];
+      g_array_append_val (self->cuts, cut);
+    }
+
+  gboolean has_line = self->cuts->len > n_before;
+  QuoFigureLabel *label = label_gap (self, event, has_line ? QUO_FIGURE_CUT (self, n_before)->lane : self->participants->len - 1,
+             is_split || !has_line ? quo_figure_event_label (self->story->trace, event->index) : g_strdup (_ ("partition")));
+
+  /* A line that goes on from another has its name already. */
+  for (guint i = 0; has_line && !is_split && i < n_before; i++)
+    if (QUO_FIGURE_CUT (self, i)->end == label->moment && !QUO_FIGURE_CUT (self, i)->is_loss)
+      {
+        g_array_set_size (self->labels, self->labels->len - 1);
+        return;
+      }
+}
+
+/* A time of message loss is a dotted line below the lanes. */
+static void
+add_loss (QuoFigureLayout *self, const QuoEvent *event, guint32 repair)
+{
+  QuoFigureCut cut = { self->participants->len - 1, quo_figure_moment (self, event->index), quo_figure_moment (self, repair), TRUE };
+  gboolean is_named = FALSE;
+
+  for (guint i = 0; i < self->cuts->len; i++)
+    is_named |= QUO_FIGURE_CUT (self, i)->is_loss;
+  g_array_append_val (self->cuts, cut);
+  label_gap (self, event, cut.lane, quo_figure_event_label (self->story->trace, event->index))->is_optional = is_named;
+}
+
+/* Labels the changes that one action made, and returns how many they are. */
+static guint
+add_link_changes (QuoFigureLayout *self, guint nth, const QuoEvent *event)
+{
+  guint lane = event->what != QUO_LINKS_HEAL ? MIN (quo_figure_lane (self, (guint) event->values[0]), quo_figure_lane (self, (guint) event->values[1])) : 0;
+  guint32 last = event->index;
+  guint n = 1;
+  QuoEvent next;
+
+  for (; quo_figure_read_link_change (self, nth + n, &next) && next.what == event->what
+         && next.time == event->time;
+       n++)
+    last = next.index;
+  if (lane != QUO_FIGURE_NONE)
+    label_gap (self, event, lane,
+               quo_describe_link_changes (self->story->trace, event->index, last, n));
+  return n;
+}
+
+void
+quo_figure_add_cuts (QuoFigureLayout *self)
+{
+  gboolean is_cut = FALSE;
+  QuoEvent event;
+
+  for (guint i = 0; quo_figure_read_link_change (self, i, &event); i++)
+    {
+      gboolean is_loss = event.what > QUO_LINKS_HEAL;
+      gboolean is_repair = event.what == QUO_LINKS_HEAL || event.what == QUO_LINKS_RESTORE || (is_loss && event.values[0] == 0);
+      guint32 repair = is_repair ? event.index : find_repair (self, i, &event);
+      /* The end of a line says that a partition heals or that loss ends. */
+      gboolean needs_label = !is_loss && (event.what != QUO_LINKS_HEAL || is_cut);
+
+      is_cut = event.what == QUO_LINKS_CUT || (is_cut && event.what != QUO_LINKS_HEAL);
+      if (repair < self->first)
+        continue;
+      if (event.what == QUO_LINKS_PARTITION)
+        add_partition (self, &event, repair);
+      else if (is_loss && !is_repair)
+        add_loss (self, &event, repair);
+      else if (needs_label)
+        i += add_link_changes (self, i, &event) - 1;
+    }
+}

@@ -1,0 +1,271 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What a figure shows beyond the events of its captions, as far as there is room. */
+
+#include "diagram/figure/chooser.h"
+
+#include "sim/describe.h"
+
+#include <string.h>
+
+/* So many further exchanges, and so many writes before the first caption, are tried. */
+#define EXTRAS_MAX  10
+#define EARLIER_MAX 2
+
+/* More messages of these kinds are not drawn one by one. */
+#define REMAINDER_MAX 4
+#define EFFECTS_MAX   10
+
+/* A message alone says little: its exchange shows what caused it and what it caused. */
+void
+quo_chooser_complete_beat (QuoChooser *self, guint nth)
+{
+  const QuoStory *story = self->story;
+  const QuoBeat *beat = quo_story_beat (story, nth);
+  g_autoptr (GHashTable) tried = g_hash_table_new (NULL, NULL);
+
+  for (guint i = beat->events->len; self->kept[nth] != QUO_CAPTION_NONE && i-- > 0;)
+    {
+      guint32 event = g_array_index (beat->events, guint32, i);
+
+      if (quo_story_is_fault (story, event) || g_hash_table_size (tried) == EXTRAS_MAX
+          || !g_hash_table_add (tried, GUINT_TO_POINTER (quo_relevance_exchange (story->levels, event))))
+        continue;
+      if (beat->is_derived && quo_trace_kind (story->trace, event) != QUO_EVENT_INVOKE)
+        {
+          quo_chooser_pick_causes (self, event);
+          quo_chooser_keep_or_undo (self);
+        }
+      /* A lost message that is to blame stands for itself. */
+      if (quo_trace_kind (story->trace, event) == QUO_EVENT_SEND && quo_story_is_essential (story, event))
+        continue;
+      quo_chooser_pick_exchange (self, event);
+      quo_chooser_keep_or_undo (self);
+    }
+}
+
+static guint32
+captions_end (const QuoChooser *self)
+{
+  guint32 end = 0;
+
+  for (guint i = 0; i < self->story->beats->len; i++)
+    if (self->kept[i] != QUO_CAPTION_NONE)
+      end = quo_story_beat (self->story, i)->end;
+  return end;
+}
+
+/* Whether a drawn read returns what the operation @call writes, or a caption mentions it. */
+static gboolean
+is_read_later (const QuoChooser *self, guint32 call)
+{
+  const QuoStory *story = self->story;
+  QuoNames *names = quo_trace_names (story->trace);
+  QuoEvent write, read;
+
+  quo_trace_read (story->trace, call, &write);
+  for (guint i = 0; write.what != QUO_OP_READ && write.values[2] != 0 && i < self->n_kept; i++)
+    {
+      quo_trace_read (story->trace, g_array_index (self->selection.picks, QuoPick, i).event, &read);
+      if (read.kind != QUO_EVENT_INVOKE || read.what != QUO_OP_READ || read.values[1] != write.values[1] || read.peer == QUO_NO_EVENT)
+        continue;
+      quo_trace_read (story->trace, read.peer, &read);
+      if (strstr (quo_names_get (names, (guint32) read.values[1]), quo_names_get (names, (guint32) write.values[2])) != NULL)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Adds the script's operations of the drawn period that no caption tells of, the earlier writes
+ * that are read in it, and earlier changes of clocks. */
+void
+quo_chooser_add_background (QuoChooser *self)
+{
+  const QuoStory *story = self->story;
+  guint32 first = self->figure->first, end = captions_end (self);
+  guint n_earlier = 0, n_tried = 0;
+
+  for (guint i = story->subject->len; i-- > 0 && n_tried < EXTRAS_MAX;)
+    {
+      guint32 event = g_array_index (story->subject, guint32, i);
+      gboolean is_call = quo_story_is_scripted_call (story, event);
+
+      if (event >= end || quo_chooser_is_picked (self, event, QUO_LEVEL_SUBJECT)
+          || (!is_call && quo_trace_kind (story->trace, event) != QUO_EVENT_SKEW)
+          || (is_call && event < first && (!is_read_later (self, event) || n_earlier++ >= EARLIER_MAX)))
+        continue;
+      quo_chooser_pick (self, event);
+      quo_chooser_keep_or_undo (self);
+      n_tried++;
+    }
+}
+
+/* Completes the exchanges of the captions, from the decisive one outwards, and then adds those
+ * that have a note. A client's routine operation or a retransmission would only raise questions. */
+static void
+add_exchanges (QuoChooser *self)
+{
+  const QuoStory *story = self->story;
+  g_autoptr (GHashTable) tried = g_hash_table_new (NULL, NULL);
+
+  for (guint distance = 0; story->is_narrated && distance < story->beats->len; distance++)
+    {
+      if (distance <= story->decisive)
+        quo_chooser_complete_beat (self, story->decisive - distance);
+      if (distance > 0 && story->decisive + distance < story->beats->len)
+        quo_chooser_complete_beat (self, story->decisive + distance);
+    }
+
+  guint32 first = self->figure->first, end = captions_end (self);
+
+  for (guint i = 0; i < story->subject->len && g_hash_table_size (tried) < EXTRAS_MAX; i++)
+    {
+      guint32 event = g_array_index (story->subject, guint32, i);
+      guint32 root = quo_relevance_exchange (story->levels, event);
+
+      if (event >= end || root < first || quo_chooser_is_picked (self, event, QUO_LEVEL_SUBJECT)
+          || quo_trace_kind (story->trace, event) != QUO_EVENT_NOTE
+          || quo_trace_kind (story->trace, root) == QUO_EVENT_INVOKE
+          || !g_hash_table_add (tried, GUINT_TO_POINTER (root)))
+        continue;
+      quo_chooser_pick_exchange (self, event);
+      quo_chooser_keep_or_undo (self);
+    }
+}
+
+/* Returns the message whose arrival leads to @event, at once or through a disk write. */
+static guint32
+find_trigger (const QuoStory *story, guint32 event)
+{
+  guint32 step = quo_story_moment (story, event);
+
+  while (quo_trace_kind (story->trace, step) == QUO_EVENT_SYNC && quo_trace_cause (story->trace, step) != QUO_NO_EVENT)
+    step = quo_story_moment (story, quo_trace_cause (story->trace, step));
+  return quo_trace_kind (story->trace, step) == QUO_EVENT_DELIVER ? quo_trace_cause (story->trace, step) : QUO_NO_EVENT;
+}
+
+static gboolean
+is_late (const QuoStory *story, guint32 send)
+{
+  guint32 arrival = quo_trace_peer (story->trace, send);
+
+  return arrival != QUO_NO_EVENT && quo_trace_kind (story->trace, arrival) == QUO_EVENT_DELIVER
+         && quo_trace_time (story->trace, arrival) - quo_trace_time (story->trace, send)
+              > 8 * quo_trace_index_typical_flight (story->index);
+}
+
+/* Where replicas converge by periodic messages, the few that change a replica or come late are
+ * the story. */
+static void
+add_effects (QuoChooser *self)
+{
+  const QuoStory *story = self->story;
+  guint32 first = self->figure->first, end = self->figure->end;
+  g_autoptr (GArray) sends = g_array_new (FALSE, FALSE, sizeof (guint32));
+
+  for (guint i = 0; i < story->values->len; i++)
+    {
+      guint32 event = g_array_index (story->values, QuoStoredValue, i).event;
+      guint32 send = event >= first && event < end ? find_trigger (story, event) : QUO_NO_EVENT;
+
+      if (send != QUO_NO_EVENT && send >= first && !quo_chooser_is_picked (self, send, QUO_LEVEL_SUBJECT)
+          && (quo_trace_kind (story->trace, quo_relevance_exchange (story->levels, send)) != QUO_EVENT_INVOKE
+              || quo_chooser_is_picked (self, quo_relevance_exchange (story->levels, send), QUO_LEVEL_SUBJECT)))
+        g_array_append_val (sends, send);
+    }
+
+  guint n_changes = sends->len;
+
+  for (guint32 i = first; story->values->len > 0 && i < end && sends->len <= n_changes + 2; i++)
+    if (quo_trace_kind (story->trace, i) == QUO_EVENT_SEND && quo_trace_peer (story->trace, i) < end && is_late (story, i))
+      g_array_append_val (sends, i);
+  if (sends->len > n_changes + 2)
+    g_array_set_size (sends, n_changes);
+  for (guint i = 0; sends->len <= EFFECTS_MAX && i < sends->len; i++)
+    {
+      quo_chooser_push (self, g_array_index (sends, guint32, i), QUO_LEVEL_SUBJECT);
+      quo_chooser_keep_or_undo (self);
+    }
+}
+
+/* Where lanes show values, the notes of the drawn steps say what the nodes decide. */
+static void
+add_notes (QuoChooser *self)
+{
+  const QuoStory *story = self->story;
+
+  for (guint32 i = self->figure->first; self->figure->shows_values && i < self->figure->end; i++)
+    {
+      QuoEvent note;
+
+      if (quo_trace_kind (story->trace, i) != QUO_EVENT_NOTE)
+        continue;
+      quo_trace_read (story->trace, i, &note);
+      if (story->palette->declaration->notes[note.what].is_notable
+          && story->palette->declaration->notes[note.what].tone != QUO_TONE_NEUTRAL
+          && quo_chooser_is_picked (self, find_trigger (story, i), QUO_LEVEL_SUBJECT))
+        quo_chooser_push (self, i, QUO_LEVEL_SUBJECT);
+    }
+  quo_chooser_keep_or_undo (self);
+}
+
+/* Adds the replies to drawn requests, and the requests of drawn replies. */
+static void
+add_context (QuoChooser *self)
+{
+  const QuoStory *story = self->story;
+
+  for (guint32 i = self->figure->first; i < self->figure->end; i++)
+    {
+      if (quo_trace_kind (story->trace, i) != QUO_EVENT_SEND)
+        continue;
+
+      guint32 request = find_trigger (story, i);
+      QuoEvent send;
+
+      quo_trace_read (story->trace, i, &send);
+      if (request == QUO_NO_EVENT || request < self->figure->first || quo_involves_client (&send)
+          || !quo_declaration_message (story->palette->declaration, send.what)->is_reply
+          || quo_trace_node (story->trace, request) != send.to)
+        continue;
+      if (quo_chooser_is_picked (self, request, QUO_LEVEL_SUBJECT) && send.peer < self->figure->end + 64)
+        quo_chooser_push (self, i, QUO_LEVEL_CONTEXT);
+      else if (quo_chooser_is_picked (self, i, QUO_LEVEL_SUBJECT))
+        quo_chooser_push (self, request, QUO_LEVEL_CONTEXT);
+    }
+  quo_chooser_keep_or_undo (self);
+}
+
+/* A few more arrows take less attention than a footnote that counts them. */
+static void
+add_remainder (QuoChooser *self)
+{
+  const QuoStory *story = self->story;
+  guint n = 0;
+
+  for (guint32 i = self->figure->first; i < self->figure->end && n <= REMAINDER_MAX; i++)
+    if (quo_trace_kind (story->trace, i) == QUO_EVENT_SEND
+        && !quo_chooser_is_picked (self, i, QUO_LEVEL_CONTEXT))
+      {
+        quo_chooser_pick (self, i);
+        /* A periodic message is never drawn for its own sake. */
+        n += quo_relevance_level (story->levels, i) == QUO_LEVEL_ROUTINE
+                 || quo_relevance_is_periodic (story->levels, i)
+               ? REMAINDER_MAX + 1
+               : 1;
+      }
+  if (n <= REMAINDER_MAX)
+    quo_chooser_keep_or_undo (self);
+  else
+    quo_chooser_undo (self);
+}
+
+void
+quo_chooser_add_extras (QuoChooser *self)
+{
+  add_effects (self);
+  add_exchanges (self);
+  add_notes (self);
+  add_context (self);
+  add_remainder (self);
+}

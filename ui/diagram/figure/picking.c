@@ -1,0 +1,271 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Picks events for a figure, together with those without which they would mislead. */
+
+#include "diagram/figure/chooser.h"
+
+#include "sim/describe.h"
+
+#include <string.h>
+
+/* The messages of an operation or a step are looked for among this many events. */
+#define SEARCH_MAX 20000
+
+/* Larger fan-outs and exchanges are drawn in part. */
+#define FAN_OUT_MAX  7
+#define EXCHANGE_MAX 28
+
+/* Of the messages between a client and the cluster for one operation, the first and the last
+ * ones are drawn. */
+#define ATTEMPTS_MAX 6
+
+/* The causes of an event are followed for this many steps. */
+#define HOPS_MAX 6
+
+gboolean
+quo_chooser_is_picked (const QuoChooser *self, guint32 event, QuoLevel level)
+{
+  for (guint i = 0; i < self->selection.picks->len; i++)
+    if (g_array_index (self->selection.picks, QuoPick, i).event == event
+        && g_array_index (self->selection.picks, QuoPick, i).level >= level)
+      return TRUE;
+  return FALSE;
+}
+
+/* Returns FALSE if @event is picked already, or the view excludes it. */
+gboolean
+quo_chooser_push (QuoChooser *self, guint32 event, QuoLevel level)
+{
+  const QuoStory *story = self->story;
+  QuoPick pick = { event, level };
+
+  if (event < story->first || event >= story->end || quo_chooser_is_picked (self, event, level)
+      || (story->view->focus != NULL && story->view->find != NULL
+          && quo_relevance_level (story->levels, event) == QUO_LEVEL_ROUTINE))
+    return FALSE;
+  g_array_append_val (self->selection.picks, pick);
+  return TRUE;
+}
+
+static void
+pick_operation (QuoChooser *self, guint32 call)
+{
+  const QuoStory *story = self->story;
+  guint32 end = MIN (quo_trace_peer (story->trace, call), story->end);
+  g_autoptr (GArray) sends = g_array_new (FALSE, FALSE, sizeof (guint32));
+
+  if (!quo_chooser_push (self, call, QUO_LEVEL_SUBJECT))
+    return;
+  for (guint32 i = call; i < end && i - call < SEARCH_MAX; i++)
+    {
+      QuoEvent send;
+
+      if (quo_trace_kind (story->trace, i) != QUO_EVENT_SEND
+          || quo_relevance_exchange (story->levels, i) != call)
+        continue;
+      quo_trace_read (story->trace, i, &send);
+      if (quo_involves_client (&send))
+        g_array_append_val (sends, i);
+    }
+  for (guint i = 0; i < sends->len; i++)
+    if (sends->len <= ATTEMPTS_MAX || i == 0 || i + 2 >= sends->len)
+      quo_chooser_push (self, g_array_index (sends, guint32, i), QUO_LEVEL_SUBJECT);
+
+  /* A response may be sent in the course of another exchange. */
+  guint32 last = end < story->end ? quo_story_moment (story, end) : QUO_NO_EVENT;
+
+  if (last != QUO_NO_EVENT && quo_trace_kind (story->trace, last) == QUO_EVENT_DELIVER)
+    quo_chooser_push (self, quo_trace_cause (story->trace, last), QUO_LEVEL_SUBJECT);
+}
+
+static gboolean
+says_the_same (QuoTrace *trace, const QuoEvent *one, const QuoEvent *other)
+{
+  g_autoptr (GString) first = g_string_new (NULL), second = g_string_new (NULL);
+
+  quo_describe_message (trace, one, first);
+  quo_describe_message (trace, other, second);
+  return g_string_equal (first, second);
+}
+
+/* A broadcast that is drawn to only some of its receivers would look like a different one. */
+static void
+pick_fan_out (QuoChooser *self, const QuoEvent *send)
+{
+  QuoTrace *trace = self->story->trace;
+  guint32 step = quo_story_moment (self->story, send->index);
+  guint n_before = self->selection.picks->len;
+
+  for (guint32 i = step + 1;
+       i < self->story->end && i - step < SEARCH_MAX && quo_trace_time (trace, i) == send->time;
+       i++)
+    {
+      QuoEvent other;
+
+      if (quo_trace_kind (trace, i) != QUO_EVENT_SEND || quo_story_moment (self->story, i) != step)
+        continue;
+      quo_trace_read (trace, i, &other);
+      if (other.what == send->what && other.to != send->to)
+        quo_chooser_push (self, i, says_the_same (trace, send, &other) ? QUO_LEVEL_SUBJECT : QUO_LEVEL_CONTEXT);
+      if (self->selection.picks->len - n_before >= FAN_OUT_MAX)
+        {
+          g_array_set_size (self->selection.picks, n_before);
+          return;
+        }
+    }
+}
+
+void
+quo_chooser_pick (QuoChooser *self, guint32 index)
+{
+  const QuoStory *story = self->story;
+  guint32 root = quo_relevance_exchange (story->levels, index);
+  QuoEvent event;
+
+  quo_trace_read (story->trace, index, &event);
+  if (event.kind == QUO_EVENT_INVOKE)
+    pick_operation (self, index);
+  if (event.kind == QUO_EVENT_INVOKE || event.kind == QUO_EVENT_START
+      || event.kind == QUO_EVENT_ACTION || event.kind == QUO_EVENT_SYNC
+      || event.kind == QUO_EVENT_PROGRESS || !quo_chooser_push (self, index, QUO_LEVEL_SUBJECT)
+      || event.kind != QUO_EVENT_SEND)
+    return;
+  if (quo_story_is_essential (story, index) && event.peer != QUO_NO_EVENT
+      && quo_trace_kind (story->trace, event.peer) == QUO_EVENT_LOSE)
+    return;
+  if (!quo_involves_client (&event))
+    pick_fan_out (self, &event);
+  else if (quo_trace_kind (story->trace, root) == QUO_EVENT_INVOKE)
+    pick_operation (self, root);
+}
+
+/* Whether @event belongs to the picture of its exchange. @causes has those of the exchange's
+ * operation. */
+static gboolean
+is_member (const QuoStory *story, QuoRelevance *causes, guint32 event, gboolean is_periodic)
+{
+  QuoEvent send;
+
+  if (quo_story_anchor (story, event) != event)
+    return FALSE;
+  if (quo_relevance_level (causes, event) == QUO_LEVEL_SUBJECT)
+    return TRUE;
+  if (quo_trace_kind (story->trace, event) != QUO_EVENT_SEND)
+    return quo_relevance_level (story->levels, event) == QUO_LEVEL_SUBJECT;
+  if (quo_relevance_is_periodic (story->levels, event) && !is_periodic)
+    return FALSE;
+  quo_trace_read (story->trace, event, &send);
+
+  guint32 root = quo_relevance_exchange (story->levels, event);
+
+  /* An operation's requests before its response spread it, even if nobody waits for them. */
+  return quo_relevance_level (story->levels, event) == QUO_LEVEL_SUBJECT
+         || (quo_trace_kind (story->trace, root) == QUO_EVENT_INVOKE && !quo_involves_client (&send)
+             && event < quo_trace_peer (story->trace, root) && story->palette->epoch < 0
+             && !quo_declaration_message (story->palette->declaration, send.what)->is_reply);
+}
+
+/* Picks what matters of the exchange that @event belongs to, unless that is too much. */
+void
+quo_chooser_pick_exchange (QuoChooser *self, guint32 event)
+{
+  const QuoStory *story = self->story;
+  guint32 root = quo_relevance_exchange (story->levels, event);
+  gboolean is_periodic = quo_trace_kind (story->trace, event) == QUO_EVENT_SEND && quo_relevance_is_periodic (story->levels, event);
+  g_autoptr (GArray) members = g_array_new (FALSE, FALSE, sizeof (guint32));
+  g_autoptr (QuoRelevance) causes = quo_relevance_new_for_events (story->run);
+
+  if (quo_trace_kind (story->trace, root) == QUO_EVENT_INVOKE)
+    quo_relevance_raise_with_causes (causes, root);
+  for (guint32 i = root; i < story->end && i - root < SEARCH_MAX && members->len <= EXCHANGE_MAX; i++)
+    if (quo_relevance_exchange (story->levels, i) == root && is_member (story, causes, i, is_periodic))
+      g_array_append_val (members, i);
+  for (guint i = 0; members->len <= EXCHANGE_MAX && i < members->len; i++)
+    quo_chooser_pick (self, g_array_index (members, guint32, i));
+}
+
+/* Picks the messages that a step sends, or else those that it lost while it waited. */
+static void
+pick_sends (QuoChooser *self, guint32 step, guint32 end, gboolean are_lost)
+{
+  const QuoStory *story = self->story;
+  guint node = quo_trace_node (story->trace, step), n = 0;
+
+  for (guint32 i = step; i < MIN (end, story->end) && i - step < SEARCH_MAX && n < 2; i++)
+    {
+      guint32 peer = quo_trace_peer (story->trace, i);
+
+      if (quo_trace_kind (story->trace, i) != QUO_EVENT_SEND || quo_trace_node (story->trace, i) != node
+          || quo_chooser_is_picked (self, i, QUO_LEVEL_CONTEXT))
+        continue;
+      if (are_lost ? peer < end && quo_trace_kind (story->trace, peer) == QUO_EVENT_LOSE
+                   : quo_story_moment (story, i) == step)
+        {
+          quo_chooser_pick (self, i);
+          n++;
+        }
+    }
+}
+
+/* Picks the messages that lead to @event and those that it sends. A timeout is explained by the
+ * messages that were lost, or else by those that began the wait. */
+void
+quo_chooser_pick_causes (QuoChooser *self, guint32 event)
+{
+  const QuoStory *story = self->story;
+  guint32 step = quo_story_moment (story, event);
+
+  pick_sends (self, step, step + 2 * FAN_OUT_MAX, FALSE);
+  for (guint hop = 0; hop < HOPS_MAX && quo_trace_cause (story->trace, step) != QUO_NO_EVENT; hop++)
+    {
+      QuoEventKind kind = quo_trace_kind (story->trace, step);
+      guint32 cause = quo_trace_cause (story->trace, step);
+      guint n_before = self->selection.picks->len;
+
+      if (kind == QUO_EVENT_TIMEOUT && quo_trace_node (story->trace, cause) == quo_trace_node (story->trace, step))
+        {
+          pick_sends (self, quo_story_moment (story, cause), step, TRUE);
+          if (self->selection.picks->len == n_before && story->palette->epoch < 0)
+            pick_sends (self, quo_story_moment (story, cause), cause + 2 * FAN_OUT_MAX, FALSE);
+        }
+      if (kind != QUO_EVENT_DELIVER && kind != QUO_EVENT_SYNC)
+        return;
+      if (kind == QUO_EVENT_DELIVER)
+        quo_chooser_pick (self, cause);
+      step = quo_story_moment (story, cause);
+    }
+}
+
+void
+quo_chooser_undo (QuoChooser *self)
+{
+  g_array_set_size (self->selection.picks, self->n_kept);
+  memcpy (self->selection.captions, self->kept, self->story->beats->len);
+}
+
+/* Keeps the selection if it fits. */
+gboolean
+quo_chooser_keep (QuoChooser *self)
+{
+  g_autoptr (QuoFigureLayout) figure = quo_figure_lay_out (self->story, &self->selection, FALSE);
+
+  if (!figure->fits)
+    return FALSE;
+  g_clear_pointer (&self->figure, quo_figure_layout_free);
+  self->figure = g_steal_pointer (&figure);
+  self->n_kept = self->selection.picks->len;
+  memcpy (self->kept, self->selection.captions, self->story->beats->len);
+  return TRUE;
+}
+
+gboolean
+quo_chooser_keep_or_undo (QuoChooser *self)
+{
+  if (self->selection.picks->len == self->n_kept
+      && memcmp (self->kept, self->selection.captions, self->story->beats->len) == 0)
+    return self->figure != NULL;
+  if (quo_chooser_keep (self))
+    return TRUE;
+  quo_chooser_undo (self);
+  return FALSE;
+}
