@@ -92,6 +92,8 @@ tidy_names (QuoFigureLayout *self)
       /* After a tag, a candidate would look like a follower of its term. */
       if (self->story->palette->epoch >= 0 && band->start > 0 && band[-1].kind == QUO_BAND_NAMED && band->kind != QUO_BAND_NAMED)
         band[-1].is_tag = FALSE;
+      if (self->story->palette->epoch >= 0 && band->start > 0 && band->end + 1 == self->moments->len && band[-1].kind == QUO_BAND_PLAIN)
+        band->is_tag = FALSE;
       if (band->start > 0 || band->kind == QUO_BAND_DOWN || band->kind == QUO_BAND_PAUSED)
         continue;
       is_common &= band->kind == QUO_BAND_NAMED && (text == NULL || band->text == text);

@@ -203,7 +203,7 @@ draw_arrow (QuoFigureLayout *self, QuoScene *scene, const QuoFigureArrow *arrow)
 
   g_autofree char *title = quo_describe_send (self->story->trace, &send, send.peer);
   QuoPen pen = {
-    .style = arrow->is_wrong ? quo_problem_style (self->story->problem) : QUO_STYLE_MESSAGE,
+    .style = arrow->is_wrong ? quo_problem_style (self->story->problem) : arrow->is_refusal ? QUO_STYLE_WARN : QUO_STYLE_MESSAGE,
     .tint = arrow->is_wrong ? QUO_TINT_NEUTRAL : arrow->tint,
     .dash = arrow->is_reply ? QUO_DASH_DASHED : QUO_DASH_SOLID,
     .head = arrow->is_lost   ? QUO_HEAD_CROSS

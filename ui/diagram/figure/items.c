@@ -225,9 +225,9 @@ label_arrow (QuoFigureLayout *self, QuoFigureArrow *arrow, const QuoEvent *send)
     .head = keep_fitted (self, head->str, LABEL_WIDTH_MAX),
     .detail = detail->len > 0 ? keep_fitted (self, detail->str, LABEL_WIDTH_MAX) : NULL,
     .line = keep_fitted (self, line->str, 2 * LABEL_WIDTH_MAX),
-    .style = QUO_STYLE_TEXT,
+    .style = arrow->is_refusal ? QUO_STYLE_WARN : QUO_STYLE_TEXT,
     .tint = arrow->tint,
-    .is_strong = !arrow->is_reply || quo_message_is_refusal (trace, send),
+    .is_strong = !arrow->is_reply || arrow->is_refusal,
   };
 
   arrow->label = find_shared_label (self, arrow, label.line);
@@ -287,12 +287,15 @@ add_arrow (QuoFigureLayout *self, const QuoEvent *send, QuoLevel level)
     .label = QUO_FIGURE_NONE,
     .is_context = level < QUO_LEVEL_SUBJECT || is_detour (self, send),
     .is_reply = quo_declaration_message (story->palette->declaration, send->what)->is_reply,
+    .is_refusal = quo_message_is_refusal (story->trace, send) && !is_detour (self, send),
     .is_open = send->peer >= self->end,
     .is_wrong = is_wrong (self, send->index),
   };
 
   arrow.is_lost = !arrow.is_open && quo_trace_kind (story->trace, send->peer) == QUO_EVENT_LOSE;
-  if (!arrow.is_reply && story->palette->epoch >= 0)
+  if (arrow.is_refusal)
+    arrow.tint = QUO_TINT_NEUTRAL;
+  else if (!arrow.is_reply && story->palette->epoch >= 0)
     arrow.tint = quo_palette_message_tint (story->palette, send);
   else if (!arrow.is_reply && send->what != QUO_MESSAGE_REQUEST)
     arrow.tint = write_tint (self, quo_relevance_exchange (story->levels, send->index));

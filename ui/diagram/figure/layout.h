@@ -56,6 +56,7 @@ typedef struct
   guint tint;
   gboolean is_context;
   gboolean is_reply;
+  gboolean is_refusal;
   gboolean is_lost;
   gboolean is_open; /* it arrives after the figure's end */
   gboolean is_wrong;

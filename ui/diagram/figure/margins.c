@@ -98,7 +98,7 @@ draw_entry (QuoScene *scene, const QuoPen *pen, const char *text, double x, doub
 static double
 draw_legend (QuoFigureLayout *self, QuoScene *scene, double y)
 {
-  gboolean has_lost = FALSE, has_context = FALSE, has_reply = FALSE;
+  gboolean has_lost = FALSE, has_context = FALSE, has_reply = FALSE, has_refusal = FALSE;
   double x = self->story->view->width;
   QuoPen pen = { .style = QUO_STYLE_MESSAGE, .head = QUO_HEAD_FILLED, .width = 1.2f };
 
@@ -106,6 +106,7 @@ draw_legend (QuoFigureLayout *self, QuoScene *scene, double y)
     {
       has_lost |= QUO_FIGURE_ARROW (self, i)->is_lost;
       has_context |= QUO_FIGURE_ARROW (self, i)->is_context;
+      has_refusal |= QUO_FIGURE_ARROW (self, i)->is_refusal;
       has_reply |= QUO_FIGURE_ARROW (self, i)->is_reply;
     }
   if (has_lost)
@@ -115,6 +116,8 @@ draw_legend (QuoFigureLayout *self, QuoScene *scene, double y)
     x = draw_entry (scene,
                     QUO_PEN (.style = pen.style, .head = pen.head, .width = 0.9f, .opacity = 0.35f),
                     C_ ("legend", "context"), x, y);
+  if (has_refusal)
+    x = draw_entry (scene, QUO_PEN (.style = QUO_STYLE_WARN, .head = pen.head, .width = pen.width, .dash = QUO_DASH_DASHED), C_ ("legend", "refusal"), x, y);
   if (has_reply)
     {
       pen.dash = QUO_DASH_DASHED;

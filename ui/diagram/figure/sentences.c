@@ -217,18 +217,22 @@ links_sentence (QuoTrace *trace, const QuoEvent *event)
 {
   char *sentence = event->what == QUO_LINKS_PARTITION ? partition_sentence (trace, event) : NULL;
   guint32 last = event->index;
+  guint n = 1;
 
   if (sentence != NULL)
     return sentence;
   if (event->what == QUO_LINKS_HEAL)
     return g_strdup (_ ("The network heals."));
-  while (last + 1 < quo_trace_length (trace) && quo_trace_kind (trace, last + 1) == QUO_EVENT_LINKS
-         && quo_trace_time (trace, last + 1) == event->time)
-    last++;
+  for (guint32 i = last + 1; i < quo_trace_length (trace) && quo_trace_time (trace, i) == event->time; i++)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_LINKS)
+      {
+        last = i;
+        n++;
+      }
 
   gboolean has_link = event->what == QUO_LINKS_CUT || event->what == QUO_LINKS_RESTORE;
   g_autofree char *text
-    = has_link ? quo_describe_link_changes (trace, event->index, last, last - event->index + 1)
+    = has_link ? quo_describe_link_changes (trace, event->index, last, n)
                : describe (trace, event);
 
   /* Translators: %s is a change such as “partition A | B | C” or “A ↔ B cut”. */
