@@ -6,6 +6,7 @@
 #include "picture.h"
 
 #include "base/error.h"
+#include "diagram/shared/moment.h"
 #include "export/request.h"
 #include "run/record.h"
 
@@ -117,8 +118,34 @@ parse_size (const Options *options,
   return FALSE;
 }
 
+/* Parses a time, or the number of a step if the run has no times. A step lasts a while, and
+ * @is_end asks for its end. Before the run is loaded, @run is NULL and any number passes. */
 static gboolean
-parse_at (char      **at,
+parse_moment (QuoRun     *run,
+              const char *option,
+              const char *text,
+              gboolean    is_end,
+              QuoTime    *ret_time)
+{
+  QuoTime length = run != NULL ? quo_moment_step_length (run) : 2;
+  guint64 step;
+
+  if (text == NULL || length == 0
+      || !g_ascii_string_to_unsigned (text, 10, 0, G_MAXINT32, &step, NULL))
+    return quo_cli_time (option, text, ret_time);
+
+  QuoTime start = run != NULL ? quo_moment_step_time (run, (guint) step) : (QuoTime) step * length;
+
+  *ret_time = is_end ? start + length - 1 : start;
+  if (run != NULL)
+    *ret_time = MIN (*ret_time, MAX (quo_run_end (run), start));
+
+  return TRUE;
+}
+
+static gboolean
+parse_at (QuoRun     *run,
+          char      **at,
           QuoFigureSpec  *figure)
 {
   g_autofree char *joined = g_strjoinv (",", at);
@@ -134,7 +161,7 @@ parse_at (char      **at,
   for (guint i = 0; times[i] != NULL; i++)
     {
       figure->captions[i] = NULL;
-      if (!quo_cli_time ("--at", g_strstrip (times[i]), &figure->times[i]))
+      if (!parse_moment (run, "--at", g_strstrip (times[i]), TRUE, &figure->times[i]))
         return FALSE;
     }
 
@@ -143,14 +170,15 @@ parse_at (char      **at,
 
 /* Parses the times to draw, and refuses combinations that make no sense. */
 static gboolean
-parse_times (const Options *options,
+parse_times (QuoRun        *run,
+             const Options *options,
              QuoFigureSpec     *figure)
 {
   gboolean is_range = options->from != NULL || options->to != NULL || options->is_paged;
 
-  if ((options->at != NULL && !parse_at (options->at, figure))
-      || !quo_cli_time ("--from", options->from, &figure->from)
-      || !quo_cli_time ("--to", options->to, &figure->to))
+  if ((options->at != NULL && !parse_at (run, options->at, figure))
+      || !parse_moment (run, "--from", options->from, FALSE, &figure->from)
+      || !parse_moment (run, "--to", options->to, TRUE, &figure->to))
     return FALSE;
   if (options->at != NULL && is_range)
     {
@@ -159,6 +187,9 @@ parse_times (const Options *options,
     }
   if (is_range)
     figure->n_times = 0;
+  /* A stored caption describes the stored times. */
+  if (options->at != NULL || options->from != NULL || options->to != NULL)
+    figure->caption = NULL;
   if ((options->to != NULL || figure->to > 0) && figure->to <= figure->from)
     {
       quo_cli_usage ("%s", _("--to must be later than --from"));
@@ -264,7 +295,8 @@ parse_model (const Options *options,
 }
 
 static gboolean
-parse_figure (const Options *options,
+parse_figure (QuoRun        *run,
+              const Options *options,
               QuoFigureSpec     *figure)
 {
   if (options->view != NULL)
@@ -277,7 +309,7 @@ parse_figure (const Options *options,
   if (options->animation.kind != QUO_ANIMATION_NONE)
     figure->n_times = 0;
 
-  return parse_model (options, figure) && parse_times (options, figure)
+  return parse_model (options, figure) && parse_times (run, options, figure)
          && parse_size (options, figure) && parse_theme (options->theme, figure)
          && parse_parts (options, figure);
 }
@@ -301,7 +333,7 @@ parse_options (Options          *options,
     }
   export->scale = options->scale;
 
-  return parse_figure (options, &figure)
+  return parse_figure (NULL, options, &figure)
          && (is_page (options)
              || quo_cli_picture_format (options->format, options->output, &export->format))
          && parse_animation (options, export->format);
@@ -322,7 +354,7 @@ choose_figure (QuoRun        *run,
       return FALSE;
     }
 
-  return parse_figure (options, figure) && check_view (run, figure->view);
+  return parse_figure (run, options, figure) && check_view (run, figure->view);
 }
 
 /* Finds an event by its number, or a participant by its name. */
@@ -468,7 +500,7 @@ static void
 warn_of_late_times (QuoRun          *run,
                     const QuoFigureSpec *figure)
 {
-  g_autofree char *end = quo_time_format_short (quo_run_end (run), 6);
+  g_autofree char *end = quo_moment_text (run, quo_run_end (run), 6);
 
   for (guint i = 0; figure->n_times > 1 && i < figure->n_times; i++)
     if (figure->times[i] > quo_run_end (run))

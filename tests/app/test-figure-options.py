@@ -167,6 +167,87 @@ def animation_without_times_counts_steps():
     assert re.fullmatch(r'step \d', picture.texts[-1]), picture.texts[-1]
 
 
+def history_without_times_counts_steps():
+    events = [(0, 'invoke', 'enqueue', 1), (0, 'ok', 'enqueue', 1), (1, 'invoke', 'enqueue', 2),
+              (0, 'invoke', 'dequeue', 'nil'), (1, 'ok', 'enqueue', 2), (0, 'ok', 'dequeue', 2)]
+    Path('queue.edn').write_text(
+        ''.join('{:process %s, :type :%s, :f :%s, :value %s}\n' % event for event in events),
+        encoding='utf-8')
+    paths = cli('export', 'queue.edn', '--frames', '--duration=1s', '--rate=2', '-o', 'q.svg').out
+    frames = [Path(path).read_text(encoding='utf-8') for path in paths.split()]
+    tap.same([re.findall(r'>(step \d|[\d.]+ s)<', frame) for frame in frames],
+             [['step 1'], ['step 3'], ['step 6']])
+    tap.same(['violated:' in frame for frame in frames], [False, False, True])
+
+
+def steps_select_a_part_of_a_run_without_times():
+    source = mermaid('steps.mmd', 9)
+    picture = Picture(source, '--at=2,4')
+    tap.same([text for text in picture.texts if re.fullmatch(r'm\d|step \d', text)],
+             ['step 2', 'm0', 'm1', 'step 4', 'm0', 'm1', 'm2', 'm3'])
+    tap.same(Picture(source, '--from=3', '--to=5').source,
+             Picture(source, '--from=30ms', '--to=59999999ns').source)
+
+
+def counts_end_at_the_moment():
+    source = write_variant('plain.quorate.json', DATA / 'scenarios' / 'raft-election.quorate.json',
+                           story=[])
+    for time in (300, 700):
+        sent = cli('export', source, '--view=sequence', f'--to={time}ms', '-o', 'part.svg').err
+        count = re.search(r'Not drawn in this period: \d+ periodic', sent)[0]
+        contains(Picture(source, '--view=sequence', '--size=slide', f'--at={time}ms').words, count)
+        contains(Picture(source, '--view=sequence', '--size=2400x1400',
+                         f'--at=1ms,{time}ms').words, count)
+
+
+def captions_do_not_outlive_their_times():
+    words = Picture('raft-figure-8', '--figure=overwritten', '--at=10ms,100ms').words
+    for stale in ('about to crash', 'It will crash', 'A leader counts replicas'):
+        assert stale not in words, stale
+
+
+def operation_keeps_its_remark_in_little_room():
+    picture = Picture('primary-backup-idle-lag', '--view=network', '--size=1280x720',
+                      '--text-size=14', '--at=1501ms')
+    contains(picture.words, 'read x → 1', 'stale by')
+    assert 'no room' not in picture.err, picture.err
+
+
+def lost_request_keeps_its_name_on_one_line():
+    script = [{'at': '1ms', 'do': 'partition', 'groups': [['alice'], ['A', 'B']]},
+              {'at': '10ms', 'do': 'read', 'client': 'alice', 'key': 'x'}]
+    Path('lost.quorate.json').write_text(json.dumps({
+        'quorate': 1, 'protocol': 'primary-backup', 'until': '50ms', 'script': script,
+        'nodes': [{'id': 'A'}, {'id': 'B'}], 'clients': [{'id': 'alice', 'at': 'A'}],
+    }), encoding='utf-8')
+    for width in (340, 420, 600):
+        texts = Picture('lost.quorate.json', '--view=sequence', f'--size={width}x400').texts
+        assert any(text.startswith('read x') for text in texts), texts
+
+
+def sloped_arrows_carry_their_labels():
+    Path('race.mmd').write_text('\n'.join([
+        'sequenceDiagram', 'A->>C: first write', '%% quorate: arrives after 4',
+        'A->>C: second write', '%% quorate: arrives after 2', 'C->>A: crossing request',
+        '%% quorate: arrives after 1', *['B->>C: ping'] * 7]), encoding='utf-8')
+    picture = Picture('race.mmd')
+    for text in ('first write', 'second write', 'crossing request'):
+        contains(picture.elements[picture.texts.index(text)].get('transform', ''), 'rotate')
+
+
+def only_the_wrong_operation_has_a_red_number():
+    Path('notes.mmd').write_text('\n'.join([
+        'sequenceDiagram', 'Note over Alice: invoke write key=x value=1', 'Alice->>A: set',
+        'Note over Alice: return ok', 'Note over Bob: invoke read key=x initial=0', 'Bob->>B: get',
+        'Note over Bob: return ok result=0']), encoding='utf-8')
+    picture = Picture('notes.mmd', '-m', 'linearizable')
+    last_note = picture.texts.index('return ok result=0')
+    assert picture.texts.index('1') > last_note, picture.texts
+    badges = [group[0].get('class') for group in picture.root.iter(SVG + 'g')
+              if len(group) == 2 and group[1].text in ('1', '2')]
+    assert len(set(badges)) == 2, badges
+
+
 def figure_view_ends_at_the_time():
     words = 'raft-stale-read', '--view=figure'
     for times, n_reads in (('1.3s', 0), ('1.3s,1.7s', 1)):
@@ -260,6 +341,11 @@ sys.exit(run_claims('/app/figure-options', [
       for view in ('logs', 'network', 'sequence', 'space-time', 'states', 'history')),
     panels_of_changing_logs_stand_in_one_row, panels_count_what_they_leave_out,
     other_outputs_need_no_view, animation_without_times_counts_steps, svg_has_no_pixel_limit,
+    history_without_times_counts_steps, steps_select_a_part_of_a_run_without_times,
+    counts_end_at_the_moment, captions_do_not_outlive_their_times,
+    operation_keeps_its_remark_in_little_room, lost_request_keeps_its_name_on_one_line,
+    sloped_arrows_carry_their_labels, only_the_wrong_operation_has_a_red_number,
+    (bad_option_is_refused, 'raft-figure-8 --at=2', 'is not a time'),
     figure_view_ends_at_the_time, (stored_figure_equals_its_options, {}, ''),
     (stored_figure_equals_its_options,
      {'view': 'sequence', 'from': '100ms', 'to': '200ms', 'only': 'kind:RequestVote',

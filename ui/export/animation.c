@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "export/animation.h"
 
+#include "diagram/shared/moment.h"
 #include "export/export-private.h"
 #include "player-resources.h"
 #include "scene/reel.h"
@@ -60,7 +61,7 @@ keep_within_run (QuoDiagram  *diagram,
                  GError     **error)
 {
   QuoTime end = quo_run_end (quo_diagram_run (diagram));
-  g_autofree char *text = quo_time_format_short (end, 6);
+  g_autofree char *text = quo_moment_text (quo_diagram_run (diagram), end, 6);
 
   picture->to = picture->to > 0 ? MIN (picture->to, end) : end;
   if (picture->from < picture->to)

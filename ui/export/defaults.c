@@ -81,6 +81,9 @@ choose_state_view (const QuoExportRequest *self)
 
   if (quo_run_scenario (run) == NULL)
     return FIRST_OFFERED (run, "sequence");
+  if (step != NULL && (step->show == NULL || g_str_equal (step->show, "network"))
+      && quo_picture_step_has_order (&self->picture, run, self->picture.time))
+    return FIRST_OFFERED (run, "sequence", "network");
   if (step != NULL && step->show != NULL)
     return FIRST_OFFERED (run, step->show, "network");
   if (self->picture.n_panels > 1 && logs_change (run, &self->picture))

@@ -2,6 +2,7 @@
 
 #include "export/request.h"
 
+#include "diagram/shared/moment.h"
 #include "export/defaults-private.h"
 #include "export/export-private.h"
 #include "run/record.h"
@@ -296,7 +297,7 @@ quo_export (const QuoExportRequest *request, GError **error)
     .caption
     = request->picture.subtitle != NULL ? request->picture.subtitle : quo_run_summary (self.run),
     .seed = seed,
-    .time = time,
+    .time = quo_moment_is_step (self.run) ? NULL : time,
     .source = self.source,
   };
   result->scale = 1;

@@ -58,19 +58,21 @@ foreach name : [
   )
 endforeach
 
-test (
-  'figure',
-  executable (
-    'test-diagram-figure',
-    'test-figure.c',
-    link_with: diagram_fixture_lib,
-    dependencies: [export_dep, input_dep, math_dep, test_common],
-  ),
-  suite: 'diagram',
-  env: test_env,
-  protocol: 'tap',
-  timeout: test_timeout,
-)
+foreach name : ['figure', 'steps']
+  test (
+    name,
+    executable (
+      'test-diagram-' + name,
+      'test-' + name + '.c',
+      link_with: diagram_fixture_lib,
+      dependencies: [export_dep, input_dep, math_dep, test_common],
+    ),
+    suite: 'diagram',
+    env: test_env,
+    protocol: 'tap',
+    timeout: test_timeout,
+  )
+endforeach
 
 test (
   'scenes',

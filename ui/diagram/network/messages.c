@@ -346,6 +346,66 @@ draw_duplicates (Traffic *self)
       draw_message (self, quo_trace_cause (trace, i), i);
 }
 
+static void
+draw_delivered (Traffic *self, const QuoEvent *send)
+{
+  QuoNetworkFrame *frame = self->frame;
+  gboolean is_reply = quo_declaration_message (frame->palette->declaration, send->what)->is_reply;
+  g_autoptr (GString) title = g_string_new (NULL);
+  guint64 id = quo_thing_id (QUO_THING_EVENT, send->index);
+  double way[4];
+
+  /* The operation beside a client stands for its request and its response. */
+  if (send->what >= QUO_MESSAGE_REQUEST || !quo_network_find_way (frame, send->node, send->to, way))
+    return;
+  describe_message (frame, send, title);
+  quo_scene_add_line (frame->scene,
+                      QUO_PEN (.style = is_reply ? QUO_STYLE_MESSAGE_REPLY : QUO_STYLE_MESSAGE,
+                               .head = is_reply ? QUO_HEAD_OPEN : QUO_HEAD_FILLED, .width = 1.6F,
+                               .id = id, .title = title->str),
+                      way[0], way[1], way[2], way[3]);
+  /* The label stands nearer to the head, so that those of the two directions stay apart. */
+  caption_message (
+    self, send,
+    (Caption){ .style = QUO_STYLE_TEXT,
+               .id = id,
+               .from = send->node,
+               .to = send->to,
+               .is_subject = TRUE,
+               .away = 2 },
+    quo_glyph_point (way[0] + 0.62 * (way[2] - way[0]), way[1] + 0.62 * (way[3] - way[1])));
+}
+
+/* A picture of a narration step keeps the messages of its subject after they have ended. */
+static void
+draw_ended (Traffic *self, QuoTime shown)
+{
+  QuoNetworkFrame *frame = self->frame;
+  QuoTrace *trace = frame->self->trace;
+  guint32 now = quo_trace_find (trace, frame->time);
+  guint32 first = quo_trace_find (trace, frame->view->from - 1);
+  guint n = 0;
+
+  for (guint32 i = now; i-- > first;)
+    {
+      QuoEvent send;
+
+      if (quo_trace_kind (trace, i) != QUO_EVENT_SEND || quo_trace_peer (trace, i) >= now
+          || quo_relevance_level (self->relevance, i) != QUO_LEVEL_SUBJECT)
+        continue;
+      if (n++ == MESSAGES_MAX)
+        {
+          quo_network_omit (frame, _ ("Only the latest messages of the step are drawn."));
+          return;
+        }
+      quo_trace_read (trace, i, &send);
+      if (quo_trace_kind (trace, send.peer) == QUO_EVENT_DELIVER)
+        draw_delivered (self, &send);
+      else if (frame->time - quo_trace_time (trace, send.peer) >= shown)
+        draw_loss (self, send.peer, QUO_TIME_MAX);
+    }
+}
+
 /* Lists the messages in flight that @view draws, at the time of the replay. Returns the number of
  * the others. */
 guint
@@ -405,6 +465,9 @@ quo_network_draw_messages (QuoNetworkFrame *frame)
   guint step = MAX ((sends->len + MESSAGES_MAX - 1) / MESSAGES_MAX, 1);
 
   g_array_set_clear_func (captions, clear_caption);
+  if (frame->view->is_picture && !frame->view->is_whole && frame->view->to > 0
+      && frame->view->focus != NULL)
+    draw_ended (&traffic, 2 * quo_trace_index_typical_flight (frame->self->index));
   draw_losses (&traffic);
   for (guint i = 0; i < sends->len; i += step)
     {

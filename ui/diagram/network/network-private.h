@@ -187,6 +187,8 @@ gboolean     quo_network_find_room       (const QuoNetworkFrame *frame,
                                           QuoPoint               at,
                                           double                 width,
                                           QuoBox                *ret_box);
+guint quo_network_find_server    (const QuoNetworkFrame *frame,
+                                  guint                  client);
 void quo_network_draw_clients    (QuoNetworkFrame       *frame);
 void quo_network_draw_violations (QuoNetworkFrame       *frame);
 

@@ -18,6 +18,8 @@
 #define VIOLATIONS_MAX 3
 #define VECTOR_MAX 8 /* entries, as in the labels of messages */
 #define LOOK_BACK   4096 /* operations that are looked through for a client's latest */
+#define REQUESTS_REACH 4096 /* events that are searched for the requests of an operation */
+#define REMARK_HEIGHT  15.0 /* of the second line of an operation */
 
 static char *
 stale_text (const QuoNetworkFrame *frame,
@@ -335,8 +337,8 @@ quo_network_draw_nodes (QuoNetworkFrame *frame)
 
 /* The latest operation that the client began, or QUO_NO_EVENT. */
 static guint32
-latest_operation (QuoNetworkFrame *frame,
-                  guint            participant)
+latest_operation (const QuoNetworkFrame *frame,
+                  guint                  participant)
 {
   QuoTraceIndex *index = frame->self->index;
   guint n, n_all;
@@ -347,6 +349,42 @@ latest_operation (QuoNetworkFrame *frame,
     if (quo_trace_node (frame->self->trace, invokes[i - 1]) == participant)
       return invokes[i - 1];
   return QUO_NO_EVENT;
+}
+
+/* Returns the node that has answered the client's latest operation, or else the one that it has
+ * asked last, or else its own. */
+guint
+quo_network_find_server (const QuoNetworkFrame *frame,
+                         guint                  client)
+{
+  QuoNetworkView *self = frame->self;
+  QuoTrace *trace = self->trace;
+  guint32 invoke = latest_operation (frame, self->n_nodes + client);
+  guint32 now = quo_trace_find (trace, frame->time);
+  guint server = self->config->clients[client].home;
+
+  if (invoke == QUO_NO_EVENT)
+    return server;
+
+  guint32 end = quo_trace_peer (trace, invoke);
+  guint32 cause = end < now ? quo_trace_cause (trace, end) : QUO_NO_EVENT;
+
+  if (cause != QUO_NO_EVENT && quo_trace_kind (trace, cause) == QUO_EVENT_DELIVER)
+    {
+      guint sender = quo_trace_node (trace, quo_trace_cause (trace, cause));
+
+      return sender < self->n_nodes ? sender : server;
+    }
+  for (guint32 i = invoke; i < MIN (end, now) && i - invoke < REQUESTS_REACH; i++)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_SEND &&
+        quo_trace_node (trace, i) == self->n_nodes + client)
+      {
+        QuoEvent request;
+
+        quo_trace_read (trace, i, &request);
+        server = request.to < self->n_nodes ? request.to : server;
+      }
+  return server;
 }
 
 /* Describes an operation, as in "read x → 1". The first @ret_length bytes are a shorter form
@@ -447,6 +485,33 @@ find_room (QuoNetworkFrame *frame,
                                 ret_box);
 }
 
+/* Finds room for @text with @remark on a second line. */
+static gboolean
+find_room_for_two (QuoNetworkFrame *frame,
+                   guint            client,
+                   const char      *text,
+                   const char      *remark,
+                   QuoBox          *ret_box)
+{
+  double width = 18 + MAX (quo_glyph_width (frame->scene, QUO_FONT_SMALL_STRONG, text),
+                           quo_glyph_width (frame->scene, QUO_FONT_SMALL_STRONG, remark));
+  double half = frame->client_width[client] / 2, height = 24 + REMARK_HEIGHT;
+  QuoPoint at = frame->clients[client];
+  double lefts[] = { at.x + half + 8, at.x - half - 8 - width, at.x - width / 2, at.x - half,
+                     at.x + half - width };
+  double tops[] = { at.y - height / 2, at.y - 18 - height, at.y + 18 };
+
+  for (guint k = 0; k < G_N_ELEMENTS (tops); k++)
+    for (guint i = k == 0 ? 0 : 2; i < (k == 0 ? 2 : G_N_ELEMENTS (lefts)); i++)
+      {
+        *ret_box = quo_glyph_box (lefts[i], tops[k], width, height);
+        if (quo_labeler_is_free (frame->self->labeler, ret_box) &&
+            quo_network_trespass (frame, client, *ret_box) <= 0)
+          return TRUE;
+      }
+  return FALSE;
+}
+
 /* An update has the tint of its client, and a read that of the value that it has returned. */
 static guint
 operation_tint (QuoNetworkFrame *frame,
@@ -475,14 +540,25 @@ draw_operation (QuoNetworkFrame *frame,
   QuoStyle style = describe_operation (frame, invoke, text, &outcome, &length);
   g_autofree char *shorter = g_strndup (text->str, length);
   const char *forms[] = { text->str, shorter, shorter + outcome };
-  const char *shown = NULL;
+  const char *shown = NULL, *remark = length < text->len ? text->str + length + 1 : NULL;
+  gboolean has_two_lines = FALSE;
   QuoBox box;
 
   for (guint i = 0; i < G_N_ELEMENTS (forms) && shown == NULL; i++)
-    if (find_room (frame, client, forms[i], &box))
-      shown = forms[i];
-  if (shown != text->str)
-    quo_network_omit (frame, _("There is no room for the whole operation of a client."));
+    {
+      has_two_lines = i == 1 && remark != NULL &&
+                      find_room_for_two (frame, client, shorter, remark, &box);
+      if (has_two_lines || find_room (frame, client, forms[i], &box))
+        shown = forms[i];
+    }
+  if (shown != text->str && !has_two_lines)
+    {
+      g_autofree char *omission
+        = g_strdup_printf (_("There is no room for “%s”."),
+                           shown == shorter && remark != NULL ? remark : text->str);
+
+      quo_network_omit (frame, omission);
+    }
   if (shown == NULL)
     return;
   guint64 id = quo_thing_id (QUO_THING_EVENT, invoke);
@@ -498,6 +574,10 @@ draw_operation (QuoNetworkFrame *frame,
                       QUO_PEN (.style = style, .tint = tint, .font = QUO_FONT_SMALL_STRONG,
                                .id = id),
                       box.x + 9, box.y + 16, shown);
+  if (has_two_lines)
+    quo_scene_add_text (frame->scene,
+                        QUO_PEN (.style = style, .font = QUO_FONT_SMALL_STRONG, .id = id),
+                        box.x + 9, box.y + 16 + REMARK_HEIGHT, remark);
   quo_labeler_block (frame->self->labeler, &box);
 }
 
@@ -517,7 +597,7 @@ quo_network_draw_clients (QuoNetworkFrame *frame)
       double x = frame->clients[i].x, y = frame->clients[i].y;
       double width = frame->client_width[i], home_x, home_y;
       const char *label = quo_trace_label (self->trace, self->n_nodes + i, buffer);
-      quo_network_node_at (frame, self->config->clients[i].home, &home_x, &home_y);
+      quo_network_node_at (frame, quo_network_find_server (frame, i), &home_x, &home_y);
       if (frame->view->hides_future && latest_operation (frame, self->n_nodes + i) == QUO_NO_EVENT)
         continue;
 

@@ -155,12 +155,15 @@ covers_node (const QuoNetworkFrame *frame,
   return FALSE;
 }
 
-/* Returns the client's own node, or the first node on its side if a partition separates them. */
+/* Returns the client's node, or the first node on its side if a partition separates them. In a
+ * picture or a presentation, that is the node that serves it. Elsewhere it keeps its place. */
 static guint
 find_anchor (const QuoNetworkFrame *frame,
              guint                  client)
 {
-  guint home = frame->self->config->clients[client].home;
+  guint home = frame->view->is_picture || frame->view->is_presented
+                 ? quo_network_find_server (frame, client)
+                 : frame->self->config->clients[client].home;
   guint group = quo_replay_group (frame->replay, frame->self->n_nodes + client);
 
   if (frame->n_groups < 2 || quo_replay_group (frame->replay, home) == group)

@@ -2,6 +2,7 @@
 #include "diagram/picture/frames.h"
 
 #include "diagram/picture/picture-private.h"
+#include "diagram/picture/step.h"
 #include "diagram/shared/moment.h"
 #include "diagram/shared/wrap.h"
 #include "run/record.h"
@@ -115,6 +116,8 @@ quo_frames_new (QuoDiagram       *diagram,
       if (step->question.kind != QUO_ASK_NOTHING)
         add_caption (self, step->question.until, step->question.because);
     }
+  if (self->captions->len > 0 && picture->model == 0)
+    self->view.focus = quo_picture_narrated_levels (quo_diagram_run (diagram));
   self->view.height = MAX (height / self->scale - self->foot, 1);
   return self;
 }
@@ -126,6 +129,7 @@ quo_frames_new (QuoDiagram       *diagram,
 void
 quo_frames_free (QuoFrames *self)
 {
+  g_clear_pointer (&self->view.focus, quo_relevance_unref);
   g_array_unref (self->captions);
   g_free (self);
 }
@@ -202,6 +206,9 @@ quo_frames_draw (QuoFrames *self,
   QuoScene *scene = quo_scene_new (self->metrics);
 
   self->view.time = time_of (self, nth);
+  /* A verdict must not appear before the operations that it is about. */
+  self->view.hides_future = quo_diagram_class (self->diagram)->shows_verdicts != NULL &&
+                            self->view.time < quo_run_end (quo_diagram_run (self->diagram));
   follow (self);
   quo_scene_push_clip (scene, 0, 0, self->view.width, self->view.height);
   quo_diagram_draw (self->diagram, &self->view, scene);

@@ -11,6 +11,7 @@
 #include "diagram/picture/picture-private.h"
 
 #include "diagram/picture/sheet.h"
+#include "diagram/picture/step.h"
 #include "diagram/shared/moment.h"
 #include "diagram/shared/palette.h"
 
@@ -27,6 +28,10 @@
 
 /* Steps in which a picture is made smaller until all is on it. */
 #define SHRINK_STEPS   12
+
+/* A narration step that does not fit is drawn smaller by this factor, down to this scale. */
+#define STEP_SHRINK    0.88
+#define STEP_SCALE_MIN 0.7
 
 /* Nobody reads a page that is drawn smaller. It becomes an overview. */
 #define SCALE_MIN      0.4
@@ -49,12 +54,15 @@ typedef struct
   QuoStrip           strip;
   double             room;  /* for the strip on one page */
   gboolean           is_excerpt; /* only a part of the strip fits */
+  QuoPictureStep    *step;  /* that the page illustrates; or NULL */
+  gboolean           cuts_step; /* its subject does not fit */
 } Pages;
 
 static void
 pages_clear (Pages *self)
 {
   g_clear_pointer (&self->footnote, g_free);
+  g_clear_pointer (&self->step, quo_picture_step_free);
   quo_sheet_clear (&self->sheet);
 }
 
@@ -93,6 +101,7 @@ lay_out (Pages  *self,
                            - quo_sheet_foot (&self->sheet, self->footnote), 1);
   /* A view that counts as cropped does not choose an excerpt by itself. */
   self->view.full_width = self->is_paged ? self->view.width : 0;
+  self->cuts_step = !quo_picture_step_show (self->step, &self->view);
   find_strip (self);
 }
 
@@ -176,6 +185,12 @@ lay_out_readable (Pages *self)
   if (may_scale (self) && self->picture->is_whole && !self->is_paged)
     grow (self);
   fit_across (self);
+  if (self->step != NULL && quo_diagram_class (self->diagram)->rows != NULL)
+    {
+      while (self->cuts_step && may_scale (self) && self->scale * STEP_SHRINK >= STEP_SCALE_MIN)
+        lay_out (self, self->scale * STEP_SHRINK);
+      return;
+    }
   if (self->has_strip)
     fill_page (self);
   if (!self->picture->is_whole)
@@ -364,6 +379,8 @@ draw_page (Pages  *self,
     quo_scene_pop_clip (scene);
   if (excerpt != NULL || view.is_overview)
     quo_scene_add_omission (scene, view.is_overview ? footnote : excerpt);
+  if (self->cuts_step)
+    quo_picture_step_report (scene);
   quo_scene_shift (scene, self->sheet.margin, self->sheet.head);
   if (n_pages > 1)
     {
@@ -377,6 +394,23 @@ draw_page (Pages  *self,
     draw_roles (self, scene);
   quo_scene_set_scale (scene, self->scale);
   return scene;
+}
+
+/* A page illustrates the narration step of its moment, unless it has a sentence of its own. The
+ * default figure draws the whole run up to that moment. */
+static QuoPictureStep *
+find_step (QuoDiagram       *diagram,
+           const QuoPicture *picture)
+{
+  if (picture->is_whole && (quo_diagram_class (diagram) != quo_diagram_class_find ("figure") ||
+                            picture->subtitle == NULL))
+    return NULL;
+
+  const QuoStoryStep *step = quo_picture_step (picture, quo_diagram_run (diagram), picture->time);
+
+  if (step == NULL || (picture->subtitle != NULL && g_strcmp0 (picture->subtitle, step->text) != 0))
+    return NULL;
+  return quo_picture_step_new (diagram, picture, picture->time);
 }
 
 /**
@@ -397,7 +431,8 @@ quo_picture_draw_page (QuoDiagram       *diagram,
   g_return_val_if_fail (diagram != NULL && picture != NULL && metrics != NULL, NULL);
   g_return_val_if_fail (picture->width > 0 && picture->height > 0, NULL);
 
-  g_auto(Pages) self = { .diagram = diagram, .picture = picture, .metrics = metrics };
+  g_auto(Pages) self = { .diagram = diagram, .picture = picture, .metrics = metrics,
+                         .step = find_step (diagram, picture) };
 
   /* The footnote depends on the layout, and the layout on the height of the footnote. */
   for (guint i = 0; i < 3; i++)

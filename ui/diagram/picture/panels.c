@@ -4,6 +4,7 @@
 
 #include "diagram/picture/picture-private.h"
 #include "diagram/picture/sheet.h"
+#include "diagram/picture/step.h"
 #include "diagram/shared/moment.h"
 #include "diagram/shared/wrap.h"
 #include "scene/finish.h"
@@ -41,7 +42,17 @@ typedef struct
   double caption_height;
   guint n_lines;
   double tally_height; /* 0 if no panel leaves anything out */
+  QuoPictureStep *steps[QUO_FIGURE_PANELS_MAX]; /* that the panels illustrate; or NULL */
 } Grid;
+
+static void
+grid_clear (Grid *self)
+{
+  for (guint i = 0; i < QUO_FIGURE_PANELS_MAX; i++)
+    quo_picture_step_free (self->steps[i]);
+}
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Grid, grid_clear)
 
 static const char *
 caption_of (const Grid *self, guint nth)
@@ -157,8 +168,9 @@ choose_grid (Grid *self, double height, gboolean may_grow)
   return self->n_rows * (self->view.height + card_frame (self) + GAP) - GAP;
 }
 
+/* @scene gets the report if the panel's step does not fit. It may be NULL. */
 static QuoView
-view_of (const Grid *self, guint nth)
+view_of (const Grid *self, guint nth, QuoScene *scene)
 {
   QuoView view = self->view;
 
@@ -176,7 +188,14 @@ view_of (const Grid *self, guint nth)
       view.to = MAX (view.time, 1);
       view.from = previous < view.to ? previous : 0;
     }
-  quo_diagram_follow (self->diagram, &view);
+  gboolean has_rows = quo_diagram_class (self->diagram)->rows != NULL;
+
+  if (has_rows)
+    view.to = MAX (view.time, 1);
+  if (!quo_picture_step_show (self->steps[nth], &view) && scene != NULL)
+    quo_picture_step_report (scene);
+  if (self->steps[nth] == NULL || !has_rows)
+    quo_diagram_follow (self->diagram, &view);
   return view;
 }
 
@@ -184,19 +203,8 @@ view_of (const Grid *self, guint nth)
 static char *
 tally_of (const Grid *self, guint nth)
 {
-  QuoView view = view_of (self, nth);
-  QuoStrip past;
+  QuoView view = view_of (self, nth, NULL);
 
-  if (!quo_view_shows (&view, QUO_FIGURE_COUNTS))
-    return NULL;
-  if (quo_diagram_strip (self->diagram, &view, 0, MAX (view.time, 1), &past))
-    {
-      view.full_width = view.width;
-      if (past.is_sideways)
-        view.width = CLAMP (past.to - view.x, 1, view.width);
-      else
-        view.height = CLAMP (past.to - view.y, 1, view.height);
-    }
   return quo_diagram_tally (self->diagram, &view);
 }
 
@@ -275,7 +283,7 @@ draw_panel (const Grid *self, guint nth, QuoScene *scene, QuoPoint origin)
   double x = origin.x + self->names + column * (self->view.width + 2 * PAD + GAP);
   double y = origin.y + row * (self->view.height + card_frame (self) + GAP);
   g_autoptr (QuoScene) body = quo_scene_new (self->metrics);
-  QuoView view = view_of (self, nth);
+  QuoView view = view_of (self, nth, scene);
 
   draw_card (self, nth, scene, (QuoPoint){ (float) x, (float) y });
   quo_scene_push_clip (body, -PAD, 0, view.width + 2 * PAD, view.height);
@@ -323,6 +331,9 @@ grid_init (Grid *self, QuoDiagram *diagram, const QuoPicture *picture, QuoMetric
                        | QUO_FIGURE_CARDS | QUO_FIGURE_MODELS;
   self->view.is_bare = TRUE;
   self->view.hides_future = quo_diagram_class (diagram)->strip != NULL;
+  for (guint i = 0; i < picture->n_panels; i++)
+    if (picture->captions[i] == NULL)
+      self->steps[i] = quo_picture_step_new (diagram, picture, picture->panels[i]);
   find_need (self);
 
   g_autoptr (QuoScene) unused = quo_scene_new (metrics);
@@ -372,7 +383,7 @@ quo_picture_draw_panels (QuoDiagram *diagram, const QuoPicture *picture, QuoMetr
   g_autoptr (QuoScene) legend = quo_scene_new (metrics);
   g_auto (QuoSheet) sheet = { 0 };
   QuoScene *scene = quo_scene_new (metrics);
-  Grid grid;
+  g_auto (Grid) grid = { 0 };
 
   quo_sheet_init (&sheet, picture, metrics, (QuoBox){ 0, 0, (float) width, (float) height }, 1);
   sheet.width = width;

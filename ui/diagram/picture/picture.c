@@ -3,7 +3,6 @@
 
 #include "diagram/classes-private.h"
 #include "diagram/picture/sheet.h"
-#include "run/record.h"
 #include "scene/finish.h"
 
 #include <glib/gi18n-lib.h>
@@ -374,29 +373,4 @@ quo_picture_set_background (const QuoPicture *picture,
   quo_scene_use_paper (scene);
   if (picture->is_transparent)
     quo_scene_remove_background (scene);
-}
-
-/**
- * quo_picture_step:
- *
- * Returns: (transfer none) (nullable): the narration step that is in force at @time; %NULL
- *   before the first, or if the narration was written for another run
- */
-const QuoStoryStep *
-quo_picture_step (const QuoPicture *picture,
-                  QuoRun           *run,
-                  QuoTime           time)
-{
-  QuoScenario *scenario = quo_run_scenario (run);
-  g_autoptr(QuoScenario) other = quo_record_told (scenario);
-  const QuoStoryStep *found = NULL;
-
-  for (guint i = 0; other == NULL && !picture->is_bare && i < quo_scenario_n_story (scenario); i++)
-    {
-      const QuoStoryStep *step = quo_scenario_story (scenario, i);
-
-      if (step->at <= time && (found == NULL || step->at >= found->at))
-        found = step;
-    }
-  return found;
 }

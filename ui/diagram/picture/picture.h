@@ -74,5 +74,8 @@ void       quo_picture_set_background (const QuoPicture *picture,
 const QuoStoryStep *quo_picture_step  (const QuoPicture *picture,
                                        QuoRun           *run,
                                        QuoTime           time);
+gboolean   quo_picture_step_has_order (const QuoPicture *picture,
+                                       QuoRun           *run,
+                                       QuoTime           time);
 
 G_END_DECLS

@@ -107,7 +107,7 @@ quo_sequence_frame_begin (QuoSequenceFrame *frame)
     frame->from = 0;
   frame->from = MIN (frame->from, frame->n_past);
   frame->to = MIN (frame->to, frame->n_past);
-  gboolean is_large = view->hides_future && frame->spacing >= LARGE_SPACING;
+  gboolean is_large = view->hides_future && !view->is_picture && frame->spacing >= LARGE_SPACING;
   frame->font = is_large ? QUO_FONT_BODY : QUO_FONT_SMALL;
   frame->strong_font = is_large ? QUO_FONT_STRONG : QUO_FONT_SMALL_STRONG;
   find_crowds (frame);
@@ -149,12 +149,15 @@ quo_sequence_draw_body (QuoSequenceFrame *frame)
   quo_sequence_draw_walls (frame);
   if (self->crowds->len > 0 && frame->spacing >= QUO_CROWD_SPACING)
     quo_sequence_draw_density (frame);
-  if (!frame->is_dense)
+  if (!frame->is_dense && !frame->rows.is_sketch)
     quo_sequence_draw_numbers (frame);
   if (!frame->is_dense)
     quo_sequence_draw_messages (frame);
   if (frame->rows.is_sketch)
-    quo_sequence_draw_statements (frame);
+    {
+      quo_sequence_draw_statements (frame);
+      quo_sequence_draw_numbers (frame);
+    }
   else if (!frame->is_dense)
     quo_sequence_draw_events (frame);
   quo_sequence_draw_counts (frame);
@@ -185,7 +188,7 @@ quo_sequence_try_labels (QuoSequence *self,
   whole.width = MAX (view->width, frame.gutter + self->n * frame.spacing + QUO_SEQUENCE_RIGHT_ROOM
                                     + frame.margin);
   whole.height = quo_sequence_content_end (self, view, rows);
-  whole.time = quo_trace_end (self->trace);
+  whole.time = quo_view_ends_at_time (view) ? view->time : quo_trace_end (self->trace);
   whole.is_whole = TRUE;
   frame.view = &whole;
   frame.trial = trial;

@@ -211,6 +211,10 @@ quo_sequence_add_callouts (QuoSequence   *self,
       if ((problem->is_warning && self->shape.margin <= 0) ||
           is_common (self, problem->title))
         continue;
+      if (quo_view_ends_at_time (view) &&
+          (quo_trace_time (self->trace, problem->event) < view->from ||
+           quo_trace_time (self->trace, problem->event) > view->to))
+        continue;
       QuoStop *stop = g_new0 (QuoStop, 1);
       *stop = (QuoStop) { .title = problem->title, .event = problem->event,
                           .text = problem->text, .style = quo_problem_style (problem) };
@@ -694,10 +698,12 @@ quo_sequence_draw_callouts (QuoSequenceFrame *frame)
     draw_callout (frame, &g_array_index (callouts, QuoCallout, i));
 }
 
-/* Draws the number on the side of the lifeline away from the request. */
+/* Draws the number on the side of the lifeline away from the request, or at the corner of the
+ * note that declares the operation. */
 static void
 draw_number (QuoSequenceFrame *frame,
              guint32           call,
+             QuoStyle          style,
              guint             number)
 {
   QuoTrace *trace = frame->self->trace;
@@ -713,7 +719,10 @@ draw_number (QuoSequenceFrame *frame,
       if (quo_sequence_x (frame, send.to) < x)
         away = -away;
     }
-  draw_badge (frame, QUO_STYLE_BAD, quo_thing_id (QUO_THING_EVENT, call), x + away, y, number);
+  x += away;
+  if (frame->rows.is_sketch)
+    quo_sequence_find_note (frame, call, &x, &y);
+  draw_badge (frame, style, quo_thing_id (QUO_THING_EVENT, call), x, y, number);
 }
 
 /* Numbers the operations that break the model that a person asked about, as the history
@@ -736,6 +745,8 @@ quo_sequence_draw_numbers (QuoSequenceFrame *frame)
       guint32 call = o->call_event[verdict->operations[i]];
       if (call >= frame->from && call < frame->to && quo_rows_shows (&frame->rows, call) &&
           quo_sequence_sees_column (frame, quo_trace_node (self->trace, call)))
-        draw_number (frame, call, i + 1);
+        draw_number (frame, call,
+                     verdict->operations[i] == verdict->culprit ? QUO_STYLE_BAD
+                                                                : QUO_STYLE_TEXT_STRONG, i + 1);
     }
 }

@@ -147,7 +147,8 @@ quo_sequence_order_columns (QuoSequence   *self,
 {
   guint n_nodes = quo_trace_n_nodes (self->trace);
   guint n_all = n_nodes + quo_trace_n_clients (self->trace);
-  gboolean is_lean = view != NULL && view->is_picture && view->is_whole && !view->is_overview &&
+  gboolean is_lean = view != NULL && view->is_picture && !view->is_overview &&
+                     (view->is_whole || quo_view_ends_at_time (view)) &&
                      !view->has_all_lifelines && self->sketch == NULL && fold != NULL &&
                      (n_all > FREE_COLUMNS ||
                       (view->width > 0 && n_all * FREE_SPACING > view->width));

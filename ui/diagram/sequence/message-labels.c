@@ -43,6 +43,9 @@
 #define LINES_MAX 6
 #define WIDTH_MIN 140.0
 
+/* A label up to this width stays on one line, px. */
+#define UNBROKEN_MAX 56.0
+
 typedef struct
 {
   QuoArrow arrow;
@@ -283,8 +286,10 @@ break_label (QuoSequenceFrame *frame, const char *head, const char *detail, doub
     = quo_wrap_strictly (metrics, frame->font, text, MAX (width, WIDTH_MIN), LINES_MAX);
   guint n_lines = g_strv_length (lines);
 
-  /* Two lines are balanced, and a name without contents is broken even if it is short. */
-  if (n_lines == 2 ? strchr (text, ' ') != NULL : n_lines == 1 && *detail == '\0')
+  /* Two lines are balanced. A name without contents is broken unless it is very short. */
+  if (n_lines == 2 ? strchr (text, ' ') != NULL
+                   : n_lines == 1 && *detail == '\0'
+                       && quo_metrics_get_width (metrics, frame->font, 0, text) > UNBROKEN_MAX)
     {
       g_strfreev (lines);
       lines = quo_wrap_in_two (metrics, frame->font, text, width);
@@ -329,8 +334,11 @@ label_group (QuoSequenceFrame *frame, Group *group)
       return;
     }
 
+  /* The reason for a loss takes a line of its own, and is wider than most names. */
   g_autofree char *broken
-    = break_label (frame, first->head, first->detail, fabs (arrow->x2 - arrow->x1) - 12);
+    = !group->is_delivered && first->is_for_client
+        ? NULL
+        : break_label (frame, first->head, first->detail, fabs (arrow->x2 - arrow->x1) - 12);
   g_autofree char *whole = add_fate (group, broken != NULL ? broken : first->text, "\n");
   const char *lines = strchr (whole, '\n') != NULL ? whole : NULL;
   int priority = !group->is_subject              ? QUO_PRIORITY_ROUTINE

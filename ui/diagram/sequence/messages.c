@@ -17,6 +17,7 @@
 #define INVOKES_BEHIND 64  /* operations that are searched for the one that a response ends */
 #define SEEN_MIN       6.0 /* px of an arrow that must be in sight for it to have a label */
 #define CROSS_SIZE     9.0
+#define SHARE_MIN      0.35
 #define COPY_SAG       14.0
 
 static void
@@ -57,6 +58,9 @@ end_in_flight (const QuoSequenceFrame *frame,
     end_lost (frame, arrival, &whole);
 
   double share = CLAMP ((frame->now - whole.y1) / MAX (whole.y2 - whole.y1, 1e-3), 0, 1);
+  /* In a picture, a message that has just left still needs an arrow for its label. */
+  if (frame->view->is_picture)
+    share = MAX (share, SHARE_MIN);
   arrow->x2 = whole.x1 + (whole.x2 - whole.x1) * share;
   arrow->y2 = whole.y1 + (whole.y2 - whole.y1) * share;
   arrow->head = QUO_HEAD_DOT;

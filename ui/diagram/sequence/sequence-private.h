@@ -380,5 +380,9 @@ void quo_sequence_draw_ticks (QuoSequenceFrame *frame);
 
 /* statements.c */
 void quo_sequence_draw_statements (QuoSequenceFrame *frame);
+void quo_sequence_find_note       (QuoSequenceFrame *frame,
+                                   guint32           event,
+                                   double           *ret_x,
+                                   double           *ret_y);
 
 G_END_DECLS

@@ -106,7 +106,8 @@ shape_rows (QuoSequence   *self,
             QuoRows       *rows)
 {
   /* A picture of a time range is cropped, so its height says nothing about the page. */
-  gboolean fills = view->is_picture && view->from <= 0 && view->to <= 0;
+  gboolean fills = quo_view_ends_at_time (view) ||
+                   (view->is_picture && view->from <= 0 && view->to <= 0);
   QuoSequenceShape shape = {
     .width = MAX (view->width, 0), .height = fills ? MAX (view->height, 0) : 0,
     .margin = quo_sequence_margin (self, view), .row = rows->row_height,
@@ -148,7 +149,8 @@ lay_out_rows (gpointer       data,
   QuoSequence *self = data;
 
   quo_rows_make (ret_rows, self->index, &self->fold, view,
-                 view->hides_future && self->sketch == NULL ? LESSON_ROW : ROW_HEIGHT,
+                 view->hides_future && !view->is_picture && self->sketch == NULL ? LESSON_ROW
+                                                                                 : ROW_HEIGHT,
                  FLIGHT_HEIGHT);
   ret_rows->start = QUO_SEQUENCE_HEAD_HEIGHT + TOP_ROOM;
   quo_sequence_order_columns (self, view, ret_rows->fold);
@@ -236,7 +238,7 @@ sequence_tally (gpointer       data,
 
   lay_out_rows (self, view, &rows);
   return quo_sequence_add_hidden (
-    self, quo_rows_tally (&rows, view->y + QUO_SEQUENCE_HEAD_HEIGHT, view->y + view->height));
+    self, quo_rows_tally (&rows, view, view->y + QUO_SEQUENCE_HEAD_HEIGHT, view->y + view->height));
 }
 
 static void

@@ -6,6 +6,7 @@
 
 #define BOTTOM_ROOM    40.0
 #define LEGEND_ROOM    38.0 /* below the last row of a picture */
+#define CURSOR_ROOM    14.0 /* for the labels of messages that have just left */
 #define MARGIN         224.0
 #define MARGIN_SPACING 84.0 /* least column width that allows a margin */
 #define TIGHT_SPACING  40.0 /* the same in a picture */
@@ -78,7 +79,7 @@ quo_sequence_column_width (QuoSequence *self, const QuoView *view)
   if (view->is_overview)
     return MAX (fair, 1e-3);
   /* Columns that are wide enough leave room for the notes of the last one. */
-  if (self->n <= 12 && !view->hides_future && self->sketch == NULL)
+  if (self->n <= 12 && (!view->hides_future || view->is_picture) && self->sketch == NULL)
     fair = MAX (fair - QUO_SEQUENCE_NOTE_ROOM / self->n, MIN (fair, SPACING));
   double least = self->n <= 16 ? 62 : self->n <= 100 ? 40 : 20;
   if (view->is_whole && quo_sequence_margin (self, view) > 0)
@@ -99,8 +100,12 @@ quo_sequence_end (QuoSequence *self, const QuoView *view, const QuoRows *rows)
 {
   gboolean has_legend = quo_view_shows (view, QUO_FIGURE_LEGEND)
                         && !quo_trace_declaration (self->trace)->has_free_text;
+  double end = quo_rows_end_y (rows);
 
-  return quo_rows_end_y (rows)
+  if (quo_view_ends_at_time (view))
+    end = MAX (quo_rows_cursor_y (rows, view->time) + CURSOR_ROOM,
+               quo_sequence_callouts_end (self, rows, view->time));
+  return end
          + (!view->is_picture ? BOTTOM_ROOM
             : has_legend      ? LEGEND_ROOM
                               : QUO_SEQUENCE_RIGHT_ROOM);

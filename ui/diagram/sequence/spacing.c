@@ -302,6 +302,8 @@ fill_height (Spacer *spacer)
 
   for (guint32 row = 1; row < spacer->n_rows; row++)
     length += spacer->steps[row] * spacer->rows->row_height;
+  if (quo_view_ends_at_time (spacer->view))
+    length = quo_rows_time_y (spacer->rows, spacer->view->time) - quo_rows_row_y (spacer->rows, 0);
 
   double stretch = MIN (1 + spare / MAX (length, 1), most);
 
@@ -313,7 +315,7 @@ fill_height (Spacer *spacer)
       spare = self->shape.height - quo_sequence_end (self, spacer->view, spacer->rows);
       if (spare >= -0.01 && !lacks_room (spacer, QUO_TRIAL_LENIENT, room))
         return;
-      stretch -= spare < -0.01 ? (2 - spare) / length : (stretch - 1) / 8;
+      stretch -= spare < -0.01 ? (2 - spare) / MAX (length, 1) : (stretch - 1) / 8;
     }
   place_rows (spacer, 1);
 }

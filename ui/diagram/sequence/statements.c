@@ -11,6 +11,9 @@
 /* A text moves aside in such steps to let a sloped arrow pass, px. */
 #define SHIFT 8.0
 
+/* Zoomed out further, the text of a sloped arrow shrinks like the others. */
+#define LABEL_SCALE_MIN 0.7
+
 /* Draws one piece. Its coordinates are px of the sketch, with y from the piece's top. */
 typedef struct
 {
@@ -92,8 +95,8 @@ find_middle (const Brush *brush)
   return start;
 }
 
-/* The text of a delayed message runs along its arrow. Failing that, it stands above the tail,
- * where its row has room for it. */
+/* The text of a delayed message runs along its arrow, if need be across other arrows. If it is too
+ * long for that, it stands above the tail, where its row has room for it. */
 static void
 label_delayed (const Brush    *brush,
                const QuoArrow *arrow)
@@ -101,7 +104,8 @@ label_delayed (const Brush    *brush,
   QuoSequenceFrame *frame = brush->frame;
   QuoSequence *self = frame->self;
   g_autofree char *text = g_strjoinv ("\n", brush->piece->lines);
-  QuoLabel label = { .text = text, .style = QUO_STYLE_TEXT, .id = brush->id };
+  QuoLabel label = { .text = text, .style = QUO_STYLE_TEXT, .id = brush->id,
+                     .font = brush->scale < 1 ? QUO_FONT_SMALL : QUO_FONT_BODY };
   guint group = quo_sequence_group (frame, "%u", brush->piece->event);
   double width = quo_labels_width (self->labels, &label);
   QuoLabelSpot spot = { (float) (arrow->x2 >= arrow->x1 ? arrow->x1 + PAD
@@ -111,6 +115,11 @@ label_delayed (const Brush    *brush,
   quo_labeler_set_owner (self->labeler, brush->piece->event + 1);
   if (quo_sequence_label_along (frame, QUO_PRIORITY_MESSAGE, label, arrow))
     quo_labeler_group (self->labeler, group, 0);
+  if (quo_sequence_label_along (frame, QUO_PRIORITY_CRAMPED + 1, label, arrow))
+    {
+      quo_labeler_group (self->labeler, group, 0);
+      quo_labeler_insist (self->labeler);
+    }
   quo_labeler_set_owner (self->labeler, 0);
   spot.x = (float) MAX (MIN (spot.x, frame->view->width - width), 0);
   quo_labels_add (self->labels, QUO_PRIORITY_CRAMPED, &label, &spot, 1, PAD);
@@ -132,7 +141,7 @@ draw_message (const Brush *brush)
   gboolean has_arrow = (is_moving || piece->is_delayed) &&
                        quo_sequence_arrow (frame, piece->event, arrival, &arrow);
 
-  if (has_arrow && piece->is_delayed && brush->scale >= 1 && piece->width > 0)
+  if (has_arrow && piece->is_delayed && brush->scale >= LABEL_SCALE_MIN && piece->width > 0)
     label_delayed (brush, &arrow);
   else
     draw_lines (brush, (QuoPen) { .align = QUO_ALIGN_MIDDLE, .plate = TRUE }, find_middle (brush),
@@ -252,4 +261,24 @@ quo_sequence_draw_statements (QuoSequenceFrame *frame)
       if (bottom >= frame->head)
         draw_piece (&brush, bottom);
     }
+}
+
+/* Finds the top left corner of the note that stands for @event, view px. Without such a note, the
+ * outputs are untouched. */
+void
+quo_sequence_find_note (QuoSequenceFrame *frame,
+                        guint32           event,
+                        double           *ret_x,
+                        double           *ret_y)
+{
+  const QuoSketch *sketch = frame->self->sketch;
+  double scale = frame->spacing / sketch->spacing;
+
+  for (const QuoPiece *piece = sketch->pieces; piece < sketch->pieces + sketch->n_pieces; piece++)
+    if (piece->statement->kind != QUO_STATEMENT_MESSAGE && piece->statement->word == NULL &&
+        piece->statement->time == quo_trace_time (frame->self->trace, event))
+      {
+        *ret_x = frame->gutter - frame->view->x + piece->left * scale - PAD / 2;
+        *ret_y = quo_rows_row_y (&frame->rows, piece->row) - piece->height * scale - frame->view->y;
+      }
 }

@@ -4,16 +4,47 @@
 
 #include "sim/trace-annotations.h"
 
+#include <glib/gi18n-lib.h>
+
+/* Returns the length of one step of a run without times, or 0 if it has times. A history without
+ * timestamps numbers its events. @run may be NULL. */
+QuoTime
+quo_moment_step_length (QuoRun *run)
+{
+  if (run == NULL)
+    return 0;
+  if (quo_run_trace (run) != NULL)
+    return quo_trace_step_length (quo_run_trace (run));
+  return quo_history_has_timestamps (quo_run_history (run)) ? 0 : 1;
+}
+
+/* The first statement of a trace is one step after its start, but a history starts with an event. */
+static guint
+first_step (QuoRun *run)
+{
+  return quo_run_trace (run) != NULL ? 0 : 1;
+}
+
+/* Returns when @step begins in @run, which has no times. */
+QuoTime
+quo_moment_step_time (QuoRun *run, guint step)
+{
+  return (step - MIN (step, first_step (run))) * quo_moment_step_length (run);
+}
+
 /* @run may be NULL. */
 gboolean
 quo_moment_is_step (QuoRun *run)
 {
-  return run != NULL && quo_trace_step_length (quo_run_trace (run)) > 0;
+  return quo_moment_step_length (run) > 0;
 }
 
 /* Returns: (transfer full): "step 3", or @time with @n_digits significant digits */
 char *
 quo_moment_text (QuoRun *run, QuoTime time, int n_digits)
 {
-  return quo_trace_time_text (run != NULL ? quo_run_trace (run) : NULL, time, n_digits);
+  if (quo_moment_is_step (run))
+    return g_strdup_printf (_ ("step %u"),
+                            first_step (run) + (guint) (time / quo_moment_step_length (run)));
+  return quo_time_format_short (time, n_digits);
 }

@@ -7,6 +7,8 @@
 
 G_BEGIN_DECLS
 
+QuoTime quo_moment_step_length (QuoRun *run);
+QuoTime quo_moment_step_time (QuoRun *run, guint step);
 gboolean quo_moment_is_step (QuoRun *run);
 char *quo_moment_text (QuoRun *run, QuoTime time, int n_digits);
 

@@ -30,6 +30,7 @@ quo_rows_make (QuoRows        *self,
     .is_to_scale = view->is_to_scale,
     .ns_per_px = quo_trace_index_typical_flight (index) / (flight_px * zoom),
     .row_height = row_px * zoom,
+    .until = quo_view_ends_at_time (view) ? view->time : 0,
   };
   if (view->lowest == QUO_LEVEL_ROUTINE || view->focus == NULL ||
       (view->is_picture && view->is_to_scale && quo_view_is_filtered (view)) ||
@@ -307,6 +308,9 @@ folded_time_y (const QuoRows *self,
   if (time <= from || to <= from)
     return y;
   double part = MIN ((double) (time - from) / (double) (to - from), 1);
+  /* The end of a picture keeps clear of the last row, which would seem to happen then. */
+  if (time == self->until)
+    part = MAX (part, next < count ? 0.4 : 1);
   return y + part * (quo_rows_row_y (self, next) - y);
 }
 
@@ -538,6 +542,7 @@ is_row_within (const QuoRows *self,
 
 /**
  * quo_rows_tally:
+ * @view: a picture of one moment counts nothing after that moment
  * @from: content px
  * @to: content px
  *
@@ -546,6 +551,7 @@ is_row_within (const QuoRows *self,
  */
 char *
 quo_rows_tally (const QuoRows *self,
+                const QuoView *view,
                 double         from,
                 double         to)
 {
@@ -560,9 +566,12 @@ quo_rows_tally (const QuoRows *self,
     first = 0;
   if (end < n_rows && !is_row_within (self, end))
     end = n_rows;
+  guint32 last = quo_rows_event_of (self, end);
+  if (view->is_picture && !view->is_whole)
+    last = MIN (last, quo_trace_find (self->trace, view->time));
   /* What is counted before the first row belongs to the beginning. */
   guint n = quo_fold_count (self->fold, first == 0 ? 0 : quo_rows_event_of (self, first),
-                            quo_rows_event_of (self, end), &omitted);
+                            last, &omitted);
   guint n_omitted = omitted.n_periodic + omitted.n_other;
   if (quo_fold_is_only (self->fold))
     return g_strdup_printf (_("messages matching the filter: %u of %u"), n - n_omitted, n);

@@ -15,6 +15,13 @@ G_BEGIN_DECLS
 /* In the window, a longer run has a row for every moment. Choosing would take too long. */
 #define QUO_ROWS_FOLDED_MAX 4000000
 
+/* Whether @view is a picture that ends at its time, as a panel or a narration step does. */
+static inline gboolean
+quo_view_ends_at_time (const QuoView *view)
+{
+  return view->is_picture && view->hides_future && view->to > 0;
+}
+
 /* Room kept free before the first row at or after a moment. */
 typedef struct
 {
@@ -35,6 +42,7 @@ struct _QuoRows
   gboolean       is_sketch; /* what a row shows stands above it */
   double         ns_per_px;
   double         row_height;
+  QuoTime        until; /* the time at which a picture ends, or 0 */
   double         start; /* of time 0 or row 0 */
   /* The position of each row and of the end, in row heights. NULL means the default. */
   const double  *offsets;
@@ -89,6 +97,7 @@ double    quo_rows_cut        (const QuoRows  *self,
                                double          from,
                                double          to);
 char     *quo_rows_tally      (const QuoRows  *self,
+                               const QuoView  *view,
                                double          from,
                                double          to);
 void      quo_rows_narrow     (const QuoRows  *self,

@@ -314,7 +314,7 @@ space_tally (gpointer       data,
 
   if (excerpt != NULL)
     return quo_space_excerpt_tally (self, view, &rows, excerpt);
-  return quo_rows_tally (&rows, view->x + self->lanes.gutter, view->x + view->width);
+  return quo_rows_tally (&rows, view, view->x + self->lanes.gutter, view->x + view->width);
 }
 
 /* A short run is as wide as its labels need. A longer one is a strip, or an excerpt. */

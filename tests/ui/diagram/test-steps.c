@@ -1,0 +1,231 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Pictures of one moment: they draw and label the subject of their narration step. */
+
+#include "fixture.h"
+
+#include "common/sample.h"
+#include "export/defaults-private.h"
+#include "scene/scene-private.h"
+#include "sim/describe.h"
+
+#include <math.h>
+#include <string.h>
+
+/* The height of the title, the sentence and the heads together is never less, layout px. */
+#define HEAD_MIN 60
+
+static QuoScene *
+draw (QuoRun *run, const char *view, QuoPicture picture)
+{
+  QuoExportRequest request
+    = { .run = run, .view = view != NULL ? quo_diagram_class_find (view) : NULL, .picture = picture };
+  g_autoptr (GStringChunk) kept = g_string_chunk_new (256);
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (GError) error = NULL;
+
+  request.picture.is_folded = TRUE;
+  if (view != NULL)
+    quo_export_set_page (&request.picture, "slide");
+  quo_export_fill_in (&request, kept);
+
+  g_autoptr (QuoDiagram) diagram = quo_diagram_new (request.view, run, metrics);
+  g_autoptr (GPtrArray) scenes
+    = quo_export_draw (diagram, &request.picture, FALSE, metrics, &error);
+
+  g_assert_no_error (error);
+  return quo_scene_ref (scenes->pdata[0]);
+}
+
+/* Returns the message that @item stands for, if it is a label or an arrow, as asked, on the page. */
+static guint32
+message_of (QuoScene *scene, QuoTrace *trace, guint item, gboolean is_text)
+{
+  guint64 id = quo_scene_get_id (scene, item);
+  QuoBox box = quo_scene_get_bounds (scene, item);
+
+  if ((quo_scene_get_primitive (scene, item) == QUO_PRIMITIVE_TEXT) != is_text
+      || quo_thing_kind (id) != QUO_THING_EVENT
+      || quo_trace_kind (trace, (guint32) quo_thing_index (id)) != QUO_EVENT_SEND || box.x < 0
+      || box.y < HEAD_MIN || box.x + box.width > quo_scene_get_width (scene)
+      || box.y + box.height > quo_scene_get_height (scene))
+    return QUO_NO_EVENT;
+  return (guint32) quo_thing_index (id);
+}
+
+static gboolean
+is_drawn (QuoScene *scene, QuoTrace *trace, guint32 send)
+{
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (message_of (scene, trace, i, FALSE) == send)
+      return TRUE;
+  return FALSE;
+}
+
+/* The equal messages of a broadcast share a label, and so do the equal responses to it. */
+static gboolean
+is_labelled (QuoScene *scene, QuoTrace *trace, const QuoEvent *send)
+{
+  g_autoptr (GString) wanted = g_string_new (NULL), label = g_string_new (NULL);
+
+  quo_describe_message (trace, send, wanted);
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    {
+      guint32 message = message_of (scene, trace, i, TRUE);
+      QuoEvent other;
+
+      if (message == QUO_NO_EVENT)
+        continue;
+      quo_trace_read (trace, message, &other);
+      quo_describe_message (trace, &other, g_string_truncate (label, 0));
+      if (g_string_equal (label, wanted) && (other.node == send->node || other.to == send->to))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Returns the number of messages in the subject of step @nth. */
+static guint
+check_step (QuoRun *run, guint nth, const char *view, QuoPicture picture)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  const QuoStoryStep *step = quo_scenario_story (quo_run_scenario (run), nth);
+  g_autoptr (QuoRelevance) levels = quo_relevance_new_for_step (run, nth);
+  guint n = 0;
+
+  picture.time = step->at;
+
+  g_autoptr (QuoScene) scene = draw (run, view, picture);
+
+  for (guint32 i = 0; i < quo_trace_find (trace, step->at); i++)
+    {
+      QuoEvent send;
+
+      quo_trace_read (trace, i, &send);
+      if (send.kind != QUO_EVENT_SEND || quo_relevance_level (levels, i) != QUO_LEVEL_SUBJECT)
+        continue;
+      n++;
+      if (!is_drawn (scene, trace, i))
+        g_test_fail_printf ("step %u, %s: message %u is not drawn", nth + 1, view, i);
+      else if (!is_labelled (scene, trace, &send))
+        g_test_fail_printf ("step %u, %s: message %u has no label", nth + 1, view, i);
+    }
+  return n;
+}
+
+static void
+bundled_steps_show_their_subject (gconstpointer path)
+{
+  g_autoptr (QuoScenario) scenario = quo_scenario_new_from_file (path, NULL);
+  g_autoptr (QuoRun) run = scenario_run (scenario);
+  guint n = quo_scenario_n_story (scenario), n_messages = 0;
+
+  /* Of two steps at one time, a picture has the later. */
+  for (guint i = 0; i < n; i++)
+    if (i + 1 == n || quo_scenario_story (scenario, i + 1)->at > quo_scenario_story (scenario, i)->at)
+      n_messages += check_step (run, i, "sequence", (QuoPicture){ 0 });
+  g_test_message ("%u steps, %u messages", n, n_messages);
+}
+
+static QuoRun *
+run_raft (void)
+{
+  g_autofree char *json = g_strdup (
+    "{'quorate': 1, 'protocol': 'raft', 'until': '1s',"
+    " 'nodes': [{'id': 'A'}, {'id': 'B'}, {'id': 'C'}],"
+    " 'script': [{'at': '10ms', 'do': 'fire', 'node': 'A', 'timer': 'election'},"
+    "            {'at': '700ms', 'do': 'crash', 'node': 'A'}],"
+    " 'story': [{'at': '100ms', 'text': 'B and C vote.', 'focus': ['kind:RequestVoteReply']},"
+    "           {'at': '485ms', 'text': 'In flight.', 'focus': ['from:A to:B time:>450ms']},"
+    "           {'at': '600ms', 'text': 'A leads.', 'focus': ['from:A to:C time:>560ms']}]}");
+
+  return fixture_run (g_strdelimit (json, "'", '"'));
+}
+
+static void
+routine_subject_is_in_every_view (void)
+{
+  static const char *const views[] = { "sequence", "space-time", "network", "figure", NULL };
+  g_autoptr (QuoRun) run = run_raft ();
+
+  for (guint i = 0; i < G_N_ELEMENTS (views); i++)
+    for (guint nth = 0; nth < 3; nth++)
+      g_assert_cmpuint (check_step (run, nth, views[i], (QuoPicture){ 0 }), >, 0);
+}
+
+static void
+panels_show_their_subjects (void)
+{
+  g_autoptr (QuoRun) run = run_raft ();
+  QuoPicture picture = {
+    .n_panels = 3, .panels = { 100 * QUO_MILLISECOND, 485 * QUO_MILLISECOND, 600 * QUO_MILLISECOND }
+  };
+
+  for (guint nth = 0; nth < 3; nth++)
+    {
+      g_assert_cmpuint (check_step (run, nth, "sequence", picture), >, 0);
+      g_assert_cmpuint (check_step (run, nth, "network", picture), >, 0);
+    }
+}
+
+static void
+step_ends_with_what_could_refute_it (void)
+{
+  g_autoptr (QuoRun) run = run_raft ();
+  QuoPicture picture = { 0 };
+
+  g_assert_cmpstr (quo_picture_step (&picture, run, 485 * QUO_MILLISECOND)->text, ==, "In flight.");
+  g_assert_null (quo_picture_step (&picture, run, 500 * QUO_MILLISECOND));
+  g_assert_cmpstr (quo_picture_step (&picture, run, 699 * QUO_MILLISECOND)->text, ==, "A leads.");
+  g_assert_null (quo_picture_step (&picture, run, 700 * QUO_MILLISECOND));
+}
+
+static QuoBox
+find_participant (QuoScene *scene, QuoRun *run, const char *name)
+{
+  guint64 id = quo_thing_id (QUO_THING_PARTICIPANT, quo_scenario_find (quo_run_scenario (run), name));
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (quo_scene_get_id (scene, i) == id)
+      return quo_scene_get_bounds (scene, i);
+  g_error ("%s is not drawn", name);
+}
+
+static void
+client_stands_at_the_node_that_serves_it (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("experiments/postgresql-async-standby");
+  g_autoptr (QuoScene) scene = draw (run, "network", (QuoPicture){ .time = 813 * QUO_MILLISECOND });
+  QuoBox alice = find_participant (scene, run, "alice");
+  QuoBox a = find_participant (scene, run, "A"), b = find_participant (scene, run, "B");
+
+  g_assert_cmpfloat (2 * hypotf (alice.x - b.x, alice.y - b.y), <,
+                     hypotf (alice.x - a.x, alice.y - a.y));
+}
+
+int
+main (int argc, char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+
+  g_autoptr (GPtrArray) paths = scenario_paths ("scenarios");
+
+  g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/experiments"));
+  g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/papers"));
+  g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/presets"));
+  for (guint i = 0; i < paths->len; i++)
+    {
+      g_autoptr (QuoScenario) scenario = quo_scenario_new_from_file (paths->pdata[i], NULL);
+
+      if (quo_scenario_n_story (scenario) > 0 && sample_has (i, 8))
+        scenario_add_case ("/steps/bundled", paths->pdata[i], "show-their-subject",
+                           bundled_steps_show_their_subject);
+    }
+  g_test_add_func ("/steps/routine-subject-is-in-every-view", routine_subject_is_in_every_view);
+  g_test_add_func ("/steps/panels-show-their-subjects", panels_show_their_subjects);
+  g_test_add_func ("/steps/step-ends-with-what-could-refute-it",
+                   step_ends_with_what_could_refute_it);
+  g_test_add_func ("/steps/client-stands-at-the-node-that-serves-it",
+                   client_stands_at_the_node_that_serves_it);
+  return g_test_run ();
+}
