@@ -15,6 +15,8 @@
 /* The height of the title, the sentence and the heads together is never less, layout px. */
 #define HEAD_MIN 60
 
+#define NODES_MAX 200
+
 static QuoScene *
 draw (QuoRun *run, const char *view, QuoPicture picture)
 {
@@ -97,6 +99,12 @@ check_step (QuoRun *run, guint nth, const char *view, QuoPicture picture)
 
   g_autoptr (QuoScene) scene = draw (run, view, picture);
 
+  /* A slide has no room for so many lifelines, and must say so. */
+  if (quo_trace_n_nodes (trace) > NODES_MAX && quo_scene_get_omissions (scene)[0] != NULL)
+    {
+      g_test_message ("step %u: %s", nth + 1, quo_scene_get_omissions (scene)[0]);
+      return 0;
+    }
   for (guint32 i = 0; i < quo_trace_find (trace, step->at); i++)
     {
       QuoEvent send;

@@ -29,9 +29,8 @@
 /* Steps in which a picture is made smaller until all is on it. */
 #define SHRINK_STEPS   12
 
-/* A narration step that does not fit is drawn smaller by this factor, down to this scale. */
+/* A narration step that does not fit is drawn smaller by this factor at a time. */
 #define STEP_SHRINK    0.88
-#define STEP_SCALE_MIN 0.7
 
 /* Nobody reads a page that is drawn smaller. It becomes an overview. */
 #define SCALE_MIN      0.4
@@ -187,7 +186,7 @@ lay_out_readable (Pages *self)
   fit_across (self);
   if (self->step != NULL && quo_diagram_class (self->diagram)->rows != NULL)
     {
-      while (self->cuts_step && may_scale (self) && self->scale * STEP_SHRINK >= STEP_SCALE_MIN)
+      while (self->cuts_step && may_scale (self) && self->scale * STEP_SHRINK >= SCALE_MIN)
         lay_out (self, self->scale * STEP_SHRINK);
       return;
     }

@@ -17,7 +17,9 @@
 #define INVOKES_BEHIND 64  /* operations that are searched for the one that a response ends */
 #define SEEN_MIN       6.0 /* px of an arrow that must be in sight for it to have a label */
 #define CROSS_SIZE     9.0
-#define SHARE_MIN      0.35
+#define SHARE_MIN      0.3 /* of its way that a picture draws of a message in flight */
+#define SHARE_MAX      0.9
+#define DROP_MIN       8.0
 #define COPY_SAG       14.0
 
 static void
@@ -58,11 +60,18 @@ end_in_flight (const QuoSequenceFrame *frame,
     end_lost (frame, arrival, &whole);
 
   double share = CLAMP ((frame->now - whole.y1) / MAX (whole.y2 - whole.y1, 1e-3), 0, 1);
-  /* In a picture, a message that has just left still needs an arrow for its label. */
-  if (frame->view->is_picture)
-    share = MAX (share, SHARE_MIN);
-  arrow->x2 = whole.x1 + (whole.x2 - whole.x1) * share;
   arrow->y2 = whole.y1 + (whole.y2 - whole.y1) * share;
+  /* In a picture, even a message that has just left needs an arrow for its label. */
+  if (frame->view->is_picture)
+    {
+      QuoTrace *trace = frame->self->trace;
+      QuoTime sent = quo_trace_time (trace, quo_trace_cause (trace, arrival));
+
+      share = SHARE_MIN + (SHARE_MAX - SHARE_MIN) * (double) (frame->view->time - sent)
+                          / (double) MAX (quo_trace_time (trace, arrival) - sent, 1);
+      arrow->y2 = MAX (arrow->y2, whole.y1 + DROP_MIN);
+    }
+  arrow->x2 = whole.x1 + (whole.x2 - whole.x1) * share;
   arrow->head = QUO_HEAD_DOT;
   arrow->is_in_flight = TRUE;
 }
