@@ -86,6 +86,7 @@ quo_cli_load_run (const char    *file,
   run = loaded->run != NULL ? g_steal_pointer (&loaded->run)
                             : quo_cli_simulate (loaded->scenario, file);
   warnings = quo_run_warnings (run);
+  quo_run_add_focus_warnings (run, warnings);
   quo_cli_warnings (warnings);
   quo_run_set_overrides (run, quo_cli_bounds ());
 

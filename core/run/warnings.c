@@ -3,6 +3,9 @@
 #include "run/warnings.h"
 
 #include "base/each.h"
+#include "run/narration.h"
+#include "run/record.h"
+#include "scenario/focus.h"
 #include "sim/caps.h"
 #include "sim/misses.h"
 
@@ -156,4 +159,72 @@ quo_run_warnings (QuoRun *self)
   add_short_wait (warnings, self);
 
   return warnings;
+}
+
+/* Tries the events from which quo_relevance_new_for_step() takes a step's subject. */
+static gboolean
+matches_in_step (QuoTrace *trace, const QuoNarration *narration, QuoFind *filter)
+{
+  for (guint32 i = narration->end; i-- > 0;)
+    {
+      QuoEventKind kind = quo_trace_kind (trace, i);
+      gboolean is_in_step = i >= narration->first
+                              ? kind != QUO_EVENT_DELIVER && kind != QUO_EVENT_LOSE
+                              : (kind == QUO_EVENT_SEND || kind == QUO_EVENT_INVOKE)
+                                  && quo_trace_peer (trace, i) >= narration->first;
+
+      if (is_in_step && quo_find_matches (filter, i))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static void
+add_unmatched_filters (GPtrArray *warnings, QuoRun *run, guint step)
+{
+  QuoScenario *scenario = quo_run_scenario (run);
+  const QuoJson *story = quo_json_get (quo_scenario_json (scenario), "story");
+  const QuoJson *focus = quo_json_get (quo_json_nth (story, step), "focus");
+  g_autoptr (GPtrArray) filters = quo_scenario_focus (scenario, step, quo_run_trace (run));
+  g_auto (QuoNarration) narration = { 0 };
+
+  if (filters == NULL)
+    return;
+  quo_narration_init (&narration, run, step);
+  for (guint i = 0; i < filters->len; i++)
+    {
+      if (matches_in_step (quo_run_trace (run), &narration, filters->pdata[i]))
+        continue;
+
+      g_autofree char *time = quo_time_format_short (quo_scenario_story (scenario, step)->at, 6);
+      g_autofree char *message = g_strdup_printf (
+        _ ("the filter “%s” matches nothing between the previous narration step and %s"),
+        quo_json_text (quo_json_nth (focus, i)), time);
+
+      quo_warnings_add (warnings, scenario, "unmatched-focus", quo_json_nth (focus, i), message);
+    }
+}
+
+/**
+ * quo_run_add_focus_warnings:
+ * @self: a finished run
+ * @warnings: (element-type QuoWarning): from quo_run_warnings()
+ *
+ * Adds the “focus” filters that match nothing in their step. A narration describes one run, so this
+ * does not apply to the runs of a sweep or a search, and adds nothing if the scenario was changed.
+ */
+void
+quo_run_add_focus_warnings (QuoRun *self, GPtrArray *warnings)
+{
+  g_return_if_fail (self != NULL && warnings != NULL);
+
+  QuoScenario *scenario = quo_run_scenario (self);
+  g_autoptr (QuoScenario) original = quo_record_told (scenario);
+
+  if (scenario == NULL || original != NULL || quo_run_is_cut_short (self)
+      || quo_run_status (self) == QUO_SIM_CANCELLED)
+    return;
+  for (guint i = 0; i < quo_scenario_n_story (scenario); i++)
+    if (quo_scenario_story (scenario, i)->at <= quo_scenario_until (scenario))
+      add_unmatched_filters (warnings, self, i);
 }

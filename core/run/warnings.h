@@ -7,5 +7,6 @@
 G_BEGIN_DECLS
 
 GPtrArray *quo_run_warnings (QuoRun *self);
+void quo_run_add_focus_warnings (QuoRun *self, GPtrArray *warnings);
 
 G_END_DECLS
