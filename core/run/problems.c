@@ -195,6 +195,12 @@ add_violations (QuoProblems *self,
     }
 }
 
+static char *
+violation_title (const QuoVerdict *verdict)
+{
+  return g_strdup_printf (_("%s is violated"), quo_model_noun (verdict->model));
+}
+
 static void
 add_outcome (QuoProblems      *self,
              QuoRun           *run,
@@ -205,7 +211,11 @@ add_outcome (QuoProblems      *self,
       outcome->event >= quo_trace_length (self->trace) ||
       quo_trace_kind (self->trace, outcome->event) == QUO_EVENT_VIOLATION)
     return;
-  quo_problems_add (self, outcome->event, outcome->caption, outcome->finding);
+
+  g_autofree char *title = outcome->check != NULL ? violation_title (outcome->check)
+                                                  : g_strdup (outcome->caption);
+
+  quo_problems_add (self, outcome->event, title, outcome->finding);
   if (outcome->check == NULL)
     return;
 
@@ -256,7 +266,7 @@ add_verdict (QuoProblems *self,
     return;
   guint32 call = o->call_event[verdict->culprit];
   guint32 end = o->return_event[verdict->culprit];
-  g_autofree char *title = quo_violation_title (verdict);
+  g_autofree char *title = violation_title (verdict);
   /* The scenario's own expectation has said it already. */
   if (quo_problems_answer (self, call) == NULL)
     {
@@ -299,6 +309,16 @@ add_old_answers (QuoProblems *self,
     {
       if (ages[i] <= 0)
         continue;
+      /* The times of such a trace only count its steps. */
+      if (quo_trace_step_length (self->trace) > 0)
+        {
+          g_autofree char *untimed = g_strdup_printf (
+            _("A newer write was acknowledged before %s began the read."),
+            quo_history_process_label (history, o->process[i]));
+
+          add_warning (self, o, i, _("Stale read"), untimed, _("stale"));
+          continue;
+        }
       g_autofree char *age = quo_time_format_short (ages[i], 3);
       /* Translators: an answer, as in “old by 20 ms”. */
       g_autofree char *mark = g_strdup_printf (_("stale by %s"), age);
