@@ -3,7 +3,7 @@
 /*
  * Sequence diagrams in Mermaid and PlantUML are folded as the sequence view folds them.
  * Neither notation has sloped arrows, so a message stands where it arrives: then what it
- * brings about follows it. In Mermaid, it stands earlier if it is part of a race; see races.h.
+ * brings about follows it. In Mermaid, it stands where it is sent; see races.h.
  */
 
 #include "export/notation.h"
@@ -150,14 +150,13 @@ put_line (Writer     *self,
   g_string_append_c (self->body, '\n');
 }
 
-/* Writes the messages that @participant sent before @event. */
+/* Writes the messages that were sent before @event. */
 static void
 put_earlier_sends (Writer  *self,
-                   guint    participant,
                    guint32  event)
 {
   if (self->races != NULL)
-    quo_races_flush (self->races, participant, quo_trace_time (self->trace, event));
+    quo_races_flush (self->races, quo_trace_time (self->trace, event));
 }
 
 static void
@@ -165,7 +164,7 @@ put_note (Writer         *self,
           const QuoEvent *event,
           const char     *text)
 {
-  put_earlier_sends (self, event->node, event->index);
+  put_earlier_sends (self, event->index);
   put_line (self, event->node, NULL, event->node, text);
 }
 
@@ -173,8 +172,8 @@ static void
 put_wide_note (Writer     *self,
                const char *text)
 {
-  for (guint i = 0; self->races != NULL && i < self->n_participants; i++)
-    quo_races_flush (self->races, i, QUO_TIME_NEVER);
+  if (self->races != NULL)
+    quo_races_flush (self->races, QUO_TIME_NEVER);
   put_line (self, 0, NULL, quo_trace_n_nodes (self->trace) - 1, text);
 }
 
@@ -237,7 +236,7 @@ put_traffic (Writer         *self,
 {
   if (event->kind == QUO_EVENT_SEND && event->peer == QUO_NO_EVENT)
     {
-      put_earlier_sends (self, event->node, event->index);
+      put_earlier_sends (self, event->index);
       put_message (self, event);
     }
   else if (event->kind != QUO_EVENT_SEND && self->races == NULL)

@@ -29,6 +29,7 @@ struct _QuoRaces
   gpointer user_data;
   Participant *participants;
   guint n_participants;
+  GQueue sends;         /* of all participants, oldest first; some are no longer held */
   GArray *early;        /* Early, in the order of the lines */
   GHashTable *early_of; /* a send to its index + 1, until the message ends */
   guint n_lines;
@@ -49,6 +50,7 @@ quo_races_new (QuoTrace *trace, GString *body, QuoRaceWriter write, gpointer use
                       user_data,
                       g_new0 (Participant, n),
                       n,
+                      G_QUEUE_INIT,
                       g_array_new (FALSE, FALSE, sizeof (Early)),
                       g_hash_table_new (NULL, NULL) };
   return self;
@@ -59,6 +61,7 @@ quo_races_free (QuoRaces *self)
 {
   for (guint i = 0; i < self->n_participants; i++)
     g_queue_clear (&self->participants[i].held);
+  g_queue_clear (&self->sends);
   g_hash_table_unref (self->early_of);
   g_array_unref (self->early);
   g_free (self->participants);
@@ -79,6 +82,7 @@ quo_races_hold (QuoRaces *self, guint32 send)
 {
   g_queue_push_tail (&self->participants[quo_trace_node (self->trace, send)].held,
                      GUINT_TO_POINTER (send));
+  g_queue_push_tail (&self->sends, GUINT_TO_POINTER (send));
 }
 
 static void
@@ -94,14 +98,30 @@ write_early (QuoRaces *self, guint32 send)
                        GUINT_TO_POINTER (self->early->len));
 }
 
-/* Writes what @participant has sent @before a time. Events of one instant may change places. */
+/* Writes what was sent @before a time. Events of one instant may change places. */
 void
-quo_races_flush (QuoRaces *self, guint participant, QuoTime before)
+quo_races_flush (QuoRaces *self, QuoTime before)
+{
+  while (self->sends.head != NULL
+         && quo_trace_time (self->trace, GPOINTER_TO_UINT (self->sends.head->data)) < before)
+    {
+      guint32 send = GPOINTER_TO_UINT (g_queue_pop_head (&self->sends));
+      GQueue *held = &self->participants[quo_trace_node (self->trace, send)].held;
+
+      if (held->head != NULL && GPOINTER_TO_UINT (held->head->data) == send)
+        write_early (self, GPOINTER_TO_UINT (g_queue_pop_head (held)));
+    }
+}
+
+/* Writes all that @participant has sent, after what others sent earlier. */
+static void
+flush_participant (QuoRaces *self, guint participant)
 {
   GQueue *held = &self->participants[participant].held;
 
-  while (held->head != NULL
-         && quo_trace_time (self->trace, GPOINTER_TO_UINT (held->head->data)) < before)
+  if (held->tail != NULL)
+    quo_races_flush (self, quo_trace_time (self->trace, GPOINTER_TO_UINT (held->tail->data)));
+  while (held->head != NULL)
     write_early (self, GPOINTER_TO_UINT (g_queue_pop_head (held)));
 }
 
@@ -110,6 +130,8 @@ quo_races_flush (QuoRaces *self, guint participant, QuoTime before)
 static void
 take (QuoRaces *self, const QuoEvent *send)
 {
+  quo_races_flush (self, send->time);
+
   GQueue *held = &self->participants[send->node].held;
   GList *own = g_queue_find (held, GUINT_TO_POINTER (send->index));
 
@@ -119,7 +141,7 @@ take (QuoRaces *self, const QuoEvent *send)
 
       next = link->next;
       quo_trace_read (self->trace, GPOINTER_TO_UINT (link->data), &other);
-      if (other.time == send->time && other.to != send->to)
+      if (other.to != send->to)
         continue;
       g_queue_delete_link (held, link);
       write_early (self, other.index);
@@ -161,7 +183,7 @@ quo_races_end_message (QuoRaces *self, guint32 end)
 
   quo_trace_read (self->trace, quo_trace_cause (self->trace, end), &send);
   if (is_delivery)
-    quo_races_flush (self, send.to, QUO_TIME_NEVER);
+    flush_participant (self, send.to);
 
   /* A duplicate gets a line of its own. */
   gpointer key = GUINT_TO_POINTER (send.index);

@@ -3,9 +3,9 @@
 
 /*
  * Places the messages of a run among the lines of a Mermaid diagram, where one line stands for both
- * the send and the arrival. A send is held until its message arrives, unless its sender does
- * something later first. The line is then written early, and a comment delays the arrival. So each
- * participant's events are read back in their order.
+ * the send and the arrival. A send is held until its message arrives, unless the line of something
+ * later is due first. The line is then written early, and a comment delays the arrival. So all
+ * sends, and each participant's events, are read back in their order.
  */
 
 #include "sim/trace.h"
@@ -25,7 +25,7 @@ QuoRaces *quo_races_new (QuoTrace *trace, GString *body, QuoRaceWriter write, gp
 void quo_races_free (QuoRaces *self);
 void quo_races_count_line (QuoRaces *self, gboolean is_written);
 void quo_races_hold (QuoRaces *self, guint32 send);
-void quo_races_flush (QuoRaces *self, guint participant, QuoTime before);
+void quo_races_flush (QuoRaces *self, QuoTime before);
 void quo_races_end_message (QuoRaces *self, guint32 end);
 guint quo_races_n_early (const QuoRaces *self);
 void quo_races_append_body (const QuoRaces *self, GString *out);

@@ -126,11 +126,51 @@ list_traffic (QuoTrace *trace, const char *name)
   return g_string_free (out, FALSE);
 }
 
+static char *
+name_link (QuoTrace *trace, guint32 index)
+{
+  char from[32], to[32];
+  QuoEvent send;
+
+  quo_trace_read (trace, index, &send);
+  return g_strconcat (quo_trace_label (trace, send.node, from), " ",
+                      quo_trace_label (trace, send.to, to), NULL);
+}
+
+/* The nth message on a link of @copy is the nth on that link of @trace. */
+static void
+assert_sends_keep_their_order (QuoTrace *trace, QuoTrace *copy)
+{
+  g_autoptr (GHashTable) links
+    = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, (GDestroyNotify) g_queue_free);
+  QuoTime latest = 0;
+
+  for (guint32 i = 0; i < quo_trace_length (trace); i++)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_SEND)
+      {
+        g_autofree char *link = name_link (trace, i);
+
+        if (!g_hash_table_contains (links, link))
+          g_hash_table_insert (links, g_strdup (link), g_queue_new ());
+        g_queue_push_tail (g_hash_table_lookup (links, link), GUINT_TO_POINTER (i));
+      }
+  for (guint32 i = 0; i < quo_trace_length (copy); i++)
+    if (quo_trace_kind (copy, i) == QUO_EVENT_SEND)
+      {
+        g_autofree char *link = name_link (copy, i);
+        guint32 send = GPOINTER_TO_UINT (g_queue_pop_head (g_hash_table_lookup (links, link)));
+
+        g_assert_cmpint (quo_trace_time (trace, send), >=, latest);
+        latest = quo_trace_time (trace, send);
+      }
+}
+
 static void
 races_are_read_back_in_their_order (void)
 {
   static const char *const names[] = { "raft-split-vote", "raft-stale-read", "quorum-strict",
-                                       "best-effort-fill-race", "best-effort-out-of-order" };
+                                       "best-effort-fill-race", "best-effort-out-of-order",
+                                       "causal-broadcast-on-arrival", "bully-election" };
 
   for (guint i = 0; i < G_N_ELEMENTS (names); i++)
     {
@@ -142,6 +182,7 @@ races_are_read_back_in_their_order (void)
       char buffer[32];
 
       g_assert_nonnull (strstr (text, "%% quorate: arrives after"));
+      assert_sends_keep_their_order (trace, quo_run_trace (again));
       for (guint k = 0; k < quo_trace_n_nodes (trace) + quo_trace_n_clients (trace); k++)
         {
           g_autofree char *expected = list_traffic (trace, quo_trace_label (trace, k, buffer));
