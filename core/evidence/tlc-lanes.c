@@ -281,18 +281,20 @@ find_assignments (Behaviour *self,
 }
 
 /* Who acts is told by the first of these: the process that the action names, if it changes;
- * any process that changes; the messages; a global change; the action alone. Pools do
- * not count as changes, since a sender changes the inbox of another. */
+ * the process that the messages name, if it changes; any process that changes; the messages; a
+ * global change; the action alone. Pools do not count as changes, since a sender changes the inbox
+ * of another. */
 static QuoTlcStep
 find_step (Behaviour *self,
            guint      nth,
-           GArray    *assignments)
+           GArray    *assignments,
+           GHashTable *changed)
 {
   const QuoTlcState *state = self->states[nth];
   const char *name = quo_json_text (quo_json_get (state->action, "name"));
   int named = quo_evidence_find_lane (self->evidence, quo_json_text (quo_tlc_argument (state, 0)));
   int told = quo_tlc_network_compare (self->network, nth);
-  QuoTlcStep step = { state, name != NULL ? name : "Next", .lane = -1,
+  QuoTlcStep step = { state, name != NULL ? name : "Next", .lane = -1, .changed = changed,
                       .time = (state->record.rank - self->states[0]->record.rank) * QUO_TICK };
 
   for (guint i = 0; i < assignments->len; i++)
@@ -303,8 +305,11 @@ find_step (Behaviour *self,
       if (quo_tlc_network_has (self->network, variable))
         continue;
       step.has_effect = TRUE;
-      if (g_hash_table_contains (self->local, variable)
-          && (step.lane < 0 || (int) one->lane == named))
+      if (!g_hash_table_contains (self->local, variable))
+        continue;
+      g_hash_table_add (changed, GUINT_TO_POINTER (one->lane));
+      if (step.lane < 0 || (int) one->lane == named
+          || ((int) one->lane == told && step.lane != named))
         step.lane = (int) one->lane;
     }
   if (step.lane < 0)
@@ -395,7 +400,8 @@ add_state (Behaviour *self,
            guint      nth)
 {
   g_autoptr (GArray) assignments = find_assignments (self, nth);
-  QuoTlcStep step = find_step (self, nth, assignments);
+  g_autoptr (GHashTable) changed = g_hash_table_new (NULL, NULL);
+  QuoTlcStep step = find_step (self, nth, assignments, changed);
   guint32 action = nth > 0 ? add_action (self, &step, assignments) : QUO_NO_EVENT;
 
   quo_tlc_network_send (self->network, action);

@@ -32,6 +32,7 @@ struct _QuoTlcNetwork
   GPtrArray   *removed;
   gboolean     has_receipts;
   gboolean     has_arrows;
+  gboolean     has_inferred_losses;
 };
 
 static void
@@ -208,7 +209,7 @@ arrive (QuoTlcNetwork    *self,
         const QuoTlcStep *step,
         gboolean          is_lost)
 {
-  int to = is_lost ? copy->to : step->lane;
+  int to = is_lost || copy->to >= 0 ? copy->to : step->lane;
   guint32 send = add_send (self, copy, to);
 
   self->has_receipts = TRUE;
@@ -222,9 +223,10 @@ arrive (QuoTlcNetwork    *self,
   return QUO_NO_EVENT;
 }
 
-/* Adds the arrows that end in @step. A message is lost when the action says so, when
- * another process takes it, or when it leaves a shared pool without any effect.
- * Returns: the last delivery, or QUO_NO_EVENT */
+/* Adds the arrows that end in @step. A message is lost when the action says so, when another
+ * process takes it and its recipient does not change, or when it leaves a shared pool without
+ * any effect.
+ * Returns: the last delivery to the process that acts, or QUO_NO_EVENT */
 guint32
 quo_tlc_network_receive (QuoTlcNetwork    *self,
                          const QuoTlcStep *step)
@@ -238,10 +240,15 @@ quo_tlc_network_receive (QuoTlcNetwork    *self,
   for (guint i = 0; i < self->removed->len; i++)
     {
       Copy *copy = self->removed->pdata[i];
+      gboolean is_for_other = copy->to >= 0 && copy->to != step->lane;
+      gboolean seems_lost
+        = is_for_other ? !g_hash_table_contains (step->changed, GINT_TO_POINTER (copy->to))
+                       : is_idle && copy->message->owners[0] < 0;
+      guint32 arrival = arrive (self, copy, step, loses || seems_lost);
 
-      delivery = arrive (self, copy, step,
-                         loses || (copy->to >= 0 && copy->to != step->lane)
-                         || (is_idle && copy->message->owners[0] < 0));
+      self->has_inferred_losses |= seems_lost && !loses && copy->from >= 0 && copy->to >= 0;
+      if (!is_for_other && arrival != QUO_NO_EVENT)
+        delivery = arrival;
     }
   g_ptr_array_set_size (self->removed, 0);
 
@@ -288,6 +295,10 @@ quo_tlc_network_finish (QuoTlcNetwork *self)
                          ? _("Messages are inferred from how the variables change.")
                          : _("The trace does not record when messages are received, so each "
                              "arrow ends at the earliest possible point of receipt."));
+  if (self->has_inferred_losses)
+    quo_evidence_remark (self->evidence, "%s",
+                         _("A message that is removed without changing its recipient is drawn as "
+                           "lost. The recipient may instead have ignored it."));
   g_ptr_array_unref (self->removed);
   g_ptr_array_unref (self->added);
   g_ptr_array_unref (self->staying);

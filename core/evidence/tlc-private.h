@@ -37,6 +37,7 @@ typedef struct
   int                lane;       /* that acts */
   QuoTime            time;
   gboolean           has_effect; /* it changes more than pools */
+  GHashTable        *changed;    /* the set of the processes whose own variables change */
 } QuoTlcStep;
 
 typedef struct _QuoTlcNetwork QuoTlcNetwork;

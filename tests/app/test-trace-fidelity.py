@@ -137,6 +137,22 @@ def a_reordered_message_is_not_sent_again():
     same(re.findall(r'step (\d) \w body.* (to b|from a)', text), [('1', 'to b'), ('3', 'from a')])
 
 
+def a_message_is_received_if_its_recipient_changes():
+    def outcome(action, a, b):
+        states = (('Init', 0, 0, '{}'), ('Next', 1, 0, '{[from |-> a, to |-> b]}'),
+                  (action, a, b, '{}'))
+        text = run('t.out', ''.join(
+            f'State {n + 1}: <{name}>\n/\\ pc = (a :> {a} @@ b :> {b})\n/\\ msgs = {pool}\n\n'
+            for n, (name, a, b, pool) in enumerate(states)), status=3)
+        return ': lost' in text, 'may instead have ignored' in text
+
+    for action in ('Next', 'Step(a)', 'Step(b)'):
+        same((action, outcome(action, 2, 1)), (action, (False, False)))
+    same(outcome('Next', 2, 0), (True, True))
+    same(outcome('Next', 1, 0), (True, True))
+    same(outcome('Drop', 1, 0), (True, False))
+
+
 if __name__ == '__main__':
     sys.exit(run_claims('/app/trace-fidelity', [
         every_kind_keeps_its_start_and_end,
@@ -146,4 +162,5 @@ if __name__ == '__main__':
         an_unfinished_span_has_no_duration,
         a_reordered_value_is_not_a_change,
         a_reordered_message_is_not_sent_again,
+        a_message_is_received_if_its_recipient_changes,
     ], sample_step=2))
