@@ -48,6 +48,7 @@ diagram_lib = static_library (
   'history/reason.c',
   'history/replicas.c',
   'history/requests.c',
+  'history/stretch.c',
   'history/strips.c',
   'history/texts.c',
   'history/time-axis.c',

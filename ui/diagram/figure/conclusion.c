@@ -250,7 +250,8 @@ find_takeover (QuoTraceIndex *index, guint32 fault, gint64 *ret_role)
       const QuoRoleSpan *spans = quo_trace_index_spans (index, node, quo_trace_length (trace), &n);
 
       for (guint i = 1; i < n; i++)
-        if (spans[i].event > fault && spans[i].event < first && quo_palette_is_leading (palette, spans[i].role)
+        if (spans[i].event > fault && spans[i].event < first
+            && quo_palette_is_leading (palette, spans[i].role)
             && !quo_palette_is_leading (palette, spans[i - 1].role))
           {
             first = spans[i].event;
@@ -267,14 +268,16 @@ find_reaction (QuoTrace *trace, guint32 fault)
   gboolean is_seen[256] = { FALSE };
   guint32 last = QUO_NO_EVENT;
 
-  for (guint32 i = fault + 1; i < quo_trace_length (trace) && quo_trace_kind (trace, i) != QUO_EVENT_CRASH; i++)
+  for (guint32 i = fault + 1;
+       i < quo_trace_length (trace) && quo_trace_kind (trace, i) != QUO_EVENT_CRASH; i++)
     {
       QuoEvent note;
 
       if (quo_trace_kind (trace, i) != QUO_EVENT_NOTE)
         continue;
       quo_trace_read (trace, i, &note);
-      if (quo_trace_declaration (trace)->notes[note.what].tone >= QUO_TONE_WARN && !is_seen[note.what % 256])
+      if (quo_trace_declaration (trace)->notes[note.what].tone >= QUO_TONE_WARN
+          && !is_seen[note.what % 256])
         last = i;
       is_seen[note.what % 256] = TRUE;
     }
@@ -301,12 +304,17 @@ reaction_text (QuoRun *run)
   if (event == QUO_NO_EVENT || (n > 1 && crashes[1] < event))
     return NULL;
 
-  g_autofree char *delay = quo_time_format_short (quo_trace_time (trace, event) - quo_trace_time (trace, crashes[0]), 3);
-  g_autofree char *sentence = takeover != QUO_NO_EVENT ? quo_figure_takeover_sentence (trace, quo_trace_index_palette (index), event, role)
-                                                       : quo_figure_event_sentence (trace, event);
+  g_autofree char *delay
+    = quo_time_format_short (quo_trace_time (trace, event) - quo_trace_time (trace, crashes[0]), 3);
+  g_autofree char *sentence
+    = takeover != QUO_NO_EVENT
+        ? quo_figure_takeover_sentence (trace, quo_trace_index_palette (index), event, role)
+        : quo_figure_event_sentence (trace, event);
 
   /* Translators: a duration, a node, and a sentence such as “S1 becomes leader.” */
-  return g_strdup_printf (_ ("%s after %s crashes, %s"), delay, quo_trace_label (trace, quo_trace_node (trace, crashes[0]), buffer), sentence);
+  return g_strdup_printf (_ ("%s after %s crashes, %s"), delay,
+                          quo_trace_label (trace, quo_trace_node (trace, crashes[0]), buffer),
+                          sentence);
 }
 
 static char *

@@ -41,7 +41,6 @@ typedef struct
   const QuoHistoryFrame *frame;
   GArray *operations; /* guint32, the most important first */
   GPtrArray *texts;   /* of each */
-  gboolean has_more;  /* there are too many to list */
   double width;
   double height;
 } Candidates;
@@ -89,11 +88,12 @@ is_candidate (const QuoHistoryFrame *frame, guint32 i)
   return o->call_event[i] != QUO_NO_EVENT && quo_find_matches_whole (view->find, o->call_event[i]);
 }
 
+/* Returns up to @n_max operations. */
 static GArray *
-list_operations (const QuoHistoryFrame *frame)
+list_operations (const QuoHistoryFrame *frame, guint n_max)
 {
   if (frame->is_zoomed)
-    return quo_history_rank_violation (frame, OPERATIONS_MAX + 1);
+    return quo_history_rank_violation (frame, n_max);
 
   GArray *operations = g_array_new (FALSE, FALSE, sizeof (guint32));
   guint32 selected = quo_history_find_selected (frame);
@@ -102,7 +102,7 @@ list_operations (const QuoHistoryFrame *frame)
         ? selected
         : 0;
 
-  for (guint32 i = first; i < frame->o->n && operations->len <= OPERATIONS_MAX; i++)
+  for (guint32 i = first; i < frame->o->n && operations->len < n_max; i++)
     if (is_candidate (frame, i))
       g_array_append_val (operations, i);
   return operations;
@@ -386,30 +386,52 @@ try_look (const Candidates *candidates, guint n, Look look)
   return self;
 }
 
+/* Returns how many of the operations may be drawn. */
+static guint
+describe_candidates (Candidates *self)
+{
+  g_ptr_array_set_size (self->texts, 0);
+  for (guint i = 0; i < MIN (self->operations->len, OPERATIONS_MAX); i++)
+    g_ptr_array_add (self->texts,
+                     quo_history_short_text (self->frame,
+                                             g_array_index (self->operations, guint32, i), TRUE));
+  return self->texts->len;
+}
+
+/* Returns an excerpt of as many operations as fit, or NULL. */
+static QuoExcerpt *
+try_part (Candidates candidates)
+{
+  const QuoHistoryFrame *frame = candidates.frame;
+  gboolean may_choose = !frame->is_zoomed && quo_history_find_selected (frame) == QUO_NO_OPERATION;
+  g_autoptr (GArray) operations = list_operations (frame, may_choose ? G_MAXUINT : OPERATIONS_MAX);
+  gboolean omits_failures = may_choose && quo_history_choose_stretch (frame, operations);
+  QuoExcerpt *self = NULL;
+
+  candidates.operations = operations;
+  for (guint n = describe_candidates (&candidates); self == NULL && n > 0; n--)
+    self = try_look (&candidates, n, partial_look);
+  if (self != NULL)
+    self->omits_failures = omits_failures;
+  return self;
+}
+
 /* Returns the excerpt that fills @width and is at most @height px high, or NULL. */
 QuoExcerpt *
 quo_excerpt_new (const QuoHistoryFrame *frame, double width, double height)
 {
-  g_autoptr (GArray) operations = list_operations (frame);
+  g_autoptr (GArray) operations = list_operations (frame, OPERATIONS_MAX + 1);
   g_autoptr (GPtrArray) texts = g_ptr_array_new_with_free_func (g_free);
-  Candidates candidates = { frame,
-                            operations,
-                            texts,
-                            operations->len > OPERATIONS_MAX,
-                            width - (frame->n_replicas > 0 ? MIN (CAUSE_ROOM, width / 6) : 0),
-                            height };
-  guint n = MIN (operations->len, OPERATIONS_MAX);
+  Candidates candidates
+    = { frame, operations, texts, width - (frame->n_replicas > 0 ? MIN (CAUSE_ROOM, width / 6) : 0),
+        height };
+  guint n = operations->len <= OPERATIONS_MAX ? describe_candidates (&candidates) : 0;
   QuoExcerpt *self = NULL;
 
-  for (guint i = 0; i < n; i++)
-    g_ptr_array_add (texts,
-                     quo_history_short_text (frame, g_array_index (operations, guint32, i), TRUE));
-  for (guint i = 0; i < G_N_ELEMENTS (looks) && self == NULL && n > 0 && !candidates.has_more; i++)
+  for (guint i = 0; i < G_N_ELEMENTS (looks) && self == NULL && n > 0; i++)
     if (frame->view->is_picture || looks[i].size <= partial_look.size)
       self = try_look (&candidates, n, looks[i]);
-  for (; self == NULL && n > 0 && quo_excerpt_may_omit (frame); n--)
-    self = try_look (&candidates, n, partial_look);
-  return self;
+  return self == NULL && quo_excerpt_may_omit (frame) ? try_part (candidates) : self;
 }
 
 void

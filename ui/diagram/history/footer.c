@@ -137,7 +137,10 @@ quo_history_footnote (const QuoHistoryFrame *frame)
                        n, frame->o->n);
       add_counter_sum (frame, text);
     }
-  else if (n < frame->o->n)
+  else if (excerpt != NULL && excerpt->omits_failures)
+    g_string_printf (text, _ ("Operations shown: %u of %u. Failed operations are left out."), n,
+                     frame->o->n);
+  else if (excerpt != NULL && n < frame->o->n)
     g_string_printf (text,
                      g_array_index (excerpt->bars, QuoExcerptBar, n - 1).operation == n - 1
                        ? _ ("Operations shown: the first %u of %u.")

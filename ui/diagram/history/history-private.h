@@ -102,6 +102,7 @@ typedef struct
   double   size;  /* of the labels, px */
   double   bar_height;
   gboolean is_to_scale;
+  gboolean omits_failures;
 } QuoExcerpt;
 
 typedef struct
@@ -302,5 +303,8 @@ gboolean quo_history_shows_verdicts (QuoRun *run);
 void quo_history_find_verdict (QuoHistoryFrame *frame);
 QuoHistoryAxis quo_history_violation_axis (const QuoHistoryFrame *frame);
 GArray *quo_history_rank_violation (const QuoHistoryFrame *frame, guint n_max);
+
+/* stretch.c */
+gboolean quo_history_choose_stretch (const QuoHistoryFrame *frame, GArray *operations);
 
 G_END_DECLS
