@@ -167,14 +167,9 @@ describe_run (QuoRun *run)
                                            "History of %u operations", n),
                               n);
     }
-  if (quo_run_scenario (run) != NULL)
-    return g_strdup (_ (quo_trace_declaration (trace)->title));
-
-  guint n = quo_trace_n_nodes (trace) + quo_trace_n_clients (trace);
-
-  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "Trace of %u participant",
-                                       "Trace of %u participants", n),
-                          n);
+  /* Nothing that is known of an imported trace would make a title. */
+  return quo_run_scenario (run) != NULL ? g_strdup (_ (quo_trace_declaration (trace)->title))
+                                        : NULL;
 }
 
 /* A sentence ends at a full stop that a capital letter follows. */
