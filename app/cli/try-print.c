@@ -4,6 +4,7 @@
 
 #include "base/each.h"
 #include "base/error.h"
+#include "base/shorten.h"
 #include "json.h"
 
 /* The text report lists this many alerts for each run. */
@@ -45,8 +46,8 @@ print_responses (const GPtrArray *responses)
   quo_each_pointer (const QuoExperimentResponse, response, responses)
     {
       g_autofree char *request = quo_shorten_text (response->request, QUO_SHOWN_VALUE);
-      g_autofree char *real = quo_shorten_text (response->real, QUO_SHOWN_VALUE);
-      g_autofree char *simulated = quo_shorten_text (response->simulated, QUO_SHOWN_VALUE);
+      g_autofree char *real = quo_shorten_value (response->real, QUO_SHOWN_VALUE);
+      g_autofree char *simulated = quo_shorten_value (response->simulated, QUO_SHOWN_VALUE);
 
       g_strv_builder_add_many (builder, response->is_same ? " " : "≠", response->client,
                                response->node, request, real, simulated, NULL);

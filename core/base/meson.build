@@ -13,6 +13,7 @@ base_sources = files (
   'names.c',
   'quantile.c',
   'random.c',
+  'shorten.c',
   'sort.c',
   'time.c',
 )

@@ -10,6 +10,7 @@
 
 #include "base/each.h"
 #include "base/error.h"
+#include "base/shorten.h"
 #include "experiment/anomalies-private.h"
 
 #include <glib/gi18n-lib.h>
@@ -154,7 +155,7 @@ describe_value (const Search *self, QuoValue value)
     return g_strdup (_ ("an empty value"));
   quo_history_describe_value (self->history, value, text);
 
-  return quo_shorten_text (text->str, QUO_SHOWN_VALUE);
+  return quo_shorten_value (text->str, QUO_SHOWN_VALUE);
 }
 
 static char *
@@ -162,7 +163,7 @@ describe_key (const Search *self, QuoValue key)
 {
   g_autofree char *text = quo_history_key_text (self->history, key);
 
-  return quo_shorten_text (text, QUO_SHOWN_VALUE);
+  return quo_shorten_value (text, QUO_SHOWN_VALUE);
 }
 
 static char *

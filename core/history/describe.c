@@ -54,7 +54,11 @@ quo_history_describe_value (QuoHistory *self,
         g_string_append_c (out, ' ');
       quo_history_describe_value (self, elements[i], out);
     }
-  g_string_append (out, n > N_ELEMENTS_MAX ? " …]" : "]");
+  if (n > N_ELEMENTS_MAX)
+    g_string_append_printf (g_string_append (out, " … "),
+                            g_dngettext (GETTEXT_PACKAGE, "%u more", "%u more", n - N_ELEMENTS_MAX),
+                            n - N_ELEMENTS_MAX);
+  g_string_append_c (out, ']');
 }
 
 static void

@@ -395,8 +395,12 @@ check_notes (Check *self)
   n = check_ids (self, "command", d->commands, sizeof *d->commands, KINDS_MAX);
   for (guint i = 0; i < n; i++)
     {
-      check_summary (self, "command", d->commands[i].id, d->commands[i].summary);
-      check_columns (self, d->commands[i].id, d->commands[i].fields, QUO_MAX_COLUMNS);
+      const QuoCommandSpec *command = &d->commands[i];
+      guint n_fields = check_columns (self, command->id, command->fields, QUO_MAX_COLUMNS);
+
+      check_summary (self, "command", command->id, command->summary);
+      check_label (self, command->id, command->label, command->fields, n_fields, FALSE);
+      check_cases (self, command->id, command->cases, command->fields, n_fields, FALSE);
     }
 }
 

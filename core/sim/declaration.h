@@ -222,6 +222,8 @@ typedef struct
   const char *summary;
   QuoColumn   fields[QUO_MAX_COLUMNS];
   gboolean    is_unsafe; /* it gives up the protocol's guarantees, so a search never issues it */
+  const char *label;     /* as in QuoNoteSpec; NULL: the id, followed by the fields */
+  const QuoLabelCase *cases;
 } QuoCommandSpec;
 
 typedef enum

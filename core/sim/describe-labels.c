@@ -5,6 +5,7 @@
 #include "sim/describe.h"
 
 #include "base/error.h"
+#include "base/shorten.h"
 #include "json/print.h"
 
 #include <glib/gi18n-lib.h>
@@ -65,9 +66,9 @@ quo_describe_name (QuoTrace *trace, gint64 name, GString *out)
       g_string_append (out, C_ ("value", "none"));
       return;
     }
-  text = quo_shorten_text (quo_names_get (quo_trace_names (trace), (guint32) name),
-                           quo_trace_declaration (trace)->has_free_text ? SHOWN_FREE_TEXT
-                                                                        : QUO_SHOWN_VALUE);
+  text = quo_shorten_value (quo_names_get (quo_trace_names (trace), (guint32) name),
+                            quo_trace_declaration (trace)->has_free_text ? SHOWN_FREE_TEXT
+                                                                         : QUO_SHOWN_VALUE);
   g_string_append (out, text);
 }
 
@@ -89,7 +90,7 @@ describe_body (QuoTrace *trace, gint64 name, GString *out)
         g_string_append_printf (text, " %s=", quo_json_key (body, i));
         quo_json_print (text, quo_json_nth (body, i));
       }
-  shown = quo_shorten_text (g_strchug (text->str), QUO_SHOWN_VALUE / 2);
+  shown = quo_shorten_value (g_strchug (text->str), QUO_SHOWN_VALUE / 2);
   visible = quo_visible_text (shown);
   g_string_append (out, *visible != '\0' ? visible : "—");
 }

@@ -411,45 +411,6 @@ describe_breaker (const QuoEvent *event,
     }
 }
 
-/* Whether the script left the field out. */
-static gboolean
-is_left_out (QuoTrace        *trace,
-             const QuoColumn *field,
-             gint64           value)
-{
-  return field->type == QUO_TYPE_NAME
-         && *quo_names_get (quo_trace_names (trace), (guint32) value) == '\0';
-}
-
-static void
-describe_command (QuoTrace       *trace,
-                  const QuoEvent *event,
-                  GString        *out)
-{
-  const QuoCommandSpec *spec =
-    &quo_trace_declaration (trace)->commands[event->what];
-  g_autoptr (GString) rest = g_string_new (NULL);
-
-  /* "send m1 to B": the object follows the verb, and the other fields are named. */
-  g_string_append (out, quo_declared_name (spec->id));
-  for (guint i = 0; i < event->n_values; i++)
-    {
-      const QuoColumn *field = &spec->fields[i];
-      gboolean is_object = g_str_equal (field->id, "name")
-                           || (i == 0 && g_str_equal (field->id, "value"));
-
-      if (is_left_out (trace, field, event->values[i]))
-        continue;
-      if (is_object)
-        g_string_append_c (out, ' ');
-      else
-        g_string_append_printf (rest, "%s %s ", rest->len > 0 ? "," : "",
-                                quo_declared_name (field->id));
-      quo_describe_value (trace, field, event->values[i], is_object ? out : rest);
-    }
-  g_string_append (out, rest->str);
-}
-
 /**
  * quo_describe_event:
  * @trace: a trace
@@ -485,7 +446,7 @@ quo_describe_event (QuoTrace       *trace,
                               quo_display_name (d->writes[event->what].id));
       break;
     case QUO_EVENT_COMMAND:
-      describe_command (trace, event, out);
+      quo_label_command (trace, event, out);
       break;
     case QUO_EVENT_LINKS:
       describe_links (trace, event, out);

@@ -5,6 +5,7 @@
 #include "sim/label-private.h"
 
 #include "base/error.h"
+#include "base/shorten.h"
 #include "json/print.h"
 
 #include <glib/gi18n-lib.h>
@@ -50,7 +51,7 @@ describe_scalar (const char *key, const QuoJson *value)
   else
     quo_json_print (text, value);
 
-  g_autofree char *shown = quo_shorten_text (text->str, QUO_SHOWN_VALUE / 2);
+  g_autofree char *shown = quo_shorten_value (text->str, QUO_SHOWN_VALUE / 2);
 
   return quo_visible_text (shown);
 }

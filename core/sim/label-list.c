@@ -6,6 +6,7 @@
 
 #include "base/each.h"
 #include "base/error.h"
+#include "base/shorten.h"
 #include "sim/parts.h"
 #include "sim/result.h"
 
@@ -46,7 +47,7 @@ static char *
 describe_part (const QuoPart *part)
 {
   g_autofree char *key = quo_shorten_text (part->key, QUO_SHOWN_VALUE);
-  g_autofree char *value = quo_shorten_text (part->is_write ? part->value : "", QUO_SHOWN_VALUE);
+  g_autofree char *value = quo_shorten_value (part->is_write ? part->value : "", QUO_SHOWN_VALUE);
 
   if (part->is_append)
     /* Translators: a value, then a key. */
@@ -81,7 +82,7 @@ add_results (QuoLabelList *self, const char *text)
                            is_absent && g_str_equal (value, QUO_PARTS_NOTHING) ? _ ("nothing")
                                                                                : value);
 
-      quo_label_list_take (&found, quo_shorten_text (item, QUO_SHOWN_VALUE));
+      quo_label_list_take (&found, quo_shorten_value (item, QUO_SHOWN_VALUE));
     }
   *self = found;
   return TRUE;
@@ -100,7 +101,7 @@ quo_label_list_add_text (QuoLabelList *self, const char *text)
         quo_label_list_take (self, describe_part (part));
     }
   else if (*text != '\0' && !add_results (self, text))
-    quo_label_list_take (self, quo_shorten_text (text, QUO_SHOWN_VALUE));
+    quo_label_list_take (self, quo_shorten_value (text, QUO_SHOWN_VALUE));
 }
 
 /* Adds "x = 1" and "y = 2" for the lists "x, y" and "1, 2". */
@@ -117,7 +118,7 @@ quo_label_list_add_pairs (QuoLabelList *self, const char *keys, const char *valu
       g_autofree char *pair
         = g_strconcat (is_list ? each_key[i] : keys, " = ", is_list ? each_value[i] : values, NULL);
 
-      quo_label_list_take (self, quo_shorten_text (pair, QUO_SHOWN_VALUE));
+      quo_label_list_take (self, quo_shorten_value (pair, QUO_SHOWN_VALUE));
     }
 }
 

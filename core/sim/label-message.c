@@ -286,3 +286,52 @@ quo_describe_note (QuoTrace *trace, const QuoEvent *note, GString *out)
 
   quo_label_fill (label != NULL ? _ (label) : spec->id, &fields, NULL, UNLIMITED, out);
 }
+
+/* Whether the script left the field out. */
+static gboolean
+is_left_out (QuoTrace *trace, const QuoColumn *field, gint64 value)
+{
+  return field->type == QUO_TYPE_NAME
+         && *quo_names_get (quo_trace_names (trace), (guint32) value) == '\0';
+}
+
+/* Writes the id and the fields of a command, whether it has a label or not. */
+void
+quo_label_plain_command (QuoTrace *trace, const QuoEvent *event, GString *out)
+{
+  const QuoCommandSpec *spec = &quo_trace_declaration (trace)->commands[event->what];
+  g_autoptr (GString) rest = g_string_new (NULL);
+
+  /* "send m1 to B": the object follows the verb, and the other fields are named. */
+  g_string_append (out, quo_declared_name (spec->id));
+  for (guint i = 0; i < event->n_values; i++)
+    {
+      const QuoColumn *field = &spec->fields[i];
+      gboolean is_object
+        = g_str_equal (field->id, "name") || (i == 0 && g_str_equal (field->id, "value"));
+
+      if (is_left_out (trace, field, event->values[i]))
+        continue;
+      if (is_object)
+        g_string_append_c (out, ' ');
+      else
+        g_string_append_printf (rest, "%s %s ", rest->len > 0 ? "," : "",
+                                quo_declared_name (field->id));
+      quo_describe_value (trace, field, event->values[i], is_object ? out : rest);
+    }
+  g_string_append (out, rest->str);
+}
+
+void
+quo_label_command (QuoTrace *trace, const QuoEvent *command, GString *out)
+{
+  const QuoCommandSpec *spec = &quo_trace_declaration (trace)->commands[command->what];
+  QuoLabelValues fields = { trace, command, spec->fields, command->values, command->n_values };
+  const QuoLabelCase *found = find_case (spec->cases, &fields);
+  const char *label = found != NULL ? found->label : spec->label;
+
+  if (label != NULL)
+    quo_label_fill (_ (label), &fields, NULL, UNLIMITED, out);
+  else
+    quo_label_plain_command (trace, command, out);
+}

@@ -2,7 +2,7 @@
 #pragma once
 
 /*
- * The labels of messages and notes.
+ * The labels of messages, notes and commands.
  *
  * A label is a template. That of a message has the form "head (detail)" or "head". The head names
  * a request or the outcome of a reply, and the detail says what the message carries.

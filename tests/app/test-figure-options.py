@@ -78,6 +78,11 @@ def file_name_is_no_title():
         assert 'secret' not in Picture(mermaid('secret.mmd', 3), *words).words
     assert 'stale-read' not in Picture('stale-read.edn').words
     assert 'Checkout' in Picture(mermaid('titled.mmd', 3, 'title Checkout')).texts
+    assert set(Picture(mermaid('untitled.mmd', 3)).texts) \
+        == set(Picture('titled.mmd').texts) - {'Checkout'}
+    Path('front.mmd').write_text('---\ntitle: Checkout\n---\nsequenceDiagram\nA->>B: m\n',
+                                 encoding='utf-8')
+    assert 'Checkout' in Picture('front.mmd').texts
 
 
 def short_diagram_uses_its_page():
@@ -331,6 +336,42 @@ def conclusion_hides_no_unexpected_violation():
     assert 'All is well.' not in words and 'is violated' in words, words
 
 
+def unmatched_focus_is_reported():
+    story = [{'at': '12ms', 'text': 'One.', 'focus': ['kind:RequestVote']},
+             {'at': '100ms', 'text': 'Two.', 'focus': ['kind:RequestVote', 'hartbeat']},
+             {'at': '900ms', 'text': 'Three.', 'focus': ['kind:RequestVote', 'kind:AppendEntries']}]
+    Path('f.json').write_text(json.dumps({
+        'quorate': 1, 'protocol': 'raft', 'until': '1s', 'nodes': ['A', 'B', 'C'], 'story': story,
+        'network': {'latency': '10ms'},
+        'script': [{'at': '10ms', 'do': 'fire', 'node': 'A', 'timer': 'election'}]}),
+        encoding='utf-8')
+    tap.same([(each['id'], each['pointer'])
+              for each in cli('run', 'f.json', '-fjson').json['warnings']],
+             [('unmatched-focus', '/story/1/focus/1'), ('unmatched-focus', '/story/2/focus/0')])
+    contains(Picture('f.json').err, 'f.json:1:', '“hartbeat” matches nothing')
+    assert 'matches nothing' not in cli('run', 'f.json', '--seed=9').err
+
+
+def command_has_a_label(protocol, command, label, former):
+    Path('c.json').write_text(json.dumps({
+        'quorate': 1, 'protocol': protocol, 'until': '1s', 'nodes': ['A', 'B', 'C'],
+        'script': [{'at': '10ms', 'node': 'A', **command}]}), encoding='utf-8')
+    for words in (label, former):
+        contains(cli('convert', 'c.json', '-fmermaid', f'--only="{words}"').out, f': {label}\n')
+
+
+def passing_history_shows_successes(n_failures):
+    lines = [f'9 :invoke :write {i}\n9 :fail :write {i}' for i in range(100, 150)]
+    for i in range(30):
+        lines += [f'0 :invoke :write {i}\n1 :invoke :read nil\n0 :ok :write {i}\n1 :ok :read {i}',
+                  *['9 :invoke :write 99\n9 :fail :write 99'] * n_failures]
+    Path('h.txt').write_text('\n'.join(lines) + '\n', encoding='utf-8')
+    words = Picture('h.txt').words
+    contains(words, 'read → 0', 'read → 2')
+    assert 'process 9' not in words, words
+    tap.same('Failed operations are left out' in words, n_failures > 0)
+
+
 sys.exit(run_claims('/app/figure-options', [
     *((default_figure_is_a_slide, source) for source in ('two-phase-commit', 'stale-read.edn')),
     text_follows_the_page_and_the_option, title_and_caption_can_be_replaced_and_hidden,
@@ -374,5 +415,13 @@ sys.exit(run_claims('/app/figure-options', [
     every_view_and_theme_can_be_stored, figures_do_not_change_the_run,
     *((conclusion_stands_for_the_expected_run, name)
       for name in ('two-phase-commit', 'bully-partition', 'best-effort-fill-race')),
-    conclusion_hides_no_unexpected_violation,
+    conclusion_hides_no_unexpected_violation, unmatched_focus_is_reported,
+    (command_has_a_label, 'saga', {'do': 'begin'}, 'begin saga', 'begin refused-by none'),
+    (command_has_a_label, 'gossip', {'do': 'update', 'key': 'x', 'value': '1'}, 'write x = 1',
+     'update key x, value 1'),
+    (command_has_a_label, 'gossip', {'do': 'tell', 'to': 'B'}, 'push updates to B', 'tell to B'),
+    (command_has_a_label, 'two-phase-commit', {'do': 'begin'}, 'begin transaction', 'begin'),
+    (command_has_a_label, 'raft', {'do': 'add-learner', 'server': 'C'}, 'add learner C',
+     'add-learner server C'),
+    (passing_history_shows_successes, 0), (passing_history_shows_successes, 3),
 ]))

@@ -277,7 +277,8 @@ static const QuoCommandSpec commands[] = {
   [COMMAND_BROADCAST]
     = { "broadcast", N_("Broadcast a message. If a key is given, the message writes a value to "
                         "that key"),
-        { { "value", QUO_TYPE_NAME }, { "key", QUO_TYPE_NAME } } },
+        { { "value", QUO_TYPE_NAME }, { "key", QUO_TYPE_NAME } },
+        .cases = QUO_CASES ({ "key!=", N_("broadcast {key} = {value}") }) },
   { NULL },
 };
 

@@ -117,10 +117,12 @@ static const QuoNoteSpec notes[] = {
 static const QuoCommandSpec commands[] = {
   [COMMAND_SNAPSHOT]
     = { "snapshot",
-        N_("The node initiates a snapshot, unless it is still recording one") },
+        N_("The node initiates a snapshot, unless it is still recording one"),
+        .label = N_("start snapshot") },
   [COMMAND_TRANSFER]
     = { "transfer", N_("The node sends money to a neighbour"),
-        { { "to", QUO_TYPE_NODE }, { "amount", QUO_TYPE_INT } } },
+        { { "to", QUO_TYPE_NODE }, { "amount", QUO_TYPE_INT } },
+        .label = N_("transfer {amount} to {to}") },
   { NULL },
 };
 

@@ -269,15 +269,18 @@ static const QuoNoteSpec notes[] = {
 static const QuoCommandSpec commands[] = {
   [COMMAND_UPDATE] = {
     "update", N_("The node writes a value, which starts a rumor"),
-    { { "key", QUO_TYPE_NAME }, { "value", QUO_TYPE_NAME } }
+    { { "key", QUO_TYPE_NAME }, { "value", QUO_TYPE_NAME } },
+    .label = N_("write {key} = {value}")
   },
   [COMMAND_DELETE] = {
     "delete", N_("The node deletes a key and issues a death certificate (tombstone)"),
-    { { "key", QUO_TYPE_NAME } }
+    { { "key", QUO_TYPE_NAME } },
+    .label = N_("delete {key}")
   },
   [COMMAND_TELL] = {
     "tell", N_("The node immediately pushes all its updates to another node"),
-    { { "to", QUO_TYPE_NODE } }
+    { { "to", QUO_TYPE_NODE } },
+    .label = N_("push updates to {to}")
   },
   { NULL }
 };

@@ -209,7 +209,8 @@ static const QuoNoteSpec notes[] = {
 
 static const QuoCommandSpec commands[] = {
   [COMMAND_ACQUIRE]
-    = { "acquire", N_("An idle worker acquires the lock and increments the counter") },
+    = { "acquire", N_("An idle worker acquires the lock and increments the counter"),
+        .label = N_("acquire lock") },
   { NULL },
 };
 

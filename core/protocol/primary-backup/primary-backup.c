@@ -282,7 +282,8 @@ static const QuoCommandSpec commands[] = {
     = { "promote", N_("The node takes over as primary"), { { NULL } } },
   [COMMAND_CANCEL_WAIT]
     = { "cancel-wait", N_("The primary acknowledges its pending writes without waiting for the "
-                          "backups"), { { NULL } }, .is_unsafe = TRUE },
+                          "backups"), { { NULL } }, .is_unsafe = TRUE,
+        .label = N_("stop waiting for backups") },
   { NULL },
 };
 

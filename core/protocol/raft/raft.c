@@ -434,25 +434,30 @@ static const QuoCommandSpec commands[] = {
   [COMMAND_TRANSFER] = {
     "transfer", N_("The leader transfers leadership to another server. To cancel a pending "
                    "transfer, specify the leader itself"),
-    { { "to", QUO_TYPE_NODE } }
+    { { "to", QUO_TYPE_NODE } },
+    .label = N_("transfer leadership to {to}")
   },
   [COMMAND_ADD_LEARNER] = {
     "add-learner", N_("The leader adds a server as a non-voting learner, or demotes a voter to "
                       "learner"),
-    { { "server", QUO_TYPE_NODE } }
+    { { "server", QUO_TYPE_NODE } },
+    .label = N_("add learner {server}")
   },
   [COMMAND_ADD_MEMBER] = {
     "add-member", N_("The leader adds a voting server by a single-server change"),
-    { { "server", QUO_TYPE_NODE } }
+    { { "server", QUO_TYPE_NODE } },
+    .label = N_("add member {server}")
   },
   [COMMAND_REMOVE_MEMBER] = {
     "remove-member", N_("The leader removes a server by a single-server change"),
-    { { "server", QUO_TYPE_NODE } }
+    { { "server", QUO_TYPE_NODE } },
+    .label = N_("remove member {server}")
   },
   [COMMAND_CHANGE_MEMBERS] = {
     "change-members", N_("The leader uses joint consensus to change to any set of voting "
                          "servers, given as a space-separated list"),
-    { { "members", QUO_TYPE_NAME } }
+    { { "members", QUO_TYPE_NAME } },
+    .label = N_("change members to {members}")
   },
   { NULL }
 };

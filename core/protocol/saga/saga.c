@@ -4,6 +4,7 @@
 
 #include "protocol/saga/saga-private.h"
 #include "sim/initial-disk.h"
+#include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -172,7 +173,9 @@ static const QuoCommandSpec commands[] = {
   [COMMAND_BEGIN]
     = { "begin",
         N_("The first node begins a saga. You can specify a service that will reject its step"),
-        { { "refused-by", QUO_TYPE_NODE } } },
+        { { "refused-by", QUO_TYPE_NODE } },
+        .label = N_("begin saga that {refused-by} will reject"),
+        .cases = QUO_CASES ({ "refused-by=-1", N_("begin saga") }) },
   { NULL },
 };
 

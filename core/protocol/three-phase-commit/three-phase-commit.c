@@ -343,10 +343,14 @@ static const QuoNoteSpec notes[] = {
 static const QuoCommandSpec commands[] = {
   [COMMAND_BEGIN]
     = { "begin", N_("The coordinator begins a transaction that writes a key"),
-        { { "key", QUO_TYPE_NAME }, { "value", QUO_TYPE_NAME } } },
+        { { "key", QUO_TYPE_NAME }, { "value", QUO_TYPE_NAME } },
+        .label = N_("begin transaction: {key} = {value}"),
+        .cases = QUO_CASES ({ "key=", N_("begin transaction") },
+                            { "value=", N_("begin transaction on {key}") }) },
   [COMMAND_REFUSE]
     = { "refuse", N_("The node votes to abort the next transaction"),
-        { { NULL } } },
+        { { NULL } },
+        .label = N_("refuse next transaction") },
   { NULL },
 };
 

@@ -170,7 +170,8 @@ static const QuoNoteSpec notes[] = {
 
 static const QuoCommandSpec commands[] = {
   [COMMAND_LOCAL]
-    = { "local", N_("A local event"), { { "name", QUO_TYPE_NAME } } },
+    = { "local", N_("A local event"), { { "name", QUO_TYPE_NAME } },
+        .label = N_("local event {name}") },
   [COMMAND_SEND]
     = { "send", N_("Send a message to another process"),
         { { "to", QUO_TYPE_NODE }, { "name", QUO_TYPE_NAME } } },
@@ -180,7 +181,8 @@ static const QuoCommandSpec commands[] = {
   [COMMAND_BLIND]
     = { "blind-update",
         N_("Write a value without reading first (a blind write), so that no value is overwritten"),
-        { { "value", QUO_TYPE_NAME } } },
+        { { "value", QUO_TYPE_NAME } },
+        .label = N_("blind update {value}") },
   { NULL },
 };
 

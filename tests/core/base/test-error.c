@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "base/error.h"
+#include "base/shorten.h"
 
 #include <string.h>
 
@@ -90,6 +91,35 @@ test_quote_is_valid (void)
   g_string_free (text, TRUE);
 }
 
+static void
+lists_are_cut_between_items (void)
+{
+  static const struct
+  {
+    const char *text;
+    guint n_max;
+    const char *cut;
+  } cases[] = {
+    { "{10, 11, 12, 13, 14, 15}", 24, "{10, 11, 12, 13, 14, 15}" },
+    { "{10, 11, 12, 13, 14, 15}", 23, "{10, 11, 12, … 3 more}" },
+    { "{10, 11, 12, … 3 more}", 20, "{10, 11, … 4 more}" },
+    { "x → [10 11 12 13 14 15 16]; y", 21, "x → [10 11 … 5 more]…" },
+    { "[[1,2],[3,4],[5,6],[7,8]]", 20, "[[1,2], … 3 more]" },
+    { "{\"a\":[10,11,12,13,14,15,16]}", 23, "{\"a\":[10,11, … 5 more]…" },
+    { "[\"a, b\", \"c]\", \"d\", \"eeeeee\"]", 20, "[\"a, b\", … 3 more]" },
+    { "[1] is not the long part", 12, "[1] is not …" },
+    { "[10 11 12 13 14 15 …]", 16, "[10 11 12 13 14…" },
+    { "{10, 11, 12, 13, 14", 16, "{10, 11, 12, 13…" },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *cut = quo_shorten_value (cases[i].text, cases[i].n_max);
+
+      g_assert_cmpstr (cut, ==, cases[i].cut);
+    }
+}
+
 int
 main (int    argc,
       char **argv)
@@ -101,6 +131,7 @@ main (int    argc,
   g_test_add_func ("/core/base/error/quoted-value-is-valid-utf-8", test_quote_is_valid);
   g_test_add_func ("/core/base/error/visible-text-moves-no-terminal", test_visible);
   g_test_add_func ("/core/base/error/shortened-text-has-the-length", test_shorten);
+  g_test_add_func ("/base/error/lists-are-cut-between-items", lists_are_cut_between_items);
 
   return g_test_run ();
 }

@@ -1,0 +1,146 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "base/shorten.h"
+
+#include "base/error.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+/* How many levels of nested lists are tried. */
+#define DEPTH_MAX 4
+
+#define ELLIPSIS "…"
+
+/* Returns the end of the item at @at: the next of @stops or closing bracket that is neither nested
+ * nor quoted, or the end of the text. */
+static const char *
+skip_item (const char *at, const char *stops)
+{
+  gboolean is_quoted = FALSE;
+
+  for (gsize depth = 0; *at != '\0'; at++)
+    {
+      if (is_quoted && *at == '\\' && at[1] != '\0')
+        at++;
+      else if (*at == '"')
+        is_quoted = !is_quoted;
+      else if (is_quoted)
+        continue;
+      else if (depth == 0 && (strchr (stops, *at) != NULL || strchr (")]}", *at) != NULL))
+        break;
+      else if (strchr ("([{", *at) != NULL)
+        depth++;
+      else if (strchr (")]}", *at) != NULL)
+        depth--;
+    }
+  return at;
+}
+
+/* Counts the items from @at to @close, including those that an earlier cut has counted. Returns 0
+ * if the number is unknown. */
+static guint
+count_items (const char *at, const char *close, const char *separator)
+{
+  guint n = 0;
+
+  for (; (at += strspn (at, ", ")) < close; at = skip_item (at, separator), n++)
+    if (g_str_has_prefix (at, ELLIPSIS))
+      {
+        const char *digits = at + strcspn (at, "0123456789");
+
+        return digits < close ? n + (guint) g_ascii_strtoull (digits, NULL, 10) : 0;
+      }
+  return n;
+}
+
+/* Cuts @text in the list between @open and @close. Returns NULL unless its first item fits. */
+static char *
+cut_list (const char *text, const char *open, const char *close, guint n_max)
+{
+  const char *separator = skip_item (open + 1, ",") < close ? "," : " ";
+  guint n = count_items (open + 1, close, separator);
+  const char *at = open + 1;
+  char *best = NULL;
+
+  for (guint n_kept = 1; n_kept < n; n_kept++)
+    {
+      at += strspn (at, ", ");
+      if (g_str_has_prefix (at, ELLIPSIS))
+        break;
+      at = skip_item (at, separator);
+      if (g_utf8_pointer_to_offset (text, at) > n_max)
+        break;
+
+      guint n_more = n - n_kept;
+      /* Translators: ends a shortened list, as in “{1, 2, … 30 more}”. */
+      g_autofree char *more
+        = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u more", "%u more", n_more), n_more);
+      g_autofree char *cut = g_strdup_printf ("%.*s%s " ELLIPSIS " %s%c%s", (int) (at - text), text,
+                                              *separator == ',' ? "," : "", more, *close,
+                                              close[1] != '\0' ? ELLIPSIS : "");
+
+      if (g_utf8_strlen (cut, -1) <= n_max)
+        {
+          g_free (best);
+          best = g_steal_pointer (&cut);
+        }
+    }
+  return best;
+}
+
+/**
+ * quo_shorten_list:
+ * @text: UTF-8
+ * @n_max: 1 or more
+ *
+ * Cuts between two items of a list in brackets or braces, and counts the rest:
+ * "x = {1, 2, … 30 more}". The result can be shortened again.
+ *
+ * Returns: (transfer full) (nullable): at most @n_max characters; %NULL if @text fits, if a cut
+ *   would not fall into a list, or if no item fits
+ */
+char *
+quo_shorten_list (const char *text, guint n_max)
+{
+  g_return_val_if_fail (text != NULL && n_max > 0, NULL);
+
+  const char *end = text, *last = text;
+  char *cut = NULL;
+  guint depth = 0;
+
+  for (guint n = 0; n < n_max && *end != '\0'; n++)
+    {
+      last = end;
+      end = g_utf8_next_char (end);
+    }
+  for (const char *at = text; *end != '\0' && at < last && cut == NULL && depth < DEPTH_MAX; at++)
+    {
+      if (*at != '[' && *at != '{')
+        continue;
+
+      const char *close = skip_item (at + 1, "");
+
+      if (close < last)
+        {
+          at = close;
+          continue;
+        }
+      cut = *close != '\0' ? cut_list (text, at, close, n_max) : NULL;
+      depth++;
+    }
+  return cut;
+}
+
+/**
+ * quo_shorten_value:
+ *
+ * Returns: (transfer full): as quo_shorten_list(), or else as quo_shorten_text()
+ */
+char *
+quo_shorten_value (const char *text, guint n_max)
+{
+  char *cut = quo_shorten_list (text, n_max);
+
+  return cut != NULL ? cut : quo_shorten_text (text, n_max);
+}
