@@ -7,6 +7,7 @@
 
 #include "common/sample.h"
 #include "export/defaults-private.h"
+#include "run/record.h"
 #include "scene/scene-private.h"
 #include "sim/describe.h"
 
@@ -245,6 +246,7 @@ stale_read_has_its_operations (void)
   assert_says (&figure, "leader, term 1");
   assert_says (&figure, "leader, term 2");
   assert_says (&figure, "holds x = 1");
+  assert_says (&figure, "x = 2 does not reach S1");
   assert_says (&figure, "Excerpt (whole run: 2.5 s).");
   for (guint i = 1; i < G_N_ELEMENTS (lanes); i++)
     g_assert_cmpfloat (fixture_find_text (figure.scene, lanes[i - 1]).y, <,
@@ -314,6 +316,65 @@ red_needs_an_expected_or_selected_model (void)
   assert_says (&selected, "Linearizability is violated: ben read 1 from x");
   assert_says (&weaker, "Sequential consistency holds for the 3 operations");
   g_assert_cmpuint (count_red_texts (&weaker, ""), ==, 0);
+}
+
+static void
+lanes_of_a_store_show_its_values (void)
+{
+  g_auto (Figure) figure = draw (fixture_shipped ("gossip-merge-by-counter"), (QuoPicture){ 0 });
+  QuoBox red = fixture_find_text (figure.scene, "colour = red");
+
+  /* The scenario expects A alone to keep "red". */
+  g_assert_cmpfloat_with_epsilon (red.y, fixture_find_text (figure.scene, "A").y, 4);
+  g_assert_cmpuint (fixture_count (figure.texts, "colour = blue"), >=, 4);
+  assert_omits (&figure, "infective");
+}
+
+/* With two transactions under way, a role would say "aborted" where one of them commits. */
+static void
+concurrent_transactions_have_no_roles (void)
+{
+  g_auto (Figure) one = draw (fixture_shipped ("two-phase-commit"), (QuoPicture){ 0 });
+  g_auto (Figure) two = draw (fixture_shipped ("two-phase-commit-long-fork-prevented"), (QuoPicture){ 0 });
+
+  g_assert_nonnull (strstr (one.texts, "\nprepared\n"));
+  g_assert_null (strstr (two.texts, "\nprepared\n"));
+  assert_says (&two, "coordinator");
+}
+
+static const char busy_quorum[]
+  = "{'quorate': 1, 'protocol': 'quorum-store', 'seed': %u, 'until': '3s', 'nodes': ['A', 'B', 'C'],"
+    " 'options': {'read-quorum': 1, 'write-quorum': 1},"
+    " 'clients': [{'id': 'ann', 'at': 'A', 'workload': {'rate': '6/s', 'reads': 0}},"
+    "   {'id': 'ben', 'at': 'C', 'workload': {'rate': '6/s', 'reads': 1}}],"
+    " 'script': [{'at': '1s', 'do': 'isolate', 'node': 'C'}]}";
+
+/* Ann numbers her values, so a newer write has a higher number than the stale read. */
+static void
+stale_read_of_a_workload_has_a_newer_write (void)
+{
+  for (guint seed = 1; seed <= 6; seed++)
+    {
+      g_autofree char *text = g_strdup_printf (busy_quorum, seed);
+      g_auto (Figure) figure = draw (run_text (text), (QuoPicture){ 0 });
+      guint read = read_count (figure.prose, "read x → ann\\.(\\d+)");
+
+      assert_says (&figure, "Stale read.");
+      g_assert_cmpuint (read_count (figure.prose, ".*write x = ann\\.(\\d+)"), >, read);
+      check_slide (&figure);
+    }
+}
+
+static void
+changed_run_loses_its_title (void)
+{
+  g_autoptr (QuoScenario) bundled = scenario_shipped ("raft-stale-read");
+  g_autoptr (QuoScenario) safe = quo_scenario_with_value (bundled, "options.reads", "read-index", NULL);
+  g_autoptr (QuoScenario) untold = quo_record_variant (safe, bundled);
+  g_auto (Figure) figure = draw (scenario_run (untold), (QuoPicture){ 0 });
+
+  assert_omits (&figure, "stale");
+  assert_says (&figure, "Linearizability holds");
 }
 
 static void
@@ -418,6 +479,10 @@ main (int argc, char **argv)
                    captions_are_derived_without_narration);
   g_test_add_func ("/figure/red-needs-an-expected-or-selected-model",
                    red_needs_an_expected_or_selected_model);
+  g_test_add_func ("/figure/lanes-of-a-store-show-its-values", lanes_of_a_store_show_its_values);
+  g_test_add_func ("/figure/concurrent-transactions-have-no-roles", concurrent_transactions_have_no_roles);
+  g_test_add_func ("/figure/stale-read-of-a-workload-has-a-newer-write", stale_read_of_a_workload_has_a_newer_write);
+  g_test_add_func ("/figure/changed-run-loses-its-title", changed_run_loses_its_title);
   g_test_add_func ("/figure/parts-can-be-hidden", parts_can_be_hidden);
   g_test_add_func ("/figure/range-and-filter-limit-the-figure", range_and_filter_limit_the_figure);
   g_test_add_func ("/figure/small-page-warns", small_page_warns);

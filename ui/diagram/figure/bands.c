@@ -170,7 +170,9 @@ quo_figure_names_value (const QuoFigureLayout *self, GArray *picks, guint nth)
   const QuoStoredValue *all = (const QuoStoredValue *) (gpointer) story->values->data;
   guint32 root = quo_relevance_exchange (story->levels, all[nth].event);
 
-  if (quo_count_before (all, story->values->len, sizeof *all, self->end)
+  gboolean is_workload = quo_trace_kind (story->trace, root) == QUO_EVENT_INVOKE && !quo_story_is_scripted_call (story, root);
+
+  if (!is_workload && quo_count_before (all, story->values->len, sizeof *all, self->end)
         - quo_count_before (all, story->values->len, sizeof *all, self->first) <= FEW_VALUES)
     return TRUE;
   for (guint i = 0; i < picks->len; i++)
@@ -179,7 +181,7 @@ quo_figure_names_value (const QuoFigureLayout *self, GArray *picks, guint nth)
   for (guint i = nth + 1; i < story->values->len && all[i].event < self->end; i++)
     if (all[i].node == all[nth].node && all[i].key == all[nth].key)
       return FALSE;
-  return TRUE;
+  return !is_workload || story->n_keys == 1;
 }
 
 /* Returns the band of the values that begin at one moment. */

@@ -32,6 +32,9 @@ is_about_clocks (QuoRun *run)
   if (quo_declaration_find_use (quo_trace_declaration (trace), QUO_USE_STAMP) < 0
       || !quo_space_time_diagram.is_offered (run))
     return FALSE;
+  /* Nodes with a log use their clocks to order deliveries, and those are the point. */
+  if (quo_run_evidence (run) == NULL && quo_declaration_find_use (quo_trace_declaration (trace), QUO_USE_LOG) >= 0)
+    return FALSE;
   return (quo_trace_n_clients (trace) == 0 || quo_run_evidence (run) != NULL)
          && count_steps_showing (run, "space-time") >= count_steps_showing (run, "sequence");
 }
@@ -80,6 +83,17 @@ has_cycle (QuoRun *run, const QuoPicture *picture)
   return FALSE;
 }
 
+/* Unless a narration or a violation has another point, that of an epidemic is how it spreads. */
+static gboolean
+is_about_spread (QuoRun *run)
+{
+  const QuoDeclaration *declaration = quo_trace_declaration (quo_run_trace (run));
+
+  return declaration->epidemic != NULL && quo_declaration_find_use (declaration, QUO_USE_STORE) >= 0
+         && quo_trace_n_nodes (quo_run_trace (run)) > LANES_MAX / 2 && quo_sim_n_violations (quo_run_sim (run)) == 0
+         && (!quo_figure_is_narrated (run) || quo_scenario_n_story (quo_run_scenario (run)) == 0);
+}
+
 /* Whether an update reaches a second node. */
 static gboolean
 has_spread (QuoRun *run)
@@ -110,7 +124,7 @@ choose_view (QuoRun *run, QuoPicture *picture)
         picture->model = (guint) quo_run_model (run) + 1;
       return &quo_history_diagram;
     }
-  if (quo_trace_n_nodes (trace) > LANES_MAX && has_spread (run))
+  if ((quo_trace_n_nodes (trace) > LANES_MAX || is_about_spread (run)) && has_spread (run))
     return &quo_spread_diagram;
   if (quo_trace_n_nodes (trace) > LANES_MAX && quo_states_diagram.is_offered (run))
     return &quo_states_diagram;

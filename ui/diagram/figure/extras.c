@@ -55,6 +55,16 @@ captions_end (const QuoChooser *self)
   return end;
 }
 
+/* Whether the author has said what the caption at @event is about. */
+static gboolean
+is_focused (const QuoChooser *self, guint32 event)
+{
+  for (guint i = 0; i < self->story->beats->len; i++)
+    if (self->kept[i] != QUO_CAPTION_NONE && quo_story_beat (self->story, i)->end > event)
+      return quo_story_beat (self->story, i)->has_focus;
+  return FALSE;
+}
+
 /* Whether a drawn read returns what the operation @call writes, or a caption mentions it. */
 static gboolean
 is_read_later (const QuoChooser *self, guint32 call)
@@ -92,7 +102,7 @@ quo_chooser_add_background (QuoChooser *self)
 
       if (event >= end || quo_chooser_is_picked (self, event, QUO_LEVEL_SUBJECT)
           || (!is_call && quo_trace_kind (story->trace, event) != QUO_EVENT_SKEW)
-          || (is_call && event < first && (!is_read_later (self, event) || n_earlier++ >= EARLIER_MAX)))
+          || (is_call && event < first && (is_focused (self, event) || !is_read_later (self, event) || n_earlier++ >= EARLIER_MAX)))
         continue;
       quo_chooser_pick (self, event);
       quo_chooser_keep_or_undo (self);
@@ -116,6 +126,14 @@ add_exchanges (QuoChooser *self)
         quo_chooser_complete_beat (self, story->decisive + distance);
     }
 
+  /* An operation without its messages would look like a local one. */
+  for (guint i = 0, n = self->n_kept; i < n; i++)
+    if (quo_trace_kind (story->trace, g_array_index (self->selection.picks, QuoPick, i).event) == QUO_EVENT_INVOKE)
+      {
+        quo_chooser_pick_exchange (self, g_array_index (self->selection.picks, QuoPick, i).event);
+        quo_chooser_keep_or_undo (self);
+      }
+
   guint32 first = self->figure->first, end = captions_end (self);
 
   for (guint i = 0; i < story->subject->len && g_hash_table_size (tried) < EXTRAS_MAX; i++)
@@ -124,7 +142,7 @@ add_exchanges (QuoChooser *self)
       guint32 root = quo_relevance_exchange (story->levels, event);
 
       if (event >= end || root < first || quo_chooser_is_picked (self, event, QUO_LEVEL_SUBJECT)
-          || quo_trace_kind (story->trace, event) != QUO_EVENT_NOTE
+          || quo_trace_kind (story->trace, event) != QUO_EVENT_NOTE || is_focused (self, event)
           || quo_trace_kind (story->trace, root) == QUO_EVENT_INVOKE
           || !g_hash_table_add (tried, GUINT_TO_POINTER (root)))
         continue;
@@ -228,7 +246,7 @@ add_context (QuoChooser *self)
           || !quo_declaration_message (story->palette->declaration, send.what)->is_reply
           || quo_trace_node (story->trace, request) != send.to)
         continue;
-      if (quo_chooser_is_picked (self, request, QUO_LEVEL_SUBJECT) && send.peer < self->figure->end + 64)
+      if (quo_chooser_is_picked (self, request, QUO_LEVEL_SUBJECT) && send.peer < self->figure->end)
         quo_chooser_push (self, i, QUO_LEVEL_CONTEXT);
       else if (quo_chooser_is_picked (self, i, QUO_LEVEL_SUBJECT))
         quo_chooser_push (self, request, QUO_LEVEL_CONTEXT);

@@ -9,7 +9,7 @@
 #include "sim/machines.h"
 
 /* A larger cluster has lanes only for the nodes that take part. */
-#define ALL_NODES_MAX 7
+#define ALL_NODES_MAX 8
 
 /* Returns the group of each participant in the first partition of the drawn period, or NULL. */
 static gint64 *

@@ -12,7 +12,7 @@
 #include <math.h>
 
 #define AXIS_HEIGHT 29.0
-#define FOOT_HEIGHT 30.0
+#define FOOT_HEIGHT 33.0
 
 static gboolean
 has_foot (const QuoView *view)

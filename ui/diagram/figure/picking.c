@@ -161,7 +161,7 @@ is_member (const QuoStory *story, QuoRelevance *causes, guint32 event, gboolean 
   /* An operation's requests before its response spread it, even if nobody waits for them. */
   return quo_relevance_level (story->levels, event) == QUO_LEVEL_SUBJECT
          || (quo_trace_kind (story->trace, root) == QUO_EVENT_INVOKE && !quo_involves_client (&send)
-             && event < quo_trace_peer (story->trace, root) && story->palette->epoch < 0
+             && (root == story->missed || (event < quo_trace_peer (story->trace, root) && story->palette->epoch < 0))
              && !quo_declaration_message (story->palette->declaration, send.what)->is_reply);
 }
 
@@ -194,17 +194,35 @@ pick_sends (QuoChooser *self, guint32 step, guint32 end, gboolean are_lost)
   for (guint32 i = step; i < MIN (end, story->end) && i - step < SEARCH_MAX && n < 2; i++)
     {
       guint32 peer = quo_trace_peer (story->trace, i);
+      QuoEvent send;
 
       if (quo_trace_kind (story->trace, i) != QUO_EVENT_SEND || quo_trace_node (story->trace, i) != node
           || quo_chooser_is_picked (self, i, QUO_LEVEL_CONTEXT))
         continue;
-      if (are_lost ? peer < end && quo_trace_kind (story->trace, peer) == QUO_EVENT_LOSE
+      quo_trace_read (story->trace, i, &send);
+      if (are_lost ? !quo_declaration_message (story->palette->declaration, send.what)->is_reply && peer < end && quo_trace_kind (story->trace, peer) == QUO_EVENT_LOSE
                    : quo_story_moment (story, i) == step)
         {
           quo_chooser_pick (self, i);
           n++;
         }
     }
+}
+
+/* Whether a timeout means that something has not come, and not just that a period has passed. */
+static gboolean
+is_waiting (const QuoStory *story, guint32 timeout)
+{
+  QuoEvent event;
+
+  quo_trace_read (story->trace, timeout, &event);
+  if (event.what != QUO_TIMER_REQUEST && event.node < quo_trace_n_nodes (story->trace)
+      && story->palette->declaration->timers[event.what].is_waiting)
+    return TRUE;
+  for (guint32 i = timeout + 1; i < story->end && quo_story_moment (story, i) == timeout; i++)
+    if (quo_trace_kind (story->trace, i) == QUO_EVENT_NOTE)
+      return TRUE;
+  return FALSE;
 }
 
 /* Picks the messages that lead to @event and those that it sends. A timeout is explained by the
@@ -222,7 +240,7 @@ quo_chooser_pick_causes (QuoChooser *self, guint32 event)
       guint32 cause = quo_trace_cause (story->trace, step);
       guint n_before = self->selection.picks->len;
 
-      if (kind == QUO_EVENT_TIMEOUT && quo_trace_node (story->trace, cause) == quo_trace_node (story->trace, step))
+      if (kind == QUO_EVENT_TIMEOUT && is_waiting (story, step) && quo_trace_node (story->trace, cause) == quo_trace_node (story->trace, step))
         {
           pick_sends (self, quo_story_moment (story, cause), step, TRUE);
           if (self->selection.picks->len == n_before && story->palette->epoch < 0)

@@ -67,6 +67,22 @@ arrow_length (const QuoFigureLayout *self, const QuoFigureArrow *arrow)
   return (arrow->label == QUO_FIGURE_NONE && !arrow->is_context ? 5 : 18) + 4.0 * n_lanes;
 }
 
+/* The message that replaces a value does not arrive on the tag of the old one. */
+static guint
+find_last_arrival (const QuoFigureLayout *self, const QuoFigureBand *band)
+{
+  guint last = band->start;
+
+  for (guint i = 0; i < self->arrows->len; i++)
+    {
+      const QuoFigureArrow *arrow = QUO_FIGURE_ARROW (self, i);
+
+      if (arrow->to == band->lane && !arrow->is_lost && !arrow->is_reply && arrow->end <= band->end)
+        last = MAX (last, arrow->end);
+    }
+  return last;
+}
+
 static GArray *
 find_pairs (QuoFigureLayout *self)
 {
@@ -80,6 +96,8 @@ find_pairs (QuoFigureLayout *self)
       const QuoFigureBand *band = QUO_FIGURE_BAND (self, i);
 
       require (pairs, band->start, band->end, band->width);
+      if (self->shows_values && band->is_tag && band->end + 1 < self->moments->len)
+        require (pairs, band->start, find_last_arrival (self, band), band->width);
       /* The bars of one client do not touch. */
       for (guint j = 0; band->kind == QUO_BAND_OPERATION && j < i; j++)
         if (QUO_FIGURE_BAND (self, j)->lane == band->lane)

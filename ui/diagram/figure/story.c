@@ -90,6 +90,7 @@ add_narration (QuoStory *self)
       QuoBeat *beat = quo_story_add_beat (self, end, step->text);
 
       beat->is_derived = FALSE;
+      beat->has_focus = focus != NULL;
       g_array_set_size (in_flight, 0);
       if (from < quo_trace_length (self->trace))
         quo_trace_index_crossing (self->index, from, in_flight);

@@ -16,6 +16,7 @@ typedef struct
   char *brief;           /* the first sentence of @text */
   GArray *events;        /* of guint32 */
   gboolean is_fault;     /* or the loss of leadership */
+  gboolean has_focus; /* its author names its events */
   gboolean is_derived;   /* its caption is not an author's */
   gboolean is_essential; /* it has an operation or the cause of the violation */
   gboolean is_wrong;     /* it has the wrong result */

@@ -12,6 +12,9 @@
 /* This many beats are kept on each side of the decisive event. */
 #define BEATS_AROUND 24
 
+/* A run without faults shows this many operations. */
+#define OPERATIONS_MAX 4
+
 /* An event that deserves a caption. */
 typedef struct
 {
@@ -106,18 +109,6 @@ compare_headlines (gconstpointer a, gconstpointer b)
   return one->event < other->event ? -1 : one->event > other->event;
 }
 
-/* Whether an operation is under way at a turning point. */
-static gboolean
-is_interrupted (const QuoStory *self, const QuoEvent *call)
-{
-  guint n;
-  const guint32 *turns = quo_relevance_turning_points (self->levels, &n);
-  guint next = quo_count_before (turns, n, sizeof *turns, call->index + 1);
-
-  return next < n && turns[next] < call->peer
-         && quo_trace_kind (self->trace, turns[next]) != QUO_EVENT_INVOKE;
-}
-
 /* Whether the links change in one of two ways before @event. */
 static gboolean
 has_changed_links (const QuoStory *self, guint32 event, QuoLinksChange one, QuoLinksChange other)
@@ -136,30 +127,8 @@ has_changed_links (const QuoStory *self, guint32 event, QuoLinksChange one, QuoL
   return FALSE;
 }
 
-/* An operation that a crash interrupts explains what follows, whatever its level. */
-static void
-add_interrupted (const QuoStory *self, GArray *headlines)
-{
-  guint n, n_headlines = headlines->len;
-  const guint32 *calls = quo_trace_index_marks (self->index, QUO_EVENT_INVOKE, &n);
-
-  for (guint i = 0; i < n_headlines && self->problem == NULL; i++)
-    {
-      guint32 fault = g_array_index (headlines, Headline, i).event;
-      guint next = quo_count_before (calls, n, sizeof *calls, fault);
-      gboolean is_told = next == 0 || quo_trace_kind (self->trace, fault) != QUO_EVENT_CRASH
-                         || calls[next - 1] < self->first || quo_trace_peer (self->trace, calls[next - 1]) < fault;
-
-      for (guint j = 0; j < headlines->len && !is_told; j++)
-        is_told = g_array_index (headlines, Headline, j).event == calls[next - 1];
-      if (!is_told)
-        add_headline (self, headlines, calls[next - 1], FALSE);
-    }
-}
-
-/* Between two faults, each kind of note is told once. So is each kind of a workload's operations,
- * with each outcome; of those that succeed, only the ones before the first fault and the
- * interrupted ones. */
+/* Between two faults, each kind of note is told once. So is each way in which an operation of a
+ * workload fails. */
 static gboolean
 is_news (const QuoStory *self, GHashTable *told, guint32 index)
 {
@@ -172,10 +141,7 @@ is_news (const QuoStory *self, GHashTable *told, guint32 index)
   if (event.kind == QUO_EVENT_LINKS && event.what == QUO_LINKS_HEAL)
     return has_changed_links (self, index, QUO_LINKS_PARTITION, QUO_LINKS_CUT);
   if (quo_story_is_fault (self, index))
-    {
-      g_hash_table_remove_all (told);
-      g_hash_table_add (told, NULL);
-    }
+    g_hash_table_remove_all (told);
   if (event.kind == QUO_EVENT_NOTE)
     return g_hash_table_add (told, GUINT_TO_POINTER (1u << 16 | event.what));
   if (event.kind != QUO_EVENT_INVOKE || quo_story_is_scripted_call (self, index))
@@ -184,10 +150,117 @@ is_news (const QuoStory *self, GHashTable *told, guint32 index)
     return FALSE;
   if (event.peer != QUO_NO_EVENT)
     quo_trace_read (self->trace, event.peer, &result);
-  if (result.what == QUO_STATUS_OK && !is_interrupted (self, &event)
-      && g_hash_table_contains (told, NULL))
-    return FALSE;
-  return g_hash_table_add (told, GUINT_TO_POINTER (2u << 16 | event.what << 8 | result.what));
+  return result.what != QUO_STATUS_OK && event.peer != QUO_NO_EVENT && g_hash_table_add (told, GUINT_TO_POINTER (2u << 16 | result.what));
+}
+
+/* Whether @index begins a fault, instead of ending one. */
+static gboolean
+is_onset (const QuoStory *self, guint32 index)
+{
+  QuoEvent event;
+
+  quo_trace_read (self->trace, index, &event);
+  return quo_story_is_fault (self, index) && event.kind != QUO_EVENT_RESTART && event.kind != QUO_EVENT_RESUME
+         && (event.kind != QUO_EVENT_LINKS || (event.what != QUO_LINKS_HEAL && event.what != QUO_LINKS_RESTORE));
+}
+
+/* Random faults are many, and most have no effect. Of those, keeps the headlines of the first
+ * that has one. Returns the first fault that is kept, or QUO_NO_EVENT. */
+static guint32
+keep_one_episode (const QuoStory *self, GArray *headlines)
+{
+  const Headline *all = (const Headline *) (gpointer) headlines->data;
+  guint n_onsets = 0, first = 0, start = headlines->len, end;
+  gboolean has_effect = FALSE;
+
+  for (guint i = 0; i < headlines->len; i++)
+    if (is_onset (self, all[i].event))
+      {
+        first = n_onsets++ == 0 ? i : first;
+        start = has_effect ? start : i;
+      }
+    else
+      has_effect |= n_onsets > 0 && !quo_story_is_fault (self, all[i].event);
+  if (n_onsets == 0)
+    return QUO_NO_EVENT;
+  if (!quo_scenario_has_chaos (quo_run_scenario (self->run)))
+    return all[first].event;
+  start = has_effect ? start : first;
+  /* The effect may need the fault before, too. */
+  while (has_effect && start > first && is_onset (self, all[start - 1].event))
+    start--;
+  for (end = start; end < headlines->len && is_onset (self, all[end].event) && (has_effect || end == start);)
+    end++;
+  while (end < headlines->len && !is_onset (self, all[end].event))
+    end++;
+
+  guint32 fault = all[start].event;
+
+  g_array_set_size (headlines, end);
+  g_array_remove_range (headlines, 0, start);
+  return fault;
+}
+
+static gboolean
+has_headline (GArray *headlines, guint32 event)
+{
+  for (guint i = 0; i < headlines->len; i++)
+    if (g_array_index (headlines, Headline, i).event == event)
+      return TRUE;
+  return FALSE;
+}
+
+/* Adds the first update that is not complete at @event. Returns FALSE if there is none. */
+static gboolean
+add_update (const QuoStory *self, GArray *headlines, guint32 event)
+{
+  guint n;
+  const guint32 *calls = quo_trace_index_marks (self->index, QUO_EVENT_INVOKE, &n);
+  guint next = quo_count_before (calls, n, sizeof *calls, event);
+
+  for (guint i = next - MIN (next, quo_trace_n_clients (self->trace)); i < MIN (n, next + BEATS_AROUND); i++)
+    {
+      QuoEvent call;
+
+      quo_trace_read (self->trace, calls[i], &call);
+      if (call.what == QUO_OP_READ || call.peer < event || call.peer >= self->end || call.index < self->first)
+        continue;
+      if (!has_headline (headlines, call.index))
+        add_headline (self, headlines, call.index, FALSE);
+      return TRUE;
+    }
+  return FALSE;
+}
+
+/* A run with faults shows how one of them affects an update, or else a message. A run without
+ * shows its first operations. */
+static void
+add_episode (const QuoStory *self, GArray *headlines)
+{
+  guint32 fault = quo_run_scenario (self->run) != NULL ? keep_one_episode (self, headlines) : QUO_NO_EVENT;
+  guint n;
+  const guint32 *calls = quo_trace_index_marks (self->index, QUO_EVENT_INVOKE, &n);
+  guint first = quo_count_before (calls, n, sizeof *calls, self->first);
+
+  for (guint i = first; fault == QUO_NO_EVENT && i < MIN (n, first + OPERATIONS_MAX) && calls[i] < self->end; i++)
+    if (!has_headline (headlines, calls[i]))
+      add_headline (self, headlines, calls[i], FALSE);
+  if (fault == QUO_NO_EVENT || add_update (self, headlines, fault))
+    return;
+  for (guint i = 0; i < headlines->len; i++)
+    if (g_array_index (headlines, Headline, i).event > fault && !quo_story_is_fault (self, g_array_index (headlines, Headline, i).event))
+      return;
+  for (guint32 i = fault; i < self->end; i++)
+    {
+      QuoEvent send;
+
+      quo_trace_read (self->trace, i, &send);
+      if (send.kind == QUO_EVENT_SEND && (send.to == quo_trace_node (self->trace, fault) || (send.peer != QUO_NO_EVENT && quo_trace_kind (self->trace, send.peer) == QUO_EVENT_LOSE)))
+        {
+          add_headline (self, headlines, i, FALSE);
+          return;
+        }
+    }
 }
 
 static GArray *
@@ -207,8 +280,10 @@ find_headlines (const QuoStory *self)
   for (guint i = 0; i < self->essential->len; i++)
     if (quo_story_is_headline (self, g_array_index (self->essential, guint32, i)))
       add_headline (self, headlines, g_array_index (self->essential, guint32, i), FALSE);
-  add_interrupted (self, headlines);
   add_leaderships (self, headlines);
+  g_array_sort (headlines, compare_headlines);
+  if (self->problem == NULL)
+    add_episode (self, headlines);
   if (headlines->len == 0)
     add_exchanges (self, headlines, QUO_LEVEL_CONTEXT);
   if (headlines->len == 0)
@@ -273,6 +348,7 @@ quo_story_add_turning_points (QuoStory *self)
 {
   g_autoptr (GArray) headlines = find_headlines (self);
   const Headline *all = (const Headline *) (gpointer) headlines->data;
+  const char *fault = NULL; /* the caption of the last one */
   guint middle = 0;
 
   if (self->problem != NULL)
@@ -293,6 +369,10 @@ quo_story_add_turning_points (QuoStory *self)
 
       g_autofree char *text = headline_text (self, &all[i]);
 
+      if (quo_story_is_fault (self, all[i].event) && g_strcmp0 (text, fault) == 0)
+        continue;
+      if (quo_story_is_fault (self, all[i].event))
+        fault = g_string_chunk_insert (self->texts, text);
       /* The events of one step have one position, and so one beat. */
       if (self->beats->len > 0 && i > 0
           && quo_story_beat (self, self->beats->len - 1)->end == all[i - 1].end
