@@ -97,18 +97,23 @@ add_loss (QuoFigureLayout *self, const QuoEvent *event, guint32 repair)
 static guint
 add_link_changes (QuoFigureLayout *self, guint nth, const QuoEvent *event)
 {
-  guint lane = event->what != QUO_LINKS_HEAL ? MIN (quo_figure_lane (self, (guint) event->values[0]), quo_figure_lane (self, (guint) event->values[1])) : 0;
+  guint top = QUO_FIGURE_NONE, bottom = 0, n = 0;
   guint32 last = event->index;
-  guint n = 1;
   QuoEvent next;
 
-  for (; quo_figure_read_link_change (self, nth + n, &next) && next.what == event->what
-         && next.time == event->time;
-       n++)
-    last = next.index;
-  if (lane != QUO_FIGURE_NONE)
-    label_gap (self, event, lane,
-               quo_describe_link_changes (self->story->trace, event->index, last, n));
+  for (; quo_figure_read_link_change (self, nth + n, &next) && next.what == event->what && next.time == event->time; n++)
+    {
+      last = next.index;
+      for (guint i = 0; i < 2; i++)
+        {
+          guint lane = next.what == QUO_LINKS_HEAL ? i * (self->participants->len - 1) : quo_figure_lane (self, (guint) next.values[i]);
+
+          top = MIN (top, lane);
+          bottom = lane != QUO_FIGURE_NONE ? MAX (bottom, lane) : bottom;
+        }
+    }
+  if (top != QUO_FIGURE_NONE)
+    label_gap (self, event, top, quo_describe_link_changes (self->story->trace, event->index, last, n))->n_lanes = bottom - top;
   return n;
 }
 

@@ -234,6 +234,10 @@ draw_label (QuoFigureLayout *self, QuoScene *scene, const QuoFigureLabel *label)
     .id = quo_thing_id (QUO_THING_EVENT, label->event),
   };
 
+  if (label->n_lanes > 0)
+    quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_WARN, .dash = QUO_DASH_DOTTED, .width = 1.5f),
+                        lane_x (self, label->moment), QUO_FIGURE_Y (self, label->lane) + quo_figure_reach (self, label->lane, label->moment),
+                        lane_x (self, label->moment), QUO_FIGURE_Y (self, label->lane + label->n_lanes) - quo_figure_reach (self, label->lane + label->n_lanes, label->moment));
   if (label->has_leader)
     quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_LINK, .dash = QUO_DASH_DOTTED),
                         CLAMP (label->target.x, label->box.x - 1,
@@ -246,7 +250,7 @@ draw_label (QuoFigureLayout *self, QuoScene *scene, const QuoFigureLabel *label)
       double at = QUO_FIGURE_X (self, label->moment), lane = QUO_FIGURE_Y (self, label->lane);
 
       /* On a named band, the dot moves to the edge, clear of the name. */
-      if (!label->is_inverse && band != NULL)
+      if (!label->is_inverse && (band != NULL || quo_trace_kind (self->story->trace, label->event) == QUO_EVENT_DISK_LOST))
         lane += y < lane ? -QUO_FIGURE_BAR : QUO_FIGURE_BAR;
       quo_scene_add_ellipse (scene, QUO_PEN (.style = pen.style, .paint = QUO_PAINT_FILL), at, lane,
                              3, 3);

@@ -206,13 +206,13 @@ add_effects (QuoChooser *self)
     }
 }
 
-/* Where lanes show values, the notes of the drawn steps say what the nodes decide. */
+/* Where lanes show no telling roles, the notes of the drawn steps say what the nodes decide. */
 static void
 add_notes (QuoChooser *self)
 {
   const QuoStory *story = self->story;
 
-  for (guint32 i = self->figure->first; self->figure->shows_values && i < self->figure->end; i++)
+  for (guint32 i = self->figure->first; (self->figure->shows_values || story->palette->stamp >= 0) && i < self->figure->end; i++)
     {
       QuoEvent note;
 

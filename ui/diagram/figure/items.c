@@ -58,6 +58,9 @@ write_tint (const QuoFigureLayout *self, guint32 root)
   QuoEvent call;
 
   quo_trace_read (self->story->trace, root, &call);
+  /* Transactions wait for each other, so one's messages can be sent in another's exchange. */
+  if (self->shows_values && self->story->palette->stamp < 0 && quo_declaration_find_use (self->story->palette->declaration, QUO_USE_LOG) >= 0)
+    return QUO_TINT_NEUTRAL;
   return call.what != QUO_OP_READ ? operation_tint (self, root) : QUO_TINT_NEUTRAL;
 }
 
@@ -361,6 +364,28 @@ is_captioned (const QuoFigureLayout *self, guint32 event)
   return FALSE;
 }
 
+/* The second note of one kind in a step becomes the second line of the first one's label. */
+static gboolean
+join_notes (QuoFigureLayout *self, const QuoFigureLabel *label)
+{
+  QuoTrace *trace = self->story->trace;
+  QuoFigureLabel last = self->labels->len > 0 ? *QUO_FIGURE_LABEL (self, self->labels->len - 1) : *label;
+  QuoEvent one, other;
+
+  quo_trace_read (trace, last.event, &one);
+  quo_trace_read (trace, label->event, &other);
+  if (one.kind != QUO_EVENT_NOTE || one.what != other.what || last.moment != label->moment || last.lane != label->lane
+      || one.index == other.index || last.is_joined)
+    return FALSE;
+  last.is_joined = TRUE;
+  last.head = last.line;
+  last.detail = quo_figure_keep (self, quo_figure_event_label (trace, label->event));
+  last.line = quo_figure_keep (self, g_strconcat (last.head, ", ", last.detail, NULL));
+  g_array_set_size (self->labels, self->labels->len - 1);
+  quo_figure_add_label (self, &last);
+  return TRUE;
+}
+
 /* Faults, violations and captioned events are always labelled, and others where there is room. */
 static void
 add_event (QuoFigureLayout *self, const QuoEvent *event)
@@ -381,10 +406,12 @@ add_event (QuoFigureLayout *self, const QuoEvent *event)
     .is_optional = !is_violation && !is_fault && !is_captioned (self, event->index),
   };
 
+  if (event->kind == QUO_EVENT_NOTE && join_notes (self, &label))
+    return;
   if (label.lane == QUO_FIGURE_NONE
       || (!is_violation && !is_fault
           && (has_dot (self, label.lane, label.moment)
-              || (begins_role (self, label.lane, label.moment) && (self->shows_values ? tone < QUO_TONE_WARN : !names_data (self, event))))))
+              || (begins_role (self, label.lane, label.moment) && tone < QUO_TONE_WARN && (self->shows_values || !names_data (self, event))))))
     return;
 
   g_autofree char *text = quo_figure_event_label (self->story->trace, event->index);

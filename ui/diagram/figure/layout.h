@@ -120,6 +120,8 @@ typedef struct
   guint tint;
   gboolean is_strong;
   gboolean is_optional;
+  gboolean is_joined; /* it has two notes */
+  guint n_lanes;      /* a change of links has an upright line across so many more */
   gboolean is_brief; /* only its head is written */
   double widths[2];  /* on one line, and on two */
 

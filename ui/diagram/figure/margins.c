@@ -47,11 +47,14 @@ draw_axis (QuoFigureLayout *self, QuoScene *scene)
 
   for (guint i = 1, last = 0; i < self->moments->len; i++)
     {
-      if (QUO_FIGURE_MOMENT (self, i)->event == QUO_NO_EVENT)
+      /* The period can go on long after the last drawn event. */
+      guint32 event = i + 1 == self->moments->len && self->end > 0 ? self->end - 1 : QUO_FIGURE_MOMENT (self, i)->event;
+
+      if (event == QUO_NO_EVENT || (i + 1 == self->moments->len && quo_trace_time (trace, event) - before <= 6 * flight))
         continue;
 
-      QuoTime time = quo_trace_time (trace, QUO_FIGURE_MOMENT (self, i)->event);
-      double x = QUO_FIGURE_X (self, i), middle = (QUO_FIGURE_X (self, last) + x) / 2;
+      QuoTime time = quo_trace_time (trace, event);
+      double x = MIN (QUO_FIGURE_X (self, i), self->area.x + self->area.width - 4), middle = (QUO_FIGURE_X (self, last) + x) / 2;
       gboolean is_paused = before >= 0 && time - before > 6 * flight;
       g_autofree char *text = quo_trace_time_text (trace, time, time < QUO_SECOND ? 3 : 4);
       double width = quo_glyph_width (scene, QUO_FONT_SMALL, text);

@@ -352,6 +352,15 @@ find_obstacles (const QuoFigureLayout *self)
     block (boxes, QUO_FIGURE_X (self, QUO_FIGURE_CUT (self, i)->start),
            QUO_FIGURE_X (self, QUO_FIGURE_CUT (self, i)->end),
            quo_figure_gap_y (self, QUO_FIGURE_CUT (self, i)->lane), 1);
+  for (guint i = 0; i < self->labels->len; i++)
+    {
+      const QuoFigureLabel *label = QUO_FIGURE_LABEL (self, i);
+      double x = QUO_FIGURE_X (self, label->moment), top = QUO_FIGURE_Y (self, label->lane);
+      double reach = (QUO_FIGURE_Y (self, label->lane + label->n_lanes) - top) / 2;
+
+      if (label->n_lanes > 0)
+        block (boxes, x, x + 1, top + reach, reach);
+    }
   for (guint i = 0; i < self->arrows->len; i++)
     {
       QuoPoint head = QUO_FIGURE_ARROW (self, i)->head;

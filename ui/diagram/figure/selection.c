@@ -184,6 +184,14 @@ add_beats (QuoChooser *self)
   for (guint i = story->decisive; i-- > first;)
     if (!is_remark (story, i))
       add_beat (self, i);
+  /* A conclusion needs the fault that leads to it. */
+  for (guint i = first; story->problem == NULL && !quo_story_beat (story, first)->is_fault && i-- > 0;)
+    if (quo_story_beat (story, i)->is_fault)
+      {
+        while (first > i && (is_remark (story, first - 1) || add_beat (self, first - 1)))
+          first--;
+        break;
+      }
   /* A violation is explained by what leads up to it, and a fault by what follows. */
   for (; story->problem == NULL && last + 1 < story->beats->len; last++)
     {
@@ -200,10 +208,19 @@ add_beats (QuoChooser *self)
   self->may_shorten = FALSE;
   for (guint i = last + 1; i-- > first;)
     add_beat (self, i);
-  /* A broken invariant has consequences that clients see later. */
-  while (story->problem != NULL && (story->problem->invoke == QUO_NO_EVENT || first == last)
-         && last + 1 < MIN (story->beats->len, story->decisive + 3) && add_beat (self, last + 1))
-    last++;
+}
+
+/* What follows a violation takes the room that is left. */
+static void
+add_aftermath (QuoChooser *self)
+{
+  const QuoStory *story = self->story;
+  guint end = story->is_narrated ? story->beats->len : MIN (story->beats->len, story->decisive + 3);
+
+  if (story->problem == NULL || (!story->is_narrated && story->problem->invoke != QUO_NO_EVENT))
+    return;
+  for (guint i = story->decisive + 1; i < end && add_beat (self, i); i++)
+    quo_chooser_complete_beat (self, i);
 }
 
 static void
@@ -264,9 +281,13 @@ quo_figure_select (QuoStory *story)
   if (self.figure == NULL)
     return quo_figure_lay_out (story, &self.selection, TRUE);
   add_beats (&self);
+  /* An invariant may break well before anyone sees the harm. */
+  if (story->problem != NULL && story->problem->invoke == QUO_NO_EVENT)
+    add_aftermath (&self);
   quo_chooser_add_background (&self);
   quo_chooser_add_extras (&self);
   restore_captions (&self);
+  add_aftermath (&self);
   enlarge_captions (&self);
   return self.figure;
 }

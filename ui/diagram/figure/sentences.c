@@ -52,6 +52,34 @@ quo_figure_split_sentences (const char *text)
   return g_strv_builder_end (sentences);
 }
 
+/* @openers are separated by "|". */
+gboolean
+quo_figure_begins_with (const char *sentence, const char *openers)
+{
+  g_auto (GStrv) list = g_strsplit (openers, "|", -1);
+
+  for (guint i = 0; list[i] != NULL; i++)
+    if (*list[i] != '\0' && g_str_has_prefix (sentence, list[i]))
+      return TRUE;
+  return FALSE;
+}
+
+/* Returns @text without the sentences that tell a reader what to do in the window. */
+char *
+quo_figure_without_instructions (const char *text)
+{
+  g_auto (GStrv) sentences = quo_figure_split_sentences (text);
+  GString *kept = g_string_new (text);
+
+  for (guint i = 0; sentences[i] != NULL; i++)
+    /* Translators: the words with which an instruction to the user begins, separated by “|”.
+     * List those of your language, each with the space that follows it. */
+    if (quo_figure_begins_with (sentences[i], _ ("Click |Right-click |Select |Drag |Press "))
+        && kept->len > strlen (sentences[i]) + 1)
+      g_string_replace (kept, sentences[i], "", 1);
+  return g_strstrip (g_string_free (kept, FALSE));
+}
+
 /* Returns @text with no-break spaces in "x = 1". */
 char *
 quo_figure_bind_values (const char *text)
@@ -118,7 +146,7 @@ quo_figure_operation_label (QuoTrace *trace, guint32 invoke, guint32 end)
     return g_strdup_printf ("%s → %s", request, value);
   quo_trace_read (trace, result.cause, &result);
   return g_strdup_printf ("%s → %s (%s)", request, value,
-                          quo_declared_name (quo_fallback_names[result.what]));
+                          result.what == QUO_FALLBACK_ANY || result.what == QUO_FALLBACK_LOCAL ? quo_event_kind_name (QUO_EVENT_FALLBACK) : quo_declared_name (quo_fallback_names[result.what]));
 }
 
 /* Returns "leader, term 2". */

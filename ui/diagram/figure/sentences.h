@@ -10,6 +10,8 @@ G_BEGIN_DECLS
 
 gboolean quo_figure_is_narrated (QuoRun *run);
 char **quo_figure_split_sentences (const char *text);
+gboolean quo_figure_begins_with (const char *sentence, const char *openers);
+char *quo_figure_without_instructions (const char *text);
 char *quo_figure_bind_values (const char *text);
 char *quo_figure_operation_label (QuoTrace *trace, guint32 invoke, guint32 end);
 char *quo_figure_role_label (QuoTrace *trace, const QuoPalette *palette, gint64 role, gint64 epoch);

@@ -8,6 +8,8 @@
 #include "scenario/focus.h"
 #include "sim/describe.h"
 
+#include <string.h>
+
 /* A caption does not tell of more commands than this. */
 #define COMMANDS_MAX 4
 
@@ -67,6 +69,37 @@ drop_prelude (const QuoStory *self, QuoBeat *beat, guint32 from)
     }
 }
 
+static gboolean
+is_in_focus (const QuoStory *self, const QuoBeat *beat, GPtrArray *focus, guint32 event)
+{
+  guint32 root = quo_relevance_exchange (self->levels, event);
+
+  if (quo_story_is_fault (self, event) || quo_trace_kind (self->trace, root) == QUO_EVENT_COMMAND)
+    return TRUE;
+  for (guint i = 0; i < focus->len; i++)
+    if (quo_find_matches (focus->pdata[i], event))
+      return TRUE;
+  for (guint i = 0; i < beat->events->len; i++)
+    {
+      guint32 other = g_array_index (beat->events, guint32, i);
+      QuoEventKind kind = quo_trace_kind (self->trace, other);
+
+      if ((kind == QUO_EVENT_SEND || kind == QUO_EVENT_INVOKE) && quo_relevance_exchange (self->levels, other) == root)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* A focus selects messages and operations. The notes and timeouts of other exchanges would bring
+ * their messages back. */
+static void
+drop_unfocused (const QuoStory *self, QuoBeat *beat, GPtrArray *focus)
+{
+  for (guint i = beat->events->len; i-- > 0;)
+    if (!is_in_focus (self, beat, focus, g_array_index (beat->events, guint32, i)))
+      g_array_remove_index (beat->events, i);
+}
+
 /* A step at time 0 introduces the cast, and a question asks about the step after it. */
 static void
 add_narration (QuoStory *self)
@@ -87,7 +120,8 @@ add_narration (QuoStory *self)
 
       g_autoptr (QuoRelevance) levels = quo_relevance_new_for_step (self->run, nth);
       g_autoptr (GPtrArray) focus = quo_scenario_focus (scenario, nth, self->trace);
-      QuoBeat *beat = quo_story_add_beat (self, end, step->text);
+      g_autofree char *text = quo_figure_without_instructions (step->text);
+      QuoBeat *beat = quo_story_add_beat (self, end, text);
 
       beat->is_derived = FALSE;
       beat->has_focus = focus != NULL;
@@ -106,6 +140,8 @@ add_narration (QuoStory *self)
           quo_story_add_event (self, beat, i);
       if (focus == NULL)
         drop_prelude (self, beat, from);
+      else
+        drop_unfocused (self, beat, focus);
       from = MAX (from, end);
     }
 }
@@ -211,7 +247,31 @@ add_cause (const QuoStory *self, QuoBeat *beat)
   beat->text = g_strconcat (before, " ", cause, g_str_has_suffix (cause, ".") ? "" : ".", NULL);
 }
 
-/* The decisive beat has the violation, or else the first fault, loss or warning. */
+/* Finds the beat that shares the most words with the author's conclusion. */
+static gboolean
+find_conclusive (QuoStory *self)
+{
+  const char *conclusion = quo_scenario_conclusion (quo_run_scenario (self->run));
+  g_auto (GStrv) words = g_str_tokenize_and_fold (conclusion != NULL ? conclusion : "", NULL, NULL);
+  guint most = 0;
+
+  for (guint i = 0; i < self->beats->len; i++)
+    {
+      g_auto (GStrv) own = g_str_tokenize_and_fold (quo_story_beat (self, i)->text, NULL, NULL);
+      guint n = 0;
+
+      for (guint j = 0; words[j] != NULL; j++)
+        n += strlen (words[j]) > 3 && g_strv_contains ((const char *const *) own, words[j]) ? 1 : 0;
+      if (n >= MAX (most, 2) && quo_story_beat (self, i)->events->len > 0)
+        {
+          most = n;
+          self->decisive = i;
+        }
+    }
+  return most > 0;
+}
+
+/* The decisive beat has the violation or the conclusion, or else the first fault, loss or warning. */
 static void
 find_decisive (QuoStory *self)
 {
@@ -235,6 +295,8 @@ find_decisive (QuoStory *self)
         add_cause (self, quo_story_beat (self, self->decisive));
       return;
     }
+  if (self->is_narrated && find_conclusive (self))
+    return;
   while (self->decisive < self->beats->len
          && !is_eventful (self, quo_story_beat (self, self->decisive)))
     self->decisive++;

@@ -9,7 +9,7 @@
 
 #include <string.h>
 
-#define KEYS_MAX   3
+#define KEYS_MAX   5
 #define NODES_MAX  12
 #define EVENTS_MAX 300000
 #define LOOK_BACK  500
