@@ -122,14 +122,10 @@ refers_back (const char *sentence)
 {
   /* Translators: the words with which a sentence begins that refers to the sentence before it,
    * separated by “|”. List those of your language, each with the space that follows it. */
-  g_auto (GStrv) openers = g_strsplit (_ ("It |Its |This |That |These |Those |Only those |They "
-                                          "|Their |He |His |She |Her |Here|So |But "),
-                                       "|", -1);
+  const char *openers = _ ("It |Its |This |That |These |Those |Only those |They "
+                                          "|Their |He |His |She |Her |Here|So |But ");
 
-  for (guint i = 0; openers[i] != NULL; i++)
-    if (*openers[i] != '\0' && g_str_has_prefix (sentence, openers[i]))
-      return TRUE;
-  return g_utf8_strlen (sentence, -1) < SENTENCE_MIN;
+  return quo_figure_begins_with (sentence, openers) || g_utf8_strlen (sentence, -1) < SENTENCE_MIN;
 }
 
 static char *

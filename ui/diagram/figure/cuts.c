@@ -45,9 +45,9 @@ find_repair (const QuoFigureLayout *self, guint nth, const QuoEvent *start)
   return QUO_NO_EVENT;
 }
 
-/* A line lies between all neighbouring lanes of different groups. If that splits a group, the
- * label lists the groups. */
-static void
+/* A line lies between all neighbouring lanes of different groups. If that would split a group,
+ * only the label lists the groups. Returns whether there is a line. */
+static gboolean
 add_partition (QuoFigureLayout *self, const QuoEvent *event, guint32 repair)
 {
   g_autofree gint64 *groups = quo_event_rows (event);
@@ -66,18 +66,18 @@ add_partition (QuoFigureLayout *self, const QuoEvent *event, guint32 repair)
         is_split |= groups[lanes[above]] == groups[lanes[lane + 1]];
       g_array_append_val (self->cuts, cut);
     }
-
-  gboolean has_line = self->cuts->len > n_before;
-  QuoFigureLabel *label = label_gap (self, event, has_line ? QUO_FIGURE_CUT (self, n_before)->lane : self->participants->len - 1,
-             is_split || !has_line ? quo_figure_event_label (self->story->trace, event->index) : g_strdup (_ ("partition")));
-
+  if (is_split || self->cuts->len == n_before)
+    {
+      g_array_set_size (self->cuts, n_before);
+      label_gap (self, event, 0, quo_figure_event_label (self->story->trace, event->index))->n_lanes = self->participants->len - 1;
+      return FALSE;
+    }
   /* A line that goes on from another has its name already. */
-  for (guint i = 0; has_line && !is_split && i < n_before; i++)
-    if (QUO_FIGURE_CUT (self, i)->end == label->moment && !QUO_FIGURE_CUT (self, i)->is_loss)
-      {
-        g_array_set_size (self->labels, self->labels->len - 1);
-        return;
-      }
+  for (guint i = 0; i < n_before; i++)
+    if (QUO_FIGURE_CUT (self, i)->end == QUO_FIGURE_CUT (self, n_before)->start && !QUO_FIGURE_CUT (self, i)->is_loss)
+      return TRUE;
+  label_gap (self, event, QUO_FIGURE_CUT (self, n_before)->lane, g_strdup (_ ("partition")));
+  return TRUE;
 }
 
 /* A time of message loss is a dotted line below the lanes. */
@@ -131,11 +131,12 @@ quo_figure_add_cuts (QuoFigureLayout *self)
       /* The end of a line says that a partition heals or that loss ends. */
       gboolean needs_label = !is_loss && (event.what != QUO_LINKS_HEAL || is_cut);
 
-      is_cut = event.what == QUO_LINKS_CUT || (is_cut && event.what != QUO_LINKS_HEAL);
+      is_cut &= event.what != QUO_LINKS_HEAL;
       if (repair < self->first)
         continue;
+      is_cut |= event.what == QUO_LINKS_CUT;
       if (event.what == QUO_LINKS_PARTITION)
-        add_partition (self, &event, repair);
+        is_cut |= !add_partition (self, &event, repair);
       else if (is_loss && !is_repair)
         add_loss (self, &event, repair);
       else if (needs_label)

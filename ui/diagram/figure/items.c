@@ -30,7 +30,20 @@ is_wrong (const QuoFigureLayout *self, guint32 event)
 {
   const QuoProblem *problem = self->story->problem;
 
-  return problem != NULL && (event == problem->invoke || event == problem->reply);
+  if (problem == NULL || event == problem->invoke || event == problem->reply)
+    return problem != NULL;
+
+  /* Another read that is stale in the same way is as wrong. */
+  const QuoProblem *other = quo_problems_answer (self->story->view->problems, event);
+  QuoTrace *trace = self->story->trace;
+
+  if (other == NULL || other->invoke == QUO_NO_EVENT || problem->invoke == QUO_NO_EVENT)
+    return FALSE;
+
+  g_autofree char *own = quo_figure_operation_label (trace, problem->invoke, quo_trace_peer (trace, problem->invoke));
+  g_autofree char *text = quo_figure_operation_label (trace, other->invoke, quo_trace_peer (trace, other->invoke));
+
+  return quo_trace_node (trace, other->invoke) == quo_trace_node (trace, problem->invoke) && g_str_equal (own, text);
 }
 
 /* Returns the tint of the client that wrote what an operation writes or reads. */
@@ -353,14 +366,26 @@ names_data (const QuoFigureLayout *self, const QuoEvent *event)
   return FALSE;
 }
 
-/* Whether a derived caption says what happens at @event. */
+/* Whether a caption says what happens at @event: it is all that a derived one tells, or the first
+ * warning of a narration step. */
 static gboolean
 is_captioned (const QuoFigureLayout *self, guint32 event)
 {
-  for (guint i = 0; !self->story->is_narrated && i < self->story->beats->len; i++)
-    if (quo_story_beat (self->story, i)->events->len > 0
-        && g_array_index (quo_story_beat (self->story, i)->events, guint32, 0) == event)
-      return TRUE;
+  const QuoStory *story = self->story;
+
+  for (guint i = 0; i < story->beats->len; i++)
+    for (guint j = 0; j < quo_story_beat (story, i)->events->len; j++)
+      {
+        QuoEvent told;
+
+        quo_trace_read (story->trace, g_array_index (quo_story_beat (story, i)->events, guint32, j), &told);
+        if (!quo_story_beat (story, i)->is_derived
+            && (told.kind != QUO_EVENT_NOTE || story->palette->declaration->notes[told.what].tone < QUO_TONE_WARN))
+          continue;
+        if (told.index == event)
+          return TRUE;
+        break;
+      }
   return FALSE;
 }
 

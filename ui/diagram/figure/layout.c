@@ -23,6 +23,7 @@
 #define CROSSINGS_MAX 8
 #define BEATS_MAX   8
 #define LETTERS_MAX 420
+#define LANE_LETTERS 35 /* more for each lane below six */
 #define MOMENTS_MAX 160
 
 /* Changes of role that no drawn exchange explains. */
@@ -90,7 +91,7 @@ finish_changes (QuoFigureLayout *self)
 /* The period runs from the first pick to the last chosen beat, and on until the picks are
  * complete. It does not reach into a beat that is left out just to end an operation. */
 static void
-find_period (QuoFigureLayout *self, const QuoSelection *selection, GArray *picks)
+find_period (QuoFigureLayout *self, const QuoSelection *selection, GArray *picks, gboolean ends_with_picks)
 {
   const QuoStory *story = self->story;
   guint32 limit = story->end;
@@ -100,7 +101,7 @@ find_period (QuoFigureLayout *self, const QuoSelection *selection, GArray *picks
     if (selection->captions[i] != QUO_CAPTION_NONE)
       {
         self->first = MIN (self->first, quo_story_beat (story, i)->end);
-        self->end = quo_story_beat (story, i)->end;
+        self->end = ends_with_picks ? 0 : quo_story_beat (story, i)->end;
         limit = i + 1 < story->beats->len ? quo_story_beat (story, i + 1)->end : story->end;
       }
   for (guint i = 0; i < picks->len; i++)
@@ -425,7 +426,7 @@ is_crowded (const QuoFigureLayout *self)
   for (guint i = 0; i < self->labels->len; i++)
     n_labels += QUO_FIGURE_LABEL (self, i)->is_optional ? 0 : 1;
   return self->arrows->len > ARROWS_MAX * share || n_labels > (LABELS_MAX - MAX ((int) self->participants->len - 5, 0)) * share
-         || self->moments->len > MOMENTS_MAX * share || (double) n_letters > LETTERS_MAX * share;
+         || self->moments->len > MOMENTS_MAX * share || (double) n_letters > (LETTERS_MAX + LANE_LETTERS * MAX (6 - (int) self->participants->len, 0)) * share;
 }
 
 static double
@@ -484,11 +485,14 @@ quo_figure_lay_out (QuoStory *story, const QuoSelection *selection, gboolean is_
   self->labels = g_array_new (FALSE, FALSE, sizeof (QuoFigureLabel));
   self->phases = g_array_new (FALSE, FALSE, sizeof (QuoFigurePhase));
 
-  find_period (self, selection, picks);
+  find_period (self, selection, picks, FALSE);
   self->fits = quo_figure_choose_lanes (self, picks, (guint) MAX (height / LANE_MIN, 2));
   if (!self->fits && !is_forced)
     return self;
   self->shows_values = story->n_keys > 0 && !has_one_transaction (self);
+  /* A last caption may sum up a long time in which nothing new is drawn. */
+  if (!self->shows_values && picks->len > 0 && has_restless_roles (self, picks))
+    find_period (self, selection, picks, TRUE);
   self->hides_roles = self->shows_values || has_restless_roles (self, picks);
   self->fits &= quo_figure_add_phases (self, selection) <= BEATS_MAX;
   add_moments (self, picks);

@@ -3,6 +3,7 @@
 #include "diagram/figure/sentences.h"
 
 #include "run/record.h"
+#include "scenario/focus.h"
 #include "scenario/program.h"
 #include "sim/describe.h"
 #include "sim/display-names.h"
@@ -12,13 +13,13 @@
 #include <string.h>
 
 /* Whether the scenario's summary and narration describe this very run. Those of a program's
- * workload describe a task. */
+ * workload describe a task, unless it has a conclusion. */
 gboolean
 quo_figure_is_narrated (QuoRun *run)
 {
   QuoScenario *scenario = quo_run_scenario (run);
 
-  if (scenario == NULL || quo_scenario_has_programs (scenario))
+  if (scenario == NULL || (quo_scenario_has_programs (scenario) && quo_scenario_conclusion (scenario) == NULL))
     return FALSE;
 
   g_autoptr (QuoScenario) original = quo_record_told (scenario);
