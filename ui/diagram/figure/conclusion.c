@@ -360,6 +360,10 @@ quo_figure_conclusion (QuoRun *run, const QuoPicture *picture)
   QuoView view = { .model = picture->model, .verdicts = picture->verdicts };
   const QuoVerdict *verdict = selected_verdict (run, &view);
 
+  /* The author's conclusion is about the model that the scenario expects. */
+  if (verdict != NULL && (int) verdict->model == quo_run_model (run) && quo_figure_is_narrated (run)
+      && quo_run_is_as_expected (run) && quo_scenario_conclusion (quo_run_scenario (run)) != NULL)
+    return g_strdup (quo_scenario_conclusion (quo_run_scenario (run)));
   if (verdict != NULL)
     return verdict_text (verdict);
   if (quo_run_scenario (run) != NULL)

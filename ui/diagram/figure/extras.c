@@ -27,8 +27,9 @@ quo_chooser_complete_beat (QuoChooser *self, guint nth)
   for (guint i = beat->events->len; self->kept[nth] != QUO_CAPTION_NONE && i-- > 0;)
     {
       guint32 event = g_array_index (beat->events, guint32, i);
+      QuoEventKind kind = quo_trace_kind (story->trace, event);
 
-      if (quo_story_is_fault (story, event) || g_hash_table_size (tried) == EXTRAS_MAX
+      if (quo_story_is_fault (story, event) || (beat->has_focus && kind != QUO_EVENT_SEND && kind != QUO_EVENT_INVOKE) || g_hash_table_size (tried) == EXTRAS_MAX
           || !g_hash_table_add (tried, GUINT_TO_POINTER (quo_relevance_exchange (story->levels, event))))
         continue;
       if (beat->is_derived && quo_trace_kind (story->trace, event) != QUO_EVENT_INVOKE)

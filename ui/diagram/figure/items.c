@@ -13,7 +13,7 @@
 
 /* Longer texts are shortened, px. */
 #define OPERATION_WIDTH_MAX 640.0
-#define LABEL_WIDTH_MAX     250.0
+#define LABEL_WIDTH_MAX     330.0
 
 /* A label of an event that is wider than this may take two lines. */
 #define ONE_LINE_WIDTH 110.0

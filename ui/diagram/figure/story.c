@@ -69,12 +69,30 @@ drop_prelude (const QuoStory *self, QuoBeat *beat, guint32 from)
     }
 }
 
+/* Whether a caption has the node and the verb of a warning, as in "B declares C failed". */
+static gboolean
+is_quoted_warning (const QuoStory *self, const QuoBeat *beat, guint32 index)
+{
+  char buffer[32];
+  QuoEvent note;
+
+  quo_trace_read (self->trace, index, &note);
+  if (note.kind != QUO_EVENT_NOTE || self->palette->declaration->notes[note.what].tone < QUO_TONE_WARN)
+    return FALSE;
+
+  g_autofree char *verb = quo_figure_event_label (self->trace, index);
+
+  verb[strcspn (verb, " ")] = '\0';
+  return quo_story_mentions (beat, verb) && quo_story_mentions (beat, quo_trace_label (self->trace, note.node, buffer));
+}
+
 static gboolean
 is_in_focus (const QuoStory *self, const QuoBeat *beat, GPtrArray *focus, guint32 event)
 {
   guint32 root = quo_relevance_exchange (self->levels, event);
 
-  if (quo_story_is_fault (self, event) || quo_trace_kind (self->trace, root) == QUO_EVENT_COMMAND)
+  if (quo_story_is_fault (self, event) || quo_trace_kind (self->trace, root) == QUO_EVENT_COMMAND
+      || is_quoted_warning (self, beat, event))
     return TRUE;
   for (guint i = 0; i < focus->len; i++)
     if (quo_find_matches (focus->pdata[i], event))
