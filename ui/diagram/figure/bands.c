@@ -90,7 +90,7 @@ tidy_names (QuoFigureLayout *self)
       if (band->kind == QUO_BAND_DOWN && band->start > 0 && band[-1].text != NULL)
         band[-1].width += 9;
       /* After a tag, a candidate would look like a follower of its term. */
-      if (self->story->palette->epoch >= 0 && band->start > 0 && band[-1].kind == QUO_BAND_NAMED && band->kind != QUO_BAND_NAMED)
+      if (self->story->palette->epoch >= 0 && band->start > 0 && band[-1].kind == QUO_BAND_NAMED && band->kind != QUO_BAND_NAMED && band->kind != QUO_BAND_DOWN)
         band[-1].is_tag = FALSE;
       if (self->story->palette->epoch >= 0 && band->start > 0 && band->end + 1 == self->moments->len && band[-1].kind == QUO_BAND_PLAIN)
         band->is_tag = FALSE;

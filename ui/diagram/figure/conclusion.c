@@ -362,8 +362,8 @@ quo_figure_conclusion (QuoRun *run, const QuoPicture *picture)
 
   /* The author's conclusion is about the model that the scenario expects. */
   if (verdict != NULL && (int) verdict->model == quo_run_model (run) && quo_figure_is_narrated (run)
-      && quo_run_is_as_expected (run) && quo_scenario_conclusion (quo_run_scenario (run)) != NULL)
-    return g_strdup (quo_scenario_conclusion (quo_run_scenario (run)));
+      && quo_run_is_as_expected (run) && *quo_scenario_conclusion (quo_run_scenario (run)) != '\0')
+    return summary_text (run);
   if (verdict != NULL)
     return verdict_text (verdict);
   if (quo_run_scenario (run) != NULL)

@@ -19,7 +19,7 @@ quo_figure_is_narrated (QuoRun *run)
 {
   QuoScenario *scenario = quo_run_scenario (run);
 
-  if (scenario == NULL || (quo_scenario_has_programs (scenario) && quo_scenario_conclusion (scenario) == NULL))
+  if (scenario == NULL || (quo_scenario_has_programs (scenario) && *quo_scenario_conclusion (scenario) == '\0'))
     return FALSE;
 
   g_autoptr (QuoScenario) original = quo_record_told (scenario);

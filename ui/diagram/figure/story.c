@@ -270,7 +270,7 @@ static gboolean
 find_conclusive (QuoStory *self)
 {
   const char *conclusion = quo_scenario_conclusion (quo_run_scenario (self->run));
-  g_auto (GStrv) words = g_str_tokenize_and_fold (conclusion != NULL ? conclusion : "", NULL, NULL);
+  g_auto (GStrv) words = g_str_tokenize_and_fold (conclusion, NULL, NULL);
   guint most = 0;
 
   for (guint i = 0; i < self->beats->len; i++)
