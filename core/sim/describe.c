@@ -358,26 +358,6 @@ describe_operation (QuoTrace       *trace,
 }
 
 static void
-describe_skew (const QuoEvent *event,
-               GString        *out)
-{
-  g_autofree char *jump = quo_time_format_short (event->values[0], 4);
-  double drift = (double) event->values[1] / 1000;
-
-  if (event->values[0] == 0 && drift != 0)
-    {
-      g_string_append_printf (out, _("clock drifts by %+g ppm"), drift);
-      return;
-    }
-  /* Translators: a sign and a duration, as in “clock jumps by +40 ms”. */
-  g_string_append_printf (out, _("clock jumps by %s%s"),
-                          event->values[0] < 0 ? "" : "+", jump);
-  if (drift != 0)
-    /* Translators: follows “clock jumps by +40 ms”. */
-    g_string_append_printf (out, _(" and drifts by %+g ppm"), drift);
-}
-
-static void
 describe_progress (const QuoEvent *event,
                    GString        *out)
 {
@@ -467,7 +447,7 @@ quo_describe_event (QuoTrace       *trace,
                               quo_trace_violation_text (trace, event));
       break;
     case QUO_EVENT_SKEW:
-      describe_skew (event, out);
+      quo_label_skew (event, TRUE, out);
       break;
     case QUO_EVENT_DISK_LOST:
       g_string_append (out, _("disk lost"));

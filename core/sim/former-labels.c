@@ -300,6 +300,8 @@ quo_describe_former (QuoTrace *trace, const QuoEvent *event, GString *out)
     describe_loss (trace, event, out);
   else if (event->kind == QUO_EVENT_INVOKE)
     describe_invocation (trace, event, out);
+  else if (event->kind == QUO_EVENT_SKEW)
+    quo_label_skew (event, FALSE, out);
   else if (event->kind == QUO_EVENT_COMMAND)
     quo_label_plain_command (trace, event, out);
   else if (event->kind == QUO_EVENT_NOTE)

@@ -12,6 +12,8 @@
 
 #define UNLIMITED G_MAXINT32
 
+#define PPM_PER_PERCENT 1e4
+
 typedef struct
 {
   const QuoMessageSpec *spec;
@@ -334,4 +336,27 @@ quo_label_command (QuoTrace *trace, const QuoEvent *command, GString *out)
     quo_label_fill (_ (label), &fields, NULL, UNLIMITED, out);
   else
     quo_label_plain_command (trace, command, out);
+}
+
+/* With @may_use_percent, a drift of 1 % or more is not given in ppm. */
+void
+quo_label_skew (const QuoEvent *event, gboolean may_use_percent, GString *out)
+{
+  g_autofree char *jump = quo_time_format_short (event->values[0], 4);
+  double ppm = (double) event->values[1] / 1000;
+  g_autofree char *drift = may_use_percent && ABS (ppm) >= PPM_PER_PERCENT
+                             ? g_strdup_printf ("%+g %%", ppm / PPM_PER_PERCENT)
+                             : g_strdup_printf ("%+g ppm", ppm);
+
+  if (event->values[0] == 0 && ppm != 0)
+    {
+      /* Translators: %s is a rate, such as “+20 ppm”. */
+      g_string_append_printf (out, _ ("clock drifts by %s"), drift);
+      return;
+    }
+  /* Translators: a sign and a duration, as in “clock jumps by +40 ms”. */
+  g_string_append_printf (out, _ ("clock jumps by %s%s"), event->values[0] < 0 ? "" : "+", jump);
+  if (ppm != 0)
+    /* Translators: follows “clock jumps by +40 ms”. */
+    g_string_append_printf (out, _ (" and drifts by %s"), drift);
 }

@@ -372,6 +372,12 @@ def passing_history_shows_successes(n_failures):
     tap.same('Failed operations are left out' in words, n_failures > 0)
 
 
+def labels_tell_identities_apart():
+    contains(cli('convert', 'replicated-new-id', '-fmermaid', '--all').out, 'A = 3, new A = 1')
+    contains(cli('convert', 'incident-probes-blocked', '-fmermaid', '--all').out,
+             'A failed (generation 2)')
+
+
 sys.exit(run_claims('/app/figure-options', [
     *((default_figure_is_a_slide, source) for source in ('two-phase-commit', 'stale-read.edn')),
     text_follows_the_page_and_the_option, title_and_caption_can_be_replaced_and_hidden,
@@ -423,5 +429,8 @@ sys.exit(run_claims('/app/figure-options', [
     (command_has_a_label, 'two-phase-commit', {'do': 'begin'}, 'begin transaction', 'begin'),
     (command_has_a_label, 'raft', {'do': 'add-learner', 'server': 'C'}, 'add learner C',
      'add-learner server C'),
+    (command_has_a_label, 'raft', {'do': 'skew', 'drift': -0.5}, 'clock drifts by -50 %',
+     'drifts by -500000 ppm'),
+    labels_tell_identities_apart,
     (passing_history_shows_successes, 0), (passing_history_shows_successes, 3),
 ]))

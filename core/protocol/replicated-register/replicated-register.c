@@ -146,8 +146,10 @@ static const QuoLabelCase registers[] = {
 };
 
 static const QuoLabelCase counts[] = {
-  { "down=0", "{key}: {replica} = {up}" },
-  { "", "{key}: {replica} = {up} − {down}" },
+  { "life=0 down=0", "{key}: {replica} = {up}" },
+  { "life=0", "{key}: {replica} = {up} − {down}" },
+  { "down=0", "{key}: new {replica} = {up}" },
+  { "", "{key}: new {replica} = {up} − {down}" },
   { NULL },
 };
 

@@ -115,6 +115,7 @@ static const QuoLabelCase news[] = {
   { "status=Alive incarnation!=0", "{member} alive (incarnation {incarnation})" },
   { "status=Alive", "{member} alive" },
   { "status=Suspect", "{member} suspected" },
+  { "status=Confirm life!=1", "{member} failed (generation {life})" },
   { "status=Confirm", "{member} failed" },
   { "", "{member} left" },
   { NULL },
