@@ -184,14 +184,9 @@ add_beats (QuoChooser *self)
   for (guint i = story->decisive; i-- > first;)
     if (!is_remark (story, i))
       add_beat (self, i);
-  /* A conclusion needs the fault that leads to it. */
-  for (guint i = first; story->problem == NULL && !quo_story_beat (story, first)->is_fault && i-- > 0;)
-    if (quo_story_beat (story, i)->is_fault)
-      {
-        while (first > i && (is_remark (story, first - 1) || add_beat (self, first - 1)))
-          first--;
-        break;
-      }
+  /* A conclusion needs what leads up to it, from the first fault on. */
+  while (story->problem == NULL && first > story->onset && (is_remark (story, first - 1) || add_beat (self, first - 1)))
+    first--;
   /* A violation is explained by what leads up to it, and a fault by what follows. */
   for (; story->problem == NULL && last + 1 < story->beats->len; last++)
     {

@@ -313,13 +313,12 @@ find_decisive (QuoStory *self)
         add_cause (self, quo_story_beat (self, self->decisive));
       return;
     }
-  if (self->is_narrated && find_conclusive (self))
-    return;
-  while (self->decisive < self->beats->len
-         && !is_eventful (self, quo_story_beat (self, self->decisive)))
-    self->decisive++;
-  if (self->decisive == self->beats->len)
-    self->decisive = 0;
+  while (self->onset < self->beats->len && !is_eventful (self, quo_story_beat (self, self->onset)))
+    self->onset++;
+  if (self->onset == self->beats->len)
+    self->onset = 0;
+  if (!self->is_narrated || !find_conclusive (self))
+    self->decisive = self->onset;
 }
 
 static void

@@ -49,6 +49,7 @@ typedef struct
   GArray *subject;   /* of guint32: the subject events in that range */
   GArray *essential; /* of guint32: the violation's operations and its cause */
   GArray *beats;     /* of QuoBeat */
+  guint onset; /* the beat with the first fault or loss, or else the first */
   guint decisive;    /* an index of @beats, unless they are empty */
   gboolean is_narrated;
   GArray *values; /* of QuoStoredValue, in order; empty if the lanes show roles */
