@@ -68,7 +68,7 @@ quo_quads_overlap (const QuoQuad *a, const QuoQuad *b, double tolerance)
   for (guint i = 0; i < 4; i++)
     {
       const QuoPoint *edge = &(i < 2 ? a : b)->corners[i % 2];
-      float x = edge[1].x - edge[0].x, y = edge[1].y - edge[0].y, length = hypotf (x, y);
+      float x = edge[1].x - edge[0].x, y = edge[1].y - edge[0].y, length = sqrtf (x * x + y * y);
       float a_low, a_high, b_low, b_high;
 
       if (length <= 0)

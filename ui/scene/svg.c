@@ -55,8 +55,7 @@ put_escaped (QuoSvg     *self,
         instead = "&quot;";
       else if ((guchar) *c < 0x20)
         instead = *c == '\n' || *c == '\t' ? " " : "";
-      else if (strncmp (c, "\xef\xbf\xbe", 3) == 0
-               || strncmp (c, "\xef\xbf\xbf", 3) == 0)
+      else if (*c == '\xef' && c[1] == '\xbf' && (c[2] == '\xbe' || c[2] == '\xbf'))
         instead = "\xef\xbf\xbd";
       else
         continue;

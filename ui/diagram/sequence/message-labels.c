@@ -51,9 +51,7 @@ typedef struct
   QuoArrow arrow;
   guint32 send;
   guint64 round;    /* the requests of one step, or the responses to them */
-  const char *text; /* these three are unique in the sequence's texts */
-  const char *head;
-  const char *detail;
+  const char *text; /* unique in the sequence's texts */
   gboolean is_subject;
   gboolean is_refusal;
   gboolean is_for_client;
@@ -316,21 +314,47 @@ add_fate (const Group *group, const char *text, const char *separator)
   return g_strconcat (text, separator, fate, NULL);
 }
 
+static gboolean
+hides_vector (const QuoSequenceFrame *frame, const QuoEvent *send)
+{
+  return !quo_view_shows (frame->view, QUO_FIGURE_VECTORS)
+         && quo_declaration_message (quo_trace_declaration (frame->self->trace), send->what)->row_use
+              == QUO_USE_STAMP;
+}
+
+/* Only the arrow that carries a label needs its parts. */
+static void
+describe_parts (const QuoSequenceFrame *frame,
+                const Candidate *candidate,
+                GString *head,
+                GString *detail)
+{
+  QuoEvent send;
+
+  quo_trace_read (frame->self->trace, candidate->send, &send);
+  quo_describe_message_parts (frame->self->trace, &send, head, detail);
+  if (hides_vector (frame, &send) && g_str_equal (candidate->text, head->str))
+    g_string_truncate (detail, 0);
+}
+
 static void
 label_group (QuoSequenceFrame *frame, Group *group)
 {
   const Candidate *first = group->members[0];
   const QuoArrow *arrow = &first->arrow;
   g_autofree char *text = add_fate (group, first->text, ", ");
+  g_autoptr (GString) head = g_string_new (NULL);
+  g_autoptr (GString) detail = g_string_new (NULL);
 
+  describe_parts (frame, first, head, detail);
   group->number = quo_sequence_group (frame, "%u %d", first->send, arrow->is_duplicate);
   group->short_number = quo_sequence_group (frame, "%u %d short", first->send, arrow->is_duplicate);
   if (!group->is_subject
       && (!frame->view->is_picture || frame->to - frame->from > QUO_SEQUENCE_EVENTS_MAX))
     {
       ask (frame, group, text, arrow->is_lost ? PLACE_END : PLACE_ALONG, QUO_PRIORITY_ROUTINE);
-      if (first->head != first->text)
-        ask (frame, group, first->head, PLACE_ALONG, QUO_PRIORITY_NAME);
+      if (!g_str_equal (head->str, first->text))
+        ask (frame, group, head->str, PLACE_ALONG, QUO_PRIORITY_NAME);
       return;
     }
 
@@ -338,7 +362,7 @@ label_group (QuoSequenceFrame *frame, Group *group)
   g_autofree char *broken
     = !group->is_delivered && first->is_for_client
         ? NULL
-        : break_label (frame, first->head, first->detail, fabs (arrow->x2 - arrow->x1) - 12);
+        : break_label (frame, head->str, detail->str, fabs (arrow->x2 - arrow->x1) - 12);
   g_autofree char *whole = add_fate (group, broken != NULL ? broken : first->text, "\n");
   const char *lines = strchr (whole, '\n') != NULL ? whole : NULL;
   int priority = !group->is_subject              ? QUO_PRIORITY_ROUTINE
@@ -365,10 +389,10 @@ label_group (QuoSequenceFrame *frame, Group *group)
   ask (frame, group, lines, PLACE_ALONG, QUO_PRIORITY_CRAMPED);
   ask (frame, group, lines, PLACE_ACROSS, QUO_PRIORITY_CRAMPED);
   ask (frame, group, text, PLACE_ACROSS, QUO_PRIORITY_CRAMPED);
-  if (frame->trial != QUO_TRIAL_NONE || strcmp (first->head, text) == 0)
+  if (frame->trial != QUO_TRIAL_NONE || strcmp (head->str, text) == 0)
     return;
-  ask (frame, group, first->head, PLACE_ALONG, QUO_PRIORITY_SHORTENED);
-  ask (frame, group, first->head, PLACE_ACROSS, QUO_PRIORITY_SHORTENED);
+  ask (frame, group, head->str, PLACE_ALONG, QUO_PRIORITY_SHORTENED);
+  ask (frame, group, head->str, PLACE_ACROSS, QUO_PRIORITY_SHORTENED);
 }
 
 /* A delivered arrow is better for a label than a lost one, and a long one than a short one. */
@@ -572,24 +596,15 @@ quo_sequence_collect_message (QuoSequenceFrame *frame, const QuoEvent *send, con
     = quo_declaration_message (quo_trace_declaration (self->trace), send->what);
   gboolean is_reply = spec->is_reply;
   g_autoptr (GString) text = g_string_new (NULL);
-  g_autoptr (GString) head = g_string_new (NULL);
-  g_autoptr (GString) detail = g_string_new (NULL);
 
   quo_describe_message (self->trace, send, text);
-  quo_describe_message_parts (self->trace, send, head, detail);
-  if (spec->row_use == QUO_USE_STAMP && !quo_view_shows (frame->view, QUO_FIGURE_VECTORS))
-    {
-      strip_vector (text);
-      if (g_string_equal (text, head))
-        g_string_truncate (detail, 0);
-    }
+  if (hides_vector (frame, send))
+    strip_vector (text);
 
   Candidate candidate = {
     .arrow = *arrow,
     .send = send->index,
     .text = g_string_chunk_insert_const (self->texts, text->str),
-    .head = g_string_chunk_insert_const (self->texts, head->str),
-    .detail = g_string_chunk_insert_const (self->texts, detail->str),
     .is_subject = quo_sequence_is_subject (frame, send->index) && !is_leaving (frame, arrow),
     .is_refusal = quo_message_is_refusal (self->trace, send),
     .is_for_client = send->what >= QUO_MESSAGE_REQUEST,

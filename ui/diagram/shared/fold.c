@@ -31,6 +31,10 @@ mark_levels (QuoFold *self)
   g_byte_array_set_size (self->marks, length);
   for (guint32 i = 0; i < length; i++)
     {
+      /* mark_ends() gives an arrival the mark of its send. */
+      if (is_arrival (quo_trace_kind (self->trace, i)) && quo_trace_cause (self->trace, i) < i)
+        continue;
+
       QuoLevel level = quo_relevance_level (self->options.relevance, i);
 
       self->marks->data[i] = level < self->options.lowest ? 0 : level + 1;
