@@ -8,6 +8,14 @@
 /* In a longer run, the narration does not affect the levels of the whole run. */
 #define TOLD_EVENTS_MAX 100000
 
+/* The narration steps whose subject is added to the levels of the whole run. */
+typedef enum
+{
+  TOLD_NONE,
+  TOLD_NAMED, /* those with a “focus” */
+  TOLD_ALL
+} Told;
+
 struct _QuoDiagram
 {
   const QuoDiagramClass *klass;
@@ -19,7 +27,7 @@ struct _QuoDiagram
   guint                  model;    /* QuoView.model that the problems are for */
   QuoVerdicts           *verdicts; /* the verdicts that the problems are for */
   QuoRelevance          *blamed;   /* the run's levels with those problems; or NULL */
-  gboolean               is_told;  /* and with what the narration names */
+  Told                   told;     /* and with what the narration names */
   QuoFind               *filter;   /* that was applied last; or NULL */
   QuoRelevance          *matches;  /* its levels */
 };
@@ -129,10 +137,10 @@ tells_story (QuoDiagram    *self,
          quo_run_n_events (self->run) <= TOLD_EVENTS_MAX;
 }
 
-/* Adds to @levels the subject of each narration step that has a “focus”. */
+/* Adds to @levels the subject of the steps that are told. */
 static void
-raise_named (QuoDiagram   *self,
-             QuoRelevance *levels)
+raise_told (QuoDiagram   *self,
+            QuoRelevance *levels)
 {
   QuoScenario *scenario = quo_run_scenario (self->run);
   QuoTrace *trace = quo_run_trace (self->run);
@@ -140,8 +148,8 @@ raise_named (QuoDiagram   *self,
   for (guint nth = 0; nth < quo_scenario_n_story (scenario); nth++)
     {
       g_autoptr(GPtrArray) filters = quo_scenario_focus (scenario, nth, trace);
-      g_autoptr(QuoRelevance) step = filters != NULL ? quo_relevance_new_for_step (self->run, nth)
-                                                     : NULL;
+      g_autoptr(QuoRelevance) step = filters != NULL || self->told == TOLD_ALL
+                                       ? quo_relevance_new_for_step (self->run, nth) : NULL;
       guint32 end = quo_trace_find (trace, quo_scenario_story (scenario, nth)->at);
 
       for (guint32 i = 0; step != NULL && i < end; i++)
@@ -170,18 +178,19 @@ find_focus (QuoDiagram    *self,
       return self->matches;
     }
 
-  gboolean is_told = tells_story (self, view);
+  Told told = !tells_story (self, view) ? TOLD_NONE
+              : view->is_picture && !view->is_whole ? TOLD_ALL : TOLD_NAMED;
 
   if (view->focus != NULL || view->problems != self->problems ||
-      (!is_told && (view->model == 0 || quo_problems_count (self->problems) == 0)))
+      (told == TOLD_NONE && (view->model == 0 || quo_problems_count (self->problems) == 0)))
     return quo_view_relevance (view, self->run);
-  if (self->blamed == NULL || self->is_told != is_told)
+  if (self->blamed == NULL || self->told != told)
     {
       g_clear_pointer (&self->blamed, quo_relevance_unref);
       self->blamed = quo_relevance_new_for_problems (self->run, self->problems);
-      self->is_told = is_told;
-      if (is_told)
-        raise_named (self, self->blamed);
+      self->told = told;
+      if (told != TOLD_NONE)
+        raise_told (self, self->blamed);
     }
   return self->blamed;
 }
