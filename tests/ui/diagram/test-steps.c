@@ -20,8 +20,9 @@
 static QuoScene *
 draw (QuoRun *run, const char *view, QuoPicture picture)
 {
-  QuoExportRequest request
-    = { .run = run, .view = view != NULL ? quo_diagram_class_find (view) : NULL, .picture = picture };
+  QuoExportRequest request = { .run = run,
+                               .view = view != NULL ? quo_diagram_class_find (view) : NULL,
+                               .picture = picture };
   g_autoptr (GStringChunk) kept = g_string_chunk_new (256);
   g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
   g_autoptr (GError) error = NULL;
@@ -130,7 +131,8 @@ bundled_steps_show_their_subject (gconstpointer path)
 
   /* Of two steps at one time, a picture has the later. */
   for (guint i = 0; i < n; i++)
-    if (i + 1 == n || quo_scenario_story (scenario, i + 1)->at > quo_scenario_story (scenario, i)->at)
+    if (i + 1 == n
+        || quo_scenario_story (scenario, i + 1)->at > quo_scenario_story (scenario, i)->at)
       n_messages += check_step (run, i, "sequence", (QuoPicture){ 0 });
   g_test_message ("%u steps, %u messages", n, n_messages);
 }
@@ -165,9 +167,9 @@ static void
 panels_show_their_subjects (void)
 {
   g_autoptr (QuoRun) run = run_raft ();
-  QuoPicture picture = {
-    .n_panels = 3, .panels = { 100 * QUO_MILLISECOND, 485 * QUO_MILLISECOND, 600 * QUO_MILLISECOND }
-  };
+  QuoPicture picture
+    = { .n_panels = 3,
+        .panels = { 100 * QUO_MILLISECOND, 485 * QUO_MILLISECOND, 600 * QUO_MILLISECOND } };
 
   for (guint nth = 0; nth < 3; nth++)
     {
@@ -191,7 +193,8 @@ step_ends_with_what_could_refute_it (void)
 static QuoBox
 find_participant (QuoScene *scene, QuoRun *run, const char *name)
 {
-  guint64 id = quo_thing_id (QUO_THING_PARTICIPANT, quo_scenario_find (quo_run_scenario (run), name));
+  guint64 id
+    = quo_thing_id (QUO_THING_PARTICIPANT, quo_scenario_find (quo_run_scenario (run), name));
 
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
     if (quo_scene_get_id (scene, i) == id)

@@ -365,15 +365,15 @@ draw_delivered (Traffic *self, const QuoEvent *send)
                                .id = id, .title = title->str),
                       way[0], way[1], way[2], way[3]);
   /* The label stands nearer to the head, so that those of the two directions stay apart. */
-  caption_message (
-    self, send,
-    (Caption){ .style = QUO_STYLE_TEXT,
-               .id = id,
-               .from = send->node,
-               .to = send->to,
-               .is_subject = TRUE,
-               .away = 2 },
-    quo_glyph_point (way[0] + 0.62 * (way[2] - way[0]), way[1] + 0.62 * (way[3] - way[1])));
+  caption_message (self, send,
+                   (Caption){ .style = QUO_STYLE_TEXT,
+                              .id = id,
+                              .from = send->node,
+                              .to = send->to,
+                              .is_subject = TRUE,
+                              .away = 2 },
+                   quo_glyph_point (way[0] + 0.62 * (way[2] - way[0]),
+                                    way[1] + 0.62 * (way[3] - way[1])));
 }
 
 /* A picture of a narration step keeps the messages of its subject after they have ended. */

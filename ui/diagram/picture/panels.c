@@ -41,7 +41,7 @@ typedef struct
   guint n_rows;
   double caption_height;
   guint n_lines;
-  double tally_height; /* 0 if no panel leaves anything out */
+  double tally_height;                          /* 0 if no panel leaves anything out */
   QuoPictureStep *steps[QUO_FIGURE_PANELS_MAX]; /* that the panels illustrate; or NULL */
 } Grid;
 

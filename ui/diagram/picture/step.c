@@ -11,9 +11,9 @@
 #include <glib/gi18n-lib.h>
 
 /* Rows may move this close together, and sideways this far apart. */
-#define ZOOM_MIN  0.72
-#define ZOOM_MAX  3.0
-#define N_ZOOMS   4
+#define ZOOM_MIN 0.72
+#define ZOOM_MAX 3.0
+#define N_ZOOMS  4
 
 /* A step with this few messages also gets earlier context, up to this many messages in all. */
 #define SPARSE_MAX   6
@@ -217,7 +217,8 @@ find_periods (QuoPictureStep *self, guint nth, const QuoNarration *narration)
   if (nth > 0)
     quo_narration_init (&previous, self->run, nth - 1);
   self->first[DETAIL_RUN] = find_first (self, 0, QUO_LEVEL_CONTEXT);
-  self->first[DETAIL_PREVIOUS] = MIN (subject, find_first (self, previous.first, QUO_LEVEL_CONTEXT));
+  self->first[DETAIL_PREVIOUS]
+    = MIN (subject, find_first (self, previous.first, QUO_LEVEL_CONTEXT));
   self->first[DETAIL_INTERVAL]
     = MIN (subject, find_first (self, narration->first, QUO_LEVEL_CONTEXT));
   self->first[DETAIL_CONTEXT] = self->first[DETAIL_SUBJECT] = subject;
@@ -231,8 +232,9 @@ static void
 raise_violation (QuoPictureStep *self, const QuoPicture *picture, guint32 first)
 {
   QuoView view = { .verdicts = picture->verdicts, .never_checks = picture->never_checks };
-  g_autoptr (QuoProblems) problems = quo_problems_new_for_model (
-    self->run, quo_view_verdicts (&view, self->run), (int) picture->model - 1);
+  g_autoptr (QuoProblems) problems
+    = quo_problems_new_for_model (self->run, quo_view_verdicts (&view, self->run),
+                                  (int) picture->model - 1);
 
   for (guint i = 0; i < quo_problems_count (problems); i++)
     {

@@ -318,7 +318,8 @@ static gboolean
 hides_vector (const QuoSequenceFrame *frame, const QuoEvent *send)
 {
   return !quo_view_shows (frame->view, QUO_FIGURE_VECTORS)
-         && quo_declaration_message (quo_trace_declaration (frame->self->trace), send->what)->row_use
+         && quo_declaration_message (quo_trace_declaration (frame->self->trace), send->what)
+                ->row_use
               == QUO_USE_STAMP;
 }
 

@@ -21,8 +21,7 @@ quo_fold_is_limited (QuoFold *self)
 }
 
 gboolean
-quo_fold_is_within (QuoFold *self,
-                    guint32  event)
+quo_fold_is_within (QuoFold *self, guint32 event)
 {
   QuoTime time = quo_trace_time (self->trace, event);
 
@@ -30,31 +29,27 @@ quo_fold_is_within (QuoFold *self,
 }
 
 gboolean
-quo_fold_shows (QuoFold *self,
-                guint32  event)
+quo_fold_shows (QuoFold *self, guint32 event)
 {
   return event < self->marks->len && self->marks->data[event] != 0;
 }
 
 /* Returns the level at which @event is drawn. It is routine if the event is not drawn. */
 QuoLevel
-quo_fold_level (QuoFold *self,
-                guint32  event)
+quo_fold_level (QuoFold *self, guint32 event)
 {
   return quo_fold_shows (self, event) ? self->marks->data[event] - 1 : QUO_LEVEL_ROUTINE;
 }
 
 static guint
-count_shown_before (QuoFold *self,
-                    guint32  event)
+count_shown_before (QuoFold *self, guint32 event)
 {
   return quo_count_before (self->shown->data, self->shown->len, sizeof (guint32), event);
 }
 
 /* Returns the first drawn event from @event on, or a number beyond the trace. */
 guint32
-quo_fold_next_shown (QuoFold *self,
-                     guint32  event)
+quo_fold_next_shown (QuoFold *self, guint32 event)
 {
   if (event >= self->marks->len || self->marks->data[event] != 0)
     return event;
@@ -66,9 +61,7 @@ quo_fold_next_shown (QuoFold *self,
 
 /* Returns how many of the events from @from to before @to are drawn. */
 guint32
-quo_fold_n_shown (QuoFold *self,
-                  guint32  from,
-                  guint32  to)
+quo_fold_n_shown (QuoFold *self, guint32 from, guint32 to)
 {
   return count_shown_before (self, MAX (from, to)) - count_shown_before (self, from);
 }
@@ -82,14 +75,11 @@ quo_fold_n_shown (QuoFold *self,
  * Returns: how many messages were sent, within the time range
  */
 guint
-quo_fold_count (QuoFold    *self,
-                guint32     from,
-                guint32     to,
-                QuoOmitted *ret_omitted)
+quo_fold_count (QuoFold *self, guint32 from, guint32 to, QuoOmitted *ret_omitted)
 {
   guint n = 0;
 
-  *ret_omitted = (QuoOmitted) { 0 };
+  *ret_omitted = (QuoOmitted){ 0 };
   for (guint32 i = from; i < MIN (to, self->marks->len); i++)
     {
       if (quo_trace_kind (self->trace, i) != QUO_EVENT_SEND || !quo_fold_is_within (self, i))

@@ -43,8 +43,9 @@ quo_moment_is_step (QuoRun *run)
 char *
 quo_moment_text (QuoRun *run, QuoTime time, int n_digits)
 {
-  if (quo_moment_is_step (run))
-    return g_strdup_printf (_ ("step %u"),
-                            first_step (run) + (guint) (time / quo_moment_step_length (run)));
+  QuoTime length = quo_moment_step_length (run);
+
+  if (length > 0)
+    return g_strdup_printf (_ ("step %u"), first_step (run) + (guint) (time / length));
   return quo_time_format_short (time, n_digits);
 }
