@@ -516,6 +516,10 @@ quo_metrics_fit (QuoMetrics *self,
     }
   if (low == 0)
     return g_strdup ("");
-  g_autofree char *start = g_utf8_substring (text, 0, low);
+  /* A part of a number would read as another number, so all of it goes. */
+  const char *cut = g_utf8_offset_to_pointer (text, low), *number = cut;
+  while (g_ascii_isdigit (*cut) && number > text && g_ascii_isdigit (number[-1]))
+    number--;
+  g_autofree char *start = g_strndup (text, (gsize) ((number > text ? number : cut) - text));
   return g_strconcat (g_strchomp (start), "…", NULL);
 }

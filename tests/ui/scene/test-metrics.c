@@ -94,6 +94,11 @@ test_fit (void)
                          <=, width);
       g_assert_true (*fit == '\0' || g_str_has_suffix (fit, "…"));
     }
+
+  const char *list = "{17, 2048, 30}";
+  double room = quo_metrics_get_width (metrics, QUO_FONT_SMALL, 0, "{17, 20…");
+  g_autofree char *cut = quo_metrics_fit (metrics, QUO_FONT_SMALL, 0, list, room + 1);
+  g_assert_cmpstr (cut, ==, "{17,…");
 }
 
 static void

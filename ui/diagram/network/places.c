@@ -156,12 +156,12 @@ covers_node (const QuoNetworkFrame *frame,
 }
 
 /* Returns the client's node, or the first node on its side if a partition separates them. In a
- * picture or a presentation, that is the node that serves it. Elsewhere it keeps its place. */
+ * picture, a presentation or a lesson, that is the node that serves it. Elsewhere it stays put. */
 static guint
 find_anchor (const QuoNetworkFrame *frame,
              guint                  client)
 {
-  guint home = frame->view->is_picture || frame->view->is_presented
+  guint home = frame->view->is_picture || frame->view->is_presented || frame->view->hides_future
                  ? quo_network_find_server (frame, client)
                  : frame->self->config->clients[client].home;
   guint group = quo_replay_group (frame->replay, frame->self->n_nodes + client);
