@@ -189,6 +189,8 @@ gboolean     quo_network_find_room       (const QuoNetworkFrame *frame,
                                           QuoBox                *ret_box);
 guint quo_network_find_server    (const QuoNetworkFrame *frame,
                                   guint                  client);
+double quo_network_operation_width (QuoNetworkFrame *frame,
+                                    guint            client);
 void quo_network_draw_clients    (QuoNetworkFrame       *frame);
 void quo_network_draw_violations (QuoNetworkFrame       *frame);
 

@@ -448,6 +448,21 @@ describe_operation (QuoNetworkFrame *frame,
   return event.what == QUO_STATUS_OK ? QUO_STYLE_GOOD : QUO_STYLE_WARN;
 }
 
+/* Returns the width of the box for the client's latest operation, px; 0 if it has none. */
+double
+quo_network_operation_width (QuoNetworkFrame *frame,
+                             guint            client)
+{
+  guint32 invoke = latest_operation (frame, frame->self->n_nodes + client);
+  g_autoptr(GString) text = g_string_new (NULL);
+  gsize outcome, length;
+
+  if (invoke == QUO_NO_EVENT)
+    return 0;
+  describe_operation (frame, invoke, text, &outcome, &length);
+  return quo_glyph_width (frame->scene, QUO_FONT_SMALL_STRONG, text->str) + 18;
+}
+
 /* Finds a free box of @width px for the operation of a client that stands at @at. */
 gboolean
 quo_network_find_room (const QuoNetworkFrame *frame,

@@ -80,10 +80,19 @@ quo_network_find_places (gpointer     data,
     self->apart = measure_links (self, start, neighbours);
 }
 
+/* In a picture, a presentation or a lesson, a client's place suits its latest operation.
+ * Elsewhere it stays put. */
+static gboolean
+follows_operation (const QuoView *view)
+{
+  return view->is_picture || view->is_presented || view->hides_future;
+}
+
 /* The cost of placing a client at (x, y). It grows with what is in the way. */
 static double
 crowding (const QuoNetworkFrame *frame,
           guint                  client,
+          double                 operation_width,
           double                 x,
           double                 y)
 {
@@ -125,6 +134,9 @@ crowding (const QuoNetworkFrame *frame,
   else if (!frame->view->is_presented &&
            !quo_network_find_room (frame, client, quo_glyph_point (x, y), OPERATION_WIDTH, &box))
     cost += 150;
+  else if (!frame->view->is_presented && operation_width > OPERATION_WIDTH &&
+           !quo_network_find_room (frame, client, quo_glyph_point (x, y), operation_width, &box))
+    cost += 100;
 
   for (guint i = 0; i < client; i++)
     {
@@ -155,13 +167,12 @@ covers_node (const QuoNetworkFrame *frame,
   return FALSE;
 }
 
-/* Returns the client's node, or the first node on its side if a partition separates them. In a
- * picture, a presentation or a lesson, that is the node that serves it. Elsewhere it stays put. */
+/* Returns the client's node, or the first node on its side if a partition separates them. */
 static guint
 find_anchor (const QuoNetworkFrame *frame,
              guint                  client)
 {
-  guint home = frame->view->is_picture || frame->view->is_presented || frame->view->hides_future
+  guint home = follows_operation (frame->view)
                  ? quo_network_find_server (frame, client)
                  : frame->self->config->clients[client].home;
   guint group = quo_replay_group (frame->replay, frame->self->n_nodes + client);
@@ -201,6 +212,7 @@ quo_network_place_clients (QuoNetworkFrame *frame)
         width = MAX (width, PRESENTED_WIDTH);
       frame->client_width[i] = (float) width;
       double x, y, best = G_MAXDOUBLE;
+      double operation = follows_operation (frame->view) ? quo_network_operation_width (frame, i) : 0;
       QuoPoint place = { 0, 0 };
       quo_network_node_at (frame, find_anchor (frame, i), &x, &y);
       for (guint d = 0; d < (frame->n_groups > 1 ? 6 : 3) * DIRECTIONS; d++)
@@ -209,7 +221,7 @@ quo_network_place_clients (QuoNetworkFrame *frame)
           double extra = 24.0 * (d / DIRECTIONS);
           double far_x = frame->radius + 26 + width / 2 + extra, far_y = frame->radius + 40 + extra;
           double cx = x + far_x * cos (angle), cy = y - far_y * sin (angle);
-          double cost = crowding (frame, i, cx, cy) + extra;
+          double cost = crowding (frame, i, operation, cx, cy) + extra;
           if (cost < best - 1e-9)
             {
               best = cost;
