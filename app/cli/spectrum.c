@@ -323,8 +323,8 @@ print_text (QuoSpectrum *spectrum)
   quo_cli_wrap (_("Each metric is a mean over the runs. A 95 % confidence interval is shown if the "
                   "runs differ. Availability is the fraction of time in which clients are not "
                   "blocked. The rows for the minority side show the fraction of operations that "
-                  "succeeded. “Impossible” means that the pattern guarantees the model. “Not "
-                  "observed” means that the pattern allows a violation, but none occurred."), 0);
+                  "succeeded. “Guaranteed” means that the pattern guarantees the model. “Held” "
+                  "means that the pattern allows a violation, but none occurred."), 0);
   print_textbook (spectrum);
 }
 

@@ -13,6 +13,7 @@
 #include "explore/narrate.h"
 #include "explore/variant.h"
 #include "json/members.h"
+#include "scenario/faults.h"
 #include "scenario/program.h"
 
 #include <string.h>
@@ -674,7 +675,7 @@ drop_timing_operations (Shrink *self)
   for (guint i = 0; i < N_REDRAWS_MAX && !is_over (self); i++)
     {
       guint n_actions = quo_scenario_n_actions (self->best);
-      guint n_faults = quo_scenario_n_faults (self->best);
+      guint n_faults = quo_scenario_n_interventions (self->best);
       gboolean is_long = n_actions > FEW_ACTIONS;
       g_autoptr (QuoJson) root = quo_json_without (root_of (self), "script");
       g_autoptr (QuoScenario) idle = quo_scenario_with_json (self->best, root, NULL);

@@ -22,6 +22,7 @@ typedef struct
   guint32 first; /* positions of its events */
   guint32 last;
   gboolean has_crashed;
+  gboolean has_failed; /* in its last operation */
 } Process;
 
 static Process *
@@ -49,6 +50,7 @@ find_processes (QuoHistory *self, const QuoEventFile *file, const guint32 *opera
       process->first = MIN (process->first, i);
       process->last = i;
       process->has_crashed = event->type == QUO_EVENT_INFO || event->type == QUO_EVENT_INVOKE;
+      process->has_failed = event->type == QUO_EVENT_FAIL;
     }
   return processes;
 }
@@ -58,7 +60,7 @@ static gboolean
 explains (guint n_threads, const Process *processes, guint32 n)
 {
   g_autofree const Process **latest = g_new0 (const Process *, n_threads);
-  guint n_successions = 0, n_irregular = 0;
+  guint n_successions = 0, n_irregular = 0, n_after_failure = 0;
 
   for (const Process *each = processes; each < processes + n; each++)
     {
@@ -73,8 +75,17 @@ explains (guint n_threads, const Process *processes, guint32 n)
       if (before->last > each->first || before->number > each->number)
         return FALSE;
       n_successions++;
-      n_irregular += !before->has_crashed || each->number != before->number + n_threads;
+      if (each->number != before->number + n_threads)
+        n_irregular++;
+      else if (before->has_failed)
+        n_after_failure++;
+      else
+        n_irregular += !before->has_crashed;
     }
+  /* Some files renumber a process after a failure too. That counts only beside a majority of
+   * successions after a crash. */
+  if (2 * (n_irregular + n_after_failure) >= n_successions)
+    n_irregular += n_after_failure;
   /* Two processes of which the first timed out are more likely two clients than one thread. */
   return n_successions >= (n_threads == 1 ? 2U : 1U)
          && n_irregular <= n_successions / IRREGULAR_ONE_IN;

@@ -3,6 +3,7 @@ run_lib = static_library (
   'quo-run',
   'access.c',
   'blame.c',
+  'captions.c',
   'derived.c',
   'expect-result.c',
   'expect.c',

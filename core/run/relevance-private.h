@@ -50,6 +50,7 @@ typedef struct
   guint32 *roots; /* the operation, timer or command that began the event's exchange */
   QuoMarkBlock *blocks;
   GArray *turning_points; /* guint32 */
+  QuoMap samples;         /* event to level: operations that a run without an end keeps showing */
 } QuoMarks;
 
 /* Levels that can be raised: the marks themselves, or a sparse set beside them. */
@@ -70,6 +71,7 @@ struct _QuoRelevance
   QuoRelevance *own; /* of any other set: the run's own levels */
   QuoLevel own_max;  /* the run's own levels count up to this one */
   QuoFind *filter;   /* or NULL */
+  gboolean is_live;  /* it adds the samples to `own`, which is then any set */
 };
 
 /* relevance-causes.c */

@@ -30,6 +30,9 @@
 /* A recording has no script. A client with at most this many operations counts as scripted. */
 #define SCRIPTED_OPERATIONS_MAX 16
 
+/* The least time between the sampled operations of a run without an end. */
+#define SAMPLE_INTERVAL (500 * QUO_MILLISECOND)
+
 /* Events that are outlined at once. */
 #define BATCH_EVENTS 256
 
@@ -80,6 +83,7 @@ struct _QuoRule
   QuoMap seen_workload; /* those of the workload; a scripted operation does not renew them */
   QuoMap lost;          /* links that lost a message since the last fault */
   guint32 workload_since;
+  QuoTime next_sample; /* QUO_TIME_NEVER if the run has an end */
 };
 
 static inline gint64
@@ -292,6 +296,11 @@ judge_return (QuoRule *self, guint32 event)
   join_exchange (self, event, client->invoke);
   close_span (self, client->invoke, event);
   quo_trace_read (self->marks.trace, event, &end);
+  if (end.time >= self->next_sample && has_mark (self, event, QUO_MARK_WORKLOAD))
+    {
+      quo_levels_explain (&(QuoLevels){ &self->marks, &self->marks.samples }, event);
+      self->next_sample = end.time + SAMPLE_INTERVAL;
+    }
   if ((end.what != QUO_STATUS_OK || !is_left_over (self, event))
       && is_news (self, event, make_key (NEWS_RESPONSE, client->op, end.what, 0)))
     quo_levels_explain (&self->levels, event);
@@ -741,6 +750,9 @@ quo_rule_new (QuoRun *run)
     self->clients[i].invoke = QUO_NO_EVENT;
   if (quo_run_scenario (run) == NULL)
     find_scripted_clients (self);
+  if (quo_run_scenario (run) == NULL
+      || quo_scenario_until (quo_run_scenario (run)) != QUO_TIME_NEVER)
+    self->next_sample = QUO_TIME_NEVER;
 
   return self;
 }
@@ -755,6 +767,7 @@ quo_rule_free (QuoRule *self)
   g_array_unref (self->marks.turning_points);
   g_free (self->clients);
   g_free (self->roles);
+  quo_map_clear (&self->marks.samples);
   quo_map_clear (&self->turns);
   quo_map_clear (&self->seen);
   quo_map_clear (&self->seen_workload);

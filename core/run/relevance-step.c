@@ -8,6 +8,7 @@
  */
 
 #include "run/narration.h"
+#include "run/problems.h"
 #include "run/relevance-private.h"
 #include "scenario/focus.h"
 
@@ -399,16 +400,58 @@ apply_rule (Step *self)
     }
 }
 
+/* Raises an operation with its last request and its response. */
+static void
+raise_operation (Step *self, guint32 invoke)
+{
+  guint32 response = quo_marks_response (self->marks, invoke);
+  guint32 end = MIN (quo_trace_peer (self->trace, invoke), self->narration.end);
+
+  quo_relevance_raise (self->levels, invoke, QUO_LEVEL_SUBJECT);
+  if (response != QUO_NO_EVENT)
+    quo_relevance_raise (self->levels, response, QUO_LEVEL_SUBJECT);
+  for (guint32 i = end; i-- > invoke;)
+    if (is_send (self, i) && quo_trace_node (self->trace, i) == quo_trace_node (self->trace, invoke))
+      {
+        quo_relevance_raise (self->levels, i, QUO_LEVEL_SUBJECT);
+        return;
+      }
+}
+
+/* A step that is about a wrong response is also about the operations that make it wrong. */
+static void
+raise_violations (Step *self, QuoRun *run)
+{
+  g_autoptr (QuoProblems) problems = quo_problems_new (run);
+
+  for (guint i = 0; i < quo_problems_count (problems); i++)
+    {
+      const QuoProblem *problem = quo_problems_nth (problems, i);
+
+      if (problem->event < self->narration.first || problem->event >= self->narration.end
+          || quo_relevance_level (self->levels, problem->invoke) != QUO_LEVEL_SUBJECT)
+        continue;
+      for (guint k = 0; k < problem->related->len; k++)
+        {
+          guint32 event = g_array_index (problem->related, guint32, k);
+
+          if (event < self->narration.end && event != problem->invoke
+              && quo_trace_kind (self->trace, event) == QUO_EVENT_INVOKE)
+            raise_operation (self, event);
+        }
+    }
+}
+
 /**
  * quo_relevance_new_for_step:
  * @run: a run of a scenario
  * @step: a narration step, from 0
  *
  * The subject is among the events since the previous step, and the messages and operations that
- * were in progress then. The rest of the run's subject is context. If the run has not reached the
- * step, the set covers the events so far.
+ * were in progress then. A violation adds its earlier operations. The rest of the run's subject is
+ * context. If the run has not reached the step, the set covers the events so far.
  *
- * Complexity: linear in the events of the step's interval.
+ * Complexity: linear in the events of the step's interval; of the run, if it has a violation.
  *
  * Returns: (transfer full): the step's levels
  */
@@ -432,6 +475,7 @@ quo_relevance_new_for_step (QuoRun *run, guint step)
   else
     apply_rule (&self);
   raise_other_events (&self);
+  raise_violations (&self, run);
 
   return levels;
 }

@@ -3,6 +3,7 @@
 /* A set of levels. The run's own set has a mark for each event. Any other set stores only the
  * events in which it differs, so it is cheap to make, and it grows with the run. */
 
+#include "run/relevance-live.h"
 #include "run/relevance-private.h"
 
 static QuoRelevance *
@@ -37,6 +38,26 @@ quo_relevance_derive (QuoRelevance *own, QuoLevel own_max)
   self->marks = own->marks;
   self->own = quo_relevance_ref (own);
   self->own_max = own_max;
+  return self;
+}
+
+/**
+ * quo_relevance_new_live:
+ * @base: a set of levels
+ *
+ * A calm workload is no news, so a view that follows a run without an end would stand still. This
+ * set makes up to two of its operations per second the subject. Other runs keep their levels.
+ *
+ * Returns: (transfer full): @base with those operations and their causes
+ */
+QuoRelevance *
+quo_relevance_new_live (QuoRelevance *base)
+{
+  g_return_val_if_fail (base != NULL && !base->is_live, NULL);
+
+  QuoRelevance *self = quo_relevance_derive (base, QUO_LEVEL_SUBJECT);
+
+  self->is_live = TRUE;
   return self;
 }
 
@@ -122,6 +143,20 @@ own_level (const QuoRelevance *own, guint32 event)
   return MAX (marked, raised);
 }
 
+static QuoLevel
+level_of_owner (const QuoRelevance *self, guint32 owner)
+{
+  if (self->own == NULL)
+    return own_level (self, owner);
+  if (self->filter != NULL && quo_find_matches_whole (self->filter, owner))
+    return QUO_LEVEL_SUBJECT;
+
+  QuoLevel inherited = own_level (self->own, owner);
+  QuoLevel raised = (QuoLevel) quo_map_get (&self->raised, owner);
+
+  return MAX (MIN (inherited, self->own_max), raised);
+}
+
 /**
  * quo_relevance_level:
  * @self: a set of levels
@@ -142,15 +177,13 @@ quo_relevance_level (QuoRelevance *self, guint32 event)
 
   guint32 owner = quo_marks_owner (self->marks, event);
 
-  if (self->own == NULL)
-    return own_level (self, owner);
-  if (self->filter != NULL && quo_find_matches_whole (self->filter, owner))
-    return QUO_LEVEL_SUBJECT;
+  if (!self->is_live)
+    return level_of_owner (self, owner);
 
-  QuoLevel inherited = own_level (self->own, owner);
-  QuoLevel raised = (QuoLevel) quo_map_get (&self->raised, owner);
+  QuoLevel base = level_of_owner (self->own, owner);
+  QuoLevel sampled = (QuoLevel) quo_map_get (&self->marks->samples, owner);
 
-  return MAX (MIN (inherited, self->own_max), raised);
+  return MAX (base, sampled);
 }
 
 /**

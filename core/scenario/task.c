@@ -2,12 +2,39 @@
 
 /* A scenario's task, its solution and the faults that it counts. */
 
+#include "scenario/faults.h"
+#include "scenario/reader/reader-private.h"
 #include "scenario/scenario-private.h"
+#include "sim/describe.h"
+
+#include <glib/gi18n-lib.h>
 
 /* Actions that break nothing: they mend, or ask for what clients ask for anyway. */
 static const char * const harmless[] = {
   "restart", "resume", "restore", "heal", "read", "write", "compare-and-set", "add",
   "remove", "append", "transaction", "initial", NULL
+};
+
+/* The actions that are faults with any protocol. */
+static const struct
+{
+  const char *id;
+  const char *name;
+} faults[] = {
+  { "crash", NC_("fault", "crash") },
+  { "pause", NC_("fault", "pause") },
+  { "partition", NC_("fault", "partition") },
+  { "isolate", NC_("fault", "isolated node") },
+  { "cut", NC_("fault", "cut link") },
+  { "loss", NC_("fault", "message loss") },
+  { "drop", NC_("fault", "dropped message") },
+  { "delay", NC_("fault", "delayed message") },
+  { "hold", NC_("fault", "held message") },
+  { "duplicate", NC_("fault", "duplicated message") },
+  { "skew", NC_("fault", "clock skew") },
+  { "lose-disk", NC_("fault", "lost disk") },
+  { "set-link", NC_("fault", "changed link") },
+  { "fire", NC_("fault", "forced timeout") },
 };
 
 /**
@@ -63,13 +90,65 @@ quo_scenario_action_is_off (QuoScenario *self,
 }
 
 /**
+ * quo_scenario_fault_name:
+ * @self: a scenario
+ * @nth: an action of its script
+ *
+ * A protocol's own command is a fault only if the protocol declares it unsafe.
+ *
+ * Returns: (nullable): the translated kind of fault; %NULL if the action is none, or is off
+ */
+const char *
+quo_scenario_fault_name (QuoScenario *self,
+                         guint        nth)
+{
+  g_return_val_if_fail (self != NULL && nth < self->script->len, NULL);
+
+  const QuoJson *action = quo_json_nth (quo_json_get (self->root, "script"), nth);
+  const QuoCommandSpec *commands = self->protocol->declaration.commands;
+  const char *id = quo_scenario_action_id (self, nth);
+
+  if (quo_scenario_action_is_off (self, nth)
+      || (g_str_equal (id, "loss") && quo_reader_number (action, "amount", 0) <= 0))
+    return NULL;
+  for (guint i = 0; i < G_N_ELEMENTS (faults); i++)
+    if (g_str_equal (faults[i].id, id))
+      return g_dpgettext2 (GETTEXT_PACKAGE, "fault", faults[i].name);
+  for (guint i = 0; commands != NULL && commands[i].id != NULL; i++)
+    if (commands[i].is_unsafe && g_str_equal (commands[i].id, id))
+      return quo_declared_name (id);
+
+  return NULL;
+}
+
+/**
  * quo_scenario_n_faults:
  * @self: a scenario
  *
- * Returns: how many actions of its script break something, or disturb it
+ * Returns: how many actions of its script are faults
  */
 guint
 quo_scenario_n_faults (QuoScenario *self)
+{
+  guint n = 0;
+
+  g_return_val_if_fail (self != NULL, 0);
+
+  for (guint i = 0; i < self->script->len; i++)
+    n += quo_scenario_fault_name (self, i) != NULL;
+
+  return n;
+}
+
+/**
+ * quo_scenario_n_interventions:
+ * @self: a scenario
+ *
+ * Returns: how many actions of its script are neither operations nor repairs: the faults, the
+ *   protocol's commands and the changes of options
+ */
+guint
+quo_scenario_n_interventions (QuoScenario *self)
 {
   guint n = 0;
 

@@ -25,6 +25,13 @@ def scenario(name='one.json', **changes):
     return name
 
 
+def spectrum_explains_the_words_of_its_table():
+    table, _, notes = cli('spectrum', '--seeds', '2').out.partition('Results for 2 seeds')
+    explained = re.findall(r'“([^”]+)”\s+means', notes)
+    same(explained, ['Guaranteed', 'Held'])
+    contains(table, 'guaranteed')
+
+
 def help_has_a_description_and_working_examples():
     commands = re.findall(r'^  (\w+) ', cli('--help').out, re.M)
     contains(commands, 'run', 'spectrum')

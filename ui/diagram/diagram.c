@@ -2,6 +2,7 @@
 #include "diagram/classes-private.h"
 
 #include "diagram/shared/rows.h"
+#include "run/relevance-live.h"
 #include "scenario/focus.h"
 #include "scenario/view.h"
 
@@ -28,6 +29,8 @@ struct _QuoDiagram
   QuoVerdicts           *verdicts; /* the verdicts that the problems are for */
   QuoRelevance          *blamed;   /* the run's levels with those problems; or NULL */
   Told                   told;     /* and with what the narration names */
+  QuoRelevance          *live;     /* live_base, as the window draws it; or NULL */
+  QuoRelevance          *live_base;
   QuoFind               *filter;   /* that was applied last; or NULL */
   QuoRelevance          *matches;  /* its levels */
 };
@@ -82,6 +85,7 @@ forget_problems (QuoDiagram *self)
   g_clear_pointer (&self->problems, quo_problems_unref);
   g_clear_pointer (&self->verdicts, quo_verdicts_unref);
   g_clear_pointer (&self->blamed, quo_relevance_unref);
+  g_clear_pointer (&self->live, quo_relevance_unref);
 }
 
 static void
@@ -195,6 +199,20 @@ find_focus (QuoDiagram    *self,
   return self->blamed;
 }
 
+/* The window keeps drawing the operations of a run without an end. */
+static QuoRelevance *
+make_live (QuoDiagram   *self,
+           QuoRelevance *base)
+{
+  if (self->live == NULL || self->live_base != base)
+    {
+      g_clear_pointer (&self->live, quo_relevance_unref);
+      self->live = quo_relevance_new_live (base);
+      self->live_base = base;
+    }
+  return self->live;
+}
+
 /* Returns a copy of @view in which the problems and the focus are filled in. */
 static QuoView
 complete (QuoDiagram    *self,
@@ -222,6 +240,9 @@ complete (QuoDiagram    *self,
   if (full.problems == NULL)
     full.problems = self->problems;
   full.focus = find_focus (self, &full);
+  if (full.focus != NULL && view->focus == NULL && !view->is_picture &&
+      !quo_view_is_filtered (&full))
+    full.focus = make_live (self, full.focus);
   return full;
 }
 

@@ -3,6 +3,7 @@
 #include "document/kept-runs.h"
 
 #include "document/job.h"
+#include "run/captions.h"
 #include "run/lifelines.h"
 #include "scenario/program.h"
 #include "sim/caps.h"
@@ -126,7 +127,8 @@ static void
 set_finding (Finding *self, QuoKeptResult result, char *text)
 {
   g_free (self->text);
-  *self = (Finding){ result, text };
+  *self = (Finding){ result, text != NULL ? quo_caption_for_display (text) : NULL };
+  g_free (text);
 }
 
 static void

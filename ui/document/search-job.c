@@ -5,6 +5,7 @@
 #include "explore/goals.h"
 #include "explore/orders.h"
 #include "explore/search.h"
+#include "run/captions.h"
 #include "run/run.h"
 
 #include <glib/gi18n-lib.h>
@@ -115,11 +116,14 @@ draw_faults (Search *self, QuoSearchJobResult *result)
                                       "prove correctness.", n), n);
   keep (result, found.scenario);
   n = quo_scenario_n_faults (found.scenario);
+
+  g_autofree char *finding = quo_caption_for_display (found.finding);
+
   if (n == 0)
-    return g_strdup_printf (_ ("Violation found without any faults: %s"), found.finding);
+    return g_strdup_printf (_ ("Violation found without any faults: %s"), finding);
   return g_strdup_printf (ngettext ("Violation found with %u fault: %s", "Violation found with %u "
                                                               "faults: %s", n), n,
-                          found.finding);
+                          finding);
 }
 
 static void
@@ -145,11 +149,13 @@ try_orders (Search *self, QuoSearchJobResult *result)
     return g_strdup (error->message);
   if (tried.scenario != NULL)
     {
+      g_autofree char *finding = quo_caption_for_display (tried.finding);
+
       keep (result, tried.scenario);
       return g_strdup_printf (ngettext ("The shortest failing interleaving has %u step: %s",
                                         "The shortest failing interleaving has %u steps: %s",
                                         tried.n_steps + 1),
-                              tried.n_steps + 1, tried.finding);
+                              tried.n_steps + 1, finding);
     }
 
   g_autofree char *held = quo_orders_result_held (&tried);

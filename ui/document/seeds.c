@@ -5,6 +5,7 @@
 #include "document/job.h"
 #include "explore/explore.h"
 #include "explore/goals.h"
+#include "run/captions.h"
 
 #include <math.h>
 
@@ -108,13 +109,13 @@ on_trial (const QuoTrial *trial, gpointer user_data)
   QuoSeed *seed = g_new0 (QuoSeed, 1);
 
   seed->seed = trial->seed;
-  seed->failure = g_strdup (trial->caption);
+  seed->failure = trial->caption != NULL ? quo_caption_for_display (trial->caption) : NULL;
   seed->event = trial->event;
   seed->reason = g_strdup (trial->reason);
   seed->warning = g_strdup (trial->warning);
   seed->result = quo_trial_result (trial);
   seed->is_writes_only = trial->is_writes_only;
-  seed->finding = g_strdup (trial->finding);
+  seed->finding = trial->finding != NULL ? quo_caption_for_display (trial->finding) : NULL;
   seed->values = g_new (double, n_measures + 1);
   for (guint i = 0; i < n_measures; i++)
     seed->values[i] = quo_samples_get_n (trial->samples[i]) > 0

@@ -4,6 +4,7 @@
 
 #include "scenario/reader/reader-private.h"
 
+#include "sim/describe.h"
 #include "sim/display-names.h"
 
 #include <glib/gi18n-lib.h>
@@ -120,6 +121,26 @@ add_faults (GPtrArray   *facts,
     g_string_free (text, TRUE);
 }
 
+/* Names the kinds. How many faults occur depends on the run. */
+static void
+add_chaos (GPtrArray     *facts,
+           const QuoJson *chaos)
+{
+  g_autoptr (GPtrArray) kinds = g_ptr_array_new ();
+
+  for (guint i = 0; i < quo_json_length (chaos); i++)
+    {
+      const char *kind = quo_declared_name (quo_json_get_text (quo_json_nth (chaos, i), "do"));
+
+      if (!g_ptr_array_find_with_equal_func (kinds, kind, g_str_equal, NULL))
+        g_ptr_array_add (kinds, (gpointer) kind);
+    }
+  if (kinds->len == 0)
+    return;
+  g_ptr_array_add (kinds, NULL);
+  add (facts, _("Random faults"), g_strjoinv (", ", (char **) kinds->pdata), "chaos");
+}
+
 static void
 add_count (GPtrArray  *facts,
            const char *title,
@@ -172,8 +193,7 @@ quo_scenario_facts (QuoScenario *self)
   add_options (facts, self);
   add_faults (facts, self);
   add_count (facts, _("Actions"), self->script->len, "script");
-  add_count (facts, _("Random faults"),
-             quo_json_length (quo_json_get (self->root, "chaos")), "chaos");
+  add_chaos (facts, quo_json_get (self->root, "chaos"));
   add (facts, _("Seed"), g_strdup_printf ("%" G_GUINT64_FORMAT, self->seed),
        "title#/seed");
   if (self->until != QUO_TIME_NEVER)

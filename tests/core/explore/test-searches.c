@@ -13,6 +13,7 @@
 #include "common/sample.h"
 #include "common/scenario-fixture.h"
 #include "run/run.h"
+#include "scenario/faults.h"
 
 #include <json-glib/json-glib.h>
 #include <string.h>
@@ -82,7 +83,7 @@ failures_of (JsonObject *row)
 static guint
 count_operations (QuoScenario *scenario)
 {
-  return quo_scenario_n_actions (scenario) - quo_scenario_n_faults (scenario);
+  return quo_scenario_n_actions (scenario) - quo_scenario_n_interventions (scenario);
 }
 
 /* Without the deliberate fault the same does not go wrong: it was to blame. */
@@ -129,12 +130,12 @@ test_search (gconstpointer data)
     }
 
   g_test_message ("%s\t%s\t%u\t%u\t%u\t%.1f s\t%s", protocol, self->fault, found.n_runs,
-                  quo_scenario_n_faults (found.scenario),
+                  quo_scenario_n_interventions (found.scenario),
                   count_operations (found.scenario),
                   (double) (clock () - begun) / CLOCKS_PER_SEC, found.finding);
-  n_found += quo_scenario_n_faults (found.scenario) <= N_FAULTS_LEFT_MAX;
+  n_found += quo_scenario_n_interventions (found.scenario) <= N_FAULTS_LEFT_MAX;
   if (!is_full)
-    g_assert_cmpuint (quo_scenario_n_faults (found.scenario), <=, N_FAULTS_LEFT_MAX);
+    g_assert_cmpuint (quo_scenario_n_interventions (found.scenario), <=, N_FAULTS_LEFT_MAX);
   assert_fault_is_to_blame (found.scenario);
 }
 

@@ -87,6 +87,26 @@ independent_clients_keep_their_lanes (void)
     }
 }
 
+static void
+a_minority_may_be_renumbered_after_a_failure (void)
+{
+  for (guint n_failed = 1; n_failed <= 3; n_failed++)
+    {
+      g_autoptr (GString) text = g_string_new (NULL);
+
+      for (guint i = 0; i < 5; i++)
+        add_event (text, i, "invoke");
+      for (guint i = 0; i < 5; i++)
+        add_event (text, i, i < n_failed ? "fail" : "info");
+      for (guint i = 5; i < 10; i++)
+        add_event (text, i, "invoke");
+
+      g_autoptr (QuoHistory) history = read_text (text->str);
+
+      g_assert_cmpuint (quo_history_thread (history, 5), ==, n_failed < 3 ? 0 : 5);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -95,5 +115,8 @@ main (int argc, char **argv)
                    renumbered_process_keeps_its_thread);
   g_test_add_func ("/core/history/threads/independent-clients-keep-their-lanes",
                    independent_clients_keep_their_lanes);
+  g_test_add_func ("/core/history/threads/a-minority-may-be-renumbered-after-a-failure",
+                   a_minority_may_be_renumbered_after_a_failure);
+
   return g_test_run ();
 }

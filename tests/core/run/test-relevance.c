@@ -6,7 +6,9 @@
 #include "common/sample.h"
 #include "common/threads.h"
 #include "levels.h"
+#include "run/captions.h"
 #include "run/problems.h"
+#include "run/relevance-live.h"
 
 #include <string.h>
 
@@ -381,6 +383,35 @@ selected_model_is_a_problem (void)
   g_assert_false (quo_problems_nth (problems, 0)->is_warning);
 }
 
+static void
+endless_run_shows_each_calm_operation (void)
+{
+  g_autoptr (QuoScenario) scenario = scenario_shipped ("raft-playground");
+  g_autoptr (QuoRun) run = quo_run_new (scenario, 7 * QUO_SECOND, NULL, NULL, NULL);
+  g_autoptr (QuoRelevance) live = quo_relevance_new_live (quo_run_relevance (run));
+
+  for (guint i = 1; i < 6; i++)
+    {
+      guint32 write = find_event (run, QUO_EVENT_INVOKE, i);
+
+      g_assert_cmpint (quo_relevance_level (live, write), ==, QUO_LEVEL_SUBJECT);
+      g_assert_cmpint (quo_relevance_level (quo_run_relevance (run), write), ==, QUO_LEVEL_ROUTINE);
+    }
+}
+
+static void
+problem_names_a_model_by_its_noun (void)
+{
+  g_autoptr (QuoRun) run = run_shipped ("raft-stale-read");
+  g_autoptr (QuoProblems) problems = quo_problems_new (run);
+  g_autofree char *scoped = quo_caption_for_display ("strict-serializable holds (x)");
+  g_autofree char *invariant = quo_caption_for_display ("causal-order holds");
+
+  g_assert_cmpstr (quo_problems_nth (problems, 0)->title, ==, "Linearizability is violated");
+  g_assert_cmpstr (scoped, ==, "Strict serializability holds (x)");
+  g_assert_cmpstr (invariant, ==, "causal-order holds");
+}
+
 int
 main (int argc, char **argv)
 {
@@ -421,5 +452,10 @@ main (int argc, char **argv)
 
   g_test_add_func ("/core/run/relevance/recorded-violation-is-its-operations",
                    recorded_violation_is_its_operations);
+  g_test_add_func ("/core/run/relevance/endless-run-shows-each-calm-operation",
+                   endless_run_shows_each_calm_operation);
+  g_test_add_func ("/core/run/relevance/problem-names-a-model-by-its-noun",
+                   problem_names_a_model_by_its_noun);
+
   return g_test_run ();
 }

@@ -162,6 +162,20 @@ every_bundled_filter_matches_in_its_step (void)
   g_assert_cmpuint (n, >, 100);
 }
 
+static void
+violation_brings_its_other_operations (void)
+{
+  g_autoptr (QuoRun) run = run_shipped ("raft-stale-read");
+  g_autoptr (QuoRelevance) explaining = quo_relevance_new_for_step (run, 6);
+  g_autoptr (QuoRelevance) later = quo_relevance_new_for_step (run, 7);
+  guint32 bobs_write = find_event (run, QUO_EVENT_INVOKE, 1);
+
+  assert_messages (run, explaining, SUBJECT, 1000,
+                   "bob>S3 Request, S3>bob Reply, alice>S1 Request, S1>alice Reply");
+  g_assert_cmpint (quo_relevance_level (explaining, bobs_write), ==, QUO_LEVEL_SUBJECT);
+  g_assert_cmpint (quo_relevance_level (later, bobs_write), ==, QUO_LEVEL_CONTEXT);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -178,6 +192,8 @@ main (int argc, char **argv)
                    focus_finds_a_long_delayed_message);
   g_test_add_func ("/core/run/step/every-bundled-filter-matches-in-its-step",
                    every_bundled_filter_matches_in_its_step);
+  g_test_add_func ("/core/run/step/violation-brings-its-other-operations",
+                   violation_brings_its_other_operations);
 
   return g_test_run ();
 }

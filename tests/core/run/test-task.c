@@ -162,6 +162,22 @@ test_conditions (void)
   g_assert_error (error, QUO_SCENARIO_ERROR, QUO_SCENARIO_ERROR_RANGE);
 }
 
+static void
+commands_and_repairs_are_no_faults (void)
+{
+  g_autoptr (QuoScenario) broadcasts = scenario_shipped ("causal-broadcast");
+  g_autofree char *text = g_strdelimit (
+    g_strdup ("{ 'quorate': 1, 'protocol': 'primary-backup', 'nodes': ['A', 'B'], 'script': ["
+              "{ 'at': '1s', 'do': 'loss', 'amount': 0.5 }, { 'at': '2s', 'do': 'loss', 'amount': 0 },"
+              "{ 'at': '3s', 'do': 'cancel-wait', 'node': 'A' },"
+              "{ 'at': '4s', 'do': 'promote', 'node': 'B' }] }"),
+    "'", '"');
+  g_autoptr (QuoScenario) unsafe = parse (text, NULL);
+
+  g_assert_cmpuint (quo_scenario_n_faults (broadcasts), ==, 0);
+  g_assert_cmpuint (quo_scenario_n_faults (unsafe), ==, 2);
+}
+
 int
 main (int    argc,
       char **argv)
@@ -176,6 +192,8 @@ main (int    argc,
                    test_new_one_plays);
   g_test_add_func ("/core/scenario/task/solution-follows-a-new-name", test_renamed);
   g_test_add_func ("/core/scenario/task/each-goal-has-one-description", test_conditions);
+  g_test_add_func ("/core/scenario/task/commands-and-repairs-are-no-faults",
+                   commands_and_repairs_are_no_faults);
 
   return g_test_run ();
 }

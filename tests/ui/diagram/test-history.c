@@ -493,6 +493,19 @@ test_cycle (void)
     }
 }
 
+static void
+a_tooltip_has_the_unit_of_the_axis (void)
+{
+  static const char text[] = "{:process 0 :type :invoke :f :write :value 1 :time 99250000000}\n"
+                             "{:process 0 :type :ok :f :write :value 1 :time 99500000000}\n";
+  g_autoptr(QuoHistory) history = quo_history_read ("late", text, strlen (text), NULL, NULL);
+  g_autoptr(QuoRun) run = quo_run_new_from_history (history, "late");
+  g_autoptr(QuoScene) scene = fixture_picture ("history", run);
+  const char *tip = quo_scene_get_id_label (scene, quo_thing_id (QUO_THING_OPERATION, 0));
+
+  g_assert_nonnull (strstr (tip, "99.2500 s – 99.5000 s"));
+}
+
 int
 main (int   argc,
       char *argv[])
@@ -522,5 +535,7 @@ main (int   argc,
   g_test_add_func ("/ui/diagram/history/adjoining-operations-share-a-label",
                    adjoining_operations_share_a_label);
   g_test_add_func ("/ui/diagram/history/echo-shows-its-requests", echo_shows_its_requests);
+  g_test_add_func ("/ui/diagram/history/a-tooltip-has-the-unit-of-the-axis",
+                   a_tooltip_has_the_unit_of_the_axis);
   return g_test_run ();
 }

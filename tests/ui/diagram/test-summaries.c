@@ -68,6 +68,8 @@ check_count (QuoTrace *trace, QuoFold *fold, const QuoFoldRow *row)
     = g_strdup_printf ("%u routine message%s%s", n_hidden, n_hidden > 1 ? "s" : "", lost);
 
   g_assert_cmpstr (text, ==, expected);
+  g_assert_cmpuint (quiet->first, >=, row->event);
+  g_assert_true (row->quiet == 0 || n_hidden > 1);
   return n_lost;
 }
 
@@ -219,6 +221,77 @@ a_lesson_draws_narrated_messages (void)
   fixture_find_text (scene, "decision request*");
 }
 
+static void
+a_lesson_counts_up_to_the_current_time (void)
+{
+  g_autoptr (QuoRun) run = run_partitioned ("raft", 1);
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("sequence", run);
+  QuoTrace *trace = quo_run_trace (run);
+
+  for (QuoTime time = 130 * QUO_MILLISECOND; time < 3 * QUO_SECOND; time += 170 * QUO_MILLISECOND)
+    {
+      QuoView view = {
+        .width = 900, .height = 9000, .time = time, .hides_future = TRUE, .lowest = QUO_LEVEL_CONTEXT
+      };
+      g_autoptr (QuoScene) scene = fixture_draw (diagram, &view);
+      guint n_routine = 0, n_counted = 0;
+
+      for (guint32 i = 0; i < quo_trace_find (trace, time); i++)
+        n_routine += quo_trace_kind (trace, i) == QUO_EVENT_SEND
+                     && quo_relevance_level (quo_run_relevance (run), i) == QUO_LEVEL_ROUTINE;
+      for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+        if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT
+            && quo_thing_kind (quo_scene_get_id (scene, i)) == QUO_THING_QUIET)
+          n_counted += (guint) g_ascii_strtoull (quo_scene_get_text (scene, i), NULL, 10);
+      g_assert_cmpuint (n_counted, ==, n_routine);
+    }
+}
+
+static void
+expanded_messages_are_faint (void)
+{
+  g_autoptr (QuoRun) run = run_partitioned ("raft", 1);
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("sequence", run);
+  g_autoptr (GArray) expanded = g_array_new (FALSE, FALSE, sizeof (guint32));
+  QuoView view = { .width = 900, .height = 9000, .lowest = QUO_LEVEL_CONTEXT };
+  const char *const arrow = "^line message", *const faint_arrow = "^line message.*opacity=";
+  g_autofree char *closed = fixture_draw_text (diagram, &view);
+
+  for (guint32 i = 0; i < quo_trace_find (quo_run_trace (run), 400 * QUO_MILLISECOND); i++)
+    g_array_append_val (expanded, i);
+  view.expanded = expanded;
+
+  g_autofree char *open = fixture_draw_text (diagram, &view);
+  guint n_added = fixture_count (open, arrow) - fixture_count (closed, arrow);
+
+  g_assert_cmpuint (n_added, >, 10);
+  g_assert_cmpuint (fixture_count (open, faint_arrow), ==,
+                    fixture_count (closed, faint_arrow) + n_added);
+}
+
+static void
+a_mark_leaves_the_arrowhead_in_sight (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("raft-stale-read");
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("sequence", run);
+  QuoView view = { .width = 705, .height = 4000, .lowest = QUO_LEVEL_CONTEXT };
+  g_autoptr (QuoScene) scene = fixture_draw (diagram, &view);
+  QuoBox mark = fixture_find_text (scene, "violation");
+  guint n_arrows = 0;
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_LINE
+        && quo_scene_get_style (scene, i) == QUO_STYLE_BAD)
+      {
+        QuoPoint from, to;
+
+        g_assert_true (quo_scene_get_ends (scene, i, &from, &to));
+        g_assert_true (mark.y > to.y - 2 || mark.x + mark.width < to.x);
+        n_arrows++;
+      }
+  g_assert_cmpuint (n_arrows, ==, 1);
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -236,5 +309,11 @@ main (int argc, char *argv[])
                    simultaneous_crashes_are_counted);
   g_test_add_func ("/ui/diagram/summaries/a-lesson-draws-narrated-messages",
                    a_lesson_draws_narrated_messages);
+  g_test_add_func ("/ui/diagram/summaries/a-lesson-counts-up-to-the-current-time",
+                   a_lesson_counts_up_to_the_current_time);
+  g_test_add_func ("/ui/diagram/summaries/expanded-messages-are-faint",
+                   expanded_messages_are_faint);
+  g_test_add_func ("/ui/diagram/summaries/a-mark-leaves-the-arrowhead-in-sight",
+                   a_mark_leaves_the_arrowhead_in_sight);
   return g_test_run ();
 }

@@ -91,6 +91,45 @@ a_history_has_writers_and_a_neutral_initial_value (void)
                     quo_writers_client_tint (writers, 1));
 }
 
+static void
+a_writer_keeps_its_tint_in_another_run (void)
+{
+  static const char *const orders[][2] = { { "ann", "bob" }, { "bob", "ann" }, { "bob", "bob" } };
+  guint tints[G_N_ELEMENTS (orders)];
+
+  for (guint i = 0; i < G_N_ELEMENTS (orders); i++)
+    {
+      g_autofree char *json = g_strdup_printf (
+        "{ 'quorate': 1, 'protocol': 'raft', 'until': '3ms', 'nodes': 3,"
+        "  'clients': [{'id': 'ann'}, {'id': 'bob'}], 'script': ["
+        "  {'at': '1ms', 'do': 'write', 'client': '%s', 'value': 'a'},"
+        "  {'at': '2ms', 'do': 'write', 'client': '%s', 'value': 'b'}] }",
+        orders[i][0], orders[i][1]);
+      g_autoptr (QuoRun) run = fixture_run (g_strdelimit (json, "'", '"'));
+      g_autoptr (QuoWriters) writers = quo_writers_new (run);
+
+      tints[i] = quo_writers_client_tint (writers, 1);
+      g_assert_cmpuint (tints[i], ==, tints[0]);
+    }
+}
+
+static void
+a_presented_write_has_its_writers_tint (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("raft-partitioned-leader");
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+  g_autoptr (QuoWriters) writers = quo_writers_new (run);
+  QuoView view = { .width = 960, .height = 480, .zoom = 1, .is_presented = TRUE };
+
+  view.time = quo_scenario_story (quo_run_scenario (run), 6)->at;
+
+  g_autofree char *text = fixture_draw_text (diagram, &view);
+  g_autofree char *pattern
+    = g_strdup_printf ("written\".*tint=%u", quo_writers_client_tint (writers, 1));
+
+  g_assert_cmpuint (fixture_count (text, pattern), ==, 1);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -101,5 +140,9 @@ main (int argc, char **argv)
                    no_writer_has_the_tint_of_a_term);
   g_test_add_func ("/ui/diagram/writers/a-history-has-writers-and-a-neutral-initial-value",
                    a_history_has_writers_and_a_neutral_initial_value);
+  g_test_add_func ("/ui/diagram/writers/a-writer-keeps-its-tint-in-another-run",
+                   a_writer_keeps_its_tint_in_another_run);
+  g_test_add_func ("/ui/diagram/writers/a-presented-write-has-its-writers-tint",
+                   a_presented_write_has_its_writers_tint);
   return g_test_run ();
 }

@@ -221,7 +221,7 @@ sidebar_reports_what_was_checked (Fixture *fixture, gconstpointer data)
   gtk_widget_set_visible (sidebar, TRUE);
   g_assert_true (shows (sidebar, "Warning, line 2: "));
   g_assert_true (shows (sidebar, "2 operations checked"));
-  g_assert_false (shows (sidebar, "linearizable holds"));
+  g_assert_false (shows (sidebar, "Linearizability holds"));
   g_assert_true (shows (sidebar, "✗"));
 
   do_action (fixture, "win.reseed");

@@ -237,7 +237,7 @@ a_verdict_leads_to_a_failing_seed (Fixture *fixture, gconstpointer data)
   g_assert_nonnull (hands_find (window, "bound: 1 version"));
   click_label (fixture, "Try 1");
   wait_for_label (window, "Try 1000 More");
-  g_assert_true (shows (window, "of 1000 runs: linearizable is violated"));
+  g_assert_true (shows (window, "of 1000 runs: Linearizability is violated"));
   g_assert_true (gtk_widget_compute_bounds (map, window, &before));
   g_assert_cmpfloat (before.origin.y + before.size.height, <, HEIGHT);
 
@@ -495,6 +495,59 @@ a_hidden_divider_cannot_be_dragged (Fixture *fixture, gconstpointer data)
   gtk_paned_set_position (GTK_PANED (sides), position);
 }
 
+static void
+panels_cannot_be_dragged_out_of_sight (Fixture *fixture, gconstpointer data)
+{
+  QuoRunPage *page = quo_window_page (fixture->window);
+
+  open_text (fixture, LOCAL_READ);
+  for (guint side = 0; side < 2; side++)
+    {
+      GtkWidget *paned = gtk_widget_get_parent (quo_run_page_panel (page, side));
+      int position = gtk_paned_get_position (GTK_PANED (paned));
+      int width = gtk_widget_get_width (paned);
+
+      hands_drag (paned, position, 60, side == 0 ? 1 : width - 2, 60);
+      hands_release (paned);
+
+      int now = gtk_paned_get_position (GTK_PANED (paned));
+
+      g_assert_cmpint (now, !=, position);
+      g_assert_cmpint (side == 0 ? now : width - now, >, 120);
+      gtk_paned_set_position (GTK_PANED (paned), position);
+      rest (fixture);
+    }
+}
+
+static void
+the_verdicts_page_closes_a_question (Fixture *fixture, gconstpointer data)
+{
+  open_bundled (fixture, "raft-stale-read");
+  hands_press (fixture->window, "F6");
+  hands_press (fixture->window, "alt+2");
+  g_assert_true (shows (fixture->window, "Linearizability is violated"));
+  hands_press (fixture->window, "alt+1");
+  g_assert_false (
+    quo_story_strip_is_asking (quo_run_page_story (quo_window_page (fixture->window))));
+  g_assert_true (gtk_widget_get_mapped (GTK_WIDGET (view_at (fixture, 1))));
+}
+
+static void
+the_cards_describe_the_selected_model (Fixture *fixture, gconstpointer data)
+{
+  QuoSeedMap *map = QUO_SEED_MAP (find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_SEED_MAP));
+
+  open_bundled (fixture, "two-phase-commit-write-skew-prevented");
+  hands_press (fixture->window, "alt+2");
+  g_assert_true (shows (fixture->window, "3 transactions by 2 clients"));
+  g_assert_true (shows (fixture->window, "None scripted"));
+  g_assert_cmpstr (quo_document_model_to_test (fixture->document), ==, "serializable");
+  click_label (fixture, "Try 1");
+  g_assert_nonnull (quo_seed_map_seeds (map));
+  click_label (fixture, "Read atomic");
+  g_assert_null (quo_seed_map_seeds (map));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -517,6 +570,9 @@ main (int argc, char **argv)
     { "the-inspector-lists-roles-until-something-is-selected",
       the_inspector_lists_roles_until_something_is_selected, FULL_ONLY },
     { "idle-clients-are-not-counted", idle_clients_are_not_counted },
+    { "panels-cannot-be-dragged-out-of-sight", panels_cannot_be_dragged_out_of_sight },
+    { "the-verdicts-page-closes-a-question", the_verdicts_page_closes_a_question },
+    { "the-cards-describe-the-selected-model", the_cards_describe_the_selected_model },
     { "dividers-move-in-one-frame", dividers_move_in_one_frame },
     { "a-hidden-divider-cannot-be-dragged", a_hidden_divider_cannot_be_dragged },
     { "a-key-opens-a-menu-that-has-scrolled-away", a_key_opens_a_menu_that_has_scrolled_away },

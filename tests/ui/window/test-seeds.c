@@ -138,7 +138,7 @@ another_end_forgets_the_seeds (Fixture *fixture, gconstpointer data)
 
   quo_document_edit (fixture->document, tried, "In nanoseconds", TRUE);
   press_button (panel, "Seeds");
-  g_assert_true (shows (panel, "passed"));
+  wait_until (shows (panel, "passed"));
   quo_document_edit (fixture->document, longer, "Longer", TRUE);
   g_assert_false (shows (panel, "passed"));
 }
@@ -155,7 +155,7 @@ the_displayed_model_is_tested_and_facts_are_not (Fixture *fixture, gconstpointer
   for (guint i = 0; i < N_AGAIN; i++)
     g_assert_cmpint (quo_seeds_get (seeds, i)->result == QUO_TRIAL_PASSED, ==,
                      is_as_expected (explicit, i + 1));
-  g_assert_true (shows (panel, "× linearizable is violated"));
+  g_assert_true (shows (panel, "runs: Linearizability is violated"));
   g_assert_true (shows (panel, "Tested: linearizable"));
   g_assert_true (shows (panel, "1 seed-specific expectation skipped"));
 

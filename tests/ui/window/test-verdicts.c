@@ -200,7 +200,7 @@ show_message_opens_the_messages_beside_the_history (Fixture *fixture,
 }
 
 static void
-reads_in_transactions_are_counted (Fixture *fixture, gconstpointer data)
+a_transaction_counts_as_a_whole (Fixture *fixture, gconstpointer data)
 {
   g_autoptr (GFile) file
     = write_file (fixture, "one.quorate.json",
@@ -212,7 +212,7 @@ reads_in_transactions_are_counted (Fixture *fixture, gconstpointer data)
   quo_document_wait_for_verdicts (fixture->document);
   gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.page", "s", "verdicts");
   wait_for_frames (fixture, 2);
-  g_assert_true (shows (fixture->window, "1 operation (2 reads)"));
+  g_assert_true (shows (fixture->window, "1 transaction by 1 client"));
 }
 
 static void
@@ -243,7 +243,7 @@ int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
-    { "reads-in-transactions-are-counted", reads_in_transactions_are_counted },
+    { "a-transaction-counts-as-a-whole", a_transaction_counts_as_a_whole },
     { "time-line-marks-each-wrong-answer", time_line_marks_each_wrong_answer },
     { "verdict-leads-to-the-wrong-answer", verdict_leads_to_the_wrong_answer },
     { "violations-are-stepped-through", violations_are_stepped_through },

@@ -6,6 +6,7 @@
 
 #include "base/each.h"
 #include "check/explanation.h"
+#include "diagram/shared/axis.h"
 #include "diagram/shared/lookup.h"
 #include "history/origin.h"
 #include "history/threads.h"
@@ -151,6 +152,18 @@ quo_history_short_text (const QuoHistoryFrame *frame, guint32 operation, gboolea
   return g_string_free (text, FALSE);
 }
 
+/* The axis has no unit above seconds. */
+static char *
+format_moment (QuoTime time)
+{
+  char text[QUO_AXIS_TEXT];
+
+  if (time < QUO_MINUTE / 2)
+    return quo_time_format_short (time, 6);
+  quo_axis_format (time, QUO_MILLISECOND / 10, time, text);
+  return g_strdup (text);
+}
+
 /* The text for the tooltip and for screen readers. */
 char *
 quo_history_long_text (const QuoHistoryFrame *frame, guint32 operation)
@@ -174,11 +187,11 @@ quo_history_long_text (const QuoHistoryFrame *frame, guint32 operation)
                             quo_history_node (frame->self->history, operation));
   if (frame->self->has_times)
     {
-      g_autofree char *from = quo_time_format_short (o->called_at[operation], 6);
+      g_autofree char *from = format_moment (o->called_at[operation]);
       g_string_append_printf (text, ", %s", from);
       if (o->end[operation] != QUO_RANK_NEVER)
         {
-          g_autofree char *to = quo_time_format_short (o->returned_at[operation], 6);
+          g_autofree char *to = format_moment (o->returned_at[operation]);
           g_string_append_printf (text, " – %s", to);
         }
     }

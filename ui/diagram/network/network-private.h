@@ -209,6 +209,7 @@ void quo_network_place_clients (QuoNetworkFrame *frame);
 void quo_network_present_client (QuoNetworkFrame    *frame,
                                  guint               client,
                                  guint32             invoke);
+guint quo_network_operation_tint (QuoNetworkFrame *frame, guint client, guint32 invoke);
 
 /* regions.c */
 void quo_network_draw_regions (QuoNetworkFrame *frame);

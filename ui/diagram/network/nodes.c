@@ -528,10 +528,10 @@ find_room_for_two (QuoNetworkFrame *frame,
 }
 
 /* An update has the tint of its client, and a read that of the value that it has returned. */
-static guint
-operation_tint (QuoNetworkFrame *frame,
-                guint            client,
-                guint32          invoke)
+guint
+quo_network_operation_tint (QuoNetworkFrame *frame,
+                            guint            client,
+                            guint32          invoke)
 {
   QuoTrace *trace = frame->self->trace;
   QuoEvent call, end;
@@ -578,7 +578,7 @@ draw_operation (QuoNetworkFrame *frame,
     return;
   guint64 id = quo_thing_id (QUO_THING_EVENT, invoke);
   gboolean is_pending = style == QUO_STYLE_INFO, is_plain = is_pending || style == QUO_STYLE_GOOD;
-  guint tint = is_plain ? operation_tint (frame, client, invoke) : QUO_TINT_NEUTRAL;
+  guint tint = is_plain ? quo_network_operation_tint (frame, client, invoke) : QUO_TINT_NEUTRAL;
   style = is_plain ? QUO_STYLE_CLIENT : style;
   quo_scene_add_rectangle (frame->scene,
                            QUO_PEN (.style = style, .tint = tint, .id = id, .title = text->str,

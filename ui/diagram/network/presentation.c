@@ -142,20 +142,25 @@ quo_network_present_client (QuoNetworkFrame *frame,
                                      &style);
   g_autofree char *fitted = fit_value (self->metrics, value, width - 6);
   guint64 id = quo_thing_id (QUO_THING_EVENT, invoke);
+  /* Green for a success, or blue for waiting, could be taken for another writer's colour. */
+  gboolean is_ok = style == QUO_STYLE_GOOD || style == QUO_STYLE_INFO;
+  guint tint = is_ok ? quo_network_operation_tint (frame, client, invoke) : QUO_TINT_NEUTRAL;
+  QuoStyle card = is_ok ? QUO_STYLE_CLIENT : style;
+  style = is_ok ? QUO_STYLE_TEXT : style;
   quo_scene_add_rectangle (frame->scene,
-                           QUO_PEN (.style = style, .paint = QUO_PAINT_SOFT, .id = id,
+                           QUO_PEN (.style = card, .tint = tint, .paint = QUO_PAINT_SOFT, .id = id,
                                     .title = value),
                            x - width / 2, y - BOX_HEIGHT / 2, width, BOX_HEIGHT, 5);
   quo_scene_add_rectangle (frame->scene,
-                           QUO_PEN (.style = style, .paint = QUO_PAINT_STROKE,
+                           QUO_PEN (.style = card, .tint = tint, .paint = QUO_PAINT_STROKE,
                                     .width = 1.6f, .id = id),
                            x - width / 2, y - BOX_HEIGHT / 2, width, BOX_HEIGHT, 5);
   quo_scene_add_text (frame->scene,
                       QUO_PEN (.style = style, .font = QUO_FONT_STRONG, .id = id,
-                               .align = QUO_ALIGN_MIDDLE),
+                               .tint = tint, .align = QUO_ALIGN_MIDDLE),
                       x, y - 3, fitted);
   quo_scene_add_text (frame->scene,
                       QUO_PEN (.style = style, .font = QUO_FONT_SMALL_STRONG, .id = id,
-                               .align = QUO_ALIGN_MIDDLE),
+                               .tint = tint, .align = QUO_ALIGN_MIDDLE),
                       x, y + 12, mark);
 }

@@ -4,8 +4,6 @@
 
 #include "diagram/sequence/sequence-private.h"
 
-#include <glib/gi18n-lib.h>
-
 /* Px. */
 #define HEIGHT  20.0
 #define CHEVRON 24.0 /* the room before the text */
@@ -31,20 +29,20 @@ for_each_count (QuoSequenceFrame *frame, CountFunc func)
       const QuoFoldRow *row = quo_fold_row (fold, i);
       double y = quo_rows_row_y (&frame->rows, i) - view->y;
 
-      if (y - HEIGHT > view->height || (view->hides_future && y > frame->now - HEIGHT))
+      if (y - HEIGHT > view->height || row->event >= frame->n_past)
         break;
       if (row->kind != QUO_FOLD_QUIET)
         continue;
 
       const QuoQuiet *quiet = quo_fold_quiet (fold, row);
-      /* The number would reveal how long the pause lasts. */
-      gboolean is_unfinished = view->hides_future && quiet->to > view->time;
 
-      if ((is_unfinished && quiet->first >= frame->n_past) || (view->is_picture && !quiet->is_open))
+      if (quiet->first >= frame->n_past || (view->is_picture && !quiet->is_open))
         continue;
+      /* Until the time has passed its row, a count follows the line of the current time. */
+      if (view->hides_future && y > frame->now - HEIGHT / 2 - 2)
+        y = frame->now + HEIGHT / 2 + 3;
 
-      g_autofree char *text
-        = is_unfinished ? g_strdup (_ ("routine messages")) : quo_fold_quiet_text (fold, row);
+      g_autofree char *text = quo_fold_quiet_text_before (fold, row, frame->n_past);
       double width
         = CHEVRON + quo_metrics_get_width (frame->self->metrics, QUO_FONT_SMALL, 0, text) + PADDING;
       double middle = (frame->gutter + view->width - frame->margin) / 2;

@@ -91,6 +91,14 @@ quo_sequence_is_faint (const QuoSequenceFrame *frame,
   return frame->rows.fold != NULL && quo_rows_level (&frame->rows, event) == QUO_LEVEL_CONTEXT;
 }
 
+/* Whether @event is drawn only because its count is expanded. */
+gboolean
+quo_sequence_is_expanded (const QuoSequenceFrame *frame,
+                          guint32                 event)
+{
+  return frame->rows.fold != NULL && quo_rows_level (&frame->rows, event) == QUO_LEVEL_ROUTINE;
+}
+
 /**
  * quo_sequence_label_beside:
  * @x: a point that the label belongs to

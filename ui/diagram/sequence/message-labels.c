@@ -220,7 +220,8 @@ label_of (const QuoSequenceFrame *frame, const Candidate *member, const char *te
   QuoStyle style = arrow->style;
 
   if (style == QUO_STYLE_MESSAGE || style == QUO_STYLE_MESSAGE_REPLY)
-    style = arrow->is_faint ? QUO_STYLE_TEXT_MUTED : QUO_STYLE_TEXT;
+    style = arrow->is_faint || quo_sequence_is_expanded (frame, member->send) ? QUO_STYLE_TEXT_MUTED
+                                                                              : QUO_STYLE_TEXT;
   return (QuoLabel){ .text = text,
                      .style = style,
                      .tint = member->is_for_client ? arrow->tint : QUO_TINT_NEUTRAL,

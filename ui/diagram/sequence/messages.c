@@ -20,6 +20,7 @@
 #define SHARE_MIN      0.3 /* of its way that a picture draws of a message in flight */
 #define SHARE_MAX      0.9
 #define DROP_MIN       8.0
+#define HEAD_CORE      3.0f /* px of an arrowhead that no label covers */
 #define COPY_SAG       14.0
 
 static void
@@ -176,6 +177,19 @@ quo_sequence_arrow (const QuoSequenceFrame *frame,
   return arrow.y2 >= frame->head - 12 && arrow.y1 <= frame->view->height + 12;
 }
 
+/* A cramped label may cross a line, but not an arrowhead. */
+static void
+block_head (QuoLabeler     *labeler,
+            const QuoArrow *arrow)
+{
+  double dx = arrow->x2 - arrow->x1, dy = arrow->y2 - arrow->y1;
+  double back = HEAD_CORE / MAX (hypot (dx, dy), HEAD_CORE);
+
+  quo_labeler_block (labeler, &(QuoBox) { (float) (arrow->x2 - back * dx - HEAD_CORE / 2),
+                                          (float) (arrow->y2 - back * dy - HEAD_CORE / 2),
+                                          HEAD_CORE, HEAD_CORE });
+}
+
 /* Keeps other labels off the arrow of @send. */
 static void
 block_arrow (QuoLabeler     *labeler,
@@ -296,8 +310,11 @@ draw_message (QuoSequenceFrame *frame,
       arrow.style = quo_problem_style (problem);
       arrow.tint = QUO_TINT_NEUTRAL;
     }
+  /* An expanded message has a label, but is drawn no stronger than context. */
+  QuoArrow painted = arrow;
+  painted.is_faint |= quo_sequence_is_expanded (frame, send);
   if (frame->trial == QUO_TRIAL_NONE)
-    paint_message (frame, &event, arrival, &arrow, has_details);
+    paint_message (frame, &event, arrival, &painted, has_details);
   frame->has_style[arrow.style] = TRUE;
   frame->has_style[QUO_STYLE_MESSAGE_LOST] |= arrow.is_lost;
   frame->has_duplicates |= arrow.is_duplicate;
@@ -311,6 +328,10 @@ draw_message (QuoSequenceFrame *frame,
       arrow.y2 += 0.75 * COPY_SAG;
     }
   block_arrow (self->labeler, send, &arrow);
+  /* A picture has no tooltips, so there a label matters more than an ordinary arrowhead. */
+  if (!arrow.is_lost && !arrow.is_faint && !arrow.is_loop &&
+      (!frame->view->is_picture || problem != NULL))
+    block_head (self->labeler, &arrow);
   if ((!arrow.is_in_flight || fabs (arrow.x2 - arrow.x1) > 1 || arrow.is_loop)
       && arrow.y2 > frame->head + SEEN_MIN && arrow.y1 < frame->view->height - SEEN_MIN
       && !frame->rows.is_sketch && !quo_sequence_labels_senders (self))

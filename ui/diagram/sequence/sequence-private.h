@@ -292,6 +292,8 @@ gboolean quo_sequence_is_subject   (const QuoSequenceFrame *frame,
                                     guint32                 event);
 gboolean quo_sequence_is_faint     (const QuoSequenceFrame *frame,
                                     guint32                 event);
+gboolean quo_sequence_is_expanded  (const QuoSequenceFrame *frame,
+                                    guint32                 event);
 guint    quo_sequence_client_tint  (QuoSequence            *self,
                                     guint                   participant);
 void     quo_sequence_label_beside (QuoSequenceFrame       *frame,

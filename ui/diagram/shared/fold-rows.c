@@ -21,6 +21,9 @@
 /* A pause lasts at least this many typical flights. */
 #define PAUSE_FLIGHTS 6
 
+/* Fewer messages in a pause are added to the count above. */
+#define COUNTED_MIN 4
+
 /* Among more participants, simultaneous messages always share a row. */
 #define SEPARATED_MAX 16
 
@@ -99,7 +102,7 @@ is_pause (QuoFold *self,
   return to - from >= PAUSE_FLIGHTS * quo_trace_index_typical_flight (self->index);
 }
 
-/* Adds the hidden messages from @from to before @to to @quiet, and returns their number. */
+/* Adds the routine messages from @from to before @to to @quiet, and returns their number. */
 static guint
 count_hidden (QuoFold  *self,
               guint32   from,
@@ -110,8 +113,8 @@ count_hidden (QuoFold  *self,
 
   for (guint32 i = from; i < to; i++)
     {
-      if (self->marks->data[i] != 0 || quo_trace_kind (self->trace, i) != QUO_EVENT_SEND ||
-          !quo_fold_is_within (self, i))
+      if (self->marks->data[i] > QUO_LEVEL_ROUTINE + 1 ||
+          quo_trace_kind (self->trace, i) != QUO_EVENT_SEND || !quo_fold_is_within (self, i))
         continue;
 
       guint32 peer = quo_trace_peer (self->trace, i);
@@ -123,36 +126,46 @@ count_hidden (QuoFold  *self,
   return quiet->n_messages - before;
 }
 
-/* Puts a count into each pause in which messages are hidden, and one at the end. Messages that
- * are hidden between closely spaced moments wait for the next count. */
+static void
+add_to_last_quiet (QuoFold        *self,
+                   const QuoQuiet *more)
+{
+  QuoQuiet *last = &g_array_index (self->quiets, QuoQuiet, self->quiets->len - 1);
+
+  last->end = more->end;
+  last->n_messages += more->n_messages;
+  last->n_lost += more->n_lost;
+}
+
+/* Puts a count above the first hidden message, and into each pause that hides several. Any other
+ * hidden message belongs to the count above it. */
 void
 quo_fold_find_quiets (QuoFold *self)
 {
   guint32 length = self->marks->len;
   QuoQuiet quiet = { 0 };
 
-  for (guint32 after = 0;;)
+  for (;;)
     {
-      guint32 next = next_with_row (self, after);
+      guint32 next = next_with_row (self, quiet.event);
+      gboolean is_last = next == length;
 
-      quiet.event = after;
-      quiet.to = next < length ? quo_trace_time (self->trace, next) : quo_trace_end (self->trace);
-      quiet.end = next < length ? MAX (quo_trace_find (self->trace, quiet.to - 1), after) : length;
+      quiet.to = is_last ? quo_trace_end (self->trace) : quo_trace_time (self->trace, next);
+      quiet.end = is_last ? length : MIN (quo_trace_find (self->trace, quiet.to), length);
 
-      guint n_own = count_hidden (self, after, quiet.end, &quiet);
-      QuoQuiet ended = quiet;
+      guint32 moment = is_last ? length
+                               : MAX (quo_trace_find (self->trace, quiet.to - 1), quiet.event);
+      gboolean has_row = count_hidden (self, quiet.event, moment, &quiet) >= COUNTED_MIN &&
+                         (is_last || is_pause (self, quiet.from, quiet.to));
 
-      if (next == length ? quiet.n_messages > 0
-                         : n_own > 0 && is_pause (self, quiet.from, quiet.to))
-        {
-          g_array_append_val (self->quiets, ended);
-          quiet = (QuoQuiet) { 0 };
-        }
-      if (next == length)
+      count_hidden (self, moment, quiet.end, &quiet);
+      if (has_row || (self->quiets->len == 0 && quiet.n_messages > 0))
+        g_array_append_val (self->quiets, quiet);
+      else if (quiet.n_messages > 0)
+        add_to_last_quiet (self, &quiet);
+      if (is_last)
         return;
-      after = MIN (quo_trace_find (self->trace, ended.to), length);
-      count_hidden (self, ended.end, after, &quiet);
-      quiet.from = ended.to;
+      quiet = (QuoQuiet) { .event = quiet.end, .from = quiet.to };
     }
 }
 
@@ -372,7 +385,24 @@ char *
 quo_fold_quiet_text (QuoFold          *self,
                      const QuoFoldRow *row)
 {
+  return quo_fold_quiet_text_before (self, row, QUO_NO_EVENT);
+}
+
+/* As quo_fold_quiet_text(), for the messages that were sent before the event @end. */
+char *
+quo_fold_quiet_text_before (QuoFold          *self,
+                            const QuoFoldRow *row,
+                            guint32           end)
+{
   const QuoQuiet *quiet = quo_fold_quiet (self, row);
+  QuoQuiet part = { 0 };
+
+  if (end < quiet->end)
+    {
+      count_hidden (self, quiet->first, end, &part);
+      quiet = &part;
+    }
+
   GString *text = g_string_new (NULL);
 
   g_string_printf (text, ngettext ("%u routine message", "%u routine messages", quiet->n_messages),

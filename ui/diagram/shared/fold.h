@@ -27,13 +27,13 @@ typedef struct
   guint       quiet; /* index of its count */
 } QuoFoldRow;
 
-/* The count of a pause. It covers every message that is not drawn since the count before. */
+/* The count of a pause. It covers every message that is not drawn until the next count. */
 typedef struct
 {
   guint32  event;      /* the first after the moment above; it identifies the count */
   guint32  first;      /* its first message */
-  guint32  end;        /* the first event of the moment below */
-  QuoTime  from;       /* the times of those two moments */
+  guint32  end;        /* an event after its last message */
+  QuoTime  from;       /* the times of the moments above and below */
   QuoTime  to;
   guint    n_messages;
   guint    n_lost;
@@ -88,6 +88,9 @@ const QuoQuiet   *quo_fold_quiet      (QuoFold              *self,
                                        const QuoFoldRow     *row);
 char             *quo_fold_quiet_text (QuoFold              *self,
                                        const QuoFoldRow     *row);
+char             *quo_fold_quiet_text_before (QuoFold          *self,
+                                              const QuoFoldRow *row,
+                                              guint32           end);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoFold, quo_fold_free)
 

@@ -79,13 +79,18 @@ make_entry (QuoWriters *self, const char *key, const char *value)
   return g_string_append (self->entry, value)->str;
 }
 
+/* A scenario's writers are ranked in the order of its clients, so that two runs agree. */
 static void
 add_writer (QuoWriters *self, guint client)
 {
   if (client >= self->ranks->len)
     g_array_set_size (self->ranks, client + 1);
-  if (g_array_index (self->ranks, guint, client) == 0)
-    g_array_index (self->ranks, guint, client) = ++self->n_writers;
+  if (g_array_index (self->ranks, guint, client) != 0)
+    return;
+  g_array_index (self->ranks, guint, client) = ++self->n_writers;
+  for (guint i = 0, n = 0; quo_run_scenario (self->run) != NULL && i < self->ranks->len; i++)
+    if (g_array_index (self->ranks, guint, i) != 0)
+      g_array_index (self->ranks, guint, i) = ++n;
 }
 
 static void
@@ -238,8 +243,14 @@ quo_writers_client_tint (QuoWriters *self, guint client)
 
   if (rank == 0)
     return QUO_TINT_NEUTRAL;
-  return self->has_tinted_nodes ? reserved[(rank - 1) % G_N_ELEMENTS (reserved)]
-                                : all[(rank - 1) % G_N_ELEMENTS (all)];
+
+  const guint8 *tints = self->has_tinted_nodes ? reserved : all;
+  guint n_tints = self->has_tinted_nodes ? G_N_ELEMENTS (reserved) : G_N_ELEMENTS (all);
+
+  /* If there is a tint for every client, it does not depend on which others write. */
+  if (quo_run_scenario (self->run) != NULL && quo_trace_n_clients (self->trace) <= n_tints)
+    return tints[client];
+  return tints[(rank - 1) % n_tints];
 }
 
 /**

@@ -2,6 +2,7 @@
 
 #include "window/common/exercise-status.h"
 
+#include "run/captions.h"
 #include "widget/names.h"
 #include "widget/parts.h"
 
@@ -17,10 +18,13 @@ describe_goal (QuoRun *run, guint index)
 
   if (own != NULL && *own != '\0')
     return g_strdup (g_dpgettext2 (GETTEXT_PACKAGE, "scenario", own));
+
+  g_autofree char *text = quo_caption_for_display (goal->text);
+
   if (*goal->finding == '\0')
-    return g_strdup (goal->text);
+    return g_steal_pointer (&text);
   /* TRANSLATORS: a condition of an exercise, and what happened instead */
-  return g_strdup_printf (_ ("%s (in this run: %s)"), goal->text, goal->finding);
+  return g_strdup_printf (_ ("%s (in this run: %s)"), text, goal->finding);
 }
 
 /**

@@ -2,6 +2,7 @@
 
 #include "window/panels/basis-panel.h"
 
+#include "scenario/faults.h"
 #include "scenario/program.h"
 #include "widget/parts.h"
 
@@ -41,57 +42,83 @@ count_active_clients (QuoHistory *history)
   return n;
 }
 
-static char *
-describe_history (QuoHistory *history)
+typedef struct
 {
-  const QuoOperations *operations = quo_history_operations (history);
-  guint n_clients = count_active_clients (history);
-  const QuoParts *parts = quo_history_parts (history);
-  guint n_reads = 0;
+  guint n_issued; /* by clients */
+  guint n_reads;
+  guint n_transactions;
+  guint n_failed;
+  guint n_unknown;
+} Counts;
 
-  for (guint32 i = 0; i < operations->n; i++)
-    n_reads += operations->kind[i] == QUO_OPERATION_READ;
-  for (guint32 i = 0; i < parts->n; i++)
-    n_reads += parts->kind[i] == QUO_OPERATION_READ;
-
-  g_autofree char *all
-    = g_strdup_printf (ngettext ("%u operation", "%u operations", operations->n), operations->n);
-  g_autofree char *reads = g_strdup_printf (ngettext ("%u read", "%u reads", n_reads), n_reads);
-  g_autofree char *clients
-    = g_strdup_printf (ngettext ("%u client", "%u clients", n_clients), n_clients);
-
-  /* TRANSLATORS: "91 operations (39 reads) by 2 clients" */
-  return g_strdup_printf (_ ("%s (%s) by %s"), all, reads, clients);
-}
-
-static char *
-describe_incomplete (QuoHistory *history)
+static Counts
+count_operations (const QuoOperations *operations)
 {
-  const QuoOperations *operations = quo_history_operations (history);
-  guint n_unknown = 0, n_failed = 0;
+  Counts counts = { 0 };
 
   for (guint32 i = 0; i < operations->n; i++)
     {
-      n_unknown += operations->outcome[i] == QUO_OUTCOME_UNKNOWN;
-      n_failed += operations->outcome[i] == QUO_OUTCOME_REFUSED;
+      if (operations->call_event[i] == QUO_NO_EVENT)
+        continue;
+      counts.n_issued++;
+      counts.n_reads += operations->kind[i] == QUO_OPERATION_READ;
+      counts.n_transactions += operations->kind[i] == QUO_OPERATION_TRANSACTION;
+      counts.n_failed += operations->outcome[i] == QUO_OUTCOME_REFUSED;
+      counts.n_unknown += operations->outcome[i] == QUO_OUTCOME_UNKNOWN;
     }
-  if (n_unknown + n_failed == 0)
-    return g_strdup (_ ("None"));
-  return g_strdup_printf (_ ("%u with an unknown outcome, %u failed"), n_unknown, n_failed);
+  return counts;
+}
+
+/* A transaction is one operation, whatever it reads. */
+static char *
+describe_history (QuoHistory *history, const Counts *counts)
+{
+  guint n_clients = count_active_clients (history);
+  guint n = counts->n_issued, n_reads = counts->n_reads, n_transactions = counts->n_transactions;
+  g_autofree char *all = g_strdup_printf (ngettext ("%u operation", "%u operations", n), n);
+  g_autofree char *some
+    = n_transactions > 0
+        ? g_strdup_printf (ngettext ("%u transaction", "%u transactions", n_transactions),
+                           n_transactions)
+        : g_strdup_printf (ngettext ("%u read", "%u reads", n_reads), n_reads);
+  g_autofree char *clients
+    = g_strdup_printf (ngettext ("%u client", "%u clients", n_clients), n_clients);
+
+  if (n_transactions == n)
+    /* TRANSLATORS: "3 transactions by 2 clients" */
+    return g_strdup_printf (_ ("%s by %s"), n > 0 ? some : all, clients);
+  /* TRANSLATORS: "91 operations (39 reads) by 2 clients" */
+  return g_strdup_printf (_ ("%s (%s) by %s"), all, some, clients);
 }
 
 static char *
+number_unless_zero (guint n)
+{
+  return n > 0 ? g_strdup_printf ("%u", n) : NULL;
+}
+
+/* Names the kinds of fault. One action can repeat, or affect several nodes, so there is no count. */
+static char *
 describe_faults (QuoScenario *scenario)
 {
-  guint n = quo_scenario_n_faults (scenario);
+  g_autoptr (GPtrArray) kinds = g_ptr_array_new ();
 
+  for (guint i = 0; i < quo_scenario_n_actions (scenario); i++)
+    {
+      const char *kind = quo_scenario_fault_name (scenario, i);
+
+      if (kind != NULL && quo_scenario_action_time (scenario, i) <= quo_scenario_until (scenario)
+          && !g_ptr_array_find_with_equal_func (kinds, kind, g_str_equal, NULL))
+        g_ptr_array_add (kinds, (gpointer) kind);
+    }
   if (quo_scenario_has_chaos (scenario))
-    return n == 0 ? g_strdup (_ ("Random faults"))
-                  : g_strdup_printf (ngettext ("%u scripted fault, and random faults",
-                                               "%u scripted faults, and random faults", n),
-                                     n);
-  return n == 0 ? g_strdup (_ ("None scripted"))
-                : g_strdup_printf (ngettext ("%u scripted fault", "%u scripted faults", n), n);
+    g_ptr_array_add (kinds, _ ("random faults"));
+  if (quo_scenario_has_mistakes (scenario))
+    g_ptr_array_add (kinds, _ ("injected bug"));
+  if (kinds->len == 0)
+    return g_strdup (_ ("None scripted"));
+  g_ptr_array_add (kinds, NULL);
+  return g_strjoinv (", ", (char **) kinds->pdata);
 }
 
 static void
@@ -114,6 +141,7 @@ fill (GtkWidget *widget)
     return;
 
   QuoHistory *history = quo_run_history (run);
+  Counts counts = count_operations (quo_history_operations (history));
 
   if (quo_history_operations (history)->n == 0)
     add_row (grid, &row, _ ("History"),
@@ -121,11 +149,11 @@ fill (GtkWidget *widget)
   else
     {
       add_row (grid, &row, _ ("Model"), g_strdup (_ (quo_model_spec (verdict->model)->title)));
-      add_row (grid, &row, _ ("History"), describe_history (history));
-      add_row (grid, &row, _ ("Incomplete"), describe_incomplete (history));
+      add_row (grid, &row, _ ("History"), describe_history (history, &counts));
+      add_row (grid, &row, _ ("Failed"), number_unless_zero (counts.n_failed));
+      add_row (grid, &row, _ ("Unknown outcome"), number_unless_zero (counts.n_unknown));
       add_row (grid, &row, _ ("Basis"), quo_verdict_basis_text (verdict));
     }
-  add_row (grid, &row, _ ("Timing"), g_strdup (_ ("Exact simulated time")));
   add_row (grid, &row, _ ("Faults"), describe_faults (quo_run_scenario (run)));
 }
 

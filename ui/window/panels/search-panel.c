@@ -32,6 +32,7 @@ struct _QuoSearchPanel
   QuoDocument *document;
   QuoScenario *scenario; /* that is searched */
   GPtrArray *goals;      /* ids in the order of the drop-down; the first two are NULL */
+  const char *model;     /* that is tested besides the guarantees, or NULL */
   QuoJob *job;           /* while a search runs */
   QuoSearchJobResult *result;
 };
@@ -109,10 +110,9 @@ begin (QuoSearchPanel *self, GtkWidget *button, guint n_steps)
     return;
   forget (self);
   self->pressed = button;
-  self->job
-    = quo_search_job_start (self->scenario, self->goals->pdata[choice],
-                            choice == 0 ? quo_document_model_to_test (self->document) : NULL,
-                            n_steps, on_done, self);
+  self->model = choice == 0 ? quo_document_model_to_test (self->document) : NULL;
+  self->job = quo_search_job_start (self->scenario, self->goals->pdata[choice], self->model,
+                                    n_steps, on_done, self);
   quo_job_watch (self->job, TICK_MS, show_progress);
   show_progress (quo_job_progress (self->job), self);
   update (self);
@@ -159,6 +159,24 @@ offer_goals (QuoSearchPanel *self, const QuoDeclaration *declaration)
       gtk_string_list_append (names, _ (quo_model_spec ((QuoModel) i)->title));
     }
   gtk_drop_down_set_model (self->goal, G_LIST_MODEL (names));
+}
+
+/* A result says nothing about another goal. */
+static void
+on_goal (QuoSearchPanel *self)
+{
+  if (self->result == NULL)
+    return;
+  forget (self);
+  update (self);
+}
+
+static void
+on_model (QuoSearchPanel *self)
+{
+  if (gtk_drop_down_get_selected (self->goal) == 0
+      && g_strcmp0 (self->model, quo_document_model_to_test (self->document)) != 0)
+    on_goal (self);
 }
 
 /* What was found says nothing of another scenario. */
@@ -283,6 +301,8 @@ quo_search_panel_new (QuoDocument *document)
 
   self->document = g_object_ref (document);
   g_signal_connect_swapped (document, "notify::scenario", G_CALLBACK (on_scenario), self);
+  g_signal_connect_swapped (document, "notify::model", G_CALLBACK (on_model), self);
+  g_signal_connect_swapped (self->goal, "notify::selected", G_CALLBACK (on_goal), self);
   on_scenario (self);
   return GTK_WIDGET (self);
 }

@@ -159,7 +159,7 @@ headline_text (QuoSeedsPanel *self, GArray *reasons)
   guint n_failed = totals->counts[QUO_TRIAL_FAILED];
 
   if (reasons->len == 1)
-    /* TRANSLATORS: "✗ 6 of 1,000 runs: linearizable is violated" */
+    /* TRANSLATORS: "✗ 6 of 1,000 runs: Linearizability is violated" */
     return g_strdup_printf (ngettext ("✗ %'u of %'u run: %s", "✗ %'u of %'u runs: %s", n), n_failed,
                             n, g_array_index (reasons, Reason, 0).what);
   if (n_failed > 0)
@@ -241,7 +241,9 @@ show_results (QuoSeedsPanel *self)
   g_autofree char *details = NULL;
 
   add_first_warning (self->seeds, lines);
-  list_failures (failures, lines);
+  /* The headline names a single kind of failure. */
+  if (failures->len > 1)
+    list_failures (failures, lines);
   explain_model (self, lines);
   quo_totals_describe (quo_seeds_totals (self->seeds), lines);
   quo_checklist_summarize (quo_seeds_checklist (self->seeds), FALSE, lines);
@@ -253,17 +255,16 @@ show_results (QuoSeedsPanel *self)
   if (!quo_seeds_is_running (self->seeds) && gtk_widget_get_mapped (GTK_WIDGET (self)))
     quo_say (GTK_WIDGET (self), headline);
   show_chips (self);
-  gtk_label_set_text (self->summary, summary);
+  gtk_label_set_text (self->summary, quo_seeds_n (self->seeds) > 0 ? summary : "");
   gtk_label_set_text (self->reasons, reasons);
   gtk_widget_set_tooltip_text (GTK_WIDGET (self->reasons), details);
 }
 
-/* A finished sweep of the same model is continued with the next seeds. */
+/* A finished sweep is continued with the next seeds. */
 static gboolean
 can_continue (QuoSeedsPanel *self)
 {
-  return self->seeds != NULL && quo_seeds_n (self->seeds) == N_SEEDS
-         && g_strcmp0 (self->model, quo_document_model_to_test (self->document)) == 0;
+  return self->seeds != NULL && quo_seeds_n (self->seeds) == N_SEEDS;
 }
 
 static void
@@ -475,6 +476,17 @@ on_measure (QuoSeedsPanel *self)
   update (self);
 }
 
+/* The marks must not stand beside a model that they are not about. */
+static void
+follow_model (QuoSeedsPanel *self)
+{
+  if (quo_document_verdicts (self->document) != NULL
+      && g_strcmp0 (self->model, quo_document_model_to_test (self->document)) != 0)
+    set_seeds (self, NULL);
+  else
+    update (self);
+}
+
 /* Lists the models that apply to the run, and selects the one that a sweep would test. */
 static void
 offer_models (QuoSeedsPanel *self)
@@ -510,7 +522,7 @@ offer_models (QuoSeedsPanel *self)
   gtk_drop_down_set_selected (self->models, selected);
   self->is_filling = FALSE;
   if (run != NULL)
-    update (self);
+    follow_model (self);
 }
 
 static void
@@ -526,7 +538,7 @@ on_model_chosen (QuoSeedsPanel *self)
     if ((self->offered & (1u << i)) != 0 && row-- == 0)
       quo_document_set_model (self->document, i < QUO_N_MODELS ? i + 1 : 0);
   g_signal_handlers_unblock_by_func (self->document, offer_models, self);
-  update (self);
+  follow_model (self);
 }
 
 static gboolean

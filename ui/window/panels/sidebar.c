@@ -3,6 +3,7 @@
 #include "window/panels/sidebar.h"
 
 #include "diagram/diagram.h"
+#include "run/captions.h"
 #include "run/warnings.h"
 #include "scenario/program.h"
 #include "widget/clock-text.h"
@@ -340,8 +341,11 @@ with_basis (const char *text, const QuoVerdict *verdict)
 }
 
 static GtkWidget *
-make_outcome_row (const QuoOutcome *outcome, const char *text)
+make_outcome_row (const QuoOutcome *outcome, const char *expected)
 {
+  g_autofree char *text = quo_caption_for_display (
+    outcome == NULL || outcome->is_skipped ? expected : outcome->caption);
+
   if (outcome == NULL)
     return make_finding_row ("…", "muted", text, "", "muted", 1,
                              _ ("not known yet"));
@@ -349,18 +353,15 @@ make_outcome_row (const QuoOutcome *outcome, const char *text)
   const char *finding = outcome->finding != NULL ? outcome->finding : "";
 
   if (outcome->is_skipped)
-    return make_finding_row ("–", "muted", outcome->text, finding, "muted", 4, _ ("skipped"));
+    return make_finding_row ("–", "muted", text, finding, "muted", 4, _ ("skipped"));
 
   g_autofree char *details = with_basis (finding, outcome->check);
 
   if (outcome->is_met)
-    return make_finding_row ("✓", "tone-good", outcome->caption, details, "muted", 4,
-                             _ ("met"));
+    return make_finding_row ("✓", "tone-good", text, details, "muted", 4, _ ("met"));
   if (outcome->is_undecided)
-    return make_finding_row ("?", "tone-warn", outcome->caption, details, "muted", 4,
-                             _ ("undecided"));
-  return make_finding_row ("✗", "tone-bad", outcome->caption, details, "tone-bad", 4,
-                           _ ("not met"));
+    return make_finding_row ("?", "tone-warn", text, details, "muted", 4, _ ("undecided"));
+  return make_finding_row ("✗", "tone-bad", text, details, "tone-bad", 4, _ ("not met"));
 }
 
 static void

@@ -2,6 +2,7 @@
 
 #include "window/run/comparison.h"
 
+#include "run/captions.h"
 #include "run/why.h"
 #include "widget/clock-text.h"
 #include "widget/names.h"
@@ -263,18 +264,23 @@ attach_outcomes (GtkGrid *grid, QuoRun *const runs[2], int *row)
       const QuoOutcome *one = quo_run_outcome (runs[0], i);
       const QuoOutcome *other = quo_run_outcome (runs[1], i);
 
-      if (one->is_met == other->is_met || one->is_skipped || other->is_skipped
-          || !g_str_equal (one->text, other->text))
+      if ((one->is_met == other->is_met && one->is_undecided == other->is_undecided)
+          || one->is_skipped || other->is_skipped || !g_str_equal (one->text, other->text))
         continue;
-      g_autofree char *name = g_strdup_printf (_ ("Expected: %s"), one->text);
+      g_autofree char *text = quo_caption_for_display (one->text);
+      g_autofree char *name = g_strdup_printf (_ ("Expected: %s"), text);
 
       attach (grid, 0, *row, name, NULL);
       for (int k = 0; k < 2; k++)
         {
-          gboolean is_met = quo_run_outcome (runs[k], i)->is_met;
+          const QuoOutcome *outcome = quo_run_outcome (runs[k], i);
 
-          attach (grid, k + 1, *row, is_met ? _ ("✓ met") : _ ("✗ not met"),
-                  is_met ? "tone-good" : "tone-bad");
+          if (outcome->is_met)
+            attach (grid, k + 1, *row, _ ("✓ met"), "tone-good");
+          else if (outcome->is_undecided)
+            attach (grid, k + 1, *row, _ ("undecided"), "muted");
+          else
+            attach (grid, k + 1, *row, _ ("✗ not met"), "tone-bad");
         }
       ++*row;
     }

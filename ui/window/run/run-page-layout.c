@@ -52,6 +52,17 @@ uncover_views (QuoRunPage *self)
   quo_run_page_set_pane_visible (self, self->left, TRUE);
 }
 
+/* The Verdicts page is about one model, so the sweep has to test the one that it highlights. */
+static void
+select_shown_model (QuoRunPage *self)
+{
+  const QuoVerdict *verdict = quo_document_verdict (self->document);
+
+  if (self->layout == QUO_LAYOUT_VERDICTS && verdict != NULL
+      && quo_document_model_to_test (self->document) != NULL)
+    quo_document_set_model (self->document, verdict->model + 1);
+}
+
 static void
 apply (QuoRunPage *self)
 {
@@ -112,6 +123,8 @@ quo_run_page_set_layout (QuoRunPage *self, QuoLayout layout)
   quo_run_page_hide_form (self);
   quo_runs_strip_end_comparison (self->runs);
   uncover_views (self);
+  if (self->layout == QUO_LAYOUT_VERDICTS)
+    quo_story_strip_reveal_answer (self->story);
   self->layout = layout;
   self->followed_step = -1;
   self->split_width = 0;
@@ -121,6 +134,9 @@ quo_run_page_set_layout (QuoRunPage *self, QuoLayout layout)
   g_signal_emit_by_name (self, "layout-changed");
   if (layout == QUO_LAYOUT_VERDICTS)
     cover_views (self);
+  /* A violation is selected when the window goes to it. */
+  if (!quo_document_violation (self->document, NULL, NULL))
+    select_shown_model (self);
   /* Panels that were hidden get their stored widths after the next frame. */
   if (needs_sides)
     self->are_sides_stale = TRUE;
@@ -219,6 +235,8 @@ quo_run_page_init_layouts (QuoRunPage *self)
   g_signal_connect (quo_pane_diagram_view (self->right), "activated", G_CALLBACK (on_activated),
                     self);
   g_signal_connect_swapped (self->document, "notify::time", G_CALLBACK (follow_step), self);
+  g_signal_connect_swapped (self->document, "notify::verdicts", G_CALLBACK (select_shown_model),
+                            self);
   g_signal_connect_swapped (self->runs, "comparing", G_CALLBACK (on_comparing), self);
   apply (self);
 }

@@ -16,6 +16,8 @@
 
 /* With more nodes the columns of a sequence diagram cannot be told apart. */
 #define COLUMNS_MAX 40
+/* Of a side panel, px at the default text size. */
+#define PANEL_WIDTH_MIN 140
 /* Without a graphics card, playback draws every second frame of a 60 Hz display. */
 #define SOFTWARE_FRAME_US 28000
 
@@ -36,6 +38,25 @@ on_split (QuoRunPage *self)
                                   0, 1));
 }
 
+/* A panel that is dragged out of sight could not be brought back by its key. */
+static void
+keep_panels_in_sight (QuoRunPage *self)
+{
+  int least = (int) (PANEL_WIDTH_MIN * self->text_scale);
+  int start = 0, end = 0;
+
+  g_object_get (self->sides, "max-position", &start, NULL);
+  g_object_get (self->end_side, "min-position", &end, NULL);
+  start = MIN (start, least);
+  end = MAX (end, gtk_widget_get_width (GTK_WIDGET (self->end_side)) - least);
+  if (gtk_widget_get_visible (GTK_WIDGET (self->sidebar))
+      && gtk_paned_get_position (self->sides) < start)
+    gtk_paned_set_position (self->sides, start);
+  if (gtk_widget_get_mapped (GTK_WIDGET (self->inspector))
+      && gtk_paned_get_position (self->end_side) > end)
+    gtk_paned_set_position (self->end_side, end);
+}
+
 static void
 on_sides (QuoRunPage *self)
 {
@@ -44,6 +65,7 @@ on_sides (QuoRunPage *self)
   if (self->is_placing || self->settings == NULL || width <= 0
       || width != self->sides_width || self->are_sides_stale)
     return;
+  keep_panels_in_sight (self);
   if (gtk_widget_get_visible (GTK_WIDGET (self->sidebar)) && !self->has_free_text)
     quo_settings_set_int (self->settings, "sidebar-width",
                           (int) (gtk_paned_get_position (self->sides) / self->text_scale));

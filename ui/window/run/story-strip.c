@@ -39,6 +39,7 @@ struct _QuoStoryStrip
   int offered;  /* the step whose choices are there, or -1 */
   int seen;     /* the step that was shown last, or -1 */
   int answered; /* the question that was answered last, or -1 */
+  int revealed; /* the question whose answer another page has shown, or -1 */
   gboolean was_right;
   gboolean was_asking;
   gboolean is_going_on; /* plays until the answer can be seen */
@@ -87,7 +88,7 @@ answer_time (QuoStoryStrip *self, int step)
   const QuoStoryStep *told
     = quo_scenario_story (quo_document_scenario (self->document), step);
 
-  return told->question.until - told->at
+  return (step == self->revealed ? 0 : told->question.until - told->at)
          + quo_document_story_time (self->document, step);
 }
 
@@ -274,6 +275,8 @@ update (QuoStoryStrip *self)
                             || (self->is_learning && !has_task));
   if (step < self->answered)
     self->answered = -1;
+  if (step != self->revealed)
+    self->revealed = -1;
   /* Play pauses at a new question. */
   if (question != NULL && step != self->seen && step != self->answered
       && quo_player_is_playing (self->player))
@@ -337,7 +340,7 @@ on_file (QuoStoryStrip *self)
   if (quo_document_run (self->document) != NULL)
     return;
   fill_choices (self, -1, NULL);
-  self->answered = self->seen = -1;
+  self->answered = self->seen = self->revealed = -1;
   self->is_going_on = self->is_hidden = self->is_hinting = self->shows_solution = FALSE;
   on_run (self);
 }
@@ -452,7 +455,7 @@ quo_story_strip_class_init (QuoStoryStripClass *klass)
 static void
 quo_story_strip_init (QuoStoryStrip *self)
 {
-  self->offered = self->seen = self->answered = -1;
+  self->offered = self->seen = self->answered = self->revealed = -1;
   gtk_widget_init_template (GTK_WIDGET (self));
 }
 
@@ -571,6 +574,25 @@ quo_story_strip_is_asking (QuoStoryStrip *self)
 
   return current_question (self, &step) != NULL && step != self->answered
          && quo_document_time (self->document) < answer_time (self, step);
+}
+
+/**
+ * quo_story_strip_reveal_answer:
+ *
+ * Closes the open question, if the time has moved past it. The strip then shows the answer.
+ */
+void
+quo_story_strip_reveal_answer (QuoStoryStrip *self)
+{
+  g_return_if_fail (QUO_IS_STORY_STRIP (self));
+
+  int step = quo_document_story_step (self->document);
+
+  if (!quo_story_strip_is_asking (self)
+      || quo_document_time (self->document) <= quo_document_story_time (self->document, step))
+    return;
+  self->revealed = step;
+  update (self);
 }
 
 /**

@@ -24,6 +24,7 @@ void        quo_story_strip_set_learning  (QuoStoryStrip *self,
                                            gboolean       is_learning);
 void        quo_story_strip_show          (QuoStoryStrip *self);
 gboolean    quo_story_strip_is_asking     (QuoStoryStrip *self);
+void quo_story_strip_reveal_answer (QuoStoryStrip *self);
 gboolean    quo_story_strip_has_shown_solution (QuoStoryStrip *self);
 void        quo_story_strip_answer        (QuoStoryStrip *self,
                                            guint          choice);
