@@ -335,7 +335,8 @@ static void
 concurrent_transactions_have_no_roles (void)
 {
   g_auto (Figure) one = draw (fixture_shipped ("two-phase-commit"), (QuoPicture){ 0 });
-  g_auto (Figure) two = draw (fixture_shipped ("two-phase-commit-long-fork-prevented"), (QuoPicture){ 0 });
+  g_auto (Figure) two
+    = draw (fixture_shipped ("two-phase-commit-long-fork-prevented"), (QuoPicture){ 0 });
 
   g_assert_nonnull (strstr (one.texts, "\nprepared\n"));
   g_assert_null (strstr (two.texts, "\nprepared\n"));
@@ -343,7 +344,8 @@ concurrent_transactions_have_no_roles (void)
 }
 
 static const char busy_quorum[]
-  = "{'quorate': 1, 'protocol': 'quorum-store', 'seed': %u, 'until': '3s', 'nodes': ['A', 'B', 'C'],"
+  = "{'quorate': 1, 'protocol': 'quorum-store', 'seed': %u, 'until': '3s', 'nodes': ['A', 'B', "
+    "'C'],"
     " 'options': {'read-quorum': 1, 'write-quorum': 1},"
     " 'clients': [{'id': 'ann', 'at': 'A', 'workload': {'rate': '6/s', 'reads': 0}},"
     "   {'id': 'ben', 'at': 'C', 'workload': {'rate': '6/s', 'reads': 1}}],"
@@ -369,7 +371,8 @@ static void
 changed_run_loses_its_title (void)
 {
   g_autoptr (QuoScenario) bundled = scenario_shipped ("raft-stale-read");
-  g_autoptr (QuoScenario) safe = quo_scenario_with_value (bundled, "options.reads", "read-index", NULL);
+  g_autoptr (QuoScenario) safe
+    = quo_scenario_with_value (bundled, "options.reads", "read-index", NULL);
   g_autoptr (QuoScenario) untold = quo_record_variant (safe, bundled);
   g_auto (Figure) figure = draw (scenario_run (untold), (QuoPicture){ 0 });
 
@@ -480,8 +483,10 @@ main (int argc, char **argv)
   g_test_add_func ("/figure/red-needs-an-expected-or-selected-model",
                    red_needs_an_expected_or_selected_model);
   g_test_add_func ("/figure/lanes-of-a-store-show-its-values", lanes_of_a_store_show_its_values);
-  g_test_add_func ("/figure/concurrent-transactions-have-no-roles", concurrent_transactions_have_no_roles);
-  g_test_add_func ("/figure/stale-read-of-a-workload-has-a-newer-write", stale_read_of_a_workload_has_a_newer_write);
+  g_test_add_func ("/figure/concurrent-transactions-have-no-roles",
+                   concurrent_transactions_have_no_roles);
+  g_test_add_func ("/figure/stale-read-of-a-workload-has-a-newer-write",
+                   stale_read_of_a_workload_has_a_newer_write);
   g_test_add_func ("/figure/changed-run-loses-its-title", changed_run_loses_its_title);
   g_test_add_func ("/figure/parts-can-be-hidden", parts_can_be_hidden);
   g_test_add_func ("/figure/range-and-filter-limit-the-figure", range_and_filter_limit_the_figure);

@@ -65,7 +65,8 @@ begin_band (QuoFigureLayout *self, guint lane, guint moment, QuoFigureBand band)
   band.end = self->moments->len - 1;
   if (last != NULL && last->lane == lane)
     {
-      gboolean is_same = last->kind == band.kind && last->tint == band.tint && last->line_tint == band.line_tint
+      gboolean is_same = last->kind == band.kind && last->tint == band.tint
+                         && last->line_tint == band.line_tint
                          && g_strcmp0 (last->text, band.text) == 0;
 
       last->end = is_same ? band.end : moment;
@@ -90,9 +91,11 @@ tidy_names (QuoFigureLayout *self)
       if (band->kind == QUO_BAND_DOWN && band->start > 0 && band[-1].text != NULL)
         band[-1].width += 9;
       /* After a tag, a candidate would look like a follower of its term. */
-      if (self->story->palette->epoch >= 0 && band->start > 0 && band[-1].kind == QUO_BAND_NAMED && band->kind != QUO_BAND_NAMED && band->kind != QUO_BAND_DOWN)
+      if (self->story->palette->epoch >= 0 && band->start > 0 && band[-1].kind == QUO_BAND_NAMED
+          && band->kind != QUO_BAND_NAMED && band->kind != QUO_BAND_DOWN)
         band[-1].is_tag = FALSE;
-      if (self->story->palette->epoch >= 0 && band->start > 0 && band->end + 1 == self->moments->len && band[-1].kind == QUO_BAND_PLAIN)
+      if (self->story->palette->epoch >= 0 && band->start > 0 && band->end + 1 == self->moments->len
+          && band[-1].kind == QUO_BAND_PLAIN)
         band->is_tag = FALSE;
       if (band->start > 0 || band->kind == QUO_BAND_DOWN || band->kind == QUO_BAND_PAUSED)
         continue;
@@ -170,10 +173,13 @@ quo_figure_names_value (const QuoFigureLayout *self, GArray *picks, guint nth)
   const QuoStoredValue *all = (const QuoStoredValue *) (gpointer) story->values->data;
   guint32 root = quo_relevance_exchange (story->levels, all[nth].event);
 
-  gboolean is_workload = quo_trace_kind (story->trace, root) == QUO_EVENT_INVOKE && !quo_story_is_scripted_call (story, root);
+  gboolean is_workload = quo_trace_kind (story->trace, root) == QUO_EVENT_INVOKE
+                         && !quo_story_is_scripted_call (story, root);
 
-  if (!is_workload && quo_count_before (all, story->values->len, sizeof *all, self->end)
-        - quo_count_before (all, story->values->len, sizeof *all, self->first) <= FEW_VALUES)
+  if (!is_workload
+      && quo_count_before (all, story->values->len, sizeof *all, self->end)
+             - quo_count_before (all, story->values->len, sizeof *all, self->first)
+           <= FEW_VALUES)
     return TRUE;
   for (guint i = 0; i < picks->len; i++)
     if (quo_relevance_exchange (story->levels, g_array_index (picks, QuoPick, i).event) == root)
@@ -188,11 +194,13 @@ quo_figure_names_value (const QuoFigureLayout *self, GArray *picks, guint nth)
 static QuoFigureBand
 make_value_band (QuoFigureLayout *self, const QuoStoredValue *value, const char *before)
 {
-  g_autofree char *text = before != NULL ? g_strconcat (before, ", ", value->text, NULL) : g_strdup (value->text);
+  g_autofree char *text
+    = before != NULL ? g_strconcat (before, ", ", value->text, NULL) : g_strdup (value->text);
   QuoFigureBand band = {
     .kind = QUO_BAND_NAMED,
     .event = value->event,
-    .text = quo_figure_keep (self, quo_metrics_fit (self->story->metrics, QUO_FONT_SMALL_STRONG, 0, text, VALUE_WIDTH_MAX)),
+    .text = quo_figure_keep (self, quo_metrics_fit (self->story->metrics, QUO_FONT_SMALL_STRONG, 0,
+                                                    text, VALUE_WIDTH_MAX)),
     .tint = before == NULL ? value->tint : QUO_TINT_NEUTRAL,
     .line_tint = self->story->n_keys == 1 ? value->tint : QUO_TINT_NEUTRAL,
     .is_tag = TRUE,
@@ -210,7 +218,9 @@ add_value (QuoFigureLayout *self, GArray *picks, guint lane, guint nth)
   const QuoStory *story = self->story;
   const QuoStoredValue *value = &g_array_index (story->values, QuoStoredValue, nth);
   const QuoFigureBand *last = QUO_FIGURE_BAND (self, self->bands->len - 1);
-  gboolean is_earlier = value->event < self->first || quo_trace_kind (story->trace, quo_story_moment (story, value->event)) == QUO_EVENT_START;
+  gboolean is_earlier
+    = value->event < self->first
+      || quo_trace_kind (story->trace, quo_story_moment (story, value->event)) == QUO_EVENT_START;
   guint moment = is_earlier ? 0 : quo_figure_moment (self, value->event);
   gboolean is_named = is_earlier ? story->n_keys == 1 : quo_figure_names_value (self, picks, nth);
   gboolean is_joined = story->n_keys > 1 && last->kind == QUO_BAND_NAMED && last->start == moment;
@@ -227,9 +237,11 @@ static void
 add_span (QuoFigureLayout *self, guint lane, guint moment, const QuoRoleSpan *span, guint tint)
 {
   QuoFigureBand band = make_band (self, span);
-  const QuoFigureBand *last = self->bands->len > 0 ? QUO_FIGURE_BAND (self, self->bands->len - 1) : NULL;
+  const QuoFigureBand *last
+    = self->bands->len > 0 ? QUO_FIGURE_BAND (self, self->bands->len - 1) : NULL;
 
-  if (self->shows_values && band.kind == QUO_BAND_PLAIN && last != NULL && last->lane == lane && last->kind <= QUO_BAND_NAMED)
+  if (self->shows_values && band.kind == QUO_BAND_PLAIN && last != NULL && last->lane == lane
+      && last->kind <= QUO_BAND_NAMED)
     return;
   if (self->shows_values)
     band.line_tint = tint;
@@ -261,7 +273,11 @@ add_lane (QuoFigureLayout *self, GArray *picks, guint lane, guint node)
 
       guint32 step = quo_story_moment (story, end);
 
-      add_span (self, lane, quo_trace_kind (story->trace, step) == QUO_EVENT_START ? 0 : quo_figure_moment (self, step), &spans[i], tint);
+      add_span (self, lane,
+                quo_trace_kind (story->trace, step) == QUO_EVENT_START
+                  ? 0
+                  : quo_figure_moment (self, step),
+                &spans[i], tint);
     }
 }
 

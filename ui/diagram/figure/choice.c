@@ -33,7 +33,8 @@ is_about_clocks (QuoRun *run)
       || !quo_space_time_diagram.is_offered (run))
     return FALSE;
   /* Nodes with a log use their clocks to order deliveries, and those are the point. */
-  if (quo_run_evidence (run) == NULL && quo_declaration_find_use (quo_trace_declaration (trace), QUO_USE_LOG) >= 0)
+  if (quo_run_evidence (run) == NULL
+      && quo_declaration_find_use (quo_trace_declaration (trace), QUO_USE_LOG) >= 0)
     return FALSE;
   return (quo_trace_n_clients (trace) == 0 || quo_run_evidence (run) != NULL)
          && count_steps_showing (run, "space-time") >= count_steps_showing (run, "sequence");
@@ -90,7 +91,8 @@ is_about_spread (QuoRun *run)
   const QuoDeclaration *declaration = quo_trace_declaration (quo_run_trace (run));
 
   return declaration->epidemic != NULL && quo_declaration_find_use (declaration, QUO_USE_STORE) >= 0
-         && quo_trace_n_nodes (quo_run_trace (run)) > LANES_MAX / 2 && quo_sim_n_violations (quo_run_sim (run)) == 0
+         && quo_trace_n_nodes (quo_run_trace (run)) > LANES_MAX / 2
+         && quo_sim_n_violations (quo_run_sim (run)) == 0
          && (!quo_figure_is_narrated (run) || quo_scenario_n_story (quo_run_scenario (run)) == 0);
 }
 

@@ -123,7 +123,7 @@ refers_back (const char *sentence)
   /* Translators: the words with which a sentence begins that refers to the sentence before it,
    * separated by “|”. List those of your language, each with the space that follows it. */
   const char *openers = _ ("It |Its |This |That |These |Those |Only those |They "
-                                          "|Their |He |His |She |Her |Here|So |But ");
+                           "|Their |He |His |She |Her |Here|So |But ");
 
   return quo_figure_begins_with (sentence, openers) || g_utf8_strlen (sentence, -1) < SENTENCE_MIN;
 }

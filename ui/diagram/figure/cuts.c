@@ -13,14 +13,14 @@ static QuoFigureLabel *
 label_gap (QuoFigureLayout *self, const QuoEvent *event, guint lane, char *text)
 {
   return quo_figure_add_label (self, &(QuoFigureLabel){
-                                .anchor = QUO_ANCHOR_GAP,
-                                .event = event->index,
-                                .lane = lane,
-                                .moment = quo_figure_moment (self, event->index),
-                                .head = quo_figure_keep (self, text),
-                                .style = QUO_STYLE_WARN,
-                                .is_strong = TRUE,
-                              });
+                                       .anchor = QUO_ANCHOR_GAP,
+                                       .event = event->index,
+                                       .lane = lane,
+                                       .moment = quo_figure_moment (self, event->index),
+                                       .head = quo_figure_keep (self, text),
+                                       .style = QUO_STYLE_WARN,
+                                       .is_strong = TRUE,
+                                     });
 }
 
 /* Returns the first later change that ends @start, or QUO_NO_EVENT. */
@@ -69,12 +69,14 @@ add_partition (QuoFigureLayout *self, const QuoEvent *event, guint32 repair)
   if (is_split || self->cuts->len == n_before)
     {
       g_array_set_size (self->cuts, n_before);
-      label_gap (self, event, 0, quo_figure_event_label (self->story->trace, event->index))->n_lanes = self->participants->len - 1;
+      label_gap (self, event, 0, quo_figure_event_label (self->story->trace, event->index))->n_lanes
+        = self->participants->len - 1;
       return FALSE;
     }
   /* A line that goes on from another has its name already. */
   for (guint i = 0; i < n_before; i++)
-    if (QUO_FIGURE_CUT (self, i)->end == QUO_FIGURE_CUT (self, n_before)->start && !QUO_FIGURE_CUT (self, i)->is_loss)
+    if (QUO_FIGURE_CUT (self, i)->end == QUO_FIGURE_CUT (self, n_before)->start
+        && !QUO_FIGURE_CUT (self, i)->is_loss)
       return TRUE;
   label_gap (self, event, QUO_FIGURE_CUT (self, n_before)->lane, g_strdup (_ ("partition")));
   return TRUE;
@@ -84,13 +86,16 @@ add_partition (QuoFigureLayout *self, const QuoEvent *event, guint32 repair)
 static void
 add_loss (QuoFigureLayout *self, const QuoEvent *event, guint32 repair)
 {
-  QuoFigureCut cut = { self->participants->len - 1, quo_figure_moment (self, event->index), quo_figure_moment (self, repair), TRUE };
+  QuoFigureCut cut = { self->participants->len - 1, quo_figure_moment (self, event->index),
+                       quo_figure_moment (self, repair), TRUE };
   gboolean is_named = FALSE;
 
   for (guint i = 0; i < self->cuts->len; i++)
     is_named |= QUO_FIGURE_CUT (self, i)->is_loss;
   g_array_append_val (self->cuts, cut);
-  label_gap (self, event, cut.lane, quo_figure_event_label (self->story->trace, event->index))->is_optional = is_named;
+  label_gap (self, event, cut.lane, quo_figure_event_label (self->story->trace, event->index))
+    ->is_optional
+    = is_named;
 }
 
 /* Labels the changes that one action made, and returns how many they are. */
@@ -101,19 +106,25 @@ add_link_changes (QuoFigureLayout *self, guint nth, const QuoEvent *event)
   guint32 last = event->index;
   QuoEvent next;
 
-  for (; quo_figure_read_link_change (self, nth + n, &next) && next.what == event->what && next.time == event->time; n++)
+  for (; quo_figure_read_link_change (self, nth + n, &next) && next.what == event->what
+         && next.time == event->time;
+       n++)
     {
       last = next.index;
       for (guint i = 0; i < 2; i++)
         {
-          guint lane = next.what == QUO_LINKS_HEAL ? i * (self->participants->len - 1) : quo_figure_lane (self, (guint) next.values[i]);
+          guint lane = next.what == QUO_LINKS_HEAL ? i * (self->participants->len - 1)
+                                                   : quo_figure_lane (self, (guint) next.values[i]);
 
           top = MIN (top, lane);
           bottom = lane != QUO_FIGURE_NONE ? MAX (bottom, lane) : bottom;
         }
     }
   if (top != QUO_FIGURE_NONE)
-    label_gap (self, event, top, quo_describe_link_changes (self->story->trace, event->index, last, n))->n_lanes = bottom - top;
+    label_gap (self, event, top,
+               quo_describe_link_changes (self->story->trace, event->index, last, n))
+      ->n_lanes
+      = bottom - top;
   return n;
 }
 
@@ -126,7 +137,8 @@ quo_figure_add_cuts (QuoFigureLayout *self)
   for (guint i = 0; quo_figure_read_link_change (self, i, &event); i++)
     {
       gboolean is_loss = event.what > QUO_LINKS_HEAL;
-      gboolean is_repair = event.what == QUO_LINKS_HEAL || event.what == QUO_LINKS_RESTORE || (is_loss && event.values[0] == 0);
+      gboolean is_repair = event.what == QUO_LINKS_HEAL || event.what == QUO_LINKS_RESTORE
+                           || (is_loss && event.values[0] == 0);
       guint32 repair = is_repair ? event.index : find_repair (self, i, &event);
       /* The end of a line says that a partition heals or that loss ends. */
       gboolean needs_label = !is_loss && (event.what != QUO_LINKS_HEAL || is_cut);

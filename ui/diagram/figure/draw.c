@@ -70,10 +70,13 @@ draw_lanes (QuoFigureLayout *self, QuoScene *scene)
                      QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_STRONG,
                               .align = QUO_ALIGN_END,
                               .id = quo_thing_id (QUO_THING_PARTICIPANT, participant)),
-                     self->area.x - 9, y - (kind != NULL ? 6 : 0), quo_trace_label (trace, participant, buffer),
-                     self->area.x - 9);
+                     self->area.x - 9, y - (kind != NULL ? 6 : 0),
+                     quo_trace_label (trace, participant, buffer), self->area.x - 9);
       if (kind != NULL)
-        quo_glyph_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL, .align = QUO_ALIGN_END), self->area.x - 9, y + 8, kind);
+        quo_glyph_text (scene,
+                        QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL,
+                                 .align = QUO_ALIGN_END),
+                        self->area.x - 9, y + 8, kind);
       if (participant >= quo_trace_n_nodes (trace))
         quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_AXIS, .width = 1.5f),
                             lane_x (self, 0), y, lane_x (self, self->moments->len - 1), y);
@@ -203,7 +206,9 @@ draw_arrow (QuoFigureLayout *self, QuoScene *scene, const QuoFigureArrow *arrow)
 
   g_autofree char *title = quo_describe_send (self->story->trace, &send, send.peer);
   QuoPen pen = {
-    .style = arrow->is_wrong ? quo_problem_style (self->story->problem) : arrow->is_refusal ? QUO_STYLE_WARN : QUO_STYLE_MESSAGE,
+    .style = arrow->is_wrong     ? quo_problem_style (self->story->problem)
+             : arrow->is_refusal ? QUO_STYLE_WARN
+                                 : QUO_STYLE_MESSAGE,
     .tint = arrow->is_wrong ? QUO_TINT_NEUTRAL : arrow->tint,
     .dash = arrow->is_reply ? QUO_DASH_DASHED : QUO_DASH_SOLID,
     .head = arrow->is_lost   ? QUO_HEAD_CROSS
@@ -235,9 +240,14 @@ draw_label (QuoFigureLayout *self, QuoScene *scene, const QuoFigureLabel *label)
   };
 
   if (label->n_lanes > 0)
-    quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_WARN, .dash = QUO_DASH_DOTTED, .width = 1.5f),
-                        lane_x (self, label->moment), QUO_FIGURE_Y (self, label->lane) + quo_figure_reach (self, label->lane, label->moment),
-                        lane_x (self, label->moment), QUO_FIGURE_Y (self, label->lane + label->n_lanes) - quo_figure_reach (self, label->lane + label->n_lanes, label->moment));
+    quo_scene_add_line (scene,
+                        QUO_PEN (.style = QUO_STYLE_WARN, .dash = QUO_DASH_DOTTED, .width = 1.5f),
+                        lane_x (self, label->moment),
+                        QUO_FIGURE_Y (self, label->lane)
+                          + quo_figure_reach (self, label->lane, label->moment),
+                        lane_x (self, label->moment),
+                        QUO_FIGURE_Y (self, label->lane + label->n_lanes)
+                          - quo_figure_reach (self, label->lane + label->n_lanes, label->moment));
   if (label->has_leader)
     quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_LINK, .dash = QUO_DASH_DOTTED),
                         CLAMP (label->target.x, label->box.x - 1,
@@ -250,7 +260,9 @@ draw_label (QuoFigureLayout *self, QuoScene *scene, const QuoFigureLabel *label)
       double at = QUO_FIGURE_X (self, label->moment), lane = QUO_FIGURE_Y (self, label->lane);
 
       /* On a named band, the dot moves to the edge, clear of the name. */
-      if (!label->is_inverse && (band != NULL || quo_trace_kind (self->story->trace, label->event) == QUO_EVENT_DISK_LOST))
+      if (!label->is_inverse
+          && (band != NULL
+              || quo_trace_kind (self->story->trace, label->event) == QUO_EVENT_DISK_LOST))
         lane += y < lane ? -QUO_FIGURE_BAR : QUO_FIGURE_BAR;
       quo_scene_add_ellipse (scene, QUO_PEN (.style = pen.style, .paint = QUO_PAINT_FILL), at, lane,
                              3, 3);
@@ -310,7 +322,9 @@ quo_figure_draw (QuoFigureLayout *self, QuoScene *scene)
       double y = quo_figure_gap_y (self, cut->lane);
 
       quo_scene_add_line (scene,
-                          QUO_PEN (.style = QUO_STYLE_WARN, .dash = cut->is_loss ? QUO_DASH_DOTTED : QUO_DASH_DASHED, .width = 1.5f),
+                          QUO_PEN (.style = QUO_STYLE_WARN,
+                                   .dash = cut->is_loss ? QUO_DASH_DOTTED : QUO_DASH_DASHED,
+                                   .width = 1.5f),
                           lane_x (self, cut->start), y, lane_x (self, cut->end), y);
     }
   for (guint i = 0; i < self->bands->len; i++)

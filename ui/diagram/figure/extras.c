@@ -29,8 +29,11 @@ quo_chooser_complete_beat (QuoChooser *self, guint nth)
       guint32 event = g_array_index (beat->events, guint32, i);
       QuoEventKind kind = quo_trace_kind (story->trace, event);
 
-      if (quo_story_is_fault (story, event) || (beat->has_focus && kind != QUO_EVENT_SEND && kind != QUO_EVENT_INVOKE) || g_hash_table_size (tried) == EXTRAS_MAX
-          || !g_hash_table_add (tried, GUINT_TO_POINTER (quo_relevance_exchange (story->levels, event))))
+      if (quo_story_is_fault (story, event)
+          || (beat->has_focus && kind != QUO_EVENT_SEND && kind != QUO_EVENT_INVOKE)
+          || g_hash_table_size (tried) == EXTRAS_MAX
+          || !g_hash_table_add (tried,
+                                GUINT_TO_POINTER (quo_relevance_exchange (story->levels, event))))
         continue;
       if (beat->is_derived && quo_trace_kind (story->trace, event) != QUO_EVENT_INVOKE)
         {
@@ -38,7 +41,8 @@ quo_chooser_complete_beat (QuoChooser *self, guint nth)
           quo_chooser_keep_or_undo (self);
         }
       /* A lost message that is to blame stands for itself. */
-      if (quo_trace_kind (story->trace, event) == QUO_EVENT_SEND && quo_story_is_essential (story, event))
+      if (quo_trace_kind (story->trace, event) == QUO_EVENT_SEND
+          && quo_story_is_essential (story, event))
         continue;
       quo_chooser_pick_exchange (self, event);
       quo_chooser_keep_or_undo (self);
@@ -78,10 +82,13 @@ is_read_later (const QuoChooser *self, guint32 call)
   for (guint i = 0; write.what != QUO_OP_READ && write.values[2] != 0 && i < self->n_kept; i++)
     {
       quo_trace_read (story->trace, g_array_index (self->selection.picks, QuoPick, i).event, &read);
-      if (read.kind != QUO_EVENT_INVOKE || read.what != QUO_OP_READ || read.values[1] != write.values[1] || read.peer == QUO_NO_EVENT)
+      if (read.kind != QUO_EVENT_INVOKE || read.what != QUO_OP_READ
+          || read.values[1] != write.values[1] || read.peer == QUO_NO_EVENT)
         continue;
       quo_trace_read (story->trace, read.peer, &read);
-      if (strstr (quo_names_get (names, (guint32) read.values[1]), quo_names_get (names, (guint32) write.values[2])) != NULL)
+      if (strstr (quo_names_get (names, (guint32) read.values[1]),
+                  quo_names_get (names, (guint32) write.values[2]))
+          != NULL)
         return TRUE;
     }
   return FALSE;
@@ -103,7 +110,9 @@ quo_chooser_add_background (QuoChooser *self)
 
       if (event >= end || quo_chooser_is_picked (self, event, QUO_LEVEL_SUBJECT)
           || (!is_call && quo_trace_kind (story->trace, event) != QUO_EVENT_SKEW)
-          || (is_call && event < first && (is_focused (self, event) || !is_read_later (self, event) || n_earlier++ >= EARLIER_MAX)))
+          || (is_call && event < first
+              && (is_focused (self, event) || !is_read_later (self, event)
+                  || n_earlier++ >= EARLIER_MAX)))
         continue;
       quo_chooser_pick (self, event);
       quo_chooser_keep_or_undo (self);
@@ -129,7 +138,8 @@ add_exchanges (QuoChooser *self)
 
   /* An operation without its messages would look like a local one. */
   for (guint i = 0, n = self->n_kept; i < n; i++)
-    if (quo_trace_kind (story->trace, g_array_index (self->selection.picks, QuoPick, i).event) == QUO_EVENT_INVOKE)
+    if (quo_trace_kind (story->trace, g_array_index (self->selection.picks, QuoPick, i).event)
+        == QUO_EVENT_INVOKE)
       {
         quo_chooser_pick_exchange (self, g_array_index (self->selection.picks, QuoPick, i).event);
         quo_chooser_keep_or_undo (self);
@@ -158,9 +168,12 @@ find_trigger (const QuoStory *story, guint32 event)
 {
   guint32 step = quo_story_moment (story, event);
 
-  while (quo_trace_kind (story->trace, step) == QUO_EVENT_SYNC && quo_trace_cause (story->trace, step) != QUO_NO_EVENT)
+  while (quo_trace_kind (story->trace, step) == QUO_EVENT_SYNC
+         && quo_trace_cause (story->trace, step) != QUO_NO_EVENT)
     step = quo_story_moment (story, quo_trace_cause (story->trace, step));
-  return quo_trace_kind (story->trace, step) == QUO_EVENT_DELIVER ? quo_trace_cause (story->trace, step) : QUO_NO_EVENT;
+  return quo_trace_kind (story->trace, step) == QUO_EVENT_DELIVER
+           ? quo_trace_cause (story->trace, step)
+           : QUO_NO_EVENT;
 }
 
 static gboolean
@@ -187,16 +200,20 @@ add_effects (QuoChooser *self)
       guint32 event = g_array_index (story->values, QuoStoredValue, i).event;
       guint32 send = event >= first && event < end ? find_trigger (story, event) : QUO_NO_EVENT;
 
-      if (send != QUO_NO_EVENT && send >= first && !quo_chooser_is_picked (self, send, QUO_LEVEL_SUBJECT)
-          && (quo_trace_kind (story->trace, quo_relevance_exchange (story->levels, send)) != QUO_EVENT_INVOKE
-              || quo_chooser_is_picked (self, quo_relevance_exchange (story->levels, send), QUO_LEVEL_SUBJECT)))
+      if (send != QUO_NO_EVENT && send >= first
+          && !quo_chooser_is_picked (self, send, QUO_LEVEL_SUBJECT)
+          && (quo_trace_kind (story->trace, quo_relevance_exchange (story->levels, send))
+                != QUO_EVENT_INVOKE
+              || quo_chooser_is_picked (self, quo_relevance_exchange (story->levels, send),
+                                        QUO_LEVEL_SUBJECT)))
         g_array_append_val (sends, send);
     }
 
   guint n_changes = sends->len;
 
   for (guint32 i = first; story->values->len > 0 && i < end && sends->len <= n_changes + 2; i++)
-    if (quo_trace_kind (story->trace, i) == QUO_EVENT_SEND && quo_trace_peer (story->trace, i) < end && is_late (story, i))
+    if (quo_trace_kind (story->trace, i) == QUO_EVENT_SEND && quo_trace_peer (story->trace, i) < end
+        && is_late (story, i))
       g_array_append_val (sends, i);
   if (sends->len > n_changes + 2)
     g_array_set_size (sends, n_changes);
@@ -213,7 +230,8 @@ add_notes (QuoChooser *self)
 {
   const QuoStory *story = self->story;
 
-  for (guint32 i = self->figure->first; (self->figure->shows_values || story->palette->stamp >= 0) && i < self->figure->end; i++)
+  for (guint32 i = self->figure->first;
+       (self->figure->shows_values || story->palette->stamp >= 0) && i < self->figure->end; i++)
     {
       QuoEvent note;
 

@@ -55,8 +55,7 @@ quo_figure_thick_end (const QuoFigureLayout *self, const QuoFigureBand *band)
 
   if (band->kind == QUO_BAND_PLAIN || band->kind == QUO_BAND_DOWN)
     return left - 1;
-  return band->is_tag && right - left > band->width + 16 ? left + band->width + 4
-                                                                         : right;
+  return band->is_tag && right - left > band->width + 16 ? left + band->width + 4 : right;
 }
 
 /* Returns the band that is thick at @moment, or NULL. */
@@ -128,8 +127,10 @@ quo_figure_lacks_operation (const QuoFigureLayout *self)
   guint n = 0;
 
   for (guint i = 0; i < self->story->essential->len; i++)
-    n += quo_trace_kind (self->story->trace, g_array_index (self->story->essential, guint32, i)) == QUO_EVENT_INVOKE;
+    n += quo_trace_kind (self->story->trace, g_array_index (self->story->essential, guint32, i))
+         == QUO_EVENT_INVOKE;
   for (guint i = 0; i < self->bands->len; i++)
-    n -= QUO_FIGURE_BAND (self, i)->kind == QUO_BAND_OPERATION && quo_story_is_essential (self->story, QUO_FIGURE_BAND (self, i)->event);
+    n -= QUO_FIGURE_BAND (self, i)->kind == QUO_BAND_OPERATION
+         && quo_story_is_essential (self->story, QUO_FIGURE_BAND (self, i)->event);
   return n > 0;
 }

@@ -40,10 +40,13 @@ is_wrong (const QuoFigureLayout *self, guint32 event)
   if (other == NULL || other->invoke == QUO_NO_EVENT || problem->invoke == QUO_NO_EVENT)
     return FALSE;
 
-  g_autofree char *own = quo_figure_operation_label (trace, problem->invoke, quo_trace_peer (trace, problem->invoke));
-  g_autofree char *text = quo_figure_operation_label (trace, other->invoke, quo_trace_peer (trace, other->invoke));
+  g_autofree char *own
+    = quo_figure_operation_label (trace, problem->invoke, quo_trace_peer (trace, problem->invoke));
+  g_autofree char *text
+    = quo_figure_operation_label (trace, other->invoke, quo_trace_peer (trace, other->invoke));
 
-  return quo_trace_node (trace, other->invoke) == quo_trace_node (trace, problem->invoke) && g_str_equal (own, text);
+  return quo_trace_node (trace, other->invoke) == quo_trace_node (trace, problem->invoke)
+         && g_str_equal (own, text);
 }
 
 /* Returns the tint of the client that wrote what an operation writes or reads. */
@@ -72,7 +75,8 @@ write_tint (const QuoFigureLayout *self, guint32 root)
 
   quo_trace_read (self->story->trace, root, &call);
   /* Transactions wait for each other, so one's messages can be sent in another's exchange. */
-  if (self->shows_values && self->story->palette->stamp < 0 && quo_declaration_find_use (self->story->palette->declaration, QUO_USE_LOG) >= 0)
+  if (self->shows_values && self->story->palette->stamp < 0
+      && quo_declaration_find_use (self->story->palette->declaration, QUO_USE_LOG) >= 0)
     return QUO_TINT_NEUTRAL;
   return call.what != QUO_OP_READ ? operation_tint (self, root) : QUO_TINT_NEUTRAL;
 }
@@ -113,7 +117,8 @@ is_quiet_redirect (const QuoFigureLayout *self, guint32 index)
   if (send.what != QUO_MESSAGE_REPLY || send.values[0] != QUO_STATUS_REDIRECT)
     return FALSE;
   for (guint i = 0; i < self->phases->len; i++)
-    if (g_str_match_string (quo_declared_name (quo_status_names[QUO_STATUS_REDIRECT]), QUO_FIGURE_PHASE (self, i)->text, FALSE))
+    if (g_str_match_string (quo_declared_name (quo_status_names[QUO_STATUS_REDIRECT]),
+                            QUO_FIGURE_PHASE (self, i)->text, FALSE))
       return FALSE;
   return TRUE;
 }
@@ -124,7 +129,9 @@ is_detour (const QuoFigureLayout *self, const QuoEvent *send)
 {
   const QuoStory *story = self->story;
 
-  for (guint32 i = send->peer; send->what == QUO_MESSAGE_REQUEST && i < self->end && quo_story_moment (story, i) == send->peer; i++)
+  for (guint32 i = send->peer; send->what == QUO_MESSAGE_REQUEST && i < self->end
+                               && quo_story_moment (story, i) == send->peer;
+       i++)
     if (quo_trace_kind (story->trace, i) == QUO_EVENT_SEND && is_quiet_redirect (self, i))
       return TRUE;
   return is_quiet_redirect (self, send->index);
@@ -144,7 +151,8 @@ belongs_to_bar (const QuoFigureLayout *self, const QuoEvent *send)
       guint32 step = quo_story_moment (story, send->index);
 
       return step == call
-             || (quo_trace_kind (story->trace, step) == QUO_EVENT_DELIVER && is_quiet_redirect (self, quo_trace_cause (story->trace, step)));
+             || (quo_trace_kind (story->trace, step) == QUO_EVENT_DELIVER
+                 && is_quiet_redirect (self, quo_trace_cause (story->trace, step)));
     }
 
   guint32 end = quo_trace_peer (story->trace, call);
@@ -283,11 +291,16 @@ label_missed_write (QuoFigureLayout *self, QuoFigureArrow *arrow, const QuoEvent
   quo_describe_name (trace, call.values[2], write);
 
   /* Translators: a write such as “x = 2”, and a node. */
-  g_autofree char *text = g_strdup_printf (_ ("%s does not reach %s"), write->str, quo_trace_label (trace, send->to, buffer));
+  g_autofree char *text = g_strdup_printf (_ ("%s does not reach %s"), write->str,
+                                           quo_trace_label (trace, send->to, buffer));
 
   arrow->label = self->labels->len;
   arrow->is_context = FALSE;
-  quo_figure_add_label (self, &(QuoFigureLabel){ .event = send->index, .head = keep_fitted (self, text, 2 * LABEL_WIDTH_MAX), .style = QUO_STYLE_WARN, .is_strong = TRUE });
+  quo_figure_add_label (self,
+                        &(QuoFigureLabel){ .event = send->index,
+                                           .head = keep_fitted (self, text, 2 * LABEL_WIDTH_MAX),
+                                           .style = QUO_STYLE_WARN,
+                                           .is_strong = TRUE });
 }
 
 static void
@@ -378,9 +391,11 @@ is_captioned (const QuoFigureLayout *self, guint32 event)
       {
         QuoEvent told;
 
-        quo_trace_read (story->trace, g_array_index (quo_story_beat (story, i)->events, guint32, j), &told);
+        quo_trace_read (story->trace, g_array_index (quo_story_beat (story, i)->events, guint32, j),
+                        &told);
         if (!quo_story_beat (story, i)->is_derived
-            && (told.kind != QUO_EVENT_NOTE || story->palette->declaration->notes[told.what].tone < QUO_TONE_WARN))
+            && (told.kind != QUO_EVENT_NOTE
+                || story->palette->declaration->notes[told.what].tone < QUO_TONE_WARN))
           continue;
         if (told.index == event)
           return TRUE;
@@ -394,13 +409,14 @@ static gboolean
 join_notes (QuoFigureLayout *self, const QuoFigureLabel *label)
 {
   QuoTrace *trace = self->story->trace;
-  QuoFigureLabel last = self->labels->len > 0 ? *QUO_FIGURE_LABEL (self, self->labels->len - 1) : *label;
+  QuoFigureLabel last
+    = self->labels->len > 0 ? *QUO_FIGURE_LABEL (self, self->labels->len - 1) : *label;
   QuoEvent one, other;
 
   quo_trace_read (trace, last.event, &one);
   quo_trace_read (trace, label->event, &other);
-  if (one.kind != QUO_EVENT_NOTE || one.what != other.what || last.moment != label->moment || last.lane != label->lane
-      || one.index == other.index || last.is_joined)
+  if (one.kind != QUO_EVENT_NOTE || one.what != other.what || last.moment != label->moment
+      || last.lane != label->lane || one.index == other.index || last.is_joined)
     return FALSE;
   last.is_joined = TRUE;
   last.head = last.line;
@@ -436,7 +452,8 @@ add_event (QuoFigureLayout *self, const QuoEvent *event)
   if (label.lane == QUO_FIGURE_NONE
       || (!is_violation && !is_fault
           && (has_dot (self, label.lane, label.moment)
-              || (begins_role (self, label.lane, label.moment) && tone < QUO_TONE_WARN && (self->shows_values || !names_data (self, event))))))
+              || (begins_role (self, label.lane, label.moment) && tone < QUO_TONE_WARN
+                  && (self->shows_values || !names_data (self, event))))))
     return;
 
   g_autofree char *text = quo_figure_event_label (self->story->trace, event->index);
@@ -459,8 +476,10 @@ add_held_value (QuoFigureLayout *self, const QuoFigureArrow *reply)
   };
 
   for (guint i = 0; self->shows_values && i < self->bands->len; i++)
-    if (QUO_FIGURE_BAND (self, i)->lane == label.lane && QUO_FIGURE_BAND (self, i)->start <= label.moment
-        && label.moment <= QUO_FIGURE_BAND (self, i)->end && QUO_FIGURE_BAND (self, i)->text != NULL)
+    if (QUO_FIGURE_BAND (self, i)->lane == label.lane
+        && QUO_FIGURE_BAND (self, i)->start <= label.moment
+        && label.moment <= QUO_FIGURE_BAND (self, i)->end
+        && QUO_FIGURE_BAND (self, i)->text != NULL)
       return;
   if (!has_dot (self, label.lane, label.moment))
     add_dot (self, &label, text);

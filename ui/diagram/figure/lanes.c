@@ -102,7 +102,8 @@ quo_figure_lane_kind (const QuoFigureLayout *self, guint lane)
 {
   const QuoSimConfig *config = quo_sim_get_config (quo_run_sim (self->story->run));
   const QuoDeclaration *declaration = self->story->palette->declaration;
-  guint node = g_array_index (self->participants, guint, lane), n_nodes = quo_trace_n_nodes (self->story->trace);
+  guint node = g_array_index (self->participants, guint, lane),
+        n_nodes = quo_trace_n_nodes (self->story->trace);
 
   if (!self->hides_roles || node >= n_nodes || quo_declaration_n_machines (declaration) < 2)
     return NULL;

@@ -15,16 +15,16 @@
 #define CUT_ROOM  10.0
 
 /* More than this is a heap, even if it fits. The numbers are for an area of a slide's size. */
-#define SLIDE_AREA  (965.0 * 470.0)
-#define ARROWS_MAX  44
-#define LABELS_MAX  15
-#define LEADERS_MAX 1
+#define SLIDE_AREA    (965.0 * 470.0)
+#define ARROWS_MAX    44
+#define LABELS_MAX    15
+#define LEADERS_MAX   1
 #define AMBIGUOUS_MAX 2
 #define CROSSINGS_MAX 8
-#define BEATS_MAX   8
-#define LETTERS_MAX 420
-#define LANE_LETTERS 35 /* more for each lane below six */
-#define MOMENTS_MAX 160
+#define BEATS_MAX     8
+#define LETTERS_MAX   420
+#define LANE_LETTERS  35 /* more for each lane below six */
+#define MOMENTS_MAX   160
 
 /* Changes of role that no drawn exchange explains. */
 #define FOREIGN_ROLES_MAX 24
@@ -82,7 +82,8 @@ finish_changes (QuoFigureLayout *self)
       guint next = quo_count_before (spans, n, sizeof *spans, end);
 
       if (next < n && spans[next].life == QUO_LIFE_UP
-          && quo_trace_time (story->trace, spans[next].event) - quo_trace_time (story->trace, end - 1)
+          && quo_trace_time (story->trace, spans[next].event)
+                 - quo_trace_time (story->trace, end - 1)
                <= 2 * quo_trace_index_typical_flight (story->index))
         self->end = MAX (self->end, spans[next].event + 1);
     }
@@ -91,7 +92,10 @@ finish_changes (QuoFigureLayout *self)
 /* The period runs from the first pick to the last chosen beat, and on until the picks are
  * complete. It does not reach into a beat that is left out just to end an operation. */
 static void
-find_period (QuoFigureLayout *self, const QuoSelection *selection, GArray *picks, gboolean ends_with_picks)
+find_period (QuoFigureLayout *self,
+             const QuoSelection *selection,
+             GArray *picks,
+             gboolean ends_with_picks)
 {
   const QuoStory *story = self->story;
   guint32 limit = story->end;
@@ -174,10 +178,12 @@ has_one_transaction (const QuoFigureLayout *self)
   const QuoStory *story = self->story;
   guint n = 0;
 
-  if (quo_declaration_find_use (story->palette->declaration, QUO_USE_LOG) < 0 || story->palette->stamp >= 0)
+  if (quo_declaration_find_use (story->palette->declaration, QUO_USE_LOG) < 0
+      || story->palette->stamp >= 0)
     return FALSE;
   for (guint32 i = 0; i < self->end && n < 2; i++)
-    n += quo_trace_kind (story->trace, i) == QUO_EVENT_INVOKE || quo_trace_kind (story->trace, i) == QUO_EVENT_COMMAND;
+    n += quo_trace_kind (story->trace, i) == QUO_EVENT_INVOKE
+         || quo_trace_kind (story->trace, i) == QUO_EVENT_COMMAND;
   return n < 2;
 }
 
@@ -218,8 +224,10 @@ find_steps (const QuoFigureLayout *self, GArray *picks)
     {
       const QuoStoredValue *value = &g_array_index (story->values, QuoStoredValue, i);
 
-      if (value->event >= self->first && value->event < self->end && quo_figure_lane (self, value->node) != QUO_FIGURE_NONE
-          && quo_trace_kind (story->trace, quo_story_moment (story, value->event)) != QUO_EVENT_START
+      if (value->event >= self->first && value->event < self->end
+          && quo_figure_lane (self, value->node) != QUO_FIGURE_NONE
+          && quo_trace_kind (story->trace, quo_story_moment (story, value->event))
+               != QUO_EVENT_START
           && quo_figure_names_value (self, picks, i))
         add_step (self, steps, value->event);
     }
@@ -250,7 +258,9 @@ first_exchange (const QuoStory *story, guint32 border, guint32 next)
         {
           guint32 event = g_array_index (beat->events, guint32, j);
 
-          if (event >= border && (quo_trace_kind (story->trace, event) == QUO_EVENT_INVOKE || quo_story_is_fault (story, event)))
+          if (event >= border
+              && (quo_trace_kind (story->trace, event) == QUO_EVENT_INVOKE
+                  || quo_story_is_fault (story, event)))
             first = MIN (first, event);
         }
     }
@@ -293,7 +303,8 @@ continues_phase (const QuoFigureLayout *self,
 
   if (step >= next)
     return FALSE;
-  if (self->shows_values && step < first_exchange (story, border, next) && !is_told (story, border, next, step))
+  if (self->shows_values && step < first_exchange (story, border, next)
+      && !is_told (story, border, next, step))
     return TRUE;
   if (quo_trace_kind (story->trace, step) == QUO_EVENT_SYNC && cause < border
       && cause >= self->first && quo_story_moment (story, cause) == before)
@@ -395,7 +406,8 @@ place_lanes (QuoFigureLayout *self, const QuoSelection *selection)
       gutter
         = MAX (gutter, MIN (quo_figure_text_width (self, QUO_FONT_STRONG, name), NAME_WIDTH_MAX));
       if (quo_figure_lane_kind (self, lane) != NULL)
-        gutter = MAX (gutter, quo_figure_text_width (self, QUO_FONT_SMALL, quo_figure_lane_kind (self, lane)));
+        gutter = MAX (gutter, quo_figure_text_width (self, QUO_FONT_SMALL,
+                                                     quo_figure_lane_kind (self, lane)));
     }
 
   double top = self->phases->len > 0 ? 14 + self->n_lines * caption_line (self) : 0;
@@ -425,14 +437,18 @@ is_crowded (const QuoFigureLayout *self)
     n_letters += g_utf8_strlen (QUO_FIGURE_PHASE (self, i)->text, -1);
   for (guint i = 0; i < self->labels->len; i++)
     n_labels += QUO_FIGURE_LABEL (self, i)->is_optional ? 0 : 1;
-  return self->arrows->len > ARROWS_MAX * share || n_labels > (LABELS_MAX - MAX ((int) self->participants->len - 5, 0)) * share
-         || self->moments->len > MOMENTS_MAX * share || (double) n_letters > (LETTERS_MAX + LANE_LETTERS * MAX (6 - (int) self->participants->len, 0)) * share;
+  return self->arrows->len > ARROWS_MAX * share
+         || n_labels > (LABELS_MAX - MAX ((int) self->participants->len - 5, 0)) * share
+         || self->moments->len > MOMENTS_MAX * share
+         || (double) n_letters
+              > (LETTERS_MAX + LANE_LETTERS * MAX (6 - (int) self->participants->len, 0)) * share;
 }
 
 static double
 side_of (const QuoFigureArrow *arrow, QuoPoint point)
 {
-  return (arrow->head.x - arrow->tail.x) * (point.y - arrow->tail.y) - (arrow->head.y - arrow->tail.y) * (point.x - arrow->tail.x);
+  return (arrow->head.x - arrow->tail.x) * (point.y - arrow->tail.y)
+         - (arrow->head.y - arrow->tail.y) * (point.x - arrow->tail.x);
 }
 
 /* Whether arrows of different labels cross too often, or labels are not clearly theirs. */
@@ -452,13 +468,14 @@ is_tangled (const QuoFigureLayout *self)
       {
         const QuoFigureArrow *one = QUO_FIGURE_ARROW (self, i), *other = QUO_FIGURE_ARROW (self, j);
 
-        if (!one->is_context && !other->is_context && one->label != other->label && one->start != other->start
-            && one->is_reply == other->is_reply
+        if (!one->is_context && !other->is_context && one->label != other->label
+            && one->start != other->start && one->is_reply == other->is_reply
             && side_of (one, other->tail) * side_of (one, other->head) < 0
             && side_of (other, one->tail) * side_of (other, one->head) < 0)
           n_crossings++;
       }
-  return n_leaders > LEADERS_MAX || n_ambiguous > AMBIGUOUS_MAX * share || n_crossings > CROSSINGS_MAX * share;
+  return n_leaders > LEADERS_MAX || n_ambiguous > AMBIGUOUS_MAX * share
+         || n_crossings > CROSSINGS_MAX * share;
 }
 
 /**

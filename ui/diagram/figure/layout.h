@@ -122,15 +122,15 @@ typedef struct
   gboolean is_optional;
   gboolean is_joined; /* it has two notes */
   guint n_lanes;      /* a change of links has an upright line across so many more */
-  gboolean is_brief; /* only its head is written */
-  double widths[2];  /* on one line, and on two */
+  gboolean is_brief;  /* only its head is written */
+  double widths[2];   /* on one line, and on two */
 
   gboolean is_placed;
   gboolean is_stacked;
   gboolean is_inverse; /* it lies on a filled band */
   gboolean has_plate;
   gboolean is_ambiguous; /* another arrow is as near as its own */
-  gboolean has_leader; /* a line to @target */
+  gboolean has_leader;   /* a line to @target */
   QuoPoint target;
   QuoBox box;
 } QuoFigureLabel;

@@ -48,13 +48,17 @@ draw_axis (QuoFigureLayout *self, QuoScene *scene)
   for (guint i = 1, last = 0; i < self->moments->len; i++)
     {
       /* The period can go on long after the last drawn event. */
-      guint32 event = i + 1 == self->moments->len && self->end > 0 ? self->end - 1 : QUO_FIGURE_MOMENT (self, i)->event;
+      guint32 event = i + 1 == self->moments->len && self->end > 0
+                        ? self->end - 1
+                        : QUO_FIGURE_MOMENT (self, i)->event;
 
-      if (event == QUO_NO_EVENT || (i + 1 == self->moments->len && quo_trace_time (trace, event) - before <= 6 * flight))
+      if (event == QUO_NO_EVENT
+          || (i + 1 == self->moments->len && quo_trace_time (trace, event) - before <= 6 * flight))
         continue;
 
       QuoTime time = quo_trace_time (trace, event);
-      double x = MIN (QUO_FIGURE_X (self, i), self->area.x + self->area.width - 4), middle = (QUO_FIGURE_X (self, last) + x) / 2;
+      double x = MIN (QUO_FIGURE_X (self, i), self->area.x + self->area.width - 4),
+             middle = (QUO_FIGURE_X (self, last) + x) / 2;
       gboolean is_paused = before >= 0 && time - before > 6 * flight;
       g_autofree char *text = quo_trace_time_text (trace, time, time < QUO_SECOND ? 3 : 4);
       double width = quo_glyph_width (scene, QUO_FONT_SMALL, text);
@@ -120,7 +124,10 @@ draw_legend (QuoFigureLayout *self, QuoScene *scene, double y)
                     QUO_PEN (.style = pen.style, .head = pen.head, .width = 0.9f, .opacity = 0.35f),
                     C_ ("legend", "context"), x, y);
   if (has_refusal)
-    x = draw_entry (scene, QUO_PEN (.style = QUO_STYLE_WARN, .head = pen.head, .width = pen.width, .dash = QUO_DASH_DASHED), C_ ("legend", "refusal"), x, y);
+    x = draw_entry (scene,
+                    QUO_PEN (.style = QUO_STYLE_WARN, .head = pen.head, .width = pen.width,
+                             .dash = QUO_DASH_DASHED),
+                    C_ ("legend", "refusal"), x, y);
   if (has_reply)
     {
       pen.dash = QUO_DASH_DASHED;

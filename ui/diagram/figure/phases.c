@@ -98,7 +98,9 @@ quo_figure_add_phases (QuoFigureLayout *self, const QuoSelection *selection)
 
   guint n_beats = self->phases->len;
 
-  while (self->phases->len > (self->phases->len == 2 && QUO_FIGURE_PHASE (self, 1)->is_remark ? 1 : MIN (n_max, 2)) && join_shortest (self, self->phases->len > n_max))
+  while (self->phases->len
+           > (self->phases->len == 2 && QUO_FIGURE_PHASE (self, 1)->is_remark ? 1 : MIN (n_max, 2))
+         && join_shortest (self, self->phases->len > n_max))
     continue;
   return n_beats;
 }

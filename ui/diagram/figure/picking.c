@@ -106,7 +106,9 @@ pick_fan_out (QuoChooser *self, const QuoEvent *send)
         continue;
       quo_trace_read (trace, i, &other);
       if (other.what == send->what && other.to != send->to)
-        quo_chooser_push (self, i, says_the_same (trace, send, &other) ? QUO_LEVEL_SUBJECT : QUO_LEVEL_CONTEXT);
+        quo_chooser_push (self, i,
+                          says_the_same (trace, send, &other) ? QUO_LEVEL_SUBJECT
+                                                              : QUO_LEVEL_CONTEXT);
       if (self->selection.picks->len - n_before >= FAN_OUT_MAX)
         {
           g_array_set_size (self->selection.picks, n_before);
@@ -161,7 +163,8 @@ is_member (const QuoStory *story, QuoRelevance *causes, guint32 event, gboolean 
   /* An operation's requests before its response spread it, even if nobody waits for them. */
   return quo_relevance_level (story->levels, event) == QUO_LEVEL_SUBJECT
          || (quo_trace_kind (story->trace, root) == QUO_EVENT_INVOKE && !quo_involves_client (&send)
-             && (root == story->missed || (event < quo_trace_peer (story->trace, root) && story->palette->epoch < 0))
+             && (root == story->missed
+                 || (event < quo_trace_peer (story->trace, root) && story->palette->epoch < 0))
              && !quo_declaration_message (story->palette->declaration, send.what)->is_reply);
 }
 
@@ -171,14 +174,17 @@ quo_chooser_pick_exchange (QuoChooser *self, guint32 event)
 {
   const QuoStory *story = self->story;
   guint32 root = quo_relevance_exchange (story->levels, event);
-  gboolean is_periodic = quo_trace_kind (story->trace, event) == QUO_EVENT_SEND && quo_relevance_is_periodic (story->levels, event);
+  gboolean is_periodic = quo_trace_kind (story->trace, event) == QUO_EVENT_SEND
+                         && quo_relevance_is_periodic (story->levels, event);
   g_autoptr (GArray) members = g_array_new (FALSE, FALSE, sizeof (guint32));
   g_autoptr (QuoRelevance) causes = quo_relevance_new_for_events (story->run);
 
   if (quo_trace_kind (story->trace, root) == QUO_EVENT_INVOKE)
     quo_relevance_raise_with_causes (causes, root);
-  for (guint32 i = root; i < story->end && i - root < SEARCH_MAX && members->len <= EXCHANGE_MAX; i++)
-    if (quo_relevance_exchange (story->levels, i) == root && is_member (story, causes, i, is_periodic))
+  for (guint32 i = root; i < story->end && i - root < SEARCH_MAX && members->len <= EXCHANGE_MAX;
+       i++)
+    if (quo_relevance_exchange (story->levels, i) == root
+        && is_member (story, causes, i, is_periodic))
       g_array_append_val (members, i);
   for (guint i = 0; members->len <= EXCHANGE_MAX && i < members->len; i++)
     quo_chooser_pick (self, g_array_index (members, guint32, i));
@@ -196,11 +202,13 @@ pick_sends (QuoChooser *self, guint32 step, guint32 end, gboolean are_lost)
       guint32 peer = quo_trace_peer (story->trace, i);
       QuoEvent send;
 
-      if (quo_trace_kind (story->trace, i) != QUO_EVENT_SEND || quo_trace_node (story->trace, i) != node
+      if (quo_trace_kind (story->trace, i) != QUO_EVENT_SEND
+          || quo_trace_node (story->trace, i) != node
           || quo_chooser_is_picked (self, i, QUO_LEVEL_CONTEXT))
         continue;
       quo_trace_read (story->trace, i, &send);
-      if (are_lost ? !quo_declaration_message (story->palette->declaration, send.what)->is_reply && peer < end && quo_trace_kind (story->trace, peer) == QUO_EVENT_LOSE
+      if (are_lost ? !quo_declaration_message (story->palette->declaration, send.what)->is_reply
+                       && peer < end && quo_trace_kind (story->trace, peer) == QUO_EVENT_LOSE
                    : quo_story_moment (story, i) == step)
         {
           quo_chooser_pick (self, i);
@@ -240,7 +248,8 @@ quo_chooser_pick_causes (QuoChooser *self, guint32 event)
       guint32 cause = quo_trace_cause (story->trace, step);
       guint n_before = self->selection.picks->len;
 
-      if (kind == QUO_EVENT_TIMEOUT && is_waiting (story, step) && quo_trace_node (story->trace, cause) == quo_trace_node (story->trace, step))
+      if (kind == QUO_EVENT_TIMEOUT && is_waiting (story, step)
+          && quo_trace_node (story->trace, cause) == quo_trace_node (story->trace, step))
         {
           pick_sends (self, quo_story_moment (story, cause), step, TRUE);
           if (self->selection.picks->len == n_before && story->palette->epoch < 0)

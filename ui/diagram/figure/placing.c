@@ -14,14 +14,14 @@
 #define NEAR 4.0
 #define FAR  9.0
 
-#define FOREIGN_COST 34.0
+#define FOREIGN_COST  34.0
 #define LEADER_COST   100.0
 #define WIDENINGS_MAX 14
 
 typedef struct
 {
   QuoFigureLayout *figure;
-  GArray *boxes; /* of QuoBox, which no label may cover */
+  GArray *boxes;     /* of QuoBox, which no label may cover */
   gboolean is_final; /* poor places are better than none */
   guint index;
   QuoFigureLabel *label;
@@ -186,7 +186,8 @@ try_arrows (Search *self)
 
   /* A label beside a cross would say that all its arrows are lost. */
   for (guint i = 0; i < self->figure->arrows->len; i++)
-    has_arrival |= QUO_FIGURE_ARROW (self->figure, i)->label == self->index && !QUO_FIGURE_ARROW (self->figure, i)->is_lost;
+    has_arrival |= QUO_FIGURE_ARROW (self->figure, i)->label == self->index
+                   && !QUO_FIGURE_ARROW (self->figure, i)->is_lost;
   for (guint i = 0; i < self->figure->arrows->len; i++)
     {
       const QuoFigureArrow *arrow = QUO_FIGURE_ARROW (self->figure, i);

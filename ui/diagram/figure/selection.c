@@ -45,7 +45,8 @@ pick_events (QuoChooser *self, guint nth, guint n_events)
 static gboolean
 keep_somehow (QuoChooser *self)
 {
-  if (quo_chooser_keep (self) || (self->may_shorten && shorten_captions (self) && quo_chooser_keep (self)))
+  if (quo_chooser_keep (self)
+      || (self->may_shorten && shorten_captions (self) && quo_chooser_keep (self)))
     return TRUE;
   quo_chooser_undo (self);
   return FALSE;
@@ -93,9 +94,14 @@ add_in_parts (QuoChooser *self, guint nth)
 
   if (pick_outline (self, nth) && !keep_somehow (self))
     return;
-  for (guint i = beat->events->len; i-- > 0 && n_failures < FAILURES_MAX && (self->kept[nth] != QUO_CAPTION_NONE || nth == self->story->decisive);)
+  for (guint i = beat->events->len;
+       i-- > 0 && n_failures < FAILURES_MAX
+       && (self->kept[nth] != QUO_CAPTION_NONE || nth == self->story->decisive);)
     {
-      if (!g_hash_table_add (tried, GUINT_TO_POINTER (quo_relevance_exchange (self->story->levels, g_array_index (beat->events, guint32, i)))))
+      if (!g_hash_table_add (tried,
+                             GUINT_TO_POINTER (
+                               quo_relevance_exchange (self->story->levels,
+                                                       g_array_index (beat->events, guint32, i)))))
         continue;
       if (self->kept[nth] == QUO_CAPTION_NONE)
         self->selection.captions[nth] = QUO_CAPTION_FULL;
@@ -185,7 +191,8 @@ add_beats (QuoChooser *self)
     if (!is_remark (story, i))
       add_beat (self, i);
   /* A conclusion needs what leads up to it, from the first fault on. */
-  while (story->problem == NULL && first > story->onset && (is_remark (story, first - 1) || add_beat (self, first - 1)))
+  while (story->problem == NULL && first > story->onset
+         && (is_remark (story, first - 1) || add_beat (self, first - 1)))
     first--;
   /* A violation is explained by what leads up to it, and a fault by what follows. */
   for (; story->problem == NULL && last + 1 < story->beats->len; last++)
@@ -194,7 +201,10 @@ add_beats (QuoChooser *self)
       if (!is_remark (story, last + 1) && !add_beat (self, last + 1))
         break;
     }
-  for (; first > 0 && (story->is_narrated || story->problem == NULL || quo_story_beat (story, first - 1)->is_fault); first--)
+  for (; first > 0
+         && (story->is_narrated || story->problem == NULL
+             || quo_story_beat (story, first - 1)->is_fault);
+       first--)
     {
       self->may_shorten = last - first + 1 < BEATS_MIN;
       if (!is_remark (story, first - 1) && !add_beat (self, first - 1))
@@ -271,7 +281,8 @@ quo_figure_select (QuoStory *story)
     {
       add_operations (&self);
       if (!add_beat (&self, story->decisive) && self.figure == NULL)
-        pick_events (&self, story->decisive, MIN (quo_story_beat (story, story->decisive)->events->len, 1));
+        pick_events (&self, story->decisive,
+                     MIN (quo_story_beat (story, story->decisive)->events->len, 1));
     }
   if (self.figure == NULL)
     return quo_figure_lay_out (story, &self.selection, TRUE);

@@ -19,7 +19,8 @@ quo_figure_is_narrated (QuoRun *run)
 {
   QuoScenario *scenario = quo_run_scenario (run);
 
-  if (scenario == NULL || (quo_scenario_has_programs (scenario) && *quo_scenario_conclusion (scenario) == '\0'))
+  if (scenario == NULL
+      || (quo_scenario_has_programs (scenario) && *quo_scenario_conclusion (scenario) == '\0'))
     return FALSE;
 
   g_autoptr (QuoScenario) original = quo_record_told (scenario);
@@ -147,7 +148,9 @@ quo_figure_operation_label (QuoTrace *trace, guint32 invoke, guint32 end)
     return g_strdup_printf ("%s → %s", request, value);
   quo_trace_read (trace, result.cause, &result);
   return g_strdup_printf ("%s → %s (%s)", request, value,
-                          result.what == QUO_FALLBACK_ANY || result.what == QUO_FALLBACK_LOCAL ? quo_event_kind_name (QUO_EVENT_FALLBACK) : quo_declared_name (quo_fallback_names[result.what]));
+                          result.what == QUO_FALLBACK_ANY || result.what == QUO_FALLBACK_LOCAL
+                            ? quo_event_kind_name (QUO_EVENT_FALLBACK)
+                            : quo_declared_name (quo_fallback_names[result.what]));
 }
 
 /* Returns "leader, term 2". */
@@ -191,7 +194,8 @@ operation_sentence (QuoTrace *trace, const QuoEvent *call, const char *client)
   g_autofree char *request = describe (trace, call);
   g_autofree char *name = name_text (trace, call->values[1]);
   /* Translators: %s is a key that is a number. */
-  g_autofree char *key = g_ascii_isdigit (*name) ? g_strdup_printf (_ ("key %s"), name) : g_strdup (name);
+  g_autofree char *key
+    = g_ascii_isdigit (*name) ? g_strdup_printf (_ ("key %s"), name) : g_strdup (name);
   g_autofree char *value
     = name_text (trace, call->what == QUO_OP_READ ? result.values[1] : call->values[2]);
 
@@ -252,7 +256,8 @@ links_sentence (QuoTrace *trace, const QuoEvent *event)
     return sentence;
   if (event->what == QUO_LINKS_HEAL)
     return g_strdup (_ ("The network heals."));
-  for (guint32 i = last + 1; i < quo_trace_length (trace) && quo_trace_time (trace, i) == event->time; i++)
+  for (guint32 i = last + 1;
+       i < quo_trace_length (trace) && quo_trace_time (trace, i) == event->time; i++)
     if (quo_trace_kind (trace, i) == QUO_EVENT_LINKS)
       {
         last = i;
@@ -261,8 +266,7 @@ links_sentence (QuoTrace *trace, const QuoEvent *event)
 
   gboolean has_link = event->what == QUO_LINKS_CUT || event->what == QUO_LINKS_RESTORE;
   g_autofree char *text
-    = has_link ? quo_describe_link_changes (trace, event->index, last, n)
-               : describe (trace, event);
+    = has_link ? quo_describe_link_changes (trace, event->index, last, n) : describe (trace, event);
 
   /* Translators: %s is a change such as “partition A | B | C” or “A ↔ B cut”. */
   return g_strdup_printf (_ ("Network: %s."), text);
@@ -316,9 +320,9 @@ quo_figure_event_sentence (QuoTrace *trace, guint32 index)
   if (event.kind == QUO_EVENT_LINKS)
     return links_sentence (trace, &event);
   if (event.kind == QUO_EVENT_VIOLATION)
-    return g_strdup_printf (
-      _ ("This violates the invariant “%s”."),
-      quo_display_name (quo_trace_declaration (trace)->invariants[event.what].id));
+    return g_strdup_printf (_ ("This violates the invariant “%s”."),
+                            quo_display_name (
+                              quo_trace_declaration (trace)->invariants[event.what].id));
 
   g_autofree char *label = quo_figure_event_label (trace, index);
 
@@ -352,10 +356,15 @@ quo_figure_has_leaders (const QuoPalette *palette)
 }
 
 char *
-quo_figure_takeover_sentence (QuoTrace *trace, const QuoPalette *palette, guint32 event, gint64 role)
+quo_figure_takeover_sentence (QuoTrace *trace,
+                              const QuoPalette *palette,
+                              guint32 event,
+                              gint64 role)
 {
   char buffer[32];
 
   /* Translators: a node and a role, as in “S1 becomes leader.” */
-  return g_strdup_printf (_ ("%s becomes %s."), quo_trace_label (trace, quo_trace_node (trace, event), buffer), quo_palette_role_id (palette, role));
+  return g_strdup_printf (_ ("%s becomes %s."),
+                          quo_trace_label (trace, quo_trace_node (trace, event), buffer),
+                          quo_palette_role_id (palette, role));
 }

@@ -22,13 +22,15 @@ is_mentioned (const QuoStory *self, const QuoBeat *beat, guint32 index)
   QuoEvent call;
 
   quo_trace_read (self->trace, index, &call);
-  if (call.values[2] != 0 && quo_story_mentions (beat, quo_names_get (names, (guint32) call.values[2])))
+  if (call.values[2] != 0
+      && quo_story_mentions (beat, quo_names_get (names, (guint32) call.values[2])))
     return TRUE;
   if (!quo_story_mentions (beat, quo_trace_label (self->trace, call.node, buffer)))
     return FALSE;
   /* A client's name alone stands for its last operation. */
   for (guint32 i = index + 1; i < beat->end; i++)
-    if (quo_trace_kind (self->trace, i) == QUO_EVENT_INVOKE && quo_trace_node (self->trace, i) == call.node)
+    if (quo_trace_kind (self->trace, i) == QUO_EVENT_INVOKE
+        && quo_trace_node (self->trace, i) == call.node)
       return quo_story_mentions (beat, quo_names_get (names, (guint32) call.values[1]));
   return TRUE;
 }
@@ -77,13 +79,15 @@ is_quoted_warning (const QuoStory *self, const QuoBeat *beat, guint32 index)
   QuoEvent note;
 
   quo_trace_read (self->trace, index, &note);
-  if (note.kind != QUO_EVENT_NOTE || self->palette->declaration->notes[note.what].tone < QUO_TONE_WARN)
+  if (note.kind != QUO_EVENT_NOTE
+      || self->palette->declaration->notes[note.what].tone < QUO_TONE_WARN)
     return FALSE;
 
   g_autofree char *verb = quo_figure_event_label (self->trace, index);
 
   verb[strcspn (verb, " ")] = '\0';
-  return quo_story_mentions (beat, verb) && quo_story_mentions (beat, quo_trace_label (self->trace, note.node, buffer));
+  return quo_story_mentions (beat, verb)
+         && quo_story_mentions (beat, quo_trace_label (self->trace, note.node, buffer));
 }
 
 static gboolean
@@ -102,7 +106,8 @@ is_in_focus (const QuoStory *self, const QuoBeat *beat, GPtrArray *focus, guint3
       guint32 other = g_array_index (beat->events, guint32, i);
       QuoEventKind kind = quo_trace_kind (self->trace, other);
 
-      if ((kind == QUO_EVENT_SEND || kind == QUO_EVENT_INVOKE) && quo_relevance_exchange (self->levels, other) == root)
+      if ((kind == QUO_EVENT_SEND || kind == QUO_EVENT_INVOKE)
+          && quo_relevance_exchange (self->levels, other) == root)
         return TRUE;
     }
   return FALSE;
@@ -153,7 +158,8 @@ add_narration (QuoStory *self)
       for (guint32 i = from; i < end; i++)
         if (quo_relevance_level (levels, i) == QUO_LEVEL_SUBJECT
             || ((quo_story_is_fault (self, i)
-                 || (quo_story_is_scripted_call (self, i) && (focus == NULL || is_mentioned (self, beat, i))))
+                 || (quo_story_is_scripted_call (self, i)
+                     && (focus == NULL || is_mentioned (self, beat, i))))
                 && quo_relevance_level (self->levels, i) == QUO_LEVEL_SUBJECT))
           quo_story_add_event (self, beat, i);
       if (focus == NULL)

@@ -16,7 +16,7 @@ typedef struct
   char *brief;           /* the first sentence of @text */
   GArray *events;        /* of guint32 */
   gboolean is_fault;     /* or the loss of leadership */
-  gboolean has_focus; /* its author names its events */
+  gboolean has_focus;    /* its author names its events */
   gboolean is_derived;   /* its caption is not an author's */
   gboolean is_essential; /* it has an operation or the cause of the violation */
   gboolean is_wrong;     /* it has the wrong result */
@@ -49,13 +49,13 @@ typedef struct
   GArray *subject;   /* of guint32: the subject events in that range */
   GArray *essential; /* of guint32: the violation's operations and its cause */
   GArray *beats;     /* of QuoBeat */
-  guint onset; /* the beat with the first fault or loss, or else the first */
+  guint onset;       /* the beat with the first fault or loss, or else the first */
   guint decisive;    /* an index of @beats, unless they are empty */
   gboolean is_narrated;
   GArray *values; /* of QuoStoredValue, in order; empty if the lanes show roles */
   guint n_keys;
   GStringChunk *texts;
-  guint32 missed; /* the write that a stale read lacks, or QUO_NO_EVENT */
+  guint32 missed;     /* the write that a stale read lacks, or QUO_NO_EVENT */
   GHashTable *widths; /* caches the narrowest column of each caption */
 } QuoStory;
 

@@ -58,8 +58,11 @@ add_headline (const QuoStory *self, GArray *headlines, guint32 event, gboolean i
 {
   gboolean is_violation = quo_trace_kind (self->trace, event) == QUO_EVENT_VIOLATION;
   /* A violation is told after the operation that shows it. */
-  guint32 call = is_violation && self->problem != NULL && self->problem->event == event ? self->problem->invoke : QUO_NO_EVENT;
-  Headline headline = { quo_story_find_end (self, call != QUO_NO_EVENT ? call : event), event, is_leadership };
+  guint32 call = is_violation && self->problem != NULL && self->problem->event == event
+                   ? self->problem->invoke
+                   : QUO_NO_EVENT;
+  Headline headline
+    = { quo_story_find_end (self, call != QUO_NO_EVENT ? call : event), event, is_leadership };
 
   g_array_append_val (headlines, headline);
 }
@@ -137,7 +140,8 @@ is_news (const QuoStory *self, GHashTable *told, guint32 index)
   quo_trace_read (self->trace, index, &event);
   /* Message loss is told once, and a heal only after a cut. */
   if (event.kind == QUO_EVENT_LINKS && event.what > QUO_LINKS_HEAL)
-    return event.values[0] > 0 && !has_changed_links (self, index, QUO_LINKS_LOSS, QUO_LINKS_NODE_LOSS);
+    return event.values[0] > 0
+           && !has_changed_links (self, index, QUO_LINKS_LOSS, QUO_LINKS_NODE_LOSS);
   if (event.kind == QUO_EVENT_LINKS && event.what == QUO_LINKS_HEAL)
     return has_changed_links (self, index, QUO_LINKS_PARTITION, QUO_LINKS_CUT);
   if (quo_story_is_fault (self, index))
@@ -150,7 +154,8 @@ is_news (const QuoStory *self, GHashTable *told, guint32 index)
     return FALSE;
   if (event.peer != QUO_NO_EVENT)
     quo_trace_read (self->trace, event.peer, &result);
-  return result.what != QUO_STATUS_OK && event.peer != QUO_NO_EVENT && g_hash_table_add (told, GUINT_TO_POINTER (2u << 16 | result.what));
+  return result.what != QUO_STATUS_OK && event.peer != QUO_NO_EVENT
+         && g_hash_table_add (told, GUINT_TO_POINTER (2u << 16 | result.what));
 }
 
 /* Whether @index begins a fault, instead of ending one. */
@@ -160,8 +165,10 @@ is_onset (const QuoStory *self, guint32 index)
   QuoEvent event;
 
   quo_trace_read (self->trace, index, &event);
-  return quo_story_is_fault (self, index) && event.kind != QUO_EVENT_RESTART && event.kind != QUO_EVENT_RESUME
-         && (event.kind != QUO_EVENT_LINKS || (event.what != QUO_LINKS_HEAL && event.what != QUO_LINKS_RESTORE));
+  return quo_story_is_fault (self, index) && event.kind != QUO_EVENT_RESTART
+         && event.kind != QUO_EVENT_RESUME
+         && (event.kind != QUO_EVENT_LINKS
+             || (event.what != QUO_LINKS_HEAL && event.what != QUO_LINKS_RESTORE));
 }
 
 /* Random faults are many, and most have no effect. Of those, keeps the headlines of the first
@@ -189,7 +196,8 @@ keep_one_episode (const QuoStory *self, GArray *headlines)
   /* The effect may need the fault before, too. */
   while (has_effect && start > first && is_onset (self, all[start - 1].event))
     start--;
-  for (end = start; end < headlines->len && is_onset (self, all[end].event) && (has_effect || end == start);)
+  for (end = start;
+       end < headlines->len && is_onset (self, all[end].event) && (has_effect || end == start);)
     end++;
   while (end < headlines->len && !is_onset (self, all[end].event))
     end++;
@@ -218,12 +226,14 @@ add_update (const QuoStory *self, GArray *headlines, guint32 event)
   const guint32 *calls = quo_trace_index_marks (self->index, QUO_EVENT_INVOKE, &n);
   guint next = quo_count_before (calls, n, sizeof *calls, event);
 
-  for (guint i = next - MIN (next, quo_trace_n_clients (self->trace)); i < MIN (n, next + BEATS_AROUND); i++)
+  for (guint i = next - MIN (next, quo_trace_n_clients (self->trace));
+       i < MIN (n, next + BEATS_AROUND); i++)
     {
       QuoEvent call;
 
       quo_trace_read (self->trace, calls[i], &call);
-      if (call.what == QUO_OP_READ || call.peer < event || call.peer >= self->end || call.index < self->first)
+      if (call.what == QUO_OP_READ || call.peer < event || call.peer >= self->end
+          || call.index < self->first)
         continue;
       if (!has_headline (headlines, call.index))
         add_headline (self, headlines, call.index, FALSE);
@@ -237,25 +247,31 @@ add_update (const QuoStory *self, GArray *headlines, guint32 event)
 static void
 add_episode (const QuoStory *self, GArray *headlines)
 {
-  guint32 fault = quo_run_scenario (self->run) != NULL ? keep_one_episode (self, headlines) : QUO_NO_EVENT;
+  guint32 fault
+    = quo_run_scenario (self->run) != NULL ? keep_one_episode (self, headlines) : QUO_NO_EVENT;
   guint n;
   const guint32 *calls = quo_trace_index_marks (self->index, QUO_EVENT_INVOKE, &n);
   guint first = quo_count_before (calls, n, sizeof *calls, self->first);
 
-  for (guint i = first; fault == QUO_NO_EVENT && i < MIN (n, first + OPERATIONS_MAX) && calls[i] < self->end; i++)
+  for (guint i = first;
+       fault == QUO_NO_EVENT && i < MIN (n, first + OPERATIONS_MAX) && calls[i] < self->end; i++)
     if (!has_headline (headlines, calls[i]))
       add_headline (self, headlines, calls[i], FALSE);
   if (fault == QUO_NO_EVENT || add_update (self, headlines, fault))
     return;
   for (guint i = 0; i < headlines->len; i++)
-    if (g_array_index (headlines, Headline, i).event > fault && !quo_story_is_fault (self, g_array_index (headlines, Headline, i).event))
+    if (g_array_index (headlines, Headline, i).event > fault
+        && !quo_story_is_fault (self, g_array_index (headlines, Headline, i).event))
       return;
   for (guint32 i = fault; i < self->end; i++)
     {
       QuoEvent send;
 
       quo_trace_read (self->trace, i, &send);
-      if (send.kind == QUO_EVENT_SEND && (send.to == quo_trace_node (self->trace, fault) || (send.peer != QUO_NO_EVENT && quo_trace_kind (self->trace, send.peer) == QUO_EVENT_LOSE)))
+      if (send.kind == QUO_EVENT_SEND
+          && (send.to == quo_trace_node (self->trace, fault)
+              || (send.peer != QUO_NO_EVENT
+                  && quo_trace_kind (self->trace, send.peer) == QUO_EVENT_LOSE)))
         {
           add_headline (self, headlines, i, FALSE);
           return;

@@ -51,7 +51,8 @@ find_change (const Reader *self, guint32 event, gint64 *ret_key)
 
   if (quo_trace_node (self->story->trace, event) >= quo_trace_n_nodes (self->story->trace))
     return FALSE;
-  for (quo_trace_changes (self->story->trace, event, &changes); quo_change_reader_next (&changes, &change);)
+  for (quo_trace_changes (self->story->trace, event, &changes);
+       quo_change_reader_next (&changes, &change);)
     if (change.field == self->field)
       {
         is_changed = TRUE;
@@ -84,7 +85,10 @@ choose_keys (Reader *self)
   for (guint32 i = 0; i < self->story->end; i++)
     if (find_change (self, i, &key) && key >= 0)
       add_key (self->keys, key);
-  if (self->keys->len <= KEYS_MAX && (self->story->problem == NULL || quo_story_is_scripted_call (self->story, self->story->problem->invoke) || self->story->problem->invoke == QUO_NO_EVENT))
+  if (self->keys->len <= KEYS_MAX
+      && (self->story->problem == NULL
+          || quo_story_is_scripted_call (self->story, self->story->problem->invoke)
+          || self->story->problem->invoke == QUO_NO_EVENT))
     return;
   g_array_set_size (self->keys, 0);
   add_keys_of (self, self->story->essential);
@@ -104,7 +108,8 @@ node_tint (Reader *self, const QuoStoredValue *value)
     if (g_array_index (values, QuoStoredValue, i).text == value->text)
       return g_array_index (values, QuoStoredValue, i).tint;
   if (self->tints[value->node] == QUO_TINT_NEUTRAL)
-    self->tints[value->node] = FIRST_WRITER_TINT + self->n_writers++ % (QUO_N_TINTS - FIRST_WRITER_TINT + 1);
+    self->tints[value->node]
+      = FIRST_WRITER_TINT + self->n_writers++ % (QUO_N_TINTS - FIRST_WRITER_TINT + 1);
   return values->len <= LOOK_BACK ? self->tints[value->node] : QUO_TINT_NEUTRAL;
 }
 
@@ -113,7 +118,8 @@ read_node (Reader *self, guint32 event)
 {
   QuoStory *story = self->story;
   guint node = quo_trace_node (story->trace, event);
-  gboolean has_names = story->palette->declaration->fields[self->field].columns[0].type == QUO_TYPE_NAME;
+  gboolean has_names
+    = story->palette->declaration->fields[self->field].columns[0].type == QUO_TYPE_NAME;
 
   quo_replay_seek (self->replay, event + 1);
   for (guint i = 0; i < self->keys->len; i++)
@@ -143,7 +149,8 @@ drop_long_key (QuoStory *self)
   gboolean is_long = FALSE;
 
   for (guint i = 0; i < self->values->len; i++)
-    is_long |= g_utf8_strlen (g_array_index (self->values, QuoStoredValue, i).text, -1) > LETTERS_MAX;
+    is_long
+      |= g_utf8_strlen (g_array_index (self->values, QuoStoredValue, i).text, -1) > LETTERS_MAX;
   for (guint i = 0; is_long && i < self->values->len; i++)
     {
       QuoStoredValue *value = &g_array_index (self->values, QuoStoredValue, i);
@@ -170,8 +177,8 @@ quo_story_find_values (QuoStory *self)
   choose_keys (&reader);
   self->n_keys = keys->len;
   for (guint32 i = 0; i < self->end; i++)
-    if (quo_trace_kind (self->trace, i) == QUO_EVENT_START || quo_trace_kind (self->trace, i) == QUO_EVENT_RESTART
-        || find_change (&reader, i, &key))
+    if (quo_trace_kind (self->trace, i) == QUO_EVENT_START
+        || quo_trace_kind (self->trace, i) == QUO_EVENT_RESTART || find_change (&reader, i, &key))
       read_node (&reader, i);
   if (self->n_keys == 1)
     drop_long_key (self);

@@ -76,7 +76,8 @@ add_writes (QuoStory *self)
     {
       guint32 event = g_array_index (self->problem->related, guint32, i);
 
-      has_verdict |= event != self->problem->invoke && quo_trace_kind (self->trace, event) == QUO_EVENT_INVOKE;
+      has_verdict |= event != self->problem->invoke
+                     && quo_trace_kind (self->trace, event) == QUO_EVENT_INVOKE;
     }
   if (!has_verdict)
     add_essential (self, o->call_event[newest]);
