@@ -29,29 +29,37 @@ find_groups (const QuoFigureLayout *self)
   return partition.index != QUO_NO_EVENT ? quo_event_rows (&partition) : NULL;
 }
 
+static void
+append_group (QuoFigureLayout *self, GArray *all, const gint64 *groups, gint64 group, gboolean are_clients)
+{
+  for (guint i = 0; i < all->len; i++)
+    {
+      guint participant = g_array_index (all, guint, i);
+
+      if (groups[participant] == group && (participant >= quo_trace_n_nodes (self->story->trace)) == are_clients)
+        g_array_append_val (self->participants, participant);
+    }
+}
+
 /* Moves each participant up to the others of its group. The groups stand in the order of their
- * first nodes. */
+ * first nodes. Clients go to the outside: above the first group, and below the others. */
 static void
 order_by_groups (QuoFigureLayout *self, const gint64 *groups)
 {
-  guint n_nodes = quo_trace_n_nodes (self->story->trace), n = self->participants->len;
-  g_autoptr (GArray) old = g_array_copy (self->participants);
-  const guint *all = (const guint *) (gpointer) old->data;
+  g_autoptr (GArray) all = g_array_copy (self->participants);
 
   g_array_set_size (self->participants, 0);
-  for (guint i = 0; i < 2 * n; i++)
-    {
-      guint leader = all[i % n];
-      gboolean is_first = self->participants->len == 0;
+  for (guint round = 0; round < 2; round++)
+    for (guint i = 0; i < all->len; i++)
+      {
+        guint first = g_array_index (all, guint, i);
+        gboolean is_top = self->participants->len == 0;
 
-      if ((i < n && leader >= n_nodes) || quo_figure_lane (self, leader) != QUO_FIGURE_NONE)
-        continue;
-      /* Clients go to the outside: above the first group, and below the others. */
-      for (guint j = 0; j < 2 * n; j++)
-        if (groups[all[j % n]] == groups[leader]
-            && (all[j % n] >= n_nodes) == ((j < n) == is_first))
-          g_array_append_val (self->participants, all[j % n]);
-    }
+        if ((round == 0 && first >= quo_trace_n_nodes (self->story->trace)) || quo_figure_lane (self, first) != QUO_FIGURE_NONE)
+          continue;
+        append_group (self, all, groups, groups[first], is_top);
+        append_group (self, all, groups, groups[first], !is_top);
+      }
 }
 
 /* Returns FALSE if the picks need more than @n_max lanes. */
