@@ -411,7 +411,8 @@ raise_operation (Step *self, guint32 invoke)
   if (response != QUO_NO_EVENT)
     quo_relevance_raise (self->levels, response, QUO_LEVEL_SUBJECT);
   for (guint32 i = end; i-- > invoke;)
-    if (is_send (self, i) && quo_trace_node (self->trace, i) == quo_trace_node (self->trace, invoke))
+    if (is_send (self, i)
+        && quo_trace_node (self->trace, i) == quo_trace_node (self->trace, invoke))
       {
         quo_relevance_raise (self->levels, i, QUO_LEVEL_SUBJECT);
         return;

@@ -205,4 +205,5 @@ sys.exit(run_claims('/app/wording', [
     sentences_label_numbers, explanation_labels_numbers, timeout_is_blamed_on_its_own_request,
     events_are_self_explanatory, exploration_states_its_result, defaults_are_stated,
     errors_point_to_the_remedy, an_itf_violation_has_one_id_in_every_language,
+    spectrum_explains_the_words_of_its_table,
 ], sample_step=2))

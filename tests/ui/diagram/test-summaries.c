@@ -230,9 +230,11 @@ a_lesson_counts_up_to_the_current_time (void)
 
   for (QuoTime time = 130 * QUO_MILLISECOND; time < 3 * QUO_SECOND; time += 170 * QUO_MILLISECOND)
     {
-      QuoView view = {
-        .width = 900, .height = 9000, .time = time, .hides_future = TRUE, .lowest = QUO_LEVEL_CONTEXT
-      };
+      QuoView view = { .width = 900,
+                       .height = 9000,
+                       .time = time,
+                       .hides_future = TRUE,
+                       .lowest = QUO_LEVEL_CONTEXT };
       g_autoptr (QuoScene) scene = fixture_draw (diagram, &view);
       guint n_routine = 0, n_counted = 0;
 

@@ -99,12 +99,12 @@ a_writer_keeps_its_tint_in_another_run (void)
 
   for (guint i = 0; i < G_N_ELEMENTS (orders); i++)
     {
-      g_autofree char *json = g_strdup_printf (
-        "{ 'quorate': 1, 'protocol': 'raft', 'until': '3ms', 'nodes': 3,"
-        "  'clients': [{'id': 'ann'}, {'id': 'bob'}], 'script': ["
-        "  {'at': '1ms', 'do': 'write', 'client': '%s', 'value': 'a'},"
-        "  {'at': '2ms', 'do': 'write', 'client': '%s', 'value': 'b'}] }",
-        orders[i][0], orders[i][1]);
+      g_autofree char *json
+        = g_strdup_printf ("{ 'quorate': 1, 'protocol': 'raft', 'until': '3ms', 'nodes': 3,"
+                           "  'clients': [{'id': 'ann'}, {'id': 'bob'}], 'script': ["
+                           "  {'at': '1ms', 'do': 'write', 'client': '%s', 'value': 'a'},"
+                           "  {'at': '2ms', 'do': 'write', 'client': '%s', 'value': 'b'}] }",
+                           orders[i][0], orders[i][1]);
       g_autoptr (QuoRun) run = fixture_run (g_strdelimit (json, "'", '"'));
       g_autoptr (QuoWriters) writers = quo_writers_new (run);
 
