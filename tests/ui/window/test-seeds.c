@@ -207,6 +207,11 @@ search_tests_the_displayed_model (Fixture *fixture, gconstpointer data)
   g_assert_true (shows (panel, "Reopen Result"));
   g_assert_true (shows (panel, "1 seed-specific expectation skipped"));
 
+  GtkWidget *reopen = find_button (panel, "Reopen Result");
+
+  quo_document_set_model (fixture->document, QUO_MODEL_SEQUENTIAL + 1);
+  g_assert_false (gtk_widget_get_visible (reopen));
+
   windows = gtk_window_list_toplevels ();
   for (GList *l = windows; l != NULL; l = l->next)
     if (l->data != fixture->window)

@@ -604,6 +604,8 @@ current_warnings (QuoRun *run)
 
   GPtrArray *warnings = quo_run_warnings (run);
 
+  if (quo_run_status (run) != QUO_SIM_MORE)
+    quo_run_add_focus_warnings (run, warnings);
   /* A run without an end may still reach the later actions. */
   for (guint i = warnings->len; i-- > 0 && quo_run_status (run) == QUO_SIM_MORE;)
     if (g_str_equal (((const QuoWarning *) warnings->pdata[i])->id, "after-end"))
