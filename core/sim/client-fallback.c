@@ -15,6 +15,7 @@
  */
 
 #include "sim/sim-private.h"
+#include "sim/trace-annotations.h"
 
 static void
 see (QuoClient *client,
@@ -288,6 +289,8 @@ quo_fallback_receive (QuoSim         *self,
       take (self, client, reply->values[2]);
       return TRUE;
     }
+  if (status == QUO_STATUS_OK && quo_sim_client (self, client)->has_floor)
+    quo_trace_mark_void (self->trace, reply->index);
   /* Another one has been asked since. */
   if (reply->node != c->target)
     return TRUE;

@@ -7,6 +7,7 @@
  */
 
 #include "sim/sim-private.h"
+#include "sim/trace-annotations.h"
 
 /* A client follows this many redirects and then waits. Two nodes may point at each
  * other. */
@@ -256,6 +257,9 @@ quo_client_receive (QuoSim         *self,
     }
   if (quo_fallback_receive (self, client, reply))
     return;
+
+  if (is_behind (self, client, reply))
+    quo_trace_mark_void (self->trace, reply->index);
 
   /* Only an answer of the hedged node counts. Its failures are left to the first node. */
   is_hedge = (int) reply->node == c->hedged && reply->node != c->target;

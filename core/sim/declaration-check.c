@@ -155,7 +155,7 @@ check_label (Check           *self,
       name = g_strndup (open + 1, (gsize) (end - open) - 1);
       is_known = has_rows && (g_str_equal (name, "#") || g_str_equal (name, "[]")
                               || g_str_equal (name, "*"));
-      if (g_str_has_suffix (name, ":list"))
+      if (g_str_has_suffix (name, ":list") || g_str_has_suffix (name, ":number"))
         *strchr (name, ':') = '\0';
 
       gsize length = strcspn (name, "=");

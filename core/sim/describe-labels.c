@@ -159,10 +159,26 @@ describe_logged_read (QuoTrace *trace, const QuoColumn *column, gint64 value, GS
   return TRUE;
 }
 
+/* A timestamp that must exceed another is a few nanoseconds later, which rounding would hide. */
+static gboolean
+describe_tie_break (const QuoColumn *column, gint64 value, GString *out)
+{
+  gint64 rest = value % (100 * QUO_MICROSECOND);
+
+  if ((column->type != QUO_TYPE_TIME && column->type != QUO_TYPE_DURATION) || rest <= 0
+      || rest >= QUO_MICROSECOND || rest == value || value == QUO_TIME_NEVER)
+    return FALSE;
+
+  describe_time (value - rest, out);
+  describe_time (rest, g_string_append (out, " + "));
+  return TRUE;
+}
+
 /**
  * quo_describe_label:
  *
- * Like quo_describe_value(), but uses the column's label for the value if it has one.
+ * Like quo_describe_value(), but uses the column's label for the value if it has one, and keeps
+ * the nanoseconds of a time such as "1 s + 1 ns".
  */
 void
 quo_describe_label (QuoTrace *trace, const QuoColumn *column, gint64 value, GString *out)
@@ -176,6 +192,6 @@ quo_describe_label (QuoTrace *trace, const QuoColumn *column, gint64 value, GStr
         g_string_append (out, _ (column->labels[i]));
         return;
       }
-  if (!describe_logged_read (trace, column, value, out))
+  if (!describe_logged_read (trace, column, value, out) && !describe_tie_break (column, value, out))
     quo_describe_value (trace, column, value, out);
 }

@@ -344,7 +344,7 @@ describe_operation (QuoTrace       *trace,
   if (event->what == QUO_STATUS_FAILED && event->cause != QUO_NO_EVENT
       && quo_trace_kind (trace, event->cause) == QUO_EVENT_BREAKER)
     /* Translators: follows a failed operation that an open circuit breaker rejected. */
-    g_string_append (out, _(" (breaker open)"));
+    g_string_append (out, _(": breaker open"));
   if (event->cause != QUO_NO_EVENT
       && quo_trace_kind (trace, event->cause) == QUO_EVENT_FALLBACK)
     {

@@ -52,24 +52,41 @@ static const QuoLabelCase *
 find_case (const QuoLabelCase *cases, const QuoLabelValues *values)
 {
   for (; cases != NULL && cases->when != NULL; cases++)
-    if (quo_label_condition_holds (cases->when, values))
+    if (quo_label_condition_holds (cases->when, values)
+        && (!cases->if_void || quo_trace_is_void (values->trace, values->event->index)))
       return cases;
   return NULL;
 }
 
 static void
-add_row (QuoLabelList *list, const QuoLabelCase *cases, const QuoLabelValues *row)
+add_row (QuoLabelList *list, const QuoLabelCase *cases, guint rank, const QuoLabelValues *row)
 {
   const QuoLabelCase *found = find_case (cases, row);
 
-  if (found == NULL)
+  if (found == NULL || found->rank != rank)
     return;
+  if (rank == 0 && !quo_label_list_wants (list))
+    {
+      quo_label_list_take (list, NULL);
+      return;
+    }
 
-  GString *item = quo_label_list_wants (list) ? g_string_new (NULL) : NULL;
+  g_autoptr (GString) item = g_string_new (NULL);
 
-  if (item != NULL)
-    quo_label_fill (translate (found->label), row, NULL, UNLIMITED, item);
-  quo_label_list_take (list, item != NULL ? g_string_free (item, FALSE) : NULL);
+  quo_label_fill (translate (found->label), row, NULL, UNLIMITED, item);
+  if (rank == 0 || list->items == NULL
+      || !g_ptr_array_find_with_equal_func (list->items, item->str, g_str_equal, NULL))
+    quo_label_list_take (list, g_string_free (g_steal_pointer (&item), FALSE));
+}
+
+static guint
+highest_rank (const QuoLabelCase *cases)
+{
+  guint rank = 0;
+
+  for (; cases->when != NULL; cases++)
+    rank = MAX (rank, cases->rank);
+  return rank;
 }
 
 static void
@@ -81,15 +98,18 @@ list_rows (const Message *self, const QuoLabelCase *choice, QuoLabelList *ret_li
 
   if (cases->label == NULL)
     return;
-  if (choice->has_row_in_fields)
-    add_row (ret_list, cases, &self->fields);
 
   g_autofree gint64 *rows = quo_event_rows (send);
 
-  for (guint i = 0; i < send->n_rows; i++)
-    add_row (ret_list, cases,
-             &(QuoLabelValues){ self->fields.trace, send, self->spec->row,
-                                &rows[(gsize) i * send->row_width], send->row_width });
+  for (guint rank = highest_rank (cases) + 1; rank-- > 0;)
+    {
+      if (choice->has_row_in_fields)
+        add_row (ret_list, cases, rank, &self->fields);
+      for (guint i = 0; i < send->n_rows; i++)
+        add_row (ret_list, cases, rank,
+                 &(QuoLabelValues){ self->fields.trace, send, self->spec->row,
+                                    &rows[(gsize) i * send->row_width], send->row_width });
+    }
 }
 
 /* Returns FALSE, and adds nothing, if @choice turns out not to apply. */
@@ -148,7 +168,11 @@ describe_read_reply (QuoTrace *trace, const QuoEvent *reply, GString *head, GStr
 
   g_autoptr (GString) value = g_string_new (NULL);
 
-  g_string_append (head, quo_declared_name (quo_status_names[QUO_STATUS_OK]));
+  if (quo_trace_is_void (trace, reply->kind == QUO_EVENT_DELIVER ? reply->cause : reply->index))
+    /* Translators: a response that the client discards, because it has seen a later state. */
+    g_string_append (head, _ ("too old"));
+  else
+    g_string_append (head, quo_declared_name (quo_status_names[QUO_STATUS_OK]));
   quo_describe_name (trace, reply->values[2], value);
   if (value->len == 0)
     g_string_append (detail, C_ ("result of a read", "empty"));

@@ -73,6 +73,8 @@ fill_placeholder (const char *name, const QuoLabelValues *values, QuoLabelList *
     append_vector (values->trace, values->event, out);
   else if (column >= 0 && name[length] == '}')
     quo_describe_label (values->trace, &values->columns[column], values->values[column], out);
+  else if (column >= 0 && g_str_has_prefix (name + length, ":number}"))
+    g_string_append_printf (out, "%" G_GINT64_FORMAT, values->values[column]);
   else if (name[length] == ':' && list->n == 0)
     quo_label_list_add_text (list, text_of (values, name));
   else if (name[length] == '=')

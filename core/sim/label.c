@@ -8,11 +8,12 @@
 
 #define UNKNOWN   (-1)
 #define ROW_COUNT (-2)
+#define SENDER    "$sender"
 
 typedef struct
 {
-  int column; /* an index, UNKNOWN or ROW_COUNT */
-  gboolean is_negated;
+  int column;    /* an index, UNKNOWN or ROW_COUNT */
+  char relation; /* '=', '!' or '<' */
   const char *value;
   gsize length; /* of @value */
 } Term;
@@ -37,12 +38,12 @@ quo_label_find_column (const QuoColumn *columns, guint n_columns, const char *id
 static const char *
 parse_term (const char *text, const QuoColumn *columns, guint n_columns, Term *ret_term)
 {
-  gsize length = strcspn (text, "!=");
-  const char *value = text + length + strspn (text + length, "!=");
+  gsize length = strcspn (text, "!=<");
+  const char *value = text + length + strspn (text + length, "!=<");
 
   *ret_term
     = (Term){ *text == '#' ? ROW_COUNT : quo_label_find_column (columns, n_columns, text, length),
-              text[length] == '!', value, strcspn (value, " ") };
+              text[length], value, strcspn (value, " ") };
   return value + ret_term->length + strspn (value + ret_term->length, " ");
 }
 
@@ -61,12 +62,17 @@ parse_value (const Term *term, const QuoColumn *column, gint64 *ret_value)
 }
 
 static gboolean
-is_equal (const Term *term, const QuoLabelValues *values)
+matches (const Term *term, const QuoLabelValues *values)
 {
   const QuoColumn *column = term->column >= 0 ? &values->columns[term->column] : NULL;
   gint64 actual = column != NULL ? values->values[term->column] : values->event->n_rows;
   gint64 wanted;
 
+  if (term->relation == '<')
+    return parse_value (term, column, &wanted) && actual < wanted;
+  if (equals (SENDER, term->value, term->length))
+    return actual
+           == (values->event->kind == QUO_EVENT_DELIVER ? values->event->to : values->event->node);
   if (*term->value == '$')
     {
       int other = quo_label_find_column (values->columns, values->n_values, term->value + 1,
@@ -92,7 +98,7 @@ quo_label_condition_holds (const char *when, const QuoLabelValues *values)
       Term term;
 
       when = parse_term (when, values->columns, values->n_values, &term);
-      if (term.column == UNKNOWN || is_equal (&term, values) == term.is_negated)
+      if (term.column == UNKNOWN || matches (&term, values) == (term.relation == '!'))
         return FALSE;
     }
   return TRUE;
@@ -112,7 +118,8 @@ quo_label_condition_is_valid (const char *when, const QuoColumn *columns, guint 
       const QuoColumn *column = term.column >= 0 ? &columns[term.column] : NULL;
       gboolean has_value
         = *term.value == '$'
-            ? quo_label_find_column (columns, n_columns, term.value + 1, term.length - 1) >= 0
+            ? equals (SENDER, term.value, term.length)
+                || quo_label_find_column (columns, n_columns, term.value + 1, term.length - 1) >= 0
             : (column != NULL && column->type == QUO_TYPE_NAME)
                 || parse_value (&term, column, &value);
 

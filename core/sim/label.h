@@ -8,6 +8,7 @@
  * a request or the outcome of a reply, and the detail says what the message carries.
  *
  *   {term}         the value of that field
+ *   {stamp:number} that value as a plain number, whatever its type
  *   {values:list}  a field that holds the parts or the result of a transaction
  *   {key=value}    a list of keys and one of their values, as pairs
  *   {#}            the number of rows
@@ -26,7 +27,8 @@ struct _QuoLabelCase
 {
   /* Terms that must all hold, separated by spaces: "granted=refused", "#=1 first!=0". A value is
    * a number, the id of an enumerated value, or a name, which may end in "*". "$last" is the
-   * value of that field. The empty condition always holds. */
+   * value of that field, and "$sender" is the node that sent the message. "stamp<1000" compares
+   * with a number. The empty condition always holds. */
   const char *when;
   const char *label;
   gboolean is_refusal;
@@ -36,6 +38,9 @@ struct _QuoLabelCase
   gboolean has_row_in_fields; /* the first row travels in the fields of the same names */
   gboolean must_fit;          /* the case applies only if its whole detail fits */
   const char *line;           /* replaces @label where head and detail are not drawn apart */
+  /* Rows of a higher rank are listed first. A row with a rank is not listed twice. */
+  guint rank;
+  gboolean if_void; /* the case applies only to a note that quo_node_void_note() has marked */
 };
 
 /* The first case that applies wins. */

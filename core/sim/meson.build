@@ -63,6 +63,7 @@ sim_sources = files (
   'trace-outline.c',
   'trace-read.c',
   'trace.c',
+  'void-note.c',
   'wake.c',
 )
 

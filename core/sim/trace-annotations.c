@@ -76,6 +76,25 @@ quo_trace_is_read (QuoTrace *self, guint client, gint64 serial)
 }
 
 /**
+ * quo_trace_mark_void:
+ * @self: a trace
+ * @index: the send of a response that its client discards as too old, or a note that the rest of
+ *   its step has made untrue
+ */
+void
+quo_trace_mark_void (QuoTrace *self, guint32 index)
+{
+  quo_map_set (&self->void_events, index, TRUE);
+}
+
+/* Returns whether quo_trace_mark_void() has marked the event. */
+gboolean
+quo_trace_is_void (QuoTrace *self, guint32 index)
+{
+  return quo_map_get (&self->void_events, index) != 0;
+}
+
+/**
  * quo_trace_set_step_length:
  * @self: a trace that was imported
  * @step: if the source has no timestamps, step n is at n times this, ns; otherwise 0

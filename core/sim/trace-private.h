@@ -65,6 +65,7 @@ struct _QuoTrace
   /* trace-annotations.c */
   GPtrArray            *violation_texts; /* NULL before the first violation */
   QuoMap                reads;
+  QuoMap                void_events;
   QuoTime               step;
 };
 

@@ -116,6 +116,7 @@ quo_trace_unref (QuoTrace *self)
   quo_names_unref (self->names);
   g_clear_pointer (&self->violation_texts, g_ptr_array_unref);
   quo_map_clear (&self->reads);
+  quo_map_clear (&self->void_events);
   g_free (self);
 }
 

@@ -213,6 +213,19 @@ labels_say_what_is_carried (void)
     { "raft-split-vote", "vote refused (term 1) to *", "vote refused t=1 to *" },
     { "replicated-last-by-lamport", "state (x = * at time 1) to *", "state x=* to *" },
     { "causal-broadcast-total", "order (A:1 is number *) to *", "order from #1 to *" },
+    { "replicated-same-tick", "state (x = final at 1 s + 1 ns) to *", "state x=final to *" },
+    { "swim-lost-disk", "ack to *", "ack for * to *" },
+    { "swim-lost-disk", "members (C alive (generation 2) and 4 more) to C", "members* to C" },
+    { "incident-probes-blocked", "* (A failed) to A", "* +2 to A" },
+    { "causal-broadcast-lost", "holds back B:1, waits for A:1", "holds back B:1, *" },
+    { "causal-broadcast-merge-at-receipt", "merges the timestamp of B:1 too early",
+      "holds back *" },
+    { "experiments/mongodb-secondary-read-prevented", "response “too old (empty)” to alice",
+      "*“ok” to alice" },
+    { "experiments/mongodb-secondary-read-prevented", "response “too old (empty)” from C",
+      "*“ok” from C" },
+    { "experiments/mongodb-secondary-read-prevented", "response “ok (value 1)” from C",
+      "*“ok 1” from C" },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
@@ -224,6 +237,48 @@ labels_say_what_is_carried (void)
       g_assert_true (has_event (quo_run_trace (run), cases[i].text, FALSE));
       g_assert_true (has_event (quo_run_trace (run), cases[i].former, TRUE));
     }
+}
+
+static void
+counter_is_no_time (void)
+{
+  g_autoptr (QuoRun) run = scenario_run_text (
+    "{\"quorate\": 1, \"protocol\": \"quorum-store\", \"until\": \"1s\","
+    " \"nodes\": {\"count\": 3}, \"clients\": [{\"id\": \"c\"}], \"script\": ["
+    "{\"at\": \"0s\", \"do\": \"write\", \"client\": \"c\", \"value\": \"1\"},"
+    "{\"at\": \"500ms\", \"do\": \"write\", \"client\": \"c\", \"value\": \"2\"}]}");
+
+  g_assert_true (has_event (quo_run_trace (run), "Write (x = 1, timestamp 1) to *", FALSE));
+  g_assert_true (has_event (quo_run_trace (run), "Write (x = 2 at 500 ms) to *", FALSE));
+}
+
+static void
+bad_news_comes_first_and_once (void)
+{
+  static const char *const scenarios[]
+    = { "swim-lost-disk", "swim-slow-ears", "incident-probes-blocked" };
+  static const char *const wrong[]
+    = { "* alive*, * failed*", "* alive*, * suspected*", "*A failed, A failed*", "ack for *" };
+
+  for (guint i = 0; i < G_N_ELEMENTS (scenarios); i++)
+    {
+      g_autoptr (QuoScenario) scenario = scenario_shipped (scenarios[i]);
+      g_autoptr (QuoRun) run = scenario_run (scenario);
+
+      for (guint j = 0; j < G_N_ELEMENTS (wrong); j++)
+        g_assert_false (has_event (quo_run_trace (run), wrong[j], FALSE));
+    }
+}
+
+/* A caption puts the name of the node before the label. A label that is only a name is exempt. */
+static void
+notes_begin_with_a_verb (void)
+{
+  for (const QuoProtocol *const *protocol = quo_protocols (); *protocol != NULL; protocol++)
+    for (const QuoNoteSpec *each = (*protocol)->declaration.notes; each != NULL && each->id != NULL;
+         each++)
+      if (!g_regex_match_simple ("^([a-z]+s( |$)|(\\{\\w+\\})+$)", each->label, 0, 0))
+        g_test_fail_printf ("“%s” does not begin with a verb", each->label);
 }
 
 static void
@@ -252,6 +307,9 @@ main (int argc, char **argv)
   g_test_add_func ("/data/labels/declarations-use-words", declarations_use_words);
   g_test_add_func ("/data/labels/bundled-runs-use-words", bundled_runs_use_words);
   g_test_add_func ("/data/labels/labels-say-what-is-carried", labels_say_what_is_carried);
+  g_test_add_func ("/data/labels/counter-is-no-time", counter_is_no_time);
+  g_test_add_func ("/data/labels/bad-news-comes-first-and-once", bad_news_comes_first_and_once);
+  g_test_add_func ("/data/labels/notes-begin-with-a-verb", notes_begin_with_a_verb);
   g_test_add_func ("/data/labels/participant-lacks-the-states-of-its-coordinator",
                    participant_lacks_the_states_of_its_coordinator);
 

@@ -202,7 +202,7 @@ static const QuoNoteSpec notes[] = {
           { "value", QUO_TYPE_NAME },
           { "age", QUO_TYPE_DURATION } } },
   [NOTE_EXPIRED]
-    = { "expired", N_("{key} expires"), N_("The TTL of a cached entry expires"),
+    = { "expired", N_("lets {key} expire"), N_("The TTL of a cached entry expires"),
         QUO_TONE_NEUTRAL, FALSE, { { "key", QUO_TYPE_NAME } } },
   [NOTE_IGNORED]
     /* Translators: a diagram label. A node discards an outdated update with this sequence

@@ -253,7 +253,9 @@ static const QuoNoteSpec notes[] = {
     = { "hold", N_("holds back {message}, waits for {waits-for}"),
         N_("A message arrived before one of its dependencies"), QUO_TONE_WARN, TRUE,
         { { "message", QUO_TYPE_NAME },
-          { "waits-for", QUO_TYPE_NAME, awaited_names, .labels = awaited_labels } } },
+          { "waits-for", QUO_TYPE_NAME, awaited_names, .labels = awaited_labels } },
+        .cases = QUO_CASES ({ "", N_("merges the timestamp of {message} too early"),
+                              .if_void = TRUE }) },
   [NOTE_DISCARD]
     = { "discard", N_("discards duplicate {message}"), N_("A duplicate message is discarded"),
         QUO_TONE_NEUTRAL, FALSE, { { "message", QUO_TYPE_NAME } } },
@@ -262,11 +264,11 @@ static const QuoNoteSpec notes[] = {
         N_("The hold-back buffer is full, so the message must be retransmitted"),
         QUO_TONE_WARN, TRUE, { { "message", QUO_TYPE_NAME } } },
   [NOTE_BLOCKED]
-    = { "blocked", N_("cannot broadcast {value}"),
+    = { "blocked", N_("refuses to broadcast {value}"),
         N_("The process has reached its limit of unstable messages"), QUO_TONE_WARN,
         TRUE, { { "value", QUO_TYPE_NAME } } },
   [NOTE_STOPPED]
-    = { "stopped", N_("{process} has lost its message counter"),
+    = { "stopped", N_("has lost its message counter"),
         N_("The process stops because it has lost its message counter and would otherwise reuse "
            "message IDs"), QUO_TONE_BAD, TRUE,
         { { "process", QUO_TYPE_NODE } } },

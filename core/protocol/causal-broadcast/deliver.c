@@ -9,6 +9,7 @@
  */
 
 #include "protocol/causal-broadcast/broadcast-private.h"
+#include "sim/void-note.h"
 
 #include <string.h>
 
@@ -304,8 +305,13 @@ hold (QuoNode          *node,
                  &(HoldNote) { .message = item->name, .waits_for = item->waits_for });
   if (quo_node_has_fault (node, FAULT_MERGE_AT_RECEIPT))
     {
+      guint origin = item->origin;
+      gint64 count = item->count;
+
       merge_at_receipt (node, self, item);
       quo_broadcast_settle (node, self);
+      if (quo_broadcast_find (self->held, origin, count) == NULL)
+        quo_node_void_note (node, NOTE_HOLD);
     }
 }
 

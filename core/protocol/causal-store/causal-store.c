@@ -293,18 +293,18 @@ static const QuoNoteSpec notes[] = {
           { "counter", QUO_TYPE_INT } } },
   [NOTE_WAITS]
     /* Translators: a diagram label. A write is held back until its dependency is visible. */
-    = { "waits", N_("{key} = {value} waits for {dependency}"),
+    = { "waits", N_("holds back {key} = {value}, waits for {dependency}"),
         N_("A remote write is held back until its dependency checks succeed"),
         QUO_TONE_WARN, TRUE,
         { { "key", QUO_TYPE_NAME }, { "value", QUO_TYPE_NAME },
           { "dependency", QUO_TYPE_NAME } } },
   [NOTE_VISIBLE]
-    = { "visible", N_("{key} = {value} becomes visible"),
+    = { "visible", N_("makes {key} = {value} visible"),
         N_("A write from another data centre becomes visible"), QUO_TONE_INFO, TRUE,
         { { "key", QUO_TYPE_NAME }, { "value", QUO_TYPE_NAME },
           { "counter", QUO_TYPE_INT } } },
   [NOTE_OUTDATED]
-    = { "outdated", N_("{key} = {value} is superseded"),
+    = { "outdated", N_("finds {key} = {value} superseded"),
         N_("A remote write is superseded by a later version that is already visible"),
         QUO_TONE_NEUTRAL, TRUE,
         { { "key", QUO_TYPE_NAME }, { "value", QUO_TYPE_NAME },
@@ -322,15 +322,15 @@ static const QuoNoteSpec notes[] = {
            "may have been discarded"),
         QUO_TONE_WARN, TRUE },
   [NOTE_BLOCKED]
-    = { "blocked", N_("read of {key} blocks"),
+    = { "blocked", N_("blocks a read of {key}"),
         N_("A read blocks until the dependencies of a newer version are visible"),
         QUO_TONE_BAD, TRUE, { { "key", QUO_TYPE_NAME } } },
   [NOTE_NEW_SESSION]
-    = { "new-session", N_("{client} starts a new session"),
+    = { "new-session", N_("starts a new session for {client}"),
         N_("A client loses its causal context because it switched nodes or its node crashed"),
         QUO_TONE_WARN, TRUE, { { "client", QUO_TYPE_NODE } } },
   [NOTE_OUT]
-    = { "out", N_("disk lost"),
+    = { "out", N_("has lost its keys"),
         N_("The keys stored on this node are no longer available in its data centre"), QUO_TONE_BAD,
         TRUE },
   { NULL },

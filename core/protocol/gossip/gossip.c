@@ -251,7 +251,7 @@ static const QuoNoteSpec notes[] = {
   },
   [NOTE_CONCURRENT] = {
     /* Translators: a diagram label for a conflict between two nodes' writes. */
-    "concurrent", N_("{key}: write by {winner} wins over write by {loser}"),
+    "concurrent", N_("prefers {winner}'s write of {key} to {loser}'s"),
     N_("Two nodes wrote concurrently; the write of the higher-numbered node wins"),
     QUO_TONE_WARN, TRUE,
     { { "key", QUO_TYPE_NAME },

@@ -190,7 +190,7 @@ static const QuoWriteSpec writes[] = {
 
 static const QuoNoteSpec notes[] = {
   [NOTE_EXPIRED]
-    = { "expired", N_("the lease with token {token} expires"),
+    = { "expired", N_("sees the lease with token {token} expire"),
         N_("The lease expires according to this node's clock"), QUO_TONE_WARN, TRUE,
         { { "token", QUO_TYPE_INT } } },
   [NOTE_FENCED]

@@ -112,7 +112,11 @@ static const QuoReplicaSpec replicas[] = {
     QUO_MEMBER (Keyed, record.node, "writer", QUO_TYPE_NODE), \
     QUO_MEMBER (Keyed, record.version, "version", QUO_TYPE_NAME) }
 
+/* Until its clock has advanced, a client counts its timestamps from 1. */
+#define IS_COUNTER "stamp!=0 stamp<1000"
+
 static const QuoLabelCase versions[] = {
+  { IS_COUNTER, "{key} with timestamp {stamp:number}" },
   { "stamp!=0", "{key} at {stamp}" },
   { "", "version of {key}" },
   { NULL },
@@ -125,6 +129,7 @@ static const QuoMessageSpec messages[] = {
         KEYED_FIELDS,
         .cases = QUO_CASES (
           { "value=", "Write (tombstone for {key})" },
+          { IS_COUNTER, "Write ({key} = {value}, timestamp {stamp:number})" },
           { "stamp!=0", "Write ({key} = {value} at {stamp})" }) },
   [MESSAGE_WRITE_ACK]
     = { "WriteAck", "ack", N_("The version is on the replica's disk"),
@@ -142,6 +147,7 @@ static const QuoMessageSpec messages[] = {
         .cases = QUO_CASES (
           { "value= stamp=0 version=", "not found ({key})" },
           { "value=", "value (tombstone for {key})" },
+          { IS_COUNTER, "value ({key} = {value}, timestamp {stamp:number})" },
           { "stamp!=0", "value ({key} = {value} at {stamp})" }) },
   [MESSAGE_REPAIR]
     = { "Repair", "Repair ({key} = {value})",
@@ -149,6 +155,7 @@ static const QuoMessageSpec messages[] = {
         KEYED_FIELDS,
         .cases = QUO_CASES (
           { "value=", "Repair (tombstone for {key})" },
+          { IS_COUNTER, "Repair ({key} = {value}, timestamp {stamp:number})" },
           { "stamp!=0", "Repair ({key} = {value} at {stamp})" }) },
   [MESSAGE_HINT]
     = { "Hint", "Hint for {for} ({key} = {value})",
@@ -162,6 +169,7 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (Hint, record.version, "version", QUO_TYPE_NAME) },
         .cases = QUO_CASES (
           { "value=", "Hint for {for} (tombstone for {key})" },
+          { IS_COUNTER, "Hint for {for} ({key} = {value}, timestamp {stamp:number})" },
           { "stamp!=0", "Hint for {for} ({key} = {value} at {stamp})" }) },
   [MESSAGE_HANDOFF]
     = { "Handoff", "Handoff ({key} = {value})",
@@ -174,6 +182,7 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (Keyed, record.version, "version", QUO_TYPE_NAME) },
         .cases = QUO_CASES (
           { "value=", "Handoff (tombstone for {key})" },
+          { IS_COUNTER, "Handoff ({key} = {value}, timestamp {stamp:number})" },
           { "stamp!=0", "Handoff ({key} = {value} at {stamp})" }) },
   [MESSAGE_HANDOFF_ACK]
     = { "HandoffAck", "handoff ack", N_("The hint is on the replica's disk"),
@@ -234,18 +243,18 @@ static const QuoNoteSpec notes[] = {
         N_("A write has been persisted by a write quorum"), QUO_TONE_GOOD, FALSE,
         { { "key", QUO_TYPE_NAME }, { "value", QUO_TYPE_NAME } } },
   [NOTE_UNKNOWN]
-    = { "unknown", N_("write to {key} is indeterminate: {answers} of {needed} acks"),
+    = { "unknown", N_("gives up writing {key} with {answers} of {needed} acks"),
         N_("A write did not reach its quorum but may still propagate"),
         QUO_TONE_WARN, TRUE,
         { { "key", QUO_TYPE_NAME }, { "answers", QUO_TYPE_INT },
           { "needed", QUO_TYPE_INT } } },
   [NOTE_UNAVAILABLE]
-    = { "unavailable", N_("read of {key} fails: {answers} of {needed} responses"),
+    = { "unavailable", N_("gives up reading {key} with {answers} of {needed} responses"),
         N_("A read did not reach its quorum"), QUO_TONE_BAD, TRUE,
         { { "key", QUO_TYPE_NAME }, { "answers", QUO_TYPE_INT },
           { "needed", QUO_TYPE_INT } } },
   [NOTE_SUSPECTS]
-    = { "suspects", N_("{node} does not respond"),
+    = { "suspects", N_("finds {node} unresponsive"),
         N_("A node considers another node unreachable"), QUO_TONE_WARN, TRUE,
         { { "node", QUO_TYPE_NODE } } },
   [NOTE_HINTS]
@@ -254,7 +263,7 @@ static const QuoNoteSpec notes[] = {
         QUO_TONE_INFO, TRUE,
         { { "node", QUO_TYPE_NODE }, { "key", QUO_TYPE_NAME } } },
   [NOTE_HANDED_OVER]
-    = { "handed-over", N_("handed off {key} to {node}"),
+    = { "handed-over", N_("hands off {key} to {node}"),
         N_("A hint has reached its intended replica"),
         QUO_TONE_GOOD, TRUE,
         { { "node", QUO_TYPE_NODE }, { "key", QUO_TYPE_NAME } } },

@@ -276,7 +276,7 @@ static const QuoWriteSpec writes[] = {
 
 static const QuoNoteSpec notes[] = {
   [NOTE_UPDATES] = {
-    "updates", N_("now has {key} = {value}"), N_("The replica applies a client's update locally"),
+    "updates", N_("stores {key} = {value}"), N_("The replica applies a client's update locally"),
     QUO_TONE_INFO, TRUE, { { "key", QUO_TYPE_NAME }, { "value", QUO_TYPE_NAME } }
   },
   [NOTE_SIBLINGS] = {

@@ -156,11 +156,11 @@ static const QuoNoteSpec notes[] = {
         QUO_TONE_WARN, TRUE,
         { { "saga", QUO_TYPE_INT } } },
   [NOTE_COMPLETED]
-    = { "completed", N_("saga {saga} completed"), N_("All steps are done"),
+    = { "completed", N_("completes saga {saga}"), N_("All steps are done"),
         QUO_TONE_GOOD, TRUE,
         { { "saga", QUO_TYPE_INT } } },
   [NOTE_COMPENSATED]
-    = { "compensated", N_("saga {saga} compensated"),
+    = { "compensated", N_("completes the compensation of saga {saga}"),
         N_("All steps have been compensated"), QUO_TONE_WARN, TRUE,
         { { "saga", QUO_TYPE_INT } } },
   [NOTE_OVERLOADED]

@@ -112,12 +112,13 @@ static const QuoFieldSpec fields[] = {
     QUO_MEMBER (NewsItem, life, "life", QUO_TYPE_INT) }
 
 static const QuoLabelCase news[] = {
-  { "status=Alive incarnation!=0", "{member} alive (incarnation {incarnation})" },
+  { "status=Alive incarnation!=0", "{member} alive (incarnation {incarnation})", .rank = 1 },
+  { "status=Alive life!=0 life!=1", "{member} alive (generation {life})", .rank = 1 },
   { "status=Alive", "{member} alive" },
-  { "status=Suspect", "{member} suspected" },
-  { "status=Confirm life!=1", "{member} failed (generation {life})" },
-  { "status=Confirm", "{member} failed" },
-  { "", "{member} left" },
+  { "status=Suspect", "{member} suspected", .rank = 2 },
+  { "status=Confirm life!=1", "{member} failed (generation {life})", .rank = 2 },
+  { "status=Confirm", "{member} failed", .rank = 2 },
+  { "", "{member} left", .rank = 2 },
   { NULL },
 };
 
@@ -131,7 +132,7 @@ static const QuoMessageSpec messages[] = {
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("pings"),
         .cases = QUO_CASES ({ "", "ping ({*})", .rows = news }) },
   [MESSAGE_ACK]
-    = { "ack", "ack for {target}",
+    = { "ack", "{target}'s ack",
         N_("Confirms that the target is alive, directly or through an indirect probe"),
         TRUE, NULL,
         { QUO_MEMBER (Ack, number, "number", QUO_TYPE_INT),
@@ -139,7 +140,9 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (Ack, life, "life", QUO_TYPE_INT),
           QUO_MEMBER (Ack, incarnation, "incarnation", QUO_TYPE_INT) }, NEWS,
         .routine = QUO_ROUTINE_ANSWER,
-        .cases = QUO_CASES ({ "", "ack for {target} ({*})", .rows = news }) },
+        .cases = QUO_CASES ({ "target=$sender", "ack ({*})", .rows = news },
+                            { "target=$sender", "ack" },
+                            { "", "{target}'s ack ({*})", .rows = news }) },
   [MESSAGE_PING_REQ]
     = { "ping-req", "ping-req for {target}",
         N_("Requests an indirect probe of a target that has not responded"), FALSE, NULL,
@@ -196,7 +199,7 @@ static const QuoNoteSpec notes[] = {
         N_("A member learns that it is suspected and refutes the suspicion"), QUO_TONE_GOOD, TRUE,
         { { "incarnation", QUO_TYPE_INT } } },
   [NOTE_SAVED]
-    = { "saved", N_("indirect probe via {by}: {target} is alive"),
+    = { "saved", N_("hears from {target} via {by}"),
         N_("An indirect probe through another member succeeded"), QUO_TONE_GOOD, TRUE,
         { { "target", QUO_TYPE_NODE }, { "by", QUO_TYPE_NODE } } },
   [NOTE_JOINS]

@@ -314,7 +314,7 @@ static const QuoNoteSpec notes[] = {
     = { "refuse", N_("votes to abort T{transaction}"), N_("The node votes to abort"),
         QUO_TONE_WARN, TRUE, { { "transaction", QUO_TYPE_INT } } },
   [NOTE_SILENCE]
-    = { "silence", N_("{coordinator} is unresponsive"),
+    = { "silence", N_("finds {coordinator} unresponsive"),
         N_("The coordinator is presumed to have failed, and the next node takes over"),
         QUO_TONE_WARN, TRUE,
         { { "transaction", QUO_TYPE_INT }, { "coordinator", QUO_TYPE_NODE } } },
@@ -334,7 +334,7 @@ static const QuoNoteSpec notes[] = {
         N_("The coordinator forgets the transaction"),
         QUO_TONE_NEUTRAL, FALSE, { { "transaction", QUO_TYPE_INT } } },
   [NOTE_IGNORED]
-    = { "ignored", N_("only {coordinator} begins transactions"),
+    = { "ignored", N_("leaves new transactions to {coordinator}"),
         N_("A participant ignores a command to begin a transaction"),
         QUO_TONE_WARN, FALSE, { { "coordinator", QUO_TYPE_NODE } } },
   { NULL },

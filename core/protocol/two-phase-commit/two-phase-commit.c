@@ -277,7 +277,7 @@ static const QuoNoteSpec notes[] = {
         N_("Recovery finds an unfinished transaction in the log"),
         QUO_TONE_INFO, TRUE, { { "transaction", QUO_TYPE_INT } } },
   [NOTE_IGNORED]
-    = { "ignored", N_("only {coordinator} begins transactions"),
+    = { "ignored", N_("leaves new transactions to {coordinator}"),
         N_("A participant ignores a command to begin a transaction"),
         QUO_TONE_WARN, FALSE, { { "coordinator", QUO_TYPE_NODE } } },
   [NOTE_EXECUTE]

@@ -143,26 +143,26 @@ static const QuoNoteSpec notes[] = {
         { { "name", QUO_TYPE_NAME }, { "process", QUO_TYPE_NODE },
           { "count", QUO_TYPE_INT }, { "lamport", QUO_TYPE_INT } } },
   [NOTE_STOPPED]
-    = { "stopped", N_("{process} has lost its clock"),
+    = { "stopped", N_("has lost its clock"),
         N_("A crash stops a process permanently"), QUO_TONE_BAD, TRUE,
         { { "process", QUO_TYPE_NODE } } },
   [NOTE_UPDATE]
-    = { "update", N_("{process} writes {value}"), N_("A local event that writes a value"),
+    = { "update", N_("writes {value}"), N_("A local event that writes a value"),
         QUO_TONE_INFO, TRUE,
         { { "process", QUO_TYPE_NODE }, { "value", QUO_TYPE_NAME },
           { "update", QUO_TYPE_INT } } },
   [NOTE_SIBLINGS]
-    = { "siblings", N_("{process} holds {siblings} values"),
+    = { "siblings", N_("holds {siblings} values"),
         N_("Concurrent updates have produced siblings"), QUO_TONE_WARN, TRUE,
         { { "process", QUO_TYPE_NODE }, { "siblings", QUO_TYPE_INT } } },
   [NOTE_BLIND]
-    = { "blind-update", N_("{process} blindly writes {value}"),
+    = { "blind-update", N_("writes {value} blindly"),
         N_("A blind write: the writer has not read any value"),
         QUO_TONE_INFO, TRUE,
         { { "process", QUO_TYPE_NODE }, { "value", QUO_TYPE_NAME },
           { "update", QUO_TYPE_INT } } },
   [NOTE_REFUSED]
-    = { "refused", N_("{process} rejects {value}: too many siblings"),
+    = { "refused", N_("rejects {value}: too many siblings"),
         N_("The process has reached its limit of siblings"), QUO_TONE_WARN, TRUE,
         { { "process", QUO_TYPE_NODE }, { "value", QUO_TYPE_NAME } } },
   { NULL },

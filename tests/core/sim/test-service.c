@@ -346,8 +346,8 @@ a_breaker_opens_tries_and_closes (void)
                  "300 circuit breaker is half-open: one trial request is allowed; "
                  "301 circuit breaker closes after 101 ms");
   assert_events (sim, QUO_EVENT_RETURN, TRUE,
-                 "50 unknown; 50 unknown; 60.1 failed (breaker open); "
-                 "160.1 failed (breaker open); 200 unknown; 301 ok: 6; 311 ok: 7");
+                 "50 unknown; 50 unknown; 60.1 failed: breaker open; "
+                 "160.1 failed: breaker open; 200 unknown; 301 ok: 6; 311 ok: 7");
 }
 
 /* A cache answers while the breaker is open, and says how old its answer may be. */
