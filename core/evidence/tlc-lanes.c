@@ -335,7 +335,12 @@ add_action (Behaviour        *self,
   guint32 note = quo_evidence_add (evidence, QUO_EVENT_NOTE, (guint) step->lane, step->time,
                                    quo_tlc_network_receive (self->network, step));
 
-  g_string_printf (text, "%u: %s", state->number, step->name);
+  /* The step that closes a loop leads to an earlier state. ITF numbers states from 0. */
+  if (state->number + (evidence->is_itf ? 1 : 0) < state->record.rank)
+    /* Translators: the number of a state, and an action. Keep “: ” between them. */
+    g_string_printf (text, _("back to %u: %s"), state->number, step->name);
+  else
+    g_string_printf (text, "%u: %s", state->number, step->name);
   for (guint i = 0; quo_tlc_argument (state, i) != NULL; i++)
     {
       g_string_append (text, i == 0 ? "(" : ", ");

@@ -64,7 +64,7 @@ loop_closes_with_its_action (void)
 
   g_assert_cmpstr (value_at (run, 4, "1", "pc"), ==, "in");
   g_assert_cmpstr (value_at (run, 4, "global", "lock"), ==, "[held ↦ TRUE, by ↦ 1]");
-  assert_events (run, QUO_EVENT_NOTE, "*40 1: 2: Leave(1) → pc = *\n*");
+  assert_events (run, QUO_EVENT_NOTE, "*40 1: back to 2: Leave(1) → pc = *\n*");
   assert_events (run, QUO_EVENT_VIOLATION, "*returns to state 2*");
 }
 
