@@ -132,14 +132,17 @@ quo_space_place_note (QuoSpaceFrame  *frame,
   float near = has_disc ? (float) QUO_SPACE_DISC + 3 : 7;
   float far = frame->has_cells ? (float) (QUO_SPACE_DISC + 8 + QUO_SPACE_CELL)
               : frame->has_colors ? 34 : 20;
+  /* In an excerpt, the last two places are beside the cells of a vector. */
+  gboolean has_sides = frame->excerpt != NULL && frame->has_cells;
+  float side = (float) (self->n_cells * (QUO_SPACE_CELL + 2) / 2 + 6);
   const float lefts[] = { -width / 2, -3, 3 - width, near + 4, -near - 4 - width, near + 16,
-                          -near - 16 - width };
+                          -near - 16 - width, side, -side - width };
   QuoLabelSpot spots[4 * G_N_ELEMENTS (lefts)];
   gboolean has_room = frame->spacing > 2 * (far + height) - 14;
   guint n = 0;
 
   for (guint level = 0; level < (has_room ? 4 : 2); level++)
-    for (guint i = 0; i < G_N_ELEMENTS (lefts); i++)
+    for (guint i = 0; i < G_N_ELEMENTS (lefts) - (has_sides ? 0 : 2); i++)
       {
         float away = level >= 2 ? far : i >= 3 ? 4 : near;
         float x = MAX (MIN (at.x + lefts[i], (float) frame->view->width - width - 3),

@@ -223,6 +223,9 @@ find_x (const Survey *survey, const Item *item, const Latest *latest, const doub
     x = 0;
   if (item->peer == G_MAXUINT)
     return x;
+  /* A sender's label needs room to the left of its arrow, or it would hide the arrow. */
+  if (kind == QUO_EVENT_SEND && item->note > 0)
+    x = MAX (x, last->x + 2 * item->note + MAX (last->stamp, QUO_SPACE_DISC));
   if (kind == QUO_EVENT_SEND)
     return MAX (x, item->label > 0 ? latest[label_lane (survey, item)].label_end : 0);
 
