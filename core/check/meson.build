@@ -50,6 +50,7 @@ check_sources = files (
   'transaction-sentence.c',
   'transactions.c',
   'verdict.c',
+  'version-order.c',
   'watchdog.c',
 )
 

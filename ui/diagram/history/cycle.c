@@ -4,6 +4,7 @@
 
 #include "diagram/history/history-private.h"
 
+#include "check/version-order.h"
 #include "diagram/shared/glyphs.h"
 #include "diagram/shared/wrap.h"
 
@@ -181,15 +182,40 @@ add_pill (const Cycle *self, QuoEdgeKind kind, double x, double y)
                       x, y + 4, looks[kind].id);
 }
 
+/* Says why a missed write is the later one, which the cards do not show. Returns the bottom. */
+static double
+add_version_orders (const Cycle *self)
+{
+  QuoHistoryFrame *frame = self->frame;
+  double y = self->legend_y;
+
+  if (!frame->view->is_picture || quo_view_shows (frame->view, QUO_FIGURE_CARDS))
+    return y;
+  for (guint i = 0; i < self->n; i++)
+    {
+      g_autofree char *text
+        = quo_explain_version_order (frame->self->history, frame->verdict->model,
+                                     dependency_at (self, i));
+
+      if (text != NULL)
+        y = add_paragraph (self, QUO_PEN (.style = QUO_STYLE_TEXT), text,
+                           lines_at (self->panel.x + PADDING, y + LINE,
+                                     self->panel.width - 2 * PADDING, 3))
+            - LINE + 4;
+    }
+  return y;
+}
+
 /* Names the kinds of edge in the cycle. Returns the bottom of the legend. */
 static double
 add_legend (const Cycle *self)
 {
-  double left = self->panel.x + PADDING, x = left, y = self->legend_y + PILL_HEIGHT;
+  double top = add_version_orders (self);
+  double left = self->panel.x + PADDING, x = left, y = top + PILL_HEIGHT;
   guint kinds = 0;
 
   if (!quo_view_shows (self->frame->view, QUO_FIGURE_LEGEND))
-    return self->legend_y;
+    return top;
   for (guint i = 0; i < self->n; i++)
     kinds |= 1U << dependency_at (self, i)->edge.kind;
   for (QuoEdgeKind kind = 0; kind < QUO_N_EDGE_KINDS; kind++)
