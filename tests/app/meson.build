@@ -18,7 +18,8 @@ foreach name : ['cli', 'cli-evidence', 'cli-explore', 'cli-judge']
 endforeach
 
 foreach name : ['advice-experiments', 'brute-force', 'bundled-experiments', 'checking', 'claims',
-                'explanations', 'exploration', 'figure-options', 'files', 'histories',
+                'conclusions', 'explanations', 'exploration', 'figure-options', 'files',
+                'histories',
                 'inconclusive', 'large', 'presets',
                 'monitoring', 'pairs', 'protocol-limits', 'reports', 'recorded-runs',
                 'recovery', 'resources', 'results', 'trace-fidelity', 'traces', 'wording']

@@ -73,12 +73,13 @@ def long_caption_is_wrapped_or_reported():
     contains(Picture('two-phase-commit', '--caption', caption * 9).err, 'warning', 'shortened')
 
 
-def file_name_is_no_title():
-    for words in ((), ('--view=sequence',), ('--view=sequence', '--size=slide')):
+def only_default_figure_names_the_file():
+    assert 'Mermaid sequence diagram: secret.mmd' in Picture(mermaid('secret.mmd', 3)).texts
+    for words in (('--view=sequence',), ('--view=sequence', '--size=slide')):
         assert 'secret' not in Picture(mermaid('secret.mmd', 3), *words).words
     assert 'stale-read' not in Picture('stale-read.edn').words
     assert 'Checkout' in Picture(mermaid('titled.mmd', 3, 'title Checkout')).texts
-    assert set(Picture(mermaid('untitled.mmd', 3)).texts) \
+    assert set(Picture(mermaid('untitled.mmd', 3), '--title=').texts) \
         == set(Picture('titled.mmd').texts) - {'Checkout'}
     Path('front.mmd').write_text('---\ntitle: Checkout\n---\nsequenceDiagram\nA->>B: m\n',
                                  encoding='utf-8')
@@ -381,7 +382,8 @@ def labels_tell_identities_apart():
 sys.exit(run_claims('/app/figure-options', [
     *((default_figure_is_a_slide, source) for source in ('two-phase-commit', 'stale-read.edn')),
     text_follows_the_page_and_the_option, title_and_caption_can_be_replaced_and_hidden,
-    long_caption_is_wrapped_or_reported, file_name_is_no_title, short_diagram_uses_its_page,
+    long_caption_is_wrapped_or_reported,
+    only_default_figure_names_the_file, short_diagram_uses_its_page,
     fixed_text_shows_a_part_and_says_so, moment_on_a_page_has_its_whole_narration,
     background_is_white_or_absent,
     *((panels_are_lettered_and_captioned, view)

@@ -147,6 +147,7 @@ diagram_lib = static_library (
   'spread/broadcasts.c',
   'spread/charts.c',
   'spread/mean-field.c',
+  'spread/outcome.c',
   'spread/rounds.c',
   'spread/spread.c',
   'spread/tree.c',

@@ -5,7 +5,12 @@
 #include "export/defaults-private.h"
 
 #include "diagram/figure/figure.h"
+#include "diagram/figure/sentences.h"
+#include "diagram/spread/outcome.h"
+#include "export/imports.h"
+#include "run/problems.h"
 #include "run/record.h"
+#include "scenario/focus.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -155,7 +160,7 @@ is_changed (QuoRun *run)
 }
 
 static char *
-describe_run (QuoRun *run)
+describe_run (QuoRun *run, gboolean is_figure)
 {
   QuoTrace *trace = quo_run_trace (run);
 
@@ -167,9 +172,9 @@ describe_run (QuoRun *run)
                                            "History of %u operations", n),
                               n);
     }
-  /* Nothing that is known of an imported trace would make a title. */
-  return quo_run_scenario (run) != NULL ? g_strdup (_ (quo_trace_declaration (trace)->title))
-                                        : NULL;
+  if (quo_run_scenario (run) != NULL)
+    return g_strdup (_ (quo_trace_declaration (trace)->title));
+  return is_figure ? quo_import_title (run) : NULL;
 }
 
 /* A sentence ends at a full stop that a capital letter follows. */
@@ -185,6 +190,38 @@ first_sentence (const char *text)
         return g_strndup (text, (gsize) (at - text) + 1);
     }
   return g_strdup (text);
+}
+
+/* Whether neither the author nor a problem gives a simulation its conclusion. */
+static gboolean
+is_plain (QuoRun *run, const QuoPicture *picture)
+{
+  QuoScenario *scenario = quo_run_scenario (run);
+
+  if (scenario == NULL || picture->model > 0 || quo_run_is_cut_short (run))
+    return FALSE;
+
+  const char *summary = quo_scenario_summary (scenario);
+
+  if (quo_figure_is_narrated (run)
+      && (*quo_scenario_conclusion (scenario) != '\0' || (summary != NULL && *summary != '\0')))
+    return FALSE;
+
+  g_autoptr (QuoProblems) problems = quo_problems_new_for_model (run, NULL, -1);
+
+  return quo_problems_count (problems) == 0;
+}
+
+static char *
+conclude (const QuoExportRequest *self)
+{
+  char *text = NULL;
+
+  if (self->view == quo_diagram_class_find ("spread") && is_plain (self->run, &self->picture))
+    text = quo_spread_outcome (self->run);
+  if (text == NULL)
+    text = quo_figure_conclusion (self->run, &self->picture);
+  return text != NULL ? text : quo_import_conclusion (self->run);
 }
 
 /* @hidden has only the parts that the author hides, not those that the choice of view added. */
@@ -212,7 +249,7 @@ find_sentence (const QuoExportRequest *self, gboolean is_figure, guint hidden)
       if ((hidden & QUO_FIGURE_VERDICT) != 0)
         return NULL;
 
-      char *conclusion = quo_figure_conclusion (self->run, picture);
+      char *conclusion = conclude (self);
 
       if (conclusion != NULL)
         return conclusion;
@@ -247,7 +284,7 @@ quo_export_fill_in (QuoExportRequest *request, GStringChunk *texts)
   if (picture->title == NULL && !(is_figure && is_changed (request->run)))
     picture->title = own_title (request->run);
   if (picture->title == NULL && (is_figure || is_moving (request)))
-    picture->title = keep (texts, describe_run (request->run));
+    picture->title = keep (texts, describe_run (request->run, is_figure && !is_moving (request)));
   if (picture->subtitle == NULL && request->scene == NULL)
     picture->subtitle = keep (texts, find_sentence (request, is_figure, hidden));
   /* The default figure has no current time. It draws the run up to the moment. */

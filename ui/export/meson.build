@@ -11,6 +11,7 @@ export_lib = static_library (
   'defaults.c',
   'draw.c',
   'export.c',
+  'imports.c',
   'leftovers.c',
   'notation.c',
   'png.c',

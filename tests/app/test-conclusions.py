@@ -1,0 +1,95 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The title and the conclusion of default figures that have no narration."""
+
+import json
+import sys
+from pathlib import Path
+from xml.etree import ElementTree
+
+from command import cli, contains, run_claims
+
+SAMPLES = Path(__file__).resolve().parent.parent / 'core' / 'evidence' / 'samples'
+TRACES = Path(__file__).resolve().parent / 'traces'
+
+
+def words(*arguments):
+    root = ElementTree.fromstring(cli('export', *arguments, '-o', '-').bytes)
+    texts = root.iter('{http://www.w3.org/2000/svg}text')
+    return ' '.join((text[0].tail if len(text) else text.text) or '' for text in texts)
+
+
+def write(name, *lines):
+    Path(name).write_text('\n'.join(lines) + '\n', encoding='utf-8')
+    return name
+
+
+def sample_is_summed_up(path, *expected):
+    contains(words(path), *expected)
+
+
+def diagram_names_its_loss():
+    name = write('loss.mmd', 'sequenceDiagram', 'A->>B: put', 'B-xC: invalidate', 'B-->>A: ok')
+    contains(words(name), 'Mermaid sequence diagram: loss.mmd',
+             '3 participants and 3 messages; “invalidate” from B to C is lost.')
+    for shown in words(name, '--view=sequence'), words(name, '--hide=title,verdict'):
+        assert 'loss.mmd' not in shown and 'participants' not in shown, shown
+    titled = words(write('own.mmd', 'sequenceDiagram', 'title Greeting', 'A->>B: hello'))
+    contains(titled, 'Greeting', '1 message; none is lost or reordered.')
+    assert 'own.mmd' not in titled, titled
+
+
+def log_has_its_longest_chain():
+    name = write('relay.log', 'a {"a":1}', 'to b', 'a {"a":2}', 'to c',
+                 'b {"a":1,"b":1}', 'from a', 'b {"a":1,"b":2}', 'to c',
+                 'c {"a":2,"c":1}', 'from a', 'c {"a":2,"b":2,"c":2}', 'from b')
+    contains(words(name), 'ShiViz log: relay.log', '3 hosts log 6 events', 'imply 3 messages',
+             'chain of messages has 2.')
+
+
+def spans_name_the_slowest_call():
+    def span(number, name, start, end):
+        return {'traceId': 'a' * 16, 'id': f'{number:016}', 'name': name,
+                'timestamp': 1700000000000000 + 1000 * start, 'duration': 1000 * (end - start),
+                'localEndpoint': {'serviceName': 'web'},
+                **({'parentId': f'{1:016}'} if number > 1 else {})}
+
+    spans = [span(1, 'page', 0, 90), span(2, 'login', 5, 15), span(3, 'query', 20, 80)]
+    contains(words(write('spans.json', json.dumps(spans))), '3 spans cover 90 ms',
+             '“query”, takes 60 ms.')
+
+
+def spread_is_the_conclusion(until, options, *expected):
+    scenario = {'quorate': 1, 'protocol': 'gossip', 'nodes': {'count': 30, 'prefix': 'N'},
+                'until': until, 'options': options,
+                'script': [{'at': '20ms', 'do': 'update', 'node': 'N1', 'key': 'x', 'value': '1'}]}
+    shown = words(write('gossip.json', json.dumps(scenario)))
+    reached = shown.split(' of 30 nodes updated')[0].split()[-1]
+    contains(shown, *(text.format(reached) for text in expected))
+
+
+def cycle_explains_its_version_order():
+    lines = [f'{{:type :{kind}, :process {process}, :f :txn, :value {value}}}'
+             for kind, process, value in (
+                 ('invoke', 1, '[[:w 0 1]]'), ('invoke', 2, '[[:r 0 nil] [:w 0 2]]'),
+                 ('ok', 1, '[[:w 0 1]]'), ('ok', 2, '[[:r 0 nil] [:w 0 2]]'),
+                 ('invoke', 1, '[[:r 0 nil]]'), ('ok', 1, '[[:r 0 2]]'))]
+    contains(words(write('order.edn', *lines)), '1 is later than 2: the writer of 2 (process 2',
+             'read the initial value of key 0')
+
+
+sys.exit(run_claims('/app/conclusions', [
+    diagram_names_its_loss, log_has_its_longest_chain, spans_name_the_slowest_call,
+    (sample_is_summed_up, SAMPLES / 'lock.tlc.json', 'TLC counterexample: lock.tlc.json',
+     'loops forever (4 steps, ending with “Leave(1)”).', 'back to 2: Leave(1)'),
+    (sample_is_summed_up, TRACES / 'tlc-console.out', 'Invariant AtMostOne is violated',
+     '(2 steps, ending with “Enter”).'),
+    (sample_is_summed_up, SAMPLES / 'door.itf.json', 'ITF trace: door.itf.json', '(2 steps'),
+    (sample_is_summed_up, SAMPLES / 'shop.otlp.json', '5 spans cover 100 ms; 1 has an error',
+     'Take failed after 34 ms.'),
+    (spread_is_the_conclusion, '3s', {}, 'reaches {} of 30 nodes', 'before the run ends.'),
+    (spread_is_the_conclusion, '60s', {'strategy': 'anti-entropy'}, 'reaches all 30 nodes in'),
+    (spread_is_the_conclusion, '60s', {'strategy': 'rumor', 'mode': 'push', 'k': 1},
+     'reaches {} of 30 nodes', 'and then dies out.'),
+    cycle_explains_its_version_order,
+]))

@@ -1,0 +1,365 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "export/imports.h"
+
+#include "sim/describe.h"
+#include "sim/trace-annotations.h"
+
+#include <glib/gi18n-lib.h>
+#include <string.h>
+
+#define QUOTE_MAX 60 /* characters */
+
+typedef struct
+{
+  guint n;
+  guint n_lost;
+  guint32 first_lost; /* a send, like the next two */
+  guint32 overtaking; /* the first to arrive before an earlier one on its link */
+  guint32 overtaken;
+  guint longest_chain;
+} Messages;
+
+/* Returns the format and the name of the file, or of the folder that was read. */
+char *
+quo_import_title (QuoRun *run)
+{
+  const char *kind = _ (quo_trace_declaration (quo_run_trace (run))->title);
+  const QuoEvidenceInfo *info = quo_run_evidence (run);
+
+  if (info == NULL || info->path == NULL)
+    return g_strdup (kind);
+
+  g_autofree char *name = g_utf8_make_valid (info->title, -1);
+
+  /* Translators: a format and a file name, as in “ShiViz log: chord.log”. */
+  return g_strdup_printf (C_ ("title", "%s: %s"), kind, name);
+}
+
+/* Returns the text of a note or a message, on one line. */
+static char *
+text_of (QuoTrace *trace, guint32 index)
+{
+  GString *text = g_string_new (NULL);
+  QuoEvent event;
+
+  quo_trace_read (trace, index, &event);
+  quo_describe_name (trace, event.values[0], text);
+  return g_strdelimit (g_string_free (text, FALSE), "\n", ' ');
+}
+
+static char *
+shorten (char *text)
+{
+  g_autofree char *owned = text;
+
+  if (g_utf8_strlen (owned, -1) <= QUOTE_MAX)
+    return g_steal_pointer (&owned);
+  *g_utf8_offset_to_pointer (owned, QUOTE_MAX) = '\0';
+  return g_strconcat (owned, "…", NULL);
+}
+
+static gboolean
+is_note (QuoTrace *trace, guint32 index, const char *id)
+{
+  QuoEvent note;
+
+  if (quo_trace_kind (trace, index) != QUO_EVENT_NOTE)
+    return FALSE;
+  quo_trace_read (trace, index, &note);
+  return g_str_equal (quo_trace_declaration (trace)->notes[note.what].id, id);
+}
+
+/* @latest has, for each link, the last sent of the messages that have arrived. */
+static void
+find_overtaking (Messages *self, GHashTable *latest, gpointer link, guint32 send)
+{
+  guint32 other = GPOINTER_TO_UINT (g_hash_table_lookup (latest, link));
+
+  if (other <= send)
+    g_hash_table_insert (latest, link, GUINT_TO_POINTER (send));
+  else if (self->overtaken == QUO_NO_EVENT)
+    {
+      self->overtaking = other;
+      self->overtaken = send;
+    }
+}
+
+static Messages
+survey_messages (QuoTrace *trace)
+{
+  Messages self = { .first_lost = QUO_NO_EVENT, .overtaken = QUO_NO_EVENT };
+  gsize n_lanes = quo_trace_n_nodes (trace) + quo_trace_n_clients (trace);
+  g_autofree guint *chain_of_lane = g_new0 (guint, n_lanes + 1);
+  g_autofree guint *chain_of_send = g_new0 (guint, quo_trace_length (trace) + 1);
+  g_autoptr (GHashTable) latest = g_hash_table_new (NULL, NULL);
+
+  for (guint32 i = 0; i < quo_trace_length (trace); i++)
+    {
+      QuoEventKind kind = quo_trace_kind (trace, i);
+      guint lane = quo_trace_node (trace, i);
+      guint32 send = quo_trace_cause (trace, i);
+
+      if (kind == QUO_EVENT_SEND)
+        {
+          self.n++;
+          chain_of_send[i] = chain_of_lane[lane] + 1;
+        }
+      else if (kind == QUO_EVENT_LOSE)
+        {
+          self.n_lost++;
+          self.first_lost = MIN (self.first_lost, send);
+        }
+      else if (kind == QUO_EVENT_DELIVER)
+        {
+          chain_of_lane[lane] = MAX (chain_of_lane[lane], chain_of_send[send]);
+          self.longest_chain = MAX (self.longest_chain, chain_of_lane[lane]);
+          find_overtaking (&self, latest,
+                           GSIZE_TO_POINTER (quo_trace_node (trace, send) * n_lanes + lane), send);
+        }
+    }
+  return self;
+}
+
+/* Returns "“put” from A to B". */
+static char *
+name_message (QuoTrace *trace, guint32 index)
+{
+  g_autofree char *text = shorten (text_of (trace, index));
+  char buffers[2][32];
+  QuoEvent send;
+
+  quo_trace_read (trace, index, &send);
+
+  const char *from = quo_trace_label (trace, send.node, buffers[0]);
+  const char *to = quo_trace_label (trace, send.to, buffers[1]);
+
+  return *text != '\0' ? g_strdup_printf (_ ("“%s” from %s to %s"), text, from, to)
+                       : g_strdup_printf (_ ("a message from %s to %s"), from, to);
+}
+
+static char *
+describe_fates (QuoTrace *trace, const Messages *messages)
+{
+  if (messages->n_lost == 0 && messages->overtaken == QUO_NO_EVENT)
+    return g_strdup (_ ("none is lost or reordered"));
+
+  g_autofree char *name
+    = name_message (trace, messages->n_lost > 0 ? messages->first_lost : messages->overtaking);
+
+  if (messages->n_lost == 1)
+    return g_strdup_printf (_ ("%s is lost"), name);
+  if (messages->n_lost > 1)
+    return g_strdup_printf (ngettext ("%u is lost, beginning with %s",
+                                      "%u are lost, beginning with %s", messages->n_lost),
+                            messages->n_lost, name);
+
+  g_autofree char *other = shorten (text_of (trace, messages->overtaken));
+
+  return g_strdup_printf (_ ("%s overtakes “%s”"), name, other);
+}
+
+/* Joins the size of a trace and what stands out in it, which may be NULL. */
+static char *
+join (const char *size, const char *finding)
+{
+  /* Translators: two clauses that make a sentence. */
+  return finding != NULL ? g_strdup_printf (C_ ("conclusion", "%s; %s."), size, finding)
+                         : g_strdup_printf (C_ ("conclusion", "%s."), size);
+}
+
+static char *
+conclude_diagram (QuoTrace *trace, const QuoEvidenceInfo *info)
+{
+  Messages messages = survey_messages (trace);
+  guint n_lanes = info->lanes->len;
+  g_autofree char *lanes
+    = g_strdup_printf (ngettext ("%u participant", "%u participants", n_lanes), n_lanes);
+  g_autofree char *size
+    = g_strdup_printf (ngettext ("The diagram has %s and %u message",
+                                 "The diagram has %s and %u messages", messages.n),
+                       lanes, messages.n);
+  g_autofree char *fates = messages.n > 0 ? describe_fates (trace, &messages) : NULL;
+
+  return join (size, fates);
+}
+
+static char *
+conclude_log (QuoTrace *trace, const QuoEvidenceInfo *info)
+{
+  Messages messages = survey_messages (trace);
+  guint n_hosts = info->lanes->len, n_events = (guint) info->n_kept;
+  g_autofree char *events
+    = g_strdup_printf (ngettext ("%u event", "%u events", n_events), n_events);
+  g_autofree char *size
+    = g_strdup_printf (ngettext ("%u host logs %s", "%u hosts log %s", n_hosts), n_hosts, events);
+  g_autofree char *finding
+    = messages.n == 0
+        ? g_strdup (_ ("the clocks imply no messages"))
+        : g_strdup_printf (ngettext ("the clocks imply %u message, and the longest causal chain of "
+                                     "messages has %u",
+                                     "the clocks imply %u messages, and the longest causal chain "
+                                     "of messages has %u",
+                                     messages.n),
+                           messages.n, messages.longest_chain);
+
+  return join (size, finding);
+}
+
+/* Returns NULL if no span fails. */
+static char *
+describe_failures (QuoTrace *trace)
+{
+  guint32 first = QUO_NO_EVENT;
+  guint n = 0;
+  char buffer[32];
+
+  for (guint32 i = 0; i < quo_trace_length (trace); i++)
+    if (is_note (trace, i, "failure") && n++ == 0)
+      first = i;
+  if (n == 0)
+    return NULL;
+
+  g_autofree char *text = text_of (trace, first);
+
+  return g_strdup_printf (ngettext ("%u has an error, on “%s”: %s",
+                                    "%u have errors, the first on “%s”: %s", n),
+                          n, quo_trace_label (trace, quo_trace_node (trace, first), buffer), text);
+}
+
+/* Without failures, the cause of a reply is the beginning of its span. */
+static char *
+describe_slowest_call (QuoTrace *trace)
+{
+  guint32 slowest = QUO_NO_EVENT;
+  QuoTime longest = 0;
+
+  for (guint32 i = 0; i < quo_trace_length (trace); i++)
+    {
+      guint32 begin = quo_trace_cause (trace, i);
+      QuoEvent send;
+
+      if (quo_trace_kind (trace, i) != QUO_EVENT_SEND || begin == QUO_NO_EVENT
+          || quo_trace_kind (trace, begin) != QUO_EVENT_DELIVER)
+        continue;
+      quo_trace_read (trace, i, &send);
+      if (g_str_equal (quo_trace_declaration (trace)->messages[send.what].id, "reply")
+          && send.time - quo_trace_time (trace, begin) > longest)
+        {
+          longest = send.time - quo_trace_time (trace, begin);
+          slowest = quo_trace_cause (trace, begin);
+        }
+    }
+  if (slowest == QUO_NO_EVENT)
+    return g_strdup (_ ("none has an error"));
+
+  g_autofree char *name = shorten (text_of (trace, slowest));
+  g_autofree char *time = quo_time_format_short (longest, 4);
+
+  return g_strdup_printf (_ ("none has an error, and the slowest answered call, “%s”, takes %s"),
+                          name, time);
+}
+
+static char *
+conclude_spans (QuoTrace *trace, const QuoEvidenceInfo *info)
+{
+  guint n = (guint) info->n_kept;
+  g_autofree char *time
+    = quo_time_format_short (quo_trace_time (trace, quo_trace_length (trace) - 1), 4);
+  g_autofree char *size
+    = g_strdup_printf (ngettext ("%u span covers %s", "%u spans cover %s", n), n, time);
+  g_autofree char *finding = describe_failures (trace);
+
+  if (finding == NULL)
+    finding = describe_slowest_call (trace);
+  return join (size, finding);
+}
+
+/* The note of a step is "3: Enter(a) → pc = in". Returns "Enter(a)". */
+static char *
+name_action (QuoTrace *trace, guint32 note)
+{
+  g_autofree char *text = text_of (trace, note);
+  const char *colon = strstr (text, ": ");
+  const char *name = colon != NULL ? colon + 2 : text, *arrow = strstr (name, " → ");
+
+  return shorten (arrow != NULL ? g_strndup (name, (gsize) (arrow - name)) : g_strdup (name));
+}
+
+static char *
+describe_violation (QuoTrace *trace, guint32 index)
+{
+  QuoEvent violation;
+
+  quo_trace_read (trace, index, &violation);
+
+  const char *text = quo_trace_violation_text (trace, &violation);
+  const char *rest = *text != '\0' ? g_utf8_next_char (text) : text;
+  g_autofree char *first = g_utf8_strup (text, rest - text);
+
+  return g_strdelimit (g_strconcat (first, rest, NULL), "\n", ' ');
+}
+
+static char *
+conclude_behaviour (QuoTrace *trace, const QuoEvidenceInfo *info)
+{
+  guint32 violation = QUO_NO_EVENT, last = QUO_NO_EVENT;
+  guint n_steps = (guint) MAX (info->n_kept, 1) - 1;
+
+  for (guint32 i = 0; i < quo_trace_length (trace); i++)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_VIOLATION)
+      violation = i;
+    else if (is_note (trace, i, "event"))
+      last = i;
+
+  g_autofree char *outcome = violation != QUO_NO_EVENT
+                               ? describe_violation (trace, violation)
+                               : g_strdup (_ ("The trace reports no violation"));
+
+  if (last == QUO_NO_EVENT || n_steps == 0 || info->n_kept < info->n_records)
+    return join (outcome, NULL);
+
+  g_autofree char *action = name_action (trace, last);
+
+  /* Translators: the first %s is as in “Invariant Safe is violated”, and the second an action. */
+  return g_strdup_printf (ngettext ("%s (%u step: “%s”).", "%s (%u steps, ending with “%s”).",
+                                    n_steps),
+                          outcome, n_steps, action);
+}
+
+static char *
+conclude (QuoTrace *trace, const QuoEvidenceInfo *info)
+{
+  switch (info->options.format)
+    {
+    case QUO_EVIDENCE_SHIVIZ:
+      return conclude_log (trace, info);
+    case QUO_EVIDENCE_SPANS:
+      return conclude_spans (trace, info);
+    case QUO_EVIDENCE_MERMAID:
+      return conclude_diagram (trace, info);
+    case QUO_EVIDENCE_TLC:
+      return conclude_behaviour (trace, info);
+    case QUO_EVIDENCE_NONE:
+    case QUO_EVIDENCE_RECORDING:
+    default:
+      return NULL;
+    }
+}
+
+/* Sums up a trace that has no verdict. Returns NULL if @run is not imported. */
+char *
+quo_import_conclusion (QuoRun *run)
+{
+  const QuoEvidenceInfo *info = quo_run_evidence (run);
+
+  if (info == NULL || quo_run_n_events (run) == 0)
+    return NULL;
+
+  g_autofree char *text = conclude (quo_run_trace (run), info);
+
+  if (text == NULL || info->n_kept >= info->n_records)
+    return g_steal_pointer (&text);
+  /* Translators: %s is a sentence about that part. */
+  return g_strdup_printf (_ ("%s Only a part of the file was read."), text);
+}
