@@ -20,6 +20,7 @@ diagram_lib = static_library (
   'figure/lanes.c',
   'figure/layout.c',
   'figure/margins.c',
+  'figure/outcome.c',
   'figure/phases.c',
   'figure/picking.c',
   'figure/placing.c',

@@ -42,7 +42,6 @@ make_band (QuoFigureLayout *self, const QuoRoleSpan *span)
   else if (palette->epoch < 0 || self->hides_roles)
     band.tint = QUO_TINT_NEUTRAL;
   band.line_tint = band.tint;
-  band.is_tag = band.kind == QUO_BAND_NAMED;
   if (band.text != NULL)
     band.width = quo_figure_text_width (self, QUO_FONT_SMALL_STRONG, band.text)
                  + (band.kind == QUO_BAND_LEADING || band.kind == QUO_BAND_DOWN ? 30 : 14);
@@ -76,12 +75,12 @@ begin_band (QuoFigureLayout *self, guint lane, guint moment, QuoFigureBand band)
   g_array_append_val (self->bands, band);
 }
 
-/* A role needs no name if every node has it at the start, or if only its term changes. A name
+/* A role needs no name if every node has it at the start and no other role goes without one. A name
  * keeps clear of a crash's cross. */
 static void
 tidy_names (QuoFigureLayout *self)
 {
-  gboolean is_common = TRUE;
+  gboolean is_common = TRUE, is_constant = TRUE;
   const char *text = NULL;
 
   for (guint i = 0; i < self->bands->len; i++)
@@ -90,24 +89,18 @@ tidy_names (QuoFigureLayout *self)
 
       if (band->kind == QUO_BAND_DOWN && band->start > 0 && band[-1].text != NULL)
         band[-1].width += 9;
-      /* After a tag, a candidate would look like a follower of its term. */
-      if (self->story->palette->epoch >= 0 && band->start > 0 && band[-1].kind == QUO_BAND_NAMED
-          && band->kind != QUO_BAND_NAMED && band->kind != QUO_BAND_DOWN)
-        band[-1].is_tag = FALSE;
-      if (self->story->palette->epoch >= 0 && band->start > 0 && band->end + 1 == self->moments->len
-          && band[-1].kind == QUO_BAND_PLAIN)
-        band->is_tag = FALSE;
       if (band->start > 0 || band->kind == QUO_BAND_DOWN || band->kind == QUO_BAND_PAUSED)
         continue;
       is_common &= band->kind == QUO_BAND_NAMED && (text == NULL || band->text == text);
       text = band->text;
     }
+  for (guint i = 0; i < self->bands->len; i++)
+    is_constant &= QUO_FIGURE_BAND (self, i)->kind != QUO_BAND_PLAIN;
   for (guint i = self->bands->len; !self->shows_values && i-- > 0;)
     {
       QuoFigureBand *band = QUO_FIGURE_BAND (self, i);
 
-      if (band->kind == QUO_BAND_NAMED
-          && (band->start == 0 ? is_common : band[-1].text == band->text))
+      if (band->kind == QUO_BAND_NAMED && is_common && band->text == text && is_constant)
         {
           band->kind = QUO_BAND_PLAIN;
           band->text = NULL;

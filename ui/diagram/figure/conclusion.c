@@ -5,9 +5,9 @@
 #include "diagram/figure/figure.h"
 
 #include "check/explanation.h"
+#include "diagram/figure/outcome.h"
 #include "diagram/figure/sentences.h"
 #include "diagram/history/workload-check.h"
-#include "diagram/shared/trace-index.h"
 #include "scenario/focus.h"
 #include "sim/caps.h"
 #include "sim/display-names.h"
@@ -195,7 +195,8 @@ model_text (QuoRun *run)
                                                                     : QUO_MODEL_LINEARIZABLE,
                      NULL, -1, &options);
 
-  return verdict->kind == QUO_VERDICT_HOLDS && verdict->n_checked > 0 ? verdict_text (verdict)
+  /* One operation alone has every order. */
+  return verdict->kind == QUO_VERDICT_HOLDS && verdict->n_checked > 1 ? verdict_text (verdict)
                                                                       : NULL;
 }
 
@@ -232,95 +233,15 @@ is_as_expected (QuoRun *run, const QuoView *view)
   return is_expected;
 }
 
-/* Returns the first event after @fault at which a node begins to lead, or QUO_NO_EVENT. */
-static guint32
-find_takeover (QuoTraceIndex *index, guint32 fault, gint64 *ret_role)
-{
-  QuoTrace *trace = quo_trace_index_trace (index);
-  const QuoPalette *palette = quo_trace_index_palette (index);
-  guint32 first = QUO_NO_EVENT;
-
-  for (guint node = 0; quo_figure_has_leaders (palette) && node < quo_trace_n_nodes (trace); node++)
-    {
-      guint n;
-      const QuoRoleSpan *spans = quo_trace_index_spans (index, node, quo_trace_length (trace), &n);
-
-      for (guint i = 1; i < n; i++)
-        if (spans[i].event > fault && spans[i].event < first
-            && quo_palette_is_leading (palette, spans[i].role)
-            && !quo_palette_is_leading (palette, spans[i - 1].role))
-          {
-            first = spans[i].event;
-            *ret_role = spans[i].role;
-          }
-    }
-  return first;
-}
-
-/* Returns the first note after @fault of the kind of warning that appears last. */
-static guint32
-find_reaction (QuoTrace *trace, guint32 fault)
-{
-  gboolean is_seen[256] = { FALSE };
-  guint32 last = QUO_NO_EVENT;
-
-  for (guint32 i = fault + 1;
-       i < quo_trace_length (trace) && quo_trace_kind (trace, i) != QUO_EVENT_CRASH; i++)
-    {
-      QuoEvent note;
-
-      if (quo_trace_kind (trace, i) != QUO_EVENT_NOTE)
-        continue;
-      quo_trace_read (trace, i, &note);
-      if (quo_trace_declaration (trace)->notes[note.what].tone >= QUO_TONE_WARN
-          && !is_seen[note.what % 256])
-        last = i;
-      is_seen[note.what % 256] = TRUE;
-    }
-  return last;
-}
-
-/* Returns how the cluster answers its first crash, or NULL. */
-static char *
-reaction_text (QuoRun *run)
-{
-  QuoTrace *trace = quo_run_trace (run);
-  g_autoptr (QuoTraceIndex) index = quo_trace_index_new (trace);
-  guint n;
-  const guint32 *crashes = quo_trace_index_marks (index, QUO_EVENT_CRASH, &n);
-  gint64 role = 0;
-
-  if (n == 0)
-    return NULL;
-
-  guint32 takeover = find_takeover (index, crashes[0], &role);
-  guint32 event = takeover != QUO_NO_EVENT ? takeover : find_reaction (trace, crashes[0]);
-  char buffer[32];
-
-  if (event == QUO_NO_EVENT || (n > 1 && crashes[1] < event))
-    return NULL;
-
-  g_autofree char *delay
-    = quo_time_format_short (quo_trace_time (trace, event) - quo_trace_time (trace, crashes[0]), 3);
-  g_autofree char *sentence
-    = takeover != QUO_NO_EVENT
-        ? quo_figure_takeover_sentence (trace, quo_trace_index_palette (index), event, role)
-        : quo_figure_event_sentence (trace, event);
-
-  /* Translators: a duration, a node, and a sentence such as “S1 becomes leader.” */
-  return g_strdup_printf (_ ("%s after %s crashes, %s"), delay,
-                          quo_trace_label (trace, quo_trace_node (trace, crashes[0]), buffer),
-                          sentence);
-}
-
+/* Returns what happens in a run that has no problem, followed by its verdict. */
 static char *
 outcome_text (QuoRun *run)
 {
-  g_autofree char *reaction = reaction_text (run), *verdict = model_text (run);
+  g_autofree char *outcome = quo_figure_outcome (run), *verdict = model_text (run);
 
-  if (reaction == NULL)
+  if (outcome == NULL)
     return verdict != NULL ? g_steal_pointer (&verdict) : invariants_text (run);
-  return g_strjoin (" ", reaction, verdict, NULL);
+  return g_strjoin (" ", outcome, verdict, NULL);
 }
 
 static char *

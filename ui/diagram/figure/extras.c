@@ -4,6 +4,7 @@
 
 #include "diagram/figure/chooser.h"
 
+#include "diagram/shared/lookup.h"
 #include "sim/describe.h"
 
 #include <string.h>
@@ -15,6 +16,9 @@
 /* More messages of these kinds are not drawn one by one. */
 #define REMAINDER_MAX 4
 #define EFFECTS_MAX   10
+
+/* The causes of roles are added until so many do not fit. */
+#define FAILURES_MAX 3
 
 /* A message alone says little: its exchange shows what caused it and what it caused. */
 void
@@ -70,7 +74,7 @@ is_focused (const QuoChooser *self, guint32 event)
   return FALSE;
 }
 
-/* Whether a drawn read returns what the operation @call writes, or a caption mentions it. */
+/* Whether a drawn read returns what the operation @call writes. */
 static gboolean
 is_read_later (const QuoChooser *self, guint32 call)
 {
@@ -110,6 +114,7 @@ quo_chooser_add_background (QuoChooser *self)
 
       if (event >= end || quo_chooser_is_picked (self, event, QUO_LEVEL_SUBJECT)
           || (!is_call && quo_trace_kind (story->trace, event) != QUO_EVENT_SKEW)
+          || (is_call && is_focused (self, event) && !is_read_later (self, event))
           || (is_call && event < first
               && (is_focused (self, event) || !is_read_later (self, event)
                   || n_earlier++ >= EARLIER_MAX)))
@@ -174,6 +179,49 @@ find_trigger (const QuoStory *story, guint32 event)
   return quo_trace_kind (story->trace, step) == QUO_EVENT_DELIVER
            ? quo_trace_cause (story->trace, step)
            : QUO_NO_EVENT;
+}
+
+/* Returns the first change of a drawn node's role from @first on, or QUO_NO_EVENT. */
+static guint32
+next_role_change (const QuoChooser *self, guint32 first)
+{
+  guint32 next = QUO_NO_EVENT;
+
+  for (guint lane = 0; lane < self->figure->participants->len; lane++)
+    {
+      guint n;
+      const QuoRoleSpan *spans
+        = quo_trace_index_spans (self->story->index,
+                                 g_array_index (self->figure->participants, guint, lane),
+                                 self->story->end, &n);
+      guint i = quo_count_before (spans, n, sizeof *spans, first);
+
+      while (i < n && (i == 0 || spans[i].role == spans[i - 1].role))
+        i++;
+      next = i < n ? MIN (next, spans[i].event) : next;
+    }
+  return next;
+}
+
+/* Where no author has chosen the messages, a change of role is drawn with its cause. */
+static void
+add_role_causes (QuoChooser *self)
+{
+  guint32 end = self->figure->end;
+  guint n_failures = 0;
+
+  if (self->story->is_narrated || self->figure->hides_roles)
+    return;
+  for (guint32 event = next_role_change (self, self->figure->first);
+       event < end && n_failures < FAILURES_MAX; event = next_role_change (self, event + 1))
+    {
+      guint32 send = find_trigger (self->story, event);
+
+      if (send == QUO_NO_EVENT || send < self->figure->first)
+        continue;
+      quo_chooser_pick (self, send);
+      n_failures += quo_chooser_keep_or_undo (self) ? 0 : 1;
+    }
 }
 
 static gboolean
@@ -301,6 +349,7 @@ void
 quo_chooser_add_extras (QuoChooser *self)
 {
   add_effects (self);
+  add_role_causes (self);
   add_exchanges (self);
   add_notes (self);
   add_context (self);

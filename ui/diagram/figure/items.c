@@ -4,6 +4,7 @@
 
 #include "diagram/figure/layout.h"
 
+#include "base/shorten.h"
 #include "diagram/figure/sentences.h"
 #include "diagram/shared/lookup.h"
 #include "diagram/shared/wrap.h"
@@ -15,14 +16,32 @@
 #define OPERATION_WIDTH_MAX 640.0
 #define LABEL_WIDTH_MAX     330.0
 
+/* Such a text is tried at this length, and then at shorter ones. */
+#define LETTERS_MAX  160
+#define LETTERS_STEP 8
+
 /* A label of an event that is wider than this may take two lines. */
 #define ONE_LINE_WIDTH 110.0
 
 static const char *
 keep_fitted (QuoFigureLayout *self, const char *text, double width)
 {
+  g_autofree char *shorter = g_strdup (text);
+
+  /* A list says how many items it leaves out. */
+  for (guint n = (guint) MIN (g_utf8_strlen (text, -1), LETTERS_MAX);
+       n > 2 * LETTERS_STEP && quo_figure_text_width (self, QUO_FONT_SMALL_STRONG, shorter) > width;
+       n -= LETTERS_STEP)
+    {
+      char *cut = quo_shorten_list (text, n - LETTERS_STEP);
+
+      if (cut == NULL)
+        continue;
+      g_free (shorter);
+      shorter = cut;
+    }
   return quo_figure_keep (self, quo_metrics_fit (self->story->metrics, QUO_FONT_SMALL_STRONG, 0,
-                                                 text, width));
+                                                 shorter, width));
 }
 
 static gboolean

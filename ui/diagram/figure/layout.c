@@ -286,6 +286,19 @@ is_told (const QuoStory *story, guint32 border, guint32 next, guint32 step)
   return FALSE;
 }
 
+/* Whether @step has the violation, or the last event of a derived beat after @border. */
+static gboolean
+concludes_beat (const QuoStory *story, guint32 border, guint32 step)
+{
+  for (guint i = 0; i < story->beats->len; i++)
+    if (quo_story_beat (story, i)->is_derived && quo_story_beat (story, i)->end > border
+        && quo_story_moment (story, quo_story_beat (story, i)->end - 1) == step)
+      return TRUE;
+  return story->problem != NULL && story->problem->event >= border
+         && story->problem->event < story->end
+         && quo_story_moment (story, story->problem->event) == step;
+}
+
 /* Whether a step that comes after the narration's time still belongs to the phase before. A
  * caption that tells of a message also covers its arrival, and what follows at once, up to the
  * first event that the next caption tells of. */
@@ -301,7 +314,7 @@ continues_phase (const QuoFigureLayout *self,
   guint32 cause = quo_trace_cause (story->trace, step);
   gboolean has_later = FALSE;
 
-  if (step >= next)
+  if (step >= next || concludes_beat (story, border, step))
     return FALSE;
   if (self->shows_values && step < first_exchange (story, border, next)
       && !is_told (story, border, next, step))

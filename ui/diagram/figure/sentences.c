@@ -221,6 +221,22 @@ operation_sentence (QuoTrace *trace, const QuoEvent *call, const char *client)
   return g_strdup_printf (_ ("%s completes “%s”."), client, label);
 }
 
+/* Returns how long the operation @call takes. */
+char *
+quo_figure_stall_sentence (QuoTrace *trace, guint32 call)
+{
+  guint32 end = quo_trace_peer (trace, call);
+  g_autofree char *label = quo_figure_operation_label (trace, call, end);
+  g_autofree char *duration
+    = quo_time_format_short (quo_trace_time (trace, end) - quo_trace_time (trace, call), 3);
+  char buffer[32];
+
+  /* Translators: a client, a duration, and an operation such as “write x = 1”. */
+  return g_strdup_printf (_ ("%s has waited %s for “%s”."),
+                          quo_trace_label (trace, quo_trace_node (trace, call), buffer), duration,
+                          label);
+}
+
 /* Returns NULL unless the nodes form two groups. */
 static char *
 partition_sentence (QuoTrace *trace, const QuoEvent *event)
@@ -273,8 +289,8 @@ links_sentence (QuoTrace *trace, const QuoEvent *event)
 }
 
 /* Whether the label of a note begins with a verb of which its node is the subject. */
-static gboolean
-is_predicate (QuoTrace *trace, const QuoEvent *note)
+gboolean
+quo_figure_is_predicate (QuoTrace *trace, const QuoEvent *note)
 {
   const char *label = quo_trace_declaration (trace)->notes[note->what].label;
   gsize length = label != NULL ? strspn (label, "abcdefghijklmnopqrstuvwxyz") : 0;
@@ -341,7 +357,7 @@ quo_figure_event_sentence (QuoTrace *trace, guint32 index)
   if (event.kind == QUO_EVENT_COMMAND)
     /* Translators: a node and a command of the script, such as “promote”. */
     return g_strdup_printf (_ ("%s gets the command “%s”."), who, label);
-  if (event.kind == QUO_EVENT_NOTE && is_predicate (trace, &event))
+  if (event.kind == QUO_EVENT_NOTE && quo_figure_is_predicate (trace, &event))
     /* Translators: a node and what it does, as in “S1 suspects S2.” */
     return g_strdup_printf (C_ ("caption", "%s %s."), who, label);
   /* Translators: a node and what happens there, as in “S1: the lease expires.” */

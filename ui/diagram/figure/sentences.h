@@ -16,11 +16,13 @@ char *quo_figure_bind_values (const char *text);
 char *quo_figure_operation_label (QuoTrace *trace, guint32 invoke, guint32 end);
 char *quo_figure_role_label (QuoTrace *trace, const QuoPalette *palette, gint64 role, gint64 epoch);
 char *quo_figure_event_label (QuoTrace *trace, guint32 index);
+gboolean quo_figure_is_predicate (QuoTrace *trace, const QuoEvent *note);
 gboolean quo_figure_has_leaders (const QuoPalette *palette);
 char *quo_figure_takeover_sentence (QuoTrace *trace,
                                     const QuoPalette *palette,
                                     guint32 event,
                                     gint64 role);
+char *quo_figure_stall_sentence (QuoTrace *trace, guint32 call);
 char *quo_figure_event_sentence (QuoTrace *trace, guint32 index);
 
 G_END_DECLS

@@ -4,6 +4,7 @@
 
 #include "diagram/figure/story-private.h"
 
+#include "diagram/figure/outcome.h"
 #include "diagram/figure/sentences.h"
 #include "scenario/focus.h"
 #include "sim/describe.h"
@@ -323,8 +324,22 @@ find_decisive (QuoStory *self)
     self->onset++;
   if (self->onset == self->beats->len)
     self->onset = 0;
-  if (!self->is_narrated || !find_conclusive (self))
+  if (self->reaction < self->end)
+    self->decisive = beat_of (self, self->reaction);
+  else if (!self->is_narrated || !find_conclusive (self))
     self->decisive = self->onset;
+}
+
+/* The figure shows the crash and the answer that its conclusion tells of. */
+static void
+follow_reaction (QuoStory *self)
+{
+  QuoReaction reaction = quo_figure_find_reaction (self->index);
+
+  if (reaction.event >= self->end || reaction.crash < self->first)
+    return;
+  self->reaction = reaction.event;
+  g_array_append_val (self->essential, reaction.crash);
 }
 
 static void
@@ -363,6 +378,7 @@ quo_story_init (QuoStory *self,
     .values = g_array_new (FALSE, FALSE, sizeof (QuoStoredValue)),
     .texts = g_string_chunk_new (256),
     .missed = QUO_NO_EVENT,
+    .reaction = QUO_NO_EVENT,
     .widths = g_hash_table_new_full (g_str_hash, g_str_equal, g_free, NULL),
   };
   g_array_set_clear_func (self->beats, clear_beat);
@@ -378,6 +394,8 @@ quo_story_init (QuoStory *self,
   /* A playground's steps are instructions. */
   if (!self->is_narrated)
     g_array_set_size (self->beats, 0);
+  if (!self->is_narrated && self->problem == NULL && quo_run_scenario (run) != NULL)
+    follow_reaction (self);
   if (self->is_narrated)
     complete_narration (self);
   else

@@ -6,6 +6,7 @@
 
 #include "diagram/figure/sentences.h"
 #include "diagram/shared/lookup.h"
+#include "sim/trace-annotations.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -14,6 +15,9 @@
 
 /* A run without faults shows this many operations. */
 #define OPERATIONS_MAX 4
+
+/* An operation that takes as long as so many messages is stalled. */
+#define STALL_FLIGHTS 20
 
 /* An event that deserves a caption. */
 typedef struct
@@ -300,6 +304,9 @@ find_headlines (const QuoStory *self)
   g_array_sort (headlines, compare_headlines);
   if (self->problem == NULL)
     add_episode (self, headlines);
+  if (self->reaction < self->end && !has_headline (headlines, self->reaction))
+    add_headline (self, headlines, self->reaction,
+                  quo_trace_kind (self->trace, self->reaction) != QUO_EVENT_NOTE);
   if (headlines->len == 0)
     add_exchanges (self, headlines, QUO_LEVEL_CONTEXT);
   if (headlines->len == 0)
@@ -317,9 +324,26 @@ is_deposed (const QuoStory *self, guint32 event)
   return !quo_palette_is_leading (self->palette, span.role);
 }
 
+/* Whether @event calls an update that succeeds, but only after a long time. */
+static gboolean
+is_stalled (const QuoStory *self, guint32 event)
+{
+  QuoEvent call, result;
+
+  quo_trace_read (self->trace, event, &call);
+  if (call.kind != QUO_EVENT_INVOKE || call.what == QUO_OP_READ || call.peer == QUO_NO_EVENT
+      || self->problem != NULL || quo_trace_step_length (self->trace) > 0)
+    return FALSE;
+  quo_trace_read (self->trace, call.peer, &result);
+  return result.what == QUO_STATUS_OK
+         && result.time - call.time > STALL_FLIGHTS * quo_trace_index_typical_flight (self->index);
+}
+
 static char *
 headline_text (const QuoStory *self, const Headline *headline)
 {
+  if (is_stalled (self, headline->event))
+    return quo_figure_stall_sentence (self->trace, headline->event);
   if (!headline->is_leadership)
     return quo_figure_event_sentence (self->trace, headline->event);
 
@@ -378,7 +402,7 @@ quo_story_add_turning_points (QuoStory *self)
   for (guint i = 0; i < headlines->len; i++)
     {
       if ((i + BEATS_AROUND < middle || i > middle + BEATS_AROUND)
-          && !quo_story_is_essential (self, all[i].event))
+          && !quo_story_is_essential (self, all[i].event) && all[i].event != self->reaction)
         continue;
       if (i > 0 && repeats (self, &all[i - 1], &all[i]))
         continue;
@@ -386,6 +410,9 @@ quo_story_add_turning_points (QuoStory *self)
       g_autofree char *text = headline_text (self, &all[i]);
 
       if (quo_story_is_fault (self, all[i].event) && g_strcmp0 (text, fault) == 0)
+        continue;
+      if (self->beats->len > 0
+          && g_str_equal (text, quo_story_beat (self, self->beats->len - 1)->text))
         continue;
       if (quo_story_is_fault (self, all[i].event))
         fault = g_string_chunk_insert (self->texts, text);

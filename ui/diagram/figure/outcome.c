@@ -1,0 +1,231 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "diagram/figure/outcome.h"
+
+#include "diagram/figure/sentences.h"
+#include "sim/describe.h"
+
+#include <glib/gi18n-lib.h>
+
+/* The final states of more nodes are not listed. */
+#define LISTED_MAX 8
+
+/* So many crashes are searched for one that has an answer. */
+#define CRASHES_MAX 8
+
+/* Returns the first event from @first on at which a node begins to lead, or QUO_NO_EVENT. */
+static guint32
+find_takeover (QuoTraceIndex *index, guint32 first)
+{
+  QuoTrace *trace = quo_trace_index_trace (index);
+  const QuoPalette *palette = quo_trace_index_palette (index);
+  guint32 takeover = QUO_NO_EVENT;
+
+  for (guint node = 0; node < quo_trace_n_nodes (trace); node++)
+    {
+      guint n;
+      const QuoRoleSpan *spans = quo_trace_index_spans (index, node, quo_trace_length (trace), &n);
+
+      for (guint i = 1; i < n && spans[i].event < takeover; i++)
+        if (spans[i].event >= first && spans[i].life == QUO_LIFE_UP
+            && quo_palette_is_leading (palette, spans[i].role)
+            && !quo_palette_is_leading (palette, spans[i - 1].role))
+          takeover = spans[i].event;
+    }
+  return takeover;
+}
+
+static gboolean
+names_node (QuoTrace *trace, const QuoEvent *note, guint node)
+{
+  for (guint i = 0; i < note->n_values; i++)
+    if (quo_trace_declaration (trace)->notes[note->what].fields[i].type == QUO_TYPE_NODE
+        && note->values[i] == node)
+      return TRUE;
+  return FALSE;
+}
+
+/* Of the warnings about a crashed node while it is down, returns the first of the kind that appears
+ * last: the node is suspected before it is declared failed. */
+static guint32
+find_detection (QuoTrace *trace, guint32 crash)
+{
+  guint node = quo_trace_node (trace, crash);
+  gboolean is_seen[256] = { FALSE };
+  guint32 last = QUO_NO_EVENT;
+
+  for (guint32 i = crash + 1; i < quo_trace_length (trace); i++)
+    {
+      QuoEvent note;
+
+      if (quo_trace_kind (trace, i) == QUO_EVENT_RESTART && quo_trace_node (trace, i) == node)
+        break;
+      if (quo_trace_kind (trace, i) != QUO_EVENT_NOTE)
+        continue;
+      quo_trace_read (trace, i, &note);
+      if (quo_trace_declaration (trace)->notes[note.what].tone < QUO_TONE_WARN
+          || is_seen[note.what % 256] || !names_node (trace, &note, node)
+          || !quo_figure_is_predicate (trace, &note))
+        continue;
+      is_seen[note.what % 256] = TRUE;
+      last = i;
+    }
+  return last;
+}
+
+/* A crash is answered by a new leader if the node was leading, or else by its detection. */
+QuoReaction
+quo_figure_find_reaction (QuoTraceIndex *index)
+{
+  QuoTrace *trace = quo_trace_index_trace (index);
+  const QuoPalette *palette = quo_trace_index_palette (index);
+  QuoReaction reaction = { .event = QUO_NO_EVENT };
+  guint n;
+  const guint32 *crashes = quo_trace_index_marks (index, QUO_EVENT_CRASH, &n);
+
+  for (guint i = 0; i < MIN (n, CRASHES_MAX) && reaction.event == QUO_NO_EVENT; i++)
+    {
+      QuoRoleSpan span
+        = quo_trace_index_span_at (index, quo_trace_node (trace, crashes[i]), crashes[i]);
+
+      reaction.crash = crashes[i];
+      reaction.is_takeover
+        = quo_figure_has_leaders (palette) && quo_palette_is_leading (palette, span.role);
+      reaction.event = reaction.is_takeover ? find_takeover (index, crashes[i])
+                                            : find_detection (trace, crashes[i]);
+    }
+  return reaction;
+}
+
+static char *
+takeover_sentence (QuoTraceIndex *index, guint32 event)
+{
+  QuoTrace *trace = quo_trace_index_trace (index);
+  QuoRoleSpan span = quo_trace_index_span_at (index, quo_trace_node (trace, event), event + 1);
+
+  return quo_figure_takeover_sentence (trace, quo_trace_index_palette (index), event, span.role);
+}
+
+static char *
+reaction_text (QuoTraceIndex *index)
+{
+  QuoTrace *trace = quo_trace_index_trace (index);
+  QuoReaction reaction = quo_figure_find_reaction (index);
+  char buffer[32];
+
+  if (reaction.event == QUO_NO_EVENT)
+    return NULL;
+
+  g_autofree char *delay = quo_time_format_short (quo_trace_time (trace, reaction.event)
+                                                    - quo_trace_time (trace, reaction.crash),
+                                                  3);
+  g_autofree char *sentence = reaction.is_takeover
+                                ? takeover_sentence (index, reaction.event)
+                                : quo_figure_event_sentence (trace, reaction.event);
+
+  /* Translators: a duration, a node, and a sentence such as “S1 becomes leader.” */
+  return g_strdup_printf (_ ("%s after %s crashes, %s"), delay,
+                          quo_trace_label (trace, quo_trace_node (trace, reaction.crash), buffer),
+                          sentence);
+}
+
+/* Returns how many operations succeed, or NULL if none ends. */
+static char *
+operations_text (QuoTraceIndex *index)
+{
+  QuoTrace *trace = quo_trace_index_trace (index);
+  guint n, n_ended = 0, n_ok = 0;
+  const guint32 *calls = quo_trace_index_marks (index, QUO_EVENT_INVOKE, &n);
+
+  for (guint i = 0; i < n; i++)
+    if (quo_trace_peer (trace, calls[i]) != QUO_NO_EVENT)
+      {
+        QuoEvent result;
+
+        quo_trace_read (trace, quo_trace_peer (trace, calls[i]), &result);
+        n_ended++;
+        n_ok += result.what == QUO_STATUS_OK ? 1 : 0;
+      }
+  if (n_ended == 0)
+    return NULL;
+  if (n_ok == n_ended)
+    return g_strdup (_ ("No operation fails."));
+  /* Translators: the operations that succeed, and all that end. */
+  return g_strdup_printf (ngettext ("Clients see %u of %u operation succeed.",
+                                    "Clients see %u of %u operations succeed.", n_ended),
+                          n_ok, n_ended);
+}
+
+static const char *
+final_state (QuoTraceIndex *index, guint node)
+{
+  QuoRoleSpan span
+    = quo_trace_index_span_at (index, node, quo_trace_length (quo_trace_index_trace (index)));
+
+  if (span.life != QUO_LIFE_UP)
+    return span.life == QUO_LIFE_DOWN ? _ ("crashed") : _ ("paused");
+  return quo_palette_role_id (quo_trace_index_palette (index), span.role);
+}
+
+/* Returns the nodes by their last role, or NULL if none is in another role than at the start. */
+static char *
+states_text (QuoTraceIndex *index)
+{
+  QuoTrace *trace = quo_trace_index_trace (index);
+  const QuoPalette *palette = quo_trace_index_palette (index);
+  guint n = quo_trace_n_nodes (trace);
+  g_autoptr (GString) text = g_string_new (NULL);
+  gboolean is_listed[LISTED_MAX] = { FALSE }, has_changed = FALSE;
+
+  for (guint node = 0; n <= LISTED_MAX && node < n; node++)
+    {
+      const char *state = final_state (index, node), *separator = " (";
+      guint n_spans;
+      const QuoRoleSpan *spans
+        = quo_trace_index_spans (index, node, quo_trace_length (trace), &n_spans);
+
+      if (state == NULL)
+        return NULL;
+      for (guint i = 0; i < n_spans; i++)
+        if (quo_trace_time (trace, spans[i].event) > 0)
+          {
+            has_changed |= spans[n_spans - 1].role
+                           != (i > 0 ? spans[i - 1].role
+                                     : palette->declaration->fields[palette->role].initial);
+            break;
+          }
+      if (is_listed[node])
+        continue;
+      g_string_append_printf (text, "%s%s", text->len > 0 ? ", " : "", state);
+      for (guint other = node; other < n; other++)
+        if (g_strcmp0 (final_state (index, other), state) == 0)
+          {
+            g_string_append (text, separator);
+            quo_describe_participant (trace, other, text);
+            is_listed[other] = TRUE;
+            separator = ", ";
+          }
+      g_string_append_c (text, ')');
+    }
+  /* Translators: %s is a list such as “crashed (C), committed (P1, P2)”. */
+  return has_changed ? g_strdup_printf (_ ("Final states: %s."), text->str) : NULL;
+}
+
+/**
+ * quo_figure_outcome:
+ *
+ * The outcome is the answer to a crash, or else the success of the operations, or else the states
+ * in which the nodes end.
+ *
+ * Returns: (transfer full) (nullable): a translated sentence
+ */
+char *
+quo_figure_outcome (QuoRun *run)
+{
+  g_autoptr (QuoTraceIndex) index = quo_trace_index_new (quo_run_trace (run));
+  char *text = reaction_text (index);
+
+  if (text == NULL)
+    text = operations_text (index);
+  return text != NULL ? text : states_text (index);
+}
