@@ -235,6 +235,62 @@ count_red_texts (const Figure *self, const char *words)
 }
 
 static void
+conclusion_follows_from_the_crash (void)
+{
+  static const struct
+  {
+    const char *scenario;
+    const char *said[2];
+    const char *omitted;
+  } cases[] = {
+    { "'protocol': 'bully', 'nodes': ['A', 'B', 'C', 'D'], 'until': '2s', 'script': ["
+      "{'at': '500ms', 'do': 'crash', 'node': 'D'}]",
+      { "after D crashes, C becomes leader.", "C becomes leader. " },
+      "Final states" },
+    /* A node that never led has no successor. */
+    { "'protocol': 'raft', 'nodes': ['A', 'B', 'C'], 'until': '1s', 'script': ["
+      "{'at': '1ms', 'do': 'crash', 'node': 'C'}]",
+      { "Final states: ", "crashed (C)." },
+      "after C crashes" },
+    { "'protocol': 'two-phase-commit', 'nodes': ['T', 'A', 'B'], 'until': '2s', "
+      "'clients': [{'id': 'ann', 'at': 'T'}], 'script': ["
+      "{'at': '10ms', 'do': 'crash', 'node': 'B'},"
+      "{'at': '20ms', 'do': 'write', 'client': 'ann', 'key': 'x', 'value': '1'},"
+      "{'at': '900ms', 'do': 'restart', 'node': 'B'},"
+      "{'at': '1300ms', 'do': 'write', 'client': 'ann', 'key': 'x', 'value': '2'}]",
+      { "Clients see 1 of 2 operations succeed.", "B crashes." },
+      "after B crashes" },
+    /* The figure reaches as far as its conclusion. */
+    { "'protocol': 'swim', 'nodes': ['A', 'B', 'C', 'D'], 'until': '20s', 'script': ["
+      "{'at': '2s', 'do': 'cut', 'from': 'A', 'to': 'B'}, {'at': '5s', 'do': 'crash', 'node': 'D'}]",
+      { "s after D crashes, ", "D crashes. " },
+      "Final states" },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *text = g_strdup_printf ("{'quorate': 1, %s}", cases[i].scenario);
+      g_auto (Figure) figure = draw (run_text (text), (QuoPicture){ 0 });
+
+      assert_says (&figure, cases[i].said[0]);
+      assert_says (&figure, cases[i].said[1]);
+      assert_omits (&figure, cases[i].omitted);
+      if (strstr (text, "swim") != NULL)
+        g_assert_nonnull (strstr (figure.texts, "\ndeclares D failed\n"));
+    }
+}
+
+/* In a split vote, two servers stand in the first term, and one of them again in the second. */
+static void
+every_candidacy_is_named (void)
+{
+  g_auto (Figure) figure = draw (fixture_shipped ("raft-split-vote"), (QuoPicture){ 0 });
+  g_auto (GStrv) parts = g_strsplit (figure.texts, "\ncandidate", -1);
+
+  g_assert_cmpuint (g_strv_length (parts) - 1, ==, 3);
+}
+
+static void
 stale_read_has_its_operations (void)
 {
   g_auto (Figure) figure = draw (fixture_shipped ("raft-stale-read"), (QuoPicture){ 0 });
@@ -488,6 +544,8 @@ main (int argc, char **argv)
   g_test_add_func ("/figure/stale-read-of-a-workload-has-a-newer-write",
                    stale_read_of_a_workload_has_a_newer_write);
   g_test_add_func ("/figure/changed-run-loses-its-title", changed_run_loses_its_title);
+  g_test_add_func ("/figure/conclusion-follows-from-the-crash", conclusion_follows_from_the_crash);
+  g_test_add_func ("/figure/every-candidacy-is-named", every_candidacy_is_named);
   g_test_add_func ("/figure/parts-can-be-hidden", parts_can_be_hidden);
   g_test_add_func ("/figure/range-and-filter-limit-the-figure", range_and_filter_limit_the_figure);
   g_test_add_func ("/figure/small-page-warns", small_page_warns);

@@ -18,6 +18,9 @@
 /* The last sentence of a summary is too short to stand alone below this many characters. */
 #define SENTENCE_MIN 48
 
+/* More invariants are not listed. */
+#define INVARIANTS_MAX 4
+
 /* A history that nobody asked about is checked only within these limits. */
 #define OPERATIONS_MAX 5000
 #define STEPS_MAX      200000
@@ -211,7 +214,19 @@ invariants_text (QuoRun *run)
       || quo_sim_n_violations (quo_run_sim (run)) > 0
       || quo_declaration_find_use (declaration, QUO_USE_STAMP) >= 0)
     return NULL;
-  return g_strdup (_ ("This run violates none of the protocol's invariants."));
+
+  g_autoptr (GString) names = g_string_new (NULL);
+  guint n = 0;
+
+  for (; declaration->invariants[n].id != NULL; n++)
+    g_string_append_printf (names, "%s%s", n > 0 ? ", " : "",
+                            quo_display_name (declaration->invariants[n].id));
+  if (n > INVARIANTS_MAX)
+    return g_strdup (_ ("This run violates none of the protocol's invariants."));
+  /* Translators: %s is a list of invariants. */
+  return g_strdup_printf (ngettext ("This run preserves the invariant: %s.",
+                                    "This run preserves every invariant: %s.", n),
+                          names->str);
 }
 
 /* Whether the scenario's own conclusion may stand in for the run's problem, if there is one. */

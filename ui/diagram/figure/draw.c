@@ -256,13 +256,11 @@ draw_label (QuoFigureLayout *self, QuoScene *scene, const QuoFigureLabel *label)
                         label->target.x, label->target.y);
   if (label->anchor == QUO_ANCHOR_EVENT)
     {
-      const QuoFigureBand *band = quo_figure_band_at (self, label->lane, label->moment);
       double at = QUO_FIGURE_X (self, label->moment), lane = QUO_FIGURE_Y (self, label->lane);
 
       /* On a named band, the dot moves to the edge, clear of the name. */
       if (!label->is_inverse
-          && (band != NULL
-              || quo_trace_kind (self->story->trace, label->event) == QUO_EVENT_DISK_LOST))
+          && quo_figure_reach (self, label->lane, label->moment) > QUO_FIGURE_THIN)
         lane += y < lane ? -QUO_FIGURE_BAR : QUO_FIGURE_BAR;
       quo_scene_add_ellipse (scene, QUO_PEN (.style = pen.style, .paint = QUO_PAINT_FILL), at, lane,
                              3, 3);

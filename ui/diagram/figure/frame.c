@@ -77,6 +77,11 @@ quo_figure_band_at (const QuoFigureLayout *self, guint lane, guint moment)
 double
 quo_figure_reach (const QuoFigureLayout *self, guint lane, guint moment)
 {
+  /* The cross of a crash is as high as a band. */
+  for (guint i = 0; moment > 0 && i < self->bands->len; i++)
+    if (QUO_FIGURE_BAND (self, i)->kind == QUO_BAND_DOWN && QUO_FIGURE_BAND (self, i)->lane == lane
+        && QUO_FIGURE_BAND (self, i)->start == moment)
+      return QUO_FIGURE_BAR;
   return quo_figure_band_at (self, lane, moment) != NULL ? QUO_FIGURE_BAR : QUO_FIGURE_THIN;
 }
 

@@ -423,7 +423,8 @@ is_captioned (const QuoFigureLayout *self, guint32 event)
   return FALSE;
 }
 
-/* The second note of one kind in a step becomes the second line of the first one's label. */
+/* A note after a restart, or the second of one kind in a step, becomes the second line of the label
+ * before it. */
 static gboolean
 join_notes (QuoFigureLayout *self, const QuoFigureLabel *label)
 {
@@ -434,7 +435,8 @@ join_notes (QuoFigureLayout *self, const QuoFigureLabel *label)
 
   quo_trace_read (trace, last.event, &one);
   quo_trace_read (trace, label->event, &other);
-  if (one.kind != QUO_EVENT_NOTE || one.what != other.what || last.moment != label->moment
+  if ((one.kind != QUO_EVENT_RESTART && (one.kind != QUO_EVENT_NOTE || one.what != other.what))
+      || last.moment != label->moment
       || last.lane != label->lane || one.index == other.index || last.is_joined)
     return FALSE;
   last.is_joined = TRUE;
@@ -444,6 +446,21 @@ join_notes (QuoFigureLayout *self, const QuoFigureLabel *label)
   g_array_set_size (self->labels, self->labels->len - 1);
   quo_figure_add_label (self, &last);
   return TRUE;
+}
+
+/* Whether @text ends with the value that begins at the dot of @label. */
+static gboolean
+repeats_value (const QuoFigureLayout *self, const QuoFigureLabel *label, const char *text)
+{
+  for (guint i = 0; self->shows_values && i < self->bands->len; i++)
+    {
+      const QuoFigureBand *band = QUO_FIGURE_BAND (self, i);
+
+      if (band->lane == label->lane && band->start == label->moment && band->text != NULL
+          && g_str_has_suffix (text, band->text))
+        return TRUE;
+    }
+  return FALSE;
 }
 
 /* Faults, violations and captioned events are always labelled, and others where there is room. */
@@ -477,7 +494,8 @@ add_event (QuoFigureLayout *self, const QuoEvent *event)
 
   g_autofree char *text = quo_figure_event_label (self->story->trace, event->index);
 
-  add_dot (self, &label, text);
+  if (!label.is_optional || !repeats_value (self, &label, text))
+    add_dot (self, &label, text);
 }
 
 static void

@@ -10,6 +10,9 @@
 /* The final states of more nodes are not listed. */
 #define LISTED_MAX 8
 
+/* A node that changes its role more often than this has no final one. */
+#define SETTLED_MAX 7
+
 /* So many crashes are searched for one that has an answer. */
 #define CRASHES_MAX 8
 
@@ -107,10 +110,9 @@ takeover_sentence (QuoTraceIndex *index, guint32 event)
 }
 
 static char *
-reaction_text (QuoTraceIndex *index)
+reaction_text (QuoTraceIndex *index, QuoReaction reaction)
 {
   QuoTrace *trace = quo_trace_index_trace (index);
-  QuoReaction reaction = quo_figure_find_reaction (index);
   char buffer[32];
 
   if (reaction.event == QUO_NO_EVENT)
@@ -167,7 +169,7 @@ final_state (QuoTraceIndex *index, guint node)
   return quo_palette_role_id (quo_trace_index_palette (index), span.role);
 }
 
-/* Returns the nodes by their last role, or NULL if none is in another role than at the start. */
+/* Returns the nodes by their last role, or NULL unless some of them settle in a new one. */
 static char *
 states_text (QuoTraceIndex *index)
 {
@@ -184,9 +186,9 @@ states_text (QuoTraceIndex *index)
       const QuoRoleSpan *spans
         = quo_trace_index_spans (index, node, quo_trace_length (trace), &n_spans);
 
-      if (state == NULL)
+      if (state == NULL || n_spans > SETTLED_MAX)
         return NULL;
-      for (guint i = 0; i < n_spans; i++)
+      for (guint i = 0; i < n_spans && spans[n_spans - 1].life == QUO_LIFE_UP; i++)
         if (quo_trace_time (trace, spans[i].event) > 0)
           {
             has_changed |= spans[n_spans - 1].role
@@ -214,8 +216,8 @@ states_text (QuoTraceIndex *index)
 /**
  * quo_figure_outcome:
  *
- * The outcome is the answer to a crash, or else the success of the operations, or else the states
- * in which the nodes end.
+ * The outcome is the answer to a crash, or else the success of the operations. A run without
+ * operations or a new leader ends with the states of its nodes.
  *
  * Returns: (transfer full) (nullable): a translated sentence
  */
@@ -223,9 +225,15 @@ char *
 quo_figure_outcome (QuoRun *run)
 {
   g_autoptr (QuoTraceIndex) index = quo_trace_index_new (quo_run_trace (run));
-  char *text = reaction_text (index);
+  QuoReaction reaction = quo_figure_find_reaction (index);
+  g_autofree char *answer = reaction_text (index, reaction), *operations = operations_text (index);
 
-  if (text == NULL)
-    text = operations_text (index);
-  return text != NULL ? text : states_text (index);
+  if (answer != NULL && (reaction.is_takeover || operations != NULL))
+    return g_steal_pointer (&answer);
+  if (operations != NULL)
+    return g_steal_pointer (&operations);
+
+  g_autofree char *states = states_text (index);
+
+  return answer != NULL ? g_strjoin (" ", answer, states, NULL) : g_steal_pointer (&states);
 }
