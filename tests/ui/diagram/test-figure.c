@@ -262,7 +262,8 @@ conclusion_follows_from_the_crash (void)
       "after B crashes" },
     /* The figure reaches as far as its conclusion. */
     { "'protocol': 'swim', 'nodes': ['A', 'B', 'C', 'D'], 'until': '20s', 'script': ["
-      "{'at': '2s', 'do': 'cut', 'from': 'A', 'to': 'B'}, {'at': '5s', 'do': 'crash', 'node': 'D'}]",
+      "{'at': '2s', 'do': 'cut', 'from': 'A', 'to': 'B'}, {'at': '5s', 'do': 'crash', 'node': "
+      "'D'}]",
       { "s after D crashes, ", "D crashes. " },
       "Final states" },
   };

@@ -436,8 +436,8 @@ join_notes (QuoFigureLayout *self, const QuoFigureLabel *label)
   quo_trace_read (trace, last.event, &one);
   quo_trace_read (trace, label->event, &other);
   if ((one.kind != QUO_EVENT_RESTART && (one.kind != QUO_EVENT_NOTE || one.what != other.what))
-      || last.moment != label->moment
-      || last.lane != label->lane || one.index == other.index || last.is_joined)
+      || last.moment != label->moment || last.lane != label->lane || one.index == other.index
+      || last.is_joined)
     return FALSE;
   last.is_joined = TRUE;
   last.head = last.line;

@@ -30,13 +30,18 @@ find_groups (const QuoFigureLayout *self)
 }
 
 static void
-append_group (QuoFigureLayout *self, GArray *all, const gint64 *groups, gint64 group, gboolean are_clients)
+append_group (QuoFigureLayout *self,
+              GArray *all,
+              const gint64 *groups,
+              gint64 group,
+              gboolean are_clients)
 {
   for (guint i = 0; i < all->len; i++)
     {
       guint participant = g_array_index (all, guint, i);
 
-      if (groups[participant] == group && (participant >= quo_trace_n_nodes (self->story->trace)) == are_clients)
+      if (groups[participant] == group
+          && (participant >= quo_trace_n_nodes (self->story->trace)) == are_clients)
         g_array_append_val (self->participants, participant);
     }
 }
@@ -55,7 +60,8 @@ order_by_groups (QuoFigureLayout *self, const gint64 *groups)
         guint first = g_array_index (all, guint, i);
         gboolean is_top = self->participants->len == 0;
 
-        if ((round == 0 && first >= quo_trace_n_nodes (self->story->trace)) || quo_figure_lane (self, first) != QUO_FIGURE_NONE)
+        if ((round == 0 && first >= quo_trace_n_nodes (self->story->trace))
+            || quo_figure_lane (self, first) != QUO_FIGURE_NONE)
           continue;
         append_group (self, all, groups, groups[first], is_top);
         append_group (self, all, groups, groups[first], !is_top);

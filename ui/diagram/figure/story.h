@@ -56,7 +56,7 @@ typedef struct
   guint n_keys;
   GStringChunk *texts;
   guint32 missed;     /* the write that a stale read lacks, or QUO_NO_EVENT */
-  guint32 reaction; /* the answer to a crash that concludes the run, or QUO_NO_EVENT */
+  guint32 reaction;   /* the answer to a crash that concludes the run, or QUO_NO_EVENT */
   GHashTable *widths; /* caches the narrowest column of each caption */
 } QuoStory;
 
