@@ -175,11 +175,12 @@ is_remark (const QuoStory *story, guint nth)
   return quo_story_beat (story, nth)->events->len == 0;
 }
 
-static void
-add_beats (QuoChooser *self)
+/* Adds the beats between the essential ones, faults first. Returns the first essential one. */
+static guint
+join_essentials (QuoChooser *self)
 {
   const QuoStory *story = self->story;
-  guint first = story->decisive, last = story->decisive;
+  guint first = story->decisive;
 
   for (guint i = story->decisive; i-- > 0;)
     if (quo_story_beat (story, i)->is_essential && self->kept[i] != QUO_CAPTION_NONE)
@@ -190,6 +191,15 @@ add_beats (QuoChooser *self)
   for (guint i = story->decisive; i-- > first;)
     if (!is_remark (story, i))
       add_beat (self, i);
+  return first;
+}
+
+static void
+add_beats (QuoChooser *self)
+{
+  const QuoStory *story = self->story;
+  guint first = join_essentials (self), last = story->decisive;
+
   /* A conclusion needs what leads up to it, from the first fault on. */
   while (story->problem == NULL && first > story->onset
          && (is_remark (story, first - 1) || add_beat (self, first - 1)))

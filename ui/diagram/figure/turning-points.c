@@ -383,22 +383,25 @@ extend_last_beat (QuoStory *self, guint32 end, const char *text)
   beat->text = g_strconcat (before, " ", text, NULL);
 }
 
+/* Returns the first headline after the problem, or else the first fault. */
+static guint
+find_middle (const QuoStory *self, const Headline *all, guint n)
+{
+  for (guint i = 0; i < n; i++)
+    if (self->problem != NULL ? all[i].end > self->problem->event
+                              : quo_story_is_fault (self, all[i].event))
+      return i;
+  return self->problem != NULL ? n : 0;
+}
+
 void
 quo_story_add_turning_points (QuoStory *self)
 {
   g_autoptr (GArray) headlines = find_headlines (self);
   const Headline *all = (const Headline *) (gpointer) headlines->data;
   const char *fault = NULL; /* the caption of the last one */
-  guint middle = 0;
+  guint middle = find_middle (self, all, headlines->len);
 
-  if (self->problem != NULL)
-    while (middle < headlines->len && all[middle].end <= self->problem->event)
-      middle++;
-  else
-    while (middle < headlines->len && !quo_story_is_fault (self, all[middle].event))
-      middle++;
-  if (middle == headlines->len && self->problem == NULL)
-    middle = 0;
   for (guint i = 0; i < headlines->len; i++)
     {
       if ((i + BEATS_AROUND < middle || i > middle + BEATS_AROUND)

@@ -44,6 +44,19 @@ find_held_value (const QuoStory *self)
            : NULL;
 }
 
+static gboolean
+names_other_operation (const QuoStory *self)
+{
+  for (guint i = 0; i < self->problem->related->len; i++)
+    {
+      guint32 event = g_array_index (self->problem->related, guint32, i);
+
+      if (event != self->problem->invoke && quo_trace_kind (self->trace, event) == QUO_EVENT_INVOKE)
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* A stale read has two writes: the one that it returns, and the last that completed before it. A
  * verdict names them, but a warning or an invariant does not. */
 static void
@@ -70,15 +83,8 @@ add_writes (QuoStory *self)
   if (newest == QUO_NO_OPERATION || newest == source)
     return;
 
-  gboolean has_verdict = FALSE;
+  gboolean has_verdict = names_other_operation (self);
 
-  for (guint i = 0; i < self->problem->related->len; i++)
-    {
-      guint32 event = g_array_index (self->problem->related, guint32, i);
-
-      has_verdict |= event != self->problem->invoke
-                     && quo_trace_kind (self->trace, event) == QUO_EVENT_INVOKE;
-    }
   if (!has_verdict)
     add_essential (self, o->call_event[newest]);
   if (!has_verdict && source != QUO_NO_OPERATION)
