@@ -115,4 +115,6 @@ quo_fuzz_target (const char *data,
   for (guint i = 0; views[i] != NULL; i++)
     if (views[i]->is_offered (run) && (hash >> (i + 13)) & 1)
       check_view (run, views[i], hash, metrics);
+  if ((hash >> 12) & 1)
+    check_view (run, quo_diagram_class_find ("figure"), hash, metrics);
 }

@@ -88,14 +88,16 @@ add_loss (QuoFigureLayout *self, const QuoEvent *event, guint32 repair)
 {
   QuoFigureCut cut = { self->participants->len - 1, quo_figure_moment (self, event->index),
                        quo_figure_moment (self, repair), TRUE };
+  g_autofree char *text = quo_figure_event_label (self->story->trace, event->index);
   gboolean is_named = FALSE;
 
   for (guint i = 0; i < self->cuts->len; i++)
     is_named |= QUO_FIGURE_CUT (self, i)->is_loss;
   g_array_append_val (self->cuts, cut);
-  label_gap (self, event, cut.lane, quo_figure_event_label (self->story->trace, event->index))
-    ->is_optional
-    = is_named;
+  for (guint i = 0; i < self->labels->len; i++)
+    if (g_str_equal (QUO_FIGURE_LABEL (self, i)->head, text))
+      return;
+  label_gap (self, event, cut.lane, g_steal_pointer (&text))->is_optional = is_named;
 }
 
 /* Labels the changes that one action made, and returns how many they are. */
