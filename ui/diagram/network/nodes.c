@@ -527,24 +527,6 @@ find_room_for_two (QuoNetworkFrame *frame,
   return FALSE;
 }
 
-/* An update has the tint of its client, and a read that of the value that it has returned. */
-guint
-quo_network_operation_tint (QuoNetworkFrame *frame,
-                            guint            client,
-                            guint32          invoke)
-{
-  QuoTrace *trace = frame->self->trace;
-  QuoEvent call, end;
-
-  quo_trace_read (trace, invoke, &call);
-  if (call.what != QUO_OP_READ)
-    return quo_writers_client_tint (frame->self->writers, client);
-  if (call.peer == QUO_NO_EVENT || quo_trace_time (trace, call.peer) > frame->time)
-    return QUO_TINT_NEUTRAL;
-  quo_trace_read (trace, call.peer, &end);
-  return quo_writers_trace_tint (frame->self->writers, call.values[1], end.values[1]);
-}
-
 static void
 draw_operation (QuoNetworkFrame *frame,
                 guint            client,

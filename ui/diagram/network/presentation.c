@@ -101,6 +101,24 @@ told_mark (QuoNetworkFrame *frame,
   return g_strdup (asked->what == QUO_OP_READ ? _("✓ read") : _("✓ written"));
 }
 
+/* An update has the tint of its client, and a read that of the value that it has returned. */
+guint
+quo_network_operation_tint (QuoNetworkFrame *frame,
+                            guint            client,
+                            guint32          invoke)
+{
+  QuoTrace *trace = frame->self->trace;
+  QuoEvent call, end;
+
+  quo_trace_read (trace, invoke, &call);
+  if (call.what != QUO_OP_READ)
+    return quo_writers_client_tint (frame->self->writers, client);
+  if (call.peer == QUO_NO_EVENT || quo_trace_time (trace, call.peer) > frame->time)
+    return QUO_TINT_NEUTRAL;
+  quo_trace_read (trace, call.peer, &end);
+  return quo_writers_trace_tint (frame->self->writers, call.values[1], end.values[1]);
+}
+
 /**
  * quo_network_present_client:
  * @invoke: its latest operation, or %QUO_NO_EVENT
