@@ -18,7 +18,7 @@ static const char * const sources[] = {
 };
 
 static const char * const role_names[] = { "empty", "settled", "siblings", NULL };
-static const char * const role_labels[] = { N_("empty"), N_("no siblings"), N_("siblings") };
+static const char * const role_labels[] = { N_("empty"), N_("has a value"), N_("siblings") };
 static const char * const type_names[] = {
   "last-writer-wins", "multi-value", "g-counter", "pn-counter", "or-set", "rw-set",
   NULL

@@ -6,6 +6,7 @@
 #include "scenario/reader/reader-private.h"
 
 #include "sim/describe.h"
+#include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -83,10 +84,29 @@ scalar (const QuoJson *object,
 }
 
 /* The nth AppendEntries from C to A */
-static char *
-which_message (const QuoJson *message)
+/* Returns the name that the arrows of a message type have, or @id if it depends on the content. */
+static const char *
+message_name (const QuoDeclaration *declaration,
+              const char           *id)
 {
-  const char *kind = quo_reader_text (message, "kind", _("message"));
+  int kind = quo_declaration_find_message (declaration, id);
+  const QuoMessageSpec *spec = kind >= 0 ? quo_declaration_message (declaration, kind) : NULL;
+
+  if (spec == NULL || spec->label == NULL || *spec->label == '\0' ||
+      strchr (spec->label, '{') != NULL)
+    return id;
+  for (const QuoLabelCase *c = spec->cases; c != NULL && c->label != NULL; c++)
+    if (!g_str_has_prefix (c->label, spec->label))
+      return id;
+  return spec->label;
+}
+
+static char *
+which_message (const QuoDeclaration *declaration,
+               const QuoJson        *message)
+{
+  const char *id = quo_reader_text (message, "kind", NULL);
+  const char *kind = id != NULL ? message_name (declaration, id) : _("message");
   const char *from = quo_reader_text (message, "from", NULL);
   const char *to = quo_reader_text (message, "to", NULL);
   guint nth = (guint) quo_reader_int (message, "nth", 1);
@@ -287,7 +307,7 @@ base_text (QuoScenario   *self,
   const char *id = quo_reader_text (action, "do", "");
   const QuoJson *message = quo_json_get (action, "message");
   g_autofree char *node = who (quo_json_get (action, "node"));
-  g_autofree char *which = which_message (message);
+  g_autofree char *which = which_message (declaration, message);
   int command = quo_declaration_find_command (declaration, id);
 
   if (quo_reader_enum (quo_op_names, id) >= 0)
