@@ -6,6 +6,7 @@
 
 #include "common/sample.h"
 #include "export/defaults-private.h"
+#include "scene/finish.h"
 #include "scene/scene-private.h"
 #include "sim/describe.h"
 
@@ -214,6 +215,114 @@ client_stands_at_the_node_that_serves_it (void)
                      hypotf (alice.x - a.x, alice.y - a.y));
 }
 
+static gboolean
+has_text (QuoScene *scene, const char *part)
+{
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT
+        && strstr (quo_scene_get_text (scene, i), part) != NULL)
+      return TRUE;
+  return FALSE;
+}
+
+static void
+footnote_counts_the_future_that_is_drawn (void)
+{
+  static const char *const views[] = { "sequence", "space-time" };
+  g_autoptr (QuoRun) run = run_raft ();
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+
+  for (guint i = 0; i < G_N_ELEMENTS (views); i++)
+    {
+      g_autoptr (QuoDiagram) diagram
+        = quo_diagram_new (quo_diagram_class_find (views[i]), run, metrics);
+      g_autofree char *whole
+        = quo_picture_tally (diagram, &(QuoPicture){ .is_folded = TRUE, .is_whole = TRUE });
+      g_autofree char *moment
+        = quo_picture_tally (diagram, &(QuoPicture){ .is_folded = TRUE, .time = 1 });
+
+      g_assert_nonnull (whole);
+      g_assert_nonnull (moment);
+      g_assert_true (g_str_has_prefix (whole, moment));
+    }
+}
+
+/* S5 crashes at 80 ms, and is down until after 310 ms. */
+static void
+earlier_fault_leaves_only_its_state (void)
+{
+  static const char *const views[] = { "sequence", "space-time" };
+  const QuoPicture pictures[] = {
+    { .time = 441 * QUO_MILLISECOND },
+    { .is_whole = TRUE, .from = 300 * QUO_MILLISECOND, .to = 441 * QUO_MILLISECOND },
+  };
+  g_autoptr (QuoRun) run = fixture_shipped ("raft-figure-8-committed");
+  QuoTrace *trace = quo_run_trace (run);
+
+  for (guint k = 0; k < 4; k++)
+    {
+      g_autoptr (QuoScene) scene = draw (run, views[k / 2], pictures[k % 2]);
+
+      g_assert_true (has_text (scene, "crashed"));
+      for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+        {
+          guint64 id = quo_scene_get_id (scene, i);
+          guint32 event = (guint32) quo_thing_index (id);
+
+          if (quo_thing_kind (id) == QUO_THING_EVENT
+              && quo_trace_kind (trace, event) == QUO_EVENT_CRASH)
+            g_assert_cmpint (quo_trace_time (trace, event), >, 80 * QUO_MILLISECOND);
+        }
+    }
+}
+
+/* The stale read ends when the period of the step begins, and is not part of it. */
+static void
+card_needs_its_operation (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("causal-store-moved-client");
+  g_autoptr (QuoScene) later = draw (run, NULL, (QuoPicture){ .time = 521 * QUO_MILLISECOND });
+  g_autoptr (QuoScene) whole = draw (run, "sequence", (QuoPicture){ .is_whole = TRUE });
+
+  g_assert_false (has_text (later, "is violated"));
+  g_assert_true (has_text (whole, "is violated"));
+}
+
+static void
+message_in_flight_points_at_its_recipient (void)
+{
+  g_autoptr (QuoRun) run = run_raft ();
+  g_autoptr (QuoScene) scene
+    = draw (run, "sequence", (QuoPicture){ .time = 485 * QUO_MILLISECOND });
+  QuoTrace *trace = quo_run_trace (run);
+  QuoBox b = find_participant (scene, run, "B");
+  double reach = 0;
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    {
+      guint32 send = message_of (scene, trace, i, FALSE);
+      QuoBox box = quo_scene_get_bounds (scene, i);
+
+      if (send != QUO_NO_EVENT
+          && quo_trace_time (trace, quo_trace_peer (trace, send)) > 485 * QUO_MILLISECOND)
+        reach = MAX (reach, box.x + box.width);
+    }
+  g_assert_cmpfloat (reach, >, b.x);
+}
+
+static void
+action_names_a_message_as_its_arrow_does (void)
+{
+  g_autofree char *json = g_strdup (
+    "{'quorate': 1, 'protocol': 'replicated-register', 'until': '1s',"
+    " 'nodes': [{'id': 'A'}, {'id': 'B'}],"
+    " 'script': [{'at': '10ms', 'do': 'drop', 'message': {'kind': 'DotsDelta', 'to': 'B'}}]}");
+  g_autoptr (QuoRun) run = fixture_run (g_strdelimit (json, "'", '"'));
+  g_autofree char *text = quo_scenario_action_text (quo_run_scenario (run), 0);
+
+  g_assert_cmpstr (text, ==, "drop delta to B");
+}
+
 int
 main (int argc, char **argv)
 {
@@ -238,5 +347,14 @@ main (int argc, char **argv)
                    step_ends_with_what_could_refute_it);
   g_test_add_func ("/steps/client-stands-at-the-node-that-serves-it",
                    client_stands_at_the_node_that_serves_it);
+  g_test_add_func ("/steps/footnote-counts-the-future-that-is-drawn",
+                   footnote_counts_the_future_that_is_drawn);
+  g_test_add_func ("/steps/earlier-fault-leaves-only-its-state",
+                   earlier_fault_leaves_only_its_state);
+  g_test_add_func ("/steps/card-needs-its-operation", card_needs_its_operation);
+  g_test_add_func ("/steps/message-in-flight-points-at-its-recipient",
+                   message_in_flight_points_at_its_recipient);
+  g_test_add_func ("/steps/action-names-a-message-as-its-arrow-does",
+                   action_names_a_message_as_its_arrow_does);
   return g_test_run ();
 }

@@ -196,6 +196,17 @@ find_calm (const QuoRows *rows,
   return until + 1;
 }
 
+/* Whether @event is missing from a picture, where a pointer to it would meet something else. A
+ * violated invariant belongs to a node and a time, and needs no mark. */
+static gboolean
+is_left_out (const QuoView *view,
+             const QuoRows *rows,
+             guint32        event)
+{
+  return view->is_picture && !quo_rows_shows (rows, event) &&
+         quo_trace_kind (rows->trace, event) != QUO_EVENT_VIOLATION;
+}
+
 /* Adds a stop for each problem. */
 void
 quo_sequence_add_callouts (QuoSequence   *self,
@@ -212,7 +223,8 @@ quo_sequence_add_callouts (QuoSequence   *self,
           is_common (self, problem->title))
         continue;
       if (quo_view_ends_at_time (view) &&
-          (quo_trace_time (self->trace, problem->event) < view->from ||
+          (is_left_out (view, rows, problem->event) ||
+           quo_trace_time (self->trace, problem->event) < view->from ||
            quo_trace_time (self->trace, problem->event) > view->to))
         continue;
       QuoStop *stop = g_new0 (QuoStop, 1);
@@ -680,6 +692,8 @@ draw_pointer (QuoSequenceFrame *frame,
   QuoPoint points[] = { { (float) callout->x, (float) callout->y },
                         { (float) bend, (float) callout->y }, { (float) x, (float) y } };
 
+  if (!callout->stop->is_story && is_left_out (frame->view, &frame->rows, callout->stop->event))
+    return;
   quo_scene_add_polyline (frame->scene,
                           QUO_PEN (.style = callout->stop->style, .dash = QUO_DASH_DOTTED,
                                    .opacity = callout->stop->is_story ? 0.7f : 1),

@@ -161,7 +161,7 @@ draw_event (QuoSequenceFrame *frame,
 
   quo_trace_read (trace, index, &event);
   /* A mark that the heads cover must not leave its label in the picture. */
-  if (!quo_sequence_sees_column (frame, event.node)
+  if (!quo_sequence_sees_column (frame, event.node) || index < frame->first
       || (event.time < frame->view->from && quo_sequence_y (frame, index) < frame->head))
     return;
   switch (event.kind)

@@ -241,12 +241,13 @@ quo_sequence_draw_legend (QuoSequenceFrame *frame)
   } entries[] = {
     { QUO_STYLE_WARN, QUO_HEAD_FILLED, N_ ("duplicate") },
     { QUO_STYLE_MESSAGE, QUO_HEAD_FILLED, N_ ("context") },
+    { QUO_STYLE_MESSAGE, QUO_HEAD_DOT, N_ ("in flight") },
     { QUO_STYLE_MESSAGE_LOST, QUO_HEAD_CROSS, N_ ("lost") },
     { QUO_STYLE_MESSAGE_REPLY, QUO_HEAD_OPEN, N_ ("response") },
     { QUO_STYLE_MESSAGE, QUO_HEAD_FILLED, N_ ("request") },
   };
   double x = frame->view->width - frame->margin - 14, y = frame->view->height - 14;
-  gboolean has_kinds = frame->has_duplicates || frame->has_context
+  gboolean has_kinds = frame->has_duplicates || frame->has_context || frame->has_flights
                        || frame->has_style[QUO_STYLE_MESSAGE_LOST]
                        || frame->has_style[QUO_STYLE_MESSAGE_REPLY];
 
@@ -262,6 +263,7 @@ quo_sequence_draw_legend (QuoSequenceFrame *frame)
                      (float) (width + LEGEND_ARROW + 8), 20 };
       gboolean is_drawn = i == 0   ? frame->has_duplicates
                           : i == 1 ? frame->has_context
+                          : i == 2 ? frame->has_flights
                                    : frame->has_style[entries[i].style];
 
       if (!is_drawn || !quo_labeler_is_free (frame->self->labeler, &box))

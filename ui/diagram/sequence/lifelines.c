@@ -236,6 +236,26 @@ mark_life (QuoSequenceFrame  *frame,
     quo_sequence_label_beside (frame, QUO_PRIORITY_FAULT, &label, stretch->x, y, 11);
 }
 
+/* Names the state in which a node enters the period of a picture. */
+static void
+label_lasting (QuoSequenceFrame *frame,
+               QuoStretch        stretch)
+{
+  guint32 shown = quo_rows_next_shown (&frame->rows, frame->first);
+  QuoLabel label = { .text = quo_rows_lasting_fault (&stretch.span), .is_optional = TRUE,
+                     .style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL_STRONG };
+
+  /* On a later page, the period has begun above. */
+  if (frame->is_dense || !frame->has_labels ||
+      (shown < frame->n_past && quo_sequence_y (frame, shown) < frame->head))
+    return;
+  stretch.top = frame->head + 7;
+  if (label.text != NULL)
+    quo_sequence_label_beside (frame, QUO_PRIORITY_FAULT, &label, stretch.x, stretch.top + 3, 6);
+  else if (stretch.bottom - stretch.top >= 2 * CHANGE_MIN && !quo_view_is_filtered (frame->view))
+    label_stretch (frame, &stretch, NULL);
+}
+
 static void
 draw_node (QuoSequenceFrame *frame,
            guint             node)
@@ -246,7 +266,7 @@ draw_node (QuoSequenceFrame *frame,
                          .span = quo_trace_index_span_at (frame->self->index, node, 0) };
 
   /* The last span that began above what is in sight. */
-  guint low = quo_count_before (spans, n, sizeof *spans, frame->from);
+  guint low = quo_count_before (spans, n, sizeof *spans, MAX (frame->from, frame->first));
   guint next = low;
   stretch.top = quo_rows_row_y (&frame->rows, 0) - frame->view->y - 10;
   if (frame->rows.is_to_scale)
@@ -259,6 +279,9 @@ draw_node (QuoSequenceFrame *frame,
       before = next > 1 ? &spans[next - 2] : NULL;
     }
   gboolean is_first = TRUE;
+  gboolean is_lasting = frame->first > 0 && (low == 0 || stretch.span.event < frame->first);
+  if (is_lasting)
+    stretch.top = frame->head - 8;
   while (TRUE)
     {
       gboolean is_last = next >= n || spans[next].event >= frame->to;
@@ -267,8 +290,10 @@ draw_node (QuoSequenceFrame *frame,
       gboolean is_visible = is_last || stretch.bottom - stretch.top >= 0.5;
       if (is_visible)
         draw_stretch (frame, &stretch);
-      if ((!is_first || low > 0) && (quo_rows_shows (&frame->rows, stretch.span.event) ||
-                                     is_last || stretch.bottom - stretch.top >= CHANGE_MIN))
+      if (is_first && is_lasting)
+        label_lasting (frame, stretch);
+      else if ((!is_first || low > 0) && (quo_rows_shows (&frame->rows, stretch.span.event) ||
+                                          is_last || stretch.bottom - stretch.top >= CHANGE_MIN))
         {
           label_stretch (frame, &stretch, before);
           mark_life (frame, &stretch, before);

@@ -339,6 +339,15 @@ describe_parts (const QuoSequenceFrame *frame,
     g_string_truncate (detail, 0);
 }
 
+/* The tail of a response is at the head of its request, which a label there would seem to name. */
+static int
+end_priority (const QuoSequenceFrame *frame, const QuoArrow *arrow, int priority)
+{
+  if (frame->view->is_picture && arrow->head == QUO_HEAD_OPEN)
+    return MIN (priority, QUO_PRIORITY_CRAMPED) - 1;
+  return priority - 1;
+}
+
 static void
 label_group (QuoSequenceFrame *frame, Group *group)
 {
@@ -382,7 +391,8 @@ label_group (QuoSequenceFrame *frame, Group *group)
   /* At its end, a label could be taken for that of the next arrow. More room is better. */
   if (frame->trial == QUO_TRIAL_STRICT && !arrow->is_lost && quo_labels_count (labels) > n_labels)
     return;
-  ask (frame, group, lines != NULL && !arrow->is_lost ? lines : text, PLACE_END, priority - 1);
+  ask (frame, group, lines != NULL && !arrow->is_lost ? lines : text, PLACE_END,
+       end_priority (frame, arrow, priority));
   ask (frame, group, arrow->is_lost ? lines : NULL, PLACE_END, priority - 1);
   if (!group->is_subject || frame->trial == QUO_TRIAL_STRICT)
     return;

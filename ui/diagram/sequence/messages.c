@@ -70,7 +70,12 @@ end_in_flight (const QuoSequenceFrame *frame,
 
       share = SHARE_MIN + (SHARE_MAX - SHARE_MIN) * (double) (frame->view->time - sent)
                           / (double) MAX (quo_trace_time (trace, arrival) - sent, 1);
-      arrow->y2 = MAX (arrow->y2, whole.y1 + DROP_MIN);
+      arrow->goal_x = arrow->x2;
+      arrow->goal_y = MAX (arrow->y2, whole.y1 + DROP_MIN);
+
+      double way = arrow->is_loop ? 1 : share * (whole.x2 - whole.x1) / (arrow->x2 - whole.x1);
+
+      arrow->y2 = whole.y1 + (arrow->goal_y - whole.y1) * way;
     }
   arrow->x2 = whole.x1 + (whole.x2 - whole.x1) * share;
   arrow->head = QUO_HEAD_DOT;
@@ -250,6 +255,14 @@ is_routine (QuoSequence    *self,
          ((spec->routine & QUO_ROUTINE_EMPTY) == 0 || send->n_rows == 0);
 }
 
+/* A picture does not move, so a faint line shows where a message in flight is going. */
+static gboolean
+has_goal (const QuoSequenceFrame *frame,
+          const QuoArrow         *arrow)
+{
+  return arrow->is_in_flight && !arrow->is_loop && frame->view->is_picture;
+}
+
 static void
 paint_message (QuoSequenceFrame *frame,
                const QuoEvent   *send,
@@ -281,6 +294,12 @@ paint_message (QuoSequenceFrame *frame,
       pen.opacity = QUO_SEQUENCE_FAINT;
     }
   add_arrow (frame, arrow, &pen);
+  if (has_goal (frame, arrow))
+    quo_scene_add_line (frame->scene,
+                        QUO_PEN (.style = pen.style, .tint = pen.tint, .id = pen.id, .width = 1,
+                                 .title = title, .dash = QUO_DASH_DOTTED, .head = QUO_HEAD_OPEN,
+                                 .opacity = arrow->is_faint ? QUO_SEQUENCE_FAINT : 0.7f),
+                        arrow->x2, arrow->y2, arrow->goal_x, arrow->goal_y);
   if (arrow->is_lost && frame->rows.row_height > 3)
     quo_scene_add_mark (frame->scene,
                         QUO_PEN (.style = QUO_STYLE_MESSAGE_LOST, .id = pen.id, .title = title,
@@ -319,6 +338,12 @@ draw_message (QuoSequenceFrame *frame,
   frame->has_style[QUO_STYLE_MESSAGE_LOST] |= arrow.is_lost;
   frame->has_duplicates |= arrow.is_duplicate;
   frame->has_context |= arrow.is_faint;
+  if (has_goal (frame, &arrow))
+    {
+      frame->has_flights = TRUE;
+      arrow.x2 = arrow.goal_x;
+      arrow.y2 = arrow.goal_y;
+    }
   if (!has_details || (frame->rows.is_sketch && self->sketch->n_delayed == 0))
     return;
   /* The label of a duplicate follows the middle of its curve. */

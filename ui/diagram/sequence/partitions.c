@@ -64,6 +64,9 @@ quo_sequence_find_walls (QuoSequenceFrame *frame)
       QuoEvent change;
 
       quo_trace_read (self->trace, changes[i], &change);
+      if (end != QUO_NO_EVENT && frame->first > 0
+          && quo_trace_time (self->trace, end) <= frame->view->from)
+        return;
       if (change.what == QUO_LINKS_PARTITION)
         add_walls (frame, &change, end);
       if (change.what == QUO_LINKS_PARTITION || change.what == QUO_LINKS_HEAL)
@@ -106,7 +109,7 @@ quo_sequence_draw_walls (QuoSequenceFrame *frame)
   for (guint i = 0; i < walls->len; i++)
     {
       const QuoWall *wall = &g_array_index (walls, QuoWall, i);
-      double top = quo_sequence_y (frame, wall->from);
+      double top = wall->from < frame->first ? frame->head : quo_sequence_y (frame, wall->from);
       double bottom = wall->to != QUO_NO_EVENT ? quo_sequence_y (frame, wall->to) : frame->bottom;
 
       g_array_set_size (points, 0);

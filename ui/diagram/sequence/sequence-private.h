@@ -178,6 +178,7 @@ typedef struct
   guint          column_to;
   guint32        from;                /* events in sight */
   guint32        to;
+  guint32        first;               /* see quo_rows_first_event() */
   guint32        n_past;              /* events that may be shown; see QuoView.hides_future */
   double         now;                 /* where the time shown stands, view px */
   QuoFont        font;                /* of labels */
@@ -185,6 +186,7 @@ typedef struct
   gboolean       has_style[QUO_N_STYLES]; /* of the arrows drawn so far */
   gboolean       has_duplicates;
   gboolean       has_context;
+  gboolean       has_flights;         /* see QuoArrow.goal_x */
   double         bottom;              /* where the lifelines end, view px */
   gboolean       is_dense;            /* everything in sight is crowded */
   gboolean       has_labels;
@@ -197,6 +199,7 @@ typedef struct
 typedef struct
 {
   double   x1, y1, x2, y2;
+  double   goal_x, goal_y; /* at the recipient of a message in flight, in a picture */
   QuoStyle style;
   QuoHead  head;
   guint    tint;

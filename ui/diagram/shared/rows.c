@@ -532,6 +532,43 @@ quo_rows_cut (const QuoRows *self,
   return best;
 }
 
+/* Returns the first event of the period that a picture draws. Of earlier events, it shows only the
+ * state that they leave. */
+guint32
+quo_rows_first_event (const QuoRows *self,
+                      const QuoView *view)
+{
+  if (!view->is_picture || view->from <= 0 || self->is_sketch)
+    return 0;
+  return quo_trace_find (self->trace, view->from - 1);
+}
+
+/* Returns the word for a node that is not running, or %NULL. */
+const char *
+quo_rows_lasting_fault (const QuoRoleSpan *span)
+{
+  return span->life == QUO_LIFE_DOWN ? _("crashed")
+         : span->life == QUO_LIFE_PAUSED ? _("paused") : NULL;
+}
+
+/* Returns the first event whose time stands at @y or below, even if it has no row. */
+static guint32
+find_by_time (const QuoRows *self,
+              double         y)
+{
+  guint32 low = 0, high = quo_trace_length (self->trace);
+
+  while (low < high)
+    {
+      guint32 middle = low + (high - low) / 2;
+      if (quo_rows_time_y (self, quo_trace_time (self->trace, middle)) < y)
+        low = middle + 1;
+      else
+        high = middle;
+    }
+  return low;
+}
+
 static gboolean
 is_row_within (const QuoRows *self,
                guint32        row)
@@ -542,7 +579,7 @@ is_row_within (const QuoRows *self,
 
 /**
  * quo_rows_tally:
- * @view: a picture of one moment counts nothing after that moment
+ * @view: a picture that hides the future does not count it
  * @from: content px
  * @to: content px
  *
@@ -566,12 +603,18 @@ quo_rows_tally (const QuoRows *self,
     first = 0;
   if (end < n_rows && !is_row_within (self, end))
     end = n_rows;
-  guint32 last = quo_rows_event_of (self, end);
-  if (view->is_picture && !view->is_whole)
-    last = MIN (last, quo_trace_find (self->trace, view->time));
   /* What is counted before the first row belongs to the beginning. */
-  guint n = quo_fold_count (self->fold, first == 0 ? 0 : quo_rows_event_of (self, first),
-                            last, &omitted);
+  guint32 begin = first == 0 ? 0 : quo_rows_event_of (self, first);
+  guint32 last = quo_rows_event_of (self, end);
+  /* The edges of a picture of one moment may lie between two rows. */
+  if (view->is_picture && !view->is_whole)
+    {
+      begin = MIN (begin, find_by_time (self, from));
+      last = MIN (last, find_by_time (self, to));
+    }
+  if (view->is_picture && view->hides_future)
+    last = MIN (last, quo_trace_find (self->trace, view->time));
+  guint n = quo_fold_count (self->fold, begin, last, &omitted);
   guint n_omitted = omitted.n_periodic + omitted.n_other;
   if (quo_fold_is_only (self->fold))
     return g_strdup_printf (_("messages matching the filter: %u of %u"), n - n_omitted, n);

@@ -109,4 +109,8 @@ QuoTime   quo_rows_resolution (const QuoRows  *self);
 double    quo_rows_cursor_y   (const QuoRows  *self,
                                QuoTime         time);
 
+guint32     quo_rows_first_event   (const QuoRows     *self,
+                                    const QuoView     *view);
+const char *quo_rows_lasting_fault (const QuoRoleSpan *span);
+
 G_END_DECLS

@@ -150,6 +150,22 @@ label_role (QuoSpaceFrame     *frame,
     quo_labeler_insist (frame->self->labeler);
 }
 
+/* Names a crash or a pause that began before the period of a picture. */
+static void
+label_lasting_fault (QuoSpaceFrame     *frame,
+                     const QuoRoleSpan *span,
+                     double             x,
+                     double             y)
+{
+  QuoLabel label = { .text = quo_rows_lasting_fault (span), .style = QUO_STYLE_TEXT_MUTED,
+                     .font = QUO_FONT_SMALL, .is_optional = TRUE };
+  QuoLabelSpot spots[] = { { (float) (x + 3), (float) (y - 20) },
+                           { (float) (x + 3), (float) (y + 7) } };
+
+  if (label.text != NULL && !frame->is_dense)
+    quo_labels_add (frame->self->labels, 70, &label, spots, G_N_ELEMENTS (spots), 0);
+}
+
 static void
 draw_node (QuoSpaceFrame *frame,
            guint          node)
@@ -157,15 +173,19 @@ draw_node (QuoSpaceFrame *frame,
   guint n;
   const QuoRoleSpan *spans = quo_trace_index_spans (frame->self->index, node, frame->to, &n);
   double y = quo_space_y (frame, node);
-  guint next = quo_count_before (spans, n, sizeof *spans, frame->from);
-  QuoRoleSpan span = quo_trace_index_span_at (frame->self->index, node, frame->from);
-  double left = frame->excerpt != NULL ? frame->lanes->gutter
+  guint32 first = quo_rows_first_event (&frame->rows, frame->view);
+  guint32 from = MAX (frame->from, first);
+  guint next = quo_count_before (spans, n, sizeof *spans, from);
+  QuoRoleSpan span = quo_trace_index_span_at (frame->self->index, node, from);
+  double left = frame->excerpt != NULL || first > 0 ? frame->lanes->gutter
                 : next > 0 ? quo_space_x (frame, span.event)
                          : frame->rows.start - frame->view->x - 12;
 
   /* An excerpt may begin after a node has become the leader. */
   if (frame->excerpt != NULL && next > 0 && quo_palette_is_leading (frame->palette, span.role))
     label_role (frame, &span, NULL, left, y);
+  if (frame->excerpt != NULL || first > 0)
+    label_lasting_fault (frame, &span, left, y);
   while (next < n && spans[next].event < frame->to)
     {
       double right = quo_space_x (frame, spans[next].event);
@@ -417,7 +437,8 @@ draw_marks (QuoSpaceFrame *frame,
 {
   guint n;
   const guint32 *marks = quo_trace_index_marks (frame->self->index, kind, &n);
-  guint low = quo_count_before (marks, n, sizeof *marks, frame->from);
+  guint32 from = MAX (frame->from, quo_rows_first_event (&frame->rows, frame->view));
+  guint low = quo_count_before (marks, n, sizeof *marks, from);
 
   for (guint i = low; i < n && marks[i] < frame->to && i - low < MARKS_MAX; i++)
     if (frame->excerpt == NULL || quo_rows_shows (&frame->rows, marks[i]))
