@@ -195,15 +195,21 @@ def steps_select_a_part_of_a_run_without_times():
              Picture(source, '--from=30ms', '--to=59999999ns').source)
 
 
-def counts_end_at_the_moment():
+def counts_cover_the_drawn_period():
     source = write_variant('plain.quorate.json', DATA / 'scenarios' / 'raft-election.quorate.json',
                            story=[])
+
+    def count(*options):
+        words = Picture(source, '--view=sequence', *options).words
+        return int(re.findall(r'Not drawn in this period: (\d+) periodic', words)[-1])
+
     for time in (300, 700):
-        sent = cli('export', source, '--view=sequence', f'--to={time}ms', '-o', 'part.svg').err
-        count = re.search(r'Not drawn in this period: \d+ periodic', sent)[0]
-        contains(Picture(source, '--view=sequence', '--size=slide', f'--at={time}ms').words, count)
-        contains(Picture(source, '--view=sequence', '--size=2400x1400',
-                         f'--at=1ms,{time}ms').words, count)
+        same(count('--size=2400x1400', f'--at=1ms,{time}ms'), count(f'--to={time}ms'))
+        # A page without a narration step goes on below the moment, up to its last row.
+        page = ('--size=slide', f'--at={time}ms')
+        words = Picture(source, '--view=sequence', *page).words
+        last = round(1000 * float(re.findall(r'(\d\.\d{3}) s', words)[-1]))
+        assert count(f'--to={last}ms') <= count(*page) <= count(f'--to={last + 30}ms'), words
 
 
 def captions_do_not_outlive_their_times():
@@ -391,7 +397,7 @@ sys.exit(run_claims('/app/figure-options', [
     panels_of_changing_logs_stand_in_one_row, panels_count_what_they_leave_out,
     other_outputs_need_no_view, animation_without_times_counts_steps, svg_has_no_pixel_limit,
     history_without_times_counts_steps, steps_select_a_part_of_a_run_without_times,
-    counts_end_at_the_moment, captions_do_not_outlive_their_times,
+    counts_cover_the_drawn_period, captions_do_not_outlive_their_times,
     operation_keeps_its_remark_in_little_room, lost_request_keeps_its_name_on_one_line,
     sloped_arrows_carry_their_labels, only_the_wrong_operation_has_a_red_number,
     (bad_option_is_refused, 'raft-figure-8 --at=2', 'is not a time'),

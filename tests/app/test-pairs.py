@@ -10,7 +10,7 @@ from pathlib import Path
 from command import DATA, cli, run_claims
 from tap import same, sample
 
-PROSE = ('title', 'summary', 'tags', 'story', 'expect', 'ignore-warnings')
+PROSE = ('title', 'summary', 'conclusion', 'figures', 'tags', 'story', 'expect', 'ignore-warnings')
 
 # The failure, its prevention (default: NAME-prevented), and the settings that the lesson credits.
 # "script:X" stands for the actions of kind X.

@@ -260,6 +260,10 @@ conclusion_follows_from_the_crash (void)
       "{'at': '1300ms', 'do': 'write', 'client': 'ann', 'key': 'x', 'value': '2'}]",
       { "Clients see 1 of 2 operations succeed.", "B crashes." },
       "after B crashes" },
+    { "'protocol': 'swim', 'nodes': ['A', 'B', 'C', 'D'], 'until': '12s', 'script': ["
+      "{'at': '2s', 'do': 'cut', 'from': 'A', 'to': 'B'}]",
+      { "The link between A and B is cut. ", " hears from " },
+      "violates none" },
     /* The figure reaches as far as its conclusion. */
     { "'protocol': 'swim', 'nodes': ['A', 'B', 'C', 'D'], 'until': '20s', 'script': ["
       "{'at': '2s', 'do': 'cut', 'from': 'A', 'to': 'B'}, {'at': '5s', 'do': 'crash', 'node': "
@@ -276,9 +280,42 @@ conclusion_follows_from_the_crash (void)
       assert_says (&figure, cases[i].said[0]);
       assert_says (&figure, cases[i].said[1]);
       assert_omits (&figure, cases[i].omitted);
-      if (strstr (text, "swim") != NULL)
+      if (i + 1 == G_N_ELEMENTS (cases))
         g_assert_nonnull (strstr (figure.texts, "\ndeclares D failed\n"));
     }
+}
+
+/* The hotel answers the late request after a write to its disk. */
+static void
+arrival_is_in_the_phase_of_its_answer (void)
+{
+  g_auto (Figure) figure = draw (fixture_shipped ("saga-late-step"), (QuoPicture){ 0 });
+  QuoTrace *trace = quo_run_trace (figure.run);
+  double border = fixture_find_text (figure.scene, "2").x;
+  guint n = 0;
+
+  for (guint i = 0; i < quo_scene_get_n_items (figure.scene); i++)
+    if (message_of (&figure, i) != QUO_NO_EVENT
+        && quo_trace_time (trace, quo_trace_peer (trace, message_of (&figure, i)))
+             >= 150 * QUO_MILLISECOND)
+      {
+        QuoBox box = quo_scene_get_bounds (figure.scene, i);
+
+        g_assert_cmpfloat (box.x + box.width, >, border);
+        n++;
+      }
+  g_assert_cmpuint (n, ==, 2);
+}
+
+static void
+omitted_operations_are_counted (void)
+{
+  g_auto (Figure) busy = draw (fixture_shipped ("presets/postgresql"), (QuoPicture){ 0 });
+  g_auto (Figure) whole = draw (fixture_shipped ("raft-stale-read"), (QuoPicture){ 0 });
+
+  g_assert_cmpuint (read_count (busy.prose, "(\\d+) operations are not drawn"), >, 10);
+  assert_omits (&whole, "operation is not drawn");
+  assert_omits (&whole, "operations are not drawn");
 }
 
 /* In a split vote, two servers stand in the first term, and one of them again in the second. */
@@ -547,6 +584,9 @@ main (int argc, char **argv)
   g_test_add_func ("/figure/changed-run-loses-its-title", changed_run_loses_its_title);
   g_test_add_func ("/figure/conclusion-follows-from-the-crash", conclusion_follows_from_the_crash);
   g_test_add_func ("/figure/every-candidacy-is-named", every_candidacy_is_named);
+  g_test_add_func ("/figure/arrival-is-in-the-phase-of-its-answer",
+                   arrival_is_in_the_phase_of_its_answer);
+  g_test_add_func ("/figure/omitted-operations-are-counted", omitted_operations_are_counted);
   g_test_add_func ("/figure/parts-can-be-hidden", parts_can_be_hidden);
   g_test_add_func ("/figure/range-and-filter-limit-the-figure", range_and_filter_limit_the_figure);
   g_test_add_func ("/figure/small-page-warns", small_page_warns);

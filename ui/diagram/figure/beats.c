@@ -42,6 +42,18 @@ quo_story_moment (const QuoStory *self, guint32 event)
     }
 }
 
+/* Returns the step that leads to @event, at once or through writes to the disk. */
+guint32
+quo_story_origin (const QuoStory *self, guint32 event)
+{
+  guint32 step = quo_story_moment (self, event);
+
+  while (quo_trace_kind (self->trace, step) == QUO_EVENT_SYNC
+         && quo_trace_cause (self->trace, step) != QUO_NO_EVENT)
+    step = quo_story_moment (self, quo_trace_cause (self->trace, step));
+  return step;
+}
+
 gboolean
 quo_story_is_fault (const QuoStory *self, guint32 event)
 {

@@ -203,8 +203,9 @@ model_text (QuoRun *run)
                                                                       : NULL;
 }
 
+/* Invariants that are too many to name are mentioned only for want of another outcome. */
 static char *
-invariants_text (QuoRun *run)
+invariants_text (QuoRun *run, gboolean has_outcome)
 {
   const QuoDeclaration *declaration = quo_trace_declaration (quo_run_trace (run));
   g_autofree char *undecided = quo_sim_describe_undecided (quo_run_sim (run), QUO_ALL_INVARIANTS);
@@ -222,7 +223,8 @@ invariants_text (QuoRun *run)
     g_string_append_printf (names, "%s%s", n > 0 ? ", " : "",
                             quo_display_name (declaration->invariants[n].id));
   if (n > INVARIANTS_MAX)
-    return g_strdup (_ ("This run violates none of the protocol's invariants."));
+    return has_outcome ? NULL
+                       : g_strdup (_ ("This run violates none of the protocol's invariants."));
   /* Translators: %s is a list of invariants. */
   return g_strdup_printf (ngettext ("This run preserves the invariant: %s.",
                                     "This run preserves every invariant: %s.", n),
@@ -254,9 +256,9 @@ outcome_text (QuoRun *run)
 {
   g_autofree char *outcome = quo_figure_outcome (run), *verdict = model_text (run);
 
-  if (outcome == NULL)
-    return verdict != NULL ? g_steal_pointer (&verdict) : invariants_text (run);
-  return g_strjoin (" ", outcome, verdict, NULL);
+  if (verdict == NULL && (outcome == NULL || quo_trace_n_clients (quo_run_trace (run)) == 0))
+    verdict = invariants_text (run, outcome != NULL);
+  return outcome != NULL ? g_strjoin (" ", outcome, verdict, NULL) : g_steal_pointer (&verdict);
 }
 
 static char *

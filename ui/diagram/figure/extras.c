@@ -171,11 +171,8 @@ add_exchanges (QuoChooser *self)
 static guint32
 find_trigger (const QuoStory *story, guint32 event)
 {
-  guint32 step = quo_story_moment (story, event);
+  guint32 step = quo_story_origin (story, event);
 
-  while (quo_trace_kind (story->trace, step) == QUO_EVENT_SYNC
-         && quo_trace_cause (story->trace, step) != QUO_NO_EVENT)
-    step = quo_story_moment (story, quo_trace_cause (story->trace, step));
   return quo_trace_kind (story->trace, step) == QUO_EVENT_DELIVER
            ? quo_trace_cause (story->trace, step)
            : QUO_NO_EVENT;
@@ -294,6 +291,28 @@ add_notes (QuoChooser *self)
   quo_chooser_keep_or_undo (self);
 }
 
+/* A drawn request that is refused would look granted without its answer. */
+static void
+add_refusals (QuoChooser *self)
+{
+  const QuoStory *story = self->story;
+
+  for (guint i = 0; i < story->subject->len; i++)
+    {
+      QuoEvent send;
+
+      quo_trace_read (story->trace, g_array_index (story->subject, guint32, i), &send);
+      if (send.kind != QUO_EVENT_SEND || send.index < self->figure->first
+          || send.peer >= self->figure->end || quo_involves_client (&send)
+          || !quo_message_is_refusal (story->trace, &send) || is_focused (self, send.index)
+          || !quo_chooser_is_picked (self, find_trigger (story, send.index), QUO_LEVEL_SUBJECT))
+        continue;
+      quo_chooser_push (self, send.index, QUO_LEVEL_SUBJECT);
+      if (!quo_chooser_keep_or_undo (self))
+        return;
+    }
+}
+
 /* Adds the replies to drawn requests, and the requests of drawn replies. */
 static void
 add_context (QuoChooser *self)
@@ -351,6 +370,7 @@ quo_chooser_add_extras (QuoChooser *self)
   add_effects (self);
   add_role_causes (self);
   add_exchanges (self);
+  add_refusals (self);
   add_notes (self);
   add_context (self);
   add_remainder (self);

@@ -279,7 +279,7 @@ is_told (const QuoStory *story, guint32 border, guint32 next, guint32 step)
         {
           guint32 event = g_array_index (beat->events, guint32, j);
 
-          if (quo_story_moment (story, event) == step)
+          if (quo_story_moment (story, event) == step || quo_story_origin (story, event) == step)
             return TRUE;
         }
     }

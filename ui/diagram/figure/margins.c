@@ -5,6 +5,7 @@
 #include "diagram/figure/layout.h"
 
 #include "diagram/shared/glyphs.h"
+#include "diagram/shared/lookup.h"
 #include "diagram/shared/wrap.h"
 #include "sim/trace-annotations.h"
 
@@ -159,6 +160,23 @@ omitted_text (QuoFigureLayout *self)
   return omitted.n_periodic + omitted.n_other > 0 ? quo_omitted_text (&omitted) : NULL;
 }
 
+/* Returns how many operations begin in the drawn period and have no bar, or NULL. */
+static char *
+operations_text (QuoFigureLayout *self)
+{
+  guint n_calls;
+  const guint32 *calls = quo_trace_index_marks (self->story->index, QUO_EVENT_INVOKE, &n_calls);
+  guint n = quo_count_before (calls, n_calls, sizeof *calls, self->end)
+            - quo_count_before (calls, n_calls, sizeof *calls, self->first);
+
+  for (guint i = 0; i < self->bands->len; i++)
+    n -= QUO_FIGURE_BAND (self, i)->kind == QUO_BAND_OPERATION ? 1 : 0;
+  return n > 0 ? g_strdup_printf (ngettext ("%u operation is not drawn.",
+                                            "%u operations are not drawn.", n),
+                                  n)
+               : NULL;
+}
+
 /* Whether a caption or a message lies outside the drawn period. */
 static gboolean
 is_excerpt (QuoFigureLayout *self)
@@ -196,6 +214,8 @@ footnote_text (QuoFigureLayout *self)
   add_sentence (text, omitted_text (self));
   if (quo_figure_lacks_operation (self))
     add_sentence (text, g_strdup (_ ("Some operations of the violation are not drawn.")));
+  else
+    add_sentence (text, operations_text (self));
   if (self->hides_roles && !self->shows_values)
     add_sentence (text, g_strdup (_ ("Roles are not drawn.")));
   if (self->n_lanes_omitted > 0)

@@ -77,8 +77,8 @@ find_detection (QuoTrace *trace, guint32 crash)
 }
 
 /* A crash is answered by a new leader if the node was leading, or else by its detection. */
-QuoReaction
-quo_figure_find_reaction (QuoTraceIndex *index)
+static QuoReaction
+answer_crash (QuoTraceIndex *index)
 {
   QuoTrace *trace = quo_trace_index_trace (index);
   const QuoPalette *palette = quo_trace_index_palette (index);
@@ -91,11 +91,13 @@ quo_figure_find_reaction (QuoTraceIndex *index)
       QuoRoleSpan span
         = quo_trace_index_span_at (index, quo_trace_node (trace, crashes[i]), crashes[i]);
 
-      reaction.crash = crashes[i];
-      reaction.is_takeover
-        = quo_figure_has_leaders (palette) && quo_palette_is_leading (palette, span.role);
-      reaction.event = reaction.is_takeover ? find_takeover (index, crashes[i])
-                                            : find_detection (trace, crashes[i]);
+      reaction.fault = crashes[i];
+      reaction.kind
+        = quo_figure_has_leaders (palette) && quo_palette_is_leading (palette, span.role)
+            ? QUO_REACTION_TAKEOVER
+            : QUO_REACTION_DETECTION;
+      reaction.event = reaction.kind == QUO_REACTION_TAKEOVER ? find_takeover (index, crashes[i])
+                                                              : find_detection (trace, crashes[i]);
     }
   return reaction;
 }
@@ -117,17 +119,24 @@ reaction_text (QuoTraceIndex *index, QuoReaction reaction)
 
   if (reaction.event == QUO_NO_EVENT)
     return NULL;
+  if (reaction.kind == QUO_REACTION_SEQUEL)
+    {
+      g_autofree char *fault = quo_figure_event_sentence (trace, reaction.fault);
+      g_autofree char *sequel = quo_figure_event_sentence (trace, reaction.event);
+
+      return g_strjoin (" ", fault, sequel, NULL);
+    }
 
   g_autofree char *delay = quo_time_format_short (quo_trace_time (trace, reaction.event)
-                                                    - quo_trace_time (trace, reaction.crash),
+                                                    - quo_trace_time (trace, reaction.fault),
                                                   3);
-  g_autofree char *sentence = reaction.is_takeover
+  g_autofree char *sentence = reaction.kind == QUO_REACTION_TAKEOVER
                                 ? takeover_sentence (index, reaction.event)
                                 : quo_figure_event_sentence (trace, reaction.event);
 
   /* Translators: a duration, a node, and a sentence such as “S1 becomes leader.” */
   return g_strdup_printf (_ ("%s after %s crashes, %s"), delay,
-                          quo_trace_label (trace, quo_trace_node (trace, reaction.crash), buffer),
+                          quo_trace_label (trace, quo_trace_node (trace, reaction.fault), buffer),
                           sentence);
 }
 
@@ -213,6 +222,59 @@ states_text (QuoTraceIndex *index)
   return has_changed ? g_strdup_printf (_ ("Final states: %s."), text->str) : NULL;
 }
 
+static gboolean
+is_disruption (QuoTrace *trace, guint32 index)
+{
+  QuoEventKind kind = quo_trace_kind (trace, index);
+  QuoEvent event = { .what = QUO_LINKS_HEAL };
+
+  if (kind == QUO_EVENT_LINKS)
+    quo_trace_read (trace, index, &event);
+  return kind == QUO_EVENT_CRASH || kind == QUO_EVENT_PAUSE || event.what == QUO_LINKS_CUT
+         || event.what == QUO_LINKS_PARTITION;
+}
+
+/* Of the notable notes between the first disruption and the next, finds the first of the kind that
+ * appears last. */
+static QuoReaction
+find_sequel (QuoTrace *trace)
+{
+  QuoReaction sequel = { .event = QUO_NO_EVENT, .kind = QUO_REACTION_SEQUEL };
+  gboolean is_seen[256] = { FALSE };
+
+  while (sequel.fault < quo_trace_length (trace) && !is_disruption (trace, sequel.fault))
+    sequel.fault++;
+  for (guint32 i = sequel.fault + 1; i < quo_trace_length (trace); i++)
+    {
+      QuoEvent note;
+
+      if (is_disruption (trace, i)
+          && quo_trace_time (trace, i) > quo_trace_time (trace, sequel.fault))
+        break;
+      if (quo_trace_kind (trace, i) != QUO_EVENT_NOTE)
+        continue;
+      quo_trace_read (trace, i, &note);
+      if (quo_trace_declaration (trace)->notes[note.what].is_notable && !is_seen[note.what % 256])
+        sequel.event = i;
+      is_seen[note.what % 256] = TRUE;
+    }
+  return sequel;
+}
+
+/* A run that has no other outcome is told by what follows its first fault. */
+QuoReaction
+quo_figure_find_reaction (QuoTraceIndex *index)
+{
+  QuoReaction reaction = answer_crash (index);
+
+  if (reaction.event != QUO_NO_EVENT || quo_trace_n_clients (quo_trace_index_trace (index)) > 0)
+    return reaction;
+
+  g_autofree char *states = states_text (index);
+
+  return states == NULL ? find_sequel (quo_trace_index_trace (index)) : reaction;
+}
+
 /**
  * quo_figure_outcome:
  *
@@ -228,7 +290,7 @@ quo_figure_outcome (QuoRun *run)
   QuoReaction reaction = quo_figure_find_reaction (index);
   g_autofree char *answer = reaction_text (index, reaction), *operations = operations_text (index);
 
-  if (answer != NULL && (reaction.is_takeover || operations != NULL))
+  if (answer != NULL && (reaction.kind == QUO_REACTION_TAKEOVER || operations != NULL))
     return g_steal_pointer (&answer);
   if (operations != NULL)
     return g_steal_pointer (&operations);

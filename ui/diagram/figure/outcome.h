@@ -8,12 +8,19 @@
 
 G_BEGIN_DECLS
 
-/* How a cluster answers a crash. */
+typedef enum
+{
+  QUO_REACTION_TAKEOVER,  /* another node leads */
+  QUO_REACTION_DETECTION, /* a node warns of the crashed one */
+  QUO_REACTION_SEQUEL,    /* a note follows the fault, not necessarily because of it */
+} QuoReactionKind;
+
+/* How a cluster answers a fault. */
 typedef struct
 {
-  guint32 crash;
+  guint32 fault;
   guint32 event; /* QUO_NO_EVENT if there is no answer */
-  gboolean is_takeover;
+  QuoReactionKind kind;
 } QuoReaction;
 
 QuoReaction quo_figure_find_reaction (QuoTraceIndex *index);

@@ -154,8 +154,8 @@ is_member (const QuoStory *story, QuoRelevance *causes, guint32 event, gboolean 
     return TRUE;
   if (quo_trace_kind (story->trace, event) != QUO_EVENT_SEND)
     return quo_relevance_level (story->levels, event) == QUO_LEVEL_SUBJECT;
-  if (quo_relevance_is_periodic (story->levels, event) && !is_periodic)
-    return FALSE;
+  if (quo_relevance_is_periodic (story->levels, event) && (!is_periodic || !story->is_narrated))
+    return is_periodic;
   quo_trace_read (story->trace, event, &send);
 
   guint32 root = quo_relevance_exchange (story->levels, event);

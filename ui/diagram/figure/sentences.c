@@ -261,6 +261,31 @@ partition_sentence (QuoTrace *trace, const QuoEvent *event)
            : NULL;
 }
 
+/* Returns NULL unless the @n changes from @event to @last cut or restore one link. */
+static char *
+link_sentence (QuoTrace *trace, const QuoEvent *event, guint32 last, guint n)
+{
+  gboolean is_cut = event->what == QUO_LINKS_CUT;
+  char buffers[2][32];
+  QuoEvent back;
+
+  quo_trace_read (trace, last, &back);
+  if ((!is_cut && event->what != QUO_LINKS_RESTORE) || n > 2 || back.what != event->what
+      || (n == 2 && (back.values[0] != event->values[1] || back.values[1] != event->values[0])))
+    return NULL;
+
+  const char *from = quo_trace_label (trace, (guint) event->values[0], buffers[0]);
+  const char *to = quo_trace_label (trace, (guint) event->values[1], buffers[1]);
+
+  if (n == 1)
+    return g_strdup_printf (is_cut ? _ ("The link from %s to %s is cut.")
+                                   : _ ("The link from %s to %s is restored."),
+                            from, to);
+  return g_strdup_printf (is_cut ? _ ("The link between %s and %s is cut.")
+                                 : _ ("The link between %s and %s is restored."),
+                          from, to);
+}
+
 static char *
 links_sentence (QuoTrace *trace, const QuoEvent *event)
 {
@@ -279,6 +304,10 @@ links_sentence (QuoTrace *trace, const QuoEvent *event)
         last = i;
         n++;
       }
+
+  sentence = link_sentence (trace, event, last, n);
+  if (sentence != NULL)
+    return sentence;
 
   gboolean has_link = event->what == QUO_LINKS_CUT || event->what == QUO_LINKS_RESTORE;
   g_autofree char *text

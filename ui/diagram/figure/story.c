@@ -330,16 +330,16 @@ find_decisive (QuoStory *self)
     self->decisive = self->onset;
 }
 
-/* The figure shows the crash and the answer that its conclusion tells of. */
+/* The figure shows the fault and the answer that its conclusion tells of. */
 static void
 follow_reaction (QuoStory *self)
 {
   QuoReaction reaction = quo_figure_find_reaction (self->index);
 
-  if (reaction.event >= self->end || reaction.crash < self->first)
+  if (reaction.event >= self->end || reaction.fault < self->first)
     return;
   self->reaction = reaction.event;
-  g_array_append_val (self->essential, reaction.crash);
+  g_array_append_val (self->essential, reaction.fault);
 }
 
 static void

@@ -56,7 +56,7 @@ typedef struct
   guint n_keys;
   GStringChunk *texts;
   guint32 missed;     /* the write that a stale read lacks, or QUO_NO_EVENT */
-  guint32 reaction;   /* the answer to a crash that concludes the run, or QUO_NO_EVENT */
+  guint32 reaction;   /* the answer to a fault that concludes the run, or QUO_NO_EVENT */
   GHashTable *widths; /* caches the narrowest column of each caption */
 } QuoStory;
 
@@ -67,6 +67,7 @@ void quo_story_init (QuoStory *self,
                      const QuoView *view);
 void quo_story_clear (QuoStory *self);
 guint32 quo_story_anchor (const QuoStory *self, guint32 event);
+guint32 quo_story_origin (const QuoStory *self, guint32 event);
 guint32 quo_story_moment (const QuoStory *self, guint32 event);
 gboolean quo_story_is_scripted_call (const QuoStory *self, guint32 event);
 gboolean quo_story_is_essential (const QuoStory *self, guint32 event);

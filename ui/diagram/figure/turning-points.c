@@ -65,8 +65,11 @@ add_headline (const QuoStory *self, GArray *headlines, guint32 event, gboolean i
   guint32 call = is_violation && self->problem != NULL && self->problem->event == event
                    ? self->problem->invoke
                    : QUO_NO_EVENT;
-  Headline headline
-    = { quo_story_find_end (self, call != QUO_NO_EVENT ? call : event), event, is_leadership };
+  /* A message is told where it is sent. */
+  guint32 end = quo_trace_kind (self->trace, event) == QUO_EVENT_SEND
+                  ? event + 1
+                  : quo_story_find_end (self, call != QUO_NO_EVENT ? call : event);
+  Headline headline = { end, event, is_leadership };
 
   g_array_append_val (headlines, headline);
 }
@@ -142,6 +145,9 @@ is_news (const QuoStory *self, GHashTable *told, guint32 index)
   QuoEvent event, result = { .what = QUO_STATUS_UNKNOWN };
 
   quo_trace_read (self->trace, index, &event);
+  /* A figure explains one violation, which is essential. */
+  if (event.kind == QUO_EVENT_VIOLATION)
+    return FALSE;
   /* Message loss is told once, and a heal only after a cut. */
   if (event.kind == QUO_EVENT_LINKS && event.what > QUO_LINKS_HEAL)
     return event.values[0] > 0
