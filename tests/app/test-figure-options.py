@@ -204,7 +204,7 @@ def counts_cover_the_drawn_period():
         return int(re.findall(r'Not drawn in this period: (\d+) periodic', words)[-1])
 
     for time in (300, 700):
-        same(count('--size=2400x1400', f'--at=1ms,{time}ms'), count(f'--to={time}ms'))
+        tap.same(count('--size=2400x1400', f'--at=1ms,{time}ms'), count(f'--to={time}ms'))
         # A page without a narration step goes on below the moment, up to its last row.
         page = ('--size=slide', f'--at={time}ms')
         words = Picture(source, '--view=sequence', *page).words
