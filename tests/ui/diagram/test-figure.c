@@ -285,6 +285,29 @@ conclusion_follows_from_the_crash (void)
     }
 }
 
+static Figure
+draw_reseeded (const char *name, guint seed)
+{
+  g_autoptr (QuoScenario) bundled = scenario_shipped (name);
+  g_autoptr (QuoScenario) reseeded = quo_scenario_with_seed (bundled, seed);
+  g_autoptr (QuoScenario) scenario = quo_record_variant (reseeded, bundled);
+
+  return draw (scenario_run (scenario), (QuoPicture){ 0 });
+}
+
+static void
+conclusion_hides_no_failure (void)
+{
+  g_auto (Figure) stale = draw_reseeded ("experiments/mongodb-deposed-primary", 621);
+  g_auto (Figure) stuck = draw_reseeded ("incident-hub-partition", 697);
+  g_auto (Figure) broken = draw_reseeded ("chandy-lamport-overtaken-marker", 36);
+
+  assert_says (&stale, " is violated: carol read 1 from x");
+  g_assert_cmpuint (count_red_texts (&stale, "read x → 1"), ==, 1);
+  assert_says (&stuck, "Clients see 1 of 2 operations succeed.");
+  assert_says (&broken, "B receives “Transfer (amount 30)”. This violates");
+}
+
 /* The hotel answers the late request after a write to its disk. */
 static void
 arrival_is_in_the_phase_of_its_answer (void)
@@ -587,6 +610,7 @@ main (int argc, char **argv)
   g_test_add_func ("/figure/arrival-is-in-the-phase-of-its-answer",
                    arrival_is_in_the_phase_of_its_answer);
   g_test_add_func ("/figure/omitted-operations-are-counted", omitted_operations_are_counted);
+  g_test_add_func ("/figure/conclusion-hides-no-failure", conclusion_hides_no_failure);
   g_test_add_func ("/figure/parts-can-be-hidden", parts_can_be_hidden);
   g_test_add_func ("/figure/range-and-filter-limit-the-figure", range_and_filter_limit_the_figure);
   g_test_add_func ("/figure/small-page-warns", small_page_warns);

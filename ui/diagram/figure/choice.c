@@ -84,6 +84,20 @@ has_cycle (QuoRun *run, const QuoPicture *picture)
   return FALSE;
 }
 
+/* Another seed voids what a scenario expects of its model, but the model is still its subject. */
+static gboolean
+violates_unchecked_model (QuoRun *run, const QuoPicture *picture)
+{
+  if (quo_run_model (run) < 0 || quo_figure_expected_verdict (run) != NULL)
+    return FALSE;
+
+  const QuoVerdict *verdict
+    = quo_verdicts_get (picture->verdicts != NULL ? picture->verdicts : quo_run_verdicts (run),
+                        (QuoModel) quo_run_model (run));
+
+  return verdict != NULL && verdict->kind == QUO_VERDICT_VIOLATED;
+}
+
 /* Unless a narration or a violation has another point, that of an epidemic is how it spreads. */
 static gboolean
 is_about_spread (QuoRun *run)
@@ -120,6 +134,8 @@ choose_view (QuoRun *run, QuoPicture *picture)
     return &quo_space_time_diagram;
   if (info != NULL && info->statements != NULL)
     return &quo_sequence_diagram;
+  if (info == NULL && picture->model == 0 && violates_unchecked_model (run, picture))
+    picture->model = (guint) quo_run_model (run) + 1;
   if (info == NULL && has_cycle (run, picture))
     {
       if (picture->model == 0)

@@ -33,6 +33,18 @@ selected_verdict (QuoRun *run, const QuoView *view)
   return verdicts != NULL ? quo_verdicts_get (verdicts, view->model - 1) : NULL;
 }
 
+/* Returns the verdict on the model that the scenario expects, unless another seed has voided that
+ * expectation. */
+const QuoVerdict *
+quo_figure_expected_verdict (QuoRun *run)
+{
+  for (guint i = 0; i < quo_run_n_outcomes (run); i++)
+    if (quo_run_outcome (run, i)->check != NULL
+        && (int) quo_run_outcome (run, i)->check->model == quo_run_model (run))
+      return quo_run_outcome (run, i)->check;
+  return NULL;
+}
+
 /**
  * quo_figure_problem:
  * @view: with its problems
@@ -49,7 +61,7 @@ quo_figure_problem (QuoRun *run, const QuoView *view)
   const QuoProblem *best = NULL;
   gboolean has_steps
     = quo_figure_is_narrated (run) && quo_scenario_n_story (quo_run_scenario (run)) > 0;
-  guint best_rank = has_steps || quo_run_model (run) >= 0 ? 1 : 0;
+  guint best_rank = has_steps || quo_figure_expected_verdict (run) != NULL ? 1 : 0;
 
   if (verdict != NULL)
     {
@@ -183,19 +195,18 @@ model_text (QuoRun *run)
   guint32 n = quo_history_operations (history)->n;
   QuoCheckOptions options;
 
-  for (guint i = 0; i < quo_run_n_outcomes (run); i++)
-    if (quo_run_outcome (run, i)->check != NULL
-        && (int) quo_run_outcome (run, i)->check->model == quo_run_model (run))
-      return verdict_text (quo_run_outcome (run, i)->check);
+  if (quo_figure_expected_verdict (run) != NULL)
+    return verdict_text (quo_figure_expected_verdict (run));
   if (n == 0 || n > OPERATIONS_MAX)
     return NULL;
   quo_run_check_options (run, &options);
   options.n_steps_max = STEPS_MAX;
 
+  QuoModel strongest = quo_history_has_writing_transactions (history)
+                         ? QUO_MODEL_STRICT_SERIALIZABLE
+                         : QUO_MODEL_LINEARIZABLE;
   g_autoptr (QuoVerdict) verdict
-    = quo_run_check (run,
-                     quo_history_has_writing_transactions (history) ? QUO_MODEL_STRICT_SERIALIZABLE
-                                                                    : QUO_MODEL_LINEARIZABLE,
+    = quo_run_check (run, quo_run_model (run) >= 0 ? (QuoModel) quo_run_model (run) : strongest,
                      NULL, -1, &options);
 
   /* One operation alone has every order. */

@@ -9,6 +9,7 @@ G_BEGIN_DECLS
 
 const QuoDiagramClass *quo_figure_choose (QuoRun *run, QuoPicture *picture);
 char *quo_figure_conclusion (QuoRun *run, const QuoPicture *picture);
+const QuoVerdict *quo_figure_expected_verdict (QuoRun *run);
 const QuoProblem *quo_figure_problem (QuoRun *run, const QuoView *view);
 
 G_END_DECLS

@@ -15,6 +15,9 @@
 #define AXIS_HEIGHT 29.0
 #define FOOT_HEIGHT 33.0
 
+/* A slow link makes a pause of a time that is a large part of the period, and at least this long. */
+#define PAUSE_MIN (100 * QUO_MILLISECOND)
+
 static gboolean
 has_foot (const QuoView *view)
 {
@@ -41,7 +44,12 @@ static void
 draw_axis (QuoFigureLayout *self, QuoScene *scene)
 {
   QuoTrace *trace = self->story->trace;
-  QuoTime flight = quo_trace_index_typical_flight (self->story->index), before = -1;
+  QuoTime period = self->first < self->end
+                     ? quo_trace_time (trace, self->end - 1) - quo_trace_time (trace, self->first)
+                     : 0;
+  QuoTime pause
+    = MIN (6 * quo_trace_index_typical_flight (self->story->index), MAX (period / 4, PAUSE_MIN));
+  QuoTime before = -1;
   double y = self->story->view->height - quo_figure_foot_height (self->story->view) + 7;
   double start = self->area.x + 4, taken = 0;
   g_autofree char *written = NULL;
@@ -54,13 +62,13 @@ draw_axis (QuoFigureLayout *self, QuoScene *scene)
                         : QUO_FIGURE_MOMENT (self, i)->event;
 
       if (event == QUO_NO_EVENT
-          || (i + 1 == self->moments->len && quo_trace_time (trace, event) - before <= 6 * flight))
+          || (i + 1 == self->moments->len && quo_trace_time (trace, event) - before <= pause))
         continue;
 
       QuoTime time = quo_trace_time (trace, event);
       double x = MIN (QUO_FIGURE_X (self, i), self->area.x + self->area.width - 4),
              middle = (QUO_FIGURE_X (self, last) + x) / 2;
-      gboolean is_paused = before >= 0 && time - before > 6 * flight;
+      gboolean is_paused = before >= 0 && time - before > pause;
       g_autofree char *text = quo_trace_time_text (trace, time, time < QUO_SECOND ? 3 : 4);
       double width = quo_glyph_width (scene, QUO_FONT_SMALL, text);
       double at = MIN (x, self->story->view->width - width / 2);

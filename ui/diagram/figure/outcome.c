@@ -140,12 +140,12 @@ reaction_text (QuoTraceIndex *index, QuoReaction reaction)
                           sentence);
 }
 
-/* Returns how many operations succeed, or NULL if none ends. */
+/* Returns how many operations succeed, or NULL. One that begins as the run ends does not count. */
 static char *
-operations_text (QuoTraceIndex *index)
+operations_text (QuoTraceIndex *index, QuoTime end)
 {
   QuoTrace *trace = quo_trace_index_trace (index);
-  guint n, n_ended = 0, n_ok = 0;
+  guint n, n_counted = 0, n_ok = 0;
   const guint32 *calls = quo_trace_index_marks (index, QUO_EVENT_INVOKE, &n);
 
   for (guint i = 0; i < n; i++)
@@ -154,17 +154,22 @@ operations_text (QuoTraceIndex *index)
         QuoEvent result;
 
         quo_trace_read (trace, quo_trace_peer (trace, calls[i]), &result);
-        n_ended++;
+        n_counted++;
         n_ok += result.what == QUO_STATUS_OK ? 1 : 0;
       }
-  if (n_ended == 0)
+    else if (end - quo_trace_time (trace, calls[i])
+             > QUO_STALL_FLIGHTS * quo_trace_index_typical_flight (index))
+      n_counted++;
+  if (n_counted == 0)
     return NULL;
-  if (n_ok == n_ended)
+  if (n_ok == 0)
+    return g_strdup (_ ("No client sees an operation succeed."));
+  if (n_ok == n_counted)
     return g_strdup (_ ("No operation fails."));
-  /* Translators: the operations that succeed, and all that end. */
+  /* Translators: the operations that succeed, and all operations. */
   return g_strdup_printf (ngettext ("Clients see %u of %u operation succeed.",
-                                    "Clients see %u of %u operations succeed.", n_ended),
-                          n_ok, n_ended);
+                                    "Clients see %u of %u operations succeed.", n_counted),
+                          n_ok, n_counted);
 }
 
 static const char *
@@ -278,8 +283,8 @@ quo_figure_find_reaction (QuoTraceIndex *index)
 /**
  * quo_figure_outcome:
  *
- * The outcome is the answer to a crash, or else the success of the operations. A run without
- * operations or a new leader ends with the states of its nodes.
+ * The outcome is the answer to a crash, or else the success of the operations. A run with at
+ * most one operation and no new leader ends with the states of its nodes.
  *
  * Returns: (transfer full) (nullable): a translated sentence
  */
@@ -288,14 +293,19 @@ quo_figure_outcome (QuoRun *run)
 {
   g_autoptr (QuoTraceIndex) index = quo_trace_index_new (quo_run_trace (run));
   QuoReaction reaction = quo_figure_find_reaction (index);
-  g_autofree char *answer = reaction_text (index, reaction), *operations = operations_text (index);
+  g_autofree char *answer = reaction_text (index, reaction),
+                  *operations = operations_text (index, quo_run_end (run));
 
   if (answer != NULL && (reaction.kind == QUO_REACTION_TAKEOVER || operations != NULL))
     return g_steal_pointer (&answer);
-  if (operations != NULL)
-    return g_steal_pointer (&operations);
 
-  g_autofree char *states = states_text (index);
+  guint n_calls;
 
-  return answer != NULL ? g_strjoin (" ", answer, states, NULL) : g_steal_pointer (&states);
+  quo_trace_index_marks (index, QUO_EVENT_INVOKE, &n_calls);
+
+  /* After several operations, a role may be about the last of them only. */
+  g_autofree char *states = n_calls <= 1 ? states_text (index) : NULL;
+  const char *first = operations != NULL ? operations : answer;
+
+  return first != NULL ? g_strjoin (" ", first, states, NULL) : g_steal_pointer (&states);
 }

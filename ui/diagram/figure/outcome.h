@@ -8,6 +8,9 @@
 
 G_BEGIN_DECLS
 
+/* An operation that takes as long as so many messages is stalled. */
+#define QUO_STALL_FLIGHTS 20
+
 typedef enum
 {
   QUO_REACTION_TAKEOVER,  /* another node leads */

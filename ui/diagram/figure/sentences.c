@@ -82,13 +82,21 @@ quo_figure_without_instructions (const char *text)
   return g_strstrip (g_string_free (kept, FALSE));
 }
 
-/* Returns @text with no-break spaces in "x = 1". */
+/* Returns @text with no-break spaces in "x = 1" and "2 ms". */
 char *
 quo_figure_bind_values (const char *text)
 {
   GString *bound = g_string_new (text);
 
   g_string_replace (bound, " = ", "\u00a0=\u00a0", 0);
+  for (gsize i = 1; i < bound->len; i++)
+    {
+      const char *unit = bound->str + i + (bound->str[i + 1] == 'm' ? 2 : 1);
+
+      if (bound->str[i] == ' ' && g_ascii_isdigit (bound->str[i - 1]) && *unit == 's'
+          && !g_unichar_isalpha (g_utf8_get_char (unit + 1)))
+        g_string_insert (g_string_erase (bound, (gssize) i, 1), (gssize) i, "\u00a0");
+    }
   return g_string_free (bound, FALSE);
 }
 
@@ -261,7 +269,7 @@ partition_sentence (QuoTrace *trace, const QuoEvent *event)
            : NULL;
 }
 
-/* Returns NULL unless the @n changes from @event to @last cut or restore one link. */
+/* Returns NULL unless the @n changes from @event to @last cut or restore links. */
 static char *
 link_sentence (QuoTrace *trace, const QuoEvent *event, guint32 last, guint n)
 {
@@ -270,9 +278,11 @@ link_sentence (QuoTrace *trace, const QuoEvent *event, guint32 last, guint n)
   QuoEvent back;
 
   quo_trace_read (trace, last, &back);
-  if ((!is_cut && event->what != QUO_LINKS_RESTORE) || n > 2 || back.what != event->what
-      || (n == 2 && (back.values[0] != event->values[1] || back.values[1] != event->values[0])))
+  if ((!is_cut && event->what != QUO_LINKS_RESTORE) || back.what != event->what)
     return NULL;
+  if (n > 2
+      || (n == 2 && (back.values[0] != event->values[1] || back.values[1] != event->values[0])))
+    return g_strdup (is_cut ? _ ("Several links are cut.") : _ ("Several links are restored."));
 
   const char *from = quo_trace_label (trace, (guint) event->values[0], buffers[0]);
   const char *to = quo_trace_label (trace, (guint) event->values[1], buffers[1]);
@@ -354,6 +364,40 @@ send_sentence (QuoTrace *trace, const QuoEvent *send, const char *sender)
                           quo_trace_label (trace, send->to, buffer));
 }
 
+/* Returns what follows the sentence about the cause of the violation @index. */
+char *
+quo_figure_violation_sentence (QuoTrace *trace, guint32 index)
+{
+  QuoEvent violation;
+
+  quo_trace_read (trace, index, &violation);
+  return g_strdup_printf (_ ("This violates the invariant “%s”."),
+                          quo_display_name (
+                            quo_trace_declaration (trace)->invariants[violation.what].id));
+}
+
+/* Names the message whose arrival causes a violation, if there is one. */
+static char *
+lone_violation_sentence (QuoTrace *trace, const QuoEvent *violation)
+{
+  if (violation->cause == QUO_NO_EVENT
+      || quo_trace_kind (trace, violation->cause) != QUO_EVENT_DELIVER)
+    return g_strdup_printf (_ ("The invariant “%s” no longer holds."),
+                            quo_display_name (
+                              quo_trace_declaration (trace)->invariants[violation->what].id));
+
+  g_autoptr (GString) message = g_string_new (NULL);
+  g_autofree char *effect = quo_figure_violation_sentence (trace, violation->index);
+  char buffer[32];
+  QuoEvent send;
+
+  quo_trace_read (trace, quo_trace_cause (trace, violation->cause), &send);
+  quo_describe_message (trace, &send, message);
+  /* Translators: a node, a message, and a sentence about its effect. */
+  return g_strdup_printf (_ ("%s receives “%s”. %s"), quo_trace_label (trace, send.to, buffer),
+                          message->str, effect);
+}
+
 /* A command is told by the note with which its node obeys it, if there is one. */
 static char *
 command_sentence (QuoTrace *trace, const QuoEvent *command, const char *node, const char *label)
@@ -387,9 +431,7 @@ quo_figure_event_sentence (QuoTrace *trace, guint32 index)
   if (event.kind == QUO_EVENT_LINKS)
     return links_sentence (trace, &event);
   if (event.kind == QUO_EVENT_VIOLATION)
-    return g_strdup_printf (_ ("This violates the invariant “%s”."),
-                            quo_display_name (
-                              quo_trace_declaration (trace)->invariants[event.what].id));
+    return lone_violation_sentence (trace, &event);
 
   g_autofree char *label = quo_figure_event_label (trace, index);
 

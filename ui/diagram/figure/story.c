@@ -269,7 +269,10 @@ add_cause (const QuoStory *self, QuoBeat *beat)
   if (cause == NULL)
     return;
   before = beat->text;
-  beat->text = g_strconcat (before, " ", cause, g_str_has_suffix (cause, ".") ? "" : ".", NULL);
+
+  g_autofree char *bound = quo_figure_bind_values (cause);
+
+  beat->text = g_strconcat (before, " ", bound, g_str_has_suffix (cause, ".") ? "" : ".", NULL);
 }
 
 /* Finds the beat that shares the most words with the author's conclusion. */

@@ -4,6 +4,7 @@
 
 #include "diagram/figure/story-private.h"
 
+#include "diagram/figure/outcome.h"
 #include "diagram/figure/sentences.h"
 #include "diagram/shared/lookup.h"
 #include "sim/trace-annotations.h"
@@ -15,9 +16,6 @@
 
 /* A run without faults shows this many operations. */
 #define OPERATIONS_MAX 4
-
-/* An operation that takes as long as so many messages is stalled. */
-#define STALL_FLIGHTS 20
 
 /* An event that deserves a caption. */
 typedef struct
@@ -342,12 +340,15 @@ is_stalled (const QuoStory *self, guint32 event)
     return FALSE;
   quo_trace_read (self->trace, call.peer, &result);
   return result.what == QUO_STATUS_OK
-         && result.time - call.time > STALL_FLIGHTS * quo_trace_index_typical_flight (self->index);
+         && result.time - call.time
+              > QUO_STALL_FLIGHTS * quo_trace_index_typical_flight (self->index);
 }
 
 static char *
-headline_text (const QuoStory *self, const Headline *headline)
+headline_text (const QuoStory *self, const Headline *headline, gboolean is_joined)
 {
+  if (is_joined && quo_trace_kind (self->trace, headline->event) == QUO_EVENT_VIOLATION)
+    return quo_figure_violation_sentence (self->trace, headline->event);
   if (is_stalled (self, headline->event))
     return quo_figure_stall_sentence (self->trace, headline->event);
   if (!headline->is_leadership)
@@ -416,19 +417,18 @@ quo_story_add_turning_points (QuoStory *self)
       if (i > 0 && repeats (self, &all[i - 1], &all[i]))
         continue;
 
-      g_autofree char *text = headline_text (self, &all[i]);
+      /* The events of one step have one position, and so one beat. */
+      gboolean is_joined
+        = self->beats->len > 0 && i > 0
+          && quo_story_beat (self, self->beats->len - 1)->end == all[i - 1].end
+          && quo_story_moment (self, all[i - 1].end - 1) == quo_story_moment (self, all[i].end - 1);
+      g_autofree char *text = headline_text (self, &all[i], is_joined);
 
       if (quo_story_is_fault (self, all[i].event) && g_strcmp0 (text, fault) == 0)
         continue;
-      if (self->beats->len > 0
-          && g_str_equal (text, quo_story_beat (self, self->beats->len - 1)->text))
-        continue;
       if (quo_story_is_fault (self, all[i].event))
         fault = g_string_chunk_insert (self->texts, text);
-      /* The events of one step have one position, and so one beat. */
-      if (self->beats->len > 0 && i > 0
-          && quo_story_beat (self, self->beats->len - 1)->end == all[i - 1].end
-          && quo_story_moment (self, all[i - 1].end - 1) == quo_story_moment (self, all[i].end - 1))
+      if (is_joined)
         extend_last_beat (self, all[i].end, text);
       else
         quo_story_add_beat (self, all[i].end, text);
