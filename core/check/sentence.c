@@ -395,7 +395,8 @@ tell_of_unwritten (QuoPrecedence *order,
   verdict->reason = is_future ? QUO_REASON_FUTURE_READ : QUO_REASON_THIN_AIR;
   tell (verdict, is_future ? "future-read" : has_failed ? "aborted-read" : "thin-air",
         may_read_initial (history, read)
-          ? g_strdup_printf (_("%s. If it is the initial value, set it with --initial"), text)
+          ? g_strdup_printf (_("%s. If it is the initial value, pass it to quorate-cli with --initial"),
+                             text)
           : g_strdup (text));
 
   return TRUE;
