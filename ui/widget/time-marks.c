@@ -125,6 +125,16 @@ collect_violations (Marks *self)
     }
 }
 
+/* A note, such as an abort, is a step of the protocol. Red is for wrong results and faults that
+ * destroy something. */
+static QuoTone
+note_tone (const QuoDeclaration *declaration, const QuoEvent *note)
+{
+  QuoTone tone = declaration->notes[note->what].tone;
+
+  return tone == QUO_TONE_BAD ? QUO_TONE_WARN : tone;
+}
+
 static void
 collect_notes (Marks *self)
 {
@@ -145,7 +155,7 @@ collect_notes (Marks *self)
             ? quo_shorten_text (quo_names_get (quo_trace_names (trace), event.values[0]), 18)
             : g_strdup (quo_display_name (declaration->notes[event.what].id));
 
-      add_mark (self, event.time, declaration->notes[event.what].tone, 2, label);
+      add_mark (self, event.time, note_tone (declaration, &event), 2, label);
     }
 }
 
@@ -176,7 +186,7 @@ collect_recorded (Marks *self)
 
       g_autofree char *label = quo_shorten_text (text->str, 18);
 
-      add_mark (self, event.time, is_note ? declaration->notes[event.what].tone : QUO_TONE_WARN,
+      add_mark (self, event.time, is_note ? note_tone (declaration, &event) : QUO_TONE_WARN,
                 is_note ? 2 : 1, label);
     }
 }

@@ -8,8 +8,8 @@
  * quo_tone_of_action:
  * @what: (nullable): an action's "do"
  *
- * Returns: bad for what breaks something, good for what mends it, info for what a
- *   client asks, else neutral
+ * Returns: bad for a crash or a loss, warn for another fault, good for a repair, info for a
+ *   client's request, else neutral
  */
 QuoTone
 quo_tone_of_action (const char *what)
@@ -20,9 +20,9 @@ quo_tone_of_action (const char *what)
     QuoTone tone;
   } tones[] = {
     { "crash", QUO_TONE_BAD },     { "restart", QUO_TONE_GOOD },
-    { "pause", QUO_TONE_BAD },     { "resume", QUO_TONE_GOOD },
-    { "partition", QUO_TONE_BAD }, { "isolate", QUO_TONE_BAD },
-    { "cut", QUO_TONE_BAD },       { "restore", QUO_TONE_GOOD },
+    { "pause", QUO_TONE_WARN },    { "resume", QUO_TONE_GOOD },
+    { "isolate", QUO_TONE_WARN },  { "partition", QUO_TONE_WARN },
+    { "cut", QUO_TONE_WARN },      { "restore", QUO_TONE_GOOD },
     { "heal", QUO_TONE_GOOD },     { "drop", QUO_TONE_BAD },
     { "delay", QUO_TONE_WARN },    { "duplicate", QUO_TONE_WARN },
     { "skew", QUO_TONE_WARN },     { "lose-disk", QUO_TONE_BAD },
