@@ -12,8 +12,11 @@
 /* The width of a column of the histogram, and of the marks in it, px. */
 #define CELL       8.0
 #define BAD_SIZE   6.0
-/* In seed order the marks form a strip, from which failures stand out, px. */
+/* In seed order the marks form a strip of columns, px. */
 #define STRIP      24.0f
+#define COLUMN     2.0f
+/* The least height of the failures in a column, px. */
+#define LEAST      3.0f
 /* A run without a verdict is a narrow bar. */
 #define OPEN_WIDTH 2.0f
 /* The height of the histogram, without its line of text, px. */
@@ -67,7 +70,7 @@ place_in_order (QuoSeedMap *self)
     g_array_index (self->marks, Mark, i) = (Mark){
       .x = (float) (CELL / 2 + (i + 0.5) * span / quo_seeds_n_wanted (self->seeds)),
       .y = STRIP / 2,
-      .size = quo_seeds_get (self->seeds, i)->result == QUO_TRIAL_FAILED ? STRIP : STRIP / 2,
+      .size = STRIP,
       .is_placed = TRUE,
     };
 }
@@ -234,37 +237,99 @@ draw_ends (QuoSeedMap *self, GtkSnapshot *snapshot)
     }
 }
 
-static void
-quo_seed_map_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
+static GdkRGBA
+result_color (QuoSeedMap *self, QuoTrialResult result)
 {
-  QuoSeedMap *self = QUO_SEED_MAP (widget);
-  GdkRGBA bad = quo_theme_rgba (self->theme, QUO_STYLE_BAD, 0);
-  GdkRGBA good = quo_theme_rgba (self->theme, QUO_STYLE_GOOD, 0);
-  GdkRGBA warn = quo_theme_rgba (self->theme, QUO_STYLE_WARN, 0);
-  GdkRGBA text = quo_theme_rgba (self->theme, QUO_STYLE_TEXT, 0);
-  GdkRGBA accent = quo_theme_rgba (self->theme, QUO_STYLE_TIME_LINE, 0);
-  int shown = self->seeds != NULL ? quo_seeds_find (self->seeds, self->shown) : -1;
+  return quo_theme_rgba (self->theme, result == QUO_TRIAL_PASSED   ? QUO_STYLE_GOOD
+                                      : result == QUO_TRIAL_FAILED ? QUO_STYLE_BAD
+                                                                   : QUO_STYLE_WARN, 0);
+}
 
-  place (self);
-  good.alpha *= self->measure < 0 ? 0.35f : 1;
-  /* Marks overlap, so the runs that passed are drawn first. */
+/* Divides a column among the seeds from @first to before @end, with the failures at the bottom. */
+static void
+draw_column (QuoSeedMap *self, GtkSnapshot *snapshot, guint first, guint end, float x, float width)
+{
+  static const QuoTrialResult order[] = { QUO_TRIAL_FAILED, QUO_TRIAL_UNDECIDED, QUO_TRIAL_PASSED };
+  guint counts[G_N_ELEMENTS (order)] = { 0 };
+  guint n_left = end - first;
+  float bottom = STRIP;
+
+  for (guint i = first; i < end; i++)
+    {
+      QuoTrialResult result = quo_seeds_get (self->seeds, i)->result;
+
+      counts[result == QUO_TRIAL_FAILED ? 0 : result == QUO_TRIAL_PASSED ? 2 : 1]++;
+    }
+  for (guint k = 0; k < G_N_ELEMENTS (order); k++)
+    {
+      if (counts[k] == 0)
+        continue;
+
+      GdkRGBA color = result_color (self, order[k]);
+      float share = roundf (bottom * (float) counts[k] / (float) n_left);
+      float height = MIN (MAX (share, LEAST), bottom);
+
+      color.alpha *= order[k] == QUO_TRIAL_PASSED ? 0.35f : 1;
+      bottom -= height;
+      n_left -= counts[k];
+      gtk_snapshot_append_color (snapshot, &color, &GRAPHENE_RECT_INIT (x, bottom, width, height));
+    }
+}
+
+static void
+draw_strip (QuoSeedMap *self, GtkSnapshot *snapshot)
+{
+  float span = (float) (gtk_widget_get_width (GTK_WIDGET (self)) - CELL);
+  guint n_wanted = quo_seeds_n_wanted (self->seeds);
+  guint per_column = (guint) ceilf (COLUMN * (float) n_wanted / MAX (span, COLUMN));
+
+  for (guint first = 0; first < n_marks (self); first += per_column)
+    {
+      guint end = MIN (first + per_column, n_marks (self));
+      float left = roundf (span * (float) first / (float) n_wanted);
+      float right = roundf (span * (float) end / (float) n_wanted);
+
+      draw_column (self, snapshot, first, end, (float) CELL / 2 + left, MAX (right - left, 1));
+    }
+}
+
+static void
+draw_histogram (QuoSeedMap *self, GtkSnapshot *snapshot)
+{
+  /* The runs that passed are drawn first, because a rare failure is enlarged over them. */
   for (guint pass = 0; pass < 2 * self->marks->len; pass++)
     {
       guint i = pass % self->marks->len;
       const Mark *mark = &g_array_index (self->marks, Mark, i);
       QuoTrialResult result = quo_seeds_get (self->seeds, i)->result;
       gboolean is_open = result == QUO_TRIAL_UNDECIDED || result == QUO_TRIAL_CUT_SHORT;
-      float width = is_open || self->measure < 0 ? OPEN_WIDTH : (float) BAD_SIZE;
-      float left = floorf (mark->x - width / 2);
+      float width = is_open ? OPEN_WIDTH : (float) BAD_SIZE;
+      float top = mark->y - mark->size / 2, bottom = top + mark->size;
+      GdkRGBA color = result_color (self, result);
 
       if (!mark->is_placed || (result == QUO_TRIAL_PASSED) != (pass < self->marks->len))
         continue;
-      if (result == QUO_TRIAL_PASSED && self->measure < 0)
-        width = i + 1 < self->marks->len ? floorf (mark[1].x - width / 2) - left : width;
+      if (result == QUO_TRIAL_FAILED)
+        top = MIN (top, (float) BARS - LEAST);
       gtk_snapshot_append_color (
-        snapshot, is_open ? &warn : result == QUO_TRIAL_FAILED ? &bad : &good,
-        &GRAPHENE_RECT_INIT (left, mark->y - mark->size / 2, width, mark->size));
+        snapshot, &color,
+        &GRAPHENE_RECT_INIT (floorf (mark->x - width / 2), top, width, bottom - top));
     }
+}
+
+static void
+quo_seed_map_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
+{
+  QuoSeedMap *self = QUO_SEED_MAP (widget);
+  GdkRGBA text = quo_theme_rgba (self->theme, QUO_STYLE_TEXT, 0);
+  GdkRGBA accent = quo_theme_rgba (self->theme, QUO_STYLE_TIME_LINE, 0);
+  int shown = self->seeds != NULL ? quo_seeds_find (self->seeds, self->shown) : -1;
+
+  place (self);
+  if (self->measure >= 0)
+    draw_histogram (self, snapshot);
+  else if (self->seeds != NULL)
+    draw_strip (self, snapshot);
   if (shown >= 0 && g_array_index (self->marks, Mark, shown).is_placed)
     draw_ring (snapshot, &g_array_index (self->marks, Mark, shown), &text);
   if (self->cursor >= 0 && (guint) self->cursor < self->marks->len
