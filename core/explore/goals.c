@@ -263,6 +263,22 @@ quo_goals_new_sweep (QuoScenario *scenario,
   return self;
 }
 
+/* Whether a run passes only if it violates @model. */
+gboolean
+quo_goals_expects_violation (const QuoGoals *self,
+                             const char     *model)
+{
+  for (guint i = 0; i < quo_json_length (self->expected); i++)
+    {
+      const QuoJson *expectation = quo_json_nth (self->expected, i);
+
+      if (covers_model (expectation, model) && expects_violation (expectation))
+        return TRUE;
+    }
+
+  return FALSE;
+}
+
 /* Returns only the goal that @breach broke. */
 QuoGoals *
 quo_goals_new_broken (const QuoGoals  *self,

@@ -73,6 +73,9 @@ QuoTrialResult quo_goals_test    (const QuoGoals  *self,
 gboolean       quo_goals_is_writes_only (const QuoGoals *self,
                                          QuoRun         *run);
 
+gboolean quo_goals_expects_violation (const QuoGoals *self,
+                                      const char     *model);
+
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoBreach, quo_breach_free)
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoGoals, quo_goals_free)
 

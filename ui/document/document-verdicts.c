@@ -375,25 +375,10 @@ quo_document_explain (QuoDocument *self)
   quo_document_select (self, thing);
 }
 
-static gboolean
-expects_violation (QuoRun *run, QuoModel model)
-{
-  for (guint i = 0; i < quo_run_n_outcomes (run); i++)
-    {
-      const QuoOutcome *outcome = quo_run_outcome (run, i);
-
-      if (outcome->is_met && outcome->check != NULL && outcome->check->model == model
-          && outcome->check->kind == QUO_VERDICT_VIOLATED)
-        return TRUE;
-    }
-  return FALSE;
-}
-
 /**
  * quo_document_model_to_test:
  *
- * Chooses the model that sweeps and searches test in addition to the guarantees: the selected
- * one, or else the first that the sidebar lists, unless the scenario expects its violation.
+ * Sweeps and searches test the model of quo_document_verdict() in addition to the guarantees.
  *
  * Returns: (nullable): the id of the model; %NULL if there is none
  */
@@ -404,11 +389,5 @@ quo_document_model_to_test (QuoDocument *self)
 
   if (verdict == NULL || quo_history_operations (quo_run_history (self->run))->n == 0)
     return NULL;
-  if (self->model != 0
-      || (verdict->kind != QUO_VERDICT_HOLDS && !expects_violation (self->run, verdict->model)))
-    return quo_model_spec (verdict->model)->id;
-  for (QuoModel model = 0; model < QUO_N_MODELS; model++)
-    if (quo_verdicts_is_strongest (self->verdicts, model))
-      return quo_model_spec (model)->id;
-  return NULL;
+  return quo_model_spec (verdict->model)->id;
 }

@@ -3,6 +3,9 @@
 #include "diagram/diagram.h"
 #include "run/run.h"
 #include "widget/seed-map.h"
+#include "widget/time-marks.h"
+#include "widget/tone.h"
+#include "window/common/shipped.h"
 #include "window/panels/search-panel.h"
 #include "window/panels/seeds-panel.h"
 
@@ -174,6 +177,10 @@ a_failed_seed_keeps_the_tested_model (Fixture *fixture, gconstpointer data)
 
   GtkWidget *panel = try_seeds (fixture, text->str);
 
+  g_assert_cmpstr (quo_document_model_to_test (fixture->document), ==, "sequential");
+  quo_document_set_model (fixture->document, QUO_MODEL_LINEARIZABLE + 1);
+  press_button (panel, "Seeds");
+  wait_while (find_button (panel, "Stop") != NULL);
   g_assert_true (shows (panel, "does not guarantee the displayed model (linearizable)"));
   press_button (panel, "Next");
   quo_document_wait_for_verdicts (fixture->document);
@@ -189,7 +196,15 @@ an_expected_violation_fails_no_seed (Fixture *fixture, gconstpointer data)
   g_autofree char *text = NULL;
 
   g_assert_true (g_file_get_contents (path, &text, NULL, NULL));
-  g_assert_true (shows (try_seeds (fixture, text), "All 1000 seeds passed"));
+
+  GtkWidget *panel = try_seeds (fixture, text);
+
+  /* The violation that one seed expects counts only while its model is displayed. */
+  g_assert_true (shows (panel, "does not guarantee the displayed model"));
+  quo_document_set_model (fixture->document, (guint) quo_model_find ("causal") + 1);
+  press_button (panel, "Seeds");
+  wait_while (find_button (panel, "Stop") != NULL);
+  g_assert_true (shows (panel, "All 1000 seeds passed"));
 }
 
 static void
@@ -228,11 +243,162 @@ undecided_seeds_neither_pass_nor_fail (Fixture *fixture, gconstpointer data)
   g_assert_false (gtk_widget_get_sensitive (find_button (panel, "Next")));
 }
 
+static void
+open_bundled (Fixture *fixture, const char *name)
+{
+  g_autoptr (GFile) file = quo_bundled_file (name);
+
+  g_assert_true (quo_window_open (fixture->window, file));
+  quo_document_wait_for_verdicts (fixture->document);
+}
+
+/* Reads the file without Quorate's parser. Returns NULL if it expects no model. */
+static char *
+first_expected_model (const char *path)
+{
+  g_autoptr (JsonParser) parser = json_parser_new ();
+
+  g_assert_true (json_parser_load_from_file (parser, path, NULL));
+
+  JsonObject *root = json_node_get_object (json_parser_get_root (parser));
+  JsonArray *expect
+    = json_object_has_member (root, "expect") ? json_object_get_array_member (root, "expect") : NULL;
+
+  for (guint i = 0; expect != NULL && i < json_array_get_length (expect); i++)
+    if (json_object_has_member (json_array_get_object_element (expect, i), "model"))
+      return g_strdup (
+        json_object_get_string_member (json_array_get_object_element (expect, i), "model"));
+  return NULL;
+}
+
+static void
+every_scenario_tests_its_first_expected_model (Fixture *fixture, gconstpointer data)
+{
+  g_autofree char *folder = g_build_filename (g_getenv ("QUORATE_DATA_DIR"), "scenarios", NULL);
+  g_autoptr (GDir) dir = g_dir_open (folder, 0, NULL);
+  guint n = 0;
+
+  for (const char *name; (name = g_dir_read_name (dir)) != NULL;)
+    {
+      g_autofree char *path = g_build_filename (folder, name, NULL);
+      g_autofree char *model
+        = g_str_has_suffix (name, ".quorate.json") ? first_expected_model (path) : NULL;
+
+      if (model == NULL)
+        continue;
+
+      g_autoptr (QuoScenario) scenario = quo_scenario_new_from_file (path, NULL);
+      g_autoptr (QuoDocument) document = quo_document_new ();
+
+      g_test_message ("%s", name);
+      quo_document_set_scenario (document, scenario, NULL);
+      quo_document_wait_for_verdicts (document);
+      g_assert_cmpstr (quo_document_model_to_test (document), ==, model);
+      g_assert_cmpstr (quo_model_spec (quo_document_verdict (document)->model)->id, ==, model);
+      n++;
+    }
+  g_assert_cmpuint (n, >, 20);
+}
+
+static void
+visiting_a_page_keeps_the_model (Fixture *fixture, gconstpointer data)
+{
+  static const QuoLayout visits[] = { QUO_LAYOUT_RUNS, QUO_LAYOUT_VERDICTS, QUO_LAYOUT_RUNS };
+
+  open_bundled (fixture, "primary-backup-lost-write");
+  for (guint i = 0; i < G_N_ELEMENTS (visits); i++)
+    {
+      quo_run_page_set_layout (quo_window_page (fixture->window), visits[i]);
+      settle ();
+      g_assert_cmpstr (quo_document_model_to_test (fixture->document), ==, "read-your-writes");
+    }
+}
+
+static void
+an_expected_violation_is_not_called_absent (Fixture *fixture, gconstpointer data)
+{
+  GtkWidget *panel = try_seeds (
+    fixture,
+    "{ \"quorate\": 1, \"protocol\": \"best-effort\", \"until\": \"300ms\","
+    "  \"nodes\": [ \"A\", \"B\" ],"
+    "  \"clients\": [ { \"id\": \"alice\", \"at\": \"A\" }, { \"id\": \"bob\", \"at\": \"B\" } ],"
+    "  \"script\": [ { \"at\": \"1ms\", \"do\": \"write\", \"client\": \"alice\", \"value\": 2 },"
+    "    { \"at\": \"50ms\", \"do\": \"read\", \"client\": \"bob\" },"
+    "    { \"at\": \"100ms\", \"do\": \"isolate\", \"node\": \"B\" },"
+    "    { \"at\": \"110ms\", \"do\": \"write\", \"client\": \"alice\", \"value\": 1 },"
+    "    { \"at\": \"200ms\", \"do\": \"read\", \"client\": \"bob\" } ],"
+    "  \"expect\": [ { \"model\": \"linearizable\", \"verdict\": \"violated\" } ] }");
+
+  g_assert_true (shows (panel, "runs, as expected"));
+  g_assert_true (shows (panel, "All 1000 seeds passed"));
+  g_assert_false (shows (panel, "no violation"));
+}
+
+static void
+the_red_area_is_the_share_of_failures (Fixture *fixture, gconstpointer data)
+{
+  GtkWidget *map = find_widget (try_seeds (fixture, LATE), QUO_TYPE_SEED_MAP);
+  const QuoTotals *totals = quo_seeds_totals (quo_seed_map_seeds (QUO_SEED_MAP (map)));
+  GtkSnapshot *snapshot = gtk_snapshot_new ();
+  double red = 0;
+
+  quo_run_page_set_layout (quo_window_page (fixture->window), QUO_LAYOUT_RUNS);
+  wait_while (gtk_widget_get_width (map) == 0);
+  GTK_WIDGET_GET_CLASS (map)->snapshot (map, snapshot);
+
+  g_autoptr (GskRenderNode) node = gtk_snapshot_free_to_node (snapshot);
+  graphene_rect_t strip = { 0 };
+
+  for (guint i = 0; i < gsk_container_node_get_n_children (node); i++)
+    {
+      GskRenderNode *child = gsk_container_node_get_child (node, i);
+      graphene_rect_t box;
+
+      if (gsk_render_node_get_node_type (child) != GSK_COLOR_NODE)
+        continue;
+      gsk_render_node_get_bounds (child, &box);
+      graphene_rect_union (i > 0 ? &strip : &box, &box, &strip);
+      if (gsk_color_node_get_color (child)->red > gsk_color_node_get_color (child)->green)
+        red += box.size.width * box.size.height;
+    }
+  g_assert_cmpuint (totals->counts[QUO_TRIAL_FAILED], >, 50);
+  g_assert_cmpfloat_with_epsilon (red / (strip.size.width * strip.size.height),
+                                  totals->counts[QUO_TRIAL_FAILED] / 1000.0, 0.02);
+}
+
+static void
+aborts_and_partitions_are_not_red (Fixture *fixture, gconstpointer data)
+{
+  guint n_aborts = 0;
+
+  open_bundled (fixture, "two-phase-commit-write-skew-prevented");
+
+  g_autoptr (GArray) marks = quo_time_marks_new (fixture->document);
+
+  for (guint i = 0; i < marks->len; i++)
+    {
+      const QuoTimeMark *mark = &g_array_index (marks, QuoTimeMark, i);
+
+      n_aborts += g_ascii_strcasecmp (mark->label, "abort") == 0;
+      g_assert_cmpint (mark->tone, !=, QUO_TONE_BAD);
+    }
+  g_assert_cmpuint (n_aborts, >, 0);
+  g_assert_cmpint (quo_tone_of_action ("partition"), ==, QUO_TONE_WARN);
+  g_assert_cmpint (quo_tone_of_action ("cut"), ==, QUO_TONE_WARN);
+  g_assert_cmpint (quo_tone_of_action ("crash"), ==, QUO_TONE_BAD);
+}
+
 int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
     { "a-failing-seed-opens-where-it-fails", a_failing_seed_opens_where_it_fails },
+    { "every-scenario-tests-its-first-expected-model",
+      every_scenario_tests_its_first_expected_model },
+    { "visiting-a-page-keeps-the-model", visiting_a_page_keeps_the_model },
+    { "an-expected-violation-is-not-called-absent", an_expected_violation_is_not_called_absent },
+    { "the-red-area-is-the-share-of-failures", the_red_area_is_the_share_of_failures },
+    { "aborts-and-partitions-are-not-red", aborts_and_partitions_are_not_red },
     { "marks-say-what-each-seed-gives", marks_say_what_each_seed_gives },
     { "another-script-takes-the-marks-away", another_script_takes_the_marks_away, FULL_ONLY },
     { "another-end-forgets-the-seeds", another_end_forgets_the_seeds },

@@ -171,10 +171,17 @@ headline_text (QuoSeedsPanel *self, GArray *reasons)
   if (self->model == NULL)
     return g_strdup_printf (ngettext ("✓ No guarantee violated in %'u run",
                                       "✓ No guarantee violated in %'u runs", n), n);
+
+  g_autoptr (QuoGoals) goals = quo_goals_new_sweep (quo_seeds_scenario (self->seeds), self->model);
+  const char *title = _ (quo_model_spec ((QuoModel) quo_model_find (self->model))->title);
+
+  if (quo_goals_expects_violation (goals, self->model))
+    /* TRANSLATORS: "✗ Linearizable: violated in 1,000 runs, as expected" */
+    return g_strdup_printf (ngettext ("✗ %s: violated in %'u run, as expected",
+                                      "✗ %s: violated in %'u runs, as expected", n), title, n);
   /* TRANSLATORS: "✓ Linearizable: no violation in 1,000 runs" */
   return g_strdup_printf (ngettext ("✓ %s: no violation in %'u run",
-                                    "✓ %s: no violation in %'u runs", n),
-                          _ (quo_model_spec ((QuoModel) quo_model_find (self->model))->title), n);
+                                    "✓ %s: no violation in %'u runs", n), title, n);
 }
 
 static void open_seed (QuoSeedsPanel *self, guint64 seed);
@@ -382,7 +389,7 @@ open_seed (QuoSeedsPanel *self, guint64 seed)
   g_autofree char *number = g_strdup_printf ("%" G_GUINT64_FORMAT, seed);
   g_autofree char *name = g_strdup_printf (_ ("Seed %s"), number);
 
-  /* The model stays selected, although another may be the strongest under this seed. */
+  /* Selecting the model makes the views explain its violation. */
   if (self->seeds != NULL && self->model != NULL)
     quo_document_set_model (self->document, (guint) quo_model_find (self->model) + 1);
   self->seeks_fault = TRUE;

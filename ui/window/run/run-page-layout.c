@@ -52,15 +52,12 @@ uncover_views (QuoRunPage *self)
   quo_run_page_set_pane_visible (self, self->left, TRUE);
 }
 
-/* The Verdicts page is about one model, so the sweep has to test the one that it highlights. */
+/* The Verdicts page lists all violations, which are only searched for in a selected model. */
 static void
-select_shown_model (QuoRunPage *self)
+select_violated_model (QuoRunPage *self)
 {
-  const QuoVerdict *verdict = quo_document_verdict (self->document);
-
-  if (self->layout == QUO_LAYOUT_VERDICTS && verdict != NULL
-      && quo_document_model_to_test (self->document) != NULL)
-    quo_document_set_model (self->document, verdict->model + 1);
+  if (self->layout == QUO_LAYOUT_VERDICTS && quo_document_violation (self->document, NULL, NULL))
+    quo_document_set_model (self->document, quo_document_verdict (self->document)->model + 1);
 }
 
 static void
@@ -134,9 +131,6 @@ quo_run_page_set_layout (QuoRunPage *self, QuoLayout layout)
   g_signal_emit_by_name (self, "layout-changed");
   if (layout == QUO_LAYOUT_VERDICTS)
     cover_views (self);
-  /* A violation is selected when the window goes to it. */
-  if (!quo_document_violation (self->document, NULL, NULL))
-    select_shown_model (self);
   /* Panels that were hidden get their stored widths after the next frame. */
   if (needs_sides)
     self->are_sides_stale = TRUE;
@@ -235,7 +229,7 @@ quo_run_page_init_layouts (QuoRunPage *self)
   g_signal_connect (quo_pane_diagram_view (self->right), "activated", G_CALLBACK (on_activated),
                     self);
   g_signal_connect_swapped (self->document, "notify::time", G_CALLBACK (follow_step), self);
-  g_signal_connect_swapped (self->document, "notify::verdicts", G_CALLBACK (select_shown_model),
+  g_signal_connect_swapped (self->document, "notify::verdicts", G_CALLBACK (select_violated_model),
                             self);
   g_signal_connect_swapped (self->runs, "comparing", G_CALLBACK (on_comparing), self);
   apply (self);
