@@ -146,6 +146,36 @@ nodes_too_small_for_a_value_are_summed_up (void)
     }
 }
 
+static guint
+count_diamonds (QuoRun  *run,
+                QuoTime  time)
+{
+  g_autoptr(QuoDiagram) diagram = fixture_diagram ("network", run);
+  QuoView view = { .width = 900, .height = 640, .zoom = 1, .time = time,
+                   .hidden = QUO_FIGURE_LEGEND };
+  g_autofree char *scene = fixture_draw_text (diagram, &view);
+
+  return fixture_count (scene, "differs from other replicas");
+}
+
+static void
+only_replicas_differ_by_lacking_a_key (void)
+{
+  g_autoptr(QuoRun) backup = fixture_run (backup_json);
+  g_autoptr(QuoRun) ring = fixture_run (
+    "{ \"quorate\": 1, \"until\": \"1s\", \"protocol\": \"quorum-store\","
+    "  \"nodes\": [ \"A\", \"B\", \"C\", \"D\", \"E\" ],"
+    "  \"clients\": [ { \"id\": \"alice\", \"at\": \"A\" } ],"
+    "  \"script\": [ { \"at\": \"300ms\", \"do\": \"write\", \"client\": \"alice\","
+    "                \"key\": \"x\", \"value\": 7 } ] }");
+
+  g_assert_cmpuint (count_diamonds (backup, 200 * QUO_MILLISECOND), ==, 0);
+  g_assert_cmpuint (count_diamonds (backup, 370 * QUO_MILLISECOND), ==, 1);
+  g_assert_cmpuint (count_diamonds (backup, 900 * QUO_MILLISECOND), ==, 0);
+  g_assert_cmpuint (count_texts ("network", ring, 900 * QUO_MILLISECOND, "x = –"), ==, 2);
+  g_assert_cmpuint (count_diamonds (ring, 900 * QUO_MILLISECOND), ==, 0);
+}
+
 int
 main (int   argc,
       char *argv[])
@@ -163,5 +193,7 @@ main (int   argc,
                    replicas_without_rows_are_not_asked_for_one);
   g_test_add_func ("/ui/diagram/held-value/nodes-too-small-for-a-value-are-summed-up",
                    nodes_too_small_for_a_value_are_summed_up);
+  g_test_add_func ("/ui/diagram/held-value/only-replicas-differ-by-lacking-a-key",
+                   only_replicas_differ_by_lacking_a_key);
   return g_test_run ();
 }

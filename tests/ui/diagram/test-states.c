@@ -411,6 +411,38 @@ a_large_cluster_fits_a_slide (void)
   fixture_assert_texts_apart (scene, &view);
 }
 
+static void
+a_crash_belongs_to_its_machine (void)
+{
+  g_autoptr(QuoRun) run = fixture_shipped ("two-phase-commit-coordinator-crash");
+  g_autoptr(QuoScene) scene = fixture_picture ("states", run);
+  QuoBox participant = fixture_find_text (scene, "participant");
+  guint n = 0;
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_POLYLINE &&
+        (g_strcmp0 (quo_scene_get_label (scene, i), "crash ×1") == 0 ||
+         g_strcmp0 (quo_scene_get_label (scene, i), "restart ×1") == 0))
+      {
+        QuoBox arc = quo_scene_get_bounds (scene, i);
+
+        g_assert_cmpfloat (arc.x + arc.width, <, participant.x);
+        n++;
+      }
+  g_assert_cmpuint (n, ==, 2);
+
+  g_autoptr(QuoRun) both = fixture_run (
+    "{\"quorate\": 1, \"until\": \"1s\", \"protocol\": \"two-phase-commit\","
+    " \"nodes\": [\"C\", \"P1\", \"P2\"], \"script\": ["
+    " {\"at\": \"10ms\", \"do\": \"crash\", \"node\": \"C\"},"
+    " {\"at\": \"20ms\", \"do\": \"crash\", \"node\": \"P1\", \"lasts\": \"50ms\"},"
+    " {\"at\": \"30ms\", \"do\": \"crash\", \"node\": \"P2\"}]}");
+  g_autoptr(QuoScene) listed = fixture_picture ("states", both);
+
+  fixture_find_text (listed, "crash: coordinator ×1, participant ×2");
+  fixture_find_text (listed, "restart: participant ×1");
+}
+
 int
 main (int   argc,
       char *argv[])
@@ -447,5 +479,7 @@ main (int   argc,
                    restart_points_at_the_follower);
   g_test_add_func ("/ui/diagram/states/a-large-cluster-fits-a-slide",
                    a_large_cluster_fits_a_slide);
+  g_test_add_func ("/ui/diagram/states/a-crash-belongs-to-its-machine",
+                   a_crash_belongs_to_its_machine);
   return g_test_run ();
 }

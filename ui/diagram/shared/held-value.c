@@ -1,7 +1,9 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "diagram/shared/held-value.h"
 
+#include "protocol/placement.h"
 #include "sim/describe.h"
+#include "sim/machines.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -287,29 +289,84 @@ quo_held_value_tint (const QuoHeldValue *self,
   return row != NULL ? quo_writers_trace_tint (writers, self->key, row[0]) : QUO_TINT_NEUTRAL;
 }
 
+/* Whether @node is in the cluster according to @holder, in a protocol whose members change. */
+static gboolean
+is_member (QuoReplay *replay,
+           guint      node,
+           guint      holder)
+{
+  QuoTrace *trace = quo_replay_trace (replay);
+  const QuoDeclaration *declaration = quo_trace_declaration (trace);
+  const char *id = declaration->replicas != NULL ? declaration->replicas[0].members : NULL;
+  int field = id != NULL ? quo_declaration_find_field (declaration, id) : -1;
+  gint64 name = field >= 0 ? quo_replay_scalar (replay, holder, (guint) field) : 0;
+  g_autoptr(GString) text = g_string_new (NULL);
+  char buffer[32];
+
+  if (name == 0)
+    return TRUE;
+  quo_describe_name (trace, name, text);
+  g_auto(GStrv) members = g_strsplit_set (text->str, " ,", -1);
+  return text->len == 0
+         || g_strv_contains ((const char * const *) members, quo_trace_label (trace, node, buffer));
+}
+
+/* Whether @node is live and meant to store the key that @holder has. A recording does not say. */
+static gboolean
+is_replica (const QuoHeldValue *self,
+            QuoRun             *run,
+            QuoReplay          *replay,
+            guint               node,
+            guint               holder)
+{
+  if (find_row (self, replay, node) != NULL)
+    return TRUE;
+  if (quo_run_sim (run) == NULL || quo_replay_life (replay, node) == QUO_LIFE_DOWN)
+    return FALSE;
+
+  const QuoSimConfig *config = quo_sim_get_config (quo_run_sim (run));
+  int role = quo_declaration_find_use (config->declaration, QUO_USE_ROLE);
+  g_autoptr(GString) key = g_string_new (NULL);
+
+  quo_describe_name (quo_replay_trace (replay), self->key, key);
+  return quo_machine_of_node (config, node) == quo_machine_of_node (config, holder)
+         && is_member (replay, node, holder)
+         && quo_placement_includes (config, key->str, node,
+                                    role >= 0 ? quo_replay_scalar (replay, node, (guint) role) : -1);
+}
+
 /**
  * quo_held_value_differs:
  *
- * Nodes without the key do not count, because they need not be replicas of it.
+ * A replica that lacks the key counts like one that has deleted it. Nodes that are not meant to
+ * store the key do not count.
  *
  * Returns: whether @node has a value that at most half of the live replicas have
  */
 gboolean
 quo_held_value_differs (const QuoHeldValue *self,
+                        QuoRun             *run,
                         QuoReplay          *replay,
                         guint               node)
 {
+  guint n_nodes = quo_trace_n_nodes (quo_replay_trace (replay));
   const gint64 *own = find_row (self, replay, node);
-  guint n_replicas = 0, n_same = 0;
+  guint holder = 0, n_replicas = 0, n_same = 0;
 
-  for (guint i = 0; own != NULL && i < quo_trace_n_nodes (quo_replay_trace (replay)); i++)
+  while (holder < n_nodes && find_row (self, replay, holder) == NULL)
+    holder++;
+  if (holder == n_nodes || !is_replica (self, run, replay, node, holder))
+    return FALSE;
+  for (guint i = 0; i < n_nodes; i++)
     {
       const gint64 *row = find_row (self, replay, i);
 
-      n_replicas += row != NULL;
-      n_same += row != NULL && row[0] == own[0];
+      if (!is_replica (self, run, replay, i, holder))
+        continue;
+      n_replicas++;
+      n_same += (row != NULL ? row[0] : 0) == (own != NULL ? own[0] : 0);
     }
-  return own != NULL && 2 * n_same <= n_replicas;
+  return 2 * n_same <= n_replicas;
 }
 
 /* Returns "2 siblings", or NULL unless the store counts several values for the key. */

@@ -47,6 +47,7 @@ guint     quo_held_value_tint     (const QuoHeldValue *self,
                                    guint               node,
                                    QuoWriters         *writers);
 gboolean  quo_held_value_differs  (const QuoHeldValue *self,
+                                   QuoRun             *run,
                                    QuoReplay          *replay,
                                    guint               node);
 char     *quo_held_value_summary  (const QuoHeldValue *self,

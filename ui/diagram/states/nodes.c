@@ -250,7 +250,7 @@ draw_chip (QuoStatesFrame *frame,
   text.tint = is_solid ? 0 : quo_held_value_tint (&frame->held, replay, node, self->writers);
   if (value != NULL)
     quo_glyph_text (frame->scene, &text, x, y + LINE_HEIGHT * (1 + has_epochs (self)), value);
-  if (value != NULL && quo_held_value_differs (&frame->held, replay, node))
+  if (value != NULL && quo_held_value_differs (&frame->held, frame->self->run, replay, node))
     quo_scene_add_mark (frame->scene, QUO_PEN (.style = QUO_STYLE_WARN, .paint = QUO_PAINT_FILL,
                                                .title = _("differs from other replicas")),
                         QUO_MARK_DIAMOND, box->x + box->width - 2, box->y + 2, 10, 0);
@@ -492,6 +492,77 @@ quo_states_draw_boxes (QuoStatesFrame *frame)
     draw_box (frame, s);
 }
 
+/* Counts the crashes or restarts until @time of the nodes that run @machine. */
+static guint
+count_lives (QuoStatesView *self,
+             QuoEventKind   kind,
+             guint          machine,
+             QuoTime        time)
+{
+  const QuoSimConfig *config = quo_run_sim (self->run) != NULL
+                               ? quo_sim_get_config (quo_run_sim (self->run)) : NULL;
+  guint n_all, n = 0, end = quo_trace_index_marks_until (self->index, kind, time);
+  const guint32 *marks = quo_trace_index_marks (self->index, kind, &n_all);
+
+  for (guint i = 0; i < end; i++)
+    n += quo_machine_of_node (config, quo_trace_node (self->trace, marks[i])) == machine;
+  return n;
+}
+
+/* Returns the machine to which the arcs of the crashed nodes are attached: the one that has all
+ * crashes, if it is directly above them. Returns NULL if there is none. */
+static const QuoStatesView *
+find_crashing (const QuoStates      *states,
+               const QuoStatesFrame *frame)
+{
+  QuoStatesView *all = states->all;
+  QuoTime end = frame->view->hides_future ? frame->time : quo_trace_end (all->trace);
+  guint n = quo_trace_index_marks_until (all->index, QUO_EVENT_CRASH, end);
+
+  for (guint i = 0; i < states->n_machines && (n > 0 || states->n_machines == 1); i++)
+    {
+      const QuoStatesView *machine = states->machines[i];
+
+      if (machine == all
+          || (count_lives (all, QUO_EVENT_CRASH, (guint) machine->machine, end) == n
+              && machine->panel.y == states->machines[states->n_machines - 1]->panel.y))
+        return machine;
+    }
+  return NULL;
+}
+
+/* Writes "crash: coordinator ×1, participant ×2" in @room px on the side @align of @at. */
+static void
+list_lives (QuoStatesFrame *frame,
+            QuoEventKind    kind,
+            QuoPoint        at,
+            QuoAlign        align,
+            double          room)
+{
+  const QuoDeclaration *declaration = frame->palette->declaration;
+  g_autoptr(GString) list = g_string_new (NULL);
+
+  for (guint i = 0; i < quo_declaration_n_machines (declaration); i++)
+    {
+      guint n = count_lives (frame->self, kind, i, frame->time);
+
+      if (n == 0)
+        continue;
+      g_string_append_printf (list, "%s%s", list->len > 0 ? ", " : "",
+                              _(declaration->machines[i].id));
+      if (frame->self->format.has_counts)
+        g_string_append_printf (list, " ×%u", n);
+    }
+
+  g_autofree char *text
+    = g_strdup_printf ("%s: %s", kind == QUO_EVENT_CRASH ? _("crash") : _("restart"), list->str);
+
+  if (list->len > 0)
+    quo_glyph_fit (frame->scene,
+                   QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL, .align = align),
+                   at.x, at.y, text, room);
+}
+
 /* Draws the crash or restart transition through three @points. Its label has @room px. */
 static void
 draw_life_arc (QuoStatesFrame *frame,
@@ -524,10 +595,14 @@ draw_life_arc (QuoStatesFrame *frame,
 
 /* Draws the crashed nodes below the machine. A node can crash in any state. */
 void
-quo_states_draw_down (QuoStatesFrame *frame)
+quo_states_draw_down (const QuoStates *states,
+                      QuoStatesFrame  *frame)
 {
   QuoStatesView *self = frame->self;
-  QuoBox area = quo_states_in_view (frame, self->down);
+  const QuoStatesView *crashing = find_crashing (states, frame);
+  const QuoBox *above = crashing != NULL ? &crashing->panel : &self->down;
+  QuoBox area = quo_states_in_view (frame, quo_glyph_box (above->x, self->down.y, above->width,
+                                                          self->down.height));
   guint n = frame->population[self->n_states];
   double name = quo_glyph_width (frame->scene, QUO_FONT_STRONG, _("crashed")) + 2 * PAD + 4;
   double chips = MAX (n, 1) * (widest_chip (self) + CHIP_GAP);
@@ -550,13 +625,24 @@ quo_states_draw_down (QuoStatesFrame *frame)
     }
 
   quo_scene_set_layer (frame->scene, QUO_LAYER_MOVING);
-  draw_life_arc (frame, QUO_EVENT_CRASH,
-                 (QuoPoint[]) { quo_glyph_point (box.x + width + side, area.y),
-                                quo_glyph_point (box.x + width + side, y),
-                                quo_glyph_point (box.x + width + 2, y) }, side - 4);
-  draw_life_arc (frame, QUO_EVENT_RESTART,
-                 (QuoPoint[]) { quo_glyph_point (box.x, y), quo_glyph_point (target.x, y), target },
-                 box.x - target.x - 4);
+  if (crashing != NULL)
+    {
+      draw_life_arc (frame, QUO_EVENT_CRASH,
+                     (QuoPoint[]) { quo_glyph_point (box.x + width + side, area.y),
+                                    quo_glyph_point (box.x + width + side, y),
+                                    quo_glyph_point (box.x + width + 2, y) }, side - 4);
+      draw_life_arc (frame, QUO_EVENT_RESTART,
+                     (QuoPoint[]) { quo_glyph_point (box.x, y), quo_glyph_point (target.x, y),
+                                    target },
+                     box.x - target.x - 4);
+    }
+  else
+    {
+      list_lives (frame, QUO_EVENT_CRASH, quo_glyph_point (box.x - 10, y), QUO_ALIGN_END,
+                  box.x - area.x - 10);
+      list_lives (frame, QUO_EVENT_RESTART, quo_glyph_point (box.x + width + 10, y),
+                  QUO_ALIGN_START, box.x - area.x - 10);
+    }
   quo_glyph_rectangle (frame->scene, QUO_PEN (.style = QUO_STYLE_NODE_DOWN, .width = 1.2f), box,
                        10);
   quo_glyph_text (frame->scene,

@@ -306,7 +306,8 @@ void     quo_states_size_boxes    (QuoStatesView         *self,
 QuoPen   quo_states_share_pen     (const QuoStatesFrame  *frame,
                                    guint                  state);
 void     quo_states_draw_boxes    (QuoStatesFrame        *frame);
-void     quo_states_draw_down     (QuoStatesFrame        *frame);
+void     quo_states_draw_down     (const QuoStates       *states,
+                                   QuoStatesFrame        *frame);
 
 /* panes.c */
 void     quo_states_lay_out       (QuoStates             *self,

@@ -483,7 +483,7 @@ states_draw (gpointer       data,
     }
   if (frame.self != self->all)
     frame_init (&frame, self->all, view, scene);
-  quo_states_draw_down (&frame);
+  quo_states_draw_down (self, &frame);
   quo_states_draw_strip (&frame);
   quo_selection_emphasize (view, scene, light_node, &frame);
   quo_selection_draw (view, scene, light_node, &frame);
