@@ -294,6 +294,67 @@ a_mark_leaves_the_arrowhead_in_sight (void)
   g_assert_cmpuint (n_arrows, ==, 1);
 }
 
+static void
+a_message_in_flight_is_not_lost (void)
+{
+  g_autoptr (QuoRun) run = run_partitioned ("raft", 1);
+  QuoTrace *trace = quo_run_trace (run);
+  g_autoptr (QuoTraceIndex) index = quo_trace_index_new (trace);
+  QuoFoldOptions options = { quo_run_relevance (run), QUO_LEVEL_CONTEXT, .has_counts = TRUE };
+  g_autoptr (QuoFold) fold = quo_fold_new (index, &options);
+  guint n_checked = 0;
+
+  for (guint i = 0; i < quo_fold_n_rows (fold); i++)
+    {
+      const QuoFoldRow *row = quo_fold_row (fold, i);
+      const QuoQuiet *quiet = row->kind == QUO_FOLD_QUIET ? quo_fold_quiet (fold, row) : NULL;
+      guint n_lost = 0;
+
+      for (guint32 now = 0; quiet != NULL && now < quo_trace_length (trace); now++)
+        {
+          guint32 send = quo_trace_cause (trace, now);
+
+          if (quo_trace_kind (trace, now) != QUO_EVENT_LOSE || send < quiet->first
+              || send >= quiet->end || quo_fold_shows (fold, send))
+            continue;
+
+          g_autofree char *text = quo_fold_quiet_text_before (fold, row, now);
+          g_autofree char *lost = g_strdup_printf (", %u lost", n_lost);
+
+          g_assert_true (n_lost > 0 ? g_str_has_suffix (text, lost) : !strstr (text, "lost"));
+          n_lost++;
+          n_checked++;
+        }
+    }
+  g_assert_cmpuint (n_checked, >, 0);
+}
+
+static void
+a_count_is_above_the_current_time (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("incident-two-coasts");
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("sequence", run);
+  QuoView view = { .width = 700, .height = 580, .zoom = 1, .time = 41 * QUO_SECOND };
+  guint n = 0;
+
+  view.lowest = QUO_LEVEL_CONTEXT;
+  view.hides_future = TRUE;
+  quo_diagram_follow (diagram, &view);
+
+  g_autoptr (QuoScene) scene = fixture_draw (diagram, &view);
+  QuoBox now = fixture_find_text (scene, "41.0* s");
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (quo_thing_kind (quo_scene_get_id (scene, i)) == QUO_THING_QUIET)
+      {
+        QuoBox count = quo_scene_get_bounds (scene, i);
+
+        g_assert_cmpfloat (count.y + count.height, <, now.y + now.height / 2);
+        n++;
+      }
+  g_assert_cmpuint (n, >, 0);
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -317,5 +378,9 @@ main (int argc, char *argv[])
                    expanded_messages_are_faint);
   g_test_add_func ("/ui/diagram/summaries/a-mark-leaves-the-arrowhead-in-sight",
                    a_mark_leaves_the_arrowhead_in_sight);
+  g_test_add_func ("/ui/diagram/summaries/a-message-in-flight-is-not-lost",
+                   a_message_in_flight_is_not_lost);
+  g_test_add_func ("/ui/diagram/summaries/a-count-is-above-the-current-time",
+                   a_count_is_above_the_current_time);
   return g_test_run ();
 }

@@ -100,7 +100,7 @@ quo_sequence_frame_begin (QuoSequenceFrame *frame)
   frame->from = quo_rows_event_at (&frame->rows, view->y);
   frame->to = quo_rows_event_at (&frame->rows, view->y + view->height + 1);
   frame->first = quo_rows_first_event (&frame->rows, view);
-  frame->now = quo_rows_cursor_y (&frame->rows, view->time) - view->y;
+  frame->now = quo_sequence_cursor_y (&frame->rows, view) - view->y;
   frame->n_past = view->hides_future ? quo_trace_find (self->trace, view->time)
                                      : quo_trace_length (self->trace);
   /* Messages before the first row are only counted, but may change what a lifeline shows. */

@@ -38,9 +38,6 @@ for_each_count (QuoSequenceFrame *frame, CountFunc func)
 
       if (quiet->first >= frame->n_past || (view->is_picture && !quiet->is_open))
         continue;
-      /* Until the time has passed its row, a count follows the line of the current time. */
-      if (view->hides_future && y > frame->now - HEIGHT / 2 - 2)
-        y = frame->now + HEIGHT / 2 + 3;
 
       g_autofree char *text = quo_fold_quiet_text_before (fold, row, frame->n_past);
       double width
@@ -76,6 +73,29 @@ draw_count (QuoSequenceFrame *frame, const QuoFoldRow *row, const char *text, co
   quo_scene_add_text (frame->scene, QUO_PEN (.style = style, .font = QUO_FONT_SMALL),
                       box->x + CHEVRON, y + 4, text);
   quo_scene_end_group (frame->scene);
+}
+
+/* Returns the y of the line of the current time, content px. While the future is hidden, the line
+ * is below every count that has begun. */
+double
+quo_sequence_cursor_y (const QuoRows *rows, const QuoView *view)
+{
+  double y = quo_rows_cursor_y (rows, view->time);
+
+  if (rows->fold == NULL || !view->hides_future)
+    return y;
+
+  guint32 n_past = quo_trace_find (rows->trace, view->time);
+  guint last = quo_fold_row_of (rows->fold, n_past > 0 ? n_past - 1 : 0);
+
+  if (last >= quo_fold_n_rows (rows->fold))
+    return y;
+
+  const QuoFoldRow *row = quo_fold_row (rows->fold, last);
+
+  if (row->kind != QUO_FOLD_QUIET || quo_fold_quiet (rows->fold, row)->first >= n_past)
+    return y;
+  return MAX (y, quo_rows_row_y (rows, last) + HEIGHT / 2 + 3);
 }
 
 /* Keeps labels off the counts. */

@@ -196,7 +196,7 @@ sequence_follow (gpointer  data,
 
   lay_out_rows (self, view, &rows);
   sequence_extent (self, view, &width, &height);
-  double y = quo_rows_cursor_y (&rows, view->time);
+  double y = quo_sequence_cursor_y (&rows, view);
   /* A hidden future needs room only for the legend. */
   double lowest = view->hides_future ? view->height - 52 : view->height * 0.72;
   if (view->hides_future)

@@ -103,7 +103,7 @@ quo_sequence_end (QuoSequence *self, const QuoView *view, const QuoRows *rows)
   double end = quo_rows_end_y (rows);
 
   if (quo_view_ends_at_time (view))
-    end = MAX (quo_rows_cursor_y (rows, view->time) + CURSOR_ROOM,
+    end = MAX (quo_sequence_cursor_y (rows, view) + CURSOR_ROOM,
                quo_sequence_callouts_end (self, rows, view->time));
   return end
          + (!view->is_picture ? BOTTOM_ROOM

@@ -102,11 +102,13 @@ is_pause (QuoFold *self,
   return to - from >= PAUSE_FLIGHTS * quo_trace_index_typical_flight (self->index);
 }
 
-/* Adds the routine messages from @from to before @to to @quiet, and returns their number. */
+/* Adds the routine messages from @from to before @to to @quiet, and returns their number.
+ * Only losses before the event @now count. */
 static guint
 count_hidden (QuoFold  *self,
               guint32   from,
               guint32   to,
+              guint32   now,
               QuoQuiet *quiet)
 {
   guint before = quiet->n_messages;
@@ -121,7 +123,7 @@ count_hidden (QuoFold  *self,
 
       if (quiet->n_messages++ == 0)
         quiet->first = i;
-      quiet->n_lost += peer != QUO_NO_EVENT && quo_trace_kind (self->trace, peer) == QUO_EVENT_LOSE;
+      quiet->n_lost += peer < now && quo_trace_kind (self->trace, peer) == QUO_EVENT_LOSE;
     }
   return quiet->n_messages - before;
 }
@@ -155,10 +157,10 @@ quo_fold_find_quiets (QuoFold *self)
 
       guint32 moment = is_last ? length
                                : MAX (quo_trace_find (self->trace, quiet.to - 1), quiet.event);
-      gboolean has_row = count_hidden (self, quiet.event, moment, &quiet) >= COUNTED_MIN &&
+      gboolean has_row = count_hidden (self, quiet.event, moment, length, &quiet) >= COUNTED_MIN &&
                          (is_last || is_pause (self, quiet.from, quiet.to));
 
-      count_hidden (self, moment, quiet.end, &quiet);
+      count_hidden (self, moment, quiet.end, length, &quiet);
       if (has_row || (self->quiets->len == 0 && quiet.n_messages > 0))
         g_array_append_val (self->quiets, quiet);
       else if (quiet.n_messages > 0)
@@ -388,7 +390,7 @@ quo_fold_quiet_text (QuoFold          *self,
   return quo_fold_quiet_text_before (self, row, QUO_NO_EVENT);
 }
 
-/* As quo_fold_quiet_text(), for the messages that were sent before the event @end. */
+/* As quo_fold_quiet_text(), for the messages that were sent or lost before the event @end. */
 char *
 quo_fold_quiet_text_before (QuoFold          *self,
                             const QuoFoldRow *row,
@@ -397,9 +399,9 @@ quo_fold_quiet_text_before (QuoFold          *self,
   const QuoQuiet *quiet = quo_fold_quiet (self, row);
   QuoQuiet part = { 0 };
 
-  if (end < quiet->end)
+  if (end < quiet->end || (quiet->n_lost > 0 && end < self->marks->len))
     {
-      count_hidden (self, quiet->first, end, &part);
+      count_hidden (self, quiet->first, MIN (end, quiet->end), end, &part);
       quiet = &part;
     }
 

@@ -577,6 +577,22 @@ is_row_within (const QuoRows *self,
                                               quo_trace_length (self->trace) - 1));
 }
 
+/* Counts the hidden messages from @from to before @to that are lost before the event @now. */
+static guint
+count_lost (const QuoRows *self,
+            guint32        from,
+            guint32        to,
+            guint32        now)
+{
+  guint n = 0;
+
+  for (guint32 i = from; i < MIN (to, now); i++)
+    n += quo_trace_kind (self->trace, i) == QUO_EVENT_SEND && !quo_fold_shows (self->fold, i)
+         && quo_fold_is_within (self->fold, i) && quo_trace_peer (self->trace, i) < now
+         && quo_trace_kind (self->trace, quo_trace_peer (self->trace, i)) == QUO_EVENT_LOSE;
+  return n;
+}
+
 /**
  * quo_rows_tally:
  * @view: a picture that hides the future does not count it
@@ -615,6 +631,8 @@ quo_rows_tally (const QuoRows *self,
   if (view->is_picture && view->hides_future)
     last = MIN (last, quo_trace_find (self->trace, view->time));
   guint n = quo_fold_count (self->fold, begin, last, &omitted);
+  if (view->hides_future || quo_view_ends_at_time (view))
+    omitted.n_lost = count_lost (self, begin, last, quo_trace_find (self->trace, view->time));
   guint n_omitted = omitted.n_periodic + omitted.n_other;
   if (quo_fold_is_only (self->fold))
     return g_strdup_printf (_("messages matching the filter: %u of %u"), n - n_omitted, n);

@@ -201,7 +201,9 @@ quo_space_draw_quiet (QuoSpaceFrame *frame)
       if (quo_rows_row_y (&frame->rows, row + 1) - view->x > frame->now)
         break;
 
-      g_autofree char *text = quo_fold_quiet_text (fold, quiet);
+      guint32 now = view->hides_future ? quo_trace_find (frame->self->trace, view->time)
+                                       : QUO_NO_EVENT;
+      g_autofree char *text = quo_fold_quiet_text_before (fold, quiet, now);
       double height = view->height - frame->foot - frame->head;
       quo_scene_begin_group (frame->scene, QUO_STYLE_HEAD,
                              quiet->kind == QUO_FOLD_QUIET
