@@ -196,10 +196,10 @@ conclude_log (QuoTrace *trace, const QuoEvidenceInfo *info)
   g_autofree char *finding
     = messages.n == 0
         ? g_strdup (_ ("the clocks imply no messages"))
-        : g_strdup_printf (ngettext ("the clocks imply %u message, and the longest causal chain of "
-                                     "messages has %u",
-                                     "the clocks imply %u messages, and the longest causal chain "
-                                     "of messages has %u",
+        : g_strdup_printf (ngettext ("the clocks imply %u message, with %u in the longest causal "
+                                     "chain",
+                                     "the clocks imply %u messages, with %u of them in the longest "
+                                     "causal chain",
                                      messages.n),
                            messages.n, messages.longest_chain);
 

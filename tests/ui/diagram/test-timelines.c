@@ -3,6 +3,7 @@
 /* The history, space-time and models views as figures. */
 
 #include "apart.h"
+#include "evidence/evidence.h"
 #include "fixture.h"
 #include "history/reader.h"
 
@@ -501,6 +502,53 @@ hierarchy_has_every_model_and_traceable_arrows (void)
   g_assert_cmpuint (n_arrows, ==, n_implied);
 }
 
+static void
+local_events_make_room_for_messages (void)
+{
+  g_autoptr (GString) log = g_string_new (NULL);
+  g_autoptr (GError) error = NULL;
+  QuoEvidenceOptions options = { .format = QUO_EVIDENCE_SHIVIZ };
+  guint a = 0, b = 0;
+
+  for (guint i = 0; i < 20; i++)
+    {
+      for (guint k = 0; k <= 30; k++)
+        g_string_append_printf (log, "%s\na {\"a\":%u}\n", k < 30 ? "thinks" : "sends", ++a);
+      g_string_append_printf (log, "receives\nb {\"a\":%u, \"b\":%u}\n", a, ++b);
+    }
+
+  QuoEvidence *evidence = quo_evidence_read ("test", log->str, log->len, &options, &error);
+
+  g_assert_no_error (error);
+
+  g_autoptr (QuoRun) run = quo_run_new_from_evidence (evidence);
+  g_autofree char *footnote = NULL;
+  g_autoptr (QuoScene) scene = draw ("space-time", run, &slide, &footnote);
+
+  g_assert_cmpuint (count_texts (scene, "thinks"), ==, 0);
+  g_assert_cmpuint (count_texts (scene, "receives"), >=, 3);
+  g_assert_nonnull (strstr (footnote, "neither send nor receive"));
+}
+
+static void
+text_of_the_last_host_stays_on_its_right (void)
+{
+  static const char log[] = "starts\na {\"a\":1}\nstarts\nb {\"b\":1}\n"
+                            "Last of it is a t e x t t h a t f i l l s e v e r y l i n e u p t o "
+                            "t h e v e r y e n d o f i t s r o o m\nc {\"c\":1}\n";
+  QuoEvidenceOptions options = { .format = QUO_EVIDENCE_SHIVIZ };
+  g_autoptr (QuoRun) run
+    = quo_run_new_from_evidence (quo_evidence_read ("test", log, strlen (log), &options, NULL));
+
+  for (guint width = 600; width <= 1000; width += 50)
+    {
+      QuoView view = { .width = width, .height = 560, .zoom = 1 };
+      g_autoptr (QuoScene) scene = draw ("sequence", run, &view, NULL);
+
+      g_assert_cmpfloat (fixture_find_text (scene, "Last*").x, >, fixture_find_text (scene, "c").x);
+    }
+}
+
 int
 main (int argc, char *argv[])
 {
@@ -531,5 +579,9 @@ main (int argc, char *argv[])
                    hierarchy_has_every_model_and_traceable_arrows);
   g_test_add_func ("/ui/diagram/timelines/untimed-transactions-hold-their-labels",
                    untimed_transactions_hold_their_labels);
+  g_test_add_func ("/ui/diagram/timelines/local-events-make-room-for-messages",
+                   local_events_make_room_for_messages);
+  g_test_add_func ("/ui/diagram/timelines/text-of-the-last-host-stays-on-its-right",
+                   text_of_the_last_host_stays_on_its_right);
   return g_test_run ();
 }

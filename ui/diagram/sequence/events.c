@@ -21,11 +21,18 @@
 static char *
 break_note (QuoSequenceFrame *frame,
             QuoFont           font,
+            double            x,
             const char       *text)
 {
   const QuoDeclaration *declaration = quo_trace_declaration (frame->self->trace);
   QuoMetrics *metrics = frame->self->metrics;
   double room = MAX (frame->spacing - 2 * QUO_SEQUENCE_STRIP - 8, NOTE_WIDTH_MIN);
+  double right = frame->view->width - frame->margin - x - QUO_SEQUENCE_STRIP - 8;
+
+  /* To the left of the last lifeline, a text would seem to belong to the one before. */
+  if (declaration->has_free_text && right >= NOTE_WIDTH_MIN)
+    room = MIN (room, right);
+
   g_auto(GStrv) lines = quo_wrap_in_two (metrics, font, text, room);
   gboolean fits = TRUE;
 
@@ -71,7 +78,7 @@ draw_mark (QuoSequenceFrame *frame,
   quo_labeler_block (self->labeler, &box);
   gboolean is_needed = (is_notable || event->kind == QUO_EVENT_NOTE) &&
                        quo_sequence_is_subject (frame, event->index);
-  g_autofree char *shown = break_note (frame, font, text->str);
+  g_autofree char *shown = break_note (frame, font, x, text->str);
   QuoLabel label = { .text = shown, .style = style, .font = font, .id = id,
                      .is_optional = !is_needed };
   if (frame->trial != QUO_TRIAL_NONE && !is_needed)

@@ -90,6 +90,8 @@ typedef struct
   QuoMetrics    *metrics;
   QuoTraceIndex *index;
   QuoFold       *fold;           /* NULL until it is asked for */
+  QuoRelevance  *exchanges;      /* only sends and arrivals; NULL until it is asked for */
+  QuoFold       *exchanges_fold;
   GArray        *offsets;        /* of double: see QuoRows */
   gconstpointer  offsets_of;     /* the fold that they are for */
   guint          offsets_openings;

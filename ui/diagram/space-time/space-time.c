@@ -21,6 +21,7 @@
 #define ROOMY          1.35   /* of the width that labels ask for: more does not help them */
 #define NATURAL_EVENTS 3000   /* a natural picture of more events is an excerpt */
 #define ATTEMPTS       6
+#define ARROWS_FEW     3      /* an excerpt of a log with fewer tries to omit local events */
 
 static gboolean
 space_is_offered (QuoRun *run)
@@ -159,6 +160,8 @@ space_destroy (gpointer data)
   g_free (self->lanes.lane_of);
   g_array_unref (self->offsets);
   quo_fold_free (self->fold);
+  quo_fold_free (self->exchanges_fold);
+  g_clear_pointer (&self->exchanges, quo_relevance_unref);
   quo_stamps_free (self->stamps);
   quo_cones_free (self->cones);
   quo_trace_index_free (self->index);
@@ -257,6 +260,84 @@ may_omit (const QuoView *view)
   return view->lowest > QUO_LEVEL_ROUTINE && view->from <= 0 && view->to <= 0;
 }
 
+/* Counts the messages with both ends in @excerpt. @ret_columns is the number of columns up to the
+ * last arrival. */
+static guint
+count_arrows (const QuoRows         *rows,
+              const QuoSpaceExcerpt *excerpt,
+              guint                 *ret_columns)
+{
+  guint n = 0;
+
+  *ret_columns = 0;
+  for (guint32 i = excerpt->from; i < excerpt->to; i++)
+    {
+      if (quo_trace_kind (rows->trace, i) != QUO_EVENT_DELIVER || !quo_rows_shows (rows, i)
+          || quo_trace_cause (rows->trace, i) < excerpt->from)
+        continue;
+      n++;
+      while (*ret_columns < excerpt->columns->len
+             && g_array_index (excerpt->columns, QuoSpaceColumn, *ret_columns).event <= i)
+        (*ret_columns)++;
+    }
+  return n;
+}
+
+/* Returns levels whose subject is the messages of a log, and the events that receive them. */
+static QuoRelevance *
+find_exchanges (QuoSpaceTime *self)
+{
+  QuoRelevance *levels = quo_relevance_new_for_events (self->run);
+
+  for (guint32 i = 0; i < quo_trace_length (self->trace); i++)
+    {
+      QuoEventKind kind = quo_trace_kind (self->trace, i);
+      guint32 cause = quo_trace_cause (self->trace, i);
+
+      if (kind == QUO_EVENT_SEND
+          || (kind == QUO_EVENT_NOTE && cause != QUO_NO_EVENT
+              && quo_trace_kind (self->trace, cause) == QUO_EVENT_DELIVER
+              && quo_trace_time (self->trace, cause) == quo_trace_time (self->trace, i)))
+        quo_relevance_raise (levels, i, QUO_LEVEL_SUBJECT);
+    }
+  return levels;
+}
+
+/* If local events crowd the messages out of the excerpt of a log, returns one without them, and
+ * replaces @rows. Takes @excerpt. */
+static QuoSpaceExcerpt *
+prefer_messages (QuoSpaceTime    *self,
+                 const QuoView   *view,
+                 QuoRows         *rows,
+                 QuoSpaceExcerpt *excerpt)
+{
+  guint n_columns, n = count_arrows (rows, excerpt, &n_columns);
+  guint lanes_max = quo_space_lanes_max (self, view);
+  QuoView lean = *view;
+  QuoRows lean_rows;
+
+  if (n >= ARROWS_FEW || quo_view_is_filtered (view) || quo_problems_count (view->problems) > 0)
+    return excerpt;
+  if (self->exchanges == NULL)
+    self->exchanges = find_exchanges (self);
+  lean.focus = self->exchanges;
+  quo_rows_make (&lean_rows, self->index, &self->exchanges_fold, &lean, QUO_SPACE_ROW,
+                 FLIGHT_WIDTH);
+
+  g_autoptr(QuoSpaceExcerpt) longest
+    = quo_space_excerpt_new (self, view, &lean_rows, lanes_max, G_MAXUINT);
+
+  if (longest == NULL || count_arrows (&lean_rows, longest, &n_columns) <= n)
+    return excerpt;
+
+  /* A message that is sent after the last arrival would add an empty lane. */
+  QuoSpaceExcerpt *trimmed = quo_space_excerpt_new (self, view, &lean_rows, lanes_max, n_columns);
+
+  quo_space_excerpt_free (excerpt);
+  *rows = lean_rows;
+  return trimmed != NULL ? trimmed : g_steal_pointer (&longest);
+}
+
 /* A picture of a whole run fits itself to its size, unless it is to scale or one of several
  * parts. Returns NULL if the rows place the events instead. */
 static QuoSpaceExcerpt *
@@ -276,6 +357,8 @@ lay_out (QuoSpaceTime  *self,
     }
   if (excerpt != NULL && !excerpt->is_all && !may_omit (view))
     g_clear_pointer (&excerpt, quo_space_excerpt_free);
+  if (excerpt != NULL && !excerpt->is_all && self->labels_senders && view->height > 0)
+    excerpt = prefer_messages (self, view, ret_rows, excerpt);
   if (excerpt == NULL)
     lay_out_rows (self, view, ret_rows);
   else if (view->height > 0 && may_omit (view))
