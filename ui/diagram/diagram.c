@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
+#include "diagram/diagram-problems.h"
 #include "diagram/classes-private.h"
 
 #include "diagram/shared/rows.h"
@@ -261,6 +262,16 @@ quo_diagram_prepare (QuoDiagram    *self,
 
   QuoView full = complete (self, view);
   self->klass->prepare (self->self, &full);
+}
+
+/* Returns the problems that are marked in @view. They are valid until the next call on @self. */
+const QuoProblems *
+quo_diagram_problems (QuoDiagram    *self,
+                      const QuoView *view)
+{
+  g_return_val_if_fail (self != NULL && view != NULL, NULL);
+
+  return complete (self, view).problems;
 }
 
 /**

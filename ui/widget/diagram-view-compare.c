@@ -4,6 +4,7 @@
 
 #include "widget/diagram-view-private.h"
 
+#include "diagram/diagram-problems.h"
 #include "sim/difference.h"
 
 #include <glib/gi18n-lib.h>
@@ -11,12 +12,34 @@
 /* The line keeps off the words of an action that comes at the same time, px. */
 #define CLEARANCE 4
 
+/* Whether @event belongs to an operation with a wrong result. */
+static gboolean
+is_wrong (QuoDiagramView *self, guint32 event)
+{
+  QuoTrace *trace = quo_run_trace (quo_diagram_run (self->diagram));
+  const QuoProblems *problems = quo_diagram_problems (self->diagram, &self->view);
+
+  for (guint i = 0; i < quo_problems_count (problems); i++)
+    {
+      const QuoProblem *problem = quo_problems_nth (problems, i);
+
+      if (event == problem->event || event == problem->invoke || event == problem->reply)
+        return TRUE;
+      if (problem->invoke != QUO_NO_EVENT
+          && (event == quo_trace_peer (trace, problem->invoke)
+              || quo_trace_cause (trace, event) == problem->invoke))
+        return TRUE;
+    }
+  return FALSE;
+}
+
 static gboolean
 is_in_both (guint64 thing, gpointer user_data)
 {
   QuoDiagramView *self = user_data;
 
   return quo_thing_kind (thing) == QUO_THING_EVENT && thing != self->view.selected
+         && !is_wrong (self, (guint32) quo_thing_index (thing))
          && quo_trace_find_twin (quo_run_trace (quo_diagram_run (self->diagram)),
                                  (guint32) quo_thing_index (thing),
                                  quo_run_trace (self->compared)) != QUO_NO_EVENT;

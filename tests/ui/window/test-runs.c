@@ -147,6 +147,40 @@ nothing_is_done_to_a_run_that_is_compared_with (Fixture *fixture, gconstpointer 
                     ==, 2);
 }
 
+static void
+comparison_does_not_dim_a_wrong_result (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GFile) file = write_file (
+    fixture, "stale.json",
+    "{\"quorate\": 1, \"until\": \"90ms\", \"protocol\": \"primary-backup\","
+    " \"options\": {\"replication\": \"asynchronous\", \"reads\": \"local\"},"
+    " \"nodes\": [\"A\", \"B\"], \"clients\": [{\"id\": \"U\", \"at\": \"A\"}],"
+    " \"network\": {\"links\": [{\"from\": \"A\", \"to\": \"B\", \"latency\": \"100ms\"}]},"
+    " \"script\": [{\"at\": \"10ms\", \"do\": \"write\", \"client\": \"U\", \"key\": \"x\","
+    " \"value\": 1}, {\"at\": \"50ms\", \"do\": \"read\", \"client\": \"U\", \"node\": \"B\","
+    " \"key\": \"x\"}]}");
+
+  g_assert_true (quo_window_open (fixture->window, file));
+  quo_document_wait (fixture->document);
+  quo_document_set_model (fixture->document, QUO_MODEL_LINEARIZABLE + 1);
+
+  QuoPane *pane = quo_run_page_pane (quo_window_page (fixture->window), 0);
+
+  quo_pane_set_view (pane, "sequence");
+  wait_for_size (fixture);
+
+  QuoDiagramView *view = quo_pane_diagram_view (pane);
+
+  wait_while (quo_diagram_view_view (view)->model == 0);
+  quo_diagram_view_compare (view, quo_document_run (fixture->document), QUO_TIME_NEVER, FALSE);
+  wait_for_frames (fixture, 3);
+
+  g_autofree char *scene = quo_scene_to_text (quo_diagram_view_scene (view));
+
+  g_assert_true (g_regex_match_simple ("(?m)^ *text(?=.*opacity).*\"write", scene, 0, 0));
+  g_assert_true (g_regex_match_simple ("(?m)^ *text(?!.*opacity).*\"read x", scene, 0, 0));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -154,6 +188,7 @@ main (int argc, char **argv)
     { "time-limit-is-announced-until-it-is-lifted", time_limit_is_announced_until_it_is_lifted },
     { "cancelled-run-is-called-partial", cancelled_run_is_called_partial },
     { "a-change-adds-a-chip-that-leads-back", a_change_adds_a_chip_that_leads_back },
+    { "comparison-does-not-dim-a-wrong-result", comparison_does_not_dim_a_wrong_result },
     { "two-runs-share-one-clock", two_runs_share_one_clock },
     { "nothing-is-done-to-a-run-that-is-compared-with",
       nothing_is_done_to_a_run_that_is_compared_with },
