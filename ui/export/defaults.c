@@ -254,7 +254,11 @@ find_sentence (const QuoExportRequest *self, gboolean is_figure, guint hidden)
       if (conclusion != NULL)
         return conclusion;
     }
-  return is_narrated && summary != NULL ? first_sentence (summary) : NULL;
+
+  /* The summary of a changed scenario was written for another run. */
+  g_autoptr (QuoScenario) original = scenario != NULL ? quo_record_told (scenario) : NULL;
+
+  return is_narrated && summary != NULL && original == NULL ? first_sentence (summary) : NULL;
 }
 
 static const char *

@@ -300,10 +300,13 @@ conclusion_hides_no_failure (void)
 {
   g_auto (Figure) stale = draw_reseeded ("experiments/mongodb-deposed-primary", 621);
   g_auto (Figure) stuck = draw_reseeded ("incident-hub-partition", 697);
+  g_auto (Figure) untold = draw_reseeded ("causal-broadcast-fifo", 889);
   g_auto (Figure) broken = draw_reseeded ("chandy-lamport-overtaken-marker", 36);
 
   assert_says (&stale, " is violated: carol read 1 from x");
   g_assert_cmpuint (count_red_texts (&stale, "read x → 1"), ==, 1);
+  assert_omits (&untold, "delivers each sender's messages");
+  assert_says (&untold, "B broadcasts B:1: yes.");
   assert_says (&stuck, "Clients see 1 of 2 operations succeed.");
   assert_says (&broken, "B receives “Transfer (amount 30)”. This violates");
 }

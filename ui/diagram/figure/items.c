@@ -204,7 +204,7 @@ find_shared_label (const QuoFigureLayout *self, const QuoFigureArrow *arrow, con
       if (other->start == arrow->start
           || (other->from == arrow->from && other->to == arrow->to && i + 1 == self->arrows->len
               && phase_of (self, other->start) == phase_of (self, arrow->start))
-          || (arrow->start <= other->end + 2 && !other->is_lost
+          || (arrow->start <= other->end + 2 && other->is_lost == arrow->is_lost
               && ((other->to == arrow->to) != (other->from == arrow->from)
                   || other->to == arrow->from)))
         return other->label;

@@ -165,7 +165,9 @@ operations_text (QuoTraceIndex *index, QuoTime end)
   if (n_ok == 0)
     return g_strdup (_ ("No client sees an operation succeed."));
   if (n_ok == n_counted)
-    return g_strdup (_ ("No operation fails."));
+    return g_strdup_printf (ngettext ("%u operation completes.", "All %u operations complete.",
+                                      n_ok),
+                            n_ok);
   /* Translators: the operations that succeed, and all operations. */
   return g_strdup_printf (ngettext ("Clients see %u of %u operation succeed.",
                                     "Clients see %u of %u operations succeed.", n_counted),

@@ -212,7 +212,7 @@ add_beats (QuoChooser *self)
         break;
     }
   for (; first > 0
-         && (story->is_narrated || story->problem == NULL
+         && (story->is_narrated || story->problem == NULL || story->problem->invoke == QUO_NO_EVENT
              || quo_story_beat (story, first - 1)->is_fault);
        first--)
     {

@@ -398,28 +398,6 @@ lone_violation_sentence (QuoTrace *trace, const QuoEvent *violation)
                           message->str, effect);
 }
 
-/* A command is told by the note with which its node obeys it, if there is one. */
-static char *
-command_sentence (QuoTrace *trace, const QuoEvent *command, const char *node, const char *label)
-{
-  for (guint32 i = command->index + 1;
-       i < quo_trace_length (trace) && quo_trace_cause (trace, i) == command->index; i++)
-    {
-      QuoEvent note;
-
-      quo_trace_read (trace, i, &note);
-      if (note.kind != QUO_EVENT_NOTE || !quo_figure_is_predicate (trace, &note)
-          || quo_trace_declaration (trace)->notes[note.what].tone >= QUO_TONE_WARN)
-        continue;
-
-      g_autofree char *deed = describe (trace, &note);
-
-      return g_strdup_printf (C_ ("caption", "%s %s."), node, deed);
-    }
-  /* Translators: a node and a command of the script, such as “promote”. */
-  return g_strdup_printf (_ ("%s gets the command “%s”."), node, label);
-}
-
 /* Returns a caption for one event of a run without narration. */
 char *
 quo_figure_event_sentence (QuoTrace *trace, guint32 index)
@@ -448,7 +426,8 @@ quo_figure_event_sentence (QuoTrace *trace, guint32 index)
   if (event.kind == QUO_EVENT_SEND)
     return send_sentence (trace, &event, who);
   if (event.kind == QUO_EVENT_COMMAND)
-    return command_sentence (trace, &event, who, label);
+    /* Translators: a node and a command of the script, such as “promote”. */
+    return g_strdup_printf (_ ("%s gets the command “%s”."), who, label);
   if (event.kind == QUO_EVENT_NOTE && quo_figure_is_predicate (trace, &event))
     /* Translators: a node and what it does, as in “S1 suspects S2.” */
     return g_strdup_printf (C_ ("caption", "%s %s."), who, label);

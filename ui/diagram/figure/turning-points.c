@@ -17,6 +17,9 @@
 /* A run without faults shows this many operations. */
 #define OPERATIONS_MAX 4
 
+/* The effect of a command is looked for among this many events. */
+#define DEED_EVENTS_MAX 64
+
 /* An event that deserves a caption. */
 typedef struct
 {
@@ -287,6 +290,24 @@ add_episode (const QuoStory *self, GArray *headlines)
     }
 }
 
+/* A command is told by the note with which its node obeys it. Returns @event if there is none. */
+static guint32
+find_deed (const QuoStory *self, guint32 event)
+{
+  if (quo_trace_kind (self->trace, event) != QUO_EVENT_COMMAND)
+    return event;
+  for (guint32 i = event + 1; i < MIN (self->end, event + DEED_EVENTS_MAX); i++)
+    {
+      QuoEvent note;
+
+      quo_trace_read (self->trace, i, &note);
+      if (note.kind == QUO_EVENT_NOTE && quo_story_origin (self, i) == event
+          && quo_figure_is_predicate (self->trace, &note))
+        return i;
+    }
+  return event;
+}
+
 static GArray *
 find_headlines (const QuoStory *self)
 {
@@ -299,7 +320,7 @@ find_headlines (const QuoStory *self)
 
       if (quo_story_is_headline (self, event) && !quo_story_is_essential (self, event)
           && is_news (self, told, event))
-        add_headline (self, headlines, event, FALSE);
+        add_headline (self, headlines, find_deed (self, event), FALSE);
     }
   for (guint i = 0; i < self->essential->len; i++)
     if (quo_story_is_headline (self, g_array_index (self->essential, guint32, i)))
