@@ -304,7 +304,7 @@ draw_histogram (QuoSeedMap *self, GtkSnapshot *snapshot)
       QuoTrialResult result = quo_seeds_get (self->seeds, i)->result;
       gboolean is_open = result == QUO_TRIAL_UNDECIDED || result == QUO_TRIAL_CUT_SHORT;
       float width = is_open ? OPEN_WIDTH : (float) BAD_SIZE;
-      float top = mark->y - mark->size / 2, bottom = top + mark->size;
+      float top = floorf (mark->y - mark->size / 2), bottom = ceilf (mark->y + mark->size / 2);
       GdkRGBA color = result_color (self, result);
 
       if (!mark->is_placed || (result == QUO_TRIAL_PASSED) != (pass < self->marks->len))

@@ -298,6 +298,8 @@ update (QuoSeedsPanel *self)
   gtk_widget_set_sensitive (self->previous_button, n_failed > 0);
   gtk_widget_set_sensitive (self->next_button, n_failed > 0);
   gtk_widget_set_visible (self->highest_button, n > 0 && chosen_measure (self) >= 0);
+  /* The row has no room for the seeds' buttons beside the name of a metric. */
+  gtk_widget_set_visible (self->chips, chosen_measure (self) < 0);
   if (has_seeds)
     show_results (self);
 }
