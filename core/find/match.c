@@ -7,6 +7,7 @@
 #include "sim/describe.h"
 #include "sim/former-labels.h"
 
+#include <locale.h>
 #include <string.h>
 
 /* Searches without regard to case. @words is folded; if it is ASCII, nothing is
@@ -321,9 +322,9 @@ is_lost (const QuoFind  *self,
 
 /* Matches the text that a list of events shows: "A: RequestVote (term 3) to B". */
 static gboolean
-says (const QuoFind     *self,
-      const QuoFindTerm *term,
-      const QuoEvent    *event)
+shows (const QuoFind     *self,
+       const QuoFindTerm *term,
+       const QuoEvent    *event)
 {
   g_autoptr (GString) text = g_string_new (NULL);
   char buffer[32];
@@ -339,6 +340,29 @@ says (const QuoFind     *self,
   return has_text (text->str, term->value)
          || (quo_describe_former (self->trace, event, g_string_truncate (text, start))
              && has_text (text->str, term->value));
+}
+
+/* English words match in every language, because scenarios store filters. */
+static gboolean
+says (const QuoFind     *self,
+      const QuoFindTerm *term,
+      const QuoEvent    *event)
+{
+  if (shows (self, term, event))
+    return TRUE;
+
+  const char *language = g_get_language_names ()[0];
+
+  if (language[0] == 'C' || g_str_has_prefix (language, "en"))
+    return FALSE;
+
+  locale_t english = newlocale (LC_ALL_MASK, "C", (locale_t) 0);
+  locale_t before = uselocale (english);
+  gboolean is_found = shows (self, term, event);
+
+  uselocale (before);
+  freelocale (english);
+  return is_found;
 }
 
 static gboolean

@@ -98,6 +98,18 @@ def ids_survive_edits_and_translation():
     same([each['id'] for each in german['expectations']], ['invariant:election-safety:1', *ids])
 
 
+def stored_filters_match_in_every_language():
+    def events(language):
+        report = cli('run', 'swim-partition', '--only', 'declares', '-fjson',
+                     env={**os.environ, 'LANGUAGE': language, 'LC_ALL': 'C.UTF-8'})
+        same(report.err, '')
+        return report.json['events']
+
+    english, german = events('en'), events('de')
+    assert english and 'declares' not in german[0]['text'], german[:1]
+    same([each['time'] for each in german], [each['time'] for each in english])
+
+
 def an_itf_violation_has_one_id_in_every_language():
     Path('t.itf.json').write_text(json.dumps({
         '#meta': {'format': 'ITF', 'status': 'violation'}, 'vars': ['n'],
@@ -205,5 +217,5 @@ sys.exit(run_claims('/app/wording', [
     sentences_label_numbers, explanation_labels_numbers, timeout_is_blamed_on_its_own_request,
     events_are_self_explanatory, exploration_states_its_result, defaults_are_stated,
     errors_point_to_the_remedy, an_itf_violation_has_one_id_in_every_language,
-    spectrum_explains_the_words_of_its_table,
+    spectrum_explains_the_words_of_its_table, stored_filters_match_in_every_language,
 ], sample_step=2))

@@ -60,8 +60,11 @@ static const QuoForm view_form = {
 static const QuoForm look_at_form = {
   .kind = QUO_FORM_ARRAY, .item = QUO_FORM_KEYWORD (SELECTOR), .expected = N_("an array of names"),
 };
+static const QuoForm filter_form = {
+  .kind = QUO_FORM_STRING, .n_max = 10000, .expected = N_("a quoted string"),
+};
 static const QuoForm focus_form = {
-  .kind = QUO_FORM_ARRAY, .item = &quo_form_text, .n_max = 64,
+  .kind = QUO_FORM_ARRAY, .item = &filter_form, .n_max = 64,
   .expected = N_("an array of filters, such as “kind:AppendEntries from:S1”"),
 };
 static const QuoKey story_keys[] = {

@@ -301,14 +301,29 @@ conclusion_hides_no_failure (void)
   g_auto (Figure) stale = draw_reseeded ("experiments/mongodb-deposed-primary", 621);
   g_auto (Figure) stuck = draw_reseeded ("incident-hub-partition", 697);
   g_auto (Figure) untold = draw_reseeded ("causal-broadcast-fifo", 889);
+  g_auto (Figure) late = draw_reseeded ("incident-snapshot-again-prevented", 2683);
+  g_auto (Figure) titled
+    = draw (fixture_shipped ("three-phase-commit-partition"), (QuoPicture){ 0 });
   g_auto (Figure) broken = draw_reseeded ("chandy-lamport-overtaken-marker", 36);
 
   assert_says (&stale, " is violated: carol read 1 from x");
   g_assert_cmpuint (count_red_texts (&stale, "read x → 1"), ==, 1);
   assert_omits (&untold, "delivers each sender's messages");
   assert_says (&untold, "B broadcasts B:1: yes.");
+  assert_omits (&late, "All ");
+  g_assert_cmpuint (count_red_texts (&titled, "“atomicity”"), ==, 1);
   assert_says (&stuck, "Clients see 1 of 2 operations succeed.");
   assert_says (&broken, "B receives “Transfer (amount 30)”. This violates");
+}
+
+static void
+role_comes_with_its_amount (void)
+{
+  g_auto (Figure) figure = draw (fixture_shipped ("chandy-lamport"), (QuoPicture){ 0 });
+
+  assert_says (&figure, "balance of 100");
+  assert_says (&figure, "balance of 70");
+  assert_says (&figure, "balance of 90");
 }
 
 /* The hotel answers the late request after a write to its disk. */
@@ -614,6 +629,7 @@ main (int argc, char **argv)
                    arrival_is_in_the_phase_of_its_answer);
   g_test_add_func ("/figure/omitted-operations-are-counted", omitted_operations_are_counted);
   g_test_add_func ("/figure/conclusion-hides-no-failure", conclusion_hides_no_failure);
+  g_test_add_func ("/figure/role-comes-with-its-amount", role_comes_with_its_amount);
   g_test_add_func ("/figure/parts-can-be-hidden", parts_can_be_hidden);
   g_test_add_func ("/figure/range-and-filter-limit-the-figure", range_and_filter_limit_the_figure);
   g_test_add_func ("/figure/small-page-warns", small_page_warns);

@@ -45,12 +45,29 @@ quo_figure_expected_verdict (QuoRun *run)
   return NULL;
 }
 
+/* Whether the scenario's title names the invariant that @problem violates. */
+static gboolean
+is_in_title (QuoRun *run, const QuoProblem *problem)
+{
+  QuoTrace *trace = quo_run_trace (run);
+  QuoEvent violation;
+
+  if (!quo_figure_is_narrated (run) || problem->event >= quo_run_n_events (run))
+    return FALSE;
+  quo_trace_read (trace, problem->event, &violation);
+  return violation.kind == QUO_EVENT_VIOLATION
+         && quo_scenario_title (quo_run_scenario (run)) != NULL
+         && g_str_match_string (quo_display_name (
+                                  quo_trace_declaration (trace)->invariants[violation.what].id),
+                                quo_scenario_title (quo_run_scenario (run)), FALSE);
+}
+
 /**
  * quo_figure_problem:
  * @view: with its problems
  *
  * A figure is about one problem. Without a selected model, a wrong answer goes before a broken
- * invariant. A warning counts only where no narration says what the run is about.
+ * invariant that the title does not name. A warning counts only where no narration says what the run is about.
  *
  * Returns: (transfer none) (nullable): that problem
  */
@@ -79,6 +96,7 @@ quo_figure_problem (QuoRun *run, const QuoView *view)
                    : problem->invoke == QUO_NO_EVENT ? 2
                                                      : 3;
 
+      rank += rank > 1 && is_in_title (run, problem) ? 2 : 0;
       if (rank > best_rank)
         {
           best = problem;

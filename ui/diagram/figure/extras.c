@@ -4,6 +4,7 @@
 
 #include "diagram/figure/chooser.h"
 
+#include "diagram/figure/sentences.h"
 #include "diagram/shared/lookup.h"
 #include "sim/describe.h"
 
@@ -291,6 +292,27 @@ add_notes (QuoChooser *self)
   quo_chooser_keep_or_undo (self);
 }
 
+/* A role that a drawn step begins may come with a result, such as a recorded balance. */
+static void
+add_role_notes (QuoChooser *self)
+{
+  const QuoStory *story = self->story;
+
+  for (guint i = 0; i < self->figure->bands->len; i++)
+    {
+      const QuoFigureBand *band = QUO_FIGURE_BAND (self->figure, i);
+      guint32 step = QUO_FIGURE_MOMENT (self->figure, band->start)->event;
+      QuoEvent note = { 0 };
+
+      if (band->kind == QUO_BAND_NAMED && !band->is_tag && step != QUO_NO_EVENT
+          && step + 1 < story->end)
+        quo_trace_read (story->trace, step + 1, &note);
+      if (quo_figure_tells_amount (story->palette, &note) && note.cause == step)
+        quo_chooser_push (self, note.index, QUO_LEVEL_SUBJECT);
+    }
+  quo_chooser_keep_or_undo (self);
+}
+
 /* A drawn request that is refused would look granted without its answer. */
 static void
 add_refusals (QuoChooser *self)
@@ -372,6 +394,7 @@ quo_chooser_add_extras (QuoChooser *self)
   add_exchanges (self);
   add_refusals (self);
   add_notes (self);
+  add_role_notes (self);
   add_context (self);
   add_remainder (self);
 }

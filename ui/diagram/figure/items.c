@@ -388,14 +388,14 @@ add_dot (QuoFigureLayout *self, QuoFigureLabel *label, const char *text)
   quo_figure_add_label (self, label);
 }
 
-/* A note that names no key or value would only repeat the role that begins with it. */
+/* A note that names no key, value or amount would only repeat the role that begins with it. */
 static gboolean
 names_data (const QuoFigureLayout *self, const QuoEvent *event)
 {
   for (guint i = 0; event->kind == QUO_EVENT_NOTE && i < event->n_values; i++)
     if (self->story->palette->declaration->notes[event->what].fields[i].type == QUO_TYPE_NAME)
       return TRUE;
-  return FALSE;
+  return quo_figure_tells_amount (self->story->palette, event);
 }
 
 /* Whether a caption says what happens at @event: it is all that a derived one tells, or the first
@@ -483,6 +483,8 @@ add_event (QuoFigureLayout *self, const QuoEvent *event)
     .is_optional = !is_violation && !is_fault && !is_captioned (self, event->index),
   };
 
+  label.is_optional &= !quo_figure_tells_amount (self->story->palette, event)
+                       || !begins_role (self, label.lane, label.moment);
   if (event->kind == QUO_EVENT_NOTE && join_notes (self, &label))
     return;
   if (label.lane == QUO_FIGURE_NONE

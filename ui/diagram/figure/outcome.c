@@ -140,7 +140,7 @@ reaction_text (QuoTraceIndex *index, QuoReaction reaction)
                           sentence);
 }
 
-/* Returns how many operations succeed, or NULL. One that begins as the run ends does not count. */
+/* Returns how many operations succeed, or NULL if none fails or is stuck. */
 static char *
 operations_text (QuoTraceIndex *index, QuoTime end)
 {
@@ -160,18 +160,14 @@ operations_text (QuoTraceIndex *index, QuoTime end)
     else if (end - quo_trace_time (trace, calls[i])
              > QUO_STALL_FLIGHTS * quo_trace_index_typical_flight (index))
       n_counted++;
-  if (n_counted == 0)
+  if (n_ok == n_counted)
     return NULL;
   if (n_ok == 0)
     return g_strdup (_ ("No client sees an operation succeed."));
-  if (n_ok == n_counted)
-    return g_strdup_printf (ngettext ("%u operation completes.", "All %u operations complete.",
-                                      n_ok),
-                            n_ok);
   /* Translators: the operations that succeed, and all operations. */
   return g_strdup_printf (ngettext ("Clients see %u of %u operation succeed.",
-                                    "Clients see %u of %u operations succeed.", n_counted),
-                          n_ok, n_counted);
+                                    "Clients see %u of %u operations succeed.", n),
+                          n_ok, n);
 }
 
 static const char *

@@ -15,6 +15,7 @@
 #define FAR  9.0
 
 #define FOREIGN_COST  34.0
+#define GOOD_COST     40.0
 #define LEADER_COST   100.0
 #define WIDENINGS_MAX 14
 
@@ -182,6 +183,7 @@ try_cross (Search *self, const QuoFigureArrow *arrow)
 static void
 try_arrows (Search *self)
 {
+  const QuoFigureArrow *first = NULL;
   gboolean has_arrival = FALSE;
 
   /* A label beside a cross would say that all its arrows are lost. */
@@ -194,6 +196,10 @@ try_arrows (Search *self)
 
       if (arrow->label != self->index || (arrow->is_lost && has_arrival))
         continue;
+      /* A reader looks for the name of a relayed message where it is first sent. */
+      if (first != NULL && arrow->from != first->from && !arrow->is_reply && self->cost < GOOD_COST)
+        return;
+      first = first != NULL ? first : arrow;
       for (guint lane = MIN (arrow->from, arrow->to); lane < MAX (arrow->from, arrow->to); lane++)
         try_gap (self, arrow, lane);
       if (arrow->from == arrow->to)

@@ -337,6 +337,23 @@ quo_figure_is_predicate (QuoTrace *trace, const QuoEvent *note)
   return length > 1 && label[length - 1] == 's' && (label[length] == ' ' || label[length] == '\0');
 }
 
+/* Whether @event is an informative note that shows a number. Its first field does not count: that
+ * is the term, transaction or snapshot to which it belongs. */
+gboolean
+quo_figure_tells_amount (const QuoPalette *palette, const QuoEvent *event)
+{
+  for (guint i = 1; event->kind == QUO_EVENT_NOTE && i < event->n_values; i++)
+    {
+      const QuoNoteSpec *spec = &palette->declaration->notes[event->what];
+      g_autofree char *field = g_strdup_printf (" {%s}", spec->fields[i].id);
+
+      if (spec->tone == QUO_TONE_INFO && spec->fields[i].type == QUO_TYPE_INT && spec->label != NULL
+          && strstr (spec->label, field) != NULL)
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* Returns NULL unless @kind is a fault of a node. */
 static char *
 fault_sentence (QuoEventKind kind, const char *node)

@@ -17,6 +17,7 @@ char *quo_figure_operation_label (QuoTrace *trace, guint32 invoke, guint32 end);
 char *quo_figure_role_label (QuoTrace *trace, const QuoPalette *palette, gint64 role, gint64 epoch);
 char *quo_figure_event_label (QuoTrace *trace, guint32 index);
 gboolean quo_figure_is_predicate (QuoTrace *trace, const QuoEvent *note);
+gboolean quo_figure_tells_amount (const QuoPalette *palette, const QuoEvent *event);
 gboolean quo_figure_has_leaders (const QuoPalette *palette);
 char *quo_figure_takeover_sentence (QuoTrace *trace,
                                     const QuoPalette *palette,
