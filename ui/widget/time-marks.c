@@ -125,6 +125,15 @@ collect_violations (Marks *self)
     }
 }
 
+/* Says where the marks stop, if a scan of the trace has stopped before the event @next. */
+static void
+mark_end_of_scan (Marks *self, QuoTrace *trace, guint32 next)
+{
+  if (next < quo_trace_length (trace))
+    add_mark (self, quo_trace_time (trace, next), QUO_TONE_WARN, 0,
+              _("later events are not marked"));
+}
+
 /* A note, such as an abort, is a step of the protocol. Red is for wrong results and faults that
  * destroy something. */
 static QuoTone
@@ -141,8 +150,9 @@ collect_notes (Marks *self)
   QuoTrace *trace = quo_run_trace (quo_document_run (self->document));
   const QuoDeclaration *declaration = quo_trace_declaration (trace);
   guint32 n_events = MIN (quo_trace_length (trace), SCAN_EVENTS);
+  guint32 i;
 
-  for (guint32 i = 0; i < n_events && self->marks->len < MARKS_MAX; i++)
+  for (i = 0; i < n_events && self->marks->len < MARKS_MAX; i++)
     {
       QuoEvent event = { 0 };
 
@@ -157,6 +167,7 @@ collect_notes (Marks *self)
 
       add_mark (self, event.time, note_tone (declaration, &event), 2, label);
     }
+  mark_end_of_scan (self, trace, i);
 }
 
 /* A recording has no script, so its faults are marked from the trace. */
@@ -166,8 +177,9 @@ collect_recorded (Marks *self)
   QuoTrace *trace = quo_run_trace (quo_document_run (self->document));
   const QuoDeclaration *declaration = quo_trace_declaration (trace);
   guint32 n_events = MIN (quo_trace_length (trace), SCAN_EVENTS);
+  guint32 i;
 
-  for (guint32 i = 0; i < n_events && self->marks->len < MARKS_MAX; i++)
+  for (i = 0; i < n_events && self->marks->len < MARKS_MAX; i++)
     {
       QuoEvent event;
 
@@ -189,6 +201,7 @@ collect_recorded (Marks *self)
       add_mark (self, event.time, is_note ? note_tone (declaration, &event) : QUO_TONE_WARN,
                 is_note ? 2 : 1, label);
     }
+  mark_end_of_scan (self, trace, i);
 }
 
 /* Marks the first answer that breaks the model, or all of them once they are known. */

@@ -5,6 +5,7 @@
 #include "widget/seed-map.h"
 #include "widget/time-marks.h"
 #include "widget/tone.h"
+#include "window/common/alert.h"
 #include "window/common/shipped.h"
 #include "window/panels/search-panel.h"
 #include "window/panels/seeds-panel.h"
@@ -388,6 +389,43 @@ aborts_and_partitions_are_not_red (Fixture *fixture, gconstpointer data)
   g_assert_cmpint (quo_tone_of_action ("crash"), ==, QUO_TONE_BAD);
 }
 
+/* Leaders change for the whole minute of this run. */
+static void
+the_timeline_says_where_its_marks_stop (Fixture *fixture, gconstpointer data)
+{
+  const char *const names[] = { "raft-election", "raft-partial-partition" };
+
+  for (guint n_expected = 0; n_expected < G_N_ELEMENTS (names); n_expected++)
+    {
+      open_bundled (fixture, names[n_expected]);
+
+      g_autoptr (GArray) marks = quo_time_marks_new (fixture->document);
+      guint n = 0;
+
+      for (guint i = 0; i < marks->len; i++)
+        n += g_str_equal (g_array_index (marks, QuoTimeMark, i).label, "later events are not marked");
+      g_assert_cmpuint (n, ==, n_expected);
+    }
+}
+
+/* Picking is how GTK finds the widget whose tooltip it shows. */
+static void
+a_question_shields_its_parent_from_tooltips (Fixture *fixture, gconstpointer data)
+{
+  const QuoAlertAnswer answer = { "Close" };
+  GtkWidget *window = GTK_WIDGET (fixture->window);
+
+  open_bundled (fixture, "raft-election");
+
+  GtkWidget *question = quo_alert_new (GTK_WINDOW (window), "Question", "Detail", &answer, 1);
+
+  g_assert_nonnull (gtk_widget_pick (window, 200, 200, GTK_PICK_INSENSITIVE));
+  gtk_window_present (GTK_WINDOW (question));
+  g_assert_null (gtk_widget_pick (window, 200, 200, GTK_PICK_INSENSITIVE));
+  gtk_window_destroy (GTK_WINDOW (question));
+  g_assert_nonnull (gtk_widget_pick (window, 200, 200, GTK_PICK_INSENSITIVE));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -398,6 +436,8 @@ main (int argc, char **argv)
     { "visiting-a-page-keeps-the-model", visiting_a_page_keeps_the_model },
     { "an-expected-violation-is-not-called-absent", an_expected_violation_is_not_called_absent },
     { "the-red-area-is-the-share-of-failures", the_red_area_is_the_share_of_failures },
+    { "the-timeline-says-where-its-marks-stop", the_timeline_says_where_its_marks_stop },
+    { "a-question-shields-its-parent-from-tooltips", a_question_shields_its_parent_from_tooltips },
     { "aborts-and-partitions-are-not-red", aborts_and_partitions_are_not_red },
     { "marks-say-what-each-seed-gives", marks_say_what_each_seed_gives },
     { "another-script-takes-the-marks-away", another_script_takes_the_marks_away, FULL_ONLY },

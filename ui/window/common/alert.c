@@ -37,6 +37,20 @@ on_response (GtkDialog *dialog, int response, Waiting *waiting)
   gtk_window_destroy (GTK_WINDOW (dialog));
 }
 
+/* A parent shows no tooltip during a question: on a key press, GTK would move the tooltip to the
+ * dialog, and place it outside every monitor. */
+static void
+shield_parent (GtkWidget *parent)
+{
+  gtk_widget_set_can_target (parent, FALSE);
+}
+
+static void
+release_parent (GtkWidget *parent)
+{
+  gtk_widget_set_can_target (parent, TRUE);
+}
+
 /**
  * quo_alert_new:
  * @parent: waits until the question is answered
@@ -79,6 +93,12 @@ quo_alert_new (GtkWindow *parent,
                                   GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, detail,
                                   -1);
   quo_name_controls (dialog);
+  if (parent != NULL)
+    {
+      g_signal_connect_object (dialog, "map", G_CALLBACK (shield_parent), parent, G_CONNECT_SWAPPED);
+      g_signal_connect_object (dialog, "unmap", G_CALLBACK (release_parent), parent,
+                               G_CONNECT_SWAPPED);
+    }
   return dialog;
 }
 
