@@ -120,6 +120,7 @@ diagram_lib = static_library (
   'shared/lookup.c',
   'shared/moment.c',
   'shared/palette.c',
+  'shared/roles.c',
   'shared/rows.c',
   'shared/selection.c',
   'shared/signs.c',

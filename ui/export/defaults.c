@@ -6,6 +6,7 @@
 
 #include "diagram/figure/figure.h"
 #include "diagram/figure/sentences.h"
+#include "diagram/shared/roles.h"
 #include "diagram/spread/outcome.h"
 #include "export/imports.h"
 #include "run/problems.h"
@@ -89,6 +90,12 @@ choose_state_view (const QuoExportRequest *self)
   if (step != NULL && (step->show == NULL || g_str_equal (step->show, "network"))
       && quo_picture_step_has_order (&self->picture, run, self->picture.time))
     return FIRST_OFFERED (run, "sequence", "network");
+  /* These two views are mostly about roles. */
+  if (step != NULL
+      && (step->show == NULL || g_str_equal (step->show, "network")
+          || g_str_equal (step->show, "states"))
+      && quo_roles_are_ambiguous (quo_run_trace (run), self->picture.time))
+    return FIRST_OFFERED (run, "sequence");
   if (step != NULL && step->show != NULL)
     return FIRST_OFFERED (run, step->show, "network");
   if (self->picture.n_panels > 1 && logs_change (run, &self->picture))

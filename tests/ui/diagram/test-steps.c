@@ -323,6 +323,75 @@ action_names_a_message_as_its_arrow_does (void)
   g_assert_cmpstr (text, ==, "drop delta to B");
 }
 
+static QuoScene *
+draw_shipped (const char *name, const char *view, QuoTime ms)
+{
+  g_autoptr (QuoRun) run = fixture_shipped (name);
+
+  return draw (run, view, (QuoPicture){ .time = ms * QUO_MILLISECOND });
+}
+
+static void
+simultaneous_notes_are_all_labelled (void)
+{
+  g_autoptr (QuoScene) chain = draw_shipped ("causal-broadcast-chain", NULL, 380);
+  g_autoptr (QuoScene) commit = draw_shipped ("two-phase-commit-presumed-commit", NULL, 1830);
+
+  g_assert_true (has_text (chain, "N1:1: A"));
+  g_assert_true (has_text (chain, "N2:1: B"));
+  g_assert_true (has_text (commit, "recovers T1"));
+  g_assert_true (has_text (commit, "recovers T2"));
+}
+
+static void
+transient_role_has_no_label (void)
+{
+  g_autoptr (QuoScene) saga = draw_shipped ("saga-no-isolation", NULL, 57);
+  g_autoptr (QuoScene) raft = draw_shipped ("incident-leader-moved", "sequence", 1300);
+
+  g_assert_true (has_text (saga, "running"));
+  g_assert_false (has_text (saga, "compensating"));
+  g_assert_true (has_text (raft, "follower, term 2"));
+  g_assert_false (has_text (raft, "follower, term 1"));
+}
+
+static void
+role_needs_a_single_transaction (void)
+{
+  g_autoptr (QuoScene) several = draw_shipped ("two-phase-commit-long-fork", NULL, 63);
+  g_autoptr (QuoScene) one = draw_shipped ("two-phase-commit", "sequence", 56);
+
+  g_assert_true (has_text (several, "commits T2"));
+  g_assert_false (has_text (several, "prepared"));
+  g_assert_true (has_text (one, "prepared"));
+}
+
+static void
+action_on_two_nodes_occurs_once (void)
+{
+  g_autoptr (QuoScene) scene = draw_shipped ("raft-split-vote", "sequence", 119);
+
+  g_assert_true (has_text (scene, "election timer of S1, S2"));
+  g_assert_false (has_text (scene, "times)"));
+}
+
+static void
+message_that_has_just_left_has_a_slope (void)
+{
+  g_autofree char *json = g_strdup (
+    "{'quorate': 1, 'protocol': 'raft', 'until': '1s', 'nodes': [{'id': 'A'}, {'id': 'B'}],"
+    " 'script': [{'at': '10ms', 'do': 'fire', 'node': 'A', 'timer': 'election'}],"
+    " 'story': [{'at': '10ms', 'text': 'A asks.', 'focus': ['kind:RequestVote']}]}");
+  g_autoptr (QuoRun) run = fixture_run (g_strdelimit (json, "'", '"'));
+  g_autoptr (QuoScene) scene = draw (run, "sequence", (QuoPicture){ .time = 10 * QUO_MILLISECOND });
+  double drop = 0;
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (message_of (scene, quo_run_trace (run), i, FALSE) != QUO_NO_EVENT)
+      drop = MAX (drop, quo_scene_get_bounds (scene, i).height);
+  g_assert_cmpfloat (drop, >, 25);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -356,5 +425,12 @@ main (int argc, char **argv)
                    message_in_flight_points_at_its_recipient);
   g_test_add_func ("/steps/action-names-a-message-as-its-arrow-does",
                    action_names_a_message_as_its_arrow_does);
+  g_test_add_func ("/steps/simultaneous-notes-are-all-labelled",
+                   simultaneous_notes_are_all_labelled);
+  g_test_add_func ("/steps/transient-role-has-no-label", transient_role_has_no_label);
+  g_test_add_func ("/steps/role-needs-a-single-transaction", role_needs_a_single_transaction);
+  g_test_add_func ("/steps/action-on-two-nodes-occurs-once", action_on_two_nodes_occurs_once);
+  g_test_add_func ("/steps/message-that-has-just-left-has-a-slope",
+                   message_that_has_just_left_has_a_slope);
   return g_test_run ();
 }

@@ -245,6 +245,33 @@ raise_violation (QuoPictureStep *self, const QuoPicture *picture, guint32 first)
     }
 }
 
+/* The run's levels count a repeated note as routine. But of the notes of one kind that a node makes
+ * at one instant, the first alone would seem to be all. */
+static void
+raise_simultaneous_notes (QuoPictureStep *self, guint32 first)
+{
+  for (guint32 i = first; i < self->end; i++)
+    {
+      QuoEvent note, other;
+
+      if (quo_trace_kind (self->trace, i) != QUO_EVENT_NOTE
+          || quo_relevance_level (self->levels, i) != QUO_LEVEL_SUBJECT)
+        continue;
+      quo_trace_read (self->trace, i, &note);
+      for (guint32 k = i + 1; k < self->end && quo_trace_time (self->trace, k) == note.time; k++)
+        {
+          if (quo_trace_kind (self->trace, k) != QUO_EVENT_NOTE
+              || quo_trace_node (self->trace, k) != note.node)
+            continue;
+          quo_trace_read (self->trace, k, &other);
+          if (other.what != note.what)
+            continue;
+          quo_relevance_raise (self->levels, k, QUO_LEVEL_SUBJECT);
+          break;
+        }
+    }
+}
+
 /**
  * quo_picture_step_new:
  * @diagram: must outlive the result
@@ -280,6 +307,7 @@ quo_picture_step_new (QuoDiagram *diagram, const QuoPicture *picture, QuoTime ti
   };
   if (picture->model > 0)
     raise_violation (self, picture, narration.first);
+  raise_simultaneous_notes (self, narration.first);
   find_periods (self, (guint) nth, &narration);
   return self;
 }

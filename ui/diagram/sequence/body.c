@@ -129,7 +129,8 @@ quo_sequence_frame_begin (QuoSequenceFrame *frame)
   quo_sequence_find_walls (frame);
   if (view->hides_future)
     {
-      frame->bottom = MIN (frame->bottom, frame->now);
+      frame->bottom
+        = MIN (quo_view_ends_at_time (view) ? view->height + 8 : frame->bottom, frame->now);
       quo_labeler_block (self->labeler,
                          &(QuoBox){ 0, (float) frame->now - 9, QUO_SEQUENCE_GUTTER - 6, 18 });
     }

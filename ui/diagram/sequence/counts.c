@@ -75,6 +75,23 @@ draw_count (QuoSequenceFrame *frame, const QuoFoldRow *row, const char *text, co
   quo_scene_end_group (frame->scene);
 }
 
+/* Returns how far the messages that leave at the end of a picture reach, content px; 0 if there are
+ * none. They need a slope, and have more room if no row is above theirs. */
+static double
+departures_end (const QuoRows *rows, const QuoView *view)
+{
+  QuoTime time = view->time;
+  guint32 first = quo_trace_find (rows->trace, time - 1), end = quo_trace_find (rows->trace, time);
+
+  for (guint32 i = end; i-- > first;)
+    if (quo_trace_kind (rows->trace, i) == QUO_EVENT_SEND && quo_rows_shows (rows, i)
+        && quo_trace_peer (rows->trace, i) >= end)
+      return quo_rows_event_y (rows, i)
+             + MIN (rows->row_height * (quo_rows_next_shown (rows, 0) >= first ? 8 : 2),
+                    view->height / 3);
+  return 0;
+}
+
 /* Returns the y of the line of the current time, content px. While the future is hidden, the line
  * is below every count that has begun. */
 double
@@ -82,6 +99,8 @@ quo_sequence_cursor_y (const QuoRows *rows, const QuoView *view)
 {
   double y = quo_rows_cursor_y (rows, view->time);
 
+  if (quo_view_ends_at_time (view) && !rows->is_to_scale && !rows->is_sketch)
+    y = MAX (y, departures_end (rows, view));
   if (rows->fold == NULL || !view->hides_future)
     return y;
 

@@ -5,6 +5,7 @@
 #include "diagram/sequence/sequence-private.h"
 
 #include "diagram/shared/lookup.h"
+#include "diagram/shared/roles.h"
 
 /* Returns @event, or the first after the crowd that it is part of. */
 guint32
@@ -81,6 +82,14 @@ quo_sequence_is_subject (const QuoSequenceFrame *frame,
 
   return quo_rows_level (&frame->rows, event) == QUO_LEVEL_SUBJECT && time >= frame->view->from &&
          (frame->view->to <= 0 || time <= frame->view->to);
+}
+
+/* Whether roles are drawn. Beside a narration step, an ambiguous one could contradict it. */
+gboolean
+quo_sequence_has_roles (const QuoSequenceFrame *frame)
+{
+  return !quo_view_ends_at_time (frame->view) ||
+         !quo_roles_are_ambiguous (frame->self->trace, frame->view->time);
 }
 
 /* Whether @event is only context. If everything is drawn, nothing is faint. */

@@ -183,6 +183,16 @@ holds_any (QuoSequenceFrame *frame, const QuoHeldValue *held)
   return FALSE;
 }
 
+static QuoRoleSpan
+find_span (QuoSequenceFrame *frame, guint node, guint32 n_events)
+{
+  QuoRoleSpan span = quo_trace_index_span_at (frame->self->index, node, n_events);
+
+  if (!quo_sequence_has_roles (frame))
+    span.role = -1;
+  return span;
+}
+
 /* Draws the strip with the names, which stays at the top. */
 void
 quo_sequence_draw_heads (QuoSequenceFrame *frame)
@@ -212,7 +222,7 @@ quo_sequence_draw_heads (QuoSequenceFrame *frame)
       if (c % every != 0)
         continue;
       if (is_node && !view->is_whole)
-        head.span = quo_trace_index_span_at (self->index, head.participant, n_events);
+        head.span = find_span (frame, head.participant, n_events);
       if (is_node && has_values)
         value = quo_held_value_fit (&held, self->replay, head.participant, self->metrics,
                                     QUO_FONT_SMALL, head.room - 4);

@@ -5,6 +5,7 @@
 #include "diagram/sequence/sequence-private.h"
 
 #include "diagram/shared/lookup.h"
+#include "diagram/shared/roles.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -31,7 +32,7 @@ strip_width (const QuoPalette  *palette,
 {
   if (quo_palette_is_leading (palette, span->role))
     return 2 * QUO_SEQUENCE_STRIP;
-  if (palette->role < 0)
+  if (palette->role < 0 || span->role < 0)
     return palette->epoch >= 0 ? 4 : 0;
   if (span->role != palette->declaration->fields[palette->role].initial)
     return 5;
@@ -278,6 +279,12 @@ draw_node (QuoSequenceFrame *frame,
       stretch.top = quo_sequence_y (frame, stretch.span.event);
       before = next > 1 ? &spans[next - 2] : NULL;
     }
+  /* A label compares its role with the last one that has lasted. */
+  guint lasted = next > 0 ? next - 1 : 0;
+  while (lasted > 0 && quo_role_is_transient (frame->self->trace, spans, n, lasted - 1))
+    lasted--;
+  const QuoRoleSpan *settled = lasted > 0 ? &spans[lasted - 1] : NULL;
+  gboolean has_roles = quo_sequence_has_roles (frame);
   gboolean is_first = TRUE;
   gboolean is_lasting = frame->first > 0 && (low == 0 || stretch.span.event < frame->first);
   if (is_lasting)
@@ -288,6 +295,10 @@ draw_node (QuoSequenceFrame *frame,
       stretch.bottom = is_last ? frame->bottom : quo_sequence_y (frame, spans[next].event);
       /* A change that lasts less than a pixel gives its room to the next one. */
       gboolean is_visible = is_last || stretch.bottom - stretch.top >= 0.5;
+      gboolean is_transient = !is_last && next > 0 &&
+                              quo_role_is_transient (frame->self->trace, spans, n, next - 1);
+      if (!has_roles)
+        stretch.span.role = -1;
       if (is_visible)
         draw_stretch (frame, &stretch);
       if (is_first && is_lasting)
@@ -295,13 +306,15 @@ draw_node (QuoSequenceFrame *frame,
       else if ((!is_first || low > 0) && (quo_rows_shows (&frame->rows, stretch.span.event) ||
                                           is_last || stretch.bottom - stretch.top >= CHANGE_MIN))
         {
-          label_stretch (frame, &stretch, before);
+          if (!is_transient)
+            label_stretch (frame, &stretch, settled);
           mark_life (frame, &stretch, before);
         }
       if (is_last)
         break;
       is_first = FALSE;
       before = next > 0 ? &spans[next - 1] : NULL;
+      settled = is_transient ? settled : before;
       stretch.span = spans[next];
       stretch.top = is_visible ? stretch.bottom : stretch.top;
       next++;

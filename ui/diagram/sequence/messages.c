@@ -71,7 +71,8 @@ end_in_flight (const QuoSequenceFrame *frame,
       share = SHARE_MIN + (SHARE_MAX - SHARE_MIN) * (double) (frame->view->time - sent)
                           / (double) MAX (quo_trace_time (trace, arrival) - sent, 1);
       arrow->goal_x = arrow->x2;
-      arrow->goal_y = MAX (arrow->y2, whole.y1 + DROP_MIN);
+      arrow->goal_y = MAX (quo_view_ends_at_time (frame->view) ? frame->now : arrow->y2,
+                           whole.y1 + DROP_MIN);
 
       double way = arrow->is_loop ? 1 : share * (whole.x2 - whole.x1) / (arrow->x2 - whole.x1);
 

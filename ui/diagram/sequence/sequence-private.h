@@ -271,6 +271,7 @@ char *quo_sequence_add_hidden    (QuoSequence      *self,
                                   char             *tally);
 
 /* counts.c */
+gboolean quo_sequence_has_roles (const QuoSequenceFrame *frame);
 double quo_sequence_cursor_y (const QuoRows *rows, const QuoView *view);
 void quo_sequence_block_counts (QuoSequenceFrame *frame);
 void quo_sequence_draw_counts  (QuoSequenceFrame *frame);

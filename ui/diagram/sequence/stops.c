@@ -89,15 +89,22 @@ add_actions (QuoSequence   *self,
   const guint32 *events = quo_trace_index_marks (self->index, QUO_EVENT_ACTION, &n);
   g_autofree guint *n_times = g_new0 (guint, n_actions + 1);
   g_autofree guint32 *firsts = g_new0 (guint32, n_actions + 1);
+  g_autofree QuoTime *latest = g_new0 (QuoTime, n_actions + 1);
 
   for (guint i = 0; i < n; i++)
     {
       QuoEvent action;
 
       quo_trace_read (self->trace, events[i], &action);
-      if (action.what < n_actions && action.time >= view->from &&
-          (view->to <= 0 || action.time <= view->to) && n_times[action.what]++ == 0)
+      if (action.what >= n_actions || action.time < view->from ||
+          (view->to > 0 && action.time > view->to))
+        continue;
+      if (n_times[action.what] == 0)
         firsts[action.what] = events[i];
+      /* An action on several nodes has an event for each, but occurs once. */
+      if (n_times[action.what] == 0 || action.time != latest[action.what])
+        n_times[action.what]++;
+      latest[action.what] = action.time;
     }
   for (guint i = 0; i < n_actions && self->stops->len < 2 * STOPS_MAX; i++)
     if (n_times[i] > 0)

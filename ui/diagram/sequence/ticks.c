@@ -30,7 +30,7 @@ draw_tick (QuoSequenceFrame *frame,
   char text[QUO_AXIS_TEXT];
 
   /* The time shown has its own label. */
-  if (frame->view->hides_future && y > frame->now - 9)
+  if (frame->view->hides_future && (y > frame->now - 9 || time > frame->view->time))
     return;
   quo_axis_format (time, step, quo_trace_end (frame->self->trace), text);
   if (quo_moment_is_step (frame->self->run))

@@ -158,6 +158,24 @@ quo_space_place_note (QuoSpaceFrame  *frame,
     quo_labeler_insist (self->labeler);
 }
 
+/* Adds a line for each further note of the subject that has the kind and the time of @first. */
+static void
+add_equal_notes (QuoSpaceFrame       *frame,
+                 const QuoSpacePoint *point,
+                 const QuoEvent      *first,
+                 GString             *text)
+{
+  for (guint32 i = first->index + 1; i <= point->last; i++)
+    {
+      QuoEvent note;
+
+      quo_trace_read (frame->self->trace, i, &note);
+      if (note.kind == QUO_EVENT_NOTE && note.node == first->node && note.what == first->what &&
+          note.time == first->time && quo_rows_level (&frame->rows, i) == QUO_LEVEL_SUBJECT)
+        quo_describe_note (frame->self->trace, &note, g_string_append_c (text, '\n'));
+    }
+}
+
 static void
 label_note (QuoSpaceFrame       *frame,
             const QuoSpacePoint *point,
@@ -185,8 +203,11 @@ label_note (QuoSpaceFrame       *frame,
   if (name != NULL && repeats_name (self, note.node, text->str, name))
     return;
 
-  g_autofree char *lines = frame->excerpt != NULL ? quo_space_wrap (self, text->str)
-                                                  : g_strdup (text->str);
+  if (has_note && frame->view->is_picture)
+    add_equal_notes (frame, point, &note, text);
+
+  g_autofree char *lines = frame->excerpt != NULL && strchr (text->str, '\n') == NULL
+                             ? quo_space_wrap (self, text->str) : g_strdup (text->str);
   QuoLabel label = { .text = lines, .font = QUO_FONT_SMALL, .align = QUO_ALIGN_MIDDLE,
                      .style = quo_palette_tone_style (spec->tone == QUO_TONE_BAD ? QUO_TONE_WARN
                                                                                  : spec->tone),

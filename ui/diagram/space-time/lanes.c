@@ -5,6 +5,7 @@
 #include "diagram/space-time/space-time-private.h"
 
 #include "diagram/shared/lookup.h"
+#include "diagram/shared/roles.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -180,9 +181,13 @@ draw_node (QuoSpaceFrame *frame,
   double left = frame->excerpt != NULL || first > 0 ? frame->lanes->gutter
                 : next > 0 ? quo_space_x (frame, span.event)
                          : frame->rows.start - frame->view->x - 12;
+  const QuoRoleSpan *settled = next > 0 ? &spans[next - 1] : NULL;
+  gboolean has_roles = !quo_view_ends_at_time (frame->view) ||
+                       !quo_roles_are_ambiguous (frame->self->trace, frame->view->time);
 
   /* An excerpt may begin after a node has become the leader. */
-  if (frame->excerpt != NULL && next > 0 && quo_palette_is_leading (frame->palette, span.role))
+  if (has_roles && frame->excerpt != NULL && next > 0 &&
+      quo_palette_is_leading (frame->palette, span.role))
     label_role (frame, &span, NULL, left, y);
   if (frame->excerpt != NULL || first > 0)
     label_lasting_fault (frame, &span, left, y);
@@ -192,7 +197,12 @@ draw_node (QuoSpaceFrame *frame,
       draw_stretch (frame, &span, left, right, y);
       if (spans[next].life != span.life)
         mark_life (frame, &spans[next], right, y);
-      label_role (frame, &spans[next], next > 0 ? &spans[next - 1] : NULL, right, y);
+      if (!quo_role_is_transient (frame->self->trace, spans, n, next))
+        {
+          if (has_roles)
+            label_role (frame, &spans[next], settled, right, y);
+          settled = &spans[next];
+        }
       span = spans[next++];
       left = right;
     }

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "diagram/shared/roles.h"
+
+/* Whether a running node replaces span @nth of its @n spans at the instant at which it begins. */
+gboolean
+quo_role_is_transient (QuoTrace *trace, const QuoRoleSpan *spans, guint n, guint nth)
+{
+  return nth + 1 < n && spans[nth].life == QUO_LIFE_UP && spans[nth + 1].life == QUO_LIFE_UP
+         && quo_trace_time (trace, spans[nth].event)
+              == quo_trace_time (trace, spans[nth + 1].event);
+}
+
+/* A node that logs decisions without terms or clocks has the role of its latest transaction.
+ * Returns whether several transactions have begun by @time, so that the role is not its state. */
+gboolean
+quo_roles_are_ambiguous (QuoTrace *trace, QuoTime time)
+{
+  const QuoDeclaration *declaration = quo_trace_declaration (trace);
+  guint32 end = quo_trace_find (trace, time);
+  QuoPalette palette;
+  guint n = 0;
+
+  quo_palette_init (&palette, declaration);
+  if (palette.role < 0 || palette.epoch >= 0 || palette.stamp >= 0
+      || quo_declaration_find_use (declaration, QUO_USE_LOG) < 0)
+    return FALSE;
+  for (guint32 i = 0; i < end && n < 2; i++)
+    {
+      QuoEvent event;
+
+      quo_trace_read (trace, i, &event);
+      if (event.kind == QUO_EVENT_COMMAND
+          || (event.kind == QUO_EVENT_INVOKE && event.what != QUO_OP_READ))
+        n++;
+    }
+  return n >= 2;
+}
