@@ -14,6 +14,7 @@
 #define PILL_HEIGHT  26.0
 #define OPERATION_WIDTH 150.0 /* of a typical one, which needs room beside its client */
 #define DIRECTIONS   24
+#define RINGS_MAX    14
 #define CLIENTS_FEW  16
 #define CLIENTS_MAX  64
 #define NEARBY_NODES 256
@@ -215,8 +216,12 @@ quo_network_place_clients (QuoNetworkFrame *frame)
       double operation = follows_operation (frame->view) ? quo_network_operation_width (frame, i) : 0;
       QuoPoint place = { 0, 0 };
       quo_network_node_at (frame, find_anchor (frame, i), &x, &y);
-      for (guint d = 0; d < (frame->n_groups > 1 ? 6 : 3) * DIRECTIONS; d++)
+      for (guint d = 0; d < RINGS_MAX * DIRECTIONS; d++)
         {
+          /* Only a crowd of nodes drives a client far from its own. */
+          if (d >= (frame->n_groups > 1 ? 6 : 3) * DIRECTIONS && d % DIRECTIONS == 0 &&
+              (n > CLIENTS_FEW || !covers_node (frame, place, width)))
+            break;
           double angle = 2 * G_PI * (d + 0.5) / DIRECTIONS;
           double extra = 24.0 * (d / DIRECTIONS);
           double far_x = frame->radius + 26 + width / 2 + extra, far_y = frame->radius + 40 + extra;
