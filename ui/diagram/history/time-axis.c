@@ -49,12 +49,19 @@ draw_idle (QuoHistoryFrame *frame)
     return (QuoBox){ 0 };
 
   g_autofree char *idle = quo_time_format_short (frame->axis.idle_to - frame->axis.idle_from, 2);
-  double from = quo_history_x (frame, frame->axis.idle_from);
-  double to = quo_history_x (frame, frame->axis.idle_to);
+  g_autofree char *label = g_strdup_printf (_ ("… %s …"), idle);
+  double from = MAX (quo_history_x (frame, frame->axis.idle_from), 0);
+  double to = MIN (quo_history_x (frame, frame->axis.idle_to), frame->view->width);
+  double half = quo_metrics_get_width (frame->self->metrics, QUO_FONT_SMALL, 0, label) / 2 + 1;
+
+  if (to <= from)
+    return (QuoBox){ 0 };
+
   const QuoPen *pen
     = QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL, .align = QUO_ALIGN_MIDDLE);
-  guint text = quo_scene_add_printf (frame->scene, pen, (from + to) / 2,
-                                     frame->axis_y + 18 - frame->view->y, _ ("… %s …"), idle);
+  guint text = quo_scene_add_text (frame->scene, pen,
+                                   MIN (MAX ((from + to) / 2, half), frame->view->width - half),
+                                   frame->axis_y + 18 - frame->view->y, label);
 
   return quo_scene_get_bounds (frame->scene, text);
 }

@@ -327,8 +327,8 @@ quo_space_draw_names (QuoSpaceFrame *frame)
       if ((lane % every != 0 && !quo_view_emphasizes (frame->view, participant)) ||
           y < frame->head + 7 || y > height - 7)
         continue;
-      QuoFont font = participant >= n_nodes ? QUO_FONT_BODY
-                     : frame->spacing < 20 ? QUO_FONT_SMALL : QUO_FONT_STRONG;
+      QuoFont font = frame->spacing < 20 ? QUO_FONT_SMALL
+                     : participant >= n_nodes ? QUO_FONT_BODY : QUO_FONT_STRONG;
       const char *label = quo_trace_label (self->trace, participant, buffer);
       g_autofree char *text = quo_metrics_fit (self->metrics, font, 0, label,
                                                frame->lanes->gutter - 16);
