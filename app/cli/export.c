@@ -484,7 +484,8 @@ say_what_is_ignored (QuoRun                 *run,
   if (is_still && !has_time_axis && (options->from != NULL || options->to != NULL))
     g_printerr (_("--from and --to have no effect on a still image of the %s view; use --at or "
                   "--animate\n"), klass->id);
-  warn_of_option (options->is_all && !has_time_axis, "--all", klass);
+  warn_of_option (options->is_all && !has_time_axis && !g_str_equal (klass->id, "network"), "--all",
+                  klass);
   warn_of_option (options->is_to_scale && klass->rows == NULL, "--to-scale", klass);
   warn_of_option (options->only != NULL && g_strv_contains (without_events, klass->id), "--only",
                   klass);

@@ -3,6 +3,7 @@
 #include "protocol/placement.h"
 
 #include "protocol/quorum-store/quorum-private.h"
+#include "sim/machines.h"
 
 /* Roles in which a node lacks keys by design. */
 static const struct
@@ -14,6 +15,21 @@ static const struct
   { "best-effort", "fetching" },
   { "chain-replication", "spare" },
 };
+
+/**
+ * quo_placement_excludes:
+ *
+ * Returns: whether @node never uses its store, even if the scenario gives it initial values
+ */
+gboolean
+quo_placement_excludes (const QuoSimConfig *config, guint node)
+{
+  const QuoDeclaration *declaration = config->declaration;
+
+  return g_str_equal (declaration->id, "two-phase-commit")
+         && g_str_equal (declaration->machines[quo_machine_of_node (config, node)].id,
+                         "coordinator");
+}
 
 /**
  * quo_placement_includes:

@@ -7,6 +7,7 @@
 
 G_BEGIN_DECLS
 
+gboolean quo_placement_excludes (const QuoSimConfig *config, guint node);
 gboolean
 quo_placement_includes (const QuoSimConfig *config, const char *key, guint node, gint64 role);
 

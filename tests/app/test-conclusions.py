@@ -44,7 +44,7 @@ def log_has_its_longest_chain():
                  'b {"a":1,"b":1}', 'from a', 'b {"a":1,"b":2}', 'to c',
                  'c {"a":2,"c":1}', 'from a', 'c {"a":2,"b":2,"c":2}', 'from b')
     contains(words(name), 'ShiViz log: relay.log', '3 hosts log 6 events', 'imply 3 messages',
-             'chain of messages has 2.')
+             'with 2 of them in the longest causal chain.')
 
 
 def spans_name_the_slowest_call():

@@ -109,7 +109,7 @@ def shorter_export_names_the_files_that_it_leaves():
     contains(frames(10, 'left/a+b.svg').err, '7 numbered files', ': a+b-1.svg, ', '…')
     one_page = cli('export', 'plain.json', '--view', 'network', '--pages', '-o', 'left/a+b.svg')
     contains(one_page.err, '18 numbered files')
-    same(cli('export', 'plain.json', '--view', 'network', '-o', 'left/a+b.svg').err, '')
+    same(cli('export', 'plain.json', '--view', 'network', '--all', '-o', 'left/a+b.svg').err, '')
     same(Path('left/a+b-7.svg').read_bytes(), last)
 
 

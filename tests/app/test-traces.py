@@ -272,7 +272,7 @@ def behaviours_show_what_each_step_changed():
     contains(run('door.itf.json'), 'a 1: Next → pc = in', 'b 2: Next → pc = in')
     contains(run('set.tlc.json', status=3), 'global holders = ⟨3⟩')
     contains(run('relay.tlc.out', status=3), '2: Send(a, say "hi") → pc = sent', 'Ping from a',
-             '[count ↦ 0, ids ↦ {1}, log ↦ ⟨TRUE⟩]', '1: Reset', 'returns to state 1')
+             'seen.count = 0, seen.ids = {1}, seen.log = ⟨TRUE⟩', '1: Reset', 'returns to state 1')
 
 
 def sets_stay_sets():

@@ -174,6 +174,11 @@ only_replicas_differ_by_lacking_a_key (void)
   g_assert_cmpuint (count_diamonds (backup, 900 * QUO_MILLISECOND), ==, 0);
   g_assert_cmpuint (count_texts ("network", ring, 900 * QUO_MILLISECOND, "x = –"), ==, 2);
   g_assert_cmpuint (count_diamonds (ring, 900 * QUO_MILLISECOND), ==, 0);
+
+  /* Its coordinator has an initial value that nobody reads or writes. */
+  g_autoptr(QuoRun) commit = fixture_shipped ("two-phase-commit-lost-update-prevented");
+
+  g_assert_cmpuint (count_diamonds (commit, 590 * QUO_MILLISECOND), ==, 0);
 }
 
 int

@@ -6,6 +6,7 @@
 #include "diagram/figure/story-private.h"
 
 #include "diagram/shared/held-value.h"
+#include "protocol/placement.h"
 
 #include <string.h>
 
@@ -121,6 +122,9 @@ read_node (Reader *self, guint32 event)
   gboolean has_names
     = story->palette->declaration->fields[self->field].columns[0].type == QUO_TYPE_NAME;
 
+  if (quo_run_sim (story->run) != NULL
+      && quo_placement_excludes (quo_sim_get_config (quo_run_sim (story->run)), node))
+    return;
   quo_replay_seek (self->replay, event + 1);
   for (guint i = 0; i < self->keys->len; i++)
     {

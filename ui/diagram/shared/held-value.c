@@ -311,6 +311,12 @@ is_member (QuoReplay *replay,
          || g_strv_contains ((const char * const *) members, quo_trace_label (trace, node, buffer));
 }
 
+static gboolean
+is_storeless (QuoRun *run, guint node)
+{
+  return quo_run_sim (run) != NULL && quo_placement_excludes (quo_sim_get_config (quo_run_sim (run)), node);
+}
+
 /* Whether @node is live and meant to store the key that @holder has. A recording does not say. */
 static gboolean
 is_replica (const QuoHeldValue *self,
@@ -320,7 +326,7 @@ is_replica (const QuoHeldValue *self,
             guint               holder)
 {
   if (find_row (self, replay, node) != NULL)
-    return TRUE;
+    return !is_storeless (run, node);
   if (quo_run_sim (run) == NULL || quo_replay_life (replay, node) == QUO_LIFE_DOWN)
     return FALSE;
 
@@ -353,7 +359,7 @@ quo_held_value_differs (const QuoHeldValue *self,
   const gint64 *own = find_row (self, replay, node);
   guint holder = 0, n_replicas = 0, n_same = 0;
 
-  while (holder < n_nodes && find_row (self, replay, holder) == NULL)
+  while (holder < n_nodes && (find_row (self, replay, holder) == NULL || is_storeless (run, holder)))
     holder++;
   if (holder == n_nodes || !is_replica (self, run, replay, node, holder))
     return FALSE;
