@@ -32,7 +32,7 @@ add_value (Changes *self, const QuoJson *value)
   GString *out = begin_change (self);
 
   if (out != NULL)
-    quo_tlc_append (g_string_append (g_string_append (out, self->path->str), " = "), value);
+    quo_tlc_append (g_string_append_printf (out, "%s = ", self->path->str), value);
 }
 
 static gboolean

@@ -154,7 +154,7 @@ quo_label_list_write (const QuoLabelList *self, glong room, GString *out)
 
       if (i > 0)
         item += measure_shared_heading (self->items->pdata[i - 1], item);
-      g_string_append (g_string_append (joined, i > 0 ? ", " : ""), item);
+      g_string_append_printf (joined, "%s%s", i > 0 ? ", " : "", item);
 
       char *text = n_more > 0 ? add_count (joined->str, n_more) : g_strdup (joined->str);
 

@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 
 from command import cli, contains, run_claims
-from tap import same, sample
+from tap import Skip, same, sample
 
 SAFETY = {'invariant': 'election-safety'}
 
@@ -105,6 +105,8 @@ def stored_filters_match_in_every_language():
         same(report.err, '')
         return report.json['events']
 
+    if 'Usage' in cli('--help', env={**os.environ, 'LANGUAGE': 'de', 'LC_ALL': 'C.UTF-8'}).out:
+        raise Skip('this C library translates nothing in the locale C.UTF-8')
     english, german = events('en'), events('de')
     assert english and 'declares' not in german[0]['text'], german[:1]
     same([each['time'] for each in german], [each['time'] for each in english])
