@@ -31,8 +31,10 @@ add_value (Changes *self, const QuoJson *value)
 {
   GString *out = begin_change (self);
 
-  if (out != NULL)
-    quo_tlc_append (g_string_append_printf (out, "%s = ", self->path->str), value);
+  if (out == NULL)
+    return;
+  g_string_append_printf (out, "%s = ", self->path->str);
+  quo_tlc_append (out, value);
 }
 
 static gboolean
