@@ -324,7 +324,7 @@ message_pen (QuoSpaceFrame *frame, const QuoEvent *send)
   return pen;
 }
 
-/* A wrong or old answer must not look like a right one. */
+/* Marks the response to a stale read, or to an operation that violates a model. */
 static void
 mark_answer (QuoSpaceFrame *frame, const QuoProblem *problem, const Slope *slope, QuoPen *pen)
 {
