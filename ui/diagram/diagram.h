@@ -24,6 +24,7 @@ G_BEGIN_DECLS
 typedef struct _QuoDiagram      QuoDiagram;
 typedef struct _QuoDiagramClass QuoDiagramClass;
 typedef struct _QuoRows         QuoRows;
+typedef struct _QuoStaging      QuoStaging;
 
 /* What part is looked at, and how. Sizes in px; offsets in content px. */
 typedef struct
@@ -63,6 +64,7 @@ typedef struct
   const QuoTime     *panels;          /* the times of all panels of a figure, or NULL */
   guint              n_panels;
   guint              panel;           /* the index of this one; its time is @time */
+  const QuoStaging  *staging;         /* in a lesson, see shared/staging.h; or NULL */
 } QuoView;
 
 /* A zoom of 0 counts as 1. */
