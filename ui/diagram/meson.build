@@ -110,6 +110,7 @@ diagram_lib = static_library (
   'shared/axis.c',
   'shared/census.c',
   'shared/chart.c',
+  'shared/chip.c',
   'shared/cursor.c',
   'shared/fold-events.c',
   'shared/fold-rows.c',
