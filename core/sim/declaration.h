@@ -368,6 +368,8 @@ typedef enum
 #define QUO_FAILURES_ALL_BUT_DISK (QUO_FAILURE_LOSE_DISK - 1)
 #define QUO_FAILURES_ALL          (QUO_FAILURES_ALL_BUT_DISK | QUO_FAILURE_LOSE_DISK)
 
+typedef struct _QuoCardSpec QuoCardSpec;
+
 typedef struct
 {
   const char              *id;
@@ -425,6 +427,9 @@ typedef struct
   /* Both NULL if all nodes run the same state machine. */
   const QuoMachineSpec *machines;
   guint (*machine_of) (gconstpointer options, guint node, guint n_nodes);
+
+  /* What cards show beyond the uses of the fields, or NULL. See sim/card-spec.h. */
+  const QuoCardSpec *card;
 } QuoDeclaration;
 
 /* Messages that every protocol has: what clients send and are sent. */
