@@ -95,6 +95,33 @@ find_previous_time (QuoScenario *scenario, QuoTime time)
 }
 
 /**
+ * quo_passage_init:
+ * @self: (out caller-allocates): to be cleared with quo_passage_clear()
+ * @run: a run of a scenario
+ * @step: a narration step, from 0
+ */
+void
+quo_passage_init (QuoPassage *self, QuoRun *run, guint step)
+{
+  QuoScenario *scenario = quo_run_scenario (run);
+  const QuoStoryStep *told = quo_scenario_story (scenario, step);
+
+  *self = (QuoPassage){
+    .from = find_previous_time (scenario, told->at),
+    .to = told->at,
+    .text = quo_scenario_untranslated_step (scenario, step),
+    .look_at = told->look_at,
+    .focus = quo_scenario_focus (scenario, step, quo_run_trace (run)),
+  };
+}
+
+void
+quo_passage_clear (QuoPassage *self)
+{
+  g_clear_pointer (&self->focus, g_ptr_array_unref);
+}
+
+/**
  * quo_narration_init:
  * @self: (out caller-allocates): to be cleared with quo_narration_clear()
  * @run: a run of a scenario
@@ -105,15 +132,23 @@ find_previous_time (QuoScenario *scenario, QuoTime time)
 void
 quo_narration_init (QuoNarration *self, QuoRun *run, guint step)
 {
-  QuoScenario *scenario = quo_run_scenario (run);
+  g_auto (QuoPassage) passage = { 0 };
+
+  quo_passage_init (&passage, run, step);
+  quo_narration_init_for_passage (self, run, &passage);
+}
+
+/* As quo_narration_init(), for any interval. */
+void
+quo_narration_init_for_passage (QuoNarration *self, QuoRun *run, const QuoPassage *told)
+{
   QuoTrace *trace = quo_run_trace (run);
-  const QuoStoryStep *told = quo_scenario_story (scenario, step);
-  const char *text = quo_scenario_untranslated_step (scenario, step);
+  const char *text = told->text;
   guint n = quo_trace_n_nodes (trace) + quo_trace_n_clients (trace);
 
   *self = (QuoNarration){
-    .first = quo_trace_find (trace, find_previous_time (scenario, told->at)),
-    .end = quo_trace_find (trace, told->at),
+    .first = quo_trace_find (trace, told->from),
+    .end = quo_trace_find (trace, told->to),
     .is_looked_at = g_new0 (guint8, n),
   };
   for (guint i = 0; i < n; i++)
@@ -124,7 +159,7 @@ quo_narration_init (QuoNarration *self, QuoRun *run, guint step)
         = told->look_at[0] == NULL || has_name (text, quo_trace_label (trace, i, buffer));
     }
   for (guint i = 0; told->look_at[i] != NULL; i++)
-    look_at (self, run, told->look_at[i], told->at);
+    look_at (self, run, told->look_at[i], told->to);
   find_named_kinds (self, quo_trace_declaration (trace), text);
 }
 

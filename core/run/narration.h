@@ -7,6 +7,16 @@
 
 G_BEGIN_DECLS
 
+/* A narrated interval: a step, or the outcome of a prediction or a control. */
+typedef struct
+{
+  QuoTime from; /* its events are later than this; -1: from the start */
+  QuoTime to;
+  const char *text;           /* untranslated */
+  const char *const *look_at; /* ends with NULL */
+  GPtrArray *focus;           /* of QuoFind, owned; NULL: the subject is chosen by rule */
+} QuoPassage;
+
 typedef struct
 {
   guint32 first; /* the first event after the previous step */
@@ -18,8 +28,14 @@ typedef struct
 } QuoNarration;
 
 void quo_narration_init (QuoNarration *self, QuoRun *run, guint step);
+void quo_narration_init_for_passage (QuoNarration *self, QuoRun *run, const QuoPassage *passage);
 void quo_narration_clear (QuoNarration *self);
 
+void quo_passage_init (QuoPassage *self, QuoRun *run, guint step);
+void quo_passage_clear (QuoPassage *self);
+struct _QuoRelevance *quo_relevance_new_for_passage (QuoRun *run, const QuoPassage *passage);
+
+G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoPassage, quo_passage_clear)
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoNarration, quo_narration_clear)
 
 G_END_DECLS

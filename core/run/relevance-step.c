@@ -461,18 +461,27 @@ quo_relevance_new_for_step (QuoRun *run, guint step)
 {
   g_return_val_if_fail (run != NULL && step < quo_scenario_n_story (quo_run_scenario (run)), NULL);
 
+  g_auto (QuoPassage) passage = { 0 };
+
+  quo_passage_init (&passage, run, step);
+  return quo_relevance_new_for_passage (run, &passage);
+}
+
+/* As quo_relevance_new_for_step(), for any interval. */
+QuoRelevance *
+quo_relevance_new_for_passage (QuoRun *run, const QuoPassage *passage)
+{
   QuoRelevance *levels = quo_relevance_derive (quo_run_relevance (run), QUO_LEVEL_CONTEXT);
   QuoTrace *trace = quo_run_trace (run);
-  g_autoptr (GPtrArray) focus = quo_scenario_focus (quo_run_scenario (run), step, trace);
   g_auto (Step) self = { .levels = levels,
                          .marks = levels->marks,
                          .trace = trace,
                          .spans = g_array_new (FALSE, FALSE, sizeof (guint32)) };
 
-  quo_narration_init (&self.narration, run, step);
+  quo_narration_init_for_passage (&self.narration, run, passage);
   find_spans (&self);
-  if (focus != NULL)
-    apply_focus (&self, focus);
+  if (passage->focus != NULL)
+    apply_focus (&self, passage->focus);
   else
     apply_rule (&self);
   raise_other_events (&self);
