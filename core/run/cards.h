@@ -120,7 +120,7 @@ typedef struct
   gboolean is_complete; /* the coordinator has answered with success */
   guint n;
   guint members[QUO_ITEMS_MAX]; /* ascending */
-} QuoAnswers;
+} QuoCardQuorum;
 
 QuoCards *quo_cards_new (QuoRun *run);
 void quo_cards_free (QuoCards *self);
@@ -137,7 +137,7 @@ const char *quo_cards_part_label (QuoCards *self, QuoCardPart part); /* "log", "
 void quo_cards_seek (QuoCards *self, QuoTime time);
 void quo_cards_read (QuoCards *self, guint node, QuoCard *ret_card);
 void quo_cards_read_key (QuoCards *self, guint node, const char *key, QuoDatum *ret_datum);
-gboolean quo_cards_quorum (QuoCards *self, guint32 invoke, QuoAnswers *ret_quorum);
+gboolean quo_cards_quorum (QuoCards *self, guint32 invoke, QuoCardQuorum *ret_quorum);
 
 /* These describe one event. @key may be NULL for any key. */
 void quo_cards_cargo (QuoCards *self, guint32 send, QuoCargo *ret_cargo);
