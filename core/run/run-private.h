@@ -26,6 +26,7 @@ struct _QuoRun
   QuoSimStatus        status;
   QuoTime             horizon;  /* how far it was asked to go */
   GArray             *outcomes; /* QuoOutcome */
+  GArray             *conditions; /* QuoOutcome, of a lesson's outcomes; or NULL */
   guint64             provisional; /* bit mask of the declared metrics sampled at the end */
   QuoOverrides        overrides; /* its text is interned */
   QuoEvidence        *evidence; /* what the trace was read from, or NULL */

@@ -105,6 +105,9 @@ struct _QuoScenario
   GArray            *asked;    /* QuoExpectation: the right events of each step, or
                                 * empty ones */
   gint               has_no_warnings; /* atomic; FALSE until that is known */
+  GArray            *steps;    /* QuoLessonStep: the defaults, then one for each step */
+  GArray            *conditions; /* QuoExpectation: the “if” of all outcomes, in order */
+  GPtrArray         *owned;    /* texts and lists of the steps, for g_free() */
   QuoTask            task;     /* text NULL: there is none */
 };
 
