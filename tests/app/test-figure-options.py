@@ -218,6 +218,14 @@ def captions_do_not_outlive_their_times():
         assert stale not in words, stale
 
 
+def stored_default_is_for_the_plain_export():
+    caption = 'S1 has replicated entry 2'
+    picture = Picture('raft-figure-8', '--title=Mine')
+    contains(picture.words, caption, 'Mine', '(d)', 'S1 must not commit it')
+    for option in ('--seed=77', '--view=figure', '--from=100ms', '--only=kind:RequestVote'):
+        assert '(d)' not in Picture('raft-figure-8', option).words, option
+
+
 def operation_keeps_its_remark_in_little_room():
     picture = Picture('primary-backup-idle-lag', '--view=network', '--size=1280x720',
                       '--text-size=14', '--at=1501ms')
@@ -439,6 +447,6 @@ sys.exit(run_claims('/app/figure-options', [
      'add-learner server C'),
     (command_has_a_label, 'raft', {'do': 'skew', 'drift': -0.5}, 'clock drifts by -50 %',
      'drifts by -500000 ppm'),
-    labels_tell_identities_apart,
+    labels_tell_identities_apart, stored_default_is_for_the_plain_export,
     (passing_history_shows_successes, 0), (passing_history_shows_successes, 3),
 ]))

@@ -5,6 +5,7 @@
 
 G_BEGIN_DECLS
 
+void quo_export_take_stored_default (QuoExportRequest *request);
 void quo_export_fill_in (QuoExportRequest *request, GStringChunk *texts);
 
 G_END_DECLS

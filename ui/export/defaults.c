@@ -228,6 +228,9 @@ conclude (const QuoExportRequest *self)
     text = quo_spread_outcome (self->run);
   if (text == NULL)
     text = quo_figure_conclusion (self->run, &self->picture);
+  if (text == NULL && quo_run_scenario (self->run) != NULL
+      && self->view == quo_diagram_class_find ("space-time"))
+    text = quo_causality_conclusion (self->run);
   return text != NULL ? text : quo_import_conclusion (self->run);
 }
 
@@ -274,6 +277,50 @@ keep (GStringChunk *texts, char *text)
   g_autofree char *owned = text;
 
   return owned != NULL ? g_string_chunk_insert (texts, owned) : NULL;
+}
+
+/* A scenario's figure named “default” answers a request that does not say what to draw. */
+void
+quo_export_take_stored_default (QuoExportRequest *request)
+{
+  const QuoExportRequest asked = *request;
+  const QuoPicture *own = &asked.picture;
+  QuoScenario *scenario = quo_run_scenario (request->run);
+  QuoPicture *picture = &request->picture;
+  QuoFigureSpec figure;
+
+  if (scenario == NULL || asked.view != NULL || asked.scene != NULL || asked.filter != NULL
+      || is_moving (&asked) || wants_everything (&asked) || !own->is_whole || own->n_panels > 1
+      || own->from > 0 || own->to > 0 || own->model > 0 || own->selected != 0 || own->only != NULL
+      || !quo_scenario_find_figure (scenario, "default", &figure, NULL) || is_changed (asked.run))
+    return;
+  quo_export_request_set_figure (request, &figure);
+  if (asked.options.theme != NULL)
+    request->options.theme = asked.options.theme;
+  if (own->width > 0)
+    {
+      picture->width = own->width;
+      picture->height = own->height;
+    }
+  if (own->text_size > 0)
+    picture->text_size = own->text_size;
+  if (own->title != NULL)
+    picture->title = own->title;
+  if (own->subtitle != NULL)
+    picture->subtitle = own->subtitle;
+  else if (picture->subtitle == NULL && *quo_scenario_conclusion (scenario) != '\0')
+    picture->subtitle
+      = (own->hidden & QUO_FIGURE_VERDICT) == 0 ? quo_scenario_conclusion (scenario) : "";
+  picture->hidden |= own->hidden;
+  picture->is_transparent |= own->is_transparent;
+  picture->verdicts = own->verdicts;
+  picture->never_checks = own->never_checks;
+  set_figure_size (picture);
+  if (picture->width <= 0)
+    {
+      picture->width = QUO_PICTURE_WIDTH;
+      picture->height = QUO_PICTURE_HEIGHT;
+    }
 }
 
 /* Afterwards @request has a view, and a NULL title or subtitle means none. @texts owns the new

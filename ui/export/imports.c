@@ -347,6 +347,20 @@ conclude (QuoTrace *trace, const QuoEvidenceInfo *info)
     }
 }
 
+/* Sums up a simulation of logical clocks. Returns NULL if no message arrives. */
+char *
+quo_causality_conclusion (QuoRun *run)
+{
+  Messages messages = survey_messages (quo_run_trace (run));
+
+  if (messages.longest_chain == 0)
+    return NULL;
+  return g_strdup_printf (ngettext ("The longest causal chain has %u of the %u message.",
+                                    "The longest causal chain has %u of the %u messages.",
+                                    messages.n),
+                          messages.longest_chain, messages.n);
+}
+
 /* Sums up a trace that has no verdict. Returns NULL if @run is not imported. */
 char *
 quo_import_conclusion (QuoRun *run)

@@ -8,6 +8,7 @@
 G_BEGIN_DECLS
 
 char *quo_import_title (QuoRun *run);
+char *quo_causality_conclusion (QuoRun *run);
 char *quo_import_conclusion (QuoRun *run);
 
 G_END_DECLS

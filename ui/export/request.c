@@ -270,6 +270,9 @@ quo_export (const QuoExportRequest *request, GError **error)
   g_return_val_if_fail (request != NULL && request->run != NULL, NULL);
 
   QuoExportRequest self = *request;
+
+  quo_export_take_stored_default (&self);
+
   QuoScenario *scenario = quo_run_scenario (self.run);
   g_autoptr (QuoExportResult) result = g_new0 (QuoExportResult, 1);
   g_autoptr (GPtrArray) drawn = self.scene != NULL ? only_scene (quo_scene_ref (self.scene)) : NULL;

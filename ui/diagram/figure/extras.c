@@ -153,7 +153,9 @@ add_exchanges (QuoChooser *self)
 
   guint32 first = self->figure->first, end = captions_end (self);
 
-  for (guint i = 0; i < story->subject->len && g_hash_table_size (tried) < EXTRAS_MAX; i++)
+  for (guint i = 0; i < story->subject->len && g_hash_table_size (tried) < EXTRAS_MAX
+                    && !quo_chooser_is_full (self);
+       i++)
     {
       guint32 event = g_array_index (story->subject, guint32, i);
       guint32 root = quo_relevance_exchange (story->levels, event);
@@ -211,7 +213,8 @@ add_role_causes (QuoChooser *self)
   if (self->story->is_narrated || self->figure->hides_roles)
     return;
   for (guint32 event = next_role_change (self, self->figure->first);
-       event < end && n_failures < FAILURES_MAX; event = next_role_change (self, event + 1))
+       event < end && n_failures < FAILURES_MAX && !quo_chooser_is_full (self);
+       event = next_role_change (self, event + 1))
     {
       guint32 send = find_trigger (self->story, event);
 

@@ -237,17 +237,40 @@ is_disruption (QuoTrace *trace, guint32 index)
          || event.what == QUO_LINKS_PARTITION;
 }
 
-/* Of the notable notes between the first disruption and the next, finds the first of the kind that
- * appears last. */
+static gboolean
+is_warning (QuoTrace *trace, guint32 index)
+{
+  QuoEvent note;
+
+  quo_trace_read (trace, index, &note);
+  return note.kind == QUO_EVENT_NOTE
+         && quo_trace_declaration (trace)->notes[note.what].tone >= QUO_TONE_WARN;
+}
+
+/* Returns the first disruption, or else the first warning, or else the length of @trace. */
+static guint32
+find_trouble (QuoTrace *trace)
+{
+  guint32 warning = quo_trace_length (trace);
+
+  for (guint32 i = 0; i < quo_trace_length (trace); i++)
+    if (is_disruption (trace, i))
+      return i;
+    else if (i < warning && is_warning (trace, i))
+      warning = i;
+  return warning;
+}
+
+/* Of the notable notes between the first trouble and the next disruption, finds the first of the
+ * kind that appears last. */
 static QuoReaction
 find_sequel (QuoTrace *trace)
 {
-  QuoReaction sequel = { .event = QUO_NO_EVENT, .kind = QUO_REACTION_SEQUEL };
+  QuoReaction sequel
+    = { .fault = find_trouble (trace), .event = QUO_NO_EVENT, .kind = QUO_REACTION_SEQUEL };
   gboolean is_seen[256] = { FALSE };
 
-  while (sequel.fault < quo_trace_length (trace) && !is_disruption (trace, sequel.fault))
-    sequel.fault++;
-  for (guint32 i = sequel.fault + 1; i < quo_trace_length (trace); i++)
+  for (guint32 i = sequel.fault; i < quo_trace_length (trace); i++)
     {
       QuoEvent note;
 
@@ -257,7 +280,8 @@ find_sequel (QuoTrace *trace)
       if (quo_trace_kind (trace, i) != QUO_EVENT_NOTE)
         continue;
       quo_trace_read (trace, i, &note);
-      if (quo_trace_declaration (trace)->notes[note.what].is_notable && !is_seen[note.what % 256])
+      if (quo_trace_declaration (trace)->notes[note.what].is_notable && !is_seen[note.what % 256]
+          && i > sequel.fault)
         sequel.event = i;
       is_seen[note.what % 256] = TRUE;
     }

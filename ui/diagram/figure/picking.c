@@ -22,6 +22,15 @@
 /* The causes of an event are followed for this many steps. */
 #define HOPS_MAX 6
 
+/* Without narration, a figure with this many events gets no more than it needs. */
+#define FULL_PICKS 20
+
+gboolean
+quo_chooser_is_full (const QuoChooser *self)
+{
+  return !self->story->is_narrated && self->n_kept >= FULL_PICKS;
+}
+
 gboolean
 quo_chooser_is_picked (const QuoChooser *self, guint32 event, QuoLevel level)
 {

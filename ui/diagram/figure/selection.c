@@ -207,6 +207,8 @@ add_beats (QuoChooser *self)
   /* A violation is explained by what leads up to it, and a fault by what follows. */
   for (; story->problem == NULL && last + 1 < story->beats->len; last++)
     {
+      if (last > story->decisive && quo_chooser_is_full (self))
+        break;
       self->may_shorten = last - first + 1 < BEATS_MIN || is_unfinished (self, last);
       if (!is_remark (story, last + 1) && !add_beat (self, last + 1))
         break;
@@ -216,6 +218,8 @@ add_beats (QuoChooser *self)
              || quo_story_beat (story, first - 1)->is_fault);
        first--)
     {
+      if (story->problem == NULL && quo_chooser_is_full (self))
+        break;
       self->may_shorten = last - first + 1 < BEATS_MIN;
       if (!is_remark (story, first - 1) && !add_beat (self, first - 1))
         break;
@@ -223,6 +227,21 @@ add_beats (QuoChooser *self)
   self->may_shorten = FALSE;
   for (guint i = last + 1; i-- > first;)
     add_beat (self, i);
+}
+
+/* Without narration, a further fault or command begins another story. */
+static gboolean
+is_new_episode (const QuoStory *story, guint nth)
+{
+  const QuoBeat *beat = quo_story_beat (story, nth);
+
+  if (story->is_narrated || beat->events->len == 0)
+    return FALSE;
+
+  guint32 event = g_array_index (beat->events, guint32, 0);
+
+  return quo_story_is_fault (story, event)
+         || quo_trace_kind (story->trace, quo_story_moment (story, event)) == QUO_EVENT_COMMAND;
 }
 
 /* What follows a violation takes the room that is left. */
@@ -234,7 +253,9 @@ add_aftermath (QuoChooser *self)
 
   if (story->problem == NULL || (!story->is_narrated && story->problem->invoke != QUO_NO_EVENT))
     return;
-  for (guint i = story->decisive + 1; i < end && add_beat (self, i); i++)
+  for (guint i = story->decisive + 1;
+       i < end && !is_new_episode (story, i) && !quo_chooser_is_full (self) && add_beat (self, i);
+       i++)
     quo_chooser_complete_beat (self, i);
 }
 

@@ -17,6 +17,9 @@
 /* A run without faults shows this many operations. */
 #define OPERATIONS_MAX 4
 
+/* A run without other turning points shows its last commands. */
+#define COMMANDS_MAX 2
+
 /* The effect of a command is looked for among this many events. */
 #define DEED_EVENTS_MAX 64
 
@@ -308,6 +311,31 @@ find_deed (const QuoStory *self, guint32 event)
   return event;
 }
 
+/* Whether the headlines are only commands, none of which sends a message. */
+static gboolean
+are_silent (const QuoStory *self, GArray *headlines)
+{
+  g_autoptr (GHashTable) commands = g_hash_table_new (NULL, NULL);
+
+  for (guint i = 0; i < headlines->len; i++)
+    {
+      guint32 origin = quo_story_origin (self, g_array_index (headlines, Headline, i).event);
+
+      if (quo_trace_kind (self->trace, origin) != QUO_EVENT_COMMAND)
+        return FALSE;
+      g_hash_table_add (commands, GUINT_TO_POINTER (origin));
+    }
+  for (guint i = 0; i < self->subject->len; i++)
+    {
+      guint32 event = g_array_index (self->subject, guint32, i);
+
+      if (quo_trace_kind (self->trace, event) == QUO_EVENT_SEND
+          && g_hash_table_contains (commands, GUINT_TO_POINTER (quo_story_origin (self, event))))
+        return FALSE;
+    }
+  return TRUE;
+}
+
 static GArray *
 find_headlines (const QuoStory *self)
 {
@@ -332,6 +360,12 @@ find_headlines (const QuoStory *self)
   if (self->reaction < self->end && !has_headline (headlines, self->reaction))
     add_headline (self, headlines, self->reaction,
                   quo_trace_kind (self->trace, self->reaction) != QUO_EVENT_NOTE);
+  /* What the nodes do about such commands matters more than a list of them. */
+  if (headlines->len > 0 && self->problem == NULL && are_silent (self, headlines))
+    {
+      g_array_remove_range (headlines, 0, headlines->len - MIN (headlines->len, COMMANDS_MAX));
+      add_exchanges (self, headlines, QUO_LEVEL_SUBJECT);
+    }
   if (headlines->len == 0)
     add_exchanges (self, headlines, QUO_LEVEL_CONTEXT);
   if (headlines->len == 0)
