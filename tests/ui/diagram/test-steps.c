@@ -16,10 +16,12 @@
 /* The height of the title, the sentence and the heads together is never less, layout px. */
 #define HEAD_MIN 60
 
-#define NODES_MAX 200
+#define NODES_MAX         200
+#define NATURAL_NODES_MAX 40
 
+/* Without @page, the picture has the size that export chooses. */
 static QuoScene *
-draw (QuoRun *run, const char *view, QuoPicture picture)
+draw_on (const char *page, QuoRun *run, const char *view, QuoPicture picture)
 {
   QuoExportRequest request = { .run = run,
                                .view = view != NULL ? quo_diagram_class_find (view) : NULL,
@@ -29,8 +31,8 @@ draw (QuoRun *run, const char *view, QuoPicture picture)
   g_autoptr (GError) error = NULL;
 
   request.picture.is_folded = TRUE;
-  if (view != NULL)
-    quo_export_set_page (&request.picture, "slide");
+  if (view != NULL && page != NULL)
+    quo_export_set_page (&request.picture, page);
   quo_export_fill_in (&request, kept);
 
   g_autoptr (QuoDiagram) diagram = quo_diagram_new (request.view, run, metrics);
@@ -39,6 +41,12 @@ draw (QuoRun *run, const char *view, QuoPicture picture)
 
   g_assert_no_error (error);
   return quo_scene_ref (scenes->pdata[0]);
+}
+
+static QuoScene *
+draw (QuoRun *run, const char *view, QuoPicture picture)
+{
+  return draw_on ("slide", run, view, picture);
 }
 
 /* Returns the message that @item stands for, if it is a label or an arrow, as asked, on the page. */
@@ -66,11 +74,24 @@ is_drawn (QuoScene *scene, QuoTrace *trace, guint32 send)
   return FALSE;
 }
 
+/* A label of several lines has its own punctuation and order. */
+static gboolean
+has_every_word (const char *drawn, const char *label)
+{
+  g_auto (GStrv) words = g_strsplit_set (label, " ():", -1);
+
+  for (guint i = 0; words[i] != NULL; i++)
+    if (strstr (drawn, words[i]) == NULL)
+      return FALSE;
+  return TRUE;
+}
+
 /* The equal messages of a broadcast share a label, and so do the equal responses to it. */
 static gboolean
-is_labelled (QuoScene *scene, QuoTrace *trace, const QuoEvent *send)
+is_labelled (QuoScene *scene, QuoTrace *trace, const QuoEvent *send, gboolean may_shorten)
 {
   g_autoptr (GString) wanted = g_string_new (NULL), label = g_string_new (NULL);
+  g_autoptr (GString) drawn = g_string_new (NULL);
 
   quo_describe_message (trace, send, wanted);
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
@@ -83,14 +104,22 @@ is_labelled (QuoScene *scene, QuoTrace *trace, const QuoEvent *send)
       quo_trace_read (trace, message, &other);
       quo_describe_message (trace, &other, g_string_truncate (label, 0));
       if (g_string_equal (label, wanted) && (other.node == send->node || other.to == send->to))
-        return TRUE;
+        g_string_append (drawn, quo_scene_get_text (scene, i));
     }
-  return FALSE;
+  return drawn->len > 0 && (may_shorten || has_every_word (drawn->str, wanted->str));
+}
+
+static void
+fail_message (const char *page, guint nth, const char *view, guint32 send, const char *fault)
+{
+  g_test_message ("step %u, %s, %s: message %u %s", nth + 1, view != NULL ? view : "default",
+                  page != NULL ? page : "natural size", send, fault);
+  g_test_fail ();
 }
 
 /* Returns the number of messages in the subject of step @nth. */
 static guint
-check_step (QuoRun *run, guint nth, const char *view, QuoPicture picture)
+check_step (const char *page, QuoRun *run, guint nth, const char *view, QuoPicture picture)
 {
   QuoTrace *trace = quo_run_trace (run);
   const QuoStoryStep *step = quo_scenario_story (quo_run_scenario (run), nth);
@@ -99,7 +128,7 @@ check_step (QuoRun *run, guint nth, const char *view, QuoPicture picture)
 
   picture.time = step->at;
 
-  g_autoptr (QuoScene) scene = draw (run, view, picture);
+  g_autoptr (QuoScene) scene = draw_on (page, run, view, picture);
 
   /* A slide has no room for so many lifelines, and must say so. */
   if (quo_trace_n_nodes (trace) > NODES_MAX && quo_scene_get_omissions (scene)[0] != NULL)
@@ -116,9 +145,9 @@ check_step (QuoRun *run, guint nth, const char *view, QuoPicture picture)
         continue;
       n++;
       if (!is_drawn (scene, trace, i))
-        g_test_fail_printf ("step %u, %s: message %u is not drawn", nth + 1, view, i);
-      else if (!is_labelled (scene, trace, &send))
-        g_test_fail_printf ("step %u, %s: message %u has no label", nth + 1, view, i);
+        fail_message (page, nth, view, i, "is not drawn");
+      else if (!is_labelled (scene, trace, &send, g_strcmp0 (view, "sequence") != 0))
+        fail_message (page, nth, view, i, "has no complete label");
     }
   return n;
 }
@@ -134,7 +163,12 @@ bundled_steps_show_their_subject (gconstpointer path)
   for (guint i = 0; i < n; i++)
     if (i + 1 == n
         || quo_scenario_story (scenario, i + 1)->at > quo_scenario_story (scenario, i)->at)
-      n_messages += check_step (run, i, "sequence", (QuoPicture){ 0 });
+      {
+        n_messages += check_step ("slide", run, i, "sequence", (QuoPicture){ 0 });
+        /* At its natural size, a picture of a large cluster may exceed the limits. */
+        if (quo_trace_n_nodes (quo_run_trace (run)) <= NATURAL_NODES_MAX)
+          check_step (NULL, run, i, "sequence", (QuoPicture){ 0 });
+      }
   g_test_message ("%u steps, %u messages", n, n_messages);
 }
 
@@ -161,7 +195,7 @@ routine_subject_is_in_every_view (void)
 
   for (guint i = 0; i < G_N_ELEMENTS (views); i++)
     for (guint nth = 0; nth < 3; nth++)
-      g_assert_cmpuint (check_step (run, nth, views[i], (QuoPicture){ 0 }), >, 0);
+      g_assert_cmpuint (check_step ("slide", run, nth, views[i], (QuoPicture){ 0 }), >, 0);
 }
 
 static void
@@ -174,8 +208,8 @@ panels_show_their_subjects (void)
 
   for (guint nth = 0; nth < 3; nth++)
     {
-      g_assert_cmpuint (check_step (run, nth, "sequence", picture), >, 0);
-      g_assert_cmpuint (check_step (run, nth, "network", picture), >, 0);
+      g_assert_cmpuint (check_step ("slide", run, nth, "sequence", picture), >, 0);
+      g_assert_cmpuint (check_step ("slide", run, nth, "network", picture), >, 0);
     }
 }
 
