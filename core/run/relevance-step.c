@@ -419,9 +419,39 @@ raise_operation (Step *self, guint32 invoke)
       }
 }
 
-/* A step that is about a wrong response is also about the operations that make it wrong. */
+/* Whether the step has no message, operation or fault of its own to show. */
+static gboolean
+is_idle (const Step *self)
+{
+  for (guint i = 0; i < self->spans->len; i++)
+    if (quo_relevance_level (self->levels, span_at (self, i)) == QUO_LEVEL_SUBJECT)
+      return FALSE;
+  return find_last_fault (self) == 0;
+}
+
+/* Whether @problem is an earlier wrong response to the latest operation of a looked-at client. */
+static gboolean
+is_recalled (const Step *self, const QuoProblem *problem)
+{
+  if (problem->is_warning || problem->invoke == QUO_NO_EVENT
+      || problem->event >= self->narration.first)
+    return FALSE;
+
+  guint client = quo_trace_node (self->trace, problem->invoke);
+
+  if (!is_looked_at (self, client))
+    return FALSE;
+  for (guint32 i = problem->invoke + 1; i < self->narration.end; i++)
+    if (quo_trace_kind (self->trace, i) == QUO_EVENT_INVOKE
+        && quo_trace_node (self->trace, i) == client)
+      return FALSE;
+  return TRUE;
+}
+
+/* A step that is about a wrong response is also about the operations that make it wrong. One that
+ * @may_recall comments on an earlier response. */
 static void
-raise_violations (Step *self, QuoRun *run)
+raise_violations (Step *self, QuoRun *run, gboolean may_recall)
 {
   g_autoptr (QuoProblems) problems = quo_problems_new (run);
 
@@ -429,8 +459,10 @@ raise_violations (Step *self, QuoRun *run)
     {
       const QuoProblem *problem = quo_problems_nth (problems, i);
 
-      if (problem->event < self->narration.first || problem->event >= self->narration.end
-          || quo_relevance_level (self->levels, problem->invoke) != QUO_LEVEL_SUBJECT)
+      if (may_recall && is_recalled (self, problem))
+        raise_operation (self, problem->invoke);
+      else if (problem->event < self->narration.first || problem->event >= self->narration.end
+               || quo_relevance_level (self->levels, problem->invoke) != QUO_LEVEL_SUBJECT)
         continue;
       for (guint k = 0; k < problem->related->len; k++)
         {
@@ -485,7 +517,8 @@ quo_relevance_new_for_passage (QuoRun *run, const QuoPassage *passage)
   else
     apply_rule (&self);
   raise_other_events (&self);
-  raise_violations (&self, run);
+  raise_violations (&self, run,
+                    passage->focus == NULL && passage->look_at[0] != NULL && is_idle (&self));
 
   return levels;
 }

@@ -181,6 +181,17 @@ violation_brings_its_other_operations (void)
   g_assert_cmpint (quo_relevance_level (later, bobs_write), ==, QUO_LEVEL_CONTEXT);
 }
 
+/* The last step only comments on the two reads. */
+static void
+idle_step_recalls_a_violation (void)
+{
+  g_autoptr (QuoRun) run = run_shipped ("quorum-new-then-old");
+  g_autoptr (QuoRelevance) levels = quo_relevance_new_for_step (run, 4);
+
+  assert_messages (run, levels, SUBJECT, 140,
+                   "bob>A Request, A>bob Reply, carol>B Request, B>carol Reply");
+}
+
 int
 main (int argc, char **argv)
 {
@@ -199,6 +210,7 @@ main (int argc, char **argv)
                    every_bundled_filter_matches_in_its_step);
   g_test_add_func ("/core/run/step/violation-brings-its-other-operations",
                    violation_brings_its_other_operations);
+  g_test_add_func ("/core/run/step/idle-step-recalls-a-violation", idle_step_recalls_a_violation);
 
   return g_test_run ();
 }
