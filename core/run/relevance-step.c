@@ -242,6 +242,21 @@ choose_named_kinds (Step *self)
       quo_map_set (&self->chosen, latest[kind], CHOSEN_BY_NAME);
 }
 
+/* Of a kind that the text names, the first losses on each link say more than the latest message. */
+static void
+choose_named_losses (Step *self)
+{
+  QuoEvent send;
+
+  for (guint i = 0; i < self->spans->len; i++)
+    if (read_message (self, i, &send) && self->narration.is_kind_named[send.what]
+        && send.peer < self->narration.end
+        && quo_trace_kind (self->trace, send.peer) == QUO_EVENT_LOSE
+        && own_level (self, send.index) >= QUO_LEVEL_CONTEXT
+        && quo_relevance_is_periodic (self->levels, send.index))
+      quo_map_set (&self->chosen, send.index, CHOSEN_BY_NAME);
+}
+
 /* Adds the rest of a small fan-out from a participant that the step looks at. */
 static void
 complete_fan_out (Step *self, const QuoEvent *send)
@@ -383,6 +398,7 @@ apply_rule (Step *self)
 {
   choose_run_subject (self);
   choose_operations (self);
+  choose_named_losses (self);
   choose_named_kinds (self);
   if (self->chosen.len == 0)
     choose_context (self);

@@ -32,6 +32,12 @@ static const Case cases[] = {
   { "text-names-a-periodic-kind",
     STEP ("500ms", "{ 'at': '900ms', 'text': 'Heartbeats go on.', 'look-at': ['A'] }"),
     "A>B AppendEntries, A>C AppendEntries" },
+  { "text-names-a-kind-that-is-lost",
+    RAFT ("'until': '1s', 'script': [" ELECT ", { 'at': '500ms', 'do': 'crash', 'node': 'B' },"
+          "                          { 'at': '700ms', 'do': 'crash', 'node': 'C' }],"
+          "'story': [{ 'at': '400ms', 'text': 'Before.' },"
+          "          { 'at': '900ms', 'text': 'Heartbeats are lost.', 'look-at': ['B', 'C'] }],"),
+    "A>B AppendEntries, A>C AppendEntries" },
   { "quiet-step-has-no-subject",
     STEP ("500ms", "{ 'at': '900ms', 'text': 'Nothing changes.', 'look-at': ['A'] }"), "" },
   { "message-in-flight-throughout-counts",
