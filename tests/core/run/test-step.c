@@ -37,7 +37,8 @@ static const Case cases[] = {
           "                          { 'at': '700ms', 'do': 'crash', 'node': 'C' }],"
           "'story': [{ 'at': '400ms', 'text': 'Before.' },"
           "          { 'at': '900ms', 'text': 'Heartbeats are lost.', 'look-at': ['B', 'C'] }],"),
-    "A>B AppendEntries, A>C AppendEntries" },
+    /* Each crash has a first loss on each link. */
+    "A>B AppendEntries lost, A>B AppendEntries lost, A>C AppendEntries lost" },
   { "quiet-step-has-no-subject",
     STEP ("500ms", "{ 'at': '900ms', 'text': 'Nothing changes.', 'look-at': ['A'] }"), "" },
   { "message-in-flight-throughout-counts",
