@@ -424,7 +424,7 @@ raise_operation (Step *self, guint32 invoke)
   guint32 end = MIN (quo_trace_peer (self->trace, invoke), self->narration.end);
 
   quo_relevance_raise (self->levels, invoke, QUO_LEVEL_SUBJECT);
-  if (response != QUO_NO_EVENT)
+  if (response < self->narration.end)
     quo_relevance_raise (self->levels, response, QUO_LEVEL_SUBJECT);
   for (guint32 i = end; i-- > invoke;)
     if (is_send (self, i)
