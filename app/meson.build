@@ -37,6 +37,7 @@ quorate_cli = executable (
   'cli/check-limits.c',
   'cli/check.c',
   'cli/complete.c',
+  'cli/controls.c',
   'cli/convert.c',
   'cli/describe-json.c',
   'cli/describe.c',

@@ -2,7 +2,7 @@
 
 #include "shipped.h"
 
-#include "scenario/scenario.h"
+#include "scenario/course.h"
 
 #include <string.h>
 
@@ -94,7 +94,7 @@ quo_shipped_names (GError **error)
 /**
  * quo_shipped_find:
  * @file: a path, or the name of a scenario that comes with the program, with or
- *   without the folder that it is in
+ *   without the folder that it is in, or "course"
  *
  * Returns: (transfer full): a path; @file itself when there is no such scenario
  */
@@ -110,6 +110,8 @@ quo_shipped_find (const char *file)
 
   if (g_file_test (file, G_FILE_TEST_EXISTS))
     return g_strdup (file);
+  if (g_str_equal (file, QUO_COURSE_BUNDLED))
+    return g_build_filename (folder, QUO_COURSE_BUNDLED QUO_COURSE_SUFFIX, NULL);
 
   names = quo_shipped_names (NULL);
   for (guint i = 0; names != NULL && names[i] != NULL; i++)

@@ -5,6 +5,7 @@
 #include "run.h"
 #include "memory-guard.h"
 
+#include "controls.h"
 #include "find/find.h"
 #include "outcomes.h"
 #include "overrides.h"
@@ -695,6 +696,7 @@ quo_command_run (int    argc,
   g_autofree char *why = NULL;
   g_autofree char *save = NULL;
   g_autofree char *logs = NULL;
+  gboolean runs_controls = FALSE;
   const GOptionEntry entries[] = {
     { "format", 'f', 0, G_OPTION_ARG_STRING, &format_name,
       N_("Output format (default: text)"), "text|json|junit" },
@@ -709,6 +711,8 @@ quo_command_run (int    argc,
          "program)"), "OUT" },
     { "log-dir", 0, 0, G_OPTION_ARG_FILENAME, &logs,
       N_("Write the standard error of each external program to DIR/NODE.log"), "DIR" },
+    { "controls", 0, 0, G_OPTION_ARG_NONE, &runs_controls,
+      N_("Run every setting of a lesson's controls, and print the outcomes"), NULL },
     { NULL }
   };
   g_autoptr (GError) error = NULL;
@@ -719,6 +723,12 @@ quo_command_run (int    argc,
     return status;
   if (argc < 2)
     return quo_cli_usage (_("“%s” requires at least one file"), "run");
+  if (runs_controls && (events_name != NULL || only != NULL || why != NULL || save != NULL
+                        || logs != NULL || g_strcmp0 (format_name, "junit") == 0))
+    return quo_cli_usage ("%s", _("--controls cannot be combined with --events, --only, --why, "
+                                  "--save, --log-dir or JUnit output"));
+  if (runs_controls)
+    return quo_cli_batch (argv + 1, format_name, quo_cli_run_controls, NULL);
   if (argc > 2 && save != NULL)
     return quo_cli_usage (_("%s requires a single input file"), "--save");
   if (argc > 2 && logs != NULL)

@@ -6,6 +6,7 @@
 #include "history/origin.h"
 #include "json.h"
 #include "reading.h"
+#include "scenario/controls.h"
 
 static void
 warn_about_history (const char *file,
@@ -22,6 +23,31 @@ warn_about_history (const char *file,
     }
 }
 
+/* @error gets one line for each invalid lesson. */
+static gboolean
+validate_lessons (QuoCourse  *course,
+                  GError    **error)
+{
+  g_autofree char *bundled = quo_shipped_path ("scenarios");
+
+  for (guint i = 0; i < quo_course_n_entries (course); i++)
+    {
+      GError *cause = NULL;
+      g_autoptr (QuoScenario) lesson = quo_course_open (course, i, bundled, &cause);
+      g_autoptr (GPtrArray) warnings = lesson != NULL ? quo_scenario_warnings (lesson) : NULL;
+
+      quo_cli_warnings (warnings);
+      if (lesson != NULL && quo_controls_check (lesson, &cause))
+        continue;
+      if (*error != NULL)
+        g_prefix_error (&cause, "%s\n", (*error)->message);
+      g_clear_error (error);
+      *error = cause;
+    }
+
+  return *error == NULL;
+}
+
 /* Adds the file's object to @json. */
 static gboolean
 validate (const char  *file,
@@ -33,6 +59,7 @@ validate (const char  *file,
   g_autoptr (QuoLoaded) loaded
     = quo_cli_read (strategy != NULL ? strategy : file, QUO_INPUT_ANY, NULL, &error);
   g_autoptr (GPtrArray) warnings = NULL;
+  gboolean is_course = loaded != NULL && loaded->course != NULL;
 
   for (guint i = 2; loaded != NULL && i <= quo_cli_n_runs (loaded->run); i++)
     {
@@ -41,12 +68,19 @@ validate (const char  *file,
       if (run == NULL)
         g_clear_pointer (&loaded, quo_loaded_free);
     }
+  if (loaded != NULL
+      && ((loaded->scenario != NULL && !quo_controls_check (loaded->scenario, &error))
+          || (is_course && !validate_lessons (loaded->course, &error))))
+    g_clear_pointer (&loaded, quo_loaded_free);
   json_builder_begin_object (json);
   quo_cli_json_text (json, "path", file);
   quo_cli_json_bool (json, "valid", loaded != NULL);
   if (loaded == NULL)
     {
-      quo_cli_fail (error);
+      g_auto (GStrv) lines = g_strsplit (error->message, "\n", is_course ? -1 : 1);
+
+      for (guint i = 0; lines[i] != NULL; i++)
+        quo_cli_fail (&(GError) { error->domain, error->code, lines[i] });
       quo_cli_json_text (json, "error", error->message);
     }
   else

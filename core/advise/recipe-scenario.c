@@ -82,7 +82,7 @@ QuoScenario *
 quo_recipe_scenario (const QuoRecipe *self, const char *data_folder, GError **error)
 {
   static const char *const dropped[]
-    = { "summary", "conclusion", "tags", "story", "expect", "experiment", "figures" };
+    = { "summary", "conclusion", "tags", "story", "expect", "experiment", "lesson", "figures" };
   static const char *const copied[] = { "until", "ending" };
   const QuoJson *simulation = self->simulation;
 

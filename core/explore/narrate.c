@@ -127,6 +127,7 @@ quo_narrate (QuoRun          *run,
   quo_json_replace (&root, "title", quo_json_new_string (title));
   quo_json_replace (&root, "summary", quo_json_new_string (summary));
   quo_json_replace (&root, "conclusion", NULL);
+  quo_json_replace (&root, "lesson", NULL);
   told = quo_scenario_with_json (scenario, root, &error);
   quo_json_unref (root);
   if (told == NULL)

@@ -22,6 +22,7 @@
 
 #define SCENARIO     N_ ("a scenario"), &scenario_reader
 #define STRATEGY     N_ ("a strategy"), &strategy_reader
+#define COURSE       N_ ("a course"), &course_reader
 #define HISTORY      N_ ("a history"), &history_reader
 #define SHIVIZ       N_ ("a ShiViz log"), &shiviz_reader
 #define SPANS        N_ ("an OpenTelemetry, Jaeger or Zipkin trace"), &spans_reader
@@ -80,9 +81,11 @@ read_document (QuoDecoder *decoder,
     return FALSE;
   if (loaded->kind == QUO_INPUT_SCENARIO)
     loaded->scenario = quo_scenario_new_from_data (name, text->str, text->len, error);
+  else if (loaded->kind == QUO_INPUT_COURSE)
+    loaded->course = quo_course_new_from_data (name, text->str, text->len, error);
   else
     loaded->strategy = quo_strategy_new_from_data (name, text->str, text->len, error);
-  return loaded->scenario != NULL || loaded->strategy != NULL;
+  return loaded->scenario != NULL || loaded->strategy != NULL || loaded->course != NULL;
 }
 
 static gboolean
@@ -131,6 +134,8 @@ static const QuoFormatReader scenario_reader
   = { "scenario", QUO_INPUT_SCENARIO, QUO_EVIDENCE_NONE, read_document };
 static const QuoFormatReader strategy_reader
   = { "strategy", QUO_INPUT_STRATEGY, QUO_EVIDENCE_NONE, read_document };
+static const QuoFormatReader course_reader
+  = { "course", QUO_INPUT_COURSE, QUO_EVIDENCE_NONE, read_document };
 static const QuoFormatReader history_reader
   = { "history", QUO_INPUT_HISTORY, QUO_EVIDENCE_NONE, read_history };
 static const QuoFormatReader long_text_reader
@@ -176,6 +181,7 @@ static const QuoInputFormat formats[] = {
   { N_ ("a part file from a sweep or search"), NULL, QUO_PROBE_KEYS, BOTH ("^\\.part", "^\\.parts"),
     N_ ("to merge part files, repeat the sweep or search with --join") },
   { STRATEGY, QUO_PROBE_KEYS, "^\\.quorate-strategy$" },
+  { COURSE, QUO_PROBE_KEYS, "^\\.quorate-course$" },
   { SCENARIO, QUO_PROBE_KEYS, "^\\.quorate$" },
   { SPANS, QUO_PROBE_KEYS,
     RECORD "context\\.span_id$|" BOTH ("^(\\[\\])+\\.traceId", "^(\\[\\])+\\.id") },
@@ -190,6 +196,7 @@ static const QuoInputFormat formats[] = {
   /* Incomplete documents, whose readers say what is missing. */
   { SCENARIO, QUO_PROBE_KEYS, "(?i)" RECORD "quorate$|^\\.(protocol|nodes|script|until|expect)$" },
   { STRATEGY, QUO_PROBE_KEYS, "^\\.data\\[\\]\\.(needs|model)$" },
+  { COURSE, QUO_PROBE_KEYS, "^\\.chapters\\[\\]\\.lessons$" },
   { HISTORY, QUO_PROBE_KEYS, RECORD "(f|process)$|" BOTH (RECORD "type", RECORD "value") },
   { TLC, QUO_PROBE_START, "\\A\\{\\s*+\"(state|action)\"\\s*+:\\s*+\\[\\s*+\\[" },
 
@@ -232,6 +239,7 @@ static const QuoInputFormat fallbacks[] = {
     "^\\.resource(Logs|Metrics)$", USE_OTLP },
   { SCENARIO, QUO_PROBE_NAME, "(?i)\\.quorate\\.json(\\.gz)?\\z" },
   { STRATEGY, QUO_PROBE_NAME, "(?i)\\Q" QUO_STRATEGY_SUFFIX "\\E(\\.gz)?\\z" },
+  { COURSE, QUO_PROBE_NAME, "(?i)\\Q" QUO_COURSE_SUFFIX "\\E(\\.gz)?\\z" },
   { MERMAID, QUO_PROBE_NAME, "(?i)\\.(mmd|mermaid)(\\.gz)?\\z" },
   { HISTORY, QUO_PROBE_NAME, "(?i)\\.(edn|jsonl)(\\.gz)?\\z" },
   /* Malformed, empty or too deeply nested. */

@@ -208,8 +208,8 @@ quo_loader_can_overwrite (const QuoLoader *self)
 static char *
 describe_kinds (QuoLoadKind kinds)
 {
-  const char *const names[]
-    = { _ ("a scenario"), _ ("a strategy"), _ ("a trace"), _ ("a history"), _ ("a recording") };
+  const char *const names[] = { _ ("a scenario"), _ ("a strategy"),  _ ("a trace"),
+                                _ ("a history"),  _ ("a recording"), _ ("a course") };
   char *list = NULL;
 
   for (guint i = 0, rest = kinds; i < G_N_ELEMENTS (names); i++, rest >>= 1)
@@ -332,6 +332,7 @@ quo_loaded_free (QuoLoaded *self)
 {
   g_clear_pointer (&self->scenario, quo_scenario_unref);
   g_clear_pointer (&self->strategy, quo_strategy_unref);
+  g_clear_pointer (&self->course, quo_course_unref);
   g_clear_pointer (&self->run, quo_run_unref);
   g_free (self);
 }

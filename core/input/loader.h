@@ -11,6 +11,7 @@
 #include "advise/strategy.h"
 #include "evidence/evidence.h"
 #include "run/run.h"
+#include "scenario/course.h"
 
 #include <gio/gio.h>
 
@@ -28,20 +29,24 @@ typedef enum
   /* A caller may require this instead of any trace. The content is a QUO_INPUT_TRACE. */
   QUO_INPUT_RECORDING = 1 << 4,
 
+  QUO_INPUT_COURSE = 1 << 5,
+
   /* Sets of kinds that a caller may require. */
   QUO_INPUT_TRACEABLE = QUO_INPUT_SCENARIO | QUO_INPUT_TRACE,
   QUO_INPUT_IMPORTED = QUO_INPUT_TRACE | QUO_INPUT_HISTORY,
   QUO_INPUT_RUNNABLE = QUO_INPUT_SCENARIO | QUO_INPUT_IMPORTED,
-  QUO_INPUT_ANY = QUO_INPUT_RUNNABLE | QUO_INPUT_STRATEGY
+  QUO_INPUT_ANY = QUO_INPUT_RUNNABLE | QUO_INPUT_STRATEGY | QUO_INPUT_COURSE
 } QuoLoadKind;
 
-/* Exactly one of scenario, strategy and run is set. The caller may steal it. */
+/* Exactly one of scenario, strategy, course and run is set. The caller may steal it. */
 typedef struct
 {
   QuoLoadKind kind;
-  const char *format; /* scenario, strategy, history, shiviz, spans, mermaid, tlc or recording */
+  /* scenario, strategy, course, history, shiviz, spans, mermaid, tlc or recording */
+  const char *format;
   QuoScenario *scenario;
   QuoStrategy *strategy;
+  QuoCourse *course;
   QuoRun *run; /* of a trace or a history */
 } QuoLoaded;
 

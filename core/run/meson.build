@@ -13,6 +13,7 @@ run_lib = static_library (
   'history-values.c',
   'history.c',
   'imported.c',
+  'lesson-outcome.c',
   'lifelines.c',
   'limit.c',
   'measure.c',

@@ -95,15 +95,12 @@ mark_cut_short (QuoRun *self, QuoOutcome *outcome)
 }
 
 static void
-judge (QuoRun *self, guint nth, QuoOutcome *outcome)
+judge (QuoRun *self, const QuoExpectation *expectation, gboolean applies, QuoOutcome *outcome)
 {
-  const QuoExpectation *expectation = quo_scenario_expectation (self->scenario, nth);
-
   outcome->event = QUO_NO_EVENT;
   outcome->amount = NAN;
   outcome->verdict = QUO_VERDICT_UNDECIDED;
-  outcome->text = quo_scenario_expectation_text (self->scenario, nth);
-  if (!quo_scenario_expectation_applies (self->scenario, nth))
+  if (!applies)
     {
       outcome->is_skipped = outcome->is_met = TRUE;
       outcome->finding = g_strdup (_ ("this expectation applies only to the original scenario "
@@ -128,7 +125,25 @@ judge (QuoRun *self, guint nth, QuoOutcome *outcome)
     mark_cut_short (self, outcome);
   if (outcome->finding == NULL)
     outcome->finding = g_strdup ("");
-  outcome->caption = caption_outcome (expectation, outcome);
+}
+
+static void
+judge_conditions (QuoRun *self)
+{
+  const GArray *conditions = self->scenario->conditions;
+
+  if (conditions->len == 0)
+    return;
+  self->conditions = g_array_new (FALSE, TRUE, sizeof (QuoOutcome));
+  g_array_set_clear_func (self->conditions, outcome_clear);
+  g_array_set_size (self->conditions, conditions->len);
+  for (guint i = 0; i < conditions->len; i++)
+    {
+      const QuoExpectation *condition = &g_array_index (conditions, QuoExpectation, i);
+
+      judge (self, condition, !condition->is_retired,
+             &g_array_index (self->conditions, QuoOutcome, i));
+    }
 }
 
 /* Judges all expectations again. */
@@ -137,13 +152,22 @@ quo_run_judge (QuoRun *self)
 {
   g_array_set_clear_func (self->outcomes, outcome_clear);
   g_array_set_size (self->outcomes, 0);
+  g_clear_pointer (&self->conditions, g_array_unref);
   /* A program that has not run has passed nothing. */
   if (self->status == QUO_SIM_PROGRAM)
     return;
   g_array_set_size (self->outcomes, self->scenario->expect->len);
   self->is_evaluating = TRUE;
   for (guint i = 0; i < self->outcomes->len; i++)
-    judge (self, i, &g_array_index (self->outcomes, QuoOutcome, i));
+    {
+      const QuoExpectation *expectation = quo_scenario_expectation (self->scenario, i);
+      QuoOutcome *outcome = &g_array_index (self->outcomes, QuoOutcome, i);
+
+      outcome->text = quo_scenario_expectation_text (self->scenario, i);
+      judge (self, expectation, quo_scenario_expectation_applies (self->scenario, i), outcome);
+      outcome->caption = caption_outcome (expectation, outcome);
+    }
+  judge_conditions (self);
   self->is_evaluating = FALSE;
   g_clear_pointer (&self->replay, quo_replay_free);
 }

@@ -139,7 +139,7 @@ quo_run_set_overrides (QuoRun *self, const QuoOverrides *overrides)
   if (self->history.value != NULL)
     quo_run_apply_overrides (self, self->history.value);
   quo_run_forget_verdicts (self);
-  if (self->scenario != NULL && self->outcomes->len > 0)
+  if (self->scenario != NULL && (self->outcomes->len > 0 || self->conditions != NULL))
     quo_run_judge (self);
   quo_run_follow_relevance (self, TRUE);
 }

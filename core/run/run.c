@@ -172,6 +172,7 @@ quo_run_unref (QuoRun *self)
 
   quo_run_clear_derived (self);
   g_array_unref (self->outcomes);
+  g_clear_pointer (&self->conditions, g_array_unref);
   g_clear_pointer (&self->sim, quo_sim_free);
   g_clear_pointer (&self->scenario, quo_scenario_unref);
   g_clear_pointer (&self->evidence, quo_evidence_unref);

@@ -8,7 +8,10 @@
 
 G_BEGIN_DECLS
 
-#define QUO_MAX_CONTROLS 2
+#define QUO_MAX_CONTROLS  2
+#define QUO_MAX_SEGMENTS  5    /* a control with more values is a slider */
+#define QUO_MAX_POSITIONS 200  /* of one control */
+#define QUO_MAX_SETTINGS  1000 /* combinations of positions */
 
 typedef struct _QuoControls QuoControls;
 

@@ -2,7 +2,7 @@
 
 #include "scenario/focus.h"
 
-#include "scenario/scenario-private.h"
+#include "scenario/lesson-private.h"
 
 #include <string.h>
 
@@ -26,8 +26,13 @@ quo_scenario_focus (QuoScenario *self, guint step, QuoTrace *trace)
 {
   g_return_val_if_fail (self != NULL && step < self->story->len && trace != NULL, NULL);
 
-  const QuoJson *focus = quo_json_get (step_json (self, step), "focus");
+  return quo_focus_new (quo_json_get (step_json (self, step), "focus"), trace);
+}
 
+/* Compiles the filters in @focus; NULL if that is NULL. */
+GPtrArray *
+quo_focus_new (const QuoJson *focus, QuoTrace *trace)
+{
   if (focus == NULL)
     return NULL;
 
@@ -175,20 +180,28 @@ quo_scenario_without_outdated_focus (QuoScenario *self, const QuoJson *root, con
   const QuoJson *old = quo_json_get (self->root, "story");
   g_auto (GStrv) path = g_strsplit (quo_scenario_error_pointer (refusal), "/", 5);
 
-  if (g_strv_length (path) < 5 || !g_str_equal (path[1], "story")
-      || !g_str_equal (path[3], "focus"))
+  if (g_strv_length (path) < 5 || !g_str_equal (path[1], "story"))
     return NULL;
 
   guint nth = (guint) g_ascii_strtoull (path[2], NULL, 10);
   const QuoJson *step = quo_json_nth (story, nth);
+  gboolean is_answer = g_str_equal (path[3], "ask") && g_str_has_prefix (path[4], "focus/");
+  const QuoJson *owner = is_answer ? quo_json_get (step, "ask") : step;
 
-  for (guint i = 0; i < quo_json_length (old); i++)
+  for (guint i = 0; (is_answer || g_str_equal (path[3], "focus")) && i < quo_json_length (old); i++)
     {
-      const QuoJson *focus = quo_json_get (quo_json_nth (old, i), "focus");
+      const QuoJson *before = quo_json_nth (old, i);
+      const QuoJson *focus
+        = quo_json_get (is_answer ? quo_json_get (before, "ask") : before, "focus");
 
-      if (focus != NULL && quo_json_equal (focus, quo_json_get (step, "focus")))
-        return quo_json_with (root, "story",
-                              quo_json_with_nth (story, nth, quo_json_without (step, "focus")));
+      if (focus == NULL || !quo_json_equal (focus, quo_json_get (owner, "focus")))
+        continue;
+
+      QuoJson *less = quo_json_without (owner, "focus");
+
+      return quo_json_with (
+        root, "story",
+        quo_json_with_nth (story, nth, is_answer ? quo_json_with (step, "ask", less) : less));
     }
 
   return NULL;

@@ -6,20 +6,11 @@
 #include "monitor/monitor.h"
 #include "scenario/focus.h"
 #include "scenario/form/canonical.h"
-#include "scenario/reader/reader-private.h"
+#include "scenario/lesson-private.h"
 
 #include <glib/gi18n-lib.h>
 #include <stdio.h>
 #include <string.h>
-
-static void
-story_step_clear (gpointer data)
-{
-  QuoStoryStep *step = data;
-
-  g_free ((gpointer) step->look_at);
-  g_free ((gpointer) step->question.answers);
-}
 
 static void
 expectation_clear (gpointer data)
@@ -42,7 +33,10 @@ quo_scenario_alloc (const char *name,
   self->clients = g_ptr_array_new ();
   self->script = g_array_new (FALSE, TRUE, sizeof (QuoScriptEntry));
   self->story = g_array_new (FALSE, TRUE, sizeof (QuoStoryStep));
-  g_array_set_clear_func (self->story, story_step_clear);
+  self->steps = g_array_new (FALSE, TRUE, sizeof (QuoLessonStep));
+  self->owned = g_ptr_array_new_with_free_func (g_free);
+  self->conditions = g_array_new (FALSE, TRUE, sizeof (QuoExpectation));
+  g_array_set_clear_func (self->conditions, expectation_clear);
   self->expect = g_array_new (FALSE, TRUE, sizeof (QuoExpectation));
   g_array_set_clear_func (self->expect, expectation_clear);
   self->asked = g_array_new (FALSE, TRUE, sizeof (QuoExpectation));
@@ -180,7 +174,7 @@ quo_reader_read_all (QuoReader *reader)
          && read_head (reader) && quo_reader_cluster (reader) && quo_reader_lifelines (reader)
          && read_config (reader, FALSE) && quo_reader_story (reader)
          && quo_reader_expect (reader) && quo_reader_task (reader) && quo_reader_experiment (reader)
-         && quo_reader_figures (reader);
+         && quo_reader_figures (reader) && quo_reader_lesson (reader);
 }
 
 static void
@@ -291,7 +285,7 @@ quo_scenario_new_from_edit (QuoScenario  *self,
 {
   g_return_val_if_fail (self != NULL && root != NULL, NULL);
 
-  g_autoptr (QuoJson) edited = quo_json_ref (root);
+  g_autoptr (QuoJson) edited = quo_lesson_follow_script (self->root, root);
 
   for (;;)
     {
@@ -536,6 +530,9 @@ quo_scenario_unref (QuoScenario *self)
   g_array_unref (self->asked);
   g_array_unref (self->expect);
   g_array_unref (self->story);
+  g_array_unref (self->steps);
+  g_array_unref (self->conditions);
+  g_ptr_array_unref (self->owned);
   g_array_unref (self->script);
   g_clear_pointer (&self->regions, g_hash_table_unref);
   g_ptr_array_unref (self->clients);

@@ -13,6 +13,10 @@ G_BEGIN_DECLS
 /* More states than these cannot be told apart in a drawing. */
 #define QUO_VIEW_MAX_STATES 16
 
+#define QUO_VIEW_IDS                                                                   \
+  "network", "sequence", "space-time", "states", "logs", "stores", "spread", "history", \
+    "models", "monitor"
+
 /* Ends with NULL. */
 extern const char * const quo_view_ids[];
 

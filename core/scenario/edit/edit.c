@@ -2,7 +2,7 @@
 
 /* Edits: each makes a new tree that shares what did not change, and reads it. */
 
-#include "scenario/scenario-private.h"
+#include "scenario/lesson-private.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -399,8 +399,8 @@ with_readers (QuoScenario   *self,
  * @protocol: what the nodes run from now on
  * @error: return location, in the domain %QUO_SCENARIO_ERROR
  *
- * Options, actions and expectations that @protocol does not know go. Clients who may not
- * write read.
+ * Options, actions and expectations that @protocol does not know go, and so do a lesson's
+ * controls. Clients who may not write read.
  *
  * Returns: (transfer full) (nullable): the new scenario, or %NULL when the protocol cannot
  *   run on these nodes
@@ -416,8 +416,8 @@ quo_scenario_with_protocol (QuoScenario        *self,
 
   if (self->protocol == protocol)
     return quo_scenario_ref (self);
-  root = quo_json_with (self->root, "protocol",
-                        quo_json_new_string (protocol->declaration.id));
+  root = quo_lesson_without_controls (self->root);
+  quo_json_replace (&root, "protocol", quo_json_new_string (protocol->declaration.id));
   for (;;)
     {
       g_autoptr (GError) refusal = NULL;

@@ -8,6 +8,7 @@
 
 #include "base/error.h"
 #include "scenario/form/canonical.h"
+#include "scenario/lesson-private.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -403,6 +404,34 @@ quo_scenario_with_value_json (QuoScenario  *self,
   steps = split_path (path);
 
   return with_value_at (self, steps, value, error);
+}
+
+/* Sets the paths of the object @values together, so only the result has to be valid. */
+QuoScenario *
+quo_scenario_with_values (QuoScenario    *self,
+                          const QuoJson  *values,
+                          GError        **error)
+{
+  g_autoptr (QuoJson) root = quo_json_ref (self->root);
+
+  for (guint i = 0; root != NULL && i < quo_json_length (values); i++)
+    {
+      g_auto (GStrv) steps = split_path (quo_json_key (values, i));
+      g_autofree char *json = quo_json_to_line (quo_json_nth (values, i));
+      g_autoptr (QuoJson) tree = NULL;
+
+      declared_at (self, steps);
+      tree = tree_for (self, steps, FALSE, error);
+      if (tree == NULL)
+        return NULL;
+      if (tree != self->root && quo_json_get (root, "nodes") == quo_json_get (self->root, "nodes"))
+        quo_json_replace (&root, "nodes", quo_json_ref (quo_json_get (tree, "nodes")));
+      quo_json_unref (tree);
+      tree = g_steal_pointer (&root);
+      root = set_at (tree, steps, scan (steps[0], json, NULL), error);
+    }
+
+  return root != NULL ? quo_scenario_new_from_edit (self, root, error) : NULL;
 }
 
 /**

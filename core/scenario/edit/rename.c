@@ -3,7 +3,7 @@
 /* Renames or removes a node, a client or a region, wherever the scenario names it. */
 
 #include "scenario/focus.h"
-#include "scenario/scenario-private.h"
+#include "scenario/lesson-private.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -14,6 +14,7 @@ typedef struct
   const char *old_name;
   const char *new_name;   /* NULL: it goes */
   const QuoDeclaration *declaration;
+  gboolean    has_marks;  /* the texts are those of a lesson */
 } Change;
 
 /* These characters separate the names in a text that lists nodes. */
@@ -90,7 +91,7 @@ can_do_without (const char *key)
 {
   static const char * const keys[] = {
     "at", "look-at", "roaming", "centre", "ask", "order", "folded", "read-from", "write-to",
-    "focus", NULL
+    "focus", "absent", "hold", "outcomes", NULL
   };
 
   return g_strv_contains (keys, key);
@@ -156,8 +157,39 @@ static gboolean
 is_focus (const QuoJson *object,
           const char    *key)
 {
-  return strcmp (key, "focus") == 0 && quo_json_get (object, "text") != NULL
+  return strcmp (key, "focus") == 0
+         && (quo_json_get (object, "text") != NULL || quo_json_get (object, "because") != NULL)
          && quo_json_kind (quo_json_get (object, key)) == QUO_JSON_ARRAY;
+}
+
+/* Like change_value(), for the member @key of @object. */
+static QuoJson *
+change_member (const Change  *change,
+               const QuoJson *object,
+               const char    *key,
+               const QuoJson *member)
+{
+  if (is_focus (object, key))
+    return change_focus (change, member);
+  if (change->has_marks && strcmp (key, "controls") == 0)
+    return quo_json_ref (member);
+  if (change->has_marks && strcmp (key, "hold") == 0)
+    {
+      g_autofree char *text = quo_focus_rename (quo_json_text (member), change->declaration,
+                                                change->old_name, change->new_name);
+
+      if (g_strcmp0 (text, quo_json_text (member)) == 0)
+        return quo_json_ref (member);
+      return text != NULL ? quo_json_new_string (text) : NULL;
+    }
+
+  QuoJson *changed = change_value (change, member, strcmp (key, "options") == 0);
+
+  /* With fewer conditions, an outcome could be stated when it is not true. */
+  if (change->has_marks && strcmp (key, "if") == 0 && change->new_name == NULL && changed != member)
+    g_clear_pointer (&changed, quo_json_unref);
+
+  return changed;
 }
 
 static QuoJson *
@@ -177,9 +209,7 @@ change_members (const Change  *change,
       gboolean is_named = has_name (change, key, key);
       QuoJson *other = is_named && change->new_name == NULL
                          ? NULL
-                       : is_focus (object, key)
-                         ? change_focus (change, member)
-                         : change_value (change, member, strcmp (key, "options") == 0);
+                         : change_member (change, object, key, member);
 
       is_same = is_same && other == member && !is_named;
       if (other != NULL)
@@ -190,6 +220,20 @@ change_members (const Change  *change,
     }
 
   return is_same ? quo_json_ref (object) : g_steal_pointer (&changed);
+}
+
+/* Returns @text with the name in brackets changed, or NULL if it has none. A removed name loses its
+ * brackets. */
+static char *
+change_marks (const Change *change,
+              const char   *text)
+{
+  g_autofree char *old = g_strdup_printf ("[%s]", change->old_name);
+  g_autofree char *new = change->new_name != NULL ? g_strdup_printf ("[%s]", change->new_name)
+                                                  : g_strdup (change->old_name);
+  g_autoptr (GString) changed = g_string_new (text);
+
+  return g_string_replace (changed, old, new, 0) > 0 ? g_strdup (changed->str) : NULL;
 }
 
 /* Returns a reference to @value if it does not have the name, and NULL if it is removed
@@ -214,7 +258,7 @@ change_value (const Change  *change,
                             quo_json_text (value) + strlen (change->old_name), NULL);
       else if (has_name (change, value, quo_json_text (value)))
         text = change_text (change, quo_json_text (value));
-      else
+      else if (!change->has_marks || (text = change_marks (change, quo_json_text (value))) == NULL)
         return quo_json_ref (value);
       if (text == NULL)
         return NULL;
@@ -262,20 +306,26 @@ change_all (QuoScenario  *self,
     {
       const char *key = quo_json_key (self->root, i);
       const QuoJson *section = quo_json_nth (self->root, i);
-      QuoJson *changed = change_value (&change, section, strcmp (key, "options") == 0);
+      QuoJson *changed;
 
+      change.has_marks = quo_scenario_is_lesson (self)
+                         && (strcmp (key, "lesson") == 0 || strcmp (key, "story") == 0);
+      changed = change_value (&change, section, strcmp (key, "options") == 0);
+      change.has_marks = FALSE;
       if (changed == section)
         {
           quo_json_unref (changed);
           continue;
         }
-      if (changed != NULL && quo_json_length (changed) == 0)
+      if (changed != NULL && quo_json_length (changed) == 0 && strcmp (key, "lesson") != 0)
         g_clear_pointer (&changed, quo_json_unref);
       quo_json_replace (&root, key, changed);
     }
 
-  QuoScenario *scenario = quo_scenario_with_root (self, root, error);
+  QuoScenario *scenario
+    = quo_scenario_with_root (self, quo_lesson_follow_name (root, old_name, new_name), error);
 
+  quo_json_unref (root);
   if (scenario != NULL)
     keep_facts (&change, self, scenario);
 
@@ -306,7 +356,8 @@ with_listed_nodes (QuoScenario  *self,
  * @error: return location, in the domain %QUO_SCENARIO_ERROR
  *
  * All that names it follows: script, links, clients, expectations, the nodes that the
- * story looks at or focuses on, positions. What the story says in words stays.
+ * story looks at or focuses on, positions. What the story says in words stays, except for a
+ * lesson's names in brackets.
  *
  * Returns: (transfer full) (nullable): the new scenario, or %NULL if the name is taken
  *   or not valid

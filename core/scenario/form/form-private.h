@@ -45,6 +45,11 @@ extern const QuoForm quo_form_expect;
 extern const QuoForm quo_form_count_of;
 extern const QuoForm quo_form_ask;
 extern const QuoForm quo_form_task;
+extern const QuoForm quo_form_look_at;
+extern const QuoForm quo_form_focus;
+extern const QuoForm quo_form_parts;
+extern const QuoForm quo_form_lesson;
+extern const QuoForm quo_form_course;
 
 const QuoVariant *quo_form_variant (const QuoForm *form,
                                     const QuoJson *object);

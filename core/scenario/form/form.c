@@ -587,6 +587,7 @@ static const QuoKey scenario_keys[] = {
   RUN_KEYS (REQ),
   { "monitor", &monitor_form, OPT, N_("alert settings for replication lag") },
   { "lifelines", &lifelines_form, OPT, N_("layout of the lifelines in the sequence diagram") },
+  { "lesson", &quo_form_lesson, OPT, N_("the question, cards and controls of a lesson") },
   { "story", &quo_form_story, OPT, N_("narration steps that guide the viewer through the run") },
   { "figures", &quo_form_figures, OPT, N_("named figures that “export --figure” draws") },
   { "expect", &quo_form_expect, OPT, N_("expectations that the run must meet") },

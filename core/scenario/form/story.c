@@ -26,6 +26,9 @@ static const QuoKey ask_keys[] = {
   { "answer", &quo_form_text, OPT, N_("the correct choice") },
   { "until", &quo_form_time, REQ, N_("time in the run at which the answer becomes visible") },
   { "because", &quo_form_text, REQ, N_("explanation shown with the answer") },
+  { "look-at", &quo_form_look_at, OPT, N_("nodes and clients to highlight with the answer") },
+  { "focus", &quo_form_focus, OPT,
+    N_("filters for the messages and operations that the answer is about") },
   { NULL }
 };
 const QuoForm quo_form_ask = {
@@ -53,27 +56,40 @@ const QuoForm quo_form_task = {
 };
 
 /* Story. The views of the window: a picture that a step opens. */
+static const char * const show_values[] = { QUO_VIEW_IDS, "ladder", NULL };
 static const QuoForm view_form = {
-  .kind = QUO_FORM_ENUM, .values = quo_view_ids,
+  .kind = QUO_FORM_ENUM, .values = show_values,
   .expected = N_("a view such as “network” or “sequence”"),
 };
-static const QuoForm look_at_form = {
+const QuoForm quo_form_look_at = {
   .kind = QUO_FORM_ARRAY, .item = QUO_FORM_KEYWORD (SELECTOR), .expected = N_("an array of names"),
 };
 static const QuoForm filter_form = {
   .kind = QUO_FORM_STRING, .n_max = 10000, .expected = N_("a quoted string"),
 };
-static const QuoForm focus_form = {
+const QuoForm quo_form_focus = {
   .kind = QUO_FORM_ARRAY, .item = &filter_form, .n_max = 64,
   .expected = N_("an array of filters, such as “kind:AppendEntries from:S1”"),
 };
+static const char * const check_values[] = { "linearizable", "sequential", NULL };
+static const QuoForm check_form = {
+  .kind = QUO_FORM_ENUM, .values = check_values, .expected = N_("“linearizable” or “sequential”"),
+};
 static const QuoKey story_keys[] = {
   { "at", &quo_form_time, REQ, N_("time of the narration step") },
+  { "from", &quo_form_time, OPT,
+    N_("time from which the step plays (default: the end of the previous step)") },
   { "text", &quo_form_text, REQ, N_("narration text") },
-  { "look-at", &look_at_form, OPT, N_("nodes and clients to highlight") },
-  { "focus", &focus_form, OPT,
+  { "look-at", &quo_form_look_at, OPT, N_("nodes and clients to highlight") },
+  { "focus", &quo_form_focus, OPT,
     N_("filters for the messages and operations that the step is about") },
   { "show", &view_form, OPT, N_("view to show") },
+  { "parts", &quo_form_parts, OPT, N_("what the nodes' cards show in this step") },
+  { "keys", &quo_form_names, OPT, N_("keys whose values the cards show in this step") },
+  { "strip", &quo_form_bool, OPT, N_("whether the clients' operations appear under the picture") },
+  { "absent", &quo_form_names, OPT, N_("nodes and clients that are not introduced yet") },
+  { "controls", &quo_form_bool, OPT, N_("whether the step shows the lesson's controls") },
+  { "check", &check_form, OPT, N_("consistency model that the student checks in this step") },
   { "ask", &quo_form_ask, OPT, N_("expected answer, which turns the narration step into a "
                                   "question") },
   { NULL }

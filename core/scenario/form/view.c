@@ -6,10 +6,7 @@
 
 #include <string.h>
 
-const char * const quo_view_ids[] = {
-  "network", "sequence", "space-time", "states", "logs", "stores",
-  "spread", "history", "models", "monitor", NULL
-};
+const char * const quo_view_ids[] = { QUO_VIEW_IDS, NULL };
 
 /**
  * quo_view_is_offered:

@@ -18,5 +18,6 @@ void quo_lint_clients (QuoReader *reader);
 void quo_lint_cluster (QuoReader *reader);
 void quo_lint_expectations (QuoReader *reader);
 void quo_lint_faults (QuoReader *reader);
+void quo_lint_lesson (QuoReader *reader);
 
 G_END_DECLS

@@ -28,6 +28,7 @@ quo_scenario_warnings (QuoScenario *self)
   quo_lint_clients (&reader);
   quo_lint_faults (&reader);
   quo_lint_expectations (&reader);
+  quo_lint_lesson (&reader);
   quo_sim_config_unref (reader.config);
   g_atomic_int_set (&self->has_no_warnings, reader.warnings->len == 0);
 

@@ -3,11 +3,41 @@
 /* "story" and "task": what a viewer is told, is asked, and has to bring about. */
 
 #include "find/find.h"
-#include "scenario/reader/reader-private.h"
+#include "scenario/lesson-private.h"
+#include "scenario/rich-text.h"
 #include "scenario/view.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
+
+/* Returns @text without the marks of a lesson. The scenario owns the result. */
+const char *
+quo_reader_narration (QuoReader  *reader,
+                      const char *text)
+{
+  char *plain;
+
+  if (quo_json_get (reader->scenario->root, "lesson") == NULL)
+    return text;
+  plain = quo_marked_text_strip (text);
+  g_ptr_array_add (reader->scenario->owned, plain);
+
+  return plain;
+}
+
+/* Returns the strings of @array, which may be NULL, and then NULL. The scenario owns the list. */
+const char **
+quo_reader_texts (QuoReader     *reader,
+                  const QuoJson *array)
+{
+  const char **texts = g_new0 (const char *, quo_json_length (array) + 1);
+
+  for (guint i = 0; i < quo_json_length (array); i++)
+    texts[i] = quo_json_text (quo_json_nth (array, i));
+  g_ptr_array_add (reader->scenario->owned, texts);
+
+  return texts;
+}
 
 static gboolean
 read_nodes (QuoReader     *reader,
@@ -71,16 +101,14 @@ read_question (QuoReader     *reader,
     }
 
   guint n = quo_json_length (answers);
-  const char **texts = g_new0 (const char *, n + 1);
+  const char **texts = quo_reader_texts (reader, answers);
 
-  for (guint i = 0; i < n; i++)
-    texts[i] = quo_json_text (quo_json_nth (answers, i));
   *question = (QuoStoryQuestion) {
     .kind = nodes != NULL ? QUO_ASK_NODE
             : event != NULL ? QUO_ASK_EVENT : QUO_ASK_CHOICE,
     .answers = texts,
     .until = quo_json_get_time (ask, "until", step->at),
-    .because = quo_reader_prose (ask, "because"),
+    .because = quo_reader_narration (reader, quo_reader_prose (ask, "because")),
   };
 
   gboolean is_right = event == NULL || quo_reader_counted (reader, event, &asked);
@@ -102,7 +130,8 @@ read_question (QuoReader     *reader,
       /* The choices are translated only now, after the answer was found among them. */
       for (guint i = 0; i < n; i++)
         if (*texts[i] != '\0')
-          texts[i] = g_dpgettext2 (GETTEXT_PACKAGE, "scenario", texts[i]);
+          texts[i] = quo_reader_narration (reader,
+                                           g_dpgettext2 (GETTEXT_PACKAGE, "scenario", texts[i]));
     }
 
   return TRUE;
@@ -225,6 +254,30 @@ check_focus (QuoReader     *reader,
   return TRUE;
 }
 
+/* Checks "focus" and "look-at" in @object, which may be NULL. */
+gboolean
+quo_reader_subject (QuoReader     *reader,
+                    const QuoJson *object,
+                    QuoTrace     **trace)
+{
+  const QuoJson *names = quo_json_get (object, "look-at");
+
+  if (!check_focus (reader, quo_json_get (object, "focus"), trace))
+    return FALSE;
+  for (guint i = 0; i < quo_json_length (names); i++)
+    {
+      const QuoJson *name = quo_json_nth (names, i);
+      QuoSelector selector;
+      guint participant;
+
+      if (quo_json_text (name)[0] == '@' ? !quo_reader_selector (reader, name, &selector)
+                                         : !quo_reader_participant (reader, name, &participant))
+        return FALSE;
+    }
+
+  return TRUE;
+}
+
 gboolean
 quo_reader_story (QuoReader *reader)
 {
@@ -234,41 +287,23 @@ quo_reader_story (QuoReader *reader)
   for (guint i = 0; i < quo_json_length (story); i++)
     {
       const QuoJson *value = quo_json_nth (story, i);
-      const QuoJson *names = quo_json_get (value, "look-at");
-      guint n = quo_json_length (names);
-      g_autofree const char **look_at = g_new0 (const char *, n + 1);
       QuoStoryStep step = {
         .at = quo_json_get_time (value, "at", 0),
-        .text = quo_reader_prose (value, "text"),
+        .text = quo_reader_narration (reader, quo_reader_prose (value, "text")),
+        .look_at = quo_reader_texts (reader, quo_json_get (value, "look-at")),
         .show = quo_reader_text (value, "show", NULL),
       };
 
-      if (!quo_reader_view (reader, quo_json_get (value, "show"))
-          || !check_focus (reader, quo_json_get (value, "focus"), &trace))
+      /* The ladder is a picture of lessons, not a view of the window. */
+      if (g_strcmp0 (step.show, "ladder") == 0)
+        step.show = NULL;
+      else if (!quo_reader_view (reader, quo_json_get (value, "show")))
         return FALSE;
-      for (guint k = 0; k < n; k++)
-        {
-          const QuoJson *name = quo_json_nth (names, k);
-          guint participant;
-
-          look_at[k] = quo_json_text (name);
-          if (look_at[k][0] == '@')
-            {
-              QuoSelector selector;
-
-              if (!quo_reader_selector (reader, name, &selector))
-                return FALSE;
-            }
-          else if (!quo_reader_participant (reader, name, &participant))
-            return FALSE;
-        }
-      step.look_at = (const char * const *) g_steal_pointer (&look_at);
-
-      gboolean is_right = read_question (reader, value, &step);
-
+      if (!quo_reader_subject (reader, value, &trace)
+          || !quo_reader_subject (reader, quo_json_get (value, "ask"), &trace)
+          || !read_question (reader, value, &step))
+        return FALSE;
       g_array_append_val (reader->scenario->story, step);
-      if (!is_right)
-        return FALSE;
     }
 
   return TRUE;

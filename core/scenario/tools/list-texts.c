@@ -7,6 +7,7 @@
  */
 
 #include "scenario/form/form-private.h"
+#include "scenario/rich-text.h"
 #include "scenario/scenario-private.h"
 
 #include "protocol/protocol.h"
@@ -224,7 +225,7 @@ add_scenario_fields (List *list)
   /* The window has no fields for these parts. */
   static const char * const left_out[] = {
     "$schema", "quorate", "saved-with", "recording", "task", "lifelines", "ignore-warnings",
-    "preset", "experiment", "figures", NULL
+    "preset", "experiment", "figures", "lesson", NULL
   };
 
   for (const QuoVariant *action = quo_form_action.variants; action->name != NULL; action++)
@@ -375,6 +376,9 @@ add_file (List *list, const char *path, GError **error)
   else if (JSON_NODE_HOLDS_OBJECT (root)
            && json_object_has_member (json_node_get_object (root), "quorate-strategy"))
     add_strategy (list, json_node_get_object (root), path);
+  else if (JSON_NODE_HOLDS_OBJECT (root)
+           && json_object_has_member (json_node_get_object (root), "quorate-course"))
+    add_form (list, &quo_form_course, root, path);
   else
     add_form (list, &quo_form_scenario, root, path);
   return TRUE;
@@ -406,7 +410,17 @@ write_template (List *list)
     {
       const Entry *entry = list->entries->pdata[i];
 
-      g_string_append_printf (out, "\n%s", entry->places->str);
+      g_string_append_c (out, '\n');
+      if (g_strcmp0 (entry->context, "scenario") == 0
+          && strstr (entry->places->str, "/course/") != NULL)
+        {
+          g_autofree char *marks = quo_marked_text_signature (entry->text);
+
+          if (*marks != '\0')
+            g_string_append (out, "#. Keep ** and !! around the same words. Do not translate text in "
+                                  "brackets or braces.\n");
+        }
+      g_string_append (out, entry->places->str);
       if (entry->context != NULL)
         put_string (out, "msgctxt", entry->context);
       put_string (out, "msgid", entry->text);

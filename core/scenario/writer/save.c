@@ -76,7 +76,7 @@ quo_scenario_equal (QuoScenario *self,
 static QuoJson *
 without_narration (QuoScenario *self)
 {
-  static const char *const keys[] = { "story", "summary", "conclusion", "figures" };
+  static const char *const keys[] = { "lesson", "story", "summary", "conclusion", "figures" };
   QuoJson *root = quo_json_without (self->root, "saved-with");
 
   for (guint i = 0; i < G_N_ELEMENTS (keys); i++)
@@ -87,8 +87,8 @@ without_narration (QuoScenario *self)
 /**
  * quo_scenario_equal_but_for_narration:
  *
- * Like quo_scenario_equal(), but “story”, “summary”, “conclusion” and “figures” may differ. Without
- * “until”, a late narration step prolongs the run, so the end times must be equal too.
+ * Like quo_scenario_equal(), but “lesson”, “story”, “summary”, “conclusion” and “figures” may differ.
+ * Without “until”, a late narration step prolongs the run, so the end times must be equal too.
  */
 gboolean
 quo_scenario_equal_but_for_narration (QuoScenario *self, QuoScenario *other)

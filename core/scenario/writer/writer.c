@@ -304,7 +304,7 @@ gboolean
 quo_writer_begins_paragraph (const char *key)
 {
   static const char * const keys[] = {
-    "protocol", "nodes", "clients", "initial", "script", "chaos", "story",
+    "protocol", "nodes", "clients", "initial", "script", "chaos", "lesson", "story",
     "figures", "expect", "task", NULL
   };
 
