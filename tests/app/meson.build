@@ -20,7 +20,7 @@ endforeach
 foreach name : ['advice-experiments', 'brute-force', 'bundled-experiments', 'checking', 'claims',
                 'conclusions', 'explanations', 'exploration', 'figure-options', 'files',
                 'histories',
-                'inconclusive', 'large', 'presets',
+                'inconclusive', 'large', 'lessons', 'presets',
                 'monitoring', 'pairs', 'protocol-limits', 'reports', 'recorded-runs',
                 'recovery', 'resources', 'results', 'trace-fidelity', 'traces', 'wording']
   test (

@@ -4,6 +4,7 @@ foreach name : [
   'history',
   'isolation',
   'labels',
+  'lesson',
   'record',
   'relevance',
   'run',
