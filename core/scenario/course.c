@@ -12,7 +12,7 @@ struct _QuoCourse
 {
   gatomicrefcount ref_count;
   QuoScenario *file; /* only its name and tree are set, for located errors */
-  GArray *chapters;  /* QuoChapter */
+  GArray *chapters;  /* QuoCourseChapter */
   GArray *entries;   /* QuoCourseEntry */
   GPtrArray *names;  /* QuoJson, of each entry */
 };
@@ -45,7 +45,7 @@ read_chapters (QuoCourse *self, QuoReader *reader)
     {
       const QuoJson *json = quo_json_nth (chapters, i);
       const QuoJson *lessons = quo_json_get (json, "lessons");
-      QuoChapter chapter = { quo_reader_prose (json, "title"), quo_reader_prose (json, "summary"),
+      QuoCourseChapter chapter = { quo_reader_prose (json, "title"), quo_reader_prose (json, "summary"),
                              self->entries->len, quo_json_length (lessons) };
 
       for (guint k = 0; k < chapter.n_entries; k++)
@@ -82,7 +82,7 @@ quo_course_new_from_data (const char *name, const char *data, gsize length, GErr
 
   g_atomic_ref_count_init (&self->ref_count);
   self->file = reader.scenario;
-  self->chapters = g_array_new (FALSE, FALSE, sizeof (QuoChapter));
+  self->chapters = g_array_new (FALSE, FALSE, sizeof (QuoCourseChapter));
   self->entries = g_array_new (FALSE, FALSE, sizeof (QuoCourseEntry));
   self->names = g_ptr_array_new ();
   /* A later format may have unknown keys, so its version is the first thing to report. */
@@ -160,12 +160,12 @@ quo_course_n_chapters (QuoCourse *self)
   return self->chapters->len;
 }
 
-const QuoChapter *
+const QuoCourseChapter *
 quo_course_chapter (QuoCourse *self, guint nth)
 {
   g_return_val_if_fail (nth < self->chapters->len, NULL);
 
-  return &g_array_index (self->chapters, QuoChapter, nth);
+  return &g_array_index (self->chapters, QuoCourseChapter, nth);
 }
 
 /* Returns the number of lessons in all chapters. */

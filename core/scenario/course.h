@@ -20,7 +20,7 @@ typedef struct
   const char *summary;
   guint first; /* its first entry */
   guint n_entries;
-} QuoChapter;
+} QuoCourseChapter;
 
 typedef struct
 {
@@ -48,7 +48,7 @@ void quo_course_unref (QuoCourse *self);
 const char *quo_course_title (QuoCourse *self);
 const char *quo_course_summary (QuoCourse *self);
 guint quo_course_n_chapters (QuoCourse *self);
-const QuoChapter *quo_course_chapter (QuoCourse *self, guint nth);
+const QuoCourseChapter *quo_course_chapter (QuoCourse *self, guint nth);
 guint quo_course_n_entries (QuoCourse *self);
 const QuoCourseEntry *quo_course_entry (QuoCourse *self, guint nth);
 int quo_course_index_of (QuoCourse *self, const char *id);

@@ -87,7 +87,7 @@ class Keys:
         for heading, info, example in HEADING_OR_BLOCK.findall(text):
             if heading:
                 link = f'{page}#{slug(heading)}'
-            elif info == 'json scenario':
+            elif re.fullmatch(r'json (scenario|file=\S+\.quorate\.json)', info):
                 try:
                     self.note(self.parts['scenario'], json.loads(example), link)
                 except ValueError as error:
