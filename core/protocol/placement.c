@@ -3,6 +3,7 @@
 #include "protocol/placement.h"
 
 #include "protocol/quorum-store/quorum-private.h"
+#include "sim/card-spec.h"
 #include "sim/machines.h"
 
 /* Roles in which a node lacks keys by design. */
@@ -24,11 +25,11 @@ static const struct
 gboolean
 quo_placement_excludes (const QuoSimConfig *config, guint node)
 {
-  const QuoDeclaration *declaration = config->declaration;
+  const QuoCardSpec *card = config->declaration->card;
+  guint machine = quo_machine_of_node (config, node);
 
-  return g_str_equal (declaration->id, "two-phase-commit")
-         && g_str_equal (declaration->machines[quo_machine_of_node (config, node)].id,
-                         "coordinator");
+  return card != NULL && machine < G_N_ELEMENTS (card->lacks)
+         && (card->lacks[machine] & QUO_CARD_VALUE) != 0;
 }
 
 /**

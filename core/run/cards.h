@@ -26,6 +26,7 @@ typedef struct
   const char *value; /* "Sunday"; "" if there is none */
   const char *text;  /* what to show: the value, or an entry such as "x = 1" or "PREPARED" */
   const char *stamp; /* its timestamp: "6.0 s" */
+  QuoTime time;      /* the physical part of that timestamp, or 0 */
   int origin;        /* the node that wrote it, if no client did; otherwise QUO_NO_NODE */
   gint64 index;      /* of a log entry */
   gint64 term;       /* of a log entry; 0 if it has none */
@@ -52,7 +53,7 @@ typedef struct
 {
   const char *key;
   QuoItems values; /* none, one, or several siblings or elements; a counter's total */
-  QuoCells cells;  /* the counter's shares, or the value's version vector */
+  QuoCells cells;  /* a counter's shares */
   QuoItem pending; /* the value that a commit would store; its text is NULL if there is none */
   gboolean is_locked;
 } QuoDatum;

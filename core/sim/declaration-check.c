@@ -8,6 +8,7 @@
  */
 
 #include "sim/caps-private.h"
+#include "sim/card-spec.h"
 #include "sim/label-private.h"
 #include "sim/machines.h"
 #include "sim/option.h"
@@ -553,6 +554,8 @@ quo_declaration_mistake (const QuoDeclaration *self)
   check_notes (&check);
   check_options (&check);
   check_replicas (&check);
+  if (quo_card_spec_find_unknown_field (self) != NULL)
+    wrong (&check, "its cards show the unknown field %s", quo_card_spec_find_unknown_field (self));
   check_rest (&check);
 
   return check.mistake;

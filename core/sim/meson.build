@@ -5,6 +5,7 @@ sim_sources = files (
   'budget.c',
   'capacity.c',
   'caps.c',
+  'card-spec.c',
   'chaos.c',
   'client-attempt.c',
   'client-fallback-plan.c',

@@ -4,6 +4,8 @@
 
 #include "protocol/atomic-commit/site.h"
 
+#include "sim/card-spec.h"
+
 /* Only this many of the latest transactions are shown. */
 #define SHOWN_MAX 16
 
@@ -282,4 +284,29 @@ quo_commit_read_log (QuoNode             *node,
       g_ptr_array_add (transactions, quo_commit_find (self, *id));
 
   return transactions;
+}
+
+/**
+ * quo_commit_show_votes:
+ * @id: a transaction that the node coordinates
+ * @vote: a QuoCommitVote that has just arrived from @from, even if too late to count; or 0
+ *
+ * Shows the tally on the node's card.
+ */
+void
+quo_commit_show_votes (QuoNode *node, gint64 id, const QuoCommitRoll *votes, guint from, guint vote)
+{
+  QuoPoll poll = { .id = id, .needed = quo_node_n_nodes (node) - 1 };
+
+  for (guint i = 0; i < MIN (quo_node_n_nodes (node), QUO_POLL_NODES_MAX); i++)
+    {
+      guint mark = quo_commit_mark_of (votes, i);
+
+      if (mark == 0 && i == from)
+        mark = vote;
+      poll.voters |= i != quo_node_index (node) ? quo_poll_bit (i) : 0;
+      if (mark != 0)
+        *(mark == QUO_COMMIT_VOTE_NO ? &poll.no : &poll.yes) |= quo_poll_bit (i);
+    }
+  quo_node_show_poll (node, &poll);
 }

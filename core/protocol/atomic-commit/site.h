@@ -89,6 +89,9 @@ typedef struct
   guint   n_marked;
 } QuoCommitRoll;
 
+void quo_commit_show_votes (QuoNode *node, gint64 id, const QuoCommitRoll *votes, guint from,
+                            guint vote);
+
 /* A side handles the events of the coordinator, or those of a participant. */
 typedef struct
 {

@@ -4,6 +4,7 @@
 
 #include "protocol/best-effort/cache-private.h"
 #include "protocol/registry-private.h"
+#include "sim/card-spec.h"
 #include "sim/initial-disk.h"
 #include "sim/label.h"
 
@@ -534,6 +535,10 @@ read_initial (QuoInitialDisk *disk)
     }
 }
 
+static const QuoCardSpec card = {
+  .disk = { "disk" },
+};
+
 const QuoProtocol quo_best_effort = {
   .declaration = {
     .id = "best-effort",
@@ -550,6 +555,7 @@ const QuoProtocol quo_best_effort = {
     .machines = machines,
     .machine_of = machine_of,
     .fields = fields,
+    .card = &card,
     .messages = messages,
     .timers = timers,
     .writes = writes,

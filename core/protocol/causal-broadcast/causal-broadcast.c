@@ -6,6 +6,7 @@
 #include "protocol/registry-private.h"
 
 #include "base/exact.h"
+#include "sim/card-spec.h"
 #include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
@@ -743,6 +744,11 @@ on_command (QuoNode      *node,
   end_step (node, self);
 }
 
+static const QuoCardSpec card = {
+  .held = "held",
+  .entries = QUO_CASES ({ "kind=tell", "{value}" }, { "kind=append", "{key} += {value}" }),
+};
+
 const QuoProtocol quo_causal_broadcast = {
   .declaration = {
     .id = "causal-broadcast",
@@ -760,6 +766,7 @@ const QuoProtocol quo_causal_broadcast = {
     .machines = machines,
     .machine_of = machine_of,
     .fields = fields,
+    .card = &card,
     .messages = messages,
     .timers = timers,
     .writes = writes,

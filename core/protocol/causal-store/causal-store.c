@@ -4,6 +4,7 @@
 
 #include "protocol/causal-store/ghost-private.h"
 #include "protocol/registry-private.h"
+#include "sim/card-spec.h"
 #include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
@@ -567,6 +568,10 @@ result_syntax (gconstpointer block)
                              chosen->mode == MODE_COPS_CD ? " + " : NULL, "," };
 }
 
+static const QuoCardSpec card = {
+  .held = "waiting",
+};
+
 const QuoProtocol quo_causal_store = {
   .declaration = {
     .id = "causal-store",
@@ -583,6 +588,7 @@ const QuoProtocol quo_causal_store = {
     .roles = roles,
     .transitions = transitions,
     .fields = fields,
+    .card = &card,
     .messages = messages,
     .timers = timers,
     .writes = writes,

@@ -3,6 +3,7 @@
 /* This file declares chain replication and hands each event to its rule. */
 
 #include "protocol/chain-replication/chain-private.h"
+#include "sim/card-spec.h"
 #include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
@@ -538,6 +539,11 @@ synced (QuoNode       *node,
   quo_chain_commit_as_tail (node, self);
 }
 
+static const QuoCardSpec card = {
+  .intents = "dirty",
+  .lacks = { [MACHINE_MASTER] = QUO_CARD_VALUE | QUO_CARD_PENDING | QUO_CARD_LOG },
+};
+
 const QuoProtocol quo_chain_replication = {
   .declaration = {
     .id = "chain-replication",
@@ -556,6 +562,7 @@ const QuoProtocol quo_chain_replication = {
     .machines = machines,
     .machine_of = machine_of,
     .fields = fields,
+    .card = &card,
     .messages = messages,
     .timers = timers,
     .writes = writes,

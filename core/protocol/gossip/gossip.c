@@ -3,6 +3,7 @@
 /* This file declares gossip, starts a site and carries out a script's commands. */
 
 #include "protocol/gossip/gossip-private.h"
+#include "sim/card-spec.h"
 #include "sim/initial-disk.h"
 #include "sim/label.h"
 
@@ -550,6 +551,10 @@ epidemic (gconstpointer data)
   };
 }
 
+static const QuoCardSpec card = {
+  .ignored = QUO_CASES ({ "deleted=1" }),
+};
+
 const QuoProtocol quo_gossip = {
   .declaration = {
     .id = "gossip",
@@ -565,6 +570,7 @@ const QuoProtocol quo_gossip = {
     .roles = roles,
     .transitions = transitions,
     .fields = fields,
+    .card = &card,
     .messages = messages,
     .timers = timers,
     .writes = writes,

@@ -3,6 +3,7 @@
 /* This file declares Paxos Commit and hands each event to its rule. */
 
 #include "protocol/paxos-commit/paxos-commit-private.h"
+#include "sim/card-spec.h"
 #include "sim/initial-disk.h"
 #include "sim/label.h"
 
@@ -592,6 +593,13 @@ read_initial (QuoInitialDisk *disk)
     quo_initial_check_used (disk, ~(1u << FIELD_PROMISED | 1u << FIELD_ACCEPTED));
 }
 
+static const QuoCardSpec card = {
+  .intents = "intents",
+  .locks = "locks",
+  .proposals = 1 << MESSAGE_PREPARE,
+  .lacks = { [MACHINE_ACCEPTOR] = QUO_CARD_VALUE | QUO_CARD_PENDING | QUO_CARD_LOG },
+};
+
 const QuoProtocol quo_paxos_commit = {
   .declaration = {
     .id = "paxos-commit",
@@ -608,6 +616,7 @@ const QuoProtocol quo_paxos_commit = {
     .machines = machines,
     .machine_of = machine_of,
     .fields = fields,
+    .card = &card,
     .messages = messages,
     .timers = timers,
     .writes = writes,

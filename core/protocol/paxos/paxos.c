@@ -3,6 +3,7 @@
 /* This file declares Paxos and hands each event to its rule. */
 
 #include "protocol/paxos/synod-private.h"
+#include "sim/card-spec.h"
 #include "sim/initial-disk.h"
 #include "sim/label.h"
 
@@ -345,6 +346,13 @@ read_initial (QuoInitialDisk *disk)
   quo_initial_check_range (disk, FIELD_TRIED, 0, G_MAXINT64);
 }
 
+static const QuoCardSpec card = {
+  .values = { "chosen" },
+  .intents = "accepted",
+  .proposals = 1 << MESSAGE_PROMISE | 1 << MESSAGE_ACCEPT,
+  .has_one_value = TRUE,
+};
+
 const QuoProtocol quo_paxos = {
   .declaration = {
     .id = "paxos",
@@ -358,6 +366,7 @@ const QuoProtocol quo_paxos = {
     .roles = roles,
     .transitions = transitions,
     .fields = fields,
+    .card = &card,
     .messages = messages,
     .timers = timers,
     .writes = writes,

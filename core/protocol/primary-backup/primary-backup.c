@@ -3,6 +3,7 @@
 /* This file declares primary-backup replication and hands each event to its rule. */
 
 #include "protocol/primary-backup/backup-private.h"
+#include "sim/card-spec.h"
 #include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
@@ -631,6 +632,11 @@ clear (gpointer state)
   g_clear_pointer (&self->peers, g_free);
 }
 
+static const QuoCardSpec card = {
+  .lag = "lag-time",
+  .ignored = QUO_CASES ({ "refused=1" }, { "conditional=1" }),
+};
+
 const QuoProtocol quo_primary_backup = {
   .declaration = {
     .id = "primary-backup",
@@ -646,6 +652,7 @@ const QuoProtocol quo_primary_backup = {
     .roles = roles,
     .transitions = transitions,
     .fields = fields,
+    .card = &card,
     .messages = messages,
     .timers = timers,
     .writes = writes,

@@ -4,6 +4,7 @@
  * repairs stale replicas (DeCandia et al. 2007, sections 4.5 and 5). */
 
 #include "protocol/quorum-store/quorum-private.h"
+#include "sim/card-spec.h"
 
 void
 quo_quorum_request_free (gpointer request)
@@ -192,6 +193,15 @@ tell_outcome (QuoNode           *node,
 }
 
 static void
+show_quorum (QuoNode *node, const QuoQuorumRequest *request, gboolean is_complete)
+{
+  quo_node_show_poll (node, &(QuoPoll) {
+    .id = request->id, .client = request->client, .serial = request->serial,
+    .needed = request->n_needed, .yes = request->counted, .is_complete = is_complete
+  });
+}
+
+static void
 answer_write (QuoNode          *node,
               QuoQuorum        *self,
               QuoQuorumRequest *request)
@@ -201,6 +211,7 @@ answer_write (QuoNode          *node,
   g_assert (request->kind != QUO_OP_READ && !request->is_own_first);
 
   settle (node, self, request);
+  show_quorum (node, request, TRUE);
   quo_node_note (node, NOTE_WRITTEN, &fields);
   tell_outcome (node, request, FACT_WROTE);
   quo_node_reply (node, request->client, request->serial, QUO_STATUS_OK, 0);
@@ -222,6 +233,7 @@ answer_read (QuoNode          *node,
       quo_node_tell (node, &(QuoQuorumFact) {
         FACT_ANSWERED_BY, request->key, .id = request->id, .peer = asked->node
       });
+  show_quorum (node, request, TRUE);
   tell_outcome (node, request, FACT_READ);
   if (quo_quorum_is_siblings (&world))
     context = quo_quorum_context (node, &request->record);
@@ -287,7 +299,8 @@ written_back (QuoNode          *node,
 static void
 count (QuoNode          *node,
        QuoQuorum        *self,
-       QuoQuorumRequest *request)
+       QuoQuorumRequest *request,
+       guint             from)
 {
   guint n_needed = request->n_needed;
 
@@ -295,6 +308,8 @@ count (QuoNode          *node,
   if (request->phase != PHASE_ASKING)
     return;
 
+  request->counted |= quo_poll_bit (from);
+  show_quorum (node, request, FALSE);
   if (request->kind != QUO_OP_READ
       && quo_node_has_fault (node, FAULT_ACK_BEFORE_QUORUM))
     n_needed = 1;
@@ -339,11 +354,11 @@ acknowledged (QuoNode   *node,
           asked = find_asked (request, from);
         }
       if (is_counted (node, request, asked))
-        count (node, self, request);
+        count (node, self, request, from);
     }
   else if (quo_node_has_fault (node, FAULT_COUNT_TWICE))
     {
-      count (node, self, request);
+      count (node, self, request, from);
     }
 
   if (request->phase == PHASE_ANSWERED && has_everybody (request))
@@ -370,7 +385,7 @@ answered (QuoNode               *node,
     {
       request->record = request->newest;
       if (is_counted (node, request, asked))
-        count (node, self, request);
+        count (node, self, request, from);
     }
 
   if (request->phase == PHASE_ANSWERED && has_everybody (request))
@@ -407,7 +422,7 @@ keep_hint_here (QuoNode          *node,
 
   quo_quorum_keep_hint (node, self, &sync);
   if (quo_node_has_fault (node, FAULT_COUNT_HINT))
-    count (node, self, request);
+    count (node, self, request, quo_node_index (node));
 }
 
 /* Returns the next healthy node of the preference list that was not asked yet. */

@@ -268,6 +268,7 @@ typedef struct
   gint64          serial;
   gint64          key;
   QuoQuorumPhase  phase;
+  guint32         counted;   /* quo_poll_bit () of each node whose answer was counted */
   QuoQuorumRecord record;    /* to be written, or to be answered */
   QuoQuorumRecord newest;    /* merges all answers to a read, even late ones */
   QuoDot          dot;       /* names a write among siblings */

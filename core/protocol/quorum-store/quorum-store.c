@@ -4,6 +4,7 @@
 
 #include "protocol/quorum-store/quorum-private.h"
 #include "protocol/registry-private.h"
+#include "sim/card-spec.h"
 #include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
@@ -655,6 +656,27 @@ result_syntax (gconstpointer block)
                              chosen->conflicts == CONFLICTS_SIBLINGS ? "|" : NULL, "," };
 }
 
+static const char *
+merge_rule (const QuoSimConfig *config, QuoMergeKind kind)
+{
+  const QuoQuorumOptions *chosen = config->options;
+
+  if (chosen->conflicts == CONFLICTS_SIBLINGS)
+    return N_("concurrent values are all kept");
+  return kind == QUO_MERGE_TIE ? N_("the writer’s ID breaks the tie")
+                               : N_("the greater timestamp wins");
+}
+
+static const QuoCardSpec card = {
+  .stamps = QUO_CASES ({ "version= " IS_COUNTER, "{stamp:number}" },
+                       { "version= stamp!=0", "{stamp}" }),
+  .merged = 1 << MESSAGE_WRITE | 1 << MESSAGE_REPAIR | 1 << MESSAGE_HANDOFF,
+  .has_joined_values = TRUE,
+  .has_quorums = TRUE,
+  .lacks = { [MACHINE_PROXY] = QUO_CARD_VALUE },
+  .merge_rule = merge_rule,
+};
+
 const QuoProtocol quo_quorum_store = {
   .declaration = {
     .id = "quorum-store",
@@ -673,6 +695,7 @@ const QuoProtocol quo_quorum_store = {
     .machines = machines,
     .machine_of = machine_of,
     .fields = fields,
+    .card = &card,
     .messages = messages,
     .timers = timers,
     .writes = writes,

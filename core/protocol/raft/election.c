@@ -5,6 +5,7 @@
  */
 
 #include "protocol/raft/raft-private.h"
+#include "sim/card-spec.h"
 
 /* A server has one vote in each term (figure 2, RequestVote, 2). */
 static gboolean
@@ -80,6 +81,19 @@ forget_votes (QuoRaft *self)
   self->n_votes = 0;
 }
 
+/* A joint configuration needs two majorities, which one tally cannot show. */
+static void
+show_votes (QuoNode *node, const QuoRaft *self, guint32 yes, guint32 no)
+{
+  QuoPoll poll = { .id = self->term, .yes = yes, .no = no };
+
+  for (guint i = 0; i < MIN (self->n_nodes, QUO_POLL_NODES_MAX) && !self->config.is_joint; i++)
+    if (quo_raft_is_voter (&self->config, i))
+      poll.voters |= quo_poll_bit (i);
+  poll.needed = (guint) __builtin_popcount (poll.voters) / 2 + 1;
+  quo_node_show_poll (node, &poll);
+}
+
 /* Returns whether the votes are a majority now. */
 static gboolean
 count_vote (QuoNode *node,
@@ -111,6 +125,7 @@ start_election (QuoNode  *node,
   quo_raft_set_term (node, self, term, (int) self->index);
   quo_raft_set_leader (node, self, QUO_NO_NODE);
   forget_votes (self);
+  show_votes (node, self, 0, 0);
   self->is_transfer = is_transfer;
   quo_raft_count (node, MEASURE_ELECTIONS, 1);
   quo_raft_reset_election_timer (node, self);
@@ -174,6 +189,7 @@ quo_raft_candidacy_synced (QuoNode *node,
     return;
 
   promise_vote (self);
+  show_votes (node, self, quo_poll_bit (self->index), 0);
 
   if (count_vote (node, self, self->index))
     quo_raft_become_leader (node, self);
@@ -289,9 +305,12 @@ quo_raft_on_vote (QuoNode          *node,
                   const QuoMessage *message)
 {
   const RequestVoteReply *m = quo_message_as (message, RequestVoteReply);
+  guint32 voter = quo_poll_bit (message->from);
 
   quo_raft_see_term (node, self, m->term);
 
+  if (m->term == self->term && self->voted_for == (int) self->index)
+    show_votes (node, self, m->granted ? voter : 0, m->granted ? 0 : voter);
   if (quo_node_role (node) != ROLE_CANDIDATE || m->term != self->term || !m->granted)
     return;
 

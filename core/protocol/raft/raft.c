@@ -3,6 +3,7 @@
 /* This file declares Raft and hands each event to its rule. */
 
 #include "protocol/raft/ghost-private.h"
+#include "sim/card-spec.h"
 #include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
@@ -832,6 +833,11 @@ size (gconstpointer state)
          + quo_array_bytes (self->reads);
 }
 
+static const QuoCardSpec card = {
+  .opaque = 1 << MESSAGE_INSTALL_SNAPSHOT,
+  .tally_roles = 1 << ROLE_CANDIDATE | 1 << ROLE_LEADER,
+};
+
 const QuoProtocol quo_raft = {
   .declaration = {
     .id = "raft",
@@ -847,6 +853,7 @@ const QuoProtocol quo_raft = {
     .roles = roles,
     .transitions = transitions,
     .fields = fields,
+    .card = &card,
     .messages = messages,
     .timers = timers,
     .writes = writes,

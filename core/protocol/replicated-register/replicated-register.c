@@ -3,6 +3,7 @@
 /* This file declares the replicated data types and hands each event to its rule. */
 
 #include "protocol/replicated-register/replicated-private.h"
+#include "sim/card-spec.h"
 #include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
@@ -510,6 +511,41 @@ result_syntax (gconstpointer block)
   return syntax;
 }
 
+static const char *
+merge_rule (const QuoSimConfig *config, QuoMergeKind kind)
+{
+  const QuoReplicatedOptions *chosen = config->options;
+
+  if (kind == QUO_MERGE_CLOCKS)
+    return NULL;
+  if (kind == QUO_MERGE_TIE)
+    return config->faults >> FAULT_EQUAL_STAMPS & 1 ? NULL : N_("the writer’s ID breaks the tie");
+  if (chosen->type == QUO_REPLICATED_LWW)
+    return N_("the greater timestamp wins");
+  if (chosen->type == QUO_REPLICATED_MV)
+    return config->faults & (1 << FAULT_KEYED_BY_VALUE | 1 << FAULT_DELTAS_OVERTAKE
+                             | 1 << FAULT_REUSE_REPLICA_ID)
+             ? NULL : N_("concurrent values are all kept");
+  if (quo_replicated_form (chosen) != QUO_REPLICATED_COUNTS)
+    return NULL;
+  if (config->faults >> FAULT_MERGE_BY_SUM & 1)
+    return N_("the cells are added");
+  return chosen->type == QUO_REPLICATED_G_COUNTER ? N_("each cell keeps the maximum")
+                                                  : N_("each cell keeps the newer count");
+}
+
+static const QuoCardSpec card = {
+  .disk = { "registers", "dots" },
+  .stamped = "registers",
+  .shares = "counts",
+  .stamps = QUO_CASES ({ "time=0 counter!=0", "{counter}" }, { "time!=0 counter=0", "{time}" },
+                       { "time!=0", "({time}, {counter})" }),
+  .ignored = QUO_CASES ({ "mark=removal", .is_refusal = TRUE }, { "mark!=value" }),
+  .merged = (1 << MESSAGE_NOTHING_NEW) - 1,
+  .deltas = 1 << MESSAGE_REGISTERS_DELTA | 1 << MESSAGE_COUNTS_DELTA | 1 << MESSAGE_DOTS_DELTA,
+  .merge_rule = merge_rule,
+};
+
 const QuoProtocol quo_replicated_register = {
   .declaration = {
     .id = "replicated-register",
@@ -528,6 +564,7 @@ const QuoProtocol quo_replicated_register = {
     .roles = roles,
     .transitions = transitions,
     .fields = fields,
+    .card = &card,
     .messages = messages,
     .timers = timers,
     .writes = writes,

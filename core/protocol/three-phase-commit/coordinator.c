@@ -66,6 +66,7 @@ quo_3pc_begin (QuoNode              *node,
   quo_3pc_set_duty (node, state, transaction, DUTY_VOTES);
   quo_commit_set_phase (node, state, &transaction->base, PHASE_WAIT);
   quo_node_send_others (node, MESSAGE_PREPARE, &write);
+  quo_commit_show_votes (node, id, &transaction->heard, 0, 0);
   count_votes (node, state, transaction);
 }
 
@@ -81,6 +82,7 @@ receive_vote (QuoNode           *node,
       || !quo_3pc_hear (node, state, transaction, from, vote))
     return;
 
+  quo_commit_show_votes (node, transaction->id, &transaction->heard, 0, 0);
   if (vote == QUO_COMMIT_VOTE_NO && !quo_node_has_fault (node, FAULT_IGNORE_NO_VOTE))
     quo_3pc_decide (node, state, transaction, FALSE);
   else

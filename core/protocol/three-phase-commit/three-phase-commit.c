@@ -3,6 +3,7 @@
 /* This file declares three-phase commit and starts its nodes. */
 
 #include "protocol/three-phase-commit/three-phase-private.h"
+#include "sim/card-spec.h"
 #include "sim/initial-disk.h"
 #include "sim/label.h"
 
@@ -504,6 +505,14 @@ read_initial (QuoInitialDisk *disk)
   quo_commit_read_initial (disk, &rules, coordinator);
 }
 
+static const QuoCardSpec card = {
+  .intents = "intents",
+  .locks = "locks",
+  .proposals = 1 << MESSAGE_PREPARE,
+  .tally_roles = G_MAXUINT32,
+  .lacks = { [MACHINE_PARTICIPANT] = QUO_CARD_TALLY },
+};
+
 const QuoProtocol quo_three_phase_commit = {
   .declaration = {
     .id = "three-phase-commit",
@@ -523,6 +532,7 @@ const QuoProtocol quo_three_phase_commit = {
     .machines = machines,
     .machine_of = machine_of,
     .fields = fields,
+    .card = &card,
     .messages = messages,
     .timers = timers,
     .writes = writes,

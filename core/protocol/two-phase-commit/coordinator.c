@@ -140,6 +140,7 @@ ask_for_votes (QuoNode           *node,
 
   quo_commit_set_phase (node, &state->site, &transaction->base, PHASE_WAITING);
   quo_node_send_others (node, MESSAGE_PREPARE, &fields);
+  quo_commit_show_votes (node, transaction->id, &transaction->votes, 0, 0);
 
   quo_commit_wait (node, &state->site, TIMER_VOTES,
                    quo_2pc_options (node)->vote_timeout, transaction->id);
@@ -211,6 +212,9 @@ receive_vote (QuoNode       *node,
               QuoCommitVote  vote)
 {
   Quo2pcTransaction *transaction = quo_commit_find (&state->site, id);
+
+  if (transaction != NULL)
+    quo_commit_show_votes (node, transaction->id, &transaction->votes, from, vote);
 
   /* A vote that comes late or twice changes nothing. */
   if (transaction == NULL || transaction->phase != PHASE_WAITING

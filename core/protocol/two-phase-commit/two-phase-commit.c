@@ -3,6 +3,7 @@
 /* This file declares two-phase commit and starts its nodes. */
 
 #include "protocol/two-phase-commit/two-phase-private.h"
+#include "sim/card-spec.h"
 #include "sim/initial-disk.h"
 #include "sim/label.h"
 
@@ -523,6 +524,16 @@ size (gconstpointer state)
          + quo_array_bytes (self->locks) + quo_array_bytes (self->waiting);
 }
 
+static const QuoCardSpec card = {
+  .intents = "intents",
+  .locks = "locks",
+  .proposals = 1 << MESSAGE_PREPARE,
+  .has_key_lists = TRUE,
+  .tally_roles = G_MAXUINT32,
+  .lacks = { [MACHINE_COORDINATOR] = QUO_CARD_VALUE | QUO_CARD_PENDING,
+             [MACHINE_PARTICIPANT] = QUO_CARD_TALLY },
+};
+
 const QuoProtocol quo_two_phase_commit = {
   .declaration = {
     .id = "two-phase-commit",
@@ -539,6 +550,7 @@ const QuoProtocol quo_two_phase_commit = {
     .machines = machines,
     .machine_of = machine_of,
     .fields = fields,
+    .card = &card,
     .messages = messages,
     .timers = timers,
     .writes = writes,

@@ -4,6 +4,7 @@
 
 #include "protocol/registry-private.h"
 #include "protocol/vector-clocks/clocks-private.h"
+#include "sim/card-spec.h"
 #include "sim/label.h"
 
 #include <glib/gi18n-lib.h>
@@ -306,6 +307,25 @@ clear (gpointer state)
   g_clear_pointer (&self->versions, quo_versions_free);
 }
 
+static const char *
+merge_rule (const QuoSimConfig *config, QuoMergeKind kind)
+{
+  if (kind != QUO_MERGE_CLOCKS)
+    return config->faults >> FAULT_LAST_ARRIVAL & 1 ? N_("the last arrival wins")
+                                                    : N_("concurrent values are all kept");
+  if (config->faults >> FAULT_NO_MERGE & 1)
+    return N_("the arriving vector is ignored");
+  return config->faults >> FAULT_NO_TICK & 1 ? N_("each cell keeps the maximum")
+                                             : N_("take each maximum, then count this event");
+}
+
+static const QuoCardSpec card = {
+  .values = { "siblings", "older" },
+  .merged = 1 << MESSAGE_STAMPED,
+  .has_one_value = TRUE,
+  .merge_rule = merge_rule,
+};
+
 const QuoProtocol quo_vector_clocks = {
   .declaration = {
     .id = "vector-clocks",
@@ -320,6 +340,7 @@ const QuoProtocol quo_vector_clocks = {
     .roles = roles,
     .transitions = transitions,
     .fields = fields,
+    .card = &card,
     .messages = messages,
     .timers = timers,
     .notes = notes,
