@@ -18,7 +18,8 @@ foreach name : ['cli', 'cli-evidence', 'cli-explore', 'cli-judge']
 endforeach
 
 foreach name : ['advice-experiments', 'brute-force', 'bundled-experiments', 'checking', 'claims',
-                'conclusions', 'explanations', 'exploration', 'figure-options', 'files',
+                'conclusions', 'course-lessons',
+                'explanations', 'exploration', 'figure-options', 'files',
                 'histories',
                 'inconclusive', 'large', 'lessons', 'presets',
                 'monitoring', 'pairs', 'protocol-limits', 'reports', 'recorded-runs',

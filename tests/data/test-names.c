@@ -102,24 +102,13 @@ int
 main (int    argc,
       char **argv)
 {
-  g_autofree char *folder = data_path ("scenarios");
-  g_autoptr (GDir) names = NULL;
-  g_autoptr (GPtrArray) paths = g_ptr_array_new_with_free_func (g_free);
-  const char *name;
+  g_autoptr (GPtrArray) paths = NULL;
 
   g_test_init (&argc, &argv, NULL);
-  names = g_dir_open (folder, 0, NULL);
-  g_assert_nonnull (names);
-  while ((name = g_dir_read_name (names)) != NULL)
-    if (g_str_has_suffix (name, QUO_SCENARIO_SUFFIX))
-      {
-        g_autofree char *id = g_strndup (name, strlen (name) - strlen (QUO_SCENARIO_SUFFIX));
-        g_autofree char *claim = g_strdup_printf ("/data/names/%s-runs-the-same-renamed",
-                                                  id);
-
-        g_ptr_array_add (paths, g_build_filename (folder, name, NULL));
-        g_test_add_data_func (claim, paths->pdata[paths->len - 1], test_scenario);
-      }
+  paths = scenario_paths ("scenarios");
+  g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/course"));
+  for (guint i = 0; i < paths->len; i++)
+    scenario_add_case ("/data/names", paths->pdata[i], "runs-the-same-renamed", test_scenario);
 
   return g_test_run ();
 }

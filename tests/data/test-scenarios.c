@@ -238,6 +238,14 @@ has_question (const char *path)
   return FALSE;
 }
 
+static gboolean
+has_task_tag (const char *path)
+{
+  g_autoptr (QuoScenario) scenario = load (path);
+
+  return g_strv_contains (quo_scenario_tags (scenario), "task");
+}
+
 int
 main (int    argc,
       char **argv)
@@ -250,6 +258,7 @@ main (int    argc,
 
   g_test_init (&argc, &argv, NULL);
   paths = scenario_paths ("scenarios");
+  g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/course"));
   for (guint i = 0; i < paths->len; i++)
     {
       const char *path = g_ptr_array_index (paths, i);
@@ -263,7 +272,7 @@ main (int    argc,
       if (has_question (path))
         scenario_add_case ("/data/scenarios", path, "asks-what-can-be-answered",
                            test_questions);
-      if (strstr (path, "/task-") != NULL)
+      if (strstr (path, "/task-") != NULL || has_task_tag (path))
         scenario_add_case ("/data/scenarios", path, "is-solved-by-its-solution-alone",
                            test_task);
       if (strstr (path, "/incident-") != NULL)

@@ -1,0 +1,311 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The lessons of the bundled course: their controls, predictions, exercises and wording.
+
+Results are read from the event listing, so they do not depend on what a lesson says about itself.
+"""
+
+import functools
+import itertools
+import json
+import re
+import sys
+
+import tap
+from command import DATA, cli, run_claims, write_variant
+
+COURSE = json.loads((DATA / 'scenarios/course.quorate-course.json').read_bytes())
+NAMES = [entry.removeprefix('course/') for chapter in COURSE['chapters']
+         for entry in chapter['lessons']]
+MS = 1_000_000
+
+
+def path_of(name):
+    return DATA / f'scenarios/course/{name}.quorate.json'
+
+
+def load(name):
+    return json.loads(path_of(name).read_bytes())
+
+
+def plain(text):
+    return re.sub(r'\*\*|!!|[][]', '', text)
+
+
+@functools.cache
+def events_of(*arguments):
+    return cli('run', *arguments, '--events', 'all', '-f', 'json', status=(0, 3)).json['events']
+
+
+def found(kind, pattern, at=None, start=0, end=float('inf')):
+    """Returns an observer: the pattern's group in each matching event, or else the event's node."""
+    def observe(events):
+        matches = [(each, re.search(pattern, each['text'])) for each in events
+                   if each['kind'] == kind and at in (None, each.get('at'))
+                   and start * MS <= each['time'] < end * MS]
+        return ' '.join(match[1] if match.groups() else each['at']
+                        for each, match in matches if match)
+    return observe
+
+
+def results(client, start=0, end=float('inf')):
+    return found('return', r'^(?:ok: )?([^:(]*[^:( ])', client, start, end)
+
+
+def both(*observers):
+    return lambda events: ' / '.join(observe(events) for observe in observers)
+
+
+def delivered(node):
+    return found('note', r'^delivers \S+ (.*)', node)
+
+
+def uninformed(events):
+    return 1000 - len({'n500', *found('deliver', 'hello')(events).split()})
+
+
+def majority(events):
+    """Lists the followers whose confirmations reach the leader before it commits the write."""
+    before = itertools.takewhile(lambda each: 'commits door' not in each['text'], events)
+    return sorted(set(found('deliver', r'index 2\) from (\w+)', 'S1')(before).split()))
+
+
+def entry_for_a(events):
+    return found('deliver', r'^\[(\d)', 'C')(events)
+
+
+HEARD = found('deliver', 'hello')
+COMMITTED = found('note', '^commits')
+SIBLINGS = found('note', '^holds 2 values')
+TICKETS = both(results('Alice'), results('Bob'))
+
+# For each lesson, an observer and its result at both ends of a slider, on both sides of each
+# boundary, and for every segment. A tuple holds the positions of two controls.
+CONTROLS = {
+    'one-server': (both(results('Bob', 250, 1000), results('Bob', 250, 800)), {
+        '300ms': 'Saturday / Saturday', '540ms': 'Saturday / Saturday', '560ms': 'Sunday / Sunday',
+        '680ms': 'Sunday / Sunday', '700ms': 'Sunday / ', '880ms': 'Sunday / '}),
+    'stale-read': (results('Bob'), {
+        '20ms': 'Sunday Sunday', '300ms': 'Sunday Sunday', '320ms': 'Saturday Sunday',
+        '900ms': 'Saturday Sunday'}),
+    'be-the-checker': (results('Bob'), {
+        'Fast': 'Saturday Sunday ok', 'Slow': 'Saturday Saturday ok'}),
+    'sequential': (results('Bob'), {
+        'West': 'Saturday Saturday Sunday', 'East': 'Sunday Saturday Sunday'}),
+    'causal': (both(results('Alice', 300, 600), results('Bob', 300, 600)), {
+        '20ms': 'pie / cake', '300ms': 'pie / cake', '340ms': 'nothing / nothing',
+        '900ms': 'nothing / nothing'}),
+    'eventual': (results('Bob', 8000), {
+        'Unlimited': 'Saturday Saturday', '10 s': 'Saturday Sunday', '2 s': 'Sunday Sunday'}),
+    'cap': (both(results('Bob', 0, 2000), results('Bob', 2000)), {
+        'Answer Anyway': 'Saturday / ', 'Wait': ' / Sunday'}),
+    'all-or-nothing': (found('note', '^commits T2'), {
+        'Before Voting': '', 'After Voting': 'Coordinator A B C'}),
+    'coordinator-crash': (both(COMMITTED, found('note', 'in doubt')), {
+        '25ms': ' / ', '45ms': ' / ', '55ms': ' / A B C', '125ms': ' / A B C',
+        '135ms': 'Coordinator A B C / ', '175ms': 'Coordinator A B C / '}),
+    'election': (found('note', 'becomes leader', end=500), {
+        '1': 'S1', '2': 'S1', '3': '', '4': ''}),
+    'log-replication': (majority, {
+        '30ms': ['S2', 'S3'], '100ms': ['S2', 'S3'], '110ms': ['S2', 'S4'],
+        '200ms': ['S2', 'S4']}),
+    'leader-crash': (both(results('Alice'), found('return', 'open', 'Bob')), {
+        '285ms': 'unknown / ', '305ms': 'unknown / ', '315ms': 'unknown / Bob',
+        '345ms': 'unknown / Bob', '355ms': 'open / Bob', '385ms': 'open / Bob'}),
+    'two-leaders': (both(results('Alice'), results('Bob')), {
+        'S1': 'open / failed', 'S3': 'unknown / locked'}),
+    'deposed-leader': (both(results('Alice', 1600, 2000), results('Alice', 2000)), {
+        'From Own Copy': 'open / ', 'Confirmed': ' / locked'}),
+    'happened-before': (entry_for_a, {'60ms': '0', '180ms': '0', '200ms': '2', '400ms': '2'}),
+    'concurrent-writes': (SIBLINGS, {'20ms': 'B', '220ms': 'B', '260ms': '', '380ms': ''}),
+    'pass-it-on': (HEARD, {
+        'None': 'N3 N4 N2', 'N1 → N3': '', 'N3 → N4': 'N3', 'N4 → N2': 'N3 N4'}),
+    'rumor': (uninformed, {'Never': 39, 'Every 10 Rounds': 8, 'Every 5 Rounds': 0}),
+    'last-writer-wins': (results('Bob', 5000), {
+        '0s': 'Monday', '2s': 'Monday', '2500ms': 'Sunday', '5s': 'Sunday'}),
+    'keep-both': (results('Bob', 5000, 6000), {
+        '1500ms': 'Monday', '2500ms': 'Monday', '3s': 'Monday | Sunday',
+        '4500ms': 'Monday | Sunday'}),
+    'counter': (lambda events: min(int(results('Bob', 6000)(events)), 6), {
+        'Maximum': 5, 'Sum': 6}),
+    'reply-first': (both(found('note', r'^delivers \w+:1: (.*)', 'Carol'),
+                         found('note', '^holds back Bob:1')), {
+        ('On Arrival', '80ms'): 'Lunch? Yes! / ', ('On Arrival', '200ms'): 'Yes! Lunch? / ',
+        ('Causal', '80ms'): 'Lunch? Yes! / ', ('Causal', '200ms'): 'Lunch? Yes! / Carol'}),
+    'independent-messages': (both(delivered('Alice'), delivered('Bob')), {
+        'Causal': 'Pizza Sushi / Sushi Pizza', 'Total': 'Pizza Sushi / Pizza Sushi'}),
+    'last-ticket': (TICKETS, {'A CRDT': '1 0 / 1 0 -1', 'Raft': '1 0 / 1 failed 0'}),
+    'quorums': (results('Bob', 0, 600), {
+        (w, r): 'Sunday' if w + r > 5 else 'Saturday' for w in range(1, 6) for r in range(1, 6)}),
+    # The first missed write is at 4 s, so the lag passes 5 s unless West has it by 9 s.
+    'replication-lag': (found('deliver', 'score = 2', 'West', end=9000), {
+        '1s': 'West', '5s': 'West', '6s': '', '10s': ''}),
+    'degrade': (results('Bob', 800, 2800), {
+        '200ms': '10', '1s': '10', '1200ms': '12', '1600ms': '12'}),
+}
+
+# The correct choice of each prediction, and the observation that makes it correct.
+PREDICTIONS = {
+    'one-server': ('Saturday', results('Bob', 480, 600), 'Saturday'),
+    'stale-read': ('Saturday', results('Bob', 0, 1500), 'Saturday'),
+    'causal': ('Neither', CONTROLS['causal'][0], 'nothing / nothing'),
+    'eventual': ('Still Saturday', results('Bob', 8000, 9000), 'Saturday'),
+    'cap': ('Answer Saturday', results('Bob'), 'Saturday'),
+    'all-or-nothing': ('Abort everywhere', found('note', '^aborts T2'), 'B Coordinator A C'),
+    'coordinator-crash': ('Keep the lock and wait', found('note', '^(?:commits|aborts)', end=1400),
+                          ''),
+    'election': ('Yes', found('note', 'becomes leader', end=500), 'S1'),
+    'log-replication': ('After one more confirms', majority, ['S2', 'S3']),
+    'leader-crash': ('It is committed', results('Bob'), 'open'),
+    'two-leaders': ("Bob's", found('note', r'^commits door = (\w+)'), 'locked'),
+    'deposed-leader': ('open', results('Alice', 1600), 'open'),
+    'happened-before': ('2', entry_for_a, '2'),
+    'concurrent-writes': ('Both', SIBLINGS, 'B'),
+    'pass-it-on': ('Everyone', HEARD, 'N3 N4 N2'),
+    'rumor': ('About 40', uninformed, 39),
+    'last-writer-wins': ('Sunday', results('Bob', 5000), 'Sunday'),
+    'keep-both': ('Both days', results('Bob', 5000, 6000), 'Monday | Sunday'),
+    'counter': ('5', results('Bob', 6000), '5'),
+    'reply-first': ('The answer', delivered('Carol'), 'Yes! Lunch? Noon? Fine!'),
+    'independent-messages': ('No', CONTROLS['independent-messages'][0],
+                             'Pizza Sushi / Sushi Pizza'),
+    'last-ticket': ('−1', results('Bob', 3000), '-1'),
+    'quorums': ('No', results('Bob', 0, 600), 'Saturday'),
+    'degrade': ('10, marked as old', found('return', r'(\d+ \(cache, up to \d+ ms old\))'),
+                '10 (cache, up to 800 ms old)'),
+}
+
+# Predictions about a verdict or a field: the correct choice, and an expectation that decides it.
+JUDGED = {
+    'be-the-checker': ('Yes', {'model': 'linearizable'}),
+    'sequential': ('Yes', {'model': 'sequential'}),
+    'replication-lag': ('Zero', {'at': '8620ms', 'node': 'West', 'field': 'lag-time', 'is': '0s'}),
+}
+
+# Faults other than the stored solution, and whether they reach the stated goal.
+ATTEMPTS = {
+    'leave-one-behind': [
+        ({'at': '100ms', 'do': 'crash', 'node': 'C'}, True),
+        ({'at': '145ms', 'do': 'pause', 'node': 'C'}, True),
+        ({'at': '125ms', 'do': 'cut', 'from': 'Coordinator', 'to': 'C'}, True),
+        ({'at': '145ms', 'do': 'drop', 'message': {'kind': 'COMMIT', 'to': 'C'}}, False),
+        ({'at': '60ms', 'do': 'crash', 'node': 'C'}, False),
+        ({'at': '125ms', 'do': 'crash', 'node': 'Coordinator'}, False),
+        ({'at': '1900ms', 'do': 'crash', 'node': 'C'}, False)],
+    'lose-a-write': [
+        ({'at': '550ms', 'do': 'partition', 'groups': [['S1'], ['S2', 'S3', 'S4', 'S5']]}, True),
+        ({'at': '615ms', 'do': 'isolate', 'node': 'S1'}, True),
+        ({'at': '615ms', 'do': 'crash', 'node': 'S1'}, False),
+        ({'at': '635ms', 'do': 'crash', 'node': 'S1'}, False),
+        ({'at': '615ms', 'do': 'drop', 'message': {'from': 'Alice'}}, False),
+        ({'at': '615ms', 'do': 'crash', 'node': ['S2', 'S3', 'S4']}, False),
+        ({'at': '690ms', 'do': 'isolate', 'node': 'S1'}, False)],
+}
+
+
+def milliseconds(text):
+    return int(text[:-2]) if text.endswith('ms') else 1000 * int(text[:-1])
+
+
+def positions(control):
+    """Maps the name of each position to its choice. A slider's names are milliseconds."""
+    if 'choices' in control:
+        return {choice['label']: choice for choice in control['choices']}
+    if 'values' in control:
+        return {value: {'set': {control['set']: value}} for value in control['values']}
+    start, end, step = (milliseconds(control[key]) for key in ('from', 'to', 'step'))
+    return {value: {'set': {control['set']: f'{value}ms'}} for value in range(start, end + 1, step)}
+
+
+def arguments_for(name, choices):
+    path = path_of(name)
+    settings = []
+    for choice in choices:
+        path = path.with_name(choice.get('scenario', path.name))
+        for key, value in choice.get('set', {}).items():
+            settings += ['--set', f'{key}={value if isinstance(value, str) else json.dumps(value)}']
+    return str(path), *settings
+
+
+def control_gives_the_pinned_results(name):
+    controls = load(name)['lesson']['controls']
+    observe, table = CONTROLS[name]
+    is_slider = 'step' in controls[0]
+    pinned = {key if isinstance(key, tuple) else (milliseconds(key) if is_slider else key,): result
+              for key, result in table.items()}
+    available = [positions(control) for control in controls]
+    settings = list(itertools.product(*available))
+    for setting, result in pinned.items():
+        choices = [each[position] for each, position in zip(available, setting)]
+        tap.same((setting, observe(events_of(*arguments_for(name, choices)))), (setting, result))
+    if is_slider:
+        assert settings[0] in pinned and settings[-1] in pinned
+    else:
+        tap.same(set(pinned), set(settings))
+
+    # The lesson's outcome changes exactly where the result does.
+    stated = dict(zip(settings, outcomes_of(name), strict=True))
+    tap.same(set(stated.values()), set(range(len(load(name)['lesson']['outcomes']))))
+    for one, other in itertools.combinations(pinned, 2):
+        assert (stated[one] == stated[other]) == (pinned[one] == pinned[other]), (one, other)
+    for one, other in zip(settings, settings[1:]):
+        assert stated[one] == stated[other] or (one in pinned and other in pinned), (one, other)
+
+
+def outcomes_of(name):
+    report = cli('run', path_of(name), '--controls', '-f', 'json').json
+    return [setting['outcome'] for setting in report['settings']]
+
+
+def meets(name, expectations, **changes):
+    write_variant('variant.json', path_of(name), expect=expectations, **changes)
+    return cli('run', 'variant.json', status=(0, 3)).status == 0
+
+
+def prediction_agrees_with_the_run(name):
+    (ask,) = [step['ask'] for step in load(name)['story'] if 'ask' in step]
+    if name in JUDGED:
+        answer, expectation = JUDGED[name]
+        assert meets(name, [expectation])
+    else:
+        answer, observe, result = PREDICTIONS[name]
+        tap.same(observe(events_of(str(path_of(name)))), result)
+    tap.same(plain(ask['answer']), answer)
+
+
+def exercise_judges_other_attempts(name):
+    scenario = load(name)
+    for fault, is_solution in ATTEMPTS[name]:
+        is_met = meets(name, scenario['task']['solved'], script=[*scenario['script'], fault])
+        tap.same((fault, is_met), (fault, is_solution))
+
+
+def lessons_run_without_warnings():
+    tap.same(cli('run', *map(path_of, NAMES)).err, '')
+
+
+def captions_fit_their_bar():
+    for name in NAMES:
+        for step in load(name)['story']:
+            has_one_line = {'ask', 'controls', 'check'} & set(step)
+            assert len(plain(step['text'])) <= (105 if has_one_line else 170), step['text']
+
+
+def terms_are_introduced_before_use():
+    """A step introduces a term by setting it in bold. Bold sentences are prompts, not terms."""
+    earlier = ''
+    for name in NAMES:
+        for step in load(name)['story']:
+            for text in step['text'], step.get('ask', {}).get('because', ''):
+                for term in re.findall(r'\*\*(.+?)\*\*', text):
+                    assert term[-1] in '.?:' or not re.search(rf'\b{term}\b', earlier, re.I), \
+                        f'{name} introduces “{term}” after its first use'
+                earlier += ' ' + re.sub(r'\[.*?\]', '', text)
+
+
+LESSONS = [name for name in NAMES if 'task' not in load(name)]
+sys.exit(run_claims('course-lessons', [
+    lessons_run_without_warnings, captions_fit_their_bar, terms_are_introduced_before_use,
+    *[(control_gives_the_pinned_results, name) for name in LESSONS],
+    *[(prediction_agrees_with_the_run, name) for name in LESSONS],
+    *[(exercise_judges_other_attempts, name) for name in NAMES if name not in LESSONS]]))
