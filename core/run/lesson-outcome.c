@@ -166,10 +166,12 @@ find_beginning (QuoRun *run, Moment moment)
   guint n;
   const guint32 *points = quo_relevance_turning_points (own, &n);
 
+  if (moment.event != QUO_NO_EVENT && quo_trace_kind (trace, moment.event) == QUO_EVENT_RETURN)
+    for (guint32 i = moment.event; i-- > 0;)
+      if (quo_trace_kind (trace, i) == QUO_EVENT_INVOKE && quo_trace_peer (trace, i) == moment.event)
+        return i;
   if (moment.event != QUO_NO_EVENT)
-    return quo_trace_kind (trace, moment.event) == QUO_EVENT_RETURN
-             ? quo_trace_peer (trace, moment.event)
-             : quo_relevance_exchange (own, moment.event);
+    return quo_relevance_exchange (own, moment.event);
   while (n > 0 && quo_trace_time (trace, points[n - 1]) >= moment.time)
     n--;
   return n > 0 ? points[n - 1] : QUO_NO_EVENT;

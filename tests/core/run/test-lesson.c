@@ -3,7 +3,7 @@
 /* Marks, steps, controls through edits, and the translations of lessons. */
 
 #include "run/lesson-outcome.h"
-#include "scenario-fixture.h"
+#include "common/scenario-fixture.h"
 #include "scenario/lesson.h"
 #include "sim/card-part.h"
 
