@@ -99,8 +99,9 @@ note_reached (GHashTable *reached, QuoScenario *lesson, const Range *range)
   const QuoJson *own = outcomes_of (lesson);
 
   for (guint i = 0; range->outcome->index >= 0 && i < quo_json_length (own); i++)
-    if (quo_json_equal (quo_json_nth (own, i), quo_json_nth (outcomes_of (quo_run_scenario (range->run)),
-                                                             (guint) range->outcome->index)))
+    if (quo_json_equal (quo_json_nth (own, i),
+                        quo_json_nth (outcomes_of (quo_run_scenario (range->run)),
+                                      (guint) range->outcome->index)))
       g_hash_table_add (reached, quo_json_nth (own, i));
 }
 
@@ -129,7 +130,8 @@ run_settings (QuoScenario *lesson, QuoControls *controls, JsonBuilder *json)
   do
     {
       g_autoptr (QuoScenario) scenario = quo_controls_apply (controls, setting, NULL);
-      Range next = { setting, setting, NULL, quo_run_new (scenario, QUO_TIME_NEVER, NULL, NULL, NULL) };
+      Range next
+        = { setting, setting, NULL, quo_run_new (scenario, QUO_TIME_NEVER, NULL, NULL, NULL) };
 
       next.outcome = quo_lesson_outcome_new (next.run, controls, setting);
       n_missing += next.outcome->index < 0;
@@ -162,8 +164,9 @@ quo_cli_run_controls (const char *file,
                       GError **error)
 {
   g_autoptr (QuoScenario) lesson = quo_cli_load (file, NULL, error);
-  g_autoptr (QuoControls) controls
-    = lesson != NULL && quo_controls_check (lesson, error) ? quo_controls_new (lesson, error) : NULL;
+  g_autoptr (QuoControls) controls = lesson != NULL && quo_controls_check (lesson, error)
+                                       ? quo_controls_new (lesson, error)
+                                       : NULL;
   const char *labels[QUO_MAX_CONTROLS + 1] = { NULL };
 
   if (controls == NULL)

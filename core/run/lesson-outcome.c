@@ -20,7 +20,8 @@ typedef struct
 static Moment
 moment_of (QuoRun *run, guint32 event)
 {
-  return (Moment){ event != QUO_NO_EVENT ? quo_trace_time (quo_run_trace (run), event) : -1, event };
+  return (Moment){ event != QUO_NO_EVENT ? quo_trace_time (quo_run_trace (run), event) : -1,
+                   event };
 }
 
 /* A condition about the whole run, such as a model that holds, has no moment. */
@@ -48,8 +49,9 @@ find_outcome (QuoRun *run, const QuoJson *outcomes, Moment *ret_moment)
       for (; next < end && run->conditions != NULL; next++)
         {
           const QuoOutcome *judged = &g_array_index (run->conditions, QuoOutcome, next);
-          Moment moment = find_decision (
-            run, &g_array_index (run->scenario->conditions, QuoExpectation, next), judged);
+          Moment moment
+            = find_decision (run, &g_array_index (run->scenario->conditions, QuoExpectation, next),
+                             judged);
 
           if (!judged->is_met || judged->is_skipped)
             break;
@@ -168,7 +170,8 @@ find_beginning (QuoRun *run, Moment moment)
 
   if (moment.event != QUO_NO_EVENT && quo_trace_kind (trace, moment.event) == QUO_EVENT_RETURN)
     for (guint32 i = moment.event; i-- > 0;)
-      if (quo_trace_kind (trace, i) == QUO_EVENT_INVOKE && quo_trace_peer (trace, i) == moment.event)
+      if (quo_trace_kind (trace, i) == QUO_EVENT_INVOKE
+          && quo_trace_peer (trace, i) == moment.event)
         return i;
   if (moment.event != QUO_NO_EVENT)
     return quo_relevance_exchange (own, moment.event);
@@ -189,7 +192,8 @@ choose_subject (QuoLessonOutcome *self, QuoRun *run, const QuoJson *json, Moment
     .focus = quo_focus_new (quo_json_get (json, "focus"), trace),
   };
 
-  self->from = MIN (quo_json_get_time (json, "from", MAX (moment_of (run, first).time, 0)), self->hold);
+  self->from
+    = MIN (quo_json_get_time (json, "from", MAX (moment_of (run, first).time, 0)), self->hold);
   self->look_at = g_new0 (char *, quo_json_length (names) + 1);
   for (guint i = 0; i < quo_json_length (names); i++)
     self->look_at[i] = g_strdup (quo_json_text (quo_json_nth (names, i)));
@@ -224,8 +228,9 @@ quo_lesson_outcome_new (QuoRun *run, QuoControls *controls, QuoControlSetting se
 
   const QuoJson *json = self->index >= 0 ? quo_json_nth (outcomes, (guint) self->index) : NULL;
   const char *mark = quo_json_get_text (json, "mark");
-  g_autofree char *text = json != NULL ? fill_in (quo_reader_prose (json, "text"), controls, setting)
-                                       : derive (run, &moment, &self->mark);
+  g_autofree char *text = json != NULL
+                            ? fill_in (quo_reader_prose (json, "text"), controls, setting)
+                            : derive (run, &moment, &self->mark);
 
   self->text = (json != NULL ? quo_rich_text_new : quo_rich_text_new_plain) (run->scenario, text);
   if (mark != NULL)

@@ -2,9 +2,9 @@
 
 #include "scenario/controls.h"
 
-#include "json/print.h"
 #include "scenario/lesson-private.h"
 #include "sim/describe.h"
+#include "json/print.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -13,7 +13,7 @@ typedef struct
 {
   QuoControl shown;
   const QuoJson *json;
-  QuoJson *settings; /* for each position, an object of paths and values */
+  QuoJson *settings;                        /* for each position, an object of paths and values */
   QuoScenario *scenarios[QUO_MAX_SEGMENTS]; /* of the choices that select one */
 } Control;
 
@@ -182,15 +182,17 @@ find_initial (QuoReader *reader, const Control *self, guint *ret_position)
         return TRUE;
       }
   if (path == NULL)
-    return quo_reader_fail (reader, QUO_SCENARIO_ERROR_MISSING, quo_json_get (self->json, "choices"),
+    return quo_reader_fail (reader, QUO_SCENARIO_ERROR_MISSING,
+                            quo_json_get (self->json, "choices"),
                             _ ("one choice must leave the scenario unchanged"));
 
   g_autofree char *own = quo_scenario_value_text (reader->scenario, quo_json_text (path));
 
   if (own == NULL)
-    return quo_reader_fail (reader, QUO_SCENARIO_ERROR_UNKNOWN, path,
-                            _ ("the scenario has no value at “%s”; the control starts at that value"),
-                            quo_json_text (path));
+    return quo_reader_fail (
+      reader, QUO_SCENARIO_ERROR_UNKNOWN, path,
+      _ ("the scenario has no value at “%s”; the control starts at that value"),
+      quo_json_text (path));
   return quo_reader_fail (reader, QUO_SCENARIO_ERROR_RANGE, path,
                           _ ("the scenario's value, “%s”, is not a position of this control"), own);
 }

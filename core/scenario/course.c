@@ -2,9 +2,9 @@
 
 #include "scenario/course.h"
 
-#include "json/scan.h"
 #include "scenario/controls.h"
 #include "scenario/lesson-private.h"
+#include "json/scan.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -45,8 +45,9 @@ read_chapters (QuoCourse *self, QuoReader *reader)
     {
       const QuoJson *json = quo_json_nth (chapters, i);
       const QuoJson *lessons = quo_json_get (json, "lessons");
-      QuoCourseChapter chapter = { quo_reader_prose (json, "title"), quo_reader_prose (json, "summary"),
-                             self->entries->len, quo_json_length (lessons) };
+      QuoCourseChapter chapter
+        = { quo_reader_prose (json, "title"), quo_reader_prose (json, "summary"),
+            self->entries->len, quo_json_length (lessons) };
 
       for (guint k = 0; k < chapter.n_entries; k++)
         if (!add_entry (self, reader, quo_json_nth (lessons, k)))

@@ -199,9 +199,10 @@ quo_scenario_without_outdated_focus (QuoScenario *self, const QuoJson *root, con
 
       QuoJson *less = quo_json_without (owner, "focus");
 
-      return quo_json_with (
-        root, "story",
-        quo_json_with_nth (story, nth, is_answer ? quo_json_with (step, "ask", less) : less));
+      return quo_json_with (root, "story",
+                            quo_json_with_nth (story, nth,
+                                               is_answer ? quo_json_with (step, "ask", less)
+                                                         : less));
     }
 
   return NULL;

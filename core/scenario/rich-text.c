@@ -225,8 +225,7 @@ resolve (QuoScenario *scenario, const char *name, QuoTextSpan *span)
 {
   const QuoDeclaration *declaration = &scenario->protocol->declaration;
   int participant = quo_scenario_find (scenario, name);
-  int kind
-    = quo_keyword_index (declaration->messages, sizeof (QuoMessageSpec), name);
+  int kind = quo_keyword_index (declaration->messages, sizeof (QuoMessageSpec), name);
 
   if (participant < 0 && name[1] != '\0' && !is_stored_value (scenario, name))
     participant = find_participant (scenario, name, name, name + strlen (name));
@@ -327,8 +326,9 @@ quo_rich_text_new_for_step (QuoScenario *scenario, guint step)
 QuoRichText *
 quo_rich_text_new_for_because (QuoScenario *scenario, guint step)
 {
-  return quo_rich_text_new (
-    scenario, quo_reader_prose (quo_json_get (step_json (scenario, step), "ask"), "because"));
+  return quo_rich_text_new (scenario,
+                            quo_reader_prose (quo_json_get (step_json (scenario, step), "ask"),
+                                              "because"));
 }
 
 /**

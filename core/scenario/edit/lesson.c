@@ -50,9 +50,10 @@ change_text (const Change *change, const char *text, Context context)
 
   for (guint i = 1; steps[0] != NULL && steps[i] != NULL; i++)
     {
-      char *step = change->old_script != NULL && i == first + 1 && g_str_equal (steps[first], "script")
-                     ? follow_action (change, steps[i])
-                     : change_text (change, steps[i], i > first ? VALUES : STRUCTURE);
+      char *step
+        = change->old_script != NULL && i == first + 1 && g_str_equal (steps[first], "script")
+            ? follow_action (change, steps[i])
+            : change_text (change, steps[i], i > first ? VALUES : STRUCTURE);
 
       if (step == NULL)
         return NULL;
@@ -85,7 +86,8 @@ change_value (const Change *change, const QuoJson *value, Context context)
                           : NULL;
     }
 
-  g_autoptr (QuoJson) changed = kind == QUO_JSON_ARRAY ? quo_json_new_array () : quo_json_new_object ();
+  g_autoptr (QuoJson) changed
+    = kind == QUO_JSON_ARRAY ? quo_json_new_array () : quo_json_new_object ();
   gboolean is_same = TRUE;
 
   quo_json_set_span (changed, quo_json_span (value));
@@ -163,12 +165,14 @@ quo_lesson_without_controls (const QuoJson *root)
 
   quo_json_replace (&lesson, "outcomes", NULL);
   quo_json_replace (&less, "lesson", lesson);
-  for (guint i = 0; story != NULL && quo_json_kind (story) == QUO_JSON_ARRAY && i < quo_json_length (story); i++)
+  for (guint i = 0;
+       story != NULL && quo_json_kind (story) == QUO_JSON_ARRAY && i < quo_json_length (story); i++)
     if (quo_json_get (quo_json_nth (story, i), "controls") != NULL)
       {
         quo_json_replace (&less, "story",
                           quo_json_with_nth (story, i,
-                                             quo_json_without (quo_json_nth (story, i), "controls")));
+                                             quo_json_without (quo_json_nth (story, i),
+                                                               "controls")));
         story = quo_json_get (less, "story");
       }
   return less;

@@ -17,7 +17,8 @@ lint_marks (QuoReader *reader, const QuoJson *text)
 
   for (guint i = 0; i < names->len; i++)
     quo_reader_warn (reader, "unknown-mark", text,
-                     _ ("“%s” in brackets is not a node, client, message or value of this scenario"),
+                     _ (
+                       "“%s” in brackets is not a node, client, message or value of this scenario"),
                      (const char *) names->pdata[i]);
 }
 

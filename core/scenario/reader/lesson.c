@@ -83,8 +83,8 @@ quo_reader_slider (QuoReader *reader, const QuoJson *control, QuoSlider *ret_sli
 static gboolean
 check_path (QuoReader *reader, const QuoJson *place, const char *path)
 {
-  g_autofree char *first
-    = *path == '/' ? g_strndup (path + 1, strcspn (path + 1, "/")) : g_strndup (path, strcspn (path, "."));
+  g_autofree char *first = *path == '/' ? g_strndup (path + 1, strcspn (path + 1, "/"))
+                                        : g_strndup (path, strcspn (path, "."));
 
   if (QUO_KEYWORD_IN (quo_form_other_run.keys, first) != NULL || g_str_equal (first, "monitor"))
     return TRUE;
@@ -208,7 +208,8 @@ read_steps (QuoReader *reader, const QuoJson *lesson)
       const QuoStoryStep *told = &g_array_index (scenario->story, QuoStoryStep, i);
       QuoLessonStep step = next;
 
-      if (!read_step (reader, quo_json_nth (quo_json_get (scenario->root, "story"), i), told, &step))
+      if (!read_step (reader, quo_json_nth (quo_json_get (scenario->root, "story"), i), told,
+                      &step))
         return FALSE;
       g_array_append_val (scenario->steps, step);
       next.view = step.view;

@@ -2,28 +2,28 @@
 
 /* Marks, steps, controls through edits, and the translations of lessons. */
 
-#include "run/lesson-outcome.h"
 #include "common/scenario-fixture.h"
+#include "run/lesson-outcome.h"
 #include "scenario/lesson.h"
 #include "sim/card-part.h"
 
 #include <string.h>
 
-#define CLUSTER                                                                               \
-  "{'quorate': 1, 'protocol': 'raft', 'until': '2s',"                                         \
+#define CLUSTER                                                                                  \
+  "{'quorate': 1, 'protocol': 'raft', 'until': '2s',"                                            \
   " 'nodes': [{'id': 'A'}, {'id': 'B'}, {'id': 'S1'}], 'clients': [{'id': 'alice', 'at': 'A'}]," \
-  " 'script': [{'at': '10ms', 'do': 'fire', 'node': 'A', 'timer': 'election'},"               \
+  " 'script': [{'at': '10ms', 'do': 'fire', 'node': 'A', 'timer': 'election'},"                  \
   "            {'at': '500ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 'red'}]"
 
-static const char lesson_text[]
-  = CLUSTER ", 'lesson': {'parts': ['log'], 'controls': ["
-            "  {'label': 'When', 'set': 'script.1.at', 'from': '400ms', 'to': '0.6s', 'step': '100ms'},"
-            "  {'label': 'Where', 'set': 'clients.alice.at', 'values': ['B', 'A']}],"
-            " 'outcomes': [{'if': [{'client': 'alice'}], 'text': '[alice] writes at {1}'}]},"
-            " 'story': [{'at': '100ms', 'text': '[A] **leads**', 'show': 'ladder', 'parts': [],"
-            "   'ask': {'choices': ['[A]', 'No'], 'answer': '[A]', 'until': '300ms',"
-            "           'because': '!![B]!!', 'focus': ['from:B']}},"
-            "  {'at': '1s', 'text': 'End', 'controls': true, 'absent': ['S1']}]}";
+static const char lesson_text[] = CLUSTER
+  ", 'lesson': {'parts': ['log'], 'controls': ["
+  "  {'label': 'When', 'set': 'script.1.at', 'from': '400ms', 'to': '0.6s', 'step': '100ms'},"
+  "  {'label': 'Where', 'set': 'clients.alice.at', 'values': ['B', 'A']}],"
+  " 'outcomes': [{'if': [{'client': 'alice'}], 'text': '[alice] writes at {1}'}]},"
+  " 'story': [{'at': '100ms', 'text': '[A] **leads**', 'show': 'ladder', 'parts': [],"
+  "   'ask': {'choices': ['[A]', 'No'], 'answer': '[A]', 'until': '300ms',"
+  "           'because': '!![B]!!', 'focus': ['from:B']}},"
+  "  {'at': '1s', 'text': 'End', 'controls': true, 'absent': ['S1']}]}";
 
 static QuoScenario *
 parse (const char *text)
@@ -67,8 +67,9 @@ test_marks (void)
   assert_spans (lesson, "\\[red] 2**3 [] wow!! [", "[red] 2**3 [] wow!! [");
   assert_spans (lesson, "", "");
   assert_spans (former, "[red] **x**", "[red] **x**");
-  assert_spans (former, "A majority follows A. A vote for B's term. A wins; S10 is not S1.",
-                "A majority follows <n A>. A vote for <n B>'s term. <n A> wins; S10 is not <n S1>.");
+  assert_spans (
+    former, "A majority follows A. A vote for B's term. A wins; S10 is not S1.",
+    "A majority follows <n A>. A vote for <n B>'s term. <n A> wins; S10 is not <n S1>.");
   assert_spans (former, "Alice has no malice. Bé", "<c Alice> has no malice. Bé");
   assert_spans (former, "AはS1に投票。A 向B发送", "<n A>は<n S1>に投票。<n A> 向<n B>发送");
   assert_spans (former, "A يرسل وB", "<n A> يرسل و<n B>");
@@ -191,9 +192,9 @@ test_translations (void)
   g_autoptr (GDir) dir = g_dir_open (folder, 0, NULL);
   const char *name;
 
-  g_assert_cmpuint (
-    count_changed_marks ("#\nmsgctxt \"scenario\"\nmsgid \"[East] **x**\"\nmsgstr \"[Ost] **x**\"\n"),
-    ==, 1);
+  g_assert_cmpuint (count_changed_marks (
+                      "#\nmsgctxt \"scenario\"\nmsgid \"[East] **x**\"\nmsgstr \"[Ost] **x**\"\n"),
+                    ==, 1);
   while ((name = g_dir_read_name (dir)) != NULL)
     {
       g_autofree char *path = g_build_filename (folder, name, NULL);
