@@ -4,8 +4,7 @@
 
 #include "diagram/picture/step.h"
 
-#include "diagram/shared/palette.h"
-#include "run/narration.h"
+#include "diagram/lesson/subject.h"
 #include "run/record.h"
 
 #include <glib/gi18n-lib.h>
@@ -50,19 +49,6 @@ struct _QuoPictureStep
   QuoRelevance *excerpts[N_DETAILS];
 };
 
-static gboolean
-changes_role (QuoTrace *trace, const QuoPalette *palette, guint32 event)
-{
-  QuoChangeReader reader;
-  QuoChange change;
-
-  quo_trace_changes (trace, event, &reader);
-  while (quo_change_reader_next (&reader, &change))
-    if ((int) change.field == palette->role || (int) change.field == palette->epoch)
-      return TRUE;
-  return FALSE;
-}
-
 /* Whether anything happens between step @nth and @time that could make its sentence false. */
 static gboolean
 is_outdated (QuoRun *run, guint nth, QuoTime time)
@@ -82,7 +68,7 @@ is_outdated (QuoRun *run, guint nth, QuoTime time)
           || (kind >= QUO_EVENT_CRASH && kind <= QUO_EVENT_RESUME)
           || quo_relevance_level (quo_run_relevance (run), i) == QUO_LEVEL_SUBJECT
           || quo_relevance_level (levels, i) == QUO_LEVEL_SUBJECT
-          || changes_role (trace, &palette, i))
+          || quo_subject_changes_role (trace, &palette, i))
         return TRUE;
     }
   return FALSE;
@@ -165,35 +151,10 @@ quo_picture_step_has_order (const QuoPicture *picture, QuoRun *run, QuoTime time
   return FALSE;
 }
 
-/* As in the window, a question does not point at its answer. */
-static GArray *
-list_looked_at (QuoTrace *trace, const QuoStoryStep *step, const QuoNarration *narration)
-{
-  guint n = quo_trace_n_nodes (trace) + quo_trace_n_clients (trace);
-  g_autoptr (GArray) all = g_array_new (FALSE, FALSE, sizeof (guint));
-
-  for (guint i = 0; i < n; i++)
-    if (narration->is_looked_at[i] != 0)
-      g_array_append_val (all, i);
-  return all->len < n && step->question.kind == QUO_ASK_NOTHING ? g_steal_pointer (&all) : NULL;
-}
-
-/* Whether @event ends a message or an operation, and so has the level of an earlier event. */
-static gboolean
-is_end (QuoTrace *trace, guint32 event)
-{
-  QuoEventKind kind = quo_trace_kind (trace, event);
-
-  return kind == QUO_EVENT_DELIVER || kind == QUO_EVENT_LOSE || kind == QUO_EVENT_RETURN;
-}
-
 static guint32
 find_first (const QuoPictureStep *self, guint32 from, QuoLevel lowest)
 {
-  while (from < self->end
-         && (is_end (self->trace, from) || quo_relevance_level (self->levels, from) < lowest))
-    from++;
-  return from;
+  return quo_subject_find (self->trace, self->levels, from, self->end, lowest);
 }
 
 /* Counts the messages that @detail draws, but not far beyond the limits. */
@@ -245,33 +206,6 @@ raise_violation (QuoPictureStep *self, const QuoPicture *picture, guint32 first)
     }
 }
 
-/* The run's levels count a repeated note as routine. But of the notes of one kind that a node makes
- * at one instant, the first alone would seem to be all. */
-static void
-raise_simultaneous_notes (QuoPictureStep *self, guint32 first)
-{
-  for (guint32 i = first; i < self->end; i++)
-    {
-      QuoEvent note, other;
-
-      if (quo_trace_kind (self->trace, i) != QUO_EVENT_NOTE
-          || quo_relevance_level (self->levels, i) != QUO_LEVEL_SUBJECT)
-        continue;
-      quo_trace_read (self->trace, i, &note);
-      for (guint32 k = i + 1; k < self->end && quo_trace_time (self->trace, k) == note.time; k++)
-        {
-          if (quo_trace_kind (self->trace, k) != QUO_EVENT_NOTE
-              || quo_trace_node (self->trace, k) != note.node)
-            continue;
-          quo_trace_read (self->trace, k, &other);
-          if (other.what != note.what)
-            continue;
-          quo_relevance_raise (self->levels, k, QUO_LEVEL_SUBJECT);
-          break;
-        }
-    }
-}
-
 /**
  * quo_picture_step_new:
  * @diagram: must outlive the result
@@ -300,14 +234,14 @@ quo_picture_step_new (QuoDiagram *diagram, const QuoPicture *picture, QuoTime ti
     .run = run,
     .trace = trace,
     .levels = quo_relevance_new_for_step (run, (guint) nth),
-    .looked_at
-    = list_looked_at (trace, quo_scenario_story (quo_run_scenario (run), (guint) nth), &narration),
+    .looked_at = quo_subject_looked_at (
+      run, &narration, quo_scenario_story (quo_run_scenario (run), (guint) nth)->question.kind),
     .is_folded = picture->is_folded,
     .end = quo_trace_find (trace, time),
   };
   if (picture->model > 0)
     raise_violation (self, picture, narration.first);
-  raise_simultaneous_notes (self, narration.first);
+  quo_subject_raise_notes (trace, self->levels, narration.first, self->end);
   find_periods (self, (guint) nth, &narration);
   return self;
 }

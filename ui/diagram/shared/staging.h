@@ -18,6 +18,9 @@
 
 G_BEGIN_DECLS
 
+/* A set of parts that is empty on purpose: cards show only their names. */
+#define QUO_STAGING_NO_PARTS (1u << 31)
+
 typedef struct _QuoStaging QuoStaging;
 
 struct _QuoStaging

@@ -1,0 +1,55 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "diagram/lesson/beats.h"
+#include "diagram/shared/chip.h"
+#include "diagram/shared/writers.h"
+#include "run/cards.h"
+#include "run/narration.h"
+#include "run/problems.h"
+
+G_BEGIN_DECLS
+
+/* The margin at the sides of a pane of its natural width, px. */
+#define QUO_LESSON_MARGIN 40.0
+
+typedef struct _QuoLessonStrip QuoLessonStrip;
+
+struct _QuoLessonBeats
+{
+  QuoRun *run;
+  QuoTrace *trace;
+  QuoScenario *lesson; /* has the steps; for an outcome, it is not the run's scenario */
+  QuoMetrics *metrics;
+  QuoWriters *writers;
+  QuoCards *cards;
+  QuoProblems *problems; /* NULL until a beat is prepared */
+  QuoLessonOutcome *outcome;
+  GHashTable *diagrams; /* by class */
+  GPtrArray *keys;      /* of all steps */
+  GPtrArray *beats;
+};
+
+typedef struct
+{
+  QuoLessonBeat beat;
+  QuoLessonBeats *all;
+  QuoPassage passage;
+  guint8 *is_absent;
+
+  QuoRelevance *levels; /* this and the next two are set by quo_lesson_beat_prepare() */
+  GArray *looked_at;
+  guint32 subject; /* its first event, or the first after the beat */
+  GArray *pace;
+  QuoLessonStrip *strip;
+} QuoBeatState;
+
+QuoBeatState *quo_lesson_beat_prepare (QuoLessonBeat *beat);
+QuoChip quo_lesson_value_chip (QuoBeatState *self, const char *key, const char *value);
+
+double quo_lesson_strip_height (QuoLessonBeats *all, gboolean is_compact);
+void quo_lesson_strip_draw (QuoBeatState *beat, QuoScene *scene, QuoBox box, QuoTime time);
+void quo_lesson_strip_describe (QuoBeatState *beat, GString *out);
+void quo_lesson_strip_free (QuoLessonStrip *self);
+
+G_END_DECLS

@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/*
+ * A narrated run as the beats that a player shows one after another. A beat has one sentence. It
+ * plays an interval of the run in one view, and then holds.
+ *
+ * A beat computes its levels, pace and layout on first use, and keeps them. One thread at a time
+ * uses a QuoLessonBeats and its beats.
+ */
+
+#include "diagram/diagram.h"
+#include "diagram/shared/staging.h"
+#include "run/lesson-outcome.h"
+
+G_BEGIN_DECLS
+
+typedef struct _QuoLessonBeats QuoLessonBeats;
+
+typedef enum
+{
+  QUO_LESSON_BEAT_STEP,   /* a narration step, up to its question if it has one */
+  QUO_LESSON_BEAT_ANSWER, /* what happens after that question */
+  QUO_LESSON_BEAT_OUTCOME /* the deciding moment of one setting of the controls */
+} QuoLessonBeatKind;
+
+/* It belongs to its QuoLessonBeats, and is read-only. */
+typedef struct
+{
+  QuoLessonBeatKind kind;
+  guint step;
+  const QuoDiagramClass *view;
+  QuoStaging staging; /* with the interval */
+  QuoRichText *text;
+} QuoLessonBeat;
+
+QuoLessonBeats *
+quo_lesson_beats_new (QuoRun *run, QuoMetrics *metrics, const QuoTime *times, guint n_times);
+QuoLessonBeats *quo_lesson_beats_new_for_outcome (QuoLessonBeats *lesson,
+                                                  guint step,
+                                                  QuoRun *run,
+                                                  QuoLessonOutcome *outcome);
+void quo_lesson_beats_free (QuoLessonBeats *self);
+QuoRun *quo_lesson_beats_run (QuoLessonBeats *self);
+guint quo_lesson_beats_count (QuoLessonBeats *self);
+QuoLessonBeat *quo_lesson_beats_nth (QuoLessonBeats *self, guint nth);
+QuoLessonBeat *quo_lesson_beats_find (QuoLessonBeats *self, guint step, QuoLessonBeatKind kind);
+
+double quo_lesson_beat_duration (QuoLessonBeat *self);
+QuoTime quo_lesson_beat_time_at (QuoLessonBeat *self, double seconds);
+double quo_lesson_reading_time (const char *text);
+
+double quo_lesson_scale (double width, double height);
+QuoDiagram *quo_lesson_beat_diagram (QuoLessonBeat *self);
+QuoView quo_lesson_beat_view (QuoLessonBeat *self, QuoTime time, double width, double height);
+void quo_lesson_beat_draw (QuoLessonBeat *self, const QuoView *view, QuoScene *scene);
+char *quo_lesson_beat_describe (QuoLessonBeat *self);
+
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoLessonBeats, quo_lesson_beats_free)
+
+G_END_DECLS
