@@ -30,6 +30,7 @@ typedef struct
   gboolean is_to_scale;
   gboolean is_all;
   gboolean is_paged;
+  gboolean is_in_steps;
   char   **selected;
   char    *model;
   char    *only;
@@ -314,6 +315,36 @@ parse_figure (QuoRun        *run,
          && parse_parts (options, figure);
 }
 
+/* The steps choose their own views, times and parts. */
+static gboolean
+check_steps (const Options   *options,
+             QuoExportFormat  format)
+{
+  const struct { gboolean is_given; const char *name; } others[] = {
+    { options->view != NULL, "--view" }, { options->figure != NULL, "--figure" },
+    { options->at != NULL, "--at" }, { options->from != NULL, "--from" },
+    { options->to != NULL, "--to" }, { options->hide != NULL, "--hide" },
+    { options->caption != NULL, "--caption" }, { options->text_size != NULL, "--text-size" },
+    { options->selected != NULL, "--select" }, { options->model != NULL, "--model" },
+    { options->only != NULL, "--only" }, { options->is_all, "--all" },
+    { options->is_to_scale, "--to-scale" }, { options->is_paged, "--pages" },
+    { options->is_animated, "--animate" }, { options->is_in_frames, "--frames" },
+    { options->is_transparent, "--transparent" },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (others); i++)
+    if (others[i].is_given)
+      {
+        quo_cli_usage (_("--steps cannot be combined with %s"), others[i].name);
+        return FALSE;
+      }
+  if (format == QUO_EXPORT_PNG && !is_page (options))
+    return TRUE;
+  quo_cli_usage ("%s", _("--steps writes PNG files"));
+
+  return FALSE;
+}
+
 /* Refuses bad options before the input is simulated. */
 static gboolean
 parse_options (Options          *options,
@@ -336,6 +367,7 @@ parse_options (Options          *options,
   return parse_figure (NULL, options, &figure)
          && (is_page (options)
              || quo_cli_picture_format (options->format, options->output, &export->format))
+         && (!options->is_in_steps || check_steps (options, export->format))
          && parse_animation (options, export->format);
 }
 
@@ -537,6 +569,7 @@ draw (QuoExportRequest *request,
   request->picture.only = only;
   request->source = source;
   request->is_paged = options->is_paged;
+  request->is_in_steps = options->is_in_steps;
   request->animation = options->animation;
   request->path = options->output;
   if (options->animation.kind != QUO_ANIMATION_NONE)
@@ -588,6 +621,8 @@ read_arguments (Options   *options,
       "WxH|slide|a4|a4-landscape" },
     { "pages", 0, 0, G_OPTION_ARG_NONE, &options->is_paged,
       N_("Split the diagram into pages of the size given by --size"), NULL },
+    { "steps", 0, 0, G_OPTION_ARG_NONE, &options->is_in_steps,
+      N_("Write a numbered PNG slide for each narration step and each answer"), NULL },
     { "animate", 0, 0, G_OPTION_ARG_NONE, &options->is_animated,
       N_("Write an animated SVG (HTML output is always animated)"), NULL },
     { "frames", 0, 0, G_OPTION_ARG_NONE, &options->is_in_frames,

@@ -48,6 +48,30 @@ def default_figure_is_a_slide(source):
     assert picture.smallest > 13.99, picture.smallest
 
 
+def steps_are_numbered_slides():
+    story = [{'at': '50ms', 'text': 'Who wins?',
+              'ask': {'choices': ['A', 'B'], 'answer': 'A', 'until': '90ms', 'because': 'So.'}},
+             {'at': '100ms', 'text': 'Done.', 'show': 'sequence'}]
+    Path('s.quorate.json').write_text(json.dumps(
+        {'quorate': 1, 'protocol': 'raft', 'until': '1s', 'nodes': [{'id': 'A'}, {'id': 'B'}],
+         'story': story}), encoding='utf-8')
+    seen = set()
+    for words, size in (((), (1600, 900)), (('--theme=dark',), (1600, 900)),
+                        (('--size=800x450',), (800, 450))):
+        names = cli('export', 's.quorate.json', '--steps', '-o', 's.png', *words).out.split()
+        tap.same(names, ['s-1.png', 's-2.png', 's-3.png'])
+        for name in names:
+            seen.add(Path(name).read_bytes())
+            tap.same(struct.unpack('>II', Path(name).read_bytes()[16:24]), size)
+    tap.same(len(seen), 9)
+    for words, status, reason in ((('s.quorate.json', '--at=1ms'), 2, 'combined with --at'),
+                                  (('s.quorate.json', '--format=svg'), 2, 'PNG'),
+                                  (('s.quorate.json', '--seed=99'), 1, 'different seed'),
+                                  (('stale-read.edn',), 1, 'with narration')):
+        contains(cli('export', *words, '--steps', '-o', 'no.png', status=status).err, reason)
+    assert not list(Path().glob('no*.png'))
+
+
 def text_follows_the_page_and_the_option():
     assert abs(Picture('two-phase-commit', '--size=1920x1080').smallest - 21) < 0.1
     assert abs(Picture('two-phase-commit', '--text-size=17').smallest - 17) < 0.1
@@ -307,7 +331,7 @@ def options_override_a_stored_figure():
 
 
 def bad_option_is_refused(words, message):
-    contains(cli('export', *words.split(), '-o', 'no.png', status=2).err, message)
+    contains(cli('export', *words.split(), '-o', 'no.png', status=status).err, message)
     assert not Path('no.png').exists()
 
 
@@ -447,6 +471,7 @@ sys.exit(run_claims('/app/figure-options', [
      'add-learner server C'),
     (command_has_a_label, 'raft', {'do': 'skew', 'drift': -0.5}, 'clock drifts by -50 %',
      'drifts by -500000 ppm'),
+    steps_are_numbered_slides,
     labels_tell_identities_apart, stored_default_is_for_the_plain_export,
     (passing_history_shows_successes, 0), (passing_history_shows_successes, 3),
 ]))

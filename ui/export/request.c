@@ -2,6 +2,7 @@
 
 #include "export/request.h"
 
+#include "diagram/lesson/slide.h"
 #include "diagram/shared/moment.h"
 #include "export/defaults-private.h"
 #include "export/export-private.h"
@@ -138,14 +139,11 @@ write_scenes (const QuoExportRequest *self,
   return result->bytes != NULL || result->paths != NULL;
 }
 
-/* Collects what the pages leave out, and gives them their background. */
+/* Collects what the pages leave out. */
 static void
-finish_pages (const QuoExportRequest *self, GPtrArray *scenes, QuoExportResult *result)
+list_omissions (GPtrArray *scenes, gboolean is_complete, QuoExportResult *result)
 {
-  const QuoPicture *picture = &self->picture;
   g_autoptr (GStrvBuilder) all = g_strv_builder_new ();
-  gboolean is_complete = picture->width > 0 && scenes->len == 1 && picture->is_whole
-                         && picture->from <= 0 && picture->to <= 0 && !result->is_overview;
   guint n_faulty = 0;
 
   for (guint i = 0; i < scenes->len; i++)
@@ -154,7 +152,6 @@ finish_pages (const QuoExportRequest *self, GPtrArray *scenes, QuoExportResult *
 
       /* A view that has reported an omission may well have drawn more than fits. */
       quo_scene_check_texts (scene, is_complete && quo_scene_get_omissions (scene)[0] == NULL);
-      quo_picture_set_background (picture, scene);
 
       const char *const *texts = quo_scene_get_omissions (scene);
 
@@ -175,6 +172,17 @@ finish_pages (const QuoExportRequest *self, GPtrArray *scenes, QuoExportResult *
     }
   g_strfreev (result->omissions);
   result->omissions = g_strv_builder_end (all);
+}
+
+static void
+finish_pages (const QuoPicture *picture, GPtrArray *scenes, QuoExportResult *result)
+{
+  list_omissions (scenes,
+                  picture->width > 0 && scenes->len == 1 && picture->is_whole && picture->from <= 0
+                    && picture->to <= 0 && !result->is_overview,
+                  result);
+  for (guint i = 0; i < scenes->len; i++)
+    quo_picture_set_background (picture, scenes->pdata[i]);
 }
 
 static gboolean
@@ -211,8 +219,40 @@ draw_and_write (const QuoExportRequest *self, QuoExportResult *result, GError **
   result->is_overview = quo_picture_is_overview (scenes->pdata[0]);
   if (self->picture.text_size <= 0)
     result->scale = quo_scene_get_scale (scenes->pdata[0]);
-  finish_pages (self, scenes, result);
+  finish_pages (&self->picture, scenes, result);
   return write_scenes (self, scenes, result, error);
+}
+
+/* Narration that was written for another run may be false, so it makes no slides. */
+static gboolean
+write_slides (const QuoExportRequest *self, QuoExportResult *result, GError **error)
+{
+  QuoScenario *scenario = quo_run_scenario (self->run);
+  g_autoptr (QuoScenario) narrated = quo_record_told (scenario);
+  QuoExportRequest page = *self;
+
+  if (scenario == NULL || quo_scenario_n_story (scenario) == 0 || narrated != NULL)
+    {
+      g_set_error_literal (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_DRAW,
+                           narrated != NULL
+                             ? _ ("The narration was written for a different seed or different "
+                                  "settings, so its steps cannot be exported")
+                             : _ ("Only a scenario with narration has steps to export"));
+      return FALSE;
+    }
+  if (page.picture.width <= 0 || page.picture.height <= 0)
+    quo_export_set_page (&page.picture, "slide");
+
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (QuoLessonBeats) beats = quo_lesson_beats_new (self->run, metrics, NULL, 0);
+  g_autoptr (GPtrArray) slides = quo_lesson_slides_new (
+    beats, page.picture.title, page.picture.width, page.picture.height, error);
+
+  if (slides == NULL)
+    return FALSE;
+  result->view = quo_lesson_beats_nth (beats, 0)->view;
+  list_omissions (slides, FALSE, result);
+  return write_scenes (&page, slides, result, error);
 }
 
 /* Pages and frames are numbered even if this export happens to need only one file. */
@@ -220,7 +260,7 @@ static gboolean
 is_numbered (const QuoExportRequest *self, char **paths)
 {
   return paths != NULL
-         && (paths[1] != NULL || self->animation.kind == QUO_ANIMATION_FRAMES
+         && (paths[1] != NULL || self->is_in_steps || self->animation.kind == QUO_ANIMATION_FRAMES
              || (self->is_paged && self->options.format != QUO_EXPORT_PDF));
 }
 
@@ -271,7 +311,8 @@ quo_export (const QuoExportRequest *request, GError **error)
 
   QuoExportRequest self = *request;
 
-  quo_export_take_stored_default (&self);
+  if (!self.is_in_steps)
+    quo_export_take_stored_default (&self);
 
   QuoScenario *scenario = quo_run_scenario (self.run);
   g_autoptr (QuoExportResult) result = g_new0 (QuoExportResult, 1);
@@ -292,9 +333,10 @@ quo_export (const QuoExportRequest *request, GError **error)
       if (only == NULL)
         return NULL;
     }
-  if (drawn == NULL && !check_ahead (&self, error))
+  if (drawn == NULL && !self.is_in_steps && !check_ahead (&self, error))
     return NULL;
-  quo_export_fill_in (&self, texts);
+  if (!self.is_in_steps)
+    quo_export_fill_in (&self, texts);
   self.options.info = (QuoPictureInfo){
     .title = self.picture.title,
     .caption
@@ -308,8 +350,9 @@ quo_export (const QuoExportRequest *request, GError **error)
   result->omissions = g_new0 (char *, 1);
   if (drawn != NULL)
     quo_picture_set_background (&self.picture, self.scene);
-  if (drawn != NULL ? !write_scenes (&self, drawn, result, error)
-                    : !draw_and_write (&self, result, error))
+  if (drawn != NULL      ? !write_scenes (&self, drawn, result, error)
+      : self.is_in_steps ? !write_slides (&self, result, error)
+                         : !draw_and_write (&self, result, error))
     return NULL;
   if (is_numbered (&self, result->paths))
     result->warning = quo_export_describe_leftovers (self.path, result->paths);

@@ -17,6 +17,7 @@ typedef struct
   const char *filter;     /* the words of picture.only, if that is NULL; or NULL */
   QuoScene *scene;        /* drawn already at picture.time, and only to be written; or NULL */
   gboolean is_paged;
+  gboolean is_in_steps; /* a slide for each beat of the narration */
   QuoAnimation animation;
   QuoExportOptions options; /* the request fills in their info */
   const char *path;         /* NULL: into memory, where an animation is its poster */

@@ -8,6 +8,7 @@ diagram_fixture_lib = static_library (
 foreach name : [
   'accuracy',
   'axis',
+  'beats',
   'callouts',
   'canvas',
   'cluster-parts',

@@ -150,24 +150,49 @@ find_previous (const QuoTime *times, guint n, QuoTime time)
   return previous;
 }
 
-/* Without a focus of its own, an answer's subject is chosen by rule: the step's focus is about the
- * time before the question. */
-static QuoTime
-add_answer (QuoLessonBeats *self, guint step, QuoTime at)
+/* Whether the focus of @passage has a message that is sent or delivered after @time. */
+static gboolean
+continues_after (QuoRun *run, const QuoPassage *passage, QuoTime time)
 {
+  QuoTrace *trace = quo_run_trace (run);
+  guint32 end = quo_trace_find (trace, passage->to);
+
+  if (passage->focus == NULL)
+    return FALSE;
+
+  g_autoptr (QuoRelevance) levels = quo_relevance_new_for_passage (run, passage);
+
+  for (guint32 i = quo_trace_find (trace, time); i < end; i++)
+    if ((quo_trace_kind (trace, i) == QUO_EVENT_SEND || quo_trace_kind (trace, i) == QUO_EVENT_DELIVER)
+        && quo_relevance_level (levels, i) == QUO_LEVEL_SUBJECT)
+      return TRUE;
+  return FALSE;
+}
+
+/* An answer without a focus keeps that of its question, if that goes on. Returns its end. */
+static QuoTime
+add_answer (QuoLessonBeats *self, const QuoBeatState *question)
+{
+  guint step = question->beat.step;
   const QuoStoryStep *told = quo_scenario_story (self->lesson, step);
-  QuoTime until = MIN (at + MAX (told->question.until - told->at, 0), quo_run_end (self->run));
-  QuoBeatState *state = add_beat (self, QUO_LESSON_BEAT_ANSWER, step, at, MAX (until, at));
+  QuoTime at = question->passage.to;
+  QuoTime until = MAX (MIN (at + told->question.until - told->at, quo_run_end (self->run)), at);
+  QuoBeatState *state = add_beat (self, QUO_LESSON_BEAT_ANSWER, step, at, until);
+  QuoPassage *passage = &state->passage;
+  GPtrArray *own = quo_scenario_answer_focus (self->lesson, step, self->trace);
 
   state->beat.text = quo_rich_text_new_for_because (self->lesson, step);
-  state->passage = (QuoPassage){
-    .from = until > at ? at : ((QuoBeatState *) self->beats->pdata[self->beats->len - 2])->passage.from,
-    .to = state->beat.staging.to,
-    .text = quo_scenario_untranslated_step (self->lesson, step),
-    .look_at = quo_scenario_lesson_step (self->lesson, step)->answer_look_at,
-    .focus = quo_scenario_answer_focus (self->lesson, step, self->trace),
-  };
-  return state->beat.staging.to;
+  *passage = question->passage;
+  passage->to = until;
+  passage->look_at = quo_scenario_lesson_step (self->lesson, step)->answer_look_at;
+  if (own == NULL && (until == at || continues_after (self->run, passage, at)))
+    passage->focus = passage->focus != NULL ? g_ptr_array_ref (passage->focus) : NULL;
+  else
+    {
+      passage->focus = own;
+      passage->from = until > at ? at : passage->from;
+    }
+  return until;
 }
 
 /**
@@ -209,7 +234,7 @@ quo_lesson_beats_new (QuoRun *run, QuoMetrics *metrics, const QuoTime *times, gu
       quo_passage_init (&state->passage, run, i);
       state->passage.from = has_own_start ? from - 1 : find_previous (at, n, at[i]);
       state->passage.to = at[i];
-      end = is_question ? add_answer (self, i, at[i]) : at[i];
+      end = is_question ? add_answer (self, state) : at[i];
       told_end = is_question ? MAX (told->question.until, told->at) : told->at;
     }
   share_staging (self, QUO_TIME_NEVER, 0);
@@ -295,6 +320,28 @@ quo_lesson_beats_find (QuoLessonBeats *self, guint step, QuoLessonBeatKind kind)
   return NULL;
 }
 
+/* A periodic message becomes context by what happens to it. While it is in flight, that would
+ * give the future away. */
+static void
+hide_fates (QuoBeatState *self, guint32 end)
+{
+  QuoTrace *trace = self->all->trace;
+  g_autoptr (QuoRelevance) known = self->levels;
+
+  self->levels = quo_relevance_new_for_events (self->all->run);
+  for (guint32 i = 0; i < end; i++)
+    {
+      QuoEventKind kind = quo_trace_kind (trace, i);
+      QuoLevel level = quo_relevance_level (known, i);
+
+      if (level == QUO_LEVEL_SUBJECT
+          || (level == QUO_LEVEL_CONTEXT
+              && (kind != QUO_EVENT_SEND || quo_trace_peer (trace, i) < end
+                  || !quo_relevance_is_periodic (known, i))))
+        quo_relevance_raise (self->levels, i, level);
+    }
+}
+
 QuoBeatState *
 quo_lesson_beat_prepare (QuoLessonBeat *beat)
 {
@@ -309,6 +356,7 @@ quo_lesson_beat_prepare (QuoLessonBeat *beat)
   quo_narration_init_for_passage (&narration, all->run, &self->passage);
   self->levels = all->outcome != NULL ? quo_relevance_ref (all->outcome->relevance)
                                       : quo_relevance_new_for_passage (all->run, &self->passage);
+  hide_fates (self, narration.end);
   quo_subject_raise_notes (all->trace, self->levels, narration.first, narration.end);
   self->subject = quo_subject_find (all->trace, self->levels, 0, narration.end, QUO_LEVEL_SUBJECT);
   self->looked_at = quo_subject_looked_at (

@@ -192,8 +192,12 @@ put_run (const Paragraph *self, Run run, double x, double middle)
   for (guint i = run.from; i < run.to; i++)
     g_string_append_unichar (words, character_at (self, i));
   if (!isnan (x) && character_at (self, run.from) != ' ')
-    quo_scene_add_text (self->scene, &pen, x, quo_chip_baseline (self->size, middle), words->str);
-  return quo_metrics_get_kerned_width (metrics, pen.font, self->size, words->str);
+    {
+      quo_scene_add_text (self->scene, &pen, x, quo_chip_baseline (self->size, middle), words->str);
+      /* With a mark, the text is measured as it is shaped, so kerning leaves no gap behind it. */
+      g_string_append (words, "\u200b");
+    }
+  return quo_metrics_get_width (metrics, pen.font, self->size, words->str);
 }
 
 static guint

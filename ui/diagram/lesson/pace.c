@@ -9,6 +9,7 @@
 
 #include "diagram/lesson/beats-private.h"
 #include "diagram/lesson/subject.h"
+#include "diagram/shared/lookup.h"
 
 #include <math.h>
 
@@ -16,8 +17,8 @@
 #define HOP      0.7
 #define HOP_MIN  0.35 /* for the part of a hop that is in the beat */
 #define CHANGE   0.45 /* before a change that no message brings */
-#define GRADUAL  1.0  /* for a clock, a timer or a transition */
-#define CURVE    2.5
+#define GRADUAL  1.0  /* for a clock or a timer */
+#define CURVE    4.0
 #define SWEEP    0.2 /* for idle time on a time axis */
 #define BEAT_MAX 6.0
 
@@ -28,6 +29,8 @@
 
 /* Among more nodes, a spread is followed as a whole. */
 #define HOPS_NODES_MAX 16
+
+#define FLIGHTS_MAX 256
 
 typedef struct
 {
@@ -67,10 +70,12 @@ claim_spread (const QuoBeatState *self, const QuoPalette *palette, GArray *claim
   guint n = 0;
 
   for (guint32 i = quo_trace_find (trace, staging->from); i < end; i++)
-    if (quo_trace_kind (trace, i) == QUO_EVENT_DELIVER
-        && quo_subject_changes_field (trace, i, palette->knows))
+    if (quo_subject_changes_field (trace, i, palette->knows)
+        && quo_trace_kind (trace, quo_trace_step (trace, i)) == QUO_EVENT_DELIVER)
       {
-        from = MIN (from, quo_trace_time (trace, quo_trace_cause (trace, i)));
+        guint32 send = quo_trace_cause (trace, quo_trace_step (trace, i));
+
+        from = MIN (from, quo_trace_time (trace, send));
         to = quo_trace_time (trace, i);
         n++;
       }
@@ -118,26 +123,19 @@ is_change (const QuoBeatState *self, const QuoPalette *palette, guint32 event)
   return kind != QUO_EVENT_SEND && kind != QUO_EVENT_INVOKE;
 }
 
-/* A change is preceded by a pause, unless something moves up to it. In the States view, the token
- * moves during that pause. */
+/* A change is preceded by a pause, unless something moves up to it. */
 static void
 claim_changes (const QuoBeatState *self, const QuoPalette *palette, GArray *claims)
 {
   QuoTrace *trace = self->all->trace;
   guint32 end = quo_trace_find (trace, self->beat.staging.to);
-  QuoTime last = self->beat.staging.from, last_role = last;
+  QuoTime last = self->beat.staging.from;
   guint n_hops = claims->len;
 
   for (guint32 i = quo_trace_find (trace, last); i < end; i++)
     {
       QuoTime time = quo_trace_time (trace, i);
 
-      if (is_view (self, "states") && quo_trace_kind (trace, i) != QUO_EVENT_START
-          && quo_subject_changes_field (trace, i, palette->role))
-        {
-          claim (claims, last_role, time, GRADUAL);
-          last_role = time;
-        }
       if (time == last || !is_change (self, palette, i))
         continue;
       for (guint k = 0; k < n_hops; k++)
@@ -146,6 +144,32 @@ claim_changes (const QuoBeatState *self, const QuoPalette *palette, GArray *clai
       claim (claims, last, time, CHANGE);
       last = time;
     }
+}
+
+/* In the States view, a token travels for one typical flight before and after a transition. */
+static void
+claim_transitions (const QuoBeatState *self, const QuoPalette *palette, GArray *claims)
+{
+  QuoTrace *trace = self->all->trace;
+  const QuoStaging *staging = &self->beat.staging;
+  g_autoptr (GArray) flights = g_array_new (FALSE, FALSE, sizeof (QuoTime));
+  guint32 end = quo_trace_find (trace, staging->to);
+
+  for (guint32 i = 0; i < quo_trace_length (trace) && flights->len < FLIGHTS_MAX; i++)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_DELIVER)
+      {
+        QuoTime flight = quo_trace_time (trace, i) - quo_trace_time (trace, quo_trace_cause (trace, i));
+
+        g_array_append_val (flights, flight);
+      }
+
+  QuoTime flight = flights->len > 0 ? quo_median_time (flights) : 0;
+
+  for (guint32 i = quo_trace_find (trace, staging->from); i < end; i++)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_CRASH
+        || quo_subject_changes_field (trace, i, palette->role))
+      claim (claims, MAX (quo_trace_time (trace, i) - flight, staging->from),
+             MIN (quo_trace_time (trace, i) + flight, staging->to), 2 * HOP);
 }
 
 static GArray *
@@ -163,6 +187,8 @@ find_claims (const QuoBeatState *self)
   if (claims->len == 0)
     {
       claim_hops (self, claims);
+      if (is_view (self, "states"))
+        claim_transitions (self, &palette, claims);
       claim_changes (self, &palette, claims);
     }
   if (is_view (self, "monitor"))

@@ -160,7 +160,7 @@ draw_frame (const Slides *self, QuoScene *scene, QuoLessonBeat *beat, double foo
   for (guint i = 0; i < n; i++)
     quo_scene_add_rectangle (
       scene,
-      QUO_PEN (.style = i <= beat->step ? QUO_STYLE_ACCENT : QUO_STYLE_LINK, .paint = QUO_PAINT_FILL),
+      QUO_PEN (.style = i <= beat->step ? QUO_STYLE_ACCENT : QUO_STYLE_LINK, .paint = QUO_PAINT_FILL, .opacity = i <= beat->step ? 1 : 0.35F),
       self->margin + i * pitch, foot + 12, pitch - gap, 5, 2.5);
 }
 

@@ -488,7 +488,7 @@ draw_gap (const QuoLessonStrip *self, QuoScene *scene)
 
   if (to - from < width + SPACE)
     return;
-  quo_scene_add_rectangle (scene, QUO_PEN (.style = QUO_STYLE_BACKGROUND, .paint = QUO_PAINT_WASH),
+  quo_scene_add_rectangle (scene, QUO_PEN (.style = QUO_STYLE_HEAD, .paint = QUO_PAINT_WASH),
                            from, MIN (one, other) - self->sizes->bar / 2, to - from,
                            fabs (one - other) + self->sizes->bar, 0);
   quo_chip_draw (&label, scene, x, y);

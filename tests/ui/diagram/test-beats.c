@@ -1,0 +1,366 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The beats of a lesson: their intervals, pace, strip, captions and slides. */
+
+#include "apart.h"
+#include "fixture.h"
+
+#include "common/sample.h"
+#include "diagram/lesson/caption.h"
+#include "diagram/lesson/slide.h"
+#include "scenario/lesson.h"
+#include "scene/finish.h"
+
+#include <math.h>
+#include <string.h>
+
+#define MS    QUO_MILLISECOND
+#define FRAME 0.01
+
+/* @future is the part of the script after the question. */
+static QuoLessonBeats *
+picnic_with (const char *future, const QuoTime *times, guint n_times)
+{
+  g_autofree char *json = g_strdup_printf (
+    "{'quorate': 1, 'until': '2500ms', 'protocol': 'primary-backup',"
+    "'options': {'replication': 'asynchronous', 'reads': 'local', 'fail-over': 'manual'},"
+    "'nodes': [{'id': 'East'}, {'id': 'West'}],"
+    "'network': {'latency': '700ms', 'client-latency': '60ms'},"
+    "'initial': {'@all': {'log': [{'key': 'picnic', 'value': 'Saturday'}]}},"
+    "'clients': [{'id': 'Alice', 'at': 'East'}, {'id': 'Bob', 'at': 'West'}],"
+    "'script': [{'at': '1s', 'do': 'write', 'client': 'Alice', 'key': 'picnic', 'value': 'Sunday'},"
+    " {'at': '1300ms', 'do': 'read', 'client': 'Bob', 'key': 'picnic'}%s],"
+    "'lesson': {'question': 'One or two?', 'parts': ['value'], 'strip': true},"
+    "'story': [{'at': '900ms', 'from': '900ms', 'text': 'Two servers.', 'focus': []},"
+    " {'at': '1120ms', 'text': '[Alice] writes.', 'focus': ['kind:write']},"
+    " {'at': '1300ms', 'text': 'Which day?', 'focus': ['kind:read'], 'ask': {'choices': ['Old',"
+    "  'New'], 'answer': 'Old', 'until': '1420ms', 'because': 'No copy.', 'focus': ['kind:read']}},"
+    " {'at': '1420ms', 'text': 'A !!stale read!!.', 'focus': ['kind:read']}]}",
+    future);
+  g_autoptr (QuoRun) run = fixture_run (g_strdelimit (json, "'", '"'));
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+
+  return quo_lesson_beats_new (run, metrics, times, n_times);
+}
+
+static QuoScene *
+draw (QuoLessonBeat *beat, QuoTime time, double width, double height)
+{
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  QuoScene *scene = quo_scene_new (metrics);
+  QuoView view = quo_lesson_beat_view (beat, time, width, height);
+
+  quo_lesson_beat_draw (beat, &view, scene);
+  return scene;
+}
+
+static char *
+draw_text (QuoLessonBeat *beat, QuoTime time)
+{
+  g_autoptr (QuoScene) scene = draw (beat, time, 1366, 500);
+
+  return quo_scene_to_text (scene);
+}
+
+static void
+assert_intervals (QuoLessonBeats *beats, const int (*ms)[2], guint n)
+{
+  g_assert_cmpuint (quo_lesson_beats_count (beats), ==, n);
+  for (guint i = 0; i < n; i++)
+    {
+      g_assert_cmpint (quo_lesson_beats_nth (beats, i)->staging.from, ==, ms[i][0] * MS);
+      g_assert_cmpint (quo_lesson_beats_nth (beats, i)->staging.to, ==, ms[i][1] * MS);
+    }
+}
+
+static void
+beats_follow_each_other (void)
+{
+  static const int own[][2]
+    = { { 900, 900 }, { 900, 1120 }, { 1120, 1300 }, { 1300, 1420 }, { 1420, 1420 } };
+  static const int moved[][2] = { { 950, 950 }, { 950, 1200 }, { 1200, 1350 }, { 1350, 1470 } };
+  g_autoptr (QuoLessonBeats) beats = picnic_with ("", NULL, 0);
+  g_autoptr (QuoLessonBeats) later
+    = picnic_with ("", (const QuoTime[]){ 950 * MS, 1200 * MS, 1350 * MS }, 3);
+
+  assert_intervals (beats, own, G_N_ELEMENTS (own));
+  assert_intervals (later, moved, G_N_ELEMENTS (moved));
+  g_assert_cmpstr (quo_lesson_beats_find (beats, 2, QUO_LESSON_BEAT_ANSWER)->text->text, ==,
+                   "No copy.");
+  g_assert_null (quo_lesson_beats_find (beats, 1, QUO_LESSON_BEAT_ANSWER));
+  /* A request and its response take two hops, and a step without motion takes no time. */
+  g_assert_cmpfloat_with_epsilon (quo_lesson_beat_duration (quo_lesson_beats_nth (beats, 3)), 1.4,
+                                  0.01);
+  g_assert_cmpfloat (quo_lesson_beat_duration (quo_lesson_beats_nth (beats, 0)), ==, 0);
+  g_assert_cmpfloat (quo_lesson_beat_duration (quo_lesson_beats_nth (beats, 4)), ==, 0);
+}
+
+static void
+strip_compares_operations (void)
+{
+  g_autoptr (QuoLessonBeats) beats = picnic_with ("", NULL, 0);
+  QuoLessonBeat *answer = quo_lesson_beats_nth (beats, 3);
+  g_autofree char *before = draw_text (answer, 1419 * MS);
+  g_autofree char *spoken = quo_lesson_beat_describe (quo_lesson_beats_nth (beats, 4));
+
+  g_assert_nonnull (strstr (spoken, "Alice: write Sunday\n180 ms later\nBob: read Saturday (Stale"));
+  g_assert_nonnull (strstr (before, "180 ms later"));
+  g_assert_null (strstr (before, "tale"));
+  g_assert_null (strstr (before, "cross"));
+  for (guint is_small = 0; is_small < 2; is_small++)
+    {
+      g_autoptr (QuoScene) scene
+        = draw (answer, 1420 * MS, is_small ? 1024 : 1366, is_small ? 330 : 500);
+      g_autofree char *after = quo_scene_to_text (scene);
+      QuoBox verb = fixture_find_text (scene, "write");
+      QuoTrace *trace = quo_run_trace (quo_lesson_beats_run (beats));
+      guint64 id = 0;
+
+      g_assert_nonnull (strstr (after, "cross"));
+      g_assert_cmpfloat (quo_scene_get_height (scene), ==, is_small ? 330 : 500);
+      g_assert_true (quo_scene_hit (scene, verb.x + 2, verb.y + verb.height / 2, 0, &id));
+      g_assert_cmpint (quo_trace_time (trace, (guint32) quo_thing_index (id)), ==, 1000 * MS);
+    }
+}
+
+static void
+future_is_not_drawn (void)
+{
+  g_autoptr (QuoLessonBeats) one = picnic_with ("", NULL, 0);
+  g_autoptr (QuoLessonBeats) other
+    = picnic_with (", {'at': '1310ms', 'do': 'crash', 'node': 'West'},"
+                   "{'at': '1600ms', 'do': 'restart', 'node': 'West'},"
+                   "{'at': '1400ms', 'do': 'read', 'client': 'Alice', 'key': 'picnic'}",
+                   NULL, 0);
+
+  for (guint i = 0; i < 4; i++)
+    {
+      g_autofree char *a = draw_text (quo_lesson_beats_nth (one, i), QUO_TIME_NEVER);
+      g_autofree char *b = draw_text (quo_lesson_beats_nth (other, i), QUO_TIME_NEVER);
+
+      if (i < 3)
+        g_assert_cmpstr (a, ==, b);
+      else
+        g_assert_cmpstr (a, !=, b);
+    }
+}
+
+static QuoScene *
+caption (QuoLessonBeats *beats, const char *marked, double width)
+{
+  g_autoptr (QuoRichText) text
+    = quo_rich_text_new (quo_run_scenario (quo_lesson_beats_run (beats)), marked);
+  QuoScene *scene = quo_lesson_caption_new (quo_lesson_beats_nth (beats, 1), text, width, 22);
+
+  g_assert_cmpfloat (quo_scene_get_width (scene), <=, width + 1);
+  fixture_count_texts_apart (scene, 2, 2);
+  return scene;
+}
+
+static void
+captions_keep_punctuation_with_chips (void)
+{
+  static const char *const texts[][2] = {
+    { "We ask [East], and then we ask [West].", "," },
+    { "我们先问[East]，然后再问[West]。没有人看到错误。", "，" },
+  };
+  g_autoptr (QuoLessonBeats) beats = picnic_with ("", NULL, 0);
+
+  for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
+    for (double width = 130; width < 330; width += 9)
+      {
+        g_autoptr (QuoScene) scene = caption (beats, texts[i][0], width);
+        g_autofree char *glob = g_strconcat (texts[i][1], "*", NULL);
+        QuoBox chip = fixture_find_text (scene, "East"), comma = fixture_find_text (scene, glob);
+
+        g_assert_cmpfloat_with_epsilon (chip.y, comma.y, 12);
+        g_assert_cmpfloat (comma.x, >, chip.x);
+        g_assert_cmpfloat (quo_scene_get_height (scene), >, 44);
+      }
+}
+
+static void
+captions_run_from_the_right (void)
+{
+  g_autoptr (QuoLessonBeats) beats = picnic_with ("", NULL, 0);
+  g_autoptr (QuoScene) scene = caption (beats, "[Alice] שואלת את [East], [West] עונה 42.", 900);
+  static const char *const order[] = { "Alice", "*שואלת*", "East", "West", "*עונה*", "42", "*." };
+
+  for (guint i = 1; i < G_N_ELEMENTS (order); i++)
+    g_assert_cmpfloat (fixture_find_text (scene, order[i]).x, <,
+                       fixture_find_text (scene, order[i - 1]).x);
+}
+
+static void
+captions_lose_nothing (void)
+{
+  g_autoptr (QuoLessonBeats) beats = picnic_with ("", NULL, 0);
+  g_autofree char *word = g_strnfill (120, 'm');
+  g_autofree char *text = g_strconcat ("<b>&amp;%s</b> ", word, " end", NULL);
+  g_autoptr (QuoScene) scene = caption (beats, text, 300);
+  g_autoptr (QuoScene) empty = caption (beats, "", 300);
+  g_autoptr (GString) drawn = g_string_new (NULL);
+  g_autoptr (GString) expected = g_string_new (text);
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    g_string_append (drawn, quo_scene_get_text (scene, i));
+  g_string_replace (drawn, " ", "", 0);
+  g_string_replace (expected, " ", "", 0);
+  g_assert_cmpstr (drawn->str, ==, expected->str);
+  g_assert_cmpuint (quo_scene_get_n_items (empty), ==, 0);
+}
+
+static void
+reading_takes_time (void)
+{
+  double english = quo_lesson_reading_time ("The copy has not arrived yet, so Bob reads the old day.");
+
+  g_assert_cmpfloat_with_epsilon (english, 5, 1);
+  g_assert_cmpfloat_with_epsilon (quo_lesson_reading_time ("副本还没有到达，所以鲍勃读到旧的日期。"),
+                                  english, 1);
+}
+
+/* Returns the time of every frame. */
+static GArray *
+play (QuoLessonBeat *beat)
+{
+  GArray *frames = g_array_new (FALSE, FALSE, sizeof (QuoTime));
+  double duration = quo_lesson_beat_duration (beat);
+  QuoTime last = beat->staging.from;
+
+  g_assert_cmpfloat (duration, <=, 6);
+  for (guint i = 0; i * FRAME < duration; i++)
+    {
+      QuoTime time = quo_lesson_beat_time_at (beat, i * FRAME);
+
+      g_assert_cmpint (time, >=, last);
+      g_assert_cmpint (time, <=, beat->staging.to);
+      g_array_append_val (frames, time);
+      last = time;
+    }
+  g_assert_cmpint (quo_lesson_beat_time_at (beat, duration), ==, beat->staging.to);
+  return frames;
+}
+
+static double
+seconds_between (GArray *frames, QuoTime from, QuoTime to)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < frames->len; i++)
+    n += g_array_index (frames, QuoTime, i) >= from && g_array_index (frames, QuoTime, i) < to;
+  return n * FRAME;
+}
+
+static void
+check_hops (QuoLessonBeat *beat, QuoTrace *trace, GArray *frames)
+{
+  QuoRelevance *levels = quo_lesson_beat_view (beat, 0, 1366, 500).focus;
+
+  for (guint32 i = 0; i < quo_trace_find (trace, beat->staging.to); i++)
+    {
+      if (quo_trace_kind (trace, i) != QUO_EVENT_SEND || quo_trace_peer (trace, i) == QUO_NO_EVENT
+          || quo_relevance_level (levels, i) != QUO_LEVEL_SUBJECT)
+        continue;
+
+      QuoTime from = quo_trace_time (trace, i), to = quo_trace_time (trace, quo_trace_peer (trace, i));
+
+      if (MAX (from, beat->staging.from) < MIN (to, beat->staging.to))
+        g_assert_cmpfloat (seconds_between (frames, from, to), >,
+                           from >= beat->staging.from && to <= beat->staging.to ? 0.65 : 0.3);
+    }
+}
+
+static void
+bundled_steps_are_paced (gconstpointer path)
+{
+  g_autoptr (QuoScenario) scenario = quo_scenario_new_from_file (path, NULL);
+  g_autoptr (QuoRun) run = scenario_run (scenario);
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (QuoLessonBeats) beats = quo_lesson_beats_new (run, metrics, NULL, 0);
+  QuoTime played = 0;
+
+  for (guint i = 0; i < quo_lesson_beats_count (beats); i++)
+    {
+      QuoLessonBeat *beat = quo_lesson_beats_nth (beats, i);
+      g_autoptr (GArray) frames = play (beat);
+
+      /* Only a step's own “from” plays a time again under another caption. */
+      if (frames->len > 0 && !quo_scenario_is_lesson (scenario))
+        g_assert_cmpint (beat->staging.from, >=, played);
+      played = beat->staging.to;
+      if (quo_lesson_beat_duration (beat) < 6 && quo_scenario_n_nodes (scenario) <= 16
+          && !g_strv_contains ((const char *[]){ "spread", "models", "ladder", NULL }, beat->view->id))
+        check_hops (beat, quo_run_trace (run), frames);
+    }
+}
+
+static void
+rounds_take_equal_time (void)
+{
+  g_autoptr (QuoScenario) shipped = scenario_shipped ("course/rumor");
+  g_autoptr (QuoScenario) scenario = quo_scenario_with_value_json (
+    shipped, "story", "[{\"at\": \"39s\", \"text\": \"It spreads.\", \"show\": \"spread\"}]", NULL);
+  g_autoptr (QuoRun) run = scenario_run (scenario);
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (QuoLessonBeats) beats = quo_lesson_beats_new (run, metrics, NULL, 0);
+  QuoLessonBeat *beat = quo_lesson_beats_nth (beats, 0);
+  QuoTime first = quo_lesson_beat_time_at (beat, 2) - quo_lesson_beat_time_at (beat, 1);
+
+  g_assert_cmpfloat (quo_lesson_beat_duration (beat), >, 5);
+  /* The 17 rounds of one second take all the time, and the idle rest is skipped. */
+  g_assert_cmpint (first, <, 4 * QUO_SECOND);
+  g_assert_cmpint (first, >, QUO_SECOND);
+  g_assert_cmpint (ABS (quo_lesson_beat_time_at (beat, 5) - quo_lesson_beat_time_at (beat, 4) - first),
+                   <, MS);
+}
+
+static void
+bundled_slides_are_legible (gconstpointer path)
+{
+  g_autoptr (QuoScenario) scenario = quo_scenario_new_from_file (path, NULL);
+  g_autoptr (QuoRun) run = scenario_run (scenario);
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (QuoLessonBeats) beats = quo_lesson_beats_new (run, metrics, NULL, 0);
+
+  for (double width = 1024; width <= 1366; width += 342)
+    {
+      g_autoptr (GPtrArray) slides = quo_lesson_slides_new (beats, NULL, width, width * 9 / 16, NULL);
+
+      g_assert_cmpuint (slides->len, >=, quo_scenario_n_story (scenario));
+      for (guint i = 0; i < slides->len; i++)
+        {
+          g_test_message ("slide %u at %.0f px", i + 1, width);
+          g_assert_cmpuint (fixture_count_texts_apart (slides->pdata[i], 2, 4), >, 2);
+        }
+    }
+}
+
+int
+main (int argc, char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+
+  g_autoptr (GPtrArray) paths = scenario_paths ("scenarios");
+  guint n_narrated = 0, n_lessons = 0;
+
+  g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/course"));
+  g_test_add_func ("/beats/follow-each-other", beats_follow_each_other);
+  g_test_add_func ("/beats/strip", strip_compares_operations);
+  g_test_add_func ("/beats/no-future", future_is_not_drawn);
+  g_test_add_func ("/beats/caption/punctuation", captions_keep_punctuation_with_chips);
+  g_test_add_func ("/beats/caption/right-to-left", captions_run_from_the_right);
+  g_test_add_func ("/beats/caption/complete", captions_lose_nothing);
+  g_test_add_func ("/beats/reading-time", reading_takes_time);
+  g_test_add_func ("/beats/rounds", rounds_take_equal_time);
+  for (guint i = 0; i < paths->len; i++)
+    {
+      g_autoptr (QuoScenario) scenario = quo_scenario_new_from_file (paths->pdata[i], NULL);
+
+      if (quo_scenario_n_story (scenario) > 0 && sample_has (n_narrated++, 12))
+        scenario_add_case ("/beats", paths->pdata[i], "pace", bundled_steps_are_paced);
+      if (quo_scenario_is_lesson (scenario) && sample_has (n_lessons++, 5))
+        scenario_add_case ("/beats", paths->pdata[i], "slides", bundled_slides_are_legible);
+    }
+  return g_test_run ();
+}
