@@ -30,6 +30,7 @@ check_sources = files (
   'omission.c',
   'pram.c',
   'precedence.c',
+  'puzzle.c',
   'reads-from.c',
   'result-sentence.c',
   'rows.c',

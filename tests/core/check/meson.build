@@ -8,6 +8,7 @@ check_tests = {
   'mixed': ['shorthand.c'],
   'model': [],
   'objects': [],
+  'puzzle': ['shorthand.c'],
   'searches': ['definitions.c'],
   'session-objects': ['shorthand.c'],
   'staleness': [],
