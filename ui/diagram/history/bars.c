@@ -290,9 +290,7 @@ draw_others (QuoHistoryFrame *frame)
 {
   double y = frame->lanes_y + (frame->shown->len + 0.5) * frame->lane_height
              - frame->view->y;
-  g_autofree char *name
-    = g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u more client", "%u more clients",
-                                    frame->n_hidden), frame->n_hidden);
+  g_autofree char *name = quo_history_others_name (frame);
   QuoStrips strips = { .index = &frame->self->by_call, .y = y };
   guint32 low = 0;
 

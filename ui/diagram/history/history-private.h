@@ -291,6 +291,7 @@ gboolean quo_history_read_fallback (const QuoHistoryFrame *frame, guint32 operat
                                     QuoEvent *ret_fallback);
 char *quo_history_short_text (const QuoHistoryFrame *frame, guint32 operation,
                               gboolean has_fallback);
+char *quo_history_others_name (const QuoHistoryFrame *frame);
 char *quo_history_long_text (const QuoHistoryFrame *frame, guint32 operation);
 
 /* time-axis.c */

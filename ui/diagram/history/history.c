@@ -10,7 +10,9 @@
 #include "diagram/history/history-private.h"
 
 #include "diagram/classes-private.h"
+#include "diagram/history/lesson-form.h"
 #include "diagram/shared/cursor.h"
+#include "diagram/shared/staging.h"
 #include "evidence/variants.h"
 #include "history/origin.h"
 #include "history/threads.h"
@@ -170,7 +172,7 @@ history_extent (gpointer       data,
 
   frame_init (&frame, data, view);
   *ret_width = quo_history_content_width (&frame);
-  *ret_height = MAX (frame.height, view->height);
+  *ret_height = view->staging != NULL ? view->height : MAX (frame.height, view->height);
 }
 
 static void
@@ -247,9 +249,9 @@ draw_timeline (QuoHistoryFrame *frame)
 }
 
 static void
-history_draw (gpointer       data,
-              const QuoView *view,
-              QuoScene      *scene)
+draw_all (gpointer       data,
+          const QuoView *view,
+          QuoScene      *scene)
 {
   g_auto(QuoHistoryFrame) frame = { 0 };
 
@@ -272,6 +274,33 @@ history_draw (gpointer       data,
     quo_model_map_draw (&map, scene);
   if (view->is_picture)
     quo_history_report_omissions (&frame);
+}
+
+/* A lesson with few operations and clients has room for larger labels. */
+static void
+history_draw (gpointer       data,
+              const QuoView *view,
+              QuoScene      *scene)
+{
+  QuoHistoryDiagram *self = data;
+
+  if (view->staging == NULL)
+    {
+      draw_all (self, view, scene);
+      return;
+    }
+  read_history (self);
+
+  double most = quo_history_operations (self->history)->n <= QUO_HISTORY_FEW
+                ? 1.6 : QUO_LESSON_MAGNIFICATION;
+  double factor = CLAMP (view->height / (80 + 44.0 * self->n_lanes), QUO_LESSON_MAGNIFICATION, most);
+  QuoView small = quo_history_lesson_view (view, factor);
+  g_autoptr(QuoScene) part = quo_scene_new (self->metrics);
+
+  if (view->staging->is_question)
+    small.hidden |= QUO_FIGURE_VERDICT;
+  draw_all (self, &small, part);
+  quo_history_add_magnified (scene, part, factor);
 }
 
 static void

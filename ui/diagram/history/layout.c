@@ -5,11 +5,13 @@
 #include "diagram/history/history-private.h"
 
 #include "base/each.h"
+#include "diagram/shared/staging.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define FAULT_HEIGHT   22.0
+#define ARROW_ROOM     26.0 /* below the last lane, for an arrow and its label */
 #define GUTTER_MAX     130.0
 #define LANE_LEAST     34.0
 #define LANE_ROOMY     44.0 /* a picture drops other parts to keep this */
@@ -38,7 +40,9 @@ static void
 want_lanes (const QuoHistoryFrame *frame, gboolean *is_wanted)
 {
   guint32 n_lanes = frame->self->n_lanes, n = 0;
-  gboolean is_folded = frame->view->lowest > QUO_LEVEL_ROUTINE && n_lanes > LANES_FOLDED;
+  gboolean is_staged = frame->view->staging != NULL;
+  guint most = is_staged ? (guint) MAX ((frame->view->height - 100) / LANE_LEAST, 2) : LANES_FOLDED;
+  gboolean is_folded = (is_staged || frame->view->lowest > QUO_LEVEL_ROUTINE) && n_lanes > most;
 
   if (frame->excerpt != NULL)
     {
@@ -55,7 +59,7 @@ want_lanes (const QuoHistoryFrame *frame, gboolean *is_wanted)
       is_wanted[i] |= is_emphasized (frame, i);
       n += is_wanted[i] ? 1 : 0;
     }
-  for (guint32 i = 0; i < n_lanes && (!is_folded || n < LANES_FOLDED - 1); i++)
+  for (guint32 i = 0; i < n_lanes && (!is_folded || n < most - 1); i++)
     {
       n += is_wanted[i] ? 0 : 1;
       is_wanted[i] = TRUE;
@@ -73,8 +77,11 @@ choose_lanes (QuoHistoryFrame *frame)
   frame->n_hidden = 0;
   for (guint32 i = 0; i < self->n_lanes; i++)
     {
+      /* A lesson keeps the lanes that it will need, so that nothing moves. */
       if (frame->view->hides_future
-          && frame->o->called_at[self->operations[self->starts[i]]] > frame->view->time)
+          && frame->o->called_at[self->operations[self->starts[i]]]
+               > (frame->view->staging != NULL ? frame->view->staging->lesson_to
+                                               : frame->view->time))
         continue;
       if (is_wanted[i])
         g_array_append_val (frame->shown, i);
@@ -107,6 +114,12 @@ fit_gutter (QuoHistoryFrame *frame)
   for (guint i = 0; i < frame->n_replicas; i++)
     widest = MAX (widest, name_width (frame, quo_trace_label (quo_run_trace (frame->self->run),
                                                               frame->replicas[i], buffer)));
+  if (frame->n_hidden > 0)
+    {
+      g_autofree char *name = quo_history_others_name (frame);
+
+      widest = MAX (widest, name_width (frame, name) - QUO_HISTORY_MARGIN);
+    }
   frame->gutter = MIN (widest, MAX (frame->width / 4, GUTTER_MAX));
 }
 
@@ -181,7 +194,8 @@ scale_axis (QuoHistoryFrame *frame)
     {
       /* The scale must not change while the future is revealed. */
       QuoView whole = { 0 };
-      QuoHistoryFrame later = { .self = frame->self, .o = o, .view = &whole };
+      QuoHistoryFrame later
+        = { .self = frame->self, .o = o, .view = &whole, .has_verbs = frame->has_verbs };
       g_autofree char *text = quo_history_short_text (&later, o->n - 1, FALSE);
       double width = quo_metrics_get_width (frame->self->metrics, QUO_FONT_SMALL, 0, text) + 10;
 
@@ -205,7 +219,9 @@ has_faults (const QuoHistoryFrame *frame)
 static double
 arrow_room (const QuoHistoryFrame *frame)
 {
-  return frame->verdict != NULL && frame->verdict->n_edges > 1 ? QUO_HISTORY_MARGIN : 0;
+  gboolean has_arrows = frame->verdict != NULL && frame->verdict->n_edges > 1;
+
+  return has_arrows || frame->view->staging != NULL ? ARROW_ROOM : 0;
 }
 
 static double
@@ -375,7 +391,7 @@ quo_history_frame_init (QuoHistoryFrame *frame, QuoHistoryDiagram *self, const Q
 
   if (view->is_picture)
     make_room (frame, needed);
-  frame->has_verbs = frame->is_zoomed || is_excerpt;
+  frame->has_verbs = frame->is_zoomed || is_excerpt || (view->staging != NULL && is_short);
   if (is_excerpt)
     fit_excerpt (frame);
   scale_axis (frame);

@@ -4,14 +4,17 @@
 
 #include "diagram/classes-private.h"
 #include "diagram/history/hierarchy.h"
+#include "diagram/history/lesson-form.h"
 #include "diagram/history/models.h"
 #include "diagram/history/requests.h"
+#include "diagram/shared/staging.h"
 #include "diagram/shared/wrap.h"
 
 #include <glib/gi18n-lib.h>
 
 #define MARGIN  14.0
 #define NATURAL 960.0
+#define LOWEST  250.0 /* px in which the map still fits */
 
 typedef struct
 {
@@ -136,6 +139,12 @@ lay_out (Models *self, const QuoView *view, QuoModelMap *ret_map)
 static void
 models_extent (gpointer data, const QuoView *view, double *ret_width, double *ret_height)
 {
+  if (view->staging != NULL)
+    {
+      *ret_width = view->width;
+      *ret_height = view->height;
+      return;
+    }
   if (!quo_view_shows (view, QUO_FIGURE_VERDICT))
     {
       quo_model_hierarchy_extent (view, ret_width, ret_height);
@@ -151,7 +160,7 @@ models_extent (gpointer data, const QuoView *view, double *ret_width, double *re
 }
 
 static void
-models_draw (gpointer data, const QuoView *view, QuoScene *scene)
+draw_all (gpointer data, const QuoView *view, QuoScene *scene)
 {
   quo_scene_set_title (scene, _ ("Consistency models"));
   if (!quo_view_shows (view, QUO_FIGURE_VERDICT))
@@ -174,6 +183,29 @@ models_draw (gpointer data, const QuoView *view, QuoScene *scene)
                    notes->pdata[i],
                    (QuoPoint){ (float) map.x, (float) (bottom + note_offset (&map, i + 1)) },
                    map.width);
+}
+
+static void
+models_draw (gpointer data, const QuoView *view, QuoScene *scene)
+{
+  if (view->staging == NULL)
+    {
+      draw_all (data, view, scene);
+      return;
+    }
+
+  double factor
+    = CLAMP (MIN (view->width / NATURAL, view->height / LOWEST), 1, QUO_LESSON_MAGNIFICATION);
+  QuoView small = quo_history_lesson_view (view, factor);
+  g_autoptr (QuoScene) part = quo_scene_new (quo_scene_get_metrics (scene));
+
+  if (view->staging->is_question)
+    {
+      small.verdicts = NULL;
+      small.never_checks = TRUE;
+    }
+  draw_all (data, &small, part);
+  quo_history_add_magnified (scene, part, factor);
 }
 
 static gboolean

@@ -230,3 +230,12 @@ quo_history_lane_name (const QuoHistoryFrame *frame, guint32 lane)
 
   return g_strconcat (name, others->str, NULL);
 }
+
+/* The name of the lane that stands for the clients that are left out. */
+char *
+quo_history_others_name (const QuoHistoryFrame *frame)
+{
+  return g_strdup_printf (g_dngettext (GETTEXT_PACKAGE, "%u more client", "%u more clients",
+                                       frame->n_hidden),
+                          frame->n_hidden);
+}

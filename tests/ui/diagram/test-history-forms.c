@@ -1,0 +1,135 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The History and Models views in a lesson, and the room for the arrows of a cycle. */
+
+#include "diagram/shared/staging.h"
+#include "fixture.h"
+
+#include <string.h>
+
+/* Returns with how many cards the item was compared: none unless it is an arrow. */
+static guint
+assert_uncovered (QuoScene *scene, guint item)
+{
+  QuoBox arrow = quo_scene_get_bounds (scene, item);
+  guint n = 0;
+
+  if (quo_scene_get_primitive (scene, item) != QUO_PRIMITIVE_CURVE)
+    return 0;
+  for (guint i = item; i < quo_scene_get_n_items (scene); i++)
+    {
+      QuoBox card = quo_scene_get_bounds (scene, i);
+
+      if (quo_scene_get_style (scene, i) != QUO_STYLE_PANEL
+          || card.width < quo_scene_get_width (scene) / 2)
+        continue;
+      g_assert_false (quo_boxes_overlap (&arrow, &card));
+      n++;
+    }
+  return n;
+}
+
+static void
+the_card_covers_no_arrow (void)
+{
+  static const char *const names[] = { "quorum-own-post-missing", "causal-store-reply-first",
+                                       "causal-store-torn-read", "quorum-tombstone-dropped" };
+  guint n_pairs = 0;
+
+  for (guint nth = 0; nth < G_N_ELEMENTS (names); nth++)
+    {
+      g_autoptr (QuoRun) run = fixture_shipped (names[nth]);
+      g_autoptr (QuoDiagram) diagram = fixture_diagram ("history", run);
+
+      for (guint form = 0; form < 32; form++)
+        {
+          QuoView view = { .width = form & 1 ? 420 : 1200,
+                           .height = form & 2 ? 270 : 600,
+                           .is_picture = (form & 4) != 0,
+                           .lowest = form & 8 ? QUO_LEVEL_ROUTINE : QUO_LEVEL_SUBJECT,
+                           .hidden = form & 16 ? QUO_FIGURE_AXIS : 0,
+                           .model = QUO_MODEL_SEQUENTIAL + 1,
+                           .time = quo_run_end (run) };
+          g_autoptr (QuoScene) scene = fixture_draw (diagram, &view);
+
+          for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+            n_pairs += assert_uncovered (scene, i);
+        }
+    }
+  g_assert_cmpuint (n_pairs, >, 100);
+}
+
+static QuoScene *
+draw_staged (QuoDiagram *diagram, QuoTime time, double width, double height, gboolean is_question)
+{
+  QuoTime end = quo_run_end (quo_diagram_run (diagram));
+  QuoStaging staging = { .to = end, .lesson_to = end, .is_question = is_question };
+
+  return fixture_draw (diagram, &(QuoView){ .width = width,
+                                            .height = height,
+                                            .time = time,
+                                            .to = end,
+                                            .hides_future = TRUE,
+                                            .staging = &staging });
+}
+
+static void
+a_lesson_fits_its_pane (void)
+{
+  static const char *const names[] = { "raft-permission-withdrawn", "practice-degrade-storm" };
+
+  for (guint form = 0; form < 8; form++)
+    {
+      g_autoptr (QuoRun) run = fixture_shipped (names[form & 1]);
+      g_autoptr (QuoDiagram) diagram = fixture_diagram (form & 2 ? "models" : "history", run);
+      double width = form & 4 ? 1366 : 1024;
+      g_autoptr (QuoScene) scene = draw_staged (diagram, quo_run_end (run), width, 330, FALSE);
+      double least = quo_metrics_get_height (quo_scene_get_metrics (scene), QUO_FONT_SMALL,
+                                             form & 4 ? 14 : 11);
+      g_autofree char *text = quo_scene_to_text (scene);
+
+      g_assert_null (strstr (text, "strongest satisfied"));
+      g_assert_cmpuint (quo_scene_get_n_items (scene), >, 20);
+      for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+        {
+          QuoBox box = quo_scene_get_bounds (scene, i);
+
+          if (quo_scene_get_primitive (scene, i) != QUO_PRIMITIVE_TEXT)
+            continue;
+          g_assert_cmpfloat (box.height, >=, least - 0.5);
+          g_assert_cmpfloat (box.x + box.width, <=, width + 1);
+          g_assert_cmpfloat (box.y + box.height, <=, 330);
+        }
+    }
+}
+
+static void
+a_lesson_shows_no_future_and_nothing_moves (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("raft-permission-withdrawn");
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("history", run);
+  g_autoptr (QuoScene) early = draw_staged (diagram, 500 * QUO_MILLISECOND, 1366, 500, FALSE);
+  g_autoptr (QuoScene) late = draw_staged (diagram, quo_run_end (run), 1366, 500, FALSE);
+  g_autoptr (QuoScene) asking = draw_staged (diagram, quo_run_end (run), 1366, 500, TRUE);
+  g_autofree char *early_text = quo_scene_to_text (early);
+  g_autofree char *late_text = quo_scene_to_text (late);
+  g_autofree char *asking_text = quo_scene_to_text (asking);
+
+  g_assert_null (strstr (early_text, "may not enter"));
+  g_assert_nonnull (strstr (late_text, "may not enter"));
+  g_assert_nonnull (strstr (late_text, "of the violation"));
+  g_assert_null (strstr (asking_text, "of the violation"));
+  g_assert_cmpfloat_with_epsilon (fixture_find_text (early, "admin").y,
+                                  fixture_find_text (late, "admin").y, 0.01);
+}
+
+int
+main (int argc, char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+  g_test_add_func ("/ui/diagram/history/the-card-covers-no-arrow", the_card_covers_no_arrow);
+  g_test_add_func ("/ui/diagram/history/a-lesson-fits-its-pane", a_lesson_fits_its_pane);
+  g_test_add_func ("/ui/diagram/history/a-lesson-shows-no-future-and-nothing-moves",
+                   a_lesson_shows_no_future_and_nothing_moves);
+  return g_test_run ();
+}

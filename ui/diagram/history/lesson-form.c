@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* In a lesson, the history and the models are drawn as a small, bare picture, and then enlarged. */
+
+#include "diagram/history/lesson-form.h"
+
+#include "scene/finish.h"
+#include "scene/magnify.h"
+
+/* Returns the view for that picture. The caption takes the place of the verdict's card. */
+QuoView
+quo_history_lesson_view (const QuoView *view, double factor)
+{
+  QuoView small = *view;
+
+  small.width /= factor;
+  small.height /= factor;
+  small.x = small.y = 0;
+  small.zoom = 1;
+  small.hidden |= QUO_FIGURE_LEGEND | QUO_FIGURE_CARDS | QUO_FIGURE_MODELS;
+  small.is_picture = small.hides_future = TRUE;
+  small.is_whole = small.has_buttons = FALSE;
+  return small;
+}
+
+void
+quo_history_add_magnified (QuoScene *scene, QuoScene *part, double factor)
+{
+  quo_scene_magnify (part, factor);
+  quo_scene_set_title (scene, quo_scene_get_title (part));
+  quo_scene_append (scene, part, 0, 0);
+}

@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "scene/magnify.h"
+
+#include "scene/scene-private.h"
+
+static void
+magnify_item (QuoScene *self, QuoItem *item, float factor)
+{
+  QuoPoint *points = quo_scene_points (self, item);
+  gboolean has_turns
+    = item->primitive == QUO_PRIMITIVE_ARC || item->primitive == QUO_PRIMITIVE_MARK;
+
+  for (guint i = 0; i < (has_turns ? 1 : item->n_points); i++)
+    points[i] = (QuoPoint){ points[i].x * factor, points[i].y * factor };
+  if (has_turns)
+    points[1].x *= factor;
+  if (item->primitive == QUO_PRIMITIVE_TEXT && item->size == 0)
+    item->size = (float) quo_metrics_get_size (self->metrics, item->font);
+  item->size *= factor;
+  item->width *= factor;
+  item->left *= factor;
+  item->top *= factor;
+  item->right *= factor;
+  item->bottom *= factor;
+}
+
+/**
+ * quo_scene_magnify:
+ * @factor: above 0
+ *
+ * Enlarges everything that was added so far about the origin, with its fonts. Strokes without a
+ * width of their own, and the size of the scene, stay as they are.
+ */
+void
+quo_scene_magnify (QuoScene *self, double factor)
+{
+  g_return_if_fail (self != NULL && factor > 0);
+
+  float by = (float) factor;
+
+  for (guint i = 0; i < self->items->len; i++)
+    magnify_item (self, quo_scene_item (self, i), by);
+  for (guint i = 1; i <= self->clips->len; i++)
+    {
+      QuoBox *clip = quo_scene_clip (self, i);
+
+      *clip = (QuoBox){ clip->x * by, clip->y * by, clip->width * by, clip->height * by };
+    }
+}

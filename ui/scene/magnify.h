@@ -1,0 +1,10 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "scene/scene.h"
+
+G_BEGIN_DECLS
+
+void quo_scene_magnify (QuoScene *self, double factor);
+
+G_END_DECLS
