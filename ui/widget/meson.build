@@ -3,6 +3,8 @@ widget_lib = static_library (
   'quorate-widget',
   'beside.c',
   'cells.c',
+  'checker-bar.c',
+  'checker.c',
   'clock-text.c',
   'diagram-view-compare.c',
   'diagram-view-focus.c',

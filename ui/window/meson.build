@@ -93,6 +93,7 @@ window_lib = static_library (
   'start/start-page.c',
   'start/start-widgets.c',
   'window-actions.c',
+  'window-checker.c',
   'window-course.c',
   'window-drawing.c',
   'window-experiment-page.c',

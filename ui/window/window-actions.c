@@ -692,6 +692,7 @@ quo_window_update_actions (QuoWindow *self)
   };
   /* A recorded history can be looked at, but neither played nor changed. */
   static const char *const of_picture[] = {
+    "be-the-checker",
     "explain-model",
     "zoom-in",
     "zoom-out",

@@ -138,6 +138,7 @@ void                  quo_window_add_actions            (QuoWindow    *self);
 void                  quo_window_add_experiment_actions (QuoWindow    *self);
 void                  quo_window_add_file_actions       (QuoWindow    *self);
 void                  quo_window_add_help_action        (QuoWindow    *self);
+void                  quo_window_add_checker_action         (QuoWindow    *self);
 void                  quo_window_add_notation_actions   (QuoWindow    *self);
 void                  quo_window_save_notation          (QuoWindow    *self,
                                                          const char   *id,

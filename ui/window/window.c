@@ -442,6 +442,7 @@ quo_window_new (GtkApplication *application,
   quo_window_add_save_actions (self);
   quo_window_add_present_actions (self);
   quo_window_add_help_action (self);
+  quo_window_add_checker_action (self);
   quo_window_add_speech (self);
   quo_window_add_place_actions (self);
   quo_window_add_experiment_page_actions (self);

@@ -87,6 +87,7 @@ xvfb_run = find_program ('xvfb-run', required: false)
 if gtk_x11_dep.found () and xvfb_run.found ()
   x11_dep = dependency ('x11')
   foreach name, display : {
+    'checker': '740',
     'counts': '795',
     'course': '760',
     'layouts': '750',
