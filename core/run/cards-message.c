@@ -297,22 +297,27 @@ has_same_cells (const QuoCells *a, const QuoCells *b)
   return memcmp (a->at, b->at, sizeof a->at) == 0;
 }
 
-/* A counter's total is not a value that could lose. */
-static void
+/* A counter's total is not a value that could lose. Returns whether there is a loser. */
+static gboolean
 compare (QuoCards *self, QuoMerge *merge)
 {
   QuoItems *sides[] = { &merge->arrived.values, &merge->stored.values };
   const QuoItems *result = &merge->result.values;
+  gboolean has_loser = FALSE;
 
   merge->has_changed = !has_same_cells (&merge->stored.cells, &merge->result.cells)
                        || result->n != merge->stored.values.n;
   for (guint i = 0; i < result->n; i++)
     merge->has_changed |= !has_item (&merge->stored.values, &result->at[i]);
   if (self->syntax.type == QUO_RESULT_COUNTER || result->n_omitted > 0)
-    return;
+    return FALSE;
   for (guint side = 0; side < G_N_ELEMENTS (sides); side++)
     for (guint i = 0; i < sides[side]->n; i++)
-      sides[side]->at[i].is_loser = !has_item (result, &sides[side]->at[i]);
+      {
+        sides[side]->at[i].is_loser = !has_item (result, &sides[side]->at[i]);
+        has_loser |= sides[side]->at[i].is_loser;
+      }
+  return has_loser;
 }
 
 /* Returns whether two values have equal timestamps. Those that only look equal are made exact. */
@@ -344,9 +349,11 @@ merge_values (QuoCards *self, const Message *message, guint32 delivery, guint32 
     return FALSE;
   quo_cards_read_datum (self, quo_cards_probe (self, delivery), merge->node, key, &merge->stored);
   quo_cards_read_datum (self, quo_cards_probe (self, end), merge->node, key, &merge->result);
-  compare (self, merge);
-  merge->rule = self->spec->merge_rule (self->config,
-                                        settle_tie (self, merge) ? QUO_MERGE_TIE : QUO_MERGE_VALUES);
+
+  QuoMergeKind kind = compare (self, merge) ? QUO_MERGE_LOSS : QUO_MERGE_VALUES;
+
+  merge->rule
+    = self->spec->merge_rule (self->config, settle_tie (self, merge) ? QUO_MERGE_TIE : kind);
   return merge->rule != NULL;
 }
 

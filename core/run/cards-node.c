@@ -201,7 +201,37 @@ find_last_crash (QuoCards *self, guint node)
   return quo_cards_find_before (self->holders[node].crashes, quo_replay_position (self->replay));
 }
 
-/* A crash may erase the commit index, but the entries stay committed. */
+/* Returns the last index before the first entry that is not yet on disk. A sync covers the changes
+ * up to the step that began it. */
+static gint64
+find_last_synced (QuoCards *self, guint node)
+{
+  guint32 last = quo_replay_last_event (self->replay, node), covered = 0;
+  gint64 synced = G_MAXINT64;
+
+  for (guint32 i = last; i != QUO_NO_EVENT && last - i < LOOK_MAX; i--)
+    {
+      QuoEventKind kind = quo_trace_kind (self->trace, i);
+      QuoChangeReader reader;
+      QuoChange change;
+
+      if (quo_trace_node (self->trace, i) != node || kind == QUO_EVENT_LOSE)
+        continue;
+      if (kind == QUO_EVENT_START || kind == QUO_EVENT_CRASH
+          || quo_trace_step (self->trace, i) <= covered)
+        break;
+      if (kind == QUO_EVENT_SYNC)
+        covered = MAX (covered, quo_trace_cause (self->trace, i));
+      quo_trace_changes (self->trace, i, &reader);
+      while (quo_change_reader_next (&reader, &change))
+        if ((int) change.field == self->fields.log && change.kind == QUO_CHANGE_ROW)
+          synced = MIN (synced, change.key - 1);
+    }
+  return synced;
+}
+
+/* A crash may erase the commit index, but the entries stay committed. A log that is not replicated
+ * commits an entry by writing it to disk. */
 static gint64
 read_commit (QuoCards *self, guint node)
 {
@@ -210,7 +240,7 @@ read_commit (QuoCards *self, guint node)
   int field = self->fields.commit;
 
   if (field < 0)
-    return G_MAXINT64;
+    return find_last_synced (self, node);
   if (crash == NULL || quo_replay_life (self->replay, node) != QUO_LIFE_DOWN)
     return quo_replay_scalar (self->replay, node, (guint) field);
   if (holder->commit_crash != *crash)
@@ -293,7 +323,7 @@ read_tally (QuoCards *self, guint node, QuoCard *card)
   if (crash != NULL && *crash > poll->event)
     return;
 
-  /* The initial role of a crashed node tells whether a count outlives the role that began it. */
+  /* A crashed node has its initial role, so only a tally that all roles show is marked as lost. */
   gint64 role = quo_replay_scalar (self->replay, node, (guint) self->fields.role);
 
   if ((self->spec->tally_roles >> role & 1) == 0

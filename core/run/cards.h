@@ -30,7 +30,7 @@ typedef struct
   int origin;        /* the node that wrote it, if no client did; otherwise QUO_NO_NODE */
   gint64 index;      /* of a log entry */
   gint64 term;       /* of a log entry; 0 if it has none */
-  gboolean is_tentative; /* pending, or an entry that the node does not know to be committed */
+  gboolean is_tentative; /* pending, or an entry not known to be committed (if local: on disk) */
   gboolean is_loser;     /* in a merge: it is not in the result */
 } QuoItem;
 

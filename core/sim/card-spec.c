@@ -6,6 +6,8 @@
 #include "sim/sim-private.h"
 #include "sim/trace-private.h"
 
+#include <glib/gi18n-lib.h>
+
 /**
  * quo_node_show_poll:
  *
@@ -87,4 +89,30 @@ quo_card_spec_find_unknown_field (const QuoDeclaration *declaration)
     if (ids[i] != NULL && quo_declaration_find_field (declaration, ids[i]) < 0)
       return ids[i];
   return NULL;
+}
+
+/**
+ * quo_merge_rule_of_siblings:
+ *
+ * Returns: (nullable): the QuoCardSpec.merge_rule of a multi-value register
+ */
+const char *
+quo_merge_rule_of_siblings (QuoMergeKind kind)
+{
+  if (kind == QUO_MERGE_LOSS)
+    return N_ ("a write replaces the values that it saw");
+  return kind == QUO_MERGE_VALUES ? N_ ("concurrent values are all kept") : NULL;
+}
+
+/**
+ * quo_merge_rule_of_timestamps:
+ *
+ * Returns: (nullable): the QuoCardSpec.merge_rule of a last-writer-wins register
+ */
+const char *
+quo_merge_rule_of_timestamps (QuoMergeKind kind)
+{
+  if (kind == QUO_MERGE_TIE)
+    return N_ ("the writer’s ID breaks the tie");
+  return kind != QUO_MERGE_CLOCKS ? N_ ("the greater timestamp wins") : NULL;
 }

@@ -19,7 +19,8 @@ G_BEGIN_DECLS
 typedef enum
 {
   QUO_MERGE_VALUES,
-  QUO_MERGE_TIE, /* different values with equal timestamps */
+  QUO_MERGE_LOSS, /* a value is not in the result */
+  QUO_MERGE_TIE,  /* different values with equal timestamps */
   QUO_MERGE_CLOCKS
 } QuoMergeKind;
 
@@ -98,5 +99,7 @@ const QuoLabelCase *quo_card_row_match (const QuoCardRow *self,
                                         const QuoLabelCase *cases,
                                         GString *label);
 const char *quo_card_spec_find_unknown_field (const QuoDeclaration *declaration);
+const char *quo_merge_rule_of_siblings (QuoMergeKind kind);
+const char *quo_merge_rule_of_timestamps (QuoMergeKind kind);
 
 G_END_DECLS

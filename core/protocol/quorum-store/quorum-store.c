@@ -662,9 +662,8 @@ merge_rule (const QuoSimConfig *config, QuoMergeKind kind)
   const QuoQuorumOptions *chosen = config->options;
 
   if (chosen->conflicts == CONFLICTS_SIBLINGS)
-    return N_("concurrent values are all kept");
-  return kind == QUO_MERGE_TIE ? N_("the writer’s ID breaks the tie")
-                               : N_("the greater timestamp wins");
+    return quo_merge_rule_of_siblings (kind);
+  return quo_merge_rule_of_timestamps (kind);
 }
 
 static const QuoCardSpec card = {

@@ -516,16 +516,15 @@ merge_rule (const QuoSimConfig *config, QuoMergeKind kind)
 {
   const QuoReplicatedOptions *chosen = config->options;
 
-  if (kind == QUO_MERGE_CLOCKS)
+  if (kind == QUO_MERGE_CLOCKS
+      || (kind == QUO_MERGE_TIE && config->faults >> FAULT_EQUAL_STAMPS & 1))
     return NULL;
-  if (kind == QUO_MERGE_TIE)
-    return config->faults >> FAULT_EQUAL_STAMPS & 1 ? NULL : N_("the writer’s ID breaks the tie");
   if (chosen->type == QUO_REPLICATED_LWW)
-    return N_("the greater timestamp wins");
+    return quo_merge_rule_of_timestamps (kind);
   if (chosen->type == QUO_REPLICATED_MV)
     return config->faults & (1 << FAULT_KEYED_BY_VALUE | 1 << FAULT_DELTAS_OVERTAKE
                              | 1 << FAULT_REUSE_REPLICA_ID)
-             ? NULL : N_("concurrent values are all kept");
+             ? NULL : quo_merge_rule_of_siblings (kind);
   if (quo_replicated_form (chosen) != QUO_REPLICATED_COUNTS)
     return NULL;
   if (config->faults >> FAULT_MERGE_BY_SUM & 1)

@@ -312,7 +312,7 @@ merge_rule (const QuoSimConfig *config, QuoMergeKind kind)
 {
   if (kind != QUO_MERGE_CLOCKS)
     return config->faults >> FAULT_LAST_ARRIVAL & 1 ? N_("the last arrival wins")
-                                                    : N_("concurrent values are all kept");
+                                                    : quo_merge_rule_of_siblings (kind);
   if (config->faults >> FAULT_NO_MERGE & 1)
     return N_("the arriving vector is ignored");
   return config->faults >> FAULT_NO_TICK & 1 ? N_("each cell keeps the maximum")

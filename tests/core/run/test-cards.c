@@ -125,6 +125,7 @@ coordinator_counts_a_no (void)
 
   assert_card (play, 0, 0, "");
   assert_card (play, 0, 40, "votes: ... 0/3");
+  assert_card (play, 1, 50, "k: free locked booked? log: PREPARED?");
   assert_card (play, 1, 60, "k: free locked booked? log: PREPARED");
   assert_card (play, 0, 90, "log: ABORT votes: YNY 2/3");
   assert_card (play, 1, 400, "k: free log: PREPARED ABORT");
@@ -262,6 +263,34 @@ vectors_and_their_values_merge (void)
                "take each maximum, then count this event: [2 0] + [0 1] = [2 2]");
   assert_text (first_merge (&play, 1, NULL),
                "concurrent values are all kept: red<0 + blue<1 = red<0 blue<1");
+}
+
+static void
+later_write_replaces_what_it_saw (void)
+{
+  PLAY (play, SCENARIO ("vector-clocks",
+                        "'until': '1s', 'nodes': ['A', 'B'], 'network': { 'latency': '10ms' },"
+                        "'script': [{ 'at': '50ms', 'do': 'update', 'node': 'A', 'value': 'red' },"
+                        "  { 'at': '100ms', 'do': 'send', 'node': 'A', 'to': 'B' },"
+                        "  { 'at': '150ms', 'do': 'update', 'node': 'B', 'value': 'blue' },"
+                        "  { 'at': '200ms', 'do': 'send', 'node': 'B', 'to': 'A' }]"));
+
+  assert_text (first_merge (&play, 0, NULL),
+               "a write replaces the values that it saw: blue<1 + red<0! = blue<1");
+}
+
+static void
+imported_log_has_only_its_vectors (void)
+{
+  const char *log = "(?<host>\\S+) (?<clock>{.*})\\n(?<event>.*)\n\n"
+                    "a {\"a\":1}\nping\nb {\"a\":1,\"b\":1}\npong\n";
+  QuoEvidenceOptions options = { .format = QUO_EVIDENCE_SHIVIZ };
+  g_auto (Play) play = play_run (
+    quo_run_new_from_evidence (quo_evidence_read ("test", log, strlen (log), &options, NULL)));
+
+  g_assert_cmpuint (quo_cards_offered_parts (play.cards), ==, QUO_CARD_CELLS);
+  assert_text (card_text (play.cards, 1, quo_run_end (play.run)), "[1 1]");
+  g_assert_null (first_merge (&play, 1, NULL));
 }
 
 static void
@@ -408,6 +437,8 @@ main (int argc, char **argv)
   g_test_add_func ("/cards/clock-follows-jumps-and-drift", clock_follows_jumps_and_drift);
   g_test_add_func ("/cards/siblings-and-counters-merge", siblings_and_counters_merge);
   g_test_add_func ("/cards/vectors-and-their-values-merge", vectors_and_their_values_merge);
+  g_test_add_func ("/cards/later-write-replaces-what-it-saw", later_write_replaces_what_it_saw);
+  g_test_add_func ("/cards/imported-log-has-only-its-vectors", imported_log_has_only_its_vectors);
   g_test_add_func ("/cards/reply-is-held-back", reply_is_held_back);
   g_test_add_func ("/cards/quorums-explain-each-read", quorums_explain_each_read);
   for (guint i = 0; i < paths->len; i++)
