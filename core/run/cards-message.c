@@ -105,7 +105,10 @@ find_only_key (QuoCards *self, const Message *message)
 }
 
 static void
-read_shares (QuoCards *self, const Message *message, const char *key, QuoItems *items,
+read_shares (QuoCards *self,
+             const Message *message,
+             const char *key,
+             QuoItems *items,
              QuoCells *cells)
 {
   QuoCardRow row;
@@ -122,7 +125,10 @@ read_shares (QuoCards *self, const Message *message, const char *key, QuoItems *
 
 /* Reads the values and shares for @key, or for all keys if that is NULL. */
 static void
-read_data (QuoCards *self, const Message *message, const char *key, QuoItems *items,
+read_data (QuoCards *self,
+           const Message *message,
+           const char *key,
+           QuoItems *items,
            QuoCells *cells)
 {
   QuoCardRow row;
@@ -340,8 +346,12 @@ settle_tie (QuoCards *self, QuoMerge *merge)
 }
 
 static gboolean
-merge_values (QuoCards *self, const Message *message, guint32 delivery, guint32 end,
-              const char *key, QuoMerge *merge)
+merge_values (QuoCards *self,
+              const Message *message,
+              guint32 delivery,
+              guint32 end,
+              const char *key,
+              QuoMerge *merge)
 {
   merge->arrived = (QuoDatum){ .key = quo_cards_keep (self, key) };
   read_data (self, message, key, &merge->arrived.values, &merge->arrived.cells);
@@ -359,7 +369,10 @@ merge_values (QuoCards *self, const Message *message, guint32 delivery, guint32 
 
 /* Prefers a key that the merge changed. */
 static gboolean
-merge_any_key (QuoCards *self, const Message *message, guint32 delivery, guint32 end,
+merge_any_key (QuoCards *self,
+               const Message *message,
+               guint32 delivery,
+               guint32 end,
                QuoMerge *merge)
 {
   const char *previous = "", *unchanged = NULL;

@@ -45,7 +45,11 @@ read_row (QuoCards *self, const QuoTable *table, int field, guint position, QuoC
 
 /* Reads the row of a map by name. Its key becomes the column "key", whatever its id. */
 static gboolean
-look_up (QuoCards *self, QuoReplay *replay, guint node, int field, const char *key,
+look_up (QuoCards *self,
+         QuoReplay *replay,
+         guint node,
+         int field,
+         const char *key,
          QuoCardRow *ret_row)
 {
   const QuoTable *table = find_table (replay, node, field);
@@ -61,7 +65,11 @@ look_up (QuoCards *self, QuoReplay *replay, guint node, int field, const char *k
 
 /* Adds the values for @key in a field of any shape. */
 static void
-add_field (QuoCards *self, QuoReplay *replay, guint node, int field, const char *key,
+add_field (QuoCards *self,
+           QuoReplay *replay,
+           guint node,
+           int field,
+           const char *key,
            QuoItems *items)
 {
   const QuoFieldSpec *spec = field >= 0 ? &self->declaration->fields[field] : NULL;
@@ -136,7 +144,10 @@ has_disk_copy (QuoCards *self, QuoReplay *replay, guint node)
 }
 
 void
-quo_cards_read_datum (QuoCards *self, QuoReplay *replay, guint node, const char *key,
+quo_cards_read_datum (QuoCards *self,
+                      QuoReplay *replay,
+                      guint node,
+                      const char *key,
                       QuoDatum *ret_datum)
 {
   const QuoCardFields *fields = &self->fields;
@@ -485,7 +496,8 @@ find_poll (QuoCards *self, const QuoEvent *call)
 {
   guint n, replier = find_replier (self, call);
   const QuoPoll *polls = quo_trace_polls (self->trace, &n);
-  guint first = (guint) quo_map_get (&self->first_polls, quo_map_pair (call->node, call->values[0]));
+  guint first
+    = (guint) quo_map_get (&self->first_polls, quo_map_pair (call->node, call->values[0]));
   guint32 end = MIN (quo_replay_position (self->replay), call->peer);
   QuoPoll sum = { 0 };
 

@@ -85,7 +85,10 @@ quo_clock_span_read (const QuoClockSpan *self, QuoTime time)
 }
 
 /* cards-rows.c */
-void quo_cards_field_row (QuoCards *self, int field, gint64 key, const gint64 *columns,
+void quo_cards_field_row (QuoCards *self,
+                          int field,
+                          gint64 key,
+                          const gint64 *columns,
                           QuoCardRow *ret_row);
 const gint64 *quo_cards_column (const QuoCardRow *row, const char *id, QuoType type);
 const char *quo_cards_name (QuoCards *self, gint64 name);
@@ -96,15 +99,21 @@ const char *quo_cards_row_stamp (QuoCards *self, const QuoCardRow *row);
 QuoItem quo_cards_item (QuoCards *self, const char *key, const char *value);
 void quo_items_add (QuoItems *self, const QuoItem *item);
 void quo_cards_add_result (QuoCards *self, const QuoItem *item, QuoItems *items);
-void quo_cards_add_values (QuoCards *self, const QuoCardRow *row, const char *key,
-                           gboolean is_joined, QuoItems *items);
-gboolean quo_cards_add_share (QuoCards *self, const QuoCardRow *row, const char *key,
-                              QuoCells *cells);
+void quo_cards_add_values (QuoCards *self,
+                           const QuoCardRow *row,
+                           const char *key,
+                           gboolean is_joined,
+                           QuoItems *items);
+gboolean
+quo_cards_add_share (QuoCards *self, const QuoCardRow *row, const char *key, QuoCells *cells);
 void quo_cards_add_total (QuoCards *self, const char *key, const QuoCells *cells, QuoItems *items);
 QuoItem quo_cards_entry (QuoCards *self, const QuoCardRow *row, gint64 index);
 
 /* cards-node.c */
-void quo_cards_read_datum (QuoCards *self, QuoReplay *replay, guint node, const char *key,
+void quo_cards_read_datum (QuoCards *self,
+                           QuoReplay *replay,
+                           guint node,
+                           const char *key,
                            QuoDatum *ret_datum);
 void quo_cards_read_vector (QuoCards *self, QuoReplay *replay, guint node, QuoCells *ret_cells);
 

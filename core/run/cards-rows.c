@@ -14,7 +14,10 @@
 
 /* The row's key follows its columns. A scalar is a row with the column "value". */
 void
-quo_cards_field_row (QuoCards *self, int field, gint64 key, const gint64 *columns,
+quo_cards_field_row (QuoCards *self,
+                     int field,
+                     gint64 key,
+                     const gint64 *columns,
                      QuoCardRow *ret_row)
 {
   const QuoFieldSpec *spec = &self->declaration->fields[field];
@@ -164,7 +167,10 @@ quo_cards_add_result (QuoCards *self, const QuoItem *item, QuoItems *items)
 }
 
 static void
-add_listed_values (QuoCards *self, const char *keys, const char *values, const char *key,
+add_listed_values (QuoCards *self,
+                   const char *keys,
+                   const char *values,
+                   const char *key,
                    QuoItems *items)
 {
   g_auto (GStrv) each_key = quo_result_split (keys, KEY_SEPARATOR);
@@ -183,7 +189,10 @@ add_listed_values (QuoCards *self, const char *keys, const char *values, const c
 
 /* Adds the values that @row has for @key, or for any key if that is NULL. */
 void
-quo_cards_add_values (QuoCards *self, const QuoCardRow *row, const char *key, gboolean is_joined,
+quo_cards_add_values (QuoCards *self,
+                      const QuoCardRow *row,
+                      const char *key,
+                      gboolean is_joined,
                       QuoItems *items)
 {
   const char *value = find_text (self, row, "value");
@@ -242,7 +251,8 @@ quo_cards_add_total (QuoCards *self, const char *key, const QuoCells *cells, Quo
     if (__builtin_add_overflow (total, cells->at[i], &total))
       return;
 
-  QuoItem item = quo_cards_item (self, key, quo_cards_keep_printf (self, "%" G_GINT64_FORMAT, total));
+  QuoItem item
+    = quo_cards_item (self, key, quo_cards_keep_printf (self, "%" G_GINT64_FORMAT, total));
 
   quo_items_add (items, &item);
 }

@@ -210,8 +210,9 @@ add_key (QuoCards *self, const char *text, gboolean is_used)
 
   while (at < n && !g_str_equal (g_ptr_array_index (self->keys, at), text))
     at++;
-  if (*text == '\0' || (is_used ? at < self->n_used_keys || self->n_used_keys == KEYS_MAX
-                                : at < n || n == KEYS_MAX))
+  if (*text == '\0'
+      || (is_used ? at < self->n_used_keys || self->n_used_keys == KEYS_MAX
+                  : at < n || n == KEYS_MAX))
     return;
   if (at < n || n == KEYS_MAX)
     g_ptr_array_remove_index (self->keys, MIN (at, n - 1));

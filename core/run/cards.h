@@ -22,14 +22,14 @@ typedef struct _QuoCards QuoCards;
 /* A value, or a log entry. @key and @value identify the client that wrote it. */
 typedef struct
 {
-  const char *key;   /* "picnic"; "" if there is none */
-  const char *value; /* "Sunday"; "" if there is none */
-  const char *text;  /* what to show: the value, or an entry such as "x = 1" or "PREPARED" */
-  const char *stamp; /* its timestamp: "6.0 s" */
-  QuoTime time;      /* the physical part of that timestamp, or 0 */
-  int origin;        /* the node that wrote it, if no client did; otherwise QUO_NO_NODE */
-  gint64 index;      /* of a log entry */
-  gint64 term;       /* of a log entry; 0 if it has none */
+  const char *key;       /* "picnic"; "" if there is none */
+  const char *value;     /* "Sunday"; "" if there is none */
+  const char *text;      /* what to show: the value, or an entry such as "x = 1" or "PREPARED" */
+  const char *stamp;     /* its timestamp: "6.0 s" */
+  QuoTime time;          /* the physical part of that timestamp, or 0 */
+  int origin;            /* the node that wrote it, if no client did; otherwise QUO_NO_NODE */
+  gint64 index;          /* of a log entry */
+  gint64 term;           /* of a log entry; 0 if it has none */
   gboolean is_tentative; /* pending, or an entry not known to be committed (if local: on disk) */
   gboolean is_loser;     /* in a merge: it is not in the result */
 } QuoItem;
@@ -68,7 +68,7 @@ typedef enum
 /* The votes that a node has received in its latest election or transaction. */
 typedef struct
 {
-  guint n;      /* voters; 0: the node is not counting votes */
+  guint n; /* voters; 0: the node is not counting votes */
   guint n_yes;
   guint needed; /* yes votes */
   guint voters[QUO_ITEMS_MAX];
@@ -109,7 +109,7 @@ typedef struct
 {
   const char *rule; /* translated: "the greater timestamp wins" */
   guint node;
-  gboolean has_changed; /* the result differs from what was stored */
+  gboolean has_changed;             /* the result differs from what was stored */
   QuoDatum arrived, stored, result; /* the key of a vector clock is "" */
 } QuoMerge;
 

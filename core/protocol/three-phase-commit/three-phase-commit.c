@@ -510,7 +510,8 @@ static const QuoCardSpec card = {
   .locks = "locks",
   .proposals = 1 << MESSAGE_PREPARE,
   .tally_roles = G_MAXUINT32,
-  .lacks = { [MACHINE_PARTICIPANT] = QUO_CARD_TALLY },
+  .lacks = { [MACHINE_COORDINATOR] = QUO_CARD_VALUE | QUO_CARD_PENDING,
+             [MACHINE_PARTICIPANT] = QUO_CARD_TALLY },
 };
 
 const QuoProtocol quo_three_phase_commit = {

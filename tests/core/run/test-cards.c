@@ -17,13 +17,13 @@
 #define CAST             "'clients': [{ 'id': 'Alice', 'at': 'E' }, { 'id': 'Bob', 'at': 'W' }],"
 
 /* Alice updates at 1 s and Bob at 3 s, in a partition that heals at 4 s. Then W sends first. */
-#define CONFLICT(keys, offset, what, first, second)                                              \
-  SCENARIO ("replicated-register", keys                                                          \
+#define CONFLICT(keys, offset, what, first, second)                                                \
+  SCENARIO ("replicated-register", keys                                                            \
             ", 'until': '6s', 'nodes': [{ 'id': 'E', 'clock': { 'offset': '" offset "' } }, 'W']," \
-            "'network': { 'latency': '100ms', 'client-latency': '60ms' }," CAST "'script': ["    \
-            "{ 'at': '0s', 'do': 'partition', 'groups': [['E'], ['W']] },"                       \
-            "{ 'at': '4s', 'do': 'heal' }, { 'at': '5500ms', 'do': 'crash', 'node': 'W' }," DO ( \
-              "940ms", what, "Alice", first) "," DO ("2940ms", what, "Bob",                      \
+            "'network': { 'latency': '100ms', 'client-latency': '60ms' }," CAST "'script': ["      \
+            "{ 'at': '0s', 'do': 'partition', 'groups': [['E'], ['W']] },"                         \
+            "{ 'at': '4s', 'do': 'heal' }, { 'at': '5500ms', 'do': 'crash', 'node': 'W' }," DO (   \
+              "940ms", what, "Alice", first) "," DO ("2940ms", what, "Bob",                        \
                                                      second) "," READ ("5s", "Bob") "]")
 #define WALL "'options': { 'clock': 'wall' }"
 
@@ -55,16 +55,16 @@ play_clear (Play *self)
 
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (Play, play_clear)
 
-#define PLAY(name, text) g_auto (Play) name = play_run (run_text (text))
-#define assert_text(actual, expected)       \
-  G_STMT_START                              \
-  {                                         \
-    g_autofree char *text_ = (actual);      \
+#define PLAY(name, text) g_auto (Play) (name) = play_run (run_text (text))
+#define assert_text(actual, expected)        \
+  G_STMT_START                               \
+  {                                          \
+    g_autofree char *text_ = (actual);       \
     g_assert_cmpstr (text_, ==, (expected)); \
-  }                                         \
+  }                                          \
   G_STMT_END
 #define assert_card(play, node, ms, expected) \
-  assert_text (card_text ((play).cards, node, (ms) * MS), expected)
+  assert_text (card_text ((play).cards, node, (ms) *MS), expected)
 
 /* The cargo of all messages that @node sends in an interval. */
 static char *
@@ -74,7 +74,8 @@ list_cargo (const Play *play, guint node, int from_ms, int to_ms)
 
   for (guint32 i = quo_trace_find (play->trace, from_ms * MS - 1);
        i < quo_trace_find (play->trace, to_ms * MS); i++)
-    if (quo_trace_kind (play->trace, i) == QUO_EVENT_SEND && quo_trace_node (play->trace, i) == node)
+    if (quo_trace_kind (play->trace, i) == QUO_EVENT_SEND
+        && quo_trace_node (play->trace, i) == node)
       {
         g_autofree char *text = cargo_text (play->cards, i);
 
@@ -97,14 +98,14 @@ first_merge (const Play *play, guint node, const char *key)
 static void
 copy_travels_to_the_backup (void)
 {
-  PLAY (play, SCENARIO ("primary-backup",
-                        "'until': '2s', 'nodes': ['E', 'W']," CAST
-                        "'options': { 'replication': 'asynchronous', 'reads': 'local',"
-                        "  'fail-over': 'manual' },"
-                        "'network': { 'latency': '700ms', 'client-latency': '60ms' },"
-                        "'initial': { '@all': { 'log': [{ 'key': 'k', 'value': 'Sat' }] } },"
-                        "'script': [" DO ("1s", "write", "Alice", "Sun") "," READ ("1300ms",
-                                                                                   "Bob") "]"));
+  PLAY (play,
+        SCENARIO ("primary-backup",
+                  "'until': '2s', 'nodes': ['E', 'W']," CAST
+                  "'options': { 'replication': 'asynchronous', 'reads': 'local',"
+                  "  'fail-over': 'manual' },"
+                  "'network': { 'latency': '700ms', 'client-latency': '60ms' },"
+                  "'initial': { '@all': { 'log': [{ 'key': 'k', 'value': 'Sat' }] } },"
+                  "'script': [" DO ("1s", "write", "Alice", "Sun") "," READ ("1300ms", "Bob") "]"));
   g_autofree char *from_east = list_cargo (&play, 0, 1001, 1090);
   g_autofree char *from_west = list_cargo (&play, 1, 1301, 1390);
 
@@ -150,9 +151,10 @@ crash_erases_only_volatile_parts (void)
 static void
 transaction_locks_each_key (void)
 {
-  PLAY (play, SCENARIO ("two-phase-commit",
-                        "'until': '1s', 'nodes': ['E', 'W'], 'network': { 'latency': '25ms' }," CAST
-                        "'script': [" DO ("0s", "transaction", "Alice", "write x 1, write y 2") "]"));
+  PLAY (play,
+        SCENARIO ("two-phase-commit",
+                  "'until': '1s', 'nodes': ['E', 'W'], 'network': { 'latency': '25ms' }," CAST
+                  "'script': [" DO ("0s", "transaction", "Alice", "write x 1, write y 2") "]"));
 
   assert_card (play, 1, 50, "x: locked 1? y: locked 2? log: PREPARED");
   assert_card (play, 1, 1000, "x: 1 y: 2 log: PREPARED COMMIT");
@@ -161,8 +163,9 @@ transaction_locks_each_key (void)
 static void
 raft_shows_votes_and_commitment (void)
 {
-  PLAY (play, RAFT ("'until': '1s', 'disk': { 'sync': '2ms' }," ALICE "'script': [" ELECT "," DO (
-                "300ms", "write", "alice", "1") ", { 'at': '400ms', 'do': 'crash', 'node': 'A' }],"));
+  PLAY (play, RAFT ("'until': '1s', 'disk': { 'sync': '2ms' }," ALICE "'script': [" ELECT
+                    "," DO ("300ms", "write", "alice",
+                            "1") ", { 'at': '400ms', 'do': 'crash', 'node': 'A' }],"));
   g_autofree char *sent = list_cargo (&play, 0, 300, 315);
   QuoCard card;
 
@@ -321,7 +324,8 @@ quorums_explain_each_read (void)
                   "'seed': %u, 'until': '1s', 'nodes': ['E', 'B', 'C', 'D', 'W']," CAST
                   "'options': { 'replicas': 5, 'write-quorum': %u, 'read-quorum': %u,"
                   "  'contact': 'quorum', 'read-repair': 'off' }, 'network': { 'latency': '10ms' },"
-                  "'script': [" DO ("100ms", "write", "Alice", "Sun") "," READ ("400ms", "Bob") "]"),
+                  "'script': [" DO ("100ms", "write", "Alice", "Sun") "," READ ("400ms",
+                                                                                "Bob") "]"),
         i, sizes[0], sizes[1]);
       PLAY (play, text);
       QuoCardQuorum quorum;
@@ -401,8 +405,9 @@ bundled_scenario_has_cards (gconstpointer path)
   QuoMerge merge;
 
   g_assert_cmpuint (parts & ~quo_cards_offered_parts (play.cards), ==, 0);
-  g_assert_cmpint (__builtin_popcount (parts & (QUO_CARD_VALUE | QUO_CARD_LOG | QUO_CARD_TALLY
-                                                | QUO_CARD_CELLS | QUO_CARD_CLOCK)),
+  g_assert_cmpint (__builtin_popcount (parts
+                                       & (QUO_CARD_VALUE | QUO_CARD_LOG | QUO_CARD_TALLY
+                                          | QUO_CARD_CELLS | QUO_CARD_CLOCK)),
                    <=, 3);
   for (guint32 i = 0; i < n_events; i += 1 + n_events / 500)
     {
@@ -426,8 +431,10 @@ main (int argc, char **argv)
 {
   g_test_init (&argc, &argv, NULL);
 
-  g_autoptr (GPtrArray) paths = sample_array (scenario_paths ("scenarios"), 5);
+  g_autoptr (GPtrArray) paths = scenario_paths ("scenarios");
 
+  g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/programs"));
+  sample_array (paths, 5);
   g_test_add_func ("/cards/copy-travels-to-the-backup", copy_travels_to_the_backup);
   g_test_add_func ("/cards/coordinator-counts-a-no", coordinator_counts_a_no);
   g_test_add_func ("/cards/crash-erases-only-volatile-parts", crash_erases_only_volatile_parts);
