@@ -117,6 +117,15 @@ copy_travels_to_the_backup (void)
   g_assert_nonnull (strstr (from_east, "(done)"));
   g_assert_nonnull (strstr (from_west, "Sat"));
   g_assert_null (first_merge (&play, 1, NULL));
+
+  /* W is stale, but has received nothing that it could be behind on. */
+  for (guint node = 0; node < 2; node++)
+    {
+      QuoCard card;
+
+      quo_cards_read (play.cards, node, &card);
+      g_assert_cmpint (card.lag, ==, node == 0 ? -1 : 0);
+    }
 }
 
 static void
@@ -434,6 +443,7 @@ main (int argc, char **argv)
   g_autoptr (GPtrArray) paths = scenario_paths ("scenarios");
 
   g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/programs"));
+  g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/course"));
   sample_array (paths, 5);
   g_test_add_func ("/cards/copy-travels-to-the-backup", copy_travels_to_the_backup);
   g_test_add_func ("/cards/coordinator-counts-a-no", coordinator_counts_a_no);
