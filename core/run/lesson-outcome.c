@@ -3,6 +3,7 @@
 #include "run/lesson-outcome.h"
 
 #include "run/narration.h"
+#include "run/problems.h"
 #include "run/run-private.h"
 #include "scenario/lesson-private.h"
 #include "sim/describe.h"
@@ -120,11 +121,23 @@ fill_in (const char *text, QuoControls *controls, QuoControlSetting setting)
   return g_string_free (filled, FALSE);
 }
 
+/* Checks the model that the lesson is about, although its expectation may apply to one run only. */
+static QuoVerdict *
+check_model (QuoRun *run)
+{
+  int model = quo_run_model (run);
+  QuoCheckOptions options;
+
+  quo_run_check_options (run, &options);
+  return model >= 0 ? quo_run_check (run, (QuoModel) model, NULL, -1, &options) : NULL;
+}
+
 /* States the first violation, or else the last response, or else the end of the run. */
 static char *
 derive (QuoRun *run, Moment *ret_moment, QuoLessonMark *ret_mark)
 {
   QuoTrace *trace = quo_run_trace (run);
+  g_autoptr (QuoVerdict) verdict = check_model (run);
   g_autoptr (GString) result = g_string_new (NULL);
   g_autofree char *end = quo_time_format_short (quo_run_end (run), 4);
 
@@ -134,13 +147,15 @@ derive (QuoRun *run, Moment *ret_moment, QuoLessonMark *ret_mark)
       *ret_mark = QUO_LESSON_BAD;
       return g_strdup (quo_sim_violation (run->sim, 0)->text);
     }
-  for (guint i = 0; i < quo_run_n_outcomes (run); i++)
-    if (quo_run_outcome (run, i)->verdict == QUO_VERDICT_VIOLATED)
-      {
-        *ret_moment = moment_of (run, quo_run_outcome (run, i)->event);
-        *ret_mark = QUO_LESSON_BAD;
-        return g_strdup (quo_run_outcome (run, i)->finding);
-      }
+  if (verdict != NULL && verdict->kind == QUO_VERDICT_VIOLATED)
+    {
+      const QuoOperations *operations = quo_history_operations (quo_run_history (run));
+
+      if (verdict->culprit != QUO_NO_OPERATION)
+        *ret_moment = moment_of (run, operations->return_event[verdict->culprit]);
+      *ret_mark = QUO_LESSON_BAD;
+      return g_strdup (verdict->sentence);
+    }
   if (quo_run_is_cut_short (run))
     return g_strdup_printf (_ ("The run was cut short at %s."), end);
   for (guint32 i = quo_trace_length (trace); i-- > 0;)
