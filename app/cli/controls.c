@@ -71,8 +71,6 @@ write_setting (JsonBuilder *json, const Range *self, QuoControls *controls)
   quo_cli_json_strings (json, "positions", labels);
   if (self->outcome->index >= 0)
     quo_cli_json_int (json, "outcome", self->outcome->index);
-  else
-    quo_cli_json_text (json, "outcome", NULL);
   quo_cli_json_text (json, "text", self->outcome->text->text);
   quo_cli_json_text (json, "mark", marks[self->outcome->mark]);
   quo_cli_json_int (json, "hold", self->outcome->hold);

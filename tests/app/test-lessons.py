@@ -53,7 +53,7 @@ def a_setting_without_an_outcome_fails():
     result = cli('run', lesson(outcomes=[never]), '--controls', status=3)
     contains(result.out, 'without an outcome: 9', 'Sunday', 'Saturday')
     settings = report(lesson(outcomes=[]), '--controls', status=3)['settings']
-    assert [each['mark'] for each in settings] == [None] * 3 + ['bad'] * 6, settings
+    assert [each.get('mark') for each in settings] == [None] * 3 + ['bad'] * 6, settings
     contains(result.err, '/lesson/outcomes/0: ', 'no setting', '“Bbo” in brackets')
 
 
