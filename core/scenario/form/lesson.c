@@ -2,8 +2,6 @@
 
 /* What may stand in "lesson", and in a course file. */
 
-#include "scenario/lesson.h"
-
 #include "scenario/controls.h"
 #include "scenario/form/form-private.h"
 
@@ -13,20 +11,6 @@
 #define REQ QUO_KEY_REQUIRED
 #define ONE QUO_KEY_ONE_OF
 
-const char *const quo_lesson_part_ids[] = {
-  "value", "log",  "pending", "tally",  "cells", "clock", "lag",
-  "role",  "term", "timer",   "quorum", "merge", "stamp", NULL,
-};
-static const QuoForm part_form = {
-  .kind = QUO_FORM_ENUM,
-  .values = quo_lesson_part_ids,
-  .expected = N_ ("a part of a card, such as “value” or “log”"),
-};
-const QuoForm quo_form_parts = {
-  .kind = QUO_FORM_ARRAY,
-  .item = &part_form,
-  .expected = N_ ("an array of parts, such as “value” or “log”"),
-};
 static const QuoForm label_form = {
   .kind = QUO_FORM_STRING,
   .n_min = 1,

@@ -3,6 +3,7 @@
 /* What may stand in "story" and "task". */
 
 #include "scenario/form/form-private.h"
+#include "scenario/lesson.h"
 #include "scenario/view.h"
 
 #include <glib/gi18n-lib.h>
@@ -70,6 +71,20 @@ static const QuoForm filter_form = {
 const QuoForm quo_form_focus = {
   .kind = QUO_FORM_ARRAY, .item = &filter_form, .n_max = 64,
   .expected = N_("an array of filters, such as “kind:AppendEntries from:S1”"),
+};
+const char *const quo_lesson_part_ids[] = {
+  "value", "log",  "pending", "tally",  "cells", "clock", "lag",
+  "role",  "term", "timer",   "quorum", "merge", "stamp", NULL,
+};
+static const QuoForm part_form = {
+  .kind = QUO_FORM_ENUM,
+  .values = quo_lesson_part_ids,
+  .expected = N_ ("a part of a card, such as “value” or “log”"),
+};
+const QuoForm quo_form_parts = {
+  .kind = QUO_FORM_ARRAY,
+  .item = &part_form,
+  .expected = N_ ("an array of parts, such as “value” or “log”"),
 };
 static const char * const check_values[] = { "linearizable", "sequential", NULL };
 static const QuoForm check_form = {
