@@ -19,6 +19,7 @@ diagram_lib = static_library (
   'figure/draw.c',
   'figure/extras.c',
   'figure/figure.c',
+  'figure/final-data.c',
   'figure/frame.c',
   'figure/items.c',
   'figure/lanes.c',

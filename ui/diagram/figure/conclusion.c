@@ -5,6 +5,7 @@
 #include "diagram/figure/figure.h"
 
 #include "check/explanation.h"
+#include "diagram/figure/final-data.h"
 #include "diagram/figure/outcome.h"
 #include "diagram/figure/sentences.h"
 #include "diagram/history/workload-check.h"
@@ -285,6 +286,8 @@ outcome_text (QuoRun *run)
 {
   g_autofree char *outcome = quo_figure_outcome (run), *verdict = model_text (run);
 
+  if (verdict == NULL && outcome == NULL)
+    outcome = quo_figure_final_data (run);
   if (verdict == NULL && (outcome == NULL || quo_trace_n_clients (quo_run_trace (run)) == 0))
     verdict = invariants_text (run, outcome != NULL);
   return outcome != NULL ? g_strjoin (" ", outcome, verdict, NULL) : g_steal_pointer (&verdict);

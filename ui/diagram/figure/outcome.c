@@ -2,6 +2,7 @@
 
 #include "diagram/figure/outcome.h"
 
+#include "diagram/figure/final-data.h"
 #include "diagram/figure/sentences.h"
 #include "sim/describe.h"
 
@@ -325,9 +326,16 @@ quo_figure_outcome (QuoRun *run)
 
   quo_trace_index_marks (index, QUO_EVENT_INVOKE, &n_calls);
 
-  /* After several operations, a role may be about the last of them only. */
-  g_autofree char *states = n_calls <= 1 ? states_text (index) : NULL;
+  const QuoPalette *palette = quo_trace_index_palette (index);
   const char *first = operations != NULL ? operations : answer;
+  /* The roles of an epidemic or a broadcast say less than its data. */
+  g_autofree char *states = palette->declaration->epidemic != NULL || palette->stamp >= 0
+                              ? quo_figure_final_data (run)
+                              : NULL;
+
+  /* After several operations, a role may be about the last of them only. */
+  if (states == NULL && n_calls <= 1)
+    states = states_text (index);
 
   return first != NULL ? g_strjoin (" ", first, states, NULL) : g_steal_pointer (&states);
 }
