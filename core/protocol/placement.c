@@ -2,20 +2,8 @@
 
 #include "protocol/placement.h"
 
-#include "protocol/quorum-store/quorum-private.h"
 #include "sim/card-spec.h"
 #include "sim/machines.h"
-
-/* Roles in which a node lacks keys by design. */
-static const struct
-{
-  const char *protocol;
-  const char *role;
-} storeless[] = {
-  { "best-effort", "empty" },
-  { "best-effort", "fetching" },
-  { "chain-replication", "spare" },
-};
 
 /**
  * quo_placement_excludes:
@@ -41,13 +29,10 @@ quo_placement_excludes (const QuoSimConfig *config, guint node)
 gboolean
 quo_placement_includes (const QuoSimConfig *config, const char *key, guint node, gint64 role)
 {
-  const QuoDeclaration *declaration = config->declaration;
+  const QuoCardSpec *card = config->declaration->card;
 
-  if (g_str_equal (declaration->id, "quorum-store"))
-    return quo_quorum_is_replica (config->options, config->n_nodes, key, node);
-  for (guint i = 0; i < G_N_ELEMENTS (storeless) && role >= 0; i++)
-    if (g_str_equal (declaration->id, storeless[i].protocol)
-        && g_str_equal (declaration->roles[role].id, storeless[i].role))
-      return FALSE;
-  return TRUE;
+  if (card == NULL)
+    return TRUE;
+  return (role < 0 || role >= 32 || (card->storeless_roles & 1u << role) == 0)
+         && (card->is_replica == NULL || card->is_replica (config, key, node));
 }

@@ -250,6 +250,10 @@ def stored_default_is_for_the_plain_export():
         assert '(d)' not in Picture('raft-figure-8', option).words, option
 
 
+def derived_conclusion_tells_the_data(name, *words):
+    contains(Picture(name, '--seed=257').words, *words)
+
+
 def operation_keeps_its_remark_in_little_room():
     picture = Picture('primary-backup-idle-lag', '--view=network', '--size=1280x720',
                       '--text-size=14', '--at=1501ms')
@@ -472,6 +476,10 @@ sys.exit(run_claims('/app/figure-options', [
     (command_has_a_label, 'raft', {'do': 'skew', 'drift': -0.5}, 'clock drifts by -50 %',
      'drifts by -500000 ppm'),
     steps_are_numbered_slides,
+    (derived_conclusion_tells_the_data, 'causal-store-conflict', 'hold “summer-holiday”'),
+    (derived_conclusion_tells_the_data, 'gossip-direct-mail', 'differ on x', 'nothing (D)'),
+    (derived_conclusion_tells_the_data, 'causal-broadcast-fifo', '“yes, hello, lunch?” (C)'),
+    (derived_conclusion_tells_the_data, 'vector-clocks-all-keys', 'chain has 2 of the 3'),
     labels_tell_identities_apart, stored_default_is_for_the_plain_export,
     (passing_history_shows_successes, 0), (passing_history_shows_successes, 3),
 ]))

@@ -279,6 +279,53 @@ keep (GStringChunk *texts, char *text)
   return owned != NULL ? g_string_chunk_insert (texts, owned) : NULL;
 }
 
+/**
+ * quo_export_request_set_figure:
+ * @self: a request that has its run
+ * @figure: a stored figure, or the same settings from elsewhere; its texts are borrowed
+ *
+ * Sets the view, the picture and the filter, and the theme if the figure has one. Like the
+ * narration, the captions of its times are left out if the scenario now runs differently.
+ */
+void
+quo_export_request_set_figure (QuoExportRequest *self, const QuoFigureSpec *figure)
+{
+  QuoPicture *picture = &self->picture;
+  g_autoptr (QuoScenario) narrated = quo_record_told (quo_run_scenario (self->run));
+  QuoThemeKind theme;
+
+  self->view = figure->view != NULL ? quo_diagram_class_find (figure->view) : NULL;
+  self->filter = figure->only;
+  if (figure->theme != NULL && quo_theme_kind_by_name (figure->theme, &theme))
+    self->options.theme = quo_theme_get (theme);
+  *picture = (QuoPicture){
+    .width = figure->width,
+    .height = figure->height,
+    .time = figure->times[0],
+    .is_whole = figure->n_times == 0,
+    .is_to_scale = figure->is_to_scale,
+    .is_folded = !figure->is_all && !figure->is_to_scale,
+    .has_all_lifelines = figure->is_all,
+    .model = figure->model,
+    .from = figure->from,
+    .to = figure->to,
+    .title = figure->title,
+    .subtitle = figure->caption,
+    .hidden = figure->hidden,
+    .text_size = figure->text_size,
+    .is_transparent = figure->is_transparent,
+    .n_panels = figure->n_times > 1 ? figure->n_times : 0,
+  };
+  for (guint i = 0; i < figure->n_times; i++)
+    {
+      picture->panels[i] = figure->times[i];
+      picture->captions[i] = narrated == NULL ? figure->captions[i] : NULL;
+    }
+  if (figure->n_times == 1 && figure->caption == NULL
+      && (figure->hidden & QUO_FIGURE_NARRATION) == 0)
+    picture->subtitle = picture->captions[0];
+}
+
 /* A scenario's figure named “default” answers a request that does not say what to draw. */
 void
 quo_export_take_stored_default (QuoExportRequest *request)

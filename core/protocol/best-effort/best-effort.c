@@ -537,6 +537,7 @@ read_initial (QuoInitialDisk *disk)
 
 static const QuoCardSpec card = {
   .disk = { "disk" },
+  .storeless_roles = 1 << ROLE_EMPTY | 1 << ROLE_FETCHING,
 };
 
 const QuoProtocol quo_best_effort = {

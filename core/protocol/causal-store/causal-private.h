@@ -567,6 +567,9 @@ void    quo_causal_learn_centres (QuoNode         *node,
 guint   quo_causal_place_of      (const QuoCausal *self,
                                   guint            centre,
                                   const char      *key);
+gboolean quo_causal_is_replica   (const QuoSimConfig *config,
+                                  const char      *key,
+                                  guint            node);
 guint   quo_causal_place         (QuoNode         *node,
                                   const QuoCausal *self,
                                   guint            centre,

@@ -570,6 +570,7 @@ result_syntax (gconstpointer block)
 
 static const QuoCardSpec card = {
   .held = "waiting",
+  .is_replica = quo_causal_is_replica,
 };
 
 const QuoProtocol quo_causal_store = {

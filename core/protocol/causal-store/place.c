@@ -6,6 +6,7 @@
 #include "protocol/causal-store/causal-private.h"
 
 #include "base/random.h"
+#include "sim/config.h"
 
 /* A version is kept for as long as a transaction may take (section 5.1), and a tenth
  * more for clocks that do not run alike. */
@@ -95,6 +96,29 @@ quo_causal_place_of (const QuoCausal *self,
   g_assert (centre < self->n_centres && n > 0);
 
   return self->members[first + (n > 1 ? quo_hash_string (key) % n : 0)];
+}
+
+gboolean
+quo_causal_is_replica (const QuoSimConfig *config,
+                       const char         *key,
+                       guint               node)
+{
+  const QuoNetworkConfig *network = &config->network;
+
+  if (network->n_regions == 0)
+    return TRUE;
+
+  g_autofree guint *regions = g_memdup2 (network->region_of, config->n_nodes * sizeof (guint));
+  QuoCausal layout = { .n_nodes = config->n_nodes };
+
+  quo_causal_form_centres (&layout, regions);
+
+  gboolean is_replica = quo_causal_place_of (&layout, layout.centre_of[node], key) == node;
+
+  g_free (layout.members);
+  g_free (layout.centre_of);
+  g_free (layout.starts);
+  return is_replica;
 }
 
 guint

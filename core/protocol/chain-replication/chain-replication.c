@@ -541,6 +541,7 @@ synced (QuoNode       *node,
 
 static const QuoCardSpec card = {
   .intents = "dirty",
+  .storeless_roles = 1 << ROLE_SPARE,
   .lacks = { [MACHINE_MASTER] = QUO_CARD_VALUE | QUO_CARD_PENDING | QUO_CARD_LOG },
 };
 

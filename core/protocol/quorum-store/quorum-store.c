@@ -666,7 +666,16 @@ merge_rule (const QuoSimConfig *config, QuoMergeKind kind)
   return quo_merge_rule_of_timestamps (kind);
 }
 
+static gboolean
+is_replica (const QuoSimConfig *config,
+            const char         *key,
+            guint               node)
+{
+  return quo_quorum_is_replica (config->options, config->n_nodes, key, node);
+}
+
 static const QuoCardSpec card = {
+  .is_replica = is_replica,
   .stamps = QUO_CASES ({ "version= " IS_COUNTER, "{stamp:number}" },
                        { "version= stamp!=0", "{stamp}" }),
   .merged = 1 << MESSAGE_WRITE | 1 << MESSAGE_REPAIR | 1 << MESSAGE_HANDOFF,

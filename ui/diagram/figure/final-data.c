@@ -5,6 +5,7 @@
 #include "diagram/figure/final-data.h"
 
 #include "run/cards.h"
+#include "sim/card-spec.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -25,7 +26,7 @@ join_items (const QuoItems *items)
 
 /* Returns the value of @key, or else the log. Returns NULL if @node is down or has neither. */
 static char *
-read_data (QuoCards *cards, guint node, const char *key)
+read_data (QuoCards *cards, const QuoCardSpec *spec, guint node, const char *key)
 {
   QuoCard card;
   QuoDatum datum;
@@ -38,6 +39,9 @@ read_data (QuoCards *cards, guint node, const char *key)
   if (!quo_cards_node_has_key (cards, node, key))
     return NULL;
   quo_cards_read_key (cards, node, key, &datum);
+  /* A cache or a spare may lack a key by design. */
+  if (datum.values.n == 0 && spec != NULL && spec->storeless_roles != 0)
+    return NULL;
   return join_items (&datum.values);
 }
 
@@ -53,7 +57,7 @@ list_data (QuoRun *run, QuoCards *cards, const char *key, guint *ret_n_groups)
 
   *ret_n_groups = 0;
   for (guint node = 0; node < quo_trace_n_nodes (trace); node++)
-    g_ptr_array_add (data, read_data (cards, node, key));
+    g_ptr_array_add (data, read_data (cards, quo_trace_declaration (trace)->card, node, key));
   for (guint node = 0; node < data->len; node++)
     {
       g_autofree char *own = g_steal_pointer (&data->pdata[node]);

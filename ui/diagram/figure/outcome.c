@@ -333,6 +333,8 @@ quo_figure_outcome (QuoRun *run)
                               ? quo_figure_final_data (run)
                               : NULL;
 
+  if (states != NULL && reaction.kind == QUO_REACTION_SEQUEL)
+    first = operations;
   /* After several operations, a role may be about the last of them only. */
   if (states == NULL && n_calls <= 1)
     states = states_text (index);
