@@ -335,7 +335,7 @@ def options_override_a_stored_figure():
 
 
 def bad_option_is_refused(words, message):
-    contains(cli('export', *words.split(), '-o', 'no.png', status=status).err, message)
+    contains(cli('export', *words.split(), '-o', 'no.png', status=2).err, message)
     assert not Path('no.png').exists()
 
 
