@@ -63,6 +63,7 @@ diagram_lib = static_library (
   'history/workload-check.c',
   'lesson/beats.c',
   'lesson/caption.c',
+  'lesson/compose.c',
   'lesson/pace.c',
   'lesson/slide.c',
   'lesson/strip.c',

@@ -27,6 +27,7 @@ struct _QuoLessonBeats
   QuoLessonOutcome *outcome;
   GHashTable *diagrams; /* by class */
   GPtrArray *keys;      /* of all steps */
+  GStringChunk *texts;  /* of the strips */
   GPtrArray *beats;
 };
 
@@ -50,6 +51,5 @@ QuoChip quo_lesson_value_chip (QuoBeatState *self, const char *key, const char *
 double quo_lesson_strip_height (QuoLessonBeats *all, gboolean is_compact);
 void quo_lesson_strip_draw (QuoBeatState *beat, QuoScene *scene, QuoBox box, QuoTime time);
 void quo_lesson_strip_describe (QuoBeatState *beat, GString *out);
-void quo_lesson_strip_free (QuoLessonStrip *self);
 
 G_END_DECLS

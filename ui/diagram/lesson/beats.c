@@ -1,24 +1,11 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Divides a narrated run into beats, and composes the scene of a beat. */
+/* Divides a narrated run into beats, and finds the subject of each. */
 
 #include "diagram/lesson/beats-private.h"
 #include "diagram/lesson/subject.h"
-#include "diagram/shared/glyphs.h"
 #include "scenario/focus.h"
 #include "scenario/lesson.h"
-
-#include <glib/gi18n-lib.h>
-#include <math.h>
-
-/* A larger pane is scaled, px. */
-#define NATURAL_WIDTH  1366.0
-#define NATURAL_HEIGHT 500.0
-
-/* A diagram that is lower than this has a compact strip, px. */
-#define ROOMY_HEIGHT 300
-
-#define SPOKEN_EVENTS_MAX 8
 
 static void
 beat_free (gpointer data)
@@ -31,7 +18,7 @@ beat_free (gpointer data)
   g_clear_pointer (&self->levels, quo_relevance_unref);
   g_clear_pointer (&self->looked_at, g_array_unref);
   g_clear_pointer (&self->pace, g_array_unref);
-  g_clear_pointer (&self->strip, quo_lesson_strip_free);
+  g_free (self->strip);
   g_free (self->is_absent);
   g_free (self);
 }
@@ -50,6 +37,7 @@ beats_new (QuoRun *run, QuoScenario *lesson, QuoMetrics *metrics)
     .cards = quo_cards_new (run),
     .diagrams = g_hash_table_new_full (NULL, NULL, NULL, (GDestroyNotify) quo_diagram_free),
     .keys = g_ptr_array_new (),
+    .texts = g_string_chunk_new (256),
     .beats = g_ptr_array_new_with_free_func (beat_free),
   };
   return self;
@@ -276,6 +264,7 @@ quo_lesson_beats_free (QuoLessonBeats *self)
   g_hash_table_unref (self->diagrams);
   g_ptr_array_unref (self->beats);
   g_ptr_array_unref (self->keys);
+  g_string_chunk_free (self->texts);
   g_clear_pointer (&self->outcome, quo_lesson_outcome_free);
   quo_problems_unref (self->problems);
   quo_cards_free (self->cards);
@@ -380,142 +369,4 @@ quo_lesson_value_chip (QuoBeatState *self, const char *key, const char *value)
   for (guint i = 0; keys[i] != NULL && chip.tint == 0; i++)
     chip.tint = quo_writers_text_tint (self->all->writers, keys[i], value);
   return chip;
-}
-
-/**
- * quo_lesson_scale:
- * @width: of the pane on the screen, px
- *
- * Returns: the factor, at least 1, by which the player enlarges a beat's scene and its caption. It
- *   divides sizes and pointer positions by that factor.
- */
-double
-quo_lesson_scale (double width, double height)
-{
-  return MAX (MIN (width / NATURAL_WIDTH, height / NATURAL_HEIGHT), 1);
-}
-
-/**
- * quo_lesson_beat_diagram:
- *
- * Returns: (transfer none): the diagram, for dragging and walking; beats with one view share it
- */
-QuoDiagram *
-quo_lesson_beat_diagram (QuoLessonBeat *self)
-{
-  QuoLessonBeats *all = ((QuoBeatState *) self)->all;
-  QuoDiagram *diagram = g_hash_table_lookup (all->diagrams, self->view);
-
-  if (diagram == NULL)
-    {
-      diagram = quo_diagram_new (self->view, all->run, all->metrics);
-      g_hash_table_insert (all->diagrams, (gpointer) self->view, diagram);
-    }
-  return diagram;
-}
-
-/**
- * quo_lesson_beat_view:
- * @time: is limited to the beat's interval
- * @width: of the whole pane, divided by quo_lesson_scale()
- *
- * Returns: the view of the beat's diagram, which lies at the top left of the pane. The caller may
- *   add what is selected or hovered.
- */
-QuoView
-quo_lesson_beat_view (QuoLessonBeat *self, QuoTime time, double width, double height)
-{
-  QuoBeatState *state = quo_lesson_beat_prepare (self);
-  QuoLessonBeats *all = state->all;
-  const QuoStaging *staging = &self->staging;
-  QuoTime began = state->subject < quo_trace_length (all->trace)
-                    ? quo_trace_time (all->trace, state->subject)
-                    : staging->to;
-  double strip = staging->has_strip ? quo_lesson_strip_height (all, FALSE) : 0;
-
-  if (staging->has_strip && height - strip < ROOMY_HEIGHT)
-    strip = MAX (quo_lesson_strip_height (all, TRUE), height - ROOMY_HEIGHT + 1);
-  return (QuoView){
-    .width = width,
-    .height = MAX (height - strip, 1),
-    .zoom = 1,
-    .time = CLAMP (time, staging->from, staging->to),
-    .emphasized = state->looked_at,
-    .problems = all->problems,
-    .focus = state->levels,
-    .lowest = QUO_LEVEL_CONTEXT,
-    .hidden = QUO_FIGURE_LEGEND | QUO_FIGURE_NARRATION,
-    .from = MIN (began, staging->to),
-    .to = MAX (staging->to, 1),
-    .hides_future = TRUE,
-    .staging = staging,
-  };
-}
-
-/**
- * quo_lesson_beat_draw:
- * @view: from quo_lesson_beat_view()
- * @scene: an empty scene; gets the size of the pane
- *
- * Draws the diagram, and under it the strip of operations.
- */
-void
-quo_lesson_beat_draw (QuoLessonBeat *self, const QuoView *view, QuoScene *scene)
-{
-  QuoBeatState *state = quo_lesson_beat_prepare (self);
-  double margin = round (QUO_LESSON_MARGIN * MIN (view->width / NATURAL_WIDTH, 1));
-
-  quo_scene_push_clip (scene, 0, 0, view->width, view->height);
-  quo_diagram_draw (quo_lesson_beat_diagram (self), view, scene);
-  quo_scene_pop_clip (scene);
-  if (!self->staging.has_strip)
-    return;
-
-  double height = quo_lesson_strip_height (state->all, view->height < ROOMY_HEIGHT);
-
-  quo_scene_set_size (scene, view->width, view->height + height);
-  quo_lesson_strip_draw (
-    state, scene, quo_glyph_box (margin, view->height, view->width - 2 * margin, height),
-    view->time);
-}
-
-/**
- * quo_lesson_beat_describe:
- *
- * Returns: (transfer full): the held picture in words, a line for each thing: the view, the latest
- *   events of the subject and the operations of the strip
- */
-char *
-quo_lesson_beat_describe (QuoLessonBeat *self)
-{
-  QuoBeatState *state = quo_lesson_beat_prepare (self);
-  QuoTrace *trace = state->all->trace;
-  QuoView view = quo_lesson_beat_view (self, self->staging.to, NATURAL_WIDTH, NATURAL_HEIGHT);
-  g_autoptr (QuoScene) scene = quo_scene_new (state->all->metrics);
-  g_autoptr (GHashTable) seen = g_hash_table_new (g_str_hash, g_str_equal);
-  GString *out = g_string_new (_ (self->view->title));
-  guint n_events = 0;
-
-  quo_diagram_draw (quo_lesson_beat_diagram (self), &view, scene);
-  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
-    {
-      guint64 id = quo_scene_get_id (scene, i);
-      guint index = (guint) quo_thing_index (id);
-      gboolean is_event = quo_thing_kind (id) == QUO_THING_EVENT;
-      gboolean is_spoken
-        = is_event ? n_events < SPOKEN_EVENTS_MAX
-                       && quo_relevance_level (state->levels, index) == QUO_LEVEL_SUBJECT
-                   : quo_thing_kind (id) == QUO_THING_PARTICIPANT
-                       && (quo_view_emphasizes (&view, index)
-                           || quo_trace_n_nodes (trace) <= SPOKEN_EVENTS_MAX);
-      const char *label = is_spoken ? quo_scene_get_id_label (scene, id) : NULL;
-
-      if (label == NULL || !g_hash_table_add (seen, (gpointer) label))
-        continue;
-      g_string_append_printf (out, "\n%s", label);
-      n_events += is_event ? 1 : 0;
-    }
-  if (self->staging.has_strip)
-    quo_lesson_strip_describe (state, out);
-  return g_string_free (out, FALSE);
 }

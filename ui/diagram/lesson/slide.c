@@ -2,6 +2,7 @@
 
 #include "diagram/lesson/slide.h"
 
+#include "diagram/checker/board.h"
 #include "diagram/lesson/beats-private.h"
 #include "diagram/lesson/caption.h"
 #include "diagram/shared/glyphs.h"
@@ -173,6 +174,29 @@ find_outcome (QuoLessonBeats *lesson, QuoControls *controls, guint step)
     quo_lesson_outcome_new (lesson->run, controls, quo_controls_initial (controls)));
 }
 
+/* A step in which the student is the checker shows the puzzle, and the next such step its
+ * solution. Returns FALSE for any other step. */
+static gboolean
+draw_puzzle (const Slides *self, QuoLessonBeat *beat, double height, QuoScene *scene)
+{
+  QuoLessonBeats *lesson = self->lesson;
+  int model = quo_scenario_lesson_step (lesson->lesson, beat->step)->check;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (QuoBoard) board
+    = model >= 0 ? quo_board_new (lesson->run, (QuoModel) model, lesson->metrics, &error) : NULL;
+
+  if (error != NULL)
+    quo_scene_add_omission (scene, error->message);
+  if (board == NULL)
+    return FALSE;
+  quo_board_resize (board, self->width, height);
+  if (beat->step > 0 && quo_scenario_lesson_step (lesson->lesson, beat->step - 1)->check == model)
+    g_free (quo_board_reveal (board));
+  quo_board_select (board, QUO_NO_OPERATION);
+  quo_board_draw (board, scene);
+  return TRUE;
+}
+
 static QuoScene *
 draw_slide (const Slides *self, QuoLessonBeat *beat, QuoControls *controls)
 {
@@ -190,7 +214,8 @@ draw_slide (const Slides *self, QuoLessonBeat *beat, QuoControls *controls)
   QuoView view = quo_lesson_beat_view (shown, shown->staging.to, self->width, foot - HEAD);
 
   view.is_picture = TRUE;
-  quo_lesson_beat_draw (shown, &view, picture);
+  if (!draw_puzzle (self, beat, foot - HEAD, picture))
+    quo_lesson_beat_draw (shown, &view, picture);
   quo_scene_set_size (scene, self->width, self->height);
   quo_scene_set_title (scene, beat->text->text);
   quo_scene_append (scene, picture, 0, HEAD);

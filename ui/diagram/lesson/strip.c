@@ -45,11 +45,11 @@ typedef struct
   gboolean has_returned;
   gboolean is_result; /* the value is unknown until it returns */
   QuoTime wrong_at; /* QUO_TIME_NEVER: it is not known to be wrong */
-  char *verb;
-  char *value; /* or NULL */
+  const char *verb;
+  const char *value; /* or NULL */
   QuoChip chip;
   const char *failure; /* or NULL */
-  char *title;
+  const char *title;
   double label_x; /* NAN: there is no room */
   gboolean is_inside;
 } Bar;
@@ -86,16 +86,14 @@ quo_lesson_strip_height (QuoLessonBeats *all, gboolean is_compact)
   return sizes->top + count_lanes (all) * sizes->lane + sizes->axis + sizes->bottom;
 }
 
-void
-quo_lesson_strip_free (QuoLessonStrip *self)
+/* Takes @text, and returns a copy that lasts as long as the beat. */
+static const char *
+keep (QuoBeatState *beat, char *text)
 {
-  for (guint i = 0; i < self->n_bars; i++)
-    {
-      g_free (self->bars[i].verb);
-      g_free (self->bars[i].value);
-      g_free (self->bars[i].title);
-    }
-  g_free (self);
+  const char *kept = g_string_chunk_insert_const (beat->all->texts, text);
+
+  g_free (text);
+  return kept;
 }
 
 static const QuoProblem *
@@ -183,7 +181,7 @@ fill_bar (Bar *bar, QuoBeatState *beat, QuoHistory *history, gboolean names_key)
   bar->has_returned = ended <= staging->to;
   bar->wrong_at = problem != NULL ? MAX (quo_trace_time (beat->all->trace, problem->event), ended)
                                   : QUO_TIME_NEVER;
-  bar->verb = g_strjoin (" ", verb, names_key && *key != '\0' ? key : NULL, NULL);
+  bar->verb = keep (beat, g_strjoin (" ", verb, names_key && *key != '\0' ? key : NULL, NULL));
   if (bar->has_returned && o->outcome[op] == QUO_OUTCOME_UNKNOWN)
     bar->failure = _ ("no answer");
   else if (bar->has_returned && (o->outcome[op] != QUO_OUTCOME_OK || kind != o->kind[op]))
@@ -193,7 +191,7 @@ fill_bar (Bar *bar, QuoBeatState *beat, QuoHistory *history, gboolean names_key)
 
   if (value != QUO_VALUE_UNKNOWN && (is_query || value != QUO_VALUE_NONE))
     {
-      bar->value = value_text (history, value);
+      bar->value = keep (beat, value_text (history, value));
       bar->chip = quo_lesson_value_chip (beat, key, bar->value);
       if ((staging->parts & QUO_CARD_STAMP) != 0 && bar->has_returned)
         bar->chip.stamp = quo_cards_stamp (beat->all->cards, key, bar->value);
@@ -208,7 +206,7 @@ fill_bar (Bar *bar, QuoBeatState *beat, QuoHistory *history, gboolean names_key)
                           bar->value != NULL ? bar->value : "");
   if (remark != NULL)
     g_string_append_printf (title, " (%s)", remark);
-  bar->title = g_string_free (title, FALSE);
+  bar->title = keep (beat, g_string_free (title, FALSE));
 }
 
 /* Returns the lane of @client, which takes a free one if necessary; or LANES_MAX. */
