@@ -332,6 +332,8 @@ bundled_slides_are_legible (gconstpointer path)
         {
           g_test_message ("slide %u at %.0f px", i + 1, width);
           g_assert_cmpuint (fixture_count_texts_apart (slides->pdata[i], 2, 4), >, 2);
+          for (const char *const *text = quo_scene_get_omissions (slides->pdata[i]); *text != NULL; text++)
+            g_assert_true (strstr (*text, "strip") == NULL && strstr (*text, "caption") == NULL);
         }
     }
 }

@@ -247,7 +247,7 @@ quo_lesson_slides_new (QuoLessonBeats *beats,
   double room = MIN (width, height * 16 / 9), scale = room / CLAMP (room, WIDTH_MIN, WIDTH_MAX);
   Slides self = {
     .lesson = beats,
-    .title = title != NULL ? title : question != NULL ? question : quo_run_title (beats->run),
+    .title = title != NULL ? title : question != NULL && *question != '\0' ? question : quo_run_title (beats->run),
     .width = width / scale,
     .height = height / scale,
     .margin = round (QUO_LESSON_MARGIN * MIN (width / scale / WIDTH_MAX, 1)),

@@ -52,6 +52,7 @@ typedef struct
   const char *title;
   double label_x; /* NAN: there is no room */
   gboolean is_inside;
+  gboolean is_terse; /* the label has no verb */
 } Bar;
 
 struct _QuoLessonStrip
@@ -300,7 +301,7 @@ put_label (const QuoLessonStrip *self, const Bar *bar, QuoScene *scene, double x
 {
   double size = self->sizes->font, width = -SPACE;
   QuoChip chips[] = {
-    { .kind = QUO_CHIP_TEXT, .text = bar->verb, .size = size, .width_max = 14 * size },
+    { .kind = QUO_CHIP_TEXT, .text = bar->is_terse ? NULL : bar->verb, .size = size, .width_max = 14 * size },
     bar->chip,
     { .kind = QUO_CHIP_MUTED, .text = is_done ? bar->failure : NULL, .size = size },
   };
@@ -343,21 +344,27 @@ is_free (const QuoLessonStrip *self, const Bar *bar, QuoScene *scene, double x, 
   return x >= self->left - 1 && x + width <= self->right + 1;
 }
 
-/* A label that does not fit in its bar stands beside it, away from the gap if possible. */
+/* A label that does not fit in its bar stands beside it, away from the gap if possible. If
+ * there is no room either, it keeps only its value. */
 static void
 place_label (QuoLessonStrip *self, Bar *bar, QuoScene *scene)
 {
   double width = put_label (self, bar, scene, NAN, TRUE);
   double sides[] = { x_of (self, bar->from) - SPACE - width,
                      end_of (self, bar, bar->to) + sign_width (bar) + SPACE };
-  guint first = bar == self->bars && self->n_bars > 1 ? 0 : bar == self->earlier ? 0 : 1;
+  guint first = (bar == self->bars && self->n_bars > 1) || bar == self->earlier ? 0 : 1;
 
   bar->is_inside = fits_inside (self, bar, scene);
   bar->label_x = bar->is_inside ? x_of (self, bar->from) + SPACE : NAN;
   for (guint i = 0; i < 2 && isnan (bar->label_x); i++)
     if (is_free (self, bar, scene, sides[i ^ first], width))
       bar->label_x = sides[i ^ first];
-  if (self->has_gap && !bar->is_inside && bar->label_x + width > x_of (self, self->earlier->to)
+  if (isnan (bar->label_x) && !bar->is_terse && bar->value != NULL)
+    {
+      bar->is_terse = TRUE;
+      place_label (self, bar, scene);
+    }
+  else if (self->has_gap && !bar->is_inside && bar->label_x + width > x_of (self, self->earlier->to)
       && bar->label_x < x_of (self, self->later->from))
     self->has_gap = FALSE;
 }
@@ -391,6 +398,8 @@ lay_out (QuoLessonStrip *self, QuoBeatState *beat, QuoScene *scene, QuoBox box)
   double before = 0.08 * box.width, after = before;
   const Bar *last = &self->bars[self->n_bars - 1];
 
+  for (guint i = 0; i < self->n_bars; i++)
+    self->bars[i].is_terse = FALSE;
   /* The first and the last label get room outside their bars if they need it. */
   for (guint i = 0; i < 3; i++)
     {
@@ -511,7 +520,7 @@ draw_bar (const QuoLessonStrip *self, const Bar *bar, QuoBeatState *beat, QuoSce
                          is_done || !bar->has_returned ? bar->title : bar->verb);
   if (bar->is_inside)
     x = MAX (x, round ((from + to - width) / 2));
-  if (!isnan (x))
+  if (!isnan (x) && width > 0)
     quo_scene_add_rectangle (scene, QUO_PEN (.style = QUO_STYLE_PANEL, .paint = QUO_PAINT_WASH),
                              x - SPACE + 1, y - height / 2, width + 2 * SPACE - 2, height, 0);
   quo_scene_add_rectangle (
