@@ -198,8 +198,9 @@ write_slides (const QuoExportRequest *self, QuoExportResult *result, GError **er
 
   g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
   g_autoptr (QuoLessonBeats) beats = quo_lesson_beats_new (self->run, metrics, NULL, 0);
-  g_autoptr (GPtrArray) slides = quo_lesson_slides_new (
-    beats, page.picture.title, page.picture.width, page.picture.height, error);
+  g_autoptr (GPtrArray) slides
+    = quo_lesson_slides_new (beats, page.picture.title, page.picture.width, page.picture.height,
+                             error);
 
   if (slides == NULL)
     return FALSE;

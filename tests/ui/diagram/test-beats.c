@@ -103,7 +103,8 @@ strip_compares_operations (void)
   g_autofree char *before = draw_text (answer, 1419 * MS);
   g_autofree char *spoken = quo_lesson_beat_describe (quo_lesson_beats_nth (beats, 4));
 
-  g_assert_nonnull (strstr (spoken, "Alice: write Sunday\n180 ms later\nBob: read Saturday (Stale"));
+  g_assert_nonnull (
+    strstr (spoken, "Alice: write Sunday\n180 ms later\nBob: read Saturday (Stale"));
   g_assert_nonnull (strstr (before, "180 ms later"));
   g_assert_null (strstr (before, "tale"));
   g_assert_null (strstr (before, "cross"));
@@ -167,7 +168,7 @@ captions_keep_punctuation_with_chips (void)
   g_autoptr (QuoLessonBeats) beats = picnic_with ("", NULL, 0);
 
   for (guint i = 0; i < G_N_ELEMENTS (texts); i++)
-    for (double width = 130; width < 330; width += 9)
+    for (guint width = 130; width < 330; width += 9)
       {
         g_autoptr (QuoScene) scene = caption (beats, texts[i][0], width);
         g_autofree char *glob = g_strconcat (texts[i][1], "*", NULL);
@@ -213,10 +214,12 @@ captions_lose_nothing (void)
 static void
 reading_takes_time (void)
 {
-  double english = quo_lesson_reading_time ("The copy has not arrived yet, so Bob reads the old day.");
+  double english
+    = quo_lesson_reading_time ("The copy has not arrived yet, so Bob reads the old day.");
 
   g_assert_cmpfloat_with_epsilon (english, 5, 1);
-  g_assert_cmpfloat_with_epsilon (quo_lesson_reading_time ("副本还没有到达，所以鲍勃读到旧的日期。"),
+  g_assert_cmpfloat_with_epsilon (quo_lesson_reading_time (
+                                    "副本还没有到达，所以鲍勃读到旧的日期。"),
                                   english, 1);
 }
 
@@ -263,7 +266,8 @@ check_hops (QuoLessonBeat *beat, QuoTrace *trace, GArray *frames)
           || quo_relevance_level (levels, i) != QUO_LEVEL_SUBJECT)
         continue;
 
-      QuoTime from = quo_trace_time (trace, i), to = quo_trace_time (trace, quo_trace_peer (trace, i));
+      QuoTime from = quo_trace_time (trace, i),
+              to = quo_trace_time (trace, quo_trace_peer (trace, i));
 
       if (MAX (from, beat->staging.from) < MIN (to, beat->staging.to))
         g_assert_cmpfloat (seconds_between (frames, from, to), >,
@@ -290,7 +294,8 @@ bundled_steps_are_paced (gconstpointer path)
         g_assert_cmpint (beat->staging.from, >=, played);
       played = beat->staging.to;
       if (quo_lesson_beat_duration (beat) < 6 && quo_scenario_n_nodes (scenario) <= 16
-          && !g_strv_contains ((const char *[]){ "spread", "models", "ladder", NULL }, beat->view->id))
+          && !g_strv_contains ((const char *[]){ "spread", "models", "ladder", NULL },
+                               beat->view->id))
         check_hops (beat, quo_run_trace (run), frames);
     }
 }
@@ -311,7 +316,8 @@ rounds_take_equal_time (void)
   /* The 17 rounds of one second take all the time, and the idle rest is skipped. */
   g_assert_cmpint (first, <, 4 * QUO_SECOND);
   g_assert_cmpint (first, >, QUO_SECOND);
-  g_assert_cmpint (ABS (quo_lesson_beat_time_at (beat, 5) - quo_lesson_beat_time_at (beat, 4) - first),
+  g_assert_cmpint (ABS (quo_lesson_beat_time_at (beat, 5) - quo_lesson_beat_time_at (beat, 4)
+                        - first),
                    <, MS);
 }
 
@@ -323,16 +329,18 @@ bundled_slides_are_legible (gconstpointer path)
   g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
   g_autoptr (QuoLessonBeats) beats = quo_lesson_beats_new (run, metrics, NULL, 0);
 
-  for (double width = 1024; width <= 1366; width += 342)
+  for (guint width = 1024; width <= 1366; width += 342)
     {
-      g_autoptr (GPtrArray) slides = quo_lesson_slides_new (beats, NULL, width, width * 9 / 16, NULL);
+      g_autoptr (GPtrArray) slides
+        = quo_lesson_slides_new (beats, NULL, width, width * 9.0 / 16, NULL);
 
       g_assert_cmpuint (slides->len, >=, quo_scenario_n_story (scenario));
       for (guint i = 0; i < slides->len; i++)
         {
-          g_test_message ("slide %u at %.0f px", i + 1, width);
+          g_test_message ("slide %u at %u px", i + 1, width);
           g_assert_cmpuint (fixture_count_texts_apart (slides->pdata[i], 2, 4), >, 2);
-          for (const char *const *text = quo_scene_get_omissions (slides->pdata[i]); *text != NULL; text++)
+          for (const char *const *text = quo_scene_get_omissions (slides->pdata[i]); *text != NULL;
+               text++)
             g_assert_true (strstr (*text, "strip") == NULL && strstr (*text, "caption") == NULL);
         }
     }

@@ -151,7 +151,8 @@ continues_after (QuoRun *run, const QuoPassage *passage, QuoTime time)
   g_autoptr (QuoRelevance) levels = quo_relevance_new_for_passage (run, passage);
 
   for (guint32 i = quo_trace_find (trace, time); i < end; i++)
-    if ((quo_trace_kind (trace, i) == QUO_EVENT_SEND || quo_trace_kind (trace, i) == QUO_EVENT_DELIVER)
+    if ((quo_trace_kind (trace, i) == QUO_EVENT_SEND
+         || quo_trace_kind (trace, i) == QUO_EVENT_DELIVER)
         && quo_relevance_level (levels, i) == QUO_LEVEL_SUBJECT)
       return TRUE;
   return FALSE;
@@ -348,10 +349,11 @@ quo_lesson_beat_prepare (QuoLessonBeat *beat)
   hide_fates (self, narration.end);
   quo_subject_raise_notes (all->trace, self->levels, narration.first, narration.end);
   self->subject = quo_subject_find (all->trace, self->levels, 0, narration.end, QUO_LEVEL_SUBJECT);
-  self->looked_at = quo_subject_looked_at (
-    all->run, &narration,
-    beat->staging.is_question ? quo_scenario_story (all->lesson, beat->step)->question.kind
-                              : QUO_ASK_NOTHING);
+  self->looked_at
+    = quo_subject_looked_at (all->run, &narration,
+                             beat->staging.is_question
+                               ? quo_scenario_story (all->lesson, beat->step)->question.kind
+                               : QUO_ASK_NOTHING);
   return self;
 }
 

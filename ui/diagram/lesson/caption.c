@@ -66,7 +66,6 @@ is_down (QuoBeatState *beat, guint node)
   return card.life == QUO_LIFE_DOWN;
 }
 
-
 static QuoChip
 make_chip (Paragraph *self, const QuoTextSpan *span, const char *name)
 {
@@ -77,7 +76,8 @@ make_chip (Paragraph *self, const QuoTextSpan *span, const char *name)
   if (span->kind == QUO_TEXT_SPAN_VALUE)
     chip = quo_lesson_value_chip (self->beat, NULL, name);
   else if (span->kind == QUO_TEXT_SPAN_NODE)
-    chip = (QuoChip){ QUO_CHIP_NODE, name, .is_dashed = index < n_nodes && is_down (self->beat, index) };
+    chip = (QuoChip){ QUO_CHIP_NODE, name,
+                      .is_dashed = index < n_nodes && is_down (self->beat, index) };
   else if (span->kind == QUO_TEXT_SPAN_CLIENT)
     chip = (QuoChip){ QUO_CHIP_PERSON, name,
                       .tint = quo_writers_client_tint (all->writers, index - n_nodes) };
@@ -119,8 +119,8 @@ read_spans (Paragraph *self)
 
       if (span->kind != QUO_TEXT_SPAN_WORDS && at < span->end)
         {
-          guint end
-            = span->end + (span->kind == QUO_TEXT_SPAN_CLIENT ? count_ending (text + span->end) : 0);
+          guint end = span->end
+                      + (span->kind == QUO_TEXT_SPAN_CLIENT ? count_ending (text + span->end) : 0);
 
           self->chips[i]
             = make_chip (self, span, g_string_chunk_insert_len (self->names, text + at, end - at));
@@ -142,7 +142,8 @@ analyze (Paragraph *self)
   for (guint i = 0; i < n; i++)
     {
       g_string_append_unichar (objects, character_at (self, i));
-      g_string_append_unichar (letters, character_at (self, i) == OBJECT ? 'X' : character_at (self, i));
+      g_string_append_unichar (letters,
+                               character_at (self, i) == OBJECT ? 'X' : character_at (self, i));
     }
   self->is_right_to_left = quo_lesson_caption_is_right_to_left (self->text);
 
@@ -317,8 +318,18 @@ quo_lesson_caption_new (QuoLessonBeat *beat, const QuoRichText *text, double wid
   g_autoptr (GStringChunk) names = g_string_chunk_new (64);
   g_autofree QuoChip *chips = g_new0 (QuoChip, text->n_spans);
   QuoBeatState *state = (QuoBeatState *) beat;
-  Paragraph self = { state, text, quo_scene_new (state->all->metrics), size, MAX (width, 3 * size),
-                     characters, spans, chips, names, NULL, NULL, FALSE };
+  Paragraph self = { state,
+                     text,
+                     quo_scene_new (state->all->metrics),
+                     size,
+                     MAX (width, 3 * size),
+                     characters,
+                     spans,
+                     chips,
+                     names,
+                     NULL,
+                     NULL,
+                     FALSE };
   double height = quo_lesson_caption_line_height (size), widest = 0;
 
   read_spans (&self);

@@ -109,9 +109,9 @@ quo_lesson_beat_draw (QuoLessonBeat *self, const QuoView *view, QuoScene *scene)
   double height = quo_lesson_strip_height (state->all, view->height < ROOMY_HEIGHT);
 
   quo_scene_set_size (scene, view->width, view->height + height);
-  quo_lesson_strip_draw (
-    state, scene, quo_glyph_box (margin, view->height, view->width - 2 * margin, height),
-    view->time);
+  quo_lesson_strip_draw (state, scene,
+                         quo_glyph_box (margin, view->height, view->width - 2 * margin, height),
+                         view->time);
 }
 
 /**
@@ -137,12 +137,12 @@ quo_lesson_beat_describe (QuoLessonBeat *self)
       guint64 id = quo_scene_get_id (scene, i);
       guint index = (guint) quo_thing_index (id);
       gboolean is_event = quo_thing_kind (id) == QUO_THING_EVENT;
-      gboolean is_spoken
-        = is_event ? n_events < SPOKEN_EVENTS_MAX
-                       && quo_relevance_level (state->levels, index) == QUO_LEVEL_SUBJECT
-                   : quo_thing_kind (id) == QUO_THING_PARTICIPANT
-                       && (quo_view_emphasizes (&view, index)
-                           || quo_trace_n_nodes (trace) <= SPOKEN_EVENTS_MAX);
+      gboolean is_spoken = is_event
+                             ? n_events < SPOKEN_EVENTS_MAX
+                                 && quo_relevance_level (state->levels, index) == QUO_LEVEL_SUBJECT
+                             : quo_thing_kind (id) == QUO_THING_PARTICIPANT
+                                 && (quo_view_emphasizes (&view, index)
+                                     || quo_trace_n_nodes (trace) <= SPOKEN_EVENTS_MAX);
       const char *label = is_spoken ? quo_scene_get_id_label (scene, id) : NULL;
 
       if (label == NULL || !g_hash_table_add (seen, (gpointer) label))

@@ -23,8 +23,8 @@
 #define BEAT_MAX 6.0
 
 /* Reading takes a moment to find the sentence, and then about 180 words a minute. */
-#define READING_START  1.2
-#define LETTERS_PER_S  16.0
+#define READING_START   1.2
+#define LETTERS_PER_S   16.0
 #define LETTERS_OF_WIDE 3.0
 
 /* Among more nodes, a spread is followed as a whole. */
@@ -158,7 +158,8 @@ claim_transitions (const QuoBeatState *self, const QuoPalette *palette, GArray *
   for (guint32 i = 0; i < quo_trace_length (trace) && flights->len < FLIGHTS_MAX; i++)
     if (quo_trace_kind (trace, i) == QUO_EVENT_DELIVER)
       {
-        QuoTime flight = quo_trace_time (trace, i) - quo_trace_time (trace, quo_trace_cause (trace, i));
+        QuoTime flight
+          = quo_trace_time (trace, i) - quo_trace_time (trace, quo_trace_cause (trace, i));
 
         g_array_append_val (flights, flight);
       }

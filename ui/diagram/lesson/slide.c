@@ -64,7 +64,11 @@ flow_take (Flow *self, double width, double height)
 
 /* Adds @text behind @lead, and returns their box. */
 static QuoBox
-flow_text (Flow *self, QuoLessonBeat *beat, const QuoChip *lead, const QuoRichText *text, double pad)
+flow_text (Flow *self,
+           QuoLessonBeat *beat,
+           const QuoChip *lead,
+           const QuoRichText *text,
+           double pad)
 {
   double size = QUO_LESSON_CAPTION_SIZE_MIN;
   double lead_width
@@ -129,9 +133,10 @@ draw_words (const Slides *self, QuoLessonBeat *beat, QuoControls *controls, QuoL
 {
   Flow flow = { quo_scene_new (self->lesson->metrics), self->width - 2 * self->margin,
                 .is_right_to_left = quo_lesson_caption_is_right_to_left (beat->text) };
-  g_autoptr (QuoScene) caption = quo_lesson_caption_new (
-    beat, beat->text, flow.width,
-    self->width < 1200 ? QUO_LESSON_CAPTION_SIZE_MIN : QUO_LESSON_CAPTION_SIZE);
+  g_autoptr (QuoScene) caption
+    = quo_lesson_caption_new (beat, beat->text, flow.width,
+                              self->width < 1200 ? QUO_LESSON_CAPTION_SIZE_MIN
+                                                 : QUO_LESSON_CAPTION_SIZE);
   QuoBox box = flow_take (&flow, quo_scene_get_width (caption), quo_scene_get_height (caption));
 
   quo_scene_append (flow.scene, caption, box.x, box.y);
@@ -159,19 +164,21 @@ draw_frame (const Slides *self, QuoScene *scene, QuoLessonBeat *beat, double foo
   quo_scene_add_rectangle (scene, QUO_PEN (.style = QUO_STYLE_HEAD, .paint = QUO_PAINT_WASH), 0,
                            foot, self->width, self->height - foot, 0);
   for (guint i = 0; i < n; i++)
-    quo_scene_add_rectangle (
-      scene,
-      QUO_PEN (.style = i <= beat->step ? QUO_STYLE_ACCENT : QUO_STYLE_LINK, .paint = QUO_PAINT_FILL, .opacity = i <= beat->step ? 1 : 0.35F),
-      self->margin + i * pitch, foot + 12, pitch - gap, 5, 2.5);
+    quo_scene_add_rectangle (scene,
+                             QUO_PEN (.style = i <= beat->step ? QUO_STYLE_ACCENT : QUO_STYLE_LINK,
+                                      .paint = QUO_PAINT_FILL,
+                                      .opacity = i <= beat->step ? 1 : 0.35F),
+                             self->margin + i * pitch, foot + 12, pitch - gap, 5, 2.5);
 }
 
 /* Returns the beat of the controls as the scenario sets them. */
 static QuoLessonBeats *
 find_outcome (QuoLessonBeats *lesson, QuoControls *controls, guint step)
 {
-  return quo_lesson_beats_new_for_outcome (
-    lesson, step, lesson->run,
-    quo_lesson_outcome_new (lesson->run, controls, quo_controls_initial (controls)));
+  return quo_lesson_beats_new_for_outcome (lesson, step, lesson->run,
+                                           quo_lesson_outcome_new (lesson->run, controls,
+                                                                   quo_controls_initial (
+                                                                     controls)));
 }
 
 /* A step in which the student is the checker shows the puzzle, and the next such step its
@@ -247,7 +254,9 @@ quo_lesson_slides_new (QuoLessonBeats *beats,
   double room = MIN (width, height * 16 / 9), scale = room / CLAMP (room, WIDTH_MIN, WIDTH_MAX);
   Slides self = {
     .lesson = beats,
-    .title = title != NULL ? title : question != NULL && *question != '\0' ? question : quo_run_title (beats->run),
+    .title = title != NULL       ? title
+             : *question != '\0' ? question
+                                 : quo_run_title (beats->run),
     .width = width / scale,
     .height = height / scale,
     .margin = round (QUO_LESSON_MARGIN * MIN (width / scale / WIDTH_MAX, 1)),

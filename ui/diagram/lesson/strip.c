@@ -44,7 +44,7 @@ typedef struct
   QuoTime to; /* or the end of the beat */
   gboolean has_returned;
   gboolean is_result; /* the value is unknown until it returns */
-  QuoTime wrong_at; /* QUO_TIME_NEVER: it is not known to be wrong */
+  QuoTime wrong_at;   /* QUO_TIME_NEVER: it is not known to be wrong */
   const char *verb;
   const char *value; /* or NULL */
   QuoChip chip;
@@ -161,6 +161,22 @@ value_text (QuoHistory *history, QuoValue value)
   return g_string_free (out, FALSE);
 }
 
+static char *
+make_title (const Bar *bar, QuoHistory *history, const QuoProblem *problem)
+{
+  const QuoOperations *o = quo_history_operations (history);
+  GString *title = g_string_new (quo_history_process_label (history, o->process[bar->op]));
+  const char *remark = problem != NULL      ? problem->title
+                       : !bar->has_returned ? _ ("in progress")
+                                            : bar->failure;
+
+  g_string_append_printf (title, ": %s%s%s", bar->verb, bar->value != NULL ? " " : "",
+                          bar->value != NULL ? bar->value : "");
+  if (remark != NULL)
+    g_string_append_printf (title, " (%s)", remark);
+  return g_string_free (title, FALSE);
+}
+
 static void
 fill_bar (Bar *bar, QuoBeatState *beat, QuoHistory *history, gboolean names_key)
 {
@@ -188,7 +204,9 @@ fill_bar (Bar *bar, QuoBeatState *beat, QuoHistory *history, gboolean names_key)
   else if (bar->has_returned && (o->outcome[op] != QUO_OUTCOME_OK || kind != o->kind[op]))
     bar->failure = _ ("failed");
 
-  QuoValue value = !is_query ? o->argument[op] : bar->has_returned ? o->result[op] : QUO_VALUE_UNKNOWN;
+  QuoValue value = !is_query           ? o->argument[op]
+                   : bar->has_returned ? o->result[op]
+                                       : QUO_VALUE_UNKNOWN;
 
   if (value != QUO_VALUE_UNKNOWN && (is_query || value != QUO_VALUE_NONE))
     {
@@ -197,17 +215,7 @@ fill_bar (Bar *bar, QuoBeatState *beat, QuoHistory *history, gboolean names_key)
       if ((staging->parts & QUO_CARD_STAMP) != 0 && bar->has_returned)
         bar->chip.stamp = quo_cards_stamp (beat->all->cards, key, bar->value);
     }
-
-  GString *title = g_string_new (quo_history_process_label (history, o->process[op]));
-  const char *remark = problem != NULL      ? problem->title
-                       : !bar->has_returned ? _ ("in progress")
-                                            : bar->failure;
-
-  g_string_append_printf (title, ": %s%s%s", bar->verb, bar->value != NULL ? " " : "",
-                          bar->value != NULL ? bar->value : "");
-  if (remark != NULL)
-    g_string_append_printf (title, " (%s)", remark);
-  bar->title = keep (beat, g_string_free (title, FALSE));
+  bar->title = keep (beat, make_title (bar, history, problem));
 }
 
 /* Returns the lane of @client, which takes a free one if necessary; or LANES_MAX. */
@@ -223,40 +231,53 @@ take_lane (QuoLessonStrip *self, guint client)
   return self->n_lanes++;
 }
 
+/* Returns the last operation of the subject, or else the latest one. @ret_first gets the first of
+ * the subject. */
+static guint32
+find_later (QuoBeatState *beat, QuoHistory *history, guint32 *ret_first)
+{
+  const QuoOperations *o = quo_history_operations (history);
+  guint32 later = QUO_NO_OPERATION;
+
+  *ret_first = QUO_NO_OPERATION;
+  for (guint32 i = 0; i < o->n && o->called_at[i] <= beat->beat.staging.to; i++)
+    {
+      if (!is_eligible (beat, history, i))
+        continue;
+      if (is_subject (beat, o, i))
+        *ret_first = MIN (*ret_first, i);
+      if (is_subject (beat, o, i) || *ret_first == QUO_NO_OPERATION)
+        later = i;
+    }
+  return later;
+}
+
 /* The strip has the latest operations. If the last of the subject is wrong, it begins with those
  * that make it so. */
-static QuoLessonStrip *
-strip_new (QuoBeatState *beat)
+static void
+choose_bars (QuoLessonStrip *self, QuoBeatState *beat, QuoHistory *history)
 {
-  QuoLessonStrip *self = g_new0 (QuoLessonStrip, 1);
-  QuoHistory *history = quo_run_history (beat->all->run);
   const QuoOperations *o = quo_history_operations (history);
-  guint32 later = QUO_NO_OPERATION, first = QUO_NO_OPERATION, chosen[BARS_MAX];
+  guint32 first, later = find_later (beat, history, &first), chosen[BARS_MAX];
   gboolean names_keys = FALSE;
 
-  for (guint i = 0; quo_trace_n_clients (beat->all->trace) <= LANES_MAX && i < count_lanes (beat->all); i++)
-    take_lane (self, i);
-  for (guint32 i = 0; i < o->n && o->called_at[i] <= beat->beat.staging.to; i++)
-    if (is_eligible (beat, history, i))
-      {
-        first = is_subject (beat, o, i) ? MIN (first, i) : first;
-        later = is_subject (beat, o, i) || first == QUO_NO_OPERATION ? i : later;
-      }
   if (later == QUO_NO_OPERATION)
-    return self;
+    return;
 
   guint32 earlier = find_earlier (beat, history, later);
+  gboolean is_violation = find_problem (beat, o, later) != NULL && earlier != QUO_NO_OPERATION;
 
-  first = find_problem (beat, o, later) != NULL && earlier != QUO_NO_OPERATION ? MIN (first, earlier) : 0;
+  first = is_violation ? MIN (first, earlier) : 0;
   for (guint32 i = o->n; i-- > first && self->n_bars < BARS_MAX;)
-    if (is_eligible (beat, history, i)
-        && (i == later || i == earlier
-            || self->n_bars + (i > later ? 1 : 0) + (i > earlier ? 1 : 0) < BARS_MAX)
-        && take_lane (self, o->process[i]) < LANES_MAX)
-      {
-        chosen[self->n_bars++] = i;
-        names_keys |= o->key[i] != o->key[later];
-      }
+    {
+      guint n_reserved = (guint) (i > later) + (guint) (i > earlier);
+
+      if ((i != later && i != earlier && self->n_bars + n_reserved >= BARS_MAX)
+          || !is_eligible (beat, history, i) || take_lane (self, o->process[i]) == LANES_MAX)
+        continue;
+      chosen[self->n_bars++] = i;
+      names_keys |= o->key[i] != o->key[later];
+    }
   for (guint i = 0; i < self->n_bars; i++)
     {
       Bar *bar = &self->bars[i];
@@ -267,6 +288,18 @@ strip_new (QuoBeatState *beat)
       self->earlier = bar->op == earlier ? bar : self->earlier;
       self->later = bar->op == later ? bar : self->later;
     }
+}
+
+/* If there is a lane for every client, they keep their order. */
+static QuoLessonStrip *
+strip_new (QuoBeatState *beat)
+{
+  QuoLessonStrip *self = g_new0 (QuoLessonStrip, 1);
+  guint n_clients = quo_trace_n_clients (beat->all->trace);
+
+  for (guint i = 0; n_clients <= LANES_MAX && i < n_clients; i++)
+    take_lane (self, i);
+  choose_bars (self, beat, quo_run_history (beat->all->run));
   return self;
 }
 
@@ -301,7 +334,10 @@ put_label (const QuoLessonStrip *self, const Bar *bar, QuoScene *scene, double x
 {
   double size = self->sizes->font, width = -SPACE;
   QuoChip chips[] = {
-    { .kind = QUO_CHIP_TEXT, .text = bar->is_terse ? NULL : bar->verb, .size = size, .width_max = 14 * size },
+    { .kind = QUO_CHIP_TEXT,
+      .text = bar->is_terse ? NULL : bar->verb,
+      .size = size,
+      .width_max = 14 * size },
     bar->chip,
     { .kind = QUO_CHIP_MUTED, .text = is_done ? bar->failure : NULL, .size = size },
   };
@@ -313,9 +349,9 @@ put_label (const QuoLessonStrip *self, const Bar *bar, QuoScene *scene, double x
   for (guint i = 0; i < G_N_ELEMENTS (chips); i++)
     if (chips[i].text != NULL)
       width += SPACE
-               + (isnan (x) ? quo_chip_width (&chips[i], quo_scene_get_metrics (scene))
-                            : quo_chip_draw (&chips[i], scene, x + width + SPACE,
-                                             y_of (self, bar->lane)));
+               + (isnan (x)
+                    ? quo_chip_width (&chips[i], quo_scene_get_metrics (scene))
+                    : quo_chip_draw (&chips[i], scene, x + width + SPACE, y_of (self, bar->lane)));
   return width;
 }
 
@@ -365,7 +401,7 @@ place_label (QuoLessonStrip *self, Bar *bar, QuoScene *scene)
       place_label (self, bar, scene);
     }
   else if (self->has_gap && !bar->is_inside && bar->label_x + width > x_of (self, self->earlier->to)
-      && bar->label_x < x_of (self, self->later->from))
+           && bar->label_x < x_of (self, self->later->from))
     self->has_gap = FALSE;
 }
 
@@ -407,7 +443,8 @@ lay_out (QuoLessonStrip *self, QuoBeatState *beat, QuoScene *scene, QuoBox box)
       if (!fits_inside (self, self->bars, scene) && self->n_bars > 1)
         before = MAX (before, put_label (self, self->bars, scene, NAN, TRUE) + 2 * SPACE);
       if (!fits_inside (self, last, scene))
-        after = MAX (after, put_label (self, last, scene, NAN, TRUE) + sign_width (last) + 3 * SPACE);
+        after
+          = MAX (after, put_label (self, last, scene, NAN, TRUE) + sign_width (last) + 3 * SPACE);
     }
   self->has_gap = self->earlier != NULL && self->later != NULL;
   for (const Bar *bar = self->bars; self->has_gap && bar <= last; bar++)
@@ -495,8 +532,8 @@ draw_gap (const QuoLessonStrip *self, QuoScene *scene)
 
   if (to - from < width + SPACE)
     return;
-  quo_scene_add_rectangle (scene, QUO_PEN (.style = QUO_STYLE_HEAD, .paint = QUO_PAINT_WASH),
-                           from, MIN (one, other) - self->sizes->bar / 2, to - from,
+  quo_scene_add_rectangle (scene, QUO_PEN (.style = QUO_STYLE_HEAD, .paint = QUO_PAINT_WASH), from,
+                           MIN (one, other) - self->sizes->bar / 2, to - from,
                            fabs (one - other) + self->sizes->bar, 0);
   quo_chip_draw (&label, scene, x, y);
   if (x - from < 4 * SPACE)
@@ -507,7 +544,11 @@ draw_gap (const QuoLessonStrip *self, QuoScene *scene)
 }
 
 static void
-draw_bar (const QuoLessonStrip *self, const Bar *bar, QuoBeatState *beat, QuoScene *scene, QuoTime time)
+draw_bar (const QuoLessonStrip *self,
+          const Bar *bar,
+          QuoBeatState *beat,
+          QuoScene *scene,
+          QuoTime time)
 {
   const QuoOperations *o = quo_history_operations (quo_run_history (beat->all->run));
   gboolean is_done = bar->has_returned && time >= bar->to;
@@ -523,12 +564,14 @@ draw_bar (const QuoLessonStrip *self, const Bar *bar, QuoBeatState *beat, QuoSce
   if (!isnan (x) && width > 0)
     quo_scene_add_rectangle (scene, QUO_PEN (.style = QUO_STYLE_PANEL, .paint = QUO_PAINT_WASH),
                              x - SPACE + 1, y - height / 2, width + 2 * SPACE - 2, height, 0);
-  quo_scene_add_rectangle (
-    scene,
-    QUO_PEN (.style = QUO_STYLE_CLIENT, .paint = QUO_PAINT_SOFT, .width = 1.6F,
-             .tint = quo_writers_client_tint (beat->all->writers, self->clients[bar->lane]),
-             .dash = is_done && bar->failure == NULL ? QUO_DASH_SOLID : QUO_DASH_DASHED),
-    from, y - height / 2, to - from, height, MIN (8, (to - from) / 2));
+  quo_scene_add_rectangle (scene,
+                           QUO_PEN (.style = QUO_STYLE_CLIENT, .paint = QUO_PAINT_SOFT,
+                                    .width = 1.6F,
+                                    .tint = quo_writers_client_tint (beat->all->writers,
+                                                                     self->clients[bar->lane]),
+                                    .dash = is_done && bar->failure == NULL ? QUO_DASH_SOLID
+                                                                            : QUO_DASH_DASHED),
+                           from, y - height / 2, to - from, height, MIN (8, (to - from) / 2));
   if (isnan (x))
     quo_scene_add_omission (scene, _ ("An operation in the strip has no room for its label."));
   else
