@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: LGPL-2.1-or-later
 base_sources = files (
+  'data-path.c',
   'decoder.c',
   'digest.c',
   'distribution-figures.c',
@@ -21,7 +22,9 @@ base_sources = files (
 base_lib = static_library (
   'quorate-base',
   base_sources,
-  c_args: include_args['base'],
+  c_args: include_args['base'] + [
+    '-DQUO_DATA_DIR="@0@"'.format (get_option ('prefix') / get_option ('datadir') / 'quorate'),
+  ],
   dependencies: [glib_dep, gio_dep, math_dep],
   implicit_include_directories: false,
 )

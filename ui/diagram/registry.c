@@ -6,6 +6,8 @@
 
 #include <string.h>
 
+extern const QuoDiagramClass quo_ladder_diagram;
+
 static const QuoDiagramClass * const classes[] = {
   &quo_network_diagram,
   &quo_sequence_diagram,
@@ -46,6 +48,8 @@ quo_diagram_class_find (const char *id)
   for (guint i = 0; classes[i] != NULL; i++)
     if (strcmp (classes[i]->id, id) == 0)
       return classes[i];
-  /* The figure is only exported, so no menu of views lists it. */
+  /* The ladder is only for lessons and the figure only for export, so no menu lists them. */
+  if (strcmp (id, quo_ladder_diagram.id) == 0)
+    return &quo_ladder_diagram;
   return strcmp (id, quo_figure_diagram.id) == 0 ? &quo_figure_diagram : NULL;
 }

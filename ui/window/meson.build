@@ -111,9 +111,6 @@ window_lib = static_library (
   c_args: include_args['window'] + [
     '-I' + meson.current_build_dir (),
     '-DQUO_VERSION="@0@"'.format (meson.project_version ()),
-    '-DQUO_DATA_DIR="@0@"'.format (
-      get_option ('prefix') / get_option ('datadir') / 'quorate',
-    ),
   ],
   dependencies: [widget_dep, export_dep, gtk_dep, pch['gtk']],
   implicit_include_directories: false,

@@ -37,6 +37,7 @@ foreach name : [
   'sketch',
   'space-time',
   'spread',
+  'staged',
   'states',
   'strategy-map',
   'summaries',

@@ -4,6 +4,7 @@
 
 #include "diagram/logs/logs-private.h"
 
+#include "diagram/shared/chip.h"
 #include "sim/describe.h"
 
 #include <glib/gi18n-lib.h>
@@ -170,6 +171,7 @@ draw_cell (QuoLogsFrame *frame, const Cell *cell, const char *title)
                                     .opacity = self->is_log ? QUO_LOGS_PALE : 0.17F),
                            cell->box, radius);
       pen.paint = QUO_PAINT_STROKE;
+      pen.dash = self->is_log && frame->view->staging != NULL ? QUO_DASH_DASHED : QUO_DASH_SOLID;
     }
   if (cell->is_committed || radius > 0)
     quo_glyph_rectangle (frame->scene, &pen, cell->box, radius);
@@ -293,5 +295,72 @@ quo_logs_draw_cells (QuoLogsFrame *frame, guint node)
       g_autofree char *title = describe_cells (self, &cells[i], n - i);
 
       draw_cell (frame, &cells[i], title);
+    }
+}
+
+/* Draws a small copy of @from at @share of its way to the place of @to. */
+static void
+draw_flight (QuoLogsFrame *frame, const Cell *from, const Cell *to, double share, guint32 send)
+{
+  QuoLogs *self = frame->self;
+  g_autofree char *value = quo_logs_value_text (self, from->columns);
+  QuoChip chip = { .kind = QUO_CHIP_CELL, .text = value, .size = 11, .is_dashed = TRUE,
+                   .width_max = to->box.width - 6, .title = _ ("on its way"),
+                   .id = quo_thing_id (QUO_THING_EVENT, send),
+                   .tint = self->schema.epoch >= 0
+                             ? quo_palette_epoch_tint (from->columns[self->schema.epoch])
+                             : quo_logs_value_tint (self, from->key, value) };
+  double start = from->box.y + (to->box.y > from->box.y ? from->box.height + 5 : -5);
+
+  if (to->columns == NULL)
+    quo_glyph_rectangle (frame->scene,
+                         QUO_PEN (.style = QUO_STYLE_AXIS, .paint = QUO_PAINT_STROKE,
+                                  .dash = QUO_DASH_DOTTED),
+                         to->box, 4);
+  quo_chip_draw (&chip, frame->scene,
+                 to->box.x + (to->box.width - quo_chip_width (&chip, self->metrics)) / 2,
+                 start + share * (to->box.y + to->box.height / 2 - start));
+}
+
+/* In a lesson, frames the cells that @node got in this step. An entry that is on its way to @node
+ * moves there from the row of its sender. */
+void
+quo_logs_draw_arrivals (QuoLogsFrame *frame, guint node)
+{
+  QuoLogs *self = frame->self;
+  const QuoStaging *staging = frame->view->staging;
+  guint32 now = quo_replay_position (self->replay);
+  guint32 end = quo_trace_find (self->trace, MAX (staging->lesson_to, staging->to));
+
+  for (guint place = frame->first_place; place < frame->last_place; place++)
+    {
+      Cell cell = find_cell (frame, quo_logs_table (self, node), node, place);
+      guint32 next = QUO_NO_EVENT, write = end;
+
+      if (cell.columns != NULL && cell.event != QUO_NO_EVENT
+          && quo_trace_time (self->trace, cell.event) > staging->from)
+        quo_scene_add_rectangle (
+          frame->scene, QUO_PEN (.style = QUO_STYLE_TEXT, .paint = QUO_PAINT_STROKE, .width = 1.6F),
+          cell.box.x - 1, cell.box.y - 1, cell.box.width + 2, cell.box.height + 2, 5);
+      while ((write = quo_log_writes_event (self->writes, node, place, write)) != QUO_NO_EVENT
+             && write >= now)
+        next = quo_trace_step (self->trace, write);
+      if (next == QUO_NO_EVENT || quo_trace_kind (self->trace, next) != QUO_EVENT_DELIVER
+          || quo_trace_cause (self->trace, next) >= now)
+        continue;
+
+      guint32 send = quo_trace_cause (self->trace, next);
+      guint sender = quo_trace_node (self->trace, send);
+      QuoTime sent = quo_trace_time (self->trace, send);
+      double share = (double) (frame->view->time - sent)
+                     / (double) (quo_trace_time (self->trace, next) - sent);
+
+      if (sender < frame->first_node || sender >= frame->last_node)
+        continue;
+
+      Cell copy = find_cell (frame, quo_logs_table (self, sender), sender, place);
+
+      if (copy.columns != NULL)
+        draw_flight (frame, &copy, &cell, share, send);
     }
 }

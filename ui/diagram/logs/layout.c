@@ -22,6 +22,7 @@
 #define NATURAL_WIDTH     1200.0
 #define NATURAL_HEIGHT    675.0
 #define PANE_LEGEND_LINES 2
+#define NOTES_LESSON      150.0
 
 /* What a picture has to fit. */
 typedef struct
@@ -73,6 +74,15 @@ survey (Room *room, const QuoView *view)
         }
       for (guint i = 0; i < G_N_ELEMENTS (room->notes); i++)
         room->notes[i] = MAX (room->notes[i], quo_logs_notes_width (self, &shown, i == 1));
+    }
+  /* A lesson keeps room for its later entries and for any note, so that nothing moves. */
+  if (view->staging != NULL)
+    {
+      quo_replay_seek_time (self->replay, MAX (view->staging->lesson_to, view->time));
+      for (guint node = 0; node < self->n_nodes; node++)
+        end = MAX (end, quo_logs_row_end (self, node));
+      first = 0;
+      room->notes[0] = room->notes[1] = NOTES_LESSON;
     }
   room->base.first_place = MIN (first, end);
   room->base.n_places = end - room->base.first_place;

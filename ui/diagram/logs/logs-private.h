@@ -7,6 +7,7 @@
 #include "diagram/shared/glyphs.h"
 #include "diagram/shared/signs.h"
 #include "diagram/shared/writers.h"
+#include "diagram/staged/enlarge.h"
 #include "sim/replay.h"
 
 G_BEGIN_DECLS
@@ -135,6 +136,8 @@ quo_logs_row_y (const QuoLogsFrame *frame,
 /* cells.c */
 void quo_logs_draw_cells (QuoLogsFrame *frame,
                           guint         node);
+void quo_logs_draw_arrivals (QuoLogsFrame *frame,
+                             guint         node);
 
 /* entries.c */
 gboolean quo_logs_is_same      (const QuoLogs *self,

@@ -275,6 +275,9 @@ draw_frame (QuoLogsFrame *frame)
       if (self->schema.match >= 0 && !frame->view->is_picture)
         draw_matches (frame, node);
     }
+  for (guint node = frame->first_node; frame->view->staging != NULL && node < frame->last_node;
+       node++)
+    quo_logs_draw_arrivals (frame, node);
   quo_scene_pop_clip (scene);
 }
 
@@ -403,9 +406,9 @@ draw_signs (QuoLogs       *self,
 }
 
 static void
-logs_draw (gpointer       data,
-           const QuoView *view,
-           QuoScene      *scene)
+draw_table (gpointer       data,
+            const QuoView *view,
+            QuoScene      *scene)
 {
   QuoLogs *self = data;
 
@@ -432,6 +435,17 @@ logs_draw (gpointer       data,
     quo_scene_add_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .align = QUO_ALIGN_MIDDLE),
                         view->width / 2, 14, _("All replicas are empty"));
   quo_selection_draw (view, scene, light, &frame);
+}
+
+static void
+logs_draw (gpointer       data,
+           const QuoView *view,
+           QuoScene      *scene)
+{
+  if (view->staging != NULL)
+    quo_staged_enlarge (data, view, scene, draw_table, (QuoPoint) { 900, 360 });
+  else
+    draw_table (data, view, scene);
 }
 
 static double

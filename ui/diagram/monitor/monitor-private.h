@@ -3,6 +3,7 @@
 
 #include "diagram/classes-private.h"
 #include "diagram/shared/chart.h"
+#include "run/cards.h"
 
 G_BEGIN_DECLS
 
@@ -20,6 +21,8 @@ typedef struct
   GArray           *safety;   /* QuoSafetyAlert */
   guint             n_safety[QUO_N_ALERT_KINDS];
   QuoUnchecked      unchecked;
+  QuoTime          *reports;  /* samples of the reported lag, for a lesson; or NULL */
+  guint             serial;   /* of the step that they are for */
 } QuoMonitorDiagram;
 
 typedef struct
@@ -44,5 +47,8 @@ void quo_monitor_draw_now   (QuoMonitorFrame *frame);
 void quo_monitor_light      (gpointer         data,
                              guint64          thing,
                              QuoStyle         style);
+
+/* lesson.c */
+void quo_monitor_draw_lesson (gpointer data, const QuoView *view, QuoScene *scene);
 
 G_END_DECLS

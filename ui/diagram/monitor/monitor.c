@@ -9,6 +9,7 @@
 #include "diagram/shared/axis.h"
 #include "diagram/shared/cursor.h"
 #include "diagram/shared/selection.h"
+#include "diagram/staged/enlarge.h"
 #include "monitor/leaders.h"
 #include "scenario/view.h"
 
@@ -151,6 +152,7 @@ monitor_destroy (gpointer data)
   g_array_unref (self->safety);
   g_array_unref (self->nodes);
   g_free (self->replicas);
+  g_free (self->reports);
   g_free (self);
 }
 
@@ -598,6 +600,11 @@ monitor_draw (gpointer       data,
 {
   QuoMonitorFrame frame = { .self = data, .view = view, .scene = scene };
 
+  if (view->staging != NULL)
+    {
+      quo_staged_enlarge (data, view, scene, quo_monitor_draw_lesson, (QuoPoint){ 760, 300 });
+      return;
+    }
   frame.chart = lay_out_chart (data, view);
   if (frame.chart.edge < frame.chart.gutter + 40
       || view->height < frame_height (data, view) + LANE_LEAST)

@@ -8,6 +8,7 @@
 #include "diagram/shared/moment.h"
 #include "diagram/shared/rows.h"
 #include "diagram/shared/writers.h"
+#include "diagram/staged/lanes.h"
 #include "sim/describe.h"
 
 G_BEGIN_DECLS
@@ -82,6 +83,7 @@ typedef struct
   QuoWriters    *writers;
   gboolean       is_told;        /* the story was written for this run */
   QuoFold       *fold;           /* NULL until it is asked for */
+  QuoLaneView      *staged;         /* NULL until a lesson draws it */
   QuoSketch     *sketch;         /* NULL unless the run is a Mermaid diagram */
   guint          n;              /* participants that have a column */
   double         wordy_spacing;  /* see quo_sequence_wordy_spacing(); 0 until it is needed */

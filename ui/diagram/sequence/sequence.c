@@ -62,6 +62,7 @@ sequence_destroy (gpointer data)
 {
   QuoSequence *self = data;
 
+  g_clear_pointer (&self->staged, quo_lanes_free);
   quo_replay_free (self->replay);
   g_string_chunk_free (self->texts);
   g_array_unref (self->callouts);
@@ -246,6 +247,7 @@ sequence_extended (gpointer data)
 {
   QuoSequence *self = data;
 
+  g_clear_pointer (&self->staged, quo_lanes_free);
   quo_trace_index_extend (self->index);
   if (self->fold != NULL)
     quo_fold_extend (self->fold);
@@ -295,6 +297,13 @@ sequence_draw (gpointer       data,
 
   if (view->width < 1 || view->height < 1)
     return;
+  if (view->staging != NULL)
+    {
+      if (self->staged == NULL)
+        self->staged = quo_lanes_new (self->run, self->index, self->writers, NULL);
+      quo_lanes_draw (self->staged, view, scene);
+      return;
+    }
   lay_out_rows (self, view, &rows);
 
   QuoSequenceFrame frame = quo_sequence_frame_new (self, view, &rows, scene);
@@ -323,7 +332,8 @@ sequence_prepare (gpointer       data,
   QuoSequence *self = data;
   QuoRows rows;
 
-  quo_rows_make (&rows, self->index, &self->fold, view, ROW_HEIGHT, FLIGHT_HEIGHT);
+  if (view->staging == NULL)
+    quo_rows_make (&rows, self->index, &self->fold, view, ROW_HEIGHT, FLIGHT_HEIGHT);
   /* The first look-up reads every write of the run. */
   quo_writers_client_tint (self->writers, 0);
 }

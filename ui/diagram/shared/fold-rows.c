@@ -139,13 +139,27 @@ add_to_last_quiet (QuoFold        *self,
   last->n_lost += more->n_lost;
 }
 
-/* Puts a count above the first hidden message, and into each pause that hides several. Any other
- * hidden message belongs to the count above it. */
+/* Whether a node or a link fails from the event @from to before @to. */
+static gboolean
+has_fault (QuoFold *self,
+           guint32  from,
+           guint32  to)
+{
+  for (guint32 i = from; i < to; i++)
+    if (quo_trace_kind (self->trace, i) == QUO_EVENT_CRASH ||
+        quo_trace_kind (self->trace, i) == QUO_EVENT_LINKS)
+      return TRUE;
+  return FALSE;
+}
+
+/* Puts a count above the first hidden message, above the first loss after a fault, and into each
+ * pause that hides several messages. Any other hidden message belongs to the count above it. */
 void
 quo_fold_find_quiets (QuoFold *self)
 {
   guint32 length = self->marks->len;
   QuoQuiet quiet = { 0 };
+  gboolean is_below_fault = FALSE; /* which is below the last count */
 
   for (;;)
     {
@@ -161,7 +175,10 @@ quo_fold_find_quiets (QuoFold *self)
                          (is_last || is_pause (self, quiet.from, quiet.to));
 
       count_hidden (self, moment, quiet.end, length, &quiet);
-      if (has_row || (self->quiets->len == 0 && quiet.n_messages > 0))
+      has_row |= (self->quiets->len == 0 && quiet.n_messages > 0) ||
+                 (is_below_fault && quiet.n_lost > 0);
+      is_below_fault = (is_below_fault && !has_row) || has_fault (self, quiet.event, quiet.end);
+      if (has_row)
         g_array_append_val (self->quiets, quiet);
       else if (quiet.n_messages > 0)
         add_to_last_quiet (self, &quiet);

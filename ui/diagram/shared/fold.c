@@ -57,6 +57,28 @@ open_quiet (QuoFold  *self,
     }
 }
 
+/* Of the notes of one kind that a node makes at one instant, the first alone would seem to be all.
+ * Gives the next one the mark of @note. */
+static void
+mark_next_note (QuoFold *self,
+                guint32  note)
+{
+  QuoEvent one, other;
+
+  quo_trace_read (self->trace, note, &one);
+  for (guint32 i = note + 1; i < self->marks->len && quo_trace_time (self->trace, i) == one.time &&
+                             quo_trace_node (self->trace, i) == one.node; i++)
+    {
+      if (quo_trace_kind (self->trace, i) != QUO_EVENT_NOTE)
+        continue;
+      quo_trace_read (self->trace, i, &other);
+      if (other.what != one.what)
+        continue;
+      raise_mark (self, i, self->marks->data[note]);
+      return;
+    }
+}
+
 /* A message and an operation are drawn with both of their ends, and a timer with its message. */
 static void
 mark_ends (QuoFold *self)
@@ -76,6 +98,9 @@ mark_ends (QuoFold *self)
 
           marks[i] = marks[end] = MAX (marks[i], marks[end]);
         }
+      else if (kind == QUO_EVENT_NOTE && marks[i] > QUO_LEVEL_CONTEXT + 1 &&
+               !self->options.is_filter)
+        mark_next_note (self, i);
       else if (kind == QUO_EVENT_SEND && marks[i] != 0 && !self->options.is_filter)
         {
           guint32 step = quo_trace_cause (self->trace, i);

@@ -11,26 +11,32 @@ quo_role_is_transient (QuoTrace *trace, const QuoRoleSpan *spans, guint n, guint
               == quo_trace_time (trace, spans[nth + 1].event);
 }
 
-/* A node that logs decisions without terms or clocks has the role of its latest transaction.
- * Returns whether several transactions have begun by @time, so that the role is not its state. */
+/* A node that logs decisions without terms or clocks has the role of its latest transaction. */
+gboolean
+quo_roles_are_transactions (QuoTrace *trace)
+{
+  const QuoDeclaration *declaration = quo_trace_declaration (trace);
+  QuoPalette palette;
+
+  quo_palette_init (&palette, declaration);
+  return palette.role >= 0 && palette.epoch < 0 && palette.stamp < 0
+         && quo_declaration_find_use (declaration, QUO_USE_LOG) >= 0;
+}
+
+/* Whether several transactions have begun by @time, so that a node's role is not its state. */
 gboolean
 quo_roles_are_ambiguous (QuoTrace *trace, QuoTime time)
 {
-  const QuoDeclaration *declaration = quo_trace_declaration (trace);
-  guint32 end = quo_trace_find (trace, time);
-  QuoPalette palette;
+  guint32 end = quo_roles_are_transactions (trace) ? quo_trace_find (trace, time) : 0;
   guint n = 0;
 
-  quo_palette_init (&palette, declaration);
-  if (palette.role < 0 || palette.epoch >= 0 || palette.stamp >= 0
-      || quo_declaration_find_use (declaration, QUO_USE_LOG) < 0)
-    return FALSE;
   for (guint32 i = 0; i < end && n < 2; i++)
     {
       QuoEvent event;
 
       quo_trace_read (trace, i, &event);
-      if (event.kind == QUO_EVENT_COMMAND
+      /* A command without an effect, such as one to refuse the next transaction, begins none. */
+      if ((event.kind == QUO_EVENT_COMMAND && i + 1 < end && quo_trace_cause (trace, i + 1) == i)
           || (event.kind == QUO_EVENT_INVOKE && event.what != QUO_OP_READ))
         n++;
     }

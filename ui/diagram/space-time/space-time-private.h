@@ -10,6 +10,7 @@
 #include "diagram/shared/writers.h"
 #include "diagram/space-time/cones.h"
 #include "diagram/space-time/stamps.h"
+#include "diagram/staged/lanes.h"
 #include "sim/describe.h"
 
 G_BEGIN_DECLS
@@ -101,6 +102,7 @@ typedef struct
   QuoStamps     *stamps;
   QuoWriters    *writers;
   QuoSpaceLanes  lanes;
+  QuoLaneView      *staged;         /* NULL until a lesson draws it */
   gboolean       labels_senders; /* a log describes the events that send, and not the messages */
   guint          hidden;         /* the clocks that stamps omit; of QuoFigurePart */
   GArray        *acted;          /* of guint: nodes, in the order of their first events */
@@ -265,6 +267,9 @@ char          *quo_space_event_name         (QuoSpaceTime         *self,
                                              gboolean              is_short);
 double         quo_space_stamp_width        (QuoSpaceTime         *self,
                                              const QuoSpaceVector *vector);
+double         quo_space_cells_width        (QuoSpaceTime         *self,
+                                             const QuoSpaceVector *vector,
+                                             double                size);
 gboolean       quo_space_claim              (QuoSpaceFrame        *frame,
                                              QuoBox                box);
 double         quo_space_draw_cells         (QuoSpaceFrame        *frame,

@@ -139,6 +139,7 @@ space_destroy (gpointer data)
 {
   QuoSpaceTime *self = data;
 
+  g_clear_pointer (&self->staged, quo_lanes_free);
   quo_replay_free (self->replay);
   quo_writers_free (self->writers);
   g_array_unref (self->obstacles);
@@ -173,6 +174,7 @@ space_extended (gpointer data)
 {
   QuoSpaceTime *self = data;
 
+  g_clear_pointer (&self->staged, quo_lanes_free);
   quo_trace_index_extend (self->index);
   if (self->fold != NULL)
     quo_fold_extend (self->fold);
@@ -446,6 +448,15 @@ space_draw (gpointer       data,
 {
   QuoSpaceTime *self = data;
   QuoRows rows;
+
+  if (view->staging != NULL)
+    {
+      if (self->staged == NULL)
+        self->staged = quo_lanes_new (self->run, self->index, self->writers, self);
+      quo_lanes_draw (self->staged, view, scene);
+      return;
+    }
+
   g_autoptr(QuoSpaceExcerpt) excerpt = lay_out (self, view, &rows);
 
   quo_space_draw (self, view, &rows, excerpt, scene);
@@ -476,7 +487,8 @@ space_prepare (gpointer       data,
   QuoSpaceTime *self = data;
   QuoRows rows;
 
-  quo_rows_make (&rows, self->index, &self->fold, view, QUO_SPACE_ROW, FLIGHT_WIDTH);
+  if (view->staging == NULL)
+    quo_rows_make (&rows, self->index, &self->fold, view, QUO_SPACE_ROW, FLIGHT_WIDTH);
 }
 
 const QuoDiagramClass quo_space_time_diagram = {

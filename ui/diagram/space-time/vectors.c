@@ -140,8 +140,8 @@ cell_width (QuoSpaceTime *self, gint64 count, double size)
 }
 
 /* Returns the width of a vector whose cells are @size px high. */
-static double
-cells_width (QuoSpaceTime *self, const QuoSpaceVector *vector, double size)
+double
+quo_space_cells_width (QuoSpaceTime *self, const QuoSpaceVector *vector, double size)
 {
   double width = -CELL_GAP;
 
@@ -197,7 +197,7 @@ quo_space_stamp_width (QuoSpaceTime *self, const QuoSpaceVector *vector)
     return 0;
   if ((self->hidden & QUO_FIGURE_VECTORS) != 0)
     return ceil (quo_metrics_get_width (self->metrics, QUO_FONT_STRONG, 0, vector->scalar));
-  return cells_width (self, vector, QUO_SPACE_CELL)
+  return quo_space_cells_width (self, vector, QUO_SPACE_CELL)
          + (*vector->scalar != '\0'
               ? 3 + ceil (quo_metrics_get_width (self->metrics, QUO_FONT_SMALL, 0, vector->scalar))
               : 0);
@@ -283,7 +283,7 @@ quo_space_draw_vector (QuoSpaceFrame *frame,
 
   /* The cells are centred on the event, and not the scalar behind them. */
   double x
-    = point->x + (frame->has_cells ? box.width - cells_width (self, vector, box.height) : 0) / 2;
+    = point->x + (frame->has_cells ? box.width - quo_space_cells_width (self, vector, box.height) : 0) / 2;
 
   if (!quo_space_claim_near (frame, quo_glyph_point (x, quo_space_y (frame, vector->node)),
                              (double[]){ away, -away }, 2, &box))
@@ -343,7 +343,7 @@ draw_pill (QuoSpaceFrame *frame,
     = { 0.5, 0.44, 0.56, 0.38, 0.62, 0.32, 0.68, 0.26, 0.74, 0.2, 0.8, 0.15, 0.85, 0.1, 0.9 };
   const double height = SMALL_CELL + 7;
   double text = *name != '\0' ? quo_glyph_width (frame->scene, QUO_FONT_SMALL_STRONG, name) + 5 : 0;
-  double width = text + cells_width (frame->self, vector, SMALL_CELL) + 10;
+  double width = text + quo_space_cells_width (frame->self, vector, SMALL_CELL) + 10;
   guint sender = quo_trace_node (frame->self->trace, arrow->send);
 
   /* The arrow passes through the middle of the pill, or else through either end. */

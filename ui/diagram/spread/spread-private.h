@@ -93,6 +93,9 @@ char *quo_spread_messages_text (const QuoSpreadFrame *frame);
 void quo_spread_draw_curve (QuoSpreadFrame *frame, QuoBox card);
 void quo_spread_draw_messages (QuoSpreadFrame *frame, QuoBox card);
 
+/* field.c */
+void quo_spread_draw_field (gpointer data, const QuoView *view, QuoScene *scene);
+
 /* tree.c */
 void quo_spread_draw_tree (QuoSpreadFrame *frame, QuoBox card);
 void quo_spread_draw_unreached (QuoSpreadFrame *frame, QuoBox card);

@@ -9,6 +9,7 @@
 #include "diagram/shared/selection.h"
 #include "diagram/spread/broadcasts.h"
 #include "diagram/spread/mean-field.h"
+#include "diagram/staged/enlarge.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -402,6 +403,11 @@ spread_draw (gpointer data, const QuoView *view, QuoScene *scene)
     }
 
   spread_extent (self, view, &width, &height);
+  if (view->staging != NULL)
+    {
+      quo_staged_enlarge (self, view, scene, quo_spread_draw_field, (QuoPoint){ 800, 310 });
+      return;
+    }
   fit_tree (self, view->is_picture ? height : G_MAXDOUBLE);
   shown.time = frame.time = time_shown (self, view);
   shown.is_whole = FALSE;

@@ -43,6 +43,8 @@ quo_states_light (QuoStatesFrame *frame)
   QuoTime glow = LIT_FLIGHTS * quo_trace_index_typical_flight (self->index);
   gboolean is_latest = TRUE;
 
+  if (frame->view->staging != NULL)
+    quo_states_light_step (frame);
   for (guint i = self->format.has_counts ? frame->n_moves : 0;
        i > 0 && frame->n_moves - i < LOOK_BACK; i--)
     {
@@ -366,19 +368,22 @@ draw_arc (QuoStatesFrame *frame,
   QuoPen pen = arc_pen (frame, arc);
 
   pen.title = title;
-  if (arc->is_declared && (times_taken (frame, arc) > 0 || !frame->self->format.has_counts))
+  if (arc->is_declared && frame->view->staging == NULL &&
+      (times_taken (frame, arc) > 0 || !frame->self->format.has_counts))
     {
       pen.style = QUO_STYLE_TEXT;
       pen.width = frame->self->format.has_counts ? 1.9f : 1.6f;
     }
   else if (arc->is_declared)
     pen.opacity = 0.65f;
-  stroke_arc (frame, arc, &pen);
+  if (frame->view->staging == NULL || frame->lit[a] <= 0)
+    stroke_arc (frame, arc, &pen);
 
   if (frame->lit[a] <= 0 || frame->view->is_whole)
     return;
 
   pen.style = QUO_STYLE_TRANSITION_LIT;
+  pen.opacity = 1;
   pen.width = (float) (2 + 1.2 * frame->lit[a]);
   stroke_arc (frame, arc, &pen);
 }
@@ -401,6 +406,8 @@ draw_label (QuoStatesFrame *frame,
     {
       gboolean is_taken = label->count[i] > 0, is_last = label->is_last[i] && is_taken;
       QuoStyle style = !arc->is_declared ? QUO_STYLE_WARN
+                       : frame->is_fired[label->spec[i]] ? QUO_STYLE_TRANSITION_LIT
+                       : frame->view->staging != NULL ? QUO_STYLE_TEXT_MUTED
                        : is_lit && (is_taken || frame->self->is_numbered) ? QUO_STYLE_TRANSITION_LIT
                        : is_taken || !has_counts ? QUO_STYLE_TEXT : QUO_STYLE_TEXT_MUTED;
       g_autofree char *times = g_strdup_printf ("×%u", label->count[i]);

@@ -148,9 +148,7 @@ node_tint (const QuoStatesFrame *frame,
   gint64 epoch = palette->epoch >= 0
                    ? quo_replay_scalar (replay, node, (guint) palette->epoch) : 0;
 
-  return quo_palette_node_tint (palette,
-                                quo_replay_scalar (replay, node, (guint) palette->role),
-                                epoch);
+  return quo_palette_node_tint (palette, quo_states_role_of (frame, node), epoch);
 }
 
 /* The state that @node is in, that of those that are down, or G_MAXUINT if it runs another
@@ -165,7 +163,7 @@ state_of (const QuoStatesFrame *frame,
     return G_MAXUINT;
   if (quo_replay_life (replay, node) == QUO_LIFE_DOWN)
     return frame->self->n_states;
-  gint64 role = quo_replay_scalar (replay, node, (guint) frame->palette->role);
+  gint64 role = quo_states_role_of (frame, node);
   guint state = frame->self->state_of[CLAMP (role, 0, (gint64) frame->self->n_roles - 1)];
   /* A node that has not started yet has the default role of the protocol. */
   return state != G_MAXUINT ? state : frame->self->state_of[frame->self->initial];
@@ -254,6 +252,10 @@ draw_chip (QuoStatesFrame *frame,
     quo_scene_add_mark (frame->scene, QUO_PEN (.style = QUO_STYLE_WARN, .paint = QUO_PAINT_FILL,
                                                .title = _("differs from other replicas")),
                         QUO_MARK_DIAMOND, box->x + box->width - 2, box->y + 2, 10, 0);
+  if (frame->view->staging != NULL && pen.style == QUO_STYLE_NODE_PAUSED)
+    quo_glyph_text (frame->scene, QUO_PEN (.style = QUO_STYLE_WARN, .font = QUO_FONT_SMALL_STRONG,
+                                           .align = QUO_ALIGN_MIDDLE, .plate = TRUE),
+                    x, box->y + box->height + 11, _("paused"));
   if (has_epochs (self))
     {
       g_autoptr(GString) epoch = g_string_new (NULL);
@@ -294,6 +296,8 @@ draw_chips (QuoStatesFrame *frame,
         (float) (box->y + at / a_row * (quo_states_chip_height (self) + CHIP_GAP)),
         (float) width, (float) quo_states_chip_height (self)
       };
+      if (frame->view->staging != NULL)
+        quo_states_travel (frame, node, &chip);
       draw_chip (frame, node, state, &chip);
       at++;
     }
@@ -488,6 +492,12 @@ quo_states_draw_boxes (QuoStatesFrame *frame)
 {
   if (frame->self->n_nodes <= QUO_STATES_DOTS_MAX)
     quo_replay_seek (frame->self->replay, frame->n_events);
+  for (guint s = 0; frame->transaction != 0 && s < frame->self->n_states; s++)
+    {
+      frame->population[s] = 0;
+      for (guint node = 0; node < frame->self->n_nodes; node++)
+        frame->population[s] += state_of (frame, node) == s;
+    }
   for (guint s = 0; s < frame->self->n_states; s++)
     draw_box (frame, s);
 }
@@ -572,7 +582,10 @@ draw_life_arc (QuoStatesFrame *frame,
 {
   guint n = quo_trace_index_marks_until (frame->self->index, kind, frame->time);
   QuoStatesView *self = frame->self;
-  gboolean is_dark = n > 0 || !self->format.has_counts;
+  gboolean is_staged = frame->view->staging != NULL;
+  gboolean is_lit = is_staged && quo_states_is_in_step (frame, kind);
+  gboolean is_dark = is_staged ? is_lit : n > 0 || !self->format.has_counts;
+  QuoStyle dark = is_lit ? QUO_STYLE_TRANSITION_LIT : QUO_STYLE_TEXT;
   g_autofree char *name
     = kind == QUO_EVENT_CRASH ? g_strdup (_("crash"))
       : self->has_restart_arc || !quo_states_restarts_anew (self) ? g_strdup (_("restart"))
@@ -582,13 +595,14 @@ draw_life_arc (QuoStatesFrame *frame,
   double x = (points[1].x + points[kind == QUO_EVENT_CRASH ? 2 : 0].x) / 2;
 
   quo_scene_add_polyline (frame->scene,
-                          QUO_PEN (.style = is_dark ? QUO_STYLE_TEXT : QUO_STYLE_TRANSITION,
-                                   .width = is_dark ? 1.9f : 0, .opacity = is_dark ? 1 : 0.65f,
+                          QUO_PEN (.style = is_dark ? dark : QUO_STYLE_TRANSITION,
+                                   .width = is_lit ? 3.2f : is_dark ? 1.9f : 0,
+                                   .opacity = is_dark ? 1 : 0.65f,
                                    .head = QUO_HEAD_FILLED, .title = text),
                           points, 3);
   if (quo_glyph_width (frame->scene, QUO_FONT_SMALL, text) < room)
     quo_glyph_text (frame->scene,
-                    QUO_PEN (.style = is_dark ? QUO_STYLE_TEXT : QUO_STYLE_TEXT_MUTED,
+                    QUO_PEN (.style = is_dark ? dark : QUO_STYLE_TEXT_MUTED,
                              .font = QUO_FONT_SMALL, .align = QUO_ALIGN_MIDDLE),
                     x, points[1].y - 11, text);
 }
@@ -614,7 +628,10 @@ quo_states_draw_down (const QuoStates *states,
 
   QuoPoint target = quo_glyph_point (box.x - side, area.y + 1);
 
-  if (area.height <= 0)
+  if (area.height <= 0
+      || (frame->view->staging != NULL
+          && quo_trace_index_marks_until (self->index, QUO_EVENT_CRASH,
+                                          frame->view->staging->to) == 0))
     return;
   if (self->has_restart_arc)
     {

@@ -7,6 +7,7 @@
 #include "diagram/shared/held-value.h"
 #include "diagram/shared/signs.h"
 #include "diagram/shared/trace-index.h"
+#include "diagram/staged/enlarge.h"
 #include "diagram/states/timeline.h"
 #include "scene/labeler.h"
 #include "sim/machines.h"
@@ -163,6 +164,8 @@ typedef struct
   GArray         *votes;       /* of guint32 */
   guint32         n_scanned;   /* events that were searched for votes */
   QuoLabeler      *labeler;
+  guint8          role_of_phase[QUO_STATES_MAX]; /* see narrated.c; 0: unknown, else role + 1 */
+  gboolean        has_phases;
 } QuoStatesView;
 
 /* The view. The strip and the crashed nodes belong to @all, which is also the only machine unless
@@ -187,6 +190,8 @@ typedef struct
   guint             taken[QUO_STATES_ARCS_MAX];
   double            lit[QUO_STATES_ARCS_MAX]; /* by arc: 0 to 1 */
   QuoHeldValue      held;
+  gint64            transaction;              /* that the roles are of; 0: the latest one */
+  gboolean          is_fired[QUO_STATES_TRANSITIONS_MAX]; /* in the step of a lesson */
 } QuoStatesFrame;
 
 /* The strip of roles within one frame, view px. */
@@ -296,6 +301,17 @@ guint32  quo_states_entries       (const QuoStatesView   *self,
 guint32  quo_states_candidates    (const QuoPalette      *palette,
                                    gboolean               with_earlier);
 gboolean quo_states_restarts_anew (const QuoStatesView   *self);
+
+/* narrated.c */
+void     quo_states_narrate       (QuoStatesFrame        *frame);
+gint64   quo_states_role_of       (const QuoStatesFrame  *frame,
+                                   guint                  node);
+void     quo_states_light_step    (QuoStatesFrame        *frame);
+gboolean quo_states_is_in_step    (const QuoStatesFrame  *frame,
+                                   QuoEventKind           kind);
+void     quo_states_travel        (const QuoStatesFrame  *frame,
+                                   guint                  node,
+                                   QuoBox                *chip);
 
 /* nodes.c */
 gboolean quo_states_are_counted   (const QuoStatesView   *self);

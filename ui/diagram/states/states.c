@@ -189,6 +189,7 @@ measure_values (QuoStatesView *self,
   for (guint i = 0; i < MAX (view->n_panels, 1) && self->n_nodes <= QUO_STATES_NAMES_MAX; i++)
     {
       QuoHeldValue held = look_at_values (self, view, view->n_panels > 1 ? view->panels[i]
+                                                 : view->staging != NULL ? view->staging->lesson_to
                                                                          : time_shown (self, view));
 
       for (guint node = 0; node < self->n_nodes; node++)
@@ -217,10 +218,12 @@ find_format (QuoStatesView *self,
     .width = width,
     .height = height,
     .value_width = view->is_picture ? measure_values (self, view) : 0,
-    .has_down = has_nodes && (view->hides_future || self->survey.most[self->n_roles] > 0),
+    .has_down = has_nodes && ((view->hides_future && view->staging == NULL) ||
+                              self->survey.most[self->n_roles] > 0),
     .has_nodes = has_nodes,
     .has_counts = has_counts,
-    .has_strip = has_nodes && quo_view_shows (view, QUO_FIGURE_AXIS) && view->n_panels < 2,
+    .has_strip = has_nodes && quo_view_shows (view, QUO_FIGURE_AXIS) && view->n_panels < 2 &&
+                 view->staging == NULL,
     .has_legend = has_counts && quo_view_shows (view, QUO_FIGURE_LEGEND),
     .is_picture = view->is_picture,
   };
@@ -306,6 +309,7 @@ frame_init (QuoStatesFrame *frame,
     frame->population[s] = population[self->role_of[s]];
   for (guint i = 0; i < n * n; i++)
     frame->taken[i] = taken[self->role_of[i / n] * self->n_roles + self->role_of[i % n]];
+  quo_states_narrate (frame);
   frame->held = look_at_values (self, view, frame->time);
 }
 
@@ -368,6 +372,12 @@ draw_panel (QuoStatesFrame *frame,
   if (self->machine >= 0)
     write_head (frame, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_STRONG),
                 _(frame->palette->declaration->machines[self->machine].id), &room);
+  if (frame->transaction != 0)
+    {
+      g_autofree char *name = g_strdup_printf (_("in transaction %d"), (int) frame->transaction);
+
+      write_head (frame, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL), name, &room);
+    }
   if (self->reset != NULL)
     {
       g_autofree char *reset = g_strdup_printf (_("any state → %s: %s"),
@@ -446,9 +456,9 @@ report_omissions (QuoStatesView *all,
 }
 
 static void
-states_draw (gpointer       data,
-             const QuoView *view,
-             QuoScene      *scene)
+draw_machines (gpointer       data,
+               const QuoView *view,
+               QuoScene      *scene)
 {
   QuoStates *self = data;
   QuoStatesFrame frame = { .self = NULL };
@@ -490,6 +500,21 @@ states_draw (gpointer       data,
   quo_scene_pop_clip (scene);
   if (view->is_picture)
     report_omissions (self->all, wants_legend, scene);
+}
+
+static void
+states_draw (gpointer       data,
+             const QuoView *view,
+             QuoScene      *scene)
+{
+  QuoStates *self = data;
+  gboolean is_simple = self->n_machines == 1 && self->all->n_states <= 3;
+
+  if (view->staging != NULL)
+    quo_staged_enlarge (self, view, scene, draw_machines,
+                        is_simple ? (QuoPoint) { 780, 290 } : (QuoPoint) { 980, 380 });
+  else
+    draw_machines (self, view, scene);
 }
 
 static double

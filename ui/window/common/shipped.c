@@ -43,21 +43,6 @@ is_below (const char *path, const char *folder)
 }
 
 /**
- * quo_data_path:
- * @name: of a file or folder: "advise/databases.json"
- *
- * Returns: (transfer full): where it is: below QUORATE_DATA_DIR when that is set, else
- *   where the program's data is installed
- */
-char *
-quo_data_path (const char *name)
-{
-  const char *folder = g_getenv ("QUORATE_DATA_DIR");
-
-  return g_build_filename (folder != NULL ? folder : QUO_DATA_DIR, name, NULL);
-}
-
-/**
  * quo_is_shipped:
  * @file: need not be there
  *

@@ -1,0 +1,365 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The views as a lesson shows them. */
+
+#include "diagram/shared/fold.h"
+#include "diagram/shared/staging.h"
+#include "fixture.h"
+#include "run/narration.h"
+#include "advise/spectrum.h"
+
+#include <math.h>
+#include <string.h>
+
+#define MS QUO_MILLISECOND
+#define LESSON " 'lesson': {'question': 'Why?'}, 'story': [{'at': '1ms', 'text': 'Look.'}],"
+
+static const char commit[]
+  = "{'quorate': 1, 'until': '400ms', 'protocol': 'two-phase-commit',"
+    " 'nodes': ['Coordinator', 'A', 'B', 'C'], 'network': {'latency': '25ms'},"
+    " 'disk': {'sync': '8ms'}, 'clients': [{'id': 'Alice', 'at': 'Coordinator', 'tries': 1}],"
+    LESSON
+    " 'script': [{'at': '10ms', 'do': 'refuse', 'node': 'B'},"
+    "  {'at': '20ms', 'do': 'write', 'client': 'Alice', 'key': 'seat', 'value': 'booked'}]}";
+
+static const char election[]
+  = "{'quorate': 1, 'until': '140ms', 'protocol': 'raft', 'nodes': ['S1', 'S2', 'S3'],"
+    " 'network': {'latency': '10ms'}, 'clients': [{'id': 'Alice', 'at': 'S1'}],"
+    " 'script': [{'at': '50ms', 'do': 'fire', 'node': 'S1', 'timer': 'election'},"
+    "  {'at': '110ms', 'do': 'write', 'client': 'Alice', 'key': 'x', 'value': '1'}]}";
+
+static const char clocks[]
+  = "{'quorate': 1, 'until': '300ms', 'protocol': 'vector-clocks', 'nodes': ['A', 'B'],"
+    " 'network': {'latency': '100ms'},"
+    LESSON
+    " 'script': [{'at': '50ms', 'do': 'update', 'node': 'A', 'value': 'tea'},"
+    "  {'at': '100ms', 'do': 'send', 'node': 'A', 'to': 'B', 'name': 'm1'},"
+    "  {'at': '150ms', 'do': 'update', 'node': 'B', 'value': 'cake'}]}";
+
+static const char rumor[]
+  = "{'quorate': 1, 'seed': 1987, 'until': '40s', 'protocol': 'gossip',"
+    " 'options': {'mode': 'push', 'strategy': 'rumor', 'k': 2, 'backup': 0},"
+    " 'nodes': {'count': 1000, 'prefix': 'n'}, 'network': {'latency': '50ms'},"
+    " 'script': [{'at': '200ms', 'do': 'update', 'node': 'n500', 'key': 'k', 'value': 'v'}]}";
+
+static const char outage[]
+  = "{'quorate': 1, 'until': '14s', 'protocol': 'primary-backup', 'nodes': ['East', 'West'],"
+    " 'options': {'replication': 'asynchronous', 'fail-over': 'manual'},"
+    " 'network': {'latency': '20ms'}, 'clients': [{'id': 'Alice', 'at': 'East'}],"
+    " 'script': [{'at': '3s', 'do': 'cut', 'from': 'East', 'to': 'West'},"
+    "  {'at': '4s', 'do': 'write', 'client': 'Alice', 'key': 'x', 'value': '1'}]}";
+
+/* Times are in ms. */
+typedef struct
+{
+  int from, to;
+  int time;          /* 0: @to */
+  const char *focus; /* a filter, or NULL */
+  guint look_at;     /* a participant + 1, or 0 */
+  gboolean is_question;
+} Step;
+
+static QuoRun *
+run_text (const char *text)
+{
+  g_autofree char *json = g_strdelimit (g_strdup (text), "'", '"');
+
+  return fixture_run (json);
+}
+
+static QuoScene *
+draw_step (QuoRun *run, const char *id, Step step)
+{
+  g_autoptr (QuoDiagram) diagram = fixture_diagram (id, run);
+  g_autoptr (GArray) emphasized = g_array_new (FALSE, FALSE, sizeof (guint));
+  g_auto (QuoPassage) passage = { step.from * MS, step.to * MS, "", (const char *[]){ NULL } };
+
+  if (step.focus != NULL)
+    {
+      passage.focus = g_ptr_array_new_with_free_func ((GDestroyNotify) quo_find_unref);
+      g_ptr_array_add (passage.focus, quo_find_new (step.focus, quo_run_trace (run), NULL, NULL));
+    }
+  if (step.look_at-- > 0)
+    g_array_append_val (emphasized, step.look_at);
+
+  g_autoptr (QuoRelevance) levels = quo_relevance_new_for_passage (run, &passage);
+  QuoStaging staging = { .from = passage.from, .to = passage.to, .lesson_to = quo_run_end (run),
+                         .is_question = step.is_question };
+  QuoView view = { .width = 1286, .height = 500, .zoom = 1, .hides_future = TRUE, .focus = levels,
+                   .time = (step.time > 0 ? step.time : step.to) * MS, .staging = &staging,
+                   .from = staging.from, .to = staging.to, .emphasized = emphasized };
+
+  return fixture_draw (diagram, &view);
+}
+
+/* Returns the first text that matches @glob, or -1. */
+static int
+find (QuoScene *scene, const char *glob)
+{
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT
+        && g_pattern_match_simple (glob, quo_scene_get_text (scene, i)))
+      return (int) i;
+  return -1;
+}
+
+static double
+find_x (QuoScene *scene, const char *glob)
+{
+  g_assert_cmpint (find (scene, glob), >=, 0);
+
+  QuoBox box = quo_scene_get_bounds (scene, (guint) find (scene, glob));
+
+  return box.x + box.width / 2;
+}
+
+/* Returns the tip of the first arrow whose title matches @glob. */
+static QuoPoint
+find_tip (QuoScene *scene, const char *glob)
+{
+  QuoPoint tail, tip;
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (quo_scene_get_ends (scene, i, &tail, &tip) && quo_scene_get_label (scene, i) != NULL
+        && g_pattern_match_simple (glob, quo_scene_get_label (scene, i)))
+      return tip;
+  g_assert_not_reached ();
+}
+
+static void
+test_sequence (void)
+{
+  g_autoptr (QuoRun) run = run_text (commit);
+  g_autoptr (QuoScene) early = draw_step (run, "sequence", (Step){ 20, 46, 25, "kind:PREPARE" });
+  g_autoptr (QuoScene) late = draw_step (run, "sequence", (Step){ 20, 46, 40, "kind:PREPARE" });
+  g_autoptr (QuoScene) held = draw_step (run, "sequence", (Step){ 20, 46, 0, "kind:PREPARE" });
+  g_autoptr (QuoScene) next = draw_step (run, "sequence", (Step){ 46, 112, 0, "kind:ABORT" });
+
+  g_assert_cmpfloat (find_tip (early, "*PREPARE*").x, <, find_tip (late, "*PREPARE*").x);
+  g_assert_cmpfloat (find_tip (late, "*PREPARE*").x, <, find_tip (held, "*PREPARE*").x);
+  g_assert_cmpfloat (find_tip (held, "*PREPARE*").y, ==, find_tip (next, "*PREPARE*").y);
+  g_assert_cmpint (find (held, "vote*"), <, 0);
+  g_assert_cmpint (find (next, "*T1*"), <, 0);
+  g_assert_cmpint (find (next, "prepared"), >=, 0);
+  g_assert_cmpint (quo_scene_get_style (next, find (next, "PREPARE")), ==, QUO_STYLE_TEXT_MUTED);
+  g_assert_cmpint (quo_scene_get_style (next, find (next, "ABORT")), ==, QUO_STYLE_INVERSE);
+}
+
+static void
+test_states (void)
+{
+  g_autoptr (QuoRun) run = run_text (election);
+  g_autoptr (QuoScene) moving = draw_step (run, "states", (Step){ 20, 62, 50 });
+  g_autoptr (QuoScene) held = draw_step (run, "states", (Step){ 20, 62 });
+  g_autoptr (QuoScene) next = draw_step (run, "states", (Step){ 62, 100 });
+
+  g_assert_cmpfloat_with_epsilon (find_x (moving, "S1"), find_x (moving, "election timeout"), 4);
+  g_assert_cmpfloat_with_epsilon (find_x (held, "S1"), find_x (held, "candidate"), 4);
+  g_assert_cmpint (quo_scene_get_style (held, find (held, "election timeout")), ==,
+                   QUO_STYLE_TRANSITION_LIT);
+  g_assert_cmpint (quo_scene_get_style (next, find (next, "election timeout")), ==,
+                   QUO_STYLE_TEXT_MUTED);
+  g_assert_cmpint (quo_scene_get_style (next, find (next, "majority*")), ==,
+                   QUO_STYLE_TRANSITION_LIT);
+  g_assert_cmpint (find (next, "crashed"), <, 0);
+}
+
+/* At 63 ms, P1 has committed T1 and is still prepared in T2. */
+static void
+test_narrated_transaction (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("two-phase-commit-long-fork");
+  g_autoptr (QuoScene) first = draw_step (run, "states", (Step){ 45, 63, 0, "kind:COMMIT time:<51ms" });
+  g_autofree char *text = quo_scene_to_text (first);
+
+  g_assert_cmpint (find (first, "in transaction 1"), >=, 0);
+  g_assert_nonnull (strstr (text, "P1: committed"));
+  g_assert_nonnull (strstr (text, "P2: prepared"));
+}
+
+static void
+test_space_time (void)
+{
+  g_autoptr (QuoRun) run = run_text (clocks);
+  g_autoptr (QuoScene) plain = draw_step (run, "space-time", (Step){ 110, 160 });
+  g_autoptr (QuoScene) apart = draw_step (run, "space-time", (Step){ 110, 160, .look_at = 2 });
+  g_autoptr (QuoScene) merged = draw_step (run, "space-time", (Step){ 160, 210, .look_at = 2 });
+
+  g_assert_cmpint (find (plain, "causal past*"), <, 0);
+  g_assert_cmpint (find (plain, "b2"), <, 0);
+  g_assert_cmpint (find (apart, "causal past of b1"), >=, 0);
+  g_assert_cmpfloat_with_epsilon (find_x (apart, "concurrent with b1"), find_x (apart, "a2"), 4);
+  g_assert_cmpint (find (merged, "causal past of b2"), >=, 0);
+  g_assert_cmpint (find (merged, "concurrent*"), <, 0);
+  g_assert_cmpfloat (find_x (plain, "a2"), ==, find_x (merged, "a2"));
+}
+
+static void
+test_spread (void)
+{
+  g_autoptr (QuoRun) run = run_text (rumor);
+  g_autoptr (QuoScene) scene = draw_step (run, "spread", (Step){ 0, 40000 });
+  g_autoptr (QuoReplay) replay = quo_run_new_replay (run);
+  int knows = quo_declaration_find_use (quo_trace_declaration (quo_run_trace (run)), QUO_USE_KNOWS);
+  guint n_missed = 0;
+
+  quo_replay_seek_time (replay, quo_run_end (run));
+  for (guint node = 0; node < 1000; node++)
+    n_missed += quo_replay_scalar (replay, node, (guint) knows) == 0;
+  g_assert_cmpuint (n_missed, >, 0);
+  g_assert_cmpuint (atoi (quo_scene_get_text (scene, find (scene, "have not heard") - 1)), ==,
+                    n_missed);
+}
+
+static void
+test_monitor (void)
+{
+  g_autoptr (QuoRun) run = run_text (outage);
+  g_autoptr (QuoScene) asked = draw_step (run, "monitor", (Step){ 0, 7000, .is_question = TRUE });
+  g_autoptr (QuoScene) later = draw_step (run, "monitor", (Step){ 7000, 11000 });
+
+  g_assert_cmpint (find (asked, "West is 3 s behind"), >=, 0);
+  g_assert_cmpint (find (asked, "*reports*"), <, 0);
+  g_assert_cmpint (find (asked, "alert*"), <, 0);
+  g_assert_cmpint (find (later, "West reports 0 s"), >=, 0);
+  g_assert_cmpint (find (later, "alert above 5 s"), >=, 0);
+}
+
+static void
+test_logs (void)
+{
+  g_autoptr (QuoRun) run = run_text (election);
+  g_autoptr (QuoScene) before = draw_step (run, "logs", (Step){ 100, 105 });
+  g_autoptr (QuoScene) flying = draw_step (run, "logs", (Step){ 105, 117 });
+  g_autofree char *text = quo_scene_to_text (flying);
+
+  g_assert_cmpint (find (before, "x = 1"), <, 0);
+  g_assert_cmpuint (fixture_count (text, "rect.*on its way"), ==, 2);
+  g_assert_cmpfloat (find_x (before, "S1"), ==, find_x (flying, "S1"));
+}
+
+static void
+test_ladder (void)
+{
+  g_autoptr (QuoRun) run = run_text (clocks);
+  g_autoptr (QuoScene) scene = draw_step (run, "ladder", (Step){ 0, 0 });
+  g_autofree char *path = data_path ("advise/patterns.json");
+  QuoSpectrumLoad load;
+
+  quo_spectrum_load_init (&load);
+
+  g_autoptr (QuoSpectrum) spectrum = quo_spectrum_new (path, &load, NULL);
+
+  quo_spectrum_measure (spectrum, 3, NULL, NULL, NULL);
+
+  g_autofree char *age
+    = quo_cost_format (QUO_COST_AGE, quo_spectrum_get (spectrum, QUO_PATTERN_WEAK, QUO_COST_AGE, NULL));
+
+  g_assert_cmpint (find (scene, age), >=, 0);
+  g_assert_cmpfloat_with_epsilon (quo_scene_get_bounds (scene, find (scene, age)).y,
+                                  quo_scene_get_bounds (scene, find (scene, "Weak")).y, 20);
+}
+
+static void
+test_texts (void)
+{
+  static const struct
+  {
+    const char *scenario, *id;
+    int to;
+  } cases[] = { { commit, "sequence", 150 },   { commit, "states", 150 },
+                { election, "sequence", 140 }, { election, "states", 100 },
+                { election, "logs", 140 },     { clocks, "space-time", 300 },
+                { outage, "monitor", 12000 },  { clocks, "ladder", 0 } };
+
+  for (guint c = 0; c < G_N_ELEMENTS (cases); c++)
+    {
+      g_autoptr (QuoRun) run = run_text (cases[c].scenario);
+      g_autoptr (QuoScene) scene = draw_step (run, cases[c].id, (Step){ 0, cases[c].to });
+
+      for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+        {
+          QuoBox box = quo_scene_get_bounds (scene, i);
+
+          if (quo_scene_get_primitive (scene, i) != QUO_PRIMITIVE_TEXT)
+            continue;
+          g_test_message ("%s: %s", cases[c].id, quo_scene_get_text (scene, i));
+          g_assert_cmpfloat (box.height, >=, 14);
+          g_assert_true (box.x >= 0 && box.x + box.width <= 1286);
+          g_assert_true (box.y >= 0 && box.y + box.height <= 500);
+        }
+    }
+}
+
+/* The messages of the cut region are lost from the partition on. */
+static void
+test_count_follows_fault (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("quorum-regions");
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("sequence", run);
+  QuoView view = { .width = 1400, .zoom = 1, .time = quo_run_end (run),
+                   .lowest = QUO_LEVEL_CONTEXT };
+  double width = 0;
+
+  quo_diagram_extent (diagram, &view, &width, &view.height);
+
+  g_autoptr (QuoScene) scene = fixture_draw (diagram, &view);
+
+  g_assert_cmpfloat (fixture_find_text (scene, "*routine message*lost").y, >,
+                     fixture_find_text (scene, "partition*").y);
+}
+
+/* A note is drawn if an earlier one of its kind and instant is. */
+static void
+test_simultaneous_notes (void)
+{
+  static const char *const names[] = { "causal-broadcast", "causal-broadcast-lost", "multi-paxos-gap",
+                                       "raft-log-repair", "causal-broadcast-chain" };
+  guint n_raised = 0;
+
+  for (guint k = 0; k < G_N_ELEMENTS (names); k++)
+    {
+      g_autoptr (QuoRun) run = fixture_shipped (names[k]);
+      QuoTrace *trace = quo_run_trace (run);
+      g_autoptr (QuoTraceIndex) index = quo_trace_index_new (trace);
+      g_autoptr (QuoRelevance) levels = quo_relevance_new_for_events (run);
+      QuoEvent one, other;
+
+      for (guint32 i = 1; i < quo_trace_length (trace); i++)
+        {
+          quo_trace_read (trace, i - 1, &one);
+          quo_trace_read (trace, i, &other);
+          if (one.kind != QUO_EVENT_NOTE || other.kind != one.kind || other.what != one.what
+              || other.cause != one.cause || quo_relevance_level (levels, i) > QUO_LEVEL_ROUTINE)
+            continue;
+          quo_relevance_raise (levels, i - 1, QUO_LEVEL_SUBJECT);
+
+          g_autoptr (QuoFold) fold
+            = quo_fold_new (index, &(QuoFoldOptions){ levels, QUO_LEVEL_CONTEXT });
+
+          g_assert_cmpint (quo_fold_level (fold, i), ==, QUO_LEVEL_SUBJECT);
+          n_raised++;
+        }
+    }
+  g_assert_cmpuint (n_raised, >, 0);
+}
+
+int
+main (int argc, char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+  g_test_add_func ("/ui/diagram/staged/sequence-grows-and-stays-put", test_sequence);
+  g_test_add_func ("/ui/diagram/staged/node-travels-along-the-lit-transition", test_states);
+  g_test_add_func ("/ui/diagram/staged/space-time-compares-the-event-looked-at", test_space_time);
+  g_test_add_func ("/ui/diagram/staged/spread-counts-the-missed-nodes", test_spread);
+  g_test_add_func ("/ui/diagram/staged/monitor-shows-true-and-reported-lag", test_monitor);
+  g_test_add_func ("/ui/diagram/staged/log-entries-travel", test_logs);
+  g_test_add_func ("/ui/diagram/staged/ladder-shows-measured-costs", test_ladder);
+  g_test_add_func ("/ui/diagram/staged/texts-are-large-and-inside", test_texts);
+  g_test_add_func ("/ui/diagram/staged/roles-are-of-the-narrated-transaction",
+                   test_narrated_transaction);
+  g_test_add_func ("/ui/diagram/staged/losses-are-counted-below-their-fault",
+                   test_count_follows_fault);
+  g_test_add_func ("/ui/diagram/staged/simultaneous-notes-are-all-drawn", test_simultaneous_notes);
+  return g_test_run ();
+}

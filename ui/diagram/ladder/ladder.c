@@ -1,0 +1,192 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Five consistency models from strong to weak, with what each promises and what it costs. The costs
+ * are those of the spectrum's default workload, and do not depend on the run. */
+
+#include "diagram/classes-private.h"
+
+#include "advise/spectrum.h"
+#include "base/data-path.h"
+#include "diagram/shared/glyphs.h"
+#include "diagram/shared/wrap.h"
+#include "diagram/staged/enlarge.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+
+#define N_SEEDS 3
+#define HEAD    34.0
+#define FOOT    20.0
+#define RAIL    64.0
+
+static const struct
+{
+  QuoPattern pattern;
+  const char *name;
+  const char *promise;
+} rungs[] = {
+  { QUO_PATTERN_STRONG, N_ ("Linearizable"), N_ ("Behaves like one server") },
+  { QUO_PATTERN_SEQUENTIAL, N_ ("Sequential"), N_ ("Everyone sees one order") },
+  { QUO_PATTERN_CAUSAL, N_ ("Causal"), N_ ("Causes come before effects") },
+  { QUO_PATTERN_EVENTUAL, N_ ("Eventual"), N_ ("Replicas agree in the end") },
+  { QUO_PATTERN_WEAK, N_ ("Weak"), N_ ("No promise") },
+};
+
+static const struct
+{
+  QuoCost cost;
+  const char *title;
+} columns[] = {
+  { QUO_COST_READ, N_ ("A read takes") },
+  { QUO_COST_WRITE, N_ ("A write takes") },
+  { QUO_COST_CUT, N_ ("Time blocked during a partition") },
+  { QUO_COST_AGE, N_ ("The stalest read is behind by") },
+};
+
+typedef struct
+{
+  double figures[G_N_ELEMENTS (rungs)][G_N_ELEMENTS (columns)];
+  QuoSpectrumLoad load;
+  char *problem; /* why there are no figures, or NULL */
+} Costs;
+
+static gpointer
+measure (gpointer data)
+{
+  static Costs costs;
+  g_autofree char *path = quo_data_path ("advise/patterns.json");
+  g_autoptr (GError) error = NULL;
+
+  quo_spectrum_load_init (&costs.load);
+
+  g_autoptr (QuoSpectrum) spectrum = quo_spectrum_new (path, &costs.load, &error);
+
+  if (spectrum != NULL)
+    quo_spectrum_measure (spectrum, N_SEEDS, NULL, NULL, NULL);
+  else
+    costs.problem = g_strdup (error->message);
+  for (guint r = 0; r < G_N_ELEMENTS (rungs); r++)
+    for (guint c = 0; c < G_N_ELEMENTS (columns); c++)
+      {
+        double value = spectrum != NULL
+                         ? quo_spectrum_get (spectrum, rungs[r].pattern, columns[c].cost, NULL)
+                         : NAN;
+
+        /* A longer bar is always worse, so availability is turned around. */
+        costs.figures[r][c] = columns[c].cost == QUO_COST_CUT ? 1 - value : value;
+      }
+  return &costs;
+}
+
+/* The costs are the same for every run, so they are measured once. */
+static const Costs *
+get_costs (void)
+{
+  static GOnce once = G_ONCE_INIT;
+
+  return g_once (&once, measure, NULL);
+}
+
+static void
+draw_column (QuoScene *scene, guint c, QuoBox box)
+{
+  const Costs *costs = get_costs ();
+  double pitch = box.height / G_N_ELEMENTS (rungs), most = 1e-9;
+  guint n = 0;
+  g_auto (GStrv) lines = quo_wrap_text (quo_scene_get_metrics (scene), QUO_FONT_SMALL_STRONG,
+                                        _ (columns[c].title), box.width - 10, 2, &n);
+
+  for (guint i = 0; i < n; i++)
+    quo_glyph_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL_STRONG), box.x,
+                    box.y + 3 - 14 * (n - i), lines[i]);
+  for (guint r = 0; r < G_N_ELEMENTS (rungs); r++)
+    most = fmax (most, costs->figures[r][c]);
+  for (guint r = 0; r < G_N_ELEMENTS (rungs); r++)
+    {
+      double value = costs->figures[r][c], y = box.y + (r + 0.5) * pitch;
+      double width = value > 0 ? MAX ((box.width - 62) * value / most, 1) : 0;
+      g_autofree char *text = quo_cost_format (columns[c].cost, value);
+      g_autofree char *title
+        = g_strdup_printf ("%s · %s: %s", _ (rungs[r].name), _ (columns[c].title), text);
+
+      if (width > 0)
+        quo_scene_add_rectangle (scene,
+                                 QUO_PEN (.style = QUO_STYLE_SOLID, .paint = QUO_PAINT_FILL,
+                                          .tint = columns[c].cost == QUO_COST_AGE ? 1 : 2),
+                                 box.x, y - 7, width, 14, MIN (width / 2, 2));
+      quo_glyph_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT, .title = title),
+                      box.x + width + (width > 0 ? 5 : 0), y, text);
+    }
+}
+
+static void
+draw (gpointer data, const QuoView *view, QuoScene *scene)
+{
+  const Costs *costs = get_costs ();
+  double bottom = view->height - FOOT, pitch = (bottom - HEAD) / G_N_ELEMENTS (rungs);
+  double names = RAIL + 0.25 * view->width, width = (view->width - names) / G_N_ELEMENTS (columns);
+  QuoPen muted = { .style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL };
+  g_autofree char *trip = quo_time_format_short (costs->load.round_trip, 3);
+  g_autofree char *method
+    = g_strdup_printf (_ ("Measured on %u replicas with a round trip of %s between them."),
+                       costs->load.n_nodes, trip);
+
+  for (guint r = 0; r < G_N_ELEMENTS (rungs); r++)
+    {
+      double y = HEAD + (r + 0.5) * pitch;
+
+      quo_scene_add_rectangle (scene, QUO_PEN (.style = QUO_STYLE_PANEL), RAIL, y - pitch / 2 + 2,
+                               view->width - RAIL - 1, pitch - 4, 7);
+      quo_glyph_fit (scene,
+                     QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_STRONG,
+                              .title = _ (rungs[r].promise)),
+                     RAIL + 12, y - 7.5, _ (rungs[r].name), names - RAIL - 16);
+      quo_glyph_fit (scene, &muted, RAIL + 12, y + 7.5, _ (rungs[r].promise), names - RAIL - 16);
+    }
+  for (guint c = 0; c < G_N_ELEMENTS (columns); c++)
+    draw_column (scene, c, quo_glyph_box (names + c * width, HEAD, width, bottom - HEAD));
+  quo_glyph_fit (scene, &muted, RAIL, bottom + FOOT / 2,
+                 costs->problem != NULL ? costs->problem : method, view->width - RAIL);
+  muted.align = QUO_ALIGN_MIDDLE;
+  quo_glyph_fit (scene, &muted, RAIL / 2 - 3, HEAD + 10, _ ("stronger"), RAIL - 6);
+  quo_glyph_fit (scene, &muted, RAIL / 2 - 3, bottom - 10, _ ("weaker"), RAIL - 6);
+  muted.head = muted.tail = QUO_HEAD_FILLED;
+  quo_scene_add_line (scene, &muted, RAIL / 2 - 3, HEAD + 22, RAIL / 2 - 3, bottom - 22);
+}
+
+static gpointer
+ladder_create (QuoRun *run, QuoMetrics *metrics)
+{
+  return NULL;
+}
+
+static void
+ladder_prepare (gpointer data, const QuoView *view)
+{
+  get_costs ();
+}
+
+static void
+ladder_extent (gpointer data, const QuoView *view, double *ret_width, double *ret_height)
+{
+  *ret_width = view->width > 0 ? view->width : 1286;
+  *ret_height = view->height > 0 ? view->height : 500;
+}
+
+static void
+ladder_draw (gpointer data, const QuoView *view, QuoScene *scene)
+{
+  quo_staged_enlarge (data, view, scene, draw, (QuoPoint){ 790, 290 });
+}
+
+const QuoDiagramClass quo_ladder_diagram = {
+  .id = "ladder",
+  .title = N_ ("Ladder"),
+  .summary = N_ ("Five consistency models with their promises and measured costs"),
+  .is_offered = quo_diagram_is_always_offered,
+  .create = ladder_create,
+  .destroy = g_free,
+  .prepare = ladder_prepare,
+  .extent = ladder_extent,
+  .draw = ladder_draw,
+};

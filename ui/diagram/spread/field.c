@@ -1,0 +1,258 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The spread view of a lesson: every node is a dot, and the latest contacts are arrows. Beside them
+ * are the counts and their curve. */
+
+#include "diagram/spread/spread-private.h"
+
+#include "diagram/shared/staging.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+
+#define RING_MAX   16 /* nodes */
+#define ARROWS_MAX 48
+#define SIDE       226.0
+#define ROUNDS_MIN 8
+
+typedef enum
+{
+  SPREADING,
+  INFORMED,
+  MISSED,
+  N_CLASSES
+} Class;
+
+typedef struct
+{
+  QuoSpread *self;
+  const QuoView *view;
+  QuoScene *scene;
+  QuoBox box;
+  guint columns;
+  double pitch;
+  double radius;
+  guint counts[N_CLASSES];
+} Field;
+
+static const QuoPen pens[N_CLASSES] = {
+  [SPREADING] = { .style = QUO_STYLE_STRIP, .paint = QUO_PAINT_FILL, .tint = 1 },
+  [INFORMED] = { .style = QUO_STYLE_SOLID, .paint = QUO_PAINT_FILL, .tint = 2 },
+  [MISSED] = { .style = QUO_STYLE_AXIS, .paint = QUO_PAINT_FILL },
+};
+
+static void
+lay_out (Field *field)
+{
+  guint n = field->self->n_nodes;
+  QuoBox box = field->box;
+
+  field->columns = (guint) CLAMP (ceil (sqrt (n * 0.87 * box.width / box.height)), 1, n);
+
+  guint rows = (n + field->columns - 1) / field->columns;
+
+  field->pitch = MIN (box.width / (field->columns + 0.5), box.height / (0.87 * rows + 0.13));
+  field->radius = n <= RING_MAX ? MIN (17, 1.1 * box.height / n) : MIN (0.36 * field->pitch, 17);
+}
+
+/* Few nodes stand in a ring, and many in staggered rows. */
+static QuoPoint
+find_point (const Field *field, guint node)
+{
+  guint n = field->self->n_nodes, row = node / field->columns;
+  guint rows = (n + field->columns - 1) / field->columns;
+  double x = field->box.x + field->box.width / 2, y = field->box.y + field->box.height / 2;
+  double angle = 2 * G_PI * (node + 0.5) / n, reach = field->box.height / 2 - field->radius - 4;
+
+  if (n <= RING_MAX)
+    return quo_glyph_point (x - MIN (1.6 * reach, x - 24) * sin (angle), y - reach * cos (angle));
+  return quo_glyph_point (x + (node % field->columns + row % 2 * 0.5 - field->columns / 2.0 + 0.25)
+                                * field->pitch,
+                          y + (row - (rows - 1) / 2.0) * 0.87 * field->pitch);
+}
+
+static Class
+classify (QuoSpread *self, guint node)
+{
+  int role = quo_trace_index_palette (self->index)->role;
+
+  if (!quo_rounds_has (self->rounds, self->replay, node))
+    return MISSED;
+  return self->roles != NULL
+             && quo_replay_scalar (self->replay, node, (guint) role) == self->spreading
+           ? SPREADING
+           : INFORMED;
+}
+
+static void
+draw_node (Field *field, guint node, Class class, gboolean rings_missed)
+{
+  QuoSpread *self = field->self;
+  QuoPoint at = find_point (field, node);
+  QuoPen pen = pens[class];
+  char buffer[32];
+  const char *name = quo_trace_label (self->trace, node, buffer);
+  double size = 2 * field->radius;
+
+  pen.id = quo_thing_id (QUO_THING_PARTICIPANT, node);
+  pen.title = name;
+  if (class == SPREADING && size >= self->widest + 4)
+    pen.style = QUO_STYLE_SOLID;
+  if (class == MISSED && quo_replay_life (self->replay, node) == QUO_LIFE_DOWN)
+    {
+      pen.style = QUO_STYLE_TEXT;
+      quo_scene_add_mark (field->scene, &pen, QUO_MARK_CROSS, at.x, at.y, size, 0);
+      return;
+    }
+  if (class == MISSED && rings_missed)
+    {
+      pen.style = QUO_STYLE_TEXT;
+      pen.paint = QUO_PAINT_AUTO;
+      pen.width = 1.6F;
+      quo_scene_add_ellipse (field->scene, &pen, at.x, at.y, field->radius + 0.5,
+                             field->radius + 0.5);
+    }
+  else if (class != MISSED)
+    quo_scene_add_mark (field->scene, &pen, QUO_MARK_DOT, at.x, at.y, size, 0);
+  if (size >= self->widest + 4)
+    quo_glyph_text (field->scene,
+                    QUO_PEN (.style = class == MISSED ? QUO_STYLE_TEXT : QUO_STYLE_INVERSE,
+                             .font = QUO_FONT_SMALL_STRONG, .align = QUO_ALIGN_MIDDLE,
+                             .id = pen.id),
+                    at.x, at.y, name + self->prefix);
+}
+
+/* The arrow of a first contact grows while its message is in flight, and fades within a round.
+ * Among few nodes, all of them stay. */
+static void
+draw_contacts (Field *field)
+{
+  const QuoRounds *rounds = field->self->rounds;
+  QuoTime now = field->view->time, round = rounds->epidemic.round;
+  guint end = quo_rounds_n_reached (rounds, now + round), n = 0;
+  gboolean are_few = quo_rounds_n_reached (rounds, now) <= ARROWS_MAX / 2;
+
+  for (guint place = end; place-- > 0 && n < ARROWS_MAX;)
+    {
+      const QuoContact *contact = quo_rounds_contact (rounds, place);
+
+      if (contact->parent == G_MAXUINT || contact->send == QUO_NO_EVENT)
+        continue;
+
+      QuoTime sent = quo_trace_time (rounds->trace, contact->send);
+      QuoTime arrived = quo_trace_time (rounds->trace, contact->event);
+      double age = (double) (now - arrived) / (double) round;
+
+      if (sent >= now || (age > 1 && !are_few))
+        continue;
+
+      QuoPoint a = find_point (field, quo_rounds_contact (rounds, contact->parent)->node);
+      QuoPoint b = find_point (field, contact->node);
+      double gap = (field->radius + 1) / hypot (b.x - a.x, b.y - a.y);
+      double share = gap + (1 - 2 * gap) * MIN ((double) (now - sent) / (double) MAX (arrived - sent, 1), 1);
+      g_autofree char *title = age >= 0 ? quo_rounds_describe (rounds, contact) : NULL;
+
+      quo_scene_add_line (field->scene,
+                          QUO_PEN (.style = QUO_STYLE_TEXT, .width = are_few ? 1.3F : 0.8F,
+                                   .head = QUO_HEAD_FILLED, .title = title,
+                                   .id = quo_thing_id (QUO_THING_EVENT, contact->send),
+                                   .opacity = (float) (are_few ? CLAMP (1.6 - age, 0.35, 1)
+                                                               : CLAMP (0.6 - age / 2, 0.1, 0.6))),
+                          a.x + gap * (b.x - a.x), a.y + gap * (b.y - a.y),
+                          a.x + share * (b.x - a.x), a.y + share * (b.y - a.y));
+      n++;
+    }
+}
+
+static void
+draw_count (Field *field, const QuoPen *sign, guint n, const char *text, double y)
+{
+  double x = field->view->width - SIDE;
+
+  quo_scene_add_ellipse (field->scene, sign, x + 6, y, 5.5, 5.5);
+  quo_scene_add_printf (field->scene,
+                        QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_STRONG, .size = 19,
+                                 .align = QUO_ALIGN_END, .title = text),
+                        x + 76, y + 7, "%u", n);
+  quo_glyph_fit (field->scene, QUO_PEN (.style = QUO_STYLE_TEXT), x + 84, y + 1, text, SIDE - 84);
+}
+
+/* The axis ends with the lesson, or sooner if the update has stopped spreading by then. */
+static void
+draw_curve (Field *field, QuoBox box)
+{
+  const QuoRounds *rounds = field->self->rounds;
+  guint now = quo_rounds_at (rounds, field->view->time);
+  guint last = MIN (quo_rounds_at (rounds, field->view->staging->lesson_to), rounds->last + 10);
+  QuoTime start = rounds->start, end = quo_rounds_end (rounds, MAX (MAX (last, now), ROUNDS_MIN));
+  QuoPoint points[121];
+  QuoPen text = { .style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL };
+  double bottom = box.y + box.height;
+
+  for (guint i = 0; i < G_N_ELEMENTS (points); i++)
+    {
+      QuoTime time = start + (end - start) / 120 * i;
+
+      time = MAX (MIN (time, field->view->time), start);
+      points[i] = quo_glyph_point (
+        box.x + box.width * (double) (time - start) / (double) (end - start),
+        bottom - box.height * quo_rounds_n_reached (rounds, time) / field->self->n_nodes);
+    }
+  quo_scene_add_line (field->scene, QUO_PEN (.style = QUO_STYLE_AXIS), box.x, bottom,
+                      box.x + box.width, bottom);
+  quo_scene_add_line (field->scene, QUO_PEN (.style = QUO_STYLE_AXIS, .dash = QUO_DASH_DASHED),
+                      box.x, box.y, box.x + box.width, box.y);
+  quo_scene_add_printf (field->scene, &text, box.x, box.y - 5, _ ("all %u nodes"),
+                        field->self->n_nodes);
+  if (field->view->time < start || rounds->contacts->len == 0)
+    return;
+  quo_scene_add_polyline (field->scene,
+                          QUO_PEN (.style = QUO_STYLE_CURVE, .tint = 2, .head = QUO_HEAD_DOT,
+                                   .title = _ ("informed nodes over time")),
+                          points, G_N_ELEMENTS (points));
+  text.style = QUO_STYLE_TEXT;
+  text.font = QUO_FONT_STRONG;
+  text.align = QUO_ALIGN_MIDDLE;
+  quo_scene_add_printf (field->scene, &text,
+                        CLAMP (points[120].x, box.x + 32, box.x + box.width - 32), bottom + 16,
+                        _ ("round %u"), now);
+}
+
+void
+quo_spread_draw_field (gpointer data, const QuoView *view, QuoScene *scene)
+{
+  QuoSpread *self = data;
+  Field field = { self, view, scene, quo_glyph_box (2, 4, view->width - SIDE - 24, view->height - 8) };
+  g_autofree guint8 *classes = g_new (guint8, self->n_nodes);
+  double y = 16;
+
+  if (field.box.width < 60)
+    return;
+  lay_out (&field);
+  quo_replay_seek_time (self->replay, view->time);
+  for (guint node = 0; node < self->n_nodes; node++)
+    {
+      QuoPoint at = find_point (&field, node);
+
+      classes[node] = (guint8) classify (self, node);
+      field.counts[classes[node]]++;
+      quo_scene_add_mark (scene, &pens[MISSED], QUO_MARK_DOT, at.x, at.y, 1.9 * field.radius, 0);
+    }
+
+  gboolean rings_missed = field.counts[MISSED] <= self->n_nodes / 10;
+  QuoPen ring = { .style = QUO_STYLE_TEXT, .width = 1.6F };
+
+  quo_scene_set_layer (scene, QUO_LAYER_MOVING);
+  for (guint node = 0; node < self->n_nodes; node++)
+    draw_node (&field, node, classes[node], rings_missed);
+  draw_contacts (&field);
+  for (Class class = self->roles != NULL ? SPREADING : INFORMED; class < N_CLASSES; class++, y += 27)
+    draw_count (&field, class == MISSED && rings_missed ? &ring : &pens[class], field.counts[class],
+                class == SPREADING    ? _ ("spreading it")
+                : class == MISSED     ? _ ("have not heard")
+                : self->roles != NULL ? _ ("stopped spreading")
+                                      : _ ("have heard"),
+                y);
+  if (view->height - y > 90)
+    draw_curve (&field, quo_glyph_box (view->width - SIDE, y + 20, SIDE - 8, view->height - y - 44));
+}

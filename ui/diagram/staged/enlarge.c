@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "diagram/staged/enlarge.h"
+
+#include "scene/finish.h"
+#include "scene/magnify.h"
+
+#include <math.h>
+
+#define FACTOR_MIN 1.3 /* makes the small font 14 px high */
+#define FACTOR_MAX 1.8
+#define WIDTH_TIGHT 960.0 /* has hardly any margin */
+#define MARGIN_MAX 36.0
+
+/* Calls @draw without the legend, and enlarges the result as far as its area stays at least
+ * @least. The smallest factor applies even if the area is then smaller. */
+void
+quo_staged_enlarge (gpointer self,
+                    const QuoView *view,
+                    QuoScene *scene,
+                    QuoDrawFunc draw,
+                    QuoPoint least)
+{
+  double margin = floor (CLAMP ((view->width - WIDTH_TIGHT) / 10, 4, MARGIN_MAX));
+  double width = view->width - 2 * margin, height = view->height - 6;
+  double most = floor (10 * MIN (width / least.x, height / least.y)) / 10;
+  double factor = CLAMP (most, FACTOR_MIN, FACTOR_MAX);
+  g_autoptr (QuoScene) part = quo_scene_new (quo_scene_get_metrics (scene));
+  QuoView small = *view;
+
+  small.width = width / factor;
+  small.height = height / factor;
+  small.x = small.y = 0;
+  small.zoom = 1;
+  small.hidden |= QUO_FIGURE_LEGEND | QUO_FIGURE_COUNTS | QUO_FIGURE_LAMPORT;
+  small.is_picture = small.hides_future = TRUE;
+  small.is_whole = FALSE;
+  if (small.width < 160 || small.height < 100)
+    return;
+  quo_scene_set_size (part, small.width, small.height);
+  draw (self, &small, part);
+  quo_scene_magnify (part, factor);
+  quo_scene_append (scene, part, margin, 0);
+}

@@ -1,0 +1,103 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+#include "diagram/shared/chip.h"
+#include "diagram/space-time/space-time-private.h"
+#include "diagram/staged/lanes.h"
+#include "run/cards.h"
+
+G_BEGIN_DECLS
+
+/* The size of labels, and the radius of an event that has a vector clock, px. */
+#define QUO_LANES_FONT 11.0
+#define QUO_LANES_DISC 11.0
+
+/* An event that is drawn, or a bare point in time. */
+typedef struct
+{
+  guint32 event; /* or QUO_NO_EVENT */
+  QuoTime time;
+  double at;     /* along the time axis: first in flights of a message, and finally in px */
+  QuoTime pause; /* since the previous moment, if that is long ago; or 0 */
+  gboolean is_subject;
+  gboolean is_tick; /* it advances a vector clock that is drawn */
+} QuoLaneMoment;
+
+typedef enum
+{
+  QUO_TAG_CHIP,
+  QUO_TAG_NOTE,
+  QUO_TAG_VECTOR, /* that of the event, or the one that its message carries */
+  QUO_TAG_VALUES
+} QuoTagKind;
+
+/* A label that has found its place. */
+typedef struct
+{
+  QuoTagKind kind;
+  guint32 event;
+  QuoTime time; /* from which it is drawn */
+  QuoChip chip;
+  QuoSpaceVector vector;
+  QuoItems values;
+  QuoBox box;
+} QuoTag;
+
+struct _QuoLaneView
+{
+  QuoRun *run;
+  QuoTrace *trace;
+  QuoTraceIndex *index;
+  QuoWriters *writers;
+  QuoSpaceTime *space; /* NULL: time runs downwards */
+  QuoCards *cards;     /* NULL unless vector clocks are drawn */
+
+  /* The layout of one step at one size. */
+  guint serial;
+  double width, height;
+  gboolean is_terse; /* roles replace the numbers of transactions, and notes */
+  gboolean has_roles;
+  gboolean is_lesson; /* room is kept for later steps, unlike in other narrations */
+  GArray *order;   /* of guint: the participants that have a lane */
+  double *across;  /* by participant, px; negative: it has no lane */
+  double spacing;  /* of the lanes */
+  double start;    /* of the lanes, px */
+  double end;
+  GArray *moments; /* of QuoLaneMoment, in order */
+  GArray *tags;    /* of QuoTag */
+  GStringChunk *texts;
+  guint32 compared; /* the event whose causal past is shaded, or QUO_NO_EVENT */
+  gboolean is_cut;  /* a part of the subject has no room */
+};
+
+static inline QuoPoint
+quo_lanes_point (const QuoLaneView *self, double across, double along)
+{
+  return self->space != NULL ? quo_glyph_point (along, across) : quo_glyph_point (across, along);
+}
+
+static inline gboolean
+quo_lanes_has (const QuoLaneView *self, const QuoView *view, guint participant)
+{
+  return participant < quo_trace_n_nodes (self->trace) + quo_trace_n_clients (self->trace)
+         && self->across[participant] >= 0 && !quo_staging_is_absent (view->staging, participant);
+}
+
+/* moments.c */
+QuoChip quo_lanes_name (const QuoLaneView *self, guint participant, char buffer[32]);
+void quo_lanes_choose (QuoLaneView *self, const QuoView *view, QuoMetrics *metrics);
+double quo_lanes_time_at (const QuoLaneView *self, QuoTime time);
+double quo_lanes_event_at (const QuoLaneView *self, guint32 event);
+gboolean quo_lanes_arrow (const QuoLaneView *self,
+                          const QuoView *view,
+                          const QuoLaneMoment *send,
+                          QuoPoint ret_ends[2]);
+QuoSpaceVector quo_lanes_vector (const QuoLaneView *self, guint32 event);
+gboolean quo_lanes_changes_role (const QuoLaneView *self, guint32 event);
+
+/* tags.c */
+guint quo_lanes_message_tint (const QuoLaneView *self, const QuoEvent *send);
+void quo_lanes_place_tags (QuoLaneView *self, const QuoView *view, QuoMetrics *metrics);
+void quo_lanes_draw_tags (QuoLaneView *self, const QuoView *view, QuoScene *scene);
+
+G_END_DECLS

@@ -1,0 +1,434 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Chooses the events and lanes of a step, and spaces them. The whole lesson is spaced at once, so
+ * that nothing moves between steps as long as it fits. */
+
+#include "diagram/staged/lanes-private.h"
+
+#include "base/each.h"
+#include "diagram/shared/lookup.h"
+#include "diagram/shared/roles.h"
+#include "run/lifelines.h"
+#include "scenario/lesson.h"
+
+#include <math.h>
+
+/* Distances along the time axis, in flights of a message. */
+#define NEAR          0.08
+#define SAME_LANE     0.3
+#define LABELLED      0.55
+#define SHORT_FLIGHT  0.5
+#define PAUSE         0.7
+#define PAUSE_FLIGHTS 6
+
+#define ROOMY 0.8 /* of the flights that fit */
+#define LANE_MIN    64.0 /* px */
+#define CONTEXT_MAX 30   /* messages */
+#define MOMENTS_MAX 4000
+
+gboolean
+quo_lanes_changes_role (const QuoLaneView *self, guint32 event)
+{
+  guint node = quo_trace_node (self->trace, event);
+
+  return self->has_roles && node < quo_trace_n_nodes (self->trace)
+         && quo_trace_kind (self->trace, event) != QUO_EVENT_START
+         && quo_trace_index_span_at (self->index, node, event).role
+              != quo_trace_index_span_at (self->index, node, event + 1).role;
+}
+
+/* Returns the vector clock before and after the whole step @event. */
+QuoSpaceVector
+quo_lanes_vector (const QuoLaneView *self, guint32 event)
+{
+  guint32 last = event;
+
+  while (last + 1 < quo_trace_length (self->trace)
+         && quo_trace_step (self->trace, last + 1) == event)
+    last++;
+  return quo_space_vector (self->space, last);
+}
+
+static gboolean
+is_tick (const QuoLaneView *self, guint32 event)
+{
+  QuoEventKind kind = quo_trace_kind (self->trace, event);
+
+  if (self->cards == NULL || quo_trace_step (self->trace, event) != event
+      || kind == QUO_EVENT_START || kind == QUO_EVENT_CRASH || kind == QUO_EVENT_RESTART)
+    return FALSE;
+
+  QuoSpaceVector vector = quo_lanes_vector (self, event);
+
+  return quo_space_vector_has_changed (&vector);
+}
+
+/* An arrival has the level of its message, and a step the highest level of its notes. */
+static QuoLevel
+find_level (const QuoLaneView *self, QuoRelevance *levels, guint32 event)
+{
+  QuoEventKind kind = quo_trace_kind (self->trace, event);
+  guint32 cause = quo_trace_cause (self->trace, event);
+  guint32 step = quo_trace_step (self->trace, event);
+  QuoLevel level = quo_relevance_level (levels, event);
+
+  if ((kind == QUO_EVENT_DELIVER || kind == QUO_EVENT_LOSE) && cause != QUO_NO_EVENT)
+    return quo_relevance_level (levels, cause);
+  for (guint32 i = step + 1; kind != QUO_EVENT_SEND && i < quo_trace_length (self->trace)
+                             && quo_trace_step (self->trace, i) == step;
+       i++)
+    if (kind != QUO_EVENT_NOTE || quo_trace_kind (self->trace, i) == QUO_EVENT_NOTE)
+      level = MAX (level, quo_relevance_level (levels, i));
+  return level;
+}
+
+static gboolean
+is_drawn (const QuoLaneView *self, guint32 event)
+{
+  switch (quo_trace_kind (self->trace, event))
+    {
+    case QUO_EVENT_START:
+    case QUO_EVENT_ACTION:
+    case QUO_EVENT_INVOKE:
+    case QUO_EVENT_PROGRESS:
+      return FALSE;
+    case QUO_EVENT_SYNC:
+    case QUO_EVENT_TIMEOUT:
+      return quo_lanes_changes_role (self, event) || is_tick (self, event);
+    default:
+      return TRUE;
+    }
+}
+
+static gboolean
+is_in_lanes (const QuoLaneView *self, guint32 event)
+{
+  QuoEvent read;
+
+  quo_trace_read (self->trace, event, &read);
+  if (read.kind == QUO_EVENT_LINKS)
+    return TRUE;
+  if (read.node >= quo_trace_n_nodes (self->trace) + quo_trace_n_clients (self->trace))
+    return FALSE;
+  return self->across[read.node] >= 0
+         && (read.kind < QUO_EVENT_SEND || read.kind > QUO_EVENT_LOSE
+             || self->across[read.to] >= 0);
+}
+
+/* Of too many participants, those of the subject get the lanes. */
+static void
+choose_lanes (QuoLaneView *self, const QuoView *view, guint most)
+{
+  g_autoptr (GArray) order = quo_lifelines_order (self->run);
+  QuoRelevance *levels = quo_view_relevance (view, self->run);
+  guint n_nodes = quo_trace_n_nodes (self->trace), n = 0, n_invokes = 0;
+  const guint32 *invokes = quo_trace_index_marks (self->index, QUO_EVENT_INVOKE, &n_invokes);
+
+  for (guint i = 0; i < order->len; i++)
+    self->across[i] = i < n_nodes ? 0 : -1;
+  for (guint i = 0; i < n_invokes; i++)
+    if (quo_trace_time (self->trace, invokes[i]) <= view->staging->lesson_to)
+      self->across[quo_trace_node (self->trace, invokes[i])] = 0;
+  for (guint i = 0; i < order->len; i++)
+    n += self->across[i] >= 0;
+
+  gboolean is_crowded = n > most;
+
+  for (guint i = n = 0; is_crowded && i < order->len; i++)
+    self->across[i] = quo_view_emphasizes (view, i) && n++ < most ? 0 : -1;
+  for (guint32 i = quo_trace_find (self->trace, view->staging->to); is_crowded && i-- > 0;)
+    {
+      QuoEvent event;
+
+      if (quo_relevance_level (levels, i) != QUO_LEVEL_SUBJECT)
+        continue;
+      quo_trace_read (self->trace, i, &event);
+      for (guint k = 0; k < (event.kind == QUO_EVENT_SEND ? 2U : 1U); k++)
+        {
+          guint participant = k == 0 ? event.node : event.to;
+
+          if (participant < order->len && self->across[participant] < 0 && n++ < most)
+            self->across[participant] = 0;
+        }
+    }
+  self->is_cut = is_crowded && n > most;
+  g_array_set_size (self->order, 0);
+  quo_each (const guint, participant, order)
+    if (self->across[*participant] >= 0)
+      g_array_append_val (self->order, *participant);
+}
+
+static const QuoLaneMoment *
+find_moment (const QuoLaneView *self, guint32 event)
+{
+  /* The first and the last moment have no event. */
+  const QuoLaneMoment *moments = &g_array_index (self->moments, QuoLaneMoment, 1);
+  guint n = self->moments->len - 1, nth = quo_count_before (moments, n, sizeof *moments, event);
+
+  return event != QUO_NO_EVENT && nth < n && moments[nth].event == event ? &moments[nth] : NULL;
+}
+
+/* @lasts has the latest moment of each participant. */
+static void
+add_moment (QuoLaneView *self, QuoLaneMoment moment, QuoLaneMoment *lasts)
+{
+  const QuoLaneMoment *before = &g_array_index (self->moments, QuoLaneMoment, self->moments->len - 1);
+  QuoTime flight = quo_trace_index_typical_flight (self->index);
+  gboolean is_pause = moment.time - before->time >= PAUSE_FLIGHTS * flight;
+  QuoEvent event = { .node = G_MAXUINT, .kind = QUO_EVENT_ACTION };
+
+  if (moment.event != QUO_NO_EVENT)
+    quo_trace_read (self->trace, moment.event, &event);
+  moment.pause = is_pause && before->event != QUO_NO_EVENT ? moment.time - before->time : 0;
+  moment.at = before->at + (moment.pause > 0 ? PAUSE : moment.time > before->time ? NEAR : 0);
+  if ((event.kind == QUO_EVENT_LINKS || moment.event == QUO_NO_EVENT
+       || (before->event != QUO_NO_EVENT
+           && quo_trace_kind (self->trace, before->event) == QUO_EVENT_LINKS))
+      && moment.time > before->time)
+    moment.at = MAX (moment.at, before->at + SAME_LANE);
+
+  const QuoLaneMoment *send = event.kind == QUO_EVENT_DELIVER || event.kind == QUO_EVENT_LOSE
+                            ? find_moment (self, event.cause)
+                            : NULL;
+
+  if (send != NULL)
+    moment.at
+      = MAX (moment.at, send->at + (4 * (moment.time - send->time) < flight ? SHORT_FLIGHT : 1));
+  if (moment.is_tick)
+    moment.at = MAX (moment.at, before->at + (moment.time > before->time ? SAME_LANE : 0));
+  if (event.node != G_MAXUINT && event.kind != QUO_EVENT_LINKS)
+    {
+      QuoLaneMoment *last = &lasts[event.node];
+
+      if (last->at > 0 && (moment.time > last->time || moment.is_tick))
+        moment.at = MAX (moment.at, last->at
+                                      + (moment.is_tick                     ? 0.8
+                                         : event.kind >= QUO_EVENT_COMMAND ? LABELLED
+                                                                            : SAME_LANE));
+      *last = moment;
+    }
+  g_array_append_val (self->moments, moment);
+}
+
+/* A vector cannot be understood without the messages that change it, nor a transaction without
+ * those that arrive. */
+static gboolean
+is_essential (const QuoLaneView *self, QuoRelevance *levels, guint32 event)
+{
+  QuoEventKind kind = quo_trace_kind (self->trace, event);
+  guint32 send = kind == QUO_EVENT_DELIVER ? quo_trace_cause (self->trace, event) : event;
+
+  if ((kind != QUO_EVENT_SEND && kind != QUO_EVENT_DELIVER) || send == QUO_NO_EVENT
+      || (self->cards == NULL && !self->is_terse))
+    return FALSE;
+
+  guint32 arrival = quo_trace_peer (self->trace, send);
+
+  return arrival != QUO_NO_EVENT && quo_trace_kind (self->trace, arrival) == QUO_EVENT_DELIVER
+         && !quo_relevance_is_periodic (levels, send);
+}
+
+/* Spaces the events from @from on that have at least the level @lowest. */
+static void
+collect (QuoLaneView *self, const QuoView *view, QuoTime from, QuoLevel lowest)
+{
+  const QuoStaging *staging = view->staging;
+  QuoRelevance *levels = quo_view_relevance (view, self->run);
+  guint n_all = quo_trace_n_nodes (self->trace) + quo_trace_n_clients (self->trace);
+  g_autofree QuoLaneMoment *lasts = g_new0 (QuoLaneMoment, n_all);
+  QuoTime to = MAX (staging->to, lowest < QUO_LEVEL_SUBJECT && self->is_lesson ? staging->lesson_to : 0);
+  guint32 end = quo_trace_find (self->trace, to), i = quo_trace_find (self->trace, from - 1);
+  QuoLaneMoment first = { .event = QUO_NO_EVENT, .time = from - 1 };
+
+  g_array_append_val (g_array_set_size (self->moments, 0), first);
+  for (; i < end && self->moments->len < MOMENTS_MAX; i++)
+    {
+      QuoEventKind kind = quo_trace_kind (self->trace, i);
+      QuoLevel level = find_level (self, levels, i);
+      gboolean is_fault = kind >= QUO_EVENT_CRASH && kind <= QUO_EVENT_LINKS;
+      gboolean is_state = is_fault || self->cards != NULL || self->is_terse;
+      QuoLaneMoment moment = { .event = i, .time = quo_trace_time (self->trace, i) };
+      gboolean is_in_step = moment.time > staging->from && moment.time <= staging->to;
+
+      if (is_essential (self, levels, i))
+        level = MAX (level, QUO_LEVEL_CONTEXT);
+      if ((level < lowest && !is_state) || !is_in_lanes (self, i) || !is_drawn (self, i))
+        continue;
+      moment.is_tick = is_tick (self, i);
+      is_state = is_fault || moment.is_tick || (self->is_terse && quo_lanes_changes_role (self, i));
+      moment.is_subject = level == QUO_LEVEL_SUBJECT || (is_state && is_in_step);
+      if (level >= lowest || (is_state && (lowest < QUO_LEVEL_SUBJECT || is_in_step)))
+        add_moment (self, moment, lasts);
+    }
+  add_moment (self, (QuoLaneMoment){ .event = QUO_NO_EVENT, .time = to + 1 }, lasts);
+}
+
+/* Returns the place of @time, which moves evenly from one moment to the next. */
+double
+quo_lanes_time_at (const QuoLaneView *self, QuoTime time)
+{
+  const QuoLaneMoment *before = NULL;
+
+  quo_each (const QuoLaneMoment, moment, self->moments)
+    {
+      if (moment->time > time && before == NULL)
+        return moment->at;
+      if (moment->time > time)
+        return before->at
+               + (moment->at - before->at) * (double) (time - before->time)
+                   / (double) (moment->time - before->time);
+      before = moment;
+    }
+  return before != NULL ? before->at : 0;
+}
+
+double
+quo_lanes_event_at (const QuoLaneView *self, guint32 event)
+{
+  const QuoLaneMoment *moment = find_moment (self, event);
+
+  return moment != NULL ? moment->at
+                        : quo_lanes_time_at (self, quo_trace_time (self->trace, event));
+}
+
+/* Finds the way of a message from lane to lane. Returns FALSE if it is not drawn. */
+gboolean
+quo_lanes_arrow (const QuoLaneView *self,
+                 const QuoView *view,
+                 const QuoLaneMoment *send,
+                 QuoPoint ret_ends[2])
+{
+  QuoEvent event;
+
+  if (send->event == QUO_NO_EVENT || quo_trace_kind (self->trace, send->event) != QUO_EVENT_SEND)
+    return FALSE;
+  quo_trace_read (self->trace, send->event, &event);
+
+  const QuoLaneMoment *arrival = find_moment (self, event.peer);
+  double at = arrival != NULL ? MIN (arrival->at, self->end) : self->end;
+
+  ret_ends[0] = quo_lanes_point (self, self->across[event.node], MAX (send->at, self->start));
+  ret_ends[1] = quo_lanes_point (self, self->across[event.to], at);
+  return send->at >= self->start - 1 && event.node != event.to
+         && quo_lanes_has (self, view, event.node) && quo_lanes_has (self, view, event.to);
+}
+
+typedef struct
+{
+  double from; /* in flights */
+  double to;
+  double subject; /* where that begins */
+  guint n_context;
+} Window;
+
+/* Finds the part of at most @room flights that ends no earlier than the step does. */
+static Window
+find_window (const QuoLaneView *self, const QuoStaging *staging, double room)
+{
+  double total = g_array_index (self->moments, QuoLaneMoment, self->moments->len - 1).at;
+  double now = quo_lanes_time_at (self, staging->to), needed = now;
+  Window window = { .subject = now };
+
+  quo_each (const QuoLaneMoment, moment, self->moments)
+    if (moment->is_subject && moment->time <= staging->to)
+      {
+        window.subject = MIN (window.subject, moment->at);
+        if (quo_trace_kind (self->trace, moment->event) == QUO_EVENT_SEND)
+          needed = MAX (needed, moment->at + 1);
+      }
+  total = MAX (total, needed);
+  window.from = MAX (needed - room, 0);
+  /* If the lesson would be tight, earlier operations give way as a whole. */
+  quo_each (const QuoLaneMoment, moment, self->moments)
+    if (total - window.from > ROOMY * room && moment->event != QUO_NO_EVENT
+        && moment->at >= window.from && moment->at <= window.subject
+        && quo_trace_kind (self->trace, moment->event) == QUO_EVENT_SEND
+        && quo_trace_node (self->trace, moment->event) >= quo_trace_n_nodes (self->trace)
+        && total - moment->at <= room && moment->at > 1)
+      window.from = moment->at - NEAR;
+  window.to = MIN (window.from + room, total);
+  quo_each (const QuoLaneMoment, moment, self->moments)
+    window.n_context += moment->event != QUO_NO_EVENT && !moment->is_subject
+                        && moment->at >= window.from && moment->at <= now
+                        && quo_trace_kind (self->trace, moment->event) == QUO_EVENT_SEND;
+  return window;
+}
+
+QuoChip
+quo_lanes_name (const QuoLaneView *self, guint participant, char buffer[32])
+{
+  guint n_nodes = quo_trace_n_nodes (self->trace);
+  QuoChip chip = { .kind = participant < n_nodes ? QUO_CHIP_NODE : QUO_CHIP_PERSON,
+                   .text = quo_trace_label (self->trace, participant, buffer),
+                   .size = 13,
+                   .width_max = self->space != NULL ? 110 : self->spacing - 4,
+                   .id = quo_thing_id (QUO_THING_PARTICIPANT, participant) };
+
+  chip.title = chip.text;
+  chip.tint = participant >= n_nodes ? quo_writers_client_tint (self->writers, participant - n_nodes)
+              : self->cards != NULL  ? quo_space_process_tint (participant)
+                                     : 0;
+  return chip;
+}
+
+static void
+place_lanes (QuoLaneView *self, const QuoView *view, QuoMetrics *metrics)
+{
+  gboolean is_sideways = self->space != NULL;
+  double size = is_sideways ? view->height : view->width, names = 0;
+  double margin = is_sideways ? (self->cards != NULL ? 50 : 26) : 0;
+  guint n = MAX (self->order->len, 1);
+  char buffer[32];
+
+  self->spacing = is_sideways ? MIN ((size - 2 * margin) / MAX (n - 1, 1), 130)
+                              : MIN (size / (n + 0.3), 220);
+  for (guint i = 0; i < self->order->len; i++)
+    {
+      guint participant = g_array_index (self->order, guint, i);
+      QuoChip name = quo_lanes_name (self, participant, buffer);
+
+      self->across[participant] = round (size / 2 + (i - (n - 1) / 2.0) * self->spacing);
+      names = MAX (names, quo_chip_width (&name, metrics));
+    }
+  self->start = is_sideways ? names + 6 : quo_chip_height (13) + 4;
+  self->end = (is_sideways ? view->width : view->height) - 6;
+}
+
+void
+quo_lanes_choose (QuoLaneView *self, const QuoView *view, QuoMetrics *metrics)
+{
+  const QuoStaging *staging = view->staging;
+  gboolean is_sideways = self->space != NULL;
+  QuoTime from = MIN (staging->from, view->from > 0 ? view->from : staging->from);
+
+  QuoScenario *scenario = quo_run_scenario (self->run);
+
+  self->is_lesson = scenario != NULL && quo_scenario_is_lesson (scenario);
+  /* The transactions of one client follow each other, and a lesson does not number them. */
+  self->has_roles = !quo_roles_are_ambiguous (self->trace, staging->lesson_to)
+                    || (self->is_lesson && quo_scenario_n_clients (scenario) == 1);
+  self->is_terse = self->has_roles && quo_roles_are_transactions (self->trace);
+  choose_lanes (self, view, (guint) (is_sideways ? view->height / 26 : view->width / LANE_MIN));
+  place_lanes (self, view, metrics);
+
+  double lead = self->cards != NULL ? 34 : 12, length = self->end - self->start - 2 * lead;
+  double least = is_sideways ? 70 : self->is_lesson ? 26 : 36, most = is_sideways ? 200 : 64;
+  Window window = { 0 };
+
+  /* Context gives way to the subject: first that of earlier steps, and then all of it. */
+  for (guint attempt = 0; attempt < 3; attempt++)
+    {
+      collect (self, view, attempt == 0 ? MIN (staging->lesson_from, from) : from,
+               attempt < 2 ? QUO_LEVEL_CONTEXT : QUO_LEVEL_SUBJECT);
+      window = find_window (self, staging, length / (attempt < 2 ? least : is_sideways ? 42 : 16));
+      if (window.subject >= window.from && window.n_context <= CONTEXT_MAX
+          && self->moments->len < MOMENTS_MAX)
+        break;
+    }
+  self->is_cut |= window.subject < window.from || self->moments->len >= MOMENTS_MAX;
+
+  double unit = MIN (length / MAX (window.to - window.from, 1), most);
+
+  quo_each (QuoLaneMoment, moment, self->moments)
+    moment->at = self->start + lead + (moment->at - window.from) * unit;
+}

@@ -1,0 +1,646 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The labels of a step. They are placed once, for its end, and appear with their events. */
+
+#include "diagram/staged/lanes-private.h"
+
+#include "base/each.h"
+#include "diagram/shared/lookup.h"
+#include "sim/card-part.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+#include <string.h>
+
+#define CELL      18.0
+#define SPOTS_MAX 24
+#define CONCURRENT_MAX 3 /* events that are labelled as such */
+
+/* Labels are placed in this order. */
+typedef enum
+{
+  PASS_VECTORS,
+  PASS_VALUES,
+  PASS_MESSAGES,
+  PASS_EVENTS,
+  PASS_CONTEXT_MESSAGES,
+  PASS_CONTEXT_EVENTS,
+  N_PASSES
+} Pass;
+
+typedef struct
+{
+  QuoLaneView *self;
+  const QuoView *view;
+  QuoMetrics *metrics;
+  GArray *blocked;     /* of QuoBox */
+  GArray *arrows;      /* of QuoPoint, in pairs */
+  QuoPoint spots[SPOTS_MAX]; /* centres for the next tag, the best first */
+  guint n_spots;
+} Placer;
+
+guint
+quo_lanes_message_tint (const QuoLaneView *self, const QuoEvent *send)
+{
+  guint n_nodes = quo_trace_n_nodes (self->trace), client = MAX (send->node, send->to);
+
+  if (client >= n_nodes)
+    return quo_writers_client_tint (self->writers, client - n_nodes);
+  return self->cards != NULL
+           ? quo_space_process_tint (send->node)
+           : quo_palette_message_tint (quo_trace_index_palette (self->index), send);
+}
+
+static QuoChip
+value_chip (const QuoItem *item)
+{
+  return (QuoChip){ .kind = QUO_CHIP_VALUE,
+                    .text = item->text,
+                    .size = 12,
+                    .width_max = 110,
+                    .tint = item->origin >= 0 ? quo_space_process_tint ((guint) item->origin) : 0 };
+}
+
+static void
+measure (Placer *placer, QuoTag *tag)
+{
+  double width = tag->chip.text != NULL ? quo_chip_width (&tag->chip, placer->metrics) : 0;
+
+  for (guint i = 0; i < tag->values.n; i++)
+    {
+      QuoChip chip = value_chip (&tag->values.at[i]);
+
+      width += quo_chip_width (&chip, placer->metrics) + (i > 0 ? 3 : 0);
+    }
+  if (tag->kind == QUO_TAG_VECTOR)
+    width += quo_space_cells_width (placer->self->space, &tag->vector, CELL) + (width > 0 ? 14 : 0);
+  tag->box = quo_glyph_box (0, 0, width,
+                            tag->kind == QUO_TAG_NOTE                            ? 14
+                            : tag->kind == QUO_TAG_VECTOR && tag->chip.text != NULL ? CELL + 6
+                                                                                    : 19);
+}
+
+static void
+add_spot (Placer *placer, double x, double y)
+{
+  if (placer->n_spots < SPOTS_MAX)
+    placer->spots[placer->n_spots++] = quo_glyph_point (x, y);
+}
+
+/* Counts the arrows that pass through @box. */
+static guint
+count_arrows (const Placer *placer, const QuoBox *box)
+{
+  const QuoPoint *ends = (gconstpointer) placer->arrows->data;
+  guint n = 0;
+
+  for (guint i = 0; i < placer->arrows->len; i += 2)
+    {
+      double dx = ends[i + 1].x - ends[i].x, dy = ends[i + 1].y - ends[i].y;
+      double x = box->x + box->width / 2 - ends[i].x, y = box->y + box->height / 2 - ends[i].y;
+
+      n += fabs (dx * y - dy * x) < (fabs (dx) * box->height + fabs (dy) * box->width) / 2
+           && fabs (x - dx / 2) < (fabs (dx) + box->width) / 2 - 3
+           && fabs (y - dy / 2) < (fabs (dy) + box->height) / 2;
+    }
+  return n;
+}
+
+/* Takes the free spot that covers the fewest arrows. Returns FALSE if none is free. */
+static gboolean
+place (Placer *placer, QuoTag tag)
+{
+  double least = G_MAXDOUBLE;
+  QuoBox best = tag.box;
+
+  for (guint i = 0; i < placer->n_spots; i++)
+    {
+      QuoBox box = tag.box;
+      gboolean is_free = TRUE;
+
+      box.x = (float) CLAMP (placer->spots[i].x - box.width / 2, 2, placer->view->width - box.width - 2);
+      box.y = placer->spots[i].y - box.height / 2;
+      quo_each (const QuoBox, other, placer->blocked)
+        is_free &= !quo_boxes_overlap (&box, other);
+
+      double cost = 0.3 * i + count_arrows (placer, &box);
+
+      if (is_free && cost < least && box.y >= 0 && box.y + box.height <= placer->view->height)
+        {
+          least = cost;
+          best = box;
+        }
+    }
+  placer->n_spots = 0;
+  if (least == G_MAXDOUBLE)
+    return FALSE;
+  tag.box = best;
+  g_array_append_val (placer->blocked, best);
+  g_array_append_val (placer->self->tags, tag);
+  return TRUE;
+}
+
+static QuoTag
+make_tag (Placer *placer, const QuoLaneMoment *moment, QuoChipKind kind, const char *text)
+{
+  QuoLaneView *self = placer->self;
+  const char *kept = text != NULL ? g_string_chunk_insert_const (self->texts, text) : NULL;
+
+  return (QuoTag){
+    .kind = kind == QUO_CHIP_MESSAGE || kind == QUO_CHIP_BAD ? QUO_TAG_CHIP : QUO_TAG_NOTE,
+    .event = moment->event,
+    .time = moment->time,
+    .chip = { .kind = kind,
+              .text = kept,
+              .title = kept,
+              .size = QUO_LANES_FONT,
+              .width_max = self->space != NULL ? 340 : MAX (1.9 * self->spacing, 260),
+              .id = moment->event != QUO_NO_EVENT ? quo_thing_id (QUO_THING_EVENT, moment->event)
+                                                  : 0 },
+  };
+}
+
+/* A label stands between the two lanes where the arrows of a broadcast are furthest apart. */
+static gboolean
+place_on_arrow (Placer *placer, QuoTag tag, const QuoPoint ends[2], gboolean is_reply)
+{
+  static const double shifts[] = { 0, 0.2, -0.2, 1, 0.35, -0.35, 2 };
+  double dx = ends[1].x - ends[0].x, dy = ends[1].y - ends[0].y;
+  double gap = placer->self->spacing / fabs (placer->self->space != NULL ? dy : dx);
+
+  measure (placer, &tag);
+  for (int side = 0; side < 3; side++)
+    for (guint i = 0; i < G_N_ELEMENTS (shifts); i++)
+      {
+        double share = (0.5 + shifts[i]) * gap, lift = side == 0 ? 0 : side == 1 ? -10 : 10;
+
+        share = is_reply ? share : 1 - share;
+        if (share > 0 && share < 1)
+          add_spot (placer, ends[0].x + share * dx, ends[0].y + share * dy + lift);
+      }
+  return place (placer, tag);
+}
+
+/* Whether a message of the same step or moment has the label @text already. */
+static gboolean
+is_shared (const QuoLaneView *self, const QuoTag *tag)
+{
+  quo_each (const QuoTag, other, self->tags)
+    if (other->chip.text == tag->chip.text
+        && ABS (other->time - tag->time) <= quo_trace_index_typical_flight (self->index))
+      return TRUE;
+  return FALSE;
+}
+
+/* Whether all messages that nodes exchange at the time of @send are of its kind. */
+static gboolean
+is_uniform (const QuoLaneView *self, const QuoEvent *send)
+{
+  quo_each (const QuoLaneMoment, moment, self->moments)
+    {
+      QuoEvent other;
+
+      if (moment->event == QUO_NO_EVENT || moment->time != send->time)
+        continue;
+      quo_trace_read (self->trace, moment->event, &other);
+      if (other.kind == QUO_EVENT_SEND && other.to < quo_trace_n_nodes (self->trace)
+          && other.what != send->what)
+        return FALSE;
+    }
+  return TRUE;
+}
+
+static char *
+name_message (const QuoLaneView *self, const QuoEvent *send, gboolean is_subject)
+{
+  g_autoptr (GString) head = g_string_new (NULL), detail = g_string_new (NULL);
+
+  if (self->cards != NULL)
+    return quo_space_message_name (self->space, send->index);
+  if (MAX (send->node, send->to) >= quo_trace_n_nodes (self->trace)
+      || (is_subject && !self->is_terse))
+    quo_describe_message (self->trace, send, head);
+  else
+    quo_describe_message_parts (self->trace, send, head, detail);
+
+  /* Of "abort T1", the outcome remains. The client's request already has the writes. */
+  g_auto (GStrv) parts = g_regex_split_simple (" ?\\bT[0-9]+\\b:? ?", detail->str, 0, 0);
+  g_autofree char *rest = g_strjoinv ("", parts);
+
+  if (self->is_terse && *rest != '\0' && strchr (rest, '=') == NULL)
+    g_string_append_printf (head, ": %s", rest);
+  return g_strdup (head->str);
+}
+
+static gboolean
+tag_message (Placer *placer, const QuoLaneMoment *moment)
+{
+  QuoLaneView *self = placer->self;
+  QuoPoint ends[2];
+  QuoEvent send;
+
+  if (!quo_lanes_arrow (self, placer->view, moment, ends))
+    return TRUE;
+  quo_trace_read (self->trace, moment->event, &send);
+
+  gboolean is_reply
+    = quo_declaration_message (quo_trace_declaration (self->trace), send.what)->is_reply;
+  g_autofree char *head = quo_describe_message_kind (self->trace, &send);
+  g_autofree char *name = name_message (self, &send, moment->is_subject);
+  QuoTag tag = make_tag (placer, moment, QUO_CHIP_MESSAGE, name);
+
+  /* Equal messages of an earlier round share one label. */
+  if (!moment->is_subject && self->cards == NULL && is_shared (self, &tag)
+      && is_uniform (self, &send))
+    return TRUE;
+  tag.chip.tint = quo_lanes_message_tint (self, &send);
+  if (!moment->is_subject)
+    {
+      tag.kind = QUO_TAG_NOTE;
+      tag.chip.kind = QUO_CHIP_MUTED;
+      tag.chip.tint = 0;
+    }
+  if (self->cards != NULL && quo_space_message_vector (self->space, send.index, &tag.vector))
+    {
+      tag.kind = QUO_TAG_VECTOR;
+      tag.chip.kind = moment->is_subject ? QUO_CHIP_PERSON : QUO_CHIP_MUTED;
+      tag.vector.node = send.node;
+    }
+  if (place_on_arrow (placer, tag, ends, is_reply) || is_shared (self, &tag))
+    return TRUE;
+  tag.chip.text = g_string_chunk_insert_const (self->texts, head);
+  return place_on_arrow (placer, tag, ends, is_reply) || is_shared (self, &tag);
+}
+
+/* Places @tag beside the lane of @participant, preferably on its outer side. */
+static gboolean
+place_beside (Placer *placer, QuoTag tag, guint participant, double at)
+{
+  QuoLaneView *self = placer->self;
+  QuoPoint point = quo_lanes_point (self, self->across[participant], at);
+  double middle = (self->space != NULL ? placer->view->height : placer->view->width) / 2;
+  double outwards = self->across[participant] < middle - 1 ? -1 : 1;
+
+  measure (placer, &tag);
+  for (int i = 0; i < (self->space != NULL ? 4 : 5); i++)
+    for (int side = 1; side >= -1; side -= 2)
+      {
+        double away = (self->cards != NULL ? QUO_LANES_DISC : 3) + 3 + tag.box.height / 2;
+        double shift = (i + 1) / 2 * (i % 2 == 0 ? -1 : 1);
+
+        if (self->space == NULL)
+          add_spot (placer, point.x + side * outwards * (tag.box.width / 2 + 8),
+                    point.y + 9 * shift);
+        else
+          add_spot (placer, point.x + (i < 3 ? shift * (tag.box.width / 2 + 2) : 0),
+                    point.y + side * outwards * (away + (i < 3 ? 0 : 21)));
+      }
+  /* The labels of an outer lane stay together outside. */
+  if (self->cards != NULL && tag.kind != QUO_TAG_VECTOR)
+    placer->spots[1] = placer->spots[6];
+  return place (placer, tag);
+}
+
+static gboolean
+tag_tick (Placer *placer, const QuoLaneMoment *moment)
+{
+  QuoLaneView *self = placer->self;
+  QuoTag tag = make_tag (placer, moment, QUO_CHIP_TEXT, NULL);
+  guint node = quo_trace_node (self->trace, moment->event);
+
+  tag.kind = QUO_TAG_VECTOR;
+  tag.vector = quo_lanes_vector (self, moment->event);
+  return place_beside (placer, tag, node, moment->at);
+}
+
+/* Shows the values that a tick leaves, if it changes them. */
+static void
+tag_values (Placer *placer, const QuoLaneMoment *moment)
+{
+  QuoLaneView *self = placer->self;
+  const char *key = quo_cards_keys (self->cards)[0];
+  guint node = quo_trace_node (self->trace, moment->event);
+  QuoTag tag = make_tag (placer, moment, QUO_CHIP_TEXT, NULL);
+  QuoDatum data[2];
+  gboolean has_changed = FALSE;
+
+  for (guint i = 0; key != NULL && i < 2; i++)
+    {
+      quo_cards_seek (self->cards, moment->time - 1 + i);
+      quo_cards_read_key (self->cards, node, key, &data[i]);
+    }
+  for (guint i = 0; key != NULL && i < data[1].values.n; i++)
+    has_changed |= data[0].values.n != data[1].values.n
+                   || g_strcmp0 (data[0].values.at[i].text, data[1].values.at[i].text) != 0;
+  if (!has_changed)
+    return;
+  tag.kind = QUO_TAG_VALUES;
+  tag.values = data[1].values;
+  place_beside (placer, tag, node, moment->at);
+}
+
+/* Whether another label of the same participant and time says what a note or a command does. */
+static gboolean
+is_repeated (const QuoLaneView *self, const QuoEvent *event, const char *text)
+{
+  quo_each (const QuoTag, tag, self->tags)
+    if (tag->time == event->time && tag->event != QUO_NO_EVENT && tag->kind == QUO_TAG_VALUES
+        && quo_trace_node (self->trace, tag->event) == event->node)
+      return TRUE;
+  quo_each (const QuoLaneMoment, other, self->moments)
+    {
+      if (other->event == QUO_NO_EVENT || other->time != event->time
+          || quo_trace_node (self->trace, other->event) != event->node)
+        continue;
+
+      QuoEventKind kind = quo_trace_kind (self->trace, other->event);
+      QuoSpaceVector vector = { 0 };
+
+      if (other->is_tick)
+        vector = quo_lanes_vector (self, other->event);
+
+      g_autofree char *name
+        = other->is_tick ? quo_space_event_name (self->space, &vector, TRUE) : NULL;
+
+      if (g_strcmp0 (name, text) == 0
+          || (self->is_terse && quo_lanes_changes_role (self, other->event))
+          || (event->kind == QUO_EVENT_COMMAND
+              && (kind == QUO_EVENT_NOTE || kind == QUO_EVENT_SEND)))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* Whether @event has a note that is drawn. */
+static gboolean
+is_noted (const QuoLaneView *self, const QuoEvent *event)
+{
+  quo_each (const QuoLaneMoment, other, self->moments)
+    if (other->event != QUO_NO_EVENT && other->time == event->time
+        && quo_trace_kind (self->trace, other->event) == QUO_EVENT_NOTE
+        && quo_trace_node (self->trace, other->event) == event->node)
+      return TRUE;
+  return FALSE;
+}
+
+/* Simultaneous changes of links share one label. Returns FALSE if @event is the only one. */
+static gboolean
+describe_links (QuoTrace *trace, const QuoEvent *event, GString *out)
+{
+  guint32 first = QUO_NO_EVENT, last = event->index, end = quo_trace_find (trace, event->time);
+  guint n = 0;
+
+  for (guint32 i = quo_trace_find (trace, event->time - 1); i < end; i++)
+    {
+      QuoEvent other;
+
+      quo_trace_read (trace, i, &other);
+      if (other.kind != QUO_EVENT_LINKS)
+        continue;
+      if (other.what != event->what)
+        return FALSE;
+      first = MIN (first, i);
+      last = i;
+      n++;
+    }
+  if (n < 2 || (event->what != QUO_LINKS_CUT && event->what != QUO_LINKS_RESTORE))
+    return FALSE;
+
+  g_autofree char *text = quo_describe_link_changes (trace, first, last, n);
+
+  g_string_append (out, first == event->index ? text : "");
+  return TRUE;
+}
+
+/* Adds the label of @event to @out, unless it has none, and returns its kind. */
+static QuoChipKind
+describe (Placer *placer, const QuoEvent *event, GString *out)
+{
+  QuoLaneView *self = placer->self;
+  const QuoProblem *problem
+    = event->kind == QUO_EVENT_RETURN && !placer->view->staging->is_question
+          && quo_view_shows (placer->view, QUO_FIGURE_VERDICT)
+        ? quo_problems_answer (placer->view->problems, event->peer != QUO_NO_EVENT ? event->peer
+                                                                                   : event->index)
+        : NULL;
+
+  if (problem != NULL && !problem->is_warning && !problem->is_cause)
+    {
+      g_string_append (out, problem->mark);
+      return QUO_CHIP_BAD;
+    }
+  if (event->kind == QUO_EVENT_RETURN
+        ? quo_trace_kind (self->trace, MIN (event->cause, event->index)) != QUO_EVENT_TIMEOUT
+        : event->kind <= QUO_EVENT_SYNC)
+    return QUO_CHIP_TEXT;
+  if (event->kind == QUO_EVENT_LINKS && describe_links (self->trace, event, out))
+    return QUO_CHIP_PERSON;
+  quo_describe_event (self->trace, event, out);
+  if ((event->kind == QUO_EVENT_NOTE || event->kind == QUO_EVENT_COMMAND)
+      && is_repeated (self, event, out->str))
+    g_string_truncate (out, 0);
+  return event->kind == QUO_EVENT_VIOLATION ? QUO_CHIP_BAD
+         : event->kind == QUO_EVENT_NOTE    ? QUO_CHIP_TEXT
+                                            : QUO_CHIP_PERSON;
+}
+
+static gboolean
+tag_event (Placer *placer, const QuoLaneMoment *moment)
+{
+  QuoLaneView *self = placer->self;
+  const QuoPalette *palette = quo_trace_index_palette (self->index);
+  g_autoptr (GString) text = g_string_new (NULL);
+  QuoEvent event;
+
+  quo_trace_read (self->trace, moment->event, &event);
+  if (event.kind != QUO_EVENT_LINKS && !quo_lanes_has (self, placer->view, event.node))
+    return TRUE;
+
+  QuoChipKind kind = describe (placer, &event, text);
+  guint tint = 0;
+
+  if (text->len == 0 && quo_lanes_changes_role (self, event.index)
+      && (self->is_terse || !is_noted (self, &event)))
+    {
+      QuoRoleSpan span = quo_trace_index_span_at (self->index, event.node,
+                                                  quo_trace_find (self->trace, event.time));
+
+      tint = quo_palette_node_tint (palette, span.role, span.epoch);
+      if (tint != QUO_TINT_NEUTRAL || !self->is_terse)
+        g_string_append (text, quo_palette_role_id (palette, span.role));
+      kind = QUO_CHIP_PERSON;
+    }
+
+  QuoTag tag = make_tag (placer, moment, kind, text->str);
+
+  quo_each (const QuoTag, other, self->tags)
+    if (other->chip.text == tag.chip.text && other->time == tag.time
+        && quo_trace_node (self->trace, other->event) == event.node)
+      return TRUE;
+  if (text->len == 0 || (!moment->is_subject && event.kind == QUO_EVENT_NOTE && kind == QUO_CHIP_TEXT))
+    return TRUE;
+  tag.chip.tint = tint;
+  tag.chip.kind = moment->is_subject ? kind : tint != 0 ? QUO_CHIP_TEXT : QUO_CHIP_MUTED;
+  if (event.kind != QUO_EVENT_LINKS)
+    return place_beside (placer, tag, event.node, moment->at);
+  measure (placer, &tag);
+  for (guint i = 0; i < 7; i++)
+    {
+      double size = self->space != NULL ? placer->view->height : placer->view->width;
+      QuoPoint at = quo_lanes_point (self, size * ((i * 3 + 3) % 7 + 0.5) / 7, moment->at);
+
+      add_spot (placer, at.x, at.y);
+    }
+  return place (placer, tag);
+}
+
+static void
+tag_pause (Placer *placer, const QuoLaneMoment *moment)
+{
+  g_autofree char *length = quo_time_format_short (moment->pause, 2);
+  g_autofree char *text = g_strdup_printf (_ ("%s later"), length);
+  QuoTag tag = make_tag (placer, moment, QUO_CHIP_MUTED, text);
+  QuoPoint at = quo_lanes_point (placer->self, 8, (moment->at + moment[-1].at) / 2);
+
+  measure (placer, &tag);
+  add_spot (placer, at.x, at.y);
+  place (placer, tag);
+}
+
+/* Names the causal past, and the latest concurrent events. */
+static void
+tag_comparison (Placer *placer)
+{
+  QuoLaneView *self = placer->self;
+  QuoSpaceVector vector = quo_lanes_vector (self, self->compared);
+  g_autofree char *name = quo_space_event_name (self->space, &vector, FALSE);
+  g_autofree char *past = g_strdup_printf (_ ("causal past of %s"), name);
+  g_autofree char *concurrent = g_strdup_printf (_ ("concurrent with %s"), name);
+  QuoLaneMoment compared = { .event = self->compared, .time = quo_trace_time (self->trace, self->compared) };
+  QuoTag tag = make_tag (placer, &compared, QUO_CHIP_PERSON, past);
+  guint named = 0;
+
+  tag.chip.tint = 2;
+  measure (placer, &tag);
+  for (guint i = 0; i < 4; i++)
+    add_spot (placer, self->start + 6 + tag.box.width / 2,
+              self->across[vector.node] + (i % 2 == 0 ? 1 : -1) * (i < 2 ? 42 : 20));
+  place (placer, tag);
+  for (guint i = self->moments->len; i-- > 0;)
+    {
+      const QuoLaneMoment *moment = &g_array_index (self->moments, QuoLaneMoment, i);
+      guint node = moment->is_tick ? quo_trace_node (self->trace, moment->event) : 0;
+
+      if (!moment->is_tick || moment->time > placer->view->staging->to || moment->at < self->start
+          || named == CONCURRENT_MAX
+          || quo_cones_place (self->space->cones, moment->event) != QUO_CONE_CONCURRENT)
+        continue;
+      tag = make_tag (placer, moment, QUO_CHIP_PERSON, concurrent);
+      tag.time = MAX (tag.time, compared.time);
+      named += place_beside (placer, tag, node, moment->at) ? 1 : 0;
+    }
+}
+
+static void
+block_all (Placer *placer)
+{
+  QuoLaneView *self = placer->self;
+  QuoPoint corner = quo_lanes_point (self, 1e4, self->start), ends[2];
+  QuoBox names = { 0, 0, corner.x, corner.y };
+
+  g_array_append_val (placer->blocked, names);
+  quo_each (const QuoLaneMoment, moment, self->moments)
+    {
+      if (moment->event == QUO_NO_EVENT || moment->time > placer->view->staging->to)
+        continue;
+      if (quo_lanes_arrow (self, placer->view, moment, ends))
+        g_array_append_vals (placer->arrows, ends, 2);
+      if (!moment->is_tick)
+        continue;
+
+      double y = self->across[quo_trace_node (self->trace, moment->event)];
+      QuoBox box = quo_glyph_box (moment->at - QUO_LANES_DISC, y - QUO_LANES_DISC,
+                                  2 * QUO_LANES_DISC, 2 * QUO_LANES_DISC);
+
+      g_array_append_val (placer->blocked, box);
+    }
+}
+
+/* Returns FALSE if the label that @moment has in @pass finds no room. */
+static gboolean
+tag_moment (Placer *placer, const QuoLaneMoment *moment, Pass pass)
+{
+  guint parts = placer->view->staging->parts;
+
+  if (pass == PASS_VECTORS && moment->is_tick)
+    return tag_tick (placer, moment);
+  if (pass == PASS_VALUES && moment->is_tick && (parts == 0 || (parts & QUO_CARD_VALUE) != 0))
+    tag_values (placer, moment);
+  if (pass == PASS_CONTEXT_EVENTS && moment->pause > 0 && placer->self->cards == NULL)
+    tag_pause (placer, moment);
+  if (pass == (moment->is_subject ? PASS_MESSAGES : PASS_CONTEXT_MESSAGES))
+    return tag_message (placer, moment);
+  return pass != (moment->is_subject ? PASS_EVENTS : PASS_CONTEXT_EVENTS)
+         || tag_event (placer, moment);
+}
+
+void
+quo_lanes_place_tags (QuoLaneView *self, const QuoView *view, QuoMetrics *metrics)
+{
+  g_autoptr (GArray) blocked = g_array_new (FALSE, FALSE, sizeof (QuoBox));
+  g_autoptr (GArray) arrows = g_array_new (FALSE, FALSE, sizeof (QuoPoint));
+  Placer placer = { self, view, metrics, blocked, arrows };
+
+  g_array_set_size (self->tags, 0);
+  g_string_chunk_clear (self->texts);
+  block_all (&placer);
+  for (Pass pass = 0; pass < N_PASSES; pass++)
+    {
+      quo_each (const QuoLaneMoment, moment, self->moments)
+        if (moment->event != QUO_NO_EVENT && moment->time <= view->staging->to
+            && moment->at >= self->start && !tag_moment (&placer, moment, pass))
+          self->is_cut |= moment->is_subject;
+      if (pass == PASS_EVENTS && self->compared != QUO_NO_EVENT)
+        tag_comparison (&placer);
+    }
+}
+
+static void
+draw_tag (QuoLaneView *self, const QuoTag *tag, QuoScene *scene)
+{
+  QuoSpaceFrame frame = { .self = self->space, .scene = scene };
+  double x = tag->box.x, y = tag->box.y + tag->box.height / 2;
+  gboolean is_pill = tag->kind == QUO_TAG_VECTOR && tag->chip.text != NULL;
+
+  if (tag->kind == QUO_TAG_NOTE && (self->cards == NULL || tag->chip.tint == 0))
+    quo_scene_add_rectangle (scene,
+                             QUO_PEN (.style = QUO_STYLE_BACKGROUND, .paint = QUO_PAINT_WASH), x - 2,
+                             tag->box.y, tag->box.width + 4, tag->box.height, 4);
+  if (is_pill)
+    quo_glyph_rectangle (scene,
+                         QUO_PEN (.style = QUO_STYLE_MESSAGE, .width = 1,
+                                  .tint = quo_space_process_tint (tag->vector.node)),
+                         tag->box, 7);
+  if (tag->chip.text != NULL)
+    x += quo_chip_draw (&tag->chip, scene, x + (is_pill ? 6 : 0), y) + 10;
+  if (tag->kind == QUO_TAG_VECTOR)
+    quo_space_draw_cells (&frame, &tag->vector, x, y, CELL);
+  for (guint i = 0; i < tag->values.n; i++)
+    {
+      QuoChip chip = value_chip (&tag->values.at[i]);
+
+      x += quo_chip_draw (&chip, scene, x, y) + 3;
+    }
+}
+
+void
+quo_lanes_draw_tags (QuoLaneView *self, const QuoView *view, QuoScene *scene)
+{
+  quo_each (const QuoTag, tag, self->tags)
+    if (tag->time <= view->time)
+      {
+        quo_scene_begin_group (scene, QUO_STYLE_EVENT, tag->chip.id, NULL);
+        draw_tag (self, tag, scene);
+        quo_scene_end_group (scene);
+      }
+}

@@ -1,0 +1,261 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What a narration step changes in the view: the transaction that the roles are of, the transitions
+ * that are lit, and the nodes that travel along them. */
+
+#include "diagram/states/states-private.h"
+
+#include "base/each.h"
+#include "diagram/shared/roles.h"
+
+#include <math.h>
+
+/* Returns the field with a phase for each transaction, or -1. Its key is named as the field with
+ * the latest transaction, which is @ret_latest. */
+static int
+find_phases (const QuoDeclaration *declaration, int *ret_latest)
+{
+  for (int i = 0; declaration->fields[i].id != NULL; i++)
+    {
+      const QuoFieldSpec *field = &declaration->fields[i];
+
+      if (field->shape != QUO_SHAPE_MAP || field->columns[0].type != QUO_TYPE_ENUM)
+        continue;
+      *ret_latest = quo_declaration_find_field (declaration, field->key.id);
+      if (*ret_latest >= 0)
+        return i;
+    }
+  return -1;
+}
+
+/* Learns the role of each phase from the latest transactions, for which nodes show both. */
+static void
+learn_phases (QuoStatesFrame *frame, guint phases, guint latest)
+{
+  QuoStatesView *self = frame->self;
+
+  self->has_phases = TRUE;
+  for (guint32 i = 0; i < quo_trace_length (self->trace); i++)
+    {
+      guint node = quo_trace_node (self->trace, i);
+
+      if (node >= self->n_nodes)
+        continue;
+      quo_replay_seek (self->replay, i + 1);
+
+      const QuoTable *table = quo_replay_table (self->replay, node, phases);
+      const gint64 *row
+        = table != NULL ? quo_table_get (table, quo_replay_scalar (self->replay, node, latest))
+                        : NULL;
+
+      if (row != NULL && row[0] < QUO_STATES_MAX && self->role_of_phase[row[0]] == 0)
+        self->role_of_phase[row[0]]
+          = (guint8) (1 + quo_replay_scalar (self->replay, node, (guint) frame->palette->role));
+    }
+}
+
+/* Returns the value of the column @id of a message or a note, or 0. */
+static gint64
+read_column (QuoTrace *trace, guint32 index, const char *id)
+{
+  const QuoDeclaration *declaration = quo_trace_declaration (trace);
+  QuoEvent event;
+
+  quo_trace_read (trace, index, &event);
+
+  const QuoColumn *columns = event.kind == QUO_EVENT_NOTE ? declaration->notes[event.what].fields
+                             : event.kind == QUO_EVENT_SEND
+                               ? quo_declaration_message (declaration, event.what)->fields
+                               : NULL;
+
+  for (guint i = 0; columns != NULL && i < event.n_values; i++)
+    if (g_strcmp0 (columns[i].id, id) == 0)
+      return event.values[i];
+  return 0;
+}
+
+/* If there are several transactions, makes @frame show that of the subject's last message, or
+ * else of its last note. */
+void
+quo_states_narrate (QuoStatesFrame *frame)
+{
+  QuoStatesView *self = frame->self;
+  const QuoView *view = frame->view;
+  QuoTime time = view->staging != NULL ? view->staging->to : frame->time;
+  int latest = -1, phases = find_phases (frame->palette->declaration, &latest);
+
+  if (view->focus == NULL || !view->hides_future || phases < 0
+      || self->n_nodes > QUO_STATES_NAMES_MAX || !quo_roles_are_ambiguous (self->trace, time))
+    return;
+  if (!self->has_phases)
+    learn_phases (frame, (guint) phases, (guint) latest);
+  for (guint pass = 0; pass < 2; pass++)
+    for (guint32 i = quo_trace_find (self->trace, time); i-- > 0 && frame->transaction == 0;)
+      if (quo_trace_kind (self->trace, i) == (pass == 0 ? QUO_EVENT_SEND : QUO_EVENT_NOTE)
+          && quo_relevance_level (view->focus, i) == QUO_LEVEL_SUBJECT)
+        frame->transaction
+          = read_column (self->trace, i, frame->palette->declaration->fields[latest].id);
+}
+
+/* Returns the role of @node at the position of the replay. */
+gint64
+quo_states_role_of (const QuoStatesFrame *frame, guint node)
+{
+  QuoStatesView *self = frame->self;
+  gint64 role = quo_replay_scalar (self->replay, node, (guint) frame->palette->role);
+  int latest = -1;
+
+  if (frame->transaction == 0)
+    return role;
+
+  int phases = find_phases (frame->palette->declaration, &latest);
+  const QuoTable *table = quo_replay_table (self->replay, node, (guint) phases);
+  const gint64 *row = table != NULL ? quo_table_get (table, frame->transaction) : NULL;
+
+  /* A node that has not heard of the transaction is at its beginning. */
+  if (row == NULL)
+    return quo_replay_scalar (self->replay, node, (guint) latest) < frame->transaction
+             ? self->initial
+             : role;
+  return row[0] < QUO_STATES_MAX && self->role_of_phase[row[0]] > 0 ? self->role_of_phase[row[0]] - 1
+                                                                    : role;
+}
+
+/* Returns the first move of the step, which includes its start only if it has no duration. */
+static guint
+first_move (const QuoStatesFrame *frame)
+{
+  const QuoStaging *staging = frame->view->staging;
+  QuoTime before = staging->from - (staging->from == staging->to || staging->from == 0);
+
+  return quo_census_n_moves (frame->self->census, quo_trace_find (frame->self->trace, before));
+}
+
+static const QuoArc *
+find_arc (const QuoStatesView *self, guint from, guint to)
+{
+  for (guint a = 0; a < self->layout.n_arcs; a++)
+    if (self->layout.arcs[a].from == self->state_of[from]
+        && self->layout.arcs[a].to == self->state_of[to])
+      return &self->layout.arcs[a];
+  return NULL;
+}
+
+/* Lights the transitions of the narrated transaction, from the roles at the start of the step. */
+static void
+light_transaction (QuoStatesFrame *frame)
+{
+  QuoStatesView *self = frame->self;
+  gint64 roles[QUO_STATES_NAMES_MAX];
+  guint32 first = quo_trace_find (self->trace, frame->view->staging->from);
+
+  for (guint32 i = MIN (first, frame->n_events); i <= frame->n_events; i++)
+    for (guint node = 0; node < self->n_nodes; node++)
+      {
+        quo_replay_seek (self->replay, i);
+
+        gint64 role = quo_states_role_of (frame, node);
+        const QuoArc *arc = i > first && role != roles[node]
+                                && (self->members == NULL || self->members[node] != 0)
+                              ? find_arc (self, (guint) roles[node], (guint) role)
+                              : NULL;
+
+        if (arc != NULL)
+          frame->lit[arc - self->layout.arcs] = 1;
+        if (arc != NULL && arc->n_specs == 1)
+          frame->is_fired[arc->specs[0]] = TRUE;
+        roles[node] = role;
+      }
+}
+
+/* Lights the transitions that the step has taken so far. */
+void
+quo_states_light_step (QuoStatesFrame *frame)
+{
+  QuoStatesView *self = frame->self;
+  const QuoMove *moves = quo_census_moves (self->census);
+  guint first = first_move (frame);
+
+  if (frame->transaction != 0)
+    {
+      light_transaction (frame);
+      return;
+    }
+  for (guint i = first; i < frame->n_moves; i++)
+    {
+      const QuoArc *arc = moves[i].is_move ? find_arc (self, moves[i].from, moves[i].to) : NULL;
+
+      if (arc != NULL)
+        frame->lit[arc - self->layout.arcs] = 1;
+      if (arc != NULL && arc->n_specs == 1)
+        frame->is_fired[arc->specs[0]] = TRUE;
+    }
+  quo_each (const QuoFiring, firing, self->firings)
+    frame->is_fired[firing->transition] |= firing->move >= first && firing->move < frame->n_moves;
+}
+
+/* Whether the step has had a crash, or a restart, so far. */
+gboolean
+quo_states_is_in_step (const QuoStatesFrame *frame, QuoEventKind kind)
+{
+  const QuoMove *moves = quo_census_moves (frame->self->census);
+
+  for (guint i = first_move (frame); i < frame->n_moves; i++)
+    if (quo_trace_kind (frame->self->trace, moves[i].event) == kind)
+      return TRUE;
+  return FALSE;
+}
+
+/* Returns the point at @share of the way from @slot to the middle of the transition of @move. */
+static QuoPoint
+find_on_way (const QuoStatesView *self, const QuoMove *move, QuoPoint slot, double share, int sign)
+{
+  const QuoArc *arc = move->is_move ? find_arc (self, move->from, move->to) : NULL;
+  QuoPoint near = quo_glyph_point (self->panel.x + self->panel.width / 2,
+                                   self->panel.y + self->panel.height);
+  double along = 2 * share - 1;
+
+  if (arc != NULL)
+    {
+      double nth = MAX (along, 0) * (QUO_ARC_POINTS / 2 - 1e-6);
+      const QuoPoint *p = &arc->points[sign > 0 ? (int) nth : QUO_ARC_POINTS - 1 - (int) nth];
+
+      near = quo_glyph_point (p->x + (p[sign].x - p->x) * (nth - floor (nth)),
+                              p->y + (p[sign].y - p->y) * (nth - floor (nth)));
+      share = MIN (2 * share, 1);
+    }
+  return quo_glyph_point (slot.x + share * (near.x - slot.x), slot.y + share * (near.y - slot.y));
+}
+
+/* Moves the @chip of @node along a transition. It passes the middle at the time of the change, and
+ * is at rest when a step begins and when it ends. */
+void
+quo_states_travel (const QuoStatesFrame *frame, guint node, QuoBox *chip)
+{
+  QuoStatesView *self = frame->self;
+  const QuoStaging *staging = frame->view->staging;
+  const QuoMove *moves = quo_census_moves (self->census), *before = NULL, *after = NULL;
+  guint end = quo_census_n_moves (self->census, quo_trace_find (self->trace, staging->to));
+
+  for (guint i = first_move (frame); i < end && after == NULL && frame->transaction == 0; i++)
+    if (moves[i].node == node && quo_trace_kind (self->trace, moves[i].event) != QUO_EVENT_START)
+      *(i < frame->n_moves ? &before : &after) = &moves[i];
+
+  QuoTime from = before != NULL ? quo_trace_time (self->trace, before->event) : staging->from;
+  QuoTime to = after != NULL ? quo_trace_time (self->trace, after->event) : staging->to;
+  double reach = (double) MIN (quo_trace_index_typical_flight (self->index),
+                               (to - from) / (before != NULL && after != NULL ? 2 : 1));
+  gboolean is_leaving = after != NULL && (double) (to - frame->time) < reach;
+  const QuoMove *move = is_leaving ? after : before;
+  double away = (double) (is_leaving ? to - frame->time : frame->time - from);
+
+  if (move == NULL || away >= reach)
+    return;
+
+  QuoPoint at = find_on_way (self, move,
+                             quo_glyph_point (chip->x + chip->width / 2, chip->y + chip->height / 2),
+                             1 - away / reach, is_leaving ? 1 : -1);
+
+  chip->x = at.x - chip->width / 2;
+  chip->y = at.y - chip->height / 2;
+}
