@@ -271,7 +271,7 @@ check_hops (QuoLessonBeat *beat, QuoTrace *trace, GArray *frames)
 
       if (MAX (from, beat->staging.from) < MIN (to, beat->staging.to))
         g_assert_cmpfloat (seconds_between (frames, from, to), >,
-                           from >= beat->staging.from && to <= beat->staging.to ? 0.65 : 0.3);
+                           from >= beat->staging.from && to <= beat->staging.to ? 0.65 : 0.45);
     }
 }
 
