@@ -9,6 +9,7 @@
 #include "diagram/lesson/caption.h"
 
 #include "diagram/lesson/beats-private.h"
+#include "diagram/shared/origin.h"
 #include "scene/direction.h"
 
 #include <math.h>
@@ -16,6 +17,9 @@
 #include <string.h>
 
 #define OBJECT 0xfffc
+
+/* A value is looked for on this many cards. */
+#define CARDS_MAX 12
 
 /* In units of the font size. */
 #define CHIP_SIZE   0.87
@@ -66,6 +70,50 @@ is_down (QuoBeatState *beat, guint node)
   return card.life == QUO_LIFE_DOWN;
 }
 
+/* Gives @chip the tint of the item that has its value, if that is not a client's tint. */
+static gboolean
+match_item (QuoChip *chip, const QuoItems *items, gboolean is_cell)
+{
+  for (const QuoItem *item = items->at; item < items->at + items->n; item++)
+    {
+      if (g_strcmp0 (item->value, chip->text) != 0 && g_strcmp0 (item->text, chip->text) != 0)
+        continue;
+      if (is_cell && item->term > 0)
+        chip->tint = quo_palette_epoch_tint (item->term);
+      else if (chip->tint == 0 && item->origin >= 0)
+        chip->tint = quo_origin_tint ((guint) item->origin);
+      return TRUE;
+    }
+  return FALSE;
+}
+
+/* A value looks as it does on the cards: like a log cell if they show only logs. */
+static QuoChip
+make_value_chip (QuoBeatState *beat, const char *value)
+{
+  QuoCards *cards = beat->all->cards;
+  const char *const *keys = quo_cards_keys (cards);
+  QuoChip chip = quo_lesson_value_chip (beat, NULL, value);
+  gboolean is_cell = (beat->beat.staging.parts & (QUO_CARD_LOG | QUO_CARD_VALUE)) == QUO_CARD_LOG;
+
+  quo_cards_seek (cards, beat->beat.staging.to);
+  for (guint node = 0; node < MIN (quo_trace_n_nodes (beat->all->trace), CARDS_MAX); node++)
+    {
+      QuoCard card;
+      QuoDatum datum;
+
+      quo_cards_read (cards, node, &card);
+      if (match_item (&chip, &card.log, is_cell) || match_item (&chip, &card.held, FALSE))
+        return chip;
+      for (guint i = 0; chip.tint == 0 && i < QUO_ITEMS_MAX && keys[i] != NULL; i++)
+        {
+          quo_cards_read_key (cards, node, keys[i], &datum);
+          match_item (&chip, &datum.values, FALSE);
+        }
+    }
+  return chip;
+}
+
 static QuoChip
 make_chip (Paragraph *self, const QuoTextSpan *span, const char *name)
 {
@@ -74,7 +122,7 @@ make_chip (Paragraph *self, const QuoTextSpan *span, const char *name)
   QuoChip chip = { .kind = QUO_CHIP_MESSAGE, .text = name };
 
   if (span->kind == QUO_TEXT_SPAN_VALUE)
-    chip = quo_lesson_value_chip (self->beat, NULL, name);
+    chip = make_value_chip (self->beat, name);
   else if (span->kind == QUO_TEXT_SPAN_NODE)
     chip = (QuoChip){ QUO_CHIP_NODE, name,
                       .is_dashed = index < n_nodes && is_down (self->beat, index) };

@@ -15,7 +15,7 @@
 
 /* Seconds. */
 #define HOP      0.7
-#define HOP_MIN  0.5 /* for the part of a hop that is in the beat */
+#define HOP_MIN  0.5  /* for the part of a hop that is in the beat */
 #define CHANGE   0.45 /* before a change that no message brings */
 #define GRADUAL  1.0  /* for a clock or a timer */
 #define CURVE    4.0
