@@ -2,24 +2,23 @@
 
 /* The views as a lesson shows them. */
 
+#include "advise/spectrum.h"
 #include "diagram/shared/fold.h"
 #include "diagram/shared/staging.h"
 #include "fixture.h"
 #include "run/narration.h"
-#include "advise/spectrum.h"
 
 #include <math.h>
 #include <string.h>
 
-#define MS QUO_MILLISECOND
+#define MS     QUO_MILLISECOND
 #define LESSON " 'lesson': {'question': 'Why?'}, 'story': [{'at': '1ms', 'text': 'Look.'}],"
 
 static const char commit[]
   = "{'quorate': 1, 'until': '400ms', 'protocol': 'two-phase-commit',"
     " 'nodes': ['Coordinator', 'A', 'B', 'C'], 'network': {'latency': '25ms'},"
-    " 'disk': {'sync': '8ms'}, 'clients': [{'id': 'Alice', 'at': 'Coordinator', 'tries': 1}],"
-    LESSON
-    " 'script': [{'at': '10ms', 'do': 'refuse', 'node': 'B'},"
+    " 'disk': {'sync': '8ms'}, 'clients': [{'id': 'Alice', 'at': 'Coordinator', 'tries': "
+    "1}]," LESSON " 'script': [{'at': '10ms', 'do': 'refuse', 'node': 'B'},"
     "  {'at': '20ms', 'do': 'write', 'client': 'Alice', 'key': 'seat', 'value': 'booked'}]}";
 
 static const char election[]
@@ -30,8 +29,7 @@ static const char election[]
 
 static const char clocks[]
   = "{'quorate': 1, 'until': '300ms', 'protocol': 'vector-clocks', 'nodes': ['A', 'B'],"
-    " 'network': {'latency': '100ms'},"
-    LESSON
+    " 'network': {'latency': '100ms'}," LESSON
     " 'script': [{'at': '50ms', 'do': 'update', 'node': 'A', 'value': 'tea'},"
     "  {'at': '100ms', 'do': 'send', 'node': 'A', 'to': 'B', 'name': 'm1'},"
     "  {'at': '150ms', 'do': 'update', 'node': 'B', 'value': 'cake'}]}";
@@ -83,11 +81,20 @@ draw_step (QuoRun *run, const char *id, Step step)
     g_array_append_val (emphasized, step.look_at);
 
   g_autoptr (QuoRelevance) levels = quo_relevance_new_for_passage (run, &passage);
-  QuoStaging staging = { .from = passage.from, .to = passage.to, .lesson_to = quo_run_end (run),
+  QuoStaging staging = { .from = passage.from,
+                         .to = passage.to,
+                         .lesson_to = quo_run_end (run),
                          .is_question = step.is_question };
-  QuoView view = { .width = 1286, .height = 500, .zoom = 1, .hides_future = TRUE, .focus = levels,
-                   .time = (step.time > 0 ? step.time : step.to) * MS, .staging = &staging,
-                   .from = staging.from, .to = staging.to, .emphasized = emphasized };
+  QuoView view = { .width = 1286,
+                   .height = 500,
+                   .zoom = 1,
+                   .hides_future = TRUE,
+                   .focus = levels,
+                   .time = (step.time > 0 ? step.time : step.to) * MS,
+                   .staging = &staging,
+                   .from = staging.from,
+                   .to = staging.to,
+                   .emphasized = emphasized };
 
   return fixture_draw (diagram, &view);
 }
@@ -169,7 +176,8 @@ static void
 test_narrated_transaction (void)
 {
   g_autoptr (QuoRun) run = fixture_shipped ("two-phase-commit-long-fork");
-  g_autoptr (QuoScene) first = draw_step (run, "states", (Step){ 45, 63, 0, "kind:COMMIT time:<51ms" });
+  g_autoptr (QuoScene) first
+    = draw_step (run, "states", (Step){ 45, 63, 0, "kind:COMMIT time:<51ms" });
   g_autofree char *text = quo_scene_to_text (first);
 
   g_assert_cmpint (find (first, "in transaction 1"), >=, 0);
@@ -207,8 +215,9 @@ test_spread (void)
   for (guint node = 0; node < 1000; node++)
     n_missed += quo_replay_scalar (replay, node, (guint) knows) == 0;
   g_assert_cmpuint (n_missed, >, 0);
-  g_assert_cmpuint (atoi (quo_scene_get_text (scene, find (scene, "have not heard") - 1)), ==,
-                    n_missed);
+  g_assert_cmpuint (strtoul (quo_scene_get_text (scene, find (scene, "have not heard") - 1), NULL,
+                             10),
+                    ==, n_missed);
 }
 
 static void
@@ -253,7 +262,8 @@ test_ladder (void)
   quo_spectrum_measure (spectrum, 3, NULL, NULL, NULL);
 
   g_autofree char *age
-    = quo_cost_format (QUO_COST_AGE, quo_spectrum_get (spectrum, QUO_PATTERN_WEAK, QUO_COST_AGE, NULL));
+    = quo_cost_format (QUO_COST_AGE,
+                       quo_spectrum_get (spectrum, QUO_PATTERN_WEAK, QUO_COST_AGE, NULL));
 
   g_assert_cmpint (find (scene, age), >=, 0);
   g_assert_cmpfloat_with_epsilon (quo_scene_get_bounds (scene, find (scene, age)).y,
@@ -267,10 +277,10 @@ test_texts (void)
   {
     const char *scenario, *id;
     int to;
-  } cases[] = { { commit, "sequence", 150 },   { commit, "states", 150 },
-                { election, "sequence", 140 }, { election, "states", 100 },
-                { election, "logs", 140 },     { clocks, "space-time", 300 },
-                { outage, "monitor", 12000 },  { clocks, "ladder", 0 } };
+  } cases[]
+    = { { commit, "sequence", 150 },  { commit, "states", 150 }, { election, "sequence", 140 },
+        { election, "states", 100 },  { election, "logs", 140 }, { clocks, "space-time", 300 },
+        { outage, "monitor", 12000 }, { clocks, "ladder", 0 } };
 
   for (guint c = 0; c < G_N_ELEMENTS (cases); c++)
     {
@@ -297,8 +307,8 @@ test_count_follows_fault (void)
 {
   g_autoptr (QuoRun) run = fixture_shipped ("quorum-regions");
   g_autoptr (QuoDiagram) diagram = fixture_diagram ("sequence", run);
-  QuoView view = { .width = 1400, .zoom = 1, .time = quo_run_end (run),
-                   .lowest = QUO_LEVEL_CONTEXT };
+  QuoView view
+    = { .width = 1400, .zoom = 1, .time = quo_run_end (run), .lowest = QUO_LEVEL_CONTEXT };
   double width = 0;
 
   quo_diagram_extent (diagram, &view, &width, &view.height);
@@ -313,8 +323,9 @@ test_count_follows_fault (void)
 static void
 test_simultaneous_notes (void)
 {
-  static const char *const names[] = { "causal-broadcast", "causal-broadcast-lost", "multi-paxos-gap",
-                                       "raft-log-repair", "causal-broadcast-chain" };
+  static const char *const names[]
+    = { "causal-broadcast", "causal-broadcast-lost", "multi-paxos-gap", "raft-log-repair",
+        "causal-broadcast-chain" };
   guint n_raised = 0;
 
   for (guint k = 0; k < G_N_ELEMENTS (names); k++)

@@ -98,7 +98,7 @@ draw_column (QuoScene *scene, guint c, QuoBox box)
 
   for (guint i = 0; i < n; i++)
     quo_glyph_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL_STRONG), box.x,
-                    box.y + 3 - 14 * (n - i), lines[i]);
+                    box.y + 3 - 14.0 * (n - i), lines[i]);
   for (guint r = 0; r < G_N_ELEMENTS (rungs); r++)
     most = fmax (most, costs->figures[r][c]);
   for (guint r = 0; r < G_N_ELEMENTS (rungs); r++)

@@ -304,12 +304,16 @@ draw_flight (QuoLogsFrame *frame, const Cell *from, const Cell *to, double share
 {
   QuoLogs *self = frame->self;
   g_autofree char *value = quo_logs_value_text (self, from->columns);
-  QuoChip chip = { .kind = QUO_CHIP_CELL, .text = value, .size = 11, .is_dashed = TRUE,
-                   .width_max = to->box.width - 6, .title = _ ("on its way"),
-                   .id = quo_thing_id (QUO_THING_EVENT, send),
-                   .tint = self->schema.epoch >= 0
-                             ? quo_palette_epoch_tint (from->columns[self->schema.epoch])
-                             : quo_logs_value_tint (self, from->key, value) };
+  QuoChip chip
+    = { .kind = QUO_CHIP_CELL,
+        .text = value,
+        .size = 11,
+        .is_dashed = TRUE,
+        .width_max = to->box.width - 6,
+        .title = _ ("on its way"),
+        .id = quo_thing_id (QUO_THING_EVENT, send),
+        .tint = self->schema.epoch >= 0 ? quo_palette_epoch_tint (from->columns[self->schema.epoch])
+                                        : quo_logs_value_tint (self, from->key, value) };
   double start = from->box.y + (to->box.y > from->box.y ? from->box.height + 5 : -5);
 
   if (to->columns == NULL)
@@ -339,9 +343,11 @@ quo_logs_draw_arrivals (QuoLogsFrame *frame, guint node)
 
       if (cell.columns != NULL && cell.event != QUO_NO_EVENT
           && quo_trace_time (self->trace, cell.event) > staging->from)
-        quo_scene_add_rectangle (
-          frame->scene, QUO_PEN (.style = QUO_STYLE_TEXT, .paint = QUO_PAINT_STROKE, .width = 1.6F),
-          cell.box.x - 1, cell.box.y - 1, cell.box.width + 2, cell.box.height + 2, 5);
+        quo_scene_add_rectangle (frame->scene,
+                                 QUO_PEN (.style = QUO_STYLE_TEXT, .paint = QUO_PAINT_STROKE,
+                                          .width = 1.6F),
+                                 cell.box.x - 1, cell.box.y - 1, cell.box.width + 2,
+                                 cell.box.height + 2, 5);
       while ((write = quo_log_writes_event (self->writes, node, place, write)) != QUO_NO_EVENT
              && write >= now)
         next = quo_trace_step (self->trace, write);

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The monitor of a lesson: one chart with the true lag of a replica, and the lag that it reports. */
+/* The monitor of a lesson: one chart with the true and the reported lag of a replica. */
 
 #include "diagram/monitor/monitor-private.h"
 
@@ -194,9 +194,12 @@ draw_curve (const Plot *plot, const QuoTime *reports, double highest)
   const char *name = quo_trace_label (plot->self->trace, plot->node, buffer);
   g_autofree char *text = reports == NULL ? g_strdup_printf (_ ("%s is %s behind"), name, amount)
                                           : g_strdup_printf (_ ("%s reports %s"), name, amount);
-  QuoPen pen = { .style = QUO_STYLE_CURVE, .tint = reports == NULL ? 2 : 7, .width = 2.2F,
+  QuoPen pen = { .style = QUO_STYLE_CURVE,
+                 .tint = reports == NULL ? 2 : 7,
+                 .width = 2.2F,
                  .dash = reports == NULL ? QUO_DASH_SOLID : QUO_DASH_DASHED,
-                 .font = QUO_FONT_STRONG, .title = text,
+                 .font = QUO_FONT_STRONG,
+                 .title = text,
                  .id = quo_thing_id (QUO_THING_PARTICIPANT, plot->node) };
   QuoPoint end = points[n - 1];
   double y = MAX (MIN (end.y, plot->bottom - (reports == NULL ? 26 : 9)), highest);
@@ -215,7 +218,12 @@ quo_monitor_draw_lesson (gpointer data, const QuoView *view, QuoScene *scene)
   QuoMonitorDiagram *self = data;
   const QuoStaging *staging = view->staging;
   QuoTime end = MAX (MAX (staging->lesson_to, staging->to), staging->lesson_from + N_SAMPLES);
-  Plot plot = { self, view, scene, self->health.worst_node, .top = 28, .bottom = view->height - 24,
+  Plot plot = { self,
+                view,
+                scene,
+                self->health.worst_node,
+                .top = 28,
+                .bottom = view->height - 24,
                 .chart = { staging->lesson_from, end, GUTTER, view->width - ENDS, GUTTER,
                            view->width - ENDS } };
 

@@ -283,7 +283,8 @@ quo_space_draw_vector (QuoSpaceFrame *frame,
 
   /* The cells are centred on the event, and not the scalar behind them. */
   double x
-    = point->x + (frame->has_cells ? box.width - quo_space_cells_width (self, vector, box.height) : 0) / 2;
+    = point->x
+      + (frame->has_cells ? box.width - quo_space_cells_width (self, vector, box.height) : 0) / 2;
 
   if (!quo_space_claim_near (frame, quo_glyph_point (x, quo_space_y (frame, vector->node)),
                              (double[]){ away, -away }, 2, &box))

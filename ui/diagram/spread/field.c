@@ -12,6 +12,7 @@
 
 #define RING_MAX   16 /* nodes */
 #define ARROWS_MAX 48
+#define LINE       27.0
 #define SIDE       226.0
 #define ROUNDS_MIN 8
 
@@ -66,7 +67,8 @@ find_point (const Field *field, guint node)
 
   if (n <= RING_MAX)
     return quo_glyph_point (x - MIN (1.6 * reach, x - 24) * sin (angle), y - reach * cos (angle));
-  return quo_glyph_point (x + (node % field->columns + row % 2 * 0.5 - field->columns / 2.0 + 0.25)
+  return quo_glyph_point (x
+                            + (node % field->columns + row % 2 * 0.5 - field->columns / 2.0 + 0.25)
                                 * field->pitch,
                           y + (row - (rows - 1) / 2.0) * 0.87 * field->pitch);
 }
@@ -85,26 +87,26 @@ classify (QuoSpread *self, guint node)
 }
 
 static void
-draw_node (Field *field, guint node, Class class, gboolean rings_missed)
+draw_node (Field *field, guint node, Class group, gboolean rings_missed)
 {
   QuoSpread *self = field->self;
   QuoPoint at = find_point (field, node);
-  QuoPen pen = pens[class];
+  QuoPen pen = pens[group];
   char buffer[32];
   const char *name = quo_trace_label (self->trace, node, buffer);
   double size = 2 * field->radius;
 
   pen.id = quo_thing_id (QUO_THING_PARTICIPANT, node);
   pen.title = name;
-  if (class == SPREADING && size >= self->widest + 4)
+  if (group == SPREADING && size >= self->widest + 4)
     pen.style = QUO_STYLE_SOLID;
-  if (class == MISSED && quo_replay_life (self->replay, node) == QUO_LIFE_DOWN)
+  if (group == MISSED && quo_replay_life (self->replay, node) == QUO_LIFE_DOWN)
     {
       pen.style = QUO_STYLE_TEXT;
       quo_scene_add_mark (field->scene, &pen, QUO_MARK_CROSS, at.x, at.y, size, 0);
       return;
     }
-  if (class == MISSED && rings_missed)
+  if (group == MISSED && rings_missed)
     {
       pen.style = QUO_STYLE_TEXT;
       pen.paint = QUO_PAINT_AUTO;
@@ -112,11 +114,11 @@ draw_node (Field *field, guint node, Class class, gboolean rings_missed)
       quo_scene_add_ellipse (field->scene, &pen, at.x, at.y, field->radius + 0.5,
                              field->radius + 0.5);
     }
-  else if (class != MISSED)
+  else if (group != MISSED)
     quo_scene_add_mark (field->scene, &pen, QUO_MARK_DOT, at.x, at.y, size, 0);
   if (size >= self->widest + 4)
     quo_glyph_text (field->scene,
-                    QUO_PEN (.style = class == MISSED ? QUO_STYLE_TEXT : QUO_STYLE_INVERSE,
+                    QUO_PEN (.style = group == MISSED ? QUO_STYLE_TEXT : QUO_STYLE_INVERSE,
                              .font = QUO_FONT_SMALL_STRONG, .align = QUO_ALIGN_MIDDLE,
                              .id = pen.id),
                     at.x, at.y, name + self->prefix);
@@ -148,8 +150,9 @@ draw_contacts (Field *field)
 
       QuoPoint a = find_point (field, quo_rounds_contact (rounds, contact->parent)->node);
       QuoPoint b = find_point (field, contact->node);
-      double gap = (field->radius + 1) / hypot (b.x - a.x, b.y - a.y);
-      double share = gap + (1 - 2 * gap) * MIN ((double) (now - sent) / (double) MAX (arrived - sent, 1), 1);
+      double gap = (field->radius + 1) / hypotf (b.x - a.x, b.y - a.y);
+      double share
+        = gap + (1 - 2 * gap) * MIN ((double) (now - sent) / (double) MAX (arrived - sent, 1), 1);
       g_autofree char *title = age >= 0 ? quo_rounds_describe (rounds, contact) : NULL;
 
       quo_scene_add_line (field->scene,
@@ -194,9 +197,11 @@ draw_curve (Field *field, QuoBox box)
       QuoTime time = start + (end - start) / 120 * i;
 
       time = MAX (MIN (time, field->view->time), start);
-      points[i] = quo_glyph_point (
-        box.x + box.width * (double) (time - start) / (double) (end - start),
-        bottom - box.height * quo_rounds_n_reached (rounds, time) / field->self->n_nodes);
+      points[i]
+        = quo_glyph_point (box.x + box.width * (double) (time - start) / (double) (end - start),
+                           bottom
+                             - box.height * (double) quo_rounds_n_reached (rounds, time)
+                                 / field->self->n_nodes);
     }
   quo_scene_add_line (field->scene, QUO_PEN (.style = QUO_STYLE_AXIS), box.x, bottom,
                       box.x + box.width, bottom);
@@ -222,9 +227,10 @@ void
 quo_spread_draw_field (gpointer data, const QuoView *view, QuoScene *scene)
 {
   QuoSpread *self = data;
-  Field field = { self, view, scene, quo_glyph_box (2, 4, view->width - SIDE - 24, view->height - 8) };
-  g_autofree guint8 *classes = g_new (guint8, self->n_nodes);
-  double y = 16;
+  Field field
+    = { self, view, scene, quo_glyph_box (2, 4, view->width - SIDE - 24, view->height - 8) };
+  g_autofree guint8 *classes = g_new0 (guint8, self->n_nodes);
+  double y = 16 - LINE;
 
   if (field.box.width < 60)
     return;
@@ -246,13 +252,15 @@ quo_spread_draw_field (gpointer data, const QuoView *view, QuoScene *scene)
   for (guint node = 0; node < self->n_nodes; node++)
     draw_node (&field, node, classes[node], rings_missed);
   draw_contacts (&field);
-  for (Class class = self->roles != NULL ? SPREADING : INFORMED; class < N_CLASSES; class++, y += 27)
-    draw_count (&field, class == MISSED && rings_missed ? &ring : &pens[class], field.counts[class],
-                class == SPREADING    ? _ ("spreading it")
-                : class == MISSED     ? _ ("have not heard")
+  for (Class group = self->roles != NULL ? SPREADING : INFORMED; group < N_CLASSES; group++)
+    draw_count (&field, group == MISSED && rings_missed ? &ring : &pens[group], field.counts[group],
+                group == SPREADING    ? _ ("spreading it")
+                : group == MISSED     ? _ ("have not heard")
                 : self->roles != NULL ? _ ("stopped spreading")
                                       : _ ("have heard"),
-                y);
+                y += LINE);
+  y += LINE;
   if (view->height - y > 90)
-    draw_curve (&field, quo_glyph_box (view->width - SIDE, y + 20, SIDE - 8, view->height - y - 44));
+    draw_curve (&field,
+                quo_glyph_box (view->width - SIDE, y + 20, SIDE - 8, view->height - y - 44));
 }

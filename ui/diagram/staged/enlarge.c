@@ -7,10 +7,10 @@
 
 #include <math.h>
 
-#define FACTOR_MIN 1.3 /* makes the small font 14 px high */
-#define FACTOR_MAX 1.8
+#define FACTOR_MIN  1.3 /* makes the small font 14 px high */
+#define FACTOR_MAX  1.8
 #define WIDTH_TIGHT 960.0 /* has hardly any margin */
-#define MARGIN_MAX 36.0
+#define MARGIN_MAX  36.0
 
 /* Calls @draw without the legend, and enlarges the result as far as its area stays at least
  * @least. The smallest factor applies even if the area is then smaller. */

@@ -58,10 +58,10 @@ struct _QuoLaneView
   gboolean is_terse; /* roles replace the numbers of transactions, and notes */
   gboolean has_roles;
   gboolean is_lesson; /* room is kept for later steps, unlike in other narrations */
-  GArray *order;   /* of guint: the participants that have a lane */
-  double *across;  /* by participant, px; negative: it has no lane */
-  double spacing;  /* of the lanes */
-  double start;    /* of the lanes, px */
+  GArray *order;      /* of guint: the participants that have a lane */
+  double *across;     /* by participant, px; negative: it has no lane */
+  double spacing;     /* of the lanes */
+  double start;       /* of the lanes, px */
   double end;
   GArray *moments; /* of QuoLaneMoment, in order */
   GArray *tags;    /* of QuoTag */

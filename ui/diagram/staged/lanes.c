@@ -7,9 +7,9 @@
 #include <glib/gi18n-lib.h>
 #include <math.h>
 
-#define FAINT    QUO_CHIP_CONTEXT
-#define LOST_AT  0.8 /* of its way, a lost message ends */
-#define BAND     5.0
+#define FAINT   QUO_CHIP_CONTEXT
+#define LOST_AT 0.8 /* of its way, a lost message ends */
+#define BAND    5.0
 
 /**
  * quo_lanes_new:
@@ -98,7 +98,12 @@ lay_out (QuoLaneView *self, const QuoView *view, QuoMetrics *metrics)
 }
 
 static void
-draw_along (QuoLaneView *self, QuoScene *scene, const QuoPen *pen, guint lane, double from, double to)
+draw_along (QuoLaneView *self,
+            QuoScene *scene,
+            const QuoPen *pen,
+            guint lane,
+            double from,
+            double to)
 {
   QuoPoint a = quo_lanes_point (self, self->across[lane], MAX (from, self->start));
   QuoPoint b = quo_lanes_point (self, self->across[lane], MIN (to, self->end));
@@ -112,27 +117,30 @@ static void
 draw_span (QuoLaneView *self, QuoScene *scene, guint node, QuoRoleSpan span, QuoPoint range)
 {
   const QuoPalette *palette = quo_trace_index_palette (self->index);
-  QuoPen pen = { .style = QUO_STYLE_LIFELINE, .width = 1.3F,
+  QuoPen pen = { .style = QUO_STYLE_LIFELINE,
+                 .width = 1.3F,
                  .tint = self->cards != NULL ? quo_space_process_tint (node) : 0 };
 
   if (span.life != QUO_LIFE_UP)
-    pen = (QuoPen){ .style = span.life == QUO_LIFE_DOWN ? QUO_STYLE_NODE_DOWN
-                                                        : QUO_STYLE_NODE_PAUSED,
-                    .width = 1.3F, .dash = QUO_DASH_DOTTED };
+    pen
+      = (QuoPen){ .style = span.life == QUO_LIFE_DOWN ? QUO_STYLE_NODE_DOWN : QUO_STYLE_NODE_PAUSED,
+                  .width = 1.3F,
+                  .dash = QUO_DASH_DOTTED };
   else if (self->has_roles && palette->role >= 0 && span.role >= 0
            && span.role != palette->declaration->fields[palette->role].initial
            && quo_palette_node_tint (palette, span.role, span.epoch) != QUO_TINT_NEUTRAL)
     {
-      QuoPoint a = quo_lanes_point (self, self->across[node] - BAND / 2, MAX (range.x, self->start));
+      QuoPoint a
+        = quo_lanes_point (self, self->across[node] - BAND / 2, MAX (range.x, self->start));
       QuoPoint b = quo_lanes_point (self, self->across[node] + BAND / 2, range.y);
 
       if (a.x < b.x && a.y < b.y)
-        quo_scene_add_rectangle (
-          scene,
-          QUO_PEN (.style = QUO_STYLE_STRIP, .paint = QUO_PAINT_FILL,
-                   .tint = quo_palette_node_tint (palette, span.role, span.epoch),
-                   .title = quo_palette_role_id (palette, span.role)),
-          a.x, a.y, b.x - a.x, b.y - a.y, 0);
+        quo_scene_add_rectangle (scene,
+                                 QUO_PEN (.style = QUO_STYLE_STRIP, .paint = QUO_PAINT_FILL,
+                                          .tint
+                                          = quo_palette_node_tint (palette, span.role, span.epoch),
+                                          .title = quo_palette_role_id (palette, span.role)),
+                                 a.x, a.y, b.x - a.x, b.y - a.y, 0);
       return;
     }
   draw_along (self, scene, &pen, node, range.x, range.y);
@@ -161,6 +169,10 @@ draw_lane (QuoLaneView *self, const QuoView *view, QuoScene *scene, guint partic
         at = self->start;
       draw_span (self, scene, participant, span, quo_glyph_point (from, at));
       span = spans[i];
+      /* The outcome of a transaction that is out of sight does not matter any more. */
+      if (self->is_terse && at < self->start && span.role >= 0
+          && quo_trace_declaration (self->trace)->roles[span.role].tone != QUO_TONE_WARN)
+        span.role = -1;
       from = at;
     }
   draw_span (self, scene, participant, span, quo_glyph_point (from, now));
@@ -213,7 +225,7 @@ draw_message (QuoLaneView *self, const QuoView *view, QuoScene *scene, const Quo
   gboolean is_lost = has_ended && quo_trace_kind (self->trace, send.peer) == QUO_EVENT_LOSE;
   g_autofree char *title
     = quo_describe_send (self->trace, &send, has_ended ? send.peer : QUO_NO_EVENT);
-  double length = hypot (ends[1].x - ends[0].x, ends[1].y - ends[0].y);
+  double length = hypotf (ends[1].x - ends[0].x, ends[1].y - ends[0].y);
   double span = (self->space != NULL ? ends[1].x : ends[1].y) - moment->at;
   double gap = 3;
 
@@ -230,7 +242,9 @@ draw_message (QuoLaneView *self, const QuoView *view, QuoScene *scene, const Quo
                  .tint = quo_lanes_message_tint (self, &send),
                  .width = moment->is_subject ? 1.6F : 1.1F,
                  .opacity = moment->is_subject ? 1 : FAINT,
-                 .head = is_lost ? QUO_HEAD_NONE : has_ended ? QUO_HEAD_FILLED : QUO_HEAD_DOT,
+                 .head = is_lost     ? QUO_HEAD_NONE
+                         : has_ended ? QUO_HEAD_FILLED
+                                     : QUO_HEAD_DOT,
                  .id = quo_thing_id (QUO_THING_EVENT, moment->event),
                  .title = title };
 
@@ -251,13 +265,13 @@ static void
 draw_tick (QuoLaneView *self, const QuoView *view, QuoScene *scene, const QuoLaneMoment *moment)
 {
   QuoSpaceVector vector = quo_lanes_vector (self, moment->event);
-  g_autofree char *name = has_name (self, moment) ? quo_space_event_name (self->space, &vector, TRUE)
-                                                  : g_strdup ("");
+  g_autofree char *name
+    = has_name (self, moment) ? quo_space_event_name (self->space, &vector, TRUE) : g_strdup ("");
   double radius = *name != '\0' ? QUO_LANES_DISC : QUO_LANES_DISC / 2;
   gboolean is_compared = self->compared < quo_trace_find (self->trace, view->time);
   QuoCone cone = is_compared ? quo_cones_place (self->space->cones, moment->event) : QUO_CONE_SELF;
-  gboolean is_filled = is_compared ? cone == QUO_CONE_PAST || cone == QUO_CONE_SELF
-                                   : moment->is_subject;
+  gboolean is_filled
+    = is_compared ? cone == QUO_CONE_PAST || cone == QUO_CONE_SELF : moment->is_subject;
   QuoPen pen = { .style = is_filled ? QUO_STYLE_SOLID : QUO_STYLE_EVENT,
                  .paint = is_filled ? QUO_PAINT_FILL : QUO_PAINT_AUTO,
                  .tint = quo_space_process_tint (vector.node),
@@ -289,8 +303,8 @@ draw_mark (QuoLaneView *self, const QuoView *view, QuoScene *scene, const QuoLan
   if (kind == QUO_EVENT_LINKS)
     {
       QuoPoint a = quo_lanes_point (self, 4, moment->at);
-      QuoPoint b
-        = quo_lanes_point (self, (self->space != NULL ? view->height : view->width) - 4, moment->at);
+      QuoPoint b = quo_lanes_point (self, (self->space != NULL ? view->height : view->width) - 4,
+                                    moment->at);
 
       pen.dash = QUO_DASH_DASHED;
       quo_scene_add_line (scene, &pen, a.x, a.y, b.x, b.y);
@@ -328,9 +342,10 @@ draw_past (QuoLaneView *self, const QuoView *view, QuoScene *scene)
   points[n + 1] = quo_glyph_point (points[n].x, MIN (points[n].y + 62, view->height));
   points[n + 2] = quo_glyph_point (self->start, points[n + 1].y);
   points[n + 3] = quo_glyph_point (self->start, points[0].y);
-  quo_scene_add_polygon (
-    scene, QUO_PEN (.style = QUO_STYLE_PAST, .paint = QUO_PAINT_FILL, .opacity = 0.11F), points,
-    n + 4);
+  quo_scene_add_polygon (scene,
+                         QUO_PEN (.style = QUO_STYLE_PAST, .paint = QUO_PAINT_FILL,
+                                  .opacity = 0.11F),
+                         points, n + 4);
 }
 
 static void

@@ -21,7 +21,7 @@
 #define PAUSE         0.7
 #define PAUSE_FLIGHTS 6
 
-#define ROOMY 0.8 /* of the flights that fit */
+#define ROOMY       0.8  /* of the flights that fit */
 #define LANE_MIN    64.0 /* px */
 #define CONTEXT_MAX 30   /* messages */
 #define MOMENTS_MAX 4000
@@ -54,8 +54,8 @@ is_tick (const QuoLaneView *self, guint32 event)
 {
   QuoEventKind kind = quo_trace_kind (self->trace, event);
 
-  if (self->cards == NULL || quo_trace_step (self->trace, event) != event
-      || kind == QUO_EVENT_START || kind == QUO_EVENT_CRASH || kind == QUO_EVENT_RESTART)
+  if (self->cards == NULL || quo_trace_step (self->trace, event) != event || kind == QUO_EVENT_START
+      || kind == QUO_EVENT_CRASH || kind == QUO_EVENT_RESTART)
     return FALSE;
 
   QuoSpaceVector vector = quo_lanes_vector (self, event);
@@ -85,19 +85,12 @@ find_level (const QuoLaneView *self, QuoRelevance *levels, guint32 event)
 static gboolean
 is_drawn (const QuoLaneView *self, guint32 event)
 {
-  switch (quo_trace_kind (self->trace, event))
-    {
-    case QUO_EVENT_START:
-    case QUO_EVENT_ACTION:
-    case QUO_EVENT_INVOKE:
-    case QUO_EVENT_PROGRESS:
-      return FALSE;
-    case QUO_EVENT_SYNC:
-    case QUO_EVENT_TIMEOUT:
-      return quo_lanes_changes_role (self, event) || is_tick (self, event);
-    default:
-      return TRUE;
-    }
+  QuoEventKind kind = quo_trace_kind (self->trace, event);
+
+  if (kind == QUO_EVENT_SYNC || kind == QUO_EVENT_TIMEOUT)
+    return quo_lanes_changes_role (self, event) || is_tick (self, event);
+  return kind != QUO_EVENT_START && kind != QUO_EVENT_ACTION && kind != QUO_EVENT_INVOKE
+         && kind != QUO_EVENT_PROGRESS;
 }
 
 static gboolean
@@ -115,12 +108,36 @@ is_in_lanes (const QuoLaneView *self, guint32 event)
              || self->across[read.to] >= 0);
 }
 
-/* Of too many participants, those of the subject get the lanes. */
+/* Leaves lanes only to @most participants of the subject, and returns how many asked for one. */
+static guint
+keep_subject (QuoLaneView *self, const QuoView *view, guint most)
+{
+  QuoRelevance *levels = quo_view_relevance (view, self->run);
+  guint n_all = quo_trace_n_nodes (self->trace) + quo_trace_n_clients (self->trace), n = 0;
+
+  for (guint i = 0; i < n_all; i++)
+    self->across[i] = quo_view_emphasizes (view, i) && n++ < most ? 0 : -1;
+  for (guint32 i = quo_trace_find (self->trace, view->staging->to); i-- > 0;)
+    {
+      QuoEvent event;
+
+      if (quo_relevance_level (levels, i) != QUO_LEVEL_SUBJECT)
+        continue;
+      quo_trace_read (self->trace, i, &event);
+
+      guint ends[] = { event.node, event.kind == QUO_EVENT_SEND ? event.to : G_MAXUINT };
+
+      for (guint k = 0; k < G_N_ELEMENTS (ends); k++)
+        if (ends[k] < n_all && self->across[ends[k]] < 0 && n++ < most)
+          self->across[ends[k]] = 0;
+    }
+  return n;
+}
+
 static void
 choose_lanes (QuoLaneView *self, const QuoView *view, guint most)
 {
   g_autoptr (GArray) order = quo_lifelines_order (self->run);
-  QuoRelevance *levels = quo_view_relevance (view, self->run);
   guint n_nodes = quo_trace_n_nodes (self->trace), n = 0, n_invokes = 0;
   const guint32 *invokes = quo_trace_index_marks (self->index, QUO_EVENT_INVOKE, &n_invokes);
 
@@ -132,26 +149,7 @@ choose_lanes (QuoLaneView *self, const QuoView *view, guint most)
   for (guint i = 0; i < order->len; i++)
     n += self->across[i] >= 0;
 
-  gboolean is_crowded = n > most;
-
-  for (guint i = n = 0; is_crowded && i < order->len; i++)
-    self->across[i] = quo_view_emphasizes (view, i) && n++ < most ? 0 : -1;
-  for (guint32 i = quo_trace_find (self->trace, view->staging->to); is_crowded && i-- > 0;)
-    {
-      QuoEvent event;
-
-      if (quo_relevance_level (levels, i) != QUO_LEVEL_SUBJECT)
-        continue;
-      quo_trace_read (self->trace, i, &event);
-      for (guint k = 0; k < (event.kind == QUO_EVENT_SEND ? 2U : 1U); k++)
-        {
-          guint participant = k == 0 ? event.node : event.to;
-
-          if (participant < order->len && self->across[participant] < 0 && n++ < most)
-            self->across[participant] = 0;
-        }
-    }
-  self->is_cut = is_crowded && n > most;
+  self->is_cut = n > most && keep_subject (self, view, most) > most;
   g_array_set_size (self->order, 0);
   quo_each (const guint, participant, order)
     if (self->across[*participant] >= 0)
@@ -172,7 +170,8 @@ find_moment (const QuoLaneView *self, guint32 event)
 static void
 add_moment (QuoLaneView *self, QuoLaneMoment moment, QuoLaneMoment *lasts)
 {
-  const QuoLaneMoment *before = &g_array_index (self->moments, QuoLaneMoment, self->moments->len - 1);
+  const QuoLaneMoment *before
+    = &g_array_index (self->moments, QuoLaneMoment, self->moments->len - 1);
   QuoTime flight = quo_trace_index_typical_flight (self->index);
   gboolean is_pause = moment.time - before->time >= PAUSE_FLIGHTS * flight;
   QuoEvent event = { .node = G_MAXUINT, .kind = QUO_EVENT_ACTION };
@@ -188,8 +187,8 @@ add_moment (QuoLaneView *self, QuoLaneMoment moment, QuoLaneMoment *lasts)
     moment.at = MAX (moment.at, before->at + SAME_LANE);
 
   const QuoLaneMoment *send = event.kind == QUO_EVENT_DELIVER || event.kind == QUO_EVENT_LOSE
-                            ? find_moment (self, event.cause)
-                            : NULL;
+                                ? find_moment (self, event.cause)
+                                : NULL;
 
   if (send != NULL)
     moment.at
@@ -202,9 +201,9 @@ add_moment (QuoLaneView *self, QuoLaneMoment moment, QuoLaneMoment *lasts)
 
       if (last->at > 0 && (moment.time > last->time || moment.is_tick))
         moment.at = MAX (moment.at, last->at
-                                      + (moment.is_tick                     ? 0.8
+                                      + (moment.is_tick                    ? 0.8
                                          : event.kind >= QUO_EVENT_COMMAND ? LABELLED
-                                                                            : SAME_LANE));
+                                                                           : SAME_LANE));
       *last = moment;
     }
   g_array_append_val (self->moments, moment);
@@ -236,7 +235,8 @@ collect (QuoLaneView *self, const QuoView *view, QuoTime from, QuoLevel lowest)
   QuoRelevance *levels = quo_view_relevance (view, self->run);
   guint n_all = quo_trace_n_nodes (self->trace) + quo_trace_n_clients (self->trace);
   g_autofree QuoLaneMoment *lasts = g_new0 (QuoLaneMoment, n_all);
-  QuoTime to = MAX (staging->to, lowest < QUO_LEVEL_SUBJECT && self->is_lesson ? staging->lesson_to : 0);
+  QuoTime to
+    = MAX (staging->to, lowest < QUO_LEVEL_SUBJECT && self->is_lesson ? staging->lesson_to : 0);
   guint32 end = quo_trace_find (self->trace, to), i = quo_trace_find (self->trace, from - 1);
   QuoLaneMoment first = { .event = QUO_NO_EVENT, .time = from - 1 };
 
@@ -365,9 +365,10 @@ quo_lanes_name (const QuoLaneView *self, guint participant, char buffer[32])
                    .id = quo_thing_id (QUO_THING_PARTICIPANT, participant) };
 
   chip.title = chip.text;
-  chip.tint = participant >= n_nodes ? quo_writers_client_tint (self->writers, participant - n_nodes)
-              : self->cards != NULL  ? quo_space_process_tint (participant)
-                                     : 0;
+  chip.tint = participant >= n_nodes
+                ? quo_writers_client_tint (self->writers, participant - n_nodes)
+              : self->cards != NULL ? quo_space_process_tint (participant)
+                                    : 0;
   return chip;
 }
 
@@ -380,8 +381,8 @@ place_lanes (QuoLaneView *self, const QuoView *view, QuoMetrics *metrics)
   guint n = MAX (self->order->len, 1);
   char buffer[32];
 
-  self->spacing = is_sideways ? MIN ((size - 2 * margin) / MAX (n - 1, 1), 130)
-                              : MIN (size / (n + 0.3), 220);
+  self->spacing
+    = is_sideways ? MIN ((size - 2 * margin) / MAX (n - 1, 1), 130) : MIN (size / (n + 0.3), 220);
   for (guint i = 0; i < self->order->len; i++)
     {
       guint participant = g_array_index (self->order, guint, i);

@@ -12,8 +12,8 @@
 #include <math.h>
 #include <string.h>
 
-#define CELL      18.0
-#define SPOTS_MAX 24
+#define CELL           18.0
+#define SPOTS_MAX      24
 #define CONCURRENT_MAX 3 /* events that are labelled as such */
 
 /* Labels are placed in this order. */
@@ -33,8 +33,8 @@ typedef struct
   QuoLaneView *self;
   const QuoView *view;
   QuoMetrics *metrics;
-  GArray *blocked;     /* of QuoBox */
-  GArray *arrows;      /* of QuoPoint, in pairs */
+  GArray *blocked;           /* of QuoBox */
+  GArray *arrows;            /* of QuoPoint, in pairs */
   QuoPoint spots[SPOTS_MAX]; /* centres for the next tag, the best first */
   guint n_spots;
 } Placer;
@@ -75,7 +75,7 @@ measure (Placer *placer, QuoTag *tag)
   if (tag->kind == QUO_TAG_VECTOR)
     width += quo_space_cells_width (placer->self->space, &tag->vector, CELL) + (width > 0 ? 14 : 0);
   tag->box = quo_glyph_box (0, 0, width,
-                            tag->kind == QUO_TAG_NOTE                            ? 14
+                            tag->kind == QUO_TAG_NOTE                               ? 14
                             : tag->kind == QUO_TAG_VECTOR && tag->chip.text != NULL ? CELL + 6
                                                                                     : 19);
 }
@@ -118,7 +118,8 @@ place (Placer *placer, QuoTag tag)
       QuoBox box = tag.box;
       gboolean is_free = TRUE;
 
-      box.x = (float) CLAMP (placer->spots[i].x - box.width / 2, 2, placer->view->width - box.width - 2);
+      box.x = (float) CLAMP (placer->spots[i].x - box.width / 2, 2,
+                             placer->view->width - box.width - 2);
       box.y = placer->spots[i].y - box.height / 2;
       quo_each (const QuoBox, other, placer->blocked)
         is_free &= !quo_boxes_overlap (&box, other);
@@ -150,19 +151,20 @@ make_tag (Placer *placer, const QuoLaneMoment *moment, QuoChipKind kind, const c
     .kind = kind == QUO_CHIP_MESSAGE || kind == QUO_CHIP_BAD ? QUO_TAG_CHIP : QUO_TAG_NOTE,
     .event = moment->event,
     .time = moment->time,
-    .chip = { .kind = kind,
-              .text = kept,
-              .title = kept,
-              .size = QUO_LANES_FONT,
-              .width_max = self->space != NULL ? 340 : MAX (1.9 * self->spacing, 260),
-              .id = moment->event != QUO_NO_EVENT ? quo_thing_id (QUO_THING_EVENT, moment->event)
-                                                  : 0 },
+    .chip
+    = { .kind = kind,
+        .text = kept,
+        .title = kept,
+        .size = QUO_LANES_FONT,
+        .width_max = self->space != NULL ? 340 : MAX (1.9 * self->spacing, 260),
+        .id = moment->event != QUO_NO_EVENT ? quo_thing_id (QUO_THING_EVENT, moment->event) : 0 },
   };
 }
 
-/* A label stands between the two lanes where the arrows of a broadcast are furthest apart. */
+/* A label stands between the two lanes where the arrows of a broadcast are furthest apart, or
+ * beside its client. */
 static gboolean
-place_on_arrow (Placer *placer, QuoTag tag, const QuoPoint ends[2], gboolean is_reply)
+place_on_arrow (Placer *placer, QuoTag tag, const QuoPoint ends[2], gboolean is_at_sender)
 {
   static const double shifts[] = { 0, 0.2, -0.2, 1, 0.35, -0.35, 2 };
   double dx = ends[1].x - ends[0].x, dy = ends[1].y - ends[0].y;
@@ -174,7 +176,7 @@ place_on_arrow (Placer *placer, QuoTag tag, const QuoPoint ends[2], gboolean is_
       {
         double share = (0.5 + shifts[i]) * gap, lift = side == 0 ? 0 : side == 1 ? -10 : 10;
 
-        share = is_reply ? share : 1 - share;
+        share = is_at_sender ? share : 1 - share;
         if (share > 0 && share < 1)
           add_spot (placer, ends[0].x + share * dx, ends[0].y + share * dy + lift);
       }
@@ -243,8 +245,11 @@ tag_message (Placer *placer, const QuoLaneMoment *moment)
     return TRUE;
   quo_trace_read (self->trace, moment->event, &send);
 
-  gboolean is_reply
-    = quo_declaration_message (quo_trace_declaration (self->trace), send.what)->is_reply;
+  guint n_nodes = quo_trace_n_nodes (self->trace);
+  gboolean is_at_sender
+    = MAX (send.node, send.to) >= n_nodes
+        ? send.node >= n_nodes
+        : quo_declaration_message (quo_trace_declaration (self->trace), send.what)->is_reply;
   g_autofree char *head = quo_describe_message_kind (self->trace, &send);
   g_autofree char *name = name_message (self, &send, moment->is_subject);
   QuoTag tag = make_tag (placer, moment, QUO_CHIP_MESSAGE, name);
@@ -266,10 +271,10 @@ tag_message (Placer *placer, const QuoLaneMoment *moment)
       tag.chip.kind = moment->is_subject ? QUO_CHIP_PERSON : QUO_CHIP_MUTED;
       tag.vector.node = send.node;
     }
-  if (place_on_arrow (placer, tag, ends, is_reply) || is_shared (self, &tag))
+  if (place_on_arrow (placer, tag, ends, is_at_sender) || is_shared (self, &tag))
     return TRUE;
   tag.chip.text = g_string_chunk_insert_const (self->texts, head);
-  return place_on_arrow (placer, tag, ends, is_reply) || is_shared (self, &tag);
+  return place_on_arrow (placer, tag, ends, is_at_sender) || is_shared (self, &tag);
 }
 
 /* Places @tag beside the lane of @participant, preferably on its outer side. */
@@ -282,19 +287,20 @@ place_beside (Placer *placer, QuoTag tag, guint participant, double at)
   double outwards = self->across[participant] < middle - 1 ? -1 : 1;
 
   measure (placer, &tag);
-  for (int i = 0; i < (self->space != NULL ? 4 : 5); i++)
-    for (int side = 1; side >= -1; side -= 2)
-      {
-        double away = (self->cards != NULL ? QUO_LANES_DISC : 3) + 3 + tag.box.height / 2;
-        double shift = (i + 1) / 2 * (i % 2 == 0 ? -1 : 1);
 
-        if (self->space == NULL)
-          add_spot (placer, point.x + side * outwards * (tag.box.width / 2 + 8),
-                    point.y + 9 * shift);
-        else
-          add_spot (placer, point.x + (i < 3 ? shift * (tag.box.width / 2 + 2) : 0),
-                    point.y + side * outwards * (away + (i < 3 ? 0 : 21)));
-      }
+  static const double shifts[] = { 0, -1, 1, -2, 2 }, sideways[] = { 0, -1, 1, 0 };
+  double away = (self->cards != NULL ? QUO_LANES_DISC : 3) + 3 + tag.box.height / 2;
+
+  for (guint i = 0; i < (self->space != NULL ? 8U : 10U); i++)
+    {
+      double side = i % 2 == 0 ? outwards : -outwards;
+
+      if (self->space == NULL)
+        add_spot (placer, point.x + side * (tag.box.width / 2 + 8), point.y + 9 * shifts[i / 2]);
+      else
+        add_spot (placer, point.x + sideways[i / 2] * (tag.box.width / 2 + 2),
+                  point.y + side * (away + (i < 6 ? 0 : 21)));
+    }
   /* The labels of an outer lane stay together outside. */
   if (self->cards != NULL && tag.kind != QUO_TAG_VECTOR)
     placer->spots[1] = placer->spots[6];
@@ -420,8 +426,8 @@ describe (Placer *placer, const QuoEvent *event, GString *out)
   const QuoProblem *problem
     = event->kind == QUO_EVENT_RETURN && !placer->view->staging->is_question
           && quo_view_shows (placer->view, QUO_FIGURE_VERDICT)
-        ? quo_problems_answer (placer->view->problems, event->peer != QUO_NO_EVENT ? event->peer
-                                                                                   : event->index)
+        ? quo_problems_answer (placer->view->problems,
+                               event->peer != QUO_NO_EVENT ? event->peer : event->index)
         : NULL;
 
   if (problem != NULL && !problem->is_warning && !problem->is_cause)
@@ -477,7 +483,8 @@ tag_event (Placer *placer, const QuoLaneMoment *moment)
     if (other->chip.text == tag.chip.text && other->time == tag.time
         && quo_trace_node (self->trace, other->event) == event.node)
       return TRUE;
-  if (text->len == 0 || (!moment->is_subject && event.kind == QUO_EVENT_NOTE && kind == QUO_CHIP_TEXT))
+  if (text->len == 0
+      || (!moment->is_subject && event.kind == QUO_EVENT_NOTE && kind == QUO_CHIP_TEXT))
     return TRUE;
   tag.chip.tint = tint;
   tag.chip.kind = moment->is_subject ? kind : tint != 0 ? QUO_CHIP_TEXT : QUO_CHIP_MUTED;
@@ -516,7 +523,8 @@ tag_comparison (Placer *placer)
   g_autofree char *name = quo_space_event_name (self->space, &vector, FALSE);
   g_autofree char *past = g_strdup_printf (_ ("causal past of %s"), name);
   g_autofree char *concurrent = g_strdup_printf (_ ("concurrent with %s"), name);
-  QuoLaneMoment compared = { .event = self->compared, .time = quo_trace_time (self->trace, self->compared) };
+  QuoLaneMoment compared
+    = { .event = self->compared, .time = quo_trace_time (self->trace, self->compared) };
   QuoTag tag = make_tag (placer, &compared, QUO_CHIP_PERSON, past);
   guint named = 0;
 
@@ -614,8 +622,8 @@ draw_tag (QuoLaneView *self, const QuoTag *tag, QuoScene *scene)
 
   if (tag->kind == QUO_TAG_NOTE && (self->cards == NULL || tag->chip.tint == 0))
     quo_scene_add_rectangle (scene,
-                             QUO_PEN (.style = QUO_STYLE_BACKGROUND, .paint = QUO_PAINT_WASH), x - 2,
-                             tag->box.y, tag->box.width + 4, tag->box.height, 4);
+                             QUO_PEN (.style = QUO_STYLE_BACKGROUND, .paint = QUO_PAINT_WASH),
+                             x - 2, tag->box.y, tag->box.width + 4, tag->box.height, 4);
   if (is_pill)
     quo_glyph_rectangle (scene,
                          QUO_PEN (.style = QUO_STYLE_MESSAGE, .width = 1,

@@ -44,9 +44,9 @@ learn_phases (QuoStatesFrame *frame, guint phases, guint latest)
       quo_replay_seek (self->replay, i + 1);
 
       const QuoTable *table = quo_replay_table (self->replay, node, phases);
-      const gint64 *row
-        = table != NULL ? quo_table_get (table, quo_replay_scalar (self->replay, node, latest))
-                        : NULL;
+      const gint64 *row = table != NULL
+                            ? quo_table_get (table, quo_replay_scalar (self->replay, node, latest))
+                            : NULL;
 
       if (row != NULL && row[0] < QUO_STATES_MAX && self->role_of_phase[row[0]] == 0)
         self->role_of_phase[row[0]]
@@ -117,8 +117,9 @@ quo_states_role_of (const QuoStatesFrame *frame, guint node)
     return quo_replay_scalar (self->replay, node, (guint) latest) < frame->transaction
              ? self->initial
              : role;
-  return row[0] < QUO_STATES_MAX && self->role_of_phase[row[0]] > 0 ? self->role_of_phase[row[0]] - 1
-                                                                    : role;
+  return row[0] < QUO_STATES_MAX && self->role_of_phase[row[0]] > 0
+           ? self->role_of_phase[row[0]] - 1
+           : role;
 }
 
 /* Returns the first move of the step, which includes its start only if it has no duration. */
@@ -155,10 +156,10 @@ light_transaction (QuoStatesFrame *frame)
         quo_replay_seek (self->replay, i);
 
         gint64 role = quo_states_role_of (frame, node);
-        const QuoArc *arc = i > first && role != roles[node]
-                                && (self->members == NULL || self->members[node] != 0)
-                              ? find_arc (self, (guint) roles[node], (guint) role)
-                              : NULL;
+        const QuoArc *arc
+          = i > first && role != roles[node] && (self->members == NULL || self->members[node] != 0)
+              ? find_arc (self, (guint) roles[node], (guint) role)
+              : NULL;
 
         if (arc != NULL)
           frame->lit[arc - self->layout.arcs] = 1;
@@ -211,13 +212,13 @@ static QuoPoint
 find_on_way (const QuoStatesView *self, const QuoMove *move, QuoPoint slot, double share, int sign)
 {
   const QuoArc *arc = move->is_move ? find_arc (self, move->from, move->to) : NULL;
-  QuoPoint near = quo_glyph_point (self->panel.x + self->panel.width / 2,
-                                   self->panel.y + self->panel.height);
+  QuoPoint near
+    = quo_glyph_point (self->panel.x + self->panel.width / 2, self->panel.y + self->panel.height);
   double along = 2 * share - 1;
 
   if (arc != NULL)
     {
-      double nth = MAX (along, 0) * (QUO_ARC_POINTS / 2 - 1e-6);
+      double nth = MAX (along, 0) * (QUO_ARC_POINTS - 1) / 2;
       const QuoPoint *p = &arc->points[sign > 0 ? (int) nth : QUO_ARC_POINTS - 1 - (int) nth];
 
       near = quo_glyph_point (p->x + (p[sign].x - p->x) * (nth - floor (nth)),
@@ -252,9 +253,10 @@ quo_states_travel (const QuoStatesFrame *frame, guint node, QuoBox *chip)
   if (move == NULL || away >= reach)
     return;
 
-  QuoPoint at = find_on_way (self, move,
-                             quo_glyph_point (chip->x + chip->width / 2, chip->y + chip->height / 2),
-                             1 - away / reach, is_leaving ? 1 : -1);
+  QuoPoint at
+    = find_on_way (self, move,
+                   quo_glyph_point (chip->x + chip->width / 2, chip->y + chip->height / 2),
+                   1 - away / reach, is_leaving ? 1 : -1);
 
   chip->x = at.x - chip->width / 2;
   chip->y = at.y - chip->height / 2;
