@@ -153,7 +153,7 @@ name_font (const QuoNetworkFrame *frame, guint n_lines)
 }
 
 /* Fills in the lines below the name. If there is no room for both, the value replaces the
- * epoch. Beside a log that has no write yet, an empty value says nothing. */
+ * epoch. */
 static guint
 find_lines (QuoNetworkFrame *frame, guint node, const QuoNodeState *state, Line *lines)
 {
@@ -166,13 +166,7 @@ find_lines (QuoNetworkFrame *frame, guint node, const QuoNodeState *state, Line 
     return n;
 
   g_autofree char *value
-    = node < QUO_NETWORK_ROLES_MAX && (frame->has_value_beside >> node & 1) != 0
-        ? NULL
-        : quo_held_value_fit (&frame->held, frame->replay, node, self->metrics, font, 2 * r - 10);
-
-  if (value != NULL && frame->log_width > 0 && self->has_votes && g_str_has_suffix (value, "–"))
-    g_clear_pointer (&value, g_free);
-
+    = quo_held_value_fit (&frame->held, frame->replay, node, self->metrics, font, 2 * r - 10);
   char *epoch = value == NULL || r >= QUO_NETWORK_LARGE_RADIUS
                   ? quo_network_epoch_text (frame, node, state, 2 * r - 16)
                   : NULL;

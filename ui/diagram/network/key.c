@@ -99,8 +99,6 @@ quo_network_collect_signs (const QuoNetworkFrame *frame, QuoSigns *key)
       && quo_trace_index_longest_wait (frame->self->index) > 0)
     quo_signs_add (key, QUO_SIGN_RING, QUO_PEN (.style = QUO_STYLE_SOLID, .width = 3),
                    name_ring (palette->declaration->fields[palette->deadline].id));
-  if (frame->log_width > 0)
-    quo_logs_add_commit_signs (palette->declaration, &frame->self->log, key);
   if (frame->radius >= QUO_NETWORK_FULL_RADIUS && frame->self->n_nodes <= QUO_NETWORK_ROLES_MAX
       && frame->self->rounds == NULL && !frame->self->has_votes
       && may_have (frame, QUO_SIGN_DIAMOND)

@@ -54,12 +54,22 @@ arrival_time (QuoNetworkFrame *frame, guint32 send, guint32 peer)
   return planned;
 }
 
+/* Returns the share of its time in flight that has passed, 0 to 1. */
+double
+quo_network_progress (QuoNetworkFrame *frame, const QuoEvent *send)
+{
+  QuoTime end = arrival_time (frame, send->index, send->peer);
+
+  if (end <= send->time)
+    return 1;
+  return CLAMP ((double) (frame->time - send->time) / (double) (end - send->time), 0, 1);
+}
+
 /* How far on its way the message is, 0 to 1. */
 static double
 progress (QuoNetworkFrame *frame, const QuoEvent *send)
 {
   QuoTrace *trace = frame->self->trace;
-  QuoTime end = arrival_time (frame, send->index, send->peer);
   double share = 1;
 
   if (send->peer != QUO_NO_EVENT && quo_trace_kind (trace, send->peer) == QUO_EVENT_LOSE)
@@ -68,24 +78,24 @@ progress (QuoNetworkFrame *frame, const QuoEvent *send)
       quo_trace_read (trace, send->peer, &loss);
       share = quo_trace_index_lost_at (frame->self->index, &loss);
     }
-  if (end <= send->time)
-    return share;
-  return share * CLAMP ((double) (frame->time - send->time) / (double) (end - send->time), 0, 1);
+  return share * quo_network_progress (frame, send);
 }
 
-static void
-describe_message (QuoNetworkFrame *frame, const QuoEvent *send, GString *out)
+void
+quo_network_describe_message (QuoNetworkFrame *frame, const QuoEvent *send, gboolean is_duplicate, GString *out)
 {
   char from[32], to[32];
 
   quo_describe_message (frame->self->trace, send, out);
   g_string_append_printf (out, ", %s → %s", quo_trace_label (frame->self->trace, send->node, from),
                           quo_trace_label (frame->self->trace, send->to, to));
+  if (is_duplicate)
+    g_string_append_printf (out, ", %s", _ ("duplicate"));
 }
 
 /* A selected message counts as the subject. */
-static QuoLevel
-find_level (QuoRelevance *relevance, const QuoView *view, guint32 send)
+QuoLevel
+quo_network_level (QuoRelevance *relevance, const QuoView *view, guint32 send)
 {
   return view->selected == quo_thing_id (QUO_THING_EVENT, send)
            ? QUO_LEVEL_SUBJECT
@@ -215,7 +225,7 @@ static void
 draw_message (Traffic *self, guint32 index, guint32 arrival)
 {
   QuoNetworkFrame *frame = self->frame;
-  QuoLevel level = find_level (self->relevance, frame->view, index);
+  QuoLevel level = quo_network_level (self->relevance, frame->view, index);
   QuoEvent send;
   double way[4];
 
@@ -242,9 +252,7 @@ draw_message (Traffic *self, guint32 index, guint32 arrival)
                                                              : 7;
   g_autoptr (GString) title = g_string_new (NULL);
 
-  describe_message (frame, &send, title);
-  if (is_duplicate)
-    g_string_append_printf (title, ", %s", _ ("duplicate"));
+  quo_network_describe_message (frame, &send, is_duplicate, title);
 
   QuoPen pen = { .style = is_duplicate ? QUO_STYLE_WARN
                           : is_reply   ? QUO_STYLE_MESSAGE_REPLY
@@ -282,7 +290,7 @@ draw_loss (Traffic *self, guint32 index, QuoTime shown)
     return;
   quo_trace_read (frame->self->trace, loss.cause, &send);
 
-  QuoLevel level = find_level (self->relevance, frame->view, send.index);
+  QuoLevel level = quo_network_level (self->relevance, frame->view, send.index);
 
   if (level < frame->view->lowest || !quo_network_find_way (frame, send.node, send.to, way))
     return;
@@ -295,7 +303,7 @@ draw_loss (Traffic *self, guint32 index, QuoTime shown)
   guint64 id = quo_thing_id (QUO_THING_EVENT, send.index);
   g_autoptr (GString) title = g_string_new (NULL);
 
-  describe_message (frame, &send, title);
+  quo_network_describe_message (frame, &send, FALSE, title);
   g_string_append_printf (title, ", %s", quo_describe_loss (loss.what));
   quo_scene_add_mark (frame->scene,
                       QUO_PEN (.style = QUO_STYLE_MESSAGE_LOST, .width = 2, .id = id,
@@ -358,7 +366,7 @@ draw_delivered (Traffic *self, const QuoEvent *send)
   /* The operation beside a client stands for its request and its response. */
   if (send->what >= QUO_MESSAGE_REQUEST || !quo_network_find_way (frame, send->node, send->to, way))
     return;
-  describe_message (frame, send, title);
+  quo_network_describe_message (frame, send, FALSE, title);
   quo_scene_add_line (frame->scene,
                       QUO_PEN (.style = is_reply ? QUO_STYLE_MESSAGE_REPLY : QUO_STYLE_MESSAGE,
                                .head = is_reply ? QUO_HEAD_OPEN : QUO_HEAD_FILLED, .width = 1.6F,
@@ -417,7 +425,7 @@ quo_network_count_routine (QuoNetworkView *self, const QuoView *view)
 
   quo_replay_in_flight (self->replay, sends);
   for (guint i = 0; i < sends->len; i++)
-    if (find_level (relevance, view, g_array_index (sends, guint32, i)) >= view->lowest)
+    if (quo_network_level (relevance, view, g_array_index (sends, guint32, i)) >= view->lowest)
       g_array_index (sends, guint32, n++) = g_array_index (sends, guint32, i);
 
   guint n_routine = sends->len - n;
@@ -427,8 +435,8 @@ quo_network_count_routine (QuoNetworkView *self, const QuoView *view)
 }
 
 /* A picture has this count in its footnote, unless it is one of several panels. */
-static void
-write_count (QuoNetworkFrame *frame, guint n)
+void
+quo_network_write_count (QuoNetworkFrame *frame, guint n)
 {
   g_autofree char *text
     = g_strdup_printf (ngettext ("%u routine message", "%u routine messages", n), n);
@@ -478,7 +486,7 @@ quo_network_draw_messages (QuoNetworkFrame *frame)
   draw_duplicates (&traffic);
   for (guint i = 0; i < MIN (captions->len, LABELS_MAX); i++)
     ask_for_label (frame, &g_array_index (captions, Caption, i));
-  write_count (frame, n_routine);
+  quo_network_write_count (frame, n_routine);
   if (step > 1)
     quo_network_omit (frame, _ ("Only a sample of the messages in flight is drawn."));
   if (captions->len > LABELS_MAX)

@@ -2,10 +2,10 @@
 #pragma once
 
 #include "diagram/classes-private.h"
-#include "diagram/logs/logs-private.h"
 #include "diagram/shared/glyphs.h"
 #include "diagram/shared/held-value.h"
 #include "diagram/shared/labels.h"
+#include "diagram/shared/signs.h"
 #include "diagram/shared/trace-index.h"
 #include "diagram/spread/rounds.h"
 #include "sim/describe.h"
@@ -25,11 +25,12 @@ G_BEGIN_DECLS
 #define QUO_NETWORK_LARGE_RADIUS 31.0
 #define QUO_NETWORK_ROLE_RADIUS  38.0
 #define QUO_NETWORK_LEADER_SCALE 1.16
-#define QUO_NETWORK_LOG_HEIGHT   25.0
 /* The opacity of a dot that has not heard a rumor. */
 #define QUO_NETWORK_PALE 0.35F
 /* At most this many groups of a partition get a line. */
 #define QUO_NETWORK_DIVIDES_MAX 6
+
+typedef struct _QuoBoard QuoBoard;
 
 typedef struct
 {
@@ -50,7 +51,7 @@ typedef struct
   GArray        *sends;               /* of guint32 */
   QuoLabels     *labels;
   QuoRounds      *rounds;     /* NULL: the protocol spreads no rumor */
-  QuoLogsSchema   log;        /* its commit field is -1 without a replicated log */
+  QuoBoard       *board;      /* NULL: the cluster is too large for cards */
   gboolean        has_votes;
   QuoWriters     *writers;
 } QuoNetworkView;
@@ -97,15 +98,29 @@ typedef struct
   gboolean          has_clients;  /* there is room for them */
   gboolean          has_names;    /* every node has its name in its circle */
   gboolean          has_summary;  /* what nodes hold is summed up below them */
-  double            log_width;   /* px; 0: logs are not drawn */
+  gboolean          has_cards;   /* the board draws this frame */
   guint             n_key_lines; /* of the legend */
   guint             n_reached;   /* nodes that the rumor has reached */
-  guint32           has_value_beside; /* a bit for each node whose value is too long for its disc */
   guint             absent;           /* 1 << shape for each sign that a picture lacks */
   guint             n_groups;
   guint             n_divides;
   QuoDivide         divides[QUO_NETWORK_DIVIDES_MAX];
 } QuoNetworkFrame;
+
+/* board.c */
+QuoBoard *quo_board_new  (QuoNetworkView  *network);
+void      quo_board_free (QuoBoard        *self);
+gboolean  quo_board_fits (QuoBoard        *self,
+                          const QuoView   *view);
+QuoBox    quo_board_box  (const QuoBoard  *self,
+                          guint            node);
+void      quo_board_drag (QuoBoard        *self,
+                          const QuoView   *view,
+                          guint            node,
+                          double           x,
+                          double           y);
+void      quo_board_draw (QuoBoard        *self,
+                          QuoNetworkFrame *frame);
 
 /* contacts.c */
 void         quo_network_draw_contacts   (QuoNetworkFrame       *frame);
@@ -164,18 +179,22 @@ void quo_network_light_event   (QuoNetworkFrame *frame,
                                 guint32          index,
                                 QuoStyle         style);
 
-/* log-cells.c */
-QuoBox       quo_network_log_box         (const QuoNetworkFrame *frame,
-                                          guint                  node);
-void         quo_network_draw_log        (QuoNetworkFrame       *frame,
-                                          guint                  node);
-
 /* messages.c */
+QuoLevel quo_network_level (QuoRelevance *relevance, const QuoView *view, guint32 send);
+double quo_network_progress (QuoNetworkFrame *frame, const QuoEvent *send);
+void quo_network_describe_message (QuoNetworkFrame *frame, const QuoEvent *send,
+                                   gboolean is_duplicate, GString *out);
+void quo_network_write_count (QuoNetworkFrame *frame, guint n);
 void  quo_network_draw_messages (QuoNetworkFrame *frame);
 guint quo_network_count_routine (QuoNetworkView  *self,
                                  const QuoView   *view);
 
 /* nodes.c */
+guint32 quo_network_latest_operation (const QuoNetworkFrame *frame, guint participant);
+guint32 quo_network_find_reply (const QuoNetworkFrame *frame, guint32 invoke);
+QuoStyle quo_network_describe_operation (QuoNetworkFrame *frame, guint32 invoke, GString *out,
+                                         gsize *ret_outcome, gsize *ret_length);
+char *quo_network_describe_violation (const QuoNetworkFrame *frame, const QuoEvent *event);
 void quo_network_describe_node   (const QuoNetworkFrame *frame,
                                   guint                  node,
                                   const QuoNodeState    *state,
@@ -195,6 +214,7 @@ void quo_network_draw_clients    (QuoNetworkFrame       *frame);
 void quo_network_draw_violations (QuoNetworkFrame       *frame);
 
 /* partition.c */
+char  *quo_network_describe_cuts (QuoNetworkFrame *frame, gboolean is_partition);
 void   quo_network_find_divides (QuoNetworkFrame       *frame);
 double quo_network_trespass     (const QuoNetworkFrame *frame,
                                  guint                  client,
@@ -205,17 +225,7 @@ void   quo_network_draw_cuts    (QuoNetworkFrame       *frame);
 void quo_network_find_places   (gpointer data, QuoScenario *scenario);
 void quo_network_place_clients (QuoNetworkFrame *frame);
 
-/* presentation.c */
-void quo_network_present_client (QuoNetworkFrame    *frame,
-                                 guint               client,
-                                 guint32             invoke);
-guint quo_network_operation_tint (QuoNetworkFrame *frame, guint client, guint32 invoke);
-
 /* regions.c */
-void quo_network_draw_regions (QuoNetworkFrame *frame);
-
-/* versions.c */
-char *quo_network_versions_text (const QuoNetworkFrame *frame,
-                                 guint                  node);
+void quo_network_draw_regions (QuoNetworkFrame *frame, double size);
 
 G_END_DECLS

@@ -16,8 +16,6 @@
 #define RADIUS_MAX      52.0
 #define PANEL_WIDTH     400.0
 #define PANEL_HEIGHT    340.0
-#define LOG_WIDTH       206.0
-#define LOG_WIDTH_MIN   84.0
 #define RADIUS_MIN     1.2
 #define RADIUS_SQUEEZED 14.0
 #define NEAR_MAX       64 /* nodes whose distances are all measured */
@@ -69,7 +67,7 @@ network_create (QuoRun     *run,
     epidemic = declaration->epidemic (self->config->options);
   if (epidemic.pushes || epidemic.pulls)
     self->rounds = quo_rounds_new (run);
-  quo_logs_find_schema (&self->log, declaration, FALSE);
+  self->board = quo_board_new (self);
   for (guint i = 0; declaration->notes != NULL && declaration->notes[i].id != NULL; i++)
     self->has_votes |= declaration->notes[i].is_vote;
   return self;
@@ -80,6 +78,7 @@ network_destroy (gpointer data)
 {
   QuoNetworkView *self = data;
 
+  g_clear_pointer (&self->board, quo_board_free);
   quo_replay_free (self->replay);
   quo_rounds_free (self->rounds);
   quo_writers_free (self->writers);
@@ -121,13 +120,7 @@ frame_place (QuoNetworkFrame *frame,
   double reach = frame->radius * QUO_NETWORK_LEADER_SCALE + 8;
   double side = reach, above = reach + 4, below = reach + key_height (frame);
 
-  if (frame->log_width > 0)
-    {
-      side += 14;
-      above += QUO_NETWORK_LOG_HEIGHT;
-      below += QUO_NETWORK_LOG_HEIGHT + 4;
-    }
-  else if (frame->radius >= QUO_NETWORK_FULL_RADIUS)
+  if (frame->radius >= QUO_NETWORK_FULL_RADIUS)
     {
       side += 24;
       above += 14;
@@ -136,7 +129,7 @@ frame_place (QuoNetworkFrame *frame,
   if (frame->has_clients && frame->radius >= QUO_NETWORK_NAME_RADIUS)
     {
       side += 18;
-      above += frame->log_width > 0 ? 0 : 14;
+      above += 14;
     }
   if (frame->has_summary)
     below += SUMMARY_ROOM;
@@ -183,30 +176,6 @@ least_distance (const QuoNetworkFrame *frame)
   return least;
 }
 
-/* Whether a log covers another log or a node. */
-static gboolean
-logs_collide (const QuoNetworkFrame *frame)
-{
-  double r = frame->radius * QUO_NETWORK_LEADER_SCALE;
-
-  for (guint i = 0; i < frame->self->n_nodes; i++)
-    for (guint j = 0; j < frame->self->n_nodes; j++)
-      {
-        QuoBox log = quo_network_log_box (frame, i), other = quo_network_log_box (frame, j);
-        double x, y;
-
-        quo_network_node_at (frame, j, &x, &y);
-
-        double dx = MAX (fabs (x - log.x - log.width / 2) - log.width / 2, 0);
-        double dy = MAX (fabs (y - log.y - log.height / 2) - log.height / 2, 0);
-
-        if (i != j && (quo_boxes_overlap (&log, &other) || hypot (dx, dy) < r))
-          return TRUE;
-      }
-
-  return FALSE;
-}
-
 /* Chooses the radius of the nodes, and what there is room to show above the legend. */
 static void
 fit_nodes (QuoNetworkFrame *frame)
@@ -233,9 +202,6 @@ fit_nodes (QuoNetworkFrame *frame)
   frame->has_summary = self->n_nodes > QUO_NETWORK_MESH_MAX && height > 200 && zoom <= 1
                        && frame->radius < QUO_NETWORK_FULL_RADIUS
                        && quo_view_shows (view, QUO_FIGURE_COUNTS);
-  frame->log_width = 0;
-  if (self->log.commit >= 0 && self->n_nodes <= QUO_NETWORK_MESH_MAX && height >= 280)
-    frame->log_width = MIN (LOG_WIDTH, 0.3 * width);
   frame_place (frame, width, height);
   /* Two nodes dragged onto each other must not shrink all nodes to dots. */
   double room = MAX (0.4 * least_distance (frame), RADIUS_SQUEEZED);
@@ -244,12 +210,6 @@ fit_nodes (QuoNetworkFrame *frame)
       frame->radius = room;
       frame_place (frame, width, height);
     }
-
-  /* The nodes stay where they are, so that dragging one does not move the others. */
-  while (frame->log_width >= LOG_WIDTH_MIN && logs_collide (frame))
-    frame->log_width -= 12;
-  if (frame->log_width < LOG_WIDTH_MIN)
-    frame->log_width = 0;
 }
 
 static guint
@@ -266,7 +226,7 @@ static void
 frame_measure (QuoNetworkFrame *frame)
 {
   const QuoView *view = frame->view;
-  gboolean has_key = quo_view_shows (view, QUO_FIGURE_LEGEND);
+  gboolean has_key = quo_view_shows (view, QUO_FIGURE_LEGEND) && view->staging == NULL;
 
   frame->palette = quo_trace_index_palette (frame->self->index);
   if (has_key && view->height > 260 && view->width >= 260 && quo_view_zoom (view) <= 1)
@@ -313,12 +273,12 @@ light (gpointer data,
   if (index >= frame->self->n_nodes)
     {
       double width = frame->client_width[index - frame->self->n_nodes] + 8;
-      double half = frame->view->is_presented ? 21 : 17;
+      double half = 17;
       quo_scene_add_rectangle (frame->scene,
                                QUO_PEN (.style = style, .paint = QUO_PAINT_STROKE,
                                         .id = thing),
                                x - width / 2, y - half, width, 2 * half,
-                               frame->view->is_presented ? 8 : half);
+                               half);
       return;
     }
   /* A square: one more ring would look like leadership. */
@@ -339,9 +299,8 @@ name_held_key (QuoNetworkFrame *frame)
   for (guint i = 0; frame->radius >= QUO_NETWORK_FULL_RADIUS && i < self->n_nodes; i++)
     {
       g_autofree char *full = quo_held_value_text (&frame->held, frame->replay, i, TRUE);
-      gboolean is_beside = i < QUO_NETWORK_ROLES_MAX && (frame->has_value_beside >> i & 1) != 0;
 
-      is_omitted |= full != NULL && !is_beside &&
+      is_omitted |= full != NULL &&
                     quo_glyph_width (frame->scene, QUO_FONT_SMALL_STRONG, full)
                       > 2 * frame->radius - 10;
     }
@@ -379,10 +338,9 @@ draw_halos (QuoNetworkFrame *frame)
       if (who >= self->n_nodes)
         {
           double width = frame->client_width[who - self->n_nodes] + 14;
-          double half = frame->view->is_presented ? 25 : 20;
+          double half = 20;
 
-          quo_scene_add_rectangle (frame->scene, &pen, x - width / 2, y - half, width, 2 * half,
-                                   frame->view->is_presented ? 12 : half);
+          quo_scene_add_rectangle (frame->scene, &pen, x - width / 2, y - half, width, 2 * half, half);
           continue;
         }
 
@@ -401,8 +359,8 @@ report_omissions (QuoNetworkFrame *frame)
 
   if (self->n_nodes > QUO_NETWORK_MESH_MAX)
     return;
-  if (self->log.commit >= 0 && frame->log_width <= 0)
-    quo_network_omit (frame, _("There is no room for the logs."));
+  if (self->board != NULL)
+    quo_network_omit (frame, _("There is no room for the cards of the nodes."));
   if (frame->radius < QUO_NETWORK_FULL_RADIUS)
     quo_network_omit (frame, _("The nodes are too small for their roles and values."));
   if (frame->clients == NULL && scenario != NULL && quo_scenario_n_clients (scenario) > 0)
@@ -418,13 +376,10 @@ draw_moving (QuoNetworkFrame *frame)
   frame->has_cuts = quo_replay_has_cuts (frame->replay);
   for (guint i = 0; frame->self->n_nodes <= QUO_NETWORK_MESH_MAX && i < frame->self->n_nodes; i++)
     {
-      QuoBox box = quo_network_log_box (frame, i);
       double x, y, r = frame->radius + 5;
 
-      if (frame->log_width > 0)
-        quo_labeler_block (frame->self->labeler, &box);
       quo_network_node_at (frame, i, &x, &y);
-      box = quo_glyph_box (x - r, y - r, 2 * r, 2 * r);
+      QuoBox box = quo_glyph_box (x - r, y - r, 2 * r, 2 * r);
       quo_labeler_block (frame->self->labeler, &box);
     }
   if (frame->has_clients && frame->radius >= QUO_NETWORK_NAME_RADIUS)
@@ -452,8 +407,6 @@ draw_moving (QuoNetworkFrame *frame)
       if (frame->has_names)
         quo_network_draw_clients (frame);
       quo_network_draw_nodes (frame);
-      for (guint i = 0; frame->log_width > 0 && i < frame->self->n_nodes; i++)
-        quo_network_draw_log (frame, i);
       if (!frame->has_names)
         quo_network_draw_clients (frame);
     }
@@ -483,6 +436,22 @@ network_draw (gpointer       data,
 
   if (view->width < 1 || view->height < 1)
     return;
+  frame.has_cards = self->board != NULL && quo_board_fits (self->board, view);
+  frame.palette = quo_trace_index_palette (self->index);
+  if (self->rounds != NULL)
+    {
+      quo_rounds_choose (self->rounds, frame.time, view->selected);
+      frame.n_reached = quo_rounds_n_reached (self->rounds, frame.time);
+    }
+  quo_replay_seek_time (frame.replay, frame.time);
+  frame.latest_epoch
+    = quo_trace_index_led_epoch (self->index, quo_replay_position (frame.replay));
+  if (frame.has_cards)
+    {
+      frame.held.field = -1;
+      quo_board_draw (self->board, &frame);
+      return;
+    }
   frame_measure (&frame);
   QuoBox area = { 2, 2, (float) view->width - 4, (float) (view->height - key_height (&frame)
                                                     - (frame.has_summary ? SUMMARY_ROOM : 0)) };
@@ -494,16 +463,8 @@ network_draw (gpointer       data,
                    | 1U << QUO_SIGN_TAG;
   else
     draw_key (&frame);
-  if (self->rounds != NULL)
-    {
-      quo_rounds_choose (self->rounds, frame.time, view->selected);
-      frame.n_reached = quo_rounds_n_reached (self->rounds, frame.time);
-    }
-  quo_replay_seek_time (frame.replay, frame.time);
-  frame.latest_epoch
-    = quo_trace_index_led_epoch (self->index, quo_replay_position (frame.replay));
   quo_network_find_divides (&frame);
-  quo_network_draw_regions (&frame);
+  quo_network_draw_regions (&frame, 0);
   quo_network_draw_links (&frame);
   draw_moving (&frame);
   if (view->is_picture)
@@ -512,6 +473,16 @@ network_draw (gpointer       data,
   quo_selection_draw (view, scene, light, &frame);
   g_free (frame.clients);
   g_free (frame.client_width);
+}
+
+static void
+network_prepare (gpointer       data,
+                 const QuoView *view)
+{
+  QuoNetworkView *self = data;
+
+  if (self->board != NULL && view->staging != NULL && view->width >= 1 && view->height >= 1)
+    quo_board_fits (self->board, view);
 }
 
 static char *
@@ -543,6 +514,8 @@ network_legend (gpointer       data,
   QuoNetworkFrame frame = { .self = self, .view = &panel };
   g_auto(QuoSigns) signs = { .n = 0 };
 
+  if (self->board != NULL && quo_board_fits (self->board, &panel))
+    return 0;
   frame_measure (&frame);
   quo_network_collect_signs (&frame, &signs);
 
@@ -567,6 +540,13 @@ network_drag (gpointer       data,
 
   if (quo_thing_kind (thing) != QUO_THING_PARTICIPANT || node >= self->n_nodes)
     return FALSE;
+  if (self->board != NULL && quo_board_fits (self->board, view))
+    {
+      quo_board_drag (self->board, view, (guint) node, x, y);
+      *ret_x = self->x[node];
+      *ret_y = self->y[node];
+      return TRUE;
+    }
   frame_measure (&frame);
   if (frame.width < 1 || frame.height < 1)
     return FALSE;
@@ -596,6 +576,7 @@ const QuoDiagramClass quo_network_diagram = {
   .create = network_create,
   .destroy = network_destroy,
   .extent = network_extent,
+  .prepare = network_prepare,
   .draw = network_draw,
   .tally = network_tally,
   .legend = network_legend,

@@ -178,36 +178,13 @@ label_node (QuoNetworkFrame    *frame,
     { (float) (x + r - width), outer },
   };
 
-  /* Beyond a log, a label would be too far from its node. */
-  if (frame->log_width > 0)
-    spots[2] = spots[3];
   /* In a zoomed view, a label must leave the view with its node. */
   if (quo_view_zoom (frame->view) > 1)
     spots[1].x = spots[2].x = spots[3].x = spots[0].x;
   return quo_labels_try (frame->self->labels, label, spots, G_N_ELEMENTS (spots));
 }
 
-/* Writes a value beside its node if it is too long for the disc. */
-static void
-ask_for_value (QuoNetworkFrame    *frame,
-               guint               node,
-               const QuoNodeState *state)
-{
-  g_autofree char *inside = quo_held_value_fit_whole (&frame->held, frame->replay, node,
-                                                      frame->self->metrics, QUO_FONT_SMALL_STRONG,
-                                                      2 * frame->radius - 10);
-  g_autofree char *text = quo_held_value_text (&frame->held, frame->replay, node, TRUE);
-  QuoLabel label = { .text = text, .style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL_STRONG,
-                     .tint = quo_held_value_tint (&frame->held, frame->replay, node,
-                                                  frame->self->writers),
-                     .id = quo_thing_id (QUO_THING_PARTICIPANT, node) };
-
-  if (inside == NULL && text != NULL && node < QUO_NETWORK_ROLES_MAX &&
-      label_node (frame, node, state, &label))
-    frame->has_value_beside |= 1U << node;
-}
-
-/* Writes the node's role or its version metadata beside it, if there is room. */
+/* Writes the node's role beside it, if there is room. */
 static void
 ask_for_role (QuoNetworkFrame    *frame,
               guint               node,
@@ -216,11 +193,6 @@ ask_for_role (QuoNetworkFrame    *frame,
               double              y)
 {
   g_autofree char *role = role_text (frame, node, state);
-  gboolean has_role = role != NULL;
-
-  if (!has_role)
-    role = quo_network_versions_text (frame, node);
-
   double r = frame->radius * (state->is_leading ? QUO_NETWORK_LEADER_SCALE : 1) + 3;
   QuoLabel label = {
     .text = role, .style = QUO_STYLE_NODE, .tint = state->tint,
@@ -237,9 +209,6 @@ ask_for_role (QuoNetworkFrame    *frame,
   if (label.text == NULL || (frame->self->n_nodes > QUO_NETWORK_ROLES_MAX &&
                              state->life == QUO_LIFE_UP && !state->is_leading))
     return;
-  if (label.style == QUO_STYLE_NODE && !has_role)
-    label = (QuoLabel) { .text = role, .style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL,
-                         .id = label.id };
   if (label.style == QUO_STYLE_NODE && label.tint == QUO_TINT_NEUTRAL)
     label.style = QUO_STYLE_TEXT_MUTED;
   if (label_node (frame, node, state, &label))
@@ -293,8 +262,6 @@ quo_network_block_nodes (QuoNetworkFrame *frame)
       double width = frame->client_width[i];
       QuoBox box = { (float) (frame->clients[i].x - width / 2 - 2),
                      frame->clients[i].y - 15, (float) width + 4, 30 };
-      if (frame->view->is_presented)
-        box = (QuoBox) { box.x, box.y - 20, box.width, 54 };
       if (!isnan (frame->clients[i].x))
         quo_labeler_block (self->labeler, &box);
     }
@@ -305,8 +272,6 @@ quo_network_block_nodes (QuoNetworkFrame *frame)
       if (!is_in_sight (frame, x, y))
         continue;
       QuoNodeState state = quo_network_state (frame, i);
-      if (frame->radius >= QUO_NETWORK_FULL_RADIUS && frame->has_names)
-        ask_for_value (frame, i, &state);
       if (frame->radius >= QUO_NETWORK_FULL_RADIUS || (state.is_stale && frame->has_names))
         ask_for_role (frame, i, &state, x, y);
     }
@@ -336,8 +301,8 @@ quo_network_draw_nodes (QuoNetworkFrame *frame)
 }
 
 /* The latest operation that the client began, or QUO_NO_EVENT. */
-static guint32
-latest_operation (const QuoNetworkFrame *frame,
+guint32
+quo_network_latest_operation (const QuoNetworkFrame *frame,
                   guint                  participant)
 {
   QuoTraceIndex *index = frame->self->index;
@@ -351,6 +316,20 @@ latest_operation (const QuoNetworkFrame *frame,
   return QUO_NO_EVENT;
 }
 
+/* Returns the message that has ended an operation, or QUO_NO_EVENT. */
+guint32
+quo_network_find_reply (const QuoNetworkFrame *frame,
+                        guint32                invoke)
+{
+  QuoTrace *trace = frame->self->trace;
+  guint32 end = quo_trace_peer (trace, invoke);
+  guint32 cause = end < quo_trace_find (trace, frame->time) ? quo_trace_cause (trace, end)
+                                                            : QUO_NO_EVENT;
+
+  return cause != QUO_NO_EVENT && quo_trace_kind (trace, cause) == QUO_EVENT_DELIVER
+           ? quo_trace_cause (trace, cause) : QUO_NO_EVENT;
+}
+
 /* Returns the node that has answered the client's latest operation, or else the one that it has
  * asked last, or else its own. */
 guint
@@ -359,7 +338,7 @@ quo_network_find_server (const QuoNetworkFrame *frame,
 {
   QuoNetworkView *self = frame->self;
   QuoTrace *trace = self->trace;
-  guint32 invoke = latest_operation (frame, self->n_nodes + client);
+  guint32 invoke = quo_network_latest_operation (frame, self->n_nodes + client);
   guint32 now = quo_trace_find (trace, frame->time);
   guint server = self->config->clients[client].home;
 
@@ -367,14 +346,10 @@ quo_network_find_server (const QuoNetworkFrame *frame,
     return server;
 
   guint32 end = quo_trace_peer (trace, invoke);
-  guint32 cause = end < now ? quo_trace_cause (trace, end) : QUO_NO_EVENT;
+  guint32 reply = quo_network_find_reply (frame, invoke);
 
-  if (cause != QUO_NO_EVENT && quo_trace_kind (trace, cause) == QUO_EVENT_DELIVER)
-    {
-      guint sender = quo_trace_node (trace, quo_trace_cause (trace, cause));
-
-      return sender < self->n_nodes ? sender : server;
-    }
+  if (reply != QUO_NO_EVENT)
+    return quo_trace_node (trace, reply) < self->n_nodes ? quo_trace_node (trace, reply) : server;
   for (guint32 i = invoke; i < MIN (end, now) && i - invoke < REQUESTS_REACH; i++)
     if (quo_trace_kind (trace, i) == QUO_EVENT_SEND &&
         quo_trace_node (trace, i) == self->n_nodes + client)
@@ -389,8 +364,8 @@ quo_network_find_server (const QuoNetworkFrame *frame,
 
 /* Describes an operation, as in "read x → 1". The first @ret_length bytes are a shorter form
  * for little room, and the outcome begins at @ret_outcome. */
-static QuoStyle
-describe_operation (QuoNetworkFrame *frame,
+QuoStyle
+quo_network_describe_operation (QuoNetworkFrame *frame,
                     guint32          invoke,
                     GString         *out,
                     gsize           *ret_outcome,
@@ -453,13 +428,13 @@ double
 quo_network_operation_width (QuoNetworkFrame *frame,
                              guint            client)
 {
-  guint32 invoke = latest_operation (frame, frame->self->n_nodes + client);
+  guint32 invoke = quo_network_latest_operation (frame, frame->self->n_nodes + client);
   g_autoptr(GString) text = g_string_new (NULL);
   gsize outcome, length;
 
   if (invoke == QUO_NO_EVENT)
     return 0;
-  describe_operation (frame, invoke, text, &outcome, &length);
+  quo_network_describe_operation (frame, invoke, text, &outcome, &length);
   return quo_glyph_width (frame->scene, QUO_FONT_SMALL_STRONG, text->str) + 18;
 }
 
@@ -527,6 +502,24 @@ find_room_for_two (QuoNetworkFrame *frame,
   return FALSE;
 }
 
+/* An update has the tint of its client, and a read that of the value that it has returned. */
+static guint
+operation_tint (QuoNetworkFrame *frame,
+                guint            client,
+                guint32          invoke)
+{
+  QuoTrace *trace = frame->self->trace;
+  QuoEvent call, end;
+
+  quo_trace_read (trace, invoke, &call);
+  if (call.what != QUO_OP_READ)
+    return quo_writers_client_tint (frame->self->writers, client);
+  if (call.peer == QUO_NO_EVENT || quo_trace_time (trace, call.peer) > frame->time)
+    return QUO_TINT_NEUTRAL;
+  quo_trace_read (trace, call.peer, &end);
+  return quo_writers_trace_tint (frame->self->writers, call.values[1], end.values[1]);
+}
+
 static void
 draw_operation (QuoNetworkFrame *frame,
                 guint            client,
@@ -534,7 +527,7 @@ draw_operation (QuoNetworkFrame *frame,
 {
   g_autoptr(GString) text = g_string_new (NULL);
   gsize outcome = 0, length = 0;
-  QuoStyle style = describe_operation (frame, invoke, text, &outcome, &length);
+  QuoStyle style = quo_network_describe_operation (frame, invoke, text, &outcome, &length);
   g_autofree char *shorter = g_strndup (text->str, length);
   const char *forms[] = { text->str, shorter, shorter + outcome };
   const char *shown = NULL, *remark = length < text->len ? text->str + length + 1 : NULL;
@@ -560,7 +553,7 @@ draw_operation (QuoNetworkFrame *frame,
     return;
   guint64 id = quo_thing_id (QUO_THING_EVENT, invoke);
   gboolean is_pending = style == QUO_STYLE_INFO, is_plain = is_pending || style == QUO_STYLE_GOOD;
-  guint tint = is_plain ? quo_network_operation_tint (frame, client, invoke) : QUO_TINT_NEUTRAL;
+  guint tint = is_plain ? operation_tint (frame, client, invoke) : QUO_TINT_NEUTRAL;
   style = is_plain ? QUO_STYLE_CLIENT : style;
   quo_scene_add_rectangle (frame->scene,
                            QUO_PEN (.style = style, .tint = tint, .id = id, .title = text->str,
@@ -595,17 +588,12 @@ quo_network_draw_clients (QuoNetworkFrame *frame)
       double width = frame->client_width[i], home_x, home_y;
       const char *label = quo_trace_label (self->trace, self->n_nodes + i, buffer);
       quo_network_node_at (frame, quo_network_find_server (frame, i), &home_x, &home_y);
-      if (frame->view->hides_future && latest_operation (frame, self->n_nodes + i) == QUO_NO_EVENT)
+      if (frame->view->hides_future && quo_network_latest_operation (frame, self->n_nodes + i) == QUO_NO_EVENT)
         continue;
 
       quo_scene_add_line (frame->scene,
                           QUO_PEN (.style = QUO_STYLE_LINK, .dash = QUO_DASH_DOTTED),
                           x, y, home_x, home_y);
-      if (frame->view->is_presented)
-        {
-          quo_network_present_client (frame, i, latest_operation (frame, self->n_nodes + i));
-          continue;
-        }
       guint tint = quo_writers_client_tint (self->writers, i);
       quo_scene_begin_group (frame->scene, QUO_STYLE_CLIENT,
                              quo_thing_id (QUO_THING_PARTICIPANT, self->n_nodes + i),
@@ -619,13 +607,24 @@ quo_network_draw_clients (QuoNetworkFrame *frame)
                           x, y + 4.5, label);
       quo_scene_end_group (frame->scene);
     }
-  for (guint i = 0; i < self->n_clients && !frame->view->is_presented; i++)
+  for (guint i = 0; i < self->n_clients; i++)
     {
       guint32 invoke = isnan (frame->clients[i].x)
-                         ? QUO_NO_EVENT : latest_operation (frame, self->n_nodes + i);
+                         ? QUO_NO_EVENT : quo_network_latest_operation (frame, self->n_nodes + i);
       if (invoke != QUO_NO_EVENT)
         draw_operation (frame, i, invoke);
     }
+}
+
+char *
+quo_network_describe_violation (const QuoNetworkFrame *frame,
+                                const QuoEvent        *event)
+{
+  const char *id = frame->palette->declaration->invariants[event->what].id;
+  char time[QUO_AXIS_TEXT];
+
+  quo_axis_format (event->time, QUO_MILLISECOND, event->time, time);
+  return g_strdup_printf (_("%s violated at %s"), quo_display_name (id), time);
 }
 
 /* Tells when an invariant was broken, and rings the node for a while. */
@@ -636,16 +635,10 @@ draw_violation (QuoNetworkFrame *frame,
 {
   QuoNetworkView *self = frame->self;
   QuoEvent event;
-  char time[QUO_AXIS_TEXT];
   double x, y;
 
   quo_trace_read (self->trace, index, &event);
-  quo_axis_format (event.time, QUO_MILLISECOND, event.time, time);
-  g_autofree char *text = NULL;
-  text = g_strdup_printf (_("%s violated at %s"),
-                          quo_display_name (
-                            frame->palette->declaration->invariants[event.what].id),
-                          time);
+  g_autofree char *text = quo_network_describe_violation (frame, &event);
   QuoLabel label = { .text = text, .style = QUO_STYLE_BAD,
                      .font = QUO_FONT_SMALL_STRONG,
                      .id = quo_thing_id (QUO_THING_EVENT, index) };

@@ -192,19 +192,26 @@ label_divide (QuoNetworkFrame *frame, const QuoLabel *label, const QuoPoint ends
   return quo_labels_try (frame->self->labels, label, spots, n);
 }
 
+/* Says since when links are cut. */
+char *
+quo_network_describe_cuts (QuoNetworkFrame *frame, gboolean is_partition)
+{
+  char time[QUO_AXIS_TEXT];
+
+  quo_axis_format (cut_since (frame), 10 * QUO_MILLISECOND, QUO_SECOND, time);
+  return g_strdup_printf (is_partition ? _ ("partitioned at %s") : _ ("link cut at %s"), time);
+}
+
 /* Draws the lines of a partition, and says since when links are cut. */
 void
 quo_network_draw_cuts (QuoNetworkFrame *frame)
 {
-  char time[QUO_AXIS_TEXT];
   gboolean is_labelled = FALSE;
 
   if (frame->n_groups == 0)
     return;
-  quo_axis_format (cut_since (frame), 10 * QUO_MILLISECOND, QUO_SECOND, time);
 
-  g_autofree char *text
-    = g_strdup_printf (frame->n_groups > 1 ? _ ("partitioned at %s") : _ ("link cut at %s"), time);
+  g_autofree char *text = quo_network_describe_cuts (frame, frame->n_groups > 1);
   QuoLabel label = { .text = text, .style = QUO_STYLE_WARN, .font = QUO_FONT_SMALL_STRONG };
   float right = (float) (frame->view->width - quo_labels_width (frame->self->labels, &label) - 12);
   float low = (float) frame->view->height - 60;

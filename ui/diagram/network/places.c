@@ -10,7 +10,6 @@
 #include <math.h>
 #include <stdlib.h>
 
-#define PRESENTED_WIDTH 76.0 /* has room for an answer */
 #define PILL_HEIGHT  26.0
 #define OPERATION_WIDTH 150.0 /* of a typical one, which needs room beside its client */
 #define DIRECTIONS   24
@@ -100,9 +99,7 @@ crowding (const QuoNetworkFrame *frame,
   QuoNetworkView *self = frame->self;
   double half = frame->client_width[client] / 2 + 4;
   double cost = 0;
-  /* In a presentation the client shows its answer, with its name above. */
-  double over = frame->view->is_presented ? 36 : PILL_HEIGHT / 2;
-  double under = frame->view->is_presented ? 20 : PILL_HEIGHT / 2;
+  double over = PILL_HEIGHT / 2, under = PILL_HEIGHT / 2;
 
   /* Leaving the view costs most. */
   double out = MAX (0, half - x) + MAX (0, x + half - frame->view->width * 1.0)
@@ -122,7 +119,7 @@ crowding (const QuoNetworkFrame *frame,
         cost += (reach - gap) * 10;
       cost += 400 / (gap + 20);
     }
-  /* Nodes, logs, the legend and the names of regions have their places already. */
+  /* Nodes, the legend and the names of regions have their places already. */
   QuoBox box = quo_glyph_box (x - half, y - over, 2 * half, over + under);
 
   double trespass = quo_network_trespass (frame, client, box);
@@ -132,10 +129,9 @@ crowding (const QuoNetworkFrame *frame,
     cost += 2000 + 40 * trespass;
   if (!quo_labeler_is_free (self->labeler, &box))
     cost += 600;
-  else if (!frame->view->is_presented &&
-           !quo_network_find_room (frame, client, quo_glyph_point (x, y), OPERATION_WIDTH, &box))
+  else if (!quo_network_find_room (frame, client, quo_glyph_point (x, y), OPERATION_WIDTH, &box))
     cost += 150;
-  else if (!frame->view->is_presented && operation_width > OPERATION_WIDTH &&
+  else if (operation_width > OPERATION_WIDTH &&
            !quo_network_find_room (frame, client, quo_glyph_point (x, y), operation_width, &box))
     cost += 100;
 
@@ -209,8 +205,6 @@ quo_network_place_clients (QuoNetworkFrame *frame)
         continue;
       const char *label = quo_trace_label (self->trace, self->n_nodes + i, buffer);
       double width = quo_metrics_get_width (self->metrics, QUO_FONT_BODY, 0, label) + 26;
-      if (frame->view->is_presented)
-        width = MAX (width, PRESENTED_WIDTH);
       frame->client_width[i] = (float) width;
       double x, y, best = G_MAXDOUBLE;
       double operation = follows_operation (frame->view) ? quo_network_operation_width (frame, i) : 0;

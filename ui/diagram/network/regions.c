@@ -18,7 +18,6 @@ find_plates (QuoNetworkFrame *frame,
              const QuoJson   *nodes,
              Plate           *ret_plates)
 {
-  double reach = frame->radius + PADDING;
   guint n = 0;
 
   for (guint node = 0; node < frame->self->n_nodes; node++)
@@ -30,15 +29,21 @@ find_plates (QuoNetworkFrame *frame,
       if (name == NULL)
         return 0;
       quo_network_node_at (frame, node, &x, &y);
+
+      /* The roles of compact nodes are written above or below them. */
+      QuoBox box = frame->has_cards ? quo_board_box (frame->self->board, node)
+                                    : quo_glyph_box (x - frame->radius, y - frame->radius - NAME_ROOM,
+                                                     2 * frame->radius, 2 * (frame->radius + NAME_ROOM));
+      double pad = frame->has_cards ? PADDING / 2 : PADDING;
+
       while (plate < ret_plates + n && !g_str_equal (plate->name, name))
         plate++;
       if (plate == ret_plates + n)
-        ret_plates[n++] = (Plate) { name, x, y, x, y };
-      plate->left = MIN (plate->left, x - reach);
-      plate->right = MAX (plate->right, x + reach);
-      /* The roles of nodes are written above or below them. */
-      plate->top = MIN (plate->top, y - reach - NAME_ROOM);
-      plate->bottom = MAX (plate->bottom, y + reach + NAME_ROOM);
+        ret_plates[n++] = (Plate) { name, box.x, box.y, box.x, box.y };
+      plate->left = MIN (plate->left, box.x - pad);
+      plate->right = MAX (plate->right, box.x + box.width + pad);
+      plate->top = MIN (plate->top, box.y - pad);
+      plate->bottom = MAX (plate->bottom, box.y + box.height + pad);
     }
   return n;
 }
@@ -54,11 +59,13 @@ overlap (const Plate *one,
 /* The name stands on the side that is away from the other regions, where no link runs. */
 static void
 draw_plate (QuoNetworkFrame *frame,
-            const Plate     *plate)
+            const Plate     *plate,
+            double           size)
 {
-  double width = quo_metrics_get_width (frame->self->metrics, QUO_FONT_SMALL_STRONG, 0,
+  double width = quo_metrics_get_width (frame->self->metrics, QUO_FONT_SMALL_STRONG, size,
                                         plate->name);
-  double middle = frame->top + frame->self->middle * frame->height;
+  double middle = frame->has_cards ? frame->view->height / 2
+                                   : frame->top + frame->self->middle * frame->height;
   gboolean is_above = (plate->top + plate->bottom) / 2 <= middle;
   QuoBox box = { (float) ((plate->left + plate->right - width) / 2),
                  (float) (is_above ? plate->top - NAME_ROOM : plate->bottom), (float) width,
@@ -70,16 +77,21 @@ draw_plate (QuoNetworkFrame *frame,
                            plate->left, plate->top, plate->right - plate->left,
                            plate->bottom - plate->top, 10);
   if (!quo_labeler_is_free (frame->self->labeler, &box))
+    box.y = (float) (is_above ? plate->bottom : plate->top - NAME_ROOM);
+  if (!quo_labeler_is_free (frame->self->labeler, &box))
     return;
   quo_labeler_block (frame->self->labeler, &box);
   quo_scene_add_text (frame->scene,
-                      QUO_PEN (.style = QUO_STYLE_INFO, .font = QUO_FONT_SMALL_STRONG),
+                      QUO_PEN (.style = QUO_STYLE_INFO, .font = QUO_FONT_SMALL_STRONG,
+                               .size = (float) size),
                       box.x, box.y + NAME_ROOM - 4, plate->name);
 }
 
-/* Draws nothing where the nodes of different regions stand among each other. */
+/* Draws nothing where the nodes of different regions stand among each other. @size is that of
+ * the names in px, or 0. */
 void
-quo_network_draw_regions (QuoNetworkFrame *frame)
+quo_network_draw_regions (QuoNetworkFrame *frame,
+                          double           size)
 {
   QuoScenario *scenario = quo_run_scenario (frame->self->run);
   const QuoJson *root = scenario != NULL ? quo_scenario_json (scenario) : NULL;
@@ -97,5 +109,5 @@ quo_network_draw_regions (QuoNetworkFrame *frame)
       if (overlap (&plates[i], &plates[k]))
         return;
   for (guint i = 0; i < n; i++)
-    draw_plate (frame, &plates[i]);
+    draw_plate (frame, &plates[i], size);
 }

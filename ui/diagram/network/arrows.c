@@ -1,0 +1,481 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Messages between cards. One in flight is solid behind its cargo and dotted ahead of it. Those of
+ * a step's subject stay as arrows after they have arrived. */
+
+#include "diagram/network/board-private.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+#include <string.h>
+
+#define TRIPS_MAX   90
+#define EVENTS_MAX  4000 /* that are searched for messages that have ended, and for duplicates */
+#define PER_LANE    2    /* labels of delivered messages */
+
+typedef enum
+{
+  FLYING,
+  LOST,
+  ARRIVED
+} Fate;
+
+typedef struct
+{
+  QuoEvent send; /* its peer is the arrival of this copy */
+  Fate fate;
+  gboolean is_faint;
+  gboolean is_duplicate;
+  gboolean is_beat; /* periodic, and not the subject: only a dot */
+  guint n_later;    /* drawn messages on the same lane that rank before it */
+  guint tint;
+  double share; /* of the way that it has come */
+  const QuoRoute *route;
+  const char *title;
+  QuoCargo cargo;
+  QuoBox box; /* of its label; without a width if it has none */
+} Trip;
+
+static void
+add_trip (QuoBoard *self, GArray *trips, guint32 send, guint32 arrival, gboolean is_faint)
+{
+  QuoTrace *trace = self->network->trace;
+  Trip trip = { .is_faint = is_faint };
+
+  quo_trace_read (trace, send, &trip.send);
+  if (trip.send.node == trip.send.to || !quo_board_has_seat (self, trip.send.node)
+      || !quo_board_has_seat (self, trip.send.to))
+    return;
+  for (guint i = 0; i < trips->len; i++)
+    if (g_array_index (trips, Trip, i).send.index == send
+        && g_array_index (trips, Trip, i).send.peer == arrival)
+      return;
+  if (trips->len == TRIPS_MAX)
+    {
+      quo_network_omit (self->frame, _ ("Only some of the messages are drawn."));
+      return;
+    }
+  trip.is_duplicate = arrival != trip.send.peer;
+  trip.send.peer = arrival;
+  trip.fate = arrival >= self->now                                ? FLYING
+              : quo_trace_kind (trace, arrival) == QUO_EVENT_LOSE ? LOST
+                                                                  : ARRIVED;
+  trip.is_beat = quo_relevance_is_periodic (self->levels, send)
+                 && quo_network_level (self->levels, self->view, send) < QUO_LEVEL_SUBJECT;
+  if (!is_faint)
+    self->involved |= 1U << trip.send.node | 1U << trip.send.to;
+  g_array_append_val (trips, trip);
+}
+
+static void
+add_by_level (QuoBoard *self, GArray *trips, guint32 send, guint32 arrival)
+{
+  QuoLevel level = quo_network_level (self->levels, self->view, send);
+
+  if (level >= self->view->lowest)
+    add_trip (self, trips, send, arrival,
+              level < QUO_LEVEL_SUBJECT && (self->view->lowest > QUO_LEVEL_ROUTINE || self->is_lesson));
+}
+
+/* A step keeps its subject, and the requests and responses of its context. Otherwise only a loss
+ * stays for a moment. */
+static void
+add_ended (QuoBoard *self, GArray *trips)
+{
+  QuoTrace *trace = self->network->trace;
+  QuoTime linger = 2 * quo_trace_index_typical_flight (self->network->index);
+  guint32 recent = self->is_lesson ? self->now : quo_trace_find (trace, self->view->time - linger);
+  guint32 first = self->has_step ? MIN (self->first, recent) : recent;
+
+  for (guint32 i = self->now; i > first && self->now - i < EVENTS_MAX;)
+    {
+      QuoEventKind kind = quo_trace_kind (trace, --i);
+      guint32 send = quo_trace_cause (trace, i);
+
+      if ((kind != QUO_EVENT_DELIVER && kind != QUO_EVENT_LOSE) || send == QUO_NO_EVENT)
+        continue;
+      if ((kind == QUO_EVENT_LOSE && i >= recent)
+          || (self->has_step
+              && (quo_relevance_level (self->levels, send) == QUO_LEVEL_SUBJECT
+                  || MAX (quo_trace_node (trace, i), quo_trace_node (trace, send)) >= self->n_nodes)))
+        add_by_level (self, trips, send, i);
+    }
+}
+
+/* Adds the last request of a person's latest operation, and its response. */
+static void
+add_operation (QuoBoard *self, GArray *trips, guint who)
+{
+  QuoTrace *trace = self->network->trace;
+  guint32 invoke = quo_network_latest_operation (self->frame, who);
+
+  if (invoke == QUO_NO_EVENT)
+    return;
+
+  guint32 end = MIN (quo_trace_peer (trace, invoke), self->now);
+  guint32 reply = quo_network_find_reply (self->frame, invoke);
+  QuoPhrase verdict = { .n = 0 };
+  gboolean is_faint = end < self->now && !quo_board_judge (self, invoke, &verdict);
+
+  if (reply != QUO_NO_EVENT)
+    add_trip (self, trips, reply, quo_trace_cause (trace, end), is_faint);
+  for (guint32 i = MIN (end, invoke + EVENTS_MAX); i-- > invoke;)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_SEND && quo_trace_node (trace, i) == who)
+      {
+        add_trip (self, trips, i, quo_trace_peer (trace, i), is_faint);
+        return;
+      }
+}
+
+/* The subject comes first, then what is in flight, and then the latest. */
+static int
+compare_trips (gconstpointer a, gconstpointer b)
+{
+  const Trip *one = a, *other = b;
+
+  if (one->is_faint != other->is_faint || one->is_beat != other->is_beat)
+    return one->is_faint + one->is_beat - other->is_faint - other->is_beat;
+  if ((one->fate == FLYING) != (other->fate == FLYING))
+    return one->fate == FLYING ? -1 : 1;
+  return (one->send.index < other->send.index) - (one->send.index > other->send.index);
+}
+
+/* Lists the messages to draw, and notes who takes part in the subject. */
+GArray *
+quo_board_find_trips (QuoBoard *self)
+{
+  QuoTrace *trace = self->network->trace;
+  GArray *trips = g_array_new (FALSE, FALSE, sizeof (Trip)), *sends = self->network->sends;
+  guint32 end = self->now + MIN (quo_trace_length (trace) - self->now, EVENTS_MAX);
+
+  for (guint who = self->n_nodes; !self->has_step && who < self->n_seats; who++)
+    add_operation (self, trips, who);
+  for (guint i = 0; i < sends->len; i++)
+    add_by_level (self, trips, g_array_index (sends, guint32, i),
+                  quo_trace_peer (trace, g_array_index (sends, guint32, i)));
+  for (guint32 i = self->now; i < end; i++)
+    if (quo_trace_cause (trace, i) < self->now && quo_is_duplicate (trace, i))
+      add_by_level (self, trips, quo_trace_cause (trace, i), i);
+  add_ended (self, trips);
+  g_array_sort (trips, compare_trips);
+  return trips;
+}
+
+/* Whether the picture has messages in both directions, now or later in the step. */
+static gboolean
+needs_lane (QuoBoard *self, const GArray *trips, const QuoEvent *send)
+{
+  QuoTrace *trace = self->network->trace;
+  QuoEvent other;
+
+  if (!self->has_step || MAX (send->node, send->to) >= self->n_nodes)
+    return TRUE;
+  for (guint i = 0; i < trips->len; i++)
+    if (g_array_index (trips, Trip, i).send.node == send->to
+        && g_array_index (trips, Trip, i).send.to == send->node)
+      return TRUE;
+
+  guint32 end = MIN (quo_trace_find (trace, self->view->to), self->first + EVENTS_MAX);
+
+  for (guint32 i = self->first; self->is_lesson && i < end; i++)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_SEND && quo_trace_node (trace, i) == send->to
+        && quo_relevance_level (self->levels, i) >= self->view->lowest
+        && (quo_trace_read (trace, i, &other), other.to == send->node))
+      return TRUE;
+  return FALSE;
+}
+
+/* Returns the share of the way at which a message is lost: at the partition line, if it crosses
+ * one. */
+static double
+find_loss (QuoBoard *self, const Trip *trip)
+{
+  QuoEvent loss;
+
+  quo_trace_read (self->network->trace, trip->send.peer, &loss);
+  for (guint step = 2; loss.what == QUO_LOSS_CUT && step < 40; step++)
+    {
+      QuoBox spot = quo_box_around (quo_route_point (trip->route, step / 40.0, NULL),
+                                    1.8 * self->seating.unit, 1.8 * self->seating.unit);
+
+      for (guint i = 0; i < self->n_walls; i++)
+        if (quo_segment_hits (self->walls[i][0], self->walls[i][1], spot))
+          return step / 40.0;
+    }
+  return quo_trace_index_lost_at (self->network->index, &loss);
+}
+
+static void
+build_label (QuoBoard *self, const Trip *trip, QuoPhrase *phrase)
+{
+  const QuoCargo *cargo = &trip->cargo;
+  gboolean is_personal = MAX (trip->send.node, trip->send.to) >= self->n_nodes;
+  double size = MAX (0.95 * self->seating.unit, quo_board_small (self));
+  gboolean as_entries = cargo->is_log && (self->parts & QUO_CARD_LOG) != 0;
+
+  phrase->n = 0;
+  for (guint i = 0; i < cargo->items.n; i++)
+    {
+      QuoItem item = cargo->items.at[i];
+
+      if (as_entries)
+        quo_board_add_entry (self, phrase, &item, size);
+      if (as_entries || (cargo->is_log && *item.value == '\0'))
+        continue;
+      item.text = cargo->is_log ? item.value : item.text;
+      if (self->keys->len > 1 && *item.key != '\0' && (!is_personal || cargo->items.n > 1))
+        item.text = quo_board_printf (self, "%s = %s", item.key, item.text);
+      quo_board_add_value (self, phrase, &item, size);
+    }
+  if ((self->parts & QUO_CARD_CELLS) != 0)
+    quo_board_add_cells (self, phrase, &cargo->cells, FALSE, quo_board_small (self));
+  if (phrase->n == 0)
+    quo_phrase_add (phrase, trip->send.node >= self->n_nodes ? QUO_CHIP_PERSON : QUO_CHIP_MESSAGE,
+                    cargo->word, quo_board_small (self))
+      ->chip.tint = trip->tint;
+  quo_phrase_fit (phrase, self->network->metrics,
+                  CLAMP (trip->route->length, 11 * size, 17 * size), FALSE);
+}
+
+static void
+prepare (QuoBoard *self, const GArray *trips, Trip *trip)
+{
+  const QuoEvent *send = &trip->send;
+  g_autoptr (GString) title = g_string_new (NULL);
+  gboolean is_doomed
+    = send->peer != QUO_NO_EVENT && quo_trace_kind (self->network->trace, send->peer) == QUO_EVENT_LOSE;
+  QuoPhrase phrase;
+
+  trip->route = quo_board_route (self, send->node, send->to, needs_lane (self, trips, send));
+  trip->share = (is_doomed ? find_loss (self, trip) : 1)
+                * pow (quo_network_progress (self->frame, send), trip->is_duplicate ? 1.7 : 1);
+  quo_cards_cargo (self->cards, send->index, &trip->cargo);
+  if (send->node >= self->n_nodes)
+    trip->tint = quo_writers_client_tint (self->network->writers, send->node - self->n_nodes);
+  else if ((self->parts & (QUO_CARD_TERM | QUO_CARD_LOG)) != 0)
+    trip->tint = quo_palette_message_tint (self->frame->palette, send);
+  build_label (self, trip, &phrase);
+  if (phrase.at[0].chip.tint != 0)
+    trip->tint = phrase.at[0].chip.tint;
+  quo_network_describe_message (self->frame, send, trip->is_duplicate, title);
+  if (trip->fate == LOST)
+    g_string_append_printf (title, ", %s", _ ("lost"));
+  trip->title = quo_board_printf (self, "%s", title->str);
+}
+
+static void
+begin_group (QuoBoard *self, const Trip *trip)
+{
+  quo_scene_begin_group (self->scene, QUO_STYLE_MESSAGE,
+                         quo_thing_id (QUO_THING_EVENT, trip->send.index), trip->title);
+}
+
+/* A label in flight stays clear of both ends of its arrow. */
+static double
+find_label_share (QuoBoard *self, const Trip *trip, QuoBox size)
+{
+  QuoPoint right;
+
+  quo_route_point (trip->route, 0.5, &right);
+
+  double reach = (fabsf (right.y) * size.width + fabsf (right.x) * size.height) / 2;
+  double margin = MIN ((reach + 0.7 * self->seating.unit) / MAX (trip->route->length, 1), 0.5);
+
+  if (trip->fate == FLYING)
+    return margin + trip->share * (1 - 2 * margin);
+  return trip->fate == LOST ? MAX (trip->share - margin, trip->share / 2) : 0.5;
+}
+
+static void
+draw_line (QuoBoard *self, const Trip *trip)
+{
+  double unit = self->seating.unit, share = trip->share;
+  QuoPen pen = { .style = QUO_STYLE_MESSAGE, .tint = trip->is_faint ? 0 : trip->tint,
+                 .width = (float) (unit / (trip->is_faint ? 11 : 7.5)),
+                 .opacity = trip->is_faint ? QUO_CHIP_CONTEXT : 1 };
+  QuoPoint at = quo_route_point (trip->route, share, NULL);
+  QuoPhrase phrase;
+
+  if (trip->is_beat)
+    {
+      pen.tint = trip->tint;
+      pen.opacity = 0.6F;
+      quo_scene_add_mark (self->scene, &pen, trip->fate == LOST ? QUO_MARK_CROSS : QUO_MARK_DOT,
+                          at.x, at.y, 0.65 * unit, 0);
+      return;
+    }
+  if (trip->fate == FLYING)
+    {
+      build_label (self, trip, &phrase);
+      share = find_label_share (self, trip, quo_board_phrase_box (self, &phrase));
+      at = quo_route_point (trip->route, share, NULL);
+      quo_scene_add_mark (self->scene, &pen, QUO_MARK_DOT, at.x, at.y, 0.65 * unit, 0);
+    }
+  pen.head = trip->fate == ARRIVED ? QUO_HEAD_FILLED : QUO_HEAD_NONE;
+  if (trip->n_later == 0 || trip->fate == LOST)
+    quo_route_draw (trip->route, self->scene, &pen, 0, share);
+  if (trip->fate == FLYING && trip->n_later == 0)
+    {
+      pen.head = QUO_HEAD_FILLED;
+      pen.dash = QUO_DASH_DOTTED;
+      quo_route_draw (trip->route, self->scene, &pen, share, 1);
+    }
+  if (trip->fate != LOST)
+    return;
+  pen.style = QUO_STYLE_TEXT;
+  pen.tint = 0;
+  quo_scene_add_mark (self->scene, &pen, QUO_MARK_CROSS, at.x, at.y, unit, 0);
+
+  QuoBox cross = quo_box_around (at, unit, unit);
+
+  quo_labeler_block (self->network->labeler, &cross);
+}
+
+/* Whether a delivered message is left out: its lane is taken, or a quorum's band replaces it. */
+static gboolean
+is_superseded (QuoBoard *self, const Trip *trips, Trip *trip)
+{
+  gboolean is_personal = MAX (trip->send.node, trip->send.to) >= self->n_nodes, is_busy = FALSE;
+
+  for (const Trip *other = trips; other < trip; other++)
+    if (other->route != NULL && !other->is_beat && other->send.node == trip->send.node
+        && other->send.to == trip->send.to)
+      {
+        trip->n_later++;
+        is_busy |= other->fate != ARRIVED || is_personal || trip->is_faint;
+      }
+  if (trip->fate == FLYING)
+    return FALSE;
+  return self->hides_arrows || (trip->fate == LOST ? trip->n_later > 0
+                                                  : is_busy || trip->n_later >= PER_LANE);
+}
+
+void
+quo_board_draw_arrows (QuoBoard *self, GArray *array)
+{
+  Trip *trips = (Trip *) (gpointer) array->data;
+
+  for (guint i = 0; i < array->len; i++)
+    if (!is_superseded (self, trips, &trips[i]))
+      prepare (self, array, &trips[i]);
+  for (guint i = array->len; i-- > 0;)
+    {
+      if (trips[i].route == NULL)
+        continue;
+      begin_group (self, &trips[i]);
+      draw_line (self, &trips[i]);
+      quo_scene_end_group (self->scene);
+    }
+}
+
+/* Tries the places along the arrow, the nearest first, and then those beside it. */
+static void
+place_label (QuoBoard *self, Trip *trip, const QuoPhrase *phrase)
+{
+  QuoBox size = quo_board_phrase_box (self, phrase);
+  double share = find_label_share (self, trip, size), unit = self->seating.unit;
+  gboolean is_bare = phrase->at[0].chip.kind == QUO_CHIP_PERSON;
+  gboolean is_moving = trip->fate == FLYING && !(self->has_step && self->view->time >= self->view->to);
+  int n_along = trip->is_faint ? 1 : is_moving ? 5 : 17;
+  QuoPoint right, middle = quo_route_point (trip->route, 0.5, &right);
+  QuoPoint from = self->seating.centers[trip->send.node];
+  double outwards = (middle.x - from.x) * right.x + (middle.y - from.y) * right.y < -1 ? -1 : 1;
+
+  for (int ring = is_bare ? 1 : 0; ring < (trip->is_faint ? 1 + is_bare : 13); ring++)
+    for (int i = 0; i < n_along; i++)
+      {
+        int along = (i + 1) / 2, aside = (ring - 1) / 2;
+        double t = share + (i % 2 == 0 ? along : -along) * 0.045;
+        QuoPoint at = quo_route_point (trip->route, t, &right);
+        double away = (fabsf (right.x) * size.width + fabsf (right.y) * size.height) / 2
+                      + (0.3 + 0.8 * aside) * unit;
+
+        away *= ring == 0 ? 0 : ring % 2 == 1 ? outwards : -outwards;
+
+        QuoBox box = quo_box_around (quo_glyph_point (at.x + right.x * away, at.y + right.y * away),
+                                     size.width, size.height);
+
+        if (t > 0.05 && t < 0.95
+            && quo_board_put (self, phrase, box, trip->is_faint ? QUO_CHIP_CONTEXT : 1))
+          {
+            trip->box = box;
+            return;
+          }
+      }
+  if (!trip->is_faint)
+    quo_network_omit (self->frame, _ ("There is no room for the labels of some messages."));
+}
+
+/* Returns the word beside a label, or NULL. A lesson does not name the kinds of messages whose
+ * values say enough. */
+static const char *
+find_remark (QuoBoard *self, const Trip *trip, const QuoPhrase *label)
+{
+  if (trip->fate == LOST || trip->is_duplicate)
+    return trip->fate == LOST ? _ ("lost") : _ ("duplicate");
+  if (label->at[0].chip.text == trip->cargo.word || trip->send.to >= self->n_nodes)
+    return NULL;
+  if (trip->send.node >= self->n_nodes || !self->is_lesson
+      || ((self->parts & QUO_CARD_TALLY) != 0 && !trip->cargo.is_log))
+    return trip->cargo.word;
+  return trip->fate == FLYING && self->view->time >= self->view->to ? _ ("on its way") : NULL;
+}
+
+static void
+add_remark (QuoBoard *self, Trip *trip, GPtrArray *said)
+{
+  QuoPhrase phrase;
+  QuoPoint right, from = self->seating.centers[trip->send.node];
+  QuoPoint middle = quo_route_point (trip->route, 0.5, &right);
+  double aside = (middle.x - from.x) * right.x + (middle.y - from.y) * right.y;
+  guint32 invoke = trip->send.to >= self->n_nodes
+                     ? quo_network_latest_operation (self->frame, trip->send.to)
+                     : QUO_NO_EVENT;
+
+  if (fabs (aside) < 1 ? right.y > 0 : aside < 0)
+    right = (QuoPoint){ -right.x, -right.y };
+  build_label (self, trip, &phrase);
+
+  const char *remark = find_remark (self, trip, &phrase);
+  const char *key = quo_board_printf (self, "%u %s", trip->send.node, remark != NULL ? remark : "");
+
+  phrase.n = 0;
+  if (invoke != QUO_NO_EVENT && quo_network_find_reply (self->frame, invoke) == trip->send.index)
+    {
+      if (!quo_board_judge (self, invoke, &phrase)
+          || quo_board_put_beside (self, &phrase, trip->box, right, 1))
+        self->answered |= 1U << trip->send.to;
+      return;
+    }
+  if (remark == NULL || g_ptr_array_find_with_equal_func (said, key, g_str_equal, NULL))
+    return;
+  quo_phrase_add (&phrase, QUO_CHIP_PERSON, remark, quo_board_small (self))->chip.tint
+    = trip->fate == LOST ? 0 : trip->tint;
+  if (quo_board_put_beside (self, &phrase, trip->box, right, 1))
+    g_ptr_array_add (said, (gpointer) key);
+}
+
+/* Draws the cargo of all messages, and then the remarks, for which there may be no room. */
+void
+quo_board_label_arrows (QuoBoard *self, GArray *array)
+{
+  Trip *trips = (Trip *) (gpointer) array->data;
+  g_autoptr (GPtrArray) said = g_ptr_array_new ();
+  QuoPhrase phrase;
+
+  for (guint i = 0; i < 2 * array->len; i++)
+    {
+      Trip *trip = &trips[i % array->len];
+
+      if (trip->route == NULL || trip->is_beat || (trip->is_faint && trip->fate != FLYING))
+        continue;
+      begin_group (self, trip);
+      if (i < array->len)
+        build_label (self, trip, &phrase);
+      if (i >= array->len && trip->box.width > 0 && !trip->is_faint)
+        add_remark (self, trip, said);
+      else if (i < array->len && (!trip->is_faint || phrase.at[0].chip.text != trip->cargo.word))
+        place_label (self, trip, &phrase);
+      quo_scene_end_group (self->scene);
+    }
+}

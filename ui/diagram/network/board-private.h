@@ -1,0 +1,234 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+#pragma once
+
+/* The network view of a small cluster: cards, people and the arrows between them. Lengths "in
+ * units" are multiples of the font size of a card's labels. */
+
+#include "diagram/network/network-private.h"
+#include "diagram/shared/chip.h"
+#include "diagram/shared/staging.h"
+#include "run/cards.h"
+
+G_BEGIN_DECLS
+
+#define QUO_BOARD_NODES  9
+#define QUO_BOARD_PEOPLE 8
+#define QUO_BOARD_SEATS  (QUO_BOARD_NODES + QUO_BOARD_PEOPLE)
+#define QUO_BOARD_KEYS   4 /* on one card */
+#define QUO_BOARD_ROWS   (QUO_BOARD_KEYS * 2 + 7)
+#define QUO_BOARD_LEVELS 3 /* of brevity: everything, narrow rows, a single row */
+#define QUO_ROUTE_POINTS 21
+#define QUO_WALLS_MAX    48
+#define QUO_PERSON_RADIUS 1.75 /* units */
+
+typedef enum
+{
+  QUO_ICON_NONE,
+  QUO_ICON_STRUCK, /* no icon: the text is crossed out */
+  QUO_ICON_LOCK,
+  QUO_ICON_ARROW,
+  QUO_ICON_CLOCK,
+  QUO_ICON_TIMER,
+  QUO_ICON_VOTE,
+  QUO_ICON_CROWN,
+  QUO_ICON_POWER,
+  QUO_ICON_PAUSE
+} QuoIcon;
+
+/* A chip, or an icon of the chip's size. */
+typedef struct
+{
+  QuoChip chip;
+  QuoIcon icon;
+  double amount;   /* a timer's remaining share, a QuoVote, or the index of an entry or cell */
+  gboolean is_new; /* it has appeared or changed during the step */
+} QuoPiece;
+
+/* Pieces from left to right. */
+typedef struct
+{
+  guint n;
+  QuoPiece at[QUO_ITEMS_MAX + 4];
+} QuoPhrase;
+
+typedef struct
+{
+  QuoCardPart part;
+  const char *label;
+  QuoPhrase phrase;
+} QuoCardRow;
+
+/* What a card says. */
+typedef struct
+{
+  QuoCard card;
+  QuoPhrase status;
+  guint n_rows;
+  QuoCardRow rows[QUO_BOARD_ROWS];
+} QuoFace;
+
+/* The most that any card needs at one level of brevity. Widths are in units. */
+typedef struct
+{
+  guint parts;
+  guint n_keys;
+  double head, label, content;
+  guint n_rows[QUO_BOARD_NODES];
+} QuoNeeds;
+
+typedef struct
+{
+  guint n; /* 0: not computed yet */
+  QuoPoint at[QUO_ROUTE_POINTS];
+  double length;
+} QuoRoute;
+
+/* Seats are indexed by participant. A seat that is not drawn has no width. */
+typedef struct
+{
+  double unit; /* px; 0: cards do not fit */
+  guint level;
+  QuoBox map;                       /* the area that positions 0 to 1 stand for */
+  QuoPoint places[QUO_BOARD_NODES]; /* 0 to 1 */
+  QuoBox boxes[QUO_BOARD_SEATS];
+  QuoPoint centers[QUO_BOARD_SEATS]; /* of a card, or of a person's circle */
+} QuoSeating;
+
+/* The inputs of the cached survey and seating. They are compared as bytes. */
+typedef struct
+{
+  QuoTime from, to;
+  guint parts, keys, n_keys, size_class;
+} QuoSurveyKey;
+
+typedef struct
+{
+  double width, height, unit_max;
+  double x[QUO_BOARD_NODES], y[QUO_BOARD_NODES];
+} QuoSeatingKey;
+
+struct _QuoBoard
+{
+  QuoNetworkView *network;
+  QuoCards *cards;
+  GStringChunk *texts; /* of one frame */
+  guint n_nodes, n_people, n_seats;
+  gboolean is_lesson;
+
+  QuoSurveyKey surveyed;
+  QuoNeeds needs[QUO_BOARD_LEVELS];
+  GPtrArray *keys;                  /* that cards may show; those that vary come first */
+  guint32 talks[QUO_BOARD_SEATS];   /* a bit for each participant that it exchanges messages with */
+  guint32 writers; /* a bit for each person who writes */
+  guint anchors[QUO_BOARD_SEATS];   /* the node beside which a person stands */
+
+  QuoSeatingKey seated;
+  QuoSeating seating;
+  QuoRoute routes[QUO_BOARD_SEATS][QUO_BOARD_SEATS][2]; /* on the middle, and in a lane */
+
+  guint remembered;  /* identifies the step of @before and @was */
+  GHashTable *before; /* hashes of the pieces at the start of the step */
+  GHashTable *was;    /* from the hash of a row to its value then */
+
+  /* The rest describes one frame. */
+  QuoNetworkFrame *frame;
+  const QuoView *view;
+  QuoScene *scene;
+  QuoRelevance *levels;
+  guint parts;
+  GPtrArray *shown_keys; /* the most relevant first */
+  gboolean has_step;     /* the picture tells what happened since @first */
+  guint32 first, now;    /* events */
+  guint32 involved;      /* a bit for each participant of the step's subject */
+  guint32 answered;      /* a bit for each person whose response is labelled on its arrow */
+  guint32 in_both;       /* a bit for each node that is in two quorums */
+  guint32 banded;        /* a bit for each person whose complete quorum has a band */
+  gboolean hides_arrows; /* bands replace the messages that have ended */
+  guint n_walls;
+  QuoPoint walls[QUO_WALLS_MAX][2]; /* the segments of the partition line */
+};
+
+static inline QuoBox
+quo_box_grow (QuoBox box, double by)
+{
+  return quo_glyph_box (box.x - by, box.y - by, box.width + 2 * by, box.height + 2 * by);
+}
+
+static inline QuoBox
+quo_box_around (QuoPoint center, double width, double height)
+{
+  return quo_glyph_box (center.x - width / 2, center.y - height / 2, width, height);
+}
+
+static inline QuoPoint
+quo_box_center (QuoBox box)
+{
+  return (QuoPoint){ box.x + box.width / 2, box.y + box.height / 2 };
+}
+
+/* arrows.c */
+void quo_board_draw_arrows (QuoBoard *self, GArray *trips);
+void quo_board_label_arrows (QuoBoard *self, GArray *trips);
+GArray *quo_board_find_trips (QuoBoard *self);
+
+/* board.c */
+gboolean quo_board_has_seat (const QuoBoard *self, guint who);
+float quo_board_opacity (const QuoBoard *self, guint who);
+double quo_board_small (const QuoBoard *self);
+
+/* card.c */
+void quo_board_read_face (QuoBoard *self, guint node, const QuoNeeds *needs, double unit,
+                          QuoFace *ret_face);
+double quo_board_card_height (const QuoBoard *self, guint level, guint node);
+void quo_board_remember (QuoBoard *self, QuoTime time);
+void quo_board_draw_card (QuoBoard *self, guint node);
+
+/* groups.c */
+void quo_board_draw_walls (QuoBoard *self);
+void quo_board_label_walls (QuoBoard *self);
+void quo_board_draw_links (QuoBoard *self);
+void quo_board_draw_bands (QuoBoard *self);
+
+/* merge.c */
+gboolean quo_board_find_callout (const QuoBoard *self, const QuoSeating *seating, guint node,
+                                 QuoBox *box);
+void quo_board_draw_merge (QuoBoard *self);
+
+/* people.c */
+gboolean quo_board_judge (QuoBoard *self, guint32 invoke, QuoPhrase *phrase);
+void quo_board_draw_person (QuoBoard *self, guint who);
+void quo_board_label_person (QuoBoard *self, guint who);
+
+/* phrase.c */
+const char *quo_board_printf (QuoBoard *self, const char *format, ...) G_GNUC_PRINTF (2, 3);
+QuoPiece *quo_phrase_add (QuoPhrase *self, QuoChipKind kind, const char *text, double size);
+QuoPiece *quo_phrase_add_icon (QuoPhrase *self, QuoIcon icon, double size);
+QuoPiece *quo_board_add_value (QuoBoard *self, QuoPhrase *phrase, const QuoItem *item, double size);
+QuoPiece *quo_board_add_entry (QuoBoard *self, QuoPhrase *phrase, const QuoItem *item, double size);
+void quo_board_add_values (QuoBoard *self, QuoPhrase *phrase, const QuoItems *items, double size);
+void quo_board_add_cells (QuoBoard *self, QuoPhrase *phrase, const QuoCells *cells,
+                          gboolean has_names, double size);
+double quo_phrase_width (const QuoPhrase *self, QuoMetrics *metrics);
+gboolean quo_phrase_fit (QuoPhrase *self, QuoMetrics *metrics, double room, gboolean keeps_end);
+void quo_phrase_draw (const QuoPhrase *self, QuoScene *scene, QuoPoint left, float opacity);
+QuoBox quo_board_phrase_box (QuoBoard *self, const QuoPhrase *phrase);
+gboolean quo_board_put (QuoBoard *self, const QuoPhrase *phrase, QuoBox box, float opacity);
+gboolean quo_board_put_beside (QuoBoard *self, const QuoPhrase *phrase, QuoBox other,
+                               QuoPoint direction, float opacity);
+
+/* routes.c */
+gboolean quo_segment_hits (QuoPoint from, QuoPoint to, QuoBox box);
+const QuoRoute *quo_board_route (QuoBoard *self, guint from, guint to, gboolean has_lane);
+QuoPoint quo_route_point (const QuoRoute *self, double share, QuoPoint *ret_right);
+void quo_route_draw (const QuoRoute *self, QuoScene *scene, const QuoPen *pen, double from,
+                     double to);
+
+/* seating.c */
+void quo_board_seat (QuoBoard *self);
+void quo_board_move (QuoBoard *self, guint node, QuoPoint place);
+
+/* survey.c */
+gboolean quo_board_survey (QuoBoard *self, const QuoView *view);
+void quo_board_choose_keys (QuoBoard *self);
+
+G_END_DECLS

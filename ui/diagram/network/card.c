@@ -1,0 +1,449 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* A node's card: its name and status above one row for each part. */
+
+#include "diagram/network/board-private.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+#include <string.h>
+
+/* In units. */
+#define PAD       0.9
+#define NAME_SIZE 1.2
+
+/* Readings that change all the time are never marked as new. */
+#define READINGS (QUO_CARD_CLOCK | QUO_CARD_TIMER | QUO_CARD_LAG)
+
+static const char *
+format_time (QuoBoard *self, QuoTime time)
+{
+  /* Translators: a duration in milliseconds or seconds. */
+  if (ABS (time) < QUO_SECOND && time != 0)
+    return quo_board_printf (self, _ ("%.0f ms"), (double) time / QUO_MILLISECOND);
+  return quo_board_printf (self, _ ("%.*f s"), time % QUO_SECOND == 0 ? 0 : 1,
+                           (double) time / QUO_SECOND);
+}
+
+static QuoPhrase *
+add_row (QuoBoard *self, QuoFace *face, QuoCardPart part, const char *label)
+{
+  QuoCardRow *row = &face->rows[face->n_rows++];
+
+  row->part = part;
+  row->label = label != NULL ? label : quo_cards_part_label (self->cards, part);
+  row->phrase.n = 0;
+  return &row->phrase;
+}
+
+static void
+read_status (QuoBoard *self, guint node, guint parts, double unit, QuoFace *face)
+{
+  const QuoCard *card = &face->card;
+  const char *role = (parts & QUO_CARD_ROLE) != 0 ? card->role : NULL;
+  const char *term = (parts & QUO_CARD_TERM) != 0 ? card->term_text : NULL;
+  QuoPhrase *status = &face->status;
+
+  status->n = 0;
+  if (card->life != QUO_LIFE_UP)
+    {
+      quo_phrase_add_icon (status, card->life == QUO_LIFE_DOWN ? QUO_ICON_POWER : QUO_ICON_PAUSE,
+                           unit);
+      quo_phrase_add (status, QUO_CHIP_PERSON,
+                      card->life == QUO_LIFE_DOWN ? _ ("crashed") : _ ("paused"), unit);
+      return;
+    }
+  if (card->is_leading && (parts & QUO_CARD_ROLE) != 0)
+    quo_phrase_add_icon (status, QUO_ICON_CROWN, unit);
+  if ((self->in_both >> node & 1) != 0)
+    quo_phrase_add (status, QUO_CHIP_PERSON, _ ("in both"), unit);
+  else if (role != NULL || term != NULL)
+    quo_phrase_add (status, card->is_leading ? QUO_CHIP_TEXT : QUO_CHIP_MUTED,
+                    role == NULL   ? term
+                    : term == NULL ? role
+                                   : quo_board_printf (self, "%s, %s", role, term),
+                    unit);
+}
+
+static void
+read_key (QuoBoard *self, guint node, guint parts, const char *key, double size, QuoFace *face)
+{
+  QuoDatum datum;
+
+  quo_cards_read_key (self->cards, node, key, &datum);
+
+  QuoPhrase *phrase = add_row (self, face, QUO_CARD_VALUE, key);
+  gboolean shows_pending = (parts & QUO_CARD_PENDING) != 0;
+
+  if (shows_pending && datum.is_locked)
+    quo_phrase_add_icon (phrase, QUO_ICON_LOCK, size);
+  quo_board_add_values (self, phrase, &datum.values, size);
+  if (shows_pending && datum.pending.text != NULL)
+    {
+      quo_phrase_add_icon (phrase, QUO_ICON_ARROW, size);
+      quo_board_add_value (self, phrase, &datum.pending, size)->chip.is_dashed = TRUE;
+    }
+  if ((parts & QUO_CARD_CELLS) != 0 && datum.cells.n > 0 && face->card.cells.n == 0)
+    quo_board_add_cells (self, add_row (self, face, QUO_CARD_CELLS, NULL), &datum.cells, TRUE,
+                         MIN (size, face->status.at[0].chip.size));
+}
+
+/* A card shows the most relevant keys that its node stores, always in the same order. */
+static void
+read_keys (QuoBoard *self, guint node, guint parts, guint n_keys, double size, QuoFace *face)
+{
+  const char *chosen[QUO_BOARD_KEYS];
+  guint n = 0;
+
+  for (guint i = 0; i < self->shown_keys->len && n < n_keys; i++)
+    if (quo_cards_node_has_key (self->cards, node, self->shown_keys->pdata[i]))
+      chosen[n++] = self->shown_keys->pdata[i];
+  for (guint i = 0; i < self->keys->len; i++)
+    for (guint k = 0; k < n; k++)
+      if (chosen[k] == self->keys->pdata[i])
+        read_key (self, node, parts, chosen[k], size, face);
+}
+
+static void
+read_tally (QuoBoard *self, const QuoVotes *tally, double unit, QuoPhrase *phrase)
+{
+  for (guint i = 0; i < tally->n; i++)
+    quo_phrase_add_icon (phrase, QUO_ICON_VOTE, unit)->amount = tally->votes[i];
+  quo_phrase_add (phrase, QUO_CHIP_MUTED,
+                  tally->n > 0 ? quo_board_printf (self, _ ("%u of %u"), tally->n_yes, tally->n)
+                               : "–",
+                  unit);
+}
+
+static void
+read_clock (QuoBoard *self, const QuoCard *card, double unit, QuoPhrase *phrase)
+{
+  const char *offset = format_time (self, ABS (card->clock_offset));
+
+  if (ABS (card->clock_offset) >= QUO_MILLISECOND)
+    quo_phrase_add (phrase, QUO_CHIP_TEXT,
+                    quo_board_printf (self, card->clock_offset > 0 ? _ ("%s fast") : _ ("%s slow"),
+                                      offset),
+                    unit);
+  quo_phrase_add_icon (phrase, QUO_ICON_CLOCK, unit);
+  quo_phrase_add (phrase, QUO_CHIP_PERSON,
+                  quo_board_printf (self, _ ("%.*f s"), 1, (double) card->clock / QUO_SECOND),
+                  unit);
+}
+
+static void
+read_timer (QuoBoard *self, const QuoCard *card, double unit, QuoPhrase *phrase)
+{
+  QuoTime left = card->timer_end - self->view->time;
+
+  if (card->timer_end > QUO_TIME_MAX || card->life == QUO_LIFE_DOWN || left < 0)
+    {
+      quo_phrase_add (phrase, QUO_CHIP_MUTED, "–", unit);
+      return;
+    }
+  quo_phrase_add_icon (phrase, QUO_ICON_TIMER, unit)->amount
+    = MIN ((double) left / (double) MAX (card->timer_end - card->timer_start, 1), 1);
+  quo_phrase_add (phrase, QUO_CHIP_TEXT,
+                  quo_board_printf (self, _ ("in %s"), format_time (self, left)), unit);
+}
+
+static void
+read_log (QuoBoard *self, const QuoItems *log, double unit, QuoPhrase *phrase)
+{
+  if (log->n == 0 || log->n_omitted > 0)
+    quo_phrase_add (phrase, QUO_CHIP_MUTED, log->n == 0 ? _ ("empty") : "…", unit);
+  for (guint i = 0; i < log->n; i++)
+    quo_board_add_entry (self, phrase, &log->at[i], unit);
+}
+
+/* Describes a card at the time of the last seek. */
+void
+quo_board_read_face (QuoBoard *self, guint node, const QuoNeeds *needs, double unit, QuoFace *face)
+{
+  const QuoCard *card = &face->card;
+
+  quo_cards_read (self->cards, node, &face->card);
+
+  guint parts = self->parts & needs->parts & card->parts;
+
+  face->n_rows = 0;
+  face->status.at[0].chip.size = unit;
+  read_status (self, node, parts, unit, face);
+  if ((parts & QUO_CARD_CLOCK) != 0)
+    read_clock (self, card, unit, add_row (self, face, QUO_CARD_CLOCK, NULL));
+  if ((parts & QUO_CARD_TALLY) != 0)
+    read_tally (self, &card->tally, unit, add_row (self, face, QUO_CARD_TALLY, NULL));
+  if ((parts & QUO_CARD_CELLS) != 0 && card->cells.n > 0)
+    quo_board_add_cells (self, add_row (self, face, QUO_CARD_CELLS, NULL), &card->cells, TRUE, unit);
+  if ((parts & QUO_CARD_VALUE) != 0)
+    read_keys (self, node, parts, needs->n_keys, unit * (needs->n_rows[node] == 1 ? 1.2 : 1), face);
+  if ((parts & QUO_CARD_LOG) != 0)
+    read_log (self, &card->log, unit, add_row (self, face, QUO_CARD_LOG, NULL));
+  if ((parts & QUO_CARD_PENDING) != 0 && card->held.n > 0)
+    quo_board_add_values (self, add_row (self, face, QUO_CARD_PENDING, NULL), &card->held, unit);
+  if ((parts & QUO_CARD_LAG) != 0)
+    quo_phrase_add (add_row (self, face, QUO_CARD_LAG, NULL), QUO_CHIP_PERSON,
+                    card->lag < 0 ? "–" : format_time (self, card->lag), unit);
+  if ((parts & QUO_CARD_TIMER) != 0)
+    read_timer (self, card, unit, add_row (self, face, QUO_CARD_TIMER, NULL));
+  for (guint i = 0; i < face->n_rows; i++)
+    if ((card->lost & face->rows[i].part & ~READINGS) != 0)
+      {
+        face->rows[i].phrase.n = 0;
+        quo_phrase_add (&face->rows[i].phrase, QUO_CHIP_MUTED, _ ("lost in the crash"), unit);
+      }
+}
+
+static double
+row_height (guint level)
+{
+  return level == 0 ? 2.4 : 2.1;
+}
+
+/* Returns the height of a card, in units. */
+double
+quo_board_card_height (const QuoBoard *self, guint level, guint node)
+{
+  guint n = self->needs[level].n_rows[node];
+
+  return row_height (level) * (1 + n) + (n == 0 ? 0.4 : n == 1 && level == 0 ? 1.1 : 0.5);
+}
+
+static guint
+hash_row (guint node, const char *label)
+{
+  return g_str_hash (label) * 31 + node;
+}
+
+static gpointer
+hash_piece (guint row, const QuoPiece *piece)
+{
+  guint hash = row * 131 + piece->icon * 2 + (guint) piece->chip.is_dashed;
+
+  hash = hash * 131 + g_str_hash (piece->chip.text != NULL ? piece->chip.text : "");
+  hash = hash * 131 + g_str_hash (piece->chip.stamp != NULL ? piece->chip.stamp : "");
+  return GUINT_TO_POINTER ((hash * 131 + piece->chip.tint) * 131 + (guint) (gint64) piece->amount);
+}
+
+/* Records what the cards say at @time, so that later changes can be marked. */
+void
+quo_board_remember (QuoBoard *self, QuoTime time)
+{
+  QuoFace face;
+
+  g_hash_table_remove_all (self->before);
+  g_hash_table_remove_all (self->was);
+  quo_cards_seek (self->cards, time);
+  for (guint node = 0; node < self->n_nodes; node++)
+    {
+      quo_board_read_face (self, node, &self->needs[self->seating.level], 1, &face);
+      for (guint i = 0; i < face.status.n; i++)
+        g_hash_table_add (self->before, hash_piece (node, &face.status.at[i]));
+      for (const QuoCardRow *row = face.rows; row < face.rows + face.n_rows; row++)
+        {
+          guint hash = hash_row (node, row->label);
+
+          for (guint i = 0; i < row->phrase.n; i++)
+            g_hash_table_add (self->before, hash_piece (hash, &row->phrase.at[i]));
+          if (row->phrase.n == 1 && row->phrase.at[0].chip.kind == QUO_CHIP_VALUE)
+            g_hash_table_insert (self->was, GUINT_TO_POINTER (hash),
+                                 g_strdup (row->phrase.at[0].chip.text));
+        }
+    }
+}
+
+/* Marks the new chips of a row. A replaced value is named in the row, or else in the header. */
+static void
+mark_changes (QuoBoard *self, guint node, QuoFace *face, QuoCardRow *row, double room)
+{
+  QuoPhrase *phrase = &row->phrase;
+  guint hash = hash_row (node, row->label);
+  const char *was = g_hash_table_lookup (self->was, GUINT_TO_POINTER (hash));
+  double size = quo_board_small (self);
+
+  for (QuoPiece *piece = phrase->at; piece < phrase->at + phrase->n; piece++)
+    piece->is_new = (row->part & READINGS) == 0 && piece->chip.kind < QUO_CHIP_TEXT
+                    && !g_hash_table_contains (self->before, hash_piece (hash, piece));
+  if (row->part != QUO_CARD_VALUE || was == NULL || phrase->n != 1 || !phrase->at[0].is_new
+      || strcmp (was, phrase->at[0].chip.text) == 0)
+    return;
+
+  QuoPiece value = phrase->at[0];
+
+  phrase->n = 0;
+  quo_phrase_add (phrase, QUO_CHIP_MUTED, was, size)->icon = QUO_ICON_STRUCK;
+  quo_phrase_add (phrase, QUO_CHIP_MUTED, "", size);
+  phrase->at[phrase->n++] = value;
+  if (quo_phrase_width (phrase, self->network->metrics) <= room)
+    return;
+  phrase->at[0] = value;
+  phrase->n = 1;
+  if (face->status.n == 0 && face->n_rows == 1)
+    quo_phrase_add (&face->status, QUO_CHIP_MUTED, quo_board_printf (self, _ ("was %s"), was), size);
+}
+
+/* In a long log, older entries shrink to their indices before any is dropped. */
+static void
+fit_row (QuoBoard *self, const QuoCard *card, QuoCardRow *row, double room)
+{
+  QuoPhrase *phrase = &row->phrase;
+  QuoMetrics *metrics = self->network->metrics;
+  gboolean is_log = row->part == QUO_CARD_LOG;
+
+  for (guint i = 0; is_log && card->log.n > 0 && card->log.at[card->log.n - 1].term > 0
+                    && i + 1 < phrase->n && quo_phrase_width (phrase, metrics) > room;
+       i++)
+    if (phrase->at[i].chip.kind == QUO_CHIP_CELL)
+      phrase->at[i].chip.text = quo_board_printf (self, "%.0f", phrase->at[i].amount);
+  if (!quo_phrase_fit (phrase, metrics, room, is_log) && !is_log)
+    quo_network_omit (self->frame, _ ("There is no room for all the data of some nodes."));
+}
+
+static char *
+describe (QuoBoard *self, guint node, const QuoFace *face)
+{
+  GString *text = g_string_new (NULL);
+  QuoNodeState state = quo_network_state (self->frame, node);
+
+  quo_network_describe_node (self->frame, node, &state, text);
+  for (const QuoCardRow *row = face->rows; row < face->rows + face->n_rows; row++)
+    {
+      if ((row->part & (QUO_CARD_TIMER | QUO_CARD_CLOCK)) != 0)
+        continue;
+      g_string_append_printf (text, ", %s%s", row->label, row->part == QUO_CARD_VALUE ? " =" : ":");
+      for (const QuoPiece *piece = row->phrase.at; piece < row->phrase.at + row->phrase.n; piece++)
+        {
+          if (piece->chip.text != NULL || piece->icon == QUO_ICON_LOCK)
+            g_string_append_printf (text, " %s",
+                                    piece->chip.text != NULL ? piece->chip.text : _ ("(locked)"));
+          if (piece->chip.stamp != NULL)
+            g_string_append_printf (text, " %s", piece->chip.stamp);
+          if (piece->chip.is_dashed)
+            g_string_append_printf (text, " %s", _ ("(pending)"));
+        }
+    }
+  return g_string_free (text, FALSE);
+}
+
+static void
+draw_header (QuoBoard *self, guint node, QuoFace *face, QuoBox box, float opacity)
+{
+  QuoMetrics *metrics = self->network->metrics;
+  QuoPhrase *status = &face->status;
+  double unit = self->seating.unit, room = box.width - 2 * PAD * unit, y = box.y + box.height / 2;
+  char buffer[32];
+  QuoChip name = { .kind = QUO_CHIP_PERSON, .size = NAME_SIZE * unit, .opacity = opacity,
+                   .text = quo_trace_label (self->network->trace, node, buffer),
+                   .width_max = room - (status->n > 0 ? 2 * unit : 0) };
+
+  room -= quo_chip_draw (&name, self->scene, box.x + PAD * unit, y) + 0.5 * unit;
+  if (status->n == 0)
+    return;
+
+  QuoPiece *words = &status->at[status->n - 1];
+  const QuoPalette *palette = self->frame->palette;
+  gboolean is_plain
+    = face->card.is_leading || palette->role < 0
+      || quo_network_state (self->frame, node).role == palette->declaration->fields[palette->role].initial;
+  gboolean is_new = self->has_step && face->card.life == QUO_LIFE_UP && self->in_both == 0
+                    && words->chip.size >= unit && words->icon == QUO_ICON_NONE
+                    && (self->parts & (QUO_CARD_ROLE | QUO_CARD_TERM)) != 0
+                    && !g_hash_table_contains (self->before, hash_piece (node, words));
+
+  /* Of role and term, a narrow card keeps the one that says more. */
+  if (quo_phrase_width (status, metrics) > room && face->card.life == QUO_LIFE_UP
+      && face->card.role != NULL && face->card.term_text != NULL
+      && (self->parts & QUO_CARD_TERM) != 0 && (self->parts & QUO_CARD_ROLE) != 0)
+    words->chip.text = is_plain ? face->card.term_text : face->card.role;
+  if (is_new && opacity >= 1)
+    {
+      words->chip.kind = QUO_CHIP_TEXT;
+      quo_scene_add_rectangle (
+        self->scene, QUO_PEN (.style = QUO_STYLE_SELECTION, .paint = QUO_PAINT_FILL, .opacity = 0.2F),
+        box.x + box.width - (PAD + 0.35) * unit - MIN (quo_phrase_width (status, metrics), room),
+        y - 0.8 * unit, MIN (quo_phrase_width (status, metrics), room) + 0.7 * unit, 1.6 * unit,
+        0.5 * unit);
+    }
+  if (status->n > 1 && quo_phrase_width (status, metrics) > room + unit)
+    status->n = 1;
+  else
+    words->chip.width_max = MAX (room - (status->n - 1) * 1.5 * unit, 1);
+  quo_phrase_draw (
+    status, self->scene,
+    quo_glyph_point (box.x + box.width - PAD * unit - quo_phrase_width (status, metrics), y),
+    opacity);
+}
+
+static void
+draw_rows (QuoBoard *self, guint node, QuoFace *face, QuoBox box, float opacity)
+{
+  const QuoNeeds *needs = &self->needs[self->seating.level];
+  double unit = self->seating.unit, right = box.x + box.width - PAD * unit;
+  double pitch = row_height (self->seating.level) * unit;
+  guint n = MIN (face->n_rows, needs->n_rows[node]);
+  double y = box.y + (box.height - pitch * (MAX (n, 1) - 1)) / 2;
+
+  /* Where rows come and go, the others stay in place. */
+  if (self->parts == self->surveyed.parts)
+    y = box.y + (box.height - pitch * (needs->n_rows[node] - 1)) / 2;
+  for (QuoCardRow *row = face->rows; row < face->rows + n; row++, y += pitch)
+    {
+      double left = box.x + (PAD + 0.7) * unit
+                    + quo_chip_draw (QUO_CHIP (.kind = QUO_CHIP_MUTED, .text = row->label,
+                                               .size = unit, .opacity = opacity,
+                                               .width_max = needs->label * unit + 2),
+                                     self->scene, box.x + PAD * unit, y);
+
+      if (self->has_step)
+        mark_changes (self, node, face, row, right - left);
+      if (row->part == QUO_CARD_LOG)
+        left = MAX (left, box.x + (PAD + 0.7 + needs->label) * unit);
+      fit_row (self, &face->card, row, right - left);
+      if (row->part != QUO_CARD_LOG)
+        left = right - quo_phrase_width (&row->phrase, self->network->metrics);
+      quo_phrase_draw (&row->phrase, self->scene, quo_glyph_point (left, y), opacity);
+    }
+}
+
+void
+quo_board_draw_card (QuoBoard *self, guint node)
+{
+  const QuoNeeds *needs = &self->needs[self->seating.level];
+  double unit = self->seating.unit;
+  QuoBox box = self->seating.boxes[node], head = box;
+  float opacity = quo_board_opacity (self, node);
+  gboolean is_in_both = (self->in_both >> node & 1) != 0;
+  QuoFace face;
+
+  quo_board_read_face (self, node, needs, unit, &face);
+
+  g_autofree char *title = describe (self, node, &face);
+  QuoPen pen = { .style = face.card.life == QUO_LIFE_DOWN     ? QUO_STYLE_NODE_DOWN
+                          : face.card.life == QUO_LIFE_PAUSED ? QUO_STYLE_NODE_PAUSED
+                          : is_in_both                        ? QUO_STYLE_TEXT
+                                                              : QUO_STYLE_NODE,
+                 .width = is_in_both ? 3.5F : unit < 14 ? 1.4F : 2,
+                 .opacity = opacity };
+
+  quo_scene_begin_group (self->scene, QUO_STYLE_NODE, quo_thing_id (QUO_THING_PARTICIPANT, node),
+                         title);
+  if (opacity < 1)
+    quo_glyph_rectangle (self->scene,
+                         QUO_PEN (.style = QUO_STYLE_BACKGROUND, .paint = QUO_PAINT_WASH), box,
+                         0.75 * unit);
+  quo_glyph_rectangle (self->scene, &pen, box, 0.75 * unit);
+  if (needs->n_rows[node] > 0)
+    {
+      head.height = (float) (row_height (self->seating.level) * unit);
+      quo_scene_add_line (self->scene, QUO_PEN (.style = QUO_STYLE_AXIS, .opacity = 0.7F * opacity),
+                          box.x + 2, box.y + head.height, box.x + box.width - 2,
+                          box.y + head.height);
+      draw_rows (self, node, &face,
+                 (QuoBox){ box.x, box.y + head.height, box.width, box.height - head.height },
+                 opacity);
+    }
+  if (opacity < 1 && self->is_lesson && face.card.life == QUO_LIFE_UP && !face.card.is_leading)
+    face.status.n = 0;
+  draw_header (self, node, &face, head, opacity);
+  quo_scene_end_group (self->scene);
+}

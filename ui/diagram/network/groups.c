@@ -1,0 +1,397 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What joins and parts cards: links, the line of a partition, and the bands of quorums. */
+
+#include "diagram/network/board-private.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+
+#define ANGLES      36 /* at which a straight line is sought */
+#define ZIGZAG_MAX  200
+#define OPERATIONS_MAX 32 /* that are searched for quorums */
+
+static guint
+group_of (const QuoBoard *self, guint who)
+{
+  return quo_replay_group (self->frame->replay, who);
+}
+
+/* Narrows the range of t for which @start + t * @step is at most @limit. */
+static void
+limit_range (double start, double step, double limit, double range[2])
+{
+  if (fabs (step) < 1e-9)
+    range[1] = start > limit ? -G_MAXFLOAT : range[1];
+  else if (step > 0)
+    range[1] = MIN (range[1], (limit - start) / step);
+  else
+    range[0] = MAX (range[0], (limit - start) / step);
+}
+
+/* Adds the part of a line that is in @range and near the cards. */
+static void
+add_wall (QuoBoard *self, QuoPoint at, QuoPoint step, double range[2])
+{
+  double unit = self->seating.unit, top = G_MAXFLOAT, bottom = 0;
+
+  for (guint i = 0; i < self->n_seats; i++)
+    if (self->seating.boxes[i].width > 0)
+      {
+        top = MIN (top, self->seating.boxes[i].y - 3 * unit);
+        bottom = MAX (bottom, self->seating.boxes[i].y + self->seating.boxes[i].height + 3 * unit);
+      }
+  limit_range (-at.x, -step.x, -unit, range);
+  limit_range (at.x, step.x, self->seated.width - unit, range);
+  limit_range (-at.y, -step.y, -MAX (top, 2 * unit), range);
+  limit_range (at.y, step.y, MIN (bottom, self->seated.height - 0.5 * unit), range);
+  if (range[1] - range[0] < 1e-3 || self->n_walls == QUO_WALLS_MAX)
+    return;
+  for (guint i = 0; i < 2; i++)
+    self->walls[self->n_walls][i]
+      = quo_glyph_point (at.x + range[i] * step.x, at.y + range[i] * step.y);
+  self->n_walls++;
+}
+
+/* Parts the group of the first node from all others with a straight line, upright if possible. */
+static gboolean
+find_straight_wall (QuoBoard *self)
+{
+  double best = 0, best_angle = 0, place = 0;
+
+  for (guint s = 0; s < ANGLES; s++)
+    {
+      double angle = 2 * G_PI * s / ANGLES, c = cos (angle), d = sin (angle);
+      double inside = -G_MAXDOUBLE, outside = G_MAXDOUBLE;
+
+      for (guint i = 0; i < self->n_seats; i++)
+        {
+          QuoBox box = self->seating.boxes[i];
+          double at = quo_box_center (box).x * c + quo_box_center (box).y * d;
+          double reach = (fabs (c) * box.width + fabs (d) * box.height) / 2;
+
+          if (box.width > 0 && group_of (self, i) == group_of (self, 0))
+            inside = MAX (inside, at + reach);
+          else if (box.width > 0)
+            outside = MIN (outside, at - reach);
+        }
+
+      double worth = (outside - inside - 0.8 * self->seating.unit) * (s % (ANGLES / 4) == 0 ? 8 : 1);
+
+      if (worth > best)
+        {
+          best = worth;
+          best_angle = angle;
+          place = (inside + outside) / 2;
+        }
+    }
+  if (best > 0)
+    add_wall (self, quo_glyph_point (place * cos (best_angle), place * sin (best_angle)),
+              quo_glyph_point (-sin (best_angle), cos (best_angle)),
+              (double[]){ -G_MAXFLOAT, G_MAXFLOAT });
+  return best > 0;
+}
+
+/* Adds the edge of the Voronoi diagram between two seats. Heights are stretched until a card is
+ * square, so that the edge runs between the cards. */
+static void
+add_border (QuoBoard *self, guint one, guint other)
+{
+  const QuoPoint *at = self->seating.centers;
+  double k = pow (self->seating.boxes[0].width / self->seating.boxes[0].height, 2);
+  QuoPoint middle = { (at[one].x + at[other].x) / 2, (at[one].y + at[other].y) / 2 };
+  QuoPoint step = quo_glyph_point (k * (at[one].y - at[other].y), at[other].x - at[one].x);
+  double range[] = { -G_MAXFLOAT, G_MAXFLOAT };
+
+  for (guint i = 0; i < self->n_seats; i++)
+    {
+      double nx = at[i].x - at[one].x, ny = k * (at[i].y - at[one].y);
+
+      if (i != one && i != other && self->seating.boxes[i].width > 0)
+        limit_range (middle.x * nx + middle.y * ny, step.x * nx + step.y * ny,
+                     ((at[i].x + at[one].x) * nx + (at[i].y + at[one].y) * ny) / 2, range);
+    }
+  add_wall (self, middle, step, range);
+}
+
+static void
+draw_zigzag (QuoBoard *self, const QuoPen *pen, QuoPoint from, QuoPoint to)
+{
+  double dx = to.x - from.x, dy = to.y - from.y, length = MAX (hypot (dx, dy), 1);
+  guint n = CLAMP ((guint) (length / (0.75 * self->seating.unit)), 2, ZIGZAG_MAX - 1);
+  QuoPoint points[ZIGZAG_MAX];
+
+  for (guint i = 0; i <= n; i++)
+    {
+      double aside = i % n == 0 ? 0 : (i % 2 == 0 ? 0.25 : -0.25) * self->seating.unit / length;
+
+      points[i] = quo_glyph_point (from.x + dx * i / n - dy * aside, from.y + dy * i / n + dx * aside);
+    }
+  quo_scene_add_polyline (self->scene, pen, points, n + 1);
+}
+
+/* Returns the number of groups that have a seat. */
+static guint
+count_groups (QuoBoard *self)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < self->n_seats; i++)
+    {
+      guint k = 0;
+
+      while (k < i && (self->seating.boxes[k].width <= 0 || group_of (self, k) != group_of (self, i)))
+        k++;
+      n += k == i && self->seating.boxes[i].width > 0;
+    }
+  return n;
+}
+
+void
+quo_board_draw_walls (QuoBoard *self)
+{
+  guint n_groups = quo_replay_has_cuts (self->frame->replay) ? count_groups (self) : 1;
+
+  self->n_walls = 0;
+  if (n_groups < 2)
+    return;
+  if (n_groups > 2 || !find_straight_wall (self))
+    for (guint i = 0; i < self->n_seats; i++)
+      for (guint k = 0; k < i; k++)
+        if (group_of (self, i) != group_of (self, k) && self->seating.boxes[i].width > 0
+            && self->seating.boxes[k].width > 0)
+          add_border (self, i, k);
+
+  g_autofree char *title = quo_network_describe_cuts (self->frame, TRUE);
+
+  for (guint i = 0; i < self->n_walls; i++)
+    draw_zigzag (self,
+                 QUO_PEN (.style = QUO_STYLE_NODE, .width = (float) self->seating.unit / 7,
+                          .title = title),
+                 self->walls[i][0], self->walls[i][1]);
+}
+
+/* Writes the size of each group on its side of the straight line. */
+static void
+label_sides (QuoBoard *self)
+{
+  QuoPoint a = self->walls[0][0], b = self->walls[0][1], first = self->seating.centers[0];
+  double length = hypotf (b.x - a.x, b.y - a.y), nx = (a.y - b.y) / length, ny = (b.x - a.x) / length;
+  double sign = (first.x - a.x) * nx + (first.y - a.y) * ny > 0 ? 1 : -1;
+  QuoPhrase phrases[2] = { { .n = 0 }, { .n = 0 } };
+  guint n = 0;
+
+  for (guint i = 0; i < self->n_nodes; i++)
+    n += group_of (self, i) == group_of (self, 0);
+  for (guint k = 0; k < 2; k++)
+    quo_phrase_add (&phrases[k], QUO_CHIP_MUTED,
+                    quo_board_printf (self, _ ("%u of %u"), k == 0 ? n : self->n_nodes - n,
+                                      self->n_nodes),
+                    quo_board_small (self));
+  for (int i = 0; i < 11; i++)
+    {
+      int step = (i + 1) / 2;
+      double t = 0.5 + (i % 2 == 0 ? -step : step) * 0.09;
+      QuoBox boxes[2];
+
+      for (guint k = 0; k < 2; k++)
+        {
+          QuoBox size = quo_board_phrase_box (self, &phrases[k]);
+          double away = (k == 0 ? sign : -sign)
+                        * ((fabs (nx) * size.width + fabs (ny) * size.height) / 2
+                           + 0.7 * self->seating.unit);
+
+          boxes[k] = quo_box_around (quo_glyph_point (a.x + t * (b.x - a.x) + nx * away,
+                                                      a.y + t * (b.y - a.y) + ny * away),
+                                     size.width, size.height);
+        }
+      if (quo_labeler_is_free (self->network->labeler, &boxes[1])
+          && quo_board_put (self, &phrases[0], boxes[0], 1))
+        {
+          quo_board_put (self, &phrases[1], boxes[1], 1);
+          return;
+        }
+    }
+}
+
+/* Names the partition at the highest end of its line that has room. */
+void
+quo_board_label_walls (QuoBoard *self)
+{
+  QuoPhrase phrase = { .n = 0 };
+  const QuoPoint *ends = self->walls[0];
+  guint top = 0;
+  gboolean is_labelled = FALSE;
+
+  if (self->n_walls == 0)
+    return;
+  quo_phrase_add (&phrase, QUO_CHIP_PERSON, _ ("partition"), quo_board_small (self));
+  for (guint i = 0; i < 2 * self->n_walls; i++)
+    top = self->walls[i / 2][i % 2].y < self->walls[top / 2][top % 2].y ? i : top;
+  for (guint i = top; i < top + 2 * self->n_walls && !is_labelled; i++)
+    {
+      ends = self->walls[i / 2 % self->n_walls];
+      is_labelled = quo_board_put_beside (self, &phrase, quo_box_around (ends[i % 2], 1, 1),
+                                          (QuoPoint){ 0, -1 }, 1);
+    }
+  if (!is_labelled)
+    quo_network_omit (self->frame, _ ("There is no room for the label of the partition."));
+  if (self->n_walls == 1 && self->n_nodes > 2)
+    label_sides (self);
+}
+
+static gboolean
+are_neighbours (const QuoBoard *self, guint a, guint b)
+{
+  const QuoNetworkConfig *network = &self->network->config->network;
+
+  if (network->neighbour_start == NULL || self->network->config->n_nodes != self->n_nodes)
+    return b < self->n_nodes;
+  for (guint i = network->neighbour_start[a]; i < network->neighbour_start[a + 1]; i++)
+    if (network->neighbours[i] == b)
+      return TRUE;
+  return FALSE;
+}
+
+/* A cut link has a break in its middle. If one direction still works, it has an arrowhead. */
+static void
+draw_cut (QuoBoard *self, QuoPen pen, guint a, guint b)
+{
+  const QuoRoute *route = quo_board_route (self, a, b, FALSE);
+  double unit = self->seating.unit;
+  QuoPoint right, at = quo_route_point (route, 0.5, &right);
+  QuoPhrase phrase = { .n = 0 };
+
+  pen.style = QUO_STYLE_LINK_CUT;
+  pen.opacity = 1;
+  pen.head = quo_replay_is_cut (self->frame->replay, a, b) ? QUO_HEAD_NONE : QUO_HEAD_OPEN;
+  pen.tail = quo_replay_is_cut (self->frame->replay, b, a) ? QUO_HEAD_NONE : QUO_HEAD_OPEN;
+  quo_route_draw (route, self->scene, &pen, 0, 1);
+  draw_zigzag (self, QUO_PEN (.style = QUO_STYLE_WARN, .width = (float) unit / 7, .id = pen.id),
+               quo_glyph_point (at.x - 1.6 * unit * right.x, at.y - 1.6 * unit * right.y),
+               quo_glyph_point (at.x + 1.6 * unit * right.x, at.y + 1.6 * unit * right.y));
+  quo_phrase_add (&phrase, QUO_CHIP_PERSON, _ ("link cut"), quo_board_small (self));
+  if (self->n_nodes <= 3)
+    quo_board_put_beside (self, &phrase, quo_box_around (at, 3.2 * unit, 3.2 * unit),
+                          (QuoPoint){ 0, -1 }, 1);
+}
+
+/* A lesson has only cut links. The line of a partition stands for the links that it cuts. */
+void
+quo_board_draw_links (QuoBoard *self)
+{
+  QuoReplay *replay = self->frame->replay;
+  QuoTrace *trace = self->network->trace;
+  gboolean is_sparse = self->network->config->network.neighbour_start != NULL;
+  char one[32], other[32];
+
+  for (guint a = 0; a < self->n_nodes; a++)
+    for (guint b = a + 1; b < self->n_seats; b++)
+      {
+        gboolean is_cut = quo_replay_is_cut (replay, a, b) || quo_replay_is_cut (replay, b, a);
+
+        if (!quo_board_has_seat (self, a) || !quo_board_has_seat (self, b)
+            || group_of (self, a) != group_of (self, b)
+            || !(are_neighbours (self, a, b) || (is_cut && self->anchors[b] == a))
+            || (!is_cut && !is_sparse && (self->is_lesson || self->view->is_picture)))
+          continue;
+
+        QuoPen pen = { .style = QUO_STYLE_LINK, .opacity = 0.3F,
+                       .id = quo_thing_id (QUO_THING_LINK, (guint64) a << 28 | b),
+                       .title = quo_board_printf (self, "%s – %s", quo_trace_label (trace, a, one),
+                                                  quo_trace_label (trace, b, other)) };
+
+        if (is_cut)
+          draw_cut (self, pen, a, b);
+        else
+          quo_route_draw (quo_board_route (self, a, b, FALSE), self->scene, &pen, 0, 1);
+      }
+}
+
+/* Extends @band by a seat, unless it would then reach a card that is not among @members. */
+static gboolean
+extend_band (const QuoBoard *self, guint32 members, guint who, QuoBox *band)
+{
+  QuoBox box = self->seating.boxes[who];
+  float left = MIN (band->x, box.x), top = MIN (band->y, box.y);
+  QuoBox both = { left, top, MAX (band->x + band->width, box.x + box.width) - left,
+                  MAX (band->y + band->height, box.y + box.height) - top };
+
+  for (guint i = 0; i < self->n_nodes; i++)
+    if ((members >> i & 1) == 0 && quo_boxes_overlap (&both, &self->seating.boxes[i]))
+      return FALSE;
+  *band = both;
+  return TRUE;
+}
+
+/* Each run of adjacent members has a band. It opens towards the person. */
+static void
+draw_band (QuoBoard *self, const QuoCardQuorum *quorum, guint32 members, guint32 invoke)
+{
+  double unit = self->seating.unit;
+  guint tint = quo_writers_client_tint (self->network->writers, quorum->client - self->n_nodes);
+  QuoPhrase title = { .n = 0 };
+  guint32 left = members;
+
+  quo_phrase_add (&title, QUO_CHIP_PERSON, quorum->is_write ? _ ("write quorum") : _ ("read quorum"),
+                  quo_board_small (self))->chip.tint = tint;
+  quo_scene_begin_group (self->scene, QUO_STYLE_PANEL, quo_thing_id (QUO_THING_EVENT, invoke),
+                         title.at[0].chip.text);
+  while (left != 0)
+    {
+      QuoBox band = self->seating.boxes[g_bit_nth_lsf (left, -1)], size = quo_board_phrase_box (self, &title);
+      guint32 before = left;
+
+      left &= left - 1;
+      for (guint i = 0; i < self->n_nodes; i++)
+        if ((left >> i & 1) != 0 && extend_band (self, members, i, &band))
+          left &= ~(1U << i);
+      if (!(((before & ~left) >> self->anchors[quorum->client] & 1) != 0
+            && extend_band (self, members, quorum->client, &band)))
+        {
+          band.y -= quorum->is_write ? (float) (2.2 * unit) : 0;
+          band.height += (float) (2.2 * unit);
+        }
+      band = quo_box_grow (band, (quorum->is_write ? 0.55 : 0.85) * unit);
+      quo_glyph_rectangle (self->scene, QUO_PEN (.style = QUO_STYLE_CLIENT, .tint = tint,
+                                                 .paint = QUO_PAINT_FILL, .opacity = 0.12F), band, unit);
+      quo_glyph_rectangle (self->scene, QUO_PEN (.style = QUO_STYLE_CLIENT, .tint = tint,
+                                                 .paint = QUO_PAINT_STROKE, .width = 2), band, unit);
+      size.y = (float) (quorum->is_write ? band.y + 0.5 * unit
+                                         : band.y + band.height - size.height - 0.5 * unit);
+      size.x = (float) (self->seating.centers[quorum->client].x < quo_box_center (band).x
+                          ? band.x + band.width - size.width - unit : band.x + unit);
+      if (size.width + 2 * unit <= band.width && band.width > (before & ~left & (1U << self->anchors[quorum->client]) ? 22 * unit : 0))
+        quo_board_put (self, &title, size, 1);
+    }
+  quo_scene_end_group (self->scene);
+}
+
+/* Draws the complete quorums of the latest write and, if it is later, of the latest read. */
+void
+quo_board_draw_bands (QuoBoard *self)
+{
+  guint n_all = 0, n = quo_trace_index_marks_until (self->network->index, QUO_EVENT_INVOKE, self->view->time);
+  const guint32 *invokes = quo_trace_index_marks (self->network->index, QUO_EVENT_INVOKE, &n_all);
+  guint32 members[2] = { 0, 0 };
+  gboolean has_read = FALSE, is_under_way = FALSE;
+  QuoCardQuorum quorum;
+
+  for (guint i = n; (self->parts & QUO_CARD_QUORUM) != 0 && i > 0 && n - i < OPERATIONS_MAX; i--)
+    {
+      if (!quo_cards_quorum (self->cards, invokes[i - 1], &quorum) || (has_read && !quorum.is_write)
+          || !quo_board_has_seat (self, quorum.client))
+        continue;
+      has_read = TRUE;
+      is_under_way |= quo_trace_peer (self->network->trace, invokes[i - 1]) >= self->now;
+      for (guint k = 0; quorum.is_complete && k < quorum.n; k++)
+        members[!!quorum.is_write] |= 1U << quorum.members[k];
+      self->banded |= quorum.is_complete ? 1U << quorum.client : 0;
+      draw_band (self, &quorum, members[!!quorum.is_write], invokes[i - 1]);
+      if (quorum.is_write)
+        break;
+    }
+  self->in_both = members[0] & members[1];
+  self->involved |= members[0] | members[1] | self->banded;
+  self->hides_arrows = self->banded != 0 && !is_under_way;
+}

@@ -1,0 +1,193 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The callout of a merge: its rule, the data that arrived, the data that was stored, and the
+ * outcome. */
+
+#include "diagram/network/board-private.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+
+#define LOOK_BACK 2000 /* events */
+
+/* In units. */
+#define PAD   0.9
+#define PITCH 2.15
+#define TIP   0.8
+
+/* Moves @box, which has its size, to a side of a card where it covers no card or person. */
+gboolean
+quo_board_find_callout (const QuoBoard *self, const QuoSeating *seating, guint node, QuoBox *box)
+{
+  QuoBox card = seating->boxes[node];
+  QuoPoint middle = quo_box_center (card);
+  double gap = (TIP + 0.3) * seating->unit;
+
+  for (guint i = 0; i < 12; i++)
+    {
+      double sign = i / 3 % 2 == 0 ? 1 : -1, slide = i % 3 == 2 ? -1 : (double) (i % 3);
+      double x = i < 6 ? slide * fabsf (box->width - card.width) / 2
+                       : sign * ((card.width + box->width) / 2 + gap);
+      double y = i < 6 ? sign * ((card.height + box->height) / 2 + gap)
+                       : slide * fabsf (box->height - card.height) / 2;
+      QuoBox tried = quo_box_around (quo_glyph_point (middle.x + x, middle.y + y), box->width,
+                                     box->height);
+      gboolean is_free = tried.x >= 2 && tried.y >= 2 && tried.x + tried.width <= self->seated.width - 2
+                         && tried.y + tried.height <= self->seated.height - 2;
+
+      for (guint k = 0; k < self->n_seats && is_free; k++)
+        {
+          is_free = seating->boxes[k].width <= 0 || !quo_boxes_overlap (&tried, &seating->boxes[k]);
+          if (is_free && (self->talks[node] >> k & 1) != 0 && seating->boxes[k].width > 0)
+            is_free = !quo_segment_hits (middle, seating->centers[k], tried);
+        }
+      if (is_free)
+        {
+          *box = tried;
+          return TRUE;
+        }
+    }
+  return FALSE;
+}
+
+static gboolean
+has_loser (const QuoDatum *datum)
+{
+  for (guint i = 0; i < datum->values.n; i++)
+    if (datum->values.at[i].is_loser)
+      return TRUE;
+  return FALSE;
+}
+
+/* Finds the merge to explain: the selected one, or one of the step's subject. The latest that
+ * has changed something is preferred, at a node that the step is about. */
+static guint32
+find_merge (QuoBoard *self, QuoMerge *ret_merge)
+{
+  QuoTrace *trace = self->network->trace;
+  guint32 found = QUO_NO_EVENT;
+  guint32 first = self->has_step ? self->first : 0;
+  const char *key = self->shown_keys->len == 1 ? self->shown_keys->pdata[0] : NULL;
+  guint best = 0;
+  QuoMerge merge;
+
+  for (guint32 i = self->now; i > first && self->now - i < LOOK_BACK && best < 8;)
+    {
+      guint32 send = quo_trace_cause (trace, --i);
+
+      if (quo_trace_kind (trace, i) != QUO_EVENT_DELIVER
+          || !(self->view->selected == quo_thing_id (QUO_THING_EVENT, send)
+               || (self->has_step && quo_relevance_level (self->levels, send) == QUO_LEVEL_SUBJECT))
+          || !quo_cards_merge (self->cards, i, key, &merge) || !quo_board_has_seat (self, merge.node))
+        continue;
+
+      guint rank = 1 + 4U * quo_view_emphasizes (self->view, merge.node) + 2U * !!merge.has_changed
+                   + (has_loser (&merge.stored) || has_loser (&merge.arrived));
+
+      if (rank > best)
+        {
+          best = rank;
+          found = send;
+          *ret_merge = merge;
+        }
+    }
+  return found;
+}
+
+/* Returns the number of rows: two if one side wins, and otherwise a third for the result. */
+static guint
+build_rows (QuoBoard *self, const QuoMerge *merge, QuoPhrase rows[3])
+{
+  const QuoDatum *data[] = { &merge->arrived, &merge->stored, &merge->result };
+  gboolean has_cells = merge->result.cells.n > 0
+                       && ((self->parts & QUO_CARD_CELLS) != 0 || merge->result.values.n == 0);
+  gboolean has_winner = merge->result.values.n == 1 && has_loser (data[0]) != has_loser (data[1]);
+  double unit = self->seating.unit;
+
+  for (guint i = 0; i < 3; i++)
+    {
+      rows[i].n = 0;
+      if (data[i]->values.n > 0 || !has_cells)
+        quo_board_add_values (self, &rows[i], &data[i]->values, unit);
+      if (has_cells)
+        quo_board_add_cells (self, &rows[i], &data[i]->cells, merge->result.values.n <= 1, unit);
+      quo_phrase_fit (&rows[i], self->network->metrics, 16 * unit, FALSE);
+      if (has_winner && rows[i].n < G_N_ELEMENTS (rows[i].at))
+        quo_phrase_add (&rows[i], QUO_CHIP_MUTED, " ", unit);
+      if (has_winner)
+        quo_phrase_add (&rows[i], QUO_CHIP_PERSON,
+                        has_loser (data[i]) ? _ ("discarded") : _ ("kept"), unit);
+    }
+  return has_winner ? 2 : 3;
+}
+
+static void
+draw_frame (QuoBoard *self, QuoBox box, QuoBox card)
+{
+  double tip = TIP * self->seating.unit;
+  QuoPoint to = quo_box_center (card);
+  QuoPoint base = quo_glyph_point (CLAMP (to.x, box.x + 1, box.x + box.width - 1),
+                                   CLAMP (to.y, box.y + 1, box.y + box.height - 1));
+  gboolean is_beside = box.y < card.y + card.height && card.y < box.y + box.height;
+  double dx = is_beside ? copysign (tip, to.x - base.x) : 0;
+  double dy = is_beside ? 0 : copysign (tip, to.y - base.y);
+  QuoPoint corners[] = { quo_glyph_point (base.x - dy, base.y - dx),
+                         quo_glyph_point (base.x + dx, base.y + dy),
+                         quo_glyph_point (base.x + dy, base.y + dx) };
+
+  quo_glyph_rectangle (self->scene, QUO_PEN (.style = QUO_STYLE_PANEL, .width = 1.6F), box, tip);
+  quo_scene_add_polygon (self->scene, QUO_PEN (.style = QUO_STYLE_PANEL, .paint = QUO_PAINT_WASH),
+                         corners, 3);
+  quo_scene_add_polyline (self->scene, QUO_PEN (.style = QUO_STYLE_PANEL, .width = 1.6F), corners, 3);
+}
+
+void
+quo_board_draw_merge (QuoBoard *self)
+{
+  const char *labels[] = { _ ("arrived"), _ ("stored"), _ ("result") };
+  QuoMetrics *metrics = self->network->metrics;
+  double unit = self->seating.unit, indent = 0;
+  QuoPhrase rows[3];
+  QuoMerge merge;
+
+  if ((self->parts & QUO_CARD_MERGE) == 0 || !quo_view_shows (self->view, QUO_FIGURE_CARDS)
+      || (!self->has_step && self->view->selected == 0))
+    return;
+
+  guint32 send = find_merge (self, &merge);
+
+  if (send == QUO_NO_EVENT)
+    return;
+
+  guint n = build_rows (self, &merge, rows);
+  QuoChip title = { .kind = QUO_CHIP_PERSON, .size = quo_board_small (self),
+                    .text = quo_board_printf (self, _ ("Merge: %s"), merge.rule) };
+  double width = quo_chip_width (&title, metrics);
+
+  for (guint i = 0; i < n; i++)
+    indent = MAX (indent, quo_metrics_get_width (metrics, QUO_FONT_BODY, unit, labels[i]) + unit);
+  for (guint i = 0; i < n; i++)
+    width = MAX (width, indent + quo_phrase_width (&rows[i], metrics));
+
+  QuoBox box = quo_glyph_box (0, 0, width + 2 * PAD * unit, (2.7 + n * PITCH) * unit);
+
+  if (!quo_board_find_callout (self, &self->seating, merge.node, &box))
+    {
+      quo_network_omit (self->frame, _ ("There is no room to explain the merge."));
+      return;
+    }
+  quo_labeler_block (self->network->labeler, &box);
+  quo_scene_begin_group (self->scene, QUO_STYLE_PANEL, quo_thing_id (QUO_THING_EVENT, send),
+                         title.text);
+  draw_frame (self, box, self->seating.boxes[merge.node]);
+  quo_chip_draw (&title, self->scene, box.x + PAD * unit, box.y + 1.3 * unit);
+  for (guint i = 0; i < n; i++)
+    {
+      double y = box.y + (2.3 + (i + 0.5) * PITCH) * unit;
+
+      quo_chip_draw (QUO_CHIP (.kind = QUO_CHIP_MUTED, .text = labels[i], .size = unit), self->scene,
+                     box.x + PAD * unit, y);
+      quo_phrase_draw (&rows[i], self->scene, quo_glyph_point (box.x + PAD * unit + indent, y), 1);
+    }
+  quo_scene_end_group (self->scene);
+}

@@ -1,0 +1,333 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Rows of chips and icons: building, fitting, placing and drawing them. */
+
+#include "diagram/network/board-private.h"
+
+#include <math.h>
+#include <string.h>
+
+/* In units of a piece's size. */
+#define GAP       0.32
+#define ICON      1.2
+#define SHORTENED 6.0 /* a text is cut to this width before other pieces are dropped */
+
+/* Returns a text that lasts until the next frame. */
+const char *
+quo_board_printf (QuoBoard *self, const char *format, ...)
+{
+  va_list args;
+
+  va_start (args, format);
+
+  g_autofree char *text = g_strdup_vprintf (format, args);
+
+  va_end (args);
+  return g_string_chunk_insert (self->texts, text);
+}
+
+/* In a full phrase, the piece replaces the last one. */
+QuoPiece *
+quo_phrase_add (QuoPhrase *self, QuoChipKind kind, const char *text, double size)
+{
+  self->n = MIN (self->n + 1, G_N_ELEMENTS (self->at));
+  self->at[self->n - 1] = (QuoPiece){ .chip = { .kind = kind, .text = text, .size = size } };
+  return &self->at[self->n - 1];
+}
+
+QuoPiece *
+quo_phrase_add_icon (QuoPhrase *self, QuoIcon icon, double size)
+{
+  QuoPiece *piece = quo_phrase_add (self, QUO_CHIP_TEXT, NULL, size);
+
+  piece->icon = icon;
+  return piece;
+}
+
+static guint
+find_tint (QuoBoard *self, const QuoItem *item)
+{
+  static const guint8 node_tints[] = { 2, 1, 4, 7, 8, 9, 3, 6, 10 };
+  guint tint = quo_writers_text_tint (self->network->writers, item->key != NULL ? item->key : "",
+                                      item->value != NULL ? item->value : "");
+
+  return tint == 0 && (guint) item->origin < self->n_nodes ? node_tints[item->origin] : tint;
+}
+
+QuoPiece *
+quo_board_add_value (QuoBoard *self, QuoPhrase *phrase, const QuoItem *item, double size)
+{
+  QuoPiece *piece = quo_phrase_add (phrase, QUO_CHIP_VALUE, item->text, size);
+
+  piece->chip.tint = find_tint (self, item);
+  piece->chip.stamp = (self->parts & QUO_CARD_STAMP) != 0 ? item->stamp : NULL;
+  piece->chip.is_dashed = item->is_tentative;
+  return piece;
+}
+
+/* Where there is only one key, an entry is just its value. */
+QuoPiece *
+quo_board_add_entry (QuoBoard *self, QuoPhrase *phrase, const QuoItem *item, double size)
+{
+  QuoPiece *piece = quo_board_add_value (self, phrase, item, size);
+
+  piece->chip.kind = QUO_CHIP_CELL;
+  piece->chip.stamp = NULL;
+  piece->amount = (double) item->index;
+  if (item->term > 0)
+    piece->chip.tint = quo_palette_epoch_tint (item->term);
+  if (self->surveyed.n_keys == 1 && *item->key != '\0' && *item->value != '\0'
+      && strcmp (item->text, quo_board_printf (self, "%s = %s", item->key, item->value)) == 0)
+    piece->chip.text = item->value;
+  return piece;
+}
+
+void
+quo_board_add_values (QuoBoard *self, QuoPhrase *phrase, const QuoItems *items, double size)
+{
+  for (guint i = 0; i < items->n; i++)
+    quo_board_add_value (self, phrase, &items->at[i], size);
+  if (items->n == 0 || items->n_omitted > 0)
+    quo_phrase_add (phrase, QUO_CHIP_MUTED, items->n == 0 ? "–" : "…", size);
+}
+
+void
+quo_board_add_cells (
+  QuoBoard *self, QuoPhrase *phrase, const QuoCells *cells, gboolean has_names, double size)
+{
+  char buffer[32];
+
+  for (guint i = 0; i < cells->n; i++)
+    {
+      const char *count = quo_board_printf (self, "%" G_GINT64_FORMAT, cells->at[i]);
+      QuoPiece *piece = quo_phrase_add (phrase, QUO_CHIP_CELL, count, size);
+
+      piece->amount = i;
+      if (!has_names || cells->n > 4)
+        continue;
+      piece->chip.kind = QUO_CHIP_VALUE;
+      piece->chip.stamp = count;
+      piece->chip.text
+        = quo_board_printf (self, "%s", quo_trace_label (self->network->trace, i, buffer));
+    }
+}
+
+static double
+piece_width (const QuoPiece *piece, QuoMetrics *metrics)
+{
+  return piece->icon > QUO_ICON_STRUCK ? ICON * piece->chip.size
+                                       : quo_chip_width (&piece->chip, metrics);
+}
+
+double
+quo_phrase_width (const QuoPhrase *self, QuoMetrics *metrics)
+{
+  double width = 0;
+
+  for (guint i = 0; i < self->n; i++)
+    width += piece_width (&self->at[i], metrics) + (i > 0 ? GAP * self->at[i - 1].chip.size : 0);
+  return width;
+}
+
+/* Shortens the widest texts, but not below @least units. Returns whether the phrase fits then. */
+static gboolean
+shorten (QuoPhrase *self, QuoMetrics *metrics, double room, double least)
+{
+  for (guint round = 0; round < self->n; round++)
+    {
+      double excess = quo_phrase_width (self, metrics) - room;
+      QuoPiece *widest = &self->at[0];
+
+      for (guint i = 1; i < self->n; i++)
+        if (piece_width (&self->at[i], metrics) > piece_width (widest, metrics))
+          widest = &self->at[i];
+      if (excess > 0.5)
+        widest->chip.width_max
+          = MAX (piece_width (widest, metrics) - excess, least * widest->chip.size);
+    }
+  return quo_phrase_width (self, metrics) <= room + 0.5;
+}
+
+/* Shortens texts, and replaces the last pieces with an ellipsis, or the first ones if @keeps_end.
+ * Returns whether the phrase has fitted as it was. */
+gboolean
+quo_phrase_fit (QuoPhrase *self, QuoMetrics *metrics, double room, gboolean keeps_end)
+{
+  if (self->n == 0 || quo_phrase_width (self, metrics) <= room + 0.5)
+    return TRUE;
+
+  QuoPiece more = { .chip = { .kind = QUO_CHIP_MUTED, .text = "…", .size = self->at[0].chip.size } };
+
+  for (guint n_cut = 0; self->n > (n_cut > 0 ? 2U : 1U); n_cut++)
+    {
+      if (!keeps_end && shorten (self, metrics, room, SHORTENED))
+        return FALSE;
+      if (n_cut > 0)
+        self->n--;
+      if (n_cut > 0 && keeps_end)
+        memmove (self->at, self->at + 1, self->n * sizeof (QuoPiece));
+      self->at[keeps_end ? 0 : self->n - 1] = more;
+      if (quo_phrase_width (self, metrics) <= room)
+        return FALSE;
+    }
+  shorten (self, metrics, room, 1);
+  return FALSE;
+}
+
+static void
+draw_vote (QuoScene *scene, QuoPen pen, QuoVote vote, QuoPoint at, double r)
+{
+  pen.style = vote == QUO_VOTE_NONE ? QUO_STYLE_NODE : QUO_STYLE_TEXT;
+  pen.paint = vote == QUO_VOTE_YES ? QUO_PAINT_FILL : QUO_PAINT_STROKE;
+  quo_scene_add_ellipse (scene, &pen, at.x, at.y, r, r);
+  pen.style = vote == QUO_VOTE_YES ? QUO_STYLE_INVERSE : QUO_STYLE_TEXT;
+  if (vote != QUO_VOTE_NONE)
+    quo_scene_add_mark (scene, &pen, vote == QUO_VOTE_YES ? QUO_MARK_TICK : QUO_MARK_CROSS, at.x,
+                        at.y, r, 0);
+}
+
+static void
+draw_icon (const QuoPiece *piece, QuoScene *scene, QuoPoint at, float opacity)
+{
+  double r = 0.55 * piece->chip.size, x = at.x, y = at.y;
+  QuoPen pen = { .style = QUO_STYLE_TEXT, .width = (float) (r / 5), .opacity = opacity };
+
+  switch (piece->icon)
+    {
+    case QUO_ICON_LOCK:
+      quo_scene_add_arc (scene, &pen, x, y - 0.4 * r, 0.55 * r, -0.33, 0.33);
+      pen.paint = QUO_PAINT_FILL;
+      quo_scene_add_rectangle (scene, &pen, x - 0.9 * r, y - 0.25 * r, 1.8 * r, 1.35 * r, r / 4);
+      break;
+    case QUO_ICON_ARROW:
+      pen.style = QUO_STYLE_MESSAGE;
+      pen.head = QUO_HEAD_FILLED;
+      quo_scene_add_line (scene, &pen, x - r, y, x + r, y);
+      break;
+    case QUO_ICON_CLOCK:
+      quo_scene_add_arc (scene, &pen, x, y, r, 0, 1);
+      quo_scene_add_polyline (scene, &pen,
+                              (QuoPoint[]){ quo_glyph_point (x, y - 0.65 * r), at,
+                                            quo_glyph_point (x + 0.5 * r, y + 0.3 * r) },
+                              3);
+      break;
+    case QUO_ICON_TIMER:
+      pen.width *= 2;
+      pen.style = QUO_STYLE_AXIS;
+      quo_scene_add_arc (scene, &pen, x, y, 0.9 * r, 0, 1);
+      pen.style = QUO_STYLE_NODE_RING;
+      quo_scene_add_arc (scene, &pen, x, y, 0.9 * r, 0, piece->amount);
+      break;
+    case QUO_ICON_VOTE:
+      draw_vote (scene, pen, (QuoVote) piece->amount, at, r);
+      break;
+    case QUO_ICON_CROWN:
+      quo_glyph_crown (scene, opacity < 1 ? QUO_STYLE_LINK : QUO_STYLE_TEXT, 0, at, 2.1 * r);
+      break;
+    case QUO_ICON_POWER:
+      quo_scene_add_arc (scene, &pen, x, y, 0.85 * r, 0.1, 0.9);
+      quo_scene_add_line (scene, &pen, x, y - r, x, y);
+      break;
+    case QUO_ICON_PAUSE:
+      pen.width *= 2;
+      for (int side = -1; side <= 1; side += 2)
+        quo_scene_add_line (scene, &pen, x + side * 0.4 * r, y - 0.8 * r, x + side * 0.4 * r,
+                            y + 0.8 * r);
+      break;
+    case QUO_ICON_NONE:
+    case QUO_ICON_STRUCK:
+    default:
+      break;
+    }
+}
+
+/* @left is the middle of its left edge. A new chip has a halo. */
+void
+quo_phrase_draw (const QuoPhrase *self, QuoScene *scene, QuoPoint left, float opacity)
+{
+  double x = left.x;
+
+  for (guint i = 0; i < self->n; i++)
+    {
+      const QuoPiece *piece = &self->at[i];
+      QuoChip chip = piece->chip;
+      double width = piece_width (piece, quo_scene_get_metrics (scene));
+      QuoPoint middle = quo_glyph_point (x + width / 2, left.y);
+
+      chip.opacity = opacity;
+      if (piece->is_new)
+        quo_glyph_rectangle (
+          scene,
+          QUO_PEN (.style = QUO_STYLE_SELECTION, .tint = chip.tint, .paint = QUO_PAINT_FILL,
+                   .opacity = 0.28F * opacity),
+          quo_box_grow (quo_box_around (middle, width, quo_chip_height (chip.size)),
+                        0.26 * chip.size),
+          0.55 * chip.size);
+      if (piece->icon > QUO_ICON_STRUCK)
+        draw_icon (piece, scene, middle, opacity);
+      else
+        quo_chip_draw (&chip, scene, x, left.y);
+      if (piece->icon == QUO_ICON_STRUCK)
+        quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .opacity = opacity), x,
+                            left.y + 1, x + width, left.y + 1);
+      x += width + GAP * chip.size;
+    }
+}
+
+/* Returns the size of a phrase, as a box at the origin. */
+QuoBox
+quo_board_phrase_box (QuoBoard *self, const QuoPhrase *phrase)
+{
+  double height = 0;
+
+  for (guint i = 0; i < phrase->n; i++)
+    height = MAX (height, phrase->at[i].chip.kind == QUO_CHIP_PERSON
+                              || phrase->at[i].chip.kind >= QUO_CHIP_GOOD
+                            ? 1.4 * phrase->at[i].chip.size
+                            : quo_chip_height (phrase->at[i].chip.size));
+  return quo_glyph_box (0, 0, quo_phrase_width (phrase, self->network->metrics), height);
+}
+
+/* Draws a phrase in @box if that is free, and then keeps others out of it. */
+gboolean
+quo_board_put (QuoBoard *self, const QuoPhrase *phrase, QuoBox box, float opacity)
+{
+  if (!quo_labeler_is_free (self->network->labeler, &box))
+    return FALSE;
+  quo_labeler_block (self->network->labeler, &box);
+  /* Plain text hides the lines behind it, but not a band. */
+  if (self->banded == 0
+      && (phrase->at[0].chip.kind == QUO_CHIP_PERSON || phrase->at[0].chip.kind >= QUO_CHIP_GOOD))
+    quo_glyph_rectangle (self->scene,
+                         QUO_PEN (.style = QUO_STYLE_BACKGROUND, .paint = QUO_PAINT_WASH,
+                                  .opacity = 0.8F),
+                         box, 4);
+  quo_phrase_draw (phrase, self->scene, (QuoPoint){ box.x, box.y + box.height / 2 }, opacity);
+  return TRUE;
+}
+
+/* Draws a phrase on a free side of @other, preferably the one in @direction. */
+gboolean
+quo_board_put_beside (
+  QuoBoard *self, const QuoPhrase *phrase, QuoBox other, QuoPoint direction, float opacity)
+{
+  QuoBox size = quo_board_phrase_box (self, phrase);
+  QuoPoint middle = quo_box_center (other);
+  double gap = 0.3 * self->seating.unit, slide = fabs (size.width - other.width) / 2;
+  double dx = copysign ((other.width + size.width) / 2 + gap, direction.x);
+  double dy = copysign ((other.height + size.height) / 2 + gap, direction.y);
+  gboolean is_sideways = fabsf (direction.x) > 1.5F * fabsf (direction.y);
+  const double offsets[][2]
+    = { { is_sideways ? dx : 0, is_sideways ? 0 : dy }, { 0, dy }, { slide, dy }, { -slide, dy },
+        { dx, 0 }, { -dx, 0 }, { 0, -dy }, { slide, -dy }, { -slide, -dy },
+        { dx, dy }, { -dx, dy }, { dx, -dy }, { -dx, -dy } };
+
+  for (guint i = 0; i < G_N_ELEMENTS (offsets); i++)
+    if (quo_board_put (self, phrase,
+                       quo_box_around (quo_glyph_point (middle.x + offsets[i][0],
+                                                        middle.y + offsets[i][1]),
+                                       size.width, size.height),
+                       opacity))
+      return TRUE;
+  return FALSE;
+}

@@ -1,0 +1,357 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Where cards and people stand, and how large they are. Each combination of size, arrangement and
+ * margins has a cost, and the cheapest one wins. */
+
+#include "diagram/network/board-private.h"
+
+#include <math.h>
+#include <string.h>
+
+#define UNIT_MIN    11.0 /* px */
+#define UNIT_LESSON 14.0 /* a lesson avoids smaller text */
+#define IMPOSSIBLE  1e9
+
+/* In units. */
+#define EDGE    1.0
+#define GAP_MIN 1.1
+#define NAME    1.9 /* the height of a person's name */
+
+/* The room for the arrows between a person and a card: ample, short and minimal. */
+static const double arms[2][3] = { { 10, 6.5, 2.5 }, { 5.5, 3.4, 1.2 } };
+
+/* Room to leave at the left, right, top and bottom for people or a callout. */
+static const float margins[][4] = {
+  { 0, 0, 0, 0 },     { 14.6F, 14.6F, 0, 0 }, { 14.6F, 0, 0, 0 }, { 0, 14.6F, 0, 0 },
+  { 11, 11, 0, 0 },   { 11, 0, 0, 0 },        { 0, 11, 0, 0 },    { 0, 0, 11, 0 },
+  { 0, 0, 9, 0 },     { 0, 0, 0, 9 },         { 0, 0, 9, 9 },     { 0, 0, 6.8F, 0 },
+  { 0, 0, 6.8F, 6.8F }, { 0, 0, 0, 11.5F },   { 14.6F, 14.6F, 0, 9 }, { 14.6F, 14.6F, 0, 11.5F },
+  { 11, 11, 0, 9 },   { 11, 11, 0, 11.5F },
+};
+
+static gboolean
+is_inside (const QuoBoard *self, QuoBox box)
+{
+  return box.x >= 3 && box.y >= 3 && box.x + box.width <= self->seated.width - 3
+         && box.y + box.height <= self->seated.height - 3;
+}
+
+/* Pushes two cards apart along the shorter way. Returns whether they were too close. */
+static gboolean
+push_apart (QuoBox *a, QuoBox *b, double gap, float share_of_a)
+{
+  QuoPoint one = quo_box_center (*a), other = quo_box_center (*b);
+  float dx = (float) ((a->width + b->width) / 2 + gap) - fabsf (one.x - other.x);
+  float dy = (float) ((a->height + b->height) / 2 + gap) - fabsf (one.y - other.y);
+
+  if (dx <= 1 || dy <= 1)
+    return FALSE;
+  dx = dx < dy ? copysignf (dx, other.x - one.x) : 0;
+  dy = dx == 0 ? copysignf (dy, other.y - one.y) : 0;
+  a->x -= dx * share_of_a;
+  a->y -= dy * share_of_a;
+  b->x += dx * (1 - share_of_a);
+  b->y += dy * (1 - share_of_a);
+  return TRUE;
+}
+
+/* Puts the cards at their places, and then moves those that overlap, except @fixed. Returns
+ * whether all are apart. */
+static gboolean
+put_cards (const QuoBoard *self, QuoSeating *seating, guint fixed)
+{
+  const QuoNeeds *needs = &self->needs[seating->level];
+  double unit = seating->unit;
+  double width = MAX (MAX (needs->head, needs->label + 0.7 + needs->content) + 1.9,
+                      seating->level > 0 ? 6 : 10.5);
+  gboolean has_moved = TRUE;
+
+  for (guint i = 0; i < self->n_nodes; i++)
+    seating->boxes[i] = quo_box_around (
+      (QuoPoint){ seating->map.x + seating->places[i].x * seating->map.width,
+                  seating->map.y + seating->places[i].y * seating->map.height },
+      round (width * unit), round (quo_board_card_height (self, seating->level, i) * unit));
+  for (guint round = 0; round < 16 && has_moved; round++)
+    {
+      has_moved = FALSE;
+      for (QuoBox *box = seating->boxes; box < seating->boxes + self->n_nodes; box++)
+        {
+          box->x = (float) MAX (MIN (box->x, self->seated.width - 4 - box->width), 4);
+          box->y = (float) MAX (MIN (box->y, self->seated.height - 4 - box->height), 4);
+          if (!is_inside (self, *box))
+            return FALSE;
+        }
+      for (guint i = 0; i < self->n_nodes; i++)
+        for (guint k = 0; k < i; k++)
+          has_moved |= push_apart (&seating->boxes[k], &seating->boxes[i], GAP_MIN * unit,
+                                   k == fixed ? 0 : i == fixed ? 1 : 0.5F);
+    }
+  for (guint i = 0; i < self->n_nodes; i++)
+    seating->centers[i] = quo_box_center (seating->boxes[i]);
+  return !has_moved;
+}
+
+/* Stretches the places over the pane within @margin, but keeps neighbours within reach. */
+static gboolean
+find_map (const QuoBoard *self, QuoSeating *seating, const float margin[4])
+{
+  const double pane[2] = { self->seated.width, self->seated.height }, reach[2] = { 20, 12 };
+  double unit = seating->unit, size[2] = { seating->boxes[0].width, 0 }, origin[2], scale[2];
+
+  for (guint i = 0; i < self->n_nodes; i++)
+    size[1] = MAX (size[1], seating->boxes[i].height);
+  for (guint axis = 0; axis < 2; axis++)
+    {
+      double low = 1, high = 0, nearest = 0;
+      double start = (margin[2 * axis] + EDGE) * unit + size[axis] / 2;
+      double room = pane[axis] - start - (margin[2 * axis + 1] + EDGE) * unit - size[axis] / 2;
+
+      for (const QuoPoint *a = seating->places; a < seating->places + self->n_nodes; a++)
+        {
+          low = MIN (low, axis == 0 ? a->x : a->y);
+          high = MAX (high, axis == 0 ? a->x : a->y);
+          for (const QuoPoint *b = seating->places; b < a; b++)
+            {
+              double apart[2] = { fabsf (a->x - b->x), fabsf (a->y - b->y) };
+
+              if (apart[axis] >= apart[1 - axis] && (nearest <= 0 || apart[axis] < nearest))
+                nearest = apart[axis];
+            }
+        }
+      if (room < -1.2 * EDGE * unit)
+        return FALSE;
+      scale[axis] = high - low > 0.02 ? MAX (room, 1) / (high - low) : pane[axis];
+      scale[axis] = MIN (scale[axis], nearest > 0 ? (size[axis] + reach[axis] * unit) / nearest
+                                                  : 1.5 * pane[axis]);
+      origin[axis] = start + room / 2 - scale[axis] * (low + high) / 2;
+    }
+  seating->map = quo_glyph_box (origin[0], origin[1], scale[0], scale[1]);
+  return TRUE;
+}
+
+static guint
+count_obstacles (const QuoSeating *seating, guint n, guint from, guint to)
+{
+  guint count = 0;
+
+  for (guint i = 0; i < n; i++)
+    count += i != from && i != to && seating->boxes[i].width > 0
+             && quo_segment_hits (seating->centers[from], seating->centers[to], seating->boxes[i]);
+  return count;
+}
+
+/* The cost of too little room for arrows, and of arrows that must bend around a card. */
+static double
+rate_cards (const QuoBoard *self, const QuoSeating *seating)
+{
+  double worst = 0, sum = 0;
+
+  for (guint i = 0; i < self->n_nodes; i++)
+    for (guint k = 0; k < i; k++)
+      {
+        const QuoBox *a = &seating->boxes[i], *b = &seating->boxes[k];
+        double dx = MAX (a->x - b->x - b->width, b->x - a->x - a->width) / seating->unit;
+        double dy = MAX (a->y - b->y - b->height, b->y - a->y - a->height) / seating->unit;
+        double shortage = MAX (1 - MAX (dx / 12, dy / 6), 0);
+
+        if ((self->talks[i] >> k & 1) == 0)
+          shortage *= 0.5;
+        else if (count_obstacles (seating, self->n_nodes, i, k) > 0)
+          sum += 0.5;
+        worst = MAX (worst, shortage);
+        sum += shortage * shortage;
+      }
+  return 50 * worst * worst + 25 * sum / self->n_nodes;
+}
+
+/* The cost of what a person's box and arrows are in the way of. */
+static double
+rate_person (const QuoBoard *self, const QuoSeating *seating, guint who)
+{
+  QuoBox box = quo_box_grow (seating->boxes[who], 0.4 * seating->unit);
+  double cost = 0;
+
+  if (!is_inside (self, seating->boxes[who]))
+    return IMPOSSIBLE;
+  for (guint i = 0; i < who; i++)
+    if (seating->boxes[i].width > 0 && quo_boxes_overlap (&box, &seating->boxes[i]))
+      return IMPOSSIBLE;
+  for (guint i = 0; i < who; i++)
+    {
+      if (i == self->anchors[who] || (self->talks[who] >> i & 1) != 0)
+        cost += count_obstacles (seating, who, who, i) * (i == self->anchors[who] ? 40 : 3);
+      for (guint k = 0; k < MIN (i, self->n_nodes) && seating->boxes[i].width > 0; k++)
+        if ((self->talks[i] >> k & 1) != 0
+            && quo_segment_hits (seating->centers[i], seating->centers[k], box))
+          cost += 16;
+    }
+  return cost;
+}
+
+/* Puts a person on a @side of their card: left, right, top or bottom. */
+static void
+put_person (const QuoBoard *self, QuoSeating *seating, guint who, guint side, double arm,
+            double slide, double width)
+{
+  QuoBox card = seating->boxes[self->anchors[who]];
+  QuoPoint at = quo_box_center (card);
+  double unit = seating->unit, radius = QUO_PERSON_RADIUS * unit, sign = side % 2 == 0 ? -1 : 1;
+  double height = 2 * radius + NAME * unit;
+
+  if (side < 2)
+    at = quo_glyph_point (at.x + sign * (card.width / 2 + arm * unit + width / 2),
+                          at.y + slide * (height + unit));
+  else
+    at = quo_glyph_point (at.x + slide * (width + 5 * unit),
+                          at.y + sign * (card.height / 2 + arm * unit + radius));
+  seating->centers[who] = at;
+  seating->boxes[who] = quo_glyph_box (at.x - width / 2,
+                                       at.y - radius - (side == 2 ? NAME * unit : 0), width, height);
+}
+
+/* Returns the cost of the best seat for a person, who gets none if there is no room. */
+static double
+seat_person (const QuoBoard *self, QuoSeating *seating, guint who)
+{
+  static const double slides[] = { 0, -0.5, 0.5, -1, 1, -1.5, 1.5 };
+  char buffer[32];
+  double unit = seating->unit, best = 30 + 150.0 / (self->n_seats - self->n_nodes);
+  double name = quo_metrics_get_width (self->network->metrics, QUO_FONT_STRONG, 1.1 * unit,
+                                       quo_trace_label (self->network->trace, who, buffer));
+  double width = CLAMP (name + 2, 2 * QUO_PERSON_RADIUS * unit, 8 * unit);
+  gboolean writes = (self->writers >> who & 1) != 0;
+  QuoPoint home = seating->centers[self->anchors[who]], mean = { 0, 0 }, center = { 0, 0 };
+  QuoBox box = { 0 };
+
+  for (guint i = 0; i < self->n_nodes; i++)
+    mean = (QuoPoint){ mean.x + seating->centers[i].x / (float) self->n_nodes,
+                       mean.y + seating->centers[i].y / (float) self->n_nodes };
+  for (guint i = 0; i < 4 * 3 * G_N_ELEMENTS (slides); i++)
+    {
+      guint side = i % 4, arm = i / 4 % 3;
+      double slide = slides[i / 12], outwards = side < 2 ? home.x - mean.x : home.y - mean.y;
+      double cost = 4 * fabs (slide) + (side < 2 ? 0 : 4) + (arm == 2 ? 30 : 7.0 * arm)
+                    + ((side % 2 == 0 ? -outwards : outwards) < -unit ? 12 : 0);
+
+      /* The band of a write opens upwards, and that of a read downwards. */
+      if ((self->surveyed.parts & QUO_CARD_QUORUM) != 0)
+        cost = 4 * fabs (slide) + (side == (writes ? 2U : 3U) ? 0 : 40) + (arm == 1 ? 0 : 8);
+      if (cost >= best)
+        continue;
+      put_person (self, seating, who, side, arms[side / 2][arm], slide, width);
+      cost += rate_person (self, seating, who);
+      if (cost >= best)
+        continue;
+      best = cost;
+      box = seating->boxes[who];
+      center = seating->centers[who];
+    }
+  seating->boxes[who] = box;
+  seating->centers[who] = center;
+  return box.width > 0 ? best : 2 * best;
+}
+
+static double
+rate_callouts (const QuoBoard *self, const QuoSeating *seating)
+{
+  double cost = 0, height = (self->surveyed.parts & QUO_CARD_STAMP) != 0 ? 7.4 : 9.8;
+
+  for (guint i = 0; self->is_lesson && (self->surveyed.parts & QUO_CARD_MERGE) != 0
+                    && i < self->n_nodes; i++)
+    {
+      QuoBox box = quo_glyph_box (0, 0, 20 * seating->unit, height * seating->unit);
+
+      cost += quo_board_find_callout (self, seating, i, &box) ? 0 : 70.0 / self->n_nodes;
+    }
+  return cost;
+}
+
+/* Arrangement 0 has the positions of the scenario or the graph layout. The others are grids with
+ * that many rows, which run around the pane so that neighbours stay together. */
+static void
+arrange (const QuoBoard *self, QuoSeating *seating, guint n_rows)
+{
+  guint n = self->n_nodes, n_columns = (n + MAX (n_rows, 1) - 1) / MAX (n_rows, 1);
+
+  for (guint i = 0; i < n; i++)
+    {
+      guint row = i / n_columns, n_here = MIN (n_columns, n - row * n_columns);
+      double x = (i % n_columns + 0.5 + (n_columns - n_here) / 2.0) / n_columns;
+
+      seating->places[i] = n_rows == 0
+                             ? quo_glyph_point (self->seated.x[i], self->seated.y[i])
+                             : quo_glyph_point (row % 2 == 0 ? x : 1 - x, (row + 0.5) / n_rows);
+    }
+}
+
+static void
+try_margins (QuoBoard *self, QuoSeating *seating, double base, double *best)
+{
+  gboolean has_callout = self->is_lesson && (self->surveyed.parts & QUO_CARD_MERGE) != 0;
+  guint n = has_callout ? G_N_ELEMENTS (margins) : self->n_seats > self->n_nodes ? 13 : 1;
+
+  /* This only sizes the cards. */
+  seating->map = (QuoBox){ 0 };
+  put_cards (self, seating, G_MAXUINT);
+  for (guint i = 0; i < n; i++)
+    {
+      if (!find_map (self, seating, margins[i]) || !put_cards (self, seating, G_MAXUINT))
+        continue;
+
+      double cost = base + rate_cards (self, seating);
+
+      for (guint who = self->n_nodes; who < self->n_seats && cost < *best; who++)
+        cost += seat_person (self, seating, who);
+      if (cost >= *best || (cost += rate_callouts (self, seating)) >= *best)
+        continue;
+      *best = cost;
+      self->seating = *seating;
+    }
+}
+
+/* Finds the seating for self->seated. Its unit is 0 if the cards do not fit. */
+void
+quo_board_seat (QuoBoard *self)
+{
+  QuoScenario *scenario = quo_run_scenario (self->network->run);
+  double best = IMPOSSIBLE, most = self->seated.unit_max, x = 0, y = 0;
+  gboolean is_placed = scenario != NULL && quo_scenario_position (scenario, 0, &x, &y);
+  double regridding = is_placed ? 150 : self->network->apart > 0 ? 50 : 14;
+  QuoSeating seating = { 0 };
+
+  self->seating.unit = 0;
+  memset (self->routes, 0, sizeof self->routes);
+  for (seating.level = 0; seating.level < QUO_BOARD_LEVELS; seating.level++)
+    for (int unit = (int) most; unit >= UNIT_MIN; unit--)
+      for (guint n_rows = 0; n_rows <= MIN (self->n_nodes, 5); n_rows++)
+        {
+          double base = 100 * (1 - unit / most) + (n_rows > 0 ? regridding : 0)
+                        + (seating.level == 2 ? 110 : 22.0 * seating.level)
+                        + (self->is_lesson && unit < UNIT_LESSON ? 45 : 0);
+
+          /* A lesson's parts and keys are its point. */
+          if (self->is_lesson && memcmp (self->needs[0].n_rows, self->needs[seating.level].n_rows,
+                                         sizeof self->needs[0].n_rows) != 0)
+            base += 60;
+          if (base >= best)
+            continue;
+          seating.unit = unit;
+          arrange (self, &seating, n_rows);
+          try_margins (self, &seating, base, &best);
+        }
+}
+
+/* Moves one card and keeps the size and the map, so that the others only make way. */
+void
+quo_board_move (QuoBoard *self, guint node, QuoPoint place)
+{
+  QuoSeating seating = self->seating;
+
+  seating.places[node] = place;
+  if (!put_cards (self, &seating, node))
+    return;
+  for (guint who = self->n_nodes; who < self->n_seats; who++)
+    seat_person (self, &seating, who);
+  self->seating = seating;
+  memset (self->routes, 0, sizeof self->routes);
+}

@@ -1,0 +1,315 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* What the cards need over a whole run or lesson, so that none moves or grows during it, and
+ * which keys they show at a time. */
+
+#include "diagram/network/board-private.h"
+
+#include "diagram/shared/lookup.h"
+
+#include <string.h>
+
+#define EVENTS_MAX 16384 /* that are surveyed */
+#define SAMPLES    40
+#define KEYS_MAX   64
+#define LOOK_BACK  600 /* events that are searched for the keys in use */
+#define SIZE       16.0 /* px, at which widths are measured */
+
+#define HEADER_PARTS (QUO_CARD_ROLE | QUO_CARD_TERM | QUO_CARD_STAMP)
+
+/* The most room for a row's content and for a status, in units, by level of brevity. */
+static const double content_max[QUO_BOARD_LEVELS] = { 20, 12, 7 };
+static const double status_max[QUO_BOARD_LEVELS] = { 14, 10, 5.2 };
+
+static guint
+find_main_part (guint parts)
+{
+  static const guint order[]
+    = { QUO_CARD_VALUE, QUO_CARD_LOG, QUO_CARD_CELLS, QUO_CARD_TALLY, QUO_CARD_TIMER };
+
+  for (guint i = 0; i < G_N_ELEMENTS (order); i++)
+    if ((parts & order[i]) != 0)
+      return order[i];
+  return 0;
+}
+
+static void
+measure_face (QuoBoard *self, guint level, guint node)
+{
+  QuoNeeds *needs = &self->needs[level];
+  QuoMetrics *metrics = self->network->metrics;
+  QuoFace face;
+  char buffer[32];
+
+  quo_board_read_face (self, node, needs, SIZE, &face);
+
+  double name = quo_metrics_get_width (metrics, QUO_FONT_STRONG, 1.2 * SIZE,
+                                       quo_trace_label (self->network->trace, node, buffer));
+  double status = quo_phrase_width (&face.status, metrics) / SIZE;
+
+  needs->head = MAX (needs->head, MIN (name / SIZE, 14 - 3.0 * level) + 1
+                                    + CLAMP (status, 1.3, status_max[level]));
+  needs->n_rows[node] = MAX (needs->n_rows[node], face.n_rows);
+  for (QuoCardRow *row = face.rows; row < face.rows + face.n_rows; row++)
+    {
+      double label = quo_metrics_get_width (metrics, QUO_FONT_BODY, SIZE, row->label) / SIZE;
+      double width = quo_phrase_width (&row->phrase, metrics) / SIZE;
+
+      /* A log can drop its older entries, and a timer's reading is never wide. */
+      if (row->part == QUO_CARD_LOG)
+        width = CLAMP (width, 7, self->is_lesson ? 17 : 14);
+      else if (row->part == QUO_CARD_TIMER)
+        width = 6.5;
+      needs->label = MAX (needs->label, MIN (label, 9 - 2.0 * level));
+      needs->content = MAX (needs->content, MIN (1.03 * width + 0.2, content_max[level]));
+    }
+}
+
+/* Whether two nodes that store @key hold different values. */
+static gboolean
+is_disputed (QuoBoard *self, const char *key)
+{
+  const char *seen = NULL;
+  QuoDatum datum;
+
+  for (guint node = 0; node < self->n_nodes; node++)
+    {
+      if (!quo_cards_node_has_key (self->cards, node, key))
+        continue;
+      quo_cards_read_key (self->cards, node, key, &datum);
+
+      const char *text = datum.values.n > 0 ? datum.values.at[0].text : "";
+
+      if (seen != NULL && strcmp (seen, text) != 0)
+        return TRUE;
+      seen = text;
+    }
+  return FALSE;
+}
+
+static void
+bring_forward (GPtrArray *keys, guint index, guint *n_front)
+{
+  if (index >= *n_front)
+    g_ptr_array_insert (keys, (int) (*n_front)++, g_ptr_array_steal_index (keys, index));
+}
+
+static void
+list_keys (QuoBoard *self, const char *const *wanted, const GArray *times)
+{
+  const char *const *all = quo_cards_keys (self->cards);
+  guint n_disputed = 0;
+
+  g_ptr_array_set_size (self->keys, 0);
+  for (guint i = 0; all[i] != NULL && self->keys->len < KEYS_MAX; i++)
+    if (wanted == NULL || g_strv_contains (wanted, all[i]))
+      g_ptr_array_add (self->keys, (gpointer) all[i]);
+  for (guint i = 0; self->keys->len > QUO_BOARD_KEYS && i < times->len; i += 4)
+    {
+      quo_cards_seek (self->cards, g_array_index (times, QuoTime, i));
+      for (guint k = n_disputed; k < self->keys->len; k++)
+        if (is_disputed (self, self->keys->pdata[k]))
+          bring_forward (self->keys, k, &n_disputed);
+    }
+  g_ptr_array_set_size (self->shown_keys, 0);
+  g_ptr_array_extend (self->shown_keys, self->keys, NULL, NULL);
+}
+
+/* A person stands beside their own node, unless a partition separates the two. */
+static void
+find_anchors (QuoBoard *self, guint32 end)
+{
+  QuoNetworkView *network = self->network;
+  guint n = 0;
+  const guint32 *links = quo_trace_index_marks (network->index, QUO_EVENT_LINKS, &n);
+
+  for (guint who = self->n_nodes; who < self->n_seats; who++)
+    {
+      guint home = network->config->clients[who - self->n_nodes].home;
+
+      self->anchors[who] = home < self->n_nodes ? home
+                                                : (guint) MAX (g_bit_nth_lsf (self->talks[who], -1), 0)
+                                                    % self->n_nodes;
+    }
+  for (guint i = 0; i < MIN (n, SAMPLES) && links[i] < end; i++)
+    {
+      quo_replay_seek (network->replay, links[i] + 1);
+      for (guint who = self->n_nodes; who < self->n_seats; who++)
+        for (guint node = 0; node < self->n_nodes; node++)
+          if (quo_replay_group (network->replay, self->anchors[who])
+                != quo_replay_group (network->replay, who)
+              && quo_replay_group (network->replay, node) == quo_replay_group (network->replay, who))
+            self->anchors[who] = node;
+    }
+}
+
+static int
+compare_times (gconstpointer a, gconstpointer b)
+{
+  return (*(const QuoTime *) a > *(const QuoTime *) b) - (*(const QuoTime *) a < *(const QuoTime *) b);
+}
+
+/* Notes who talks to whom. Returns evenly spread moments, and those of the run's subject. */
+static GArray *
+read_events (QuoBoard *self, guint32 first, guint32 end)
+{
+  QuoTrace *trace = self->network->trace;
+  QuoRelevance *levels = quo_run_relevance (self->network->run);
+  GArray *times = g_array_new (FALSE, FALSE, sizeof (QuoTime));
+  guint n_subject = 0, stride = (end - first) / SAMPLES + 1;
+  QuoTime last = self->surveyed.from;
+  QuoEvent send;
+
+  memset (self->talks, 0, sizeof self->talks);
+  g_array_append_val (times, last);
+  for (guint32 i = first; i < end; i++)
+    {
+      QuoEventKind kind = quo_trace_kind (trace, i);
+
+      if (quo_trace_time (trace, i) > last
+          && ((end - 1 - i) % stride == 0 || kind == QUO_EVENT_CRASH
+              || (quo_relevance_level (levels, i) == QUO_LEVEL_SUBJECT && n_subject++ < SAMPLES)))
+        {
+          last = quo_trace_time (trace, i);
+          g_array_append_val (times, last);
+        }
+      if ((kind != QUO_EVENT_SEND && kind != QUO_EVENT_INVOKE) || quo_trace_node (trace, i) >= self->n_seats)
+        continue;
+      quo_trace_read (trace, i, &send);
+      if (kind == QUO_EVENT_INVOKE && send.what != QUO_OP_READ)
+        self->writers |= 1U << send.node;
+      if (kind != QUO_EVENT_SEND || send.to >= self->n_seats)
+        continue;
+      self->talks[send.node] |= 1U << send.to;
+      self->talks[send.to] |= 1U << send.node;
+    }
+  if (end > first)
+    g_array_append_vals (times, &(QuoTime){ quo_trace_time (trace, end - 1) }, 1);
+  g_array_sort (times, compare_times);
+  return times;
+}
+
+static void
+measure (QuoBoard *self, const char *const *wanted)
+{
+  QuoTrace *trace = self->network->trace;
+  guint parts = self->surveyed.parts;
+  guint32 first = quo_trace_find (trace, self->surveyed.from - 1);
+  guint32 end = MIN (quo_trace_find (trace, self->surveyed.to), first + EVENTS_MAX);
+  g_autoptr (GArray) times = read_events (self, first, end);
+
+  find_anchors (self, end);
+  list_keys (self, wanted, times);
+  self->parts = parts;
+  self->in_both = 0;
+  self->needs[0]
+    = (QuoNeeds){ .parts = parts, .n_keys = self->keys->len > QUO_BOARD_KEYS ? 3 : QUO_BOARD_KEYS };
+  self->needs[1] = (QuoNeeds){ .parts = parts, .n_keys = 2 };
+  self->needs[2] = (QuoNeeds){ .parts = (parts & HEADER_PARTS) | find_main_part (parts), .n_keys = 1 };
+  /* The first sample counts the rows, on which the size of a value depends. */
+  for (guint i = 0; i <= times->len; i++)
+    {
+      quo_cards_seek (self->cards, g_array_index (times, QuoTime, MAX (i, 1) - 1));
+      for (guint k = 0; k < QUO_BOARD_LEVELS * self->n_nodes; k++)
+        measure_face (self, k % QUO_BOARD_LEVELS, k / QUO_BOARD_LEVELS);
+      g_string_chunk_clear (self->texts);
+    }
+}
+
+/* Measures the cards unless that is done already. Returns whether it has measured. */
+gboolean
+quo_board_survey (QuoBoard *self, const QuoView *view)
+{
+  const QuoStaging *staging = view->staging;
+  const char *const *wanted = staging != NULL ? staging->all_keys : NULL;
+  guint hidden = quo_view_shows (view, QUO_FIGURE_VECTORS) ? 0 : QUO_CARD_CELLS;
+  guint usual = quo_cards_default_parts (self->cards) & ~(guint) QUO_CARD_QUORUM;
+  QuoSurveyKey key = {
+    .from = staging != NULL ? staging->lesson_from : 0,
+    .to = staging != NULL ? MAX (staging->lesson_to, staging->to) : QUO_TIME_MAX,
+    .parts = (staging != NULL && staging->all_parts != 0 ? staging->all_parts : usual) & ~hidden,
+    .n_keys = g_strv_length ((char **) quo_cards_keys (self->cards)),
+    /* A run that grows is surveyed again whenever it has doubled. */
+    .size_class = 1 + g_bit_storage (MIN (quo_trace_length (self->network->trace), EVENTS_MAX)),
+  };
+
+  for (guint i = 0; wanted != NULL && wanted[i] != NULL; i++)
+    key.keys = key.keys * 31 + g_str_hash (wanted[i]);
+
+  gboolean is_new = memcmp (&key, &self->surveyed, sizeof key) != 0;
+
+  self->surveyed = key;
+  self->is_lesson = staging != NULL;
+  if (is_new)
+    measure (self, wanted);
+  self->parts = key.parts & (staging != NULL && staging->parts != 0 ? staging->parts : usual);
+  return is_new;
+}
+
+static void
+prefer_key (QuoBoard *self, const char *key, guint *n_front)
+{
+  guint index = 0;
+
+  if (key != NULL && g_ptr_array_find_with_equal_func (self->shown_keys, key, g_str_equal, &index))
+    bring_forward (self->shown_keys, index, n_front);
+}
+
+/* A message that carries many keys is about none of them. */
+static void
+prefer_keys_of (QuoBoard *self, guint32 index, guint *n_front)
+{
+  QuoTrace *trace = self->network->trace;
+  QuoEventKind kind = quo_trace_kind (trace, index);
+  QuoEvent event;
+  QuoCargo cargo;
+
+  if (kind == QUO_EVENT_RETURN && quo_trace_peer (trace, index) != QUO_NO_EVENT)
+    index = quo_trace_peer (trace, index);
+  else if (kind == QUO_EVENT_DELIVER)
+    index = quo_trace_cause (trace, index);
+  else if (kind != QUO_EVENT_SEND && kind != QUO_EVENT_INVOKE)
+    return;
+  quo_trace_read (trace, index, &event);
+  if (event.kind == QUO_EVENT_INVOKE)
+    {
+      g_autoptr (GString) key = g_string_new (NULL);
+
+      quo_describe_name (trace, event.values[1], key);
+      prefer_key (self, key->str, n_front);
+    }
+  if (event.kind != QUO_EVENT_SEND)
+    return;
+  quo_cards_cargo (self->cards, index, &cargo);
+  for (guint i = 0; cargo.items.n <= QUO_BOARD_KEYS && i < cargo.items.n; i++)
+    prefer_key (self, cargo.items.at[i].key, n_front);
+}
+
+/* Orders the keys: those of the selection, of the subject, of the latest operations, and then the
+ * others. A lesson's step keeps one order throughout. */
+void
+quo_board_choose_keys (QuoBoard *self)
+{
+  const QuoView *view = self->view;
+  const char *const *wanted = view->staging != NULL ? view->staging->keys : NULL;
+  QuoTrace *trace = self->network->trace;
+  guint32 end = view->staging != NULL ? quo_trace_find (trace, view->staging->to) : self->now;
+  guint n_front = 0, n_keys = self->needs[self->seating.level].n_keys, n_invokes = 0;
+  const guint32 *invokes = quo_trace_index_marks (self->network->index, QUO_EVENT_INVOKE, &n_invokes);
+
+  g_ptr_array_set_size (self->shown_keys, 0);
+  for (guint i = 0; i < self->keys->len; i++)
+    if (wanted == NULL || g_strv_contains (wanted, self->keys->pdata[i]))
+      g_ptr_array_add (self->shown_keys, self->keys->pdata[i]);
+  if (self->shown_keys->len <= n_keys)
+    return;
+  if (quo_thing_kind (view->selected) == QUO_THING_EVENT
+      && quo_thing_index (view->selected) < quo_trace_length (trace))
+    prefer_keys_of (self, (guint32) quo_thing_index (view->selected), &n_front);
+  for (guint32 i = end; i > end - MIN (end, LOOK_BACK) && n_front < n_keys; i--)
+    if (quo_relevance_level (self->levels, i - 1) == QUO_LEVEL_SUBJECT)
+      prefer_keys_of (self, i - 1, &n_front);
+  n_invokes = quo_count_before (invokes, n_invokes, sizeof (guint32), end);
+  for (guint i = n_invokes; i > n_invokes - MIN (n_invokes, SAMPLES) && n_front < n_keys; i--)
+    prefer_keys_of (self, invokes[i - 1], &n_front);
+}
