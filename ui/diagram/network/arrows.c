@@ -26,7 +26,7 @@ typedef struct
   Fate fate;
   gboolean is_faint;
   gboolean is_duplicate;
-  gboolean is_beat; /* periodic, and not the subject: only a dot */
+  gboolean is_beat; /* periodic, or context without a value: only a dot */
   guint n_later;    /* drawn messages on the same lane that rank before it */
   guint tint;
   double share; /* of the way that it has come */
@@ -62,6 +62,8 @@ add_trip (QuoBoard *self, GArray *trips, guint32 send, guint32 arrival, gboolean
                                                                   : ARRIVED;
   trip.is_beat = quo_relevance_is_periodic (self->levels, send)
                  && quo_network_level (self->levels, self->view, send) < QUO_LEVEL_SUBJECT;
+  if (trip.fate == FLYING)
+    self->travelling |= 1U << trip.send.node | 1U << trip.send.to;
   if (!is_faint)
     self->involved |= 1U << trip.send.node | 1U << trip.send.to;
   g_array_append_val (trips, trip);
@@ -257,6 +259,9 @@ prepare (QuoBoard *self, const GArray *trips, Trip *trip)
   build_label (self, trip, &phrase);
   if (phrase.at[0].chip.tint != 0)
     trip->tint = phrase.at[0].chip.tint;
+  if (trip->is_faint && phrase.at[0].chip.text == trip->cargo.word
+      && MAX (send->node, send->to) < self->n_nodes)
+    trip->is_beat = TRUE;
   quo_network_describe_message (self->frame, send, trip->is_duplicate, title);
   if (trip->fate == LOST)
     g_string_append_printf (title, ", %s", _ ("lost"));
@@ -411,13 +416,15 @@ place_label (QuoBoard *self, Trip *trip, const QuoPhrase *phrase)
 static const char *
 find_remark (QuoBoard *self, const Trip *trip, const QuoPhrase *label)
 {
+  const char *word = trip->cargo.word, *value = strstr (word, " = ");
+
   if (trip->fate == LOST || trip->is_duplicate)
     return trip->fate == LOST ? _ ("lost") : _ ("duplicate");
   if (label->at[0].chip.text == trip->cargo.word || trip->send.to >= self->n_nodes)
     return NULL;
   if (trip->send.node >= self->n_nodes || !self->is_lesson
       || ((self->parts & QUO_CARD_TALLY) != 0 && !trip->cargo.is_log))
-    return trip->cargo.word;
+    return quo_board_printf (self, "%.*s", (int) (value != NULL ? (gsize) (value - word) : strlen (word)), word);
   return trip->fate == FLYING && self->view->time >= self->view->to ? _ ("on its way") : NULL;
 }
 

@@ -141,6 +141,7 @@ struct _QuoBoard
   guint32 first, now;    /* events */
   guint32 involved;      /* a bit for each participant of the step's subject */
   guint32 answered;      /* a bit for each person whose response is labelled on its arrow */
+  guint32 travelling; /* a bit for each participant with a message in flight */
   guint32 in_both;       /* a bit for each node that is in two quorums */
   guint32 banded;        /* a bit for each person whose complete quorum has a band */
   gboolean hides_arrows; /* bands replace the messages that have ended */
@@ -195,6 +196,7 @@ gboolean quo_board_find_callout (const QuoBoard *self, const QuoSeating *seating
 void quo_board_draw_merge (QuoBoard *self);
 
 /* people.c */
+guint32 quo_board_find_write (QuoBoard *self, const QuoItem *item);
 gboolean quo_board_judge (QuoBoard *self, guint32 invoke, QuoPhrase *phrase);
 void quo_board_draw_person (QuoBoard *self, guint who);
 void quo_board_label_person (QuoBoard *self, guint who);

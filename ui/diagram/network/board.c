@@ -236,7 +236,7 @@ begin_frame (QuoBoard *self, QuoNetworkFrame *frame)
   self->first = quo_trace_find (self->network->trace, since);
   if (staging != NULL && view->from > 0 && view->from <= since)
     self->first = quo_trace_find (self->network->trace, view->from - 1);
-  self->involved = self->answered = self->in_both = self->banded = 0;
+  self->involved = self->travelling = self->answered = self->in_both = self->banded = 0;
   self->hides_arrows = FALSE;
   g_string_chunk_clear (self->texts);
   quo_board_choose_keys (self);

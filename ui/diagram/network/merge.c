@@ -94,6 +94,18 @@ find_merge (QuoBoard *self, QuoMerge *ret_merge)
   return found;
 }
 
+/* Whether the write of the loser began after that of the winner had ended. */
+static gboolean
+is_lost_write (QuoBoard *self, const QuoDatum *loser, const QuoDatum *winner)
+{
+  guint32 lost = quo_board_find_write (self, &loser->values.at[0]);
+  guint32 kept = quo_board_find_write (self, &winner->values.at[0]);
+
+  return lost != QUO_NO_EVENT && kept != QUO_NO_EVENT
+         && quo_trace_peer (self->network->trace, kept) < lost
+         && quo_view_shows (self->view, QUO_FIGURE_VERDICT);
+}
+
 /* Returns the number of rows: two if one side wins, and otherwise a third for the result. */
 static guint
 build_rows (QuoBoard *self, const QuoMerge *merge, QuoPhrase rows[3])
@@ -112,11 +124,17 @@ build_rows (QuoBoard *self, const QuoMerge *merge, QuoPhrase rows[3])
       if (has_cells)
         quo_board_add_cells (self, &rows[i], &data[i]->cells, merge->result.values.n <= 1, unit);
       quo_phrase_fit (&rows[i], self->network->metrics, 16 * unit, FALSE);
-      if (has_winner && rows[i].n < G_N_ELEMENTS (rows[i].at))
-        quo_phrase_add (&rows[i], QUO_CHIP_MUTED, " ", unit);
-      if (has_winner)
-        quo_phrase_add (&rows[i], QUO_CHIP_PERSON,
-                        has_loser (data[i]) ? _ ("discarded") : _ ("kept"), unit);
+      if (!has_winner)
+        continue;
+
+      gboolean is_lost = has_loser (data[i]) && is_lost_write (self, data[i], &merge->result);
+
+      quo_phrase_add (&rows[i], QUO_CHIP_MUTED, " ", unit);
+      quo_phrase_add (&rows[i], is_lost ? QUO_CHIP_BAD : QUO_CHIP_PERSON,
+                      is_lost               ? _ ("lost")
+                      : has_loser (data[i]) ? _ ("discarded")
+                                            : _ ("kept"),
+                      unit);
     }
   return has_winner ? 2 : 3;
 }

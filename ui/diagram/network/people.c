@@ -41,6 +41,25 @@ count_newer (QuoBoard *self, const QuoEvent *read, gint64 value)
   return n_newer;
 }
 
+/* Returns the latest operation that has written the value of @item, or QUO_NO_EVENT. */
+guint32
+quo_board_find_write (QuoBoard *self, const QuoItem *item)
+{
+  guint n = 0;
+  const guint32 *invokes = quo_trace_index_marks (self->network->index, QUO_EVENT_INVOKE, &n);
+  QuoEvent write;
+
+  n = quo_count_before (invokes, n, sizeof (guint32), self->now);
+  for (guint i = n; i > 0 && n - i < LOOK_BACK; i--)
+    {
+      quo_trace_read (self->network->trace, invokes[i - 1], &write);
+      if (write.what == QUO_OP_WRITE && g_str_equal (name_text (self, write.values[2]), item->value)
+          && g_str_equal (name_text (self, write.values[1]), item->key))
+        return write.index;
+    }
+  return QUO_NO_EVENT;
+}
+
 /* Adds what is wrong with an operation that has returned, or that its answer is a fallback.
  * Returns whether there is such a thing. */
 gboolean
@@ -116,7 +135,7 @@ describe_outcome (QuoBoard *self, const QuoEvent *call, QuoPhrase *phrase)
   if (end.what != QUO_STATUS_OK)
     {
       quo_phrase_add (phrase, QUO_CHIP_TEXT,
-                      call->peer >= self->now          ? _ ("waiting…")
+                      call->peer >= self->now          ? _ ("waiting")
                       : end.what == QUO_STATUS_UNKNOWN ? _ ("no answer")
                                                        : _ ("failed"),
                       size);
@@ -151,6 +170,8 @@ quo_board_label_person (QuoBoard *self, guint who)
   if (invoke == QUO_NO_EVENT || (self->answered >> who & 1) != 0)
     return;
   quo_trace_read (self->network->trace, invoke, &call);
+  if (call.peer >= self->now && (self->travelling >> who & 1) != 0)
+    return;
   if (self->is_lesson && !is_banded
       && (call.peer < self->first ? self->view->staging->has_strip
                                   : call.peer >= self->now && self->view->time < self->view->to))

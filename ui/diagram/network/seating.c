@@ -102,9 +102,9 @@ find_map (const QuoBoard *self, QuoSeating *seating, const float margin[4])
     size[1] = MAX (size[1], seating->boxes[i].height);
   for (guint axis = 0; axis < 2; axis++)
     {
-      double low = 1, high = 0, nearest = 0;
-      double start = (margin[2 * axis] + EDGE) * unit + size[axis] / 2;
-      double room = pane[axis] - start - (margin[2 * axis + 1] + EDGE) * unit - size[axis] / 2;
+      double low = 1, high = 0, nearest = 0, edge = self->is_lesson && axis == 0 ? 2.2 * EDGE : EDGE;
+      double start = (margin[2 * axis] + edge) * unit + size[axis] / 2;
+      double room = pane[axis] - start - (margin[2 * axis + 1] + edge) * unit - size[axis] / 2;
 
       for (const QuoPoint *a = seating->places; a < seating->places + self->n_nodes; a++)
         {
@@ -118,7 +118,7 @@ find_map (const QuoBoard *self, QuoSeating *seating, const float margin[4])
                 nearest = apart[axis];
             }
         }
-      if (room < -1.2 * EDGE * unit)
+      if (room < -1.2 * edge * unit)
         return FALSE;
       scale[axis] = high - low > 0.02 ? MAX (room, 1) / (high - low) : pane[axis];
       scale[axis] = MIN (scale[axis], nearest > 0 ? (size[axis] + reach[axis] * unit) / nearest

@@ -227,7 +227,7 @@ read_run (QuoWriters *self)
  * quo_writers_client_tint:
  * @client: its index among the clients, which is also its process in the history
  *
- * Returns: the tint of @client; neutral if it never writes
+ * Returns: the tint of @client; neutral if it never writes and there are too few tints for all
  */
 guint
 quo_writers_client_tint (QuoWriters *self, guint client)
@@ -240,17 +240,14 @@ quo_writers_client_tint (QuoWriters *self, guint client)
   read_run (self);
 
   guint rank = client < self->ranks->len ? g_array_index (self->ranks, guint, client) : 0;
-
-  if (rank == 0)
-    return QUO_TINT_NEUTRAL;
-
   const guint8 *tints = self->has_tinted_nodes ? reserved : all;
   guint n_tints = self->has_tinted_nodes ? G_N_ELEMENTS (reserved) : G_N_ELEMENTS (all);
 
   /* If there is a tint for every client, it does not depend on which others write. */
-  if (quo_run_scenario (self->run) != NULL && quo_trace_n_clients (self->trace) <= n_tints)
+  if (quo_run_scenario (self->run) != NULL && quo_trace_n_clients (self->trace) <= n_tints
+      && client < quo_scenario_n_clients (quo_run_scenario (self->run)))
     return tints[client];
-  return tints[(rank - 1) % n_tints];
+  return rank == 0 ? QUO_TINT_NEUTRAL : tints[(rank - 1) % n_tints];
 }
 
 /**
