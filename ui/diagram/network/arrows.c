@@ -3,7 +3,7 @@
 /* Messages between cards. One in flight is solid behind its cargo and dotted ahead of it. Those of
  * a step's subject stay as arrows after they have arrived. */
 
-#include "diagram/network/board-private.h"
+#include "diagram/network/deck-private.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -37,14 +37,14 @@ typedef struct
 } Trip;
 
 static void
-add_trip (QuoBoard *self, GArray *trips, guint32 send, guint32 arrival, gboolean is_faint)
+add_trip (QuoDeck *self, GArray *trips, guint32 send, guint32 arrival, gboolean is_faint)
 {
   QuoTrace *trace = self->network->trace;
   Trip trip = { .is_faint = is_faint };
 
   quo_trace_read (trace, send, &trip.send);
-  if (trip.send.node == trip.send.to || !quo_board_has_seat (self, trip.send.node)
-      || !quo_board_has_seat (self, trip.send.to))
+  if (trip.send.node == trip.send.to || !quo_deck_has_seat (self, trip.send.node)
+      || !quo_deck_has_seat (self, trip.send.to))
     return;
   for (guint i = 0; i < trips->len; i++)
     if (g_array_index (trips, Trip, i).send.index == send
@@ -70,7 +70,7 @@ add_trip (QuoBoard *self, GArray *trips, guint32 send, guint32 arrival, gboolean
 }
 
 static void
-add_by_level (QuoBoard *self, GArray *trips, guint32 send, guint32 arrival)
+add_by_level (QuoDeck *self, GArray *trips, guint32 send, guint32 arrival)
 {
   QuoLevel level = quo_network_level (self->levels, self->view, send);
 
@@ -82,7 +82,7 @@ add_by_level (QuoBoard *self, GArray *trips, guint32 send, guint32 arrival)
 /* A step keeps its subject, and the requests and responses of its context. Otherwise only a loss
  * stays for a moment. */
 static void
-add_ended (QuoBoard *self, GArray *trips)
+add_ended (QuoDeck *self, GArray *trips)
 {
   QuoTrace *trace = self->network->trace;
   QuoTime linger = 2 * quo_trace_index_typical_flight (self->network->index);
@@ -106,7 +106,7 @@ add_ended (QuoBoard *self, GArray *trips)
 
 /* Adds the last request of a person's latest operation, and its response. */
 static void
-add_operation (QuoBoard *self, GArray *trips, guint who)
+add_operation (QuoDeck *self, GArray *trips, guint who)
 {
   QuoTrace *trace = self->network->trace;
   guint32 invoke = quo_network_latest_operation (self->frame, who);
@@ -117,7 +117,7 @@ add_operation (QuoBoard *self, GArray *trips, guint who)
   guint32 end = MIN (quo_trace_peer (trace, invoke), self->now);
   guint32 reply = quo_network_find_reply (self->frame, invoke);
   QuoPhrase verdict = { .n = 0 };
-  gboolean is_faint = end < self->now && !quo_board_judge (self, invoke, &verdict);
+  gboolean is_faint = end < self->now && !quo_deck_judge (self, invoke, &verdict);
 
   if (reply != QUO_NO_EVENT)
     add_trip (self, trips, reply, quo_trace_cause (trace, end), is_faint);
@@ -144,7 +144,7 @@ compare_trips (gconstpointer a, gconstpointer b)
 
 /* Lists the messages to draw, and notes who takes part in the subject. */
 GArray *
-quo_board_find_trips (QuoBoard *self)
+quo_deck_find_trips (QuoDeck *self)
 {
   QuoTrace *trace = self->network->trace;
   GArray *trips = g_array_new (FALSE, FALSE, sizeof (Trip)), *sends = self->network->sends;
@@ -165,7 +165,7 @@ quo_board_find_trips (QuoBoard *self)
 
 /* Whether the picture has messages in both directions, now or later in the step. */
 static gboolean
-needs_lane (QuoBoard *self, const GArray *trips, const QuoEvent *send)
+needs_lane (QuoDeck *self, const GArray *trips, const QuoEvent *send)
 {
   QuoTrace *trace = self->network->trace;
   QuoEvent other;
@@ -190,7 +190,7 @@ needs_lane (QuoBoard *self, const GArray *trips, const QuoEvent *send)
 /* Returns the share of the way at which a message is lost: at the partition line, if it crosses
  * one. */
 static double
-find_loss (QuoBoard *self, const Trip *trip)
+find_loss (QuoDeck *self, const Trip *trip)
 {
   QuoEvent loss;
 
@@ -208,39 +208,48 @@ find_loss (QuoBoard *self, const Trip *trip)
 }
 
 static void
-build_label (QuoBoard *self, const Trip *trip, QuoPhrase *phrase)
+build_label (QuoDeck *self, const Trip *trip, QuoPhrase *phrase)
 {
   const QuoCargo *cargo = &trip->cargo;
   gboolean is_personal = MAX (trip->send.node, trip->send.to) >= self->n_nodes;
-  double size = MAX (0.95 * self->seating.unit, quo_board_small (self));
+  double size = MAX (0.95 * self->seating.unit, quo_deck_small (self));
   gboolean as_entries = cargo->is_log && (self->parts & QUO_CARD_LOG) != 0;
+  gboolean has_cells = (self->parts & QUO_CARD_CELLS) != 0 && cargo->cells.n > 0;
 
   phrase->n = 0;
-  for (guint i = 0; i < cargo->items.n; i++)
+  /* A counter's shares make its total. */
+  for (guint i = 0; i < cargo->items.n && (self->has_vectors || !has_cells); i++)
     {
       QuoItem item = cargo->items.at[i];
 
+      /* A proposal is its kind and its value. */
+      if (!cargo->is_log && item.is_tentative && *item.value != '\0' && g_str_has_prefix (item.text, cargo->word))
+        {
+          if (i == 0)
+            quo_phrase_add (phrase, QUO_CHIP_MESSAGE, cargo->word, quo_deck_small (self));
+          item.text = item.value;
+        }
       if (as_entries)
-        quo_board_add_entry (self, phrase, &item, size);
+        quo_deck_add_entry (self, phrase, &item, size);
       if (as_entries || (cargo->is_log && *item.value == '\0'))
         continue;
       item.text = cargo->is_log ? item.value : item.text;
       if (self->keys->len > 1 && *item.key != '\0' && (!is_personal || cargo->items.n > 1))
-        item.text = quo_board_printf (self, "%s = %s", item.key, item.text);
-      quo_board_add_value (self, phrase, &item, size);
+        item.text = quo_deck_printf (self, "%s = %s", item.key, item.text);
+      quo_deck_add_value (self, phrase, &item, size);
     }
-  if ((self->parts & QUO_CARD_CELLS) != 0)
-    quo_board_add_cells (self, phrase, &cargo->cells, FALSE, quo_board_small (self));
+  if (has_cells)
+    quo_deck_add_cells (self, phrase, &cargo->cells, phrase->n == 0 && cargo->cells.n <= 2, quo_deck_small (self));
   if (phrase->n == 0)
     quo_phrase_add (phrase, trip->send.node >= self->n_nodes ? QUO_CHIP_PERSON : QUO_CHIP_MESSAGE,
-                    cargo->word, quo_board_small (self))
+                    cargo->word, quo_deck_small (self))
       ->chip.tint = trip->tint;
   quo_phrase_fit (phrase, self->network->metrics,
                   CLAMP (trip->route->length, 11 * size, 17 * size), FALSE);
 }
 
 static void
-prepare (QuoBoard *self, const GArray *trips, Trip *trip)
+prepare (QuoDeck *self, const GArray *trips, Trip *trip)
 {
   const QuoEvent *send = &trip->send;
   g_autoptr (GString) title = g_string_new (NULL);
@@ -248,7 +257,7 @@ prepare (QuoBoard *self, const GArray *trips, Trip *trip)
     = send->peer != QUO_NO_EVENT && quo_trace_kind (self->network->trace, send->peer) == QUO_EVENT_LOSE;
   QuoPhrase phrase;
 
-  trip->route = quo_board_route (self, send->node, send->to, needs_lane (self, trips, send));
+  trip->route = quo_deck_route (self, send->node, send->to, needs_lane (self, trips, send));
   trip->share = (is_doomed ? find_loss (self, trip) : 1)
                 * pow (quo_network_progress (self->frame, send), trip->is_duplicate ? 1.7 : 1);
   quo_cards_cargo (self->cards, send->index, &trip->cargo);
@@ -259,17 +268,18 @@ prepare (QuoBoard *self, const GArray *trips, Trip *trip)
   build_label (self, trip, &phrase);
   if (phrase.at[0].chip.tint != 0)
     trip->tint = phrase.at[0].chip.tint;
+  self->n_flying += trip->fate == FLYING && !trip->is_faint;
   if (trip->is_faint && phrase.at[0].chip.text == trip->cargo.word
       && MAX (send->node, send->to) < self->n_nodes)
     trip->is_beat = TRUE;
   quo_network_describe_message (self->frame, send, trip->is_duplicate, title);
   if (trip->fate == LOST)
     g_string_append_printf (title, ", %s", _ ("lost"));
-  trip->title = quo_board_printf (self, "%s", title->str);
+  trip->title = quo_deck_printf (self, "%s", title->str);
 }
 
 static void
-begin_group (QuoBoard *self, const Trip *trip)
+begin_group (QuoDeck *self, const Trip *trip)
 {
   quo_scene_begin_group (self->scene, QUO_STYLE_MESSAGE,
                          quo_thing_id (QUO_THING_EVENT, trip->send.index), trip->title);
@@ -277,7 +287,7 @@ begin_group (QuoBoard *self, const Trip *trip)
 
 /* A label in flight stays clear of both ends of its arrow. */
 static double
-find_label_share (QuoBoard *self, const Trip *trip, QuoBox size)
+find_label_share (QuoDeck *self, const Trip *trip, QuoBox size)
 {
   QuoPoint right;
 
@@ -292,7 +302,7 @@ find_label_share (QuoBoard *self, const Trip *trip, QuoBox size)
 }
 
 static void
-draw_line (QuoBoard *self, const Trip *trip)
+draw_line (QuoDeck *self, const Trip *trip)
 {
   double unit = self->seating.unit, share = trip->share;
   QuoPen pen = { .style = QUO_STYLE_MESSAGE, .tint = trip->is_faint ? 0 : trip->tint,
@@ -312,7 +322,7 @@ draw_line (QuoBoard *self, const Trip *trip)
   if (trip->fate == FLYING)
     {
       build_label (self, trip, &phrase);
-      share = find_label_share (self, trip, quo_board_phrase_box (self, &phrase));
+      share = find_label_share (self, trip, quo_deck_phrase_box (self, &phrase));
       at = quo_route_point (trip->route, share, NULL);
       quo_scene_add_mark (self->scene, &pen, QUO_MARK_DOT, at.x, at.y, 0.65 * unit, 0);
     }
@@ -338,7 +348,7 @@ draw_line (QuoBoard *self, const Trip *trip)
 
 /* Whether a delivered message is left out: its lane is taken, or a quorum's band replaces it. */
 static gboolean
-is_superseded (QuoBoard *self, const Trip *trips, Trip *trip)
+is_superseded (QuoDeck *self, const Trip *trips, Trip *trip)
 {
   gboolean is_personal = MAX (trip->send.node, trip->send.to) >= self->n_nodes, is_busy = FALSE;
 
@@ -356,10 +366,11 @@ is_superseded (QuoBoard *self, const Trip *trips, Trip *trip)
 }
 
 void
-quo_board_draw_arrows (QuoBoard *self, GArray *array)
+quo_deck_draw_arrows (QuoDeck *self, GArray *array)
 {
   Trip *trips = (Trip *) (gpointer) array->data;
 
+  self->n_flying = 0;
   for (guint i = 0; i < array->len; i++)
     if (!is_superseded (self, trips, &trips[i]))
       prepare (self, array, &trips[i]);
@@ -375,9 +386,9 @@ quo_board_draw_arrows (QuoBoard *self, GArray *array)
 
 /* Tries the places along the arrow, the nearest first, and then those beside it. */
 static void
-place_label (QuoBoard *self, Trip *trip, const QuoPhrase *phrase)
+place_label (QuoDeck *self, Trip *trip, const QuoPhrase *phrase)
 {
-  QuoBox size = quo_board_phrase_box (self, phrase);
+  QuoBox size = quo_deck_phrase_box (self, phrase);
   double share = find_label_share (self, trip, size), unit = self->seating.unit;
   gboolean is_bare = phrase->at[0].chip.kind == QUO_CHIP_PERSON;
   gboolean is_moving = trip->fate == FLYING && !(self->has_step && self->view->time >= self->view->to);
@@ -401,20 +412,26 @@ place_label (QuoBoard *self, Trip *trip, const QuoPhrase *phrase)
                                      size.width, size.height);
 
         if (t > 0.05 && t < 0.95
-            && quo_board_put (self, phrase, box, trip->is_faint ? QUO_CHIP_CONTEXT : 1))
+            && quo_deck_put (self, phrase, box, trip->is_faint ? QUO_CHIP_CONTEXT : 1))
           {
             trip->box = box;
             return;
           }
       }
-  if (!trip->is_faint)
+  if (!trip->is_faint && !self->is_lesson && phrase->n > 1)
+    {
+      QuoPhrase first = { 1, { phrase->at[0] } };
+
+      place_label (self, trip, &first);
+    }
+  else if (!trip->is_faint)
     quo_network_omit (self->frame, _ ("There is no room for the labels of some messages."));
 }
 
 /* Returns the word beside a label, or NULL. A lesson does not name the kinds of messages whose
  * values say enough. */
 static const char *
-find_remark (QuoBoard *self, const Trip *trip, const QuoPhrase *label)
+find_remark (QuoDeck *self, const Trip *trip, const QuoPhrase *label)
 {
   const char *word = trip->cargo.word, *value = strstr (word, " = ");
 
@@ -424,12 +441,14 @@ find_remark (QuoBoard *self, const Trip *trip, const QuoPhrase *label)
     return NULL;
   if (trip->send.node >= self->n_nodes || !self->is_lesson
       || ((self->parts & QUO_CARD_TALLY) != 0 && !trip->cargo.is_log))
-    return quo_board_printf (self, "%.*s", (int) (value != NULL ? (gsize) (value - word) : strlen (word)), word);
-  return trip->fate == FLYING && self->view->time >= self->view->to ? _ ("on its way") : NULL;
+    return quo_deck_printf (self, "%.*s", (int) (value != NULL ? (gsize) (value - word) : strlen (word)), word);
+  return trip->fate == FLYING && self->view->time >= self->view->to && self->n_flying <= 2
+           ? _ ("on its way")
+           : NULL;
 }
 
 static void
-add_remark (QuoBoard *self, Trip *trip, GPtrArray *said)
+add_remark (QuoDeck *self, Trip *trip, GPtrArray *said)
 {
   QuoPhrase phrase;
   QuoPoint right, from = self->seating.centers[trip->send.node];
@@ -441,30 +460,32 @@ add_remark (QuoBoard *self, Trip *trip, GPtrArray *said)
 
   if (fabs (aside) < 1 ? right.y > 0 : aside < 0)
     right = (QuoPoint){ -right.x, -right.y };
+  /* Above a steep arrow, a remark would lie on it. */
+  right.x *= 3;
   build_label (self, trip, &phrase);
 
   const char *remark = find_remark (self, trip, &phrase);
-  const char *key = quo_board_printf (self, "%u %s", trip->send.node, remark != NULL ? remark : "");
+  const char *key = quo_deck_printf (self, "%u %s", trip->send.node, remark != NULL ? remark : "");
 
   phrase.n = 0;
   if (invoke != QUO_NO_EVENT && quo_network_find_reply (self->frame, invoke) == trip->send.index)
     {
-      if (!quo_board_judge (self, invoke, &phrase)
-          || quo_board_put_beside (self, &phrase, trip->box, right, 1))
+      if (!quo_deck_judge (self, invoke, &phrase)
+          || quo_deck_put_beside (self, &phrase, trip->box, right, 1))
         self->answered |= 1U << trip->send.to;
       return;
     }
   if (remark == NULL || g_ptr_array_find_with_equal_func (said, key, g_str_equal, NULL))
     return;
-  quo_phrase_add (&phrase, QUO_CHIP_PERSON, remark, quo_board_small (self))->chip.tint
+  quo_phrase_add (&phrase, QUO_CHIP_PERSON, remark, quo_deck_small (self))->chip.tint
     = trip->fate == LOST ? 0 : trip->tint;
-  if (quo_board_put_beside (self, &phrase, trip->box, right, 1))
+  if (quo_deck_put_beside (self, &phrase, trip->box, right, 1))
     g_ptr_array_add (said, (gpointer) key);
 }
 
 /* Draws the cargo of all messages, and then the remarks, for which there may be no room. */
 void
-quo_board_label_arrows (QuoBoard *self, GArray *array)
+quo_deck_label_arrows (QuoDeck *self, GArray *array)
 {
   Trip *trips = (Trip *) (gpointer) array->data;
   g_autoptr (GPtrArray) said = g_ptr_array_new ();

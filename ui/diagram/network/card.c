@@ -2,7 +2,7 @@
 
 /* A node's card: its name and status above one row for each part. */
 
-#include "diagram/network/board-private.h"
+#include "diagram/network/deck-private.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -16,17 +16,17 @@
 #define READINGS (QUO_CARD_CLOCK | QUO_CARD_TIMER | QUO_CARD_LAG)
 
 static const char *
-format_time (QuoBoard *self, QuoTime time)
+format_time (QuoDeck *self, QuoTime time)
 {
   /* Translators: a duration in milliseconds or seconds. */
   if (ABS (time) < QUO_SECOND && time != 0)
-    return quo_board_printf (self, _ ("%.0f ms"), (double) time / QUO_MILLISECOND);
-  return quo_board_printf (self, _ ("%.*f s"), time % QUO_SECOND == 0 ? 0 : 1,
+    return quo_deck_printf (self, _ ("%.0f ms"), (double) time / QUO_MILLISECOND);
+  return quo_deck_printf (self, _ ("%.*f s"), time % QUO_SECOND == 0 ? 0 : 1,
                            (double) time / QUO_SECOND);
 }
 
 static QuoPhrase *
-add_row (QuoBoard *self, QuoFace *face, QuoCardPart part, const char *label)
+add_row (QuoDeck *self, QuoFace *face, QuoCardPart part, const char *label)
 {
   QuoCardRow *row = &face->rows[face->n_rows++];
 
@@ -37,7 +37,7 @@ add_row (QuoBoard *self, QuoFace *face, QuoCardPart part, const char *label)
 }
 
 static void
-read_status (QuoBoard *self, guint node, guint parts, double unit, QuoFace *face)
+read_status (QuoDeck *self, guint node, guint parts, double unit, QuoFace *face)
 {
   const QuoCard *card = &face->card;
   const char *role = (parts & QUO_CARD_ROLE) != 0 ? card->role : NULL;
@@ -61,12 +61,12 @@ read_status (QuoBoard *self, guint node, guint parts, double unit, QuoFace *face
     quo_phrase_add (status, card->is_leading ? QUO_CHIP_TEXT : QUO_CHIP_MUTED,
                     role == NULL   ? term
                     : term == NULL ? role
-                                   : quo_board_printf (self, "%s, %s", role, term),
+                                   : quo_deck_printf (self, "%s, %s", role, term),
                     unit);
 }
 
 static void
-read_key (QuoBoard *self, guint node, guint parts, const char *key, double size, QuoFace *face)
+read_key (QuoDeck *self, guint node, guint parts, const char *key, double size, QuoFace *face)
 {
   QuoDatum datum;
 
@@ -77,22 +77,22 @@ read_key (QuoBoard *self, guint node, guint parts, const char *key, double size,
 
   if (shows_pending && datum.is_locked)
     quo_phrase_add_icon (phrase, QUO_ICON_LOCK, size);
-  quo_board_add_values (self, phrase, &datum.values, size);
+  quo_deck_add_values (self, phrase, &datum.values, size);
   if (shows_pending && datum.pending.text != NULL)
     {
       quo_phrase_add_icon (phrase, QUO_ICON_ARROW, size);
-      quo_board_add_value (self, phrase, &datum.pending, size)->chip.is_dashed = TRUE;
+      quo_deck_add_value (self, phrase, &datum.pending, size)->chip.is_dashed = TRUE;
     }
   if ((parts & QUO_CARD_CELLS) != 0 && datum.cells.n > 0 && face->card.cells.n == 0)
-    quo_board_add_cells (self, add_row (self, face, QUO_CARD_CELLS, NULL), &datum.cells, TRUE,
-                         MIN (size, face->status.at[0].chip.size));
+    quo_deck_add_cells (self, add_row (self, face, QUO_CARD_CELLS, NULL), &datum.cells, TRUE,
+                         size);
 }
 
 /* A card shows the most relevant keys that its node stores, always in the same order. */
 static void
-read_keys (QuoBoard *self, guint node, guint parts, guint n_keys, double size, QuoFace *face)
+read_keys (QuoDeck *self, guint node, guint parts, guint n_keys, double size, QuoFace *face)
 {
-  const char *chosen[QUO_BOARD_KEYS];
+  const char *chosen[QUO_DECK_KEYS];
   guint n = 0;
 
   for (guint i = 0; i < self->shown_keys->len && n < n_keys; i++)
@@ -105,34 +105,34 @@ read_keys (QuoBoard *self, guint node, guint parts, guint n_keys, double size, Q
 }
 
 static void
-read_tally (QuoBoard *self, const QuoVotes *tally, double unit, QuoPhrase *phrase)
+read_tally (QuoDeck *self, const QuoVotes *tally, double unit, QuoPhrase *phrase)
 {
   for (guint i = 0; i < tally->n; i++)
     quo_phrase_add_icon (phrase, QUO_ICON_VOTE, unit)->amount = tally->votes[i];
   quo_phrase_add (phrase, QUO_CHIP_MUTED,
-                  tally->n > 0 ? quo_board_printf (self, _ ("%u of %u"), tally->n_yes, tally->n)
+                  tally->n > 0 ? quo_deck_printf (self, _ ("%u of %u"), tally->n_yes, tally->n)
                                : "–",
                   unit);
 }
 
 static void
-read_clock (QuoBoard *self, const QuoCard *card, double unit, QuoPhrase *phrase)
+read_clock (QuoDeck *self, const QuoCard *card, double unit, QuoPhrase *phrase)
 {
   const char *offset = format_time (self, ABS (card->clock_offset));
 
   if (ABS (card->clock_offset) >= QUO_MILLISECOND)
     quo_phrase_add (phrase, QUO_CHIP_TEXT,
-                    quo_board_printf (self, card->clock_offset > 0 ? _ ("%s fast") : _ ("%s slow"),
+                    quo_deck_printf (self, card->clock_offset > 0 ? _ ("%s fast") : _ ("%s slow"),
                                       offset),
                     unit);
   quo_phrase_add_icon (phrase, QUO_ICON_CLOCK, unit);
   quo_phrase_add (phrase, QUO_CHIP_PERSON,
-                  quo_board_printf (self, _ ("%.*f s"), 1, (double) card->clock / QUO_SECOND),
+                  quo_deck_printf (self, _ ("%.*f s"), 1, (double) card->clock / QUO_SECOND),
                   unit);
 }
 
 static void
-read_timer (QuoBoard *self, const QuoCard *card, double unit, QuoPhrase *phrase)
+read_timer (QuoDeck *self, const QuoCard *card, double unit, QuoPhrase *phrase)
 {
   QuoTime left = card->timer_end - self->view->time;
 
@@ -144,21 +144,21 @@ read_timer (QuoBoard *self, const QuoCard *card, double unit, QuoPhrase *phrase)
   quo_phrase_add_icon (phrase, QUO_ICON_TIMER, unit)->amount
     = MIN ((double) left / (double) MAX (card->timer_end - card->timer_start, 1), 1);
   quo_phrase_add (phrase, QUO_CHIP_TEXT,
-                  quo_board_printf (self, _ ("in %s"), format_time (self, left)), unit);
+                  quo_deck_printf (self, _ ("in %s"), format_time (self, left)), unit);
 }
 
 static void
-read_log (QuoBoard *self, const QuoItems *log, double unit, QuoPhrase *phrase)
+read_log (QuoDeck *self, const QuoItems *log, double unit, QuoPhrase *phrase)
 {
   if (log->n == 0 || log->n_omitted > 0)
     quo_phrase_add (phrase, QUO_CHIP_MUTED, log->n == 0 ? _ ("empty") : "…", unit);
   for (guint i = 0; i < log->n; i++)
-    quo_board_add_entry (self, phrase, &log->at[i], unit);
+    quo_deck_add_entry (self, phrase, &log->at[i], unit);
 }
 
 /* Describes a card at the time of the last seek. */
 void
-quo_board_read_face (QuoBoard *self, guint node, const QuoNeeds *needs, double unit, QuoFace *face)
+quo_deck_read_face (QuoDeck *self, guint node, const QuoNeeds *needs, double unit, QuoFace *face)
 {
   const QuoCard *card = &face->card;
 
@@ -167,24 +167,26 @@ quo_board_read_face (QuoBoard *self, guint node, const QuoNeeds *needs, double u
   guint parts = self->parts & needs->parts & card->parts;
 
   face->n_rows = 0;
-  face->status.at[0].chip.size = unit;
   read_status (self, node, parts, unit, face);
   if ((parts & QUO_CARD_CLOCK) != 0)
     read_clock (self, card, unit, add_row (self, face, QUO_CARD_CLOCK, NULL));
-  if ((parts & QUO_CARD_TALLY) != 0)
+  if ((parts & QUO_CARD_TALLY) != 0 && (parts & QUO_CARD_TIMER) == 0)
     read_tally (self, &card->tally, unit, add_row (self, face, QUO_CARD_TALLY, NULL));
   if ((parts & QUO_CARD_CELLS) != 0 && card->cells.n > 0)
-    quo_board_add_cells (self, add_row (self, face, QUO_CARD_CELLS, NULL), &card->cells, TRUE, unit);
+    quo_deck_add_cells (self, add_row (self, face, QUO_CARD_CELLS, NULL), &card->cells, TRUE, unit);
   if ((parts & QUO_CARD_VALUE) != 0)
     read_keys (self, node, parts, needs->n_keys, unit * (needs->n_rows[node] == 1 ? 1.2 : 1), face);
   if ((parts & QUO_CARD_LOG) != 0)
     read_log (self, &card->log, unit, add_row (self, face, QUO_CARD_LOG, NULL));
   if ((parts & QUO_CARD_PENDING) != 0 && card->held.n > 0)
-    quo_board_add_values (self, add_row (self, face, QUO_CARD_PENDING, NULL), &card->held, unit);
+    quo_deck_add_values (self, add_row (self, face, QUO_CARD_PENDING, NULL), &card->held, unit);
   if ((parts & QUO_CARD_LAG) != 0)
     quo_phrase_add (add_row (self, face, QUO_CARD_LAG, NULL), QUO_CHIP_PERSON,
                     card->lag < 0 ? "–" : format_time (self, card->lag), unit);
-  if ((parts & QUO_CARD_TIMER) != 0)
+  /* A node that counts votes shows them instead of its timer. */
+  if ((parts & QUO_CARD_TIMER) != 0 && (parts & QUO_CARD_TALLY) != 0 && card->tally.n > 0)
+    read_tally (self, &card->tally, unit, add_row (self, face, QUO_CARD_TALLY, NULL));
+  else if ((parts & QUO_CARD_TIMER) != 0)
     read_timer (self, card, unit, add_row (self, face, QUO_CARD_TIMER, NULL));
   for (guint i = 0; i < face->n_rows; i++)
     if ((card->lost & face->rows[i].part & ~READINGS) != 0)
@@ -202,7 +204,7 @@ row_height (guint level)
 
 /* Returns the height of a card, in units. */
 double
-quo_board_card_height (const QuoBoard *self, guint level, guint node)
+quo_deck_card_height (const QuoDeck *self, guint level, guint node)
 {
   guint n = self->needs[level].n_rows[node];
 
@@ -227,7 +229,7 @@ hash_piece (guint row, const QuoPiece *piece)
 
 /* Records what the cards say at @time, so that later changes can be marked. */
 void
-quo_board_remember (QuoBoard *self, QuoTime time)
+quo_deck_remember (QuoDeck *self, QuoTime time)
 {
   QuoFace face;
 
@@ -236,7 +238,7 @@ quo_board_remember (QuoBoard *self, QuoTime time)
   quo_cards_seek (self->cards, time);
   for (guint node = 0; node < self->n_nodes; node++)
     {
-      quo_board_read_face (self, node, &self->needs[self->seating.level], 1, &face);
+      quo_deck_read_face (self, node, &self->needs[self->seating.level], 1, &face);
       for (guint i = 0; i < face.status.n; i++)
         g_hash_table_add (self->before, hash_piece (node, &face.status.at[i]));
       for (const QuoCardRow *row = face.rows; row < face.rows + face.n_rows; row++)
@@ -254,12 +256,12 @@ quo_board_remember (QuoBoard *self, QuoTime time)
 
 /* Marks the new chips of a row. A replaced value is named in the row, or else in the header. */
 static void
-mark_changes (QuoBoard *self, guint node, QuoFace *face, QuoCardRow *row, double room)
+mark_changes (QuoDeck *self, guint node, QuoFace *face, QuoCardRow *row, double room)
 {
   QuoPhrase *phrase = &row->phrase;
   guint hash = hash_row (node, row->label);
   const char *was = g_hash_table_lookup (self->was, GUINT_TO_POINTER (hash));
-  double size = quo_board_small (self);
+  double size = quo_deck_small (self);
 
   for (QuoPiece *piece = phrase->at; piece < phrase->at + phrase->n; piece++)
     piece->is_new = (row->part & READINGS) == 0 && piece->chip.kind < QUO_CHIP_TEXT
@@ -279,12 +281,12 @@ mark_changes (QuoBoard *self, guint node, QuoFace *face, QuoCardRow *row, double
   phrase->at[0] = value;
   phrase->n = 1;
   if (face->status.n == 0 && face->n_rows == 1)
-    quo_phrase_add (&face->status, QUO_CHIP_MUTED, quo_board_printf (self, _ ("was %s"), was), size);
+    quo_phrase_add (&face->status, QUO_CHIP_MUTED, quo_deck_printf (self, _ ("was %s"), was), size);
 }
 
 /* In a long log, older entries shrink to their indices before any is dropped. */
 static void
-fit_row (QuoBoard *self, const QuoCard *card, QuoCardRow *row, double room)
+fit_row (QuoDeck *self, const QuoCard *card, QuoCardRow *row, double room)
 {
   QuoPhrase *phrase = &row->phrase;
   QuoMetrics *metrics = self->network->metrics;
@@ -294,13 +296,13 @@ fit_row (QuoBoard *self, const QuoCard *card, QuoCardRow *row, double room)
                     && i + 1 < phrase->n && quo_phrase_width (phrase, metrics) > room;
        i++)
     if (phrase->at[i].chip.kind == QUO_CHIP_CELL)
-      phrase->at[i].chip.text = quo_board_printf (self, "%.0f", phrase->at[i].amount);
+      phrase->at[i].chip.text = quo_deck_printf (self, "%.0f", phrase->at[i].amount);
   if (!quo_phrase_fit (phrase, metrics, room, is_log) && !is_log)
     quo_network_omit (self->frame, _ ("There is no room for all the data of some nodes."));
 }
 
 static char *
-describe (QuoBoard *self, guint node, const QuoFace *face)
+describe (QuoDeck *self, guint node, const QuoFace *face)
 {
   GString *text = g_string_new (NULL);
   QuoNodeState state = quo_network_state (self->frame, node);
@@ -326,7 +328,7 @@ describe (QuoBoard *self, guint node, const QuoFace *face)
 }
 
 static void
-draw_header (QuoBoard *self, guint node, QuoFace *face, QuoBox box, float opacity)
+draw_header (QuoDeck *self, guint node, QuoFace *face, QuoBox box, float opacity)
 {
   QuoMetrics *metrics = self->network->metrics;
   QuoPhrase *status = &face->status;
@@ -375,7 +377,7 @@ draw_header (QuoBoard *self, guint node, QuoFace *face, QuoBox box, float opacit
 }
 
 static void
-draw_rows (QuoBoard *self, guint node, QuoFace *face, QuoBox box, float opacity)
+draw_rows (QuoDeck *self, guint node, QuoFace *face, QuoBox box, float opacity)
 {
   const QuoNeeds *needs = &self->needs[self->seating.level];
   double unit = self->seating.unit, right = box.x + box.width - PAD * unit;
@@ -388,6 +390,7 @@ draw_rows (QuoBoard *self, guint node, QuoFace *face, QuoBox box, float opacity)
     y = box.y + (box.height - pitch * (needs->n_rows[node] - 1)) / 2;
   for (QuoCardRow *row = face->rows; row < face->rows + n; row++, y += pitch)
     {
+      gboolean is_list = row->part == QUO_CARD_LOG || row->part == QUO_CARD_PENDING;
       double left = box.x + (PAD + 0.7) * unit
                     + quo_chip_draw (QUO_CHIP (.kind = QUO_CHIP_MUTED, .text = row->label,
                                                .size = unit, .opacity = opacity,
@@ -396,26 +399,26 @@ draw_rows (QuoBoard *self, guint node, QuoFace *face, QuoBox box, float opacity)
 
       if (self->has_step)
         mark_changes (self, node, face, row, right - left);
-      if (row->part == QUO_CARD_LOG)
+      if (is_list)
         left = MAX (left, box.x + (PAD + 0.7 + needs->label) * unit);
       fit_row (self, &face->card, row, right - left);
-      if (row->part != QUO_CARD_LOG)
+      if (!is_list)
         left = right - quo_phrase_width (&row->phrase, self->network->metrics);
       quo_phrase_draw (&row->phrase, self->scene, quo_glyph_point (left, y), opacity);
     }
 }
 
 void
-quo_board_draw_card (QuoBoard *self, guint node)
+quo_deck_draw_card (QuoDeck *self, guint node)
 {
   const QuoNeeds *needs = &self->needs[self->seating.level];
   double unit = self->seating.unit;
   QuoBox box = self->seating.boxes[node], head = box;
-  float opacity = quo_board_opacity (self, node);
+  float opacity = quo_deck_opacity (self, node);
   gboolean is_in_both = (self->in_both >> node & 1) != 0;
   QuoFace face;
 
-  quo_board_read_face (self, node, needs, unit, &face);
+  quo_deck_read_face (self, node, needs, unit, &face);
 
   g_autofree char *title = describe (self, node, &face);
   QuoPen pen = { .style = face.card.life == QUO_LIFE_DOWN     ? QUO_STYLE_NODE_DOWN
@@ -432,7 +435,7 @@ quo_board_draw_card (QuoBoard *self, guint node)
                          QUO_PEN (.style = QUO_STYLE_BACKGROUND, .paint = QUO_PAINT_WASH), box,
                          0.75 * unit);
   quo_glyph_rectangle (self->scene, &pen, box, 0.75 * unit);
-  if (needs->n_rows[node] > 0)
+  if (face.n_rows > 0)
     {
       head.height = (float) (row_height (self->seating.level) * unit);
       quo_scene_add_line (self->scene, QUO_PEN (.style = QUO_STYLE_AXIS, .opacity = 0.7F * opacity),

@@ -2,7 +2,7 @@
 
 /* What joins and parts cards: links, the line of a partition, and the bands of quorums. */
 
-#include "diagram/network/board-private.h"
+#include "diagram/network/deck-private.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -12,7 +12,7 @@
 #define OPERATIONS_MAX 32 /* that are searched for quorums */
 
 static guint
-group_of (const QuoBoard *self, guint who)
+group_of (const QuoDeck *self, guint who)
 {
   return quo_replay_group (self->frame->replay, who);
 }
@@ -31,7 +31,7 @@ limit_range (double start, double step, double limit, double range[2])
 
 /* Adds the part of a line that is in @range and near the cards. */
 static void
-add_wall (QuoBoard *self, QuoPoint at, QuoPoint step, double range[2])
+add_wall (QuoDeck *self, QuoPoint at, QuoPoint step, double range[2])
 {
   double unit = self->seating.unit, top = G_MAXFLOAT, bottom = 0;
 
@@ -55,7 +55,7 @@ add_wall (QuoBoard *self, QuoPoint at, QuoPoint step, double range[2])
 
 /* Parts the group of the first node from all others with a straight line, upright if possible. */
 static gboolean
-find_straight_wall (QuoBoard *self)
+find_straight_wall (QuoDeck *self)
 {
   double best = 0, best_angle = 0, place = 0;
 
@@ -95,7 +95,7 @@ find_straight_wall (QuoBoard *self)
 /* Adds the edge of the Voronoi diagram between two seats. Heights are stretched until a card is
  * square, so that the edge runs between the cards. */
 static void
-add_border (QuoBoard *self, guint one, guint other)
+add_border (QuoDeck *self, guint one, guint other)
 {
   const QuoPoint *at = self->seating.centers;
   double k = pow (self->seating.boxes[0].width / self->seating.boxes[0].height, 2);
@@ -115,7 +115,7 @@ add_border (QuoBoard *self, guint one, guint other)
 }
 
 static void
-draw_zigzag (QuoBoard *self, const QuoPen *pen, QuoPoint from, QuoPoint to)
+draw_zigzag (QuoDeck *self, const QuoPen *pen, QuoPoint from, QuoPoint to)
 {
   double dx = to.x - from.x, dy = to.y - from.y, length = MAX (hypot (dx, dy), 1);
   guint n = CLAMP ((guint) (length / (0.75 * self->seating.unit)), 2, ZIGZAG_MAX - 1);
@@ -132,7 +132,7 @@ draw_zigzag (QuoBoard *self, const QuoPen *pen, QuoPoint from, QuoPoint to)
 
 /* Returns the number of groups that have a seat. */
 static guint
-count_groups (QuoBoard *self)
+count_groups (QuoDeck *self)
 {
   guint n = 0;
 
@@ -148,7 +148,7 @@ count_groups (QuoBoard *self)
 }
 
 void
-quo_board_draw_walls (QuoBoard *self)
+quo_deck_draw_walls (QuoDeck *self)
 {
   guint n_groups = quo_replay_has_cuts (self->frame->replay) ? count_groups (self) : 1;
 
@@ -173,7 +173,7 @@ quo_board_draw_walls (QuoBoard *self)
 
 /* Writes the size of each group on its side of the straight line. */
 static void
-label_sides (QuoBoard *self)
+label_sides (QuoDeck *self)
 {
   QuoPoint a = self->walls[0][0], b = self->walls[0][1], first = self->seating.centers[0];
   double length = hypotf (b.x - a.x, b.y - a.y), nx = (a.y - b.y) / length, ny = (b.x - a.x) / length;
@@ -185,9 +185,9 @@ label_sides (QuoBoard *self)
     n += group_of (self, i) == group_of (self, 0);
   for (guint k = 0; k < 2; k++)
     quo_phrase_add (&phrases[k], QUO_CHIP_MUTED,
-                    quo_board_printf (self, _ ("%u of %u"), k == 0 ? n : self->n_nodes - n,
+                    quo_deck_printf (self, _ ("%u of %u"), k == 0 ? n : self->n_nodes - n,
                                       self->n_nodes),
-                    quo_board_small (self));
+                    quo_deck_small (self));
   for (int i = 0; i < 11; i++)
     {
       int step = (i + 1) / 2;
@@ -196,7 +196,7 @@ label_sides (QuoBoard *self)
 
       for (guint k = 0; k < 2; k++)
         {
-          QuoBox size = quo_board_phrase_box (self, &phrases[k]);
+          QuoBox size = quo_deck_phrase_box (self, &phrases[k]);
           double away = (k == 0 ? sign : -sign)
                         * ((fabs (nx) * size.width + fabs (ny) * size.height) / 2
                            + 0.7 * self->seating.unit);
@@ -206,9 +206,9 @@ label_sides (QuoBoard *self)
                                      size.width, size.height);
         }
       if (quo_labeler_is_free (self->network->labeler, &boxes[1])
-          && quo_board_put (self, &phrases[0], boxes[0], 1))
+          && quo_deck_put (self, &phrases[0], boxes[0], 1))
         {
-          quo_board_put (self, &phrases[1], boxes[1], 1);
+          quo_deck_put (self, &phrases[1], boxes[1], 1);
           return;
         }
     }
@@ -216,7 +216,7 @@ label_sides (QuoBoard *self)
 
 /* Names the partition at the highest end of its line that has room. */
 void
-quo_board_label_walls (QuoBoard *self)
+quo_deck_label_walls (QuoDeck *self)
 {
   QuoPhrase phrase = { .n = 0 };
   const QuoPoint *ends = self->walls[0];
@@ -225,13 +225,13 @@ quo_board_label_walls (QuoBoard *self)
 
   if (self->n_walls == 0)
     return;
-  quo_phrase_add (&phrase, QUO_CHIP_PERSON, _ ("partition"), quo_board_small (self));
+  quo_phrase_add (&phrase, QUO_CHIP_PERSON, _ ("partition"), quo_deck_small (self));
   for (guint i = 0; i < 2 * self->n_walls; i++)
     top = self->walls[i / 2][i % 2].y < self->walls[top / 2][top % 2].y ? i : top;
   for (guint i = top; i < top + 2 * self->n_walls && !is_labelled; i++)
     {
       ends = self->walls[i / 2 % self->n_walls];
-      is_labelled = quo_board_put_beside (self, &phrase, quo_box_around (ends[i % 2], 1, 1),
+      is_labelled = quo_deck_put_beside (self, &phrase, quo_box_around (ends[i % 2], 1, 1),
                                           (QuoPoint){ 0, -1 }, 1);
     }
   if (!is_labelled)
@@ -241,7 +241,7 @@ quo_board_label_walls (QuoBoard *self)
 }
 
 static gboolean
-are_neighbours (const QuoBoard *self, guint a, guint b)
+are_neighbours (const QuoDeck *self, guint a, guint b)
 {
   const QuoNetworkConfig *network = &self->network->config->network;
 
@@ -255,9 +255,9 @@ are_neighbours (const QuoBoard *self, guint a, guint b)
 
 /* A cut link has a break in its middle. If one direction still works, it has an arrowhead. */
 static void
-draw_cut (QuoBoard *self, QuoPen pen, guint a, guint b)
+draw_cut (QuoDeck *self, QuoPen pen, guint a, guint b)
 {
-  const QuoRoute *route = quo_board_route (self, a, b, FALSE);
+  const QuoRoute *route = quo_deck_route (self, a, b, FALSE);
   double unit = self->seating.unit;
   QuoPoint right, at = quo_route_point (route, 0.5, &right);
   QuoPhrase phrase = { .n = 0 };
@@ -270,15 +270,15 @@ draw_cut (QuoBoard *self, QuoPen pen, guint a, guint b)
   draw_zigzag (self, QUO_PEN (.style = QUO_STYLE_WARN, .width = (float) unit / 7, .id = pen.id),
                quo_glyph_point (at.x - 1.6 * unit * right.x, at.y - 1.6 * unit * right.y),
                quo_glyph_point (at.x + 1.6 * unit * right.x, at.y + 1.6 * unit * right.y));
-  quo_phrase_add (&phrase, QUO_CHIP_PERSON, _ ("link cut"), quo_board_small (self));
+  quo_phrase_add (&phrase, QUO_CHIP_PERSON, _ ("link cut"), quo_deck_small (self));
   if (self->n_nodes <= 3)
-    quo_board_put_beside (self, &phrase, quo_box_around (at, 3.2 * unit, 3.2 * unit),
+    quo_deck_put_beside (self, &phrase, quo_box_around (at, 3.2 * unit, 3.2 * unit),
                           (QuoPoint){ 0, -1 }, 1);
 }
 
-/* A lesson has only cut links. The line of a partition stands for the links that it cuts. */
+/* A step has only cut links, unless the graph is sparse. The line of a partition stands for the links that it cuts. */
 void
-quo_board_draw_links (QuoBoard *self)
+quo_deck_draw_links (QuoDeck *self)
 {
   QuoReplay *replay = self->frame->replay;
   QuoTrace *trace = self->network->trace;
@@ -290,27 +290,27 @@ quo_board_draw_links (QuoBoard *self)
       {
         gboolean is_cut = quo_replay_is_cut (replay, a, b) || quo_replay_is_cut (replay, b, a);
 
-        if (!quo_board_has_seat (self, a) || !quo_board_has_seat (self, b)
+        if (!quo_deck_has_seat (self, a) || !quo_deck_has_seat (self, b)
             || group_of (self, a) != group_of (self, b)
             || !(are_neighbours (self, a, b) || (is_cut && self->anchors[b] == a))
-            || (!is_cut && !is_sparse && (self->is_lesson || self->view->is_picture)))
+            || (!is_cut && !is_sparse && self->has_step))
           continue;
 
         QuoPen pen = { .style = QUO_STYLE_LINK, .opacity = 0.3F,
                        .id = quo_thing_id (QUO_THING_LINK, (guint64) a << 28 | b),
-                       .title = quo_board_printf (self, "%s – %s", quo_trace_label (trace, a, one),
+                       .title = quo_deck_printf (self, "%s – %s", quo_trace_label (trace, a, one),
                                                   quo_trace_label (trace, b, other)) };
 
         if (is_cut)
           draw_cut (self, pen, a, b);
-        else
-          quo_route_draw (quo_board_route (self, a, b, FALSE), self->scene, &pen, 0, 1);
+        else if (is_sparse || !self->view->is_picture || quo_deck_route (self, a, b, FALSE)->n == 2)
+          quo_route_draw (quo_deck_route (self, a, b, FALSE), self->scene, &pen, 0, 1);
       }
 }
 
 /* Extends @band by a seat, unless it would then reach a card that is not among @members. */
 static gboolean
-extend_band (const QuoBoard *self, guint32 members, guint who, QuoBox *band)
+extend_band (const QuoDeck *self, guint32 members, guint who, QuoBox *band)
 {
   QuoBox box = self->seating.boxes[who];
   float left = MIN (band->x, box.x), top = MIN (band->y, box.y);
@@ -326,7 +326,7 @@ extend_band (const QuoBoard *self, guint32 members, guint who, QuoBox *band)
 
 /* Each run of adjacent members has a band. It opens towards the person. */
 static void
-draw_band (QuoBoard *self, const QuoCardQuorum *quorum, guint32 members, guint32 invoke)
+draw_band (QuoDeck *self, const QuoCardQuorum *quorum, guint32 members, guint32 invoke)
 {
   double unit = self->seating.unit;
   guint tint = quo_writers_client_tint (self->network->writers, quorum->client - self->n_nodes);
@@ -334,12 +334,12 @@ draw_band (QuoBoard *self, const QuoCardQuorum *quorum, guint32 members, guint32
   guint32 left = members;
 
   quo_phrase_add (&title, QUO_CHIP_PERSON, quorum->is_write ? _ ("write quorum") : _ ("read quorum"),
-                  quo_board_small (self))->chip.tint = tint;
+                  quo_deck_small (self))->chip.tint = tint;
   quo_scene_begin_group (self->scene, QUO_STYLE_PANEL, quo_thing_id (QUO_THING_EVENT, invoke),
                          title.at[0].chip.text);
   while (left != 0)
     {
-      QuoBox band = self->seating.boxes[g_bit_nth_lsf (left, -1)], size = quo_board_phrase_box (self, &title);
+      QuoBox band = self->seating.boxes[g_bit_nth_lsf (left, -1)], size = quo_deck_phrase_box (self, &title);
       guint32 before = left;
 
       left &= left - 1;
@@ -362,14 +362,14 @@ draw_band (QuoBoard *self, const QuoCardQuorum *quorum, guint32 members, guint32
       size.x = (float) (self->seating.centers[quorum->client].x < quo_box_center (band).x
                           ? band.x + band.width - size.width - unit : band.x + unit);
       if (size.width + 2 * unit <= band.width && band.width > (before & ~left & (1U << self->anchors[quorum->client]) ? 22 * unit : 0))
-        quo_board_put (self, &title, size, 1);
+        quo_deck_put (self, &title, size, 1);
     }
   quo_scene_end_group (self->scene);
 }
 
 /* Draws the complete quorums of the latest write and, if it is later, of the latest read. */
 void
-quo_board_draw_bands (QuoBoard *self)
+quo_deck_draw_bands (QuoDeck *self)
 {
   guint n_all = 0, n = quo_trace_index_marks_until (self->network->index, QUO_EVENT_INVOKE, self->view->time);
   const guint32 *invokes = quo_trace_index_marks (self->network->index, QUO_EVENT_INVOKE, &n_all);
@@ -380,7 +380,7 @@ quo_board_draw_bands (QuoBoard *self)
   for (guint i = n; (self->parts & QUO_CARD_QUORUM) != 0 && i > 0 && n - i < OPERATIONS_MAX; i--)
     {
       if (!quo_cards_quorum (self->cards, invokes[i - 1], &quorum) || (has_read && !quorum.is_write)
-          || !quo_board_has_seat (self, quorum.client))
+          || !quo_deck_has_seat (self, quorum.client))
         continue;
       has_read = TRUE;
       is_under_way |= quo_trace_peer (self->network->trace, invokes[i - 1]) >= self->now;

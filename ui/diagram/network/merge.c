@@ -3,7 +3,7 @@
 /* The callout of a merge: its rule, the data that arrived, the data that was stored, and the
  * outcome. */
 
-#include "diagram/network/board-private.h"
+#include "diagram/network/deck-private.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -17,7 +17,7 @@
 
 /* Moves @box, which has its size, to a side of a card where it covers no card or person. */
 gboolean
-quo_board_find_callout (const QuoBoard *self, const QuoSeating *seating, guint node, QuoBox *box)
+quo_deck_find_callout (const QuoDeck *self, const QuoSeating *seating, guint node, QuoBox *box)
 {
   QuoBox card = seating->boxes[node];
   QuoPoint middle = quo_box_center (card);
@@ -62,7 +62,7 @@ has_loser (const QuoDatum *datum)
 /* Finds the merge to explain: the selected one, or one of the step's subject. The latest that
  * has changed something is preferred, at a node that the step is about. */
 static guint32
-find_merge (QuoBoard *self, QuoMerge *ret_merge)
+find_merge (QuoDeck *self, QuoMerge *ret_merge)
 {
   QuoTrace *trace = self->network->trace;
   guint32 found = QUO_NO_EVENT;
@@ -78,7 +78,7 @@ find_merge (QuoBoard *self, QuoMerge *ret_merge)
       if (quo_trace_kind (trace, i) != QUO_EVENT_DELIVER
           || !(self->view->selected == quo_thing_id (QUO_THING_EVENT, send)
                || (self->has_step && quo_relevance_level (self->levels, send) == QUO_LEVEL_SUBJECT))
-          || !quo_cards_merge (self->cards, i, key, &merge) || !quo_board_has_seat (self, merge.node))
+          || !quo_cards_merge (self->cards, i, key, &merge) || !quo_deck_has_seat (self, merge.node))
         continue;
 
       guint rank = 1 + 4U * quo_view_emphasizes (self->view, merge.node) + 2U * !!merge.has_changed
@@ -96,10 +96,10 @@ find_merge (QuoBoard *self, QuoMerge *ret_merge)
 
 /* Whether the write of the loser began after that of the winner had ended. */
 static gboolean
-is_lost_write (QuoBoard *self, const QuoDatum *loser, const QuoDatum *winner)
+is_lost_write (QuoDeck *self, const QuoDatum *loser, const QuoDatum *winner)
 {
-  guint32 lost = quo_board_find_write (self, &loser->values.at[0]);
-  guint32 kept = quo_board_find_write (self, &winner->values.at[0]);
+  guint32 lost = quo_deck_find_write (self, &loser->values.at[0]);
+  guint32 kept = quo_deck_find_write (self, &winner->values.at[0]);
 
   return lost != QUO_NO_EVENT && kept != QUO_NO_EVENT
          && quo_trace_peer (self->network->trace, kept) < lost
@@ -108,7 +108,7 @@ is_lost_write (QuoBoard *self, const QuoDatum *loser, const QuoDatum *winner)
 
 /* Returns the number of rows: two if one side wins, and otherwise a third for the result. */
 static guint
-build_rows (QuoBoard *self, const QuoMerge *merge, QuoPhrase rows[3])
+build_rows (QuoDeck *self, const QuoMerge *merge, QuoPhrase rows[3])
 {
   const QuoDatum *data[] = { &merge->arrived, &merge->stored, &merge->result };
   gboolean has_cells = merge->result.cells.n > 0
@@ -119,10 +119,10 @@ build_rows (QuoBoard *self, const QuoMerge *merge, QuoPhrase rows[3])
   for (guint i = 0; i < 3; i++)
     {
       rows[i].n = 0;
-      if (data[i]->values.n > 0 || !has_cells)
-        quo_board_add_values (self, &rows[i], &data[i]->values, unit);
+      if ((data[i]->values.n > 0 && self->has_vectors) || !has_cells)
+        quo_deck_add_values (self, &rows[i], &data[i]->values, unit);
       if (has_cells)
-        quo_board_add_cells (self, &rows[i], &data[i]->cells, merge->result.values.n <= 1, unit);
+        quo_deck_add_cells (self, &rows[i], &data[i]->cells, rows[i].n <= 1, unit);
       quo_phrase_fit (&rows[i], self->network->metrics, 16 * unit, FALSE);
       if (!has_winner)
         continue;
@@ -140,7 +140,7 @@ build_rows (QuoBoard *self, const QuoMerge *merge, QuoPhrase rows[3])
 }
 
 static void
-draw_frame (QuoBoard *self, QuoBox box, QuoBox card)
+draw_frame (QuoDeck *self, QuoBox box, QuoBox card)
 {
   double tip = TIP * self->seating.unit;
   QuoPoint to = quo_box_center (card);
@@ -160,7 +160,7 @@ draw_frame (QuoBoard *self, QuoBox box, QuoBox card)
 }
 
 void
-quo_board_draw_merge (QuoBoard *self)
+quo_deck_draw_merge (QuoDeck *self)
 {
   const char *labels[] = { _ ("arrived"), _ ("stored"), _ ("result") };
   QuoMetrics *metrics = self->network->metrics;
@@ -178,8 +178,8 @@ quo_board_draw_merge (QuoBoard *self)
     return;
 
   guint n = build_rows (self, &merge, rows);
-  QuoChip title = { .kind = QUO_CHIP_PERSON, .size = quo_board_small (self),
-                    .text = quo_board_printf (self, _ ("Merge: %s"), merge.rule) };
+  QuoChip title = { .kind = QUO_CHIP_PERSON, .size = quo_deck_small (self),
+                    .text = quo_deck_printf (self, _ ("Merge: %s"), merge.rule) };
   double width = quo_chip_width (&title, metrics);
 
   for (guint i = 0; i < n; i++)
@@ -189,7 +189,7 @@ quo_board_draw_merge (QuoBoard *self)
 
   QuoBox box = quo_glyph_box (0, 0, width + 2 * PAD * unit, (2.7 + n * PITCH) * unit);
 
-  if (!quo_board_find_callout (self, &self->seating, merge.node, &box))
+  if (!quo_deck_find_callout (self, &self->seating, merge.node, &box))
     {
       quo_network_omit (self->frame, _ ("There is no room to explain the merge."));
       return;

@@ -30,7 +30,7 @@ G_BEGIN_DECLS
 /* At most this many groups of a partition get a line. */
 #define QUO_NETWORK_DIVIDES_MAX 6
 
-typedef struct _QuoBoard QuoBoard;
+typedef struct _QuoDeck QuoDeck;
 
 typedef struct
 {
@@ -51,7 +51,7 @@ typedef struct
   GArray        *sends;               /* of guint32 */
   QuoLabels     *labels;
   QuoRounds      *rounds;     /* NULL: the protocol spreads no rumor */
-  QuoBoard       *board;      /* NULL: the cluster is too large for cards */
+  QuoDeck       *deck;      /* NULL: the cluster is too large for cards */
   gboolean        has_votes;
   QuoWriters     *writers;
 } QuoNetworkView;
@@ -98,7 +98,7 @@ typedef struct
   gboolean          has_clients;  /* there is room for them */
   gboolean          has_names;    /* every node has its name in its circle */
   gboolean          has_summary;  /* what nodes hold is summed up below them */
-  gboolean          has_cards;   /* the board draws this frame */
+  const QuoBox     *cards;        /* by node; NULL: nodes are compact */
   guint             n_key_lines; /* of the legend */
   guint             n_reached;   /* nodes that the rumor has reached */
   guint             absent;           /* 1 << shape for each sign that a picture lacks */
@@ -107,19 +107,17 @@ typedef struct
   QuoDivide         divides[QUO_NETWORK_DIVIDES_MAX];
 } QuoNetworkFrame;
 
-/* board.c */
-QuoBoard *quo_board_new  (QuoNetworkView  *network);
-void      quo_board_free (QuoBoard        *self);
-gboolean  quo_board_fits (QuoBoard        *self,
+/* deck.c */
+QuoDeck *quo_deck_new  (QuoNetworkView  *network);
+void      quo_deck_free (QuoDeck        *self);
+gboolean  quo_deck_fits (QuoDeck        *self,
                           const QuoView   *view);
-QuoBox    quo_board_box  (const QuoBoard  *self,
-                          guint            node);
-void      quo_board_drag (QuoBoard        *self,
+void      quo_deck_drag (QuoDeck        *self,
                           const QuoView   *view,
                           guint            node,
                           double           x,
                           double           y);
-void      quo_board_draw (QuoBoard        *self,
+void      quo_deck_draw (QuoDeck        *self,
                           QuoNetworkFrame *frame);
 
 /* contacts.c */

@@ -67,7 +67,7 @@ network_create (QuoRun     *run,
     epidemic = declaration->epidemic (self->config->options);
   if (epidemic.pushes || epidemic.pulls)
     self->rounds = quo_rounds_new (run);
-  self->board = quo_board_new (self);
+  self->deck = quo_deck_new (self);
   for (guint i = 0; declaration->notes != NULL && declaration->notes[i].id != NULL; i++)
     self->has_votes |= declaration->notes[i].is_vote;
   return self;
@@ -78,7 +78,7 @@ network_destroy (gpointer data)
 {
   QuoNetworkView *self = data;
 
-  g_clear_pointer (&self->board, quo_board_free);
+  g_clear_pointer (&self->deck, quo_deck_free);
   quo_replay_free (self->replay);
   quo_rounds_free (self->rounds);
   quo_writers_free (self->writers);
@@ -359,7 +359,7 @@ report_omissions (QuoNetworkFrame *frame)
 
   if (self->n_nodes > QUO_NETWORK_MESH_MAX)
     return;
-  if (self->board != NULL)
+  if (self->deck != NULL)
     quo_network_omit (frame, _("There is no room for the cards of the nodes."));
   if (frame->radius < QUO_NETWORK_FULL_RADIUS)
     quo_network_omit (frame, _("The nodes are too small for their roles and values."));
@@ -436,7 +436,10 @@ network_draw (gpointer       data,
 
   if (view->width < 1 || view->height < 1)
     return;
-  frame.has_cards = self->board != NULL && quo_board_fits (self->board, view);
+
+  /* This may move the replay. */
+  gboolean has_cards = self->deck != NULL && quo_deck_fits (self->deck, view);
+
   frame.palette = quo_trace_index_palette (self->index);
   if (self->rounds != NULL)
     {
@@ -446,10 +449,10 @@ network_draw (gpointer       data,
   quo_replay_seek_time (frame.replay, frame.time);
   frame.latest_epoch
     = quo_trace_index_led_epoch (self->index, quo_replay_position (frame.replay));
-  if (frame.has_cards)
+  if (has_cards)
     {
       frame.held.field = -1;
-      quo_board_draw (self->board, &frame);
+      quo_deck_draw (self->deck, &frame);
       return;
     }
   frame_measure (&frame);
@@ -481,8 +484,8 @@ network_prepare (gpointer       data,
 {
   QuoNetworkView *self = data;
 
-  if (self->board != NULL && view->staging != NULL && view->width >= 1 && view->height >= 1)
-    quo_board_fits (self->board, view);
+  if (self->deck != NULL && view->staging != NULL && view->width >= 1 && view->height >= 1)
+    quo_deck_fits (self->deck, view);
 }
 
 static char *
@@ -514,7 +517,7 @@ network_legend (gpointer       data,
   QuoNetworkFrame frame = { .self = self, .view = &panel };
   g_auto(QuoSigns) signs = { .n = 0 };
 
-  if (self->board != NULL && quo_board_fits (self->board, &panel))
+  if (self->deck != NULL && quo_deck_fits (self->deck, &panel))
     return 0;
   frame_measure (&frame);
   quo_network_collect_signs (&frame, &signs);
@@ -540,9 +543,9 @@ network_drag (gpointer       data,
 
   if (quo_thing_kind (thing) != QUO_THING_PARTICIPANT || node >= self->n_nodes)
     return FALSE;
-  if (self->board != NULL && quo_board_fits (self->board, view))
+  if (self->deck != NULL && quo_deck_fits (self->deck, view))
     {
-      quo_board_drag (self->board, view, (guint) node, x, y);
+      quo_deck_drag (self->deck, view, (guint) node, x, y);
       *ret_x = self->x[node];
       *ret_y = self->y[node];
       return TRUE;

@@ -2,7 +2,7 @@
 
 /* The clients among cards, with the outcomes of their latest operations. */
 
-#include "diagram/network/board-private.h"
+#include "diagram/network/deck-private.h"
 
 #include "diagram/shared/lookup.h"
 
@@ -11,18 +11,18 @@
 #define LOOK_BACK 4096 /* operations that are searched for a write */
 
 static const char *
-name_text (QuoBoard *self, gint64 name)
+name_text (QuoDeck *self, gint64 name)
 {
   g_autoptr (GString) text = g_string_new (NULL);
 
   quo_describe_name (self->network->trace, name, text);
-  return quo_board_printf (self, "%s", text->str);
+  return quo_deck_printf (self, "%s", text->str);
 }
 
 /* Returns how many updates of the key were invoked between that of @value and @read. A value that
  * nobody wrote is initial, and so older than all of them. */
 static guint
-count_newer (QuoBoard *self, const QuoEvent *read, gint64 value)
+count_newer (QuoDeck *self, const QuoEvent *read, gint64 value)
 {
   guint n = 0, n_newer = 0;
   const guint32 *invokes = quo_trace_index_marks (self->network->index, QUO_EVENT_INVOKE, &n);
@@ -43,7 +43,7 @@ count_newer (QuoBoard *self, const QuoEvent *read, gint64 value)
 
 /* Returns the latest operation that has written the value of @item, or QUO_NO_EVENT. */
 guint32
-quo_board_find_write (QuoBoard *self, const QuoItem *item)
+quo_deck_find_write (QuoDeck *self, const QuoItem *item)
 {
   guint n = 0;
   const guint32 *invokes = quo_trace_index_marks (self->network->index, QUO_EVENT_INVOKE, &n);
@@ -63,7 +63,7 @@ quo_board_find_write (QuoBoard *self, const QuoItem *item)
 /* Adds what is wrong with an operation that has returned, or that its answer is a fallback.
  * Returns whether there is such a thing. */
 gboolean
-quo_board_judge (QuoBoard *self, guint32 invoke, QuoPhrase *phrase)
+quo_deck_judge (QuoDeck *self, guint32 invoke, QuoPhrase *phrase)
 {
   const QuoView *view = self->view;
   QuoTrace *trace = self->network->trace;
@@ -81,27 +81,27 @@ quo_board_judge (QuoBoard *self, guint32 invoke, QuoPhrase *phrase)
       g_autoptr (GString) text = g_string_new (NULL);
 
       quo_describe_fallback (trace, &fallback, text);
-      quo_phrase_add (phrase, QUO_CHIP_TEXT, quo_board_printf (self, "%s", text->str),
-                      quo_board_small (self));
+      quo_phrase_add (phrase, QUO_CHIP_TEXT, quo_deck_printf (self, "%s", text->str),
+                      quo_deck_small (self));
       return TRUE;
     }
   if (problem == NULL || (self->is_lesson && view->staging->is_question))
     return FALSE;
 
   gboolean is_stale = call.what == QUO_OP_READ && count_newer (self, &call, end.values[1]) > 0;
-  gboolean is_wrong = quo_problem_style (problem) == QUO_STYLE_BAD;
+  gboolean is_wrong = quo_problem_style (problem) == QUO_STYLE_BAD || (self->is_lesson && is_stale);
 
   quo_phrase_add (phrase, is_wrong ? QUO_CHIP_BAD : QUO_CHIP_PERSON,
-                  !is_wrong && !(self->is_lesson && is_stale) ? problem->mark
+                  !is_wrong ? problem->mark
                   : is_stale                                  ? _ ("stale")
                                                               : _ ("wrong"),
-                  quo_board_small (self))
+                  quo_deck_small (self))
     ->chip.title = problem->text;
   return TRUE;
 }
 
 void
-quo_board_draw_person (QuoBoard *self, guint who)
+quo_deck_draw_person (QuoDeck *self, guint who)
 {
   double unit = self->seating.unit, radius = QUO_PERSON_RADIUS * unit;
   QuoBox box = self->seating.boxes[who];
@@ -110,7 +110,7 @@ quo_board_draw_person (QuoBoard *self, guint who)
   QuoChip name = { .kind = QUO_CHIP_PERSON, .size = 1.1 * unit, .width_max = box.width,
                    .text = quo_trace_label (self->network->trace, who, buffer),
                    .tint = quo_writers_client_tint (self->network->writers, who - self->n_nodes),
-                   .opacity = quo_board_opacity (self, who) };
+                   .opacity = quo_deck_opacity (self, who) };
 
   quo_scene_begin_group (self->scene, QUO_STYLE_CLIENT, quo_thing_id (QUO_THING_PARTICIPANT, who),
                          name.text);
@@ -123,11 +123,12 @@ quo_board_draw_person (QuoBoard *self, guint who)
 
 /* Describes an operation by its outcome: "wrote" and a value, or "timed out". */
 static void
-describe_outcome (QuoBoard *self, const QuoEvent *call, QuoPhrase *phrase)
+describe_outcome (QuoDeck *self, const QuoEvent *call, QuoPhrase *phrase)
 {
   QuoTrace *trace = self->network->trace;
-  double size = quo_board_small (self);
-  gboolean is_read = call->what == QUO_OP_READ, is_write = call->what == QUO_OP_WRITE;
+  double size = quo_deck_small (self);
+  gboolean is_read = call->what == QUO_OP_READ, is_write = call->what == QUO_OP_WRITE || call->what == QUO_OP_CAS;
+  gboolean is_add = call->what == QUO_OP_ADD || call->what == QUO_OP_APPEND;
   QuoEvent end = { .what = QUO_STATUS_UNKNOWN };
 
   if (call->peer < self->now)
@@ -143,22 +144,22 @@ describe_outcome (QuoBoard *self, const QuoEvent *call, QuoPhrase *phrase)
     }
 
   QuoItem item = { .key = name_text (self, call->values[1]), .origin = QUO_NO_NODE,
-                   .value = name_text (self, is_write ? call->values[2] : end.values[1]) };
+                   .value = name_text (self, is_write || is_add ? call->values[2] : end.values[1]) };
 
   item.text = *item.value != '\0' ? item.value : "–";
   if (self->keys->len > 1 && (is_read || is_write))
-    item.text = quo_board_printf (self, "%s = %s", item.key, item.text);
+    item.text = quo_deck_printf (self, "%s = %s", item.key, item.text);
   quo_phrase_add (phrase, QUO_CHIP_TEXT,
-                  is_read ? C_ ("past tense", "read") : is_write ? _ ("wrote") : _ ("done"), size);
+                  is_read ? C_ ("past tense", "read") : is_write ? _ ("wrote") : is_add ? _ ("added") : _ ("done"), size);
   if (is_read || is_write || *item.value != '\0')
-    quo_board_add_value (self, phrase, &item, size);
+    quo_deck_add_value (self, phrase, &item, size);
   if (is_read && (self->banded >> call->node & 1) != 0 && count_newer (self, call, end.values[1]) == 0)
     quo_phrase_add (phrase, QUO_CHIP_GOOD, _ ("latest"), size);
 }
 
 /* Says how a person's latest operation stands, unless its arrows or the strip do. */
 void
-quo_board_label_person (QuoBoard *self, guint who)
+quo_deck_label_person (QuoDeck *self, guint who)
 {
   guint32 invoke = quo_network_latest_operation (self->frame, who);
   g_autoptr (GString) title = g_string_new (NULL);
@@ -177,14 +178,14 @@ quo_board_label_person (QuoBoard *self, guint who)
                                   : call.peer >= self->now && self->view->time < self->view->to))
     return;
   describe_outcome (self, &call, &phrase);
-  quo_board_judge (self, invoke, &verdict);
+  quo_deck_judge (self, invoke, &verdict);
   quo_network_describe_operation (self->frame, invoke, title, &outcome, &length);
   quo_phrase_fit (&phrase, self->network->metrics, 15 * self->seating.unit, FALSE);
   quo_scene_begin_group (self->scene, QUO_STYLE_CLIENT, quo_thing_id (QUO_THING_EVENT, invoke),
                          title->str);
 
   QuoBox box = self->seating.boxes[who];
-  float opacity = is_banded ? 1 : quo_board_opacity (self, who), dx = self->seating.centers[who].x
+  float opacity = is_banded ? 1 : quo_deck_opacity (self, who), dx = self->seating.centers[who].x
                   - self->seating.centers[self->anchors[who]].x;
   QuoPoint side = dx * dx > box.width * box.width * 4
                     ? (QuoPoint){ 0, 1 }
@@ -192,8 +193,11 @@ quo_board_label_person (QuoBoard *self, guint who)
 
   if (verdict.n > 0)
     phrase.at[phrase.n++] = verdict.at[0];
-  if (!quo_board_put_beside (self, &phrase, box, side, opacity)
-      && (verdict.n == 0 || !quo_board_put_beside (self, &verdict, box, side, opacity)))
-    quo_network_omit (self->frame, quo_board_printf (self, _ ("There is no room for “%s”."), title->str));
+  /* If there is no room even farther away, the verdict matters most. */
+  if (!quo_deck_put_beside (self, &phrase, box, side, opacity)
+      && !quo_deck_put_beside (self, &phrase, quo_box_grow (box, self->seating.unit), side, opacity)
+      && (verdict.n == 0 || !quo_deck_put_beside (self, &verdict, box, side, opacity))
+      && (call.peer >= self->first || !self->has_step))
+    quo_network_omit (self->frame, quo_deck_printf (self, _ ("There is no room for “%s”."), title->str));
   quo_scene_end_group (self->scene);
 }

@@ -2,7 +2,7 @@
 
 /* Rows of chips and icons: building, fitting, placing and drawing them. */
 
-#include "diagram/network/board-private.h"
+#include "diagram/network/deck-private.h"
 
 #include <math.h>
 #include <string.h>
@@ -14,7 +14,7 @@
 
 /* Returns a text that lasts until the next frame. */
 const char *
-quo_board_printf (QuoBoard *self, const char *format, ...)
+quo_deck_printf (QuoDeck *self, const char *format, ...)
 {
   va_list args;
 
@@ -45,7 +45,7 @@ quo_phrase_add_icon (QuoPhrase *self, QuoIcon icon, double size)
 }
 
 static guint
-find_tint (QuoBoard *self, const QuoItem *item)
+find_tint (QuoDeck *self, const QuoItem *item)
 {
   static const guint8 node_tints[] = { 2, 1, 4, 7, 8, 9, 3, 6, 10 };
   guint tint = quo_writers_text_tint (self->network->writers, item->key != NULL ? item->key : "",
@@ -55,7 +55,7 @@ find_tint (QuoBoard *self, const QuoItem *item)
 }
 
 QuoPiece *
-quo_board_add_value (QuoBoard *self, QuoPhrase *phrase, const QuoItem *item, double size)
+quo_deck_add_value (QuoDeck *self, QuoPhrase *phrase, const QuoItem *item, double size)
 {
   QuoPiece *piece = quo_phrase_add (phrase, QUO_CHIP_VALUE, item->text, size);
 
@@ -67,9 +67,9 @@ quo_board_add_value (QuoBoard *self, QuoPhrase *phrase, const QuoItem *item, dou
 
 /* Where there is only one key, an entry is just its value. */
 QuoPiece *
-quo_board_add_entry (QuoBoard *self, QuoPhrase *phrase, const QuoItem *item, double size)
+quo_deck_add_entry (QuoDeck *self, QuoPhrase *phrase, const QuoItem *item, double size)
 {
-  QuoPiece *piece = quo_board_add_value (self, phrase, item, size);
+  QuoPiece *piece = quo_deck_add_value (self, phrase, item, size);
 
   piece->chip.kind = QUO_CHIP_CELL;
   piece->chip.stamp = NULL;
@@ -77,29 +77,29 @@ quo_board_add_entry (QuoBoard *self, QuoPhrase *phrase, const QuoItem *item, dou
   if (item->term > 0)
     piece->chip.tint = quo_palette_epoch_tint (item->term);
   if (self->surveyed.n_keys == 1 && *item->key != '\0' && *item->value != '\0'
-      && strcmp (item->text, quo_board_printf (self, "%s = %s", item->key, item->value)) == 0)
+      && strcmp (item->text, quo_deck_printf (self, "%s = %s", item->key, item->value)) == 0)
     piece->chip.text = item->value;
   return piece;
 }
 
 void
-quo_board_add_values (QuoBoard *self, QuoPhrase *phrase, const QuoItems *items, double size)
+quo_deck_add_values (QuoDeck *self, QuoPhrase *phrase, const QuoItems *items, double size)
 {
   for (guint i = 0; i < items->n; i++)
-    quo_board_add_value (self, phrase, &items->at[i], size);
+    quo_deck_add_value (self, phrase, &items->at[i], size);
   if (items->n == 0 || items->n_omitted > 0)
     quo_phrase_add (phrase, QUO_CHIP_MUTED, items->n == 0 ? "–" : "…", size);
 }
 
 void
-quo_board_add_cells (
-  QuoBoard *self, QuoPhrase *phrase, const QuoCells *cells, gboolean has_names, double size)
+quo_deck_add_cells (
+  QuoDeck *self, QuoPhrase *phrase, const QuoCells *cells, gboolean has_names, double size)
 {
   char buffer[32];
 
   for (guint i = 0; i < cells->n; i++)
     {
-      const char *count = quo_board_printf (self, "%" G_GINT64_FORMAT, cells->at[i]);
+      const char *count = quo_deck_printf (self, "%" G_GINT64_FORMAT, cells->at[i]);
       QuoPiece *piece = quo_phrase_add (phrase, QUO_CHIP_CELL, count, size);
 
       piece->amount = i;
@@ -108,7 +108,7 @@ quo_board_add_cells (
       piece->chip.kind = QUO_CHIP_VALUE;
       piece->chip.stamp = count;
       piece->chip.text
-        = quo_board_printf (self, "%s", quo_trace_label (self->network->trace, i, buffer));
+        = quo_deck_printf (self, "%s", quo_trace_label (self->network->trace, i, buffer));
     }
 }
 
@@ -276,7 +276,7 @@ quo_phrase_draw (const QuoPhrase *self, QuoScene *scene, QuoPoint left, float op
 
 /* Returns the size of a phrase, as a box at the origin. */
 QuoBox
-quo_board_phrase_box (QuoBoard *self, const QuoPhrase *phrase)
+quo_deck_phrase_box (QuoDeck *self, const QuoPhrase *phrase)
 {
   double height = 0;
 
@@ -290,7 +290,7 @@ quo_board_phrase_box (QuoBoard *self, const QuoPhrase *phrase)
 
 /* Draws a phrase in @box if that is free, and then keeps others out of it. */
 gboolean
-quo_board_put (QuoBoard *self, const QuoPhrase *phrase, QuoBox box, float opacity)
+quo_deck_put (QuoDeck *self, const QuoPhrase *phrase, QuoBox box, float opacity)
 {
   if (!quo_labeler_is_free (self->network->labeler, &box))
     return FALSE;
@@ -308,10 +308,10 @@ quo_board_put (QuoBoard *self, const QuoPhrase *phrase, QuoBox box, float opacit
 
 /* Draws a phrase on a free side of @other, preferably the one in @direction. */
 gboolean
-quo_board_put_beside (
-  QuoBoard *self, const QuoPhrase *phrase, QuoBox other, QuoPoint direction, float opacity)
+quo_deck_put_beside (
+  QuoDeck *self, const QuoPhrase *phrase, QuoBox other, QuoPoint direction, float opacity)
 {
-  QuoBox size = quo_board_phrase_box (self, phrase);
+  QuoBox size = quo_deck_phrase_box (self, phrase);
   QuoPoint middle = quo_box_center (other);
   double gap = 0.3 * self->seating.unit, slide = fabs (size.width - other.width) / 2;
   double dx = copysign ((other.width + size.width) / 2 + gap, direction.x);
@@ -323,7 +323,7 @@ quo_board_put_beside (
         { dx, dy }, { -dx, dy }, { dx, -dy }, { -dx, -dy } };
 
   for (guint i = 0; i < G_N_ELEMENTS (offsets); i++)
-    if (quo_board_put (self, phrase,
+    if (quo_deck_put (self, phrase,
                        quo_box_around (quo_glyph_point (middle.x + offsets[i][0],
                                                         middle.y + offsets[i][1]),
                                        size.width, size.height),

@@ -31,10 +31,10 @@ find_plates (QuoNetworkFrame *frame,
       quo_network_node_at (frame, node, &x, &y);
 
       /* The roles of compact nodes are written above or below them. */
-      QuoBox box = frame->has_cards ? quo_board_box (frame->self->board, node)
+      QuoBox box = frame->cards != NULL ? frame->cards[node]
                                     : quo_glyph_box (x - frame->radius, y - frame->radius - NAME_ROOM,
                                                      2 * frame->radius, 2 * (frame->radius + NAME_ROOM));
-      double pad = frame->has_cards ? PADDING / 2 : PADDING;
+      double pad = frame->cards != NULL ? PADDING / 2 : PADDING;
 
       while (plate < ret_plates + n && !g_str_equal (plate->name, name))
         plate++;
@@ -64,7 +64,7 @@ draw_plate (QuoNetworkFrame *frame,
 {
   double width = quo_metrics_get_width (frame->self->metrics, QUO_FONT_SMALL_STRONG, size,
                                         plate->name);
-  double middle = frame->has_cards ? frame->view->height / 2
+  double middle = frame->cards != NULL ? frame->view->height / 2
                                    : frame->top + frame->self->middle * frame->height;
   gboolean is_above = (plate->top + plate->bottom) / 2 <= middle;
   QuoBox box = { (float) ((plate->left + plate->right - width) / 2),

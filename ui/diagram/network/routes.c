@@ -2,7 +2,7 @@
 
 /* The paths of arrows: straight if possible, and otherwise curved around cards and people. */
 
-#include "diagram/network/board-private.h"
+#include "diagram/network/deck-private.h"
 
 #include <math.h>
 
@@ -34,7 +34,7 @@ contains (QuoBox box, QuoPoint at)
 
 /* The curve from centre to centre, moved @lane px to its right and bent by @bend px. */
 static void
-make_curve (const QuoBoard *self, guint from, guint to, double lane, double bend, QuoPoint curve[4])
+make_curve (const QuoDeck *self, guint from, guint to, double lane, double bend, QuoPoint curve[4])
 {
   QuoPoint a = self->seating.centers[from], b = self->seating.centers[to];
   double dx = b.x - a.x, dy = b.y - a.y, length = MAX (hypot (dx, dy), 1);
@@ -53,7 +53,7 @@ make_curve (const QuoBoard *self, guint from, guint to, double lane, double bend
 
 /* Counts the points of a curve that are in another seat or outside the pane. */
 static guint
-count_hits (const QuoBoard *self, guint from, guint to, const QuoPoint curve[4], double clearance)
+count_hits (const QuoDeck *self, guint from, guint to, const QuoPoint curve[4], double clearance)
 {
   QuoBox pane = quo_glyph_box (4, 4, self->seated.width - 8, self->seated.height - 8);
   guint n = 0;
@@ -73,7 +73,7 @@ count_hits (const QuoBoard *self, guint from, guint to, const QuoPoint curve[4],
 
 /* Both directions take the same way, so the bend is found from the lower participant. */
 static double
-find_bend (const QuoBoard *self, guint from, guint to, double lane)
+find_bend (const QuoDeck *self, guint from, guint to, double lane)
 {
   double unit = self->seating.unit, best = 0;
   guint fewest = G_MAXUINT;
@@ -112,7 +112,7 @@ find_exit (const QuoPoint curve[4], QuoBox box, double inside)
 
 /* Returns the path between two seats. In a lane, it keeps to its own side of the link. */
 const QuoRoute *
-quo_board_route (QuoBoard *self, guint from, guint to, gboolean has_lane)
+quo_deck_route (QuoDeck *self, guint from, guint to, gboolean has_lane)
 {
   QuoRoute *route = &self->routes[from][to][has_lane ? 1 : 0];
   const QuoSeating *seating = &self->seating;

@@ -3,7 +3,7 @@
 /* Where cards and people stand, and how large they are. Each combination of size, arrangement and
  * margins has a cost, and the cheapest one wins. */
 
-#include "diagram/network/board-private.h"
+#include "diagram/network/deck-private.h"
 
 #include <math.h>
 #include <string.h>
@@ -30,7 +30,7 @@ static const float margins[][4] = {
 };
 
 static gboolean
-is_inside (const QuoBoard *self, QuoBox box)
+is_inside (const QuoDeck *self, QuoBox box)
 {
   return box.x >= 3 && box.y >= 3 && box.x + box.width <= self->seated.width - 3
          && box.y + box.height <= self->seated.height - 3;
@@ -58,7 +58,7 @@ push_apart (QuoBox *a, QuoBox *b, double gap, float share_of_a)
 /* Puts the cards at their places, and then moves those that overlap, except @fixed. Returns
  * whether all are apart. */
 static gboolean
-put_cards (const QuoBoard *self, QuoSeating *seating, guint fixed)
+put_cards (const QuoDeck *self, QuoSeating *seating, guint fixed)
 {
   const QuoNeeds *needs = &self->needs[seating->level];
   double unit = seating->unit;
@@ -70,7 +70,7 @@ put_cards (const QuoBoard *self, QuoSeating *seating, guint fixed)
     seating->boxes[i] = quo_box_around (
       (QuoPoint){ seating->map.x + seating->places[i].x * seating->map.width,
                   seating->map.y + seating->places[i].y * seating->map.height },
-      round (width * unit), round (quo_board_card_height (self, seating->level, i) * unit));
+      round (width * unit), round (quo_deck_card_height (self, seating->level, i) * unit));
   for (guint round = 0; round < 16 && has_moved; round++)
     {
       has_moved = FALSE;
@@ -93,7 +93,7 @@ put_cards (const QuoBoard *self, QuoSeating *seating, guint fixed)
 
 /* Stretches the places over the pane within @margin, but keeps neighbours within reach. */
 static gboolean
-find_map (const QuoBoard *self, QuoSeating *seating, const float margin[4])
+find_map (const QuoDeck *self, QuoSeating *seating, const float margin[4])
 {
   const double pane[2] = { self->seated.width, self->seated.height }, reach[2] = { 20, 12 };
   double unit = seating->unit, size[2] = { seating->boxes[0].width, 0 }, origin[2], scale[2];
@@ -142,7 +142,7 @@ count_obstacles (const QuoSeating *seating, guint n, guint from, guint to)
 
 /* The cost of too little room for arrows, and of arrows that must bend around a card. */
 static double
-rate_cards (const QuoBoard *self, const QuoSeating *seating)
+rate_cards (const QuoDeck *self, const QuoSeating *seating)
 {
   double worst = 0, sum = 0;
 
@@ -161,12 +161,12 @@ rate_cards (const QuoBoard *self, const QuoSeating *seating)
         worst = MAX (worst, shortage);
         sum += shortage * shortage;
       }
-  return 50 * worst * worst + 25 * sum / self->n_nodes;
+  return (self->is_lesson ? 50 : 80) * worst * worst + 25 * sum / self->n_nodes;
 }
 
 /* The cost of what a person's box and arrows are in the way of. */
 static double
-rate_person (const QuoBoard *self, const QuoSeating *seating, guint who)
+rate_person (const QuoDeck *self, const QuoSeating *seating, guint who)
 {
   QuoBox box = quo_box_grow (seating->boxes[who], 0.4 * seating->unit);
   double cost = 0;
@@ -190,7 +190,7 @@ rate_person (const QuoBoard *self, const QuoSeating *seating, guint who)
 
 /* Puts a person on a @side of their card: left, right, top or bottom. */
 static void
-put_person (const QuoBoard *self, QuoSeating *seating, guint who, guint side, double arm,
+put_person (const QuoDeck *self, QuoSeating *seating, guint who, guint side, double arm,
             double slide, double width)
 {
   QuoBox card = seating->boxes[self->anchors[who]];
@@ -211,7 +211,7 @@ put_person (const QuoBoard *self, QuoSeating *seating, guint who, guint side, do
 
 /* Returns the cost of the best seat for a person, who gets none if there is no room. */
 static double
-seat_person (const QuoBoard *self, QuoSeating *seating, guint who)
+seat_person (const QuoDeck *self, QuoSeating *seating, guint who)
 {
   static const double slides[] = { 0, -0.5, 0.5, -1, 1, -1.5, 1.5 };
   char buffer[32];
@@ -230,7 +230,7 @@ seat_person (const QuoBoard *self, QuoSeating *seating, guint who)
     {
       guint side = i % 4, arm = i / 4 % 3;
       double slide = slides[i / 12], outwards = side < 2 ? home.x - mean.x : home.y - mean.y;
-      double cost = 4 * fabs (slide) + (side < 2 ? 0 : 4) + (arm == 2 ? 30 : 7.0 * arm)
+      double cost = 4 * fabs (slide) + (side < 2 ? 0 : self->is_lesson ? 13 : 4) + (arm == 2 ? 30 : 7.0 * arm)
                     + ((side % 2 == 0 ? -outwards : outwards) < -unit ? 12 : 0);
 
       /* The band of a write opens upwards, and that of a read downwards. */
@@ -252,7 +252,7 @@ seat_person (const QuoBoard *self, QuoSeating *seating, guint who)
 }
 
 static double
-rate_callouts (const QuoBoard *self, const QuoSeating *seating)
+rate_callouts (const QuoDeck *self, const QuoSeating *seating)
 {
   double cost = 0, height = (self->surveyed.parts & QUO_CARD_STAMP) != 0 ? 7.4 : 9.8;
 
@@ -261,7 +261,7 @@ rate_callouts (const QuoBoard *self, const QuoSeating *seating)
     {
       QuoBox box = quo_glyph_box (0, 0, 20 * seating->unit, height * seating->unit);
 
-      cost += quo_board_find_callout (self, seating, i, &box) ? 0 : 70.0 / self->n_nodes;
+      cost += quo_deck_find_callout (self, seating, i, &box) ? 0 : 70.0 / self->n_nodes;
     }
   return cost;
 }
@@ -269,7 +269,7 @@ rate_callouts (const QuoBoard *self, const QuoSeating *seating)
 /* Arrangement 0 has the positions of the scenario or the graph layout. The others are grids with
  * that many rows, which run around the pane so that neighbours stay together. */
 static void
-arrange (const QuoBoard *self, QuoSeating *seating, guint n_rows)
+arrange (const QuoDeck *self, QuoSeating *seating, guint n_rows)
 {
   guint n = self->n_nodes, n_columns = (n + MAX (n_rows, 1) - 1) / MAX (n_rows, 1);
 
@@ -285,7 +285,7 @@ arrange (const QuoBoard *self, QuoSeating *seating, guint n_rows)
 }
 
 static void
-try_margins (QuoBoard *self, QuoSeating *seating, double base, double *best)
+try_margins (QuoDeck *self, QuoSeating *seating, double base, double *best)
 {
   gboolean has_callout = self->is_lesson && (self->surveyed.parts & QUO_CARD_MERGE) != 0;
   guint n = has_callout ? G_N_ELEMENTS (margins) : self->n_seats > self->n_nodes ? 13 : 1;
@@ -311,7 +311,7 @@ try_margins (QuoBoard *self, QuoSeating *seating, double base, double *best)
 
 /* Finds the seating for self->seated. Its unit is 0 if the cards do not fit. */
 void
-quo_board_seat (QuoBoard *self)
+quo_deck_seat (QuoDeck *self)
 {
   QuoScenario *scenario = quo_run_scenario (self->network->run);
   double best = IMPOSSIBLE, most = self->seated.unit_max, x = 0, y = 0;
@@ -321,7 +321,7 @@ quo_board_seat (QuoBoard *self)
 
   self->seating.unit = 0;
   memset (self->routes, 0, sizeof self->routes);
-  for (seating.level = 0; seating.level < QUO_BOARD_LEVELS; seating.level++)
+  for (seating.level = 0; seating.level < QUO_DECK_LEVELS; seating.level++)
     for (int unit = (int) most; unit >= UNIT_MIN; unit--)
       for (guint n_rows = 0; n_rows <= MIN (self->n_nodes, 5); n_rows++)
         {
@@ -343,7 +343,7 @@ quo_board_seat (QuoBoard *self)
 
 /* Moves one card and keeps the size and the map, so that the others only make way. */
 void
-quo_board_move (QuoBoard *self, guint node, QuoPoint place)
+quo_deck_move (QuoDeck *self, guint node, QuoPoint place)
 {
   QuoSeating seating = self->seating;
 

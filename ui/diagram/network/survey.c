@@ -3,7 +3,7 @@
 /* What the cards need over a whole run or lesson, so that none moves or grows during it, and
  * which keys they show at a time. */
 
-#include "diagram/network/board-private.h"
+#include "diagram/network/deck-private.h"
 
 #include "diagram/shared/lookup.h"
 
@@ -18,8 +18,8 @@
 #define HEADER_PARTS (QUO_CARD_ROLE | QUO_CARD_TERM | QUO_CARD_STAMP)
 
 /* The most room for a row's content and for a status, in units, by level of brevity. */
-static const double content_max[QUO_BOARD_LEVELS] = { 20, 12, 7 };
-static const double status_max[QUO_BOARD_LEVELS] = { 14, 10, 5.2 };
+static const double content_max[QUO_DECK_LEVELS] = { 20, 12, 7 };
+static const double status_max[QUO_DECK_LEVELS] = { 14, 10, 5.2 };
 
 static guint
 find_main_part (guint parts)
@@ -34,14 +34,14 @@ find_main_part (guint parts)
 }
 
 static void
-measure_face (QuoBoard *self, guint level, guint node)
+measure_face (QuoDeck *self, guint level, guint node)
 {
   QuoNeeds *needs = &self->needs[level];
   QuoMetrics *metrics = self->network->metrics;
   QuoFace face;
   char buffer[32];
 
-  quo_board_read_face (self, node, needs, SIZE, &face);
+  quo_deck_read_face (self, node, needs, SIZE, &face);
 
   double name = quo_metrics_get_width (metrics, QUO_FONT_STRONG, 1.2 * SIZE,
                                        quo_trace_label (self->network->trace, node, buffer));
@@ -49,6 +49,7 @@ measure_face (QuoBoard *self, guint level, guint node)
 
   needs->head = MAX (needs->head, MIN (name / SIZE, 14 - 3.0 * level) + 1
                                     + CLAMP (status, 1.3, status_max[level]));
+  self->has_vectors |= face.card.cells.n > 0;
   needs->n_rows[node] = MAX (needs->n_rows[node], face.n_rows);
   for (QuoCardRow *row = face.rows; row < face.rows + face.n_rows; row++)
     {
@@ -67,7 +68,7 @@ measure_face (QuoBoard *self, guint level, guint node)
 
 /* Whether two nodes that store @key hold different values. */
 static gboolean
-is_disputed (QuoBoard *self, const char *key)
+is_disputed (QuoDeck *self, const char *key)
 {
   const char *seen = NULL;
   QuoDatum datum;
@@ -95,7 +96,7 @@ bring_forward (GPtrArray *keys, guint index, guint *n_front)
 }
 
 static void
-list_keys (QuoBoard *self, const char *const *wanted, const GArray *times)
+list_keys (QuoDeck *self, const char *const *wanted, const GArray *times)
 {
   const char *const *all = quo_cards_keys (self->cards);
   guint n_disputed = 0;
@@ -104,7 +105,7 @@ list_keys (QuoBoard *self, const char *const *wanted, const GArray *times)
   for (guint i = 0; all[i] != NULL && self->keys->len < KEYS_MAX; i++)
     if (wanted == NULL || g_strv_contains (wanted, all[i]))
       g_ptr_array_add (self->keys, (gpointer) all[i]);
-  for (guint i = 0; self->keys->len > QUO_BOARD_KEYS && i < times->len; i += 4)
+  for (guint i = 0; self->keys->len > QUO_DECK_KEYS && i < times->len; i += 4)
     {
       quo_cards_seek (self->cards, g_array_index (times, QuoTime, i));
       for (guint k = n_disputed; k < self->keys->len; k++)
@@ -117,7 +118,7 @@ list_keys (QuoBoard *self, const char *const *wanted, const GArray *times)
 
 /* A person stands beside their own node, unless a partition separates the two. */
 static void
-find_anchors (QuoBoard *self, guint32 end)
+find_anchors (QuoDeck *self, guint32 end)
 {
   QuoNetworkView *network = self->network;
   guint n = 0;
@@ -151,7 +152,7 @@ compare_times (gconstpointer a, gconstpointer b)
 
 /* Notes who talks to whom. Returns evenly spread moments, and those of the run's subject. */
 static GArray *
-read_events (QuoBoard *self, guint32 first, guint32 end)
+read_events (QuoDeck *self, guint32 first, guint32 end)
 {
   QuoTrace *trace = self->network->trace;
   QuoRelevance *levels = quo_run_relevance (self->network->run);
@@ -190,7 +191,7 @@ read_events (QuoBoard *self, guint32 first, guint32 end)
 }
 
 static void
-measure (QuoBoard *self, const char *const *wanted)
+measure (QuoDeck *self, const char *const *wanted)
 {
   QuoTrace *trace = self->network->trace;
   guint parts = self->surveyed.parts;
@@ -203,22 +204,22 @@ measure (QuoBoard *self, const char *const *wanted)
   self->parts = parts;
   self->in_both = 0;
   self->needs[0]
-    = (QuoNeeds){ .parts = parts, .n_keys = self->keys->len > QUO_BOARD_KEYS ? 3 : QUO_BOARD_KEYS };
+    = (QuoNeeds){ .parts = parts, .n_keys = self->keys->len > QUO_DECK_KEYS ? 3 : QUO_DECK_KEYS };
   self->needs[1] = (QuoNeeds){ .parts = parts, .n_keys = 2 };
   self->needs[2] = (QuoNeeds){ .parts = (parts & HEADER_PARTS) | find_main_part (parts), .n_keys = 1 };
   /* The first sample counts the rows, on which the size of a value depends. */
   for (guint i = 0; i <= times->len; i++)
     {
       quo_cards_seek (self->cards, g_array_index (times, QuoTime, MAX (i, 1) - 1));
-      for (guint k = 0; k < QUO_BOARD_LEVELS * self->n_nodes; k++)
-        measure_face (self, k % QUO_BOARD_LEVELS, k / QUO_BOARD_LEVELS);
+      for (guint k = 0; k < QUO_DECK_LEVELS * self->n_nodes; k++)
+        measure_face (self, k % QUO_DECK_LEVELS, k / QUO_DECK_LEVELS);
       g_string_chunk_clear (self->texts);
     }
 }
 
 /* Measures the cards unless that is done already. Returns whether it has measured. */
 gboolean
-quo_board_survey (QuoBoard *self, const QuoView *view)
+quo_deck_survey (QuoDeck *self, const QuoView *view)
 {
   const QuoStaging *staging = view->staging;
   const char *const *wanted = staging != NULL ? staging->all_keys : NULL;
@@ -247,7 +248,7 @@ quo_board_survey (QuoBoard *self, const QuoView *view)
 }
 
 static void
-prefer_key (QuoBoard *self, const char *key, guint *n_front)
+prefer_key (QuoDeck *self, const char *key, guint *n_front)
 {
   guint index = 0;
 
@@ -257,7 +258,7 @@ prefer_key (QuoBoard *self, const char *key, guint *n_front)
 
 /* A message that carries many keys is about none of them. */
 static void
-prefer_keys_of (QuoBoard *self, guint32 index, guint *n_front)
+prefer_keys_of (QuoDeck *self, guint32 index, guint *n_front)
 {
   QuoTrace *trace = self->network->trace;
   QuoEventKind kind = quo_trace_kind (trace, index);
@@ -281,14 +282,14 @@ prefer_keys_of (QuoBoard *self, guint32 index, guint *n_front)
   if (event.kind != QUO_EVENT_SEND)
     return;
   quo_cards_cargo (self->cards, index, &cargo);
-  for (guint i = 0; cargo.items.n <= QUO_BOARD_KEYS && i < cargo.items.n; i++)
+  for (guint i = 0; cargo.items.n <= QUO_DECK_KEYS && i < cargo.items.n; i++)
     prefer_key (self, cargo.items.at[i].key, n_front);
 }
 
 /* Orders the keys: those of the selection, of the subject, of the latest operations, and then the
  * others. A lesson's step keeps one order throughout. */
 void
-quo_board_choose_keys (QuoBoard *self)
+quo_deck_choose_keys (QuoDeck *self)
 {
   const QuoView *view = self->view;
   const char *const *wanted = view->staging != NULL ? view->staging->keys : NULL;

@@ -11,12 +11,12 @@
 
 G_BEGIN_DECLS
 
-#define QUO_BOARD_NODES  9
-#define QUO_BOARD_PEOPLE 8
-#define QUO_BOARD_SEATS  (QUO_BOARD_NODES + QUO_BOARD_PEOPLE)
-#define QUO_BOARD_KEYS   4 /* on one card */
-#define QUO_BOARD_ROWS   (QUO_BOARD_KEYS * 2 + 7)
-#define QUO_BOARD_LEVELS 3 /* of brevity: everything, narrow rows, a single row */
+#define QUO_DECK_NODES  9
+#define QUO_DECK_PEOPLE 8
+#define QUO_DECK_SEATS  (QUO_DECK_NODES + QUO_DECK_PEOPLE)
+#define QUO_DECK_KEYS   4 /* on one card */
+#define QUO_DECK_ROWS   (QUO_DECK_KEYS * 2 + 7)
+#define QUO_DECK_LEVELS 3 /* of brevity: everything, narrow rows, a single row */
 #define QUO_ROUTE_POINTS 21
 #define QUO_WALLS_MAX    48
 #define QUO_PERSON_RADIUS 1.75 /* units */
@@ -64,7 +64,7 @@ typedef struct
   QuoCard card;
   QuoPhrase status;
   guint n_rows;
-  QuoCardRow rows[QUO_BOARD_ROWS];
+  QuoCardRow rows[QUO_DECK_ROWS];
 } QuoFace;
 
 /* The most that any card needs at one level of brevity. Widths are in units. */
@@ -73,7 +73,7 @@ typedef struct
   guint parts;
   guint n_keys;
   double head, label, content;
-  guint n_rows[QUO_BOARD_NODES];
+  guint n_rows[QUO_DECK_NODES];
 } QuoNeeds;
 
 typedef struct
@@ -89,9 +89,9 @@ typedef struct
   double unit; /* px; 0: cards do not fit */
   guint level;
   QuoBox map;                       /* the area that positions 0 to 1 stand for */
-  QuoPoint places[QUO_BOARD_NODES]; /* 0 to 1 */
-  QuoBox boxes[QUO_BOARD_SEATS];
-  QuoPoint centers[QUO_BOARD_SEATS]; /* of a card, or of a person's circle */
+  QuoPoint places[QUO_DECK_NODES]; /* 0 to 1 */
+  QuoBox boxes[QUO_DECK_SEATS];
+  QuoPoint centers[QUO_DECK_SEATS]; /* of a card, or of a person's circle */
 } QuoSeating;
 
 /* The inputs of the cached survey and seating. They are compared as bytes. */
@@ -104,10 +104,10 @@ typedef struct
 typedef struct
 {
   double width, height, unit_max;
-  double x[QUO_BOARD_NODES], y[QUO_BOARD_NODES];
+  double x[QUO_DECK_NODES], y[QUO_DECK_NODES];
 } QuoSeatingKey;
 
-struct _QuoBoard
+struct _QuoDeck
 {
   QuoNetworkView *network;
   QuoCards *cards;
@@ -116,15 +116,16 @@ struct _QuoBoard
   gboolean is_lesson;
 
   QuoSurveyKey surveyed;
-  QuoNeeds needs[QUO_BOARD_LEVELS];
+  QuoNeeds needs[QUO_DECK_LEVELS];
   GPtrArray *keys;                  /* that cards may show; those that vary come first */
-  guint32 talks[QUO_BOARD_SEATS];   /* a bit for each participant that it exchanges messages with */
+  guint32 talks[QUO_DECK_SEATS];   /* a bit for each participant that it exchanges messages with */
+  gboolean has_vectors; /* cells are vector clocks, and not the shares of counters */
   guint32 writers; /* a bit for each person who writes */
-  guint anchors[QUO_BOARD_SEATS];   /* the node beside which a person stands */
+  guint anchors[QUO_DECK_SEATS];   /* the node beside which a person stands */
 
   QuoSeatingKey seated;
   QuoSeating seating;
-  QuoRoute routes[QUO_BOARD_SEATS][QUO_BOARD_SEATS][2]; /* on the middle, and in a lane */
+  QuoRoute routes[QUO_DECK_SEATS][QUO_DECK_SEATS][2]; /* on the middle, and in a lane */
 
   guint remembered;  /* identifies the step of @before and @was */
   GHashTable *before; /* hashes of the pieces at the start of the step */
@@ -145,6 +146,7 @@ struct _QuoBoard
   guint32 in_both;       /* a bit for each node that is in two quorums */
   guint32 banded;        /* a bit for each person whose complete quorum has a band */
   gboolean hides_arrows; /* bands replace the messages that have ended */
+  guint n_flying; /* messages of the subject */
   guint n_walls;
   QuoPoint walls[QUO_WALLS_MAX][2]; /* the segments of the partition line */
 };
@@ -167,70 +169,93 @@ quo_box_center (QuoBox box)
   return (QuoPoint){ box.x + box.width / 2, box.y + box.height / 2 };
 }
 
-/* arrows.c */
-void quo_board_draw_arrows (QuoBoard *self, GArray *trips);
-void quo_board_label_arrows (QuoBoard *self, GArray *trips);
-GArray *quo_board_find_trips (QuoBoard *self);
+static inline gboolean
+quo_deck_has_seat (const QuoDeck *self, guint who)
+{
+  return who < self->n_seats && self->seating.boxes[who].width > 0
+         && !quo_staging_is_absent (self->view->staging, who);
+}
 
-/* board.c */
-gboolean quo_board_has_seat (const QuoBoard *self, guint who);
-float quo_board_opacity (const QuoBoard *self, guint who);
-double quo_board_small (const QuoBoard *self);
+/* If a step names participants, those that take no part in it are context. */
+static inline float
+quo_deck_opacity (const QuoDeck *self, guint who)
+{
+  const GArray *named = self->view->emphasized;
+
+  return named == NULL || named->len == 0 || quo_view_emphasizes (self->view, who)
+             || (self->involved >> who & 1) != 0
+           ? 1
+           : QUO_CHIP_CONTEXT;
+}
+
+/* Returns the font size of remarks, px. */
+static inline double
+quo_deck_small (const QuoDeck *self)
+{
+  double unit = self->seating.unit;
+
+  return unit > 16 ? unit - 2 : unit > 14 ? 14 : unit;
+}
+
+/* arrows.c */
+void quo_deck_draw_arrows (QuoDeck *self, GArray *trips);
+void quo_deck_label_arrows (QuoDeck *self, GArray *trips);
+GArray *quo_deck_find_trips (QuoDeck *self);
 
 /* card.c */
-void quo_board_read_face (QuoBoard *self, guint node, const QuoNeeds *needs, double unit,
+void quo_deck_read_face (QuoDeck *self, guint node, const QuoNeeds *needs, double unit,
                           QuoFace *ret_face);
-double quo_board_card_height (const QuoBoard *self, guint level, guint node);
-void quo_board_remember (QuoBoard *self, QuoTime time);
-void quo_board_draw_card (QuoBoard *self, guint node);
+double quo_deck_card_height (const QuoDeck *self, guint level, guint node);
+void quo_deck_remember (QuoDeck *self, QuoTime time);
+void quo_deck_draw_card (QuoDeck *self, guint node);
 
 /* groups.c */
-void quo_board_draw_walls (QuoBoard *self);
-void quo_board_label_walls (QuoBoard *self);
-void quo_board_draw_links (QuoBoard *self);
-void quo_board_draw_bands (QuoBoard *self);
+void quo_deck_draw_walls (QuoDeck *self);
+void quo_deck_label_walls (QuoDeck *self);
+void quo_deck_draw_links (QuoDeck *self);
+void quo_deck_draw_bands (QuoDeck *self);
 
 /* merge.c */
-gboolean quo_board_find_callout (const QuoBoard *self, const QuoSeating *seating, guint node,
+gboolean quo_deck_find_callout (const QuoDeck *self, const QuoSeating *seating, guint node,
                                  QuoBox *box);
-void quo_board_draw_merge (QuoBoard *self);
+void quo_deck_draw_merge (QuoDeck *self);
 
 /* people.c */
-guint32 quo_board_find_write (QuoBoard *self, const QuoItem *item);
-gboolean quo_board_judge (QuoBoard *self, guint32 invoke, QuoPhrase *phrase);
-void quo_board_draw_person (QuoBoard *self, guint who);
-void quo_board_label_person (QuoBoard *self, guint who);
+guint32 quo_deck_find_write (QuoDeck *self, const QuoItem *item);
+gboolean quo_deck_judge (QuoDeck *self, guint32 invoke, QuoPhrase *phrase);
+void quo_deck_draw_person (QuoDeck *self, guint who);
+void quo_deck_label_person (QuoDeck *self, guint who);
 
 /* phrase.c */
-const char *quo_board_printf (QuoBoard *self, const char *format, ...) G_GNUC_PRINTF (2, 3);
+const char *quo_deck_printf (QuoDeck *self, const char *format, ...) G_GNUC_PRINTF (2, 3);
 QuoPiece *quo_phrase_add (QuoPhrase *self, QuoChipKind kind, const char *text, double size);
 QuoPiece *quo_phrase_add_icon (QuoPhrase *self, QuoIcon icon, double size);
-QuoPiece *quo_board_add_value (QuoBoard *self, QuoPhrase *phrase, const QuoItem *item, double size);
-QuoPiece *quo_board_add_entry (QuoBoard *self, QuoPhrase *phrase, const QuoItem *item, double size);
-void quo_board_add_values (QuoBoard *self, QuoPhrase *phrase, const QuoItems *items, double size);
-void quo_board_add_cells (QuoBoard *self, QuoPhrase *phrase, const QuoCells *cells,
+QuoPiece *quo_deck_add_value (QuoDeck *self, QuoPhrase *phrase, const QuoItem *item, double size);
+QuoPiece *quo_deck_add_entry (QuoDeck *self, QuoPhrase *phrase, const QuoItem *item, double size);
+void quo_deck_add_values (QuoDeck *self, QuoPhrase *phrase, const QuoItems *items, double size);
+void quo_deck_add_cells (QuoDeck *self, QuoPhrase *phrase, const QuoCells *cells,
                           gboolean has_names, double size);
 double quo_phrase_width (const QuoPhrase *self, QuoMetrics *metrics);
 gboolean quo_phrase_fit (QuoPhrase *self, QuoMetrics *metrics, double room, gboolean keeps_end);
 void quo_phrase_draw (const QuoPhrase *self, QuoScene *scene, QuoPoint left, float opacity);
-QuoBox quo_board_phrase_box (QuoBoard *self, const QuoPhrase *phrase);
-gboolean quo_board_put (QuoBoard *self, const QuoPhrase *phrase, QuoBox box, float opacity);
-gboolean quo_board_put_beside (QuoBoard *self, const QuoPhrase *phrase, QuoBox other,
+QuoBox quo_deck_phrase_box (QuoDeck *self, const QuoPhrase *phrase);
+gboolean quo_deck_put (QuoDeck *self, const QuoPhrase *phrase, QuoBox box, float opacity);
+gboolean quo_deck_put_beside (QuoDeck *self, const QuoPhrase *phrase, QuoBox other,
                                QuoPoint direction, float opacity);
 
 /* routes.c */
 gboolean quo_segment_hits (QuoPoint from, QuoPoint to, QuoBox box);
-const QuoRoute *quo_board_route (QuoBoard *self, guint from, guint to, gboolean has_lane);
+const QuoRoute *quo_deck_route (QuoDeck *self, guint from, guint to, gboolean has_lane);
 QuoPoint quo_route_point (const QuoRoute *self, double share, QuoPoint *ret_right);
 void quo_route_draw (const QuoRoute *self, QuoScene *scene, const QuoPen *pen, double from,
                      double to);
 
 /* seating.c */
-void quo_board_seat (QuoBoard *self);
-void quo_board_move (QuoBoard *self, guint node, QuoPoint place);
+void quo_deck_seat (QuoDeck *self);
+void quo_deck_move (QuoDeck *self, guint node, QuoPoint place);
 
 /* survey.c */
-gboolean quo_board_survey (QuoBoard *self, const QuoView *view);
-void quo_board_choose_keys (QuoBoard *self);
+gboolean quo_deck_survey (QuoDeck *self, const QuoView *view);
+void quo_deck_choose_keys (QuoDeck *self);
 
 G_END_DECLS

@@ -2,7 +2,7 @@
 
 /* One frame of the network view with cards. */
 
-#include "diagram/network/board-private.h"
+#include "diagram/network/deck-private.h"
 
 #include "diagram/shared/selection.h"
 
@@ -17,15 +17,15 @@
 #define VIOLATIONS_MAX 3
 
 /* Returns NULL if the cluster is too large for cards. */
-QuoBoard *
-quo_board_new (QuoNetworkView *network)
+QuoDeck *
+quo_deck_new (QuoNetworkView *network)
 {
   QuoScenario *scenario = quo_run_scenario (network->run);
 
-  if (network->n_nodes == 0 || network->n_nodes > QUO_BOARD_NODES)
+  if (network->n_nodes == 0 || network->n_nodes > QUO_DECK_NODES)
     return NULL;
 
-  QuoBoard *self = g_new0 (QuoBoard, 1);
+  QuoDeck *self = g_new0 (QuoDeck, 1);
 
   self->network = network;
   self->cards = quo_cards_new (network->run);
@@ -37,12 +37,12 @@ quo_board_new (QuoNetworkView *network)
   self->n_nodes = network->n_nodes;
   /* The operator, who runs the script, is not drawn. */
   self->n_people = scenario != NULL ? quo_scenario_n_clients (scenario) : network->n_clients;
-  self->n_seats = self->n_nodes + MIN (self->n_people, QUO_BOARD_PEOPLE);
+  self->n_seats = self->n_nodes + MIN (self->n_people, QUO_DECK_PEOPLE);
   return self;
 }
 
 void
-quo_board_free (QuoBoard *self)
+quo_deck_free (QuoDeck *self)
 {
   quo_cards_free (self->cards);
   g_string_chunk_free (self->texts);
@@ -55,29 +55,29 @@ quo_board_free (QuoBoard *self)
 
 /* Lays out the cards for @view, unless that is done already. Returns whether they fit. */
 gboolean
-quo_board_fits (QuoBoard *self, const QuoView *view)
+quo_deck_fits (QuoDeck *self, const QuoView *view)
 {
   double zoom = quo_view_zoom (view);
   QuoSeatingKey key = { view->width * zoom, view->height * zoom,
                         view->staging != NULL || view->is_presented
-                          ? UNIT_LESSON
+                          ? UNIT_LESSON + (self->n_nodes <= 3 ? 2 : 0)
                           : floor (UNIT_PANE * sqrt (MAX (zoom, 1))), { 0 }, { 0 } };
 
   memcpy (key.x, self->network->x, self->n_nodes * sizeof (double));
   memcpy (key.y, self->network->y, self->n_nodes * sizeof (double));
   self->view = view;
-  if (quo_board_survey (self, view) || memcmp (&key, &self->seated, sizeof key) != 0)
+  if (quo_deck_survey (self, view) || memcmp (&key, &self->seated, sizeof key) != 0)
     {
       self->seated = key;
       self->remembered = 0;
-      quo_board_seat (self);
+      quo_deck_seat (self);
     }
   return self->seating.unit > 0;
 }
 
 /* Moves a card's centre to a point of the view. The cards must fit. */
 void
-quo_board_drag (QuoBoard *self, const QuoView *view, guint node, double x, double y)
+quo_deck_drag (QuoDeck *self, const QuoView *view, guint node, double x, double y)
 {
   const QuoBox *map = &self->seating.map;
 
@@ -86,47 +86,13 @@ quo_board_drag (QuoBoard *self, const QuoView *view, guint node, double x, doubl
   y = round (CLAMP ((y + view->y - map->y) / map->height, 0, 1) * 1e4) / 1e4;
   self->seated.x[node] = self->network->x[node] = x;
   self->seated.y[node] = self->network->y[node] = y;
-  quo_board_move (self, node, quo_glyph_point (x, y));
-}
-
-QuoBox
-quo_board_box (const QuoBoard *self, guint node)
-{
-  return self->seating.boxes[node];
-}
-
-gboolean
-quo_board_has_seat (const QuoBoard *self, guint who)
-{
-  return who < self->n_seats && self->seating.boxes[who].width > 0
-         && !quo_staging_is_absent (self->view->staging, who);
-}
-
-/* If a step names participants, those that take no part in it are context. */
-float
-quo_board_opacity (const QuoBoard *self, guint who)
-{
-  const GArray *named = self->view->emphasized;
-
-  return named == NULL || named->len == 0 || quo_view_emphasizes (self->view, who)
-             || (self->involved >> who & 1) != 0
-           ? 1
-           : QUO_CHIP_CONTEXT;
-}
-
-/* Returns the font size of remarks, px. */
-double
-quo_board_small (const QuoBoard *self)
-{
-  double unit = self->seating.unit;
-
-  return unit > 16 ? unit - 2 : unit > 14 ? 14 : unit;
+  quo_deck_move (self, node, quo_glyph_point (x, y));
 }
 
 static void
 light (gpointer data, guint64 thing, QuoStyle style)
 {
-  QuoBoard *self = data;
+  QuoDeck *self = data;
   guint64 index = quo_thing_index (thing);
   QuoPen pen = { .style = style, .paint = QUO_PAINT_STROKE, .id = thing };
   QuoEvent event = { .kind = QUO_EVENT_START, .node = G_MAXUINT };
@@ -138,7 +104,7 @@ light (gpointer data, guint64 thing, QuoStyle style)
                         .to = quo_thing_link_to (thing) };
   else if (quo_thing_kind (thing) == QUO_THING_EVENT && index < quo_trace_length (self->network->trace))
     quo_trace_read (self->network->trace, (guint32) index, &event);
-  if (!quo_board_has_seat (self, event.node))
+  if (!quo_deck_has_seat (self, event.node))
     return;
   if (event.kind != QUO_EVENT_SEND)
     {
@@ -149,8 +115,8 @@ light (gpointer data, guint64 thing, QuoStyle style)
     }
   pen.width = (float) (0.6 * self->seating.unit);
   pen.opacity = 0.25F;
-  if (event.to != event.node && quo_board_has_seat (self, event.to))
-    quo_route_draw (quo_board_route (self, event.node, event.to,
+  if (event.to != event.node && quo_deck_has_seat (self, event.to))
+    quo_route_draw (quo_deck_route (self, event.node, event.to,
                                      quo_thing_kind (thing) == QUO_THING_EVENT
                                        && self->routes[event.node][event.to][1].n + !self->has_step > 0),
                     self->scene, &pen, 0, 1);
@@ -158,7 +124,7 @@ light (gpointer data, guint64 thing, QuoStyle style)
 
 /* Names the invariants that are broken. A lesson names only those of its step. */
 static void
-draw_violations (QuoBoard *self)
+draw_violations (QuoDeck *self)
 {
   QuoTraceIndex *index = self->network->index;
   guint n_all = 0, n = quo_trace_index_marks_until (index, QUO_EVENT_VIOLATION, self->view->time);
@@ -177,10 +143,10 @@ draw_violations (QuoBoard *self)
       QuoPhrase phrase = { .n = 0 };
       gboolean is_placed = FALSE;
 
-      quo_phrase_add (&phrase, QUO_CHIP_BAD, text, quo_board_small (self))->chip.id
+      quo_phrase_add (&phrase, QUO_CHIP_BAD, text, quo_deck_small (self))->chip.id
         = quo_thing_id (QUO_THING_EVENT, event.index);
 
-      QuoBox box = quo_board_phrase_box (self, &phrase);
+      QuoBox box = quo_deck_phrase_box (self, &phrase);
 
       for (guint k = 0; k < 6 * 8 && !is_placed; k++)
         {
@@ -189,7 +155,7 @@ draw_violations (QuoBoard *self)
 
           box.x = (float) (8 + (self->seated.width - box.width - 16) * (k % 3) / 2);
           box.y = (float) (k % 6 < 3 ? down : self->seated.height - box.height - down);
-          is_placed = quo_board_put (self, &phrase, box, 1);
+          is_placed = quo_deck_put (self, &phrase, box, 1);
         }
       if (!is_placed)
         quo_network_omit (self->frame, _ ("There is no room for the label of a violation."));
@@ -198,7 +164,7 @@ draw_violations (QuoBoard *self)
 
 /* Outside a step, an arrow leads to each node from the one that first told it a rumor. */
 static void
-draw_contacts (QuoBoard *self)
+draw_contacts (QuoDeck *self)
 {
   const QuoRounds *rounds = self->network->rounds;
 
@@ -212,7 +178,7 @@ draw_contacts (QuoBoard *self)
       g_autofree char *title = quo_rounds_describe (rounds, contact);
 
       quo_route_draw (
-        quo_board_route (self, quo_rounds_contact (rounds, contact->parent)->node, contact->node, FALSE),
+        quo_deck_route (self, quo_rounds_contact (rounds, contact->parent)->node, contact->node, FALSE),
         self->scene,
         QUO_PEN (.style = QUO_STYLE_MESSAGE, .head = QUO_HEAD_FILLED, .title = title,
                  .opacity = QUO_CHIP_CONTEXT),
@@ -221,13 +187,14 @@ draw_contacts (QuoBoard *self)
 }
 
 static void
-begin_frame (QuoBoard *self, QuoNetworkFrame *frame)
+begin_frame (QuoDeck *self, QuoNetworkFrame *frame)
 {
   const QuoView *view = frame->view;
   const QuoStaging *staging = view->staging;
   QuoTime since = staging != NULL ? staging->from : view->from - 1;
 
   self->frame = frame;
+  frame->cards = self->seating.boxes;
   self->scene = frame->scene;
   self->levels = quo_view_relevance (view, self->network->run);
   self->has_step = staging != NULL
@@ -239,47 +206,47 @@ begin_frame (QuoBoard *self, QuoNetworkFrame *frame)
   self->involved = self->travelling = self->answered = self->in_both = self->banded = 0;
   self->hides_arrows = FALSE;
   g_string_chunk_clear (self->texts);
-  quo_board_choose_keys (self);
+  quo_deck_choose_keys (self);
   if (self->has_step && (staging == NULL || staging->serial == 0 || staging->serial != self->remembered))
-    quo_board_remember (self, MAX (since, 0));
+    quo_deck_remember (self, MAX (since, 0));
   self->remembered = staging != NULL ? staging->serial : 0;
   quo_cards_seek (self->cards, view->time);
   quo_labels_clear (self->network->labels,
                     &(QuoBox){ 2, 2, (float) self->seated.width - 4, (float) self->seated.height - 4 });
   for (guint who = 0; who < self->n_seats; who++)
-    if (quo_board_has_seat (self, who))
+    if (quo_deck_has_seat (self, who))
       quo_labeler_block (self->network->labeler, (QuoBox[]){ quo_box_grow (self->seating.boxes[who], 2) });
 }
 
 /* Draws the frame. The cards must fit. */
 void
-quo_board_draw (QuoBoard *self, QuoNetworkFrame *frame)
+quo_deck_draw (QuoDeck *self, QuoNetworkFrame *frame)
 {
   const QuoView *view = frame->view;
   guint n_routine = quo_network_count_routine (self->network, view), n_seated = 0;
 
   begin_frame (self, frame);
 
-  g_autoptr (GArray) trips = quo_board_find_trips (self);
+  g_autoptr (GArray) trips = quo_deck_find_trips (self);
 
   quo_scene_set_layer (self->scene, QUO_LAYER_MOVING);
-  quo_network_draw_regions (frame, quo_board_small (self));
-  quo_board_draw_bands (self);
-  quo_board_draw_links (self);
+  quo_network_draw_regions (frame, quo_deck_small (self));
+  quo_deck_draw_bands (self);
+  quo_deck_draw_links (self);
   draw_contacts (self);
-  quo_board_draw_walls (self);
-  quo_board_draw_arrows (self, trips);
+  quo_deck_draw_walls (self);
+  quo_deck_draw_arrows (self, trips);
   for (guint who = 0; who < self->n_seats; who++)
-    if (quo_board_has_seat (self, who))
-      (who < self->n_nodes ? quo_board_draw_card : quo_board_draw_person) (self, who);
-  quo_board_draw_merge (self);
-  quo_board_label_arrows (self, trips);
-  quo_board_label_walls (self);
+    if (quo_deck_has_seat (self, who))
+      (who < self->n_nodes ? quo_deck_draw_card : quo_deck_draw_person) (self, who);
+  quo_deck_draw_merge (self);
+  quo_deck_label_arrows (self, trips);
+  quo_deck_label_walls (self);
   for (guint who = self->n_nodes; who < self->n_seats; who++)
     {
       n_seated += self->seating.boxes[who].width > 0;
-      if (quo_board_has_seat (self, who))
-        quo_board_label_person (self, who);
+      if (quo_deck_has_seat (self, who))
+        quo_deck_label_person (self, who);
     }
   if (quo_view_shows (view, QUO_FIGURE_VERDICT))
     draw_violations (self);
