@@ -119,6 +119,45 @@ read_shares (QuoCards *self, QuoReplay *replay, guint node, QuoDatum *datum)
   datum->cells.n = is_known ? self->n_nodes : 0;
 }
 
+/* Names the update behind each value, if a replicated field has rows with a value and its dot. The
+ * first mark stands for a value, and the others for the causal context. */
+static void
+read_dots (QuoCards *self, QuoReplay *replay, guint node, const QuoReplicaSpec *spec, QuoDatum *datum)
+{
+  int field = quo_declaration_find_field (self->declaration, spec->field);
+  const QuoTable *table = spec->order[0] != NULL ? find_table (replay, node, field) : NULL;
+  guint n = table != NULL ? quo_table_n_rows (table) : 0;
+  char buffer[32];
+  QuoCardRow row;
+
+  for (guint i = 0; n <= SEARCHED_MAX && i < n; i++)
+    {
+      read_row (self, table, field, i, &row);
+
+      const gint64 *mark = quo_cards_column (&row, "mark", QUO_TYPE_ENUM);
+      const gint64 *replica = quo_cards_column (&row, "replica", QUO_TYPE_NODE);
+      const gint64 *value = quo_cards_column (&row, "value", QUO_TYPE_NAME);
+      const gint64 *number = quo_cards_column (&row, spec->order[0], QUO_TYPE_INT);
+
+      if (mark == NULL || replica == NULL || value == NULL || number == NULL)
+        return;
+      if (*mark != 0 || !g_str_equal (quo_cards_row_key (self, &row), datum->key))
+        continue;
+      for (QuoItem *item = datum->values.at; item < datum->values.at + datum->values.n; item++)
+        {
+          if (!g_str_equal (item->value, quo_cards_name (self, *value)))
+            continue;
+
+          g_autofree char *dot
+            = g_strdup_printf ("%s%s%s:%" G_GINT64_FORMAT, item->dots != NULL ? item->dots : "",
+                               item->dots != NULL ? " " : "",
+                               quo_trace_label (self->trace, (guint) *replica, buffer), *number);
+
+          item->dots = quo_cards_keep (self, dot);
+        }
+    }
+}
+
 /* Takes the timestamp from a field of its own. */
 static void
 read_stamp (QuoCards *self, QuoReplay *replay, guint node, QuoDatum *datum)
@@ -165,6 +204,9 @@ quo_cards_read_datum (QuoCards *self,
     quo_cards_add_total (self, key, &ret_datum->cells, &ret_datum->values);
   if (self->spec->stamped != NULL)
     read_stamp (self, replay, node, ret_datum);
+  for (const QuoReplicaSpec *spec = self->declaration->replicas; spec != NULL && spec->field != NULL;
+       spec++)
+    read_dots (self, replay, node, spec, ret_datum);
   ret_datum->is_locked = look_up (self, replay, node, fields->locks, key, &row);
 
   /* The only value, once decided, never changes. */

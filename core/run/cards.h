@@ -27,6 +27,7 @@ typedef struct
   const char *text;      /* what to show: the value, or an entry such as "x = 1" or "PREPARED" */
   const char *stamp;     /* its timestamp: "6.0 s" */
   QuoTime time;          /* the physical part of that timestamp, or 0 */
+  const char *dots;  /* the updates that added a stored element or sibling: "A:2" */
   int origin;            /* the node that wrote it, if no client did; otherwise QUO_NO_NODE */
   gint64 index;          /* of a log entry */
   gint64 term;           /* of a log entry; 0 if it has none */

@@ -10,6 +10,7 @@ foreach name : [
   'axis',
   'beats',
   'callouts',
+  'cards',
   'canvas',
   'checker',
   'cluster-parts',

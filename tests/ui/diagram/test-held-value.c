@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #include "common/replay.h"
+#include "diagram/shared/held-value.h"
 #include "fixture.h"
 
 /* Alice's write reaches the backups after 100 ms and waits for nobody. */
@@ -21,7 +22,7 @@ static const char gossip_json[] =
   "  \"script\": [ { \"at\": \"300ms\", \"do\": \"write\", \"client\": \"alice\","
   "                \"key\": \"x\", \"value\": 7 } ] }";
 
-/* Texts at nodes that say just this. */
+/* Texts at nodes that say just this, and cards that have it as a row. */
 static guint
 count_texts (const char *id,
              QuoRun     *run,
@@ -33,8 +34,9 @@ count_texts (const char *id,
                    .lowest = QUO_LEVEL_CONTEXT };
   g_autofree char *scene = fixture_draw_text (diagram, &view);
   g_autofree char *pattern = g_strdup_printf ("^ *text .*\"%s\"", text);
+  g_autofree char *row = g_strdup_printf ("^group node .*, %s[,\" ]", text);
 
-  return fixture_count (scene, pattern);
+  return fixture_count (scene, pattern) + (g_str_equal (id, "network") ? fixture_count (scene, row) : 0);
 }
 
 static void
@@ -150,12 +152,14 @@ static guint
 count_diamonds (QuoRun  *run,
                 QuoTime  time)
 {
-  g_autoptr(QuoDiagram) diagram = fixture_diagram ("network", run);
-  QuoView view = { .width = 900, .height = 640, .zoom = 1, .time = time,
-                   .hidden = QUO_FIGURE_LEGEND };
-  g_autofree char *scene = fixture_draw_text (diagram, &view);
+  g_autoptr(QuoTraceIndex) index = quo_trace_index_new (quo_run_trace (run));
+  QuoHeldValue held;
+  guint n = 0;
 
-  return fixture_count (scene, "differs from other replicas");
+  quo_held_value_look (&held, index, replay_of (run), &(QuoView) { .time = time });
+  for (guint node = 0; node < quo_trace_n_nodes (quo_run_trace (run)); node++)
+    n += quo_held_value_differs (&held, run, replay_of (run), node);
+  return n;
 }
 
 static void
@@ -172,7 +176,7 @@ only_replicas_differ_by_lacking_a_key (void)
   g_assert_cmpuint (count_diamonds (backup, 200 * QUO_MILLISECOND), ==, 0);
   g_assert_cmpuint (count_diamonds (backup, 370 * QUO_MILLISECOND), ==, 1);
   g_assert_cmpuint (count_diamonds (backup, 900 * QUO_MILLISECOND), ==, 0);
-  g_assert_cmpuint (count_texts ("network", ring, 900 * QUO_MILLISECOND, "x = –"), ==, 2);
+  g_assert_cmpuint (count_texts ("network", ring, 900 * QUO_MILLISECOND, "x = 7"), ==, 3);
   g_assert_cmpuint (count_diamonds (ring, 900 * QUO_MILLISECOND), ==, 0);
 
   /* Its coordinator has an initial value that nobody reads or writes. */

@@ -14,18 +14,18 @@ typedef struct
 } Case;
 
 static const Case cases[] = {
-  { "clock-offset", "incident-clock-ahead", 1, "clock 5 s ahead", 1 },
-  { "timestamp", "incident-clock-ahead", 2, "timestamp 6(\\.\\d+)? s", 3 },
-  { "counts", "replicated-counter", 3, "A: 1 · B: 1 · C: 1", 3 },
-  { "dots", "replicated-add-wins", 4, "milk \\(dot A:2\\)", 1 },
-  { "sibling-count", "replicated-siblings", 6, "list = bread, jam \\| milk, bread", 3 },
-  { "siblings", "replicated-siblings", 6, "bread, jam \\(dot B:2\\) · milk, bread \\(dot C:1\\)",
-    3 },
+  { "clock-offset", "incident-clock-ahead", 1, "5 s fast", 1 },
+  { "timestamp", "incident-clock-ahead", 2, "6 s", 3 },
+  { "counts", "replicated-counter", 3, ".*: A 1 B 1 C 1", 3 },
+  { "dots", "replicated-add-wins", 4, ".*cart = milk A:2", 1 },
+  { "sibling-count", "replicated-siblings", 6, ".*list = bread, jam.* milk, bread.*", 3 },
+  { "siblings", "replicated-siblings", 6, ".*list = bread, jam B:2 milk, bread C:1", 3 },
   { "unexpired", "best-effort-lost-write", 5, "unexpired", 2 },
-  { "question-reads", "sequential-consistency", 4, "read x → [12].*", 2 },
+  { "question-reads", "sequential-consistency", 4, "read x → 2", 1 },
+  { "question-stale-read", "sequential-consistency", 4, "stale.*", 1 },
   { "cas-ok", "practice-money", 5, "compare-and-set balance: 100 → 20: ok", 1 },
-  { "cas-failed", "practice-money", 5, ".*failed", 1 },
-  { "entry-without-key", "causal-broadcast-on-arrival", 2, "1: lunch\\?", 2 },
+  { "cas-failed", "practice-money", 5, "compare-and-set .*failed", 1 },
+  { "entry-without-key", "causal-broadcast-on-arrival", 2, ".*log: lunch\\?.*", 2 },
 };
 
 static void
@@ -40,7 +40,7 @@ test_step (gconstpointer data)
                    .hides_future = TRUE,
                    .time = quo_scenario_story (quo_run_scenario (run), self->step - 1)->at };
   g_autofree char *scene = fixture_draw_text (diagram, &view);
-  g_autofree char *pattern = g_strdup_printf ("^ *text .*\"%s\"", self->pattern);
+  g_autofree char *pattern = g_strdup_printf ("^ *(text|group (node|client)) .*\"%s\"", self->pattern);
 
   if (fixture_count (scene, pattern) != self->n)
     g_test_message ("%s", scene);

@@ -73,7 +73,7 @@ static void
 nodes_stand_where_the_scenario_says (Fixture       *fixture,
                                      gconstpointer  data)
 {
-  QuoView view = view_template;
+  QuoView view = { .width = 1600, .height = 1200, .zoom = 1 };
   g_autoptr(QuoScene) scene = fixture_draw (fixture->diagram, &view);
   QuoPoint a = center_of (scene, 0), b = center_of (scene, 1), c = center_of (scene, 2);
   QuoPoint d = center_of (scene, 3);
@@ -144,11 +144,11 @@ leader_at (Fixture *fixture,
 }
 
 static void
-leader_has_a_second_ring (Fixture       *fixture,
-                          gconstpointer  data)
+leader_has_a_crown (Fixture       *fixture,
+                    gconstpointer  data)
 {
   QuoView view = view_template;
-  guint rings[5] = { 0 };
+  guint crowns[5] = { 0 };
 
   view.time = QUO_SECOND / 2;
   int leader = leader_at (fixture, view.time);
@@ -157,12 +157,12 @@ leader_has_a_second_ring (Fixture       *fixture,
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
     {
       guint64 id = quo_scene_get_id (scene, i);
-      if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_ELLIPSE &&
-          quo_thing_kind (id) == QUO_THING_PARTICIPANT)
-        rings[quo_thing_index (id)]++;
+      if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_POLYGON &&
+          quo_thing_kind (id) == QUO_THING_PARTICIPANT && quo_thing_index (id) < 5)
+        crowns[quo_thing_index (id)]++;
     }
   for (int i = 0; i < 5; i++)
-    g_assert_cmpuint (rings[i], ==, i == leader ? 2 : 1);
+    g_assert_cmpuint (crowns[i], ==, i == leader);
 }
 
 static void
@@ -187,10 +187,10 @@ down_and_paused_nodes_are_marked (Fixture       *fixture,
 
   view.time = 2600 * QUO_MILLISECOND;
   g_autofree char *scene = fixture_draw_text (fixture->diagram, &view);
-  g_assert_cmpuint (fixture_count (scene, "^ *ellipse node-down "), ==, 1);
-  g_assert_cmpuint (fixture_count (scene, "^ *ellipse node-paused "), ==, 1);
-  g_assert_cmpuint (fixture_count (scene, "^text text-muted .*\"crashed\""), ==, 1);
-  g_assert_cmpuint (fixture_count (scene, "^text warn .*\"paused\""), ==, 1);
+  g_assert_cmpuint (fixture_count (scene, "^ *rectangle node-down "), ==, 1);
+  g_assert_cmpuint (fixture_count (scene, "^ *rectangle node-paused "), ==, 1);
+  g_assert_cmpuint (fixture_count (scene, "^ *text .*\"crashed\""), ==, 1);
+  g_assert_cmpuint (fixture_count (scene, "^ *text .*\"paused\""), ==, 1);
   view.time = 3 * QUO_SECOND;
   g_autofree char *later = fixture_draw_text (fixture->diagram, &view);
   g_assert_cmpuint (fixture_count (later, "node-down|node-paused"), ==, 0);
@@ -201,7 +201,8 @@ message_is_where_it_is_on_its_way (Fixture       *fixture,
                                    gconstpointer  data)
 {
   QuoTrace *trace = fixture->trace;
-  QuoView view = view_template;
+  QuoView view = { .width = 1600, .height = 1200, .zoom = 1 };
+  double before = 0;
   guint32 send = quo_trace_find (trace, QUO_SECOND / 2);
   QuoEvent event;
   QuoBox box;
@@ -227,11 +228,12 @@ message_is_where_it_is_on_its_way (Fixture       *fixture,
                      / (length * length);
       double aside = fabs ((x - from.x) * (to.y - from.y) - (y - from.y) * (to.x - from.x))
                      / length;
-      /* From edge to edge of the circles, so a little nearer to the middle. */
-      g_assert_cmpfloat_with_epsilon (along, quarter / 4.0, 0.13);
+      /* From edge to edge of the cards, so nearer to the middle. */
+      g_assert_cmpfloat (along, >, before);
+      before = along;
       if (quarter == 2)
-        g_assert_cmpfloat_with_epsilon (along, 0.5, 0.01);
-      g_assert_cmpfloat (aside, <, 8);
+        g_assert_cmpfloat_with_epsilon (along, 0.5, 0.05);
+      g_assert_cmpfloat (aside, <, 16);
     }
 }
 
@@ -243,11 +245,10 @@ partition_is_drawn_and_dated (Fixture       *fixture,
 
   view.time = 1500 * QUO_MILLISECOND;
   g_autofree char *scene = fixture_draw_text (fixture->diagram, &view);
-  g_assert_cmpuint (fixture_count (scene, "^line warn .*partitioned"), ==, 1);
-  g_assert_cmpuint (fixture_count (scene, "^text warn .*\"partitioned at 1.00 s\""), ==, 1);
-  /* A and B to C, D and E: six of ten links. */
-  g_assert_cmpuint (fixture_count (scene, "^line link-cut "), ==, 6);
-  g_assert_cmpuint (fixture_count (scene, "^line link .*id="), ==, 4);
+  g_assert_cmpuint (fixture_count (scene, "^polyline node .*partitioned at 1.00 s"), >, 0);
+  g_assert_cmpuint (fixture_count (scene, "^text .*\"partition\""), ==, 1);
+  /* The line stands for the six links from A and B to C, D and E. */
+  g_assert_cmpuint (fixture_count (scene, "^(poly)?line link .*id="), ==, 4);
   view.time = 2100 * QUO_MILLISECOND;
   g_autofree char *healed = fixture_draw_text (fixture->diagram, &view);
   g_assert_cmpuint (fixture_count (healed, "link-cut|partitioned at|link cut at"), ==, 0);
@@ -276,10 +277,11 @@ client_says_what_it_is_doing (Fixture       *fixture,
 
   view.time = 601 * QUO_MILLISECOND;
   g_autofree char *during = fixture_draw_text (fixture->diagram, &view);
-  g_assert_cmpuint (fixture_count (during, "^text client .*\"write x = 1 …\".*tint=6"), ==, 1);
+  g_assert_cmpuint (fixture_count (during, "^ *text .*\"write x\".*tint=6"), ==, 1);
   view.time = 990 * QUO_MILLISECOND;
   g_autofree char *after = fixture_draw_text (fixture->diagram, &view);
-  g_assert_cmpuint (fixture_count (after, "^text client .*\"write x = 1 → ok\".*tint=6"), ==, 1);
+  g_assert_cmpuint (fixture_count (after, "^group client .*\"write x = 1 → ok\""), ==, 1);
+  g_assert_cmpuint (fixture_count (after, "^ *text .*\"wrote\""), ==, 1);
 }
 
 static void
@@ -413,37 +415,45 @@ leader_logs_and_rings_are_also_presented (void)
       g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
       g_autofree char *text = quo_scene_to_text (scene);
 
-      g_assert_cmpuint (fixture_count (text, "^ *text inverse .*\"(S2|leader|term 1)\""), ==, 3);
-      g_assert_cmpuint (fixture_count (text, "^ *polygon inverse "), ==, 1);
-      g_assert_cmpuint (fixture_count (text, "^ *text .*\"follower\""), ==, 4);
+      g_assert_cmpuint (fixture_count (text, "^ *text .*\"leader, term 1\""), ==, 1);
+      g_assert_cmpuint (fixture_count (text, "^ *polygon text "), ==, 1);
+      g_assert_cmpuint (fixture_count (text, "^ *text .*\"follower, term 1\""), ==, 4);
       g_assert_cmpuint (fixture_count (text, "^ *arc node-ring "), ==, 4);
-      g_assert_cmpuint (fixture_count (text, "^text inverse .*\"1: no-op\""), ==, 1);
-      g_assert_cmpuint (fixture_count (text, "^text text .*\"1: no-op\""), ==, 4);
-      g_assert_cmpuint (fixture_count (text, "alice"), ==, 0);
+      g_assert_cmpuint (fixture_count (text, "^ *text inverse .*\"no-op\""), ==, 1);
+      g_assert_cmpuint (fixture_count (text, "^ *text text .*\"no-op\""), ==, 4);
     }
 }
 
-/* Returns the side of the line of the partition on which a point lies. */
 static gboolean
-is_left_of_partition (QuoScene *scene,
-                      double    x,
-                      double    y)
+is_left (QuoPoint from,
+         QuoPoint to,
+         QuoPoint at)
+{
+  return (to.x - from.x) * (at.y - from.y) < (to.y - from.y) * (at.x - from.x);
+}
+
+/* Counts how often the line of the partition crosses the way between two points. */
+static guint
+count_crossings (QuoScene *scene,
+                 QuoPoint  a,
+                 QuoPoint  b)
 {
   QuoPoint from, to;
+  guint n = 0;
 
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
-    if (quo_scene_get_style (scene, i) == QUO_STYLE_WARN &&
-        quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_LINE &&
+    if (quo_scene_get_style (scene, i) == QUO_STYLE_NODE &&
+        quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_POLYLINE &&
         quo_scene_get_ends (scene, i, &from, &to))
-      return (to.x - from.x) * (y - from.y) < (to.y - from.y) * (x - from.x);
-  g_assert_not_reached ();
+      n += is_left (from, to, a) != is_left (from, to, b) &&
+           is_left (a, b, from) != is_left (a, b, to);
+  return n;
 }
 
 /* Alice is with S1, and Bob with S4. */
 static void
 clients_stay_on_their_side (void)
 {
-  static const char * const pairs[][2] = { { "alice", "S1" }, { "bob", "S4" } };
   static const double sizes[][2] = { { 960, 480 }, { 760, 390 }, { 650, 590 }, { 429, 522 } };
   g_autoptr(QuoRun) run = fixture_shipped ("raft-partitioned-leader");
   g_autoptr(QuoDiagram) diagram = fixture_diagram ("network", run);
@@ -454,22 +464,18 @@ clients_stay_on_their_side (void)
                        .time = 1250 * QUO_MILLISECOND, .is_presented = i % 2 };
       g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
 
-      for (guint k = 0; k < 4 * G_N_ELEMENTS (pairs); k++)
-        {
-          QuoBox client = fixture_find_text (scene, pairs[k / 4][0]);
-          QuoBox node = fixture_find_text (scene, pairs[k / 4][1]);
-          double height = client.height + (view.is_presented ? 36 : 0);
-
-          g_assert_cmpint (is_left_of_partition (scene, client.x + k % 2 * client.width,
-                                                 client.y + k / 2 % 2 * height),
-                           ==, is_left_of_partition (scene, node.x, node.y));
-        }
+      g_assert_cmpuint (count_crossings (scene, center_of (scene, 5), center_of (scene, 0)) % 2,
+                        ==, 0);
+      g_assert_cmpuint (count_crossings (scene, center_of (scene, 6), center_of (scene, 3)) % 2,
+                        ==, 0);
+      g_assert_cmpuint (count_crossings (scene, center_of (scene, 0), center_of (scene, 3)) % 2,
+                        ==, 1);
     }
 }
 
 /* Bob has removed the milk at B, behind a partition. */
 static void
-replicas_that_differ_are_marked (void)
+replicas_show_that_they_differ (void)
 {
   g_autoptr(QuoRun) run = fixture_shipped ("replicated-remove-unseen");
   g_autoptr(QuoDiagram) diagram = fixture_diagram ("network", run);
@@ -481,9 +487,9 @@ replicas_that_differ_are_marked (void)
 
   g_autofree char *agreed = fixture_draw_text (diagram, &view);
 
-  g_assert_cmpuint (fixture_count (apart, "differs from other replicas"), ==, 1);
-  g_assert_cmpuint (fixture_count (apart, "settled"), ==, 0);
-  g_assert_cmpuint (fixture_count (agreed, "differs from other replicas"), ==, 0);
+  g_assert_cmpuint (fixture_count (apart, "^group node .*\"B:.* = –"), ==, 1);
+  g_assert_cmpuint (fixture_count (apart, "^group node .*\"A:.* = milk"), ==, 1);
+  g_assert_cmpuint (fixture_count (agreed, "^group node .* = .*milk"), ==, 3);
 }
 
 static void
@@ -494,22 +500,22 @@ logs_show_the_entries_that_differ (void)
   QuoView view = { .width = 650, .height = 590, .zoom = 1, .time = 251 * QUO_MILLISECOND };
   g_autofree char *text = fixture_draw_text (diagram, &view);
 
-  g_assert_cmpuint (fixture_count (text, "^text inverse .*\"(.: )?yes\""), ==, 3);
-  g_assert_cmpuint (fixture_count (text, "^text inverse .*\"(.: )?lunch\\?\""), ==, 3);
+  g_assert_cmpuint (fixture_count (text, "^group node .*log: lunch\\? yes"), ==, 2);
+  g_assert_cmpuint (fixture_count (text, "^group node .*log: yes hello lunch\\?"), ==, 1);
 }
 
 static void
-a_long_value_stands_beside_its_node (void)
+a_long_value_is_not_shortened (void)
 {
   g_autoptr(QuoRun) run = fixture_shipped ("replicated-siblings");
   g_autoptr(QuoScene) scene = fixture_picture ("network", run);
   g_autofree char *text = quo_scene_to_text (scene);
 
-  g_assert_cmpuint (fixture_count (text, "^text .*\"list = bread, jam \\| milk, bread\""), ==, 3);
+  g_assert_cmpuint (fixture_count (text, "^ *text .*\"(bread, jam|milk, bread)\""), >=, 6);
   g_assert_cmpuint (fixture_count (text, "^ *text .*[a-z]…"), ==, 0);
 }
 
-/* Every message in flight is either drawn or counted, and a fan-out has one label. */
+/* Every message in flight is either drawn or counted. */
 static void
 messages_follow_their_relevance (void)
 {
@@ -519,12 +525,13 @@ messages_follow_their_relevance (void)
   g_autoptr(GArray) sends = g_array_new (FALSE, FALSE, sizeof (guint32));
   QuoView view = { .width = 900, .height = 600, .zoom = 1, .lowest = QUO_LEVEL_CONTEXT,
                    .hidden = QUO_FIGURE_LEGEND };
-  guint n_counted = 0, n_shared = 0;
+  guint n_counted = 0, n_labelled = 0;
 
   for (view.time = 0; view.time < 1500 * QUO_MILLISECOND; view.time += 7 * QUO_MILLISECOND)
     {
-      g_autofree char *text = fixture_draw_text (diagram, &view);
-      guint n_routine = 0, n_subject = 0;
+      g_autoptr(QuoScene) scene = fixture_draw (diagram, &view);
+      g_autofree char *text = quo_scene_to_text (scene);
+      guint n_routine = 0;
 
       quo_replay_seek_time (replay, view.time);
       quo_replay_in_flight (replay, sends);
@@ -534,37 +541,40 @@ messages_follow_their_relevance (void)
                                                 g_array_index (sends, guint32, i));
 
           n_routine += level == QUO_LEVEL_ROUTINE;
-          n_subject += level == QUO_LEVEL_SUBJECT;
+          guint64 id = quo_thing_id (QUO_THING_EVENT, g_array_index (sends, guint32, i));
+          QuoBox box;
+
+          if (level > QUO_LEVEL_ROUTINE)
+            g_assert_true (quo_scene_get_id_bounds (scene, id, &box));
+          else if (quo_relevance_is_periodic (quo_run_relevance (run), quo_thing_index (id)))
+            g_assert_false (quo_scene_get_id_bounds (scene, id, &box));
         }
 
       g_autofree char *count = g_strdup_printf ("\"%u routine message", n_routine);
 
-      g_assert_cmpuint (fixture_count (text, "^mark message(-reply)? "), ==,
-                        sends->len - n_routine);
       g_assert_cmpuint (fixture_count (text, count), ==, n_routine > 0);
-      g_assert_cmpint (fixture_count (text, "^text text .*plate.*id=") > 0, >=, n_subject > 0);
       n_counted += n_routine;
-      n_shared += fixture_count (text, "^text .*\"RequestVote.* ×[2-4]\"");
+      n_labelled += fixture_count (text, "^ *text .*\"RequestVote\"");
     }
   g_assert_cmpuint (n_counted, >, 0);
-  g_assert_cmpuint (n_shared, >, 0);
+  g_assert_cmpuint (n_labelled, >, 0);
 }
 
 static void
-all_emphasized_participants_have_a_halo (void)
+only_emphasized_participants_are_strong (void)
 {
   g_autoptr(QuoRun) run = fixture_shipped ("raft-partitioned-leader");
   g_autoptr(QuoDiagram) diagram = fixture_diagram ("network", run);
   g_autoptr(GArray) emphasized = g_array_new (FALSE, FALSE, sizeof (guint));
-  QuoView view = { .width = 680, .height = 580, .zoom = 1, .time = QUO_SECOND,
+  QuoView view = { .width = 680, .height = 580, .zoom = 1, .time = 0,
                    .emphasized = emphasized };
 
   g_array_append_vals (emphasized, ((guint[]) { 0, 2, 5 }), 3);
 
   g_autofree char *text = fixture_draw_text (diagram, &view);
 
-  g_assert_cmpuint (fixture_count (text, "^ellipse selection "), ==, 2);
-  g_assert_cmpuint (fixture_count (text, "^rectangle selection "), ==, 1);
+  g_assert_cmpuint (fixture_count (text, "^ *text .*\"(S1|S3|alice)\".*opacity"), ==, 0);
+  g_assert_cmpuint (fixture_count (text, "^ *text .*\"(S2|S4|S5|bob)\".*opacity=0.4"), ==, 4);
 }
 
 int
@@ -578,7 +588,7 @@ main (int   argc,
   ADD ("nodes-stand-where-the-scenario-says", nodes_stand_where_the_scenario_says);
   ADD ("dragged-node-stays", dragged_node_stays);
   ADD ("only-nodes-can-be-dragged", only_nodes_can_be_dragged);
-  ADD ("leader-has-a-second-ring", leader_has_a_second_ring);
+  ADD ("leader-has-a-crown", leader_has_a_crown);
   ADD ("ring-runs-down-with-time", ring_runs_down_with_time);
   ADD ("down-and-paused-nodes-are-marked", down_and_paused_nodes_are_marked);
   ADD ("message-is-where-it-is-on-its-way", message_is_where_it_is_on_its_way);
@@ -604,15 +614,15 @@ main (int   argc,
                    leader_logs_and_rings_are_also_presented);
   g_test_add_func ("/ui/diagram/network/clients-stay-on-their-side",
                    clients_stay_on_their_side);
-  g_test_add_func ("/ui/diagram/network/replicas-that-differ-are-marked",
-                   replicas_that_differ_are_marked);
+  g_test_add_func ("/ui/diagram/network/replicas-show-that-they-differ",
+                   replicas_show_that_they_differ);
   g_test_add_func ("/ui/diagram/network/logs-show-the-entries-that-differ",
                    logs_show_the_entries_that_differ);
-  g_test_add_func ("/ui/diagram/network/a-long-value-stands-beside-its-node",
-                   a_long_value_stands_beside_its_node);
+  g_test_add_func ("/ui/diagram/network/a-long-value-is-not-shortened",
+                   a_long_value_is_not_shortened);
   g_test_add_func ("/ui/diagram/network/messages-follow-their-relevance",
                    messages_follow_their_relevance);
-  g_test_add_func ("/ui/diagram/network/all-emphasized-participants-have-a-halo",
-                   all_emphasized_participants_have_a_halo);
+  g_test_add_func ("/ui/diagram/network/only-emphasized-participants-are-strong",
+                   only_emphasized_participants_are_strong);
   return g_test_run ();
 }

@@ -135,7 +135,7 @@ the_network_says_what_it_omits (void)
   g_autoptr (QuoScene) early = draw ("network", raft, &(QuoPicture){ .time = 110 * MS });
   g_autoptr (QuoScene) late = draw ("network", raft, &(QuoPicture){ .time = quo_run_end (raft) });
 
-  fixture_find_text (values, "values of key “reply”");
+  fixture_find_text (values, "reply");
   fixture_find_text (early, "log");
   g_assert_false (has_text (early, "…"));
   fixture_find_text (late, "…");

@@ -238,15 +238,19 @@ find_participant (QuoScene *scene, QuoRun *run, const char *name)
 }
 
 static void
-client_stands_at_the_node_that_serves_it (void)
+client_is_joined_to_the_node_that_serves_it (void)
 {
   g_autoptr (QuoRun) run = fixture_shipped ("experiments/postgresql-async-standby");
   g_autoptr (QuoScene) scene = draw (run, "network", (QuoPicture){ .time = 813 * QUO_MILLISECOND });
-  QuoBox alice = find_participant (scene, run, "alice");
-  QuoBox a = find_participant (scene, run, "A"), b = find_participant (scene, run, "B");
+  QuoBox b = find_participant (scene, run, "B");
+  QuoPoint tail = { 0, 0 }, head;
 
-  g_assert_cmpfloat (2 * hypotf (alice.x - b.x, alice.y - b.y), <,
-                     hypotf (alice.x - a.x, alice.y - a.y));
+  /* Alice stands beside A, and B has answered her read. */
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (quo_scene_get_style (scene, i) == QUO_STYLE_MESSAGE
+        && g_str_has_suffix (quo_scene_get_id_label (scene, quo_scene_get_id (scene, i)), "B → alice"))
+      quo_scene_get_ends (scene, i, &tail, &head);
+  g_assert_true (quo_boxes_overlap (&b, &(QuoBox){ tail.x - 12, tail.y - 12, 24, 24 }));
 }
 
 static gboolean
@@ -448,8 +452,8 @@ main (int argc, char **argv)
   g_test_add_func ("/steps/panels-show-their-subjects", panels_show_their_subjects);
   g_test_add_func ("/steps/step-ends-with-what-could-refute-it",
                    step_ends_with_what_could_refute_it);
-  g_test_add_func ("/steps/client-stands-at-the-node-that-serves-it",
-                   client_stands_at_the_node_that_serves_it);
+  g_test_add_func ("/steps/client-is-joined-to-the-node-that-serves-it",
+                   client_is_joined_to_the_node_that_serves_it);
   g_test_add_func ("/steps/footnote-counts-the-future-that-is-drawn",
                    footnote_counts_the_future_that_is_drawn);
   g_test_add_func ("/steps/earlier-fault-leaves-only-its-state",

@@ -21,7 +21,9 @@ values_take_their_writers_tint (void)
   g_assert_cmpuint (ann, !=, QUO_TINT_NEUTRAL);
   g_assert_cmpuint (bob, !=, QUO_TINT_NEUTRAL);
   g_assert_cmpuint (ann, !=, bob);
-  g_assert_cmpuint (quo_writers_client_tint (writers, 2), ==, QUO_TINT_NEUTRAL);
+  g_assert_cmpuint (quo_writers_client_tint (writers, 2), !=, QUO_TINT_NEUTRAL);
+  g_assert_cmpuint (quo_writers_client_tint (writers, 2), !=, ann);
+  g_assert_cmpuint (quo_writers_client_tint (writers, 2), !=, bob);
   g_assert_cmpuint (quo_writers_text_tint (writers, "x", "a"), ==, ann);
   g_assert_cmpuint (quo_writers_text_tint (writers, "y", "a"), ==, bob);
   g_assert_cmpuint (quo_writers_text_tint (writers, "x", "b"), ==, QUO_TINT_NEUTRAL);
@@ -125,9 +127,9 @@ a_presented_write_has_its_writers_tint (void)
 
   g_autofree char *text = fixture_draw_text (diagram, &view);
   g_autofree char *pattern
-    = g_strdup_printf ("written\".*tint=%u", quo_writers_client_tint (writers, 1));
+    = g_strdup_printf ("\"wrote\".*\n *rectangle solid .*tint=%u", quo_writers_client_tint (writers, 1));
 
-  g_assert_cmpuint (fixture_count (text, pattern), ==, 1);
+  g_assert_cmpuint (g_regex_match_simple (pattern, text, 0, 0), ==, TRUE);
 }
 
 int

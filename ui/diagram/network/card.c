@@ -28,7 +28,7 @@ format_time (QuoDeck *self, QuoTime time)
 static QuoPhrase *
 add_row (QuoDeck *self, QuoFace *face, QuoCardPart part, const char *label)
 {
-  QuoCardRow *row = &face->rows[face->n_rows++];
+  QuoFaceRow *row = &face->rows[face->n_rows++];
 
   row->part = part;
   row->label = label != NULL ? label : quo_cards_part_label (self->cards, part);
@@ -134,13 +134,8 @@ read_clock (QuoDeck *self, const QuoCard *card, double unit, QuoPhrase *phrase)
 static void
 read_timer (QuoDeck *self, const QuoCard *card, double unit, QuoPhrase *phrase)
 {
-  QuoTime left = card->timer_end - self->view->time;
+  QuoTime left = MAX (card->timer_end - self->view->time, 0);
 
-  if (card->timer_end > QUO_TIME_MAX || card->life == QUO_LIFE_DOWN || left < 0)
-    {
-      quo_phrase_add (phrase, QUO_CHIP_MUTED, "–", unit);
-      return;
-    }
   quo_phrase_add_icon (phrase, QUO_ICON_TIMER, unit)->amount
     = MIN ((double) left / (double) MAX (card->timer_end - card->timer_start, 1), 1);
   quo_phrase_add (phrase, QUO_CHIP_TEXT,
@@ -186,7 +181,8 @@ quo_deck_read_face (QuoDeck *self, guint node, const QuoNeeds *needs, double uni
   /* A node that counts votes shows them instead of its timer. */
   if ((parts & QUO_CARD_TIMER) != 0 && (parts & QUO_CARD_TALLY) != 0 && card->tally.n > 0)
     read_tally (self, &card->tally, unit, add_row (self, face, QUO_CARD_TALLY, NULL));
-  else if ((parts & QUO_CARD_TIMER) != 0)
+  else if ((parts & QUO_CARD_TIMER) != 0 && card->timer_end <= QUO_TIME_MAX
+           && card->life != QUO_LIFE_DOWN)
     read_timer (self, card, unit, add_row (self, face, QUO_CARD_TIMER, NULL));
   for (guint i = 0; i < face->n_rows; i++)
     if ((card->lost & face->rows[i].part & ~READINGS) != 0)
@@ -241,7 +237,7 @@ quo_deck_remember (QuoDeck *self, QuoTime time)
       quo_deck_read_face (self, node, &self->needs[self->seating.level], 1, &face);
       for (guint i = 0; i < face.status.n; i++)
         g_hash_table_add (self->before, hash_piece (node, &face.status.at[i]));
-      for (const QuoCardRow *row = face.rows; row < face.rows + face.n_rows; row++)
+      for (const QuoFaceRow *row = face.rows; row < face.rows + face.n_rows; row++)
         {
           guint hash = hash_row (node, row->label);
 
@@ -256,7 +252,7 @@ quo_deck_remember (QuoDeck *self, QuoTime time)
 
 /* Marks the new chips of a row. A replaced value is named in the row, or else in the header. */
 static void
-mark_changes (QuoDeck *self, guint node, QuoFace *face, QuoCardRow *row, double room)
+mark_changes (QuoDeck *self, guint node, QuoFace *face, QuoFaceRow *row, double room)
 {
   QuoPhrase *phrase = &row->phrase;
   guint hash = hash_row (node, row->label);
@@ -286,7 +282,7 @@ mark_changes (QuoDeck *self, guint node, QuoFace *face, QuoCardRow *row, double 
 
 /* In a long log, older entries shrink to their indices before any is dropped. */
 static void
-fit_row (QuoDeck *self, const QuoCard *card, QuoCardRow *row, double room)
+fit_row (QuoDeck *self, const QuoCard *card, QuoFaceRow *row, double room)
 {
   QuoPhrase *phrase = &row->phrase;
   QuoMetrics *metrics = self->network->metrics;
@@ -297,6 +293,8 @@ fit_row (QuoDeck *self, const QuoCard *card, QuoCardRow *row, double room)
        i++)
     if (phrase->at[i].chip.kind == QUO_CHIP_CELL)
       phrase->at[i].chip.text = quo_deck_printf (self, "%.0f", phrase->at[i].amount);
+  if ((card->lost & row->part & ~READINGS) != 0 && quo_phrase_width (phrase, metrics) > room)
+    phrase->at[0].chip.text = _ ("lost");
   if (!quo_phrase_fit (phrase, metrics, room, is_log) && !is_log)
     quo_network_omit (self->frame, _ ("There is no room for all the data of some nodes."));
 }
@@ -308,7 +306,7 @@ describe (QuoDeck *self, guint node, const QuoFace *face)
   QuoNodeState state = quo_network_state (self->frame, node);
 
   quo_network_describe_node (self->frame, node, &state, text);
-  for (const QuoCardRow *row = face->rows; row < face->rows + face->n_rows; row++)
+  for (const QuoFaceRow *row = face->rows; row < face->rows + face->n_rows; row++)
     {
       if ((row->part & (QUO_CARD_TIMER | QUO_CARD_CLOCK)) != 0)
         continue;
@@ -344,19 +342,29 @@ draw_header (QuoDeck *self, guint node, QuoFace *face, QuoBox box, float opacity
 
   QuoPiece *words = &status->at[status->n - 1];
   const QuoPalette *palette = self->frame->palette;
+  QuoNodeState state = quo_network_state (self->frame, node);
   gboolean is_plain
     = face->card.is_leading || palette->role < 0
-      || quo_network_state (self->frame, node).role == palette->declaration->fields[palette->role].initial;
+      || state.role == palette->declaration->fields[palette->role].initial;
   gboolean is_new = self->has_step && face->card.life == QUO_LIFE_UP && self->in_both == 0
                     && words->chip.size >= unit && words->icon == QUO_ICON_NONE
                     && (self->parts & (QUO_CARD_ROLE | QUO_CARD_TERM)) != 0
                     && !g_hash_table_contains (self->before, hash_piece (node, words));
 
+  /* A lesson that chooses its parts lets the student find out that a leader is superseded. */
+  gboolean is_stale = state.is_stale && state.life == QUO_LIFE_UP && face->card.term_text != NULL
+                      && self->surveyed.has_default_parts;
+
+  if (is_stale)
+    words->chip.text = quo_deck_printf (self, "%s, %s", _ ("stale"), face->card.term_text);
   /* Of role and term, a narrow card keeps the one that says more. */
   if (quo_phrase_width (status, metrics) > room && face->card.life == QUO_LIFE_UP
       && face->card.role != NULL && face->card.term_text != NULL
       && (self->parts & QUO_CARD_TERM) != 0 && (self->parts & QUO_CARD_ROLE) != 0)
-    words->chip.text = is_plain ? face->card.term_text : face->card.role;
+    words->chip.text = is_stale ? _ ("stale") : is_plain ? face->card.term_text : face->card.role;
+  if (is_stale && quo_phrase_width (status, metrics) > room)
+    *status = (QuoPhrase){ 1, { *words } };
+  words = &status->at[status->n - 1];
   if (is_new && opacity >= 1)
     {
       words->chip.kind = QUO_CHIP_TEXT;
@@ -388,7 +396,7 @@ draw_rows (QuoDeck *self, guint node, QuoFace *face, QuoBox box, float opacity)
   /* Where rows come and go, the others stay in place. */
   if (self->parts == self->surveyed.parts)
     y = box.y + (box.height - pitch * (needs->n_rows[node] - 1)) / 2;
-  for (QuoCardRow *row = face->rows; row < face->rows + n; row++, y += pitch)
+  for (QuoFaceRow *row = face->rows; row < face->rows + n; row++, y += pitch)
     {
       gboolean is_list = row->part == QUO_CARD_LOG || row->part == QUO_CARD_PENDING;
       double left = box.x + (PAD + 0.7) * unit

@@ -56,7 +56,7 @@ typedef struct
   QuoCardPart part;
   const char *label;
   QuoPhrase phrase;
-} QuoCardRow;
+} QuoFaceRow;
 
 /* What a card says. */
 typedef struct
@@ -64,7 +64,7 @@ typedef struct
   QuoCard card;
   QuoPhrase status;
   guint n_rows;
-  QuoCardRow rows[QUO_DECK_ROWS];
+  QuoFaceRow rows[QUO_DECK_ROWS];
 } QuoFace;
 
 /* The most that any card needs at one level of brevity. Widths are in units. */
@@ -99,6 +99,7 @@ typedef struct
 {
   QuoTime from, to;
   guint parts, keys, n_keys, size_class;
+  gboolean has_default_parts, is_lesson;
 } QuoSurveyKey;
 
 typedef struct

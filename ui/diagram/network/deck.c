@@ -136,7 +136,7 @@ draw_violations (QuoDeck *self)
       quo_trace_read (self->network->trace, marks[i - 1], &event);
       if (self->is_lesson
           && (event.index < self->first || self->view->staging->is_question
-              || self->view->staging->all_parts != 0))
+              || !self->surveyed.has_default_parts))
         return;
 
       g_autofree char *text = quo_network_describe_violation (self->frame, &event);

@@ -151,7 +151,7 @@ describe_outcome (QuoDeck *self, const QuoEvent *call, QuoPhrase *phrase)
     item.text = quo_deck_printf (self, "%s = %s", item.key, item.text);
   quo_phrase_add (phrase, QUO_CHIP_TEXT,
                   is_read ? C_ ("past tense", "read") : is_write ? _ ("wrote") : is_add ? _ ("added") : _ ("done"), size);
-  if (is_read || is_write || *item.value != '\0')
+  if (is_read || is_write || is_add)
     quo_deck_add_value (self, phrase, &item, size);
   if (is_read && (self->banded >> call->node & 1) != 0 && count_newer (self, call, end.values[1]) == 0)
     quo_phrase_add (phrase, QUO_CHIP_GOOD, _ ("latest"), size);

@@ -61,6 +61,8 @@ quo_deck_add_value (QuoDeck *self, QuoPhrase *phrase, const QuoItem *item, doubl
 
   piece->chip.tint = find_tint (self, item);
   piece->chip.stamp = (self->parts & QUO_CARD_STAMP) != 0 ? item->stamp : NULL;
+  if (piece->chip.stamp == NULL && self->surveyed.has_default_parts)
+    piece->chip.stamp = item->dots;
   piece->chip.is_dashed = item->is_tentative;
   return piece;
 }

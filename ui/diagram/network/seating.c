@@ -36,9 +36,10 @@ is_inside (const QuoDeck *self, QuoBox box)
          && box.y + box.height <= self->seated.height - 3;
 }
 
-/* Pushes two cards apart along the shorter way. Returns whether they were too close. */
+/* Pushes two cards apart along the shorter way, or the longer one if @is_stuck. Returns
+ * whether they were too close. */
 static gboolean
-push_apart (QuoBox *a, QuoBox *b, double gap, float share_of_a)
+push_apart (QuoBox *a, QuoBox *b, double gap, float share_of_a, gboolean is_stuck)
 {
   QuoPoint one = quo_box_center (*a), other = quo_box_center (*b);
   float dx = (float) ((a->width + b->width) / 2 + gap) - fabsf (one.x - other.x);
@@ -46,7 +47,7 @@ push_apart (QuoBox *a, QuoBox *b, double gap, float share_of_a)
 
   if (dx <= 1 || dy <= 1)
     return FALSE;
-  dx = dx < dy ? copysignf (dx, other.x - one.x) : 0;
+  dx = (dx < dy) != is_stuck ? copysignf (dx, other.x - one.x) : 0;
   dy = dx == 0 ? copysignf (dy, other.y - one.y) : 0;
   a->x -= dx * share_of_a;
   a->y -= dy * share_of_a;
@@ -71,7 +72,7 @@ put_cards (const QuoDeck *self, QuoSeating *seating, guint fixed)
       (QuoPoint){ seating->map.x + seating->places[i].x * seating->map.width,
                   seating->map.y + seating->places[i].y * seating->map.height },
       round (width * unit), round (quo_deck_card_height (self, seating->level, i) * unit));
-  for (guint round = 0; round < 16 && has_moved; round++)
+  for (guint round = 0; round < (fixed < self->n_nodes ? 60U : 16U) && has_moved; round++)
     {
       has_moved = FALSE;
       for (QuoBox *box = seating->boxes; box < seating->boxes + self->n_nodes; box++)
@@ -84,7 +85,7 @@ put_cards (const QuoDeck *self, QuoSeating *seating, guint fixed)
       for (guint i = 0; i < self->n_nodes; i++)
         for (guint k = 0; k < i; k++)
           has_moved |= push_apart (&seating->boxes[k], &seating->boxes[i], GAP_MIN * unit,
-                                   k == fixed ? 0 : i == fixed ? 1 : 0.5F);
+                                   k == fixed ? 0 : i == fixed ? 1 : 0.5F, round >= 16 && round % 8 == 0);
     }
   for (guint i = 0; i < self->n_nodes; i++)
     seating->centers[i] = quo_box_center (seating->boxes[i]);
@@ -259,7 +260,7 @@ rate_callouts (const QuoDeck *self, const QuoSeating *seating)
   for (guint i = 0; self->is_lesson && (self->surveyed.parts & QUO_CARD_MERGE) != 0
                     && i < self->n_nodes; i++)
     {
-      QuoBox box = quo_glyph_box (0, 0, 20 * seating->unit, height * seating->unit);
+      QuoBox box = quo_glyph_box (0, 0, 21 * seating->unit, height * seating->unit);
 
       cost += quo_deck_find_callout (self, seating, i, &box) ? 0 : 70.0 / self->n_nodes;
     }
@@ -319,6 +320,9 @@ quo_deck_seat (QuoDeck *self)
   double regridding = is_placed ? 150 : self->network->apart > 0 ? 50 : 14;
   QuoSeating seating = { 0 };
 
+  /* The graph layout puts two nodes above each other. */
+  if (self->n_nodes == 2 && !is_placed && fabs (self->seated.x[0] - self->seated.x[1]) < 0.01)
+    regridding = -10;
   self->seating.unit = 0;
   memset (self->routes, 0, sizeof self->routes);
   for (seating.level = 0; seating.level < QUO_DECK_LEVELS; seating.level++)
@@ -348,7 +352,7 @@ quo_deck_move (QuoDeck *self, guint node, QuoPoint place)
   QuoSeating seating = self->seating;
 
   seating.places[node] = place;
-  if (!put_cards (self, &seating, node))
+  if (!put_cards (self, &seating, node) && !put_cards (self, &seating, G_MAXUINT))
     return;
   for (guint who = self->n_nodes; who < self->n_seats; who++)
     seat_person (self, &seating, who);

@@ -48,16 +48,18 @@ measure_face (QuoDeck *self, guint level, guint node)
   double status = quo_phrase_width (&face.status, metrics) / SIZE;
 
   needs->head = MAX (needs->head, MIN (name / SIZE, 14 - 3.0 * level) + 1
-                                    + CLAMP (status, 1.3, status_max[level]));
+                                    + CLAMP (status, level == 0 ? 6.2 : 1.3, status_max[level]));
   self->has_vectors |= face.card.cells.n > 0;
   needs->n_rows[node] = MAX (needs->n_rows[node], face.n_rows);
-  for (QuoCardRow *row = face.rows; row < face.rows + face.n_rows; row++)
+  for (QuoFaceRow *row = face.rows; row < face.rows + face.n_rows; row++)
     {
       double label = quo_metrics_get_width (metrics, QUO_FONT_BODY, SIZE, row->label) / SIZE;
       double width = quo_phrase_width (&row->phrase, metrics) / SIZE;
 
       /* A log can drop its older entries, and a timer's reading is never wide. */
-      if (row->part == QUO_CARD_LOG)
+      if ((face.card.lost & row->part) != 0)
+        width = 0;
+      else if (row->part == QUO_CARD_LOG)
         width = CLAMP (width, 7, self->is_lesson ? 17 : 14);
       else if (row->part == QUO_CARD_TIMER)
         width = 6.5;
@@ -116,7 +118,30 @@ list_keys (QuoDeck *self, const char *const *wanted, const GArray *times)
   g_ptr_array_extend (self->shown_keys, self->keys, NULL, NULL);
 }
 
-/* A person stands beside their own node, unless a partition separates the two. */
+/* Returns the node that has ended most of a person's operations, or else @home. */
+static guint
+find_server (QuoDeck *self, guint who, guint home, guint32 end)
+{
+  QuoTrace *trace = self->network->trace;
+  guint counts[QUO_DECK_NODES] = { 0 }, n = 0;
+  const guint32 *invokes = quo_trace_index_marks (self->network->index, QUO_EVENT_INVOKE, &n);
+  QuoNetworkFrame last = { .self = self->network, .time = QUO_TIME_MAX };
+
+  for (guint i = 0; i < n && invokes[i] < end; i++)
+    {
+      guint32 reply = quo_trace_node (trace, invokes[i]) == who
+                        ? quo_network_find_reply (&last, invokes[i])
+                        : QUO_NO_EVENT;
+      guint node = reply != QUO_NO_EVENT ? quo_trace_node (trace, reply) : G_MAXUINT;
+
+      if (node < self->n_nodes && ++counts[node] > counts[home])
+        home = node;
+    }
+  return home;
+}
+
+/* A person stands beside their own node in a lesson, and otherwise beside the one that serves them
+ * most, unless a partition separates the two. */
 static void
 find_anchors (QuoDeck *self, guint32 end)
 {
@@ -128,9 +153,9 @@ find_anchors (QuoDeck *self, guint32 end)
     {
       guint home = network->config->clients[who - self->n_nodes].home;
 
-      self->anchors[who] = home < self->n_nodes ? home
-                                                : (guint) MAX (g_bit_nth_lsf (self->talks[who], -1), 0)
-                                                    % self->n_nodes;
+      self->anchors[who] = self->is_lesson && home < self->n_nodes
+                             ? home
+                             : find_server (self, who, home < self->n_nodes ? home : 0, end);
     }
   for (guint i = 0; i < MIN (n, SAMPLES) && links[i] < end; i++)
     {
@@ -229,6 +254,8 @@ quo_deck_survey (QuoDeck *self, const QuoView *view)
     .from = staging != NULL ? staging->lesson_from : 0,
     .to = staging != NULL ? MAX (staging->lesson_to, staging->to) : QUO_TIME_MAX,
     .parts = (staging != NULL && staging->all_parts != 0 ? staging->all_parts : usual) & ~hidden,
+    .has_default_parts = staging == NULL || staging->all_parts == 0,
+    .is_lesson = staging != NULL,
     .n_keys = g_strv_length ((char **) quo_cards_keys (self->cards)),
     /* A run that grows is surveyed again whenever it has doubled. */
     .size_class = 1 + g_bit_storage (MIN (quo_trace_length (self->network->trace), EVENTS_MAX)),

@@ -1,0 +1,335 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The cards of the network view, in panes and in lessons. */
+
+#include "apart.h"
+#include "fixture.h"
+
+#include "diagram/lesson/beats.h"
+#include "sim/describe.h"
+
+#include <string.h>
+
+#define MS        QUO_MILLISECOND
+#define SEATS_MAX 17
+
+static const char *const lessons[]
+  = { "stale-read",       "coordinator-crash", "deposed-leader", "last-writer-wins", "quorums",
+      "one-server",       "causal",            "cap",            "all-or-nothing",   "election",
+      "log-replication",  "two-leaders",       "pass-it-on",     "keep-both",        "counter",
+      "reply-first",      "last-ticket",       "degrade",        "concurrent-writes" };
+
+/* Returns the outline of a card or a person's circle; without a width if it is not drawn. */
+static QuoBox
+find_seat (QuoScene *scene, guint who)
+{
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (quo_scene_get_id (scene, i) == quo_thing_id (QUO_THING_PARTICIPANT, who)
+        && quo_scene_get_style (scene, i) != QUO_STYLE_BACKGROUND)
+      return quo_scene_get_bounds (scene, i);
+  return (QuoBox){ 0 };
+}
+
+/* Seats cover no other seat and no text but their own, and a click on a card selects it. */
+static void
+assert_tidy (QuoScene *scene, guint n_nodes)
+{
+  fixture_count_texts_apart (scene, 1, 3);
+  for (guint who = 0; who < SEATS_MAX; who++)
+    {
+      QuoBox seat = find_seat (scene, who);
+      guint64 own = quo_thing_id (QUO_THING_PARTICIPANT, who), hit = 0;
+
+      for (guint i = 0; i < quo_scene_get_n_items (scene) && seat.width > 0; i++)
+        {
+          QuoBox box = quo_scene_get_bounds (scene, i);
+          gboolean is_text = quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT;
+          guint64 id = quo_scene_get_id (scene, i);
+
+          if (id != own && (is_text || quo_thing_kind (id) == QUO_THING_PARTICIPANT)
+              && quo_boxes_overlap (&seat, &box))
+            g_error ("participant %u covers item %u of\n%s", who, i, quo_scene_to_text (scene));
+          if (id == own && is_text && who < n_nodes
+              && (box.x < seat.x || box.x + box.width > seat.x + seat.width))
+            g_error ("“%s” leaves its card", quo_scene_get_text (scene, i));
+        }
+      if (seat.width <= 0)
+        continue;
+      g_assert_true (
+        quo_scene_hit (scene, seat.x + seat.width / 2, seat.y + seat.height / 2, 0, &hit));
+      g_assert_cmpuint (hit, ==, own);
+    }
+}
+
+static void
+every_protocol_has_tidy_cards (void)
+{
+  static const char *const names[]
+    = { "best-effort-lost-write", "bully-partition",     "causal-broadcast",   "causal-store",
+        "chain-replication",      "chandy-lamport",      "gossip-hash-tree",   "incident-two-coasts",
+        "lease-lock",             "multi-paxos",         "paxos-duel",         "paxos-commit",
+        "phi-accrual",            "practice-degrade-storm", "quorum-regions",  "raft-figure-8",
+        "replicated-siblings",    "saga",                "swim-partition",     "three-phase-commit-partition",
+        "two-phase-commit",       "vector-clocks-dots" };
+
+  for (guint i = 0; i < G_N_ELEMENTS (names); i++)
+    {
+      g_autoptr (QuoRun) run = fixture_shipped (names[i]);
+      g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+      QuoTrace *trace = quo_run_trace (run);
+
+      g_test_message ("%s", names[i]);
+      for (guint k = 0; k < 12; k++)
+        {
+          QuoView view = { .width = k < 6 ? 660 : 1300, .height = 560, .zoom = 1,
+                           .lowest = QUO_LEVEL_CONTEXT,
+                           .time = quo_trace_time (trace, (quo_trace_length (trace) - 1) * (k % 6) / 5) };
+          g_autoptr (QuoScene) scene = fixture_draw (diagram, &view);
+
+          assert_tidy (scene, quo_trace_n_nodes (trace));
+        }
+    }
+}
+
+static QuoRun *
+run_crowd (guint n_nodes, guint n_clients)
+{
+  g_autoptr (GString) json = g_string_new (NULL);
+
+  g_string_printf (json, "{'quorate': 1, 'protocol': 'raft', 'until': '1s', 'nodes': {'count': %u,"
+                         " 'prefix': 'database-server-'}, 'clients': [", n_nodes);
+  for (guint i = 0; i < n_clients; i++)
+    g_string_append_printf (json, "%s{'id': 'application-client-%u'}", i > 0 ? "," : "", i);
+  g_string_append (json, "], 'script': [");
+  for (guint i = 0; i < n_clients; i++)
+    g_string_append_printf (json, "%s{'at': '%ums', 'do': 'write', 'client': 'application-client-%u',"
+                            " 'key': 'a-rather-long-key-%u', 'value': 'and an even longer value of it'}",
+                            i > 0 ? "," : "", 600 + 20 * i, i, i);
+  g_string_append (json, "]}");
+  return fixture_run (g_strdelimit (json->str, "'", '"'));
+}
+
+static void
+long_names_and_many_clients_fit (void)
+{
+  for (guint n = 1; n <= 9; n++)
+    {
+      g_autoptr (QuoRun) run = run_crowd (n, 13 - n);
+      g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+      g_autoptr (QuoScene) scene = fixture_draw (
+        diagram, &(QuoView){ .width = 1300, .height = 640, .zoom = 1, .time = QUO_SECOND });
+      g_autofree char *text = quo_scene_to_text (scene);
+      g_autofree char *latest = g_strdup_printf ("^group node .*a-rather-long-key-%u = ", 12 - n);
+
+      assert_tidy (scene, n);
+      g_assert_cmpuint (fixture_count (text, latest), ==, n);
+    }
+}
+
+static gboolean
+card_has_text (QuoScene *scene, guint node, const char *text)
+{
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (quo_scene_get_id (scene, i) == quo_thing_id (QUO_THING_PARTICIPANT, node)
+        && g_strcmp0 (quo_scene_get_text (scene, i), text) == 0)
+      return TRUE;
+  return FALSE;
+}
+
+static void
+values_equal_the_replayed_state (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("course/stale-read");
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+  g_autoptr (QuoReplay) replay = quo_run_new_replay (run);
+  QuoTrace *trace = quo_run_trace (run);
+  int store = quo_declaration_find_use (quo_trace_declaration (trace), QUO_USE_STORE);
+  guint n_different = 0;
+
+  for (QuoTime time = 900 * MS; time < quo_run_end (run); time += 50 * MS)
+    {
+      g_autoptr (QuoScene) scene
+        = fixture_draw (diagram, &(QuoView){ .width = 1300, .height = 600, .zoom = 1, .time = time });
+      gint64 values[2], key = 0;
+
+      quo_replay_seek_time (replay, time);
+      for (guint node = 0; node < 2; node++)
+        {
+          g_autoptr (GString) text = g_string_new (NULL);
+
+          values[node] = quo_table_nth (quo_replay_table (replay, node, (guint) store), 0, &key)[0];
+          quo_describe_name (trace, values[node], text);
+          g_assert_true (card_has_text (scene, node, text->str));
+        }
+      n_different += values[0] != values[1];
+    }
+  g_assert_cmpuint (n_different, >, 5);
+}
+
+static void
+a_coordinator_has_no_value (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("two-phase-commit-lost-update-prevented");
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+  g_autofree char *text
+    = fixture_draw_text (diagram, &(QuoView){ .width = 1300, .height = 600, .zoom = 1 });
+
+  g_assert_cmpuint (fixture_count (text, "^group node "), ==, quo_trace_n_nodes (quo_run_trace (run)));
+  g_assert_cmpuint (fixture_count (text, "^group node .* = "), >, 0);
+  g_assert_cmpuint (fixture_count (text, "^group node .*\"C:.* = "), ==, 0);
+}
+
+/* Of its sixteen keys, the narration is about the one on which the nodes differ. */
+static void
+the_key_that_differs_is_shown (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("gossip-hash-tree");
+  g_autoptr (QuoScene) scene = fixture_picture ("network", run);
+
+  g_assert_true (card_has_text (scene, 0, "k07"));
+  g_assert_true (card_has_text (scene, 1, "k07"));
+}
+
+static QuoLessonBeats *
+open_lesson (const char *name)
+{
+  g_autofree char *path = g_strconcat ("course/", name, NULL);
+  g_autoptr (QuoRun) run = fixture_shipped (path);
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+
+  return quo_lesson_beats_new (run, metrics, NULL, 0);
+}
+
+static QuoScene *
+draw_beat (QuoLessonBeat *beat, QuoTime time, double width, double height)
+{
+  QuoView view = quo_lesson_beat_view (beat, time, width, height);
+
+  return fixture_draw (quo_lesson_beat_diagram (beat), &view);
+}
+
+static void
+check_lesson (const char *name, double width, double height)
+{
+  g_autoptr (QuoLessonBeats) beats = open_lesson (name);
+  guint n_nodes = quo_trace_n_nodes (quo_run_trace (quo_lesson_beats_run (beats)));
+  QuoBox seats[SEATS_MAX] = { { 0 } };
+  gboolean has_strip = FALSE;
+
+  for (guint i = 0; i < 3 * quo_lesson_beats_count (beats); i++)
+    {
+      QuoLessonBeat *beat = quo_lesson_beats_nth (beats, i / 3);
+      QuoTime time = beat->staging.from + (beat->staging.to - beat->staging.from) * (i % 3 + 1) / 3;
+
+      if (!g_str_equal (beat->view->id, "network"))
+        continue;
+      if (has_strip != beat->staging.has_strip)
+        memset (seats, 0, sizeof seats);
+      has_strip = beat->staging.has_strip;
+
+      g_autoptr (QuoScene) scene = draw_beat (beat, time, width, height);
+      g_autofree char *text = quo_scene_to_text (scene);
+
+      g_test_message ("%s, beat %u", name, i / 3);
+      assert_tidy (scene, n_nodes);
+      if (width >= 1366)
+        g_assert_cmpuint (fixture_count (text, "^ *text .* size=1[0-3]"), ==, 0);
+      for (guint who = 0; who < SEATS_MAX; who++)
+        {
+          QuoBox seat = find_seat (scene, who);
+
+          if (seat.width > 0 && seats[who].width > 0)
+            {
+              g_assert_cmpfloat_with_epsilon (seat.x, seats[who].x, 1);
+              g_assert_cmpfloat_with_epsilon (seat.y, seats[who].y, 1);
+            }
+          seats[who] = seat.width > 0 ? seat : seats[who];
+        }
+    }
+}
+
+static void
+lessons_are_tidy_legible_and_still (void)
+{
+  for (guint i = 0; i < G_N_ELEMENTS (lessons); i++)
+    {
+      check_lesson (lessons[i], 1366, 500);
+      check_lesson (lessons[i], 1024, 370);
+    }
+}
+
+/* Returns the held pictures of a lesson's network steps as one text. */
+static char *
+dump_lesson (const char *name)
+{
+  g_autoptr (QuoLessonBeats) beats = open_lesson (name);
+  GString *all = g_string_new (NULL);
+
+  for (guint i = 0; i < quo_lesson_beats_count (beats); i++)
+    {
+      QuoLessonBeat *beat = quo_lesson_beats_nth (beats, i);
+      g_autoptr (QuoScene) scene = draw_beat (beat, beat->staging.to, 1366, 500);
+      g_autofree char *text = quo_scene_to_text (scene);
+
+      g_string_append (all, text);
+    }
+  return g_string_free (all, FALSE);
+}
+
+static void
+held_pictures_say_what_happened (void)
+{
+  static const char *const cases[][2] = {
+    { "stale-read", "(was )?Saturday;on its way;read picnic;stale" },
+    { "coordinator-crash", "YES;booked;PREPARED;crashed;lost in the crash" },
+    { "deposed-leader", "partition;2 of 5;3 of 5;leader, term 1;leader, term 2;stale" },
+    { "last-writer-wins", "5 s fast;Merge: the greater timestamp wins;arrived;stored;kept;lost" },
+    { "quorums", "write quorum;read quorum;wrote;stale" },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *text = dump_lesson (cases[i][0]);
+      g_auto (GStrv) words = g_strsplit (cases[i][1], ";", -1);
+
+      for (guint k = 0; words[k] != NULL; k++)
+        {
+          g_autofree char *pattern = g_strdup_printf ("^ *text .*\"%s\"", words[k]);
+
+          g_test_message ("%s: %s", cases[i][0], words[k]);
+          g_assert_cmpuint (fixture_count (text, pattern), >, 0);
+        }
+    }
+}
+
+/* Bob's stale answer arrives at 1420 ms. */
+static void
+a_read_is_stale_only_once_it_has_returned (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("course/stale-read");
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+
+  for (QuoTime time = 1299 * MS; time < 1500 * MS; time += 20 * MS)
+    {
+      g_autofree char *text = fixture_draw_text (
+        diagram, &(QuoView){ .width = 1300, .height = 600, .zoom = 1, .time = time });
+
+      g_assert_cmpuint (fixture_count (text, "^ *text bad .*\"stale\""), ==, time >= 1420 * MS);
+    }
+}
+
+int
+main (int argc, char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+#define ADD(name, func) g_test_add_func ("/ui/diagram/cards/" name, func)
+  ADD ("every-protocol-has-tidy-cards", every_protocol_has_tidy_cards);
+  ADD ("long-names-and-many-clients-fit", long_names_and_many_clients_fit);
+  ADD ("values-equal-the-replayed-state", values_equal_the_replayed_state);
+  ADD ("a-coordinator-has-no-value", a_coordinator_has_no_value);
+  ADD ("the-key-that-differs-is-shown", the_key_that_differs_is_shown);
+  ADD ("lessons-are-tidy-legible-and-still", lessons_are_tidy_legible_and_still);
+  ADD ("held-pictures-say-what-happened", held_pictures_say_what_happened);
+  ADD ("a-read-is-stale-only-once-it-has-returned", a_read_is_stale_only_once_it_has_returned);
+  return g_test_run ();
+}
