@@ -489,7 +489,7 @@ replicas_show_that_they_differ (void)
 
   g_assert_cmpuint (fixture_count (apart, "^group node .*\"B:.* = –"), ==, 1);
   g_assert_cmpuint (fixture_count (apart, "^group node .*\"A:.* = milk"), ==, 1);
-  g_assert_cmpuint (fixture_count (agreed, "^group node .* = .*milk"), ==, 3);
+  g_assert_cmpuint (fixture_count (agreed, "^group node .* = –"), ==, 3);
 }
 
 static void

@@ -293,6 +293,11 @@ fit_row (QuoDeck *self, const QuoCard *card, QuoFaceRow *row, double room)
        i++)
     if (phrase->at[i].chip.kind == QUO_CHIP_CELL)
       phrase->at[i].chip.text = quo_deck_printf (self, "%.0f", phrase->at[i].amount);
+  /* Values matter more than their dots. */
+  if (row->part == QUO_CARD_VALUE && (self->parts & QUO_CARD_STAMP) == 0
+      && quo_phrase_width (phrase, metrics) > room)
+    for (guint i = 0; i < phrase->n; i++)
+      phrase->at[i].chip.stamp = NULL;
   if ((card->lost & row->part & ~READINGS) != 0 && quo_phrase_width (phrase, metrics) > room)
     phrase->at[0].chip.text = _ ("lost");
   if (!quo_phrase_fit (phrase, metrics, room, is_log) && !is_log)
