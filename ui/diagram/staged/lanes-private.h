@@ -6,6 +6,8 @@
 #include "diagram/staged/lanes.h"
 #include "run/cards.h"
 
+#include <math.h>
+
 G_BEGIN_DECLS
 
 /* The size of labels, and the radius of an event that has a vector clock, px. */
@@ -81,6 +83,13 @@ quo_lanes_has (const QuoLaneView *self, const QuoView *view, guint participant)
 {
   return participant < quo_trace_n_nodes (self->trace) + quo_trace_n_clients (self->trace)
          && self->across[participant] >= 0 && !quo_staging_is_absent (view->staging, participant);
+}
+
+/* Returns the share of its way at which a lost message ends. */
+static inline double
+quo_lanes_lost_at (const QuoLaneView *self, const QuoPoint ends[2])
+{
+  return 1 - 0.2 * MIN (self->spacing / hypotf (ends[1].x - ends[0].x, ends[1].y - ends[0].y), 1);
 }
 
 /* moments.c */

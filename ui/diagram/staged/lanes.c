@@ -7,9 +7,8 @@
 #include <glib/gi18n-lib.h>
 #include <math.h>
 
-#define FAINT   QUO_CHIP_CONTEXT
-#define LOST_AT 0.8 /* of its way, a lost message ends */
-#define BAND    5.0
+#define FAINT QUO_CHIP_CONTEXT
+#define BAND  5.0
 
 /**
  * quo_lanes_new:
@@ -234,7 +233,7 @@ draw_message (QuoLaneView *self, const QuoView *view, QuoScene *scene, const Quo
       gap = QUO_LANES_DISC + 1;
 
   double last = 1 - gap / length;
-  double share = is_lost     ? 1 - (1 - LOST_AT) * MIN (self->spacing / length, 1)
+  double share = is_lost     ? quo_lanes_lost_at (self, ends)
                  : has_ended ? last
                              : (quo_lanes_time_at (self, view->time) - moment->at) / MAX (span, 1);
   QuoPoint tip = between (ends, CLAMP (share, 0, last)), goal = between (ends, last);

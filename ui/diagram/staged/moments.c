@@ -139,12 +139,13 @@ choose_lanes (QuoLaneView *self, const QuoView *view, guint most)
 {
   g_autoptr (GArray) order = quo_lifelines_order (self->run);
   guint n_nodes = quo_trace_n_nodes (self->trace), n = 0, n_invokes = 0;
+  QuoTime until = self->is_lesson ? view->staging->lesson_to : view->staging->to;
   const guint32 *invokes = quo_trace_index_marks (self->index, QUO_EVENT_INVOKE, &n_invokes);
 
   for (guint i = 0; i < order->len; i++)
     self->across[i] = i < n_nodes ? 0 : -1;
   for (guint i = 0; i < n_invokes; i++)
-    if (quo_trace_time (self->trace, invokes[i]) <= view->staging->lesson_to)
+    if (quo_trace_time (self->trace, invokes[i]) <= until)
       self->across[quo_trace_node (self->trace, invokes[i])] = 0;
   for (guint i = 0; i < order->len; i++)
     n += self->across[i] >= 0;

@@ -124,7 +124,9 @@ place (Placer *placer, QuoTag tag)
       quo_each (const QuoBox, other, placer->blocked)
         is_free &= !quo_boxes_overlap (&box, other);
 
-      double cost = 0.3 * i + count_arrows (placer, &box);
+      /* The edge of the view may push a label onto its own lane. */
+      double pushed = fabsf (box.x + box.width / 2 - placer->spots[i].x);
+      double cost = 0.3 * i + count_arrows (placer, &box) + pushed / 4;
 
       if (is_free && cost < least && box.y >= 0 && box.y + box.height <= placer->view->height)
         {
@@ -253,9 +255,10 @@ tag_message (Placer *placer, const QuoLaneMoment *moment)
   g_autofree char *head = quo_describe_message_kind (self->trace, &send);
   g_autofree char *name = name_message (self, &send, moment->is_subject);
   QuoTag tag = make_tag (placer, moment, QUO_CHIP_MESSAGE, name);
+  gboolean is_wide = quo_chip_width (&tag.chip, placer->metrics) > 0.75 * self->spacing;
 
-  /* Equal messages of an earlier round share one label. */
-  if (!moment->is_subject && self->cards == NULL && is_shared (self, &tag)
+  /* Equal messages share a label if they are context, or if it is too wide for each. */
+  if ((!moment->is_subject || is_wide) && self->cards == NULL && is_shared (self, &tag)
       && is_uniform (self, &send))
     return TRUE;
   tag.chip.tint = quo_lanes_message_tint (self, &send);
@@ -549,6 +552,21 @@ tag_comparison (Placer *placer)
     }
 }
 
+/* A label may cover an arrow, but not the cross of a loss. */
+static void
+block_arrow (Placer *placer, guint32 arrival, const QuoPoint ends[2])
+{
+  QuoTrace *trace = placer->self->trace;
+  double share = quo_lanes_lost_at (placer->self, ends);
+  QuoBox cross = quo_glyph_box (ends[0].x + share * (ends[1].x - ends[0].x) - 4,
+                                ends[0].y + share * (ends[1].y - ends[0].y) - 4, 8, 8);
+
+  g_array_append_vals (placer->arrows, ends, 2);
+  if (arrival < quo_trace_find (trace, placer->view->staging->to)
+      && quo_trace_kind (trace, arrival) == QUO_EVENT_LOSE)
+    g_array_append_val (placer->blocked, cross);
+}
+
 static void
 block_all (Placer *placer)
 {
@@ -562,7 +580,7 @@ block_all (Placer *placer)
       if (moment->event == QUO_NO_EVENT || moment->time > placer->view->staging->to)
         continue;
       if (quo_lanes_arrow (self, placer->view, moment, ends))
-        g_array_append_vals (placer->arrows, ends, 2);
+        block_arrow (placer, quo_trace_peer (self->trace, moment->event), ends);
       if (!moment->is_tick)
         continue;
 
