@@ -72,7 +72,6 @@ play (QuoWindow *window, const char *scenario, QuoLayout layout)
   quo_window_open (window, file);
   quo_document_wait_for_verdicts (document);
   quo_run_page_set_layout (quo_window_page (window), layout);
-  quo_player_set_paced (player, FALSE);
   quo_document_set_time (document, quo_document_end (document) / 4);
   idle ();
 

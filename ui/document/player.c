@@ -9,8 +9,6 @@
 /* A frame that took longer counts as this long: after the machine was busy or
  * asleep, play goes on where it was instead of jumping. */
 #define FRAME_MAX_US 100000
-/* Characters of narration that are read in a second. */
-#define READING_RATE 25.0
 
 struct _QuoPlayer
 {
@@ -19,7 +17,6 @@ struct _QuoPlayer
   QuoDocument *document;
   gboolean is_playing;
   double speed;
-  gboolean is_paced;
   gint64 last_us; /* of the previous frame; 0: there was none */
   gboolean stops_at_violation;
   double rest_ns; /* not yet shown: at 1/1000 a frame is 16 us */
@@ -216,66 +213,10 @@ quo_player_set_speed (QuoPlayer *self, double speed)
   g_return_if_fail (QUO_IS_PLAYER (self));
 
   speed = CLAMP (speed, QUO_SPEED_MIN, QUO_SPEED_MAX);
-  if (self->speed == speed && !self->is_paced)
+  if (self->speed == speed)
     return;
   self->speed = speed;
-  self->is_paced = FALSE;
   g_object_notify_by_pspec (G_OBJECT (self), props[PROP_SPEED]);
-}
-
-/**
- * quo_player_set_paced:
- * @is_paced: whether playback slows down so that each narration step can be read
- *
- * Setting a speed ends the pacing. A change notifies the "speed" property.
- */
-void
-quo_player_set_paced (QuoPlayer *self, gboolean is_paced)
-{
-  g_return_if_fail (QUO_IS_PLAYER (self));
-
-  if (self->is_paced == is_paced)
-    return;
-  self->is_paced = is_paced;
-  g_object_notify_by_pspec (G_OBJECT (self), props[PROP_SPEED]);
-}
-
-/**
- * quo_player_is_paced:
- *
- * Returns: see quo_player_set_paced()
- */
-gboolean
-quo_player_is_paced (QuoPlayer *self)
-{
-  g_return_val_if_fail (QUO_IS_PLAYER (self), FALSE);
-  return self->is_paced;
-}
-
-/* Returns the simulated time, in ns, for a frame that lasted @passed_us. */
-static double
-frame_step (QuoPlayer *self, gint64 passed_us)
-{
-  QuoScenario *scenario = quo_document_scenario (self->document);
-  double step_ns = (double) passed_us * 1000 * self->speed;
-  guint next = self->is_paced ? (guint) (quo_document_story_step (self->document) + 1) : 0;
-
-  if (!self->is_paced || next >= quo_scenario_n_story (scenario)
-      || quo_document_has_left_story (self->document, next))
-    return step_ns;
-
-  QuoTime until = quo_document_story_time (self->document, next);
-  const QuoStoryStep *told = next > 0 ? quo_scenario_story (scenario, next - 1) : NULL;
-
-  /* Playback pauses at a question, so it has been read. */
-  if (told != NULL && told->question.kind == QUO_ASK_NOTHING)
-    {
-      double span_ns = (double) (until - quo_document_story_time (self->document, next - 1));
-      double reading_us = 1e6 * (1 + (double) g_utf8_strlen (told->text, -1) / READING_RATE);
-
-      step_ns = MIN (step_ns, span_ns * (double) passed_us / reading_us);
-    }
-  return MIN (step_ns, (double) (until - quo_document_time (self->document)));
 }
 
 /**
@@ -325,7 +266,7 @@ quo_player_frame (QuoPlayer *self, gint64 frame_time_us)
   gint64 passed_us = self->last_us == 0
                        ? 0
                        : CLAMP (frame_time_us - self->last_us, 0, FRAME_MAX_US);
-  double step_ns = self->rest_ns + frame_step (self, passed_us);
+  double step_ns = self->rest_ns + (double) passed_us * 1000 * self->speed;
   double whole_ns = floor (step_ns);
 
   QuoTime before = quo_document_time (self->document);

@@ -29,8 +29,4 @@ void       quo_player_set_stops_at_violation (QuoPlayer *self,
 void       quo_player_frame       (QuoPlayer   *self,
                                    gint64       frame_time_us);
 
-void     quo_player_set_paced (QuoPlayer *self,
-                               gboolean   is_paced);
-gboolean quo_player_is_paced  (QuoPlayer *self);
-
 G_END_DECLS

@@ -27,7 +27,6 @@ widget_lib = static_library (
   'seed-map.c',
   'snapshot.c',
   'stage.c',
-  'step-track.c',
   'text-size.c',
   'thing-menu.c',
   'thumbnail.c',

@@ -5,12 +5,12 @@
     <file preprocess="xml-stripblanks">editor/action-dialog.ui</file>
     <file preprocess="xml-stripblanks">editor/new-dialog.ui</file>
     <file preprocess="xml-stripblanks">export/export-dialog.ui</file>
+    <file preprocess="xml-stripblanks">learn/learn-page.ui</file>
     <file preprocess="xml-stripblanks">pane.ui</file>
     <file preprocess="xml-stripblanks">panels/inspector.ui</file>
     <file preprocess="xml-stripblanks">panels/seeds-panel.ui</file>
     <file preprocess="xml-stripblanks">panels/sidebar.ui</file>
     <file preprocess="xml-stripblanks">preferences.ui</file>
-    <file preprocess="xml-stripblanks">run/learn-bar.ui</file>
     <file preprocess="xml-stripblanks">run/program-dialog.ui</file>
     <file preprocess="xml-stripblanks">run/run-page.ui</file>
     <file preprocess="xml-stripblanks">run/runs-strip.ui</file>

@@ -15,12 +15,39 @@
 
 #define ZOOM_STEP 1.25
 
+/* Returns the lesson's player if that is in charge of the time, or else NULL. */
+static QuoLessonPlayer *
+get_lesson (QuoWindow *self)
+{
+  return quo_run_page_shown_lesson (self->page) != NULL ? quo_run_page_lesson (self->page) : NULL;
+}
+
+/* For actions whose result only the panes can show. */
+static void
+leave_lesson (QuoWindow *self)
+{
+  if (get_lesson (self) != NULL)
+    quo_run_page_investigate (self->page);
+}
+
+static gboolean
+step_in_lesson (QuoWindow *self, int direction)
+{
+  if (get_lesson (self) == NULL)
+    return FALSE;
+  (direction > 0 ? quo_lesson_player_next : quo_lesson_player_previous) (get_lesson (self));
+  return TRUE;
+}
+
 static void
 on_play (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
   QuoWindow *self = user_data;
+  QuoLessonPlayer *lesson = get_lesson (self);
 
-  if (quo_player_is_playing (self->player))
+  if (lesson != NULL)
+    quo_lesson_player_set_automatic (lesson, !quo_lesson_player_state (lesson)->is_automatic);
+  else if (quo_player_is_playing (self->player))
     quo_player_pause (self->player);
   else
     quo_player_play (self->player);
@@ -32,6 +59,8 @@ step (QuoWindow *self, int direction, gboolean is_notable)
   QuoPane *pane = quo_run_page_active_pane (self->page);
   const QuoView *view = quo_diagram_view_view (quo_pane_diagram_view (pane));
 
+  if (step_in_lesson (self, direction))
+    return;
   quo_player_pause (self->player);
   quo_document_step (self->document, direction,
                      is_notable ? QUO_LEVEL_SUBJECT : MIN (view->lowest, QUO_LEVEL_CONTEXT),
@@ -103,6 +132,7 @@ on_explain_model (GSimpleAction *action, GVariant *parameter, gpointer user_data
 
   if (model >= QUO_N_MODELS)
     return;
+  leave_lesson (self);
   if (quo_run_page_layout (self->page) != QUO_LAYOUT_LEARN)
     quo_run_page_set_layout (self->page, QUO_LAYOUT_VERDICTS);
   quo_run_page_show_view (self->page, "history");
@@ -117,6 +147,7 @@ on_show_message (GSimpleAction *action, GVariant *parameter, gpointer user_data)
   QuoWindow *self = user_data;
 
   quo_player_pause (self->player);
+  leave_lesson (self);
   quo_run_page_show_beside (self->page, "sequence");
   quo_document_go_to_message (self->document, g_variant_get_uint32 (parameter));
 }
@@ -139,6 +170,7 @@ on_add_client (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 static void
 on_find (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
+  leave_lesson (user_data);
   quo_find_bar_open (quo_run_page_find_bar (QUO_WINDOW (user_data)->page));
 }
 
@@ -166,6 +198,7 @@ on_why (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 
   if (run == NULL || event >= quo_run_n_events (run))
     return;
+  leave_lesson (self);
   quo_document_select (self->document, quo_thing_id (QUO_THING_EVENT, event));
   if (quo_run_page_layout (self->page) == QUO_LAYOUT_SCENARIO)
     g_action_group_change_action_state (G_ACTION_GROUP (self), "inspector",
@@ -334,6 +367,7 @@ on_ask (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 
   g_return_if_fail (what != NULL);
   quo_player_pause (self->player);
+  quo_lesson_player_set_automatic (quo_run_page_lesson (self->page), FALSE);
   quo_action_dialog_present (GTK_WINDOW (self), self->document, what, -1);
 }
 
@@ -431,8 +465,8 @@ on_story_next (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
   QuoWindow *self = user_data;
 
-  quo_run_page_show_step (self->page,
-                          (guint) (quo_document_story_step (self->document) + 1));
+  if (!step_in_lesson (self, 1))
+    quo_run_page_show_step (self->page, (guint) (quo_document_story_step (self->document) + 1));
 }
 
 static void
@@ -441,7 +475,8 @@ on_story_back (GSimpleAction *action, GVariant *parameter, gpointer user_data)
   QuoWindow *self = user_data;
   int step = quo_document_story_step (self->document);
 
-  quo_run_page_show_step (self->page, step > 0 ? (guint) step - 1 : 0);
+  if (!step_in_lesson (self, -1))
+    quo_run_page_show_step (self->page, step > 0 ? (guint) step - 1 : 0);
 }
 
 static void
@@ -500,6 +535,8 @@ on_export (GSimpleAction *action, GVariant *parameter, gpointer user_data)
       return;
     }
   quo_player_pause (self->player);
+  quo_lesson_player_set_automatic (quo_run_page_lesson (self->page), FALSE);
+  quo_run_page_reset_controls (self->page);
 
   QuoExportDialog *dialog = quo_export_dialog_present (
     GTK_WINDOW (self), self->document, quo_pane_diagram_view (pane), self->settings);

@@ -114,10 +114,10 @@ quo_window_export_drawing (QuoWindow *self)
 static QuoScene *
 draw_in_use (QuoWindow *self)
 {
-  double scale;
-
   if (self->presentation != NULL)
-    return quo_scene_ref (quo_stage_scene (quo_presentation_stage (self->presentation), &scale));
+    return quo_presentation_draw (self->presentation);
+  if (quo_window_place (self) == QUO_PLACE_PAGE && quo_run_page_shown_lesson (self->page) != NULL)
+    return quo_learn_page_draw (quo_run_page_shown_lesson (self->page));
   if (quo_window_place (self) == QUO_PLACE_PAGE)
     return quo_export_in_sight (
       quo_pane_diagram_view (quo_run_page_active_pane (self->page)));

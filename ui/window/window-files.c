@@ -76,13 +76,9 @@ quo_window_fill_recent (QuoWindow *self)
 void
 quo_window_show_page (QuoWindow *self)
 {
-  QuoPane *left = quo_run_page_pane (self->page, 0);
-
   quo_window_go (self, QUO_PLACE_PAGE);
   quo_window_show_error (self, "");
-  gtk_widget_grab_focus (
-    GTK_WIDGET (quo_pane_diagram_view (gtk_widget_get_visible (GTK_WIDGET (left))
-                                         ? left : quo_run_page_pane (self->page, 1))));
+  quo_run_page_focus_picture (self->page);
 }
 
 /* A log that cannot be read may only need another parser expression, and a history another

@@ -290,6 +290,8 @@ quo_window_show_verdict (QuoWindow *self)
   if (!self->is_showing || verdicts == NULL)
     return;
   self->is_showing = FALSE;
+  if (quo_run_page_shown_lesson (self->page) != NULL)
+    quo_run_page_investigate (self->page);
   if (self->event > 0)
     {
       quo_document_go_to_event (self->document, self->event);

@@ -18,11 +18,10 @@ on_present (GSimpleAction *action, GVariant *parameter, gpointer user_data)
   QuoPane *pane = quo_run_page_active_pane (self->page);
 
   self->presentation = QUO_PRESENTATION (
-    quo_presentation_new (self->document, self->player, quo_pane_diagram_view (pane)));
-  quo_stage_set_theme (quo_presentation_stage (self->presentation),
-                       quo_appearance_theme (self->appearance));
-  quo_stage_set_diagram (quo_presentation_stage (self->presentation),
-                         quo_pane_view (pane));
+    quo_presentation_new (self->player, quo_run_page_lesson (self->page),
+                          quo_pane_diagram_view (pane)));
+  quo_presentation_set_theme (self->presentation, quo_appearance_theme (self->appearance));
+  quo_stage_set_diagram (quo_presentation_stage (self->presentation), quo_pane_view (pane));
   gtk_stack_add_named (self->stack, GTK_WIDGET (self->presentation), "present");
   gtk_stack_set_visible_child_name (self->stack, "present");
   gtk_window_fullscreen (GTK_WINDOW (self));

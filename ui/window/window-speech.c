@@ -31,7 +31,8 @@ say_moment (QuoWindow *self)
 static void
 on_moment (QuoWindow *self)
 {
-  if (!quo_player_is_playing (self->player) && quo_document_run (self->document) != NULL)
+  if (!quo_player_is_playing (self->player) && quo_document_run (self->document) != NULL
+      && quo_run_page_shown_lesson (self->page) == NULL)
     say_moment (self);
 }
 

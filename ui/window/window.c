@@ -35,7 +35,7 @@ on_theme (QuoWindow *self)
   if (self->experiment_page != NULL)
     quo_experiment_page_set_theme (self->experiment_page, theme);
   if (self->presentation != NULL)
-    quo_stage_set_theme (quo_presentation_stage (self->presentation), theme);
+    quo_presentation_set_theme (self->presentation, theme);
   /* The gallery's pictures have the theme painted into them. */
   if (quo_start_page_gallery (self->start_page) != NULL)
     quo_start_page_load (self->start_page, theme);
@@ -128,7 +128,6 @@ on_run (QuoWindow *self)
 
       if (is_learning || quo_run_status (run) != QUO_SIM_MORE)
         quo_player_set_speed (self->player, fitting_speed (quo_run_end (run)));
-      quo_player_set_paced (self->player, is_learning);
     }
   /* A log that was refused at first has been read with another expression. */
   if (quo_run_evidence (run) != NULL
@@ -361,6 +360,15 @@ quo_window_init (QuoWindow *self)
   name_close_button (GTK_WIDGET (self->banner));
 }
 
+static void show_banner (QuoWindow *self, GtkMessageType type, const char *message);
+
+static void
+on_controls_reset (QuoWindow *self)
+{
+  show_banner (self, GTK_MESSAGE_INFO,
+               _ ("The controls were reset: Investigate and Export show the lesson's own run."));
+}
+
 static void
 connect_all (QuoWindow *self)
 {
@@ -398,6 +406,7 @@ connect_all (QuoWindow *self)
                             G_CALLBACK (on_history), self);
   g_signal_connect_object (self->stack, "notify::visible-child",
                            G_CALLBACK (dismiss_confirmation), self, G_CONNECT_SWAPPED);
+  g_signal_connect_swapped (self->page, "controls-reset", G_CALLBACK (on_controls_reset), self);
   g_signal_connect (drop, "drop", G_CALLBACK (on_drop), self);
   gtk_widget_add_controller (GTK_WIDGET (self), GTK_EVENT_CONTROLLER (drop));
 }

@@ -91,6 +91,7 @@ if gtk_x11_dep.found () and xvfb_run.found ()
     'counts': '795',
     'course': '760',
     'layouts': '750',
+    'learn': '810',
     'loop': '700',
     'pointer': '770',
     'random-input': '780',

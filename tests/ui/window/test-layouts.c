@@ -3,7 +3,6 @@
 /* Journeys through the Learn and Investigate layouts, with real pointer and key events. */
 
 #include "widget/seed-map.h"
-#include "widget/step-track.h"
 #include "window/common/shipped.h"
 #include "window/editor/distribution-field.h"
 #include "window/export/export-dialog.h"
@@ -57,6 +56,21 @@ open_text (Fixture *fixture, const char *text)
   open_file (fixture, file);
 }
 
+/* Without its narration, the election runs freely in the Learn layout. */
+static void
+open_free_election (Fixture *fixture)
+{
+  open_bundled (fixture, "raft-election");
+
+  g_autoptr (QuoScenario) bare
+    = quo_scenario_with_value_json (quo_document_scenario (fixture->document), "/story", "[]", NULL);
+  g_autofree char *json = quo_scenario_to_json (bare);
+  g_autoptr (GFile) file = write_file (fixture, "free.quorate.json", json);
+
+  open_file (fixture, file);
+  hands_press (fixture->window, "F6");
+}
+
 static QuoDiagramView *
 view_at (Fixture *fixture, guint side)
 {
@@ -97,38 +111,9 @@ click_node (Fixture *fixture, guint node)
 static double
 share_of_diagrams (Fixture *fixture)
 {
-  double area = 0;
+  GtkWidget *view = GTK_WIDGET (view_at (fixture, 0));
 
-  for (guint side = 0; side < 2; side++)
-    area += gtk_widget_get_width (GTK_WIDGET (view_at (fixture, side)))
-            * gtk_widget_get_height (GTK_WIDGET (view_at (fixture, side)));
-  return area / (WIDTH * HEIGHT);
-}
-
-static void
-a_lesson_is_followed_to_the_next (Fixture *fixture, gconstpointer data)
-{
-  QuoStoryStrip *story = quo_run_page_story (quo_window_page (fixture->window));
-
-  open_bundled (fixture, "raft-election");
-  g_assert_true (quo_diagram_view_view (view_at (fixture, 1))->hides_future);
-  while (!quo_story_strip_is_asking (story))
-    click_label (fixture, "Next");
-  click_node (fixture, 1);
-  wait_for_label (story, "✓ Correct.");
-  g_assert_null (hands_find (fixture->window, "Node S2"));
-  while (hands_find (fixture->window, "Next Lesson") == NULL)
-    {
-      click_label (fixture, "Next");
-      g_assert_cmpfloat (share_of_diagrams (fixture), >=, 0.7);
-    }
-  click_label (fixture, "Next Lesson");
-
-  g_autofree char *name = quo_bundled_name (quo_document_file (fixture->document));
-
-  g_assert_cmpstr (name, ==, "raft-leader-crash");
-  hands_click (find_button (GTK_WIDGET (fixture->window), "Back to the Start Page"));
-  wait_until (gtk_widget_get_mapped (GTK_WIDGET (quo_window_start_page (fixture->window))));
+  return (double) gtk_widget_get_width (view) * gtk_widget_get_height (view) / (WIDTH * HEIGHT);
 }
 
 static void
@@ -147,11 +132,8 @@ an_exercise_leaves_room_for_the_diagrams (Fixture *fixture, gconstpointer data)
 static void
 play_continues_after_a_fault_at_the_end (Fixture *fixture, gconstpointer data)
 {
-  GtkWidget *track = find_widget (GTK_WIDGET (fixture->window), QUO_TYPE_STEP_TRACK);
-
-  open_bundled (fixture, "raft-election");
-  hands_drag (track, 100, 10, gtk_widget_get_width (track) - 1, 10);
-  hands_release (track);
+  open_free_election (fixture);
+  hands_press (fixture->window, "End");
   g_assert_cmpint (quo_document_time (fixture->document), ==, 1400 * MS);
   click_node (fixture, 1);
   wait_for_label (fixture->window, "Node S2");
@@ -189,12 +171,12 @@ spoken (gpointer widget, GtkAccessibleProperty property)
 }
 
 static void
-learn_works_by_keyboard_and_is_announced (Fixture *fixture, gconstpointer data)
+investigate_works_by_keyboard_and_is_announced (Fixture *fixture, gconstpointer data)
 {
   QuoRunPage *page = quo_window_page (fixture->window);
 
   open_bundled (fixture, "raft-leader-crash");
-  hands_press (fixture->window, "n");
+  hands_press (fixture->window, "F6 n");
 
   g_autofree char *step = spoken (view_at (fixture, 0), GTK_ACCESSIBLE_PROPERTY_DESCRIPTION);
 
@@ -212,14 +194,12 @@ learn_works_by_keyboard_and_is_announced (Fixture *fixture, gconstpointer data)
   QuoTime time = quo_document_time (fixture->document);
 
   g_assert_nonnull (strstr (lifeline, "S2"));
-  hands_press (fixture->window, "F6");
   g_assert_nonnull (hands_find (fixture->window, "Node S2"));
-  g_assert_false (quo_diagram_view_view (view_at (fixture, 1))->hides_future);
-  g_assert_cmpint (quo_document_time (fixture->document), ==, time);
   hands_press (fixture->window, "F6");
   g_assert_null (hands_find (fixture->window, "Node S2"));
-  hands_press (fixture->window, "Return");
-  wait_for_label (fixture->window, "Node S2");
+  hands_press (fixture->window, "F6");
+  g_assert_false (quo_diagram_view_view (view_at (fixture, 1))->hides_future);
+  g_assert_cmpint (quo_document_time (fixture->document), ==, time);
 }
 
 static void
@@ -288,7 +268,7 @@ presentation_and_export_follow_a_dragged_node (Fixture *fixture, gconstpointer d
   QuoDiagramView *view = view_at (fixture, 0);
   double scale = 1;
 
-  open_bundled (fixture, "raft-election");
+  open_free_election (fixture);
 
   g_autofree char *before = export_whole (fixture, 0, "before.svg");
 
@@ -395,7 +375,7 @@ details_do_not_reveal_the_future (Fixture *fixture, gconstpointer data)
 {
   guint32 send = 0;
 
-  open_bundled (fixture, "raft-election");
+  open_free_election (fixture);
 
   QuoTrace *trace = quo_run_trace (quo_document_run (fixture->document));
 
@@ -417,7 +397,7 @@ details_do_not_reveal_the_future (Fixture *fixture, gconstpointer data)
 static void
 the_window_closes_with_the_pointer_on_a_popover (Fixture *fixture, gconstpointer data)
 {
-  open_bundled (fixture, "raft-election");
+  open_free_election (fixture);
   click_node (fixture, 1);
   hands_hover (wait_for_label (fixture->window, "Node S2"));
   /* The timer is due, but not dispatched, when the fixture closes the window. */
@@ -461,6 +441,7 @@ dividers_move_in_one_frame (Fixture *fixture, gconstpointer data)
   GtkWidget *split = gtk_widget_get_ancestor (GTK_WIDGET (view_at (fixture, 0)), GTK_TYPE_PANED);
 
   open_bundled (fixture, "raft-partitioned-leader");
+  hands_press (fixture->window, "F6 F9");
   quo_document_set_time (fixture->document, quo_document_end (fixture->document));
   rest (fixture);
   for (int i = 0; i < 4; i++)
@@ -552,12 +533,12 @@ int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
-    { "a-lesson-is-followed-to-the-next", a_lesson_is_followed_to_the_next },
     { "an-exercise-leaves-room-for-the-diagrams", an_exercise_leaves_room_for_the_diagrams },
     { "play-continues-after-a-fault-at-the-end", play_continues_after_a_fault_at_the_end,
       FULL_ONLY },
     { "playgrounds-have-no-end", playgrounds_have_no_end, FULL_ONLY },
-    { "learn-works-by-keyboard-and-is-announced", learn_works_by_keyboard_and_is_announced,
+    { "investigate-works-by-keyboard-and-is-announced",
+      investigate_works_by_keyboard_and_is_announced,
       FULL_ONLY },
     { "a-verdict-leads-to-a-failing-seed", a_verdict_leads_to_a_failing_seed, FULL_ONLY },
     { "presentation-and-export-follow-a-dragged-node",

@@ -21,8 +21,10 @@ struct _QuoPresentation
   GtkWidget *box;
   QuoStage *stage;
   QuoStoryStrip *strip;
+  QuoLearnPage *page; /* replaces both while the lesson has a beat */
   GtkCssProvider *provider;
 
+  QuoLessonPlayer *lesson;
   QuoDocument *document;
   double text_size;
   int font_px;
@@ -43,7 +45,9 @@ set_font (QuoPresentation *self)
   if (height <= 0 || font_px == self->font_px)
     return;
   self->font_px = font_px;
-  css = g_strdup_printf ("presentation storystrip { font-size: %dpx; }", font_px);
+  css = g_strdup_printf ("presentation storystrip { font-size: %dpx; }"
+                         "presentation learnpage { font-size: %dpx; }",
+                         font_px, MAX (font_px * 16 / 30, 12));
   gtk_css_provider_load_from_data (self->provider, css, -1);
 }
 
@@ -153,6 +157,15 @@ show_view (QuoPresentation *self, guint nth)
 static gboolean
 handle_key (QuoPresentation *self, guint keyval)
 {
+  gboolean has_page = gtk_widget_get_visible (GTK_WIDGET (self->page));
+
+  /* These belong to the lesson's choices and controls. */
+  if (has_page
+      && ((keyval >= GDK_KEY_1 && keyval <= GDK_KEY_9) || keyval == GDK_KEY_Left
+          || keyval == GDK_KEY_Right || keyval == GDK_KEY_BackSpace
+          || (keyval == GDK_KEY_space
+              && GTK_IS_BUTTON (gtk_root_get_focus (gtk_widget_get_root (GTK_WIDGET (self)))))))
+    return FALSE;
   if (keyval >= GDK_KEY_1 && keyval <= GDK_KEY_8)
     {
       show_view (self, keyval - GDK_KEY_1);
@@ -174,7 +187,8 @@ handle_key (QuoPresentation *self, guint keyval)
       return TRUE;
     case GDK_KEY_b:
     case GDK_KEY_period:
-      gtk_widget_set_visible (self->box, !gtk_widget_get_visible (self->box));
+      gtk_widget_set_opacity (self->box, 1 - gtk_widget_get_opacity (self->box));
+      gtk_widget_set_can_target (self->box, gtk_widget_get_opacity (self->box) > 0);
       return TRUE;
     case GDK_KEY_plus:
     case GDK_KEY_equal:
@@ -208,6 +222,30 @@ on_key (GtkEventControllerKey *controller,
   return handle_key (self, gdk_keyval_to_lower (keyval));
 }
 
+static gboolean
+quo_presentation_grab_focus (GtkWidget *widget)
+{
+  GtkWidget *page = GTK_WIDGET (QUO_PRESENTATION (widget)->page);
+
+  return gtk_widget_get_visible (page)
+           ? gtk_widget_grab_focus (page)
+           : GTK_WIDGET_CLASS (quo_presentation_parent_class)->grab_focus (widget);
+}
+
+static void
+on_lesson (QuoPresentation *self)
+{
+  gboolean has_page = self->lesson != NULL && quo_lesson_player_state (self->lesson)->beat != NULL;
+
+  if (self->box == NULL || has_page == gtk_widget_get_visible (GTK_WIDGET (self->page)))
+    return;
+  gtk_widget_set_visible (GTK_WIDGET (self->stage), !has_page);
+  gtk_widget_set_visible (GTK_WIDGET (self->strip), !has_page);
+  gtk_widget_set_visible (GTK_WIDGET (self->page), has_page);
+  if (gtk_widget_get_mapped (GTK_WIDGET (self)))
+    gtk_widget_grab_focus (GTK_WIDGET (self));
+}
+
 static void
 quo_presentation_dispose (GObject *object)
 {
@@ -220,6 +258,7 @@ quo_presentation_dispose (GObject *object)
       GTK_STYLE_PROVIDER (self->provider));
   g_clear_object (&self->provider);
   g_clear_object (&self->document);
+  g_clear_object (&self->lesson);
   g_clear_pointer (&self->box, gtk_widget_unparent);
   G_OBJECT_CLASS (quo_presentation_parent_class)->dispose (object);
 }
@@ -230,6 +269,7 @@ quo_presentation_class_init (QuoPresentationClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->dispose = quo_presentation_dispose;
+  widget_class->grab_focus = quo_presentation_grab_focus;
   gtk_widget_class_set_layout_manager_type (widget_class, GTK_TYPE_BIN_LAYOUT);
   gtk_widget_class_set_css_name (widget_class, "presentation");
 }
@@ -267,15 +307,16 @@ quo_presentation_init (QuoPresentation *self)
 
 /**
  * quo_presentation_new:
- * @document: what is shown
- * @player: what plays it
+ * @player: plays the document freely
+ * @lesson: plays it in steps
  * @view: the view in the window, whose state the presentation shares
  *
  * Returns: (transfer floating): the network view and the sentence of the story
  */
 GtkWidget *
-quo_presentation_new (QuoDocument *document, QuoPlayer *player, QuoDiagramView *view)
+quo_presentation_new (QuoPlayer *player, QuoLessonPlayer *lesson, QuoDiagramView *view)
 {
+  QuoDocument *document = quo_lesson_player_document (lesson);
   QuoPresentation *self = g_object_new (QUO_TYPE_PRESENTATION, NULL);
 
   self->document = g_object_ref (document);
@@ -288,7 +329,30 @@ quo_presentation_new (QuoDocument *document, QuoPlayer *player, QuoDiagramView *
   quo_story_strip_set_presented (self->strip, TRUE);
   g_signal_connect_swapped (self->stage, "clicked", G_CALLBACK (on_clicked),
                             self);
+  self->lesson = g_object_ref (lesson);
+  self->page = quo_learn_page_new (lesson);
+  gtk_widget_set_visible (quo_box_add (self->box, GTK_WIDGET (self->page)), FALSE);
+  g_signal_connect_object (lesson, "changed", G_CALLBACK (on_lesson), self, G_CONNECT_SWAPPED);
+  on_lesson (self);
   return GTK_WIDGET (self);
+}
+
+void
+quo_presentation_set_theme (QuoPresentation *self, QuoThemeKind theme)
+{
+  quo_stage_set_theme (self->stage, theme);
+  quo_learn_page_set_theme (self->page, theme);
+}
+
+/* Returns a reference to the picture on the screen. */
+QuoScene *
+quo_presentation_draw (QuoPresentation *self)
+{
+  double scale = 1;
+
+  return gtk_widget_get_visible (GTK_WIDGET (self->page))
+           ? quo_learn_page_draw (self->page)
+           : quo_scene_ref (quo_stage_scene (self->stage, &scale));
 }
 
 /**

@@ -14,11 +14,14 @@ quo_run_page_show_bars (QuoRunPage *self)
 {
   gboolean has_views = gtk_widget_get_visible (GTK_WIDGET (self->end_side));
   gboolean is_learning = self->layout == QUO_LAYOUT_LEARN;
+  gboolean has_own_bar = quo_run_page_show_play (self, self->is_free);
 
-  gtk_widget_set_visible (GTK_WIDGET (self->bar),
+  gtk_widget_set_visible (self->play_head, self->is_free);
+  gtk_widget_set_visible (self->play_foot, self->is_free);
+  has_views &= !has_own_bar && is_learning == self->is_free;
+  gtk_widget_set_visible (GTK_WIDGET (self->story),
                           has_views && (is_learning || self->layout == QUO_LAYOUT_SCENARIO));
-  gtk_widget_set_visible (GTK_WIDGET (self->transport),
-                          has_views && !is_learning && !self->lacks_trace);
+  gtk_widget_set_visible (GTK_WIDGET (self->transport), has_views && !self->lacks_trace);
   /* On the Verdicts page, the strip would move the seeds under the pointer when it appears. */
   gtk_widget_set_visible (self->runs_box, !is_learning && self->layout != QUO_LAYOUT_VERDICTS);
 }
@@ -74,14 +77,13 @@ apply (QuoRunPage *self)
   gtk_widget_queue_resize (scrubber);
   quo_pane_set_learning (self->left, is_learning);
   quo_pane_set_learning (self->right, is_learning);
-  quo_learn_bar_set_learning (self->bar, is_learning);
-  quo_player_set_paced (self->player, is_learning);
+  quo_lesson_player_set_active (self->lesson, is_learning);
   quo_sidebar_set_layout (self->sidebar, self->tool);
   quo_result_cards_set_layout (self->cards, self->layout);
   gtk_box_reorder_child_after (GTK_BOX (self->content), cards,
                                self->layout == QUO_LAYOUT_RUNS ? NULL
                                                                : GTK_WIDGET (self->end_side));
-  quo_run_page_show_bars (self);
+  quo_run_page_choose_page (self);
   quo_run_page_show_panels (self);
 }
 
@@ -116,7 +118,8 @@ quo_run_page_set_layout (QuoRunPage *self, QuoLayout layout)
   gboolean needs_sides = self->layout == QUO_LAYOUT_LEARN || layout == QUO_LAYOUT_SCENARIO;
 
   /* GTK 4.8 never frees a widget that has the focus while two of its ancestors are hidden. */
-  gtk_widget_grab_focus (GTK_WIDGET (quo_pane_diagram_view (quo_run_page_active_pane (self))));
+  quo_run_page_focus_picture (self);
+  quo_run_page_reset_controls (self);
   quo_run_page_hide_form (self);
   quo_runs_strip_end_comparison (self->runs);
   uncover_views (self);
@@ -193,11 +196,11 @@ on_activated (QuoDiagramView *view, guint64 thing, QuoRunPage *self)
   return TRUE;
 }
 
-/* In a lesson, the views follow the narration however the time moves. */
+/* In Learn, the view follows the narration however the time moves. */
 static void
 follow_step (QuoRunPage *self)
 {
-  int step = self->layout == QUO_LAYOUT_LEARN ? quo_document_story_step (self->document) : -1;
+  int step = self->is_free ? quo_document_story_step (self->document) : -1;
 
   if (step == self->followed_step)
     return;

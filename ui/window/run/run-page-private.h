@@ -5,7 +5,6 @@
 
 #include "window/panels/inspector.h"
 #include "window/panels/sidebar.h"
-#include "window/run/learn-bar.h"
 #include "window/run/result-cards.h"
 #include "window/run/runs-strip.h"
 
@@ -28,7 +27,11 @@ struct _QuoRunPage
   GtkWidget *runs_box;
   QuoRunsStrip *runs;
   QuoResultCards *cards;
-  QuoLearnBar *bar;
+  GtkWidget *play_head; /* above and below the panes, while they run freely in Learn */
+  GtkWidget *play_foot;
+  QuoLearnPage *learn_page; /* covers @box */
+  QuoLessonPlayer *lesson;
+  gboolean is_free;
   GtkRevealer *progress_revealer;
   GtkProgressBar *progress_bar;
   GtkLabel *progress_label;
@@ -72,6 +75,9 @@ void quo_run_page_init_dividers (QuoRunPage *self);
 void quo_run_page_init_focus (QuoRunPage *self);
 void quo_run_page_focus_on_step (QuoRunPage *self);
 void quo_run_page_init_layouts (QuoRunPage *self);
+void quo_run_page_init_lesson (QuoRunPage *self);
+void quo_run_page_choose_page (QuoRunPage *self);
+gboolean quo_run_page_show_play (QuoRunPage *self, gboolean is_free);
 void quo_run_page_show_bars (QuoRunPage *self);
 void quo_run_page_show_panels (QuoRunPage *self);
 void quo_run_page_set_pane_visible (QuoRunPage *self, QuoPane *pane, gboolean is_visible);

@@ -5,6 +5,7 @@
 #include "window/run/run-page-private.h"
 
 #include "run/traits.h"
+#include "scenario/lesson.h"
 #include "scenario/view.h"
 #include "widget/names.h"
 #include "widget/parts.h"
@@ -243,6 +244,8 @@ is_lesson (QuoDocument *document)
   QuoScenario *scenario = quo_document_scenario (document);
   GFile *file = quo_document_file (document);
 
+  if (scenario != NULL && quo_scenario_is_lesson (scenario))
+    return TRUE;
   return scenario != NULL && file != NULL && quo_is_shipped (file)
          && (quo_scenario_n_story (scenario) > 0 || quo_scenario_task (scenario) != NULL);
 }
@@ -324,6 +327,11 @@ quo_run_page_dispose (GObject *object)
     g_signal_handlers_disconnect_by_data (self->document, self);
   if (self->player != NULL)
     g_signal_handlers_disconnect_by_data (self->player, self);
+  if (self->lesson != NULL)
+    g_signal_handlers_disconnect_by_data (self->lesson, self);
+  if (self->learn_page != NULL)
+    gtk_widget_unparent (GTK_WIDGET (g_steal_pointer (&self->learn_page)));
+  g_clear_object (&self->lesson);
   g_clear_object (&self->document);
   g_clear_object (&self->player);
   g_clear_object (&self->settings);
@@ -340,10 +348,12 @@ quo_run_page_class_init (QuoRunPageClass *klass)
   G_OBJECT_CLASS (klass)->dispose = quo_run_page_dispose;
   g_signal_new ("layout-changed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL,
                 NULL, G_TYPE_NONE, 0);
+  g_signal_new ("controls-reset", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL, NULL,
+                NULL, G_TYPE_NONE, 0);
   g_type_ensure (QUO_TYPE_SIDEBAR);
   g_type_ensure (QUO_TYPE_INSPECTOR);
   g_type_ensure (QUO_TYPE_PANE);
-  g_type_ensure (QUO_TYPE_LEARN_BAR);
+  g_type_ensure (QUO_TYPE_STORY_STRIP);
   g_type_ensure (QUO_TYPE_TRANSPORT);
   g_type_ensure (QUO_TYPE_RUNS_STRIP);
   gtk_widget_class_set_layout_manager_type (widget_class, QUO_TYPE_WRAP_LAYOUT);
@@ -363,7 +373,9 @@ quo_run_page_class_init (QuoRunPageClass *klass)
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, progress_revealer);
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, progress_bar);
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, progress_label);
-  gtk_widget_class_bind_template_child (widget_class, QuoRunPage, bar);
+  gtk_widget_class_bind_template_child (widget_class, QuoRunPage, story);
+  gtk_widget_class_bind_template_child (widget_class, QuoRunPage, play_head);
+  gtk_widget_class_bind_template_child (widget_class, QuoRunPage, play_foot);
   gtk_widget_class_bind_template_child (widget_class, QuoRunPage, runs_box);
   gtk_widget_class_bind_template_callback (widget_class, on_sides);
   gtk_widget_class_bind_template_callback (widget_class, on_split);
@@ -403,7 +415,6 @@ quo_run_page_init (QuoRunPage *self)
 {
   gtk_widget_init_template (GTK_WIDGET (self));
   quo_run_page_init_dividers (self);
-  self->story = quo_learn_bar_story (self->bar);
   self->shows_sidebar = self->shows_inspector = TRUE;
   self->text_scale = 1;
   quo_name_controls (GTK_WIDGET (self));
@@ -437,7 +448,7 @@ quo_run_page_set_document (QuoRunPage *self,
   self->settings = g_object_ref (settings);
   quo_sidebar_set_document (self->sidebar, document);
   quo_inspector_set_document (self->inspector, document);
-  quo_learn_bar_set_document (self->bar, document, player);
+  quo_story_strip_set_document (self->story, document, player);
   quo_transport_set_document (self->transport, document, player);
   gtk_box_prepend (GTK_BOX (self->box), quo_conventions_bar_new (document));
   self->find_bar = QUO_FIND_BAR (quo_find_bar_new (document));
@@ -467,6 +478,7 @@ quo_run_page_set_document (QuoRunPage *self,
                             self);
   g_signal_connect_swapped (self->story, "asked", G_CALLBACK (on_asking), self);
   g_signal_connect (self, "layout-changed", G_CALLBACK (on_asking), NULL);
+  quo_run_page_init_lesson (self);
   quo_run_page_init_layouts (self);
   quo_run_page_init_focus (self);
   quo_after_each_frame (GTK_WIDGET (self), follow_width);
@@ -484,6 +496,7 @@ quo_run_page_set_theme (QuoRunPage *self, QuoThemeKind theme)
   self->theme = theme;
   if (self->form != NULL)
     quo_cluster_page_set_theme (self->form, theme);
+  quo_learn_page_set_theme (self->learn_page, theme);
   quo_pane_set_theme (self->left, theme);
   quo_pane_set_theme (self->right, theme);
   quo_result_cards_set_theme (self->cards, theme);
@@ -640,6 +653,13 @@ quo_run_page_show_step (QuoRunPage *self, guint step)
 
   if (n_steps == 0)
     return;
+
+  if (quo_lesson_player_state (self->lesson)->beats != NULL
+      && !quo_document_has_left_story (self->document, n_steps - 1))
+    {
+      quo_lesson_player_go (self->lesson, step);
+      return;
+    }
 
   step = MIN (step, n_steps - 1);
 

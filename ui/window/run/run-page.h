@@ -8,6 +8,7 @@
 #include "window/common/layout.h"
 #include "window/common/settings.h"
 #include "window/editor/cluster-page.h"
+#include "window/learn/learn-page.h"
 #include "window/run/find-bar.h"
 #include "window/run/story-strip.h"
 #include "window/run/transport.h"
@@ -17,7 +18,7 @@ G_BEGIN_DECLS
 #define QUO_TYPE_RUN_PAGE (quo_run_page_get_type ())
 G_DECLARE_FINAL_TYPE (QuoRunPage, quo_run_page, QUO, RUN_PAGE, GtkWidget)
 
-/* Signal: "layout-changed". */
+/* Signals: "layout-changed", and "controls-reset" when a lesson returns to its own run. */
 
 void            quo_run_page_set_document (QuoRunPage   *self,
                                            QuoDocument  *document,
@@ -58,5 +59,10 @@ void            quo_run_page_set_layout   (QuoRunPage   *self,
                                            QuoLayout     layout);
 void            quo_run_page_investigate  (QuoRunPage   *self);
 void            quo_run_page_show_details (QuoRunPage   *self);
+
+QuoLessonPlayer *quo_run_page_lesson (QuoRunPage *self);
+QuoLearnPage *quo_run_page_shown_lesson (QuoRunPage *self);
+void quo_run_page_reset_controls (QuoRunPage *self);
+void quo_run_page_focus_picture (QuoRunPage *self);
 
 G_END_DECLS

@@ -10,10 +10,6 @@
 
 #include <glib/gi18n-lib.h>
 
-/* Longer narration ends in an ellipsis. */
-#define LINES       3
-#define LEARN_LINES 6
-
 struct _QuoStoryStrip
 {
   GtkWidget parent_instance;
@@ -47,7 +43,6 @@ struct _QuoStoryStrip
   gboolean is_hinting;
   gboolean shows_solution;
   gboolean is_presented;
-  gboolean is_learning;
 };
 
 static guint asked_signal;
@@ -262,17 +257,13 @@ update (QuoStoryStrip *self)
   guint n_steps = quo_scenario_n_story (scenario);
   int step = -1;
   const QuoStoryQuestion *question = current_question (self, &step);
-  gboolean has_task = scenario != NULL && quo_scenario_task (scenario) != NULL;
   gboolean is_left = step >= 0 && has_left (self, (guint) step);
   /* Isolated, so that it reads the same in a text from right to left. */
   g_autofree char *count
     = g_strdup_printf ("\u2066%d / %u\u2069", step + 1, n_steps);
   g_autofree char *text = NULL;
 
-  /* In the Learn layout, the strip is never empty. */
-  gtk_widget_set_visible (self->story,
-                          (n_steps > 0 && !self->is_hidden) || self->is_presented
-                            || (self->is_learning && !has_task));
+  gtk_widget_set_visible (self->story, (n_steps > 0 && !self->is_hidden) || self->is_presented);
   if (step < self->answered)
     self->answered = -1;
   if (step != self->revealed)
@@ -290,7 +281,7 @@ update (QuoStoryStrip *self)
                      : g_strdup (quo_scenario_summary (scenario));
   gtk_label_set_text (self->count, count);
   /* A screen reader gets the story during play too. */
-  if (n_steps > 0 && !self->is_hidden
+  if (n_steps > 0 && !self->is_hidden && gtk_widget_get_mapped (GTK_WIDGET (self))
       && g_strcmp0 (gtk_label_get_text (self->text), text) != 0)
     quo_say (GTK_WIDGET (self), text);
   gtk_label_set_text (self->text, text);
@@ -306,15 +297,6 @@ update (QuoStoryStrip *self)
 static void
 on_time (QuoStoryStrip *self)
 {
-  int step = -1;
-
-  /* A jump into a new question stops where it is asked: a later time may show the answer. */
-  if (self->is_learning && current_question (self, &step) != NULL && step > self->seen
-      && quo_story_strip_is_asking (self))
-    {
-      update (self);
-      quo_document_set_time (self->document, quo_document_story_time (self->document, step));
-    }
   /* Play stops exactly at the answer, however far the last frame went. */
   if (self->is_going_on && self->answered >= 0
       && quo_document_time (self->document) >= answer_time (self, self->answered))
@@ -505,23 +487,6 @@ show_controls (QuoStoryStrip *self, gboolean is_shown)
   gtk_widget_set_visible (GTK_WIDGET (self->count), is_shown);
   gtk_widget_set_visible (self->next, is_shown);
   gtk_widget_set_visible (self->close, is_shown);
-}
-
-/**
- * quo_story_strip_set_learning:
- * @is_learning: whether the strip is part of the Learn bar, which has its own buttons
- */
-void
-quo_story_strip_set_learning (QuoStoryStrip *self, gboolean is_learning)
-{
-  g_return_if_fail (QUO_IS_STORY_STRIP (self) && self->document != NULL);
-
-  self->is_learning = is_learning;
-  self->is_hidden &= !is_learning;
-  show_controls (self, !is_learning);
-  gtk_label_set_lines (self->text, is_learning ? LEARN_LINES : LINES);
-  gtk_label_set_lines (self->task_text, is_learning ? LEARN_LINES : LINES);
-  on_run (self);
 }
 
 /**

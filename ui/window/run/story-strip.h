@@ -20,8 +20,6 @@ void        quo_story_strip_set_document  (QuoStoryStrip *self,
                                            QuoPlayer     *player);
 void        quo_story_strip_set_presented (QuoStoryStrip *self,
                                            gboolean       is_presented);
-void        quo_story_strip_set_learning  (QuoStoryStrip *self,
-                                           gboolean       is_learning);
 void        quo_story_strip_show          (QuoStoryStrip *self);
 gboolean    quo_story_strip_is_asking     (QuoStoryStrip *self);
 void quo_story_strip_reveal_answer (QuoStoryStrip *self);

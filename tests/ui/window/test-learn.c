@@ -1,0 +1,496 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The lesson player, operated with real pointer and key events. */
+
+#include "widget/checker.h"
+#include "window/common/shipped.h"
+#include "window/learn/caption-bar.h"
+#include "window/learn/lesson-pane.h"
+#include "window/run/presentation.h"
+
+#include "fixture.h"
+#include "hands.h"
+
+#define MS QUO_MILLISECOND
+
+/* Bob's read reaches West at 1360 ms. Alice's write leaves East shortly after 1060 ms. */
+#define LESSON                                                                                     \
+  "{'quorate': 1, 'protocol': 'primary-backup', 'until': '2s',"                                    \
+  " 'options': {'replication': 'asynchronous', 'reads': 'local', 'fail-over': 'manual'},"          \
+  " 'nodes': [{'id': 'East', 'at': [0.3, 0.5]}, {'id': 'West', 'at': [0.7, 0.5]}],"                \
+  " 'network': {'latency': '700ms', 'client-latency': '60ms'},"                                    \
+  " 'initial': {'@all': {'log': [{'key': 'day', 'value': 'Sat'}]}},"                               \
+  " 'clients': [{'id': 'Alice', 'at': 'East'}, {'id': 'Bob', 'at': 'West'}],"                      \
+  " 'script': [{'at': '1s', 'do': 'write', 'client': 'Alice', 'key': 'day', 'value': 'Sun'},"      \
+  "            {'at': '1300ms', 'do': 'read', 'client': 'Bob', 'key': 'day'}],"                    \
+  " 'lesson': {'question': 'Like one?', 'controls': ["                                             \
+  "   {'label': 'Delay', 'set': 'network.latency', 'from': '100ms', 'to': '900ms',"                \
+  "    'step': '100ms'},"                                                                          \
+  "   {'label': 'Reads', 'choices': [{'label': 'Local'},"                                          \
+  "                                  {'label': 'Wait', 'set': {'options.reads': 'primary'}}]}],"   \
+  "  'outcomes': [{'if': [{'client': 'Bob', 'nth': 1, 'value': 'Sat'}], 'text': 'Stale'},"         \
+  "               {'if': [{'client': 'Bob', 'nth': 1, 'value': 'Sun'}], 'text': 'Fresh'},"         \
+  "               {'text': 'No answer'}]},"                                                        \
+  " 'story': [{'from': '1s', 'at': '1060ms', 'text': '[Alice] writes.'},"                          \
+  "           {'at': '1120ms', 'text': '[East] confirms.'},"                                       \
+  "           {'at': '1290ms', 'text': 'Which day?', 'ask': {'choices': ['Sat', 'Sun'],"           \
+  "            'answer': 'Sat', 'until': '1420ms', 'because': '[West] is behind.'}},"              \
+  "           {'at': '1800ms', 'text': 'Try it.', 'controls': true}]}"
+
+static const QuoLessonState *state;
+
+static gpointer
+find_mapped (GtkWidget *root, GType type)
+{
+  gpointer found = G_TYPE_CHECK_INSTANCE_TYPE (root, type) ? root : NULL;
+
+  if (!gtk_widget_get_mapped (root))
+    return NULL;
+  for (GtkWidget *child = gtk_widget_get_first_child (root); child != NULL && found == NULL;
+       child = gtk_widget_get_next_sibling (child))
+    found = find_mapped (child, type);
+  return found;
+}
+
+static gpointer
+find (Fixture *fixture, GType type)
+{
+  return find_mapped (GTK_WIDGET (fixture->window), type);
+}
+
+static const char *
+caption (Fixture *fixture)
+{
+  return quo_caption_bar_text (find (fixture, QUO_TYPE_CAPTION_BAR));
+}
+
+static void
+set_motion (const char *motion)
+{
+  quo_settings_set_string (quo_settings_get_default (), "motion", motion);
+}
+
+static void
+open_file (Fixture *fixture, GFile *file, int width, int height)
+{
+  gtk_window_set_default_size (GTK_WINDOW (fixture->window), width, height);
+  g_assert_true (quo_window_open (fixture->window, file));
+  quo_document_wait (fixture->document);
+  state = quo_lesson_player_state (quo_run_page_lesson (quo_window_page (fixture->window)));
+  wait_until (gtk_widget_get_height (GTK_WIDGET (fixture->window)) <= height);
+  wait_for_frames (fixture, 3);
+}
+
+static void
+open_bundled (Fixture *fixture, const char *name)
+{
+  g_autoptr (GFile) file = quo_bundled_file (name);
+
+  open_file (fixture, file, 1366, 768);
+}
+
+static void
+open_lesson (Fixture *fixture)
+{
+  g_autofree char *json = g_strdelimit (g_strdup (LESSON), "'", '"');
+  g_autoptr (GFile) file = write_file (fixture, "lesson.quorate.json", json);
+
+  open_file (fixture, file, 1366, 768);
+}
+
+static void
+click_label (Fixture *fixture, const char *text)
+{
+  wait_until (hands_find (fixture->window, text) != NULL);
+  hands_click (hands_find (fixture->window, text));
+}
+
+static void
+assert_said (Fixture *fixture, const char *part)
+{
+  g_autofree char *said = gtk_test_accessible_check_property (
+    GTK_ACCESSIBLE (gtk_window_get_focus (GTK_WINDOW (fixture->window))),
+    GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, "nothing");
+
+  g_assert_nonnull (strstr (said, part));
+}
+
+static QuoPoint
+centre_of (Fixture *fixture, guint node)
+{
+  double scale = 1;
+  QuoScene *scene = quo_lesson_pane_scene (find (fixture, QUO_TYPE_LESSON_PANE), &scale);
+  QuoBox box = { 0 };
+
+  g_assert_true (quo_scene_get_id_bounds (scene, quo_thing_id (QUO_THING_PARTICIPANT, node), &box));
+  return (QuoPoint){ (float) scale * (box.x + box.width / 2),
+                     (float) scale * (box.y + box.height / 3) };
+}
+
+static void
+count (guint *n)
+{
+  (*n)++;
+}
+
+static gboolean
+on_timeout (gpointer is_over)
+{
+  *(gboolean *) is_over = TRUE;
+  return G_SOURCE_REMOVE;
+}
+
+static void
+next_plays_a_step_and_then_no_frame_is_drawn (Fixture *fixture, gconstpointer data)
+{
+  GdkFrameClock *clock = gtk_widget_get_frame_clock (GTK_WIDGET (fixture->window));
+  gboolean is_over = FALSE;
+  guint n_updates = 0;
+
+  set_motion ("full");
+  open_lesson (fixture);
+  g_assert_true (state->is_moving);
+  g_assert_cmpstr (caption (fixture), ==, "Alice writes.");
+  wait_until (state->time > 1000 * MS);
+  g_assert_cmpint (state->time, <, 1060 * MS);
+  wait_while (state->is_moving);
+  g_assert_cmpint (state->time, ==, 1060 * MS);
+
+  /* The second press finishes the step, and does not begin another. */
+  hands_press (fixture->window, "--delay 0 Right Right");
+  g_assert_false (state->is_moving);
+  g_assert_cmpint (state->time, ==, 1120 * MS);
+  assert_said (fixture, "East confirms.");
+
+  set_motion ("reduced");
+  hands_rest (fixture->window);
+  g_signal_connect_swapped (clock, "update", G_CALLBACK (count), &n_updates);
+  g_timeout_add (300, on_timeout, &is_over);
+  wait_until (is_over);
+  g_signal_handlers_disconnect_by_data (clock, &n_updates);
+  g_assert_cmpuint (n_updates, ==, 0);
+}
+
+static void
+play_stops_at_a_prediction (Fixture *fixture, gconstpointer data)
+{
+  open_lesson (fixture);
+  g_assert_false (state->is_moving);
+  hands_press (fixture->window, "space");
+  g_assert_true (state->is_automatic);
+  g_assert_cmpint (state->time, ==, 1120 * MS);
+  wait_while (state->is_automatic);
+  g_assert_cmpstr (caption (fixture), ==, "Which day?");
+  assert_said (fixture, "Which day? 1: Sat. 2: Sun.");
+  hands_press (fixture->window, "space");
+  g_assert_cmpint (state->time, ==, 1290 * MS);
+}
+
+static void
+any_answer_plays_the_outcome_before_the_verdict (Fixture *fixture, gconstpointer data)
+{
+  open_lesson (fixture);
+  click_label (fixture, "Next");
+  click_label (fixture, "Next");
+  click_label (fixture, "Sat");
+  g_assert_cmpstr (caption (fixture), ==, "Right! West is behind.");
+  click_label (fixture, "Previous");
+  click_label (fixture, "Skip");
+  g_assert_cmpstr (caption (fixture), ==, "West is behind.");
+  hands_press (fixture->window, "Left 3");
+  g_assert_cmpint (state->time, ==, 1290 * MS);
+
+  set_motion ("full");
+  hands_press (fixture->window, "2");
+  g_assert_cmpstr (caption (fixture), ==, "Which day?");
+  set_motion ("reduced");
+  g_assert_cmpint (state->time, ==, 1420 * MS);
+  assert_said (fixture, "Not quite. West is behind.");
+}
+
+static void
+go_to_question (Fixture *fixture)
+{
+  while (!state->beat->staging.is_question)
+    do_action (fixture, "win.story-next");
+  wait_for_frames (fixture, 2);
+}
+
+/* S2 wins the first election. */
+static void
+a_node_answers_by_pointer_and_keyboard (Fixture *fixture, gconstpointer data)
+{
+  guint n_right = 0;
+
+  open_bundled (fixture, "raft-election");
+  go_to_question (fixture);
+  for (guint node = 0; node < 2; node++)
+    {
+      QuoPoint at = centre_of (fixture, node);
+
+      hands_click_at (find (fixture, QUO_TYPE_LESSON_PANE), GDK_BUTTON_PRIMARY, at.x, at.y);
+      g_assert_true (g_str_has_prefix (caption (fixture), node == 1 ? "Right!" : "Not quite."));
+      g_assert_null (find (fixture, GTK_TYPE_POPOVER));
+      hands_press (fixture->window, "Left");
+    }
+  for (guint i = 1; i <= 5; i++)
+    {
+      g_autofree char *keys = g_strdup_printf ("%.*sReturn", (int) (5 * i),
+                                               "Down Down Down Down Down ");
+
+      hands_press (fixture->window, keys);
+      g_assert_cmpint (state->prediction, !=, QUO_PREDICTION_NONE);
+      n_right += state->prediction == QUO_PREDICTION_RIGHT;
+      do_action (fixture, "win.story-back");
+    }
+  g_assert_cmpuint (n_right, ==, 1);
+}
+
+static void
+the_picture_has_the_event_that_is_asked_for (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GString) keys = g_string_new ("Return");
+
+  open_bundled (fixture, "gossip-direct-mail");
+  go_to_question (fixture);
+  for (guint i = 0; i < 20 && state->prediction != QUO_PREDICTION_RIGHT; i++)
+    {
+      if (i > 0)
+        do_action (fixture, "win.story-back");
+      hands_press (fixture->window, g_string_prepend (keys, "Down ")->str);
+    }
+  g_assert_cmpint (state->prediction, ==, QUO_PREDICTION_RIGHT);
+}
+
+static void
+wait_for_caption (Fixture *fixture, const char *text)
+{
+  wait_until (g_str_equal (caption (fixture), text));
+}
+
+static void
+a_control_reruns_the_lesson_without_an_edit (Fixture *fixture, gconstpointer data)
+{
+  open_lesson (fixture);
+
+  QuoRun *own = quo_document_run (fixture->document);
+
+  hands_press (fixture->window, "End");
+  g_assert_cmpstr (caption (fixture), ==, "Try it. Stale");
+
+  GtkWidget *slider = find (fixture, GTK_TYPE_SCALE);
+
+  hands_drag (slider, gtk_widget_get_width (slider) * 0.72, gtk_widget_get_height (slider) / 2.0, 0,
+              gtk_widget_get_height (slider) / 2.0);
+  hands_release (slider);
+  wait_for_caption (fixture, "Try it. Fresh");
+  wait_until (hands_find (fixture->window, "100 ms") != NULL);
+  hands_press (fixture->window, "End");
+  wait_for_caption (fixture, "Try it. Stale");
+  assert_said (fixture, "Stale (Delay: 900 ms)");
+  click_label (fixture, "Wait");
+  wait_for_caption (fixture, "Try it. No answer");
+
+  g_assert_true (quo_document_run (fixture->document) == own && state->run != own);
+  g_assert_null (quo_document_undo_name (fixture->document));
+  g_assert_false (quo_window_has_changes (fixture->window));
+  click_label (fixture, "Previous");
+  g_assert_true (state->run == own);
+  hands_press (fixture->window, "n");
+  g_assert_nonnull (hands_find (fixture->window, "700 ms"));
+  g_assert_cmpstr (caption (fixture), ==, "Try it. Stale");
+}
+
+static void
+the_latest_setting_wins_and_investigate_resets_it (Fixture *fixture, gconstpointer data)
+{
+  open_lesson (fixture);
+  hands_press (fixture->window, "End");
+  for (int position = 8; position >= 1; position--)
+    gtk_range_set_value (find (fixture, GTK_TYPE_SCALE), position);
+  wait_for_caption (fixture, "Try it. Fresh");
+
+  g_autofree char *latency
+    = quo_scenario_value_json (quo_run_scenario (state->run), "/network/latency");
+
+  g_assert_cmpstr (latency, ==, "\"200ms\"");
+  hands_press (fixture->window, "F6");
+  g_assert_true (shows (fixture->window, "The controls were reset"));
+  hands_press (fixture->window, "F6");
+  g_assert_cmpstr (caption (fixture), ==, "Try it. Stale");
+}
+
+static void
+a_dragged_node_stays_and_prompts_no_save (Fixture *fixture, gconstpointer data)
+{
+  open_bundled (fixture, "course/stale-read");
+
+  GtkWidget *pane = find (fixture, QUO_TYPE_LESSON_PANE);
+  QuoPoint from = centre_of (fixture, 0);
+
+  hands_drag (pane, from.x, from.y, from.x, from.y - 80);
+  hands_release (pane);
+  hands_press (fixture->window, "End");
+  g_assert_cmpfloat (centre_of (fixture, 0).y, <, centre_of (fixture, 1).y - 30);
+  g_assert_false (quo_window_has_changes (fixture->window));
+  hands_press (fixture->window, "ctrl+z");
+  quo_document_wait (fixture->document);
+  g_assert_cmpfloat_with_epsilon (centre_of (fixture, 0).y, centre_of (fixture, 1).y, 10);
+}
+
+static void
+steps_that_an_edit_has_spoiled_are_not_played (Fixture *fixture, gconstpointer data)
+{
+  open_lesson (fixture);
+  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.act", "s",
+                              "{\"at\": \"1200ms\", \"do\": \"crash\", \"node\": \"West\"}");
+  quo_document_wait (fixture->document);
+  hands_press (fixture->window, "n");
+  g_assert_cmpstr (caption (fixture), ==, "East confirms.");
+  hands_press (fixture->window, "n");
+  g_assert_null (find (fixture, QUO_TYPE_LEARN_PAGE));
+  g_assert_nonnull (hands_find (fixture->window, "This run no longer matches"));
+  click_label (fixture, "Back to the Narrated Run");
+  quo_document_wait (fixture->document);
+  g_assert_cmpstr (caption (fixture), ==, "Which day?");
+}
+
+static void
+the_checker_judges_in_the_caption (Fixture *fixture, gconstpointer data)
+{
+  open_bundled (fixture, "course/be-the-checker");
+  while (find (fixture, QUO_TYPE_CHECKER) == NULL)
+    do_action (fixture, "win.story-next");
+
+  g_autofree char *task = g_strdup (caption (fixture));
+  QuoBoard *board = quo_checker_board (find (fixture, QUO_TYPE_CHECKER));
+
+  click_label (fixture, "No Order Fits");
+  g_assert_cmpstr (caption (fixture), !=, task);
+  g_assert_cmpint (quo_board_state (board), ==, QUO_BOARD_OPEN);
+  g_free (quo_board_reveal (board));
+  click_label (fixture, "Check");
+  g_assert_cmpint (quo_board_state (board), ==, QUO_BOARD_SOLVED);
+  g_assert_null (hands_find (fixture->window, "Skip"));
+  click_label (fixture, "Next");
+
+  /* With slow copies, no order fits. */
+  click_label (fixture, "Slow");
+  click_label (fixture, "No Order Fits");
+  g_assert_cmpint (quo_board_state (quo_checker_board (find (fixture, QUO_TYPE_CHECKER))), ==,
+                   QUO_BOARD_REFUTED);
+}
+
+static void
+the_presentation_continues_the_lesson (Fixture *fixture, gconstpointer data)
+{
+  open_lesson (fixture);
+  hands_press (fixture->window, "n F11");
+  wait_until (find (fixture, QUO_TYPE_PRESENTATION) != NULL);
+  hands_press (fixture->window, "space 1");
+  g_assert_cmpstr (caption (fixture), ==, "Right! West is behind.");
+  hands_press (fixture->window, "Page_Down Escape");
+  g_assert_null (find (fixture, QUO_TYPE_PRESENTATION));
+  g_assert_cmpstr (caption (fixture), ==, "Try it. Stale");
+  hands_press (fixture->window, "Home");
+  g_assert_cmpstr (caption (fixture), ==, "Alice writes.");
+}
+
+static void
+right_to_left_mirrors_the_track_and_the_keys (Fixture *fixture, gconstpointer data)
+{
+  gtk_widget_set_default_direction (GTK_TEXT_DIR_RTL);
+  open_lesson (fixture);
+  hands_press (fixture->window, "Left");
+  g_assert_cmpstr (caption (fixture), ==, "East confirms.");
+  hands_click_at (gtk_widget_get_prev_sibling (find (fixture, QUO_TYPE_CAPTION_BAR)),
+                  GDK_BUTTON_PRIMARY, 20, 10);
+  g_assert_cmpstr (caption (fixture), ==, "Try it. Stale");
+  gtk_widget_set_default_direction (GTK_TEXT_DIR_LTR);
+}
+
+/* Returns by how much the picture's height varies over the lesson. */
+static int
+play_through (Fixture *fixture, const char *name, int width, int height)
+{
+  g_autoptr (GFile) file = quo_bundled_file (name);
+  int least = G_MAXINT, most = 0;
+
+  open_file (fixture, file, width, height);
+  for (gboolean is_last = state->beat == NULL; !is_last;)
+    {
+      GtkWidget *bar = find (fixture, QUO_TYPE_CAPTION_BAR);
+
+      least = MIN (least, gtk_widget_get_height (bar));
+      most = MAX (most, gtk_widget_get_height (bar));
+      g_assert_cmpint (gtk_widget_get_width (GTK_WIDGET (fixture->window)), <=, width);
+      g_assert_cmpint (most, <, height / 3);
+      g_assert_cmpstr (caption (fixture), !=, "");
+      is_last = state->is_last;
+      do_action (fixture, "win.story-next");
+      wait_for_frames (fixture, 3);
+    }
+  return MAX (most - least, 0);
+}
+
+static void
+every_lesson_keeps_its_picture_in_place (Fixture *fixture, gconstpointer data)
+{
+  g_autofree char *root = quo_gallery_folder ();
+  g_autoptr (GString) moved = g_string_new (NULL);
+
+  for (guint is_course = 0; is_course < 2; is_course++)
+    {
+      g_autofree char *path = g_build_filename (root, is_course ? "course" : NULL, NULL);
+      g_autoptr (GDir) folder = g_dir_open (path, 0, NULL);
+
+      for (const char *file; (file = g_dir_read_name (folder)) != NULL;)
+        {
+          g_autofree char *name = g_strdup_printf ("%s%.*s", is_course ? "course/" : "",
+                                                   (int) strcspn (file, "."), file);
+
+          if (!g_str_has_suffix (file, QUO_SCENARIO_SUFFIX)
+              || (!sample_is_full () && !g_str_equal (name, "course/quorums")))
+            continue;
+          if (play_through (fixture, name, 1024, 600) > 0
+              || (is_course && play_through (fixture, name, 1366, 768) > 0))
+            g_string_append_printf (moved, "%s ", name);
+        }
+    }
+  g_assert_cmpstr (moved->str, ==, "");
+}
+
+int
+main (int argc, char **argv)
+{
+  static const Claim claims[] = {
+    { "next-plays-a-step-and-then-no-frame-is-drawn",
+      next_plays_a_step_and_then_no_frame_is_drawn },
+    { "play-stops-at-a-prediction", play_stops_at_a_prediction },
+    { "any-answer-plays-the-outcome-before-the-verdict",
+      any_answer_plays_the_outcome_before_the_verdict },
+    { "a-node-answers-by-pointer-and-keyboard", a_node_answers_by_pointer_and_keyboard },
+    { "the-picture-has-the-event-that-is-asked-for",
+      the_picture_has_the_event_that_is_asked_for },
+    { "a-control-reruns-the-lesson-without-an-edit",
+      a_control_reruns_the_lesson_without_an_edit },
+    { "the-latest-setting-wins-and-investigate-resets-it",
+      the_latest_setting_wins_and_investigate_resets_it },
+    { "a-dragged-node-stays-and-prompts-no-save", a_dragged_node_stays_and_prompts_no_save },
+    { "steps-that-an-edit-has-spoiled-are-not-played",
+      steps_that_an_edit_has_spoiled_are_not_played },
+    { "the-checker-judges-in-the-caption", the_checker_judges_in_the_caption },
+    { "the-presentation-continues-the-lesson", the_presentation_continues_the_lesson },
+    { "right-to-left-mirrors-the-track-and-the-keys",
+      right_to_left_mirrors_the_track_and_the_keys },
+    { "every-lesson-keeps-its-picture-in-place", every_lesson_keeps_its_picture_in_place },
+  };
+  g_autofree char *xdotool = g_find_program_in_path ("xdotool");
+
+  if (xdotool == NULL)
+    {
+      g_print ("1..0 # SKIP xdotool is not installed\n");
+      return 0;
+    }
+  return run_claims (argc, argv, "/ui/window/learn/", claims, G_N_ELEMENTS (claims));
+}

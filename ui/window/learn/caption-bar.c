@@ -1,0 +1,458 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "window/learn/caption-bar.h"
+
+#include "diagram/lesson/caption.h"
+#include "diagram/shared/chip.h"
+#include "scene/finish.h"
+#include "scene/painter.h"
+#include "widget/names.h"
+#include "widget/parts.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+#include <string.h>
+
+/* In units of the widget's font size, which is 16 px in a window of the usual size. */
+#define ROW        2.75
+#define SPACE      1.25
+#define ROW_GAP    0.5
+#define SMALL_TEXT 1.0
+#define ROOMY      72.0 /* a narrower bar has the smaller caption */
+
+typedef struct
+{
+  QuoRichText *text; /* or NULL */
+  QuoLessonBeat *beat;
+  QuoLessonMark mark;
+  QuoScene *scene;
+  QuoPoint place;
+} Words;
+
+struct _QuoCaptionBar
+{
+  GtkWidget parent_instance;
+
+  QuoLessonPlayer *player;
+  const QuoLessonState *state;
+  QuoThemeKind theme;
+  Words caption;
+  Words remark;
+  char *spoken;
+
+  /* The height is kept for these three. */
+  int width;
+  double em;
+  guint serial;
+  int height;
+  int requested_height;
+  int inputs_rise; /* of the inputs above the last row, px */
+};
+
+G_DEFINE_FINAL_TYPE (QuoCaptionBar, quo_caption_bar, GTK_TYPE_WIDGET)
+
+static void
+words_clear (Words *words)
+{
+  g_clear_pointer (&words->text, quo_rich_text_free);
+  g_clear_pointer (&words->scene, quo_scene_unref);
+  words->mark = QUO_LESSON_NEUTRAL;
+}
+
+/* Returns @lead and then @text, which may be NULL. */
+static QuoRichText *
+join (const char *lead, gboolean is_bold, const QuoRichText *text)
+{
+  QuoRichText *joined = g_new (QuoRichText, 1);
+  guint shift = (guint) strlen (lead), n = text != NULL ? text->n_spans : 0;
+
+  joined->text = g_strconcat (lead, text != NULL ? text->text : NULL, NULL);
+  joined->n_spans = n + 1;
+  joined->spans = g_new (QuoTextSpan, n + 1);
+  joined->spans[0] = (QuoTextSpan){ .end = shift, .index = -1, .is_term = is_bold };
+  for (guint i = 0; i < n; i++)
+    {
+      joined->spans[i + 1] = text->spans[i];
+      joined->spans[i + 1].start += shift;
+      joined->spans[i + 1].end += shift;
+    }
+  return joined;
+}
+
+/* Returns the sentence of @beat, after the verdict on the prediction that led to it. */
+static QuoRichText *
+make_caption (QuoLessonBeat *beat, QuoPrediction prediction)
+{
+  /* TRANSLATORS: the student's prediction was right, or wrong; the explanation follows */
+  const char *verdict = prediction == QUO_PREDICTION_RIGHT ? _ ("Right!") : _ ("Not quite.");
+  g_autofree char *lead = g_strconcat (verdict, " ", NULL);
+
+  return join (prediction != QUO_PREDICTION_NONE ? lead : "", TRUE, beat->text);
+}
+
+static double
+get_em (QuoCaptionBar *self)
+{
+  PangoContext *context = gtk_widget_get_pango_context (GTK_WIDGET (self));
+
+  return pango_units_to_double (
+    pango_font_description_get_size (pango_context_get_font_description (context)));
+}
+
+static double
+get_font_size (QuoCaptionBar *self)
+{
+  return round (self->em / 16
+                * (self->width < ROOMY * self->em ? QUO_LESSON_CAPTION_SIZE_MIN
+                                                  : QUO_LESSON_CAPTION_SIZE));
+}
+
+static int
+get_natural_width (GtkWidget *child)
+{
+  int natural = 0;
+
+  gtk_widget_measure (child, GTK_ORIENTATION_HORIZONTAL, -1, NULL, &natural, NULL, NULL);
+  return natural;
+}
+
+/* Returns the width that the navigation leaves in the last row. */
+static double
+get_room (QuoCaptionBar *self)
+{
+  return self->width - get_natural_width (gtk_widget_get_last_child (GTK_WIDGET (self)))
+         - SPACE * self->em;
+}
+
+/* Lays out @words with their sign, and returns the number of lines. */
+static int
+set_words (QuoCaptionBar *self, Words *words, double width, double size)
+{
+  QuoChip sign = { words->mark == QUO_LESSON_GOOD ? QUO_CHIP_GOOD : QUO_CHIP_BAD, .size = size };
+  double lead = words->mark != QUO_LESSON_NEUTRAL
+                  ? round (quo_chip_width (&sign, self->state->metrics) + 0.4 * size)
+                  : 0;
+  g_autoptr (QuoScene) lines = quo_lesson_caption_new (words->beat, words->text, width - lead, size);
+  gboolean is_mirrored = quo_lesson_caption_is_right_to_left (words->text);
+  double line_height = quo_lesson_caption_line_height (size);
+
+  g_clear_pointer (&words->scene, quo_scene_unref);
+  words->scene = quo_scene_new (self->state->metrics);
+  quo_scene_set_size (words->scene, lead + quo_scene_get_width (lines),
+                      quo_scene_get_height (lines));
+  if (lead > 0)
+    quo_chip_draw (&sign, words->scene, is_mirrored ? quo_scene_get_width (lines) + 0.4 * size : 0,
+                   round (line_height / 2));
+  quo_scene_append (words->scene, lines, is_mirrored ? 0 : lead, 0);
+  return (int) round (quo_scene_get_height (lines) / line_height);
+}
+
+/* Returns the number of lines above the last row. A caption runs into that row if it is free. */
+static int
+set_caption (QuoCaptionBar *self, Words *words, gboolean has_inputs)
+{
+  double size = get_font_size (self);
+  int n_full = set_words (self, words, self->width, size);
+
+  if (has_inputs || n_full == 1)
+    return n_full;
+  if (set_words (self, words, get_room (self), size) == n_full)
+    return n_full - 1;
+  return set_words (self, words, self->width, size);
+}
+
+/* Returns the most lines that any step has above the last row. */
+static int
+count_most_lines (QuoCaptionBar *self)
+{
+  int most = 1;
+
+  for (guint i = 0; i < quo_lesson_beats_count (self->state->beats); i++)
+    {
+      QuoLessonBeat *beat = quo_lesson_beats_nth (self->state->beats, i);
+      const QuoLessonStep *task = quo_lesson_player_task (self->player, beat);
+      Words words = {
+        .text = make_caption (beat, beat->kind == QUO_LESSON_BEAT_ANSWER ? QUO_PREDICTION_WRONG
+                                                                         : QUO_PREDICTION_NONE),
+        .beat = beat,
+      };
+      int n = set_caption (self, &words,
+                           beat->staging.is_question || task->has_controls || task->check >= 0);
+
+      most = MAX (most, n);
+      words_clear (&words);
+    }
+  return most;
+}
+
+/* Places the remark after the inputs, or else above them. Returns the height that this adds. */
+static double
+set_remark (QuoCaptionBar *self, double inputs_width, double room)
+{
+  Words *remark = &self->remark;
+  double size = round (self->em * QUO_LESSON_CAPTION_SIZE_MIN / 16), row = ROW * self->em;
+  double x = inputs_width > 0 ? inputs_width + SPACE * self->em : 0;
+  gboolean is_beside = set_words (self, remark, room - x, size) == 1
+                       || set_words (self, remark, room - x, SMALL_TEXT * self->em) <= 2;
+
+  if (!is_beside)
+    set_words (self, remark, self->width, size);
+
+  double height = quo_scene_get_height (remark->scene);
+
+  /* Its y is relative to the top of the inputs. */
+  remark->place = is_beside ? (QuoPoint){ (float) x, (float) round ((row - height) / 2) }
+                            : (QuoPoint){ 0, (float) -(height + ROW_GAP * self->em) };
+  return is_beside ? 0 : height;
+}
+
+/* Lays out the texts for the current width. The height only grows until that or the lesson changes. */
+static void
+arrange (QuoCaptionBar *self)
+{
+  GtkWidget *widget = GTK_WIDGET (self), *inputs = gtk_widget_get_first_child (widget);
+  int width = gtk_widget_get_width (widget), inputs_width = get_natural_width (inputs);
+
+  if (self->caption.text == NULL || width <= 0)
+    return;
+
+  guint serial = quo_lesson_beats_nth (self->state->beats, 0)->staging.serial;
+  gboolean is_new = width != self->width || get_em (self) != self->em || serial != self->serial;
+
+  self->width = width;
+  self->em = get_em (self);
+  self->serial = serial;
+
+  double line = quo_lesson_caption_line_height (get_font_size (self));
+  double row = round ((ROW + ROW_GAP) * self->em);
+  gboolean is_crowded = inputs_width > get_room (self);
+  double height
+    = row + line * set_caption (self, &self->caption, inputs_width > 0 || self->remark.text != NULL);
+
+  self->inputs_rise = is_crowded ? (int) row : 0;
+  height += self->inputs_rise;
+  if (self->remark.text != NULL)
+    height += set_remark (self, inputs_width, is_crowded ? width : get_room (self));
+  if (is_new)
+    self->height = (int) (row + line * count_most_lines (self));
+  self->height = MAX (self->height, (int) height);
+}
+
+/* A widget cannot ask for another size while it is being allocated. */
+static void
+request_height (GtkWidget *widget)
+{
+  QuoCaptionBar *self = QUO_CAPTION_BAR (widget);
+
+  if (self->height != self->requested_height)
+    gtk_widget_queue_resize (widget);
+}
+
+static void
+quo_caption_bar_measure (GtkWidget *widget,
+                         GtkOrientation orientation,
+                         int for_size,
+                         int *minimum,
+                         int *natural,
+                         int *minimum_baseline,
+                         int *natural_baseline)
+{
+  QuoCaptionBar *self = QUO_CAPTION_BAR (widget);
+  int inputs = 0, navigation = 0;
+
+  gtk_widget_measure (gtk_widget_get_first_child (widget), orientation, -1, &inputs, NULL, NULL,
+                      NULL);
+  gtk_widget_measure (gtk_widget_get_last_child (widget), orientation, -1, &navigation, NULL, NULL,
+                      NULL);
+  *minimum = *natural = MAX (inputs, navigation);
+  if (orientation == GTK_ORIENTATION_HORIZONTAL)
+    return;
+  self->requested_height = self->height;
+  *minimum = *natural = MAX (*minimum, self->height);
+}
+
+static double
+mirror (QuoCaptionBar *self, double x, double width)
+{
+  GtkWidget *widget = GTK_WIDGET (self);
+
+  return gtk_widget_get_direction (widget) == GTK_TEXT_DIR_RTL
+           ? gtk_widget_get_width (widget) - x - width
+           : x;
+}
+
+static void
+place_child (QuoCaptionBar *self, GtkWidget *child, gboolean is_at_end, int bottom)
+{
+  int room = gtk_widget_get_width (GTK_WIDGET (self));
+  int width = MIN (get_natural_width (child), room), height = 0;
+
+  gtk_widget_measure (child, GTK_ORIENTATION_VERTICAL, -1, &height, NULL, NULL, NULL);
+  gtk_widget_size_allocate (
+    child,
+    &(GtkAllocation){ (int) mirror (self, is_at_end ? room - width : 0, width), bottom - height,
+                      width, height },
+    -1);
+}
+
+static void
+quo_caption_bar_size_allocate (GtkWidget *widget, int width, int height, int baseline)
+{
+  QuoCaptionBar *self = QUO_CAPTION_BAR (widget);
+
+  arrange (self);
+  place_child (self, gtk_widget_get_first_child (widget), FALSE, height - self->inputs_rise);
+  place_child (self, gtk_widget_get_last_child (widget), TRUE, height);
+}
+
+static void
+paint (QuoCaptionBar *self, GtkSnapshot *snapshot, QuoScene *scene, double x, double y)
+{
+  float width = (float) quo_scene_get_width (scene), height = (float) quo_scene_get_height (scene);
+  cairo_t *cr = gtk_snapshot_append_cairo (
+    snapshot, &GRAPHENE_RECT_INIT ((float) x - 2, (float) y, width + 4, height));
+
+  cairo_translate (cr, round (x), y);
+  quo_scene_remove_background (scene);
+  quo_painter_paint (scene, cr, quo_theme_get (self->theme), QUO_LAYERS_ALL, NULL);
+  cairo_destroy (cr);
+}
+
+static void
+quo_caption_bar_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
+{
+  QuoCaptionBar *self = QUO_CAPTION_BAR (widget);
+  QuoScene *caption = self->caption.scene, *remark = self->remark.scene;
+  double inputs_top = gtk_widget_get_height (widget) - self->inputs_rise - round (ROW * self->em);
+
+  if (caption != NULL)
+    paint (self, snapshot, caption, mirror (self, 0, quo_scene_get_width (caption)), 0);
+  if (remark != NULL)
+    paint (self, snapshot, remark, mirror (self, self->remark.place.x, quo_scene_get_width (remark)),
+           inputs_top + self->remark.place.y);
+  GTK_WIDGET_CLASS (quo_caption_bar_parent_class)->snapshot (widget, snapshot);
+}
+
+static void
+quo_caption_bar_dispose (GObject *object)
+{
+  QuoCaptionBar *self = QUO_CAPTION_BAR (object);
+
+  while (gtk_widget_get_first_child (GTK_WIDGET (self)) != NULL)
+    gtk_widget_unparent (gtk_widget_get_first_child (GTK_WIDGET (self)));
+  words_clear (&self->caption);
+  words_clear (&self->remark);
+  g_clear_pointer (&self->spoken, g_free);
+  g_clear_object (&self->player);
+  G_OBJECT_CLASS (quo_caption_bar_parent_class)->dispose (object);
+}
+
+static void
+quo_caption_bar_class_init (QuoCaptionBarClass *klass)
+{
+  GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
+
+  G_OBJECT_CLASS (klass)->dispose = quo_caption_bar_dispose;
+  widget_class->measure = quo_caption_bar_measure;
+  widget_class->size_allocate = quo_caption_bar_size_allocate;
+  widget_class->snapshot = quo_caption_bar_snapshot;
+  gtk_widget_class_set_css_name (widget_class, "captionbar");
+  gtk_widget_class_set_accessible_role (widget_class, GTK_ACCESSIBLE_ROLE_GROUP);
+}
+
+static void
+quo_caption_bar_init (QuoCaptionBar *self)
+{
+  self->spoken = g_strdup ("");
+  quo_after_each_frame (GTK_WIDGET (self), request_height);
+}
+
+/* To be called once. */
+void
+quo_caption_bar_set_player (QuoCaptionBar *self, QuoLessonPlayer *player)
+{
+  self->player = g_object_ref (player);
+  self->state = quo_lesson_player_state (player);
+}
+
+void
+quo_caption_bar_set_theme (QuoCaptionBar *self, QuoThemeKind theme)
+{
+  self->theme = theme;
+  gtk_widget_queue_draw (GTK_WIDGET (self));
+}
+
+/* The question stays while the run answers it. */
+static void
+choose_caption (QuoCaptionBar *self, const char *reply)
+{
+  const QuoLessonState *state = self->state;
+  gboolean is_open = state->is_moving && state->prediction != QUO_PREDICTION_NONE;
+  Words *words = &self->caption;
+
+  words->beat = is_open ? quo_lesson_beats_find (state->beats, state->beat->step,
+                                                 QUO_LESSON_BEAT_STEP)
+                        : state->beat;
+  words->text = reply != NULL
+                  ? quo_rich_text_new_plain (quo_run_scenario (quo_lesson_beats_run (state->beats)),
+                                             reply)
+                  : make_caption (words->beat, is_open ? QUO_PREDICTION_NONE : state->prediction);
+  if (reply == NULL && !is_open && state->prediction == QUO_PREDICTION_RIGHT)
+    words->mark = QUO_LESSON_GOOD;
+}
+
+static void
+choose_remark (QuoCaptionBar *self, gboolean hides_outcome)
+{
+  const QuoLessonState *state = self->state;
+  QuoAskKind kind = state->beat->staging.is_question
+                      ? quo_lesson_player_question (self->player, state->beat)->kind
+                      : QUO_ASK_NOTHING;
+  const char *hint = kind == QUO_ASK_NODE    ? _ ("Click a node, or choose with ↓ and Enter.")
+                     : kind == QUO_ASK_EVENT ? _ ("Click your answer, or choose with ↓ and Enter.")
+                                             : state->notice;
+  Words *words = &self->remark;
+
+  words->beat = state->picture;
+  if (hint != NULL)
+    words->text = join (hint, FALSE, NULL);
+  else if (state->controls != NULL && !hides_outcome)
+    {
+      words->text = join ("", FALSE, state->picture->text);
+      words->mark = state->mark;
+      for (guint i = 0; i < words->text->n_spans; i++)
+        words->text->spans[i].is_term = TRUE;
+    }
+}
+
+/**
+ * quo_caption_bar_update:
+ * @reply: (nullable): replaces the step's sentence
+ * @hides_outcome: whether the outcome of the controls would give an answer away
+ *
+ * To be called after every change of the player's state, once the children are up to date.
+ */
+void
+quo_caption_bar_update (QuoCaptionBar *self, const char *reply, gboolean hides_outcome)
+{
+  words_clear (&self->caption);
+  words_clear (&self->remark);
+  g_free (self->spoken);
+  if (self->state->beat != NULL)
+    {
+      choose_caption (self, reply);
+      choose_remark (self, hides_outcome);
+    }
+  self->spoken = g_strjoin (" ", self->caption.text != NULL ? self->caption.text->text : "",
+                            self->remark.text != NULL ? self->remark.text->text : NULL, NULL);
+  quo_set_name (GTK_WIDGET (self), *self->spoken != '\0' ? self->spoken : _ ("Narration"));
+  gtk_widget_queue_allocate (GTK_WIDGET (self));
+  gtk_widget_queue_draw (GTK_WIDGET (self));
+}
+
+/* Returns the sentence and the remark as plain text. */
+const char *
+quo_caption_bar_text (QuoCaptionBar *self)
+{
+  return self->spoken;
+}

@@ -1,0 +1,456 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+#include "window/learn/lesson-pane.h"
+
+#include "widget/mosaic.h"
+#include "widget/names.h"
+#include "widget/text-size.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+
+/* A smaller pane shrinks the picture, px. */
+#define WIDTH_MIN  1000.0
+#define HEIGHT_MIN 320.0
+
+/* px of the scene */
+#define TOLERANCE   6.0
+#define CLICK_SLACK 4.0
+#define NUDGE       16.0
+
+struct _QuoLessonPane
+{
+  GtkWidget parent_instance;
+
+  QuoLessonPlayer *player;
+  const QuoLessonState *state;
+  QuoScene *scene;
+  QuoMosaic *mosaic;
+  QuoThemeKind theme;
+  QuoView view;  /* of the scene; its staging is NULL if the scene is stale */
+  guint serial;  /* of the picture to which the things below belong */
+  guint64 hovered;
+  guint64 selected;
+  guint64 pressed;
+  QuoPoint grip;  /* the centre of the pressed thing */
+  QuoPoint place; /* of a dragged node, from 0 to 1 */
+  gboolean has_moved;
+  guint tick;
+  guint describe_source;
+};
+
+static guint pointed_signal;
+
+G_DEFINE_FINAL_TYPE (QuoLessonPane, quo_lesson_pane, GTK_TYPE_WIDGET)
+
+static double
+get_scale (QuoLessonPane *self)
+{
+  double width = MAX (gtk_widget_get_width (GTK_WIDGET (self)), 1);
+  double height = MAX (gtk_widget_get_height (GTK_WIDGET (self)), 1);
+
+  return MIN (MAX (quo_lesson_scale (width, height), quo_text_scale ()),
+              MIN (width / WIDTH_MIN, height / HEIGHT_MIN));
+}
+
+static void
+invalidate (QuoLessonPane *self)
+{
+  self->view.staging = NULL;
+  gtk_widget_queue_draw (GTK_WIDGET (self));
+}
+
+/**
+ * quo_lesson_pane_scene:
+ * @ret_scale: (out) (optional): the widget's px for each px of the scene
+ *
+ * Returns: (transfer none): what is drawn now
+ */
+QuoScene *
+quo_lesson_pane_scene (QuoLessonPane *self, double *ret_scale)
+{
+  QuoLessonBeat *picture = self->state->picture;
+  double scale = get_scale (self);
+  double width = gtk_widget_get_width (GTK_WIDGET (self)) / scale;
+  double height = gtk_widget_get_height (GTK_WIDGET (self)) / scale;
+
+  if (ret_scale != NULL)
+    *ret_scale = scale;
+  if (self->view.staging != NULL && self->view.width == width)
+    return self->scene;
+  quo_scene_clear (self->scene);
+  quo_scene_set_size (self->scene, width, height);
+  if (picture == NULL || width < 1 || height < 1)
+    return self->scene;
+  self->view = quo_lesson_beat_view (picture, self->state->time, width, height);
+  self->view.hovered = self->hovered;
+  self->view.selected = self->selected;
+  quo_lesson_beat_draw (picture, &self->view, self->scene);
+  return self->scene;
+}
+
+static void
+quo_lesson_pane_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
+{
+  QuoLessonPane *self = QUO_LESSON_PANE (widget);
+  double scale = 1;
+  QuoScene *scene = quo_lesson_pane_scene (self, &scale);
+
+  quo_mosaic_snapshot (self->mosaic, snapshot, scene, self->theme, scale);
+}
+
+static void
+quo_lesson_pane_size_allocate (GtkWidget *widget, int width, int height, int baseline)
+{
+  QUO_LESSON_PANE (widget)->view.staging = NULL;
+}
+
+static gboolean
+on_tick (GtkWidget *widget, GdkFrameClock *clock, gpointer user_data)
+{
+  QuoLessonPane *self = QUO_LESSON_PANE (widget);
+  QuoTime before = self->state->time;
+
+  quo_lesson_player_frame (self->player, gdk_frame_clock_get_frame_time (clock));
+  if (self->state->time != before)
+    invalidate (self);
+  return G_SOURCE_CONTINUE;
+}
+
+/* The description takes a scene of its own, so it waits until the picture is on the screen. */
+static gboolean
+on_idle (gpointer user_data)
+{
+  QuoLessonPane *self = user_data;
+  g_autofree char *text = quo_lesson_beat_describe (self->state->picture);
+
+  self->describe_source = 0;
+  quo_set_name (GTK_WIDGET (self), text);
+  return G_SOURCE_REMOVE;
+}
+
+/* A held picture has no tick callback. */
+static void
+follow_motion (QuoLessonPane *self)
+{
+  GtkWidget *widget = GTK_WIDGET (self);
+  gboolean is_shown = gtk_widget_get_mapped (widget) && self->state->picture != NULL;
+  gboolean is_moving = is_shown && self->state->is_moving;
+
+  if (is_moving && self->tick == 0)
+    self->tick = gtk_widget_add_tick_callback (widget, on_tick, NULL, NULL);
+  if (!is_moving && self->tick != 0)
+    {
+      gtk_widget_remove_tick_callback (widget, self->tick);
+      self->tick = 0;
+    }
+  g_clear_handle_id (&self->describe_source, g_source_remove);
+  if (is_shown && !is_moving)
+    self->describe_source = g_timeout_add_full (G_PRIORITY_LOW, 100, on_idle, self, NULL);
+}
+
+static const char *
+get_label (QuoLessonPane *self, guint64 thing)
+{
+  const char *label
+    = thing != 0 ? quo_scene_get_id_label (quo_lesson_pane_scene (self, NULL), thing) : NULL;
+
+  return label != NULL ? label : "";
+}
+
+static void
+point_at (QuoLessonPane *self, guint64 hovered, guint64 selected)
+{
+  if (hovered == self->hovered && selected == self->selected)
+    return;
+  self->hovered = hovered;
+  self->selected = selected;
+  invalidate (self);
+  g_signal_emit (self, pointed_signal, 0, get_label (self, hovered != 0 ? hovered : selected));
+}
+
+static void
+on_changed (QuoLessonPane *self)
+{
+  QuoLessonBeat *picture = self->state->picture;
+  guint serial = picture != NULL ? picture->staging.serial : 0;
+
+  invalidate (self);
+  if (picture != NULL)
+    quo_diagram_arrange (quo_lesson_beat_diagram (picture),
+                         quo_document_scenario (quo_lesson_player_document (self->player)));
+  if (serial != self->serial)
+    {
+      self->pressed = 0;
+      point_at (self, 0, 0);
+    }
+  self->serial = serial;
+  follow_motion (self);
+}
+
+static guint64
+hit (QuoLessonPane *self, double x, double y)
+{
+  double scale = 1;
+  QuoScene *scene = quo_lesson_pane_scene (self, &scale);
+  guint64 thing = 0;
+
+  return quo_scene_hit (scene, x / scale, y / scale, TOLERANCE, &thing)
+             && !quo_thing_is_button (thing)
+           ? thing
+           : 0;
+}
+
+static gboolean
+is_node (QuoLessonPane *self, guint64 thing)
+{
+  return quo_thing_kind (thing) == QUO_THING_PARTICIPANT && self->state->run != NULL
+         && quo_thing_index (thing) < quo_trace_n_nodes (quo_run_trace (self->state->run));
+}
+
+/* Returns whether the open question asks for a thing of this kind. */
+static gboolean
+is_asked_for (QuoLessonPane *self, guint64 thing)
+{
+  QuoLessonBeat *beat = self->state->beat;
+  QuoAskKind kind = beat != NULL && beat->staging.is_question
+                      ? quo_lesson_player_question (self->player, beat)->kind
+                      : QUO_ASK_NOTHING;
+
+  return kind == QUO_ASK_NODE ? is_node (self, thing)
+                              : kind == QUO_ASK_EVENT && quo_thing_kind (thing) == QUO_THING_EVENT;
+}
+
+static void
+on_motion (GtkEventControllerMotion *controller, double x, double y, QuoLessonPane *self)
+{
+  if (self->pressed != 0)
+    return;
+  point_at (self, hit (self, x, y), self->selected);
+  gtk_widget_set_cursor_from_name (GTK_WIDGET (self),
+                                   is_asked_for (self, self->hovered) ? "pointer" : NULL);
+}
+
+static void
+on_leave (QuoLessonPane *self)
+{
+  point_at (self, 0, self->selected);
+}
+
+static void
+press (QuoLessonPane *self, guint64 thing)
+{
+  QuoBox box = { 0 };
+
+  quo_scene_get_id_bounds (quo_lesson_pane_scene (self, NULL), thing, &box);
+  self->pressed = thing;
+  self->has_moved = FALSE;
+  self->grip = (QuoPoint){ box.x + box.width / 2, box.y + box.height / 2 };
+}
+
+static void
+move (QuoLessonPane *self, double dx, double dy)
+{
+  double x = 0, y = 0;
+
+  quo_lesson_pane_scene (self, NULL);
+  if (!is_node (self, self->pressed)
+      || !quo_diagram_drag (quo_lesson_beat_diagram (self->state->picture), &self->view,
+                            self->pressed, self->grip.x + dx, self->grip.y + dy, &x, &y))
+    return;
+  self->place = (QuoPoint){ (float) x, (float) y };
+  self->has_moved = TRUE;
+  invalidate (self);
+}
+
+/* The new position can be undone, but is no reason to ask about saving. */
+static void
+drop (QuoLessonPane *self, guint node)
+{
+  QuoDocument *document = quo_lesson_player_document (self->player);
+  QuoScenario *scenario = quo_document_scenario (document);
+
+  if (quo_scenario_n_nodes (scenario) != quo_trace_n_nodes (quo_run_trace (self->state->run)))
+    return;
+
+  g_autofree char *label = quo_scenario_participant (scenario, node);
+  g_autofree char *name = g_strdup_printf (_ ("Move %s"), label);
+  g_autoptr (QuoScenario) next
+    = quo_scenario_with_position (scenario, node, self->place.x, self->place.y);
+
+  if (next == NULL)
+    return;
+  quo_document_edit (document, next, name, FALSE);
+  quo_draft_excuse_edit (QUO_DRAFT (document));
+}
+
+static void
+on_drag_begin (GtkGestureDrag *gesture, double x, double y, QuoLessonPane *self)
+{
+  gtk_widget_grab_focus (GTK_WIDGET (self));
+  press (self, hit (self, x, y));
+}
+
+static void
+on_drag_update (GtkGestureDrag *gesture, double dx, double dy, QuoLessonPane *self)
+{
+  if (self->has_moved || hypot (dx, dy) >= CLICK_SLACK)
+    move (self, dx / get_scale (self), dy / get_scale (self));
+}
+
+static void
+release (QuoLessonPane *self)
+{
+  guint64 thing = self->pressed;
+
+  self->pressed = 0;
+  if (thing != 0 && self->has_moved)
+    drop (self, (guint) quo_thing_index (thing));
+}
+
+static void
+on_drag_end (GtkGestureDrag *gesture, double dx, double dy, QuoLessonPane *self)
+{
+  guint64 thing = self->pressed;
+
+  release (self);
+  if (!self->has_moved && !quo_lesson_player_pick (self->player, thing))
+    point_at (self, self->hovered, 0);
+}
+
+/* Selects the next thing in drawing order; for a question, the next possible answer. */
+static void
+walk (QuoLessonPane *self, gboolean is_forward)
+{
+  QuoScene *scene = quo_lesson_pane_scene (self, NULL);
+  g_autoptr (GArray) things = g_array_new (FALSE, FALSE, sizeof (guint64));
+  gboolean is_asking = is_asked_for (self, quo_thing_id (QUO_THING_PARTICIPANT, 0))
+                       || is_asked_for (self, quo_thing_id (QUO_THING_EVENT, 0));
+  guint at = G_MAXUINT;
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    {
+      guint64 thing = quo_scene_get_id (scene, i);
+      guint first = 0;
+
+      if (thing == 0 || quo_thing_is_button (thing) || (is_asking && !is_asked_for (self, thing))
+          || !quo_scene_find_by_id (scene, thing, &first) || first != i)
+        continue;
+      at = thing == self->selected ? things->len : at;
+      g_array_append_val (things, thing);
+    }
+  if (things->len == 0)
+    return;
+  at = is_forward ? (at + 1) % things->len : (MIN (at, things->len) + things->len - 1) % things->len;
+  point_at (self, 0, g_array_index (things, guint64, at));
+  quo_say (GTK_WIDGET (self), get_label (self, self->selected));
+}
+
+static gboolean
+nudge (QuoLessonPane *self, guint keyval)
+{
+  double dx = NUDGE * ((keyval == GDK_KEY_Right) - (keyval == GDK_KEY_Left));
+  double dy = NUDGE * ((keyval == GDK_KEY_Down) - (keyval == GDK_KEY_Up));
+
+  if ((dx == 0 && dy == 0) || self->selected == 0)
+    return GDK_EVENT_PROPAGATE;
+  press (self, self->selected);
+  move (self, dx, dy);
+  release (self);
+  return GDK_EVENT_STOP;
+}
+
+static gboolean
+on_key (GtkEventControllerKey *controller,
+        guint keyval,
+        guint keycode,
+        GdkModifierType state,
+        QuoLessonPane *self)
+{
+  state &= gtk_accelerator_get_default_mod_mask ();
+  if (state == GDK_CONTROL_MASK && keyval == GDK_KEY_c)
+    return gtk_widget_activate_action (GTK_WIDGET (self), "win.copy-picture", NULL);
+  if (state != 0)
+    return state == GDK_CONTROL_MASK && nudge (self, keyval);
+  if (keyval == GDK_KEY_Return || keyval == GDK_KEY_KP_Enter)
+    return quo_lesson_player_pick (self->player, self->selected);
+  if (keyval == GDK_KEY_Down || keyval == GDK_KEY_Up)
+    walk (self, keyval == GDK_KEY_Down);
+  else if (keyval == GDK_KEY_Escape && self->selected != 0)
+    point_at (self, 0, 0);
+  else
+    return GDK_EVENT_PROPAGATE;
+  return GDK_EVENT_STOP;
+}
+
+static void
+quo_lesson_pane_finalize (GObject *object)
+{
+  QuoLessonPane *self = QUO_LESSON_PANE (object);
+
+  g_clear_handle_id (&self->describe_source, g_source_remove);
+  g_clear_pointer (&self->scene, quo_scene_unref);
+  quo_mosaic_free (self->mosaic);
+  g_clear_object (&self->player);
+  G_OBJECT_CLASS (quo_lesson_pane_parent_class)->finalize (object);
+}
+
+static void
+quo_lesson_pane_class_init (QuoLessonPaneClass *klass)
+{
+  GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
+
+  G_OBJECT_CLASS (klass)->finalize = quo_lesson_pane_finalize;
+  widget_class->snapshot = quo_lesson_pane_snapshot;
+  widget_class->size_allocate = quo_lesson_pane_size_allocate;
+  pointed_signal = g_signal_new ("pointed", G_TYPE_FROM_CLASS (klass), G_SIGNAL_RUN_LAST, 0, NULL,
+                                 NULL, NULL, G_TYPE_NONE, 1, G_TYPE_STRING);
+  gtk_widget_class_set_css_name (widget_class, "lessonpane");
+  gtk_widget_class_set_accessible_role (widget_class, GTK_ACCESSIBLE_ROLE_IMG);
+}
+
+static void
+quo_lesson_pane_init (QuoLessonPane *self)
+{
+  GtkWidget *widget = GTK_WIDGET (self);
+
+  self->mosaic = quo_mosaic_new (widget);
+  gtk_widget_set_focusable (widget, TRUE);
+  quo_set_name (widget, _ ("Diagram"));
+}
+
+/* To be called once, before the pane is shown. */
+void
+quo_lesson_pane_set_player (QuoLessonPane *self, QuoLessonPlayer *player)
+{
+  GtkWidget *widget = GTK_WIDGET (self);
+  GtkGesture *drag = gtk_gesture_drag_new ();
+  GtkEventController *motion = gtk_event_controller_motion_new ();
+  GtkEventController *keys = gtk_event_controller_key_new ();
+
+  self->player = g_object_ref (player);
+  self->state = quo_lesson_player_state (player);
+  self->scene = quo_scene_new (self->state->metrics);
+  g_signal_connect_object (player, "changed", G_CALLBACK (on_changed), self, G_CONNECT_SWAPPED);
+  g_signal_connect_object (quo_lesson_player_document (player), "notify::scenario",
+                           G_CALLBACK (on_changed), self, G_CONNECT_SWAPPED);
+  g_signal_connect_after (self, "map", G_CALLBACK (follow_motion), NULL);
+  g_signal_connect_after (self, "unmap", G_CALLBACK (follow_motion), NULL);
+  g_signal_connect (drag, "drag-begin", G_CALLBACK (on_drag_begin), self);
+  g_signal_connect (drag, "drag-update", G_CALLBACK (on_drag_update), self);
+  g_signal_connect (drag, "drag-end", G_CALLBACK (on_drag_end), self);
+  g_signal_connect (motion, "motion", G_CALLBACK (on_motion), self);
+  g_signal_connect_swapped (motion, "leave", G_CALLBACK (on_leave), self);
+  g_signal_connect (keys, "key-pressed", G_CALLBACK (on_key), self);
+  gtk_widget_add_controller (widget, GTK_EVENT_CONTROLLER (drag));
+  gtk_widget_add_controller (widget, motion);
+  gtk_widget_add_controller (widget, keys);
+  on_changed (self);
+}
+
+void
+quo_lesson_pane_set_theme (QuoLessonPane *self, QuoThemeKind theme)
+{
+  self->theme = theme;
+  gtk_widget_queue_draw (GTK_WIDGET (self));
+}
