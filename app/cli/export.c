@@ -315,21 +315,20 @@ parse_figure (QuoRun        *run,
          && parse_parts (options, figure);
 }
 
-/* The steps choose their own views, times and parts. */
+/* The steps choose their own views, pace and parts. */
 static gboolean
-check_steps (const Options   *options,
-             QuoExportFormat  format)
+check_steps (const Options *options)
 {
   const struct { gboolean is_given; const char *name; } others[] = {
     { options->view != NULL, "--view" }, { options->figure != NULL, "--figure" },
-    { options->at != NULL, "--at" }, { options->from != NULL, "--from" },
-    { options->to != NULL, "--to" }, { options->hide != NULL, "--hide" },
+    { options->at != NULL, "--at" }, { options->hide != NULL, "--hide" },
     { options->caption != NULL, "--caption" }, { options->text_size != NULL, "--text-size" },
     { options->selected != NULL, "--select" }, { options->model != NULL, "--model" },
     { options->only != NULL, "--only" }, { options->is_all, "--all" },
     { options->is_to_scale, "--to-scale" }, { options->is_paged, "--pages" },
     { options->is_animated, "--animate" }, { options->is_in_frames, "--frames" },
-    { options->is_transparent, "--transparent" },
+    { options->is_transparent, "--transparent" }, { options->duration != NULL, "--duration" },
+    { options->rate != NULL, "--rate" },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (others); i++)
@@ -338,11 +337,8 @@ check_steps (const Options   *options,
         quo_cli_usage (_("--steps cannot be combined with %s"), others[i].name);
         return FALSE;
       }
-  if (format == QUO_EXPORT_PNG && !is_page (options))
-    return TRUE;
-  quo_cli_usage ("%s", _("--steps writes PNG files"));
 
-  return FALSE;
+  return TRUE;
 }
 
 /* Refuses bad options before the input is simulated. */
@@ -367,7 +363,7 @@ parse_options (Options          *options,
   return parse_figure (NULL, options, &figure)
          && (is_page (options)
              || quo_cli_picture_format (options->format, options->output, &export->format))
-         && (!options->is_in_steps || check_steps (options, export->format))
+         && (!options->is_in_steps || check_steps (options))
          && parse_animation (options, export->format);
 }
 
@@ -513,7 +509,8 @@ say_what_is_ignored (QuoRun                 *run,
                            || options->figure != NULL || g_str_equal (klass->id, "sequence")))
     g_printerr ("%s\n", _("The narration was omitted because it was written for a different seed "
                           "or different settings"));
-  if (is_still && !has_time_axis && (options->from != NULL || options->to != NULL))
+  if (is_still && !has_time_axis && !options->is_in_steps
+      && (options->from != NULL || options->to != NULL))
     g_printerr (_("--from and --to have no effect on a still image of the %s view; use --at or "
                   "--animate\n"), klass->id);
   warn_of_option (options->is_all && !has_time_axis && !g_str_equal (klass->id, "network"), "--all",
@@ -572,7 +569,7 @@ draw (QuoExportRequest *request,
   request->is_in_steps = options->is_in_steps;
   request->animation = options->animation;
   request->path = options->output;
-  if (options->animation.kind != QUO_ANIMATION_NONE)
+  if (options->animation.kind != QUO_ANIMATION_NONE || options->is_in_steps)
     request->options.progress = show_progress;
 
   result = quo_export (request, &error);
@@ -622,7 +619,7 @@ read_arguments (Options   *options,
     { "pages", 0, 0, G_OPTION_ARG_NONE, &options->is_paged,
       N_("Split the diagram into pages of the size given by --size"), NULL },
     { "steps", 0, 0, G_OPTION_ARG_NONE, &options->is_in_steps,
-      N_("Write a numbered PNG slide for each narration step and each answer"), NULL },
+      N_("Export step by step: an HTML lesson, PDF or PNG slides, or an SVG loop"), NULL },
     { "animate", 0, 0, G_OPTION_ARG_NONE, &options->is_animated,
       N_("Write an animated SVG (HTML output is always animated)"), NULL },
     { "frames", 0, 0, G_OPTION_ARG_NONE, &options->is_in_frames,

@@ -65,7 +65,7 @@ def steps_are_numbered_slides():
             tap.same(struct.unpack('>II', Path(name).read_bytes()[16:24]), size)
     tap.same(len(seen), 9)
     for words, status, reason in ((('s.quorate.json', '--at=1ms'), 2, 'combined with --at'),
-                                  (('s.quorate.json', '--format=svg'), 2, 'PNG'),
+                                  (('s.quorate.json', '--rate=5'), 2, 'combined with --rate'),
                                   (('s.quorate.json', '--seed=99'), 1, 'different seed'),
                                   (('stale-read.edn',), 1, 'with narration')):
         contains(cli('export', *words, '--steps', '-o', 'no.png', status=status).err, reason)

@@ -17,6 +17,8 @@ export_lib = static_library (
   'png.c',
   'races.c',
   'request.c',
+  'scenes.c',
+  'steps.c',
   player_resources,
   c_args: include_args['export'] + ['-I' + meson.current_build_dir ()],
   dependencies: [base_dep, diagram_dep, cairo_pdf_dep, pch['glib']],

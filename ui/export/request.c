@@ -2,18 +2,14 @@
 
 #include "export/request.h"
 
-#include "diagram/lesson/slide.h"
 #include "diagram/shared/moment.h"
 #include "export/defaults-private.h"
 #include "export/export-private.h"
-#include "run/record.h"
+#include "export/steps.h"
 #include "scene/finish.h"
 #include "scene/metrics-standard.h"
 
 #include <glib/gi18n-lib.h>
-
-/* The omissions of further pages are only counted. */
-#define FAULTY_PAGES_MAX 5
 
 /**
  * quo_export_set_page:
@@ -36,6 +32,7 @@ quo_export_result_free (QuoExportResult *self)
   g_free (self->warning);
   g_free (self->tally);
   g_strfreev (self->omissions);
+  g_strfreev (self->failures);
   g_free (self);
 }
 
@@ -75,65 +72,13 @@ only_scene (QuoScene *scene)
   return scenes;
 }
 
-static gboolean
-write_scenes (const QuoExportRequest *self,
-              GPtrArray *scenes,
-              QuoExportResult *result,
-              GError **error)
-{
-  QuoScene *first = scenes->pdata[0];
-
-  result->width = quo_scene_get_width (first) * quo_scene_get_scale (first);
-  result->height = quo_scene_get_height (first) * quo_scene_get_scale (first);
-  if (self->path == NULL)
-    result->bytes = quo_export_scene_to_bytes (scenes->pdata[0], &self->options, error);
-  else
-    result->paths = quo_export_scenes_to_file (scenes, &self->options, self->path, error);
-  return result->bytes != NULL || result->paths != NULL;
-}
-
-/* Collects what the pages leave out. */
-static void
-list_omissions (GPtrArray *scenes, gboolean is_complete, QuoExportResult *result)
-{
-  g_autoptr (GStrvBuilder) all = g_strv_builder_new ();
-  guint n_faulty = 0;
-
-  for (guint i = 0; i < scenes->len; i++)
-    {
-      QuoScene *scene = scenes->pdata[i];
-
-      /* A view that has reported an omission may well have drawn more than fits. */
-      quo_scene_check_texts (scene, is_complete && quo_scene_get_omissions (scene)[0] == NULL);
-
-      const char *const *texts = quo_scene_get_omissions (scene);
-
-      n_faulty += texts[0] != NULL;
-      for (guint k = 0; n_faulty <= FAULTY_PAGES_MAX && texts[k] != NULL; k++)
-        {
-          g_autofree char *placed = g_strdup_printf (_ ("page %u: %s"), i + 1, texts[k]);
-
-          g_strv_builder_add (all, scenes->len > 1 ? placed : texts[k]);
-        }
-    }
-  if (n_faulty > FAULTY_PAGES_MAX)
-    {
-      g_autofree char *more
-        = g_strdup_printf (_ ("further pages with omissions: %u"), n_faulty - FAULTY_PAGES_MAX);
-
-      g_strv_builder_add (all, more);
-    }
-  g_strfreev (result->omissions);
-  result->omissions = g_strv_builder_end (all);
-}
-
 static void
 finish_pages (const QuoPicture *picture, GPtrArray *scenes, QuoExportResult *result)
 {
-  list_omissions (scenes,
-                  picture->width > 0 && scenes->len == 1 && picture->is_whole && picture->from <= 0
-                    && picture->to <= 0 && !result->is_overview,
-                  result);
+  quo_export_list_omissions (scenes,
+                             picture->width > 0 && scenes->len == 1 && picture->is_whole
+                               && picture->from <= 0 && picture->to <= 0 && !result->is_overview,
+                             result);
   for (guint i = 0; i < scenes->len; i++)
     quo_picture_set_background (picture, scenes->pdata[i]);
 }
@@ -161,7 +106,7 @@ draw_and_write (const QuoExportRequest *self, QuoExportResult *result, GError **
       QuoScene *poster = quo_animation_poster (diagram, &self->picture, metrics, error);
 
       scenes = poster != NULL ? only_scene (poster) : NULL;
-      return scenes != NULL && write_scenes (self, scenes, result, error);
+      return scenes != NULL && quo_export_write_scenes (self, scenes, result, error);
     }
 
   scenes = quo_export_draw (diagram, &self->picture, self->is_paged, metrics, error);
@@ -173,40 +118,7 @@ draw_and_write (const QuoExportRequest *self, QuoExportResult *result, GError **
   if (self->picture.text_size <= 0)
     result->scale = quo_scene_get_scale (scenes->pdata[0]);
   finish_pages (&self->picture, scenes, result);
-  return write_scenes (self, scenes, result, error);
-}
-
-/* Narration that was written for another run may be false, so it makes no slides. */
-static gboolean
-write_slides (const QuoExportRequest *self, QuoExportResult *result, GError **error)
-{
-  QuoScenario *scenario = quo_run_scenario (self->run);
-  g_autoptr (QuoScenario) narrated = quo_record_told (scenario);
-  QuoExportRequest page = *self;
-
-  if (scenario == NULL || quo_scenario_n_story (scenario) == 0 || narrated != NULL)
-    {
-      g_set_error_literal (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_DRAW,
-                           narrated != NULL
-                             ? _ ("The narration was written for a different seed or different "
-                                  "settings, so its steps cannot be exported")
-                             : _ ("Only a scenario with narration has steps to export"));
-      return FALSE;
-    }
-  if (page.picture.width <= 0 || page.picture.height <= 0)
-    quo_export_set_page (&page.picture, "slide");
-
-  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
-  g_autoptr (QuoLessonBeats) beats = quo_lesson_beats_new (self->run, metrics, NULL, 0);
-  g_autoptr (GPtrArray) slides
-    = quo_lesson_slides_new (beats, page.picture.title, page.picture.width, page.picture.height,
-                             error);
-
-  if (slides == NULL)
-    return FALSE;
-  result->view = quo_lesson_beats_nth (beats, 0)->view;
-  list_omissions (slides, FALSE, result);
-  return write_scenes (&page, slides, result, error);
+  return quo_export_write_scenes (self, scenes, result, error);
 }
 
 /* Pages and frames are numbered even if this export happens to need only one file. */
@@ -214,7 +126,9 @@ static gboolean
 is_numbered (const QuoExportRequest *self, char **paths)
 {
   return paths != NULL
-         && (paths[1] != NULL || self->is_in_steps || self->animation.kind == QUO_ANIMATION_FRAMES
+         && (paths[1] != NULL || self->animation.kind == QUO_ANIMATION_FRAMES
+             || (self->is_in_steps && self->animation.kind == QUO_ANIMATION_NONE
+                 && self->options.format == QUO_EXPORT_PNG)
              || (self->is_paged && self->options.format != QUO_EXPORT_PDF));
 }
 
@@ -304,8 +218,8 @@ quo_export (const QuoExportRequest *request, GError **error)
   result->omissions = g_new0 (char *, 1);
   if (drawn != NULL)
     quo_picture_set_background (&self.picture, self.scene);
-  if (drawn != NULL      ? !write_scenes (&self, drawn, result, error)
-      : self.is_in_steps ? !write_slides (&self, result, error)
+  if (drawn != NULL      ? !quo_export_write_scenes (&self, drawn, result, error)
+      : self.is_in_steps ? !quo_export_steps (&self, result, error)
                          : !draw_and_write (&self, result, error))
     return NULL;
   if (is_numbered (&self, result->paths))

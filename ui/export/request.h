@@ -4,6 +4,7 @@
 /* The export of a view of a run. The window and the command line both make this request. */
 
 #include "export/animation.h"
+#include "scenario/course.h"
 
 G_BEGIN_DECLS
 
@@ -17,7 +18,10 @@ typedef struct
   const char *filter;     /* the words of picture.only, if that is NULL; or NULL */
   QuoScene *scene;        /* drawn already at picture.time, and only to be written; or NULL */
   gboolean is_paged;
-  gboolean is_in_steps; /* a slide for each beat of the narration */
+  /* The beats that hold between picture.from and picture.to: a lesson page if the animation is a
+   * QUO_ANIMATION_PAGE, and otherwise in options.format. */
+  gboolean is_in_steps;
+  QuoCourse *course; /* instead of a run: a site in the directory @path; only the options apply */
   QuoAnimation animation;
   QuoExportOptions options; /* the request fills in their info */
   const char *path;         /* NULL: into memory, where an animation is its poster */
@@ -32,6 +36,7 @@ typedef struct
   gboolean is_overview;        /* the run was too large for its details to be drawn */
   double scale;                /* below 1 if the diagram was shrunk to fit a page */
   char **omissions;            /* what did not fit, as warnings; never NULL */
+  char **failures;             /* the errors of a course's lessons that were left out; or NULL */
   const QuoDiagramClass *view; /* that was drawn */
   double width;                /* of the first page or the poster, px before options.scale */
   double height;

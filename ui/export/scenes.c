@@ -1,0 +1,64 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Turns the drawn pages of a request into its result. */
+
+#include "export/steps.h"
+#include "scene/finish.h"
+
+#include <glib/gi18n-lib.h>
+
+/* The omissions of further pages are only counted. */
+#define FAULTY_PAGES_MAX 5
+
+/* Without a path, only the first scene is written, into memory. */
+gboolean
+quo_export_write_scenes (const QuoExportRequest *self,
+                         GPtrArray *scenes,
+                         QuoExportResult *result,
+                         GError **error)
+{
+  QuoScene *first = scenes->pdata[0];
+
+  result->width = quo_scene_get_width (first) * quo_scene_get_scale (first);
+  result->height = quo_scene_get_height (first) * quo_scene_get_scale (first);
+  if (self->path == NULL)
+    result->bytes = quo_export_scene_to_bytes (scenes->pdata[0], &self->options, error);
+  else
+    result->paths = quo_export_scenes_to_file (scenes, &self->options, self->path, error);
+  return result->bytes != NULL || result->paths != NULL;
+}
+
+/* Collects what the pages leave out. */
+void
+quo_export_list_omissions (GPtrArray *scenes, gboolean is_complete, QuoExportResult *result)
+{
+  g_autoptr (GStrvBuilder) all = g_strv_builder_new ();
+  guint n_faulty = 0;
+
+  for (guint i = 0; i < scenes->len; i++)
+    {
+      QuoScene *scene = scenes->pdata[i];
+
+      /* A view that has reported an omission may well have drawn more than fits. */
+      quo_scene_check_texts (scene, is_complete && quo_scene_get_omissions (scene)[0] == NULL);
+
+      const char *const *texts = quo_scene_get_omissions (scene);
+
+      n_faulty += texts[0] != NULL;
+      for (guint k = 0; n_faulty <= FAULTY_PAGES_MAX && texts[k] != NULL; k++)
+        {
+          g_autofree char *placed = g_strdup_printf (_ ("page %u: %s"), i + 1, texts[k]);
+
+          g_strv_builder_add (all, scenes->len > 1 ? placed : texts[k]);
+        }
+    }
+  if (n_faulty > FAULTY_PAGES_MAX)
+    {
+      g_autofree char *more
+        = g_strdup_printf (_ ("further pages with omissions: %u"), n_faulty - FAULTY_PAGES_MAX);
+
+      g_strv_builder_add (all, more);
+    }
+  g_strfreev (result->omissions);
+  result->omissions = g_strv_builder_end (all);
+}
