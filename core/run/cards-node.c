@@ -122,7 +122,11 @@ read_shares (QuoCards *self, QuoReplay *replay, guint node, QuoDatum *datum)
 /* Names the update behind each value, if a replicated field has rows with a value and its dot. The
  * first mark stands for a value, and the others for the causal context. */
 static void
-read_dots (QuoCards *self, QuoReplay *replay, guint node, const QuoReplicaSpec *spec, QuoDatum *datum)
+read_dots (QuoCards *self,
+           QuoReplay *replay,
+           guint node,
+           const QuoReplicaSpec *spec,
+           QuoDatum *datum)
 {
   int field = quo_declaration_find_field (self->declaration, spec->field);
   const QuoTable *table = spec->order[0] != NULL ? find_table (replay, node, field) : NULL;
@@ -204,8 +208,8 @@ quo_cards_read_datum (QuoCards *self,
     quo_cards_add_total (self, key, &ret_datum->cells, &ret_datum->values);
   if (self->spec->stamped != NULL)
     read_stamp (self, replay, node, ret_datum);
-  for (const QuoReplicaSpec *spec = self->declaration->replicas; spec != NULL && spec->field != NULL;
-       spec++)
+  for (const QuoReplicaSpec *spec = self->declaration->replicas;
+       spec != NULL && spec->field != NULL; spec++)
     read_dots (self, replay, node, spec, ret_datum);
   ret_datum->is_locked = look_up (self, replay, node, fields->locks, key, &row);
 

@@ -14,10 +14,11 @@
 #define SEATS_MAX 17
 
 static const char *const lessons[]
-  = { "stale-read",       "coordinator-crash", "deposed-leader", "last-writer-wins", "quorums",
-      "one-server",       "causal",            "cap",            "all-or-nothing",   "election",
-      "log-replication",  "two-leaders",       "pass-it-on",     "keep-both",        "counter",
-      "reply-first",      "last-ticket",       "degrade",        "concurrent-writes" };
+  = { "stale-read",     "coordinator-crash", "deposed-leader",   "last-writer-wins",
+      "quorums",        "one-server",        "causal",           "cap",
+      "all-or-nothing", "election",          "log-replication",  "two-leaders",
+      "pass-it-on",     "keep-both",         "counter",          "reply-first",
+      "last-ticket",    "degrade",           "concurrent-writes" };
 
 /* Returns the outline of a card or a person's circle; without a width if it is not drawn. */
 static QuoBox
@@ -64,13 +65,28 @@ assert_tidy (QuoScene *scene, guint n_nodes)
 static void
 every_protocol_has_tidy_cards (void)
 {
-  static const char *const names[]
-    = { "best-effort-lost-write", "bully-partition",     "causal-broadcast",   "causal-store",
-        "chain-replication",      "chandy-lamport",      "gossip-hash-tree",   "incident-two-coasts",
-        "lease-lock",             "multi-paxos",         "paxos-duel",         "paxos-commit",
-        "phi-accrual",            "practice-degrade-storm", "quorum-regions",  "raft-figure-8",
-        "replicated-siblings",    "saga",                "swim-partition",     "three-phase-commit-partition",
-        "two-phase-commit",       "vector-clocks-dots" };
+  static const char *const names[] = { "best-effort-lost-write",
+                                       "bully-partition",
+                                       "causal-broadcast",
+                                       "causal-store",
+                                       "chain-replication",
+                                       "chandy-lamport",
+                                       "gossip-hash-tree",
+                                       "incident-two-coasts",
+                                       "lease-lock",
+                                       "multi-paxos",
+                                       "paxos-duel",
+                                       "paxos-commit",
+                                       "phi-accrual",
+                                       "practice-degrade-storm",
+                                       "quorum-regions",
+                                       "raft-figure-8",
+                                       "replicated-siblings",
+                                       "saga",
+                                       "swim-partition",
+                                       "three-phase-commit-partition",
+                                       "two-phase-commit",
+                                       "vector-clocks-dots" };
 
   for (guint i = 0; i < G_N_ELEMENTS (names); i++)
     {
@@ -81,9 +97,12 @@ every_protocol_has_tidy_cards (void)
       g_test_message ("%s", names[i]);
       for (guint k = 0; k < 12; k++)
         {
-          QuoView view = { .width = k < 6 ? 660 : 1300, .height = 560, .zoom = 1,
-                           .lowest = QUO_LEVEL_CONTEXT,
-                           .time = quo_trace_time (trace, (quo_trace_length (trace) - 1) * (k % 6) / 5) };
+          QuoView view
+            = { .width = k < 6 ? 660 : 1300,
+                .height = 560,
+                .zoom = 1,
+                .lowest = QUO_LEVEL_CONTEXT,
+                .time = quo_trace_time (trace, (quo_trace_length (trace) - 1) * (k % 6) / 5) };
           g_autoptr (QuoScene) scene = fixture_draw (diagram, &view);
 
           assert_tidy (scene, quo_trace_n_nodes (trace));
@@ -96,15 +115,19 @@ run_crowd (guint n_nodes, guint n_clients)
 {
   g_autoptr (GString) json = g_string_new (NULL);
 
-  g_string_printf (json, "{'quorate': 1, 'protocol': 'raft', 'until': '1s', 'nodes': {'count': %u,"
-                         " 'prefix': 'database-server-'}, 'clients': [", n_nodes);
+  g_string_printf (json,
+                   "{'quorate': 1, 'protocol': 'raft', 'until': '1s', 'nodes': {'count': %u,"
+                   " 'prefix': 'database-server-'}, 'clients': [",
+                   n_nodes);
   for (guint i = 0; i < n_clients; i++)
     g_string_append_printf (json, "%s{'id': 'application-client-%u'}", i > 0 ? "," : "", i);
   g_string_append (json, "], 'script': [");
   for (guint i = 0; i < n_clients; i++)
-    g_string_append_printf (json, "%s{'at': '%ums', 'do': 'write', 'client': 'application-client-%u',"
-                            " 'key': 'a-rather-long-key-%u', 'value': 'and an even longer value of it'}",
-                            i > 0 ? "," : "", 600 + 20 * i, i, i);
+    g_string_append_printf (
+      json,
+      "%s{'at': '%ums', 'do': 'write', 'client': 'application-client-%u',"
+      " 'key': 'a-rather-long-key-%u', 'value': 'and an even longer value of it'}",
+      i > 0 ? "," : "", 600 + 20 * i, i, i);
   g_string_append (json, "]}");
   return fixture_run (g_strdelimit (json->str, "'", '"'));
 }
@@ -116,8 +139,9 @@ long_names_and_many_clients_fit (void)
     {
       g_autoptr (QuoRun) run = run_crowd (n, 13 - n);
       g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
-      g_autoptr (QuoScene) scene = fixture_draw (
-        diagram, &(QuoView){ .width = 1300, .height = 640, .zoom = 1, .time = QUO_SECOND });
+      g_autoptr (QuoScene) scene
+        = fixture_draw (diagram,
+                        &(QuoView){ .width = 1300, .height = 640, .zoom = 1, .time = QUO_SECOND });
       g_autofree char *text = quo_scene_to_text (scene);
       g_autofree char *latest = g_strdup_printf ("^group node .*a-rather-long-key-%u = ", 12 - n);
 
@@ -149,7 +173,8 @@ values_equal_the_replayed_state (void)
   for (QuoTime time = 900 * MS; time < quo_run_end (run); time += 50 * MS)
     {
       g_autoptr (QuoScene) scene
-        = fixture_draw (diagram, &(QuoView){ .width = 1300, .height = 600, .zoom = 1, .time = time });
+        = fixture_draw (diagram,
+                        &(QuoView){ .width = 1300, .height = 600, .zoom = 1, .time = time });
       gint64 values[2], key = 0;
 
       quo_replay_seek_time (replay, time);
@@ -174,7 +199,8 @@ a_coordinator_has_no_value (void)
   g_autofree char *text
     = fixture_draw_text (diagram, &(QuoView){ .width = 1300, .height = 600, .zoom = 1 });
 
-  g_assert_cmpuint (fixture_count (text, "^group node "), ==, quo_trace_n_nodes (quo_run_trace (run)));
+  g_assert_cmpuint (fixture_count (text, "^group node "), ==,
+                    quo_trace_n_nodes (quo_run_trace (run)));
   g_assert_cmpuint (fixture_count (text, "^group node .* = "), >, 0);
   g_assert_cmpuint (fixture_count (text, "^group node .*\"C:.* = "), ==, 0);
 }
@@ -311,8 +337,9 @@ a_read_is_stale_only_once_it_has_returned (void)
 
   for (QuoTime time = 1299 * MS; time < 1500 * MS; time += 20 * MS)
     {
-      g_autofree char *text = fixture_draw_text (
-        diagram, &(QuoView){ .width = 1300, .height = 600, .zoom = 1, .time = time });
+      g_autofree char *text
+        = fixture_draw_text (diagram,
+                             &(QuoView){ .width = 1300, .height = 600, .zoom = 1, .time = time });
 
       g_assert_cmpuint (fixture_count (text, "^ *text bad .*\"stale\""), ==, time >= 1420 * MS);
     }

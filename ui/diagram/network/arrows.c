@@ -9,9 +9,9 @@
 #include <math.h>
 #include <string.h>
 
-#define TRIPS_MAX   90
-#define EVENTS_MAX  4000 /* that are searched for messages that have ended, and for duplicates */
-#define PER_LANE    2    /* labels of delivered messages */
+#define TRIPS_MAX  90
+#define EVENTS_MAX 4000 /* that are searched for messages that have ended, and for duplicates */
+#define PER_LANE   2    /* labels of delivered messages */
 
 typedef enum
 {
@@ -76,7 +76,8 @@ add_by_level (QuoDeck *self, GArray *trips, guint32 send, guint32 arrival)
 
   if (level >= self->view->lowest)
     add_trip (self, trips, send, arrival,
-              level < QUO_LEVEL_SUBJECT && (self->view->lowest > QUO_LEVEL_ROUTINE || self->is_lesson));
+              level < QUO_LEVEL_SUBJECT
+                && (self->view->lowest > QUO_LEVEL_ROUTINE || self->is_lesson));
 }
 
 /* A step keeps its subject, and the requests and responses of its context. Otherwise only a loss
@@ -99,7 +100,8 @@ add_ended (QuoDeck *self, GArray *trips)
       if ((kind == QUO_EVENT_LOSE && i >= recent)
           || (self->has_step
               && (quo_relevance_level (self->levels, send) == QUO_LEVEL_SUBJECT
-                  || MAX (quo_trace_node (trace, i), quo_trace_node (trace, send)) >= self->n_nodes)))
+                  || MAX (quo_trace_node (trace, i), quo_trace_node (trace, send))
+                       >= self->n_nodes)))
         add_by_level (self, trips, send, i);
     }
 }
@@ -223,7 +225,8 @@ build_label (QuoDeck *self, const Trip *trip, QuoPhrase *phrase)
       QuoItem item = cargo->items.at[i];
 
       /* A proposal is its kind and its value. */
-      if (!cargo->is_log && item.is_tentative && *item.value != '\0' && g_str_has_prefix (item.text, cargo->word))
+      if (!cargo->is_log && item.is_tentative && *item.value != '\0'
+          && g_str_has_prefix (item.text, cargo->word))
         {
           if (i == 0)
             quo_phrase_add (phrase, QUO_CHIP_MESSAGE, cargo->word, quo_deck_small (self));
@@ -239,13 +242,15 @@ build_label (QuoDeck *self, const Trip *trip, QuoPhrase *phrase)
       quo_deck_add_value (self, phrase, &item, size);
     }
   if (has_cells)
-    quo_deck_add_cells (self, phrase, &cargo->cells, phrase->n == 0 && cargo->cells.n <= 2, quo_deck_small (self));
+    quo_deck_add_cells (self, phrase, &cargo->cells, phrase->n == 0 && cargo->cells.n <= 2,
+                        quo_deck_small (self));
   if (phrase->n == 0)
     quo_phrase_add (phrase, trip->send.node >= self->n_nodes ? QUO_CHIP_PERSON : QUO_CHIP_MESSAGE,
                     cargo->word, quo_deck_small (self))
-      ->chip.tint = trip->tint;
-  quo_phrase_fit (phrase, self->network->metrics,
-                  CLAMP (trip->route->length, 11 * size, 17 * size), FALSE);
+      ->chip.tint
+      = trip->tint;
+  quo_phrase_fit (phrase, self->network->metrics, CLAMP (trip->route->length, 11 * size, 17 * size),
+                  FALSE);
 }
 
 static void
@@ -253,8 +258,8 @@ prepare (QuoDeck *self, const GArray *trips, Trip *trip)
 {
   const QuoEvent *send = &trip->send;
   g_autoptr (GString) title = g_string_new (NULL);
-  gboolean is_doomed
-    = send->peer != QUO_NO_EVENT && quo_trace_kind (self->network->trace, send->peer) == QUO_EVENT_LOSE;
+  gboolean is_doomed = send->peer != QUO_NO_EVENT
+                       && quo_trace_kind (self->network->trace, send->peer) == QUO_EVENT_LOSE;
   QuoPhrase phrase;
 
   trip->route = quo_deck_route (self, send->node, send->to, needs_lane (self, trips, send));
@@ -305,7 +310,8 @@ static void
 draw_line (QuoDeck *self, const Trip *trip)
 {
   double unit = self->seating.unit, share = trip->share;
-  QuoPen pen = { .style = QUO_STYLE_MESSAGE, .tint = trip->is_faint ? 0 : trip->tint,
+  QuoPen pen = { .style = QUO_STYLE_MESSAGE,
+                 .tint = trip->is_faint ? 0 : trip->tint,
                  .width = (float) (unit / (trip->is_faint ? 11 : 7.5)),
                  .opacity = trip->is_faint ? QUO_CHIP_CONTEXT : 1 };
   QuoPoint at = quo_route_point (trip->route, share, NULL);
@@ -361,8 +367,8 @@ is_superseded (QuoDeck *self, const Trip *trips, Trip *trip)
       }
   if (trip->fate == FLYING)
     return FALSE;
-  return self->hides_arrows || (trip->fate == LOST ? trip->n_later > 0
-                                                  : is_busy || trip->n_later >= PER_LANE);
+  return self->hides_arrows
+         || (trip->fate == LOST ? trip->n_later > 0 : is_busy || trip->n_later >= PER_LANE);
 }
 
 void
@@ -391,7 +397,8 @@ place_label (QuoDeck *self, Trip *trip, const QuoPhrase *phrase)
   QuoBox size = quo_deck_phrase_box (self, phrase);
   double share = find_label_share (self, trip, size), unit = self->seating.unit;
   gboolean is_bare = phrase->at[0].chip.kind == QUO_CHIP_PERSON;
-  gboolean is_moving = trip->fate == FLYING && !(self->has_step && self->view->time >= self->view->to);
+  gboolean is_moving
+    = trip->fate == FLYING && !(self->has_step && self->view->time >= self->view->to);
   int n_along = trip->is_faint ? 1 : is_moving ? 5 : 17;
   QuoPoint right, middle = quo_route_point (trip->route, 0.5, &right);
   QuoPoint from = self->seating.centers[trip->send.node];
@@ -441,7 +448,8 @@ find_remark (QuoDeck *self, const Trip *trip, const QuoPhrase *label)
     return NULL;
   if (trip->send.node >= self->n_nodes || !self->is_lesson
       || ((self->parts & QUO_CARD_TALLY) != 0 && !trip->cargo.is_log))
-    return quo_deck_printf (self, "%.*s", (int) (value != NULL ? (gsize) (value - word) : strlen (word)), word);
+    return quo_deck_printf (self, "%.*s",
+                            (int) (value != NULL ? (gsize) (value - word) : strlen (word)), word);
   return trip->fate == FLYING && self->view->time >= self->view->to && self->n_flying <= 2
            ? _ ("on its way")
            : NULL;

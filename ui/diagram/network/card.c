@@ -22,7 +22,7 @@ format_time (QuoDeck *self, QuoTime time)
   if (ABS (time) < QUO_SECOND && time != 0)
     return quo_deck_printf (self, _ ("%.0f ms"), (double) time / QUO_MILLISECOND);
   return quo_deck_printf (self, _ ("%.*f s"), time % QUO_SECOND == 0 ? 0 : 1,
-                           (double) time / QUO_SECOND);
+                          (double) time / QUO_SECOND);
 }
 
 static QuoPhrase *
@@ -84,8 +84,7 @@ read_key (QuoDeck *self, guint node, guint parts, const char *key, double size, 
       quo_deck_add_value (self, phrase, &datum.pending, size)->chip.is_dashed = TRUE;
     }
   if ((parts & QUO_CARD_CELLS) != 0 && datum.cells.n > 0 && face->card.cells.n == 0)
-    quo_deck_add_cells (self, add_row (self, face, QUO_CARD_CELLS, NULL), &datum.cells, TRUE,
-                         size);
+    quo_deck_add_cells (self, add_row (self, face, QUO_CARD_CELLS, NULL), &datum.cells, TRUE, size);
 }
 
 /* A card shows the most relevant keys that its node stores, always in the same order. */
@@ -123,12 +122,11 @@ read_clock (QuoDeck *self, const QuoCard *card, double unit, QuoPhrase *phrase)
   if (ABS (card->clock_offset) >= QUO_MILLISECOND)
     quo_phrase_add (phrase, QUO_CHIP_TEXT,
                     quo_deck_printf (self, card->clock_offset > 0 ? _ ("%s fast") : _ ("%s slow"),
-                                      offset),
+                                     offset),
                     unit);
   quo_phrase_add_icon (phrase, QUO_ICON_CLOCK, unit);
   quo_phrase_add (phrase, QUO_CHIP_PERSON,
-                  quo_deck_printf (self, _ ("%.*f s"), 1, (double) card->clock / QUO_SECOND),
-                  unit);
+                  quo_deck_printf (self, _ ("%.*f s"), 1, (double) card->clock / QUO_SECOND), unit);
 }
 
 static void
@@ -337,7 +335,9 @@ draw_header (QuoDeck *self, guint node, QuoFace *face, QuoBox box, float opacity
   QuoPhrase *status = &face->status;
   double unit = self->seating.unit, room = box.width - 2 * PAD * unit, y = box.y + box.height / 2;
   char buffer[32];
-  QuoChip name = { .kind = QUO_CHIP_PERSON, .size = NAME_SIZE * unit, .opacity = opacity,
+  QuoChip name = { .kind = QUO_CHIP_PERSON,
+                   .size = NAME_SIZE * unit,
+                   .opacity = opacity,
                    .text = quo_trace_label (self->network->trace, node, buffer),
                    .width_max = room - (status->n > 0 ? 2 * unit : 0) };
 
@@ -348,9 +348,8 @@ draw_header (QuoDeck *self, guint node, QuoFace *face, QuoBox box, float opacity
   QuoPiece *words = &status->at[status->n - 1];
   const QuoPalette *palette = self->frame->palette;
   QuoNodeState state = quo_network_state (self->frame, node);
-  gboolean is_plain
-    = face->card.is_leading || palette->role < 0
-      || state.role == palette->declaration->fields[palette->role].initial;
+  gboolean is_plain = face->card.is_leading || palette->role < 0
+                      || state.role == palette->declaration->fields[palette->role].initial;
   gboolean is_new = self->has_step && face->card.life == QUO_LIFE_UP && self->in_both == 0
                     && words->chip.size >= unit && words->icon == QUO_ICON_NONE
                     && (self->parts & (QUO_CARD_ROLE | QUO_CARD_TERM)) != 0
@@ -373,20 +372,24 @@ draw_header (QuoDeck *self, guint node, QuoFace *face, QuoBox box, float opacity
   if (is_new && opacity >= 1)
     {
       words->chip.kind = QUO_CHIP_TEXT;
-      quo_scene_add_rectangle (
-        self->scene, QUO_PEN (.style = QUO_STYLE_SELECTION, .paint = QUO_PAINT_FILL, .opacity = 0.2F),
-        box.x + box.width - (PAD + 0.35) * unit - MIN (quo_phrase_width (status, metrics), room),
-        y - 0.8 * unit, MIN (quo_phrase_width (status, metrics), room) + 0.7 * unit, 1.6 * unit,
-        0.5 * unit);
+      quo_scene_add_rectangle (self->scene,
+                               QUO_PEN (.style = QUO_STYLE_SELECTION, .paint = QUO_PAINT_FILL,
+                                        .opacity = 0.2F),
+                               box.x + box.width - (PAD + 0.35) * unit
+                                 - MIN (quo_phrase_width (status, metrics), room),
+                               y - 0.8 * unit,
+                               MIN (quo_phrase_width (status, metrics), room) + 0.7 * unit,
+                               1.6 * unit, 0.5 * unit);
     }
   if (status->n > 1 && quo_phrase_width (status, metrics) > room + unit)
     status->n = 1;
   else
     words->chip.width_max = MAX (room - (status->n - 1) * 1.5 * unit, 1);
-  quo_phrase_draw (
-    status, self->scene,
-    quo_glyph_point (box.x + box.width - PAD * unit - quo_phrase_width (status, metrics), y),
-    opacity);
+  quo_phrase_draw (status, self->scene,
+                   quo_glyph_point (box.x + box.width - PAD * unit
+                                      - quo_phrase_width (status, metrics),
+                                    y),
+                   opacity);
 }
 
 static void
@@ -404,11 +407,11 @@ draw_rows (QuoDeck *self, guint node, QuoFace *face, QuoBox box, float opacity)
   for (QuoFaceRow *row = face->rows; row < face->rows + n; row++, y += pitch)
     {
       gboolean is_list = row->part == QUO_CARD_LOG || row->part == QUO_CARD_PENDING;
-      double left = box.x + (PAD + 0.7) * unit
-                    + quo_chip_draw (QUO_CHIP (.kind = QUO_CHIP_MUTED, .text = row->label,
-                                               .size = unit, .opacity = opacity,
-                                               .width_max = needs->label * unit + 2),
-                                     self->scene, box.x + PAD * unit, y);
+      double left
+        = box.x + (PAD + 0.7) * unit
+          + quo_chip_draw (QUO_CHIP (.kind = QUO_CHIP_MUTED, .text = row->label, .size = unit,
+                                     .opacity = opacity, .width_max = needs->label * unit + 2),
+                           self->scene, box.x + PAD * unit, y);
 
       if (self->has_step)
         mark_changes (self, node, face, row, right - left);
@@ -438,7 +441,9 @@ quo_deck_draw_card (QuoDeck *self, guint node)
                           : face.card.life == QUO_LIFE_PAUSED ? QUO_STYLE_NODE_PAUSED
                           : is_in_both                        ? QUO_STYLE_TEXT
                                                               : QUO_STYLE_NODE,
-                 .width = is_in_both ? 3.5F : unit < 14 ? 1.4F : 2,
+                 .width = is_in_both  ? 3.5F
+                          : unit < 14 ? 1.4F
+                                      : 2,
                  .opacity = opacity };
 
   quo_scene_begin_group (self->scene, QUO_STYLE_NODE, quo_thing_id (QUO_THING_PARTICIPANT, node),

@@ -11,14 +11,14 @@
 
 G_BEGIN_DECLS
 
-#define QUO_DECK_NODES  9
-#define QUO_DECK_PEOPLE 8
-#define QUO_DECK_SEATS  (QUO_DECK_NODES + QUO_DECK_PEOPLE)
-#define QUO_DECK_KEYS   4 /* on one card */
-#define QUO_DECK_ROWS   (QUO_DECK_KEYS * 2 + 7)
-#define QUO_DECK_LEVELS 3 /* of brevity: everything, narrow rows, a single row */
-#define QUO_ROUTE_POINTS 21
-#define QUO_WALLS_MAX    48
+#define QUO_DECK_NODES    9
+#define QUO_DECK_PEOPLE   8
+#define QUO_DECK_SEATS    (QUO_DECK_NODES + QUO_DECK_PEOPLE)
+#define QUO_DECK_KEYS     4 /* on one card */
+#define QUO_DECK_ROWS     (QUO_DECK_KEYS * 2 + 7)
+#define QUO_DECK_LEVELS   3 /* of brevity: everything, narrow rows, a single row */
+#define QUO_ROUTE_POINTS  21
+#define QUO_WALLS_MAX     48
 #define QUO_PERSON_RADIUS 1.75 /* units */
 
 typedef enum
@@ -88,7 +88,7 @@ typedef struct
 {
   double unit; /* px; 0: cards do not fit */
   guint level;
-  QuoBox map;                       /* the area that positions 0 to 1 stand for */
+  QuoBox map;                      /* the area that positions 0 to 1 stand for */
   QuoPoint places[QUO_DECK_NODES]; /* 0 to 1 */
   QuoBox boxes[QUO_DECK_SEATS];
   QuoPoint centers[QUO_DECK_SEATS]; /* of a card, or of a person's circle */
@@ -118,17 +118,17 @@ struct _QuoDeck
 
   QuoSurveyKey surveyed;
   QuoNeeds needs[QUO_DECK_LEVELS];
-  GPtrArray *keys;                  /* that cards may show; those that vary come first */
-  guint32 talks[QUO_DECK_SEATS];   /* a bit for each participant that it exchanges messages with */
-  gboolean has_vectors; /* cells are vector clocks, and not the shares of counters */
-  guint32 writers; /* a bit for each person who writes */
-  guint anchors[QUO_DECK_SEATS];   /* the node beside which a person stands */
+  GPtrArray *keys;               /* that cards may show; those that vary come first */
+  guint32 talks[QUO_DECK_SEATS]; /* a bit for each participant that it exchanges messages with */
+  gboolean has_vectors;          /* cells are vector clocks, and not the shares of counters */
+  guint32 writers;               /* a bit for each person who writes */
+  guint anchors[QUO_DECK_SEATS]; /* the node beside which a person stands */
 
   QuoSeatingKey seated;
   QuoSeating seating;
   QuoRoute routes[QUO_DECK_SEATS][QUO_DECK_SEATS][2]; /* on the middle, and in a lane */
 
-  guint remembered;  /* identifies the step of @before and @was */
+  guint remembered;   /* identifies the step of @before and @was */
   GHashTable *before; /* hashes of the pieces at the start of the step */
   GHashTable *was;    /* from the hash of a row to its value then */
 
@@ -143,11 +143,11 @@ struct _QuoDeck
   guint32 first, now;    /* events */
   guint32 involved;      /* a bit for each participant of the step's subject */
   guint32 answered;      /* a bit for each person whose response is labelled on its arrow */
-  guint32 travelling; /* a bit for each participant with a message in flight */
+  guint32 travelling;    /* a bit for each participant with a message in flight */
   guint32 in_both;       /* a bit for each node that is in two quorums */
   guint32 banded;        /* a bit for each person whose complete quorum has a band */
   gboolean hides_arrows; /* bands replace the messages that have ended */
-  guint n_flying; /* messages of the subject */
+  guint n_flying;        /* messages of the subject */
   guint n_walls;
   QuoPoint walls[QUO_WALLS_MAX][2]; /* the segments of the partition line */
 };
@@ -204,8 +204,11 @@ void quo_deck_label_arrows (QuoDeck *self, GArray *trips);
 GArray *quo_deck_find_trips (QuoDeck *self);
 
 /* card.c */
-void quo_deck_read_face (QuoDeck *self, guint node, const QuoNeeds *needs, double unit,
-                          QuoFace *ret_face);
+void quo_deck_read_face (QuoDeck *self,
+                         guint node,
+                         const QuoNeeds *needs,
+                         double unit,
+                         QuoFace *ret_face);
 double quo_deck_card_height (const QuoDeck *self, guint level, guint node);
 void quo_deck_remember (QuoDeck *self, QuoTime time);
 void quo_deck_draw_card (QuoDeck *self, guint node);
@@ -217,8 +220,8 @@ void quo_deck_draw_links (QuoDeck *self);
 void quo_deck_draw_bands (QuoDeck *self);
 
 /* merge.c */
-gboolean quo_deck_find_callout (const QuoDeck *self, const QuoSeating *seating, guint node,
-                                 QuoBox *box);
+gboolean
+quo_deck_find_callout (const QuoDeck *self, const QuoSeating *seating, guint node, QuoBox *box);
 void quo_deck_draw_merge (QuoDeck *self);
 
 /* people.c */
@@ -234,22 +237,28 @@ QuoPiece *quo_phrase_add_icon (QuoPhrase *self, QuoIcon icon, double size);
 QuoPiece *quo_deck_add_value (QuoDeck *self, QuoPhrase *phrase, const QuoItem *item, double size);
 QuoPiece *quo_deck_add_entry (QuoDeck *self, QuoPhrase *phrase, const QuoItem *item, double size);
 void quo_deck_add_values (QuoDeck *self, QuoPhrase *phrase, const QuoItems *items, double size);
-void quo_deck_add_cells (QuoDeck *self, QuoPhrase *phrase, const QuoCells *cells,
-                          gboolean has_names, double size);
+void quo_deck_add_cells (QuoDeck *self,
+                         QuoPhrase *phrase,
+                         const QuoCells *cells,
+                         gboolean has_names,
+                         double size);
 double quo_phrase_width (const QuoPhrase *self, QuoMetrics *metrics);
 gboolean quo_phrase_fit (QuoPhrase *self, QuoMetrics *metrics, double room, gboolean keeps_end);
 void quo_phrase_draw (const QuoPhrase *self, QuoScene *scene, QuoPoint left, float opacity);
 QuoBox quo_deck_phrase_box (QuoDeck *self, const QuoPhrase *phrase);
 gboolean quo_deck_put (QuoDeck *self, const QuoPhrase *phrase, QuoBox box, float opacity);
-gboolean quo_deck_put_beside (QuoDeck *self, const QuoPhrase *phrase, QuoBox other,
-                               QuoPoint direction, float opacity);
+gboolean quo_deck_put_beside (QuoDeck *self,
+                              const QuoPhrase *phrase,
+                              QuoBox other,
+                              QuoPoint direction,
+                              float opacity);
 
 /* routes.c */
 gboolean quo_segment_hits (QuoPoint from, QuoPoint to, QuoBox box);
 const QuoRoute *quo_deck_route (QuoDeck *self, guint from, guint to, gboolean has_lane);
 QuoPoint quo_route_point (const QuoRoute *self, double share, QuoPoint *ret_right);
-void quo_route_draw (const QuoRoute *self, QuoScene *scene, const QuoPen *pen, double from,
-                     double to);
+void
+quo_route_draw (const QuoRoute *self, QuoScene *scene, const QuoPen *pen, double from, double to);
 
 /* seating.c */
 void quo_deck_seat (QuoDeck *self);

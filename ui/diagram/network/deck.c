@@ -58,10 +58,13 @@ gboolean
 quo_deck_fits (QuoDeck *self, const QuoView *view)
 {
   double zoom = quo_view_zoom (view);
-  QuoSeatingKey key = { view->width * zoom, view->height * zoom,
-                        view->staging != NULL || view->is_presented
-                          ? UNIT_LESSON + (self->n_nodes <= 3 ? 2 : 0)
-                          : floor (UNIT_PANE * sqrt (MAX (zoom, 1))), { 0 }, { 0 } };
+  QuoSeatingKey key
+    = { view->width * zoom,
+        view->height * zoom,
+        view->staging != NULL || view->is_presented ? UNIT_LESSON + (self->n_nodes <= 3 ? 2 : 0)
+                                                    : floor (UNIT_PANE * sqrt (MAX (zoom, 1))),
+        { 0 },
+        { 0 } };
 
   memcpy (key.x, self->network->x, self->n_nodes * sizeof (double));
   memcpy (key.y, self->network->y, self->n_nodes * sizeof (double));
@@ -100,9 +103,11 @@ light (gpointer data, guint64 thing, QuoStyle style)
   if (quo_thing_kind (thing) == QUO_THING_PARTICIPANT)
     event.node = (guint) MIN (index, G_MAXUINT);
   else if (quo_thing_kind (thing) == QUO_THING_LINK)
-    event = (QuoEvent){ .kind = QUO_EVENT_SEND, .node = quo_thing_link_from (thing),
+    event = (QuoEvent){ .kind = QUO_EVENT_SEND,
+                        .node = quo_thing_link_from (thing),
                         .to = quo_thing_link_to (thing) };
-  else if (quo_thing_kind (thing) == QUO_THING_EVENT && index < quo_trace_length (self->network->trace))
+  else if (quo_thing_kind (thing) == QUO_THING_EVENT
+           && index < quo_trace_length (self->network->trace))
     quo_trace_read (self->network->trace, (guint32) index, &event);
   if (!quo_deck_has_seat (self, event.node))
     return;
@@ -117,8 +122,9 @@ light (gpointer data, guint64 thing, QuoStyle style)
   pen.opacity = 0.25F;
   if (event.to != event.node && quo_deck_has_seat (self, event.to))
     quo_route_draw (quo_deck_route (self, event.node, event.to,
-                                     quo_thing_kind (thing) == QUO_THING_EVENT
-                                       && self->routes[event.node][event.to][1].n + !self->has_step > 0),
+                                    quo_thing_kind (thing) == QUO_THING_EVENT
+                                      && self->routes[event.node][event.to][1].n + !self->has_step
+                                           > 0),
                     self->scene, &pen, 0, 1);
 }
 
@@ -177,12 +183,12 @@ draw_contacts (QuoDeck *self)
 
       g_autofree char *title = quo_rounds_describe (rounds, contact);
 
-      quo_route_draw (
-        quo_deck_route (self, quo_rounds_contact (rounds, contact->parent)->node, contact->node, FALSE),
-        self->scene,
-        QUO_PEN (.style = QUO_STYLE_MESSAGE, .head = QUO_HEAD_FILLED, .title = title,
-                 .opacity = QUO_CHIP_CONTEXT),
-        0, 1);
+      quo_route_draw (quo_deck_route (self, quo_rounds_contact (rounds, contact->parent)->node,
+                                      contact->node, FALSE),
+                      self->scene,
+                      QUO_PEN (.style = QUO_STYLE_MESSAGE, .head = QUO_HEAD_FILLED, .title = title,
+                               .opacity = QUO_CHIP_CONTEXT),
+                      0, 1);
     }
 }
 
@@ -207,15 +213,17 @@ begin_frame (QuoDeck *self, QuoNetworkFrame *frame)
   self->hides_arrows = FALSE;
   g_string_chunk_clear (self->texts);
   quo_deck_choose_keys (self);
-  if (self->has_step && (staging == NULL || staging->serial == 0 || staging->serial != self->remembered))
+  if (self->has_step
+      && (staging == NULL || staging->serial == 0 || staging->serial != self->remembered))
     quo_deck_remember (self, MAX (since, 0));
   self->remembered = staging != NULL ? staging->serial : 0;
   quo_cards_seek (self->cards, view->time);
-  quo_labels_clear (self->network->labels,
-                    &(QuoBox){ 2, 2, (float) self->seated.width - 4, (float) self->seated.height - 4 });
+  quo_labels_clear (self->network->labels, &(QuoBox){ 2, 2, (float) self->seated.width - 4,
+                                                      (float) self->seated.height - 4 });
   for (guint who = 0; who < self->n_seats; who++)
     if (quo_deck_has_seat (self, who))
-      quo_labeler_block (self->network->labeler, (QuoBox[]){ quo_box_grow (self->seating.boxes[who], 2) });
+      quo_labeler_block (self->network->labeler,
+                         (QuoBox[]){ quo_box_grow (self->seating.boxes[who], 2) });
 }
 
 /* Draws the frame. The cards must fit. */

@@ -7,8 +7,8 @@
 #include <glib/gi18n-lib.h>
 #include <math.h>
 
-#define ANGLES      36 /* at which a straight line is sought */
-#define ZIGZAG_MAX  200
+#define ANGLES         36 /* at which a straight line is sought */
+#define ZIGZAG_MAX     200
 #define OPERATIONS_MAX 32 /* that are searched for quorums */
 
 static guint
@@ -76,7 +76,8 @@ find_straight_wall (QuoDeck *self)
             outside = MIN (outside, at - reach);
         }
 
-      double worth = (outside - inside - 0.8 * self->seating.unit) * (s % (ANGLES / 4) == 0 ? 8 : 1);
+      double worth
+        = (outside - inside - 0.8 * self->seating.unit) * (s % (ANGLES / 4) == 0 ? 8 : 1);
 
       if (worth > best)
         {
@@ -125,7 +126,8 @@ draw_zigzag (QuoDeck *self, const QuoPen *pen, QuoPoint from, QuoPoint to)
     {
       double aside = i % n == 0 ? 0 : (i % 2 == 0 ? 0.25 : -0.25) * self->seating.unit / length;
 
-      points[i] = quo_glyph_point (from.x + dx * i / n - dy * aside, from.y + dy * i / n + dx * aside);
+      points[i]
+        = quo_glyph_point (from.x + dx * i / n - dy * aside, from.y + dy * i / n + dx * aside);
     }
   quo_scene_add_polyline (self->scene, pen, points, n + 1);
 }
@@ -140,7 +142,8 @@ count_groups (QuoDeck *self)
     {
       guint k = 0;
 
-      while (k < i && (self->seating.boxes[k].width <= 0 || group_of (self, k) != group_of (self, i)))
+      while (k < i
+             && (self->seating.boxes[k].width <= 0 || group_of (self, k) != group_of (self, i)))
         k++;
       n += k == i && self->seating.boxes[i].width > 0;
     }
@@ -176,7 +179,8 @@ static void
 label_sides (QuoDeck *self)
 {
   QuoPoint a = self->walls[0][0], b = self->walls[0][1], first = self->seating.centers[0];
-  double length = hypotf (b.x - a.x, b.y - a.y), nx = (a.y - b.y) / length, ny = (b.x - a.x) / length;
+  double length = hypotf (b.x - a.x, b.y - a.y), nx = (a.y - b.y) / length,
+         ny = (b.x - a.x) / length;
   double sign = (first.x - a.x) * nx + (first.y - a.y) * ny > 0 ? 1 : -1;
   QuoPhrase phrases[2] = { { .n = 0 }, { .n = 0 } };
   guint n = 0;
@@ -186,7 +190,7 @@ label_sides (QuoDeck *self)
   for (guint k = 0; k < 2; k++)
     quo_phrase_add (&phrases[k], QUO_CHIP_MUTED,
                     quo_deck_printf (self, _ ("%u of %u"), k == 0 ? n : self->n_nodes - n,
-                                      self->n_nodes),
+                                     self->n_nodes),
                     quo_deck_small (self));
   for (int i = 0; i < 11; i++)
     {
@@ -197,9 +201,9 @@ label_sides (QuoDeck *self)
       for (guint k = 0; k < 2; k++)
         {
           QuoBox size = quo_deck_phrase_box (self, &phrases[k]);
-          double away = (k == 0 ? sign : -sign)
-                        * ((fabs (nx) * size.width + fabs (ny) * size.height) / 2
-                           + 0.7 * self->seating.unit);
+          double away
+            = (k == 0 ? sign : -sign)
+              * ((fabs (nx) * size.width + fabs (ny) * size.height) / 2 + 0.7 * self->seating.unit);
 
           boxes[k] = quo_box_around (quo_glyph_point (a.x + t * (b.x - a.x) + nx * away,
                                                       a.y + t * (b.y - a.y) + ny * away),
@@ -232,7 +236,7 @@ quo_deck_label_walls (QuoDeck *self)
     {
       ends = self->walls[i / 2 % self->n_walls];
       is_labelled = quo_deck_put_beside (self, &phrase, quo_box_around (ends[i % 2], 1, 1),
-                                          (QuoPoint){ 0, -1 }, 1);
+                                         (QuoPoint){ 0, -1 }, 1);
     }
   if (!is_labelled)
     quo_network_omit (self->frame, _ ("There is no room for the label of the partition."));
@@ -273,7 +277,7 @@ draw_cut (QuoDeck *self, QuoPen pen, guint a, guint b)
   quo_phrase_add (&phrase, QUO_CHIP_PERSON, _ ("link cut"), quo_deck_small (self));
   if (self->n_nodes <= 3)
     quo_deck_put_beside (self, &phrase, quo_box_around (at, 3.2 * unit, 3.2 * unit),
-                          (QuoPoint){ 0, -1 }, 1);
+                         (QuoPoint){ 0, -1 }, 1);
 }
 
 /* A step has only cut links, unless the graph is sparse. The line of a partition stands for the links that it cuts. */
@@ -296,10 +300,11 @@ quo_deck_draw_links (QuoDeck *self)
             || (!is_cut && !is_sparse && self->has_step))
           continue;
 
-        QuoPen pen = { .style = QUO_STYLE_LINK, .opacity = 0.3F,
+        QuoPen pen = { .style = QUO_STYLE_LINK,
+                       .opacity = 0.3F,
                        .id = quo_thing_id (QUO_THING_LINK, (guint64) a << 28 | b),
                        .title = quo_deck_printf (self, "%s – %s", quo_trace_label (trace, a, one),
-                                                  quo_trace_label (trace, b, other)) };
+                                                 quo_trace_label (trace, b, other)) };
 
         if (is_cut)
           draw_cut (self, pen, a, b);
@@ -333,13 +338,16 @@ draw_band (QuoDeck *self, const QuoCardQuorum *quorum, guint32 members, guint32 
   QuoPhrase title = { .n = 0 };
   guint32 left = members;
 
-  quo_phrase_add (&title, QUO_CHIP_PERSON, quorum->is_write ? _ ("write quorum") : _ ("read quorum"),
-                  quo_deck_small (self))->chip.tint = tint;
+  quo_phrase_add (&title, QUO_CHIP_PERSON,
+                  quorum->is_write ? _ ("write quorum") : _ ("read quorum"), quo_deck_small (self))
+    ->chip.tint
+    = tint;
   quo_scene_begin_group (self->scene, QUO_STYLE_PANEL, quo_thing_id (QUO_THING_EVENT, invoke),
                          title.at[0].chip.text);
   while (left != 0)
     {
-      QuoBox band = self->seating.boxes[g_bit_nth_lsf (left, -1)], size = quo_deck_phrase_box (self, &title);
+      QuoBox band = self->seating.boxes[g_bit_nth_lsf (left, -1)],
+             size = quo_deck_phrase_box (self, &title);
       guint32 before = left;
 
       left &= left - 1;
@@ -353,15 +361,21 @@ draw_band (QuoDeck *self, const QuoCardQuorum *quorum, guint32 members, guint32 
           band.height += (float) (2.2 * unit);
         }
       band = quo_box_grow (band, (quorum->is_write ? 0.55 : 0.85) * unit);
-      quo_glyph_rectangle (self->scene, QUO_PEN (.style = QUO_STYLE_CLIENT, .tint = tint,
-                                                 .paint = QUO_PAINT_FILL, .opacity = 0.12F), band, unit);
-      quo_glyph_rectangle (self->scene, QUO_PEN (.style = QUO_STYLE_CLIENT, .tint = tint,
-                                                 .paint = QUO_PAINT_STROKE, .width = 2), band, unit);
+      quo_glyph_rectangle (self->scene,
+                           QUO_PEN (.style = QUO_STYLE_CLIENT, .tint = tint,
+                                    .paint = QUO_PAINT_FILL, .opacity = 0.12F),
+                           band, unit);
+      quo_glyph_rectangle (self->scene,
+                           QUO_PEN (.style = QUO_STYLE_CLIENT, .tint = tint,
+                                    .paint = QUO_PAINT_STROKE, .width = 2),
+                           band, unit);
       size.y = (float) (quorum->is_write ? band.y + 0.5 * unit
                                          : band.y + band.height - size.height - 0.5 * unit);
       size.x = (float) (self->seating.centers[quorum->client].x < quo_box_center (band).x
-                          ? band.x + band.width - size.width - unit : band.x + unit);
-      if (size.width + 2 * unit <= band.width && band.width > (before & ~left & (1U << self->anchors[quorum->client]) ? 22 * unit : 0))
+                          ? band.x + band.width - size.width - unit
+                          : band.x + unit);
+      if (size.width + 2 * unit <= band.width
+          && band.width > (before & ~left & (1U << self->anchors[quorum->client]) ? 22 * unit : 0))
         quo_deck_put (self, &title, size, 1);
     }
   quo_scene_end_group (self->scene);
@@ -371,7 +385,8 @@ draw_band (QuoDeck *self, const QuoCardQuorum *quorum, guint32 members, guint32 
 void
 quo_deck_draw_bands (QuoDeck *self)
 {
-  guint n_all = 0, n = quo_trace_index_marks_until (self->network->index, QUO_EVENT_INVOKE, self->view->time);
+  guint n_all = 0,
+        n = quo_trace_index_marks_until (self->network->index, QUO_EVENT_INVOKE, self->view->time);
   const guint32 *invokes = quo_trace_index_marks (self->network->index, QUO_EVENT_INVOKE, &n_all);
   guint32 members[2] = { 0, 0 };
   gboolean has_read = FALSE, is_under_way = FALSE;

@@ -30,9 +30,10 @@ quo_deck_find_callout (const QuoDeck *self, const QuoSeating *seating, guint nod
                        : sign * ((card.width + box->width) / 2 + gap);
       double y = i < 6 ? sign * ((card.height + box->height) / 2 + gap)
                        : slide * fabsf (box->height - card.height) / 2;
-      QuoBox tried = quo_box_around (quo_glyph_point (middle.x + x, middle.y + y), box->width,
-                                     box->height);
-      gboolean is_free = tried.x >= 2 && tried.y >= 2 && tried.x + tried.width <= self->seated.width - 2
+      QuoBox tried
+        = quo_box_around (quo_glyph_point (middle.x + x, middle.y + y), box->width, box->height);
+      gboolean is_free = tried.x >= 2 && tried.y >= 2
+                         && tried.x + tried.width <= self->seated.width - 2
                          && tried.y + tried.height <= self->seated.height - 2;
 
       for (guint k = 0; k < self->n_seats && is_free; k++)
@@ -78,7 +79,8 @@ find_merge (QuoDeck *self, QuoMerge *ret_merge)
       if (quo_trace_kind (trace, i) != QUO_EVENT_DELIVER
           || !(self->view->selected == quo_thing_id (QUO_THING_EVENT, send)
                || (self->has_step && quo_relevance_level (self->levels, send) == QUO_LEVEL_SUBJECT))
-          || !quo_cards_merge (self->cards, i, key, &merge) || !quo_deck_has_seat (self, merge.node))
+          || !quo_cards_merge (self->cards, i, key, &merge)
+          || !quo_deck_has_seat (self, merge.node))
         continue;
 
       guint rank = 1 + 4U * quo_view_emphasizes (self->view, merge.node) + 2U * !!merge.has_changed
@@ -149,14 +151,15 @@ draw_frame (QuoDeck *self, QuoBox box, QuoBox card)
   gboolean is_beside = box.y < card.y + card.height && card.y < box.y + box.height;
   double dx = is_beside ? copysign (tip, to.x - base.x) : 0;
   double dy = is_beside ? 0 : copysign (tip, to.y - base.y);
-  QuoPoint corners[] = { quo_glyph_point (base.x - dy, base.y - dx),
-                         quo_glyph_point (base.x + dx, base.y + dy),
-                         quo_glyph_point (base.x + dy, base.y + dx) };
+  QuoPoint corners[]
+    = { quo_glyph_point (base.x - dy, base.y - dx), quo_glyph_point (base.x + dx, base.y + dy),
+        quo_glyph_point (base.x + dy, base.y + dx) };
 
   quo_glyph_rectangle (self->scene, QUO_PEN (.style = QUO_STYLE_PANEL, .width = 1.6F), box, tip);
   quo_scene_add_polygon (self->scene, QUO_PEN (.style = QUO_STYLE_PANEL, .paint = QUO_PAINT_WASH),
                          corners, 3);
-  quo_scene_add_polyline (self->scene, QUO_PEN (.style = QUO_STYLE_PANEL, .width = 1.6F), corners, 3);
+  quo_scene_add_polyline (self->scene, QUO_PEN (.style = QUO_STYLE_PANEL, .width = 1.6F), corners,
+                          3);
 }
 
 void
@@ -178,7 +181,8 @@ quo_deck_draw_merge (QuoDeck *self)
     return;
 
   guint n = build_rows (self, &merge, rows);
-  QuoChip title = { .kind = QUO_CHIP_PERSON, .size = quo_deck_small (self),
+  QuoChip title = { .kind = QUO_CHIP_PERSON,
+                    .size = quo_deck_small (self),
                     .text = quo_deck_printf (self, _ ("Merge: %s"), merge.rule) };
   double width = quo_chip_width (&title, metrics);
 
@@ -203,8 +207,8 @@ quo_deck_draw_merge (QuoDeck *self)
     {
       double y = box.y + (2.3 + (i + 0.5) * PITCH) * unit;
 
-      quo_chip_draw (QUO_CHIP (.kind = QUO_CHIP_MUTED, .text = labels[i], .size = unit), self->scene,
-                     box.x + PAD * unit, y);
+      quo_chip_draw (QUO_CHIP (.kind = QUO_CHIP_MUTED, .text = labels[i], .size = unit),
+                     self->scene, box.x + PAD * unit, y);
       quo_phrase_draw (&rows[i], self->scene, quo_glyph_point (box.x + PAD * unit + indent, y), 1);
     }
   quo_scene_end_group (self->scene);

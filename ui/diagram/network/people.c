@@ -92,11 +92,12 @@ quo_deck_judge (QuoDeck *self, guint32 invoke, QuoPhrase *phrase)
   gboolean is_wrong = quo_problem_style (problem) == QUO_STYLE_BAD || (self->is_lesson && is_stale);
 
   quo_phrase_add (phrase, is_wrong ? QUO_CHIP_BAD : QUO_CHIP_PERSON,
-                  !is_wrong ? problem->mark
-                  : is_stale                                  ? _ ("stale")
-                                                              : _ ("wrong"),
+                  !is_wrong  ? problem->mark
+                  : is_stale ? _ ("stale")
+                             : _ ("wrong"),
                   quo_deck_small (self))
-    ->chip.title = problem->text;
+    ->chip.title
+    = problem->text;
   return TRUE;
 }
 
@@ -107,7 +108,9 @@ quo_deck_draw_person (QuoDeck *self, guint who)
   QuoBox box = self->seating.boxes[who];
   QuoPoint at = self->seating.centers[who];
   char buffer[32];
-  QuoChip name = { .kind = QUO_CHIP_PERSON, .size = 1.1 * unit, .width_max = box.width,
+  QuoChip name = { .kind = QUO_CHIP_PERSON,
+                   .size = 1.1 * unit,
+                   .width_max = box.width,
                    .text = quo_trace_label (self->network->trace, who, buffer),
                    .tint = quo_writers_client_tint (self->network->writers, who - self->n_nodes),
                    .opacity = quo_deck_opacity (self, who) };
@@ -127,7 +130,8 @@ describe_outcome (QuoDeck *self, const QuoEvent *call, QuoPhrase *phrase)
 {
   QuoTrace *trace = self->network->trace;
   double size = quo_deck_small (self);
-  gboolean is_read = call->what == QUO_OP_READ, is_write = call->what == QUO_OP_WRITE || call->what == QUO_OP_CAS;
+  gboolean is_read = call->what == QUO_OP_READ,
+           is_write = call->what == QUO_OP_WRITE || call->what == QUO_OP_CAS;
   gboolean is_add = call->what == QUO_OP_ADD || call->what == QUO_OP_APPEND;
   QuoEvent end = { .what = QUO_STATUS_UNKNOWN };
 
@@ -143,17 +147,24 @@ describe_outcome (QuoDeck *self, const QuoEvent *call, QuoPhrase *phrase)
       return;
     }
 
-  QuoItem item = { .key = name_text (self, call->values[1]), .origin = QUO_NO_NODE,
-                   .value = name_text (self, is_write || is_add ? call->values[2] : end.values[1]) };
+  QuoItem item
+    = { .key = name_text (self, call->values[1]),
+        .origin = QUO_NO_NODE,
+        .value = name_text (self, is_write || is_add ? call->values[2] : end.values[1]) };
 
   item.text = *item.value != '\0' ? item.value : "–";
   if (self->keys->len > 1 && (is_read || is_write))
     item.text = quo_deck_printf (self, "%s = %s", item.key, item.text);
   quo_phrase_add (phrase, QUO_CHIP_TEXT,
-                  is_read ? C_ ("past tense", "read") : is_write ? _ ("wrote") : is_add ? _ ("added") : _ ("done"), size);
+                  is_read    ? C_ ("past tense", "read")
+                  : is_write ? _ ("wrote")
+                  : is_add   ? _ ("added")
+                             : _ ("done"),
+                  size);
   if (is_read || is_write || is_add)
     quo_deck_add_value (self, phrase, &item, size);
-  if (is_read && (self->banded >> call->node & 1) != 0 && count_newer (self, call, end.values[1]) == 0)
+  if (is_read && (self->banded >> call->node & 1) != 0
+      && count_newer (self, call, end.values[1]) == 0)
     quo_phrase_add (phrase, QUO_CHIP_GOOD, _ ("latest"), size);
 }
 
@@ -185,8 +196,8 @@ quo_deck_label_person (QuoDeck *self, guint who)
                          title->str);
 
   QuoBox box = self->seating.boxes[who];
-  float opacity = is_banded ? 1 : quo_deck_opacity (self, who), dx = self->seating.centers[who].x
-                  - self->seating.centers[self->anchors[who]].x;
+  float opacity = is_banded ? 1 : quo_deck_opacity (self, who),
+        dx = self->seating.centers[who].x - self->seating.centers[self->anchors[who]].x;
   QuoPoint side = dx * dx > box.width * box.width * 4
                     ? (QuoPoint){ 0, 1 }
                     : (QuoPoint){ (box.x < self->seated.width / 2) == is_banded ? 1 : -1, 0 };
@@ -198,6 +209,7 @@ quo_deck_label_person (QuoDeck *self, guint who)
       && !quo_deck_put_beside (self, &phrase, quo_box_grow (box, self->seating.unit), side, opacity)
       && (verdict.n == 0 || !quo_deck_put_beside (self, &verdict, box, side, opacity))
       && (call.peer >= self->first || !self->has_step))
-    quo_network_omit (self->frame, quo_deck_printf (self, _ ("There is no room for “%s”."), title->str));
+    quo_network_omit (self->frame,
+                      quo_deck_printf (self, _ ("There is no room for “%s”."), title->str));
   quo_scene_end_group (self->scene);
 }

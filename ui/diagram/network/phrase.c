@@ -94,8 +94,11 @@ quo_deck_add_values (QuoDeck *self, QuoPhrase *phrase, const QuoItems *items, do
 }
 
 void
-quo_deck_add_cells (
-  QuoDeck *self, QuoPhrase *phrase, const QuoCells *cells, gboolean has_names, double size)
+quo_deck_add_cells (QuoDeck *self,
+                    QuoPhrase *phrase,
+                    const QuoCells *cells,
+                    gboolean has_names,
+                    double size)
 {
   char buffer[32];
 
@@ -158,7 +161,8 @@ quo_phrase_fit (QuoPhrase *self, QuoMetrics *metrics, double room, gboolean keep
   if (self->n == 0 || quo_phrase_width (self, metrics) <= room + 0.5)
     return TRUE;
 
-  QuoPiece more = { .chip = { .kind = QUO_CHIP_MUTED, .text = "…", .size = self->at[0].chip.size } };
+  QuoPiece more
+    = { .chip = { .kind = QUO_CHIP_MUTED, .text = "…", .size = self->at[0].chip.size } };
 
   for (guint n_cut = 0; self->n > (n_cut > 0 ? 2U : 1U); n_cut++)
     {
@@ -258,13 +262,13 @@ quo_phrase_draw (const QuoPhrase *self, QuoScene *scene, QuoPoint left, float op
 
       chip.opacity = opacity;
       if (piece->is_new)
-        quo_glyph_rectangle (
-          scene,
-          QUO_PEN (.style = QUO_STYLE_SELECTION, .tint = chip.tint, .paint = QUO_PAINT_FILL,
-                   .opacity = 0.28F * opacity),
-          quo_box_grow (quo_box_around (middle, width, quo_chip_height (chip.size)),
-                        0.26 * chip.size),
-          0.55 * chip.size);
+        quo_glyph_rectangle (scene,
+                             QUO_PEN (.style = QUO_STYLE_SELECTION, .tint = chip.tint,
+                                      .paint = QUO_PAINT_FILL, .opacity = 0.28F * opacity),
+                             quo_box_grow (quo_box_around (middle, width,
+                                                           quo_chip_height (chip.size)),
+                                           0.26 * chip.size),
+                             0.55 * chip.size);
       if (piece->icon > QUO_ICON_STRUCK)
         draw_icon (piece, scene, middle, opacity);
       else
@@ -310,8 +314,11 @@ quo_deck_put (QuoDeck *self, const QuoPhrase *phrase, QuoBox box, float opacity)
 
 /* Draws a phrase on a free side of @other, preferably the one in @direction. */
 gboolean
-quo_deck_put_beside (
-  QuoDeck *self, const QuoPhrase *phrase, QuoBox other, QuoPoint direction, float opacity)
+quo_deck_put_beside (QuoDeck *self,
+                     const QuoPhrase *phrase,
+                     QuoBox other,
+                     QuoPoint direction,
+                     float opacity)
 {
   QuoBox size = quo_deck_phrase_box (self, phrase);
   QuoPoint middle = quo_box_center (other);
@@ -319,17 +326,26 @@ quo_deck_put_beside (
   double dx = copysign ((other.width + size.width) / 2 + gap, direction.x);
   double dy = copysign ((other.height + size.height) / 2 + gap, direction.y);
   gboolean is_sideways = fabsf (direction.x) > 1.5F * fabsf (direction.y);
-  const double offsets[][2]
-    = { { is_sideways ? dx : 0, is_sideways ? 0 : dy }, { 0, dy }, { slide, dy }, { -slide, dy },
-        { dx, 0 }, { -dx, 0 }, { 0, -dy }, { slide, -dy }, { -slide, -dy },
-        { dx, dy }, { -dx, dy }, { dx, -dy }, { -dx, -dy } };
+  const double offsets[][2] = { { is_sideways ? dx : 0, is_sideways ? 0 : dy },
+                                { 0, dy },
+                                { slide, dy },
+                                { -slide, dy },
+                                { dx, 0 },
+                                { -dx, 0 },
+                                { 0, -dy },
+                                { slide, -dy },
+                                { -slide, -dy },
+                                { dx, dy },
+                                { -dx, dy },
+                                { dx, -dy },
+                                { -dx, -dy } };
 
   for (guint i = 0; i < G_N_ELEMENTS (offsets); i++)
     if (quo_deck_put (self, phrase,
-                       quo_box_around (quo_glyph_point (middle.x + offsets[i][0],
-                                                        middle.y + offsets[i][1]),
-                                       size.width, size.height),
-                       opacity))
+                      quo_box_around (quo_glyph_point (middle.x + offsets[i][0],
+                                                       middle.y + offsets[i][1]),
+                                      size.width, size.height),
+                      opacity))
       return TRUE;
   return FALSE;
 }

@@ -45,7 +45,8 @@ make_curve (const QuoDeck *self, guint from, guint to, double lane, double bend,
     {
       double aside = (lane + (i % 3 != 0 ? bend : 0)) / length;
       /* The lanes of a deep bend also differ in where they leave their cards. */
-      double t = along[i] + (inset < 0.1 ? (i < 2 ? -1 : 1) * copysign (1, bend) * lane / length : 0);
+      double t
+        = along[i] + (inset < 0.1 ? (i < 2 ? -1 : 1) * copysign (1, bend) * lane / length : 0);
 
       curve[i] = quo_glyph_point (a.x + dx * t - dy * aside, a.y + dy * t + dx * aside);
     }
@@ -132,7 +133,8 @@ quo_deck_route (QuoDeck *self, guint from, guint to, gboolean has_lane)
 
   double clearance = CLEARANCE * seating->unit;
   double start = find_exit (curve, quo_box_grow (seating->boxes[from], clearance), 0);
-  double end = MAX (find_exit (curve, quo_box_grow (seating->boxes[to], clearance), 1), start + 0.01);
+  double end
+    = MAX (find_exit (curve, quo_box_grow (seating->boxes[to], clearance), 1), start + 0.01);
 
   route->n = bend != 0 ? QUO_ROUTE_POINTS : 2;
   for (guint i = 0; i < route->n; i++)

@@ -22,11 +22,11 @@ static const double arms[2][3] = { { 10, 6.5, 2.5 }, { 5.5, 3.4, 1.2 } };
 
 /* Room to leave at the left, right, top and bottom for people or a callout. */
 static const float margins[][4] = {
-  { 0, 0, 0, 0 },     { 14.6F, 14.6F, 0, 0 }, { 14.6F, 0, 0, 0 }, { 0, 14.6F, 0, 0 },
-  { 11, 11, 0, 0 },   { 11, 0, 0, 0 },        { 0, 11, 0, 0 },    { 0, 0, 11, 0 },
-  { 0, 0, 9, 0 },     { 0, 0, 0, 9 },         { 0, 0, 9, 9 },     { 0, 0, 6.8F, 0 },
-  { 0, 0, 6.8F, 6.8F }, { 0, 0, 0, 11.5F },   { 14.6F, 14.6F, 0, 9 }, { 14.6F, 14.6F, 0, 11.5F },
-  { 11, 11, 0, 9 },   { 11, 11, 0, 11.5F },
+  { 0, 0, 0, 0 },       { 14.6F, 14.6F, 0, 0 }, { 14.6F, 0, 0, 0 },     { 0, 14.6F, 0, 0 },
+  { 11, 11, 0, 0 },     { 11, 0, 0, 0 },        { 0, 11, 0, 0 },        { 0, 0, 11, 0 },
+  { 0, 0, 9, 0 },       { 0, 0, 0, 9 },         { 0, 0, 9, 9 },         { 0, 0, 6.8F, 0 },
+  { 0, 0, 6.8F, 6.8F }, { 0, 0, 0, 11.5F },     { 14.6F, 14.6F, 0, 9 }, { 14.6F, 14.6F, 0, 11.5F },
+  { 11, 11, 0, 9 },     { 11, 11, 0, 11.5F },
 };
 
 static gboolean
@@ -68,10 +68,11 @@ put_cards (const QuoDeck *self, QuoSeating *seating, guint fixed)
   gboolean has_moved = TRUE;
 
   for (guint i = 0; i < self->n_nodes; i++)
-    seating->boxes[i] = quo_box_around (
-      (QuoPoint){ seating->map.x + seating->places[i].x * seating->map.width,
-                  seating->map.y + seating->places[i].y * seating->map.height },
-      round (width * unit), round (quo_deck_card_height (self, seating->level, i) * unit));
+    seating->boxes[i]
+      = quo_box_around ((QuoPoint){ seating->map.x + seating->places[i].x * seating->map.width,
+                                    seating->map.y + seating->places[i].y * seating->map.height },
+                        round (width * unit),
+                        round (quo_deck_card_height (self, seating->level, i) * unit));
   for (guint round = 0; round < (fixed < self->n_nodes ? 60U : 16U) && has_moved; round++)
     {
       has_moved = FALSE;
@@ -85,7 +86,10 @@ put_cards (const QuoDeck *self, QuoSeating *seating, guint fixed)
       for (guint i = 0; i < self->n_nodes; i++)
         for (guint k = 0; k < i; k++)
           has_moved |= push_apart (&seating->boxes[k], &seating->boxes[i], GAP_MIN * unit,
-                                   k == fixed ? 0 : i == fixed ? 1 : 0.5F, round >= 16 && round % 8 == 0);
+                                   k == fixed   ? 0
+                                   : i == fixed ? 1
+                                                : 0.5F,
+                                   round >= 16 && round % 8 == 0);
     }
   for (guint i = 0; i < self->n_nodes; i++)
     seating->centers[i] = quo_box_center (seating->boxes[i]);
@@ -103,7 +107,8 @@ find_map (const QuoDeck *self, QuoSeating *seating, const float margin[4])
     size[1] = MAX (size[1], seating->boxes[i].height);
   for (guint axis = 0; axis < 2; axis++)
     {
-      double low = 1, high = 0, nearest = 0, edge = self->is_lesson && axis == 0 ? 2.2 * EDGE : EDGE;
+      double low = 1, high = 0, nearest = 0,
+             edge = self->is_lesson && axis == 0 ? 2.2 * EDGE : EDGE;
       double start = (margin[2 * axis] + edge) * unit + size[axis] / 2;
       double room = pane[axis] - start - (margin[2 * axis + 1] + edge) * unit - size[axis] / 2;
 
@@ -191,8 +196,13 @@ rate_person (const QuoDeck *self, const QuoSeating *seating, guint who)
 
 /* Puts a person on a @side of their card: left, right, top or bottom. */
 static void
-put_person (const QuoDeck *self, QuoSeating *seating, guint who, guint side, double arm,
-            double slide, double width)
+put_person (const QuoDeck *self,
+            QuoSeating *seating,
+            guint who,
+            guint side,
+            double arm,
+            double slide,
+            double width)
 {
   QuoBox card = seating->boxes[self->anchors[who]];
   QuoPoint at = quo_box_center (card);
@@ -206,8 +216,9 @@ put_person (const QuoDeck *self, QuoSeating *seating, guint who, guint side, dou
     at = quo_glyph_point (at.x + slide * (width + 5 * unit),
                           at.y + sign * (card.height / 2 + arm * unit + radius));
   seating->centers[who] = at;
-  seating->boxes[who] = quo_glyph_box (at.x - width / 2,
-                                       at.y - radius - (side == 2 ? NAME * unit : 0), width, height);
+  seating->boxes[who]
+    = quo_glyph_box (at.x - width / 2, at.y - radius - (side == 2 ? NAME * unit : 0), width,
+                     height);
 }
 
 /* Returns the cost of the best seat for a person, who gets none if there is no room. */
@@ -231,7 +242,11 @@ seat_person (const QuoDeck *self, QuoSeating *seating, guint who)
     {
       guint side = i % 4, arm = i / 4 % 3;
       double slide = slides[i / 12], outwards = side < 2 ? home.x - mean.x : home.y - mean.y;
-      double cost = 4 * fabs (slide) + (side < 2 ? 0 : self->is_lesson ? 13 : 4) + (arm == 2 ? 30 : 7.0 * arm)
+      double cost = 4 * fabs (slide)
+                    + (side < 2          ? 0
+                       : self->is_lesson ? 13
+                                         : 4)
+                    + (arm == 2 ? 30 : 7.0 * arm)
                     + ((side % 2 == 0 ? -outwards : outwards) < -unit ? 12 : 0);
 
       /* The band of a write opens upwards, and that of a read downwards. */
@@ -257,8 +272,8 @@ rate_callouts (const QuoDeck *self, const QuoSeating *seating)
 {
   double cost = 0, height = (self->surveyed.parts & QUO_CARD_STAMP) != 0 ? 7.4 : 9.8;
 
-  for (guint i = 0; self->is_lesson && (self->surveyed.parts & QUO_CARD_MERGE) != 0
-                    && i < self->n_nodes; i++)
+  for (guint i = 0;
+       self->is_lesson && (self->surveyed.parts & QUO_CARD_MERGE) != 0 && i < self->n_nodes; i++)
     {
       QuoBox box = quo_glyph_box (0, 0, 21 * seating->unit, height * seating->unit);
 
@@ -334,8 +349,10 @@ quo_deck_seat (QuoDeck *self)
                         + (self->is_lesson && unit < UNIT_LESSON ? 45 : 0);
 
           /* A lesson's parts and keys are its point. */
-          if (self->is_lesson && memcmp (self->needs[0].n_rows, self->needs[seating.level].n_rows,
-                                         sizeof self->needs[0].n_rows) != 0)
+          if (self->is_lesson
+              && memcmp (self->needs[0].n_rows, self->needs[seating.level].n_rows,
+                         sizeof self->needs[0].n_rows)
+                   != 0)
             base += 60;
           if (base >= best)
             continue;

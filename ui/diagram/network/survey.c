@@ -12,7 +12,7 @@
 #define EVENTS_MAX 16384 /* that are surveyed */
 #define SAMPLES    40
 #define KEYS_MAX   64
-#define LOOK_BACK  600 /* events that are searched for the keys in use */
+#define LOOK_BACK  600  /* events that are searched for the keys in use */
 #define SIZE       16.0 /* px, at which widths are measured */
 
 #define HEADER_PARTS (QUO_CARD_ROLE | QUO_CARD_TERM | QUO_CARD_STAMP)
@@ -164,7 +164,8 @@ find_anchors (QuoDeck *self, guint32 end)
         for (guint node = 0; node < self->n_nodes; node++)
           if (quo_replay_group (network->replay, self->anchors[who])
                 != quo_replay_group (network->replay, who)
-              && quo_replay_group (network->replay, node) == quo_replay_group (network->replay, who))
+              && quo_replay_group (network->replay, node)
+                   == quo_replay_group (network->replay, who))
             self->anchors[who] = node;
     }
 }
@@ -172,7 +173,8 @@ find_anchors (QuoDeck *self, guint32 end)
 static int
 compare_times (gconstpointer a, gconstpointer b)
 {
-  return (*(const QuoTime *) a > *(const QuoTime *) b) - (*(const QuoTime *) a < *(const QuoTime *) b);
+  return (*(const QuoTime *) a > *(const QuoTime *) b)
+         - (*(const QuoTime *) a < *(const QuoTime *) b);
 }
 
 /* Notes who talks to whom. Returns evenly spread moments, and those of the run's subject. */
@@ -199,7 +201,8 @@ read_events (QuoDeck *self, guint32 first, guint32 end)
           last = quo_trace_time (trace, i);
           g_array_append_val (times, last);
         }
-      if ((kind != QUO_EVENT_SEND && kind != QUO_EVENT_INVOKE) || quo_trace_node (trace, i) >= self->n_seats)
+      if ((kind != QUO_EVENT_SEND && kind != QUO_EVENT_INVOKE)
+          || quo_trace_node (trace, i) >= self->n_seats)
         continue;
       quo_trace_read (trace, i, &send);
       if (kind == QUO_EVENT_INVOKE && send.what != QUO_OP_READ)
@@ -231,7 +234,8 @@ measure (QuoDeck *self, const char *const *wanted)
   self->needs[0]
     = (QuoNeeds){ .parts = parts, .n_keys = self->keys->len > QUO_DECK_KEYS ? 3 : QUO_DECK_KEYS };
   self->needs[1] = (QuoNeeds){ .parts = parts, .n_keys = 2 };
-  self->needs[2] = (QuoNeeds){ .parts = (parts & HEADER_PARTS) | find_main_part (parts), .n_keys = 1 };
+  self->needs[2]
+    = (QuoNeeds){ .parts = (parts & HEADER_PARTS) | find_main_part (parts), .n_keys = 1 };
   /* The first sample counts the rows, on which the size of a value depends. */
   for (guint i = 0; i <= times->len; i++)
     {
@@ -323,7 +327,8 @@ quo_deck_choose_keys (QuoDeck *self)
   QuoTrace *trace = self->network->trace;
   guint32 end = view->staging != NULL ? quo_trace_find (trace, view->staging->to) : self->now;
   guint n_front = 0, n_keys = self->needs[self->seating.level].n_keys, n_invokes = 0;
-  const guint32 *invokes = quo_trace_index_marks (self->network->index, QUO_EVENT_INVOKE, &n_invokes);
+  const guint32 *invokes
+    = quo_trace_index_marks (self->network->index, QUO_EVENT_INVOKE, &n_invokes);
 
   g_ptr_array_set_size (self->shown_keys, 0);
   for (guint i = 0; i < self->keys->len; i++)

@@ -100,17 +100,23 @@ static void
 draw_box (const QuoChip *chip, QuoScene *scene, QuoBox box, double stamp, QuoPen *text)
 {
   double radius = chip->kind == QUO_CHIP_MESSAGE ? box.height / 2 : 0.3 * chip->size;
-  QuoPen pen = { .style = QUO_STYLE_SOLID, .tint = chip->tint, .paint = QUO_PAINT_FILL,
-                 .width = chip->size < 14 ? 1 : 1.6F, .opacity = chip->opacity, .id = chip->id,
-                 .title = chip->title, .dash = chip->is_dashed ? QUO_DASH_DASHED : QUO_DASH_SOLID };
+  QuoPen pen = { .style = QUO_STYLE_SOLID,
+                 .tint = chip->tint,
+                 .paint = QUO_PAINT_FILL,
+                 .width = chip->size < 14 ? 1 : 1.6F,
+                 .opacity = chip->opacity,
+                 .id = chip->id,
+                 .title = chip->title,
+                 .dash = chip->is_dashed ? QUO_DASH_DASHED : QUO_DASH_SOLID };
   gboolean is_filled = !chip->is_dashed && chip->kind != QUO_CHIP_NODE
                        && (chip->tint != 0 || chip->kind == QUO_CHIP_MESSAGE);
 
   /* A faint chip must still hide the arrow behind it. */
   if (stamp > 0 || (chip->opacity > 0 && chip->opacity < 1))
-    quo_glyph_rectangle (
-      scene, QUO_PEN (.style = QUO_STYLE_PANEL, .paint = QUO_PAINT_WASH, .id = chip->id), box,
-      radius);
+    quo_glyph_rectangle (scene,
+                         QUO_PEN (.style = QUO_STYLE_PANEL, .paint = QUO_PAINT_WASH,
+                                  .id = chip->id),
+                         box, radius);
   if (is_filled)
     {
       text->style = QUO_STYLE_INVERSE;
@@ -152,9 +158,10 @@ draw_sign (const QuoChip *chip, QuoScene *scene, double left, double middle, Quo
                          QUO_PEN (.style = text->style, .paint = QUO_PAINT_FILL, .id = chip->id,
                                   .opacity = chip->opacity, .title = chip->title),
                          left + radius, middle, radius, radius);
-  quo_scene_add_mark (
-    scene, QUO_PEN (.style = QUO_STYLE_INVERSE, .width = (float) (radius / 4.5), .id = chip->id),
-    is_bad ? QUO_MARK_CROSS : QUO_MARK_TICK, left + radius, middle, radius, 0);
+  quo_scene_add_mark (scene,
+                      QUO_PEN (.style = QUO_STYLE_INVERSE, .width = (float) (radius / 4.5),
+                               .id = chip->id),
+                      is_bad ? QUO_MARK_CROSS : QUO_MARK_TICK, left + radius, middle, radius, 0);
 }
 
 /**
@@ -172,8 +179,12 @@ quo_chip_draw (const QuoChip *chip, QuoScene *scene, double left, double middle)
   double stamp = stamp_width (chip, metrics), x = left;
   g_autofree char *fitted = NULL;
   QuoPen pen = { .style = chip->kind == QUO_CHIP_MUTED ? QUO_STYLE_TEXT_MUTED : QUO_STYLE_TEXT,
-                 .tint = chip->tint, .font = get_font (chip), .size = (float) chip->size,
-                 .opacity = chip->opacity, .id = chip->id, .title = chip->title };
+                 .tint = chip->tint,
+                 .font = get_font (chip),
+                 .size = (float) chip->size,
+                 .opacity = chip->opacity,
+                 .id = chip->id,
+                 .title = chip->title };
 
   if (is_boxed (chip))
     {
@@ -205,8 +216,12 @@ quo_chip_draw (const QuoChip *chip, QuoScene *scene, double left, double middle)
 void
 quo_chip_draw_person (QuoScene *scene, const QuoPen *pen, QuoPoint center, double radius)
 {
-  QuoPen part = { .style = QUO_STYLE_CLIENT, .tint = pen->tint, .paint = QUO_PAINT_SOFT,
-                  .width = (float) MAX (radius / 14, 1), .opacity = pen->opacity, .id = pen->id,
+  QuoPen part = { .style = QUO_STYLE_CLIENT,
+                  .tint = pen->tint,
+                  .paint = QUO_PAINT_SOFT,
+                  .width = (float) MAX (radius / 14, 1),
+                  .opacity = pen->opacity,
+                  .id = pen->id,
                   .title = pen->title };
   QuoPoint shoulders[13];
 

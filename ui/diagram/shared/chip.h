@@ -27,8 +27,8 @@ typedef enum
 typedef struct
 {
   QuoChipKind kind;
-  const char *text;   /* NULL for a sign alone */
-  const char *stamp;  /* a value's timestamp, attached to its right; or NULL */
+  const char *text;  /* NULL for a sign alone */
+  const char *stamp; /* a value's timestamp, attached to its right; or NULL */
   guint tint;
   gboolean is_dashed; /* a pending value, an uncommitted entry, or a crashed node */
   double size;        /* of the font, px */
