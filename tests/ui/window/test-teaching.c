@@ -208,7 +208,7 @@ presentation_shows_values_and_tries_what_if (Fixture *fixture,
   wait_while (gtk_widget_get_height (GTK_WIDGET (stage)) < 100);
 
   quo_document_set_time (fixture->document, 1000 * QUO_MILLISECOND);
-  g_assert_true (stage_shows (stage, "x = 7"));
+  g_assert_true (stage_shows (stage, "7"));
   g_signal_emit_by_name (stage, "clicked",
                          quo_thing_id (QUO_THING_PARTICIPANT, 1));
   quo_document_wait (fixture->document);

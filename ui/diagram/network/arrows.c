@@ -210,37 +210,42 @@ find_loss (QuoDeck *self, const Trip *trip)
 }
 
 static void
-build_label (QuoDeck *self, const Trip *trip, QuoPhrase *phrase)
+add_cargo_item (QuoDeck *self, const Trip *trip, QuoItem item, double size, QuoPhrase *phrase)
 {
   const QuoCargo *cargo = &trip->cargo;
   gboolean is_personal = MAX (trip->send.node, trip->send.to) >= self->n_nodes;
+
+  if (cargo->is_log && (self->parts & QUO_CARD_LOG) != 0)
+    {
+      quo_deck_add_entry (self, phrase, &item, size);
+      return;
+    }
+  if (cargo->is_log && *item.value == '\0')
+    return;
+
+  /* A proposal is its kind and its value. */
+  gboolean is_proposal = !cargo->is_log && item.is_tentative && *item.value != '\0'
+                         && g_str_has_prefix (item.text, cargo->word);
+
+  if (is_proposal && phrase->n == 0)
+    quo_phrase_add (phrase, QUO_CHIP_MESSAGE, cargo->word, quo_deck_small (self));
+  item.text = cargo->is_log || is_proposal ? item.value : item.text;
+  if (self->keys->len > 1 && *item.key != '\0' && (!is_personal || cargo->items.n > 1))
+    item.text = quo_deck_printf (self, "%s = %s", item.key, item.text);
+  quo_deck_add_value (self, phrase, &item, size);
+}
+
+static void
+build_label (QuoDeck *self, const Trip *trip, QuoPhrase *phrase)
+{
+  const QuoCargo *cargo = &trip->cargo;
   double size = MAX (0.95 * self->seating.unit, quo_deck_small (self));
-  gboolean as_entries = cargo->is_log && (self->parts & QUO_CARD_LOG) != 0;
   gboolean has_cells = (self->parts & QUO_CARD_CELLS) != 0 && cargo->cells.n > 0;
 
   phrase->n = 0;
   /* A counter's shares make its total. */
   for (guint i = 0; i < cargo->items.n && (self->has_vectors || !has_cells); i++)
-    {
-      QuoItem item = cargo->items.at[i];
-
-      /* A proposal is its kind and its value. */
-      if (!cargo->is_log && item.is_tentative && *item.value != '\0'
-          && g_str_has_prefix (item.text, cargo->word))
-        {
-          if (i == 0)
-            quo_phrase_add (phrase, QUO_CHIP_MESSAGE, cargo->word, quo_deck_small (self));
-          item.text = item.value;
-        }
-      if (as_entries)
-        quo_deck_add_entry (self, phrase, &item, size);
-      if (as_entries || (cargo->is_log && *item.value == '\0'))
-        continue;
-      item.text = cargo->is_log ? item.value : item.text;
-      if (self->keys->len > 1 && *item.key != '\0' && (!is_personal || cargo->items.n > 1))
-        item.text = quo_deck_printf (self, "%s = %s", item.key, item.text);
-      quo_deck_add_value (self, phrase, &item, size);
-    }
+    add_cargo_item (self, trip, cargo->items.at[i], size, phrase);
   if (has_cells)
     quo_deck_add_cells (self, phrase, &cargo->cells, phrase->n == 0 && cargo->cells.n <= 2,
                         quo_deck_small (self));
@@ -317,6 +322,9 @@ draw_line (QuoDeck *self, const Trip *trip)
   QuoPoint at = quo_route_point (trip->route, share, NULL);
   QuoPhrase phrase;
 
+  /* Dots that stand still beside the subject would look like a part of it. */
+  if (trip->is_beat && self->is_lesson && self->view->time >= self->view->to && self->involved != 0)
+    return;
   if (trip->is_beat)
     {
       pen.tint = trip->tint;
@@ -390,48 +398,63 @@ quo_deck_draw_arrows (QuoDeck *self, GArray *array)
     }
 }
 
-/* Tries the places along the arrow, the nearest first, and then those beside it. */
-static void
-place_label (QuoDeck *self, Trip *trip, const QuoPhrase *phrase)
+/* Centres a box of @size on the arrow in ring 0. Odd rings are on its outer side. */
+static QuoBox
+find_spot (QuoDeck *self, const Trip *trip, QuoBox size, double share, int ring)
 {
-  QuoBox size = quo_deck_phrase_box (self, phrase);
-  double share = find_label_share (self, trip, size), unit = self->seating.unit;
-  gboolean is_bare = phrase->at[0].chip.kind == QUO_CHIP_PERSON;
-  gboolean is_moving
-    = trip->fate == FLYING && !(self->has_step && self->view->time >= self->view->to);
-  int n_along = trip->is_faint ? 1 : is_moving ? 5 : 17;
   QuoPoint right, middle = quo_route_point (trip->route, 0.5, &right);
   QuoPoint from = self->seating.centers[trip->send.node];
   double outwards = (middle.x - from.x) * right.x + (middle.y - from.y) * right.y < -1 ? -1 : 1;
+  QuoPoint at = quo_route_point (trip->route, share, &right);
+  int aside = (ring - 1) / 2;
+  double away = (fabsf (right.x) * size.width + fabsf (right.y) * size.height) / 2
+                + (0.3 + 0.8 * aside) * self->seating.unit;
 
-  for (int ring = is_bare ? 1 : 0; ring < (trip->is_faint ? 1 + is_bare : 13); ring++)
+  away *= ring == 0 ? 0 : ring % 2 == 1 ? outwards : -outwards;
+  return quo_box_around (quo_glyph_point (at.x + right.x * away, at.y + right.y * away), size.width,
+                         size.height);
+}
+
+/* Tries the places along the arrow, the nearest first, and then those beside it. */
+static gboolean
+try_label (QuoDeck *self, Trip *trip, const QuoPhrase *phrase)
+{
+  QuoBox size = quo_deck_phrase_box (self, phrase);
+  double share = find_label_share (self, trip, size);
+  int first = phrase->at[0].chip.kind == QUO_CHIP_PERSON ? 1 : 0;
+  gboolean is_moving
+    = trip->fate == FLYING && !(self->has_step && self->view->time >= self->view->to);
+  int n_along = trip->is_faint ? 1 : is_moving ? 5 : 17, end = trip->is_faint ? first + 1 : 13;
+  float opacity = trip->is_faint ? QUO_CHIP_CONTEXT : 1;
+
+  for (int ring = first; ring < end; ring++)
     for (int i = 0; i < n_along; i++)
       {
-        int along = (i + 1) / 2, aside = (ring - 1) / 2;
+        int along = (i + 1) / 2;
         double t = share + (i % 2 == 0 ? along : -along) * 0.045;
-        QuoPoint at = quo_route_point (trip->route, t, &right);
-        double away = (fabsf (right.x) * size.width + fabsf (right.y) * size.height) / 2
-                      + (0.3 + 0.8 * aside) * unit;
+        QuoBox box = find_spot (self, trip, size, t, ring);
 
-        away *= ring == 0 ? 0 : ring % 2 == 1 ? outwards : -outwards;
-
-        QuoBox box = quo_box_around (quo_glyph_point (at.x + right.x * away, at.y + right.y * away),
-                                     size.width, size.height);
-
-        if (t > 0.05 && t < 0.95
-            && quo_deck_put (self, phrase, box, trip->is_faint ? QUO_CHIP_CONTEXT : 1))
+        if (t > 0.05 && t < 0.95 && quo_deck_put (self, phrase, box, opacity))
           {
             trip->box = box;
-            return;
+            return TRUE;
           }
       }
-  if (!trip->is_faint && !self->is_lesson && phrase->n > 1)
-    {
-      QuoPhrase first = { 1, { phrase->at[0] } };
+  return FALSE;
+}
 
-      place_label (self, trip, &first);
-    }
-  else if (!trip->is_faint)
+/* Context is labelled only with the values in flight. */
+static void
+place_label (QuoDeck *self, Trip *trip)
+{
+  QuoPhrase phrase;
+
+  build_label (self, trip, &phrase);
+  if ((trip->is_faint && (trip->fate != FLYING || phrase.at[0].chip.text == trip->cargo.word))
+      || try_label (self, trip, &phrase) || trip->is_faint)
+    return;
+  quo_phrase_fit (&phrase, self->network->metrics, 6 * self->seating.unit, FALSE);
+  if (!try_label (self, trip, &phrase))
     quo_network_omit (self->frame, _ ("There is no room for the labels of some messages."));
 }
 
@@ -497,21 +520,17 @@ quo_deck_label_arrows (QuoDeck *self, GArray *array)
 {
   Trip *trips = (Trip *) (gpointer) array->data;
   g_autoptr (GPtrArray) said = g_ptr_array_new ();
-  QuoPhrase phrase;
 
-  for (guint i = 0; i < 2 * array->len; i++)
-    {
-      Trip *trip = &trips[i % array->len];
-
-      if (trip->route == NULL || trip->is_beat || (trip->is_faint && trip->fate != FLYING))
-        continue;
-      begin_group (self, trip);
-      if (i < array->len)
-        build_label (self, trip, &phrase);
-      if (i >= array->len && trip->box.width > 0 && !trip->is_faint)
-        add_remark (self, trip, said);
-      else if (i < array->len && (!trip->is_faint || phrase.at[0].chip.text != trip->cargo.word))
-        place_label (self, trip, &phrase);
-      quo_scene_end_group (self->scene);
-    }
+  for (guint pass = 0; pass < 2; pass++)
+    for (Trip *trip = trips; trip < trips + array->len; trip++)
+      {
+        if (trip->route == NULL || trip->is_beat)
+          continue;
+        begin_group (self, trip);
+        if (pass == 0)
+          place_label (self, trip);
+        else if (trip->box.width > 0 && !trip->is_faint)
+          add_remark (self, trip, said);
+        quo_scene_end_group (self->scene);
+      }
 }

@@ -13,7 +13,7 @@
 #define NAME_SIZE 1.2
 
 /* Readings that change all the time are never marked as new. */
-#define READINGS (QUO_CARD_CLOCK | QUO_CARD_TIMER | QUO_CARD_LAG)
+#define READINGS ((guint) (QUO_CARD_CLOCK | QUO_CARD_TIMER | QUO_CARD_LAG))
 
 static const char *
 format_time (QuoDeck *self, QuoTime time)
@@ -404,7 +404,7 @@ draw_rows (QuoDeck *self, guint node, QuoFace *face, QuoBox box, float opacity)
   /* Where rows come and go, the others stay in place. */
   if (self->parts == self->surveyed.parts)
     y = box.y + (box.height - pitch * (needs->n_rows[node] - 1)) / 2;
-  for (QuoFaceRow *row = face->rows; row < face->rows + n; row++, y += pitch)
+  for (QuoFaceRow *row = face->rows; row < face->rows + n; row++)
     {
       gboolean is_list = row->part == QUO_CARD_LOG || row->part == QUO_CARD_PENDING;
       double left
@@ -421,6 +421,7 @@ draw_rows (QuoDeck *self, guint node, QuoFace *face, QuoBox box, float opacity)
       if (!is_list)
         left = right - quo_phrase_width (&row->phrase, self->network->metrics);
       quo_phrase_draw (&row->phrase, self->scene, quo_glyph_point (left, y), opacity);
+      y += pitch;
     }
 }
 

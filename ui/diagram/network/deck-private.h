@@ -94,7 +94,7 @@ typedef struct
   QuoPoint centers[QUO_DECK_SEATS]; /* of a card, or of a person's circle */
 } QuoSeating;
 
-/* The inputs of the cached survey and seating. They are compared as bytes. */
+/* The inputs of the cached survey, which are compared as bytes, and of the cached seating. */
 typedef struct
 {
   QuoTime from, to;
@@ -149,6 +149,7 @@ struct _QuoDeck
   gboolean hides_arrows; /* bands replace the messages that have ended */
   guint n_flying;        /* messages of the subject */
   guint n_walls;
+  guint beside[QUO_WALLS_MAX][2]; /* a seat on each side of a segment */
   QuoPoint walls[QUO_WALLS_MAX][2]; /* the segments of the partition line */
 };
 

@@ -53,6 +53,19 @@ quo_deck_free (QuoDeck *self)
   g_free (self);
 }
 
+static gboolean
+is_seated_for (const QuoDeck *self, const QuoSeatingKey *key)
+{
+  const QuoSeatingKey *old = &self->seated;
+  double difference = fabs (key->width - old->width) + fabs (key->height - old->height)
+                      + fabs (key->unit_max - old->unit_max);
+
+  for (guint i = 0; i < self->n_nodes; i++)
+    difference += fabs (key->x[i] - old->x[i]) + fabs (key->y[i] - old->y[i]);
+  /* A scenario rounds the positions that it stores. */
+  return difference < 1.1e-3;
+}
+
 /* Lays out the cards for @view, unless that is done already. Returns whether they fit. */
 gboolean
 quo_deck_fits (QuoDeck *self, const QuoView *view)
@@ -69,7 +82,7 @@ quo_deck_fits (QuoDeck *self, const QuoView *view)
   memcpy (key.x, self->network->x, self->n_nodes * sizeof (double));
   memcpy (key.y, self->network->y, self->n_nodes * sizeof (double));
   self->view = view;
-  if (quo_deck_survey (self, view) || memcmp (&key, &self->seated, sizeof key) != 0)
+  if (quo_deck_survey (self, view) || !is_seated_for (self, &key))
     {
       self->seated = key;
       self->remembered = 0;
@@ -83,13 +96,15 @@ void
 quo_deck_drag (QuoDeck *self, const QuoView *view, guint node, double x, double y)
 {
   const QuoBox *map = &self->seating.map;
+  QuoPoint place = quo_glyph_point ((x + view->x - map->x) / map->width,
+                                    (y + view->y - map->y) / map->height);
 
   /* Four digits are finer than a pixel and make files that can be read. */
-  x = round (CLAMP ((x + view->x - map->x) / map->width, 0, 1) * 1e4) / 1e4;
-  y = round (CLAMP ((y + view->y - map->y) / map->height, 0, 1) * 1e4) / 1e4;
+  x = round (CLAMP (place.x, 0, 1) * 1e4) / 1e4;
+  y = round (CLAMP (place.y, 0, 1) * 1e4) / 1e4;
   self->seated.x[node] = self->network->x[node] = x;
   self->seated.y[node] = self->network->y[node] = y;
-  quo_deck_move (self, node, quo_glyph_point (x, y));
+  quo_deck_move (self, node, place);
 }
 
 static void
@@ -157,7 +172,7 @@ draw_violations (QuoDeck *self)
       for (guint k = 0; k < 6 * 8 && !is_placed; k++)
         {
           guint line = k / 6;
-          double down = 4 + line * (box.height + 2);
+          double down = 4 + (double) line * (box.height + 2);
 
           box.x = (float) (8 + (self->seated.width - box.width - 16) * (k % 3) / 2);
           box.y = (float) (k % 6 < 3 ? down : self->seated.height - box.height - down);

@@ -31,7 +31,7 @@ limit_range (double start, double step, double limit, double range[2])
 
 /* Adds the part of a line that is in @range and near the cards. */
 static void
-add_wall (QuoDeck *self, QuoPoint at, QuoPoint step, double range[2])
+add_wall (QuoDeck *self, guint one, guint other, QuoPoint at, QuoPoint step, double range[2])
 {
   double unit = self->seating.unit, top = G_MAXFLOAT, bottom = 0;
 
@@ -50,7 +50,8 @@ add_wall (QuoDeck *self, QuoPoint at, QuoPoint step, double range[2])
   for (guint i = 0; i < 2; i++)
     self->walls[self->n_walls][i]
       = quo_glyph_point (at.x + range[i] * step.x, at.y + range[i] * step.y);
-  self->n_walls++;
+  self->beside[self->n_walls][0] = one;
+  self->beside[self->n_walls++][1] = other;
 }
 
 /* Parts the group of the first node from all others with a straight line, upright if possible. */
@@ -58,6 +59,7 @@ static gboolean
 find_straight_wall (QuoDeck *self)
 {
   double best = 0, best_angle = 0, place = 0;
+  guint other = 1;
 
   for (guint s = 0; s < ANGLES; s++)
     {
@@ -86,8 +88,10 @@ find_straight_wall (QuoDeck *self)
           place = (inside + outside) / 2;
         }
     }
+  while (self->seating.boxes[other].width <= 0 || group_of (self, other) == group_of (self, 0))
+    other++;
   if (best > 0)
-    add_wall (self, quo_glyph_point (place * cos (best_angle), place * sin (best_angle)),
+    add_wall (self, 0, other, quo_glyph_point (place * cos (best_angle), place * sin (best_angle)),
               quo_glyph_point (-sin (best_angle), cos (best_angle)),
               (double[]){ -G_MAXFLOAT, G_MAXFLOAT });
   return best > 0;
@@ -112,7 +116,7 @@ add_border (QuoDeck *self, guint one, guint other)
         limit_range (middle.x * nx + middle.y * ny, step.x * nx + step.y * ny,
                      ((at[i].x + at[one].x) * nx + (at[i].y + at[one].y) * ny) / 2, range);
     }
-  add_wall (self, middle, step, range);
+  add_wall (self, one, other, middle, step, range);
 }
 
 static void
@@ -174,28 +178,29 @@ quo_deck_draw_walls (QuoDeck *self)
                  self->walls[i][0], self->walls[i][1]);
 }
 
-/* Writes the size of each group on its side of the straight line. */
-static void
-label_sides (QuoDeck *self)
+/* Writes the size of each group on its side of a segment, if there is room. */
+static gboolean
+label_sides (QuoDeck *self, guint wall)
 {
-  QuoPoint a = self->walls[0][0], b = self->walls[0][1], first = self->seating.centers[0];
+  QuoPoint a = self->walls[wall][0], b = self->walls[wall][1];
+  QuoPoint first = self->seating.centers[self->beside[wall][0]];
   double length = hypotf (b.x - a.x, b.y - a.y), nx = (a.y - b.y) / length,
          ny = (b.x - a.x) / length;
   double sign = (first.x - a.x) * nx + (first.y - a.y) * ny > 0 ? 1 : -1;
   QuoPhrase phrases[2] = { { .n = 0 }, { .n = 0 } };
-  guint n = 0;
+  guint n[2] = { 0, 0 };
 
-  for (guint i = 0; i < self->n_nodes; i++)
-    n += group_of (self, i) == group_of (self, 0);
+  for (guint i = 0; i < 2 * self->n_nodes; i++)
+    n[i % 2] += group_of (self, i / 2) == group_of (self, self->beside[wall][i % 2]);
   for (guint k = 0; k < 2; k++)
     quo_phrase_add (&phrases[k], QUO_CHIP_MUTED,
-                    quo_deck_printf (self, _ ("%u of %u"), k == 0 ? n : self->n_nodes - n,
+                    quo_deck_printf (self, _ ("%u of %u"), n[k],
                                      self->n_nodes),
                     quo_deck_small (self));
-  for (int i = 0; i < 11; i++)
+  for (int i = 0; i < 23; i++)
     {
       int step = (i + 1) / 2;
-      double t = 0.5 + (i % 2 == 0 ? -step : step) * 0.09;
+      double t = 0.5 + (i % 2 == 0 ? -step : step) * 0.045;
       QuoBox boxes[2];
 
       for (guint k = 0; k < 2; k++)
@@ -213,9 +218,10 @@ label_sides (QuoDeck *self)
           && quo_deck_put (self, &phrases[0], boxes[0], 1))
         {
           quo_deck_put (self, &phrases[1], boxes[1], 1);
-          return;
+          return TRUE;
         }
     }
+  return FALSE;
 }
 
 /* Names the partition at the highest end of its line that has room. */
@@ -223,7 +229,6 @@ void
 quo_deck_label_walls (QuoDeck *self)
 {
   QuoPhrase phrase = { .n = 0 };
-  const QuoPoint *ends = self->walls[0];
   guint top = 0;
   gboolean is_labelled = FALSE;
 
@@ -234,14 +239,16 @@ quo_deck_label_walls (QuoDeck *self)
     top = self->walls[i / 2][i % 2].y < self->walls[top / 2][top % 2].y ? i : top;
   for (guint i = top; i < top + 2 * self->n_walls && !is_labelled; i++)
     {
-      ends = self->walls[i / 2 % self->n_walls];
+      const QuoPoint *ends = self->walls[i / 2 % self->n_walls];
+
       is_labelled = quo_deck_put_beside (self, &phrase, quo_box_around (ends[i % 2], 1, 1),
                                          (QuoPoint){ 0, -1 }, 1);
     }
   if (!is_labelled)
     quo_network_omit (self->frame, _ ("There is no room for the label of the partition."));
-  if (self->n_walls == 1 && self->n_nodes > 2)
-    label_sides (self);
+  for (guint i = 0; i < self->n_walls && self->n_nodes > 2 && count_groups (self) == 2; i++)
+    if (label_sides (self, i))
+      break;
 }
 
 static gboolean

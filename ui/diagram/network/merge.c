@@ -69,7 +69,7 @@ find_merge (QuoDeck *self, QuoMerge *ret_merge)
   guint32 found = QUO_NO_EVENT;
   guint32 first = self->has_step ? self->first : 0;
   const char *key = self->shown_keys->len == 1 ? self->shown_keys->pdata[0] : NULL;
-  guint best = 0;
+  int best = 0;
   QuoMerge merge;
 
   for (guint32 i = self->now; i > first && self->now - i < LOOK_BACK && best < 8;)
@@ -83,8 +83,8 @@ find_merge (QuoDeck *self, QuoMerge *ret_merge)
           || !quo_deck_has_seat (self, merge.node))
         continue;
 
-      guint rank = 1 + 4U * quo_view_emphasizes (self->view, merge.node) + 2U * !!merge.has_changed
-                   + (has_loser (&merge.stored) || has_loser (&merge.arrived));
+      int rank = 1 + 4 * quo_view_emphasizes (self->view, merge.node) + 2 * !!merge.has_changed
+                 + (has_loser (&merge.stored) || has_loser (&merge.arrived));
 
       if (rank > best)
         {
@@ -169,7 +169,7 @@ quo_deck_draw_merge (QuoDeck *self)
   QuoMetrics *metrics = self->network->metrics;
   double unit = self->seating.unit, indent = 0;
   QuoPhrase rows[3];
-  QuoMerge merge;
+  QuoMerge merge = { 0 };
 
   if ((self->parts & QUO_CARD_MERGE) == 0 || !quo_view_shows (self->view, QUO_FIGURE_CARDS)
       || (!self->has_step && self->view->selected == 0))

@@ -322,7 +322,7 @@ quo_deck_put_beside (QuoDeck *self,
 {
   QuoBox size = quo_deck_phrase_box (self, phrase);
   QuoPoint middle = quo_box_center (other);
-  double gap = 0.3 * self->seating.unit, slide = fabs (size.width - other.width) / 2;
+  double gap = 0.3 * self->seating.unit, slide = fabsf (size.width - other.width) / 2;
   double dx = copysign ((other.width + size.width) / 2 + gap, direction.x);
   double dy = copysign ((other.height + size.height) / 2 + gap, direction.y);
   gboolean is_sideways = fabsf (direction.x) > 1.5F * fabsf (direction.y);

@@ -56,6 +56,18 @@ push_apart (QuoBox *a, QuoBox *b, double gap, float share_of_a, gboolean is_stuc
   return TRUE;
 }
 
+static gboolean
+push_all (const QuoDeck *self, QuoSeating *seating, guint fixed, gboolean is_stuck)
+{
+  gboolean has_moved = FALSE;
+
+  for (guint i = 0; i < self->n_nodes; i++)
+    for (guint k = 0; k < i; k++)
+      has_moved |= push_apart (&seating->boxes[k], &seating->boxes[i], GAP_MIN * seating->unit,
+                               k == fixed ? 0 : i == fixed ? 1 : 0.5F, is_stuck);
+  return has_moved;
+}
+
 /* Puts the cards at their places, and then moves those that overlap, except @fixed. Returns
  * whether all are apart. */
 static gboolean
@@ -75,7 +87,6 @@ put_cards (const QuoDeck *self, QuoSeating *seating, guint fixed)
                         round (quo_deck_card_height (self, seating->level, i) * unit));
   for (guint round = 0; round < (fixed < self->n_nodes ? 60U : 16U) && has_moved; round++)
     {
-      has_moved = FALSE;
       for (QuoBox *box = seating->boxes; box < seating->boxes + self->n_nodes; box++)
         {
           box->x = (float) MAX (MIN (box->x, self->seated.width - 4 - box->width), 4);
@@ -83,13 +94,7 @@ put_cards (const QuoDeck *self, QuoSeating *seating, guint fixed)
           if (!is_inside (self, *box))
             return FALSE;
         }
-      for (guint i = 0; i < self->n_nodes; i++)
-        for (guint k = 0; k < i; k++)
-          has_moved |= push_apart (&seating->boxes[k], &seating->boxes[i], GAP_MIN * unit,
-                                   k == fixed   ? 0
-                                   : i == fixed ? 1
-                                                : 0.5F,
-                                   round >= 16 && round % 8 == 0);
+      has_moved = push_all (self, seating, fixed, round >= 16 && round % 8 == 0);
     }
   for (guint i = 0; i < self->n_nodes; i++)
     seating->centers[i] = quo_box_center (seating->boxes[i]);
@@ -105,7 +110,7 @@ find_map (const QuoDeck *self, QuoSeating *seating, const float margin[4])
 
   for (guint i = 0; i < self->n_nodes; i++)
     size[1] = MAX (size[1], seating->boxes[i].height);
-  for (guint axis = 0; axis < 2; axis++)
+  for (gsize axis = 0; axis < 2; axis++)
     {
       double low = 1, high = 0, nearest = 0,
              edge = self->is_lesson && axis == 0 ? 2.2 * EDGE : EDGE;
@@ -167,7 +172,7 @@ rate_cards (const QuoDeck *self, const QuoSeating *seating)
         worst = MAX (worst, shortage);
         sum += shortage * shortage;
       }
-  return (self->is_lesson ? 50 : 80) * worst * worst + 25 * sum / self->n_nodes;
+  return (self->is_lesson ? 35 : 80) * worst * worst + 25 * sum / self->n_nodes;
 }
 
 /* The cost of what a person's box and arrows are in the way of. */
@@ -221,6 +226,20 @@ put_person (const QuoDeck *self,
                      height);
 }
 
+/* The cost of a side and of the length of the arrows. @outwards is how far the card is right of
+ * the middle, or below it, in units. */
+static double
+rate_side (const QuoDeck *self, guint who, guint side, guint arm, double outwards)
+{
+  double upright = self->is_lesson ? 20 : 4;
+
+  /* The band of a write opens upwards, and that of a read downwards. */
+  if ((self->surveyed.parts & QUO_CARD_QUORUM) != 0)
+    return (side == ((self->writers >> who & 1) != 0 ? 2U : 3U) ? 0 : 40) + (arm == 1 ? 0 : 8);
+  return (side < 2 ? 0 : upright) + (arm == 2 ? 30 : 7.0 * arm)
+         + ((side % 2 == 0 ? -outwards : outwards) < -1 ? 12 : 0);
+}
+
 /* Returns the cost of the best seat for a person, who gets none if there is no room. */
 static double
 seat_person (const QuoDeck *self, QuoSeating *seating, guint who)
@@ -231,27 +250,18 @@ seat_person (const QuoDeck *self, QuoSeating *seating, guint who)
   double name = quo_metrics_get_width (self->network->metrics, QUO_FONT_STRONG, 1.1 * unit,
                                        quo_trace_label (self->network->trace, who, buffer));
   double width = CLAMP (name + 2, 2 * QUO_PERSON_RADIUS * unit, 8 * unit);
-  gboolean writes = (self->writers >> who & 1) != 0;
   QuoPoint home = seating->centers[self->anchors[who]], mean = { 0, 0 }, center = { 0, 0 };
   QuoBox box = { 0 };
 
   for (guint i = 0; i < self->n_nodes; i++)
     mean = (QuoPoint){ mean.x + seating->centers[i].x / (float) self->n_nodes,
                        mean.y + seating->centers[i].y / (float) self->n_nodes };
-  for (guint i = 0; i < 4 * 3 * G_N_ELEMENTS (slides); i++)
+  for (guint i = 0; i < 12 * G_N_ELEMENTS (slides); i++)
     {
       guint side = i % 4, arm = i / 4 % 3;
       double slide = slides[i / 12], outwards = side < 2 ? home.x - mean.x : home.y - mean.y;
-      double cost = 4 * fabs (slide)
-                    + (side < 2          ? 0
-                       : self->is_lesson ? 13
-                                         : 4)
-                    + (arm == 2 ? 30 : 7.0 * arm)
-                    + ((side % 2 == 0 ? -outwards : outwards) < -unit ? 12 : 0);
+      double cost = 4 * fabs (slide) + rate_side (self, who, side, arm, outwards / unit);
 
-      /* The band of a write opens upwards, and that of a read downwards. */
-      if ((self->surveyed.parts & QUO_CARD_QUORUM) != 0)
-        cost = 4 * fabs (slide) + (side == (writes ? 2U : 3U) ? 0 : 40) + (arm == 1 ? 0 : 8);
       if (cost >= best)
         continue;
       put_person (self, seating, who, side, arms[side / 2][arm], slide, width);
@@ -325,35 +335,48 @@ try_margins (QuoDeck *self, QuoSeating *seating, double base, double *best)
     }
 }
 
+/* The cost of a grid instead of the positions of the scenario or the graph layout. */
+static double
+rate_grid (const QuoDeck *self)
+{
+  QuoScenario *scenario = quo_run_scenario (self->network->run);
+  double x = 0, y = 0;
+
+  for (guint i = 0; scenario != NULL && i < self->n_nodes; i++)
+    if (quo_scenario_position (scenario, i, &x, &y))
+      return 150;
+  /* The graph layout puts two nodes above each other. */
+  if (self->n_nodes == 2 && fabs (self->seated.x[0] - self->seated.x[1]) < 0.01)
+    return -10;
+  return self->network->apart > 0 ? 50 : 14;
+}
+
+/* The cost of small text and of brevity. A lesson's parts and keys are its point. */
+static double
+rate_size (const QuoDeck *self, guint level, double unit)
+{
+  gboolean drops_rows
+    = memcmp (self->needs[0].n_rows, self->needs[level].n_rows, sizeof self->needs[0].n_rows) != 0;
+  double cost = 100 * (1 - unit / self->seated.unit_max) + (level == 2 ? 110 : 22.0 * level);
+
+  return self->is_lesson ? cost + (unit < UNIT_LESSON ? 45 : 0) + (drops_rows ? 60 : 0) : cost;
+}
+
 /* Finds the seating for self->seated. Its unit is 0 if the cards do not fit. */
 void
 quo_deck_seat (QuoDeck *self)
 {
-  QuoScenario *scenario = quo_run_scenario (self->network->run);
-  double best = IMPOSSIBLE, most = self->seated.unit_max, x = 0, y = 0;
-  gboolean is_placed = scenario != NULL && quo_scenario_position (scenario, 0, &x, &y);
-  double regridding = is_placed ? 150 : self->network->apart > 0 ? 50 : 14;
+  double best = IMPOSSIBLE, regridding = rate_grid (self);
   QuoSeating seating = { 0 };
 
-  /* The graph layout puts two nodes above each other. */
-  if (self->n_nodes == 2 && !is_placed && fabs (self->seated.x[0] - self->seated.x[1]) < 0.01)
-    regridding = -10;
   self->seating.unit = 0;
   memset (self->routes, 0, sizeof self->routes);
   for (seating.level = 0; seating.level < QUO_DECK_LEVELS; seating.level++)
-    for (int unit = (int) most; unit >= UNIT_MIN; unit--)
+    for (int unit = (int) self->seated.unit_max; unit >= UNIT_MIN; unit--)
       for (guint n_rows = 0; n_rows <= MIN (self->n_nodes, 5); n_rows++)
         {
-          double base = 100 * (1 - unit / most) + (n_rows > 0 ? regridding : 0)
-                        + (seating.level == 2 ? 110 : 22.0 * seating.level)
-                        + (self->is_lesson && unit < UNIT_LESSON ? 45 : 0);
+          double base = rate_size (self, seating.level, unit) + (n_rows > 0 ? regridding : 0);
 
-          /* A lesson's parts and keys are its point. */
-          if (self->is_lesson
-              && memcmp (self->needs[0].n_rows, self->needs[seating.level].n_rows,
-                         sizeof self->needs[0].n_rows)
-                   != 0)
-            base += 60;
           if (base >= best)
             continue;
           seating.unit = unit;
