@@ -149,7 +149,7 @@ struct _QuoDeck
   gboolean hides_arrows; /* bands replace the messages that have ended */
   guint n_flying;        /* messages of the subject */
   guint n_walls;
-  guint beside[QUO_WALLS_MAX][2]; /* a seat on each side of a segment */
+  guint beside[QUO_WALLS_MAX][2];   /* a seat on each side of a segment */
   QuoPoint walls[QUO_WALLS_MAX][2]; /* the segments of the partition line */
 };
 
@@ -200,8 +200,8 @@ quo_deck_small (const QuoDeck *self)
 }
 
 /* arrows.c */
-void quo_deck_draw_arrows (QuoDeck *self, GArray *trips);
-void quo_deck_label_arrows (QuoDeck *self, GArray *trips);
+void quo_deck_draw_arrows (QuoDeck *self, GArray *array);
+void quo_deck_label_arrows (QuoDeck *self, GArray *array);
 GArray *quo_deck_find_trips (QuoDeck *self);
 
 /* card.c */

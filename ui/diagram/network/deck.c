@@ -96,8 +96,8 @@ void
 quo_deck_drag (QuoDeck *self, const QuoView *view, guint node, double x, double y)
 {
   const QuoBox *map = &self->seating.map;
-  QuoPoint place = quo_glyph_point ((x + view->x - map->x) / map->width,
-                                    (y + view->y - map->y) / map->height);
+  QuoPoint place
+    = quo_glyph_point ((x + view->x - map->x) / map->width, (y + view->y - map->y) / map->height);
 
   /* Four digits are finer than a pixel and make files that can be read. */
   x = round (CLAMP (place.x, 0, 1) * 1e4) / 1e4;

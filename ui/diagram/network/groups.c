@@ -194,8 +194,7 @@ label_sides (QuoDeck *self, guint wall)
     n[i % 2] += group_of (self, i / 2) == group_of (self, self->beside[wall][i % 2]);
   for (guint k = 0; k < 2; k++)
     quo_phrase_add (&phrases[k], QUO_CHIP_MUTED,
-                    quo_deck_printf (self, _ ("%u of %u"), n[k],
-                                     self->n_nodes),
+                    quo_deck_printf (self, _ ("%u of %u"), n[k], self->n_nodes),
                     quo_deck_small (self));
   for (int i = 0; i < 23; i++)
     {

@@ -108,8 +108,8 @@ is_lost_write (QuoDeck *self, const QuoDatum *loser, const QuoDatum *winner)
          && quo_view_shows (self->view, QUO_FIGURE_VERDICT);
 }
 
-/* Returns the number of rows: two if one side wins, and otherwise a third for the result. */
-static guint
+/* Returns whether one side wins, which makes the third row, the result, needless. */
+static gboolean
 build_rows (QuoDeck *self, const QuoMerge *merge, QuoPhrase rows[3])
 {
   const QuoDatum *data[] = { &merge->arrived, &merge->stored, &merge->result };
@@ -138,7 +138,7 @@ build_rows (QuoDeck *self, const QuoMerge *merge, QuoPhrase rows[3])
                                             : _ ("kept"),
                       unit);
     }
-  return has_winner ? 2 : 3;
+  return has_winner;
 }
 
 static void
@@ -180,7 +180,7 @@ quo_deck_draw_merge (QuoDeck *self)
   if (send == QUO_NO_EVENT)
     return;
 
-  guint n = build_rows (self, &merge, rows);
+  guint n = build_rows (self, &merge, rows) ? 2 : 3;
   QuoChip title = { .kind = QUO_CHIP_PERSON,
                     .size = quo_deck_small (self),
                     .text = quo_deck_printf (self, _ ("Merge: %s"), merge.rule) };

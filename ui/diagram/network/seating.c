@@ -64,7 +64,10 @@ push_all (const QuoDeck *self, QuoSeating *seating, guint fixed, gboolean is_stu
   for (guint i = 0; i < self->n_nodes; i++)
     for (guint k = 0; k < i; k++)
       has_moved |= push_apart (&seating->boxes[k], &seating->boxes[i], GAP_MIN * seating->unit,
-                               k == fixed ? 0 : i == fixed ? 1 : 0.5F, is_stuck);
+                               k == fixed   ? 0
+                               : i == fixed ? 1
+                                            : 0.5F,
+                               is_stuck);
   return has_moved;
 }
 
