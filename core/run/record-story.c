@@ -7,6 +7,7 @@
 
 #include "run/record-private.h"
 
+#include "scenario/figures.h"
 #include "scenario/focus.h"
 #include "scenario/form.h"
 #include "scenario/program.h"
@@ -56,16 +57,33 @@ is_same (QuoScenario *one,
 }
 
 static gboolean
+has_figure_texts (QuoScenario *scenario)
+{
+  for (guint i = 0; i < quo_scenario_n_figures (scenario); i++)
+    {
+      QuoFigureSpec figure = quo_scenario_figure (scenario, i);
+
+      if (figure.caption != NULL || figure.captions[0] != NULL
+          || g_str_equal (figure.name, "default"))
+        return TRUE;
+    }
+  return FALSE;
+}
+
+static gboolean
 has_narration (QuoScenario *scenario)
 {
-  return quo_scenario_n_story (scenario) > 0 || *quo_scenario_conclusion (scenario) != '\0';
+  return quo_scenario_n_story (scenario) > 0 || *quo_scenario_conclusion (scenario) != '\0'
+         || has_figure_texts (scenario);
 }
 
 /* Returns the key whose digest identifies the narration. */
 static const char *
 narration_key (QuoScenario *scenario)
 {
-  return quo_scenario_n_story (scenario) > 0 ? "story" : "conclusion";
+  if (quo_scenario_n_story (scenario) > 0)
+    return "story";
+  return *quo_scenario_conclusion (scenario) != '\0' ? "conclusion" : "figures";
 }
 
 /* Returns the member "told-of", which says how @told differs from @scenario. Returns

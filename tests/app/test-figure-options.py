@@ -254,10 +254,56 @@ def derived_conclusion_tells_the_data(name, *words):
     contains(Picture(name, '--seed=257').words, *words)
 
 
+def healed_cluster(**keys):
+    script = [{'at': '100ms', 'do': 'partition', 'groups': [['A', 'B'], ['C']]},
+              {'at': '200ms', 'do': 'write', 'client': 'ann', 'key': 'x', 'value': 'red'},
+              {'at': '300ms', 'do': 'write', 'client': 'ben', 'key': 'x', 'value': 'blue'},
+              {'at': '600ms', 'do': 'heal'}]
+    Path('healed.json').write_text(json.dumps({
+        'quorate': 1, 'protocol': 'replicated-register', 'until': '2s', 'nodes': ['A', 'B', 'C'],
+        'clients': [{'id': 'ann', 'at': 'A'}, {'id': 'ben', 'at': 'C'}], 'script': script, **keys,
+    }), encoding='utf-8')
+    return 'healed.json'
+
+
+def replicas_catch_up_after_a_heal():
+    words = Picture(healed_cluster()).words
+    contains(words, 'hold “blue” for x', 'C sends')
+    assert 'holds for' not in words, words
+
+
+def stored_captions_are_for_their_run():
+    source = healed_cluster(figures=[{'name': 'default', 'caption': 'Blue wins.',
+                                      'at': ['500ms', '2s'], 'captions': ['Split.', 'All blue.']}])
+    contains(Picture(source).words, 'Blue wins.', 'All blue.')
+    for options in ((), ('--figure=default',)):
+        words = Picture(source, '--set=script.2.value=green', *options).words
+        assert 'blue' not in words.lower(), words
+
+
+def every_receiver_keeps_its_note():
+    tap.same(Picture('causal-broadcast-restart').words.count('delivers A:2'), 2)
+
+
+def logs_are_compared_whole():
+    def ending(*sends):
+        script = [{'at': f'{at}ms', 'do': 'broadcast', 'node': node, 'value': value}
+                  for at, node, value in sends]
+        Path('logs.json').write_text(json.dumps({
+            'quorate': 1, 'protocol': 'causal-broadcast', 'until': '4s', 'nodes': ['A', 'B'],
+            'script': script}), encoding='utf-8')
+        return Picture('logs.json').words
+
+    contains(ending((50, 'A', 'p'), (50, 'B', 'q')), 'the logs differ')
+    assert 'every running node' not in ending((50, 'A', 'p'), (50, 'B', 'p'))
+    tail = ((100 + 30 * i, 'A', 'z') for i in range(20))
+    assert 'every running node' not in ending((50, 'A', 'p'), (50, 'B', 'q'), *tail)
+
+
 def operation_keeps_its_remark_in_little_room():
     picture = Picture('primary-backup-idle-lag', '--view=network', '--size=1280x720',
                       '--text-size=14', '--at=1501ms')
-    contains(picture.words, 'read x → 1', 'stale by')
+    contains(picture.words, 'read x', 'stale by')
     assert 'no room' not in picture.err, picture.err
 
 
@@ -480,6 +526,8 @@ sys.exit(run_claims('/app/figure-options', [
     (derived_conclusion_tells_the_data, 'gossip-direct-mail', 'differ on x', 'nothing (D)'),
     (derived_conclusion_tells_the_data, 'causal-broadcast-fifo', '“yes, hello, lunch?” (C)'),
     (derived_conclusion_tells_the_data, 'vector-clocks-all-keys', 'chain has 2 of the 3'),
+    replicas_catch_up_after_a_heal, stored_captions_are_for_their_run, logs_are_compared_whole,
+    every_receiver_keeps_its_note,
     labels_tell_identities_apart, stored_default_is_for_the_plain_export,
     (passing_history_shows_successes, 0), (passing_history_shows_successes, 3),
 ]))

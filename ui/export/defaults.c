@@ -285,7 +285,7 @@ keep (GStringChunk *texts, char *text)
  * @figure: a stored figure, or the same settings from elsewhere; its texts are borrowed
  *
  * Sets the view, the picture and the filter, and the theme if the figure has one. Like the
- * narration, the captions of its times are left out if the scenario now runs differently.
+ * narration, its stored captions are left out if the scenario now runs differently.
  */
 void
 quo_export_request_set_figure (QuoExportRequest *self, const QuoFigureSpec *figure)
@@ -316,6 +316,9 @@ quo_export_request_set_figure (QuoExportRequest *self, const QuoFigureSpec *figu
     .is_transparent = figure->is_transparent,
     .n_panels = figure->n_times > 1 ? figure->n_times : 0,
   };
+  for (guint i = 0; narrated != NULL && i < quo_scenario_n_figures (narrated); i++)
+    if (g_strcmp0 (figure->caption, quo_scenario_figure (narrated, i).caption) == 0)
+      picture->subtitle = NULL;
   for (guint i = 0; i < figure->n_times; i++)
     {
       picture->panels[i] = figure->times[i];

@@ -205,6 +205,18 @@ problem_text (QuoRun *run, const QuoView *view)
   return explain (title, problem->text);
 }
 
+/* Writes alone satisfy every model. */
+static gboolean
+has_only_writes (QuoHistory *history)
+{
+  const QuoOperations *operations = quo_history_operations (history);
+
+  for (guint32 i = 0; i < operations->n; i++)
+    if (operations->kind[i] != QUO_OPERATION_WRITE)
+      return FALSE;
+  return TRUE;
+}
+
 /* Returns the verdict on the model that the scenario expects, or else on the strongest if it
  * holds. */
 static char *
@@ -216,7 +228,7 @@ model_text (QuoRun *run)
 
   if (quo_figure_expected_verdict (run) != NULL)
     return verdict_text (quo_figure_expected_verdict (run));
-  if (n == 0 || n > OPERATIONS_MAX)
+  if (n > OPERATIONS_MAX || has_only_writes (history))
     return NULL;
   quo_run_check_options (run, &options);
   options.n_steps_max = STEPS_MAX;

@@ -18,6 +18,9 @@
 #define REMAINDER_MAX 4
 #define EFFECTS_MAX   10
 
+/* The receivers of a message are followed for this many events beyond the figure. */
+#define SIBLING_EVENTS_MAX 64
+
 /* The causes of roles are added until so many do not fit. */
 #define FAILURES_MAX 3
 
@@ -295,6 +298,37 @@ add_notes (QuoChooser *self)
   quo_chooser_keep_or_undo (self);
 }
 
+/* A note at one receiver of a message would suggest that the others did not do the same. */
+static void
+add_sibling_notes (QuoChooser *self)
+{
+  const QuoStory *story = self->story;
+  guint32 end = MIN (story->end, self->figure->end + SIBLING_EVENTS_MAX);
+
+  for (guint i = 0, n = self->n_kept; i < n; i++)
+    {
+      QuoEvent note, other;
+
+      quo_trace_read (story->trace, g_array_index (self->selection.picks, QuoPick, i).event, &note);
+
+      guint32 send = note.kind == QUO_EVENT_NOTE ? find_trigger (story, note.index) : QUO_NO_EVENT;
+
+      for (guint32 k = send; k < end; k++)
+        {
+          if (quo_trace_kind (story->trace, k) != QUO_EVENT_NOTE)
+            continue;
+          quo_trace_read (story->trace, k, &other);
+
+          guint32 sibling = other.what == note.what ? find_trigger (story, k) : QUO_NO_EVENT;
+
+          if (quo_chooser_is_picked (self, sibling, QUO_LEVEL_SUBJECT)
+              && quo_story_moment (story, sibling) == quo_story_moment (story, send))
+            quo_chooser_push (self, k, QUO_LEVEL_SUBJECT);
+        }
+    }
+  quo_chooser_keep_or_undo (self);
+}
+
 /* A role that a drawn step begins may come with a result, such as a recorded balance. */
 static void
 add_role_notes (QuoChooser *self)
@@ -397,6 +431,7 @@ quo_chooser_add_extras (QuoChooser *self)
   add_exchanges (self);
   add_refusals (self);
   add_notes (self);
+  add_sibling_notes (self);
   add_role_notes (self);
   add_context (self);
   add_remainder (self);

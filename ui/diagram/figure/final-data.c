@@ -15,68 +15,85 @@
 #define LETTERS_MAX 110
 
 static char *
-join_items (const QuoItems *items)
+quote_items (const QuoItems *items)
 {
-  GString *text = g_string_new (items->n_omitted > 0 ? "…" : NULL);
+  g_autoptr (GString) text = g_string_new (NULL);
 
   for (guint i = 0; i < items->n; i++)
-    g_string_append_printf (text, "%s%s", text->len > 0 ? ", " : "", items->at[i].text);
-  return g_string_free (text, FALSE);
+    g_string_append_printf (text, "%s%s", i > 0 ? ", " : "", items->at[i].text);
+  return items->n > 0 ? g_strdup_printf (_ ("“%s”"), text->str) : g_strdup (_ ("nothing"));
 }
 
-/* Returns the value of @key, or else the log. Returns NULL if @node is down or has neither. */
-static char *
-read_data (QuoCards *cards, const QuoCardSpec *spec, guint node, const char *key)
+/* Reads the value of @key, or else the log. Returns FALSE if @node is down or has neither. */
+static gboolean
+read_data (QuoCards *cards, const QuoCardSpec *spec, guint node, const char *key, QuoItems *ret)
 {
   QuoCard card;
   QuoDatum datum;
 
   quo_cards_read (cards, node, &card);
-  if (card.life == QUO_LIFE_DOWN)
-    return NULL;
-  if (key == NULL)
-    return (card.parts & QUO_CARD_LOG) != 0 ? join_items (&card.log) : NULL;
+  *ret = card.log;
+  if (card.life == QUO_LIFE_DOWN || key == NULL)
+    return card.life != QUO_LIFE_DOWN && (card.parts & QUO_CARD_LOG) != 0;
   if (!quo_cards_node_has_key (cards, node, key))
-    return NULL;
+    return FALSE;
   quo_cards_read_key (cards, node, key, &datum);
+  *ret = datum.values;
   /* A cache or a spare may lack a key by design. */
-  if (datum.values.n == 0 && spec != NULL && spec->storeless_roles != 0)
-    return NULL;
-  return join_items (&datum.values);
+  return ret->n > 0 || spec == NULL || spec->storeless_roles == 0;
 }
 
-/* Returns "“1” (A, B); none (C)", or only the data if all nodes agree. */
+static gboolean
+are_equal (const QuoItems *one, const QuoItems *other, gboolean is_log)
+{
+  for (guint i = 0; one->n == other->n && i < one->n; i++)
+    if (!g_str_equal (one->at[i].text, other->at[i].text)
+        || (is_log && one->at[i].origin != other->at[i].origin))
+      return FALSE;
+  return one->n == other->n;
+}
+
+/* Returns "“1” (A, B); nothing (C)", or only the data if all nodes agree. Returns NULL if the data
+ * is too long to compare, or if different data reads the same. */
 static char *
 list_data (QuoRun *run, QuoCards *cards, const char *key, guint *ret_n_groups)
 {
   QuoTrace *trace = quo_run_trace (run);
-  g_autoptr (GPtrArray) data = g_ptr_array_new_with_free_func (g_free);
+  g_autoptr (GPtrArray) groups = g_ptr_array_new_with_free_func (g_free);
   g_autoptr (GString) text = g_string_new (NULL);
-  g_autofree char *quoted = NULL;
+  guint n = quo_trace_n_nodes (trace);
+  QuoItems data[NODES_MAX];
+  gboolean is_left[NODES_MAX];
   char buffer[32];
 
-  *ret_n_groups = 0;
-  for (guint node = 0; node < quo_trace_n_nodes (trace); node++)
-    g_ptr_array_add (data, read_data (cards, quo_trace_declaration (trace)->card, node, key));
-  for (guint node = 0; node < data->len; node++)
+  for (guint node = 0; node < n; node++)
     {
-      g_autofree char *own = g_steal_pointer (&data->pdata[node]);
-
-      if (own == NULL)
+      is_left[node] = read_data (cards, quo_trace_declaration (trace)->card, node, key, &data[node]);
+      if (is_left[node] && data[node].n_omitted > 0)
+        return NULL;
+    }
+  for (guint node = 0; node < n; node++)
+    {
+      if (!is_left[node])
         continue;
-      g_free (quoted);
-      quoted = *own != '\0' ? g_strdup_printf (_ ("“%s”"), own) : g_strdup (_ ("nothing"));
-      g_string_append_printf (text, "%s%s (%s", (*ret_n_groups)++ > 0 ? "; " : "", quoted,
+
+      g_autofree char *own = quote_items (&data[node]);
+
+      if (g_ptr_array_find_with_equal_func (groups, own, g_str_equal, NULL))
+        return NULL;
+      g_string_append_printf (text, "%s%s (%s", groups->len > 0 ? "; " : "", own,
                               quo_trace_label (trace, node, buffer));
-      for (guint other = node + 1; other < data->len; other++)
-        if (g_strcmp0 (data->pdata[other], own) == 0)
+      g_ptr_array_add (groups, g_steal_pointer (&own));
+      for (guint other = node + 1; other < n; other++)
+        if (is_left[other] && are_equal (&data[node], &data[other], key == NULL))
           {
             g_string_append_printf (text, ", %s", quo_trace_label (trace, other, buffer));
-            g_clear_pointer (&data->pdata[other], g_free);
+            is_left[other] = FALSE;
           }
       g_string_append_c (text, ')');
     }
-  return g_strdup (*ret_n_groups == 1 ? quoted : text->str);
+  *ret_n_groups = groups->len;
+  return groups->len == 0 ? NULL : g_strdup (groups->len == 1 ? groups->pdata[0] : text->str);
 }
 
 static char *
@@ -90,6 +107,8 @@ describe_values (QuoRun *run, QuoCards *cards)
     {
       g_free (list);
       list = list_data (run, cards, keys[i], &n_groups);
+      if (list == NULL)
+        return NULL;
       if (n_groups > 1)
         /* Translators: a key, and a list such as “1 (A, B); 2 (C)”. */
         return g_strdup_printf (_ ("In the end, the replicas differ on %s: %s."), keys[i], list);
@@ -105,10 +124,10 @@ describe_values (QuoRun *run, QuoCards *cards)
 static char *
 describe_logs (QuoRun *run, QuoCards *cards)
 {
-  guint n_groups;
+  guint n_groups = 0;
   g_autofree char *list = list_data (run, cards, NULL, &n_groups);
 
-  if (n_groups == 0)
+  if (list == NULL)
     return NULL;
   return g_strdup_printf (n_groups > 1 ? _ ("In the end, the logs differ: %s.")
                                        : _ ("In the end, the log of every running node is %s."),

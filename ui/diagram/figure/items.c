@@ -463,9 +463,25 @@ repeats_value (const QuoFigureLayout *self, const QuoFigureLabel *label, const c
   return FALSE;
 }
 
+/* Whether another node's note of the same kind and time is picked. */
+static gboolean
+has_twin (const QuoFigureLayout *self, GArray *picks, const QuoEvent *note)
+{
+  for (guint i = 0; note->kind == QUO_EVENT_NOTE && i < picks->len; i++)
+    {
+      QuoEvent other;
+
+      quo_trace_read (self->story->trace, g_array_index (picks, QuoPick, i).event, &other);
+      if (other.kind == QUO_EVENT_NOTE && other.what == note->what && other.time == note->time
+          && other.node != note->node)
+        return TRUE;
+    }
+  return FALSE;
+}
+
 /* Faults, violations and captioned events are always labelled, and others where there is room. */
 static void
-add_event (QuoFigureLayout *self, const QuoEvent *event)
+add_event (QuoFigureLayout *self, GArray *picks, const QuoEvent *event)
 {
   QuoTone tone = event->kind == QUO_EVENT_NOTE
                    ? self->story->palette->declaration->notes[event->what].tone
@@ -485,6 +501,7 @@ add_event (QuoFigureLayout *self, const QuoEvent *event)
 
   label.is_optional &= !quo_figure_tells_amount (self->story->palette, event)
                        || !begins_role (self, label.lane, label.moment);
+  label.is_optional &= !has_twin (self, picks, event);
   if (event->kind == QUO_EVENT_NOTE && join_notes (self, &label))
     return;
   if (label.lane == QUO_FIGURE_NONE
@@ -573,7 +590,7 @@ quo_figure_add_items (QuoFigureLayout *self, GArray *picks)
       else if (event.kind == QUO_EVENT_INVOKE)
         add_operation (self, &event);
       else if (needs_dot (self, picks, i, &event))
-        add_event (self, &event);
+        add_event (self, picks, &event);
     }
   for (guint i = 0; self->story->held != NULL && i < self->arrows->len; i++)
     if (QUO_FIGURE_ARROW (self, i)->send == self->story->problem->reply)

@@ -192,6 +192,12 @@ is_eventful (const QuoStory *self, const QuoBeat *beat)
       if (event.kind == QUO_EVENT_SEND && event.peer != QUO_NO_EVENT
           && quo_trace_kind (self->trace, event.peer) == QUO_EVENT_LOSE)
         return TRUE;
+      if (event.kind == QUO_EVENT_INVOKE && event.peer != QUO_NO_EVENT && !self->is_narrated)
+        {
+          quo_trace_read (self->trace, event.peer, &event);
+          if (event.what != QUO_STATUS_OK)
+            return TRUE;
+        }
       if (event.kind == QUO_EVENT_NOTE && !self->is_narrated
           && self->palette->declaration->notes[event.what].tone >= QUO_TONE_WARN)
         return TRUE;

@@ -100,11 +100,11 @@ add_leaderships (const QuoStory *self, GArray *headlines)
 
 /* A run in which nothing stands out is told by the first message of each exchange. */
 static void
-add_exchanges (const QuoStory *self, GArray *headlines, QuoLevel lowest)
+add_exchanges (const QuoStory *self, GArray *headlines, guint32 first, QuoLevel lowest)
 {
   g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
 
-  for (guint32 i = self->first; i < self->end && headlines->len < BEATS_AROUND; i++)
+  for (guint32 i = first; i < self->end && headlines->len < BEATS_AROUND; i++)
     if (quo_trace_kind (self->trace, i) == QUO_EVENT_SEND
         && quo_relevance_level (self->levels, i) >= lowest
         && g_hash_table_add (seen, GUINT_TO_POINTER (quo_relevance_exchange (self->levels, i))))
@@ -360,16 +360,25 @@ find_headlines (const QuoStory *self)
   if (self->reaction < self->end && !has_headline (headlines, self->reaction))
     add_headline (self, headlines, self->reaction,
                   quo_trace_kind (self->trace, self->reaction) != QUO_EVENT_NOTE);
+  g_array_sort (headlines, compare_headlines);
+
+  guint32 last = headlines->len > 0 ? g_array_index (headlines, Headline, headlines->len - 1).event
+                                    : QUO_NO_EVENT;
+
+  /* Replicas catch up after the end of a fault. */
+  if (last != QUO_NO_EVENT && self->problem == NULL && self->palette->epoch < 0
+      && quo_story_is_fault (self, last) && !is_onset (self, last))
+    add_exchanges (self, headlines, last, QUO_LEVEL_SUBJECT);
   /* What the nodes do about such commands matters more than a list of them. */
   if (headlines->len > 0 && self->problem == NULL && are_silent (self, headlines))
     {
       g_array_remove_range (headlines, 0, headlines->len - MIN (headlines->len, COMMANDS_MAX));
-      add_exchanges (self, headlines, QUO_LEVEL_SUBJECT);
+      add_exchanges (self, headlines, self->first, QUO_LEVEL_SUBJECT);
     }
   if (headlines->len == 0)
-    add_exchanges (self, headlines, QUO_LEVEL_CONTEXT);
+    add_exchanges (self, headlines, self->first, QUO_LEVEL_CONTEXT);
   if (headlines->len == 0)
-    add_exchanges (self, headlines, QUO_LEVEL_ROUTINE);
+    add_exchanges (self, headlines, self->first, QUO_LEVEL_ROUTINE);
   g_array_sort (headlines, compare_headlines);
   return headlines;
 }
