@@ -1,18 +1,22 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The CPU time of playback in a 1366 × 768 window, in both layouts. A frame is compared with one
- * in which both panes are painted in full. */
+/* The CPU time of playback in a 1366 × 768 window, in lessons and in the Investigate layout, and the
+ * time from a change of a control until its result is on the screen. In Investigate, a frame is
+ * compared with one in which both panes are painted in full. */
 
 #include "bench.h"
 
 #include "window/application.h"
 #include "window/common/shipped.h"
 
-#define N_FRAMES      150
-#define N_FULL_FRAMES 20
-#define PAUSE_MS      1000
+#define N_FRAMES        150
+#define N_LESSON_FRAMES 400
+#define N_FULL_FRAMES   20
+#define N_CHANGES       10
+#define PAUSE_MS        1000
 
 static guint n_frames;
+static guint n_paints;
 static gboolean is_painted;
 
 static void
@@ -25,6 +29,7 @@ static void
 on_painted (void)
 {
   is_painted = TRUE;
+  n_paints++;
 }
 
 static gboolean
@@ -63,7 +68,7 @@ full_frame_s (QuoRunPage *page)
 }
 
 static void
-play (QuoWindow *window, const char *scenario, QuoLayout layout)
+play (QuoWindow *window, const char *scenario)
 {
   QuoDocument *document = quo_window_document (window);
   QuoPlayer *player = quo_window_player (window);
@@ -71,7 +76,7 @@ play (QuoWindow *window, const char *scenario, QuoLayout layout)
 
   quo_window_open (window, file);
   quo_document_wait_for_verdicts (document);
-  quo_run_page_set_layout (quo_window_page (window), layout);
+  quo_run_page_set_layout (quo_window_page (window), QUO_LAYOUT_SCENARIO);
   quo_document_set_time (document, quo_document_end (document) / 4);
   idle ();
 
@@ -85,7 +90,7 @@ play (QuoWindow *window, const char *scenario, QuoLayout layout)
   double used = bench_thread () - start, lasted = bench_now () - began;
   double frame_s = used / MAX (n_frames, 1);
 
-  g_print ("%s, %s\n", scenario, layout == QUO_LAYOUT_LEARN ? "Learn" : "Investigate");
+  g_print ("%s, Investigate\n", scenario);
   bench_print ("  a frame", frame_s * 1e3, "ms");
   bench_print ("  frame rate", n_frames / lasted, "per second");
   bench_print ("  playing", 100 * used / lasted, "% of a core");
@@ -95,10 +100,89 @@ play (QuoWindow *window, const char *scenario, QuoLayout layout)
   bench_print ("  paused", 100 * idle (), "% of a core");
 }
 
+static QuoLessonPlayer *
+open_lesson (QuoWindow *window, const char *scenario)
+{
+  g_autoptr (GFile) file = quo_bundled_file (scenario);
+
+  quo_window_open (window, file);
+  quo_document_wait_for_verdicts (quo_window_document (window));
+  return quo_run_page_lesson (quo_window_page (window));
+}
+
+static void
+wait_for_paint (void)
+{
+  for (is_painted = FALSE; !is_painted;)
+    g_main_context_iteration (NULL, TRUE);
+}
+
+/* Plays the steps one after another. The cost includes the changes of step. */
+static void
+play_lesson (QuoWindow *window, const char *scenario)
+{
+  QuoLessonPlayer *player = open_lesson (window, scenario);
+  const QuoLessonState *state = quo_lesson_player_state (player);
+
+  idle ();
+  n_paints = 0;
+
+  double start = bench_thread (), began = bench_now ();
+
+  while (n_paints < N_LESSON_FRAMES && (state->is_moving || !state->is_last))
+    if (state->is_moving)
+      g_main_context_iteration (NULL, TRUE);
+    else
+      quo_lesson_player_next (player);
+
+  double used = bench_thread () - start, lasted = bench_now () - began;
+
+  g_print ("%s, Learn\n", scenario);
+  bench_print ("  a frame", 1e3 * used / MAX (n_paints, 1), "ms");
+  bench_print ("  frame rate", n_paints / lasted, "per second");
+  bench_print ("  playing", 100 * used / lasted, "% of a core");
+  quo_lesson_player_go (player, 1);
+  idle ();
+  bench_print ("  held", 100 * idle (), "% of a core");
+}
+
+/* Moves the first control through its positions. */
+static void
+operate (QuoWindow *window, const char *scenario)
+{
+  QuoLessonPlayer *player = open_lesson (window, scenario);
+  const QuoLessonState *state = quo_lesson_player_state (player);
+  double sum = 0, longest = 0, busiest = 0;
+
+  quo_lesson_player_go (player, G_MAXUINT);
+  idle ();
+  for (guint i = 0; i < N_CHANGES; i++)
+    {
+      guint serial = state->picture->staging.serial;
+      double began = bench_now (), start = bench_thread ();
+
+      quo_lesson_player_set_control (
+        player, 0,
+        (state->setting.positions[0] + 1) % quo_controls_nth (state->controls, 0)->n_positions);
+      while (state->picture->staging.serial == serial)
+        g_main_context_iteration (NULL, TRUE);
+      wait_for_paint ();
+      sum += bench_now () - began;
+      longest = MAX (longest, bench_now () - began);
+      busiest = MAX (busiest, bench_thread () - start);
+    }
+  g_print ("%s, a change of its control\n", scenario);
+  bench_print ("  until painted, mean", 1e3 * sum / N_CHANGES, "ms");
+  bench_print ("  until painted, longest", 1e3 * longest, "ms");
+  bench_print ("  main thread, most", 1e3 * busiest, "ms");
+}
+
 int
 main (void)
 {
   static const char *const scenarios[] = { "raft-election", "gossip-64", "gossip-1000" };
+  static const char *const lessons[]
+    = { "course/stale-read", "course/leader-crash", "course/quorums", "course/rumor" };
 
   if (!gtk_init_check ())
     return 77;
@@ -114,11 +198,14 @@ main (void)
   g_signal_connect (quo_window_document (window), "notify::time", on_time, NULL);
   g_signal_connect (gtk_widget_get_frame_clock (GTK_WIDGET (window)), "after-paint", on_painted,
                     NULL);
+  quo_settings_set_string (quo_settings_get_default (), "motion", "full");
+  play_lesson (window, scenarios[0]);
+  for (guint i = 0; i < G_N_ELEMENTS (lessons); i++)
+    play_lesson (window, lessons[i]);
+  for (guint i = 0; i < G_N_ELEMENTS (lessons); i++)
+    operate (window, lessons[i]);
   for (guint i = 0; i < G_N_ELEMENTS (scenarios); i++)
-    {
-      play (window, scenarios[i], QUO_LAYOUT_LEARN);
-      play (window, scenarios[i], QUO_LAYOUT_SCENARIO);
-    }
+    play (window, scenarios[i]);
   gtk_window_destroy (GTK_WINDOW (window));
   return 0;
 }
