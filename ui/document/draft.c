@@ -14,6 +14,7 @@ typedef struct
   GPtrArray *redo;
   char *unapplied_text; /* NULL: none */
   char *source_name; /* of a file that was read but cannot be saved to; or NULL */
+  gboolean is_playing; /* see quo_draft_set_playing() */
 } QuoDraftPrivate;
 
 typedef struct
@@ -22,6 +23,7 @@ typedef struct
   gpointer content; /* as it was before the step */
   char *name;
   gboolean is_incidental; /* see quo_draft_excuse_edit() */
+  gboolean is_play;
 } Step;
 
 enum
@@ -526,6 +528,7 @@ push_step (QuoDraft *self, GPtrArray *steps, const char *name)
   step->kind = priv->kind;
   step->content = priv->kind->ref (priv->content);
   step->name = g_strdup (name);
+  step->is_play = priv->is_playing;
   g_ptr_array_add (steps, step);
 }
 
@@ -538,6 +541,7 @@ move_step (QuoDraft *self, GPtrArray *from, GPtrArray *to)
 
   push_step (self, to, step->name);
   ((Step *) g_ptr_array_index (to, to->len - 1))->is_incidental = step->is_incidental;
+  ((Step *) g_ptr_array_index (to, to->len - 1))->is_play = step->is_play;
   replace (priv, &priv->content, step->content);
   g_ptr_array_set_size (from, from->len - 1);
 }
@@ -629,6 +633,19 @@ quo_draft_excuse_edit (QuoDraft *self)
   notify (self, PROP_IS_MODIFIED);
 }
 
+/**
+ * quo_draft_set_playing:
+ * @is_playing: whether the following edits are moves in a playground or an exercise
+ *
+ * Such edits can be undone and saved, but they alone do not make the draft modified.
+ */
+void
+quo_draft_set_playing (QuoDraft *self, gboolean is_playing)
+{
+  g_return_if_fail (QUO_IS_DRAFT (self));
+  PRIVATE (self)->is_playing = is_playing;
+}
+
 static void
 travel (QuoDraft *self, GPtrArray *from, GPtrArray *to)
 {
@@ -716,11 +733,11 @@ quo_draft_is_modified (QuoDraft *self)
 
   gpointer content = priv->content;
 
-  for (guint i = priv->undo->len; priv->disk == NULL && i-- > 0;)
+  for (guint i = priv->undo->len; content != priv->saved && i-- > 0;)
     {
       const Step *step = g_ptr_array_index (priv->undo, i);
 
-      if (!step->is_incidental)
+      if (!step->is_play && !(step->is_incidental && priv->disk == NULL))
         break;
       content = step->content;
     }

@@ -104,6 +104,7 @@ void                  quo_draft_edit        (QuoDraft             *self,
 void                  quo_draft_return_to   (QuoDraft             *self,
                                              gpointer              content);
 void quo_draft_excuse_edit (QuoDraft *self);
+void quo_draft_set_playing (QuoDraft *self, gboolean is_playing);
 void                  quo_draft_undo        (QuoDraft             *self);
 void                  quo_draft_redo        (QuoDraft             *self);
 const char           *quo_draft_undo_name   (QuoDraft             *self);

@@ -22,7 +22,7 @@ open_checker (Fixture *fixture, const char *edn)
   g_autoptr (GList) windows = gtk_window_list_toplevels ();
 
   for (GList *l = windows; l != NULL; l = l->next)
-    if (find_widget (l->data, QUO_TYPE_CHECKER) != NULL)
+    if (l->data != fixture->window && find_widget (l->data, QUO_TYPE_CHECKER) != NULL)
       {
         hands_rest (l->data);
         return l->data;

@@ -96,7 +96,6 @@ static void
 each_step_has_its_own_subject (Fixture *fixture, gconstpointer data)
 {
   open_text (fixture, NARRATED, "learn");
-  do_action (fixture, "win.story-next");
   assert_emphasized (fixture, "*..*");
   g_assert_cmpuint (quo_document_selection (fixture->document), ==, 0);
   g_assert_true (labels_write (fixture));
@@ -134,7 +133,6 @@ static void
 a_selected_model_replaces_the_step (Fixture *fixture, gconstpointer data)
 {
   open_text (fixture, NARRATED, "learn");
-  do_action (fixture, "win.story-next");
   g_assert_nonnull (quo_diagram_view_view (view_at (fixture, 1))->focus);
   quo_document_set_model (fixture->document, QUO_MODEL_LINEARIZABLE + 1);
   g_assert_null (quo_diagram_view_view (view_at (fixture, 1))->focus);
@@ -169,7 +167,8 @@ details_open_beside_the_diagram (Fixture *fixture, gconstpointer data)
   GdkRectangle anchor;
 
   open_text (fixture, NARRATED, "learn");
-  quo_run_page_show_step (quo_window_page (fixture->window), 0);
+  gtk_widget_activate_action (GTK_WIDGET (fixture->window), "win.page", "s", "runs");
+  wait_for_frames (fixture, 3);
   g_signal_emit_by_name (view, "activated", quo_thing_id (QUO_THING_PARTICIPANT, 2),
                          &(gboolean){ FALSE });
 

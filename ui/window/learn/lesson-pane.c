@@ -280,8 +280,9 @@ drop (QuoLessonPane *self, guint node)
 
   if (next == NULL)
     return;
+  quo_draft_set_playing (QUO_DRAFT (document), TRUE);
   quo_document_edit (document, next, name, FALSE);
-  quo_draft_excuse_edit (QUO_DRAFT (document));
+  quo_draft_set_playing (QUO_DRAFT (document), FALSE);
 }
 
 static void
