@@ -260,6 +260,8 @@ quo_export_is_stopped (const QuoExportOptions  *options,
 /* A scene longer than a page may be goes on over several, as a PNG does in strips. */
 static gboolean
 draw_pdf_scene (QuoScene                *scene,
+                guint                    nth,
+                guint                    n_scenes,
                 const QuoExportOptions  *options,
                 cairo_surface_t         *surface,
                 GError                 **error)
@@ -282,7 +284,7 @@ draw_pdf_scene (QuoScene                *scene,
         QuoBox part
           = { (float) left, (float) top, (float) MIN (side, width - left),
               (float) MIN (side, height - top) };
-        if (quo_export_is_stopped (options, top / height, error))
+        if (quo_export_is_stopped (options, (nth + top / height) / n_scenes, error))
           return FALSE;
         cairo_pdf_surface_set_size (surface, part.width * points,
                                     part.height * points);
@@ -307,7 +309,7 @@ draw_pdf (QuoScene               **scenes,
 
   set_pdf_information (surface, scenes[0], &options->info);
   for (guint i = 0; i < n_scenes && is_drawn; i++)
-    is_drawn = draw_pdf_scene (scenes[i], options, surface, error);
+    is_drawn = draw_pdf_scene (scenes[i], i, n_scenes, options, surface, error);
   cairo_surface_finish (surface);
   cairo_status_t status = cairo_surface_status (surface);
   cairo_surface_destroy (surface);
@@ -362,6 +364,27 @@ quo_export_scene_to_bytes (QuoScene                *scene,
   return draw_strip (scene, options, &strips, 0, 0, error);
 }
 
+static gboolean
+fail_to_write (const char  *path,
+               const char  *reason,
+               GError     **error)
+{
+  g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_WRITE,
+               _("“%s” could not be written: %s"), path, reason);
+  return FALSE;
+}
+
+static gboolean
+can_write (const char  *path,
+           GError     **error)
+{
+  g_autoptr (GError) inner = NULL;
+
+  if (g_file_test (path, G_FILE_TEST_IS_DIR))
+    return fail_to_write (path, _("the path is a folder"), error);
+  return quo_file_can_replace (path, &inner) || fail_to_write (path, inner->message, error);
+}
+
 gboolean
 quo_export_write_file (const char              *path,
                        const QuoExportOptions  *options,
@@ -371,15 +394,13 @@ quo_export_write_file (const char              *path,
   g_autoptr (GError) inner = NULL;
   gsize size;
   const char *data = g_bytes_get_data (bytes, &size);
+  if (g_cancellable_set_error_if_cancelled (options->cancellable, error))
+    return FALSE;
   if (options->sink != NULL)
     return options->sink->write (path, data, size, error);
   if (g_file_test (path, G_FILE_TEST_IS_DIR))
-    g_set_error (&inner, G_FILE_ERROR, G_FILE_ERROR_ISDIR, _("the path is a folder"));
-  else if (quo_file_replace (path, data, size, &inner))
-    return TRUE;
-  g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_WRITE,
-               _("“%s” could not be written: %s"), path, inner->message);
-  return FALSE;
+    return can_write (path, error);
+  return quo_file_replace (path, data, size, &inner) || fail_to_write (path, inner->message, error);
 }
 
 /* The path of one file of several, which are numbered before the extension. */
@@ -420,6 +441,8 @@ quo_export_may_write (const char              *path,
 
       if (options->sink != NULL && !options->sink->accept (path, name, error))
         return FALSE;
+      if (total > 1 && !can_write (name, error))
+        return FALSE;
       if (options->agreed_path == NULL || strcmp (name, options->agreed_path) == 0
           || !g_file_test (name, G_FILE_TEST_EXISTS))
         continue;
@@ -431,16 +454,122 @@ quo_export_may_write (const char              *path,
   return TRUE;
 }
 
+typedef struct
+{
+  char   *path;
+  GBytes *bytes;
+} File;
+
+static void
+file_clear (gpointer data)
+{
+  File *self = data;
+
+  g_free (self->path);
+  g_bytes_unref (self->bytes);
+}
+
+/* Adds the files of @scene to @files. Of the whole work, @done is done and @share is this. */
+static gboolean
+draw_files (QuoScene                *scene,
+            const QuoExportOptions  *options,
+            const char              *path,
+            double                   done,
+            double                   share,
+            GArray                  *files,
+            GError                 **error)
+{
+  Strips strips = { .n_columns = 1, .n_rows = 1 };
+  gboolean is_png = options->format == QUO_EXPORT_PNG;
+
+  if (is_png && (!find_strips (scene, options, &strips, error)
+                 || !quo_export_may_write (path, strips.n_rows * strips.n_columns, options, error)))
+    return FALSE;
+
+  gint64 n = strips.n_rows * strips.n_columns;
+
+  for (gint64 i = 0; i < n; i++)
+    {
+      if (quo_export_is_stopped (options, done + share * (double) i / (double) n, error))
+        return FALSE;
+
+      File file = {
+        .bytes = is_png ? draw_strip (scene, options, &strips, i / strips.n_columns,
+                                      i % strips.n_columns, error)
+                        : quo_export_scene_to_bytes (scene, options, error)
+      };
+
+      if (file.bytes == NULL)
+        return FALSE;
+      file.path = quo_export_numbered_path (path, i + 1, n);
+      g_array_append_val (files, file);
+    }
+  return TRUE;
+}
+
+/* Once the first file is written, cancelling would leave a mixture of old and new ones. */
+static char **
+write_files (GArray                  *files,
+             const QuoExportOptions  *options,
+             GError                 **error)
+{
+  g_autoptr (GStrvBuilder) paths = g_strv_builder_new ();
+  QuoExportOptions rest = *options;
+
+  for (guint i = 0; i < files->len; i++)
+    {
+      const File *file = &g_array_index (files, File, i);
+
+      if (!quo_export_write_file (file->path, &rest, file->bytes, error))
+        return NULL;
+      rest.cancellable = NULL;
+      g_strv_builder_add (paths, file->path);
+    }
+  return g_strv_builder_end (paths);
+}
+
+static char **
+export_scenes (QuoScene               **scenes,
+               guint                    n,
+               const QuoExportOptions  *options,
+               const char              *path,
+               GError                 **error)
+{
+  g_autoptr (GArray) files = g_array_new (FALSE, FALSE, sizeof (File));
+
+  g_array_set_clear_func (files, file_clear);
+  if (options->format == QUO_EXPORT_PDF)
+    {
+      File file = { .bytes = draw_pdf (scenes, n, options, error) };
+
+      if (file.bytes == NULL)
+        return NULL;
+      file.path = g_strdup (path);
+      g_array_append_val (files, file);
+      return write_files (files, options, error);
+    }
+  if (!quo_export_may_write (path, n, options, error))
+    return NULL;
+  for (guint i = 0; i < n; i++)
+    {
+      g_autofree char *name = quo_export_numbered_path (path, i + 1, n);
+
+      if (!draw_files (scenes[i], options, name, (double) i / n, 1.0 / n, files, error))
+        return NULL;
+    }
+  return write_files (files, options, error);
+}
+
 /**
  * quo_export_scene_to_file:
  * @path: an existing file is replaced, at once or not at all
  *
  * Draws the whole scene into a file. A PNG that is too large for one file becomes
  * several, numbered before the extension and in the order they are read in; the caller
- * should say so.
+ * should say so. All are drawn before the first is written.
  *
  * Returns: (transfer full): the paths of the files written, usually just @path, or
- *   %NULL with @error set; then strips written so far stay
+ *   %NULL with @error set
  */
 char **
 quo_export_scene_to_file (QuoScene                *scene,
@@ -450,38 +579,7 @@ quo_export_scene_to_file (QuoScene                *scene,
 {
   g_return_val_if_fail (scene != NULL && options != NULL && path != NULL, NULL);
 
-  g_autoptr (GPtrArray) paths = g_ptr_array_new_with_free_func (g_free);
-  if (options->format != QUO_EXPORT_PNG)
-    {
-      g_autoptr (GBytes) bytes
-        = quo_export_scene_to_bytes (scene, options, error);
-      if (bytes == NULL || !quo_export_write_file (path, options, bytes, error))
-        return NULL;
-      g_ptr_array_add (paths, g_strdup (path));
-    }
-  else
-    {
-      Strips strips;
-      if (!find_strips (scene, options, &strips, error)
-          || !quo_export_may_write (path, strips.n_rows * strips.n_columns, options, error))
-        return NULL;
-      for (gint64 row = 0; row < strips.n_rows; row++)
-        for (gint64 column = 0; column < strips.n_columns; column++)
-          {
-            if (quo_export_is_stopped (options, (double) row / (double) strips.n_rows, error))
-              return NULL;
-            g_autoptr (GBytes) bytes
-              = draw_strip (scene, options, &strips, row, column, error);
-            g_autofree char *name
-              = quo_export_numbered_path (path, row * strips.n_columns + column + 1,
-                                          strips.n_rows * strips.n_columns);
-            if (bytes == NULL || !quo_export_write_file (name, options, bytes, error))
-              return NULL;
-            g_ptr_array_add (paths, g_steal_pointer (&name));
-          }
-    }
-  g_ptr_array_add (paths, NULL);
-  return (char **) g_ptr_array_free (g_steal_pointer (&paths), FALSE);
+  return export_scenes (&scene, 1, options, path, error);
 }
 
 /**
@@ -502,29 +600,5 @@ quo_export_scenes_to_file (GPtrArray               *scenes,
   g_return_val_if_fail (scenes != NULL && scenes->len > 0, NULL);
   g_return_val_if_fail (options != NULL && path != NULL, NULL);
 
-  if (options->format == QUO_EXPORT_PDF)
-    {
-      g_autoptr (GBytes) bytes
-        = draw_pdf ((QuoScene **) scenes->pdata, scenes->len, options, error);
-      const char *paths[] = { path, NULL };
-      return bytes != NULL && quo_export_write_file (path, options, bytes, error)
-               ? g_strdupv ((char **) paths) : NULL;
-    }
-
-  if (!quo_export_may_write (path, scenes->len, options, error))
-    return NULL;
-
-  g_autoptr (GStrvBuilder) paths = g_strv_builder_new ();
-  for (guint i = 0; i < scenes->len; i++)
-    {
-      g_autofree char *name = quo_export_numbered_path (path, i + 1, scenes->len);
-      g_auto (GStrv) written = NULL;
-      if (quo_export_is_stopped (options, (double) i / scenes->len, error))
-        return NULL;
-      written = quo_export_scene_to_file (scenes->pdata[i], options, name, error);
-      if (written == NULL)
-        return NULL;
-      g_strv_builder_addv (paths, (const char **) written);
-    }
-  return g_strv_builder_end (paths);
+  return export_scenes ((QuoScene **) scenes->pdata, scenes->len, options, path, error);
 }

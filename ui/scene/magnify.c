@@ -48,3 +48,18 @@ quo_scene_magnify (QuoScene *self, double factor)
       *clip = (QuoBox){ clip->x * by, clip->y * by, clip->width * by, clip->height * by };
     }
 }
+
+static int
+compare_layers (gconstpointer a, gconstpointer b)
+{
+  return ((const QuoItem *) a)->layer - ((const QuoItem *) b)->layer;
+}
+
+/* Moves all items into the lowest layer, in the order in which they are painted. */
+void
+quo_scene_flatten (QuoScene *self)
+{
+  g_array_sort (self->items, compare_layers);
+  for (guint i = 0; i < self->items->len; i++)
+    quo_scene_item (self, i)->layer = QUO_LAYER_STILL;
+}

@@ -6,5 +6,6 @@
 G_BEGIN_DECLS
 
 void quo_scene_magnify (QuoScene *self, double factor);
+void quo_scene_flatten (QuoScene *self);
 
 G_END_DECLS

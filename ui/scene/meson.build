@@ -6,6 +6,7 @@ scene_lib = static_library (
   'direction.c',
   'geometry.c',
   'labeler.c',
+  'loop.c',
   'magnify.c',
   'metrics.c',
   'painter.c',

@@ -94,6 +94,8 @@ QuoLook quo_svg_look_of      (QuoSvg        *self,
                               const QuoItem *item);
 QuoLook quo_svg_look_of_head (const QuoItem *item);
 void    quo_svg_put_style    (QuoSvg        *self);
+void    quo_svg_put_item     (QuoSvg        *self,
+                              const QuoItem *item);
 void    quo_svg_put_content  (QuoSvg        *self);
 void    quo_svg_put_information (QuoSvg               *self,
                                  const QuoPictureInfo *info);

@@ -395,9 +395,9 @@ put_text (QuoSvg        *self,
   put (self, "</text>\n");
 }
 
-static void
-put_item (QuoSvg        *self,
-          const QuoItem *item)
+void
+quo_svg_put_item (QuoSvg        *self,
+                  const QuoItem *item)
 {
   const QuoPoint *p = quo_scene_points (self->scene, item);
   QuoLook look = quo_svg_look_of (self, item);
@@ -541,7 +541,7 @@ put_layer (QuoSvg *self,
           change_group (self, group, item->group);
           group = item->group;
         }
-      put_item (self, item);
+      quo_svg_put_item (self, item);
       flush (self, CHUNK_SIZE);
     }
   change_group (self, group, 0);

@@ -331,16 +331,17 @@ bundled_slides_are_legible (gconstpointer path)
 
   for (guint width = 1024; width <= 1366; width += 342)
     {
-      g_autoptr (GPtrArray) slides
-        = quo_lesson_slides_new (beats, NULL, width, width * 9.0 / 16, NULL);
+      g_autoptr (QuoSlides) slides
+        = quo_slides_new (beats, NULL, width, width * 9.0 / 16, NULL, NULL);
 
-      g_assert_cmpuint (slides->len, >=, quo_scenario_n_story (scenario));
-      for (guint i = 0; i < slides->len; i++)
+      g_assert_cmpuint (quo_slides_count (slides), >=, quo_scenario_n_story (scenario));
+      for (guint i = 0; i < quo_slides_count (slides); i++)
         {
+          g_autoptr (QuoScene) slide = quo_slides_draw (slides, i, INFINITY);
+
           g_test_message ("slide %u at %u px", i + 1, width);
-          g_assert_cmpuint (fixture_count_texts_apart (slides->pdata[i], 2, 4), >, 2);
-          for (const char *const *text = quo_scene_get_omissions (slides->pdata[i]); *text != NULL;
-               text++)
+          g_assert_cmpuint (fixture_count_texts_apart (slide, 2, 4), >, 2);
+          for (const char *const *text = quo_scene_get_omissions (slide); *text != NULL; text++)
             g_assert_true (strstr (*text, "strip") == NULL && strstr (*text, "caption") == NULL);
         }
     }

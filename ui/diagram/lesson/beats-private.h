@@ -19,7 +19,7 @@ struct _QuoLessonBeats
 {
   QuoRun *run;
   QuoTrace *trace;
-  QuoScenario *lesson; /* has the steps; for an outcome, it is not the run's scenario */
+  QuoScenario *lesson; /* has the steps, also for an outcome; NULL if they are derived */
   QuoMetrics *metrics;
   QuoWriters *writers;
   QuoCards *cards;
@@ -29,6 +29,8 @@ struct _QuoLessonBeats
   GPtrArray *keys;      /* of all steps */
   GStringChunk *texts;  /* of the strips */
   GPtrArray *beats;
+  QuoLessonStep derived;   /* what every derived step shows */
+  QuoLessonBeat *decisive; /* of derived steps */
 };
 
 typedef struct
@@ -37,6 +39,7 @@ typedef struct
   QuoLessonBeats *all;
   QuoPassage passage;
   guint8 *is_absent;
+  GArray *events; /* of guint32: what a derived step is about; or NULL */
 
   QuoRelevance *levels; /* this and the next two are set by quo_lesson_beat_prepare() */
   GArray *looked_at;
@@ -45,6 +48,13 @@ typedef struct
   QuoLessonStrip *strip;
 } QuoBeatState;
 
+QuoLessonBeats *quo_lesson_beats_new_empty (QuoRun *run, QuoScenario *lesson, QuoMetrics *metrics);
+QuoBeatState *quo_lesson_beats_add (QuoLessonBeats *self,
+                                    QuoLessonBeatKind kind,
+                                    guint step,
+                                    QuoTime from,
+                                    QuoTime to);
+void quo_lesson_beats_share_staging (QuoLessonBeats *self, QuoTime from, QuoTime to);
 QuoBeatState *quo_lesson_beat_prepare (QuoLessonBeat *beat);
 QuoChip quo_lesson_value_chip (QuoBeatState *self, const char *key, const char *value);
 

@@ -4,8 +4,8 @@
 
 #include "diagram/lesson/beats-private.h"
 #include "diagram/lesson/subject.h"
+#include "run/traits.h"
 #include "scenario/focus.h"
-#include "scenario/lesson.h"
 
 static void
 beat_free (gpointer data)
@@ -18,20 +18,21 @@ beat_free (gpointer data)
   g_clear_pointer (&self->levels, quo_relevance_unref);
   g_clear_pointer (&self->looked_at, g_array_unref);
   g_clear_pointer (&self->pace, g_array_unref);
+  g_clear_pointer (&self->events, g_array_unref);
   g_free (self->strip);
   g_free (self->is_absent);
   g_free (self);
 }
 
-static QuoLessonBeats *
-beats_new (QuoRun *run, QuoScenario *lesson, QuoMetrics *metrics)
+QuoLessonBeats *
+quo_lesson_beats_new_empty (QuoRun *run, QuoScenario *lesson, QuoMetrics *metrics)
 {
   QuoLessonBeats *self = g_new (QuoLessonBeats, 1);
 
   *self = (QuoLessonBeats){
     .run = quo_run_ref (run),
     .trace = quo_run_trace (run),
-    .lesson = quo_scenario_ref (lesson),
+    .lesson = lesson != NULL ? quo_scenario_ref (lesson) : NULL,
     .metrics = quo_metrics_ref (metrics),
     .writers = quo_writers_new (run),
     .cards = quo_cards_new (run),
@@ -49,16 +50,22 @@ get_contents (QuoLessonBeats *self, guint step)
 {
   QuoScenario *scenario = quo_run_scenario (self->run);
 
+  if (self->lesson == NULL)
+    return &self->derived;
   return quo_scenario_protocol (scenario) == quo_scenario_protocol (self->lesson)
            ? quo_scenario_lesson_step (self->lesson, step)
            : quo_scenario_lesson_defaults (scenario);
 }
 
-static QuoBeatState *
-add_beat (QuoLessonBeats *self, QuoLessonBeatKind kind, guint step, QuoTime from, QuoTime to)
+QuoBeatState *
+quo_lesson_beats_add (QuoLessonBeats *self, QuoLessonBeatKind kind, guint step, QuoTime from, QuoTime to)
 {
   static gint serial;
-  const QuoLessonStep *told = quo_scenario_lesson_step (self->lesson, step);
+  const QuoLessonStep *told
+    = self->lesson != NULL ? quo_scenario_lesson_step (self->lesson, step) : &self->derived;
+  const QuoStoryQuestion *question = self->lesson != NULL && kind != QUO_LESSON_BEAT_OUTCOME
+                                       ? &quo_scenario_story (self->lesson, step)->question
+                                       : NULL;
   const QuoLessonStep *contents = get_contents (self, step);
   const QuoDiagramClass *view = quo_diagram_class_find (told->view);
   QuoBeatState *state = g_new0 (QuoBeatState, 1);
@@ -76,6 +83,9 @@ add_beat (QuoLessonBeats *self, QuoLessonBeatKind kind, guint step, QuoTime from
   state->beat = (QuoLessonBeat){
     .kind = kind,
     .step = step,
+    .number = step,
+    .told = told,
+    .question = question != NULL && question->kind != QUO_ASK_NOTHING ? question : NULL,
     .view = view != NULL && view->is_offered (self->run) ? view : quo_diagram_class_find ("network"),
     .staging = {
       .from = MIN (from, to),
@@ -92,13 +102,13 @@ add_beat (QuoLessonBeats *self, QuoLessonBeatKind kind, guint step, QuoTime from
 }
 
 /* Tells every beat what the whole lesson shows, so that nothing moves between them. */
-static void
-share_staging (QuoLessonBeats *self, QuoTime from, QuoTime to)
+void
+quo_lesson_beats_share_staging (QuoLessonBeats *self, QuoTime from, QuoTime to)
 {
   gboolean has_parts = FALSE, has_keys = TRUE;
   guint parts = 0;
 
-  for (guint step = 0; step < quo_scenario_n_story (self->lesson); step++)
+  for (guint step = 0; step < (self->lesson != NULL ? quo_scenario_n_story (self->lesson) : 1); step++)
     {
       const QuoLessonStep *told = get_contents (self, step);
 
@@ -166,7 +176,7 @@ add_answer (QuoLessonBeats *self, const QuoBeatState *question)
   const QuoStoryStep *told = quo_scenario_story (self->lesson, step);
   QuoTime at = question->passage.to;
   QuoTime until = MAX (MIN (at + told->question.until - told->at, quo_run_end (self->run)), at);
-  QuoBeatState *state = add_beat (self, QUO_LESSON_BEAT_ANSWER, step, at, until);
+  QuoBeatState *state = quo_lesson_beats_add (self, QUO_LESSON_BEAT_ANSWER, step, at, until);
   QuoPassage *passage = &state->passage;
   GPtrArray *own = quo_scenario_answer_focus (self->lesson, step, self->trace);
 
@@ -200,7 +210,7 @@ quo_lesson_beats_new (QuoRun *run, QuoMetrics *metrics, const QuoTime *times, gu
   g_return_val_if_fail (run != NULL && quo_run_scenario (run) != NULL && metrics != NULL, NULL);
 
   QuoScenario *scenario = quo_run_scenario (run);
-  QuoLessonBeats *self = beats_new (run, scenario, metrics);
+  QuoLessonBeats *self = quo_lesson_beats_new_empty (run, scenario, metrics);
   guint n = MIN (quo_scenario_n_story (scenario), times != NULL ? n_times : G_MAXUINT);
   g_autofree QuoTime *at = g_new (QuoTime, n);
   QuoTime end = 0, told_end = 0;
@@ -216,7 +226,7 @@ quo_lesson_beats_new (QuoRun *run, QuoMetrics *metrics, const QuoTime *times, gu
 
       from = has_own_start ? MAX (from + at[i] - told->at, 0) : from != told_end ? at[i] : end;
 
-      QuoBeatState *state = add_beat (self, QUO_LESSON_BEAT_STEP, i, from, at[i]);
+      QuoBeatState *state = quo_lesson_beats_add (self, QUO_LESSON_BEAT_STEP, i, from, at[i]);
 
       state->beat.text = quo_rich_text_new_for_step (scenario, i);
       state->beat.staging.is_question = is_question;
@@ -226,7 +236,7 @@ quo_lesson_beats_new (QuoRun *run, QuoMetrics *metrics, const QuoTime *times, gu
       end = is_question ? add_answer (self, state) : at[i];
       told_end = is_question ? MAX (told->question.until, told->at) : told->at;
     }
-  share_staging (self, QUO_TIME_NEVER, 0);
+  quo_lesson_beats_share_staging (self, QUO_TIME_NEVER, 0);
   return self;
 }
 
@@ -245,15 +255,15 @@ quo_lesson_beats_new_for_outcome (QuoLessonBeats *lesson,
                                   QuoRun *run,
                                   QuoLessonOutcome *outcome)
 {
-  QuoLessonBeats *self = beats_new (run, lesson->lesson, lesson->metrics);
+  QuoLessonBeats *self = quo_lesson_beats_new_empty (run, lesson->lesson, lesson->metrics);
   QuoBeatState *state
-    = add_beat (self, QUO_LESSON_BEAT_OUTCOME, step, MAX (outcome->from, 0), outcome->hold);
+    = quo_lesson_beats_add (self, QUO_LESSON_BEAT_OUTCOME, step, MAX (outcome->from, 0), outcome->hold);
 
   self->outcome = outcome;
   state->beat.text = outcome->text;
   state->passage = (QuoPassage){ outcome->from - 1, outcome->hold, outcome->text->text,
                                  (const char *const *) outcome->look_at, NULL };
-  share_staging (self, quo_lesson_beats_nth (lesson, 0)->staging.lesson_from, outcome->hold);
+  quo_lesson_beats_share_staging (self, quo_lesson_beats_nth (lesson, 0)->staging.lesson_from, outcome->hold);
   return self;
 }
 
@@ -271,7 +281,7 @@ quo_lesson_beats_free (QuoLessonBeats *self)
   quo_cards_free (self->cards);
   quo_writers_free (self->writers);
   quo_metrics_unref (self->metrics);
-  quo_scenario_unref (self->lesson);
+  g_clear_pointer (&self->lesson, quo_scenario_unref);
   quo_run_unref (self->run);
   g_free (self);
 }
@@ -280,6 +290,20 @@ QuoRun *
 quo_lesson_beats_run (QuoLessonBeats *self)
 {
   return self->run;
+}
+
+/* FALSE if the steps are derived from the run. */
+gboolean
+quo_lesson_beats_are_narrated (QuoLessonBeats *self)
+{
+  return self->lesson != NULL;
+}
+
+/* A prediction and its answer are one step. */
+guint
+quo_lesson_beats_n_steps (QuoLessonBeats *self)
+{
+  return self->beats->len > 0 ? quo_lesson_beats_nth (self, self->beats->len - 1)->number + 1 : 0;
 }
 
 guint
@@ -332,6 +356,17 @@ hide_fates (QuoBeatState *self, guint32 end)
     }
 }
 
+/* A message stands for itself. Any other event is shown with the messages that explain it. */
+static void
+raise_event (QuoBeatState *self, guint32 event)
+{
+  if (quo_trace_kind (self->all->trace, event) == QUO_EVENT_SEND
+      || quo_run_is_foreign_trace (self->all->run))
+    quo_relevance_raise (self->levels, event, QUO_LEVEL_SUBJECT);
+  else
+    quo_relevance_raise_with_causes (self->levels, event);
+}
+
 QuoBeatState *
 quo_lesson_beat_prepare (QuoLessonBeat *beat)
 {
@@ -346,14 +381,14 @@ quo_lesson_beat_prepare (QuoLessonBeat *beat)
   quo_narration_init_for_passage (&narration, all->run, &self->passage);
   self->levels = all->outcome != NULL ? quo_relevance_ref (all->outcome->relevance)
                                       : quo_relevance_new_for_passage (all->run, &self->passage);
+  for (guint i = 0; self->events != NULL && i < self->events->len; i++)
+    raise_event (self, g_array_index (self->events, guint32, i));
   hide_fates (self, narration.end);
   quo_subject_raise_notes (all->trace, self->levels, narration.first, narration.end);
   self->subject = quo_subject_find (all->trace, self->levels, 0, narration.end, QUO_LEVEL_SUBJECT);
   self->looked_at
     = quo_subject_looked_at (all->run, &narration,
-                             beat->staging.is_question
-                               ? quo_scenario_story (all->lesson, beat->step)->question.kind
-                               : QUO_ASK_NOTHING);
+                             beat->staging.is_question ? beat->question->kind : QUO_ASK_NOTHING);
   return self;
 }
 

@@ -2,8 +2,11 @@
 
 /* The scene of a beat: its view, and the strip of operations. */
 
+#include "diagram/checker/board.h"
 #include "diagram/lesson/beats-private.h"
 #include "diagram/shared/glyphs.h"
+#include "scene/finish.h"
+#include "scene/magnify.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -16,6 +19,10 @@
 #define ROOMY_HEIGHT 300
 
 #define SPOKEN_EVENTS_MAX 8
+
+/* A Mermaid diagram is enlarged by a factor between these, unless its columns are too many. */
+#define SKETCH_FACTOR_MIN 1.25
+#define SKETCH_FACTOR_MAX 1.7
 
 /**
  * quo_lesson_scale:
@@ -87,6 +94,57 @@ quo_lesson_beat_view (QuoLessonBeat *self, QuoTime time, double width, double he
   };
 }
 
+static gboolean
+is_subject (guint64 id, gpointer levels)
+{
+  return quo_thing_kind (id) == QUO_THING_EVENT
+         && quo_relevance_level (levels, (guint32) quo_thing_index (id)) == QUO_LEVEL_SUBJECT;
+}
+
+/* A Mermaid diagram keeps its author's layout. It scrolls just far enough to show the step. */
+static void
+draw_sketch (QuoBeatState *self, const QuoView *view, QuoScene *scene)
+{
+  QuoDiagram *diagram = quo_lesson_beat_diagram (&self->beat);
+  QuoView small = { .zoom = 1, .time = self->beat.staging.to, .is_picture = TRUE };
+  g_autoptr (QuoScene) part = quo_scene_new (self->all->metrics);
+  double width, height;
+
+  quo_diagram_extent (diagram, &small, &width, &height);
+
+  double factor = CLAMP (MIN (view->width / width, view->height / height), SKETCH_FACTOR_MIN,
+                         SKETCH_FACTOR_MAX);
+
+  small.width = view->width / factor;
+  quo_diagram_extent (diagram, &small, &width, &height);
+  factor = MIN (factor, view->width / width);
+  if (factor < 1)
+    quo_scene_add_omission (scene, _ ("The diagram has too many participants for legible text."));
+  small.width = width;
+  small.height = view->height / factor;
+  small.problems = view->problems;
+  small.hidden = view->hidden | QUO_FIGURE_AXIS;
+  small.hides_future = TRUE;
+  quo_diagram_follow (diagram, &small);
+  small.time = view->time;
+  quo_diagram_draw (diagram, &small, part);
+  quo_scene_light (part, QUO_STYLE_ACCENT, is_subject, self->levels);
+  quo_scene_magnify (part, factor);
+  quo_scene_set_size (scene, view->width, view->height);
+  quo_scene_append (scene, part, 0, 0);
+}
+
+static void
+draw_view (QuoBeatState *self, const QuoView *view, QuoScene *scene)
+{
+  const QuoEvidenceInfo *info = quo_run_evidence (self->all->run);
+
+  if (info != NULL && info->statements != NULL && info->statements->len > 0)
+    draw_sketch (self, view, scene);
+  else
+    quo_diagram_draw (quo_lesson_beat_diagram (&self->beat), view, scene);
+}
+
 /**
  * quo_lesson_beat_draw:
  * @view: from quo_lesson_beat_view()
@@ -101,7 +159,7 @@ quo_lesson_beat_draw (QuoLessonBeat *self, const QuoView *view, QuoScene *scene)
   double margin = round (QUO_LESSON_MARGIN * MIN (view->width / NATURAL_WIDTH, 1));
 
   quo_scene_push_clip (scene, 0, 0, view->width, view->height);
-  quo_diagram_draw (quo_lesson_beat_diagram (self), view, scene);
+  draw_view (state, view, scene);
   quo_scene_pop_clip (scene);
   if (!self->staging.has_strip)
     return;
@@ -112,6 +170,42 @@ quo_lesson_beat_draw (QuoLessonBeat *self, const QuoView *view, QuoScene *scene)
   quo_lesson_strip_draw (state, scene,
                          quo_glyph_box (margin, view->height, view->width - 2 * margin, height),
                          view->time);
+}
+
+/**
+ * quo_lesson_beat_draw_puzzle:
+ * @scene: an empty scene
+ *
+ * Draws the board of a step in which the student is the checker.
+ *
+ * Returns: (transfer full) (nullable): the solution in words, or the task unless @is_solved; %NULL
+ *   if the step has no board, and then nothing is drawn
+ */
+char *
+quo_lesson_beat_draw_puzzle (QuoLessonBeat *self,
+                             double width,
+                             double height,
+                             gboolean is_solved,
+                             QuoScene *scene)
+{
+  QuoLessonBeats *all = ((QuoBeatState *) self)->all;
+  g_autoptr (GError) error = NULL;
+  g_autoptr (QuoBoard) board
+    = self->told->check >= 0
+        ? quo_board_new (all->run, (QuoModel) self->told->check, all->metrics, &error)
+        : NULL;
+
+  if (error != NULL)
+    quo_scene_add_omission (scene, error->message);
+  if (board == NULL)
+    return NULL;
+  quo_board_resize (board, width, height);
+
+  char *sentence = is_solved ? quo_board_reveal (board) : g_strdup (quo_board_task (board));
+
+  quo_board_select (board, QUO_NO_OPERATION);
+  quo_board_draw (board, scene);
+  return sentence;
 }
 
 /**
@@ -131,7 +225,7 @@ quo_lesson_beat_describe (QuoLessonBeat *self)
   GString *out = g_string_new (_ (self->view->title));
   guint n_events = 0;
 
-  quo_diagram_draw (quo_lesson_beat_diagram (self), &view, scene);
+  draw_view (state, &view, scene);
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
     {
       guint64 id = quo_scene_get_id (scene, i);

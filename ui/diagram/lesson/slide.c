@@ -1,37 +1,24 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-#include "diagram/lesson/slide.h"
+/* Draws a slide. */
 
-#include "diagram/checker/board.h"
-#include "diagram/lesson/beats-private.h"
 #include "diagram/lesson/caption.h"
+#include "diagram/lesson/slide-private.h"
 #include "diagram/shared/glyphs.h"
 #include "diagram/shared/wrap.h"
-#include "scenario/lesson.h"
 #include "scene/finish.h"
+#include "scene/magnify.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
-
-/* A slide between these widths is not scaled, px. */
-#define WIDTH_MIN 1024.0
-#define WIDTH_MAX 1366.0
 
 /* px */
 #define HEAD   62.0
 #define FOOT   30.0 /* above the caption, with the progress bar */
 #define BOTTOM 14.0
 #define SPACE  12.0
-
-typedef struct
-{
-  QuoLessonBeats *lesson;
-  const char *title;
-  double width;
-  double height;
-  double margin;
-  double foot; /* the top of the caption's area, unless it needs more */
-} Slides;
+#define WORDS  88.0   /* the room for the caption, unless it needs more */
+#define WIDE   1366.0 /* a slide that has the full margin */
 
 /* Boxes that flow over the lines of a scene. */
 typedef struct
@@ -92,10 +79,10 @@ flow_text (Flow *self,
 static void
 flow_choices (Flow *flow, QuoScenario *scenario, QuoLessonBeat *beat)
 {
-  const QuoStoryQuestion *question = &quo_scenario_story (scenario, beat->step)->question;
+  const QuoStoryQuestion *question = beat->question;
   gboolean is_answer = beat->kind == QUO_LESSON_BEAT_ANSWER;
 
-  for (guint i = 0; question->kind == QUO_ASK_CHOICE && question->answers[i] != NULL; i++)
+  for (guint i = 0; question != NULL && question->kind == QUO_ASK_CHOICE && question->answers[i] != NULL; i++)
     {
       g_autoptr (QuoRichText) text = quo_rich_text_new_for_choice (scenario, beat->step, i);
       g_autofree char *number = is_answer ? NULL : g_strdup_printf ("%u", i + 1);
@@ -108,10 +95,18 @@ flow_choices (Flow *flow, QuoScenario *scenario, QuoLessonBeat *beat)
 }
 
 static void
-flow_outcome (Flow *flow, QuoControls *controls, QuoLessonBeats *outcome)
+flow_plain (Flow *flow, QuoLessonBeat *beat, const char *plain, double pad)
 {
-  QuoLessonBeat *beat = quo_lesson_beats_nth (outcome, 0);
-  QuoLessonMark mark = outcome->outcome->mark;
+  g_autoptr (QuoRichText) text
+    = quo_rich_text_new_plain (quo_run_scenario (((QuoBeatState *) beat)->all->run), plain);
+
+  flow_text (flow, beat, NULL, text, pad);
+}
+
+static void
+flow_outcome (Flow *flow, QuoControls *controls, const QuoSlide *slide, gboolean has_result)
+{
+  QuoLessonMark mark = ((QuoBeatState *) slide->shown)->all->outcome->mark;
   QuoChip sign = { mark == QUO_LESSON_GOOD ? QUO_CHIP_GOOD : QUO_CHIP_BAD, .size = 18 };
 
   for (guint i = 0; i < quo_controls_count (controls); i++)
@@ -119,159 +114,150 @@ flow_outcome (Flow *flow, QuoControls *controls, QuoLessonBeats *outcome)
       const QuoControl *control = quo_controls_nth (controls, i);
       g_autofree char *setting
         = g_strdup_printf (C_ ("control and its position", "%s: %s"), control->label,
-                           control->labels[quo_controls_initial (controls).positions[i]]);
-      g_autoptr (QuoRichText) text = quo_rich_text_new_plain (outcome->lesson, setting);
+                           control->labels[slide->setting.positions[i]]);
 
-      flow_text (flow, beat, NULL, text, SPACE);
+      flow_plain (flow, slide->shown, setting, SPACE);
     }
-  flow_text (flow, beat, mark != QUO_LESSON_NEUTRAL ? &sign : NULL, beat->text, 0);
+  if (has_result)
+    flow_text (flow, slide->shown, mark != QUO_LESSON_NEUTRAL ? &sign : NULL, slide->shown->text,
+               0);
 }
 
-/* Returns the caption, with the choices or the controls under it. */
-static QuoScene *
-draw_words (const Slides *self, QuoLessonBeat *beat, QuoControls *controls, QuoLessonBeats *outcome)
+static double
+get_margin (const QuoSlides *self)
 {
-  Flow flow = { quo_scene_new (self->lesson->metrics), self->width - 2 * self->margin,
-                .is_right_to_left = quo_lesson_caption_is_right_to_left (beat->text) };
+  return round (QUO_LESSON_MARGIN * MIN (self->width / WIDE, 1));
+}
+
+/* Returns the caption, with the choices or the controls under it. The solution of a puzzle
+ * replaces the caption that posed it. */
+static QuoScene *
+draw_words (const QuoSlides *self, const QuoSlide *slide, gboolean has_result)
+{
+  QuoLessonBeat *beat = slide->beat;
+  QuoLessonBeats *all = ((QuoBeatState *) beat)->all;
+  g_autoptr (QuoScene) board = quo_scene_new (all->metrics);
+  g_autofree char *plain
+    = slide->is_solved && slide->is_repeated
+        ? quo_lesson_beat_draw_puzzle (slide->shown, self->width, self->height, TRUE, board)
+        : g_strdup (slide->task);
+  g_autoptr (QuoRichText) own
+    = plain != NULL ? quo_rich_text_new_plain (all->lesson, plain) : NULL;
+  const QuoRichText *text = own != NULL ? own : beat->text;
+  Flow flow = { quo_scene_new (all->metrics), self->width - 2 * get_margin (self),
+                .is_right_to_left = quo_lesson_caption_is_right_to_left (text) };
   g_autoptr (QuoScene) caption
-    = quo_lesson_caption_new (beat, beat->text, flow.width,
+    = quo_lesson_caption_new (beat, text, flow.width,
                               self->width < 1200 ? QUO_LESSON_CAPTION_SIZE_MIN
                                                  : QUO_LESSON_CAPTION_SIZE);
   QuoBox box = flow_take (&flow, quo_scene_get_width (caption), quo_scene_get_height (caption));
 
   quo_scene_append (flow.scene, caption, box.x, box.y);
   flow.x = flow.width;
-  flow_choices (&flow, self->lesson->lesson, beat);
-  if (outcome != NULL)
-    flow_outcome (&flow, controls, outcome);
+  if (slide->task == NULL)
+    flow_choices (&flow, all->lesson, beat);
+  if (slide->shown != beat)
+    flow_outcome (&flow, self->controls, slide, has_result);
   quo_scene_set_size (flow.scene, flow.width, flow.bottom);
+  quo_scene_set_title (flow.scene, text->text);
   return flow.scene;
 }
 
-static void
-draw_frame (const Slides *self, QuoScene *scene, QuoLessonBeat *beat, double foot)
+/* Returns the top of the caption's area. */
+static double
+find_foot (const QuoSlides *self)
 {
-  guint n = quo_scenario_n_story (self->lesson->lesson);
-  double width = self->width - 2 * self->margin;
-  double gap = MIN (6, width / n / 4), pitch = (width + gap) / n;
+  double lowest = round (self->height) - FOOT - BOTTOM - WORDS;
+
+  return CLAMP (self->height - FOOT - BOTTOM - quo_scene_get_height (self->words[TRUE]),
+                MIN (lowest, 0.4 * self->height), lowest);
+}
+
+static void
+prepare_words (QuoSlides *self, guint nth)
+{
+  if (self->drawn == nth)
+    return;
+  self->drawn = nth;
+  for (guint i = 0; i < G_N_ELEMENTS (self->words); i++)
+    {
+      g_clear_pointer (&self->words[i], quo_scene_unref);
+      self->words[i] = draw_words (self, quo_slides_nth (self, nth), (gboolean) i);
+    }
+  for (guint i = 0; i < G_N_ELEMENTS (self->words); i++)
+    quo_scene_shift (self->words[i], get_margin (self), find_foot (self) + FOOT);
+}
+
+static void
+draw_title (const QuoSlides *self, QuoScene *scene, const char *text)
+{
+  double width = self->width - 2 * get_margin (self);
   g_autofree char *title = quo_metrics_fit (self->lesson->metrics, QUO_FONT_STRONG,
-                                            QUO_LESSON_CAPTION_SIZE, self->title, width);
+                                            QUO_LESSON_CAPTION_SIZE, text, width);
 
   quo_wrap_line (scene,
                  QUO_PEN (.style = QUO_STYLE_TEXT_STRONG, .font = QUO_FONT_STRONG,
                           .size = QUO_LESSON_CAPTION_SIZE),
-                 title, quo_glyph_point (self->margin, HEAD - 18), width);
+                 title, quo_glyph_point (get_margin (self), HEAD - 18), width);
+}
+
+static void
+draw_progress (const QuoSlides *self, QuoScene *scene, QuoLessonBeat *beat, double foot)
+{
+  guint n = quo_lesson_beats_n_steps (((QuoBeatState *) beat)->all);
+  double width = self->width - 2 * get_margin (self);
+  double gap = MIN (6, width / n / 4), pitch = (width + gap) / n;
+
   quo_scene_add_rectangle (scene, QUO_PEN (.style = QUO_STYLE_HEAD, .paint = QUO_PAINT_WASH), 0,
                            foot, self->width, self->height - foot, 0);
   for (guint i = 0; i < n; i++)
     quo_scene_add_rectangle (scene,
-                             QUO_PEN (.style = i <= beat->step ? QUO_STYLE_ACCENT : QUO_STYLE_LINK,
+                             QUO_PEN (.style
+                                      = i <= beat->number ? QUO_STYLE_ACCENT : QUO_STYLE_LINK,
                                       .paint = QUO_PAINT_FILL,
-                                      .opacity = i <= beat->step ? 1 : 0.35F),
-                             self->margin + i * pitch, foot + 12, pitch - gap, 5, 2.5);
-}
-
-/* Returns the beat of the controls as the scenario sets them. */
-static QuoLessonBeats *
-find_outcome (QuoLessonBeats *lesson, QuoControls *controls, guint step)
-{
-  return quo_lesson_beats_new_for_outcome (lesson, step, lesson->run,
-                                           quo_lesson_outcome_new (lesson->run, controls,
-                                                                   quo_controls_initial (
-                                                                     controls)));
-}
-
-/* A step in which the student is the checker shows the puzzle, and the next such step its
- * solution. Returns FALSE for any other step. */
-static gboolean
-draw_puzzle (const Slides *self, QuoLessonBeat *beat, double height, QuoScene *scene)
-{
-  QuoLessonBeats *lesson = self->lesson;
-  int model = quo_scenario_lesson_step (lesson->lesson, beat->step)->check;
-  g_autoptr (GError) error = NULL;
-  g_autoptr (QuoBoard) board
-    = model >= 0 ? quo_board_new (lesson->run, (QuoModel) model, lesson->metrics, &error) : NULL;
-
-  if (error != NULL)
-    quo_scene_add_omission (scene, error->message);
-  if (board == NULL)
-    return FALSE;
-  quo_board_resize (board, self->width, height);
-  if (beat->step > 0 && quo_scenario_lesson_step (lesson->lesson, beat->step - 1)->check == model)
-    g_free (quo_board_reveal (board));
-  quo_board_select (board, QUO_NO_OPERATION);
-  quo_board_draw (board, scene);
-  return TRUE;
-}
-
-static QuoScene *
-draw_slide (const Slides *self, QuoLessonBeat *beat, QuoControls *controls)
-{
-  QuoLessonBeats *lesson = self->lesson;
-  gboolean has_controls = quo_scenario_lesson_step (lesson->lesson, beat->step)->has_controls
-                          && !beat->staging.is_question && quo_controls_count (controls) > 0;
-  g_autoptr (QuoLessonBeats) outcome
-    = has_controls ? find_outcome (lesson, controls, beat->step) : NULL;
-  QuoLessonBeat *shown = outcome != NULL ? quo_lesson_beats_nth (outcome, 0) : beat;
-  g_autoptr (QuoScene) words = draw_words (self, beat, controls, outcome);
-  g_autoptr (QuoScene) picture = quo_scene_new (lesson->metrics);
-  QuoScene *scene = quo_scene_new (lesson->metrics);
-  double foot = CLAMP (self->height - FOOT - BOTTOM - quo_scene_get_height (words),
-                       MIN (self->foot, 0.4 * self->height), self->foot);
-  QuoView view = quo_lesson_beat_view (shown, shown->staging.to, self->width, foot - HEAD);
-
-  view.is_picture = TRUE;
-  if (!draw_puzzle (self, beat, foot - HEAD, picture))
-    quo_lesson_beat_draw (shown, &view, picture);
-  quo_scene_set_size (scene, self->width, self->height);
-  quo_scene_set_title (scene, beat->text->text);
-  quo_scene_append (scene, picture, 0, HEAD);
-  draw_frame (self, scene, beat, foot);
-  quo_scene_append (scene, words, self->margin, foot + FOOT);
-  if (foot + FOOT + quo_scene_get_height (words) > self->height)
-    quo_scene_add_omission (scene, _ ("The caption is too long for a slide."));
-  return scene;
+                                      .opacity = i <= beat->number ? 1 : 0.35F),
+                             get_margin (self) + i * pitch, foot + 12, pitch - gap, 5, 2.5);
 }
 
 /**
- * quo_lesson_slides_new:
- * @beats: from quo_lesson_beats_new()
- * @title: (nullable): %NULL for the lesson's question, or else its title
- * @width: of a slide, px
+ * quo_slides_draw:
+ * @seconds: since the slide began to play; it holds from its duration on
  *
- * Returns: (transfer full) (nullable) (element-type QuoScene): a slide for each beat; %NULL with
- *   @error set if the lesson's controls are invalid
+ * The texts are painted in reading order: the title, the picture and the caption.
+ *
+ * Returns: (transfer full): the slide, with its caption as the title of the scene
  */
-GPtrArray *
-quo_lesson_slides_new (QuoLessonBeats *beats,
-                       const char *title,
-                       double width,
-                       double height,
-                       GError **error)
+QuoScene *
+quo_slides_draw (QuoSlides *self, guint nth, double seconds)
 {
-  g_autoptr (QuoControls) controls = quo_controls_new (beats->lesson, error);
-  const char *question = quo_scenario_question (beats->lesson);
-  double room = MIN (width, height * 16 / 9), scale = room / CLAMP (room, WIDTH_MIN, WIDTH_MAX);
-  Slides self = {
-    .lesson = beats,
-    .title = title != NULL       ? title
-             : *question != '\0' ? question
-                                 : quo_run_title (beats->run),
-    .width = width / scale,
-    .height = height / scale,
-    .margin = round (QUO_LESSON_MARGIN * MIN (width / scale / WIDTH_MAX, 1)),
-    .foot = round (height / scale) - FOOT - BOTTOM - 88,
-  };
+  g_return_val_if_fail (nth < self->slides->len, NULL);
 
-  if (controls == NULL)
-    return NULL;
+  const QuoSlide *slide = quo_slides_nth (self, nth);
+  QuoLessonBeat *shown = slide->shown;
+  gboolean is_held = seconds >= quo_slides_duration (self, nth);
+  g_autoptr (QuoScene) picture = quo_scene_new (self->lesson->metrics);
+  QuoScene *scene = quo_scene_new (self->lesson->metrics);
 
-  GPtrArray *slides = g_ptr_array_new_with_free_func ((GDestroyNotify) quo_scene_unref);
+  prepare_words (self, nth);
 
-  for (guint i = 0; i < quo_lesson_beats_count (beats); i++)
-    {
-      g_ptr_array_add (slides, draw_slide (&self, quo_lesson_beats_nth (beats, i), controls));
-      quo_scene_set_scale (slides->pdata[i], scale);
-    }
-  return slides;
+  double foot = find_foot (self);
+  QuoTime time = is_held ? shown->staging.to : quo_lesson_beat_time_at (shown, seconds);
+  QuoView view = quo_lesson_beat_view (shown, time, self->width, foot - HEAD);
+  g_autofree char *puzzle
+    = quo_lesson_beat_draw_puzzle (shown, self->width, foot - HEAD, slide->is_solved, picture);
+
+  view.is_picture = TRUE;
+  if (puzzle == NULL)
+    quo_lesson_beat_draw (shown, &view, picture);
+  quo_scene_set_size (scene, self->width, self->height);
+  quo_scene_set_title (scene, quo_scene_get_title (self->words[TRUE]));
+  draw_title (self, scene, slide->title);
+  quo_scene_flatten (picture);
+  quo_scene_append (scene, picture, 0, HEAD);
+  draw_progress (self, scene, slide->beat, foot);
+  quo_scene_append (scene, self->words[is_held], 0, 0);
+  if (foot + FOOT + quo_scene_get_height (self->words[TRUE]) > self->height)
+    quo_scene_add_omission (scene, _ ("The caption is too long for a slide."));
+  quo_scene_set_scale (scene, self->scale);
+  return scene;
 }

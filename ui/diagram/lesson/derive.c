@@ -1,0 +1,409 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/*
+ * Chooses the steps of an export. They are the narration if it describes the run. Otherwise they
+ * are a simulation's turning points, or the messages and notes of an imported trace.
+ */
+
+#include "diagram/figure/figure.h"
+#include "diagram/figure/sentences.h"
+#include "diagram/figure/story.h"
+#include "diagram/lesson/beats-private.h"
+#include "diagram/shared/moment.h"
+#include "run/record.h"
+#include "run/traits.h"
+#include "sim/describe.h"
+
+#include <gio/gio.h>
+#include <glib/gi18n-lib.h>
+
+/* More nodes have no cards, and more clients have no strip. */
+#define CARDS_MAX   9
+#define CLIENTS_MAX 3
+
+/* A caption tells of at most this many simultaneous events. */
+#define SENTENCES_MAX 3
+
+static gboolean
+is_narrated (QuoRun *run)
+{
+  QuoScenario *scenario = quo_run_scenario (run);
+  g_autoptr (QuoScenario) original = quo_record_told (scenario);
+
+  return quo_scenario_n_story (scenario) > 0 && original == NULL
+         && (quo_scenario_is_lesson (scenario) || quo_figure_is_narrated (run));
+}
+
+static QuoBeatState *
+last_beat (QuoLessonBeats *self)
+{
+  return self->beats->len > 0 ? self->beats->pdata[self->beats->len - 1] : NULL;
+}
+
+/* The step plays from @from, or from the end of the previous step if that is later. */
+static QuoBeatState *
+add_step (QuoLessonBeats *self, QuoTime from, QuoTime to, const char *text)
+{
+  static const char *const nobody[] = { NULL };
+  QuoTime before = last_beat (self) != NULL ? last_beat (self)->beat.staging.to : 0;
+  QuoBeatState *state = quo_lesson_beats_add (self, QUO_LESSON_BEAT_STEP, self->beats->len,
+                                              MAX (from, before), MAX (to, before));
+
+  state->beat.text = quo_rich_text_new_plain (quo_run_scenario (self->run), text);
+  /* An empty focus leaves the choice of messages to the events. */
+  state->passage = (QuoPassage){ state->beat.staging.to, state->beat.staging.to, "", nobody,
+                                 g_ptr_array_new () };
+  state->events = g_array_new (FALSE, FALSE, sizeof (guint32));
+  return state;
+}
+
+/* Uses the view of the default figure. In place of its lanes, a small cluster has cards. */
+static void
+choose_contents (QuoLessonBeats *self, QuoPicture *picture)
+{
+  QuoScenario *scenario = quo_run_scenario (self->run);
+  const char *view = quo_figure_choose (self->run, picture)->id;
+  gboolean has_cards = scenario != NULL && quo_trace_n_nodes (self->trace) <= CARDS_MAX;
+
+  if (g_str_equal (view, "figure"))
+    view = has_cards ? "network" : "sequence";
+  if (scenario != NULL)
+    self->derived = *quo_scenario_lesson_defaults (scenario);
+  self->derived.view = view;
+  self->derived.has_strip
+    = g_str_equal (view, "network") && quo_trace_n_clients (self->trace) <= CLIENTS_MAX;
+  self->derived.has_controls = FALSE;
+  self->derived.check = -1;
+}
+
+/* Returns when the first message that explains the step is sent, or else when its events begin. */
+static QuoTime
+find_beginning (const QuoStory *story, const QuoBeat *beat)
+{
+  g_autoptr (QuoRelevance) levels = quo_relevance_new_for_events (story->run);
+  guint32 first = beat->end - 1;
+
+  for (guint i = 0; i < beat->events->len; i++)
+    {
+      guint32 event = g_array_index (beat->events, guint32, i);
+
+      first = MIN (first, event);
+      if (quo_trace_kind (story->trace, event) != QUO_EVENT_SEND)
+        quo_relevance_raise_with_causes (levels, event);
+    }
+  for (guint32 i = story->first; i < first; i++)
+    if (quo_trace_kind (story->trace, i) == QUO_EVENT_SEND
+        && quo_relevance_level (levels, i) == QUO_LEVEL_SUBJECT)
+      first = i;
+  return quo_trace_time (story->trace, first);
+}
+
+/* The figure tells of a message where it is sent. A step follows it, up to the next step. */
+static QuoTime
+find_hold (const QuoStory *story, guint nth)
+{
+  guint32 last = quo_story_beat (story, nth)->end - 1;
+  guint32 end = nth + 1 < story->beats->len ? quo_story_beat (story, nth + 1)->end : story->end;
+  QuoTime time = quo_trace_time (story->trace, last);
+
+  if (quo_trace_kind (story->trace, last) != QUO_EVENT_SEND)
+    return time;
+  return MAX (time, MIN (quo_trace_time (story->trace,
+                                         MIN (quo_trace_peer (story->trace, last), story->end - 1)),
+                         quo_trace_time (story->trace, end - 1) - (end < story->end ? 1 : 0)));
+}
+
+/* The conclusion is a step of its own: after the violation, or else at the end of the run. */
+static void
+add_turning_points (QuoLessonBeats *self, const QuoPicture *picture, QuoTime from, QuoTime to)
+{
+  g_autoptr (QuoTraceIndex) index = quo_trace_index_new (self->trace);
+  QuoView view = { .from = from, .to = to, .model = picture->model, .problems = self->problems };
+  g_auto (QuoStory) story = { 0 };
+
+  quo_story_init (&story, self->run, index, self->metrics, &view);
+
+  gboolean is_whole = story.first == 0 && story.end == quo_trace_length (self->trace);
+  g_autofree char *conclusion
+    = is_whole || story.problem != NULL ? quo_figure_conclusion (self->run, picture) : NULL;
+
+  for (guint i = 0; i < story.beats->len; i++)
+    {
+      const QuoBeat *beat = quo_story_beat (&story, i);
+      QuoTime hold = find_hold (&story, i);
+      QuoBeatState *state = add_step (self, find_beginning (&story, beat), hold, beat->text);
+
+      g_array_append_vals (state->events, beat->events->data, beat->events->len);
+      if (beat->is_wrong && conclusion != NULL)
+        {
+          state = add_step (self, hold, hold, conclusion);
+          g_array_append_vals (state->events, story.essential->data, story.essential->len);
+          g_clear_pointer (&conclusion, g_free);
+        }
+      if (i == story.decisive)
+        self->decisive = &state->beat;
+    }
+  if (conclusion != NULL && is_whole)
+    add_step (self, quo_run_end (self->run), quo_run_end (self->run), conclusion);
+}
+
+/* Returns NULL unless @event deserves a step. */
+static char *
+tell_event (QuoLessonBeats *self, guint32 index, gboolean is_late)
+{
+  g_autoptr (GString) message = g_string_new (NULL);
+  char buffers[2][32];
+  QuoEvent event;
+
+  quo_trace_read (self->trace, index, &event);
+  if (event.kind == QUO_EVENT_SEND || event.kind == QUO_EVENT_NOTE || event.kind == QUO_EVENT_CRASH
+      || event.kind == QUO_EVENT_RESTART || event.kind == QUO_EVENT_VIOLATION)
+    return quo_figure_event_sentence (self->trace, index);
+  if (event.kind != QUO_EVENT_DELIVER || !is_late)
+    return NULL;
+  quo_trace_read (self->trace, event.cause, &event);
+  quo_describe_message (self->trace, &event, message);
+  /* Translators: the receiver, a message and the sender. */
+  return g_strdup_printf (_ ("%s receives “%s” from %s."),
+                          quo_trace_label (self->trace, event.to, buffers[0]), message->str,
+                          quo_trace_label (self->trace, event.node, buffers[1]));
+}
+
+/* A Mermaid note is its own caption, and the heading of a block goes before the block's first
+ * caption. Returns NULL unless @statement is a step. */
+static char *
+tell_statement (QuoLessonBeats *self, const QuoStatement *statement, GString *heading)
+{
+  char buffers[2][32];
+
+  if (statement->kind == QUO_STATEMENT_END)
+    g_string_truncate (heading, 0);
+  else if (statement->word != NULL && *statement->text != '\0')
+    g_string_append_printf (heading, "%s [%s] · ", statement->word, statement->text);
+  if (statement->kind >= QUO_STATEMENT_BEGIN)
+    return NULL;
+
+  const char *from = quo_trace_label (self->trace, statement->ends[0], buffers[0]);
+  const char *to = quo_trace_label (self->trace, statement->ends[1], buffers[1]);
+  g_autofree char *text
+    = statement->kind != QUO_STATEMENT_MESSAGE ? g_strdup (statement->text)
+      : *statement->text == '\0' ? g_strdup_printf (_ ("%s sends a message to %s."), from, to)
+      : statement->ends[0] == statement->ends[1]
+        ? g_strdup_printf (C_ ("title", "%s: %s"), from, statement->text)
+        : g_strdup_printf (_ ("%s sends “%s” to %s."), from, statement->text, to);
+  char *whole = g_strdelimit (g_strconcat (heading->str, text, NULL), "\n", ' ');
+
+  g_string_truncate (heading, 0);
+  return whole;
+}
+
+/* Events of one instant share a picture, and so a step. */
+static void
+add_event (QuoLessonBeats *self, guint32 event, const char *text)
+{
+  QuoTime time = quo_trace_time (self->trace, event);
+  QuoBeatState *state = last_beat (self);
+
+  if (state == NULL || state->beat.staging.from != time)
+    state = add_step (self, time, time, text);
+  else if (state->events->len <= SENTENCES_MAX)
+    {
+      g_autoptr (QuoRichText) before = state->beat.text;
+      g_autofree char *both
+        = g_strconcat (before->text, " ", state->events->len < SENTENCES_MAX ? text : "…", NULL);
+
+      state->beat.text = quo_rich_text_new_plain (NULL, both);
+    }
+  g_array_append_val (state->events, event);
+}
+
+/* A message arrives during its own step, unless another step comes first. Then its arrival is a
+ * step too. Stops soon after the limit. */
+static void
+add_events (QuoLessonBeats *self, QuoTime from, QuoTime to)
+{
+  GArray *statements = quo_run_evidence (self->run)->statements;
+  guint n = statements != NULL ? statements->len : 0, next = 0;
+  g_autoptr (GString) heading = g_string_new (NULL);
+  guint32 end = quo_trace_find (self->trace, to);
+
+  for (guint32 i = 0; i < end && self->beats->len <= QUO_LESSON_STEPS_MAX; i++)
+    {
+      QuoTime time = quo_trace_time (self->trace, i);
+      QuoBeatState *state = last_beat (self);
+      gboolean is_arrival = quo_trace_kind (self->trace, i) == QUO_EVENT_DELIVER;
+      gboolean is_late
+        = is_arrival
+          && (state == NULL
+              || quo_trace_time (self->trace, quo_trace_cause (self->trace, i))
+                   < state->beat.staging.from);
+      g_autofree char *text = NULL;
+
+      if (next < n && g_array_index (statements, QuoStatement, next).time <= time)
+        text = tell_statement (self, &g_array_index (statements, QuoStatement, next++), heading);
+      else if (time >= from && (n == 0 || is_arrival))
+        text = tell_event (self, i, is_late);
+      if (text != NULL && time >= from)
+        add_event (self, i, text);
+      else if (state != NULL
+               && (is_arrival || quo_trace_kind (self->trace, i) == QUO_EVENT_LOSE
+                   || (n > 0 && quo_trace_kind (self->trace, i) == QUO_EVENT_RETURN)))
+        state->beat.staging.to = state->passage.from = state->passage.to = time;
+    }
+}
+
+static QuoLessonBeats *
+derive (QuoRun *run, QuoMetrics *metrics, QuoTime from, QuoTime to)
+{
+  QuoLessonBeats *self = quo_lesson_beats_new_empty (run, NULL, metrics);
+  QuoPicture picture = { .is_whole = TRUE };
+
+  choose_contents (self, &picture);
+  self->problems = quo_problems_new_for_model (run, NULL, (int) picture.model - 1);
+  if (quo_run_is_foreign_trace (run))
+    add_events (self, from, to);
+  else
+    add_turning_points (self, &picture, from, to < quo_run_end (run) ? to : 0);
+  quo_lesson_beats_share_staging (self, QUO_TIME_NEVER, 0);
+  return self;
+}
+
+static QuoLessonBeats *
+select_narration (QuoRun *run, QuoMetrics *metrics, QuoTime from, QuoTime to)
+{
+  QuoLessonBeats *self = quo_lesson_beats_new (run, metrics, NULL, 0);
+  guint n = 0;
+
+  for (guint i = self->beats->len; i-- > 0;)
+    {
+      QuoTime at = quo_scenario_story (self->lesson, quo_lesson_beats_nth (self, i)->step)->at;
+
+      if (at < from || at > to)
+        g_ptr_array_remove_index (self->beats, i);
+    }
+  for (guint i = 0; i < self->beats->len; i++)
+    {
+      QuoLessonBeat *beat = quo_lesson_beats_nth (self, i);
+
+      n += beat->kind == QUO_LESSON_BEAT_STEP ? 1 : 0;
+      beat->number = n - 1;
+    }
+  return self;
+}
+
+/**
+ * quo_lesson_beats_new_for_export:
+ * @run: a finished run
+ * @from: the time of the first step at the earliest
+ * @to: that of the last step at the latest; 0: no limit
+ *
+ * Returns: (transfer full) (nullable): from 1 to %QUO_LESSON_STEPS_MAX steps, or %NULL with @error
+ *   set
+ */
+QuoLessonBeats *
+quo_lesson_beats_new_for_export (QuoRun *run,
+                                 QuoMetrics *metrics,
+                                 QuoTime from,
+                                 QuoTime to,
+                                 GError **error)
+{
+  g_return_val_if_fail (run != NULL && metrics != NULL, NULL);
+
+  if (quo_run_trace (run) == NULL)
+    {
+      g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_NOT_SUPPORTED,
+                           _ ("A history has no messages, and so no steps; export it as a figure "
+                              "instead"));
+      return NULL;
+    }
+
+  g_autoptr (QuoLessonBeats) self
+    = (is_narrated (run) ? select_narration : derive) (run, metrics, from,
+                                                       to > 0 ? to : QUO_TIME_NEVER);
+
+  if (self->beats->len == 0)
+    g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_NOT_FOUND,
+                         from > 0 || to > 0 ? _ ("There is no step in that time range")
+                                            : _ ("The run has no steps"));
+  else if (quo_lesson_beats_n_steps (self) > QUO_LESSON_STEPS_MAX)
+    {
+      QuoLessonBeat *last = quo_lesson_beats_nth (self, QUO_LESSON_STEPS_MAX - 1);
+      g_autofree char *time = quo_moment_text (run, last->staging.from, 6);
+
+      g_set_error (error, G_IO_ERROR, G_IO_ERROR_NO_SPACE,
+                   _ ("The run has more than %d steps; select a time range with --from and --to. "
+                      "The limit is reached at %s"),
+                   QUO_LESSON_STEPS_MAX, time);
+    }
+  else
+    return g_steal_pointer (&self);
+  return NULL;
+}
+
+/* Returns the lesson's question, or else a title that is true of the run. */
+const char *
+quo_lesson_beats_title (QuoLessonBeats *self)
+{
+  g_autoptr (QuoScenario) original = quo_record_told (quo_run_scenario (self->run));
+  const char *title = quo_run_title (self->run);
+
+  if (self->lesson != NULL && *quo_scenario_question (self->lesson) != '\0')
+    return quo_scenario_question (self->lesson);
+  /* A title may state an outcome that a changed run does not have. */
+  return original == NULL && title != NULL && *title != '\0'
+           ? title
+           : _ (quo_trace_declaration (self->trace)->title);
+}
+
+static gboolean
+has_wrong_result (const QuoRichText *text)
+{
+  for (guint i = 0; i < text->n_spans; i++)
+    if (text->spans[i].is_wrong)
+      return TRUE;
+  return FALSE;
+}
+
+/* Returns when the decisive beat of the default figure ends. */
+static QuoTime
+find_decisive_time (QuoLessonBeats *self)
+{
+  g_autoptr (QuoTraceIndex) index = quo_trace_index_new (self->trace);
+  g_autoptr (QuoProblems) problems = quo_problems_new_for_model (self->run, NULL, -1);
+  QuoView view = { .problems = problems };
+  g_auto (QuoStory) story = { 0 };
+
+  quo_story_init (&story, self->run, index, self->metrics, &view);
+  return story.beats->len > 0
+           ? quo_trace_time (self->trace, MAX (quo_story_beat (&story, story.decisive)->end, 1) - 1)
+           : QUO_TIME_NEVER;
+}
+
+/**
+ * quo_lesson_beats_decisive:
+ * @self: with at least one beat
+ *
+ * The decisive beat is the first that marks a wrong result. Without one, a lesson has its takeaway
+ * and an imported trace its end. Any other run has the moment that its default figure is about.
+ *
+ * Returns: (transfer none): that beat, which is never an open question
+ */
+QuoLessonBeat *
+quo_lesson_beats_decisive (QuoLessonBeats *self)
+{
+  if (self->decisive != NULL)
+    return self->decisive;
+
+  QuoTime time = self->lesson != NULL && !quo_scenario_is_lesson (self->lesson)
+                   ? find_decisive_time (self)
+                   : QUO_TIME_NEVER;
+
+  for (guint i = 0; i + 1 < self->beats->len; i++)
+    {
+      QuoLessonBeat *beat = quo_lesson_beats_nth (self, i);
+
+      if (!beat->staging.is_question && (has_wrong_result (beat->text) || beat->staging.to >= time))
+        return beat;
+    }
+  return &last_beat (self)->beat;
+}
