@@ -10,6 +10,7 @@
 
 #include "fixture.h"
 #include "hands.h"
+#include "pages.h"
 
 #define MS QUO_MILLISECOND
 
@@ -71,13 +72,11 @@ set_motion (const char *motion)
 }
 
 static void
-open_file (Fixture *fixture, GFile *file, int width, int height)
+open_file (Fixture *fixture, GFile *file)
 {
-  gtk_window_set_default_size (GTK_WINDOW (fixture->window), width, height);
   g_assert_true (quo_window_open (fixture->window, file));
   quo_document_wait (fixture->document);
   state = quo_lesson_player_state (quo_run_page_lesson (quo_window_page (fixture->window)));
-  wait_until (gtk_widget_get_height (GTK_WIDGET (fixture->window)) <= height);
   wait_for_frames (fixture, 3);
 }
 
@@ -86,7 +85,8 @@ open_bundled (Fixture *fixture, const char *name)
 {
   g_autoptr (GFile) file = quo_bundled_file (name);
 
-  open_file (fixture, file, 1366, 768);
+  resize_window (fixture, 1366, 768);
+  open_file (fixture, file);
 }
 
 static void
@@ -95,7 +95,8 @@ open_lesson (Fixture *fixture)
   g_autofree char *json = g_strdelimit (g_strdup (LESSON), "'", '"');
   g_autoptr (GFile) file = write_file (fixture, "lesson.quorate.json", json);
 
-  open_file (fixture, file, 1366, 768);
+  resize_window (fixture, 1366, 768);
+  open_file (fixture, file);
 }
 
 static void
@@ -223,6 +224,7 @@ a_node_answers_by_pointer_and_keyboard (Fixture *fixture, gconstpointer data)
   guint n_right = 0;
 
   open_bundled (fixture, "raft-election");
+  g_assert_nonnull (hands_find (find (fixture, QUO_TYPE_LEARN_PAGE), "Raft: leader election"));
   go_to_question (fixture);
   for (guint node = 0; node < 2; node++)
     {
@@ -388,6 +390,7 @@ the_presentation_continues_the_lesson (Fixture *fixture, gconstpointer data)
   hands_press (fixture->window, "n F11");
   wait_until (find (fixture, QUO_TYPE_PRESENTATION) != NULL);
   hands_press (fixture->window, "space 1");
+  g_assert_cmpint (gtk_widget_get_height (find (fixture, QUO_TYPE_LESSON_PANE)), >, 450);
   g_assert_cmpstr (caption (fixture), ==, "Right! West is behind.");
   hands_press (fixture->window, "Page_Down Escape");
   g_assert_null (find (fixture, QUO_TYPE_PRESENTATION));
@@ -409,22 +412,27 @@ right_to_left_mirrors_the_track_and_the_keys (Fixture *fixture, gconstpointer da
   gtk_widget_set_default_direction (GTK_TEXT_DIR_LTR);
 }
 
-/* Returns by how much the picture's height varies over the lesson. */
+/* Returns by how much the picture's height varies. Controls and the checker replace the picture, so
+ * in a small window they may take another row. */
 static int
 play_through (Fixture *fixture, const char *name, int width, int height)
 {
   g_autoptr (GFile) file = quo_bundled_file (name);
   int least = G_MAXINT, most = 0;
+  gboolean is_replaced = FALSE;
 
-  open_file (fixture, file, width, height);
+  g_test_message ("%s at %d × %d", name, width, height);
+  open_file (fixture, file);
+  resize_window (fixture, width, height);
   for (gboolean is_last = state->beat == NULL; !is_last;)
     {
       GtkWidget *bar = find (fixture, QUO_TYPE_CAPTION_BAR);
 
+      is_replaced |= state->controls != NULL || find (fixture, QUO_TYPE_CHECKER) != NULL;
       least = MIN (least, gtk_widget_get_height (bar));
-      most = MAX (most, gtk_widget_get_height (bar));
+      most = MAX (most, is_replaced && width < 1366 ? 0 : gtk_widget_get_height (bar));
       g_assert_cmpint (gtk_widget_get_width (GTK_WIDGET (fixture->window)), <=, width);
-      g_assert_cmpint (most, <, height / 3);
+      g_assert_cmpint (gtk_widget_get_height (bar), <, height / 3);
       g_assert_cmpstr (caption (fixture), !=, "");
       is_last = state->is_last;
       do_action (fixture, "win.story-next");
@@ -452,8 +460,9 @@ every_lesson_keeps_its_picture_in_place (Fixture *fixture, gconstpointer data)
           if (!g_str_has_suffix (file, QUO_SCENARIO_SUFFIX)
               || (!sample_is_full () && !g_str_equal (name, "course/quorums")))
             continue;
-          if (play_through (fixture, name, 1024, 600) > 0
-              || (is_course && play_through (fixture, name, 1366, 768) > 0))
+          if (play_through (fixture, name, 1024, 600) > 0)
+            g_string_append_printf (moved, "%s (small) ", name);
+          if (is_course && play_through (fixture, name, 1366, 768) > 0)
             g_string_append_printf (moved, "%s ", name);
         }
     }
@@ -485,12 +494,8 @@ main (int argc, char **argv)
       right_to_left_mirrors_the_track_and_the_keys },
     { "every-lesson-keeps-its-picture-in-place", every_lesson_keeps_its_picture_in_place },
   };
-  g_autofree char *xdotool = g_find_program_in_path ("xdotool");
 
-  if (xdotool == NULL)
-    {
-      g_print ("1..0 # SKIP xdotool is not installed\n");
-      return 0;
-    }
+  if (!has_xdotool ())
+    return 0;
   return run_claims (argc, argv, "/ui/window/learn/", claims, G_N_ELEMENTS (claims));
 }

@@ -18,7 +18,13 @@
 #define SPACE      1.25
 #define ROW_GAP    0.5
 #define SMALL_TEXT 1.0
-#define ROOMY      72.0 /* a narrower bar has the smaller caption */
+#define ROOMY      70.0 /* a narrower bar has the smaller caption */
+
+/* Upper bounds for the widths of widgets that other steps show, in the same unit. */
+#define NAVIGATION          20.5
+#define NAVIGATION_AT_END   24.5 /* with a button for another lesson */
+#define NAVIGATION_TO_SKIP  16.5
+#define CHOICE_WITHOUT_TEXT 4.7
 
 typedef struct
 {
@@ -149,37 +155,55 @@ set_words (QuoCaptionBar *self, Words *words, double width, double size)
 
 /* Returns the number of lines above the last row. A caption runs into that row if it is free. */
 static int
-set_caption (QuoCaptionBar *self, Words *words, gboolean has_inputs)
+set_caption (QuoCaptionBar *self, Words *words, double room, gboolean has_inputs)
 {
   double size = get_font_size (self);
   int n_full = set_words (self, words, self->width, size);
 
   if (has_inputs || n_full == 1)
     return n_full;
-  if (set_words (self, words, get_room (self), size) == n_full)
+  if (set_words (self, words, room, size) == n_full)
     return n_full - 1;
   return set_words (self, words, self->width, size);
 }
 
-/* Returns the most lines that any step has above the last row. */
-static int
-count_most_lines (QuoCaptionBar *self)
+/* Returns whether the choices of @beat may need a row of their own. */
+static gboolean
+has_wide_choices (QuoCaptionBar *self, QuoLessonBeat *beat)
 {
-  int most = 1;
+  const QuoStoryQuestion *question = quo_lesson_player_question (self->player, beat);
+  double width = (NAVIGATION_TO_SKIP + SPACE) * self->em;
 
-  for (guint i = 0; i < quo_lesson_beats_count (self->state->beats); i++)
+  if (!beat->staging.is_question || question->kind != QUO_ASK_CHOICE)
+    return FALSE;
+  for (guint i = 0; question->answers[i] != NULL; i++)
+    width += CHOICE_WITHOUT_TEXT * self->em
+             + quo_metrics_get_width (self->state->metrics, QUO_FONT_BODY,
+                                      0.9 * get_font_size (self), question->answers[i]);
+  return width > self->width;
+}
+
+/* Returns the most height that the sentence and the choices of a step take. */
+static double
+find_most_height (QuoCaptionBar *self, double line, double row)
+{
+  guint n_beats = quo_lesson_beats_count (self->state->beats);
+  double most = 0;
+
+  for (guint i = 0; i < n_beats; i++)
     {
       QuoLessonBeat *beat = quo_lesson_beats_nth (self->state->beats, i);
       const QuoLessonStep *task = quo_lesson_player_task (self->player, beat);
+      gboolean is_answer = beat->kind == QUO_LESSON_BEAT_ANSWER;
       Words words = {
-        .text = make_caption (beat, beat->kind == QUO_LESSON_BEAT_ANSWER ? QUO_PREDICTION_WRONG
-                                                                         : QUO_PREDICTION_NONE),
+        .text = make_caption (beat, is_answer ? QUO_PREDICTION_WRONG : QUO_PREDICTION_NONE),
         .beat = beat,
       };
-      int n = set_caption (self, &words,
+      double taken = (i == 0 || i + 1 == n_beats ? NAVIGATION_AT_END : NAVIGATION) + SPACE;
+      int n = set_caption (self, &words, self->width - taken * self->em,
                            beat->staging.is_question || task->has_controls || task->check >= 0);
 
-      most = MAX (most, n);
+      most = MAX (most, line * n + (has_wide_choices (self, beat) ? 2 * row : row));
       words_clear (&words);
     }
   return most;
@@ -206,7 +230,8 @@ set_remark (QuoCaptionBar *self, double inputs_width, double room)
   return is_beside ? 0 : height;
 }
 
-/* Lays out the texts for the current width. The height only grows until that or the lesson changes. */
+/* Lays out the texts for the current width. The height grows if controls or a reply of the checker
+ * need more room, and shrinks only when the width or the lesson changes. */
 static void
 arrange (QuoCaptionBar *self)
 {
@@ -227,14 +252,15 @@ arrange (QuoCaptionBar *self)
   double row = round ((ROW + ROW_GAP) * self->em);
   gboolean is_crowded = inputs_width > get_room (self);
   double height
-    = row + line * set_caption (self, &self->caption, inputs_width > 0 || self->remark.text != NULL);
+    = row + line * set_caption (self, &self->caption, get_room (self),
+                                inputs_width > 0 || self->remark.text != NULL);
 
   self->inputs_rise = is_crowded ? (int) row : 0;
   height += self->inputs_rise;
   if (self->remark.text != NULL)
     height += set_remark (self, inputs_width, is_crowded ? width : get_room (self));
   if (is_new)
-    self->height = (int) (row + line * count_most_lines (self));
+    self->height = (int) find_most_height (self, line, row);
   self->height = MAX (self->height, (int) height);
 }
 

@@ -239,7 +239,8 @@ update (QuoLearnPage *self)
       QuoRun *run = quo_lesson_beats_run (state->beats);
       const char *question = quo_scenario_question (quo_run_scenario (run));
 
-      gtk_label_set_text (self->question, question != NULL ? question : quo_run_title (run));
+      gtk_label_set_text (self->question,
+                          *question != '\0' ? question : quo_run_title (run));
       update_track (self, quo_run_scenario (run));
     }
   update_checker (self);
