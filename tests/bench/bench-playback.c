@@ -161,9 +161,9 @@ operate (QuoWindow *window, const char *scenario)
       guint serial = state->picture->staging.serial;
       double began = bench_now (), start = bench_thread ();
 
-      quo_lesson_player_set_control (
-        player, 0,
-        (state->setting.positions[0] + 1) % quo_controls_nth (state->controls, 0)->n_positions);
+      quo_lesson_player_set_control (player, 0,
+                                     (state->setting.positions[0] + 1)
+                                       % quo_controls_nth (state->controls, 0)->n_positions);
       while (state->picture->staging.serial == serial)
         g_main_context_iteration (NULL, TRUE);
       wait_for_paint ();

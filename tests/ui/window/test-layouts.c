@@ -446,7 +446,7 @@ dividers_move_in_one_frame (Fixture *fixture, gconstpointer data)
   rest (fixture);
   for (int i = 0; i < 4; i++)
     {
-      int position = i % 2 == 0 ? 1080 : 400;
+      int position = i % 2 == 0 ? 1000 : 400;
 
       gtk_paned_set_position (GTK_PANED (sides), 230 + i);
       gtk_paned_set_position (GTK_PANED (split), position);

@@ -15,27 +15,27 @@
 #define MS QUO_MILLISECOND
 
 /* Bob's read reaches West at 1360 ms. Alice's write leaves East shortly after 1060 ms. */
-#define LESSON                                                                                     \
-  "{'quorate': 1, 'protocol': 'primary-backup', 'until': '2s',"                                    \
-  " 'options': {'replication': 'asynchronous', 'reads': 'local', 'fail-over': 'manual'},"          \
-  " 'nodes': [{'id': 'East', 'at': [0.3, 0.5]}, {'id': 'West', 'at': [0.7, 0.5]}],"                \
-  " 'network': {'latency': '700ms', 'client-latency': '60ms'},"                                    \
-  " 'initial': {'@all': {'log': [{'key': 'day', 'value': 'Sat'}]}},"                               \
-  " 'clients': [{'id': 'Alice', 'at': 'East'}, {'id': 'Bob', 'at': 'West'}],"                      \
-  " 'script': [{'at': '1s', 'do': 'write', 'client': 'Alice', 'key': 'day', 'value': 'Sun'},"      \
-  "            {'at': '1300ms', 'do': 'read', 'client': 'Bob', 'key': 'day'}],"                    \
-  " 'lesson': {'question': 'Like one?', 'controls': ["                                             \
-  "   {'label': 'Delay', 'set': 'network.latency', 'from': '100ms', 'to': '900ms',"                \
-  "    'step': '100ms'},"                                                                          \
-  "   {'label': 'Reads', 'choices': [{'label': 'Local'},"                                          \
-  "                                  {'label': 'Wait', 'set': {'options.reads': 'primary'}}]}],"   \
-  "  'outcomes': [{'if': [{'client': 'Bob', 'nth': 1, 'value': 'Sat'}], 'text': 'Stale'},"         \
-  "               {'if': [{'client': 'Bob', 'nth': 1, 'value': 'Sun'}], 'text': 'Fresh'},"         \
-  "               {'text': 'No answer'}]},"                                                        \
-  " 'story': [{'from': '1s', 'at': '1060ms', 'text': '[Alice] writes.'},"                          \
-  "           {'at': '1120ms', 'text': '[East] confirms.'},"                                       \
-  "           {'at': '1290ms', 'text': 'Which day?', 'ask': {'choices': ['Sat', 'Sun'],"           \
-  "            'answer': 'Sat', 'until': '1420ms', 'because': '[West] is behind.'}},"              \
+#define LESSON                                                                                   \
+  "{'quorate': 1, 'protocol': 'primary-backup', 'until': '2s',"                                  \
+  " 'options': {'replication': 'asynchronous', 'reads': 'local', 'fail-over': 'manual'},"        \
+  " 'nodes': [{'id': 'East', 'at': [0.3, 0.5]}, {'id': 'West', 'at': [0.7, 0.5]}],"              \
+  " 'network': {'latency': '700ms', 'client-latency': '60ms'},"                                  \
+  " 'initial': {'@all': {'log': [{'key': 'day', 'value': 'Sat'}]}},"                             \
+  " 'clients': [{'id': 'Alice', 'at': 'East'}, {'id': 'Bob', 'at': 'West'}],"                    \
+  " 'script': [{'at': '1s', 'do': 'write', 'client': 'Alice', 'key': 'day', 'value': 'Sun'},"    \
+  "            {'at': '1300ms', 'do': 'read', 'client': 'Bob', 'key': 'day'}],"                  \
+  " 'lesson': {'question': 'Like one?', 'controls': ["                                           \
+  "   {'label': 'Delay', 'set': 'network.latency', 'from': '100ms', 'to': '900ms',"              \
+  "    'step': '100ms'},"                                                                        \
+  "   {'label': 'Reads', 'choices': [{'label': 'Local'},"                                        \
+  "                                  {'label': 'Wait', 'set': {'options.reads': 'primary'}}]}]," \
+  "  'outcomes': [{'if': [{'client': 'Bob', 'nth': 1, 'value': 'Sat'}], 'text': 'Stale'},"       \
+  "               {'if': [{'client': 'Bob', 'nth': 1, 'value': 'Sun'}], 'text': 'Fresh'},"       \
+  "               {'text': 'No answer'}]},"                                                      \
+  " 'story': [{'from': '1s', 'at': '1060ms', 'text': '[Alice] writes.'},"                        \
+  "           {'at': '1120ms', 'text': '[East] confirms.'},"                                     \
+  "           {'at': '1290ms', 'text': 'Which day?', 'ask': {'choices': ['Sat', 'Sun'],"         \
+  "            'answer': 'Sat', 'until': '1420ms', 'because': '[West] is behind.'}},"            \
   "           {'at': '1800ms', 'text': 'Try it.', 'controls': true}]}"
 
 static const QuoLessonState *state;
@@ -109,9 +109,10 @@ click_label (Fixture *fixture, const char *text)
 static void
 assert_said (Fixture *fixture, const char *part)
 {
-  g_autofree char *said = gtk_test_accessible_check_property (
-    GTK_ACCESSIBLE (gtk_window_get_focus (GTK_WINDOW (fixture->window))),
-    GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, "nothing");
+  g_autofree char *said
+    = gtk_test_accessible_check_property (GTK_ACCESSIBLE (
+                                            gtk_window_get_focus (GTK_WINDOW (fixture->window))),
+                                          GTK_ACCESSIBLE_PROPERTY_DESCRIPTION, "nothing");
 
   g_assert_nonnull (strstr (said, part));
 }
@@ -237,8 +238,8 @@ a_node_answers_by_pointer_and_keyboard (Fixture *fixture, gconstpointer data)
     }
   for (guint i = 1; i <= 5; i++)
     {
-      g_autofree char *keys = g_strdup_printf ("%.*sReturn", (int) (5 * i),
-                                               "Down Down Down Down Down ");
+      g_autofree char *keys
+        = g_strdup_printf ("%.*sReturn", (int) (5 * i), "Down Down Down Down Down ");
 
       hands_press (fixture->window, keys);
       g_assert_cmpint (state->prediction, !=, QUO_PREDICTION_NONE);
@@ -479,10 +480,8 @@ main (int argc, char **argv)
     { "any-answer-plays-the-outcome-before-the-verdict",
       any_answer_plays_the_outcome_before_the_verdict },
     { "a-node-answers-by-pointer-and-keyboard", a_node_answers_by_pointer_and_keyboard },
-    { "the-picture-has-the-event-that-is-asked-for",
-      the_picture_has_the_event_that_is_asked_for },
-    { "a-control-reruns-the-lesson-without-an-edit",
-      a_control_reruns_the_lesson_without_an_edit },
+    { "the-picture-has-the-event-that-is-asked-for", the_picture_has_the_event_that_is_asked_for },
+    { "a-control-reruns-the-lesson-without-an-edit", a_control_reruns_the_lesson_without_an_edit },
     { "the-latest-setting-wins-and-investigate-resets-it",
       the_latest_setting_wins_and_investigate_resets_it },
     { "a-dragged-node-stays-and-prompts-no-save", a_dragged_node_stays_and_prompts_no_save },

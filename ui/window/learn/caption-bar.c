@@ -108,9 +108,9 @@ get_em (QuoCaptionBar *self)
 static double
 get_font_size (QuoCaptionBar *self)
 {
-  return round (self->em / 16
-                * (self->width < ROOMY * self->em ? QUO_LESSON_CAPTION_SIZE_MIN
-                                                  : QUO_LESSON_CAPTION_SIZE));
+  return round (
+    self->em / 16
+    * (self->width < ROOMY * self->em ? QUO_LESSON_CAPTION_SIZE_MIN : QUO_LESSON_CAPTION_SIZE));
 }
 
 static int
@@ -138,7 +138,8 @@ set_words (QuoCaptionBar *self, Words *words, double width, double size)
   double lead = words->mark != QUO_LESSON_NEUTRAL
                   ? round (quo_chip_width (&sign, self->state->metrics) + 0.4 * size)
                   : 0;
-  g_autoptr (QuoScene) lines = quo_lesson_caption_new (words->beat, words->text, width - lead, size);
+  g_autoptr (QuoScene) lines
+    = quo_lesson_caption_new (words->beat, words->text, width - lead, size);
   gboolean is_mirrored = quo_lesson_caption_is_right_to_left (words->text);
   double line_height = quo_lesson_caption_line_height (size);
 
@@ -251,9 +252,10 @@ arrange (QuoCaptionBar *self)
   double line = quo_lesson_caption_line_height (get_font_size (self));
   double row = round ((ROW + ROW_GAP) * self->em);
   gboolean is_crowded = inputs_width > get_room (self);
-  double height
-    = row + line * set_caption (self, &self->caption, get_room (self),
-                                inputs_width > 0 || self->remark.text != NULL);
+  double height = row
+                  + line
+                      * set_caption (self, &self->caption, get_room (self),
+                                     inputs_width > 0 || self->remark.text != NULL);
 
   self->inputs_rise = is_crowded ? (int) row : 0;
   height += self->inputs_rise;
@@ -314,11 +316,11 @@ place_child (QuoCaptionBar *self, GtkWidget *child, gboolean is_at_end, int bott
   int width = MIN (get_natural_width (child), room), height = 0;
 
   gtk_widget_measure (child, GTK_ORIENTATION_VERTICAL, -1, &height, NULL, NULL, NULL);
-  gtk_widget_size_allocate (
-    child,
-    &(GtkAllocation){ (int) mirror (self, is_at_end ? room - width : 0, width), bottom - height,
-                      width, height },
-    -1);
+  gtk_widget_size_allocate (child,
+                            &(GtkAllocation){
+                              (int) mirror (self, is_at_end ? room - width : 0, width),
+                              bottom - height, width, height },
+                            -1);
 }
 
 static void
@@ -335,8 +337,8 @@ static void
 paint (QuoCaptionBar *self, GtkSnapshot *snapshot, QuoScene *scene, double x, double y)
 {
   float width = (float) quo_scene_get_width (scene), height = (float) quo_scene_get_height (scene);
-  cairo_t *cr = gtk_snapshot_append_cairo (
-    snapshot, &GRAPHENE_RECT_INIT ((float) x - 2, (float) y, width + 4, height));
+  cairo_t *cr = gtk_snapshot_append_cairo (snapshot, &GRAPHENE_RECT_INIT ((float) x - 2, (float) y,
+                                                                          width + 4, height));
 
   cairo_translate (cr, round (x), y);
   quo_scene_remove_background (scene);
@@ -354,7 +356,8 @@ quo_caption_bar_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
   if (caption != NULL)
     paint (self, snapshot, caption, mirror (self, 0, quo_scene_get_width (caption)), 0);
   if (remark != NULL)
-    paint (self, snapshot, remark, mirror (self, self->remark.place.x, quo_scene_get_width (remark)),
+    paint (self, snapshot, remark,
+           mirror (self, self->remark.place.x, quo_scene_get_width (remark)),
            inputs_top + self->remark.place.y);
   GTK_WIDGET_CLASS (quo_caption_bar_parent_class)->snapshot (widget, snapshot);
 }
@@ -416,13 +419,13 @@ choose_caption (QuoCaptionBar *self, const char *reply)
   gboolean is_open = state->is_moving && state->prediction != QUO_PREDICTION_NONE;
   Words *words = &self->caption;
 
-  words->beat = is_open ? quo_lesson_beats_find (state->beats, state->beat->step,
-                                                 QUO_LESSON_BEAT_STEP)
-                        : state->beat;
-  words->text = reply != NULL
-                  ? quo_rich_text_new_plain (quo_run_scenario (quo_lesson_beats_run (state->beats)),
-                                             reply)
-                  : make_caption (words->beat, is_open ? QUO_PREDICTION_NONE : state->prediction);
+  words->beat = is_open
+                  ? quo_lesson_beats_find (state->beats, state->beat->step, QUO_LESSON_BEAT_STEP)
+                  : state->beat;
+  words->text
+    = reply != NULL
+        ? quo_rich_text_new_plain (quo_run_scenario (quo_lesson_beats_run (state->beats)), reply)
+        : make_caption (words->beat, is_open ? QUO_PREDICTION_NONE : state->prediction);
   if (reply == NULL && !is_open && state->prediction == QUO_PREDICTION_RIGHT)
     words->mark = QUO_LESSON_GOOD;
 }

@@ -49,12 +49,12 @@ quo_learn_fill_choices (GtkWidget *box, QuoLessonPlayer *player, const char *con
       g_autofree char *number = g_strdup_printf ("%u", i + 1);
       g_autofree char *name = g_strdup_printf (_ ("%s: %s"), number, choices[i]);
       GtkWidget *row = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 10);
-      GtkWidget *button = g_object_new (GTK_TYPE_BUTTON, "focus-on-click", FALSE, "child", row, NULL);
+      GtkWidget *button
+        = g_object_new (GTK_TYPE_BUTTON, "focus-on-click", FALSE, "child", row, NULL);
 
-      gtk_widget_add_css_class (
-        quo_box_add (row, g_object_new (GTK_TYPE_LABEL, "label", number, "valign", GTK_ALIGN_CENTER,
-                                        NULL)),
-        "key");
+      gtk_widget_add_css_class (quo_box_add (row, g_object_new (GTK_TYPE_LABEL, "label", number,
+                                                                "valign", GTK_ALIGN_CENTER, NULL)),
+                                "key");
       quo_box_add (row, g_object_new (GTK_TYPE_LABEL, "label", choices[i], "ellipsize",
                                       PANGO_ELLIPSIZE_END, NULL));
       quo_set_index (button, i);
@@ -89,7 +89,8 @@ add_slider (GtkWidget *row, QuoLessonPlayer *player, const QuoControl *control, 
     n_characters = MAX (n_characters, g_utf8_strlen (control->labels[i], -1));
   gtk_range_set_round_digits (GTK_RANGE (slider), 0);
   gtk_range_set_range (GTK_RANGE (slider), 0, control->n_positions - 1);
-  gtk_range_set_value (GTK_RANGE (slider), quo_lesson_player_state (player)->setting.positions[nth]);
+  gtk_range_set_value (GTK_RANGE (slider),
+                       quo_lesson_player_state (player)->setting.positions[nth]);
   quo_set_index (quo_box_add (row, slider), nth);
   quo_set_name (slider, control->label);
   quo_box_add (row, g_object_new (GTK_TYPE_LABEL, "xalign", 0.0, "width-chars",
@@ -102,8 +103,9 @@ static void
 on_segment (GtkToggleButton *button, QuoLessonPlayer *player)
 {
   if (gtk_toggle_button_get_active (button))
-    quo_lesson_player_set_control (
-      player, quo_get_index (gtk_widget_get_parent (GTK_WIDGET (button))), quo_get_index (button));
+    quo_lesson_player_set_control (player,
+                                   quo_get_index (gtk_widget_get_parent (GTK_WIDGET (button))),
+                                   quo_get_index (button));
 }
 
 /* The arrow keys select a neighbour, as in any group of radio buttons. */
@@ -141,10 +143,10 @@ add_segments (GtkWidget *row, QuoLessonPlayer *player, const QuoControl *control
     {
       g_autofree char *name = g_strdup_printf (_ ("%s: %s"), control->label, control->labels[i]);
       GtkEventController *keys = gtk_event_controller_key_new ();
-      GtkWidget *button = g_object_new (
-        GTK_TYPE_TOGGLE_BUTTON, "label", control->labels[i], "focus-on-click", FALSE, "group",
-        gtk_widget_get_first_child (box), "active",
-        i == quo_lesson_player_state (player)->setting.positions[nth], NULL);
+      GtkWidget *button
+        = g_object_new (GTK_TYPE_TOGGLE_BUTTON, "label", control->labels[i], "focus-on-click",
+                        FALSE, "group", gtk_widget_get_first_child (box), "active",
+                        i == quo_lesson_player_state (player)->setting.positions[nth], NULL);
 
       gtk_label_set_ellipsize (GTK_LABEL (gtk_button_get_child (GTK_BUTTON (button))),
                                g_utf8_strlen (control->labels[i], -1) > 3 ? PANGO_ELLIPSIZE_END
@@ -167,10 +169,10 @@ quo_learn_fill_controls (GtkWidget *box, QuoLessonPlayer *player, QuoControls *c
       const QuoControl *control = quo_controls_nth (controls, i);
       GtkWidget *row = quo_box_add (box, gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 12));
 
-      gtk_widget_add_css_class (
-        quo_box_add (row, g_object_new (GTK_TYPE_LABEL, "label", control->label, "ellipsize",
-                                        PANGO_ELLIPSIZE_END, NULL)),
-        "control-name");
+      gtk_widget_add_css_class (quo_box_add (row,
+                                             g_object_new (GTK_TYPE_LABEL, "label", control->label,
+                                                           "ellipsize", PANGO_ELLIPSIZE_END, NULL)),
+                                "control-name");
       (control->is_slider ? add_slider : add_segments) (row, player, control, i);
     }
 }
@@ -191,7 +193,8 @@ quo_learn_read_controls (GtkWidget *box)
         *position = (guint) round (gtk_range_get_value (GTK_RANGE (control)));
       for (GtkWidget *child = gtk_widget_get_first_child (control); child != NULL;
            child = gtk_widget_get_next_sibling (child))
-        if (GTK_IS_TOGGLE_BUTTON (child) && gtk_toggle_button_get_active (GTK_TOGGLE_BUTTON (child)))
+        if (GTK_IS_TOGGLE_BUTTON (child)
+            && gtk_toggle_button_get_active (GTK_TOGGLE_BUTTON (child)))
           *position = quo_get_index (child);
     }
   return setting;

@@ -214,9 +214,9 @@ announce (QuoLearnPage *self)
   for (guint i = 0; self->offered != NULL && self->offered[i] != NULL; i++)
     g_string_append_printf (text, " %u: %s.", i + 1, self->offered[i]);
   for (guint i = 0; state->controls != NULL && i < quo_controls_count (state->controls); i++)
-    g_string_append_printf (
-      text, " (%s: %s)", quo_controls_nth (state->controls, i)->label,
-      quo_controls_nth (state->controls, i)->labels[state->setting.positions[i]]);
+    g_string_append_printf (text, " (%s: %s)", quo_controls_nth (state->controls, i)->label,
+                            quo_controls_nth (state->controls, i)
+                              ->labels[state->setting.positions[i]]);
   if (!gtk_widget_get_mapped (GTK_WIDGET (self)) || g_strcmp0 (text->str, self->said) == 0)
     return;
   quo_say (GTK_WIDGET (self), text->str);
@@ -239,8 +239,7 @@ update (QuoLearnPage *self)
       QuoRun *run = quo_lesson_beats_run (state->beats);
       const char *question = quo_scenario_question (quo_run_scenario (run));
 
-      gtk_label_set_text (self->question,
-                          *question != '\0' ? question : quo_run_title (run));
+      gtk_label_set_text (self->question, *question != '\0' ? question : quo_run_title (run));
       update_track (self, quo_run_scenario (run));
     }
   update_checker (self);
@@ -308,8 +307,9 @@ on_animations (QuoLearnPage *self)
 static void
 follow_size (GtkWidget *widget)
 {
-  double scale = MIN (gtk_widget_get_width (widget) / 1366.0, gtk_widget_get_height (widget) / 720.0)
-                 / quo_text_scale ();
+  double scale
+    = MIN (gtk_widget_get_width (widget) / 1366.0, gtk_widget_get_height (widget) / 720.0)
+      / quo_text_scale ();
 
   quo_set_css_class (widget, "narrow", scale < 0.88);
   quo_set_css_class (widget, "large", scale >= 1.25 && scale < 1.75);

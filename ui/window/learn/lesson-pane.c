@@ -27,8 +27,8 @@ struct _QuoLessonPane
   QuoScene *scene;
   QuoMosaic *mosaic;
   QuoThemeKind theme;
-  QuoView view;  /* of the scene; its staging is NULL if the scene is stale */
-  guint serial;  /* of the picture to which the things below belong */
+  QuoView view; /* of the scene; its staging is NULL if the scene is stale */
+  guint serial; /* of the picture to which the things below belong */
   guint64 hovered;
   guint64 selected;
   guint64 pressed;
@@ -342,7 +342,8 @@ walk (QuoLessonPane *self, gboolean is_forward)
     }
   if (things->len == 0)
     return;
-  at = is_forward ? (at + 1) % things->len : (MIN (at, things->len) + things->len - 1) % things->len;
+  at
+    = is_forward ? (at + 1) % things->len : (MIN (at, things->len) + things->len - 1) % things->len;
   point_at (self, 0, g_array_index (things, guint64, at));
   quo_say (GTK_WIDGET (self), get_label (self, self->selected));
 }

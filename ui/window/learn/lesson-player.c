@@ -548,7 +548,8 @@ get_open_question (QuoLessonPlayer *self)
 static gboolean
 answer (QuoLessonPlayer *self, gboolean is_right, int choice)
 {
-  seek (self, self->index + 1, TRUE, is_right ? QUO_PREDICTION_RIGHT : QUO_PREDICTION_WRONG, choice);
+  seek (self, self->index + 1, TRUE, is_right ? QUO_PREDICTION_RIGHT : QUO_PREDICTION_WRONG,
+        choice);
   return TRUE;
 }
 

@@ -47,7 +47,7 @@ set_font (QuoPresentation *self)
   self->font_px = font_px;
   css = g_strdup_printf ("presentation storystrip { font-size: %dpx; }"
                          "presentation learnpage { font-size: %dpx; }",
-                         font_px, MAX (font_px * 16 / 30, 12));
+                         font_px, MAX (font_px * 4 / 7, (int) (16 * self->text_size)));
   gtk_css_provider_load_from_data (self->provider, css, -1);
 }
 

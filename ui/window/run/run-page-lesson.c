@@ -67,19 +67,29 @@ quo_run_page_choose_page (QuoRunPage *self)
   quo_run_page_show_bars (self);
 }
 
+/* Some views exist only in lessons. */
+static gboolean
+is_view_of_panes (const QuoDiagramClass *view)
+{
+  for (const QuoDiagramClass *const *listed = quo_diagram_classes (); *listed != NULL; listed++)
+    if (*listed == view)
+      return TRUE;
+  return FALSE;
+}
+
 static void
 on_lesson (QuoRunPage *self)
 {
   QuoLessonBeat *beat = quo_lesson_player_state (self->lesson)->beat;
 
   quo_run_page_choose_page (self);
-  if (beat == NULL)
+  if (beat == NULL || !is_view_of_panes (beat->view))
     return;
   self->is_choosing = TRUE;
   quo_run_page_show_view (self, beat->view->id);
   self->is_choosing = FALSE;
-  self->active = g_strcmp0 (quo_pane_view (self->left), beat->view->id) == 0 ? self->left
-                                                                             : self->right;
+  self->active
+    = g_strcmp0 (quo_pane_view (self->left), beat->view->id) == 0 ? self->left : self->right;
 }
 
 static void
