@@ -67,6 +67,7 @@ test (
 
 foreach name : [
   'cases',
+  'exercises',
   'lists',
   'message-labels',
   'names',
