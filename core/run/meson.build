@@ -25,6 +25,7 @@ run_lib = static_library (
   'omitted.c',
   'once.c',
   'outcomes.c',
+  'play-pace.c',
   'problems.c',
   'progress.c',
   'record-digest.c',

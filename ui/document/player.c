@@ -18,6 +18,8 @@ struct _QuoPlayer
   gboolean is_playing;
   double speed;
   gint64 last_us; /* of the previous frame; 0: there was none */
+  QuoPaceFunc pace;
+  gpointer pace_data;
   gboolean stops_at_violation;
   double rest_ns; /* not yet shown: at 1/1000 a frame is 16 us */
 };
@@ -234,13 +236,26 @@ quo_player_set_stops_at_violation (QuoPlayer *self, gboolean stops)
   g_object_notify_by_pspec (G_OBJECT (self), props[PROP_STOPS_AT_VIOLATION]);
 }
 
+/**
+ * quo_player_set_pace:
+ * @pace: (nullable): decides how far each frame goes; playback then passes violations
+ */
+void
+quo_player_set_pace (QuoPlayer *self, QuoPaceFunc pace, gpointer user_data)
+{
+  g_return_if_fail (QUO_IS_PLAYER (self));
+
+  self->pace = pace;
+  self->pace_data = user_data;
+}
+
 /* Stops at a violation if the step from @before passed it. Returns whether it did. */
 static gboolean
 stop_at_violation (QuoPlayer *self, QuoTime before)
 {
   QuoTime at = 0;
 
-  if (!self->stops_at_violation
+  if (!self->stops_at_violation || self->pace != NULL
       || !quo_document_violation (self->document, &at, NULL) || before >= at
       || quo_document_time (self->document) < at)
     return FALSE;
@@ -266,7 +281,9 @@ quo_player_frame (QuoPlayer *self, gint64 frame_time_us)
   gint64 passed_us = self->last_us == 0
                        ? 0
                        : CLAMP (frame_time_us - self->last_us, 0, FRAME_MAX_US);
-  double step_ns = self->rest_ns + (double) passed_us * 1000 * self->speed;
+  double even_ns = (double) passed_us * 1000 * self->speed;
+  double step_ns
+    = self->rest_ns + (self->pace != NULL ? self->pace (self->pace_data, even_ns) : even_ns);
   double whole_ns = floor (step_ns);
 
   QuoTime before = quo_document_time (self->document);

@@ -29,4 +29,10 @@ void       quo_player_set_stops_at_violation (QuoPlayer *self,
 void       quo_player_frame       (QuoPlayer   *self,
                                    gint64       frame_time_us);
 
+/* Gets the simulated time that a frame covers at the player's speed, and returns what it is to
+ * cover instead, ns. */
+typedef double (*QuoPaceFunc) (gpointer user_data, double step_ns);
+
+void quo_player_set_pace (QuoPlayer *self, QuoPaceFunc pace, gpointer user_data);
+
 G_END_DECLS

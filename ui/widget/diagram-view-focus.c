@@ -71,3 +71,20 @@ quo_diagram_view_emphasize (QuoDiagramView *self, GArray *participants)
   self->view.emphasized = participants != NULL ? g_array_ref (participants) : NULL;
   quo_diagram_view_invalidate (self);
 }
+
+/**
+ * quo_diagram_view_set_presented:
+ * @is_presented: whether the diagram is large, and has no legend, counts or narration
+ */
+void
+quo_diagram_view_set_presented (QuoDiagramView *self, gboolean is_presented)
+{
+  g_return_if_fail (QUO_IS_DIAGRAM_VIEW (self));
+
+  if (self->view.is_presented == is_presented)
+    return;
+  self->view.is_presented = is_presented;
+  self->view.hidden
+    = is_presented ? QUO_FIGURE_LEGEND | QUO_FIGURE_COUNTS | QUO_FIGURE_NARRATION : 0;
+  quo_diagram_view_lay_out (self, TRUE);
+}

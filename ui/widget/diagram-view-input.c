@@ -44,8 +44,15 @@ on_motion (GtkEventControllerMotion *controller,
   y /= self->scale;
   self->pointer_x = x;
   self->pointer_y = y;
-  if (self->dragged != 0 || self->is_panning || self->is_choosing || self->grip.thing != 0)
+  if (self->dragged != 0 || self->is_panning || self->is_choosing || self->grip.thing != 0
+      || self->is_stroking)
     return;
+  if (quo_diagram_view_point_at_faults (self, TRUE))
+    {
+      set_hovered (self, 0);
+      gtk_widget_set_cursor_from_name (GTK_WIDGET (self), "pointer");
+      return;
+    }
 
   guint64 grip = quo_diagram_view_grip_at (self, x, y).thing;
 
@@ -62,6 +69,7 @@ on_leave (GtkEventControllerMotion *controller, QuoDiagramView *self)
 {
   if (self->dragged == 0)
     set_hovered (self, 0);
+  quo_diagram_view_point_at_faults (self, FALSE);
 }
 
 /* The wheel zooms in diagrams that show the whole run at once. */
@@ -180,11 +188,13 @@ on_drag_begin (GtkGestureDrag *gesture,
   self->is_choosing = !is_middle && quo_diagram_view_begin_stretch (self, x, y);
   self->is_lassoing = !is_middle && thing == 0 && quo_diagram_view_is_map (self)
                       && (state & GDK_SHIFT_MASK) != 0;
+  self->is_stroking = !is_middle && !self->is_lassoing && quo_diagram_view_begin_fault (self, x, y);
+  self->is_stroke_cancelled = FALSE;
   self->dragged = 0;
   self->pan_x = self->view.x;
   self->pan_y = self->view.y;
   gtk_widget_grab_focus (GTK_WIDGET (self));
-  if (thing != 0 && quo_thing_kind (thing) == QUO_THING_PARTICIPANT
+  if (!self->is_stroking && quo_thing_kind (thing) == QUO_THING_PARTICIPANT
       && quo_diagram_view_is_map (self)
       && quo_scene_get_id_bounds (self->scene, thing, &box))
     {
@@ -215,6 +225,13 @@ on_drag_update (GtkGestureDrag *gesture,
     {
       self->has_moved = TRUE;
       quo_diagram_view_drag_stretch (self, x + dx, y + dy);
+      return;
+    }
+  if (self->is_stroking)
+    {
+      self->has_moved = TRUE;
+      if (!self->is_stroke_cancelled)
+        quo_diagram_view_draw_stroke (self, (QuoPoint) { x, y }, (QuoPoint) { x + dx, y + dy });
       return;
     }
   if (self->is_lassoing)
@@ -259,6 +276,12 @@ on_drag_end (GtkGestureDrag *gesture,
 {
   if (self->is_lassoing && self->has_moved)
     close_lasso (self);
+  if (self->is_stroking && self->has_moved)
+    {
+      self->has_moved = FALSE;
+      quo_diagram_view_end_stroke (self, TRUE);
+    }
+  self->is_stroking = FALSE;
   self->is_lassoing = FALSE;
   self->is_choosing = FALSE;
   if (self->is_panning)
@@ -356,7 +379,7 @@ on_click (GtkGestureClick *gesture,
     GTK_EVENT_CONTROLLER (gesture));
   guint64 thing = quo_diagram_view_hit (self, x, y);
 
-  if (self->document == NULL)
+  if (self->document == NULL || quo_diagram_view_click_fault (self, x, y))
     return;
   if (quo_diagram_view_is_on_axis (self, x, y))
     {
@@ -671,9 +694,16 @@ on_key (GtkEventControllerKey *controller,
     return press_with_control (self, keyval);
   if ((state & GDK_ALT_MASK) != 0)
     return GDK_EVENT_PROPAGATE;
-  if (step_by_key (self, keyval, has_shift))
+  if (quo_diagram_view_press_fault_key (self, keyval) || step_by_key (self, keyval, has_shift))
     return GDK_EVENT_STOP;
   return !has_shift && (walk_by_key (self, keyval) || press_plain (self, keyval));
+}
+
+static void
+on_drag_cancel (QuoDiagramView *self)
+{
+  if (self->is_stroking && self->has_moved)
+    quo_diagram_view_end_stroke (self, FALSE);
 }
 
 static void
@@ -685,6 +715,7 @@ add_drag (QuoDiagramView *self, guint button)
   g_signal_connect (drag, "drag-begin", G_CALLBACK (on_drag_begin), self);
   g_signal_connect (drag, "drag-update", G_CALLBACK (on_drag_update), self);
   g_signal_connect (drag, "drag-end", G_CALLBACK (on_drag_end), self);
+  g_signal_connect_swapped (drag, "cancel", G_CALLBACK (on_drag_cancel), self);
   gtk_widget_add_controller (GTK_WIDGET (self), GTK_EVENT_CONTROLLER (drag));
 }
 

@@ -42,6 +42,7 @@ quo_diagram_view_paint (GtkWidget *widget, GtkSnapshot *snapshot)
   quo_mosaic_snapshot (self->mosaic, snapshot, self->scene, self->theme, self->scale);
   quo_diagram_view_paint_stretch (self, snapshot);
   quo_diagram_view_paint_grip (self, snapshot);
+  quo_diagram_view_paint_faults (self, snapshot);
   if (self->is_lassoing && self->has_moved)
     {
       GdkRGBA color = quo_theme_rgba (self->theme, QUO_STYLE_SELECTION, 0);

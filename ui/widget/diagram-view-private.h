@@ -19,6 +19,8 @@ typedef struct
   guint64 other; /* whose place the lifeline would take */
 } QuoGrip;
 
+typedef struct _QuoFaultInput QuoFaultInput;
+
 struct _QuoDiagramView
 {
   GtkWidget parent_instance;
@@ -57,6 +59,9 @@ struct _QuoDiagramView
   guint64 dragged;       /* thing under the pointer that is held */
   gboolean has_moved;
   QuoGrip grip;
+  QuoFaultInput *faults; /* NULL unless gestures inject faults */
+  gboolean is_stroking;
+  gboolean is_stroke_cancelled;
   gboolean is_panning;
   gboolean is_lassoing;
   gboolean is_choosing;  /* a stretch, along the times */
@@ -130,6 +135,16 @@ void     quo_diagram_view_await_layout  (QuoDiagramView      *self);
 void     quo_diagram_view_drop_layout   (QuoDiagramView      *self);
 void     quo_diagram_view_paint_waiting (QuoDiagramView      *self,
                                          GtkSnapshot         *snapshot);
+
+/* diagram-view-faults.c */
+void quo_diagram_view_paint_faults (QuoDiagramView *self, GtkSnapshot *snapshot);
+gboolean quo_diagram_view_point_at_faults (QuoDiagramView *self, gboolean has_pointer);
+gboolean quo_diagram_view_begin_fault (QuoDiagramView *self, double x, double y);
+void quo_diagram_view_draw_stroke (QuoDiagramView *self, QuoPoint start, QuoPoint to);
+void quo_diagram_view_end_stroke (QuoDiagramView *self, gboolean partitions);
+gboolean quo_diagram_view_click_fault (QuoDiagramView *self, double x, double y);
+gboolean quo_diagram_view_press_fault_key (QuoDiagramView *self, guint keyval);
+const char *quo_diagram_view_fault_help (QuoDiagramView *self);
 
 /* diagram-view-grip.c */
 void     quo_diagram_view_add_grips     (QuoDiagramView      *self);

@@ -136,7 +136,8 @@ quo_diagram_view_tell (QuoDiagramView *self)
                                   label->str, -1);
   /* A reader says it again whenever it is set. */
   if (self->described != self->klass)
-    quo_describe (GTK_WIDGET (self), summary);
+    quo_describe (GTK_WIDGET (self), quo_diagram_view_fault_help (self) != NULL
+                                       ? quo_diagram_view_fault_help (self) : summary);
   self->described = self->klass;
 }
 

@@ -25,8 +25,8 @@ quo_diagram_view_query_tooltip (GtkWidget *widget,
   const char *label = NULL;
   QuoBox box = { 0 };
 
-  /* A tip over an open menu would hide what is to be chosen. */
-  if (self->menu != NULL || self->grip.thing != 0)
+  /* A tip over an open menu or the buttons of a node would hide what is to be chosen. */
+  if (self->menu != NULL || self->grip.thing != 0 || quo_diagram_view_fault_help (self) != NULL)
     return FALSE;
   if (!is_keyboard && quo_diagram_view_is_on_axis (self, at_x, at_y))
     {

@@ -235,6 +235,7 @@ on_run (QuoDiagramView *self)
   g_clear_pointer (&self->view.focus, quo_relevance_unref);
   g_clear_pointer (&self->view.emphasized, g_array_unref);
   g_clear_pointer (&self->view.expanded, g_array_unref);
+  quo_diagram_view_end_stroke (self, FALSE);
   make_diagram (self);
 }
 
@@ -482,6 +483,7 @@ quo_diagram_view_dispose (GObject *object)
   QuoDiagramView *self = QUO_DIAGRAM_VIEW (object);
 
   quo_diagram_view_set_document (self, NULL);
+  quo_diagram_view_set_fault_input (self, FALSE);
   set_adjustment (self, 0, NULL);
   set_adjustment (self, 1, NULL);
   g_clear_pointer (&self->menu, gtk_widget_unparent);

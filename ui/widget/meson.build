@@ -7,6 +7,7 @@ widget_lib = static_library (
   'checker.c',
   'clock-text.c',
   'diagram-view-compare.c',
+  'diagram-view-faults.c',
   'diagram-view-focus.c',
   'diagram-view-grip.c',
   'diagram-view-input.c',

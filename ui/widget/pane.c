@@ -29,6 +29,7 @@ struct _QuoPane
   char *view;         /* what a person chose */
   GPtrArray *offered; /* of const QuoDiagramClass, as the chooser lists them */
   gboolean is_filling;
+  gboolean was_folded; /* before play */
   gboolean is_fresh; /* the next run is the first of its file */
 };
 
@@ -425,4 +426,24 @@ quo_pane_set_learning (QuoPane *self, gboolean is_learning)
   gtk_widget_set_visible (self->tools, !is_learning);
   quo_set_css_class (GTK_WIDGET (self), "learning", is_learning);
   quo_diagram_view_hide_future (self->diagram_view, is_learning);
+}
+
+/**
+ * quo_pane_set_playing:
+ * @is_playing: whether the pane is a large diagram alone, with routine messages as context and
+ *   gestures for faults
+ */
+void
+quo_pane_set_playing (QuoPane *self, gboolean is_playing)
+{
+  g_return_if_fail (QUO_IS_PANE (self));
+
+  if (gtk_widget_get_visible (self->head) != is_playing)
+    return;
+  gtk_widget_set_visible (self->head, !is_playing);
+  if (is_playing)
+    g_object_get (self->diagram_view, "folded", &self->was_folded, NULL);
+  quo_diagram_view_set_folded (self->diagram_view, !is_playing && self->was_folded);
+  quo_diagram_view_set_presented (self->diagram_view, is_playing);
+  quo_diagram_view_set_fault_input (self->diagram_view, is_playing);
 }

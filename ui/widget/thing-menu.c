@@ -81,6 +81,8 @@ static void
 add_life (GMenu *menu, QuoReplay *replay, guint node, const char *name)
 {
   GMenu *section = g_menu_new ();
+  JsonObject *partition = act ("partition");
+  JsonArray *groups = json_array_new (), *group = json_array_new ();
 
   switch (quo_replay_life (replay, node))
     {
@@ -98,6 +100,10 @@ add_life (GMenu *menu, QuoReplay *replay, guint node, const char *name)
       break;
     }
   add (section, _ ("_Isolate"), "win.act", act_on ("isolate", "node", name));
+  json_array_add_string_element (group, name);
+  json_array_add_array_element (groups, group);
+  json_object_set_array_member (partition, "groups", groups);
+  add (section, _ ("Partitio_n…"), "win.ask", partition);
   if (quo_replay_has_cuts (replay))
     add (section, _ ("_Heal All Links"), "win.act", act ("heal"));
   add_section (menu, NULL, section);

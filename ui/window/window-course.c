@@ -1,20 +1,26 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Moves between the lessons of the course, and records progress. */
+/* Opens courses, moves between their lessons, and records progress. */
 
 #include "window/common/shipped.h"
-#include "window/start/course.h"
+#include "window/start/recent-files.h"
 #include "window/window-private.h"
+
+#include <glib/gi18n-lib.h>
 
 #define STATE_KEY "quo-course-state"
 
 typedef struct
 {
-  char *name;        /* of the open scenario if it is bundled, else NULL */
-  int lesson;        /* its index in the course, or -1 */
-  int saved_step;    /* the step that was recorded last, or -1 */
-  int resume_lesson; /* a lesson that is about to be opened, or -1 */
-  guint resume_step; /* its step to show once it has been simulated, from 1 */
+  char *key;             /* of the open scenario's progress, or NULL */
+  QuoOpenCourse *course; /* that has it, or NULL */
+  guint lesson;          /* its index there */
+  int saved_step;        /* the step that was recorded last, or -1 */
+  guint resume_step;     /* to show once it has been simulated, from 1; or 0 */
+  gboolean follows_lesson;
+
+  GFile *wanted; /* a lesson that is about to be opened, or NULL */
+  char *wanted_key;
 } State;
 
 static State *
@@ -28,7 +34,10 @@ state_free (gpointer data)
 {
   State *state = data;
 
-  g_free (state->name);
+  g_free (state->key);
+  g_free (state->wanted_key);
+  g_clear_object (&state->wanted);
+  g_clear_pointer (&state->course, quo_open_course_unref);
   g_free (state);
 }
 
@@ -39,49 +48,79 @@ update_actions (QuoWindow *self)
   if (self->document == NULL)
     return;
 
+  State *state = state_of (self);
   QuoPlace place = quo_window_place (self);
-  int lesson = place == QUO_PLACE_PAGE ? state_of (self)->lesson : -1;
+  gboolean has_lesson = place == QUO_PLACE_PAGE && state->course != NULL;
 
-  quo_window_enable (self, "previous-lesson", lesson > 0);
+  quo_window_enable (self, "previous-lesson", has_lesson && state->lesson > 0);
   quo_window_enable (self, "next-lesson",
-                     lesson >= 0 && (guint) lesson + 1 < quo_course_n_lessons ());
+                     has_lesson
+                       && state->lesson + 1 < quo_course_n_entries (state->course->course));
   quo_window_enable (self, "start", place != QUO_PLACE_START);
 }
 
-/* A lesson is completed at its last step, and an exercise when the user solves it. */
+/* A lesson is completed at its last step, and an exercise when the user has seen it solved. A
+ * playground has no progress, but a course counts it as completed once it was opened. */
 static void
 record_progress (QuoWindow *self)
 {
+  if (self->document == NULL)
+    return;
+
   State *state = state_of (self);
   QuoScenario *scenario = quo_document_scenario (self->document);
   QuoRun *run = quo_document_run (self->document);
+  gboolean is_learning = quo_run_page_layout (self->page) == QUO_LAYOUT_LEARN;
 
-  if (state->name == NULL || scenario == NULL || run == NULL)
+  if (state->key == NULL || scenario == NULL || run == NULL || state->resume_step > 0)
     return;
 
-  int step = quo_document_story_step (self->document) + 1;
+  gboolean is_exercise = quo_scenario_task (scenario) != NULL;
+  guint n_steps = quo_document_is_endless (scenario) ? 0 : quo_scenario_n_story (scenario);
+  const QuoLessonState *lesson = quo_lesson_player_state (quo_run_page_lesson (self->page));
+  int step = n_steps == 0 || is_exercise ? 0
+             : lesson->beat != NULL      ? (int) lesson->beat->step + 1
+                                         : quo_document_story_step (self->document) + 1;
 
-  if (step == state->saved_step)
+  if (is_exercise && quo_run_is_solved (run) && !quo_run_page_has_shown_solution (self->page)
+      && !quo_document_is_running (self->document)
+      && (!is_learning || quo_document_time (self->document) >= quo_run_end (run)))
+    quo_lesson_complete (self->settings, state->key);
+  if (step == state->saved_step || (state->course == NULL && step == 0))
     return;
   state->saved_step = step;
-  if (state->lesson >= 0)
-    quo_course_save_step (self->settings, state->name, (guint) step);
-  if (quo_scenario_task (scenario) != NULL
-        ? quo_run_is_solved (run)
-            && !quo_story_strip_has_shown_solution (quo_run_page_story (self->page))
-        : state->lesson >= 0 && (guint) step == quo_scenario_n_story (scenario))
-    quo_course_complete (self->settings, state->name);
+  quo_lesson_save_step (self->settings, state->key, (guint) step);
+  if (!is_exercise && (guint) step == n_steps)
+    quo_lesson_complete (self->settings, state->key);
 }
 
 static void
 on_file (QuoWindow *self)
 {
   State *state = state_of (self);
+  GFile *file = quo_document_file (self->document);
+  g_autoptr (GFile) wanted = g_steal_pointer (&state->wanted);
+  gboolean is_wanted = file != NULL && wanted != NULL && g_file_equal (file, wanted);
 
-  g_free (state->name);
-  state->name = quo_bundled_name (quo_document_file (self->document));
-  state->lesson = quo_course_find (state->name);
+  g_free (state->key);
+  state->key = is_wanted ? g_strdup (state->wanted_key) : quo_bundled_name (file);
+  /* Steps that share a time differ only in the lesson's player. */
+  if (!state->follows_lesson)
+    g_signal_connect_object (quo_run_page_lesson (self->page), "changed",
+                             G_CALLBACK (record_progress), self, G_CONNECT_SWAPPED);
+  state->follows_lesson = TRUE;
+  state->resume_step = is_wanted ? quo_lesson_saved_step (self->settings, state->key) : 0;
+
+  QuoOpenCourse *course = quo_start_page_find_course (self->start_page, state->key);
+  int lesson = quo_open_course_find (course, state->key);
+
+  g_clear_pointer (&state->course, quo_open_course_unref);
+  state->course = lesson >= 0 ? quo_open_course_ref (course) : NULL;
+  state->lesson = (guint) MAX (lesson, 0);
+  if (is_wanted)
+    quo_run_page_set_layout (self->page, QUO_LAYOUT_LEARN);
   update_actions (self);
+  quo_window_update_title (self);
 }
 
 static void
@@ -92,81 +131,137 @@ on_run (QuoWindow *self)
   state->saved_step = -1;
   if (quo_document_run (self->document) == NULL)
     return;
-  if (state->lesson >= 0 && state->lesson == state->resume_lesson)
-    {
-      guint n_steps = quo_scenario_n_story (quo_document_scenario (self->document));
-      guint step = MIN (state->resume_step, n_steps);
 
-      if (step > 0)
-        quo_document_set_time (self->document, quo_document_story_time (self->document, step - 1));
-    }
-  state->resume_lesson = -1;
+  QuoScenario *scenario = quo_document_scenario (self->document);
+  guint step = MIN (state->resume_step, quo_scenario_n_story (scenario));
+
+  if (step > 1)
+    quo_run_page_show_step (self->page, step - 1);
+  state->resume_step = 0;
   record_progress (self);
 }
 
-/* The faults that solve a bundled exercise are not worth a question about saving. */
+/* @key is that of a lesson of a course, or the name of a bundled scenario. */
 static gboolean
-is_leaving_solved_exercise (QuoWindow *self)
-{
-  QuoRun *run = quo_document_run (self->document);
-
-  return state_of (self)->name != NULL && run != NULL && quo_run_is_solved (run)
-         && quo_run_page_layout (self->page) == QUO_LAYOUT_LEARN;
-}
-
-static void
-open_lesson (QuoWindow *self, guint lesson)
+open_lesson (QuoWindow *self, const char *key, GError **error)
 {
   State *state = state_of (self);
-  const char *scenario = quo_course_lesson (lesson)->scenario;
-  g_autoptr (GFile) file = quo_bundled_file (scenario);
+  QuoOpenCourse *course = quo_start_page_find_course (self->start_page, key);
+  int lesson = quo_open_course_find (course, key);
+  g_autofree char *folder = quo_gallery_folder ();
+  g_autofree char *path = NULL;
 
-  state->resume_lesson = (int) lesson;
-  state->resume_step = quo_course_saved_step (self->settings, scenario);
-  if (is_leaving_solved_exercise (self)
-      && quo_window_find (gtk_window_get_application (GTK_WINDOW (self)), file) == NULL)
+  if (lesson >= 0)
     {
-      g_autoptr (QuoIntent) intent = quo_intent_new (self, QUO_INTENT_OPEN, file);
+      g_autoptr (QuoScenario) scenario
+        = quo_course_open (course->course, (guint) lesson, folder, error);
 
-      g_set_object (&intent->draft, QUO_DRAFT (self->document));
-      quo_intent_carry_out (intent);
+      if (scenario == NULL)
+        return FALSE;
+      path = quo_course_path (course->course, (guint) lesson, folder);
     }
+
+  g_autoptr (GFile) file = path != NULL ? g_file_new_for_path (path) : quo_bundled_file (key);
+  GFile *open = quo_document_file (self->document);
+  g_autoptr (QuoIntent) intent = quo_intent_new (self, QUO_INTENT_OPEN, file);
+
+  g_set_object (&state->wanted, file);
+  g_free (state->wanted_key);
+  state->wanted_key = g_strdup (key);
+  g_set_object (&intent->draft, QUO_DRAFT (self->document));
+  /* A file that is open already would only be shown, and not start as a lesson. */
+  if (open != NULL && g_file_equal (open, file))
+    quo_window_request (self, intent);
   else
     quo_window_open (self, file);
+  return TRUE;
 }
 
 static void
 on_open_lesson (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
   QuoWindow *self = user_data;
-  const char *scenario = g_variant_get_string (parameter, NULL);
-  int lesson = quo_course_find (scenario);
+  g_autofree char *key = g_variant_dup_string (parameter, NULL);
+  g_autoptr (GError) error = NULL;
 
-  if (lesson < 0)
-    return;
   /* An unfinished lesson that is still open keeps the faults that the user injected. */
-  if (lesson == state_of (self)->lesson && !quo_course_is_completed (self->settings, scenario))
+  if (g_strcmp0 (key, state_of (self)->key) == 0 && !quo_lesson_is_completed (self->settings, key))
     quo_window_show_page (self);
-  else
-    open_lesson (self, (guint) lesson);
+  else if (!open_lesson (self, key, &error))
+    quo_window_show_error (self, error->message);
 }
 
+/* Skips the lessons that cannot be opened, and shows the error of the first. */
 static void
-on_next_lesson (GSimpleAction *action, GVariant *parameter, gpointer user_data)
+on_other_lesson (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
-  open_lesson (user_data, (guint) state_of (user_data)->lesson + 1);
+  QuoWindow *self = user_data;
+  g_autoptr (QuoOpenCourse) course = quo_open_course_ref (state_of (self)->course);
+  int direction = g_str_equal (g_action_get_name (G_ACTION (action)), "next-lesson") ? 1 : -1;
+  g_autoptr (GError) error = NULL;
+
+  for (int i = (int) state_of (self)->lesson + direction;
+       i >= 0 && (guint) i < quo_course_n_entries (course->course); i += direction)
+    {
+      g_autofree char *key = quo_open_course_key (course, (guint) i);
+
+      if (open_lesson (self, key, error == NULL ? &error : NULL))
+        break;
+    }
+  if (error != NULL)
+    quo_window_show_error (self, error->message);
 }
 
-static void
-on_previous_lesson (GSimpleAction *action, GVariant *parameter, gpointer user_data)
+/* Shows the course in @file on the start page, or its error. Returns whether it is open. */
+gboolean
+quo_window_open_course (QuoWindow *self, GFile *file)
 {
-  open_lesson (user_data, (guint) state_of (user_data)->lesson - 1);
+  g_autoptr (GError) error = NULL;
+  g_autoptr (QuoOpenCourse) course = quo_open_course_new (g_file_peek_path (file), &error);
+
+  quo_window_show_error (self, course == NULL ? error->message : "");
+  if (course == NULL)
+    return FALSE;
+  if (course->path != NULL)
+    {
+      quo_recent_files_add (file, _ ("Course"));
+      quo_window_fill_recent (self);
+    }
+  quo_window_show_start (self);
+  quo_start_page_show_course (self->start_page, course);
+  /* The application closes an empty window that is not visible. */
+  gtk_widget_set_visible (GTK_WIDGET (self), TRUE);
+  return TRUE;
+}
+
+/* Returns whether the open scenario is a lesson of a course. */
+gboolean
+quo_window_is_in_course (QuoWindow *self)
+{
+  return state_of (self)->course != NULL;
+}
+
+/* Returns the place of the open lesson in its course, or NULL outside the Learn layout. */
+char *
+quo_window_describe_lesson (QuoWindow *self)
+{
+  State *state = state_of (self);
+
+  if (state == NULL || state->course == NULL
+      || quo_run_page_layout (self->page) != QUO_LAYOUT_LEARN)
+    return NULL;
+
+  guint nth = quo_course_entry (state->course->course, state->lesson)->chapter;
+  const QuoCourseChapter *chapter = quo_course_chapter (state->course->course, nth);
+
+  return g_strdup_printf (_ ("Chapter %u: %s · lesson %u of %u"), nth + 1, chapter->title,
+                          state->lesson - chapter->first + 1, chapter->n_entries);
 }
 
 static const GActionEntry entries[] = {
   { .name = "open-lesson", .activate = on_open_lesson, .parameter_type = "s" },
-  { .name = "next-lesson", .activate = on_next_lesson },
-  { .name = "previous-lesson", .activate = on_previous_lesson },
+  { .name = "next-lesson", .activate = on_other_lesson },
+  { .name = "previous-lesson", .activate = on_other_lesson },
 };
 
 void
@@ -174,12 +269,14 @@ quo_window_add_course_actions (QuoWindow *self)
 {
   State *state = g_new (State, 1);
 
-  *state = (State){ .lesson = -1, .saved_step = -1, .resume_lesson = -1 };
+  *state = (State){ .saved_step = -1 };
   g_object_set_data_full (G_OBJECT (self), STATE_KEY, state, state_free);
   g_action_map_add_action_entries (G_ACTION_MAP (self), entries, G_N_ELEMENTS (entries), self);
-  g_signal_connect_swapped (self->document, "notify::file", G_CALLBACK (on_file), self);
-  g_signal_connect_swapped (self->document, "notify::time", G_CALLBACK (record_progress), self);
-  /* After the page has taken the run, so that it follows the resumed step. */
+  /* After the page has followed the change. */
+  g_signal_connect_data (self->document, "notify::time", G_CALLBACK (record_progress), self, NULL,
+                         G_CONNECT_SWAPPED | G_CONNECT_AFTER);
+  g_signal_connect_data (self->document, "notify::file", G_CALLBACK (on_file), self, NULL,
+                         G_CONNECT_SWAPPED | G_CONNECT_AFTER);
   g_signal_connect_data (self->document, "notify::run", G_CALLBACK (on_run), self, NULL,
                          G_CONNECT_SWAPPED | G_CONNECT_AFTER);
   g_signal_connect_swapped (self->stack, "notify::visible-child", G_CALLBACK (update_actions),

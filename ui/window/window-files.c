@@ -176,6 +176,9 @@ open_file (QuoWindow *self, GFile *file, QuoDraft *agreed)
       return FALSE;
     }
 
+  if (loader != NULL && quo_loader_kind (loader) == QUO_INPUT_COURSE)
+    return quo_window_open_course (self, file);
+
   gboolean is_strategy = loader != NULL && quo_loader_kind (loader) == QUO_INPUT_STRATEGY;
   QuoDraft *draft = self->drafts[is_strategy ? QUO_DRAFT_STRATEGY : QUO_DRAFT_SCENARIO];
 
@@ -204,7 +207,7 @@ open_file (QuoWindow *self, GFile *file, QuoDraft *agreed)
       quo_window_show_failure (self, error);
       return FALSE;
     }
-  if (!quo_is_shipped (file))
+  if (!quo_is_shipped (file) && (is_strategy || !quo_window_is_in_course (self)))
     {
       quo_recent_files_add (file, description);
       quo_window_fill_recent (self);
@@ -385,6 +388,8 @@ quo_window_make_chooser (QuoWindow *self,
   gtk_file_filter_set_name (own, _ ("Scenarios and strategies"));
   gtk_file_filter_add_pattern (own, "*" QUO_SCENARIO_SUFFIX);
   gtk_file_filter_add_pattern (own, "*" QUO_STRATEGY_SUFFIX);
+  if (name == NULL)
+    gtk_file_filter_add_pattern (own, "*" QUO_COURSE_SUFFIX);
   gtk_file_filter_set_name (all, _ ("All files"));
   gtk_file_filter_add_pattern (all, "*");
   /* Formats are detected by content, so any file may be one to open. */

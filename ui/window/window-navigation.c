@@ -6,7 +6,6 @@
 
 #include "advise/showing.h"
 #include "window/common/shipped.h"
-#include "window/start/course.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -197,29 +196,6 @@ describe_scenario (QuoScenario *scenario)
                           seed);
 }
 
-/* Returns the place of the open lesson in the course, or NULL outside the Learn layout. */
-static char *
-describe_lesson (QuoWindow *self)
-{
-  g_autofree char *name = quo_bundled_name (quo_document_file (self->document));
-  int index = quo_course_find (name);
-  guint nth = 0, n = 0;
-
-  if (index < 0 || quo_run_page_layout (self->page) != QUO_LAYOUT_LEARN)
-    return NULL;
-
-  QuoChapter chapter = quo_course_lesson ((guint) index)->chapter;
-
-  for (guint i = 0; i < quo_course_n_lessons (); i++)
-    if (quo_course_lesson (i)->chapter == chapter)
-      {
-        n++;
-        nth += i <= (guint) index;
-      }
-  return g_strdup_printf (_ ("Chapter %u: %s · lesson %u of %u"), chapter + 1,
-                          quo_chapter_title (chapter), nth, n);
-}
-
 static char *
 describe_strategy (QuoWindow *self)
 {
@@ -242,7 +218,7 @@ quo_window_update_title (QuoWindow *self)
   if (has_draft)
     {
       g_autofree char *own = quo_draft_title (draft);
-      g_autofree char *lesson = describe_lesson (self);
+      g_autofree char *lesson = quo_window_describe_lesson (self);
 
       title = g_strconcat (quo_draft_is_modified (draft) ? "• " : "", own, NULL);
       subtitle = place == QUO_PLACE_STRATEGY ? describe_strategy (self)

@@ -121,6 +121,10 @@ void     quo_window_update_title     (QuoWindow   *self);
 QuoDraft *quo_window_draft           (QuoWindow   *self);
 void     quo_window_add_place_actions (QuoWindow  *self);
 void     quo_window_add_course_actions (QuoWindow *self);
+gboolean quo_window_open_course      (QuoWindow   *self,
+                                      GFile       *file);
+gboolean quo_window_is_in_course     (QuoWindow   *self);
+char    *quo_window_describe_lesson  (QuoWindow   *self);
 void     quo_window_add_experiment_page_actions (QuoWindow  *self);
 void     quo_window_update_experiment     (QuoWindow   *self);
 gboolean quo_window_may_drop_experiment   (QuoWindow   *self);

@@ -571,6 +571,7 @@ quo_window_is_empty (QuoWindow *self)
     if (quo_draft_content (self->drafts[i]) != NULL)
       return FALSE;
   return !quo_document_is_reading (self->document)
+         && !quo_start_page_has_course_file (self->start_page)
          && quo_experiment_task_status (self->experiment)->state == QUO_EXPERIMENT_TASK_EMPTY;
 }
 

@@ -93,6 +93,7 @@ if gtk_x11_dep.found () and xvfb_run.found ()
     'layouts': '750',
     'learn': '810',
     'loop': '700',
+    'play': '730',
     'pointer': '770',
     'random-input': '780',
   }

@@ -1,76 +1,30 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Journeys through the start page, the course and the exercises, with real pointer events. */
+/* Journeys through the start page and courses, with real pointer events. */
 
-#include "window/common/exercise-status.h"
-#include "window/common/shipped.h"
-#include "window/start/course.h"
 #include "window/start/recent-files.h"
-#include "window/window-private.h"
 
-#include "fixture.h"
-#include "hands.h"
-
-static void
-click_label (Fixture *fixture, const char *text)
-{
-  g_test_message ("click “%s”", text);
-  wait_while (hands_find (fixture->window, text) == NULL);
-  hands_click (hands_find (fixture->window, text));
-  quo_document_wait (fixture->document);
-}
-
-static GtkWidget *
-find_action_button (GtkWidget *root, const char *action)
-{
-  GtkWidget *found = NULL;
-
-  if (!gtk_widget_get_mapped (root))
-    return NULL;
-  if (GTK_IS_BUTTON (root)
-      && g_strcmp0 (gtk_actionable_get_action_name (GTK_ACTIONABLE (root)), action) == 0)
-    return root;
-  for (GtkWidget *child = gtk_widget_get_first_child (root); child != NULL && found == NULL;
-       child = gtk_widget_get_next_sibling (child))
-    found = find_action_button (child, action);
-  return found;
-}
-
-static void
-click_action (Fixture *fixture, const char *action)
-{
-  g_test_message ("click %s", action);
-  hands_rest (fixture->window);
-  hands_click (find_action_button (GTK_WIDGET (fixture->window), action));
-  quo_document_wait (fixture->document);
-}
-
-static void
-start_afresh (Fixture *fixture)
-{
-  const char *const none[] = { NULL };
-
-  quo_settings_set_strv (quo_settings_get_default (), "completed-lessons", none);
-  quo_settings_set_string (quo_settings_get_default (), "current-lesson", "");
-  click_action (fixture, "win.back");
-}
-
-static void
-assert_open (Fixture *fixture, const char *scenario)
-{
-  g_autofree char *name = quo_bundled_name (quo_document_file (fixture->document));
-
-  g_assert_cmpstr (name, ==, scenario);
-  g_assert_cmpint (quo_window_place (fixture->window), ==, QUO_PLACE_PAGE);
-}
+#include "journey.h"
 
 /* Steps count from 1, as on the screen. */
-static void
-go_to_step (Fixture *fixture, int step)
+static guint
+shown_step (Fixture *fixture)
 {
-  for (int i = 0; i < step && quo_document_story_step (fixture->document) + 1 < step; i++)
-    click_action (fixture, "win.story-next");
-  g_assert_cmpint (quo_document_story_step (fixture->document) + 1, ==, step);
+  return quo_lesson_player_state (quo_run_page_lesson (fixture->window->page))->beat->step + 1;
+}
+
+static void
+go_to_step (Fixture *fixture, guint step)
+{
+  for (guint i = 0; i < 2 * step && shown_step (fixture) < step; i++)
+    hands_press (fixture->window, "n");
+  g_assert_cmpuint (shown_step (fixture), ==, step);
+}
+
+static guint
+count_steps (Fixture *fixture)
+{
+  return quo_scenario_n_story (quo_document_scenario (fixture->document));
 }
 
 static void
@@ -82,25 +36,105 @@ progress_is_saved_and_resumed (Fixture *fixture, gconstpointer data)
   start_afresh (fixture);
   g_assert_false (g_action_group_get_action_enabled (actions, "start"));
   click_label (fixture, "Start Lesson");
-  assert_open (fixture, "chain-replication");
+  assert_open (fixture, "course/one-server");
   g_assert_false (g_action_group_get_action_enabled (actions, "previous-lesson"));
-  go_to_step (fixture, 7);
+  go_to_step (fixture, count_steps (fixture));
   click_label (fixture, "Next Lesson");
-  assert_open (fixture, "sequential-consistency");
+  assert_open (fixture, "course/stale-read");
+  g_assert_true (shows (fixture->window, "Chapter 1: The consistency spectrum · lesson 2 of 7"));
   go_to_step (fixture, 3);
 
   /* Another file takes the lesson's place, so only the settings know the step. */
   g_assert_true (quo_window_open (fixture->window, fixture->file));
   click_action (fixture, "win.back");
-  g_assert_true (shows (fixture->window, "1 of 35 lessons completed"));
-  g_assert_true (shows (fixture->window, "step 3 of 6"));
+  g_assert_true (shows (fixture->window, "1 of 29 lessons completed"));
+  g_assert_true (shows (fixture->window, "step 3 of "));
   click_label (fixture, "Continue Lesson");
-  assert_open (fixture, "sequential-consistency");
-  g_assert_cmpint (quo_document_time (fixture->document), ==, 850 * QUO_MILLISECOND);
-  click_action (fixture, "win.story-back");
-  click_action (fixture, "win.story-back");
+  assert_open (fixture, "course/stale-read");
+  g_assert_cmpuint (shown_step (fixture), ==, 3);
+  hands_press (fixture->window, "p p");
   click_label (fixture, "Previous Lesson");
-  assert_open (fixture, "chain-replication");
+  assert_open (fixture, "course/one-server");
+}
+
+static void
+the_progress_of_a_release_stays_in_the_gallery (Fixture *fixture, gconstpointer data)
+{
+  QuoSettings *settings = quo_settings_get_default ();
+  g_autoptr (GKeyFile) file = g_key_file_new ();
+
+  start_afresh (fixture);
+  g_assert_true (g_key_file_load_from_file (file,
+                                            g_test_get_filename (G_TEST_DIST, "compat", "0a43d3d0",
+                                                                 "files", "settings.ini", NULL),
+                                            0, NULL));
+
+  g_autofree char *group = g_key_file_get_start_group (file);
+  g_autofree char *list = g_key_file_get_value (file, group, "completed-lessons", NULL);
+  g_autofree char *name = g_key_file_get_value (file, group, "current-lesson", NULL);
+  g_autoptr (GVariant) completed = g_variant_parse (NULL, list, NULL, NULL, NULL);
+  g_autoptr (GVariant) current = g_variant_parse (NULL, name, NULL, NULL, NULL);
+  g_autofree const char **names = g_variant_get_strv (completed, NULL);
+
+  quo_settings_set_strv (settings, "completed-lessons", names);
+  quo_settings_set_string (settings, "current-lesson", g_variant_get_string (current, NULL));
+  quo_settings_set_int (settings, "current-lesson-step",
+                        g_key_file_get_integer (file, group, "current-lesson-step", NULL));
+
+  /* A lesson of the course does not displace the saved step. */
+  click_label (fixture, "Start Lesson");
+  go_to_step (fixture, 3);
+  click_action (fixture, "win.back");
+  hands_click (hands_find (find_widget (GTK_WIDGET (fixture->window->start_page),
+                                        GTK_TYPE_LIST_BOX),
+                           "Raft"));
+  g_assert_nonnull (hands_find (fixture->window, "✓ Completed"));
+  click_label (fixture, "step 2 of ");
+  assert_open (fixture, "raft-leader-crash");
+  g_assert_cmpuint (shown_step (fixture), ==, 2);
+  go_to_step (fixture, count_steps (fixture));
+  g_assert_true (quo_lesson_is_completed (settings, "raft-leader-crash"));
+}
+
+static void
+a_course_file_has_its_own_page_progress_and_errors (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GFile) invalid
+    = write_file (fixture, "invalid.json", "{ \"quorate\": 1,\n\"protocol\": \"rafting\" }");
+  g_autoptr (GFile) broken = write_file (fixture, "broken", "{ \"quorate-course\": 1,\n\"x\": 1 }");
+  g_autoptr (GFile) course
+    = write_file (fixture, "mine.quorate-course.json",
+                  "{ \"quorate-course\": 1, \"title\": \"Systems 101\", \"chapters\": [\n"
+                  "{ \"title\": \"Week one\", \"lessons\": [\"three.quorate.json\",\n"
+                  "\"missing.json\",\n\"invalid.json\",\n\"course/one-server\"] } ] }");
+
+  start_afresh (fixture);
+  g_assert_false (quo_window_open (fixture->window, broken));
+  g_assert_nonnull (strstr (quo_window_error (fixture->window), "broken:2:"));
+
+  /* The command line and a drop both take this way. */
+  quo_application_open_files (application, fixture->window, &course, 1);
+  g_assert_true (shows (fixture->window, "0 of 4 lessons completed"));
+  g_assert_true (shows (fixture->window, "2 errors"));
+  g_assert_true (shows (fixture->window, "mine.quorate-course.json:3:1"));
+  g_assert_true (shows (fixture->window, "invalid.json:"));
+  click_label (fixture, "invalid.json");
+  g_assert_nonnull (strstr (quo_window_error (fixture->window), "mine.quorate-course.json:4:1"));
+
+  click_label (fixture, "Start Lesson");
+  g_assert_true (shows (fixture->window, "Chapter 1: Week one · lesson 1 of 4"));
+  go_to_step (fixture, 2);
+  click_label (fixture, "Next Lesson");
+  assert_open (fixture, "course/one-server");
+  g_assert_true (shows (fixture->window, "Chapter 1: Week one · lesson 4 of 4"));
+  g_assert_nonnull (strstr (quo_window_error (fixture->window), "missing.json"));
+  go_to_step (fixture, count_steps (fixture));
+  click_action (fixture, "win.back");
+  g_assert_true (shows (fixture->window, "2 of 4 lessons completed"));
+  click_label (fixture, "Course");
+  g_assert_true (shows (fixture->window, "0 of 29 lessons completed"));
+  click_label (fixture, "mine.quorate-course.json");
+  g_assert_true (shows (fixture->window, "2 of 4 lessons completed"));
 }
 
 static void
@@ -109,7 +143,7 @@ chapter_index_and_search_lead_to_scenarios (Fixture *fixture, gconstpointer data
   start_afresh (fixture);
   click_label (fixture, "Raft consensus");
   click_label (fixture, "The leader crashes");
-  assert_open (fixture, "raft-leader-crash");
+  assert_open (fixture, "course/leader-crash");
 
   click_action (fixture, "win.back");
   click_label (fixture, "Paxos");
@@ -122,182 +156,6 @@ chapter_index_and_search_lead_to_scenarios (Fixture *fixture, gconstpointer data
     find_widget (GTK_WIDGET (quo_window_start_page (fixture->window)), GTK_TYPE_SEARCH_ENTRY));
   hands_press (fixture->window, "w r i t e space s k e w Return");
   assert_open (fixture, "two-phase-commit-write-skew");
-}
-
-/* Returns the thing for a node, or for the latest message to it. */
-static guint64
-find_target (Fixture *fixture, const char *node, gboolean is_message)
-{
-  QuoTrace *trace = quo_run_trace (quo_document_run (fixture->document));
-  guint index = (guint) quo_scenario_find (quo_document_scenario (fixture->document), node);
-  QuoEvent event;
-
-  if (!is_message)
-    return quo_thing_id (QUO_THING_PARTICIPANT, index);
-  for (guint32 i = quo_trace_find (trace, quo_document_time (fixture->document)); i > 0; i--)
-    {
-      quo_trace_read (trace, i - 1, &event);
-      if (event.kind == QUO_EVENT_SEND && event.to == index)
-        return quo_thing_id (QUO_THING_EVENT, i - 1);
-    }
-  g_assert_not_reached ();
-}
-
-/* Right-clicks a thing in the network view, and chooses an item of its menu. */
-static void
-inject (Fixture *fixture, guint64 thing, const char *item)
-{
-  QuoDiagramView *view
-    = quo_pane_diagram_view (quo_run_page_pane (quo_window_page (fixture->window), 0));
-  guint n_faults = quo_scenario_n_faults (quo_document_scenario (fixture->document));
-  QuoBox box = { 0 };
-
-  hands_rest (view);
-  g_assert_true (quo_scene_get_id_bounds (quo_diagram_view_scene (view), thing, &box));
-  hands_click_at (view, GDK_BUTTON_SECONDARY, box.x + box.width / 2, box.y + box.height / 2);
-  hands_click (hands_find (view, item));
-  quo_document_wait (fixture->document);
-  g_assert_cmpuint (quo_scenario_n_faults (quo_document_scenario (fixture->document)), ==,
-                    n_faults + 1);
-}
-
-typedef struct
-{
-  const char *title;
-  const char *scenario;
-  struct
-  {
-    int step;
-    const char *node;
-    const char *item;
-  } moves[4];
-} Exercise;
-
-static void
-solve (Fixture *fixture, const Exercise *exercise)
-{
-  start_afresh (fixture);
-  click_label (fixture, "Exercises");
-  click_label (fixture, exercise->title);
-  assert_open (fixture, exercise->scenario);
-  click_label (fixture, "Hint");
-  for (guint i = 0; exercise->moves[i].node != NULL; i++)
-    {
-      const char *hint = quo_scenario_task (quo_document_scenario (fixture->document))->hint;
-      const char *node = exercise->moves[i].node;
-      const char *item = exercise->moves[i].item;
-      g_autofree char *pattern = g_strdup_printf ("At step %d,.*\\b%s\\b[^.]* choose %s",
-                                                  exercise->moves[i].step, node, item);
-
-      /* The moves are those that the hint names. */
-      g_assert_true (shows (fixture->window, hint));
-      g_assert_true (g_regex_match_simple (pattern, hint, 0, 0));
-      g_assert_true (shows (fixture->window, "Not yet met: "));
-      go_to_step (fixture, exercise->moves[i].step);
-      inject (fixture, find_target (fixture, node, g_str_equal (item, "Drop")), item);
-    }
-  g_assert_true (shows (fixture->window, "Solved"));
-  g_assert_false (shows (fixture->window, "Not yet met"));
-  click_action (fixture, "win.back");
-  g_assert_true (shows (quo_window_start_page (fixture->window), "✓ Solved"));
-}
-
-static void
-hint_blocks_a_commit (Fixture *fixture, gconstpointer data)
-{
-  solve (fixture, &(Exercise){ "Exercise: block", "task-block-a-commit", { { 2, "C", "Crash" } } });
-}
-
-static void
-hint_keeps_replicas_apart (Fixture *fixture, gconstpointer data)
-{
-  solve (fixture, &(Exercise){ "Exercise: make replicas",
-                               "task-keep-replicas-apart",
-                               { { 2, "C", "Drop" } } });
-}
-
-static void
-hint_loses_a_write (Fixture *fixture, gconstpointer data)
-{
-  solve (fixture, &(Exercise){ "Exercise: lose",
-                               "task-lose-a-write",
-                               { { 2, "A", "Isolate" }, { 3, "A", "Crash" } } });
-}
-
-static void
-hint_causes_a_stale_read (Fixture *fixture, gconstpointer data)
-{
-  solve (fixture,
-         &(Exercise){ "Exercise: cause", "task-read-an-old-value", { { 2, "S1", "Isolate" } } });
-}
-
-static void
-hint_stops_the_cluster (Fixture *fixture, gconstpointer data)
-{
-  solve (fixture,
-         &(Exercise){ "Exercise: make a five",
-                      "task-stop-the-cluster",
-                      { { 2, "S3", "Crash" }, { 2, "S4", "Crash" }, { 2, "S5", "Crash" } } });
-}
-
-static void
-feedback_names_only_the_unmet_conditions (Fixture *fixture, gconstpointer data)
-{
-  g_autoptr (GFile) file = quo_bundled_file ("task-keep-replicas-apart");
-
-  g_assert_true (quo_window_open (fixture->window, file));
-  quo_document_wait (fixture->document);
-  inject (fixture, find_target (fixture, "B", FALSE), "Pause");
-  inject (fixture, find_target (fixture, "B", FALSE), "Crash");
-
-  g_autofree char *status = quo_exercise_status_text (quo_document_run (fixture->document));
-
-  g_assert_nonnull (strstr (status, "C ends with x = 1"));
-  g_assert_null (strstr (status, "A ends with"));
-  g_assert_nonnull (strstr (status, "at most 1 fault (in this run: 2)"));
-}
-
-static void
-cutting_off_the_client_does_not_stop_the_cluster (Fixture *fixture, gconstpointer data)
-{
-  g_autoptr (GFile) file = quo_bundled_file ("task-stop-the-cluster");
-
-  g_assert_true (quo_window_open (fixture->window, file));
-  quo_document_wait (fixture->document);
-  go_to_step (fixture, 2);
-  inject (fixture, find_target (fixture, "S1", FALSE), "Isolate");
-  g_assert_true (shows (fixture->window, "Not yet met: a majority of the servers crash."));
-
-  /* The solution replaces the failed attempt, and says what it does. */
-  click_label (fixture, "Show a Solution");
-  g_assert_true (shows (fixture->window, "Solved"));
-  g_assert_true (shows (fixture->window, "crash S5 (1 s)."));
-  g_assert_cmpuint (quo_scenario_n_faults (quo_document_scenario (fixture->document)), ==, 3);
-}
-
-static void
-open_bundled (Fixture *fixture, const char *name)
-{
-  g_autoptr (GFile) file = quo_bundled_file (name);
-
-  start_afresh (fixture);
-  g_assert_true (quo_window_open (fixture->window, file));
-  quo_document_wait (fixture->document);
-  quo_run_page_set_layout (quo_window_page (fixture->window), QUO_LAYOUT_LEARN);
-}
-
-static void
-a_shown_solution_is_neither_progress_nor_worth_saving (Fixture *fixture, gconstpointer data)
-{
-  const char *name = "task-block-a-commit";
-
-  open_bundled (fixture, name);
-  click_label (fixture, "Show a Solution");
-  g_assert_true (shows (fixture->window, "A solution: "));
-  g_assert_false (quo_course_is_completed (quo_settings_get_default (), name));
-  g_action_group_activate_action (G_ACTION_GROUP (fixture->window), "next-lesson", NULL);
-  quo_document_wait (fixture->document);
-  assert_open (fixture, quo_course_lesson ((guint) quo_course_find (name) + 1)->scenario);
 }
 
 static void
@@ -314,10 +172,12 @@ a_jump_into_a_question_stops_where_it_is_asked (Fixture *fixture, gconstpointer 
   const QuoStoryStep *asked = quo_scenario_story (scenario, step);
 
   quo_document_set_time (fixture->document, asked->question.until - 1);
-  g_assert_cmpint (quo_document_time (fixture->document), ==, asked->at);
-  /* Moving on from the question skips it. */
-  quo_document_set_time (fixture->document, asked->question.until - 1);
-  g_assert_cmpint (quo_document_time (fixture->document), ==, asked->question.until - 1);
+
+  const QuoLessonState *state
+    = quo_lesson_player_state (quo_run_page_lesson (fixture->window->page));
+
+  g_assert_true (state->beat->staging.is_question);
+  g_assert_cmpint (state->time, ==, asked->at);
 }
 
 static void
@@ -382,28 +242,16 @@ main (int argc, char **argv)
     { "progress-is-saved-and-resumed", progress_is_saved_and_resumed, FULL_ONLY },
     { "chapter-index-and-search-lead-to-scenarios", chapter_index_and_search_lead_to_scenarios,
       FULL_ONLY },
-    { "hint-blocks-a-commit", hint_blocks_a_commit },
-    { "hint-keeps-replicas-apart", hint_keeps_replicas_apart, FULL_ONLY },
-    { "hint-loses-a-write", hint_loses_a_write, FULL_ONLY },
-    { "hint-causes-a-stale-read", hint_causes_a_stale_read, FULL_ONLY },
-    { "hint-stops-the-cluster", hint_stops_the_cluster, FULL_ONLY },
-    { "feedback-names-only-the-unmet-conditions", feedback_names_only_the_unmet_conditions },
-    { "cutting-off-the-client-does-not-stop-the-cluster",
-      cutting_off_the_client_does_not_stop_the_cluster, FULL_ONLY },
-    { "a-shown-solution-is-neither-progress-nor-worth-saving",
-      a_shown_solution_is_neither_progress_nor_worth_saving },
+    { "the-progress-of-a-release-stays-in-the-gallery",
+      the_progress_of_a_release_stays_in_the_gallery },
+    { "a-course-file-has-its-own-page-progress-and-errors",
+      a_course_file_has_its_own_page_progress_and_errors },
     { "a-jump-into-a-question-stops-where-it-is-asked",
       a_jump_into_a_question_stops_where_it_is_asked, FULL_ONLY },
     { "an-empty-progress-bar-is-thin", an_empty_progress_bar_is_thin, FULL_ONLY },
     { "saved-and-imported-files-are-recent-and-can-be-opened",
       saved_and_imported_files_are_recent_and_can_be_opened, FULL_ONLY },
   };
-  g_autofree char *xdotool = g_find_program_in_path ("xdotool");
 
-  if (xdotool == NULL)
-    {
-      g_print ("1..0 # SKIP xdotool is not installed\n");
-      return 0;
-    }
-  return run_claims (argc, argv, "/ui/window/course/", claims, G_N_ELEMENTS (claims));
+  return run_journeys (argc, argv, "/ui/window/course/", claims, G_N_ELEMENTS (claims));
 }

@@ -90,7 +90,7 @@ search_ranks_the_right_scenario_first (Fixture *fixture, gconstpointer data)
     { "write skew", "two-phase-commit-write-skew" },
     { "long fork", "two-phase-commit-long-fork" },
     { "lost update", "two-phase-commit-lost-update" },
-    { "2pc", "two-phase-commit" },
+    { "2pc", "course/all-or-nothing" },
     { "raft", "raft-election" },
     { "leader election", "raft-election" },
     { "paxos", "paxos" },
@@ -100,7 +100,8 @@ search_ranks_the_right_scenario_first (Fixture *fixture, gconstpointer data)
     { "sequential consistency", "sequential-consistency" },
     { "hinted handoff", "quorum-sloppy" },
     { "fencing token", "incident-lock-held-twice-prevented" },
-    { "CAP", "raft-partitioned-leader" },
+    { "CAP", "course/cap" },
+    { "do two servers behave like one", "course/stale-read" },
     { "raft-split-vote", "raft-split-vote" },
     { "merkle raft", NULL },
     { "?!", NULL },
@@ -144,9 +145,11 @@ search_finds_other_names (Fixture *fixture, gconstpointer data)
 static void
 every_lesson_is_narrated_within_its_run (Fixture *fixture, gconstpointer data)
 {
-  for (guint i = 0; i < quo_course_n_lessons (); i++)
+  QuoCourse *course = quo_open_course_get_bundled (NULL)->course;
+
+  for (guint i = 0; i < quo_course_n_entries (course); i++)
     {
-      g_autoptr (GFile) file = quo_bundled_file (quo_course_lesson (i)->scenario);
+      g_autoptr (GFile) file = quo_bundled_file (quo_course_entry (course, i)->name);
       g_autoptr (QuoScenario) scenario = quo_load_scenario (g_file_peek_path (file), NULL);
 
       g_assert_nonnull (scenario);

@@ -77,7 +77,8 @@ add_by_level (QuoDeck *self, GArray *trips, guint32 send, guint32 arrival)
   if (level >= self->view->lowest)
     add_trip (self, trips, send, arrival,
               level < QUO_LEVEL_SUBJECT
-                && (self->view->lowest > QUO_LEVEL_ROUTINE || self->is_lesson));
+                && (self->view->lowest > QUO_LEVEL_ROUTINE || self->is_lesson
+                    || self->view->is_presented));
 }
 
 /* A step keeps its subject, and the requests and responses of its context. Otherwise only a loss

@@ -246,7 +246,8 @@ draw_message (Traffic *self, guint32 index, guint32 arrival)
     return;
 
   gboolean is_reply = quo_declaration_message (frame->palette->declaration, send.what)->is_reply;
-  gboolean is_faint = level < QUO_LEVEL_SUBJECT && frame->view->lowest > QUO_LEVEL_ROUTINE;
+  gboolean is_faint = level < QUO_LEVEL_SUBJECT
+                      && (frame->view->lowest > QUO_LEVEL_ROUTINE || frame->view->is_presented);
   double size = frame->radius >= QUO_NETWORK_FULL_RADIUS + 4 ? 20
                 : frame->radius >= QUO_NETWORK_NAME_RADIUS   ? 13
                                                              : 7;
@@ -299,7 +300,8 @@ draw_loss (Traffic *self, guint32 index, QuoTime shown)
   QuoPoint at
     = quo_glyph_point (way[0] + (way[2] - way[0]) * share, way[1] + (way[3] - way[1]) * share);
   double strength = CLAMP (1.25 - (double) (frame->time - loss.time) / (double) shown, 0.25, 1);
-  gboolean is_faint = level < QUO_LEVEL_SUBJECT && frame->view->lowest > QUO_LEVEL_ROUTINE;
+  gboolean is_faint = level < QUO_LEVEL_SUBJECT
+                      && (frame->view->lowest > QUO_LEVEL_ROUTINE || frame->view->is_presented);
   guint64 id = quo_thing_id (QUO_THING_EVENT, send.index);
   g_autoptr (GString) title = g_string_new (NULL);
 
@@ -468,7 +470,7 @@ quo_network_draw_messages (QuoNetworkFrame *frame)
   guint n_routine = quo_network_count_routine (frame->self, frame->view);
   g_autoptr (GArray) captions = g_array_new (FALSE, FALSE, sizeof (Caption));
   Traffic traffic = { frame, quo_view_relevance (frame->view, frame->self->run), captions,
-                      frame->view->lowest == QUO_LEVEL_ROUTINE
+                      frame->view->lowest == QUO_LEVEL_ROUTINE && !frame->view->is_presented
                         && frame->radius >= QUO_NETWORK_FULL_RADIUS && sends->len <= LABELS_MAX };
   guint step = MAX ((sends->len + MESSAGES_MAX - 1) / MESSAGES_MAX, 1);
 

@@ -10,7 +10,7 @@
 
 /* Prefers the exercise's own description to the generated one. */
 static char *
-describe_goal (QuoRun *run, guint index)
+describe_goal (QuoRun *run, guint index, gboolean may_reveal)
 {
   const QuoOutcome *goal = quo_run_goal (run, index);
   g_autofree char *path = g_strdup_printf ("/task/conditions/%u", index);
@@ -18,6 +18,8 @@ describe_goal (QuoRun *run, guint index)
 
   if (own != NULL && *own != '\0')
     return g_strdup (g_dpgettext2 (GETTEXT_PACKAGE, "scenario", own));
+  if (!may_reveal)
+    return g_strdup (_ ("part of the goal"));
 
   g_autofree char *text = quo_caption_for_display (goal->text);
 
@@ -30,12 +32,14 @@ describe_goal (QuoRun *run, guint index)
 /**
  * quo_exercise_status_text:
  * @run: (nullable): any run
+ * @may_reveal: whether a condition without a description is spelled out, which may give the
+ *   answer away
  *
  * Returns: (transfer full) (nullable): a sentence that lists the unmet conditions, including the
  *   limit on faults; %NULL if @run has no exercise, or solves it
  */
 char *
-quo_exercise_status_text (QuoRun *run)
+quo_exercise_status_text (QuoRun *run, gboolean may_reveal)
 {
   QuoScenario *scenario = run != NULL ? quo_run_scenario (run) : NULL;
   const QuoTask *task = scenario != NULL ? quo_scenario_task (scenario) : NULL;
@@ -48,8 +52,13 @@ quo_exercise_status_text (QuoRun *run)
   g_autofree char *list = NULL;
 
   for (guint i = 0; i < quo_run_n_goals (run); i++)
-    if (!quo_run_goal (run, i)->is_met)
-      g_ptr_array_add (unmet, describe_goal (run, i));
+    {
+      g_autofree char *text
+        = !quo_run_goal (run, i)->is_met ? describe_goal (run, i, may_reveal) : NULL;
+
+      if (text != NULL && !g_ptr_array_find_with_equal_func (unmet, text, g_str_equal, NULL))
+        g_ptr_array_add (unmet, g_steal_pointer (&text));
+    }
   if (task->n_faults_max > 0 && n_faults > task->n_faults_max)
     g_ptr_array_add (unmet, g_strdup_printf (ngettext ("at most %u fault (in this run: %u)",
                                                        "at most %u faults (in this run: %u)",
@@ -60,10 +69,31 @@ quo_exercise_status_text (QuoRun *run)
   return g_strdup_printf (_ ("Not yet met: %s."), list);
 }
 
+/* Lists the faults that "Show a Solution" added: the Learn layout has no script. */
+char *
+quo_exercise_solution_text (QuoScenario *scenario)
+{
+  g_autoptr (GString) list = g_string_new (NULL);
+  g_autoptr (QuoScenario) bare = quo_scenario_with_value_json (scenario, "/script", "[]", NULL);
+  g_autoptr (QuoScenario) solved = bare != NULL ? quo_scenario_with_solution (bare, NULL) : NULL;
+
+  if (solved == NULL)
+    return NULL;
+  for (guint i = 0; i < quo_scenario_n_actions (solved); i++)
+    {
+      g_autofree char *action = quo_scenario_action_text (solved, i);
+      g_autofree char *time = quo_time_format_short (quo_scenario_action_time (solved, i), 4);
+
+      g_string_append (list, i > 0 ? "; " : "");
+      g_string_append_printf (list, _ ("%s (%s)"), action, time);
+    }
+  return g_strdup_printf (_ ("A solution: %s."), list->str);
+}
+
 static void
 update (GtkLabel *label, GParamSpec *pspec, QuoDocument *document)
 {
-  g_autofree char *text = quo_exercise_status_text (quo_document_run (document));
+  g_autofree char *text = quo_exercise_status_text (quo_document_run (document), TRUE);
 
   if (text != NULL && gtk_widget_get_mapped (GTK_WIDGET (label))
       && !g_str_equal (text, gtk_label_get_text (label)))

@@ -44,6 +44,7 @@ static const struct
   { "completed-lessons", "@as []" },
   { "current-lesson", "''" },
   { "current-lesson-step", "0" },
+  { "earlier-lessons", "@as []" },
   { "recent-folder", "''" },
   { "recent-program", "''" },
   { "export-format", "'svg'" },

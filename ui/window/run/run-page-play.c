@@ -1,12 +1,105 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The bars of playgrounds and exercises. */
+/* Sets the page up for a playground, which is a scenario without an end, or for an exercise. */
 
 #include "window/run/run-page-private.h"
+
+#include "scenario/lesson.h"
+#include "scenario/program.h"
+#include "widget/parts.h"
+#include "window/play/exercise-bar.h"
+#include "window/play/playground-bar.h"
+
+/* The box has the playground's bar first and the exercise's last, or is empty. */
+static void
+make_bars (QuoRunPage *self)
+{
+  gtk_widget_add_css_class (self->play_head, "play-head");
+  quo_box_add (self->play_head, quo_paragraph_new ("", "learn-question"));
+  quo_box_add (self->play_foot, GTK_WIDGET (quo_playground_bar_new (self->document, self->player)));
+  quo_box_add (self->play_foot, GTK_WIDGET (quo_exercise_bar_new (self->document, self->player)));
+}
+
+/* Returns the first view of the narration other than the network, or NULL. */
+static const char *
+find_second_view (QuoScenario *scenario)
+{
+  for (guint i = 0; i < quo_scenario_n_story (scenario); i++)
+    {
+      const char *view = quo_scenario_story (scenario, i)->show;
+
+      if (view != NULL && !g_str_equal (view, "network"))
+        return view;
+    }
+  return NULL;
+}
+
+/* The graph, which takes the gestures, stays on the left. */
+static void
+arrange_panes (QuoRunPage *self, QuoScenario *scenario)
+{
+  const char *view = find_second_view (scenario);
+
+  self->is_choosing = TRUE;
+  quo_pane_set_view (self->left, "network");
+  quo_pane_set_view (self->right, view);
+  self->is_choosing = FALSE;
+  quo_run_page_set_pane_visible (self, self->left, TRUE);
+  quo_run_page_set_pane_visible (self, self->right, view != NULL);
+  self->active = self->left;
+}
 
 /* Returns whether a bar in @play_foot replaces the narration and the transport. */
 gboolean
 quo_run_page_show_play (QuoRunPage *self, gboolean is_free)
 {
-  return FALSE;
+  QuoScenario *scenario = self->document != NULL ? quo_document_scenario (self->document) : NULL;
+  gboolean has_task = scenario != NULL && quo_scenario_task (scenario) != NULL;
+  gboolean is_open = is_free && scenario != NULL && !quo_scenario_has_programs (scenario);
+  gboolean is_playground = is_open && !has_task && quo_document_is_endless (scenario);
+  gboolean is_exercise = is_open && has_task && !quo_document_is_endless (scenario);
+  gboolean is_play = is_playground || is_exercise;
+
+  if (gtk_widget_get_first_child (self->play_foot) == NULL)
+    {
+      if (!is_playground && !has_task)
+        return FALSE;
+      make_bars (self);
+    }
+
+  GtkWidget *question = gtk_widget_get_first_child (self->play_head);
+  GtkWidget *playground = gtk_widget_get_first_child (self->play_foot);
+  GtkWidget *exercise = gtk_widget_get_last_child (self->play_foot);
+  gboolean was_play = gtk_widget_get_visible (playground) || gtk_widget_get_visible (exercise);
+  const char *text = is_exercise     ? quo_scenario_task (scenario)->text
+                     : is_playground ? quo_scenario_question (scenario)
+                                     : NULL;
+
+  if (is_play && (!was_play || quo_document_run (self->document) == NULL))
+    arrange_panes (self, scenario);
+  else if (was_play && !is_play && is_free)
+    quo_run_page_set_pane_visible (self, self->right, FALSE);
+  gtk_label_set_text (GTK_LABEL (question), text != NULL ? text : "");
+  gtk_widget_set_visible (question, text != NULL && *text != '\0');
+  quo_pane_set_playing (self->left, is_play);
+  quo_pane_set_playing (self->right, is_play);
+  quo_draft_set_playing (QUO_DRAFT (self->document), is_play);
+  quo_player_set_pace (self->player,
+                       is_exercise     ? quo_exercise_bar_pace
+                       : is_playground ? quo_playground_bar_pace
+                                       : NULL,
+                       is_exercise ? exercise : playground);
+  gtk_widget_set_visible (playground, is_playground);
+  gtk_widget_set_visible (exercise, is_exercise);
+  return is_play;
+}
+
+/* Returns whether the user has asked for the solution of the open exercise, in any layout. */
+gboolean
+quo_run_page_has_shown_solution (QuoRunPage *self)
+{
+  GtkWidget *bar = gtk_widget_get_last_child (self->play_foot);
+
+  return quo_story_strip_has_shown_solution (self->story)
+         || (bar != NULL && quo_exercise_bar_has_shown_solution (QUO_EXERCISE_BAR (bar)));
 }

@@ -198,27 +198,6 @@ is_solved (QuoStoryStrip *self)
   return run != NULL && quo_run_is_solved (run);
 }
 
-/* Lists the faults that "Show a Solution" added: the Learn layout has no script. */
-static char *
-solution_text (QuoScenario *scenario)
-{
-  g_autoptr (GString) list = g_string_new (NULL);
-  g_autoptr (QuoScenario) bare = quo_scenario_with_value_json (scenario, "/script", "[]", NULL);
-  g_autoptr (QuoScenario) solved = bare != NULL ? quo_scenario_with_solution (bare, NULL) : NULL;
-
-  if (solved == NULL)
-    return NULL;
-  for (guint i = 0; i < quo_scenario_n_actions (solved); i++)
-    {
-      g_autofree char *action = quo_scenario_action_text (solved, i);
-      g_autofree char *time = quo_time_format_short (quo_scenario_action_time (solved, i), 4);
-
-      g_string_append (list, i > 0 ? "; " : "");
-      g_string_append_printf (list, _ ("%s (%s)"), action, time);
-    }
-  return g_strdup_printf (_ ("A solution: %s."), list->str);
-}
-
 static void
 update_task (QuoStoryStrip *self)
 {
@@ -236,7 +215,7 @@ update_task (QuoStoryStrip *self)
   quo_set_css_class (GTK_WIDGET (self->task_sign), "muted", !is_done);
   if (is_done)
     {
-      g_autofree char *solution = self->shows_solution ? solution_text (scenario) : NULL;
+      g_autofree char *solution = self->shows_solution ? quo_exercise_solution_text (scenario) : NULL;
       g_autofree char *solved = g_strdup_printf (_ ("Solved: %s"), task->text);
 
       text = g_strjoin (" ", solved, solution, NULL);

@@ -15,10 +15,17 @@ typedef struct
 {
   const QuoGalleryItem *item;
   QuoThumbnail *thumbnail;
-  GtkWidget *badge;
   GtkWidget *columns;  /* the description, then the variants */
   GtkWidget *variants; /* NULL until there is one */
 } Card;
+
+/* The button of a scenario, and the label for its progress. */
+typedef struct
+{
+  const QuoGalleryItem *item;
+  GtkWidget *button;
+  GtkWidget *badge;
+} Entry;
 
 struct _QuoCardList
 {
@@ -30,6 +37,7 @@ struct _QuoCardList
   GtkWidget *box;
 
   GArray *cards;
+  GArray *entries;
   QuoThemeKind theme;
   GHashTable *textures;          /* by item; NULL for one that could not be drawn */
   const QuoGalleryItem *drawing; /* its thumbnail is being drawn, or NULL */
@@ -44,6 +52,36 @@ texture_free (gpointer texture)
   g_clear_object (&texture);
 }
 
+/* The button of an unfinished lesson resumes it. */
+static void
+update_entry (const Entry *entry)
+{
+  const QuoGalleryItem *item = entry->item;
+  gboolean is_completed = quo_lesson_is_completed (quo_settings_get_default (), item->name);
+  guint step = MIN (quo_lesson_saved_step (quo_settings_get_default (), item->name), item->n_steps);
+  g_autofree char *position = g_strdup_printf (_ ("step %u of %u"), step, item->n_steps);
+  g_autofree char *uri = g_file_get_uri (item->file);
+
+  gtk_label_set_text (GTK_LABEL (entry->badge), !is_completed       ? position
+                                                : item->is_exercise ? _ ("✓ Solved")
+                                                                    : _ ("✓ Completed"));
+  quo_set_css_class (entry->badge, "tone-good", is_completed);
+  gtk_widget_set_visible (entry->badge, is_completed || step > 1);
+  gtk_actionable_set_action_target (GTK_ACTIONABLE (entry->button), "s",
+                                    step > 1 ? item->name : uri);
+  gtk_actionable_set_action_name (GTK_ACTIONABLE (entry->button),
+                                  step > 1 ? "win.open-lesson" : "win.open-uri");
+}
+
+static void
+add_entry (QuoCardList *self, const QuoGalleryItem *item, GtkWidget *button, GtkWidget *words)
+{
+  Entry entry = { item, button, quo_box_add (words, quo_label_new ("", NULL)) };
+
+  update_entry (&entry);
+  g_array_append_val (self->entries, entry);
+}
+
 static void
 update_cards (QuoCardList *self)
 {
@@ -52,8 +90,6 @@ update_cards (QuoCardList *self)
       const Card *card = &g_array_index (self->cards, Card, i);
 
       quo_thumbnail_set_texture (card->thumbnail, g_hash_table_lookup (self->textures, card->item));
-      gtk_widget_set_visible (card->badge, quo_course_is_completed (quo_settings_get_default (),
-                                                                    card->item->name));
     }
 }
 
@@ -102,13 +138,12 @@ draw_next (GtkWidget *widget)
 static char *
 describe_item (const QuoGalleryItem *item)
 {
-  int lesson = quo_course_find (item->name);
+  guint number = 0;
 
-  if (lesson < 0)
+  if (quo_bundled_chapter (item->name, &number) == NULL)
     return g_strdup (item->kind);
   /* TRANSLATORS: a protocol, and the chapter that teaches this scenario */
-  return g_strdup_printf (_ ("%s · Course chapter %u"), item->kind,
-                          (guint) quo_course_lesson ((guint) lesson)->chapter + 1);
+  return g_strdup_printf (_ ("%s · Course chapter %u"), item->kind, number);
 }
 
 static void
@@ -130,18 +165,18 @@ add_card (QuoCardList *self, const QuoGalleryItem *item)
   quo_box_add (words, quo_paragraph_new (item->title, "card-title"));
   quo_box_add (words, quo_paragraph_new (kind, "card-protocol"));
   quo_box_add (words, quo_paragraph_new (item->summary, "card-summary"));
-  card.badge
-    = quo_box_add (words, quo_label_new (item->is_exercise ? _ ("✓ Solved") : _ ("✓ Completed"),
-                                         "tone-good"));
+  add_entry (self, item, button, words);
   g_array_append_val (self->cards, card);
 }
 
 static void
-add_variant (Card *card, const QuoGalleryItem *item)
+add_variant (QuoCardList *self, Card *card, const QuoGalleryItem *item)
 {
-  GtkWidget *button
-    = quo_start_file_button_new (item->file, quo_paragraph_new (item->title, NULL), item->title);
+  GtkWidget *words = gtk_box_new (GTK_ORIENTATION_VERTICAL, 0);
+  GtkWidget *button = quo_start_file_button_new (item->file, words, item->title);
 
+  quo_box_add (words, quo_paragraph_new (item->title, NULL));
+  add_entry (self, item, button, words);
   if (card->variants == NULL)
     {
       card->variants
@@ -160,6 +195,7 @@ quo_card_list_dispose (GObject *object)
 
   quo_card_list_stop (self);
   g_clear_pointer (&self->cards, g_array_unref);
+  g_clear_pointer (&self->entries, g_array_unref);
   g_clear_pointer (&self->textures, g_hash_table_unref);
   G_OBJECT_CLASS (quo_card_list_parent_class)->dispose (object);
 }
@@ -176,6 +212,7 @@ quo_card_list_init (QuoCardList *self)
   GtkWidget *content = quo_start_box_new (GTK_ORIENTATION_VERTICAL, 4, "start-content");
 
   self->cards = g_array_new (FALSE, FALSE, sizeof (Card));
+  self->entries = g_array_new (FALSE, FALSE, sizeof (Entry));
   self->textures = g_hash_table_new_full (NULL, NULL, NULL, texture_free);
   self->title = quo_box_add (content, quo_paragraph_new ("", "start-title"));
   self->description = quo_box_add (content, quo_paragraph_new ("", "muted"));
@@ -200,6 +237,7 @@ quo_card_list_show (QuoCardList *self,
 
   quo_card_list_stop (self);
   g_array_set_size (self->cards, 0);
+  g_array_set_size (self->entries, 0);
   quo_box_clear (self->box);
   gtk_label_set_text (GTK_LABEL (self->title), title);
   gtk_label_set_text (GTK_LABEL (self->description), description);
@@ -209,7 +247,7 @@ quo_card_list_show (QuoCardList *self,
       Card *last = i > 0 ? &g_array_index (self->cards, Card, self->cards->len - 1) : NULL;
 
       if (groups_variants && last != NULL && g_str_equal (last->item->card, item->card))
-        add_variant (last, item);
+        add_variant (self, last, item);
       else
         add_card (self, item);
     }
@@ -231,6 +269,8 @@ quo_card_list_refresh (QuoCardList *self, QuoThemeKind theme)
       g_hash_table_remove_all (self->textures);
       self->theme = theme;
     }
+  for (guint i = 0; i < self->entries->len; i++)
+    update_entry (&g_array_index (self->entries, Entry, i));
   update_cards (self);
 }
 

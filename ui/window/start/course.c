@@ -2,132 +2,152 @@
 
 #include "window/start/course.h"
 
-#include <glib/gi18n-lib.h>
+#include "window/common/shipped.h"
 
-static const struct
+#include <string.h>
+
+/* The steps of older lessons are forgotten. */
+#define EARLIER_MAX 200
+
+static QuoOpenCourse *
+read_course (const char *path, GError **error)
 {
-  const char *title;
-  const char *summary;
-} chapters[QUO_N_CHAPTERS] = {
-  [QUO_CHAPTER_SPECTRUM]
-  = { N_ ("The consistency spectrum"), N_ ("From linearizable to weak: what may a read return?") },
-  [QUO_CHAPTER_COMMIT] = { N_ ("Two-phase commit"),
-                           N_ ("Atomic commit, and why it blocks when the coordinator crashes") },
-  [QUO_CHAPTER_RAFT]
-  = { N_ ("Raft consensus"), N_ ("Leader election, log replication and network partitions") },
-  [QUO_CHAPTER_CLOCKS]
-  = { N_ ("Vector clocks"), N_ ("Happened-before, concurrency and version vectors") },
-  [QUO_CHAPTER_GOSSIP]
-  = { N_ ("Gossip"), N_ ("Eventual consistency through rumors and anti-entropy") },
-  [QUO_CHAPTER_CONFLICTS]
-  = { N_ ("Conflict resolution"), N_ ("Last writer wins, multi-value registers and CRDTs") },
-  [QUO_CHAPTER_CAUSAL]
-  = { N_ ("Causal consistency"), N_ ("Why a reply must never appear before its question") },
-  [QUO_CHAPTER_PRACTICE]
-  = { N_ ("Consistency in practice"), N_ ("Choose a model, monitor lag and degrade gracefully") },
-};
+  QuoCourse *course = quo_course_new_from_file (path, error);
+  QuoOpenCourse *self = course != NULL ? g_rc_box_new0 (QuoOpenCourse) : NULL;
 
-static const QuoLesson lessons[] = {
-  { QUO_CHAPTER_SPECTRUM, "chain-replication", N_ ("Linearizability") },
-  { QUO_CHAPTER_SPECTRUM, "sequential-consistency", N_ ("Sequential consistency") },
-  { QUO_CHAPTER_SPECTRUM, "causal-store-both-first", N_ ("Causal consistency") },
-  { QUO_CHAPTER_SPECTRUM, "quorum-own-post-missing", N_ ("Eventual consistency") },
-  { QUO_CHAPTER_SPECTRUM, "best-effort-lost-write", N_ ("Weak consistency") },
-  { QUO_CHAPTER_COMMIT, "two-phase-commit", N_ ("All participants vote YES") },
-  { QUO_CHAPTER_COMMIT, "two-phase-commit-one-no", N_ ("One participant votes NO") },
-  { QUO_CHAPTER_COMMIT, "two-phase-commit-coordinator-crash", N_ ("The coordinator crashes") },
-  { QUO_CHAPTER_COMMIT, "task-block-a-commit", N_ ("Exercise: block a commit") },
-  { QUO_CHAPTER_RAFT, "raft-election", N_ ("Leader election") },
-  { QUO_CHAPTER_RAFT, "raft-leader-crash", N_ ("The leader crashes") },
-  { QUO_CHAPTER_RAFT, "raft-partitioned-leader", N_ ("The leader is partitioned") },
-  { QUO_CHAPTER_RAFT, "raft-stale-read", N_ ("A stale read") },
-  { QUO_CHAPTER_RAFT, "task-stop-the-cluster", N_ ("Exercise: stop the cluster") },
-  { QUO_CHAPTER_CLOCKS, "vector-clocks-abc", N_ ("Detecting concurrent events") },
-  { QUO_CHAPTER_CLOCKS, "vector-clocks-past-and-future", N_ ("Causal past and future") },
-  { QUO_CHAPTER_CLOCKS, "vector-clocks-siblings", N_ ("Version vectors and siblings") },
-  { QUO_CHAPTER_CLOCKS, "vector-clocks-hybrid", N_ ("Hybrid logical clocks") },
-  { QUO_CHAPTER_GOSSIP, "gossip-four-nodes", N_ ("Gossip among four nodes") },
-  { QUO_CHAPTER_GOSSIP, "gossip-64", N_ ("Push-pull on a grid") },
-  { QUO_CHAPTER_GOSSIP, "gossip-1000", N_ ("Rumor mongering at scale") },
-  { QUO_CHAPTER_GOSSIP, "gossip-hash-tree", N_ ("Anti-entropy with a Merkle tree") },
-  { QUO_CHAPTER_CONFLICTS, "incident-clock-ahead", N_ ("Last writer wins and clock skew") },
-  { QUO_CHAPTER_CONFLICTS, "replicated-siblings", N_ ("Multi-value registers") },
-  { QUO_CHAPTER_CONFLICTS, "replicated-counter", N_ ("A grow-only counter") },
-  { QUO_CHAPTER_CONFLICTS, "replicated-add-wins", N_ ("An observed-remove set") },
-  { QUO_CHAPTER_CAUSAL, "causal-broadcast-on-arrival", N_ ("A causality violation") },
-  { QUO_CHAPTER_CAUSAL, "causal-broadcast", N_ ("Causal broadcast") },
-  { QUO_CHAPTER_CAUSAL, "causal-broadcast-chain", N_ ("Dependent and concurrent writes") },
-  { QUO_CHAPTER_CAUSAL, "causal-store", N_ ("A causally consistent store") },
-  { QUO_CHAPTER_PRACTICE, "practice-money-eventual", N_ ("A bank account loses an update") },
-  { QUO_CHAPTER_PRACTICE, "practice-money", N_ ("Preventing double spending") },
-  { QUO_CHAPTER_PRACTICE, "practice-feed", N_ ("A social feed") },
-  { QUO_CHAPTER_PRACTICE, "practice-monitor", N_ ("Monitoring replication lag") },
-  { QUO_CHAPTER_PRACTICE, "practice-degrade-cache", N_ ("Graceful degradation") },
-};
-
-/* Translated. */
-const char *
-quo_chapter_title (QuoChapter chapter)
-{
-  return _ (chapters[chapter].title);
+  if (self != NULL)
+    self->course = course;
+  return self;
 }
 
-/* Translated. */
-const char *
-quo_chapter_summary (QuoChapter chapter)
+static char *
+bundled_path (void)
 {
-  return _ (chapters[chapter].summary);
-}
+  g_autofree char *folder = quo_gallery_folder ();
+  g_autofree char *path = g_build_filename (folder, QUO_COURSE_BUNDLED QUO_COURSE_SUFFIX, NULL);
 
-guint
-quo_course_n_lessons (void)
-{
-  return G_N_ELEMENTS (lessons);
+  return g_canonicalize_filename (path, NULL);
 }
 
 /**
- * quo_course_lesson:
- * @index: from 0, counted across all chapters
- */
-const QuoLesson *
-quo_course_lesson (guint index)
-{
-  g_assert (index < G_N_ELEMENTS (lessons));
-  return &lessons[index];
-}
-
-/**
- * quo_course_find:
- * @scenario: (nullable): the name of a bundled scenario
+ * quo_open_course_get_bundled:
  *
- * Returns: the index of its lesson, or -1 if it is not part of the course
+ * Returns: (transfer none) (nullable): the bundled course, which is read once
  */
-int
-quo_course_find (const char *scenario)
+QuoOpenCourse *
+quo_open_course_get_bundled (GError **error)
 {
-  for (guint i = 0; i < G_N_ELEMENTS (lessons); i++)
-    if (g_strcmp0 (lessons[i].scenario, scenario) == 0)
-      return (int) i;
+  static QuoOpenCourse *bundled;
+
+  if (bundled == NULL)
+    {
+      g_autofree char *path = bundled_path ();
+
+      bundled = read_course (path, error);
+    }
+  return bundled;
+}
+
+/**
+ * quo_open_course_new:
+ * @path: of a course file; that of the bundled course gives the bundled course
+ * @error: with the location in the file
+ *
+ * Returns: (transfer full) (nullable): the course
+ */
+QuoOpenCourse *
+quo_open_course_new (const char *path, GError **error)
+{
+  g_autofree char *own = bundled_path ();
+  g_autofree char *absolute = g_canonicalize_filename (path, NULL);
+  QuoOpenCourse *self = read_course (absolute, error);
+
+  if (self != NULL && !g_str_equal (absolute, own))
+    self->path = g_steal_pointer (&absolute);
+  return self;
+}
+
+QuoOpenCourse *
+quo_open_course_ref (QuoOpenCourse *self)
+{
+  return g_rc_box_acquire (self);
+}
+
+static void
+clear_course (gpointer data)
+{
+  QuoOpenCourse *self = data;
+
+  quo_course_unref (self->course);
+  g_free (self->path);
+}
+
+void
+quo_open_course_unref (QuoOpenCourse *self)
+{
+  g_rc_box_release_full (self, clear_course);
+}
+
+/**
+ * quo_open_course_key:
+ * @lesson: from 0, counted across all chapters
+ *
+ * Keys survive a reordering of the course. Two courses that share a lesson have different keys.
+ *
+ * Returns: (transfer full): the key of the lesson's progress
+ */
+char *
+quo_open_course_key (const QuoOpenCourse *self, guint lesson)
+{
+  const char *name = quo_course_entry (self->course, lesson)->name;
+  g_autofree char *uri = self->path != NULL ? g_filename_to_uri (self->path, NULL, NULL) : NULL;
+
+  return uri != NULL ? g_strconcat (uri, "#", name, NULL) : g_strdup (name);
+}
+
+/* Returns the lesson that has @key, or -1. Both arguments may be NULL. */
+int
+quo_open_course_find (const QuoOpenCourse *self, const char *key)
+{
+  for (guint i = 0; self != NULL && key != NULL && i < quo_course_n_entries (self->course); i++)
+    {
+      if (!g_str_has_suffix (key, quo_course_entry (self->course, i)->name))
+        continue;
+
+      g_autofree char *own = quo_open_course_key (self, i);
+
+      if (g_str_equal (own, key))
+        return (int) i;
+    }
   return -1;
 }
 
-/**
- * quo_course_is_completed:
- * @scenario: the name of a lesson's scenario or of a bundled exercise
- */
-gboolean
-quo_course_is_completed (QuoSettings *settings, const char *scenario)
+/* Returns the chapter of the bundled course that has the scenario @name, or NULL. Its number
+ * counts from 1. */
+const QuoCourseChapter *
+quo_bundled_chapter (const char *name, guint *ret_number)
 {
-  g_auto (GStrv) names = quo_settings_get_strv (settings, "completed-lessons");
+  QuoOpenCourse *self = quo_open_course_get_bundled (NULL);
+  int lesson = self != NULL ? quo_course_index_of (self->course, name) : -1;
 
-  return g_strv_contains ((const char *const *) names, scenario);
+  if (lesson < 0)
+    return NULL;
+  *ret_number = quo_course_entry (self->course, (guint) lesson)->chapter + 1;
+  return quo_course_chapter (self->course, *ret_number - 1);
 }
 
-/* Progress is stored by name, so that it survives a reordering of the course. */
-void
-quo_course_complete (QuoSettings *settings, const char *scenario)
+gboolean
+quo_lesson_is_completed (QuoSettings *settings, const char *key)
 {
-  if (quo_course_is_completed (settings, scenario))
+  g_auto (GStrv) keys = quo_settings_get_strv (settings, "completed-lessons");
+
+  return g_strv_contains ((const char *const *) keys, key);
+}
+
+void
+quo_lesson_complete (QuoSettings *settings, const char *key)
+{
+  if (quo_lesson_is_completed (settings, key))
     return;
 
   g_auto (GStrv) before = quo_settings_get_strv (settings, "completed-lessons");
@@ -135,56 +155,87 @@ quo_course_complete (QuoSettings *settings, const char *scenario)
   g_auto (GStrv) after = NULL;
 
   g_strv_builder_addv (builder, (const char **) before);
-  g_strv_builder_add (builder, scenario);
+  g_strv_builder_add (builder, key);
   after = g_strv_builder_end (builder);
   quo_settings_set_strv (settings, "completed-lessons", (const char *const *) after);
 }
 
-/**
- * quo_course_up_next:
- *
- * Returns: the index of the first uncompleted lesson, searching from the one viewed last and
- *   wrapping around; 0 if the whole course is completed
- */
-guint
-quo_course_up_next (QuoSettings *settings)
+/* Returns “STEP KEY” for each lesson that was viewed, the latest first. */
+static GStrv
+list_visits (QuoSettings *settings)
 {
   g_autofree char *current = quo_settings_get_string (settings, "current-lesson");
-  int found = quo_course_find (current);
-  guint start = found > 0 ? (guint) found : 0;
+  g_autofree char *latest
+    = g_strdup_printf ("%d %s", quo_settings_get_int (settings, "current-lesson-step"), current);
+  g_auto (GStrv) earlier = quo_settings_get_strv (settings, "earlier-lessons");
+  g_autoptr (GStrvBuilder) builder = g_strv_builder_new ();
 
-  for (guint i = 0; i < G_N_ELEMENTS (lessons); i++)
+  if (*current != '\0')
+    g_strv_builder_add (builder, latest);
+  g_strv_builder_addv (builder, (const char **) earlier);
+  return g_strv_builder_end (builder);
+}
+
+static const char *
+key_of (const char *visit)
+{
+  const char *space = strchr (visit, ' ');
+
+  return space != NULL ? space + 1 : "";
+}
+
+/**
+ * quo_open_course_up_next:
+ *
+ * Returns: the first uncompleted lesson, searching from the one viewed last and wrapping around;
+ *   0 if the whole course is completed
+ */
+guint
+quo_open_course_up_next (const QuoOpenCourse *self, QuoSettings *settings)
+{
+  g_auto (GStrv) visits = list_visits (settings);
+  guint n = quo_course_n_entries (self->course);
+  int start = -1;
+
+  for (guint i = 0; visits[i] != NULL && start < 0; i++)
+    start = quo_open_course_find (self, key_of (visits[i]));
+  for (guint i = 0; i < n; i++)
     {
-      guint index = (start + i) % (guint) G_N_ELEMENTS (lessons);
+      guint lesson = ((guint) MAX (start, 0) + i) % n;
+      g_autofree char *key = quo_open_course_key (self, lesson);
 
-      if (!quo_course_is_completed (settings, lessons[index].scenario))
-        return index;
+      if (!quo_lesson_is_completed (settings, key))
+        return lesson;
     }
   return 0;
 }
 
-/**
- * quo_course_saved_step:
- *
- * Returns: the narration step at which to resume @scenario, from 1; 0 to start it afresh
- */
+/* Returns the narration step at which to resume the lesson, from 1; 0 to start it afresh. */
 guint
-quo_course_saved_step (QuoSettings *settings, const char *scenario)
+quo_lesson_saved_step (QuoSettings *settings, const char *key)
 {
-  g_autofree char *current = quo_settings_get_string (settings, "current-lesson");
+  g_auto (GStrv) visits = list_visits (settings);
 
-  if (!g_str_equal (current, scenario) || quo_course_is_completed (settings, scenario))
-    return 0;
-  return (guint) quo_settings_get_int (settings, "current-lesson-step");
+  for (guint i = 0; visits[i] != NULL; i++)
+    if (g_str_equal (key_of (visits[i]), key))
+      return quo_lesson_is_completed (settings, key)
+               ? 0
+               : (guint) MIN (g_ascii_strtoull (visits[i], NULL, 10), G_MAXINT);
+  return 0;
 }
 
-/**
- * quo_course_save_step:
- * @step: the narration step being shown, from 1
- */
+/* @step is the narration step being shown, from 1. */
 void
-quo_course_save_step (QuoSettings *settings, const char *scenario, guint step)
+quo_lesson_save_step (QuoSettings *settings, const char *key, guint step)
 {
-  quo_settings_set_string (settings, "current-lesson", scenario);
+  g_auto (GStrv) visits = list_visits (settings);
+  g_autoptr (GPtrArray) earlier = g_ptr_array_new ();
+
+  for (guint i = 0; visits[i] != NULL && earlier->len < EARLIER_MAX; i++)
+    if (!g_str_equal (key_of (visits[i]), key))
+      g_ptr_array_add (earlier, visits[i]);
+  g_ptr_array_add (earlier, NULL);
+  quo_settings_set_strv (settings, "earlier-lessons", (const char *const *) earlier->pdata);
+  quo_settings_set_string (settings, "current-lesson", key);
   quo_settings_set_int (settings, "current-lesson-step", (int) step);
 }

@@ -1,43 +1,35 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 #pragma once
 
-/* The chapters and lessons of the course, and the user's progress through them. */
+/* The courses that the window shows, and the user's progress through lessons. */
 
+#include "scenario/course.h"
 #include "window/common/settings.h"
 
 G_BEGIN_DECLS
 
-typedef enum
-{
-  QUO_CHAPTER_SPECTRUM,
-  QUO_CHAPTER_COMMIT,
-  QUO_CHAPTER_RAFT,
-  QUO_CHAPTER_CLOCKS,
-  QUO_CHAPTER_GOSSIP,
-  QUO_CHAPTER_CONFLICTS,
-  QUO_CHAPTER_CAUSAL,
-  QUO_CHAPTER_PRACTICE,
-  QUO_N_CHAPTERS
-} QuoChapter;
-
+/* Reference-counted and immutable. */
 typedef struct
 {
-  QuoChapter chapter;
-  const char *scenario; /* the name of a bundled scenario */
-  const char *title;    /* untranslated */
-} QuoLesson;
+  QuoCourse *course;
+  char *path; /* absolute; NULL for the bundled course */
+} QuoOpenCourse;
 
-const char *quo_chapter_title (QuoChapter chapter);
-const char *quo_chapter_summary (QuoChapter chapter);
+QuoOpenCourse *quo_open_course_new (const char *path, GError **error);
+QuoOpenCourse *quo_open_course_get_bundled (GError **error);
+QuoOpenCourse *quo_open_course_ref (QuoOpenCourse *self);
+void quo_open_course_unref (QuoOpenCourse *self);
+char *quo_open_course_key (const QuoOpenCourse *self, guint lesson);
+int quo_open_course_find (const QuoOpenCourse *self, const char *key);
+guint quo_open_course_up_next (const QuoOpenCourse *self, QuoSettings *settings);
+const QuoCourseChapter *quo_bundled_chapter (const char *name, guint *ret_number);
 
-guint quo_course_n_lessons (void);
-const QuoLesson *quo_course_lesson (guint index);
-int quo_course_find (const char *scenario);
+/* Progress is stored by key: the name of a bundled scenario, or quo_open_course_key(). */
+gboolean quo_lesson_is_completed (QuoSettings *settings, const char *key);
+void quo_lesson_complete (QuoSettings *settings, const char *key);
+guint quo_lesson_saved_step (QuoSettings *settings, const char *key);
+void quo_lesson_save_step (QuoSettings *settings, const char *key, guint step);
 
-gboolean quo_course_is_completed (QuoSettings *settings, const char *scenario);
-void quo_course_complete (QuoSettings *settings, const char *scenario);
-guint quo_course_up_next (QuoSettings *settings);
-guint quo_course_saved_step (QuoSettings *settings, const char *scenario);
-void quo_course_save_step (QuoSettings *settings, const char *scenario, guint step);
+G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoOpenCourse, quo_open_course_unref)
 
 G_END_DECLS

@@ -2,6 +2,8 @@
 
 #include "window/start/gallery-order.h"
 
+#include "window/start/course.h"
+
 #include <string.h>
 
 #define PATTERNS_MAX 5
@@ -143,8 +145,8 @@ matches (const char *pattern, const char *name)
  * @name: of a bundled scenario
  * @ret_card: (out): identifies its card
  *
- * A scenario that the table does not list comes last, on a card of its own. An incident shares
- * its card with the scenario that prevents it.
+ * The lessons of the course follow the table, and any other scenario comes last. Each of them has
+ * a card of its own, but an incident shares its card with the scenario that prevents it.
  *
  * Returns: a sort key; scenarios of equal rank are to be sorted by name
  */
@@ -160,5 +162,9 @@ quo_teaching_rank (const char *name, char **ret_card)
         }
   *ret_card = g_strndup (name, strlen (name)
                                  - (g_str_has_suffix (name, PREVENTED) ? strlen (PREVENTED) : 0));
-  return G_MAXUINT;
+
+  QuoOpenCourse *bundled = quo_open_course_get_bundled (NULL);
+  int lesson = bundled != NULL ? quo_course_index_of (bundled->course, name) : -1;
+
+  return lesson >= 0 ? G_N_ELEMENTS (cards) * PATTERNS_MAX + (guint) lesson : G_MAXUINT;
 }

@@ -12,7 +12,7 @@ enum
 {
   SCORE_TITLE = 100,
   SCORE_TITLE_WORDS = 50, /* all words are in the title, in any order */
-  SCORE_LESSON_TITLE = 60,
+  SCORE_CHAPTER = 60,
   SCORE_NAME = 30,
   SCORE_TAG = 20,
   SCORE_SYNONYM = 20,
@@ -136,12 +136,13 @@ collect_synonyms (const char *text)
 static guint
 score_item (const QuoGalleryItem *item, const char *phrase)
 {
-  int lesson = quo_course_find (item->name);
-  const char *lesson_title = lesson >= 0 ? _ (quo_course_lesson ((guint) lesson)->title) : "";
+  guint number = 0;
+  const QuoCourseChapter *chapter = quo_bundled_chapter (item->name, &number);
+  const char *chapter_title = chapter != NULL ? chapter->title : "";
   g_autofree char *title = normalize (item->title);
   g_autofree char *tags = g_strjoinv (" ", item->tags);
   g_autofree char *text = g_strjoin (" ", item->title, item->summary, item->kind, item->name, tags,
-                                     lesson_title, item->original_text, NULL);
+                                     item->question, chapter_title, item->original_text, NULL);
   g_autofree char *also = collect_synonyms (text);
   g_autofree char *all = g_strconcat (text, also, NULL);
   guint score = 1;
@@ -154,12 +155,12 @@ score_item (const QuoGalleryItem *item, const char *phrase)
     score += SCORE_TITLE_WORDS;
   else if (has_phrase (also, phrase))
     score += SCORE_SYNONYM;
-  if (has_phrase (lesson_title, phrase) && strstr (title, phrase) == NULL)
-    score += SCORE_LESSON_TITLE;
+  if (has_phrase (chapter_title, phrase) && strstr (title, phrase) == NULL)
+    score += SCORE_CHAPTER;
   score += has_phrase (item->name, phrase) ? SCORE_NAME : 0;
   score += has_phrase (tags, phrase) ? SCORE_TAG : 0;
   score += has_phrase (text, phrase) ? SCORE_TEXT : 0;
-  score += lesson >= 0 ? SCORE_LESSON : 0;
+  score += chapter != NULL ? SCORE_LESSON : 0;
   return score;
 }
 

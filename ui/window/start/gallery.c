@@ -20,6 +20,7 @@ item_free (gpointer data)
   g_object_unref (item->file);
   g_free (item->title);
   g_free (item->summary);
+  g_free (item->question);
   g_free (item->original_text);
   g_strfreev (item->tags);
   g_free (item->card);
@@ -76,6 +77,7 @@ add_scenario (QuoGallery *self, const char *path, const char *name)
 
   item->title = translate (*title != '\0' ? title : item->name);
   item->summary = translate (summary);
+  item->question = translate (text_of (quo_json_get (quo_json_get (root, "lesson"), "question")));
   item->original_text = g_strjoin (" ", title, summary, protocol->declaration.title,
                                    protocol->declaration.id, protocol->declaration.family, NULL);
   item->protocol = protocol->declaration.id;
@@ -99,6 +101,7 @@ add_strategy (QuoGallery *self, const char *path, const char *name)
 
   item->title = g_strdup (quo_strategy_title (strategy));
   item->summary = g_strdup (quo_strategy_summary (strategy));
+  item->question = g_strdup ("");
   item->original_text = g_strdup ("strategy");
   item->kind = _ ("Strategy");
   item->tags = g_new0 (char *, 1);

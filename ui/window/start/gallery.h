@@ -13,6 +13,7 @@ typedef struct
   GFile *file;
   char *title;          /* translated */
   char *summary;        /* translated */
+  char *question;       /* of a lesson, translated; or "" */
   char *original_text;  /* the untranslated title and summary */
   const char *protocol; /* its id; NULL for a strategy */
   const char *kind;     /* the protocol's title or "Strategy", translated */

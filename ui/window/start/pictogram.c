@@ -37,17 +37,42 @@ typedef struct
   const char *text; /* a symbol, which needs no translation */
 } Shape;
 
-static const Shape pictograms[QUO_N_CHAPTERS][SHAPES_MAX] = {
-  [QUO_CHAPTER_SPECTRUM] = { { DISC, HAZE, 47, 47, 36 },
+enum
+{
+  SPECTRUM,
+  COMMIT,
+  RAFT,
+  CLOCKS,
+  GOSSIP,
+  CONFLICTS,
+  CAUSAL,
+  PRACTICE,
+  N_PICTOGRAMS
+};
+
+/* The tags and protocols that each pictogram illustrates. */
+static const char *const topics[N_PICTOGRAMS][6] = {
+  [SPECTRUM] = { "linearizability", "primary-backup", "chain-replication", "best-effort" },
+  [COMMIT] = { "two-phase-commit", "three-phase-commit", "paxos-commit", "saga" },
+  [RAFT] = { "raft", "paxos", "multi-paxos", "bully" },
+  [CLOCKS] = { "vector-clocks", "chandy-lamport" },
+  [GOSSIP] = { "gossip", "swim" },
+  [CONFLICTS] = { "replicated-register" },
+  [CAUSAL] = { "causal-broadcast", "causal-store" },
+  [PRACTICE] = { "best practice", "monitoring", "graceful degradation", "quorum-store" },
+};
+
+static const Shape pictograms[N_PICTOGRAMS][SHAPES_MAX] = {
+  [SPECTRUM] = { { DISC, HAZE, 47, 47, 36 },
                              { DISC, HAZE, 47, 56, 27 },
                              { DISC, HAZE, 47, 64, 19 },
                              { DISC, BLUE, 47, 73, 10 } },
-  [QUO_CHAPTER_COMMIT] = { { LINE, FAINT, 19, 12, 19, 82 },
+  [COMMIT] = { { LINE, FAINT, 19, 12, 19, 82 },
                            { LINE, FAINT, 75, 12, 75, 82 },
                            { ARROW, BLUE, 19, 18, 74, 30 },
                            { ARROW, GREY, 75, 38, 20, 50 },
                            { ARROW, GREEN, 19, 60, 74, 72 } },
-  [QUO_CHAPTER_RAFT] = { { LINE, FAINT, 47, 25, 24, 38 },
+  [RAFT] = { { LINE, FAINT, 47, 25, 24, 38 },
                          { LINE, FAINT, 47, 25, 70, 38 },
                          { LINE, FAINT, 47, 25, 32, 68 },
                          { LINE, FAINT, 47, 25, 62, 68 },
@@ -56,14 +81,14 @@ static const Shape pictograms[QUO_N_CHAPTERS][SHAPES_MAX] = {
                          { RING, ORANGE, 77, 42, 8 },
                          { RING, ORANGE, 29, 75, 8 },
                          { RING, ORANGE, 65, 75, 8 } },
-  [QUO_CHAPTER_CLOCKS] = { { BLOCK, ORANGE, 24, 25, 20, 22, "1" },
+  [CLOCKS] = { { BLOCK, ORANGE, 24, 25, 20, 22, "1" },
                            { FRAME, GREY, 47, 25, 20, 22, "0" },
                            { FRAME, GREY, 70, 25, 20, 22, "0" },
                            { ARROW, GREY, 26, 39, 44, 55 },
                            { FRAME, GREY, 24, 69, 20, 22, "1" },
                            { BLOCK, PURPLE, 47, 69, 20, 22, "1" },
                            { FRAME, GREY, 70, 69, 20, 22, "0" } },
-  [QUO_CHAPTER_GOSSIP] = { { LINE, FAINT, 17, 47, 47, 29 },
+  [GOSSIP] = { { LINE, FAINT, 17, 47, 47, 29 },
                            { LINE, FAINT, 17, 47, 47, 65 },
                            { LINE, FAINT, 47, 29, 77, 20 },
                            { LINE, FAINT, 47, 29, 77, 38 },
@@ -76,16 +101,16 @@ static const Shape pictograms[QUO_N_CHAPTERS][SHAPES_MAX] = {
                            { DISC, SKY, 77, 38, 6 },
                            { DISC, SKY, 77, 56, 6 },
                            { DISC, SKY, 77, 74, 6 } },
-  [QUO_CHAPTER_CONFLICTS] = { { DISC, ORANGE, 23, 24, 11, 0, "a" },
+  [CONFLICTS] = { { DISC, ORANGE, 23, 24, 11, 0, "a" },
                               { DISC, BLUE, 71, 24, 11, 0, "b" },
                               { ARROW, GREY, 29, 37, 39, 57 },
                               { ARROW, GREY, 65, 37, 55, 57 },
                               { FRAME, GREY, 47, 71, 42, 22, "a, b" } },
-  [QUO_CHAPTER_CAUSAL] = { { BLOCK, BLUE, 33, 27, 44, 25, "m1" },
+  [CAUSAL] = { { BLOCK, BLUE, 33, 27, 44, 25, "m1" },
                            { LINE, GREY, 20, 43, 20, 67 },
                            { ARROW, GREY, 20, 67, 38, 67 },
                            { FRAME, BLUE, 62, 67, 44, 25, "m2" } },
-  [QUO_CHAPTER_PRACTICE] = { { LINE, FAINT, 13, 16, 13, 77 },
+  [PRACTICE] = { { LINE, FAINT, 13, 16, 13, 77 },
                              { LINE, FAINT, 13, 77, 84, 77 },
                              { LINE, ORANGE, 13, 38, 84, 38 },
                              { LINE, BLUE, 17, 68, 30, 63 },
@@ -171,14 +196,28 @@ draw (GtkDrawingArea *area, cairo_t *cr, int width, int height, gpointer user_da
     }
 }
 
+/**
+ * quo_pictogram_new:
+ * @words: (element-type utf8): the tags and the protocol of each lesson of a chapter
+ *
+ * Returns: (transfer floating): the pictogram whose topics occur most often
+ */
 GtkWidget *
-quo_pictogram_new (QuoChapter chapter)
+quo_pictogram_new (GPtrArray *words)
 {
+  guint votes[N_PICTOGRAMS] = { 0 }, best = 0;
+
+  for (guint i = 0; i < N_PICTOGRAMS; i++)
+    {
+      for (guint k = 0; k < words->len; k++)
+        votes[i] += g_strv_contains (topics[i], words->pdata[k]) ? 1 : 0;
+      best = votes[i] > votes[best] ? i : best;
+    }
+
   GtkWidget *area = g_object_new (GTK_TYPE_DRAWING_AREA, "content-width", SIZE, "content-height",
                                   SIZE, "accessible-role", GTK_ACCESSIBLE_ROLE_PRESENTATION, NULL);
 
   gtk_widget_add_css_class (area, "pictogram");
-  gtk_drawing_area_set_draw_func (GTK_DRAWING_AREA (area), draw, (gpointer) pictograms[chapter],
-                                  NULL);
+  gtk_drawing_area_set_draw_func (GTK_DRAWING_AREA (area), draw, (gpointer) pictograms[best], NULL);
   return area;
 }

@@ -3,12 +3,10 @@
 
 /* The static illustration of a chapter of the course. */
 
-#include "window/start/course.h"
-
 #include <gtk/gtk.h>
 
 G_BEGIN_DECLS
 
-GtkWidget *quo_pictogram_new (QuoChapter chapter);
+GtkWidget *quo_pictogram_new (GPtrArray *words);
 
 G_END_DECLS

@@ -3,7 +3,7 @@
 #include "window/start/recent-files.h"
 
 #include "advise/strategy.h"
-#include "scenario/scenario.h"
+#include "scenario/course.h"
 
 #define PROGRAM "Quorate"
 
@@ -111,6 +111,7 @@ quo_recent_files_list (guint n_max)
       if ((gtk_recent_info_has_application (l->data, PROGRAM)
            && gtk_recent_info_get_description (l->data) != NULL)
           || g_str_has_suffix (uri, QUO_SCENARIO_SUFFIX)
+          || g_str_has_suffix (uri, QUO_COURSE_SUFFIX)
           || g_str_has_suffix (uri, QUO_STRATEGY_SUFFIX))
         list_file (files, file);
     }

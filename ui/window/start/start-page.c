@@ -25,14 +25,20 @@ struct _QuoStartPage
   GtkWidget *search_entry;
   GtkListBox *index;
   GtkListBoxRow *row; /* selected while nothing is searched for */
-  GtkWidget *course_count;
   QuoCoursePage *course;
   QuoCardList *cards;
 };
 
 G_DEFINE_FINAL_TYPE (QuoStartPage, quo_start_page, GTK_TYPE_BOX)
 
-/* NULL for the row of the course. */
+/* NULL for a section of the gallery, and for a bundled course that cannot be read. */
+static QuoOpenCourse *
+course_of (GtkListBoxRow *row)
+{
+  return g_object_get_data (G_OBJECT (row), "quo-course");
+}
+
+/* NULL for the row of a course. These come first. */
 static const QuoGallerySection *
 section_of (GtkListBoxRow *row)
 {
@@ -66,7 +72,10 @@ on_row_selected (QuoStartPage *self, GtkListBoxRow *row)
     gtk_editable_set_text (GTK_EDITABLE (self->search_entry), "");
   set_cards_shown (self, section != NULL);
   if (section == NULL)
-    return;
+    {
+      quo_course_page_show (self->course, course_of (row), self->gallery);
+      return;
+    }
 
   g_autoptr (GPtrArray) items = quo_gallery_section_items (section, self->gallery);
   g_autofree char *count
@@ -127,19 +136,53 @@ on_search_stopped (GtkEditable *entry)
   gtk_editable_set_text (entry, "");
 }
 
-/* Returns the label for the row's count. */
-static GtkWidget *
-add_row (QuoStartPage *self, const char *title, const QuoGallerySection *section, guint count)
+/* @position is -1 for the end. */
+static GtkListBoxRow *
+add_row (QuoStartPage *self, const char *title, guint count, int position)
 {
   g_autofree char *number = g_strdup_printf ("%u", count);
   GtkWidget *box = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 6);
   GtkWidget *row = g_object_new (GTK_TYPE_LIST_BOX_ROW, "child", box, NULL);
 
   quo_box_add (box, quo_start_line_new (title, NULL));
+  quo_box_add (box, quo_label_new (number, "start-detail"));
   quo_set_name (row, title);
-  g_object_set_data (G_OBJECT (row), "quo-section", (gpointer) section);
-  gtk_list_box_append (self->index, row);
-  return quo_box_add (box, quo_label_new (number, "start-detail"));
+  gtk_list_box_insert (self->index, row, position);
+  return GTK_LIST_BOX_ROW (row);
+}
+
+/* Keeps @course, which may be NULL, in @row, and shows how many of its lessons are completed. */
+static void
+set_course (GtkListBoxRow *row, QuoOpenCourse *course)
+{
+  GtkWidget *box = gtk_list_box_row_get_child (row);
+  guint n_completed = 0;
+
+  if (course == NULL)
+    return;
+  for (guint i = 0; i < quo_course_n_entries (course->course); i++)
+    {
+      g_autofree char *key = quo_open_course_key (course, i);
+
+      n_completed += quo_lesson_is_completed (quo_settings_get_default (), key) ? 1 : 0;
+    }
+
+  /* TRANSLATORS: completed lessons: "9 of 34" */
+  g_autofree char *count
+    = g_strdup_printf (_ ("%u of %u"), n_completed, quo_course_n_entries (course->course));
+
+  gtk_label_set_text (GTK_LABEL (gtk_widget_get_last_child (box)), count);
+  g_object_set_data_full (G_OBJECT (row), "quo-course", quo_open_course_ref (course),
+                          (GDestroyNotify) quo_open_course_unref);
+}
+
+/* Returns NULL after the last course. */
+static GtkListBoxRow *
+course_row (QuoStartPage *self, int nth)
+{
+  GtkListBoxRow *row = self->index != NULL ? gtk_list_box_get_row_at_index (self->index, nth) : NULL;
+
+  return row != NULL && section_of (row) == NULL ? row : NULL;
 }
 
 static gboolean
@@ -164,13 +207,14 @@ fill_index (QuoStartPage *self)
   const QuoGallerySection *section = NULL;
   guint n_scenarios = 0;
 
-  self->course_count = add_row (self, _ ("Course"), NULL, 0);
+  set_course (add_row (self, _ ("Course"), 0, -1), quo_open_course_get_bundled (NULL));
   for (guint i = 0; (section = quo_gallery_section (i)) != NULL; i++)
     {
       g_autoptr (GPtrArray) items = quo_gallery_section_items (section, self->gallery);
 
       if (items->len > 0)
-        add_row (self, _ (section->title), section, items->len);
+        g_object_set_data (G_OBJECT (add_row (self, _ (section->title), items->len, -1)),
+                           "quo-section", (gpointer) section);
       if (section->description == NULL)
         n_scenarios += items->len;
     }
@@ -245,14 +289,65 @@ quo_start_page_load (QuoStartPage *self, QuoThemeKind theme)
 
   if (self->gallery == NULL)
     build (self);
-
-  /* TRANSLATORS: completed lessons: "9 of 34" */
-  g_autofree char *count
-    = g_strdup_printf (_ ("%u of %u"), quo_course_page_refresh (self->course, self->gallery),
-                       quo_course_n_lessons ());
-
-  gtk_label_set_text (GTK_LABEL (self->course_count), count);
+  else if (section_of (self->row) == NULL)
+    quo_course_page_show (self->course, course_of (self->row), self->gallery);
+  for (int i = 0; course_row (self, i) != NULL; i++)
+    set_course (course_row (self, i), course_of (course_row (self, i)));
   quo_card_list_refresh (self->cards, theme);
+}
+
+/**
+ * quo_start_page_show_course:
+ *
+ * Adds @course to the index of a loaded page, in place of an earlier reading of its file, and
+ * selects it.
+ */
+void
+quo_start_page_show_course (QuoStartPage *self, QuoOpenCourse *course)
+{
+  g_return_if_fail (QUO_IS_START_PAGE (self) && self->gallery != NULL);
+
+  int nth = course->path != NULL ? 1 : 0;
+
+  while (nth > 0 && course_row (self, nth) != NULL
+         && !g_str_equal (course_of (course_row (self, nth))->path, course->path))
+    nth++;
+
+  GtkListBoxRow *old = course_row (self, nth);
+  GtkListBoxRow *row
+    = add_row (self, nth > 0 ? quo_course_title (course->course) : _ ("Course"), 0, nth);
+
+  set_course (row, course);
+  gtk_list_box_select_row (self->index, row);
+  gtk_widget_grab_focus (GTK_WIDGET (row));
+  if (old != NULL)
+    gtk_list_box_remove (self->index, GTK_WIDGET (old));
+}
+
+/**
+ * quo_start_page_find_course:
+ * @key: (nullable): of a lesson
+ *
+ * Returns: (transfer none) (nullable): the course of the index that has the lesson, or else the
+ *   bundled one
+ */
+QuoOpenCourse *
+quo_start_page_find_course (QuoStartPage *self, const char *key)
+{
+  g_return_val_if_fail (QUO_IS_START_PAGE (self), NULL);
+
+  for (int i = 0; course_row (self, i) != NULL; i++)
+    if (quo_open_course_find (course_of (course_row (self, i)), key) >= 0)
+      return course_of (course_row (self, i));
+  return quo_open_course_get_bundled (NULL);
+}
+
+/* Returns whether a course other than the bundled one is open. */
+gboolean
+quo_start_page_has_course_file (QuoStartPage *self)
+{
+  g_return_val_if_fail (QUO_IS_START_PAGE (self), FALSE);
+  return course_row (self, 1) != NULL;
 }
 
 /**

@@ -4,6 +4,7 @@
 /* The start page: the course and the gallery, with an index and a search field. */
 
 #include "scene/theme.h"
+#include "window/start/course.h"
 #include "window/start/gallery.h"
 
 #include <gtk/gtk.h>
@@ -14,6 +15,9 @@ G_BEGIN_DECLS
 G_DECLARE_FINAL_TYPE (QuoStartPage, quo_start_page, QUO, START_PAGE, GtkBox)
 
 void quo_start_page_load (QuoStartPage *self, QuoThemeKind theme);
+void quo_start_page_show_course (QuoStartPage *self, QuoOpenCourse *course);
+QuoOpenCourse *quo_start_page_find_course (QuoStartPage *self, const char *key);
+gboolean quo_start_page_has_course_file (QuoStartPage *self);
 void quo_start_page_stop (QuoStartPage *self);
 QuoGallery *quo_start_page_gallery (QuoStartPage *self);
 

@@ -1,0 +1,738 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/*
+ * Faults by direct manipulation of a graph. A node under the pointer offers buttons, a stroke
+ * partitions the nodes, and a click drops a message. Keys do the same to the selection.
+ *
+ * The buttons and previews are a scene of their own above the diagram, so they are not exported.
+ */
+
+#include "widget/diagram-view-private.h"
+
+#include "scene/painter.h"
+#include "widget/names.h"
+#include "widget/thing-menu.h"
+
+#include <glib/gi18n-lib.h>
+#include <math.h>
+
+/* All in px. */
+#define FONT          15.0F
+#define BUTTON_HEIGHT 32.0F
+#define PADDING       12.0F
+#define REACH         14.0 /* of the pointer, for a moving message */
+#define STROKE_MIN    48.0
+#define TANGENT       40.0 /* how much of each end of a stroke gives its direction */
+#define DISTANT           1e5
+
+#define NAMES_MAX   6
+#define BUTTONS_MAX 3
+
+struct _QuoFaultInput
+{
+  gboolean has_pointer;
+  guint64 node;    /* whose buttons the pointer has called up, or 0 */
+  guint64 pressed; /* the message on which the button went down, or 0 */
+  GArray *stroke;  /* of QuoPoint; empty unless one is being drawn */
+  GArray *side;    /* of guint8, by node: whether it is split off, by the stroke or the keyboard */
+};
+
+typedef struct
+{
+  const char *action; /* of the script */
+  const char *label;
+  const char *key;
+  guint64 node; /* or 0 */
+  QuoBox box;
+} Button;
+
+static QuoTrace *
+trace_of (QuoDiagramView *self)
+{
+  return quo_run_trace (quo_diagram_run (self->diagram));
+}
+
+static gboolean
+is_active (QuoDiagramView *self)
+{
+  return self->faults != NULL && self->diagram != NULL && self->job == NULL && !self->is_fixed
+         && self->klass->drag != NULL && quo_document_scenario (self->document) != NULL
+         && trace_of (self) != NULL;
+}
+
+static gboolean
+is_node (QuoDiagramView *self, guint64 thing)
+{
+  return quo_thing_kind (thing) == QUO_THING_PARTICIPANT
+         && quo_thing_index (thing) < quo_trace_n_nodes (trace_of (self));
+}
+
+static gboolean
+is_near (QuoBox box, double x, double y, double margin)
+{
+  return x >= box.x - margin && x <= box.x + box.width + margin && y >= box.y - margin
+         && y <= box.y + box.height + margin;
+}
+
+/* Returns the bounds of all nodes and clients. One that is not drawn has no width. */
+static QuoBox *
+measure_participants (QuoDiagramView *self, guint *ret_n)
+{
+  guint n = quo_trace_n_nodes (trace_of (self)) + quo_trace_n_clients (trace_of (self));
+  QuoBox *boxes = g_new0 (QuoBox, n);
+
+  quo_diagram_view_ensure_scene (self);
+  for (guint i = 0; i < quo_scene_get_n_items (self->scene); i++)
+    {
+      guint64 thing = quo_scene_get_id (self->scene, i), who = quo_thing_index (thing);
+
+      if (quo_thing_kind (thing) != QUO_THING_PARTICIPANT || who >= n
+          || quo_scene_get_layer (self->scene, i) == QUO_LAYER_OVERLAY)
+        continue;
+
+      QuoBox box = quo_scene_get_bounds (self->scene, i);
+
+      if (box.width * box.height > boxes[who].width * boxes[who].height)
+        boxes[who] = box;
+    }
+  *ret_n = n;
+  return boxes;
+}
+
+static float
+text_width (QuoDiagramView *self, const char *text)
+{
+  g_autoptr (QuoScene) scene = quo_scene_new (self->metrics);
+
+  quo_scene_add_text (scene, QUO_PEN (.font = QUO_FONT_STRONG, .size = FONT), 0, 0, text);
+  return quo_scene_get_bounds (scene, 0).width;
+}
+
+/* The keyboard's buttons show their keys. */
+static char *
+button_text (QuoDiagramView *self, const Button *button)
+{
+  return gtk_widget_has_visible_focus (GTK_WIDGET (self))
+           ? g_strdup_printf ("%s (%s)", button->label, button->key)
+           : g_strdup (button->label);
+}
+
+static void
+size_button (QuoDiagramView *self, Button *button)
+{
+  g_autofree char *text = button_text (self, button);
+
+  button->box = (QuoBox){ 0, 0, text_width (self, text) + 2 * PADDING, BUTTON_HEIGHT };
+}
+
+/* Returns how many of @ret_buttons, at most two, apply to @node. */
+static guint
+list_actions (QuoDiagramView *self, guint64 node, Button *ret_buttons)
+{
+  QuoLife life
+    = quo_replay_life (quo_document_replay (self->document), (guint) quo_thing_index (node));
+
+  ret_buttons[0] = life == QUO_LIFE_DOWN ? (Button){ "restart", _ ("Restart"), "C", node }
+                                         : (Button){ "crash", C_ ("verb", "Crash"), "C", node };
+  ret_buttons[1] = life == QUO_LIFE_PAUSED ? (Button){ "resume", C_ ("verb", "Resume"), "Z", node }
+                                           : (Button){ "pause", C_ ("verb", "Pause"), "Z", node };
+  return life == QUO_LIFE_DOWN ? 1 : 2;
+}
+
+/* Puts @button into the first corner in which it covers no participant. */
+static void
+place_in_corner (QuoDiagramView *self, Button *button, const QuoBox *boxes, guint n)
+{
+  gboolean is_free = FALSE;
+
+  size_button (self, button);
+  for (guint corner = 0; corner < 4 && !is_free; corner++)
+    {
+      button->box.x
+        = corner < 2 ? (float) self->view.width - button->box.width - PADDING : PADDING;
+      button->box.y = corner % 2 == 0 ? (float) self->view.height - BUTTON_HEIGHT - PADDING : PADDING;
+      is_free = TRUE;
+      for (guint i = 0; i < n; i++)
+        is_free &= !quo_boxes_overlap (&button->box, &boxes[i]);
+    }
+}
+
+static guint
+list_buttons (QuoDiagramView *self, Button ret_buttons[BUTTONS_MAX])
+{
+  guint64 node = self->faults->node != 0 ? self->faults->node : self->view.selected;
+  gboolean has_cuts = quo_replay_has_cuts (quo_document_replay (self->document));
+  guint n = 0, n_boxes = 0;
+
+  if (self->faults->stroke->len > 0 || self->has_moved || self->menu != NULL
+      || (!has_cuts && !is_node (self, node)))
+    return 0;
+
+  g_autofree QuoBox *boxes = measure_participants (self, &n_boxes);
+
+  if (is_node (self, node))
+    {
+      QuoBox box = boxes[quo_thing_index (node)];
+      float width = 0;
+
+      n = list_actions (self, node, ret_buttons);
+      for (guint i = 0; i < n; i++)
+        {
+          size_button (self, &ret_buttons[i]);
+          ret_buttons[i].box.x = width;
+          width += ret_buttons[i].box.width + 4;
+        }
+      for (guint i = 0; i < n; i++)
+        {
+          ret_buttons[i].box.x
+            += MAX (MIN (box.x + (box.width - width) / 2, (float) self->view.width - width), 2);
+          ret_buttons[i].box.y = box.y + box.height + BUTTON_HEIGHT < self->view.height
+                                   ? box.y + box.height - 4
+                                   : box.y - BUTTON_HEIGHT + 4;
+        }
+    }
+  if (has_cuts)
+    {
+      ret_buttons[n] = (Button){ "heal", _ ("Heal the Network"), "H", 0 };
+      place_in_corner (self, &ret_buttons[n++], boxes, n_boxes);
+    }
+  return n;
+}
+
+static gboolean
+find_button (QuoDiagramView *self, double x, double y, double margin, Button *ret_button)
+{
+  Button buttons[BUTTONS_MAX];
+
+  for (guint i = 0, n = list_buttons (self, buttons); i < n; i++)
+    if (is_near (buttons[i].box, x, y, margin))
+      {
+        *ret_button = buttons[i];
+        return TRUE;
+      }
+  return FALSE;
+}
+
+/* Returns the message in flight at a point, or 0. A link is no obstacle, but a participant is. */
+static guint64
+find_message (QuoDiagramView *self, double x, double y)
+{
+  guint64 thing = quo_diagram_view_hit (self, x, y);
+  double nearest = REACH;
+
+  if (quo_thing_in_flight (self->document, thing))
+    return thing;
+  if (quo_thing_kind (thing) == QUO_THING_PARTICIPANT)
+    return 0;
+  thing = 0;
+  for (guint i = 0; i < quo_scene_get_n_items (self->scene); i++)
+    {
+      guint64 id = quo_scene_get_id (self->scene, i);
+
+      if (!quo_thing_in_flight (self->document, id))
+        continue;
+
+      QuoBox box = quo_scene_get_bounds (self->scene, i);
+      double away = hypot (box.x + box.width / 2 - x, box.y + box.height / 2 - y);
+
+      thing = away < nearest ? id : thing;
+      nearest = MIN (nearest, away);
+    }
+  return thing;
+}
+
+/* @node is 0 for an action without one. A partition splits off the marked side. */
+static void
+act (QuoDiagramView *self, const char *what, guint64 node)
+{
+  g_autoptr (JsonNode) root = json_node_new (JSON_NODE_OBJECT);
+  g_autoptr (JsonObject) action = json_object_new ();
+  GArray *side = self->faults->side;
+  char buffer[32];
+
+  json_object_set_string_member (action, "do", what);
+  if (node != 0)
+    json_object_set_string_member (action, "node",
+                                   quo_trace_label (trace_of (self), (guint) quo_thing_index (node),
+                                                    buffer));
+  if (g_str_equal (what, "partition"))
+    {
+      JsonArray *groups = json_array_new ();
+
+      json_array_add_array_element (groups, json_array_new ());
+      json_array_add_array_element (groups, json_array_new ());
+      for (guint i = 0; i < side->len; i++)
+        json_array_add_string_element (json_array_get_array_element (groups,
+                                                                     side->data[i] != 0 ? 0 : 1),
+                                       quo_trace_label (trace_of (self), i, buffer));
+      json_object_set_array_member (action, "groups", groups);
+    }
+  json_node_set_object (root, action);
+
+  g_autofree char *text = json_to_string (root, FALSE);
+
+  g_array_set_size (side, 0);
+  gtk_widget_activate_action (GTK_WIDGET (self), "win.act", "s", text);
+}
+
+static void
+drop (QuoDiagramView *self, guint64 message)
+{
+  gtk_widget_activate_action (GTK_WIDGET (self), "win.act-on-message", "(su)", "drop",
+                              (guint32) quo_thing_index (message));
+}
+
+static guint
+count_side (const GArray *side)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < side->len; i++)
+    n += side->data[i] != 0 ? 1 : 0;
+  return n;
+}
+
+static gboolean
+has_two_sides (const GArray *side)
+{
+  return count_side (side) > 0 && count_side (side) < side->len;
+}
+
+static double
+turn (QuoPoint a, QuoPoint b, QuoPoint c)
+{
+  return ((double) b.x - a.x) * ((double) c.y - a.y) - ((double) b.y - a.y) * ((double) c.x - a.x);
+}
+
+static guint
+count_crossings (const QuoPoint *path, guint n, QuoPoint from, QuoPoint to)
+{
+  guint count = 0;
+
+  for (guint i = 1; i < n; i++)
+    count += (turn (from, to, path[i - 1]) > 0) != (turn (from, to, path[i]) > 0)
+                 && (turn (path[i - 1], path[i], from) > 0) != (turn (path[i - 1], path[i], to) > 0)
+               ? 1
+               : 0;
+  return count;
+}
+
+static double
+distance (QuoPoint a, QuoPoint b)
+{
+  return hypot (a.x - b.x, a.y - b.y);
+}
+
+/* Returns a far point in the direction in which the stroke leaves its end at @end. */
+static QuoPoint
+extend (const QuoPoint *end, guint n, int inwards)
+{
+  const QuoPoint *inner = end;
+
+  for (guint i = 1; i < n && distance (*inner, *end) < TANGENT; i++)
+    inner += inwards;
+
+  double factor = DISTANT / MAX (distance (*inner, *end), 1);
+
+  return (QuoPoint){ (float) (end->x + (end->x - inner->x) * factor),
+                     (float) (end->y + (end->y - inner->y) * factor) };
+}
+
+static QuoPoint
+middle_of (QuoBox box)
+{
+  return (QuoPoint){ box.x + box.width / 2, box.y + box.height / 2 };
+}
+
+/* A stroke that ends near its start is a loop. Any other goes on straight at both ends. Two nodes
+ * are on different sides if that line crosses the one between them an odd number of times. The
+ * stroke itself must come between the sides. Returns the line, or NULL if it parts no nodes. */
+static GArray *
+split_nodes (QuoDiagramView *self, const QuoBox *boxes)
+{
+  GArray *stroke = self->faults->stroke, *side = self->faults->side;
+  const QuoPoint *points = &g_array_index (stroke, QuoPoint, 0);
+  guint n = stroke->len, n_nodes = quo_trace_n_nodes (trace_of (self));
+  g_autoptr (GArray) line = g_array_copy (stroke);
+  QuoPoint ends[] = { extend (points, n, 1), extend (points + n - 1, n, -1) };
+  double length = 0;
+
+  for (guint i = 1; i < n; i++)
+    length += distance (points[i - 1], points[i]);
+  if (distance (points[0], points[n - 1]) < length / 4)
+    g_array_append_vals (line, points, 1);
+  else
+    {
+      g_array_prepend_val (line, ends[0]);
+      g_array_append_val (line, ends[1]);
+    }
+  g_array_set_size (side, n_nodes);
+  for (guint i = 0; i < n_nodes; i++)
+    side->data[i] = (char) (count_crossings (&g_array_index (line, QuoPoint, 0), line->len,
+                                             middle_of (boxes[0]), middle_of (boxes[i]))
+                            % 2);
+  /* The smaller side is the one that is split off. */
+  for (guint i = 0, is_larger = 2 * count_side (side) > n_nodes; is_larger && i < n_nodes; i++)
+    side->data[i] = (char) (side->data[i] == 0);
+  for (guint i = 0; i < n_nodes && length >= STROKE_MIN; i++)
+    for (guint k = 0; k < n_nodes && side->data[i] != 0; k++)
+      if (side->data[k] == 0
+          && count_crossings (points, n, middle_of (boxes[i]), middle_of (boxes[k])) > 0)
+        return g_steal_pointer (&line);
+  g_array_set_size (side, 0);
+  return NULL;
+}
+
+/* “S1, S2 | S3, S4, S5” */
+static char *
+describe_sides (QuoDiagramView *self)
+{
+  GArray *side = self->faults->side;
+  GString *text = g_string_new (NULL);
+  char buffer[32];
+
+  for (int which = 1; which >= 0; which--)
+    {
+      guint n = which == 1 ? count_side (side) : side->len - count_side (side), n_named = 0;
+
+      g_string_append (text, which == 0 ? "  |  " : "");
+      if (n > NAMES_MAX)
+        g_string_append_printf (text, ngettext ("%u node", "%u nodes", n), n);
+      for (guint i = 0; i < side->len && n <= NAMES_MAX; i++)
+        if (side->data[i] == which)
+          g_string_append_printf (text, "%s%s", n_named++ > 0 ? ", " : "",
+                                  quo_trace_label (trace_of (self), i, buffer));
+    }
+  return g_string_free (text, FALSE);
+}
+
+static void
+draw_plate (QuoScene *scene, QuoStyle style, QuoBox box, const char *text, const char *detail)
+{
+  QuoPen pen = { .style = QUO_STYLE_INVERSE, .font = QUO_FONT_STRONG, .size = FONT,
+                 .align = QUO_ALIGN_MIDDLE };
+
+  quo_scene_add_rectangle (scene, QUO_PEN (.style = style, .paint = QUO_PAINT_FILL), box.x, box.y,
+                           box.width, box.height, 7);
+  quo_scene_add_text (scene, &pen, box.x + box.width / 2, box.y + 21, text);
+  pen.font = QUO_FONT_BODY;
+  if (detail != NULL)
+    quo_scene_add_text (scene, &pen, box.x + box.width / 2, box.y + 43, detail);
+}
+
+/* Says what will happen, beside @at. */
+static void
+draw_tip (QuoDiagramView *self, QuoScene *scene, QuoPoint at, const char *text, const char *detail)
+{
+  float width = MAX (text_width (self, text), detail != NULL ? text_width (self, detail) : 0);
+  QuoBox box = { 0, at.y + 26, width + 2 * PADDING, BUTTON_HEIGHT + (detail != NULL ? 22 : 0) };
+
+  box.x = MAX (MIN (at.x - 40, (float) self->view.width - box.width - 4), 4);
+  if (box.y + box.height > self->view.height)
+    box.y = MIN (at.y, (float) self->view.height) - box.height - 12;
+  draw_plate (scene, QUO_STYLE_TEXT_STRONG, box, text, detail);
+}
+
+/* Writes the size of each side beside the start of the stroke. */
+static void
+draw_counts (QuoDiagramView *self, QuoScene *scene, const GArray *line, QuoPoint first_node)
+{
+  GArray *stroke = self->faults->stroke, *side = self->faults->side;
+  QuoPoint start = g_array_index (stroke, QuoPoint, 0);
+  QuoPoint beyond = extend (&g_array_index (stroke, QuoPoint, 0), stroke->len, 1);
+  float dx = (float) ((beyond.x - start.x) / DISTANT), dy = (float) ((beyond.y - start.y) / DISTANT);
+
+  for (guint i = 0; i < 2; i++)
+    {
+      float sign = i == 0 ? -1 : 1;
+      QuoPoint beside = { start.x + sign * dy * 3 - dx * 8, start.y - sign * dx * 3 - dy * 8 };
+      guint crossings
+        = count_crossings (&g_array_index (line, QuoPoint, 0), line->len, first_node, beside);
+      gboolean is_split = (crossings % 2 != 0) != (side->data[0] != 0);
+      g_autofree char *text
+        = g_strdup_printf (_ ("%u of %u"),
+                           is_split ? count_side (side) : side->len - count_side (side), side->len);
+
+      quo_scene_add_text (scene,
+                          QUO_PEN (.style = QUO_STYLE_ACCENT, .font = QUO_FONT_STRONG, .size = 17,
+                                   .align = QUO_ALIGN_MIDDLE, .plate = TRUE),
+                          CLAMP (start.x + sign * dy * 50, 34, self->view.width - 34),
+                          CLAMP (start.y - sign * dx * 22 + 6, 18, self->view.height - 6), text);
+    }
+}
+
+static void
+draw_partition (QuoDiagramView *self, QuoScene *scene)
+{
+  GArray *stroke = self->faults->stroke, *side = self->faults->side;
+  guint n = 0;
+  g_autofree QuoBox *boxes = measure_participants (self, &n);
+  g_autoptr (GArray) line = stroke->len > 0 ? split_nodes (self, boxes) : NULL;
+  g_autofree char *sides = has_two_sides (side) ? describe_sides (self) : NULL;
+  QuoPen pen = { .style = QUO_STYLE_ACCENT, .paint = QUO_PAINT_STROKE, .width = 2.5F };
+
+  for (guint i = 0; i < MIN (side->len, n); i++)
+    if (side->data[i] != 0)
+      quo_scene_add_rectangle (scene, &pen, boxes[i].x - 3, boxes[i].y - 3, boxes[i].width + 6,
+                               boxes[i].height + 6, 14);
+  if (stroke->len == 0)
+    {
+      if (sides != NULL)
+        draw_tip (self, scene, (QuoPoint){ 0, -20 }, _ ("Press Enter to partition"), sides);
+      return;
+    }
+
+  const QuoPoint *points = &g_array_index (stroke, QuoPoint, 0);
+
+  quo_scene_add_polyline (scene, QUO_PEN (.style = pen.style, .width = 13, .opacity = 0.18F),
+                          points, stroke->len);
+  quo_scene_add_polyline (scene, QUO_PEN (.style = pen.style, .width = 3.5F), points, stroke->len);
+  quo_scene_add_ellipse (scene, QUO_PEN (.style = pen.style, .paint = QUO_PAINT_FILL), points[0].x,
+                         points[0].y, 6, 6);
+  if (line != NULL)
+    draw_counts (self, scene, line, middle_of (boxes[0]));
+  draw_tip (self, scene, points[stroke->len - 1],
+            line != NULL ? _ ("Release to partition") : _ ("Drag between the nodes"), sides);
+}
+
+/**
+ * quo_diagram_view_fault_scene:
+ *
+ * Returns: (transfer full): the buttons and previews that lie above the diagram
+ */
+QuoScene *
+quo_diagram_view_fault_scene (QuoDiagramView *self)
+{
+  g_return_val_if_fail (QUO_IS_DIAGRAM_VIEW (self), NULL);
+
+  QuoScene *scene = quo_scene_new (self->metrics);
+  QuoPoint pointer = { (float) self->pointer_x, (float) self->pointer_y };
+  gboolean is_on_button = FALSE;
+  Button buttons[BUTTONS_MAX];
+
+  quo_scene_set_size (scene, self->view.width, self->view.height);
+  if (!is_active (self))
+    return scene;
+  for (guint i = 0, n = list_buttons (self, buttons); i < n; i++)
+    {
+      g_autofree char *text = button_text (self, &buttons[i]);
+      gboolean is_hovered
+        = self->faults->has_pointer && is_near (buttons[i].box, pointer.x, pointer.y, 0);
+
+      draw_plate (scene, is_hovered ? QUO_STYLE_ACCENT : QUO_STYLE_TEXT_STRONG, buttons[i].box,
+                  text, NULL);
+      is_on_button |= is_hovered;
+    }
+  if (self->faults->stroke->len > 0 || self->faults->side->len > 0)
+    draw_partition (self, scene);
+  else if (self->faults->has_pointer && !is_on_button && !self->has_moved && self->menu == NULL
+           && find_message (self, pointer.x, pointer.y) != 0)
+    draw_tip (self, scene, pointer, _ ("Click to drop"), NULL);
+  return scene;
+}
+
+void
+quo_diagram_view_paint_faults (QuoDiagramView *self, GtkSnapshot *snapshot)
+{
+  g_autoptr (QuoScene) scene = is_active (self) ? quo_diagram_view_fault_scene (self) : NULL;
+
+  if (scene == NULL || quo_scene_get_n_items (scene) == 0)
+    return;
+
+  cairo_t *cr
+    = gtk_snapshot_append_cairo (snapshot,
+                                 &GRAPHENE_RECT_INIT (0, 0, (float) (self->view.width * self->scale),
+                                                      (float) (self->view.height * self->scale)));
+
+  cairo_scale (cr, self->scale, self->scale);
+  quo_painter_paint (scene, cr, quo_theme_get (self->theme), QUO_LAYERS_ALL, NULL);
+  cairo_destroy (cr);
+}
+
+/* The pointer is at (pointer_x, pointer_y), or has left. Returns whether it is on a button. A
+ * node keeps its buttons while the pointer is on the way to them. */
+gboolean
+quo_diagram_view_point_at_faults (QuoDiagramView *self, gboolean has_pointer)
+{
+  if (!is_active (self))
+    return FALSE;
+
+  double x = self->pointer_x, y = self->pointer_y;
+  guint64 thing = has_pointer ? quo_diagram_view_hit (self, x, y) : 0;
+  Button button;
+  gboolean is_on_button = has_pointer && find_button (self, x, y, 0, &button);
+  QuoBox box = { 0 };
+
+  self->faults->has_pointer = has_pointer;
+  gtk_widget_queue_draw (GTK_WIDGET (self));
+  if (is_on_button)
+    return TRUE;
+  if (is_node (self, thing))
+    self->faults->node = thing;
+  else if (!has_pointer || !quo_scene_get_id_bounds (self->scene, self->faults->node, &box)
+           || (!is_near (box, x, y, 8) && !find_button (self, x, y, 8, &button)))
+    self->faults->node = 0;
+  return FALSE;
+}
+
+/* The primary button went down. Returns whether a drag from there is a stroke or nothing, instead
+ * of moving a node or the view. */
+gboolean
+quo_diagram_view_begin_fault (QuoDiagramView *self, double x, double y)
+{
+  Button button;
+
+  if (!is_active (self))
+    return FALSE;
+  self->faults->pressed = find_message (self, x, y);
+  return find_button (self, x, y, 0, &button) || !is_node (self, quo_diagram_view_hit (self, x, y));
+}
+
+void
+quo_diagram_view_draw_stroke (QuoDiagramView *self, QuoPoint start, QuoPoint to)
+{
+  if (!is_active (self))
+    return;
+  if (self->faults->stroke->len == 0)
+    g_array_append_val (self->faults->stroke, start);
+  g_array_append_val (self->faults->stroke, to);
+  gtk_widget_queue_draw (GTK_WIDGET (self));
+}
+
+/* Ends the stroke or the marking of a side. */
+void
+quo_diagram_view_end_stroke (QuoDiagramView *self, gboolean partitions)
+{
+  if (self->faults == NULL)
+    return;
+  if (partitions && is_active (self) && self->faults->stroke->len > 0)
+    {
+      guint n = 0;
+      g_autofree QuoBox *boxes = measure_participants (self, &n);
+      g_autoptr (GArray) line = split_nodes (self, boxes);
+
+      g_array_set_size (self->faults->stroke, 0);
+      if (line != NULL)
+        act (self, "partition", 0);
+    }
+  if (self->faults == NULL)
+    return;
+  g_array_set_size (self->faults->stroke, 0);
+  g_array_set_size (self->faults->side, 0);
+  gtk_widget_queue_draw (GTK_WIDGET (self));
+}
+
+/* Returns whether the click was for a button or a message. The message that was pressed counts,
+ * because it has moved on since. */
+gboolean
+quo_diagram_view_click_fault (QuoDiagramView *self, double x, double y)
+{
+  Button button;
+
+  if (!is_active (self))
+    return FALSE;
+
+  guint64 message = self->faults->pressed;
+
+  self->faults->pressed = 0;
+  if (find_button (self, x, y, 0, &button))
+    act (self, button.action, button.node);
+  else if (message != 0)
+    drop (self, message);
+  else
+    return FALSE;
+  return TRUE;
+}
+
+static void
+mark_side (QuoDiagramView *self, guint64 node)
+{
+  GArray *side = self->faults->side;
+
+  g_array_set_size (side, quo_trace_n_nodes (trace_of (self)));
+  side->data[quo_thing_index (node)] ^= 1;
+
+  g_autofree char *sides = describe_sides (self);
+  g_autofree char *text = g_strdup_printf ("%s: %s", _ ("Press Enter to partition"), sides);
+
+  quo_say (GTK_WIDGET (self), has_two_sides (side) ? text : _ ("No partition"));
+  if (count_side (side) == 0)
+    g_array_set_size (side, 0);
+  gtk_widget_queue_draw (GTK_WIDGET (self));
+}
+
+/* Returns whether the key was one for a fault. */
+gboolean
+quo_diagram_view_press_fault_key (QuoDiagramView *self, guint keyval)
+{
+  if (!is_active (self))
+    return FALSE;
+
+  guint64 thing = self->view.selected;
+  guint key = gdk_keyval_to_lower (keyval);
+  Button buttons[2];
+  guint n = is_node (self, thing) ? list_actions (self, thing, buttons) : 0;
+
+  if (key == GDK_KEY_Escape && self->faults->stroke->len + self->faults->side->len > 0)
+    {
+      self->is_stroke_cancelled = TRUE;
+      quo_diagram_view_end_stroke (self, FALSE);
+    }
+  else if ((key == GDK_KEY_Return || key == GDK_KEY_KP_Enter) && self->faults->stroke->len == 0
+           && has_two_sides (self->faults->side))
+    act (self, "partition", 0);
+  else if ((key == GDK_KEY_c && n > 0) || (key == GDK_KEY_z && n > 1))
+    act (self, buttons[key == GDK_KEY_z].action, thing);
+  else if (key == GDK_KEY_x && n > 0)
+    mark_side (self, thing);
+  else if (key == GDK_KEY_h && quo_replay_has_cuts (quo_document_replay (self->document)))
+    act (self, "heal", 0);
+  else if (key == GDK_KEY_Delete && quo_thing_in_flight (self->document, thing))
+    drop (self, thing);
+  else
+    return FALSE;
+  return TRUE;
+}
+
+/* Returns what a screen reader says about the keys, or NULL. */
+const char *
+quo_diagram_view_fault_help (QuoDiagramView *self)
+{
+  return self->faults == NULL || self->klass == NULL || self->klass->drag == NULL
+           ? NULL
+           : _ ("Up and Down select a node or a message. C crashes or restarts the node, and Z "
+                "pauses or resumes it. X marks it for one side of a partition, and Enter "
+                "partitions. H heals the network. Delete drops the message.");
+}
+
+/**
+ * quo_diagram_view_set_fault_input:
+ * @has_input: whether hovering, strokes, clicks and keys inject faults into a graph
+ *
+ * A drag that begins beside the nodes is then a stroke; the middle button still pans.
+ */
+void
+quo_diagram_view_set_fault_input (QuoDiagramView *self, gboolean has_input)
+{
+  g_return_if_fail (QUO_IS_DIAGRAM_VIEW (self));
+
+  if (has_input == (self->faults != NULL))
+    return;
+  if (has_input)
+    {
+      self->faults = g_new0 (QuoFaultInput, 1);
+      self->faults->stroke = g_array_new (FALSE, FALSE, sizeof (QuoPoint));
+      self->faults->side = g_array_new (FALSE, TRUE, sizeof (guint8));
+    }
+  else
+    {
+      g_array_unref (self->faults->stroke);
+      g_array_unref (self->faults->side);
+      g_clear_pointer (&self->faults, g_free);
+    }
+  self->described = NULL;
+  g_clear_pointer (&self->told, g_free);
+  if (self->document != NULL)
+    quo_diagram_view_tell (self);
+  gtk_widget_queue_draw (GTK_WIDGET (self));
+}
