@@ -69,6 +69,7 @@ diagram_lib = static_library (
   'lesson/pace.c',
   'lesson/slide-plan.c',
   'lesson/slide.c',
+  'lesson/still.c',
   'lesson/strip.c',
   'lesson/subject.c',
   'logs/cells.c',

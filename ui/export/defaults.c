@@ -6,6 +6,7 @@
 
 #include "diagram/figure/figure.h"
 #include "diagram/figure/sentences.h"
+#include "diagram/lesson/still.h"
 #include "diagram/shared/roles.h"
 #include "diagram/spread/outcome.h"
 #include "export/imports.h"
@@ -110,6 +111,17 @@ wants_everything (const QuoExportRequest *self)
   return self->is_paged || !self->picture.is_folded || self->picture.is_to_scale;
 }
 
+/* Whether the request leaves it to Quorate what to draw of the run. */
+static gboolean
+is_open (const QuoExportRequest *self)
+{
+  const QuoPicture *own = &self->picture;
+
+  return self->view == NULL && self->scene == NULL && self->filter == NULL && !is_moving (self)
+         && !wants_everything (self) && own->is_whole && own->n_panels < 2 && own->from <= 0
+         && own->to <= 0 && own->model == 0 && own->selected == 0 && own->only == NULL;
+}
+
 static const QuoDiagramClass *
 choose_view (QuoExportRequest *self)
 {
@@ -119,6 +131,9 @@ choose_view (QuoExportRequest *self)
     return FIRST_OFFERED (self->run, "space-time", "sequence");
   if (wants_everything (self))
     return FIRST_OFFERED (self->run, "sequence");
+  if (is_open (self) && quo_lesson_still_diagram.is_offered (self->run)
+      && quo_figure_is_narrated (self->run) && !quo_run_is_cut_short (self->run))
+    return &quo_lesson_still_diagram;
   return quo_figure_choose (self->run, &self->picture);
 }
 
@@ -339,9 +354,7 @@ quo_export_take_stored_default (QuoExportRequest *request)
   QuoPicture *picture = &request->picture;
   QuoFigureSpec figure;
 
-  if (scenario == NULL || asked.view != NULL || asked.scene != NULL || asked.filter != NULL
-      || is_moving (&asked) || wants_everything (&asked) || !own->is_whole || own->n_panels > 1
-      || own->from > 0 || own->to > 0 || own->model > 0 || own->selected != 0 || own->only != NULL
+  if (scenario == NULL || !is_open (&asked)
       || !quo_scenario_find_figure (scenario, "default", &figure, NULL) || is_changed (asked.run))
     return;
   quo_export_request_set_figure (request, &figure);

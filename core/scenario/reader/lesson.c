@@ -182,6 +182,7 @@ read_step (QuoReader *reader, const QuoJson *value, const QuoStoryStep *told, Qu
   step->view = quo_reader_text (value, "show", step->view);
   step->from = quo_json_get_time (value, "from", MIN (step->from, told->at));
   step->has_controls = quo_reader_bool (value, "controls", FALSE);
+  step->is_decisive = quo_reader_bool (value, "decisive", FALSE);
   step->check = check != NULL ? quo_model_find (check) : -1;
   step->answer_look_at = look_at != NULL ? quo_reader_texts (reader, look_at) : told->look_at;
   if (absent != NULL)

@@ -195,7 +195,7 @@ check_slide (const Figure *self)
   for (const char *const *omission = quo_scene_get_omissions (self->scene); *omission != NULL;
        omission++)
     g_assert_cmpstr (*omission, ==, "some captions have only their first sentence");
-  if (g_str_equal (self->view->id, "figure"))
+  if (self->view == quo_diagram_class_find ("figure"))
     check_messages (self);
 }
 
@@ -570,6 +570,74 @@ small_page_warns (void)
 }
 
 static void
+lesson_shows_its_decisive_step (void)
+{
+  static const struct
+  {
+    const char *first, *last; /* further keys of two steps */
+    const char *said, *omitted;
+  } cases[] = {
+    { "", "", "\nMonday\n", "Try it" },
+    { ", 'decisive': true", "", "\nSunday\n", "Monday" },
+    { "", ", 'show': 'ladder'", "\nSunday\n", "Linearizable" },
+    { "", ", 'check': 'linearizable'", "\nSunday\n", "Monday" },
+    { ", 'decisive': true, 'ask': {'choices': ['Up', 'Down'], 'answer': 'Up', 'until': '390ms',"
+      " 'because': 'Try it.'}",
+      "", "\nMonday\n", "Try it" },
+  };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *text = g_strdup_printf (
+        "{'quorate': 1, 'protocol': 'primary-backup', 'nodes': ['East', 'West'], 'until': '500ms',"
+        " 'title': 'Picnic', 'conclusion': 'The day changes.', 'lesson': {'parts': ['value']},"
+        " 'clients': [{'id': 'Alice', 'at': 'East'}], 'script': ["
+        "  {'at': '10ms', 'do': 'write', 'client': 'Alice', 'key': 'day', 'value': 'Sunday'},"
+        "  {'at': '210ms', 'do': 'write', 'client': 'Alice', 'key': 'day', 'value': 'Monday'}],"
+        " 'story': [{'at': '200ms', 'text': 'Try it.'%s}, {'at': '400ms', 'text': 'Try it.'%s}]}",
+        cases[i].first, cases[i].last);
+      g_auto (Figure) figure = draw (run_text (text), (QuoPicture){ 0 });
+      g_auto (Figure) lanes = draw (run_text (text), (QuoPicture){ .to = 400 * QUO_MILLISECOND });
+
+      assert_says (&figure, "Picnic The day changes.");
+      g_assert_nonnull (strstr (figure.texts, cases[i].said));
+      assert_omits (&figure, cases[i].omitted);
+      assert_omits (&lanes, "Try it");
+    }
+}
+
+static guint
+count_red_items (const Figure *self)
+{
+  guint n = 0;
+
+  for (guint i = 0; i < quo_scene_get_n_items (self->scene); i++)
+    n += quo_scene_get_style (self->scene, i) == QUO_STYLE_BAD;
+  return n;
+}
+
+static void
+lesson_honours_the_options (void)
+{
+  const char *name = "course/stale-read";
+  g_auto (Figure) plain = draw (fixture_shipped (name), (QuoPicture){ 0 });
+  g_auto (Figure) quiz = draw (fixture_shipped (name),
+                               (QuoPicture){ .title = "Quiz", .hidden = QUO_FIGURE_VERDICT });
+  g_auto (Figure) large
+    = draw (fixture_shipped (name), (QuoPicture){ .width = 1920, .height = 1080, .text_size = 22,
+                                                  .hidden = QUO_FIGURE_CARDS });
+
+  g_assert_cmpuint (count_red_items (&plain), >, 0);
+  g_assert_cmpuint (count_red_items (&quiz), ==, 0);
+  assert_says (&quiz, "Quiz");
+  assert_omits (&quiz, "stale");
+  assert_says (&plain, " later");
+  assert_omits (&large, " later");
+  g_assert_cmpfloat_with_epsilon (quo_scene_get_scale (large.scene), 2, 0.01);
+  g_assert_cmpfloat_with_epsilon (quo_scene_get_width (large.scene), 960, 0.01);
+}
+
+static void
 view_suits_the_run (void)
 {
   const char *const cases[][2] = {
@@ -594,6 +662,7 @@ main (int argc, char **argv)
 
   g_autoptr (GPtrArray) paths = scenario_paths ("scenarios");
 
+  g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/course"));
   g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/experiments"));
   g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/papers"));
   g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/presets"));
@@ -634,5 +703,7 @@ main (int argc, char **argv)
   g_test_add_func ("/figure/range-and-filter-limit-the-figure", range_and_filter_limit_the_figure);
   g_test_add_func ("/figure/small-page-warns", small_page_warns);
   g_test_add_func ("/figure/view-suits-the-run", view_suits_the_run);
+  g_test_add_func ("/figure/lesson-shows-its-decisive-step", lesson_shows_its_decisive_step);
+  g_test_add_func ("/figure/lesson-honours-the-options", lesson_honours_the_options);
   return g_test_run ();
 }

@@ -7,6 +7,7 @@
 #include "diagram/figure/outcome.h"
 #include "diagram/figure/sentences.h"
 #include "scenario/focus.h"
+#include "scenario/lesson.h"
 #include "sim/describe.h"
 
 #include <string.h>
@@ -396,7 +397,8 @@ quo_story_init (QuoStory *self,
         && quo_story_anchor (self, i) == i)
       g_array_append_val (self->subject, i);
   quo_story_find_violation (self);
-  if (quo_figure_is_narrated (run))
+  /* The captions of a lesson describe its own pictures. */
+  if (quo_figure_is_narrated (run) && !quo_scenario_is_lesson (quo_run_scenario (run)))
     add_narration (self);
   for (guint i = 0; i < self->beats->len; i++)
     self->is_narrated |= quo_story_beat (self, i)->events->len > 0;

@@ -23,7 +23,7 @@ struct _QuoLessonBeats
   QuoMetrics *metrics;
   QuoWriters *writers;
   QuoCards *cards;
-  QuoProblems *problems; /* NULL until a beat is prepared */
+  QuoProblems *problems; /* NULL until a beat is prepared, and if verdicts are hidden */
   QuoLessonOutcome *outcome;
   GHashTable *diagrams; /* by class */
   GPtrArray *keys;      /* of all steps */

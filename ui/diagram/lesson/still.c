@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The default figure of a lesson: the held picture of its decisive beat. */
+
+#include "diagram/lesson/still.h"
+
+#include "diagram/lesson/beats-private.h"
+#include "diagram/picture/picture.h"
+#include "scene/finish.h"
+#include "scene/magnify.h"
+
+#include <glib/gi18n-lib.h>
+
+/* The smallest text of a lesson, px. */
+#define SMALL_TEXT 14.0
+
+typedef struct
+{
+  QuoLessonBeats *beats;
+  QuoLessonBeat *beat;
+} Still;
+
+static gboolean
+still_is_offered (QuoRun *run)
+{
+  QuoScenario *scenario = quo_run_scenario (run);
+
+  return scenario != NULL && quo_scenario_is_lesson (scenario)
+         && quo_scenario_n_story (scenario) > 0;
+}
+
+/* The ladder is not about the run, and a puzzle or a question withholds its point. */
+static gboolean
+shows_result (const QuoLessonBeat *beat)
+{
+  return !beat->staging.is_question && beat->told->check < 0
+         && beat->view != quo_diagram_class_find ("ladder");
+}
+
+static gpointer
+still_create (QuoRun *run, QuoMetrics *metrics)
+{
+  Still *self = g_new (Still, 1);
+  g_autoptr (QuoControls) controls = quo_controls_new (quo_run_scenario (run), NULL);
+
+  self->beats = quo_lesson_beats_new (run, metrics, NULL, 0);
+  self->beat = quo_lesson_beats_decisive (self->beats);
+  for (guint i = quo_lesson_beats_count (self->beats); i-- > 0 && !shows_result (self->beat);)
+    self->beat = quo_lesson_beats_nth (self->beats, i);
+  if (self->beat->told->has_controls && controls != NULL && quo_controls_count (controls) > 0)
+    {
+      g_autoptr (QuoLessonBeats) lesson = self->beats;
+      QuoLessonOutcome *outcome
+        = quo_lesson_outcome_new (run, controls, quo_controls_initial (controls));
+
+      self->beats = quo_lesson_beats_new_for_outcome (lesson, self->beat->step, run, outcome);
+      self->beat = quo_lesson_beats_nth (self->beats, 0);
+    }
+  if (self->beat->view == quo_diagram_class_find ("ladder"))
+    self->beat->view = quo_diagram_class_find ("network");
+  return self;
+}
+
+static void
+still_destroy (gpointer data)
+{
+  Still *self = data;
+
+  quo_lesson_beats_free (self->beats);
+  g_free (self);
+}
+
+static void
+still_extent (gpointer data, const QuoView *view, double *ret_width, double *ret_height)
+{
+  *ret_width = view->width > 0 ? view->width : QUO_PICTURE_WIDTH;
+  *ret_height = view->height > 0 ? view->height : QUO_PICTURE_HEIGHT;
+}
+
+static void
+still_draw (gpointer data, const QuoView *view, QuoScene *scene)
+{
+  Still *self = data;
+  QuoLessonBeat *beat = self->beat;
+  double factor = QUO_PICTURE_SMALL_TEXT / SMALL_TEXT;
+  g_autoptr (QuoScene) part = quo_scene_new (quo_scene_get_metrics (scene));
+
+  beat->staging.has_strip &= quo_view_shows (view, QUO_FIGURE_CARDS);
+  quo_lesson_beat_prepare (beat);
+  if (!quo_view_shows (view, QUO_FIGURE_VERDICT))
+    g_clear_pointer (&self->beats->problems, quo_problems_unref);
+
+  QuoView staged
+    = quo_lesson_beat_view (beat, beat->staging.to, view->width / factor, view->height / factor);
+
+  staged.is_picture = TRUE;
+  staged.hidden |= view->hidden & ~(guint) QUO_FIGURE_CARDS;
+  quo_lesson_beat_draw (beat, &staged, part);
+  quo_scene_magnify (part, factor);
+  quo_scene_append (scene, part, 0, 0);
+}
+
+static void
+still_arrange (gpointer data, QuoScenario *scenario)
+{
+  quo_diagram_arrange (quo_lesson_beat_diagram (((Still *) data)->beat), scenario);
+}
+
+const QuoDiagramClass quo_lesson_still_diagram = {
+  .id = "figure",
+  .title = N_ ("Figure"),
+  .is_offered = still_is_offered,
+  .create = still_create,
+  .destroy = still_destroy,
+  .extent = still_extent,
+  .draw = still_draw,
+  .arrange = still_arrange,
+};
