@@ -19,6 +19,9 @@
 #define FOOT    20.0
 #define RAIL    64.0
 
+/* In a narrower view, as on a phone, the costs stand under the names. */
+#define BESIDE_MIN 480.0
+
 static const struct
 {
   QuoPattern pattern;
@@ -88,13 +91,14 @@ get_costs (void)
 }
 
 static void
-draw_column (QuoScene *scene, guint c, QuoBox box)
+draw_column (QuoScene *scene, guint c, QuoBox box, gboolean is_stacked)
 {
   const Costs *costs = get_costs ();
   double pitch = box.height / G_N_ELEMENTS (rungs), most = 1e-9;
   guint n = 0;
   g_auto (GStrv) lines = quo_wrap_text (quo_scene_get_metrics (scene), QUO_FONT_SMALL_STRONG,
-                                        _ (columns[c].title), box.width - 10, 2, &n);
+                                        _ (columns[c].title), box.width - (is_stacked ? 2 : 10),
+                                        is_stacked ? 4 : 2, &n);
 
   for (guint i = 0; i < n; i++)
     quo_glyph_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL_STRONG), box.x,
@@ -103,7 +107,7 @@ draw_column (QuoScene *scene, guint c, QuoBox box)
     most = fmax (most, costs->figures[r][c]);
   for (guint r = 0; r < G_N_ELEMENTS (rungs); r++)
     {
-      double value = costs->figures[r][c], y = box.y + (r + 0.5) * pitch;
+      double value = costs->figures[r][c], y = box.y + (r + (is_stacked ? 0.76 : 0.5)) * pitch;
       double width = value > 0 ? MAX ((box.width - 62) * value / most, 1) : 0;
       g_autofree char *text = quo_cost_format (columns[c].cost, value);
       g_autofree char *title
@@ -123,8 +127,12 @@ static void
 draw (gpointer data, const QuoView *view, QuoScene *scene)
 {
   const Costs *costs = get_costs ();
-  double bottom = view->height - FOOT, pitch = (bottom - HEAD) / G_N_ELEMENTS (rungs);
-  double names = RAIL + 0.25 * view->width, width = (view->width - names) / G_N_ELEMENTS (columns);
+  gboolean is_stacked = view->width < BESIDE_MIN;
+  double rail = is_stacked ? 1 : RAIL, head = is_stacked ? HEAD + 24 : HEAD;
+  double bottom = view->height - FOOT, pitch = (bottom - head) / G_N_ELEMENTS (rungs);
+  double names = is_stacked ? rail + 12 : rail + 0.25 * view->width;
+  double width = (view->width - names) / G_N_ELEMENTS (columns);
+  double room = (is_stacked ? view->width : names) - rail - 16;
   QuoPen muted = { .style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL };
   g_autofree char *trip = quo_time_format_short (costs->load.round_trip, 3);
   g_autofree char *method
@@ -133,20 +141,22 @@ draw (gpointer data, const QuoView *view, QuoScene *scene)
 
   for (guint r = 0; r < G_N_ELEMENTS (rungs); r++)
     {
-      double y = HEAD + (r + 0.5) * pitch;
+      double y = head + (r + 0.5) * pitch, name = is_stacked ? y - 0.16 * pitch : y;
 
-      quo_scene_add_rectangle (scene, QUO_PEN (.style = QUO_STYLE_PANEL), RAIL, y - pitch / 2 + 2,
-                               view->width - RAIL - 1, pitch - 4, 7);
+      quo_scene_add_rectangle (scene, QUO_PEN (.style = QUO_STYLE_PANEL), rail, y - pitch / 2 + 2,
+                               view->width - rail - 1, pitch - 4, 7);
       quo_glyph_fit (scene,
                      QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_STRONG,
                               .title = _ (rungs[r].promise)),
-                     RAIL + 12, y - 7.5, _ (rungs[r].name), names - RAIL - 16);
-      quo_glyph_fit (scene, &muted, RAIL + 12, y + 7.5, _ (rungs[r].promise), names - RAIL - 16);
+                     rail + 12, name - 7.5, _ (rungs[r].name), room);
+      quo_glyph_fit (scene, &muted, rail + 12, name + 7.5, _ (rungs[r].promise), room);
     }
   for (guint c = 0; c < G_N_ELEMENTS (columns); c++)
-    draw_column (scene, c, quo_glyph_box (names + c * width, HEAD, width, bottom - HEAD));
-  quo_glyph_fit (scene, &muted, RAIL, bottom + FOOT / 2,
-                 costs->problem != NULL ? costs->problem : method, view->width - RAIL);
+    draw_column (scene, c, quo_glyph_box (names + c * width, head, width, bottom - head), is_stacked);
+  quo_glyph_fit (scene, &muted, rail, bottom + FOOT / 2,
+                 costs->problem != NULL ? costs->problem : method, view->width - rail);
+  if (is_stacked)
+    return;
   muted.align = QUO_ALIGN_MIDDLE;
   quo_glyph_fit (scene, &muted, RAIL / 2 - 3, HEAD + 10, _ ("stronger"), RAIL - 6);
   quo_glyph_fit (scene, &muted, RAIL / 2 - 3, bottom - 10, _ ("weaker"), RAIL - 6);
