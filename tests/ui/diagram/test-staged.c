@@ -7,6 +7,7 @@
 #include "diagram/shared/staging.h"
 #include "fixture.h"
 #include "run/narration.h"
+#include "sim/card-part.h"
 
 #include <math.h>
 #include <string.h>
@@ -55,6 +56,7 @@ typedef struct
   const char *focus; /* a filter, or NULL */
   guint look_at;     /* a participant + 1, or 0 */
   gboolean is_question;
+  guint parts;
 } Step;
 
 static QuoRun *
@@ -84,6 +86,7 @@ draw_step (QuoRun *run, const char *id, Step step)
   QuoStaging staging = { .from = passage.from,
                          .to = passage.to,
                          .lesson_to = quo_run_end (run),
+                         .parts = step.parts,
                          .is_question = step.is_question };
   QuoView view = { .width = 1286,
                    .height = 500,
@@ -150,6 +153,41 @@ test_sequence (void)
   g_assert_cmpint (find (next, "prepared"), >=, 0);
   g_assert_cmpint (quo_scene_get_style (next, find (next, "PREPARE")), ==, QUO_STYLE_TEXT_MUTED);
   g_assert_cmpint (quo_scene_get_style (next, find (next, "ABORT")), ==, QUO_STYLE_INVERSE);
+}
+
+static void
+test_sequence_without_roles (void)
+{
+  g_autoptr (QuoRun) run = run_text (commit);
+  g_autoptr (QuoScene) full = draw_step (run, "sequence", (Step){ 0, 112, 0, "kind:NO" });
+  g_autoptr (QuoScene) plain
+    = draw_step (run, "sequence", (Step){ 0, 112, 0, "kind:NO", .parts = QUO_CARD_VALUE });
+  static const char *const details[] = { "wait", "aborted", "refuse*", "vote NO" };
+
+  for (guint i = 0; i < G_N_ELEMENTS (details); i++)
+    {
+      g_assert_cmpint (find (full, details[i]), >=, 0);
+      g_assert_cmpint (find (plain, details[i]), <, 0);
+    }
+  g_assert_cmpint (find (plain, "prepared"), >=, 0);
+  g_assert_cmpint (find (plain, "NO"), >=, 0);
+}
+
+/* The crashes of this lesson are over before its steps show the states. */
+static void
+test_paused_node (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("course/election");
+  g_autoptr (QuoScene) scene = draw_step (run, "states", (Step){ 905, 926 });
+  const QuoDeclaration *raft = quo_trace_declaration (quo_run_trace (run));
+  QuoBox word = quo_scene_get_bounds (scene, (guint) find (scene, "paused")), state;
+  guint leader = 0;
+
+  while (!raft->roles[leader].is_leading)
+    leader++;
+  g_assert_true (quo_scene_get_id_bounds (scene, quo_thing_id (QUO_THING_ROLE, leader), &state));
+  g_assert_true (word.x > state.x && word.y + word.height < state.y + state.height);
+  g_assert_cmpint (find (scene, "crashed"), <, 0);
 }
 
 static void
@@ -372,5 +410,8 @@ main (int argc, char **argv)
   g_test_add_func ("/ui/diagram/staged/losses-are-counted-below-their-fault",
                    test_count_follows_fault);
   g_test_add_func ("/ui/diagram/staged/simultaneous-notes-are-all-drawn", test_simultaneous_notes);
+  g_test_add_func ("/ui/diagram/staged/sequence-shows-roles-only-if-asked",
+                   test_sequence_without_roles);
+  g_test_add_func ("/ui/diagram/staged/paused-node-stays-in-its-state", test_paused_node);
   return g_test_run ();
 }

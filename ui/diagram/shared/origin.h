@@ -5,11 +5,11 @@
 
 G_BEGIN_DECLS
 
-/* The tint of a value that @node wrote itself, without a client. */
+/* The tint of @node's events, and of a value that it wrote itself, without a client. */
 static inline guint
 quo_origin_tint (guint node)
 {
-  static const guint8 tints[] = { 2, 1, 4, 7, 8, 9, 3, 6, 10 };
+  static const guint8 tints[] = { 1, 3, 4, 6, 5, 8, 2, 7, 9 };
 
   return tints[node % G_N_ELEMENTS (tints)];
 }

@@ -5,6 +5,7 @@
 
 #include "diagram/space-time/space-time-private.h"
 
+#include "diagram/shared/origin.h"
 #include <math.h>
 #include <string.h>
 
@@ -18,9 +19,7 @@
 guint
 quo_space_process_tint (guint node)
 {
-  static const guint tints[QUO_SPACE_CELLS_MAX] = { 1, 3, 4, 6, 5, 8 };
-
-  return tints[node % QUO_SPACE_CELLS_MAX];
+  return quo_origin_tint (node % QUO_SPACE_CELLS_MAX);
 }
 
 static void

@@ -124,8 +124,8 @@ draw_node (Field *field, guint node, Class group, gboolean rings_missed)
                     at.x, at.y, name + self->prefix);
 }
 
-/* The arrow of a first contact grows while its message is in flight, and fades within a round.
- * Among few nodes, all of them stay. */
+/* The arrow of a first contact grows while its message is in flight, and fades soon afterwards.
+ * While few nodes have the update, all of them stay. */
 static void
 draw_contacts (Field *field)
 {
@@ -145,7 +145,7 @@ draw_contacts (Field *field)
       QuoTime arrived = quo_trace_time (rounds->trace, contact->event);
       double age = (double) (now - arrived) / (double) round;
 
-      if (sent >= now || (age > 1 && !are_few))
+      if (sent >= now || (age > 0.25 && !are_few))
         continue;
 
       QuoPoint a = find_point (field, quo_rounds_contact (rounds, contact->parent)->node);
@@ -160,7 +160,7 @@ draw_contacts (Field *field)
                                    .head = QUO_HEAD_FILLED, .title = title,
                                    .id = quo_thing_id (QUO_THING_EVENT, contact->send),
                                    .opacity = (float) (are_few ? CLAMP (1.6 - age, 0.35, 1)
-                                                               : CLAMP (0.6 - age / 2, 0.1, 0.6))),
+                                                               : CLAMP (0.6 - 2 * age, 0.1, 0.6))),
                           a.x + gap * (b.x - a.x), a.y + gap * (b.y - a.y),
                           a.x + share * (b.x - a.x), a.y + share * (b.y - a.y));
       n++;
@@ -207,12 +207,12 @@ draw_curve (Field *field, QuoBox box)
                       box.x + box.width, bottom);
   quo_scene_add_line (field->scene, QUO_PEN (.style = QUO_STYLE_AXIS, .dash = QUO_DASH_DASHED),
                       box.x, box.y, box.x + box.width, box.y);
-  quo_scene_add_printf (field->scene, &text, box.x, box.y - 5, _ ("all %u nodes"),
-                        field->self->n_nodes);
+  quo_scene_add_printf (field->scene, &text, box.x, box.y - 5, _ ("informed: %u of %u"),
+                        field->self->n_nodes - field->counts[MISSED], field->self->n_nodes);
   if (field->view->time < start || rounds->contacts->len == 0)
     return;
   quo_scene_add_polyline (field->scene,
-                          QUO_PEN (.style = QUO_STYLE_CURVE, .tint = 2, .head = QUO_HEAD_DOT,
+                          QUO_PEN (.style = QUO_STYLE_TEXT, .width = 1.6F, .head = QUO_HEAD_DOT,
                                    .title = _ ("informed nodes over time")),
                           points, G_N_ELEMENTS (points));
   text.style = QUO_STYLE_TEXT;

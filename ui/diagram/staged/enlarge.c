@@ -2,6 +2,7 @@
 
 #include "diagram/staged/enlarge.h"
 
+#include "scenario/lesson.h"
 #include "scene/finish.h"
 #include "scene/magnify.h"
 
@@ -41,4 +42,28 @@ quo_staged_enlarge (gpointer self,
   draw (self, &small, part);
   quo_scene_magnify (part, factor);
   quo_scene_append (scene, part, margin, 0);
+}
+
+/* Finds the period of this step and of all that show the view @id, so that the view keeps room
+ * for no others. If no step names the view, that is the whole lesson. */
+void
+quo_staged_period (QuoRun *run,
+                   const QuoStaging *staging,
+                   const char *id,
+                   QuoTime *ret_from,
+                   QuoTime *ret_to)
+{
+  QuoScenario *scenario = quo_run_scenario (run);
+  QuoTime from = QUO_TIME_NEVER, to = -1;
+
+  for (guint i = 0; scenario != NULL && i < quo_scenario_n_story (scenario); i++)
+    if (g_str_equal (quo_scenario_lesson_step (scenario, i)->view, id))
+      {
+        const QuoStoryStep *step = quo_scenario_story (scenario, i);
+
+        from = MIN (from, quo_scenario_lesson_step (scenario, i)->from);
+        to = MAX (to, step->question.kind != QUO_ASK_NOTHING ? step->question.until : step->at);
+      }
+  *ret_from = MIN (to >= 0 ? from : staging->lesson_from, staging->from);
+  *ret_to = MAX (to >= 0 ? MIN (to, staging->lesson_to) : staging->lesson_to, staging->to);
 }

@@ -15,5 +15,10 @@ void quo_staged_enlarge (gpointer self,
                          QuoScene *scene,
                          QuoDrawFunc draw,
                          QuoPoint least);
+void quo_staged_period (QuoRun *run,
+                        const QuoStaging *staging,
+                        const char *id,
+                        QuoTime *ret_from,
+                        QuoTime *ret_to);
 
 G_END_DECLS

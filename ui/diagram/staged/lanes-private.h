@@ -22,6 +22,7 @@ typedef struct
   double at;     /* along the time axis: first in flights of a message, and finally in px */
   QuoTime pause; /* since the previous moment, if that is long ago; or 0 */
   gboolean is_subject;
+  gboolean is_named; /* by the step, unlike a change of state that merely happens in it */
   gboolean is_tick; /* it advances a vector clock that is drawn */
 } QuoLaneMoment;
 
@@ -59,7 +60,9 @@ struct _QuoLaneView
   double width, height;
   gboolean is_terse; /* roles replace the numbers of transactions, and notes */
   gboolean has_roles;
+  gboolean is_plain;  /* the lesson has not asked for roles: only a pending state is drawn */
   gboolean is_lesson; /* room is kept for later steps, unlike in other narrations */
+  QuoTime until;      /* the end of those steps */
   GArray *order;      /* of guint: the participants that have a lane */
   double *across;     /* by participant, px; negative: it has no lane */
   double spacing;     /* of the lanes */
@@ -102,6 +105,7 @@ gboolean quo_lanes_arrow (const QuoLaneView *self,
                           const QuoLaneMoment *send,
                           QuoPoint ret_ends[2]);
 QuoSpaceVector quo_lanes_vector (const QuoLaneView *self, guint32 event);
+gboolean quo_lanes_shows_role (const QuoLaneView *self, gint64 role);
 gboolean quo_lanes_changes_role (const QuoLaneView *self, guint32 event);
 
 /* tags.c */

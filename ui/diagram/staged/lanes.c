@@ -75,7 +75,7 @@ find_compared (QuoLaneView *self, const QuoView *view)
   quo_each (const QuoLaneMoment, moment, self->moments)
     if (has_name (self, moment) && moment->time <= view->staging->to && moment->at >= self->start
         && quo_view_emphasizes (view, quo_trace_node (self->trace, moment->event))
-        && (found == NULL || moment->is_subject || !found->is_subject))
+        && (found == NULL || moment->is_named || !found->is_named))
       found = moment;
   return found != NULL ? found->event : QUO_NO_EVENT;
 }
@@ -125,7 +125,7 @@ draw_span (QuoLaneView *self, QuoScene *scene, guint node, QuoRoleSpan span, Quo
       = (QuoPen){ .style = span.life == QUO_LIFE_DOWN ? QUO_STYLE_NODE_DOWN : QUO_STYLE_NODE_PAUSED,
                   .width = 1.3F,
                   .dash = QUO_DASH_DOTTED };
-  else if (self->has_roles && palette->role >= 0 && span.role >= 0
+  else if (palette->role >= 0 && quo_lanes_shows_role (self, span.role)
            && span.role != palette->declaration->fields[palette->role].initial
            && quo_palette_node_tint (palette, span.role, span.epoch) != QUO_TINT_NEUTRAL)
     {
@@ -255,7 +255,7 @@ draw_message (QuoLaneView *self, const QuoView *view, QuoScene *scene, const Quo
     quo_scene_add_line (scene, &pen, tip.x, tip.y, goal.x, goal.y);
   if (is_lost)
     quo_scene_add_mark (scene,
-                        QUO_PEN (.style = QUO_STYLE_BAD, .width = 2, .id = pen.id,
+                        QUO_PEN (.style = QUO_STYLE_TEXT, .width = 2, .id = pen.id,
                                  .opacity = pen.opacity),
                         QUO_MARK_CROSS, tip.x, tip.y, 9, 0);
 }
@@ -295,7 +295,7 @@ draw_mark (QuoLaneView *self, const QuoView *view, QuoScene *scene, const QuoLan
 {
   QuoEventKind kind = quo_trace_kind (self->trace, moment->event);
   guint node = quo_trace_node (self->trace, moment->event);
-  QuoPen pen = { .style = kind == QUO_EVENT_CRASH ? QUO_STYLE_BAD : QUO_STYLE_TEXT,
+  QuoPen pen = { .style = QUO_STYLE_TEXT,
                  .id = quo_thing_id (QUO_THING_EVENT, moment->event),
                  .opacity = moment->is_subject || kind == QUO_EVENT_CRASH ? 1 : FAINT };
 

@@ -8,6 +8,7 @@
 #include "base/each.h"
 #include "diagram/shared/lookup.h"
 #include "diagram/shared/roles.h"
+#include "diagram/staged/enlarge.h"
 #include "run/lifelines.h"
 #include "scenario/lesson.h"
 
@@ -25,6 +26,14 @@
 #define LANE_MIN    64.0 /* px */
 #define CONTEXT_MAX 30   /* messages */
 #define MOMENTS_MAX 4000
+
+gboolean
+quo_lanes_shows_role (const QuoLaneView *self, gint64 role)
+{
+  return self->has_roles && role >= 0
+         && (!self->is_plain
+             || quo_trace_declaration (self->trace)->roles[role].tone == QUO_TONE_WARN);
+}
 
 gboolean
 quo_lanes_changes_role (const QuoLaneView *self, guint32 event)
@@ -89,6 +98,8 @@ is_drawn (const QuoLaneView *self, guint32 event)
 
   if (kind == QUO_EVENT_SYNC || kind == QUO_EVENT_TIMEOUT)
     return quo_lanes_changes_role (self, event) || is_tick (self, event);
+  if ((kind == QUO_EVENT_COMMAND || kind == QUO_EVENT_NOTE) && self->is_plain)
+    return quo_lanes_changes_role (self, event);
   return kind != QUO_EVENT_START && kind != QUO_EVENT_ACTION && kind != QUO_EVENT_INVOKE
          && kind != QUO_EVENT_PROGRESS;
 }
@@ -139,13 +150,12 @@ choose_lanes (QuoLaneView *self, const QuoView *view, guint most)
 {
   g_autoptr (GArray) order = quo_lifelines_order (self->run);
   guint n_nodes = quo_trace_n_nodes (self->trace), n = 0, n_invokes = 0;
-  QuoTime until = self->is_lesson ? view->staging->lesson_to : view->staging->to;
   const guint32 *invokes = quo_trace_index_marks (self->index, QUO_EVENT_INVOKE, &n_invokes);
 
   for (guint i = 0; i < order->len; i++)
     self->across[i] = i < n_nodes ? 0 : -1;
   for (guint i = 0; i < n_invokes; i++)
-    if (quo_trace_time (self->trace, invokes[i]) <= until)
+    if (quo_trace_time (self->trace, invokes[i]) <= self->until)
       self->across[quo_trace_node (self->trace, invokes[i])] = 0;
   for (guint i = 0; i < order->len; i++)
     n += self->across[i] >= 0;
@@ -236,8 +246,7 @@ collect (QuoLaneView *self, const QuoView *view, QuoTime from, QuoLevel lowest)
   QuoRelevance *levels = quo_view_relevance (view, self->run);
   guint n_all = quo_trace_n_nodes (self->trace) + quo_trace_n_clients (self->trace);
   g_autofree QuoLaneMoment *lasts = g_new0 (QuoLaneMoment, n_all);
-  QuoTime to
-    = MAX (staging->to, lowest < QUO_LEVEL_SUBJECT && self->is_lesson ? staging->lesson_to : 0);
+  QuoTime to = lowest < QUO_LEVEL_SUBJECT ? self->until : staging->to;
   guint32 end = quo_trace_find (self->trace, to), i = quo_trace_find (self->trace, from - 1);
   QuoLaneMoment first = { .event = QUO_NO_EVENT, .time = from - 1 };
 
@@ -257,7 +266,8 @@ collect (QuoLaneView *self, const QuoView *view, QuoTime from, QuoLevel lowest)
         continue;
       moment.is_tick = is_tick (self, i);
       is_state = is_fault || moment.is_tick || (self->is_terse && quo_lanes_changes_role (self, i));
-      moment.is_subject = level == QUO_LEVEL_SUBJECT || (is_state && is_in_step);
+      moment.is_named = level == QUO_LEVEL_SUBJECT;
+      moment.is_subject = moment.is_named || (is_state && is_in_step);
       if (level >= lowest || (is_state && (lowest < QUO_LEVEL_SUBJECT || is_in_step)))
         add_moment (self, moment, lasts);
     }
@@ -383,7 +393,7 @@ place_lanes (QuoLaneView *self, const QuoView *view, QuoMetrics *metrics)
   char buffer[32];
 
   self->spacing
-    = is_sideways ? MIN ((size - 2 * margin) / MAX (n - 1, 1), 130) : MIN (size / (n + 0.3), 220);
+    = is_sideways ? MIN ((size - 2 * margin) / MAX (n - 1, 1), 130) : MIN (size / (n + 0.3), 260);
   for (guint i = 0; i < self->order->len; i++)
     {
       guint participant = g_array_index (self->order, guint, i);
@@ -402,7 +412,7 @@ quo_lanes_choose (QuoLaneView *self, const QuoView *view, QuoMetrics *metrics)
   const QuoStaging *staging = view->staging;
   gboolean is_sideways = self->space != NULL;
   QuoTime from = MIN (staging->from, view->from > 0 ? view->from : staging->from);
-
+  QuoTime first = staging->lesson_from;
   QuoScenario *scenario = quo_run_scenario (self->run);
 
   self->is_lesson = scenario != NULL && quo_scenario_is_lesson (scenario);
@@ -410,17 +420,22 @@ quo_lanes_choose (QuoLaneView *self, const QuoView *view, QuoMetrics *metrics)
   self->has_roles = !quo_roles_are_ambiguous (self->trace, staging->lesson_to)
                     || (self->is_lesson && quo_scenario_n_clients (scenario) == 1);
   self->is_terse = self->has_roles && quo_roles_are_transactions (self->trace);
+  self->is_plain = self->is_terse && staging->parts != 0 && (staging->parts & QUO_CARD_ROLE) == 0;
+  self->until = staging->to;
+  if (self->is_lesson)
+    quo_staged_period (self->run, staging, is_sideways ? "space-time" : "sequence", &first,
+                       &self->until);
   choose_lanes (self, view, (guint) (is_sideways ? view->height / 26 : view->width / LANE_MIN));
   place_lanes (self, view, metrics);
 
   double lead = self->cards != NULL ? 34 : 12, length = self->end - self->start - 2 * lead;
-  double least = is_sideways ? 70 : self->is_lesson ? 26 : 36, most = is_sideways ? 200 : 64;
+  double least = is_sideways ? 70 : self->is_lesson ? 26 : 36, most = is_sideways ? 240 : 80;
   Window window = { 0 };
 
   /* Context gives way to the subject: first that of earlier steps, and then all of it. */
   for (guint attempt = 0; attempt < 3; attempt++)
     {
-      collect (self, view, attempt == 0 ? MIN (staging->lesson_from, from) : from,
+      collect (self, view, attempt == 0 ? MIN (is_sideways ? staging->lesson_from : first, from) : from,
                attempt < 2 ? QUO_LEVEL_CONTEXT : QUO_LEVEL_SUBJECT);
       window = find_window (self, staging, length / (attempt < 2 ? least : is_sideways ? 42 : 16));
       if (window.subject >= window.from && window.n_context <= CONTEXT_MAX

@@ -61,6 +61,13 @@ value_chip (const QuoItem *item)
                     .tint = item->origin >= 0 ? quo_space_process_tint ((guint) item->origin) : 0 };
 }
 
+/* Whether @tag is the vector on a message. */
+static gboolean
+is_carried (const QuoLaneView *self, const QuoTag *tag)
+{
+  return tag->kind == QUO_TAG_VECTOR && quo_trace_kind (self->trace, tag->event) == QUO_EVENT_SEND;
+}
+
 static void
 measure (Placer *placer, QuoTag *tag)
 {
@@ -73,11 +80,12 @@ measure (Placer *placer, QuoTag *tag)
       width += quo_chip_width (&chip, placer->metrics) + (i > 0 ? 3 : 0);
     }
   if (tag->kind == QUO_TAG_VECTOR)
-    width += quo_space_cells_width (placer->self->space, &tag->vector, CELL) + (width > 0 ? 14 : 0);
+    width += quo_space_cells_width (placer->self->space, &tag->vector, CELL)
+             + (is_carried (placer->self, tag) ? (width > 0 ? 14 : 8) : 0);
   tag->box = quo_glyph_box (0, 0, width,
-                            tag->kind == QUO_TAG_NOTE                               ? 14
-                            : tag->kind == QUO_TAG_VECTOR && tag->chip.text != NULL ? CELL + 6
-                                                                                    : 19);
+                            tag->kind == QUO_TAG_NOTE        ? 14
+                            : is_carried (placer->self, tag) ? CELL + 6
+                                                             : 19);
 }
 
 static void
@@ -127,6 +135,10 @@ place (Placer *placer, QuoTag tag)
       /* The edge of the view may push a label onto its own lane. */
       double pushed = fabsf (box.x + box.width / 2 - placer->spots[i].x);
       double cost = 0.3 * i + count_arrows (placer, &box) + pushed / 4;
+
+      quo_each (const guint, lane, placer->self->order)
+        cost += placer->self->space == NULL && placer->self->across[*lane] > box.x
+                && placer->self->across[*lane] < box.x + box.width;
 
       if (is_free && cost < least && box.y >= 0 && box.y + box.height <= placer->view->height)
         {
@@ -231,6 +243,14 @@ name_message (const QuoLaneView *self, const QuoEvent *send, gboolean is_subject
   g_auto (GStrv) parts = g_regex_split_simple (" ?\\bT[0-9]+\\b:? ?", detail->str, 0, 0);
   g_autofree char *rest = g_strjoinv ("", parts);
 
+  const QuoMessageSpec *spec
+    = MAX (send->node, send->to) < quo_trace_n_nodes (self->trace)
+        ? quo_declaration_message (quo_trace_declaration (self->trace), send->what)
+        : NULL;
+
+  /* Cards and captions call "vote YES" by its kind. */
+  if (self->is_plain && spec != NULL && g_str_has_suffix (head->str, spec->id))
+    g_string_assign (head, spec->id);
   if (self->is_terse && *rest != '\0' && strchr (rest, '=') == NULL)
     g_string_append_printf (head, ": %s", rest);
   return g_strdup (head->str);
@@ -255,7 +275,7 @@ tag_message (Placer *placer, const QuoLaneMoment *moment)
   g_autofree char *head = quo_describe_message_kind (self->trace, &send);
   g_autofree char *name = name_message (self, &send, moment->is_subject);
   QuoTag tag = make_tag (placer, moment, QUO_CHIP_MESSAGE, name);
-  gboolean is_wide = quo_chip_width (&tag.chip, placer->metrics) > 0.75 * self->spacing;
+  gboolean is_wide = quo_chip_width (&tag.chip, placer->metrics) > 0.65 * self->spacing;
 
   /* Equal messages share a label if they are context, or if it is too wide for each. */
   if ((!moment->is_subject || is_wide) && self->cards == NULL && is_shared (self, &tag)
@@ -273,6 +293,7 @@ tag_message (Placer *placer, const QuoLaneMoment *moment)
       tag.kind = QUO_TAG_VECTOR;
       tag.chip.kind = moment->is_subject ? QUO_CHIP_PERSON : QUO_CHIP_MUTED;
       tag.vector.node = send.node;
+      tag.chip.text = *name != '\0' ? tag.chip.text : NULL;
     }
   if (place_on_arrow (placer, tag, ends, is_at_sender) || is_shared (self, &tag))
     return TRUE;
@@ -475,7 +496,7 @@ tag_event (Placer *placer, const QuoLaneMoment *moment)
                                                   quo_trace_find (self->trace, event.time));
 
       tint = quo_palette_node_tint (palette, span.role, span.epoch);
-      if (tint != QUO_TINT_NEUTRAL || !self->is_terse)
+      if ((tint != QUO_TINT_NEUTRAL || !self->is_terse) && quo_lanes_shows_role (self, span.role))
         g_string_append (text, quo_palette_role_id (palette, span.role));
       kind = QUO_CHIP_PERSON;
     }
@@ -573,8 +594,11 @@ block_all (Placer *placer)
   QuoLaneView *self = placer->self;
   QuoPoint corner = quo_lanes_point (self, 1e4, self->start), ends[2];
   QuoBox names = { 0, 0, corner.x, corner.y };
+  QuoBox direction = quo_glyph_box (placer->view->width - 70, placer->view->height - 14, 70, 14);
 
   g_array_append_val (placer->blocked, names);
+  if (self->space != NULL)
+    g_array_append_val (placer->blocked, direction);
   quo_each (const QuoLaneMoment, moment, self->moments)
     {
       if (moment->event == QUO_NO_EVENT || moment->time > placer->view->staging->to)
@@ -636,7 +660,7 @@ draw_tag (QuoLaneView *self, const QuoTag *tag, QuoScene *scene)
 {
   QuoSpaceFrame frame = { .self = self->space, .scene = scene };
   double x = tag->box.x, y = tag->box.y + tag->box.height / 2;
-  gboolean is_pill = tag->kind == QUO_TAG_VECTOR && tag->chip.text != NULL;
+  gboolean is_pill = is_carried (self, tag);
 
   if (tag->kind == QUO_TAG_NOTE && (self->cards == NULL || tag->chip.tint == 0))
     quo_scene_add_rectangle (scene,
@@ -649,6 +673,8 @@ draw_tag (QuoLaneView *self, const QuoTag *tag, QuoScene *scene)
                          tag->box, 7);
   if (tag->chip.text != NULL)
     x += quo_chip_draw (&tag->chip, scene, x + (is_pill ? 6 : 0), y) + 10;
+  else if (is_pill)
+    x += 4;
   if (tag->kind == QUO_TAG_VECTOR)
     quo_space_draw_cells (&frame, &tag->vector, x, y, CELL);
   for (guint i = 0; i < tag->values.n; i++)

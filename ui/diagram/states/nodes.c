@@ -4,6 +4,7 @@
 
 #include "diagram/states/states-private.h"
 
+#include "diagram/shared/chip.h"
 #include "sim/describe.h"
 
 #include <glib/gi18n-lib.h>
@@ -59,7 +60,8 @@ has_values (const QuoStatesView *self)
 double
 quo_states_chip_height (const QuoStatesView *self)
 {
-  return CHIP_HEIGHT + LINE_HEIGHT * (has_epochs (self) + has_values (self));
+  return CHIP_HEIGHT + LINE_HEIGHT * (has_epochs (self) + has_values (self) +
+                                      self->format.has_pauses);
 }
 
 static double
@@ -73,6 +75,9 @@ widest_chip (const QuoStatesView *self)
     quo_palette_epoch_text (quo_trace_index_palette (self->index), self->trace, 8, epoch);
   if (has_values (self) && self->format.is_picture)
     width = MAX (width, self->format.value_width + 8);
+  if (self->format.has_pauses)
+    width = MAX (width, quo_metrics_get_width (self->metrics, QUO_FONT_SMALL_STRONG, 0,
+                                               _("paused")) + 6);
   width = MAX (width, quo_metrics_get_width (self->metrics, QUO_FONT_SMALL, 0, epoch->str) + 8);
   for (guint i = 0; i < self->n_nodes && i < QUO_STATES_NAMES_MAX; i++)
     width = MAX (width, 12 + quo_metrics_get_width (self->metrics, QUO_FONT_SMALL_STRONG, 0,
@@ -235,9 +240,16 @@ draw_chip (QuoStatesFrame *frame,
                                               QUO_FONT_SMALL, box->width - 4)
                         : NULL;
   double x = box->x + box->width / 2;
-  double y = box->y + (box->height - LINE_HEIGHT * (has_epochs (self) + (value != NULL))) / 2;
+  gboolean is_paused = self->format.has_pauses && pen.style == QUO_STYLE_NODE_PAUSED;
+  int n_lines = has_epochs (self) + (value != NULL) + is_paused;
+  double y = box->y + (box->height - LINE_HEIGHT * n_lines) / 2;
+  const GArray *looked_at = frame->view->emphasized;
   char buffer[32];
 
+  /* As among cards, a lesson fades the nodes that it does not look at. */
+  if (self->format.is_staged && !is_solid && looked_at != NULL && looked_at->len > 0 &&
+      !quo_view_emphasizes (frame->view, node))
+    pen.opacity = text.opacity = QUO_CHIP_CONTEXT;
   quo_scene_begin_group (frame->scene, QUO_STYLE_NODE,
                          quo_thing_id (QUO_THING_PARTICIPANT, node), title);
   quo_glyph_rectangle (frame->scene, &pen, *box, 7);
@@ -252,10 +264,10 @@ draw_chip (QuoStatesFrame *frame,
     quo_scene_add_mark (frame->scene, QUO_PEN (.style = QUO_STYLE_WARN, .paint = QUO_PAINT_FILL,
                                                .title = _("differs from other replicas")),
                         QUO_MARK_DIAMOND, box->x + box->width - 2, box->y + 2, 10, 0);
-  if (frame->view->staging != NULL && pen.style == QUO_STYLE_NODE_PAUSED)
-    quo_glyph_text (frame->scene, QUO_PEN (.style = QUO_STYLE_WARN, .font = QUO_FONT_SMALL_STRONG,
-                                           .align = QUO_ALIGN_MIDDLE, .plate = TRUE),
-                    x, box->y + box->height + 11, _("paused"));
+  if (is_paused)
+    quo_glyph_text (frame->scene, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL_STRONG,
+                                           .align = QUO_ALIGN_MIDDLE, .opacity = text.opacity),
+                    x, y + LINE_HEIGHT * n_lines, _("paused"));
   if (has_epochs (self))
     {
       g_autoptr(GString) epoch = g_string_new (NULL);
@@ -482,7 +494,7 @@ draw_box (QuoStatesFrame *frame,
 
   if (has_nodes)
     draw_inside (frame, state, &inside);
-  if (self->role_of[state] == self->initial)
+  if (self->role_of[state] == self->initial && !self->format.is_staged)
     draw_start (frame, state);
 }
 

@@ -61,7 +61,7 @@ assign_panel (QuoStatesView *self, QuoBox panel)
   layout->top = panel.y + head;
   layout->width = panel.width - 2 * INSET;
   layout->height = panel.height - head - INSET / 2 - quo_states_list_height (self);
-  layout->start_room = quo_states_font (self) == QUO_FONT_BODY ? 62 : 30;
+  layout->start_room = self->format.is_staged ? 0 : quo_states_font (self) == QUO_FONT_BODY ? 62 : 30;
   layout->stretch = 1;
   layout->is_row = FALSE;
   layout->is_tight = self->is_numbered;
@@ -116,8 +116,13 @@ try_row (QuoStatesView *self)
 {
   QuoStatesLayout *layout = &self->layout;
 
-  for (guint n_across = 5; n_across > 1 && !self->is_numbered; n_across--)
+  /* A lesson prefers narrow boxes, which leave more room for the transitions. */
+  static const guint orders[2][4] = { { 5, 4, 3, 2 }, { 3, 4, 5, 2 } };
+
+  for (guint i = 0; i < G_N_ELEMENTS (orders[0]) && !self->is_numbered; i++)
     {
+      guint n_across = orders[self->format.is_staged ? 1 : 0][i];
+
       assign_panel (self, self->panel);
       quo_states_size_boxes (self, n_across, !self->format.has_nodes);
 
@@ -303,7 +308,8 @@ is_same_format (const QuoStatesFormat *one, const QuoStatesFormat *other)
          && one->value_width == other->value_width && one->has_down == other->has_down
          && one->has_nodes == other->has_nodes && one->has_counts == other->has_counts
          && one->has_strip == other->has_strip && one->has_legend == other->has_legend
-         && one->is_picture == other->is_picture;
+         && one->is_picture == other->is_picture && one->is_staged == other->is_staged
+         && one->has_pauses == other->has_pauses;
 }
 
 /* Lays out the content for @format, unless that has been done. */

@@ -121,6 +121,8 @@ typedef struct
   gboolean has_strip;
   gboolean has_legend;
   gboolean is_picture;
+  gboolean is_staged;
+  gboolean has_pauses; /* chips have a line that says so */
 } QuoStatesFormat;
 
 /* The state machine of one kind of node, or that of all nodes. */

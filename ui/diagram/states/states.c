@@ -203,6 +203,28 @@ measure_values (QuoStatesView *self,
   return ceil (width);
 }
 
+/* Whether a node has @life at any time that the steps of this view show. */
+static gboolean
+is_ever (QuoStatesView *self,
+         const QuoView *view,
+         QuoLife        life)
+{
+  QuoTime from = 0, to = 0;
+
+  quo_staged_period (self->run, view->staging, "states", &from, &to);
+  for (guint node = 0; node < self->n_nodes; node++)
+    {
+      guint32 first = quo_trace_find (self->trace, from), end = quo_trace_find (self->trace, to);
+      guint n = 0;
+      const QuoRoleSpan *spans = quo_trace_index_spans (self->index, node, end, &n);
+
+      for (guint i = 0; i < n && spans[i].event < end; i++)
+        if (spans[i].life == life && (i + 1 == n || spans[i + 1].event >= first))
+          return TRUE;
+    }
+  return FALSE;
+}
+
 /* While the future is hidden, the place for crashed nodes must not give a crash away. */
 static QuoStatesFormat
 find_format (QuoStatesView *self,
@@ -218,14 +240,17 @@ find_format (QuoStatesView *self,
     .width = width,
     .height = height,
     .value_width = view->is_picture ? measure_values (self, view) : 0,
-    .has_down = has_nodes && ((view->hides_future && view->staging == NULL) ||
-                              self->survey.most[self->n_roles] > 0),
+    .has_down = has_nodes && (view->staging != NULL
+                                ? is_ever (self, view, QUO_LIFE_DOWN)
+                                : view->hides_future || self->survey.most[self->n_roles] > 0),
     .has_nodes = has_nodes,
     .has_counts = has_counts,
     .has_strip = has_nodes && quo_view_shows (view, QUO_FIGURE_AXIS) && view->n_panels < 2 &&
                  view->staging == NULL,
     .has_legend = has_counts && quo_view_shows (view, QUO_FIGURE_LEGEND),
     .is_picture = view->is_picture,
+    .is_staged = view->staging != NULL,
+    .has_pauses = view->staging != NULL && is_ever (self, view, QUO_LIFE_PAUSED),
   };
 }
 
@@ -495,7 +520,8 @@ draw_machines (gpointer       data,
     frame_init (&frame, self->all, view, scene);
   quo_states_draw_down (self, &frame);
   quo_states_draw_strip (&frame);
-  quo_selection_emphasize (view, scene, light_node, &frame);
+  if (view->staging == NULL || self->all->n_nodes > QUO_STATES_NAMES_MAX)
+    quo_selection_emphasize (view, scene, light_node, &frame);
   quo_selection_draw (view, scene, light_node, &frame);
   quo_scene_pop_clip (scene);
   if (view->is_picture)
@@ -512,7 +538,7 @@ states_draw (gpointer       data,
 
   if (view->staging != NULL)
     quo_staged_enlarge (self, view, scene, draw_machines,
-                        is_simple ? (QuoPoint) { 780, 290 } : (QuoPoint) { 980, 380 });
+                        is_simple ? (QuoPoint) { 710, 275 } : (QuoPoint) { 980, 380 });
   else
     draw_machines (self, view, scene);
 }
