@@ -6,6 +6,7 @@
 #include "run/narration.h"
 #include "run/record.h"
 #include "scenario/focus.h"
+#include "scenario/lesson.h"
 #include "sim/caps.h"
 #include "sim/misses.h"
 
@@ -191,6 +192,11 @@ add_unmatched_filters (GPtrArray *warnings, QuoRun *run, guint step)
   if (filters == NULL)
     return;
   quo_narration_init (&narration, run, step);
+  /* A step may replay what earlier ones have shown. */
+  if (quo_json_get (quo_json_nth (story, step), "from") != NULL)
+    narration.first = MIN (narration.first,
+                           quo_trace_find (quo_run_trace (run),
+                                           quo_scenario_lesson_step (scenario, step)->from - 1));
   for (guint i = 0; i < filters->len; i++)
     {
       if (matches_in_step (quo_run_trace (run), &narration, filters->pdata[i]))
