@@ -182,6 +182,17 @@ playgrounds_open_running_and_slow_down_for_elections (Fixture *fixture, gconstpo
   /* S2 is a candidate at 160 ms. The speed is 1/20. */
   g_assert_cmpint (measure_frame (fixture, 400 * QUO_MILLISECOND), ==, 2500 * QUO_MICROSECOND);
   g_assert_cmpint (measure_frame (fixture, 160 * QUO_MILLISECOND), <, QUO_MILLISECOND);
+
+  g_autoptr (GFile) own
+    = write_file (fixture, "own.json",
+                  "{ \"quorate\": 1, \"protocol\": \"bully\", \"tags\": [\"playground\"],"
+                  "  \"nodes\": [\"A\", \"B\", \"C\"] }");
+
+  g_assert_true (quo_window_open (fixture->window, own));
+  quo_document_wait (fixture->document);
+  use (fixture, "B", "Crash");
+  g_assert_true (quo_player_is_playing (fixture->window->player));
+  g_assert_false (quo_window_has_changes (fixture->window));
 }
 
 static void

@@ -244,7 +244,10 @@ is_lesson (QuoDocument *document)
   QuoScenario *scenario = quo_document_scenario (document);
   GFile *file = quo_document_file (document);
 
-  if (scenario != NULL && quo_scenario_is_lesson (scenario))
+  if (scenario != NULL
+      && (quo_scenario_is_lesson (scenario)
+          || (quo_document_is_endless (scenario)
+              && g_strv_contains (quo_scenario_tags (scenario), "playground"))))
     return TRUE;
   return scenario != NULL && file != NULL && quo_is_shipped (file)
          && (quo_scenario_n_story (scenario) > 0 || quo_scenario_task (scenario) != NULL);
