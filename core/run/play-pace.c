@@ -9,7 +9,8 @@
 static int
 compare_times (gconstpointer a, gconstpointer b)
 {
-  return (*(const QuoTime *) a > *(const QuoTime *) b) - (*(const QuoTime *) a < *(const QuoTime *) b);
+  return (*(const QuoTime *) a > *(const QuoTime *) b)
+         - (*(const QuoTime *) a < *(const QuoTime *) b);
 }
 
 /* Returns the median time in flight of the first messages; 10 ms if none takes time. */

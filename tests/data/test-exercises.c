@@ -13,7 +13,8 @@
 #define SPLIT(at, nodes)    "{'at': '" at "', 'do': 'partition', 'groups': [[" nodes "]]},"
 #define CUT(at, from, to)   "{'at': '" at "', 'do': 'cut', 'from': '" from "', 'to': '" to "'},"
 #define HEAL(at)            "{'at': '" at "', 'do': 'heal'},"
-#define DROP(at, kind, to)  "{'at': '" at "', 'do': 'drop', 'message': {'kind': '" kind "', 'to': '" to "'}},"
+#define DROP(at, kind, to) \
+  "{'at': '" at "', 'do': 'drop', 'message': {'kind': '" kind "', 'to': '" to "'}},"
 
 typedef struct
 {
@@ -36,8 +37,8 @@ static const Exercise exercises[] = {
     { CRASH ("0s", "C"), CRASH ("500ms", "C"), CRASH ("60ms", "P1"), DROP ("60ms", "YES", "C"),
       CRASH ("60ms", "C") ACT ("500ms", "restart", "C") } },
   { "task-keep-replicas-apart",
-    { SPLIT ("300ms", "'C'"), CUT ("300ms", "A", "C"), SPLIT ("605ms", "'A'"),
-      PAUSE ("605ms", "C"), SPLIT ("300ms", "'C'") HEAL ("1s") },
+    { SPLIT ("300ms", "'C'"), CUT ("300ms", "A", "C"), SPLIT ("605ms", "'A'"), PAUSE ("605ms", "C"),
+      SPLIT ("300ms", "'C'") HEAL ("1s") },
     { DROP ("605ms", "UPDATE", "B"), DROP ("0s", "UPDATE", "C"), SPLIT ("1s", "'C'"),
       SPLIT ("0s", "'C'"), PAUSE ("605ms", "C") ACT ("1s", "resume", "C") } },
   { "task-lose-a-write",
@@ -55,7 +56,8 @@ static const Exercise exercises[] = {
     { SPLIT ("145ms", "'C'"), CUT ("145ms", "Coordinator", "C"), PAUSE ("125ms", "C"),
       CRASH ("145ms", "C") },
     { DROP ("145ms", "COMMIT", "C"), SPLIT ("85ms", "'C'"), SPLIT ("145ms", "'B', 'C'"),
-      CRASH ("125ms", "Coordinator"), SPLIT ("1s", "'C'"), SPLIT ("145ms", "'C'") HEAL ("300ms") } },
+      CRASH ("125ms", "Coordinator"), SPLIT ("1s", "'C'"),
+      SPLIT ("145ms", "'C'") HEAL ("300ms") } },
   { "course/lose-a-write",
     { SPLIT ("615ms", "'S1'"), SPLIT ("635ms", "'S1'"), SPLIT ("550ms", "'S1', 'S3'") },
     { CRASH ("615ms", "S1"), CRASH ("690ms", "S1"), SPLIT ("615ms", "'S4', 'S5'"),

@@ -23,7 +23,7 @@
 #define REACH         14.0 /* of the pointer, for a moving message */
 #define STROKE_MIN    48.0
 #define TANGENT       40.0 /* how much of each end of a stroke gives its direction */
-#define DISTANT           1e5
+#define DISTANT       1e5
 
 #define NAMES_MAX   6
 #define BUTTONS_MAX 3
@@ -148,9 +148,9 @@ place_in_corner (QuoDiagramView *self, Button *button, const QuoBox *boxes, guin
   size_button (self, button);
   for (guint corner = 0; corner < 4 && !is_free; corner++)
     {
-      button->box.x
-        = corner < 2 ? (float) self->view.width - button->box.width - PADDING : PADDING;
-      button->box.y = corner % 2 == 0 ? (float) self->view.height - BUTTON_HEIGHT - PADDING : PADDING;
+      button->box.x = corner < 2 ? (float) self->view.width - button->box.width - PADDING : PADDING;
+      button->box.y
+        = corner % 2 == 0 ? (float) self->view.height - BUTTON_HEIGHT - PADDING : PADDING;
       is_free = TRUE;
       for (guint i = 0; i < n; i++)
         is_free &= !quo_boxes_overlap (&button->box, &boxes[i]);
@@ -320,7 +320,7 @@ count_crossings (const QuoPoint *path, guint n, QuoPoint from, QuoPoint to)
 static double
 distance (QuoPoint a, QuoPoint b)
 {
-  return hypot (a.x - b.x, a.y - b.y);
+  return hypotf (a.x - b.x, a.y - b.y);
 }
 
 /* Returns a far point in the direction in which the stroke leaves its end at @end. */
@@ -409,8 +409,9 @@ describe_sides (QuoDiagramView *self)
 static void
 draw_plate (QuoScene *scene, QuoStyle style, QuoBox box, const char *text, const char *detail)
 {
-  QuoPen pen = { .style = QUO_STYLE_INVERSE, .font = QUO_FONT_STRONG, .size = FONT,
-                 .align = QUO_ALIGN_MIDDLE };
+  QuoPen pen = {
+    .style = QUO_STYLE_INVERSE, .font = QUO_FONT_STRONG, .size = FONT, .align = QUO_ALIGN_MIDDLE
+  };
 
   quo_scene_add_rectangle (scene, QUO_PEN (.style = style, .paint = QUO_PAINT_FILL), box.x, box.y,
                            box.width, box.height, 7);
@@ -425,7 +426,8 @@ static void
 draw_tip (QuoDiagramView *self, QuoScene *scene, QuoPoint at, const char *text, const char *detail)
 {
   float width = MAX (text_width (self, text), detail != NULL ? text_width (self, detail) : 0);
-  QuoBox box = { 0, at.y + 26, width + 2 * PADDING, BUTTON_HEIGHT + (detail != NULL ? 22 : 0) };
+  QuoBox box
+    = { 0, at.y + 26, width + 2 * PADDING, BUTTON_HEIGHT + (detail != NULL ? 22.0F : 0.0F) };
 
   box.x = MAX (MIN (at.x - 40, (float) self->view.width - box.width - 4), 4);
   if (box.y + box.height > self->view.height)
@@ -440,7 +442,8 @@ draw_counts (QuoDiagramView *self, QuoScene *scene, const GArray *line, QuoPoint
   GArray *stroke = self->faults->stroke, *side = self->faults->side;
   QuoPoint start = g_array_index (stroke, QuoPoint, 0);
   QuoPoint beyond = extend (&g_array_index (stroke, QuoPoint, 0), stroke->len, 1);
-  float dx = (float) ((beyond.x - start.x) / DISTANT), dy = (float) ((beyond.y - start.y) / DISTANT);
+  float dx = (float) ((beyond.x - start.x) / DISTANT),
+        dy = (float) ((beyond.y - start.y) / DISTANT);
 
   for (guint i = 0; i < 2; i++)
     {
@@ -541,7 +544,8 @@ quo_diagram_view_paint_faults (QuoDiagramView *self, GtkSnapshot *snapshot)
 
   cairo_t *cr
     = gtk_snapshot_append_cairo (snapshot,
-                                 &GRAPHENE_RECT_INIT (0, 0, (float) (self->view.width * self->scale),
+                                 &GRAPHENE_RECT_INIT (0, 0,
+                                                      (float) (self->view.width * self->scale),
                                                       (float) (self->view.height * self->scale)));
 
   cairo_scale (cr, self->scale, self->scale);

@@ -85,9 +85,8 @@ the_progress_of_a_release_stays_in_the_gallery (Fixture *fixture, gconstpointer 
   click_label (fixture, "Start Lesson");
   go_to_step (fixture, 3);
   click_action (fixture, "win.back");
-  hands_click (hands_find (find_widget (GTK_WIDGET (fixture->window->start_page),
-                                        GTK_TYPE_LIST_BOX),
-                           "Raft"));
+  hands_click (
+    hands_find (find_widget (GTK_WIDGET (fixture->window->start_page), GTK_TYPE_LIST_BOX), "Raft"));
   g_assert_nonnull (hands_find (fixture->window, "✓ Completed"));
   click_label (fixture, "step 2 of ");
   assert_open (fixture, "raft-leader-crash");

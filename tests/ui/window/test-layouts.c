@@ -120,7 +120,7 @@ static void
 an_exercise_leaves_room_for_the_diagrams (Fixture *fixture, gconstpointer data)
 {
   open_bundled (fixture, "task-block-a-commit");
-  g_assert_nonnull (hands_find (fixture->window, "Not yet met"));
+  g_assert_nonnull (hands_find (fixture->window, "Faults: 0 of 1"));
   g_assert_cmpfloat (share_of_diagrams (fixture), >=, 0.7);
 
   /* The keys still work after a button has vanished. */
@@ -157,7 +157,6 @@ playgrounds_have_no_end (Fixture *fixture, gconstpointer data)
     {
       open_bundled (fixture, names[i]);
       quo_player_set_speed (quo_window_player (fixture->window), QUO_SPEED_MAX);
-      hands_press (fixture->window, "space");
       wait_until (quo_document_time (fixture->document) > 30 * QUO_SECOND);
       g_assert_true (quo_player_is_playing (quo_window_player (fixture->window)));
       g_assert_true (quo_run_is_as_expected (quo_document_run (fixture->document)));

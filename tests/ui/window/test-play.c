@@ -328,8 +328,8 @@ solve (Fixture *fixture, const Exercise *exercise)
   for (guint i = 0; exercise->moves[i].node != NULL; i++)
     {
       const char *node = exercise->moves[i].node, *gesture = exercise->moves[i].gesture;
-      g_autofree char *pattern = g_strdup_printf ("At step %u,(?=.*\\b%s\\b).*%s",
-                                                  exercise->moves[i].step, node, gesture);
+      g_autofree char *pattern
+        = g_strdup_printf ("At step %u,(?=.*\\b%s\\b).*%s", exercise->moves[i].step, node, gesture);
       g_autofree char *hint = g_strdup (quo_scenario_task (scenario_of (fixture))->hint);
 
       /* The moves are those that the hint names. */
@@ -402,7 +402,7 @@ the_consequence_plays_before_the_verdict (Fixture *fixture, gconstpointer data)
   g_assert_false (quo_lesson_is_completed (quo_settings_get_default (), name));
   for (gint64 us = 1; quo_player_is_playing (fixture->window->player); us += 50000)
     {
-      g_assert_cmpint (us, <, 10 * G_USEC_PER_SEC);
+      g_assert_cmpint (us, <, 10 * G_TIME_SPAN_SECOND);
       quo_player_frame (fixture->window->player, us);
     }
   quo_settings_set_string (quo_settings_get_default (), "motion", "reduced");

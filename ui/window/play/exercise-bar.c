@@ -294,13 +294,15 @@ update (QuoExerciseBar *self)
   QuoTime told = self->target < end ? self->target : time;
   guint step = told < self->first_action ? count_steps (self, told + 1) : 0;
   guint n_steps = quo_scenario_n_story (self->original);
-  gboolean is_told = time >= end || (!has_acted && n_steps > 1 && step == n_steps);
+  gboolean is_told = time >= end
+                     || (!has_acted && n_steps > 1 && step == n_steps
+                         && quo_run_find_moment (run, time + 1, end) == QUO_TIME_NEVER);
   gboolean is_at_start = count_steps (self, time) == 0 && (n_steps > 0 || time == 0);
 
   self->move = is_playing ? MOVE_SKIP : is_solved ? MOVE_LEAVE : is_told ? MOVE_RETRY : MOVE_NEXT;
 
-  g_autofree char *shown
-    = g_strdup_printf ("%u %d %d %d %d", step, self->move, is_judged, is_at_start, self->is_hinting);
+  g_autofree char *shown = g_strdup_printf ("%u %d %d %d %d", step, self->move, is_judged,
+                                            is_at_start, self->is_hinting);
 
   if (g_strcmp0 (shown, self->shown) == 0)
     return;

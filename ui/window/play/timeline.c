@@ -32,8 +32,9 @@ static gboolean
 on_moved (GtkRange *range, GtkScrollType scroll, double value, QuoDocument *document)
 {
   quo_player_pause (g_object_get_data (G_OBJECT (range), "quo-player"));
-  quo_document_set_time (document, (QuoTime) CLAMP (value, 0, gtk_adjustment_get_upper (
-                                                                gtk_range_get_adjustment (range))));
+  quo_document_set_time (document, (QuoTime) CLAMP (value, 0,
+                                                    gtk_adjustment_get_upper (
+                                                      gtk_range_get_adjustment (range))));
   return TRUE;
 }
 

@@ -80,6 +80,7 @@ quo_run_page_show_play (QuoRunPage *self, gboolean is_free)
   else if (was_play && !is_play && is_free)
     quo_run_page_set_pane_visible (self, self->right, FALSE);
   gtk_label_set_text (GTK_LABEL (question), text != NULL ? text : "");
+  quo_set_css_class (question, "goal", is_exercise);
   gtk_widget_set_visible (question, text != NULL && *text != '\0');
   quo_pane_set_playing (self->left, is_play);
   quo_pane_set_playing (self->right, is_play);

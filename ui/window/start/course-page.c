@@ -133,8 +133,9 @@ static void
 add_lesson_row (QuoCoursePage *self, const Lesson *lesson, gboolean is_next)
 {
   GtkWidget *content = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 8);
-  GtkWidget *button = quo_box_add (self->list, quo_start_button_new (content, lesson->title,
-                                                                     "win.open-lesson", lesson->key));
+  GtkWidget *button
+    = quo_box_add (self->list,
+                   quo_start_button_new (content, lesson->title, "win.open-lesson", lesson->key));
   const char *sign = lesson->error != NULL ? "✕" : lesson->is_completed ? "✓" : is_next ? "▸" : "○";
   GtkWidget *mark = quo_box_add (content, quo_label_new (sign, "lesson-mark"));
 
@@ -202,7 +203,10 @@ on_chapter_clicked (QuoCoursePage *self, GtkButton *button)
 
 /* Adds a dash for each lesson to @footer, and the chapter's status. */
 static void
-add_status (QuoCoursePage *self, const QuoCourseChapter *chapter, GtkWidget *card, GtkWidget *footer)
+add_status (QuoCoursePage *self,
+            const QuoCourseChapter *chapter,
+            GtkWidget *card,
+            GtkWidget *footer)
 {
   GtkWidget *marks = quo_box_add (footer, gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 4));
   guint n = chapter->n_entries, n_completed = 0, n_errors = 0;

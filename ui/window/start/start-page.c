@@ -180,7 +180,8 @@ set_course (GtkListBoxRow *row, QuoOpenCourse *course)
 static GtkListBoxRow *
 course_row (QuoStartPage *self, int nth)
 {
-  GtkListBoxRow *row = self->index != NULL ? gtk_list_box_get_row_at_index (self->index, nth) : NULL;
+  GtkListBoxRow *row
+    = self->index != NULL ? gtk_list_box_get_row_at_index (self->index, nth) : NULL;
 
   return row != NULL && section_of (row) == NULL ? row : NULL;
 }
