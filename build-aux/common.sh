@@ -85,7 +85,7 @@ gi Atspi                    gir1.2-atspi-2.0,python3-gi at-spi2-core,python3-gob
 NEEDS
 }
 
-# The linters and the browser, which only .ci/run requires.
+# The linters, the browser and the PDF reader, which only .ci/run requires.
 ci_needs ()
 {
   cat << 'NEEDS'
@@ -96,6 +96,7 @@ command shellcheck          shellcheck          ShellCheck             shellchec
 command flake8              flake8              python3-flake8         flake8
 command mypy                mypy                python3-mypy           mypy
 command chromium/chromium-browser chromium      chromium               chromium
+command pdftotext           poppler-utils       poppler-utils          poppler
 NEEDS
 }
 

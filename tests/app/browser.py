@@ -18,7 +18,7 @@ def find_chromium():
 
 
 class Browser:
-    def __init__(self, program, profile):
+    def __init__(self, program, profile, *flags):
         # Chromium refuses to start as root with its sandbox enabled.
         as_root = ['--no-sandbox'] if hasattr(os, 'geteuid') and os.geteuid() == 0 else []
         self.process = subprocess.Popen(
@@ -27,7 +27,7 @@ class Browser:
              '--no-first-run', '--disable-component-update', '--disable-sync',
              '--host-resolver-rules=MAP * ~NOTFOUND', '--no-proxy-server',
              '--window-size=1100,1100', '--remote-debugging-pipe',
-             f'--user-data-dir={profile}', 'about:blank'],
+             f'--user-data-dir={profile}', *flags, 'about:blank'],
             stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         self.session, self.events, self.unread = {}, [], b''
         target = self.ask('Target.createTarget', url='about:blank')

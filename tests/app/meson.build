@@ -89,7 +89,7 @@ test (
   timeout: test_timeout,
 )
 
-foreach name : ['animation', 'completion'] + (cmark.found () ? ['manual'] : [])
+foreach name : ['animation', 'completion', 'slides'] + (cmark.found () ? ['manual'] : [])
   test (
     name,
     find_program ('test-' + name + '.py'),

@@ -66,8 +66,8 @@ def steps_are_numbered_slides():
     tap.same(len(seen), 9)
     for words, status, reason in ((('s.quorate.json', '--at=1ms'), 2, 'combined with --at'),
                                   (('s.quorate.json', '--rate=5'), 2, 'combined with --rate'),
-                                  (('s.quorate.json', '--seed=99'), 1, 'different seed'),
-                                  (('stale-read.edn',), 1, 'with narration')):
+                                  (('s.quorate.json', '--from=500ms'), 1, 'no step in that'),
+                                  (('stale-read.edn',), 1, 'no steps')):
         contains(cli('export', *words, '--steps', '-o', 'no.png', status=status).err, reason)
     assert not list(Path().glob('no*.png'))
 

@@ -12,12 +12,16 @@
 #include <glib/gi18n-lib.h>
 #include <math.h>
 
-/* A loop is small, so that its text is legible in the column of a README; px. */
-#define LOOP_WIDTH  1120
-#define LOOP_HEIGHT 630
+/* px */
+#define LOOP_WIDTH  1280
+#define LOOP_HEIGHT 720
 
 /* A browser slows down on more elements than this. */
 #define ELEMENTS_MAX 50000
+
+/* A slide with more items than this has only every nth frame. */
+#define CROWD       400
+#define CROWD_EVERY 5
 
 /* Seconds. Each is a whole number of frames. */
 #define FRAME     0.04
@@ -36,21 +40,21 @@ quo_export_beats_new (const QuoExportRequest *request, QuoMetrics *metrics, GErr
 /* Adds the frames of slide @nth from @start on, and returns when it ends. Its picture moves after
  * a moment, and then holds until the caption can have been read. */
 static double
-play_slide (QuoLoop *loop, QuoSlides *slides, guint nth, double start)
+play_slide (QuoLoop *loop, QuoSlides *slides, guint nth, double frame, double start)
 {
   double duration = quo_slides_duration (slides, nth), lead = duration > 0 ? LEAD : 0;
-  guint n = (guint) ceil (duration / FRAME);
+  guint n = (guint) ceil (duration / frame);
 
   for (guint i = 0; i <= n; i++)
     {
-      g_autoptr (QuoScene) scene = quo_slides_draw (slides, nth, i < n ? i * FRAME : duration);
+      g_autoptr (QuoScene) scene = quo_slides_draw (slides, nth, i < n ? i * frame : duration);
 
       if (i == 0)
         quo_loop_add (loop, scene, start, TRUE);
       if (n > 0)
-        quo_loop_add (loop, scene, start + lead + i * FRAME, FALSE);
+        quo_loop_add (loop, scene, start + lead + i * frame, FALSE);
     }
-  return start + lead + n * FRAME
+  return start + lead + n * frame
          + FRAME * ceil (MAX (quo_slides_reading_time (slides, nth) - lead, HOLD_MIN) / FRAME);
 }
 
@@ -72,10 +76,11 @@ write_loop (const QuoExportRequest *request,
   for (guint i = 0; i < stills->len; i++)
     {
       const char *caption = quo_scene_get_title (stills->pdata[i]);
+      gboolean is_crowded = quo_scene_get_n_items (stills->pdata[i]) > CROWD;
 
       if (quo_export_is_stopped (options, (double) i / stills->len, error))
         return FALSE;
-      time = play_slide (loop, slides, i, time);
+      time = play_slide (loop, slides, i, is_crowded ? CROWD_EVERY * FRAME : FRAME, time);
       if (caption != NULL && !g_str_has_suffix (captions->str, caption))
         g_string_append_printf (captions, "%s%s", i > 0 ? " " : "", caption);
       if (quo_loop_n_elements (loop) <= ELEMENTS_MAX)

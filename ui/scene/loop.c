@@ -29,8 +29,12 @@
 /* The tolerance of an opacity is this much smaller. */
 #define OPACITY_WEIGHT 20
 
-/* Frames that differ in more pairs of elements than this are matched by position. */
+/* Frames that differ in more pairs of elements are matched greedily, with a lookahead. */
 #define PAIRS_MAX 100000
+#define LOOKAHEAD 200
+
+/* A growing curve is cut into parts of this many points, so that only its last part changes. */
+#define CURVE_POINTS 12
 
 typedef struct _Track Track;
 
@@ -74,7 +78,7 @@ count_keys (const Track *self)
 static double *
 key_at (const Track *self, guint nth)
 {
-  return &g_array_index (self->keys, double, (gsize) nth * (self->n + 1));
+  return &g_array_index (self->keys, double, (gsize) nth *(self->n + 1));
 }
 
 static double *
@@ -141,7 +145,8 @@ read_element (QuoLoop *self, char *text, Track *track)
       if (*text == '"')
         {
           is_quoted = !is_quoted;
-          is_geometry = is_quoted && !g_ascii_islower (text[1]) && !g_str_has_prefix (text, "\" rot");
+          is_geometry
+            = is_quoted && !g_ascii_islower (text[1]) && !g_str_has_prefix (text, "\" rot");
           if (is_quoted && shape - start > 8 && strncmp (shape - 8, "opacity=", 8) == 0)
             track->opacity = (int) track->n;
         }
@@ -171,18 +176,18 @@ read_element (QuoLoop *self, char *text, Track *track)
   return end;
 }
 
-/* Returns 0 if the clip of item @index cuts nothing off. */
+/* Returns 0 if the clip of @item cuts nothing off. */
 static guint
-find_clip (QuoLoop *self, QuoScene *scene, guint index)
+find_clip (QuoLoop *self, QuoScene *scene, QuoItem *item)
 {
-  if (quo_scene_item (scene, index)->clip == 0)
+  if (item->clip == 0)
     return 0;
+  quo_scene_measure (scene, item);
 
-  const QuoBox *clip = quo_scene_clip (scene, quo_scene_item (scene, index)->clip);
-  QuoBox box = quo_scene_get_bounds (scene, index);
+  const QuoBox *clip = quo_scene_clip (scene, item->clip);
 
-  if (box.x >= clip->x && box.y >= clip->y && box.x + box.width <= clip->x + clip->width
-      && box.y + box.height <= clip->y + clip->height)
+  if (item->left >= clip->x && item->top >= clip->y && item->right <= clip->x + clip->width
+      && item->bottom <= clip->y + clip->height)
     return 0;
   for (guint i = self->clips->len; i > 0; i--)
     {
@@ -194,6 +199,40 @@ find_clip (QuoLoop *self, QuoScene *scene, guint index)
     }
   g_array_append_val (self->clips, *clip);
   return self->clips->len;
+}
+
+static void
+read_item (QuoLoop *self, const QuoItem *item, guint clip, double time, GPtrArray *frame)
+{
+  g_string_truncate (self->svg.out, 0);
+  quo_svg_put_item (&self->svg, item);
+  for (char *at = self->svg.out->str; (at = strchr (at, '<')) != NULL;)
+    if (g_str_has_prefix (at, "<g>") || g_str_has_prefix (at, "</g>"))
+      at++;
+    else
+      {
+        Track *track = g_new (Track, 1);
+
+        *track = (Track){ .clip = clip,
+                          .opacity = -1,
+                          .keys = g_array_new (FALSE, FALSE, sizeof (double)),
+                          .birth = time,
+                          .death = INFINITY };
+        g_array_append_val (track->keys, time);
+        at = read_element (self, at, track);
+        g_ptr_array_add (frame, track);
+      }
+}
+
+/* Returns how many points two parts of a curve share, or 0 if @item is not divided. A shared
+ * segment hides the joint, but would show in a line that is dashed or translucent. */
+static guint
+count_shared_points (QuoLoop *self, const QuoItem *item)
+{
+  if (item->primitive != QUO_PRIMITIVE_POLYLINE || item->n_points <= CURVE_POINTS
+      || item->head != QUO_HEAD_NONE || item->tail != QUO_HEAD_NONE)
+    return 0;
+  return item->opacity >= 1 && quo_svg_look_of (&self->svg, item).dash == QUO_DASH_SOLID ? 2 : 1;
 }
 
 /* Returns a new track for each element of @scene. */
@@ -208,24 +247,20 @@ read_frame (QuoLoop *self, QuoScene *scene, double time)
       {
         if (quo_scene_item (scene, i)->layer != layer)
           continue;
-        g_string_truncate (self->svg.out, 0);
-        quo_svg_put_item (&self->svg, quo_scene_item (scene, i));
-        for (char *at = self->svg.out->str; (at = strchr (at, '<')) != NULL;)
-          if (g_str_has_prefix (at, "<g>") || g_str_has_prefix (at, "</g>"))
-            at++;
-          else
-            {
-              Track *track = g_new (Track, 1);
 
-              *track = (Track){ .clip = find_clip (self, scene, i),
-                                .opacity = -1,
-                                .keys = g_array_new (FALSE, FALSE, sizeof (double)),
-                                .birth = time,
-                                .death = INFINITY };
-              g_array_append_val (track->keys, time);
-              at = read_element (self, at, track);
-              g_ptr_array_add (frame, track);
-            }
+        guint clip = find_clip (self, scene, quo_scene_item (scene, i));
+        QuoItem rest = *quo_scene_item (scene, i);
+
+        for (guint shared; (shared = count_shared_points (self, &rest)) > 0;)
+          {
+            QuoItem part = rest;
+
+            part.n_points = CURVE_POINTS;
+            read_item (self, &part, clip, time, frame);
+            rest.first_point += CURVE_POINTS - shared;
+            rest.n_points -= CURVE_POINTS - shared;
+          }
+        read_item (self, &rest, clip, time, frame);
       }
   return frame;
 }
@@ -251,8 +286,13 @@ align (Track **before, guint n_before, Track **now, guint n, gboolean is_cut, Tr
 {
   if ((gsize) n_before * n > PAIRS_MAX)
     {
-      for (guint i = 0; i < MIN (n_before, n); i++)
-        origins[i] = rate (before[i], now[i], is_cut) > 0 ? before[i] : NULL;
+      for (guint k = 0, next = 0; k < n; k++)
+        for (guint i = next; origins[k] == NULL && i < MIN (n_before, next + LOOKAHEAD); i++)
+          if (rate (before[i], now[k], TRUE) > 0)
+            {
+              origins[k] = before[i];
+              next = i + 1;
+            }
       return;
     }
 
@@ -424,10 +464,10 @@ put_animation (QuoSvg *svg, const Attribute *self)
       put_character (svg, ';');
       put_filled (svg, self->text, self->end, key_at (track, k) + 1 + self->first);
       g_string_append_printf (times, ";%s",
-                              k == last ? "1"
-                                        : g_ascii_formatd (buffer, sizeof buffer, "%.4f",
-                                                           (key_at (track, k)[0] - from)
-                                                             / (to - from)));
+                              k == last
+                                ? "1"
+                                : g_ascii_formatd (buffer, sizeof buffer, "%.4f",
+                                                   (key_at (track, k)[0] - from) / (to - from)));
     }
   put_character (svg, '"');
   if (!g_str_equal (times->str, "0;1"))

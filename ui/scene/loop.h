@@ -13,7 +13,8 @@ QuoLoop *quo_loop_new (const QuoTheme *theme);
 void quo_loop_free (QuoLoop *self);
 void quo_loop_add (QuoLoop *self, QuoScene *scene, double seconds, gboolean is_cut);
 gsize quo_loop_n_elements (QuoLoop *self);
-GBytes *quo_loop_finish (QuoLoop *self, double seconds, QuoScene *poster, const QuoPictureInfo *info);
+GBytes *
+quo_loop_finish (QuoLoop *self, double seconds, QuoScene *poster, const QuoPictureInfo *info);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoLoop, quo_loop_free)
 

@@ -71,6 +71,11 @@ make_light (QuoScene *self,
   light.paint = QUO_PAINT_STROKE;
   if (is_line (&light))
     {
+      /* Shared points would be shifted twice. */
+      light.first_point = self->points->len;
+      g_array_set_size (self->points, self->points->len + light.n_points);
+      memcpy (quo_scene_points (self, &light), quo_scene_points (self, item),
+              light.n_points * sizeof (QuoPoint));
       light.width = MAX (light.width, 1) + LIGHT_WIDTH;
       return light;
     }

@@ -517,6 +517,37 @@ test_cancel (Fixture       *fixture,
   g_assert_false (g_file_test (path, G_FILE_TEST_EXISTS));
 }
 
+static void
+cancel_halfway (double   done,
+                gpointer cancellable)
+{
+  if (done >= 0.5)
+    g_cancellable_cancel (cancellable);
+}
+
+static void
+test_cancel_pages (Fixture       *fixture,
+                   gconstpointer  data)
+{
+  g_autoptr (GCancellable) cancellable = g_cancellable_new ();
+  g_autoptr (GPtrArray) scenes = g_ptr_array_new ();
+  g_autofree char *path = g_build_filename (fixture->folder, "page.png", NULL);
+  g_autofree char *first = g_build_filename (fixture->folder, "page-1.png", NULL);
+  g_autofree char *text = NULL;
+  g_autoptr (GError) error = NULL;
+  QuoExportOptions options = { .cancellable = cancellable, .progress = cancel_halfway,
+                               .user_data = cancellable };
+
+  for (guint i = 0; i < 4; i++)
+    g_ptr_array_add (scenes, fixture->scene);
+  g_assert_true (g_file_set_contents (first, "earlier", -1, NULL));
+  g_assert_null (quo_export_scenes_to_file (scenes, &options, path, &error));
+  g_assert_error (error, G_IO_ERROR, G_IO_ERROR_CANCELLED);
+  g_assert_true (g_file_get_contents (first, &text, NULL, NULL));
+  g_assert_cmpstr (text, ==, "earlier");
+  g_assert_cmpint (g_remove (first), ==, 0);
+}
+
 int
 main (int   argc,
       char *argv[])
@@ -534,6 +565,7 @@ main (int   argc,
   ADD ("text-that-is-no-text-is-replaced", test_noncharacter);
   ADD ("pages-go-into-one-pdf", test_pages);
   ADD ("cancelled-picture-leaves-no-file", test_cancel);
+  ADD ("cancelled-pages-leave-earlier-ones", test_cancel_pages);
   ADD ("svg-replaces-the-old-file", test_svg);
   ADD ("what-cannot-be-written-is-named", test_unwritable);
   g_test_add_func ("/ui/export/extension-names-the-format", test_formats);

@@ -2,6 +2,7 @@
 
 /* Divides a narrated run into beats, and finds the subject of each. */
 
+#include "base/each.h"
 #include "diagram/lesson/beats-private.h"
 #include "diagram/lesson/subject.h"
 #include "run/traits.h"
@@ -58,7 +59,11 @@ get_contents (QuoLessonBeats *self, guint step)
 }
 
 QuoBeatState *
-quo_lesson_beats_add (QuoLessonBeats *self, QuoLessonBeatKind kind, guint step, QuoTime from, QuoTime to)
+quo_lesson_beats_add (QuoLessonBeats *self,
+                      QuoLessonBeatKind kind,
+                      guint step,
+                      QuoTime from,
+                      QuoTime to)
 {
   static gint serial;
   const QuoLessonStep *told
@@ -108,7 +113,8 @@ quo_lesson_beats_share_staging (QuoLessonBeats *self, QuoTime from, QuoTime to)
   gboolean has_parts = FALSE, has_keys = TRUE;
   guint parts = 0;
 
-  for (guint step = 0; step < (self->lesson != NULL ? quo_scenario_n_story (self->lesson) : 1); step++)
+  for (guint step = 0; step < (self->lesson != NULL ? quo_scenario_n_story (self->lesson) : 1);
+       step++)
     {
       const QuoLessonStep *told = get_contents (self, step);
 
@@ -256,14 +262,15 @@ quo_lesson_beats_new_for_outcome (QuoLessonBeats *lesson,
                                   QuoLessonOutcome *outcome)
 {
   QuoLessonBeats *self = quo_lesson_beats_new_empty (run, lesson->lesson, lesson->metrics);
-  QuoBeatState *state
-    = quo_lesson_beats_add (self, QUO_LESSON_BEAT_OUTCOME, step, MAX (outcome->from, 0), outcome->hold);
+  QuoBeatState *state = quo_lesson_beats_add (self, QUO_LESSON_BEAT_OUTCOME, step,
+                                              MAX (outcome->from, 0), outcome->hold);
 
   self->outcome = outcome;
   state->beat.text = outcome->text;
   state->passage = (QuoPassage){ outcome->from - 1, outcome->hold, outcome->text->text,
                                  (const char *const *) outcome->look_at, NULL };
-  quo_lesson_beats_share_staging (self, quo_lesson_beats_nth (lesson, 0)->staging.lesson_from, outcome->hold);
+  quo_lesson_beats_share_staging (self, quo_lesson_beats_nth (lesson, 0)->staging.lesson_from,
+                                  outcome->hold);
   return self;
 }
 
@@ -356,15 +363,32 @@ hide_fates (QuoBeatState *self, guint32 end)
     }
 }
 
-/* A message stands for itself. Any other event is shown with the messages that explain it. */
+/* A message stands for itself. Any other event is shown with the messages that explain it, except
+ * those that arrived before the last fault: they would seem to pass through it. */
 static void
-raise_event (QuoBeatState *self, guint32 event)
+raise_events (QuoBeatState *self, guint32 end)
 {
-  if (quo_trace_kind (self->all->trace, event) == QUO_EVENT_SEND
-      || quo_run_is_foreign_trace (self->all->run))
-    quo_relevance_raise (self->levels, event, QUO_LEVEL_SUBJECT);
-  else
-    quo_relevance_raise_with_causes (self->levels, event);
+  QuoTrace *trace = self->all->trace;
+  g_autoptr (QuoRelevance) causes = quo_relevance_new_for_events (self->all->run);
+  guint32 fault = 0;
+
+  quo_each (const guint32, event, self->events)
+    {
+      quo_relevance_raise (self->levels, *event, QUO_LEVEL_SUBJECT);
+      if (quo_trace_kind (trace, *event) != QUO_EVENT_SEND
+          && !quo_run_is_foreign_trace (self->all->run))
+        quo_relevance_raise_with_causes (causes, *event);
+    }
+  for (guint32 i = end; i-- > 0;)
+    {
+      QuoEventKind kind = quo_trace_kind (trace, i);
+
+      if (fault == 0 && (kind == QUO_EVENT_LINKS || kind == QUO_EVENT_CRASH))
+        fault = i;
+      if (kind == QUO_EVENT_SEND && quo_trace_peer (trace, i) > fault
+          && quo_relevance_level (causes, i) == QUO_LEVEL_SUBJECT)
+        quo_relevance_raise (self->levels, i, QUO_LEVEL_SUBJECT);
+    }
 }
 
 QuoBeatState *
@@ -381,8 +405,8 @@ quo_lesson_beat_prepare (QuoLessonBeat *beat)
   quo_narration_init_for_passage (&narration, all->run, &self->passage);
   self->levels = all->outcome != NULL ? quo_relevance_ref (all->outcome->relevance)
                                       : quo_relevance_new_for_passage (all->run, &self->passage);
-  for (guint i = 0; self->events != NULL && i < self->events->len; i++)
-    raise_event (self, g_array_index (self->events, guint32, i));
+  if (self->events != NULL)
+    raise_events (self, narration.end);
   hide_fates (self, narration.end);
   quo_subject_raise_notes (all->trace, self->levels, narration.first, narration.end);
   self->subject = quo_subject_find (all->trace, self->levels, 0, narration.end, QUO_LEVEL_SUBJECT);

@@ -87,29 +87,45 @@ match_item (QuoChip *chip, const QuoItems *items, gboolean is_cell)
   return FALSE;
 }
 
-/* A value looks as it does on the cards: like a log cell if they show only logs. */
-static QuoChip
-make_value_chip (QuoBeatState *beat, const char *value)
+/* Returns whether a card has the value of @chip at @time. */
+static gboolean
+match_cards (QuoBeatState *beat, QuoChip *chip, QuoTime time)
 {
   QuoCards *cards = beat->all->cards;
   const char *const *keys = quo_cards_keys (cards);
-  QuoChip chip = quo_lesson_value_chip (beat, NULL, value);
   gboolean is_cell = (beat->beat.staging.parts & (QUO_CARD_LOG | QUO_CARD_VALUE)) == QUO_CARD_LOG;
 
-  quo_cards_seek (cards, beat->beat.staging.to);
+  quo_cards_seek (cards, time);
   for (guint node = 0; node < MIN (quo_trace_n_nodes (beat->all->trace), CARDS_MAX); node++)
     {
       QuoCard card;
       QuoDatum datum;
 
       quo_cards_read (cards, node, &card);
-      if (match_item (&chip, &card.log, is_cell) || match_item (&chip, &card.held, FALSE))
-        return chip;
-      for (guint i = 0; chip.tint == 0 && i < QUO_ITEMS_MAX && keys[i] != NULL; i++)
+      if (match_item (chip, &card.log, is_cell) || match_item (chip, &card.held, FALSE))
+        return TRUE;
+      for (guint i = 0; chip->tint == 0 && i < QUO_ITEMS_MAX && keys[i] != NULL; i++)
         {
           quo_cards_read_key (cards, node, keys[i], &datum);
-          match_item (&chip, &datum.values, FALSE);
+          match_item (chip, &datum.values, FALSE);
         }
+    }
+  return chip->tint != 0;
+}
+
+/* A value looks as it does on the cards, or else as it last did: like a log cell if they show only
+ * logs. */
+static QuoChip
+make_value_chip (QuoBeatState *beat, const char *value)
+{
+  QuoChip chip = quo_lesson_value_chip (beat, NULL, value);
+  gboolean is_found = match_cards (beat, &chip, beat->beat.staging.to);
+
+  for (guint i = quo_lesson_beats_count (beat->all); !is_found && i-- > 0;)
+    {
+      QuoTime time = quo_lesson_beats_nth (beat->all, i)->staging.to;
+
+      is_found = time < beat->beat.staging.to && match_cards (beat, &chip, time);
     }
   return chip;
 }
@@ -119,12 +135,14 @@ make_chip (Paragraph *self, const QuoTextSpan *span, const char *name)
 {
   QuoLessonBeats *all = self->beat->all;
   guint n_nodes = quo_trace_n_nodes (all->trace), index = (guint) span->index;
+  gboolean has_tinted_lanes = g_str_equal (self->beat->beat.view->id, "space-time")
+                              && (quo_cards_offered_parts (all->cards) & QUO_CARD_CELLS) != 0;
   QuoChip chip = { .kind = QUO_CHIP_MESSAGE, .text = name };
 
   if (span->kind == QUO_TEXT_SPAN_VALUE)
     chip = make_value_chip (self->beat, name);
   else if (span->kind == QUO_TEXT_SPAN_NODE)
-    chip = (QuoChip){ QUO_CHIP_NODE, name,
+    chip = (QuoChip){ QUO_CHIP_NODE, name, .tint = has_tinted_lanes ? quo_origin_tint (index) : 0,
                       .is_dashed = index < n_nodes && is_down (self->beat, index) };
   else if (span->kind == QUO_TEXT_SPAN_CLIENT)
     chip = (QuoChip){ QUO_CHIP_PERSON, name,

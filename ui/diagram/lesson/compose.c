@@ -5,6 +5,7 @@
 #include "diagram/checker/board.h"
 #include "diagram/lesson/beats-private.h"
 #include "diagram/shared/glyphs.h"
+#include "diagram/shared/moment.h"
 #include "scene/finish.h"
 #include "scene/magnify.h"
 
@@ -20,7 +21,7 @@
 
 #define SPOKEN_EVENTS_MAX 8
 
-/* A Mermaid diagram is enlarged by a factor between these, unless its columns are too many. */
+/* A sequence without times is enlarged by a factor between these, unless its columns are too many. */
 #define SKETCH_FACTOR_MIN 1.25
 #define SKETCH_FACTOR_MAX 1.7
 
@@ -101,7 +102,38 @@ is_subject (guint64 id, gpointer levels)
          && quo_relevance_level (levels, (guint32) quo_thing_index (id)) == QUO_LEVEL_SUBJECT;
 }
 
-/* A Mermaid diagram keeps its author's layout. It scrolls just far enough to show the step. */
+typedef struct
+{
+  QuoRelevance *levels;
+  GHashTable *cut; /* the events whose text has scrolled under the heads */
+} Sight;
+
+static gboolean
+is_in_sight (guint64 id, gpointer data)
+{
+  const Sight *sight = data;
+
+  return quo_thing_kind (id) != QUO_THING_EVENT || is_subject (id, sight->levels)
+         || !g_hash_table_contains (sight->cut, GSIZE_TO_POINTER (quo_thing_index (id)));
+}
+
+static void
+drop_cut_texts (QuoBeatState *self, const QuoView *view, QuoScene *scene)
+{
+  g_autoptr (GHashTable) cut = g_hash_table_new (NULL, NULL);
+  QuoStrip strip = { 0 };
+
+  quo_diagram_strip (quo_lesson_beat_diagram (&self->beat), view, 0, view->time, &strip);
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT
+        && quo_thing_kind (quo_scene_get_id (scene, i)) == QUO_THING_EVENT
+        && quo_scene_get_bounds (scene, i).y <= strip.head)
+      g_hash_table_add (cut, GSIZE_TO_POINTER (quo_thing_index (quo_scene_get_id (scene, i))));
+  quo_scene_keep (scene, is_in_sight, &(Sight){ self->levels, cut });
+}
+
+/* A sequence without times, such as a Mermaid diagram, keeps its whole layout. It scrolls just far
+ * enough to show the step. */
 static void
 draw_sketch (QuoBeatState *self, const QuoView *view, QuoScene *scene)
 {
@@ -124,10 +156,11 @@ draw_sketch (QuoBeatState *self, const QuoView *view, QuoScene *scene)
   small.height = view->height / factor;
   small.problems = view->problems;
   small.hidden = view->hidden | QUO_FIGURE_AXIS;
-  small.hides_future = TRUE;
+  small.hides_future = small.is_presented = TRUE;
   quo_diagram_follow (diagram, &small);
   small.time = view->time;
   quo_diagram_draw (diagram, &small, part);
+  drop_cut_texts (self, &small, part);
   quo_scene_light (part, QUO_STYLE_ACCENT, is_subject, self->levels);
   quo_scene_magnify (part, factor);
   quo_scene_set_size (scene, view->width, view->height);
@@ -137,9 +170,7 @@ draw_sketch (QuoBeatState *self, const QuoView *view, QuoScene *scene)
 static void
 draw_view (QuoBeatState *self, const QuoView *view, QuoScene *scene)
 {
-  const QuoEvidenceInfo *info = quo_run_evidence (self->all->run);
-
-  if (info != NULL && info->statements != NULL && info->statements->len > 0)
+  if (quo_moment_is_step (self->all->run) && g_str_equal (self->beat.view->id, "sequence"))
     draw_sketch (self, view, scene);
   else
     quo_diagram_draw (quo_lesson_beat_diagram (&self->beat), view, scene);

@@ -57,6 +57,15 @@ add_step (QuoLessonBeats *self, QuoTime from, QuoTime to, const char *text)
   return state;
 }
 
+static void
+add_sentence (QuoBeatState *state, const char *text)
+{
+  g_autoptr (QuoRichText) before = state->beat.text;
+  g_autofree char *both = g_strconcat (before->text, " ", text, NULL);
+
+  state->beat.text = quo_rich_text_new_plain (quo_run_scenario (state->all->run), both);
+}
+
 /* Uses the view of the default figure. In place of its lanes, a small cluster has cards. */
 static void
 choose_contents (QuoLessonBeats *self, QuoPicture *picture)
@@ -71,7 +80,9 @@ choose_contents (QuoLessonBeats *self, QuoPicture *picture)
     self->derived = *quo_scenario_lesson_defaults (scenario);
   self->derived.view = view;
   self->derived.has_strip
-    = g_str_equal (view, "network") && quo_trace_n_clients (self->trace) <= CLIENTS_MAX;
+    = g_str_equal (view, "network")
+      && (quo_scenario_is_lesson (scenario) ? self->derived.has_strip
+                                            : quo_trace_n_clients (self->trace) <= CLIENTS_MAX);
   self->derived.has_controls = FALSE;
   self->derived.check = -1;
 }
@@ -131,8 +142,14 @@ add_turning_points (QuoLessonBeats *self, const QuoPicture *picture, QuoTime fro
     {
       const QuoBeat *beat = quo_story_beat (&story, i);
       QuoTime hold = find_hold (&story, i);
-      QuoBeatState *state = add_step (self, find_beginning (&story, beat), hold, beat->text);
+      QuoBeatState *state = last_beat (self);
 
+      /* Turning points of one instant have the same picture. */
+      if (state != NULL && state->beat.staging.to == hold && state->events->len < SENTENCES_MAX
+          && &state->beat != self->decisive)
+        add_sentence (state, beat->text);
+      else
+        state = add_step (self, find_beginning (&story, beat), hold, beat->text);
       g_array_append_vals (state->events, beat->events->data, beat->events->len);
       if (beat->is_wrong && conclusion != NULL)
         {
@@ -147,26 +164,35 @@ add_turning_points (QuoLessonBeats *self, const QuoPicture *picture, QuoTime fro
     add_step (self, quo_run_end (self->run), quo_run_end (self->run), conclusion);
 }
 
-/* Returns NULL unless @event deserves a step. */
+/* Returns NULL unless event @index deserves a step. In a log, the label of a message is the line
+ * that its sender wrote. */
 static char *
 tell_event (QuoLessonBeats *self, guint32 index, gboolean is_late)
 {
+  gboolean is_log = quo_run_evidence (self->run)->options.format == QUO_EVIDENCE_SHIVIZ;
+  QuoEventKind kind = quo_trace_kind (self->trace, index);
   g_autoptr (GString) message = g_string_new (NULL);
   char buffers[2][32];
-  QuoEvent event;
+  QuoEvent send;
 
-  quo_trace_read (self->trace, index, &event);
-  if (event.kind == QUO_EVENT_SEND || event.kind == QUO_EVENT_NOTE || event.kind == QUO_EVENT_CRASH
-      || event.kind == QUO_EVENT_RESTART || event.kind == QUO_EVENT_VIOLATION)
-    return quo_figure_event_sentence (self->trace, index);
-  if (event.kind != QUO_EVENT_DELIVER || !is_late)
-    return NULL;
-  quo_trace_read (self->trace, event.cause, &event);
-  quo_describe_message (self->trace, &event, message);
+  if (kind == QUO_EVENT_DELIVER ? !is_late : kind != QUO_EVENT_SEND || !is_log)
+    return kind == QUO_EVENT_SEND || kind == QUO_EVENT_NOTE || kind == QUO_EVENT_CRASH
+               || kind == QUO_EVENT_RESTART || kind == QUO_EVENT_VIOLATION
+             ? quo_figure_event_sentence (self->trace, index)
+             : NULL;
+  quo_trace_read (self->trace,
+                  kind == QUO_EVENT_SEND ? index : quo_trace_cause (self->trace, index), &send);
+  quo_describe_message (self->trace, &send, message);
+
+  const char *from = quo_trace_label (self->trace, send.node, buffers[0]);
+  const char *to = quo_trace_label (self->trace, send.to, buffers[1]);
+
+  if (kind == QUO_EVENT_SEND)
+    return g_strdup_printf (C_ ("caption", "%s: %s."), from, message->str);
+  if (is_log || message->len == 0)
+    return g_strdup_printf (_ ("%s receives a message from %s."), to, from);
   /* Translators: the receiver, a message and the sender. */
-  return g_strdup_printf (_ ("%s receives “%s” from %s."),
-                          quo_trace_label (self->trace, event.to, buffers[0]), message->str,
-                          quo_trace_label (self->trace, event.node, buffers[1]));
+  return g_strdup_printf (_ ("%s receives “%s” from %s."), to, message->str, from);
 }
 
 /* A Mermaid note is its own caption, and the heading of a block goes before the block's first
@@ -206,14 +232,8 @@ add_event (QuoLessonBeats *self, guint32 event, const char *text)
 
   if (state == NULL || state->beat.staging.from != time)
     state = add_step (self, time, time, text);
-  else if (state->events->len <= SENTENCES_MAX)
-    {
-      g_autoptr (QuoRichText) before = state->beat.text;
-      g_autofree char *both
-        = g_strconcat (before->text, " ", state->events->len < SENTENCES_MAX ? text : "…", NULL);
-
-      state->beat.text = quo_rich_text_new_plain (NULL, both);
-    }
+  else if (state->events->len <= SENTENCES_MAX && !g_str_has_suffix (state->beat.text->text, text))
+    add_sentence (state, state->events->len < SENTENCES_MAX ? text : "…");
   g_array_append_val (state->events, event);
 }
 
@@ -232,11 +252,10 @@ add_events (QuoLessonBeats *self, QuoTime from, QuoTime to)
       QuoTime time = quo_trace_time (self->trace, i);
       QuoBeatState *state = last_beat (self);
       gboolean is_arrival = quo_trace_kind (self->trace, i) == QUO_EVENT_DELIVER;
-      gboolean is_late
-        = is_arrival
-          && (state == NULL
-              || quo_trace_time (self->trace, quo_trace_cause (self->trace, i))
-                   < state->beat.staging.from);
+      gboolean is_late = is_arrival
+                         && (state == NULL
+                             || quo_trace_time (self->trace, quo_trace_cause (self->trace, i))
+                                  < state->beat.staging.from);
       g_autofree char *text = NULL;
 
       if (next < n && g_array_index (statements, QuoStatement, next).time <= time)

@@ -82,7 +82,8 @@ flow_choices (Flow *flow, QuoScenario *scenario, QuoLessonBeat *beat)
   const QuoStoryQuestion *question = beat->question;
   gboolean is_answer = beat->kind == QUO_LESSON_BEAT_ANSWER;
 
-  for (guint i = 0; question != NULL && question->kind == QUO_ASK_CHOICE && question->answers[i] != NULL; i++)
+  for (guint i = 0;
+       question != NULL && question->kind == QUO_ASK_CHOICE && question->answers[i] != NULL; i++)
     {
       g_autoptr (QuoRichText) text = quo_rich_text_new_for_choice (scenario, beat->step, i);
       g_autofree char *number = is_answer ? NULL : g_strdup_printf ("%u", i + 1);
@@ -101,6 +102,16 @@ flow_plain (Flow *flow, QuoLessonBeat *beat, const char *plain, double pad)
     = quo_rich_text_new_plain (quo_run_scenario (((QuoBeatState *) beat)->all->run), plain);
 
   flow_text (flow, beat, NULL, text, pad);
+}
+
+static void
+flow_note (Flow *flow, const char *text)
+{
+  QuoChip chip = { QUO_CHIP_MUTED, text, .size = 16, .width_max = flow->width };
+  QuoBox box = flow_take (flow, quo_chip_width (&chip, quo_scene_get_metrics (flow->scene)),
+                          quo_lesson_caption_line_height (QUO_LESSON_CAPTION_SIZE_MIN) + 8);
+
+  quo_chip_draw (&chip, flow->scene, box.x, box.y + box.height / 2);
 }
 
 static void
@@ -141,8 +152,7 @@ draw_words (const QuoSlides *self, const QuoSlide *slide, gboolean has_result)
     = slide->is_solved && slide->is_repeated
         ? quo_lesson_beat_draw_puzzle (slide->shown, self->width, self->height, TRUE, board)
         : g_strdup (slide->task);
-  g_autoptr (QuoRichText) own
-    = plain != NULL ? quo_rich_text_new_plain (all->lesson, plain) : NULL;
+  g_autoptr (QuoRichText) own = plain != NULL ? quo_rich_text_new_plain (all->lesson, plain) : NULL;
   const QuoRichText *text = own != NULL ? own : beat->text;
   Flow flow = { quo_scene_new (all->metrics), self->width - 2 * get_margin (self),
                 .is_right_to_left = quo_lesson_caption_is_right_to_left (text) };
@@ -158,6 +168,8 @@ draw_words (const QuoSlides *self, const QuoSlide *slide, gboolean has_result)
     flow_choices (&flow, all->lesson, beat);
   if (slide->shown != beat)
     flow_outcome (&flow, self->controls, slide, has_result);
+  if (slide->task != NULL || (beat->told->check >= 0 && !slide->is_solved))
+    flow_note (&flow, _ ("This challenge is interactive in Quorate."));
   quo_scene_set_size (flow.scene, flow.width, flow.bottom);
   quo_scene_set_title (flow.scene, text->text);
   return flow.scene;

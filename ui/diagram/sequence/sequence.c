@@ -265,6 +265,10 @@ draw_cursor (QuoSequenceFrame *frame)
                   view->height - frame->head };
   double y = frame->now;
 
+  /* A slide marks its step instead. */
+  if (quo_moment_is_step (frame->self->run) && view->is_picture && view->is_presented
+      && view->hides_future)
+    return;
   /* The line must not hide the words or the level arrow of an imported event. */
   if (!frame->rows.is_to_scale && quo_trace_declaration (frame->self->trace)->has_free_text)
     y += frame->rows.row_height * 0.4;

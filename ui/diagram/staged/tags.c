@@ -6,6 +6,7 @@
 
 #include "base/each.h"
 #include "diagram/shared/lookup.h"
+#include "diagram/shared/moment.h"
 #include "sim/card-part.h"
 
 #include <glib/gi18n-lib.h>
@@ -528,6 +529,9 @@ tag_event (Placer *placer, const QuoLaneMoment *moment)
 static void
 tag_pause (Placer *placer, const QuoLaneMoment *moment)
 {
+  if (quo_moment_is_step (placer->self->run))
+    return;
+
   g_autofree char *length = quo_time_format_short (moment->pause, 2);
   g_autofree char *text = g_strdup_printf (_ ("%s later"), length);
   QuoTag tag = make_tag (placer, moment, QUO_CHIP_MUTED, text);
