@@ -104,6 +104,30 @@ add_field (QuoCards *self,
 }
 
 static void
+add_reading (QuoCards *self, QuoReplay *replay, guint node, int reading, QuoDatum *datum)
+{
+  int field = self->fields.readings[reading];
+  gboolean is_scalar = self->declaration->fields[field].shape == QUO_SHAPE_SCALAR;
+  const QuoTable *table = is_scalar ? NULL : find_table (replay, node, field);
+  guint n = is_scalar ? 1 : table != NULL ? quo_table_n_rows (table) : 0;
+  g_autoptr (GString) text = g_string_new (NULL);
+  QuoCardRow row;
+
+  for (guint i = 0; n <= SEARCHED_MAX && i < n; i++)
+    {
+      if (is_scalar)
+        quo_cards_field_row (self, field, 0,
+                             &(gint64){ quo_replay_scalar (replay, node, (guint) field) }, &row);
+      else
+        read_row (self, table, field, i, &row);
+      if (quo_card_row_match (&row, self->trace, self->spec->readings[reading].items,
+                              g_string_truncate (text, 0))
+          != NULL)
+        quo_items_add (&datum->values, (QuoItem[]){ quo_cards_item (self, datum->key, text->str) });
+    }
+}
+
+static void
 read_shares (QuoCards *self, QuoReplay *replay, guint node, QuoDatum *datum)
 {
   const QuoTable *table = find_table (replay, node, self->fields.shares);
@@ -196,6 +220,7 @@ quo_cards_read_datum (QuoCards *self,
   const QuoCardFields *fields = &self->fields;
   gboolean is_on_disk
     = quo_replay_life (replay, node) == QUO_LIFE_DOWN && has_disk_copy (self, replay, node);
+  int reading = quo_cards_find_reading (self, key);
   QuoItems intents = { 0 };
   QuoCardRow row;
 
@@ -204,7 +229,11 @@ quo_cards_read_datum (QuoCards *self,
     add_field (self, replay, node, is_on_disk ? fields->disk[i] : fields->values[i], key,
                &ret_datum->values);
   read_shares (self, replay, node, ret_datum);
-  if (is_on_disk && ret_datum->cells.n > 0)
+  if (reading >= 0)
+    add_reading (self, replay, node, reading, ret_datum);
+  /* A counter without updates is 0. */
+  if (ret_datum->cells.n > 0
+      && (is_on_disk || (ret_datum->values.n == 0 && quo_replay_life (replay, node) != QUO_LIFE_DOWN)))
     quo_cards_add_total (self, key, &ret_datum->cells, &ret_datum->values);
   if (self->spec->stamped != NULL)
     read_stamp (self, replay, node, ret_datum);
@@ -449,7 +478,8 @@ find_lost_parts (QuoCards *self, guint node)
 {
   const QuoCardFields *fields = &self->fields;
   gboolean has_lost_values
-    = is_volatile (self, fields->values[0]) && !has_disk_copy (self, self->replay, node);
+    = is_volatile (self, fields->readings[0])
+      || (is_volatile (self, fields->values[0]) && !has_disk_copy (self, self->replay, node));
 
   return (has_lost_values ? QUO_CARD_VALUE : 0u)
          | (is_volatile (self, fields->log) ? QUO_CARD_LOG : 0u)

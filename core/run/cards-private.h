@@ -12,7 +12,7 @@ G_BEGIN_DECLS
 /* Indices of fields; -1 if the protocol has no such field. */
 typedef struct
 {
-  int values[QUO_CARD_FIELDS_MAX], disk[QUO_CARD_FIELDS_MAX];
+  int values[QUO_CARD_FIELDS_MAX], disk[QUO_CARD_FIELDS_MAX], readings[QUO_CARD_FIELDS_MAX];
   int stamped, shares, intents, locks, held, lag;
   int role, epoch, deadline, log, commit, vector;
 } QuoCardFields;
@@ -25,6 +25,7 @@ typedef struct
   GArray *tallies; /* QuoPoll, added up */
   GArray *invokes; /* guint32; a client's, by serial - 1 */
   gboolean has_held_values;
+  guint readings; /* a bit for each of the declaration's that it ever sets */
   guint32 commit_crash; /* @commit is the commit index just before this crash */
   gint64 commit;
   QuoTime timer_start, timer_end; /* of the timer that was looked up last */
@@ -75,6 +76,7 @@ struct _QuoCards
 void quo_cards_update (QuoCards *self);
 QuoReplay *quo_cards_probe (QuoCards *self, guint32 n_events);
 gconstpointer quo_cards_find_before (GArray *marks, guint32 n_events);
+int quo_cards_find_reading (QuoCards *self, const char *key);
 QuoClockSpan quo_cards_clock (QuoCards *self, guint node, guint32 n_events);
 
 static inline QuoTime

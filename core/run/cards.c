@@ -62,6 +62,7 @@ find_fields (QuoCards *self)
     {
       self->fields.values[i] = find_field (self, spec->values[i]);
       self->fields.disk[i] = find_field (self, spec->disk[i]);
+      self->fields.readings[i] = find_field (self, spec->readings[i].field);
     }
   find_values (self);
   if (spec->stamps != NULL && spec->stamped == NULL)
@@ -249,6 +250,12 @@ survey_change (QuoCards *self, guint node, const QuoChange *change)
     self->seen_parts |= QUO_CARD_TERM;
   if (change->kind != QUO_CHANGE_ROW && change->kind != QUO_CHANGE_SET)
     return;
+  for (guint i = 0; i < QUO_CARD_FIELDS_MAX; i++)
+    if (field == fields->readings[i])
+      {
+        self->holders[node].readings |= 1U << i;
+        add_key (self, _ (self->spec->readings[i].label), FALSE);
+      }
   if (field == fields->intents || field == fields->held)
     self->seen_parts |= QUO_CARD_PENDING;
   if (is_value_field (fields, field) || field == fields->locks
@@ -450,6 +457,16 @@ quo_cards_keys (QuoCards *self)
   return (const char *const *) self->keys->pdata;
 }
 
+/* Returns the index of the reading that is shown as @key, or -1. */
+int
+quo_cards_find_reading (QuoCards *self, const char *key)
+{
+  for (int i = 0; i < QUO_CARD_FIELDS_MAX && self->fields.readings[i] >= 0; i++)
+    if (g_str_equal (key, _ (self->spec->readings[i].label)))
+      return i;
+  return -1;
+}
+
 /**
  * quo_cards_node_has_key:
  *
@@ -458,7 +475,10 @@ quo_cards_keys (QuoCards *self)
 gboolean
 quo_cards_node_has_key (QuoCards *self, guint node, const char *key)
 {
+  int reading = quo_cards_find_reading (self, key);
+
   return (quo_cards_node_parts (self, node) & QUO_CARD_VALUE) != 0
+         && (reading < 0 || (self->holders[node].readings >> reading & 1) != 0)
          && (self->config == NULL || quo_placement_includes (self->config, key, node, -1));
 }
 

@@ -32,6 +32,7 @@ typedef struct
   gint64 index;          /* of a log entry */
   gint64 term;           /* of a log entry; 0 if it has none */
   gboolean is_tentative; /* pending, or an entry not known to be committed (if local: on disk) */
+  gboolean is_bookkeeping; /* an entry that only frees resources */
   gboolean is_loser;     /* in a merge: it is not in the result */
 } QuoItem;
 

@@ -24,6 +24,14 @@ typedef enum
   QUO_MERGE_CLOCKS
 } QuoMergeKind;
 
+/* A field that is not a store, shown as if it were a key. */
+typedef struct
+{
+  const char *field;
+  const char *label;         /* marked with N_() */
+  const QuoLabelCase *items; /* each row to which a case applies is a value; a scalar is "value" */
+} QuoCardReading;
+
 struct _QuoCardSpec
 {
   /* Ids of fields. */
@@ -35,10 +43,12 @@ struct _QuoCardSpec
   const char *locks;   /* a map by key */
   const char *held;    /* values that have arrived but are not yet delivered */
   const char *lag;     /* a scalar duration */
+  QuoCardReading readings[QUO_CARD_FIELDS_MAX]; /* instead of @values; all durable, or none */
 
   /* Cases for the rows of fields and messages; a case that names a missing column never applies. */
   const QuoLabelCase *stamps;  /* the label is the timestamp of the row's value */
   const QuoLabelCase *entries; /* the label replaces "{key} = {value}" in a log */
+  const QuoLabelCase *bookkeeping; /* the log entry only frees resources */
   /* The row holds no value. With is_refusal it removes one, so its message shows no values. */
   const QuoLabelCase *ignored;
 

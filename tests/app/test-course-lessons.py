@@ -122,7 +122,7 @@ CONTROLS = {
         'None': 'N3 N4 N2', 'N1 → N3': '', 'N3 → N4': 'N3', 'N4 → N2': 'N3 N4'}),
     'rumor': (uninformed, {'Never': 39, 'Every 10 Rounds': 8, 'Every 5 Rounds': 0}),
     'last-writer-wins': (results('Bob', 5000), {
-        '0s': 'Monday', '2s': 'Monday', '2500ms': 'Sunday', '5s': 'Sunday'}),
+        '200ms': 'Monday', '1800ms': 'Monday', '2200ms': 'Sunday', '5s': 'Sunday'}),
     'keep-both': (results('Bob', 5000, 6000), {
         '1500ms': 'Monday', '2500ms': 'Monday', '3s': 'Monday | Sunday',
         '4500ms': 'Monday | Sunday'}),
@@ -134,7 +134,7 @@ CONTROLS = {
         ('Causal', '80ms'): 'Lunch? Yes! / ', ('Causal', '200ms'): 'Lunch? Yes! / Carol'}),
     'independent-messages': (both(delivered('Alice'), delivered('Bob')), {
         'Causal': 'Pizza Sushi / Sushi Pizza', 'Total': 'Pizza Sushi / Pizza Sushi'}),
-    'last-ticket': (TICKETS, {'A CRDT': '1 0 / 1 0 -1', 'Raft': '1 0 / 1 failed 0'}),
+    'last-ticket': (TICKETS, {'A CRDT': '0 1 / 0 1 2', 'Raft': '0 1 / 0 failed 1'}),
     'quorums': (results('Bob', 0, 600), {
         (w, r): 'Sunday' if w + r > 5 else 'Saturday' for w in range(1, 6) for r in range(1, 6)}),
     # The first missed write is at 4 s, so the lag passes 5 s unless West has it by 9 s.
@@ -169,7 +169,7 @@ PREDICTIONS = {
     'reply-first': ('The answer', delivered('Carol'), 'Yes! Lunch? Noon? Fine!'),
     'independent-messages': ('No', CONTROLS['independent-messages'][0],
                              'Pizza Sushi / Sushi Pizza'),
-    'last-ticket': ('Minus one', results('Bob', 3000), '-1'),
+    'last-ticket': ('Two', results('Bob', 3000), '2'),
     'quorums': ('No', results('Bob', 0, 600), 'Saturday'),
     'degrade': ('10, marked as old', found('return', r'(\d+ \(cache, up to \d+ ms old\))'),
                 '10 (cache, up to 800 ms old)'),
@@ -179,7 +179,7 @@ PREDICTIONS = {
 JUDGED = {
     'be-the-checker': ('Yes', {'model': 'linearizable'}),
     'sequential': ('Yes', {'model': 'sequential'}),
-    'replication-lag': ('Zero', {'at': '8620ms', 'node': 'West', 'field': 'lag-time', 'is': '0s'}),
+    'replication-lag': ('Zero', {'at': '8060ms', 'node': 'West', 'field': 'lag-time', 'is': '0s'}),
 }
 
 # Faults other than the stored solution, and whether they reach the stated goal.

@@ -4,6 +4,7 @@
  * crash, but a node that is up must answer within the timeout (Garcia-Molina 1982). */
 
 #include "protocol/protocol.h"
+#include "sim/card-spec.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -226,6 +227,12 @@ finish (QuoCluster *cluster,
                       (double) quo_cluster_n_sent (cluster, MESSAGE_ELECTION));
 }
 
+static const QuoCardSpec card = {
+  .readings = {
+    { "leader", N_("leader"), QUO_CASES ({ "value!=-1", "{value}" }) },
+  },
+};
+
 const QuoProtocol quo_bully = {
   .declaration = {
     .id = "bully",
@@ -238,6 +245,7 @@ const QuoProtocol quo_bully = {
     .roles = roles,
     .transitions = transitions,
     .fields = fields,
+    .card = &card,
     .messages = messages,
     .timers = timers,
     .options = options,

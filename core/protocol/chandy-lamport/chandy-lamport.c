@@ -3,6 +3,7 @@
 /* This file declares the snapshot and hands each event to its rule. */
 
 #include "protocol/chandy-lamport/snapshot-private.h"
+#include "sim/card-spec.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -292,6 +293,14 @@ command (QuoNode      *node,
     quo_snapshot_transfer (node, state, transfer->to, transfer->amount);
 }
 
+static const QuoCardSpec card = {
+  .readings = {
+    { "balance", N_("balance"), QUO_CASES ({ "", "{value}" }) },
+    { "parts", N_("recorded"), QUO_CASES ({ "in-transit=0", "{balance}" },
+                                          { "", "{balance} + {in-transit}" }) },
+  },
+};
+
 const QuoProtocol quo_chandy_lamport = {
   .declaration = {
     .id = "chandy-lamport",
@@ -307,6 +316,7 @@ const QuoProtocol quo_chandy_lamport = {
     .roles = roles,
     .transitions = transitions,
     .fields = fields,
+    .card = &card,
     .messages = messages,
     .timers = timers,
     .notes = notes,

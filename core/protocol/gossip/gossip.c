@@ -551,7 +551,15 @@ epidemic (gconstpointer data)
   };
 }
 
+static const char *
+merge_rule (const QuoSimConfig *config, QuoMergeKind kind)
+{
+  return config->faults == 0 && kind != QUO_MERGE_CLOCKS ? N_("the newer version wins") : NULL;
+}
+
 static const QuoCardSpec card = {
+  .merged = 1 << MESSAGE_PUSH | 1 << MESSAGE_REPLY | 1 << MESSAGE_MAIL,
+  .merge_rule = merge_rule,
   .ignored = QUO_CASES ({ "deleted=1" }),
 };
 

@@ -3,6 +3,7 @@
 /* This file declares the lock service and hands each event to its rule. */
 
 #include "protocol/lease-lock/lease-lock-private.h"
+#include "sim/card-spec.h"
 #include "sim/initial-disk.h"
 
 #include <glib/gi18n-lib.h>
@@ -363,6 +364,13 @@ read_initial (QuoInitialDisk *disk)
     quo_initial_check_used (disk, 1u << FIELD_TOKEN);
 }
 
+static const QuoCardSpec card = {
+  .readings = {
+    { "holder", N_("holder"), QUO_CASES ({ "value!=-1", "{value}" }) },
+    { "counter", N_("counter"), QUO_CASES ({ "", "{value}" }) },
+  },
+};
+
 const QuoProtocol quo_lease_lock = {
   .declaration = {
     .id = "lease-lock",
@@ -379,6 +387,7 @@ const QuoProtocol quo_lease_lock = {
     .machines = machines,
     .machine_of = machine_of,
     .fields = fields,
+    .card = &card,
     .messages = messages,
     .timers = timers,
     .writes = writes,

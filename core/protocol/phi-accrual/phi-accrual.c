@@ -3,6 +3,7 @@
 /* This file declares the phi accrual detector and hands each event to its rule. */
 
 #include "protocol/phi-accrual/phi-private.h"
+#include "sim/card-spec.h"
 #include "sim/initial-disk.h"
 
 #include <glib/gi18n-lib.h>
@@ -233,6 +234,12 @@ read_initial (QuoInitialDisk *disk)
   quo_initial_check_range (disk, FIELD_INCARNATION, 0, G_MAXINT64);
 }
 
+static const QuoCardSpec card = {
+  .readings = {
+    { "suspects", N_("suspected"), QUO_CASES ({ "", "{peer}" }) },
+  },
+};
+
 const QuoProtocol quo_phi_accrual = {
   .declaration = {
     .id = "phi-accrual",
@@ -250,6 +257,7 @@ const QuoProtocol quo_phi_accrual = {
     .roles = roles,
     .transitions = transitions,
     .fields = fields,
+    .card = &card,
     .messages = messages,
     .timers = timers,
     .writes = writes,

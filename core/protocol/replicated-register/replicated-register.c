@@ -525,12 +525,16 @@ merge_rule (const QuoSimConfig *config, QuoMergeKind kind)
     return config->faults & (1 << FAULT_KEYED_BY_VALUE | 1 << FAULT_DELTAS_OVERTAKE
                              | 1 << FAULT_REUSE_REPLICA_ID)
              ? NULL : quo_merge_rule_of_siblings (kind);
-  if (quo_replicated_form (chosen) != QUO_REPLICATED_COUNTS)
+  if (quo_replicated_form (chosen) != QUO_REPLICATED_COUNTS && config->faults != 0)
     return NULL;
+  if (chosen->type == QUO_REPLICATED_OR_SET)
+    return N_("an add wins over a concurrent remove");
+  if (chosen->type == QUO_REPLICATED_RW_SET)
+    return N_("a remove wins over a concurrent add");
   if (config->faults >> FAULT_MERGE_BY_SUM & 1)
-    return N_("the cells are added");
-  return chosen->type == QUO_REPLICATED_G_COUNTER ? N_("each cell keeps the maximum")
-                                                  : N_("each cell keeps the newer count");
+    return N_("the shares are added");
+  return chosen->type == QUO_REPLICATED_G_COUNTER ? N_("each share keeps the maximum")
+                                                  : N_("each share keeps the newer count");
 }
 
 static const QuoCardSpec card = {
@@ -542,6 +546,7 @@ static const QuoCardSpec card = {
   .ignored = QUO_CASES ({ "mark=removal", .is_refusal = TRUE }, { "mark!=value" }),
   .merged = (1 << MESSAGE_NOTHING_NEW) - 1,
   .deltas = 1 << MESSAGE_REGISTERS_DELTA | 1 << MESSAGE_COUNTS_DELTA | 1 << MESSAGE_DOTS_DELTA,
+  .lacks = { QUO_CARD_ROLE }, /* it only counts the values */
   .merge_rule = merge_rule,
 };
 

@@ -3,6 +3,7 @@
 /* This file declares sagas and hands each event to its rule. */
 
 #include "protocol/saga/saga-private.h"
+#include "sim/card-spec.h"
 #include "sim/initial-disk.h"
 #include "sim/label.h"
 
@@ -356,6 +357,14 @@ read_initial (QuoInitialDisk *disk)
   quo_initial_check_used (disk, is_orchestrator ? 1u << FIELD_SAGAS : ~(1u << FIELD_SAGAS));
 }
 
+static const QuoCardSpec card = {
+  .readings = {
+    { "sagas", N_("sagas"), QUO_CASES ({ "", "{saga}: {state}" }) },
+    { "steps", N_("steps"), QUO_CASES ({ "", "{saga}: {state}" }) },
+    { "booked", N_("units booked"), QUO_CASES ({ "", "{value}" }) },
+  },
+};
+
 const QuoProtocol quo_saga = {
   .declaration = {
     .id = "saga",
@@ -371,6 +380,7 @@ const QuoProtocol quo_saga = {
     .machines = machines,
     .machine_of = machine_of,
     .fields = fields,
+    .card = &card,
     .messages = messages,
     .timers = timers,
     .writes = writes,

@@ -4,6 +4,7 @@
 
 #include "protocol/registry-private.h"
 #include "protocol/swim/swim-private.h"
+#include "sim/card-spec.h"
 #include "sim/initial-disk.h"
 #include "sim/label.h"
 
@@ -527,6 +528,13 @@ epidemic (gconstpointer data)
   return (QuoEpidemic) { .round = self->period };
 }
 
+static const QuoCardSpec card = {
+  .readings = {
+    { "members", N_("suspected"), QUO_CASES ({ "status=Suspect", "{member}" }) },
+    { "members", N_("declared dead"), QUO_CASES ({ "status=Confirm", "{member}" }) },
+  },
+};
+
 const QuoProtocol quo_swim = {
   .declaration = {
     .id = "swim",
@@ -542,6 +550,7 @@ const QuoProtocol quo_swim = {
     .roles = roles,
     .transitions = transitions,
     .fields = fields,
+    .card = &card,
     .messages = messages,
     .timers = timers,
     .writes = writes,

@@ -528,6 +528,7 @@ static const QuoCardSpec card = {
   .intents = "intents",
   .locks = "locks",
   .proposals = 1 << MESSAGE_PREPARE,
+  .bookkeeping = QUO_CASES ({ "record=end" }),
   .has_key_lists = TRUE,
   .tally_roles = G_MAXUINT32,
   .lacks = { [MACHINE_COORDINATOR] = QUO_CARD_VALUE | QUO_CARD_PENDING,

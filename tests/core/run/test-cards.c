@@ -204,7 +204,7 @@ fast_clock_wins (void)
   QuoCard card;
 
   assert_card (play, 1, 3500, "k: Mon@3 s");
-  assert_card (play, 1, 6000, "k: Sun@6 s lost: role");
+  assert_card (play, 1, 6000, "k: Sun@6 s");
   assert_text (first_merge (&play, 1, NULL),
                "the greater timestamp wins: Sun@6 s + Mon@3 s! = Sun@6 s");
   assert_text (first_merge (&tie, 0, "k"),
@@ -252,12 +252,44 @@ siblings_and_counters_merge (void)
   assert_text (first_merge (&both, 0, NULL),
                "concurrent values are all kept: a | b + Sun = Sun a | b");
   assert_text (first_merge (&max, 0, NULL),
-               "each cell keeps the maximum: 3 [0 3] + 2 [2 0] = 5 [2 3]");
-  assert_card (max, 1, 6000, "k: 5 [2 3] lost: role");
+               "each share keeps the maximum: 3 [0 3] + 2 [2 0] = 5 [2 3]");
+  assert_card (max, 1, 6000, "k: 5 [2 3]");
   assert_text (list_cargo (&max, 2, 0, 2000), "+2");
-  g_assert_true (g_str_has_prefix (added, "the cells are added: "));
+  g_assert_true (g_str_has_prefix (added, "the shares are added: "));
   assert_card (set, 0, 5000, "k: milk tea");
-  g_assert_null (first_merge (&set, 1, NULL));
+  assert_text (first_merge (&set, 0, NULL),
+               "an add wins over a concurrent remove: tea + milk = milk tea");
+}
+
+/* Alice and Bob update the same key at once. Versions with equal counters are ordered by node. */
+#define RACE(protocol)                                                                     \
+  SCENARIO (protocol, "'until': '5s', 'nodes': ['E', 'W'], 'network': { 'latency': '100ms' }," CAST \
+            "'script': [" DO ("10ms", "write", "Alice", "old") "," DO ("10ms", "write", "Bob", "new") "]")
+
+static void
+the_newer_version_wins (void)
+{
+  PLAY (gossip, RACE ("gossip"));
+  g_autofree char *pushed = first_merge (&gossip, 0, "k");
+
+  g_assert_true (g_pattern_match_simple ("the newer version wins: new + *old* = new", pushed));
+}
+
+static void
+other_fields_are_shown_as_keys (void)
+{
+  PLAY (bully, SCENARIO ("bully", "'until': '5s', 'nodes': ['A', 'B', 'C']"));
+  PLAY (swim, SCENARIO ("swim", "'until': '60s', 'nodes': ['A', 'B', 'C'],"
+                                "'script': [{ 'at': '1s', 'do': 'crash', 'node': 'C' }]"));
+  QuoDatum datum;
+
+  quo_cards_seek (bully.cards, 5000 * MS);
+  quo_cards_read_key (bully.cards, 0, "leader", &datum);
+  g_assert_cmpstr (datum.values.at[0].text, ==, "C");
+  quo_cards_seek (swim.cards, 60000 * MS);
+  quo_cards_read_key (swim.cards, 0, "declared dead", &datum);
+  g_assert_cmpuint (datum.values.n, ==, 1);
+  g_assert_cmpstr (datum.values.at[0].text, ==, "C");
 }
 
 static void
@@ -453,6 +485,8 @@ main (int argc, char **argv)
   g_test_add_func ("/cards/fast-clock-wins", fast_clock_wins);
   g_test_add_func ("/cards/clock-follows-jumps-and-drift", clock_follows_jumps_and_drift);
   g_test_add_func ("/cards/siblings-and-counters-merge", siblings_and_counters_merge);
+  g_test_add_func ("/cards/the-newer-version-wins", the_newer_version_wins);
+  g_test_add_func ("/cards/other-fields-are-shown-as-keys", other_fields_are_shown_as_keys);
   g_test_add_func ("/cards/vectors-and-their-values-merge", vectors_and_their_values_merge);
   g_test_add_func ("/cards/later-write-replaces-what-it-saw", later_write_replaces_what_it_saw);
   g_test_add_func ("/cards/imported-log-has-only-its-vectors", imported_log_has_only_its_vectors);

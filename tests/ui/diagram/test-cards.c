@@ -309,7 +309,8 @@ held_pictures_say_what_happened (void)
     { "stale-read", "(was )?Saturday;on its way;read picnic;stale" },
     { "coordinator-crash", "YES;booked;PREPARED;crashed;lost in the crash" },
     { "deposed-leader", "partition;2 of 5;3 of 5;leader, term 1;leader, term 2;stale" },
-    { "last-writer-wins", "5 s fast;Merge: the greater timestamp wins;arrived;stored;kept;lost" },
+    { "last-writer-wins", "5 s fast;Merge: the greater timestamp wins;arrived;stored;kept;lost;partition healed" },
+    { "replication-lag", "link cut;lost;was 1;\\?;0 s" },
     { "quorums", "write quorum;read quorum;wrote;stale" },
   };
 
@@ -325,6 +326,60 @@ held_pictures_say_what_happened (void)
           g_test_message ("%s: %s", cases[i][0], words[k]);
           g_assert_cmpuint (fixture_count (text, pattern), >, 0);
         }
+    }
+}
+
+/* East sends its response and its copy at the very moment at which the second step holds. */
+static void
+a_step_draws_only_its_subject (void)
+{
+  g_autoptr (QuoLessonBeats) beats = open_lesson ("stale-read");
+  QuoLessonBeat *beat = quo_lesson_beats_nth (beats, 1);
+  g_autoptr (QuoScene) scene = draw_beat (beat, beat->staging.to, 1366, 500);
+  g_autofree char *text = quo_scene_to_text (scene);
+
+  g_assert_cmpuint (fixture_count (text, "^group message "), ==, 3); /* line, chip and remark */
+  g_assert_cmpuint (fixture_count (text, "^group message .*Alice.*East"), ==, 3);
+}
+
+static void
+an_outcome_keeps_the_lessons_layout (void)
+{
+  static const char *const names[] = { "election", "reply-first", "last-writer-wins" };
+
+  for (guint i = 0; i < G_N_ELEMENTS (names); i++)
+    {
+      g_autoptr (QuoLessonBeats) beats = open_lesson (names[i]);
+      QuoRun *run = quo_lesson_beats_run (beats);
+      g_autoptr (QuoControls) controls = quo_controls_new (quo_run_scenario (run), NULL);
+      g_autoptr (QuoLessonBeats) outcome = quo_lesson_beats_new_for_outcome (
+        beats, quo_scenario_n_story (quo_run_scenario (run)) - 1, run,
+        quo_lesson_outcome_new (run, controls, quo_controls_initial (controls)));
+      g_autoptr (QuoScene) one = draw_beat (quo_lesson_beats_nth (beats, 1), 0, 1366, 500);
+      g_autoptr (QuoScene) other = draw_beat (quo_lesson_beats_nth (outcome, 0), 0, 1366, 500);
+
+      g_assert_cmpfloat_with_epsilon (find_seat (one, 1).x, find_seat (other, 1).x, 1);
+      g_assert_cmpfloat_with_epsilon (find_seat (one, 1).width, find_seat (other, 1).width, 1);
+    }
+}
+
+static void
+a_selected_message_shows_its_merge (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("course/last-writer-wins");
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+  QuoTrace *trace = quo_run_trace (run);
+  QuoView view = { .width = 1300, .height = 700, .zoom = 1, .time = 4200 * MS };
+  guint32 delivery = quo_trace_find (trace, 4000 * MS);
+
+  while (quo_trace_kind (trace, delivery) != QUO_EVENT_DELIVER)
+    delivery++;
+  for (guint is_selected = 0; is_selected < 2; is_selected++)
+    {
+      g_autofree char *text = fixture_draw_text (diagram, &view);
+
+      g_assert_cmpuint (fixture_count (text, "^ *text .*\"Merge: "), ==, is_selected);
+      view.selected = quo_thing_id (QUO_THING_EVENT, quo_trace_cause (trace, delivery));
     }
 }
 
@@ -357,6 +412,9 @@ main (int argc, char **argv)
   ADD ("the-key-that-differs-is-shown", the_key_that_differs_is_shown);
   ADD ("lessons-are-tidy-legible-and-still", lessons_are_tidy_legible_and_still);
   ADD ("held-pictures-say-what-happened", held_pictures_say_what_happened);
+  ADD ("a-step-draws-only-its-subject", a_step_draws_only_its_subject);
+  ADD ("an-outcome-keeps-the-lessons-layout", an_outcome_keeps_the_lessons_layout);
+  ADD ("a-selected-message-shows-its-merge", a_selected_message_shows_its_merge);
   ADD ("a-read-is-stale-only-once-it-has-returned", a_read_is_stale_only_once_it_has_returned);
   return g_test_run ();
 }

@@ -18,6 +18,8 @@ typedef struct _QuoLessonStrip QuoLessonStrip;
 struct _QuoLessonBeats
 {
   QuoRun *run;
+  QuoRun *base; /* this and @talks are as in QuoStaging */
+  guint32 talks[32];
   QuoTrace *trace;
   QuoScenario *lesson; /* has the steps, also for an outcome; NULL if they are derived */
   QuoMetrics *metrics;

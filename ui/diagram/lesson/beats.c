@@ -8,6 +8,8 @@
 #include "run/traits.h"
 #include "scenario/focus.h"
 
+#include <string.h>
+
 static void
 beat_free (gpointer data)
 {
@@ -142,6 +144,54 @@ quo_lesson_beats_share_staging (QuoLessonBeats *self, QuoTime from, QuoTime to)
     }
 }
 
+/* Notes between whom the cards of a lesson have arrows. Only those need room. */
+static void
+find_talks (QuoLessonBeats *self)
+{
+  QuoEvent send;
+
+  if (!quo_scenario_is_lesson (self->lesson)
+      || quo_trace_n_nodes (self->trace) + quo_trace_n_clients (self->trace)
+           > G_N_ELEMENTS (self->talks))
+    return;
+  for (guint i = 0; i < self->beats->len; i++)
+    {
+      QuoLessonBeat *beat = quo_lesson_beats_nth (self, i);
+      guint32 end = quo_trace_find (self->trace, beat->staging.to);
+
+      if (!g_str_equal (beat->view->id, "network"))
+        continue;
+
+      QuoBeatState *state = quo_lesson_beat_prepare (beat);
+
+      beat->staging.talks = self->talks;
+      for (guint32 k = state->subject; k < end; k++)
+        if (quo_trace_kind (self->trace, k) == QUO_EVENT_SEND
+            && quo_relevance_level (state->levels, k) == QUO_LEVEL_SUBJECT)
+          {
+            quo_trace_read (self->trace, k, &send);
+            self->talks[send.node] |= 1U << send.to;
+            self->talks[send.to] |= 1U << send.node;
+          }
+    }
+}
+
+/* An outcome keeps the places of the lesson's cards, if it has the same participants. */
+static void
+keep_layout (QuoLessonBeats *self, QuoLessonBeats *lesson, QuoStaging *staging)
+{
+  if (quo_trace_declaration (self->trace) != quo_trace_declaration (lesson->trace)
+      || quo_trace_n_nodes (self->trace) != quo_trace_n_nodes (lesson->trace)
+      || quo_trace_n_clients (self->trace) != quo_trace_n_clients (lesson->trace))
+    return;
+  staging->base = self->base = quo_run_ref (lesson->run);
+  staging->base_to = quo_lesson_beats_nth (lesson, 0)->staging.lesson_to;
+  memcpy (self->talks, lesson->talks, sizeof self->talks);
+  for (guint i = 0; i < lesson->beats->len; i++)
+    if (quo_lesson_beats_nth (lesson, i)->staging.talks != NULL)
+      staging->talks = self->talks;
+}
+
 /* Returns the latest of @times before @time, or -1. */
 static QuoTime
 find_previous (const QuoTime *times, guint n, QuoTime time)
@@ -243,6 +293,7 @@ quo_lesson_beats_new (QuoRun *run, QuoMetrics *metrics, const QuoTime *times, gu
       told_end = is_question ? MAX (told->question.until, told->at) : told->at;
     }
   quo_lesson_beats_share_staging (self, QUO_TIME_NEVER, 0);
+  find_talks (self);
   return self;
 }
 
@@ -266,6 +317,7 @@ quo_lesson_beats_new_for_outcome (QuoLessonBeats *lesson,
                                               MAX (outcome->from, 0), outcome->hold);
 
   self->outcome = outcome;
+  keep_layout (self, lesson, &state->beat.staging);
   state->beat.text = outcome->text;
   state->passage = (QuoPassage){ outcome->from - 1, outcome->hold, outcome->text->text,
                                  (const char *const *) outcome->look_at, NULL };
@@ -289,6 +341,7 @@ quo_lesson_beats_free (QuoLessonBeats *self)
   quo_writers_free (self->writers);
   quo_metrics_unref (self->metrics);
   g_clear_pointer (&self->lesson, quo_scenario_unref);
+  g_clear_pointer (&self->base, quo_run_unref);
   quo_run_unref (self->run);
   g_free (self);
 }

@@ -132,7 +132,7 @@ is_eligible (QuoBeatState *beat, QuoHistory *history, guint32 op)
 }
 
 /* Returns the operation that @op is compared with: the latest update of its key that had ended when
- * it began, or else the latest such operation of another client. */
+ * it began, or else, for a read, the latest such read of another client. */
 static guint32
 find_earlier (QuoBeatState *beat, QuoHistory *history, guint32 op)
 {
@@ -145,7 +145,8 @@ find_earlier (QuoBeatState *beat, QuoHistory *history, guint32 op)
       {
         if (o->kind[i] != QUO_OPERATION_READ)
           return i;
-        if (other == QUO_NO_OPERATION && o->process[i] != o->process[op])
+        if (other == QUO_NO_OPERATION && o->process[i] != o->process[op]
+            && o->kind[op] == QUO_OPERATION_READ)
           other = i;
       }
   return other;
@@ -430,8 +431,6 @@ lay_out (QuoLessonStrip *self, QuoBeatState *beat, QuoScene *scene, QuoBox box)
   self->sizes = box.height < quo_lesson_strip_height (beat->all, FALSE) ? &compact : &roomy;
   self->left = box.x + PAD + 6.5 * self->sizes->font;
   self->right = box.x + box.width - PAD;
-  if (self->n_bars == 0)
-    return;
 
   double before = 0.08 * box.width, after = before;
   const Bar *last = &self->bars[self->n_bars - 1];
@@ -494,8 +493,6 @@ draw_axis (const QuoLessonStrip *self, QuoBeatState *beat, QuoScene *scene)
       left = MAX (left, self->box.x + 3 * PAD
                           + quo_metrics_get_width (beat->all->metrics, pen.font, SMALL, text));
     }
-  if (self->n_bars == 0)
-    return;
 
   QuoTime step = quo_axis_step (1 / self->px_per_ns, TICK_MIN);
   QuoTime from = self->bars[0].from - (QuoTime) ((self->origin - left) / self->px_per_ns);
@@ -596,6 +593,8 @@ quo_lesson_strip_draw (QuoBeatState *beat, QuoScene *scene, QuoBox box, QuoTime 
 {
   QuoLessonStrip *self = get_strip (beat);
 
+  if (self->n_bars == 0)
+    return;
   if (box.y != self->box.y || box.width != self->box.width || box.height != self->box.height)
     lay_out (self, beat, scene, box);
   quo_scene_set_layer (scene, QUO_LAYER_STILL);

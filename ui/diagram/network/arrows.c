@@ -46,6 +46,15 @@ add_trip (QuoDeck *self, GArray *trips, guint32 send, guint32 arrival, gboolean 
   if (trip.send.node == trip.send.to || !quo_deck_has_seat (self, trip.send.node)
       || !quo_deck_has_seat (self, trip.send.to))
     return;
+  if (self->is_curated && is_faint)
+    return;
+  /* A response that leaves at the last moment belongs to the next step. */
+  if (self->is_curated && trip.send.to >= self->n_nodes && trip.send.time >= self->view->to
+      && arrival >= self->now)
+    {
+      self->travelling |= 1U << trip.send.to;
+      return;
+    }
   for (guint i = 0; i < trips->len; i++)
     if (g_array_index (trips, Trip, i).send.index == send
         && g_array_index (trips, Trip, i).send.peer == arrival)
@@ -107,20 +116,22 @@ add_ended (QuoDeck *self, GArray *trips)
     }
 }
 
-/* Adds the last request of a person's latest operation, and its response. */
+/* Adds the last request of a person's latest operation, and its response. In a step, that
+ * operation must be a subject. */
 static void
 add_operation (QuoDeck *self, GArray *trips, guint who)
 {
   QuoTrace *trace = self->network->trace;
   guint32 invoke = quo_network_latest_operation (self->frame, who);
 
-  if (invoke == QUO_NO_EVENT)
+  if (invoke == QUO_NO_EVENT
+      || (self->has_step && quo_relevance_level (self->levels, invoke) != QUO_LEVEL_SUBJECT))
     return;
 
   guint32 end = MIN (quo_trace_peer (trace, invoke), self->now);
   guint32 reply = quo_network_find_reply (self->frame, invoke);
   QuoPhrase verdict = { .n = 0 };
-  gboolean is_faint = end < self->now && !quo_deck_judge (self, invoke, &verdict);
+  gboolean is_faint = !self->has_step && end < self->now && !quo_deck_judge (self, invoke, &verdict);
 
   if (reply != QUO_NO_EVENT)
     add_trip (self, trips, reply, quo_trace_cause (trace, end), is_faint);
@@ -153,7 +164,7 @@ quo_deck_find_trips (QuoDeck *self)
   GArray *trips = g_array_new (FALSE, FALSE, sizeof (Trip)), *sends = self->network->sends;
   guint32 end = self->now + MIN (quo_trace_length (trace) - self->now, EVENTS_MAX);
 
-  for (guint who = self->n_nodes; !self->has_step && who < self->n_seats; who++)
+  for (guint who = self->n_nodes; (!self->has_step || self->is_curated) && who < self->n_seats; who++)
     add_operation (self, trips, who);
   for (guint i = 0; i < sends->len; i++)
     add_by_level (self, trips, g_array_index (sends, guint32, i),
@@ -184,14 +195,15 @@ needs_lane (QuoDeck *self, const GArray *trips, const QuoEvent *send)
 
   for (guint32 i = self->first; self->is_lesson && i < end; i++)
     if (quo_trace_kind (trace, i) == QUO_EVENT_SEND && quo_trace_node (trace, i) == send->to
-        && quo_relevance_level (self->levels, i) >= self->view->lowest
+        && quo_relevance_level (self->levels, i)
+             >= (self->is_curated ? QUO_LEVEL_SUBJECT : self->view->lowest)
         && (quo_trace_read (trace, i, &other), other.to == send->node))
       return TRUE;
   return FALSE;
 }
 
 /* Returns the share of the way at which a message is lost: at the partition line, if it crosses
- * one. */
+ * one, or at the break in a cut link. */
 static double
 find_loss (QuoDeck *self, const Trip *trip)
 {
@@ -201,13 +213,13 @@ find_loss (QuoDeck *self, const Trip *trip)
   for (guint step = 2; loss.what == QUO_LOSS_CUT && step < 40; step++)
     {
       QuoBox spot = quo_box_around (quo_route_point (trip->route, step / 40.0, NULL),
-                                    1.8 * self->seating.unit, 1.8 * self->seating.unit);
+                                    0.7 * self->seating.unit, 0.7 * self->seating.unit);
 
       for (guint i = 0; i < self->n_walls; i++)
         if (quo_segment_hits (self->walls[i][0], self->walls[i][1], spot))
           return step / 40.0;
     }
-  return quo_trace_index_lost_at (self->network->index, &loss);
+  return loss.what == QUO_LOSS_CUT ? 0.5 : quo_trace_index_lost_at (self->network->index, &loss);
 }
 
 static void
@@ -231,9 +243,15 @@ add_cargo_item (QuoDeck *self, const Trip *trip, QuoItem item, double size, QuoP
   if (is_proposal && phrase->n == 0)
     quo_phrase_add (phrase, QUO_CHIP_MESSAGE, cargo->word, quo_deck_small (self));
   item.text = cargo->is_log || is_proposal ? item.value : item.text;
-  if (self->keys->len > 1 && *item.key != '\0' && (!is_personal || cargo->items.n > 1))
+  if (self->keys->len > 1 && *item.key != '\0'
+      && ((!is_personal && !self->is_curated) || cargo->items.n > 1))
     item.text = quo_deck_printf (self, "%s = %s", item.key, item.text);
-  quo_deck_add_value (self, phrase, &item, size);
+
+  QuoPiece *piece = quo_deck_add_value (self, phrase, &item, size);
+
+  /* An increment has the tint of its client, although the sum has none. */
+  if (piece->chip.tint == 0 && trip->send.node >= self->n_nodes && !g_str_has_prefix (item.text, item.value))
+    piece->chip.tint = trip->tint;
 }
 
 static void
@@ -309,7 +327,7 @@ find_label_share (QuoDeck *self, const Trip *trip, QuoBox size)
 
   if (trip->fate == FLYING)
     return margin + trip->share * (1 - 2 * margin);
-  return trip->fate == LOST ? MAX (trip->share - margin, trip->share / 2) : 0.5;
+  return trip->fate == LOST ? trip->share / 2 : 0.5;
 }
 
 static void
@@ -323,8 +341,7 @@ draw_line (QuoDeck *self, const Trip *trip)
   QuoPoint at = quo_route_point (trip->route, share, NULL);
   QuoPhrase phrase;
 
-  /* Dots that stand still beside the subject would look like a part of it. */
-  if (trip->is_beat && self->is_lesson && self->view->time >= self->view->to && self->involved != 0)
+  if (trip->is_beat && self->is_lesson)
     return;
   if (trip->is_beat)
     {
@@ -339,7 +356,9 @@ draw_line (QuoDeck *self, const Trip *trip)
       build_label (self, trip, &phrase);
       share = find_label_share (self, trip, quo_deck_phrase_box (self, &phrase));
       at = quo_route_point (trip->route, share, NULL);
-      quo_scene_add_mark (self->scene, &pen, QUO_MARK_DOT, at.x, at.y, 0.65 * unit, 0);
+      /* A chip marks the place itself. */
+      if (phrase.at[0].chip.kind == QUO_CHIP_PERSON || trip->is_faint)
+        quo_scene_add_mark (self->scene, &pen, QUO_MARK_DOT, at.x, at.y, 0.65 * unit, 0);
     }
   pen.head = trip->fate == ARRIVED ? QUO_HEAD_FILLED : QUO_HEAD_NONE;
   if (trip->n_later == 0 || trip->fate == LOST)
@@ -354,6 +373,9 @@ draw_line (QuoDeck *self, const Trip *trip)
     return;
   pen.style = QUO_STYLE_TEXT;
   pen.tint = 0;
+  quo_scene_add_ellipse (self->scene,
+                         QUO_PEN (.style = QUO_STYLE_BACKGROUND, .paint = QUO_PAINT_WASH), at.x,
+                         at.y, 0.6 * unit, 0.6 * unit);
   quo_scene_add_mark (self->scene, &pen, QUO_MARK_CROSS, at.x, at.y, unit, 0);
 
   QuoBox cross = quo_box_around (at, unit, unit);
@@ -409,7 +431,7 @@ find_spot (QuoDeck *self, const Trip *trip, QuoBox size, double share, int ring)
   QuoPoint at = quo_route_point (trip->route, share, &right);
   int aside = (ring - 1) / 2;
   double away = (fabsf (right.x) * size.width + fabsf (right.y) * size.height) / 2
-                + (0.3 + 0.8 * aside) * self->seating.unit;
+                + (0.45 + 0.8 * aside) * self->seating.unit;
 
   away *= ring == 0 ? 0 : ring % 2 == 1 ? outwards : -outwards;
   return quo_box_around (quo_glyph_point (at.x + right.x * away, at.y + right.y * away), size.width,
@@ -435,7 +457,7 @@ try_label (QuoDeck *self, Trip *trip, const QuoPhrase *phrase)
         double t = share + (i % 2 == 0 ? along : -along) * 0.045;
         QuoBox box = find_spot (self, trip, size, t, ring);
 
-        if (t > 0.05 && t < 0.95 && quo_deck_put (self, phrase, box, opacity))
+        if (t > 0.05 && t < (trip->fate == LOST ? trip->share : 0.95) && quo_deck_put (self, phrase, box, opacity))
           {
             trip->box = box;
             return TRUE;
@@ -497,7 +519,9 @@ add_remark (QuoDeck *self, Trip *trip, GPtrArray *said)
   build_label (self, trip, &phrase);
 
   const char *remark = find_remark (self, trip, &phrase);
-  const char *key = quo_deck_printf (self, "%u %s", trip->send.node, remark != NULL ? remark : "");
+  /* A fan-out has one remark, and so have all losses at one node. */
+  guint end = trip->fate == LOST && trip->share > 0.7 ? trip->send.to : trip->send.node;
+  const char *key = quo_deck_printf (self, "%u %s", end, remark != NULL ? remark : "");
 
   phrase.n = 0;
   if (invoke != QUO_NO_EVENT && quo_network_find_reply (self->frame, invoke) == trip->send.index)
@@ -507,7 +531,9 @@ add_remark (QuoDeck *self, Trip *trip, GPtrArray *said)
         self->answered |= 1U << trip->send.to;
       return;
     }
-  if (remark == NULL || g_ptr_array_find_with_equal_func (said, key, g_str_equal, NULL))
+  if (remark == NULL
+      || ((trip->fate != FLYING || self->n_flying > 2)
+          && g_ptr_array_find_with_equal_func (said, key, g_str_equal, NULL)))
     return;
   quo_phrase_add (&phrase, QUO_CHIP_PERSON, remark, quo_deck_small (self))->chip.tint
     = trip->fate == LOST ? 0 : trip->tint;
@@ -525,6 +551,8 @@ quo_deck_label_arrows (QuoDeck *self, GArray *array)
   for (guint pass = 0; pass < 2; pass++)
     for (Trip *trip = trips; trip < trips + array->len; trip++)
       {
+        if (pass == 1 && trip == trips)
+          quo_deck_block_walls (self);
         if (trip->route == NULL || trip->is_beat)
           continue;
         begin_group (self, trip);

@@ -66,7 +66,7 @@ read_status (QuoDeck *self, guint node, guint parts, double unit, QuoFace *face)
 }
 
 static void
-read_key (QuoDeck *self, guint node, guint parts, const char *key, double size, QuoFace *face)
+read_key (QuoDeck *self, guint node, guint parts, const char *key, double unit, double size, QuoFace *face)
 {
   QuoDatum datum;
 
@@ -75,6 +75,7 @@ read_key (QuoDeck *self, guint node, guint parts, const char *key, double size, 
   QuoPhrase *phrase = add_row (self, face, QUO_CARD_VALUE, key);
   gboolean shows_pending = (parts & QUO_CARD_PENDING) != 0;
 
+  size = datum.values.n > 1 ? MIN (size, unit) : size;
   if (shows_pending && datum.is_locked)
     quo_phrase_add_icon (phrase, QUO_ICON_LOCK, size);
   quo_deck_add_values (self, phrase, &datum.values, size);
@@ -89,18 +90,18 @@ read_key (QuoDeck *self, guint node, guint parts, const char *key, double size, 
 
 /* A card shows the most relevant keys that its node stores, always in the same order. */
 static void
-read_keys (QuoDeck *self, guint node, guint parts, guint n_keys, double size, QuoFace *face)
+read_keys (QuoDeck *self, guint node, guint parts, const QuoNeeds *needs, double unit, QuoFace *face)
 {
   const char *chosen[QUO_DECK_KEYS];
   guint n = 0;
 
-  for (guint i = 0; i < self->shown_keys->len && n < n_keys; i++)
+  for (guint i = 0; i < self->shown_keys->len && n < needs->n_keys; i++)
     if (quo_cards_node_has_key (self->cards, node, self->shown_keys->pdata[i]))
       chosen[n++] = self->shown_keys->pdata[i];
   for (guint i = 0; i < self->keys->len; i++)
     for (guint k = 0; k < n; k++)
       if (chosen[k] == self->keys->pdata[i])
-        read_key (self, node, parts, chosen[k], size, face);
+        read_key (self, node, parts, chosen[k], unit, unit * (needs->n_rows[node] == 1 ? 1.2 : 1), face);
 }
 
 static void
@@ -146,7 +147,8 @@ read_log (QuoDeck *self, const QuoItems *log, double unit, QuoPhrase *phrase)
   if (log->n == 0 || log->n_omitted > 0)
     quo_phrase_add (phrase, QUO_CHIP_MUTED, log->n == 0 ? _ ("empty") : "…", unit);
   for (guint i = 0; i < log->n; i++)
-    quo_deck_add_entry (self, phrase, &log->at[i], unit);
+    if (!self->is_curated || !log->at[i].is_bookkeeping)
+      quo_deck_add_entry (self, phrase, &log->at[i], unit);
 }
 
 /* Describes a card at the time of the last seek. */
@@ -168,14 +170,15 @@ quo_deck_read_face (QuoDeck *self, guint node, const QuoNeeds *needs, double uni
   if ((parts & QUO_CARD_CELLS) != 0 && card->cells.n > 0)
     quo_deck_add_cells (self, add_row (self, face, QUO_CARD_CELLS, NULL), &card->cells, TRUE, unit);
   if ((parts & QUO_CARD_VALUE) != 0)
-    read_keys (self, node, parts, needs->n_keys, unit * (needs->n_rows[node] == 1 ? 1.2 : 1), face);
+    read_keys (self, node, parts, needs, unit, face);
   if ((parts & QUO_CARD_LOG) != 0)
     read_log (self, &card->log, unit, add_row (self, face, QUO_CARD_LOG, NULL));
   if ((parts & QUO_CARD_PENDING) != 0 && card->held.n > 0)
     quo_deck_add_values (self, add_row (self, face, QUO_CARD_PENDING, NULL), &card->held, unit);
-  if ((parts & QUO_CARD_LAG) != 0)
+  /* A lesson may ask for the lag. */
+  if ((parts & QUO_CARD_LAG) != 0 && !card->is_leading)
     quo_phrase_add (add_row (self, face, QUO_CARD_LAG, NULL), QUO_CHIP_PERSON,
-                    card->lag < 0 ? "–" : format_time (self, card->lag), unit);
+                    self->is_lesson && self->view->staging->is_question ? "?" : card->lag < 0 ? "–" : format_time (self, card->lag), unit);
   /* A node that counts votes shows them instead of its timer. */
   if ((parts & QUO_CARD_TIMER) != 0 && (parts & QUO_CARD_TALLY) != 0 && card->tally.n > 0)
     read_tally (self, &card->tally, unit, add_row (self, face, QUO_CARD_TALLY, NULL));
@@ -221,6 +224,44 @@ hash_piece (guint row, const QuoPiece *piece)
   return GUINT_TO_POINTER ((hash * 131 + piece->chip.tint) * 131 + (guint) (gint64) piece->amount);
 }
 
+/* Returns the values of a row, or the index and text of a log's last entry; or NULL. */
+static char *
+list_replaceable (const QuoFaceRow *row)
+{
+  const QuoPiece *last = &row->phrase.at[MAX (row->phrase.n, 1) - 1];
+  g_autoptr (GString) text = g_string_new (NULL);
+
+  if (row->part == QUO_CARD_LOG && row->phrase.n > 0 && last->chip.kind == QUO_CHIP_CELL)
+    return g_strdup_printf ("%.0f %s", last->amount, last->chip.text);
+  for (const QuoPiece *piece = row->phrase.at; piece < row->phrase.at + row->phrase.n; piece++)
+    {
+      if (row->part != QUO_CARD_VALUE || piece->chip.kind != QUO_CHIP_VALUE)
+        return NULL;
+      g_string_append_printf (text, "%s%s", text->len > 0 ? ", " : "", piece->chip.text);
+    }
+  return text->len > 0 ? g_strdup (text->str) : NULL;
+}
+
+/* Crosses out the former last entry of a log, before the one that has taken its index. */
+static void
+strike_entry (QuoDeck *self, QuoPhrase *phrase, const char *was)
+{
+  char *text = NULL;
+  gint64 index = g_ascii_strtoll (was, &text, 10);
+
+  for (guint i = 0; i < phrase->n && phrase->n < G_N_ELEMENTS (phrase->at); i++)
+    if (phrase->at[i].chip.kind == QUO_CHIP_CELL && (gint64) phrase->at[i].amount == index
+        && strcmp (phrase->at[i].chip.text, text + 1) != 0)
+      {
+        memmove (&phrase->at[i + 1], &phrase->at[i], (phrase->n++ - i) * sizeof (QuoPiece));
+        phrase->at[i] = (QuoPiece){
+          .chip = { .kind = QUO_CHIP_MUTED, .text = text + 1, .size = self->seating.unit },
+          .icon = QUO_ICON_STRUCK,
+        };
+        return;
+      }
+}
+
 /* Records what the cards say at @time, so that later changes can be marked. */
 void
 quo_deck_remember (QuoDeck *self, QuoTime time)
@@ -241,9 +282,7 @@ quo_deck_remember (QuoDeck *self, QuoTime time)
 
           for (guint i = 0; i < row->phrase.n; i++)
             g_hash_table_add (self->before, hash_piece (hash, &row->phrase.at[i]));
-          if (row->phrase.n == 1 && row->phrase.at[0].chip.kind == QUO_CHIP_VALUE)
-            g_hash_table_insert (self->was, GUINT_TO_POINTER (hash),
-                                 g_strdup (row->phrase.at[0].chip.text));
+          g_hash_table_insert (self->was, GUINT_TO_POINTER (hash), list_replaceable (row));
         }
     }
 }
@@ -260,21 +299,25 @@ mark_changes (QuoDeck *self, guint node, QuoFace *face, QuoFaceRow *row, double 
   for (QuoPiece *piece = phrase->at; piece < phrase->at + phrase->n; piece++)
     piece->is_new = (row->part & READINGS) == 0 && piece->chip.kind < QUO_CHIP_TEXT
                     && !g_hash_table_contains (self->before, hash_piece (hash, piece));
+  if (row->part == QUO_CARD_LOG && was != NULL)
+    strike_entry (self, phrase, was);
   if (row->part != QUO_CARD_VALUE || was == NULL || phrase->n != 1 || !phrase->at[0].is_new
       || strcmp (was, phrase->at[0].chip.text) == 0)
     return;
 
   QuoPiece value = phrase->at[0];
+  gboolean has_header = face->status.n == 0 && (face->n_rows == 1 || self->keys->len == 1);
 
   phrase->n = 0;
   quo_phrase_add (phrase, QUO_CHIP_MUTED, was, size)->icon = QUO_ICON_STRUCK;
   quo_phrase_add (phrase, QUO_CHIP_MUTED, "", size);
   phrase->at[phrase->n++] = value;
-  if (quo_phrase_width (phrase, self->network->metrics) <= room)
+  /* A crossed-out digit is hard to read. */
+  if (quo_phrase_width (phrase, self->network->metrics) <= room && !(has_header && strlen (was) <= 2))
     return;
   phrase->at[0] = value;
   phrase->n = 1;
-  if (face->status.n == 0 && face->n_rows == 1)
+  if (has_header)
     quo_phrase_add (&face->status, QUO_CHIP_MUTED, quo_deck_printf (self, _ ("was %s"), was), size);
 }
 
@@ -357,7 +400,7 @@ draw_header (QuoDeck *self, guint node, QuoFace *face, QuoBox box, float opacity
 
   /* A lesson that chooses its parts lets the student find out that a leader is superseded. */
   gboolean is_stale = state.is_stale && state.life == QUO_LIFE_UP && face->card.term_text != NULL
-                      && self->surveyed.has_default_parts;
+                      && !self->is_curated;
 
   if (is_stale)
     words->chip.text = quo_deck_printf (self, "%s, %s", _ ("stale"), face->card.term_text);

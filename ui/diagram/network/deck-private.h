@@ -98,6 +98,7 @@ typedef struct
 typedef struct
 {
   QuoTime from, to;
+  QuoRun *base;
   guint parts, keys, n_keys, size_class;
   gboolean has_default_parts, is_lesson;
 } QuoSurveyKey;
@@ -115,6 +116,7 @@ struct _QuoDeck
   GStringChunk *texts; /* of one frame */
   guint n_nodes, n_people, n_seats;
   gboolean is_lesson;
+  gboolean is_curated; /* a lesson that chooses its parts: it shows nothing but its subject */
 
   QuoSurveyKey surveyed;
   QuoNeeds needs[QUO_DECK_LEVELS];
@@ -131,6 +133,8 @@ struct _QuoDeck
   guint remembered;   /* identifies the step of @before and @was */
   GHashTable *before; /* hashes of the pieces at the start of the step */
   GHashTable *was;    /* from the hash of a row to its value then */
+  gboolean was_parted;          /* at the start of the step */
+  guint groups[QUO_DECK_SEATS]; /* the sides of that partition */
 
   /* The rest describes one frame. */
   QuoNetworkFrame *frame;
@@ -148,6 +152,7 @@ struct _QuoDeck
   guint32 banded;        /* a bit for each person whose complete quorum has a band */
   gboolean hides_arrows; /* bands replace the messages that have ended */
   guint n_flying;        /* messages of the subject */
+  gboolean is_healed;    /* the line is that of a partition that has ended in the step */
   guint n_walls;
   guint beside[QUO_WALLS_MAX][2];   /* a seat on each side of a segment */
   QuoPoint walls[QUO_WALLS_MAX][2]; /* the segments of the partition line */
@@ -215,6 +220,8 @@ void quo_deck_remember (QuoDeck *self, QuoTime time);
 void quo_deck_draw_card (QuoDeck *self, guint node);
 
 /* groups.c */
+void quo_deck_remember_groups (QuoDeck *self, QuoTime time);
+void quo_deck_block_walls (QuoDeck *self);
 void quo_deck_draw_walls (QuoDeck *self);
 void quo_deck_label_walls (QuoDeck *self);
 void quo_deck_draw_links (QuoDeck *self);

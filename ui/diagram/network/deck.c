@@ -11,7 +11,7 @@
 #include <string.h>
 
 /* The largest font of a card's labels, px. */
-#define UNIT_LESSON 18.0
+#define UNIT_LESSON 20.0
 #define UNIT_PANE   15.0
 
 #define VIOLATIONS_MAX 3
@@ -74,7 +74,7 @@ quo_deck_fits (QuoDeck *self, const QuoView *view)
   QuoSeatingKey key
     = { view->width * zoom,
         view->height * zoom,
-        view->staging != NULL || view->is_presented ? UNIT_LESSON + (self->n_nodes <= 3 ? 2 : 0)
+        view->staging != NULL || view->is_presented ? UNIT_LESSON + (self->n_nodes == 1 ? 4 : 0)
                                                     : floor (UNIT_PANE * sqrt (MAX (zoom, 1))),
         { 0 },
         { 0 } };
@@ -156,8 +156,7 @@ draw_violations (QuoDeck *self)
     {
       quo_trace_read (self->network->trace, marks[i - 1], &event);
       if (self->is_lesson
-          && (event.index < self->first || self->view->staging->is_question
-              || !self->surveyed.has_default_parts))
+          && (event.index < self->first || self->view->staging->is_question || self->is_curated))
         return;
 
       g_autofree char *text = quo_network_describe_violation (self->frame, &event);
@@ -230,7 +229,10 @@ begin_frame (QuoDeck *self, QuoNetworkFrame *frame)
   quo_deck_choose_keys (self);
   if (self->has_step
       && (staging == NULL || staging->serial == 0 || staging->serial != self->remembered))
-    quo_deck_remember (self, MAX (since, 0));
+    {
+      quo_deck_remember (self, MAX (since, 0));
+      quo_deck_remember_groups (self, MAX (since, 0));
+    }
   self->remembered = staging != NULL ? staging->serial : 0;
   quo_cards_seek (self->cards, view->time);
   quo_labels_clear (self->network->labels, &(QuoBox){ 2, 2, (float) self->seated.width - 4,

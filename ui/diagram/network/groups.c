@@ -14,7 +14,19 @@
 static guint
 group_of (const QuoDeck *self, guint who)
 {
-  return quo_replay_group (self->frame->replay, who);
+  return self->is_healed ? self->groups[who] : quo_replay_group (self->frame->replay, who);
+}
+
+void
+quo_deck_remember_groups (QuoDeck *self, QuoTime time)
+{
+  QuoReplay *replay = self->frame->replay;
+
+  quo_replay_seek_time (replay, time);
+  self->was_parted = quo_replay_has_cuts (replay);
+  for (guint i = 0; i < self->n_seats; i++)
+    self->groups[i] = quo_replay_group (replay, i);
+  quo_replay_seek (replay, self->now);
 }
 
 /* Narrows the range of t for which @start + t * @step is at most @limit. */
@@ -157,7 +169,11 @@ count_groups (QuoDeck *self)
 void
 quo_deck_draw_walls (QuoDeck *self)
 {
-  guint n_groups = quo_replay_has_cuts (self->frame->replay) ? count_groups (self) : 1;
+  gboolean has_cuts = quo_replay_has_cuts (self->frame->replay);
+
+  self->is_healed = self->is_lesson && self->was_parted && !has_cuts;
+
+  guint n_groups = has_cuts || self->is_healed ? count_groups (self) : 1;
 
   self->n_walls = 0;
   if (n_groups < 2)
@@ -169,13 +185,30 @@ quo_deck_draw_walls (QuoDeck *self)
             && self->seating.boxes[k].width > 0)
           add_border (self, i, k);
 
-  g_autofree char *title = quo_network_describe_cuts (self->frame, TRUE);
+  g_autofree char *title = has_cuts ? quo_network_describe_cuts (self->frame, TRUE) : NULL;
 
   for (guint i = 0; i < self->n_walls; i++)
     draw_zigzag (self,
                  QUO_PEN (.style = QUO_STYLE_NODE, .width = (float) self->seating.unit / 7,
-                          .title = title),
+                          .title = title, .opacity = has_cuts ? 1 : 0.16F),
                  self->walls[i][0], self->walls[i][1]);
+}
+
+/* Keeps the labels that follow off the line of a partition. */
+void
+quo_deck_block_walls (QuoDeck *self)
+{
+  for (guint i = 0; i < self->n_walls && !self->is_healed; i++)
+    {
+      QuoPoint a = self->walls[i][0], b = self->walls[i][1];
+      guint n = (guint) (hypotf (b.x - a.x, b.y - a.y) / self->seating.unit);
+
+      for (guint k = 1; k < n; k++)
+        quo_labeler_block (self->network->labeler,
+                           (QuoBox[]){ quo_box_around (quo_glyph_point (a.x + (b.x - a.x) * k / n,
+                                                                        a.y + (b.y - a.y) * k / n),
+                                                       2, 2) });
+    }
 }
 
 /* Writes the size of each group on its side of a segment, if there is room. */
@@ -223,29 +256,31 @@ label_sides (QuoDeck *self, guint wall)
   return FALSE;
 }
 
-/* Names the partition at the highest end of its line that has room. */
+/* Names the partition at the highest end of its line that has room. Once it has healed, arrows may
+ * arch over that end, so the lowest comes first. */
 void
 quo_deck_label_walls (QuoDeck *self)
 {
   QuoPhrase phrase = { .n = 0 };
   guint top = 0;
+  float up = self->is_healed ? 1 : -1;
   gboolean is_labelled = FALSE;
 
   if (self->n_walls == 0)
     return;
-  quo_phrase_add (&phrase, QUO_CHIP_PERSON, _ ("partition"), quo_deck_small (self));
+  quo_phrase_add (&phrase, QUO_CHIP_PERSON, self->is_healed ? _ ("partition healed") : _ ("partition"), quo_deck_small (self));
   for (guint i = 0; i < 2 * self->n_walls; i++)
-    top = self->walls[i / 2][i % 2].y < self->walls[top / 2][top % 2].y ? i : top;
+    top = up * (self->walls[i / 2][i % 2].y - self->walls[top / 2][top % 2].y) > 0 ? i : top;
   for (guint i = top; i < top + 2 * self->n_walls && !is_labelled; i++)
     {
       const QuoPoint *ends = self->walls[i / 2 % self->n_walls];
 
       is_labelled = quo_deck_put_beside (self, &phrase, quo_box_around (ends[i % 2], 1, 1),
-                                         (QuoPoint){ 0, -1 }, 1);
+                                         (QuoPoint){ 0, up }, 1);
     }
   if (!is_labelled)
     quo_network_omit (self->frame, _ ("There is no room for the label of the partition."));
-  for (guint i = 0; i < self->n_walls && self->n_nodes > 2 && count_groups (self) == 2; i++)
+  for (guint i = 0; i < self->n_walls && self->n_nodes > 2 && !self->is_healed && count_groups (self) == 2; i++)
     if (label_sides (self, i))
       break;
 }
@@ -301,13 +336,14 @@ quo_deck_draw_links (QuoDeck *self)
         gboolean is_cut = quo_replay_is_cut (replay, a, b) || quo_replay_is_cut (replay, b, a);
 
         if (!quo_deck_has_seat (self, a) || !quo_deck_has_seat (self, b)
-            || group_of (self, a) != group_of (self, b)
+            || quo_replay_group (replay, a) != quo_replay_group (replay, b)
             || !(are_neighbours (self, a, b) || (is_cut && self->anchors[b] == a))
             || (!is_cut && !is_sparse && self->has_step))
           continue;
 
         QuoPen pen = { .style = QUO_STYLE_LINK,
-                       .opacity = 0.3F,
+                       .opacity = is_sparse && self->is_lesson ? 0.9F : 0.3F,
+                       .width = is_sparse && self->is_lesson ? 2 : 0,
                        .id = quo_thing_id (QUO_THING_LINK, (guint64) a << 28 | b),
                        .title = quo_deck_printf (self, "%s – %s", quo_trace_label (trace, a, one),
                                                  quo_trace_label (trace, b, other)) };

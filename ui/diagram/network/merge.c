@@ -51,13 +51,14 @@ quo_deck_find_callout (const QuoDeck *self, const QuoSeating *seating, guint nod
   return FALSE;
 }
 
+/* Whether all of its values lose. */
 static gboolean
 has_loser (const QuoDatum *datum)
 {
   for (guint i = 0; i < datum->values.n; i++)
-    if (datum->values.at[i].is_loser)
-      return TRUE;
-  return FALSE;
+    if (!datum->values.at[i].is_loser)
+      return FALSE;
+  return datum->values.n > 0;
 }
 
 /* Finds the merge to explain: the selected one, or one of the step's subject. The latest that
@@ -78,7 +79,7 @@ find_merge (QuoDeck *self, QuoMerge *ret_merge)
 
       if (quo_trace_kind (trace, i) != QUO_EVENT_DELIVER
           || !(self->view->selected == quo_thing_id (QUO_THING_EVENT, send)
-               || (self->has_step && quo_relevance_level (self->levels, send) == QUO_LEVEL_SUBJECT))
+               || ((self->parts & QUO_CARD_MERGE) != 0 && quo_relevance_level (self->levels, send) == QUO_LEVEL_SUBJECT))
           || !quo_cards_merge (self->cards, i, key, &merge)
           || !quo_deck_has_seat (self, merge.node))
         continue;
@@ -91,6 +92,13 @@ find_merge (QuoDeck *self, QuoMerge *ret_merge)
           best = rank;
           found = send;
           *ret_merge = merge;
+          /* Values that travel with a vector clock are compared by it. */
+          if (self->has_vectors && quo_cards_merge (self->cards, i, "", &merge))
+            {
+              ret_merge->arrived.cells = merge.arrived.cells;
+              ret_merge->stored.cells = merge.stored.cells;
+              ret_merge->result.cells = merge.result.cells;
+            }
         }
     }
   return found;
@@ -115,7 +123,8 @@ build_rows (QuoDeck *self, const QuoMerge *merge, QuoPhrase rows[3])
   const QuoDatum *data[] = { &merge->arrived, &merge->stored, &merge->result };
   gboolean has_cells = merge->result.cells.n > 0
                        && ((self->parts & QUO_CARD_CELLS) != 0 || merge->result.values.n == 0);
-  gboolean has_winner = merge->result.values.n == 1 && has_loser (data[0]) != has_loser (data[1]);
+  gboolean has_winner = merge->result.values.n == 1 && has_loser (data[0]) != has_loser (data[1])
+                        && data[has_loser (data[0]) ? 1 : 0]->values.n == 1;
   double unit = self->seating.unit;
 
   for (guint i = 0; i < 3; i++)
@@ -124,7 +133,7 @@ build_rows (QuoDeck *self, const QuoMerge *merge, QuoPhrase rows[3])
       if ((data[i]->values.n > 0 && self->has_vectors) || !has_cells)
         quo_deck_add_values (self, &rows[i], &data[i]->values, unit);
       if (has_cells)
-        quo_deck_add_cells (self, &rows[i], &data[i]->cells, rows[i].n <= 1, unit);
+        quo_deck_add_cells (self, &rows[i], &data[i]->cells, rows[i].n == 0, unit);
       quo_phrase_fit (&rows[i], self->network->metrics, 16 * unit, FALSE);
       if (!has_winner)
         continue;
@@ -171,8 +180,8 @@ quo_deck_draw_merge (QuoDeck *self)
   QuoPhrase rows[3];
   QuoMerge merge = { 0 };
 
-  if ((self->parts & QUO_CARD_MERGE) == 0 || !quo_view_shows (self->view, QUO_FIGURE_CARDS)
-      || (!self->has_step && self->view->selected == 0))
+  if (((self->parts & QUO_CARD_MERGE) == 0 && (self->is_curated || self->view->selected == 0))
+      || !quo_view_shows (self->view, QUO_FIGURE_CARDS))
     return;
 
   guint32 send = find_merge (self, &merge);

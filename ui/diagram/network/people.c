@@ -132,7 +132,8 @@ describe_outcome (QuoDeck *self, const QuoEvent *call, QuoPhrase *phrase)
   double size = quo_deck_small (self);
   gboolean is_read = call->what == QUO_OP_READ,
            is_write = call->what == QUO_OP_WRITE || call->what == QUO_OP_CAS;
-  gboolean is_add = call->what == QUO_OP_ADD || call->what == QUO_OP_APPEND;
+  gboolean is_add
+    = call->what == QUO_OP_ADD || call->what == QUO_OP_APPEND || call->what == QUO_OP_REMOVE;
   QuoEvent end = { .what = QUO_STATUS_UNKNOWN };
 
   if (call->peer < self->now)
@@ -153,11 +154,12 @@ describe_outcome (QuoDeck *self, const QuoEvent *call, QuoPhrase *phrase)
         .value = name_text (self, is_write || is_add ? call->values[2] : end.values[1]) };
 
   item.text = *item.value != '\0' ? item.value : "–";
-  if (self->keys->len > 1 && (is_read || is_write))
+  if (self->keys->len > 1 && !self->is_curated && (is_read || is_write))
     item.text = quo_deck_printf (self, "%s = %s", item.key, item.text);
   quo_phrase_add (phrase, QUO_CHIP_TEXT,
                   is_read    ? C_ ("past tense", "read")
                   : is_write ? _ ("wrote")
+                  : call->what == QUO_OP_REMOVE ? _ ("removed")
                   : is_add   ? _ ("added")
                              : _ ("done"),
                   size);
@@ -184,12 +186,18 @@ quo_deck_label_person (QuoDeck *self, guint who)
   quo_trace_read (self->network->trace, invoke, &call);
   if (call.peer >= self->now && (self->travelling >> who & 1) != 0)
     return;
+
+  gboolean is_past = self->is_curated && !is_banded && call.peer < self->now
+                       ? quo_relevance_level (self->levels, invoke) != QUO_LEVEL_SUBJECT
+                       : call.peer < self->first;
+
   if (self->is_lesson && !is_banded
-      && (call.peer < self->first ? self->view->staging->has_strip
-                                  : call.peer >= self->now && self->view->time < self->view->to))
+      && (is_past ? self->view->staging->has_strip
+                  : call.peer >= self->now && self->view->time < self->view->to))
     return;
   describe_outcome (self, &call, &phrase);
-  quo_deck_judge (self, invoke, &verdict);
+  if (!self->is_curated || !is_past || is_banded)
+    quo_deck_judge (self, invoke, &verdict);
   quo_network_describe_operation (self->frame, invoke, title, &outcome, &length);
   quo_phrase_fit (&phrase, self->network->metrics, 15 * self->seating.unit, FALSE);
   quo_scene_begin_group (self->scene, QUO_STYLE_CLIENT, quo_thing_id (QUO_THING_EVENT, invoke),

@@ -4,6 +4,8 @@
 
 #include "diagram/network/deck-private.h"
 
+#include "diagram/shared/origin.h"
+
 #include <math.h>
 #include <string.h>
 
@@ -47,11 +49,10 @@ quo_phrase_add_icon (QuoPhrase *self, QuoIcon icon, double size)
 static guint
 find_tint (QuoDeck *self, const QuoItem *item)
 {
-  static const guint8 node_tints[] = { 2, 1, 4, 7, 8, 9, 3, 6, 10 };
   guint tint = quo_writers_text_tint (self->network->writers, item->key != NULL ? item->key : "",
                                       item->value != NULL ? item->value : "");
 
-  return tint == 0 && (guint) item->origin < self->n_nodes ? node_tints[item->origin] : tint;
+  return tint == 0 && (guint) item->origin < self->n_nodes ? quo_origin_tint ((guint) item->origin) : tint;
 }
 
 QuoPiece *
@@ -61,7 +62,7 @@ quo_deck_add_value (QuoDeck *self, QuoPhrase *phrase, const QuoItem *item, doubl
 
   piece->chip.tint = find_tint (self, item);
   piece->chip.stamp = (self->parts & QUO_CARD_STAMP) != 0 ? item->stamp : NULL;
-  if (piece->chip.stamp == NULL && self->surveyed.has_default_parts)
+  if (piece->chip.stamp == NULL && !self->is_curated)
     piece->chip.stamp = item->dots;
   piece->chip.is_dashed = item->is_tentative;
   return piece;
@@ -274,7 +275,7 @@ quo_phrase_draw (const QuoPhrase *self, QuoScene *scene, QuoPoint left, float op
       else
         quo_chip_draw (&chip, scene, x, left.y);
       if (piece->icon == QUO_ICON_STRUCK)
-        quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .opacity = opacity), x,
+        quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .width = 1.5F, .opacity = opacity), x,
                             left.y + 1, x + width, left.y + 1);
       x += width + GAP * chip.size;
     }

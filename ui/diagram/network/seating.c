@@ -10,6 +10,7 @@
 
 #define UNIT_MIN    11.0 /* px */
 #define UNIT_LESSON 14.0 /* a lesson avoids smaller text */
+#define UPRIGHT_MAX 600.0
 #define IMPOSSIBLE  1e9
 
 /* In units. */
@@ -17,17 +18,25 @@
 #define GAP_MIN 1.1
 #define NAME    1.9 /* the height of a person's name */
 
-/* The room for the arrows between a person and a card: ample, short and minimal. */
-static const double arms[2][3] = { { 10, 6.5, 2.5 }, { 5.5, 3.4, 1.2 } };
+/* The room for the arrows between a person and a card: from ample to minimal, and its cost. */
+static const double arms[2][4] = { { 10.5, 8.4, 6.5, 2.5 }, { 5.5, 4.4, 3.4, 1.2 } };
+static const double arm_costs[] = { 0, 2, 9, 30 };
 
 /* Room to leave at the left, right, top and bottom for people or a callout. */
 static const float margins[][4] = {
-  { 0, 0, 0, 0 },       { 14.6F, 14.6F, 0, 0 }, { 14.6F, 0, 0, 0 },     { 0, 14.6F, 0, 0 },
-  { 11, 11, 0, 0 },     { 11, 0, 0, 0 },        { 0, 11, 0, 0 },        { 0, 0, 11, 0 },
-  { 0, 0, 9, 0 },       { 0, 0, 0, 9 },         { 0, 0, 9, 9 },         { 0, 0, 6.8F, 0 },
-  { 0, 0, 6.8F, 6.8F }, { 0, 0, 0, 11.5F },     { 14.6F, 14.6F, 0, 9 }, { 14.6F, 14.6F, 0, 11.5F },
-  { 11, 11, 0, 9 },     { 11, 11, 0, 11.5F },
+  { 0, 0, 0, 0 }, { 15, 15, 0, 0 }, { 15, 0, 0, 0 }, { 0, 15, 0, 0 },
+  { 12.4F, 12.4F, 0, 0 }, { 11, 11, 0, 0 }, { 11, 0, 0, 0 }, { 0, 11, 0, 0 },
+  { 0, 0, 0, 9 }, { 0, 0, 11, 0 }, { 0, 0, 9, 0 }, { 0, 0, 9, 9 }, { 0, 0, 6.8F, 0 },
+  { 0, 0, 6.8F, 6.8F }, { 0, 0, 0, 11.5F }, { 15, 15, 0, 9 }, { 15, 15, 0, 11.5F },
+  { 12.4F, 12.4F, 0, 9 }, { 12.4F, 12.4F, 0, 11.5F }, { 11, 11, 0, 9 }, { 11, 11, 0, 11.5F },
 };
+
+/* A lesson on a phone. It departs from the scenario's positions, which are meant for a wide pane. */
+static gboolean
+is_upright (const QuoDeck *self)
+{
+  return self->is_lesson && self->seated.width < UPRIGHT_MAX;
+}
 
 static gboolean
 is_inside (const QuoDeck *self, QuoBox box)
@@ -116,7 +125,7 @@ find_map (const QuoDeck *self, QuoSeating *seating, const float margin[4])
   for (gsize axis = 0; axis < 2; axis++)
     {
       double low = 1, high = 0, nearest = 0,
-             edge = self->is_lesson && axis == 0 ? 2.2 * EDGE : EDGE;
+             edge = self->is_lesson && axis == 0 ? 1.7 * EDGE : EDGE;
       double start = (margin[2 * axis] + edge) * unit + size[axis] / 2;
       double room = pane[axis] - start - (margin[2 * axis + 1] + edge) * unit - size[axis] / 2;
 
@@ -154,28 +163,36 @@ count_obstacles (const QuoSeating *seating, guint n, guint from, guint to)
   return count;
 }
 
-/* The cost of too little room for arrows, and of arrows that must bend around a card. */
+/* The cost of too little room for arrows, and of arrows that must bend around a card. A lesson also
+ * pays for cards that were pushed from their places. */
 static double
 rate_cards (const QuoDeck *self, const QuoSeating *seating)
 {
-  double worst = 0, sum = 0;
+  gboolean has_bands = (self->surveyed.parts & QUO_CARD_QUORUM) != 0;
+  double worst = 0, sum = 0, pushed = 0, wide = self->is_curated ? 14 : 12;
 
+  for (guint i = 0; self->is_lesson && i < self->n_nodes; i++)
+    pushed
+      += hypotf (seating->centers[i].x - seating->map.x - seating->places[i].x * seating->map.width,
+                 seating->centers[i].y - seating->map.y - seating->places[i].y * seating->map.height)
+         / seating->unit;
   for (guint i = 0; i < self->n_nodes; i++)
     for (guint k = 0; k < i; k++)
       {
         const QuoBox *a = &seating->boxes[i], *b = &seating->boxes[k];
         double dx = MAX (a->x - b->x - b->width, b->x - a->x - a->width) / seating->unit;
         double dy = MAX (a->y - b->y - b->height, b->y - a->y - a->height) / seating->unit;
-        double shortage = MAX (1 - MAX (dx / 12, dy / 6), 0);
+        double shortage = MAX (1 - MAX (dx / wide, dy / 6), 0);
 
-        if ((self->talks[i] >> k & 1) == 0)
-          shortage *= 0.5;
+        if ((self->talks[i] >> k & 1) == 0 || has_bands)
+          shortage = self->is_curated ? MAX (1 - MAX (dx, dy) / 3, 0) / 2 : shortage / 2;
         else if (count_obstacles (seating, self->n_nodes, i, k) > 0)
           sum += 0.5;
         worst = MAX (worst, shortage);
         sum += shortage * shortage;
       }
-  return (self->is_lesson ? 35 : 80) * worst * worst + 25 * sum / self->n_nodes;
+  return (self->is_lesson && !self->is_curated ? 35 : 80) * worst * worst
+         + 25 * sum / self->n_nodes + 6 * pushed;
 }
 
 /* The cost of what a person's box and arrows are in the way of. */
@@ -187,6 +204,9 @@ rate_person (const QuoDeck *self, const QuoSeating *seating, guint who)
 
   if (!is_inside (self, seating->boxes[who]))
     return IMPOSSIBLE;
+  if (self->is_lesson
+      && (box.x < seating->unit || box.x + box.width > self->seated.width - seating->unit))
+    cost += 5;
   for (guint i = 0; i < who; i++)
     if (seating->boxes[i].width > 0 && quo_boxes_overlap (&box, &seating->boxes[i]))
       return IMPOSSIBLE;
@@ -238,9 +258,9 @@ rate_side (const QuoDeck *self, guint who, guint side, guint arm, double outward
 
   /* The band of a write opens upwards, and that of a read downwards. */
   if ((self->surveyed.parts & QUO_CARD_QUORUM) != 0)
-    return (side == ((self->writers >> who & 1) != 0 ? 2U : 3U) ? 0 : 40) + (arm == 1 ? 0 : 8);
-  return (side < 2 ? 0 : upright) + (arm == 2 ? 30 : 7.0 * arm)
-         + ((side % 2 == 0 ? -outwards : outwards) < -1 ? 12 : 0);
+    return (side == ((self->writers >> who & 1) != 0 ? 2U : 3U) ? 0 : 40) + (arm == 2 ? 0 : 8);
+  return (side < 2 ? 0 : upright) + arm_costs[arm]
+         + ((side % 2 == 0 ? -outwards : outwards) >= -1 ? 0 : self->is_lesson ? 30 : 12);
 }
 
 /* Returns the cost of the best seat for a person, who gets none if there is no room. */
@@ -259,10 +279,10 @@ seat_person (const QuoDeck *self, QuoSeating *seating, guint who)
   for (guint i = 0; i < self->n_nodes; i++)
     mean = (QuoPoint){ mean.x + seating->centers[i].x / (float) self->n_nodes,
                        mean.y + seating->centers[i].y / (float) self->n_nodes };
-  for (guint i = 0; i < 12 * G_N_ELEMENTS (slides); i++)
+  for (guint i = 0; i < 16 * G_N_ELEMENTS (slides); i++)
     {
-      guint side = i % 4, arm = i / 4 % 3;
-      double slide = slides[i / 12], outwards = side < 2 ? home.x - mean.x : home.y - mean.y;
+      guint side = i % 4, arm = i / 4 % 4;
+      double slide = slides[i / 16], outwards = side < 2 ? home.x - mean.x : home.y - mean.y;
       double cost = 4 * fabs (slide) + rate_side (self, who, side, arm, outwards / unit);
 
       if (cost >= best)
@@ -295,8 +315,9 @@ rate_callouts (const QuoDeck *self, const QuoSeating *seating)
   return cost;
 }
 
-/* Arrangement 0 has the positions of the scenario or the graph layout. The others are grids with
- * that many rows, which run around the pane so that neighbours stay together. */
+/* Arrangement 0 has the positions of the scenario or the graph layout, with the axes exchanged in
+ * an upright pane. The others are grids with that many rows, which run around the pane so that
+ * neighbours stay together. */
 static void
 arrange (const QuoDeck *self, QuoSeating *seating, guint n_rows)
 {
@@ -310,6 +331,8 @@ arrange (const QuoDeck *self, QuoSeating *seating, guint n_rows)
       seating->places[i] = n_rows == 0
                              ? quo_glyph_point (self->seated.x[i], self->seated.y[i])
                              : quo_glyph_point (row % 2 == 0 ? x : 1 - x, (row + 0.5) / n_rows);
+      if (n_rows == 0 && is_upright (self))
+        seating->places[i] = (QuoPoint){ seating->places[i].y, seating->places[i].x };
     }
 }
 
@@ -317,7 +340,7 @@ static void
 try_margins (QuoDeck *self, QuoSeating *seating, double base, double *best)
 {
   gboolean has_callout = self->is_lesson && (self->surveyed.parts & QUO_CARD_MERGE) != 0;
-  guint n = has_callout ? G_N_ELEMENTS (margins) : self->n_seats > self->n_nodes ? 13 : 1;
+  guint n = has_callout ? G_N_ELEMENTS (margins) : self->n_seats > self->n_nodes ? 14 : 1;
 
   /* This only sizes the cards. */
   seating->map = (QuoBox){ 0 };
@@ -327,7 +350,7 @@ try_margins (QuoDeck *self, QuoSeating *seating, double base, double *best)
       if (!find_map (self, seating, margins[i]) || !put_cards (self, seating, G_MAXUINT))
         continue;
 
-      double cost = base + rate_cards (self, seating);
+      double cost = base + rate_cards (self, seating) + (has_callout ? margins[i][2] / 2 : 0);
 
       for (guint who = self->n_nodes; who < self->n_seats && cost < *best; who++)
         cost += seat_person (self, seating, who);
@@ -345,6 +368,8 @@ rate_grid (const QuoDeck *self)
   QuoScenario *scenario = quo_run_scenario (self->network->run);
   double x = 0, y = 0;
 
+  if (is_upright (self) && (self->surveyed.parts & QUO_CARD_QUORUM) == 0)
+    return 10;
   for (guint i = 0; scenario != NULL && i < self->n_nodes; i++)
     if (quo_scenario_position (scenario, i, &x, &y))
       return 150;

@@ -48,7 +48,7 @@ measure_face (QuoDeck *self, guint level, guint node)
   double status = quo_phrase_width (&face.status, metrics) / SIZE;
 
   needs->head = MAX (needs->head, MIN (name / SIZE, 14 - 3.0 * level) + 1
-                                    + CLAMP (status, level == 0 ? 6.2 : 1.3, status_max[level]));
+                                    + CLAMP (status, level == 0 && !self->is_curated ? 6.2 : 1.3, status_max[level]));
   self->has_vectors |= face.card.cells.n > 0;
   needs->n_rows[node] = MAX (needs->n_rows[node], face.n_rows);
   for (QuoFaceRow *row = face.rows; row < face.rows + face.n_rows; row++)
@@ -179,23 +179,24 @@ compare_times (gconstpointer a, gconstpointer b)
 
 /* Notes who talks to whom. Returns evenly spread moments, and those of the run's subject. */
 static GArray *
-read_events (QuoDeck *self, guint32 first, guint32 end)
+read_events (QuoDeck *self, QuoRun *run, QuoTime to)
 {
-  QuoTrace *trace = self->network->trace;
-  QuoRelevance *levels = quo_run_relevance (self->network->run);
+  QuoTrace *trace = quo_run_trace (run);
+  QuoRelevance *levels = quo_run_relevance (run);
+  guint32 first = quo_trace_find (trace, self->surveyed.from - 1);
+  guint32 end = CLAMP (quo_trace_find (trace, to), first, first + EVENTS_MAX);
   GArray *times = g_array_new (FALSE, FALSE, sizeof (QuoTime));
   guint n_subject = 0, stride = (end - first) / SAMPLES + 1;
   QuoTime last = self->surveyed.from;
   QuoEvent send;
 
-  memset (self->talks, 0, sizeof self->talks);
   g_array_append_val (times, last);
   for (guint32 i = first; i < end; i++)
     {
       QuoEventKind kind = quo_trace_kind (trace, i);
 
       if (quo_trace_time (trace, i) > last
-          && ((end - 1 - i) % stride == 0 || kind == QUO_EVENT_CRASH
+          && ((end - 1 - i) % stride == 0 || kind == QUO_EVENT_CRASH || kind == QUO_EVENT_PAUSE
               || (quo_relevance_level (levels, i) == QUO_LEVEL_SUBJECT && n_subject++ < SAMPLES)))
         {
           last = quo_trace_time (trace, i);
@@ -219,23 +220,8 @@ read_events (QuoDeck *self, guint32 first, guint32 end)
 }
 
 static void
-measure (QuoDeck *self, const char *const *wanted)
+measure_faces (QuoDeck *self, const GArray *times)
 {
-  QuoTrace *trace = self->network->trace;
-  guint parts = self->surveyed.parts;
-  guint32 first = quo_trace_find (trace, self->surveyed.from - 1);
-  guint32 end = MIN (quo_trace_find (trace, self->surveyed.to), first + EVENTS_MAX);
-  g_autoptr (GArray) times = read_events (self, first, end);
-
-  find_anchors (self, end);
-  list_keys (self, wanted, times);
-  self->parts = parts;
-  self->in_both = 0;
-  self->needs[0]
-    = (QuoNeeds){ .parts = parts, .n_keys = self->keys->len > QUO_DECK_KEYS ? 3 : QUO_DECK_KEYS };
-  self->needs[1] = (QuoNeeds){ .parts = parts, .n_keys = 2 };
-  self->needs[2]
-    = (QuoNeeds){ .parts = (parts & HEADER_PARTS) | find_main_part (parts), .n_keys = 1 };
   /* The first sample counts the rows, on which the size of a value depends. */
   for (guint i = 0; i <= times->len; i++)
     {
@@ -244,6 +230,46 @@ measure (QuoDeck *self, const char *const *wanted)
         measure_face (self, k % QUO_DECK_LEVELS, k / QUO_DECK_LEVELS);
       g_string_chunk_clear (self->texts);
     }
+}
+
+/* A control's outcome also has room for all that the lesson's own run needs. */
+static void
+measure_base (QuoDeck *self, const QuoStaging *staging)
+{
+  g_autoptr (GArray) times = read_events (self, staging->base, staging->base_to);
+  g_autoptr (QuoCards) base = quo_cards_new (staging->base);
+  QuoCards *own = self->cards;
+
+  self->cards = base;
+  measure_faces (self, times);
+  self->cards = own;
+}
+
+static void
+measure (QuoDeck *self, const QuoStaging *staging)
+{
+  QuoTrace *trace = self->network->trace;
+  guint parts = self->surveyed.parts;
+
+  memset (self->talks, 0, sizeof self->talks);
+
+  g_autoptr (GArray) times = read_events (self, self->network->run, self->surveyed.to);
+
+  find_anchors (self, MIN (quo_trace_find (trace, self->surveyed.to),
+                           quo_trace_find (trace, self->surveyed.from - 1) + EVENTS_MAX));
+  list_keys (self, staging != NULL ? staging->all_keys : NULL, times);
+  self->parts = parts;
+  self->in_both = 0;
+  self->needs[0]
+    = (QuoNeeds){ .parts = parts, .n_keys = self->keys->len > QUO_DECK_KEYS ? 3 : QUO_DECK_KEYS };
+  self->needs[1] = (QuoNeeds){ .parts = parts, .n_keys = 2 };
+  self->needs[2]
+    = (QuoNeeds){ .parts = (parts & HEADER_PARTS) | find_main_part (parts), .n_keys = 1 };
+  measure_faces (self, times);
+  if (staging != NULL && staging->base != NULL)
+    measure_base (self, staging);
+  for (guint i = 0; self->is_curated && staging->talks != NULL && i < self->n_seats; i++)
+    self->talks[i] = staging->talks[i];
 }
 
 /* Measures the cards unless that is done already. Returns whether it has measured. */
@@ -257,6 +283,7 @@ quo_deck_survey (QuoDeck *self, const QuoView *view)
   QuoSurveyKey key = {
     .from = staging != NULL ? staging->lesson_from : 0,
     .to = staging != NULL ? MAX (staging->lesson_to, staging->to) : QUO_TIME_MAX,
+    .base = staging != NULL ? staging->base : NULL,
     .parts = (staging != NULL && staging->all_parts != 0 ? staging->all_parts : usual) & ~hidden,
     .has_default_parts = staging == NULL || staging->all_parts == 0,
     .is_lesson = staging != NULL,
@@ -272,8 +299,9 @@ quo_deck_survey (QuoDeck *self, const QuoView *view)
 
   self->surveyed = key;
   self->is_lesson = staging != NULL;
+  self->is_curated = !key.has_default_parts;
   if (is_new)
-    measure (self, wanted);
+    measure (self, staging);
   self->parts = key.parts & (staging != NULL && staging->parts != 0 ? staging->parts : usual);
   return is_new;
 }

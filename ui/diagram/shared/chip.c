@@ -121,6 +121,7 @@ draw_box (const QuoChip *chip, QuoScene *scene, QuoBox box, double stamp, QuoPen
     {
       text->style = QUO_STYLE_INVERSE;
       text->tint = 0;
+      text->opacity = 1; /* on a faint box, faint text could not be read */
     }
   else
     {
