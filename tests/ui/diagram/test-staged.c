@@ -173,6 +173,18 @@ test_sequence_without_roles (void)
   g_assert_cmpint (find (plain, "NO"), >=, 0);
 }
 
+/* Both clients wrote before the leader crashed. */
+static void
+test_idle_clients (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("multi-paxos-gap");
+  g_autoptr (QuoScene) writing = draw_step (run, "sequence", (Step){ 95, 125, 0, "client:alice" });
+  g_autoptr (QuoScene) electing = draw_step (run, "sequence", (Step){ 125, 191, 0, "kind:Promise" });
+
+  g_assert_cmpint (find (writing, "alice"), >=, 0);
+  g_assert_cmpint (find (electing, "alice"), <, 0);
+}
+
 /* The crashes of this lesson are over before its steps show the states. */
 static void
 test_paused_node (void)
@@ -413,5 +425,6 @@ main (int argc, char **argv)
   g_test_add_func ("/ui/diagram/staged/sequence-shows-roles-only-if-asked",
                    test_sequence_without_roles);
   g_test_add_func ("/ui/diagram/staged/paused-node-stays-in-its-state", test_paused_node);
+  g_test_add_func ("/ui/diagram/staged/idle-clients-have-no-lane", test_idle_clients);
   return g_test_run ();
 }

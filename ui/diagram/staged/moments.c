@@ -406,6 +406,31 @@ place_lanes (QuoLaneView *self, const QuoView *view, QuoMetrics *metrics)
   self->end = (is_sideways ? view->width : view->height) - 6;
 }
 
+/* Takes the lanes of the clients that have no event from @from on, and that are not looked at. */
+static void
+drop_idle_clients (QuoLaneView *self, const QuoView *view, double from)
+{
+  for (guint i = self->order->len; i-- > 0;)
+    {
+      guint client = g_array_index (self->order, guint, i);
+      gboolean is_needed
+        = client < quo_trace_n_nodes (self->trace) || quo_view_emphasizes (view, client);
+
+      quo_each (const QuoLaneMoment, moment, self->moments)
+        if (moment->event != QUO_NO_EVENT && moment->at >= from && !is_needed)
+          {
+            QuoEvent event;
+
+            quo_trace_read (self->trace, moment->event, &event);
+            is_needed = event.node == client || (event.kind == QUO_EVENT_SEND && event.to == client);
+          }
+      if (is_needed)
+        continue;
+      self->across[client] = -1;
+      g_array_remove_index (self->order, i);
+    }
+}
+
 void
 quo_lanes_choose (QuoLaneView *self, const QuoView *view, QuoMetrics *metrics)
 {
@@ -429,7 +454,10 @@ quo_lanes_choose (QuoLaneView *self, const QuoView *view, QuoMetrics *metrics)
   place_lanes (self, view, metrics);
 
   double lead = self->cards != NULL ? 34 : 12, length = self->end - self->start - 2 * lead;
-  double least = is_sideways ? 70 : self->is_lesson ? 26 : 36, most = is_sideways ? 240 : 80;
+  /* The least px of a flight in each attempt: sideways, in a lesson, and in other narrations. */
+  static const double units[3][3] = { { 70, 70, 42 }, { 26, 26, 16 }, { 52, 36, 16 } };
+  const double *least = units[is_sideways ? 0 : self->is_lesson ? 1 : 2];
+  double most = is_sideways ? 240 : 80;
   Window window = { 0 };
 
   /* Context gives way to the subject: first that of earlier steps, and then all of it. */
@@ -437,12 +465,17 @@ quo_lanes_choose (QuoLaneView *self, const QuoView *view, QuoMetrics *metrics)
     {
       collect (self, view, attempt == 0 ? MIN (is_sideways ? staging->lesson_from : first, from) : from,
                attempt < 2 ? QUO_LEVEL_CONTEXT : QUO_LEVEL_SUBJECT);
-      window = find_window (self, staging, length / (attempt < 2 ? least : is_sideways ? 42 : 16));
+      window = find_window (self, staging, length / least[attempt]);
       if (window.subject >= window.from && window.n_context <= CONTEXT_MAX
           && self->moments->len < MOMENTS_MAX)
         break;
     }
   self->is_cut |= window.subject < window.from || self->moments->len >= MOMENTS_MAX;
+  if (!self->is_lesson && !is_sideways)
+    {
+      drop_idle_clients (self, view, window.from - 0.25);
+      place_lanes (self, view, metrics);
+    }
 
   double unit = MIN (length / MAX (window.to - window.from, 1), most);
 

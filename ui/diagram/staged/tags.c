@@ -96,7 +96,7 @@ add_spot (Placer *placer, double x, double y)
     placer->spots[placer->n_spots++] = quo_glyph_point (x, y);
 }
 
-/* Counts the arrows that pass through @box. */
+/* Counts the arrows that pass through @box, and those whose heads it hides three times. */
 static guint
 count_arrows (const Placer *placer, const QuoBox *box)
 {
@@ -111,6 +111,7 @@ count_arrows (const Placer *placer, const QuoBox *box)
       n += fabs (dx * y - dy * x) < (fabs (dx) * box->height + fabs (dy) * box->width) / 2
            && fabs (x - dx / 2) < (fabs (dx) + box->width) / 2 - 3
            && fabs (y - dy / 2) < (fabs (dy) + box->height) / 2;
+      n += fabs (x - dx) < box->width / 2 + 4 && fabs (y - dy) < box->height / 2 + 2 ? 2 : 0;
     }
   return n;
 }

@@ -249,7 +249,10 @@ draw_chip (QuoStatesFrame *frame,
   /* As among cards, a lesson fades the nodes that it does not look at. */
   if (self->format.is_staged && !is_solid && looked_at != NULL && looked_at->len > 0 &&
       !quo_view_emphasizes (frame->view, node))
-    pen.opacity = text.opacity = QUO_CHIP_CONTEXT;
+    {
+      pen.opacity = QUO_CHIP_CONTEXT;
+      text.opacity = 0.7f;
+    }
   quo_scene_begin_group (frame->scene, QUO_STYLE_NODE,
                          quo_thing_id (QUO_THING_PARTICIPANT, node), title);
   quo_glyph_rectangle (frame->scene, &pen, *box, 7);
