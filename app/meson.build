@@ -43,6 +43,7 @@ quorate_cli = executable (
   'cli/describe.c',
   'cli/destination.c',
   'cli/explanation.c',
+  'cli/export-site.c',
   'cli/export.c',
   'cli/help.c',
   'cli/interrupt.c',

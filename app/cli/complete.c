@@ -278,6 +278,8 @@ offer_argument (Line             *self,
 
   if (strstr (command->arguments, "FILE") != NULL)
     offer_all (self, (const char * const *) scenarios);
+  if (g_str_equal (command->id, "export") || g_str_equal (command->id, "validate"))
+    offer (self, QUO_COURSE_BUNDLED, NULL);
   if (strstr (command->arguments, "EXPERIMENT") != NULL)
     for (guint i = 0; scenarios != NULL && scenarios[i] != NULL; i++)
       if (g_str_has_prefix (scenarios[i], "experiments/"))

@@ -3,6 +3,7 @@
 /* The command "export": a view as a picture. */
 
 #include "cli.h"
+#include "export-site.h"
 #include "picture.h"
 
 #include "base/error.h"
@@ -317,7 +318,8 @@ parse_figure (QuoRun        *run,
 
 /* The steps choose their own views, pace and parts. */
 static gboolean
-check_steps (const Options *options)
+check_steps (const Options *options,
+             gboolean       is_course)
 {
   const struct { gboolean is_given; const char *name; } others[] = {
     { options->view != NULL, "--view" }, { options->figure != NULL, "--figure" },
@@ -329,12 +331,20 @@ check_steps (const Options *options)
     { options->is_animated, "--animate" }, { options->is_in_frames, "--frames" },
     { options->is_transparent, "--transparent" }, { options->duration != NULL, "--duration" },
     { options->rate != NULL, "--rate" },
+    { options->size != NULL && (is_course || is_page (options)), "--size" },
+    { is_course && options->from != NULL, "--from" }, { is_course && options->to != NULL, "--to" },
+    { is_course && options->title != NULL, "--title" },
+    { is_course && options->scale != 1, "--scale" },
+    { is_course && options->format != NULL && !is_page (options), "--format" },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (others); i++)
     if (others[i].is_given)
       {
-        quo_cli_usage (_("--steps cannot be combined with %s"), others[i].name);
+        quo_cli_usage (is_course           ? _("a course cannot be exported with %s")
+                       : is_page (options) ? _("a lesson page cannot be combined with %s")
+                                           : _("--steps cannot be combined with %s"),
+                       others[i].name);
         return FALSE;
       }
 
@@ -363,7 +373,7 @@ parse_options (Options          *options,
   return parse_figure (NULL, options, &figure)
          && (is_page (options)
              || quo_cli_picture_format (options->format, options->output, &export->format))
-         && (!options->is_in_steps || check_steps (options))
+         && (!options->is_in_steps || check_steps (options, FALSE))
          && parse_animation (options, export->format);
 }
 
@@ -647,7 +657,7 @@ read_arguments (Options   *options,
     { "only", 0, 0, G_OPTION_ARG_STRING, &options->only,
       N_("Draw only events that match a filter, such as “kind:AppendEntries lost”"), "FILTER" },
     { "output", 'o', 0, G_OPTION_ARG_FILENAME, &options->output,
-      N_("Output file"), "OUT" },
+      N_("Output file, or the folder for the site of a course"), "OUT" },
     { NULL }
   };
 
@@ -668,6 +678,9 @@ quo_command_export (int    argc,
     return status;
   if (argc != 2)
     return quo_cli_usage ("%s", _("“export” requires exactly one file"));
+  if (options.output != NULL && quo_cli_names_course (argv[1], options.output))
+    return check_steps (&options, TRUE) && parse_theme (options.theme, &(QuoFigureSpec) { 0 })
+           ? quo_cli_export_site (argv[1], options.output, options.theme) : QUO_EXIT_USAGE;
   if (!parse_options (&options, &request.options))
     return QUO_EXIT_USAGE;
 

@@ -17,7 +17,7 @@
 static const QuoCommand commands[] = {
   { "run", "FILE…", N_("Simulate a scenario and report the result"),
     quo_command_run, ANY_RUN | QUO_CLI_BOUNDS },
-  { "export", "FILE -o OUT", N_("Export a run as a figure or an animation"),
+  { "export", "FILE -o OUT", N_("Export a figure, an animation, a lesson or a course"),
     quo_command_export, ANY_RUN | QUO_CLI_BOUNDS },
   { "convert", "FILE", N_("Convert a run to Mermaid, PlantUML, ShiViz or OTLP"),
     quo_command_convert, ANY_RUN },

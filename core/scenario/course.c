@@ -231,8 +231,9 @@ find_lesson (QuoCourse *self, guint nth, const char *bundled, GError **error)
   return NULL;
 }
 
-static gpointer
-fail_lesson (QuoCourse *self, guint nth, const GError *cause, GError **error)
+/* Sets @error to @cause behind the location of an entry. Returns NULL. */
+gpointer
+quo_course_locate (QuoCourse *self, guint nth, const GError *cause, GError **error)
 {
   quo_reader_fail (&(QuoReader){ .scenario = self->file, .error = error }, QUO_SCENARIO_ERROR_FILE,
                    self->names->pdata[nth], "%s", cause->message);
@@ -262,7 +263,7 @@ quo_course_peek (QuoCourse *self, guint nth, const char *bundled, GError **error
   g_autoptr (QuoJson) root = path != NULL ? quo_json_scan_file (path, &cause) : NULL;
 
   if (root == NULL)
-    return path != NULL ? fail_lesson (self, nth, cause, error) : NULL;
+    return path != NULL ? quo_course_locate (self, nth, cause, error) : NULL;
 
   QuoLessonHead head = {
     .title = copy_prose (root, "title"),
@@ -295,7 +296,7 @@ quo_course_open (QuoCourse *self, guint nth, const char *bundled, GError **error
   g_autoptr (QuoScenario) lesson = quo_scenario_new_from_file (path, &cause);
   g_autoptr (QuoControls) controls = lesson != NULL ? quo_controls_new (lesson, &cause) : NULL;
 
-  return controls != NULL ? g_steal_pointer (&lesson) : fail_lesson (self, nth, cause, error);
+  return controls != NULL ? g_steal_pointer (&lesson) : quo_course_locate (self, nth, cause, error);
 }
 
 void

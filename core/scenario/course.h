@@ -57,6 +57,7 @@ int quo_course_index_of (QuoCourse *self, const char *id);
 char *quo_course_path (QuoCourse *self, guint nth, const char *bundled);
 QuoLessonHead *quo_course_peek (QuoCourse *self, guint nth, const char *bundled, GError **error);
 QuoScenario *quo_course_open (QuoCourse *self, guint nth, const char *bundled, GError **error);
+gpointer quo_course_locate (QuoCourse *self, guint nth, const GError *cause, GError **error);
 void quo_lesson_head_free (QuoLessonHead *self);
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoCourse, quo_course_unref)

@@ -25,14 +25,15 @@ class Browser:
             ['sh', '-c', 'exec "$@" 3<&0 4>&1 > /dev/null 2>&1', 'sh', program, '--headless',
              *as_root, '--disable-gpu', '--disable-background-networking', '--disable-quic',
              '--no-first-run', '--disable-component-update', '--disable-sync',
-             '--host-resolver-rules=MAP * ~NOTFOUND', '--no-proxy-server',
+             '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1',
+             '--no-proxy-server',
              '--window-size=1100,1100', '--remote-debugging-pipe',
              f'--user-data-dir={profile}', *flags, 'about:blank'],
             stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         self.session, self.events, self.unread = {}, [], b''
         target = self.ask('Target.createTarget', url='about:blank')
         self.session = self.ask('Target.attachToTarget', flatten=True, **target)
-        for domain in 'Page', 'Runtime', 'Network':
+        for domain in 'Page', 'Runtime', 'Network', 'Log':
             self.ask(domain + '.enable')
 
     def close(self):
@@ -60,13 +61,27 @@ class Browser:
         assert 'result' in answer, answer
         return answer['result']
 
-    def open(self, path, motion='reduce'):
+    def open(self, page, motion='reduce', scheme='light'):
+        """The page is a path or an address."""
         self.ask('Emulation.setEmulatedMedia',
-                 features=[{'name': 'prefers-reduced-motion', 'value': motion}])
+                 features=[{'name': 'prefers-reduced-motion', 'value': motion},
+                           {'name': 'prefers-color-scheme', 'value': scheme}])
         self.events = []
-        self.ask('Page.navigate', url=path.as_uri())
+        self.ask('Page.navigate', url=page if isinstance(page, str) else page.as_uri())
         while not self.seen('Page.loadEventFired'):
             self.read()
+
+    def follow(self, selector):
+        """Clicks a link, and waits for its page."""
+        n_pages = len(self.seen('Page.loadEventFired'))
+        self.click(selector)
+        while len(self.seen('Page.loadEventFired')) == n_pages:
+            self.read()
+
+    def resize(self, width, height):
+        self.ask('Emulation.setDeviceMetricsOverride', width=width, height=height,
+                 deviceScaleFactor=1, mobile=width < height)
+        self.paint()
 
     def value(self, expression):
         answer = self.ask('Runtime.evaluate', expression=expression, returnByValue=True,

@@ -21,7 +21,7 @@ foreach name : ['advice-experiments', 'brute-force', 'bundled-experiments', 'che
                 'conclusions', 'course-lessons',
                 'explanations', 'exploration', 'figure-options', 'files',
                 'histories',
-                'inconclusive', 'large', 'lessons', 'presets',
+                'inconclusive', 'large', 'lesson-page', 'lessons', 'presets', 'site',
                 'monitoring', 'pairs', 'protocol-limits', 'reports', 'recorded-runs',
                 'recovery', 'resources', 'results', 'trace-fidelity', 'traces', 'wording']
   test (

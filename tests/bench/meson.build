@@ -60,7 +60,7 @@ if desktop_enabled
   )
 endif
 
-foreach name : ['experiments', 'figure', 'files', 'memory', 'mscgen', 'scaling', 'traces']
+foreach name : ['experiments', 'figure', 'files', 'memory', 'mscgen', 'scaling', 'site', 'traces']
   benchmark (
     name,
     find_program ('bench-' + name + '.py'),

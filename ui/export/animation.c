@@ -3,7 +3,7 @@
 
 #include "diagram/shared/moment.h"
 #include "export/export-private.h"
-#include "player-resources.h"
+#include "export/markup.h"
 #include "scene/reel.h"
 
 #include <glib/gi18n-lib.h>
@@ -93,46 +93,7 @@ quo_animation_poster (QuoDiagram        *diagram,
   return quo_frames_draw (frames, 1);
 }
 
-/* Appends markup. The arguments are escaped, and may be any text. */
-G_GNUC_PRINTF (2, 3) static void
-put (Film       *self,
-     const char *format,
-     ...)
-{
-  g_autoptr (GRegex) not_xml = g_regex_new ("&#x1?[0-9a-f];|\\x{fffe}|\\x{ffff}", 0, 0, NULL);
-  g_autofree char *markup = NULL;
-  g_autofree char *valid = NULL;
-  g_autofree char *clean = NULL;
-  va_list args;
-
-  va_start (args, format);
-  markup = g_markup_vprintf_escaped (format, args);
-  va_end (args);
-  valid = g_utf8_make_valid (markup, -1);
-  clean = g_regex_replace_literal (not_xml, valid, -1, 0, "", 0, NULL);
-  g_string_append (self->out, clean);
-}
-
-/* The comments hide from HTML what only XML needs. */
-static void
-put_resource (Film       *self,
-              const char *element,
-              const char *path)
-{
-  g_autoptr (GBytes) bytes = g_resource_lookup_data (quo_player_get_resource (), path, 0, NULL);
-
-  g_string_append_printf (self->out, "<%s>/*<![CDATA[*/\n%s/*]]>*/</%s>\n", element,
-                          (const char *) g_bytes_get_data (bytes, NULL), element);
-}
-
-/* The browser's own controls take their colours from this. */
-static const char *
-color_scheme (Film *self)
-{
-  if (self->options->theme == NULL)
-    return "light dark";
-  return quo_theme_is_dark (self->options->theme) ? "dark" : "light";
-}
+#define put(self, ...) quo_markup_put ((self)->out, __VA_ARGS__)
 
 static void
 put_controls (Film *self)
@@ -178,11 +139,13 @@ put_svg (Film *self)
   open_picture (self, CONTROLS_HEIGHT);
   put (self, "<foreignObject y=\"%.0f\" width=\"100%%\" height=\"%d\">\n"
              "<div xmlns=\"http://www.w3.org/1999/xhtml\" style=\"color-scheme:%s\">\n",
-       quo_scene_get_height (self->poster), CONTROLS_HEIGHT, color_scheme (self));
+       quo_scene_get_height (self->poster), CONTROLS_HEIGHT,
+       quo_markup_color_scheme (self->options->theme));
   put_controls (self);
   put (self, "</div>\n</foreignObject>\n");
-  put_resource (self, "style", "/quorate/player.css");
-  put_resource (self, "script", "/quorate/player.js");
+  quo_markup_put_resource (self->out, "film.css");
+  quo_markup_put_resource (self->out, "player.js");
+  quo_markup_put_resource (self->out, "film.js");
   put (self, "</svg>\n");
 }
 
@@ -193,13 +156,8 @@ put_page (Film *self)
   const char *title = info->title != NULL ? info->title : quo_scene_get_title (self->poster);
   GArray *captions = quo_frames_captions (self->frames);
 
-  put (self, "<!DOCTYPE html>\n<html lang=\"%s\" style=\"color-scheme:%s\">\n<head>\n"
-             "<meta charset=\"utf-8\">\n"
-             "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
-             "<title>%s</title>\n",
-       /* TRANSLATORS: the tag of your language in HTML, as "de" or "pt-BR" */
-       C_ ("language tag", "en"), color_scheme (self), title);
-  put_resource (self, "style", "/quorate/player.css");
+  quo_markup_put_head (self->out, title, self->options->theme);
+  quo_markup_put_resource (self->out, "film.css");
   put (self, "</head>\n<body dir=\"auto\">\n");
   if (self->stretch.title != NULL && *self->stretch.title != '\0'
       && (self->stretch.hidden & QUO_FIGURE_TITLE) == 0)
@@ -215,7 +173,8 @@ put_page (Film *self)
   put (self, "</ol>\n<p><small>%s</small></p>\n",
        _ ("Space plays or pauses. The arrow keys move one frame backward or forward. N and P go "
           "to the next and previous narration step."));
-  put_resource (self, "script", "/quorate/player.js");
+  quo_markup_put_resource (self->out, "player.js");
+  quo_markup_put_resource (self->out, "film.js");
   put (self, "</body>\n</html>\n");
 }
 

@@ -2,7 +2,11 @@
 <!-- SPDX-License-Identifier: LGPL-2.1-or-later -->
 <gresources>
   <gresource prefix="/quorate">
-    <file>player.css</file>
+    <file>course.js</file>
+    <file>film.css</file>
+    <file>film.js</file>
+    <file>lesson.css</file>
+    <file>lesson.js</file>
     <file>player.js</file>
   </gresource>
 </gresources>

@@ -1,18 +1,18 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Plays the frames of an exported run. Quorate's ui/scene/reel.c says how they are packed. */
+/* Plays the frames of an export. Quorate's ui/scene/reel.c says how they are packed. */
 'use strict';
 
 const [END, KEEP, JUMP, MOVE, NEW] = [0, 1, 2, 3, 4];
-const [reel, controls, button, slider, speed, said] =
-  ['reel', 'controls', 'play', 'time', 'speed', 'said'].map(id => document.getElementById(id));
-const marks = [...document.querySelectorAll('#marks option')];
-const story = [...document.querySelectorAll('#story li')];
+/* A piece that moves further between two frames has jumped, in hundredths of a px. */
+const GLIDE_MAX = 12000;
+const reel = document.getElementById('reel');
 const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 const pictures = [];
-let position = 0; /* in frames, with a fraction while it plays */
-let shown = -1;
-let request = 0;  /* for the next picture; 0 while it pauses */
+const textWidths = new Map();
+let position = -1; /* in frames, with a fraction while it plays */
+let request = 0; /* for the next picture; 0 while it pauses */
+let drawn = '';
 
 async function inflate(base64) {
   const bytes = Uint8Array.from(atob(base64), letter => letter.charCodeAt(0));
@@ -32,9 +32,10 @@ function varints(bytes) {
   };
 }
 
-function moved(piece, nextNumber) {
-  const speeds = piece.speeds.map(last => last + nextNumber());
-  return { shape: piece.shape, speeds, values: piece.values.map((last, i) => last + speeds[i]) };
+function moved(origin, nextNumber) {
+  const speeds = origin.speeds.map(last => last + nextNumber());
+  const values = origin.values.map((last, i) => last + speeds[i]);
+  return { shape: origin.shape, speeds, values, origin };
 }
 
 function readFrame(before, shapes, nextStep, nextNumber) {
@@ -55,93 +56,76 @@ function readFrame(before, shapes, nextStep, nextNumber) {
   }
 }
 
-function markup({ shape, values }) {
-  const sums = [0, 0];
-  return shape[0] + values.map((value, i) => (sums[i % 2] += value) / 100 + shape[i + 1]).join('');
-}
-
-function show(wanted) {
-  position = Math.max(0, Math.min(wanted, pictures.length - 1));
-  if (Math.floor(position) === shown)
-    return;
-  slider.value = shown = Math.floor(position);
-  reel.innerHTML = pictures[shown].map(markup).join('');
-  slider.setAttribute('aria-valuetext', [...reel.querySelectorAll('text')].pop().textContent);
-
-  const step = marks.findLastIndex(mark => +mark.value <= shown);
-  const text = marks[step]?.dataset.text ?? '';
-  if (said.textContent !== text)
-    said.textContent = text;
-  story.forEach((item, i) => item.setAttribute('aria-current', i === step));
-}
-
-function pause() {
-  cancelAnimationFrame(request);
-  request = 0;
-  button.textContent = button.dataset.play;
-}
-
-function play() {
-  let last;
-  const advance = now => {
-    /* A hidden tab gets no pictures, and goes on where it was. */
-    const seconds = Math.min((now - (last ?? now)) / 1000, 0.25);
-    last = now;
-    request = requestAnimationFrame(advance);
-    show(position + seconds * controls.dataset.rate * speed.value);
-    if (shown === pictures.length - 1)
-      pause();
-  };
-  if (shown === pictures.length - 1)
-    show(0);
-  button.textContent = button.dataset.pause;
-  request = requestAnimationFrame(advance);
-}
-
-function toggle() {
-  (request ? pause : play)();
-}
-
-function seek(frame) {
-  pause();
-  show(+frame);
-}
-
-function onKey(event) {
-  const stride = event.shiftKey ? +controls.dataset.rate : 1;
-  const action = {
-    ' ': toggle,
-    arrowleft: () => seek(shown - stride),
-    arrowright: () => seek(shown + stride),
-    home: () => seek(0),
-    end: () => seek(Infinity),
-    n: () => seek(marks.find(mark => +mark.value > shown)?.value ?? Infinity),
-    p: () => seek(marks.findLast(mark => +mark.value < shown)?.value ?? 0),
-  }[event.key.toLowerCase()];
-  const isTaken = event.target === speed || (event.key === ' ' && event.target === button);
-  if (!action || isTaken || event.ctrlKey || event.altKey || event.metaKey)
-    return;
-  event.preventDefault();
-  action();
-}
-
-async function start() {
+async function load(count) {
   const [text, steps, numbers] =
     await Promise.all(['shapes', 'steps', 'numbers'].map(name => inflate(reel.dataset[name])));
   const shapes = new TextDecoder().decode(text).split('\n').map(line => line.split('\x01'));
   const nextStep = varints(steps), nextNumber = varints(numbers);
-  while (pictures.length <= +slider.max)
+  while (pictures.length < count)
     pictures.push(readFrame(pictures.at(-1), shapes, nextStep, nextNumber));
-
-  button.addEventListener('click', toggle);
-  slider.addEventListener('input', () => seek(slider.value));
-  story.forEach((item, i) => item.addEventListener('click', () => seek(marks[i].value)));
-  addEventListener('keydown', onKey);
-  reducedMotion.addEventListener('change', pause);
-  seek(0);
-  controls.hidden = false;
-  if (!reducedMotion.matches)
-    play();
 }
 
-start();
+function markup({ shape, values }, next, share) {
+  const sums = [0, 0];
+  return shape[0] + values.map((value, i) => {
+    sums[i % 2] += value + (next ? share * next.speeds[i] : 0);
+    return Math.round(sums[i % 2]) / 100 + shape[i + 1];
+  }).join('');
+}
+
+/* Maps the pieces of a frame to what they become in the next. The flags of an arc are among its
+ * numbers, and have no values in between. */
+function findMoves(frame) {
+  const now = new Set(pictures[frame]), next = new Set(pictures[frame + 1]);
+  return new Map([...next]
+    .filter(piece => now.has(piece.origin) && !next.has(piece.origin) && !piece.shape.includes('A')
+      && piece.speeds.every(speed => Math.abs(speed) < GLIDE_MAX))
+    .map(piece => [piece.origin, piece]));
+}
+
+/* Narrows the texts that are wider in this browser's font than in the layout. */
+function fitTexts() {
+  const texts = [...reel.querySelectorAll('[data-room]')];
+  const widths = texts.map(text => {
+    const key = text.getAttribute('class') + text.textContent;
+    if (!textWidths.get(key))
+      textWidths.set(key, text.getComputedTextLength());
+    return textWidths.get(key);
+  });
+  texts.forEach((text, i) => {
+    if (widths[i] > 1.02 * text.dataset.room + 1) {
+      text.setAttribute('textLength', text.dataset.room);
+      text.setAttribute('lengthAdjust', 'spacingAndGlyphs');
+    }
+  });
+}
+
+function draw(wanted) {
+  position = Math.max(0, Math.min(wanted, pictures.length - 1));
+  const frame = Math.floor(position), moves = position > frame ? findMoves(frame) : new Map();
+  const picture = pictures[frame].map(piece => markup(piece, moves.get(piece), position - frame));
+  if (picture.join('') === drawn)
+    return;
+  reel.innerHTML = drawn = picture.join('');
+  fitTexts();
+}
+
+function stop() {
+  cancelAnimationFrame(request);
+  request = 0;
+}
+
+/* Plays on to the frame last, at rate() frames a second, and calls onDraw after each picture. */
+function run(last, rate, onDraw) {
+  let before;
+  const advance = now => {
+    /* A hidden tab gets no pictures, and goes on where it was. */
+    const seconds = Math.min((now - (before ?? now)) / 1000, 0.25);
+    before = now;
+    draw(Math.min(position + seconds * rate(), last));
+    request = position < last ? requestAnimationFrame(advance) : 0;
+    onDraw();
+  };
+  stop();
+  request = requestAnimationFrame(advance);
+}

@@ -5,6 +5,7 @@
 #include "diagram/shared/moment.h"
 #include "export/defaults-private.h"
 #include "export/export-private.h"
+#include "export/lesson-page.h"
 #include "export/steps.h"
 #include "scene/finish.h"
 #include "scene/metrics-standard.h"
@@ -175,7 +176,12 @@ compile_filter (const QuoExportRequest *self, GError **error)
 QuoExportResult *
 quo_export (const QuoExportRequest *request, GError **error)
 {
-  g_return_val_if_fail (request != NULL && request->run != NULL, NULL);
+  g_return_val_if_fail (request != NULL, NULL);
+  g_return_val_if_fail (request->course != NULL ? request->path != NULL : request->run != NULL,
+                        NULL);
+
+  if (request->course != NULL)
+    return quo_export_site (request, error);
 
   QuoExportRequest self = *request;
 

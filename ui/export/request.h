@@ -36,7 +36,7 @@ typedef struct
   gboolean is_overview;        /* the run was too large for its details to be drawn */
   double scale;                /* below 1 if the diagram was shrunk to fit a page */
   char **omissions;            /* what did not fit, as warnings; never NULL */
-  char **failures;             /* the errors of a course's lessons that were left out; or NULL */
+  char **failures;             /* of a site: the errors of the lessons that were left out */
   const QuoDiagramClass *view; /* that was drawn */
   double width;                /* of the first page or the poster, px before options.scale */
   double height;

@@ -6,6 +6,7 @@
 
 #include "diagram/lesson/slide.h"
 #include "export/export-private.h"
+#include "export/lesson-page.h"
 #include "scene/loop.h"
 #include "scene/metrics-standard.h"
 
@@ -117,7 +118,7 @@ write_slides (const QuoExportRequest *request,
   if ((page->width <= 0 || page->height <= 0) && is_loop)
     *page = (QuoPicture){ LOOP_WIDTH, LOOP_HEIGHT, .title = page->title };
   else if (page->width <= 0 || page->height <= 0)
-    quo_export_set_page (page, "slide");
+    quo_figure_size_parse ("slide", &page->width, &page->height);
   self.options.info.title = page->title != NULL ? page->title : quo_lesson_beats_title (beats);
   self.options.info.time = NULL;
   if (!quo_lesson_beats_are_narrated (beats))
@@ -154,9 +155,6 @@ quo_export_steps (const QuoExportRequest *request, QuoExportResult *result, GErr
   if (beats == NULL)
     return FALSE;
   result->view = quo_lesson_beats_nth (beats, 0)->view;
-  if (!is_page)
-    return write_slides (request, beats, result, error);
-  g_set_error_literal (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_FORMAT,
-                       _ ("Steps cannot be exported as HTML"));
-  return FALSE;
+  return is_page ? quo_export_lesson (request, beats, result, error)
+                 : write_slides (request, beats, result, error);
 }

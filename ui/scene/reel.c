@@ -98,6 +98,29 @@ quo_reel_free (QuoReel *self)
   g_free (self);
 }
 
+/**
+ * quo_reel_measure_texts:
+ *
+ * Gives each text its width in the layout, so that the player can fit a wider font into it.
+ */
+void
+quo_reel_measure_texts (QuoReel *self)
+{
+  self->svg.measures_texts = TRUE;
+}
+
+/**
+ * quo_reel_cut:
+ *
+ * Makes the next frame independent of those before it. Similar sequences of frames then give the
+ * same steps and numbers, which compress well.
+ */
+void
+quo_reel_cut (QuoReel *self)
+{
+  g_ptr_array_set_size (self->before, 0);
+}
+
 /* Seven bits a byte, the lowest first; the lowest bit of all is the sign. */
 static void
 put_varint (GString *out,

@@ -11,6 +11,8 @@ typedef struct _QuoReel QuoReel;
 
 QuoReel *quo_reel_new   (const QuoTheme       *theme);
 void     quo_reel_free  (QuoReel              *self);
+void     quo_reel_measure_texts (QuoReel      *self);
+void     quo_reel_cut   (QuoReel              *self);
 void     quo_reel_add   (QuoReel              *self,
                          QuoScene             *scene);
 void     quo_reel_write (QuoReel              *self,

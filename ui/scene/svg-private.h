@@ -34,6 +34,7 @@ typedef struct
   GCancellable *cancellable;
   GError **error;
   gboolean is_untitled;   /* elements have neither title nor id */
+  gboolean measures_texts; /* a text has its width in the attribute data-room */
   gboolean has_failed;
 } QuoSvg;
 

@@ -373,6 +373,9 @@ put_text (QuoSvg        *self,
 
   put (self, "<text");
   put_class (self, item, look);
+  if (self->measures_texts && text != NULL)
+    put_attribute (self, "data-room",
+                   ceil (quo_metrics_get_width (self->scene->metrics, item->font, look->size, text)));
   put_attribute (self, "x", at.x);
   put_attribute (self, "y", at.y);
   if (item->turns != 0)

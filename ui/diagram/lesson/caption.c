@@ -130,23 +130,38 @@ make_value_chip (QuoBeatState *beat, const char *value)
   return chip;
 }
 
+/**
+ * quo_lesson_caption_chip:
+ * @span: of a name, in a text of the lesson
+ * @name: its text; the chip refers to it
+ *
+ * Returns: how the name looks in @beat, without a size
+ */
+QuoChip
+quo_lesson_caption_chip (QuoLessonBeat *beat, const QuoTextSpan *span, const char *name)
+{
+  QuoBeatState *state = (QuoBeatState *) beat;
+  guint n_nodes = quo_trace_n_nodes (state->all->trace), index = (guint) span->index;
+  gboolean has_tinted_lanes
+    = g_str_equal (beat->view->id, "space-time")
+      && (quo_cards_offered_parts (state->all->cards) & QUO_CARD_CELLS) != 0;
+
+  if (span->kind == QUO_TEXT_SPAN_VALUE)
+    return make_value_chip (state, name);
+  if (span->kind == QUO_TEXT_SPAN_NODE)
+    return (QuoChip){ QUO_CHIP_NODE, name, .tint = has_tinted_lanes ? quo_origin_tint (index) : 0,
+                      .is_dashed = index < n_nodes && is_down (state, index) };
+  if (span->kind == QUO_TEXT_SPAN_CLIENT)
+    return (QuoChip){ QUO_CHIP_PERSON, name,
+                      .tint = quo_writers_client_tint (state->all->writers, index - n_nodes) };
+  return (QuoChip){ .kind = QUO_CHIP_MESSAGE, .text = name };
+}
+
 static QuoChip
 make_chip (Paragraph *self, const QuoTextSpan *span, const char *name)
 {
-  QuoLessonBeats *all = self->beat->all;
-  guint n_nodes = quo_trace_n_nodes (all->trace), index = (guint) span->index;
-  gboolean has_tinted_lanes = g_str_equal (self->beat->beat.view->id, "space-time")
-                              && (quo_cards_offered_parts (all->cards) & QUO_CARD_CELLS) != 0;
-  QuoChip chip = { .kind = QUO_CHIP_MESSAGE, .text = name };
+  QuoChip chip = quo_lesson_caption_chip (&self->beat->beat, span, name);
 
-  if (span->kind == QUO_TEXT_SPAN_VALUE)
-    chip = make_value_chip (self->beat, name);
-  else if (span->kind == QUO_TEXT_SPAN_NODE)
-    chip = (QuoChip){ QUO_CHIP_NODE, name, .tint = has_tinted_lanes ? quo_origin_tint (index) : 0,
-                      .is_dashed = index < n_nodes && is_down (self->beat, index) };
-  else if (span->kind == QUO_TEXT_SPAN_CLIENT)
-    chip = (QuoChip){ QUO_CHIP_PERSON, name,
-                      .tint = quo_writers_client_tint (all->writers, index - n_nodes) };
   chip.size = chip.kind == QUO_CHIP_PERSON ? self->size : round (CHIP_SIZE * self->size);
   chip.width_max = self->width - self->size;
   return chip;

@@ -4,6 +4,7 @@
 /* A sentence of a lesson as a scene, in which names look like their objects. */
 
 #include "diagram/lesson/beats.h"
+#include "diagram/shared/chip.h"
 
 G_BEGIN_DECLS
 
@@ -13,6 +14,7 @@ G_BEGIN_DECLS
 
 double quo_lesson_caption_line_height (double size);
 gboolean quo_lesson_caption_is_right_to_left (const QuoRichText *text);
+QuoChip quo_lesson_caption_chip (QuoLessonBeat *beat, const QuoTextSpan *span, const char *name);
 QuoScene *
 quo_lesson_caption_new (QuoLessonBeat *beat, const QuoRichText *text, double width, double size);
 

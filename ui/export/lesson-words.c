@@ -1,0 +1,92 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* The sentences of a lesson page, in which names look like their objects. */
+
+#include "diagram/lesson/caption.h"
+#include "export/lesson-private.h"
+
+static void
+put_chip (GString *out, const QuoChip *chip)
+{
+  quo_markup_put (out, "<bdi class=\"chip-%s%s",
+                  chip->kind == QUO_CHIP_VALUE     ? "value"
+                  : chip->kind == QUO_CHIP_NODE    ? "node"
+                  : chip->kind == QUO_CHIP_MESSAGE ? "message"
+                                                   : "person",
+                  chip->is_dashed ? " chip-down" : "");
+  if (chip->tint > 0)
+    quo_markup_put (out, " tint-%u", (chip->tint - 1) % QUO_N_TINTS + 1);
+  quo_markup_put (out, "\">%s</bdi>", chip->text);
+}
+
+/* Ends an open start tag with the direction of @text, and appends the text. */
+void
+quo_lesson_put_text (GString *out, QuoLessonBeat *beat, const QuoRichText *text)
+{
+  quo_markup_put (out, " dir=\"%s\">", quo_lesson_caption_is_right_to_left (text) ? "rtl" : "ltr");
+  for (const QuoTextSpan *span = text->spans; span < text->spans + text->n_spans; span++)
+    {
+      g_autofree char *part = g_strndup (text->text + span->start, span->end - span->start);
+      const char *element = span->is_wrong ? "strong" : "b";
+
+      if (span->kind != QUO_TEXT_SPAN_WORDS)
+        put_chip (out, (QuoChip[]){ quo_lesson_caption_chip (beat, span, part) });
+      else if (span->is_wrong || span->is_term)
+        quo_markup_put (out, "<%s>%s</%s>", element, part, element);
+      else
+        quo_markup_put (out, "%s", part);
+    }
+}
+
+void
+quo_lesson_put_sign (GString *out, QuoLessonMark mark)
+{
+  if (mark != QUO_LESSON_NEUTRAL)
+    quo_markup_put (out, "<span class=\"sign mark-%s\">%s</span>",
+                    mark == QUO_LESSON_GOOD ? "good" : "bad", mark == QUO_LESSON_GOOD ? "✓" : "✕");
+}
+
+/**
+ * quo_lesson_page_open_beat:
+ * @number: of its step, from 0
+ * @part: is appended to the step's link
+ * @next: (nullable): the label of the button that goes on
+ *
+ * Records @shot and writes its caption. The caller fills the row under the caption, and closes that
+ * and the beat.
+ */
+void
+quo_lesson_page_open_beat (QuoLessonPage *self,
+                           const QuoShot *shot,
+                           const QuoRichText *text,
+                           guint number,
+                           const char *part,
+                           const char *next)
+{
+  quo_markup_put (self->words,
+                  "<div class=\"beat%s%s\" data-step=\"%u\" data-link=\"step-%u%s\" "
+                  "data-reading=\"%.0f\"",
+                  self->n_beats == 0 ? " on" : "",
+                  shot->beat->staging.is_question && !shot->is_still ? " question" : "", number,
+                  number + 1, part, 1000 * quo_lesson_reading_time (text->text));
+  if (next != NULL)
+    quo_markup_put (self->words, " data-next=\"%s\"", next);
+  quo_lesson_page_put_clip (self, self->words, shot);
+  g_string_append (self->words, ">\n<p class=\"caption\"");
+  quo_lesson_put_text (self->words, shot->beat, text);
+  quo_markup_put (self->words, "</p>\n<div class=\"row\" dir=\"%s\">",
+                  quo_lesson_caption_is_right_to_left (text) ? "rtl" : "ltr");
+  self->n_beats++;
+}
+
+/* Returns NULL if @model is -1, or if the history is too large for a board. */
+QuoBoard *
+quo_lesson_page_new_board (QuoLessonPage *self, QuoRun *run, int model)
+{
+  g_autoptr (GError) error = NULL;
+  QuoBoard *board = model >= 0 ? quo_board_new (run, (QuoModel) model, self->metrics, &error) : NULL;
+
+  if (error != NULL)
+    g_strv_builder_add (self->omissions, error->message);
+  return board;
+}

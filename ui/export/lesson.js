@@ -1,0 +1,241 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Shows the beats of a lesson one after another. Requires player.js. The page has the words of
+ * all beats and outcomes, and each of them names its frames in data-wide and data-narrow. */
+'use strict';
+
+const SWIPE_MIN = 50; /* px */
+const HOLD_MIN = 1200; /* ms */
+const [pane, picture, said, play, previous, next] =
+  ['pane', 'picture', 'said', 'play', 'previous', 'next'].map(id => document.getElementById(id));
+const all = (selector, root = document) => [...root.querySelectorAll(selector)];
+const beats = all('.beat'), onward = document.getElementById('onward');
+const narrow = matchMedia('(max-width: 1000px)');
+const forward = document.dir === 'rtl' ? -1 : 1;
+let current = 0;
+let source; /* the beat or outcome in the picture */
+let spoken; /* the beat whose words are shown */
+let setting; /* the controls' positions, once they have been moved */
+let isPlaying = false, timer = 0, began = 0;
+
+const layout = () => narrow.matches ? 'narrow' : 'wide';
+
+function clip() {
+  const [first, last, ms, width, height, least] = source.dataset[layout()].split(' ').map(Number);
+  return { first, last, ms, width, height, least };
+}
+
+function updateButtons() {
+  const beat = beats[current], isOver = current === beats.length - 1 && !request;
+  const hadFocus = isOver && document.activeElement === next;
+  play.textContent = isPlaying ? play.dataset.pause : play.dataset.play;
+  previous.ariaDisabled = current === 0;
+  next.textContent = beat.dataset.next ?? next.dataset.next;
+  next.classList.toggle('main', !beat.classList.contains('question'));
+  next.ariaDisabled = isOver;
+  if (onward) {
+    const wasOnward = document.activeElement === onward;
+    next.hidden = isOver;
+    onward.hidden = !isOver;
+    if (hadFocus || wasOnward)
+      (isOver ? onward : next).focus({ preventScroll: true });
+  }
+  for (const targets of all('.targets'))
+    targets.classList.toggle('on', !request && targets.dataset.of === `${current} ${layout()}`);
+  document.body.dataset.state = request ? 'moving' : 'held';
+}
+
+function showWords(beat) {
+  if (beat === spoken)
+    return;
+  const hadFocus = document.activeElement?.closest('.beat, .targets');
+  spoken = beat;
+  began = performance.now();
+  beats.forEach(other => other.classList.toggle('on', other === beat));
+  said.textContent = `${all('#track a')[beat.dataset.step].ariaLabel}. ${beat.innerText}`;
+  if (hadFocus)
+    (next.hidden ? onward : next).focus({ preventScroll: true });
+}
+
+/* Play leaves the time to read, and ends where the student has something to do. */
+function hold() {
+  const beat = beats[current], isLast = beat === beats.at(-1);
+  stop();
+  clearTimeout(timer);
+  draw(clip().last);
+  showWords(beat);
+  isPlaying &&= !isLast && !beat.dataset.next && !beat.querySelector('form');
+  if (isPlaying) {
+    timer = setTimeout(() => go(current + 1, true),
+      Math.max(began + Number(beat.dataset.reading) - performance.now(), HOLD_MIN));
+  }
+  if (isLast)
+    dispatchEvent(new Event('finished'));
+  updateButtons();
+}
+
+function showPicture(element, isAnimated) {
+  source = element;
+  const { first, last, ms, width, height, least } = clip();
+  picture.setAttribute('viewBox', `0 0 ${width} ${height}`);
+  pane.style.setProperty('--width', width);
+  pane.style.setProperty('--height', height);
+  pane.style.setProperty('--least', least / 100 + 'px');
+  reel.setAttribute('aria-label', source.dataset.seen);
+  if (!isAnimated || reducedMotion.matches || first === last)
+    return hold();
+  clearTimeout(timer);
+  draw(first);
+  run(last, () => 1000 * (last - first) / ms, () => request || hold());
+  updateButtons();
+}
+
+/* Returns the outcome of the setting, and makes the controls show it. */
+function showSetting(form) {
+  const positions = setting ?? form.dataset.initial;
+  positions.split(' ').forEach((value, i) => {
+    const input = form.elements['control-' + i];
+    input.value = value;
+    if (input.type === 'range') {
+      const labels = all('.values > *', input.parentNode);
+      labels.forEach((label, k) => label.classList.toggle('on', k === +value));
+      input.setAttribute('aria-valuetext', labels[value].textContent);
+    }
+  });
+  for (const outcome of all('.outcome', form))
+    outcome.classList.toggle('on', outcome.dataset.setting === positions);
+  return form.querySelector('.outcome.on');
+}
+
+function onControl({ currentTarget: form }) {
+  setting = [...new FormData(form).values()].join(' ');
+  isPlaying = false;
+  showPicture(showSetting(form), true);
+  said.textContent = source.innerText;
+}
+
+function show(index, isAnimated) {
+  const beat = beats[index], form = beat.querySelector('form');
+  /* Consecutive steps with controls share their setting. */
+  setting = form ? setting : undefined;
+  current = index;
+  beat.querySelector('.picked')?.classList.remove('picked');
+  all('#track a').forEach((link, step) => {
+    link.classList.toggle('on', step <= beat.dataset.step);
+    link.ariaCurrent = step === +beat.dataset.step ? 'step' : null;
+  });
+  showPicture(form ? showSetting(form) : beat, isAnimated && !form);
+  /* The sentence of an answer waits for the end of its motion. */
+  showWords(request && beat.dataset.link.endsWith('answer') ? beats[index - 1] : beat);
+  if (pane.getBoundingClientRect().top < 0)
+    pane.scrollIntoView();
+}
+
+function go(index, isAnimated) {
+  if (!beats[index])
+    return;
+  show(index, isAnimated);
+  location.hash = beats[index].dataset.link;
+}
+
+const linked = () => Math.max(beats.findIndex(beat => '#' + beat.dataset.link === location.hash), 0);
+
+function goOn() {
+  if (request)
+    hold();
+  else if (beats[current].classList.contains('question'))
+    answer();
+  else
+    go(current + 1, true);
+}
+
+function goBack() {
+  isPlaying = false;
+  go(Math.max(current - 1, 0), false);
+}
+
+/* Without a choice, the question is skipped. */
+function answer(choice) {
+  if (!beats[current].classList.contains('question'))
+    return;
+  beats[current + 1].dataset.verdict = choice?.dataset.is ?? '';
+  all('.picked').forEach(other => other.classList.remove('picked'));
+  choice?.classList.add('picked');
+  go(current + 1, true);
+}
+
+function togglePlay() {
+  isPlaying = !isPlaying;
+  clearTimeout(timer);
+  if (!isPlaying || request)
+    updateButtons();
+  else if (current === beats.length - 1)
+    go(0, true);
+  else
+    goOn();
+}
+
+function onKey(event) {
+  const { key, target } = event, choice = all('[data-is]', beats[current])[key - 1];
+  const isPress = key === ' ' || key === 'Enter';
+  const action = isPress && target.dataset?.is ? () => answer(target)
+    : choice ? () => answer(choice)
+      : {
+        ' ': goOn, pagedown: goOn, n: goOn, pageup: goBack, p: goBack, k: togglePlay,
+        arrowright: forward > 0 ? goOn : goBack,
+        arrowleft: forward > 0 ? goBack : goOn,
+        r: () => showPicture(source, true),
+        home: () => go(0, false),
+        end: () => go(beats.length - 1, false),
+      }[key.toLowerCase()];
+  const isTaken = target.matches('input') ? /^(Arrow|Home|End| )/.test(key)
+    : isPress && target.matches('button, summary');
+  if (!action || isTaken || event.ctrlKey || event.altKey || event.metaKey || event.shiftKey)
+    return;
+  event.preventDefault();
+  action();
+}
+
+/* A picture that is zoomed in, or wider than the screen, is dragged instead. */
+function watchSwipes() {
+  let start;
+  pane.addEventListener('touchstart', ({ touches }) => {
+    start = touches.length === 1 && pane.scrollWidth <= pane.clientWidth + 1
+      && visualViewport.scale < 1.01 && touches[0];
+  }, { passive: true });
+  pane.addEventListener('touchend', ({ changedTouches: [end] }) => {
+    const x = start ? start.clientX - end.clientX : 0;
+    if (Math.abs(x) > SWIPE_MIN && Math.abs(x) > 2 * Math.abs(start.clientY - end.clientY))
+      (x * forward > 0 ? goOn : goBack)();
+  });
+}
+
+load(+picture.dataset.frames).then(() => {
+  play.addEventListener('click', togglePlay);
+  previous.addEventListener('click', goBack);
+  next.addEventListener('click', goOn);
+  for (const choice of all('[data-is]'))
+    choice.addEventListener('click', () => answer(choice));
+  for (const form of all('form')) {
+    form.addEventListener('input', onControl);
+    form.addEventListener('submit', event => event.preventDefault());
+  }
+  all('#track a').forEach((link, step) => link.addEventListener('click', event => {
+    if (event.ctrlKey || event.metaKey || event.shiftKey)
+      return;
+    event.preventDefault();
+    go(beats.findIndex(beat => +beat.dataset.step === step), true);
+  }));
+  addEventListener('keydown', onKey);
+  addEventListener('hashchange', () => {
+    if (linked() === current)
+      return;
+    isPlaying = false;
+    show(linked(), false);
+  });
+  narrow.addEventListener('change', () => showPicture(source, false));
+  reducedMotion.addEventListener('change', hold);
+  watchSwipes();
+  reel.setAttribute('role', 'img');
+  show(linked(), true);
+});
