@@ -359,6 +359,24 @@ steps_that_an_edit_has_spoiled_are_not_played (Fixture *fixture, gconstpointer d
 }
 
 static void
+a_lesson_is_followed_to_the_next (Fixture *fixture, gconstpointer data)
+{
+  open_bundled (fixture, "course/stale-read");
+  while (hands_find (fixture->window, "Next Lesson") == NULL)
+    click_label (fixture, state->beat->staging.is_question ? "Skip" : "Next");
+  g_assert_cmpint (gtk_widget_get_height (find (fixture, QUO_TYPE_LESSON_PANE)), >, 480);
+  click_label (fixture, "Next Lesson");
+  quo_document_wait (fixture->document);
+
+  g_autofree char *name = quo_bundled_name (quo_document_file (fixture->document));
+
+  g_assert_cmpstr (name, ==, "course/be-the-checker");
+  g_assert_true (state->is_first);
+  hands_click (find_button (GTK_WIDGET (fixture->window), "Back to the Start Page"));
+  wait_until (gtk_widget_get_mapped (GTK_WIDGET (quo_window_start_page (fixture->window))));
+}
+
+static void
 the_checker_judges_in_the_caption (Fixture *fixture, gconstpointer data)
 {
   open_bundled (fixture, "course/be-the-checker");
@@ -487,6 +505,7 @@ main (int argc, char **argv)
     { "a-dragged-node-stays-and-prompts-no-save", a_dragged_node_stays_and_prompts_no_save },
     { "steps-that-an-edit-has-spoiled-are-not-played",
       steps_that_an_edit_has_spoiled_are_not_played },
+    { "a-lesson-is-followed-to-the-next", a_lesson_is_followed_to_the_next },
     { "the-checker-judges-in-the-caption", the_checker_judges_in_the_caption },
     { "the-presentation-continues-the-lesson", the_presentation_continues_the_lesson },
     { "right-to-left-mirrors-the-track-and-the-keys",
