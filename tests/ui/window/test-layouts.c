@@ -63,7 +63,8 @@ open_free_election (Fixture *fixture)
   open_bundled (fixture, "raft-election");
 
   g_autoptr (QuoScenario) bare
-    = quo_scenario_with_value_json (quo_document_scenario (fixture->document), "/story", "[]", NULL);
+    = quo_scenario_with_value_json (quo_document_scenario (fixture->document), "/story", "[]",
+                                    NULL);
   g_autofree char *json = quo_scenario_to_json (bare);
   g_autoptr (GFile) file = write_file (fixture, "free.quorate.json", json);
 
@@ -452,6 +453,7 @@ dividers_move_in_one_frame (Fixture *fixture, gconstpointer data)
       rest (fixture);
       g_assert_cmpint (gtk_widget_get_width (GTK_WIDGET (view_at (fixture, 0))), ==, position);
     }
+  hands_press (fixture->window, "F9");
 }
 
 static void
@@ -537,8 +539,7 @@ main (int argc, char **argv)
       FULL_ONLY },
     { "playgrounds-have-no-end", playgrounds_have_no_end, FULL_ONLY },
     { "investigate-works-by-keyboard-and-is-announced",
-      investigate_works_by_keyboard_and_is_announced,
-      FULL_ONLY },
+      investigate_works_by_keyboard_and_is_announced, FULL_ONLY },
     { "a-verdict-leads-to-a-failing-seed", a_verdict_leads_to_a_failing_seed, FULL_ONLY },
     { "presentation-and-export-follow-a-dragged-node",
       presentation_and_export_follow_a_dragged_node, FULL_ONLY },
