@@ -194,9 +194,9 @@ add_unmatched_filters (GPtrArray *warnings, QuoRun *run, guint step)
   quo_narration_init (&narration, run, step);
   /* A step may replay what earlier ones have shown. */
   if (quo_json_get (quo_json_nth (story, step), "from") != NULL)
-    narration.first = MIN (narration.first,
-                           quo_trace_find (quo_run_trace (run),
-                                           quo_scenario_lesson_step (scenario, step)->from - 1));
+    narration.first
+      = MIN (narration.first, quo_trace_find (quo_run_trace (run),
+                                              quo_scenario_lesson_step (scenario, step)->from - 1));
   for (guint i = 0; i < filters->len; i++)
     {
       if (matches_in_step (quo_run_trace (run), &narration, filters->pdata[i]))

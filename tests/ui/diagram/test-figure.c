@@ -621,11 +621,12 @@ lesson_honours_the_options (void)
 {
   const char *name = "course/stale-read";
   g_auto (Figure) plain = draw (fixture_shipped (name), (QuoPicture){ 0 });
-  g_auto (Figure) quiz = draw (fixture_shipped (name),
-                               (QuoPicture){ .title = "Quiz", .hidden = QUO_FIGURE_VERDICT });
+  g_auto (Figure) quiz
+    = draw (fixture_shipped (name), (QuoPicture){ .title = "Quiz", .hidden = QUO_FIGURE_VERDICT });
   g_auto (Figure) large
-    = draw (fixture_shipped (name), (QuoPicture){ .width = 1920, .height = 1080, .text_size = 22,
-                                                  .hidden = QUO_FIGURE_CARDS });
+    = draw (fixture_shipped (name),
+            (QuoPicture){
+              .width = 1920, .height = 1080, .text_size = 22, .hidden = QUO_FIGURE_CARDS });
 
   g_assert_cmpuint (count_red_items (&plain), >, 0);
   g_assert_cmpuint (count_red_items (&quiz), ==, 0);

@@ -179,7 +179,8 @@ test_idle_clients (void)
 {
   g_autoptr (QuoRun) run = fixture_shipped ("multi-paxos-gap");
   g_autoptr (QuoScene) writing = draw_step (run, "sequence", (Step){ 95, 125, 0, "client:alice" });
-  g_autoptr (QuoScene) electing = draw_step (run, "sequence", (Step){ 125, 191, 0, "kind:Promise" });
+  g_autoptr (QuoScene) electing
+    = draw_step (run, "sequence", (Step){ 125, 191, 0, "kind:Promise" });
 
   g_assert_cmpint (find (writing, "alice"), >=, 0);
   g_assert_cmpint (find (electing, "alice"), <, 0);

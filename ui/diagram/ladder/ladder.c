@@ -96,9 +96,9 @@ draw_column (QuoScene *scene, guint c, QuoBox box, gboolean is_stacked)
   const Costs *costs = get_costs ();
   double pitch = box.height / G_N_ELEMENTS (rungs), most = 1e-9;
   guint n = 0;
-  g_auto (GStrv) lines = quo_wrap_text (quo_scene_get_metrics (scene), QUO_FONT_SMALL_STRONG,
-                                        _ (columns[c].title), box.width - (is_stacked ? 2 : 10),
-                                        is_stacked ? 4 : 2, &n);
+  g_auto (GStrv) lines
+    = quo_wrap_text (quo_scene_get_metrics (scene), QUO_FONT_SMALL_STRONG, _ (columns[c].title),
+                     box.width - (is_stacked ? 2.0 : 10.0), is_stacked ? 4 : 2, &n);
 
   for (guint i = 0; i < n; i++)
     quo_glyph_text (scene, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_SMALL_STRONG), box.x,
@@ -152,7 +152,8 @@ draw (gpointer data, const QuoView *view, QuoScene *scene)
       quo_glyph_fit (scene, &muted, rail + 12, name + 7.5, _ (rungs[r].promise), room);
     }
   for (guint c = 0; c < G_N_ELEMENTS (columns); c++)
-    draw_column (scene, c, quo_glyph_box (names + c * width, head, width, bottom - head), is_stacked);
+    draw_column (scene, c, quo_glyph_box (names + c * width, head, width, bottom - head),
+                 is_stacked);
   quo_glyph_fit (scene, &muted, rail, bottom + FOOT / 2,
                  costs->problem != NULL ? costs->problem : method, view->width - rail);
   if (is_stacked)

@@ -100,9 +100,9 @@ keep (QuoBeatState *beat, char *text)
 static const QuoProblem *
 find_problem (QuoBeatState *beat, const QuoOperations *o, guint32 op)
 {
-  const QuoProblem *problem
-    = beat->all->problems != NULL ? quo_problems_answer (beat->all->problems, o->call_event[op])
-                                  : NULL;
+  const QuoProblem *problem = beat->all->problems != NULL
+                                ? quo_problems_answer (beat->all->problems, o->call_event[op])
+                                : NULL;
 
   return problem != NULL && !problem->is_cause && o->returned_at[op] <= beat->beat.staging.to
              && quo_trace_time (beat->all->trace, problem->event) <= beat->beat.staging.to

@@ -23,7 +23,7 @@ typedef struct
   QuoTime pause; /* since the previous moment, if that is long ago; or 0 */
   gboolean is_subject;
   gboolean is_named; /* by the step, unlike a change of state that merely happens in it */
-  gboolean is_tick; /* it advances a vector clock that is drawn */
+  gboolean is_tick;  /* it advances a vector clock that is drawn */
 } QuoLaneMoment;
 
 typedef enum

@@ -422,7 +422,8 @@ drop_idle_clients (QuoLaneView *self, const QuoView *view, double from)
             QuoEvent event;
 
             quo_trace_read (self->trace, moment->event, &event);
-            is_needed = event.node == client || (event.kind == QUO_EVENT_SEND && event.to == client);
+            is_needed
+              = event.node == client || (event.kind == QUO_EVENT_SEND && event.to == client);
           }
       if (is_needed)
         continue;
@@ -463,7 +464,8 @@ quo_lanes_choose (QuoLaneView *self, const QuoView *view, QuoMetrics *metrics)
   /* Context gives way to the subject: first that of earlier steps, and then all of it. */
   for (guint attempt = 0; attempt < 3; attempt++)
     {
-      collect (self, view, attempt == 0 ? MIN (is_sideways ? staging->lesson_from : first, from) : from,
+      collect (self, view,
+               attempt == 0 ? MIN (is_sideways ? staging->lesson_from : first, from) : from,
                attempt < 2 ? QUO_LEVEL_CONTEXT : QUO_LEVEL_SUBJECT);
       window = find_window (self, staging, length / least[attempt]);
       if (window.subject >= window.from && window.n_context <= CONTEXT_MAX

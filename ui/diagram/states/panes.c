@@ -61,7 +61,9 @@ assign_panel (QuoStatesView *self, QuoBox panel)
   layout->top = panel.y + head;
   layout->width = panel.width - 2 * INSET;
   layout->height = panel.height - head - INSET / 2 - quo_states_list_height (self);
-  layout->start_room = self->format.is_staged ? 0 : quo_states_font (self) == QUO_FONT_BODY ? 62 : 30;
+  layout->start_room = self->format.is_staged                    ? 0
+                       : quo_states_font (self) == QUO_FONT_BODY ? 62
+                                                                 : 30;
   layout->stretch = 1;
   layout->is_row = FALSE;
   layout->is_tight = self->is_numbered;
