@@ -301,7 +301,14 @@ quo_document_edited (QuoDraft *draft, gboolean matters)
     quo_document_set_shown (self, quo_document_scenario (self));
 }
 
-/* The file also records how the run went. */
+/* Returns the scenario as it is saved: with a record of its run, and of the scenario that the
+ * narration was written for. The document must have a scenario. */
+QuoScenario *
+quo_document_recorded_scenario (QuoDocument *self)
+{
+  return quo_record_add (quo_document_scenario (self), self->run, self->told_scenario);
+}
+
 static char *
 quo_document_write (QuoDraft *draft)
 {
@@ -310,8 +317,7 @@ quo_document_write (QuoDraft *draft)
   if (quo_document_scenario (self) == NULL)
     return QUO_DRAFT_CLASS (quo_document_parent_class)->write (draft);
 
-  g_autoptr (QuoScenario) recorded = quo_record_add (
-    quo_document_scenario (self), self->run, self->told_scenario);
+  g_autoptr (QuoScenario) recorded = quo_document_recorded_scenario (self);
 
   return quo_scenario_to_json (recorded);
 }

@@ -107,6 +107,7 @@ QuoTime      quo_document_story_time        (QuoDocument   *self,
 gboolean     quo_document_has_left_story    (QuoDocument   *self,
                                              guint          nth);
 gboolean     quo_document_is_told           (QuoDocument   *self);
+QuoScenario *quo_document_recorded_scenario (QuoDocument   *self);
 char        *quo_document_story_news        (QuoDocument   *self);
 void         quo_document_return_to_story   (QuoDocument   *self);
 

@@ -112,6 +112,7 @@ window_lib = static_library (
   'window-layout.c',
   'window-navigation.c',
   'window-notation.c',
+  'window-steps.c',
   'window-present.c',
   'window-save.c',
   'window-speech.c',

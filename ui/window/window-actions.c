@@ -726,6 +726,7 @@ quo_window_update_actions (QuoWindow *self)
     "start-of-time",
     "end-of-time",
     "export-notation",
+    "export-steps",
   };
   /* A recorded history can be looked at, but neither played nor changed. */
   static const char *const of_picture[] = {

@@ -144,6 +144,12 @@ void                  quo_window_add_file_actions       (QuoWindow    *self);
 void                  quo_window_add_help_action        (QuoWindow    *self);
 void                  quo_window_add_checker_action         (QuoWindow    *self);
 void                  quo_window_add_notation_actions   (QuoWindow    *self);
+void                  quo_window_add_step_export_actions (QuoWindow   *self);
+void                  quo_window_export_steps           (QuoWindow    *self,
+                                                         const char   *suffix,
+                                                         const char   *path);
+void                  quo_window_export_course          (QuoWindow    *self,
+                                                         const char   *folder);
 void                  quo_window_save_notation          (QuoWindow    *self,
                                                          const char   *id,
                                                          const char   *path);

@@ -448,6 +448,7 @@ quo_window_new (GtkApplication *application,
   quo_window_add_experiment_actions (self);
   quo_window_add_file_actions (self);
   quo_window_add_notation_actions (self);
+  quo_window_add_step_export_actions (self);
   quo_window_add_save_actions (self);
   quo_window_add_present_actions (self);
   quo_window_add_help_action (self);

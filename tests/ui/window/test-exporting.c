@@ -381,6 +381,116 @@ dialog_fits_its_window (Fixture *fixture, gconstpointer data)
     }
 }
 
+/* Returns the dialog with the progress of an export, or NULL. */
+static GtkWidget *
+find_progress (void)
+{
+  g_autoptr (GList) windows = gtk_window_list_toplevels ();
+
+  for (GList *l = windows; l != NULL; l = l->next)
+    if (gtk_widget_get_visible (l->data) && GTK_IS_MESSAGE_DIALOG (l->data)
+        && find_widget (l->data, GTK_TYPE_PROGRESS_BAR) != NULL)
+      return l->data;
+  return NULL;
+}
+
+/* Returns the contents of @name, or NULL if there is no such file. */
+static char *
+read_export (Fixture *fixture, const char *name)
+{
+  g_autofree char *path = g_build_filename (fixture->folder, name, NULL);
+  char *text = NULL;
+
+  g_file_get_contents (path, &text, NULL, NULL);
+  return text;
+}
+
+static char *
+export_steps (Fixture *fixture, const char *name)
+{
+  g_autofree char *path = g_build_filename (fixture->folder, name, NULL);
+
+  quo_window_export_steps (fixture->window, strrchr (name, '.') + 1, path);
+  g_assert_nonnull (find_progress ());
+  wait_while (find_progress () != NULL);
+  return read_export (fixture, name);
+}
+
+static void
+steps_are_exported_in_each_format (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GFile) file = open_bundled (fixture, "course/stale-read");
+  g_autofree char *page = export_steps (fixture, "lesson.html");
+  g_autofree char *slides = export_steps (fixture, "lesson.pdf");
+  g_autofree char *loop = export_steps (fixture, "lesson.svg");
+  g_autofree char *expected = run_cli (file, "--steps", NULL);
+
+  g_assert_true (
+    g_action_group_get_action_enabled (G_ACTION_GROUP (fixture->window), "export-steps"));
+  g_assert_nonnull (strstr (page, "Do two servers behave like one?"));
+  g_assert_true (g_str_has_prefix (slides, "%PDF"));
+  g_assert_true (shows (fixture->window, "lesson.svg"));
+  /* The window's loop also has the dark colours. */
+  g_assert_cmpstr (strstr (loop, "id=\"poster\""), ==, strstr (expected, "id=\"poster\""));
+  g_assert_nonnull (strstr (loop, "Rain is forecast"));
+
+  g_autoptr (QuoScenario) faster
+    = quo_scenario_with_value (quo_document_scenario (fixture->window->document), "network.latency",
+                               "20ms", NULL);
+
+  quo_document_edit (fixture->window->document, faster, "Edit", TRUE);
+  wait_while (quo_document_is_running (fixture->window->document));
+
+  g_autofree char *edited = export_steps (fixture, "edited.svg");
+
+  g_assert_null (strstr (edited, "Rain is forecast"));
+  g_assert_nonnull (strstr (edited, "Bob reads picnic\u00a0=\u00a0Sunday"));
+}
+
+static void
+unfinished_steps_leave_earlier_files (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GFile) file = open_bundled (fixture, "course/stale-read");
+  g_autoptr (GFile) loop = write_file (fixture, "old.svg", "earlier");
+  g_autoptr (GFile) slide = write_file (fixture, "old-02.png", "earlier");
+
+  quo_window_export_steps (fixture->window, "svg", g_file_peek_path (loop));
+  answer_alert (GTK_WINDOW (fixture->window), 0);
+  g_assert_null (find_progress ());
+  g_assert_null (export_steps (fixture, "old.png"));
+  g_assert_nonnull (strstr (quo_window_error (fixture->window), "old-02.png"));
+  /* An uncancelled export would have finished before this one, which started later. */
+  g_free (export_steps (fixture, "new.svg"));
+
+  g_autofree char *old_loop = read_export (fixture, "old.svg");
+  g_autofree char *old_slide = read_export (fixture, "old-02.png");
+
+  g_assert_cmpstr (old_loop, ==, "earlier");
+  g_assert_cmpstr (old_slide, ==, "earlier");
+  g_assert_null (read_export (fixture, "old-01.png"));
+}
+
+static void
+course_is_exported_as_a_site (Fixture *fixture, gconstpointer data)
+{
+  g_autofree char *folder = g_build_filename (fixture->folder, "site", NULL);
+  g_autoptr (GFile) course
+    = write_file (fixture, "own" QUO_COURSE_SUFFIX,
+                  "{\"quorate-course\": 1, \"title\": \"Own course\", \"chapters\": "
+                  "[{\"title\": \"One\", \"lessons\": [\"course/stale-read\"]}]}");
+
+  g_assert_true (quo_window_open_course (fixture->window, course));
+  quo_window_export_course (fixture->window, folder);
+  g_assert_nonnull (find_progress ());
+  wait_while (find_progress () != NULL);
+
+  g_autofree char *index = read_export (fixture, "site/index.html");
+
+  g_assert_null (quo_window_error (fixture->window));
+  g_assert_nonnull (strstr (index, "Own course"));
+  g_assert_nonnull (strstr (index, "Do two servers behave like one?"));
+}
+
 int
 main (int argc, char **argv)
 {
@@ -394,6 +504,9 @@ main (int argc, char **argv)
     { "preview-warns-as-the-command-does", preview_warns_as_the_command_does },
     { "invalid-entries-are-refused", invalid_entries_are_refused },
     { "dialog-fits-its-window", dialog_fits_its_window },
+    { "steps-are-exported-in-each-format", steps_are_exported_in_each_format },
+    { "unfinished-steps-leave-earlier-files", unfinished_steps_leave_earlier_files },
+    { "course-is-exported-as-a-site", course_is_exported_as_a_site },
     { "earlier-pages-are-reported-and-kept", earlier_pages_are_reported_and_kept },
   };
 

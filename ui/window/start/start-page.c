@@ -376,3 +376,12 @@ quo_start_page_gallery (QuoStartPage *self)
   g_return_val_if_fail (QUO_IS_START_PAGE (self), NULL);
   return self->gallery;
 }
+
+/* Returns the course that is selected, or else the bundled one. */
+QuoOpenCourse *
+quo_start_page_course (QuoStartPage *self, GError **error)
+{
+  QuoOpenCourse *course = self->row != NULL ? course_of (self->row) : NULL;
+
+  return course != NULL ? course : quo_open_course_get_bundled (error);
+}

@@ -1,0 +1,266 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Exports the run step by step, or the course as a site. A dialog shows the progress. */
+
+#include "window/window-private.h"
+
+#include "base/file.h"
+#include "document/job.h"
+#include "document/reading.h"
+#include "export/request.h"
+#include "scenario/program.h"
+#include "window/common/alert.h"
+#include "window/common/file-chooser.h"
+
+#include <glib/gi18n-lib.h>
+
+#define PROGRESS_MS 100
+
+/* The job's input, which owns everything that its request refers to. */
+typedef struct
+{
+  QuoExportRequest request;
+  QuoScenario *scenario; /* is simulated if the request has neither a run nor a course */
+  char *path;
+  char *source;
+} Export;
+
+/* It lives until its dialog closes. */
+typedef struct
+{
+  QuoWindow *window;
+  GtkWidget *dialog;
+  GtkWidget *bar;
+  QuoJob *job;
+} Progress;
+
+static void
+export_free (gpointer data)
+{
+  Export *self = data;
+
+  g_clear_pointer (&self->request.run, quo_run_release);
+  g_clear_pointer (&self->request.course, quo_course_unref);
+  g_clear_pointer (&self->scenario, quo_scenario_unref);
+  g_free (self->path);
+  g_free (self->source);
+  g_free (self);
+}
+
+static gpointer
+work (QuoJob *job, gpointer input, GError **error)
+{
+  Export *self = input;
+  QuoExportRequest request = self->request;
+  g_autoptr (QuoRun) run
+    = self->scenario != NULL
+        ? quo_run_new (self->scenario, QUO_TIME_NEVER, quo_job_cancel_flag (job), NULL, NULL)
+        : NULL;
+
+  if (g_cancellable_set_error_if_cancelled (quo_job_cancellable (job), error))
+    return NULL;
+  request.run = run != NULL ? run : request.run;
+  request.path = request.options.agreed_path = self->path;
+  request.source = self->source;
+  request.options.cancellable = quo_job_cancellable (job);
+  request.options.progress = quo_job_report_fraction;
+  request.options.user_data = job;
+  return quo_export (&request, error);
+}
+
+static void
+on_progress (const QuoProgress *progress, gpointer user_data)
+{
+  GtkProgressBar *bar = GTK_PROGRESS_BAR (((Progress *) user_data)->bar);
+
+  if (progress->fraction > 0)
+    gtk_progress_bar_set_fraction (bar, progress->fraction);
+  else
+    gtk_progress_bar_pulse (bar);
+}
+
+static void
+warn (QuoWindow *self, char **warnings)
+{
+  for (guint i = 0; warnings != NULL && warnings[i] != NULL; i++)
+    quo_window_warn_of_export (self, warnings[i]);
+}
+
+static void
+on_done (gpointer data, const GError *error, gpointer user_data)
+{
+  g_autoptr (QuoExportResult) result = data;
+  QuoWindow *window = ((Progress *) user_data)->window;
+
+  if (result == NULL)
+    quo_window_show_error (window, error->message);
+  else
+    {
+      quo_window_confirm_export (window, (const char *const *) result->paths);
+      warn (window, result->failures);
+      warn (window, result->omissions);
+      warn (window, (char *[]){ result->warning, NULL });
+    }
+  gtk_window_destroy (GTK_WINDOW (((Progress *) user_data)->dialog));
+}
+
+static void
+stop (Progress *self)
+{
+  g_clear_pointer (&self->job, quo_job_stop);
+}
+
+static void
+on_cancel (guint answer, gpointer user_data)
+{
+  stop (user_data);
+}
+
+static void
+start (QuoWindow *window, Export *export)
+{
+  const QuoAlertAnswer cancel = { _ ("_Cancel"), FALSE };
+  g_autofree char *name = g_filename_display_basename (export->path);
+  Progress *self = g_new (Progress, 1);
+
+  *self
+    = (Progress){ window, quo_alert_new (GTK_WINDOW (window), _ ("Exporting"), name, &cancel, 1),
+                  gtk_progress_bar_new () };
+  gtk_widget_remove_css_class (gtk_dialog_get_widget_for_response (GTK_DIALOG (self->dialog), 0),
+                               "suggested-action");
+  gtk_accessible_update_property (GTK_ACCESSIBLE (self->bar), GTK_ACCESSIBLE_PROPERTY_LABEL,
+                                  _ ("Exporting"), -1);
+  gtk_box_append (GTK_BOX (gtk_message_dialog_get_message_area (GTK_MESSAGE_DIALOG (self->dialog))),
+                  self->bar);
+  g_signal_connect_swapped (self->dialog, "unrealize", G_CALLBACK (stop), self);
+  quo_alert_present (self->dialog, on_cancel, self, g_free);
+  self->job = quo_job_start (work, export, export_free, (GDestroyNotify) quo_export_result_free,
+                             on_done, self);
+  quo_job_watch (self->job, PROGRESS_MS, on_progress);
+}
+
+/**
+ * quo_window_export_steps:
+ * @suffix: "html", "pdf", "png" or "svg"
+ * @path: the file to replace
+ *
+ * A scenario is simulated as it would be saved, so the result is that of quorate-cli, and an edited
+ * run is not told by a narration that no longer fits. Only programs are not started again.
+ */
+void
+quo_window_export_steps (QuoWindow *self, const char *suffix, const char *path)
+{
+  QuoScenario *scenario = quo_document_scenario (self->document);
+  GFile *source = quo_document_source (self->document);
+  g_autoptr (GError) error = NULL;
+
+  if (quo_document_run (self->document) == NULL)
+    return;
+  if (!quo_draft_can_export (QUO_DRAFT (self->document), path, &error))
+    {
+      quo_window_show_error (self, error->message);
+      return;
+    }
+
+  Export *export = g_new0 (Export, 1);
+
+  export->request = (QuoExportRequest){ .picture.is_whole = TRUE, .is_in_steps = TRUE };
+  if (!quo_export_format_by_name (suffix, &export->request.options.format, NULL))
+    export->request.animation.kind = QUO_ANIMATION_PAGE;
+  if (scenario != NULL && !quo_scenario_has_programs (scenario))
+    export->scenario = quo_document_recorded_scenario (self->document);
+  else
+    export->request.run = quo_run_hold (quo_document_run (self->document));
+  export->path = g_strdup (path);
+  export->source = source != NULL ? g_filename_display_basename (g_file_peek_path (source)) : NULL;
+  start (self, export);
+}
+
+/* Writes the start page's course as a site into @folder. */
+void
+quo_window_export_course (QuoWindow *self, const char *folder)
+{
+  g_autoptr (GError) error = NULL;
+  QuoOpenCourse *course = quo_start_page_course (self->start_page, &error);
+
+  if (course == NULL)
+    {
+      quo_window_show_error (self, error->message);
+      return;
+    }
+
+  Export *export = g_new0 (Export, 1);
+
+  export->request.course = quo_course_ref (course->course);
+  export->path = g_strdup (folder);
+  start (self, export);
+}
+
+typedef struct
+{
+  QuoWindow *window;
+  const char *suffix; /* NULL for the course */
+} Choice;
+
+static void
+on_replace (gboolean is_agreed, const char *path, gpointer user_data)
+{
+  const Choice *choice = user_data;
+
+  if (is_agreed)
+    quo_window_export_steps (choice->window, choice->suffix, path);
+}
+
+/* Slides may also be PNG files. Any other name gets the format's suffix. */
+static void
+on_chosen (GFile *file, gpointer user_data)
+{
+  Choice choice = *(const Choice *) user_data;
+  const char *path = g_file_peek_path (file);
+
+  if (path != NULL && choice.suffix == NULL)
+    quo_window_export_course (choice.window, path);
+  if (path == NULL || choice.suffix == NULL)
+    return;
+
+  g_autofree char *lower = g_ascii_strdown (path, -1);
+  g_autofree char *full = g_strconcat (path, ".", choice.suffix, NULL);
+
+  if (g_str_equal (choice.suffix, "pdf") && g_str_has_suffix (lower, ".png"))
+    quo_window_export_steps (choice.window, "png", path);
+  else if (g_str_has_suffix (lower, full + strlen (path)) || quo_file_is_granted_alone (path))
+    quo_window_export_steps (choice.window, choice.suffix, path);
+  else if (g_file_test (full, G_FILE_TEST_EXISTS))
+    quo_alert_replace (GTK_WINDOW (choice.window), full, on_replace,
+                       g_memdup2 (&choice, sizeof choice), g_free);
+  else
+    quo_window_export_steps (choice.window, choice.suffix, full);
+}
+
+static void
+on_export (GSimpleAction *action, GVariant *parameter, gpointer user_data)
+{
+  QuoWindow *self = user_data;
+  Choice choice
+    = { self, parameter != NULL ? g_intern_string (g_variant_get_string (parameter, NULL)) : NULL };
+  g_autofree char *title = parameter != NULL ? quo_draft_title (QUO_DRAFT (self->document)) : NULL;
+  g_autofree char *name = title != NULL ? g_strconcat (title, ".", choice.suffix, NULL) : NULL;
+  GtkFileChooserNative *chooser
+    = quo_file_chooser_new (GTK_WINDOW (self), _ ("Export"), _ ("_Export"), name);
+
+  if (name == NULL)
+    gtk_file_chooser_set_action (GTK_FILE_CHOOSER (chooser), GTK_FILE_CHOOSER_ACTION_SELECT_FOLDER);
+  quo_file_chooser_show (chooser, &self->chooser, on_chosen, g_memdup2 (&choice, sizeof choice),
+                         g_free);
+}
+
+void
+quo_window_add_step_export_actions (QuoWindow *self)
+{
+  static const GActionEntry entries[] = {
+    { "export-steps", on_export, "s" },
+    { "export-course", on_export },
+  };
+
+  g_action_map_add_action_entries (G_ACTION_MAP (self), entries, G_N_ELEMENTS (entries), self);
+}
