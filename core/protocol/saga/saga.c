@@ -360,7 +360,6 @@ read_initial (QuoInitialDisk *disk)
 static const QuoCardSpec card = {
   .readings = {
     { "sagas", N_("sagas"), QUO_CASES ({ "", "{saga}: {state}" }) },
-    { "steps", N_("steps"), QUO_CASES ({ "", "{saga}: {state}" }) },
     { "booked", N_("units booked"), QUO_CASES ({ "", "{value}" }) },
   },
 };

@@ -329,6 +329,19 @@ held_pictures_say_what_happened (void)
     }
 }
 
+/* The last step has no subject. It says that both nodes have the new value of k07. */
+static void
+a_step_keeps_the_latest_key (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("gossip-digest");
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (QuoLessonBeats) beats = quo_lesson_beats_new (run, metrics, NULL, 0);
+  QuoLessonBeat *beat = quo_lesson_beats_nth (beats, quo_lesson_beats_count (beats) - 1);
+  g_autoptr (QuoScene) scene = draw_beat (beat, beat->staging.to, 1366, 500);
+
+  g_assert_true (card_has_text (scene, 1, "k07"));
+}
+
 /* East sends its response and its copy at the very moment at which the second step holds. */
 static void
 a_step_draws_only_its_subject (void)
@@ -412,6 +425,7 @@ main (int argc, char **argv)
   ADD ("the-key-that-differs-is-shown", the_key_that_differs_is_shown);
   ADD ("lessons-are-tidy-legible-and-still", lessons_are_tidy_legible_and_still);
   ADD ("held-pictures-say-what-happened", held_pictures_say_what_happened);
+  ADD ("a-step-keeps-the-latest-key", a_step_keeps_the_latest_key);
   ADD ("a-step-draws-only-its-subject", a_step_draws_only_its_subject);
   ADD ("an-outcome-keeps-the-lessons-layout", an_outcome_keeps_the_lessons_layout);
   ADD ("a-selected-message-shows-its-merge", a_selected_message_shows_its_merge);

@@ -296,12 +296,12 @@ fallback_says_how_old_it_is (void)
   g_autoptr(QuoDiagram) network = fixture_diagram ("network", run);
   view = (QuoView) { .width = 720, .height = 560, .zoom = 1, .time = 960 * QUO_MILLISECOND };
   g_autofree char *nodes = fixture_draw_text (network, &view);
-  g_assert_cmpuint (fixture_count (nodes, "^ *text .*\"cache, up to 400 ms old\""),
+  g_assert_cmpuint (fixture_count (nodes, "^ *text .*\".cache, up to 400 ms old.\""),
                     ==, 1);
   view.width = 520;
   view.height = 520;
   g_autofree char *narrow = fixture_draw_text (network, &view);
-  g_assert_cmpuint (fixture_count (narrow, "^ *text .*\"cache, up to 400 ms old\""), ==, 1);
+  g_assert_cmpuint (fixture_count (narrow, "^ *text .*\".cache, up to 400 ms old.\""), ==, 1);
 }
 
 /* All of it in a picture and beside the columns, its number in a narrow pane. */

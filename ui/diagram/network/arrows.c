@@ -273,7 +273,7 @@ build_label (QuoDeck *self, const Trip *trip, QuoPhrase *phrase)
                     cargo->word, quo_deck_small (self))
       ->chip.tint
       = trip->tint;
-  quo_phrase_fit (phrase, self->network->metrics, CLAMP (trip->route->length, 11 * size, 17 * size),
+  quo_phrase_fit (phrase, self->network->metrics, CLAMP (trip->route->length, (phrase->at[0].chip.kind == QUO_CHIP_PERSON ? 15 : 11) * size, 17 * size),
                   FALSE);
 }
 

@@ -81,7 +81,7 @@ quo_deck_judge (QuoDeck *self, guint32 invoke, QuoPhrase *phrase)
       g_autoptr (GString) text = g_string_new (NULL);
 
       quo_describe_fallback (trace, &fallback, text);
-      quo_phrase_add (phrase, QUO_CHIP_TEXT, quo_deck_printf (self, "%s", text->str),
+      quo_phrase_add (phrase, QUO_CHIP_TEXT, quo_deck_printf (self, "(%s)", text->str),
                       quo_deck_small (self));
       return TRUE;
     }

@@ -346,7 +346,7 @@ prefer_keys_of (QuoDeck *self, guint32 index, guint *n_front)
 }
 
 /* Orders the keys: those of the selection, of the subject, of the latest operations, and then the
- * others. A lesson's step keeps one order throughout. */
+ * others. A lesson prefers those of the latest messages to the rest, and its step keeps one order throughout. */
 void
 quo_deck_choose_keys (QuoDeck *self)
 {
@@ -373,4 +373,6 @@ quo_deck_choose_keys (QuoDeck *self)
   n_invokes = quo_count_before (invokes, n_invokes, sizeof (guint32), end);
   for (guint i = n_invokes; i > n_invokes - MIN (n_invokes, SAMPLES) && n_front < n_keys; i--)
     prefer_keys_of (self, invokes[i - 1], &n_front);
+  for (guint32 i = end; self->is_lesson && i > end - MIN (end, LOOK_BACK) && n_front < n_keys; i--)
+    prefer_keys_of (self, i - 1, &n_front);
 }

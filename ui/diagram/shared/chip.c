@@ -134,7 +134,7 @@ draw_box (const QuoChip *chip, QuoScene *scene, QuoBox box, double stamp, QuoPen
                        radius);
   if (stamp <= 0)
     return;
-  if (is_filled)
+  if (is_filled && (chip->opacity <= 0 || chip->opacity >= 1))
     quo_scene_add_rectangle (scene, &pen, box.x + box.width - stamp - radius, box.y, radius,
                              box.height, 0);
   pen.paint = QUO_PAINT_STROKE;
