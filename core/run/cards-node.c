@@ -233,7 +233,8 @@ quo_cards_read_datum (QuoCards *self,
     add_reading (self, replay, node, reading, ret_datum);
   /* A counter without updates is 0. */
   if (ret_datum->cells.n > 0
-      && (is_on_disk || (ret_datum->values.n == 0 && quo_replay_life (replay, node) != QUO_LIFE_DOWN)))
+      && (is_on_disk
+          || (ret_datum->values.n == 0 && quo_replay_life (replay, node) != QUO_LIFE_DOWN)))
     quo_cards_add_total (self, key, &ret_datum->cells, &ret_datum->values);
   if (self->spec->stamped != NULL)
     read_stamp (self, replay, node, ret_datum);

@@ -25,7 +25,7 @@ typedef struct
   GArray *tallies; /* QuoPoll, added up */
   GArray *invokes; /* guint32; a client's, by serial - 1 */
   gboolean has_held_values;
-  guint readings; /* a bit for each of the declaration's that it ever sets */
+  guint readings;       /* a bit for each of the declaration's that it ever sets */
   guint32 commit_crash; /* @commit is the commit index just before this crash */
   gint64 commit;
   QuoTime timer_start, timer_end; /* of the timer that was looked up last */

@@ -303,7 +303,8 @@ quo_cards_entry (QuoCards *self, const QuoCardRow *row, gint64 index)
   item.text = text->len == 0 ? C_ ("card", "no-op")
                              : quo_cards_keep (self, capitals != NULL ? capitals : text->str);
   item.origin = find_origin (self, row);
-  item.is_bookkeeping = quo_card_row_match (row, self->trace, self->spec->bookkeeping, NULL) != NULL;
+  item.is_bookkeeping
+    = quo_card_row_match (row, self->trace, self->spec->bookkeeping, NULL) != NULL;
   item.index = index;
   item.term = term != NULL ? *term : 0;
   return item;

@@ -22,18 +22,18 @@ typedef struct _QuoCards QuoCards;
 /* A value, or a log entry. @key and @value identify the client that wrote it. */
 typedef struct
 {
-  const char *key;       /* "picnic"; "" if there is none */
-  const char *value;     /* "Sunday"; "" if there is none */
-  const char *text;      /* what to show: the value, or an entry such as "x = 1" or "PREPARED" */
-  const char *stamp;     /* its timestamp: "6.0 s" */
-  QuoTime time;          /* the physical part of that timestamp, or 0 */
-  const char *dots;  /* the updates that added a stored element or sibling: "A:2" */
-  int origin;            /* the node that wrote it, if no client did; otherwise QUO_NO_NODE */
-  gint64 index;          /* of a log entry */
-  gint64 term;           /* of a log entry; 0 if it has none */
-  gboolean is_tentative; /* pending, or an entry not known to be committed (if local: on disk) */
+  const char *key;         /* "picnic"; "" if there is none */
+  const char *value;       /* "Sunday"; "" if there is none */
+  const char *text;        /* what to show: the value, or an entry such as "x = 1" or "PREPARED" */
+  const char *stamp;       /* its timestamp: "6.0 s" */
+  QuoTime time;            /* the physical part of that timestamp, or 0 */
+  const char *dots;        /* the updates that added a stored element or sibling: "A:2" */
+  int origin;              /* the node that wrote it, if no client did; otherwise QUO_NO_NODE */
+  gint64 index;            /* of a log entry */
+  gint64 term;             /* of a log entry; 0 if it has none */
+  gboolean is_tentative;   /* pending, or an entry not known to be committed (if local: on disk) */
   gboolean is_bookkeeping; /* an entry that only frees resources */
-  gboolean is_loser;     /* in a merge: it is not in the result */
+  gboolean is_loser;       /* in a merge: it is not in the result */
 } QuoItem;
 
 typedef struct

@@ -81,9 +81,21 @@ quo_card_spec_find_unknown_field (const QuoDeclaration *declaration)
     return NULL;
 
   const char *ids[] = {
-    spec->values[0], spec->values[1], spec->values[2], spec->disk[0], spec->disk[1], spec->disk[2],
-    spec->stamped,   spec->shares,    spec->intents,   spec->locks,   spec->held,    spec->lag,
-    spec->readings[0].field, spec->readings[1].field, spec->readings[2].field,
+    spec->values[0],
+    spec->values[1],
+    spec->values[2],
+    spec->disk[0],
+    spec->disk[1],
+    spec->disk[2],
+    spec->stamped,
+    spec->shares,
+    spec->intents,
+    spec->locks,
+    spec->held,
+    spec->lag,
+    spec->readings[0].field,
+    spec->readings[1].field,
+    spec->readings[2].field,
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (ids); i++)

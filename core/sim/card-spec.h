@@ -46,8 +46,8 @@ struct _QuoCardSpec
   QuoCardReading readings[QUO_CARD_FIELDS_MAX]; /* instead of @values; all durable, or none */
 
   /* Cases for the rows of fields and messages; a case that names a missing column never applies. */
-  const QuoLabelCase *stamps;  /* the label is the timestamp of the row's value */
-  const QuoLabelCase *entries; /* the label replaces "{key} = {value}" in a log */
+  const QuoLabelCase *stamps;      /* the label is the timestamp of the row's value */
+  const QuoLabelCase *entries;     /* the label replaces "{key} = {value}" in a log */
   const QuoLabelCase *bookkeeping; /* the log entry only frees resources */
   /* The row holds no value. With is_refusal it removes one, so its message shows no values. */
   const QuoLabelCase *ignored;
@@ -63,7 +63,7 @@ struct _QuoCardSpec
   gboolean has_key_lists;     /* "x, y" with "1, 2" is two writes */
   gboolean has_quorums;       /* it reports a QuoPoll for each operation */
   guint32 tally_roles;        /* 1 << role for each in which its latest other QuoPoll is shown */
-  guint lacks[4]; /* by state machine: the QuoCardPart flags that its nodes never hold */
+  guint lacks[4];          /* by state machine: the QuoCardPart flags that its nodes never hold */
   guint32 storeless_roles; /* 1 << role for each in which a node lacks keys by design */
 
   /* Whether @node is meant to store @key; NULL if every node stores every key. */

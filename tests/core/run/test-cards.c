@@ -262,9 +262,11 @@ siblings_and_counters_merge (void)
 }
 
 /* Alice and Bob update the same key at once. Versions with equal counters are ordered by node. */
-#define RACE(protocol)                                                                     \
-  SCENARIO (protocol, "'until': '5s', 'nodes': ['E', 'W'], 'network': { 'latency': '100ms' }," CAST \
-            "'script': [" DO ("10ms", "write", "Alice", "old") "," DO ("10ms", "write", "Bob", "new") "]")
+#define RACE(protocol)                                                                         \
+  SCENARIO (protocol,                                                                          \
+            "'until': '5s', 'nodes': ['E', 'W'], 'network': { 'latency': '100ms' }," CAST      \
+            "'script': [" DO ("10ms", "write", "Alice", "old") "," DO ("10ms", "write", "Bob", \
+                                                                       "new") "]")
 
 static void
 the_newer_version_wins (void)

@@ -309,7 +309,8 @@ held_pictures_say_what_happened (void)
     { "stale-read", "(was )?Saturday;on its way;read picnic;stale" },
     { "coordinator-crash", "YES;booked;PREPARED;crashed;lost in the crash" },
     { "deposed-leader", "partition;2 of 5;3 of 5;leader, term 1;leader, term 2;stale" },
-    { "last-writer-wins", "5 s fast;Merge: the greater timestamp wins;arrived;stored;kept;lost;partition healed" },
+    { "last-writer-wins",
+      "5 s fast;Merge: the greater timestamp wins;arrived;stored;kept;lost;partition healed" },
     { "replication-lag", "link cut;lost;was 1;\\?;0 s" },
     { "quorums", "write quorum;read quorum;wrote;stale" },
   };

@@ -131,7 +131,8 @@ add_operation (QuoDeck *self, GArray *trips, guint who)
   guint32 end = MIN (quo_trace_peer (trace, invoke), self->now);
   guint32 reply = quo_network_find_reply (self->frame, invoke);
   QuoPhrase verdict = { .n = 0 };
-  gboolean is_faint = !self->has_step && end < self->now && !quo_deck_judge (self, invoke, &verdict);
+  gboolean is_faint
+    = !self->has_step && end < self->now && !quo_deck_judge (self, invoke, &verdict);
 
   if (reply != QUO_NO_EVENT)
     add_trip (self, trips, reply, quo_trace_cause (trace, end), is_faint);
@@ -164,7 +165,8 @@ quo_deck_find_trips (QuoDeck *self)
   GArray *trips = g_array_new (FALSE, FALSE, sizeof (Trip)), *sends = self->network->sends;
   guint32 end = self->now + MIN (quo_trace_length (trace) - self->now, EVENTS_MAX);
 
-  for (guint who = self->n_nodes; (!self->has_step || self->is_curated) && who < self->n_seats; who++)
+  for (guint who = self->n_nodes; (!self->has_step || self->is_curated) && who < self->n_seats;
+       who++)
     add_operation (self, trips, who);
   for (guint i = 0; i < sends->len; i++)
     add_by_level (self, trips, g_array_index (sends, guint32, i),
@@ -250,7 +252,8 @@ add_cargo_item (QuoDeck *self, const Trip *trip, QuoItem item, double size, QuoP
   QuoPiece *piece = quo_deck_add_value (self, phrase, &item, size);
 
   /* An increment has the tint of its client, although the sum has none. */
-  if (piece->chip.tint == 0 && trip->send.node >= self->n_nodes && !g_str_has_prefix (item.text, item.value))
+  if (piece->chip.tint == 0 && trip->send.node >= self->n_nodes
+      && !g_str_has_prefix (item.text, item.value))
     piece->chip.tint = trip->tint;
 }
 
@@ -273,7 +276,9 @@ build_label (QuoDeck *self, const Trip *trip, QuoPhrase *phrase)
                     cargo->word, quo_deck_small (self))
       ->chip.tint
       = trip->tint;
-  quo_phrase_fit (phrase, self->network->metrics, CLAMP (trip->route->length, (phrase->at[0].chip.kind == QUO_CHIP_PERSON ? 15 : 11) * size, 17 * size),
+  quo_phrase_fit (phrase, self->network->metrics,
+                  CLAMP (trip->route->length,
+                         (phrase->at[0].chip.kind == QUO_CHIP_PERSON ? 15 : 11) * size, 17 * size),
                   FALSE);
 }
 
@@ -457,7 +462,8 @@ try_label (QuoDeck *self, Trip *trip, const QuoPhrase *phrase)
         double t = share + (i % 2 == 0 ? along : -along) * 0.045;
         QuoBox box = find_spot (self, trip, size, t, ring);
 
-        if (t > 0.05 && t < (trip->fate == LOST ? trip->share : 0.95) && quo_deck_put (self, phrase, box, opacity))
+        if (t > 0.05 && t < (trip->fate == LOST ? trip->share : 0.95)
+            && quo_deck_put (self, phrase, box, opacity))
           {
             trip->box = box;
             return TRUE;

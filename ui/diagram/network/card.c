@@ -66,7 +66,13 @@ read_status (QuoDeck *self, guint node, guint parts, double unit, QuoFace *face)
 }
 
 static void
-read_key (QuoDeck *self, guint node, guint parts, const char *key, double unit, double size, QuoFace *face)
+read_key (QuoDeck *self,
+          guint node,
+          guint parts,
+          const char *key,
+          double unit,
+          double size,
+          QuoFace *face)
 {
   QuoDatum datum;
 
@@ -90,7 +96,12 @@ read_key (QuoDeck *self, guint node, guint parts, const char *key, double unit, 
 
 /* A card shows the most relevant keys that its node stores, always in the same order. */
 static void
-read_keys (QuoDeck *self, guint node, guint parts, const QuoNeeds *needs, double unit, QuoFace *face)
+read_keys (QuoDeck *self,
+           guint node,
+           guint parts,
+           const QuoNeeds *needs,
+           double unit,
+           QuoFace *face)
 {
   const char *chosen[QUO_DECK_KEYS];
   guint n = 0;
@@ -101,7 +112,8 @@ read_keys (QuoDeck *self, guint node, guint parts, const QuoNeeds *needs, double
   for (guint i = 0; i < self->keys->len; i++)
     for (guint k = 0; k < n; k++)
       if (chosen[k] == self->keys->pdata[i])
-        read_key (self, node, parts, chosen[k], unit, unit * (needs->n_rows[node] == 1 ? 1.2 : 1), face);
+        read_key (self, node, parts, chosen[k], unit, unit * (needs->n_rows[node] == 1 ? 1.2 : 1),
+                  face);
 }
 
 static void
@@ -178,7 +190,10 @@ quo_deck_read_face (QuoDeck *self, guint node, const QuoNeeds *needs, double uni
   /* A lesson may ask for the lag. */
   if ((parts & QUO_CARD_LAG) != 0 && !card->is_leading)
     quo_phrase_add (add_row (self, face, QUO_CARD_LAG, NULL), QUO_CHIP_PERSON,
-                    self->is_lesson && self->view->staging->is_question ? "?" : card->lag < 0 ? "–" : format_time (self, card->lag), unit);
+                    self->is_lesson && self->view->staging->is_question ? "?"
+                    : card->lag < 0                                     ? "–"
+                                    : format_time (self, card->lag),
+                    unit);
   /* A node that counts votes shows them instead of its timer. */
   if ((parts & QUO_CARD_TIMER) != 0 && (parts & QUO_CARD_TALLY) != 0 && card->tally.n > 0)
     read_tally (self, &card->tally, unit, add_row (self, face, QUO_CARD_TALLY, NULL));
@@ -313,7 +328,8 @@ mark_changes (QuoDeck *self, guint node, QuoFace *face, QuoFaceRow *row, double 
   quo_phrase_add (phrase, QUO_CHIP_MUTED, "", size);
   phrase->at[phrase->n++] = value;
   /* A crossed-out digit is hard to read. */
-  if (quo_phrase_width (phrase, self->network->metrics) <= room && !(has_header && strlen (was) <= 2))
+  if (quo_phrase_width (phrase, self->network->metrics) <= room
+      && !(has_header && strlen (was) <= 2))
     return;
   phrase->at[0] = value;
   phrase->n = 1;

@@ -130,9 +130,9 @@ struct _QuoDeck
   QuoSeating seating;
   QuoRoute routes[QUO_DECK_SEATS][QUO_DECK_SEATS][2]; /* on the middle, and in a lane */
 
-  guint remembered;   /* identifies the step of @before and @was */
-  GHashTable *before; /* hashes of the pieces at the start of the step */
-  GHashTable *was;    /* from the hash of a row to its value then */
+  guint remembered;             /* identifies the step of @before and @was */
+  GHashTable *before;           /* hashes of the pieces at the start of the step */
+  GHashTable *was;              /* from the hash of a row to its value then */
   gboolean was_parted;          /* at the start of the step */
   guint groups[QUO_DECK_SEATS]; /* the sides of that partition */
 

@@ -204,10 +204,13 @@ quo_deck_block_walls (QuoDeck *self)
       guint n = (guint) (hypotf (b.x - a.x, b.y - a.y) / self->seating.unit);
 
       for (guint k = 1; k < n; k++)
-        quo_labeler_block (self->network->labeler,
-                           (QuoBox[]){ quo_box_around (quo_glyph_point (a.x + (b.x - a.x) * k / n,
-                                                                        a.y + (b.y - a.y) * k / n),
-                                                       2, 2) });
+        {
+          double t = (double) k / n;
+          QuoBox spot
+            = quo_box_around (quo_glyph_point (a.x + t * (b.x - a.x), a.y + t * (b.y - a.y)), 2, 2);
+
+          quo_labeler_block (self->network->labeler, &spot);
+        }
     }
 }
 
@@ -268,7 +271,9 @@ quo_deck_label_walls (QuoDeck *self)
 
   if (self->n_walls == 0)
     return;
-  quo_phrase_add (&phrase, QUO_CHIP_PERSON, self->is_healed ? _ ("partition healed") : _ ("partition"), quo_deck_small (self));
+  quo_phrase_add (&phrase, QUO_CHIP_PERSON,
+                  self->is_healed ? _ ("partition healed") : _ ("partition"),
+                  quo_deck_small (self));
   for (guint i = 0; i < 2 * self->n_walls; i++)
     top = up * (self->walls[i / 2][i % 2].y - self->walls[top / 2][top % 2].y) > 0 ? i : top;
   for (guint i = top; i < top + 2 * self->n_walls && !is_labelled; i++)
@@ -280,7 +285,8 @@ quo_deck_label_walls (QuoDeck *self)
     }
   if (!is_labelled)
     quo_network_omit (self->frame, _ ("There is no room for the label of the partition."));
-  for (guint i = 0; i < self->n_walls && self->n_nodes > 2 && !self->is_healed && count_groups (self) == 2; i++)
+  for (guint i = 0;
+       i < self->n_walls && self->n_nodes > 2 && !self->is_healed && count_groups (self) == 2; i++)
     if (label_sides (self, i))
       break;
 }

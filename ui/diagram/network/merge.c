@@ -79,7 +79,8 @@ find_merge (QuoDeck *self, QuoMerge *ret_merge)
 
       if (quo_trace_kind (trace, i) != QUO_EVENT_DELIVER
           || !(self->view->selected == quo_thing_id (QUO_THING_EVENT, send)
-               || ((self->parts & QUO_CARD_MERGE) != 0 && quo_relevance_level (self->levels, send) == QUO_LEVEL_SUBJECT))
+               || ((self->parts & QUO_CARD_MERGE) != 0
+                   && quo_relevance_level (self->levels, send) == QUO_LEVEL_SUBJECT))
           || !quo_cards_merge (self->cards, i, key, &merge)
           || !quo_deck_has_seat (self, merge.node))
         continue;

@@ -124,6 +124,18 @@ quo_deck_draw_person (QuoDeck *self, guint who)
   quo_scene_end_group (self->scene);
 }
 
+static const char *
+past_tense (guint op)
+{
+  if (op == QUO_OP_READ)
+    return C_ ("past tense", "read");
+  if (op == QUO_OP_WRITE || op == QUO_OP_CAS)
+    return _ ("wrote");
+  if (op == QUO_OP_ADD || op == QUO_OP_APPEND)
+    return _ ("added");
+  return op == QUO_OP_REMOVE ? _ ("removed") : _ ("done");
+}
+
 /* Describes an operation by its outcome: "wrote" and a value, or "timed out". */
 static void
 describe_outcome (QuoDeck *self, const QuoEvent *call, QuoPhrase *phrase)
@@ -156,18 +168,21 @@ describe_outcome (QuoDeck *self, const QuoEvent *call, QuoPhrase *phrase)
   item.text = *item.value != '\0' ? item.value : "–";
   if (self->keys->len > 1 && !self->is_curated && (is_read || is_write))
     item.text = quo_deck_printf (self, "%s = %s", item.key, item.text);
-  quo_phrase_add (phrase, QUO_CHIP_TEXT,
-                  is_read    ? C_ ("past tense", "read")
-                  : is_write ? _ ("wrote")
-                  : call->what == QUO_OP_REMOVE ? _ ("removed")
-                  : is_add   ? _ ("added")
-                             : _ ("done"),
-                  size);
+  quo_phrase_add (phrase, QUO_CHIP_TEXT, past_tense (call->what), size);
   if (is_read || is_write || is_add)
     quo_deck_add_value (self, phrase, &item, size);
   if (is_read && (self->banded >> call->node & 1) != 0
       && count_newer (self, call, end.values[1]) == 0)
     quo_phrase_add (phrase, QUO_CHIP_GOOD, _ ("latest"), size);
+}
+
+/* Whether an operation has ended and is not what the step is about. */
+static gboolean
+is_over (QuoDeck *self, const QuoEvent *call)
+{
+  return self->is_curated && call->peer < self->now
+           ? quo_relevance_level (self->levels, call->index) != QUO_LEVEL_SUBJECT
+           : call->peer < self->first;
 }
 
 /* Says how a person's latest operation stands, unless its arrows or the strip do. */
@@ -187,16 +202,14 @@ quo_deck_label_person (QuoDeck *self, guint who)
   if (call.peer >= self->now && (self->travelling >> who & 1) != 0)
     return;
 
-  gboolean is_past = self->is_curated && !is_banded && call.peer < self->now
-                       ? quo_relevance_level (self->levels, invoke) != QUO_LEVEL_SUBJECT
-                       : call.peer < self->first;
+  gboolean is_past = !is_banded && is_over (self, &call);
 
   if (self->is_lesson && !is_banded
       && (is_past ? self->view->staging->has_strip
                   : call.peer >= self->now && self->view->time < self->view->to))
     return;
   describe_outcome (self, &call, &phrase);
-  if (!self->is_curated || !is_past || is_banded)
+  if (!self->is_curated || !is_past)
     quo_deck_judge (self, invoke, &verdict);
   quo_network_describe_operation (self->frame, invoke, title, &outcome, &length);
   quo_phrase_fit (&phrase, self->network->metrics, 15 * self->seating.unit, FALSE);

@@ -52,7 +52,8 @@ find_tint (QuoDeck *self, const QuoItem *item)
   guint tint = quo_writers_text_tint (self->network->writers, item->key != NULL ? item->key : "",
                                       item->value != NULL ? item->value : "");
 
-  return tint == 0 && (guint) item->origin < self->n_nodes ? quo_origin_tint ((guint) item->origin) : tint;
+  return tint == 0 && (guint) item->origin < self->n_nodes ? quo_origin_tint ((guint) item->origin)
+                                                           : tint;
 }
 
 QuoPiece *
@@ -275,8 +276,10 @@ quo_phrase_draw (const QuoPhrase *self, QuoScene *scene, QuoPoint left, float op
       else
         quo_chip_draw (&chip, scene, x, left.y);
       if (piece->icon == QUO_ICON_STRUCK)
-        quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .width = 1.5F, .opacity = opacity), x,
-                            left.y + 1, x + width, left.y + 1);
+        quo_scene_add_line (scene,
+                            QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .width = 1.5F,
+                                     .opacity = opacity),
+                            x, left.y + 1, x + width, left.y + 1);
       x += width + GAP * chip.size;
     }
 }

@@ -24,11 +24,27 @@ static const double arm_costs[] = { 0, 2, 9, 30 };
 
 /* Room to leave at the left, right, top and bottom for people or a callout. */
 static const float margins[][4] = {
-  { 0, 0, 0, 0 }, { 15, 15, 0, 0 }, { 15, 0, 0, 0 }, { 0, 15, 0, 0 },
-  { 12.4F, 12.4F, 0, 0 }, { 11, 11, 0, 0 }, { 11, 0, 0, 0 }, { 0, 11, 0, 0 },
-  { 0, 0, 0, 9 }, { 0, 0, 11, 0 }, { 0, 0, 9, 0 }, { 0, 0, 9, 9 }, { 0, 0, 6.8F, 0 },
-  { 0, 0, 6.8F, 6.8F }, { 0, 0, 0, 11.5F }, { 15, 15, 0, 9 }, { 15, 15, 0, 11.5F },
-  { 12.4F, 12.4F, 0, 9 }, { 12.4F, 12.4F, 0, 11.5F }, { 11, 11, 0, 9 }, { 11, 11, 0, 11.5F },
+  { 0, 0, 0, 0 },
+  { 15, 15, 0, 0 },
+  { 15, 0, 0, 0 },
+  { 0, 15, 0, 0 },
+  { 12.4F, 12.4F, 0, 0 },
+  { 11, 11, 0, 0 },
+  { 11, 0, 0, 0 },
+  { 0, 11, 0, 0 },
+  { 0, 0, 0, 9 },
+  { 0, 0, 11, 0 },
+  { 0, 0, 9, 0 },
+  { 0, 0, 9, 9 },
+  { 0, 0, 6.8F, 0 },
+  { 0, 0, 6.8F, 6.8F },
+  { 0, 0, 0, 11.5F },
+  { 15, 15, 0, 9 },
+  { 15, 15, 0, 11.5F },
+  { 12.4F, 12.4F, 0, 9 },
+  { 12.4F, 12.4F, 0, 11.5F },
+  { 11, 11, 0, 9 },
+  { 11, 11, 0, 11.5F },
 };
 
 /* A lesson on a phone. It departs from the scenario's positions, which are meant for a wide pane. */
@@ -174,7 +190,8 @@ rate_cards (const QuoDeck *self, const QuoSeating *seating)
   for (guint i = 0; self->is_lesson && i < self->n_nodes; i++)
     pushed
       += hypotf (seating->centers[i].x - seating->map.x - seating->places[i].x * seating->map.width,
-                 seating->centers[i].y - seating->map.y - seating->places[i].y * seating->map.height)
+                 seating->centers[i].y - seating->map.y
+                   - seating->places[i].y * seating->map.height)
          / seating->unit;
   for (guint i = 0; i < self->n_nodes; i++)
     for (guint k = 0; k < i; k++)
@@ -191,8 +208,8 @@ rate_cards (const QuoDeck *self, const QuoSeating *seating)
         worst = MAX (worst, shortage);
         sum += shortage * shortage;
       }
-  return (self->is_lesson && !self->is_curated ? 35 : 80) * worst * worst
-         + 25 * sum / self->n_nodes + 6 * pushed;
+  return (self->is_lesson && !self->is_curated ? 35 : 80) * worst * worst + 25 * sum / self->n_nodes
+         + 6 * pushed;
 }
 
 /* The cost of what a person's box and arrows are in the way of. */
@@ -260,7 +277,9 @@ rate_side (const QuoDeck *self, guint who, guint side, guint arm, double outward
   if ((self->surveyed.parts & QUO_CARD_QUORUM) != 0)
     return (side == ((self->writers >> who & 1) != 0 ? 2U : 3U) ? 0 : 40) + (arm == 2 ? 0 : 8);
   return (side < 2 ? 0 : upright) + arm_costs[arm]
-         + ((side % 2 == 0 ? -outwards : outwards) >= -1 ? 0 : self->is_lesson ? 30 : 12);
+         + ((side % 2 == 0 ? -outwards : outwards) >= -1 ? 0
+            : self->is_lesson                            ? 30
+                                                         : 12);
 }
 
 /* Returns the cost of the best seat for a person, who gets none if there is no room. */

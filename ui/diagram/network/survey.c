@@ -48,7 +48,8 @@ measure_face (QuoDeck *self, guint level, guint node)
   double status = quo_phrase_width (&face.status, metrics) / SIZE;
 
   needs->head = MAX (needs->head, MIN (name / SIZE, 14 - 3.0 * level) + 1
-                                    + CLAMP (status, level == 0 && !self->is_curated ? 6.2 : 1.3, status_max[level]));
+                                    + CLAMP (status, level == 0 && !self->is_curated ? 6.2 : 1.3,
+                                             status_max[level]));
   self->has_vectors |= face.card.cells.n > 0;
   needs->n_rows[node] = MAX (needs->n_rows[node], face.n_rows);
   for (QuoFaceRow *row = face.rows; row < face.rows + face.n_rows; row++)

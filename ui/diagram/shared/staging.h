@@ -37,9 +37,10 @@ struct _QuoStaging
   const char *const *all_keys; /* likewise, of all steps */
   const guint8 *is_absent;     /* by participant: not drawn, but its place is kept; or NULL */
 
-  QuoRun *base;         /* for a control's outcome, the lesson's run, whose layout it keeps; or NULL */
-  QuoTime base_to;      /* the @lesson_to of that run */
-  const guint32 *talks; /* by participant, a bit for each that a step joins it to; or NULL: unknown */
+  QuoRun *base;    /* for a control's outcome, the lesson's run, whose layout it keeps; or NULL */
+  QuoTime base_to; /* the @lesson_to of that run */
+  const guint32
+    *talks; /* by participant, a bit for each that a step joins it to; or NULL: unknown */
 
   gboolean is_question; /* the step asks for a prediction: nothing may hint at the answer */
   gboolean has_strip;   /* the operations are drawn under the view */
