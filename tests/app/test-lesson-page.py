@@ -302,6 +302,16 @@ def a_wider_font_is_fitted_to_its_chip():
     assert all(wide < 1.1 * width + 6 for wide, width in zip(browser.value(widths), natural))
 
 
+def an_exercise_needs_no_narration():
+    task = {'text': 'Elect twice.', 'solved': [{'count': {'note': 'leader'}, 'at-least': 2}],
+            'solution': [{'at': '200ms', 'do': 'crash', 'node': 'A'}]}
+    browser = play({**RAFT, 'story': [], 'task': task})
+    browser.press('End')
+    tap.same(browser.value(CAPTION), 'At 200 ms: crash A.')
+    contains(browser.value(ROW), '✓')
+    contains(browser.value('reel.textContent'), 'crashed', 'leader')
+
+
 def a_time_range_selects_steps():
     browser = play(PICNIC, '--from=1100ms', '--to=1350ms')
     tap.same(browser.value('all(".caption").map(caption => caption.textContent)'),
@@ -362,6 +372,7 @@ with contextlib.ExitStack() as cleanup:
         texts_stay_texts,
         the_page_follows_the_theme_and_the_language,
         a_wider_font_is_fitted_to_its_chip,
+        an_exercise_needs_no_narration,
         a_time_range_selects_steps,
         (progress_is_kept_and_links_lead_on, 'file'),
         (progress_is_kept_and_links_lead_on, 'http'),

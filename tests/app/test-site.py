@@ -102,11 +102,11 @@ def an_invalid_lesson_is_located_and_left_out():
 
 
 def what_is_no_site_is_refused():
-    Path('course').mkdir()
+    export('course', lesson('one.json'))
     Path('file').write_text('mine')
     for words in (['-o', '-'], ['-o', 'x', '--view=network'], ['-o', 'x', '--to=1s'],
-                  ['-o', 'x', '--theme=pink'], ['-o', 'x.pdf'], ['-o', 'x', '--seed=1']):
-        cli('export', 'c.quorate-course.json', *words, status=(1, 2))
+                  ['-o', 'x', '--theme=pink'], ['-o', 'x.pdf'], ['-o', 'x', '--size=slide']):
+        cli('export', 'c.quorate-course.json', *words, status=2)
     contains(cli('export', 'course', '-o', 'file', status=1).err, '“file” could not be written')
     assert not list(Path().glob('x*.*')) and not Path('x/index.html').exists()
 

@@ -26,8 +26,8 @@ static const struct
 {
   guint width, height;
   guint cost; /* see count_faults() */
-} narrow[] = { { 440, 520, 0 }, { 496, 570, 1 }, { 440, 620, 2 },
-               { 496, 700, 3 }, { 700, 520, 18 }, { 1024, 520, 22 } };
+} narrow[] = { { 440, 520, 0 }, { 496, 570, 1 }, { 440, 620, 6 },
+               { 496, 700, 12 }, { 700, 520, 18 }, { 1024, 520, 22 } };
 
 /* By view. */
 typedef struct

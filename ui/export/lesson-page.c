@@ -159,27 +159,41 @@ describe_solution (QuoScenario *scenario, QuoRun *solved, GString *out)
   return first;
 }
 
-/* Plays the solved run from its first added action to its end. */
-static void
-put_solution (QuoLessonPage *self, QuoLessonBeat *last, QuoRun *solved)
+/* Returns one beat, which plays @solved from @start to its end with the subject of @last. */
+static QuoLessonBeats *
+play_on (QuoLessonPage *self, QuoLessonBeat *last, QuoRun *solved, QuoTime start)
+{
+  QuoLessonOutcome *outcome = g_new0 (QuoLessonOutcome, 1);
+  g_auto (QuoPassage) passage = { 0 };
+
+  quo_passage_init (&passage, solved, last->step);
+  passage.from = outcome->from = MAX (start - 1, 0);
+  passage.to = outcome->hold = quo_run_end (solved);
+  outcome->text = quo_rich_text_new_plain (quo_run_scenario (solved), "");
+  outcome->look_at = g_new0 (char *, 1);
+  outcome->relevance = quo_relevance_new_for_passage (solved, &passage);
+  return quo_lesson_beats_new_for_outcome (self->beats, last->step, solved, outcome);
+}
+
+/* Without a narration, the picture is the last turning point of the solved run. */
+static gboolean
+put_solution (QuoLessonPage *self, QuoLessonBeat *last, QuoRun *solved, GError **error)
 {
   QuoScenario *scenario = quo_run_scenario (quo_lesson_beats_run (self->beats));
   g_autoptr (GString) words = g_string_new (NULL);
   QuoTime start = describe_solution (scenario, solved, words);
-  QuoLessonOutcome *outcome = g_new0 (QuoLessonOutcome, 1);
-
-  outcome->from = MAX (start - 1, 0);
-  outcome->hold = quo_run_end (solved);
-  outcome->text = quo_rich_text_new_plain (scenario, words->str);
-  outcome->look_at = g_new0 (char *, 1);
-  outcome->relevance = quo_relevance_new_for_passage (
-    solved, &(QuoPassage){ outcome->from, outcome->hold, "", (const char *[]){ NULL }, NULL });
-
+  g_autoptr (QuoRichText) text = quo_rich_text_new_plain (scenario, words->str);
   g_autoptr (QuoLessonBeats) beats
-    = quo_lesson_beats_new_for_outcome (self->beats, last->step, solved, outcome);
+    = quo_lesson_beats_are_narrated (self->beats)
+        ? play_on (self, last, solved, start)
+        : quo_lesson_beats_new_for_export (solved, self->metrics, 0, 0, error);
 
-  quo_lesson_page_open_beat (self, &(QuoShot){ quo_lesson_beats_nth (beats, 0) }, outcome->text,
-                             last->number + 1, "-solution", NULL);
+  if (beats == NULL)
+    return FALSE;
+
+  QuoShot shot = { quo_lesson_beats_nth (beats, quo_lesson_beats_count (beats) - 1) };
+
+  quo_lesson_page_open_beat (self, &shot, text, last->number + 1, "-solution", NULL);
   for (guint i = 0; i < quo_run_n_goals (solved); i++)
     {
       const QuoOutcome *goal = quo_run_goal (solved, i);
@@ -193,6 +207,7 @@ put_solution (QuoLessonPage *self, QuoLessonBeat *last, QuoRun *solved)
                                                   : goal->text);
     }
   close_beat (self, _ ("This exercise is interactive in Quorate."));
+  return TRUE;
 }
 
 /* An exercise is one more step: its task, and then its solution if it has one. */
@@ -214,9 +229,7 @@ put_exercise (QuoLessonPage *self, QuoScenario *scenario, GError **error)
     quo_markup_put (self->words, "<details><summary>%s</summary><div dir=\"auto\">%s</div></details>",
                     _ ("Hint"), task->hint);
   close_beat (self, _ ("This exercise is interactive in Quorate."));
-  if (solution != scenario)
-    put_solution (self, last, solved);
-  return TRUE;
+  return solution == scenario || put_solution (self, last, solved, error);
 }
 
 static void
