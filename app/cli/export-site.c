@@ -54,8 +54,9 @@ quo_cli_export_site (const char *file, const char *output, const char *theme)
     return quo_cli_usage (_ ("a course is exported as a site, so -o must name a folder, not “%s”"),
                           output);
 
-  g_autoptr (QuoLoaded) loaded = quo_cli_read (
-    g_str_equal (file, QUO_COURSE_BUNDLED) ? bundled : file, QUO_INPUT_COURSE, NULL, &error);
+  g_autoptr (QuoLoaded) loaded
+    = quo_cli_read (g_str_equal (file, QUO_COURSE_BUNDLED) ? bundled : file, QUO_INPUT_COURSE, NULL,
+                    &error);
 
   if (loaded == NULL)
     return quo_cli_refuse (error);

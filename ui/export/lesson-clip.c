@@ -26,7 +26,7 @@ static const struct
 {
   guint width, height;
   guint cost; /* see count_faults() */
-} narrow[] = { { 440, 520, 0 }, { 496, 570, 1 }, { 440, 620, 6 },
+} narrow[] = { { 440, 520, 0 },  { 496, 570, 1 },  { 440, 620, 6 },
                { 496, 700, 12 }, { 700, 520, 18 }, { 1024, 520, 22 } };
 
 /* By view. */
@@ -175,7 +175,8 @@ put_targets (QuoLessonPage *self, QuoLessonBeat *beat, QuoScene *scene, const ch
   gboolean is_node = beat->question->kind == QUO_ASK_NODE;
   guint n = is_node ? quo_trace_n_nodes (trace) : quo_trace_length (trace);
 
-  quo_markup_put (self->targets, "<g class=\"targets\" data-of=\"%u %s\">\n", self->n_beats, layout);
+  quo_markup_put (self->targets, "<g class=\"targets\" data-of=\"%u %s\">\n", self->n_beats,
+                  layout);
   for (guint i = 0, first; i < quo_scene_get_n_items (scene); i++)
     {
       guint64 thing = quo_scene_get_id (scene, i);
@@ -199,7 +200,12 @@ put_targets (QuoLessonPage *self, QuoLessonBeat *beat, QuoScene *scene, const ch
 
 /* Returns the held picture. The page scales the pictures by at least @least. */
 static QuoScene *
-record (QuoLessonPage *self, GString *out, const QuoShot *shot, guint width, guint height, double least)
+record (QuoLessonPage *self,
+        GString *out,
+        const QuoShot *shot,
+        guint width,
+        guint height,
+        double least)
 {
   const char *layout = width == WIDE_WIDTH ? "wide" : "narrow";
   QuoLessonBeat *beat = shot->beat;
@@ -260,7 +266,9 @@ quo_lesson_page_put_clip (QuoLessonPage *self, GString *out, const QuoShot *shot
                                  best < N_WHOLE ? PHONE_WIDTH / narrow[best].width : 1)));
   quo_markup_put (out, " data-seen=\"%s\"", seen);
   quo_scene_check_texts (wide, FALSE);
-  for (guint i = 0; quo_scene_get_omissions (wide)[i] != NULL && shot->beat->kind != QUO_LESSON_BEAT_OUTCOME; i++)
+  for (guint i = 0;
+       quo_scene_get_omissions (wide)[i] != NULL && shot->beat->kind != QUO_LESSON_BEAT_OUTCOME;
+       i++)
     {
       g_autofree char *placed = g_strdup_printf (_ ("step %u: %s"), shot->beat->number + 1,
                                                  quo_scene_get_omissions (wide)[i]);

@@ -37,7 +37,10 @@ put_control (GString *out, const QuoControl *control, guint nth, const QuoOffere
 
 /* Appends the indices among the offered positions, as the form has them. */
 static void
-put_setting (GString *out, QuoControls *controls, const QuoOffered *offered, QuoControlSetting setting)
+put_setting (GString *out,
+             QuoControls *controls,
+             const QuoOffered *offered,
+             QuoControlSetting setting)
 {
   for (guint i = 0; i < quo_controls_count (controls); i++)
     for (guint k = 0; k < offered[i].n; k++)
@@ -85,7 +88,7 @@ write_form (QuoLessonPage *self, QuoLessonBeat *step, QuoControls *controls, GEr
   for (guint i = 0; i < quo_controls_count (controls); i++)
     put_control (self->form, quo_controls_nth (controls, i), i, &offered[i]);
   g_string_append (self->form, "<div class=\"outcomes\">\n");
-  self->rate = CLAMP (rate * SMOOTH_SETTINGS_MAX / n, rate / 2, rate);
+  self->rate = CLAMP (rate * SMOOTH_SETTINGS_MAX / MAX (n, 1), rate / 2, rate);
   for (guint i = 0; i < n; i++)
     {
       QuoControlSetting setting

@@ -33,7 +33,11 @@ close_beat (QuoLessonPage *self, const char *remark)
 
 /* Before the answer, each choice is a button. After it, only the right ones are named. */
 static void
-put_choice (QuoLessonPage *self, QuoLessonBeat *beat, guint key, QuoRichText *text, gboolean is_right)
+put_choice (QuoLessonPage *self,
+            QuoLessonBeat *beat,
+            guint key,
+            QuoRichText *text,
+            gboolean is_right)
 {
   gboolean is_asked = beat->staging.is_question;
 
@@ -111,8 +115,9 @@ put_beat (QuoLessonPage *self, QuoLessonBeat *beat, GError **error)
   gboolean is_answer = beat->kind == QUO_LESSON_BEAT_ANSWER;
   gboolean is_puzzle = board != NULL && !beat->told->has_controls;
 
-  quo_lesson_page_open_beat (self, &(QuoShot){ beat, board, !is_puzzle, beat->told->has_controls }, beat->text, beat->number,
-                             is_answer ? "-answer" : "", is_puzzle ? _ ("Show Solution") : NULL);
+  quo_lesson_page_open_beat (self, &(QuoShot){ beat, board, !is_puzzle, beat->told->has_controls },
+                             beat->text, beat->number, is_answer ? "-answer" : "",
+                             is_puzzle ? _ ("Show Solution") : NULL);
   if (is_answer)
     put_verdict (self, beat);
   if (beat->told->has_controls && !quo_lesson_page_put_controls (self, beat, error))
@@ -214,7 +219,8 @@ put_solution (QuoLessonPage *self, QuoLessonBeat *last, QuoRun *solved, GError *
 static gboolean
 put_exercise (QuoLessonPage *self, QuoScenario *scenario, GError **error)
 {
-  QuoLessonBeat *last = quo_lesson_beats_nth (self->beats, quo_lesson_beats_count (self->beats) - 1);
+  QuoLessonBeat *last
+    = quo_lesson_beats_nth (self->beats, quo_lesson_beats_count (self->beats) - 1);
   const QuoTask *task = quo_scenario_task (scenario);
   g_autoptr (QuoRichText) text = quo_rich_text_new_plain (scenario, task->text);
   g_autoptr (QuoScenario) solution = quo_scenario_with_solution (scenario, error);
@@ -226,7 +232,8 @@ put_exercise (QuoLessonPage *self, QuoScenario *scenario, GError **error)
   quo_lesson_page_open_beat (self, &(QuoShot){ last, .is_still = TRUE }, text, last->number + 1, "",
                              solution != scenario ? _ ("Show Solution") : NULL);
   if (task->hint != NULL)
-    quo_markup_put (self->words, "<details><summary>%s</summary><div dir=\"auto\">%s</div></details>",
+    quo_markup_put (self->words,
+                    "<details><summary>%s</summary><div dir=\"auto\">%s</div></details>",
                     _ ("Hint"), task->hint);
   close_beat (self, _ ("This exercise is interactive in Quorate."));
   return solution == scenario || put_solution (self, last, solved, error);
@@ -236,7 +243,8 @@ static void
 put_top (QuoLessonPage *self, GString *out, const char *heading, const QuoLessonPlace *place)
 {
   QuoRun *run = quo_lesson_beats_run (self->beats);
-  const char *title = heading != NULL || *quo_run_title (run) == '\0' ? heading : quo_run_title (run);
+  const char *title
+    = heading != NULL || *quo_run_title (run) == '\0' ? heading : quo_run_title (run);
 
   heading = heading != NULL ? heading : quo_lesson_beats_title (self->beats);
   title = title != NULL ? title : heading;
@@ -250,11 +258,12 @@ put_top (QuoLessonPage *self, GString *out, const char *heading, const QuoLesson
                     place->name, _ ("Course"), title, place->where);
   else
     g_string_append (out, "<body class=\"lesson\">\n");
-  quo_markup_put (out,
-                  "<main>\n<h1 dir=\"auto\">%s</h1>\n<div id=\"pane\">"
-                  "<svg id=\"picture\" role=\"group\" viewBox=\"0 0 %.0f %.0f\" data-frames=\"%u\">\n",
-                  heading, quo_scene_get_width (self->poster), quo_scene_get_height (self->poster),
-                  self->n_frames);
+  quo_markup_put (
+    out,
+    "<main>\n<h1 dir=\"auto\">%s</h1>\n<div id=\"pane\">"
+    "<svg id=\"picture\" role=\"group\" viewBox=\"0 0 %.0f %.0f\" data-frames=\"%u\">\n",
+    heading, quo_scene_get_width (self->poster), quo_scene_get_height (self->poster),
+    self->n_frames);
   quo_scene_set_title (self->poster, "");
   quo_reel_write (self->reel, self->poster, NULL, out);
   g_string_append_printf (out, "%s</svg></div>\n</main>\n", self->targets->str);
@@ -273,13 +282,14 @@ put_bottom (QuoLessonPage *self, GString *out, guint n_steps, QuoLessonPlace *pl
                       label, n_steps > SMOOTH_BEATS_MAX ? " tabindex=-1" : "");
     }
   g_string_append_printf (out, "</nav>\n%s", self->words->str);
-  quo_markup_put (out,
-                  "<div id=\"buttons\">\n"
-                  "<button id=\"play\" class=\"button\" data-play=\"%s\" data-pause=\"%s\"></button>\n"
-                  "<button id=\"previous\" class=\"button\">%s</button>\n"
-                  "<button id=\"next\" class=\"button\" data-next=\"%s\"></button>\n",
-                  C_ ("animation", "Play"), C_ ("animation", "Pause"), C_ ("step", "Previous"),
-                  C_ ("step", "Next"));
+  quo_markup_put (
+    out,
+    "<div id=\"buttons\">\n"
+    "<button id=\"play\" class=\"button\" data-play=\"%s\" data-pause=\"%s\"></button>\n"
+    "<button id=\"previous\" class=\"button\">%s</button>\n"
+    "<button id=\"next\" class=\"button\" data-next=\"%s\"></button>\n",
+    C_ ("animation", "Play"), C_ ("animation", "Pause"), C_ ("step", "Previous"),
+    C_ ("step", "Next"));
   if (place != NULL)
     place->link_at = out->len;
   quo_markup_put (out,
@@ -297,7 +307,8 @@ static GString *
 write_page (QuoLessonPage *self, const QuoPicture *picture, QuoLessonPlace *place, GError **error)
 {
   QuoScenario *scenario = quo_run_scenario (quo_lesson_beats_run (self->beats));
-  gboolean is_exercise = scenario != NULL && quo_scenario_task (scenario) != NULL && picture->to <= 0;
+  gboolean is_exercise
+    = scenario != NULL && quo_scenario_task (scenario) != NULL && picture->to <= 0;
   guint n = quo_lesson_beats_count (self->beats);
 
   self->rate = CLAMP (RATE * SMOOTH_BEATS_MAX / n, RATE_MIN, RATE);
@@ -348,8 +359,9 @@ quo_export_lesson_page (const QuoExportRequest *request,
   g_autoptr (GString) targets = g_string_new (NULL);
   g_autoptr (GString) words = g_string_new (NULL);
   g_autoptr (GString) form = g_string_new (NULL);
-  QuoLessonPage self = { &request->options, beats, metrics, omissions, .reel = reel, .fits = fits,
-                         .targets = targets, .words = words, .form = form };
+  QuoLessonPage self
+    = { &request->options,  beats,          metrics,     omissions, .reel = reel, .fits = fits,
+        .targets = targets, .words = words, .form = form };
 
   quo_metrics_assume_standard_font (metrics);
   quo_reel_measure_texts (reel);

@@ -19,13 +19,13 @@ typedef struct
 
   QuoReel *reel;
   guint n_frames;
-  guint rate;          /* frames a second */
-  QuoScene *poster;    /* the first held picture */
-  GHashTable *fits;    /* by view, NULL for a board: how it fits a phone */
-  GString *targets;    /* the things of the pictures that answer questions */
-  GString *words;      /* of all beats */
-  guint n_beats;       /* in @words */
-  GString *form;       /* the controls and their outcomes, for steps like that of @formed */
+  guint rate;       /* frames a second */
+  QuoScene *poster; /* the first held picture */
+  GHashTable *fits; /* by view, NULL for a board: how it fits a phone */
+  GString *targets; /* the things of the pictures that answer questions */
+  GString *words;   /* of all beats */
+  guint n_beats;    /* in @words */
+  GString *form;    /* the controls and their outcomes, for steps like that of @formed */
   QuoLessonBeat *formed;
 } QuoLessonPage;
 

@@ -84,7 +84,8 @@ QuoBoard *
 quo_lesson_page_new_board (QuoLessonPage *self, QuoRun *run, int model)
 {
   g_autoptr (GError) error = NULL;
-  QuoBoard *board = model >= 0 ? quo_board_new (run, (QuoModel) model, self->metrics, &error) : NULL;
+  QuoBoard *board
+    = model >= 0 ? quo_board_new (run, (QuoModel) model, self->metrics, &error) : NULL;
 
   if (error != NULL)
     g_strv_builder_add (self->omissions, error->message);

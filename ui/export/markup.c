@@ -101,9 +101,10 @@ put_colors (GString *out, const QuoTheme *theme)
 void
 quo_markup_put_lesson_style (GString *out, const QuoTheme *theme)
 {
-  g_string_append (out, "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; "
-                        "img-src data:; style-src 'unsafe-inline'; script-src 'unsafe-inline'\">\n"
-                        "<style>\n");
+  g_string_append (out,
+                   "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; "
+                   "img-src data:; style-src 'unsafe-inline'; script-src 'unsafe-inline'\">\n"
+                   "<style>\n");
   put_colors (out, theme != NULL ? theme : quo_theme_get (QUO_THEME_LIGHT));
   if (theme == NULL)
     {

@@ -12,7 +12,7 @@
 
 /* Without a path, only the first scene is written, into memory. */
 gboolean
-quo_export_write_scenes (const QuoExportRequest *self,
+quo_export_write_scenes (const QuoExportRequest *request,
                          GPtrArray *scenes,
                          QuoExportResult *result,
                          GError **error)
@@ -21,10 +21,10 @@ quo_export_write_scenes (const QuoExportRequest *self,
 
   result->width = quo_scene_get_width (first) * quo_scene_get_scale (first);
   result->height = quo_scene_get_height (first) * quo_scene_get_scale (first);
-  if (self->path == NULL)
-    result->bytes = quo_export_scene_to_bytes (scenes->pdata[0], &self->options, error);
+  if (request->path == NULL)
+    result->bytes = quo_export_scene_to_bytes (scenes->pdata[0], &request->options, error);
   else
-    result->paths = quo_export_scenes_to_file (scenes, &self->options, self->path, error);
+    result->paths = quo_export_scenes_to_file (scenes, &request->options, request->path, error);
   return result->bytes != NULL || result->paths != NULL;
 }
 

@@ -24,10 +24,10 @@ QuoRun *
 quo_export_simulate (QuoScenario *scenario, const QuoExportOptions *options, GError **error)
 {
   gint is_cancelled = FALSE;
-  gulong handler = options->cancellable == NULL
-                     ? 0
-                     : g_cancellable_connect (options->cancellable, G_CALLBACK (set_flag),
-                                              &is_cancelled, NULL);
+  gulong handler
+    = options->cancellable == NULL
+        ? 0
+        : g_cancellable_connect (options->cancellable, G_CALLBACK (set_flag), &is_cancelled, NULL);
   g_autoptr (QuoRun) run = quo_run_new (scenario, QUO_TIME_NEVER, &is_cancelled, NULL, NULL);
 
   g_cancellable_disconnect (options->cancellable, handler);

@@ -17,7 +17,8 @@ typedef struct
   guint at[QUO_OFFERED_MAX];
 } QuoOffered;
 
-QuoRun *quo_export_simulate (QuoScenario *scenario, const QuoExportOptions *options, GError **error);
+QuoRun *
+quo_export_simulate (QuoScenario *scenario, const QuoExportOptions *options, GError **error);
 QuoRun *quo_export_run_setting (QuoControls *controls,
                                 QuoControlSetting setting,
                                 const QuoExportOptions *options,

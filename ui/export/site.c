@@ -134,8 +134,8 @@ fail_to_write (const char *path, const char *reason, GError **error)
 {
   g_autofree char *shown = g_filename_display_name (path);
 
-  g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_WRITE,
-               _ ("“%s” could not be written: %s"), shown, reason);
+  g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_WRITE, _ ("“%s” could not be written: %s"),
+               shown, reason);
   return FALSE;
 }
 
@@ -204,8 +204,9 @@ draw_lesson (Site *self, QuoScenario *lesson, GStrvBuilder *omissions, GError **
     = beats != NULL ? quo_export_lesson_page (&request, beats, &place, omissions, error) : NULL;
   page->link_at = place.link_at;
   page->title = g_strdup (*quo_run_title (run) != '\0' ? quo_run_title (run) : page->name);
-  page->question = g_strdup (*quo_scenario_question (lesson) != '\0' ? quo_scenario_question (lesson)
-                                                                     : quo_run_summary (run));
+  page->question
+    = g_strdup (*quo_scenario_question (lesson) != '\0' ? quo_scenario_question (lesson)
+                                                        : quo_run_summary (run));
   return page->html != NULL;
 }
 
@@ -228,8 +229,9 @@ make_lesson (Site *self)
     g_strv_builder_add (self->failures, error->message);
   for (guint i = 0; error == NULL && omissions[i] != NULL; i++)
     {
-      g_autofree char *placed = g_strdup_printf (
-        "%s: %s", quo_course_entry (self->course, self->current)->name, omissions[i]);
+      g_autofree char *placed
+        = g_strdup_printf ("%s: %s", quo_course_entry (self->course, self->current)->name,
+                           omissions[i]);
 
       g_strv_builder_add (self->omissions, placed);
     }
@@ -279,8 +281,8 @@ put_chapter (Site *self, GString *out, guint nth)
       if (page->html == NULL)
         continue;
       if (n++ == 0)
-        quo_markup_put (out, "<h2 dir=\"auto\">%u. %s</h2>\n<p dir=\"auto\">%s</p>\n<ol>\n", nth + 1,
-                        chapter->title, chapter->summary);
+        quo_markup_put (out, "<h2 dir=\"auto\">%u. %s</h2>\n<p dir=\"auto\">%s</p>\n<ol>\n",
+                        nth + 1, chapter->title, chapter->summary);
       g_string_append (out, "<li>");
       open_link (out, page, "button");
       quo_markup_put (out,

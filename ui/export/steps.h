@@ -11,7 +11,8 @@ G_BEGIN_DECLS
 /* steps.c */
 QuoLessonBeats *
 quo_export_beats_new (const QuoExportRequest *request, QuoMetrics *metrics, GError **error);
-gboolean quo_export_steps (const QuoExportRequest *request, QuoExportResult *result, GError **error);
+gboolean
+quo_export_steps (const QuoExportRequest *request, QuoExportResult *result, GError **error);
 
 /* scenes.c */
 gboolean quo_export_write_scenes (const QuoExportRequest *request,

@@ -40,7 +40,8 @@ static void
 test_keeps_earlier_pages (void)
 {
   g_autofree char *folder = g_dir_make_tmp ("quorate-site-XXXXXX", NULL);
-  g_autoptr (QuoCourse) course = quo_course_new_from_data ("c", course_text, strlen (course_text), NULL);
+  g_autoptr (QuoCourse) course
+    = quo_course_new_from_data ("c", course_text, strlen (course_text), NULL);
   QuoExportRequest request = { .course = course, .path = folder };
   g_autoptr (QuoExportResult) result = quo_export (&request, NULL);
   g_autofree char *before = read_text (result->paths[0]);
