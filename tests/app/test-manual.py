@@ -127,7 +127,8 @@ def links_into_the_repository_lead_somewhere():
 
 
 def code_is_that_of_a_tested_protocol():
-    source = ''.join(path.read_text(encoding='utf-8') for name in ('bully', 'paxos')
+    source = ''.join(path.read_text(encoding='utf-8')
+                     for name in ('bully', 'paxos', 'two-phase-commit')
                      for path in DATA.parent.glob(f'core/protocol/{name}/*.[ch]'))
     excerpts = blocks('writing-a-protocol', 'language-c')
     assert excerpts
