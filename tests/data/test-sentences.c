@@ -215,7 +215,7 @@ nothing_is_left_open_in_what_is_said (Fixture       *fixture,
     {
       g_autofree char *path = g_build_filename (folder, name, NULL);
 
-      for (guint i = 0; i < 2 && g_str_has_suffix (name, ".json"); i++)
+      for (guint i = 0; i < 2 && g_str_has_suffix (name, QUO_SCENARIO_SUFFIX); i++)
         {
           g_autoptr (QuoRun) run = run_it (path, i == 1);
 
