@@ -159,6 +159,20 @@ caption (QuoLessonBeats *beats, const char *marked, double width)
 }
 
 static void
+captions_keep_units_with_numbers (void)
+{
+  g_autoptr (QuoLessonBeats) beats = picnic_with ("", NULL, 0);
+
+  for (guint width = 130; width < 330; width += 9)
+    {
+      g_autoptr (QuoScene) scene = caption (beats, "The run ends at 300 ms.", width);
+
+      g_assert_cmpfloat (fixture_find_text (scene, "*300*").y, ==,
+                         fixture_find_text (scene, "*ms.").y);
+    }
+}
+
+static void
 captions_keep_punctuation_with_chips (void)
 {
   static const char *const texts[][2] = {
@@ -360,6 +374,8 @@ main (int argc, char **argv)
   g_test_add_func ("/beats/strip", strip_compares_operations);
   g_test_add_func ("/beats/no-future", future_is_not_drawn);
   g_test_add_func ("/beats/caption/punctuation", captions_keep_punctuation_with_chips);
+  g_test_add_func ("/beats/caption/captions-keep-units-with-numbers",
+                   captions_keep_units_with_numbers);
   g_test_add_func ("/beats/caption/right-to-left", captions_run_from_the_right);
   g_test_add_func ("/beats/caption/complete", captions_lose_nothing);
   g_test_add_func ("/beats/reading-time", reading_takes_time);

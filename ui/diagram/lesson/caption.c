@@ -213,6 +213,15 @@ read_spans (Paragraph *self)
     }
 }
 
+/* Returns whether the word at character @at is the unit of the number before it. */
+static gboolean
+is_unit_of_time (const char *text, guint at)
+{
+  const char *number = g_utf8_offset_to_pointer (text, at - 2);
+
+  return g_ascii_isdigit (*number) && g_regex_match_simple ("^. [mnµ]?s\\b", number, 0, 0);
+}
+
 static void
 analyze (Paragraph *self)
 {
@@ -234,6 +243,9 @@ analyze (Paragraph *self)
   self->attrs = g_new0 (PangoLogAttr, n + 1);
   pango_get_log_attrs (letters->str, (int) letters->len, -1, pango_language_from_string ("und"),
                        self->attrs, (int) n + 1);
+  for (guint i = 2; i < n; i++)
+    if (is_unit_of_time (letters->str, i))
+      self->attrs[i].is_line_break = FALSE;
 }
 
 /* Spaces at the ends of words are runs of their own, because SVG would drop them from a text. */
