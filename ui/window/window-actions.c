@@ -523,7 +523,7 @@ static void
 on_export (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
   QuoWindow *self = user_data;
-  const char *which = g_variant_get_string (parameter, NULL);
+  const char *which = parameter != NULL ? g_variant_get_string (parameter, NULL) : "";
   QuoPane *pane = g_str_equal (which, "left") ? quo_run_page_pane (self->page, 0)
                   : g_str_equal (which, "right")
                     ? quo_run_page_pane (self->page, 1)
@@ -536,13 +536,21 @@ on_export (GSimpleAction *action, GVariant *parameter, gpointer user_data)
     }
   quo_player_pause (self->player);
   quo_lesson_player_set_automatic (quo_run_page_lesson (self->page), FALSE);
-  quo_run_page_reset_controls (self->page);
 
   QuoExportDialog *dialog = quo_export_dialog_present (
     GTK_WINDOW (self), self->document, quo_pane_diagram_view (pane), self->settings);
 
   if (g_str_equal (which, "figure"))
     quo_export_dialog_select_figure (dialog);
+
+  const QuoLessonState *lesson = quo_lesson_player_state (quo_run_page_lesson (self->page));
+  g_autoptr (QuoScene) scene = lesson->beat != NULL ? quo_window_draw_in_use (self) : NULL;
+
+  /* Only the step shows what the controls have changed. */
+  if (scene != NULL)
+    quo_export_dialog_offer_step (dialog, &(QuoShownStep){ scene, lesson->run, lesson->time },
+                                  !g_str_equal (which, "figure")
+                                    || lesson->run != quo_document_run (self->document));
 }
 
 static void
@@ -601,6 +609,8 @@ static const GActionEntry entries[] = {
   { "panels", on_panels },
   { "only", on_only, "s" },
   { "export", on_export, "s" },
+  { "export-pane", on_export, "s" },
+  { "export-current-step", on_export },
   { "exported", on_exported, "aay" },
   { "export-warning", on_export_warning, "s" },
 };
@@ -707,6 +717,17 @@ quo_window_enable (QuoWindow *self, const char *name, gboolean is_enabled)
 }
 
 /* GTK builds the popover anew even for the same menu, which takes milliseconds. */
+/* A lesson has one picture instead of two panes. */
+void
+quo_window_enable_exports (QuoWindow *self)
+{
+  gboolean can_export = g_action_group_get_action_enabled (G_ACTION_GROUP (self), "export");
+  gboolean has_step = quo_run_page_shown_lesson (self->page) != NULL;
+
+  quo_window_enable (self, "export-pane", can_export && !has_step);
+  quo_window_enable (self, "export-current-step", can_export && has_step);
+}
+
 static void
 set_export_menu (QuoWindow *self, GMenuModel *menu)
 {
@@ -768,6 +789,7 @@ quo_window_update_actions (QuoWindow *self)
   quo_window_enable (self, "undo", is_editing && quo_draft_undo_name (draft) != NULL);
   quo_window_enable (self, "redo", is_editing && quo_draft_redo_name (draft) != NULL);
   quo_window_enable (self, "export", has_run || has_drawing);
+  quo_window_enable_exports (self);
   quo_window_enable (self, "copy-picture", has_run || has_drawing);
   quo_window_enable (self, "copy-text", has_run || has_drawing);
   quo_window_enable (self, "script-chaos",

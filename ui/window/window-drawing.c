@@ -111,8 +111,8 @@ quo_window_export_drawing (QuoWindow *self)
 }
 
 /* Draws the active view or page. Returns NULL if it shows nothing. */
-static QuoScene *
-draw_in_use (QuoWindow *self)
+QuoScene *
+quo_window_draw_in_use (QuoWindow *self)
 {
   if (self->presentation != NULL)
     return quo_presentation_draw (self->presentation);
@@ -128,7 +128,7 @@ static void
 on_copy_picture (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
   QuoWindow *self = user_data;
-  g_autoptr (QuoScene) scene = draw_in_use (self);
+  g_autoptr (QuoScene) scene = quo_window_draw_in_use (self);
   QuoExportOptions options = options_for (QUO_EXPORT_PNG);
   g_autoptr (GError) error = NULL;
   g_autoptr (GBytes) png = NULL;
@@ -152,7 +152,7 @@ on_copy_picture (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 static void
 on_copy_text (GSimpleAction *action, GVariant *parameter, gpointer user_data)
 {
-  g_autoptr (QuoScene) scene = draw_in_use (user_data);
+  g_autoptr (QuoScene) scene = quo_window_draw_in_use (user_data);
   g_autofree char *text = scene != NULL ? quo_scene_to_words (scene) : NULL;
 
   if (text == NULL)

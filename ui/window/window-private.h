@@ -186,4 +186,7 @@ GtkFileChooserNative *quo_window_make_chooser           (QuoWindow    *self,
 
 G_DEFINE_AUTOPTR_CLEANUP_FUNC (QuoIntent, quo_intent_unref)
 
+QuoScene *quo_window_draw_in_use (QuoWindow *self);
+void quo_window_enable_exports (QuoWindow *self);
+
 G_END_DECLS

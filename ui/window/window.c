@@ -366,7 +366,7 @@ static void
 on_controls_reset (QuoWindow *self)
 {
   show_banner (self, GTK_MESSAGE_INFO,
-               _ ("The controls were reset: Investigate and Export show the lesson's own run."));
+               _ ("The controls were reset: Investigate shows the lesson's own run."));
 }
 
 static void
@@ -470,6 +470,8 @@ quo_window_new (GtkApplication *application,
   connect_all (self);
   quo_window_keep_journal (self);
   quo_run_page_set_document (self->page, self->document, self->player, settings);
+  g_signal_connect_object (quo_run_page_lesson (self->page), "changed",
+                           G_CALLBACK (quo_window_enable_exports), self, G_CONNECT_SWAPPED);
   on_panels (self);
   on_theme (self);
   on_history (self);

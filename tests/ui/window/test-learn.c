@@ -4,6 +4,7 @@
 
 #include "widget/checker.h"
 #include "window/common/shipped.h"
+#include "window/export/export-dialog.h"
 #include "window/learn/caption-bar.h"
 #include "window/learn/lesson-pane.h"
 #include "window/run/presentation.h"
@@ -89,14 +90,22 @@ open_bundled (Fixture *fixture, const char *name)
   open_file (fixture, file);
 }
 
+/* Opens LESSON, followed by @steps. */
 static void
-open_lesson (Fixture *fixture)
+open_longer_lesson (Fixture *fixture, const char *steps)
 {
-  g_autofree char *json = g_strdelimit (g_strdup (LESSON), "'", '"');
-  g_autoptr (GFile) file = write_file (fixture, "lesson.quorate.json", json);
+  g_autofree char *json = g_strdup_printf ("%.*s%s]}", (int) strlen (LESSON) - 2, LESSON, steps);
+  g_autoptr (GFile) file
+    = write_file (fixture, "lesson.quorate.json", g_strdelimit (json, "'", '"'));
 
   resize_window (fixture, 1366, 768);
   open_file (fixture, file);
+}
+
+static void
+open_lesson (Fixture *fixture)
+{
+  open_longer_lesson (fixture, "");
 }
 
 static void
@@ -324,6 +333,83 @@ the_latest_setting_wins_and_investigate_resets_it (Fixture *fixture, gconstpoint
 }
 
 static void
+the_last_step_outlasts_investigate_and_is_judged (Fixture *fixture, gconstpointer data)
+{
+  open_longer_lesson (fixture, ", {'at': '1800ms', 'text': 'Order.', 'check': 'linearizable'}");
+  hands_press (fixture->window, "End F6");
+  hands_press (fixture->window, "F6");
+  g_assert_cmpstr (caption (fixture), ==, "Order.");
+  click_label (fixture, "No Order Fits");
+  g_assert_cmpint (quo_board_state (quo_checker_board (find (fixture, QUO_TYPE_CHECKER))), ==,
+                   QUO_BOARD_REFUTED);
+}
+
+static gboolean
+has_shortened_label (GtkWidget *widget)
+{
+  gboolean has = GTK_IS_LABEL (widget)
+                 && pango_layout_is_ellipsized (gtk_label_get_layout (GTK_LABEL (widget)));
+
+  for (GtkWidget *child = gtk_widget_get_first_child (widget); child != NULL;
+       child = gtk_widget_get_next_sibling (child))
+    has |= gtk_widget_get_mapped (child) && has_shortened_label (child);
+  return has;
+}
+
+static void
+long_choices_and_controls_are_shown_in_full (Fixture *fixture, gconstpointer data)
+{
+  g_autoptr (GString) json = g_string_new (LESSON);
+
+  g_string_replace (json, "'Sun'],",
+                    "'Sunday, because the copy has reached West before the read',"
+                    "'Neither, because West waits for an answer from East first'],",
+                    1);
+  g_string_replace (json, "'Delay'", "'Delay between the two servers'", 1);
+  g_string_replace (json, "'Reads'", "'Where the reads of a client are answered'", 1);
+
+  g_autoptr (GFile) file
+    = write_file (fixture, "long.quorate.json", g_strdelimit (json->str, "'", '"'));
+
+  open_file (fixture, file);
+  resize_window (fixture, 1024, 600);
+  go_to_question (fixture);
+  g_assert_false (has_shortened_label (find (fixture, QUO_TYPE_CAPTION_BAR)));
+  hands_press (fixture->window, "End");
+  wait_for_frames (fixture, 4);
+  g_assert_false (has_shortened_label (find (fixture, QUO_TYPE_CAPTION_BAR)));
+  g_assert_cmpint (gtk_widget_get_width (GTK_WIDGET (fixture->window)), <=, 1024);
+}
+
+/* Only with a short delay does Bob read "Sun". */
+static void
+export_takes_the_step_with_its_setting (Fixture *fixture, gconstpointer data)
+{
+  g_autofree char *path = g_build_filename (fixture->folder, "step.svg", NULL);
+  g_autofree char *svg = NULL;
+  GListModel *windows = gtk_window_get_toplevels ();
+
+  open_lesson (fixture);
+  hands_press (fixture->window, "End");
+  gtk_range_set_value (find (fixture, GTK_TYPE_SCALE), 0);
+  wait_for_caption (fixture, "Try it. Fresh");
+  g_assert_false (
+    g_action_group_get_action_enabled (G_ACTION_GROUP (fixture->window), "export-pane"));
+  do_action (fixture, "win.export-current-step");
+  for (guint i = 0; i < g_list_model_get_n_items (windows); i++)
+    {
+      g_autoptr (GObject) window = g_list_model_get_item (windows, i);
+
+      if (QUO_IS_EXPORT_DIALOG (window))
+        quo_export_dialog_save (QUO_EXPORT_DIALOG (window), path);
+    }
+  wait_until (shows (fixture->window, "step.svg"));
+  g_assert_true (g_file_get_contents (path, &svg, NULL, NULL));
+  g_assert_nonnull (strstr (svg, "(value Sun), West → Bob"));
+  g_assert_cmpstr (caption (fixture), ==, "Try it. Fresh");
+}
+
+static void
 a_dragged_node_stays_and_prompts_no_save (Fixture *fixture, gconstpointer data)
 {
   open_bundled (fixture, "course/stale-read");
@@ -502,6 +588,10 @@ main (int argc, char **argv)
     { "a-control-reruns-the-lesson-without-an-edit", a_control_reruns_the_lesson_without_an_edit },
     { "the-latest-setting-wins-and-investigate-resets-it",
       the_latest_setting_wins_and_investigate_resets_it },
+    { "the-last-step-outlasts-investigate-and-is-judged",
+      the_last_step_outlasts_investigate_and_is_judged },
+    { "long-choices-and-controls-are-shown-in-full", long_choices_and_controls_are_shown_in_full },
+    { "export-takes-the-step-with-its-setting", export_takes_the_step_with_its_setting },
     { "a-dragged-node-stays-and-prompts-no-save", a_dragged_node_stays_and_prompts_no_save },
     { "steps-that-an-edit-has-spoiled-are-not-played",
       steps_that_an_edit_has_spoiled_are_not_played },

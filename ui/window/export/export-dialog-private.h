@@ -56,6 +56,7 @@ struct _QuoExportDialog
   guint n_figures;       /* the rows that precede the views */
   gboolean was_stored;   /* the controls were last set from a stored figure */
   guint controls;        /* bits of QuoExportControl */
+  QuoShownStep step;     /* the last row of @source, if it has a scene */
   GtkNativeDialog *chooser;
 
   guint preview_source;
@@ -67,6 +68,7 @@ struct _QuoExportDialog
 };
 
 void quo_export_form_fill (QuoExportDialog *self);
+void quo_export_form_add_step (QuoExportDialog *self, gboolean is_selected);
 void quo_export_form_show_source (QuoExportDialog *self);
 void quo_export_form_offer_parts (QuoExportDialog *self, guint parts);
 guint quo_export_form_controls (QuoExportDialog *self);

@@ -297,6 +297,8 @@ quo_export_dialog_dispose (GObject *object)
   stop_jobs (self);
   g_clear_pointer (&self->figures, g_array_unref);
   g_clear_pointer (&self->scenario, quo_scenario_unref);
+  g_clear_pointer (&self->step.scene, quo_scene_unref);
+  g_clear_pointer (&self->step.run, quo_run_unref);
   g_clear_object (&self->chooser);
   g_clear_object (&self->document);
   g_clear_object (&self->view);
@@ -433,4 +435,13 @@ quo_export_dialog_select_figure (QuoExportDialog *self)
 {
   g_return_if_fail (QUO_IS_EXPORT_DIALOG (self));
   gtk_drop_down_set_selected (self->source, 0);
+}
+
+/* Adds a copy of a lesson's picture to the list of pictures. To be called at most once. */
+void
+quo_export_dialog_offer_step (QuoExportDialog *self, const QuoShownStep *step, gboolean is_selected)
+{
+  self->step
+    = (QuoShownStep){ quo_export_copy_scene (step->scene), quo_run_ref (step->run), step->time };
+  quo_export_form_add_step (self, is_selected);
 }

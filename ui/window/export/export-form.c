@@ -54,6 +54,13 @@ is_figure (QuoExportDialog *self)
 }
 
 static gboolean
+is_step (QuoExportDialog *self)
+{
+  return self->step.scene != NULL
+         && gtk_drop_down_get_selected (self->source) + 1 == self->figures->len;
+}
+
+static gboolean
 is_moving (QuoExportDialog *self)
 {
   return formats[gtk_drop_down_get_selected (self->format)].animation != QUO_ANIMATION_NONE;
@@ -62,6 +69,8 @@ is_moving (QuoExportDialog *self)
 static guint
 get_extent (QuoExportDialog *self)
 {
+  if (is_step (self))
+    return EXTENT_IN_SIGHT;
   return is_moving (self) || is_figure (self) ? EXTENT_WHOLE
                                               : gtk_drop_down_get_selected (self->extent);
 }
@@ -87,6 +96,11 @@ get_part_button (QuoExportDialog *self, guint nth)
 guint
 quo_export_form_controls (QuoExportDialog *self)
 {
+  gboolean is_png = formats[gtk_drop_down_get_selected (self->format)].format == QUO_EXPORT_PNG;
+
+  if (is_step (self))
+    return is_png ? 1U << QUO_EXPORT_HAS_SCALE : 0;
+
   guint extent = get_extent (self);
   const char *view = get_source (self)->view;
   QuoPictureChoice choice = { .figure.view = view, .is_whole = extent != EXTENT_IN_SIGHT };
@@ -101,8 +115,7 @@ quo_export_form_controls (QuoExportDialog *self)
     [QUO_EXPORT_HAS_TITLE] = has_frame,
     [QUO_EXPORT_HAS_TEXT_SIZE] = has_frame && !is_moving (self),
     [QUO_EXPORT_HAS_PAGES] = extent == EXTENT_SLIDES || extent == EXTENT_PAGES,
-    [QUO_EXPORT_HAS_SCALE]
-    = formats[gtk_drop_down_get_selected (self->format)].format == QUO_EXPORT_PNG,
+    [QUO_EXPORT_HAS_SCALE] = is_png,
     [QUO_EXPORT_HAS_DURATION] = is_moving (self),
   };
   guint controls = 0;
@@ -220,6 +233,7 @@ quo_export_form_read (QuoExportDialog *self, QuoPictureChoice *ret_choice, GErro
   QuoFigureSpec *figure = &ret_choice->figure;
 
   *ret_choice = (QuoPictureChoice){
+    .step = is_step (self) ? &self->step : NULL,
     .figure = *get_source (self),
     .is_figure = is_figure (self),
     .format = formats[row].format,
@@ -239,6 +253,12 @@ quo_export_form_read (QuoExportDialog *self, QuoPictureChoice *ret_choice, GErro
   figure->hidden = 0;
   for (guint i = 0; i < QUO_N_FIGURE_PARTS; i++)
     figure->hidden |= gtk_check_button_get_active (get_part_button (self, i)) ? 0 : 1U << i;
+  if (is_step (self) && is_moving (self))
+    {
+      g_set_error_literal (error, G_IO_ERROR, G_IO_ERROR_INVALID_ARGUMENT,
+                           _ ("The current step is a still picture; choose PNG, SVG or PDF"));
+      return FALSE;
+    }
   return read_times (self, figure, error) && read_range (self, figure, error)
          && read_text_size (self, figure, error);
 }
@@ -390,12 +410,29 @@ quo_export_form_fill (QuoExportDialog *self)
   self->figures = figures;
 }
 
+/* The panes are out of sight during a lesson, so its views start with the whole run. */
+void
+quo_export_form_add_step (QuoExportDialog *self, gboolean is_selected)
+{
+  g_array_set_size (self->figures, self->figures->len + 1);
+  gtk_string_list_append (GTK_STRING_LIST (gtk_drop_down_get_model (self->source)),
+                          _ ("Current step"));
+  gtk_drop_down_set_selected (self->extent, EXTENT_WHOLE);
+  if (!is_selected)
+    return;
+  if (is_moving (self))
+    gtk_drop_down_set_selected (self->format, 0);
+  gtk_drop_down_set_selected (self->source, self->figures->len - 1);
+}
+
 /* Returns a word for the name of the file. */
 const char *
 quo_export_form_name (QuoExportDialog *self)
 {
   const QuoFigureSpec *figure = get_source (self);
 
+  if (is_step (self))
+    return "step";
   return figure->name != NULL ? figure->name : figure->view != NULL ? figure->view : "figure";
 }
 

@@ -68,6 +68,9 @@ quo_export_dialog_list_warnings (QuoExportDialog *self,
 
   for (guint i = 0; i < choice.figure.n_times; i++)
     last = MAX (last, choice.figure.times[i]);
+  if (choice.step == NULL && self->step.run != NULL
+      && self->step.run != quo_document_run (self->document))
+    add_warning (warnings, separator, _ ("This picture ignores the lesson's controls"));
   if (last > end)
     add_warning (warnings, separator, late);
   if (result->is_overview)

@@ -6,6 +6,7 @@
 #include "window/export/export-task.h"
 
 #include "document/reading.h"
+#include "scene/finish.h"
 
 #include <glib/gi18n-lib.h>
 
@@ -64,6 +65,19 @@ draw_in_sight (QuoDiagramView *widget, gboolean has_selection, guint hidden)
     }
   quo_diagram_draw (quo_diagram_view_diagram (widget), &view, scene);
   return scene;
+}
+
+/* Returns a copy with metrics of its own, which a job may change and paint. */
+QuoScene *
+quo_export_copy_scene (QuoScene *scene)
+{
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  QuoScene *copy = quo_scene_new (metrics);
+
+  quo_scene_set_size (copy, quo_scene_get_width (scene), quo_scene_get_height (scene));
+  quo_scene_set_title (copy, quo_scene_get_title (scene));
+  quo_scene_append (copy, scene, 0, 0);
+  return copy;
 }
 
 static gboolean
@@ -152,7 +166,8 @@ export_new (QuoDocument *document,
 
   self->texts = g_string_chunk_new (256);
   self->request = (QuoExportRequest){
-    .run = quo_run_hold (quo_diagram_run (quo_diagram_view_diagram (widget))),
+    .run = quo_run_hold (choice->step != NULL ? choice->step->run
+                                              : quo_diagram_run (quo_diagram_view_diagram (widget))),
     .source = keep_text (self, source),
     .is_paged = choice->page != NULL,
     .animation = choice->animation,
@@ -162,7 +177,13 @@ export_new (QuoDocument *document,
   quo_export_request_set_figure (&self->request, &choice->figure);
   if (!choice->is_figure)
     follow_widget (&self->request, widget, choice);
-  if (quo_export_is_in_sight (widget, choice))
+  if (choice->step != NULL)
+    {
+      self->request.scene = quo_export_copy_scene (choice->step->scene);
+      self->request.filter = NULL;
+      picture->time = choice->step->time;
+    }
+  else if (quo_export_is_in_sight (widget, choice))
     self->request.scene = draw_in_sight (widget, choice->has_selection, picture->hidden);
   keep_texts (self);
   self->request.options.theme = quo_theme_get (choice->theme);
@@ -195,8 +216,9 @@ work (QuoJob *job, gpointer input, GError **error)
 static gboolean
 can_export (QuoDiagramView *widget, const QuoPictureChoice *choice, GError **error)
 {
-  if (quo_diagram_view_diagram (widget) != NULL
-      && (shows_something (widget) || !quo_export_is_in_sight (widget, choice)))
+  if (choice->step != NULL
+      || (quo_diagram_view_diagram (widget) != NULL
+          && (shows_something (widget) || !quo_export_is_in_sight (widget, choice))))
     return TRUE;
   g_set_error (error, QUO_EXPORT_ERROR, QUO_EXPORT_ERROR_SIZE,
                _ ("Cannot export while the simulation is still running"));
@@ -367,7 +389,7 @@ quo_export_find_parts (QuoDocument *document,
 
   Export *self = export_new (document, widget, choice, NULL);
 
-  if (self->request.scene != NULL)
+  if (self->request.scene != NULL && choice->step == NULL)
     self->parts = find_parts_in_sight (widget, choice);
   return quo_job_start (find_parts, self, export_free, NULL, done, user_data);
 }

@@ -9,8 +9,17 @@
 
 G_BEGIN_DECLS
 
+/* The picture of a lesson, as it was on the screen. */
 typedef struct
 {
+  QuoScene *scene;
+  QuoRun   *run;
+  QuoTime   time;
+} QuoShownStep;
+
+typedef struct
+{
+  const QuoShownStep *step;  /* instead of a view or figure; or NULL */
   QuoFigureSpec   figure;    /* without a view: the widget's, unless @is_figure */
   gboolean        is_figure; /* the widget's filter, folding and spacing do not apply */
   QuoExportFormat format;
@@ -23,6 +32,7 @@ typedef struct
   QuoAnimation    animation; /* of a whole run; in memory it is its poster */
 } QuoPictureChoice;
 
+QuoScene *quo_export_copy_scene  (QuoScene               *scene);
 QuoScene *quo_export_in_sight    (QuoDiagramView         *widget);
 gboolean  quo_export_is_in_sight (QuoDiagramView         *widget,
                                   const QuoPictureChoice *choice);

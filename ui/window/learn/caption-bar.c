@@ -52,7 +52,8 @@ struct _QuoCaptionBar
   guint serial;
   int height;
   int requested_height;
-  int inputs_rise; /* of the inputs above the last row, px */
+  int inputs_rise;   /* of the inputs above the last row, px */
+  int inputs_excess; /* of their height over one row, px */
 };
 
 G_DEFINE_FINAL_TYPE (QuoCaptionBar, quo_caption_bar, GTK_TYPE_WIDGET)
@@ -120,6 +121,16 @@ get_natural_width (GtkWidget *child)
 
   gtk_widget_measure (child, GTK_ORIENTATION_HORIZONTAL, -1, NULL, &natural, NULL, NULL);
   return natural;
+}
+
+/* Returns the height of @child, whose labels may wrap. */
+static int
+get_height (QuoCaptionBar *self, GtkWidget *child)
+{
+  int width = MIN (get_natural_width (child), gtk_widget_get_width (GTK_WIDGET (self))), height = 0;
+
+  gtk_widget_measure (child, GTK_ORIENTATION_VERTICAL, width, &height, NULL, NULL, NULL);
+  return height;
 }
 
 /* Returns the width that the navigation leaves in the last row. */
@@ -258,6 +269,9 @@ arrange (QuoCaptionBar *self)
                                      inputs_width > 0 || self->remark.text != NULL);
 
   self->inputs_rise = is_crowded ? (int) row : 0;
+  self->inputs_excess = get_height (self, inputs) > row
+                          ? get_height (self, inputs) - (int) round (ROW * self->em)
+                          : 0;
   height += self->inputs_rise;
   if (self->remark.text != NULL)
     height += set_remark (self, inputs_width, is_crowded ? width : get_room (self));
@@ -272,7 +286,7 @@ request_height (GtkWidget *widget)
 {
   QuoCaptionBar *self = QUO_CAPTION_BAR (widget);
 
-  if (self->height != self->requested_height)
+  if (self->height + self->inputs_excess != self->requested_height)
     gtk_widget_queue_resize (widget);
 }
 
@@ -295,8 +309,8 @@ quo_caption_bar_measure (GtkWidget *widget,
   *minimum = *natural = MAX (inputs, navigation);
   if (orientation == GTK_ORIENTATION_HORIZONTAL)
     return;
-  self->requested_height = self->height;
-  *minimum = *natural = MAX (*minimum, self->height);
+  self->requested_height = self->height + self->inputs_excess;
+  *minimum = *natural = MAX (*minimum, self->requested_height);
 }
 
 static double
@@ -313,9 +327,8 @@ static void
 place_child (QuoCaptionBar *self, GtkWidget *child, gboolean is_at_end, int bottom)
 {
   int room = gtk_widget_get_width (GTK_WIDGET (self));
-  int width = MIN (get_natural_width (child), room), height = 0;
+  int width = MIN (get_natural_width (child), room), height = get_height (self, child);
 
-  gtk_widget_measure (child, GTK_ORIENTATION_VERTICAL, -1, &height, NULL, NULL, NULL);
   gtk_widget_size_allocate (child,
                             &(GtkAllocation){
                               (int) mirror (self, is_at_end ? room - width : 0, width),
@@ -351,7 +364,8 @@ quo_caption_bar_snapshot (GtkWidget *widget, GtkSnapshot *snapshot)
 {
   QuoCaptionBar *self = QUO_CAPTION_BAR (widget);
   QuoScene *caption = self->caption.scene, *remark = self->remark.scene;
-  double inputs_top = gtk_widget_get_height (widget) - self->inputs_rise - round (ROW * self->em);
+  double inputs_top = gtk_widget_get_height (widget) - self->inputs_rise - self->inputs_excess
+                      - round (ROW * self->em);
 
   if (caption != NULL)
     paint (self, snapshot, caption, mirror (self, 0, quo_scene_get_width (caption)), 0);

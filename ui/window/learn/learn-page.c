@@ -14,6 +14,9 @@
 #include <glib/gi18n-lib.h>
 #include <string.h>
 
+/* px between two controls */
+#define CONTROL_GAP 28
+
 struct _QuoLearnPage
 {
   GtkWidget parent_instance;
@@ -85,6 +88,13 @@ is_checking (QuoLearnPage *self)
   QuoBoard *board = quo_checker_board (self->checker);
 
   return board != NULL && quo_board_state (board) == QUO_BOARD_OPEN;
+}
+
+/* The controls of the last step state their outcome, so there its board is only to explore. */
+static gboolean
+is_judging (QuoLearnPage *self)
+{
+  return is_checking (self) && !(self->state->is_last && self->state->controls != NULL);
 }
 
 static void
@@ -198,8 +208,8 @@ update_buttons (QuoLearnPage *self)
   set_shown (self, self->play, !is_asking && !has_inputs);
   set_shown (self, self->previous, !state->is_first);
   set_shown (self, self->previous_lesson, goes_back);
-  set_shown (self, self->check, is_checking (self) && !is_over);
-  set_shown (self, self->checker_bar, is_checking (self) && !is_over);
+  set_shown (self, self->check, is_judging (self));
+  set_shown (self, self->checker_bar, is_judging (self));
 }
 
 /* Says the caption, with the choices or the setting that a sighted student sees beside it. */
@@ -246,7 +256,7 @@ update (QuoLearnPage *self)
   update_choices (self);
   update_controls (self);
   update_buttons (self);
-  quo_caption_bar_update (self->bar, self->reply, is_checking (self) && !state->is_last);
+  quo_caption_bar_update (self->bar, self->reply, is_judging (self));
   announce (self);
 }
 
@@ -303,6 +313,29 @@ on_animations (QuoLearnPage *self)
   quo_lesson_player_set_animated (self->player, is_animated);
 }
 
+/* Controls that do not fit side by side get a row each. */
+static void
+stack_controls (QuoLearnPage *self)
+{
+  int total = 0;
+
+  for (GtkWidget *row = gtk_widget_get_first_child (self->controls); row != NULL;
+       row = gtk_widget_get_next_sibling (row))
+    {
+      int natural = 0;
+
+      gtk_widget_measure (row, GTK_ORIENTATION_HORIZONTAL, -1, NULL, &natural, NULL, NULL);
+      total += natural + (total > 0 ? CONTROL_GAP : 0);
+    }
+
+  gboolean is_stacked = total > gtk_widget_get_width (GTK_WIDGET (self->bar));
+
+  gtk_orientable_set_orientation (GTK_ORIENTABLE (self->controls), is_stacked
+                                                                     ? GTK_ORIENTATION_VERTICAL
+                                                                     : GTK_ORIENTATION_HORIZONTAL);
+  gtk_box_set_spacing (GTK_BOX (self->controls), is_stacked ? CONTROL_GAP / 4 : CONTROL_GAP);
+}
+
 /* The texts and buttons grow with the picture. The style sheet has their sizes. */
 static void
 follow_size (GtkWidget *widget)
@@ -314,6 +347,7 @@ follow_size (GtkWidget *widget)
   quo_set_css_class (widget, "narrow", scale < 0.88);
   quo_set_css_class (widget, "large", scale >= 1.25 && scale < 1.75);
   quo_set_css_class (widget, "huge", scale >= 1.75);
+  stack_controls (QUO_LEARN_PAGE (widget));
 }
 
 static gboolean

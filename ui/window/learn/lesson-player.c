@@ -357,8 +357,10 @@ on_run (QuoLessonPlayer *self)
   drop_outcome (self);
   if (count_beats (self) > 0 && self->is_fresh && quo_document_time (self->document) == 0)
     seek (self, 0, TRUE, QUO_PREDICTION_NONE, -1);
-  else
+  else if (self->state.beats != NULL || run == NULL)
     show (self, find_beat (self), FALSE, QUO_PREDICTION_NONE, -1);
+  else /* The time alone does not tell apart the beats that hold at it. */
+    show (self, self->index, FALSE, QUO_PREDICTION_NONE, -1);
 }
 
 /* The beats have indexed the run as it was. A step that is playing starts again. */
