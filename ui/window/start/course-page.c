@@ -241,6 +241,18 @@ add_status (QuoCoursePage *self,
   quo_describe (card, text);
 }
 
+/* A horizontal GtkBox asks its children for their width at a given height. A wrapping label finds
+ * that by laying out its text many times, so rows with such labels are grids. */
+static GtkWidget *
+make_row (GtkWidget *first, GtkWidget *second, int spacing)
+{
+  GtkGrid *row = g_object_new (GTK_TYPE_GRID, "column-spacing", spacing, NULL);
+
+  gtk_grid_attach (row, first, 0, 0, 1, 1);
+  gtk_grid_attach (row, second, 1, 0, 1, 1);
+  return GTK_WIDGET (row);
+}
+
 static void
 add_chapter (QuoCoursePage *self, QuoGallery *gallery)
 {
@@ -248,21 +260,21 @@ add_chapter (QuoCoursePage *self, QuoGallery *gallery)
   const QuoCourseChapter *chapter = quo_course_chapter (self->course->course, nth);
   g_autoptr (GPtrArray) topics = g_ptr_array_new_with_free_func (g_free);
   g_autofree char *number = g_strdup_printf ("%u", nth + 1);
-  GtkWidget *content = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 14);
-  GtkWidget *card = quo_start_button_new (content, chapter->title, NULL, NULL);
 
   for (guint i = 0; i < chapter->n_entries; i++)
     add_lesson (self, gallery, topics);
-  g_ptr_array_add (self->pictograms, quo_box_add (content, quo_pictogram_new (topics)));
+  g_ptr_array_add (self->pictograms, quo_pictogram_new (topics));
 
-  GtkWidget *words
-    = quo_box_add (content, quo_start_box_new (GTK_ORIENTATION_VERTICAL, 5, "chapter-words"));
+  GtkWidget *words = quo_start_box_new (GTK_ORIENTATION_VERTICAL, 5, "chapter-words");
+  GtkWidget *card = quo_start_button_new (make_row (self->pictograms->pdata[nth], words, 14),
+                                          chapter->title, NULL, NULL);
+  GtkWidget *label = quo_label_new (number, "muted");
   GtkWidget *heading
-    = quo_box_add (words, quo_start_box_new (GTK_ORIENTATION_HORIZONTAL, 8, "card-title"));
+    = quo_box_add (words, make_row (label, quo_paragraph_new (chapter->title, NULL), 8));
   GtkWidget *summary = quo_box_add (words, quo_paragraph_new (chapter->summary, "start-detail"));
 
-  gtk_widget_set_valign (quo_box_add (heading, quo_label_new (number, "muted")), GTK_ALIGN_START);
-  quo_box_add (heading, quo_paragraph_new (chapter->title, NULL));
+  gtk_widget_add_css_class (heading, "card-title");
+  gtk_widget_set_valign (label, GTK_ALIGN_START);
   gtk_label_set_yalign (GTK_LABEL (summary), 0);
   gtk_widget_set_vexpand (summary, TRUE);
   add_status (self, chapter, card,
@@ -277,14 +289,13 @@ add_chapter (QuoCoursePage *self, QuoGallery *gallery)
 static GtkWidget *
 make_tool (const char *icon, const char *title, const char *description, const char *action)
 {
-  GtkWidget *content = gtk_box_new (GTK_ORIENTATION_HORIZONTAL, 14);
-  GtkWidget *image
-    = quo_box_add (content,
-                   g_object_new (GTK_TYPE_IMAGE, "icon-name", icon, "valign", GTK_ALIGN_CENTER,
-                                 "accessible-role", GTK_ACCESSIBLE_ROLE_PRESENTATION, NULL));
-  GtkWidget *words = quo_box_add (content, gtk_box_new (GTK_ORIENTATION_VERTICAL, 2));
+  GtkWidget *image = g_object_new (GTK_TYPE_IMAGE, "icon-name", icon, "valign", GTK_ALIGN_CENTER,
+                                   "accessible-role", GTK_ACCESSIBLE_ROLE_PRESENTATION, NULL);
+  GtkWidget *words = gtk_box_new (GTK_ORIENTATION_VERTICAL, 2);
+  GtkWidget *content = make_row (image, words, 14);
   GtkWidget *button = quo_start_button_new (content, title, action, NULL);
 
+  gtk_widget_set_valign (content, GTK_ALIGN_CENTER);
   gtk_widget_add_css_class (image, "tool-icon");
   gtk_widget_set_valign (words, GTK_ALIGN_CENTER);
   quo_box_add (words, quo_paragraph_new (title, "card-title"));
