@@ -32,4 +32,6 @@ gboolean quo_diagram_has_trace_view (QuoRun     *run,
 
 QuoMetrics *quo_diagram_metrics (QuoDiagram *self);
 
+gpointer quo_diagram_get_state (QuoDiagram *self, const QuoDiagramClass *klass);
+
 G_END_DECLS

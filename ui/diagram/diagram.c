@@ -416,6 +416,13 @@ quo_diagram_drag (QuoDiagram    *self,
   return self->klass->drag (self->self, view, thing, x, y, ret_x, ret_y);
 }
 
+/* Returns what the class has created, or NULL if @self is of another class. */
+gpointer
+quo_diagram_get_state (QuoDiagram *self, const QuoDiagramClass *klass)
+{
+  return self->klass == klass ? self->self : NULL;
+}
+
 static gboolean
 has_same_positions (QuoScenario *one,
                     QuoScenario *other)

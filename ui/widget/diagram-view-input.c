@@ -3,6 +3,8 @@
 /* What the pointer and the keyboard do in a diagram. */
 
 #include "widget/diagram-view-private.h"
+
+#include "diagram/network/places.h"
 #include "widget/thing-menu.h"
 
 #include <glib/gi18n-lib.h>
@@ -117,8 +119,7 @@ quo_diagram_view_drag_to (QuoDiagramView *self,
   g_return_val_if_fail (QUO_IS_DIAGRAM_VIEW (self), FALSE);
 
   if (self->diagram == NULL
-      || !quo_diagram_drag (self->diagram, &self->view, thing, x, y,
-                            &self->drag_to_x, &self->drag_to_y))
+      || !quo_diagram_drag (self->diagram, &self->view, thing, x, y, &x, &y))
     return FALSE;
   self->dragged = thing;
   self->has_moved = TRUE;
@@ -148,15 +149,13 @@ quo_diagram_view_drop (QuoDiagramView *self)
 
   /* A client has no place of its own: it stands beside its node. Only a scenario
    * stores positions. */
-  if (scenario == NULL || quo_thing_kind (thing) != QUO_THING_PARTICIPANT
+  if (scenario == NULL || self->diagram == NULL || quo_thing_kind (thing) != QUO_THING_PARTICIPANT
       || participant >= quo_scenario_n_nodes (scenario))
     return;
 
   g_autofree char *label = quo_scenario_participant (scenario, participant);
   g_autofree char *name = g_strdup_printf (_ ("Move %s"), label);
-  g_autoptr (QuoScenario) next
-    = quo_scenario_with_position (scenario, participant, self->drag_to_x,
-                                  self->drag_to_y);
+  g_autoptr (QuoScenario) next = quo_network_store_drag (self->diagram, scenario, participant);
 
   if (next == NULL)
     return;

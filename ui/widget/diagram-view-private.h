@@ -69,8 +69,6 @@ struct _QuoDiagramView
   graphene_rect_t lasso; /* while one is drawn */
   double drag_dx;        /* from the pointer to the thing's centre */
   double drag_dy;
-  double drag_to_x;      /* what a scenario would store, 0 to 1 */
-  double drag_to_y;
   double pan_x;          /* where the view stood when the pan began */
   double pan_y;
   double pointer_x;

@@ -586,6 +586,7 @@ static const QuoKey scenario_keys[] = {
     N_("how to run the scenario on a real database; has no effect on the simulation") },
   RUN_KEYS (REQ),
   { "monitor", &monitor_form, OPT, N_("alert settings for replication lag") },
+  { "pinned", &quo_form_bool, OPT, N_("keep the cards of the nodes exactly at their positions") },
   { "lifelines", &lifelines_form, OPT, N_("layout of the lifelines in the sequence diagram") },
   { "lesson", &quo_form_lesson, OPT, N_("the question, cards and controls of a lesson") },
   { "story", &quo_form_story, OPT, N_("narration steps that guide the viewer through the run") },

@@ -6,6 +6,7 @@
 #include "fixture.h"
 
 #include "diagram/lesson/beats.h"
+#include "diagram/network/places.h"
 #include "sim/describe.h"
 
 #include <string.h>
@@ -414,6 +415,81 @@ a_read_is_stale_only_once_it_has_returned (void)
     }
 }
 
+static QuoScene *
+draw_anew (QuoScenario *scenario, const QuoView *view)
+{
+  g_autoptr (QuoRun) run = quo_run_new (scenario, quo_scenario_until (scenario), NULL, NULL, NULL);
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+
+  return fixture_draw (diagram, view);
+}
+
+static void
+assert_same_centers (QuoScene *one, QuoScene *other, guint n, double epsilon)
+{
+  for (guint i = 0; i < n; i++)
+    {
+      QuoBox a = find_seat (one, i), b = find_seat (other, i);
+
+      g_assert_cmpfloat (a.width, >, 0);
+      g_assert_cmpfloat_with_epsilon (a.x + a.width / 2, b.x + b.width / 2, epsilon);
+      g_assert_cmpfloat_with_epsilon (a.y + a.height / 2, b.y + b.height / 2, epsilon);
+    }
+}
+
+static void
+dragged_cards_stay_after_reopening (void)
+{
+  const char *const names[] = { "raft-election", "two-phase-commit", "course/stale-read" };
+
+  for (guint i = 0; i < 8 * G_N_ELEMENTS (names); i++)
+    {
+      g_autoptr (QuoRun) run = fixture_shipped (names[i / 8]);
+      g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+      QuoView view = { .width = i % 2 == 0 ? 1300 : 640, .height = 600, .zoom = 1 };
+      guint n = quo_scenario_n_nodes (quo_run_scenario (run));
+      double x = view.width * g_test_rand_double (), y = view.height * g_test_rand_double ();
+
+      g_assert_true (quo_diagram_drag (diagram, &view, quo_thing_id (QUO_THING_PARTICIPANT, i % n),
+                                       x, y, &x, &y));
+
+      g_autoptr (QuoScene) dragged = fixture_draw (diagram, &view);
+      g_autoptr (QuoScenario) saved
+        = quo_network_store_drag (diagram, quo_run_scenario (run), i % n);
+      g_autoptr (QuoScene) reopened = draw_anew (saved, &view);
+
+      assert_same_centers (dragged, reopened, n, 20);
+    }
+}
+
+static void
+an_exercise_keeps_its_parts_and_places (void)
+{
+  const char *const names[] = { "course/lose-a-write", "course/leave-one-behind",
+                                "task-stop-the-cluster", "task-read-an-old-value",
+                                "task-block-a-commit", "task-keep-replicas-apart",
+                                "task-lose-a-write" };
+  const QuoView view = { .width = 1366, .height = 550, .zoom = 1, .is_presented = TRUE };
+
+  for (guint i = 0; i < G_N_ELEMENTS (names); i++)
+    {
+      g_autoptr (QuoRun) run = fixture_shipped (names[i]);
+      g_autoptr (QuoScenario) solved = quo_scenario_with_solution (quo_run_scenario (run), NULL);
+      g_autoptr (QuoScene) before = draw_anew (quo_run_scenario (run), &view);
+      g_autoptr (QuoScene) after = draw_anew (solved, &view);
+      g_autofree char *text = quo_scene_to_text (after);
+
+      g_test_message ("%s", names[i]);
+      /* A card may grow or shrink with its contents. */
+      assert_same_centers (before, after, quo_scenario_n_nodes (solved), 30);
+      if (i == 0)
+        {
+          g_assert_cmpuint (fixture_count (text, "^ *text .*\"log\""), ==, 5);
+          g_assert_cmpuint (fixture_count (text, "^ *text .*\"(timer|door)\""), ==, 0);
+        }
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -431,5 +507,7 @@ main (int argc, char **argv)
   ADD ("an-outcome-keeps-the-lessons-layout", an_outcome_keeps_the_lessons_layout);
   ADD ("a-selected-message-shows-its-merge", a_selected_message_shows_its_merge);
   ADD ("a-read-is-stale-only-once-it-has-returned", a_read_is_stale_only_once_it_has_returned);
+  ADD ("dragged-cards-stay-after-reopening", dragged_cards_stay_after_reopening);
+  ADD ("an-exercise-keeps-its-parts-and-places", an_exercise_keeps_its_parts_and_places);
   return g_test_run ();
 }

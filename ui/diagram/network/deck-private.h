@@ -88,6 +88,7 @@ typedef struct
 {
   double unit; /* px; 0: cards do not fit */
   guint level;
+  gboolean is_pinned;              /* the map is the pane */
   QuoBox map;                      /* the area that positions 0 to 1 stand for */
   QuoPoint places[QUO_DECK_NODES]; /* 0 to 1 */
   QuoBox boxes[QUO_DECK_SEATS];
@@ -100,13 +101,14 @@ typedef struct
   QuoTime from, to;
   QuoRun *base;
   guint parts, keys, n_keys, size_class;
-  gboolean has_default_parts, is_lesson;
+  gboolean has_default_parts, is_lesson, is_play;
 } QuoSurveyKey;
 
 typedef struct
 {
   double width, height, unit_max;
   double x[QUO_DECK_NODES], y[QUO_DECK_NODES];
+  gboolean is_pinned;
 } QuoSeatingKey;
 
 struct _QuoDeck

@@ -63,7 +63,7 @@ is_seated_for (const QuoDeck *self, const QuoSeatingKey *key)
   for (guint i = 0; i < self->n_nodes; i++)
     difference += fabs (key->x[i] - old->x[i]) + fabs (key->y[i] - old->y[i]);
   /* A scenario rounds the positions that it stores. */
-  return difference < 1.1e-3;
+  return difference < 1.1e-3 && key->is_pinned == old->is_pinned;
 }
 
 /* Lays out the cards for @view, unless that is done already. Returns whether they fit. */
@@ -77,7 +77,8 @@ quo_deck_fits (QuoDeck *self, const QuoView *view)
         view->staging != NULL || view->is_presented ? UNIT_LESSON + (self->n_nodes == 1 ? 4 : 0)
                                                     : floor (UNIT_PANE * sqrt (MAX (zoom, 1))),
         { 0 },
-        { 0 } };
+        { 0 },
+        self->network->is_pinned };
 
   memcpy (key.x, self->network->x, self->n_nodes * sizeof (double));
   memcpy (key.y, self->network->y, self->n_nodes * sizeof (double));
@@ -95,9 +96,18 @@ quo_deck_fits (QuoDeck *self, const QuoView *view)
 void
 quo_deck_drag (QuoDeck *self, const QuoView *view, guint node, double x, double y)
 {
-  const QuoBox *map = &self->seating.map;
-  QuoPoint place
-    = quo_glyph_point ((x + view->x - map->x) / map->width, (y + view->y - map->y) / map->height);
+  QuoSeating *seating = &self->seating;
+  double width = self->seated.width, height = self->seated.height;
+  QuoPoint place = quo_glyph_point ((x + view->x) / width, (y + view->y) / height);
+
+  for (guint i = 0; i < self->n_nodes && !seating->is_pinned; i++)
+    {
+      self->seated.x[i] = self->network->x[i] = seating->centers[i].x / width;
+      self->seated.y[i] = self->network->y[i] = seating->centers[i].y / height;
+      seating->places[i] = quo_glyph_point (self->seated.x[i], self->seated.y[i]);
+    }
+  seating->map = quo_glyph_box (0, 0, width, height);
+  seating->is_pinned = self->seated.is_pinned = self->network->is_pinned = TRUE;
 
   /* Four digits are finer than a pixel and make files that can be read. */
   x = round (CLAMP (place.x, 0, 1) * 1e4) / 1e4;

@@ -44,6 +44,7 @@ typedef struct
   guint          n_clients;
   double        *x;                   /* 0 to 1, of the nodes */
   double        *y;
+  gboolean       is_pinned;           /* cards stand exactly there in the pane */
   double         middle;              /* mean of y */
   double         apart;               /* median length of a link; 0: unknown */
   double         widest[QUO_N_FONTS]; /* width of the longest name, px */

@@ -136,6 +136,9 @@ find_map (const QuoDeck *self, QuoSeating *seating, const float margin[4])
   const double pane[2] = { self->seated.width, self->seated.height }, reach[2] = { 20, 12 };
   double unit = seating->unit, size[2] = { seating->boxes[0].width, 0 }, origin[2], scale[2];
 
+  seating->map = quo_glyph_box (0, 0, pane[0], pane[1]);
+  if (seating->is_pinned)
+    return TRUE;
   for (guint i = 0; i < self->n_nodes; i++)
     size[1] = MAX (size[1], seating->boxes[i].height);
   for (gsize axis = 0; axis < 2; axis++)
@@ -179,15 +182,15 @@ count_obstacles (const QuoSeating *seating, guint n, guint from, guint to)
   return count;
 }
 
-/* The cost of too little room for arrows, and of arrows that must bend around a card. A lesson also
- * pays for cards that were pushed from their places. */
+/* The cost of too little room for arrows, and of arrows that must bend around a card. A lesson and
+ * pinned cards also pay for being pushed from their places. */
 static double
 rate_cards (const QuoDeck *self, const QuoSeating *seating)
 {
   gboolean has_bands = (self->surveyed.parts & QUO_CARD_QUORUM) != 0;
   double worst = 0, sum = 0, pushed = 0, wide = self->is_curated ? 14 : 12;
 
-  for (guint i = 0; self->is_lesson && i < self->n_nodes; i++)
+  for (guint i = 0; (self->is_lesson || seating->is_pinned) && i < self->n_nodes; i++)
     pushed
       += hypotf (seating->centers[i].x - seating->map.x - seating->places[i].x * seating->map.width,
                  seating->centers[i].y - seating->map.y
@@ -209,7 +212,7 @@ rate_cards (const QuoDeck *self, const QuoSeating *seating)
         sum += shortage * shortage;
       }
   return (self->is_lesson && !self->is_curated ? 35 : 80) * worst * worst + 25 * sum / self->n_nodes
-         + 6 * pushed;
+         + (seating->is_pinned ? 30 : 6) * pushed;
 }
 
 /* The cost of what a person's box and arrows are in the way of. */
@@ -364,7 +367,7 @@ try_margins (QuoDeck *self, QuoSeating *seating, double base, double *best)
   /* This only sizes the cards. */
   seating->map = (QuoBox){ 0 };
   put_cards (self, seating, G_MAXUINT);
-  for (guint i = 0; i < n; i++)
+  for (guint i = 0; i < (seating->is_pinned ? 1 : n); i++)
     {
       if (!find_map (self, seating, margins[i]) || !put_cards (self, seating, G_MAXUINT))
         continue;
@@ -409,18 +412,15 @@ rate_size (const QuoDeck *self, guint level, double unit)
   return self->is_lesson ? cost + (unit < UNIT_LESSON ? 45 : 0) + (drops_rows ? 60 : 0) : cost;
 }
 
-/* Finds the seating for self->seated. Its unit is 0 if the cards do not fit. */
-void
-quo_deck_seat (QuoDeck *self)
+static void
+try_sizes (QuoDeck *self, gboolean is_pinned)
 {
   double best = IMPOSSIBLE, regridding = rate_grid (self);
-  QuoSeating seating = { 0 };
+  QuoSeating seating = { .is_pinned = is_pinned };
 
-  self->seating.unit = 0;
-  memset (self->routes, 0, sizeof self->routes);
   for (seating.level = 0; seating.level < QUO_DECK_LEVELS; seating.level++)
     for (int unit = (int) self->seated.unit_max; unit >= UNIT_MIN; unit--)
-      for (guint n_rows = 0; n_rows <= MIN (self->n_nodes, 5); n_rows++)
+      for (guint n_rows = 0; n_rows <= (is_pinned ? 0 : MIN (self->n_nodes, 5)); n_rows++)
         {
           double base = rate_size (self, seating.level, unit) + (n_rows > 0 ? regridding : 0);
 
@@ -430,6 +430,18 @@ quo_deck_seat (QuoDeck *self)
           arrange (self, &seating, n_rows);
           try_margins (self, &seating, base, &best);
         }
+}
+
+/* Finds the seating for self->seated. Its unit is 0 if the cards do not fit. */
+void
+quo_deck_seat (QuoDeck *self)
+{
+  self->seating.unit = 0;
+  memset (self->routes, 0, sizeof self->routes);
+  if (self->seated.is_pinned && !is_upright (self))
+    try_sizes (self, TRUE);
+  if (self->seating.unit <= 0)
+    try_sizes (self, FALSE);
 }
 
 /* Moves one card and keeps the size and the map, so that the others only make way. */

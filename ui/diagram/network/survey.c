@@ -5,6 +5,7 @@
 
 #include "diagram/network/deck-private.h"
 
+#include "scenario/lesson.h"
 #include "diagram/shared/lookup.h"
 
 #include <string.h>
@@ -141,8 +142,8 @@ find_server (QuoDeck *self, guint who, guint home, guint32 end)
   return home;
 }
 
-/* A person stands beside their own node in a lesson, and otherwise beside the one that serves them
- * most, unless a partition separates the two. */
+/* A person stands beside their own node in a lesson or in play, and otherwise beside the one that
+ * serves them most, unless a partition separates the two. */
 static void
 find_anchors (QuoDeck *self, guint32 end)
 {
@@ -154,7 +155,7 @@ find_anchors (QuoDeck *self, guint32 end)
     {
       guint home = network->config->clients[who - self->n_nodes].home;
 
-      self->anchors[who] = self->is_lesson && home < self->n_nodes
+      self->anchors[who] = (self->is_lesson || self->surveyed.is_play) && home < self->n_nodes
                              ? home
                              : find_server (self, who, home < self->n_nodes ? home : 0, end);
     }
@@ -271,6 +272,18 @@ measure (QuoDeck *self, const QuoStaging *staging)
     measure_base (self, staging);
   for (guint i = 0; self->is_curated && staging->talks != NULL && i < self->n_seats; i++)
     self->talks[i] = staging->talks[i];
+  /* A fault changes who talks to whom, but must not move the cards. */
+  for (guint i = 0; self->surveyed.is_play && i < self->n_seats; i++)
+    self->talks[i] = i < self->n_nodes ? (1U << self->n_nodes) - 1 : 1U << self->anchors[i];
+}
+
+/* Whether it is an exercise or a playground. */
+static gboolean
+is_for_play (QuoScenario *scenario)
+{
+  return scenario != NULL
+         && (quo_scenario_task (scenario) != NULL || quo_scenario_until (scenario) <= 0
+             || quo_scenario_until (scenario) == QUO_TIME_NEVER);
 }
 
 /* Measures the cards unless that is done already. Returns whether it has measured. */
@@ -281,6 +294,12 @@ quo_deck_survey (QuoDeck *self, const QuoView *view)
   const char *const *wanted = staging != NULL ? staging->all_keys : NULL;
   guint hidden = quo_view_shows (view, QUO_FIGURE_VECTORS) ? 0 : QUO_CARD_CELLS;
   guint usual = quo_cards_default_parts (self->cards) & ~(guint) QUO_CARD_QUORUM;
+  QuoScenario *scenario = quo_run_scenario (self->network->run);
+  gboolean is_play = staging == NULL && view->is_presented && is_for_play (scenario);
+
+  if (is_play && quo_scenario_lesson_defaults (scenario)->has_parts)
+    usual = quo_scenario_lesson_defaults (scenario)->parts;
+
   QuoSurveyKey key = {
     .from = staging != NULL ? staging->lesson_from : 0,
     .to = staging != NULL ? MAX (staging->lesson_to, staging->to) : QUO_TIME_MAX,
@@ -288,6 +307,7 @@ quo_deck_survey (QuoDeck *self, const QuoView *view)
     .parts = (staging != NULL && staging->all_parts != 0 ? staging->all_parts : usual) & ~hidden,
     .has_default_parts = staging == NULL || staging->all_parts == 0,
     .is_lesson = staging != NULL,
+    .is_play = is_play,
     .n_keys = g_strv_length ((char **) quo_cards_keys (self->cards)),
     /* A run that grows is surveyed again whenever it has doubled. */
     .size_class = 1 + g_bit_storage (MIN (quo_trace_length (self->network->trace), EVENTS_MAX)),

@@ -2,6 +2,7 @@
 
 #include "window/learn/lesson-pane.h"
 
+#include "diagram/network/places.h"
 #include "widget/mosaic.h"
 #include "widget/names.h"
 #include "widget/text-size.h"
@@ -33,7 +34,6 @@ struct _QuoLessonPane
   guint64 selected;
   guint64 pressed;
   QuoPoint grip;  /* the centre of the pressed thing */
-  QuoPoint place; /* of a dragged node, from 0 to 1 */
   gboolean has_moved;
   guint tick;
   guint describe_source;
@@ -258,7 +258,6 @@ move (QuoLessonPane *self, double dx, double dy)
       || !quo_diagram_drag (quo_lesson_beat_diagram (self->state->picture), &self->view,
                             self->pressed, self->grip.x + dx, self->grip.y + dy, &x, &y))
     return;
-  self->place = (QuoPoint){ (float) x, (float) y };
   self->has_moved = TRUE;
   invalidate (self);
 }
@@ -276,7 +275,7 @@ drop (QuoLessonPane *self, guint node)
   g_autofree char *label = quo_scenario_participant (scenario, node);
   g_autofree char *name = g_strdup_printf (_ ("Move %s"), label);
   g_autoptr (QuoScenario) next
-    = quo_scenario_with_position (scenario, node, self->place.x, self->place.y);
+    = quo_network_store_drag (quo_lesson_beat_diagram (self->state->picture), scenario, node);
 
   if (next == NULL)
     return;
