@@ -469,6 +469,7 @@ typedef struct
 {
   guint64 thing;
   QuoBox box;
+  guint rank; /* lower ones come first */
 } Stop;
 
 static int
@@ -477,11 +478,27 @@ compare_stops (gconstpointer a, gconstpointer b)
   const Stop *first = a;
   const Stop *second = b;
 
+  if (first->rank != second->rank)
+    return first->rank < second->rank ? -1 : 1;
   if (first->box.y != second->box.y)
     return first->box.y < second->box.y ? -1 : 1;
   if (first->box.x != second->box.x)
     return first->box.x < second->box.x ? -1 : 1;
   return first->thing < second->thing ? -1 : first->thing > second->thing;
+}
+
+/* Where keys inject faults, the nodes come first and in their own order, and then the messages. */
+static guint
+rank_stop (QuoDiagramView *self, guint64 thing)
+{
+  QuoScenario *scenario = quo_document_scenario (self->document);
+
+  if (self->faults == NULL || scenario == NULL)
+    return 0;
+  if (quo_thing_kind (thing) == QUO_THING_PARTICIPANT
+      && quo_thing_index (thing) < quo_scenario_n_nodes (scenario))
+    return (guint) quo_thing_index (thing);
+  return quo_thing_kind (thing) == QUO_THING_EVENT ? G_MAXUINT - 1 : G_MAXUINT;
 }
 
 /* Everything in sight that can be selected, each once, in reading order. */
@@ -496,12 +513,13 @@ collect_stops (QuoDiagramView *self)
   for (guint i = 0; i < quo_scene_get_n_items (self->scene); i++)
     {
       Stop stop = { quo_scene_get_id (self->scene, i),
-                    quo_scene_get_bounds (self->scene, i) };
+                    quo_scene_get_bounds (self->scene, i), 0 };
 
       if (stop.thing == 0 || quo_thing_is_button (stop.thing)
           || !g_hash_table_add (seen,
                                 g_memdup2 (&stop.thing, sizeof stop.thing)))
         continue;
+      stop.rank = rank_stop (self, stop.thing);
       g_array_append_val (stops, stop);
     }
   g_array_sort (stops, compare_stops);

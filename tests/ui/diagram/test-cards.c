@@ -465,10 +465,10 @@ dragged_cards_stay_after_reopening (void)
 static void
 an_exercise_keeps_its_parts_and_places (void)
 {
-  const char *const names[] = { "course/lose-a-write", "course/leave-one-behind",
-                                "task-stop-the-cluster", "task-read-an-old-value",
-                                "task-block-a-commit", "task-keep-replicas-apart",
-                                "task-lose-a-write" };
+  const char *const names[]
+    = { "course/lose-a-write",    "course/leave-one-behind", "task-stop-the-cluster",
+        "task-read-an-old-value", "task-block-a-commit",     "task-keep-replicas-apart",
+        "task-lose-a-write" };
   const QuoView view = { .width = 1366, .height = 550, .zoom = 1, .is_presented = TRUE };
 
   for (guint i = 0; i < G_N_ELEMENTS (names); i++)

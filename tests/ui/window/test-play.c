@@ -271,6 +271,12 @@ static void
 keys_do_the_same (Fixture *fixture, gconstpointer data)
 {
   open_paused (fixture);
+  for (guint node = 0; node < 5; node++)
+    {
+      hands_press (fixture->window, "Down");
+      g_assert_cmpuint (quo_document_selection (fixture->document), ==,
+                        quo_thing_id (QUO_THING_PARTICIPANT, node));
+    }
   walk_to (fixture, 0);
   hands_press (fixture->window, "Delete");
   g_assert_cmpstr (quo_scenario_action_id (scenario_of (fixture), 0), ==, "drop");

@@ -100,7 +100,8 @@ typedef struct
 {
   QuoTime from, to;
   QuoRun *base;
-  guint parts, keys, n_keys, size_class;
+  guint64 size_class;
+  guint parts, keys, n_keys;
   gboolean has_default_parts, is_lesson, is_play;
 } QuoSurveyKey;
 

@@ -33,7 +33,7 @@ struct _QuoLessonPane
   guint64 hovered;
   guint64 selected;
   guint64 pressed;
-  QuoPoint grip;  /* the centre of the pressed thing */
+  QuoPoint grip; /* the centre of the pressed thing */
   gboolean has_moved;
   guint tick;
   guint describe_source;
