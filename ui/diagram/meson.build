@@ -101,6 +101,7 @@ diagram_lib = static_library (
   'network/partition.c',
   'network/people.c',
   'network/phrase.c',
+  'network/pin.c',
   'network/places.c',
   'network/regions.c',
   'network/routes.c',

@@ -4,7 +4,7 @@
 
 #include "widget/diagram-view-private.h"
 
-#include "diagram/network/places.h"
+#include "diagram/network/pin.h"
 #include "widget/thing-menu.h"
 
 #include <glib/gi18n-lib.h>

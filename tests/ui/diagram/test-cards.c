@@ -6,7 +6,7 @@
 #include "fixture.h"
 
 #include "diagram/lesson/beats.h"
-#include "diagram/network/places.h"
+#include "diagram/network/pin.h"
 #include "sim/describe.h"
 
 #include <string.h>

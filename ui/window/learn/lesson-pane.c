@@ -2,7 +2,7 @@
 
 #include "window/learn/lesson-pane.h"
 
-#include "diagram/network/places.h"
+#include "diagram/network/pin.h"
 #include "widget/mosaic.h"
 #include "widget/names.h"
 #include "widget/text-size.h"
