@@ -66,7 +66,8 @@ logs_change (QuoRun *run, const QuoPicture *picture)
   QuoTrace *trace = quo_run_trace (run);
   int field = quo_declaration_find_use (quo_trace_declaration (trace), QUO_USE_LOG);
 
-  if (field < 0 || quo_trace_n_nodes (trace) > LOG_NODES_MAX)
+  if (field < 0 || quo_declaration_find_use (quo_trace_declaration (trace), QUO_USE_COMMIT) < 0
+      || quo_trace_n_nodes (trace) > LOG_NODES_MAX)
     return FALSE;
 
   g_autoptr (QuoReplay) replay = quo_run_new_replay (run);

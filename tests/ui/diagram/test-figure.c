@@ -258,8 +258,14 @@ conclusion_follows_from_the_crash (void)
       "{'at': '20ms', 'do': 'write', 'client': 'ann', 'key': 'x', 'value': '1'},"
       "{'at': '900ms', 'do': 'restart', 'node': 'B'},"
       "{'at': '1300ms', 'do': 'write', 'client': 'ann', 'key': 'x', 'value': '2'}]",
-      { "Clients see 1 of 2 operations succeed.", "B crashes." },
+      { "After B crashes, “write x = 1” fails for ann. Clients see 1 of 2 operations succeed.",
+        "B crashes." },
       "after B crashes" },
+    { "'protocol': 'swim', 'nodes': ['A', 'B', 'C', 'D'], 'until': '12s', 'script': ["
+      "{'at': '2s', 'do': 'cut', 'from': 'A', 'to': 'B'}, {'at': '2s', 'do': 'cut', 'from': 'A', "
+      "'to': 'C'}]",
+      { "Links are cut: A ↔ B, A ↔ C. ", "A ↔ B, A ↔ C cut" },
+      "replicas" },
     { "'protocol': 'swim', 'nodes': ['A', 'B', 'C', 'D'], 'until': '12s', 'script': ["
       "{'at': '2s', 'do': 'cut', 'from': 'A', 'to': 'B'}]",
       { "The link between A and B is cut. ", " hears from " },
@@ -317,6 +323,91 @@ conclusion_hides_no_failure (void)
 }
 
 static void
+conclusion_is_drawn (void)
+{
+  g_auto (Figure) chat = draw_reseeded ("course/reply-first", 38620);
+  g_auto (Figure) deposed = draw_reseeded ("primary-backup-deposed", 40061);
+  g_auto (Figure) late = draw_reseeded ("experiments/postgresql-async-standby", 20);
+
+  assert_says (&chat, "Carol first delivers Bob:1: Yes! and then delivers Alice:1: Lunch? ");
+  assert_says (&chat, "message Alice:1");
+  assert_says (&chat, "message Bob:1");
+  assert_omits (&chat, "!.");
+  assert_omits (&chat, "?.");
+  assert_omits (&chat, "Noon");
+  assert_says (&deposed, "after a partition begins, B becomes primary.");
+  assert_says (&deposed, "primary, epoch 2");
+  assert_says (&late, "received the write at 1.101 s");
+  g_assert_nonnull (strstr (late.texts, "\n1.101 s\n"));
+}
+
+static void
+operation_is_drawn_whole (void)
+{
+  g_auto (Figure) figure
+    = draw (run_text ("{'quorate': 1, 'protocol': 'two-phase-commit', 'until': '1s',"
+                      " 'nodes': {'count': 5, 'prefix': 'N'}, 'clients': [{'id': 'ann', 'at': 'N1'}],"
+                      " 'script': [{'at': '100ms', 'do': 'write', 'client': 'ann', 'key': 'x',"
+                      " 'value': '7'}, {'at': '400ms', 'do': 'read', 'client': 'ann', 'key': 'x'}]}"),
+            (QuoPicture){ 0 });
+
+  assert_says (&figure, "PREPARE");
+  assert_says (&figure, "vote YES");
+  assert_omits (&figure, "Not drawn");
+  check_slide (&figure);
+}
+
+/* Bob's read at 1 s is stale too, but eventual consistency allows that. */
+static void
+permitted_read_is_not_red (void)
+{
+  g_auto (Figure) figure = draw_reseeded ("course/eventual", 31699);
+
+  g_assert_cmpuint (fixture_count (figure.texts, "read picnic → Saturday"), ==, 2);
+  g_assert_cmpuint (count_red_texts (&figure, "read picnic → Saturday"), ==, 1);
+}
+
+static void
+position_agrees_with_time (void)
+{
+  g_auto (Figure) vote = draw (fixture_shipped ("raft-split-vote"), (QuoPicture){ .to = QUO_SECOND });
+  g_auto (Figure) commit
+    = draw (fixture_shipped ("three-phase-commit-partition"), (QuoPicture){ 0 });
+  QuoTrace *trace = quo_run_trace (vote.run);
+  double left = G_MAXDOUBLE, right = 0;
+  guint senders = 0;
+
+  /* S1 and S2 both ask for votes at 100 ms. */
+  for (guint i = 0; i < quo_scene_get_n_items (vote.scene); i++)
+    if (message_of (&vote, i) != QUO_NO_EVENT
+        && quo_trace_time (trace, message_of (&vote, i)) == 100 * QUO_MILLISECOND)
+      {
+        left = MIN (left, quo_scene_get_bounds (vote.scene, i).x);
+        right = MAX (right, quo_scene_get_bounds (vote.scene, i).x);
+        senders |= 1u << quo_trace_node (trace, message_of (&vote, i));
+      }
+  g_assert_cmpuint (senders, ==, 3);
+  g_assert_cmpfloat (right - left, <, 6);
+  g_assert_cmpfloat (fixture_find_text (commit.scene, "“atomicity”").x, >,
+                     fixture_find_text (commit.scene, "5").x - 15);
+}
+
+/* The logs of a commit protocol are not replicas of each other. */
+static void
+panels_of_local_logs_show_the_network (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("three-phase-commit-partition");
+  g_autoptr (GStringChunk) kept = g_string_chunk_new (256);
+  QuoExportRequest request = {
+    .run = run,
+    .picture = { .n_panels = 2, .panels = { 100 * QUO_MILLISECOND, 950 * QUO_MILLISECOND } },
+  };
+
+  quo_export_fill_in (&request, kept);
+  g_assert_cmpstr (request.view->id, ==, "network");
+}
+
+static void
 role_comes_with_its_amount (void)
 {
   g_auto (Figure) figure = draw (fixture_shipped ("chandy-lamport"), (QuoPicture){ 0 });
@@ -363,7 +454,7 @@ omitted_operations_are_counted (void)
 static void
 every_candidacy_is_named (void)
 {
-  g_auto (Figure) figure = draw (fixture_shipped ("raft-split-vote"), (QuoPicture){ 0 });
+  g_auto (Figure) figure = draw (fixture_shipped ("raft-split-vote"), (QuoPicture){ .to = QUO_SECOND });
   g_auto (GStrv) parts = g_strsplit (figure.texts, "\ncandidate", -1);
 
   g_assert_cmpuint (g_strv_length (parts) - 1, ==, 3);
@@ -551,6 +642,8 @@ range_and_filter_limit_the_figure (void)
 
   assert_says (&filtered, "RequestVote");
   assert_omits (&filtered, "AppendEntries");
+  assert_says (&filtered, "partition");
+  assert_omits (&filtered, "context");
   assert_says (&ranged, "The majority side elects S3.");
   assert_says (&ranged, "partition");
   assert_omits (&ranged, "write x");
@@ -699,6 +792,11 @@ main (int argc, char **argv)
                    arrival_is_in_the_phase_of_its_answer);
   g_test_add_func ("/figure/omitted-operations-are-counted", omitted_operations_are_counted);
   g_test_add_func ("/figure/conclusion-hides-no-failure", conclusion_hides_no_failure);
+  g_test_add_func ("/figure/conclusion-is-drawn", conclusion_is_drawn);
+  g_test_add_func ("/figure/operation-is-drawn-whole", operation_is_drawn_whole);
+  g_test_add_func ("/figure/permitted-read-is-not-red", permitted_read_is_not_red);
+  g_test_add_func ("/figure/position-agrees-with-time", position_agrees_with_time);
+  g_test_add_func ("/figure/panels-of-local-logs-show-the-network", panels_of_local_logs_show_the_network);
   g_test_add_func ("/figure/role-comes-with-its-amount", role_comes_with_its_amount);
   g_test_add_func ("/figure/parts-can-be-hidden", parts_can_be_hidden);
   g_test_add_func ("/figure/range-and-filter-limit-the-figure", range_and_filter_limit_the_figure);

@@ -253,7 +253,7 @@ panels_are_those_of_the_paper (void)
     { { "1 2", "crashed" }, { "1 2", "" }, { "1", "" }, { "1", "" }, { "1 3", "term 3" } },
     { { "1 2", "term 4" }, { "1 2", "majority" }, { "1 2", "" }, { "1", "" },
       { "1 3", "crashed" } },
-    { { "1 3", "was 2" }, { "1 3", "was 2" }, { "1 3", "was 2" }, { "1 3", "" },
+    { { "1 3", "was term 2" }, { "1 3", "was term 2" }, { "1 3", "was term 2" }, { "1 3", "" },
       { "1 3", "term 5" } },
   };
   static const QuoTime times[] = { 0, 61 * QUO_MILLISECOND, 191 * QUO_MILLISECOND,

@@ -18,12 +18,22 @@ typedef struct
   gboolean may_shorten;    /* captions, to make room for another beat */
 } QuoChooser;
 
+/* How much of an exchange is drawn. */
+typedef enum
+{
+  QUO_EXTENT_ALL,
+  QUO_EXTENT_MESSAGES, /* no notes */
+  QUO_EXTENT_CAUSES,   /* only the messages that an operation's response waits for */
+  QUO_N_EXTENTS
+} QuoExtent;
+
 /* picking.c */
 gboolean quo_chooser_is_full (const QuoChooser *self);
 gboolean quo_chooser_is_picked (const QuoChooser *self, guint32 event, QuoLevel level);
 gboolean quo_chooser_push (QuoChooser *self, guint32 event, QuoLevel level);
 void quo_chooser_pick (QuoChooser *self, guint32 index);
-void quo_chooser_pick_exchange (QuoChooser *self, guint32 event);
+void quo_chooser_pick_exchange (QuoChooser *self, guint32 event, QuoExtent extent);
+void quo_chooser_add_exchange (QuoChooser *self, guint32 event);
 void quo_chooser_pick_causes (QuoChooser *self, guint32 event);
 void quo_chooser_undo (QuoChooser *self);
 gboolean quo_chooser_keep (QuoChooser *self);

@@ -19,6 +19,9 @@
 /* The last sentence of a summary is too short to stand alone below this many characters. */
 #define SENTENCE_MIN 48
 
+/* About so many characters fit on the line under the title. */
+#define LINE_LETTERS 130
+
 /* More invariants are not listed. */
 #define INVARIANTS_MAX 4
 
@@ -302,6 +305,10 @@ outcome_text (QuoRun *run)
     outcome = quo_figure_final_data (run);
   if (verdict == NULL && (outcome == NULL || quo_trace_n_clients (quo_run_trace (run)) == 0))
     verdict = invariants_text (run, outcome != NULL);
+  /* A verdict that nobody asked for does not get a line of its own. */
+  if (outcome != NULL && verdict != NULL && quo_run_model (run) < 0
+      && g_utf8_strlen (outcome, -1) + g_utf8_strlen (verdict, -1) > LINE_LETTERS)
+    g_clear_pointer (&verdict, g_free);
   return outcome != NULL ? g_strjoin (" ", outcome, verdict, NULL) : g_steal_pointer (&verdict);
 }
 

@@ -100,6 +100,17 @@ add_loss (QuoFigureLayout *self, const QuoEvent *event, guint32 repair)
   label_gap (self, event, cut.lane, g_steal_pointer (&text))->is_optional = is_named;
 }
 
+static char *
+describe_changes (const QuoFigureLayout *self, const QuoEvent *event, guint32 last, guint n)
+{
+  if (!self->lists_links || event->what == QUO_LINKS_HEAL)
+    return quo_describe_link_changes (self->story->trace, event->index, last, n);
+
+  g_autofree char *list = quo_figure_list_links (self->story->trace, event, last);
+
+  return g_strdup_printf (event->what == QUO_LINKS_CUT ? _ ("%s cut") : _ ("%s restored"), list);
+}
+
 /* Labels the changes that one action made, and returns how many they are. */
 static guint
 add_link_changes (QuoFigureLayout *self, guint nth, const QuoEvent *event)
@@ -123,10 +134,7 @@ add_link_changes (QuoFigureLayout *self, guint nth, const QuoEvent *event)
         }
     }
   if (top != QUO_FIGURE_NONE)
-    label_gap (self, event, top,
-               quo_describe_link_changes (self->story->trace, event->index, last, n))
-      ->n_lanes
-      = bottom - top;
+    label_gap (self, event, top, describe_changes (self, event, last, n))->n_lanes = bottom - top;
   return n;
 }
 

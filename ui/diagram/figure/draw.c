@@ -9,6 +9,7 @@
 #include "sim/describe.h"
 
 #include <glib/gi18n-lib.h>
+#include <math.h>
 
 /* The space between two phases, and between a phase's edge and the ends of the lanes, px. */
 #define SEAM  3.0
@@ -167,6 +168,54 @@ draw_thin_band (QuoFigureLayout *self, QuoScene *scene, const QuoFigureBand *ban
                            lane_x (self, band->end) - left, 2 * QUO_FIGURE_THIN, 0);
 }
 
+static QuoPen
+arrow_pen (const QuoFigureLayout *self, const QuoFigureArrow *arrow)
+{
+  return (QuoPen){
+    .style = arrow->is_wrong     ? quo_problem_style (self->story->problem)
+             : arrow->is_refusal ? QUO_STYLE_WARN
+                                 : QUO_STYLE_MESSAGE,
+    .tint = arrow->is_wrong ? QUO_TINT_NEUTRAL : arrow->tint,
+    .dash = arrow->is_reply ? QUO_DASH_DASHED : QUO_DASH_SOLID,
+    .width = arrow->is_context ? 0.9f
+             : arrow->is_wrong ? 1.8f
+             : arrow->is_reply ? 1.15f
+                               : 1.4f,
+    .opacity = arrow->is_context ? CONTEXT_OPACITY : 1,
+  };
+}
+
+/* An arrow that crosses the thick part of @band is drawn over it, or it would seem to end there.
+ * It passes behind only the name, which begins at @name. */
+static void
+draw_crossings (QuoFigureLayout *self, QuoScene *scene, const QuoFigureBand *band, double name)
+{
+  double y = QUO_FIGURE_Y (self, band->lane), reach = QUO_FIGURE_BAR + 0.6;
+
+  for (guint i = 0; i < self->arrows->len; i++)
+    {
+      const QuoFigureArrow *arrow = QUO_FIGURE_ARROW (self, i);
+      QuoPoint tail = arrow->tail, head = arrow->head;
+
+      if ((tail.y - y) * (head.y - y) >= 0)
+        continue;
+
+      double slope = (head.x - tail.x) / (head.y - tail.y), x = tail.x + slope * (y - tail.y);
+      double side = fabs (slope) * reach;
+      QuoPen pen = arrow_pen (self, arrow);
+
+      if (x + side < lane_x (self, band->start) || x - side > quo_figure_thick_end (self, band)
+          || (x + side > name && x - side < name + band->width - 8))
+        continue;
+      if (band->kind == QUO_BAND_LEADING)
+        {
+          pen.style = QUO_STYLE_INVERSE;
+          pen.tint = QUO_TINT_NEUTRAL;
+        }
+      quo_scene_add_line (scene, &pen, x - slope * reach, y - reach, x + slope * reach, y + reach);
+    }
+}
+
 static void
 draw_band (QuoFigureLayout *self, QuoScene *scene, const QuoFigureBand *band)
 {
@@ -181,6 +230,8 @@ draw_band (QuoFigureLayout *self, QuoScene *scene, const QuoFigureBand *band)
 
   quo_scene_add_rectangle (scene, &pen, left, y - QUO_FIGURE_BAR, right - left, 2 * QUO_FIGURE_BAR,
                            is_operation ? 4 : 0);
+  draw_crossings (self, scene, band,
+                  band->kind == QUO_BAND_LEADING ? left + 4 : (left + right - band->width) / 2 + 4);
   if (right - left < band->width - 12)
     quo_scene_add_omission (scene, _ ("short-lived roles are not named"));
   else if (band->kind == QUO_BAND_LEADING)
@@ -205,24 +256,11 @@ draw_arrow (QuoFigureLayout *self, QuoScene *scene, const QuoFigureArrow *arrow)
   quo_trace_read (self->story->trace, arrow->send, &send);
 
   g_autofree char *title = quo_describe_send (self->story->trace, &send, send.peer);
-  QuoPen pen = {
-    .style = arrow->is_wrong     ? quo_problem_style (self->story->problem)
-             : arrow->is_refusal ? QUO_STYLE_WARN
-                                 : QUO_STYLE_MESSAGE,
-    .tint = arrow->is_wrong ? QUO_TINT_NEUTRAL : arrow->tint,
-    .dash = arrow->is_reply ? QUO_DASH_DASHED : QUO_DASH_SOLID,
-    .head = arrow->is_lost   ? QUO_HEAD_CROSS
-            : arrow->is_open ? QUO_HEAD_OPEN
-                             : QUO_HEAD_FILLED,
-    .width = arrow->is_context ? 0.9f
-             : arrow->is_wrong ? 1.8f
-             : arrow->is_reply ? 1.15f
-                               : 1.4f,
-    .opacity = arrow->is_context ? CONTEXT_OPACITY : 1,
-    .id = quo_thing_id (QUO_THING_EVENT, arrow->send),
-    .title = title,
-  };
+  QuoPen pen = arrow_pen (self, arrow);
 
+  pen.head = arrow->is_lost ? QUO_HEAD_CROSS : arrow->is_open ? QUO_HEAD_OPEN : QUO_HEAD_FILLED;
+  pen.id = quo_thing_id (QUO_THING_EVENT, arrow->send);
+  pen.title = title;
   quo_scene_add_line (scene, &pen, arrow->tail.x, arrow->tail.y, arrow->head.x, arrow->head.y);
 }
 
@@ -239,6 +277,10 @@ draw_label (QuoFigureLayout *self, QuoScene *scene, const QuoFigureLabel *label)
     .id = quo_thing_id (QUO_THING_EVENT, label->event),
   };
 
+  /* Picks have passed the filter already, and the other labels tell the true state. */
+  if (quo_view_is_filtered (self->story->view)
+      && !quo_find_matches_whole (self->story->view->find, label->event))
+    pen.id = 0;
   if (label->n_lanes > 0)
     quo_scene_add_line (scene,
                         QUO_PEN (.style = QUO_STYLE_WARN, .dash = QUO_DASH_DOTTED, .width = 1.5f),
@@ -328,7 +370,6 @@ quo_figure_draw (QuoFigureLayout *self, QuoScene *scene)
   for (guint i = 0; i < self->bands->len; i++)
     if (QUO_FIGURE_BAND (self, i)->kind <= QUO_BAND_NAMED)
       draw_thin_band (self, scene, QUO_FIGURE_BAND (self, i));
-  /* Arrows pass behind the names of roles and operations. */
   for (guint i = 0; i < self->arrows->len; i++)
     draw_arrow (self, scene, QUO_FIGURE_ARROW (self, i));
   for (guint i = 0; i < self->bands->len; i++)

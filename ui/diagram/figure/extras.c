@@ -52,8 +52,7 @@ quo_chooser_complete_beat (QuoChooser *self, guint nth)
       if (quo_trace_kind (story->trace, event) == QUO_EVENT_SEND
           && quo_story_is_essential (story, event))
         continue;
-      quo_chooser_pick_exchange (self, event);
-      quo_chooser_keep_or_undo (self);
+      quo_chooser_add_exchange (self, event);
     }
 }
 
@@ -149,10 +148,7 @@ add_exchanges (QuoChooser *self)
   for (guint i = 0, n = self->n_kept; i < n; i++)
     if (quo_trace_kind (story->trace, g_array_index (self->selection.picks, QuoPick, i).event)
         == QUO_EVENT_INVOKE)
-      {
-        quo_chooser_pick_exchange (self, g_array_index (self->selection.picks, QuoPick, i).event);
-        quo_chooser_keep_or_undo (self);
-      }
+      quo_chooser_add_exchange (self, g_array_index (self->selection.picks, QuoPick, i).event);
 
   guint32 first = self->figure->first, end = captions_end (self);
 
@@ -168,8 +164,7 @@ add_exchanges (QuoChooser *self)
           || quo_trace_kind (story->trace, root) == QUO_EVENT_INVOKE
           || !g_hash_table_add (tried, GUINT_TO_POINTER (root)))
         continue;
-      quo_chooser_pick_exchange (self, event);
-      quo_chooser_keep_or_undo (self);
+      quo_chooser_add_exchange (self, event);
     }
 }
 
@@ -213,7 +208,7 @@ add_role_causes (QuoChooser *self)
   guint32 end = self->figure->end;
   guint n_failures = 0;
 
-  if (self->story->is_narrated || self->figure->hides_roles)
+  if (self->story->is_narrated || self->story->ends_with_reaction || self->figure->hides_roles)
     return;
   for (guint32 event = next_role_change (self, self->figure->first);
        event < end && n_failures < FAILURES_MAX && !quo_chooser_is_full (self);
@@ -223,7 +218,11 @@ add_role_causes (QuoChooser *self)
 
       if (send == QUO_NO_EVENT || send < self->figure->first)
         continue;
-      quo_chooser_pick (self, send);
+      /* One heartbeat is the cause, and not its whole round. */
+      if (quo_relevance_is_periodic (self->story->levels, send))
+        quo_chooser_push (self, send, QUO_LEVEL_SUBJECT);
+      else
+        quo_chooser_pick (self, send);
       n_failures += quo_chooser_keep_or_undo (self) ? 0 : 1;
     }
 }

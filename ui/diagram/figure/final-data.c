@@ -141,7 +141,10 @@ quo_figure_final_data (QuoRun *run)
 {
   QuoTrace *trace = quo_run_trace (run);
 
-  if (quo_trace_n_nodes (trace) > NODES_MAX || quo_trace_n_nodes (trace) < 2)
+  /* Without a store, a node's values are only its opinions of its peers. */
+  if (quo_trace_n_nodes (trace) > NODES_MAX || quo_trace_n_nodes (trace) < 2
+      || (quo_trace_declaration (trace)->epidemic != NULL
+          && quo_declaration_find_use (quo_trace_declaration (trace), QUO_USE_STORE) < 0))
     return NULL;
 
   g_autoptr (QuoCards) cards = quo_cards_new (run);

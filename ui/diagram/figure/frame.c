@@ -137,5 +137,5 @@ quo_figure_lacks_operation (const QuoFigureLayout *self)
   for (guint i = 0; i < self->bands->len; i++)
     n -= QUO_FIGURE_BAND (self, i)->kind == QUO_BAND_OPERATION
          && quo_story_is_essential (self->story, QUO_FIGURE_BAND (self, i)->event);
-  return n > 0;
+  return n > 0 && self->story->problem != NULL;
 }

@@ -7,6 +7,7 @@
 #include "base/shorten.h"
 #include "diagram/figure/sentences.h"
 #include "diagram/shared/lookup.h"
+#include "diagram/shared/problem-style.h"
 #include "diagram/shared/wrap.h"
 #include "sim/describe.h"
 
@@ -52,11 +53,12 @@ is_wrong (const QuoFigureLayout *self, guint32 event)
   if (problem == NULL || event == problem->invoke || event == problem->reply)
     return problem != NULL;
 
-  /* Another read that is stale in the same way is as wrong. */
+  /* Another read with the same result has the same mark, unless it breaks no promise. */
   const QuoProblem *other = quo_problems_answer (self->story->view->problems, event);
   QuoTrace *trace = self->story->trace;
 
-  if (other == NULL || other->invoke == QUO_NO_EVENT || problem->invoke == QUO_NO_EVENT)
+  if (other == NULL || other->invoke == QUO_NO_EVENT || problem->invoke == QUO_NO_EVENT
+      || quo_problem_style (other) != quo_problem_style (problem))
     return FALSE;
 
   g_autofree char *own
@@ -506,7 +508,8 @@ add_event (QuoFigureLayout *self, GArray *picks, const QuoEvent *event)
     return;
   if (label.lane == QUO_FIGURE_NONE
       || (!is_violation && !is_fault
-          && (has_dot (self, label.lane, label.moment)
+          && ((has_dot (self, label.lane, label.moment)
+               && (label.is_optional || self->story->is_narrated))
               || (begins_role (self, label.lane, label.moment) && tone < QUO_TONE_WARN
                   && (self->shows_values || !names_data (self, event))))))
     return;

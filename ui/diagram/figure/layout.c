@@ -372,6 +372,29 @@ add_moments (QuoFigureLayout *self, GArray *picks)
     }
 }
 
+/* Ties each step to the one before it if they happen at one time. Messages to one node still
+ * arrive in turn. */
+static void
+tie_moments (QuoFigureLayout *self)
+{
+  QuoTrace *trace = self->story->trace;
+
+  for (guint i = 1, first = 0; i < self->moments->len; i++)
+    {
+      guint32 event = QUO_FIGURE_MOMENT (self, i)->event;
+      guint32 before = QUO_FIGURE_MOMENT (self, i - 1)->event;
+      gboolean is_tied = event != QUO_NO_EVENT && before != QUO_NO_EVENT
+                         && quo_trace_time (trace, event) == quo_trace_time (trace, before);
+
+      for (guint j = first; is_tied && j < i; j++)
+        is_tied = quo_trace_node (trace, QUO_FIGURE_MOMENT (self, j)->event)
+                    != quo_trace_node (trace, event)
+                  || quo_trace_kind (trace, event) == QUO_EVENT_SYNC;
+      QUO_FIGURE_MOMENT (self, i)->is_tied = is_tied;
+      first = is_tied ? first : i;
+    }
+}
+
 static double
 caption_line (const QuoFigureLayout *self)
 {
@@ -505,6 +528,8 @@ quo_figure_lay_out (QuoStory *story, const QuoSelection *selection, gboolean is_
   double height = story->view->height - quo_figure_foot_height (story->view) - 56;
 
   self->story = story;
+  self->lists_links = selection->lists_links;
+  self->confines_mark = selection->confines_mark;
   self->texts = g_string_chunk_new (1024);
   self->participants = g_array_new (FALSE, FALSE, sizeof (guint));
   self->ys = g_array_new (FALSE, FALSE, sizeof (double));
@@ -526,6 +551,8 @@ quo_figure_lay_out (QuoStory *story, const QuoSelection *selection, gboolean is_
   self->hides_roles = self->shows_values || has_restless_roles (self, picks);
   self->fits &= quo_figure_add_phases (self, selection) <= BEATS_MAX;
   add_moments (self, picks);
+  if (selection->aligns_times)
+    tie_moments (self);
   self->fits &= !is_crowded (self);
   if (!self->fits && !is_forced)
     return self;

@@ -43,6 +43,9 @@ typedef struct
   guint8 *captions; /* a QuoCaption for each beat */
   QuoFont font;     /* of the captions */
   guint n_lines;    /* 0: as many as the lanes leave room for */
+  gboolean aligns_times;  /* simultaneous steps have one position */
+  gboolean confines_mark; /* the label of a violation lies in its own phase */
+  gboolean lists_links;   /* a label names each link that changes */
 } QuoSelection;
 
 typedef struct
@@ -153,6 +156,7 @@ typedef struct
   double extra;  /* added to it for labels */
   double give;   /* its share of further room, for each px of the gap */
   double x;
+  gboolean is_tied; /* it has the position of the moment before */
 } QuoFigureMoment;
 
 typedef struct
@@ -172,6 +176,8 @@ typedef struct
   QuoFigureBand vacancy; /* a time without a leader; it has no text if there is none */
   QuoFont font;          /* of the captions */
   guint n_lines;
+  gboolean confines_mark;
+  gboolean lists_links;
   gboolean is_excerpt;
   gboolean hides_roles;
   gboolean shows_values; /* in place of roles */

@@ -39,6 +39,25 @@ draw_break (QuoScene *scene, double x, double y)
                         x + 2 * side + 2, y - 3.5);
 }
 
+typedef struct
+{
+  double x;
+  double at; /* the middle of its text */
+  char *text;
+} Tick;
+
+static void
+draw_tick (QuoScene *scene, const Tick *tick, double y)
+{
+  if (tick->text == NULL)
+    return;
+  quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_LINK), tick->x, y, tick->x, y + 4);
+  quo_glyph_text (scene,
+                  QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL,
+                           .align = QUO_ALIGN_MIDDLE),
+                  tick->at, y + 13, tick->text);
+}
+
 /* A time is written where a phase begins and after each pause, which breaks the axis. */
 static void
 draw_axis (QuoFigureLayout *self, QuoScene *scene)
@@ -51,8 +70,9 @@ draw_axis (QuoFigureLayout *self, QuoScene *scene)
     = MIN (6 * quo_trace_index_typical_flight (self->story->index), MAX (period / 4, PAUSE_MIN));
   QuoTime before = -1;
   double y = self->story->view->height - quo_figure_foot_height (self->story->view) + 7;
-  double start = self->area.x + 4, taken = 0;
-  g_autofree char *written = NULL;
+  double start = self->area.x + 4, taken = 0, settled = 0;
+  gboolean may_yield = FALSE;
+  Tick tick = { 0 };
 
   for (guint i = 1, last = 0; i < self->moments->len; i++)
     {
@@ -79,21 +99,28 @@ draw_axis (QuoFigureLayout *self, QuoScene *scene)
           draw_break (scene, middle, y);
           start = middle + 2;
         }
-      if ((is_paused || last + 1 < i || before < 0 || x - taken > 150) && at - width / 2 >= taken
-          && g_strcmp0 (text, written) != 0)
+      /* A step after a pause would seem to have the time beside it, so that time gives way. */
+      gboolean replaces = is_paused && may_yield && at - width / 2 < taken
+                          && at - width / 2 >= settled;
+
+      if ((is_paused || last + 1 < i || before < 0 || x - taken > 150)
+          && (at - width / 2 >= taken || replaces) && g_strcmp0 (text, tick.text) != 0)
         {
-          quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_LINK), x, y, x, y + 4);
-          quo_glyph_text (scene,
-                          QUO_PEN (.style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL,
-                                   .align = QUO_ALIGN_MIDDLE),
-                          at, y + 13, text);
+          if (!replaces)
+            {
+              draw_tick (scene, &tick, y);
+              settled = taken;
+            }
+          g_free (tick.text);
+          tick = (Tick){ x, at, g_steal_pointer (&text) };
           taken = at + width / 2 + 12;
-          g_free (written);
-          written = g_steal_pointer (&text);
+          may_yield = before >= 0 && !is_paused;
         }
       before = time;
       last = i;
     }
+  draw_tick (scene, &tick, y);
+  g_free (tick.text);
   quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_LINK), start, y,
                       self->area.x + self->area.width - 4, y);
 }

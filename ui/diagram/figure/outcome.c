@@ -7,6 +7,7 @@
 #include "sim/describe.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 /* The final states of more nodes are not listed. */
 #define LISTED_MAX 8
@@ -16,6 +17,21 @@
 
 /* So many crashes are searched for one that has an answer. */
 #define CRASHES_MAX 8
+
+/* So many notes are compared for their order. */
+#define NOTES_MAX 64
+
+static gboolean
+is_disruption (QuoTrace *trace, guint32 index)
+{
+  QuoEventKind kind = quo_trace_kind (trace, index);
+  QuoEvent event = { .what = QUO_LINKS_HEAL };
+
+  if (kind == QUO_EVENT_LINKS)
+    quo_trace_read (trace, index, &event);
+  return kind == QUO_EVENT_CRASH || kind == QUO_EVENT_PAUSE || event.what == QUO_LINKS_CUT
+         || event.what == QUO_LINKS_PARTITION;
+}
 
 /* Returns the first event from @first on at which a node begins to lead, or QUO_NO_EVENT. */
 static guint32
@@ -103,6 +119,107 @@ answer_crash (QuoTraceIndex *index)
   return reaction;
 }
 
+/* Returns the last disruption before @event, or QUO_NO_EVENT. Cuts at one time count as one. */
+static guint32
+find_last_disruption (QuoTrace *trace, guint32 event)
+{
+  guint32 last = QUO_NO_EVENT;
+
+  for (guint32 i = 0; i < event; i++)
+    if (is_disruption (trace, i)
+        && (last == QUO_NO_EVENT || quo_trace_time (trace, i) > quo_trace_time (trace, last)))
+      last = i;
+  return last;
+}
+
+/* Finds the first node that begins to lead while another, which is cut off or paused, still does. */
+static QuoReaction
+find_rival (QuoTraceIndex *index)
+{
+  QuoTrace *trace = quo_trace_index_trace (index);
+  const QuoPalette *palette = quo_trace_index_palette (index);
+  guint32 event = quo_figure_has_leaders (palette) ? find_takeover (index, 0) : QUO_NO_EVENT;
+
+  for (guint n = 0; event != QUO_NO_EVENT && n < CRASHES_MAX; n++)
+    {
+      guint32 fault = find_last_disruption (trace, event);
+
+      for (guint node = 0; fault != QUO_NO_EVENT && node < quo_trace_n_nodes (trace); node++)
+        if (node != quo_trace_node (trace, event)
+            && quo_palette_is_leading (palette, quo_trace_index_span_at (index, node, fault).role))
+          return (QuoReaction){ .fault = fault, .event = event, .kind = QUO_REACTION_TAKEOVER };
+      event = find_takeover (index, event + 1);
+    }
+  return (QuoReaction){ .event = QUO_NO_EVENT };
+}
+
+/* Whether the operation @call fails, or is stuck when the run ends at @end. */
+static gboolean
+is_failure (QuoTraceIndex *index, guint32 call, QuoTime end)
+{
+  QuoTrace *trace = quo_trace_index_trace (index);
+  QuoEvent result;
+
+  if (quo_trace_peer (trace, call) == QUO_NO_EVENT)
+    return end - quo_trace_time (trace, call)
+           > QUO_STALL_FLIGHTS * quo_trace_index_typical_flight (index);
+  quo_trace_read (trace, quo_trace_peer (trace, call), &result);
+  return result.what != QUO_STATUS_OK;
+}
+
+static QuoReaction
+find_failure (QuoTraceIndex *index, QuoTime end)
+{
+  QuoTrace *trace = quo_trace_index_trace (index);
+  guint n;
+  const guint32 *calls = quo_trace_index_marks (index, QUO_EVENT_INVOKE, &n);
+
+  for (guint i = 0; i < n; i++)
+    if (is_failure (index, calls[i], end))
+      {
+        guint32 last = quo_trace_peer (trace, calls[i]);
+        guint32 fault = find_last_disruption (trace, last != QUO_NO_EVENT ? last : calls[i]);
+
+        return (QuoReaction){ .fault = fault != QUO_NO_EVENT ? fault : calls[i],
+                              .event = calls[i],
+                              .kind = QUO_REACTION_FAILURE };
+      }
+  return (QuoReaction){ .event = QUO_NO_EVENT };
+}
+
+static gboolean
+is_same_note (const QuoEvent *one, const QuoEvent *other)
+{
+  return one->what == other->what
+         && memcmp (one->values, other->values, one->n_values * sizeof *one->values) == 0;
+}
+
+/* Finds the first two deliveries that another node has made in the opposite order. */
+static QuoReaction
+find_reorder (QuoTrace *trace)
+{
+  QuoEvent notes[NOTES_MAX];
+
+  for (guint32 i = 0, n = 0; i < quo_trace_length (trace) && n < NOTES_MAX; i++)
+    {
+      QuoEvent *late = &notes[n];
+
+      quo_trace_read (trace, i, late);
+      if (late->kind != QUO_EVENT_NOTE || !quo_figure_is_predicate (trace, late)
+          || quo_trace_declaration (trace)->notes[late->what].tone != QUO_TONE_GOOD)
+        continue;
+      for (guint first = 0; first < n; first++)
+        for (guint second = first + 1; second < n && is_same_note (&notes[first], late); second++)
+          for (guint early = 0; early < n && notes[second].node == notes[first].node; early++)
+            if (notes[early].node == late->node && late->node != notes[first].node
+                && is_same_note (&notes[early], &notes[second]))
+              return (QuoReaction){ notes[early].index, i, QUO_REACTION_REORDER,
+                                    notes[first].node };
+      n++;
+    }
+  return (QuoReaction){ .event = QUO_NO_EVENT };
+}
+
 static char *
 takeover_sentence (QuoTraceIndex *index, guint32 event)
 {
@@ -112,33 +229,71 @@ takeover_sentence (QuoTraceIndex *index, guint32 event)
   return quo_figure_takeover_sentence (trace, quo_trace_index_palette (index), event, span.role);
 }
 
+/* Returns a disruption as a clause that follows “after”. */
+static char *
+fault_clause (QuoTrace *trace, guint32 fault)
+{
+  char buffer[32];
+  QuoEvent event;
+
+  quo_trace_read (trace, fault, &event);
+  if (event.kind == QUO_EVENT_LINKS)
+    return g_strdup (event.what == QUO_LINKS_CUT ? C_ ("after", "a link is cut")
+                                                 : C_ ("after", "a partition begins"));
+  return g_strdup_printf (event.kind == QUO_EVENT_CRASH ? C_ ("after", "%s crashes")
+                                                        : C_ ("after", "%s pauses"),
+                          quo_trace_label (trace, event.node, buffer));
+}
+
+static char *
+reorder_sentence (QuoTrace *trace, QuoReaction reaction)
+{
+  g_autofree char *early = quo_figure_event_label (trace, reaction.fault);
+  g_autofree char *late = quo_figure_event_label (trace, reaction.event);
+  char buffers[2][32];
+
+  /* Translators: two nodes, and two things that the second does, such as “delivers A:1”. */
+  return g_strdup_printf (_ ("In the end, the logs differ: unlike %s, %s first %s and then %s%s"),
+                          quo_trace_label (trace, reaction.peer, buffers[0]),
+                          quo_trace_label (trace, quo_trace_node (trace, reaction.event),
+                                           buffers[1]),
+                          early, late, strchr (".?!", late[strlen (late) - 1]) != NULL ? "" : ".");
+}
+
 static char *
 reaction_text (QuoTraceIndex *index, QuoReaction reaction)
 {
   QuoTrace *trace = quo_trace_index_trace (index);
-  char buffer[32];
 
   if (reaction.event == QUO_NO_EVENT)
     return NULL;
-  if (reaction.kind == QUO_REACTION_SEQUEL)
-    {
-      g_autofree char *fault = quo_figure_event_sentence (trace, reaction.fault);
-      g_autofree char *sequel = quo_figure_event_sentence (trace, reaction.event);
+  if (reaction.kind == QUO_REACTION_REORDER)
+    return reorder_sentence (trace, reaction);
 
-      return g_strjoin (" ", fault, sequel, NULL);
-    }
-
-  g_autofree char *delay = quo_time_format_short (quo_trace_time (trace, reaction.event)
-                                                    - quo_trace_time (trace, reaction.fault),
-                                                  3);
   g_autofree char *sentence = reaction.kind == QUO_REACTION_TAKEOVER
                                 ? takeover_sentence (index, reaction.event)
                                 : quo_figure_event_sentence (trace, reaction.event);
 
-  /* Translators: a duration, a node, and a sentence such as “S1 becomes leader.” */
-  return g_strdup_printf (_ ("%s after %s crashes, %s"), delay,
-                          quo_trace_label (trace, quo_trace_node (trace, reaction.fault), buffer),
-                          sentence);
+  if (reaction.fault == reaction.event)
+    return g_steal_pointer (&sentence);
+
+  g_autofree char *fault = reaction.kind == QUO_REACTION_SEQUEL
+                             ? quo_figure_event_sentence (trace, reaction.fault)
+                             : fault_clause (trace, reaction.fault);
+
+  if (reaction.kind == QUO_REACTION_SEQUEL)
+    return g_strjoin (" ", fault, sentence, NULL);
+  if (reaction.kind == QUO_REACTION_FAILURE)
+    /* Translators: a clause such as “S1 crashes”, and a sentence about an operation. */
+    return g_strdup_printf (_ ("After %s, %s"), fault, sentence);
+
+  g_autofree char *delay = quo_time_format_short (quo_trace_time (trace, reaction.event)
+                                                    - quo_trace_time (trace, reaction.fault),
+                                                  3);
+
+  /* Translators: a duration, a clause such as “S2 crashes”, and a sentence such as “S1 becomes
+   * leader.” */
+  return g_strdup_printf (_ ("%s after %s, %s"), delay, fault, sentence);
 }
 
 /* Returns how many operations succeed, or NULL if none fails or is stuck. */
@@ -150,17 +305,13 @@ operations_text (QuoTraceIndex *index, QuoTime end)
   const guint32 *calls = quo_trace_index_marks (index, QUO_EVENT_INVOKE, &n);
 
   for (guint i = 0; i < n; i++)
-    if (quo_trace_peer (trace, calls[i]) != QUO_NO_EVENT)
-      {
-        QuoEvent result;
-
-        quo_trace_read (trace, quo_trace_peer (trace, calls[i]), &result);
-        n_counted++;
-        n_ok += result.what == QUO_STATUS_OK ? 1 : 0;
-      }
-    else if (end - quo_trace_time (trace, calls[i])
-             > QUO_STALL_FLIGHTS * quo_trace_index_typical_flight (index))
+    if (is_failure (index, calls[i], end))
       n_counted++;
+    else if (quo_trace_peer (trace, calls[i]) != QUO_NO_EVENT)
+      {
+        n_counted++;
+        n_ok++;
+      }
   if (n_ok == n_counted)
     return NULL;
   if (n_ok == 0)
@@ -227,18 +378,6 @@ states_text (QuoTraceIndex *index)
 }
 
 static gboolean
-is_disruption (QuoTrace *trace, guint32 index)
-{
-  QuoEventKind kind = quo_trace_kind (trace, index);
-  QuoEvent event = { .what = QUO_LINKS_HEAL };
-
-  if (kind == QUO_EVENT_LINKS)
-    quo_trace_read (trace, index, &event);
-  return kind == QUO_EVENT_CRASH || kind == QUO_EVENT_PAUSE || event.what == QUO_LINKS_CUT
-         || event.what == QUO_LINKS_PARTITION;
-}
-
-static gboolean
 is_warning (QuoTrace *trace, guint32 index)
 {
   QuoEvent note;
@@ -248,7 +387,7 @@ is_warning (QuoTrace *trace, guint32 index)
          && quo_trace_declaration (trace)->notes[note.what].tone >= QUO_TONE_WARN;
 }
 
-/* Returns the first disruption, or else the first warning, or else the length of @trace. */
+/* Returns the first disruption, or else the first warning, or else 0. */
 static guint32
 find_trouble (QuoTrace *trace)
 {
@@ -259,7 +398,7 @@ find_trouble (QuoTrace *trace)
       return i;
     else if (i < warning && is_warning (trace, i))
       warning = i;
-  return warning;
+  return warning < quo_trace_length (trace) ? warning : 0;
 }
 
 /* Of the notable notes between the first trouble and the next disruption, finds the first of the
@@ -282,62 +421,82 @@ find_sequel (QuoTrace *trace)
         continue;
       quo_trace_read (trace, i, &note);
       if (quo_trace_declaration (trace)->notes[note.what].is_notable && !is_seen[note.what % 256]
-          && i > sequel.fault)
+          && i >= sequel.fault)
         sequel.event = i;
       is_seen[note.what % 256] = TRUE;
     }
+  if (sequel.fault == 0)
+    sequel.fault = sequel.event;
   return sequel;
 }
 
-/* A run that has no other outcome is told by what follows its first fault. */
-QuoReaction
-quo_figure_find_reaction (QuoTraceIndex *index)
+/* Returns what a run comes to if no event stands out: its data, or the states of its nodes. */
+static char *
+end_text (QuoRun *run, QuoTraceIndex *index)
 {
+  const QuoPalette *palette = quo_trace_index_palette (index);
+  guint n_calls;
+
+  quo_trace_index_marks (index, QUO_EVENT_INVOKE, &n_calls);
+
+  /* The roles of an epidemic or a broadcast say less than its data. After several operations, a
+   * role may be about the last of them only. */
+  gboolean has_roles = palette->declaration->epidemic == NULL && palette->stamp < 0;
+  char *text = has_roles ? NULL : quo_figure_final_data (run);
+
+  return text == NULL && n_calls <= 1 ? states_text (index) : text;
+}
+
+/* The point of a run is a failover, the detection of a crash, the first operation that fails, or
+ * a difference in the order of deliveries. A run with no other outcome is told by its notes. */
+QuoReaction
+quo_figure_find_reaction (QuoRun *run, QuoTraceIndex *index)
+{
+  QuoTrace *trace = quo_trace_index_trace (index);
   QuoReaction reaction = answer_crash (index);
 
-  if (reaction.event != QUO_NO_EVENT || quo_trace_n_clients (quo_trace_index_trace (index)) > 0)
+  if (reaction.event == QUO_NO_EVENT)
+    reaction = find_rival (index);
+  if (reaction.event == QUO_NO_EVENT)
+    reaction = find_failure (index, quo_run_end (run));
+  if (reaction.event == QUO_NO_EVENT && quo_trace_index_palette (index)->stamp >= 0)
+    reaction = find_reorder (trace);
+  if (reaction.event != QUO_NO_EVENT || quo_trace_n_clients (trace) > 0)
     return reaction;
 
-  g_autofree char *states = states_text (index);
+  g_autofree char *end = end_text (run, index);
 
-  return states == NULL ? find_sequel (quo_trace_index_trace (index)) : reaction;
+  if (end == NULL && find_trouble (trace) == 0)
+    {
+      /* The point of logical clocks is the causal order. */
+      if (quo_trace_index_palette (index)->stamp >= 0)
+        return reaction;
+      end = quo_figure_final_data (run);
+    }
+  return end == NULL ? find_sequel (trace) : reaction;
 }
 
 /**
  * quo_figure_outcome:
  *
- * The outcome is the answer to a crash, or else the success of the operations. A run with at
+ * The outcome is the run's point, and how many operations succeed if some do not. A run with at
  * most one operation and no new leader ends with the states of its nodes.
  *
- * Returns: (transfer full) (nullable): a translated sentence
+ * Returns: (transfer full) (nullable): one or two translated sentences
  */
 char *
 quo_figure_outcome (QuoRun *run)
 {
   g_autoptr (QuoTraceIndex) index = quo_trace_index_new (quo_run_trace (run));
-  QuoReaction reaction = quo_figure_find_reaction (index);
-  g_autofree char *answer = reaction_text (index, reaction),
-                  *operations = operations_text (index, quo_run_end (run));
+  QuoReaction reaction = quo_figure_find_reaction (run, index);
+  g_autofree char *answer = reaction_text (index, reaction);
 
-  if (answer != NULL && (reaction.kind == QUO_REACTION_TAKEOVER || operations != NULL))
-    return g_steal_pointer (&answer);
+  if (answer == NULL)
+    return end_text (run, index);
 
-  guint n_calls;
+  g_autofree char *more = operations_text (index, quo_run_end (run));
 
-  quo_trace_index_marks (index, QUO_EVENT_INVOKE, &n_calls);
-
-  const QuoPalette *palette = quo_trace_index_palette (index);
-  const char *first = operations != NULL ? operations : answer;
-  /* The roles of an epidemic or a broadcast say less than its data. */
-  g_autofree char *states = palette->declaration->epidemic != NULL || palette->stamp >= 0
-                              ? quo_figure_final_data (run)
-                              : NULL;
-
-  if (states != NULL && reaction.kind == QUO_REACTION_SEQUEL)
-    first = operations;
-  /* After several operations, a role may be about the last of them only. */
-  if (states == NULL && n_calls <= 1)
-    states = states_text (index);
-
-  return first != NULL ? g_strjoin (" ", first, states, NULL) : g_steal_pointer (&states);
+  if (more == NULL && reaction.kind == QUO_REACTION_DETECTION)
+    more = end_text (run, index);
+  return g_strjoin (" ", answer, more, NULL);
 }

@@ -15,18 +15,21 @@ typedef enum
 {
   QUO_REACTION_TAKEOVER,  /* another node leads */
   QUO_REACTION_DETECTION, /* a node warns of the crashed one */
+  QUO_REACTION_FAILURE,   /* an operation does not succeed */
+  QUO_REACTION_REORDER,   /* a node does two things in another order than its peer */
   QUO_REACTION_SEQUEL,    /* a note follows the fault, not necessarily because of it */
 } QuoReactionKind;
 
-/* How a cluster answers a fault. */
+/* The two events that a conclusion names, and that its figure must therefore draw. */
 typedef struct
 {
-  guint32 fault;
+  guint32 fault; /* the earlier one, or @event itself */
   guint32 event; /* QUO_NO_EVENT if there is no answer */
   QuoReactionKind kind;
+  guint peer; /* of QUO_REACTION_REORDER */
 } QuoReaction;
 
-QuoReaction quo_figure_find_reaction (QuoTraceIndex *index);
+QuoReaction quo_figure_find_reaction (QuoRun *run, QuoTraceIndex *index);
 char *quo_figure_outcome (QuoRun *run);
 
 G_END_DECLS

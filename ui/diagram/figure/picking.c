@@ -49,8 +49,7 @@ quo_chooser_push (QuoChooser *self, guint32 event, QuoLevel level)
   QuoPick pick = { event, level };
 
   if (event < story->first || event >= story->end || quo_chooser_is_picked (self, event, level)
-      || (story->view->focus != NULL && story->view->find != NULL
-          && quo_relevance_level (story->levels, event) == QUO_LEVEL_ROUTINE))
+      || (quo_view_is_filtered (story->view) && !quo_find_matches_whole (story->view->find, event)))
     return FALSE;
   g_array_append_val (self->selection.picks, pick);
   return TRUE;
@@ -169,6 +168,11 @@ is_member (const QuoStory *story, QuoRelevance *causes, guint32 event, gboolean 
 
   guint32 root = quo_relevance_exchange (story->levels, event);
 
+  /* Nobody waits for a reply after the operation has ended. */
+  if (!story->is_narrated && quo_trace_kind (story->trace, root) == QUO_EVENT_INVOKE
+      && event > quo_trace_peer (story->trace, root) && !quo_involves_client (&send)
+      && quo_declaration_message (story->palette->declaration, send.what)->is_reply)
+    return FALSE;
   /* An operation's requests before its response spread it, even if nobody waits for them. */
   return quo_relevance_level (story->levels, event) == QUO_LEVEL_SUBJECT
          || (quo_trace_kind (story->trace, root) == QUO_EVENT_INVOKE && !quo_involves_client (&send)
@@ -179,7 +183,7 @@ is_member (const QuoStory *story, QuoRelevance *causes, guint32 event, gboolean 
 
 /* Picks what matters of the exchange that @event belongs to, unless that is too much. */
 void
-quo_chooser_pick_exchange (QuoChooser *self, guint32 event)
+quo_chooser_pick_exchange (QuoChooser *self, guint32 event, QuoExtent extent)
 {
   const QuoStory *story = self->story;
   guint32 root = quo_relevance_exchange (story->levels, event);
@@ -193,10 +197,26 @@ quo_chooser_pick_exchange (QuoChooser *self, guint32 event)
   for (guint32 i = root; i < story->end && i - root < SEARCH_MAX && members->len <= EXCHANGE_MAX;
        i++)
     if (quo_relevance_exchange (story->levels, i) == root
-        && is_member (story, causes, i, is_periodic))
+        && (extent == QUO_EXTENT_ALL || quo_trace_kind (story->trace, i) == QUO_EVENT_SEND)
+        && (extent == QUO_EXTENT_CAUSES ? quo_relevance_level (causes, i) == QUO_LEVEL_SUBJECT
+                                        : is_member (story, causes, i, is_periodic)))
       g_array_append_val (members, i);
+  if (members->len > EXCHANGE_MAX && !story->is_narrated && extent < QUO_EXTENT_CAUSES)
+    quo_chooser_pick_exchange (self, event, extent + 1);
   for (guint i = 0; members->len <= EXCHANGE_MAX && i < members->len; i++)
     quo_chooser_pick (self, g_array_index (members, guint32, i));
+}
+
+/* Adds the fullest form of an exchange that fits. A narration has chosen its messages already. */
+void
+quo_chooser_add_exchange (QuoChooser *self, guint32 event)
+{
+  for (QuoExtent extent = QUO_EXTENT_ALL; extent < QUO_N_EXTENTS; extent++)
+    {
+      quo_chooser_pick_exchange (self, event, extent);
+      if (quo_chooser_keep_or_undo (self) || self->story->is_narrated)
+        return;
+    }
 }
 
 /* Picks the messages that a step sends, or else those that it lost while it waited. */

@@ -89,6 +89,23 @@ arrow_cost (const Search *self, QuoBox box, gboolean *ret_has_plate)
   return cost;
 }
 
+/* Whether the label of a violation would seem to belong to another phase at @x. */
+static gboolean
+leaves_phase (const Search *self, double x)
+{
+  const QuoFigureLayout *figure = self->figure;
+
+  for (guint i = 0;
+       figure->confines_mark && self->label->style == QUO_STYLE_BAD && i < figure->phases->len; i++)
+    {
+      const QuoFigurePhase *phase = QUO_FIGURE_PHASE (figure, i);
+
+      if (phase->start < self->label->moment && self->label->moment < phase->stop)
+        return x < QUO_FIGURE_X (figure, phase->start) || x > QUO_FIGURE_X (figure, phase->stop);
+    }
+  return FALSE;
+}
+
 static void
 try_at (Search *self, double x, double y, double cost)
 {
@@ -99,7 +116,8 @@ try_at (Search *self, double x, double y, double cost)
   /* The far end of a wide label is near other things. */
   cost += self->width / 14;
   if (cost >= self->cost || x < area->x + 2 || x + self->width > area->x + area->width - 2
-      || y < area->y || y + self->height > area->y + area->height)
+      || y < area->y || y + self->height > area->y + area->height
+      || leaves_phase (self, x + self->width / 2))
     return;
   for (guint i = 0; i < self->boxes->len; i++)
     if (quo_boxes_overlap (&padded, &g_array_index (self->boxes, QuoBox, i)))
@@ -472,7 +490,8 @@ widen (QuoFigureLayout *self, guint index)
       {
         double room = (QUO_FIGURE_LABEL (self, index)->widths[1] + 12) * size / 3;
 
-        if (moments[i] == 0 || moments[i] >= self->moments->len)
+        if (moments[i] == 0 || moments[i] >= self->moments->len
+            || QUO_FIGURE_MOMENT (self, moments[i])->is_tied)
           continue;
         QUO_FIGURE_MOMENT (self, moments[i])->extra += room;
         if (quo_figure_stretch (self))

@@ -110,6 +110,27 @@ add_in_parts (QuoChooser *self, guint nth)
     }
 }
 
+/* An operation that no conclusion needs is drawn with its messages, or not at all. */
+static void
+add_whole (QuoChooser *self, guint nth)
+{
+  const QuoBeat *beat = quo_story_beat (self->story, nth);
+
+  for (QuoExtent extent = QUO_EXTENT_ALL; extent < QUO_N_EXTENTS; extent++)
+    {
+      pick_events (self, nth, beat->events->len);
+      for (guint i = 0; i < beat->events->len; i++)
+        if (quo_trace_kind (self->story->trace, g_array_index (beat->events, guint32, i))
+            == QUO_EVENT_INVOKE)
+          quo_chooser_pick_exchange (self, g_array_index (beat->events, guint32, i), extent);
+
+      guint n_picks = self->selection.picks->len;
+
+      if (keep_somehow (self) || n_picks <= self->n_kept + beat->events->len)
+        return;
+    }
+}
+
 /* Tries a beat with all the events that its caption is about, and then in parts. Returns
  * whether it has a caption. */
 static gboolean
@@ -118,9 +139,15 @@ add_beat (QuoChooser *self, guint nth)
   if (!self->is_tried[nth])
     {
       self->is_tried[nth] = TRUE;
-      pick_events (self, nth, quo_story_beat (self->story, nth)->events->len);
-      if (!keep_somehow (self))
-        add_in_parts (self, nth);
+      if (!self->story->is_narrated && nth != self->story->decisive
+          && !quo_story_beat (self->story, nth)->is_essential)
+        add_whole (self, nth);
+      else
+        {
+          pick_events (self, nth, quo_story_beat (self->story, nth)->events->len);
+          if (!keep_somehow (self))
+            add_in_parts (self, nth);
+        }
       /* Without narration, a beat is one event, and its messages go before further beats. */
       if (!self->story->is_narrated)
         quo_chooser_complete_beat (self, nth);
@@ -185,6 +212,9 @@ join_essentials (QuoChooser *self)
   for (guint i = story->decisive; i-- > 0;)
     if (quo_story_beat (story, i)->is_essential && self->kept[i] != QUO_CAPTION_NONE)
       first = i;
+  for (guint i = story->decisive; !story->is_narrated && i-- > first;)
+    if (quo_story_beat (story, i)->is_essential && self->kept[i] != QUO_CAPTION_NONE)
+      add_beat (self, i);
   for (guint i = story->decisive; i-- > first;)
     if (quo_story_beat (story, i)->is_fault)
       add_beat (self, i);
@@ -205,7 +235,7 @@ add_beats (QuoChooser *self)
          && (is_remark (story, first - 1) || add_beat (self, first - 1)))
     first--;
   /* A violation is explained by what leads up to it, and a fault by what follows. */
-  for (; story->problem == NULL && last + 1 < story->beats->len; last++)
+  for (; story->problem == NULL && !story->ends_with_reaction && last + 1 < story->beats->len; last++)
     {
       if (last > story->decisive && quo_chooser_is_full (self))
         break;
@@ -292,6 +322,14 @@ enlarge_captions (QuoChooser *self)
     }
 }
 
+/* Applies a refinement of the layout if the figure still fits. */
+static void
+refine (QuoChooser *self, gboolean *refinement)
+{
+  *refinement = TRUE;
+  *refinement = quo_chooser_keep (self);
+}
+
 /* Returns the fullest figure of @story that fits its view. */
 QuoFigureLayout *
 quo_figure_select (QuoStory *story)
@@ -325,6 +363,11 @@ quo_figure_select (QuoStory *story)
   quo_chooser_add_extras (&self);
   restore_captions (&self);
   add_aftermath (&self);
+  if (quo_figure_read_link_change (self.figure, 1, &(QuoEvent){ 0 }))
+    refine (&self, &self.selection.lists_links);
+  refine (&self, &self.selection.aligns_times);
+  if (story->problem != NULL)
+    refine (&self, &self.selection.confines_mark);
   enlarge_captions (&self);
   return self.figure;
 }

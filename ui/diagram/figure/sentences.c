@@ -12,6 +12,9 @@
 #include <pango/pango.h>
 #include <string.h>
 
+/* A caption names no more links than this. */
+#define LINKS_MAX 5
+
 /* Whether the scenario's summary and narration describe this very run. Those of a program's
  * workload describe a task, unless it has a conclusion. */
 gboolean
@@ -269,6 +272,44 @@ partition_sentence (QuoTrace *trace, const QuoEvent *event)
            : NULL;
 }
 
+/* Lists the links that change in the same way from @first to @last, as in "A ↔ B, A → C". */
+char *
+quo_figure_list_links (QuoTrace *trace, const QuoEvent *first, guint32 last)
+{
+  g_autoptr (GPtrArray) links = g_ptr_array_new_with_free_func (g_free);
+
+  for (guint32 i = first->index; i <= last; i++)
+    {
+      char buffers[2][32];
+      QuoEvent event;
+      guint nth;
+
+      quo_trace_read (trace, i, &event);
+      if (event.kind != QUO_EVENT_LINKS || event.what != first->what)
+        continue;
+
+      const char *from = quo_trace_label (trace, (guint) event.values[0], buffers[0]);
+      const char *to = quo_trace_label (trace, (guint) event.values[1], buffers[1]);
+      g_autofree char *back = g_strconcat (to, "\u00a0→\u00a0", from, NULL);
+
+      if (links->len <= 2 * LINKS_MAX
+          && g_ptr_array_find_with_equal_func (links, back, g_str_equal, &nth))
+        {
+          g_free (links->pdata[nth]);
+          links->pdata[nth] = g_strconcat (to, "\u00a0↔\u00a0", from, NULL);
+        }
+      else
+        g_ptr_array_add (links, g_strconcat (from, "\u00a0→\u00a0", to, NULL));
+    }
+  if (links->len > LINKS_MAX)
+    {
+      g_ptr_array_set_size (links, LINKS_MAX - 1);
+      g_ptr_array_add (links, g_strdup (C_ ("links", "among others")));
+    }
+  g_ptr_array_add (links, NULL);
+  return g_strjoinv (", ", (char **) links->pdata);
+}
+
 /* Returns NULL unless the @n changes from @event to @last cut or restore links. */
 static char *
 link_sentence (QuoTrace *trace, const QuoEvent *event, guint32 last, guint n)
@@ -282,7 +323,13 @@ link_sentence (QuoTrace *trace, const QuoEvent *event, guint32 last, guint n)
     return NULL;
   if (n > 2
       || (n == 2 && (back.values[0] != event->values[1] || back.values[1] != event->values[0])))
-    return g_strdup (is_cut ? _ ("Several links are cut.") : _ ("Several links are restored."));
+    {
+      g_autofree char *list = quo_figure_list_links (trace, event, last);
+
+      /* Translators: %s is a list such as “A ↔ B, A → C”. */
+      return g_strdup_printf (is_cut ? _ ("Links are cut: %s.") : _ ("Links are restored: %s."),
+                              list);
+    }
 
   const char *from = quo_trace_label (trace, (guint) event->values[0], buffers[0]);
   const char *to = quo_trace_label (trace, (guint) event->values[1], buffers[1]);
@@ -415,9 +462,8 @@ lone_violation_sentence (QuoTrace *trace, const QuoEvent *violation)
                           message->str, effect);
 }
 
-/* Returns a caption for one event of a run without narration. */
-char *
-quo_figure_event_sentence (QuoTrace *trace, guint32 index)
+static char *
+event_sentence (QuoTrace *trace, guint32 index)
 {
   char buffer[32];
   QuoEvent event;
@@ -450,6 +496,19 @@ quo_figure_event_sentence (QuoTrace *trace, guint32 index)
     return g_strdup_printf (C_ ("caption", "%s %s."), who, label);
   /* Translators: a node and what happens there, as in “S1: the lease expires.” */
   return g_strdup_printf (C_ ("caption", "%s: %s."), who, label);
+}
+
+/* Returns a caption for one event of a run without narration. */
+char *
+quo_figure_event_sentence (QuoTrace *trace, guint32 index)
+{
+  char *text = event_sentence (trace, index);
+  gsize n = strlen (text);
+
+  /* A value may bring its own punctuation. */
+  if (n > 1 && text[n - 1] == '.' && strchr (".?!", text[n - 2]) != NULL)
+    text[n - 1] = '\0';
+  return text;
 }
 
 /* Without terms, a node with a store leads only while it coordinates an operation. */

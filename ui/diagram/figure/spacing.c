@@ -13,6 +13,9 @@
 #define STEP_GAP   2.5
 #define PAUSE_GAP  14.0
 
+/* Simultaneous steps look aligned, but can still make room for what lies between them. */
+#define TIED_GAP 0.01
+
 /* An arrow keeps this distance from the events of the lanes that it crosses. */
 #define CLEARANCE 5.0
 
@@ -51,6 +54,8 @@ least_gap (const QuoFigureLayout *self, guint moment)
 
   if (before == QUO_NO_EVENT || event == QUO_NO_EVENT)
     return BORDER_GAP;
+  if (QUO_FIGURE_MOMENT (self, moment)->is_tied)
+    return TIED_GAP;
   if (quo_trace_time (trace, event) - quo_trace_time (trace, before)
       > 4 * quo_trace_index_typical_flight (self->story->index))
     return PAUSE_GAP;
@@ -239,7 +244,8 @@ may_move (const QuoFigureLayout *self, guint moment, double x)
           || (band->end == moment && x - QUO_FIGURE_X (self, band->start) < band->width - 4))
         return FALSE;
     }
-  return x >= QUO_FIGURE_X (self, moment - 1) && x <= QUO_FIGURE_X (self, moment + 1);
+  return !QUO_FIGURE_MOMENT (self, moment)->is_tied && !QUO_FIGURE_MOMENT (self, moment + 1)->is_tied
+         && x >= QUO_FIGURE_X (self, moment - 1) && x <= QUO_FIGURE_X (self, moment + 1);
 }
 
 /* Moves each step a little, within its neighbours, where an arrow would pass through it. */

@@ -340,16 +340,20 @@ find_decisive (QuoStory *self)
     self->decisive = self->onset;
 }
 
-/* The figure shows the fault and the answer that its conclusion tells of. */
+/* The figure shows the events that its conclusion names. */
 static void
 follow_reaction (QuoStory *self)
 {
-  QuoReaction reaction = quo_figure_find_reaction (self->index);
+  QuoReaction reaction = quo_figure_find_reaction (self->run, self->index);
 
   if (reaction.event >= self->end || reaction.fault < self->first)
     return;
   self->reaction = reaction.event;
-  g_array_append_val (self->essential, reaction.fault);
+  self->ends_with_reaction
+    = reaction.kind == QUO_REACTION_REORDER || reaction.kind == QUO_REACTION_SEQUEL;
+  g_array_append_val (self->essential, reaction.event);
+  if (reaction.fault != reaction.event)
+    g_array_append_val (self->essential, reaction.fault);
 }
 
 static void

@@ -357,9 +357,16 @@ find_headlines (const QuoStory *self)
   g_array_sort (headlines, compare_headlines);
   if (self->problem == NULL)
     add_episode (self, headlines);
-  if (self->reaction < self->end && !has_headline (headlines, self->reaction))
-    add_headline (self, headlines, self->reaction,
-                  quo_trace_kind (self->trace, self->reaction) != QUO_EVENT_NOTE);
+  /* What the conclusion names has a caption, whichever episode is kept. */
+  for (guint i = 0; self->reaction < self->end && i < self->essential->len; i++)
+    {
+      guint32 event = g_array_index (self->essential, guint32, i);
+
+      if (!has_headline (headlines, event))
+        add_headline (self, headlines, event,
+                      !quo_story_is_headline (self, event)
+                        && quo_trace_kind (self->trace, event) != QUO_EVENT_NOTE);
+    }
   g_array_sort (headlines, compare_headlines);
 
   guint32 last = headlines->len > 0 ? g_array_index (headlines, Headline, headlines->len - 1).event
@@ -476,9 +483,9 @@ quo_story_add_turning_points (QuoStory *self)
   for (guint i = 0; i < headlines->len; i++)
     {
       if ((i + BEATS_AROUND < middle || i > middle + BEATS_AROUND)
-          && !quo_story_is_essential (self, all[i].event) && all[i].event != self->reaction)
+          && !quo_story_is_essential (self, all[i].event))
         continue;
-      if (i > 0 && repeats (self, &all[i - 1], &all[i]))
+      if (i > 0 && repeats (self, &all[i - 1], &all[i]) && all[i].event != self->reaction)
         continue;
 
       /* The events of one step have one position, and so one beat. */

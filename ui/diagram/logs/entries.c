@@ -118,30 +118,32 @@ judge (const QuoLogs *self, const Variant *variants, guint n_variants)
   };
 }
 
-/* Finds the places of @frame in which replicas differ, including replicas that are out of sight.
+/* Finds out whether replicas differ at @place, including replicas that are out of sight.
  * A replica that lacks an entry does not differ: it is behind. */
+QuoLogsPlace
+quo_logs_judge_place (const QuoLogs *self, guint place)
+{
+  gint64 key = quo_log_writes_key (self->writes, place);
+  Variant variants[VARIANTS_MAX];
+  guint n_variants = 0;
+
+  for (guint node = 0; node < self->n_nodes; node++)
+    {
+      const QuoTable *table = quo_logs_table (self, node);
+      const gint64 *columns = table != NULL ? quo_table_get (table, key) : NULL;
+
+      if (columns != NULL)
+        count_variant (self, variants, &n_variants, columns,
+                       quo_logs_is_committed (self, node, key));
+    }
+  return judge (self, variants, n_variants);
+}
+
 void
 quo_logs_compare (QuoLogsFrame *frame)
 {
-  QuoLogs *self = frame->self;
-
   for (guint place = frame->first_place; place < frame->last_place; place++)
-    {
-      gint64 key = quo_log_writes_key (self->writes, place);
-      Variant variants[VARIANTS_MAX];
-      guint n_variants = 0;
-
-      for (guint node = 0; node < self->n_nodes; node++)
-        {
-          const QuoTable *table = quo_logs_table (self, node);
-          const gint64 *columns = table != NULL ? quo_table_get (table, key) : NULL;
-
-          if (columns != NULL)
-            count_variant (self, variants, &n_variants, columns,
-                           quo_logs_is_committed (self, node, key));
-        }
-      frame->places[place - frame->first_place] = judge (self, variants, n_variants);
-    }
+    frame->places[place - frame->first_place] = quo_logs_judge_place (frame->self, place);
 }
 
 char *

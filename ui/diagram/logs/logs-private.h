@@ -148,6 +148,7 @@ gboolean quo_logs_is_committed (const QuoLogs *self,
                                 gint64         key);
 guint    quo_logs_row_end      (const QuoLogs *self,
                                 guint          node);
+QuoLogsPlace quo_logs_judge_place (const QuoLogs *self, guint place);
 void     quo_logs_compare      (QuoLogsFrame  *frame);
 char    *quo_logs_key_text     (const QuoLogs *self,
                                 gint64         key);

@@ -106,8 +106,8 @@ logs_extent (gpointer       data,
   QuoLogsLayout layout = quo_logs_lay_out (data, view);
 
   *ret_width = view->is_picture && view->width > 0 ? view->width : ceil (layout.width);
-  *ret_height = view->is_picture && view->height > 0 ? view->height
-                                                     : ceil (layout.height + layout.legend);
+  *ret_height = view->is_picture && view->height > 0 && view->n_panels < 2
+                  ? view->height : ceil (layout.height + layout.legend);
 }
 
 /* Keeps the end of the longest log in sight. */

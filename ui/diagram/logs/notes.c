@@ -47,7 +47,7 @@ quo_logs_overwrites (const QuoLogs *self, const QuoView *view, guint node, guint
   return *ret_n > 0 ? &all[first] : NULL;
 }
 
-/* Returns "was 2", or NULL. The index is named unless the entries end the row. */
+/* Returns "was term 2", or "replaced term 2" if other entries follow, or NULL. */
 static char *
 overwrite_text (const QuoLogs *self, const QuoView *view, guint node)
 {
@@ -60,21 +60,18 @@ overwrite_text (const QuoLogs *self, const QuoView *view, guint node)
   if (n == 0 || table == NULL || quo_table_get (table, all[n - 1].key) == NULL)
     return NULL;
   quo_table_last (table, &last);
-  for (guint i = 0; i < n; i++)
-    if ((i == 0 || all[i].epoch != all[i - 1].epoch) && n_epochs++ < EPOCHS_MAX)
-      g_string_append_printf (epochs, "%s%" G_GINT64_FORMAT, i > 0 ? ", " : "", all[i].epoch);
-  if (self->schema.epoch < 0 || n_epochs > EPOCHS_MAX)
+  for (guint i = 0; self->schema.epoch >= 0 && i < n; i++)
+    if (i == 0)
+      quo_palette_epoch_text (&self->palette, self->trace, all[i].epoch, epochs);
+    else if (all[i].epoch != all[i - 1].epoch && ++n_epochs < EPOCHS_MAX)
+      g_string_append_printf (epochs, ", %" G_GINT64_FORMAT, all[i].epoch);
+  if (self->schema.epoch < 0 || n_epochs >= EPOCHS_MAX)
     return g_strdup_printf (ngettext ("%u overwritten", "%u overwritten", n), n);
   if (all[n - 1].key == last)
-    /* Translators: %s lists the terms of the log entries that were overwritten. */
-    return g_strdup_printf (ngettext ("was %s", "were %s", n), epochs->str);
-
-  g_autofree char *from = quo_logs_key_text (self, all[0].key);
-  g_autofree char *to = quo_logs_key_text (self, all[n - 1].key);
-
-  /* Translators: log indexes, and the terms of the entries that were overwritten there. */
-  return n == 1 ? g_strdup_printf (_ ("index %s was %s"), from, epochs->str)
-                : g_strdup_printf (_ ("indexes %s–%s were %s"), from, to, epochs->str);
+    /* Translators: %s lists the terms of the overwritten log entries, as in “term 2, 3”. */
+    return g_strdup_printf (_ ("was %s"), epochs->str);
+  /* Translators: %s lists the terms of the overwritten log entries, as in “term 2, 3”. */
+  return g_strdup_printf (_ ("replaced %s"), epochs->str);
 }
 
 static gint64
@@ -328,6 +325,25 @@ quo_logs_add_commit_signs (const QuoDeclaration *declaration,
   quo_signs_add (signs, QUO_SIGN_CELL, &pen, _ ("not known to be committed"));
 }
 
+/* Whether committed entries conflict at a time that a picture shows. */
+static gboolean
+shows_conflict (const QuoLogs *self, const QuoView *view)
+{
+  guint32 position = quo_replay_position (self->replay);
+  gboolean has_conflict = FALSE;
+
+  for (guint i = 0; i < MAX (view->n_panels, 1) && !has_conflict; i++)
+    {
+      quo_replay_seek_time (self->replay, view->n_panels > 1 ? view->panels[i]
+                                          : view->is_whole   ? quo_run_end (self->run)
+                                                             : view->time);
+      for (guint place = 0; place < quo_log_writes_n_places (self->writes); place++)
+        has_conflict |= quo_logs_judge_place (self, place).is_conflict;
+    }
+  quo_replay_seek (self->replay, position);
+  return has_conflict;
+}
+
 /* The legend does not depend on the time shown, so that the table does not jump. */
 void
 quo_logs_collect_signs (const QuoLogs *self, const QuoView *view, QuoSigns *signs)
@@ -349,7 +365,7 @@ quo_logs_collect_signs (const QuoLogs *self, const QuoView *view, QuoSigns *sign
   quo_signs_add (signs, QUO_SIGN_NONE, QUO_PEN (0), colours);
   if (self->is_log)
     quo_logs_add_commit_signs (palette->declaration, &self->schema, signs);
-  if (!view->is_picture || self->schema.epoch < 0)
+  if (!view->is_picture || self->schema.epoch < 0 || shows_conflict (self, view))
     quo_signs_add (signs, QUO_SIGN_DIAMOND,
                    QUO_PEN (.style = QUO_STYLE_WARN, .paint = QUO_PAINT_FILL),
                    _ ("differs from other replicas"));

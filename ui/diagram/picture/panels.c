@@ -23,6 +23,9 @@
 #define TALLY_LINES  2
 #define TALLY_LINE   14.0
 
+/* A diagram that uses less of a panel's height gets a lower panel. */
+#define SPARSE 0.85
+
 /* The size that a view with a time axis needs along that axis, px. */
 #define STRIP_WIDTH  900.0
 #define STRIP_HEIGHT 300.0
@@ -141,7 +144,7 @@ arrange (Grid *self, guint n_columns, double height)
 }
 
 /* Chooses the grid with the fewest rows in which the panels fit, or else the one in which they
- * come closest. Returns its height, which exceeds @height only if the sheet @may_grow. */
+ * come closest. Returns its height, which differs from @height only if the sheet @may_grow. */
 static double
 choose_grid (Grid *self, double height, gboolean may_grow)
 {
@@ -162,9 +165,19 @@ choose_grid (Grid *self, double height, gboolean may_grow)
         }
     }
   arrange (self, best, height);
-  if (!may_grow || self->view.height >= self->need_height)
+  if (!may_grow)
     return height;
-  self->view.height = MIN (self->need_height, QUO_PICTURE_HEIGHT);
+
+  double width, used;
+
+  quo_diagram_extent (self->diagram, &self->view, &width, &used);
+  if (self->view.height < self->need_height)
+    self->view.height = MIN (self->need_height, QUO_PICTURE_HEIGHT);
+  /* A table that is limited by its width does not fill more height. */
+  else if (self->names > 0 && used < SPARSE * self->view.height)
+    self->view.height = used;
+  else
+    return height;
   return self->n_rows * (self->view.height + card_frame (self) + GAP) - GAP;
 }
 
@@ -280,7 +293,13 @@ static void
 draw_panel (const Grid *self, guint nth, QuoScene *scene, QuoPoint origin)
 {
   guint column = nth % self->n_columns, row = nth / self->n_columns;
-  double x = origin.x + self->names + column * (self->view.width + 2 * PAD + GAP);
+  guint n_beside = MIN (self->picture->n_panels - row * self->n_columns, self->n_columns);
+  double pitch = self->view.width + 2 * PAD + GAP;
+
+  /* A last row that is not full is centred. */
+  origin.x += (float) ((self->n_columns - n_beside) * pitch / 2);
+
+  double x = origin.x + self->names + column * pitch;
   double y = origin.y + row * (self->view.height + card_frame (self) + GAP);
   g_autoptr (QuoScene) body = quo_scene_new (self->metrics);
   QuoView view = view_of (self, nth, scene);
