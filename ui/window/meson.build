@@ -27,6 +27,7 @@ window_lib = static_library (
   'common/exercise-status.c',
   'common/file-chooser.c',
   'common/help.c',
+  'common/play-button.c',
   'common/settings.c',
   'common/shipped.c',
   'disk-banner.c',

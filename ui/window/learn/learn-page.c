@@ -6,10 +6,10 @@
 #include "widget/names.h"
 #include "widget/parts.h"
 #include "widget/text-size.h"
+#include "window/common/play-button.h"
 #include "window/learn/caption-bar.h"
 #include "window/learn/inputs.h"
 #include "window/learn/lesson-pane.h"
-#include "window/run/transport.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>

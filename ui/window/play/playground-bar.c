@@ -6,8 +6,8 @@
 #include "widget/clock-text.h"
 #include "widget/names.h"
 #include "widget/parts.h"
+#include "window/common/play-button.h"
 #include "window/play/timeline.h"
-#include "window/run/transport.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>

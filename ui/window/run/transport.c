@@ -4,6 +4,7 @@
 
 #include "widget/clock-text.h"
 #include "widget/names.h"
+#include "window/common/play-button.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -53,20 +54,6 @@ on_time (QuoTransport *self)
                                 quo_trace_find (quo_run_trace (run), time),
                                 quo_run_n_events (run));
   gtk_label_set_text (self->event_label, event_text);
-}
-
-/**
- * quo_play_button_update:
- * @is_playing: whether @button offers to pause instead of to play
- */
-void
-quo_play_button_update (GtkButton *button, gboolean is_playing)
-{
-  gtk_button_set_icon_name (button, is_playing ? "media-playback-pause-symbolic"
-                                               : "media-playback-start-symbolic");
-  gtk_widget_set_tooltip_text (GTK_WIDGET (button),
-                               is_playing ? _ ("Pause (Space)") : _ ("Play (Space)"));
-  quo_name_controls (GTK_WIDGET (button));
 }
 
 static void

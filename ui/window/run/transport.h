@@ -18,7 +18,4 @@ void         quo_transport_set_theme    (QuoTransport *self,
                                          QuoThemeKind  theme);
 QuoScrubber *quo_transport_scrubber     (QuoTransport *self);
 
-void quo_play_button_update (GtkButton *button,
-                             gboolean   is_playing);
-
 G_END_DECLS
