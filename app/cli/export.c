@@ -515,7 +515,7 @@ say_what_is_ignored (QuoRun                 *run,
   gboolean is_figure = g_str_equal (klass->id, "figure");
   gboolean has_time_axis = klass->strip != NULL || is_figure;
 
-  if (narrated != NULL && (!is_still || is_figure || options->at != NULL
+  if (narrated != NULL && (!is_still || is_figure || options->at != NULL || options->is_in_steps
                            || options->figure != NULL || g_str_equal (klass->id, "sequence")))
     g_printerr ("%s\n", _("The narration was omitted because it was written for a different seed "
                           "or different settings"));

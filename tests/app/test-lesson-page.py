@@ -312,6 +312,71 @@ def an_exercise_needs_no_narration():
     contains(browser.value('reel.textContent'), 'crashed', 'leader')
 
 
+def an_exercise_shows_no_solution_that_fails():
+    task = {'text': 'Elect twice.', 'solved': [{'count': {'note': 'leader'}, 'at-least': 2}],
+            'solution': [{'at': '200ms', 'do': 'crash', 'node': 'A'}]}
+    browser = play({**RAFT, 'task': task}, '--to=5s', '--set=until=210ms')
+    browser.press('End')
+    tap.same(browser.value(CAPTION), 'Elect twice.')
+
+
+def a_puzzle_with_controls_keeps_its_solution():
+    cli('export', 'course/be-the-checker', '--steps', '-o', 'checker.html')
+    browser = visit(Path('checker.html').resolve().as_uri() + '#step-5')
+    contains(browser.value(ROW), 'This order explains every result')
+    browser.click('.beat.on input[value="1"]')
+    assert 'No order fits' not in browser.value(ROW)
+    assert 'ended before' not in browser.value(PICTURE)
+    browser.click('.beat.on .outcome.on summary')
+    browser.wait_for(f'{PICTURE}.includes("ended before")')
+    browser.press('n')
+    contains(browser.value(ROW), 'No order fits')
+
+
+def a_small_screen_shows_what_matters():
+    def is_shown(selector):
+        return browser.value(f"""(element => {{
+          const box = element.getBoundingClientRect();
+          return element.contains(document.elementFromPoint(box.x + box.width / 2, box.bottom - 3));
+        }})(document.querySelector({selector!r}))""")
+
+    browser = visit(picnic() + '#step-5')
+    for size in (1366, 480), (844, 390):
+        browser.resize(*size)
+        assert is_shown('#next') and is_shown('.beat.on .caption'), size
+    browser.resize(390, 600)
+    move_controls(browser)
+    assert is_shown('.beat.on .outcome.on')
+
+
+def a_wide_picture_follows_its_subject():
+    Path('wide.mmd').write_text('sequenceDiagram\n' + ''.join(
+        f'Service{i}->>Service{i + 1}: message{i}\n' for i in range(9)))
+    cli('export', 'wide.mmd', '--steps', '-o', 'wide.html')
+    browser = visit(Path('wide.html').resolve(), 390)
+    assert browser.value('pane.scrollWidth') > 500
+    assert min(browser.value(SIZES)) >= 10, browser.value(SIZES)
+    for key, number in ('End', 8), ('Home', 0):
+        browser.press(key)
+        box = browser.value(f"""all('#reel text').find(t => t.textContent == 'message{number}')
+                                  .getBoundingClientRect().toJSON()""")
+        assert 0 <= box['left'] < box['right'] <= 390, box
+
+
+def punctuation_stays_with_its_chip():
+    text = ', '.join(['[East]'] * 12) + '.'
+    browser = play({**PICNIC, 'story': [{'at': '1s', 'text': text}], 'lesson': {}})
+    for width in range(360, 440, 5):
+        browser.resize(width, 768)
+        tap.same(browser.value("""all('.caption bdi').filter(chip => {
+          const mark = new Range();
+          mark.setStart(chip.nextSibling, 0);
+          mark.setEnd(chip.nextSibling, 1);
+          return mark.getBoundingClientRect().left < chip.getBoundingClientRect().left;
+        }).length"""), 0)
+    tap.same(browser.value(CAPTION), plain(text))
+
+
 def a_time_range_selects_steps():
     browser = play(PICNIC, '--from=1100ms', '--to=1350ms')
     tap.same(browser.value('all(".caption").map(caption => caption.textContent)'),
@@ -354,6 +419,7 @@ def progress_is_kept_and_links_lead_on(scheme):
         tap.same(browser.value('[document.title, location.search]'), ['two', ''])
         browser.follow('header a')
         is_quiet(browser, 4)
+        visit(index.replace('index.html', 'two.html#step-2-answer'))
         browser = visit(index)
         contains(browser.value('document.body.innerText'), '1 / 2', 'Continue')
         contains(browser.value('document.querySelector("#resume").href'), 'two.html')
@@ -373,6 +439,11 @@ with contextlib.ExitStack() as cleanup:
         the_page_follows_the_theme_and_the_language,
         a_wider_font_is_fitted_to_its_chip,
         an_exercise_needs_no_narration,
+        an_exercise_shows_no_solution_that_fails,
+        a_puzzle_with_controls_keeps_its_solution,
+        a_small_screen_shows_what_matters,
+        a_wide_picture_follows_its_subject,
+        punctuation_stays_with_its_chip,
         a_time_range_selects_steps,
         (progress_is_kept_and_links_lead_on, 'file'),
         (progress_is_kept_and_links_lead_on, 'http'),

@@ -139,6 +139,16 @@ def slides_solve_challenges():
     tap.same(find(slides, 'A partition separates Coordinator, A, B from C.'), [task + 1])
 
 
+def changed_exercise_keeps_its_task():
+    assert 'The narration was omitted' in export('x.pdf', 'course/lose-a-write', '--seed=4')
+    for words, has_task, has_solution in ((['--seed=4', '--to=100s'], True, True),
+                                          (['--seed=4', '--to=500ms'], False, False),
+                                          (['--set=until=700ms'], True, False)):
+        slides = pages('course/lose-a-write', *words)
+        tap.same([bool(find(slides, text)) for text in ('With one fault', 'Solution:')],
+                 [has_task, has_solution])
+
+
 def failure_leaves_earlier_slides():
     Path('old-1.png').write_text('earlier')
     Path('old-3.png').mkdir()
@@ -234,6 +244,7 @@ with contextlib.ExitStack() as cleanup:
         too_many_steps_are_refused,
         slides_ask_before_they_answer,
         slides_solve_challenges,
+        changed_exercise_keeps_its_task,
         failure_leaves_earlier_slides,
         loop_is_small_and_repeats,
         loop_moves_inside_an_image,

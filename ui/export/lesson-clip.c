@@ -86,7 +86,7 @@ find_smallest_font (QuoScene *scene)
 }
 
 /* Adds what each narrow size loses of the held picture of @shot, compared with the wide one. A
- * pixel by which its text is too small counts as an omission. */
+ * pixel by which its text is too small counts as an omission, or as half of one if it scrolls. */
 static void
 rate_sizes (QuoLessonPage *self, const QuoShot *shot, Fit *fit)
 {
@@ -98,7 +98,7 @@ rate_sizes (QuoLessonPage *self, const QuoShot *shot, Fit *fit)
     {
       g_autoptr (QuoScene) scene = draw (self, shot, time, narrow[i].width, narrow[i].height);
       double text = find_smallest_font (scene);
-      double shown = i < N_WHOLE ? text * PHONE_WIDTH / narrow[i].width : TEXT_MIN;
+      double shown = i < N_WHOLE ? text * PHONE_WIDTH / narrow[i].width : (text + TEXT_MIN) / 2;
       guint cost = narrow[i].cost + MAX (count_faults (scene), n_wide) - n_wide
                    + (guint) (4 * fmax (TEXT_MIN - shown, 0));
 

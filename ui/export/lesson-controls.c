@@ -49,15 +49,32 @@ put_setting (GString *out,
   g_string_append_c (out, '"');
 }
 
-/* On a checker's board, the solution follows the outcome. */
+/* Returns whether an earlier step has solved the puzzle of the lesson's own run. */
+static gboolean
+is_solved_before (QuoLessonPage *self, const QuoLessonBeat *step)
+{
+  for (guint i = 0; quo_lesson_beats_nth (self->beats, i) != step; i++)
+    {
+      const QuoLessonStep *told = quo_lesson_beats_nth (self->beats, i)->told;
+
+      if (told->check == step->told->check && !told->has_controls)
+        return TRUE;
+    }
+  return FALSE;
+}
+
+/* On a checker's board, the outcome is a puzzle, and its solution is shown on request. */
 static void
-put_outcome (QuoLessonPage *self, QuoLessonBeat *step, QuoRun *run, QuoLessonOutcome *outcome)
+put_outcome (QuoLessonPage *self,
+             QuoLessonBeat *step,
+             QuoRun *run,
+             QuoLessonOutcome *outcome,
+             gboolean is_initial)
 {
   g_autoptr (QuoLessonBeats) beats
     = quo_lesson_beats_new_for_outcome (self->beats, step->step, run, outcome);
   g_autoptr (QuoBoard) board = quo_lesson_page_new_board (self, run, step->told->check);
-  g_autofree char *solution = board != NULL ? quo_board_reveal (board) : NULL;
-  QuoShot shot = { quo_lesson_beats_nth (beats, 0), board, TRUE };
+  QuoShot shot = { quo_lesson_beats_nth (beats, 0), board };
 
   quo_lesson_page_put_clip (self, self->form, &shot);
   g_string_append_c (self->form, '>');
@@ -65,9 +82,18 @@ put_outcome (QuoLessonPage *self, QuoLessonBeat *step, QuoRun *run, QuoLessonOut
   g_string_append (self->form, "<span");
   quo_lesson_put_text (self->form, shot.beat, outcome->text);
   g_string_append (self->form, "</span>");
-  if (solution != NULL)
-    quo_markup_put (self->form, "<div class=\"remark\">%s %s</div>", solution,
-                    _ ("This step is interactive in Quorate."));
+  if (board != NULL)
+    {
+      g_autofree char *solution = quo_board_reveal (board);
+
+      shot.is_solved = TRUE;
+      quo_markup_put (self->form, "<details class=\"remark\" data-model=\"%d\"%s",
+                      step->told->check,
+                      is_initial && is_solved_before (self, step) ? " open" : "");
+      quo_lesson_page_put_clip (self, self->form, &shot);
+      quo_markup_put (self->form, "><summary>%s</summary> %s %s</details>", _ ("Show Solution"),
+                      solution, _ ("This step is interactive in Quorate."));
+    }
   g_string_append (self->form, "</div>\n");
 }
 
@@ -75,6 +101,7 @@ static gboolean
 write_form (QuoLessonPage *self, QuoLessonBeat *step, QuoControls *controls, GError **error)
 {
   QuoOffered offered[QUO_MAX_CONTROLS];
+  QuoControlSetting initial = quo_controls_initial (controls);
   guint rate = self->rate;
 
   if (!quo_export_offer (controls, self->options, offered, error))
@@ -83,7 +110,7 @@ write_form (QuoLessonPage *self, QuoLessonBeat *step, QuoControls *controls, GEr
   guint n = offered[0].n * offered[1].n;
 
   g_string_assign (self->form, "<form autocomplete=\"off\" data-initial=\"");
-  put_setting (self->form, controls, offered, quo_controls_initial (controls));
+  put_setting (self->form, controls, offered, initial);
   g_string_append (self->form, ">\n");
   for (guint i = 0; i < quo_controls_count (controls); i++)
     put_control (self->form, quo_controls_nth (controls, i), i, &offered[i]);
@@ -99,7 +126,9 @@ write_form (QuoLessonPage *self, QuoLessonBeat *step, QuoControls *controls, GEr
         return FALSE;
       g_string_append (self->form, "<div class=\"outcome\" data-setting=\"");
       put_setting (self->form, controls, offered, setting);
-      put_outcome (self, step, run, quo_lesson_outcome_new (run, controls, setting));
+      put_outcome (self, step, run, quo_lesson_outcome_new (run, controls, setting),
+                   setting.positions[0] == initial.positions[0]
+                     && setting.positions[1] == initial.positions[1]);
     }
   self->rate = rate;
   g_string_append (self->form, "</div>\n</form>");

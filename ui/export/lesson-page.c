@@ -105,7 +105,7 @@ put_question (QuoLessonPage *self, QuoLessonBeat *beat)
                       : _ ("Select your answer in the picture."));
 }
 
-/* A checker's step shows its puzzle before the solution, unless the controls change the puzzle. */
+/* A checker's step shows its puzzle before the solution. With controls, each outcome has both. */
 static gboolean
 put_beat (QuoLessonPage *self, QuoLessonBeat *beat, GError **error)
 {
@@ -206,7 +206,7 @@ put_solution (QuoLessonPage *self, QuoLessonBeat *last, QuoRun *solved, GError *
       g_autofree char *own = quo_scenario_value_text (scenario, path);
 
       g_string_append (self->words, "<span>");
-      quo_lesson_put_sign (self->words, goal->is_met ? QUO_LESSON_GOOD : QUO_LESSON_BAD);
+      quo_lesson_put_sign (self->words, QUO_LESSON_GOOD);
       quo_markup_put (self->words, "<span dir=\"auto\">%s</span></span>",
                       own != NULL && *own != '\0' ? g_dpgettext2 (GETTEXT_PACKAGE, "scenario", own)
                                                   : goal->text);
@@ -215,7 +215,7 @@ put_solution (QuoLessonPage *self, QuoLessonBeat *last, QuoRun *solved, GError *
   return TRUE;
 }
 
-/* An exercise is one more step: its task, and then its solution if it has one. */
+/* An exercise is one more step: its task, and then its solution if it has one that works. */
 static gboolean
 put_exercise (QuoLessonPage *self, QuoScenario *scenario, GError **error)
 {
@@ -229,14 +229,17 @@ put_exercise (QuoLessonPage *self, QuoScenario *scenario, GError **error)
 
   if (solved == NULL)
     return FALSE;
+
+  gboolean has_solution = solution != scenario && quo_run_is_solved (solved);
+
   quo_lesson_page_open_beat (self, &(QuoShot){ last, .is_still = TRUE }, text, last->number + 1, "",
-                             solution != scenario ? _ ("Show Solution") : NULL);
+                             has_solution ? _ ("Show Solution") : NULL);
   if (task->hint != NULL)
     quo_markup_put (self->words,
                     "<details><summary>%s</summary><div dir=\"auto\">%s</div></details>",
                     _ ("Hint"), task->hint);
   close_beat (self, _ ("This exercise is interactive in Quorate."));
-  return solution == scenario || put_solution (self, last, solved, error);
+  return !has_solution || put_solution (self, last, solved, error);
 }
 
 static void
@@ -307,8 +310,7 @@ static GString *
 write_page (QuoLessonPage *self, const QuoPicture *picture, QuoLessonPlace *place, GError **error)
 {
   QuoScenario *scenario = quo_run_scenario (quo_lesson_beats_run (self->beats));
-  gboolean is_exercise
-    = scenario != NULL && quo_scenario_task (scenario) != NULL && picture->to <= 0;
+  gboolean is_exercise = quo_lesson_beats_task (self->beats) != NULL;
   guint n = quo_lesson_beats_count (self->beats);
 
   self->rate = CLAMP (RATE * SMOOTH_BEATS_MAX / n, RATE_MIN, RATE);
@@ -337,7 +339,7 @@ write_page (QuoLessonPage *self, const QuoPicture *picture, QuoLessonPlace *plac
 
 /**
  * quo_export_lesson_page:
- * @request: its options, its picture's title and the end of its range are used
+ * @request: its options and its picture's title are used
  * @place: (nullable): %NULL for a page that stands alone
  * @omissions: gets what the pictures leave out
  *

@@ -5,6 +5,8 @@
 #include "diagram/lesson/caption.h"
 #include "export/lesson-private.h"
 
+#include <string.h>
+
 static void
 put_chip (GString *out, const QuoChip *chip)
 {
@@ -19,18 +21,44 @@ put_chip (GString *out, const QuoChip *chip)
   quo_markup_put (out, "\">%s</bdi>", chip->text);
 }
 
+/* A line must not begin with the punctuation after @chip. Returns where the text goes on. */
+static guint
+put_punctuation (GString *out, const QuoRichText *text, const QuoTextSpan *chip)
+{
+  const QuoTextSpan *next = chip + 1;
+
+  if (next == text->spans + text->n_spans || next->kind != QUO_TEXT_SPAN_WORDS || next->is_wrong
+      || next->is_term)
+    return chip->end;
+
+  guint n = MIN ((guint) strspn (text->text + next->start, ".,:;?!)"), next->end - next->start);
+
+  g_string_append_len (out, text->text + next->start, n);
+  return next->start + n;
+}
+
 /* Ends an open start tag with the direction of @text, and appends the text. */
 void
 quo_lesson_put_text (GString *out, QuoLessonBeat *beat, const QuoRichText *text)
 {
   quo_markup_put (out, " dir=\"%s\">", quo_lesson_caption_is_right_to_left (text) ? "rtl" : "ltr");
+
+  guint start = 0;
+
   for (const QuoTextSpan *span = text->spans; span < text->spans + text->n_spans; span++)
     {
-      g_autofree char *part = g_strndup (text->text + span->start, span->end - span->start);
+      start = MAX (start, span->start);
+
+      g_autofree char *part = g_strndup (text->text + start, span->end - start);
       const char *element = span->is_wrong ? "strong" : "b";
 
       if (span->kind != QUO_TEXT_SPAN_WORDS)
-        put_chip (out, (QuoChip[]){ quo_lesson_caption_chip (beat, span, part) });
+        {
+          g_string_append (out, "<span class=\"tied\">");
+          put_chip (out, (QuoChip[]){ quo_lesson_caption_chip (beat, span, part) });
+          start = put_punctuation (out, text, span);
+          g_string_append (out, "</span>");
+        }
       else if (span->is_wrong || span->is_term)
         quo_markup_put (out, "<%s>%s</%s>", element, part, element);
       else

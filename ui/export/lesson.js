@@ -16,12 +16,12 @@ let current = 0;
 let source; /* the beat or outcome in the picture */
 let spoken; /* the beat whose words are shown */
 let setting; /* the controls' positions, once they have been moved */
-let isPlaying = false, timer = 0, began = 0;
+let isPlaying = false, hasMoved = false, timer = 0, began = 0;
 
 const layout = () => narrow.matches ? 'narrow' : 'wide';
 
-function clip() {
-  const [first, last, ms, width, height, least] = source.dataset[layout()].split(' ').map(Number);
+function clip(of = source) {
+  const [first, last, ms, width, height, least] = of.dataset[layout()].split(' ').map(Number);
   return { first, last, ms, width, height, least };
 }
 
@@ -69,9 +69,34 @@ function hold() {
     timer = setTimeout(() => go(current + 1, true),
       Math.max(began + Number(beat.dataset.reading) - performance.now(), HOLD_MIN));
   }
-  if (isLast)
+  /* Following a link to the last step does not finish the lesson. */
+  if (isLast && (hasMoved || beats.length === 1))
     dispatchEvent(new Event('finished'));
   updateButtons();
+}
+
+/* The centres of a frame's texts in the pane, by their words and place. */
+function locateTexts(frame) {
+  draw(frame);
+  return new Map(all('text', reel).map(text => {
+    const { x, width } = text.getBoundingClientRect(), centre = x + width / 2 + pane.scrollLeft;
+    return [text.textContent + ' ' + Math.round(centre), centre];
+  }));
+}
+
+/* Scrolls a picture that is wider than the screen to the texts that are new in this step. */
+function followSubject() {
+  if (pane.scrollWidth <= pane.clientWidth + 1)
+    return;
+  const before = locateTexts(current > 0 ? clip(beats[current - 1]).last : clip().first);
+  const added = [...locateTexts(clip().last)].filter(([key]) => !before.has(key))
+    .map(([, centre]) => centre).sort((a, b) => a - b);
+  if (added.length > 0 || current === 0) {
+    pane.scrollTo({
+      left: (added[added.length >> 1] ?? 0) - pane.clientWidth / 2,
+      behavior: reducedMotion.matches ? 'auto' : 'smooth',
+    });
+  }
 }
 
 function showPicture(element, isAnimated) {
@@ -82,6 +107,7 @@ function showPicture(element, isAnimated) {
   pane.style.setProperty('--height', height);
   pane.style.setProperty('--least', least / 100 + 'px');
   reel.setAttribute('aria-label', source.dataset.seen);
+  followSubject();
   if (!isAnimated || reducedMotion.matches || first === last)
     return hold();
   clearTimeout(timer);
@@ -90,7 +116,7 @@ function showPicture(element, isAnimated) {
   updateButtons();
 }
 
-/* Returns the outcome of the setting, and makes the controls show it. */
+/* Returns the outcome of the setting or its open solution, and makes the controls show it. */
 function showSetting(form) {
   const positions = setting ?? form.dataset.initial;
   positions.split(' ').forEach((value, i) => {
@@ -104,14 +130,29 @@ function showSetting(form) {
   });
   for (const outcome of all('.outcome', form))
     outcome.classList.toggle('on', outcome.dataset.setting === positions);
-  return form.querySelector('.outcome.on');
+  return form.querySelector('.outcome.on [open]') ?? form.querySelector('.outcome.on');
 }
+
+/* A puzzle that is solved stays so in other steps. */
+function onSolution({ target }) {
+  const { setting } = target.parentNode.dataset, form = beats[current].querySelector('form');
+  for (const same of all(`[data-setting="${setting}"] [data-model="${target.dataset.model}"]`))
+    same.open = target.open;
+  if (!form?.contains(target))
+    return;
+  showPicture(showSetting(form), false);
+  reveal(target);
+}
+
+/* On a small screen, the result may lie below the edge or under the buttons. */
+const reveal = element => element.scrollIntoView({ block: 'nearest' });
 
 function onControl({ currentTarget: form }) {
   setting = [...new FormData(form).values()].join(' ');
   isPlaying = false;
   showPicture(showSetting(form), true);
-  said.textContent = source.innerText;
+  said.textContent = form.querySelector('.outcomes').innerText;
+  reveal(source);
 }
 
 function show(index, isAnimated) {
@@ -134,6 +175,7 @@ function show(index, isAnimated) {
 function go(index, isAnimated) {
   if (!beats[index])
     return;
+  hasMoved = true;
   show(index, isAnimated);
   location.hash = beats[index].dataset.link;
 }
@@ -219,6 +261,7 @@ load(+picture.dataset.frames).then(() => {
   for (const form of all('form')) {
     form.addEventListener('input', onControl);
     form.addEventListener('submit', event => event.preventDefault());
+    form.addEventListener('toggle', onSolution, true);
   }
   all('#track a').forEach((link, step) => link.addEventListener('click', event => {
     if (event.ctrlKey || event.metaKey || event.shiftKey)

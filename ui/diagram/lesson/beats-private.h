@@ -33,6 +33,7 @@ struct _QuoLessonBeats
   GPtrArray *beats;
   QuoLessonStep derived;   /* what every derived step shows */
   QuoLessonBeat *decisive; /* of derived steps */
+  gboolean is_cut;         /* the time range of an export omits the end */
 };
 
 typedef struct

@@ -55,6 +55,7 @@ QuoLessonBeats *quo_lesson_beats_new_for_outcome (QuoLessonBeats *lesson,
 void quo_lesson_beats_free (QuoLessonBeats *self);
 QuoRun *quo_lesson_beats_run (QuoLessonBeats *self);
 const char *quo_lesson_beats_title (QuoLessonBeats *self);
+const QuoTask *quo_lesson_beats_task (QuoLessonBeats *self);
 gboolean quo_lesson_beats_are_narrated (QuoLessonBeats *self);
 guint quo_lesson_beats_n_steps (QuoLessonBeats *self);
 guint quo_lesson_beats_count (QuoLessonBeats *self);

@@ -284,6 +284,7 @@ derive (QuoRun *run, QuoMetrics *metrics, QuoTime from, QuoTime to)
   else
     add_turning_points (self, &picture, from, to < quo_run_end (run) ? to : 0);
   quo_lesson_beats_share_staging (self, QUO_TIME_NEVER, 0);
+  self->is_cut = to < quo_run_end (run);
   return self;
 }
 
@@ -297,6 +298,7 @@ select_narration (QuoRun *run, QuoMetrics *metrics, QuoTime from, QuoTime to)
     {
       QuoTime at = quo_scenario_story (self->lesson, quo_lesson_beats_nth (self, i)->step)->at;
 
+      self->is_cut |= at > to;
       if (at < from || at > to)
         g_ptr_array_remove_index (self->beats, i);
     }
@@ -357,6 +359,15 @@ quo_lesson_beats_new_for_export (QuoRun *run,
   else
     return g_steal_pointer (&self);
   return NULL;
+}
+
+/* Returns the task that follows the last beat of an export, or NULL. */
+const QuoTask *
+quo_lesson_beats_task (QuoLessonBeats *self)
+{
+  QuoScenario *scenario = quo_run_scenario (self->run);
+
+  return scenario != NULL && !self->is_cut ? quo_scenario_task (scenario) : NULL;
 }
 
 /* Returns the lesson's question, or else a title that is true of the run. */

@@ -158,15 +158,15 @@ add_beats (QuoSlides *self, GCancellable *cancellable, GError **error)
   return TRUE;
 }
 
-/* The task follows the last step of the narration. Its solution is told by its turning points. */
+/* The task follows the last step. Its solution is told by its turning points, unless a change of
+ * the scenario has made it fail. */
 static gboolean
 add_task (QuoSlides *self, GError **error)
 {
-  QuoScenario *lesson = self->lesson->lesson;
+  QuoScenario *lesson = quo_run_scenario (self->lesson->run);
   QuoSlide last = *quo_slides_nth (self, self->slides->len - 1);
 
-  if (lesson == NULL || quo_scenario_task (lesson) == NULL
-      || last.beat->step + 1 < quo_scenario_n_story (lesson))
+  if (quo_lesson_beats_task (self->lesson) == NULL)
     return TRUE;
   last = (QuoSlide){ last.beat, last.beat, .title = self->title,
                      .task = quo_scenario_task (lesson)->text };
@@ -179,6 +179,10 @@ add_task (QuoSlides *self, GError **error)
 
   g_autoptr (QuoScenario) variant = quo_record_variant (solved, lesson);
   g_autoptr (QuoRun) run = simulate (variant);
+
+  if (!quo_run_is_solved (run))
+    return TRUE;
+
   QuoLessonBeats *beats = quo_lesson_beats_new_for_export (run, self->lesson->metrics, 0, 0, error);
 
   if (beats == NULL)

@@ -152,7 +152,8 @@ draw_words (const QuoSlides *self, const QuoSlide *slide, gboolean has_result)
     = slide->is_solved && slide->is_repeated
         ? quo_lesson_beat_draw_puzzle (slide->shown, self->width, self->height, TRUE, board)
         : g_strdup (slide->task);
-  g_autoptr (QuoRichText) own = plain != NULL ? quo_rich_text_new_plain (all->lesson, plain) : NULL;
+  g_autoptr (QuoRichText) own
+    = plain != NULL ? quo_rich_text_new_plain (quo_run_scenario (all->run), plain) : NULL;
   const QuoRichText *text = own != NULL ? own : beat->text;
   Flow flow = { quo_scene_new (all->metrics), self->width - 2 * get_margin (self),
                 .is_right_to_left = quo_lesson_caption_is_right_to_left (text) };
