@@ -354,6 +354,8 @@ read_log (QuoCards *self, guint node, QuoItems *log)
       entry.is_tentative = entry.index > commit;
       quo_items_add (log, &entry);
     }
+  if (self->fields.trimmed >= 0)
+    log->n_omitted += (guint) quo_replay_scalar (self->replay, node, (guint) self->fields.trimmed);
 }
 
 static void
@@ -613,4 +615,20 @@ quo_cards_quorum (QuoCards *self, guint32 invoke, QuoCardQuorum *ret_quorum)
     if ((poll.yes & quo_poll_bit (i)) != 0)
       ret_quorum->members[ret_quorum->n++] = i;
   return TRUE;
+}
+
+/* Whether @node had a value for @key just before its latest crash. */
+gboolean
+quo_cards_held_at_crash (QuoCards *self, guint node, const char *key)
+{
+  g_return_val_if_fail (node < self->n_nodes, FALSE);
+
+  const guint32 *crash
+    = quo_cards_find_before (self->holders[node].crashes, quo_replay_position (self->replay));
+  QuoDatum datum;
+
+  if (crash == NULL)
+    return FALSE;
+  quo_cards_read_datum (self, quo_cards_probe (self, *crash), node, key, &datum);
+  return datum.values.n > 0;
 }

@@ -13,7 +13,7 @@ G_BEGIN_DECLS
 typedef struct
 {
   int values[QUO_CARD_FIELDS_MAX], disk[QUO_CARD_FIELDS_MAX], readings[QUO_CARD_FIELDS_MAX];
-  int stamped, shares, intents, locks, held, lag;
+  int stamped, shares, intents, locks, held, lag, trimmed;
   int role, epoch, deadline, log, commit, vector;
 } QuoCardFields;
 

@@ -51,6 +51,7 @@ find_fields (QuoCards *self)
     .locks = find_field (self, spec->locks),
     .held = find_field (self, spec->held),
     .lag = find_field (self, spec->lag),
+    .trimmed = find_field (self, spec->trimmed),
     .role = quo_declaration_find_use (self->declaration, QUO_USE_ROLE),
     .epoch = quo_declaration_find_use (self->declaration, QUO_USE_EPOCH),
     .deadline = quo_declaration_find_use (self->declaration, QUO_USE_DEADLINE),

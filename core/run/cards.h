@@ -39,7 +39,7 @@ typedef struct
 typedef struct
 {
   guint n;
-  guint n_omitted; /* did not fit; in a log, these precede the others */
+  guint n_omitted; /* did not fit, or are in a snapshot; in a log, these precede the others */
   QuoItem at[QUO_ITEMS_MAX];
 } QuoItems;
 
@@ -140,6 +140,7 @@ const char *quo_cards_part_label (QuoCards *self, QuoCardPart part); /* "log", "
 void quo_cards_seek (QuoCards *self, QuoTime time);
 void quo_cards_read (QuoCards *self, guint node, QuoCard *ret_card);
 void quo_cards_read_key (QuoCards *self, guint node, const char *key, QuoDatum *ret_datum);
+gboolean quo_cards_held_at_crash (QuoCards *self, guint node, const char *key);
 gboolean quo_cards_quorum (QuoCards *self, guint32 invoke, QuoCardQuorum *ret_quorum);
 
 /* These describe one event. @key may be NULL for any key. */

@@ -834,6 +834,7 @@ size (gconstpointer state)
 }
 
 static const QuoCardSpec card = {
+  .trimmed = "snapshot-index",
   .opaque = 1 << MESSAGE_INSTALL_SNAPSHOT,
   .tally_roles = 1 << ROLE_CANDIDATE | 1 << ROLE_LEADER,
 };

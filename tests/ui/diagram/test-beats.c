@@ -124,6 +124,21 @@ strip_compares_operations (void)
     }
 }
 
+/* The label of Alice's read stays with its bar, wherever that will end. */
+static void
+strip_label_follows_its_bar (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("course/deposed-leader");
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (QuoLessonBeats) beats = quo_lesson_beats_new (run, metrics, NULL, 0);
+  QuoLessonBeat *beat = quo_lesson_beats_find (beats, 4, QUO_LESSON_BEAT_STEP);
+  g_autoptr (QuoScene) early = draw (beat, beat->staging.from, 1366, 500);
+  g_autoptr (QuoScene) late = draw (beat, beat->staging.to, 1366, 500);
+
+  g_assert_cmpfloat (fixture_find_text (early, "read").x + 32, <,
+                     fixture_find_text (late, "read").x);
+}
+
 static void
 future_is_not_drawn (void)
 {
@@ -372,6 +387,7 @@ main (int argc, char **argv)
   g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/course"));
   g_test_add_func ("/beats/follow-each-other", beats_follow_each_other);
   g_test_add_func ("/beats/strip", strip_compares_operations);
+  g_test_add_func ("/beats/strip-label", strip_label_follows_its_bar);
   g_test_add_func ("/beats/no-future", future_is_not_drawn);
   g_test_add_func ("/beats/caption/punctuation", captions_keep_punctuation_with_chips);
   g_test_add_func ("/beats/caption/captions-keep-units-with-numbers",

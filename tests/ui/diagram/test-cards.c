@@ -490,6 +490,115 @@ an_exercise_keeps_its_parts_and_places (void)
     }
 }
 
+/* Returns the picture at @time, in the first beat of a lesson that contains it. */
+static QuoScene *
+draw_moment (const char *name, QuoTime time)
+{
+  g_autoptr (QuoLessonBeats) beats = open_lesson (name);
+  guint i = 0;
+
+  while (quo_lesson_beats_nth (beats, i)->staging.to < time)
+    i++;
+  return draw_beat (quo_lesson_beats_nth (beats, i), time, 1366, 500);
+}
+
+/* Returns the horizontal extent of the items with @primitive of the messages with @title. */
+static QuoBox
+find_message (QuoScene *scene, const char *title, QuoPrimitive primitive)
+{
+  float left = G_MAXFLOAT, right = 0;
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    {
+      const char *label = quo_scene_get_id_label (scene, quo_scene_get_id (scene, i));
+      QuoBox box = quo_scene_get_bounds (scene, i);
+
+      if (label == NULL || strstr (label, title) == NULL
+          || quo_scene_get_primitive (scene, i) != primitive)
+        continue;
+      left = MIN (left, box.x);
+      right = MAX (right, box.x + box.width);
+    }
+  g_assert_cmpfloat (left, <, right);
+  return (QuoBox){ left, 0, right - left, 1 };
+}
+
+/* Bob stands right of East. His request takes 40 ms, and East is paused until 1800 ms. */
+static void
+a_request_travels_and_waits_at_a_paused_node (void)
+{
+  g_autoptr (QuoScene) early = draw_moment ("degrade", 804 * MS);
+  g_autoptr (QuoScene) late = draw_moment ("degrade", 900 * MS);
+  QuoBox way = find_message (late, "Bob → East", QUO_PRIMITIVE_LINE);
+
+  g_assert_cmpfloat (find_message (early, "Bob → East", QUO_PRIMITIVE_MARK).x, >,
+                     way.x + 0.75 * way.width);
+  g_assert_cmpfloat (find_message (late, "Bob → East", QUO_PRIMITIVE_MARK).x, <,
+                     way.x + 0.2 * way.width);
+}
+
+static void
+nothing_crosses_a_partition (void)
+{
+  g_autoptr (QuoLessonBeats) beats = open_lesson ("cap");
+  QuoLessonBeat *beat = quo_lesson_beats_nth (beats, 1);
+  guint n = 0;
+
+  for (QuoTime time = beat->staging.from; time <= beat->staging.to; time += 5 * MS)
+    {
+      g_autoptr (QuoScene) scene = draw_beat (beat, time, 1366, 500);
+      g_autofree char *text = quo_scene_to_text (scene);
+      QuoBox east = find_seat (scene, 0);
+      double wall = (east.x + east.width + find_seat (scene, 1).x) / 2;
+
+      if (fixture_count (text, "^group message .*East → West") == 0)
+        continue;
+
+      QuoBox line = find_message (scene, "East → West", QUO_PRIMITIVE_LINE);
+      QuoBox label = find_message (scene, "East → West", QUO_PRIMITIVE_TEXT);
+
+      g_assert_cmpfloat (line.x + line.width, <, wall + 15);
+      g_assert_cmpfloat (label.x + label.width, <, wall);
+      n++;
+    }
+  g_assert_cmpuint (n, >, 3);
+}
+
+/* Both writes have returned, and both reads are on their way. */
+static void
+a_request_has_no_earlier_response (void)
+{
+  g_autoptr (QuoScene) scene = draw_moment ("causal", 420 * MS);
+  g_autofree char *text = quo_scene_to_text (scene);
+
+  g_assert_cmpuint (fixture_count (text, "^ *text .*\"read "), ==, 2);
+  g_assert_cmpuint (fixture_count (text, "^ *text .*\"done\""), ==, 0);
+}
+
+static void
+cards_claim_no_loss_and_no_empty_log (void)
+{
+  static const struct
+  {
+    const char *name, *absent, *present;
+    int ms;
+  } cases[] = { { "raft-membership-bug", "lost in the crash", "crashed", 300 },
+                { "incident-snapshot-again", "\"empty\"", "snapshot to 9", 700 } };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autoptr (QuoRun) run = fixture_shipped (cases[i].name);
+      g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+      g_autofree char *text
+        = fixture_draw_text (diagram,
+                             &(QuoView){
+                               .width = 1300, .height = 700, .zoom = 1, .time = cases[i].ms * MS });
+
+      g_assert_nonnull (strstr (text, cases[i].present));
+      g_assert_null (strstr (text, cases[i].absent));
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -509,5 +618,9 @@ main (int argc, char **argv)
   ADD ("a-read-is-stale-only-once-it-has-returned", a_read_is_stale_only_once_it_has_returned);
   ADD ("dragged-cards-stay-after-reopening", dragged_cards_stay_after_reopening);
   ADD ("an-exercise-keeps-its-parts-and-places", an_exercise_keeps_its_parts_and_places);
+  ADD ("a-request-travels-and-waits", a_request_travels_and_waits_at_a_paused_node);
+  ADD ("nothing-crosses-a-partition", nothing_crosses_a_partition);
+  ADD ("a-request-has-no-earlier-response", a_request_has_no_earlier_response);
+  ADD ("cards-claim-no-loss-and-no-empty-log", cards_claim_no_loss_and_no_empty_log);
   return g_test_run ();
 }

@@ -57,6 +57,7 @@ typedef struct
   guint look_at;     /* a participant + 1, or 0 */
   gboolean is_question;
   guint parts;
+  gboolean is_outcome;
 } Step;
 
 static QuoRun *
@@ -87,6 +88,7 @@ draw_step (QuoRun *run, const char *id, Step step)
                          .to = passage.to,
                          .lesson_to = quo_run_end (run),
                          .parts = step.parts,
+                         .base = step.is_outcome ? run : NULL,
                          .is_question = step.is_question };
   QuoView view = { .width = 1286,
                    .height = 500,
@@ -222,6 +224,23 @@ test_states (void)
   g_assert_cmpint (find (next, "crashed"), <, 0);
 }
 
+/* S1 resumes at 600 ms, and steps down at once. */
+static void
+test_paused_state (void)
+{
+  g_autoptr (QuoRun) run
+    = run_text ("{'quorate': 1, 'until': '700ms', 'protocol': 'raft', 'nodes': ['S1', 'S2', 'S3'],"
+                " 'network': {'latency': '10ms'},"
+                " 'script': [{'at': '50ms', 'do': 'fire', 'node': 'S1', 'timer': 'election'},"
+                "  {'at': '100ms', 'do': 'pause', 'node': 'S1', 'lasts': '500ms'}]}");
+  g_autoptr (QuoScene) early = draw_step (run, "states", (Step){ 550, 650, 560 });
+  g_autoptr (QuoScene) late = draw_step (run, "states", (Step){ 550, 650, 599 });
+  g_autoptr (QuoScene) held = draw_step (run, "states", (Step){ 550, 650 });
+
+  g_assert_cmpfloat (find_x (late, "S1"), ==, find_x (early, "S1"));
+  g_assert_cmpfloat (find_x (held, "S1"), <, find_x (held, "candidate"));
+}
+
 /* At 63 ms, P1 has committed T1 and is still prepared in T2. */
 static void
 test_narrated_transaction (void)
@@ -283,6 +302,10 @@ test_monitor (void)
   g_assert_cmpint (find (asked, "alert*"), <, 0);
   g_assert_cmpint (find (later, "West reports 0 s"), >=, 0);
   g_assert_cmpint (find (later, "alert above 5 s"), >=, 0);
+
+  g_autoptr (QuoScene) outcome = draw_step (run, "monitor", (Step){ 0, 7000, .is_outcome = TRUE });
+
+  g_assert_cmpint (find (outcome, "alert above 5 s"), >=, 0);
 }
 
 static void
@@ -415,6 +438,7 @@ main (int argc, char **argv)
   g_test_add_func ("/ui/diagram/staged/space-time-compares-the-event-looked-at", test_space_time);
   g_test_add_func ("/ui/diagram/staged/spread-counts-the-missed-nodes", test_spread);
   g_test_add_func ("/ui/diagram/staged/monitor-shows-true-and-reported-lag", test_monitor);
+  g_test_add_func ("/ui/diagram/staged/paused-node-stays", test_paused_state);
   g_test_add_func ("/ui/diagram/staged/log-entries-travel", test_logs);
   g_test_add_func ("/ui/diagram/staged/ladder-shows-measured-costs", test_ladder);
   g_test_add_func ("/ui/diagram/staged/texts-are-large-and-inside", test_texts);

@@ -330,8 +330,8 @@ sign_width (const Bar *bar)
   return bar->wrong_at != QUO_TIME_NEVER ? 32 : 0;
 }
 
-/* Returns the width of the label, and draws it unless @x is NAN. A result appears when the
- * operation returns. */
+/* Returns the width of the label, and draws it unless @x is NAN. A result and a timestamp
+ * appear when the operation returns. */
 static double
 put_label (const QuoLessonStrip *self, const Bar *bar, QuoScene *scene, double x, gboolean is_done)
 {
@@ -347,6 +347,8 @@ put_label (const QuoLessonStrip *self, const Bar *bar, QuoScene *scene, double x
 
   chips[1].size = SMALL;
   chips[1].width_max = 16 * size;
+  if (!is_done)
+    chips[1].stamp = NULL;
   if (!is_done && bar->is_result)
     chips[1].text = NULL;
   for (guint i = 0; i < G_N_ELEMENTS (chips); i++)
@@ -560,6 +562,10 @@ draw_bar (const QuoLessonStrip *self,
                          is_done || !bar->has_returned ? bar->title : bar->verb);
   if (bar->is_inside)
     x = MAX (x, round ((from + to - width) / 2));
+  else if (x > from && time < bar->wrong_at)
+    x = to + SPACE; /* its final place would foretell the end and the verdict */
+  else if (x < from)
+    x = from - SPACE - width;
   if (!isnan (x) && width > 0)
     quo_scene_add_rectangle (scene, QUO_PEN (.style = QUO_STYLE_PANEL, .paint = QUO_PAINT_WASH),
                              x - SPACE + 1, y - height / 2, width + 2 * SPACE - 2, height, 0);

@@ -144,7 +144,7 @@ draw_outages (const Plot *plot)
     }
 }
 
-/* The threshold appears with the first alert. */
+/* The threshold appears with the first alert, and in every outcome of a control. */
 static void
 draw_alerts (const Plot *plot)
 {
@@ -160,7 +160,7 @@ draw_alerts (const Plot *plot)
                     plot->top - 6, _ ("alert"));
         n++;
       }
-  if (n == 0)
+  if (n == 0 && plot->view->staging->base == NULL)
     return;
   quo_scene_add_line (plot->scene, QUO_PEN (.style = QUO_STYLE_WARN, .dash = QUO_DASH_DASHED),
                       GUTTER, y, plot->chart.right, y);
@@ -235,7 +235,8 @@ quo_monitor_draw_lesson (gpointer data, const QuoView *view, QuoScene *scene)
       plot.node = *node;
   if (plot.chart.right < 2 * GUTTER || self->nodes->len == 0)
     return;
-  plot.scale = MAX (self->health.worst + self->health.worst / 8, QUO_MILLISECOND);
+  plot.scale = MAX (self->health.worst, staging->base != NULL ? self->threshold : 0);
+  plot.scale = MAX (plot.scale + plot.scale / 8, QUO_MILLISECOND);
   read_reports (&plot);
   draw_axes (&plot);
   quo_scene_set_layer (scene, QUO_LAYER_MOVING);

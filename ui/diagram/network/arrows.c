@@ -29,7 +29,9 @@ typedef struct
   gboolean is_beat; /* periodic, or context without a value: only a dot */
   guint n_later;    /* drawn messages on the same lane that rank before it */
   guint tint;
-  double share; /* of the way that it has come */
+  double share;  /* of the way that it has come */
+  double end;    /* the share at which it arrives or is lost */
+  double margin; /* the share that its label keeps from both ends */
   const QuoRoute *route;
   const char *title;
   QuoCargo cargo;
@@ -107,11 +109,19 @@ add_ended (QuoDeck *self, GArray *trips)
 
       if ((kind != QUO_EVENT_DELIVER && kind != QUO_EVENT_LOSE) || send == QUO_NO_EVENT)
         continue;
+
+      /* The response to an earlier operation would seem to answer the latest one. */
+      guint who = MAX (quo_trace_node (trace, i), quo_trace_node (trace, send));
+      guint32 invoke = who >= self->n_nodes && who < self->n_seats
+                         ? quo_network_latest_operation (self->frame, who)
+                         : QUO_NO_EVENT;
+
+      if (kind == QUO_EVENT_DELIVER && invoke != QUO_NO_EVENT && i < invoke)
+        continue;
       if ((kind == QUO_EVENT_LOSE && i >= recent)
           || (self->has_step
               && (quo_relevance_level (self->levels, send) == QUO_LEVEL_SUBJECT
-                  || MAX (quo_trace_node (trace, i), quo_trace_node (trace, send))
-                       >= self->n_nodes)))
+                  || who >= self->n_nodes)))
         add_by_level (self, trips, send, i);
     }
 }
@@ -205,7 +215,7 @@ needs_lane (QuoDeck *self, const GArray *trips, const QuoEvent *send)
 }
 
 /* Returns the share of the way at which a message is lost: at the partition line, if it crosses
- * one, or at the break in a cut link. */
+ * one, or at the break in a cut link. Any other loss leaves the label room to travel. */
 static double
 find_loss (QuoDeck *self, const Trip *trip)
 {
@@ -221,7 +231,10 @@ find_loss (QuoDeck *self, const Trip *trip)
         if (quo_segment_hits (self->walls[i][0], self->walls[i][1], spot))
           return step / 40.0;
     }
-  return loss.what == QUO_LOSS_CUT ? 0.5 : quo_trace_index_lost_at (self->network->index, &loss);
+  if (loss.what == QUO_LOSS_CUT)
+    return 0.5;
+  return MAX (quo_trace_index_lost_at (self->network->index, &loss),
+              MIN (2 * trip->margin + 0.3, 0.85));
 }
 
 static void
@@ -238,12 +251,14 @@ add_cargo_item (QuoDeck *self, const Trip *trip, QuoItem item, double size, QuoP
   if (cargo->is_log && *item.value == '\0')
     return;
 
-  /* A proposal is its kind and its value. */
+  /* A proposal is its kind and its value. A lesson leaves the value to the receiver's card. */
   gboolean is_proposal = !cargo->is_log && item.is_tentative && *item.value != '\0'
                          && g_str_has_prefix (item.text, cargo->word);
 
   if (is_proposal && phrase->n == 0)
     quo_phrase_add (phrase, QUO_CHIP_MESSAGE, cargo->word, quo_deck_small (self));
+  if (is_proposal && self->is_curated)
+    return;
   item.text = cargo->is_log || is_proposal ? item.value : item.text;
   if (self->keys->len > 1 && *item.key != '\0'
       && ((!is_personal && !self->is_curated) || cargo->items.n > 1))
@@ -282,6 +297,18 @@ build_label (QuoDeck *self, const Trip *trip, QuoPhrase *phrase)
                   FALSE);
 }
 
+static double
+find_margin (QuoDeck *self, const Trip *trip, QuoBox label)
+{
+  QuoPoint right;
+
+  quo_route_point (trip->route, 0.5, &right);
+
+  double reach = (fabsf (right.y) * label.width + fabsf (right.x) * label.height) / 2;
+
+  return MIN ((reach + 0.7 * self->seating.unit) / MAX (trip->route->length, 1), 0.5);
+}
+
 static void
 prepare (QuoDeck *self, const GArray *trips, Trip *trip)
 {
@@ -292,14 +319,16 @@ prepare (QuoDeck *self, const GArray *trips, Trip *trip)
   QuoPhrase phrase;
 
   trip->route = quo_deck_route (self, send->node, send->to, needs_lane (self, trips, send));
-  trip->share = (is_doomed ? find_loss (self, trip) : 1)
-                * pow (quo_network_progress (self->frame, send), trip->is_duplicate ? 1.7 : 1);
   quo_cards_cargo (self->cards, send->index, &trip->cargo);
   if (send->node >= self->n_nodes)
     trip->tint = quo_writers_client_tint (self->network->writers, send->node - self->n_nodes);
   else if ((self->parts & (QUO_CARD_TERM | QUO_CARD_LOG)) != 0)
     trip->tint = quo_palette_message_tint (self->frame->palette, send);
   build_label (self, trip, &phrase);
+  trip->margin = find_margin (self, trip, quo_deck_phrase_box (self, &phrase));
+  trip->end = is_doomed ? find_loss (self, trip) : 1;
+  trip->share
+    = trip->end * pow (quo_network_progress (self->frame, send), trip->is_duplicate ? 1.7 : 1);
   if (phrase.at[0].chip.tint != 0)
     trip->tint = phrase.at[0].chip.tint;
   self->n_flying += trip->fate == FLYING && !trip->is_faint;
@@ -319,20 +348,18 @@ begin_group (QuoDeck *self, const Trip *trip)
                          quo_thing_id (QUO_THING_EVENT, trip->send.index), trip->title);
 }
 
-/* A label in flight stays clear of both ends of its arrow. */
+/* A chip in flight stays clear of its sender, and of its receiver or the place of its loss. Words
+ * stand still beside the arrow. */
 static double
-find_label_share (QuoDeck *self, const Trip *trip, QuoBox size)
+find_label_share (const Trip *trip, const QuoPhrase *label)
 {
-  QuoPoint right;
+  double margin = MIN (trip->margin, trip->end / 2);
 
-  quo_route_point (trip->route, 0.5, &right);
-
-  double reach = (fabsf (right.y) * size.width + fabsf (right.x) * size.height) / 2;
-  double margin = MIN ((reach + 0.7 * self->seating.unit) / MAX (trip->route->length, 1), 0.5);
-
-  if (trip->fate == FLYING)
-    return margin + trip->share * (1 - 2 * margin);
-  return trip->fate == LOST ? trip->share / 2 : 0.5;
+  if (trip->fate == ARRIVED || label->at[0].chip.kind == QUO_CHIP_PERSON)
+    return trip->fate == LOST ? trip->end / 2 : 0.5;
+  if (trip->fate == LOST)
+    return MIN (trip->end - margin, 0.5);
+  return margin + trip->share / trip->end * (trip->end - 2 * margin);
 }
 
 static void
@@ -359,7 +386,9 @@ draw_line (QuoDeck *self, const Trip *trip)
   if (trip->fate == FLYING)
     {
       build_label (self, trip, &phrase);
-      share = find_label_share (self, trip, quo_deck_phrase_box (self, &phrase));
+      share = phrase.at[0].chip.kind == QUO_CHIP_PERSON
+                ? share * MAX (1 - unit / MAX (trip->route->length, 1), 0.5)
+                : find_label_share (trip, &phrase);
       at = quo_route_point (trip->route, share, NULL);
       /* A chip marks the place itself. */
       if (phrase.at[0].chip.kind == QUO_CHIP_PERSON || trip->is_faint)
@@ -372,7 +401,11 @@ draw_line (QuoDeck *self, const Trip *trip)
     {
       pen.head = QUO_HEAD_FILLED;
       pen.dash = QUO_DASH_DOTTED;
-      quo_route_draw (trip->route, self->scene, &pen, share, 1);
+      /* The way ahead ends at a cut that is in the picture. */
+      quo_route_draw (trip->route, self->scene, &pen, share,
+                      quo_replay_is_cut (self->frame->replay, trip->send.node, trip->send.to)
+                        ? trip->end
+                        : 1);
     }
   if (trip->fate != LOST)
     return;
@@ -448,7 +481,7 @@ static gboolean
 try_label (QuoDeck *self, Trip *trip, const QuoPhrase *phrase)
 {
   QuoBox size = quo_deck_phrase_box (self, phrase);
-  double share = find_label_share (self, trip, size);
+  double share = find_label_share (trip, phrase);
   int first = phrase->at[0].chip.kind == QUO_CHIP_PERSON ? 1 : 0;
   gboolean is_moving
     = trip->fate == FLYING && !(self->has_step && self->view->time >= self->view->to);
@@ -482,7 +515,11 @@ place_label (QuoDeck *self, Trip *trip)
   if ((trip->is_faint && (trip->fate != FLYING || phrase.at[0].chip.text == trip->cargo.word))
       || try_label (self, trip, &phrase) || trip->is_faint)
     return;
-  quo_phrase_fit (&phrase, self->network->metrics, 6 * self->seating.unit, FALSE);
+  /* A proposal loses its value before its kind is shortened. */
+  if (phrase.n > 1 && phrase.at[0].chip.kind == QUO_CHIP_MESSAGE)
+    phrase.n = 1;
+  else
+    quo_phrase_fit (&phrase, self->network->metrics, 6 * self->seating.unit, FALSE);
   if (!try_label (self, trip, &phrase))
     quo_network_omit (self->frame, _ ("There is no room for the labels of some messages."));
 }
@@ -503,7 +540,7 @@ find_remark (QuoDeck *self, const Trip *trip, const QuoPhrase *label)
     return quo_deck_printf (self, "%.*s",
                             (int) (value != NULL ? (gsize) (value - word) : strlen (word)), word);
   return trip->fate == FLYING && self->view->time >= self->view->to && self->n_flying <= 2
-           ? _ ("on its way")
+           ? trip->share < 1 ? _ ("on its way") : _ ("waiting")
            : NULL;
 }
 

@@ -156,7 +156,11 @@ read_timer (QuoDeck *self, const QuoCard *card, double unit, QuoPhrase *phrase)
 static void
 read_log (QuoDeck *self, const QuoItems *log, double unit, QuoPhrase *phrase)
 {
-  if (log->n == 0 || log->n_omitted > 0)
+  /* Translators: a snapshot has replaced all entries of a log, up to this index. */
+  if (log->n == 0 && log->n_omitted > 0)
+    quo_phrase_add (phrase, QUO_CHIP_MUTED,
+                    quo_deck_printf (self, _ ("snapshot to %u"), log->n_omitted), unit);
+  else if (log->n == 0 || log->n_omitted > 0)
     quo_phrase_add (phrase, QUO_CHIP_MUTED, log->n == 0 ? _ ("empty") : "…", unit);
   for (guint i = 0; i < log->n; i++)
     if (!self->is_curated || !log->at[i].is_bookkeeping)
@@ -201,7 +205,9 @@ quo_deck_read_face (QuoDeck *self, guint node, const QuoNeeds *needs, double uni
            && card->life != QUO_LIFE_DOWN)
     read_timer (self, card, unit, add_row (self, face, QUO_CARD_TIMER, NULL));
   for (guint i = 0; i < face->n_rows; i++)
-    if ((card->lost & face->rows[i].part & ~READINGS) != 0)
+    if ((card->lost & face->rows[i].part & ~READINGS) != 0
+        && (face->rows[i].part != QUO_CARD_VALUE
+            || quo_cards_held_at_crash (self->cards, node, face->rows[i].label)))
       {
         face->rows[i].phrase.n = 0;
         quo_phrase_add (&face->rows[i].phrase, QUO_CHIP_MUTED, _ ("lost in the crash"), unit);
@@ -337,7 +343,8 @@ mark_changes (QuoDeck *self, guint node, QuoFace *face, QuoFaceRow *row, double 
     quo_phrase_add (&face->status, QUO_CHIP_MUTED, quo_deck_printf (self, _ ("was %s"), was), size);
 }
 
-/* In a long log, older entries shrink to their indices before any is dropped. */
+/* In a long log, older entries shrink to their indices before any is dropped. A lesson has not
+ * introduced indices. */
 static void
 fit_row (QuoDeck *self, const QuoCard *card, QuoFaceRow *row, double room)
 {
@@ -345,8 +352,9 @@ fit_row (QuoDeck *self, const QuoCard *card, QuoFaceRow *row, double room)
   QuoMetrics *metrics = self->network->metrics;
   gboolean is_log = row->part == QUO_CARD_LOG;
 
-  for (guint i = 0; is_log && card->log.n > 0 && card->log.at[card->log.n - 1].term > 0
-                    && i + 1 < phrase->n && quo_phrase_width (phrase, metrics) > room;
+  for (guint i = 0;
+       is_log && !self->is_curated && card->log.n > 0 && card->log.at[card->log.n - 1].term > 0
+       && i + 1 < phrase->n && quo_phrase_width (phrase, metrics) > room;
        i++)
     if (phrase->at[i].chip.kind == QUO_CHIP_CELL)
       phrase->at[i].chip.text = quo_deck_printf (self, "%.0f", phrase->at[i].amount);
@@ -463,6 +471,9 @@ draw_rows (QuoDeck *self, guint node, QuoFace *face, QuoBox box, float opacity)
   /* Where rows come and go, the others stay in place. */
   if (self->parts == self->surveyed.parts)
     y = box.y + (box.height - pitch * (needs->n_rows[node] - 1)) / 2;
+  else if ((self->parts & QUO_CARD_PENDING) != 0 && face->card.held.n == 0
+           && n < needs->n_rows[node] && (needs->holders >> node & 1) != 0)
+    y -= pitch / 2;
   for (QuoFaceRow *row = face->rows; row < face->rows + n; row++)
     {
       gboolean is_list = row->part == QUO_CARD_LOG || row->part == QUO_CARD_PENDING;

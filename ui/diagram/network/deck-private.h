@@ -74,6 +74,7 @@ typedef struct
   guint n_keys;
   double head, label, content;
   guint n_rows[QUO_DECK_NODES];
+  guint32 holders; /* a bit for each node that ever holds a message back */
 } QuoNeeds;
 
 typedef struct

@@ -45,7 +45,22 @@ arrival_time (QuoNetworkFrame *frame, guint32 send, guint32 peer)
   QuoTrace *trace = frame->self->trace;
 
   if (peer != QUO_NO_EVENT)
-    return quo_trace_time (trace, peer);
+    {
+      QuoTime time = quo_trace_time (trace, peer);
+      guint to = quo_trace_node (trace, peer);
+
+      if (quo_trace_kind (trace, peer) != QUO_EVENT_DELIVER || to >= frame->self->n_nodes)
+        return time;
+
+      /* The trace does not say when a message began to wait for a paused node. */
+      QuoRoleSpan span
+        = quo_trace_index_span_at (frame->self->index, to, quo_trace_find (trace, time - 1));
+      QuoTime usual
+        = quo_trace_time (trace, send) + quo_trace_index_typical_flight (frame->self->index);
+
+      return span.life == QUO_LIFE_PAUSED ? CLAMP (usual, quo_trace_time (trace, span.event), time)
+                                          : time;
+    }
   QuoSim *sim = quo_run_sim (frame->self->run);
   QuoTime planned = sim != NULL ? quo_sim_arrival (sim, send) : QUO_TIME_NEVER;
   if (planned > QUO_TIME_MAX)
@@ -82,7 +97,10 @@ progress (QuoNetworkFrame *frame, const QuoEvent *send)
 }
 
 void
-quo_network_describe_message (QuoNetworkFrame *frame, const QuoEvent *send, gboolean is_duplicate, GString *out)
+quo_network_describe_message (QuoNetworkFrame *frame,
+                              const QuoEvent *send,
+                              gboolean is_duplicate,
+                              GString *out)
 {
   char from[32], to[32];
 

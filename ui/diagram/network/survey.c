@@ -52,6 +52,7 @@ measure_face (QuoDeck *self, guint level, guint node)
                                     + CLAMP (status, level == 0 && !self->is_curated ? 6.2 : 1.3,
                                              status_max[level]));
   self->has_vectors |= face.card.cells.n > 0;
+  needs->holders |= (guint32) (face.card.held.n > 0) << node;
   needs->n_rows[node] = MAX (needs->n_rows[node], face.n_rows);
   for (QuoFaceRow *row = face.rows; row < face.rows + face.n_rows; row++)
     {

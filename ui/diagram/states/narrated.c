@@ -207,7 +207,8 @@ quo_states_is_in_step (const QuoStatesFrame *frame, QuoEventKind kind)
   return FALSE;
 }
 
-/* Returns the point at @share of the way from @slot to the middle of the transition of @move. */
+/* Returns the point at @share of the way from @slot to the middle of the transition of @move.
+ * Its far end is at 1.5. */
 static QuoPoint
 find_on_way (const QuoStatesView *self, const QuoMove *move, QuoPoint slot, double share, int sign)
 {
@@ -223,13 +224,22 @@ find_on_way (const QuoStatesView *self, const QuoMove *move, QuoPoint slot, doub
 
       near = quo_glyph_point (p->x + (p[sign].x - p->x) * (nth - floor (nth)),
                               p->y + (p[sign].y - p->y) * (nth - floor (nth)));
-      share = MIN (2 * share, 1);
+      share *= 2;
     }
+  share = MIN (share, 1);
   return quo_glyph_point (slot.x + share * (near.x - slot.x), slot.y + share * (near.y - slot.y));
 }
 
+static gboolean
+was_paused (const QuoStatesView *self, const QuoMove *move)
+{
+  guint32 end = quo_trace_find (self->trace, quo_trace_time (self->trace, move->event) - 1);
+
+  return quo_trace_index_span_at (self->index, move->node, end).life == QUO_LIFE_PAUSED;
+}
+
 /* Moves the @chip of @node along a transition. It passes the middle at the time of the change, and
- * is at rest when a step begins and when it ends. */
+ * is at rest when a step begins and when it ends. A paused node sets out only when it resumes. */
 void
 quo_states_travel (const QuoStatesFrame *frame, guint node, QuoBox *chip)
 {
@@ -246,7 +256,8 @@ quo_states_travel (const QuoStatesFrame *frame, guint node, QuoBox *chip)
   QuoTime to = after != NULL ? quo_trace_time (self->trace, after->event) : staging->to;
   double reach = (double) MIN (quo_trace_index_typical_flight (self->index),
                                (to - from) / (before != NULL && after != NULL ? 2 : 1));
-  gboolean is_leaving = after != NULL && (double) (to - frame->time) < reach;
+  gboolean is_leaving
+    = after != NULL && (double) (to - frame->time) < reach && !was_paused (self, after);
   const QuoMove *move = is_leaving ? after : before;
   double away = (double) (is_leaving ? to - frame->time : frame->time - from);
 
@@ -256,7 +267,7 @@ quo_states_travel (const QuoStatesFrame *frame, guint node, QuoBox *chip)
   QuoPoint at
     = find_on_way (self, move,
                    quo_glyph_point (chip->x + chip->width / 2, chip->y + chip->height / 2),
-                   1 - away / reach, is_leaving ? 1 : -1);
+                   (1 - away / reach) * (was_paused (self, move) ? 1.49 : 1), is_leaving ? 1 : -1);
 
   chip->x = at.x - chip->width / 2;
   chip->y = at.y - chip->height / 2;
