@@ -420,7 +420,11 @@ def progress_is_kept_and_links_lead_on(scheme):
         browser.follow('header a')
         is_quiet(browser, 4)
         visit(index.replace('index.html', 'two.html#step-2-answer'))
-        browser = visit(index)
+        # Another process of the browser sees the stored progress a moment later.
+        for _ in range(20):
+            browser = visit(index)
+            if '1 / 2' in browser.value('document.body.innerText'):
+                break
         contains(browser.value('document.body.innerText'), '1 / 2', 'Continue')
         contains(browser.value('document.querySelector("#resume").href'), 'two.html')
 

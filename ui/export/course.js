@@ -11,8 +11,11 @@
 
   function synchronize() {
     try {
-      JSON.parse(localStorage.getItem(key) ?? '[]').forEach(name => finished.add(name));
-      localStorage.setItem(key, JSON.stringify([...finished]));
+      const stored = JSON.parse(localStorage.getItem(key) ?? '[]');
+      stored.forEach(name => finished.add(name));
+      // Writing back what was read could undo another page's write.
+      if (finished.size > stored.length)
+        localStorage.setItem(key, JSON.stringify([...finished]));
       return location.protocol !== 'file:';
     } catch {
       return false;
