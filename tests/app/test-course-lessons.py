@@ -134,7 +134,7 @@ CONTROLS = {
         ('Causal', '80ms'): 'Lunch? Yes! / ', ('Causal', '200ms'): 'Lunch? Yes! / Carol'}),
     'independent-messages': (both(delivered('Alice'), delivered('Bob')), {
         'Causal': 'Pizza Sushi / Sushi Pizza', 'Total': 'Pizza Sushi / Pizza Sushi'}),
-    'last-ticket': (TICKETS, {'A CRDT': '0 1 / 0 1 2', 'Raft': '0 1 / 0 failed 1'}),
+    'last-ticket': (TICKETS, {'A CRDT': '1 0 / 1 0 -1', 'Raft': '1 0 / 1 failed 0'}),
     'quorums': (results('Bob', 0, 600), {
         (w, r): 'Sunday' if w + r > 5 else 'Saturday' for w in range(1, 6) for r in range(1, 6)}),
     # The first missed write is at 4 s, so the lag passes 5 s unless West has it by 9 s.
@@ -151,13 +151,13 @@ PREDICTIONS = {
     'causal': ('Neither', CONTROLS['causal'][0], 'nothing / nothing'),
     'eventual': ('Still Saturday', results('Bob', 8000, 9000), 'Saturday'),
     'cap': ('Answer Saturday', results('Bob'), 'Saturday'),
-    'all-or-nothing': ('Abort everywhere', found('note', '^aborts T2'), 'B Coordinator A C'),
+    'all-or-nothing': ('Commit nowhere', found('note', '^aborts T2'), 'B Coordinator A C'),
     'coordinator-crash': ('Keep the lock and wait', found('note', '^(?:commits|aborts)', end=1400),
                           ''),
     'election': ('Yes', found('note', 'becomes leader', end=500), 'S1'),
     'log-replication': ('After one more confirms', majority, ['S2', 'S3']),
     'leader-crash': ('It is committed', results('Bob'), 'open'),
-    'two-leaders': ("Bob's", found('note', r'^commits door = (\w+)'), 'locked'),
+    'two-leaders': ('It is removed', found('note', r'^commits door = (\w+)'), 'locked'),
     'deposed-leader': ('open', results('Alice', 1600), 'open'),
     'happened-before': ('Two events', entry_for_a, '2'),
     'concurrent-writes': ('Both', SIBLINGS, 'B'),
@@ -169,7 +169,7 @@ PREDICTIONS = {
     'reply-first': ('The answer', delivered('Carol'), 'Yes! Lunch? Noon? Fine!'),
     'independent-messages': ('No', CONTROLS['independent-messages'][0],
                              'Pizza Sushi / Sushi Pizza'),
-    'last-ticket': ('Two', results('Bob', 3000), '2'),
+    'last-ticket': ('-1', results('Bob', 3000), '-1'),
     'quorums': ('No', results('Bob', 0, 600), 'Saturday'),
     'degrade': ('10, marked as old', found('return', r'(\d+ \(cache, up to \d+ ms old\))'),
                 '10 (cache, up to 800 ms old)'),

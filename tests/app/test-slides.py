@@ -133,6 +133,9 @@ def slides_solve_challenges():
     for challenge, solution in (('Drag them', 'This order explains every result'),
                                 ('Can you still', 'No order fits')):
         tap.same([page + 1 for page in find(slides, challenge)], find(slides, solution))
+    proof = 'by Bob must come after “write Sunday” by Alice, but misses that write'
+    tap.same(len(find(slides, proof)), 1)
+    tap.same(len(find(pages('course/sequential'), proof)), 1)
     slides = pages('course/leave-one-behind')
     task, = find(slides, 'With one fault')
     tap.same(find(slides, 'Solution:'), list(range(task + 1, len(slides))))

@@ -395,6 +395,17 @@ quo_board_claim_none (QuoBoard *self)
     return g_strdup (_ ("The checker found an order that fits. Keep looking, or take a hint."));
   self->state = QUO_BOARD_REFUTED;
   self->selected = QUO_NO_OPERATION;
+  for (guint32 i = 0; i < verdict->n_edges; i++)
+    if (verdict->edges[i].kind == QUO_EDGE_RW && verdict->edges[i].from == verdict->culprit
+        && (verdict->reason == QUO_REASON_STALE_READ || verdict->reason == QUO_REASON_LOST_WRITE))
+      {
+        g_autofree char *read = quo_board_name (self, verdict->culprit);
+        g_autofree char *write = quo_board_name (self, verdict->edges[i].to);
+
+        /* TRANSLATORS: a read and a write, each as in: “read Saturday” by Bob */
+        return g_strdup_printf (_ ("No order fits. %s must come after %s, but misses that write."),
+                                read, write);
+      }
   if ((verdict->reason == QUO_REASON_NO_ORDER || verdict->reason == QUO_REASON_CYCLE)
       && verdict->n_edges > 2)
     return g_strdup (_ ("No order fits. Each arrow leads to an operation that must come later, and "

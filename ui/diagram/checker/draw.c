@@ -285,6 +285,19 @@ draw_note (Drawing *self, QuoStyle style, const char *text, const QuoPoint *midd
   return FALSE;
 }
 
+/* Counts the guides that run down to @band or through it, between @from and @to. */
+static guint
+count_guides (QuoBoard *board, guint band, double from, double to)
+{
+  guint n = 0;
+
+  for (guint32 i = 0; i < board->o->n; i++)
+    if (!board->order.is_left_out[i] && board->bars[i].band >= band && board->x[i] > from
+        && board->x[i] < to)
+      n++;
+  return n;
+}
+
 /* The tick or cross on the band, and the reason for a cross. */
 static void
 draw_result (Drawing *self, guint32 i)
@@ -308,6 +321,9 @@ draw_result (Drawing *self, guint32 i)
       + 0.8 * board->size;
   double above = y - MIN (0.6 * board->note_height, 30);
 
+  if (count_guides (board, board->bars[i].band, x - 2 * aside, x)
+      < count_guides (board, board->bars[i].band, x, x + 2 * aside))
+    aside = -aside;
   draw_note (self, QUO_STYLE_BAD, text,
              (QuoPoint[]){ quo_glyph_point (x + aside, above), quo_glyph_point (x - aside, above) },
              2);
@@ -340,6 +356,17 @@ shape_edge (QuoBoard *board, const QuoEdge *edge, QuoPoint curve[4])
   curve[1] = quo_glyph_point (x1 + (x2 - x1) / 5, y1 + bend);
   curve[2] = quo_glyph_point (x2 - (x2 - x1) / 5, is_level ? y2 + bend : y2 - bend);
   curve[3] = quo_glyph_point (x2, y2);
+
+  /* An arrow back to a missed write enters its free side, away from the arrows that leave it. */
+  guint32 next = board->bars[edge->to].next;
+
+  if (edge->kind == QUO_EDGE_RW && !is_level && x1 > to->x + to->width + 30
+      && (next == QUO_NO_OPERATION || board->bars[next].box.x > x1))
+    {
+      curve[3] = quo_glyph_point (to->x + to->width + 3, to->y + to->height / 2);
+      curve[1] = quo_glyph_point (x1, curve[3].y);
+      curve[2] = quo_glyph_point ((x1 + curve[3].x) / 2, curve[3].y);
+    }
 }
 
 /* Draws the arrow from an operation to one that must come later, or else its label. */
