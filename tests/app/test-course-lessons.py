@@ -169,7 +169,7 @@ PREDICTIONS = {
     'reply-first': ('The answer', delivered('Carol'), 'Yes! Lunch? Noon? Fine!'),
     'independent-messages': ('No', CONTROLS['independent-messages'][0],
                              'Pizza Sushi / Sushi Pizza'),
-    'last-ticket': ('-1', results('Bob', 3000), '-1'),
+    'last-ticket': ('Minus one', results('Bob', 3000), '-1'),
     'quorums': ('No', results('Bob', 0, 600), 'Saturday'),
     'degrade': ('10, marked as old', found('return', r'(\d+ \(cache, up to \d+ ms old\))'),
                 '10 (cache, up to 800 ms old)'),

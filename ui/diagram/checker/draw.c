@@ -320,13 +320,17 @@ draw_result (Drawing *self, guint32 i)
     = quo_metrics_get_width (board->metrics, QUO_FONT_STRONG, MIN (board->size, 16), text) / 2
       + 0.8 * board->size;
   double above = y - MIN (0.6 * board->note_height, 30);
+  guint left = count_guides (board, board->bars[i].band, x - 2 * aside, x);
+  guint right = count_guides (board, board->bars[i].band, x, x + 2 * aside);
+  double side = left < right ? -aside : aside;
+  gboolean has_second_row = left != right && board->note_height >= 70;
 
-  if (count_guides (board, board->bars[i].band, x - 2 * aside, x)
-      < count_guides (board, board->bars[i].band, x, x + 2 * aside))
-    aside = -aside;
+  /* The side with fewer guides comes first, even if the note has to move up there. */
   draw_note (self, QUO_STYLE_BAD, text,
-             (QuoPoint[]){ quo_glyph_point (x + aside, above), quo_glyph_point (x - aside, above) },
-             2);
+             (QuoPoint[]){ quo_glyph_point (x + side, above),
+                           quo_glyph_point (x + side, above - (has_second_row ? 22 : 0)),
+                           quo_glyph_point (x - side, above) },
+             3);
 }
 
 /* An arrow runs along the lane to the next bar, arches over others, or crosses between lanes. */
