@@ -323,12 +323,11 @@ draw_result (Drawing *self, guint32 i)
   guint left = count_guides (board, board->bars[i].band, x - 2 * aside, x);
   guint right = count_guides (board, board->bars[i].band, x, x + 2 * aside);
   double side = left < right ? -aside : aside;
-  gboolean has_second_row = left != right && board->note_height >= 70;
 
   /* The side with fewer guides comes first, even if the note has to move up there. */
   draw_note (self, QUO_STYLE_BAD, text,
              (QuoPoint[]){ quo_glyph_point (x + side, above),
-                           quo_glyph_point (x + side, above - (has_second_row ? 22 : 0)),
+                           quo_glyph_point (x + side, above - (left != right ? 22 : 0)),
                            quo_glyph_point (x - side, above) },
              3);
 }
