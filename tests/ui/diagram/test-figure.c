@@ -328,7 +328,15 @@ conclusion_is_drawn (void)
   g_auto (Figure) chat = draw_reseeded ("course/reply-first", 38620);
   g_auto (Figure) deposed = draw_reseeded ("primary-backup-deposed", 40061);
   g_auto (Figure) late = draw_reseeded ("experiments/postgresql-async-standby", 20);
+  g_auto (Figure) moved = draw_reseeded ("incident-leader-moved", 1726);
+  g_auto (Figure) slow = draw_reseeded ("swim-slow-member", 70907);
+  g_auto (Figure) calm = draw_reseeded ("raft-permission-checked", 93999);
+  g_auto (Figure) twice = draw_reseeded ("causal-broadcast-from-zero", 13366);
 
+  assert_says (&twice, "two. This violates");
+  assert_says (&moved, "N2 succeeds N3 as leader.");
+  assert_says (&slow, "C pauses. A suspects C. C refutes");
+  assert_says (&calm, "door reads mallory");
   assert_says (&chat, "Carol first delivers Bob:1: Yes! and then delivers Alice:1: Lunch? ");
   assert_says (&chat, "message Alice:1");
   assert_says (&chat, "message Bob:1");
@@ -345,10 +353,11 @@ static void
 operation_is_drawn_whole (void)
 {
   g_auto (Figure) figure
-    = draw (run_text ("{'quorate': 1, 'protocol': 'two-phase-commit', 'until': '1s',"
-                      " 'nodes': {'count': 5, 'prefix': 'N'}, 'clients': [{'id': 'ann', 'at': 'N1'}],"
-                      " 'script': [{'at': '100ms', 'do': 'write', 'client': 'ann', 'key': 'x',"
-                      " 'value': '7'}, {'at': '400ms', 'do': 'read', 'client': 'ann', 'key': 'x'}]}"),
+    = draw (run_text (
+              "{'quorate': 1, 'protocol': 'two-phase-commit', 'until': '1s',"
+              " 'nodes': {'count': 5, 'prefix': 'N'}, 'clients': [{'id': 'ann', 'at': 'N1'}],"
+              " 'script': [{'at': '100ms', 'do': 'write', 'client': 'ann', 'key': 'x',"
+              " 'value': '7'}, {'at': '400ms', 'do': 'read', 'client': 'ann', 'key': 'x'}]}"),
             (QuoPicture){ 0 });
 
   assert_says (&figure, "PREPARE");
@@ -370,7 +379,8 @@ permitted_read_is_not_red (void)
 static void
 position_agrees_with_time (void)
 {
-  g_auto (Figure) vote = draw (fixture_shipped ("raft-split-vote"), (QuoPicture){ .to = QUO_SECOND });
+  g_auto (Figure) vote
+    = draw (fixture_shipped ("raft-split-vote"), (QuoPicture){ .to = QUO_SECOND });
   g_auto (Figure) commit
     = draw (fixture_shipped ("three-phase-commit-partition"), (QuoPicture){ 0 });
   QuoTrace *trace = quo_run_trace (vote.run);
@@ -454,7 +464,8 @@ omitted_operations_are_counted (void)
 static void
 every_candidacy_is_named (void)
 {
-  g_auto (Figure) figure = draw (fixture_shipped ("raft-split-vote"), (QuoPicture){ .to = QUO_SECOND });
+  g_auto (Figure) figure
+    = draw (fixture_shipped ("raft-split-vote"), (QuoPicture){ .to = QUO_SECOND });
   g_auto (GStrv) parts = g_strsplit (figure.texts, "\ncandidate", -1);
 
   g_assert_cmpuint (g_strv_length (parts) - 1, ==, 3);
@@ -796,7 +807,8 @@ main (int argc, char **argv)
   g_test_add_func ("/figure/operation-is-drawn-whole", operation_is_drawn_whole);
   g_test_add_func ("/figure/permitted-read-is-not-red", permitted_read_is_not_red);
   g_test_add_func ("/figure/position-agrees-with-time", position_agrees_with_time);
-  g_test_add_func ("/figure/panels-of-local-logs-show-the-network", panels_of_local_logs_show_the_network);
+  g_test_add_func ("/figure/panels-of-local-logs-show-the-network",
+                   panels_of_local_logs_show_the_network);
   g_test_add_func ("/figure/role-comes-with-its-amount", role_comes_with_its_amount);
   g_test_add_func ("/figure/parts-can-be-hidden", parts_can_be_hidden);
   g_test_add_func ("/figure/range-and-filter-limit-the-figure", range_and_filter_limit_the_figure);

@@ -135,7 +135,9 @@ find_vacancy (QuoFigureLayout *self)
   for (end = start; end < self->moments->len && !is_led_after (self, end);)
     end++;
   if (end >= self->moments->len || self->story->palette->epoch < 0 || self->n_lanes_omitted > 0
-      || quo_trace_step_length (trace) > 0)
+      || quo_trace_step_length (trace) > 0
+      || quo_trace_time (trace, QUO_FIGURE_MOMENT (self, end)->event)
+           == quo_trace_time (trace, QUO_FIGURE_MOMENT (self, start)->event))
     return;
 
   gint64 role = 0;

@@ -47,6 +47,8 @@ quo_chooser_complete_beat (QuoChooser *self, guint nth)
         {
           quo_chooser_pick_causes (self, event);
           quo_chooser_keep_or_undo (self);
+          if (quo_chooser_is_full (self) && nth != story->decisive)
+            continue;
         }
       /* A lost message that is to blame stands for itself. */
       if (quo_trace_kind (story->trace, event) == QUO_EVENT_SEND
@@ -409,12 +411,15 @@ add_remainder (QuoChooser *self)
     if (quo_trace_kind (story->trace, i) == QUO_EVENT_SEND
         && !quo_chooser_is_picked (self, i, QUO_LEVEL_CONTEXT))
       {
+        guint32 end = quo_trace_peer (story->trace, i);
+        gboolean is_routine = quo_relevance_level (story->levels, i) == QUO_LEVEL_ROUTINE
+                              || quo_relevance_is_periodic (story->levels, i);
+        gboolean is_suspect = !story->is_narrated && story->problem != NULL && end != QUO_NO_EVENT
+                              && quo_trace_kind (story->trace, end) == QUO_EVENT_LOSE;
+
         quo_chooser_pick (self, i);
-        /* A periodic message is never drawn for its own sake. */
-        n += quo_relevance_level (story->levels, i) == QUO_LEVEL_ROUTINE
-                 || quo_relevance_is_periodic (story->levels, i)
-               ? REMAINDER_MAX + 1
-               : 1;
+        /* A periodic message is drawn only if its loss may explain a problem. */
+        n += is_routine && !is_suspect ? REMAINDER_MAX + 1 : 1;
       }
   if (n <= REMAINDER_MAX)
     quo_chooser_keep_or_undo (self);

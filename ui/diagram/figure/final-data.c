@@ -68,7 +68,8 @@ list_data (QuoRun *run, QuoCards *cards, const char *key, guint *ret_n_groups)
 
   for (guint node = 0; node < n; node++)
     {
-      is_left[node] = read_data (cards, quo_trace_declaration (trace)->card, node, key, &data[node]);
+      is_left[node]
+        = read_data (cards, quo_trace_declaration (trace)->card, node, key, &data[node]);
       if (is_left[node] && data[node].n_omitted > 0)
         return NULL;
     }
@@ -134,6 +135,15 @@ describe_logs (QuoRun *run, QuoCards *cards)
                           list);
 }
 
+/* Other nodes hold data of their own, such as a balance or an opinion of their peers. */
+static gboolean
+has_replicas (const QuoDeclaration *declaration)
+{
+  return declaration->replicas != NULL || quo_declaration_find_use (declaration, QUO_USE_STAMP) >= 0
+         || (declaration->epidemic != NULL
+             && quo_declaration_find_use (declaration, QUO_USE_STORE) >= 0);
+}
+
 /* Returns a translated sentence about the nodes' values, or else about their deliveries in a
  * protocol with vector timestamps. Returns NULL if there are none, or too many. */
 char *
@@ -141,10 +151,8 @@ quo_figure_final_data (QuoRun *run)
 {
   QuoTrace *trace = quo_run_trace (run);
 
-  /* Without a store, a node's values are only its opinions of its peers. */
   if (quo_trace_n_nodes (trace) > NODES_MAX || quo_trace_n_nodes (trace) < 2
-      || (quo_trace_declaration (trace)->epidemic != NULL
-          && quo_declaration_find_use (quo_trace_declaration (trace), QUO_USE_STORE) < 0))
+      || !has_replicas (quo_trace_declaration (trace)))
     return NULL;
 
   g_autoptr (QuoCards) cards = quo_cards_new (run);

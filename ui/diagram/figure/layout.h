@@ -39,10 +39,10 @@ typedef struct
 /* What a figure is to show. */
 typedef struct
 {
-  GArray *picks;    /* of QuoPick; an event may occur twice */
-  guint8 *captions; /* a QuoCaption for each beat */
-  QuoFont font;     /* of the captions */
-  guint n_lines;    /* 0: as many as the lanes leave room for */
+  GArray *picks;          /* of QuoPick; an event may occur twice */
+  guint8 *captions;       /* a QuoCaption for each beat */
+  QuoFont font;           /* of the captions */
+  guint n_lines;          /* 0: as many as the lanes leave room for */
   gboolean aligns_times;  /* simultaneous steps have one position */
   gboolean confines_mark; /* the label of a violation lies in its own phase */
   gboolean lists_links;   /* a label names each link that changes */

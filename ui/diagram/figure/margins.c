@@ -100,8 +100,8 @@ draw_axis (QuoFigureLayout *self, QuoScene *scene)
           start = middle + 2;
         }
       /* A step after a pause would seem to have the time beside it, so that time gives way. */
-      gboolean replaces = is_paused && may_yield && at - width / 2 < taken
-                          && at - width / 2 >= settled;
+      gboolean replaces
+        = is_paused && may_yield && at - width / 2 < taken && at - width / 2 >= settled;
 
       if ((is_paused || last + 1 < i || before < 0 || x - taken > 150)
           && (at - width / 2 >= taken || replaces) && g_strcmp0 (text, tick.text) != 0)

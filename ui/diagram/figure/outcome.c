@@ -132,22 +132,26 @@ find_last_disruption (QuoTrace *trace, guint32 event)
   return last;
 }
 
-/* Finds the first node that begins to lead while another, which is cut off or paused, still does. */
+/* Finds the first node that takes over from another after a disruption, or else in a later term. */
 static QuoReaction
 find_rival (QuoTraceIndex *index)
 {
   QuoTrace *trace = quo_trace_index_trace (index);
   const QuoPalette *palette = quo_trace_index_palette (index);
-  guint32 event = quo_figure_has_leaders (palette) ? find_takeover (index, 0) : QUO_NO_EVENT;
+  guint32 first = quo_figure_has_leaders (palette) ? find_takeover (index, 0) : QUO_NO_EVENT;
+  guint32 event = first;
 
   for (guint n = 0; event != QUO_NO_EVENT && n < CRASHES_MAX; n++)
     {
       guint32 fault = find_last_disruption (trace, event);
+      guint32 before = fault != QUO_NO_EVENT ? fault : MIN (first + 1, event);
 
-      for (guint node = 0; fault != QUO_NO_EVENT && node < quo_trace_n_nodes (trace); node++)
+      for (guint node = 0;
+           (fault != QUO_NO_EVENT || palette->epoch >= 0) && node < quo_trace_n_nodes (trace);
+           node++)
         if (node != quo_trace_node (trace, event)
-            && quo_palette_is_leading (palette, quo_trace_index_span_at (index, node, fault).role))
-          return (QuoReaction){ .fault = fault, .event = event, .kind = QUO_REACTION_TAKEOVER };
+            && quo_palette_is_leading (palette, quo_trace_index_span_at (index, node, before).role))
+          return (QuoReaction){ MIN (fault, event), event, QUO_REACTION_TAKEOVER, node, 0 };
       event = find_takeover (index, event + 1);
     }
   return (QuoReaction){ .event = QUO_NO_EVENT };
@@ -213,8 +217,8 @@ find_reorder (QuoTrace *trace)
           for (guint early = 0; early < n && notes[second].node == notes[first].node; early++)
             if (notes[early].node == late->node && late->node != notes[first].node
                 && is_same_note (&notes[early], &notes[second]))
-              return (QuoReaction){ notes[early].index, i, QUO_REACTION_REORDER,
-                                    notes[first].node };
+              return (QuoReaction){ notes[early].index, i, QUO_REACTION_REORDER, notes[first].node,
+                                    0 };
       n++;
     }
   return (QuoReaction){ .event = QUO_NO_EVENT };
@@ -246,6 +250,20 @@ fault_clause (QuoTrace *trace, guint32 fault)
 }
 
 static char *
+succession_sentence (QuoTraceIndex *index, QuoReaction reaction)
+{
+  QuoTrace *trace = quo_trace_index_trace (index);
+  guint node = quo_trace_node (trace, reaction.event);
+  QuoRoleSpan span = quo_trace_index_span_at (index, node, reaction.event + 1);
+  char buffers[2][32];
+
+  /* Translators: two nodes and a role, as in “S2 succeeds S1 as leader.” */
+  return g_strdup_printf (_ ("%s succeeds %s as %s."), quo_trace_label (trace, node, buffers[0]),
+                          quo_trace_label (trace, reaction.peer, buffers[1]),
+                          quo_palette_role_id (quo_trace_index_palette (index), span.role));
+}
+
+static char *
 reorder_sentence (QuoTrace *trace, QuoReaction reaction)
 {
   g_autofree char *early = quo_figure_event_label (trace, reaction.fault);
@@ -274,6 +292,8 @@ reaction_text (QuoTraceIndex *index, QuoReaction reaction)
                                 ? takeover_sentence (index, reaction.event)
                                 : quo_figure_event_sentence (trace, reaction.event);
 
+  if (reaction.fault == reaction.event && reaction.kind == QUO_REACTION_TAKEOVER)
+    return succession_sentence (index, reaction);
   if (reaction.fault == reaction.event)
     return g_steal_pointer (&sentence);
 
@@ -281,6 +301,12 @@ reaction_text (QuoTraceIndex *index, QuoReaction reaction)
                              ? quo_figure_event_sentence (trace, reaction.fault)
                              : fault_clause (trace, reaction.fault);
 
+  if (reaction.warning > 0)
+    {
+      g_autofree char *warning = quo_figure_event_sentence (trace, reaction.warning);
+
+      return g_strjoin (" ", fault, warning, sentence, NULL);
+    }
   if (reaction.kind == QUO_REACTION_SEQUEL)
     return g_strjoin (" ", fault, sentence, NULL);
   if (reaction.kind == QUO_REACTION_FAILURE)
@@ -333,6 +359,18 @@ final_state (QuoTraceIndex *index, guint node)
   return quo_palette_role_id (quo_trace_index_palette (index), span.role);
 }
 
+/* Whether a node ends in a role that it has left before. That is only a stage of another round,
+ * unless it is the role in which nodes start. */
+static gboolean
+is_recurring (const QuoPalette *palette, const QuoRoleSpan *spans, guint n)
+{
+  for (guint i = 0; i + 2 < n; i++)
+    if (spans[i].role == spans[n - 1].role && spans[i + 1].role != spans[i].role
+        && spans[i + 1].life == QUO_LIFE_UP && spans[n - 1].life == QUO_LIFE_UP)
+      return spans[i].role != palette->declaration->fields[palette->role].initial;
+  return FALSE;
+}
+
 /* Returns the nodes by their last role, or NULL unless some of them settle in a new one. */
 static char *
 states_text (QuoTraceIndex *index)
@@ -350,7 +388,7 @@ states_text (QuoTraceIndex *index)
       const QuoRoleSpan *spans
         = quo_trace_index_spans (index, node, quo_trace_length (trace), &n_spans);
 
-      if (state == NULL || n_spans > SETTLED_MAX)
+      if (state == NULL || n_spans > SETTLED_MAX || is_recurring (palette, spans, n_spans))
         return NULL;
       for (guint i = 0; i < n_spans && spans[n_spans - 1].life == QUO_LIFE_UP; i++)
         if (quo_trace_time (trace, spans[i].event) > 0)
@@ -401,8 +439,8 @@ find_trouble (QuoTrace *trace)
   return warning < quo_trace_length (trace) ? warning : 0;
 }
 
-/* Of the notable notes between the first trouble and the next disruption, finds the first of the
- * kind that appears last. */
+/* Of the new kinds of notable notes between the first trouble and the next disruption, finds the
+ * one that appears last. */
 static QuoReaction
 find_sequel (QuoTrace *trace)
 {
@@ -410,7 +448,7 @@ find_sequel (QuoTrace *trace)
     = { .fault = find_trouble (trace), .event = QUO_NO_EVENT, .kind = QUO_REACTION_SEQUEL };
   gboolean is_seen[256] = { FALSE };
 
-  for (guint32 i = sequel.fault; i < quo_trace_length (trace); i++)
+  for (guint32 i = 0; i < quo_trace_length (trace); i++)
     {
       QuoEvent note;
 
@@ -427,6 +465,10 @@ find_sequel (QuoTrace *trace)
     }
   if (sequel.fault == 0)
     sequel.fault = sequel.event;
+  for (guint32 i = sequel.event;
+       sequel.event != QUO_NO_EVENT && is_disruption (trace, sequel.fault) && i-- > sequel.fault;)
+    if (is_warning (trace, i))
+      sequel.warning = i;
   return sequel;
 }
 

@@ -20,13 +20,14 @@ typedef enum
   QUO_REACTION_SEQUEL,    /* a note follows the fault, not necessarily because of it */
 } QuoReactionKind;
 
-/* The two events that a conclusion names, and that its figure must therefore draw. */
+/* The events that a conclusion names, and that its figure must therefore draw. */
 typedef struct
 {
   guint32 fault; /* the earlier one, or @event itself */
   guint32 event; /* QUO_NO_EVENT if there is no answer */
   QuoReactionKind kind;
-  guint peer; /* of QUO_REACTION_REORDER */
+  guint peer;      /* the node that has the other order, or that led before */
+  guint32 warning; /* the first one before a sequel, or 0 */
 } QuoReaction;
 
 QuoReaction quo_figure_find_reaction (QuoRun *run, QuoTraceIndex *index);

@@ -235,7 +235,8 @@ add_beats (QuoChooser *self)
          && (is_remark (story, first - 1) || add_beat (self, first - 1)))
     first--;
   /* A violation is explained by what leads up to it, and a fault by what follows. */
-  for (; story->problem == NULL && !story->ends_with_reaction && last + 1 < story->beats->len; last++)
+  for (; story->problem == NULL && !story->ends_with_reaction && last + 1 < story->beats->len;
+       last++)
     {
       if (last > story->decisive && quo_chooser_is_full (self))
         break;

@@ -244,8 +244,9 @@ may_move (const QuoFigureLayout *self, guint moment, double x)
           || (band->end == moment && x - QUO_FIGURE_X (self, band->start) < band->width - 4))
         return FALSE;
     }
-  return !QUO_FIGURE_MOMENT (self, moment)->is_tied && !QUO_FIGURE_MOMENT (self, moment + 1)->is_tied
-         && x >= QUO_FIGURE_X (self, moment - 1) && x <= QUO_FIGURE_X (self, moment + 1);
+  return !QUO_FIGURE_MOMENT (self, moment)->is_tied
+         && !QUO_FIGURE_MOMENT (self, moment + 1)->is_tied && x >= QUO_FIGURE_X (self, moment - 1)
+         && x <= QUO_FIGURE_X (self, moment + 1);
 }
 
 /* Moves each step a little, within its neighbours, where an arrow would pass through it. */

@@ -306,6 +306,19 @@ find_conclusive (QuoStory *self)
   return most > 0;
 }
 
+/* In an uneventful run without narration, the operations matter more than the start of the
+ * cluster. Returns the beat of the first one, or 0. */
+static guint
+first_operation (const QuoStory *self)
+{
+  for (guint i = 0; !self->is_narrated && i < self->beats->len; i++)
+    for (guint j = 0; j < quo_story_beat (self, i)->events->len; j++)
+      if (quo_trace_kind (self->trace, g_array_index (quo_story_beat (self, i)->events, guint32, j))
+          == QUO_EVENT_INVOKE)
+        return i;
+  return 0;
+}
+
 /* The decisive beat has the violation or the conclusion, or else the first fault, loss or warning. */
 static void
 find_decisive (QuoStory *self)
@@ -333,7 +346,7 @@ find_decisive (QuoStory *self)
   while (self->onset < self->beats->len && !is_eventful (self, quo_story_beat (self, self->onset)))
     self->onset++;
   if (self->onset == self->beats->len)
-    self->onset = 0;
+    self->onset = first_operation (self);
   if (self->reaction < self->end)
     self->decisive = beat_of (self, self->reaction);
   else if (!self->is_narrated || !find_conclusive (self))
@@ -354,6 +367,8 @@ follow_reaction (QuoStory *self)
   g_array_append_val (self->essential, reaction.event);
   if (reaction.fault != reaction.event)
     g_array_append_val (self->essential, reaction.fault);
+  if (reaction.warning > 0)
+    g_array_append_val (self->essential, reaction.warning);
 }
 
 static void

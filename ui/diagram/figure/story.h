@@ -55,10 +55,10 @@ typedef struct
   GArray *values; /* of QuoStoredValue, in order; empty if the lanes show roles */
   guint n_keys;
   GStringChunk *texts;
-  guint32 missed;     /* the write that a stale read lacks, or QUO_NO_EVENT */
-  guint32 reaction;   /* the answer to a fault that concludes the run, or QUO_NO_EVENT */
+  guint32 missed;              /* the write that a stale read lacks, or QUO_NO_EVENT */
+  guint32 reaction;            /* the answer to a fault that concludes the run, or QUO_NO_EVENT */
   gboolean ends_with_reaction; /* what follows it is another story */
-  GHashTable *widths; /* caches the narrowest column of each caption */
+  GHashTable *widths;          /* caches the narrowest column of each caption */
 } QuoStory;
 
 void quo_story_init (QuoStory *self,

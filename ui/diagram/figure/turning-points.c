@@ -103,12 +103,18 @@ static void
 add_exchanges (const QuoStory *self, GArray *headlines, guint32 first, QuoLevel lowest)
 {
   g_autoptr (GHashTable) seen = g_hash_table_new (NULL, NULL);
+  QuoTime last = -1;
 
+  /* Of exchanges that begin together, one stands for all. */
   for (guint32 i = first; i < self->end && headlines->len < BEATS_AROUND; i++)
     if (quo_trace_kind (self->trace, i) == QUO_EVENT_SEND
         && quo_relevance_level (self->levels, i) >= lowest
-        && g_hash_table_add (seen, GUINT_TO_POINTER (quo_relevance_exchange (self->levels, i))))
-      add_headline (self, headlines, i, FALSE);
+        && g_hash_table_add (seen, GUINT_TO_POINTER (quo_relevance_exchange (self->levels, i)))
+        && quo_trace_time (self->trace, i) > last)
+      {
+        add_headline (self, headlines, i, FALSE);
+        last = quo_trace_time (self->trace, i);
+      }
 }
 
 static int
@@ -490,9 +496,9 @@ quo_story_add_turning_points (QuoStory *self)
 
       /* The events of one step have one position, and so one beat. */
       gboolean is_joined
-        = self->beats->len > 0 && i > 0
-          && quo_story_beat (self, self->beats->len - 1)->end == all[i - 1].end
-          && quo_story_moment (self, all[i - 1].end - 1) == quo_story_moment (self, all[i].end - 1);
+        = self->beats->len > 0
+          && quo_story_moment (self, quo_story_beat (self, self->beats->len - 1)->end - 1)
+               >= quo_story_moment (self, all[i].end - 1);
       g_autofree char *text = headline_text (self, &all[i], is_joined);
 
       if (quo_story_is_fault (self, all[i].event) && g_strcmp0 (text, fault) == 0)
