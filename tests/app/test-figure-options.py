@@ -281,6 +281,15 @@ def stored_captions_are_for_their_run():
         assert 'blue' not in words.lower(), words
 
 
+def panels_leave_no_gaps():
+    logs = Picture('raft-log-repair', '--view=logs', '--at=0ms,1300ms')
+    assert logs.size[1] < 600, logs.size
+    contains(logs.words, 'was term 6')
+    grid = Picture('replicated-last-by-lamport', '--at=700ms,1100ms,3s')
+    a, b, c = (grid.place(name)[0] for name in ('(a)', '(b)', '(c)'))
+    assert abs(c - (a + b) / 2) < 2, (a, b, c)
+
+
 def every_receiver_keeps_its_note():
     tap.same(Picture('causal-broadcast-restart').words.count('delivers A:2'), 2)
 
@@ -527,7 +536,7 @@ sys.exit(run_claims('/app/figure-options', [
     (derived_conclusion_tells_the_data, 'causal-broadcast-fifo', 'C first delivers B:1: yes and then delivers A:1: lunch?'),
     (derived_conclusion_tells_the_data, 'vector-clocks-all-keys', 'chain has 2 of the 3'),
     replicas_catch_up_after_a_heal, stored_captions_are_for_their_run, logs_are_compared_whole,
-    every_receiver_keeps_its_note,
+    every_receiver_keeps_its_note, panels_leave_no_gaps,
     labels_tell_identities_apart, stored_default_is_for_the_plain_export,
     (passing_history_shows_successes, 0), (passing_history_shows_successes, 3),
 ]))

@@ -332,7 +332,10 @@ conclusion_is_drawn (void)
   g_auto (Figure) slow = draw_reseeded ("swim-slow-member", 70907);
   g_auto (Figure) calm = draw_reseeded ("raft-permission-checked", 93999);
   g_auto (Figure) twice = draw_reseeded ("causal-broadcast-from-zero", 13366);
+  g_auto (Figure) merged = draw_reseeded ("replicated-keyed-by-dot", 7748);
 
+  assert_says (&merged, "all running replicas hold “coffee”");
+  g_assert_cmpuint (fixture_count (merged.texts, "\nx = coffee"), >=, 3);
   assert_says (&twice, "two. This violates");
   assert_says (&moved, "N2 succeeds N3 as leader.");
   assert_says (&slow, "C pauses. A suspects C. C refutes");

@@ -47,8 +47,6 @@ quo_chooser_complete_beat (QuoChooser *self, guint nth)
         {
           quo_chooser_pick_causes (self, event);
           quo_chooser_keep_or_undo (self);
-          if (quo_chooser_is_full (self) && nth != story->decisive)
-            continue;
         }
       /* A lost message that is to blame stands for itself. */
       if (quo_trace_kind (story->trace, event) == QUO_EVENT_SEND
@@ -239,19 +237,35 @@ is_late (const QuoStory *story, guint32 send)
               > 8 * quo_trace_index_typical_flight (story->index);
 }
 
+/* A figure that reaches the last beat of a run without a problem goes on until the replicas have
+ * their final values, which its conclusion may name. */
+static guint32
+settling_end (const QuoChooser *self)
+{
+  const QuoStory *story = self->story;
+  guint n_before = quo_count_before (story->values->data, story->values->len,
+                                     sizeof (QuoStoredValue), self->figure->end);
+
+  return !story->is_narrated && story->problem == NULL && story->beats->len > 0
+             && self->kept[story->beats->len - 1] != QUO_CAPTION_NONE
+             && story->values->len - n_before <= EFFECTS_MAX / 2
+           ? story->end
+           : self->figure->end;
+}
+
 /* Where replicas converge by periodic messages, the few that change a replica or come late are
  * the story. */
 static void
 add_effects (QuoChooser *self)
 {
   const QuoStory *story = self->story;
-  guint32 first = self->figure->first, end = self->figure->end;
+  guint32 first = self->figure->first, end = self->figure->end, settled = settling_end (self);
   g_autoptr (GArray) sends = g_array_new (FALSE, FALSE, sizeof (guint32));
 
   for (guint i = 0; i < story->values->len; i++)
     {
       guint32 event = g_array_index (story->values, QuoStoredValue, i).event;
-      guint32 send = event >= first && event < end ? find_trigger (story, event) : QUO_NO_EVENT;
+      guint32 send = event >= first && event < settled ? find_trigger (story, event) : QUO_NO_EVENT;
 
       if (send != QUO_NO_EVENT && send >= first
           && !quo_chooser_is_picked (self, send, QUO_LEVEL_SUBJECT)

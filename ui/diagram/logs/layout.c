@@ -15,7 +15,7 @@
 #define CELL_MIN          17.0
 #define CELL_SINGLE       26.0 /* wrapping is better than a smaller cell */
 #define CELL_PANE_MIN     22.0
-#define CELL_PANEL        26.0
+#define CELL_PANEL        24.0
 #define TEXT_MAX          150.0 /* a pane shortens a longer command */
 #define TEXT_PICTURE_MAX  330.0
 #define TEXT_MIN          52.0
