@@ -333,9 +333,15 @@ conclusion_is_drawn (void)
   g_auto (Figure) calm = draw_reseeded ("raft-permission-checked", 93999);
   g_auto (Figure) twice = draw_reseeded ("causal-broadcast-from-zero", 13366);
   g_auto (Figure) merged = draw_reseeded ("replicated-keyed-by-dot", 7748);
+  g_auto (Figure) lock = draw (run_text ("{'quorate': 1, 'protocol': 'lease-lock', 'until': '1s',"
+                                         " 'nodes': ['A', 'B', 'C']}"),
+                               (QuoPicture){ 0 });
 
+  assert_says (&lock, "stores counter = 1.");
+  assert_says (&lock, "Acquire");
   assert_says (&merged, "all running replicas hold “coffee”");
-  g_assert_cmpuint (fixture_count (merged.texts, "\nx = coffee"), >=, 3);
+  /* The caption, the operation, and three replicas. */
+  g_assert_cmpuint (fixture_count (merged.texts, "x = coffee"), ==, 5);
   assert_says (&twice, "two. This violates");
   assert_says (&moved, "N2 succeeds N3 as leader.");
   assert_says (&slow, "C pauses. A suspects C. C refutes");
@@ -374,7 +380,11 @@ static void
 permitted_read_is_not_red (void)
 {
   g_auto (Figure) figure = draw_reseeded ("course/eventual", 31699);
+  g_auto (Figure) diverged = draw_reseeded ("raft-membership-bug", 43782);
 
+  /* A write returns no value, so it is not wrong if its commit breaks an invariant. */
+  assert_says (&diverged, "write x = 2");
+  g_assert_cmpuint (count_red_texts (&diverged, "write x = 2"), ==, 0);
   g_assert_cmpuint (fixture_count (figure.texts, "read picnic → Saturday"), ==, 2);
   g_assert_cmpuint (count_red_texts (&figure, "read picnic → Saturday"), ==, 1);
 }

@@ -45,13 +45,28 @@ keep_fitted (QuoFigureLayout *self, const char *text, double width)
                                                  shorter, width));
 }
 
+/* A write has no result that could be wrong, even if the step that answers it breaks an invariant. */
+static gboolean
+is_bystander (QuoTrace *trace, const QuoProblem *problem)
+{
+  QuoEvent call;
+
+  if (problem->invoke == QUO_NO_EVENT)
+    return FALSE;
+  quo_trace_read (trace, problem->invoke, &call);
+  return call.what == QUO_OP_WRITE && quo_trace_kind (trace, problem->event) == QUO_EVENT_VIOLATION
+         && !quo_trace_declaration (trace)->has_programs;
+}
+
 static gboolean
 is_wrong (const QuoFigureLayout *self, guint32 event)
 {
   const QuoProblem *problem = self->story->problem;
 
-  if (problem == NULL || event == problem->invoke || event == problem->reply)
-    return problem != NULL;
+  if (problem == NULL || is_bystander (self->story->trace, problem))
+    return FALSE;
+  if (event == problem->invoke || event == problem->reply)
+    return TRUE;
 
   /* Another read with the same result has the same mark, unless it breaks no promise. */
   const QuoProblem *other = quo_problems_answer (self->story->view->problems, event);

@@ -241,6 +241,12 @@ fault_clause (QuoTrace *trace, guint32 fault)
   QuoEvent event;
 
   quo_trace_read (trace, fault, &event);
+  /* One link has at most two directions. */
+  if (event.kind == QUO_EVENT_LINKS && event.what == QUO_LINKS_CUT)
+    for (guint32 i = fault, n = 0;
+         i < quo_trace_length (trace) && quo_trace_time (trace, i) == event.time; i++)
+      if (quo_trace_kind (trace, i) == QUO_EVENT_LINKS && ++n > 2)
+        return g_strdup (C_ ("after", "links are cut"));
   if (event.kind == QUO_EVENT_LINKS)
     return g_strdup (event.what == QUO_LINKS_CUT ? C_ ("after", "a link is cut")
                                                  : C_ ("after", "a partition begins"));

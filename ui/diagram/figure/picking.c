@@ -269,9 +269,12 @@ quo_chooser_pick_causes (QuoChooser *self, guint32 event)
 {
   const QuoStory *story = self->story;
   guint32 step = quo_story_moment (story, event);
+  /* If @event is all that a figure tells, its causes are followed through the node's own delays. */
+  gboolean is_sole = story->ends_with_reaction && story->essential->len == 1;
+  guint n_hops = is_sole ? 2 * HOPS_MAX : HOPS_MAX;
 
   pick_sends (self, step, step + 2 * FAN_OUT_MAX, FALSE);
-  for (guint hop = 0; hop < HOPS_MAX && quo_trace_cause (story->trace, step) != QUO_NO_EVENT; hop++)
+  for (guint hop = 0; hop < n_hops && quo_trace_cause (story->trace, step) != QUO_NO_EVENT; hop++)
     {
       QuoEventKind kind = quo_trace_kind (story->trace, step);
       guint32 cause = quo_trace_cause (story->trace, step);
@@ -284,7 +287,8 @@ quo_chooser_pick_causes (QuoChooser *self, guint32 event)
           if (self->selection.picks->len == n_before && story->palette->epoch < 0)
             pick_sends (self, quo_story_moment (story, cause), cause + 2 * FAN_OUT_MAX, FALSE);
         }
-      if (kind != QUO_EVENT_DELIVER && kind != QUO_EVENT_SYNC)
+      if (kind != QUO_EVENT_DELIVER && kind != QUO_EVENT_SYNC
+          && !(is_sole && kind == QUO_EVENT_TIMEOUT))
         return;
       if (kind == QUO_EVENT_DELIVER)
         quo_chooser_pick (self, cause);
