@@ -534,7 +534,7 @@ sys.exit(run_claims('/app/figure-options', [
     (derived_conclusion_tells_the_data, 'causal-store-conflict', 'hold “summer-holiday”'),
     (derived_conclusion_tells_the_data, 'gossip-direct-mail', 'differ on x', 'nothing (D)'),
     (derived_conclusion_tells_the_data, 'causal-broadcast-fifo',
-    'C first delivers B:1: yes and then delivers A:1: lunch?'),
+     'C first delivers B:1: yes and then delivers A:1: lunch?'),
     (derived_conclusion_tells_the_data, 'vector-clocks-all-keys', 'chain has 2 of the 3'),
     replicas_catch_up_after_a_heal, stored_captions_are_for_their_run, logs_are_compared_whole,
     every_receiver_keeps_its_note,
