@@ -28,7 +28,7 @@ typedef struct
 } QuoNarration;
 
 void quo_narration_init (QuoNarration *self, QuoRun *run, guint step);
-void quo_narration_init_for_passage (QuoNarration *self, QuoRun *run, const QuoPassage *passage);
+void quo_narration_init_for_passage (QuoNarration *self, QuoRun *run, const QuoPassage *told);
 void quo_narration_clear (QuoNarration *self);
 
 void quo_passage_init (QuoPassage *self, QuoRun *run, guint step);

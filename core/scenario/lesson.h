@@ -23,7 +23,7 @@ typedef struct
   const char *const *absent; /* participants that are not introduced yet */
   gboolean has_strip;
   gboolean has_controls;
-  gboolean is_decisive; /* the default figure shows it */
+  gboolean is_decisive;              /* the default figure shows it */
   int check;                         /* the QuoModel that the student checks, or -1 */
   const char *const *answer_look_at; /* the “look-at” of “ask”, or else the step's */
 } QuoLessonStep;

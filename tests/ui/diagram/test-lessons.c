@@ -40,7 +40,8 @@ test_step (gconstpointer data)
                    .hides_future = TRUE,
                    .time = quo_scenario_story (quo_run_scenario (run), self->step - 1)->at };
   g_autofree char *scene = fixture_draw_text (diagram, &view);
-  g_autofree char *pattern = g_strdup_printf ("^ *(text|group (node|client)) .*\"%s\"", self->pattern);
+  g_autofree char *pattern
+    = g_strdup_printf ("^ *(text|group (node|client)) .*\"%s\"", self->pattern);
 
   if (fixture_count (scene, pattern) != self->n)
     g_test_message ("%s", scene);

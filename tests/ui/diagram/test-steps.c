@@ -248,7 +248,8 @@ client_is_joined_to_the_node_that_serves_it (void)
   /* Alice stands beside A, and B has answered her read. */
   for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
     if (quo_scene_get_style (scene, i) == QUO_STYLE_MESSAGE
-        && g_str_has_suffix (quo_scene_get_id_label (scene, quo_scene_get_id (scene, i)), "B → alice"))
+        && g_str_has_suffix (quo_scene_get_id_label (scene, quo_scene_get_id (scene, i)),
+                             "B → alice"))
       quo_scene_get_ends (scene, i, &tail, &head);
   g_assert_true (quo_boxes_overlap (&b, &(QuoBox){ tail.x - 12, tail.y - 12, 24, 24 }));
 }

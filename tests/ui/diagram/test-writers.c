@@ -126,8 +126,8 @@ a_presented_write_has_its_writers_tint (void)
   view.time = quo_scenario_story (quo_run_scenario (run), 6)->at;
 
   g_autofree char *text = fixture_draw_text (diagram, &view);
-  g_autofree char *pattern
-    = g_strdup_printf ("\"wrote\".*\n *rectangle solid .*tint=%u", quo_writers_client_tint (writers, 1));
+  g_autofree char *pattern = g_strdup_printf ("\"wrote\".*\n *rectangle solid .*tint=%u",
+                                              quo_writers_client_tint (writers, 1));
 
   g_assert_cmpuint (g_regex_match_simple (pattern, text, 0, 0), ==, TRUE);
 }

@@ -136,8 +136,8 @@ draw (gpointer data, const QuoView *view, QuoScene *scene)
   QuoPen muted = { .style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL };
   g_autofree char *trip = quo_time_format_short (costs->load.round_trip, 3);
   g_autofree char *method
-    = g_strdup_printf (_ ("From separate simulations of %u replicas. A message and its reply take "
-                          "%s."),
+    = g_strdup_printf (_ ("From separate simulations of %u replicas. Between them, a message and "
+                          "its reply take %s."),
                        costs->load.n_nodes, trip);
 
   for (guint r = 0; r < G_N_ELEMENTS (rungs); r++)
