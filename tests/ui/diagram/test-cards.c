@@ -599,6 +599,42 @@ cards_claim_no_loss_and_no_empty_log (void)
     }
 }
 
+/* A partition between the regions is then one line. */
+static void
+regions_stay_apart_in_a_narrow_pane (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("causal-store-conflict");
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+
+  for (guint width = 400; width <= 640; width += 40)
+    {
+      QuoView view = { .width = width, .height = 360, .zoom = 1, .time = 531 * MS };
+      g_autofree char *text = fixture_draw_text (diagram, &view);
+
+      g_assert_cmpuint (fixture_count (text, "^(poly)?line node .*partitioned at"), ==, 1);
+    }
+}
+
+static void
+a_one_way_cut_points_the_way_that_is_cut (void)
+{
+  for (guint i = 0; i < 4; i++)
+    {
+      g_autofree char *json = g_strdup_printf (
+        "{'quorate': 1, 'protocol': 'gossip', 'until': '1s', 'nodes': {'count': %u, 'prefix': 'n'},"
+        " 'script': [{'at': '5ms', 'do': 'cut', 'from': 'n%u', 'to': 'n%u', 'one-way': true}]}",
+        i < 2 ? 3 : 10, 1 + i % 2, 2 - i % 2);
+      g_autoptr (QuoRun) run = fixture_run (g_strdelimit (json, "'", '"'));
+      g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+      QuoView view = { .width = 900, .height = 700, .zoom = 1, .time = 10 * MS };
+      g_autofree char *text = fixture_draw_text (diagram, &view);
+
+      /* A link runs from the first of its nodes to the second. */
+      g_assert_cmpuint (fixture_count (text, "link-cut .*head=open"), ==, i % 2 == 0);
+      g_assert_cmpuint (fixture_count (text, "link-cut .*tail=open"), ==, i % 2 == 1);
+    }
+}
+
 int
 main (int argc, char **argv)
 {
@@ -619,6 +655,8 @@ main (int argc, char **argv)
   ADD ("dragged-cards-stay-after-reopening", dragged_cards_stay_after_reopening);
   ADD ("an-exercise-keeps-its-parts-and-places", an_exercise_keeps_its_parts_and_places);
   ADD ("a-request-travels-and-waits", a_request_travels_and_waits_at_a_paused_node);
+  ADD ("regions-stay-apart-in-a-narrow-pane", regions_stay_apart_in_a_narrow_pane);
+  ADD ("a-one-way-cut-points-the-way-that-is-cut", a_one_way_cut_points_the_way_that_is_cut);
   ADD ("nothing-crosses-a-partition", nothing_crosses_a_partition);
   ADD ("a-request-has-no-earlier-response", a_request_has_no_earlier_response);
   ADD ("cards-claim-no-loss-and-no-empty-log", cards_claim_no_loss_and_no_empty_log);

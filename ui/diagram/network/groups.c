@@ -304,7 +304,7 @@ are_neighbours (const QuoDeck *self, guint a, guint b)
   return FALSE;
 }
 
-/* A cut link has a break in its middle. If one direction still works, it has an arrowhead. */
+/* A cut link has a break in its middle. If only one direction is cut, an arrow points that way. */
 static void
 draw_cut (QuoDeck *self, QuoPen pen, guint a, guint b)
 {
@@ -315,8 +315,8 @@ draw_cut (QuoDeck *self, QuoPen pen, guint a, guint b)
 
   pen.style = QUO_STYLE_LINK_CUT;
   pen.opacity = 1;
-  pen.head = quo_replay_is_cut (self->frame->replay, a, b) ? QUO_HEAD_NONE : QUO_HEAD_OPEN;
-  pen.tail = quo_replay_is_cut (self->frame->replay, b, a) ? QUO_HEAD_NONE : QUO_HEAD_OPEN;
+  pen.head = quo_replay_is_cut (self->frame->replay, b, a) ? QUO_HEAD_NONE : QUO_HEAD_OPEN;
+  pen.tail = quo_replay_is_cut (self->frame->replay, a, b) ? QUO_HEAD_NONE : QUO_HEAD_OPEN;
   quo_route_draw (route, self->scene, &pen, 0, 1);
   draw_zigzag (self, QUO_PEN (.style = QUO_STYLE_WARN, .width = (float) unit / 7, .id = pen.id),
                quo_glyph_point (at.x - 1.6 * unit * right.x, at.y - 1.6 * unit * right.y),

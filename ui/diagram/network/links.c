@@ -82,15 +82,15 @@ draw_link (QuoNetworkFrame *frame,
   if (frame->n_divides > 0 &&
       quo_replay_group (frame->replay, a) != quo_replay_group (frame->replay, b))
     pen->opacity = 0.3f;
-  /* One way only: the arrow is the direction that still works. */
+  /* One way only: the arrow is the direction that is cut. */
   gboolean forth = !quo_replay_is_cut (frame->replay, a, b);
   gboolean back = !quo_replay_is_cut (frame->replay, b, a);
   double length = hypot (x2 - x1, y2 - y1), pad = frame->radius + 6;
   if (length <= 2 * pad)
     return;
   double ux = (x2 - x1) / length * pad, uy = (y2 - y1) / length * pad;
-  pen->head = forth ? QUO_HEAD_OPEN : QUO_HEAD_NONE;
-  pen->tail = back ? QUO_HEAD_OPEN : QUO_HEAD_NONE;
+  pen->head = back ? QUO_HEAD_OPEN : QUO_HEAD_NONE;
+  pen->tail = forth ? QUO_HEAD_OPEN : QUO_HEAD_NONE;
   quo_scene_add_line (frame->scene, pen, x1 + ux, y1 + uy, x2 - ux, y2 - uy);
 }
 

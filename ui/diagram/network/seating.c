@@ -182,6 +182,38 @@ count_obstacles (const QuoSeating *seating, guint n, guint from, guint to)
   return count;
 }
 
+/* Whether two cards of one region have a card of another between them, although their
+ * positions do not ask for that. A partition between the regions would then need several lines. */
+static gboolean
+splits_region (const QuoDeck *self, const QuoSeating *seating)
+{
+  QuoScenario *scenario = quo_run_scenario (self->network->run);
+  const QuoJson *nodes
+    = scenario != NULL ? quo_json_get (quo_scenario_json (scenario), "nodes") : NULL;
+  const char *regions[QUO_DECK_NODES];
+  const double *x = self->seated.x, *y = self->seated.y;
+
+  if (quo_json_kind (nodes) != QUO_JSON_ARRAY)
+    return FALSE;
+  for (guint i = 0; i < self->n_nodes; i++)
+    if ((regions[i] = quo_json_text (quo_json_get (quo_json_nth (nodes, i), "region"))) == NULL)
+      return FALSE;
+  for (guint i = 0; i < self->n_nodes; i++)
+    for (guint k = 0; k < i; k++)
+      {
+        const QuoBox *a = &seating->boxes[i], *b = &seating->boxes[k];
+        QuoBox both = { MIN (a->x, b->x), MIN (a->y, b->y), 0, 0 };
+
+        both.width = MAX (a->x + a->width, b->x + b->width) - both.x;
+        both.height = MAX (a->y + a->height, b->y + b->height) - both.y;
+        for (guint m = 0; m < self->n_nodes && g_str_equal (regions[i], regions[k]); m++)
+          if (!g_str_equal (regions[m], regions[i]) && quo_boxes_overlap (&both, &seating->boxes[m])
+              && ((x[m] - x[i]) * (x[m] - x[k]) > 0 || (y[m] - y[i]) * (y[m] - y[k]) > 0))
+            return TRUE;
+      }
+  return FALSE;
+}
+
 /* The cost of too little room for arrows, and of arrows that must bend around a card. A lesson and
  * pinned cards also pay for being pushed from their places. */
 static double
@@ -212,7 +244,7 @@ rate_cards (const QuoDeck *self, const QuoSeating *seating)
         sum += shortage * shortage;
       }
   return (self->is_lesson && !self->is_curated ? 35 : 80) * worst * worst + 25 * sum / self->n_nodes
-         + (seating->is_pinned ? 30 : 6) * pushed;
+         + (seating->is_pinned ? 30 : 6) * pushed + (splits_region (self, seating) ? 200 : 0);
 }
 
 /* The cost of what a person's box and arrows are in the way of. */
