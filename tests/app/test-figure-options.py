@@ -42,6 +42,12 @@ def mermaid(name, n_messages, head=''):
     return name
 
 
+def a_moment_labels_its_narrated_subject():
+    picture = Picture('raft-split-vote', '--view', 'network', '--at', '119ms')
+    tap.same(picture.texts.count('vote refused'), 3)
+    assert 'lost' not in picture.texts, picture.texts
+
+
 def default_figure_is_a_slide(source):
     picture = Picture(source)
     tap.same(picture.size, (1280, 720))
@@ -530,6 +536,7 @@ sys.exit(run_claims('/app/figure-options', [
      'add-learner server C'),
     (command_has_a_label, 'raft', {'do': 'skew', 'drift': -0.5}, 'clock drifts by -50 %',
      'drifts by -500000 ppm'),
+    a_moment_labels_its_narrated_subject,
     steps_are_numbered_slides,
     (derived_conclusion_tells_the_data, 'causal-store-conflict', 'hold “summer-holiday”'),
     (derived_conclusion_tells_the_data, 'gossip-direct-mail', 'differ on x', 'nothing (D)'),

@@ -3,6 +3,7 @@
 
 #include "diagram/classes-private.h"
 #include "diagram/picture/sheet.h"
+#include "diagram/picture/step.h"
 #include "scene/finish.h"
 
 #include <glib/gi18n-lib.h>
@@ -147,6 +148,25 @@ find_view (QuoDiagram       *diagram,
   return view;
 }
 
+/* At its natural size, a moment of the network labels the subject of its narration step. Returns
+ * the step, which must outlive @view, or NULL. */
+static QuoPictureStep *
+label_subject (QuoDiagram       *diagram,
+               const QuoPicture *picture,
+               QuoView          *view)
+{
+  if (picture->is_whole || picture->subtitle != NULL ||
+      quo_diagram_class (diagram) != quo_diagram_class_find ("network"))
+    return NULL;
+
+  QuoPictureStep *step = quo_picture_step_new (diagram, picture, picture->time);
+  QuoView narrated = *view;
+
+  quo_picture_step_show (step, &narrated);
+  view->focus = narrated.focus;
+  return step;
+}
+
 /* Wraps a long time axis, unless the user asked for every event or for a size. Returns the
  * cuts between the bands, including both ends, or NULL. */
 static GArray *
@@ -264,6 +284,7 @@ draw_natural (QuoDiagram       *diagram,
               QuoScene         *scene)
 {
   QuoView view = find_view (diagram, picture);
+  g_autoptr(QuoPictureStep) step = label_subject (diagram, picture, &view);
   QuoBox size = draw_bands (diagram, picture, &view, scene);
   g_autofree char *footnote = quo_picture_footnote (diagram, &view, scene);
   g_auto(QuoSheet) sheet = { 0 };
@@ -321,6 +342,7 @@ quo_picture_tally (QuoDiagram       *diagram,
   QuoPicture natural = *picture;
   natural.width = natural.height = 0;
   QuoView view = find_view (diagram, &natural);
+  g_autoptr(QuoPictureStep) step = label_subject (diagram, picture, &view);
   return quo_diagram_tally (diagram, &view);
 }
 
