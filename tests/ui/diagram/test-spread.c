@@ -467,6 +467,27 @@ both_views_show_first_contacts_until_the_time (void)
     }
 }
 
+static void
+a_playground_has_only_the_dots (void)
+{
+  g_autoptr (QuoRun) run = fixture_run_until (
+    "{'quorate': 1, 'protocol': 'gossip', 'nodes': {'count': 16, 'prefix': 'n'},"
+    " 'clients': [{'id': 'alice', 'at': 'n1'}],"
+    " 'script': [{'at': '10ms', 'do': 'write', 'client': 'alice', 'key': 'x', 'value': 'hi'}]}",
+    QUO_SECOND);
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("spread", run);
+
+  for (guint is_played = 0; is_played < 2; is_played++)
+    {
+      QuoView view
+        = { .width = 690, .height = 560, .zoom = 1, .time = QUO_SECOND, .is_presented = is_played };
+      g_autofree char *text = fixture_draw_text (diagram, &view);
+
+      g_assert_cmpuint (fixture_count (text, "Who informed whom") > 0, ==, !is_played);
+      g_assert_cmpuint (fixture_count (text, "have not heard") > 0, ==, is_played);
+    }
+}
+
 int
 main (int   argc,
       char *argv[])
@@ -501,5 +522,7 @@ main (int   argc,
                    both_views_show_first_contacts_until_the_time);
   g_test_add_func ("/ui/diagram/spread/a-slide-counts-the-nodes-of-large-rounds",
                    a_slide_counts_the_nodes_of_large_rounds);
+  g_test_add_func ("/ui/diagram/spread/a-playground-has-only-the-dots",
+                   a_playground_has_only_the_dots);
   return g_test_run ();
 }

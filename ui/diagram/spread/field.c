@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* The spread view of a lesson: every node is a dot, and the latest contacts are arrows. Beside them
- * are the counts and their curve. */
+/* The spread view of a lesson or a playground: every node is a dot, and the latest contacts are
+ * arrows. Beside or below them are the counts and their curve. */
 
 #include "diagram/spread/spread-private.h"
 
@@ -14,6 +14,7 @@
 #define ARROWS_MAX 48
 #define LINE       27.0
 #define SIDE       226.0
+#define FOOT       112.0
 #define ROUNDS_MIN 8
 
 typedef enum
@@ -30,6 +31,7 @@ typedef struct
   const QuoView *view;
   QuoScene *scene;
   QuoBox box;
+  double left; /* of the counts */
   guint columns;
   double pitch;
   double radius;
@@ -170,7 +172,7 @@ draw_contacts (Field *field)
 static void
 draw_count (Field *field, const QuoPen *sign, guint n, const char *text, double y)
 {
-  double x = field->view->width - SIDE;
+  double x = field->left;
 
   quo_scene_add_ellipse (field->scene, sign, x + 6, y, 5.5, 5.5);
   quo_scene_add_printf (field->scene,
@@ -186,7 +188,9 @@ draw_curve (Field *field, QuoBox box)
 {
   const QuoRounds *rounds = field->self->rounds;
   guint now = quo_rounds_at (rounds, field->view->time);
-  guint last = MIN (quo_rounds_at (rounds, field->view->staging->lesson_to), rounds->last + 10);
+  const QuoStaging *staging = field->view->staging;
+  guint last
+    = staging != NULL ? MIN (quo_rounds_at (rounds, staging->lesson_to), rounds->last + 10) : 0;
   QuoTime start = rounds->start, end = quo_rounds_end (rounds, MAX (MAX (last, now), ROUNDS_MIN));
   QuoPoint points[121];
   QuoPen text = { .style = QUO_STYLE_TEXT_MUTED, .font = QUO_FONT_SMALL };
@@ -227,12 +231,17 @@ void
 quo_spread_draw_field (gpointer data, const QuoView *view, QuoScene *scene)
 {
   QuoSpread *self = data;
-  Field field
-    = { self, view, scene, quo_glyph_box (2, 4, view->width - SIDE - 24, view->height - 8) };
+  gboolean is_stacked = view->staging == NULL && view->height > 0.55 * view->width;
+  double below = view->height - FOOT;
+  Field field = { self, view, scene,
+                  is_stacked ? quo_glyph_box (2, 4, view->width - 4, below - 12)
+                             : quo_glyph_box (2, 4, view->width - SIDE - 24, view->height - 8),
+                  is_stacked ? 2 : view->width - SIDE };
   g_autofree guint8 *classes = g_new0 (guint8, self->n_nodes);
-  double y = 16 - LINE;
+  g_autofree char *name = view->staging == NULL ? quo_rounds_name (self->rounds) : NULL;
+  double y = (is_stacked ? below : 0) + 16 - LINE;
 
-  if (field.box.width < 60)
+  if (MIN (field.box.width, field.box.height) < 60)
     return;
   lay_out (&field);
   quo_replay_seek_time (self->replay, view->time);
@@ -252,6 +261,9 @@ quo_spread_draw_field (gpointer data, const QuoView *view, QuoScene *scene)
   for (guint node = 0; node < self->n_nodes; node++)
     draw_node (&field, node, classes[node], rings_missed);
   draw_contacts (&field);
+  if (name != NULL && quo_rounds_n_reached (self->rounds, view->time) > 0)
+    quo_glyph_fit (scene, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_STRONG), field.left,
+                   y += LINE, name, SIDE - 8);
   for (Class group = self->roles != NULL ? SPREADING : INFORMED; group < N_CLASSES; group++)
     draw_count (&field, group == MISSED && rings_missed ? &ring : &pens[group], field.counts[group],
                 group == SPREADING    ? _ ("spreading it")
@@ -260,7 +272,9 @@ quo_spread_draw_field (gpointer data, const QuoView *view, QuoScene *scene)
                                       : _ ("have heard"),
                 y += LINE);
   y += LINE;
-  if (view->height - y > 90)
+  if (is_stacked && view->width > SIDE + 120)
+    draw_curve (&field, quo_glyph_box (SIDE + 8, below + 20, view->width - SIDE - 20, FOOT - 44));
+  else if (!is_stacked && view->height - y > 90)
     draw_curve (&field,
                 quo_glyph_box (view->width - SIDE, y + 20, SIDE - 8, view->height - y - 44));
 }

@@ -387,6 +387,15 @@ light (gpointer data, guint64 thing, QuoStyle style)
                            box.x - 2, box.y - 2, box.width + 4, box.height + 4, 6);
 }
 
+static gboolean
+is_playground (QuoSpread *self, const QuoView *view)
+{
+  QuoScenario *scenario = quo_run_scenario (self->run);
+
+  return view->is_presented && !view->is_picture && scenario != NULL
+         && quo_scenario_until (scenario) == QUO_TIME_NEVER;
+}
+
 static void
 spread_draw (gpointer data, const QuoView *view, QuoScene *scene)
 {
@@ -403,7 +412,7 @@ spread_draw (gpointer data, const QuoView *view, QuoScene *scene)
     }
 
   spread_extent (self, view, &width, &height);
-  if (view->staging != NULL)
+  if (view->staging != NULL || is_playground (self, view))
     {
       quo_staged_enlarge (self, view, scene, quo_spread_draw_field, (QuoPoint){ 800, 310 });
       return;
