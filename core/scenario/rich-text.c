@@ -173,7 +173,10 @@ add_words (GArray *spans, QuoScenario *scenario, const char *text, QuoTextSpan w
            !is_inside_word (text, p) && *p != ' ' && end <= stop && end - p <= NAME_BYTES_MAX;
            end = end < stop ? g_utf8_next_char (end) : stop + 1)
         {
-          int found = is_inside_word (text, end) ? -1 : find_participant (scenario, text, p, end);
+          /* A workload's values are numbered after their writer, as in alice.4. */
+          gboolean goes_on
+            = is_inside_word (text, end) || (*end == '.' && g_ascii_isdigit (end[1]));
+          int found = goes_on ? -1 : find_participant (scenario, text, p, end);
 
           if (found < 0)
             continue;

@@ -66,6 +66,7 @@ test_marks (void)
                 "<n A> sends <m RequestVote>, <! not ><v! red>, to <n* B><*  now>.");
   assert_spans (lesson, "\\[red] 2**3 [] wow!! [", "[red] 2**3 [] wow!! [");
   assert_spans (lesson, "", "");
+  assert_spans (former, "It sends alice.4 to B. 4 stays.", "It sends alice.4 to <n B>. 4 stays.");
   assert_spans (former, "[red] **x**", "[red] **x**");
   assert_spans (
     former, "A majority follows A. A vote for B's term. A wins; S10 is not S1.",

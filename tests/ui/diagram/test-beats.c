@@ -139,6 +139,23 @@ strip_label_follows_its_bar (void)
                      fixture_find_text (late, "read").x);
 }
 
+/* The write never returns. */
+static void
+strip_ends_with_the_run (void)
+{
+  g_autoptr (QuoRun) run = fixture_run (
+    "{'quorate': 1, 'protocol': 'primary-backup', 'until': '3s', 'nodes': [{'id': 'A'}],"
+    " 'network': {'client-latency': '5s'}, 'clients': [{'id': 'Ann'}],"
+    " 'script': [{'at': '1s', 'do': 'write', 'client': 'Ann', 'key': 'x', 'value': 'red'}],"
+    " 'lesson': {'question': 'When?', 'strip': true}, 'story': [{'at': '2500ms', 'text': 'No.'}]}");
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (QuoLessonBeats) beats = quo_lesson_beats_new (run, metrics, NULL, 0);
+  g_autofree char *text = draw_text (quo_lesson_beats_nth (beats, 0), 2500 * MS);
+
+  g_assert_cmpuint (fixture_count (text, "^text .*\"3(\\.0)?\\W+s\""), ==, 1);
+  g_assert_cmpuint (fixture_count (text, "^text .*\"[4-9](\\.\\d)?\\W+s\""), ==, 0);
+}
+
 static void
 future_is_not_drawn (void)
 {
@@ -387,6 +404,7 @@ main (int argc, char **argv)
   g_ptr_array_extend_and_steal (paths, scenario_paths ("scenarios/course"));
   g_test_add_func ("/beats/follow-each-other", beats_follow_each_other);
   g_test_add_func ("/beats/strip", strip_compares_operations);
+  g_test_add_func ("/beats/strip-end", strip_ends_with_the_run);
   g_test_add_func ("/beats/strip-label", strip_label_follows_its_bar);
   g_test_add_func ("/beats/no-future", future_is_not_drawn);
   g_test_add_func ("/beats/caption/punctuation", captions_keep_punctuation_with_chips);

@@ -574,12 +574,38 @@ every_lesson_keeps_its_picture_in_place (Fixture *fixture, gconstpointer data)
   g_assert_cmpstr (moved->str, ==, "");
 }
 
+static void
+note_height (GdkFrameClock *clock, Fixture *fixture)
+{
+  GtkWidget *bar = find (fixture, QUO_TYPE_CAPTION_BAR);
+
+  if (bar != NULL && g_object_get_data (G_OBJECT (bar), "first-height") == NULL)
+    g_object_set_data (G_OBJECT (bar), "first-height",
+                       GINT_TO_POINTER (gtk_widget_get_height (bar)));
+}
+
+static void
+the_first_frame_has_the_final_layout (Fixture *fixture, gconstpointer data)
+{
+  GdkFrameClock *clock = gtk_widget_get_frame_clock (GTK_WIDGET (fixture->window));
+  gulong handler = g_signal_connect (clock, "paint", G_CALLBACK (note_height), fixture);
+
+  open_bundled (fixture, "course/all-or-nothing");
+  g_signal_handler_disconnect (clock, handler);
+
+  GtkWidget *bar = find (fixture, QUO_TYPE_CAPTION_BAR);
+
+  g_assert_cmpint (GPOINTER_TO_INT (g_object_get_data (G_OBJECT (bar), "first-height")), ==,
+                   gtk_widget_get_height (bar));
+}
+
 int
 main (int argc, char **argv)
 {
   static const Claim claims[] = {
     { "next-plays-a-step-and-then-no-frame-is-drawn",
       next_plays_a_step_and_then_no_frame_is_drawn },
+    { "the-first-frame-has-the-final-layout", the_first_frame_has_the_final_layout },
     { "play-stops-at-a-prediction", play_stops_at_a_prediction },
     { "any-answer-plays-the-outcome-before-the-verdict",
       any_answer_plays_the_outcome_before_the_verdict },

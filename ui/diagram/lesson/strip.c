@@ -21,7 +21,7 @@
 #define SMALL    14.0
 
 /* The axis is at least this many times as long as its shortest operation, so that it changes
- * little as further operations appear. */
+ * little as further operations appear. It is not stretched beyond the end of the run. */
 #define SPAN_MIN 3.5
 
 typedef struct
@@ -411,7 +411,7 @@ place_label (QuoLessonStrip *self, Bar *bar, QuoScene *scene)
 }
 
 static void
-set_axis (QuoLessonStrip *self, double before, double after)
+set_axis (QuoLessonStrip *self, QuoTime until, double before, double after)
 {
   double span = 1, shortest = G_MAXDOUBLE;
 
@@ -421,7 +421,8 @@ set_axis (QuoLessonStrip *self, double before, double after)
       if (bar->has_returned || bar == self->bars)
         shortest = MIN (shortest, (double) (bar->to - bar->from) * (bar->has_returned ? 1 : 2));
     }
-  span = MAX (span, shortest > 0 ? SPAN_MIN * shortest : 100.0 * QUO_MILLISECOND);
+  span = MAX (span, MIN (shortest > 0 ? SPAN_MIN * shortest : 100.0 * QUO_MILLISECOND,
+                         (double) ((until > 0 ? until : QUO_TIME_NEVER) - self->bars[0].from)));
   self->origin = self->left + before;
   self->px_per_ns = MAX (self->right - after - self->origin, 1) / span;
 }
@@ -442,7 +443,7 @@ lay_out (QuoLessonStrip *self, QuoBeatState *beat, QuoScene *scene, QuoBox box)
   /* The first and the last label get room outside their bars if they need it. */
   for (guint i = 0; i < 3; i++)
     {
-      set_axis (self, before, after);
+      set_axis (self, quo_scenario_until (quo_run_scenario (beat->all->run)), before, after);
       if (!fits_inside (self, self->bars, scene) && self->n_bars > 1)
         before = MAX (before, put_label (self, self->bars, scene, NAN, TRUE) + 2 * SPACE);
       if (!fits_inside (self, last, scene))

@@ -7,7 +7,6 @@
 #include "scene/finish.h"
 #include "scene/painter.h"
 #include "widget/names.h"
-#include "widget/parts.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -290,6 +289,16 @@ request_height (GtkWidget *widget)
     gtk_widget_queue_resize (widget);
 }
 
+/* The frame clock repeats a layout that asks for another, so no frame has the old height. */
+static void
+quo_caption_bar_realize (GtkWidget *widget)
+{
+  GTK_WIDGET_CLASS (quo_caption_bar_parent_class)->realize (widget);
+  g_signal_connect_object (gtk_widget_get_frame_clock (widget), "layout",
+                           G_CALLBACK (request_height), widget,
+                           G_CONNECT_AFTER | G_CONNECT_SWAPPED);
+}
+
 static void
 quo_caption_bar_measure (GtkWidget *widget,
                          GtkOrientation orientation,
@@ -396,6 +405,7 @@ quo_caption_bar_class_init (QuoCaptionBarClass *klass)
   GtkWidgetClass *widget_class = GTK_WIDGET_CLASS (klass);
 
   G_OBJECT_CLASS (klass)->dispose = quo_caption_bar_dispose;
+  widget_class->realize = quo_caption_bar_realize;
   widget_class->measure = quo_caption_bar_measure;
   widget_class->size_allocate = quo_caption_bar_size_allocate;
   widget_class->snapshot = quo_caption_bar_snapshot;
@@ -407,7 +417,6 @@ static void
 quo_caption_bar_init (QuoCaptionBar *self)
 {
   self->spoken = g_strdup ("");
-  quo_after_each_frame (GTK_WIDGET (self), request_height);
 }
 
 /* To be called once. */
