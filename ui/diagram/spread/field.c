@@ -227,19 +227,43 @@ draw_curve (Field *field, QuoBox box)
                         _ ("round %u"), now);
 }
 
+/* Draws the counts and their curve. A playground has many updates, so it names the one shown. */
+static void
+draw_summary (Field *field, gboolean is_stacked, gboolean rings_missed)
+{
+  QuoSpread *self = field->self;
+  const QuoView *view = field->view;
+  QuoPen ring = { .style = QUO_STYLE_TEXT, .width = 1.6F };
+  g_autofree char *name = view->staging == NULL ? quo_rounds_name (self->rounds) : NULL;
+  double below = view->height - FOOT, y = (is_stacked ? below : 0) + 16 - LINE;
+
+  if (name != NULL && quo_rounds_n_reached (self->rounds, view->time) > 0)
+    quo_glyph_fit (field->scene, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_STRONG),
+                   field->left, y += LINE, name, SIDE - 8);
+  for (Class group = self->roles != NULL ? SPREADING : INFORMED; group < N_CLASSES; group++)
+    draw_count (field, group == MISSED && rings_missed ? &ring : &pens[group], field->counts[group],
+                group == SPREADING    ? _ ("spreading it")
+                : group == MISSED     ? _ ("have not heard")
+                : self->roles != NULL ? _ ("stopped spreading")
+                                      : _ ("have heard"),
+                y += LINE);
+  y += LINE;
+  if (is_stacked && view->width > SIDE + 120)
+    draw_curve (field, quo_glyph_box (SIDE + 8, below + 20, view->width - SIDE - 20, FOOT - 44));
+  else if (!is_stacked && view->height - y > 90)
+    draw_curve (field, quo_glyph_box (view->width - SIDE, y + 20, SIDE - 8, view->height - y - 44));
+}
+
 void
 quo_spread_draw_field (gpointer data, const QuoView *view, QuoScene *scene)
 {
   QuoSpread *self = data;
   gboolean is_stacked = view->staging == NULL && view->height > 0.55 * view->width;
-  double below = view->height - FOOT;
   Field field = { self, view, scene,
-                  is_stacked ? quo_glyph_box (2, 4, view->width - 4, below - 12)
+                  is_stacked ? quo_glyph_box (2, 4, view->width - 4, view->height - FOOT - 12)
                              : quo_glyph_box (2, 4, view->width - SIDE - 24, view->height - 8),
                   is_stacked ? 2 : view->width - SIDE };
   g_autofree guint8 *classes = g_new0 (guint8, self->n_nodes);
-  g_autofree char *name = view->staging == NULL ? quo_rounds_name (self->rounds) : NULL;
-  double y = (is_stacked ? below : 0) + 16 - LINE;
 
   if (MIN (field.box.width, field.box.height) < 60)
     return;
@@ -255,26 +279,10 @@ quo_spread_draw_field (gpointer data, const QuoView *view, QuoScene *scene)
     }
 
   gboolean rings_missed = field.counts[MISSED] <= self->n_nodes / 10;
-  QuoPen ring = { .style = QUO_STYLE_TEXT, .width = 1.6F };
 
   quo_scene_set_layer (scene, QUO_LAYER_MOVING);
   for (guint node = 0; node < self->n_nodes; node++)
     draw_node (&field, node, classes[node], rings_missed);
   draw_contacts (&field);
-  if (name != NULL && quo_rounds_n_reached (self->rounds, view->time) > 0)
-    quo_glyph_fit (scene, QUO_PEN (.style = QUO_STYLE_TEXT, .font = QUO_FONT_STRONG), field.left,
-                   y += LINE, name, SIDE - 8);
-  for (Class group = self->roles != NULL ? SPREADING : INFORMED; group < N_CLASSES; group++)
-    draw_count (&field, group == MISSED && rings_missed ? &ring : &pens[group], field.counts[group],
-                group == SPREADING    ? _ ("spreading it")
-                : group == MISSED     ? _ ("have not heard")
-                : self->roles != NULL ? _ ("stopped spreading")
-                                      : _ ("have heard"),
-                y += LINE);
-  y += LINE;
-  if (is_stacked && view->width > SIDE + 120)
-    draw_curve (&field, quo_glyph_box (SIDE + 8, below + 20, view->width - SIDE - 20, FOOT - 44));
-  else if (!is_stacked && view->height - y > 90)
-    draw_curve (&field,
-                quo_glyph_box (view->width - SIDE, y + 20, SIDE - 8, view->height - y - 44));
+  draw_summary (&field, is_stacked, rings_missed);
 }
