@@ -216,8 +216,8 @@ show_buttons (QuoExerciseBar *self, gboolean is_at_start, gboolean is_solved)
   const char *labels[] = {
     [MOVE_NEXT] = _ ("_Next"),
     [MOVE_SKIP] = _ ("S_kip"),
-    [MOVE_RETRY] = self->first_action != QUO_TIME_NEVER ? _ ("_Try Again") : _ ("_Try It"),
-    [MOVE_LEAVE] = has_next ? _ ("_Next Lesson") : _ ("_Finish"),
+    [MOVE_RETRY] = self->first_action != QUO_TIME_NEVER ? _ ("_Try Again") : _ ("Try _It"),
+    [MOVE_LEAVE] = has_next ? _ ("Next _Lesson") : _ ("_Finish"),
   };
   g_autofree char *count
     = g_strdup_printf (_ ("Faults: %u of %u"), self->n_faults, task->n_faults_max);
