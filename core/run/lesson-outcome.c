@@ -132,6 +132,15 @@ check_model (QuoRun *run)
   return model >= 0 ? quo_run_check (run, (QuoModel) model, NULL, -1, &options) : NULL;
 }
 
+static gboolean
+has_pending_operation (QuoTrace *trace)
+{
+  for (guint32 i = 0; i < quo_trace_length (trace); i++)
+    if (quo_trace_kind (trace, i) == QUO_EVENT_INVOKE && quo_trace_peer (trace, i) == QUO_NO_EVENT)
+      return TRUE;
+  return FALSE;
+}
+
 /* States the first violation, or else the last response, or else the end of the run. */
 static char *
 derive (QuoRun *run, Moment *ret_moment, QuoLessonMark *ret_mark)
@@ -158,7 +167,8 @@ derive (QuoRun *run, Moment *ret_moment, QuoLessonMark *ret_mark)
     }
   if (quo_run_is_cut_short (run))
     return g_strdup_printf (_ ("The run was cut short at %s."), end);
-  for (guint32 i = quo_trace_length (trace); i-- > 0;)
+  /* The last response says little if a client still waits. */
+  for (guint32 i = has_pending_operation (trace) ? 0 : quo_trace_length (trace); i-- > 0;)
     if (quo_trace_kind (trace, i) == QUO_EVENT_RETURN)
       {
         char buffer[32];

@@ -157,6 +157,42 @@ test_sequence (void)
   g_assert_cmpint (quo_scene_get_style (next, find (next, "ABORT")), ==, QUO_STYLE_INVERSE);
 }
 
+/* Returns the lowest head of the lines whose title matches @glob. */
+static double
+find_lowest_head (QuoScene *scene, const char *glob)
+{
+  double y = 0;
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    {
+      const char *title = quo_scene_get_label (scene, i);
+      QuoPoint tail, head;
+
+      if (title != NULL && g_pattern_match_simple (glob, title)
+          && quo_scene_get_ends (scene, i, &tail, &head))
+        y = MAX (y, head.y);
+    }
+  return y;
+}
+
+static void
+test_question_hides_race (void)
+{
+  g_autoptr (QuoRun) run = run_text (
+    "{'quorate': 1, 'until': '400ms', 'protocol': 'two-phase-commit', 'nodes': ['C', 'A', 'B'],"
+    " 'network': {'latency': '25ms', 'links': [{'from': 'C', 'to': 'B', 'extra': '200ms'}]},"
+    " 'clients': [{'id': 'Alice', 'at': 'C'}]," LESSON
+    " 'script': [{'at': '20ms', 'do': 'write', 'client': 'Alice', 'key': 'x', 'value': '1'}]}");
+  g_autoptr (QuoScene) told = draw_step (run, "sequence", (Step){ 20, 30, 0, "kind:PREPARE" });
+  g_autoptr (QuoScene) asked
+    = draw_step (run, "sequence", (Step){ 20, 30, 0, "kind:PREPARE", .is_question = TRUE });
+
+  g_assert_cmpfloat (find_lowest_head (told, "*PREPARE* B*"), >,
+                     find_lowest_head (told, "*PREPARE* A*") + 10);
+  g_assert_cmpfloat_with_epsilon (find_lowest_head (asked, "*PREPARE* B*"),
+                                  find_lowest_head (asked, "*PREPARE* A*"), 2);
+}
+
 static void
 test_sequence_without_roles (void)
 {
@@ -450,6 +486,7 @@ main (int argc, char **argv)
   g_test_add_func ("/ui/diagram/staged/sequence-shows-roles-only-if-asked",
                    test_sequence_without_roles);
   g_test_add_func ("/ui/diagram/staged/paused-node-stays-in-its-state", test_paused_node);
+  g_test_add_func ("/ui/diagram/staged/question-hides-a-race", test_question_hides_race);
   g_test_add_func ("/ui/diagram/staged/idle-clients-have-no-lane", test_idle_clients);
   return g_test_run ();
 }

@@ -302,6 +302,9 @@ quo_lanes_event_at (const QuoLaneView *self, guint32 event)
                         : quo_lanes_time_at (self, quo_trace_time (self->trace, event));
 }
 
+/* During a question, all messages in flight point this far beyond the present, px. */
+#define UNKNOWN_ARRIVAL 24
+
 /* Finds the way of a message from lane to lane. Returns FALSE if it is not drawn. */
 gboolean
 quo_lanes_arrow (const QuoLaneView *self,
@@ -318,6 +321,9 @@ quo_lanes_arrow (const QuoLaneView *self,
   const QuoLaneMoment *arrival = find_moment (self, event.peer);
   double at = arrival != NULL ? MIN (arrival->at, self->end) : self->end;
 
+  /* The slope of a message in flight would give away who wins a race. */
+  if (view->staging->is_question && event.peer >= quo_trace_find (self->trace, view->staging->to))
+    at = MIN (quo_lanes_time_at (self, view->staging->to) + UNKNOWN_ARRIVAL, self->end);
   ret_ends[0] = quo_lanes_point (self, self->across[event.node], MAX (send->at, self->start));
   ret_ends[1] = quo_lanes_point (self, self->across[event.to], at);
   return send->at >= self->start - 1 && event.node != event.to
