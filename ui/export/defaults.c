@@ -240,6 +240,12 @@ conclude (const QuoExportRequest *self)
 {
   char *text = NULL;
 
+  /* The outcome of the whole run need not be in the part that the user selects. */
+  if (self->view == quo_diagram_class_find ("figure")
+      && (self->picture.from > 0 || self->picture.to > 0 || self->filter != NULL
+          || self->picture.only != NULL)
+      && is_plain (self->run, &self->picture))
+    return NULL;
   if (self->view == quo_diagram_class_find ("spread") && is_plain (self->run, &self->picture))
     text = quo_spread_outcome (self->run);
   if (text == NULL)

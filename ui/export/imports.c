@@ -10,6 +10,9 @@
 
 #define QUOTE_MAX 60 /* characters */
 
+/* The figure of a log with more messages is an excerpt, which may lack the longest chain. */
+#define CHAIN_MESSAGES_MAX 6
+
 typedef struct
 {
   guint n;
@@ -203,7 +206,7 @@ conclude_log (QuoTrace *trace, const QuoEvidenceInfo *info)
                                      messages.n),
                            messages.n, messages.longest_chain);
 
-  return join (size, finding);
+  return join (size, messages.n <= CHAIN_MESSAGES_MAX ? finding : NULL);
 }
 
 /* Returns NULL if no span fails. */

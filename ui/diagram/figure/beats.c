@@ -115,6 +115,15 @@ quo_story_is_essential (const QuoStory *self, guint32 event)
   return FALSE;
 }
 
+/* Whether @event is in the view's time range and passes its filter. */
+gboolean
+quo_story_admits (const QuoStory *self, guint32 event)
+{
+  return event >= self->first && event < self->end
+         && (!quo_view_is_filtered (self->view)
+             || quo_find_matches_whole (self->view->find, event));
+}
+
 gboolean
 quo_story_mentions (const QuoBeat *beat, const char *word)
 {

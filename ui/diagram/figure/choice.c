@@ -60,9 +60,10 @@ has_versions (QuoRun *run)
   return FALSE;
 }
 
-/* A cycle of transactions lies in what they read and wrote, and not in any message. */
+/* A cycle of transactions lies in what they read and wrote, and not in any message. So does the
+ * absence of one, if the user asks for that model. */
 static gboolean
-has_cycle (QuoRun *run, const QuoPicture *picture)
+is_about_cycles (QuoRun *run, const QuoPicture *picture)
 {
   if (picture->model > 0)
     {
@@ -70,7 +71,7 @@ has_cycle (QuoRun *run, const QuoPicture *picture)
         = quo_verdicts_get (picture->verdicts != NULL ? picture->verdicts : quo_run_verdicts (run),
                             picture->model - 1);
 
-      return verdict != NULL && verdict->n_edges > 0
+      return verdict != NULL && (verdict->n_edges > 0 || verdict->kind == QUO_VERDICT_HOLDS)
              && quo_model_spec (verdict->model)->scope == QUO_SCOPE_TRANSACTIONS;
     }
   for (guint i = 0; i < quo_run_n_outcomes (run); i++)
@@ -136,7 +137,7 @@ choose_view (QuoRun *run, QuoPicture *picture)
     return &quo_sequence_diagram;
   if (info == NULL && picture->model == 0 && violates_unchecked_model (run, picture))
     picture->model = (guint) quo_run_model (run) + 1;
-  if (info == NULL && has_cycle (run, picture))
+  if (info == NULL && is_about_cycles (run, picture))
     {
       if (picture->model == 0)
         picture->model = (guint) quo_run_model (run) + 1;

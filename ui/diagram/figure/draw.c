@@ -346,6 +346,8 @@ report_omissions (QuoFigureLayout *self, QuoScene *scene)
     quo_scene_add_omission (scene, _ ("the figure is too small for the run"));
   if (quo_figure_lacks_operation (self))
     quo_scene_add_omission (scene, _ ("some operations of the violation do not fit"));
+  if (self->lacks_matches)
+    quo_scene_add_omission (scene, _ ("Only a part of the diagram fits at this text size."));
   if (self->is_shortened)
     quo_scene_add_omission (scene, _ ("some captions have only their first sentence"));
 }

@@ -132,8 +132,12 @@ quo_figure_lacks_operation (const QuoFigureLayout *self)
   guint n = 0;
 
   for (guint i = 0; i < self->story->essential->len; i++)
-    n += quo_trace_kind (self->story->trace, g_array_index (self->story->essential, guint32, i))
-         == QUO_EVENT_INVOKE;
+    {
+      guint32 event = g_array_index (self->story->essential, guint32, i);
+
+      n += quo_trace_kind (self->story->trace, event) == QUO_EVENT_INVOKE
+           && quo_story_admits (self->story, event);
+    }
   for (guint i = 0; i < self->bands->len; i++)
     n -= QUO_FIGURE_BAND (self, i)->kind == QUO_BAND_OPERATION
          && quo_story_is_essential (self->story, QUO_FIGURE_BAND (self, i)->event);

@@ -173,6 +173,14 @@ is_detour (const QuoFigureLayout *self, const QuoEvent *send)
   return is_quiet_redirect (self, send->index);
 }
 
+/* Whether the range or the filter leaves out the operation of @send, and no narration tells it. */
+static gboolean
+is_without_bar (const QuoStory *story, const QuoEvent *send)
+{
+  return !story->is_narrated
+         && !quo_story_admits (story, quo_relevance_exchange (story->levels, send->index));
+}
+
 /* Whether the bar of an operation says what @send carries. */
 static gboolean
 belongs_to_bar (const QuoFigureLayout *self, const QuoEvent *send)
@@ -180,7 +188,7 @@ belongs_to_bar (const QuoFigureLayout *self, const QuoEvent *send)
   const QuoStory *story = self->story;
   guint32 call = quo_relevance_exchange (story->levels, send->index);
 
-  if (quo_trace_kind (story->trace, call) != QUO_EVENT_INVOKE)
+  if (quo_trace_kind (story->trace, call) != QUO_EVENT_INVOKE || is_without_bar (story, send))
     return FALSE;
   if (send->what == QUO_MESSAGE_REQUEST)
     {
@@ -263,7 +271,7 @@ label_arrow (QuoFigureLayout *self, QuoFigureArrow *arrow, const QuoEvent *send)
   g_autoptr (GString) head = g_string_new (NULL), detail = g_string_new (NULL);
   g_autoptr (GString) line = g_string_new (NULL);
 
-  if (send->what == QUO_MESSAGE_REQUEST
+  if (send->what == QUO_MESSAGE_REQUEST && !is_without_bar (self->story, send)
       && quo_trace_kind (trace, quo_relevance_exchange (self->story->levels, send->index))
            == QUO_EVENT_INVOKE)
     {

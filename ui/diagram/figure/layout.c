@@ -116,6 +116,8 @@ find_period (QuoFigureLayout *self,
       self->first = MIN (self->first, quo_story_moment (story, event));
       self->end = MAX (self->end, (peer < (is_send ? story->end : limit) ? peer : event) + 1);
     }
+  self->end = MAX (self->end, selection->covers_range ? story->end : selection->end);
+  self->first = selection->covers_range ? story->first : self->first;
   finish_changes (self);
   while (self->end > 0 && self->end < story->end && quo_story_moment (story, self->end) < self->end)
     self->end++;

@@ -43,6 +43,8 @@ typedef struct
   guint8 *captions;       /* a QuoCaption for each beat */
   QuoFont font;           /* of the captions */
   guint n_lines;          /* 0: as many as the lanes leave room for */
+  gboolean covers_range;  /* the period is the story's whole range */
+  guint32 end;            /* the period lasts at least up to this event */
   gboolean aligns_times;  /* simultaneous steps have one position */
   gboolean confines_mark; /* the label of a violation lies in its own phase */
   gboolean lists_links;   /* a label names each link that changes */
@@ -179,6 +181,7 @@ typedef struct
   gboolean confines_mark;
   gboolean lists_links;
   gboolean is_excerpt;
+  gboolean lacks_matches; /* of the filter */
   gboolean hides_roles;
   gboolean shows_values; /* in place of roles */
   gboolean is_shortened; /* a caption lacks its later sentences */

@@ -284,6 +284,24 @@ reorder_sentence (QuoTrace *trace, QuoReaction reaction)
                           early, late, strchr (".?!", late[strlen (late) - 1]) != NULL ? "" : ".");
 }
 
+/* Returns the last repair between the two events of @reaction, or QUO_NO_EVENT. */
+static guint32
+find_repair (QuoTrace *trace, QuoReaction reaction)
+{
+  for (guint32 i = reaction.event; i-- > reaction.fault;)
+    {
+      QuoEventKind kind = quo_trace_kind (trace, i);
+      QuoEvent event = { .what = QUO_LINKS_CUT };
+
+      if (kind == QUO_EVENT_LINKS)
+        quo_trace_read (trace, i, &event);
+      if (kind == QUO_EVENT_RESTART || kind == QUO_EVENT_RESUME || event.what == QUO_LINKS_HEAL
+          || event.what == QUO_LINKS_RESTORE)
+        return i;
+    }
+  return QUO_NO_EVENT;
+}
+
 static char *
 reaction_text (QuoTraceIndex *index, QuoReaction reaction)
 {
@@ -303,15 +321,19 @@ reaction_text (QuoTraceIndex *index, QuoReaction reaction)
   if (reaction.fault == reaction.event)
     return g_steal_pointer (&sentence);
 
-  g_autofree char *fault = reaction.kind == QUO_REACTION_SEQUEL
+  /* “After” would blame a fault that may be over. */
+  guint32 between = reaction.warning > 0 ? reaction.warning
+                    : reaction.kind == QUO_REACTION_DETECTION ? QUO_NO_EVENT
+                                                              : find_repair (trace, reaction);
+  g_autofree char *fault = reaction.kind == QUO_REACTION_SEQUEL || between != QUO_NO_EVENT
                              ? quo_figure_event_sentence (trace, reaction.fault)
                              : fault_clause (trace, reaction.fault);
 
-  if (reaction.warning > 0)
+  if (between != QUO_NO_EVENT)
     {
-      g_autofree char *warning = quo_figure_event_sentence (trace, reaction.warning);
+      g_autofree char *middle = quo_figure_event_sentence (trace, between);
 
-      return g_strjoin (" ", fault, warning, sentence, NULL);
+      return g_strjoin (" ", fault, middle, sentence, NULL);
     }
   if (reaction.kind == QUO_REACTION_SEQUEL)
     return g_strjoin (" ", fault, sentence, NULL);

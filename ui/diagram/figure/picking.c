@@ -45,11 +45,9 @@ quo_chooser_is_picked (const QuoChooser *self, guint32 event, QuoLevel level)
 gboolean
 quo_chooser_push (QuoChooser *self, guint32 event, QuoLevel level)
 {
-  const QuoStory *story = self->story;
   QuoPick pick = { event, level };
 
-  if (event < story->first || event >= story->end || quo_chooser_is_picked (self, event, level)
-      || (quo_view_is_filtered (story->view) && !quo_find_matches_whole (story->view->find, event)))
+  if (!quo_story_admits (self->story, event) || quo_chooser_is_picked (self, event, level))
     return FALSE;
   g_array_append_val (self->selection.picks, pick);
   return TRUE;

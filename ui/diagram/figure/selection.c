@@ -13,6 +13,9 @@
 /* A beat that is added in parts ends after this many that do not fit. */
 #define FAILURES_MAX 3
 
+/* Of the events of a filter or a time range, no more than about so many are tried. */
+#define ASKED_MAX 120
+
 /* Returns whether a caption became shorter. */
 static gboolean
 shorten_captions (QuoChooser *self)
@@ -331,6 +334,60 @@ refine (QuoChooser *self, gboolean *refinement)
   *refinement = quo_chooser_keep (self);
 }
 
+/* Whether @event is a match of the filter, or else a message that is not periodic. */
+static gboolean
+is_asked_for (const QuoStory *story, guint32 event)
+{
+  if (!quo_story_admits (story, event) || quo_story_anchor (story, event) != event)
+    return FALSE;
+  return story->is_search
+         || (quo_trace_kind (story->trace, event) == QUO_EVENT_SEND
+             && !quo_relevance_is_periodic (story->levels, event));
+}
+
+/* Adds what the user asks for in order, step by step, and returns whether all of it fits. The
+ * period then becomes the whole range, so that the footnote counts the rest of it. */
+static gboolean
+add_asked (QuoChooser *self)
+{
+  const QuoStory *story = self->story;
+  guint32 step = QUO_NO_EVENT;
+
+  for (guint32 i = story->first; i < story->end; i++)
+    {
+      if (!is_asked_for (story, i))
+        continue;
+      if (self->selection.picks->len > self->n_kept && quo_story_moment (story, i) != step
+          && (self->n_kept >= ASKED_MAX || !quo_chooser_keep_or_undo (self)))
+        {
+          quo_chooser_undo (self);
+          return FALSE;
+        }
+      step = quo_story_moment (story, i);
+      quo_chooser_pick (self, i);
+    }
+  if (self->selection.picks->len > self->n_kept && !quo_chooser_keep_or_undo (self))
+    return FALSE;
+  refine (self, &self->selection.covers_range);
+  return TRUE;
+}
+
+/* A conclusion may name the replicas' final values, so a figure that has the last beat goes on
+ * until they are stored. */
+static void
+reach_final_values (QuoChooser *self)
+{
+  const QuoStory *story = self->story;
+
+  if (story->is_narrated || story->problem != NULL || story->values->len == 0
+      || self->kept[story->beats->len - 1] == QUO_CAPTION_NONE)
+    return;
+  self->selection.end
+    = g_array_index (story->values, QuoStoredValue, story->values->len - 1).event + 1;
+  if (self->selection.end > self->figure->end && !quo_chooser_keep (self))
+    self->selection.end = 0;
+}
+
 /* Returns the fullest figure of @story that fits its view. */
 QuoFigureLayout *
 quo_figure_select (QuoStory *story)
@@ -347,6 +404,17 @@ quo_figure_select (QuoStory *story)
     .may_shorten = TRUE,
   };
 
+  if (story->is_search)
+    {
+      gboolean is_complete = add_asked (&self);
+
+      if (self.figure != NULL)
+        refine (&self, &self.selection.aligns_times);
+      else
+        self.figure = quo_figure_lay_out (story, &self.selection, TRUE);
+      self.figure->lacks_matches = !is_complete;
+      return self.figure;
+    }
   if (story->beats->len > 0)
     {
       add_operations (&self);
@@ -357,11 +425,14 @@ quo_figure_select (QuoStory *story)
   if (self.figure == NULL)
     return quo_figure_lay_out (story, &self.selection, TRUE);
   add_beats (&self);
+  reach_final_values (&self);
   /* An invariant may break well before anyone sees the harm. */
   if (story->problem != NULL && story->problem->invoke == QUO_NO_EVENT)
     add_aftermath (&self);
   quo_chooser_add_background (&self);
   quo_chooser_add_extras (&self);
+  if (!story->is_narrated && (story->view->from > 0 || story->view->to > 0))
+    add_asked (&self);
   restore_captions (&self);
   add_aftermath (&self);
   if (quo_figure_read_link_change (self.figure, 1, &(QuoEvent){ 0 }))

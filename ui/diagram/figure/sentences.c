@@ -232,6 +232,17 @@ operation_sentence (QuoTrace *trace, const QuoEvent *call, const char *client)
   return g_strdup_printf (_ ("%s completes “%s”."), client, label);
 }
 
+/* Tells of the operation @call without its outcome. */
+char *
+quo_figure_pending_sentence (QuoTrace *trace, guint32 call)
+{
+  g_autofree char *label = quo_figure_operation_label (trace, call, QUO_NO_EVENT);
+  char buffer[32];
+
+  return g_strdup_printf (C_ ("caption", "%s: %s."),
+                          quo_trace_label (trace, quo_trace_node (trace, call), buffer), label);
+}
+
 /* Returns how long the operation @call takes. */
 char *
 quo_figure_stall_sentence (QuoTrace *trace, guint32 call)

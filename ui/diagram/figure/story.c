@@ -359,7 +359,7 @@ follow_reaction (QuoStory *self)
 {
   QuoReaction reaction = quo_figure_find_reaction (self->run, self->index);
 
-  if (reaction.event >= self->end || reaction.fault < self->first)
+  if (reaction.event >= self->end || MIN (reaction.fault, reaction.event) < self->first)
     return;
   self->reaction = reaction.event;
   self->ends_with_reaction
@@ -369,6 +369,30 @@ follow_reaction (QuoStory *self)
     g_array_append_val (self->essential, reaction.fault);
   if (reaction.warning > 0)
     g_array_append_val (self->essential, reaction.warning);
+}
+
+static void
+tell (QuoStory *self)
+{
+  QuoRun *run = self->run;
+
+  quo_story_find_violation (self);
+  /* The captions of a lesson describe its own pictures. */
+  if (quo_figure_is_narrated (run) && !quo_scenario_is_lesson (quo_run_scenario (run)))
+    add_narration (self);
+  for (guint i = 0; i < self->beats->len; i++)
+    self->is_narrated |= quo_story_beat (self, i)->events->len > 0;
+  /* A playground's steps are instructions. */
+  if (!self->is_narrated)
+    g_array_set_size (self->beats, 0);
+  if (!self->is_narrated && self->problem == NULL && quo_run_scenario (run) != NULL)
+    follow_reaction (self);
+  if (self->is_narrated)
+    complete_narration (self);
+  else
+    quo_story_add_turning_points (self);
+  if (self->beats->len > 0)
+    find_decisive (self);
 }
 
 static void
@@ -415,23 +439,11 @@ quo_story_init (QuoStory *self,
     if (quo_relevance_level (self->levels, i) == QUO_LEVEL_SUBJECT
         && quo_story_anchor (self, i) == i)
       g_array_append_val (self->subject, i);
-  quo_story_find_violation (self);
-  /* The captions of a lesson describe its own pictures. */
-  if (quo_figure_is_narrated (run) && !quo_scenario_is_lesson (quo_run_scenario (run)))
-    add_narration (self);
-  for (guint i = 0; i < self->beats->len; i++)
-    self->is_narrated |= quo_story_beat (self, i)->events->len > 0;
-  /* A playground's steps are instructions. */
-  if (!self->is_narrated)
-    g_array_set_size (self->beats, 0);
-  if (!self->is_narrated && self->problem == NULL && quo_run_scenario (run) != NULL)
-    follow_reaction (self);
-  if (self->is_narrated)
-    complete_narration (self);
-  else
-    quo_story_add_turning_points (self);
-  if (self->beats->len > 0)
-    find_decisive (self);
+  /* A filter that only excludes, with a minus before each word, leaves the story as it is. */
+  self->is_search = quo_view_is_filtered (view)
+                    && g_regex_match_simple ("(^|\\s)[^-\\s]", quo_find_words (view->find), 0, 0);
+  if (!self->is_search)
+    tell (self);
   quo_story_find_values (self);
 }
 

@@ -52,6 +52,7 @@ typedef struct
   guint onset;       /* the beat with the first fault or loss, or else the first */
   guint decisive;    /* an index of @beats, unless they are empty */
   gboolean is_narrated;
+  gboolean is_search; /* a filter selects its events, so it has no beats */
   GArray *values; /* of QuoStoredValue, in order; empty if the lanes show roles */
   guint n_keys;
   GStringChunk *texts;
@@ -72,6 +73,7 @@ guint32 quo_story_origin (const QuoStory *self, guint32 event);
 guint32 quo_story_moment (const QuoStory *self, guint32 event);
 gboolean quo_story_is_scripted_call (const QuoStory *self, guint32 event);
 gboolean quo_story_is_essential (const QuoStory *self, guint32 event);
+gboolean quo_story_admits (const QuoStory *self, guint32 event);
 gboolean quo_story_mentions (const QuoBeat *beat, const char *word);
 gboolean quo_story_is_fault (const QuoStory *self, guint32 event);
 

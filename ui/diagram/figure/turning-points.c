@@ -17,9 +17,6 @@
 /* A run without faults shows this many operations. */
 #define OPERATIONS_MAX 4
 
-/* A run without other turning points shows its last commands. */
-#define COMMANDS_MAX 2
-
 /* The effect of a command is looked for among this many events. */
 #define DEED_EVENTS_MAX 64
 
@@ -114,6 +111,9 @@ add_exchanges (const QuoStory *self, GArray *headlines, guint32 first, QuoLevel 
       {
         add_headline (self, headlines, i, FALSE);
         last = quo_trace_time (self->trace, i);
+        /* One routine exchange stands for its repetitions. */
+        if (lowest < QUO_LEVEL_SUBJECT && quo_relevance_is_periodic (self->levels, i))
+          return;
       }
 }
 
@@ -382,10 +382,10 @@ find_headlines (const QuoStory *self)
   if (last != QUO_NO_EVENT && self->problem == NULL && self->palette->epoch < 0
       && quo_story_is_fault (self, last) && !is_onset (self, last))
     add_exchanges (self, headlines, last, QUO_LEVEL_SUBJECT);
-  /* What the nodes do about such commands matters more than a list of them. */
+  /* The last of such commands stands for all: what the nodes do about them matters more. */
   if (headlines->len > 0 && self->problem == NULL && are_silent (self, headlines))
     {
-      g_array_remove_range (headlines, 0, headlines->len - MIN (headlines->len, COMMANDS_MAX));
+      g_array_remove_range (headlines, 0, headlines->len - 1);
       add_exchanges (self, headlines, self->first, QUO_LEVEL_SUBJECT);
     }
   if (headlines->len == 0)
@@ -421,11 +421,22 @@ is_stalled (const QuoStory *self, guint32 event)
               > QUO_STALL_FLIGHTS * quo_trace_index_typical_flight (self->index);
 }
 
+/* Whether @event calls an operation whose outcome lies beyond the time range. */
+static gboolean
+is_pending (const QuoStory *self, guint32 event)
+{
+  return quo_trace_kind (self->trace, event) == QUO_EVENT_INVOKE
+         && self->end < quo_trace_length (self->trace)
+         && quo_trace_peer (self->trace, event) >= self->end;
+}
+
 static char *
 headline_text (const QuoStory *self, const Headline *headline, gboolean is_joined)
 {
   if (is_joined && quo_trace_kind (self->trace, headline->event) == QUO_EVENT_VIOLATION)
     return quo_figure_violation_sentence (self->trace, headline->event);
+  if (is_pending (self, headline->event))
+    return quo_figure_pending_sentence (self->trace, headline->event);
   if (is_stalled (self, headline->event))
     return quo_figure_stall_sentence (self->trace, headline->event);
   if (!headline->is_leadership)

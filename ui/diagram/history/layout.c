@@ -332,6 +332,8 @@ static void
 fit_excerpt (QuoHistoryFrame *frame)
 {
   double room = frame->view->is_picture ? find_room (frame) : G_MAXFLOAT;
+  /* A picture zooms to its time range only if there is no excerpt. Zooming must not produce one. */
+  gboolean is_ranged = frame->view->is_picture && (frame->view->from > 0 || frame->view->to > 0);
 
   for (double gutter = 0; gutter < frame->gutter;)
     {
@@ -339,7 +341,8 @@ fit_excerpt (QuoHistoryFrame *frame)
       g_clear_pointer (&frame->excerpt, quo_excerpt_free);
       frame->excerpt
         = quo_excerpt_new (frame,
-                           quo_history_content_width (frame) - gutter - 2 * QUO_HISTORY_MARGIN,
+                           (is_ranged ? frame->width : quo_history_content_width (frame)) - gutter
+                             - 2 * QUO_HISTORY_MARGIN,
                            room);
       choose_lanes (frame);
       fit_gutter (frame);

@@ -63,7 +63,7 @@ describe (const QuoRounds *rounds, QuoReplay *replay)
  * quo_spread_outcome:
  *
  * Returns: (transfer full) (nullable): a translated sentence about the update that the spread view
- *   shows at the end of @run; NULL unless the protocol spreads updates in rounds
+ *   shows at the end of @run; NULL unless the protocol declares which nodes know an update
  */
 char *
 quo_spread_outcome (QuoRun *run)
@@ -72,9 +72,7 @@ quo_spread_outcome (QuoRun *run)
 
   g_autoptr (QuoRounds) rounds = quo_rounds_new (run);
 
-  if (rounds == NULL || rounds->contacts->len == 0
-      || quo_trace_declaration (rounds->trace)->epidemic == NULL
-      || !(rounds->updates->has_store || rounds->epidemic.is_modelled))
+  if (rounds == NULL || rounds->contacts->len == 0 || rounds->updates->is_inferred)
     return NULL;
 
   g_autoptr (QuoReplay) replay = quo_run_new_replay (run);
