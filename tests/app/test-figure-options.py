@@ -482,6 +482,68 @@ def labels_tell_identities_apart():
              'A failed (generation 2)')
 
 
+def range_tells_only_what_is_known_in_it():
+    for start, told in (('50ms', 'vote YES'), ('1ms', 'alice: write x = 1 (pending)')):
+        words = Picture('two-phase-commit-coordinator-crash', '--seed=5', '--from', start,
+                        '--to=500ms').words.replace('\xa0', ' ')
+        contains(words, 'C crashes.', told)
+        assert 'does not learn' not in words and ('20.5 ms' not in words or start == '1ms'), words
+
+
+def matches_are_the_subject():
+    whole = Picture('bully-election', '--only=from:B')
+    tap.same((whole.texts.count('Election'), whole.texts.count('Answer')), (2, 2))
+    part = Picture('bully-election', '--only=from:B', '--from=300ms', '--to=340ms')
+    contains(part.words, 'Not drawn in this period: 6 messages')
+    assert 'sends' not in part.words and 'restarts' not in part.words, part.words
+    lost = Picture('raft-stale-read', '--seed=77', '--only=lost')
+    assert 'operations' not in lost.err and 'alice' not in lost.words, lost.err
+    contains(lost.err, 'Only a part')
+
+
+def history_keeps_to_its_range():
+    Path('long.txt').write_text(''.join(
+        f'{i % 3} :invoke :write {1000 + i}\n{i % 3} :ok :write {1000 + i}\n' for i in range(90)),
+        encoding='utf-8')
+    for first, last in ((20, 24), (20, 37)):
+        words = Picture('long.txt', f'--from={2 * first + 1}', f'--to={2 * last + 2}').words
+        tap.same({int(value) - 1000 for value in re.findall(r'1\d{3}', words)},
+                 set(range(first, last + 1)))
+
+
+def takeover_follows_the_repair():
+    Path('late.json').write_text(json.dumps({
+        'quorate': 1, 'protocol': 'multi-paxos', 'seed': 137, 'until': '3s',
+        'nodes': {'count': 4, 'prefix': 'N'}, 'clients': [{'id': 'ann', 'at': 'N1'},
+                                                          {'id': 'ben', 'at': 'N3'}],
+        'script': [{'at': '600ms', 'do': 'write', 'client': 'ann', 'key': 'x', 'value': '1'},
+                   {'at': '900ms', 'do': 'partition', 'groups': [['N1'], ['N2', 'N3', 'N4']]},
+                   {'at': '1600ms', 'do': 'write', 'client': 'ben', 'key': 'x', 'value': '2'},
+                   {'at': '2s', 'do': 'heal'}]}), encoding='utf-8')
+    words = Picture('late.json').words
+    contains(words, 'N3, N4. The network heals. N1 becomes leader.')
+    assert 'after a partition' not in words and 'holds for' not in words, words
+
+
+def one_round_stands_for_all():
+    Path('calm.json').write_text(json.dumps({
+        'quorate': 1, 'protocol': 'phi-accrual', 'nodes': ['A', 'B', 'C'], 'until': '1s'}),
+        encoding='utf-8')
+    tap.same(Picture('calm.json').words.count(' sends '), 1)
+
+
+def picture_supports_its_sentence():
+    both = Picture(DATA / 'scenarios' / 'course' / 'keep-both.quorate.json', '--seed=28408')
+    contains(both.words, 'hold “Friday”')
+    tap.same(both.texts.count('Friday'), 2)
+    contains(Picture('two-phase-commit-write-skew', '--model=snapshot-isolation').words,
+             'write cash', 'write card')
+    Path('swim.json').write_text(json.dumps({
+        'quorate': 1, 'protocol': 'swim', 'nodes': {'count': 14, 'prefix': 'n'}, 'until': '20s',
+        'script': [{'at': '1s', 'do': 'crash', 'node': 'n5'}]}), encoding='utf-8')
+    contains(Picture('swim.json').words, 'The update reaches 13 of 14 nodes')
+
+
 sys.exit(run_claims('/app/figure-options', [
     *((default_figure_is_a_slide, source) for source in ('two-phase-commit', 'stale-read.edn')),
     text_follows_the_page_and_the_option, title_and_caption_can_be_replaced_and_hidden,
@@ -544,7 +606,9 @@ sys.exit(run_claims('/app/figure-options', [
      'C first delivers B:1: yes and then delivers A:1: lunch?'),
     (derived_conclusion_tells_the_data, 'vector-clocks-all-keys', 'chain has 2 of the 3'),
     replicas_catch_up_after_a_heal, stored_captions_are_for_their_run, logs_are_compared_whole,
-    every_receiver_keeps_its_note,
+    every_receiver_keeps_its_note, range_tells_only_what_is_known_in_it, matches_are_the_subject,
+    history_keeps_to_its_range, takeover_follows_the_repair, one_round_stands_for_all,
+    picture_supports_its_sentence,
     panels_leave_no_gaps,
     labels_tell_identities_apart, stored_default_is_for_the_plain_export,
     (passing_history_shows_successes, 0), (passing_history_shows_successes, 3),

@@ -235,17 +235,23 @@ is_plain (QuoRun *run, const QuoPicture *picture)
   return quo_problems_count (problems) == 0;
 }
 
+/* Whether the user selects a part of the run that its conclusion need not be about. */
+static gboolean
+is_beside_the_point (const QuoExportRequest *self)
+{
+  const QuoPicture *picture = &self->picture;
+
+  if (self->view != quo_diagram_class_find ("figure") || !picture->is_whole)
+    return FALSE;
+  return quo_figure_is_search (picture->only != NULL ? quo_find_words (picture->only) : self->filter)
+         || ((picture->from > 0 || picture->to > 0) && is_plain (self->run, picture));
+}
+
 static char *
 conclude (const QuoExportRequest *self)
 {
   char *text = NULL;
 
-  /* The outcome of the whole run need not be in the part that the user selects. */
-  if (self->view == quo_diagram_class_find ("figure")
-      && (self->picture.from > 0 || self->picture.to > 0 || self->filter != NULL
-          || self->picture.only != NULL)
-      && is_plain (self->run, &self->picture))
-    return NULL;
   if (self->view == quo_diagram_class_find ("spread") && is_plain (self->run, &self->picture))
     text = quo_spread_outcome (self->run);
   if (text == NULL)
@@ -400,7 +406,7 @@ quo_export_fill_in (QuoExportRequest *request, GStringChunk *texts)
 {
   QuoPicture *picture = &request->picture;
   guint hidden = picture->hidden;
-  gboolean is_chosen = request->view == NULL;
+  gboolean is_chosen = request->view == NULL, asks_verdict = picture->model > 0;
   gboolean is_figure
     = is_chosen ? !wants_everything (request) : request->view == quo_diagram_class_find ("figure");
 
@@ -413,7 +419,8 @@ quo_export_fill_in (QuoExportRequest *request, GStringChunk *texts)
     picture->title = own_title (request->run);
   if (picture->title == NULL && (is_figure || is_moving (request)))
     picture->title = keep (texts, describe_run (request->run, is_figure && !is_moving (request)));
-  if (picture->subtitle == NULL && request->scene == NULL)
+  if (picture->subtitle == NULL && request->scene == NULL
+      && (asks_verdict || !is_beside_the_point (request)))
     picture->subtitle = keep (texts, find_sentence (request, is_figure, hidden));
   /* The default figure has no current time. It draws the run up to the moment. */
   if (is_moment (request) && request->view == quo_diagram_class_find ("figure"))

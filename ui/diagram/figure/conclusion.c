@@ -19,9 +19,6 @@
 /* The last sentence of a summary is too short to stand alone below this many characters. */
 #define SENTENCE_MIN 48
 
-/* About so many characters fit on the line under the title. */
-#define LINE_LETTERS 130
-
 /* More invariants are not listed. */
 #define INVARIANTS_MAX 4
 
@@ -248,9 +245,8 @@ model_text (QuoRun *run)
                                                                       : NULL;
 }
 
-/* Invariants that are too many to name are mentioned only for want of another outcome. */
 static char *
-invariants_text (QuoRun *run, gboolean has_outcome)
+invariants_text (QuoRun *run)
 {
   const QuoDeclaration *declaration = quo_trace_declaration (quo_run_trace (run));
   g_autofree char *undecided = quo_sim_describe_undecided (quo_run_sim (run), QUO_ALL_INVARIANTS);
@@ -268,8 +264,7 @@ invariants_text (QuoRun *run, gboolean has_outcome)
     g_string_append_printf (names, "%s%s", n > 0 ? ", " : "",
                             quo_display_name (declaration->invariants[n].id));
   if (n > INVARIANTS_MAX)
-    return has_outcome ? NULL
-                       : g_strdup (_ ("This run violates none of the protocol's invariants."));
+    return g_strdup (_ ("This run violates none of the protocol's invariants."));
   /* Translators: %s is a list of invariants. */
   return g_strdup_printf (ngettext ("This run preserves the invariant: %s.",
                                     "This run preserves every invariant: %s.", n),
@@ -295,21 +290,20 @@ is_as_expected (QuoRun *run, const QuoView *view)
   return is_expected;
 }
 
-/* Returns what happens in a run that has no problem, followed by its verdict. */
+/* Returns what happens in a run that has no problem. The figure need not draw the operations of a
+ * verdict, so one that nobody asked for is given only for want of an outcome. */
 static char *
 outcome_text (QuoRun *run)
 {
-  g_autofree char *outcome = quo_figure_outcome (run), *verdict = model_text (run);
+  g_autofree char *outcome = quo_figure_outcome (run);
+  g_autofree char *verdict
+    = outcome == NULL || quo_run_model (run) >= 0 ? model_text (run) : NULL;
 
-  if (verdict == NULL && outcome == NULL)
-    outcome = quo_figure_final_data (run);
-  if (verdict == NULL && (outcome == NULL || quo_trace_n_clients (quo_run_trace (run)) == 0))
-    verdict = invariants_text (run, outcome != NULL);
-  /* A verdict that nobody asked for does not get a line of its own. */
-  if (outcome != NULL && verdict != NULL && quo_run_model (run) < 0
-      && g_utf8_strlen (outcome, -1) + g_utf8_strlen (verdict, -1) > LINE_LETTERS)
-    g_clear_pointer (&verdict, g_free);
-  return outcome != NULL ? g_strjoin (" ", outcome, verdict, NULL) : g_steal_pointer (&verdict);
+  if (outcome != NULL)
+    return g_strjoin (" ", outcome, verdict, NULL);
+  if (verdict == NULL)
+    verdict = quo_figure_final_data (run);
+  return verdict != NULL ? g_steal_pointer (&verdict) : invariants_text (run);
 }
 
 static char *

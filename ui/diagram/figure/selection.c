@@ -7,6 +7,9 @@
 
 #include "diagram/figure/chooser.h"
 
+#include "diagram/figure/figure.h"
+#include "diagram/figure/final-data.h"
+
 /* Captions are shortened to reach this many beats. */
 #define BEATS_MIN 4
 
@@ -372,25 +375,9 @@ add_asked (QuoChooser *self)
   return TRUE;
 }
 
-/* A conclusion may name the replicas' final values, so a figure that has the last beat goes on
- * until they are stored. */
-static void
-reach_final_values (QuoChooser *self)
-{
-  const QuoStory *story = self->story;
-
-  if (story->is_narrated || story->problem != NULL || story->values->len == 0
-      || self->kept[story->beats->len - 1] == QUO_CAPTION_NONE)
-    return;
-  self->selection.end
-    = g_array_index (story->values, QuoStoredValue, story->values->len - 1).event + 1;
-  if (self->selection.end > self->figure->end && !quo_chooser_keep (self))
-    self->selection.end = 0;
-}
-
-/* Returns the fullest figure of @story that fits its view. */
-QuoFigureLayout *
-quo_figure_select (QuoStory *story)
+/* Returns the fullest figure of @story that fits its view, and lasts at least up to @end. */
+static QuoFigureLayout *
+select_until (QuoStory *story, guint32 end)
 {
   g_autoptr (GArray) picks = g_array_new (FALSE, FALSE, sizeof (QuoPick));
   g_autofree guint8 *captions = g_new0 (guint8, story->beats->len + 1);
@@ -398,7 +385,7 @@ quo_figure_select (QuoStory *story)
   g_autofree guint8 *is_tried = g_new0 (guint8, story->beats->len + 1);
   QuoChooser self = {
     .story = story,
-    .selection = { .picks = picks, .captions = captions, .font = QUO_FONT_SMALL },
+    .selection = { .picks = picks, .captions = captions, .font = QUO_FONT_SMALL, .end = end },
     .kept = kept,
     .is_tried = is_tried,
     .may_shorten = TRUE,
@@ -425,13 +412,13 @@ quo_figure_select (QuoStory *story)
   if (self.figure == NULL)
     return quo_figure_lay_out (story, &self.selection, TRUE);
   add_beats (&self);
-  reach_final_values (&self);
   /* An invariant may break well before anyone sees the harm. */
   if (story->problem != NULL && story->problem->invoke == QUO_NO_EVENT)
     add_aftermath (&self);
   quo_chooser_add_background (&self);
   quo_chooser_add_extras (&self);
-  if (!story->is_narrated && (story->view->from > 0 || story->view->to > 0))
+  if (!story->is_narrated && story->problem == NULL
+      && (story->view->from > 0 || story->view->to > 0))
     add_asked (&self);
   restore_captions (&self);
   add_aftermath (&self);
@@ -442,4 +429,34 @@ quo_figure_select (QuoStory *story)
     refine (&self, &self.selection.confines_mark);
   enlarge_captions (&self);
   return self.figure;
+}
+
+static gboolean
+concludes_with_data (const QuoStory *story)
+{
+  QuoPicture picture = { .model = story->view->model, .verdicts = story->view->verdicts };
+  g_autofree char *data = quo_figure_final_data (story->run);
+  g_autofree char *text = data != NULL ? quo_figure_conclusion (story->run, &picture) : NULL;
+
+  return text != NULL && g_str_has_prefix (text, data);
+}
+
+/* A figure that ends before the final values that its conclusion names is chosen again, from its
+ * last beat backwards. */
+QuoFigureLayout *
+quo_figure_select (QuoStory *story)
+{
+  g_autoptr (QuoFigureLayout) figure = select_until (story, 0);
+  GArray *values = story->values;
+  guint32 last
+    = values->len > 0 ? g_array_index (values, QuoStoredValue, values->len - 1).event : 0;
+
+  if (story->is_narrated || story->problem != NULL || story->beats->len == 0 || last < figure->end
+      || story->view->from > 0 || story->view->to > 0 || !concludes_with_data (story))
+    return g_steal_pointer (&figure);
+  story->decisive = story->beats->len - 1;
+
+  g_autoptr (QuoFigureLayout) ending = select_until (story, last + 1);
+
+  return ending->fits ? g_steal_pointer (&ending) : g_steal_pointer (&figure);
 }

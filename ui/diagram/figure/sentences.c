@@ -31,6 +31,13 @@ quo_figure_is_narrated (QuoRun *run)
   return original == NULL;
 }
 
+/* Whether @filter selects a subject. One with a minus before each word only thins the story. */
+gboolean
+quo_figure_is_search (const char *filter)
+{
+  return filter != NULL && g_regex_match_simple ("(^|\\s)[^-\\s]", filter, 0, 0);
+}
+
 /* Splits at the sentence boundaries of Unicode (UAX #29). */
 char **
 quo_figure_split_sentences (const char *text)

@@ -9,6 +9,7 @@
 G_BEGIN_DECLS
 
 gboolean quo_figure_is_narrated (QuoRun *run);
+gboolean quo_figure_is_search (const char *filter);
 char **quo_figure_split_sentences (const char *text);
 gboolean quo_figure_begins_with (const char *sentence, const char *openers);
 char *quo_figure_without_instructions (const char *text);

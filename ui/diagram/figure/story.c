@@ -439,9 +439,7 @@ quo_story_init (QuoStory *self,
     if (quo_relevance_level (self->levels, i) == QUO_LEVEL_SUBJECT
         && quo_story_anchor (self, i) == i)
       g_array_append_val (self->subject, i);
-  /* A filter that only excludes, with a minus before each word, leaves the story as it is. */
-  self->is_search = quo_view_is_filtered (view)
-                    && g_regex_match_simple ("(^|\\s)[^-\\s]", quo_find_words (view->find), 0, 0);
+  self->is_search = quo_view_is_filtered (view) && quo_figure_is_search (quo_find_words (view->find));
   if (!self->is_search)
     tell (self);
   quo_story_find_values (self);

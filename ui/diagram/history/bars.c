@@ -204,6 +204,20 @@ time_at (const QuoHistoryFrame *frame,
            ? time + frame->axis.idle_cut : time;
 }
 
+/* The margins of a picture would show the label of such an operation, but not its bar. */
+static gboolean
+is_out_of_range (const QuoHistoryFrame *frame,
+                 guint32                operation)
+{
+  const QuoView *view = frame->view;
+  const QuoOperations *o = frame->o;
+
+  return view->is_picture
+         && ((view->to > 0 && o->called_at[operation] > view->to)
+             || (view->from > 0 && o->end[operation] != QUO_RANK_NEVER
+                 && o->returned_at[operation] < view->from));
+}
+
 static void
 draw_lane (QuoHistoryFrame *frame,
            guint32          row)
@@ -243,7 +257,7 @@ draw_lane (QuoHistoryFrame *frame,
           at = after;
           continue;
         }
-      if (quo_history_bar (frame, operation, &box))
+      if (quo_history_bar (frame, operation, &box) && !is_out_of_range (frame, operation))
         {
           box.y -= (float) frame->view->y;
           if (!quo_history_is_involved (frame, operation))
@@ -510,7 +524,7 @@ quo_history_draw_blamed (QuoHistoryFrame *frame)
         guint32 operation = frame->verdict->operations[i];
         QuoBox box;
 
-        if (!quo_history_bar (frame, operation, &box) ||
+        if (!quo_history_bar (frame, operation, &box) || is_out_of_range (frame, operation) ||
             box.x + box.width < frame->gutter - 20 || box.x > frame->view->width)
           continue;
         box.y -= (float) frame->view->y;

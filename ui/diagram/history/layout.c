@@ -348,7 +348,7 @@ fit_excerpt (QuoHistoryFrame *frame)
       fit_gutter (frame);
       frame->gutter = MAX (frame->gutter, gutter);
     }
-  frame->has_verbs = frame->is_zoomed || frame->excerpt != NULL;
+  frame->has_verbs = frame->is_zoomed || frame->excerpt != NULL || is_ranged;
   if (frame->excerpt == NULL)
     return;
   frame->bar_height = frame->excerpt->bar_height;
