@@ -243,7 +243,8 @@ is_beside_the_point (const QuoExportRequest *self)
 
   if (self->view != quo_diagram_class_find ("figure") || !picture->is_whole)
     return FALSE;
-  return quo_figure_is_search (picture->only != NULL ? quo_find_words (picture->only) : self->filter)
+  return quo_figure_is_search (picture->only != NULL ? quo_find_words (picture->only)
+                                                     : self->filter)
          || ((picture->from > 0 || picture->to > 0) && is_plain (self->run, picture));
 }
 

@@ -296,8 +296,7 @@ static char *
 outcome_text (QuoRun *run)
 {
   g_autofree char *outcome = quo_figure_outcome (run);
-  g_autofree char *verdict
-    = outcome == NULL || quo_run_model (run) >= 0 ? model_text (run) : NULL;
+  g_autofree char *verdict = outcome == NULL || quo_run_model (run) >= 0 ? model_text (run) : NULL;
 
   if (outcome != NULL)
     return g_strjoin (" ", outcome, verdict, NULL);

@@ -322,7 +322,7 @@ reaction_text (QuoTraceIndex *index, QuoReaction reaction)
     return g_steal_pointer (&sentence);
 
   /* “After” would blame a fault that may be over. */
-  guint32 between = reaction.warning > 0 ? reaction.warning
+  guint32 between = reaction.warning > 0                      ? reaction.warning
                     : reaction.kind == QUO_REACTION_DETECTION ? QUO_NO_EVENT
                                                               : find_repair (trace, reaction);
   g_autofree char *fault = reaction.kind == QUO_REACTION_SEQUEL || between != QUO_NO_EVENT

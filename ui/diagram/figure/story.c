@@ -439,7 +439,8 @@ quo_story_init (QuoStory *self,
     if (quo_relevance_level (self->levels, i) == QUO_LEVEL_SUBJECT
         && quo_story_anchor (self, i) == i)
       g_array_append_val (self->subject, i);
-  self->is_search = quo_view_is_filtered (view) && quo_figure_is_search (quo_find_words (view->find));
+  self->is_search
+    = quo_view_is_filtered (view) && quo_figure_is_search (quo_find_words (view->find));
   if (!self->is_search)
     tell (self);
   quo_story_find_values (self);

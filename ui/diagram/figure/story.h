@@ -53,7 +53,7 @@ typedef struct
   guint decisive;    /* an index of @beats, unless they are empty */
   gboolean is_narrated;
   gboolean is_search; /* a filter selects its events, so it has no beats */
-  GArray *values; /* of QuoStoredValue, in order; empty if the lanes show roles */
+  GArray *values;     /* of QuoStoredValue, in order; empty if the lanes show roles */
   guint n_keys;
   GStringChunk *texts;
   guint32 missed;              /* the write that a stale read lacks, or QUO_NO_EVENT */
