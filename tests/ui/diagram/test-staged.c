@@ -326,6 +326,21 @@ test_spread (void)
                     ==, n_missed);
 }
 
+/* In a grid of width 8, node 8 is beside node 0, and node 7 is at the other end of its row. */
+static void
+test_spread_follows_graph (void)
+{
+  g_autoptr (QuoRun) run = fixture_shipped ("gossip-64");
+  g_autoptr (QuoScene) scene = draw_step (run, "spread", (Step){ 0, 1000 });
+  QuoBox boxes[9];
+
+  for (guint i = 0; i < G_N_ELEMENTS (boxes); i++)
+    g_assert_true (
+      quo_scene_get_id_bounds (scene, quo_thing_id (QUO_THING_PARTICIPANT, i), &boxes[i]));
+  g_assert_cmpfloat (3 * hypotf (boxes[8].x - boxes[0].x, boxes[8].y - boxes[0].y), <,
+                     hypotf (boxes[7].x - boxes[0].x, boxes[7].y - boxes[0].y));
+}
+
 static void
 test_monitor (void)
 {
@@ -487,6 +502,7 @@ main (int argc, char **argv)
                    test_sequence_without_roles);
   g_test_add_func ("/ui/diagram/staged/paused-node-stays-in-its-state", test_paused_node);
   g_test_add_func ("/ui/diagram/staged/question-hides-a-race", test_question_hides_race);
+  g_test_add_func ("/ui/diagram/staged/spread-follows-the-graph", test_spread_follows_graph);
   g_test_add_func ("/ui/diagram/staged/idle-clients-have-no-lane", test_idle_clients);
   return g_test_run ();
 }

@@ -5,12 +5,14 @@
 
 #include "diagram/spread/spread-private.h"
 
+#include "diagram/network/graph-layout.h"
 #include "diagram/shared/staging.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
 
 #define RING_MAX   16 /* nodes */
+#define GRAPH_MAX  2000
 #define ARROWS_MAX 48
 #define LINE       27.0
 #define SIDE       226.0
@@ -44,6 +46,31 @@ static const QuoPen pens[N_CLASSES] = {
   [MISSED] = { .style = QUO_STYLE_AXIS, .paint = QUO_PAINT_FILL },
 };
 
+/* Nodes that have only some neighbours stand near them. */
+static void
+place_graph (QuoSpread *self)
+{
+  const QuoSimConfig *config
+    = quo_run_sim (self->run) != NULL ? quo_sim_get_config (quo_run_sim (self->run)) : NULL;
+  guint n = self->n_nodes;
+
+  if (self->graph != NULL || config == NULL || config->network.neighbour_start == NULL
+      || n <= RING_MAX || n > GRAPH_MAX)
+    return;
+  self->graph = g_new (double, 2 * (gsize) n);
+  quo_graph_layout_place (n, config->network.neighbour_start, config->network.neighbours,
+                          self->graph, self->graph + n);
+  for (guint i = 0; quo_run_scenario (self->run) != NULL && i < n; i++)
+    {
+      double x, y;
+
+      if (!quo_scenario_position (quo_run_scenario (self->run), i, &x, &y))
+        continue;
+      self->graph[i] = CLAMP (x, 0, 1);
+      self->graph[n + i] = CLAMP (y, 0, 1);
+    }
+}
+
 static void
 lay_out (Field *field)
 {
@@ -56,9 +83,12 @@ lay_out (Field *field)
 
   field->pitch = MIN (box.width / (field->columns + 0.5), box.height / (0.87 * rows + 0.13));
   field->radius = n <= RING_MAX ? MIN (17, 1.1 * box.height / n) : MIN (0.36 * field->pitch, 17);
+  place_graph (field->self);
+  if (field->self->graph != NULL)
+    field->radius = MIN (field->radius, 0.33 * MIN (box.width, box.height) / sqrt (n));
 }
 
-/* Few nodes stand in a ring, and many in staggered rows. */
+/* Few nodes stand in a ring, and many in staggered rows unless they form a graph. */
 static QuoPoint
 find_point (const Field *field, guint node)
 {
@@ -67,6 +97,11 @@ find_point (const Field *field, guint node)
   double x = field->box.x + field->box.width / 2, y = field->box.y + field->box.height / 2;
   double angle = 2 * G_PI * (node + 0.5) / n, reach = field->box.height / 2 - field->radius - 4;
 
+  if (field->self->graph != NULL)
+    return quo_glyph_point (x
+                              + (2 * field->self->graph[node] - 1)
+                                  * MIN (1.6 * reach, field->box.width / 2 - field->radius - 4),
+                            y + (2 * field->self->graph[n + node] - 1) * reach);
   if (n <= RING_MAX)
     return quo_glyph_point (x - MIN (1.6 * reach, x - 24) * sin (angle), y - reach * cos (angle));
   return quo_glyph_point (x

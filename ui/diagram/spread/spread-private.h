@@ -58,6 +58,7 @@ typedef struct
   guint n_rows;
   guint n_tree_columns;
   guint first_slot[QUO_SPREAD_COLUMNS_MAX + 2];
+  double *graph; /* the nodes' x, then their y, from 0 to 1; NULL if all nodes are linked */
 } QuoSpread;
 
 typedef struct

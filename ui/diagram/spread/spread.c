@@ -187,6 +187,7 @@ spread_destroy (gpointer data)
   forget_deliveries (self);
   g_array_unref (self->places);
   g_free (self->theory);
+  g_free (self->graph);
   quo_census_free (self->roles);
   quo_rounds_free (self->rounds);
   quo_writers_free (self->writers);
