@@ -300,6 +300,25 @@ def every_receiver_keeps_its_note():
     tap.same(Picture('causal-broadcast-restart').words.count('delivers A:2'), 2)
 
 
+def commit_after_a_timeout_is_named():
+    words = Picture('three-phase-commit-partition', '--view=states', '--at=300ms').words
+    assert 'timeout ×1' in words and 'all ACK ×1' not in words, words
+
+
+def excerpt_has_the_writes_that_it_reads():
+    def pair(process, kind, value):
+        return [f'{{:process {process}, :type :{end}, :f :{kind}, :value {value}}}'
+                for end in ('invoke', 'ok')]
+
+    read = pair(0, 'read', 777)
+    lines = [read[0], *(line for i in range(60) for line in pair(1, 'write', i)),
+             *pair(1, 'write', 777), read[1]]
+    Path('long.edn').write_text('\n'.join(lines), encoding='utf-8')
+    words = Picture('long.edn', '--model=linearizable').words
+    assert 'write' in words and ('read → 777' not in words or 'write 777' in words), words
+    assert 'explains all' in Picture('long.edn', '--model=sequential').words
+
+
 def logs_are_compared_whole():
     def ending(*sends):
         script = [{'at': f'{at}ms', 'do': 'broadcast', 'node': node, 'value': value}
@@ -606,7 +625,9 @@ sys.exit(run_claims('/app/figure-options', [
      'C first delivers B:1: yes and then delivers A:1: lunch?'),
     (derived_conclusion_tells_the_data, 'vector-clocks-all-keys', 'chain has 2 of the 3'),
     replicas_catch_up_after_a_heal, stored_captions_are_for_their_run, logs_are_compared_whole,
-    every_receiver_keeps_its_note, range_tells_only_what_is_known_in_it, matches_are_the_subject,
+    every_receiver_keeps_its_note, commit_after_a_timeout_is_named,
+    excerpt_has_the_writes_that_it_reads,
+    range_tells_only_what_is_known_in_it, matches_are_the_subject,
     history_keeps_to_its_range, takeover_follows_the_repair, one_round_stands_for_all,
     picture_supports_its_sentence,
     panels_leave_no_gaps,

@@ -90,6 +90,7 @@ static const QuoTransitionSpec transitions[] = {
   { N_("ABORT"), ROLE_WAIT, ROLE_ABORTED, .machines = 1 << MACHINE_PARTICIPANT },
   /* Translators: a state transition. All participants have acknowledged PRE-COMMIT. */
   { N_("all ACK"), ROLE_PRECOMMIT, ROLE_COMMITTED, .machines = 1 << MACHINE_COORDINATOR },
+  { N_("timeout"), ROLE_PRECOMMIT, ROLE_COMMITTED, .machines = 1 << MACHINE_COORDINATOR },
   { N_("COMMIT"), ROLE_PRECOMMIT, ROLE_COMMITTED, .machines = 1 << MACHINE_PARTICIPANT },
   { N_("ABORT"), ROLE_PRECOMMIT, ROLE_ABORTED },
   { N_("COMMIT"), ROLE_WAIT, ROLE_COMMITTED },

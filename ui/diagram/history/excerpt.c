@@ -398,6 +398,28 @@ describe_candidates (Candidates *self)
   return self->texts->len;
 }
 
+static int
+compare_positions (gconstpointer one, gconstpointer other, gpointer data)
+{
+  const guint32 *positions = data;
+  guint32 a = positions[*(const guint32 *) one], b = positions[*(const guint32 *) other];
+
+  return (a > b) - (a < b);
+}
+
+/* In a serial order, a read comes after the writes that it sees, so no beginning lacks them. */
+static void
+sort_serially (const QuoHistoryFrame *frame, GArray *operations)
+{
+  g_autofree guint32 *positions = g_new (guint32, frame->o->n);
+
+  for (guint32 i = 0; i < frame->o->n; i++)
+    positions[i] = G_MAXUINT32;
+  for (guint32 i = 0; i < frame->verdict->n_order; i++)
+    positions[frame->verdict->order[i]] = i;
+  g_array_sort_with_data (operations, compare_positions, positions);
+}
+
 /* Returns an excerpt of as many operations as fit, or NULL. */
 static QuoExcerpt *
 try_part (Candidates candidates)
@@ -408,6 +430,8 @@ try_part (Candidates candidates)
   gboolean omits_failures = may_choose && quo_history_choose_stretch (frame, operations);
   QuoExcerpt *self = NULL;
 
+  if (may_choose && quo_history_has_serial_order (frame))
+    sort_serially (frame, operations);
   candidates.operations = operations;
   for (guint n = describe_candidates (&candidates); self == NULL && n > 0; n--)
     self = try_look (&candidates, n, partial_look);

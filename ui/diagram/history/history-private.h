@@ -235,6 +235,7 @@ QuoModelMap quo_history_map (const QuoHistoryFrame *frame);
 G_DEFINE_AUTO_CLEANUP_CLEAR_FUNC (QuoHistoryFrame, quo_history_frame_clear)
 
 /* order.c */
+gboolean quo_history_has_serial_order (const QuoHistoryFrame *frame);
 gboolean quo_history_shows_order (const QuoHistoryFrame *frame);
 gboolean quo_history_order_is_in_real_time (const QuoHistoryFrame *frame);
 void quo_history_draw_order (QuoHistoryFrame *frame);

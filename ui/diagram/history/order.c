@@ -16,6 +16,7 @@ typedef struct
   QuoBox bar;
   double earliest;
   double latest;
+  guint position; /* in the whole order, from 1 */
 } Point;
 
 /* Whether each operation takes effect between its call and its response. */
@@ -25,6 +26,17 @@ quo_history_order_is_in_real_time (const QuoHistoryFrame *frame)
   return quo_model_implies (frame->verdict->model, QUO_MODEL_LINEARIZABLE);
 }
 
+/* The order of a weaker model does not explain every read by the writes before it. */
+gboolean
+quo_history_has_serial_order (const QuoHistoryFrame *frame)
+{
+  const QuoVerdict *verdict = frame->verdict;
+
+  return verdict != NULL && verdict->kind == QUO_VERDICT_HOLDS && verdict->n_order > 0
+         && (quo_model_implies (verdict->model, QUO_MODEL_SEQUENTIAL)
+             || quo_model_implies (verdict->model, QUO_MODEL_SERIALIZABLE));
+}
+
 /* The order is drawn when a person asks for the model. A picture of few operations shows its
  * linearization points anyway. */
 gboolean
@@ -32,7 +44,7 @@ quo_history_shows_order (const QuoHistoryFrame *frame)
 {
   const QuoVerdict *verdict = frame->verdict;
 
-  if (verdict == NULL || verdict->kind != QUO_VERDICT_HOLDS || verdict->n_order == 0)
+  if (!quo_history_has_serial_order (frame))
     return FALSE;
   if (frame->view->is_picture && frame->has_verbs)
     return frame->view->model > 0 || quo_history_order_is_in_real_time (frame);
@@ -87,7 +99,7 @@ quo_history_draw_order (QuoHistoryFrame *frame)
 
   for (guint32 i = 0; i < frame->verdict->n_order; i++)
     {
-      Point point;
+      Point point = { .position = i + 1 };
 
       if (!quo_history_bar (frame, frame->verdict->order[i], &point.bar))
         continue;
@@ -115,6 +127,7 @@ quo_history_draw_order (QuoHistoryFrame *frame)
                              QUO_PEN (.style = QUO_STYLE_GOOD, .paint = QUO_PAINT_FILL), x, y,
                              radius, radius);
       if (points->len <= NUMBERED_MAX)
-        label_point (frame, i + 1, (QuoPoint){ (float) x, (float) y });
+        label_point (frame, g_array_index (points, Point, i).position,
+                     (QuoPoint){ (float) x, (float) y });
     }
 }

@@ -30,6 +30,16 @@ is_noted (QuoTrace *trace, guint32 step, const char *trigger)
   return FALSE;
 }
 
+/* A role may change only once the disk has the decision of an earlier step. */
+static guint32
+find_origin (QuoTrace *trace, guint32 step)
+{
+  while (quo_trace_kind (trace, step) == QUO_EVENT_SYNC
+         && quo_trace_cause (trace, step) != QUO_NO_EVENT)
+    step = quo_trace_step (trace, quo_trace_cause (trace, step));
+  return step;
+}
+
 /* Returns the transition that @move took, or -1 unless several connect its roles. That is the one
  * that a note of the step names. Otherwise a timer takes a timeout, and other events do not. */
 int
@@ -38,7 +48,7 @@ quo_states_find_trigger (const QuoStatesView *self, const QuoMove *move)
   QuoTrace *trace = self->trace;
   const QuoTransitionSpec *specs = quo_trace_declaration (trace)->transitions;
   guint32 step = quo_trace_step (trace, move->event);
-  gboolean is_timer = quo_trace_kind (trace, step) == QUO_EVENT_TIMEOUT;
+  gboolean is_timer = quo_trace_kind (trace, find_origin (trace, step)) == QUO_EVENT_TIMEOUT;
   int found = -1, best = -1, n = 0;
 
   for (int i = 0; specs != NULL && specs[i].id != NULL && i < QUO_STATES_TRANSITIONS_MAX; i++)
