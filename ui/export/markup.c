@@ -2,10 +2,13 @@
 
 #include "export/markup.h"
 
-#include "player-resources.h"
 #include "scene/direction.h"
 
+#include <gio/gio.h>
 #include <glib/gi18n-lib.h>
+
+/* Its generated header does not exist before the build, when lint runs. */
+GResource *quo_player_get_resource (void);
 
 /* Appends markup. The arguments are escaped, and may be any text. */
 void

@@ -167,6 +167,14 @@ read_log (QuoDeck *self, const QuoItems *log, double unit, QuoPhrase *phrase)
       quo_deck_add_entry (self, phrase, &log->at[i], unit);
 }
 
+static const char *
+format_lag (QuoDeck *self, QuoTime lag)
+{
+  if (self->is_lesson && self->view->staging->is_question)
+    return "?";
+  return lag < 0 ? "–" : format_time (self, lag);
+}
+
 /* Describes a card at the time of the last seek. */
 void
 quo_deck_read_face (QuoDeck *self, guint node, const QuoNeeds *needs, double unit, QuoFace *face)
@@ -194,10 +202,7 @@ quo_deck_read_face (QuoDeck *self, guint node, const QuoNeeds *needs, double uni
   /* A lesson may ask for the lag. */
   if ((parts & QUO_CARD_LAG) != 0 && !card->is_leading)
     quo_phrase_add (add_row (self, face, QUO_CARD_LAG, NULL), QUO_CHIP_PERSON,
-                    self->is_lesson && self->view->staging->is_question ? "?"
-                    : card->lag < 0                                     ? "–"
-                                    : format_time (self, card->lag),
-                    unit);
+                    format_lag (self, card->lag), unit);
   /* A node that counts votes shows them instead of its timer. */
   if ((parts & QUO_CARD_TIMER) != 0 && (parts & QUO_CARD_TALLY) != 0 && card->tally.n > 0)
     read_tally (self, &card->tally, unit, add_row (self, face, QUO_CARD_TALLY, NULL));
