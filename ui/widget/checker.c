@@ -7,6 +7,7 @@
 #include "widget/text-size.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 
 /* The board is enlarged in a widget that exceeds this size, px. */
 #define NATURAL_WIDTH  1366.0
@@ -22,6 +23,8 @@ struct _QuoChecker
   double scale; /* px of the widget for each of the board */
   double grip;  /* the board's x at the start of a drag */
   gboolean is_dragging;
+  gboolean has_answer; /* the latest sentence holds only for @answered */
+  QuoOrder answered;
 };
 
 static guint changed_signal;
@@ -34,6 +37,12 @@ notify_change (QuoChecker *self)
 {
   gtk_widget_queue_draw (GTK_WIDGET (self));
   g_signal_emit (self, changed_signal, 0);
+  if (self->has_answer
+      && memcmp (&self->answered, quo_board_order (self->board), sizeof self->answered) != 0)
+    {
+      self->has_answer = FALSE;
+      g_signal_emit (self, answered_signal, 0, NULL);
+    }
 }
 
 /* Tells a screen reader where the selected point is. */
@@ -61,6 +70,10 @@ answer (QuoChecker *self, char *(*ask) (QuoBoard *board))
 
   g_autofree char *sentence = ask (self->board);
 
+  /* A proof that no order fits holds for every order. */
+  self->has_answer
+    = ask != quo_board_claim_none || quo_board_state (self->board) != QUO_BOARD_REFUTED;
+  self->answered = *quo_board_order (self->board);
   notify_change (self);
   quo_say (GTK_WIDGET (self), sentence);
   g_signal_emit (self, answered_signal, 0, sentence);
@@ -309,7 +322,7 @@ quo_checker_set_run (QuoChecker *self, QuoRun *run, QuoModel model, GError **err
 
   g_clear_pointer (&self->board, quo_board_free);
   self->board = board;
-  self->is_dragging = FALSE;
+  self->is_dragging = self->has_answer = FALSE;
   fit_board (self);
   notify_change (self);
   return run == NULL || board != NULL;

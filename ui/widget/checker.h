@@ -14,7 +14,8 @@ G_BEGIN_DECLS
 G_DECLARE_FINAL_TYPE (QuoChecker, quo_checker, QUO, CHECKER, GtkWidget)
 
 /* Signals: "changed", after any change of the board; and "answered" (the sentence), after Check,
- * No Order Fits or Hint. quo_board_state() tells whether the task is done. */
+ * No Order Fits or Hint, and with NULL once the order that it was about has changed.
+ * quo_board_state() tells whether the task is done. */
 
 GtkWidget *quo_checker_new (void);
 gboolean quo_checker_set_run (QuoChecker *self, QuoRun *run, QuoModel model, GError **error);

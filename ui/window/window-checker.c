@@ -43,6 +43,13 @@ on_sequential_toggled (GtkToggleButton *button, Session *session)
 }
 
 static void
+on_answered (QuoChecker *checker, const char *sentence, GtkLabel *caption)
+{
+  gtk_label_set_text (caption,
+                      sentence != NULL ? sentence : quo_board_task (quo_checker_board (checker)));
+}
+
+static void
 on_theme (QuoAppearance *appearance, GParamSpec *pspec, QuoChecker *checker)
 {
   quo_checker_set_theme (checker, quo_appearance_theme (appearance));
@@ -81,8 +88,8 @@ make_content (Session *session)
   /* Room for two lines keeps the board still when the sentence changes. */
   session->caption = g_object_new (GTK_TYPE_LABEL, "wrap", TRUE, "xalign", 0.0, "height-request",
                                    54, "attributes", large, NULL);
-  g_signal_connect_object (session->checker, "answered", G_CALLBACK (gtk_label_set_text),
-                           session->caption, G_CONNECT_SWAPPED);
+  g_signal_connect_object (session->checker, "answered", G_CALLBACK (on_answered), session->caption,
+                           0);
   gtk_widget_add_css_class (strip, "strip");
   gtk_box_append (GTK_BOX (strip), GTK_WIDGET (session->caption));
   gtk_box_append (GTK_BOX (strip), quo_checker_bar_new (session->checker, NULL));

@@ -66,6 +66,10 @@ a_stale_read_fits_only_outside_its_bar (Fixture *fixture, gconstpointer data)
   drag (window, 1, 5);
   g_assert_true (shows (window, "1 of 1 read fits"));
   press (window, "_Check", "the history is sequentially consistent");
+  drag (window, 1, 1000);
+  g_assert_true (shows (window, "0 of 1 read fits"));
+  g_assert_false (shows (window, "This order explains"));
+  g_assert_true (shows (window, "Points may leave their bars"));
   gtk_window_destroy (window);
 }
 
@@ -86,7 +90,9 @@ keys_move_and_leave_out_points (Fixture *fixture, gconstpointer data)
                                     END (1, ok, read, 0));
   hands_press (window, "Tab Right Return");
   g_assert_true (shows (window, "does not fit"));
-  hands_press (window, "shift+Tab Right Return");
+  hands_press (window, "shift+Tab Right");
+  g_assert_false (shows (window, "does not fit"));
+  hands_press (window, "Return");
   g_assert_true (shows (window, "the history is linearizable"));
   gtk_window_destroy (window);
 }

@@ -478,6 +478,17 @@ the_checker_judges_in_the_caption (Fixture *fixture, gconstpointer data)
   g_free (quo_board_reveal (board));
   click_label (fixture, "Check");
   g_assert_cmpint (quo_board_state (board), ==, QUO_BOARD_SOLVED);
+
+  /* The verdict and a hint each go with their order. */
+  for (int i = 0; i < 2; i++)
+    {
+      g_assert_cmpstr (caption (fixture), !=, task);
+      gtk_widget_grab_focus (find (fixture, QUO_TYPE_CHECKER));
+      hands_press (fixture->window, "Up Up Up Up Up Home");
+      g_assert_cmpstr (caption (fixture), ==, task);
+      click_label (fixture, "Hint");
+    }
+  click_label (fixture, "Check");
   g_assert_null (hands_find (fixture->window, "Skip"));
   click_label (fixture, "Next");
 
