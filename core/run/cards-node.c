@@ -617,9 +617,42 @@ quo_cards_quorum (QuoCards *self, guint32 invoke, QuoCardQuorum *ret_quorum)
   return TRUE;
 }
 
-/* Whether @node had a value for @key just before its latest crash. */
+/* Whether a durable table of @node has a row with @value for @key, or is too long to tell. */
+static gboolean
+may_be_on_disk (QuoCards *self, guint node, const char *key, const char *value)
+{
+  QuoCardRow row;
+
+  for (int field = 0; self->declaration->fields[field].id != NULL; field++)
+    {
+      const QuoTable *table
+        = is_volatile (self, field) || self->declaration->fields[field].shape == QUO_SHAPE_SCALAR
+            ? NULL
+            : find_table (self->replay, node, field);
+      guint n = table != NULL ? quo_table_n_rows (table) : 0;
+
+      /* The values of a log or a set are computed from several rows. */
+      if (n > SEARCHED_MAX
+          || (n > 0 && (field == self->fields.log || self->syntax.type == QUO_RESULT_SET)))
+        return TRUE;
+      for (guint i = 0; i < n; i++)
+        {
+          read_row (self, table, field, i, &row);
+
+          const gint64 *name = quo_cards_column (&row, "value", QUO_TYPE_NAME);
+
+          if (name != NULL && g_strcmp0 (quo_cards_name (self, *name), value) == 0
+              && g_strcmp0 (quo_cards_row_key (self, &row), key) == 0)
+            return TRUE;
+        }
+    }
+  return self->fields.trimmed >= 0
+         && quo_replay_scalar (self->replay, node, (guint) self->fields.trimmed) > 0;
+}
+
+/* Whether @node had a value for @key just before its latest crash that its disk cannot restore. */
 gboolean
-quo_cards_held_at_crash (QuoCards *self, guint node, const char *key)
+quo_cards_lost_at_crash (QuoCards *self, guint node, const char *key)
 {
   g_return_val_if_fail (node < self->n_nodes, FALSE);
 
@@ -629,6 +662,9 @@ quo_cards_held_at_crash (QuoCards *self, guint node, const char *key)
 
   if (crash == NULL)
     return FALSE;
+  quo_cards_read_datum (self, self->replay, node, key, &datum);
+  if (datum.pending.text != NULL)
+    return FALSE;
   quo_cards_read_datum (self, quo_cards_probe (self, *crash), node, key, &datum);
-  return datum.values.n > 0;
+  return datum.values.n > 0 && !may_be_on_disk (self, node, key, datum.values.at[0].value);
 }

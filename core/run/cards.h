@@ -140,7 +140,7 @@ const char *quo_cards_part_label (QuoCards *self, QuoCardPart part); /* "log", "
 void quo_cards_seek (QuoCards *self, QuoTime time);
 void quo_cards_read (QuoCards *self, guint node, QuoCard *ret_card);
 void quo_cards_read_key (QuoCards *self, guint node, const char *key, QuoDatum *ret_datum);
-gboolean quo_cards_held_at_crash (QuoCards *self, guint node, const char *key);
+gboolean quo_cards_lost_at_crash (QuoCards *self, guint node, const char *key);
 gboolean quo_cards_quorum (QuoCards *self, guint32 invoke, QuoCardQuorum *ret_quorum);
 
 /* These describe one event. @key may be NULL for any key. */

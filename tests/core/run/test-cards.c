@@ -157,6 +157,36 @@ crash_erases_only_volatile_parts (void)
   assert_card (play, 1, 270, "k: free locked booked? log: PREPARED");
 }
 
+/* Alice writes at E. Then E and W crash, and later E loses its disk. */
+static void
+only_what_no_restart_restores_is_lost (void)
+{
+  static const struct
+  {
+    const char *protocol;
+    gboolean is_lost_at_w;
+  } cases[] = { { "raft" },         { "multi-paxos" },      { "primary-backup" },
+                { "causal-store" }, { "causal-broadcast" }, { "gossip", TRUE } };
+
+  for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
+    {
+      g_autofree char *json
+        = g_strdup_printf (SCENARIO ("%s", "'until': '9s', 'nodes': ['E', 'W', 'X']," CAST
+                                           "'script': [%s,"
+                                           "{ 'at': '7s', 'do': 'crash', 'node': ['E', 'W'] },"
+                                           "{ 'at': '8s', 'do': 'lose-disk', 'node': 'E' }]"),
+                           cases[i].protocol, DO ("2s", "write", "Alice", "v"));
+      PLAY (play, json);
+
+      g_test_message ("%s", cases[i].protocol);
+      quo_cards_seek (play.cards, 7500 * MS);
+      g_assert_false (quo_cards_lost_at_crash (play.cards, 0, "k"));
+      g_assert_cmpint (quo_cards_lost_at_crash (play.cards, 1, "k"), ==, cases[i].is_lost_at_w);
+      quo_cards_seek (play.cards, 8000 * MS);
+      g_assert_true (quo_cards_lost_at_crash (play.cards, 0, "k"));
+    }
+}
+
 static void
 transaction_locks_each_key (void)
 {
@@ -482,6 +512,8 @@ main (int argc, char **argv)
   g_test_add_func ("/cards/copy-travels-to-the-backup", copy_travels_to_the_backup);
   g_test_add_func ("/cards/coordinator-counts-a-no", coordinator_counts_a_no);
   g_test_add_func ("/cards/crash-erases-only-volatile-parts", crash_erases_only_volatile_parts);
+  g_test_add_func ("/cards/only-what-no-restart-restores-is-lost",
+                   only_what_no_restart_restores_is_lost);
   g_test_add_func ("/cards/transaction-locks-each-key", transaction_locks_each_key);
   g_test_add_func ("/cards/raft-shows-votes-and-commitment", raft_shows_votes_and_commitment);
   g_test_add_func ("/cards/fast-clock-wins", fast_clock_wins);

@@ -175,6 +175,19 @@ format_lag (QuoDeck *self, QuoTime lag)
   return lag < 0 ? "–" : format_time (self, lag);
 }
 
+static void
+mark_losses (QuoDeck *self, guint node, double unit, QuoFace *face)
+{
+  for (guint i = 0; i < face->n_rows; i++)
+    if ((face->card.lost & face->rows[i].part & ~READINGS) != 0
+        && (face->rows[i].part != QUO_CARD_VALUE
+            || quo_cards_lost_at_crash (self->cards, node, face->rows[i].label)))
+      {
+        face->rows[i].phrase.n = 0;
+        quo_phrase_add (&face->rows[i].phrase, QUO_CHIP_MUTED, _ ("lost in the crash"), unit);
+      }
+}
+
 /* Describes a card at the time of the last seek. */
 void
 quo_deck_read_face (QuoDeck *self, guint node, const QuoNeeds *needs, double unit, QuoFace *face)
@@ -209,14 +222,7 @@ quo_deck_read_face (QuoDeck *self, guint node, const QuoNeeds *needs, double uni
   else if ((parts & QUO_CARD_TIMER) != 0 && card->timer_end <= QUO_TIME_MAX
            && card->life != QUO_LIFE_DOWN)
     read_timer (self, card, unit, add_row (self, face, QUO_CARD_TIMER, NULL));
-  for (guint i = 0; i < face->n_rows; i++)
-    if ((card->lost & face->rows[i].part & ~READINGS) != 0
-        && (face->rows[i].part != QUO_CARD_VALUE
-            || quo_cards_held_at_crash (self->cards, node, face->rows[i].label)))
-      {
-        face->rows[i].phrase.n = 0;
-        quo_phrase_add (&face->rows[i].phrase, QUO_CHIP_MUTED, _ ("lost in the crash"), unit);
-      }
+  mark_losses (self, node, unit, face);
 }
 
 static double
@@ -368,7 +374,8 @@ fit_row (QuoDeck *self, const QuoCard *card, QuoFaceRow *row, double room)
       && quo_phrase_width (phrase, metrics) > room)
     for (guint i = 0; i < phrase->n; i++)
       phrase->at[i].chip.stamp = NULL;
-  if ((card->lost & row->part & ~READINGS) != 0 && quo_phrase_width (phrase, metrics) > room)
+  if ((card->lost & row->part) != 0 && quo_phrase_width (phrase, metrics) > room
+      && g_strcmp0 (phrase->at[0].chip.text, _ ("lost in the crash")) == 0)
     phrase->at[0].chip.text = _ ("lost");
   if (!quo_phrase_fit (phrase, metrics, room, is_log) && !is_log)
     quo_network_omit (self->frame, _ ("There is no room for all the data of some nodes."));
