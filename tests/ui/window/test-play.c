@@ -464,6 +464,26 @@ a_shown_solution_is_neither_progress_nor_worth_saving (Fixture *fixture, gconstp
   assert_open (fixture, "course/happened-before");
 }
 
+static void
+an_exercise_step_keeps_its_subject (Fixture *fixture, gconstpointer data)
+{
+  guint n_votes = 0;
+
+  open_bundled (fixture, "course/leave-one-behind");
+  go_to_step (fixture, 2);
+  hands_rest (fixture->window);
+
+  QuoScene *scene = quo_diagram_view_scene (graph (fixture));
+
+  for (guint i = 0; i < quo_scene_get_n_items (scene); i++)
+    if (quo_scene_get_primitive (scene, i) == QUO_PRIMITIVE_TEXT)
+      {
+        g_assert_cmpstr (quo_scene_get_text (scene, i), !=, "PREPARE");
+        n_votes += g_str_equal (quo_scene_get_text (scene, i), "YES") ? 1 : 0;
+      }
+  g_assert_cmpuint (n_votes, ==, 3);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -471,6 +491,7 @@ main (int argc, char **argv)
     { "playgrounds-open-running-and-slow-down-for-elections",
       playgrounds_open_running_and_slow_down_for_elections },
     { "the-pointer-injects-and-repairs-faults", the_pointer_injects_and_repairs_faults },
+    { "an-exercise-step-keeps-its-subject", an_exercise_step_keeps_its_subject },
     { "keys-do-the-same", keys_do_the_same, FULL_ONLY },
     { "hint-blocks-a-commit", hint_blocks_a_commit, FULL_ONLY },
     { "hint-keeps-replicas-apart", hint_keeps_replicas_apart, FULL_ONLY },

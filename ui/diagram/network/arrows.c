@@ -92,6 +92,13 @@ add_by_level (QuoDeck *self, GArray *trips, guint32 send, guint32 arrival)
                     || self->view->is_presented));
 }
 
+/* Whether a freely running picture, such as an exercise's, is at a narration step. */
+static gboolean
+is_narrated (const QuoDeck *self)
+{
+  return !self->has_step && self->view->is_presented && self->view->focus != NULL;
+}
+
 /* A step keeps its subject, and the requests and responses of its context. Otherwise only a loss
  * stays for a moment. */
 static void
@@ -100,7 +107,7 @@ add_ended (QuoDeck *self, GArray *trips)
   QuoTrace *trace = self->network->trace;
   QuoTime linger = 2 * quo_trace_index_typical_flight (self->network->index);
   guint32 recent = self->is_lesson ? self->now : quo_trace_find (trace, self->view->time - linger);
-  guint32 first = self->has_step ? MIN (self->first, recent) : recent;
+  guint32 first = self->has_step ? MIN (self->first, recent) : is_narrated (self) ? 0 : recent;
 
   for (guint32 i = self->now; i > first && self->now - i < EVENTS_MAX;)
     {
@@ -118,10 +125,9 @@ add_ended (QuoDeck *self, GArray *trips)
 
       if (kind == QUO_EVENT_DELIVER && invoke != QUO_NO_EVENT && i < invoke)
         continue;
-      if ((kind == QUO_EVENT_LOSE && i >= recent)
-          || (self->has_step
-              && (quo_relevance_level (self->levels, send) == QUO_LEVEL_SUBJECT
-                  || who >= self->n_nodes)))
+      if ((kind == QUO_EVENT_LOSE && i >= recent) || (self->has_step && who >= self->n_nodes)
+          || ((self->has_step || is_narrated (self))
+              && quo_relevance_level (self->levels, send) == QUO_LEVEL_SUBJECT))
         add_by_level (self, trips, send, i);
     }
 }
@@ -142,7 +148,9 @@ add_operation (QuoDeck *self, GArray *trips, guint who)
   guint32 reply = quo_network_find_reply (self->frame, invoke);
   QuoPhrase verdict = { .n = 0 };
   gboolean is_faint
-    = !self->has_step && end < self->now && !quo_deck_judge (self, invoke, &verdict);
+    = !self->has_step && !(end < self->now && quo_deck_judge (self, invoke, &verdict))
+      && (is_narrated (self) ? quo_relevance_level (self->levels, invoke) != QUO_LEVEL_SUBJECT
+                             : end < self->now);
 
   if (reply != QUO_NO_EVENT)
     add_trip (self, trips, reply, quo_trace_cause (trace, end), is_faint);
