@@ -347,6 +347,13 @@ def a_small_screen_shows_what_matters():
     browser.resize(390, 600)
     move_controls(browser)
     assert is_shown('.beat.on .outcome.on')
+    for name, beat, last in (('quorums', 'beats.at(-1)', '.outcome.on'),
+                             ('two-leaders', 'all(".question")[0]', '[data-is]:last-of-type')):
+        cli('export', f'course/{name}', '--steps', '-o', f'{name}.html')
+        visit(Path(f'{name}.html').resolve(), 390).resize(390, 660)
+        for _ in range(browser.value(f'beats.indexOf({beat})')):
+            browser.press('n')
+        assert is_shown(f'.beat.on {last}') and browser.value('scrollY') > 0, name
 
 
 def a_wide_picture_follows_its_subject():

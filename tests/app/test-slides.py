@@ -144,6 +144,10 @@ def slides_solve_challenges():
 
 def changed_exercise_keeps_its_task():
     assert 'The narration was omitted' in export('x.pdf', 'course/lose-a-write', '--seed=4')
+    for name in 'x.pdf', 'x.svg', 'x.html':
+        assert 'The solution was omitted' in export(name, 'course/lose-a-write',
+                                                    '--set=until=700ms'), name
+    assert 'The solution' not in export('x.pdf', 'course/lose-a-write')
     for words, has_task, has_solution in ((['--seed=4', '--to=100s'], True, True),
                                           (['--seed=4', '--to=500ms'], False, False),
                                           (['--set=until=700ms'], True, False)):

@@ -232,6 +232,9 @@ put_exercise (QuoLessonPage *self, QuoScenario *scenario, GError **error)
 
   gboolean has_solution = solution != scenario && quo_run_is_solved (solved);
 
+  if (solution != scenario && !has_solution)
+    g_strv_builder_add (self->omissions,
+                        _ ("The solution was omitted because it does not solve the exercise."));
   quo_lesson_page_open_beat (self, &(QuoShot){ last, .is_still = TRUE }, text, last->number + 1, "",
                              has_solution ? _ ("Show Solution") : NULL);
   if (task->hint != NULL)

@@ -181,7 +181,10 @@ add_task (QuoSlides *self, GError **error)
   g_autoptr (QuoRun) run = simulate (variant);
 
   if (!quo_run_is_solved (run))
-    return TRUE;
+    {
+      quo_slides_nth (self, self->slides->len - 1)->is_unsolved = TRUE;
+      return TRUE;
+    }
 
   QuoLessonBeats *beats = quo_lesson_beats_new_for_export (run, self->lesson->metrics, 0, 0, error);
 

@@ -271,6 +271,9 @@ quo_slides_draw (QuoSlides *self, guint nth, double seconds)
   quo_scene_append (scene, self->words[is_held], 0, 0);
   if (foot + FOOT + quo_scene_get_height (self->words[TRUE]) > self->height)
     quo_scene_add_omission (scene, _ ("The caption is too long for a slide."));
+  if (slide->is_unsolved)
+    quo_scene_add_omission (scene,
+                            _ ("The solution was omitted because it does not solve the exercise."));
   quo_scene_set_scale (scene, self->scale);
   return scene;
 }
