@@ -170,8 +170,8 @@ quo_focus_rename (const char *filter,
  * @root: an edited tree of @self
  * @refusal: the error in @root
  *
- * Returns: (transfer full) (nullable): @root without the “focus” that @refusal is about; %NULL if
- *   the error is elsewhere, or if the edit itself wrote that focus
+ * Returns: (transfer full) (nullable): @root without the “focus” or the “figures” that @refusal is
+ *   about; %NULL if the error is elsewhere, or if the edit itself wrote them
  */
 QuoJson *
 quo_scenario_without_outdated_focus (QuoScenario *self, const QuoJson *root, const GError *refusal)
@@ -179,7 +179,12 @@ quo_scenario_without_outdated_focus (QuoScenario *self, const QuoJson *root, con
   const QuoJson *story = quo_json_get (root, "story");
   const QuoJson *old = quo_json_get (self->root, "story");
   g_auto (GStrv) path = g_strsplit (quo_scenario_error_pointer (refusal), "/", 5);
+  const QuoJson *figures = quo_json_get (root, "figures");
 
+  /* A stored figure cannot do without its filter or its view. */
+  if (g_strv_length (path) >= 4 && g_str_equal (path[1], "figures")
+      && figures == quo_json_get (self->root, "figures"))
+    return quo_json_without (root, "figures");
   if (g_strv_length (path) < 5 || !g_str_equal (path[1], "story"))
     return NULL;
 

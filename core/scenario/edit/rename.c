@@ -91,7 +91,7 @@ can_do_without (const char *key)
 {
   static const char * const keys[] = {
     "at", "look-at", "roaming", "centre", "ask", "order", "folded", "read-from", "write-to",
-    "focus", "absent", "hold", "outcomes", NULL
+    "focus", "absent", "hold", "outcomes", "only", NULL
   };
 
   return g_strv_contains (keys, key);
@@ -162,6 +162,14 @@ is_focus (const QuoJson *object,
          && quo_json_kind (quo_json_get (object, key)) == QUO_JSON_ARRAY;
 }
 
+static gboolean
+is_figure_filter (const QuoJson *object,
+                  const char    *key)
+{
+  return strcmp (key, "only") == 0 && quo_json_get (object, "name") != NULL
+         && quo_json_kind (quo_json_get (object, key)) == QUO_JSON_STRING;
+}
+
 /* Like change_value(), for the member @key of @object. */
 static QuoJson *
 change_member (const Change  *change,
@@ -173,7 +181,7 @@ change_member (const Change  *change,
     return change_focus (change, member);
   if (change->has_marks && strcmp (key, "controls") == 0)
     return quo_json_ref (member);
-  if (change->has_marks && strcmp (key, "hold") == 0)
+  if ((change->has_marks && strcmp (key, "hold") == 0) || is_figure_filter (object, key))
     {
       g_autofree char *text = quo_focus_rename (quo_json_text (member), change->declaration,
                                                 change->old_name, change->new_name);

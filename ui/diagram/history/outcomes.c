@@ -85,6 +85,9 @@ quo_history_draw_sign (QuoHistoryFrame *frame, guint32 operation, const QuoBox *
                   bar->x + bar->width - MIN (bar->width, SIGN_ROOM) / 2);
   double y = bar->y + bar->height / 2;
 
+  if (bar->x + bar->width < frame->gutter)
+    return;
+  x = MAX (x, frame->gutter + SIGN / 2);
   if (outcome != QUO_OUTCOME_OK)
     quo_labeler_block (frame->self->labeler,
                        &(QuoBox){ (float) x - SIGN / 2, (float) y - SIGN / 2, SIGN, SIGN });

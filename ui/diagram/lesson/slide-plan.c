@@ -120,6 +120,7 @@ add_slide (QuoSlides *self, QuoSlide slide)
   g_autofree char *task
     = quo_lesson_beat_draw_puzzle (slide.shown, self->width, self->height, FALSE, board);
 
+  slide.has_puzzle = task != NULL;
   slide.is_repeated
     = self->slides->len > 0 && quo_slides_nth (self, self->slides->len - 1)->beat == slide.beat;
   g_array_append_val (self->slides, slide);

@@ -169,7 +169,7 @@ draw_words (const QuoSlides *self, const QuoSlide *slide, gboolean has_result)
     flow_choices (&flow, all->lesson, beat);
   if (slide->shown != beat)
     flow_outcome (&flow, self->controls, slide, has_result);
-  if (slide->task != NULL || (beat->told->check >= 0 && !slide->is_solved))
+  if (slide->task != NULL || (slide->has_puzzle && !slide->is_solved))
     flow_note (&flow, _ ("This challenge is interactive in Quorate."));
   quo_scene_set_size (flow.scene, flow.width, flow.bottom);
   quo_scene_set_title (flow.scene, text->text);

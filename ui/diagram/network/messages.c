@@ -40,40 +40,34 @@ typedef struct
 } Traffic;
 
 static QuoTime
-arrival_time (QuoNetworkFrame *frame, guint32 send, guint32 peer)
+arrival_time (QuoNetworkFrame *frame, const QuoEvent *send)
 {
   QuoTrace *trace = frame->self->trace;
-
-  if (peer != QUO_NO_EVENT)
-    {
-      QuoTime time = quo_trace_time (trace, peer);
-      guint to = quo_trace_node (trace, peer);
-
-      if (quo_trace_kind (trace, peer) != QUO_EVENT_DELIVER || to >= frame->self->n_nodes)
-        return time;
-
-      /* The trace does not say when a message began to wait for a paused node. */
-      QuoRoleSpan span
-        = quo_trace_index_span_at (frame->self->index, to, quo_trace_find (trace, time - 1));
-      QuoTime usual
-        = quo_trace_time (trace, send) + quo_trace_index_typical_flight (frame->self->index);
-
-      return span.life == QUO_LIFE_PAUSED ? CLAMP (usual, quo_trace_time (trace, span.event), time)
-                                          : time;
-    }
   QuoSim *sim = quo_run_sim (frame->self->run);
-  QuoTime planned = sim != NULL ? quo_sim_arrival (sim, send) : QUO_TIME_NEVER;
-  if (planned > QUO_TIME_MAX)
-    planned
-      = quo_trace_time (trace, send) + quo_trace_index_typical_flight (frame->self->index) * 2;
-  return planned;
+  QuoTime flight = quo_trace_index_typical_flight (frame->self->index);
+  QuoTime time = send->peer != QUO_NO_EVENT ? quo_trace_time (trace, send->peer)
+                 : sim != NULL              ? quo_sim_arrival (sim, send->index)
+                                            : QUO_TIME_NEVER;
+
+  if (time > QUO_TIME_MAX)
+    return send->time + flight * 2;
+  if (send->to >= frame->self->n_nodes)
+    return time;
+
+  /* The trace does not say when a message began to wait for a paused node. */
+  QuoRoleSpan span
+    = quo_trace_index_span_at (frame->self->index, send->to, quo_trace_find (trace, time - 1));
+
+  return span.life == QUO_LIFE_PAUSED
+           ? CLAMP (send->time + flight, quo_trace_time (trace, span.event), time)
+           : time;
 }
 
 /* Returns the share of its time in flight that has passed, 0 to 1. */
 double
 quo_network_progress (QuoNetworkFrame *frame, const QuoEvent *send)
 {
-  QuoTime end = arrival_time (frame, send->index, send->peer);
+  QuoTime end = arrival_time (frame, send);
 
   if (end <= send->time)
     return 1;

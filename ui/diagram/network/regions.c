@@ -98,7 +98,8 @@ quo_network_draw_regions (QuoNetworkFrame *frame,
   const QuoJson *nodes = quo_json_get (root, "nodes");
   Plate plates[QUO_NETWORK_ROLES_MAX];
 
-  if (frame->self->config->network.n_regions < 2 || quo_json_kind (nodes) != QUO_JSON_ARRAY
+  if (nodes == NULL || frame->self->config->network.n_regions < 2
+      || quo_json_kind (nodes) != QUO_JSON_ARRAY
       || frame->self->n_nodes > G_N_ELEMENTS (plates) || frame->view->is_presented)
     return;
 

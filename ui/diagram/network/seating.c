@@ -193,7 +193,7 @@ splits_region (const QuoDeck *self, const QuoSeating *seating)
   const char *regions[QUO_DECK_NODES];
   const double *x = self->seated.x, *y = self->seated.y;
 
-  if (quo_json_kind (nodes) != QUO_JSON_ARRAY)
+  if (nodes == NULL || quo_json_kind (nodes) != QUO_JSON_ARRAY)
     return FALSE;
   for (guint i = 0; i < self->n_nodes; i++)
     if ((regions[i] = quo_json_text (quo_json_get (quo_json_nth (nodes, i), "region"))) == NULL)
