@@ -538,6 +538,29 @@ a_request_travels_and_waits_at_a_paused_node (void)
 }
 
 static void
+a_request_waits_at_a_node_that_never_resumes (void)
+{
+  g_autofree char *json = g_strdelimit (
+    g_strdup ("{'quorate': 1, 'protocol': 'primary-backup', 'until': '5s', 'nodes': ['East'],"
+              " 'network': {'client-latency': '40ms'}, 'lesson': {'question': 'Why?'},"
+              " 'clients': [{'id': 'Bob', 'at': 'East', 'timeout': '9s'}],"
+              " 'script': [{'at': '10ms', 'do': 'read', 'client': 'Bob', 'key': 'x'},"
+              "  {'at': '700ms', 'do': 'pause', 'node': 'East'},"
+              "  {'at': '800ms', 'do': 'read', 'client': 'Bob', 'key': 'x'}],"
+              " 'story': [{'at': '700ms', 'text': 'A.'}, {'at': '900ms', 'text': 'B.'}]}"),
+    "'", '"');
+  g_autoptr (QuoRun) run = fixture_run (json);
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (QuoLessonBeats) beats = quo_lesson_beats_new (run, metrics, NULL, 0);
+  g_autoptr (QuoScene) early = draw_beat (quo_lesson_beats_nth (beats, 1), 801 * MS, 1366, 500);
+  g_autoptr (QuoScene) late = draw_beat (quo_lesson_beats_nth (beats, 1), 900 * MS, 1366, 500);
+
+  g_assert_cmpfloat (ABS (find_message (late, "Bob → East", QUO_PRIMITIVE_MARK).x
+                          - find_message (early, "Bob → East", QUO_PRIMITIVE_MARK).x),
+                     >, 0.6 * find_message (late, "Bob → East", QUO_PRIMITIVE_LINE).width);
+}
+
+static void
 nothing_crosses_a_partition (void)
 {
   g_autoptr (QuoLessonBeats) beats = open_lesson ("cap");
@@ -655,6 +678,7 @@ main (int argc, char **argv)
   ADD ("dragged-cards-stay-after-reopening", dragged_cards_stay_after_reopening);
   ADD ("an-exercise-keeps-its-parts-and-places", an_exercise_keeps_its_parts_and_places);
   ADD ("a-request-travels-and-waits", a_request_travels_and_waits_at_a_paused_node);
+  ADD ("a-request-waits-for-ever", a_request_waits_at_a_node_that_never_resumes);
   ADD ("regions-stay-apart-in-a-narrow-pane", regions_stay_apart_in_a_narrow_pane);
   ADD ("a-one-way-cut-points-the-way-that-is-cut", a_one_way_cut_points_the_way_that_is_cut);
   ADD ("nothing-crosses-a-partition", nothing_crosses_a_partition);

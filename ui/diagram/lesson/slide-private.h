@@ -12,7 +12,7 @@ typedef struct
   QuoLessonBeat *shown; /* has the picture: @beat, or the outcome of @setting */
   QuoControlSetting setting;
   const char *title;
-  const char *task;     /* replaces the caption, or NULL */
+  const char *task; /* replaces the caption, or NULL */
   gboolean has_puzzle;
   gboolean is_solved;   /* the checker's board shows its solution */
   gboolean is_unsolved; /* the solution of @task fails */
