@@ -426,6 +426,7 @@ static void
 quo_learn_page_init (QuoLearnPage *self)
 {
   gtk_widget_init_template (GTK_WIDGET (self));
+  quo_play_button_update (GTK_BUTTON (self->play), FALSE);
   self->checked_model = -1;
   self->checker_bar = quo_checker_bar_new (self->checker, NULL);
   gtk_box_prepend (GTK_BOX (self->inputs), self->checker_bar);
