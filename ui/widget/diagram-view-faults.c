@@ -371,7 +371,7 @@ split_nodes (QuoDiagramView *self, const QuoBox *boxes)
     side->data[i] = (char) (count_crossings (&g_array_index (line, QuoPoint, 0), line->len,
                                              middle_of (boxes[0]), middle_of (boxes[i]))
                             % 2);
-  /* The smaller side is the one that is split off. */
+  /* The marked side of the partition is the smaller one. */
   for (guint i = 0, is_larger = 2 * count_side (side) > n_nodes; is_larger && i < n_nodes; i++)
     side->data[i] = (char) (side->data[i] == 0);
   for (guint i = 0; i < n_nodes && length >= STROKE_MIN; i++)
