@@ -5,6 +5,7 @@
 #include "run/cards-private.h"
 
 #include "sim/describe.h"
+#include "sim/display-names.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -516,7 +517,7 @@ read_header (QuoCards *self, guint node, guint parts, QuoCard *card)
   if (role < 0 || role >= quo_declaration_n_roles (self->declaration))
     return;
   card->role
-    = labels != NULL ? _ (labels[role]) : quo_declared_name (self->declaration->roles[role].id);
+    = labels != NULL ? _ (labels[role]) : quo_display_name (self->declaration->roles[role].id);
   card->is_leading = self->declaration->roles[role].is_leading;
 }
 

@@ -356,7 +356,8 @@ add_anomalies (QuoProblems *self,
       const QuoVerdict *verdict = all->pdata[i];
       /* Siblings, and what a protocol reports of itself, are not values that a client
        * wrote, and are not meant to be. */
-      if (verdict->reason == QUO_REASON_THIN_AIR)
+      if (verdict->reason == QUO_REASON_THIN_AIR ||
+          g_strcmp0 (verdict->anomaly, "conflicting-values") == 0)
         continue;
       add_warning (self, quo_history_operations (history), verdict->culprit, title,
                    verdict->sentence, title);

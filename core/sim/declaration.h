@@ -185,6 +185,7 @@ typedef struct
   const QuoLabelCase *cases; /* QUO_CASES (): labels that depend on the content; or NULL */
   const char *item;     /* the label of one row, for {*}: "{key} = {value}" */
   gboolean    is_refusal; /* it always denies a request; otherwise see @cases */
+  gboolean    is_relay; /* it only passes on a client's read or write, or the answer to it */
 } QuoMessageSpec;
 
 typedef struct

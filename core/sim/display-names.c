@@ -29,6 +29,7 @@ static const QuoDisplayName names[] = {
   { "confirms", "declares failed" },
   { "deltas-overtake", "merge deltas out of order" },
   { "dep-checks", "dependency checks" },
+  { "doubting", "suspecting" },
   { "drop-certificate-early", "drop tombstone early" },
   { "drop-when-one-has", "discard before stable" },
   { "drops-certificate", "drops tombstone" },

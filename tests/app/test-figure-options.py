@@ -928,7 +928,7 @@ sys.exit(run_claims('/app/figure-options', [
     *((conclusion_stands_for_the_expected_run, name)
       for name in ('two-phase-commit', 'bully-partition', 'best-effort-fill-race')),
     conclusion_hides_no_unexpected_violation, unmatched_focus_is_reported,
-    (command_has_a_label, 'saga', {'do': 'begin'}, 'begin saga', 'begin refused-by none'),
+    (command_has_a_label, 'saga', {'do': 'begin'}, 'begin a saga', 'begin refused-by none'),
     (command_has_a_label, 'gossip', {'do': 'update', 'key': 'x', 'value': '1'}, 'write x = 1',
      'update key x, value 1'),
     (command_has_a_label, 'gossip', {'do': 'tell', 'to': 'B'}, 'push updates to B', 'tell to B'),

@@ -168,7 +168,8 @@ static const QuoMessageSpec messages[] = {
         .cases = QUO_CASES (
           { "", "put_after ({key} = {value}, after {*})",
             .rows = dependency_versions, .must_fit = TRUE },
-          { "", "put_after ({key} = {value}, after {*})", .rows = dependency_keys }) },
+          { "", "put_after ({key} = {value}, after {*})", .rows = dependency_keys }),
+        .is_relay = TRUE },
   [MESSAGE_PUT_REPLY]
     = { "PUT_REPLY", "stored ({key}, version {counter})",
         N_("Confirms that the write is visible in the local data centre and returns "
@@ -181,7 +182,8 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (PutReply, answer, "answer", QUO_TYPE_ENUM, answer_names),
           QUO_MEMBER (PutReply, repeated, "repeated", QUO_TYPE_BOOL) },
         DEPENDENCY_ROW,
-        .cases = QUO_CASES ({ "answer!=ok", "busy ({key})", .is_refusal = TRUE }) },
+        .cases = QUO_CASES ({ "answer!=ok", "busy ({key})", .is_refusal = TRUE }),
+        .is_relay = TRUE },
   [MESSAGE_GET_BY_VERSION]
     = { "GET_BY_VERSION", "get ({key}, version {counter})",
         N_("Requests the latest version of a key. The second round of a transaction requests "
@@ -193,7 +195,7 @@ static const QuoMessageSpec messages[] = {
           QUO_MEMBER (GetByVersion, key, "key", QUO_TYPE_NAME),
           QUO_MEMBER (GetByVersion, counter, "counter", QUO_TYPE_INT),
           QUO_MEMBER (GetByVersion, node, "node", QUO_TYPE_NODE) },
-        .cases = QUO_CASES ({ "counter=0", "get ({key})" }) },
+        .cases = QUO_CASES ({ "counter=0", "get ({key})" }), .is_relay = TRUE },
   [MESSAGE_GET_REPLY]
     = { "GET_REPLY", "value ({key} = {value})",
         N_("Returns a value with its version and dependencies"), TRUE, NULL,
@@ -209,7 +211,8 @@ static const QuoMessageSpec messages[] = {
         .cases = QUO_CASES (
           { "answer=busy", "busy ({key})", .is_refusal = TRUE },
           { "answer=gone", "version discarded ({key})", .is_refusal = TRUE },
-          { "value=", "not found ({key})" }) },
+          { "value=", "not found ({key})" }),
+        .is_relay = TRUE },
   [MESSAGE_REPLICATE]
     = { "REPLICATE", "replicate ({key} = {value})",
         N_("Replicates a write to the node that stores the key in another data centre (put_after "

@@ -211,7 +211,7 @@ static const QuoNoteSpec notes[] = {
 static const QuoCommandSpec commands[] = {
   [COMMAND_ACQUIRE]
     = { "acquire", N_("An idle worker acquires the lock and increments the counter"),
-        .label = N_("acquire lock") },
+        .label = N_("acquire the lock") },
   { NULL },
 };
 

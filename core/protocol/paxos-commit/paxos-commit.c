@@ -219,7 +219,7 @@ static const QuoMessageSpec messages[] = {
         .cases = QUO_CASES (
           { "ballot=0", "phase 2a (T{transaction}: {*})",
             .is_refusal = TRUE, .rows = aborted_votes },
-          { "ballot=0", "phase 2a (T{transaction}: {*})" },
+          { "ballot=0", "phase 2a (T{transaction}: sender prepared)" },
           { "", "phase 2a (T{transaction}, ballot {ballot}: {*})", .rows = aborted_votes }) },
   [MESSAGE_PHASE_2B]
     = { "2B", "phase 2b (T{transaction}: {*} prepared)",

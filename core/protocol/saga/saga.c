@@ -18,6 +18,9 @@ static const char * const sources[] = {
 static const char * const role_names[] = {
   "idle", "running", "compensating", "booked", NULL,
 };
+static const char * const role_labels[] = {
+  N_("idle"), N_("running"), N_("compensating"), N_("has a booking"), NULL,
+};
 static const char * const saga_names[] = {
   "running", "compensating", "completed", "compensated", NULL,
 };
@@ -75,7 +78,7 @@ static const QuoFieldSpec fields[] = {
   [FIELD_ROLE]
     = { "role", N_("The node's state as orchestrator or service"),
         QUO_SHAPE_SCALAR, QUO_STORAGE_VOLATILE, QUO_USE_ROLE, { NULL },
-        { { "role", QUO_TYPE_ENUM, role_names } }, ROLE_IDLE },
+        { { "role", QUO_TYPE_ENUM, role_names, .labels = role_labels } }, ROLE_IDLE },
   [FIELD_SAGAS]
     = { "sagas", N_("Orchestrator: the log of each saga's progress"),
         QUO_SHAPE_MAP, QUO_STORAGE_DURABLE, QUO_USE_PLAIN, { "saga", QUO_TYPE_INT },
@@ -175,8 +178,8 @@ static const QuoCommandSpec commands[] = {
     = { "begin",
         N_("The first node begins a saga. You can specify a service that will reject its step"),
         { { "refused-by", QUO_TYPE_NODE } },
-        .label = N_("begin saga that {refused-by} will reject"),
-        .cases = QUO_CASES ({ "refused-by=-1", N_("begin saga") }) },
+        .label = N_("begin a saga that {refused-by} will reject"),
+        .cases = QUO_CASES ({ "refused-by=-1", N_("begin a saga") }) },
   { NULL },
 };
 

@@ -133,7 +133,7 @@ static const QuoMessageSpec messages[] = {
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("pings"),
         .cases = QUO_CASES ({ "", "ping ({*})", .rows = news }) },
   [MESSAGE_ACK]
-    = { "ack", "{target}'s ack",
+    = { "ack", "ack for {target}",
         N_("Confirms that the target is alive, directly or through an indirect probe"),
         TRUE, NULL,
         { QUO_MEMBER (Ack, number, "number", QUO_TYPE_INT),
@@ -143,7 +143,7 @@ static const QuoMessageSpec messages[] = {
         .routine = QUO_ROUTINE_ANSWER,
         .cases = QUO_CASES ({ "target=$sender", "ack ({*})", .rows = news },
                             { "target=$sender", "ack" },
-                            { "", "{target}'s ack ({*})", .rows = news }) },
+                            { "", "ack for {target} ({*})", .rows = news }) },
   [MESSAGE_PING_REQ]
     = { "ping-req", "ping-req for {target}",
         N_("Requests an indirect probe of a target that has not responded"), FALSE, NULL,

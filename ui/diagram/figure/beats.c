@@ -55,6 +55,17 @@ quo_story_origin (const QuoStory *self, guint32 event)
   return step;
 }
 
+/* Returns the message whose arrival leads to @event, at once or through a disk write. */
+guint32
+quo_story_trigger (const QuoStory *self, guint32 event)
+{
+  guint32 step = quo_story_origin (self, event);
+
+  return quo_trace_kind (self->trace, step) == QUO_EVENT_DELIVER
+           ? quo_trace_cause (self->trace, step)
+           : QUO_NO_EVENT;
+}
+
 gboolean
 quo_story_is_fault (const QuoStory *self, guint32 event)
 {
@@ -132,6 +143,24 @@ quo_story_is_essential (const QuoStory *self, guint32 event)
     if (g_array_index (self->essential, guint32, i) == event)
       return TRUE;
   return FALSE;
+}
+
+/* Whether @event asks a replica for a read that has ended by the time it arrives. */
+gboolean
+quo_story_is_unheeded (const QuoStory *self, guint32 event)
+{
+  QuoEvent send, call, request = { 0 };
+  guint32 step = quo_story_moment (self, event);
+
+  quo_trace_read (self->trace, event, &send);
+  quo_trace_read (self->trace, quo_relevance_exchange (self->levels, event), &call);
+  if (quo_trace_kind (self->trace, step) == QUO_EVENT_DELIVER)
+    quo_trace_read (self->trace, quo_trace_cause (self->trace, step), &request);
+  return send.kind == QUO_EVENT_SEND && call.kind == QUO_EVENT_INVOKE && call.what == QUO_OP_READ
+         && request.what == QUO_MESSAGE_REQUEST && send.what != QUO_MESSAGE_REPLY
+         && send.peer > call.peer && send.peer != QUO_NO_EVENT
+         && quo_trace_kind (self->trace, send.peer) == QUO_EVENT_DELIVER && !self->is_search
+         && !quo_story_is_essential (self, event);
 }
 
 /* Whether @event is in the view's time range and passes its filter. */

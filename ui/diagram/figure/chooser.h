@@ -34,6 +34,7 @@ typedef enum
 /* picking.c */
 gboolean quo_chooser_is_full (const QuoChooser *self);
 gboolean quo_chooser_is_picked (const QuoChooser *self, guint32 event, QuoLevel level);
+gboolean quo_chooser_is_authored (const QuoChooser *self, guint32 event);
 gboolean quo_chooser_push (QuoChooser *self, guint32 event, QuoLevel level);
 void quo_chooser_pick (QuoChooser *self, guint32 index);
 void quo_chooser_pick_exchange (QuoChooser *self, guint32 event, QuoExtent extent);

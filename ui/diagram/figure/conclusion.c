@@ -193,6 +193,15 @@ verdict_text (const QuoVerdict *verdict)
                                                                : verdict->sentence);
 }
 
+/* After another sentence, a model that holds does without its count of operations. */
+static char *
+brief_verdict_text (const QuoVerdict *verdict)
+{
+  g_autofree char *title = g_strdup_printf (_ ("%s holds"), quo_model_noun (verdict->model));
+
+  return verdict->kind == QUO_VERDICT_HOLDS ? explain (title, NULL) : verdict_text (verdict);
+}
+
 /* Whether a sentence needs the one before it. */
 static gboolean
 refers_back (const char *sentence)
@@ -281,14 +290,14 @@ has_only_writes (QuoHistory *history)
 /* Returns the verdict on the model that the scenario expects, or else on the strongest if it
  * holds. */
 static char *
-model_text (QuoRun *run)
+model_text (QuoRun *run, char *(*say) (const QuoVerdict *))
 {
   QuoHistory *history = quo_run_history (run);
   guint32 n = quo_history_operations (history)->n;
   QuoCheckOptions options;
 
   if (quo_figure_expected_verdict (run) != NULL)
-    return verdict_text (quo_figure_expected_verdict (run));
+    return say (quo_figure_expected_verdict (run));
   if (n > OPERATIONS_MAX || has_only_writes (history))
     return NULL;
   quo_run_check_options (run, &options);
@@ -302,7 +311,7 @@ model_text (QuoRun *run)
                      NULL, -1, &options);
 
   /* One operation alone has every order. */
-  return verdict->kind == QUO_VERDICT_HOLDS && verdict->n_checked > 1 ? verdict_text (verdict)
+  return verdict->kind == QUO_VERDICT_HOLDS && verdict->n_checked > 1 ? say (verdict)
                                                                       : NULL;
 }
 
@@ -364,20 +373,23 @@ outcome_text (QuoRun *run)
       && quo_declaration_find_use (quo_trace_declaration (quo_run_trace (run)), QUO_USE_EPOCH) < 0)
     outcome = quo_figure_final_data (run);
 
-  g_autofree char *verdict = outcome == NULL || quo_run_model (run) >= 0 ? model_text (run) : NULL;
+  g_autofree char *verdict = outcome == NULL || quo_run_model (run) >= 0 ? model_text (run, outcome != NULL ? brief_verdict_text : verdict_text) : NULL;
 
   if (outcome != NULL)
     return g_strjoin (" ", outcome, verdict, NULL);
 
-  /* The figure draws the first few of many operations, and so not the last value. */
-  if (verdict == NULL && operations->n > QUO_FEW_OPERATIONS
-      && memchr (operations->outcome, QUO_OUTCOME_UNKNOWN, operations->n) == NULL
-      && memchr (operations->outcome, QUO_OUTCOME_REFUSED, operations->n) == NULL
+  guint n_ok = 0;
+
+  for (guint32 i = 0; i < operations->n; i++)
+    n_ok += operations->outcome[i] == QUO_OUTCOME_OK ? 1 : 0;
+  /* The figure draws the first few of many operations, and so not the last value. A failure would
+   * have been the outcome, so the other operations are still under way. */
+  if (verdict == NULL && n_ok > QUO_FEW_OPERATIONS
       && quo_declaration_find_use (quo_trace_declaration (quo_run_trace (run)), QUO_USE_COMMIT)
            >= 0)
     return g_strdup_printf (ngettext ("%u operation succeeds, and none fails.",
-                                      "%u operations succeed, and none fails.", operations->n),
-                            operations->n);
+                                      "%u operations succeed, and none fails.", n_ok),
+                            n_ok);
   if (verdict == NULL)
     verdict = quo_figure_final_data (run);
   return verdict != NULL ? g_steal_pointer (&verdict) : invariants_text (run);
@@ -394,7 +406,7 @@ conclude_simulation (QuoRun *run, const QuoView *view)
   const QuoProblem *problem = quo_figure_problem (run, view);
   g_autofree char *recovery = quo_figure_recovery_text (run, view, problem);
   g_autofree char *verdict = recovery != NULL && quo_figure_expected_verdict (run) != NULL
-                               ? verdict_text (quo_figure_expected_verdict (run))
+                               ? brief_verdict_text (quo_figure_expected_verdict (run))
                                : NULL;
   char *text = recovery != NULL ? g_strjoin (" ", recovery, verdict, NULL) : NULL;
 

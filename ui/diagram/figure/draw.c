@@ -297,6 +297,21 @@ draw_arrow (QuoFigureLayout *self, QuoScene *scene, const QuoFigureArrow *arrow)
   quo_scene_add_line (scene, &pen, arrow->tail.x, arrow->tail.y, arrow->head.x, arrow->head.y);
 }
 
+/* A change of links has an upright line. */
+static void
+draw_link_change (QuoFigureLayout *self, QuoScene *scene, const QuoFigureLabel *label)
+{
+  if (label->is_placed && label->n_lanes > 0)
+    quo_scene_add_line (scene,
+                        QUO_PEN (.style = QUO_STYLE_WARN, .dash = QUO_DASH_DOTTED, .width = 1.5f),
+                        lane_x (self, label->moment),
+                        QUO_FIGURE_Y (self, label->lane)
+                          + quo_figure_reach (self, label->lane, label->moment),
+                        lane_x (self, label->moment),
+                        QUO_FIGURE_Y (self, label->lane + label->n_lanes)
+                          - quo_figure_reach (self, label->lane + label->n_lanes, label->moment));
+}
+
 static void
 draw_label (QuoFigureLayout *self, QuoScene *scene, const QuoFigureLabel *label)
 {
@@ -314,15 +329,6 @@ draw_label (QuoFigureLayout *self, QuoScene *scene, const QuoFigureLabel *label)
   if (quo_view_is_filtered (self->story->view)
       && !quo_find_matches_whole (self->story->view->find, label->event))
     pen.id = 0;
-  if (label->n_lanes > 0)
-    quo_scene_add_line (scene,
-                        QUO_PEN (.style = QUO_STYLE_WARN, .dash = QUO_DASH_DOTTED, .width = 1.5f),
-                        lane_x (self, label->moment),
-                        QUO_FIGURE_Y (self, label->lane)
-                          + quo_figure_reach (self, label->lane, label->moment),
-                        lane_x (self, label->moment),
-                        QUO_FIGURE_Y (self, label->lane + label->n_lanes)
-                          - quo_figure_reach (self, label->lane + label->n_lanes, label->moment));
   if (label->has_leader)
     quo_scene_add_line (scene, QUO_PEN (.style = QUO_STYLE_LINK, .dash = QUO_DASH_DOTTED),
                         CLAMP (label->target.x, label->box.x - 1,
@@ -405,6 +411,8 @@ quo_figure_draw (QuoFigureLayout *self, QuoScene *scene)
   for (guint i = 0; i < self->bands->len; i++)
     if (QUO_FIGURE_BAND (self, i)->kind <= QUO_BAND_NAMED)
       draw_thin_band (self, scene, QUO_FIGURE_BAND (self, i));
+  for (guint i = 0; i < self->labels->len; i++)
+    draw_link_change (self, scene, QUO_FIGURE_LABEL (self, i));
   for (guint i = 0; i < self->arrows->len; i++)
     draw_arrow (self, scene, QUO_FIGURE_ARROW (self, i));
   for (guint i = 0; i < self->bands->len; i++)

@@ -188,17 +188,6 @@ add_exchanges (QuoChooser *self)
     }
 }
 
-/* Returns the message whose arrival leads to @event, at once or through a disk write. */
-static guint32
-find_trigger (const QuoStory *story, guint32 event)
-{
-  guint32 step = quo_story_origin (story, event);
-
-  return quo_trace_kind (story->trace, step) == QUO_EVENT_DELIVER
-           ? quo_trace_cause (story->trace, step)
-           : QUO_NO_EVENT;
-}
-
 /* Returns the first change of a drawn node's role from @first on, or QUO_NO_EVENT. */
 static guint32
 next_role_change (const QuoChooser *self, guint32 first)
@@ -235,7 +224,7 @@ add_role_causes (QuoChooser *self)
        event < end && n_failures < FAILURES_MAX && !quo_chooser_is_full (self);
        event = next_role_change (self, event + 1))
     {
-      guint32 send = find_trigger (self->story, event);
+      guint32 send = quo_story_trigger (self->story, event);
 
       if (send == QUO_NO_EVENT || send < self->figure->first)
         continue;
@@ -286,7 +275,7 @@ add_effects (QuoChooser *self)
   for (guint i = 0; i < story->values->len; i++)
     {
       guint32 event = g_array_index (story->values, QuoStoredValue, i).event;
-      guint32 send = event >= first && event < settled ? find_trigger (story, event) : QUO_NO_EVENT;
+      guint32 send = event >= first && event < settled ? quo_story_trigger (story, event) : QUO_NO_EVENT;
 
       if (send != QUO_NO_EVENT && send >= first
           && !quo_chooser_is_picked (self, send, QUO_LEVEL_SUBJECT)
@@ -325,7 +314,7 @@ add_faint_effects (QuoChooser *self)
     {
       const QuoStoredValue *value = &g_array_index (story->values, QuoStoredValue, i);
       guint32 send
-        = value->event >= first && value->event < end ? find_trigger (story, value->event) : 0;
+        = value->event >= first && value->event < end ? quo_story_trigger (story, value->event) : 0;
 
       if (send != QUO_NO_EVENT && send > first
           && quo_trace_node (story->trace, send) < quo_trace_n_nodes (story->trace)
@@ -352,8 +341,8 @@ add_answers (QuoChooser *self)
   for (guint32 event = next_role_change (self, first); event < end && n < FAILURES_MAX;
        event = next_role_change (self, event + 1))
     {
-      guint32 reply = find_trigger (story, event);
-      guint32 request = reply != QUO_NO_EVENT ? find_trigger (story, reply) : QUO_NO_EVENT;
+      guint32 reply = quo_story_trigger (story, event);
+      guint32 request = reply != QUO_NO_EVENT ? quo_story_trigger (story, reply) : QUO_NO_EVENT;
 
       if (request == QUO_NO_EVENT || request < first
           || quo_chooser_is_picked (self, reply, QUO_LEVEL_CONTEXT)
@@ -387,7 +376,7 @@ add_notes (QuoChooser *self)
       quo_trace_read (story->trace, i, &note);
       if (story->palette->declaration->notes[note.what].is_notable
           && story->palette->declaration->notes[note.what].tone != QUO_TONE_NEUTRAL
-          && quo_chooser_is_picked (self, find_trigger (story, i), QUO_LEVEL_SUBJECT))
+          && quo_chooser_is_picked (self, quo_story_trigger (story, i), QUO_LEVEL_SUBJECT))
         quo_chooser_push (self, i, QUO_LEVEL_SUBJECT);
     }
   quo_chooser_keep_or_undo (self);
@@ -406,7 +395,7 @@ add_sibling_notes (QuoChooser *self)
 
       quo_trace_read (story->trace, g_array_index (self->selection.picks, QuoPick, i).event, &note);
 
-      guint32 send = note.kind == QUO_EVENT_NOTE ? find_trigger (story, note.index) : QUO_NO_EVENT;
+      guint32 send = note.kind == QUO_EVENT_NOTE ? quo_story_trigger (story, note.index) : QUO_NO_EVENT;
 
       for (guint32 k = send; k < end; k++)
         {
@@ -414,7 +403,7 @@ add_sibling_notes (QuoChooser *self)
             continue;
           quo_trace_read (story->trace, k, &other);
 
-          guint32 sibling = other.what == note.what ? find_trigger (story, k) : QUO_NO_EVENT;
+          guint32 sibling = other.what == note.what ? quo_story_trigger (story, k) : QUO_NO_EVENT;
 
           if (quo_chooser_is_picked (self, sibling, QUO_LEVEL_SUBJECT)
               && quo_story_moment (story, sibling) == quo_story_moment (story, send))
@@ -459,7 +448,7 @@ add_refusals (QuoChooser *self)
       if (send.kind != QUO_EVENT_SEND || send.index < self->figure->first
           || send.peer >= self->figure->end || quo_involves_client (&send)
           || !quo_message_is_refusal (story->trace, &send) || is_focused (self, send.index)
-          || !quo_chooser_is_picked (self, find_trigger (story, send.index), QUO_LEVEL_SUBJECT))
+          || !quo_chooser_is_picked (self, quo_story_trigger (story, send.index), QUO_LEVEL_SUBJECT))
         continue;
       quo_chooser_push (self, send.index, QUO_LEVEL_SUBJECT);
       if (!quo_chooser_keep_or_undo (self))
@@ -475,17 +464,17 @@ find_grant (const QuoChooser *self, const QuoEvent *refusal)
   const QuoStory *story = self->story;
   QuoEvent send, request, retry;
 
-  quo_trace_read (story->trace, find_trigger (story, refusal->index), &request);
+  quo_trace_read (story->trace, quo_story_trigger (story, refusal->index), &request);
   for (guint32 i = refusal->index + 1; i < self->figure->end; i++)
     {
       quo_trace_read (story->trace, i, &send);
       if (send.kind != QUO_EVENT_SEND || send.node != refusal->node || send.to != refusal->to
           || send.peer >= self->figure->end || quo_message_is_refusal (story->trace, &send)
-          || find_trigger (story, i) == QUO_NO_EVENT
+          || quo_story_trigger (story, i) == QUO_NO_EVENT
           || quo_trace_index_span_at (story->index, send.to, send.peer).role
                == quo_trace_index_span_at (story->index, send.to, send.peer + 1).role)
         continue;
-      quo_trace_read (story->trace, find_trigger (story, i), &retry);
+      quo_trace_read (story->trace, quo_story_trigger (story, i), &retry);
       if (retry.what == request.what)
         return i;
     }
@@ -508,7 +497,7 @@ add_grants (QuoChooser *self)
       quo_trace_read (story->trace, pick.event, &send);
       if (send.kind != QUO_EVENT_SEND || quo_involves_client (&send)
           || !quo_message_is_refusal (story->trace, &send)
-          || find_trigger (story, send.index) == QUO_NO_EVENT)
+          || quo_story_trigger (story, send.index) == QUO_NO_EVENT)
         continue;
 
       guint32 grant = find_grant (self, &send);
@@ -568,7 +557,7 @@ add_requests (QuoChooser *self)
           || !quo_declaration_message (story->palette->declaration, reply.what)->is_reply)
         continue;
 
-      guint32 request = find_trigger (story, reply.index);
+      guint32 request = quo_story_trigger (story, reply.index);
 
       if (request != QUO_NO_EVENT && request >= self->figure->first
           && quo_trace_node (story->trace, request) == reply.to)
@@ -588,7 +577,7 @@ add_context (QuoChooser *self, gboolean are_replies)
       if (quo_trace_kind (story->trace, i) != QUO_EVENT_SEND)
         continue;
 
-      guint32 request = find_trigger (story, i);
+      guint32 request = quo_story_trigger (story, i);
       QuoEvent send;
 
       quo_trace_read (story->trace, i, &send);
@@ -622,10 +611,13 @@ add_remainder (QuoChooser *self)
                               || quo_relevance_is_periodic (story->levels, i);
         gboolean is_suspect = !story->is_narrated && story->problem != NULL && end != QUO_NO_EVENT
                               && quo_trace_kind (story->trace, end) == QUO_EVENT_LOSE;
+        gboolean is_later = !story->is_narrated && story->problem != NULL
+                            && quo_relevance_exchange (story->levels, i) > story->problem->event;
 
         quo_chooser_pick (self, i);
-        /* A periodic message is drawn only if its loss may explain a problem. */
-        n += is_routine && !is_suspect ? REMAINDER_MAX + 1 : 1;
+        /* A periodic message is drawn only if its loss may explain a problem. What begins after
+         * the problem explains nothing. */
+        n += (is_routine && !is_suspect) || is_later || quo_chooser_is_authored (self, i) ? REMAINDER_MAX + 1 : 1;
       }
   if (n <= REMAINDER_MAX)
     quo_chooser_keep_or_undo (self);

@@ -19,9 +19,12 @@ static char *
 quote_items (const QuoItems *items)
 {
   g_autoptr (GString) text = g_string_new (NULL);
+  const char *separator = ", ";
 
   for (guint i = 0; i < items->n; i++)
-    g_string_append_printf (text, "%s%s", i > 0 ? ", " : "", items->at[i].text);
+    separator = strchr (items->at[i].text, ',') != NULL ? " | " : separator;
+  for (guint i = 0; i < items->n; i++)
+    g_string_append_printf (text, "%s%s", i > 0 ? separator : "", items->at[i].text);
   return items->n > 0 ? g_strdup_printf (_ ("“%s”"), text->str) : g_strdup (_ ("nothing"));
 }
 

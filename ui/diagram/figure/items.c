@@ -26,6 +26,9 @@
 /* A label of an event that is wider than this may take two lines. */
 #define ONE_LINE_WIDTH 110.0
 
+/* A message that takes so many times as long as its copy has a label of its own. */
+#define FAR_FLIGHTS 5
+
 /* A verb and its participle begin with so many equal bytes. */
 #define STEM 3
 
@@ -117,12 +120,41 @@ write_tint (const QuoFigureLayout *self, guint32 root)
   return call.what != QUO_OP_READ ? operation_tint (self, root) : QUO_TINT_NEUTRAL;
 }
 
+/* Takes the label of the transaction @call, and adds the number by which the nodes know it. */
+static char *
+number_transaction (const QuoFigureLayout *self, guint32 call, char *label)
+{
+  const QuoStory *story = self->story;
+  const char *colon = strchr (label, ':');
+
+  for (guint32 i = call; colon != NULL && !self->has_one_transaction && i < self->end; i++)
+    {
+      QuoEvent note;
+
+      quo_trace_read (story->trace, i, &note);
+      if (note.kind != QUO_EVENT_NOTE || quo_relevance_exchange (story->levels, i) != call)
+        continue;
+      if (g_strcmp0 (story->palette->declaration->notes[note.what].fields[0].id, "transaction") != 0)
+        break;
+
+      g_autofree char *plain = label;
+
+      return g_strdup_printf ("%.*s (T%" G_GINT64_FORMAT ")%s", (int) (colon - plain), plain,
+                              note.values[0], colon);
+    }
+  return label;
+}
+
 static void
 add_operation (QuoFigureLayout *self, const QuoEvent *call)
 {
   QuoTrace *trace = self->story->trace;
   guint32 end = call->peer < self->end ? call->peer : QUO_NO_EVENT;
   g_autofree char *text = quo_figure_operation_label (trace, call->index, end);
+
+  if (call->what == QUO_OP_TRANSACTION)
+    text = number_transaction (self, call->index, g_steal_pointer (&text));
+
   QuoEvent result = { .what = QUO_STATUS_UNKNOWN };
   QuoFigureBand band = {
     .kind = QUO_BAND_OPERATION,
@@ -216,6 +248,26 @@ phase_of (const QuoFigureLayout *self, guint moment)
   return nth;
 }
 
+/* Whether one of two messages takes so much longer than the other that it runs far from it. */
+static gboolean
+are_far_apart (const QuoFigureLayout *self, const QuoFigureArrow *one, const QuoFigureArrow *other)
+{
+  QuoTrace *trace = self->story->trace;
+  QuoTime flights[2];
+
+  for (guint i = 0; i < 2; i++)
+    {
+      const QuoFigureArrow *arrow = i == 0 ? one : other;
+
+      if (arrow->is_lost || quo_trace_peer (trace, arrow->send) == QUO_NO_EVENT)
+        return FALSE;
+      flights[i] = quo_trace_time (trace, quo_trace_peer (trace, arrow->send))
+                   - quo_trace_time (trace, arrow->send);
+    }
+  return MAX (flights[0], flights[1]) > FAR_FLIGHTS * MIN (flights[0], flights[1])
+         && phase_of (self, one->end) != phase_of (self, other->end);
+}
+
 /* Identical arrows share a label: those under way together from or to one node, those of a relay, and
  * repetitions on one link within a phase. */
 static guint
@@ -225,7 +277,8 @@ find_shared_label (const QuoFigureLayout *self, const QuoFigureArrow *arrow, con
     {
       const QuoFigureArrow *other = QUO_FIGURE_ARROW (self, i);
 
-      if (other->label == QUO_FIGURE_NONE || QUO_FIGURE_LABEL (self, other->label)->line != line)
+      if (other->label == QUO_FIGURE_NONE || QUO_FIGURE_LABEL (self, other->label)->line != line
+          || are_far_apart (self, arrow, other))
         continue;
       if (other->start == arrow->start
           || (other->from == arrow->from && other->to == arrow->to && i + 1 == self->arrows->len
@@ -366,6 +419,28 @@ label_missed_write (QuoFigureLayout *self, QuoFigureArrow *arrow, const QuoEvent
                                            .is_strong = TRUE });
 }
 
+/* Whether @send repeats what the bar of its operation says, and no caption names it. */
+static gboolean
+is_quiet_relay (const QuoFigureLayout *self, const QuoEvent *send)
+{
+  const QuoStory *story = self->story;
+  QuoEvent call;
+
+  quo_trace_read (story->trace, quo_relevance_exchange (story->levels, send->index), &call);
+  if (!quo_declaration_message (story->palette->declaration, send->what)->is_relay
+      || call.kind != QUO_EVENT_INVOKE || call.what == QUO_OP_TRANSACTION
+      || is_without_bar (story, send) || quo_message_is_refusal (story->trace, send))
+    return FALSE;
+
+  g_autoptr (GString) head = g_string_new (NULL), detail = g_string_new (NULL);
+
+  quo_describe_message_parts (story->trace, send, head, detail);
+  for (guint i = 0; story->is_narrated && i < story->beats->len; i++)
+    if (quo_story_beat (story, i)->end > send->index)
+      return !quo_story_mentions (quo_story_beat (story, i), head->str);
+  return TRUE;
+}
+
 /* Whether nothing in the figure depends on @send: it answers for an operation that has ended, or
  * it is the copy of a broadcast that is still under way, or that is lost and says something else. */
 static gboolean
@@ -375,8 +450,11 @@ is_aside (const QuoFigureLayout *self, GArray *picks, const QuoEvent *send)
   guint32 call = quo_relevance_exchange (story->levels, send->index);
   gboolean is_open = send->peer >= self->end;
 
-  if (story->is_search || quo_story_is_essential (story, send->index)
-      || send->what == QUO_MESSAGE_REQUEST || send->what == QUO_MESSAGE_REPLY)
+  if (story->is_search || send->what == QUO_MESSAGE_REQUEST || send->what == QUO_MESSAGE_REPLY)
+    return FALSE;
+  if (is_quiet_relay (self, send) || quo_story_is_unheeded (story, send->index))
+    return TRUE;
+  if (quo_story_is_essential (story, send->index))
     return FALSE;
   if (quo_declaration_message (story->palette->declaration, send->what)->is_reply)
     return self->shows_values && quo_trace_kind (story->trace, call) == QUO_EVENT_INVOKE
@@ -417,6 +495,9 @@ add_arrow (QuoFigureLayout *self, const QuoEvent *send, QuoLevel level)
     .is_wrong = is_wrong (self, send->index),
   };
 
+  /* A faint arrow that leads out of the figure would only raise a question. */
+  if (arrow.is_context && arrow.is_open && quo_story_is_unheeded (story, send->index))
+    return;
   arrow.is_lost = !arrow.is_open && quo_trace_kind (story->trace, send->peer) == QUO_EVENT_LOSE;
   if (arrow.is_refusal)
     arrow.tint = QUO_TINT_NEUTRAL;

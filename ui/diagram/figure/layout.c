@@ -119,6 +119,7 @@ find_period (QuoFigureLayout *self,
       guint32 event = g_array_index (picks, QuoPick, i).event, peer = peer_of (self, event);
       gboolean is_send = quo_trace_kind (story->trace, event) == QUO_EVENT_SEND;
 
+      peer = is_send && quo_story_is_unheeded (story, event) ? QUO_NO_EVENT : peer;
       self->first = MIN (self->first, quo_story_moment (story, event));
       self->end = MAX (self->end, (peer < (is_send ? last_arrival : limit) ? peer : event) + 1);
     }
@@ -581,7 +582,7 @@ quo_figure_lay_out (QuoStory *story, const QuoSelection *selection, gboolean is_
   if (!self->fits && !is_forced)
     return self;
   self->has_one_transaction = has_one_transaction (self);
-  self->shows_values = story->n_keys > 0 && !self->has_one_transaction;
+  self->shows_values = story->n_keys > 0 && !self->has_one_transaction && self->end <= story->values_end;
   /* A last caption may sum up a long time in which nothing new is drawn. */
   if (!self->shows_values && picks->len > 0 && has_restless_roles (self, picks))
     find_period (self, selection, picks, TRUE);

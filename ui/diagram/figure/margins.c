@@ -46,6 +46,12 @@ typedef struct
   char *text;
 } Tick;
 
+static char *
+tick_text (QuoTrace *trace, QuoTime time)
+{
+  return quo_trace_time_text (trace, time, time < QUO_SECOND ? 3 : 4);
+}
+
 static void
 draw_tick (QuoScene *scene, const Tick *tick, double y)
 {
@@ -91,7 +97,7 @@ draw_axis (QuoFigureLayout *self, QuoScene *scene)
       gboolean is_paused = before >= 0 && time - before > pause;
       gboolean is_new
         = is_paused || quo_figure_is_leap (self, QUO_FIGURE_MOMENT (self, last)->event, event);
-      g_autofree char *text = quo_trace_time_text (trace, time, time < QUO_SECOND ? 3 : 4);
+      g_autofree char *text = tick_text (trace, time);
       double width = quo_glyph_width (scene, QUO_FONT_SMALL, text);
       double at = MIN (x, self->story->view->width - width / 2);
 
@@ -283,9 +289,8 @@ footnote_text (QuoFigureLayout *self)
   if (self->is_excerpt || leaves_out (self, 0, quo_trace_length (trace)))
     {
       guint32 last = MAX (self->end, 1) - 1;
-      g_autofree char *from
-        = quo_trace_time_text (trace, quo_trace_time (trace, MIN (self->first, last)), 3);
-      g_autofree char *to = quo_trace_time_text (trace, quo_trace_time (trace, last), 3);
+      g_autofree char *from = tick_text (trace, quo_trace_time (trace, MIN (self->first, last)));
+      g_autofree char *to = tick_text (trace, quo_trace_time (trace, last));
       g_autofree char *end = quo_trace_time_text (trace, quo_run_end (self->story->run), 3);
 
       /* A picture would otherwise seem to cover all of a range that the user has chosen. */

@@ -4,6 +4,7 @@
 
 #include "diagram/figure/final-data.h"
 #include "diagram/figure/sentences.h"
+#include "diagram/shared/lookup.h"
 #include "sim/describe.h"
 
 #include <glib/gi18n-lib.h>
@@ -204,6 +205,37 @@ find_failure (QuoTraceIndex *index, QuoTime end)
   return (QuoReaction){ .event = QUO_NO_EVENT };
 }
 
+/* Returns the call of the first operation that fails, if the script makes it, and else 0. */
+static guint32
+find_scripted_failure (QuoTraceIndex *index, QuoTime end)
+{
+  QuoTrace *trace = quo_trace_index_trace (index);
+  guint32 call = find_failure (index, end).event;
+  guint32 cause = call != QUO_NO_EVENT ? quo_trace_cause (trace, call) : QUO_NO_EVENT;
+
+  return cause != QUO_NO_EVENT && quo_trace_kind (trace, cause) == QUO_EVENT_ACTION ? call : 0;
+}
+
+/* Finds the first operation that a fallback answers after a disruption. */
+static QuoReaction
+find_fallback (QuoTraceIndex *index)
+{
+  QuoTrace *trace = quo_trace_index_trace (index);
+  guint n;
+  const guint32 *calls = quo_trace_index_marks (index, QUO_EVENT_INVOKE, &n);
+
+  for (guint i = 0; i < n; i++)
+    {
+      guint32 end = quo_trace_peer (trace, calls[i]);
+
+      if (end != QUO_NO_EVENT && quo_read_fallback (trace, end, &(QuoEvent){ 0 }))
+        return (QuoReaction){ .fault = MIN (find_last_disruption (trace, calls[i]), calls[i]),
+                              .event = calls[i],
+                              .kind = QUO_REACTION_FALLBACK };
+    }
+  return (QuoReaction){ .event = QUO_NO_EVENT };
+}
+
 static gboolean
 is_same_note (const QuoEvent *one, const QuoEvent *other)
 {
@@ -322,7 +354,8 @@ reorder_sentence (QuoTrace *trace, QuoReaction reaction)
                           early, late, strchr (".?!", late[strlen (late) - 1]) != NULL ? "" : ".");
 }
 
-/* Returns the last repair between the two events of @reaction, or QUO_NO_EVENT. */
+/* Returns the last repair between the two events of @reaction, or QUO_NO_EVENT. If the first event is
+ * a disruption, only a repair of its node, or of the network, counts. */
 static guint32
 find_repair (QuoTrace *trace, QuoReaction reaction)
 {
@@ -333,8 +366,10 @@ find_repair (QuoTrace *trace, QuoReaction reaction)
 
       if (kind == QUO_EVENT_LINKS)
         quo_trace_read (trace, i, &event);
-      if (kind == QUO_EVENT_RESTART || kind == QUO_EVENT_RESUME || event.what == QUO_LINKS_HEAL
-          || event.what == QUO_LINKS_RESTORE)
+      if ((kind == QUO_EVENT_RESTART || kind == QUO_EVENT_RESUME || event.what == QUO_LINKS_HEAL
+           || event.what == QUO_LINKS_RESTORE)
+          && (!is_disruption (trace, reaction.fault)
+              || quo_trace_node (trace, i) == quo_trace_node (trace, reaction.fault)))
         return i;
     }
   return QUO_NO_EVENT;
@@ -412,6 +447,8 @@ reaction_text (QuoTraceIndex *index, QuoReaction reaction)
   g_autofree char *sentence
     = reaction.kind == QUO_REACTION_TAKEOVER ? takeover_sentence (index, reaction.event)
       : reaction.kind == QUO_REACTION_SEQUEL ? quo_figure_sequel_sentence (index, reaction.event)
+      : reaction.kind == QUO_REACTION_FALLBACK
+        ? quo_figure_completion_sentence (trace, reaction.event)
       : reaction.kind == QUO_REACTION_STALL  ? quo_figure_stall_sentence (trace, reaction.event)
                                              : quo_figure_event_sentence (trace, reaction.event);
 
@@ -453,7 +490,7 @@ reaction_text (QuoTraceIndex *index, QuoReaction reaction)
     }
   if (is_list)
     return g_strjoin (" ", fault, sentence, NULL);
-  if (reaction.kind == QUO_REACTION_FAILURE)
+  if (reaction.kind == QUO_REACTION_FAILURE || reaction.kind == QUO_REACTION_FALLBACK)
     /* Translators: a clause such as “S1 crashes”, and a sentence about an operation. */
     return g_strdup_printf (_ ("After %s, %s"), fault, sentence);
 
@@ -771,7 +808,8 @@ quo_figure_find_reaction (QuoRun *run, QuoTraceIndex *index)
   QuoTrace *trace = quo_trace_index_trace (index);
   QuoReaction reaction = { .event = QUO_NO_EVENT };
 
-  if (quo_trace_n_clients (trace) == 0 && quo_trace_index_palette (index)->stamp < 0)
+  if (quo_trace_n_clients (trace) == 0 && quo_trace_index_palette (index)->stamp < 0
+      && quo_trace_declaration (trace)->epidemic == NULL)
     reaction = find_agreement (run, index);
   if (reaction.event == QUO_NO_EVENT)
     reaction = answer_crash (index);
@@ -780,12 +818,21 @@ quo_figure_find_reaction (QuoRun *run, QuoTraceIndex *index)
     reaction = find_rival (index);
   if (reaction.event == QUO_NO_EVENT)
     reaction = find_failure (index, quo_run_end (run));
+  else if (reaction.kind == QUO_REACTION_TAKEOVER)
+    reaction.failure = find_scripted_failure (index, quo_run_end (run));
   if (reaction.event == QUO_NO_EVENT)
     reaction = find_stall (index);
+  if (reaction.event == QUO_NO_EVENT)
+    reaction = find_fallback (index);
   if (reaction.event == QUO_NO_EVENT && quo_trace_index_palette (index)->stamp >= 0)
     reaction = find_reorder (trace);
-  if (reaction.event != QUO_NO_EVENT || quo_trace_n_clients (trace) > 0)
+  if (reaction.event != QUO_NO_EVENT)
     return reaction;
+  if (quo_trace_n_clients (trace) > 0)
+    return quo_trace_index_palette (index)->epoch >= 0
+               && is_disruption (trace, find_trouble (trace))
+             ? find_sequel (trace)
+             : reaction;
 
   g_autofree char *end = end_text (run, index);
 
@@ -841,6 +888,7 @@ quo_figure_outcome (QuoRun *run)
   g_autofree char *more = reaction.kind == QUO_REACTION_FAILURE
                             ? operations_text (index, quo_run_end (run))
                           : reaction.kind == QUO_REACTION_DETECTION ? end_text (run, index)
+                          : reaction.failure > 0 ? quo_figure_event_sentence (quo_run_trace (run), reaction.failure)
                                                                     : NULL;
 
   return g_strjoin (" ", answer, more, NULL);

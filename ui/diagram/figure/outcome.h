@@ -20,6 +20,7 @@ typedef enum
   QUO_REACTION_DETECTION, /* a node warns of the crashed one */
   QUO_REACTION_FAILURE,   /* an operation does not succeed */
   QUO_REACTION_STALL,     /* an operation waits until a fault is repaired */
+  QUO_REACTION_FALLBACK,  /* a client answers from a cache or another node */
   QUO_REACTION_REORDER,   /* a node does two things in another order than its peer */
   QUO_REACTION_SEQUEL,    /* a note follows the fault, not necessarily because of it */
 } QuoReactionKind;
@@ -33,6 +34,7 @@ typedef struct
   guint peer;      /* the node that has the other order, or that led before */
   guint32 warning; /* the first one before a sequel, or the repair that ends a stall, or 0 */
   guint32 interim; /* what some nodes have achieved before that repair, or 0 */
+  guint32 failure; /* the first operation of the script that fails during a takeover, or 0 */
 } QuoReaction;
 
 QuoReaction quo_figure_find_reaction (QuoRun *run, QuoTraceIndex *index);

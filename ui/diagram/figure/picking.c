@@ -54,6 +54,23 @@ quo_chooser_push (QuoChooser *self, guint32 event, QuoLevel level)
   return TRUE;
 }
 
+/* Whether the message @nth of @sends lies between two others on the same link. */
+static gboolean
+is_repetition (const QuoStory *story, GArray *sends, guint nth)
+{
+  QuoEvent three[3];
+
+  if (nth == 0 || nth + 1 == sends->len)
+    return FALSE;
+  for (guint i = 0; i < G_N_ELEMENTS (three); i++)
+    {
+      quo_trace_read (story->trace, g_array_index (sends, guint32, nth - 1 + i), &three[i]);
+      if (three[i].node != three[0].node || three[i].to != three[0].to)
+        return FALSE;
+    }
+  return TRUE;
+}
+
 static void
 pick_operation (QuoChooser *self, guint32 call)
 {
@@ -75,7 +92,8 @@ pick_operation (QuoChooser *self, guint32 call)
         g_array_append_val (sends, i);
     }
   for (guint i = 0; i < sends->len; i++)
-    if (sends->len <= ATTEMPTS_MAX || i == 0 || i + 2 >= sends->len)
+    if ((sends->len <= ATTEMPTS_MAX || i == 0 || i + 2 >= sends->len)
+        && !is_repetition (story, sends, i))
       quo_chooser_push (self, g_array_index (sends, guint32, i), QUO_LEVEL_SUBJECT);
 
   /* A response may be sent in the course of another exchange. */
@@ -183,6 +201,27 @@ is_awaited (const QuoStory *story, QuoRelevance *causes, guint32 call, guint32 s
          && quo_relevance_level (causes, send) == QUO_LEVEL_SUBJECT;
 }
 
+/* Whether the author has chosen the messages of the step in which @event happens. */
+gboolean
+quo_chooser_is_authored (const QuoChooser *self, guint32 event)
+{
+  for (guint i = 0; i < self->story->beats->len; i++)
+    if (quo_story_beat (self->story, i)->end > event)
+      return quo_story_beat (self->story, i)->has_messages;
+  return FALSE;
+}
+
+/* Whether @event is a note on the arrival of a message that the author has left out. */
+static gboolean
+lacks_trigger (const QuoChooser *self, guint32 event)
+{
+  guint32 send = quo_story_trigger (self->story, event);
+
+  return quo_trace_kind (self->story->trace, event) == QUO_EVENT_NOTE && send != QUO_NO_EVENT
+         && quo_chooser_is_authored (self, send)
+         && !quo_chooser_is_picked (self, send, QUO_LEVEL_CONTEXT);
+}
+
 /* Picks what matters of the exchange that @event belongs to, unless that is too much. */
 void
 quo_chooser_pick_exchange (QuoChooser *self, guint32 event, QuoExtent extent)
@@ -194,20 +233,23 @@ quo_chooser_pick_exchange (QuoChooser *self, guint32 event, QuoExtent extent)
   g_autoptr (GArray) members = g_array_new (FALSE, FALSE, sizeof (guint32));
   g_autoptr (QuoRelevance) causes = quo_relevance_new_for_events (story->run);
 
-  if (quo_trace_kind (story->trace, root) == QUO_EVENT_INVOKE)
+  gboolean is_call = quo_trace_kind (story->trace, root) == QUO_EVENT_INVOKE;
+
+  if (is_call)
     quo_relevance_raise_with_causes (causes, root);
   for (guint32 i = root; i < story->end && i - root < SEARCH_MAX && members->len <= EXCHANGE_MAX;
        i++)
     if (is_awaited (story, causes, root, i)
         || (quo_relevance_exchange (story->levels, i) == root
             && (extent == QUO_EXTENT_ALL || quo_trace_kind (story->trace, i) == QUO_EVENT_SEND)
-            && (extent == QUO_EXTENT_CAUSES ? quo_relevance_level (causes, i) == QUO_LEVEL_SUBJECT
+            && (extent == QUO_EXTENT_CAUSES || (is_call && quo_chooser_is_authored (self, i) && quo_trace_kind (story->trace, i) == QUO_EVENT_SEND) ? quo_relevance_level (causes, i) == QUO_LEVEL_SUBJECT
                                             : is_member (story, causes, i, is_periodic))))
       g_array_append_val (members, i);
   if (members->len > EXCHANGE_MAX && !story->is_narrated && extent < QUO_EXTENT_CAUSES)
     quo_chooser_pick_exchange (self, event, extent + 1);
   for (guint i = 0; members->len <= EXCHANGE_MAX && i < members->len; i++)
-    quo_chooser_pick (self, g_array_index (members, guint32, i));
+    if (!lacks_trigger (self, g_array_index (members, guint32, i)))
+      quo_chooser_pick (self, g_array_index (members, guint32, i));
 }
 
 /* Adds the fullest form of an exchange that fits. A narration has chosen its messages already. */

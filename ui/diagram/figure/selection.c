@@ -510,7 +510,8 @@ find_settling (const QuoStory *story)
   GArray *values = story->values;
   guint32 last = 0;
 
-  if (text != NULL && data != NULL && strstr (text, data) != NULL && values->len > 0)
+  if (text != NULL && data != NULL && strstr (text, data) != NULL && values->len > 0
+      && story->values_end == story->end)
     return g_array_index (values, QuoStoredValue, values->len - 1).event;
   for (guint node = 0; text != NULL && states != NULL && strstr (text, states) != NULL
                        && node < quo_trace_n_nodes (story->trace);

@@ -560,8 +560,7 @@ event_sentence (QuoTrace *trace, guint32 index)
   if (event.kind == QUO_EVENT_SEND)
     return send_sentence (trace, &event, who);
   if (event.kind == QUO_EVENT_COMMAND)
-    /* Translators: a node and a command of the script, such as “promote”. */
-    /* Translators: a node, and an English command such as “acquire lock”. */
+    /* Translators: a node, and a command of the script such as “acquire the lock”. */
     return g_strdup_printf (_ ("%s is asked to %s."), who, label);
   if (event.kind == QUO_EVENT_NOTE && quo_figure_is_predicate (trace, &event))
     /* Translators: a node and what it does, as in “S1 suspects S2.” */

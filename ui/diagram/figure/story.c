@@ -133,6 +133,22 @@ drop_unfocused (const QuoStory *self, QuoBeat *beat, GPtrArray *focus)
       g_array_remove_index (beat->events, i);
 }
 
+static gboolean
+has_inner_message (const QuoStory *self, const QuoBeat *beat, GPtrArray *focus)
+{
+  for (guint i = 0; i < beat->events->len; i++)
+    {
+      QuoEvent send;
+
+      quo_trace_read (self->trace, g_array_index (beat->events, guint32, i), &send);
+      for (guint j = 0; send.kind == QUO_EVENT_SEND && j < focus->len; j++)
+        if (MAX (send.node, send.to) < quo_trace_n_nodes (self->trace)
+            && quo_find_matches (focus->pdata[j], send.index))
+          return TRUE;
+    }
+  return FALSE;
+}
+
 /* A step at time 0 introduces the cast, and a question asks about the step after it. */
 static void
 add_narration (QuoStory *self)
@@ -180,6 +196,7 @@ add_narration (QuoStory *self)
         drop_prelude (self, beat, from);
       else
         drop_unfocused (self, beat, focus);
+      beat->has_messages = focus != NULL && has_inner_message (self, beat, focus);
       from = MAX (from, end);
     }
 }
@@ -318,17 +335,15 @@ find_conclusive (QuoStory *self)
   return most > 0;
 }
 
-/* In an uneventful run without narration, the operations matter more than the start of the
- * cluster. Returns the beat of the first one, or 0. */
+/* In an uneventful run without narration, more than two operations leave no room for the start of
+ * the cluster. Returns the beat of the first one, or 0. */
 static guint
 first_operation (const QuoStory *self)
 {
-  for (guint i = 0; !self->is_narrated && i < self->beats->len; i++)
-    for (guint j = 0; j < quo_story_beat (self, i)->events->len; j++)
-      if (quo_trace_kind (self->trace, g_array_index (quo_story_beat (self, i)->events, guint32, j))
-          == QUO_EVENT_INVOKE)
-        return i;
-  return 0;
+  guint n;
+  const guint32 *calls = quo_trace_index_marks (self->index, QUO_EVENT_INVOKE, &n);
+
+  return !self->is_narrated && n > 2 ? beat_of (self, MAX (calls[0], self->first)) : 0;
 }
 
 /* A fault that interrupts a command is told from that command on. */
@@ -361,6 +376,7 @@ find_decisive (QuoStory *self)
 
       quo_story_add_event (self, beat, event);
       beat->is_essential = TRUE;
+      self->decisive = MAX (self->decisive, beat_of (self, event));
     }
   if (self->problem != NULL)
     {
@@ -380,9 +396,7 @@ find_decisive (QuoStory *self)
     self->onset++;
   if (self->onset == self->beats->len)
     self->onset = first_operation (self);
-  if (self->reaction < self->end)
-    self->decisive = beat_of (self, self->reaction);
-  else if (!self->is_narrated || !find_conclusive (self))
+  if (self->reaction >= self->end && (!self->is_narrated || !find_conclusive (self)))
     self->decisive = self->onset;
   include_interrupted (self);
 }
@@ -551,6 +565,8 @@ follow_reaction (QuoStory *self)
     g_array_append_val (self->essential, reaction.fault);
   if (reaction.warning > 0)
     g_array_append_val (self->essential, reaction.warning);
+  if (reaction.failure > self->first && reaction.failure < self->end)
+    g_array_append_val (self->essential, reaction.failure);
   if (reaction.kind == QUO_REACTION_DETECTION)
     add_suspicion (self, reaction);
   else if (reaction.kind == QUO_REACTION_SEQUEL && follows_probe (self, reaction.warning))

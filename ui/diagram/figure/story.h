@@ -17,6 +17,7 @@ typedef struct
   GArray *events;        /* of guint32 */
   gboolean is_fault;     /* or the loss of leadership */
   gboolean has_focus;    /* its author names its events */
+  gboolean has_messages; /* some of those are messages between nodes */
   gboolean is_derived;   /* its caption is not an author's */
   gboolean is_essential; /* it has an operation or the cause of the violation */
   gboolean is_takeover;  /* it is derived, and a node begins to lead */
@@ -56,6 +57,7 @@ typedef struct
   gboolean is_search; /* a filter selects its events, so it has no beats */
   GArray *values;     /* of QuoStoredValue, in order; empty if the lanes show roles */
   guint n_keys;
+  guint32 values_end; /* in a long run, later values are not read */
   GStringChunk *texts;
   guint32 missed;              /* the write that a stale read lacks, or QUO_NO_EVENT */
   guint32 recovery;            /* the fresh read after a stale one, or QUO_NO_EVENT */
@@ -76,9 +78,11 @@ void quo_story_init (QuoStory *self,
 void quo_story_clear (QuoStory *self);
 guint32 quo_story_anchor (const QuoStory *self, guint32 event);
 guint32 quo_story_origin (const QuoStory *self, guint32 event);
+guint32 quo_story_trigger (const QuoStory *self, guint32 event);
 guint32 quo_story_moment (const QuoStory *self, guint32 event);
 gboolean quo_story_is_scripted_call (const QuoStory *self, guint32 event);
 gboolean quo_story_is_essential (const QuoStory *self, guint32 event);
+gboolean quo_story_is_unheeded (const QuoStory *self, guint32 event);
 gboolean quo_story_admits (const QuoStory *self, guint32 event);
 gboolean quo_story_mentions (const QuoBeat *beat, const char *word);
 gboolean quo_story_is_fault (const QuoStory *self, guint32 event);

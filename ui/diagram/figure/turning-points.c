@@ -598,7 +598,8 @@ quo_story_add_turning_points (QuoStory *self)
       if ((i + BEATS_AROUND < middle || i > middle + BEATS_AROUND || all[i].event < self->opening)
           && !quo_story_is_essential (self, all[i].event))
         continue;
-      if (i > 0 && repeats (self, &all[i - 1], &all[i]) && all[i].event != self->reaction)
+      if (i > 0 && repeats (self, &all[i - 1], &all[i])
+          && (all[i].event != self->reaction || all[i].event == all[i - 1].event))
         continue;
 
       /* The events of one step have one position, and so one beat. */

@@ -5,9 +5,12 @@
 
 #include "diagram/figure/story-private.h"
 
+#include "diagram/figure/figure.h"
 #include "diagram/figure/sentences.h"
 #include "diagram/shared/held-value.h"
 #include "protocol/placement.h"
+#include "run/cards.h"
+#include "sim/describe.h"
 #include "sim/trace-annotations.h"
 
 #include <glib/gi18n-lib.h>
@@ -16,6 +19,7 @@
 #define KEYS_MAX   5
 #define NODES_MAX  12
 #define EVENTS_MAX 300000
+#define LOOK_AHEAD 2000
 #define LOOK_BACK  500
 
 /* The tints before it are those of terms and roles. */
@@ -28,6 +32,7 @@ typedef struct
 {
   QuoStory *story;
   QuoReplay *replay;
+  QuoCards *cards; /* NULL unless values are written with their timestamps */
   guint field;
   GArray *keys;                          /* of gint64 */
   const char *held[NODES_MAX][KEYS_MAX]; /* NULL: nothing */
@@ -90,7 +95,7 @@ choose_keys (Reader *self)
 {
   gint64 key = -1;
 
-  for (guint32 i = 0; i < self->story->end; i++)
+  for (guint32 i = 0; i < self->story->values_end; i++)
     find_change (self, i, self->keys, &key);
   if (self->keys->len <= KEYS_MAX
       && (self->story->problem == NULL
@@ -120,6 +125,32 @@ node_tint (Reader *self, const QuoStoredValue *value)
   return values->len <= LOOK_BACK ? self->tints[value->node] : QUO_TINT_NEUTRAL;
 }
 
+/* Takes @text, and adds the timestamp or the version of its value if that has just one. */
+static char *
+add_stamp (const Reader *self, char *text, gint64 key, guint32 event, gint64 value)
+{
+  QuoTrace *trace = self->story->trace;
+  g_autoptr (GString) name = g_string_new (NULL), own = g_string_new (NULL);
+  QuoDatum datum;
+
+  quo_describe_name (trace, key, name);
+  quo_describe_name (trace, value, own);
+  quo_cards_seek (self->cards, quo_trace_time (trace, event));
+  quo_cards_read_key (self->cards, quo_trace_node (trace, event), name->str, &datum);
+  if (datum.values.n != 1 || !g_str_equal (datum.values.at[0].value, own->str))
+    return text;
+
+  const char *stamp
+    = datum.values.at[0].stamp != NULL ? datum.values.at[0].stamp : datum.values.at[0].dots;
+
+  if (stamp == NULL || *stamp == '\0')
+    return text;
+
+  g_autofree char *plain = text;
+
+  return g_strdup_printf ("%s (%s)", plain, stamp);
+}
+
 static void
 read_node (Reader *self, guint32 event)
 {
@@ -142,6 +173,8 @@ read_node (Reader *self, guint32 event)
 
       if (text == NULL || (row == NULL && self->held[node][i] == NULL))
         continue;
+      if (self->cards != NULL && row != NULL && has_names)
+        text = add_stamp (self, g_steal_pointer (&text), held.key, event, row[0]);
       value.text = g_string_chunk_insert_const (story->texts, text);
       if (row != NULL && has_names)
         value.tint = quo_writers_trace_tint (story->writers, held.key, row[0]);
@@ -219,8 +252,11 @@ quo_story_find_values (QuoStory *self)
   const QuoDeclaration *declaration = self->palette->declaration;
   int field = quo_declaration_find_use (declaration, QUO_USE_STORE);
 
+  self->values_end = self->end;
+  if (self->end > EVENTS_MAX && self->beats->len > 0)
+    self->values_end = MIN (quo_story_beat (self, self->decisive)->end + LOOK_AHEAD, self->end);
   if (field < 0 || declaration->fields[field].key.type != QUO_TYPE_NAME || self->palette->epoch >= 0
-      || quo_trace_n_nodes (self->trace) > NODES_MAX || self->end > EVENTS_MAX)
+      || quo_trace_n_nodes (self->trace) > NODES_MAX || self->values_end > EVENTS_MAX)
     return;
 
   g_autoptr (QuoReplay) replay = quo_run_new_replay (self->run);
@@ -230,12 +266,20 @@ quo_story_find_values (QuoStory *self)
 
   choose_keys (&reader);
   self->n_keys = keys->len;
-  for (guint32 i = 0; i < self->end; i++)
+
+  /* A store breaks an invariant by preferring the wrong version. */
+  g_autoptr (QuoCards) cards = self->n_keys == 1 && self->problem != NULL
+                                   && !quo_figure_has_wrong_answer (self->trace, self->problem)
+                                 ? quo_cards_new (self->run)
+                                 : NULL;
+
+  reader.cards = cards;
+  for (guint32 i = 0; i < self->values_end; i++)
     if (quo_trace_kind (self->trace, i) == QUO_EVENT_START
         || quo_trace_kind (self->trace, i) == QUO_EVENT_RESTART
         || find_change (&reader, i, NULL, &key))
       read_node (&reader, i);
-  if (self->n_keys == 1)
+  if (self->n_keys == 1 && cards == NULL)
     drop_long_key (self);
   for (guint i = 0; i < self->beats->len; i++)
     if (quo_story_beat (self, i)->is_derived)

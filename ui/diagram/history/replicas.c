@@ -135,6 +135,13 @@ draw_values (QuoHistoryFrame *frame, const QuoHeldValue *held, guint node)
 
   if (frame->view->hides_future)
     right = MIN (right, quo_history_x (frame, frame->view->time));
+  quo_replay_seek (replay, quo_trace_length (trace));
+  /* A node that only passes requests on does not lack the value. */
+  if (quo_held_value_is_foreign (held, frame->self->run, replay, node))
+    {
+      draw_band (frame, left, right, y, _ ("not a replica"), QUO_TINT_NEUTRAL);
+      return;
+    }
   quo_replay_seek (replay, first);
 
   g_autofree char *value = quo_held_value_text (held, replay, node, TRUE);

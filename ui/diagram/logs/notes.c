@@ -366,6 +366,21 @@ find_shown (const QuoLogs *self, const QuoView *view)
   return shown;
 }
 
+/* Whether a client writes a value that a cell can hold. The total of a counter is nobody's. */
+static gboolean
+has_writers (const QuoLogs *self)
+{
+  QuoHistory *history = quo_run_history (self->run);
+  const QuoOperations *o = quo_history_operations (history);
+
+  for (guint32 i = 0; i < o->n; i++)
+    if (o->kind[i] != QUO_OPERATION_READ
+        && (o->kind[i] == QUO_OPERATION_TRANSACTION
+            || quo_history_object (history, o->key[i]) != QUO_OBJECT_COUNTER))
+      return TRUE;
+  return FALSE;
+}
+
 /* The legend does not depend on the time shown, so that the table does not jump. That of panels
  * has only the symbols that they use. */
 void
@@ -396,7 +411,8 @@ quo_logs_collect_signs (const QuoLogs *self, const QuoView *view, QuoSigns *sign
     }
   if (self->is_log && view->is_picture && quo_view_shows (view, QUO_FIGURE_AXIS))
     quo_signs_add (signs, QUO_SIGN_NONE, QUO_PEN (0), _ ("columns: log index"));
-  quo_signs_add (signs, QUO_SIGN_NONE, QUO_PEN (0), colours);
+  if (self->schema.epoch >= 0 || has_writers (self))
+    quo_signs_add (signs, QUO_SIGN_NONE, QUO_PEN (0), colours);
   if (self->is_log)
     quo_logs_add_commit_signs (palette->declaration, &self->schema, signs);
   if (has_differences)

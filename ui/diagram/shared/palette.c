@@ -2,6 +2,7 @@
 #include "diagram/shared/palette.h"
 
 #include "sim/describe.h"
+#include "sim/display-names.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -162,7 +163,7 @@ quo_palette_role_id (const QuoPalette *self,
 
   const char * const *labels = self->declaration->fields[self->role].columns[0].labels;
 
-  return labels != NULL ? _(labels[role]) : quo_declared_name (self->declaration->roles[role].id);
+  return labels != NULL ? _(labels[role]) : quo_display_name (self->declaration->roles[role].id);
 }
 
 /**

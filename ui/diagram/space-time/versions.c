@@ -6,6 +6,7 @@
 #include "diagram/space-time/space-time-private.h"
 
 #include <glib/gi18n-lib.h>
+#include <string.h>
 #include <math.h>
 
 /* Only this many changes are labelled. */
@@ -64,6 +65,12 @@ describe_version (QuoSpaceTime *self, const Fields *fields, guint32 event)
                        quo_trace_label (self->trace, (guint) key, buffer), row[1]);
       add_value (self->trace, fields->siblings, row, dot->str, values);
     }
+
+  g_autofree char *alone = g_strdup_printf ("{%s}", dot->str);
+
+  /* The dot of the only value adds nothing to a vector with just that entry. */
+  if (n == 1 && g_str_equal (alone, vector->str))
+    g_string_truncate (values, values->len - dot->len - strlen (" ()"));
 
   g_autofree char *version = g_strdup_printf (_ ("version %s"), vector->str);
   g_autofree char *held
