@@ -30,6 +30,7 @@ diagram_lib = static_library (
   'figure/phases.c',
   'figure/picking.c',
   'figure/placing.c',
+  'figure/reaction.c',
   'figure/recovery.c',
   'figure/selection.c',
   'figure/sentences.c',

@@ -403,6 +403,62 @@ outvoted_proposal_has_a_caption (void)
   assert_says (&figure, "P5 learns blue. The network heals. P1 adopts blue.");
 }
 
+/* The scenarios expect these results of their clients and nodes. */
+static void
+what_clients_see_is_drawn (void)
+{
+  g_auto (Figure) minority = draw_reseeded ("experiments/etcd-minority-read-prevented", 2);
+  g_auto (Figure) hedged = draw_reseeded ("practice-degrade-hedge", 2);
+  g_auto (Figure) behind = draw_reseeded ("raft-snapshot-catch-up", 2);
+  g_auto (Figure) healed = draw_reseeded ("primary-backup-semi-synchronous", 2);
+  g_auto (Figure) first = draw_reseeded ("raft-election", 2);
+
+  assert_says (&minority, "becomes leader. “read x” fails for carol.");
+  assert_says (&minority, "read x (failed)");
+  assert_says (&hedged, "After B pauses, ");
+  g_assert_nonnull (strstr (hedged.texts, "\nhedge\n"));
+  assert_says (&behind, "S3 restarts. S3 installs the leader's snapshot");
+  assert_says (&behind, "InstallSnapshot");
+  /* The heal does not end the crash. */
+  assert_says (&healed, "after A crashes, B becomes primary.");
+  assert_says (&first, "RequestVote");
+}
+
+static void
+siblings_are_not_stale (void)
+{
+  g_auto (Figure) kept = draw_reseeded ("incident-clock-ahead-prevented", 2);
+  g_auto (Figure) lists = draw_reseeded ("replicated-siblings", 2);
+
+  assert_omits (&kept, "stale");
+  assert_says (&lists, "hold “bread, jam | milk, bread”");
+}
+
+static void
+arrows_can_be_told_apart (void)
+{
+  g_auto (Figure) late = draw (fixture_shipped ("saga-late-step"), (QuoPicture){ 0 });
+  g_auto (Figure) relayed = draw (fixture_shipped ("causal-store-partition"), (QuoPicture){ 0 });
+  g_auto (Figure) skew
+    = draw (fixture_shipped ("experiments/postgresql-write-skew-prevented"), (QuoPicture){ 0 });
+  g_auto (Figure) tied = draw (fixture_shipped ("replicated-equal-stamps"), (QuoPicture){ 0 });
+  g_auto (Figure) slow
+    = draw (fixture_shipped ("experiments/postgresql-slow-replay"), (QuoPicture){ 0 });
+
+  /* One request goes to the airline, and a delayed one to the hotel. */
+  g_assert_cmpuint (fixture_count (late.texts, "\nBook"), ==, 2);
+  assert_says (&relayed, "replicate");
+  assert_omits (&relayed, "put_after");
+  /* T1 sets the balances up. */
+  assert_says (&skew, "transaction pay-1 (T2): ");
+  assert_says (&skew, "transaction pay-2 (T3): ");
+  assert_says (&tied, "x = draft (1 s)");
+  assert_says (&tied, "x = final (1 s)");
+  /* The author's focus has REPLICATE, and the write does not wait for COMMIT. */
+  assert_says (&slow, "REPLICATE");
+  assert_omits (&slow, "COMMIT");
+}
+
 int
 main (int argc, char **argv)
 {
@@ -428,6 +484,9 @@ main (int argc, char **argv)
   g_test_add_func ("/figure/unmarked-warnings-are-counted", unmarked_warnings_are_counted);
   g_test_add_func ("/figure/crashed-node-is-followed-back", crashed_node_is_followed_back);
   g_test_add_func ("/figure/suspicion-shows-its-probe", suspicion_shows_its_probe);
+  g_test_add_func ("/figure/what-clients-see-is-drawn", what_clients_see_is_drawn);
+  g_test_add_func ("/figure/siblings-are-not-stale", siblings_are_not_stale);
+  g_test_add_func ("/figure/arrows-can-be-told-apart", arrows_can_be_told_apart);
 
   return g_test_run ();
 }

@@ -1,11 +1,12 @@
 /* SPDX-License-Identifier: LGPL-2.1-or-later */
 
-/* Says whether the nodes hold the same data at the end of a run. */
+/* Says whether the nodes hold the same data at the end of a run, and in which states they end. */
 
 #include "diagram/figure/final-data.h"
 
 #include "run/cards.h"
 #include "sim/card-spec.h"
+#include "sim/describe.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -14,6 +15,12 @@
 #define NODES_MAX   8
 #define KEYS_MAX    64
 #define LETTERS_MAX 110
+
+/* The final states of more nodes are not listed. */
+#define LISTED_MAX 8
+
+/* A node that changes its role more often than this has no final one. */
+#define SETTLED_MAX 7
 
 static char *
 quote_items (const QuoItems *items)
@@ -195,4 +202,110 @@ quo_figure_measured_result (QuoRun *run)
       g_string_replace (text, field, amount, 0);
     }
   return g_strdup (text->str);
+}
+
+static const char *
+final_state (QuoTraceIndex *index, guint node)
+{
+  QuoRoleSpan span
+    = quo_trace_index_span_at (index, node, quo_trace_length (quo_trace_index_trace (index)));
+
+  if (span.life != QUO_LIFE_UP)
+    return span.life == QUO_LIFE_DOWN ? _ ("crashed") : _ ("paused");
+  return quo_palette_role_id (quo_trace_index_palette (index), span.role);
+}
+
+/* Whether a node takes up a role again that is not the one in which nodes start. It then goes
+ * through rounds, and its last role is only a stage of one. */
+static gboolean
+is_recurring (const QuoPalette *palette, const QuoRoleSpan *spans, guint n)
+{
+  for (guint last = 2; last < n; last++)
+    for (guint i = 0; i + 2 <= last; i++)
+      if (spans[i].role == spans[last].role && spans[i + 1].role != spans[i].role
+          && spans[i + 1].life == QUO_LIFE_UP && spans[last].life == QUO_LIFE_UP
+          && spans[i].role != palette->declaration->fields[palette->role].initial)
+        return TRUE;
+  return FALSE;
+}
+
+/* Whether a running node ends in another role than it has at the start. */
+static gboolean
+changes_role (QuoTraceIndex *index, const QuoRoleSpan *spans, guint n)
+{
+  const QuoPalette *palette = quo_trace_index_palette (index);
+
+  for (guint i = 0; i < n && spans[n - 1].life == QUO_LIFE_UP; i++)
+    if (quo_trace_time (quo_trace_index_trace (index), spans[i].event) > 0)
+      return spans[n - 1].role
+             != (i > 0 ? spans[i - 1].role : palette->declaration->fields[palette->role].initial);
+  return FALSE;
+}
+
+/* Returns the nodes by their last role, or NULL unless some of them settle in a new one. */
+char *
+quo_figure_final_states (QuoTraceIndex *index)
+{
+  QuoTrace *trace = quo_trace_index_trace (index);
+  const QuoPalette *palette = quo_trace_index_palette (index);
+  guint n = quo_trace_n_nodes (trace);
+  g_autoptr (GString) text = g_string_new (NULL);
+  gboolean is_listed[LISTED_MAX] = { FALSE }, has_changed = FALSE, has_idle = FALSE;
+
+  for (guint node = 0; n <= LISTED_MAX && node < n; node++)
+    {
+      const char *state = final_state (index, node), *separator = " (";
+      guint n_spans;
+      const QuoRoleSpan *spans
+        = quo_trace_index_spans (index, node, quo_trace_length (trace), &n_spans);
+
+      if (state == NULL || n_spans > SETTLED_MAX || is_recurring (palette, spans, n_spans))
+        return NULL;
+      has_changed |= changes_role (index, spans, n_spans);
+
+      /* A node that is back in its first role may have got there after the figure ends. */
+      gboolean is_idle
+        = n_spans == 0
+          || (spans[n_spans - 1].life == QUO_LIFE_UP
+              && spans[n_spans - 1].role == palette->declaration->fields[palette->role].initial);
+
+      has_idle |= is_idle;
+      if (is_listed[node] || is_idle)
+        continue;
+      g_string_append_printf (text, "%s%s", text->len > 0 ? ", " : "", state);
+      for (guint other = node; other < n; other++)
+        if (g_strcmp0 (final_state (index, other), state) == 0)
+          {
+            g_string_append (text, separator);
+            quo_describe_participant (trace, other, text);
+            is_listed[other] = TRUE;
+            separator = ", ";
+          }
+      g_string_append_c (text, ')');
+    }
+  has_changed &= text->len > 0;
+  if (has_changed && !has_idle && strchr (text->str, ')')[1] == '\0')
+    /* Translators: %s is a role, such as “committed”. */
+    return g_strdup_printf (_ ("Every node ends in the state “%s”."), final_state (index, 0));
+  /* Translators: %s is a list such as “crashed (C), committed (P1, P2)”. */
+  return has_changed ? g_strdup_printf (_ ("Final states: %s."), text->str) : NULL;
+}
+
+/* Returns what a run comes to if no event stands out: its data, or the states of its nodes. */
+char *
+quo_figure_end_text (QuoRun *run, QuoTraceIndex *index)
+{
+  const QuoPalette *palette = quo_trace_index_palette (index);
+  guint n_calls = 0;
+
+  for (guint32 i = 0; i < quo_run_n_events (run) && n_calls < 2; i++)
+    n_calls += quo_trace_kind (quo_run_trace (run), i) == QUO_EVENT_INVOKE
+               || quo_trace_kind (quo_run_trace (run), i) == QUO_EVENT_COMMAND;
+
+  /* The roles of an epidemic or a broadcast say less than its data. After several operations, a
+   * role may be about the last of them only. */
+  gboolean has_roles = palette->declaration->epidemic == NULL && palette->stamp < 0;
+  char *text = has_roles ? NULL : quo_figure_final_data (run);
+
+  return text == NULL && n_calls <= 1 ? quo_figure_final_states (index) : text;
 }

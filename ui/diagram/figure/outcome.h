@@ -37,8 +37,16 @@ typedef struct
   guint32 failure; /* the first operation of the script that fails during a takeover, or 0 */
 } QuoReaction;
 
+/* reaction.c */
+gboolean quo_figure_is_disruption (QuoTrace *trace, guint32 index);
+gboolean quo_figure_is_warning (QuoTrace *trace, guint32 index);
+gboolean quo_figure_is_failure (QuoTraceIndex *index, guint32 call, QuoTime end);
+guint quo_figure_count_agreeing (QuoTraceIndex *all, guint32 index);
+guint32 quo_figure_find_repair (QuoTrace *trace, QuoReaction reaction);
+guint32 quo_figure_find_trouble (QuoTrace *trace);
 QuoReaction quo_figure_find_reaction (QuoRun *run, QuoTraceIndex *index);
-char *quo_figure_final_states (QuoTraceIndex *index);
+
+/* outcome.c */
 char *quo_figure_sequel_sentence (QuoTraceIndex *all, guint32 index);
 char *quo_figure_outcome (QuoRun *run);
 

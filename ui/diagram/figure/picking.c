@@ -239,12 +239,18 @@ quo_chooser_pick_exchange (QuoChooser *self, guint32 event, QuoExtent extent)
     quo_relevance_raise_with_causes (causes, root);
   for (guint32 i = root; i < story->end && i - root < SEARCH_MAX && members->len <= EXCHANGE_MAX;
        i++)
-    if (is_awaited (story, causes, root, i)
-        || (quo_relevance_exchange (story->levels, i) == root
-            && (extent == QUO_EXTENT_ALL || quo_trace_kind (story->trace, i) == QUO_EVENT_SEND)
-            && (extent == QUO_EXTENT_CAUSES || (is_call && quo_chooser_is_authored (self, i) && quo_trace_kind (story->trace, i) == QUO_EVENT_SEND) ? quo_relevance_level (causes, i) == QUO_LEVEL_SUBJECT
-                                            : is_member (story, causes, i, is_periodic))))
-      g_array_append_val (members, i);
+    {
+      gboolean is_send = quo_trace_kind (story->trace, i) == QUO_EVENT_SEND;
+      gboolean only_causes
+        = extent == QUO_EXTENT_CAUSES || (is_call && is_send && quo_chooser_is_authored (self, i));
+
+      if (is_awaited (story, causes, root, i)
+          || (quo_relevance_exchange (story->levels, i) == root
+              && (extent == QUO_EXTENT_ALL || is_send)
+              && (only_causes ? quo_relevance_level (causes, i) == QUO_LEVEL_SUBJECT
+                              : is_member (story, causes, i, is_periodic))))
+        g_array_append_val (members, i);
+    }
   if (members->len > EXCHANGE_MAX && !story->is_narrated && extent < QUO_EXTENT_CAUSES)
     quo_chooser_pick_exchange (self, event, extent + 1);
   for (guint i = 0; members->len <= EXCHANGE_MAX && i < members->len; i++)

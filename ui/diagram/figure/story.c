@@ -149,6 +149,16 @@ has_inner_message (const QuoStory *self, const QuoBeat *beat, GPtrArray *focus)
   return FALSE;
 }
 
+/* Whether a fault or a scripted operation belongs to a step that does not select it. */
+static gboolean
+is_implied (const QuoStory *self, const QuoBeat *beat, guint32 event)
+{
+  return (quo_story_is_fault (self, event)
+          || (quo_story_is_scripted_call (self, event)
+              && (!beat->has_focus || is_mentioned (self, beat, event))))
+         && quo_relevance_level (self->levels, event) == QUO_LEVEL_SUBJECT;
+}
+
 /* A step at time 0 introduces the cast, and a question asks about the step after it. */
 static void
 add_narration (QuoStory *self)
@@ -186,11 +196,7 @@ add_narration (QuoStory *self)
             == QUO_LEVEL_SUBJECT)
           quo_story_add_event (self, beat, g_array_index (in_flight, guint32, i));
       for (guint32 i = from; i < end; i++)
-        if (quo_relevance_level (levels, i) == QUO_LEVEL_SUBJECT
-            || ((quo_story_is_fault (self, i)
-                 || (quo_story_is_scripted_call (self, i)
-                     && (focus == NULL || is_mentioned (self, beat, i))))
-                && quo_relevance_level (self->levels, i) == QUO_LEVEL_SUBJECT))
+        if (quo_relevance_level (levels, i) == QUO_LEVEL_SUBJECT || is_implied (self, beat, i))
           quo_story_add_event (self, beat, i);
       if (focus == NULL)
         drop_prelude (self, beat, from);
