@@ -290,7 +290,7 @@ has_only_writes (QuoHistory *history)
 /* Returns the verdict on the model that the scenario expects, or else on the strongest if it
  * holds. */
 static char *
-model_text (QuoRun *run, char *(*say) (const QuoVerdict *))
+model_text (QuoRun *run, char *(*say) (const QuoVerdict *) )
 {
   QuoHistory *history = quo_run_history (run);
   guint32 n = quo_history_operations (history)->n;
@@ -311,8 +311,7 @@ model_text (QuoRun *run, char *(*say) (const QuoVerdict *))
                      NULL, -1, &options);
 
   /* One operation alone has every order. */
-  return verdict->kind == QUO_VERDICT_HOLDS && verdict->n_checked > 1 ? say (verdict)
-                                                                      : NULL;
+  return verdict->kind == QUO_VERDICT_HOLDS && verdict->n_checked > 1 ? say (verdict) : NULL;
 }
 
 static char *
@@ -373,7 +372,10 @@ outcome_text (QuoRun *run)
       && quo_declaration_find_use (quo_trace_declaration (quo_run_trace (run)), QUO_USE_EPOCH) < 0)
     outcome = quo_figure_final_data (run);
 
-  g_autofree char *verdict = outcome == NULL || quo_run_model (run) >= 0 ? model_text (run, outcome != NULL ? brief_verdict_text : verdict_text) : NULL;
+  g_autofree char *verdict
+    = outcome == NULL || quo_run_model (run) >= 0
+        ? model_text (run, outcome != NULL ? brief_verdict_text : verdict_text)
+        : NULL;
 
   if (outcome != NULL)
     return g_strjoin (" ", outcome, verdict, NULL);

@@ -275,7 +275,8 @@ add_effects (QuoChooser *self)
   for (guint i = 0; i < story->values->len; i++)
     {
       guint32 event = g_array_index (story->values, QuoStoredValue, i).event;
-      guint32 send = event >= first && event < settled ? quo_story_trigger (story, event) : QUO_NO_EVENT;
+      guint32 send
+        = event >= first && event < settled ? quo_story_trigger (story, event) : QUO_NO_EVENT;
 
       if (send != QUO_NO_EVENT && send >= first
           && !quo_chooser_is_picked (self, send, QUO_LEVEL_SUBJECT)
@@ -395,7 +396,8 @@ add_sibling_notes (QuoChooser *self)
 
       quo_trace_read (story->trace, g_array_index (self->selection.picks, QuoPick, i).event, &note);
 
-      guint32 send = note.kind == QUO_EVENT_NOTE ? quo_story_trigger (story, note.index) : QUO_NO_EVENT;
+      guint32 send
+        = note.kind == QUO_EVENT_NOTE ? quo_story_trigger (story, note.index) : QUO_NO_EVENT;
 
       for (guint32 k = send; k < end; k++)
         {
@@ -448,7 +450,8 @@ add_refusals (QuoChooser *self)
       if (send.kind != QUO_EVENT_SEND || send.index < self->figure->first
           || send.peer >= self->figure->end || quo_involves_client (&send)
           || !quo_message_is_refusal (story->trace, &send) || is_focused (self, send.index)
-          || !quo_chooser_is_picked (self, quo_story_trigger (story, send.index), QUO_LEVEL_SUBJECT))
+          || !quo_chooser_is_picked (self, quo_story_trigger (story, send.index),
+                                     QUO_LEVEL_SUBJECT))
         continue;
       quo_chooser_push (self, send.index, QUO_LEVEL_SUBJECT);
       if (!quo_chooser_keep_or_undo (self))
@@ -617,7 +620,9 @@ add_remainder (QuoChooser *self)
         quo_chooser_pick (self, i);
         /* A periodic message is drawn only if its loss may explain a problem. What begins after
          * the problem explains nothing. */
-        n += (is_routine && !is_suspect) || is_later || quo_chooser_is_authored (self, i) ? REMAINDER_MAX + 1 : 1;
+        n += (is_routine && !is_suspect) || is_later || quo_chooser_is_authored (self, i)
+               ? REMAINDER_MAX + 1
+               : 1;
       }
   if (n <= REMAINDER_MAX)
     quo_chooser_keep_or_undo (self);

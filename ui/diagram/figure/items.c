@@ -134,7 +134,8 @@ number_transaction (const QuoFigureLayout *self, guint32 call, char *label)
       quo_trace_read (story->trace, i, &note);
       if (note.kind != QUO_EVENT_NOTE || quo_relevance_exchange (story->levels, i) != call)
         continue;
-      if (g_strcmp0 (story->palette->declaration->notes[note.what].fields[0].id, "transaction") != 0)
+      if (g_strcmp0 (story->palette->declaration->notes[note.what].fields[0].id, "transaction")
+          != 0)
         break;
 
       g_autofree char *plain = label;

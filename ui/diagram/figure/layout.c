@@ -582,7 +582,8 @@ quo_figure_lay_out (QuoStory *story, const QuoSelection *selection, gboolean is_
   if (!self->fits && !is_forced)
     return self;
   self->has_one_transaction = has_one_transaction (self);
-  self->shows_values = story->n_keys > 0 && !self->has_one_transaction && self->end <= story->values_end;
+  self->shows_values
+    = story->n_keys > 0 && !self->has_one_transaction && self->end <= story->values_end;
   /* A last caption may sum up a long time in which nothing new is drawn. */
   if (!self->shows_values && picks->len > 0 && has_restless_roles (self, picks))
     find_period (self, selection, picks, TRUE);

@@ -117,6 +117,9 @@ reaction_sentence (QuoTraceIndex *index, QuoReaction reaction)
       return quo_figure_completion_sentence (trace, reaction.event);
     case QUO_REACTION_STALL:
       return quo_figure_stall_sentence (trace, reaction.event);
+    case QUO_REACTION_DETECTION:
+    case QUO_REACTION_FAILURE:
+    case QUO_REACTION_REORDER:
     default:
       return quo_figure_event_sentence (trace, reaction.event);
     }
@@ -162,9 +165,10 @@ reaction_text (QuoTraceIndex *index, QuoReaction reaction)
     return g_steal_pointer (&sentence);
 
   /* “After” would blame a fault that may be over. */
-  guint32 between = reaction.warning > 0                      ? reaction.warning
-                    : reaction.kind == QUO_REACTION_DETECTION ? QUO_NO_EVENT
-                                                              : quo_figure_find_repair (trace, reaction);
+  guint32 between = reaction.warning > 0 ? reaction.warning
+                    : reaction.kind == QUO_REACTION_DETECTION
+                      ? QUO_NO_EVENT
+                      : quo_figure_find_repair (trace, reaction);
 
   if (between != QUO_NO_EVENT)
     return chain_text (index, reaction, between, sentence);
@@ -266,11 +270,11 @@ quo_figure_outcome (QuoRun *run)
   if (answer == NULL)
     return ending_text (run, index);
 
-  g_autofree char *more = reaction.kind == QUO_REACTION_FAILURE
-                            ? operations_text (index, quo_run_end (run))
-                          : reaction.kind == QUO_REACTION_DETECTION ? quo_figure_end_text (run, index)
-                          : reaction.failure > 0 ? quo_figure_event_sentence (quo_run_trace (run), reaction.failure)
-                                                                    : NULL;
+  g_autofree char *more
+    = reaction.kind == QUO_REACTION_FAILURE     ? operations_text (index, quo_run_end (run))
+      : reaction.kind == QUO_REACTION_DETECTION ? quo_figure_end_text (run, index)
+      : reaction.failure > 0 ? quo_figure_event_sentence (quo_run_trace (run), reaction.failure)
+                             : NULL;
 
   return g_strjoin (" ", answer, more, NULL);
 }

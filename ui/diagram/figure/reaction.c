@@ -327,7 +327,8 @@ find_stall (QuoTraceIndex *index)
         continue;
 
       guint32 fault = find_last_disruption (trace, calls[i]);
-      guint32 repair = quo_figure_find_repair (trace, (QuoReaction){ .fault = calls[i], .event = end });
+      guint32 repair
+        = quo_figure_find_repair (trace, (QuoReaction){ .fault = calls[i], .event = end });
 
       if (fault != QUO_NO_EVENT && repair != QUO_NO_EVENT)
         return (QuoReaction){ fault, calls[i], QUO_REACTION_STALL, 0, repair };
@@ -384,8 +385,9 @@ find_first_warning (QuoTrace *trace, guint32 start, guint32 end)
 static QuoReaction
 find_sequel (QuoTrace *trace)
 {
-  QuoReaction sequel
-    = { .fault = quo_figure_find_trouble (trace), .event = QUO_NO_EVENT, .kind = QUO_REACTION_SEQUEL };
+  QuoReaction sequel = { .fault = quo_figure_find_trouble (trace),
+                         .event = QUO_NO_EVENT,
+                         .kind = QUO_REACTION_SEQUEL };
   gboolean is_seen[256] = { FALSE };
   guint32 first_good = 0, last_warning = 0;
   guint n_warnings = 0;
@@ -421,7 +423,8 @@ find_sequel (QuoTrace *trace)
   if (sequel.warning > 0)
     sequel.event = find_all_clear (trace, sequel.warning, sequel.event);
 
-  guint32 repair = sequel.event != QUO_NO_EVENT ? quo_figure_find_repair (trace, sequel) : QUO_NO_EVENT;
+  guint32 repair
+    = sequel.event != QUO_NO_EVENT ? quo_figure_find_repair (trace, sequel) : QUO_NO_EVENT;
 
   if (sequel.warning == 0 && first_good > 0 && repair != QUO_NO_EVENT && first_good < repair)
     {
@@ -449,16 +452,19 @@ find_agreement (QuoRun *run, QuoTraceIndex *index)
       if (quo_trace_declaration (trace)->notes[note.what].tone != QUO_TONE_GOOD)
         continue;
       n++;
-      if (result != NULL || (last == QUO_NO_EVENT && i > trouble && quo_figure_count_agreeing (index, i) > 0))
+      if (result != NULL
+          || (last == QUO_NO_EVENT && i > trouble && quo_figure_count_agreeing (index, i) > 0))
         last = i;
     }
 
-  QuoReaction agreement = { .fault = quo_figure_is_disruption (trace, trouble) ? MIN (trouble, last) : last,
-                            .event = last,
-                            .kind = QUO_REACTION_SEQUEL };
+  QuoReaction agreement
+    = { .fault = quo_figure_is_disruption (trace, trouble) ? MIN (trouble, last) : last,
+        .event = last,
+        .kind = QUO_REACTION_SEQUEL };
 
   /* Nodes that only catch up after a repair would push the decision itself out of the figure. */
-  if (result == NULL && last != QUO_NO_EVENT && quo_figure_find_repair (trace, agreement) != QUO_NO_EVENT)
+  if (result == NULL && last != QUO_NO_EVENT
+      && quo_figure_find_repair (trace, agreement) != QUO_NO_EVENT)
     agreement.event = QUO_NO_EVENT;
   return agreement;
 }

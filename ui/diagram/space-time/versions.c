@@ -6,8 +6,8 @@
 #include "diagram/space-time/space-time-private.h"
 
 #include <glib/gi18n-lib.h>
-#include <string.h>
 #include <math.h>
+#include <string.h>
 
 /* Only this many changes are labelled. */
 #define VERSIONS_MAX 5000
