@@ -170,6 +170,39 @@ quo_narration_init_for_passage (QuoNarration *self, QuoRun *run, const QuoPassag
   find_named_kinds (self, quo_trace_declaration (trace), text, told->is_complete);
 }
 
+/* Whether @event is in the step's interval, or begins something that was in progress then. */
+gboolean
+quo_narration_has (const QuoNarration *self, QuoTrace *trace, guint32 event)
+{
+  QuoEventKind kind = quo_trace_kind (trace, event);
+
+  return event >= self->first
+         || ((kind == QUO_EVENT_SEND || kind == QUO_EVENT_INVOKE)
+             && quo_trace_peer (trace, event) >= self->first);
+}
+
+/* Returns a match of @filter that the step has, or else the latest earlier one, or else
+ * QUO_NO_EVENT. A message matches as it is sent. */
+guint32
+quo_narration_find_match (const QuoNarration *self, QuoTrace *trace, QuoFind *filter)
+{
+  guint32 latest = QUO_NO_EVENT;
+
+  for (guint32 i = self->end; i-- > 0;)
+    {
+      QuoEventKind kind = quo_trace_kind (trace, i);
+      gboolean is_own = quo_narration_has (self, trace, i);
+
+      if (kind == QUO_EVENT_DELIVER || kind == QUO_EVENT_LOSE || (!is_own && latest != QUO_NO_EVENT)
+          || !quo_find_matches (filter, i))
+        continue;
+      if (is_own)
+        return i;
+      latest = i;
+    }
+  return latest;
+}
+
 /**
  * quo_narration_clear:
  * @self: from quo_narration_init(), or zeros

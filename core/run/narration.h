@@ -4,6 +4,7 @@
 /* What a narration step refers to: its interval, and the participants and messages that it names. */
 
 #include "run/run.h"
+#include "scenario/focus.h"
 
 G_BEGIN_DECLS
 
@@ -31,6 +32,8 @@ typedef struct
 void quo_narration_init (QuoNarration *self, QuoRun *run, guint step);
 void quo_narration_init_for_passage (QuoNarration *self, QuoRun *run, const QuoPassage *told);
 void quo_narration_clear (QuoNarration *self);
+gboolean quo_narration_has (const QuoNarration *self, QuoTrace *trace, guint32 event);
+guint32 quo_narration_find_match (const QuoNarration *self, QuoTrace *trace, QuoFind *filter);
 
 void quo_passage_init (QuoPassage *self, QuoRun *run, guint step);
 void quo_passage_clear (QuoPassage *self);

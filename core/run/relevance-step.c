@@ -520,6 +520,31 @@ raise_operation (Step *self, guint32 invoke)
       }
 }
 
+/* Raises the latest match of @filter before the interval. A message brings the other matches of its
+ * exchange. */
+static void
+recall_match (Step *self, QuoFind *filter)
+{
+  guint32 latest = quo_narration_find_match (&self->narration, self->trace, filter);
+
+  if (latest == QUO_NO_EVENT || quo_narration_has (&self->narration, self->trace, latest))
+    return;
+
+  guint32 root = self->marks->roots[latest];
+  QuoEventKind kind = quo_trace_kind (self->trace, latest);
+
+  if (kind == QUO_EVENT_INVOKE || kind == QUO_EVENT_RETURN)
+    raise_operation (self, quo_marks_owner (self->marks, latest));
+  else if (kind != QUO_EVENT_SEND)
+    quo_relevance_raise (self->levels, latest, QUO_LEVEL_SUBJECT);
+  for (guint32 i = latest + 1, n = 0; kind == QUO_EVENT_SEND && n < FAN_OUT_MAX && i-- > root;)
+    if (is_send (self, i) && self->marks->roots[i] == root && quo_find_matches (filter, i))
+      {
+        raise_message (self, i);
+        n++;
+      }
+}
+
 /* Whether the step has no message, operation or fault of its own to show. */
 static gboolean
 is_idle (const Step *self)
@@ -582,10 +607,11 @@ raise_violations (Step *self, QuoRun *run, gboolean may_recall)
  * @step: a narration step, from 0
  *
  * The subject is among the events since the previous step, and the messages and operations that
- * were in progress then. A violation adds its earlier operations. The rest of the run's subject is
+ * were in progress then. A violation adds its earlier operations, and a filter of the focus that
+ * matches none of these adds its latest earlier match. The rest of the run's subject is
  * context. If the run has not reached the step, the set covers the events so far.
  *
- * Complexity: linear in the events of the step's interval; of the run, if it has a violation.
+ * Complexity: linear in the events of the step's interval; of the run, if it has a violation or recalls a match.
  *
  * Returns: (transfer full): the step's levels
  */
@@ -619,6 +645,8 @@ quo_relevance_new_for_passage (QuoRun *run, const QuoPassage *passage)
     apply_focus (&self, passage->focus);
   else
     apply_rule (&self);
+  for (guint i = 0; passage->focus != NULL && i < passage->focus->len; i++)
+    recall_match (&self, passage->focus->pdata[i]);
   if (passage->is_complete && passage->focus == NULL)
     raise_twins (&self);
   raise_other_events (&self);

@@ -219,24 +219,6 @@ quo_run_warnings (QuoRun *self)
   return warnings;
 }
 
-/* Tries the events from which quo_relevance_new_for_step() takes a step's subject. */
-static gboolean
-matches_in_step (QuoTrace *trace, const QuoNarration *narration, QuoFind *filter)
-{
-  for (guint32 i = narration->end; i-- > 0;)
-    {
-      QuoEventKind kind = quo_trace_kind (trace, i);
-      gboolean is_in_step = i >= narration->first
-                              ? kind != QUO_EVENT_DELIVER && kind != QUO_EVENT_LOSE
-                              : (kind == QUO_EVENT_SEND || kind == QUO_EVENT_INVOKE)
-                                  && quo_trace_peer (trace, i) >= narration->first;
-
-      if (is_in_step && quo_find_matches (filter, i))
-        return TRUE;
-    }
-  return FALSE;
-}
-
 static void
 add_unmatched_filters (GPtrArray *warnings, QuoRun *run, guint step)
 {
@@ -249,20 +231,15 @@ add_unmatched_filters (GPtrArray *warnings, QuoRun *run, guint step)
   if (filters == NULL)
     return;
   quo_narration_init (&narration, run, step);
-  /* A step may replay what earlier ones have shown. */
-  if (quo_json_get (quo_json_nth (story, step), "from") != NULL)
-    narration.first
-      = MIN (narration.first, quo_trace_find (quo_run_trace (run),
-                                              quo_scenario_lesson_step (scenario, step)->from - 1));
   for (guint i = 0; i < filters->len; i++)
     {
-      if (matches_in_step (quo_run_trace (run), &narration, filters->pdata[i]))
+      if (quo_narration_find_match (&narration, quo_run_trace (run), filters->pdata[i])
+          != QUO_NO_EVENT)
         continue;
 
       g_autofree char *time = quo_time_format_short (quo_scenario_story (scenario, step)->at, 6);
-      g_autofree char *message = g_strdup_printf (
-        _ ("the filter “%s” matches nothing between the previous narration step and %s"),
-        quo_json_text (quo_json_nth (focus, i)), time);
+      g_autofree char *message = g_strdup_printf (_ ("the filter “%s” matches nothing up to %s"),
+                                                  quo_json_text (quo_json_nth (focus, i)), time);
 
       quo_warnings_add (warnings, scenario, "unmatched-focus", quo_json_nth (focus, i), message);
     }

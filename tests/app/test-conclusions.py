@@ -31,11 +31,11 @@ def sample_is_summed_up(path, *expected):
 def diagram_names_its_loss():
     name = write('loss.mmd', 'sequenceDiagram', 'A->>B: put', 'B-xC: invalidate', 'B-->>A: ok')
     contains(words(name), 'Mermaid sequence diagram: loss.mmd',
-             '3 participants and 3 messages; “invalidate” from B to C is lost.')
+             '“invalidate” from B to C is lost.')
     for shown in words(name, '--view=sequence'), words(name, '--hide=title,verdict'):
-        assert 'loss.mmd' not in shown and 'participants' not in shown, shown
+        assert 'loss.mmd' not in shown and 'is lost' not in shown, shown
     titled = words(write('own.mmd', 'sequenceDiagram', 'title Greeting', 'A->>B: hello'))
-    contains(titled, 'Greeting', '1 message; none is lost or reordered.')
+    contains(titled, 'Greeting', '“hello” from A to B is the only message.')
     assert 'own.mmd' not in titled, titled
 
 
@@ -45,14 +45,15 @@ def diagram_names_its_races():
 
     late = ('A->>C: question', '%% quorate: arrives after 2')
     contains(race(*late, 'A->>B: copy', 'B->>C: reply'),
-             '; “reply” from B to C overtakes “question”.')
+             '“reply” from B to C overtakes “question”.')
     contains(race(*late, 'A->>B: copy', 'B-xC: reply'),
              '“reply” from B to C is lost; “copy” from A to B overtakes “question”.')
     contains(race(*late, 'B->>C: first', 'B->>C: second'), '“first” from B to C overtakes')
     many = [line for i in range(5) for line in
             (f'A->>C: q{i}', '%% quorate: arrives after 1', f'B->>C: r{i}')]
     contains(race(*many), 'overtakes “q0”', 'overtakes “q2”', '2 more.')
-    contains(race(*late, 'note over A: waits', 'note over B: waits'), 'none is lost or reordered')
+    contains(race(*late, 'note over A: waits', 'note over B: waits', 'C->>A: answer'),
+             'The exchange begins with “question” from A to C and ends with “answer” from C to A.')
     # The excerpt of a long diagram is the part with the race.
     chat = [f'A->>B: chat{i}' for i in range(30)]
     assert race(*chat, *late, 'A->>B: copy', 'B->>C: reply', *chat).count('reply') == 2
@@ -80,7 +81,15 @@ def spans_name_the_slowest_call():
 
 def write_waits_for_a_majority():
     contains(words('raft-101', '--seed=3'),
-             'S52 crashes. “write x = 3” has to wait. S52 restarts. The operation succeeds after')
+             'After S52 crashes, “write x = 3” takes', 'and succeeds only after S52 restarts.')
+
+
+def story_is_one_sentence(scenario, expected):
+    contains(words(write('s.json', json.dumps({'quorate': 1, 'until': '2s', **scenario}))), expected)
+
+
+def cuts(*pairs):
+    return [{'at': '500ms', 'do': 'cut', 'from': one, 'to': other} for one, other in pairs]
 
 
 def spread_is_the_conclusion(until, options, *expected):
@@ -113,6 +122,17 @@ sys.exit(run_claims('/app/conclusions', [
     (sample_is_summed_up, SAMPLES / 'shop.otlp.json', '5 spans cover 100 ms; 1 has an error',
      'Take failed after 34 ms.'),
     write_waits_for_a_majority,
+    (story_is_one_sentence,
+     {'protocol': 'bully', 'nodes': list('ABCD'),
+      'script': [{'at': '500ms', 'do': 'crash', 'node': 'D'},
+                 {'at': '1200ms', 'do': 'restart', 'node': 'D'}]},
+     'After D crashes, C becomes leader; after D restarts, D becomes leader.'),
+    (story_is_one_sentence,
+     {'protocol': 'raft', 'nodes': list('ABCD'), 'script': cuts('AB', 'AC', 'BC')},
+     'All links among A, B, C are cut.'),
+    (story_is_one_sentence,
+     {'protocol': 'raft', 'nodes': list('ABCD'), 'script': cuts('AB', 'BC', 'CD')},
+     'Links are cut: A'),
     (spread_is_the_conclusion, '3s', {}, 'reaches {} of 30 nodes', 'before the run ends.'),
     (spread_is_the_conclusion, '60s', {'strategy': 'anti-entropy'}, 'reaches all 30 nodes in'),
     (spread_is_the_conclusion, '60s', {'strategy': 'rumor', 'mode': 'push', 'k': 1},

@@ -492,7 +492,7 @@ def healed_cluster(**keys):
 
 def replicas_catch_up_after_a_heal():
     words = Picture(healed_cluster()).words
-    contains(words, 'hold “blue” for x', 'C updates')
+    contains(words, 'end up with “blue” for x', 'C updates')
     assert 'holds for' not in words, words
 
 
@@ -545,7 +545,7 @@ def roles_last_until_the_end_of_a_step():
                       '--text-size=14')
     lane, row = picture.place('D')[0] / picture.scale, picture.place('27.829 s')[1] / picture.scale
     heights = [float(strip.get('height')) for strip in picture.root.iter(SVG + 'rect')
-               if strip.findtext(SVG + 'title') == 'doubting'
+               if strip.findtext(SVG + 'title') == 'suspecting'
                and abs(float(strip.get('x')) - lane) < 20 and float(strip.get('y')) > row]
     assert heights and max(heights) > 8, heights
 
@@ -600,7 +600,7 @@ def small_pictures_keep_their_diagram():
     contains(states.source, 'initial state')
     assert 'does not fit' not in states.err, states.err
     # A transition of this machine bends beyond the page.
-    contains(Picture('swim-same-identity', '--view=states', '--size=700x400', '--text-size=14').err,
+    contains(Picture('swim-same-identity', '--view=states', '--size=700x340', '--text-size=14').err,
              'no room for the start arrow', 'the diagram does not fit')
 
 
@@ -777,8 +777,25 @@ def conclusion_hides_no_unexpected_violation():
     assert 'All is well.' not in words and 'is violated' in words, words
 
 
+def focus_recalls_earlier_matches():
+    def words(*focus):
+        story = [{'at': '400ms', 'text': 'One.'}, {'at': '900ms', 'text': 'Two.', 'focus': focus}]
+        Path('f.json').write_text(json.dumps({
+            'quorate': 1, 'protocol': 'raft', 'until': '1s', 'nodes': ['A', 'B', 'C'],
+            'story': story, 'network': {'latency': '10ms'}, 'clients': [{'id': 'ann', 'at': 'A'}],
+            'script': [{'at': '10ms', 'do': 'fire', 'node': 'A', 'timer': 'election'}] + [
+                {'at': f'{n}00ms', 'do': 'write', 'client': 'ann', 'key': key, 'value': '1'}
+                for n, key in ((1, 'x'), (2, 'y'))]}), encoding='utf-8')
+        return Picture('f.json', '--view=sequence', '--at=900ms', '--size=1280x720').words
+
+    assert 'vote granted' not in words() and 'write y' not in words(), words()
+    contains(words('kind:RequestVoteReply'), 'vote granted')
+    contains(words('kind:write'), 'write y = 1')
+    assert 'write x' not in words('kind:write'), words('kind:write')
+
+
 def unmatched_focus_is_reported():
-    story = [{'at': '12ms', 'text': 'One.', 'focus': ['kind:RequestVote']},
+    story = [{'at': '12ms', 'text': 'One.', 'focus': ['kind:RequestVote', 'kind:AppendEntries']},
              {'at': '100ms', 'text': 'Two.', 'focus': ['kind:RequestVote', 'hartbeat']},
              {'at': '900ms', 'text': 'Three.', 'focus': ['kind:RequestVote', 'kind:AppendEntries']}]
     Path('f.json').write_text(json.dumps({
@@ -788,7 +805,7 @@ def unmatched_focus_is_reported():
         encoding='utf-8')
     tap.same([(each['id'], each['pointer'])
               for each in cli('run', 'f.json', '-fjson').json['warnings']],
-             [('unmatched-focus', '/story/1/focus/1'), ('unmatched-focus', '/story/2/focus/0')])
+             [('unmatched-focus', '/story/0/focus/1'), ('unmatched-focus', '/story/1/focus/1')])
     contains(Picture('f.json').err, 'f.json:1:', '“hartbeat” matches nothing')
     assert 'matches nothing' not in cli('run', 'f.json', '--seed=9').err
 
@@ -871,7 +888,7 @@ def one_round_stands_for_all():
 
 def picture_supports_its_sentence():
     both = Picture(DATA / 'scenarios' / 'course' / 'keep-both.quorate.json', '--seed=28408')
-    contains(both.words, 'hold “Friday”')
+    contains(both.words, 'end up with “Friday”')
     tap.same(both.texts.count('Friday'), 2)
     contains(Picture('two-phase-commit-write-skew', '--model=snapshot-isolation').words,
              'write cash', 'write card')
@@ -928,6 +945,7 @@ sys.exit(run_claims('/app/figure-options', [
     *((conclusion_stands_for_the_expected_run, name)
       for name in ('two-phase-commit', 'bully-partition', 'best-effort-fill-race')),
     conclusion_hides_no_unexpected_violation, unmatched_focus_is_reported,
+    focus_recalls_earlier_matches,
     (command_has_a_label, 'saga', {'do': 'begin'}, 'begin a saga', 'begin refused-by none'),
     (command_has_a_label, 'gossip', {'do': 'update', 'key': 'x', 'value': '1'}, 'write x = 1',
      'update key x, value 1'),
@@ -949,7 +967,7 @@ sys.exit(run_claims('/app/figure-options', [
     (states_show_all_data_or_none, 'write cash 60, write card 40', []),
     (states_show_all_data_or_none, 'write cash 60', ['cash = –'] + ['cash = 60'] * 3),
     steps_are_numbered_slides,
-    (derived_conclusion_tells_the_data, 'causal-store-conflict', 'hold “summer-holiday”'),
+    (derived_conclusion_tells_the_data, 'causal-store-conflict', 'end up with “summer-holiday”'),
     (derived_conclusion_tells_the_data, 'gossip-direct-mail', 'differ on x', 'nothing (D)'),
     (derived_conclusion_tells_the_data, 'causal-broadcast-fifo',
      'C first delivers B:1: yes and then delivers A:1: lunch?'),

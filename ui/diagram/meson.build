@@ -14,6 +14,7 @@ diagram_lib = static_library (
   'figure/bands.c',
   'figure/beats.c',
   'figure/choice.c',
+  'figure/clauses.c',
   'figure/conclusion.c',
   'figure/conflict.c',
   'figure/cuts.c',

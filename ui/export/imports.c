@@ -26,6 +26,8 @@ typedef struct
 typedef struct
 {
   guint n;
+  guint32 first; /* sends */
+  guint32 last;
   guint n_lost;
   guint32 first_lost; /* a send */
   guint n_races;
@@ -119,7 +121,8 @@ survey_messages (QuoTrace *trace)
 
       if (kind == QUO_EVENT_SEND)
         {
-          self.n++;
+          self.first = self.n++ == 0 ? i : self.first;
+          self.last = i;
           chain_of_send[i] = chain_of_lane[lane] + 1;
         }
       else if (kind == QUO_EVENT_LOSE)
@@ -163,8 +166,8 @@ describe_losses (QuoTrace *trace, const Messages *messages)
 
   if (messages->n_lost == 1)
     return g_strdup_printf (_ ("%s is lost"), name);
-  return g_strdup_printf (ngettext ("%u is lost, beginning with %s",
-                                    "%u are lost, beginning with %s", messages->n_lost),
+  return g_strdup_printf (ngettext ("%u message is lost, beginning with %s",
+                                    "%u messages are lost, beginning with %s", messages->n_lost),
                           messages->n_lost, name);
 }
 
@@ -185,9 +188,6 @@ find_overtaking (QuoTrace *trace, const Race *race)
 static char *
 describe_fates (QuoTrace *trace, const Messages *messages)
 {
-  if (messages->n_lost == 0 && messages->n_races == 0)
-    return g_strdup (_ ("none is lost or reordered"));
-
   g_autofree char *losses = messages->n_lost > 0 ? describe_losses (trace, messages) : NULL;
   GString *text = g_string_new (losses);
   guint n_named = MIN (messages->n_races, RACES_MAX), n_more = messages->n_races - n_named;
@@ -218,19 +218,41 @@ join (const char *size, const char *finding)
 }
 
 static char *
-conclude_diagram (QuoTrace *trace, const QuoEvidenceInfo *info)
+capitalize (const char *text)
+{
+  const char *rest = *text != '\0' ? g_utf8_next_char (text) : text;
+  g_autofree char *first = g_utf8_strup (text, rest - text);
+
+  return g_strconcat (first, rest, NULL);
+}
+
+static char *
+describe_exchange (QuoTrace *trace, const Messages *messages)
+{
+  g_autofree char *first = name_message (trace, messages->first);
+  g_autofree char *last = name_message (trace, messages->last);
+
+  if (messages->n == 1)
+    /* Translators: %s is a message with its sender and recipient. */
+    return g_strdup_printf (_ ("%s is the only message"), first);
+  /* Translators: two messages with their senders and recipients. */
+  return g_strdup_printf (_ ("the exchange begins with %s and ends with %s"), first, last);
+}
+
+static char *
+conclude_diagram (QuoTrace *trace)
 {
   Messages messages = survey_messages (trace);
-  guint n_lanes = info->lanes->len;
-  g_autofree char *lanes
-    = g_strdup_printf (ngettext ("%u participant", "%u participants", n_lanes), n_lanes);
-  g_autofree char *size
-    = g_strdup_printf (ngettext ("The diagram has %s and %u message",
-                                 "The diagram has %s and %u messages", messages.n),
-                       lanes, messages.n);
-  g_autofree char *fates = messages.n > 0 ? describe_fates (trace, &messages) : NULL;
 
-  return join (size, fates);
+  if (messages.n == 0)
+    return g_strdup (_ ("The diagram has no messages."));
+
+  g_autofree char *clause = messages.n_lost > 0 || messages.n_races > 0
+                              ? describe_fates (trace, &messages)
+                              : describe_exchange (trace, &messages);
+  g_autofree char *start = capitalize (clause);
+
+  return join (start, NULL);
 }
 
 static char *
@@ -346,11 +368,7 @@ describe_violation (QuoTrace *trace, guint32 index)
 
   quo_trace_read (trace, index, &violation);
 
-  const char *text = quo_trace_violation_text (trace, &violation);
-  const char *rest = *text != '\0' ? g_utf8_next_char (text) : text;
-  g_autofree char *first = g_utf8_strup (text, rest - text);
-
-  return g_strdelimit (g_strconcat (first, rest, NULL), "\n", ' ');
+  return g_strdelimit (capitalize (quo_trace_violation_text (trace, &violation)), "\n", ' ');
 }
 
 static char *
@@ -390,7 +408,7 @@ conclude (QuoTrace *trace, const QuoEvidenceInfo *info)
     case QUO_EVIDENCE_SPANS:
       return conclude_spans (trace, info);
     case QUO_EVIDENCE_MERMAID:
-      return conclude_diagram (trace, info);
+      return conclude_diagram (trace);
     case QUO_EVIDENCE_TLC:
       return conclude_behaviour (trace, info);
     case QUO_EVIDENCE_NONE:

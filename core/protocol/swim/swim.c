@@ -133,7 +133,7 @@ static const QuoMessageSpec messages[] = {
         .routine = QUO_ROUTINE_ALWAYS, .rounds = N_("pings"),
         .cases = QUO_CASES ({ "", "ping ({*})", .rows = news }) },
   [MESSAGE_ACK]
-    = { "ack", "ack for {target}",
+    = { "ack", "{target}'s ack",
         N_("Confirms that the target is alive, directly or through an indirect probe"),
         TRUE, NULL,
         { QUO_MEMBER (Ack, number, "number", QUO_TYPE_INT),
@@ -143,7 +143,7 @@ static const QuoMessageSpec messages[] = {
         .routine = QUO_ROUTINE_ANSWER,
         .cases = QUO_CASES ({ "target=$sender", "ack ({*})", .rows = news },
                             { "target=$sender", "ack" },
-                            { "", "ack for {target} ({*})", .rows = news }) },
+                            { "", "{target}'s ack ({*})", .rows = news }) },
   [MESSAGE_PING_REQ]
     = { "ping-req", "ping-req for {target}",
         N_("Requests an indirect probe of a target that has not responded"), FALSE, NULL,

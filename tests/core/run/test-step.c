@@ -51,8 +51,12 @@ static const Case cases[] = {
     "C>A RequestVoteReply" },
   { "focus-matches-a-message-in-flight",
     STEP ("303ms", "{ 'at': '305ms', 'text': 'Still.', 'focus': ['to:B'] }"), "A>B AppendEntries" },
-  { "focus-ignores-other-steps",
-    STEP ("200ms", "{ 'at': '400ms', 'text': 'No vote.', 'focus': ['kind:RequestVote'] }"), "" },
+  { "focus-recalls-an-earlier-exchange",
+    STEP ("200ms", "{ 'at': '400ms', 'text': 'Votes.', 'focus': ['kind:RequestVoteReply'] }"),
+    "B>A RequestVoteReply, C>A RequestVoteReply" },
+  { "focus-recalls-an-earlier-operation",
+    STEP ("400ms", "{ 'at': '500ms', 'text': 'Hers.', 'focus': ['client:alice'] }"),
+    "alice>A Request, A>alice Reply" },
   { "focus-on-an-operation-brings-its-messages",
     STEP ("200ms", "{ 'at': '400ms', 'text': 'A write.', 'focus': ['kind:write'] }"),
     "alice>A Request, A>alice Reply" },
@@ -125,6 +129,10 @@ matches_in_step (QuoRun *run, guint step, QuoFind *filter)
          || (quo_trace_kind (trace, i) == QUO_EVENT_INVOKE && quo_trace_peer (trace, i) >= first))
         && quo_find_matches (filter, i))
       return quo_relevance_level (levels, i) == QUO_LEVEL_SUBJECT;
+  /* Otherwise the filter recalls an earlier match. */
+  for (guint32 i = 0; i < end; i++)
+    if (quo_find_matches (filter, i) && quo_relevance_level (levels, i) == QUO_LEVEL_SUBJECT)
+      return TRUE;
   return FALSE;
 }
 

@@ -331,7 +331,7 @@ the_siblings_lesson_shows_its_versions (void)
   fixture_find_text (scene, "version {A:1,B:1}");
   fixture_find_text (scene, "2 siblings: red (A:1), blue (B:1)");
   fixture_find_text (scene, "version {A:1,B:1,C:1}");
-  fixture_find_text (scene, "violet (C:1)");
+  fixture_find_text (scene, "violet");
 }
 
 static void

@@ -20,11 +20,11 @@ conclusion_follows_from_the_crash (void)
     { "'protocol': 'bully', 'nodes': ['A', 'B', 'C', 'D'], 'until': '2s', 'script': ["
       "{'at': '500ms', 'do': 'crash', 'node': 'D'}]",
       { "after D crashes, C becomes leader.", "C becomes leader. " },
-      "Final states" },
+      "ends in these states" },
     /* A node that never led has no successor. */
     { "'protocol': 'raft', 'nodes': ['A', 'B', 'C'], 'until': '1s', 'script': ["
       "{'at': '1ms', 'do': 'crash', 'node': 'C'}]",
-      { "Final states: ", "crashed (C)." },
+      { "ends in these states: ", "crashed (C)." },
       "after C crashes" },
     { "'protocol': 'two-phase-commit', 'nodes': ['T', 'A', 'B'], 'until': '2s', "
       "'clients': [{'id': 'ann', 'at': 'T'}], 'script': ["
@@ -48,7 +48,7 @@ conclusion_follows_from_the_crash (void)
       "{'at': '2s', 'do': 'cut', 'from': 'A', 'to': 'B'}, {'at': '5s', 'do': 'crash', 'node': "
       "'D'}]",
       { "s after D crashes, ", "D crashes. " },
-      "Final states" },
+      "ends in these states" },
   };
 
   for (guint i = 0; i < G_N_ELEMENTS (cases); i++)
@@ -102,7 +102,7 @@ conclusion_is_drawn (void)
 
   assert_says (&lock, "stores counter = 1.");
   assert_says (&lock, "Acquire");
-  assert_says (&merged, "all running replicas hold “coffee”");
+  assert_says (&merged, "running replicas end up with “coffee”");
   /* The caption, the operation, and three replicas. */
   g_assert_cmpuint (fixture_count (merged.texts, "x = coffee"), ==, 5);
   assert_says (&twice, "two. This violates");
@@ -193,7 +193,7 @@ changed_run_loses_its_title (void)
   g_auto (Figure) figure = draw (scenario_run (untold), (QuoPicture){ 0 });
 
   assert_omits (&figure, "stale");
-  assert_says (&figure, "Linearizability holds");
+  assert_says (&figure, "and linearizability holds");
 }
 
 /* P1's requests leave at the same instant as those of P2, with which the figure begins. */
@@ -208,7 +208,7 @@ period_is_complete (void)
                       "'P5']]}, {'at': '1s', 'do': 'heal'}]}"),
             (QuoPicture){ 0 });
 
-  assert_says (&figure, "The network heals. Every node ends in the state “decided”.");
+  assert_says (&figure, "After a partition heals, every node ends in the state “decided”.");
   assert_omits (&figure, "Excerpt");
   g_assert_cmpuint (fixture_count (figure.texts, "decided"), >=, 5);
   check_slide (&figure);
@@ -263,7 +263,7 @@ conclusion_has_its_evidence (void)
   g_assert_cmpuint (fixture_count (fenced.texts, "lock granted"), ==, 2);
   assert_says (&holds, "Linearizability holds");
   assert_says (&holds, "read a → 5,1");
-  assert_says (&restarted, "Final states: aborted (P1, P2, P3).");
+  assert_says (&restarted, "ends in these states: aborted (P1, P2, P3).");
   /* The write begins before the crash. */
   assert_says (&crashed, "P3 crashes. alice completes “write x = 1”.");
 }
@@ -283,7 +283,7 @@ agreement_is_the_conclusion (void)
                       "  {'at': '25ms', 'do': 'transfer', 'node': 'B', 'to': 'A', 'amount': 15}]}"),
             (QuoPicture){ 0 });
 
-  assert_says (&paxos, "C crashes. Every running node learns red.");
+  assert_says (&paxos, "After C crashes, every running node learns red.");
   assert_omits (&paxos, "B learns red.");
   assert_says (&bank, "adds up to 300: the recorded balances, and 15 in transit.");
 }
@@ -316,7 +316,7 @@ stale_read_is_followed_to_a_fresh_one (void)
               "  {'at': '2s', 'do': 'read', 'client': 'ann'}]}"),
             (QuoPicture){ 0 });
 
-  assert_says (&figure, "ann reads x = 2, which is stale. Another read, 1.4 s later, returns 5.");
+  assert_says (&figure, "ann reads x = 2, which is stale, but another read 1.4 s later returns 5.");
   assert_says (&figure, "US updates EU to x = 5.");
   assert_says (&figure, "read x → 5");
   check_slide (&figure);
@@ -367,7 +367,7 @@ crashed_node_is_followed_back (void)
                       "  {'at': '700ms', 'do': 'write', 'client': 'app', 'value': 1}]}"),
             (QuoPicture){ 0 });
 
-  assert_says (&bully, "C crashes. B becomes leader. C restarts. C becomes leader.");
+  assert_says (&bully, "After C crashes, B becomes leader; after C restarts, C becomes leader.");
   /* Only the acknowledgement of a retransmission completes the quorum. */
   assert_says (&stalled, "app waits");
   g_assert_nonnull (strstr (stalled.texts, "\nack\n"));
@@ -400,7 +400,7 @@ outvoted_proposal_has_a_caption (void)
             (QuoPicture){ 0 });
 
   assert_says (&figure, "propose red.");
-  assert_says (&figure, "P5 learns blue. The network heals. P1 adopts blue.");
+  assert_says (&figure, "P5 learns blue; after the network is repaired, P1 adopts blue.");
 }
 
 /* The scenarios expect these results of their clients and nodes. */
@@ -413,11 +413,11 @@ what_clients_see_is_drawn (void)
   g_auto (Figure) healed = draw_reseeded ("primary-backup-semi-synchronous", 2);
   g_auto (Figure) first = draw_reseeded ("raft-election", 2);
 
-  assert_says (&minority, "becomes leader. “read x” fails for carol.");
+  assert_says (&minority, "becomes leader; “read x” fails for carol");
   assert_says (&minority, "read x (failed)");
   assert_says (&hedged, "After B pauses, ");
   g_assert_nonnull (strstr (hedged.texts, "\nhedge\n"));
-  assert_says (&behind, "S3 restarts. S3 installs the leader's snapshot");
+  assert_says (&behind, "After S3 crashes and restarts, S3 installs the leader's snapshot");
   assert_says (&behind, "InstallSnapshot");
   /* The heal does not end the crash. */
   assert_says (&healed, "after A crashes, B becomes primary.");
@@ -431,7 +431,7 @@ siblings_are_not_stale (void)
   g_auto (Figure) lists = draw_reseeded ("replicated-siblings", 2);
 
   assert_omits (&kept, "stale");
-  assert_says (&lists, "hold “bread, jam | milk, bread”");
+  assert_says (&lists, "end up with “bread, jam | milk, bread”");
 }
 
 static void
@@ -446,7 +446,7 @@ arrows_can_be_told_apart (void)
     = draw (fixture_shipped ("experiments/postgresql-slow-replay"), (QuoPicture){ 0 });
 
   /* One request goes to the airline, and a delayed one to the hotel. */
-  g_assert_cmpuint (fixture_count (late.texts, "\nBook"), ==, 2);
+  g_assert_cmpuint (fixture_count (late.texts, "^Book"), ==, 2);
   assert_says (&relayed, "replicate");
   assert_omits (&relayed, "put_after");
   /* T1 sets the balances up. */

@@ -526,8 +526,8 @@ local_events_make_room_for_messages (void)
   g_autoptr (QuoScene) scene = draw ("space-time", run, &slide, &footnote);
 
   g_assert_cmpuint (count_texts (scene, "thinks"), ==, 0);
-  g_assert_cmpuint (count_texts (scene, "receives"), >=, 3);
-  g_assert_nonnull (strstr (footnote, "neither send nor receive"));
+  g_assert_cmpuint (count_texts (scene, "sends"), >=, 3);
+  g_assert_nonnull (strstr (footnote, "Local events and the texts of receive events"));
 }
 
 static void

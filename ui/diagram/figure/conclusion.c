@@ -5,6 +5,7 @@
 #include "diagram/figure/figure.h"
 
 #include "check/explanation.h"
+#include "diagram/figure/clauses.h"
 #include "diagram/figure/final-data.h"
 #include "diagram/figure/outcome.h"
 #include "diagram/figure/sentences.h"
@@ -378,7 +379,7 @@ outcome_text (QuoRun *run)
         : NULL;
 
   if (outcome != NULL)
-    return g_strjoin (" ", outcome, verdict, NULL);
+    return quo_figure_join (quo_run_trace (run), outcome, QUO_JOINT_AND, verdict);
 
   guint n_ok = 0;
 
@@ -410,7 +411,9 @@ conclude_simulation (QuoRun *run, const QuoView *view)
   g_autofree char *verdict = recovery != NULL && quo_figure_expected_verdict (run) != NULL
                                ? brief_verdict_text (quo_figure_expected_verdict (run))
                                : NULL;
-  char *text = recovery != NULL ? g_strjoin (" ", recovery, verdict, NULL) : NULL;
+  char *text = recovery != NULL
+                 ? quo_figure_join (quo_run_trace (run), recovery, QUO_JOINT_ASIDE, verdict)
+                 : NULL;
 
   if (text == NULL)
     text = locate (problem_text (run, problem), run, view,

@@ -123,14 +123,14 @@ describe_values (QuoRun *run, QuoCards *cards)
         return NULL;
       if (n_groups > 1)
         /* Translators: a key, and a list such as “1 (A, B); 2 (C)”. */
-        return g_strdup_printf (_ ("In the end, the replicas differ on %s: %s."), keys[i], list);
+        return g_strdup_printf (_ ("The replicas end up differing on %s: %s."), keys[i], list);
     }
   if (n_groups == 0)
     return NULL;
   if (n_keys > 1)
-    return g_strdup (_ ("In the end, all running replicas hold the same values."));
+    return g_strdup (_ ("All running replicas end up with the same values."));
   /* Translators: a value and its key. */
-  return g_strdup_printf (_ ("In the end, all running replicas hold %s for %s."), list, keys[0]);
+  return g_strdup_printf (_ ("All running replicas end up with %s for %s."), list, keys[0]);
 }
 
 static char *
@@ -141,8 +141,8 @@ describe_logs (QuoRun *run, QuoCards *cards)
 
   if (list == NULL)
     return NULL;
-  return g_strdup_printf (n_groups > 1 ? _ ("In the end, the logs differ: %s.")
-                                       : _ ("In the end, the log of every running node is %s."),
+  return g_strdup_printf (n_groups > 1 ? _ ("The logs end up differing: %s.")
+                                       : _ ("Every running node ends up with the log %s."),
                           list);
 }
 
@@ -288,7 +288,7 @@ quo_figure_final_states (QuoTraceIndex *index)
     /* Translators: %s is a role, such as “committed”. */
     return g_strdup_printf (_ ("Every node ends in the state “%s”."), final_state (index, 0));
   /* Translators: %s is a list such as “crashed (C), committed (P1, P2)”. */
-  return has_changed ? g_strdup_printf (_ ("Final states: %s."), text->str) : NULL;
+  return has_changed ? g_strdup_printf (_ ("The run ends in these states: %s."), text->str) : NULL;
 }
 
 /* Returns what a run comes to if no event stands out: its data, or the states of its nodes. */

@@ -266,7 +266,8 @@ are_far_apart (const QuoFigureLayout *self, const QuoFigureArrow *one, const Quo
                    - quo_trace_time (trace, arrow->send);
     }
   return MAX (flights[0], flights[1]) > FAR_FLIGHTS * MIN (flights[0], flights[1])
-         && phase_of (self, one->end) != phase_of (self, other->end);
+         && (phase_of (self, one->end) != phase_of (self, other->end)
+             || one->start != other->start);
 }
 
 /* Identical arrows share a label: those under way together from or to one node, those of a relay, and
@@ -285,8 +286,9 @@ find_shared_label (const QuoFigureLayout *self, const QuoFigureArrow *arrow, con
           || (other->from == arrow->from && other->to == arrow->to && i + 1 == self->arrows->len
               && phase_of (self, other->start) == phase_of (self, arrow->start))
           || (arrow->start <= other->end + 2 && other->is_lost == arrow->is_lost
-              && ((other->to == arrow->to) != (other->from == arrow->from)
-                  || other->to == arrow->from)))
+              && (other->to == arrow->from
+                  || (arrow->start <= other->end
+                      && (other->to == arrow->to) != (other->from == arrow->from)))))
         return other->label;
     }
   return QUO_FIGURE_NONE;

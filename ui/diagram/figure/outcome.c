@@ -4,6 +4,7 @@
 
 #include "diagram/figure/outcome.h"
 
+#include "diagram/figure/clauses.h"
 #include "diagram/figure/final-data.h"
 #include "diagram/figure/sentences.h"
 
@@ -17,28 +18,6 @@ takeover_sentence (QuoTraceIndex *index, guint32 event)
   QuoRoleSpan span = quo_trace_index_span_at (index, quo_trace_node (trace, event), event + 1);
 
   return quo_figure_takeover_sentence (trace, quo_trace_index_palette (index), event, span.role);
-}
-
-/* Returns a disruption as a clause that follows “after”. */
-static char *
-fault_clause (QuoTrace *trace, guint32 fault)
-{
-  char buffer[32];
-  QuoEvent event;
-
-  quo_trace_read (trace, fault, &event);
-  /* One link has at most two directions. */
-  if (event.kind == QUO_EVENT_LINKS && event.what == QUO_LINKS_CUT)
-    for (guint32 i = fault, n = 0;
-         i < quo_trace_length (trace) && quo_trace_time (trace, i) == event.time; i++)
-      if (quo_trace_kind (trace, i) == QUO_EVENT_LINKS && ++n > 2)
-        return g_strdup (C_ ("after", "links are cut"));
-  if (event.kind == QUO_EVENT_LINKS)
-    return g_strdup (event.what == QUO_LINKS_CUT ? C_ ("after", "a link is cut")
-                                                 : C_ ("after", "a partition begins"));
-  return g_strdup_printf (event.kind == QUO_EVENT_CRASH ? C_ ("after", "%s crashes")
-                                                        : C_ ("after", "%s pauses"),
-                          quo_trace_label (trace, event.node, buffer));
 }
 
 static char *
@@ -89,17 +68,17 @@ quo_figure_sequel_sentence (QuoTraceIndex *all, guint32 index)
 }
 
 static char *
-stall_text (QuoTrace *trace, QuoReaction stall, const char *fault, const char *repair)
+stall_sentence (QuoTrace *trace, guint32 call, guint32 repair)
 {
-  guint32 end = quo_trace_peer (trace, stall.event);
-  g_autofree char *label = quo_figure_operation_label (trace, stall.event, end);
+  guint32 end = quo_trace_peer (trace, call);
+  g_autofree char *label = quo_figure_operation_label (trace, call, end);
   g_autofree char *duration
-    = quo_time_format_short (quo_trace_time (trace, end) - quo_trace_time (trace, stall.event), 3);
+    = quo_time_format_short (quo_trace_time (trace, end) - quo_trace_time (trace, call), 3);
+  g_autofree char *clause = quo_figure_repair_clause (trace, repair);
 
-  /* Translators: a sentence about a fault, an operation such as “write x = 1”, a sentence about the
-   * repair of the fault, and a duration. */
-  return g_strdup_printf (_ ("%s “%s” has to wait. %s The operation succeeds after %s."), fault,
-                          label, repair, duration);
+  /* Translators: an operation such as “write x = 1”, a duration, and a clause such as “S1
+   * restarts”. */
+  return g_strdup_printf (_ ("“%s” takes %s and succeeds only after %s."), label, duration, clause);
 }
 
 static char *
@@ -116,7 +95,7 @@ reaction_sentence (QuoTraceIndex *index, QuoReaction reaction)
     case QUO_REACTION_FALLBACK:
       return quo_figure_completion_sentence (trace, reaction.event);
     case QUO_REACTION_STALL:
-      return quo_figure_stall_sentence (trace, reaction.event);
+      return stall_sentence (trace, reaction.event, reaction.warning);
     case QUO_REACTION_DETECTION:
     case QUO_REACTION_FAILURE:
     case QUO_REACTION_REORDER:
@@ -125,26 +104,46 @@ reaction_sentence (QuoTraceIndex *index, QuoReaction reaction)
     }
 }
 
-/* Tells the fault, the event @between and the reaction's @sentence one after the other. */
+/* Puts a disruption or a warning before @sentence. */
 static char *
-chain_text (QuoTraceIndex *index, QuoReaction reaction, guint32 between, const char *sentence)
+follow (QuoTrace *trace, guint32 trouble, gboolean is_repaired, const char *sentence)
+{
+  gboolean is_fault = quo_figure_is_disruption (trace, trouble);
+  g_autofree char *first = is_fault ? quo_figure_fault_clause (trace, trouble, is_repaired)
+                                    : quo_figure_event_sentence (trace, trouble);
+
+  return is_fault ? quo_figure_after (trace, first, sentence)
+                  : quo_figure_join (trace, first, QUO_JOINT_THEN, sentence);
+}
+
+/* Tells what happens before a repair, and what after it. */
+static char *
+two_stages_text (QuoTraceIndex *index, QuoReaction reaction)
 {
   QuoTrace *trace = quo_trace_index_trace (index);
-  g_autofree char *fault = quo_figure_event_sentence (trace, reaction.fault);
-  g_autofree char *middle = quo_figure_event_sentence (trace, between);
+  gboolean is_takeover = reaction.kind == QUO_REACTION_TAKEOVER;
+  g_autofree char *interim = is_takeover ? takeover_sentence (index, reaction.interim)
+                                         : quo_figure_sequel_sentence (index, reaction.interim);
+  g_autofree char *last = is_takeover ? takeover_sentence (index, reaction.event)
+                                      : quo_figure_event_sentence (trace, reaction.event);
+  g_autofree char *repair = quo_figure_repair_clause (trace, reaction.warning);
+  g_autofree char *before = follow (trace, reaction.fault, FALSE, interim);
+  g_autofree char *after = quo_figure_after (trace, repair, last);
 
-  if (reaction.kind == QUO_REACTION_STALL)
-    return stall_text (trace, reaction, fault, middle);
-  if (reaction.interim == 0)
-    return g_strjoin (" ", fault, middle, sentence, NULL);
+  return quo_figure_join (trace, before, QUO_JOINT_ASIDE, after);
+}
 
-  g_autofree char *interim = reaction.kind == QUO_REACTION_TAKEOVER
-                               ? takeover_sentence (index, reaction.interim)
-                               : quo_figure_sequel_sentence (index, reaction.interim);
-  g_autofree char *own = quo_figure_event_sentence (trace, reaction.event);
+static char *
+delay_text (QuoTrace *trace, QuoReaction reaction, const char *sentence)
+{
+  g_autofree char *fault = quo_figure_fault_clause (trace, reaction.fault, FALSE);
+  g_autofree char *delay = quo_time_format_short (quo_trace_time (trace, reaction.event)
+                                                    - quo_trace_time (trace, reaction.fault),
+                                                  3);
 
-  return g_strjoin (" ", fault, interim, middle,
-                    reaction.kind == QUO_REACTION_SEQUEL ? own : sentence, NULL);
+  /* Translators: a duration, a clause such as “S2 crashes”, and a sentence such as “S1 becomes
+   * leader.” */
+  return g_strdup_printf (_ ("%s after %s, %s"), delay, fault, sentence);
 }
 
 static char *
@@ -156,46 +155,32 @@ reaction_text (QuoTraceIndex *index, QuoReaction reaction)
     return NULL;
   if (reaction.kind == QUO_REACTION_REORDER)
     return reorder_sentence (trace, reaction);
+  if (reaction.interim > 0)
+    return two_stages_text (index, reaction);
 
   g_autofree char *sentence = reaction_sentence (index, reaction);
 
-  if (reaction.fault == reaction.event && reaction.kind == QUO_REACTION_TAKEOVER)
-    return succession_sentence (index, reaction);
   if (reaction.fault == reaction.event)
-    return g_steal_pointer (&sentence);
+    return reaction.kind == QUO_REACTION_TAKEOVER ? succession_sentence (index, reaction)
+                                                  : g_steal_pointer (&sentence);
+  if (reaction.kind == QUO_REACTION_STALL)
+    return follow (trace, reaction.fault, FALSE, sentence);
+  if (reaction.warning > 0)
+    {
+      g_autofree char *warning = quo_figure_event_sentence (trace, reaction.warning);
+      g_autofree char *both = quo_figure_join (trace, warning, QUO_JOINT_THEN, sentence);
 
-  /* “After” would blame a fault that may be over. */
-  guint32 between = reaction.warning > 0 ? reaction.warning
-                    : reaction.kind == QUO_REACTION_DETECTION
-                      ? QUO_NO_EVENT
-                      : quo_figure_find_repair (trace, reaction);
+      return follow (trace, reaction.fault, FALSE, both);
+    }
 
-  if (between != QUO_NO_EVENT)
-    return chain_text (index, reaction, between, sentence);
+  /* Without its repair, “after” would blame a fault that is over. */
+  gboolean is_repaired = reaction.kind != QUO_REACTION_DETECTION
+                         && quo_figure_find_repair (trace, reaction) != QUO_NO_EVENT;
 
-  char buffer[32];
-  const char *actor = quo_trace_label (trace, quo_trace_node (trace, reaction.event), buffer);
-  /* A sentence that begins with a capital can follow a clause only if that is a name's. */
-  gboolean is_list
-    = reaction.kind == QUO_REACTION_SEQUEL || quo_figure_is_warning (trace, reaction.fault)
-      || (reaction.kind == QUO_REACTION_FAILURE && g_unichar_isupper (g_utf8_get_char (sentence))
-          && !g_str_has_prefix (sentence, actor));
-  g_autofree char *fault = is_list ? quo_figure_event_sentence (trace, reaction.fault)
-                                   : fault_clause (trace, reaction.fault);
-
-  if (is_list)
-    return g_strjoin (" ", fault, sentence, NULL);
-  if (reaction.kind == QUO_REACTION_FAILURE || reaction.kind == QUO_REACTION_FALLBACK)
-    /* Translators: a clause such as “S1 crashes”, and a sentence about an operation. */
-    return g_strdup_printf (_ ("After %s, %s"), fault, sentence);
-
-  g_autofree char *delay = quo_time_format_short (quo_trace_time (trace, reaction.event)
-                                                    - quo_trace_time (trace, reaction.fault),
-                                                  3);
-
-  /* Translators: a duration, a clause such as “S2 crashes”, and a sentence such as “S1 becomes
-   * leader.” */
-  return g_strdup_printf (_ ("%s after %s, %s"), delay, fault, sentence);
+  if (!is_repaired && quo_figure_is_disruption (trace, reaction.fault)
+      && (reaction.kind == QUO_REACTION_TAKEOVER || reaction.kind == QUO_REACTION_DETECTION))
+    return delay_text (trace, reaction, sentence);
+  return follow (trace, reaction.fault, is_repaired, sentence);
 }
 
 /* Returns how many operations succeed, or NULL if they are few, or none fails or is stuck. */
@@ -236,15 +221,8 @@ ending_text (QuoRun *run, QuoTraceIndex *index)
     return g_steal_pointer (&end);
 
   QuoReaction rest = { .fault = trouble, .event = quo_run_n_events (run) };
-  guint32 repair = quo_figure_find_repair (trace, rest);
-  g_autofree char *fault = quo_figure_event_sentence (trace, trouble);
 
-  if (repair == QUO_NO_EVENT)
-    return g_strjoin (" ", fault, end, NULL);
-
-  g_autofree char *later = quo_figure_event_sentence (trace, repair);
-
-  return g_strjoin (" ", fault, later, end, NULL);
+  return follow (trace, trouble, quo_figure_find_repair (trace, rest) != QUO_NO_EVENT, end);
 }
 
 /**
@@ -253,7 +231,7 @@ ending_text (QuoRun *run, QuoTraceIndex *index)
  * The outcome is the run's point. A run with at most one operation or command and no new leader
  * ends with the states of its nodes.
  *
- * Returns: (transfer full) (nullable): one or two translated sentences
+ * Returns: (transfer full) (nullable): a translated sentence
  */
 char *
 quo_figure_outcome (QuoRun *run)
@@ -276,5 +254,5 @@ quo_figure_outcome (QuoRun *run)
       : reaction.failure > 0 ? quo_figure_event_sentence (quo_run_trace (run), reaction.failure)
                              : NULL;
 
-  return g_strjoin (" ", answer, more, NULL);
+  return quo_figure_join (quo_run_trace (run), answer, QUO_JOINT_ASIDE, more);
 }

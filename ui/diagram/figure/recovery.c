@@ -72,7 +72,7 @@ quo_figure_recovery_text (QuoRun *run, const QuoView *view, const QuoProblem *pr
 
   /* Translators: a client, a key, a value, a duration and another value. */
   return g_strdup_printf (
-    _ ("%s reads %s = %s, which is stale. Another read, %s later, returns %s."),
+    _ ("%s reads %s = %s, which is stale, but another read %s later returns %s."),
     quo_trace_label (trace, call.node, buffer),
     quo_names_get (quo_trace_names (trace), (guint32) call.values[1]), before, delay, after);
 }

@@ -360,6 +360,39 @@ quo_figure_list_links (QuoTrace *trace, const QuoEvent *first, guint32 last)
   return g_strjoinv (", ", (char **) links->pdata);
 }
 
+/* Returns the nodes of the changes from @first to @last if these cut all links among them and no
+ * other, and else NULL. */
+static char *
+list_clique (QuoTrace *trace, guint32 first, guint32 last)
+{
+  g_auto (QuoMap) nodes = { 0 };
+  g_auto (QuoMap) links = { 0 };
+
+  for (guint32 i = first; i <= last; i++)
+    {
+      QuoEvent event;
+
+      quo_trace_read (trace, i, &event);
+      if (event.kind != QUO_EVENT_LINKS)
+        continue;
+      if (event.what != QUO_LINKS_CUT)
+        return NULL;
+      quo_map_set (&nodes, event.values[0], 1);
+      quo_map_set (&nodes, event.values[1], 1);
+      quo_map_set (&links, event.values[0] * G_MAXINT32 + event.values[1], 1);
+    }
+  if (nodes.len < 3 || nodes.len > 2 * QUO_FIGURE_LINKS_MAX
+      || links.len != nodes.len * (nodes.len - 1))
+    return NULL;
+
+  GString *list = g_string_new (NULL);
+
+  for (guint i = 0; i < quo_trace_n_nodes (trace) + quo_trace_n_clients (trace); i++)
+    if (quo_map_contains (&nodes, i))
+      quo_describe_participant (trace, i, g_string_append (list, list->len > 0 ? ", " : ""));
+  return g_string_free (list, FALSE);
+}
+
 /* Returns NULL unless the @n changes from @event to @last cut or restore links. */
 static char *
 link_sentence (QuoTrace *trace, const QuoEvent *event, guint32 last, guint n)
@@ -371,6 +404,12 @@ link_sentence (QuoTrace *trace, const QuoEvent *event, guint32 last, guint n)
   quo_trace_read (trace, last, &back);
   if ((!is_cut && event->what != QUO_LINKS_RESTORE) || back.what != event->what)
     return NULL;
+
+  g_autofree char *clique = list_clique (trace, event->index, last);
+
+  if (clique != NULL)
+    /* Translators: %s is a list of nodes. */
+    return g_strdup_printf (_ ("All links among %s are cut."), clique);
   if (n > 2
       || (n == 2 && (back.values[0] != event->values[1] || back.values[1] != event->values[0])))
     {

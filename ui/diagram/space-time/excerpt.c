@@ -553,7 +553,7 @@ quo_space_excerpt_tally (QuoSpaceTime *self,
 
   add_sentence (text, interval);
   if (self->exchanges != NULL && rows->relevance == self->exchanges)
-    add_sentence (text, _ ("Events that neither send nor receive are omitted."));
+    add_sentence (text, _ ("Local events and the texts of receive events are omitted."));
   add_sentence (text, excerpt->lanes.n < self->lanes.n ? lanes : NULL);
   add_sentence (text, counted);
   if (text->len > 0 && quo_view_shows (view, QUO_FIGURE_AXIS) && !quo_moment_is_step (self->run))

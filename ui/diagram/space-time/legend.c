@@ -42,7 +42,7 @@ legend_text (QuoSpaceTime  *self,
   gint64 counts[QUO_STAMPS_PARTICIPANTS_MAX];
 
   if (self->n_cells > 0 && g_hash_table_size (self->versions) > 0)
-    return _("box: version vector and values; each value has a dot (write ID)");
+    return _("box: version vector and values; each sibling has a dot (write ID)");
   if (self->n_cells > 0)
     return is_picture ? (has_stamps || has_lamport ? "" : NULL)
                       : _("select an event to see its causal past");

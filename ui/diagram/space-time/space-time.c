@@ -285,23 +285,15 @@ count_arrows (const QuoRows         *rows,
   return n;
 }
 
-/* Returns levels whose subject is the messages of a log, and the events that receive them. */
+/* Returns levels whose subject is the messages of a log. */
 static QuoRelevance *
 find_exchanges (QuoSpaceTime *self)
 {
   QuoRelevance *levels = quo_relevance_new_for_events (self->run);
 
   for (guint32 i = 0; i < quo_trace_length (self->trace); i++)
-    {
-      QuoEventKind kind = quo_trace_kind (self->trace, i);
-      guint32 cause = quo_trace_cause (self->trace, i);
-
-      if (kind == QUO_EVENT_SEND
-          || (kind == QUO_EVENT_NOTE && cause != QUO_NO_EVENT
-              && quo_trace_kind (self->trace, cause) == QUO_EVENT_DELIVER
-              && quo_trace_time (self->trace, cause) == quo_trace_time (self->trace, i)))
-        quo_relevance_raise (levels, i, QUO_LEVEL_SUBJECT);
-    }
+    if (quo_trace_kind (self->trace, i) == QUO_EVENT_SEND)
+      quo_relevance_raise (levels, i, QUO_LEVEL_SUBJECT);
   return levels;
 }
 

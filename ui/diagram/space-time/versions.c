@@ -66,10 +66,8 @@ describe_version (QuoSpaceTime *self, const Fields *fields, guint32 event)
       add_value (self->trace, fields->siblings, row, dot->str, values);
     }
 
-  g_autofree char *alone = g_strdup_printf ("{%s}", dot->str);
-
-  /* The dot of the only value adds nothing to a vector with just that entry. */
-  if (n == 1 && g_str_equal (alone, vector->str))
+  /* Dots tell siblings apart. */
+  if (n == 1)
     g_string_truncate (values, values->len - dot->len - strlen (" ()"));
 
   g_autofree char *version = g_strdup_printf (_ ("version %s"), vector->str);
