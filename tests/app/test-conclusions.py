@@ -85,7 +85,8 @@ def write_waits_for_a_majority():
 
 
 def story_is_one_sentence(scenario, expected):
-    contains(words(write('s.json', json.dumps({'quorate': 1, 'until': '2s', **scenario}))), expected)
+    name = write('s.json', json.dumps({'quorate': 1, 'until': '2s', **scenario}))
+    contains(words(name).replace('\u00a0', ' '), expected)
 
 
 def cuts(*pairs):

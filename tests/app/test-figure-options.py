@@ -411,7 +411,7 @@ def election_shows_its_requests():
                                 {'at': '900ms', 'do': 'restart', 'node': 'n5'}], nodes=5)
     texts = Picture(source).texts
     assert {'Election', 'Answer', 'Coordinator'} <= set(texts), texts
-    contains(' '.join(texts), 'n4 becomes leader. n5 restarts. n5 becomes leader.')
+    contains(' '.join(texts), 'n4 becomes leader; after n5 restarts, n5 becomes leader.')
 
 
 def stale_read_leaves_other_keys_out():
@@ -875,7 +875,7 @@ def takeover_follows_the_repair():
                    {'at': '1600ms', 'do': 'write', 'client': 'ben', 'key': 'x', 'value': '2'},
                    {'at': '2s', 'do': 'heal'}]}), encoding='utf-8')
     words = Picture('late.json').words
-    contains(words, 'N3, N4. The network heals. N1 becomes leader.')
+    contains(words, 'After a partition heals, N1 becomes leader.')
     assert 'after a partition' not in words and 'holds for' not in words, words
 
 
@@ -968,7 +968,7 @@ sys.exit(run_claims('/app/figure-options', [
     (states_show_all_data_or_none, 'write cash 60', ['cash = –'] + ['cash = 60'] * 3),
     steps_are_numbered_slides,
     (derived_conclusion_tells_the_data, 'causal-store-conflict', 'end up with “summer-holiday”'),
-    (derived_conclusion_tells_the_data, 'gossip-direct-mail', 'differ on x', 'nothing (D)'),
+    (derived_conclusion_tells_the_data, 'gossip-direct-mail', 'differing on x', 'nothing (D)'),
     (derived_conclusion_tells_the_data, 'causal-broadcast-fifo',
      'C first delivers B:1: yes and then delivers A:1: lunch?'),
     (derived_conclusion_tells_the_data, 'vector-clocks-all-keys', 'chain has 2 of the 3'),

@@ -107,7 +107,7 @@ conclusion_is_drawn (void)
   g_assert_cmpuint (fixture_count (merged.texts, "x = coffee"), ==, 5);
   assert_says (&twice, "two. This violates");
   assert_says (&moved, "N2 succeeds N3 as leader.");
-  assert_says (&slow, "C pauses. A suspects C. C refutes");
+  assert_says (&slow, "After C pauses, A suspects C, and then C refutes");
   assert_says (&calm, "door reads mallory");
   assert_says (&chat, "Carol first delivers Bob:1: Yes! and then delivers Alice:1: Lunch? ");
   assert_says (&chat, "message Alice:1");
@@ -115,7 +115,7 @@ conclusion_is_drawn (void)
   assert_omits (&chat, "!.");
   assert_omits (&chat, "?.");
   assert_omits (&chat, "Noon");
-  assert_says (&deposed, "after a partition begins, B becomes primary.");
+  assert_says (&deposed, "after a partition begins, B becomes primary; ");
   assert_says (&deposed, "primary, epoch 2");
   assert_says (&late, "received the write at 1.101 s");
   g_assert_nonnull (strstr (late.texts, "\n1.101 s\n"));
@@ -226,8 +226,8 @@ nothing_is_said_twice (void)
   g_assert_null (strstr (refused.texts, "\naborts T1\n"));
   g_assert_null (strstr (plain.texts, "\nT1\n"));
   g_assert_nonnull (strstr (plain.texts, "\nCOMMIT\n"));
-  assert_says (&refused, "P2 votes to abort T1. “write x = 1” fails for alice.");
-  assert_says (&skew, "C detects a deadlock between T2 and T1 on card. The transaction of ben");
+  assert_says (&refused, "P2 votes to abort T1, and then “write x = 1” fails for alice.");
+  assert_says (&skew, "C detects a deadlock between T2 and T1 on card, and then the transaction of ben");
   assert_omits (&skew, "“transaction");
   assert_says (&silent, "heartbeat");
 }
@@ -338,7 +338,7 @@ expiry_ends_a_stale_period (void)
             (QuoPicture){ 0 });
 
   assert_says (&figure, "edge lets x expire.");
-  assert_says (&figure, "returns 2. Monotonic reads");
+  assert_says (&figure, "returns 2; monotonic reads");
 }
 
 static void
