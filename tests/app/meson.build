@@ -19,7 +19,7 @@ endforeach
 
 foreach name : ['advice', 'advice-experiments',
                 'brute-force', 'bundled-experiments', 'checking', 'claims',
-                'conclusions', 'course-lessons',
+                'conclusions', 'course-lessons', 'short-scripts',
                 'evidence', 'explanations', 'exploration', 'figure-options', 'files',
                 'histories', 'history-records', 'jepsen',
                 'inconclusive', 'large', 'lesson-page', 'lessons', 'presets', 'site',

@@ -47,7 +47,7 @@ def diagram_names_its_races():
     contains(race(*late, 'A->>B: copy', 'B->>C: reply'),
              '“reply” from B to C overtakes “question”.')
     contains(race(*late, 'A->>B: copy', 'B-xC: reply'),
-             '“reply” from B to C is lost; “copy” from A to B overtakes “question”.')
+             '“reply” from B to C is lost.')
     contains(race(*late, 'B->>C: first', 'B->>C: second'), '“first” from B to C overtakes')
     many = [line for i in range(5) for line in
             (f'A->>C: q{i}', '%% quorate: arrives after 1', f'B->>C: r{i}')]

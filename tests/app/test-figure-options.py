@@ -615,7 +615,7 @@ def legend_of_panels_has_what_they_use():
 
 
 def every_receiver_keeps_its_note():
-    tap.same(Picture('causal-broadcast-restart').words.count('delivers A:2'), 2)
+    tap.same(Picture('causal-broadcast-restart').words.count('delivers “two”'), 2)
 
 
 def commit_after_a_timeout_is_named():
@@ -970,7 +970,7 @@ sys.exit(run_claims('/app/figure-options', [
     (derived_conclusion_tells_the_data, 'causal-store-conflict', 'end up with “summer-holiday”'),
     (derived_conclusion_tells_the_data, 'gossip-direct-mail', 'differing on x', 'nothing (D)'),
     (derived_conclusion_tells_the_data, 'causal-broadcast-fifo',
-     'C first delivers B:1: yes and then delivers A:1: lunch?'),
+     'C first delivers “yes” (B:1) and then delivers “lunch?” (A:1)'),
     (derived_conclusion_tells_the_data, 'vector-clocks-all-keys', 'chain has 2 of the 3'),
     replicas_catch_up_after_a_heal, spans_of_several_services_share_lanes,
     a_pending_operation_has_a_dashed_bar,

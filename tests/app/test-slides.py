@@ -139,8 +139,8 @@ def slides_solve_challenges():
     slides = pages('course/leave-one-behind')
     task, = find(slides, 'With one fault')
     tap.same(find(slides, 'Solution:'), list(range(task + 1, len(slides))))
-    tap.same(find(slides, 'A partition separates Coordinator, A, B from C.'),
-             [task + 1, len(slides) - 1])
+    tap.same(find(slides, 'A partition separates Coordinator, A, B from C.'), [task + 1])
+    tap.same(find(slides, 'After a partition begins'), [len(slides) - 1])
 
 
 def changed_exercise_keeps_its_task():

@@ -36,6 +36,7 @@ diagram_lib = static_library (
   'figure/selection.c',
   'figure/sentences.c',
   'figure/spacing.c',
+  'figure/spare.c',
   'figure/story.c',
   'figure/turning-points.c',
   'figure/values.c',

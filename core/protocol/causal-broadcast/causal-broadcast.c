@@ -240,12 +240,12 @@ static const char * const awaited_labels[] = { N_("its sequence number") };
 
 static const QuoNoteSpec notes[] = {
   [NOTE_BROADCAST]
-    = { "broadcast", N_("broadcasts {message}: {value}"),
+    = { "broadcast", N_("broadcasts “{value}” ({message})"),
         N_("A message has been persisted and is broadcast"), QUO_TONE_INFO, TRUE,
         { { "message", QUO_TYPE_NAME }, { "key", QUO_TYPE_NAME },
           { "value", QUO_TYPE_NAME } } },
   [NOTE_DELIVER]
-    = { "deliver", N_("delivers {message}: {value}"), N_("A message is delivered"),
+    = { "deliver", N_("delivers “{value}” ({message})"), N_("A message is delivered"),
         QUO_TONE_GOOD, TRUE,
         { { "message", QUO_TYPE_NAME }, { "key", QUO_TYPE_NAME },
           { "value", QUO_TYPE_NAME } } },

@@ -151,7 +151,7 @@ static const QuoNoteSpec notes[] = {
         { { "saga", QUO_TYPE_INT } } },
   [NOTE_CANCELLED]
     /* Translators: a diagram label. A service cancels its booking for the saga with this number. */
-    = { "cancelled", N_("cancels for saga {saga}"),
+    = { "cancelled", N_("cancels its booking for saga {saga}"),
         N_("A service compensates its step"), QUO_TONE_WARN, FALSE,
         { { "saga", QUO_TYPE_INT } } },
   [NOTE_ABANDONED]

@@ -78,7 +78,7 @@ conclusion_hides_no_failure (void)
   assert_says (&stale, " is violated: carol read 1 from x");
   g_assert_cmpuint (count_red_texts (&stale, "read x → 1"), ==, 1);
   assert_omits (&untold, "delivers each sender's messages");
-  assert_says (&untold, "B broadcasts B:1: yes.");
+  assert_says (&untold, "B broadcasts “yes” (B:1).");
   assert_omits (&late, "All ");
   g_assert_cmpuint (count_red_texts (&titled, "“atomicity”"), ==, 1);
   assert_says (&stuck, "After links are cut, ops does not learn the outcome of “write job = 2”.");
@@ -105,11 +105,11 @@ conclusion_is_drawn (void)
   assert_says (&merged, "running replicas end up with “coffee”");
   /* The caption, the operation, and three replicas. */
   g_assert_cmpuint (fixture_count (merged.texts, "x = coffee"), ==, 5);
-  assert_says (&twice, "two. This violates");
+  assert_says (&twice, "“two” (A:1). This violates");
   assert_says (&moved, "N2 succeeds N3 as leader.");
   assert_says (&slow, "After C pauses, A suspects C, and then C refutes");
   assert_says (&calm, "door reads mallory");
-  assert_says (&chat, "Carol first delivers Bob:1: Yes! and then delivers Alice:1: Lunch? ");
+  assert_says (&chat, "Carol first delivers “Yes!” (Bob:1) and then delivers “Lunch?” (Alice:1). ");
   assert_says (&chat, "message Alice:1");
   assert_says (&chat, "message Bob:1");
   assert_omits (&chat, "!.");
@@ -258,7 +258,7 @@ conclusion_has_its_evidence (void)
   assert_says (&logs, "conflict at index");
   assert_omits (&logs, "This violates");
   assert_says (&resent, "resend A:1");
-  assert_says (&resent, "C delivers A:1");
+  assert_says (&resent, "C delivers “lunch?” (A:1)");
   assert_says (&duel, "Every node learns ");
   g_assert_cmpuint (fixture_count (fenced.texts, "lock granted"), ==, 2);
   assert_says (&holds, "Linearizability holds");

@@ -299,6 +299,21 @@ add_span (QuoFigureLayout *self, guint lane, guint moment, const QuoRoleSpan *sp
   begin_band (self, lane, moment, band);
 }
 
+/* Whether a role that a timeout begins is undone in the same instant. A band would suggest a duration. */
+static gboolean
+is_fleeting (const QuoFigureLayout *self, const QuoRoleSpan *span)
+{
+  QuoTrace *trace = self->story->trace;
+
+  return span[1].event < self->end && span->life == QUO_LIFE_UP && span[1].life == QUO_LIFE_UP
+         && quo_trace_kind (trace, quo_story_moment (self->story, span->event)) == QUO_EVENT_TIMEOUT
+         && span[1].role
+              == quo_trace_index_span_at (self->story->index, quo_trace_node (trace, span->event),
+                                          span->event)
+                   .role
+         && quo_trace_time (trace, span->event) == quo_trace_time (trace, span[1].event);
+}
+
 static void
 add_lane (QuoFigureLayout *self, GArray *picks, guint lane, guint node)
 {
@@ -321,6 +336,8 @@ add_lane (QuoFigureLayout *self, GArray *picks, guint lane, guint node)
           }
       if (end == self->end)
         return;
+      if (i + 1 < n && is_fleeting (self, &spans[i]))
+        continue;
 
       guint32 step = quo_story_moment (story, end);
 

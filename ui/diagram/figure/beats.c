@@ -9,6 +9,9 @@
 /* Only so many events of a beat can be drawn. */
 #define BEAT_EVENTS_MAX 256
 
+/* The forms of a word begin with so many equal letters. */
+#define STEM_LETTERS 5
+
 /* Returns the event that stands for @event in a figure: the send of a message, the call of an
  * operation, or @event itself. */
 guint32
@@ -180,6 +183,30 @@ quo_story_mentions (const QuoBeat *beat, const char *word)
   g_autofree char *pattern = g_strdup_printf ("(?<![a-z0-9])%s(?![a-z0-9])", escaped);
 
   return *word != '\0' && g_regex_match_simple (pattern, text, 0, 0);
+}
+
+/* Without narration, the title is all that an author says. Returns whether it names the kind of the
+ * message @index, or of a store's note, as “Read repair” does for “repairs”. */
+gboolean
+quo_story_is_in_title (const QuoStory *self, guint32 index)
+{
+  const QuoDeclaration *declaration = self->palette->declaration;
+  QuoEvent event;
+
+  quo_trace_read (self->trace, index, &event);
+  if (self->is_narrated || !quo_figure_is_narrated (self->run)
+      || (event.kind == QUO_EVENT_NOTE
+            ? self->n_keys == 0 || quo_trace_n_clients (self->trace) == 0
+            : event.kind != QUO_EVENT_SEND || event.what >= QUO_MESSAGE_REQUEST))
+    return FALSE;
+
+  const char *title = quo_scenario_title (quo_run_scenario (self->run));
+  const char *kind = event.kind == QUO_EVENT_NOTE
+                       ? declaration->notes[event.what].id
+                       : quo_declaration_message (declaration, event.what)->id;
+  g_autofree char *stem = g_strndup (kind, STEM_LETTERS);
+
+  return title != NULL && g_str_match_string (stem, title, FALSE);
 }
 
 /* Whether @index begins a fault, instead of ending one. */

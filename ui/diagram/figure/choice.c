@@ -5,12 +5,16 @@
 #include "diagram/figure/figure.h"
 
 #include "diagram/classes-private.h"
+#include "diagram/figure/outcome.h"
 #include "diagram/figure/sentences.h"
 #include "diagram/spread/rounds.h"
 #include "run/traits.h"
 
 /* A larger cluster does not fit into lanes. */
 #define LANES_MAX 12
+
+/* So many lanes leave room for labels. */
+#define LANES_GOOD 8
 
 static guint
 count_steps_showing (QuoRun *run, const char *id)
@@ -105,6 +109,12 @@ is_about_spread (QuoRun *run)
 {
   const QuoDeclaration *declaration = quo_trace_declaration (quo_run_trace (run));
 
+  /* Only lanes show a partition. */
+  for (guint32 i = 0;
+       quo_trace_n_nodes (quo_run_trace (run)) <= LANES_GOOD && i < quo_run_n_events (run); i++)
+    if (quo_trace_kind (quo_run_trace (run), i) == QUO_EVENT_LINKS
+        && quo_figure_is_disruption (quo_run_trace (run), i))
+      return FALSE;
   return declaration->epidemic != NULL && quo_declaration_find_use (declaration, QUO_USE_STORE) >= 0
          && quo_trace_n_nodes (quo_run_trace (run)) > LANES_MAX / 2
          && quo_sim_n_violations (quo_run_sim (run)) == 0

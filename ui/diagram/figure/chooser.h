@@ -49,6 +49,11 @@ void quo_chooser_complete_beat (QuoChooser *self, guint nth);
 void quo_chooser_add_extras (QuoChooser *self);
 void quo_chooser_add_background (QuoChooser *self);
 
+/* spare.c */
+void quo_chooser_add_titled (QuoChooser *self);
+void quo_chooser_add_similar_warnings (QuoChooser *self);
+void quo_chooser_add_all_messages (QuoChooser *self);
+
 static inline gboolean
 quo_involves_client (const QuoEvent *send)
 {

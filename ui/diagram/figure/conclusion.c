@@ -24,9 +24,6 @@
 /* So many stale reads are searched for one with a recovery. */
 #define RECOVERIES_MAX 4
 
-/* More invariants are not listed. */
-#define INVARIANTS_MAX 4
-
 /* A history that nobody asked about is checked only within these limits. */
 #define OPERATIONS_MAX 5000
 #define STEPS_MAX      200000
@@ -104,6 +101,19 @@ rank_problem (QuoRun *run, const QuoProblem *problem)
          + (is_in_title (run, problem) ? 2U : 0U);
 }
 
+/* Whether both problems break invariants, and the protocol lists that of @problem first. */
+static gboolean
+is_more_basic (QuoRun *run, const QuoProblem *problem, const QuoProblem *other)
+{
+  QuoEvent one, two;
+
+  if (MAX (problem->event, other->event) >= quo_run_n_events (run))
+    return FALSE;
+  quo_trace_read (quo_run_trace (run), problem->event, &one);
+  quo_trace_read (quo_run_trace (run), other->event, &two);
+  return one.kind == QUO_EVENT_VIOLATION && two.kind == one.kind && one.what == 0 && two.what > 0;
+}
+
 /**
  * quo_figure_problem:
  * @view: with its problems
@@ -140,7 +150,9 @@ quo_figure_problem (QuoRun *run, const QuoView *view)
           && quo_figure_find_recovery (run, view, problem) != QUO_NO_EVENT)
         best = problem;
       if (rank > best_rank
-          || (best != NULL && rank == best_rank && is_before_range (run, view, best)
+          || (best != NULL && rank == best_rank
+              && (is_before_range (run, view, best)
+                  || (!has_steps && is_more_basic (run, problem, best)))
               && is_in_range (run, view, problem)))
         {
           best = problem;
@@ -326,19 +338,7 @@ invariants_text (QuoRun *run)
       || quo_sim_n_violations (quo_run_sim (run)) > 0
       || quo_declaration_find_use (declaration, QUO_USE_STAMP) >= 0)
     return NULL;
-
-  g_autoptr (GString) names = g_string_new (NULL);
-  guint n = 0;
-
-  for (; declaration->invariants[n].id != NULL; n++)
-    g_string_append_printf (names, "%s%s", n > 0 ? ", " : "",
-                            quo_display_name (declaration->invariants[n].id));
-  if (n > INVARIANTS_MAX)
-    return g_strdup (_ ("This run violates none of the protocol's invariants."));
-  /* Translators: %s is a list of invariants. */
-  return g_strdup_printf (ngettext ("This run preserves the invariant: %s.",
-                                    "This run preserves every invariant: %s.", n),
-                          names->str);
+  return g_strdup (_ ("This run violates none of the protocol's invariants."));
 }
 
 /* Whether the scenario's own conclusion may stand in for the run's problem, if there is one. */

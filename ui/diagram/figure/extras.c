@@ -247,7 +247,7 @@ is_late (const QuoStory *story, guint32 send)
               > 8 * quo_trace_index_typical_flight (story->index);
 }
 
-/* A figure that reaches the last beat of a run without a problem goes on until the replicas have
+/* A figure that reaches the last beat of a run without a violation goes on until the replicas have
  * their final values, which its conclusion may name. */
 static guint32
 settling_end (const QuoChooser *self)
@@ -256,8 +256,11 @@ settling_end (const QuoChooser *self)
   guint n_before = quo_count_before (story->values->data, story->values->len,
                                      sizeof (QuoStoredValue), self->figure->end);
 
-  return !story->is_narrated && story->problem == NULL && story->beats->len > 0
-             && self->kept[story->beats->len - 1] != QUO_CAPTION_NONE
+  return !story->is_narrated
+             && (story->problem == NULL
+                 || (story->problem->is_warning && story->recovery == QUO_NO_EVENT
+                     && story->n_keys == 1))
+             && story->beats->len > 0 && self->kept[story->beats->len - 1] != QUO_CAPTION_NONE
              && story->values->len - n_before <= EFFECTS_MAX / 2
            ? story->end
            : self->figure->end;
@@ -639,6 +642,7 @@ quo_chooser_add_extras (QuoChooser *self)
   add_role_causes (self);
   add_exchanges (self);
   self->selection.is_sparing = FALSE;
+  quo_chooser_add_titled (self);
   add_answers (self);
   add_notes (self);
   add_refusals (self);
@@ -647,6 +651,8 @@ quo_chooser_add_extras (QuoChooser *self)
   add_role_notes (self);
   add_earlier_replies (self);
   add_requests (self);
+  quo_chooser_add_similar_warnings (self);
+  quo_chooser_add_all_messages (self);
   add_faint_effects (self);
   add_context (self, FALSE);
   self->selection.is_sparing = TRUE;

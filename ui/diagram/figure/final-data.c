@@ -250,7 +250,8 @@ quo_figure_final_states (QuoTraceIndex *index)
   const QuoPalette *palette = quo_trace_index_palette (index);
   guint n = quo_trace_n_nodes (trace);
   g_autoptr (GString) text = g_string_new (NULL);
-  gboolean is_listed[LISTED_MAX] = { FALSE }, has_changed = FALSE, has_idle = FALSE;
+  gboolean is_listed[LISTED_MAX] = { FALSE }, has_changed = FALSE;
+  guint n_active = 0, active = 0;
 
   for (guint node = 0; n <= LISTED_MAX && node < n; node++)
     {
@@ -269,9 +270,10 @@ quo_figure_final_states (QuoTraceIndex *index)
           || (spans[n_spans - 1].life == QUO_LIFE_UP
               && spans[n_spans - 1].role == palette->declaration->fields[palette->role].initial);
 
-      has_idle |= is_idle;
+      n_active += !is_idle;
       if (is_listed[node] || is_idle)
         continue;
+      active = node;
       g_string_append_printf (text, "%s%s", text->len > 0 ? ", " : "", state);
       for (guint other = node; other < n; other++)
         if (g_strcmp0 (final_state (index, other), state) == 0)
@@ -284,7 +286,12 @@ quo_figure_final_states (QuoTraceIndex *index)
       g_string_append_c (text, ')');
     }
   has_changed &= text->len > 0;
-  if (has_changed && !has_idle && strchr (text->str, ')')[1] == '\0')
+  if (has_changed && n_active == 1)
+    /* Translators: a node, and a role such as “preparing”. */
+    return g_strdup_printf (_ ("%s is still in the state “%s” when the run ends."),
+                            quo_trace_label (trace, active, (char[32]){ 0 }),
+                            final_state (index, active));
+  if (has_changed && n_active == n && strchr (text->str, ')')[1] == '\0')
     /* Translators: %s is a role, such as “committed”. */
     return g_strdup_printf (_ ("Every node ends in the state “%s”."), final_state (index, 0));
   /* Translators: %s is a list such as “crashed (C), committed (P1, P2)”. */

@@ -266,7 +266,7 @@ are_far_apart (const QuoFigureLayout *self, const QuoFigureArrow *one, const Quo
                    - quo_trace_time (trace, arrow->send);
     }
   return MAX (flights[0], flights[1]) > FAR_FLIGHTS * MIN (flights[0], flights[1])
-         && (phase_of (self, one->end) != phase_of (self, other->end)
+         && (self->phases->len == 0 || phase_of (self, one->end) != phase_of (self, other->end)
              || one->start != other->start);
 }
 
@@ -354,6 +354,14 @@ label_arrow (QuoFigureLayout *self, QuoFigureArrow *arrow, const QuoEvent *send)
     {
       quo_describe_message_parts (trace, send, head, detail);
       quo_describe_message (trace, send, line);
+      if (!quo_view_shows (self->story->view, QUO_FIGURE_VECTORS)
+          && quo_declaration_message (self->story->palette->declaration, send->what)->row_use
+               == QUO_USE_STAMP
+          && detail->str[0] == '[')
+        {
+          g_string_truncate (detail, 0);
+          g_string_assign (line, head->str);
+        }
       if (self->has_one_transaction)
         drop_transaction (head, detail, line);
     }
@@ -599,22 +607,30 @@ join_notes (QuoFigureLayout *self, const QuoFigureLabel *label)
   quo_trace_read (trace, label->event, &other);
 
   g_autofree char *text = quo_figure_event_label (trace, label->event);
-  gboolean is_alike
-    = one.kind == QUO_EVENT_NOTE && last.line != NULL
-      && (one.what == other.what || strncmp (last.line, text, strcspn (text, " ") + 1) == 0);
+  gboolean is_alike = one.kind == QUO_EVENT_NOTE && last.line != NULL
+                      && (one.what == other.what
+                          || (!self->story->is_narrated && !last.is_joined && self->shows_values)
+                          || strncmp (last.line, text, strcspn (text, " ") + 1) == 0);
 
   if ((one.kind != QUO_EVENT_RESTART && !is_alike) || last.moment != label->moment
       || last.lane != label->lane || one.index == other.index)
     return FALSE;
 
-  /* The two lines have no room for a third note, but they must not seem to be all. */
-  g_autofree char *second = last.is_joined ? g_strconcat (last.detail, ", …", NULL) : NULL;
+  /* A third note continues the second line, without the verb that they share. */
+  gsize verb = strcspn (text, " ") + 1;
+  g_autofree char *second
+    = last.is_joined
+        ? g_strconcat (last.detail, ", ",
+                       verb < strlen (text) && strncmp (last.detail, text, verb) == 0 ? text + verb
+                                                                                      : text,
+                       NULL)
+        : NULL;
 
   if (last.is_joined && g_str_has_suffix (last.detail, "…"))
     return TRUE;
   last.head = last.is_joined ? last.head : last.line;
-  last.detail
-    = quo_figure_keep (self, last.is_joined ? g_steal_pointer (&second) : g_steal_pointer (&text));
+  last.detail = last.is_joined ? keep_fitted (self, second, LABEL_WIDTH_MAX)
+                               : quo_figure_keep (self, g_steal_pointer (&text));
   last.is_joined = TRUE;
   last.line = quo_figure_keep (self, g_strconcat (last.head, ", ", last.detail, NULL));
   g_array_set_size (self->labels, self->labels->len - 1);
@@ -689,6 +705,7 @@ add_event (QuoFigureLayout *self, GArray *picks, const QuoEvent *event)
           && ((has_dot (self, label.lane, label.moment)
                && (label.is_optional || self->story->is_narrated))
               || (begins_role (self, label.lane, label.moment) != NULL && tone < QUO_TONE_WARN
+                  && !quo_story_is_in_title (self->story, event->index)
                   && (self->shows_values || !names_data (self, event))))))
     return;
 

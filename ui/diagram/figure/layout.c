@@ -368,6 +368,24 @@ continues_phase (const QuoFigureLayout *self,
   return has_later && !is_told (story, border, next, step);
 }
 
+/* Gives the steps at the end of @phase to the next one if they are simultaneous with its first step,
+ * which is @next, and no caption needs them. Returns the new first step. */
+static guint
+join_instant (QuoFigureLayout *self, const QuoFigurePhase *phase, const guint32 *steps, guint next)
+{
+  QuoTrace *trace = self->story->trace;
+
+  while (next > 0 && QUO_FIGURE_MOMENT (self, self->moments->len - 1)->event == steps[next - 1]
+         && QUO_FIGURE_MOMENT (self, self->moments->len - 2)->event != QUO_NO_EVENT
+         && quo_trace_time (trace, steps[next - 1]) == quo_trace_time (trace, steps[next])
+         && steps[next - 1] >= phase->end)
+    {
+      g_array_set_size (self->moments, self->moments->len - 1);
+      next = quo_count_before (steps, next, sizeof *steps, steps[next - 1]);
+    }
+  return next;
+}
+
 static void
 add_moments (QuoFigureLayout *self, GArray *picks)
 {
@@ -388,6 +406,8 @@ add_moments (QuoFigureLayout *self, GArray *picks)
            next++)
         if (next == 0 || all[next] != all[next - 1])
           add_moment (self, all[next]);
+      if (phase != NULL && next < steps->len)
+        next = join_instant (self, phase, all, next);
       if (phase != NULL)
         phase->start = border;
       border = add_moment (self, QUO_NO_EVENT);
@@ -563,6 +583,7 @@ quo_figure_lay_out (QuoStory *story, const QuoSelection *selection, gboolean is_
 
   self->story = story;
   self->lists_links = selection->lists_links;
+  self->evens_gaps = selection->evens_gaps;
   self->confines_mark = selection->confines_mark;
   self->clears_events = selection->clears_events;
   self->places_notes = selection->places_notes;

@@ -46,6 +46,7 @@ typedef struct
   gboolean covers_range;  /* the period is the story's whole range */
   guint32 end;            /* the period lasts at least up to this event */
   gboolean aligns_times;  /* simultaneous steps have one position */
+  gboolean evens_gaps;    /* spare room goes to the gaps in which time passes */
   gboolean confines_mark; /* the label of a violation lies in its own phase */
   gboolean lists_links;   /* a label names each link that changes */
   gboolean clears_events; /* steps move apart where an arrow would pass through one */
@@ -182,6 +183,7 @@ typedef struct
   QuoFigureBand vacancy; /* a time without a leader; it has no text if there is none */
   QuoFont font;          /* of the captions */
   guint n_lines;
+  gboolean evens_gaps;
   gboolean confines_mark;
   gboolean lists_links;
   gboolean clears_events;

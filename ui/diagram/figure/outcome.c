@@ -7,6 +7,7 @@
 #include "diagram/figure/clauses.h"
 #include "diagram/figure/final-data.h"
 #include "diagram/figure/sentences.h"
+#include "sim/describe.h"
 
 #include <glib/gi18n-lib.h>
 #include <string.h>
@@ -49,14 +50,14 @@ reorder_sentence (QuoTrace *trace, QuoReaction reaction)
                           early, late, strchr (".?!", late[strlen (late) - 1]) != NULL ? "" : ".");
 }
 
-/* Returns “Every node learns red.” if every running node has made the note @index by then, and else
- * its own sentence. */
+/* Returns “Every node learns red.” if every running node has made the note @index since the last
+ * disruption, and else its own sentence. */
 char *
 quo_figure_sequel_sentence (QuoTraceIndex *all, guint32 index)
 {
   QuoTrace *trace = quo_trace_index_trace (all);
   g_autofree char *label = quo_figure_event_label (trace, index);
-  guint n = quo_figure_count_agreeing (all, index);
+  guint n = quo_figure_count_agreeing (all, index, TRUE);
 
   if (n == 0)
     return quo_figure_event_sentence (trace, index);
@@ -104,7 +105,31 @@ reaction_sentence (QuoTraceIndex *index, QuoReaction reaction)
     }
 }
 
-/* Puts a disruption or a warning before @sentence. */
+/* Returns the last refusal among the causes of @event as a clause that follows “after”, or NULL. */
+static char *
+refusal_clause (QuoTrace *trace, guint32 event)
+{
+  for (guint32 i = event; i != QUO_NO_EVENT && quo_trace_kind (trace, i) != QUO_EVENT_TIMEOUT;
+       i = quo_trace_cause (trace, i))
+    {
+      char buffer[32];
+      QuoEvent send;
+
+      quo_trace_read (trace, i, &send);
+      if (send.kind != QUO_EVENT_SEND || !quo_message_is_refusal (trace, &send))
+        continue;
+
+      g_autoptr (GString) head = g_string_new (NULL), detail = g_string_new (NULL);
+
+      quo_describe_message_parts (trace, &send, head, detail);
+      /* Translators: a node, and a message such as “booking refused”. */
+      return g_strdup_printf (C_ ("after", "%s answers “%s”"),
+                              quo_trace_label (trace, send.node, buffer), head->str);
+    }
+  return NULL;
+}
+
+/* Puts a disruption or a note before @sentence. */
 static char *
 follow (QuoTrace *trace, guint32 trouble, gboolean is_repaired, const char *sentence)
 {
@@ -116,7 +141,7 @@ follow (QuoTrace *trace, guint32 trouble, gboolean is_repaired, const char *sent
                   : quo_figure_join (trace, first, QUO_JOINT_THEN, sentence);
 }
 
-/* Tells what happens before a repair, and what after it. */
+/* Tells what happens before a repair or a second fault, and what after it. */
 static char *
 two_stages_text (QuoTraceIndex *index, QuoReaction reaction)
 {
@@ -126,7 +151,9 @@ two_stages_text (QuoTraceIndex *index, QuoReaction reaction)
                                          : quo_figure_sequel_sentence (index, reaction.interim);
   g_autofree char *last = is_takeover ? takeover_sentence (index, reaction.event)
                                       : quo_figure_event_sentence (trace, reaction.event);
-  g_autofree char *repair = quo_figure_repair_clause (trace, reaction.warning);
+  g_autofree char *repair = quo_figure_is_disruption (trace, reaction.warning)
+                              ? quo_figure_fault_clause (trace, reaction.warning, FALSE)
+                              : quo_figure_repair_clause (trace, reaction.warning);
   g_autofree char *before = follow (trace, reaction.fault, FALSE, interim);
   g_autofree char *after = quo_figure_after (trace, repair, last);
 
@@ -172,6 +199,12 @@ reaction_text (QuoTraceIndex *index, QuoReaction reaction)
 
       return follow (trace, reaction.fault, FALSE, both);
     }
+
+  g_autofree char *refusal
+    = quo_figure_is_warning (trace, reaction.fault) ? refusal_clause (trace, reaction.event) : NULL;
+
+  if (refusal != NULL)
+    return quo_figure_after (trace, refusal, sentence);
 
   /* Without its repair, “after” would blame a fault that is over. */
   gboolean is_repaired = reaction.kind != QUO_REACTION_DETECTION
@@ -254,5 +287,7 @@ quo_figure_outcome (QuoRun *run)
       : reaction.failure > 0 ? quo_figure_event_sentence (quo_run_trace (run), reaction.failure)
                              : NULL;
 
+  if (more == NULL && reaction.kind == QUO_REACTION_DETECTION)
+    more = quo_figure_final_data (run);
   return quo_figure_join (quo_run_trace (run), answer, QUO_JOINT_ASIDE, more);
 }

@@ -313,7 +313,26 @@ is_waiting (const QuoStory *story, guint32 timeout)
   return FALSE;
 }
 
-/* A warning about a silent node is explained by the last message that came from it. */
+/* Picks the next message on the link of @last, if it is lost before @end. */
+static void
+pick_next_loss (QuoChooser *self, guint32 last, guint32 end)
+{
+  QuoEvent before, send;
+
+  quo_trace_read (self->story->trace, last, &before);
+  for (guint32 i = last + 1; i < end; i++)
+    {
+      quo_trace_read (self->story->trace, i, &send);
+      if (send.kind != QUO_EVENT_SEND || send.node != before.node || send.to != before.to)
+        continue;
+      if (send.peer < end && quo_trace_kind (self->story->trace, send.peer) == QUO_EVENT_LOSE)
+        quo_chooser_pick (self, i);
+      return;
+    }
+}
+
+/* A warning about a silent node is explained by the last message that came from it, and the first
+ * that did not. */
 static void
 pick_last_word (QuoChooser *self, guint32 index)
 {
@@ -329,6 +348,7 @@ pick_last_word (QuoChooser *self, guint32 index)
           && quo_trace_node (trace, quo_trace_cause (trace, i)) == note.values[k])
         {
           quo_chooser_pick (self, quo_trace_cause (trace, i));
+          pick_next_loss (self, quo_trace_cause (trace, i), index);
           return;
         }
 }

@@ -176,6 +176,24 @@ quo_figure_is_failure (QuoTraceIndex *index, guint32 call, QuoTime end)
   return result.what != QUO_STATUS_OK;
 }
 
+/* Returns the crash of the node that the operation @call asks first, if it is down. Otherwise returns
+ * the last disruption before @end. */
+static guint32
+find_obstacle (QuoTraceIndex *index, guint32 call, guint32 end)
+{
+  QuoTrace *trace = quo_trace_index_trace (index);
+  QuoEvent send = { 0 };
+
+  if (call + 1 < quo_trace_length (trace))
+    quo_trace_read (trace, call + 1, &send);
+  if (send.kind == QUO_EVENT_SEND && send.cause == call
+      && quo_trace_index_span_at (index, send.to, end).life == QUO_LIFE_DOWN)
+    for (guint32 i = end; i-- > 0;)
+      if (quo_trace_kind (trace, i) == QUO_EVENT_CRASH && quo_trace_node (trace, i) == send.to)
+        return i;
+  return find_last_disruption (trace, end);
+}
+
 static QuoReaction
 find_failure (QuoTraceIndex *index, QuoTime end)
 {
@@ -187,7 +205,7 @@ find_failure (QuoTraceIndex *index, QuoTime end)
     if (quo_figure_is_failure (index, calls[i], end))
       {
         guint32 last = quo_trace_peer (trace, calls[i]);
-        guint32 fault = find_last_disruption (trace, last != QUO_NO_EVENT ? last : calls[i]);
+        guint32 fault = find_obstacle (index, calls[i], last != QUO_NO_EVENT ? last : calls[i]);
 
         /* Without a fault, the first warning during the operation tells what went wrong. */
         for (guint32 k = calls[i]; fault == QUO_NO_EVENT && last != QUO_NO_EVENT && k < last; k++)
@@ -238,17 +256,18 @@ is_same_note (const QuoEvent *one, const QuoEvent *other)
 }
 
 /* Returns how many nodes have made the note @index up to that event, or 0 unless they are several,
- * and all others are down. */
+ * and all others are down. If @is_recent, only notes after the last disruption count. */
 guint
-quo_figure_count_agreeing (QuoTraceIndex *all, guint32 index)
+quo_figure_count_agreeing (QuoTraceIndex *all, guint32 index, gboolean is_recent)
 {
   QuoTrace *trace = quo_trace_index_trace (all);
   g_autofree guint8 *agrees = g_new0 (guint8, quo_trace_n_nodes (trace));
+  guint32 fault = is_recent ? find_last_disruption (trace, index) : QUO_NO_EVENT;
   guint n = 0;
   QuoEvent note, other;
 
   quo_trace_read (trace, index, &note);
-  for (guint32 i = 0; i <= index; i++)
+  for (guint32 i = fault != QUO_NO_EVENT ? fault : 0; i <= index; i++)
     if (quo_trace_kind (trace, i) == QUO_EVENT_NOTE)
       {
         quo_trace_read (trace, i, &other);
@@ -380,6 +399,23 @@ find_first_warning (QuoTrace *trace, guint32 start, guint32 end)
   return 0;
 }
 
+/* Returns the next note of the same kind and node as @event that says something else, or @event. */
+static guint32
+find_second_turn (QuoTrace *trace, guint32 event)
+{
+  QuoEvent first, note;
+
+  quo_trace_read (trace, event, &first);
+  for (guint32 i = event + 1; i < quo_trace_length (trace); i++)
+    {
+      quo_trace_read (trace, i, &note);
+      if (note.kind == QUO_EVENT_NOTE && note.what == first.what && note.node == first.node
+          && !is_same_note (&first, &note))
+        return i;
+    }
+  return event;
+}
+
 /* Of the new kinds of notable notes between the first trouble and the next disruption, finds the
  * one that appears last. */
 static QuoReaction
@@ -416,8 +452,11 @@ find_sequel (QuoTrace *trace)
     }
   /* What goes wrong in the end matters more than the routine that follows. */
   sequel.event = n_warnings > 1 ? last_warning : sequel.event;
-  if (sequel.fault == 0)
-    sequel.fault = sequel.event;
+  if (sequel.fault == 0 && sequel.event != QUO_NO_EVENT)
+    {
+      sequel.fault = sequel.event;
+      sequel.event = find_second_turn (trace, sequel.event);
+    }
   if (sequel.event != QUO_NO_EVENT && quo_figure_is_disruption (trace, sequel.fault))
     sequel.warning = find_first_warning (trace, sequel.fault, sequel.event);
   if (sequel.warning > 0)
@@ -453,7 +492,8 @@ find_agreement (QuoRun *run, QuoTraceIndex *index)
         continue;
       n++;
       if (result != NULL
-          || (last == QUO_NO_EVENT && i > trouble && quo_figure_count_agreeing (index, i) > 0))
+          || (last == QUO_NO_EVENT && i > trouble
+              && quo_figure_count_agreeing (index, i, FALSE) > 0))
         last = i;
     }
 
@@ -507,6 +547,25 @@ follow_return (QuoTraceIndex *index, QuoReaction reaction)
                         .interim = reaction.event };
 }
 
+/* Continues a takeover if the new leader crashes in turn. */
+static QuoReaction
+follow_successor (QuoTraceIndex *index, QuoReaction reaction)
+{
+  QuoTrace *trace = quo_trace_index_trace (index);
+  guint n;
+  const guint32 *crashes = quo_trace_index_marks (index, QUO_EVENT_CRASH, &n);
+
+  if (reaction.event == QUO_NO_EVENT || reaction.kind != QUO_REACTION_TAKEOVER
+      || reaction.interim > 0 || n != 2 || crashes[1] < reaction.event
+      || quo_trace_node (trace, crashes[1]) != quo_trace_node (trace, reaction.event)
+      || find_takeover (index, crashes[1]) == QUO_NO_EVENT)
+    return reaction;
+  reaction.interim = reaction.event;
+  reaction.warning = crashes[1];
+  reaction.event = find_takeover (index, crashes[1]);
+  return reaction;
+}
+
 /* The point of a run is an agreement, a failover, the detection of a crash, the first operation that
  * fails or stalls, or a difference in the order of deliveries. Any other run is told by its notes. */
 QuoReaction
@@ -520,7 +579,7 @@ quo_figure_find_reaction (QuoRun *run, QuoTraceIndex *index)
     reaction = find_agreement (run, index);
   if (reaction.event == QUO_NO_EVENT)
     reaction = answer_crash (index);
-  reaction = follow_return (index, reaction);
+  reaction = follow_successor (index, follow_return (index, reaction));
   if (reaction.event == QUO_NO_EVENT)
     reaction = find_rival (index);
   if (reaction.event == QUO_NO_EVENT)

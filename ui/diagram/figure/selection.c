@@ -16,6 +16,9 @@
 /* Captions are shortened to reach this many beats. */
 #define BEATS_MIN 4
 
+/* A story of so many beats has a chance to fit. */
+#define SHORT_STORY 7
+
 /* So many minor beats may give way to the messages that change values. */
 #define RETRIES_MAX 3
 
@@ -102,13 +105,14 @@ add_in_parts (QuoChooser *self, guint nth)
 {
   const QuoBeat *beat = quo_story_beat (self->story, nth);
   g_autoptr (GHashTable) tried = g_hash_table_new (NULL, NULL);
+  gboolean is_bare = self->figure != NULL && self->figure->arrows->len == 0;
   guint n_failures = 0;
 
   if (pick_outline (self, nth) && !keep_somehow (self))
     return;
   for (guint i = beat->events->len;
        i-- > 0 && n_failures < FAILURES_MAX
-       && (self->kept[nth] != QUO_CAPTION_NONE || nth == self->story->decisive);)
+       && (self->kept[nth] != QUO_CAPTION_NONE || nth == self->story->decisive || is_bare);)
     {
       if (!g_hash_table_add (tried,
                              GUINT_TO_POINTER (
@@ -259,6 +263,13 @@ join_essentials (QuoChooser *self)
   return first;
 }
 
+/* A short story is told to its end if it fits at all. */
+static gboolean
+has_enough (const QuoChooser *self)
+{
+  return self->story->beats->len > SHORT_STORY && quo_chooser_is_full (self);
+}
+
 static void
 add_beats (QuoChooser *self)
 {
@@ -273,7 +284,7 @@ add_beats (QuoChooser *self)
   for (guint next = last + 1;
        story->problem == NULL && !story->ends_with_reaction && next < story->beats->len; next++)
     {
-      if (last > story->decisive && quo_chooser_is_full (self))
+      if (last > story->decisive && has_enough (self))
         break;
       self->may_shorten = next - first < BEATS_MIN || is_unfinished (self, next - 1);
       if (is_repair (story, next) && !is_unfinished (self, next - 1))
@@ -287,7 +298,7 @@ add_beats (QuoChooser *self)
              || quo_story_beat (story, first - 1)->is_fault);
        first--)
     {
-      if (story->problem == NULL && quo_chooser_is_full (self))
+      if (story->problem == NULL && has_enough (self))
         break;
       self->may_shorten = last - first + 1 < BEATS_MIN;
       if (!is_remark (story, first - 1) && !add_beat (self, first - 1))
@@ -377,6 +388,17 @@ refine (QuoChooser *self, gboolean *refinement)
 {
   *refinement = TRUE;
   *refinement = quo_chooser_keep (self);
+}
+
+/* An arrow through an unrelated event is worse than uneven gaps. */
+static void
+clear_events (QuoChooser *self)
+{
+  refine (self, &self->selection.clears_events);
+  if (self->selection.clears_events || !self->selection.evens_gaps)
+    return;
+  self->selection.evens_gaps = FALSE;
+  refine (self, &self->selection.clears_events);
 }
 
 /* Whether @event is a match of the filter, or else a message that is not periodic. */
@@ -472,8 +494,9 @@ select_within (QuoStory *story, guint32 end, guint *n_minor_max)
   if (story->problem != NULL)
     refine (&self, &self.selection.confines_mark);
   refine (&self, &self.selection.places_notes);
+  refine (&self, &self.selection.evens_gaps);
   enlarge_captions (&self);
-  refine (&self, &self.selection.clears_events);
+  clear_events (&self);
   if (self.n_unexplained > 1 && self.n_minor > 0)
     *n_minor_max = self.n_minor - 1;
   return self.figure;
@@ -497,6 +520,18 @@ select_until (QuoStory *story, guint32 end)
   return g_steal_pointer (&fullest);
 }
 
+/* A sentence within another may lose its capital and its full stop. */
+static gboolean
+contains_sentence (const char *text, const char *sentence)
+{
+  if (text == NULL || sentence == NULL)
+    return FALSE;
+
+  g_autofree char *inner = g_utf8_substring (sentence, 1, g_utf8_strlen (sentence, -1) - 1);
+
+  return strstr (text, inner) != NULL;
+}
+
 /* Returns the last event that brings about the final values or states that the conclusion names,
  * or 0. */
 static guint32
@@ -510,11 +545,9 @@ find_settling (const QuoStory *story)
   GArray *values = story->values;
   guint32 last = 0;
 
-  if (text != NULL && data != NULL && strstr (text, data) != NULL && values->len > 0
-      && story->values_end == story->end)
+  if (contains_sentence (text, data) && values->len > 0 && story->values_end == story->end)
     return g_array_index (values, QuoStoredValue, values->len - 1).event;
-  for (guint node = 0; text != NULL && states != NULL && strstr (text, states) != NULL
-                       && node < quo_trace_n_nodes (story->trace);
+  for (guint node = 0; contains_sentence (text, states) && node < quo_trace_n_nodes (story->trace);
        node++)
     {
       guint n;

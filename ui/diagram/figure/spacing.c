@@ -268,6 +268,22 @@ moment_y (const QuoFigureLayout *self, guint moment)
   return lane != QUO_FIGURE_NONE ? QUO_FIGURE_Y (self, lane) : -1;
 }
 
+/* As measure_crowding() for the event at @moment. A dot needs more room, and may lie on either edge of a band. */
+static double
+event_crowding (const QuoFigureLayout *self, guint moment, double x, double y)
+{
+  for (guint i = 0; self->clears_events && i < self->labels->len; i++)
+    {
+      const QuoFigureLabel *label = QUO_FIGURE_LABEL (self, i);
+
+      if (label->anchor == QUO_ANCHOR_EVENT && label->moment == moment)
+        return measure_crowding (self, moment, x, y - QUO_FIGURE_BAR)
+               + 4 * measure_crowding (self, moment, x, y)
+               + measure_crowding (self, moment, x, y + QUO_FIGURE_BAR);
+    }
+  return measure_crowding (self, moment, x, y);
+}
+
 /* Whether @moment can move to @x without passing a neighbour or squeezing a name. */
 static gboolean
 may_move (const QuoFigureLayout *self, guint moment, double x)
@@ -293,12 +309,12 @@ dodge_arrows (QuoFigureLayout *self)
     {
       QuoFigureMoment *moment = QUO_FIGURE_MOMENT (self, m);
       double start = moment->x, y = moment_y (self, m);
-      double least = measure_crowding (self, m, start, y);
+      double least = event_crowding (self, m, start, y);
 
       for (int step = 1; step <= 24 && least > 0; step++)
         {
           double x = start + (step % 2 != 0 ? 0.75 : -0.75) * step;
-          double crowding = measure_crowding (self, m, x, y);
+          double crowding = event_crowding (self, m, x, y);
 
           if (crowding < least && may_move (self, m, x))
             {
@@ -312,20 +328,40 @@ dodge_arrows (QuoFigureLayout *self)
     }
 }
 
+/* Returns the share of the spare room that goes to the gap before @nth. */
+static double
+spare_share (const QuoFigureLayout *self, guint nth)
+{
+  const QuoFigureMoment *moment = QUO_FIGURE_MOMENT (self, nth);
+  QuoTrace *trace = self->story->trace;
+
+  if (!self->evens_gaps || moment->is_tied)
+    return moment->gap + moment->extra;
+  if (moment->event == QUO_NO_EVENT || moment[-1].event == QUO_NO_EVENT)
+    return BORDER_GAP;
+  if (quo_trace_time (trace, moment->event) == quo_trace_time (trace, moment[-1].event))
+    return STEP_GAP;
+  return MIN (moment->gap, LEAP_GAP) + LANE_GAP;
+}
+
 /* Spreads the moments over the figure's width. Returns FALSE if they had to be squeezed. */
 gboolean
 quo_figure_stretch (QuoFigureLayout *self)
 {
-  double total = 0;
+  double total = 0, shares = 0;
 
   for (guint i = 1; i < self->moments->len; i++)
-    total += QUO_FIGURE_MOMENT (self, i)->gap + QUO_FIGURE_MOMENT (self, i)->extra;
+    {
+      total += QUO_FIGURE_MOMENT (self, i)->gap + QUO_FIGURE_MOMENT (self, i)->extra;
+      shares += spare_share (self, i);
+    }
   QUO_FIGURE_X (self, 0) = self->area.x;
   for (guint i = 1; i < self->moments->len; i++)
     QUO_FIGURE_X (self, i)
       = QUO_FIGURE_X (self, i - 1)
-        + (QUO_FIGURE_MOMENT (self, i)->gap + QUO_FIGURE_MOMENT (self, i)->extra) * self->area.width
-            / total;
+        + (QUO_FIGURE_MOMENT (self, i)->gap + QUO_FIGURE_MOMENT (self, i)->extra)
+            * MIN (self->area.width / total, 1)
+        + MAX (self->area.width - total, 0) * spare_share (self, i) / shares;
   for (guint i = 0; i < self->arrows->len; i++)
     aim (self, QUO_FIGURE_ARROW (self, i));
   dodge_arrows (self);
@@ -339,7 +375,7 @@ sum_crowding (const QuoFigureLayout *self)
   double sum = 0;
 
   for (guint m = 1; m + 1 < self->moments->len; m++)
-    sum += measure_crowding (self, m, QUO_FIGURE_X (self, m), moment_y (self, m));
+    sum += event_crowding (self, m, QUO_FIGURE_X (self, m), moment_y (self, m));
   return sum;
 }
 
@@ -351,7 +387,7 @@ quo_figure_clear_events (QuoFigureLayout *self)
 
   for (guint m = 1; m + 1 < self->moments->len; m++)
     for (guint i = 0;
-         i < 6 && measure_crowding (self, m, QUO_FIGURE_X (self, m), moment_y (self, m)) > 1; i++)
+         i < 6 && event_crowding (self, m, QUO_FIGURE_X (self, m), moment_y (self, m)) > 1; i++)
       {
         QuoFigureMoment *moment = QUO_FIGURE_MOMENT (self, m + i % 2);
         double room = 12 << i / 2;

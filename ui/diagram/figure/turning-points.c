@@ -59,6 +59,35 @@ quo_story_is_headline (const QuoStory *self, guint32 index)
          || event.kind == QUO_EVENT_BREAKER;
 }
 
+static gboolean
+is_quick_update (const QuoStory *self, guint32 event)
+{
+  QuoEvent call, result = { .what = QUO_STATUS_UNKNOWN };
+
+  quo_trace_read (self->trace, event, &call);
+  if (quo_story_is_scripted_call (self, event) && call.peer < self->end)
+    quo_trace_read (self->trace, call.peer, &result);
+  return result.what == QUO_STATUS_OK && call.what == QUO_OP_WRITE
+         && result.time - call.time
+              <= QUO_STALL_FLIGHTS * quo_trace_index_typical_flight (self->index);
+}
+
+/* Whether @event calls one of two overlapping writes of the script. */
+static gboolean
+is_concurrent (const QuoStory *self, guint32 event)
+{
+  guint n;
+  const guint32 *calls = quo_trace_index_marks (self->index, QUO_EVENT_INVOKE, &n);
+  guint nth = quo_count_before (calls, n, sizeof *calls, event);
+
+  for (guint i = MAX (nth, 1);
+       self->problem == NULL && is_quick_update (self, event) && i < MIN (nth + 2, n); i++)
+    if (is_quick_update (self, calls[i - 1]) && is_quick_update (self, calls[i])
+        && quo_trace_peer (self->trace, calls[i - 1]) > calls[i])
+      return TRUE;
+  return FALSE;
+}
+
 static void
 add_headline (const QuoStory *self, GArray *headlines, guint32 event, gboolean is_leadership)
 {
@@ -67,8 +96,8 @@ add_headline (const QuoStory *self, GArray *headlines, guint32 event, gboolean i
   guint32 call = is_violation && self->problem != NULL && self->problem->event == event
                    ? self->problem->invoke
                    : QUO_NO_EVENT;
-  /* A message is told where it is sent. */
-  guint32 end = quo_trace_kind (self->trace, event) == QUO_EVENT_SEND
+  /* A message is told where it is sent, and concurrent writes where they begin. */
+  guint32 end = quo_trace_kind (self->trace, event) == QUO_EVENT_SEND || is_concurrent (self, event)
                   ? event + 1
                   : quo_story_find_end (self, call != QUO_NO_EVENT ? call : event);
   Headline headline = { end, event, is_leadership };
@@ -115,6 +144,42 @@ add_exchanges (const QuoStory *self, GArray *headlines, guint32 first, QuoLevel 
         /* One routine exchange stands for its repetitions. */
         if (lowest < QUO_LEVEL_SUBJECT && quo_relevance_is_periodic (self->levels, i))
           return;
+      }
+}
+
+/* Adds what follows the end of a fault: where there are terms, the first message that changes a log,
+ * or else a role. */
+static void
+add_catch_up (const QuoStory *self, GArray *headlines, guint32 repair)
+{
+  int log = quo_declaration_find_use (self->palette->declaration, QUO_USE_LOG);
+
+  if (self->palette->epoch < 0)
+    add_exchanges (self, headlines, repair, QUO_LEVEL_SUBJECT);
+  for (guint32 i = repair; self->palette->epoch >= 0 && log >= 0 && i < self->end; i++)
+    {
+      guint32 send = quo_story_trigger (self, i);
+      QuoChangeReader reader;
+      QuoChange change;
+
+      if (send == QUO_NO_EVENT || send < repair
+          || quo_trace_node (self->trace, send) >= quo_trace_n_nodes (self->trace))
+        continue;
+      quo_trace_changes (self->trace, i, &reader);
+      while (quo_change_reader_next (&reader, &change))
+        if ((int) change.field == log)
+          {
+            add_headline (self, headlines, send, FALSE);
+            return;
+          }
+    }
+  for (guint32 i = repair;
+       quo_trace_n_clients (self->trace) == 0 && self->palette->epoch >= 0 && i < self->end; i++)
+    if (quo_story_trigger (self, i) != QUO_NO_EVENT && quo_story_trigger (self, i) > repair
+        && quo_trace_index_span_at (self->index, quo_trace_node (self->trace, i), i + 1).event == i)
+      {
+        add_headline (self, headlines, quo_story_trigger (self, i), FALSE);
+        return;
       }
 }
 
@@ -367,6 +432,28 @@ are_silent (const QuoStory *self, GArray *headlines)
   return TRUE;
 }
 
+/* Adds the next message that reaches the receiver of @lost, and either repeats it or is news. */
+static void
+add_replacement (const QuoStory *self, GArray *headlines, guint32 lost)
+{
+  QuoEvent first, send;
+
+  quo_trace_read (self->trace, lost, &first);
+  for (guint32 i = first.peer; i < self->end; i++)
+    {
+      quo_trace_read (self->trace, i, &send);
+      if (send.kind != QUO_EVENT_SEND || send.to != first.to || send.peer >= self->end
+          || quo_trace_kind (self->trace, send.peer) != QUO_EVENT_DELIVER
+          || ((send.node != first.node || send.what != first.what)
+              && (quo_relevance_level (self->levels, i) < QUO_LEVEL_SUBJECT
+                  || quo_relevance_is_periodic (self->levels, i))))
+        continue;
+      if (!has_headline (headlines, i))
+        add_headline (self, headlines, i, FALSE);
+      return;
+    }
+}
+
 /* A message that the script drops or delays is a fault like any other. The first one stands for
  * all. */
 static void
@@ -385,6 +472,8 @@ add_disturbed (const QuoStory *self, GArray *headlines)
         continue;
       if (!has_headline (headlines, send))
         add_headline (self, headlines, send, FALSE);
+      if (send != i && self->reaction == QUO_NO_EVENT && quo_trace_n_clients (self->trace) == 0)
+        add_replacement (self, headlines, send);
       return;
     }
 }
@@ -430,9 +519,9 @@ find_headlines (const QuoStory *self)
                                     : QUO_NO_EVENT;
 
   /* Replicas catch up after the end of a fault. */
-  if (last != QUO_NO_EVENT && self->problem == NULL && self->palette->epoch < 0
-      && quo_story_is_fault (self, last) && !quo_story_is_onset (self, last))
-    add_exchanges (self, headlines, last, QUO_LEVEL_SUBJECT);
+  if (last != QUO_NO_EVENT && self->problem == NULL && quo_story_is_fault (self, last)
+      && !quo_story_is_onset (self, last))
+    add_catch_up (self, headlines, last);
   /* The last of such commands stands for all: what the nodes do about them matters more. */
   if (headlines->len > 0 && self->problem == NULL && are_silent (self, headlines))
     {
@@ -545,14 +634,21 @@ repeats (const QuoStory *self, const Headline *before, const Headline *headline)
               == quo_trace_time (self->trace, headline->event);
 }
 
+static gboolean
+overlaps (const QuoStory *self, const Headline *before, const Headline *headline)
+{
+  return is_concurrent (self, before->event) && is_concurrent (self, headline->event)
+         && quo_trace_peer (self->trace, before->event) > headline->event;
+}
+
 static void
 extend_last_beat (QuoStory *self, guint32 end, const char *text)
 {
   QuoBeat *beat = quo_story_beat (self, self->beats->len - 1);
-  g_autofree char *before = beat->text;
+  g_autofree char *before = beat->text, *bound = quo_figure_bind_values (text);
 
   beat->end = end;
-  beat->text = g_strconcat (before, " ", text, NULL);
+  beat->text = g_strconcat (before, " ", bound, NULL);
 }
 
 /* Returns the first headline after the problem, or else the first fault. */
@@ -605,8 +701,9 @@ quo_story_add_turning_points (QuoStory *self)
       /* The events of one step have one position, and so one beat. */
       gboolean is_joined
         = self->beats->len > 0
-          && quo_story_moment (self, quo_story_beat (self, self->beats->len - 1)->end - 1)
-               >= quo_story_moment (self, all[i].end - 1);
+          && (quo_story_moment (self, quo_story_beat (self, self->beats->len - 1)->end - 1)
+                >= quo_story_moment (self, all[i].end - 1)
+              || overlaps (self, &all[i - 1], &all[i]));
       g_autofree char *text = headline_text (self, &all[i], i > 0 ? &all[i - 1] : NULL, is_joined);
 
       if (quo_story_is_fault (self, all[i].event) && g_strcmp0 (text, fault) == 0)

@@ -93,8 +93,12 @@ quo_axis_format (QuoTime time,
     unit = step < QUO_MILLISECOND / 10000 && longest < 10 * QUO_MILLISECOND ? 2 : 1;
 
   int decimals = 0;
-  for (QuoTime part = units[unit].ns; part > step && decimals < 9; part /= 10)
+  QuoTime part = units[unit].ns;
+  for (; part > step && decimals < 9; part /= 10)
     decimals++;
+  /* Halves always round up, so that equal intervals look equal. */
+  if (part > 1 && time % part == part / 2)
+    time++;
   g_snprintf (buffer, QUO_AXIS_TEXT, "%.*f %s", decimals,
               (double) time / (double) units[unit].ns, units[unit].name);
 }

@@ -1,0 +1,187 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: LGPL-2.1-or-later
+"""The default figure of a short script without narration tells all of it."""
+
+import json
+import sys
+from pathlib import Path
+from xml.etree import ElementTree
+
+import tap
+from command import cli, contains, run_claims
+
+SVG = '{http://www.w3.org/2000/svg}'
+SCENARIOS = Path(__file__).resolve().parents[2] / 'data' / 'scenarios'
+ALICE = [{'id': 'alice', 'at': 'A'}]
+
+
+class Figure:
+    def __init__(self, scenario, *options):
+        Path('s.json').write_text(json.dumps(scenario), encoding='utf-8')
+        self.root = ElementTree.fromstring(cli('export', 's.json', *options, '-o', '-').bytes)
+        self.texts = [((text[0].tail if len(text) else text.text) or '').replace('\u00a0', ' ')
+                      for text in self.root.iter(SVG + 'text')]
+        self.words = ' '.join(self.texts)
+
+
+def scenario(protocol, nodes, *script, **more):
+    return {'quorate': 1, 'protocol': protocol, 'nodes': list(nodes), 'until': '2s',
+            'network': {'latency': '10ms'}, 'script': script, **more}
+
+
+def at(ms, action, node=None, **more):
+    return {'at': f'{ms}ms', 'do': action, **({'node': node} if node else {}), **more}
+
+
+def write(ms, value):
+    return at(ms, 'write', client='alice', key='x', value=value)
+
+
+def split(ms, *groups):
+    return at(ms, 'partition', groups=[list(group) for group in groups])
+
+
+def follower_catches_up():
+    contains(Figure(scenario('raft', 'ABC', at(10, 'fire', 'A', timer='election'),
+                             at(150, 'crash', 'C'), write(200, 1), write(300, 2),
+                             at(500, 'restart', 'C'), clients=ALICE)).words,
+             'C crashes.', 'C restarts.', 'append refused', '2 entries after index 1')
+
+
+def election_precedes_the_writes():
+    contains(Figure(scenario('multi-paxos', 'ABC', at(10, 'fire', 'A', timer='election'),
+                             write(100, 1), write(170, 2), write(240, 3), clients=ALICE)).words,
+             'Prepare', 'Promise', 'write x = 1', 'write x = 3')
+
+
+def both_workers_take_their_turn():
+    contains(Figure(scenario('lease-lock', ['lock', 'db', 'w1', 'w2'], at(10, 'acquire', 'w1'),
+                             at(30, 'acquire', 'w2'), options={'rest-time': '0s'})).words,
+             'db stores counter = 1, and then db stores counter = 2.', 'token 2')
+
+
+def second_leader_crashes_too():
+    figure = Figure(scenario('bully', 'ABCDE', at(300, 'crash', 'E'), at(800, 'crash', 'D')))
+    contains(figure.words, 'After E crashes, D becomes leader; after D crashes, C becomes leader.')
+    tap.same(figure.texts.count('Halt'), 2)
+    assert 'other message' not in figure.words, figure.words
+
+
+def main_invariant_is_explained():
+    contains(Figure(scenario('three-phase-commit', 'ABCD', at(20, 'begin', 'A', key='x', value=1),
+                             split(47, 'AB', 'CD'))).words,
+             'The invariant “atomicity” is violated', 'C aborts T1.')
+
+
+def both_sides_suspect():
+    figure = Figure(scenario('phi-accrual', 'ABC', split(1000, 'AB', 'C')))
+    contains(figure.words, 'suspects A', 'suspects B', 'suspects C')
+    assert 'lost' in figure.texts, figure.texts
+
+
+def instant_role_has_no_band():
+    figure = Figure(scenario('phi-accrual', 'AB', at(1000, 'pause', 'B', lasts='700ms')))
+    tap.same(figure.texts.count('suspecting'), 1)
+
+
+def refusal_is_the_cause():
+    contains(Figure(scenario('saga', 'ABCD', at(10, 'begin', 'A', **{'refused-by': 'D'}),
+                             options={'sagas': 0, 'refusals': 0})).words,
+             'After D answers “booking refused”, A completes the compensation')
+
+
+def failure_follows_its_own_fault():
+    contains(Figure(scenario('quorum-store', 'ABC', at(50, 'crash', 'A'), at(70, 'isolate', 'C'),
+                             write(100, 1), clients=ALICE, until='900ms')).words,
+             'After A crashes, alice does not learn')
+
+
+def minority_stays_where_it_is():
+    contains(Figure(scenario('paxos', 'ABCDE', split(5, 'AB', 'CDE'),
+                             at(10, 'propose', 'A', value='red'), options={'proposers': 0},
+                             until='800ms')).words,
+             'A is still in the state “preparing” when the run ends.')
+
+
+def small_epidemic_shows_its_partition():
+    figure = Figure(scenario('gossip', 'ABCDEFGH', split(10, 'ABCD', 'EFGH'),
+                             at(20, 'update', 'A', key='x', value='1'), at(1500, 'heal'),
+                             until='4s'))
+    assert 'partition' in figure.texts, figure.texts
+
+
+def chat(nodes, **options):
+    return scenario('causal-broadcast', nodes,
+                    *(at(10 + 20 * i, 'broadcast', node, value=f'm{i + 1}')
+                      for i, node in enumerate(nodes[:-1])),
+                    network={'links': [{'from': 'A', 'to': nodes[-1], 'latency': '80ms'}]},
+                    options={'recovery': 'off', **options})
+
+
+def third_delivery_is_named():
+    contains(Figure(chat('ABCD')).words, 'delivers “m2” (B:1), “m3” (C:1)')
+
+
+def phases_split_no_instant():
+    figure = Figure(chat('ABC', order='none'))
+    # A and C both receive m2 at 40 ms.
+    places = [float(dot.get('cx')) for tag in ('circle', 'ellipse')
+              for dot in figure.root.iter(SVG + tag)]
+    assert any(b - a < 1 for a, b in zip(sorted(places), sorted(places)[1:])), places
+
+
+def late_copy_keeps_its_label():
+    tap.same(Figure(chat('ABC', order='none'), '--hide=narration').words.count('message A:1'), 2)
+
+
+def lost_broadcast_is_sent_again():
+    contains(Figure(scenario('causal-broadcast', 'ABC',
+                             at(10, 'drop', message={'kind': 'CBCAST', 'to': 'C'}),
+                             at(20, 'broadcast', 'A', value='hi'))).words, 'is lost.', 'resend A:1')
+
+
+def earlier_commits_do_not_follow_the_crash():
+    contains(Figure(scenario('two-phase-commit', 'ABC',
+                             at(10, 'drop', message={'kind': 'COMMIT', 'to': 'C'}),
+                             at(20, 'begin', 'A', key='x', value=1), at(55, 'crash', 'A'),
+                             options={'cooperative-termination': True})).words,
+             'After A crashes, C commits T1.')
+
+
+def title_brings_its_messages():
+    work = scenario('lease-lock', ['lock', 'db', 'w1'], at(10, 'acquire', 'w1'),
+                    options={'rest-time': '0s', 'renew': True, 'lease': '300ms', 'work-time': '600ms'})
+    assert 'lease renewed' not in Figure(work).words
+    contains(Figure({**work, 'title': 'Renewals keep the lock'}).words, 'lease renewed')
+
+
+def concurrent_writes_share_a_caption():
+    words = Figure(scenario('quorum-store', 'ABC', write(50, 1),
+                            at(52, 'write', client='bob', key='x', value=2),
+                            clients=ALICE + [{'id': 'bob', 'at': 'C'}],
+                            options={'conflicts': 'siblings'})).words
+    contains(words, '1 alice writes x = 1. bob writes x = 2.')
+
+
+def vectors_can_be_hidden():
+    sent = scenario('vector-clocks', 'AB', at(10, 'send', 'A', to='B', name='hello'))
+    contains(Figure(sent, '--view=figure', '--hide=narration').words, '[1,0]')
+    hidden = Figure(sent, '--view=figure', '--hide=narration,vectors').words
+    assert 'hello' in hidden and '[1,0]' not in hidden, hidden
+
+
+def large_focus_is_drawn_in_part():
+    swim = json.loads((SCENARIOS / 'swim-basic.quorate.json').read_text(encoding='utf-8'))
+    swim['story'][2]['focus'] += ['kind:ping-req', 'kind:ping to:C']
+    contains(Figure(swim).words, 'declares C failed')
+
+
+sys.exit(run_claims('/app/short-scripts', [
+    follower_catches_up, election_precedes_the_writes, both_workers_take_their_turn,
+    second_leader_crashes_too, main_invariant_is_explained, both_sides_suspect,
+    instant_role_has_no_band, refusal_is_the_cause, failure_follows_its_own_fault,
+    minority_stays_where_it_is, small_epidemic_shows_its_partition, third_delivery_is_named,
+    phases_split_no_instant, late_copy_keeps_its_label, vectors_can_be_hidden,
+    large_focus_is_drawn_in_part, lost_broadcast_is_sent_again, title_brings_its_messages,
+    earlier_commits_do_not_follow_the_crash, concurrent_writes_share_a_caption,
+]))
