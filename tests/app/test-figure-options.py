@@ -54,6 +54,18 @@ def default_figure_is_a_slide(source):
     assert picture.smallest > 13.99, picture.smallest
 
 
+def changed_run_loses_its_title_and_summary():
+    stored = json.loads((DATA / 'scenarios' / 'raft-stale-read.quorate.json').read_bytes())
+    changed = ('raft-stale-read', '--set', 'options.reads=read-index', '-o', '-')
+    for command, *words in (('export', '--view=history'), ('export', '--view=logs', '--at=1s,2s'),
+                            ('export', '--view=network', '--animate', '--duration=1s'),
+                            ('export', '--steps', '--format=html', '--to=100ms'),
+                            ('convert', '--format=mermaid')):
+        out = cli(command, *changed, *words).out
+        contains(out, 'Raft')
+        assert stored['title'] not in out and stored['summary'][:30] not in out, words
+
+
 def steps_are_numbered_slides():
     story = [{'at': '50ms', 'text': 'Who wins?',
               'ask': {'choices': ['A', 'B'], 'answer': 'A', 'until': '90ms', 'because': 'So.'}},
@@ -966,6 +978,7 @@ sys.exit(run_claims('/app/figure-options', [
     every_stale_read_is_marked, range_shows_an_operation_that_began_before_it,
     (states_show_all_data_or_none, 'write cash 60, write card 40', []),
     (states_show_all_data_or_none, 'write cash 60', ['cash = –'] + ['cash = 60'] * 3),
+    changed_run_loses_its_title_and_summary,
     steps_are_numbered_slides,
     (derived_conclusion_tells_the_data, 'causal-store-conflict', 'end up with “summer-holiday”'),
     (derived_conclusion_tells_the_data, 'gossip-direct-mail', 'differing on x', 'nothing (D)'),

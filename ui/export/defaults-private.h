@@ -5,6 +5,8 @@
 
 G_BEGIN_DECLS
 
+const char *quo_export_run_title (QuoRun *run);
+const char *quo_export_run_summary (QuoRun *run);
 void quo_export_take_stored_default (QuoExportRequest *request);
 void quo_export_fill_in (QuoExportRequest *request, GStringChunk *texts);
 

@@ -156,6 +156,29 @@ set_figure_size (QuoPicture *picture)
   picture->height = height;
 }
 
+static gboolean
+is_changed (QuoRun *run)
+{
+  g_autoptr (QuoScenario) original = quo_record_told (quo_run_scenario (run));
+
+  return original != NULL;
+}
+
+/* A title may state an outcome that a changed run does not have. The protocol's replaces it. */
+const char *
+quo_export_run_title (QuoRun *run)
+{
+  return is_changed (run) ? _ (quo_trace_declaration (quo_run_trace (run))->title)
+                          : quo_run_title (run);
+}
+
+/* Returns NULL for a changed scenario, whose summary was written for another run. */
+const char *
+quo_export_run_summary (QuoRun *run)
+{
+  return is_changed (run) ? NULL : quo_run_summary (run);
+}
+
 /* Returns the title that the input gives itself, or NULL. Without one, a run is named after its
  * file or folder. */
 static const char *
@@ -167,19 +190,11 @@ own_title (QuoRun *run)
   if (title == NULL || *title == '\0' || (quo_run_scenario (run) == NULL && info == NULL))
     return NULL;
   if (quo_run_scenario (run) != NULL)
-    return title;
+    return quo_export_run_title (run);
 
   g_autofree char *file = g_path_get_basename (info->name);
 
   return info->options.is_folder || g_str_equal (title, file) ? NULL : title;
-}
-
-static gboolean
-is_changed (QuoRun *run)
-{
-  g_autoptr (QuoScenario) original = quo_record_told (quo_run_scenario (run));
-
-  return original != NULL;
 }
 
 static char *
@@ -277,11 +292,11 @@ find_sentence (const QuoExportRequest *self, gboolean is_figure, guint hidden)
 {
   const QuoPicture *picture = &self->picture;
   QuoScenario *scenario = quo_run_scenario (self->run);
-  const char *summary = scenario != NULL ? quo_scenario_summary (scenario) : NULL;
+  const char *summary = quo_export_run_summary (self->run);
   gboolean is_narrated = (hidden & QUO_FIGURE_NARRATION) == 0;
 
   if (is_moving (self))
-    return g_strdup (is_narrated ? quo_run_summary (self->run) : NULL);
+    return g_strdup (is_narrated ? summary : NULL);
   if (picture->width <= 0 && picture->n_panels < 2)
     return NULL;
   if (is_moment (self))
@@ -302,10 +317,7 @@ find_sentence (const QuoExportRequest *self, gboolean is_figure, guint hidden)
         return conclusion;
     }
 
-  /* The summary of a changed scenario was written for another run. */
-  g_autoptr (QuoScenario) original = scenario != NULL ? quo_record_told (scenario) : NULL;
-
-  return is_narrated && summary != NULL && original == NULL ? first_sentence (summary) : NULL;
+  return is_narrated && scenario != NULL && summary != NULL ? first_sentence (summary) : NULL;
 }
 
 static const char *
@@ -424,8 +436,7 @@ quo_export_fill_in (QuoExportRequest *request, GStringChunk *texts)
     set_figure_size (picture);
   if (is_chosen)
     request->view = choose_view (request);
-  /* A title may state an outcome that a changed run does not have. */
-  if (picture->title == NULL && !(is_figure && is_changed (request->run)))
+  if (picture->title == NULL)
     picture->title = own_title (request->run);
   if (picture->title == NULL && (is_figure || is_moving (request)))
     picture->title = keep (texts, describe_run (request->run, is_figure && !is_moving (request)));

@@ -3,6 +3,7 @@
 /* Writes the beats of a lesson, and the page around them. lesson.js plays it. */
 
 #include "diagram/shared/moment.h"
+#include "export/defaults-private.h"
 #include "export/export-private.h"
 #include "export/lesson-private.h"
 #include "export/settings.h"
@@ -250,7 +251,7 @@ put_top (QuoLessonPage *self, GString *out, const char *heading, const QuoLesson
 {
   QuoRun *run = quo_lesson_beats_run (self->beats);
   const char *title
-    = heading != NULL || *quo_run_title (run) == '\0' ? heading : quo_run_title (run);
+    = heading != NULL || *quo_run_title (run) == '\0' ? heading : quo_export_run_title (run);
 
   heading = heading != NULL ? heading : quo_lesson_beats_title (self->beats);
   title = title != NULL ? title : heading;

@@ -10,6 +10,7 @@
 
 #include "base/error.h"
 #include "diagram/shared/fold.h"
+#include "export/defaults-private.h"
 #include "export/races.h"
 #include "run/traits.h"
 #include "sim/describe.h"
@@ -369,8 +370,7 @@ write_sequence (QuoRun                   *run,
 {
   QuoTrace *trace = quo_run_trace (run);
   guint n = quo_trace_n_nodes (trace) + quo_trace_n_clients (trace);
-  g_autofree char *title = quo_shorten_text (quo_run_title (run),
-                                             QUO_SHOWN_VALUE);
+  g_autofree char *title = quo_shorten_text (quo_export_run_title (run), QUO_SHOWN_VALUE);
   g_autoptr (QuoTraceIndex) index = quo_trace_index_new (trace);
   g_autoptr (QuoRelevance) relevance = options->only != NULL
                                          ? quo_relevance_new_for_filter (run, options->only)

@@ -227,8 +227,8 @@ quo_export (const QuoExportRequest *request, GError **error)
     quo_export_fill_in (&self, texts);
   self.options.info = (QuoPictureInfo){
     .title = self.picture.title,
-    .caption
-    = request->picture.subtitle != NULL ? request->picture.subtitle : quo_run_summary (self.run),
+    .caption = request->picture.subtitle != NULL ? request->picture.subtitle
+                                                 : quo_export_run_summary (self.run),
     .seed = seed,
     .time = quo_moment_is_step (self.run) ? NULL : time,
     .source = self.source,
