@@ -66,6 +66,15 @@ def changed_run_loses_its_title_and_summary():
         assert stored['title'] not in out and stored['summary'][:30] not in out, words
 
 
+def overtaking_needs_an_arrival_at_the_same_recipient():
+    late = 'A->>B: one\n%% quorate: arrives after 1\n'
+    for second in 'C->>D: two', 'A->>C: two', 'B->>A: two', 'A->>B: two, in flight':
+        assert 'overtakes' not in Picture(mermaid('o.mmd', 0, late + second)).words, second
+    picture = Picture(mermaid('o.mmd', 0, late + 'C->>D: chat\n' * 40 + late + 'C->>B: two'))
+    contains(picture.words, '“two” from C to B overtakes “one”.')
+    contains(picture.texts, 'two')
+
+
 def steps_are_numbered_slides():
     story = [{'at': '50ms', 'text': 'Who wins?',
               'ask': {'choices': ['A', 'B'], 'answer': 'A', 'until': '90ms', 'because': 'So.'}},
@@ -979,6 +988,7 @@ sys.exit(run_claims('/app/figure-options', [
     (states_show_all_data_or_none, 'write cash 60, write card 40', []),
     (states_show_all_data_or_none, 'write cash 60', ['cash = –'] + ['cash = 60'] * 3),
     changed_run_loses_its_title_and_summary,
+    overtaking_needs_an_arrival_at_the_same_recipient,
     steps_are_numbered_slides,
     (derived_conclusion_tells_the_data, 'causal-store-conflict', 'end up with “summer-holiday”'),
     (derived_conclusion_tells_the_data, 'gossip-direct-mail', 'differing on x', 'nothing (D)'),

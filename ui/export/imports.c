@@ -16,13 +16,6 @@
 /* A conclusion names at most this many overtaken messages. */
 #define RACES_MAX 3
 
-/* The sends of a message that arrives after one that was sent later, and of that one. */
-typedef struct
-{
-  guint32 overtaken;
-  guint32 overtaking;
-} Race;
-
 typedef struct
 {
   guint n;
@@ -31,8 +24,7 @@ typedef struct
   guint n_lost;
   guint32 first_lost; /* a send */
   guint n_races;
-  guint n_at_recipient;  /* races of two messages to the same participant */
-  Race races[RACES_MAX]; /* the first of those, and then the first others */
+  guint32 overtaken[RACES_MAX]; /* sends */
   guint longest_chain;
 } Messages;
 
@@ -86,21 +78,39 @@ is_note (QuoTrace *trace, guint32 index, const char *id)
   return g_str_equal (quo_trace_declaration (trace)->notes[note.what].id, id);
 }
 
-/* Of the messages that have arrived, @at_recipient is the last sent to the recipient of @send, and
- * @anywhere the last sent of all. */
-static void
-find_race (Messages *self, guint32 send, guint32 at_recipient, guint32 anywhere)
+/* Mermaid has no arrow for a message that has yet to arrive, so a converted run says it in the
+ * label. */
+static gboolean
+is_arrival (QuoTrace *trace, guint32 index)
 {
-  if (anywhere <= send)
-    return;
+  if (quo_trace_kind (trace, index) != QUO_EVENT_DELIVER)
+    return FALSE;
 
-  guint at = at_recipient > send ? self->n_at_recipient++ : self->n_races;
+  g_autofree char *text = text_of (trace, quo_trace_cause (trace, index));
 
-  self->n_races++;
-  for (guint i = RACES_MAX - 1; i > at; i--)
-    self->races[i] = self->races[i - 1];
-  if (at < RACES_MAX)
-    self->races[at] = (Race){ send, at_recipient > send ? at_recipient : anywhere };
+  return !g_str_has_suffix (text, ", in flight") && !g_str_has_suffix (text, _ (", in flight"));
+}
+
+/* A message is overtaken if one that was sent later reaches the same recipient first. */
+static void
+find_races (Messages *self, QuoTrace *trace)
+{
+  gsize n_lanes = quo_trace_n_nodes (trace) + quo_trace_n_clients (trace);
+  g_autofree guint32 *latest_of_lane = g_new0 (guint32, n_lanes + 1);
+
+  for (guint32 i = 0; i < quo_trace_length (trace); i++)
+    {
+      if (!is_arrival (trace, i))
+        continue;
+
+      guint32 send = quo_trace_cause (trace, i);
+      guint32 *latest = &latest_of_lane[quo_trace_node (trace, i)];
+
+      if (send < *latest && self->n_races < RACES_MAX)
+        self->overtaken[self->n_races] = send;
+      self->n_races += send < *latest;
+      *latest = MAX (*latest, send);
+    }
 }
 
 static Messages
@@ -110,8 +120,6 @@ survey_messages (QuoTrace *trace)
   gsize n_lanes = quo_trace_n_nodes (trace) + quo_trace_n_clients (trace);
   g_autofree guint *chain_of_lane = g_new0 (guint, n_lanes + 1);
   g_autofree guint *chain_of_send = g_new0 (guint, quo_trace_length (trace) + 1);
-  g_autofree guint32 *latest_of_lane = g_new0 (guint32, n_lanes + 1);
-  guint32 latest = 0;
 
   for (guint32 i = 0; i < quo_trace_length (trace); i++)
     {
@@ -134,9 +142,6 @@ survey_messages (QuoTrace *trace)
         {
           chain_of_lane[lane] = MAX (chain_of_lane[lane], chain_of_send[send]);
           self.longest_chain = MAX (self.longest_chain, chain_of_lane[lane]);
-          find_race (&self, send, latest_of_lane[lane], latest);
-          latest_of_lane[lane] = MAX (latest_of_lane[lane], send);
-          latest = MAX (latest, send);
         }
     }
   return self;
@@ -171,18 +176,17 @@ describe_losses (QuoTrace *trace, const Messages *messages)
                           messages->n_lost, name);
 }
 
-/* Returns the message that is the first to overtake at the recipient, if any does. */
+/* Returns the first message to arrive of those that overtake @send. */
 static guint32
-find_overtaking (QuoTrace *trace, const Race *race)
+find_overtaking (QuoTrace *trace, guint32 send)
 {
-  guint32 arrival = quo_trace_peer (trace, race->overtaken);
+  guint recipient = quo_trace_node (trace, quo_trace_peer (trace, send));
+  guint32 i = send + 1;
 
-  for (guint32 i = race->overtaken + 1; i < arrival; i++)
-    if (quo_trace_kind (trace, i) == QUO_EVENT_DELIVER
-        && quo_trace_node (trace, i) == quo_trace_node (trace, arrival)
-        && quo_trace_cause (trace, i) > race->overtaken)
-      return quo_trace_cause (trace, i);
-  return race->overtaking;
+  while (quo_trace_node (trace, i) != recipient || !is_arrival (trace, i)
+         || quo_trace_cause (trace, i) < send)
+    i++;
+  return quo_trace_cause (trace, i);
 }
 
 static char *
@@ -194,8 +198,8 @@ describe_fates (QuoTrace *trace, const Messages *messages)
 
   for (guint i = 0; i < n_named; i++)
     {
-      g_autofree char *name = name_message (trace, find_overtaking (trace, &messages->races[i]));
-      g_autofree char *other = shorten (text_of (trace, messages->races[i].overtaken));
+      g_autofree char *name = name_message (trace, find_overtaking (trace, messages->overtaken[i]));
+      g_autofree char *other = shorten (text_of (trace, messages->overtaken[i]));
 
       g_string_append (text, text->len > 0 ? "; " : "");
       g_string_append_printf (text, _ ("%s overtakes “%s”"), name, other);
@@ -246,6 +250,7 @@ conclude_diagram (QuoTrace *trace)
 
   if (messages.n == 0)
     return g_strdup (_ ("The diagram has no messages."));
+  find_races (&messages, trace);
 
   g_autofree char *clause = messages.n_lost > 0 || messages.n_races > 0
                               ? describe_fates (trace, &messages)

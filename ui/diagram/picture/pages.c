@@ -214,25 +214,36 @@ lay_out_overview (Pages *self)
   find_strip (self);
 }
 
-/* Returns the first arrival in a Mermaid diagram that another has overtaken, or QUO_NO_EVENT. */
+/* Returns the first arrival in a Mermaid diagram that another has overtaken at its recipient, or
+ * else the first late arrival, or QUO_NO_EVENT. */
 static guint32
 find_late_arrival (QuoRun *run)
 {
   const QuoEvidenceInfo *info = quo_run_evidence (run);
   QuoTrace *trace = quo_run_trace (run);
-  guint32 latest = 0;
+  guint32 latest = 0, first_late = QUO_NO_EVENT;
 
   if (info == NULL || info->options.format != QUO_EVIDENCE_MERMAID)
     return QUO_NO_EVENT;
+
+  g_autofree guint32 *latest_of_lane = g_new0 (guint32, info->lanes->len);
+
   for (guint32 i = 0; i < quo_trace_length (trace); i++)
     {
       if (quo_trace_kind (trace, i) != QUO_EVENT_DELIVER)
         continue;
-      if (quo_trace_cause (trace, i) < latest)
+
+      guint32 send = quo_trace_cause (trace, i);
+      guint lane = quo_trace_node (trace, i);
+
+      if (send < latest_of_lane[lane])
         return i;
-      latest = quo_trace_cause (trace, i);
+      if (send < latest)
+        first_late = MIN (first_late, i);
+      latest_of_lane[lane] = send;
+      latest = MAX (latest, send);
     }
-  return QUO_NO_EVENT;
+  return first_late;
 }
 
 /* Narrows the strip to one page: that of the run's first problem or race, or else the first. */
