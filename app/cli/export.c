@@ -546,6 +546,14 @@ warn_of_late_times (QuoRun          *run,
 {
   g_autofree char *end = quo_moment_text (run, quo_run_end (run), 6);
 
+  if (figure->n_times == 1 && figure->times[0] > quo_run_end (run))
+    {
+      g_autofree char *time = quo_moment_text (run, figure->times[0], 6);
+      g_autofree char *text
+        = g_strdup_printf (_("the time %s is never reached: the run ends at %s"), time, end);
+
+      g_printerr (_("quorate-cli: warning: %s\n"), text);
+    }
   for (guint i = 0; figure->n_times > 1 && i < figure->n_times; i++)
     if (figure->times[i] > quo_run_end (run))
       g_printerr (_("quorate-cli: warning: panel (%c) is after the end of the run at %s\n"),

@@ -75,6 +75,16 @@ def overtaking_needs_an_arrival_at_the_same_recipient():
     contains(picture.texts, 'two')
 
 
+def late_time_shows_the_end():
+    Path('e.json').write_text('{"quorate": 1, "protocol": "raft", "nodes": 3, "until": "2s"}',
+                              encoding='utf-8')
+    for option, warning in ('--at=', 'the run ends at 2'), ('--at=1s,', 'end of the run at 2'):
+        late, last = Picture('e.json', option + '9s'), Picture('e.json', option + '2s')
+        tap.same(late.texts, last.texts)
+        contains(late.err, warning)
+        assert warning not in last.err, last.err
+
+
 def steps_are_numbered_slides():
     story = [{'at': '50ms', 'text': 'Who wins?',
               'ask': {'choices': ['A', 'B'], 'answer': 'A', 'until': '90ms', 'because': 'So.'}},
@@ -989,6 +999,7 @@ sys.exit(run_claims('/app/figure-options', [
     (states_show_all_data_or_none, 'write cash 60', ['cash = –'] + ['cash = 60'] * 3),
     changed_run_loses_its_title_and_summary,
     overtaking_needs_an_arrival_at_the_same_recipient,
+    late_time_shows_the_end,
     steps_are_numbered_slides,
     (derived_conclusion_tells_the_data, 'causal-store-conflict', 'end up with “summer-holiday”'),
     (derived_conclusion_tells_the_data, 'gossip-direct-mail', 'differing on x', 'nothing (D)'),

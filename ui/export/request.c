@@ -179,6 +179,15 @@ compile_filter (const QuoExportRequest *self, GError **error)
   return find;
 }
 
+/* Nothing is known about the state after the end of a run. */
+static void
+limit_times (QuoPicture *picture, QuoTime end)
+{
+  picture->time = MIN (picture->time, end);
+  for (guint i = 0; i < picture->n_panels; i++)
+    picture->panels[i] = MIN (picture->panels[i], end);
+}
+
 /**
  * quo_export:
  * @request: what to draw, and where to write it
@@ -201,6 +210,7 @@ quo_export (const QuoExportRequest *request, GError **error)
 
   if (!self.is_in_steps)
     quo_export_take_stored_default (&self);
+  limit_times (&self.picture, quo_run_end (self.run));
 
   QuoScenario *scenario = quo_run_scenario (self.run);
   g_autoptr (QuoExportResult) result = g_new0 (QuoExportResult, 1);
