@@ -85,6 +85,18 @@ def late_time_shows_the_end():
         assert warning not in last.err, last.err
 
 
+def space_time_labels_annotated_operations():
+    name = mermaid('ops.mmd', 0, '\n'.join([
+        'Note over A: invoke write key=x value=1', 'A->>P: put', 'P-->>A: done',
+        'Note over A: return ok', 'Note over B: invoke read key=x initial=0', 'B->>R: get',
+        'R-->>B: old', 'Note over B: return ok result=0']))
+    words = (name, '--view=space-time', '--model=linearizable')
+    for size in (), ('--size=slide',), ('--all',):
+        contains(Picture(*words, *size).words, 'write x = 1', 'read x', 'ok: 0',
+                 'Linearizability is violated')
+    assert 'violated' not in Picture(*words, '--hide=verdict').words
+
+
 def steps_are_numbered_slides():
     story = [{'at': '50ms', 'text': 'Who wins?',
               'ask': {'choices': ['A', 'B'], 'answer': 'A', 'until': '90ms', 'because': 'So.'}},
@@ -1000,6 +1012,7 @@ sys.exit(run_claims('/app/figure-options', [
     changed_run_loses_its_title_and_summary,
     overtaking_needs_an_arrival_at_the_same_recipient,
     late_time_shows_the_end,
+    space_time_labels_annotated_operations,
     steps_are_numbered_slides,
     (derived_conclusion_tells_the_data, 'causal-store-conflict', 'end up with “summer-holiday”'),
     (derived_conclusion_tells_the_data, 'gossip-direct-mail', 'differing on x', 'nothing (D)'),

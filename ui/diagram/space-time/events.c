@@ -6,6 +6,7 @@
 
 #include "base/each.h"
 #include "diagram/shared/moment.h"
+#include "run/traits.h"
 
 #include <glib/gi18n-lib.h>
 #include <math.h>
@@ -217,6 +218,63 @@ label_note (QuoSpaceFrame       *frame,
                         spec->is_notable);
 }
 
+/* Whether events of @kind are the ends of operations that no request or response labels. */
+gboolean
+quo_space_is_annotation (QuoSpaceTime *self,
+                         QuoEventKind  kind)
+{
+  return (kind == QUO_EVENT_INVOKE || kind == QUO_EVENT_RETURN) &&
+         quo_run_is_foreign_trace (self->run);
+}
+
+/* Returns the problem of the operation that returns at @end, unless an arrow shows it. */
+static const QuoProblem *
+find_problem (QuoSpaceFrame *frame,
+              guint32        end)
+{
+  if (end == QUO_NO_EVENT || !quo_view_shows (frame->view, QUO_FIGURE_VERDICT))
+    return NULL;
+  for (guint i = 0; i < quo_problems_count (frame->view->problems); i++)
+    {
+      const QuoProblem *problem = quo_problems_nth (frame->view->problems, i);
+
+      if (problem->reply == QUO_NO_EVENT && problem->invoke != QUO_NO_EVENT &&
+          quo_trace_peer (frame->self->trace, problem->invoke) == end)
+        return quo_problems_answer (frame->view->problems, problem->invoke);
+    }
+  return NULL;
+}
+
+/* Labels an annotated operation, and marks an incorrect result. */
+static void
+label_operation (QuoSpaceFrame    *frame,
+                 guint32           index,
+                 const QuoProblem *problem,
+                 QuoPoint          at,
+                 gboolean          has_disc)
+{
+  QuoSpaceTime *self = frame->self;
+  gboolean is_marked = problem != NULL;
+
+  if (!is_marked && quo_space_is_faint (frame, index))
+    return;
+
+  g_autoptr(GString) text = g_string_new (NULL);
+  QuoEvent event;
+
+  quo_trace_read (self->trace, index, &event);
+  quo_describe_event (self->trace, &event, text);
+
+  g_autofree char *lines = is_marked ? g_strconcat (text->str, "\n", problem->mark, NULL)
+                                     : quo_space_wrap (self, text->str);
+  QuoLabel label = { .text = lines, .align = QUO_ALIGN_MIDDLE,
+                     .font = is_marked ? QUO_FONT_SMALL_STRONG : QUO_FONT_SMALL,
+                     .style = is_marked ? quo_problem_style (problem) : QUO_STYLE_TEXT,
+                     .id = quo_thing_id (QUO_THING_EVENT, index) };
+
+  quo_space_place_note (frame, &label, at, has_disc, is_marked);
+}
+
 static char *
 point_title (QuoSpaceTime        *self,
              const QuoSpacePoint *point)
@@ -323,6 +381,7 @@ draw_point (QuoSpaceFrame       *frame,
                                                    quo_space_vector_has_changed (&vector));
   g_autofree char *title = point_title (self, point);
   g_autofree char *name = claim_disc (frame, &vector, x, y);
+  const QuoProblem *problem = find_problem (frame, point->operation);
   QuoPen pen = point_pen (frame, place, node);
   double r = name != NULL ? QUO_SPACE_DISC
                           : QUO_SPACE_DOT + (place == QUO_CONE_SELF || frame->has_colors);
@@ -331,6 +390,8 @@ draw_point (QuoSpaceFrame       *frame,
   if (quo_space_is_faint (frame, point->first) && quo_space_is_faint (frame, point->last)
       && name == NULL)
     pen.opacity = DIM;
+  if (problem != NULL && frame->selected == QUO_NO_EVENT)
+    pen = (QuoPen) { .style = quo_problem_style (problem), .paint = QUO_PAINT_FILL };
   pen.title = title;
   pen.id = quo_thing_id (QUO_THING_EVENT, place == QUO_CONE_SELF ? frame->selected : point->first);
   quo_scene_add_ellipse (frame->scene, &pen, x, y, r, r);
@@ -355,6 +416,8 @@ draw_point (QuoSpaceFrame       *frame,
     label_stamp (frame, point, is_second ? QUO_CONE_SELF : place, y);
   quo_space_draw_version (frame, point);
   label_note (frame, point, y, name);
+  if (point->operation != QUO_NO_EVENT)
+    label_operation (frame, point->operation, problem, quo_glyph_point (x, y), name != NULL);
 }
 
 static void
@@ -380,10 +443,13 @@ add_to_point (QuoSpaceFrame *frame,
   if (point->n == 0)
     {
       point->first = event;
+      point->operation = QUO_NO_EVENT;
       point->x = x;
     }
   point->last = event;
   point->n++;
+  if (quo_space_is_annotation (self, kind))
+    point->operation = event;
   if (kind != QUO_EVENT_NOTE)
     return;
   const QuoNoteSpec *notes = frame->palette->declaration->notes;

@@ -120,9 +120,9 @@ measure (const Survey *survey, guint32 index)
       else
         item.label = text_width (self, text) + (item.stamp > 0 ? 7.0 * self->n_cells : 0);
     }
-  else if (event.kind == QUO_EVENT_NOTE)
+  else if (event.kind == QUO_EVENT_NOTE || quo_space_is_annotation (self, event.kind))
     {
-      quo_describe_note (self->trace, &event, note);
+      quo_describe_event (self->trace, &event, note);
       text = quo_space_wrap (self, note->str);
       item.note = text_width (self, text) / 2 + 4;
     }

@@ -136,6 +136,7 @@ typedef struct
   guint32 first; /* events; first > last: nothing */
   guint32 last;
   guint32 note;  /* the note among them that says most, or QUO_NO_EVENT */
+  guint32 operation; /* the annotated invocation or return among them, or QUO_NO_EVENT */
   guint   n;
   double  x;
 } QuoSpacePoint;
@@ -191,6 +192,8 @@ guint quo_space_draw (QuoSpaceTime *self, const QuoView *view, const QuoRows *ro
 /* events.c */
 guint       quo_space_count         (QuoSpaceFrame *frame);
 void        quo_space_find_points   (QuoSpaceFrame *frame);
+gboolean    quo_space_is_annotation (QuoSpaceTime *self,
+                                     QuoEventKind  kind);
 void        quo_space_place_note    (QuoSpaceFrame  *frame,
                                      const QuoLabel *label,
                                      QuoPoint        at,
