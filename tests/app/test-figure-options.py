@@ -97,6 +97,14 @@ def space_time_labels_annotated_operations():
     assert 'violated' not in Picture(*words, '--hide=verdict').words
 
 
+def delays_keep_notes_and_labels_clear():
+    picture = Picture(mermaid('d.mmd', 0, '\n'.join([
+        'A->>A: timer', '%% quorate: arrives after 2', 'B->>A: ping', 'Note over A: waiting'])))
+    assert picture.place('timer')[1] < picture.place('ping')[1] - 20
+    notes = [box for box in picture.root.iter(SVG + 'rect') if 'waiting' in ''.join(box.itertext())]
+    tap.same(['opacity' in str(box.attrib) for box in notes], [False])
+
+
 def steps_are_numbered_slides():
     story = [{'at': '50ms', 'text': 'Who wins?',
               'ask': {'choices': ['A', 'B'], 'answer': 'A', 'until': '90ms', 'because': 'So.'}},
@@ -1013,6 +1021,7 @@ sys.exit(run_claims('/app/figure-options', [
     overtaking_needs_an_arrival_at_the_same_recipient,
     late_time_shows_the_end,
     space_time_labels_annotated_operations,
+    delays_keep_notes_and_labels_clear,
     steps_are_numbered_slides,
     (derived_conclusion_tells_the_data, 'causal-store-conflict', 'end up with “summer-holiday”'),
     (derived_conclusion_tells_the_data, 'gossip-direct-mail', 'differing on x', 'nothing (D)'),

@@ -15,7 +15,7 @@
 #define LABEL_SCALE_MIN 0.7
 
 /* A sloped arrow shows through a note. */
-#define CROSSED_OPACITY 0.72f
+#define CROSSING_OPACITY 0.3f
 
 /* Draws one piece. Its coordinates are px of the sketch, with y from the piece's top. */
 typedef struct
@@ -26,7 +26,7 @@ typedef struct
   double            left; /* of the sketch, view px */
   double            top;  /* of the piece, view px */
   guint64           id;
-  gboolean          is_crossed; /* a delayed message is under way */
+  const QuoPiece   *oldest; /* no earlier message is under way */
 } Brush;
 
 static QuoPoint
@@ -145,7 +145,8 @@ draw_message (const Brush *brush)
   gboolean has_arrow = (is_moving || piece->is_delayed) &&
                        quo_sequence_arrow (frame, piece->event, arrival, &arrow);
 
-  if (has_arrow && piece->is_delayed && brush->scale >= LABEL_SCALE_MIN && piece->width > 0)
+  if (has_arrow && piece->is_delayed && !arrow.is_loop && brush->scale >= LABEL_SCALE_MIN &&
+      piece->width > 0)
     label_delayed (brush, &arrow);
   else
     draw_lines (brush, (QuoPen) { .align = QUO_ALIGN_MIDDLE, .plate = TRUE }, find_middle (brush),
@@ -164,6 +165,33 @@ draw_message (const Brush *brush)
   quo_scene_set_layer (frame->scene, QUO_LAYER_STILL);
 }
 
+/* Draws the part of a delayed message that the note in @box covers. */
+static void
+draw_crossing (QuoSequenceFrame *frame,
+               guint32           send,
+               const QuoBox     *box)
+{
+  QuoArrow arrow;
+
+  if (!quo_sequence_arrow (frame, send, quo_trace_peer (frame->self->trace, send), &arrow) ||
+      arrow.y2 <= MAX (box->y, arrow.y1))
+    return;
+
+  double slope = (arrow.x2 - arrow.x1) / (arrow.y2 - arrow.y1);
+  double bottom = MIN (box->y + box->height, arrow.y2);
+  double x1 = arrow.x1 + (arrow.is_loop ? QUO_SEQUENCE_LOOP : 0) + slope * (box->y - arrow.y1);
+  double x2 = x1 + slope * (bottom - box->y);
+
+  if (MAX (x1, x2) < box->x || MIN (x1, x2) > box->x + box->width)
+    return;
+  quo_scene_push_clip (frame->scene, box->x, box->y, box->width, box->height);
+  quo_scene_add_line (frame->scene,
+                      QUO_PEN (.style = arrow.style, .tint = arrow.tint,
+                               .opacity = CROSSING_OPACITY),
+                      x1, box->y, x2, bottom);
+  quo_scene_pop_clip (frame->scene);
+}
+
 static void
 draw_note (const Brush *brush,
            const char  *title)
@@ -173,9 +201,11 @@ draw_note (const Brush *brush,
   QuoBox box = { from.x, from.y, to.x - from.x, to.y - from.y };
 
   quo_scene_add_rectangle (brush->frame->scene,
-                           QUO_PEN (.style = QUO_STYLE_NOTE, .id = brush->id, .title = title,
-                                    .opacity = brush->is_crossed ? CROSSED_OPACITY : 1),
+                           QUO_PEN (.style = QUO_STYLE_NOTE, .id = brush->id, .title = title),
                            box.x, box.y, box.width, box.height, 3);
+  for (const QuoPiece *other = brush->oldest; other < piece; other++)
+    if (other->arrival_row > piece->row)
+      draw_crossing (brush->frame, other->event, &box);
   quo_labeler_block (brush->frame->self->labeler, &box);
   draw_lines (brush, (QuoPen) { .align = QUO_ALIGN_MIDDLE }, (piece->left + piece->right) / 2,
               PAD);
@@ -252,7 +282,7 @@ quo_sequence_draw_statements (QuoSequenceFrame *frame)
 {
   const QuoSketch *sketch = frame->self->sketch;
   double scale = frame->spacing / sketch->spacing;
-  guint32 last_arrival = 0;
+  const QuoPiece *oldest = sketch->pieces;
 
   for (const QuoPiece *piece = sketch->pieces; piece < sketch->pieces + sketch->n_pieces; piece++)
     {
@@ -260,9 +290,10 @@ quo_sequence_draw_statements (QuoSequenceFrame *frame)
       double top = quo_rows_row_y (&frame->rows, piece->row) - piece->height * scale;
       double bottom = quo_rows_row_y (&frame->rows, end->arrival_row) - frame->view->y;
       Brush brush = { frame, piece, scale, frame->gutter - frame->view->x, top - frame->view->y,
-                      quo_thing_id (QUO_THING_EVENT, piece->event), piece->row < last_arrival };
+                      quo_thing_id (QUO_THING_EVENT, piece->event), oldest };
 
-      last_arrival = MAX (last_arrival, piece->arrival_row);
+      while (oldest->arrival_row < piece->row)
+        oldest++;
       if (brush.top > frame->view->height || piece->event >= frame->n_past)
         break;
       if (bottom >= frame->head)
