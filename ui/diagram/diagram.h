@@ -59,6 +59,7 @@ typedef struct
   gboolean           is_bare;         /* the story is left out */
   gboolean           is_overview;     /* all lifelines are in sight, however many they are */
   gboolean           is_picture;      /* nobody can click on it */
+  gboolean           is_moving;       /* a frame of an animation */
   gboolean           is_presented;    /* for a projector: names, values, answers */
   gboolean           has_buttons;     /* buttons are drawn, as in the window */
   gboolean           hides_future;    /* nothing after @time is drawn, listed or selectable */

@@ -30,6 +30,7 @@ foreach name : [
   'models',
   'monitor',
   'network',
+  'partitions',
   'picture',
   'ranges',
   'rows',

@@ -74,6 +74,9 @@ add_trip (QuoDeck *self, GArray *trips, guint32 send, guint32 arrival, gboolean 
   trip.fate = arrival >= self->now                                ? FLYING
               : quo_trace_kind (trace, arrival) == QUO_EVENT_LOSE ? LOST
                                                                   : ARRIVED;
+  if (trip.fate == ARRIVED
+      && quo_network_omit_if_cut (self->frame, &trip.send, !is_faint && self->has_step))
+    return;
   trip.is_beat = quo_relevance_is_periodic (self->levels, send)
                  && quo_network_level (self->levels, self->view, send) < QUO_LEVEL_SUBJECT;
   if (trip.fate == FLYING)

@@ -99,7 +99,7 @@ typedef struct
 /* The inputs of the cached survey, which are compared as bytes, and of the cached seating. */
 typedef struct
 {
-  QuoTime from, to;
+  QuoTime from, to, parted_at;
   QuoRun *base;
   guint size_class, parts, keys, n_keys;
   gboolean has_default_parts, is_lesson, is_play, is_topology;
@@ -145,18 +145,20 @@ struct _QuoDeck
   QuoScene *scene;
   QuoRelevance *levels;
   guint parts;
-  GPtrArray *shown_keys; /* the most relevant first */
-  gboolean has_step;     /* the picture tells what happened since @first */
-  guint32 first, now;    /* events */
-  guint32 involved;      /* a bit for each participant of the step's subject */
-  guint32 answered;      /* a bit for each person whose response is labelled on its arrow */
-  guint32 travelling;    /* a bit for each participant with a message in flight */
-  guint32 in_both;       /* a bit for each node that is in two quorums */
-  guint32 banded;        /* a bit for each person whose complete quorum has a band */
-  gboolean hides_arrows; /* bands replace the messages that have ended */
-  guint n_flying;        /* messages of the subject */
-  gboolean is_healed;    /* the line is that of a partition that has ended in the step */
-  GPtrArray *arrows;     /* QuoRoute: those of the messages that are drawn as lines */
+  GPtrArray *shown_keys;         /* the most relevant first */
+  gboolean has_step;             /* the picture tells what happened since @first */
+  guint32 first, now;            /* events */
+  guint32 involved;              /* a bit for each participant of the step's subject */
+  guint32 answered;              /* a bit for each person whose response is labelled on its arrow */
+  guint32 travelling;            /* a bit for each participant with a message in flight */
+  guint32 in_both;               /* a bit for each node that is in two quorums */
+  guint32 banded;                /* a bit for each person whose complete quorum has a band */
+  gboolean hides_arrows;         /* bands replace the messages that have ended */
+  guint n_flying;                /* messages of the subject */
+  gboolean is_healed;            /* the line is that of a partition that has ended in the step */
+  GPtrArray *arrows;             /* QuoRoute: those of the messages that are drawn as lines */
+  guint32 areas[QUO_DECK_SEATS]; /* a bit for each seat that no line parts from this one */
+  gboolean is_scattered;         /* a side of the partition has several areas */
   guint n_walls;
   guint beside[QUO_WALLS_MAX][2];   /* a seat on each side of a segment */
   QuoPoint walls[QUO_WALLS_MAX][2]; /* the segments of the partition line */

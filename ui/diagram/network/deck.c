@@ -15,6 +15,7 @@
 #define UNIT_PANE   15.0
 
 #define VIOLATIONS_MAX 3
+#define HALO           4.0 /* px; a card may be this near to the edge */
 
 /* Returns NULL if the cluster is too large for cards. */
 QuoDeck *
@@ -229,6 +230,28 @@ draw_homes (QuoDeck *self)
                       QUO_PEN (.style = QUO_STYLE_LINK, .dash = QUO_DASH_DOTTED), 0, 1);
 }
 
+/* A halo lies behind each participant that the narration names. A lesson that chooses its parts
+ * keeps halos for the data that changes. */
+static void
+draw_halos (QuoDeck *self)
+{
+  double unit = self->seating.unit, radius = (QUO_PERSON_RADIUS + 0.4) * unit;
+  QuoPen pen = { .style = QUO_STYLE_SELECTION, .paint = QUO_PAINT_FILL, .opacity = 0.45F };
+
+  for (guint who = 0; who < self->n_seats && !self->is_curated; who++)
+    {
+      QuoPoint at = self->seating.centers[who];
+
+      if (!quo_deck_has_seat (self, who) || !quo_view_emphasizes (self->view, who))
+        continue;
+      if (who < self->n_nodes)
+        quo_glyph_rectangle (self->scene, &pen, quo_box_grow (self->seating.boxes[who], HALO),
+                             0.75 * unit + HALO);
+      else
+        quo_scene_add_ellipse (self->scene, &pen, at.x, at.y, radius, radius);
+    }
+}
+
 static void
 begin_frame (QuoDeck *self, QuoNetworkFrame *frame)
 {
@@ -283,6 +306,7 @@ quo_deck_draw (QuoDeck *self, QuoNetworkFrame *frame)
   quo_scene_set_layer (self->scene, QUO_LAYER_MOVING);
   quo_network_draw_regions (frame, quo_deck_small (self));
   quo_deck_draw_bands (self);
+  draw_halos (self);
   quo_deck_draw_links (self);
   draw_contacts (self);
   quo_deck_draw_walls (self);

@@ -41,7 +41,8 @@ limit_range (double start, double step, double limit, double range[2])
     range[0] = MAX (range[0], (limit - start) / step);
 }
 
-/* Adds the part of a line that is in @range and near the cards. */
+/* Adds the part of a line that is in @range and near the cards. Between seats of one side, it
+ * joins their areas instead. */
 static void
 add_wall (QuoDeck *self, guint one, guint other, QuoPoint at, QuoPoint step, double range[2])
 {
@@ -57,6 +58,15 @@ add_wall (QuoDeck *self, guint one, guint other, QuoPoint at, QuoPoint step, dou
   limit_range (at.x, step.x, self->seated.width - unit, range);
   limit_range (-at.y, -step.y, -MAX (top, 2 * unit), range);
   limit_range (at.y, step.y, MIN (bottom, self->seated.height - 0.5 * unit), range);
+  if (group_of (self, one) == group_of (self, other))
+    {
+      guint32 both = self->areas[one] | self->areas[other];
+
+      for (guint i = 0; i < self->n_seats; i++)
+        if ((both >> i & 1) != 0 && (range[1] - range[0]) * hypotf (step.x, step.y) > unit)
+          self->areas[i] = both;
+      return;
+    }
   if (range[1] - range[0] < 1e-3 || self->n_walls == QUO_WALLS_MAX)
     return;
   for (guint i = 0; i < 2; i++)
@@ -166,6 +176,23 @@ count_groups (QuoDeck *self)
   return n;
 }
 
+/* Returns whether the borders divide a side into several areas. */
+static gboolean
+add_borders (QuoDeck *self)
+{
+  guint n_areas = 0;
+
+  for (guint i = 0; i < self->n_seats; i++)
+    self->areas[i] = self->seating.boxes[i].width > 0 ? 1U << i : 0;
+  for (guint i = 0; i < self->n_seats; i++)
+    for (guint k = 0; k < i; k++)
+      if (self->areas[i] != 0 && self->areas[k] != 0)
+        add_border (self, i, k);
+  for (guint i = 0; i < self->n_seats; i++)
+    n_areas += g_bit_nth_lsf (self->areas[i], -1) == (int) i;
+  return n_areas > count_groups (self);
+}
+
 void
 quo_deck_draw_walls (QuoDeck *self)
 {
@@ -177,12 +204,7 @@ quo_deck_draw_walls (QuoDeck *self)
 
   if (n_groups < 2)
     return;
-  if (n_groups > 2 || !find_straight_wall (self))
-    for (guint i = 0; i < self->n_seats; i++)
-      for (guint k = 0; k < i; k++)
-        if (group_of (self, i) != group_of (self, k) && self->seating.boxes[i].width > 0
-            && self->seating.boxes[k].width > 0)
-          add_border (self, i, k);
+  self->is_scattered = (n_groups > 2 || !find_straight_wall (self)) && add_borders (self);
 
   g_autofree char *title = has_cuts ? quo_network_describe_cuts (self->frame, TRUE) : NULL;
 
@@ -260,6 +282,66 @@ label_sides (QuoDeck *self, guint wall)
   return FALSE;
 }
 
+/* Names the side of the area of @first. The label touches a seat and no line, so it is inside. */
+static gboolean
+label_area (QuoDeck *self, guint first)
+{
+  static const float spots[][2] = { { 0, -1 },    { 0, 1 },    { -0.5F, -1 }, { 0.5F, -1 },
+                                    { -0.5F, 1 }, { 0.5F, 1 }, { -1, 0 },     { 1, 0 } };
+  QuoPhrase phrase = { .n = 0 };
+  guint lowest = G_MAXUINT;
+
+  for (guint i = 0; i < self->n_seats; i++)
+    lowest = MIN (lowest, group_of (self, i));
+  /* Translators: one side of a network partition. */
+  const char *text = quo_deck_printf (self, _ ("side %u"), group_of (self, first) - lowest + 1);
+
+  quo_phrase_add (&phrase, QUO_CHIP_PERSON, text, quo_deck_small (self));
+
+  QuoBox size = quo_deck_phrase_box (self, &phrase);
+
+  for (guint pass = 0; pass < 2; pass++)
+    for (guint who = first; who < self->n_seats; who++)
+      for (guint i = 0; (self->areas[first] >> who & 1) != 0 && i < G_N_ELEMENTS (spots); i++)
+        {
+          QuoBox seat = quo_box_grow (self->seating.boxes[who], 4);
+          QuoBox box = quo_box_around (quo_box_center (seat), size.width, size.height);
+
+          box.x += spots[i][0] * (seat.width + size.width) / 2;
+          box.y += spots[i][1] * (seat.height + size.height) / 2;
+          if (!quo_deck_covers_line (self, box, pass == 0) && quo_deck_put (self, &phrase, box, 1))
+            return TRUE;
+        }
+  return FALSE;
+}
+
+/* Explains the line with a sample in a corner, as a legend would. */
+static gboolean
+label_in_corner (QuoDeck *self, const QuoPhrase *phrase)
+{
+  double unit = self->seating.unit;
+  QuoBox box = quo_deck_phrase_box (self, phrase);
+
+  box.width += (float) (3.5 * unit);
+  for (guint i = 0; i < 4; i++)
+    {
+      box.x = (float) (i % 2 == 0 ? self->seated.width - box.width - unit : unit);
+      box.y = (float) (i < 2 ? self->seated.height - box.height - 4 : 4);
+      if (!quo_labeler_is_free (self->network->labeler, &box)
+          || quo_deck_covers_line (self, box, TRUE))
+        continue;
+
+      double y = quo_box_center (box).y;
+
+      quo_labeler_block (self->network->labeler, &box);
+      draw_zigzag (self, QUO_PEN (.style = QUO_STYLE_NODE, .width = (float) unit / 7),
+                   quo_glyph_point (box.x, y), quo_glyph_point (box.x + 3 * unit, y));
+      quo_phrase_draw (phrase, self->scene, quo_glyph_point (box.x + 3.5 * unit, y), 1);
+      return TRUE;
+    }
+  return FALSE;
+}
+
 /* Names the partition at the highest end of its line that has room. Once it has healed, arrows may
  * arch over that end, so the lowest comes first. */
 void
@@ -284,10 +366,15 @@ quo_deck_label_walls (QuoDeck *self)
       is_labelled = quo_deck_put_beside (self, &phrase, quo_box_around (ends[i % 2], 1, 1),
                                          (QuoPoint){ 0, up }, 1);
     }
+  is_labelled = is_labelled || (!self->is_healed && label_in_corner (self, &phrase));
+  for (guint i = 0; self->is_scattered && !self->is_healed && i < self->n_seats; i++)
+    if (g_bit_nth_lsf (self->areas[i], -1) == (int) i)
+      is_labelled &= label_area (self, i);
   if (!is_labelled)
     quo_network_omit (self->frame, _ ("There is no room for the label of the partition."));
-  for (guint i = 0;
-       i < self->n_walls && self->n_nodes > 2 && !self->is_healed && count_groups (self) == 2; i++)
+  if (self->is_scattered || self->is_healed || self->n_nodes <= 2 || count_groups (self) != 2)
+    return;
+  for (guint i = 0; i < self->n_walls; i++)
     if (label_sides (self, i))
       break;
 }

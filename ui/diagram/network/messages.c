@@ -425,7 +425,10 @@ draw_ended (Traffic *self, QuoTime shown)
         }
       quo_trace_read (trace, i, &send);
       if (quo_trace_kind (trace, send.peer) == QUO_EVENT_DELIVER)
-        draw_delivered (self, &send);
+        {
+          if (!quo_network_omit_if_cut (frame, &send, TRUE))
+            draw_delivered (self, &send);
+        }
       else if (frame->time - quo_trace_time (trace, send.peer) >= shown)
         draw_loss (self, send.peer, QUO_TIME_MAX);
     }

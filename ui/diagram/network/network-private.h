@@ -45,6 +45,8 @@ typedef struct
   double        *x;                   /* 0 to 1, of the nodes */
   double        *y;
   gboolean       is_pinned;           /* cards stand exactly there in the pane */
+  guint         *ranks;               /* of the nodes around the circle; NULL: places are fixed */
+  QuoTime        parted_at;           /* a still picture's last moment with a partition, or -1 */
   double         middle;              /* mean of y */
   double         apart;               /* median length of a link; 0: unknown */
   double         widest[QUO_N_FONTS]; /* width of the longest name, px */
@@ -215,6 +217,7 @@ void quo_network_draw_violations (QuoNetworkFrame       *frame);
 
 /* partition.c */
 char  *quo_network_describe_cuts (QuoNetworkFrame *frame, gboolean is_partition);
+gboolean quo_network_omit_if_cut (QuoNetworkFrame *frame, const QuoEvent *send, gboolean warns);
 void   quo_network_find_divides (QuoNetworkFrame       *frame);
 double quo_network_trespass     (const QuoNetworkFrame *frame,
                                  guint                  client,
@@ -223,6 +226,7 @@ void   quo_network_draw_cuts    (QuoNetworkFrame       *frame);
 
 /* places.c */
 void quo_network_find_places   (gpointer data, QuoScenario *scenario);
+void quo_network_gather_sides  (QuoNetworkView *self, const QuoView *view);
 void quo_network_place_clients (QuoNetworkFrame *frame);
 
 /* regions.c */

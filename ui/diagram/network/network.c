@@ -42,6 +42,7 @@ network_create (QuoRun     *run,
   QuoNetworkView *self = g_new0 (QuoNetworkView, 1);
 
   self->run = run;
+  self->parted_at = -1;
   self->replay = quo_run_new_replay (run);
   self->trace = quo_run_trace (run);
   self->metrics = metrics;
@@ -85,6 +86,7 @@ network_destroy (gpointer data)
   quo_labels_free (self->labels);
   g_array_unref (self->sends);
   quo_labeler_free (self->labeler);
+  g_free (self->ranks);
   g_free (self->x);
   g_free (self->y);
   g_clear_pointer (&self->config, quo_sim_config_unref);
@@ -437,7 +439,8 @@ network_draw (gpointer       data,
   if (view->width < 1 || view->height < 1)
     return;
 
-  /* This may move the replay. */
+  /* These may move the replay. */
+  quo_network_gather_sides (self, view);
   gboolean has_cards = self->deck != NULL && quo_deck_fits (self->deck, view);
 
   frame.palette = quo_trace_index_palette (self->index);
@@ -543,6 +546,8 @@ network_drag (gpointer       data,
 
   if (quo_thing_kind (thing) != QUO_THING_PARTICIPANT || node >= self->n_nodes)
     return FALSE;
+  quo_network_gather_sides (self, view);
+  g_clear_pointer (&self->ranks, g_free);
   if (self->deck != NULL && quo_deck_fits (self->deck, view))
     {
       quo_deck_drag (self->deck, view, (guint) node, x, y);

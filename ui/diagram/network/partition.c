@@ -192,6 +192,18 @@ label_divide (QuoNetworkFrame *frame, const QuoLabel *label, const QuoPoint ends
   return quo_labels_try (frame->self->labels, label, spots, n);
 }
 
+/* Returns whether a delivered message is left out because its link is now cut. Its arrow would
+ * seem to pass the cut. */
+gboolean
+quo_network_omit_if_cut (QuoNetworkFrame *frame, const QuoEvent *send, gboolean warns)
+{
+  if (!quo_replay_is_cut (frame->replay, send->node, send->to))
+    return FALSE;
+  if (warns)
+    quo_network_omit (frame, _ ("Messages that crossed a link before it was cut are not drawn."));
+  return TRUE;
+}
+
 /* Says since when links are cut. */
 char *
 quo_network_describe_cuts (QuoNetworkFrame *frame, gboolean is_partition)

@@ -9,6 +9,7 @@
 #include <glib/gi18n-lib.h>
 #include <math.h>
 #include <stdlib.h>
+#include <string.h>
 
 #define PILL_HEIGHT  26.0
 #define OPERATION_WIDTH 150.0 /* of a typical one, which needs room beside its client */
@@ -48,6 +49,22 @@ measure_links (QuoNetworkView *self,
   return lengths[n / 2];
 }
 
+/* Whether the scenario gives a node a position or a region. */
+static gboolean
+has_geography (QuoNetworkView *self,
+               QuoScenario    *scenario)
+{
+  const QuoJson *nodes = quo_json_get (quo_scenario_json (scenario), "nodes");
+  gboolean is_list = nodes != NULL && quo_json_kind (nodes) == QUO_JSON_ARRAY;
+  double x, y;
+
+  for (guint i = 0; i < self->n_nodes; i++)
+    if (quo_scenario_position (scenario, i, &x, &y) ||
+        (is_list && quo_json_get (quo_json_nth (nodes, i), "region") != NULL))
+      return TRUE;
+  return FALSE;
+}
+
 /* Places every node: where the scenario says, else where the layout does. */
 void
 quo_network_find_places (gpointer     data,
@@ -82,6 +99,65 @@ quo_network_find_places (gpointer     data,
     self->middle += self->y[i] / self->n_nodes;
   if (start != NULL && neighbours != NULL)
     self->apart = measure_links (self, start, neighbours);
+  g_clear_pointer (&self->ranks, g_free);
+  if (start != NULL || self->is_pinned || self->n_nodes > QUO_GRAPH_LAYOUT_CIRCLE_MAX ||
+      (scenario != NULL && has_geography (self, scenario)))
+    return;
+  self->ranks = g_new (guint, self->n_nodes);
+  for (guint i = 0; i < self->n_nodes; i++)
+    self->ranks[i] = i;
+}
+
+/* Moves each node of @order behind the previous one of its side. */
+static void
+gather (QuoReplay *replay,
+        guint     *order,
+        guint      n)
+{
+  for (guint i = 1; i < n; i++)
+    for (guint k = i; k < n; k++)
+      {
+        guint node = order[k];
+
+        if (quo_replay_group (replay, node) != quo_replay_group (replay, order[i - 1]))
+          continue;
+        memmove (order + i + 1, order + i, (k - i) * sizeof *order);
+        order[i] = node;
+        break;
+      }
+}
+
+/* In a still picture, makes neighbours of the nodes on each side of a partition, unless their
+ * places are fixed. All panels get the same order. Moves the replay. */
+void
+quo_network_gather_sides (QuoNetworkView *self,
+                          const QuoView  *view)
+{
+  gboolean is_still = view->is_picture && !view->is_moving && !view->is_presented
+                      && view->staging == NULL;
+  guint order[QUO_GRAPH_LAYOUT_CIRCLE_MAX], n = self->ranks != NULL ? self->n_nodes : 0;
+  double x[QUO_GRAPH_LAYOUT_CIRCLE_MAX], y[QUO_GRAPH_LAYOUT_CIRCLE_MAX];
+
+  self->parted_at = -1;
+  for (guint i = 0; i < n; i++)
+    order[i] = i;
+  for (guint panel = 0; is_still && panel < MAX (view->n_panels, 1); panel++)
+    {
+      QuoTime time = view->n_panels > 1 ? view->panels[panel] : view->time;
+
+      quo_replay_seek_time (self->replay, time);
+      gather (self->replay, order, n);
+      for (guint i = 1; i < self->n_nodes; i++)
+        if (quo_replay_group (self->replay, i) != quo_replay_group (self->replay, 0))
+          self->parted_at = time;
+    }
+  quo_graph_layout_circle (n, x, y);
+  for (guint i = 0; i < n; i++)
+    {
+      self->ranks[order[i]] = i;
+      self->x[order[i]] = x[i];
+      self->y[order[i]] = y[i];
+    }
 }
 
 /* In a picture, a presentation or a lesson, a client's place suits its latest operation.

@@ -406,8 +406,9 @@ arrange (const QuoDeck *self, QuoSeating *seating, guint n_rows)
 
   for (guint i = 0; i < n; i++)
     {
-      guint row = i / n_columns, n_here = MIN (n_columns, n - row * n_columns);
-      double x = (i % n_columns + 0.5 + (n_columns - n_here) / 2.0) / n_columns;
+      guint rank = self->network->ranks != NULL ? self->network->ranks[i] : i;
+      guint row = rank / n_columns, n_here = MIN (n_columns, n - row * n_columns);
+      double x = (rank % n_columns + 0.5 + (n_columns - n_here) / 2.0) / n_columns;
 
       seating->places[i] = n_rows == 0
                              ? quo_glyph_point (self->seated.x[i], self->seated.y[i])

@@ -147,8 +147,21 @@ find_server (QuoDeck *self, guint who, guint home, guint32 end)
   return home;
 }
 
+static void
+keep_anchors_on_side (QuoDeck *self)
+{
+  QuoReplay *replay = self->network->replay;
+
+  for (guint who = self->n_nodes; who < self->n_seats; who++)
+    for (guint node = 0; node < self->n_nodes; node++)
+      if (quo_replay_group (replay, self->anchors[who]) != quo_replay_group (replay, who)
+          && quo_replay_group (replay, node) == quo_replay_group (replay, who))
+        self->anchors[who] = node;
+}
+
 /* A person stands beside their own node in a lesson or in play, and otherwise beside the one that
- * serves them most, unless a partition separates the two. */
+ * serves them most, unless a partition separates the two. A still picture of a partition prefers
+ * the node of their latest operation, so that its arrows stay clear of the line. */
 static void
 find_anchors (QuoDeck *self, guint32 end)
 {
@@ -167,14 +180,25 @@ find_anchors (QuoDeck *self, guint32 end)
   for (guint i = 0; !self->surveyed.is_topology && i < MIN (n, SAMPLES) && links[i] < end; i++)
     {
       quo_replay_seek (network->replay, links[i] + 1);
-      for (guint who = self->n_nodes; who < self->n_seats; who++)
-        for (guint node = 0; node < self->n_nodes; node++)
-          if (quo_replay_group (network->replay, self->anchors[who])
-                != quo_replay_group (network->replay, who)
-              && quo_replay_group (network->replay, node)
-                   == quo_replay_group (network->replay, who))
-            self->anchors[who] = node;
+      keep_anchors_on_side (self);
     }
+  if (self->surveyed.parted_at < 0)
+    return;
+
+  QuoNetworkFrame frame = {
+    .self = network, .view = self->view, .replay = network->replay, .time = self->surveyed.parted_at
+  };
+
+  quo_replay_seek_time (frame.replay, frame.time);
+  for (guint who = self->n_nodes; who < self->n_seats; who++)
+    {
+      guint server = quo_network_find_server (&frame, who - self->n_nodes);
+
+      if (server < self->n_nodes
+          && quo_replay_group (frame.replay, server) == quo_replay_group (frame.replay, who))
+        self->anchors[who] = server;
+    }
+  keep_anchors_on_side (self);
 }
 
 static int
@@ -331,6 +355,7 @@ quo_deck_survey (QuoDeck *self, const QuoView *view)
   QuoSurveyKey key = {
     .from = staging != NULL ? staging->lesson_from : 0,
     .to = staging != NULL ? MAX (staging->lesson_to, staging->to) : QUO_TIME_MAX,
+    .parted_at = staging != NULL ? -1 : self->network->parted_at,
     .base = staging != NULL ? staging->base : NULL,
     .parts = (staging != NULL && staging->all_parts != 0 ? staging->all_parts : usual) & ~hidden,
     .has_default_parts = staging == NULL || staging->all_parts == 0,

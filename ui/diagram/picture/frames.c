@@ -103,6 +103,7 @@ quo_frames_new (QuoDiagram       *diagram,
     .foot = MARGIN + LINE_HEIGHT,
     .captions = g_array_new (FALSE, FALSE, sizeof (QuoCaption)),
   };
+  self->view.is_moving = TRUE;
   self->view.is_whole = FALSE;
   self->view.is_bare = TRUE;
   self->view.width = (picture->width > 0 ? picture->width : QUO_FRAME_WIDTH) / self->scale;

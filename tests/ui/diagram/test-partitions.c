@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: LGPL-2.1-or-later */
+
+/* Pictures of the network view during a partition whose sides alternate in the list of nodes. */
+
+#include "fixture.h"
+
+#include "diagram/picture/picture.h"
+
+static QuoRun *
+run_partition (const char *looked_at)
+{
+  g_autofree char *json = g_strdup_printf (
+    "{'quorate': 1, 'protocol': 'raft', 'until': '1s', 'nodes': ['A', 'B', 'C', 'D', 'E'],"
+    " 'script': [{'at': '10ms', 'do': 'fire', 'node': 'A', 'timer': 'election'},"
+    " {'at': '300ms', 'do': 'partition', 'groups': [['A', 'C'], ['B', 'D', 'E']]}],"
+    " 'story': [{'at': '310ms', 'text': 'Votes.', 'focus': ['kind:RequestVoteReply'],"
+    " 'look-at': ['%s']}]}",
+    looked_at);
+
+  return fixture_run (g_strdelimit (json, "'", '"'));
+}
+
+static void
+sides_are_together_or_named (void)
+{
+  g_autoptr (QuoRun) run = run_partition ("A");
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+  QuoView view = {
+    .width = 1200, .height = 600, .zoom = 1, .time = 400 * QUO_MILLISECOND, .is_picture = TRUE
+  };
+  g_autofree char *still = fixture_draw_text (diagram, &view);
+
+  g_assert_cmpuint (fixture_count (still, "polyline .*partitioned at"), ==, 1);
+  g_assert_cmpuint (fixture_count (still, "\"side "), ==, 0);
+  view.is_moving = TRUE;
+
+  g_autofree char *moving = fixture_draw_text (diagram, &view);
+
+  g_assert_cmpuint (fixture_count (moving, "text .*\"side 1\""), >=, 1);
+  g_assert_cmpuint (fixture_count (moving, "text .*\"side 2\""), >=, 1);
+  g_assert_cmpuint (fixture_count (moving, "text .*\"side [12]\""), >=, 3);
+}
+
+static char *
+draw_step (const char *looked_at)
+{
+  g_autoptr (QuoRun) run = run_partition (looked_at);
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("network", run);
+  QuoPicture picture
+    = { .width = 1280, .height = 720, .time = 310 * QUO_MILLISECOND, .is_folded = TRUE };
+  g_autoptr (QuoMetrics) metrics = quo_metrics_new (NULL);
+  g_autoptr (QuoScene) scene = quo_picture_draw_page (diagram, &picture, metrics);
+
+  return quo_scene_to_text (scene);
+}
+
+static void
+an_earlier_message_passes_no_line (void)
+{
+  g_autofree char *text = draw_step ("A");
+
+  g_assert_cmpuint (fixture_count (text, "group message (?=.*[Vv]ote).*C → A"), >, 0);
+  g_assert_cmpuint (fixture_count (text, "group message (?=.*[Vv]ote).*[BDE] → A"), ==, 0);
+}
+
+static void
+look_at_marks_a_node_of_the_subject (void)
+{
+  g_autofree char *one = draw_step ("A"), *other = draw_step ("C");
+
+  g_assert_cmpstr (one, !=, other);
+}
+
+int
+main (int argc, char **argv)
+{
+  g_test_init (&argc, &argv, NULL);
+#define ADD(name, func) g_test_add_func ("/ui/diagram/partitions/" name, func)
+  ADD ("sides-are-together-or-named", sides_are_together_or_named);
+  ADD ("an-earlier-message-passes-no-line", an_earlier_message_passes_no_line);
+  ADD ("look-at-marks-a-node-of-the-subject", look_at_marks_a_node_of_the_subject);
+  return g_test_run ();
+}
