@@ -154,6 +154,67 @@ an_edge_names_its_key_if_there_is_room (void)
   g_assert_cmpuint (n_short, >, 0);
 }
 
+static char *
+draw_edn (const char *edn, QuoView view, char **ret_footnote)
+{
+  g_autoptr (QuoLoader) loader = quo_loader_new ("history.edn", edn, strlen (edn), NULL, NULL);
+  g_autoptr (QuoLoaded) loaded = quo_loader_read (loader, NULL, NULL);
+  g_autoptr (QuoDiagram) diagram = fixture_diagram ("history", loaded->run);
+
+  view.width = 1200;
+  view.height = 700;
+  view.is_picture = view.is_whole = TRUE;
+  view.lowest = QUO_LEVEL_CONTEXT;
+  view.time = quo_run_end (loaded->run);
+  if (ret_footnote != NULL)
+    *ret_footnote = quo_diagram_tally (diagram, &view);
+  return fixture_draw_text (diagram, &view);
+}
+
+#define EVENT(process, type, f, value) \
+  "{:process " #process " :type :" #type " :f :" #f " :value " #value "}\n"
+
+/* The first write takes effect after later operations of its own lane. */
+static void
+an_excerpt_has_every_point_of_its_range (void)
+{
+  g_autoptr (GString) edn = g_string_new (EVENT (0, invoke, write, 9) EVENT (0, info, write, 9));
+  g_autofree char *footnote = NULL;
+
+  for (guint i = 0; i < 30; i++)
+    {
+      g_string_append (edn, EVENT (1, invoke, write, 1) EVENT (2, invoke, write, 2));
+      g_string_append (edn, EVENT (1, ok, write, 1) EVENT (2, ok, write, 2));
+      if (i == 1)
+        g_string_append (edn, EVENT (1, invoke, read, nil) EVENT (1, ok, read, 9));
+    }
+  g_string_append (edn, EVENT (1, invoke, write, 3) EVENT (1, fail, write, 3));
+
+  g_autofree char *text = draw_edn (edn->str, (QuoView){ 0 }, &footnote);
+
+  for (guint i = 1; i <= 8; i++)
+    {
+      g_autofree char *pattern = g_strdup_printf ("text good.*\"%u\"", i);
+
+      g_assert_cmpuint (fixture_count (text, pattern), ==, 1);
+    }
+  g_assert_nonnull (strstr (footnote, "Not checked: 1 operation that failed"));
+}
+
+static const char wrong_queue[]
+  = EVENT (0, invoke, enqueue, 7) EVENT (0, ok, enqueue, 7) EVENT (1, invoke, enqueue, 8)
+    EVENT (0, invoke, dequeue, nil) EVENT (1, ok, enqueue, 8) EVENT (0, ok, dequeue, 8);
+
+static void
+numbers_are_hidden_with_their_card (void)
+{
+  g_autofree char *with = draw_edn (wrong_queue, (QuoView){ 0 }, NULL);
+  g_autofree char *without = draw_edn (wrong_queue, (QuoView){ .hidden = QUO_FIGURE_CARDS }, NULL);
+
+  g_assert_cmpuint (fixture_count (with, "text inverse.*\"[123]\""), >=, 3);
+  g_assert_cmpuint (fixture_count (without, "text inverse.*\"[123]\""), ==, 0);
+}
+
 int
 main (int argc, char **argv)
 {
@@ -164,5 +225,9 @@ main (int argc, char **argv)
                    a_lesson_shows_no_future_and_nothing_moves);
   g_test_add_func ("/ui/diagram/history/an-edge-names-its-key-if-there-is-room",
                    an_edge_names_its_key_if_there_is_room);
+  g_test_add_func ("/ui/diagram/history/an-excerpt-has-every-point-of-its-range",
+                   an_excerpt_has_every_point_of_its_range);
+  g_test_add_func ("/ui/diagram/history/numbers-are-hidden-with-their-card",
+                   numbers_are_hidden_with_their_card);
   return g_test_run ();
 }

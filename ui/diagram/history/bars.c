@@ -390,13 +390,23 @@ quo_history_draw_lanes (QuoHistoryFrame *frame)
     draw_others (frame);
 }
 
+/* A picture has numbers only where text may refer to them: the card, the label of an edge or of
+ * adjoining bars, a lesson, or a sentence about transactions. */
+static gboolean
+shows_numbers (const QuoHistoryFrame *frame)
+{
+  return !frame->view->is_picture || frame->card_height > 0 || frame->cites_numbers
+         || frame->excerpt == NULL || frame->view->staging != NULL
+         || (frame->explanation != NULL && frame->explanation->transactions->len > 0);
+}
+
 /* Draws the number at the top left corner of a bar, or as near to it as other numbers allow. */
 static void
 draw_number (QuoHistoryFrame *frame,
              const QuoBox    *box,
              guint32          operation)
 {
-  int number = quo_history_number (frame, operation);
+  int number = shows_numbers (frame) ? quo_history_number (frame, operation) : 0;
   QuoStyle style = operation == frame->verdict->culprit ? frame->wrong : QUO_STYLE_TEXT;
   QuoBox badge = { box->x - 2 - BADGE, box->y - 3 - BADGE, 2 * BADGE, 2 * BADGE };
 

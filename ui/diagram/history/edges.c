@@ -135,6 +135,7 @@ draw_gap (QuoHistoryFrame *frame,
   g_autoptr(GString) sentence = g_string_new (NULL);
 
   /* The label may lie beside another operation, so it begins with the number of its own. */
+  frame->cites_numbers = TRUE;
   quo_history_add_number (frame, edge->from, number);
   quo_history_add_number (frame, edge->to, sentence);
   g_string_append_c (sentence, ' ');

@@ -399,26 +399,32 @@ describe_candidates (Candidates *self)
   return self->texts->len;
 }
 
-static int
-compare_positions (gconstpointer one, gconstpointer other, gpointer data)
-{
-  const guint32 *positions = data;
-  guint32 a = positions[*(const guint32 *) one], b = positions[*(const guint32 *) other];
-
-  return (a > b) - (a < b);
-}
-
-/* In a serial order, a read comes after the writes that it sees, so no beginning lacks them. */
+/* Replaces @operations with the rest of the serial order, from the earliest of them or from the
+ * selected one. A gap would leave results unexplained. Those that took no effect come last. */
 static void
-sort_serially (const QuoHistoryFrame *frame, GArray *operations)
+follow_order (const QuoHistoryFrame *frame, GArray *operations)
 {
-  g_autofree guint32 *positions = g_new (guint32, frame->o->n);
+  const QuoVerdict *verdict = frame->verdict;
+  g_autofree guint32 *positions = g_new0 (guint32, frame->o->n); /* from 1 */
+  g_autoptr (GArray) chosen = g_array_copy (operations);
+  guint32 selected = quo_history_find_selected (frame), first = G_MAXUINT32;
 
-  for (guint32 i = 0; i < frame->o->n; i++)
-    positions[i] = G_MAXUINT32;
-  for (guint32 i = 0; i < frame->verdict->n_order; i++)
-    positions[frame->verdict->order[i]] = i;
-  g_array_sort_with_data (operations, compare_positions, positions);
+  for (guint32 i = 0; i < verdict->n_order; i++)
+    positions[verdict->order[i]] = i + 1;
+  quo_each (const guint32, operation, chosen)
+    if (positions[*operation] > 0)
+      first = MIN (first, positions[*operation]);
+  g_array_set_size (operations, 0);
+  if (selected != QUO_NO_OPERATION && positions[selected] > 0)
+    first = positions[selected];
+  else if (selected != QUO_NO_OPERATION && is_candidate (frame, selected))
+    g_array_append_val (operations, selected);
+  for (guint32 i = first - 1; i < verdict->n_order; i++)
+    if (is_candidate (frame, verdict->order[i]))
+      g_array_append_val (operations, verdict->order[i]);
+  quo_each (const guint32, operation, chosen)
+    if (positions[*operation] == 0 && *operation != selected)
+      g_array_append_vals (operations, operation, 1);
 }
 
 /* Returns an excerpt of as many operations as fit, or NULL. */
@@ -431,8 +437,8 @@ try_part (Candidates candidates)
   gboolean omits_failures = may_choose && quo_history_choose_stretch (frame, operations);
   QuoExcerpt *self = NULL;
 
-  if (may_choose && quo_history_has_serial_order (frame))
-    sort_serially (frame, operations);
+  if (quo_history_has_serial_order (frame))
+    follow_order (frame, operations);
   candidates.operations = operations;
   for (guint n = describe_candidates (&candidates); self == NULL && n > 0; n--)
     self = try_look (&candidates, n, partial_look);

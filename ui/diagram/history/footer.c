@@ -146,6 +146,16 @@ quo_history_footnote (const QuoHistoryFrame *frame)
                        ? _ ("Operations shown: the first %u of %u.")
                        : _ ("Operations shown: %u of %u."),
                      n, frame->o->n);
+  if (n < frame->o->n && quo_history_has_serial_order (frame) && frame->verdict->n_ignored > 0)
+    {
+      g_string_append_c (text, ' ');
+      g_string_append_printf (
+        text,
+        g_dngettext (GETTEXT_PACKAGE, "Not checked: %u operation that failed or has no result.",
+                     "Not checked: %u operations that failed or have no result.",
+                     frame->verdict->n_ignored),
+        frame->verdict->n_ignored);
+    }
   if (excerpt != NULL && !excerpt->is_to_scale && frame->self->has_times && frame->axis_height > 0)
     g_string_append_printf (text, "%s%s", text->len > 0 ? " " : "", _ ("Time is not to scale."));
   return text->len > 0 ? g_strdup (text->str) : NULL;

@@ -124,6 +124,7 @@ typedef struct
   QuoExcerpt          *excerpt;      /* NULL: all operations are drawn, to scale */
   gboolean             has_verbs;    /* "write x = 1" instead of "x = 1" */
   gboolean             is_card_short;
+  gboolean             cites_numbers; /* the label of an edge refers to operations by number */
   guint                dropped;      /* of QuoFigurePart: a picture has no room for them */
   guint                n_unlabelled;
   guint                n_violations; /* of the model; 0: not looked for */

@@ -10,13 +10,15 @@
 #define NUMBERED_MAX 60    /* points that have numbers */
 #define INSET        3.0   /* px from the ends of a bar */
 #define APART        2.0
+#define BELOW        15.0 /* px from the bars to a point that lies after its own */
 
 typedef struct
 {
   QuoBox bar;
   double earliest;
   double latest;
-  guint position; /* in the whole order, from 1 */
+  guint position;   /* in the whole order, from 1 */
+  gboolean is_late; /* it lies after the end of its bar */
 } Point;
 
 /* Whether each operation takes effect between its call and its response. */
@@ -72,6 +74,8 @@ place_point (const GArray *points, guint nth, double previous)
 
   for (guint i = nth + 1; i < MIN (points->len, nth + NUMBERED_MAX); i++)
     x = MIN (x, from + (all[i].latest - from) / (i - nth + 2));
+  if (point->is_late)
+    return x;
   return CLAMP (x, point->bar.x + INSET, point->bar.x + MAX (point->bar.width - INSET, INSET));
 }
 
@@ -106,9 +110,12 @@ quo_history_draw_order (QuoHistoryFrame *frame)
       point.earliest = point.bar.x + INSET;
       point.latest = point.bar.x + point.bar.width - INSET;
       /* An operation without a response may take effect after its bar has ended. */
-      if (is_real && point.latest < reached
-          && quo_history_is_open (frame, frame->verdict->order[i]))
+      point.is_late = is_real && point.latest < reached
+                      && quo_history_is_open (frame, frame->verdict->order[i]);
+      if (point.is_late && frame->excerpt == NULL)
         continue;
+      if (point.is_late)
+        point.latest = quo_history_content_width (frame) - frame->view->x - QUO_HISTORY_MARGIN;
       reached = MAX (reached, point.earliest);
       g_array_append_val (points, point);
     }
@@ -123,11 +130,23 @@ quo_history_draw_order (QuoHistoryFrame *frame)
       previous = x;
       if (x < frame->gutter || x > frame->view->width)
         continue;
+      if (g_array_index (points, Point, i).is_late)
+        {
+          float end = bar->x + bar->width - (float) BELOW, low = (float) (y + BELOW);
+
+          quo_scene_add_polyline (frame->scene,
+                                  QUO_PEN (.style = QUO_STYLE_GOOD, .dash = QUO_DASH_DOTTED,
+                                           .paint = QUO_PAINT_STROKE),
+                                  (QuoPoint[]){
+                                    { end, (float) y }, { end, low }, { (float) x, low } },
+                                  3);
+          y = low;
+        }
       quo_scene_add_ellipse (frame->scene,
                              QUO_PEN (.style = QUO_STYLE_GOOD, .paint = QUO_PAINT_FILL), x, y,
                              radius, radius);
       if (points->len <= NUMBERED_MAX)
         label_point (frame, g_array_index (points, Point, i).position,
-                     (QuoPoint){ (float) x, (float) y });
+                     (QuoPoint){ (float) x, bar->y + bar->height - (float) frame->view->y });
     }
 }
