@@ -282,12 +282,22 @@ confirm (const Guesser *self,
       g_autoptr (QuoVerdict) verdict = others[model];
       g_autofree char *warning = NULL;
 
+      /* Unlike the search for cycles, that for a linearization copes with repeated values. */
+      if (model == QUO_MODEL_STRICT_SERIALIZABLE && verdict != NULL
+          && verdict->kind == QUO_VERDICT_UNDECIDED)
+        {
+          QuoCheckOptions brief = options;
+
+          brief.n_steps_max = N_STEPS_WRITTEN;
+          quo_verdict_free (verdict);
+          verdict = quo_check (other, QUO_MODEL_LINEARIZABLE, &brief);
+        }
       if (verdict == NULL || verdict->kind != QUO_VERDICT_HOLDS)
         continue;
       resolved |= QUO_MODEL_BIT (model);
       warning = g_strdup_printf (_ ("With “--initial %s”, “%s” holds. The violation depends on "
                                     "the assumed initial value."),
-                                 argument, quo_model_spec (model)->id);
+                                 argument, quo_model_spec (verdict->model)->id);
       quo_assumptions_add (&verdicts[model]->assumptions, QUO_SENSITIVE_ID, warning);
     }
 

@@ -89,6 +89,13 @@ def story_is_one_sentence(scenario, expected):
     contains(words(name).replace('\u00a0', ' '), expected)
 
 
+def violation_names_its_assumption():
+    steps = '[[:r 1 0] [:r 2 0]]', '[[:w 1 0] [:w 2 0]]', '[[:w 1 5] [:w 2 5]]', '[[:r 1 5]]'
+    name = write('zero.edn', *(f'{{:type :{kind}, :process {i}, :f :txn, :value {value}}}'
+                               for i, value in enumerate(steps) for kind in ('invoke', 'ok')))
+    contains(words(name).replace('\u00a0', ' '), 'is violated', 'With “--initial 0”')
+
+
 def cuts(*pairs):
     return [{'at': '500ms', 'do': 'cut', 'from': one, 'to': other} for one, other in pairs]
 
@@ -122,7 +129,12 @@ sys.exit(run_claims('/app/conclusions', [
     (sample_is_summed_up, SAMPLES / 'door.itf.json', 'ITF trace: door.itf.json', '(2 steps'),
     (sample_is_summed_up, SAMPLES / 'shop.otlp.json', '5 spans cover 100 ms; 1 has an error',
      'Take failed after 34 ms.'),
-    write_waits_for_a_majority,
+    write_waits_for_a_majority, violation_names_its_assumption,
+    *((story_is_one_sentence,
+       {'protocol': 'vector-clocks', 'nodes': list('ABC'),
+        'script': [{'at': '10ms', 'do': 'send', 'node': 'A', 'to': 'B'},
+                   {'at': '90ms', 'do': 'send', 'node': sender, 'to': 'A'}]}, expected)
+      for sender, expected in (('C', 'The two sends are concurrent'), ('B', 'one causal chain'))),
     (story_is_one_sentence,
      {'protocol': 'bully', 'nodes': list('ABCD'),
       'script': [{'at': '500ms', 'do': 'crash', 'node': 'D'},

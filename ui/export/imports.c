@@ -427,10 +427,15 @@ conclude (QuoTrace *trace, const QuoEvidenceInfo *info)
 char *
 quo_causality_conclusion (QuoRun *run)
 {
-  Messages messages = survey_messages (quo_run_trace (run));
+  QuoTrace *trace = quo_run_trace (run);
+  Messages messages = survey_messages (trace);
 
   if (messages.longest_chain == 0)
     return NULL;
+  if (messages.n == 2 && messages.longest_chain == 1
+      && quo_trace_node (trace, messages.first) != quo_trace_node (trace, messages.last)
+      && quo_trace_peer (trace, messages.last) != QUO_NO_EVENT && messages.n_lost == 0)
+    return g_strdup (_ ("The two sends are concurrent: neither happens before the other."));
   if (messages.longest_chain == messages.n && messages.n > 1)
     return g_strdup (_ ("All messages form one causal chain."));
   return g_strdup_printf (ngettext ("The longest causal chain has %u of the %u message.",

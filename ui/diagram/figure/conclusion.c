@@ -5,6 +5,7 @@
 #include "diagram/figure/figure.h"
 
 #include "check/explanation.h"
+#include "check/sensitivity.h"
 #include "diagram/figure/clauses.h"
 #include "diagram/figure/final-data.h"
 #include "diagram/figure/outcome.h"
@@ -185,6 +186,24 @@ explain (const char *title, const char *reason)
   return g_strconcat (text, has_stop ? "" : ".", NULL);
 }
 
+/* Takes @text, and adds the warning about an assumption without which @verdict would differ. */
+static char *
+qualify (char *text, const QuoVerdict *verdict)
+{
+  for (guint i = 0; verdict->assumptions != NULL && i < verdict->assumptions->len; i++)
+    {
+      const QuoAssumption *assumption = verdict->assumptions->pdata[i];
+
+      if (g_str_equal (assumption->id, QUO_SENSITIVE_ID))
+        {
+          g_autofree char *owned = text;
+
+          return g_strconcat (owned, " ", assumption->text, NULL);
+        }
+    }
+  return text;
+}
+
 static char *
 verdict_text (const QuoVerdict *verdict)
 {
@@ -202,8 +221,10 @@ verdict_text (const QuoVerdict *verdict)
                                                              : _ ("%s is undecided"),
                        model);
 
-  return explain (title, verdict->kind == QUO_VERDICT_VIOLATED ? quo_violation_reason (verdict)
-                                                               : verdict->sentence);
+  return qualify (explain (title, verdict->kind == QUO_VERDICT_VIOLATED
+                                    ? quo_violation_reason (verdict)
+                                    : verdict->sentence),
+                  verdict);
 }
 
 /* After another sentence, a model that holds does without its count of operations. */
